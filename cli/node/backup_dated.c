@@ -126,15 +126,26 @@ static int by_name(const struct dirent **a, const struct dirent **b)
 	return strcmp((*a)->d_name, (*b)->d_name);
 }
 
-void dated_name(bool with_time, char out[DATED_SIZE])
+static void name_at(int64_t ms, const char *form, char out[DATED_SIZE])
 {
-	const int64_t now = clock_now_ms();
 	char text[80];
 	struct civil c;
-	civil_from_ms(now, clock_zone(now), &c);
+	civil_from_ms(ms, clock_zone(ms), &c);
 	snprintf(text, sizeof text, "%04d-%02d-%02d-%02d%02d%02d", c.year, c.month, c.day, c.hour,
 		 c.minute, c.second);
-	snprintf(out, DATED_SIZE, "%.*s", (int)strlen(with_time ? TIME_FORM : DAY_FORM), text);
+	snprintf(out, DATED_SIZE, "%.*s", (int)strlen(form), text);
+}
+
+void dated_day(int64_t ms, char out[DATED_SIZE])
+{
+	name_at(ms, DAY_FORM, out);
+}
+
+void dated_follow(char name[DATED_SIZE], const char *other)
+{
+	int64_t ms = clock_now_ms();
+	for (; dated_is_same_day(name, other) && strcmp(name, other) <= 0; ms += 1000)
+		name_at(ms, TIME_FORM, name);
 }
 
 bool dated_is_same_day(const char *a, const char *b)
@@ -178,15 +189,14 @@ int dated_next(const char *parent, char out[PATH_MAX], struct fault *f)
 {
 	char name[DATED_SIZE];
 	struct dirent **list = NULL;
-	bool is_later = false;
-	dated_name(false, name);
-	const int count = scandir(parent, &list, is_dated, NULL);
-	for (int i = 0; i < count && !is_later; i++)
-		is_later = dated_is_same_day(list[i]->d_name, name) &&
-			home_path(parent, list[i]->d_name, out) &&
-			(has_store(out) || access(out, W_OK | X_OK) < 0);
+	dated_day(clock_now_ms(), name);
+	const int count = scandir(parent, &list, is_dated, by_name);
+	for (int i = 0; i < count; i++) {
+		if (home_path(parent, list[i]->d_name, out) &&
+		    (has_store(out) || access(out, W_OK | X_OK) < 0))
+			dated_follow(name, list[i]->d_name);
+	}
 	list_free(list, count);
-	dated_name(is_later, name);
 	return made_path(parent, name, out, f);
 }
 

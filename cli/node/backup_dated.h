@@ -10,8 +10,11 @@
 
 /* 2026-12-18-173005 and its end. */
 #define DATED_SIZE 18
-/* The name of a backup made now; with_time: there is one of this day. */
-void dated_name(bool with_time, char out[DATED_SIZE]);
+/* The name of the first backup of that day. */
+void dated_day(int64_t ms, char out[DATED_SIZE]);
+/* Makes the name of a new backup sort after another of its day: by the time, or by a later one, as
+ * two are made within a second, and clocks go back. */
+void dated_follow(char name[DATED_SIZE], const char *other);
 bool dated_is_name(const char *name);
 /* Whether both names are of one day. */
 bool dated_is_same_day(const char *a, const char *b);

@@ -14,7 +14,6 @@
 #include "cli/output/clock.h"
 #include "cli/output/files.h"
 #include "cli/output/program.h"
-#include "proto/event/event.h"
 #include "proto/wire/array.h"
 #include "store/files/folder.h"
 #include "store/files/owner.h"
@@ -129,17 +128,6 @@ static int fetch_keys(struct sending *s, struct fault *f)
 	return sftp_do(&s->sftp, commands, f);
 }
 
-static void choose_name(struct sending *s)
-{
-	dated_name(false, s->name);
-	for (unsigned i = 0; i < s->count; i++) {
-		if (dated_is_same_day(s->there[i], s->name)) {
-			dated_name(true, s->name);
-			return;
-		}
-	}
-}
-
 int send_begin(struct sending *s, const char *home, const struct home *h, const struct remote *to,
 	       struct fault *f)
 {
@@ -150,7 +138,9 @@ int send_begin(struct sending *s, const char *home, const struct home *h, const 
 	buffer_init(&s->sftp.said, SAID_MAX);
 	if (open_here(s, home, f) < 0 || enter_there(s, f) < 0 || list_there(s, f) < 0)
 		return -1;
-	choose_name(s);
+	dated_day(clock_now_ms(), s->name);
+	for (unsigned i = 0; i < s->count; i++)
+		dated_follow(s->name, s->there[i]);
 	remote_write(&s->sftp.to, s->name, s->place);
 	if (made_path(s->here, s->name, s->made, f) < 0)
 		return -1;
@@ -224,13 +214,10 @@ static bool is_of_home(const struct sending *s, const char *name)
 {
 	char path[PATH_MAX], day[DATED_SIZE];
 	struct stat made;
-	struct civil c;
 	/* this file is written once, when the home is made */
 	if (!home_path(s->here, "../authority.vkey", path) || stat(path, &made) < 0)
 		return false;
-	const int64_t made_ms = (int64_t)made.st_mtime * 1000;
-	civil_from_ms(made_ms, clock_zone(made_ms), &c);
-	snprintf(day, sizeof day, "%04d-%02d-%02d", c.year, c.month, c.day);
+	dated_day((int64_t)made.st_mtime * 1000, day);
 	return strcmp(name, day) > 0 && !dated_is_same_day(name, day);
 }
 

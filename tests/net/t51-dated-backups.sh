@@ -42,6 +42,9 @@ grep -q "^20[0-9-]*T[0-9:+-]*Z\{0,1\} $SAVED/$today\$" "$WORK/alpha/last-backup"
 	fail "noted: $(cat "$WORK/alpha/last-backup")"
 back_up 9
 [[ $(names) =~ ^"$today $today"-[0-9]{6}\ $ ]] || fail "there are $(names)"
+mv "$SAVED/$today"-* "$SAVED/$today-230000"
+back_up 9
+there "$today" "$today-230000" "$today-230001"
 
 say "the newest is the newest, though the first of its day was removed"
 back_up 1

@@ -163,6 +163,11 @@ rm -r "$SAVED/2020-01-01/attachments/"* "${SAVED:?}/$today" "${SAVED:?}/$today.h
 copy --keep 1
 [ "$(names)" = "$today " ] || fail "there are $(names): $(cat "$WORK/out")"
 
+say "no name is given twice, within one second or after a clock went back"
+cp -a "$SAVED/$today" "$SAVED/$today-230000"
+copy
+[ "$(names)" = "$today $today-230000 $today-230001 " ] || fail "there are $(names)"
+
 say "a full disk there"
 if [ "$(id -u)" = 0 ] && mkdir "$OTHER/tight" &&
 	mount -t tmpfs -o size=32k,mode=777 none "$OTHER/tight" 2>/dev/null; then
