@@ -204,6 +204,7 @@ bool figure_is_told(const struct figure *g, const uint64_t measure[MEASURE_COUNT
 enum {
 	SOURCE_STRUCTURES = 1 << 16,  /* the sums of each structure */
 	SOURCE_PARTIES = 1 << 17,     /* different donors and prescribers */
+	SOURCE_PUBLICS = 1 << 18,     /* for whom devices were */
 };
 unsigned figure_source(const struct figure *g);
 

@@ -70,7 +70,7 @@ enum figure_detail figure_sum_detail(const struct figure_sum *s)
 {
 	const unsigned source = figure_sum_source(s);
 	enum figure_detail detail = source & SOURCE_STRUCTURES ? DETAIL_STRUCTURE : DETAIL_NONE;
-	if (source & SOURCE_PARTIES)
+	if (source & (SOURCE_PARTIES | SOURCE_PUBLICS))
 		return DETAIL_ALL;
 	for (unsigned i = 0; i < s->by_count; i++) {
 		const Trac__GroupBy by = s->by[i];

@@ -62,4 +62,13 @@ trac occitanie workshops 76 --json >"$WORK/out"
 shows '"collected": 2' '"collected": 2'
 LANGUAGE=fr trac occitanie workshops 76 >"$WORK/out"
 shows 'Atelier Tarn' "n'a rien enregistré"
+
+say "devices that differ in nothing but their public are told apart"
+for given in 3:everyone 4:not_known; do
+	rec "WSH0TEST0${given%:*}" made_available mode=donation recipient_type=final_user \
+		public="${given#*:}" department=31 date=2026-05-04
+done
+wait_for 20 "the hub holds all" field_is occitanie entries 7
+trac occitanie workshops --from 2026-05 76 >"$WORK/out"
+shows 'Atelier Garonne' '1 given, not said to whom'
 check_all
