@@ -16,6 +16,7 @@
 #include "cli/output/clock.h"
 #include "proto/event/event.h"
 #include "proto/figure/households.h"
+#include "store/files/folder.h"
 #include "store/home/texts.h"
 #include "store/upkeep/backup.h"
 
@@ -26,7 +27,7 @@
 /* The files of a backup other than attachments; a crash may leave some as NAME.new. */
 static const char *const saved_file[] = {
 	"data.mdb", "review.jsonl", PEOPLE_FILE, REMARKS_FILE, TEXTS_FILE, HOUSEHOLDS_FOLDER,
-	SEALED_KEYS, "authority.vkey", "tracd.conf",
+	RECIPIENTS_FILE, SEALED_KEYS, "authority.vkey", "tracd.conf",
 };
 #define SAVED_FILES (sizeof saved_file / sizeof *saved_file)
 
