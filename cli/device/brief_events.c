@@ -163,8 +163,6 @@ static const char *mark_of(const struct view *v, const struct life_line *line)
 	if (e->contested && e->proof != LINE_PENDING)
 		return e->counts ? _("in doubt, but counted: its author signed two histories")
 			: _("IN DOUBT, not counted: its author signed two histories");
-	if (e->proof == LINE_PENDING)
-		return _("not signed yet");
 	if (e->proof == LINE_REVOKED)
 		return _("not counted: its author was revoked");
 	if (e->proof == LINE_ORPHAN)
@@ -178,6 +176,8 @@ static const char *mark_of(const struct view *v, const struct life_line *line)
 		return _("without effect: only its author corrects an event");
 	if (line->notes & NOTE_IMPLAUSIBLE)
 		return _("doubtful");
+	if (e->proof == LINE_PENDING)
+		return _("not signed yet");
 	return line->notes & NOTE_CLOCK_SUSPECT ? _("date doubtful") : NULL;
 }
 
