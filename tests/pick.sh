@@ -76,6 +76,6 @@ part() {
 }
 
 # those that wait for a minute or more come first, so that others use the processors meanwhile
-long='/t(41-|45-|67-|79-answers|92-|95-)|test_(swarm|net_why)'
+long='/t(41-|54-|57-reports|60-released|67-|74-|79-answers|9[2358]-)|test_(swarm|net_why)'
 if [ -n "$sanitized" ]; then whole; else part; fi | awk -v long="$long" \
 	'$0 ~ long { print; next } { rest = rest $0 "\n" } END { printf "%s", rest }'

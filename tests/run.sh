@@ -3,12 +3,14 @@
 # output of a test is shown if it fails. A test that exceeds the time limit is
 # killed and counts as failed.
 # usage: pick.sh ... | run.sh
-# AT_ONCE: tests at a time (three for each processor, as many wait); LIMIT: seconds (900)
+# AT_ONCE: tests at a time; else two for each processor, and up to six while processors are idle, as
+# many tests wait. LIMIT: seconds (900)
 # SLOWEST: how many of them are named (5)
 set -u
 cd "$(dirname "$0")/.." || exit 1
-AT_ONCE=${AT_ONCE:-$(($(nproc) * 3))} LIMIT=${LIMIT:-900}
+least=${AT_ONCE:-$(($(nproc) * 2))} most=${AT_ONCE:-$(($(nproc) * 6))} LIMIT=${LIMIT:-900}
 count=0 passed=0 failed=0
+exec {silent}<> <(:)   # reading it is a pause
 declare -A name=() began=() log=()   # running tests, by process id
 logs=$(mktemp -d)
 trap 'rm -rf "$logs"' EXIT
@@ -21,9 +23,25 @@ stop() {
 }
 trap stop INT TERM HUP
 
+# pause: ends when a test has, or after a moment; true if half a processor was idle all that time
+pause() {
+	local before after pid
+	read -ra before </proc/stat
+	for _ in {1..20}; do
+		for pid in "${!name[@]}"; do
+			[ ! -e "${log[$pid]}.cpu" ] || { finish "$pid"; return 1; }
+		done
+		read -rt 0.02 -u "$silent"
+	done
+	read -ra after </proc/stat
+	[ $((after[4] - before[4])) -ge 20 ]   # hundredths of a second
+}
+
 # run BUILD COMMAND...: starts a test; waits for a free place if needed
 run() {
-	[ "${#name[@]}" -lt "$AT_ONCE" ] || finish
+	until [ "${#name[@]}" -lt "$least" ]; do
+		if pause && [ "${#name[@]}" -lt "$most" ]; then break; fi
+	done
 	count=$((count + 1))
 	(
 		BUILD=$1 timeout -k 10 "$LIMIT" "${@:2}"
@@ -35,10 +53,10 @@ run() {
 	[[ $2 != *.sh || $# -eq 2 ]] || name[$!]="${*:2}"
 }
 
-# finish: waits for a test to end and prints its result
+# finish PID: prints the result of a test that has ended
 finish() {
-	local pid status took
-	wait -n -p pid
+	local pid=$1 status took
+	wait "$pid"
 	status=$?
 	took=$((SECONDS - began[$pid]))
 	if [ "$status" -eq 0 ]; then
@@ -65,7 +83,7 @@ for test in "${tests[@]}"; do
 	# shellcheck disable=SC2086  # a line is a command without blanks in its words
 	run $test
 done
-while [ "${#name[@]}" -gt 0 ]; do finish; done
+while [ "${#name[@]}" -gt 0 ]; do pause; done
 printf '\nthe slowest, by processor time:\n'
 sort -rn "$logs/times" | head -n "${SLOWEST:-5}"
 printf '\n%d passed, %d failed\n' "$passed" "$failed"

@@ -49,6 +49,7 @@ for name in alpha beta; do
 done
 
 say "with hubs"
+joined alpha
 send 5CG0000001
 wait_for 30 "beta knows what comes" shows 5CG0000001 'ent to beta'
 day 5CG0000001

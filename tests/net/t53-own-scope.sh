@@ -66,6 +66,7 @@ for text in "Dupont Martin" "Dupont 75011"; do
 done
 
 say "who sends a device, and who gets it, keep each other's log"
+joined gamma
 rec gamma transfer_sent 5CG0000001 recipient=beta nature=ownership
 sent=$(sed -n 's/.*"reference": "\([^"]*\)".*/\1/p' "$WORK/out" | head -n 1)
 wait_for 20 "the shipment is known" shown beta 5CG0000001 'ent to beta'

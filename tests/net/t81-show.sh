@@ -48,6 +48,7 @@ rec alpha identified 10 "${pc[@]}" device_type=laptop brand=HP 'model=EliteBook 
 rec alpha data_erased 13 "${pc[@]}" "${disk[@]}" "${wipe[@]}"
 rec alpha graded 16 "${pc[@]}" grade=b
 rec alpha stocked 16 "${pc[@]}" place=shop
+joined alpha
 rec alpha transfer_sent 18 "${pc[@]}" recipient=beta nature=ownership
 sent=$(sed -n 's/.*"reference": "\([^"]*\)".*/\1/p' "$WORK/out" | head -n 1)
 wait_for 20 "beta holds all" field_is beta entries 6

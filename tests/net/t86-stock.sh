@@ -57,6 +57,7 @@ if trac alpha stock --stage moon 2>"$WORK/text"; then fail "moon is a stage"; fi
 grep -q 'received, identified' "$WORK/text" || fail "the stages are not named: $(cat "$WORK/text")"
 
 say "what is sent is neither here nor there, until it arrives"
+joined alpha
 sent=$(trac alpha record --json --kind transfer_sent serial=5CG8600004 maker=HP recipient=beta \
 	nature=ownership date=2025-03-20 | /usr/bin/python3 -c 'import json, sys
 print(json.load(sys.stdin)["events"][0]["id"])')

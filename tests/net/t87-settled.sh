@@ -32,6 +32,7 @@ make_node workshop alpha --title 'Atelier Garonne' --commune 31555
 start alpha
 make_node workshop beta --title 'Atelier Adour' --commune 64445
 start beta
+joined alpha
 
 say "the line of a correction says which event was taken back, and of which day"
 pc=(serial=PF0WRONG maker=Lenovo)

@@ -22,6 +22,7 @@ for name in alpha beta; do
 	older "$name"
 	start "$name"
 done
+joined alpha
 
 say "a surname alone becomes a code, the same each time, whatever the spelling"
 audited=(--kind audited serial=5CG8301XYZ maker=HP decision=reuse)

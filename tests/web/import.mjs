@@ -199,7 +199,7 @@ for (const again of [false, true]) {
 await says("annulés depuis leur enregistrement")
 await p.look("import-back")
 await press("Ils étaient corrects")
-await page.waitForFunction(() => !document.body.innerText.includes("annulés depuis"))
+await page.waitForFunction(() => document.body && !document.body.innerText.includes("annulés depuis"))
 await done()
 check(JSON.parse(trac("show", "WEB0BACK02", "--json")).devices[0].state === "received", "it is not here again")
 
@@ -308,7 +308,7 @@ check(events() === hereBefore + 1, "one device came twice")
 await says("déjà là, depuis un autre jour")
 await p.look("import-here")
 await press("Enregistrer une nouvelle arrivée")
-await page.waitForFunction(() => !document.body.innerText.includes("déjà là"))
+await page.waitForFunction(() => document.body && !document.body.innerText.includes("déjà là"))
 await done()
 check(events() === hereBefore + 2, "it cannot come once more")
 
