@@ -4,8 +4,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/output/body.h"
 #include "cli/output/json.h"
 #include "cli/output/lang.h"
+#include "cli/output/text.h"
 #include "cli/verb.h"
 #include "proto/wire/unpack.h"
 
@@ -140,27 +142,53 @@ static int run_forget(struct context *c, const struct arguments *a, struct fault
 
 /* --- trac beneficiary --- */
 
-static void print_tied(struct context *c, const Trac__CommitReply *a)
+/* What the list of who got a device has of an event; NULL: nothing. */
+static Trac__Event *kept_of(const Trac__Reply *kept, const ProtobufCBinaryData *id)
 {
-	if (a->n_event == 0)
-		fprintf(c->out, _("no event is tied to this token\n"));
-	for (size_t i = 0; i < a->n_event; i++) {
-		const char *reference = i < a->n_reference ? a->reference[i] : "";
-		fprintf(c->out, "%s\n", *reference ? reference : _("(not recorded)"));
+	for (size_t i = 0; kept && i < kept->recipients->n_event; i++) {
+		const ProtobufCBinaryData *bytes = &kept->recipients->event[i];
+		struct fault ignored;
+		Trac__Event *e = event_open((struct span){ bytes->data, bytes->len }, &ignored);
+		if (e && e->id.len == id->len && !memcmp(e->id.data, id->data, id->len))
+			return e;
+		unpack_free(e);
 	}
+	return NULL;
 }
 
-static json_t *tied_json(const Trac__CommitReply *a)
+static int print_tied(struct context *c, const Trac__CommitReply *a, bool detail, struct fault *f)
 {
+	Trac__RecipientsRequest q = TRAC__RECIPIENTS_REQUEST__INIT;
+	struct fault ignored;                  /* an older tracd keeps no list */
+	struct buffer said;
 	json_t *list = json_array();
+	q.event = a->event;
+	q.n_event = a->n_event;
+	Trac__Reply *kept = q.n_event ? client_recipients(c->home, &q, &ignored) : NULL;
+	buffer_init(&said, ENTRY_SIZE_MAX);
 	for (size_t i = 0; i < a->n_event && i < a->n_tied && i < a->n_reference; i++) {
+		Trac__Event *e = kept_of(kept, &a->event[i]);
+		json_t *body = e ? body_json(e) : NULL;
+		json_object_del(body, "commitment");
 		json_array_append_new(list, json_pack(
-			"{s:o, s:o, s:o}", "reference", json_text(a->reference[i]),
+			"{s:o, s:o, s:o?, s:o}", "reference", json_text(a->reference[i]),
 			"id", json_hex((struct span){ a->event[i].data, a->event[i].len }),
-			"commitment",
-			json_hex((struct span){ a->tied[i].data, a->tied[i].len })));
+			"kept", body,
+			"commitment", json_hex((struct span){ a->tied[i].data, a->tied[i].len })));
+		write_format(&said, "%s%s", *a->reference[i] ? a->reference[i] : _("(not recorded)"),
+			     e && detail ? "  " : "");
+		if (e && detail)
+			body_words(e, c->french, &said);
+		write_format(&said, "\n");
+		unpack_free(e);
 	}
-	return json_pack("{s:o}", "events", list);
+	if (!c->json)
+		fputs(said.used ? text_end(&said) : _("no event is tied to this token\n"), c->out);
+	const int rc = c->json ? json_print(c->out, json_pack("{s:O}", "events", list), f) : 0;
+	json_decref(list);
+	buffer_clear(&said);
+	unpack_free(kept);
+	return rc;
 }
 
 static int run_beneficiary(struct context *c, const struct arguments *a, struct fault *f)
@@ -177,11 +205,7 @@ static int run_beneficiary(struct context *c, const struct arguments *a, struct 
 	Trac__Reply *r = client_ask_once(c->home, &request, TRAC__REPLY__BODY_COMMIT, f);
 	if (!r)
 		return -1;
-	int rc = 0;
-	if (c->json)
-		rc = json_print(c->out, tied_json(r->commit), f);
-	else
-		print_tied(c, r->commit);
+	const int rc = print_tied(c, r->commit, given(a, "detail"), f);
 	unpack_free(r);
 	return rc;
 }
@@ -195,12 +219,17 @@ const struct verb verb_forget = {
 	.json = "{\"destroyed\": N}", .least = 1, .most = 1, .run = run_forget,
 };
 
+static const struct option_row option[] = {
+	{ "detail", 'd', NULL, false, N_("what trac household keeps of each, too") },
+	{ NULL, 0, NULL, false, NULL },
+};
+
 const struct verb verb_beneficiary = {
 	.name = "beneficiary", .operands = "TOKEN",
 	.summary = N_("list the events that are about a beneficiary"),
 	.manual = N_("TOKEN: as printed once by trac record made_available ... beneficiary=new. It\n"
-		     "stands for a person in your own papers; events hold a commitment that only this\n"
-		     "node can open."),
-	.json = "{\"events\": [{\"reference\", \"id\": hex, \"commitment\": hex}]}",
-	.least = 1, .most = 1, .run = run_beneficiary,
+		     "stands for a person in your own papers. Only this node knows its events, and what\n"
+		     "trac household keeps of them."),
+	.json = "{\"events\": [{\"reference\", \"id\": hex, \"commitment\": hex, \"kept\": {fields} or null}]}",
+	.option = option, .least = 1, .most = 1, .run = run_beneficiary,
 };

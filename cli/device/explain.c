@@ -77,6 +77,7 @@ static const char *text_accepted(const char *field)
 		{ "in_service_on", N_("year or date: YYYY, YYYY-MM-DD") },
 		{ "donor", N_("SIRET, SIREN, RNA or name") }, { "scope", N_("SIRET, SIREN, RNA or name") },
 		{ "recipient", N_("SIRET, SIREN, RNA or name") },
+		{ "person", N_("name; it stays at this workshop") },
 		{ "prescriber", N_("SIRET, SIREN, RNA or name") },
 		{ "serial", N_("number as it is printed") }, { "wwn", N_("number as it is printed") },
 		{ "value", N_("number as it is printed") },

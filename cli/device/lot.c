@@ -7,6 +7,7 @@
 #include "cli/device/name.h"
 #include "cli/files/donors.h"
 #include "cli/home/client.h"
+#include "cli/home/typed.h"
 #include "cli/output/body.h"
 #include "cli/output/json.h"
 #include "cli/output/lang.h"
@@ -75,6 +76,7 @@ int lot_report_ask(struct lot_report *r, const char *home, const struct lot_choi
 {
 	const char *lot = choice->lot, *donor = choice->donor;
 	*r = (struct lot_report){ .choice = *choice };
+	lot = r->choice.lot = typed_lot(home, lot, r->name);
 	if (query_ask(&r->query, home, lot ? lot : donor, lot ? TRAC__LOOKUP_SCOPE__LOOKUP_LOT
 		      : TRAC__LOOKUP_SCOPE__LOOKUP_DONOR, f) < 0)
 		return -1;
@@ -448,13 +450,31 @@ static int list_lots(struct context *c, struct fault *f)
 	return rc;
 }
 
+static int call_lot(struct context *c, char *lot, const char *name, struct fault *f)
+{
+	Trac__LotsRequest q = TRAC__LOTS_REQUEST__INIT;
+	Trac__Request request = TRAC__REQUEST__INIT;
+	if (!lot)
+		return fault_set(f, FAULT_USAGE, "which lot? trac lot CODE --called TEXT");
+	q.lot = lot;
+	q.called = (char *)name;
+	request.body_case = TRAC__REQUEST__BODY_LOTS;
+	request.lots = &q;
+	Trac__Reply *r = client_ask_once(c->home, &request, TRAC__REPLY__BODY_LOTS, f);
+	const int rc = r ? 0 : -1;
+	unpack_free(r);
+	return rc;
+}
+
 static int run(struct context *c, const struct arguments *a, struct fault *f)
 {
-	const char *typed = given(a, "donor");
+	const char *typed = given(a, "donor"), *called = given(a, "called");
 	char donor[TEXT_MAX + 1];
 	struct lot_report r;
 	if (a->count && typed)
 		return fault_set(f, FAULT_USAGE, "give a lot or --donor, not both");
+	if (called && call_lot(c, a->operand[0], called, f) < 0)
+		return -1;
 	if (!a->count && !typed)
 		return list_lots(c, f);
 	if (typed && donors_typed(c->home, typed, donor, f) < 0)
@@ -469,6 +489,7 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 
 static const struct option_row option[] = {
 	{ "donor", 0, "SIRET", false, N_("all that this donor has announced or given, in any lot or none") },
+	{ "called", 0, "TEXT", false, N_("give this name here to a lot that others know by a code") },
 	{ "all", 'a', NULL, false, N_("those that arrived as announced, too") },
 	{ "detail", 'd', NULL, false, N_("the events that say so, too") },
 	{ NULL, 0, NULL, false, NULL },

@@ -9,6 +9,7 @@
 #define LOT_TYPES (TRAC__DEVICE_TYPE__DEVICE_OTHER + 1)
 
 struct lot_report {
+	char name[TEXT_MAX + 1];       /* of the lot, if it was asked for by another */
 	struct lot_choice choice;            /* borrowed */
 	struct query query;
 	struct lot lot;

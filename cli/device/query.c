@@ -148,19 +148,14 @@ int query_complete(struct query *k, struct fault *f)
 {
 	struct view *const v = &k->view;
 	Trac__RecipientsRequest body = TRAC__RECIPIENTS_REQUEST__INIT;
-	Trac__Request request = TRAC__REQUEST__INIT;
 	struct fault ignored;                  /* an older tracd does not know the question */
 	body.event = calloc(v->count + 1, sizeof *body.event);
 	for (unsigned i = 0; body.event && i < v->count; i++) {
 		const Trac__Event *e = v->event[i];
-		if (e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE &&
-		    !e->made_available->has_public_)
+		if (e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE && e->has_kept)
 			body.event[body.n_event++] = e->id;
 	}
-	request.body_case = TRAC__REQUEST__BODY_RECIPIENTS;
-	request.recipients = &body;
-	Trac__Reply *r = body.n_event == 0 ? NULL :
-		client_ask_once(v->home, &request, TRAC__REPLY__BODY_RECIPIENTS, &ignored);
+	Trac__Reply *r = body.n_event == 0 ? NULL : client_recipients(v->home, &body, &ignored);
 	const Trac__RecipientsReply *known = r ? r->recipients : NULL;
 	const int rc = known && known->n_event ?
 		view_complete(v, known->event, known->n_event, f) : 0;

@@ -2,34 +2,52 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/device/known.h"
 #include "cli/device/query.h"
 #include "cli/home/people.h"
 #include "cli/output/body.h"
+#include "cli/output/files.h"
 #include "cli/output/json.h"
 #include "cli/output/lang.h"
 #include "cli/output/text.h"
+#include "cli/output/wrap.h"
 #include "cli/verb.h"
+#include "proto/device/here.h"
 #include "proto/event/commune.h"
-#include "proto/event/event.h"
+#include "proto/event/keys.h"
+#include "proto/event/recipient.h"
+#include "proto/tree/tree.h"
 #include "proto/wire/unpack.h"
+
+/* The first line of a file for an auditor. The others are recipient_audited(), in hex. */
+#define AUDIT_HEAD "tracd households v1\n"
+/* Some thousand lines: an auditor asks for a sample. */
+#define AUDIT_BYTES_MAX (1024 * 1024)
+
+static Trac__Event *event_of(const ProtobufCBinaryData *bytes)
+{
+	struct fault ignored;
+	return bytes->len ? event_open((struct span){ bytes->data, bytes->len }, &ignored) : NULL;
+}
 
 static json_t *event_json(const Trac__Event *e)
 {
 	const struct kind *k = NULL;
 	event_body(e, &k);
-	json_t *body = body_json(e);
-	return json_pack("{s:o, s:o, s:o, s:o}", "id", json_hex((struct span){ e->id.data, e->id.len }),
+	return json_pack("{s:o, s:o, s:o, s:o?}", "id", json_hex((struct span){ e->id.data, e->id.len }),
 			 "time", json_time(e->time_ms, event_zone(e)), "kind", json_text(k ? k->name : NULL),
-			 "body", body ? body : json_null());
+			 "body", body_json(e));
 }
 
-static void event_print(struct context *c, const Trac__Event *e)
+/* Prints what an event says, behind its day, or behind those words. */
+static void event_print(struct context *c, const char *words, const Trac__Event *e)
 {
 	char day[TIME_TEXT];
 	struct buffer said;
 	buffer_init(&said, 64 * 1024);
 	body_words(e, c->french, &said);
-	fprintf(c->out, "%s  %s\n", date_text(e->time_ms, event_zone(e), c->french, day), text_end(&said));
+	wrap_format(c->out, "%s  %s\n", words ? words : date_text(e->time_ms, event_zone(e), c->french, day),
+		    text_end(&said));
 	buffer_clear(&said);
 }
 
@@ -37,28 +55,168 @@ static int print(struct context *c, const Trac__RecipientsReply *r, bool forget,
 {
 	json_t *all = json_array();
 	for (size_t i = 0; i < r->n_event; i++) {
-		struct fault ignored;
-		Trac__Event *e = event_open((struct span){ r->event[i].data, r->event[i].len },
-					    &ignored);
-		if (e && c->json)
-			json_array_append_new(all, event_json(e));
-		else if (e)
-			event_print(c, e);
+		Trac__Event *e = event_of(&r->event[i]);
+		Trac__Event *logged = i < r->n_logged ? event_of(&r->logged[i]) : NULL;
+		if (e && c->json) {
+			json_t *one = event_json(e);
+			json_object_set_new(one, "others_read",
+					    logged ? body_json(logged) : json_null());
+			json_array_append_new(all, one);
+		} else if (e) {
+			event_print(c, NULL, e);
+			if (logged)
+				event_print(c, _("Other members read:"), logged);
+		}
+		unpack_free(logged);
 		unpack_free(e);
 	}
 	if (c->json)
 		return json_print(c->out, json_pack("{s:o, s:b}", "events", all, "forgotten", (int)forget), f);
 	json_decref(all);
-	if (c->quiet)
-		return 0;
-	if (forget)
-		fprintf(c->out, "%s\n", _("Forgotten: nobody is told of this any more. It leaves the disk once the "
-					  "month is counted for hubs, on the 3rd of the next one."));
-	else
-		fprintf(c->out, "%s\n", _("This stays at this workshop until the end of the third year. Other "
-					  "members know that the device left, when, how, at what price and with "
-					  "which warranty: trac show"));
+	if (!c->quiet)
+		wrap_format(c->out, "\n%s\n", forget
+			? _("Forgotten: the name is gone, and nobody is told of the rest any more. That leaves the "
+			    "disk once the month is counted for hubs, on the 3rd of the next one.")
+			: _("What others do not read stays at this workshop until the end of the third year."));
 	return 0;
+}
+
+/* What is kept of a device. FAULT_ABSENT: nothing. */
+static Trac__Reply *ask_device(struct context *c, char *device, bool forget, struct fault *f)
+{
+	Trac__RecipientsRequest q = TRAC__RECIPIENTS_REQUEST__INIT;
+	q.device = device;
+	q.has_forget = q.forget = forget;
+	Trac__Reply *r = client_recipients(c->home, &q, f);
+	if (!r || r->recipients->n_event > 0)
+		return r;
+	fault_set(f, FAULT_ABSENT, "this workshop keeps nothing of who got \"%s\": what was recorded "
+		  "before it began to is in the log, see trac show", device);
+	unpack_free(r);
+	return NULL;
+}
+
+/* --- for an auditor --- */
+
+/* Appends the hand-overs of a device that its log vouches for. */
+static int audit_add(struct context *c, char *device, struct buffer *out, struct fault *f)
+{
+	Trac__Reply *reply = ask_device(c, device, false, f);
+	const Trac__RecipientsReply *r = reply ? reply->recipients : NULL;
+	const size_t before = out->used;
+	struct buffer line;
+	buffer_init(&line, ENTRY_SIZE_MAX);
+	for (size_t i = 0; r && i < r->n_event && i < r->n_logged; i++) {
+		Trac__Event *e = event_of(&r->event[i]), *logged = event_of(&r->logged[i]);
+		buffer_reset(&line);
+		if (e && logged && logged->has_kept &&
+		    e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE)
+			recipient_audited(e, &line);
+		for (size_t k = 0; k < line.used; k++)
+			write_format(out, "%02x%s", line.data[k], k + 1 < line.used ? "" : "\n");
+		unpack_free(logged);
+		unpack_free(e);
+	}
+	buffer_clear(&line);
+	unpack_free(reply);
+	if (r && out->used == before)
+		fault_set(f, FAULT_ABSENT, "the log says all of who got \"%s\" but the name: the auditor "
+			  "reads it with trac show", device);
+	return out->used > before ? 0 : -1;
+}
+
+static int audit_write(struct context *c, const struct arguments *a, struct fault *f)
+{
+	const char *path = given(a, "audit");
+	struct buffer b;
+	int rc = 0;
+	buffer_init(&b, AUDIT_BYTES_MAX);
+	write_format(&b, AUDIT_HEAD);
+	for (int i = 0; rc == 0 && i < a->count; i++)
+		rc = audit_add(c, a->operand[i], &b, f);
+	if (rc == 0 && b.failed)
+		rc = fault_set(f, FAULT_LIMIT, "these are too many devices for one file: name fewer");
+	if (rc == 0)
+		rc = file_write(path, (struct span){ b.data, b.used }, 0600, FILE_REPLACE, f);
+	buffer_clear(&b);
+	if (rc == 0 && c->json)
+		return json_print(c->out, json_pack("{s:o}", "file", json_path(path)), f);
+	if (rc == 0 && !c->quiet)
+		wrap_format(c->out, _("%s says for whom these devices were, without names. The auditor checks "
+				      "it at any node: trac household --check %s\n"), safe(path), safe(path));
+	return rc;
+}
+
+/* Whether an event of its device has the hash of the line, and counts. -1: nobody can tell. */
+static int audit_holds(struct context *c, struct span line, const Trac__Event *e, struct fault *f)
+{
+	const struct life_line *at;
+	struct query k;
+	struct hash h;
+	int rc = query_ask(&k, c->home, event_device(e), TRAC__LOOKUP_SCOPE__LOOKUP_DEVICE, f);
+	hash_bytes(line.data, line.size, &h);
+	for (unsigned of = 0, n = 0; rc == 0 && (at = lives_next(&k.view.lives, &of, &n));) {
+		const Trac__Event *in = at->input->event;
+		rc = line_counts(at) && in->kept.len == HASH_SIZE && in->id.len == e->id.len &&
+		     !memcmp(in->kept.data, h.b, HASH_SIZE) &&
+		     !memcmp(in->id.data, e->id.data, e->id.len);
+	}
+	query_clear(&k);
+	return rc;
+}
+
+/* Returns whether the line holds, or -1. */
+static int audit_line(struct context *c, const char *hex, json_t *all, struct fault *f)
+{
+	const size_t size = strlen(hex) / 2;
+	uint8_t *bytes = malloc(size + 1);
+	Trac__Event *e = bytes && hex_read(bytes, size, hex) == 0 ?
+		event_of(&(ProtobufCBinaryData){ size, bytes }) : NULL;
+	const int rc = e && event_device(e) ? audit_holds(c, (struct span){ bytes, size }, e, f) :
+		fault_set(f, FAULT_INPUT, "this is no line of trac household --audit: ask for the file again");
+	if (rc >= 0 && c->json) {
+		json_t *one = event_json(e);
+		json_object_set_new(one, "device", json_text(event_device(e)));
+		json_object_set_new(one, "holds", json_boolean(rc));
+		json_array_append_new(all, one);
+	} else if (rc >= 0) {
+		fprintf(c->out, rc ? _("%s: as its workshop said when it recorded it\n")
+			: _("%s: NOT what a log vouches for: changed, or taken back since\n"),
+			safe(event_device(e)));
+		event_print(c, NULL, e);
+	}
+	unpack_free(e);
+	free(bytes);
+	return rc;
+}
+
+static int audit_check(struct context *c, const char *path, struct fault *f)
+{
+	json_t *all = json_array();
+	unsigned count = 0, wrong = 0;
+	struct buffer b;
+	char *rest = NULL, *line;
+	buffer_init(&b, 2 * AUDIT_BYTES_MAX);
+	int rc = file_read(path, &b, f);
+	/* mail may have changed the ends of lines */
+	line = rc < 0 ? NULL : strtok_r((char *)text_end(&b), "\r\n", &rest);
+	if (rc == 0 && (!line || strncmp(line, AUDIT_HEAD, strlen(AUDIT_HEAD) - 1)))
+		rc = fault_set(f, FAULT_INPUT, "%s is no file of trac household --audit", path);
+	while (rc >= 0 && (line = strtok_r(NULL, "\r\n", &rest))) {
+		rc = audit_line(c, line, all, f);
+		wrong += rc == 0;
+		if (rc < 0)
+			fault_prefix(f, "line %u", count + 2);
+		count++;
+	}
+	buffer_clear(&b);
+	if (rc >= 0 && c->json)
+		rc = json_print(c->out, json_pack("{s:O}", "events", all), f);
+	json_decref(all);
+	if (rc >= 0 && (wrong || !count))
+		return fault_set(f, FAULT_UNPROVED, "%u of %u lines hold: ask the workshop about the others",
+				 count - wrong, count);
+	return rc < 0 ? -1 : 0;
 }
 
 /* --- correcting --- */
@@ -68,7 +226,7 @@ static Trac__Event *last_given(const Trac__RecipientsReply *r, struct fault *f)
 {
 	Trac__Event *last = NULL;
 	for (size_t i = 0; i < r->n_event; i++) {
-		Trac__Event *e = event_open((struct span){ r->event[i].data, r->event[i].len }, f);
+		Trac__Event *e = event_of(&r->event[i]);
 		const bool given = e && e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE;
 		if (given && (!last || e->time_ms > last->time_ms)) {
 			unpack_free(last);
@@ -89,10 +247,7 @@ static int change_fields(const Trac__Event *e, const struct arguments *a, struct
 	const struct kind *k = NULL;
 	struct fields typed = { 0 };
 	event_body(e, &k);
-	json_t *body = body_json(e);
-	char *text = json_dumps(body, 0);
-	int rc = text ? fields_from_json(l, text, strlen(text), f) :
-		fault_set(f, FAULT_IO, "no memory");
+	int rc = body_fields(e, l, f);
 	if (rc == 0)
 		rc = fields_add_words(&typed, k, a->operand + 1, a->count - 1, f);
 	if (rc == 0)
@@ -103,8 +258,6 @@ static int change_fields(const Trac__Event *e, const struct arguments *a, struct
 			rc = fields_add(l, typed.at[i].name, typed.at[i].value, f);
 	}
 	fields_clear(&typed);
-	free(text);
-	json_decref(body);
 	/* only the body is taken from the event that they make */
 	return rc < 0 || fields_set(l, "kind", k->name, f) < 0 ||
 		fields_set(l, "serial", "SAME0DEVICE", f) < 0 ? -1 : 0;
@@ -128,6 +281,7 @@ static int change(struct context *c, Trac__Event *e, const struct arguments *a, 
 	if (made) {
 		Trac__MadeAvailable *const was = e->made_available;
 		e->made_available = made->made_available;
+		e->has_salt = false;
 		pack(e, out);
 		e->made_available = was;
 	}
@@ -139,69 +293,60 @@ static int change(struct context *c, Trac__Event *e, const struct arguments *a, 
 	return rc;
 }
 
-static Trac__Reply *ask(struct context *c, Trac__RecipientsRequest *body, struct fault *f)
+static int correct(struct context *c, const struct arguments *a, struct fault *f)
 {
-	Trac__Request request = TRAC__REQUEST__INIT;
-	request.body_case = TRAC__REQUEST__BODY_RECIPIENTS;
-	request.recipients = body;
-	return client_ask_once(c->home, &request, TRAC__REPLY__BODY_RECIPIENTS, f);
-}
-
-/* Returns the answer with the event as it is now. */
-static Trac__Reply *correct(struct context *c, const Trac__RecipientsReply *r,
-			    const struct arguments *a, struct fault *f)
-{
-	Trac__RecipientsRequest body = TRAC__RECIPIENTS_REQUEST__INIT;
-	Trac__Reply *done = NULL;
+	Trac__RecipientsRequest q = TRAC__RECIPIENTS_REQUEST__INIT;
+	Trac__Reply *was = ask_device(c, a->operand[0], false, f), *done = NULL;
+	Trac__Event *e = was ? last_given(was->recipients, f) : NULL;
 	struct buffer b;
-	Trac__Event *e = last_given(r, f);
 	buffer_init(&b, ENTRY_SIZE_MAX + 1024);
 	if (e && change(c, e, a, &b, f) == 0) {
-		body.has_changed = true;
-		body.changed = (ProtobufCBinaryData){ b.used, b.data };
-		done = ask(c, &body, f);
+		q.has_changed = true;
+		q.changed = (ProtobufCBinaryData){ b.used, b.data };
+		done = client_recipients(c->home, &q, f);
 	}
+	const int rc = done ? 0 : -1;
 	buffer_clear(&b);
+	unpack_free(done);
 	unpack_free(e);
-	return done;
+	unpack_free(was);
+	return rc;
 }
 
 static int run(struct context *c, const struct arguments *a, struct fault *f)
 {
-	Trac__RecipientsRequest body = TRAC__RECIPIENTS_REQUEST__INIT;
-	body.device = a->operand[0];
-	body.has_forget = body.forget = given(a, "forget") != NULL;
-	if (body.forget && a->count > 1)
+	const bool forget = given(a, "forget"), audit = given(a, "audit"), check = given(a, "check");
+	if (forget + audit + check > 1 || check == (a->count > 0))
+		return fault_set(f, FAULT_USAGE, "name a device, with --forget, --audit or neither; or give "
+				 "--check FILE alone");
+	if (audit || check)
+		return audit ? audit_write(c, a, f) : audit_check(c, given(a, "check"), f);
+	if (forget && a->count > 1)
 		return fault_set(f, FAULT_USAGE, "--forget takes no fields");
-	Trac__Reply *r = ask(c, &body, f);
-	if (r && r->recipients->n_event == 0) {
-		fault_set(f, FAULT_ABSENT, "this workshop keeps nothing of who got \"%s\": what was recorded "
-			  "before it began to is in the log, see trac show", a->operand[0]);
-		unpack_free(r);
+	if (a->count > 1 && correct(c, a, f) < 0)
 		return -1;
-	}
-	if (r && a->count > 1) {
-		Trac__Reply *const was = r;
-		r = correct(c, was->recipients, a, f);
-		unpack_free(was);
-	}
-	const int rc = r ? print(c, r->recipients, body.forget, f) : -1;
+	Trac__Reply *r = ask_device(c, a->operand[0], forget, f);
+	const int rc = r ? print(c, r->recipients, forget, f) : -1;
 	unpack_free(r);
 	return rc;
 }
 
 static const struct option_row option[] = {
 	{ "forget", 0, NULL, false, N_("forget it for good; sums that hubs have stay") },
+	{ "audit", 0, "FILE", false, N_("write it for an auditor, of each IDENT that is named, without names") },
+	{ "check", 0, "FILE", false, N_("at any node: whether such a file says what was said on the day") },
 	{ NULL, 0, NULL, false, NULL },
 };
 
 const struct verb verb_household = {
-	.name = "household", .operands = "IDENT [FIELD=VALUE...]",
+	.name = "household", .operands = "[IDENT [FIELD=VALUE...]]",
 	.summary = N_("what this workshop keeps of who got a device"),
-	.manual = N_("For whom a device was, where, and who sent them stays here: no other member reads\n"
-		     "it. This answers a person who asks. A FIELD corrects what was said, one without a\n"
-		     "VALUE goes; sums that hubs have follow on the next 3rd. Price and warranty are in the\n"
-		     "log: correct the event."),
-	.json = "{\"events\": [{\"id\": hex, \"time\", \"kind\", \"body\": {fields}}], \"forgotten\": bool}",
-	.option = option, .least = 1, .most = OPERANDS_ANY, .run = run,
+	.manual = N_("The name, for whom a device was, where, and who sent them stay here: no other member\n"
+		     "reads it. This answers a person who asks. A FIELD corrects what was said, one without\n"
+		     "a VALUE goes; sums that hubs have follow on the next 3rd. What the log has is corrected\n"
+		     "there. An auditor picks devices from trac indicators explain I03: the log has a hash\n"
+		     "of each line, so that none can be changed unseen."),
+	.json = "{\"events\": [{\"id\": hex, \"time\", \"kind\", \"body\": {fields}, \"others_read\": {fields}}],\n"
+		" \"forgotten\": bool}; --audit: {\"file\"}; --check: events with \"device\", \"holds\": bool",
+	.option = option, .most = OPERANDS_ANY, .run = run,
 };

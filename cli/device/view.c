@@ -9,6 +9,7 @@
 #include "proto/bundle/bundle_said.h"
 #include "proto/event/event.h"
 #include "proto/event/keys.h"
+#include "proto/event/recipient.h"
 #include "proto/members/policy.h"
 #include "proto/wire/unpack.h"
 
@@ -139,8 +140,7 @@ int view_complete(struct view *v, const ProtobufCBinaryData *whole, size_t count
 					     memcmp(v->event[k]->id.data, e->id.data, e->id.len)))
 			k++;
 		if (e && k < v->count) {
-			e->has_erases = v->event[k]->has_erases;
-			e->erases = v->event[k]->erases;
+			recipient_complete(e, v->event[k]);
 			unpack_free(v->event[k]);
 			v->input[k].event = v->event[k] = e;
 		} else {

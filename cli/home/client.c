@@ -355,3 +355,11 @@ int client_lookup_list(struct client *c, char *const *device, unsigned count,
 	lookup.n_device = count;
 	return lookup_ask(c, &lookup, out, reach, f);
 }
+
+Trac__Reply *client_recipients(const char *home, Trac__RecipientsRequest *q, struct fault *f)
+{
+	Trac__Request request = TRAC__REQUEST__INIT;
+	request.body_case = TRAC__REQUEST__BODY_RECIPIENTS;
+	request.recipients = q;
+	return client_ask_once(home, &request, TRAC__REPLY__BODY_RECIPIENTS, f);
+}

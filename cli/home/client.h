@@ -86,4 +86,7 @@ int client_lookup(struct client *c, const char *query, Trac__LookupScope scope,
 int client_lookup_list(struct client *c, char *const *device, unsigned count,
 		       struct buffer *out, struct reach *reach, struct fault *f);
 
+/* Asks once what this workshop keeps of who got devices. */
+Trac__Reply *client_recipients(const char *home, Trac__RecipientsRequest *q, struct fault *f);
+
 #endif

@@ -47,6 +47,8 @@ void typed_say_new(const char *home, unsigned before, FILE *out)
 	const unsigned count = t ? t->count : 0;
 	for (unsigned i = before; i < count && i < before + TOLD_MAX; i++) {
 		const char *text = t->at[i].text;
+		if (*text == TEXTS_REDIRECT)
+			continue;
 		if (alias_is(t->at[i].key))
 			wrap_format(out, _("\"%s\" stays here: others see %s\n"), safe(text), t->at[i].key);
 		else
@@ -129,6 +131,35 @@ int typed_pick_text(const struct texts *from, const char *text, struct texts **t
 			return -1;
 	}
 	return 0;
+}
+
+/* The code of a lot by any name that it has had; NULL: it has none. */
+static const char *code_of_lot(const struct texts *t, const char *lot)
+{
+	for (unsigned i = t ? t->count : 0; i-- > 0;) {
+		if (alias_is(t->at[i].key) && fold_is_same(t->at[i].text, lot))
+			return t->at[i].key;
+	}
+	return NULL;
+}
+
+const char *typed_lot(const char *home, const char *lot, char room[TEXT_MAX + 1])
+{
+	struct texts *t = lot ? typed_open(home) : NULL;
+	const char *code = !t ? NULL : alias_is(lot) ? lot : code_of_lot(t, lot);
+	const struct text_row *now = code ? texts_find(t, code, NULL) : NULL;
+	if (now && !fold_is_same(now->text, lot)) {
+		snprintf(room, TEXT_MAX + 1, "%s", now->text);
+		lot = room;
+	}
+	typed_close(t);
+	return lot;
+}
+
+void typed_say_lot(const struct texts *t, const char *lot, char out[TYPED_LOT_SIZE])
+{
+	const char *code = code_of_lot(t, lot);
+	snprintf(out, TYPED_LOT_SIZE, code ? _("%s (other workshops know it as %s)") : "%s", lot, code);
 }
 
 void typed_write(const struct texts *t, const char *word, struct buffer *out)

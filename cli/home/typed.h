@@ -26,6 +26,12 @@ void typed_say_new(const char *home, unsigned before, FILE *out);
 Trac__Event *typed_event(const struct texts *t, Trac__Event *e);
 Trac__Reply *typed_reply(const char *home, Trac__Reply *r);
 
+/* What a lot is called here now, by its code or an earlier name; else lot, which may be NULL. */
+const char *typed_lot(const char *home, const char *lot, char room[TEXT_MAX + 1]);
+/* Writes the name of a lot for a paper, with its code if it has one. */
+#define TYPED_LOT_SIZE (TEXT_MAX + 100)
+void typed_say_lot(const struct texts *t, const char *lot, char out[TYPED_LOT_SIZE]);
+
 /* --- for others: of the texts of a workshop those that somebody gave himself --- */
 
 /* Adds what is behind the codes of an entry, of which e was read. -1: no memory. */

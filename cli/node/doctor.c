@@ -282,12 +282,12 @@ static void judge_old(const struct doctor_facts *d, const struct doctor_old *old
 		return;
 	number_text(old->before, d->french, n);
 	if (d->has_unit && old->dated) {
-		judge_say(l, FAULT_NONE, _("a name was erased, and older backups may have it until they go within "
-					   "30 days: %s, in %s; now: %sbackup %s --keep %u"), n,
+		judge_say(l, FAULT_NONE, _("personal data were erased, and older backups may have them "
+					   "until they go within 30 days: %s, in %s; now: %sbackup %s --keep %u"), n,
 			  safe(old->folder), d->trac, safe(old->folder), old->since + 1);
 		return;
 	}
-	judge_say(l, FAULT_ABSENT, _("a name was erased, and older backups may have it: %s, in %s"), n,
+	judge_say(l, FAULT_ABSENT, _("personal data were erased, and older backups may have them: %s, in %s"), n,
 		  safe(old->folder));
 	if (old->dated)
 		judge_advise(l, _("%sbackup %s --keep %u makes a new one, then removes them"), d->trac,

@@ -197,12 +197,9 @@ static int look_file(struct erase_files *e, const char *file, bool cut, struct f
 static int look_recipients(struct erase_files *e, bool cut, struct fault *f)
 {
 	Trac__RecipientsRequest body = TRAC__RECIPIENTS_REQUEST__INIT;
-	Trac__Request request = TRAC__REQUEST__INIT;
 	body.name = (char *)e->name;
 	body.has_forget = body.forget = cut;
-	request.body_case = TRAC__REQUEST__BODY_RECIPIENTS;
-	request.recipients = &body;
-	Trac__Reply *r = client_ask_once(e->home, &request, TRAC__REPLY__BODY_RECIPIENTS, f);
+	Trac__Reply *r = client_recipients(e->home, &body, f);
 	e->places += r ? (unsigned)r->recipients->n_event : 0;
 	const int rc = r ? 0 : -1;
 	unpack_free(r);

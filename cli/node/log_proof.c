@@ -54,7 +54,7 @@ static int prove(struct held *h, const struct held_log *l, uint64_t index, struc
 		write_bytes(entry, bytes.data, bytes.size);
 	txn_abort(t);
 	if (copy != index)
-		return fault_set(f, FAULT_ABSENT, "entry %llu of %s was emptied, because it held a name: "
+		return fault_set(f, FAULT_ABSENT, "entry %llu of %s was emptied, because it held personal data: "
 				 "entry %llu says the same without", (unsigned long long)index,
 				 l->head.origin, (unsigned long long)copy);
 	tlog_proof_write(&p, proof);

@@ -1,4 +1,6 @@
 /* trac members (trac member list): lists the members of the network. */
+#include <string.h>
+
 #include "cli/home/client.h"
 #include "cli/node/member_admit.h"
 #include "cli/output/json.h"
@@ -37,6 +39,7 @@ static void member_say(struct rows *r, const Trac__MemberRow *row)
 		row_day(r, "heard", _("HEARD"), row->heard_ms, ZONE_HERE);
 	else
 		row_name(r, NULL, _("HEARD"), _("never"));
+	row_json(r, "older", json_boolean(row->older));
 	row_name(r, "by", NULL, row->by);
 	row_name(r, "region", NULL, row->region);
 	row_json(r, "sign_key", json_hex((struct span){ m->sign_key.data, m->sign_key.len }));
@@ -47,7 +50,11 @@ static void member_say(struct rows *r, const Trac__MemberRow *row)
 		snprintf(text, sizeof text, _("member, by %s"), safe(row->by));
 	else if (row->region)
 		snprintf(text, sizeof text, _("member, region %s"), safe(row->region));
-	row_text(r, NULL, _("STATE"), row->revoked || row->by || row->region ? text : _("member"));
+	else
+		snprintf(text, sizeof text, "%s", _("member"));
+	if (row->older && !row->revoked)
+		snprintf(text + strlen(text), sizeof text - strlen(text), "%s", _(", older version"));
+	row_text(r, NULL, _("STATE"), text);
 }
 
 /* Calls each() with who asked by a stick to be admitted. */
@@ -118,7 +125,7 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	"{\"members\": [{\"name\", \"role\", \"title\", \"structure\", \"commune\",\n" \
 	" \"address\": [string], \"revoked\": bool, \"revoked_from\": N or null,\n" \
 	" \"head\": N, \"held\": N, \"admitted\": time, \"heard\": time or null,\n" \
-	" \"by\": NAME or null, \"region\": CODE or null,\n" \
+	" \"by\": NAME or null, \"region\": CODE or null, \"older\": bool,\n" \
 	" \"sign_key\": hex, \"link_key\": hex}],\n" \
 	" \"requests\": [{\"name\", \"title\", \"commune\", \"sign_vkey\"}]}"
 
@@ -132,7 +139,8 @@ const struct verb verb_members = {
 	.name = "members", .operands = "",
 	.summary = N_("list the members of the network"),
 	.manual = N_("HEARD: when it was last linked with this node, or recorded what is held here.\n"
-		     "STATE: also the hub that had it admitted, and the region where a hub does that.\n"
+		     "STATE: also the hub that had it admitted, and the region where a hub does that;\n"
+		     "older version: its last event held here is of one that knows no sums of households.\n"
 		     "With --detail, SIGNED: size of the largest signed head seen. HELD: entries here."),
 	.json = MEMBERS_JSON, .option = option, .paged = true, .run = run,
 };

@@ -77,11 +77,8 @@ static int ask_events(struct person *p, struct client *client, const char *said,
 static int find_recipients(struct person *p, const char *said, struct fault *f)
 {
 	Trac__RecipientsRequest q = TRAC__RECIPIENTS_REQUEST__INIT;
-	Trac__Request request = TRAC__REQUEST__INIT;
 	q.name = (char *)said;
-	request.body_case = TRAC__REQUEST__BODY_RECIPIENTS;
-	request.recipients = &q;
-	Trac__Reply *r = client_ask_once(p->c->home, &request, TRAC__REPLY__BODY_RECIPIENTS, f);
+	Trac__Reply *r = client_recipients(p->c->home, &q, f);
 	for (size_t i = 0; r && i < r->recipients->n_event; i++)
 		add_event(p->given, &r->recipients->event[i], said);
 	const int rc = r ? 0 : -1;
@@ -170,6 +167,8 @@ static void print_part(const struct person *p, const char *title, const json_t *
 					write_format(&line, "  %s", safe(json_string_value(text)));
 			} else if (json_is_integer(value)) {
 				write_format(&line, "  %d", (int)json_integer_value(value));
+			} else if (json_is_string(value) && !strcmp(key, "date")) {
+				write_format(&line, "  %.10s", json_string_value(value));
 			} else if (json_is_string(value)) {
 				write_format(&line, "  %s", k && p->c->french ? k->label_fr
 					     : safe(json_string_value(value)));
@@ -214,8 +213,8 @@ static void print_answer(const struct person *p, const struct erase_files *e,
 	json_array_foreach(a->also, i, one)
 		fprintf(p->c->out, i ? "  %s\n" : _("\nOther members say this name, too. Ask them:\n  %s\n"),
 			safe(json_string_value(one)));
-	wrap_format(p->c->out, "\n%s\n", _("Not searched: backups, and papers. Who got a device is found by the "
-					    "code on the paper of that person: trac beneficiary CODE."));
+	wrap_format(p->c->out, "\n%s\n", _("Not searched: backups, and papers. Who got a device without a name is "
+					    "found by its serial: trac household SERIAL."));
 }
 
 static int find_all(struct person *p, struct erase_files *e, struct erase_also *a, struct fault *f)

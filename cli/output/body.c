@@ -1,8 +1,10 @@
 /* Rendering of event bodies from their protobuf descriptors, so that no field is listed here. */
 #include "cli/output/body.h"
 
+#include <stdlib.h>
 #include <string.h>
 
+#include "cli/output/fields.h"
 #include "cli/output/json.h"
 #include "cli/output/lang.h"
 #include "cli/output/text.h"
@@ -131,12 +133,25 @@ static void field_words(const ProtobufCMessage *m, const ProtobufCFieldDescripto
 		write_format(out, _(" and %zu more"), count - SHOWN_MAX);
 }
 
+int body_fields(const Trac__Event *e, struct fields *to, struct fault *f)
+{
+	json_t *body = body_json(e);
+	char *text = json_dumps(body, 0);
+	const int rc = text ? fields_from_json(to, text, strlen(text), f) :
+		fault_set(f, FAULT_IO, "no memory");
+	free(text);
+	json_decref(body);
+	return rc;
+}
+
 const char *kindless_words(const Trac__Event *e)
 {
 	if (e->n_gap > 0)
-		return _("a hub confirms that names are erased from events of this log");
+		return _("a hub confirms that personal data are erased from events of this log");
 	if (e->n_cleared > 0)
-		return _("names that were erased are in no file of this member any more");
+		return _("personal data that were erased are in no file of this member any more");
+	if (e->hand_overs && e->hand_overs->all_read)
+		return _("all hubs read the sums of hand-overs");
 	if (e->hand_overs)
 		return _("sums of a month's hand-overs, which hubs can read");
 	return _("a kind of event that this version does not know");
@@ -160,7 +175,9 @@ void body_words(const Trac__Event *e, bool french, struct buffer *out)
 		first = false;
 		field_words(m, d, french, out);
 	}
-	if (e->has_erases)
+	if (e->has_moved)
+		write_format(out, "%s", _("; who got it was taken out of the log, and stays at its workshop"));
+	else if (e->has_erases)
 		write_format(out, "%s", _("; a name was erased from it"));
 	if (!e->n_attachment)
 		return;

@@ -14,6 +14,9 @@ const char *kindless_words(const Trac__Event *e);
 /* The fields as an object, named as in the JSON lines that trac record reads. NULL: unknown
  * kind. */
 json_t *body_json(const Trac__Event *e);
+/* Adds the same to fields, as they would be typed. */
+struct fields;
+int body_fields(const Trac__Event *e, struct fields *to, struct fault *f);
 /* The attachments of the event as an array. */
 json_t *attachments_json(const Trac__Event *e);
 

@@ -4,6 +4,7 @@
 #include <unistd.h>
 
 #include "cli/home/home.h"
+#include "cli/home/typed.h"
 #include "cli/output/clock.h"
 #include "cli/output/files.h"
 #include "cli/output/json.h"
@@ -127,8 +128,13 @@ static int draw(struct delivery *d, struct buffer *out, struct fault *f)
 	pdf_text(pdf, _("From: %s"), by.title);
 	pdf_text(pdf, _("To: %s"), *d->to ? d->to : "........................................");
 	pdf_text(pdf, _("Date: %s"), date_text(now, clock_zone(now), d->c->french, date));
-	if (d->choice.choice.lot)
-		pdf_text(pdf, _("Lot: %s"), d->choice.choice.lot);
+	if (d->choice.choice.lot) {
+		struct texts *typed = typed_open(d->c->home);
+		char lot[TYPED_LOT_SIZE];
+		typed_say_lot(typed, d->choice.choice.lot, lot);
+		pdf_text(pdf, _("Lot: %s"), lot);
+		typed_close(typed);
+	}
 	pdf_text(pdf, _("Devices: %s"), number_text(d->all.count, d->c->french, count));
 	proof_put_reach(pdf, &by);
 	pdf_space(pdf);
@@ -150,7 +156,7 @@ static int choose(struct delivery *d, const struct arguments *a, struct fault *f
 {
 	struct donor_choice *c = &d->choice.choice;
 	const char *list = given(a, "devices"), *months = given(a, "warranty"), *act = given(a, "act");
-	c->lot = given(a, "lot");
+	c->lot = typed_lot(d->c->home, given(a, "lot"), d->choice.lot);
 	if (!c->lot && !list && !act && a->count == 0)
 		return fault_set(f, FAULT_USAGE, "say which devices: trac delivery SERIAL..., --lot LOT "
 				 "or --devices FILE");

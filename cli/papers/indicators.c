@@ -11,9 +11,11 @@
 #include "cli/output/said.h"
 #include "cli/output/table.h"
 #include "cli/output/text.h"
+#include "cli/output/wrap.h"
 #include "cli/papers/publish.h"
 #include "proto/event/event.h"
 #include "proto/event/value.h"
+#include "proto/figure/stated.h"
 #include "proto/wire/unpack.h"
 
 /* Rows derived from --budget and --target. */
@@ -22,10 +24,16 @@
  * and the balance when the costs are known. */
 #define ADVANCE_PERCENT 40
 
+/* Devices that were given, of whose households the node that counts knows nothing. */
+#define UNSAID "I03xp"
+/* More than there are figures. */
+#define NAMED_MAX 120
+
 struct indicators {
 	const Trac__IndicatorReply *reply;
 	uint64_t logs, entries, missing;   /* sums over the logs that were counted */
 	const struct asked_room *asked;
+	uint64_t unsaid;                   /* UNSAID, of all groups */
 	unsigned count;
 	struct shown *shown;               /* borrowed */
 };
@@ -175,6 +183,10 @@ static void print_horizon(struct context *c, const struct indicators *a)
 	if (a->missing)
 		fprintf(c->out, _("not counted, known but not held here: %s\n"),
 			number_text(a->missing, c->french, n[2]));
+	if (a->unsaid)
+		wrap_format(c->out, _("given, not said to whom, and so in no figure of households: %s\n"
+				      "  (what a workshop keeps of that, hubs alone learn, on the 3rd of the next "
+				      "month)\n"), number_text(a->unsaid, c->french, n[2]));
 	fprintf(c->out, _("workshops that have recorded something: %u of %u\n"),
 		(unsigned)r->reporting, (unsigned)r->known);
 }
@@ -302,7 +314,8 @@ static int indicators_json(struct context *c, const struct indicators *a, struct
 			(json_int_t)r->horizon[i]->size, "held", (json_int_t)r->horizon[i]->held));
 	}
 	return json_print(c->out, json_pack(
-		"{s:o, s:o, s:I, s:I, s:i, s:i, s:o}", "figures", list, "computed",
+		"{s:o, s:I, s:o, s:I, s:I, s:i, s:i, s:o}", "figures", list, "not_said_to_whom",
+		(json_int_t)a->unsaid, "computed",
 		json_time(r->computed_ms, 0), "entries", (json_int_t)a->entries, "missing",
 		(json_int_t)a->missing, "reporting", (int)r->reporting, "known", (int)r->known,
 		"horizon", horizon), f);
@@ -346,6 +359,19 @@ static int indicators_csv(struct context *c, const struct indicators *a)
 	return 0;
 }
 
+/* Whether figures of households are named without that which says what they lack. */
+static bool lacks_unsaid(const struct arguments *a)
+{
+	bool lacks = false;
+	for (int i = 0; i < a->count; i++) {
+		const struct figure *g = figure_find(a->operand[i]);
+		if (g == figure_find(UNSAID))
+			return false;
+		lacks = lacks || (g && stated_only(g));
+	}
+	return lacks;
+}
+
 static int indicators_print(struct context *c, const struct arguments *given_arguments,
 			    const struct asked_room *asked, const Trac__IndicatorReply *r,
 			    const struct goals *goals, struct fault *f)
@@ -355,8 +381,12 @@ static int indicators_print(struct context *c, const struct arguments *given_arg
 	if (!a.shown)
 		return fault_set(f, FAULT_IO, "no memory");
 	sum_horizon(&a);
-	for (size_t i = 0; i < r->n_figure; i++)
-		a.shown[a.count++] = shown_figure(r->figure[i]);
+	for (size_t i = 0; i < r->n_figure; i++) {
+		const bool is_unsaid = r->figure[i]->id && !strcmp(r->figure[i]->id, UNSAID);
+		a.unsaid += is_unsaid ? r->figure[i]->numerator : 0;
+		if (!is_unsaid || !lacks_unsaid(given_arguments))
+			a.shown[a.count++] = shown_figure(r->figure[i]);
+	}
 	if (goals->has_budget)
 		add_budget(&a, goals->budget);
 	if (goals->target)
@@ -489,6 +519,11 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 		return -1;
 	if (given(a, "publish"))
 		return publish(c, a, f);
+	char *named[NAMED_MAX + 1];
+	if (lacks_unsaid(a) && q.n_figure <= NAMED_MAX) {
+		q.figure = memcpy(named, q.figure, q.n_figure * sizeof *named);
+		named[q.n_figure++] = (char *)UNSAID;
+	}
 	buffer_init(&horizon, HORIZON_BYTES_MAX);
 	Trac__Reply *r = NULL;
 	int rc = horizon_ask(c, a, false, &q, &horizon, f);
@@ -541,6 +576,7 @@ const struct verb verb_indicators = {
 		"   \"groups\": {\"month\": string or null, ...} with --by, \"unit\",\n"
 		"   \"value\": string or null, \"numerator\": N, \"denominator\": N or null,\n"
 		"   \"percent\": string where it is one}], \"computed\": time, \"entries\": N, \"missing\": N,\n"
+		" \"not_said_to_whom\": N devices that figures of households lack,\n"
 		" \"reporting\": N, \"known\": N, \"horizon\": [{\"log\", \"known\": N, \"held\": N}]}",
 	.option = option, .paged = true, .run = run,
 	.explain = indicators_help,

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "cli/files/list.h"
+#include "cli/home/typed.h"
 #include "cli/output/clock.h"
 #include "cli/output/text.h"
 #include "cli/scan/acts.h"
@@ -218,7 +219,8 @@ int proof_choice_read(struct proof_choice *p, const struct arguments *a, const c
 	struct donor_choice *c = &p->choice;
 	struct civil now;
 	uint64_t year;
-	*p = (struct proof_choice){ .choice = { .donor = given(a, "donor"), .lot = given(a, "lot") } };
+	*p = (struct proof_choice){ .choice = { .donor = given(a, "donor") } };
+	p->choice.lot = typed_lot(home, given(a, "lot"), p->lot);
 	civil_from_ms(now_ms, clock_zone(now_ms), &now);
 	year = (uint64_t)now.year;
 	if (check_options(a, f) < 0

@@ -9,6 +9,7 @@
 struct proof_choice {
 	struct donor_choice choice;
 	char donor[TEXT_MAX + 1];        /* as it is kept: a SIRET is typed with spaces */
+	char lot[TEXT_MAX + 1];          /* as it is called now, if it was asked for by its code */
 	const char *name;                /* of the donor: as typed, or as lists gave it; or NULL */
 	char known[DONOR_NAME_SIZE];     /* the latter */
 	char label[TEXT_MAX + 1];        /* stands for the donor when none is given */

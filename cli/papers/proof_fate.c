@@ -114,7 +114,7 @@ void proof_fate(const struct donor_year *p, const struct donor_device *d, bool f
 	}
 	const Trac__MadeAvailable *b = e->made_available;
 	const char *mode = word_label(&trac__mode__descriptor, (int)b->mode, fr);
-	write_format(out, "%s, %s %u", mode ? mode : "?", month_name(month), year);
+	write_format(out, "%s, %s %u", mode ? mode : _("made available"), month_name(month), year);
 	if (b->recipient_type == TRAC__RECIPIENT_TYPE__INTERMEDIARY)
 		write_format(out, "%s", _(", to an association or body that passes it on"));
 	if (b->department)

@@ -2,6 +2,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/home/typed.h"
 #include "cli/output/lang.h"
 #include "cli/output/qr.h"
 #include "cli/papers/proof_choice.h"
@@ -157,10 +158,13 @@ static void put_who(struct pdf *pdf, const struct donor_year *p, const struct pr
 		pdf_text(pdf, _("Donor: %s"), proof_subject(p, by, subject));
 	else if (p->only_donor)
 		pdf_text(pdf, _("Donor: %s"), p->only_donor);
-	if (by->choice.lot)
-		pdf_text(pdf, _("Lot: %s"), by->choice.lot);
-	else if (!by->choice.device_count)
+	if (by->choice.lot) {
+		char lot[TYPED_LOT_SIZE];
+		typed_say_lot(by->typed, by->choice.lot, lot);
+		pdf_text(pdf, _("Lot: %s"), lot);
+	} else if (!by->choice.device_count) {
 		pdf_text(pdf, _("Year: %u"), p->year);
+	}
 	if (count)
 		pdf_text(pdf, _("Refurbished by: %s"), proof_text(&all));
 	pdf_text(pdf, _("Made on %s by %s"), date_text(by->made_ms, 0, by->french, date),

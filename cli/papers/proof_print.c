@@ -6,6 +6,7 @@
 #include "cli/output/text.h"
 #include "cli/papers/proof_work.h"
 #include "cli/scan/scan_keep.h"
+#include "proto/event/recipient.h"
 
 static json_t *lacking_json(const struct donor_year *p)
 {
@@ -105,6 +106,19 @@ static void print_glpi(const struct proof_work *w)
 			w->glpi_left), w->glpi_left);
 }
 
+/* A signed event cannot be handed out in part. */
+static void say_households(const struct context *c, const struct view *v)
+{
+	unsigned count = 0;
+	for (unsigned i = 0; i < v->count; i++)
+		count += recipient_is_shown(v->event[i]);
+	if (count)
+		fprintf(c->out, dngettext("trac",
+			"  %u event in the bundle still says for whom a device was, without a name\n",
+			"  %u events in the bundle still say for whom devices were, without names\n",
+			count), count);
+}
+
 int proof_print(const struct proof_work *w, struct fault *f)
 {
 	struct context *c = w->c;
@@ -151,6 +165,7 @@ int proof_print(const struct proof_work *w, struct fault *f)
 			"  the report of %u erasure stays here: it is another workshop's, or may name people\n",
 			"  the reports of %u erasures stay here: they are another workshop's, or may name people\n",
 			w->reports_left), w->reports_left);
+	say_households(c, &w->query.view);
 	fprintf(c->out, _("the donor verifies both with: trac verify %s --authority %s\n"),
 		w->pdf_path, home_vkey(c->home, vkey));
 	if (!w->frame.name)

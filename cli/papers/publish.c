@@ -238,9 +238,9 @@ static int file_differs(const struct folder *w, const struct published_file *was
 			return fault_set(f, FAULT_UNPROVED, "the figures are the same, but %s is not, byte for "
 					 "byte: another version of libxlsxwriter made it", was->name);
 		return fault_set(f, FAULT_UNPROVED, "%s is not what was published, though it was counted "
-				 "from the same entries: another version of trac made it, or another "
-				 "hub, which counted households on another day. Compare the figures: "
-				 "leave out --publish; nothing was written", was->name);
+				 "from the same logs: entries were emptied since, another version of trac "
+				 "made it, or another hub, which counted households on another day. Compare "
+				 "the figures: leave out --publish; nothing was written", was->name);
 	}
 	return fault_set(f, FAULT_UNPROVED, "%s was published, and this version of trac writes no such "
 			 "file", was->name);

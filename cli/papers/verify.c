@@ -406,7 +406,7 @@ unsigned verify_say_erased(const struct context *c, const struct opened_bundle *
 	if (count > 0 && !c->json) {
 		const int64_t ms = r->gaps->last_ms;
 
-		snprintf(text, sizeof text, _("it has the name of a person, which was erased on %s: make it "
+		snprintf(text, sizeof text, _("it has personal data, which were erased on %s: make it "
 					      "anew, or ask for a new one, and delete this file"),
 			 date_text(ms, clock_zone(ms), c->french, day));
 		said_print(c->out, _("To do:       "), text);
@@ -597,6 +597,6 @@ const struct verb verb_verify = {
 		     "With --vkey FILE is a C2SP signed note, a checkpoint with its cosignatures, a\n"
 		     "tlog-proof, or a folder of tlog-tiles, of any log of anyone: every key given must\n"
 		     "have signed. A folder is proved whole: every checkpoint, tile and entry."),
-	.json = VIEW_JSON "\n\"erased\": N events from which a name was erased since, as this node knows\n",
+	.json = VIEW_JSON "\n\"erased\": N events from which personal data were erased since, as this node knows\n",
 	.option = option, .least = 1, .most = 1, .paged = true, .run = run,
 };

@@ -20,10 +20,11 @@
 
 /* The figures that are asked for, and what is made of them. */
 enum number {
-	COLLECTED, MADE, ERASED, TESTED, GIVEN, LEFT, OUT_DATA, OUT_FAILED, TO_WHOM, NUMBERS
+	COLLECTED, MADE, ERASED, TESTED, GIVEN, LEFT, OUT_DATA, OUT_FAILED, TO_WHOM, IN_NEED,
+	NUMBERS
 };
 static const char *const asked_id[NUMBERS] = {
-	"I01", "I02", "I02e", "I02f", "I03t", "I03d", "I02xd", "I02xf", "I03xp",
+	"I01", "I02", "I02e", "I02f", "I03t", "I03d", "I02xd", "I02xf", "I03xp", "I03",
 };
 
 struct workshop {
@@ -213,6 +214,9 @@ static void lacks_write(const struct workshop *w, bool french, struct buffer *ou
 	lack(out, n[OUT_DATA] + n[OUT_FAILED], _("%s declared refurbished that do not count"), french);
 	lack(out, n[LEFT], _("%s given with data on a disk"), french);
 	lack(out, n[TO_WHOM], _("%s given, not said to whom"), french);
+	/* devices came back since it stated them, or it says what is not true */
+	lack(out, n[IN_NEED] + n[TO_WHOM] > n[GIVEN] ? n[IN_NEED] + n[TO_WHOM] - n[GIVEN] : 0,
+	     _("%s more households stated than devices given"), french);
 }
 
 /* The same as a text, which stays until the next call; "" if there is no memory. */

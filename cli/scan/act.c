@@ -606,7 +606,7 @@ static bool answers_for(const struct act *a, const struct talk *s, const struct 
 	if (public && !strcmp(public, "public_body"))
 		whole &= fields_set(out, "recipient_type", public, &ignored) == 0
 			 && fields_set(out, "public", "everyone", &ignored) == 0;
-	fields_drop(out, ACT_PERSON);          /* it stays here */
+	fields_drop(out, ACT_PERSON);          /* no question asks for it */
 	return whole;
 }
 
@@ -636,7 +636,8 @@ static int make_event(struct act *a, struct talk *s, const struct act_said *said
 	const size_t before = a->said.used;
 	is_good = is_good && !(a->count == 1
 				&& act_mixes(a->by.home, s, &answers, disk, tag, &a->said))
-		  && talk_form_take(s, &answers, &now, &a->said) && s->pending_count == 1;
+		  && talk_form_take(s, &answers, &now, &a->said) && s->pending_count == 1
+		  && act_name(s->pending, fields_value(said->answers, ACT_PERSON));
 	s->known.type = type;                  /* act_note() says what it was */
 	s->known.is_loose = is_loose;
 	if (is_good)                           /* "Noted:" is not true before all are recorded */
@@ -661,40 +662,57 @@ static bool is_same_of_all(const struct act *a, const char *field, const char *v
 static void write_answers(const struct act *a, const struct act_kind *k, struct buffer *out)
 {
 	const struct fields *l = a->device->pending;
-	const char *results = fields_value(l, "results"), *last = "";
-	struct talk_step step;
-	for (unsigned i = 0; talk_step_of(k->kind, i, &step); i++) {
-		const char *value = fields_value(l, step.field);
-		if (value && !talk_is_single(step.field) && strcmp(last, step.field) != 0
-		    && is_same_of_all(a, step.field, value))
-			write_format(out, "%s%s=%s", out->used ? "\t" : "", step.field, value);
-		last = step.field;
+	struct fields same = { 0 };
+	struct fault ignored;                  /* then less is told */
+	for (unsigned i = 0; i < l->count; i++) {
+		const struct field *one = &l->at[i];
+		if (!strcmp(one->name, "results") || is_same_of_all(a, one->name, one->value))
+			fields_add(&same, one->name, one->value, &ignored);
 	}
-	if (results)
-		write_format(out, "%sresults=%s", out->used ? "\t" : "", results);
+	act_write_answers(k->kind, &same, out);
+	fields_clear(&same);
+}
+
+bool act_name(struct fields *event, const char *person)
+{
+	const char *kind = fields_value(event, "kind");
+	struct fault ignored;
+	return !person || !*person || !kind || strcmp(kind, "made_available") != 0
+	       || fields_set(event, ACT_PERSON, person, &ignored) == 0;
+}
+
+/* Whether tracd keeps the event: it names who got the device, or that is a household. */
+static bool is_kept(const struct act_kind *k, const struct fields *event)
+{
+	const char *type = fields_value(event, "recipient_type");
+	return !strcmp(k->kind, "made_available")
+	       && (fields_value(event, ACT_PERSON) || (type && !strcmp(type, "final_user")));
 }
 
 void act_note(const struct act *a, const struct act_said *said, const struct batch *b)
 {
 	const char *name = fields_value(said->answers, ACT_PERSON), *code = NULL;
-	char entries[ACT_ENTRIES_MAX], id[2 * EVENT_ID_SIZE + 1];
+	const bool kept = is_kept(said->kind, a->device->pending);
+	char entries[ACT_ENTRIES_MAX], id[2 * EVENT_ID_SIZE + 1], event[2 * EVENT_ID_SIZE + 1];
 	struct buffer answers, what;
 	struct people book;
 	struct fault ignored;                  /* it is recorded: the log can tell as well */
 	act_entries(b, entries);
 	hex_write(id, said->id, EVENT_ID_SIZE);
+	hex_write(event, b->id[0], EVENT_ID_SIZE);     /* of those that were sent last */
 	buffer_init(&answers, TALK_TEXT_MAX);
 	buffer_init(&what, TALK_LINE_MAX);
-	write_answers(a, said->kind, &answers);
+	if (!kept)
+		write_answers(a, said->kind, &answers);
 	act_write_what(a, &what);
 	people_open(&book, a->by.home);
-	if (name && *name && (!is_structure(said->answers)
-			      || people_add_role(&book, name, &ignored) == 0))
+	if (!kept && name && *name && (!is_structure(said->answers)
+				       || people_add_role(&book, name, &ignored) == 0))
 		code = people_code(&book, name, &ignored);
 	if (*entries)
 		acts_add(a->by.home, &(struct act_done){
-			clock_now_ms(), said->who, id, said->kind->name, entries,
-			text_end(&what), code ? code : "", text_end(&answers) }, &ignored);
+			clock_now_ms(), said->who, id, said->kind->name, entries, text_end(&what),
+			code ? code : "", text_end(&answers), kept ? event : NULL }, &ignored);
 	people_close(&book);
 	buffer_clear(&what);
 	buffer_clear(&answers);
@@ -857,8 +875,7 @@ void act_say_answer(const struct act_kind *k, const char *field, const char *val
 static void say_answers(const struct act_done *one, const struct act_kind *k,
 			const struct people *book, bool french, struct buffer *out)
 {
-	const struct people_row *person = *one->person ? people_find(book, one->person) : NULL;
-	const char *name = person ? person->name : _("somebody");
+	const char *person = act_person(one, book), *name = person ? person : _("somebody");
 	const bool gives = act_is_gift(k);
 	char copy[TALK_LINE_MAX + 1], *at = copy, *answer;
 	/* accents, too */

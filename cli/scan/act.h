@@ -39,8 +39,10 @@ struct talk_now act_now(void);
 /* Opens the questions of an act for the device. */
 void act_choose(struct act *a, struct talk *s, const struct act_kind *k);
 
-/* Who gave the devices, or got them: a name, which no event has. */
+/* Who gave the devices, or got them: a name, which no log has. */
 #define ACT_PERSON "person"
+/* Says in a hand-over who gets the device, for tracd to keep. false: no memory. */
+bool act_name(struct fields *event, const char *person);
 /* A text that was doubted, and is meant. */
 #define ACT_SURE "sure"
 

@@ -12,15 +12,23 @@
 #include "cli/device/known.h"
 #include "cli/device/query.h"
 #include "cli/home/home.h"
+#include "cli/output/body.h"
 #include "cli/output/clock.h"
 #include "cli/output/files.h"
 #include "cli/output/text.h"
 #include "cli/scan/act_kind.h"
+#include "cli/scan/talk_event.h"
 #include "proto/device/here.h"
+#include "proto/event/recipient.h"
 #include "proto/wire/array.h"
+#include "proto/wire/unpack.h"
 
 #define ACTS_FILE "acts"
 #define COLUMNS 8
+/* Stands before the id of an event in the place of a person. */
+#define KEPT "@"
+/* Entries about which tracd is asked at once. */
+#define ASKED_MAX 500
 
 void acts_read(struct acts *a, const char *home, size_t most)
 {
@@ -51,17 +59,106 @@ void acts_read(struct acts *a, const char *home, size_t most)
 			continue;                          /* a line that somebody has cut */
 		if (!ARRAY_MORE(a->at, a->count, a->room))
 			return;
+		const bool is_kept = *cell[6] == *KEPT;
 		a->at[a->count++] = (struct act_done){
 			strtoll(cell[0], NULL, 10), cell[1], cell[2], cell[3], cell[4], cell[5],
-			cell[6], cell[7],
+			is_kept ? "" : cell[6], cell[7], is_kept ? cell[6] + 1 : NULL,
 		};
 	}
 }
+
+void act_write_answers(const char *kind, const struct fields *l, struct buffer *out)
+{
+	const char *results = fields_value(l, "results"), *last = "";
+	struct talk_step step;
+	for (unsigned i = 0; talk_step_of(kind, i, &step); i++) {
+		const char *value = fields_value(l, step.field);
+		if (value && !talk_is_single(step.field) && strcmp(last, step.field) != 0)
+			write_format(out, "%s%s=%s", out->used ? "\t" : "", step.field, value);
+		last = step.field;
+	}
+	if (results)
+		write_format(out, "%sresults=%s", out->used ? "\t" : "", results);
+}
+
+/* --- who got the devices --- */
+
+static const char *keep_text(struct acts *a, const char *text)
+{
+	json_t *kept = json_string(text);
+	return json_array_append_new(a->told, kept) == 0 ? json_string_value(kept) : "";
+}
+
+static void take_recipient(struct acts *a, struct act_done *one, const Trac__Event *e)
+{
+	struct fields l = { 0 };
+	struct buffer answers;
+	struct fault ignored;                  /* then the act is told without them */
+	buffer_init(&answers, TALK_TEXT_MAX);
+	if (body_fields(e, &l, &ignored) == 0)
+		act_write_answers("made_available", &l, &answers);
+	one->answers = keep_text(a, text_end(&answers));
+	one->person = keep_text(a, recipient_name(e) ? recipient_name(e) : "");
+	buffer_clear(&answers);
+	fields_clear(&l);
+}
+
+/* Asks for so many acts, by the ids of their events. */
+static void ask_recipients(struct acts *a, const char *home, struct act_done **act, unsigned count)
+{
+	uint8_t id[ASKED_MAX][EVENT_ID_SIZE] = { { 0 } };
+	ProtobufCBinaryData event[ASKED_MAX];
+	Trac__RecipientsRequest q = TRAC__RECIPIENTS_REQUEST__INIT;
+	struct fault ignored;                  /* without tracd they are told without names */
+	for (unsigned i = 0; i < count; i++) {
+		hex_read(id[i], EVENT_ID_SIZE, act[i]->kept);
+		event[i] = (ProtobufCBinaryData){ EVENT_ID_SIZE, id[i] };
+	}
+	q.event = event;
+	q.n_event = count;
+	Trac__Reply *r = client_recipients(home, &q, &ignored);
+	for (size_t k = 0; r && k < r->recipients->n_event; k++) {
+		const ProtobufCBinaryData *bytes = &r->recipients->event[k];
+		Trac__Event *e = event_open((struct span){ bytes->data, bytes->len }, &ignored);
+		for (unsigned i = 0; e && e->id.len == EVENT_ID_SIZE && i < count; i++) {
+			if (!memcmp(id[i], e->id.data, EVENT_ID_SIZE))
+				take_recipient(a, act[i], e);
+		}
+		unpack_free(e);
+	}
+	unpack_free(r);
+}
+
+void acts_complete(struct acts *a, const char *home, const struct act_done *from)
+{
+	struct act_done *kept[ASKED_MAX];
+	unsigned count = 0;
+	a->told = json_array();
+	for (unsigned i = from ? (unsigned)(from - a->at) : 0; i < a->count; i++) {
+		if (a->at[i].kept)
+			kept[count++] = &a->at[i];
+		if (count < ASKED_MAX && (!count || i + 1 < a->count))
+			continue;
+		ask_recipients(a, home, kept, count);
+		count = 0;
+	}
+}
+
+const char *act_person(const struct act_done *one, const struct people *book)
+{
+	if (one->kept || !*one->person)
+		return *one->person ? one->person : NULL;
+	const struct people_row *row = people_find(book, one->person);
+	return row ? row->name : NULL;
+}
+
+/* --- the file --- */
 
 void acts_clear(struct acts *a)
 {
 	free(a->at);
 	free(a->text);
+	json_decref(a->told);
 	*a = (struct acts){ 0 };
 }
 
@@ -78,8 +175,9 @@ int acts_add(const char *home, const struct act_done *one, struct fault *f)
 	acts_read(&last, home, ACTS_LAST);
 	buffer_init(&b, ACTS_LAST / 2);
 	if (!acts_find(&last, one->id))
-		write_format(&b, "%lld\t%s\t%s\t%s\t%s\t%s\t%s\t%s\n", (long long)one->ms,
-			     one->who, one->id, one->kind, one->entries, one->what, one->person,
+		write_format(&b, "%lld\t%s\t%s\t%s\t%s\t%s\t%s%s\t%s\n", (long long)one->ms,
+			     one->who, one->id, one->kind, one->entries, one->what,
+			     one->kept ? KEPT : "", one->kept ? one->kept : one->person,
 			     one->answers);
 	int rc = b.failed || fstat(file, &s) < 0 ? -1 : 0;
 	if (rc == 0 && !s.st_size)
@@ -177,9 +275,6 @@ bool acts_have(const struct acts *a, const char *entry)
 }
 
 /* --- taking back --- */
-
-/* Entries about which tracd is asked at once. */
-#define ASKED_MAX 500
 
 /* Takes an event, and its device; NULL: it is of none. */
 typedef int entry_visit(void *ctx, const struct life *of, const struct life_line *line,
@@ -301,7 +396,7 @@ int undo_act(const char *home, const char *who, const char *what, struct fault *
 	hex_write(id, raw, EVENT_ID_SIZE);
 	if (count > 0)
 		acts_add(home, &(struct act_done){ clock_now_ms(), who, id, ACT_UNDO, entries, what,
-						   "", said }, &ignored);
+						   "", said, NULL }, &ignored);
 	buffer_clear(&u.devices);
 	acts_clear(&all);
 	batch_close(b);
@@ -321,11 +416,12 @@ int act_devices(const char *home, const char *id, struct buffer *out, char name[
 	people_open(&book, home);
 	people_read(&book, &ignored);
 	const struct act_done *one = acts_find(&all, id);
-	const struct people_row *person = one && *one->person ? people_find(&book, one->person)
-		: NULL;
+	if (one && one->kept)
+		acts_complete(&all, home, one);
+	const char *person = one ? act_person(one, &book) : NULL;
 	int rc = one ? 0 : fault_set(f, FAULT_ABSENT, "this act is not in the list any more: name its "
 				     "devices");
-	snprintf(name, TEXT_MAX + 1, "%s", person ? person->name : "");
+	snprintf(name, TEXT_MAX + 1, "%s", person ? person : "");
 	for (unsigned i = 0; rc == 0 && i < all.count; i++) {
 		const struct act_done *at = &all.at[i];
 		const struct act_kind *k = act_kind_named(at->kind);

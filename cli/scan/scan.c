@@ -182,6 +182,7 @@ static void recall(struct scan *b)
 	if (s->is_typed && !*s->about) {
 		people_read(&book, &f);
 		acts_read(&all, b->c->home, ACTS_BYTES_MAX);
+		acts_complete(&all, b->c->home, NULL);
 	}
 	const struct brief brief = { .view = &k.view, .french = s->french, .out = stdout };
 	unsigned at = all.count;
@@ -246,6 +247,8 @@ static void send_pending(struct scan *b)
 	unsigned sent;
 	struct fault f;
 	b->batch.runs = 0;
+	if (s->pending_count == 1)
+		act_name(s->pending, b->person);
 	const int rc = scan_send(s, &b->batch, b->c->home, &sent, &f);
 	if (s->is_typed && sent == 1 && s->known.ident.count) {
 		struct fields answers = { 0 };

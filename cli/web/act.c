@@ -123,20 +123,20 @@ unsigned acts_write(struct visit *v, const char *asked, bool today)
 	unsigned shown = 0;
 	date_text(now_ms, clock_zone(now_ms), v->page.french, now);
 	acts_read(&all, v->web->c->home, today ? ACTS_LAST : ACTS_BYTES_MAX);
+	acts_complete(&all, v->web->c->home, NULL);
 	people_open(&book, v->web->c->home);
 	people_read(&book, &ignored);
 	html(v, "<ul class=\"life\">\n");
 	for (unsigned i = all.count; i-- > 0 && shown < (today ? SHOWN_TODAY : SHOWN_ACTS);) {
 		const struct act_done *one = &all.at[i];
-		const struct people_row *person = *one->person ? people_find(&book, one->person)
-							       : NULL;
+		const char *person = act_person(one, &book);
 		const char *device = strchr(one->what, '=');
 		time_text(one->ms, clock_zone(one->ms), v->page.french, time);
 		if (today && strncmp(time, now, strlen(now)) != 0)
 			break;
 		/* the act itself says that it was taken back */
 		if (!strcmp(one->kind, ACT_UNDO)
-		    || (*asked && !(person && people_is_meant(person->name, asked))))
+		    || (*asked && !(person && people_is_meant(person, asked))))
 			continue;
 		shown++;
 		html(v, "<li%s><span class=\"day\">%s %s</span> ",
@@ -170,6 +170,8 @@ void act_last_write(struct visit *v)
 	const struct act_done *one = acts_last(&all, visit_who(v), NULL);
 	html(v, "<div id=\"said\" role=\"status\">");
 	if (one && clock_now_ms() - one->ms < LAST_MS) {
+		if (v->may_wait)
+			acts_complete(&all, v->web->c->home, one);
 		people_open(&book, v->web->c->home);
 		people_read(&book, &ignored);
 		time_text(one->ms, clock_zone(one->ms), v->page.french, time);

@@ -316,14 +316,15 @@ static void write_person(struct visit *v, const struct act_form *f)
 	people_open(&book, v->web->c->home);
 	people_read(&book, &ignored);
 	acts_read(&all, v->web->c->home, NAMES_BYTES);
+	if (!gives)
+		acts_complete(&all, v->web->c->home, NULL);
 	for (unsigned i = all.count, n = 0; i-- > 0 && n < NAMES_MAX;) {
-		const struct people_row *person = NULL;
-		if (is_offered(&all, i, f->kind))
-			person = people_find(&book, all.at[i].person);
+		const char *person = is_offered(&all, i, f->kind) ? act_person(&all.at[i], &book)
+			: NULL;
 		if (!person)
 			continue;
 		n++;
-		html(v, "<option value=\"%s\" data-said=\"%s\">\n", foreign(person->name),
+		html(v, "<option value=\"%s\" data-said=\"%s\">\n", foreign(person),
 			foreign(all.at[i].answers));
 	}
 	html(v, "</datalist>\n");

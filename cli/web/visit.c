@@ -273,6 +273,7 @@ int answer_apart(struct evhttp_request *r, struct visit *v, const struct web_pag
 		return fault_set(f, FAULT_IO, "no memory");
 	*wait = (struct waiting){ .visit = *v, .request = r, .page = page };
 	visit_aim(&wait->visit);
+	wait->visit.may_wait = true;
 	wait->worker = worker_start(v->web->base, &watch, wait, f);
 	if (!wait->worker) {
 		free(wait);

@@ -28,6 +28,10 @@ int64_t answer_recorded_ms(struct txn *t, uint32_t log, uint64_t held);
 
 /* The figures, and the devices that one of them counted (daemon/answer/figures.c). */
 answer_request answer_indicators;
+/* The same for another member. A workshop is told of the households of others only what they add to
+ * the whole country. */
+void answer_indicators_to(struct node *n, const Trac__IndicatorRequest *q,
+			  const struct member *asker, struct buffer *b);
 answer_request answer_explain;
 /* Computes a part of the figures of a horizon, or makes one of now, and says how much is left; and
  * what changed between two horizons, in parts (daemon/answer/horizon.c). */

@@ -347,12 +347,11 @@ static int let_go(struct node *n, const uint8_t token[TOKEN_SIZE], struct fault 
 	struct tied tied[TOKEN_KEYS_MAX];
 	struct recipients list = { .count = 0 };
 	const int count = commitments_list(n, token, tied, TOKEN_KEYS_MAX, f);
-	int rc = count <= 0 ? count : recipients_read(n, &list, f);
+	int rc = count <= 0 ? count : recipients_read(n, NULL, 0, &list, f);
 	for (int i = 0; rc == 0 && i < count; i++) {
-		const struct recipient *one = recipients_find(&list, tied[i].event);
+		struct recipient *one = recipients_find(&list, tied[i].event);
 		if (one && !one->goes)
-			rc = recipients_replace(n, one, (struct span){ list.bytes.data + one->event,
-								       one->event_size }, true, f);
+			rc = recipients_let_go(n, &list, one, f);
 	}
 	recipients_clear(&list);
 	return rc;

@@ -309,14 +309,33 @@ out:
 	return rc;
 }
 
+/* Whether the answer tells nothing of one place or workshop. */
+static bool is_of_country(const struct asked *a)
+{
+	const struct figures_query *q = &a->query;
+	bool is = !*q->department && !*q->origin && !*q->destination && !*q->structure;
+	for (unsigned i = 0; is && i < a->by_count; i++)
+		is = along_dimension(a->by[i]) == ALONG_TIME ||
+		     a->by[i] == TRAC__GROUP_BY__BY_TYPE || a->by[i] == TRAC__GROUP_BY__BY_PUBLIC ||
+		     a->by[i] == TRAC__GROUP_BY__BY_DONOR_TYPE;
+	return is;
+}
+
 void answer_indicators(struct node *n, const Trac__Request *request, struct buffer *b)
 {
-	const Trac__IndicatorRequest *q = request->indicators;
+	answer_indicators_to(n, request->indicators, NULL, b);
+}
+
+void answer_indicators_to(struct node *n, const Trac__IndicatorRequest *q,
+			  const struct member *asker, struct buffer *b)
+{
 	struct hindsight *then = NULL;
 	struct asked asked;
 	struct fault f = { 0 };
 	if (asked_read(n, q, &asked, &f) < 0)
 		goto refuse;
+	if (asker && asker->role == TRAC__ROLE__WORKSHOP && !is_of_country(&asked))
+		asked.query.stated_by = asker->name;
 	const struct span at = { q->at.data, q->at.len };
 	if (q->has_at && !(then = hindsight_find(n, at, false, &f)))
 		goto refuse;

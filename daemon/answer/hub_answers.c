@@ -61,6 +61,7 @@ static struct share *share_of(struct node *n, const struct member *m)
 /* --- making an answer --- */
 
 struct hub_reply_to {
+	const struct member *asker;
 	struct buffer *out;
 	Trac__HubReply *reply;
 };
@@ -97,7 +98,10 @@ static void answer_like_trac(struct node *n, const Trac__Request *q, const struc
 	struct buffer b;
 	struct fault f;
 	buffer_init(&b, ANSWER_BYTES_MAX);
-	requests_answer(n, q, &b);
+	if (q->body_case == TRAC__REQUEST__BODY_INDICATORS)
+		answer_indicators_to(n, q->indicators, to->asker, &b);
+	else
+		requests_answer(n, q, &b);
 	Trac__Reply *reply = unpack(&trac__reply__descriptor, (struct span){ b.data, b.used },
 				    UNPACK_STRICT, &f);
 	if (reply)
@@ -168,7 +172,7 @@ static void send_first(struct node *n, uint32_t link, const struct gossip *ask,
 	uint8_t signature[ANSWER_SIGNATURE_SIZE];
 	Trac__HubReply reply = TRAC__HUB_REPLY__INIT;
 	struct buffer b;
-	struct hub_reply_to to = { &b, &reply };
+	struct hub_reply_to to = { asker, &b, &reply };
 	struct fault f = { 0 };
 	Trac__Request *q = unpack(&trac__request__descriptor, is.question, UNPACK_STRICT, &f);
 	buffer_init(&b, ANSWER_BYTES_MAX);

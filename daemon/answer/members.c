@@ -7,6 +7,7 @@
 #include "daemon/members/newcomers.h"
 #include "daemon/process/reply.h"
 #include "daemon/process/transport.h"
+#include "proto/wire/gossip.h"
 #include "proto/wire/unpack.h"
 #include "store/derived/named.h"
 
@@ -50,6 +51,9 @@ static void fill_member(const struct node *n, struct txn *t, const struct member
 	SET(row, admitted_ms, m->admitted_ms);
 	SET(row, recorded_ms, answer_recorded_ms(t, log, s.held));
 	row->has_recorded_ms = row->recorded_ms > 0;
+	unsigned level;
+	row->has_older = row->older = s.held > 0 &&
+		(!level_recorded(t, m, &level) || level < LEVEL_HAND_OVERS);
 	/* the last sign of life: its link, or an entry, whose author's clock may be ahead */
 	row->heard_ms = linked_ms > row->recorded_ms ? linked_ms : row->recorded_ms;
 	if (row->heard_ms > now_ms || !strcmp(m->name, n->settings.member))

@@ -1,4 +1,4 @@
-/* Answers what this workshop keeps of events about households, and lets it go. */
+/* Answers what this workshop keeps of who got a device, corrects it, and lets it go. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -11,13 +11,16 @@
 #include "proto/event/keys.h"
 #include "proto/event/recipient.h"
 #include "proto/wire/unpack.h"
+#include "store/derived/named.h"
 
 /* Texts of one event that can lose a name at once. */
 #define ALIASES_MAX 64
 
 struct asked {
-	const struct node *node;
+	struct node *node;
 	const Trac__RecipientsRequest *request;
+	struct txn *txn;
+	struct recipients list;
 	unsigned count;
 	char value[IDENT_READINGS_MAX][TEXT_MAX + 1];   /* of the device */
 	bool meant;
@@ -25,30 +28,13 @@ struct asked {
 	struct alias alias[ALIASES_MAX];
 };
 
+/* --- which lines --- */
+
 static void look_at(void *ctx, const struct ident *id)
 {
 	struct asked *a = ctx;
 	for (unsigned i = 0; i < a->count; i++)
 		a->meant = a->meant || !strcmp(a->value[i], id->value);
-}
-
-static bool is_meant(struct asked *a, const struct recipients *list, const struct recipient *one)
-{
-	struct fault ignored;
-	a->meant = false;
-	for (size_t i = 0; i < a->request->n_event; i++) {
-		const ProtobufCBinaryData *id = &a->request->event[i];
-		a->meant = a->meant || (id->len == EVENT_ID_SIZE && !memcmp(id->data, one->id,
-									    id->len));
-	}
-	if (a->count == 0 || one->month == 0 || one->goes)
-		return a->meant && one->month > 0 && !one->goes;
-	Trac__Event *e = event_open((struct span){ list->bytes.data + one->event, one->event_size },
-				    &ignored);
-	if (e)
-		event_idents(e, look_at, a);
-	unpack_free(e);
-	return a->meant;
 }
 
 /* The same alias as in the log. */
@@ -61,64 +47,98 @@ static const char *alias_of(void *ctx, const char *text)
 	return a->alias[a->aliases++].text;
 }
 
-/* Finds the name that is asked for, and takes it out of a line. */
-static int look_for_name(struct node *n, struct asked *a, const struct recipients *list,
-			 const struct recipient *one, struct fault *f)
+/* Whether a line is asked for. A name that is asked for is not in e any more. */
+static bool is_meant(struct asked *a, const struct recipient *one, Trac__Event *e)
 {
-	const struct span typed = { list->bytes.data + one->event, one->event_size };
-	struct fault ignored;
-	struct buffer b;
-	int rc = 0;
-	Trac__Event *e = one->month ? event_open(typed, &ignored) : NULL;
-	a->aliases = 0;
-	a->meant = e && erases_name(e, 0, a->request->name, alias_of, a) > 0;
-	if (a->meant && a->request->forget) {
+	const Trac__RecipientsRequest *q = a->request;
+	if (q->name) {
+		a->aliases = 0;
+		a->meant = erases_name(e, 0, q->name, alias_of, a) > 0;
 		e->has_erases = false;
-		buffer_init(&b, ENTRY_SIZE_MAX);
-		pack(e, &b);
-		rc = recipients_replace(n, one, (struct span){ b.data, b.used }, one->goes, f);
-		buffer_clear(&b);
+		e->has_salt = true;
+		return a->meant;
 	}
+	a->meant = q->n_event > 0;         /* no others were read */
+	event_idents(e, look_at, a);
+	return a->meant && one->month && !one->goes;
+}
+
+/* The entry of a line; empty: it was not recorded, or waits in quarantine. */
+static struct span entry_of(const struct asked *a, const struct recipient *one)
+{
+	struct span entry = { NULL, 0 };
+	struct position at;
+	if (recipients_logged(a->node, a->txn, one->id, &at))
+		log_entry(a->txn, at.log, at.index, &entry);
+	return entry;
+}
+
+/* Tells the line if it is asked for, and lets it go, or the name in it. A line that a later one
+ * has replaced goes whole. */
+static int answer_line(struct asked *a, struct recipient *one, Trac__RecipientsReply *to,
+		       struct fault *f)
+{
+	const Trac__RecipientsRequest *q = a->request;
+	Trac__Event *e = recipients_event(&a->list, one);
+	const bool meant = e && is_meant(a, one, e);
+	int rc = 0;
+	if (meant && one->month)
+		to->event[to->n_event++] = (ProtobufCBinaryData){ one->event_size,
+								  a->list.bytes.data + one->event };
+	if (meant && q->device) {
+		const struct span entry = entry_of(a, one);
+		to->logged[to->n_logged++] = (ProtobufCBinaryData){ entry.size,
+								    (uint8_t *)entry.data };
+	}
+	if (q->forget && !one->month)
+		rc = recipients_forget(a->node, one, f);
+	else if (q->forget && meant)
+		rc = q->name ? recipients_replace(a->node, one, e, f) :
+			recipients_let_go(a->node, &a->list, one, f);
 	unpack_free(e);
 	return rc;
 }
 
-/* Appends what the log has of the event. */
-static void write_seen(Trac__Event *e, struct buffer *out)
+/* --- correcting --- */
+
+/* Whether others would read the same of both. */
+static bool is_same_to_others(const Trac__Event *a, const Trac__Event *b, enum stays what)
 {
-	if (recipient_is_told(e))
-		recipient_hide(e);
-	pack(e, out);
+	const Trac__Event *const both[2] = { a, b };
+	struct recipient_draft d;
+	struct buffer seen[2];
+	for (unsigned i = 0; i < 2; i++) {
+		buffer_init(&seen[i], ENTRY_SIZE_MAX);
+		pack(recipient_hidden(both[i], what, &d), &seen[i]);
+	}
+	const bool is = seen[0].used == seen[1].used &&
+		!memcmp(seen[0].data, seen[1].data, seen[0].used);
+	buffer_clear(&seen[0]);
+	buffer_clear(&seen[1]);
+	return is;
 }
 
-/* Keeps an event that says something else of a household, and the same to others. */
-static int change(struct node *n, const struct recipients *list, struct span changed,
-		  struct fault *f)
+/* Keeps a hand-over that says something else of who got the device. */
+static int change(struct asked *a, struct span changed, struct fault *f)
 {
-	struct buffer seen[2];
-	Trac__Event *e = event_checked(changed, clock_wall_ms(), f), *was = NULL;
+	struct fault ignored;
+	Trac__Event *e = event_checked(changed, clock_wall_ms(), f);
 	if (!e)
 		return -1;
-	const struct recipient *one = recipients_find(list, e->id.data);
-	if (one)
-		was = event_open((struct span){ list->bytes.data + one->event, one->event_size },
-				 f);
-	for (unsigned i = 0; i < 2; i++)
-		buffer_init(&seen[i], ENTRY_SIZE_MAX);
+	const struct recipient *one = e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE ?
+		recipients_find(&a->list, e->id.data) : NULL;
+	Trac__Event *was = one && !one->goes ? recipients_event(&a->list, one) : NULL;
+	Trac__Event *logged = was ? event_open(entry_of(a, one), &ignored) : NULL;
+	int rc = was ? 0 : fault_set(f, FAULT_ABSENT, "nothing is kept here of that event");
 	if (was) {
-		write_seen(was, &seen[0]);
-		write_seen(e, &seen[1]);
+		e->has_salt = true;
+		e->salt = was->salt;
+		rc = is_same_to_others(was, e, logged ? recipient_stays(logged) : STAYS_NAME) ?
+			recipients_replace(a->node, one, e, f) :
+			fault_set(f, FAULT_REFUSED, "the log has this, so it cannot be changed here: correct "
+				  "the event with trac record corrected");
 	}
-	int rc;
-	if (!was || one->goes)
-		rc = fault_set(f, FAULT_ABSENT, "nothing is kept here of that event");
-	else if (seen[0].used != seen[1].used || memcmp(seen[0].data, seen[1].data, seen[0].used))
-		rc = fault_set(f, FAULT_REFUSED, "the log has this, so it cannot be changed here: correct "
-			       "the event with trac record corrected");
-	else
-		rc = recipients_replace(n, one, changed, false, f);
-	for (unsigned i = 0; i < 2; i++)
-		buffer_clear(&seen[i]);
+	unpack_free(logged);
 	unpack_free(was);
 	unpack_free(e);
 	return rc;
@@ -126,37 +146,29 @@ static int change(struct node *n, const struct recipients *list, struct span cha
 
 void answer_recipients(struct node *n, const Trac__Request *request, struct buffer *b)
 {
-	struct asked a = { .node = n, .request = request->recipients };
+	const Trac__RecipientsRequest *q = request->recipients;
+	struct asked a = { .node = n, .request = q };
 	Trac__RecipientsReply body = TRAC__RECIPIENTS_REPLY__INIT;
-	struct recipients list;
 	struct fault f = { 0 };
-	if (a.request->device && strlen(a.request->device) <= TEXT_MAX)
-		a.count = ident_readings(a.request->device, a.value);
-	int rc = recipients_read(n, &list, &f);
-	body.event = calloc(list.count + 1, sizeof *body.event);
-	if (rc == 0 && !body.event)
+	if (q->device && strlen(q->device) <= TEXT_MAX)
+		a.count = ident_readings(q->device, a.value);
+	int rc = recipients_read(n, q->event, q->n_event, &a.list, &f);
+	body.event = calloc(a.list.count + 1, sizeof *body.event);
+	body.logged = calloc(a.list.count + 1, sizeof *body.logged);
+	if (rc == 0 && (!body.event || !body.logged))
 		rc = fault_set(&f, FAULT_FULL, "no memory for recipients");
-	if (rc == 0 && a.request->has_changed) {
-		const ProtobufCBinaryData *to = &a.request->changed;
-		rc = change(n, &list, (struct span){ to->data, to->len }, &f);
-		body.event[body.n_event++] = *to;
-	}
-	for (unsigned i = 0; rc == 0 && i < list.count; i++) {
-		const struct recipient *one = &list.one[i];
-		if (a.request->name)
-			rc = look_for_name(n, &a, &list, one, &f);
-		if (a.request->name ? !a.meant : !is_meant(&a, &list, one))
-			continue;
-		body.event[body.n_event++] = (ProtobufCBinaryData){ one->event_size,
-								    list.bytes.data + one->event };
-		if (a.request->forget && !a.request->name)
-			rc = recipients_replace(n, one, (struct span){ list.bytes.data + one->event,
-								       one->event_size }, true, &f);
-	}
-	if (rc == 0)
+	if (rc == 0 && !(a.txn = txn_begin(n->store, false, &f)))
+		rc = -1;
+	if (rc == 0 && q->has_changed)
+		rc = change(&a, (struct span){ q->changed.data, q->changed.len }, &f);
+	for (unsigned i = 0; rc == 0 && !q->has_changed && i < a.list.count; i++)
+		rc = answer_line(&a, &a.list.one[i], &body, &f);
+	if (rc == 0 && recipients_sync(n, &f) == 0)
 		reply_body(TRAC__REPLY__BODY_RECIPIENTS, &body, b);
 	else
 		reply_refusal(&f, b);
+	txn_abort(a.txn);
 	free(body.event);
-	recipients_clear(&list);
+	free(body.logged);
+	recipients_clear(&a.list);
 }

@@ -290,6 +290,13 @@ void answer_lots(struct node *n, const Trac__Request *request, struct buffer *b)
 	Trac__LotsReply reply = TRAC__LOTS_REPLY__INIT;
 	const Trac__LotsRequest *q = request->lots;
 	struct fault f;
+	if (q->lot && q->called) {
+		if (typed_call_lot(n, q->lot, q->called, &f) < 0)
+			reply_refusal(&f, b);
+		else
+			reply_body(TRAC__REPLY__BODY_LOTS, &reply, b);
+		return;
+	}
 	struct listing *w = calloc(1, sizeof *w);
 	if (w)
 		*w = (struct listing){ .node = n, .left = EVENTS_MAX,

@@ -144,7 +144,7 @@ static void answer_tile(struct source *s, const char *path, uint64_t size, uint3
 	} else if (from >= (t.entries ? t.width : 1)) {
 		tiles_refuse(a, 400, "there is nothing of that tile from %u on", from);
 	} else if (!t.kept && has_gap(s, &t)) {
-		tiles_refuse(a, 410, "an entry of it was emptied, because it held a name: tile/kept/ has "
+		tiles_refuse(a, 410, "an entry of it was emptied, because it held personal data: tile/kept/ has "
 			     "the others, and what a hub has signed about that one");
 	} else if (t.entries ? write_bundle(s, &t, from, a) : write_hashes(s, &t, a)) {
 		tiles_refuse(a, 500, "this tile cannot be read: its node must run trac store check");

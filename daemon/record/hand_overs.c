@@ -1,6 +1,7 @@
 /* Counts who got devices, and states it to hubs. */
 #include "daemon/record/hand_overs.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #include "daemon/host/clock.h"
@@ -16,14 +17,13 @@
 #include "proto/wire/gossip.h"
 #include "proto/wire/unpack.h"
 #include "store/derived/named.h"
+#include "store/log/emptied.h"
 
 /* Devices recorded late on the last of a month are in its first statement. */
 #define STATED_DAY 3
 #define DAY_MS INT64_C(86400000)
 /* Of a sheet, so that its size tells nothing. */
 #define PAD 1024
-/* Own logs and those of earlier epochs that may have an event. */
-#define FOUND_MAX (EPOCHS_MAX + 2)
 /* For so long others wait while months are counted, every 10 seconds. */
 #define TURN_MS 200
 /* A hub that was updated tells it then: an update that is taken back has told nothing. */
@@ -33,56 +33,76 @@
 
 /* --- who reads them --- */
 
+/* The id of the event by which that hub says that all read sums. */
+static void all_read_id(const struct member *m, uint8_t id[EVENT_ID_SIZE])
+{
+	char text[MEMBER_NAME_MAX + 32];
+	struct hash h;
+	hash_bytes(text, (size_t)snprintf(text, sizeof text, "all read sums, says %s", m->name), &h);
+	memcpy(id, h.b, EVENT_ID_SIZE);
+}
+
+static bool says_all_read(const struct node *n, struct txn *t, const struct member *m)
+{
+	struct position at = { .log = log_find(t, m->origin) };
+	uint8_t id[EVENT_ID_SIZE];
+	all_read_id(m, id);
+	Trac__Event *e = at.log && index_event(n->index, t, at.log, id, &at.index) ?
+		event_stored(t, at) : NULL;
+	const bool says = e && e->hand_overs && e->hand_overs->all_read;
+	unpack_free(e);
+	return says;
+}
+
+static bool reads(struct txn *t, const struct member *m)
+{
+	unsigned level;
+	return level_recorded(t, m, &level) && level >= LEVEL_HAND_OVERS;
+}
+
 bool hand_overs_are_read(const struct node *n, struct txn *t)
 {
-	unsigned readers = 0, level;
+	unsigned readers = 0, known = 0;
 	if (recipients_since(n))
 		return true;
 	for (unsigned i = 0; i < registry_count(n->registry); i++) {
 		const struct member *m = registry_member(n->registry, i);
 		if (!sheet_is_for(m, SHEET_HUBS))
 			continue;
-		if (!level_recorded(t, m, &level) || level < LEVEL_HAND_OVERS)
-			return false;
+		if (says_all_read(n, t, m))
+			return true;
 		readers++;
+		known += reads(t, m);
 	}
-	return readers > 0;
+	return readers > 0 && known == readers;
 }
 
-/* Others know what a hub can do by its newest event. */
+/* Hubs know what another one can do by its newest event. A workshop holds the logs of a few of
+ * them only, so each says once when it is so of all. */
 static void tell_level(struct node *n)
 {
-	if (clock_wall_ms() - n->started_ms < TELL_AFTER_MS)
-		return;
 	const struct member *m = registry_by_name(n->registry, n->settings.member);
+	Trac__HandOvers all = TRAC__HAND_OVERS__INIT;
 	Trac__Event e = TRAC__EVENT__INIT;
+	uint8_t id[EVENT_ID_SIZE];
 	struct fault f;
-	unsigned level = 0;
-	struct txn *t = m && sheet_is_for(m, SHEET_HUBS) && !n->aside ?
-		txn_begin(n->store, false, &f) : NULL;
-	const bool said = t && level_recorded(t, m, &level) && level >= LEVEL_HAND_OVERS;
+	if (!m || !sheet_is_for(m, SHEET_HUBS) || clock_wall_ms() - n->started_ms < TELL_AFTER_MS)
+		return;
+	struct txn *t = txn_begin(n->store, false, &f);
+	const bool is_new = t && !reads(t, m);
+	all.has_all_read = all.all_read = t && !says_all_read(n, t, m) && hand_overs_are_read(n, t);
 	txn_abort(t);
-	if (t && !said)
+	if (all.all_read) {
+		all_read_id(m, id);
+		e.has_id = true;
+		e.id = (ProtobufCBinaryData){ EVENT_ID_SIZE, id };
+		e.hand_overs = &all;
+	}
+	if (is_new || all.all_read)
 		recorder_say(n, &e, &f);
 }
 
 /* --- counting here --- */
-
-/* Finds an own event, in whichever of the own logs it is. */
-static bool find_own(struct node *n, struct txn *t, const uint8_t id[EVENT_ID_SIZE],
-		     struct position *at)
-{
-	struct position all[FOUND_MAX];
-	const unsigned found = index_find(n->index, t, KEY_EVENT, id, EVENT_ID_SIZE, all,
-					  FOUND_MAX);
-	for (unsigned i = 0; i < found && i < FOUND_MAX; i++) {
-		const struct member *m = log_author(n->registry, t, all[i].log);
-		*at = all[i];
-		if (all[i].log == n->own || (m && !strcmp(m->name, n->settings.member)))
-			return true;
-	}
-	return false;
-}
 
 static struct figures_rules own_rules(struct node *n, struct recipients *list)
 {
@@ -99,14 +119,14 @@ struct txn *hand_overs_begin(struct node *n, struct fault *f)
 	struct position at;
 	/* a hub reads its own sums like those of others */
 	const bool counts = n->settings.role == TRAC__ROLE__WORKSHOP;
-	if (counts && recipients_read(n, &list, f) < 0)
+	if (counts && recipients_read(n, NULL, 0, &list, f) < 0)
 		goto out;
 	if (list.count > 0)
 		writer_settle(n);
 	t = txn_begin(n->store, list.count > 0, f);
 	const struct figures_rules rules = own_rules(n, &list);
 	for (unsigned i = 0; t && i < list.count; i++) {
-		if (!find_own(n, t, list.one[i].id, &at) ||
+		if (!recipients_logged(n, t, list.one[i].id, &at) ||
 		    figures_count_whole(n->figures, t, &rules, &at, 1, f) == 0)
 			continue;
 		txn_abort(t);
@@ -169,7 +189,7 @@ static unsigned statements(struct node *n, struct txn *t, struct period p, struc
 	struct position at;
 	for (unsigned number = 0;; number++) {
 		statement_id(n, p, number, id);
-		if (!find_own(n, t, id, &at))
+		if (!recipients_logged(n, t, id, &at))
 			return number;
 		*last = at;
 	}
@@ -218,6 +238,7 @@ struct lines {
 	struct period period;
 	const struct position *after, *before;
 	unsigned next;
+	uint64_t moved;                /* the highest Event.moved of them so far */
 };
 
 /* Own entries are in the order in which they were recorded; only the present log grows. */
@@ -226,17 +247,28 @@ static bool is_before(const struct node *n, struct position a, struct position b
 	return a.log == b.log ? a.index < b.index : b.log == n->own;
 }
 
+/* Finds the next line whose household others do not see. It has its place from the day on which
+ * that became so. */
 static bool lines_next(struct node *n, struct txn *t, struct lines *l, struct position *at)
 {
-	while (l->next < l->list->count) {
+	const unsigned months = l->period.whole_year ? 12 : 1;
+	bool found = false;
+	while (!found && l->next < l->list->count) {
 		const struct recipient *one = &l->list->one[l->next++];
-		const unsigned months = l->period.whole_year ? 12 : 1;
-		if (one->month <= l->period.month && one->month + months > l->period.month &&
-		    find_own(n, t, one->id, at) && (!l->after || is_before(n, *l->after, *at)) &&
-		    (!l->before || is_before(n, *at, *l->before)))
-			return true;
+		if (one->month > l->period.month || one->month + months <= l->period.month ||
+		    !recipients_logged(n, t, one->id, at))
+			continue;
+		Trac__Event *e = event_stored(t, *at);
+		if (e && e->has_kept) {
+			const struct position since = { at->log, e->has_moved ? e->moved :
+							emptied_place(t, at->log, at->index) };
+			found = (!l->after || is_before(n, *l->after, since)) &&
+				(!l->before || is_before(n, since, *l->before));
+			l->moved = e->moved > l->moved ? e->moved : l->moved;
+		}
+		unpack_free(e);
 	}
-	return false;
+	return found;
 }
 
 static void take_difference(void *ctx, const struct contribution *c, int sign)
@@ -262,7 +294,7 @@ static int count(struct node *n, struct txn *t, struct recipients *list, struct 
 		if (was->mark.len == sizeof s->mark)
 			memcpy(s->mark, was->mark.data, sizeof s->mark);
 		statement_id(n, s->period, was->standing - 1, id);
-		if (was->standing > 0 && find_own(n, t, id, &from))
+		if (was->standing > 0 && recipients_logged(n, t, id, &from))
 			old.after = all.after = &from;
 		for (old.before = &last; lines_next(n, t, &old, &at);)
 			there++;
@@ -278,6 +310,8 @@ static int count(struct node *n, struct txn *t, struct recipients *list, struct 
 		s->said.events++;
 		rc = figures_compare(n->figures, t, &rules, &at, 1, take_difference, &s->sums, f);
 	}
+	s->said.has_moved = all.moved > 0;
+	s->said.moved = all.moved;
 	return rc;
 }
 
@@ -371,55 +405,141 @@ static int state_period(struct node *n, struct recipients *list, struct period p
 	return rc;
 }
 
+static unsigned first_month(const struct recipients *list, unsigned last)
+{
+	unsigned first = last;
+	for (unsigned i = 0; i < list->count; i++) {
+		if (list->one[i].month && list->one[i].month < first)
+			first = list->one[i].month;
+	}
+	return first;
+}
+
+/* States a month, and before it the year that ends with it. */
+static int state_month(struct node *n, struct recipients *list, unsigned month, struct fault *f)
+{
+	if (month % 12 == 11 && state_period(n, list, (struct period){ month, true }, f) < 0)
+		return -1;
+	return state_period(n, list, (struct period){ month, false }, f);
+}
+
+/* Overwrites the lines that are old, replaced, or were let go. All months up to the last are
+ * stated; one whose event is on its way out of the log has to be counted yet. */
+static int sweep(struct node *n, const struct recipients *list, unsigned last, struct fault *f)
+{
+	struct txn *t = txn_begin(n->store, false, f);
+	struct position at;
+	int rc = t ? 0 : -1;
+	for (unsigned i = 0; rc == 0 && i < list->count; i++) {
+		const struct recipient *one = &list->one[i];
+		const bool is_old = one->month / 12u + KEPT_YEARS < (last + 1) / 12;
+		if (!is_old && (!one->goes || one->month > last))
+			continue;
+		if (!one->month || !recipients_logged(n, t, one->id, &at) ||
+		    !event_is_copied(n->index, t, at))
+			rc = recipients_forget(n, one, f);
+	}
+	txn_abort(t);
+	return rc < 0 ? -1 : recipients_sync(n, f);
+}
+
 /* States one month after the other, up to the last one that is due, which is how it is known that
- * the others were. Then old lines go. */
+ * the others were. While events say all, there is nothing to state. Then old lines go. */
 static int state_some(struct node *n, unsigned last, struct fault *f)
 {
 	const int64_t end = clock_mono_ms() + TURN_MS;
 	struct recipients list;
-	int rc = recipients_read(n, &list, f);
-	unsigned first = last;
-	for (unsigned i = 0; i < list.count; i++)
-		first = list.one[i].month && list.one[i].month < first ? list.one[i].month : first;
+	int rc = recipients_read(n, NULL, 0, &list, f);
+	const unsigned first = recipients_since(n) ? first_month(&list, last) : last + 1;
 	if (n->hand_overs_month < first)
 		n->hand_overs_month = first;
 	while (rc == 0 && n->hand_overs_month <= last && clock_mono_ms() < end && !n->stopping) {
-		const unsigned month = n->hand_overs_month;
-		if (month % 12 == 11)
-			rc = state_period(n, &list, (struct period){ month, true }, f);
-		if (rc == 0)
-			rc = state_period(n, &list, (struct period){ month, false }, f);
+		rc = state_month(n, &list, n->hand_overs_month, f);
 		n->hand_overs_month += rc == 0;
 	}
-	for (unsigned i = 0; rc == 0 && n->hand_overs_month > last && i < list.count; i++) {
-		const struct recipient *one = &list.one[i];
-		const bool is_stated = one->goes && one->month <= last;
-		if (is_stated || one->month / 12u + KEPT_YEARS < (last + 1) / 12)
-			rc = recipients_forget(n, &list.one[i], f);
+	if (rc == 0 && n->hand_overs_month > last)
+		rc = sweep(n, &list, last, f);
+	recipients_clear(&list);
+	return rc;
+}
+
+/* --- hand-overs that have left the log --- */
+
+static bool has_moved(struct node *n, struct recipients *list, struct period p)
+{
+	struct lines all = { .list = list, .period = p };
+	struct position at;
+	struct fault ignored;                  /* stating it will tell */
+	struct txn *t = txn_begin(n->store, false, &ignored);
+	if (!t)
+		return true;
+	while (lines_next(n, t, &all, &at))
+		continue;
+	Trac__Event *e = statements(n, t, p, &at) ? event_stored(t, at) : NULL;
+	const bool has = all.moved > (e && e->hand_overs ? e->hand_overs->moved : 0);
+	unpack_free(e);
+	txn_abort(t);
+	return has;
+}
+
+/* Hubs lack these households from the moment at which they have emptied the entries, so this does
+ * not wait for a 3rd, nor for another turn. */
+static int state_moved(struct node *n, unsigned last, struct fault *f)
+{
+	struct recipients list;
+	int rc = recipients_read(n, NULL, 0, &list, f);
+	for (unsigned month = first_month(&list, last); rc == 0 && month <= last; month++) {
+		const struct period year = { month, true }, alone = { month, false };
+		if (month % 12 == 11 && has_moved(n, &list, year))
+			rc = state_period(n, &list, year, f);
+		if (rc == 0 && has_moved(n, &list, alone))
+			rc = state_period(n, &list, alone, f);
 	}
 	recipients_clear(&list);
 	return rc;
 }
 
-void hand_overs_look(struct node *n)
+/* --- when --- */
+
+/* The last 3rd. */
+static struct civil stated_day(void)
 {
 	struct civil day;
-	struct fault f = { 0 };
-	if (n->stopping)
-		return;
-	tell_level(n);
-	/* the last day on which months were due */
 	civil_from_ms(clock_wall_ms() - (STATED_DAY - 1) * DAY_MS, 0, &day);
-	const unsigned last = (unsigned)(day.year * 12 + day.month - 2);
-	day = (struct civil){ .year = day.year, .month = day.month, .day = STATED_DAY };
-	const bool begun = recipients_since(n) && recipients_since(n) < civil_to_ms(&day);
-	struct txn *t = begun && !n->aside ? txn_begin(n->store, false, &f) : NULL;
+	return (struct civil){ .year = day.year, .month = day.month, .day = STATED_DAY };
+}
+
+unsigned hand_overs_last(void)
+{
+	const struct civil day = stated_day();
+	return (unsigned)(day.year * 12 + day.month - 2);
+}
+
+static bool is_due(struct node *n, unsigned last, struct fault *f)
+{
+	const struct civil day = stated_day();
+	if (!recipients_since(n))
+		return n->hand_overs_month <= last;
+	const bool begun = recipients_since(n) < civil_to_ms(&day);
+	struct txn *t = begun ? txn_begin(n->store, false, f) : NULL;
 	const bool due = t && !is_stated(n, t, (struct period){ last, false });
 	txn_abort(t);
 	if (!due)
 		n->hand_overs_month = 0;
-	else if (derive_now(n, &f) == 0)
+	return due;
+}
+
+void hand_overs_look(struct node *n)
+{
+	const unsigned last = hand_overs_last();
+	struct fault f = { 0 };
+	if (n->stopping || n->aside)
+		return;
+	tell_level(n);
+	if (is_due(n, last, &f) && (!recipients_since(n) || derive_now(n, &f) == 0))
 		state_some(n, last, &f);
+	if (n->hand_overs_moved && derive_now(n, &f) == 0)
+		n->hand_overs_moved = state_moved(n, last, &f) < 0;
 	if (f.code && f.code != FAULT_BUSY)
 		log_line(LOG_NOTE, "hand-overs are not stated yet: %s", f.text);
 }

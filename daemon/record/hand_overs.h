@@ -24,7 +24,10 @@ struct txn *hand_overs_begin(struct node *n, struct fault *f);
 /* For struct figures_rules: opens the sums of another member. NULL: the event has none for us. */
 Trac__Event *hand_overs_open(void *node, const Trac__Event *e);
 
-/* States what is due. A hub tells in its log what it reads. */
+/* The last month that is due to be stated: year * 12 + month - 1. */
+unsigned hand_overs_last(void);
+/* States what is due, and with n->hand_overs_moved at once the months whose households have left
+ * the log. A hub tells in its log what it reads. */
 void hand_overs_look(struct node *n);
 
 #endif

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "daemon/record/hash_key.h"
+#include "proto/event/check.h"
 #include "proto/event/erases.h"
 #include "proto/event/leaves.h"
 #include "proto/event/personal.h"
@@ -29,8 +30,6 @@ void typed_end(struct node *n)
 	n->texts = NULL;
 }
 
-/* Stands before the code of a partner in the place of a text. */
-#define REDIRECTS '='
 /* The newest events of a device tell its lot. */
 #define PARTNER_EVENTS_MAX 64
 
@@ -38,7 +37,7 @@ void typed_end(struct node *n)
 static const struct text_row *text_row_of(const struct texts *t, const struct alias *own)
 {
 	const struct text_row *one = texts_find(t, own->text, NULL);
-	return one && *one->text == REDIRECTS && alias_is(one->text + 1)
+	return one && *one->text == TEXTS_REDIRECT && alias_is(one->text + 1)
 	       ? texts_find(t, one->text + 1, NULL) : one;
 }
 
@@ -111,8 +110,8 @@ static bool is_nobody(const struct node *n, const char *text)
 static bool is_partner_lot(const struct taking *t, struct position at, struct alias *out)
 {
 	Trac__Event *e = at.log == t->n->own ? NULL : event_stored(t->reader, at);
-	const bool is = e && e->lot && alias_is(e->lot) && alias_read(e->lot, out)
-			&& !texts_find(t->n->texts, e->lot, NULL);
+	const bool is = e && e->lot && alias_is(e->lot) && !texts_find(t->n->texts, e->lot, NULL)
+			&& alias_read(e->lot, out);
 	unpack_free(e);
 	return is;
 }
@@ -136,17 +135,17 @@ static bool find_partner_lot(const struct taking *t, struct alias *out)
 	return false;
 }
 
-/* Files the text under the code of a partner, and that under the own code of the text. */
-static const struct text_row *take_partner_lot(const struct taking *t, const char *text,
-					       const struct alias *own)
+/* Files a text under a code that was not made of it, and that code under the text's own. */
+static const struct text_row *file_under(struct node *n, const struct alias *code, const char *text,
+					 struct fault *f)
 {
 	char to[ALIAS_SIZE + 2];
-	struct alias code;
-	if (!find_partner_lot(t, &code))
+	struct alias own;
+	hash_key_alias(n, text, &own);
+	snprintf(to, sizeof to, "%c%s", TEXTS_REDIRECT, code->text);
+	if (strcmp(own.text, code->text) && !texts_add(n->texts, own.text, to, f))
 		return NULL;
-	snprintf(to, sizeof to, "%c%s", REDIRECTS, code.text);
-	return texts_add(t->n->texts, own->text, to, t->fault)
-	       ? texts_add(t->n->texts, code.text, text, t->fault) : NULL;
+	return texts_add(n->texts, code->text, text, f);
 }
 
 static const char *code_of(void *ctx, const char *field, const char *text)
@@ -160,8 +159,8 @@ static const char *code_of(void *ctx, const char *field, const char *text)
 	if (!strcmp(field, "need"))
 		alias_as_need(&code);
 	const struct text_row *one = text_row_of(t->n->texts, &code);
-	if (!one && !strcmp(field, "lot"))
-		one = take_partner_lot(t, text, &code);
+	if (!one && !strcmp(field, "lot") && find_partner_lot(t, &code))
+		one = file_under(t->n, &code, text, t->fault);
 	if (!one)
 		one = texts_add(t->n->texts, code.text, text, t->fault);
 	return one ? one->key : NULL;
@@ -182,7 +181,47 @@ int typed_take(struct node *n, struct txn *reader, Trac__Event *e, unsigned no_n
 	const struct leaving how = { .is_member = is_member, .code = code_of, .keep = keep,
 				     .ctx = &t, .are_numbers = no_names > 0,
 				     .are_products = no_names > 1 };
+	/* a lot keeps its code, also when its name would leave, or a partner has let it out */
+	struct alias code;
+	const bool has_code = e->lot && typed_code(n, e->lot, &code);
+	if (has_code)
+		e->lot = texts_find(n->texts, code.text, NULL)->key;
 	const int count = leaves_only(e, &how);
-	*changed |= count > 0;
+	*changed |= has_code || count > 0;
 	return count < 0 ? -1 : 0;
+}
+
+/* --- names of lots --- */
+
+static bool is_lot(struct node *n, struct txn *t, const char *lot)
+{
+	char key[TEXT_MAX + 1];
+	struct position at;
+	ident_scope(lot, key);
+	return index_find(n->index, t, KEY_LOT, key, strlen(key), &at, 1) > 0;
+}
+
+int typed_call_lot(struct node *n, const char *lot, const char *name, struct fault *f)
+{
+	const char *why = alias_is(name) || *name == TEXTS_REDIRECT ? "" : text_refusal("lot", name);
+	struct alias code, other;
+	if (why)
+		return fault_set(f, FAULT_INPUT, "\"%.40s\" is no name for a lot: give one line of 1 to %d "
+				 "bytes, which is no code", name, TEXT_MAX);
+	struct txn *t = txn_begin(n->store, false, f);
+	if (!t)
+		return -1;
+	const bool has_code = alias_read(lot, &code) || typed_code(n, lot, &code);
+	const bool is_known = has_code && is_lot(n, t, code.text);
+	const bool is_other = is_known &&
+		(typed_code(n, name, &other) ? strcmp(other.text, code.text) != 0
+		 : is_lot(n, t, name));
+	txn_abort(t);
+	if (!is_known)
+		return fault_set(f, FAULT_ABSENT, "no event held here has a code for the lot \"%.128s\": give "
+				 "the code that trac show or the delivery note has", lot);
+	if (is_other)
+		return fault_set(f, FAULT_REFUSED, "\"%s\" stands for something else here: choose another "
+				 "name", name);
+	return file_under(n, &code, name, f) ? texts_save(n->texts, f) : -1;
 }

@@ -17,5 +17,8 @@ int typed_take(struct node *n, struct txn *reader, Trac__Event *e, unsigned no_n
 
 /* Finds the code under which events of this node have a text; false: none has one. */
 bool typed_code(const struct node *n, const char *text, struct alias *out);
+/* Gives a name at this workshop to a lot that events have under a code; lot: that, or its name so
+ * far. Earlier names go on to find it. */
+int typed_call_lot(struct node *n, const char *lot, const char *name, struct fault *f);
 
 #endif

@@ -1,4 +1,5 @@
-/* Has copies in the own log confirmed by a hub, run by run, and records its word. */
+/* Has copies in the own log confirmed by a hub, run by run, and records its word. Makes those by
+ * which old hand-overs lose their households. */
 #include "daemon/upkeep/copies.h"
 
 #include <stdlib.h>
@@ -6,9 +7,13 @@
 
 #include "daemon/ask/asker.h"
 #include "daemon/host/log.h"
+#include "daemon/record/derive.h"
+#include "daemon/record/hand_overs.h"
+#include "daemon/record/recipients.h"
 #include "daemon/record/recorder.h"
 #include "daemon/record/writer.h"
 #include "proto/event/erases.h"
+#include "proto/event/recipient.h"
 #include "proto/wire/unpack.h"
 #include "store/derived/named.h"
 
@@ -27,6 +32,8 @@ struct copies {
 	unsigned tried;
 	unsigned count;                /* the run that is being asked for; it ends at `at` */
 	uint64_t index[ERASE_EVENTS_MAX], copy[ERASE_EVENTS_MAX];
+	uint64_t moved;                /* own entries below have no household of these months: */
+	unsigned moved_month;          /* up to this one */
 };
 
 static void look_in(struct node *n, int ms)
@@ -84,6 +91,91 @@ static bool find_run(struct node *n, struct fault *f)
 	return !more || c->at == n->own_held;
 }
 
+/* --- old hand-overs --- */
+
+/* Own entries that are looked at for them in one turn: some 50 ms. */
+#define MOVE_TURN (16 * TURN)
+
+/* Whether the entry says a household that sums can stand for at once: its month is over. */
+static bool has_to_move(const struct copies *c, struct txn *t, const Trac__Event *e, uint64_t index)
+{
+	struct node *n = c->node;
+	return e && e->id.len == EVENT_ID_SIZE && recipient_is_shown(e) &&
+	       recipients_month(e) <= c->moved_month &&
+	       !event_is_copied(n->index, t, (struct position){ n->own, index });
+}
+
+/* Appends the copies of the next ones to b. Returns their number, and their sizes in entry. */
+static int copy_hand_overs(struct copies *c, struct txn *t, struct buffer *b,
+			   struct span entry[ERASE_EVENTS_MAX], struct fault *f)
+{
+	struct node *n = c->node;
+	const uint64_t end = c->moved + MOVE_TURN;
+	struct recipients list = { .count = 0 };
+	int count = 0, rc = 0;
+	for (; rc == 0 && c->moved < end && c->moved < n->own_held && count < ERASE_EVENTS_MAX &&
+	     b->used < COMMIT_BYTES_MAX; c->moved++) {
+		Trac__Event *e = event_stored(t, (struct position){ n->own, c->moved });
+		const size_t before = b->used;
+		if (has_to_move(c, t, e, c->moved)) {
+			rc = count == 0 ? recipients_read(n, NULL, 0, &list, f) : 0;
+			rc = rc < 0 ? -1 : recipients_move(n, &list, e, f);
+			e->has_salt = false;
+			e->has_erases = e->has_moved = true;
+			e->erases = c->moved;
+			e->moved = n->own_held + (unsigned)count;
+			pack(e, b);
+			rc = rc < 0 ? -1 : recorder_salt(b->used - before, b, f);
+			entry[count++].size = b->used - before;
+		}
+		unpack_free(e);
+	}
+	recipients_clear(&list);
+	return rc < 0 ? -1 : b->failed ? fault_set(f, FAULT_FULL, "no memory for a copy") : count;
+}
+
+static int move_hand_overs(struct copies *c, struct fault *f)
+{
+	struct node *n = c->node;
+	struct span entry[ERASE_EVENTS_MAX];
+	struct buffer b;
+	buffer_init(&b, COMMIT_BYTES_MAX + 2 * ENTRY_SIZE_MAX);
+	writer_settle(n);
+	struct txn *t = txn_begin(n->store, false, f);
+	int count = !t ? -1 : hand_overs_are_read(n, t) ? copy_hand_overs(c, t, &b, entry, f) : 0;
+	txn_abort(t);
+	for (int i = 0; i < count; i++)
+		entry[i].data = i ? entry[i - 1].data + entry[i - 1].size : b.data;
+	if (count > 0 && (recipients_sync(n, f) < 0 ||
+			  recorder_own(n, entry, (unsigned)count, f) < 0))
+		count = -1;
+	buffer_clear(&b);
+	return count;
+}
+
+void copies_look(struct node *n)
+{
+	struct copies *c = n->copies;
+	struct fault f = { 0 };
+	if (!n->settings.move_hand_overs || n->aside || n->stopping || c->count > 0 ||
+	    !derive_ready(n))
+		return;
+	if (c->moved_month != hand_overs_last()) {
+		c->moved_month = hand_overs_last();
+		c->moved = 0;
+		n->hand_overs_moved = true;    /* tracd may have ended before it stated them */
+	}
+	const uint64_t from = c->moved;
+	const int count = from < n->own_held ? move_hand_overs(c, &f) : 0;
+	if (count < 0) {
+		c->moved = from;
+		log_line(LOG_NOTE, "old hand-overs are not moved yet: %s", f.text);
+	} else if (count > 0) {
+		log_line(LOG_NOTE, "the households of %d events leave the log once a hub agrees", count);
+		copies_soon(n);
+	}
+}
+
 /* --- the word of a hub --- */
 
 /* Appends it to the own log. false: it could not be recorded now. */
@@ -100,6 +192,8 @@ static bool record_word(struct node *n, const Trac__ConfirmReply *r)
 	}
 	if (f.code)
 		log_line(LOG_ALERT, "erase: the word of a hub is not recorded: %s", f.text);
+	n->hand_overs_moved = recipients_since(n) != 0;
+	hand_overs_look(n);
 	return !f.code;
 }
 

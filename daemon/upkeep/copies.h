@@ -12,5 +12,8 @@ int copies_create(struct node *n, struct fault *f);
 void copies_destroy(struct node *n);
 /* Copies were recorded. */
 void copies_soon(struct node *n);
+/* With the setting move_hand_overs: records copies of own events without their households
+ * (proto/event/recipient.h), a run at a time. */
+void copies_look(struct node *n);
 
 #endif

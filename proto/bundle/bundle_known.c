@@ -4,6 +4,9 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "proto/event/recipient.h"
+#include "proto/wire/unpack.h"
+
 static const struct proved_log *find_log(const struct opened_bundle *b, const char *origin)
 {
 	for (unsigned i = 0; i < b->log_count; i++) {
@@ -84,6 +87,15 @@ int bundle_follows(const struct opened_bundle *b, const struct opened_bundle *kn
 	return 0;
 }
 
+static bool may_have_moved(const struct proved_entry *entry)
+{
+	struct fault ignored;
+	Trac__Event *e = event_open(entry->bytes, &ignored);
+	const bool may = e && recipient_hides_device(e);
+	unpack_free(e);
+	return may;
+}
+
 static unsigned missing_of(const struct opened_bundle *b, const struct proved_log *is,
 			   const struct opened_bundle *known, const struct proved_log *was,
 			   const struct proved_entry **first)
@@ -97,7 +109,7 @@ static unsigned missing_of(const struct opened_bundle *b, const struct proved_lo
 		/* void entries say nothing, pending ones may never have been signed, and a copy may
 		 * say the same without a name */
 		if (entry_at(&at, end, e->index) || e->proof != LINE_PROVED ||
-		    (is && bundle_has_copy(b, is, e)))
+		    (is && bundle_has_copy(b, is, e)) || may_have_moved(e))
 			continue;
 		if (!*first)
 			*first = e;

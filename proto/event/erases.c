@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "proto/event/check.h"
-#include "proto/event/kind.h"
 #include "proto/event/recipient.h"
 #include "proto/event/reflect.h"
 #include "proto/event/words.h"
@@ -117,25 +116,18 @@ static bool is_same_message(const ProtobufCMessage *a, const ProtobufCMessage *b
 	return is_same_unknown(a, b);
 }
 
-/* The copy has all of the event but what stays at its workshop. */
+/* The copy has all of the event but its household. The price stays in it: one above the cap must
+ * not be made to look better. */
 static bool is_without_household(const Trac__Event *old, const Trac__Event *copy)
 {
-	union {
-		Trac__MadeAvailable made_available;
-		Trac__NeedRequested need_requested;
-		Trac__Reserved reserved;
-		Trac__TrainingGiven training_given;
-		Trac__SatisfactionRecorded satisfaction_recorded;
-	} body;
-	Trac__Event seen = *old;
-	if (!recipient_is_told(old))
+	struct recipient_draft d;
+	if (!recipient_is_shown(old) || !copy->has_kept || !copy->has_moved)
 		return false;
-	const struct kind *k;
-	const ProtobufCMessage *was = event_body(old, &k);
-	memcpy(&body, was, was->descriptor->sizeof_message);
-	seen.made_available = &body.made_available;
-	recipient_hide(&seen);
-	return is_same_message(&seen.base, &copy->base);
+	Trac__Event *const seen = recipient_hidden(old, STAYS_HOUSEHOLD, &d);
+	seen->has_kept = seen->has_moved = true;
+	seen->kept = copy->kept;
+	seen->moved = copy->moved;
+	return is_same_message(&seen->base, &copy->base);
 }
 
 bool erases_only_texts(const Trac__Event *old, const Trac__Event *copy)
@@ -193,7 +185,7 @@ static void compare_message(const struct comparing *w, const ProtobufCMessage *w
 
 		if (f->type != PROTOBUF_C_TYPE_MESSAGE)
 			continue;
-		for (size_t k = 0; k < field_count(was, f); k++)
+		for (size_t k = 0; k < field_count(is, f); k++)
 			compare_message(w, field_message(was, f, k), field_message(is, f, k));
 	}
 }

@@ -25,16 +25,15 @@ bool alias_read(const char *text, struct alias *out);
  * which are the same or an alias. Its author asks this before it records the copy, a hub before it
  * confirms it, and each node before it empties the entry.
  *
- * A copy may also lack what the event says of a household (recipient.h), all of it. No version
- * makes such copies yet: those who verify have to know them first.
+ * A copy may also lack what the event says of a household (recipient.h), all of it.
  */
 bool erases_only_texts(const Trac__Event *old, const Trac__Event *copy);
 
 /* To whom a device or waste went; "": the event does not say it. */
 const char *event_recipient(const Trac__Event *e);
 
-/* Tells of each identifier that the copy says otherwise: of the device, its disks and parts. A copy
- * for which erases_only_texts() is true has as many as the event. */
+/* Tells of each identifier that the copy says otherwise: of the device, its disks and parts.
+ * erases_only_texts() has to be true of both. */
 typedef void renamed_visit(void *ctx, const Trac__Identifier *was, const Trac__Identifier *is);
 void erases_idents(const Trac__Event *old, const Trac__Event *copy, renamed_visit *tell, void *ctx);
 

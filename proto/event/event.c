@@ -68,7 +68,7 @@ static int check_envelope(const Trac__Event *e, struct fault *f)
 	};
 	if (e->has_salt)
 		return fault_set(f, FAULT_INPUT, "salt is added by tracd: leave it out");
-	if (e->hand_overs)
+	if (e->hand_overs || e->has_kept || e->has_moved)
 		return fault_set(f, FAULT_INPUT, "hand_overs is stated by tracd: leave it out");
 	if (e->has_erases || e->n_gap || e->n_cleared)
 		return fault_set(f, FAULT_INPUT, "what is erased is recorded by tracd: say trac erase");

@@ -22,6 +22,14 @@ const enum measure stated_measure[STATED_COUNT] = {
 	MEASURE_PRIORITY_KNOWN, MEASURE_NEEDS_MET, MEASURE_COMMITTED,
 };
 
+bool stated_only(const struct figure *g)
+{
+	unsigned i = STATED_SEEN;
+	while (i < STATED_COUNT && stated_measure[i] != g->numerator)
+		i++;
+	return i < STATED_COUNT;
+}
+
 void prescriber_code(const char *party, char out[PARTY_MAX + 1])
 {
 	struct hash h;

@@ -19,6 +19,9 @@ extern const enum measure stated_measure[STATED_COUNT];
 /* Others see the first ones as well, in the events of the devices. */
 #define STATED_SEEN 15
 
+/* Whether a figure counts what only a workshop sees, and those who read its sums. */
+bool stated_only(const struct figure *g);
+
 struct stated_row {
 	/* the names of its group, compared byte by byte: zeroed before they are filled */
 	char department[4], destination[4], origin[4], prescriber[PARTY_MAX + 1];

@@ -115,6 +115,14 @@ static unsigned weight(enum truth t)
 	return 0;
 }
 
+/* Without a mode, its workshop keeps whether the device was sold. */
+static bool may_be_capped(const Trac__Event *e)
+{
+	return e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE
+	       && (e->made_available->mode == TRAC__MODE__SOLIDARITY_SALE
+		   || (e->has_kept && !e->made_available->has_mode));
+}
+
 /* Judges all sales of the cycle and reports the worst one. */
 static bool judge_sales(const struct judged *j, struct verdict *v)
 {
@@ -123,8 +131,7 @@ static bool judge_sales(const struct judged *j, struct verdict *v)
 	for (unsigned i = line_next(j, 0); i < j->life->line_count; i = line_next(j, i + 1)) {
 		const struct life_input *input = j->life->line[i].input;
 		struct verdict part = *v;
-		if (input->event->body_case != TRAC__EVENT__BODY_MADE_AVAILABLE
-		    || input->event->made_available->mode != TRAC__MODE__SOLIDARITY_SALE)
+		if (!may_be_capped(input->event))
 			continue;
 		judge_sale(j, input, &part);
 		if (!any || weight(part.truth) > weight(worst.truth))

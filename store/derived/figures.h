@@ -78,6 +78,7 @@ struct figures_query {
 	uint16_t from_month, to_month;
 	char department[4], origin[4], destination[4];
 	char structure[MEMBER_NAME_MAX + 1];
+	const char *stated_by;         /* whose sums of households alone count; NULL: all */
 };
 bool figures_asked(const struct figures_query *q, const struct contribution *c);
 /* Adds the selected cells to sum, without those that it does not need. */

@@ -14,6 +14,8 @@ bool figures_asked(const struct figures_query *q, const struct contribution *c)
 	    (*q->origin && strcmp(q->origin, c->origin) != 0) ||
 	    (*q->destination && strcmp(q->destination, c->destination) != 0))
 		return false;
+	if (q->stated_by && c->counter == COUNT_STATED && strcmp(q->stated_by, c->structure) != 0)
+		return false;
 	return !*q->structure || strcmp(q->structure, c->structure) == 0;
 }
 
@@ -24,7 +26,7 @@ static enum figure_detail detail_of(const struct figures_query *q, const struct 
 	const enum figure_detail detail = figure_sum_detail(sum);
 	if (*q->origin || *q->destination)
 		return DETAIL_ALL;
-	return *q->structure && detail == DETAIL_NONE ? DETAIL_STRUCTURE : detail;
+	return (*q->structure || q->stated_by) && detail == DETAIL_NONE ? DETAIL_STRUCTURE : detail;
 }
 
 /* A cell, and the beginning of its key, which its neighbours are compared with. */

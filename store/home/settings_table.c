@@ -139,6 +139,7 @@ static bool read_peer(struct peer_address *to, const char *text)
 
 static const char *const roles[] = { "authority", "hub", "workshop", NULL };
 static const char *const scopes[] = { "all", "own", NULL };
+static const char *const no_yes[] = { "no", "yes", NULL };
 static const char *const levels[] = { "bug", "alert", "note", "trace", NULL };
 
 const struct setting settings_table[] = {
@@ -260,6 +261,14 @@ const struct setting settings_table[] = {
 	  "Where fewer low-income households got a device, or fewer others, their number is secret "
 	  "on public pages and in published figures",
 	  FAULT_WORDS("a number from 0 to 1000"), NULL, 0, NULL, FIELD(publish_threshold) },
+	{ "move_hand_overs", SETTING_CHOICE, "", 1, 1, "no", NULL,
+	  "Take the households of earlier hand-overs out of the log, at all nodes and for good. "
+	  "Read tracd.conf(5) first",
+	  FAULT_WORDS("no or yes"), no_yes, 0, NULL, FIELD(move_hand_overs) },
+	{ "keep_prices", SETTING_CHOICE, "", 1, 1, "no", NULL,
+	  "Keep at the workshop whether a household was given a device or bought it, and the price. "
+	  "Read tracd.conf(5) first",
+	  FAULT_WORDS("no or yes"), no_yes, 0, NULL, FIELD(keep_prices) },
 };
 const unsigned settings_count = sizeof settings_table / sizeof settings_table[0];
 

@@ -108,6 +108,8 @@ const struct text_row *texts_add(struct texts *t, const char *key, const char *t
 	while ((one = texts_find(t, key, one))) {
 		if (!strcmp(one->text, text))
 			return one;
+		if (alias_is(key))
+			break;
 	}
 	if (t->bytes + strlen(key) + strlen(text) + 2 > TEXTS_BYTES_MAX)
 		fault_set(f, FAULT_FULL, "%s would be larger than %d bytes: take out lines that nobody "

@@ -19,6 +19,8 @@
 #include "proto/wire/hashtable.h"
 
 #define TEXTS_FILE "texts"
+/* A text that begins so is another code, under which the text of this one stands. */
+#define TEXTS_REDIRECT '='
 /* Some 150,000 texts: more than the largest workshop types in ten years, read in a moment. */
 #define TEXTS_BYTES_MAX (8 * 1024 * 1024)
 
@@ -45,7 +47,8 @@ const struct text_row *texts_find(const struct texts *t, const char *key,
 unsigned texts_return(const struct texts *t, const ProtobufCMessage *m);
 unsigned texts_return_event(const struct texts *t, Trac__Event *e);
 
-/* Adds a text, unless it is there. texts_save() writes it. NULL: refused. */
+/* Adds a text, unless it is there; of a code it becomes the newest. texts_save() writes it.
+ * NULL: refused. */
 const struct text_row *texts_add(struct texts *t, const char *key, const char *text,
 				 struct fault *f);
 /* Writes what was added, durably. */

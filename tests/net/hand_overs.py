@@ -116,6 +116,8 @@ elif sys.argv[1] == 'compare':
     compare(*sys.argv[2:])
 elif sys.argv[1] == 'given':
     given(*sys.argv[2:])
+elif sys.argv[1] == 'counted':
+    print('\n'.join(e['serial'] for e in households(sys.argv[2])))
 elif sys.argv[1] == 'check':
     check(*sys.argv[2:])
 else:

@@ -198,6 +198,27 @@ late_clock() {
 	LATE=$(ldd "$BIN/tracd" | sed -n 's/.*=> \(.*libasan[^ ]*\) .*/\1:/p')$WORK/late.so
 }
 
+# hubs_read_sums NAME...: the hubs and the authority, as if an hour had passed since each was
+# updated; then each says that all of them read sums. Needs late_clock.
+hubs_read_sums() {
+	local size hub
+	for size in 1 2; do
+		for hub; do stop "$hub"; done
+		for hub; do LATE_X=400 start "$hub" env "LD_PRELOAD=$LATE"; done
+		for hub; do wait_for 60 "$hub tells what it reads" has_recorded "$hub" "$size"; done
+		for hub; do stop "$hub"; done
+		for hub; do start "$hub"; done
+		for hub; do wait_for 60 "$hub knows it of all" knows_all "$hub" "$@"; done
+	done
+}
+has_recorded() { [ "$(field "$1" own_size)" -ge "$2" ]; }
+knows_all() {
+	local other
+	for other in "${@:2}"; do
+		trac "$1" members --csv --detail | grep -q "^$other,.*,$(field "$other" own_size),20" || return
+	done
+}
+
 # older NAME: as if its home had been made before there was a scope, which older versions refuse
 older() { sed -i '/^scope/d' "$WORK/$1/tracd.conf"; }
 

@@ -60,7 +60,7 @@ trac alpha beneficiary "$token" --json | sed -n 's/.*"commitment": "\(.*\)"/\1/p
 [ "$(sort -u "$WORK/commitments" | wc -l)" = 2 ] || fail "two events share a commitment"
 refused "about no person" trac alpha record "${audited[@]}" beneficiary=new
 refused "not known here" given beneficiary=00112233445566778899aabbccddeeff
-[ "$(find "$WORK/alpha/private" -type f -perm 0600 | wc -l)" = 1 ] || fail "keys: one file, 0600"
+[ "$(find "$WORK/alpha/private" -type f -perm 0600 | wc -l)" = 2 ] || fail "keys and list: 0600"
 if grep -rqs "$token" "$WORK"/*/store "$WORK"/*/private "$WORK"/*/tracd.log; then
 	fail "the token stands on a disk"
 fi
@@ -77,7 +77,7 @@ wait_for 20 "beta holds all" field_is beta entries 4
 trac beta show 5CG8301XYZ --json --proof "$WORK/before" >"$WORK/show-before"
 grep -q "$(head -n 1 "$WORK/commitments")" "$WORK/show-before" || fail "no commitment is shown"
 trac alpha forget "$token" >/dev/null
-[ -z "$(ls "$WORK/alpha/private")" ] || fail "keys are left"
+[ "$(ls "$WORK/alpha/private")" = recipients ] || fail "keys are left"
 stop alpha
 start alpha
 refused "not known here" trac alpha beneficiary "$token"

@@ -20,7 +20,8 @@ before=${released[1]}
 make_authority
 make_node workshop alpha
 for name in $(settings "$before" | comm -13 - <(settings "$BIN")); do
-	grep -q "^$name *=" "$WORK/alpha/tracd.conf" || echo "$name = \"\"" >>"$WORK/alpha/tracd.conf"
+	grep -q "^$name *=" "$WORK/alpha/tracd.conf" ||
+		"$BIN/tracd" --print-sample | sed -n "s/^#*\($name = \)/\1/p" >>"$WORK/alpha/tracd.conf"
 done
 cp "$WORK/alpha/tracd.conf" "$WORK/conf"
 start alpha

@@ -141,6 +141,20 @@ trac alpha show SCR8300AAA --detail >"$WORK/out"
 said 'solidarity sale'
 unsaid 'Benali'
 
+say "it is in one list, from which she is answered and forgotten"
+if grep -rqai 'benali\|low.income' "$WORK/alpha/"{bench,private}; then fail "another file has it"; fi
+trac alpha household SCR8300AAA >"$WORK/out"
+said 'Benali'
+trac alpha privacy person benali >"$WORK/out"
+said 'SCR8300AAA.*Mme Benali'
+trac alpha household SCR8300AAA person='Mme Ben Ali' >/dev/null
+asked annuler '' quit
+said 'SCR8300AAA, sold to Mme Ben Ali, 20.00'
+trac alpha household SCR8300AAA --forget >/dev/null
+asked annuler '' quit
+said 'SCR8300AAA, sold'
+unsaid 'Ben Ali'
+
 say "a scanner that ends its codes with CR LF records nothing, however much it scans"
 size=$(field alpha own_size)
 codes=()

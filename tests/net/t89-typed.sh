@@ -58,6 +58,24 @@ wait_for 20 "alpha has all" field_is alpha entries 6
 shown alpha 5CG8301XYB "Tregarantec mars 2026" || fail "alpha does not know its lot"
 grep -q 5CG8301XYB <(trac beta stock --lot "DON tregarantec") || fail "beta does not find it"
 
+say "a lot that came under a code gets a name here, by which it is one in lists and papers"
+trac alpha record --quiet received serial=5CG8307AB1 maker=HP origin=external donor_type=company \
+	lot="tri Guivarch"
+trac alpha delivery --lot "tri guivarch" --pdf "$WORK/note.pdf" >/dev/null
+other=$(pdftotext "$WORK/note.pdf" - | sed -n 's/^Lot: tri guivarch (.* \(x-[a-z]*\))$/\1/p')
+wait_for 20 "beta finds it by the code on the note" trac beta lot "$other"
+for name in "palette Morvan" "lot 12" "palette Morvan"; do
+	grep -q "^Lot $name: 0 announced, 1 arrived" <(trac beta lot "$other" --called "$name") ||
+		fail "it is not called $name: $(trac beta lot "$other")"
+done
+trac beta record --quiet received serial=5CG8307AB2 maker=HP origin=external donor_type=company \
+	lot="lot 12"
+grep -q '^Lot palette Morvan: 0 announced, 2 arrived' <(trac beta lot "lot 12") || fail "it is two lots"
+wait_for 20 "alpha has one lot, too" shown alpha 5CG8307AB2 "tri Guivarch"
+if trac beta lot "$other" --called "don Tregarantec" 2>/dev/null; then fail "two lots have one name"; fi
+if trac beta lot x-bcdfghjkmnpq --called "autre" 2>/dev/null; then fail "no event has that lot"; fi
+logs_without morvan
+
 say "the papers of a lot have its name, and prove themselves to others"
 mkdir "$WORK/proof"
 trac alpha proof --lot "tregarantec mars 2026" --pending --here --out "$WORK/proof" >/dev/null
@@ -122,6 +140,7 @@ done
 say "a partner with a released tracd has one lot with alpha, whoever named it first"
 # by NUMBER COMMAND...: runs a command with the programs of that version
 by() { local BIN=${released[$1]}; "${@:2}"; }
+is_in() { grep -q "$2" <(trac alpha lot "$1"); }
 for i in "${!released[@]}"; do
 	node=old$i lot=palette-quelennec-$i
 	by "$i" trac "$node" init workshop --authority "$VKEY" --name "$node" --peer "$JOIN" \
@@ -143,6 +162,15 @@ for i in "${!released[@]}"; do
 	by "$i" trac "$node" record --quiet --kind received serial=5CG8301XYZ maker=HP origin=network
 	wait_for 60 "alpha knows where it is" shown alpha 5CG8301XYZ "\"$node\""
 	shown alpha 5CG8301XYZ "Tregarantec mars 2026" || fail "alpha has lost its lot"
+	# it types the code of the delivery note, or the name that it was told
+	for typed in "$other:8" "tri Guivarch:9"; do
+		serial=5CG830${typed#*:}AB$i
+		by "$i" trac "$node" record --quiet --no-names --kind received serial="$serial" maker=HP \
+			origin=external donor_type=company lot="${typed%:*}" 2>/dev/null ||
+			by "$i" trac "$node" record --quiet --kind received serial="$serial" maker=HP \
+				origin=external donor_type=company lot="${typed%:*}"
+		wait_for 60 "$typed is that lot at alpha" is_in "tri Guivarch" "$serial"
+	done
 	by "$i" stop "$node"
 done
 logs_without tregarantec

@@ -86,7 +86,7 @@ as_before
 say "backups of before are named, with a command that removes them and keeps a new one"
 for node in alpha beta; do
 	trac "$node" doctor >"$WORK/out" 2>&1 || true
-	told "a name was erased, and older backups may have it: 1, in"
+	told "erased, and older backups may have them: 1, in"
 	command=$(grep -A1 "older backups" "$WORK/out" |
 		sed -n 's/ *-> trac --home [^ ]* \(backup .*\) \(makes\|replaces\).*/\1/p')
 	# shellcheck disable=SC2086  # words of the command

@@ -76,8 +76,8 @@ trac alpha erase --yes <<<"$NAME" >/dev/null
 for node in authority lille lyon alpha; do
 	wait_for 60 "$node has the name in no file" silent "$node"
 done
-wait_for 30 "all but one have said so" field_is lille entries 10
-trac alpha erase --status | grep -q "  beta, " || fail "nobody says that beta still has it"
+holders_are() { [ "$(trac alpha erase --status | sed -n 's/^  \([a-z]*\), .*/\1/p' | xargs)" = "$1" ]; }
+wait_for 30 "all but one have said so" holders_are beta
 start beta
 wait_for 60 "beta has the name in no file" silent beta
 wait_for 60 "all have said so" cleared
@@ -90,7 +90,7 @@ trac beta show 5CG8ERASE1 --proof "$WORK/after" >/dev/null
 genuine "$WORK/before" || fail "a proof of before does not verify"
 genuine "$WORK/after" || fail "a proof of after does not verify"
 grep -qa "$NAME" "$WORK/before" || fail "the old proof is not as it was"
-grep -q "To do: .*was erased on $(date +%F)" <(trac beta verify "$WORK/before") ||
+grep -q "To do: .*were erased on $(date +%F)" <(trac beta verify "$WORK/before") ||
 	fail "nobody says that the old proof has a name: $(trac beta verify "$WORK/before")"
 if grep "was erased on" <(trac beta verify "$WORK/after"); then fail "the new one is called old"; fi
 if grep -qai "$NAME" "$WORK/after"; then fail "a new proof has the name"; fi

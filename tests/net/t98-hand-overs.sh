@@ -21,23 +21,24 @@ same() {
 households() { # NODE: I03 of alpha
 	figures "$1" && tests/net/hand_overs.py households "$WORK/$1.json"
 }
-all_at() { [ "$(field "$1" entries)" = "$(field alpha entries)" ]; }
+all_at() { knows_all "$1" alpha; }
 # later DAYS: all run again, so many days ahead
 later() {
 	local name
-	for name in alpha lille authority; do stop "$name"; done
+	for name in alpha lille paris authority; do stop "$name"; done
 	export LATE_S=$(($1 * 86400))
-	for name in authority lille alpha; do start "$name" env "LD_PRELOAD=$LATE"; done
+	for name in authority lille paris alpha; do start "$name" env "LD_PRELOAD=$LATE"; done
 }
 
 make_authority
-start_hubs lille
+start_hubs lille paris
 echo 'http = "127.0.0.1:0"' >>"$WORK/lille/tracd.conf"
 make_node workshop alpha --commune 31555 --peer "$JOIN"
 start alpha
 for i in "${!released[@]}"; do
 	BIN=${released[i]} trac "old$i" init workshop --authority "$VKEY" --name "old$i" \
 		--peer "$JOIN" --commune 59350 >/dev/null
+	older "old$i"
 	BIN=${released[i]} trac "old$i" member request -o "$WORK/request" >/dev/null
 	trac authority member admit "$WORK/request" >/dev/null
 	BIN=${released[i]} start "old$i"
@@ -48,15 +49,10 @@ tests/net/hand_overs.py clear >"$WORK/clear"
 trac alpha record - <"$WORK/clear" >/dev/null
 grep -q '"public"' <(trac alpha show 5CGCLEAR --json) || fail "nobody could count it"
 
-say "a hub tells it by itself, an hour after it was updated"
-for hub in authority lille; do
-	stop "$hub"
-	LATE_X=400 start "$hub" env "LD_PRELOAD=$LATE"
-	wait_for 60 "$hub tells it" field_is "$hub" own_size 1
-	stop "$hub"
-	start "$hub"
-done
-wait_for 30 "alpha knows what both can read" field_is alpha entries 5
+say "hubs tell it by themselves, an hour after they were updated, to who holds few of their logs"
+wait_for 60 "alpha keeps what concerns it" grep -q 'scope own: hubs answer' "$WORK/alpha/tracd.log"
+hubs_read_sums authority lille paris
+wait_for 60 "alpha has heard it" trac alpha show lille/1
 
 say "then no other node has it, nor the own store, also after a kill"
 tests/net/hand_overs.py lives 120 >"$WORK/events"
@@ -71,7 +67,7 @@ wait "$recording" || trac alpha record - <"$WORK/events" >/dev/null
 	fail "not all is recorded"
 wait_for 60 "the hub holds all" all_at lille
 for i in "${!released[@]}"; do
-	BIN=${released[i]} wait_for 60 "old$i holds all" field_is "old$i" entries "$(field alpha entries)"
+	BIN=${released[i]} wait_for 60 "old$i holds all" field_is "old$i" entries "$(field lille entries)"
 done
 trac alpha log export "$WORK/site" --log alpha >/dev/null
 if grep -rqs 'ccas-muret\|n-7f3a9c21' "$WORK"/*/{store,private} "$WORK/site"; then
@@ -133,6 +129,32 @@ done
 stated=$(households lille)
 [ "$stated" -ge 20 ] || fail "only $stated households"
 
+say "another workshop is told the households of France, and of no workshop"
+make_node workshop beta --commune 46042
+start beta env "LD_PRELOAD=$LATE"
+told() {
+	trac beta indicators I03 --to "$to" --json "$@" >"$WORK/told" &&
+		tests/net/hand_overs.py households "$WORK/told"
+}
+is_told() { [ "$(told)" = "$stated" ]; }
+wait_for 60 "a hub answers" is_told
+[ "$(told --department 31)" = 1 ] || fail "a hub tells the households of alpha: $(<"$WORK/told")"
+[ "$(told --destination 46)" = 0 ] || fail "a hub tells those of a département"
+grep -q '^given, not said to whom' <(trac beta indicators I03 --by structure) || fail "nothing says so"
+stop beta
+
+say "an auditor checks 12 of the devices at the hub, and finds one that was made to count"
+mapfile -t sample < <(tests/net/hand_overs.py counted "$WORK/events" | head -n 12)
+trac alpha household --audit "$WORK/audit" "${sample[@]}" >/dev/null
+trac lille household --check "$WORK/audit" >"$WORK/checked" || fail "$(<"$WORK/checked")"
+[ "$(grep -c 'as its workshop said' "$WORK/checked")" -ge 12 ] || fail "$(<"$WORK/checked")"
+swapped=$(grep '"everyone"' "$WORK/events" | grep -m 1 final_user | grep -o '5CG[0-9]*')
+trac alpha household "$swapped" public=low_income >/dev/null
+trac alpha household --audit "$WORK/audit" "${sample[0]}" "$swapped" >/dev/null
+if trac lille household --check "$WORK/audit" >"$WORK/checked" 2>&1; then fail "it is not found"; fi
+[ "$(grep NOT "$WORK/checked" | cut -d: -f1)" = "$swapped" ] || fail "$(<"$WORK/checked")"
+trac alpha household "$swapped" public=everyone >/dev/null
+
 say "a gift that was none, and one to others, leave the sums with the next month"
 target=$(tests/net/hand_overs.py given "$WORK/events" id 1)
 late=$(tests/net/hand_overs.py given "$WORK/events" serial 2)
@@ -156,6 +178,10 @@ trac alpha privacy person muret --json >"$WORK/person"
 if grep -q ccas-muret "$WORK/person" <(trac alpha household "$given"); then fail "the name is still there"; fi
 [ "$(households alpha)" = "$now" ] || fail "an erasure has changed what is counted"
 
+say "backups that have the list go when they are old"
+for _ in 1 2; do trac alpha backup "$WORK/saved" --keep 1 >/dev/null; done
+[ "$(find "$WORK/saved" -name recipients | wc -l)" = 1 ] || fail "$(find "$WORK/saved")"
+
 say "a lost list takes nothing back, nor does who is forgotten"
 trac alpha household "$given" --forget >/dev/null
 if trac alpha household "$given" 2>/dev/null; then fail "it is not forgotten"; fi
@@ -172,7 +198,7 @@ say "with the code of a beneficiary goes for whom the device was"
 token=$(trac alpha record made_available serial=5CGFORGET maker=HP mode=donation department=31 \
 	recipient_type=final_user public=low_income beneficiary=new |
 	sed -n 's/^beneficiary: \([0-9a-f]*\).*/\1/p')
-trac alpha household 5CGFORGET >/dev/null
+grep -q 'low income' <(trac alpha beneficiary -d "$token") || fail "the list is not told"
 trac alpha forget "$token" >/dev/null
 if trac alpha household 5CGFORGET 2>/dev/null; then fail "it is still told"; fi
 check_all

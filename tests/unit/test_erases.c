@@ -131,20 +131,45 @@ static void a_household_may_go(void **state)
 		"recipient_type=final_user public=low_income department=31 prescriber_type=ccas";
 	(void)state;
 	Trac__Event *old = made("made_available", given), *copy = made("made_available", given);
-	copy->has_erases = true;
+	copy->has_erases = copy->has_kept = copy->has_moved = true;
 	copy->made_available->has_public_ = false;
 	assert_false(erases_only_texts(old, copy));
-	recipient_hide(copy);
+	recipient_hide(copy, STAYS_HOUSEHOLD);
 	assert_true(erases_only_texts(old, copy));
 	assert_non_null(old->made_available->department);
 	copy->made_available->price_cents = 3000;
 	assert_false(erases_only_texts(old, copy));
 	copy->made_available->price_cents = 4000;
+	struct recipient_draft d;
+	assert_false(erases_only_texts(old, recipient_hidden(copy, STAYS_PRICE, &d)));
 	old->made_available->recipient_type = copy->made_available->recipient_type =
 		TRAC__RECIPIENT_TYPE__INTERMEDIARY;
 	assert_false(erases_only_texts(old, copy));
 	unpack_free(old);
 	unpack_free(copy);
+}
+
+static void count_renamed(void *ctx, const Trac__Identifier *was, const Trac__Identifier *is)
+{
+	(void)was;
+	(void)is;
+	++*(unsigned *)ctx;
+}
+
+/* A hub compares the identifiers of both, of which such a copy has none. */
+static void a_training_may_lose_its_device(void **state)
+{
+	Trac__Event *old = made("satisfaction_recorded", "serial=PF0S0001 maker=LENOVO score=4 answers=1 grid=fne-1");
+	struct recipient_draft d;
+	unsigned renamed = 0;
+	(void)state;
+	Trac__Event *copy = recipient_hidden(old, STAYS_HOUSEHOLD, &d);
+	copy->device = NULL;
+	copy->has_erases = copy->has_kept = copy->has_moved = true;
+	assert_true(erases_only_texts(old, copy));
+	erases_idents(old, copy, count_renamed, &renamed);
+	assert_int_equal(renamed, 0);
+	unpack_free(old);
 }
 
 /* Nobody but tracd records what is erased. */
@@ -171,6 +196,7 @@ int main(void)
 		cmocka_unit_test(names_are_found),
 		cmocka_unit_test(aliases_are_accepted),
 		cmocka_unit_test(a_household_may_go),
+		cmocka_unit_test(a_training_may_lose_its_device),
 		cmocka_unit_test(events_of_people_erase_nothing),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -190,28 +190,22 @@ static void compare(struct figuring *a, struct figuring *b, unsigned *compared)
 	}
 }
 
-static bool hide(Trac__Event *e)
-{
-	const bool told = recipient_is_told(e);
-	if (told)
-		recipient_hide(e);
-	return told;
-}
-
-static void sums_are_those_of_events_in_clear(void **state)
+static void compare_hidden(enum stays what)
 {
 	struct stated month = { .count = 0 }, year = { .whole_year = true };
 	struct figuring clear = { .month = &month, .year = &year, .sign = 1 };
 	struct figuring hidden = { .month = &month, .year = &year, .sign = -1 };
 	unsigned hides = 0, compared = 0;
-	(void)state;
 	figuring_begin(&clear);
 	figuring_begin(&hidden);
 	for (unsigned i = 0; i < 400; i++) {
 		struct story *s = live();
 		figure(&clear, s->input, s->count);
-		for (unsigned k = 0; k < s->count; k++)
-			hides += hide((Trac__Event *)s->input[k].event);
+		for (unsigned k = 0; k < s->count; k++) {
+			Trac__Event *e = (Trac__Event *)s->input[k].event;
+			hides += e->has_kept = recipient_is_told(e);
+			recipient_hide(e, what);
+		}
 		figure(&hidden, s->input, s->count);
 		story_end(s);
 	}
@@ -221,6 +215,18 @@ static void sums_are_those_of_events_in_clear(void **state)
 	hear(&hidden, &year, 2);
 	compare(&clear, &hidden, &compared);
 	assert_in_range(compared, 500, 5000);
+}
+
+static void sums_are_those_of_events_in_clear(void **state)
+{
+	(void)state;
+	compare_hidden(STAYS_HOUSEHOLD);
+}
+
+static void and_so_without_prices(void **state)
+{
+	(void)state;
+	compare_hidden(STAYS_PRICE);
 }
 
 /* What a workshop states of others adds no device, and nothing of the future. */
@@ -248,6 +254,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(sums_are_those_of_events_in_clear),
+		cmocka_unit_test(and_so_without_prices),
 		cmocka_unit_test(a_statement_invents_no_device),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
