@@ -58,7 +58,10 @@ static bool is_meant(struct asked *a, const struct recipient *one, Trac__Event *
 		e->has_salt = true;
 		return a->meant;
 	}
-	a->meant = q->n_event > 0;         /* no others were read */
+	a->meant = false;
+	for (size_t i = 0; i < q->n_event && !a->meant; i++)
+		a->meant = q->event[i].len == EVENT_ID_SIZE &&
+			!memcmp(q->event[i].data, one->id, EVENT_ID_SIZE);
 	event_idents(e, look_at, a);
 	return a->meant && one->month && !one->goes;
 }

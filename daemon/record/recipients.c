@@ -24,7 +24,7 @@
 #define FOLDER "private"
 #define FILE_PATH FOLDER "/" RECIPIENTS_FILE
 /* The file begins with the time of recipients_since(). Each line: the size of what is encrypted,
- * the number from which its key is made, and that. The number is a hash of the id of the event, by
+ * the number from which its key is made, and that. The number is made of the id of the event, by
  * which its line is found, and random bytes. */
 #define NONCE_SIZE 16
 #define MARK_SIZE 8
@@ -48,9 +48,7 @@ struct recipient_file {
 /* Programs may count in either half of an id. */
 static uint64_t id_mark(const uint8_t id[EVENT_ID_SIZE])
 {
-	struct hash h;
-	hash_bytes(id, EVENT_ID_SIZE, &h);
-	return get_u64(h.b);
+	return get_u64(id) * UINT64_C(0x9e3779b97f4a7c15) ^ get_u64(id + 8);
 }
 
 /* Returns the size of the line that begins there; 0: none does. */
@@ -152,7 +150,7 @@ static int append(struct node *n, const uint8_t *id, struct span body, struct fa
 	const size_t size = HEAD_SIZE + body.size + LOCK_BYTES;
 	uint8_t key[HMAC_SIZE], *line = malloc(size);
 	int rc = !line || body.size > BODY_MAX ? fault_set(f, FAULT_FULL, "no memory for recipients") :
-		random_fill(line + 2 + MARK_SIZE, NONCE_SIZE - MARK_SIZE, f);
+		random_salt(line + 2 + MARK_SIZE, NONCE_SIZE - MARK_SIZE, f);
 	if (rc == 0 && r->fd < 0)
 		rc = file_open(n, O_CREAT, f);
 	if (rc == 0) {
@@ -201,7 +199,7 @@ static int keep(struct node *n, Trac__Event typed, bool goes, Trac__Event *e, en
 	struct buffer audited;
 	typed.has_salt = true;
 	typed.salt = (ProtobufCBinaryData){ SALT_SIZE, salt };
-	if (random_fill(salt, SALT_SIZE, f) < 0 || add_line(n, &typed, goes, f) < 0 ||
+	if (random_salt(salt, SALT_SIZE, f) < 0 || add_line(n, &typed, goes, f) < 0 ||
 	    (what > STAYS_NAME && !r->since_ms && begin(n, f) < 0))
 		return -1;
 	if (what > STAYS_NAME) {
@@ -283,7 +281,7 @@ int recipients_let_go(struct node *n, const struct recipients *r, struct recipie
 
 struct recipient *recipients_find(const struct recipients *r, const uint8_t id[EVENT_ID_SIZE])
 {
-	uint32_t i = hashtable_find(&r->by_id, id_mark(id));
+	uint32_t i = hashtable_find(&r->by_id, hash_number(id_mark(id)));
 	while (i != HASHTABLE_END && memcmp(r->one[i].id, id, EVENT_ID_SIZE))
 		i = hashtable_next(&r->by_id, i);
 	return i == HASHTABLE_END ? NULL : &r->one[i];
@@ -315,7 +313,7 @@ static int take_line(struct recipients *r, struct span body, size_t at, struct f
 			was->month = 0;    /* moved, or recorded again after a commit that failed */
 		write_bytes(&r->bytes, typed.data, typed.size);
 		if (r->bytes.failed || !ARRAY_MORE(r->one, r->count, r->room) ||
-		    hashtable_add(&r->by_id, id_mark(one.id)) < 0)
+		    hashtable_add(&r->by_id, hash_number(id_mark(one.id))) < 0)
 			rc = fault_set(f, FAULT_FULL, "no memory for recipients");
 		else
 			r->one[r->count++] = one;
@@ -336,14 +334,16 @@ int recipients_read(const struct node *n, const ProtobufCBinaryData *id, size_t 
 	*out = (struct recipients){ .count = 0 };
 	buffer_init(&out->bytes, RECIPIENTS_BYTES_MAX);
 	for (size_t i = 0; rc == 0 && i < count; i++)
-		rc = id[i].len == EVENT_ID_SIZE ? hashtable_add(&wanted, id_mark(id[i].data)) : 0;
+		rc = id[i].len != EVENT_ID_SIZE ? 0 :
+			hashtable_add(&wanted, hash_number(id_mark(id[i].data)));
 	rc = rc < 0 ? fault_set(f, FAULT_FULL, "no memory for recipients") :
 		file_map(n->recipients, &file, f);
 	for (size_t at = FIRST_LINE, size; rc == 0 && (size = line_size(file, at)); at += size) {
 		const uint8_t *nonce = file.data + at + 2;
 		const size_t body = size - HEAD_SIZE;
+		const uint64_t mark = hash_number(get_u64(nonce));
 		if (!memcmp(nonce, gone, NONCE_SIZE) ||
-		    (count && hashtable_find(&wanted, get_u64(nonce)) == HASHTABLE_END))
+		    (count && hashtable_find(&wanted, mark) == HASHTABLE_END))
 			continue;
 		hash_key_use(n, 'r', nonce, key);
 		if (lock_open(key, (struct span){ nonce + NONCE_SIZE, body }, line) == 0)

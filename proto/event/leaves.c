@@ -308,11 +308,24 @@ static const struct rule *rule_of(const char *field)
 /* "identified.0.medium.1.model.0" */
 #define PLACE_MAX 80
 
+/* Few texts are kept, and writing the place of each would take a tenth of an import. */
+struct place {
+	const struct place *in;        /* NULL: the event */
+	const char *field;
+	size_t number;
+};
+
 struct leaves {
 	const struct leaving *how;
 	unsigned changed;
-	char place[PLACE_MAX];
 };
+
+static size_t write_place(const struct place *at, char out[PLACE_MAX])
+{
+	const size_t used = at->in ? write_place(at->in, out) : 0;
+	return used + (size_t)snprintf(out + used, PLACE_MAX - used, "%s%s.%zu", used ? "." : "",
+				       at->field, at->number);
+}
 
 static bool is_needed(const ProtobufCMessage *m, const char *field)
 {
@@ -348,9 +361,10 @@ static bool leave_code(struct leaves *l, const char *field, const char **text)
 	return true;
 }
 
-static bool leave_text(struct leaves *l, const ProtobufCMessage *m, const char *field,
+static bool leave_text(struct leaves *l, const ProtobufCMessage *m, const struct place *at,
 		       const char **text)
 {
+	const char *field = at->field;
 	const struct rule *r = rule_of(field);
 	char cut[TEXT_MAX + 1], placed[PLACE_MAX + TEXT_MAX + 1];
 	if (alias_is(*text))
@@ -363,7 +377,8 @@ static bool leave_text(struct leaves *l, const ProtobufCMessage *m, const char *
 	if (r->leaves ? strcmp(field, "prescriber") || !leaves_structure(*text, cut)
 	    : !*cut && is_needed(m, field))
 		return leave_code(l, field, text);
-	snprintf(placed, sizeof placed, "%s=%s", l->place, *text);
+	const size_t used = write_place(at, placed);
+	snprintf(placed + used, sizeof placed - used, "=%s", *text);
 	if (!l->how->keep(l->how->ctx, placed))
 		return false;
 	l->changed++;
@@ -374,8 +389,7 @@ static bool leave_text(struct leaves *l, const ProtobufCMessage *m, const char *
 	return true;
 }
 
-/* used: the size of the place of m. */
-static bool leave_message(struct leaves *l, const ProtobufCMessage *m, size_t used)
+static bool leave_message(struct leaves *l, const ProtobufCMessage *m, const struct place *in)
 {
 	for (unsigned i = 0; i < m->descriptor->n_fields; i++) {
 		const ProtobufCFieldDescriptor *f = &m->descriptor->fields[i];
@@ -384,10 +398,9 @@ static bool leave_message(struct leaves *l, const ProtobufCMessage *m, size_t us
 			continue;
 		for (size_t k = 0; k < field_count(m, f); k++) {
 			const char **value = (const char **)field_value(m, f, k);
-			const int more = snprintf(l->place + used, sizeof l->place - used,
-						  "%s%s.%zu", used ? "." : "", f->name, k);
-			if (is_text ? !leave_text(l, m, f->name, value)
-			    : !leave_message(l, field_message(m, f, k), used + (size_t)more))
+			const struct place at = { in, f->name, k };
+			if (is_text ? !leave_text(l, m, &at, value)
+			    : !leave_message(l, field_message(m, f, k), &at))
 				return false;
 		}
 	}
@@ -397,7 +410,7 @@ static bool leave_message(struct leaves *l, const ProtobufCMessage *m, size_t us
 int leaves_only(Trac__Event *e, const struct leaving *how)
 {
 	struct leaves l = { .how = how };
-	return leave_message(&l, &e->base, 0) ? (int)l.changed : -1;
+	return leave_message(&l, &e->base, NULL) ? (int)l.changed : -1;
 }
 
 /* Reads "model.0" in front of '.' or '='. Returns what is behind it; NULL: it is none. */
