@@ -212,6 +212,7 @@ hubs_read_sums() {
 	done
 }
 has_recorded() { [ "$(field "$1" own_size)" -ge "$2" ]; }
+# knows_all NAME OTHER...: whether that node holds all that the others have recorded by now
 knows_all() {
 	local other
 	for other in "${@:2}"; do

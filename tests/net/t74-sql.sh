@@ -291,7 +291,7 @@ for hub in authority hub; do
 	trac "$hub" record --quiet cost_recorded item=structure amount=1 tax_included=no \
 		commune=31555
 done
-wait_for 30 "alpha knows" field_is alpha entries "$(field hub entries)"
+wait_for 30 "alpha knows" knows_all alpha authority hub
 trac alpha record --quiet made_available serial=5CGSQSTAYS maker=HP mode=donation department=46 \
 	recipient_type=final_user public=low_income prescriber_type=ccas prescriber=ccas-muret
 # told CONDITION: the rows about that device
