@@ -117,6 +117,7 @@ shown alpha 5CG8301XYZ "Tregarantec mars 2026" || fail "the lot did not come bac
 shown alpha 5CG8301XYZ "EliteBook 840 Guivarch" || fail "the model did not come back"
 
 say "what is erased is known by its code only"
+wait_for 60 "alpha goes on" field_is alpha quarantine false
 trac alpha erase --name quelennec --yes >"$WORK/out" || fail "$(cat "$WORK/out")"
 if grep -rqsi quelennec "$WORK/alpha"; then fail "the file of texts still has it"; fi
 if grep -qi quelennec <(trac alpha stock); then fail "tracd still knows it"; fi
