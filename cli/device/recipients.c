@@ -181,7 +181,7 @@ static int audit_line(struct context *c, const char *hex, json_t *all, struct fa
 		json_array_append_new(all, one);
 	} else if (rc >= 0) {
 		fprintf(c->out, rc ? _("%s: as its workshop said when it recorded it\n")
-			: _("%s: NOT what a log vouches for: changed, or taken back since\n"),
+			: _("%s: NOT confirmed: changed or taken back since, or not known at this node\n"),
 			safe(event_device(e)));
 		event_print(c, NULL, e);
 	}

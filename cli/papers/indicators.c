@@ -185,7 +185,7 @@ static void print_horizon(struct context *c, const struct indicators *a)
 			number_text(a->missing, c->french, n[2]));
 	if (a->unsaid)
 		wrap_format(c->out, _("given, not said to whom, and so in no figure of households: %s\n"
-				      "  (what a workshop keeps of that, hubs alone learn, on the 3rd of the next "
+				      "  (workshops that keep this at home tell only hubs, on the 3rd of the next "
 				      "month)\n"), number_text(a->unsaid, c->french, n[2]));
 	fprintf(c->out, _("workshops that have recorded something: %u of %u\n"),
 		(unsigned)r->reporting, (unsigned)r->known);

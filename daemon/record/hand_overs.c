@@ -77,8 +77,8 @@ bool hand_overs_are_read(const struct node *n, struct txn *t)
 	return readers > 0 && known == readers;
 }
 
-/* Hubs know what another one can do by its newest event. A workshop holds the logs of a few of
- * them only, so each says once when it is so of all. */
+/* The salt of a hub's newest event shows its level, so an updated hub records one. A workshop holds
+ * the logs of only a few hubs, so each hub also records, once, that all of them read sums. */
 static void tell_level(struct node *n)
 {
 	const struct member *m = registry_by_name(n->registry, n->settings.member);
@@ -247,8 +247,8 @@ static bool is_before(const struct node *n, struct position a, struct position b
 	return a.log == b.log ? a.index < b.index : b.log == n->own;
 }
 
-/* Finds the next line whose household others do not see. It has its place from the day on which
- * that became so. */
+/* Finds the next line whose household is not in the log. It is compared with the bounds by the
+ * first entry that lacked the household: the event itself, or the copy that moved it. */
 static bool lines_next(struct node *n, struct txn *t, struct lines *l, struct position *at)
 {
 	const unsigned months = l->period.whole_year ? 12 : 1;
@@ -415,14 +415,6 @@ static unsigned first_month(const struct recipients *list, unsigned last)
 	return first;
 }
 
-/* States a month, and before it the year that ends with it. */
-static int state_month(struct node *n, struct recipients *list, unsigned month, struct fault *f)
-{
-	if (month % 12 == 11 && state_period(n, list, (struct period){ month, true }, f) < 0)
-		return -1;
-	return state_period(n, list, (struct period){ month, false }, f);
-}
-
 /* Overwrites the lines that are old, replaced, or were let go. All months up to the last are
  * stated; one whose event is on its way out of the log has to be counted yet. */
 static int sweep(struct node *n, const struct recipients *list, unsigned last, struct fault *f)
@@ -454,7 +446,11 @@ static int state_some(struct node *n, unsigned last, struct fault *f)
 	if (n->hand_overs_month < first)
 		n->hand_overs_month = first;
 	while (rc == 0 && n->hand_overs_month <= last && clock_mono_ms() < end && !n->stopping) {
-		rc = state_month(n, &list, n->hand_overs_month, f);
+		const unsigned month = n->hand_overs_month;
+		if (month % 12 == 11)
+			rc = state_period(n, &list, (struct period){ month, true }, f);
+		if (rc == 0)
+			rc = state_period(n, &list, (struct period){ month, false }, f);
 		n->hand_overs_month += rc == 0;
 	}
 	if (rc == 0 && n->hand_overs_month > last)
@@ -465,6 +461,7 @@ static int state_some(struct node *n, unsigned last, struct fault *f)
 
 /* --- hand-overs that have left the log --- */
 
+/* Whether hand-overs of the period have moved that its last statement does not count. */
 static bool has_moved(struct node *n, struct recipients *list, struct period p)
 {
 	struct lines all = { .list = list, .period = p };
@@ -482,8 +479,8 @@ static bool has_moved(struct node *n, struct recipients *list, struct period p)
 	return has;
 }
 
-/* Hubs lack these households from the moment at which they have emptied the entries, so this does
- * not wait for a 3rd, nor for another turn. */
+/* A hub no longer counts these households once it has emptied their entries, so all their months
+ * are stated now, without waiting for a 3rd. */
 static int state_moved(struct node *n, unsigned last, struct fault *f)
 {
 	struct recipients list;

@@ -23,9 +23,9 @@
 
 #define FOLDER "private"
 #define FILE_PATH FOLDER "/" RECIPIENTS_FILE
-/* The file begins with the time of recipients_since(). Each line: the size of what is encrypted,
- * the number from which its key is made, and that. The number is made of the id of the event, by
- * which its line is found, and random bytes. */
+/* The file begins with the time of recipients_since(). Each line has the size of its ciphertext, a
+ * nonce from which its key is made, and the ciphertext. The nonce begins with id_mark(), so that
+ * the line of an event is found without decrypting the others; the rest of it is random. */
 #define NONCE_SIZE 16
 #define MARK_SIZE 8
 #define HEAD_SIZE (2 + NONCE_SIZE)

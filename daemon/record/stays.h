@@ -13,8 +13,8 @@
  * Changes an event that nobody has recorded yet, so that it says only what may leave the workshop,
  * and writes the rest to files of the home. changed: whether it did; the event is packed anew then.
  * What it puts into the event is valid until the next call. The same event may come again, after a
- * commit that failed: it must get the same words, and no second line in a file. no_names: as
- * recorder_add() has it.
+ * commit that failed: it gets the same codes, and its new line in the list of recipients replaces
+ * the earlier one. no_names: as recorder_add() has it.
  */
 int stays_take(struct node *n, struct txn *reader, Trac__Event *e, unsigned no_names, bool *changed,
 	       struct fault *f);
