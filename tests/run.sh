@@ -66,7 +66,7 @@ finish() {
 	else
 		failed=$((failed + 1))
 		printf 'FAILED  %-44s %3d s\n' "${name[$pid]}" "$took"
-		tail -n 60 "${log[$pid]}"
+		grep -m 1 -B 3 -A 56 '^FAILED: ' "${log[$pid]}" || tail -n 60 "${log[$pid]}"
 		[ "$took" -lt "$LIMIT" ] || echo "it hung, and was ended"
 	fi
 	tail -n 1 "${log[$pid]}.cpu" | awk -F '[ms ]+' -v what="$took s  ${name[$pid]}" \
