@@ -79,7 +79,7 @@ for script in tests/web/*.mjs; do
 		continue
 	fi
 	export ADDRESS BROWSER NPM HOME_DIR PID TRAC=$BIN/trac
-	KEEP=$pictures node "$script" >"$WORK/said" 2>&1 ||
+	TMPDIR=$WORK KEEP=$pictures node "$script" >"$WORK/said" 2>&1 ||
 		fail "$task: $(cat "$WORK/said")"
 	PIDS+=("$(pid_of alpha)")   # a script that kills tracd starts another one
 	say "$task: $(cat "$WORK/said")"

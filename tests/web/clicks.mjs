@@ -98,7 +98,7 @@ for (const [width, sign] of [[1366, "D"], [390, "T"]]) {
 	})
 	await task("reports of 13 computers and a bench", 2, async () => {
 		await click(menu("Importer"))
-		await at("input[type=file]").first().setInputFiles(logs)
+		await p.choose(logs)
 		await page.waitForURL(/import\/[0-9a-f]{16}/)
 		await click(button("Enregistrer"))
 		await p.sees("événements enregistrés")

@@ -28,7 +28,7 @@ const { page } = p
 const press = name => page.getByRole("button", { name }).first().click()
 async function choose(...names) {
 	await p.go("/import")
-	await page.locator("input[type=file]").first().setInputFiles(names.map(place))
+	await p.choose(names.map(place))
 	await page.waitForURL(/import\/[0-9a-f]{16}/)
 }
 async function gave(who, kind = "received") {

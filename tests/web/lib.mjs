@@ -63,6 +63,12 @@ export async function person({ address = ADDRESS, lang = "fr", phone = false, da
 	page.setDefaultTimeout(20000)
 	const wait = page.waitForFunction.bind(page)      // asked at each frame, it costs more than the page
 	page.waitForFunction = (test, arg) => wait(test, arg, { polling: 50 })
+	// Until its script runs, a page keeps all keys for the field on top. No person is that fast.
+	const loaded = () => page.waitForFunction(() => document.readyState === "complete")
+	for (const name of ["press", "type"]) {
+		const send = page.keyboard[name].bind(page.keyboard)
+		page.keyboard[name] = (...keys) => loaded().then(() => send(...keys))
+	}
 	const keyboard = await context.newCDPSession(page)
 	const wrong = []
 	page.on("pageerror", e => wrong.push(e.message))
@@ -85,7 +91,9 @@ export async function person({ address = ADDRESS, lang = "fr", phone = false, da
 			}));
 		},
 		// Waits until the page says so.
-		sees: words => page.locator("main").getByText(words).first().waitFor(),
+		sees: words => page.locator("main").getByText(words).first().waitFor().then(loaded),
+		// Waits until the cursor is in the field of that name.
+		isAt: name => page.waitForFunction(name => document.activeElement.labels?.[0]?.innerText.includes(name), name),
 		text: async () => {
 			await stays()
 			return page.locator("main").innerText()
@@ -94,7 +102,7 @@ export async function person({ address = ADDRESS, lang = "fr", phone = false, da
 		// ends: the keys behind the code; pause: between two keys, in ms; early: the page may be loading.
 		scan: async (code, { azerty = false, ends = ["Enter"], pause = 4, early = false } = {}) => {
 			if (!early)
-				await page.waitForFunction(() => document.readyState === "complete")
+				await loaded()
 			const number = { Enter: 13, Tab: 9 }, text = { Enter: "\r", Tab: "" }
 			let timestamp = Date.now() / 1000
 			await Promise.all([...keysOf(code, azerty), ...ends].flatMap(key => {
@@ -103,6 +111,8 @@ export async function person({ address = ADDRESS, lang = "fr", phone = false, da
 					keyboard.send("Input.dispatchKeyEvent", { type: "keyUp", ...what })]
 			}))
 		},
+		// The field for files is shown when it takes them.
+		choose: files => page.locator("[data-import]:not([hidden]) input").first().setInputFiles(files),
 		type: text => page.keyboard.type(text, { delay: 60 }),
 		// name: of the picture. Refused pages log their status as an error, which is none.
 		look: async name => {

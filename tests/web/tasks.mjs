@@ -106,8 +106,7 @@ try {
 	await task("import the report of a wipe", [3, 0, 0], async () => {
 		await open("Importer", "import")
 		now.clicks++                              // the file, in the window of the browser
-		await page.locator("input[type=file]").first()
-			.setInputFiles(log)
+		await p.choose(log)
 		await click(button("Enregistrer"))
 		await link("TSK0LAPTOP1").waitFor()
 	})
@@ -135,13 +134,11 @@ try {
 	await task("import a list of 200", [4, 15, 0], async () => {
 		await open("Importer", "import")
 		now.clicks++
-		await page.locator("input[type=file]").first().setInputFiles(list)
+		await p.choose(list)
 		now.clicks++                              // who gave them is known by "Mairie"
 		await page.getByLabel("déjà à l'atelier").selectOption("received")
 		await click(button("Continuer"))
-		// nobody types before the page has put the cursor there
-		await page.waitForFunction(() => document.readyState === "complete" &&
-			document.activeElement.labels?.[0]?.innerText.includes("SIRET du donateur"))
+		await p.isAt("SIRET du donateur")
 		await type(MAIRIE)
 		await press("Enter")
 		await p.sees("événements enregistrés")

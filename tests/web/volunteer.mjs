@@ -36,23 +36,22 @@ async function open(name, key) {
 	await reach(name, is(name), key)          // a sentence may lead to "la page Importer"
 	await press("Enter")
 }
-const isAt = async name => check((await here()).includes(name), `at "${await here()}", not "${name}"`)
 
 // the list
 await p.go("/")
 await open("Importer", "Shift+Tab")         // the menu is before the field on top, all that waits behind it
 await page.waitForURL(/import$/)
-await isAt("choisissez des fichiers")
+await p.isAt("choisissez des fichiers")
 // a busy browser may lose a key that comes just after the page: people press it again
 const again = setInterval(() => press("Space"), 3000)
 const [chooser] = await Promise.all([page.waitForEvent("filechooser"), press("Space")]).finally(() => clearInterval(again))
 await chooser.setFiles(list)
 await p.sees("Qui a donné ces appareils")      // "Mairie de" has answered it
-await isAt("déjà à l'atelier")
+await p.isAt("déjà à l'atelier")
 await p.type("oui")
 await open("Continuer")
 await p.sees("SIRET du donateur")
-await isAt("SIRET du donateur")
+await p.isAt("SIRET du donateur")
 await p.type("213 105 885 00015")
 await press("Enter")
 await p.sees("événements enregistrés")
