@@ -32,7 +32,7 @@ struct erase_files {
 	unsigned cut;                  /* of these, those that may_cut */
 	unsigned closed;               /* files that cannot be searched, such as pictures */
 	struct hash one_closed;
-	unsigned places;               /* in what waits for review, notes and the like */
+	unsigned places;               /* in notes, what waits for review, who got a device */
 	struct buffer readers;         /* members who may have fetched one of them: " alpha beta" */
 };
 

@@ -38,8 +38,9 @@ void erase_say_plan(struct context *c, const Trac__EraseReply *r, const struct e
 				safe(r->text[i]->reference));
 	}
 	if (e->cut + e->places > 0)
-		fprintf(c->out, _("It also goes from this workshop: from kept files: %u, from places in notes "
-				  "and in what waits for review: %u\n"), e->cut, e->places);
+		wrap_format(c->out, _("It also goes from this workshop: from kept files: %u, from notes, what "
+				      "waits for review and the list of who got a device: %u\n"),
+			    e->cut, e->places);
 	if (r->n_old_member > 0)
 		fputs(_("These members may run a version that cannot erase. They keep the name, and get "
 			"nothing new of this log until they are updated:"), c->out);

@@ -49,7 +49,7 @@ static void tell_aside(struct node *n)
 		snprintf(path, sizeof path, "%s/store/aside/data-%u.mdb", n->settings.home, i);
 		if (access(path, F_OK) < 0)
 			continue;
-		fault_set(&f, FAULT_REFUSED, "a name was erased, and an old store may still have it: "
+		fault_set(&f, FAULT_REFUSED, "an old store may still have what was taken out of the logs: "
 			  "remove %s when nobody needs it", path);
 		node_tell(n, &f);
 	}
@@ -69,7 +69,7 @@ static void renew(struct node *n)
 		return;
 	}
 	if (rc < 0) {
-		fault_prefix(&f, "an erased name is still in the file of the store");
+		fault_prefix(&f, "what was taken out of the logs is still in the file of the store");
 		n->clear_again_ms = clock_mono_ms() + AGAIN_MS;
 	}
 	node_tried(n, TOPIC_CLEAR, rc < 0 ? &f : NULL);
