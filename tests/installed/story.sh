@@ -125,7 +125,8 @@ restarts() {
 	[ "$(state atelier NRestarts)" = 0 ]
 }
 reloads() {
-	at atelier sh -c 'echo "log_level = \"trace\"" >>/var/lib/tracd/tracd.conf'
+	at atelier sh -c 'printf "%s = \"%s\"\n" log_level trace keep_prices yes move_hand_overs yes \
+		>>/var/lib/tracd/tracd.conf'
 	at atelier systemctl reload tracd
 }
 # as trac scope says: make room while tracd stands still

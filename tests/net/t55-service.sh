@@ -103,6 +103,15 @@ expect 0 'verified' as alice "$BIN/trac" backup "$WORK/out.d/copy"
 printf '%s\n' 5CG7XK2001 stocked shop '' quit | as bob "$BIN/trac" scan >"$WORK/out" 2>&1 ||
 	fail "scan: $(cat "$WORK/out")"
 
+say "who got a device is known to the colleague, who can also forget it"
+expect 0 '' as bob "$BIN/trac" record made_available serial=5CG7XK2001 maker=HP mode=donation \
+	recipient_type=final_user public=low_income department=31 commune=31555 person='Mme Benali'
+expect 0 'Mme Benali' as alice "$BIN/trac" household 5CG7XK2001
+expect 0 'Mme Benali' as alice "$BIN/trac" privacy person benali
+expect 77 'sudo adduser eve tracd' as eve "$BIN/trac" household 5CG7XK2001
+expect 0 'device: 1' as alice "$BIN/trac" erase --name Benali --yes
+if as bob "$BIN/trac" household 5CG7XK2001 2>&1 | grep Benali; then fail "bob still reads it"; fi
+
 say "keys and private files stay private, and strangers are told what to do"
 for path in keys/sign.key private attachments; do
 	if as alice cat "$home/$path" >/dev/null 2>&1; then fail "alice reads $path"; fi

@@ -194,6 +194,14 @@ stated_again() { [ "$(field alpha own_size)" -gt "$before" ] && all_at lille; }
 wait_for 60 "the next month is stated" stated_again
 [ "$(households lille)" = "$now" ] || fail "a lost list has changed what was stated"
 
+say "a hub names who has stated more households than it gave devices"
+is_named() { grep -q 'more households stated' <(trac lille workshops); }
+if is_named; then fail "it has not"; fi
+taken_back='{"kind": "corrected", "target": "\1", "reason": "did_not_occur"}'
+sed -n "/made_available/s/.*\"id\": \"\(.*\)\"}/$taken_back/p" "$WORK/events" |
+	LD_PRELOAD=$LATE trac alpha record - >/dev/null
+wait_for 60 "alpha is named" is_named
+
 say "with the code of a beneficiary goes for whom the device was"
 token=$(trac alpha record made_available serial=5CGFORGET maker=HP mode=donation department=31 \
 	recipient_type=final_user public=low_income beneficiary=new |

@@ -40,6 +40,7 @@ BIN=$old wait_for 60 "the hub has all" field_is lille entries "$(BIN=$old field 
 grep -q '^alpha .*older version' <(trac lille members) || fail "nobody knows who has to update"
 for by in "" month destination,public; do figures lille "before$by" ${by:+--by "$by"}; done
 trac lille show "$given" --proof "$WORK/old.bundle" >/dev/null
+trac lille indicators --publish "$WORK/published" --from 2026-09 --to 2026-11 >/dev/null
 start beta
 wait_for 60 "beta has it" says beta "$given" ccas-muret
 stop beta
@@ -69,6 +70,15 @@ grep -q 'was taken out of the log' <(trac lille show "$given" --detail | tr -s '
 	fail "$(trac lille show "$given" --detail)"
 trac alpha household --audit "$WORK/audit" "$given" >/dev/null
 trac lille household --check "$WORK/audit" >/dev/null
+
+say "a publication of before is still signed, and not called wrong when it is counted again"
+trac lille verify "$WORK/published" >"$WORK/out" || fail "$(<"$WORK/out")"
+if trac lille indicators --at "$WORK/published" --publish "$WORK/again" 2>"$WORK/out"; then
+	fail "households are counted that no log has"
+fi
+grep -q 'entries were emptied since' "$WORK/out" || fail "$(<"$WORK/out")"
+grep -q '^given, not said to whom' <(trac lille indicators --at "$WORK/published") ||
+	fail "who compares the figures is not told what they lack"
 
 say "so they do at a node that was away"
 start beta
