@@ -132,6 +132,7 @@ static int close_log(const struct registry *r, const Trac__Epoch *epoch, struct 
 	memcpy(c->closed.origin, now->origin, sizeof c->closed.origin);
 	memcpy(c->closed.root.b, epoch->last_root.data, HASH_SIZE);
 	c->member.epoch = epoch->epoch;
+	c->member.epoch_known = r->size + 1;
 	epoch_origin(r->network, now->name, epoch->epoch, c->member.origin);
 	log_id_of(c->member.origin, &c->member.log);
 	return verifier_init(&c->member.key, c->member.origin, KEY_ED25519, now->key.key, f);

@@ -55,13 +55,22 @@ vouched SERIAL0001 || fail "what it vouched for before does not count any more"
 record alpha SERIAL0002
 wait_for 20 "lille vouches in its second epoch" vouched SERIAL0002
 
-say "the workshop begins anew, and changes its keys"
+say "the workshop begins anew while its hub is off, which then greets it with the old log"
+stop lille
+stop beta
 begin_epoch alpha
+stop authority
+start lille
+joined_late() { field_is lille members_size "$(field alpha members_size)"; }
+wait_for 20 "the hub hears of it from the workshop" joined_late
 record alpha SERIAL0003
 wait_for 20 "its second log is known" proved SERIAL0003
+if grep 'not shown' "$WORK/alpha/tracd.log"; then fail "the hub is asked for what nobody has"; fi
+start authority
+
+say "it changes its keys"
 if trac alpha erase --name Kowalczyk --yes >"$WORK/out" 2>&1; then fail "a closed log changed"; fi
 grep -q "alpha/0 says this name, and cannot change" "$WORK/out" || fail "$(cat "$WORK/out")"
-stop beta
 trac alpha member rotate -o "$WORK/rotation" >/dev/null
 record alpha SERIAL0004
 trac authority member rotate "$WORK/rotation" >/dev/null
