@@ -96,6 +96,9 @@ look() {
 field() { look "$@"; printf '%s\n' "$SEEN"; }
 field_is() { look "$1" "$2"; [ "$SEEN" = "$3" ]; }
 
+# prints WORDS COMMAND...: whether that command prints them. wait_for would run <(...) only once.
+prints() { grep -q -- "$1" <("${@:2}"); }
+
 # start NAME [COMMAND...]: starts the daemon of that home in the background, by that command, and
 # waits until it answers
 start() {

@@ -86,6 +86,7 @@ grep -qx fne.example/members <(curl -s "$logs/members/checkpoint") ||
 
 say "what is recorded and not signed is not served"
 stop authority
+wait_for 20 "alpha has no link" field_is alpha links 0
 printf 'http = "127.0.0.1:0"\n' >>"$WORK/authority/tracd.conf"
 events 300 301 | trac alpha record --quiet -
 [ "$(field alpha own_size)" = 301 ] || fail "not recorded"

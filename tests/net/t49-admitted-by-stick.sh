@@ -47,7 +47,7 @@ say "the request goes onto the stick, and waits at the hub of its region"
 says 'asks to be admitted, with key' trac alpha sync "$STICK"
 key=$(sed -n 's/.* with key //p' "$WORK/out")
 grep -q 'to the hub of its region' "$WORK/out" || fail "$(cat "$WORK/out")"
-wait_for 20 "metz has its region" grep -q '"region": "44"' <(trac metz members --json)
+wait_for 20 "metz has its region" prints '"region": "44"' trac metz members --json
 says "Atelier alpha) asks to be admitted, with key $key" trac metz sync "$STICK"
 grep -q 'trac member admit alpha' "$WORK/out" || fail "$(cat "$WORK/out")"
 says "Atelier alpha) asks to be admitted, with key $key" trac metz members

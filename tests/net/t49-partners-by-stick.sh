@@ -34,7 +34,7 @@ trac authority member admit alpha >/dev/null
 sync_at authority alpha
 
 say "a new workshop keeps what concerns it, and not the logs of the whole country"
-wait_for 20 "lille knows alpha" grep -q '"alpha"' <(trac lille members --json)
+wait_for 20 "lille knows alpha" prints '"alpha"' trac lille members --json
 sync_at lille alpha lille alpha
 for name in beta gamma delta; do holds alpha $name 0 || fail "alpha holds the log of $name"; done
 

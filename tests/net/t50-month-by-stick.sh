@@ -53,7 +53,7 @@ start alpha unshare -rn
 say "first week: it asks to be admitted, and is"
 record alpha received 5CG7XWEEK0 origin=external donor_type=school
 now alpha sync --quiet "$STICK"
-wait_for 20 "lille has its region" grep -q '"region": "32"' <(trac lille members --json)
+wait_for 20 "lille has its region" prints '"region": "32"' trac lille members --json
 now lille sync --quiet "$STICK"
 now lille member admit alpha >/dev/null
 round

@@ -90,6 +90,7 @@ record alpha SERIAL0002
 mv "$SAVED/$today" "$SAVED/2020-01-01"
 back_up 9
 mv "$SAVED/$today" "$SAVED/2020-01-02"
+wait_for 20 "the authority holds it" knows_all authority alpha
 stop alpha
 stop authority
 rm -r "$WORK/alpha/store"

@@ -41,6 +41,8 @@ vouched() {
 }
 # tells_truth SERIAL: alpha shows that there are data on it
 tells_truth() { trac alpha show "$1" >"$WORK/show" 2>&1 && grep 'DATA ON IT' "$WORK/show"; }
+# compares SERIAL: alpha shows it, and does not say that it had only the word of metz
+compares() { tells_truth "$1" || ! grep 'From one hub alone, metz' "$WORK/show"; }
 # names_metz SERIAL WORDS: alpha asks once more, and says that of metz
 names_metz() { tells_truth "$1" && grep "hub metz:* $2" "$WORK/alpha/tracd.log"; }
 # lies HOW WORDS: metz lies about the device of which this was said, and alpha says so of metz
@@ -48,7 +50,8 @@ lies() {
 	: >"$WORK/shown"
 	# each of the three hubs is asked first in turns
 	for _ in 1 2 3; do
-		tells_truth "5CG8LIE$1" >/dev/null || fail "alpha believes metz: $(cat "$WORK/show")"
+		wait_for 20 "lille answers in time" compares "5CG8LIE$1"
+		grep -q 'DATA ON IT' "$WORK/show" || fail "alpha believes metz: $(cat "$WORK/show")"
 		cat "$WORK/show" >>"$WORK/shown"
 	done
 	wait_for 20 "alpha names metz" names_metz "5CG8LIE$1" "$2"

@@ -30,6 +30,7 @@ wait_for 60 "the authority has linked with the hub" has_greeted
 says "waits for the authority" && fail "the alert stays: $(trac hub status)"
 trac hub peers --detail >"$WORK/peers"
 grep -q 'refuses' "$WORK/peers" && fail "it is still said to be refused: $(cat "$WORK/peers")"
-grep -q "^tcp://127.0.0.1:$door .* not needed: that node has connected to this one" "$WORK/peers" ||
-	fail "trac peers: $(cat "$WORK/peers")"
+# the member log has the address of the authority, which the hub may have dialled by now
+grep -Eq "^tcp://127.0.0.1:$door .* not needed: (that node has connected|the same node is linked)" \
+	"$WORK/peers" || fail "trac peers: $(cat "$WORK/peers")"
 check_all

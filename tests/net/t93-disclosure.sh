@@ -12,7 +12,7 @@ make_node hub occitanie --http 127.0.0.1:0
 start occitanie
 make_node workshop alpha --commune 31555
 start alpha
-wait_for 20 "HTTP is up" test 0 -lt "$(field occitanie http_port)"
+wait_for 20 "HTTP is up" prints '^[1-9]' field occitanie http_port
 url=http://127.0.0.1:$(field occitanie http_port)
 last=$(($(date +%Y) - 1))
 places='31 82 09 65 34'

@@ -18,7 +18,7 @@ echo 'contact = "05 00 00 00 00"' >>"$WORK/occitanie/tracd.conf"
 start occitanie
 make_node workshop alpha --commune 31555 --title 'Atelier Garonne'
 start alpha
-wait_for 20 "HTTP is up" test 0 -lt "$(field occitanie http_port)"
+wait_for 20 "HTTP is up" prints '^[1-9]' field occitanie http_port
 url=http://127.0.0.1:$(field occitanie http_port)
 year=$(($(date +%Y) - 1))
 
