@@ -10,6 +10,7 @@ WORK=$(mktemp -d "${TMPDIR:-/tmp}/trac-XXXXXX")
 KEEP=${KEEP:-}
 NETWORK=${NETWORK:-fne.example}
 PIDS=()
+declare -A IS_NEW=()
 PORT=
 exec {SILENT}<> <(:)   # nothing ever comes from it, so reading it is a pause without a process
 export LC_ALL=C.UTF-8
@@ -100,12 +101,16 @@ field_is() { look "$1" "$2"; [ "$SEEN" = "$3" ]; }
 prints() { grep -q -- "$1" <("${@:2}"); }
 
 # start NAME [COMMAND...]: starts the daemon of that home in the background, by that command, and
-# waits until it answers
+# waits until it answers. One that make_node has just made also joins, if the authority is in reach.
 start() {
 	"${@:2}" "$BIN/tracd" --home "$WORK/$1" 2>>"$WORK/$1/tracd.log" &
 	PIDS+=($!)
 	printf '%s\n' $! >"$WORK/$1/pid"
 	wait_for 20 "$1 answers" trac "$1" status
+	if [[ ${IS_NEW[$1]:-} && ${2:-} != unshare ]] && trac authority status &>/dev/null; then
+		joined "$1"
+	fi
+	unset "IS_NEW[$1]"
 }
 # joined NAME: waits until that node has the member log, without which it proves nothing
 joined() {
@@ -142,6 +147,7 @@ make_node() {
 	saved "$name"
 	trac "$name" member request -o "$WORK/$name/request" >/dev/null
 	trac authority member admit "$WORK/$name/request" >/dev/null
+	IS_NEW[$name]=1
 }
 
 # enter_web NAME: starts trac web on that node and sets $site; the cookies are in $WORK/jar
@@ -185,7 +191,6 @@ start_hubs() {
 		next_port
 		make_node hub "$hub" --listen "127.0.0.1:$PORT" --address "127.0.0.1:$PORT"
 		start "$hub"
-		wait_for 20 "$hub is admitted" field_is "$hub" admitted true
 	done
 }
 

@@ -18,7 +18,6 @@ make_node workshop alpha --commune 59350
 start alpha
 make_node workshop beta --commune 31555
 start beta
-wait_for 20 "beta learns the members" field_is beta admitted true
 knows_four() { [ "$(trac beta members --json | grep -c '"name"')" = 4 ]; }
 wait_for 20 "beta knows four members" knows_four
 

@@ -10,7 +10,6 @@ cd "$(dirname "$0")/../.."
 make_authority
 make_node workshop alpha
 start alpha
-joined alpha
 append() { /usr/bin/python3 tests/net/append.py "$WORK/alpha/tracd.sock" "$@" >"$WORK/answers"; }
 answers() { diff "$WORK/answers" - >&2 || fail "$1"; }
 holds() { field_is alpha own_size "$1" || fail "$(field alpha own_size) events, not $1: $2"; }

@@ -44,7 +44,6 @@ file_of() { stat -c '%i %a %u' "$1"; }
 make_authority
 make_node workshop alpha --commune 31555
 start alpha
-wait_for 20 "alpha is admitted" field_is alpha admitted true
 receive alpha $SERIAL
 wait_for 20 "it is signed" field_is alpha published_size 1
 

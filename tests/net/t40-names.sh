@@ -50,6 +50,7 @@ for name in hub hub.local hub.invalid; do
 	n=$((n + 1))
 	JOIN=$key@$name:7481
 	make_node workshop "alpha-$n"
+	IS_NEW=()   # it cannot join
 	start "alpha-$n"
 done
 n=0

@@ -84,7 +84,6 @@ start lille
 for name in alpha beta; do
 	make_node workshop "$name" --commune 59350
 	start "$name"
-	wait_for 20 "$name is admitted" field_is "$name" admitted true
 done
 joined beta
 stop beta

@@ -21,7 +21,6 @@ start lille
 for name in alpha beta; do
 	make_node workshop "$name" --commune 59350
 	start "$name"
-	wait_for 20 "$name is admitted" field_is "$name" admitted true
 done
 receive beta 5CG7XK1
 wait_for 20 "lille has what beta recorded" shows lille 5CG7XK1

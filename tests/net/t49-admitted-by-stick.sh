@@ -38,7 +38,6 @@ make_authority
 next_port
 make_node hub metz --listen "127.0.0.1:$PORT" --address "127.0.0.1:$PORT"
 start metz
-joined metz
 trac authority member delegate metz 44 >/dev/null
 apart alpha 57463
 apart paris 75056
@@ -66,7 +65,6 @@ listed alpha metz || fail "alpha does not know metz"
 say "it goes on as a member: what others recorded comes to it"
 make_node workshop beta --commune 57463
 start beta
-wait_for 20 "beta is admitted" field_is beta admitted true
 receive beta 5CG7XK2
 wait_for 20 "metz has what beta recorded" shows metz 5CG7XK2
 for _ in 1 2; do

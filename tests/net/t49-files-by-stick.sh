@@ -25,7 +25,6 @@ start lille
 for name in alpha beta gamma; do
 	make_node workshop $name --commune 59350
 	start $name
-	joined $name
 done
 stop alpha
 stop gamma

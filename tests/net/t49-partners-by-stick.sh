@@ -22,7 +22,6 @@ start_hubs lille metz
 for name in beta gamma delta; do
 	make_node workshop $name --commune 59350
 	start $name
-	wait_for 20 "$name is admitted" field_is $name admitted true
 	receive $name "5CG7X${name^^}1"
 	wait_for 20 "lille has what $name recorded" shows lille "5CG7X${name^^}1" $name
 done

@@ -50,7 +50,6 @@ make_node hub lille --listen "127.0.0.1:$PORT" --address "127.0.0.1:$PORT"
 start lille
 make_node workshop beta --commune 59350
 start beta
-wait_for 20 "beta is admitted" field_is beta admitted true
 receive beta 5CG7XK1
 vouched() { [ "$(vouching "$1" "$2")" = 1 ]; }
 wait_for 20 "lille vouches for what beta recorded" vouched lille 5CG7XK1
@@ -86,7 +85,6 @@ waits beta 0
 say "a workshop that never signed has its first events signed so"
 make_node workshop gamma --commune 59350
 start gamma
-joined gamma
 stop gamma
 start gamma unshare -rn
 image gamma
@@ -185,7 +183,6 @@ no_forks lille
 say "two copies that were both confirmed, each for its stick, are found by the hub that meets both"
 make_node workshop delta --commune 59350
 start delta
-joined delta
 stop delta
 start delta unshare -rn
 image delta

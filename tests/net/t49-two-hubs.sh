@@ -34,7 +34,6 @@ make_authority
 start_hubs lille metz
 make_node workshop beta --commune 59350
 start beta
-wait_for 20 "beta is admitted" field_is beta admitted true
 receive beta 5CG7XK1
 
 say "two hubs hold all"

@@ -45,7 +45,6 @@ start_hubs lille metz
 trac authority member delegate lille 32 >/dev/null
 make_node workshop beta --commune 59350
 start beta
-wait_for 20 "beta is admitted" field_is beta admitted true
 trac alpha init workshop --authority "$VKEY" --name alpha --title "Atelier du hangar" \
 	--commune 59350 >/dev/null
 start alpha unshare -rn
@@ -75,10 +74,11 @@ for n in 1 2 3 4; do
 	wait_for 30 "metz has week $n, too" shows metz "5CG7XWEEK$n" "Atelier du hangar"
 	[ "$(field alpha published_size)" = "$(field alpha own_size)" ] || fail "week $n is not signed"
 done
-now lille sync --quiet "$STICK"
-now alpha sync --quiet "$STICK"
-now alpha doctor >"$WORK/doctor" 2>&1 || true
-grep -q 'two hubs held all' "$WORK/doctor" || fail "doctor does not say so: $(cat "$WORK/doctor")"
+hears_of_both() {
+	now lille sync --quiet "$STICK" && now alpha sync --quiet "$STICK" &&
+		prints 'two hubs held all' now alpha doctor
+}
+wait_for 30 "doctor says that two hubs held all" hears_of_both
 
 say "its bench shows the life of what was sent to it, and the hubs show that it arrived"
 shows alpha 5CG7XSENT1 'beta' || fail "alpha does not show who sends it the device"

@@ -11,7 +11,6 @@ export TZ=UTC COLUMNS=100
 make_authority
 make_node workshop alpha --commune 31254 --http 127.0.0.1:0
 start alpha
-wait_for 20 "alpha is admitted" field_is alpha admitted true
 
 say "ten past midnight of New Year's Day in Paris, written in UTC"
 siret=21310555400017

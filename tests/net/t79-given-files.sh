@@ -15,7 +15,6 @@ export TZ=Europe/Paris COLUMNS=100
 make_authority
 make_node workshop alpha --commune 31254
 start alpha
-joined alpha
 
 # import EXIT ARGUMENT...: trac import of files of the case must exit with that code
 import() {

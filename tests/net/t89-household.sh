@@ -13,7 +13,6 @@ export TZ
 make_authority
 make_node workshop alpha --commune 31555
 start alpha
-joined alpha
 # kinds SERIAL: what happened to the device, the oldest first
 kinds() {
 	trac alpha show "$1" --json >"$WORK/shown"
