@@ -26,6 +26,7 @@ for name in alpha beta gamma; do
 	make_node workshop $name --commune 59350
 	start $name
 done
+joined alpha
 stop alpha
 stop gamma
 start alpha unshare -rn

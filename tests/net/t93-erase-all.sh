@@ -102,7 +102,7 @@ say "what only a name ties to a device cannot go before the serial does so"
 tag=(asset_tag="Poste-$NAME" scope=21590350100017)
 record alpha received "${tag[@]}" origin=external donor_type=company device_type=laptop
 record beta data_erased "${tag[@]}" medium.serial=S4XNAME2 "${failed[@]}"
-wait_for 20 "lille has both" knows "Poste-$NAME" failure
+wait_for 20 "lille has both" knows_all lille alpha beta
 if erase alpha; then fail "a failed wipe was lost"; fi
 told "record the serial of the device beside the name"
 for node in alpha beta; do

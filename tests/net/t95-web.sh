@@ -78,7 +78,9 @@ for script in tests/web/*.mjs; do
 		say "$task: not possible: this machine gives no namespaces"
 		continue
 	fi
-	export ADDRESS BROWSER NPM HOME_DIR PID TRAC=$BIN/trac
+	next_port && ROOMS=127.0.0.1:$PORT   # two places at which a script may let tablets in
+	next_port && ROOMS+=" 127.0.0.1:$PORT"
+	export ROOMS ADDRESS BROWSER NPM HOME_DIR PID TRAC=$BIN/trac
 	TMPDIR=$WORK KEEP=$pictures node "$script" >"$WORK/said" 2>&1 ||
 		fail "$task: $(cat "$WORK/said")"
 	PIDS+=("$(pid_of alpha)")   # a script that kills tracd starts another one

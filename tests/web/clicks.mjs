@@ -22,8 +22,8 @@ const costs = []
 for (const [width, sign] of [[1366, "D"], [390, "T"]]) {
 	const p = await person({ address: open() }), { page } = p
 	await page.setViewportSize({ width, height: 768 })
-	const at = (selector, options) => page.locator(selector, options), name = n => `CLK${process.pid % 1000}${sign}${n}`
-	const lot = `LOT-${process.pid % 1000}-${width}`
+	const at = (selector, options) => page.locator(selector, options), name = n => `CLK417${sign}${n}`
+	const lot = `LOT-417-${width}`
 	let clicks
 	const click = async it => { clicks++; await it.first().click() }
 	const button = text => at("main").getByRole("button", { name: text })
@@ -76,7 +76,7 @@ for (const [width, sign] of [[1366, "D"], [390, "T"]]) {
 		await click(button("Enregistrer"))
 		await recorded("3 ordinateurs portables, reçus")
 	})
-	const disks = Array.from({ length: 6 }, (_, n) => `WX71A${process.pid % 1000}${sign}12${n}`)
+	const disks = Array.from({ length: 6 }, (_, n) => `WX71A417${sign}12${n}`)
 	await task("6 loose disks received", 4, async () => {
 		await click(menu("Plateau"))
 		await at("h1").getByText("Plateau").waitFor()

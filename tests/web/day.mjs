@@ -4,13 +4,12 @@ import { execFileSync, spawn } from "node:child_process"
 import { mkdtempSync, readFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
-import { check, person } from "./lib.mjs"
+import { check, person, rooms } from "./lib.mjs"
 
 const { TRAC, HOME_DIR } = process.env
 const MAIRIE = "21310555400017", COMPANY = "55208131766522"
 const folder = mkdtempSync(join(tmpdir(), "trac-day-"))
-const web = spawn(TRAC, ["--home", HOME_DIR, "web", "--no-browser", "--json", "--listen",
-	"127.0.0.1:" + (32000 + process.pid % 2000)],
+const web = spawn(TRAC, ["--home", HOME_DIR, "web", "--no-browser", "--json", "--listen", rooms[0]],
 { env: { ...process.env, XDG_RUNTIME_DIR: folder, XDG_DATA_HOME: folder, XDG_STATE_HOME: folder },
 	stdio: ["ignore", "pipe", "inherit"] })
 const { address } = JSON.parse(await new Promise(said => web.stdout.once("data", said)))

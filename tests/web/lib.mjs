@@ -19,6 +19,8 @@ const need = createRequire(join(NPM, "node_modules", "x"))
 const { chromium } = need("playwright-core")
 const axe = readFileSync(need.resolve("axe-core/axe.min.js"), "utf8")
 
+export const rooms = process.env.ROOMS.split(" ")
+
 export function check(condition, wrong) {
 	if (!condition)
 		throw new Error(wrong)

@@ -4,7 +4,7 @@ import { execFileSync, spawn } from "node:child_process"
 import { mkdtempSync, readFileSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
-import { check, person, record } from "./lib.mjs"
+import { check, person, record, rooms } from "./lib.mjs"
 
 const { TRAC, HOME_DIR } = process.env
 const MAIRIE = "21310395000019", DISK = "S21HNXAG512345X"
@@ -208,11 +208,11 @@ try {
 	})
 
 	await task("let a tablet in", [1, 7, 0], async () => {
-		execFileSync(TRAC, [...words, "--listen", `127.0.0.1:${34000 + process.pid % 1000}`], { env })
+		execFileSync(TRAC, [...words, "--listen", rooms[0]], { env })
 		await open("Ce nœud", "node")
 		const said = await p.text()
 		const tablet = await person({ address: said.match(/https:[^\s]+/)[0], phone: true })
-		await tablet.sees("Quel code")
+		await tablet.isAt("Code à 6 chiffres")
 		const code = said.match(/\b(\d{3} \d{3})\b/)[1].replace(" ", "")
 		now.keys += code.length + 1
 		await tablet.type(code)
