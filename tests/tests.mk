@@ -101,6 +101,13 @@ sanitized: all
 	@$(MAKE) BUILD=$(SANITIZED) SANITIZE=address,undefined tests $(SANITIZED)/bin/tracd
 	@ln -sf $(abspath $(addprefix $(BUILD)/bin/,trac trac-all)) $(SANITIZED)/bin
 
+ifdef SANITIZE
+WITH_STORE = $(BUILD)/bin/tracd $(BUILD)/liar/tracd $(BUILD)/unit/all
+WRAPPED = txn_begin txn_commit txn_abort get cursor_get put cursor_put del drop
+$(WITH_STORE): $(call obj,tests/moved_rows.c)
+$(WITH_STORE): private LDFLAGS += $(WRAPPED:%=-Wl,--wrap=mdb_%)
+endif
+
 # warnings are errors only in our own checks: a newer compiler must not break other builds
 check check-clang: export WERROR = -Werror
 

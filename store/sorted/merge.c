@@ -2,6 +2,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "store/db/row.h"
 #include "store/sorted/run.h"
 
 #define MERGED 8
@@ -9,6 +10,8 @@
 #define STEP_PAGES 128
 /* Rows that a step deletes, which costs as much. */
 #define STEP_ROWS 512
+/* Bytes that are read at a time: so many that to find the place again costs little. */
+#define AHEAD 32768
 
 struct merge {
 	unsigned count;
@@ -60,24 +63,37 @@ static struct merge *merge_begin(struct txn *t)
 	return NULL;
 }
 
-/* Writes some pages of strings. */
+/* Copies the strings that come next, each behind its size (u24). Returns the size of all. */
+static size_t read_ahead(struct merge *m, struct txn *t, uint8_t to[AHEAD])
+{
+	const struct span nothing = { (const uint8_t *)"", 0 };
+	struct span string = { m->to.last, m->to.last_size };
+	struct sorted_walk w;
+	size_t used = 0;
+	sorted_begin_over(&w, m->from, m->count, t, nothing, string);
+	while (used + 3 + SORTED_MAX <= AHEAD) {
+		m->read = !sorted_next(&w, &string);
+		if (m->read)
+			break;
+		put_u24(to + used, (uint32_t)string.size);
+		memcpy(to + used + 3, string.data, string.size);
+		used += 3 + string.size;
+	}
+	sorted_end(&w);
+	return used;
+}
+
+/* Writes some pages of strings. No walk goes on meanwhile: a write may move the rows it reads. */
 static void merge_strings(struct merge *m, struct txn *t)
 {
 	const unsigned until = m->to.pages + STEP_PAGES;
-	const struct span nothing = { (const uint8_t *)"", 0 };
-	uint8_t last[SORTED_MAX];
-	struct span string = { last, m->to.last_size };
-	struct sorted_walk w;
-	memcpy(last, m->to.last, m->to.last_size);
-	sorted_begin_over(&w, m->from, m->count, t, nothing, string);
-	while (m->to.pages < until && !txn_failed(t)) {
-		if (!sorted_next(&w, &string)) {
-			m->read = true;
-			break;
-		}
-		run_add(&m->to, string);
+	uint8_t ahead[AHEAD];
+	while (m->to.pages < until && !m->read && !txn_failed(t)) {
+		const size_t size = read_ahead(m, t, ahead);
+
+		for (size_t at = 0; at < size; at += 3 + get_u24(ahead + at))
+			run_add(&m->to, (struct span){ ahead + at + 3, get_u24(ahead + at) });
 	}
-	sorted_end(&w);
 }
 
 /* Returns whether the merge is done. */

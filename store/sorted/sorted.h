@@ -43,7 +43,8 @@ struct sorted_walk {
 	size_t size;
 	uint8_t string[SORTED_MAX];
 };
-/* Walks over the strings that begin with prefix and are not below from, in order, each once. */
+/* Walks over the strings that begin with prefix and are not below from, in order, each once. The
+ * table must not be written until sorted_end(). */
 void sorted_begin(struct sorted_walk *w, struct runs *r, struct txn *t, struct span prefix,
 		  struct span from);
 /* The string is borrowed until the next call. */
