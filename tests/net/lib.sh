@@ -6,6 +6,7 @@
 
 BUILD=${BUILD:-build}
 BIN=$(cd "$BUILD/bin" && pwd)
+TODAY=$BIN
 WORK=$(mktemp -d "${TMPDIR:-/tmp}/trac-XXXXXX")
 KEEP=${KEEP:-}
 NETWORK=${NETWORK:-fne.example}
@@ -107,6 +108,7 @@ start() {
 	PIDS+=($!)
 	printf '%s\n' $! >"$WORK/$1/pid"
 	wait_for 20 "$1 answers" trac "$1" status
+	local BIN=$TODAY   # a released trac may not understand the authority
 	if [[ ${IS_NEW[$1]:-} && ${2:-} != unshare ]] && trac authority status &>/dev/null; then
 		joined "$1"
 	fi
@@ -163,6 +165,9 @@ enter_web() {
 	next=$(curl -s "$address" | sed -n 's/.*url=\([^"]*\)".*/\1/p')
 	curl -s -o /dev/null -c "$WORK/jar" "$site$next"
 }
+
+# visit CURL-ARGUMENT...: comes back when a public page says that tracd is busy
+visit() { curl -s --retry 3 --retry-max-time 30 "$@"; }
 
 # installed PROGRAM...: whether all of them are here; command -v is content with one
 installed() {

@@ -126,6 +126,7 @@ make_node hub lille --listen "127.0.0.1:$PORT" --address "127.0.0.1:$PORT"
 start lille
 LILLE="$(field lille link_key)@127.0.0.1:$PORT"
 wait_for 60 "lille holds all" shows lille '"proved":2'
+joined alpha
 stop lille
 stop alpha
 only_peer alpha "$JOIN"

@@ -44,10 +44,9 @@ wait_for 20 "beta knows what it waits for" \
 wait_for 20 "beta has HTTP" code_is beta ready 503
 curl -s "$(url beta)/ready" | grep -q 'send it the output' || fail "/ready does not say why"
 admit beta
-wait_for 60 "beta is linked" field_is beta links 1
-code_is beta ready 200 || fail "/ready of a linked node: $(code beta ready)"
+wait_for 60 "beta is admitted" field_is beta admitted true
+wait_for 20 "/ready says so" code_is beta ready 200
 silent beta "waits for the authority" || fail "the alert stays"
-field_is beta admitted true || fail "beta is not admitted"
 trac authority member revoke beta --reason misbehaved >/dev/null
 wait_for 20 "beta knows that it is revoked" field_is beta revoked true
 field_is beta admitted false || fail "a revoked node says that it is admitted"

@@ -7,7 +7,6 @@ cd "$(dirname "$0")/../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
 
-today=$BIN
 need_released
 
 # works COMMAND...: exits with 0, or because something waits for a decision
@@ -62,7 +61,7 @@ for old in "${released[@]}"; do
 	BIN=$old
 	start "$shop"
 	works trac "$shop" import --quiet "$WORK/$shop.csv"
-	BIN=$today
+	BIN=$TODAY
 	repeat 5
 	repeat 5
 	[ "$old" = "${released[0]}" ] || { each_day 5CG8123ABC; pages 5CG8123ABC; }
@@ -76,7 +75,7 @@ for old in "${released[@]}"; do
 	BIN=$old
 	repeat "$size"
 	each_day 5CG8123ABD
-	BIN=$today
+	BIN=$TODAY
 	repeat $((size + 2))
 done
 check_all

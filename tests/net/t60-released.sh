@@ -8,7 +8,6 @@ cd "$(dirname "$0")/../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
 
-today=$BIN
 need_released
 declare -A version=()   # the programs of each node
 
@@ -17,7 +16,7 @@ by() { local BIN=${version[$1]}; "${@:2}"; }
 # record NAME SERIAL: records the first event of a device, with a word that is new if it can
 record() {
 	local type=company
-	[ "${version[$1]}" != "$today" ] || type=association
+	[ "${version[$1]}" != "$TODAY" ] || type=association
 	by "$1" trac "$1" record --quiet received serial="$2" maker=Dell origin=external \
 		donor_type="$type" device_type=laptop date=2025-03-03T10:00:00+01:00 \
 		commune=59350 "${@:3}"
@@ -37,7 +36,7 @@ join() {
 	by "$1" trac "$1" member request -o "$WORK/request" >/dev/null
 	by authority trac authority member admit "$WORK/request" >/dev/null
 	# what it signs has a line more, which older versions must take
-	[ "$2" != "$today" ] || echo 'contact = "sav@example.org"' >>"$WORK/$1/tracd.conf"
+	[ "$2" != "$TODAY" ] || echo 'contact = "sav@example.org"' >>"$WORK/$1/tracd.conf"
 	by "$1" start "$1"
 }
 
@@ -100,26 +99,26 @@ network() {
 	for node in lille "${rims[@]}"; do
 		by "$node" wait_for 20 "$node holds all logs" field_is "$node" entries $((1 + 2 * ${#rims[@]}))
 	done
-	if [ "$centre" = "$today" ]; then made_anew; fi
+	if [ "$centre" = "$TODAY" ]; then made_anew; fi
 	say "a revocation reaches all"
 	trac authority member revoke same --reason retired >/dev/null
 	for node in lille "${rims[@]}"; do by "$node" wait_for 20 "$node knows it" revoked "$node"; done
 	for node in authority lille same "${rims[@]}"; do stop "$node"; done
-	BIN=$today
+	BIN=$TODAY
 }
 
 top=$WORK
 for old in "${released[@]}"; do
 	say "authority and hub released, a workshop of today"
-	network "$old" "$today"
+	network "$old" "$TODAY"
 	WORK=$top
 done
 say "authority and hub of today, a workshop of each release"
-network "$today" "${released[@]}"
+network "$TODAY" "${released[@]}"
 
 say "a home of a released version opens with today's programs, whole"
 for node in "${rims[@]}"; do
-	version[$node]=$today
+	version[$node]=$TODAY
 	start "$node"
 	field_is "$node" entries $((1 + 2 * ${#rims[@]})) || fail "the store of a released node has lost entries"
 	shows "$node" 5CG7XSAME || fail "the device of another is not shown"

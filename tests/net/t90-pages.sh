@@ -7,7 +7,7 @@ cd "$(dirname "$0")/../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
 
-get() { curl -s -o "$WORK/page" -w '%{http_code}' "$@"; }
+get() { visit -o "$WORK/page" -w '%{http_code}' "$@"; }
 is() { # STATUS CURL-ARGUMENT...
 	local got
 	got=$(get "${@:2}")

@@ -33,7 +33,7 @@ url=http://127.0.0.1:$(field rhinocc http_port)
 get() {
 	local got
 	: >"$WORK/page"
-	got=$(curl -s -H 'Accept: text/html,*/*' -D "$WORK/head" -o "$WORK/page" -w '%{http_code}' "${@:2}")
+	got=$(visit -H 'Accept: text/html,*/*' -D "$WORK/head" -o "$WORK/page" -w '%{http_code}' "${@:2}")
 	[ "$got" = "$1" ] || fail "${*:2}: $got, not $1: $(head -c 300 "$WORK/page")"
 }
 says() { grep -qF -- "$1" "$WORK/page" || fail "no \"$1\" in: $(tail -c 3000 "$WORK/page")"; }
@@ -78,7 +78,7 @@ get 403 -H 'Host: localhost:1' "$url/"
 
 say "a label may be looked at as often as one likes, and 200 of them in an hour"
 from=(-H 'X-Forwarded-For: 192.0.2.7')
-many() { curl -s "${from[@]}" -o /dev/null -w '%{http_code}\n' "$1" | sort | uniq -c | tr -s ' \n' ' '; }
+many() { visit "${from[@]}" -o /dev/null -w '%{http_code}\n' "$1" | sort | uniq -c | tr -s ' \n' ' '; }
 got=$(many "$world/d/K7QX-3M9T-C?[1-250]")
 [ "$got" = ' 250 404 ' ] || fail "one label was refused: $got"
 got=$(many "$world/d/K7QX3M[100-298]")

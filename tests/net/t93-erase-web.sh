@@ -9,10 +9,10 @@ cd "$(dirname "$0")/../.."
 make_authority
 make_node workshop alpha --commune 31555
 start alpha
-wait_for 20 "alpha is linked" field_is alpha links 1
 trac alpha record --quiet --no-names received serial=5CG8WEB001 maker=HP origin=external \
 	donor_type=company device_type=laptop lot=Kowalczyk
 trac alpha note 5CG8WEB001 "rendu par Kowalczyk" >/dev/null
+wait_for 20 "the authority has it" knows_all authority alpha
 
 enter_web alpha
 page() { curl -sL -b "$WORK/jar" "$@" >"$WORK/page"; }

@@ -8,7 +8,6 @@ cd "$(dirname "$0")/../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
 
-today=$BIN
 need_released
 NAME=Kowalczyk
 # by PROGRAMS COMMAND...: runs a command with these programs
@@ -83,5 +82,5 @@ trac before0 erase --name Weissenburger --yes >"$WORK/said"
 grep -q "from before version 0.3.0: 1" "$WORK/said" || fail "not told: $(cat "$WORK/said")"
 NAME=Weissenburger
 wait_for 60 "it is in no file" silent before0
-[ "$BIN" = "$today" ] || fail "other programs were tested"
+[ "$BIN" = "$TODAY" ] || fail "other programs were tested"
 check_all

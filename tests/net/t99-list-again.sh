@@ -7,7 +7,6 @@ cd "$(dirname "$0")/../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
 
-today=$BIN
 need_released
 cat >"$WORK/list.csv" <<-'END'
 	kind,date,serial,maker,place
@@ -26,7 +25,7 @@ for i in "${!released[@]}"; do
 	size=$(field "shop-$i" own_size)
 	[ "$size" = 3 ] || fail "${released[i]} recorded $size rows, not 3"
 	stop "shop-$i"
-	BIN=$today
+	BIN=$TODAY
 	start "shop-$i"
 	trac "shop-$i" import --quiet "$WORK/list.csv" </dev/null
 	field_is "shop-$i" own_size 3 ||

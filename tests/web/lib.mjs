@@ -65,8 +65,10 @@ export async function person({ address = ADDRESS, lang = "fr", phone = false, da
 	page.setDefaultTimeout(20000)
 	const wait = page.waitForFunction.bind(page)      // asked at each frame, it costs more than the page
 	page.waitForFunction = (test, arg) => wait(test, arg, { polling: 50 })
-	// Until its script runs, a page keeps all keys for the field on top. No person is that fast.
-	const loaded = () => page.waitForFunction(() => document.readyState === "complete")
+	// Until its script runs, a page keeps all keys for the field on top, and it doubts a scan that
+	// comes at once (cli/web/early.js). No person is that fast.
+	const loaded = () => page.waitForFunction(() => document.readyState === "complete" &&
+		(typeof isFirst !== "function" || isFirst({ timeStamp: performance.now() - 10 })))
 	for (const name of ["press", "type"]) {
 		const send = page.keyboard[name].bind(page.keyboard)
 		page.keyboard[name] = (...keys) => loaded().then(() => send(...keys))
