@@ -94,8 +94,12 @@ export async function person({ address = ADDRESS, lang = "fr", phone = false, da
 				return page.waitForLoadState().then(() => null)
 			}));
 		},
-		// Waits until the page says so.
-		sees: words => page.locator("main").getByText(words).first().waitFor().then(loaded),
+		// Waits until the page says so, and has been drawn: only then does a field get the cursor.
+		sees: async words => {
+			await page.locator("main").getByText(words).first().waitFor()
+			await loaded()
+			await wait(() => window.isDrawn || void requestAnimationFrame(() => { window.isDrawn = true }))
+		},
 		// Waits until the cursor is in the field of that name.
 		isAt: name => page.waitForFunction(name => document.activeElement.labels?.[0]?.innerText.includes(name), name),
 		text: async () => {
