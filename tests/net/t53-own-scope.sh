@@ -104,7 +104,9 @@ make_node workshop delta --commune 31555
 trac delta scope all >/dev/null
 start delta
 wait_for 20 "delta holds all" holds delta gamma 3
-wait_for 20 "it is linked with both hubs" field_is delta links 3
+for hub in lille metz; do
+	wait_for 20 "$hub has greeted it" prints "^$hub .* greeted " trac delta peers --detail
+done
 trac delta scope own >"$WORK/out" || fail "the scope is not changed"
 wait_for 20 "delta keeps its own" field_is delta scope own
 grep -q '^4 events are not needed here, and two hubs' "$WORK/out" || fail "$(cat "$WORK/out")"

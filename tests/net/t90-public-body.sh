@@ -78,7 +78,9 @@ get 403 -H 'Host: localhost:1' "$url/"
 
 say "a label may be looked at as often as one likes, and 200 of them in an hour"
 from=(-H 'X-Forwarded-For: 192.0.2.7')
-many() { visit "${from[@]}" -o /dev/null -w '%{http_code}\n' "$1" | sort | uniq -c | tr -s ' \n' ' '; }
+many() {
+	visit "${from[@]}" -o "$WORK/page" -w '%{http_code}\n' "$1" | sort | uniq -c | tr -s ' \n' ' '
+}
 got=$(many "$world/d/K7QX-3M9T-C?[1-250]")
 [ "$got" = ' 250 404 ' ] || fail "one label was refused: $got"
 got=$(many "$world/d/K7QX3M[100-298]")

@@ -50,6 +50,7 @@ try {
 		["--home", HOME_DIR, "web", "--no-browser", "--json"],
 		{ env: { ...process.env, XDG_RUNTIME_DIR: folder } }))) })
 	const tablet = await person({ address: said.match(/https:[^\s]+/)[0], phone: true })
+	await tablet.isAt("Code à 6 chiffres")
 	await tablet.scan(said.match(/\b(\d{3} \d{3})\b/)[1])
 	await tablet.sees("À faire")
 

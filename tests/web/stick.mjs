@@ -17,8 +17,9 @@ const p = await person(), { page } = p
 const button = name => page.getByRole("button", { name })
 // what came of it, once it is done
 async function exchange(name = "Échanger par la clé « CLE ILE »") {
+	const before = page.url()                  // may be that of the last exchange
 	await button(name).first().click()
-	await page.waitForURL("**/task/*")
+	await page.waitForURL(now => now.href !== before && now.pathname.startsWith("/task/"))
 	await p.sees("Tout est écrit")
 	return (await p.text()).replace(/\s+/g, " ")
 }
