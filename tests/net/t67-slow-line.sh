@@ -41,6 +41,6 @@ trac far record --quiet --kind stocked serial=SERIAL0001 maker=HP place=shop dat
 wait_for 120 "the far node has all" field_is far entries 41
 wait_for 120 "the authority has what the far node recorded" field_is authority entries 41
 wait_for 150 "the workshop says that large packets vanish" told narrow
-grep -q "narrow closes: line to authority: packets over 1,400" "$WORK/authority/tracd.log" ||
-	fail "the authority does not hear why its link ends"
+wait_for 20 "the authority hears why its link ends" \
+	grep -q "narrow closes: line to authority: packets over 1,400" "$WORK/authority/tracd.log"
 check_all

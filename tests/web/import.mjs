@@ -1,10 +1,10 @@
 // Files are taken in: a list of 200 devices as Excel saves it, reports of wipes, a doubt that is
 // decided, a broken file, and tracd killed in the middle.
-import { execFileSync, spawn } from "node:child_process"
+import { execFileSync } from "node:child_process"
 import { mkdtempSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
-import { check, nwipeLog, person, record } from "./lib.mjs"
+import { check, nwipeLog, person, record, startTracd } from "./lib.mjs"
 
 const { HOME_DIR, TRAC } = process.env
 const folder = mkdtempSync(join(tmpdir(), "trac-import-"))
@@ -331,9 +331,7 @@ await press(/Enregistrer 20/)
 await page.waitForURL(/task/)
 await page.waitForFunction(() => document.querySelector("progress")?.value > 0)
 process.kill(Number(process.env.PID), "SIGKILL")
-const again = spawn(join(TRAC, "..", "tracd"), ["--home", HOME_DIR], { stdio: "ignore", detached: true })
-again.unref()
-writeFileSync(join(HOME_DIR, "pid"), `${again.pid}\n`)
+await startTracd()
 await done()
 check(events() === known + 20000, `${events() - known} events after a kill`)
 

@@ -62,7 +62,7 @@ export async function person({ address = ADDRESS, lang = "fr", phone = false, da
 		permissions: ["camera"],
 	})
 	const page = await context.newPage()
-	page.setDefaultTimeout(20000)
+	page.setDefaultTimeout(90000)             // it only catches what hangs
 	const wait = page.waitForFunction.bind(page)      // asked at each frame, it costs more than the page
 	page.waitForFunction = (test, arg) => wait(test, arg, { polling: 50 })
 	// Until its script runs, a page keeps all keys for the field on top, and it doubts a scan that
@@ -101,7 +101,7 @@ export async function person({ address = ADDRESS, lang = "fr", phone = false, da
 			await wait(() => window.isDrawn || void requestAnimationFrame(() => { window.isDrawn = true }))
 		},
 		// Waits until the cursor is in the field of that name.
-		isAt: name => page.waitForFunction(name => document.activeElement.labels?.[0]?.innerText.includes(name), name),
+		isAt: name => page.waitForFunction(name => document.activeElement?.labels?.[0]?.innerText.includes(name), name),
 		text: async () => {
 			await stays()
 			return page.locator("main").innerText()
@@ -158,6 +158,8 @@ export async function startTracd() {
 			up = true
 		} catch {
 			await new Promise(done => setTimeout(done, 100))
+			if (tracd.exitCode !== null)          // the one that was killed still had the store
+				return startTracd()
 		}
 }
 

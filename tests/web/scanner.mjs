@@ -43,7 +43,7 @@ for (const [path, arrived] of pages) {
 		await p.scan(PC)
 		tried++
 		await arrives(path, isFor ? () => page.waitForFunction(code =>
-			document.activeElement.value === code, PC) : arrived, name)
+			document.activeElement?.value === code, PC) : arrived, name)
 	}
 }
 
