@@ -24,8 +24,11 @@ many() { # FIRST
 	trac tight import --quiet "$WORK/many.csv"
 }
 # fill BYTES: fills the disk except for that many bytes, enough for a few events
-# but not for a move
+# but not for a move. Index and figures are written first: they would take that room later.
 fill() {
+	stop tight
+	start tight
+	trac tight indicators >/dev/null
 	cat /dev/zero >"$WORK/tight/fill" 2>/dev/null || true
 	truncate -s -"$1" "$WORK/tight/fill"
 }
