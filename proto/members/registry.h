@@ -19,7 +19,7 @@
 struct member {
 	char name[MEMBER_NAME_MAX + 1];
 	unsigned epoch;                     /* 1, and one more each time its log is closed */
-	uint64_t epoch_known;               /* size of a member log that has it; 0 for epoch 1 */
+	uint64_t epoch_known;               /* size of the member log when it began; 0: epoch 1 */
 	char origin[ORIGIN_MAX + 1];        /* <network>/<name>, from epoch 2 on .../<epoch> */
 	struct log_id log;
 	unsigned role;                      /* enum Role of member.proto */

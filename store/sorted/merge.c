@@ -2,7 +2,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/db/row.h"
 #include "store/sorted/run.h"
 
 #define MERGED 8
@@ -10,7 +9,7 @@
 #define STEP_PAGES 128
 /* Rows that a step deletes, which costs as much. */
 #define STEP_ROWS 512
-/* Bytes that are read at a time: so many that to find the place again costs little. */
+/* Bytes that are read at a time. Each time costs a seek in every run. */
 #define AHEAD 32768
 
 struct merge {
@@ -63,37 +62,42 @@ static struct merge *merge_begin(struct txn *t)
 	return NULL;
 }
 
-/* Copies the strings that come next, each behind its size (u24). Returns the size of all. */
-static size_t read_ahead(struct merge *m, struct txn *t, uint8_t to[AHEAD])
+/* Copies the strings that come next, as spans. */
+static void read_ahead(struct merge *m, struct txn *t, struct buffer *to)
 {
 	const struct span nothing = { (const uint8_t *)"", 0 };
 	struct span string = { m->to.last, m->to.last_size };
 	struct sorted_walk w;
-	size_t used = 0;
 	sorted_begin_over(&w, m->from, m->count, t, nothing, string);
-	while (used + 3 + SORTED_MAX <= AHEAD) {
+	while (to->used < AHEAD && !to->failed && !m->read) {
 		m->read = !sorted_next(&w, &string);
-		if (m->read)
-			break;
-		put_u24(to + used, (uint32_t)string.size);
-		memcpy(to + used + 3, string.data, string.size);
-		used += 3 + string.size;
+		if (!m->read)
+			write_span(to, string);
 	}
 	sorted_end(&w);
-	return used;
 }
 
-/* Writes some pages of strings. No walk goes on meanwhile: a write may move the rows it reads. */
+/* Writes some pages of strings. Reading and writing take turns: a write may move the rows that a
+ * walk points into. */
 static void merge_strings(struct merge *m, struct txn *t)
 {
 	const unsigned until = m->to.pages + STEP_PAGES;
-	uint8_t ahead[AHEAD];
+	struct buffer ahead;
+	struct reader r;
+	struct fault f;
+	buffer_init(&ahead, 2 * AHEAD);
 	while (m->to.pages < until && !m->read && !txn_failed(t)) {
-		const size_t size = read_ahead(m, t, ahead);
-
-		for (size_t at = 0; at < size; at += 3 + get_u24(ahead + at))
-			run_add(&m->to, (struct span){ ahead + at + 3, get_u24(ahead + at) });
+		buffer_reset(&ahead);
+		read_ahead(m, t, &ahead);
+		if (ahead.failed) {
+			fault_set(&f, FAULT_LIMIT, "no memory to write the index");
+			txn_fail(t, &f);
+			break;
+		}
+		for (reader_init(&r, ahead.data, ahead.used); r.left > 0;)
+			run_add(&m->to, read_span(&r, SORTED_MAX));
 	}
+	buffer_clear(&ahead);
 }
 
 /* Returns whether the merge is done. */
