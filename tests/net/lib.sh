@@ -41,11 +41,11 @@ trap cleanup EXIT
 trap 'exit 130' INT
 
 # wait_for SECONDS WHAT COMMAND...: repeats the command until it succeeds, at
-# longer and longer intervals. The limit is at least 240 s: it only catches tests
-# that hang, not a busy machine, a lost message that the next anti-entropy round
-# replaces, or a public page that keeps slow figures for a hundred times as long.
+# longer and longer intervals. The limit is at least 90 s: it only catches tests
+# that hang, not a busy machine or a lost message that the next anti-entropy
+# round, after 30 s, replaces.
 wait_for() {
-	local limit=$(($1 < 240 ? 240 : $1)) what=$2 end ms=50 nap
+	local limit=$(($1 < 90 ? 90 : $1)) what=$2 end ms=50 nap
 	shift 2
 	end=$((SECONDS + limit))
 	until "$@" >/dev/null 2>&1; do

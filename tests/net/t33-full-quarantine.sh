@@ -90,9 +90,9 @@ old_store
 rm -r "$WORK/tight.fence"
 cp -a "$WORK/old.fence" "$WORK/tight.fence"
 start tight
-field_is tight quarantine false || fail "it cannot know"
 many 100001
 fill 600K
+field_is tight quarantine false || fail "it cannot know"
 start authority
 wait_for 30 "the operator is told" is_told
 rm "$WORK/tight/fill"

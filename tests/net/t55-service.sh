@@ -110,7 +110,7 @@ expect 0 'Mme Benali' as alice "$BIN/trac" household 5CG7XK2001
 expect 0 'Mme Benali' as alice "$BIN/trac" privacy person benali
 expect 77 'sudo adduser eve tracd' as eve "$BIN/trac" household 5CG7XK2001
 expect 0 'device: 1' as alice "$BIN/trac" erase --name Benali --yes
-if as bob "$BIN/trac" household 5CG7XK2001 2>&1 | grep Benali; then fail "bob still reads it"; fi
+if prints Benali as bob "$BIN/trac" household 5CG7XK2001; then fail "bob still reads it"; fi
 
 say "keys and private files stay private, and strangers are told what to do"
 for path in keys/sign.key private attachments; do
