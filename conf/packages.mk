@@ -8,7 +8,7 @@ BUILD_PACKAGES = gcc libc6-dev make protobuf-c-compiler libprotobuf-c-dev libzmq
 CHECK_PACKAGES = libcmocka-dev libglpk-dev ccache clang shellcheck systemd curl mandoc binutils \
 	openssl openssh-server fonts-liberation poppler-utils unzip zbar-tools librsvg2-bin \
 	golang-go golang-golang-x-mod-dev chromium chromium-headless-shell python3 postgresql \
-	dosfstools fusefat exfatprogs exfat-fuse fuse3 $(RELEASED_PACKAGES)
+	jq dosfstools fusefat exfatprogs exfat-fuse fuse3 $(RELEASED_PACKAGES)
 # openssh-server and postgresql also start the machine's own servers, where systemd runs:
 # systemctl disable --now ssh postgresql
 # what released versions were built with, and this one is not

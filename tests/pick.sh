@@ -15,12 +15,15 @@ decides='daemon/(core|gossip|record)'
 as_installed='/unit/test_(sandbox|spawner|net|http)|/sim/test_(swarm|fork|cosign)'
 unsanitized='/unit/test_(sandbox|net_why)|/sim/test_(swarm|fork|cosign)'
 
+shopt -s nullglob
+network=(tests/net/t[0-9]*.sh tests/net/*/*.sh)
+
 rooms_of() { sed -n 's/^# rooms: //p' "$1"; }
 programs() { find "$1"/unit "$1"/sim "$1"/fuzz -name '*_*' | sort; }
 with_corpus() { sed -E 's|(.*/fuzz/replay_(.*))|\1 tests/fuzz/corpus/\2|'; }
 
 whole() {
-	for t in tests/net/t[0-9]*.sh; do
+	for t in "${network[@]}"; do
 		if [[ $t = */t95-web.sh ]]; then   # the longest, in two parts
 			echo "$plain $t odd"
 			echo "$plain $t even"
@@ -66,11 +69,11 @@ tests_of() {
 part() {
 	local file rooms
 	programs "$plain" | sed "s|^|$plain |" | with_corpus
-	rooms=$(grep '^# rooms: ' tests/net/t[0-9]*.sh)
+	rooms=$(grep '^# rooms: ' "${network[@]}")
 	for file in $(changed); do
 		case $file in
 		*.[ch]) tests_of "$file" ;;
-		tests/net/t[0-9]*.sh) [ ! -f "$file" ] || echo "$file" ;;
+		tests/net/t[0-9]*.sh | tests/net/*/*.sh) [ ! -f "$file" ] || echo "$file" ;;
 		esac
 	done | sort -u | sed "/./!d; s|^|$plain |"
 }

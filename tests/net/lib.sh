@@ -101,6 +101,41 @@ field_is() { look "$1" "$2"; [ "$SEEN" = "$3" ]; }
 # prints WORDS COMMAND...: whether that command prints them. wait_for would run <(...) only once.
 prints() { grep -q -- "$1" <("${@:2}"); }
 
+# Assertions on a command. Each ends the test on failure, and leaves the command's standard output
+# in $WORK/out and its standard error in $WORK/err. TEXT is a fixed string; '' matches anything.
+
+# exits STATUS COMMAND...: the command must exit with that status
+exits() {
+	local status=0
+	"${@:2}" >"$WORK/out" 2>"$WORK/err" || status=$?
+	[ "$status" = "$1" ] || fail "${*:2}: exit status $status, not $1: $(cat "$WORK"/{out,err})"
+}
+# says TEXT COMMAND...: the command must succeed and print TEXT on standard output
+says() {
+	exits 0 "${@:2}"
+	[[ $(<"$WORK/out") = *"$1"* ]] || fail "${*:2}: no \"$1\" in: $(cat "$WORK"/{out,err})"
+}
+# refused STATUS TEXT COMMAND...: the command must exit with STATUS and print TEXT on standard error
+refused() {
+	exits "$1" "${@:3}"
+	[[ $(<"$WORK/err") = *"$2"* ]] || fail "${*:3}: no \"$2\" in: $(cat "$WORK"/{out,err})"
+}
+# assert_json FILTER COMMAND...: the command must succeed and print JSON that satisfies the jq filter
+assert_json() {
+	exits 0 "${@:2}"
+	json_matches "$1" cat "$WORK/out" || fail "${*:2}: not true: $1, in: $(cat "$WORK/out")"
+}
+
+# Conditions, for wait_for and if.
+
+# json_matches FILTER COMMAND...: true if the jq filter yields at least one value for the command's
+# output, and none is false or null. The command's exit status is ignored.
+json_matches() { jq -en "[inputs | ($1)] | length > 0 and all" <<<"$("${@:2}")" >/dev/null; }
+# shows NAME IDENTIFIER [KIND]: true if that node shows the device, with an event of that kind
+shows() {
+	json_matches "any(.devices[].events[]; .kind ${3:+== \"$3\"})" trac "$1" show "$2" --json
+}
+
 # start NAME [COMMAND...]: starts the daemon of that home in the background, by that command, and
 # waits until it answers. One that make_node has just made also joins, if the authority is in reach.
 start() {

@@ -6,7 +6,7 @@ cd "$(dirname "$0")/../.."
 kept=${XDG_CACHE_HOME:-$HOME/.cache}/tracd
 mkdir -p "$kept"
 
-for commit in b72fb37 1593c2cd e0236f94; do
+for commit in b72fb37 1593c2cd e0236f94 94e7e1c0; do
 	git cat-file -e "$commit^{commit}" 2>/dev/null || exit 1
 	exec 9>"$kept/$commit.lock"
 	flock 9
