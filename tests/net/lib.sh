@@ -120,7 +120,7 @@ refused() {
 	exits "$1" "${@:3}"
 	[[ $(<"$WORK/err") = *"$2"* ]] || fail "${*:3}: no \"$2\" in: $(cat "$WORK"/{out,err})"
 }
-# assert_json FILTER COMMAND...: the command must succeed and print JSON that satisfies the jq filter
+# assert_json FILTER COMMAND...: the command must succeed and print JSON that satisfies a jq filter
 assert_json() {
 	exits 0 "${@:2}"
 	json_matches "$1" cat "$WORK/out" || fail "${*:2}: not true: $1, in: $(cat "$WORK/out")"
