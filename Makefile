@@ -4,6 +4,7 @@
 #   make demo       watch a network of workshops at work (KEEP=1 leaves it running)
 #   make loops      the six loops of the study, with expected and computed figures
 #   make check      every test, also under the sanitizers
+#   make lint       clang-format, clang-tidy, flake8 and eslint; part of make check
 #   make sim-long   thousands of seeds of the simulated networks, about 10 minutes
 #   make country    397 workshops and 13 hubs as daemons on this machine, some 5 minutes
 #   make soak       kills, a full disk and failing writes at once, for 20 minutes

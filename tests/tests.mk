@@ -118,7 +118,7 @@ check: packages-check
 	@tests/pick.sh $(BUILD) | tests/run.sh
 else
 check: packages-check
-	@$(MAKE) $(JOBS) sanitized check-tree check-source check-clang tests \
+	@$(MAKE) $(JOBS) sanitized check-tree check-source check-clang lint tests \
 		$(BUILD)/demo/scenario $(BUILD)/loops/loop $(BUILD)/bench/year $(BUILD)/bench/many
 	@tests/pick.sh $(BUILD) $(SANITIZED) | tests/run.sh
 endif

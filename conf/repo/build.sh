@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
-# Builds the packages as doc/install.md says, on a new machine of a release of Debian, in a container. For
-# another architecture than this machine's, Debian's cross compilers do it. Needs root.
+# Builds the packages as doc/install.md says, on a new machine of a release of Debian, in a
+# container. For another architecture than this machine's, Debian's cross compilers do it.
+# Needs root.
 # usage: build.sh IMAGES SUITE ARCH DIR	(STAMP: what follows the version; DIR gets the packages)
 set -euo pipefail
 cd "$(dirname "$0")/../.."

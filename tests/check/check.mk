@@ -11,6 +11,11 @@ check-self:
 	@tests/check/packages.sh
 check-source: check-style check-shell check-self
 
+# Linters, for the files that tests/check/lint-exempt.txt does not list. clang-tidy needs the
+# generated headers.
+lint: $(GEN_H)
+	@tests/check/lint.sh . $(CPPFLAGS) -I$(PQ)
+
 # These checks need a build: symbols of the pure layers, the sample settings, the
 # vocabulary page, the verbs of trac.1, and an installed tree that systemd accepts.
 check-tree: all
@@ -30,4 +35,4 @@ check-installed:
 	@conf/packages.sh $(INSTALLED_PACKAGES)
 	@STAMP='$(STAMP)' tests/installed/run.sh $(BUILD) $(SUITE)
 
-.PHONY: check-source check-style check-shell check-self check-tree check-installed
+.PHONY: check-source check-style check-shell check-self check-tree check-installed lint

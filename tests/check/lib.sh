@@ -14,8 +14,8 @@ files_named() {
 	for name; do
 		args+=(-o -name "$name")
 	done
-	find . \( -name .git -o -name 'build*' \) -prune -o -type f \( "${args[@]:1}" \) -print |
-		sed 's|^\./||' | sort
+	find . \( -name .git -o -type d -path './build*' \) -prune -o \
+		-type f \( "${args[@]:1}" \) -print | sed 's|^\./||' | sort
 }
 
 # tell FILE:LINE SENTENCE: reports an error

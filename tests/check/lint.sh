@@ -1,0 +1,47 @@
+#!/bin/bash
+# Runs clang-format and clang-tidy on C, flake8 on Python and eslint on JavaScript. The files that
+# predate these checks are exempt. They are listed in a file, so that no git history is needed.
+# usage: lint.sh [ROOT [COMPILER-OPTION...]]
+config=$(cd "$(dirname "$0")/../.." && pwd)
+. "$(dirname "$0")/lib.sh"
+
+# Debian 12 and 13 both have LLVM 19. Their default versions differ, and so would the results.
+format=clang-format-19 tidy=clang-tidy-19
+# Debian's programs, even where pip or npm has put others first in PATH
+flake8=/usr/bin/flake8 eslint=/usr/bin/eslint
+export NODE_PATH=/usr/share/nodejs
+for tool in $format $tidy $flake8 $eslint; do need "$tool"; done
+
+exempt=tests/check/lint-exempt.txt
+baseline=94e7e1c0
+[ -f $exempt ] || { tell $exempt "the list of exempt files is missing"; exit 1; }
+if old=$(git ls-tree -r --name-only $baseline 2>/dev/null) && [ "$old" ]; then
+	while read -r file; do
+		tell $exempt "$file does not exist at $baseline, so it cannot be exempt"
+	done < <(grep -v '^#' $exempt | grep -vxFf <(echo "$old"))
+fi
+[ "$(files_named '*.c')" ] || { tell "$root" "no C file found: this is not the source tree"; exit 1; }
+
+new_files() { files_named "$@" | grep -vxFf $exempt; }
+mapfile -t c < <(new_files '*.c' '*.h')
+mapfile -t python < <(new_files '*.py')
+mapfile -t javascript < <(new_files '*.js' '*.mjs')
+
+if [ ${#c[@]} -gt 0 ]; then
+	$format --style="file:$config/.clang-format" --dry-run --Werror "${c[@]}" ||
+		tell .clang-format "to correct the layout, run $format -i FILE"
+	# without carets, clang does not count the warnings that it suppressed in other headers
+	printf '%s\n' "${c[@]}" | xargs -P "$(nproc)" -I {} \
+		$tidy --quiet --config-file="$config/.clang-tidy" {} -- \
+		-x c -std=c11 -fno-caret-diagnostics "${@:2}" >&2 || told=1
+fi
+if [ ${#python[@]} -gt 0 ]; then
+	$flake8 --config "$config/.flake8" "${python[@]}" >&2 || told=1
+fi
+if [ ${#javascript[@]} -gt 0 ]; then
+	$eslint --no-eslintrc --no-ignore --config "$config/.eslintrc.json" --format unix \
+		--max-warnings 0 "${javascript[@]}" >&2 || told=1
+fi
+echo "lint: checked ${#c[@]} C, ${#python[@]} Python and ${#javascript[@]} JavaScript files;" \
+	"the others are listed in $exempt"
+verdict
