@@ -1,4 +1,5 @@
 /* trac help, and --help of every verb, from the table. */
+#include <assert.h>
 #include <ctype.h>
 #include <string.h>
 
@@ -6,6 +7,27 @@
 #include "cli/output/text.h"
 #include "cli/output/wrap.h"
 #include "cli/verb.h"
+
+enum group { WORK, DOCUMENTS, PRIVACY, NETWORK, MAINTENANCE, AUTHORITY };
+
+static const char *const group_title[] = {
+	[WORK] = N_("Daily work:"),
+	[DOCUMENTS] = N_("Documents:"),
+	[PRIVACY] = N_("Privacy:"),
+	[NETWORK] = N_("Network:"),
+	[MAINTENANCE] = N_("Maintenance:"),
+	[AUTHORITY] = N_("Authority:"),
+};
+
+/* Returns the untranslated title of the group that begins with the i-th command, or NULL if that
+ * command continues a group. */
+static const char *group_heading(const struct context *c, unsigned i)
+{
+#define GROUP_OF(name, when, group) group,
+	static const enum group group_of[] = { VERBS(GROUP_OF) };
+	assert(c->all);
+	return i == 0 || group_of[i] != group_of[i - 1] ? group_title[group_of[i]] : NULL;
+}
 
 /* What stands for a value in a usage line. */
 static const char *const stand_in[] __attribute__((unused)) = {
@@ -48,7 +70,7 @@ static void print_named(struct context *c, const char *name, unsigned columns, c
 
 static void print_verb(struct context *c, const struct verb *v)
 {
-	print_named(c, v->name, 15, _(v->summary));
+	print_named(c, v->name, 19, _(v->summary));
 }
 
 /* Breaks only the lines that are too long: a manual has its own. */
@@ -133,8 +155,12 @@ void help_all(struct context *c)
 	fprintf(c->out, "%s\n\n%s\n", _("trac: the life of refurbished devices, proved."),
 		_("usage: trac [OPTIONS] VERB ..."));
 	const struct verb *v;
-	for (unsigned i = 0; (v = c->verbs[i]); i++)
+	for (unsigned i = 0; (v = c->verbs[i]); i++) {
+		const char *heading = group_heading(c, i);
+		if (heading)
+			fprintf(c->out, "\n%s\n", _(heading));
 		print_verb(c, v);
+	}
 	fprintf(c->out, "\n%s\n", _("Options of every verb:"));
 	print_rows(c, global_options);
 	print_exits(c);
@@ -210,11 +236,23 @@ static void man_verb(FILE *out, const struct verb *v)
 		fputs(".El\n", out);
 }
 
+/* Writes one subsection for each group. */
+static void man_groups(const struct context *c)
+{
+	for (unsigned i = 0; c->verbs[i]; i++) {
+		const char *heading = group_heading(c, i);
+		if (heading)
+			fprintf(c->out, "%s.Ss Commands: %.*s\n.Bl -tag -width 4n\n", i ? ".El\n" : "",
+				(int)strcspn(heading, ":"), heading);
+		man_verb(c->out, c->verbs[i]);
+	}
+	fputs(".El\n", c->out);
+}
+
 static int run(struct context *c, const struct arguments *a, struct fault *f)
 {
 	if (given(a, "man")) {
-		for (unsigned i = 0; c->verbs[i]; i++)
-			man_verb(c->out, c->verbs[i]);
+		man_groups(c);
 		return 0;
 	}
 	if (!a->count) {

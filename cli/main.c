@@ -1,7 +1,7 @@
 /* trac: the verbs of everyday. */
 #include "cli/verb.h"
 
-#define ROW(name, when) VERB_##when(name)
+#define ROW(name, when, group) VERB_##when(name)
 static const struct verb *const daily[] = { VERBS(ROW) NULL };
 
 int main(int argc, char **argv)

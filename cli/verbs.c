@@ -45,13 +45,16 @@ static int words_of(const struct verb *v, int argc, char **argv)
 
 const struct verb *verb_find(const struct context *c, int argc, char **argv, int *words)
 {
-	const struct verb *v;
+	const struct verb *v, *found = NULL;
+	*words = 0;
 	for (unsigned i = 0; (v = c->verbs[i]); i++) {
-		*words = words_of(v, argc, argv);
-		if (*words)
-			return v;
+		const int matched = words_of(v, argc, argv);
+		if (matched > *words) {
+			*words = matched;
+			found = v;
+		}
 	}
-	return NULL;
+	return found;
 }
 
 static int refuse_word(const struct context *c, const char *word, struct fault *f)

@@ -1,0 +1,37 @@
+#!/usr/bin/env bash
+# trac help lists every command in exactly one group, in English and French, within 100 columns.
+# rooms: cli
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+# shellcheck source=tests/net/lib.sh
+. tests/net/lib.sh
+
+# commands: prints "GROUP: COMMAND" for each command that trac help listed
+commands() {
+	awk '/^Options/ { exit }
+		/^[^ ].*:$/ { group = $0 }
+		/^  [a-z]/ { split(substr($0, 3), cell, /  +/); print group, cell[1] }' "$WORK/out"
+}
+# the commands that the source defines, whether or not cli/verb.h lists them
+grep -rhA1 '^const struct verb verb_' cli --include='*.c' |
+	sed -n 's/^\t\.name = "\([a-z ]*\)".*/\1/p' | sort >"$WORK/defined"
+[ -s "$WORK/defined" ] || fail "no command was found in the source"
+
+for language in fr en; do
+	LANGUAGE=$language exits 0 "$BIN/trac" help
+	commands >"$WORK/$language"
+	sed 's/.*: //' "$WORK/$language" | sort | diff "$WORK/defined" - ||
+		fail "$language: a command is missing, or listed twice"
+	if grep -E '^.{101}' "$WORK/out"; then fail "$language: a line exceeds 100 columns"; fi
+done
+groups() { sed 's/:.*//' "$WORK/$1" | uniq; }
+[ "$(groups en | paste -sd,)" = "Daily work,Documents,Privacy,Network,Maintenance,Authority" ] ||
+	fail "the groups are: $(groups en)"
+[ "$(groups fr | grep -cvxFf <(groups en))" = 6 ] || fail "the French groups are: $(groups fr)"
+grep -qx 'Daily work: scan' "$WORK/en" || fail "scan is not listed as daily work"
+grep -qx 'Authority: member revoke' "$WORK/en" || fail "member revoke is not listed for the authority"
+
+say "every listed command is found, also one whose first word is another command"
+while read -r -a words; do
+	says "usage: trac ${words[*]}" "$BIN/trac" "${words[@]}" --help
+done <"$WORK/defined"
