@@ -70,7 +70,7 @@ static void write_notes(unsigned notes, struct buffer *out)
 {
 	static const struct { unsigned bit; const char *text; } row[] = {
 		{ NOTE_CORRECTED, N_("corrected") },
-		{ NOTE_OUT_OF_ORDER, N_("out of order") },
+		{ NOTE_OUT_OF_ORDER, N_("unexpected at this stage of the device's history") },
 		{ NOTE_REPEATED, N_("repeated, counted once") },
 		{ NOTE_INVALID, N_("not valid") },
 		{ NOTE_CLOCK_SUSPECT, N_("date doubtful") },
