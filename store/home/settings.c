@@ -23,6 +23,7 @@
 #define FILE_BYTES_MAX (64 * 1024)     /* with 16 peers and the longest texts a file has 8 KiB */
 #define ROWS_MAX 32
 #define PATH_ROOM 320
+#define TRANSLATION_EXTRA 48           /* bytes that a translation may add to an error */
 
 struct loading {
 	struct settings *s;
@@ -123,7 +124,7 @@ static void names_of_all(char *to, size_t room)
 /* Reports an unknown setting. line: FILE:LINE. */
 static void refuse_name(const char *line, const char *name)
 {
-	char names[256];
+	char names[SETTINGS_NAMES_MAX];
 	struct near meant = near_to(name);
 	for (unsigned i = 0; i < settings_count; i++)
 		near_try(&meant, settings_table[i].name);
@@ -135,6 +136,10 @@ static void refuse_name(const char *line, const char *name)
 	names_of_all(names, sizeof names);
 	fault_set(now->f, FAULT_CONFIG, "%s: there is no setting \"%.40s\": the settings are %s", line,
 		  name, names);
+	/* A long path would truncate the list. */
+	if (strlen(now->f->text) + TRANSLATION_EXTRA >= FAULT_TEXT_MAX)
+		fault_set(now->f, FAULT_CONFIG, "%s: there is no setting \"%.40s\": run "
+			  "tracd --print-sample to list the settings", line, name);
 }
 
 static void on_error(cfg_t *cfg, const char *fmt, va_list args)
