@@ -11,6 +11,7 @@
 #include "cli/output/json.h"
 #include "cli/output/lang.h"
 #include "cli/output/text.h"
+#include "cli/output/wrap.h"
 #include "cli/verb.h"
 #include "proto/wire/unpack.h"
 #include "store/home/settings.h"
@@ -21,10 +22,11 @@
 /* What a run has found and done. */
 struct scoping {
 	bool own;                      /* the setting */
-	bool running;                  /* tracd runs, and has read it */
+	bool running;                  /* tracd answers */
+	bool own_now;                  /* the scope in effect, if tracd answers */
 	bool later;                    /* the scope has not begun: two hubs are still to come */
 	uint64_t shown, kept;          /* entries that are not needed: shown by two hubs, or not */
-	char hubs[TEXT_MAX];           /* that answered */
+	char hubs[DIALS_MAX * (MEMBER_NAME_MAX + 2)];   /* that answered */
 	struct repair shrunk;
 };
 
@@ -66,6 +68,19 @@ static int ask_hubs(struct context *c, struct scoping *s, struct fault *f)
 	}
 	progress_end(&p);
 	return waits ? -1 : 0;
+}
+
+/* Asks tracd which scope is in effect. */
+static void ask_scope(const struct context *c, struct scoping *s)
+{
+	struct fault ignored;
+	Trac__Reply *r = client_ask_plain(c->home, TRAC__REQUEST__BODY_STATUS,
+					  TRAC__REPLY__BODY_STATUS, &ignored);
+	s->running = r != NULL;
+	if (!r)
+		return;
+	s->own_now = r->status->own_scope;
+	unpack_free(r);
 }
 
 /* --- while it stands still --- */
@@ -129,19 +144,37 @@ static void print_shrunk(const struct context *c, const struct scoping *s)
 					  "Start tracd, say trac scope own, then stop it and say it again"));
 }
 
-static int print_scope(struct context *c, const struct scoping *s, bool said, struct fault *f)
+/* Prints the scope in effect, and the setting if it differs or is all that is known. */
+static void print_effect(const struct context *c, const struct scoping *s)
 {
+	wrap_format(c->out, "%s\n", (s->running ? s->own_now : s->own)
+		? _("own: this node keeps its own log, the member log and those of its partners; hubs are "
+		    "asked for the rest")
+		: _("all: this node keeps all logs"));
+	if (s->own && !s->running)
+		wrap_format(c->out, "%s\n", _("This is the setting; tracd is not running. A node keeps all "
+					      "logs until it has been connected to two hubs."));
+	else if (s->own && !s->own_now)
+		wrap_format(c->out, "%s\n", _("The setting is \"own\". It takes effect when two hubs are "
+					      "connected; the authority does not count as a hub."));
+	else if (!s->own && s->own_now)
+		wrap_format(c->out, "%s\n", _("The setting is \"all\", but tracd has not applied it: run "
+					      "trac scope all."));
+}
+
+static int print_scope(struct context *c, struct scoping *s, bool said, struct fault *f)
+{
+	ask_scope(c, s);
 	if (c->json)
-		return json_print(c->out, json_pack("{s:s, s:b, s:I, s:I, s:I, s:I}", "scope",
-						    s->own ? "own" : "all", "running", (int)s->running,
+		return json_print(c->out, json_pack("{s:s, s:s?, s:b, s:I, s:I, s:I, s:I}", "scope",
+						    s->own ? "own" : "all", "in_effect",
+						    !s->running ? NULL : s->own_now ? "own" : "all",
+						    "running", (int)s->running,
 						    "left_out", (json_int_t)s->shrunk.spared, "kept",
 						    (json_int_t)s->shrunk.holds, "shown",
 						    (json_int_t)s->shown, "not_shown",
 						    (json_int_t)s->kept), f);
-	fprintf(c->out, "%s\n", s->own
-		? _("own: this node keeps its own log, the member log and those of its partners; hubs are "
-		    "asked for the rest")
-		: _("all: this node keeps all logs"));
+	print_effect(c, s);
 	if (!s->own || !said || c->quiet)
 		return 0;
 	if (s->running)
@@ -186,7 +219,7 @@ const struct verb verb_scope = {
 		     "else. trac scope own also makes room: said while tracd runs, it has two hubs show\n"
 		     "what is not needed here; said again within the hour, while tracd stands still, it\n"
 		     "copies what stays."),
-	.json = "{\"scope\": \"own\" or \"all\", \"running\": bool, \"left_out\", \"kept\", \"shown\",\n"
-		" \"not_shown\": N}",
+	.json = "{\"scope\": \"own\" or \"all\", \"in_effect\": \"own\" or \"all\" or null,\n"
+		" \"running\": bool, \"left_out\", \"kept\", \"shown\", \"not_shown\": N}",
 	.most = 1, .run = run,
 };
