@@ -105,16 +105,17 @@ static int killdisk_pair(struct report *out, const json_t *report, const json_t 
 	if (!e)
 		return -1;
 	certificate_judge(e, &one, tree_text(result, "status"), tree_text(result, "method"), 0);
-	e->ended = found_when(tree_text(report, "created"));
+	out->began = out->time = e->ended = found_when(tree_text(report, "created"));
 	/* "10%" of the disk was read again, or "100%" */
 	const uint64_t percent = tree_number(result, "verification");
-	if (!percent || percent > 100 || !strchr(tree_text(result, "verification"), '%'))
+	/* That is the setting. Only a success shows that the verification took place. */
+	if (!percent || percent > 100 || !strchr(tree_text(result, "verification"), '%')
+	    || e->result != TRAC__OUTCOME__SUCCESS)
 		return 0;
 	e->verification = percent == 100 ? TRAC__VERIFICATION_TYPE__FULL
 		: TRAC__VERIFICATION_TYPE__SAMPLED;
 	e->verified_percent = (uint32_t)percent;
-	if (e->result == TRAC__OUTCOME__SUCCESS)
-		e->verified = TRAC__OUTCOME__SUCCESS;
+	e->verified = TRAC__OUTCOME__SUCCESS;
 	return 0;
 }
 
@@ -218,8 +219,6 @@ int sanitize_read(json_t *j, struct report *out, struct fault *f)
 
 /* --- Blancco Drive Eraser: XML, whose report names the machine that wiped the disks --- */
 
-#define TOOL "Blancco Drive Eraser"
-
 static const struct tree_row blancco_disk[] = {
 	{ "target.serial", MEDIUM(serial), IS(MEDIUM_SERIAL) }, { "target.model", MEDIUM(model), 0 },
 	{ "serial", MEDIUM(serial), IS(MEDIUM_SERIAL) }, { "model", MEDIUM(model), 0 }, { 0 }
@@ -230,7 +229,43 @@ static const struct tree_row blancco_owner[] = {
 	{ "system manufacturer", DEVICE(maker), 0 }, { "system model", DEVICE(model), 0 }, { 0 }
 };
 
-static int blancco_erasure(struct report *out, json_t *j, const json_t *report, struct fault *f)
+/* The disk that an erasure was aimed at: one that the machine lists, or else a new one. A target
+ * without a serial is matched by its model with a listed disk that has no serial and no erasure. */
+static const struct report_disk *blancco_target(struct report *out, const json_t *j,
+						struct fault *f)
+{
+	struct report_disk target = { .capacity_bytes = 0 };
+	tree_take(&target, j, blancco_disk);
+	for (unsigned i = 0; i < out->disk_count; i++) {
+		const struct report_disk *disk = &out->disk[i];
+		bool is_free = !strcmp(disk->model, target.model);
+		for (unsigned k = 0; k < out->wipe_count; k++)
+			is_free &= out->wipe[k].disk != i;
+		if (!strcmp(disk->serial, target.serial) && (*target.serial || is_free))
+			return disk;
+	}
+	found_wire(&target, tree_text(j, "target.interface_type"));
+	return report_add_disk(out, &target, f);
+}
+
+/* Blancco also erases partitions, volumes and files, and reports those as successful. */
+static void blancco_check_extent(struct report_wipe *e, const json_t *j,
+				 const struct report_disk *disk)
+{
+	const char *type = tree_text(j, "target.type");
+	const uint64_t size = tree_number(j, "target.capacity");
+	const uint64_t cleaned = tree_number(j, "cleaned_sectors");
+	if (strcasecmp(type, "disk") && strcasecmp(type, "drive") && strcasecmp(type, "device"))
+		certificate_doubt(e, FAULT_WORDS("the target is not a whole disk, its type is"), type);
+	/* the margin allows for sizes that were rounded */
+	if ((size && size < disk->capacity_bytes - disk->capacity_bytes / 50)
+	    || (cleaned && cleaned < tree_number(j, "target.sectors")))
+		certificate_doubt(e, FAULT_WORDS("fewer bytes were erased than the disk has"), NULL);
+}
+
+/* log: the first entry of the report's document log. */
+static int blancco_erasure(struct report *out, json_t *j, const struct report_disk *disk,
+			   const json_t *log, struct fault *f)
 {
 	static const struct { const char *path, *why; } doubts[] = {
 		{ "failed_sectors", FAULT_WORDS("sectors that were not erased:") },
@@ -238,38 +273,97 @@ static int blancco_erasure(struct report *out, json_t *j, const json_t *report, 
 		{ "exception_message", FAULT_WORDS("the certificate says") },
 		{ "failure_message", FAULT_WORDS("the certificate says") },
 	};
-	const json_t *hardware = tree_at(report, "blancco_data.blancco_hardware_report");
-	json_t *log = tree_at(report, "blancco_data.description.document_log.log_entry");
 	const char *end = tree_text(j, "end_time");
-	unsigned at = 0, hours, minutes, seconds;
-	/* a disk that the machine lists, or else a new one */
-	struct report_disk target = { .capacity_bytes = 0 };
-	tree_take(&target, j, blancco_disk);
-	while (at < out->disk_count
-	       && (!*target.serial || strcmp(out->disk[at].serial, target.serial)))
-		at++;
-	const struct report_disk *m = at < out->disk_count ? &out->disk[at]
-		: report_add_disk(out, &target, f);
-	struct report_wipe *e = certificate_add(out, m, TOOL, j, f);
+	char product[FOUND_TEXT];
+	unsigned hours, minutes, seconds;
+	tree_words(product, log, "author.product_name");
+	struct report_wipe *e = certificate_add(out, disk, *product ? product : "Blancco", j, f);
 	if (!e)
 		return -1;
-	tree_take(&out->device, hardware, blancco_owner);
-	out->has_device = true;
-	out->device.type = found_type(tree_text(hardware, "system.chassis_type"),
-				      out->device.model);
-	snprintf(e->version, sizeof e->version, "%.30s",
-		 tree_text(tree_item(log, 0), "author.product_version"));
-	certificate_judge(e, m, tree_text(j, "state"), tree_text(j, "erasure_standard_name"),
+	snprintf(e->version, sizeof e->version, "%.30s", tree_text(log, "author.product_version"));
+	certificate_judge(e, disk, tree_text(j, "state"), tree_text(j, "erasure_standard_name"),
 			  tree_number(j, "firmware_rounds"));
 	for (size_t i = 0; i < sizeof doubts / sizeof *doubts; i++)
 		certificate_doubt(e, doubts[i].why, tree_text(j, doubts[i].path));
+	blancco_check_extent(e, j, disk);
 	e->passes = (uint32_t)(tree_number(j, "total_erasure_rounds") % 100);
 	if (sscanf(tree_text(j, "elapsed_time"), "%4u:%2u:%2u", &hours, &minutes, &seconds) == 3)
 		e->duration_seconds = hours * 3600 + minutes * 60 + seconds;
 	e->began = found_when(tree_text(j, "start_time"));
 	e->ended = found_when(*end ? end : tree_text(j, "timestamp"));
 	if (!e->ended.known)
-		e->ended = found_when(tree_text(tree_item(log, 0), "date"));
+		e->ended = found_when(tree_text(log, "date"));
+	const struct found_time *first = e->began.known ? &e->began : &e->ended;
+	if (first->known && (!out->began.known || civil_to_ms(&first->at) < civil_to_ms(&out->began.at)))
+		out->began = *first;
+	out->time = e->ended;
+	return 0;
+}
+
+static int blancco_disks(struct report *out, json_t *disks, struct fault *f)
+{
+	json_t *one;
+	for (size_t i = 0; (one = tree_item(disks, i)); i++) {
+		struct report_disk disk = { .capacity_bytes = tree_number(one, "capacity") };
+		snprintf(disk.name, sizeof disk.name, "%zu", i + 1);
+		tree_take(&disk, one, blancco_disk);
+		found_wire(&disk, tree_text(one, "interface_type"));
+		disk.removable = !strcasecmp(tree_text(one, "interface_type"), "SD");
+		if (!report_add_disk(out, &disk, f))
+			return -1;
+	}
+	return 0;
+}
+
+/* A report of Blancco's eraser for phones describes the phone, not the computer that erased it. The
+ * phone's storage cannot be removed and has no serial, so it is named after the phone. */
+static int blancco_phone(struct report *out, const json_t *hardware, struct fault *f)
+{
+	static const struct tree_row row[] = {
+		{ "system.imei", DEVICE(imei), IS(IMEI) },
+		{ "system.imei_two", DEVICE(other_imei), IS(IMEI) }, { 0 }
+	};
+	struct found_device *d = &out->device;
+	struct report_disk storage = { .type = TRAC__MEDIUM_TYPE__FLASH, .capacity_rough = true };
+	tree_take(d, hardware, row);
+	if (*tree_text(hardware, "system.market_name"))
+		tree_words(d->model, hardware, "system.market_name");
+	d->type = strcasestr(d->model, "pad") || strcasestr(d->model, "tab")
+		? TRAC__DEVICE_TYPE__TABLET : TRAC__DEVICE_TYPE__SMARTPHONE;
+	storage.capacity_bytes = tree_number(tree_item(tree_at(hardware, "disks.disk"), 0), "capacity");
+	memcpy(storage.serial, *d->serial ? d->serial : d->imei, sizeof storage.serial);
+	return report_add_disk(out, &storage, f) ? 0 : -1;
+}
+
+static int blancco_report(struct report *out, const json_t *data, struct fault *f)
+{
+	const json_t *hardware = tree_at(data, "blancco_hardware_report");
+	const json_t *log = tree_item(tree_at(data, "description.document_log.log_entry"), 0);
+	json_t *wipes = tree_at(data, "blancco_erasure_report.erasures.erasure"), *one;
+	const char *chassis = tree_text(hardware, "system.chassis_type");
+	const bool is_phone = strcasestr(tree_text(log, "author.product_name"), "mobile")
+		|| strcasestr(chassis, "mobile");
+	tree_take(&out->device, hardware, blancco_owner);
+	out->has_device |= hardware || wipes;
+	out->device.type = found_type(chassis, out->device.model);
+	out->time = found_when(tree_text(log, "date"));
+	if (is_phone ? blancco_phone(out, hardware, f) < 0
+		     : blancco_disks(out, tree_at(hardware, "disks.disk"), f) < 0)
+		return -1;
+	for (size_t i = 0; (one = tree_item(wipes, i)); i++) {
+		const struct report_disk *disk = is_phone ? &out->disk[out->disk_count - 1]
+			: blancco_target(out, one, f);
+		if (blancco_erasure(out, one, disk, log, f) < 0)
+			return -1;
+		struct report_wipe *e = &out->wipe[out->wipe_count - 1];
+		if (is_phone && e->technique != TRAC__ERASURE_TECHNIQUE__CRYPTO_ERASE)
+			e->technique = TRAC__ERASURE_TECHNIQUE__FACTORY_RESET;
+	}
+	if (!out->began.known)
+		out->began = out->time;
+	if (is_phone)
+		out->time = out->began;
+	out->is_wipe_log = !is_phone;
 	return 0;
 }
 
@@ -281,28 +375,14 @@ static int none_told(struct fault *f)
 
 int blancco_read(json_t *all, struct report *out, struct fault *f)
 {
-	json_t *reports = tree_at(all, "root.report"), *report, *one;
+	json_t *reports = tree_at(all, "root.report"), *report;
 	reports = reports ? reports : tree_at(all, "report");
 	reports = reports ? reports : all;
 	for (size_t n = 0; (report = tree_item(reports, n)); n++) {
-		json_t *wipes = tree_at(report,
-					"blancco_data.blancco_erasure_report.erasures.erasure");
-		json_t *disks = tree_at(report, "blancco_data.blancco_hardware_report.disks.disk");
-		for (size_t i = 0; (one = tree_item(disks, i)); i++) {
-			struct report_disk disk = { .capacity_bytes = tree_number(one,
-										  "capacity") };
-			snprintf(disk.name, sizeof disk.name, "%zu", i + 1);
-			tree_take(&disk, one, blancco_disk);
-			found_wire(&disk, tree_text(one, "interface_type"));
-			if (!report_add_disk(out, &disk, f))
-				return -1;
-		}
-		for (size_t i = 0; (one = tree_item(wipes, i)); i++) {
-			if (blancco_erasure(out, one, report, f) < 0)
-				return -1;
-		}
+		if (blancco_report(out, tree_at(report, "blancco_data"), f) < 0)
+			return -1;
 	}
-	return out->wipe_count ? 0 : none_told(f);
+	return out->disk_count ? 0 : out->has_device ? report_no_disk("Blancco", f) : none_told(f);
 }
 
 /* --- Blancco: the list of reports as CSV --- */
@@ -324,14 +404,14 @@ static int blancco_row(struct report *out, const json_t *j, unsigned line, struc
 		snprintf(all + strlen(all), sizeof all - strlen(all), "%.200s\n",
 			 tree_text(j, titles[i]));
 	tree_take(&disk, j, row);
-	struct report_wipe *e = certificate_add(out, report_add_disk(out, &disk, f), TOOL, j, f);
+	struct report_wipe *e = certificate_add(out, report_add_disk(out, &disk, f), "Blancco", j, f);
 	if (!e)
 		return -1;
 	hash_bytes(all, strlen(all), &e->run);
 	tree_take(&out->device, j, blancco_owner);
 	out->has_device = true;
 	certificate_judge(e, &disk, tree_text(j, "erasure state"), tree_text(j, "erasure standard"), 0);
-	e->ended = found_when(tree_text(j, "report date"));
+	out->began = out->time = e->ended = found_when(tree_text(j, "report date"));
 	e->line = line;
 	return 0;
 }

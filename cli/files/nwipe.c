@@ -29,6 +29,7 @@ struct nwipe_disk {
 	char complaint[FOUND_TEXT];    /* the first error or warning while it was wiped */
 	bool warned, accused;          /* a line, or an error, is about this disk and no other */
 	bool has_written;
+	uint64_t listed_bytes;         /* the rounded size in the list of disks */
 	uint64_t written_bytes;        /* the smallest number of all passes */
 	bool serials_differ;           /* the table gives another serial than the rest of the log */
 	/* from the tables at the end of the log */
@@ -106,6 +107,8 @@ static bool was_stopped(const struct nwipe_disk *d)
 
 static bool was_verified(const struct nwipe_run *r, const struct nwipe_disk *d)
 {
+	if (!d->wipe.is_erasure)
+		return true;
 	if (d->skipped || r->verify == VERIFY_NONE)
 		return false;
 	return r->verify != VERIFY_UNKNOWN || (!is_since(r, STATUS_TABLE) && d->seen_empty);
@@ -146,7 +149,7 @@ static const char *doubt_of(const struct nwipe_run *r, const struct nwipe_disk *
 		return FAULT_WORDS("no line says that its last round ended");
 	if (d->wipe.hidden == TRAC__HIDDEN_AREAS__HIDDEN_LEFT)
 		return FAULT_WORDS("hidden sectors are left");
-	if (d->wipe.has_bytes && d->is.capacity_bytes
+	if (d->wipe.is_erasure && d->wipe.has_bytes && d->is.capacity_bytes
 	    && d->wipe.erased_bytes < d->is.capacity_bytes)
 		return FAULT_WORDS("fewer bytes were erased than the disk has");
 	if (!was_verified(r, d))
@@ -156,6 +159,25 @@ static const char *doubt_of(const struct nwipe_run *r, const struct nwipe_disk *
 	if (d->serials_differ)
 		return FAULT_WORDS("the log gives two serials for it");
 	return "";
+}
+
+/* Records a verification only if the log shows that it found data, or that it read the whole disk.
+ * The options of a run specify what was planned, which a wipe that failed may never have reached. */
+static void judge_verification(const struct nwipe_run *r, struct nwipe_disk *d)
+{
+	struct report_wipe *e = &d->wipe;
+	const bool is_clean = is_since(r, ERROR_TABLE) ? d->has_errors && !d->flagged
+		: !was_stopped(d);
+	e->verification = TRAC__VERIFICATION_TYPE__NO_VERIFICATION;
+	if (d->verify_errors) {
+		e->verification = TRAC__VERIFICATION_TYPE__FULL;
+		e->verified = TRAC__OUTCOME__FAILURE;
+	} else if (e->result != TRAC__OUTCOME__FAILURE && is_clean && !d->pass_errors
+		   && !d->sync_errors && !d->warned && was_verified(r, d)) {
+		e->verification = TRAC__VERIFICATION_TYPE__FULL;
+		e->verified = TRAC__OUTCOME__SUCCESS;
+		e->verified_percent = 100;
+	}
 }
 
 static void nwipe_judge(const struct nwipe_run *r, struct nwipe_disk *d)
@@ -184,15 +206,7 @@ static void nwipe_judge(const struct nwipe_run *r, struct nwipe_disk *d)
 		e->result = TRAC__OUTCOME__SUCCESS;
 	snprintf(e->doubt, sizeof e->doubt, "%s", doubt);
 	snprintf(e->said, sizeof e->said, "%s", said);
-	e->verification = TRAC__VERIFICATION_TYPE__NO_VERIFICATION;
-	if ((is_since(r, STATUS_TABLE) ? !d->status[0] || d->status[0] == 'U' : was_stopped(d))
-	    || !was_verified(r, d))
-		return;
-	e->verification = TRAC__VERIFICATION_TYPE__FULL;
-	if (d->has_errors)
-		e->verified = d->verify_errors ? TRAC__OUTCOME__FAILURE : TRAC__OUTCOME__SUCCESS;
-	else if (!is_since(r, ERROR_TABLE) && !d->complaint[0])
-		e->verified = TRAC__OUTCOME__SUCCESS;
+	judge_verification(r, d);
 }
 
 /* Ends the run: adds its disks, and the result of each wipe, and resets the state. */
@@ -210,8 +224,12 @@ static int nwipe_run_end(struct nwipe_run *r, struct fault *f)
 		struct report_wipe *e = &d->wipe, *to = NULL;
 		const bool is_wiped = d->started || d->status[0];
 		const struct report_disk *m;
-		if (!d->listed && !is_wiped)
+		if (!is_wiped && (!d->listed || found_is_virtual(d->is.name)))
 			continue;
+		if (!is_wiped && !d->is.capacity_bytes) {
+			d->is.capacity_bytes = d->listed_bytes;
+			d->is.capacity_rough = true;
+		}
 		if (!(m = report_add_disk(out, &d->is, f))
 		    || (is_wiped && !(to = report_add_wipe(out, m, f))))
 			return -1;
@@ -371,14 +389,30 @@ static int nwipe_table_row(struct nwipe_run *r, const struct rows *rows, struct 
 
 /* --- the disks that nwipe found, before it wipes any --- */
 
+/* Parses " 256 GB". nwipe truncates the number, so "1 TB" is too imprecise to be used. */
+static uint64_t listed_size(const char *text)
+{
+	static const char units[] = "KMGT";
+	char *unit;
+	uint64_t size = strtoull(text, &unit, 10);
+	const char *power = unit[0] == ' ' && unit[1] ? strchr(units, unit[1]) : NULL;
+	if (!power || size < 10 || size > 99999)
+		return 0;
+	for (const char *at = units; at <= power; at++)
+		size *= 1000;
+	return size;
+}
+
 /* Parses "/dev/sda,  ATA, SAMSUNG MZ7LN256,  67 MB, S/N=S21HNXAG512345X". */
 static void nwipe_found(struct nwipe_run *r, const char *text)
 {
 	const char *bus = strchr(text, ','), *serial = strstr(text, "S/N=");
 	struct nwipe_disk *d = nwipe_disk(r, text + 5, name_size(text + 5));
-	if (!d || !bus || !serial)
+	if (!d)
 		return;
 	d->listed = true;
+	if (!bus || !serial)
+		return;
 	bus += 1 + strspn(bus + 1, " ");
 	if (after(bus, "NVME")) {
 		found_wire(&d->is, "nvme");
@@ -393,6 +427,7 @@ static void nwipe_found(struct nwipe_run *r, const char *text)
 		d->is.type = TRAC__MEDIUM_TYPE__HDD;
 	}
 	d->is.by_usb = after(bus, "USB");
+	d->is.removable = found_is_virtual(d->is.name);
 	r->solid = r->turning = false;
 	found_ident(d->is.serial, TRAC__IDENTIFIER_KIND__MEDIUM_SERIAL, serial + 4,
 		    strlen(serial + 4));
@@ -406,8 +441,12 @@ static void nwipe_found(struct nwipe_run *r, const char *text)
 		end--;
 	for (end--; end > model && *end != ','; end--)
 		;
-	if (end > model)
-		found_words(d->is.model, model + 1, (size_t)(end - model - 1));
+	if (end <= model)
+		return;
+	found_words(d->is.model, model + 1, (size_t)(end - model - 1));
+	d->listed_bytes = listed_size(end + 1);
+	/* libparted names a card "SD SC16G", and soldered memory "MMC DA4064" */
+	d->is.removable |= after(d->is.name, "mmcblk") && after(d->is.model, "SD ");
 }
 
 /* Parses 'device path="/dev/sda" ... serial number="..."' of old versions, behind the model. */
@@ -440,6 +479,8 @@ static const char *message_of(struct nwipe_run *r, const char *row)
 	if (row[0] != '[' || !end || !found_civil(row + 1, (size_t)(end - row - 1), &at))
 		return row;
 	r->now = (struct found_time){ .known = true, .at = at };
+	if (!r->out->began.known || !(r->count || r->out->disk_count))
+		r->out->began = r->now;
 	row = end + 1 + strspn(end + 1, " ");
 	const char *past = after(row, "nwipe: ");   /* prefix used by old versions */
 	r->old |= past != NULL;
@@ -451,6 +492,17 @@ static const char *message_of(struct nwipe_run *r, const char *row)
 		return past;
 	}
 	return row;
+}
+
+const char *nwipe_banner(const char *message)
+{
+	const bool is_shredos = after(message, "ShredOS v") != NULL;
+	const char *version = is_shredos ? strrchr(message, '_') : after(message, "nwipe ");
+	if (is_shredos && version)
+		version += version[1] == 'v' ? 2 : 1;
+	if (version && (after(version, "0.") || after(version, "1.")))
+		return version;
+	return is_shredos ? "" : NULL;
 }
 
 /* Handles a message about the machine that wipes, or how it was told to. */
@@ -475,7 +527,7 @@ static void take_option(struct nwipe_run *r, const char *m)
 		found_model(d, d->model, v);
 	else if ((v = value_of(m, "chassis-type")))
 		d->type = found_type(v, "");   /* not by the model: the log has to say it */
-	else if ((v = value_of(m, "banner")) && (v = after(v, "nwipe ")))
+	else if ((v = value_of(m, "banner")) && (v = nwipe_banner(v)))
 		snprintf(r->version, sizeof r->version, "%.*s", (int)strcspn(v, " "), v);
 	else if ((v = value_of(m, "method")))
 		found_text(r->method, v, strlen(v));
@@ -619,10 +671,12 @@ static int take_message(struct nwipe_run *r, const char *m, unsigned line, struc
 		return nwipe_found(r, v - 5), 0;
 	if ((v = after(m, "Found drive model=")))
 		return nwipe_found_old(r, v), 0;
-	if (after(m, "nwipe 0.") || after(m, "nwipe 1.")) {
+	if ((v = nwipe_banner(m))) {
 		/* since 0.34 this is the first line of a run; the version is in the banner, too */
-		int rc = nwipe_run_end(r, f);
-		snprintf(r->version, sizeof r->version, "%.*s", (int)strcspn(m + 6, " "), m + 6);
+		/* The hash of the run is part of the event id. In a first run of ShredOS it includes
+		 * the lines above the banner. */
+		int rc = r->count || after(m, "nwipe") ? nwipe_run_end(r, f) : 0;
+		snprintf(r->version, sizeof r->version, "%.*s", (int)strcspn(v, " "), v);
 		return rc;
 	}
 	if ((v = after(m, "smartctl: rotation rate:"))) {
@@ -637,6 +691,11 @@ static int take_message(struct nwipe_run *r, const char *m, unsigned line, struc
 	struct nwipe_disk *d = last ? nwipe_disk(r, last, name_size(last)) : NULL;
 	if (d)
 		take_disk(r, d, m, line);
+	/* An excluded /dev/sdX is usually the boot drive. An NVMe disk is always built in. */
+	if (d && after(d->is.name, "nvme") && strstr(m, " excluded as per ")) {
+		d->listed = true;
+		found_wire(&d->is, "nvme");
+	}
 	take_complaint(r, d, m);
 	return take_sanitize(r, m, line, f);
 }
@@ -663,8 +722,12 @@ int nwipe_read(struct span bytes, struct report *out, struct fault *f)
 			fault_prefix(f, "line %u", rows.number);
 	}
 	rc = rc < 0 ? -1 : nwipe_run_end(r, f);
-	if (rc == 0 && out->wipe_count)
-		out->time = out->wipe[out->wipe_count - 1].ended;
+	out->time = out->wipe_count ? out->wipe[out->wipe_count - 1].ended : r->now;
 	free(r);
-	return rc;
+	if (rc < 0 || out->disk_count)
+		return rc;
+	if (span_has(bytes, "devices not found"))
+		return report_no_disk("nwipe", f);
+	return fault_set(f, FAULT_INPUT, "this log of nwipe lists no disk and no wipe. If it was cut, import "
+			 "the whole log");
 }

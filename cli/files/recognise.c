@@ -167,6 +167,8 @@ static const char *advice_for(struct span bytes)
 		{ "\n[Résumé syst", "", no_serial }, { "\n[System Summary]", "", no_serial },
 		{ "Fabricant du syst", "Type du syst", no_serial },
 		{ "System Manufacturer", "System Boot Time", no_serial },
+		{ "] Linux version ", "",
+		  FAULT_WORDS("this is the kernel's log (dmesg), which is not read. Import the log of the wipe") },
 		/* wmic */
 		{ "Manufacturer=", "SerialNumber=", no_serial }, { "Vendor=", "IdentifyingNumber=", no_serial },
 	};
@@ -180,10 +182,20 @@ static const char *advice_for(struct span bytes)
 	return NULL;
 }
 
+/* True if the text begins like a log of nwipe: "[2026/12/01 10:00:00]". The kernel's log also begins
+ * with a bracket, and under ShredOS it mentions nwipe. */
+static bool is_nwipe_log(struct span bytes)
+{
+	struct civil at;
+	return bytes.size > 20 && bytes.data[0] == '['
+	       && found_civil((const char *)bytes.data + 1, 19, &at)
+	       && (span_has(bytes, "nwipe") || span_has(bytes, ": ShredOS v"));
+}
+
 static enum report_format recognise_text(struct span bytes)
 {
 	if (span_has(bytes, " Drive Status ***") || span_has(bytes, "= nwipe 0.")
-	    || (bytes.data[0] == '[' && span_has(bytes, "nwipe")))
+	    || span_has(bytes, "= ShredOS v") || is_nwipe_log(bytes))
 		return REPORT_NWIPE;
 	if ((span_has(bytes, "\nHandle 0x") && (span_has(bytes, "SMBIOS") || span_has(bytes, "dmidecode")))
 	    || span_has((struct span){ bytes.data, bytes.size < 12 ? bytes.size : 12 }, "# dmidecode "))
@@ -248,7 +260,8 @@ static enum report_format recognise(struct span bytes)
 		json_decref(j);
 		return is_event ? REPORT_JSON_LINES : recognise_json(bytes);
 	}
-	if (bytes.data[0] == '[' && !span_has(bytes, "nwipe"))
+	if (bytes.data[0] == '[' && !span_has(bytes, "nwipe") && !span_has(bytes, "ShredOS v")
+	    && !span_has(bytes, "] Linux version "))
 		return recognise_json(bytes);
 	if (bytes.data[0] != '<')
 		return recognise_text(bytes);
@@ -348,8 +361,6 @@ int report_read(enum report_format format, struct span bytes, struct report *out
 		out->wipe[i].line = i + 1;
 	for (unsigned i = 0; !out->is_wipe_log && i < out->disk_count; i++)
 		take_eui(&out->disk[i]);
-	if (rc == 0 && format == REPORT_NWIPE && !out->wipe_count)
-		rc = fault_set(f, FAULT_INPUT, "no wipe was started in this log: there is nothing to record of it");
 	return rc;
 }
 
@@ -420,9 +431,11 @@ static bool begins(struct span past, const char *row)
 	found = found ? found : strstr(row, "device path=\"/dev/");
 	if (row[0] != '[')
 		return false;
+	const char *message = strstr(row, ": ");
 	if (!found)
-		return (strstr(row, ": nwipe 0.") || strstr(row, ": nwipe 1."))
-		       && (span_has(past, "Found ") || !span_has(past, "nwipe"));
+		return message && nwipe_banner(message + 2)
+		       && (span_has(past, "Found ") || span_has(past, "devices not found")
+			   || !span_has(past, "nwipe"));
 	const char *name = strstr(found, "/dev/");
 	return memmem(past.data, past.size, found,
 		      (size_t)(name - found) + strcspn(name, ",\"") + 1);

@@ -49,7 +49,26 @@ const struct report_disk *wiped_disk(const struct report *f, const struct report
 
 bool found_is_part(const struct report_disk *m)
 {
-	return !m->by_usb && !found_is_volume(m->model);
+	return !m->by_usb && !m->removable && !found_is_volume(m->model);
+}
+
+bool found_is_virtual(const char *name)
+{
+	static const char *const prefixes[] = { "loop", "ram", "zram", "sr", "fd", "md", "dm-", "nbd" };
+	for (size_t i = 0; i < sizeof prefixes / sizeof *prefixes; i++) {
+		const size_t size = strlen(prefixes[i]);
+		if (!strncmp(name, prefixes[i], size) && name[size] >= '0' && name[size] <= '9')
+			return true;
+	}
+	return !strcmp(name, "mapper")
+	       || (!strncmp(name, "mmcblk", 6) && (strstr(name, "boot") || strstr(name, "rpmb")));
+}
+
+int report_no_disk(const char *tool, struct fault *f)
+{
+	return fault_set(f, FAULT_INPUT, "%s found no disk, so nothing was wiped. If the computer has a disk, "
+			 "change the storage mode in its BIOS from RAID or VMD to AHCI, and wipe it again",
+			 tool);
 }
 
 void found_text(char to[FOUND_TEXT], const char *from, size_t size)

@@ -6,7 +6,7 @@
  * bytes to a report. Both are pure functions: they use no file, clock or network,
  * and the same bytes give the same report. The readers:
  *
- *	nwipe.c         its logs, of 0.26 to 0.42
+ *	nwipe.c         its logs, of 0.26 to 0.42, also as ShredOS writes them
  *	disks.c         smartctl -j, hdparm -I and -i, nvme list -o json, lsblk -J -O
  *	inventory.c     dmidecode, lshw -json, agents of GLPI, Apple's tools, eReuse Workbench
  *	certificate.c   Blancco, KillDisk, and usody-sanitize, the eraser of eReuse
@@ -75,6 +75,7 @@ struct report_disk {
 	Trac__MediumType type;
 	Trac__MediumInterface interface;
 	bool by_usb;                   /* the serial may be that of an adapter */
+	bool removable;                /* an SD card, or a virtual device such as /dev/loop0 */
 	bool serial_shared;            /* other disks have it too: a controller gave its own */
 };
 
@@ -88,13 +89,15 @@ struct report_part {
 
 struct report_wipe {
 	unsigned disk;                 /* in report.disk; see wiped_disk() */
-	char tool[32], method[FOUND_TEXT], version[32];
-	bool is_erasure;               /* false: the method only verifies */
+	char tool[FOUND_TEXT], method[FOUND_TEXT], version[32];
+	/* false: the run only reads. Its result is a success if it found the whole disk blank, and
+	 * `verified` is a failure if it found data. */
+	bool is_erasure;
 	bool by_hand;                  /* the file does not say enough: a person records it */
 	Trac__Outcome result;          /* unspecified: a person reads what it says, see `said` */
 	Trac__ErasureTechnique technique;      /* unspecified: overwritten */
 	Trac__VerificationType verification;
-	uint32_t verified_percent;     /* of a sample; 0: not given */
+	uint32_t verified_percent;     /* 0: not given */
 	Trac__Outcome verified;        /* unspecified: nothing was compared */
 	Trac__HiddenAreas hidden;
 	uint32_t passes, duration_seconds;
@@ -114,9 +117,10 @@ struct report {
 	/* Whether it describes a machine. For a log of wipes this is the machine that ran them,
 	 * which need not be the one that the disks belong to. */
 	bool has_device;
-	bool is_wipe_log;              /* it tells of wipes alone */
+	bool is_wipe_log;              /* written by a wiping tool; wipe_count may be 0 */
 	struct found_device device;
-	struct found_time time;
+	struct found_time time;        /* of a wipe log: when its last run ended */
+	struct found_time began;       /* of a wipe log: when the disks were listed, before any wipe */
 	unsigned disk_count, part_count, wipe_count;
 	unsigned disk_room, part_room, wipe_room;
 	struct report_disk *disk;      /* owned; all that the tool saw, touched or not */
@@ -215,6 +219,14 @@ bool found_civil(const char *text, size_t size, struct civil *out);
  * 12/11/2026 10:30. */
 struct found_time found_when(const char *text);
 
+/* True if the kernel's name is that of no physical disk: "loop0", "zram0", "sr0", "mmcblk0boot0". */
+bool found_is_virtual(const char *name);
+/* Sets the fault for a wipe report that lists no disk. Returns -1. */
+int report_no_disk(const char *tool, struct fault *f);
+
+/* If the log message is the banner of a run, "nwipe 0.40" or "ShredOS v2025.11_30_x86-64_v0.41",
+ * returns the version of nwipe in it, or "" if it has none. Otherwise returns NULL. */
+const char *nwipe_banner(const char *message);
 int nwipe_read(struct span bytes, struct report *out, struct fault *f);
 int dmidecode_read(struct span bytes, struct report *out, struct fault *f);
 int apple_read(struct span bytes, struct report *out, struct fault *f);

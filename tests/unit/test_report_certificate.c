@@ -33,7 +33,10 @@ static void refused(enum report_format format, const char *text, const char *wor
 
 #define ENTRY(name, value) "<entry name=\"" name "\" type=\"string\">" value "</entry>"
 #define LIST(name, inside) "<entries name=\"" name "\">" inside "</entries>"
-#define REPORT(system, disk, wire, state) \
+#define REPORT(system, disk, wire, state) REPORT_OF(system, disk, wire, state, "")
+#define TARGET(erasure, target) \
+	REPORT_OF("A", "S3YJTSTBB1", "SATA", STATE("Successful") erasure, target)
+#define REPORT_OF(system, disk, wire, state, target) \
 	"<report><blancco_data><blancco_hardware_report>" \
 	LIST("system", ENTRY("serial", system) ENTRY("manufacturer", "HP") \
 	     ENTRY("chassis_type", "Notebook")) \
@@ -42,7 +45,7 @@ static void refused(enum report_format format, const char *text, const char *wor
 	"</blancco_hardware_report><blancco_erasure_report>" \
 	LIST("erasures", LIST("erasure", ENTRY("timestamp", "2026-11-12T10:21:00+0100") state \
 			      ENTRY("elapsed_time", "01:04:12") \
-			      LIST("target", ENTRY("serial", disk)))) \
+			      LIST("target", ENTRY("serial", disk) target))) \
 	"</blancco_erasure_report></blancco_data></report>"
 #define STATE(word) ENTRY("state", word)
 
@@ -94,6 +97,11 @@ static void test_doubtful_states(void **state)
 		{ REPORT("A", "S3YJTSTBB1", "SATA", STATE("Successful")
 			 ENTRY("exception_message", "Remapped sectors not erased")),
 		  TRAC__OUTCOME__PARTIAL },
+		{ TARGET("", ENTRY("type", "disk") ENTRY("capacity", "256060514304")),
+		  TRAC__OUTCOME__SUCCESS },
+		{ TARGET("", ENTRY("type", "partition")), TRAC__OUTCOME__PARTIAL },
+		{ TARGET("", ENTRY("capacity", "1073741824")), TRAC__OUTCOME__PARTIAL },
+		{ TARGET(ENTRY("cleaned_sectors", "7"), ENTRY("sectors", "8")), TRAC__OUTCOME__PARTIAL },
 	};
 	(void)state;
 	for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
@@ -107,6 +115,26 @@ static void test_doubtful_states(void **state)
 	assert_int_equal(found.wipe->result, TRAC__OUTCOME__PARTIAL);
 	report_clear(&found);
 	refused(REPORT_BLANCCO, "<root><report><blancco_data/></report></root>", "tells of no erasure");
+}
+
+#define HARDWARE(disks) "<report><blancco_data><blancco_hardware_report>" \
+	LIST("system", ENTRY("serial", "5CG8TSTBD1")) LIST("disks", disks) \
+	"</blancco_hardware_report></blancco_data></report>"
+
+static void test_blancco_without_erasure(void **state)
+{
+	(void)state;
+	struct report found = found_by(REPORT_BLANCCO, HARDWARE(
+		LIST("disk", ENTRY("model", "ST1000LM035")) LIST("disk", ENTRY("interface_type", "USB"))));
+	assert_true(found.is_wipe_log && found.has_device && !found.wipe_count);
+	assert_int_equal(found.disk_count, 2);
+	assert_true(found_is_part(&found.disk[0]) && !found_is_part(&found.disk[1]));
+	report_clear(&found);
+	refused(REPORT_BLANCCO, HARDWARE(""), "AHCI");
+	/* a target without a serial is the listed disk, not a second one */
+	found = found_by(REPORT_BLANCCO, REPORT("A", "", "SATA", STATE("Failed")));
+	assert_int_equal(found.disk_count, 1);
+	report_clear(&found);
 }
 
 static void test_blancco_list(void **state)
@@ -218,7 +246,7 @@ int main(void)
 		cmocka_unit_test(test_blancco_says), cmocka_unit_test(test_doubtful_states),
 		cmocka_unit_test(test_blancco_list), cmocka_unit_test(test_killdisk),
 		cmocka_unit_test(test_sanitize), cmocka_unit_test(test_letters),
-		cmocka_unit_test(test_dates),
+		cmocka_unit_test(test_dates), cmocka_unit_test(test_blancco_without_erasure),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

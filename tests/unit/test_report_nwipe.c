@@ -10,6 +10,8 @@
 
 #include <cmocka.h>
 
+#include "cli/files/shredos.h"
+
 #define OWN "tests/vectors/bench/erasure/"
 
 static char bytes[1 << 18];
@@ -247,7 +249,7 @@ static void test_nothing_wiped(void **state)
 	(void)state;
 	assert_int_equal(report_recognise(s), REPORT_NWIPE);
 	assert_int_equal(report_read(REPORT_NWIPE, s, &found, &f), -1);
-	assert_non_null(strstr(f.text, "no wipe was started"));
+	assert_non_null(strstr(f.text, "lists no disk"));
 	report_clear(&found);
 }
 
@@ -314,6 +316,111 @@ static void test_fewer_tables(void **state)
 	}
 }
 
+#define COUNTED(pass, verify) \
+	"\n***** Error Summary *****\n" \
+	"!   Device | Pass Errors | Verifications Errors | Fdatasync I\\O Errors\n-----\n" \
+	"       sdd | " pass " | " verify " | 0\n*****\n"
+
+/* The option "verify = 1" is a plan, which a wipe that fails does not carry out. */
+static void test_verification_is_not_assumed(void **state)
+{
+	static const struct {
+		const char *log;
+		Trac__Outcome verified;
+		unsigned percent;
+	} row[] = {
+		{ WIPED("0.40") ENDED COUNTED("0", "0") STATUS(" Erased "), TRAC__OUTCOME__SUCCESS, 100 },
+		{ WIPED("0.40") COUNTED("1", "0") STATUS("-FAILED-"), 0, 0 },
+		{ WIPED("0.40") COUNTED("0", "0") STATUS("-FAILED-"), 0, 0 },
+		{ WIPED("0.40") COUNTED("0", "0") STATUS("UABORTED"), 0, 0 },
+		{ WIPED("0.40") ENDED AT "  fatal: Unable to read from '/dev/sdd'.\n" COUNTED("0", "0")
+		  STATUS(" Erased "), 0, 0 },
+		{ WIPED("0.40") ENDED COUNTED("0", "9") STATUS("-FAILED-"), TRAC__OUTCOME__FAILURE, 0 },
+	};
+	(void)state;
+	for (size_t i = 0; i < sizeof row / sizeof *row; i++) {
+		struct report found = read_log(row[i].log);
+		assert_int_equal(found.wipe->verified, row[i].verified);
+		assert_int_equal(found.wipe->verified_percent, row[i].percent);
+		assert_int_equal(found.wipe->verification == TRAC__VERIFICATION_TYPE__NO_VERIFICATION,
+				 !row[i].verified);
+		report_clear(&found);
+	}
+}
+
+#define READ \
+	AT "   info: nwipe 0.40\n" \
+	AT " notice: Found /dev/sdd, ATA, HITACHI HTS54505, 500 GB, S/N=101206PBTEST40\n" \
+	AT " notice:   verify   = 0 (off)\n" \
+	AT " notice: Invoking method 'Verify Zeros (0x00)' on /dev/sdd\n"
+
+static void test_outcome_of_reading(void **state)
+{
+	static const struct {
+		const char *log;
+		Trac__Outcome result, verified;
+	} row[] = {
+		{ READ COUNTED("0", "0") STATUS(" Erased "), TRAC__OUTCOME__SUCCESS,
+		  TRAC__OUTCOME__SUCCESS },
+		{ READ COUNTED("0", "412") STATUS("-FAILED-"), TRAC__OUTCOME__FAILURE,
+		  TRAC__OUTCOME__FAILURE },
+		{ READ COUNTED("0", "0") STATUS("UABORTED"), TRAC__OUTCOME__FAILURE, 0 },
+	};
+	(void)state;
+	for (size_t i = 0; i < sizeof row / sizeof *row; i++) {
+		struct report found = read_log(row[i].log);
+		assert_false(found.wipe->is_erasure);
+		assert_int_equal(found.wipe->result, row[i].result);
+		assert_int_equal(found.wipe->verified, row[i].verified);
+		report_clear(&found);
+	}
+}
+
+static void test_disks_without_a_wipe(void **state)
+{
+	(void)state;
+	struct report found = read_log(
+		AT "   info: ShredOS v2024.11_27_x86-64_0.38\n"
+		AT " notice: Found /dev/sda,  ATA    , ST1000LM035, 1000 GB, S/N=\n"
+		AT " notice: Device /dev/nvme0n1 excluded as per command line option -e\n"
+		AT " notice: Found /dev/sdb,  USB    , SanDisk Ultra,   16 GB, S/N=4C53TST1\n"
+		AT " notice: Found /dev/mmcblk0,  MMC    , SD SC16G,   15 GB, S/N=\n"
+		AT " notice: Found /dev/mmcblk1boot0,  MMC    , Generic, 4194 KB, S/N=\n"
+		AT " notice: Found /dev/loop0, VIRT    , Loopback device,  300 MB, S/N=\n");
+	assert_int_equal(found.wipe_count, 0);
+	assert_int_equal(found.disk_count, 4);
+	for (unsigned i = 0; i < 4; i++)
+		assert_int_equal(found_is_part(&found.disk[i]), i < 2);
+	assert_int_equal(found.disk[0].capacity_bytes, UINT64_C(1000000000000));
+	assert_true(found.disk[0].capacity_rough && found.began.known && found.time.known);
+	report_clear(&found);
+}
+
+static void test_shredos(void **state)
+{
+	static const char *const own[] = {
+		"/media/usb/boot/shredos", "/m/efi/boot/BOOTX64.EFI", "/m/etc/nwipe/nwipe.conf",
+		"/m/dmesg_2026-12-01-10-00-00_system_uuid_7a2e.txt", "/m/boot/grub/grub.cfg",
+	};
+	static const char *const other[] = {
+		"/m/nwipe_log_20261201-100000.txt", "/m/boot/shredos-logs/nwipe_log_1.txt",
+		"/m/etc/nwipe/nwipe.log", "/m/version.txt",
+	};
+	static const char dmesg[] = "[    0.000000] Linux version 6.18.0\n"
+		"[    0.000000] Command line: nwipe_options=\"--method=zero\"\n";
+	(void)state;
+	assert_string_equal(nwipe_banner("ShredOS v2025.11_30_x86-64_v0.41"), "0.41");
+	assert_string_equal(nwipe_banner("ShredOS v2021.08.2_21_i586_0.32.023"), "0.32.023");
+	assert_string_equal(nwipe_banner("ShredOS v2027.02_31_x86-64"), "");
+	assert_null(nwipe_banner("nwipe exited"));
+	assert_int_equal(report_recognise((struct span){ (const uint8_t *)dmesg, sizeof dmesg - 1 }),
+			 REPORT_OTHER_TEXT);
+	for (size_t i = 0; i < sizeof own / sizeof *own; i++)
+		assert_true(shredos_is_own_file(own[i]));
+	for (size_t i = 0; i < sizeof other / sizeof *other; i++)
+		assert_false(shredos_is_own_file(other[i]));
+}
+
 #define OLD "[2020/02/03 08:00:00] nwipe: "
 #define OLD_WIPED \
 	OLD "info: Found drive model=\"WDC WD800JD-75MS\", device path=\"/dev/sdb\", " \
@@ -370,6 +477,10 @@ int main(void)
 		cmocka_unit_test(test_nothing_wiped),
 		cmocka_unit_test(test_fewer_tables),
 		cmocka_unit_test(test_no_tables_yet),
+		cmocka_unit_test(test_verification_is_not_assumed),
+		cmocka_unit_test(test_outcome_of_reading),
+		cmocka_unit_test(test_disks_without_a_wipe),
+		cmocka_unit_test(test_shredos),
 	};
 	return cmocka_run_group_tests_name("bench_nwipe", tests, NULL, NULL);
 }
