@@ -221,13 +221,17 @@ man: all
 TEMPLATES = $(wildcard conf/data/export/*)
 UNITS = $(filter-out $(if $(SQL),,%/tracd-sql.service), \
 	$(wildcard systemd/*.service systemd/*.timer))
+# The directories of the manual, the deepest first. They keep their layout, so that links work.
+MANUAL = $(filter-out doc/man,$(shell find doc -depth -type d))
 # installed files and their folders; those of systemd do not depend on PREFIX
 define laid
 	$(call put,755,$(PREFIX)/bin,$(BUILD)/bin/trac)
 	$(call put,755,$(PREFIX)/sbin,$(BUILD)/bin/tracd)
 	$(call put,755,$(PREFIX)/libexec/tracd,$(HELPERS))
 	$(call put,644,$(PREFIX)/share/locale/fr/LC_MESSAGES,$(FRENCH))
-	$(call put,644,$(PREFIX)/share/doc/tracd,conf/tracd.conf.sample doc/dashboard.sql)
+	$(call put,644,$(PREFIX)/share/doc/tracd,README.md LICENSE)
+	$(foreach d,$(MANUAL),$(call put,644,$(PREFIX)/share/doc/tracd/$(d),$(wildcard $(d)/*.*)) &&) :
+	$(call put,644,$(PREFIX)/share/doc/tracd/examples,conf/tracd.conf.sample doc/dashboard.sql)
 	$(call put,644,$(PREFIX)/share/tracd,conf/ateliers.csv conf/communes.txt)
 	$(call put,644,$(PREFIX)/share/tracd/export,$(TEMPLATES))
 	$(call put,644,$(PREFIX)/share/applications,conf/desktop/trac-web.desktop)
@@ -253,8 +257,8 @@ uninstall: put = rm -f $(addprefix $(DESTDIR)$(2)/,$(notdir $(3)))
 uninstall:
 	$(laid)
 	-rmdir --ignore-fail-on-non-empty \
-		$(addprefix $(DESTDIR)$(PREFIX)/,libexec/tracd share/doc/tracd \
-			share/tracd/export share/tracd)
+		$(addprefix $(DESTDIR)$(PREFIX)/,libexec/tracd share/tracd/export share/tracd \
+			$(addprefix share/doc/tracd/,$(MANUAL) examples) share/doc/tracd)
 
 # The time of the commit, so that apt takes packages of a newer commit for newer. Those of a version
 # that the changelog calls UNRELEASED sort below its release.
@@ -268,7 +272,7 @@ FOR = $(shell . /etc/os-release && echo "~deb$${VERSION_ID}u1")
 DEB = $(BUILD)/deb/tracd
 deb: packages-deb
 	@rm -rf $(BUILD)/deb && mkdir -p $(DEB)
-	@cp -rp Makefile LICENSE cli conf daemon doc proto store systemd tests $(DEB)
+	@cp -rp Makefile LICENSE README.md cli conf daemon doc proto store systemd tests $(DEB)
 	@cp -r conf/debian $(DEB)
 	@sed -i '1s/) [A-Za-z]*/$(STAMP)$(FOR)) unstable/' $(DEB)/debian/changelog
 	@cd $(DEB) && env -u MAKEFLAGS -u BUILD BUILT=$(abspath $(BUILD)) \

@@ -1,7 +1,7 @@
 #!/bin/bash
-# `make install` must use PREFIX also in the units, `make uninstall` must remove
-# exactly the installed files, and builds in different folders must give the same
-# bytes.
+# `make install` must use PREFIX also in the units and install the whole manual,
+# `make uninstall` must remove exactly the installed files, and builds in different
+# folders must give the same bytes.
 # usage: install.sh BUILD [ROOT]
 build=${1:?usage: install.sh BUILD [ROOT]}
 case $build in /*) ;; *) build=$PWD/$build ;; esac
@@ -25,6 +25,10 @@ programs=$(sed -n 's/^Exec[A-Za-z]*=\([^ ]*trac[^ ]*\).*/\1/p' "$tree"/usr/lib/s
 for program in $programs; do
 	[ -x "$tree$program" ] || tell systemd "$program is not where PREFIX says"
 done
+manual=$tree/opt/here/share/doc/tracd
+while read -r page; do
+	cmp -s "$page" "$manual/$page" || tell Makefile "$page is not installed"
+done < <(find README.md doc -type f ! -path 'doc/man/*')
 # trac finds the program of its rarer verbs, and both find the French texts
 for verb in show proof; do
 	LC_ALL=C.UTF-8 LANGUAGE=fr "$tree"/opt/here/bin/trac $verb --help |
@@ -51,6 +55,7 @@ mv "$work"/trac-all "$tree"/opt/here/libexec/tracd
 run uninstall DESTDIR="$tree" PREFIX=/opt/here BUILD="$build"
 left=$(cd "$tree" && find . ! -type d)
 [ "$left" = ./opt/here/share/tracd/own ] || tell Makefile "make uninstall leaves or takes: $left"
+[ ! -e "$manual" ] || tell Makefile "make uninstall leaves the directories of the manual"
 
 # the smallest library; most of it is generated code
 for folder in a another; do
