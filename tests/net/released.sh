@@ -24,5 +24,17 @@ for commit in b72fb37 1593c2cd e0236f94 94e7e1c0; do
 		mv "$work/build" "$kept/$commit"
 		rm -rf "$work"
 	fi
+	# the tables that the programs read from ../share/tracd, as far as that version has them
+	if [ ! -d "$kept/$commit/share" ]; then
+		work=$(mktemp -d "$kept/XXXXXX")
+		trap 'rm -rf "$work"' EXIT
+		git archive "$commit" conf | tar -x -C "$work"
+		mkdir -p "$work/share/tracd"
+		for table in "$work"/conf/{ateliers.csv,communes.txt,data/export}; do
+			[ ! -e "$table" ] || mv "$table" "$work/share/tracd"
+		done
+		mv "$work/share" "$kept/$commit"
+		rm -rf "$work"
+	fi
 	printf '%s\n' "$kept/$commit/bin"
 done
