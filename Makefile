@@ -5,7 +5,9 @@
 #   make loops      the six loops of the study, with expected and computed figures
 #   make check      every test, also under the sanitizers
 #   make lint       clang-format, clang-tidy, flake8 and eslint; part of make check
-#   make sim-long   thousands of seeds of the simulated networks, about 10 minutes
+#   make coverage   which lines the tests execute (TESTS=REGEX selects tests)
+#   make fuzz       search for crashes with libFuzzer, for TIME=600 seconds
+#   make sim-long   thousands of seeds of the simulated networks and of a simulated workshop
 #   make country    397 workshops and 13 hubs as daemons on this machine, some 5 minutes
 #   make soak       kills, a full disk and failing writes at once, for 20 minutes
 #   make bench      compare the performance with that of other databases
@@ -41,6 +43,10 @@ OPTIMIZE = -O2 -D_FORTIFY_SOURCE=2
 ifdef SANITIZE
 OPTIMIZE = -O1 -g1 -fno-omit-frame-pointer -fsanitize=$(SANITIZE) -fno-sanitize-recover=all
 LDFLAGS += -fsanitize=$(SANITIZE)
+endif
+ifdef COVERAGE
+OPTIMIZE = -O0 --coverage -fprofile-update=atomic -DSANDBOX_SANITIZED
+LDFLAGS += --coverage
 endif
 # reproducible builds: the output must not depend on the build folder
 CPPFLAGS += -ffile-prefix-map=$(CURDIR)=. -D_GNU_SOURCE -I. -I$(BUILD)/gen \
@@ -230,7 +236,8 @@ define laid
 	$(call put,755,$(PREFIX)/libexec/tracd,$(HELPERS))
 	$(call put,644,$(PREFIX)/share/locale/fr/LC_MESSAGES,$(FRENCH))
 	$(call put,644,$(PREFIX)/share/doc/tracd,README.md LICENSE)
-	$(foreach d,$(MANUAL),$(call put,644,$(PREFIX)/share/doc/tracd/$(d),$(wildcard $(d)/*.*)) &&) :
+	$(foreach d,$(MANUAL), \
+		$(call put,644,$(PREFIX)/share/doc/tracd/$(d),$(wildcard $(d)/*.*)) &&) :
 	$(call put,644,$(PREFIX)/share/doc/tracd/examples,conf/tracd.conf.sample doc/dashboard.sql)
 	$(call put,644,$(PREFIX)/share/tracd,conf/ateliers.csv conf/communes.txt)
 	$(call put,644,$(PREFIX)/share/tracd/export,$(TEMPLATES))

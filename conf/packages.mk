@@ -13,6 +13,8 @@ CHECK_PACKAGES = libcmocka-dev libglpk-dev ccache clang shellcheck systemd curl 
 # systemctl disable --now ssh postgresql
 # version 19 is the one that both Debian 12 and 13 have
 LINT_PACKAGES = clang-format-19 clang-tidy-19 flake8 eslint
+FUZZ_PACKAGES = clang libclang-rt-dev
+COVERAGE_PACKAGES = gcovr
 # what released versions were built with, and this one is not
 RELEASED_PACKAGES = libsmartcols-dev
 DEB_PACKAGES = build-essential debhelper

@@ -33,8 +33,7 @@ $(BUILD)/sim/all: $(call obj,$(wildcard tests/sim/*.c)) $(BUILD)/obj/tests/main_
 	$(call tell,LINK,$@)
 	$(Q)$(CC) $(LDFLAGS) -o $@ $^ -lcmocka $(PROTO_L)
 
-# to search: make BUILD=build/search CC=clang SANITIZE=address,undefined,fuzzer-no-link \
-#	build/search/fuzz/fuzz_gossip && build/search/fuzz/fuzz_gossip tests/fuzz/corpus/gossip
+# Without libFuzzer, all targets are linked into one program that replays their corpus.
 ifeq ($(findstring fuzzer,$(SANITIZE)),)
 $(BUILD)/obj/tests/fuzz/fuzz_%.o: CPPFLAGS += -DLLVMFuzzerTestOneInput=$(basename $(notdir $@))
 $(BUILD)/obj/tests/fuzz/replay.o: CPPFLAGS += $(ALL_TARGETS)
@@ -123,9 +122,28 @@ check: packages-check
 	@tests/pick.sh $(BUILD) $(SANITIZED) | tests/run.sh
 endif
 
+# Searches with libFuzzer for TIME seconds in all. TARGETS='csv note' selects targets.
+TIME = 600
+SEARCH = $(BUILD)/search
+fuzz:
+	@conf/packages.sh $(BUILD_PACKAGES) $(FUZZ_PACKAGES)
+	@$(MAKE) $(JOBS) BUILD=$(SEARCH) CC='$(CCACHE)clang' \
+		SANITIZE=address,undefined,fuzzer-no-link $(TARGETS:%=$(SEARCH)/fuzz/fuzz_%)
+	@tests/fuzz/search.sh $(SEARCH) '$(TIME)' $(TARGETS)
+
+# Line and branch coverage of the tests. TESTS='unit/|net/cli/' selects tests by regular expression.
+COUNTED = $(BUILD)/coverage
+coverage: packages-check
+	@conf/packages.sh $(COVERAGE_PACKAGES)
+	@$(MAKE) $(JOBS) BUILD=$(COUNTED) COVERAGE=1 all tests \
+		$(COUNTED)/demo/scenario $(COUNTED)/loops/loop
+	@tests/coverage.sh $(COUNTED) '$(value TESTS)'
+
+.PHONY: fuzz coverage
+
 # Thousands of seeds, where make check runs hundreds. The limits are in CPU
 # seconds, so that a busy machine does not cause a failure.
-sim-long: $(SIM) $(BUILD)/unit/test_bundle_lives
+sim-long: all $(SIM) $(BUILD)/unit/test_bundle_lives
 	ulimit -t 200; $(BUILD)/sim/test_forks --count 6000
 	ulimit -t 400; $(BUILD)/sim/test_fork_free --count 3000
 	ulimit -t 200; $(BUILD)/sim/test_cosign --count 2000
@@ -133,6 +151,7 @@ sim-long: $(SIM) $(BUILD)/unit/test_bundle_lives
 	ulimit -t 100; $(BUILD)/unit/test_bundle_lives --count 10000
 	ulimit -t 200; $(BUILD)/sim/test_spare --count 10000
 	ulimit -t 60; $(BUILD)/sim/test_swarm --nodes 40 --seed 7 --minutes 60
+	tests/world/world.py $(BUILD)/bin --seeds 0:1000
 
 .PHONY: sim-long
 
