@@ -47,7 +47,7 @@ void package_close(struct package *p)
 
 bool package_has(struct package *p, const char *part)
 {
-	return zip_name_locate(p->zip, part, 0) >= 0;
+	return zip_name_locate(p->zip, part, ZIP_FL_NOCASE) >= 0;
 }
 
 static const char *local(const char *name)
@@ -71,6 +71,12 @@ unsigned part_number(const char **attribute, const char *name, unsigned other)
 	char *end;
 	const unsigned long n = text ? strtoul(text, &end, 10) : 0;
 	return text && *text && !*end && n <= INT32_MAX ? (unsigned)n : other;
+}
+
+bool part_boolean(const char **attribute, const char *name, bool other)
+{
+	const char *text = part_attribute(attribute, name);
+	return text ? !strcmp(text, "1") || !strcmp(text, "true") : other;
 }
 
 static void package_take(struct parse *p, int rc)
@@ -147,7 +153,7 @@ int package_read(struct package *p, const char *part, const struct part_reader *
 		 struct fault *f)
 {
 	struct parse x = { .parser = XML_ParserCreate(NULL), .reader = r, .f = f };
-	zip_file_t *in = zip_fopen(p->zip, part, 0);
+	zip_file_t *in = zip_fopen(p->zip, part, ZIP_FL_NOCASE);
 	int rc;
 	if (!in)
 		rc = fault_set(f, FAULT_INPUT, "the workbook has no part %.100s, or a password: save it "

@@ -41,5 +41,7 @@ int package_read(struct package *p, const char *part, const struct part_reader *
 const char *part_attribute(const char **attribute, const char *name);
 /* A whole number in an attribute, or `other` if there is none or it is larger than 2^31. */
 unsigned part_number(const char **attribute, const char *name, unsigned other);
+/* An xsd:boolean, which is "1", "true", "0" or "false"; `other` if the attribute is missing. */
+bool part_boolean(const char **attribute, const char *name, bool other);
 
 #endif

@@ -23,6 +23,17 @@ static int sheet_start(void *ctx, const char *name, const char **attribute, stru
 			 state && strcmp(state, "visible"), f);
 }
 
+#define RELATIONS "xl/_rels/workbook.xml.rels"
+
+/* The target of a relationship is absolute, or relative to the workbook's directory. */
+static void resolve_target(const char *target, char *part, size_t size)
+{
+	if (*target == '/' || !strncmp(target, "../", 3))
+		snprintf(part, size, "%s", strchr(target, '/') + 1);
+	else
+		snprintf(part, size, "xl/%s", target + (strncmp(target, "./", 2) ? 0 : 2));
+}
+
 static int relation_start(void *ctx, const char *name, const char **attribute, struct fault *f)
 {
 	struct source *s = ctx;
@@ -33,8 +44,7 @@ static int relation_start(void *ctx, const char *name, const char **attribute, s
 	for (unsigned i = 0; i < s->sheets; i++) {
 		char *part = s->sheet[i].part;
 		if (!strcmp(part, id))
-			snprintf(part, sizeof s->sheet[i].part, "%s%s", *to == '/' ? "" : "xl/",
-				 *to == '/' ? to + 1 : to);
+			resolve_target(to, part, sizeof s->sheet[i].part);
 	}
 	return 0;
 }
@@ -53,7 +63,36 @@ int xlsx_sheets(struct package *p, struct source *s, struct fault *f)
 	const struct part_reader relations = { relation_start, no_end, NULL, s };
 	if (package_read(p, "xl/workbook.xml", &sheets, f) < 0)
 		return -1;
-	return package_read(p, "xl/_rels/workbook.xml.rels", &relations, f);
+	return package_read(p, RELATIONS, &relations, f);
+}
+
+/* A part that the workbook refers to by the type of a relationship. */
+struct related {
+	const char *type;               /* the last segment of the type's URI */
+	char part[256];
+};
+
+static int related_start(void *ctx, const char *name, const char **attribute, struct fault *f)
+{
+	struct related *r = ctx;
+	const char *type = part_attribute(attribute, "Type"), *to = part_attribute(attribute, "Target");
+	const char *segment = type ? strrchr(type, '/') : NULL;
+	(void)f;
+	if (!strcmp(name, "Relationship") && to && segment && !strcmp(segment + 1, r->type))
+		resolve_target(to, r->part, sizeof r->part);
+	return 0;
+}
+
+/* Reads the part of that type, if there is one. Without a relationship it has its usual name. */
+static int read_related(struct package *p, const char *type, const struct part_reader *reader,
+			struct fault *f)
+{
+	struct related r = { .type = type };
+	const struct part_reader relations = { related_start, no_end, NULL, &r };
+	snprintf(r.part, sizeof r.part, "xl/%s.xml", type);
+	if (package_read(p, RELATIONS, &relations, f) < 0)
+		return -1;
+	return package_has(p, r.part) ? package_read(p, r.part, reader, f) : 0;
 }
 
 /* --- numbers: only the style of a cell says that one is a date, or has zeros in front --- */
@@ -138,7 +177,7 @@ static int styles_start(void *ctx, const char *name, const char **attribute, str
 	s->in_fonts |= !strcmp(name, "fonts");
 	s->fonts += s->in_fonts && !strcmp(name, "font");
 	if (s->in_fonts && !strcmp(name, "strike") && s->fonts && s->fonts <= STYLES_MAX)
-		s->font_struck[s->fonts - 1] = part_number(attribute, "val", 1) == 1;
+		s->font_struck[s->fonts - 1] = part_boolean(attribute, "val", true);
 	if (!strcmp(name, "numFmt") && code && s->formats < FORMATS_MAX) {
 		s->format[s->formats].id = part_number(attribute, "numFmtId", 0);
 		s->format[s->formats++].shown = shown_as(code);
@@ -165,10 +204,9 @@ static int styles_end(void *ctx, const char *name, struct fault *f)
 static int workbook_start(void *ctx, const char *name, const char **attribute, struct fault *f)
 {
 	struct styles *s = ctx;
-	const char *from = part_attribute(attribute, "date1904");
 	(void)f;
-	if (!strcmp(name, "workbookPr") && from)
-		s->from_1904 = !strcmp(from, "1") || !strcmp(from, "true");
+	if (!strcmp(name, "workbookPr"))
+		s->from_1904 = part_boolean(attribute, "date1904", false);
 	return 0;
 }
 
@@ -178,7 +216,7 @@ static int styles_read(struct package *p, struct styles *s, struct fault *f)
 	const struct part_reader workbook = { workbook_start, no_end, NULL, s };
 	if (package_read(p, "xl/workbook.xml", &workbook, f) < 0)
 		return -1;
-	return package_has(p, "xl/styles.xml") ? package_read(p, "xl/styles.xml", &styles, f) : 0;
+	return read_related(p, "styles", &styles, f);
 }
 
 static void write_date(double days, bool from_1904, char out[NUMBER_CELL])
@@ -367,9 +405,7 @@ static int read_shared(struct package *p, struct shared *s, struct fault *f)
 {
 	const struct part_reader r = { shared_start, shared_end, shared_text, s };
 	buffer_init(&s->text, SHARED_BYTES_MAX);
-	if (!package_has(p, "xl/sharedStrings.xml"))
-		return 0;
-	return package_read(p, "xl/sharedStrings.xml", &r, f);
+	return read_related(p, "sharedStrings", &r, f);
 }
 
 /* --- cells --- */
@@ -416,7 +452,7 @@ static int cell_start(void *ctx, const char *name, const char **attribute, struc
 	if (!strcmp(name, "row")) {
 		r->row = r->grid.number = part_number(attribute, "r", r->row + 1);
 		r->column = 0;
-		r->is_hidden = part_number(attribute, "hidden", 0) == 1;
+		r->is_hidden = part_boolean(attribute, "hidden", false);
 	} else if (!strcmp(name, "c")) {
 		const char *at = part_attribute(attribute, "r"), *type = part_attribute(attribute, "t");
 		const int column = at ? column_of(at) : -1;
@@ -455,7 +491,7 @@ static int take_cell(struct reading *r, struct fault *f)
 		const unsigned long i = strtoul(text, NULL, 10);
 		text = *text && i < s->count ? (const char *)s->text.data + s->start[i].at : "";
 	} else if (!strcmp(r->type, "b")) {
-		text = *text == '1' ? "yes" : "no";
+		text = !*text ? "" : *text == '1' || !strcmp(text, "true") ? "yes" : "no";
 	} else if (!strcmp(r->type, "n") && *text) {
 		styles_number(&r->styles, r->style, text, number);
 		text = number;

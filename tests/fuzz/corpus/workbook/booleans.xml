@@ -1,0 +1,1 @@
+<w><row hidden="true"><c t="b"><v>true</v></c><c t="b"/></row></w>
