@@ -114,7 +114,11 @@ static bool may_ask(const struct talk *s, const struct talk_step *step)
 
 static void last_name(const struct talk *s, const char *field, char out[128])
 {
-	snprintf(out, 128, "%s.%s", s->kind->name, field);
+	/* Phones are not wiped with the tool and the technique of the computer before them. */
+	const bool is_apart = (!strcmp(field, "tool") || !strcmp(field, "technique"))
+		&& (s->known.type == TRAC__DEVICE_TYPE__SMARTPHONE
+		    || s->known.type == TRAC__DEVICE_TYPE__TABLET);
+	snprintf(out, 128, "%s.%s%s", s->kind->name, is_apart ? "mobile_" : "", field);
 }
 
 /* Whether a person is asked what kind of disk was wiped. */
@@ -175,6 +179,10 @@ const char *talk_default(const struct talk *s, const struct talk_step *step)
 	word = talk_last(s, step);
 	if (word && *word)
 		return word;
+	if (talk_is_by_person(s) && step->is_chosen)
+		return NULL;
+	if (!strcmp(step->field, "tool") && step->value)
+		return _(step->value);
 	if (!s->known.is_loose || strcmp(step->field, "medium.type") != 0)
 		return step->value;
 	/* nothing is known of a disk by itself; what comes in a box is told by what wipes it */

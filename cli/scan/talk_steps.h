@@ -23,6 +23,9 @@ struct talk_step {
 	/* What only a person knows of each device: who presses Enter by habit would say something
 	 * false, so that value is for programs. */
 	bool is_spoken;
+	/* The event has no value for "unknown". A person must choose, and a terminal then proposes
+	 * that answer for the next device. `value` is for programs. */
+	bool is_chosen;
 };
 /* Returns question i of such a thing, or of a kind by its name; false past the last. */
 bool talk_step_of(const char *of, unsigned i, struct talk_step *out);

@@ -27,7 +27,7 @@ has() {
 say "a PDF: the questions of a wipe, each with its choices"
 printf '%%PDF-1.4 one' >"$WORK/one.pdf"
 trac alpha import "$WORK/one.pdf" >"$WORK/out" 2>&1 && fail "a PDF was read"
-printf '%s\n' S3YJTSTCE1 5CG8TSTCE1 12/11/2026 disquette 2 Blancco '' '' 1 |
+printf '%s\n' S3YJTSTCE1 5CG8TSTCE1 12/11/2026 disquette 2 Blancco 1 '' 1 |
 	answers 1 || fail "$(cat "$WORK/out")"
 grep -q ', 3.*NVMe, 4' "$WORK/out" || fail "no choices: $(cat "$WORK/out")"
 grep -q '"disquette" is none of these' "$WORK/out" || fail "$(cat "$WORK/out")"
@@ -41,7 +41,7 @@ trac alpha attach --get "$sha" "$WORK/back.pdf" >/dev/null || fail "the certific
 say "who does not know whether it succeeded leaves it waiting"
 printf '%%PDF-1.4 two' >"$WORK/two.pdf"
 trac alpha import "$WORK/two.pdf" >"$WORK/out" 2>&1 && fail "a PDF was read"
-printf '%s\n' S3YJTSTCE2 '' 12/11/2026 2 Blancco '' '' '' >"$WORK/answers"
+printf '%s\n' S3YJTSTCE2 '' 12/11/2026 2 Blancco 1 '' '' >"$WORK/answers"
 answers 2 <"$WORK/answers" && fail "recorded without a result"
 grep -q 'item 2 still waits' "$WORK/out" || fail "$(cat "$WORK/out")"
 

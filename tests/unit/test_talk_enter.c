@@ -183,7 +183,8 @@ static void refurbished_is_what_the_verdict_says(void **state)
 	(void)state;
 	start(&t);
 	t.talk.is_typed = true;
-	enter(&t, "5CG8300AAA|HP|received|network|laptop|data_erased|-|ssd|||nwipe|full", "");
+	enter(&t, "5CG8300AAA|HP|received|network|laptop", "");
+	enter(&t, "data_erased|-|ssd||overwrite|nwipe|full", "");
 	enter(&t, "success|tested|0", "");
 	expect_said(&t, "next for it: put in stock");
 	enter(&t, "refurbished_declared", "");
@@ -191,7 +192,7 @@ static void refurbished_is_what_the_verdict_says(void **state)
 	expect_prompt(&t, "next for it: put in stock");
 	enter(&t, "refurbished_declared|", "");
 	expect_said(&t, "Record: 5CG8300AAA, declared refurbished");
-	enter(&t, "5CG8300AAB||identified|laptop||||data_erased|-|ssd|||nwipe|full", "");
+	enter(&t, "5CG8300AAB||identified|laptop||||data_erased|-|ssd||overwrite|nwipe|full", "");
 	enter(&t, "success|tested|0", "");
 	expect_said(&t, "next for it: received");
 	enter(&t, "received|donor|school||", "");
@@ -278,7 +279,10 @@ static void the_wiped_disk_is_said(void **state)
 	enter(&t, "5CG8300AAB|HP|stocked|shop|5CG8300AAA||data_erased|2|-|", "");
 	expect_said(&t, "an answer is needed");
 	expect_prompt(&t, "What kind of disk? ");
-	enter(&t, "hdd|||nwipe|full|success", "");
+	enter(&t, "hdd||", "");
+	expect_said(&t, "an answer is needed");              /* no technique is assumed */
+	enter(&t, "overwrite||full|success", "");
+	expect_field(&t, 1, "tool", "unknown");
 	expect_said(&t, "next for it: identified");          /* what it is, before its test */
 	enter(&t, "5CG8300AAB|=", "");
 	expect_prompt(&t, "What kind of disk? ");            /* which is not as before */

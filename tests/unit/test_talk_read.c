@@ -201,12 +201,12 @@ static void a_form_is_taken_whole(void **state)
 	unsigned first = 0;
 	while (first < count && (!q[first].is_asked || *q[first].value || q[first].step.optional))
 		first++;
-	assert_string_equal(q[first].step.field, "verification");
-	assert_false(taken(&t, "maker=Lenovo|verification=full"));
+	assert_string_equal(q[first].step.field, "technique");
+	assert_false(taken(&t, "maker=Lenovo|technique=overwrite|verification=full"));
 	expect_said(&t, "Did the wipe succeed? an answer is needed");
 	assert_int_equal(t.talk.want, WANT_OWNER);
 	assert_int_equal(t.talk.pending_count, 0);
-	assert_true(taken(&t, "maker=HP|verification=3|result=1"));
+	assert_true(taken(&t, "maker=HP|technique=1|verification=3|result=1"));
 	expect_field(&t, 0, "maker", "HP");
 	expect_good(&t, 0);
 	stop(&t);

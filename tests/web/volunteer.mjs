@@ -63,7 +63,7 @@ await page.waitForFunction(() => location.pathname === "/device/VOL0TEST1")
 await press("ArrowDown", "Enter")
 await page.locator("form.act").waitFor()
 await p.look("volunteer-wipe")
-await press("ArrowRight", "ArrowRight", "Enter", "Space", "Enter")
+await press("Space", "Enter", "ArrowRight", "ArrowRight", "Enter", "Space", "Enter")
 await reach("Enregistrer")
 await page.waitForTimeout(400)             // an Enter that comes sooner may be that of a scanner
 await press("Enter")
