@@ -113,7 +113,10 @@ static int check_identifier(const struct column *c, const char *text, struct fau
 		return 0;
 	if (ident_is_several(text))
 		return fault_set(f, FAULT_INPUT, cell_several, text);
-	return 0;
+	const char *why = ident_serial_refusal(text);
+	if (!why)
+		return 0;
+	return fault_set(f, FAULT_INPUT, "%1s \"%s\" %s", c->is.field, quote_text(text).text, why);
 }
 
 /* --- other forms --- */
@@ -179,6 +182,18 @@ const char *cell_word(const char *field, const char *text)
 	return text;
 }
 
+static bool is_type(const char *text)
+{
+	return word_value(&trac__device_type__descriptor, cell_word("device_type", text)) > 0;
+}
+
+/* A row may also be of a disk that came without a computer. */
+static bool is_disk_type(const char *text)
+{
+	return word_value(&trac__medium_type__descriptor, text) > 0
+	       || word_value(&trac__component__descriptor, text) == TRAC__COMPONENT__DISK;
+}
+
 static const char *amount(const struct column *c, const char *text, struct fault *f)
 {
 	if (!is_digits(text) || !c->has_cents)
@@ -186,6 +201,22 @@ static const char *amount(const struct column *c, const char *text, struct fault
 	fault_set(f, FAULT_INPUT, "%1s is \"%.40s\" in a column that has amounts such as 12,50, too: write "
 		  "%.40s,00 if it is in euros, for all rows", c->is.field, text, text);
 	return NULL;
+}
+
+/* A word of the field, also with a full stop after it. "Unknown" is no type of device. */
+static const char *word(const struct column *c, const char *text, char room[CELL_VALUE_SIZE])
+{
+	const size_t size = strlen(text);
+	const char *known = cell_word(c->is.field, text);
+	if (known != text || c->is.exact)
+		return known;
+	if (!strcmp(c->is.field, "device_type") && !is_type(text)
+	    && ident_of(TRAC__IDENTIFIER_KIND__LABEL, text, "").junk)
+		return "";
+	if (text[size - 1] != '.' || size >= CELL_VALUE_SIZE)
+		return text;
+	snprintf(room, CELL_VALUE_SIZE, "%.*s", (int)size - 1, text);
+	return room;
 }
 
 const char *cell_value(const struct column *c, const char *text, char room[CELL_VALUE_SIZE],
@@ -205,7 +236,7 @@ const char *cell_value(const struct column *c, const char *text, char room[CELL_
 		return amount(c, text, f);
 	if (c->holds == HOLDS_DATE)
 		return cell_date(c, text, room, f);
-	return c->holds == HOLDS_WORD ? cell_word(c->is.field, text) : text;
+	return c->holds == HOLDS_WORD ? word(c, text, room) : text;
 }
 
 /* Whether all rows are devices that one donor gave. */
@@ -224,11 +255,6 @@ static void see_donor(struct column *c, const char *text)
 	c->differs |= !c->first || !title_equal(text, c->first);
 }
 
-static bool is_type(const char *text)
-{
-	return word_value(&trac__device_type__descriptor, cell_word("device_type", text)) > 0;
-}
-
 void cell_see(struct column *c, const char *text, unsigned line)
 {
 	if (!*text)
@@ -245,6 +271,8 @@ void cell_see(struct column *c, const char *text, unsigned line)
 		c->name = quote_text(text);
 	if (c->is.how == HOW_LOOSE)
 		c->types += is_type(text);
+	if (c->is.how == HOW_LABEL && !c->types)
+		c->types = is_type(text) || is_disk_type(text);
 	if (c->holds == HOLDS_CENTS) {
 		c->has_cents |= strpbrk(text, ",.") != NULL;
 		c->has_whole |= is_digits(text);
@@ -253,6 +281,8 @@ void cell_see(struct column *c, const char *text, unsigned line)
 		if (!c->digits_only++)
 			c->digits_line = line;
 	} else if (c->holds == HOLDS_DATE) {
-		c->month_first |= date_is_month_first(text);
+		c->date_order |= date_order_shown(text);
+		if (!*c->ambiguous.text && date_is_ambiguous(text))
+			c->ambiguous = quote_text(text);
 	}
 }

@@ -1,4 +1,4 @@
-/* Reads the dates of lists, with the day in front as in France. */
+/* Reads the dates of lists, in the order of day and month that was decided for their column. */
 #include "cli/files/cell_date.h"
 
 #include <stdio.h>
@@ -8,31 +8,24 @@
 #include "proto/event/event.h"
 #include "proto/ident/ident.h"
 
-bool date_is_month_first(const char *text)
-{
-	int first, second, year;
-	char sign, same;
-	return sscanf(text, "%2d%c%2d%c%4d", &first, &sign, &second, &same, &year) == 5 &&
-	       sign == same && strchr("/.-", sign) && second > 12 && second <= 31 && first <= 12;
-}
-
 const char *cell_date(const struct column *c, const char *text, char room[CELL_VALUE_SIZE],
 		      struct fault *f)
 {
-	char visible[TEXT_MAX + 1];
+	char visible[TEXT_MAX + 1], ordered[DATE_TEXT_SIZE];
 	struct fault ignored;
 	struct civil t;
 	/* Windows puts marks of direction into the dates that it shows */
 	if (strlen(text) < CELL_VALUE_SIZE && ident_visible(text, visible))
 		text = memcpy(room, visible, strlen(visible) + 1);
-	if (c->month_first && strspn(text, "0123456789") != 4) {
-		fault_set(f, FAULT_INPUT, "%1s is \"%.40s\" in a column that has dates with the month in front: "
-			  "write them as 2026-03-25", c->is.field, text);
+	const char *date = date_normalise(text, c->date_order, ordered);
+	if (!date) {
+		fault_set(f, FAULT_INPUT, "%1s is \"%.40s\" in a column where some dates have the day first and "
+			  "others the month. Write them as 2026-03-25", c->is.field, text);
 		return NULL;
 	}
 	/* what is no date is refused with the event; one with a zone is exact as it is */
-	if (civil_read(c->is.field, text, &t, &ignored) <= 0)
-		return text;
+	if (civil_read(c->is.field, date, &t, &ignored) <= 0)
+		return date == text ? text : memcpy(room, date, strlen(date) + 1);
 	snprintf(room, CELL_VALUE_SIZE, "%04d-%02d-%02d", t.year, t.month, t.day);
 	/* midday stands for a date without a time, and for the midnight of spreadsheets */
 	if (strcmp(c->is.field, "date") || (t.hour == 12 && t.minute == 0 && t.second == 0))

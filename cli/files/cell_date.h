@@ -4,8 +4,6 @@
 
 #include "cli/files/cell.h"
 
-/* Whether it can only be a date with the month in front: 03/25/2026. */
-bool date_is_month_first(const char *text);
 /* As cell_value(). Text that is no such date is returned as it is. */
 const char *cell_date(const struct column *c, const char *text, char room[CELL_VALUE_SIZE],
 		      struct fault *f);

@@ -274,10 +274,11 @@ static int blancco_erasure(struct report *out, json_t *j, const struct report_di
 		{ "failure_message", FAULT_WORDS("the certificate says") },
 	};
 	const char *end = tree_text(j, "end_time");
-	char product[FOUND_TEXT];
 	unsigned hours, minutes, seconds;
-	tree_words(product, log, "author.product_name");
-	struct report_wipe *e = certificate_add(out, disk, *product ? product : "Blancco", j, f);
+	const char *product = tree_text(log, "author.product_name");
+	const char *tool = strcasestr(product, "Drive Eraser") ? "Blancco Drive Eraser"
+		: strcasestr(product, "Mobile") ? "Blancco Mobile" : "Blancco";
+	struct report_wipe *e = certificate_add(out, disk, tool, j, f);
 	if (!e)
 		return -1;
 	snprintf(e->version, sizeof e->version, "%.30s", tree_text(log, "author.product_version"));
@@ -294,7 +295,8 @@ static int blancco_erasure(struct report *out, json_t *j, const struct report_di
 	if (!e->ended.known)
 		e->ended = found_when(tree_text(log, "date"));
 	const struct found_time *first = e->began.known ? &e->began : &e->ended;
-	if (first->known && (!out->began.known || civil_to_ms(&first->at) < civil_to_ms(&out->began.at)))
+	if (first->known
+	    && (!out->began.known || civil_to_ms(&first->at) < civil_to_ms(&out->began.at)))
 		out->began = *first;
 	out->time = e->ended;
 	return 0;
@@ -330,6 +332,8 @@ static int blancco_phone(struct report *out, const json_t *hardware, struct faul
 		tree_words(d->model, hardware, "system.market_name");
 	d->type = strcasestr(d->model, "pad") || strcasestr(d->model, "tab")
 		? TRAC__DEVICE_TYPE__TABLET : TRAC__DEVICE_TYPE__SMARTPHONE;
+	const char *lock = tree_text(hardware, "system.find_my_iphone");
+	d->is_locked = !strcasecmp(lock, "Locked") || !strcasecmp(lock, "On");
 	storage.capacity_bytes = tree_number(tree_item(tree_at(hardware, "disks.disk"), 0), "capacity");
 	memcpy(storage.serial, *d->serial ? d->serial : d->imei, sizeof storage.serial);
 	return report_add_disk(out, &storage, f) ? 0 : -1;
@@ -392,8 +396,119 @@ static const char *const titles[] = {
 	"system serial", "system manufacturer", "system model",
 };
 
+#define DATE_TITLE "report date"
+/* What may follow that title. A person can write it, too. */
+static const char *const order_marks[] = {
+	[DATES_UNDECIDED] = "", [DATES_DAY_FIRST] = " (dd/mm/yyyy)",
+	[DATES_MONTH_FIRST] = " (mm/dd/yyyy)", [DATES_MIXED] = " (mixed)",
+};
+
+/* Reads the rows of a list as objects, whose keys are the titles in lower case. */
+struct blancco_list {
+	struct csv csv;
+	FILE *in;
+	char separator;
+	enum date_order stated;        /* in the title of the dates */
+	json_t *titles, *row;
+};
+
+/* list_end() is due also after a failure. */
+static int list_begin(struct blancco_list *l, struct span bytes, struct fault *f)
+{
+	const uint8_t *end = memchr(bytes.data, '\n', bytes.size);
+	const size_t first = end ? (size_t)(end - bytes.data) : bytes.size;
+	*l = (struct blancco_list){ .in = fmemopen((void *)bytes.data, bytes.size, "r"),
+				    .titles = json_array(), .row = json_object() };
+	l->separator = memchr(bytes.data, ';', first) ? ';'
+		: memchr(bytes.data, '\t', first) ? '\t' : ',';
+	if (!l->in || !l->titles || !l->row)
+		return fault_set(f, FAULT_IO, "no memory");
+	const int got = csv_open(&l->csv, l->in, l->separator, f) < 0 ? -1 : csv_next(&l->csv, f);
+	for (unsigned i = 0; got > 0 && i < l->csv.cells; i++) {
+		char *title = l->csv.cell[i];
+		for (char *at = title; *at; at++)
+			*at = (char)tolower((unsigned char)*at);
+		const char *mark = after(title, DATE_TITLE);
+		for (int k = DATES_DAY_FIRST; mark && k <= DATES_MIXED; k++) {
+			if (!after(mark, order_marks[k]))
+				continue;
+			l->stated = (enum date_order)k;
+			title[strlen(DATE_TITLE)] = '\0';
+		}
+		json_array_append_new(l->titles, json_string(title));
+	}
+	return got;
+}
+
+static int list_row(struct blancco_list *l, struct fault *f)
+{
+	const int got = csv_next(&l->csv, f);
+	json_object_clear(l->row);
+	for (unsigned i = 0; got > 0 && i < l->csv.cells && i < json_array_size(l->titles); i++)
+		json_object_set_new(l->row, json_string_value(json_array_get(l->titles, i)),
+				    json_string(l->csv.cell[i]));
+	return got;
+}
+
+static void list_end(struct blancco_list *l)
+{
+	csv_close(&l->csv);
+	if (l->in)
+		fclose(l->in);
+	json_decref(l->titles);
+	json_decref(l->row);
+}
+
+enum date_order blancco_date_order(struct span list, enum date_order answer,
+				   char ambiguous[FOUND_TEXT])
+{
+	struct blancco_list l;
+	struct fault f = { .code = FAULT_NONE };
+	int got = list_begin(&l, list, &f) > 0;
+	enum date_order order = l.stated;
+	ambiguous[0] = '\0';
+	while (got > 0 || (got < 0 && f.code == FAULT_INPUT)) {
+		got = list_row(&l, &f);
+		const char *date = tree_text(l.row, DATE_TITLE);
+		order |= date_order_shown(date);
+		if (!*ambiguous && date_is_ambiguous(date))
+			found_text(ambiguous, date, strlen(date));
+	}
+	list_end(&l);
+	/* Spreadsheets use semicolons in countries that write the day first. */
+	if (!order)
+		order = answer ? answer : l.separator == ';' ? DATES_DAY_FIRST : DATES_UNDECIDED;
+	if (order)
+		ambiguous[0] = '\0';
+	return order;
+}
+
+void blancco_write_row(struct span header, struct span row, enum date_order order,
+		       struct buffer *out)
+{
+	char ambiguous[FOUND_TEXT];
+	size_t at = 0;
+	write_bytes(out, header.data, header.size);
+	write_bytes(out, row.data, row.size);
+	if (out->failed || !order)
+		return;
+	const enum date_order alone = blancco_date_order((struct span){ out->data, out->used },
+							 DATES_UNDECIDED, ambiguous);
+	const size_t size = strlen(DATE_TITLE);
+	while (at + size <= header.size
+	       && strncasecmp((const char *)header.data + at, DATE_TITLE, size))
+		at++;
+	if (alone == order || (!alone && !*ambiguous) || at + size > header.size)
+		return;
+	out->used = at + size;
+	write_format(out, "%s", order_marks[order]);
+	write_bytes(out, header.data + at + size, header.size - at - size);
+	write_bytes(out, row.data, row.size);
+}
+
 /* j: the cells of the row by their titles. */
-static int blancco_row(struct report *out, const json_t *j, unsigned line, struct fault *f)
+static int blancco_row(struct report *out, const json_t *j, enum date_order order, unsigned line,
+		       struct fault *f)
 {
 	static const struct tree_row row[] = {
 		{ "disk serial", MEDIUM(serial), IS(MEDIUM_SERIAL) }, { "disk model", MEDIUM(model), 0 }, { 0 }
@@ -404,14 +519,20 @@ static int blancco_row(struct report *out, const json_t *j, unsigned line, struc
 		snprintf(all + strlen(all), sizeof all - strlen(all), "%.200s\n",
 			 tree_text(j, titles[i]));
 	tree_take(&disk, j, row);
-	struct report_wipe *e = certificate_add(out, report_add_disk(out, &disk, f), "Blancco", j, f);
+	struct report_wipe *e = certificate_add(out, report_add_disk(out, &disk, f), "Blancco", j,
+						f);
 	if (!e)
 		return -1;
 	hash_bytes(all, strlen(all), &e->run);
 	tree_take(&out->device, j, blancco_owner);
 	out->has_device = true;
 	certificate_judge(e, &disk, tree_text(j, "erasure state"), tree_text(j, "erasure standard"), 0);
-	out->began = out->time = e->ended = found_when(tree_text(j, "report date"));
+	out->began = e->ended = found_when_ordered(tree_text(j, DATE_TITLE), order);
+	/* Without a time of day, nothing shows that a success came after a failure of the same day.
+	 * The failure therefore counts as the later one. */
+	if (e->ended.is_day_only && e->result != TRAC__OUTCOME__SUCCESS)
+		e->ended.at.second = 1;
+	out->time = e->ended;
 	e->line = line;
 	return 0;
 }
@@ -430,32 +551,14 @@ bool blancco_is_csv(struct span bytes)
 /* Reads the titles and one row: recognise.c puts them together. */
 int blancco_csv_read(struct span bytes, struct report *out, struct fault *f)
 {
-	struct csv c = { .in = NULL };
-	const uint8_t *end = memchr(bytes.data, '\n', bytes.size);
-	const size_t first = end ? (size_t)(end - bytes.data) : bytes.size;
-	const char separator = memchr(bytes.data, ';', first) ? ';'
-		: memchr(bytes.data, '\t', first) ? '\t' : ',';
-	FILE *in = fmemopen((void *)bytes.data, bytes.size, "r");
-	json_t *title = json_array(), *row = json_object();
-	int got = in && title && row ? csv_open(&c, in, separator, f)
-		: fault_set(f, FAULT_IO, "no memory");
-	if (got == 0 && (got = csv_next(&c, f)) > 0) {
-		for (unsigned i = 0; i < c.cells; i++) {
-			for (char *at = c.cell[i]; *at; at++)
-				*at = (char)tolower((unsigned char)*at);
-			json_array_append_new(title, json_string(c.cell[i]));
-		}
-		got = csv_next(&c, f);
-	}
-	for (unsigned i = 0; got > 0 && i < c.cells && i < json_array_size(title); i++)
-		json_object_set_new(row, json_string_value(json_array_get(title, i)),
-				    json_string(c.cell[i]));
-	if (got > 0 && (*tree_text(row, titles[0]) || *tree_text(row, titles[1])))
-		got = blancco_row(out, row, c.row_line, f);
-	csv_close(&c);
-	if (in)
-		fclose(in);
-	json_decref(title);
-	json_decref(row);
+	struct blancco_list l;
+	char ambiguous[FOUND_TEXT];
+	const enum date_order order = blancco_date_order(bytes, DATES_UNDECIDED, ambiguous);
+	int got = list_begin(&l, bytes, f);
+	if (got > 0)
+		got = list_row(&l, f);
+	if (got > 0 && (*tree_text(l.row, titles[0]) || *tree_text(l.row, titles[1])))
+		got = blancco_row(out, l.row, order, l.csv.row_line, f);
+	list_end(&l);
 	return got < 0 ? -1 : out->wipe_count ? 0 : none_told(f);
 }

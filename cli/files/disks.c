@@ -273,11 +273,13 @@ static int take_block(struct report *out, json_t *j, struct fault *f)
 	const bool is_stick = !strcmp(tree_text(j, "tran"), "usb") && tree_yes(j, "rm") > 0;
 	struct report_disk disk = { .capacity_bytes = 0 };
 	tree_take(&disk, j, disk_rows);
-	if (strcmp(tree_text(j, "type"), "disk") || is_stick || holds_live(j, 0)
-	    || (!disk.serial[0] && !disk.wwn[0]))
-		return 0;
 	snprintf(disk.name, sizeof disk.name, "%.60s", tree_text(j, "name"));
 	take_size(&disk, j);
+	/* A disk without a serial still holds data. An empty card reader has no size. */
+	if (strcmp(tree_text(j, "type"), "disk") || is_stick || holds_live(j, 0)
+	    || found_is_virtual(disk.name)
+	    || (!disk.serial[0] && !disk.wwn[0] && !(disk.model[0] && disk.capacity_bytes)))
+		return 0;
 	found_wire(&disk, tree_text(j, "tran"));
 	/* disks behind USB are said to turn whatever they are */
 	if (!disk.type && !disk.by_usb && tree_yes(j, "rota") >= 0)
@@ -296,8 +298,10 @@ static int read_list(json_t *j, const char *name, struct report *out,
 		if (take(out, json_array_get(list, i), f) < 0)
 			return -1;
 	}
-	if (out->disk_count)
-		return 0;
+	for (unsigned i = 0; i < out->disk_count; i++) {
+		if (out->disk[i].serial[0] || out->disk[i].wwn[0])
+			return 0;
+	}
 	return fault_set(f, FAULT_INPUT, "\"%s\" holds no disk of the machine that has a serial%s",
 			 name, advice);
 }

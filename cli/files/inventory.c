@@ -158,7 +158,9 @@ static int lshw_disk(struct report *out, const json_t *node, bool usb, struct fa
 {
 	struct report_disk disk = { .by_usb = usb, .capacity_bytes = tree_number(node, "size") };
 	tree_take(&disk, node, disk_rows);
-	if (!disk.serial[0])
+	/* A disk without a serial still holds data. An empty card reader has no size, and the
+	 * namespaces of an NVMe disk are counted with their controller. */
+	if (!disk.serial[0] && !(is_id(node, "disk") && disk.capacity_bytes))
 		return 0;
 	const char *name = tree_text(node, "logicalname");
 	snprintf(disk.name, sizeof disk.name, "%.60s", !strncmp(name, "/dev/", 5) ? name + 5 : name);
@@ -262,6 +264,11 @@ static int glpi_storage(struct report *out, const json_t *j, struct fault *f)
 	if (!is_disk)
 		return 0;
 	tree_take(m, j, disk_rows);
+	/* OCS on Windows writes the device path as the model, and the model as the name. */
+	if (strcasestr(m->model, "PHYSICALDRIVE"))
+		tree_words(m->model, j, "name");
+	if (strcasestr(m->model, "PHYSICALDRIVE"))
+		m->model[0] = '\0';
 	found_wire(m, tree_text(j, "description"));
 	found_wire(m, tree_text(j, "interface"));
 	if (strcasestr(type, "ssd"))
@@ -305,7 +312,8 @@ static void glpi_time(struct report *out, const json_t *content)
 {
 	const char *date = tree_text(content, "accesslog.logdate");
 	const char *zone = tree_text(content, "operatingsystem.timezone.offset");
-	out->time.known = found_civil(date, strlen(date), &out->time.at);
+	out->time = found_when(date);
+	out->time.zoned = false;
 	out->time.at.zone_minutes = 0;
 	if ((*zone != '+' && *zone != '-') || strspn(zone + 1, "0123456789") != 4 || zone[5])
 		return;
@@ -335,7 +343,8 @@ int glpi_json_read(json_t *request, struct report *out, struct fault *f)
 		return fault_set(f, FAULT_INPUT, "\"content\" is missing: an inventory of a GLPI agent is accepted");
 	out->has_device = true;
 	tree_take(d, content, glpi_machine);
-	d->type = found_type(tree_text(content, "hardware.chassis_type"), d->model);
+	const char *chassis = tree_text(content, "hardware.chassis_type");
+	d->type = found_type(*chassis ? chassis : tree_text(content, "bios.type"), d->model);
 	for (size_t i = 0; i < sizeof items / sizeof *items; i++) {
 		if (!strcasecmp(tree_text(request, "itemtype"), items[i].item))
 			d->type = items[i].type;
@@ -395,9 +404,24 @@ static const struct tree_row apple_machine[] = {
 	{ "cpu_type", DEVICE(cpu), 0 }, { 0 }
 };
 
+/* "Activation Lock Status: Enabled", its French form, or "activation_lock_enabled" in JSON. */
+static bool apple_is_locked(const json_t *j)
+{
+	const char *key;
+	json_t *value;
+	json_object_foreach((json_t *)j, key, value) {
+		const char *text = json_string_value(value);
+		if (text && strcasestr(key, "activation")
+		    && (strcasestr(key, "lock") || strcasestr(key, "verrouillage")))
+			return strcasestr(text, "enabled") || after(text, "Activ");
+	}
+	return false;
+}
+
 static int apple_take(struct report *out, const json_t *j, struct fault *f)
 {
 	static const char *const memory[] = { "Memory", "physical_memory", "Mémoire" };
+	static const char *const names[] = { "Model Name", "machine_name", "Nom du modèle" };
 	struct found_device *d = &out->device;
 	char *unit;
 	tree_take(d, j, apple_machine);
@@ -414,6 +438,10 @@ static int apple_take(struct report *out, const json_t *j, struct fault *f)
 	memcpy(d->maker, "Apple", sizeof "Apple");
 	d->type = after(d->model, "iPhone") ? TRAC__DEVICE_TYPE__SMARTPHONE
 		: after(d->model, "iPad") ? TRAC__DEVICE_TYPE__TABLET : found_type("", d->model);
+	/* Since the M2, the model identifier ("Mac14,2") no longer contains the product family. */
+	for (size_t i = 0; !d->type && i < sizeof names / sizeof *names; i++)
+		d->type = found_type("", tree_text(j, names[i]));
+	d->is_locked = apple_is_locked(j);
 	return 0;
 }
 

@@ -80,6 +80,8 @@ void list_find_model(struct list *l)
 {
 	for (unsigned i = 0; i < l->columns; i++) {
 		struct column *loose = &l->column[i];
+		if (loose->is.how == HOW_LABEL && !loose->passed && loose->filled && !loose->types)
+			loose->passed = PASSED_REMARK;
 		if (loose->is.how != HOW_LOOSE)
 			continue;
 		for (unsigned k = 0; k < l->columns; k++) {
@@ -109,6 +111,34 @@ void list_find_owner(struct list *l)
 		    && !strcmp(c->is.field, "asset_tag"))
 			c->passed = is_said || l->donor_owns ? PASSED_NOT : PASSED_SCOPE;
 	}
+}
+
+/* French spreadsheets separate cells by semicolons, and field names as titles come from a program
+ * that follows the manual. Both write the day first. */
+static bool may_be_american(const struct list *l)
+{
+	bool is_english = false;
+	for (unsigned i = 0; i < l->columns; i++) {
+		const struct column *c = &l->column[i];
+		if (title_is_french(c->title))
+			return false;
+		is_english |= strcmp(c->title, c->is.field) && title_is_english(c->title);
+	}
+	return is_english && l->separator != ';';
+}
+
+const char *list_order_dates(struct list *l, enum date_order answer)
+{
+	const char *ambiguous = NULL;
+	for (unsigned i = 0; i < l->columns; i++) {
+		struct column *c = &l->column[i];
+		if (c->passed || c->date_order || !*c->ambiguous.text)
+			continue;
+		c->date_order = answer;
+		if (!answer && may_be_american(l))
+			ambiguous = c->ambiguous.text;
+	}
+	return ambiguous;
 }
 
 static bool is_here(const struct list *l, const char *field)

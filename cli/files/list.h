@@ -14,6 +14,7 @@
 #ifndef TRAC_FILES_LIST_H
 #define TRAC_FILES_LIST_H
 
+#include "cli/files/date_order.h"
 #include "cli/files/source.h"
 #include "cli/files/title.h"
 #include "cli/output/csv.h"
@@ -66,7 +67,8 @@ struct column {
 	bool keeps_zeros;          /* a serial begins with 0: none was lost */
 	bool in_workbook;
 	unsigned other_line;       /* the first row that has another serial here, too; 0: none */
-	bool month_first;          /* dates: 03/25/2026 */
+	enum date_order date_order;
+	struct quote ambiguous;    /* the first date that can be read both ways; "": none */
 	bool names_donor;          /* a cell is the SIRET, SIREN or RNA of a donor */
 	char *first;               /* owned; of donors and what came from them, the first cell */
 	bool differs;              /* and whether another cell says something else */
@@ -95,6 +97,7 @@ struct list {
 	unsigned width;            /* cells that the titles of the current table take */
 	unsigned place[CSV_COLUMNS_MAX];   /* of each column in the current table; or NOWHERE */
 	unsigned first_width;
+	bool has_full_row;         /* a row so far had as many cells as the titles */
 	const struct map *map;     /* borrowed; for the titles of further tables */
 	bool is_renamed;           /* an exact title has capitals: see list_name() */
 	struct fields fixed;       /* fields of every row */
@@ -135,6 +138,9 @@ void list_find_model(struct list *l);
 /* Finds whose the numbers of inventories are, after a first reading: an event needs that. The list
  * says it, or they are the donor's; else they are passed over. */
 void list_find_owner(struct list *l);
+/* After a first reading, gives the answer to the columns whose dates do not show their order.
+ * Without an answer, returns one of those dates if a person has to be asked; otherwise NULL. */
+const char *list_order_dates(struct list *l, enum date_order answer);
 /* Passes over the columns that events of the fixed kind do not have. */
 void list_settle(struct list *l);
 

@@ -133,8 +133,28 @@ static int refuse_width(const struct list *l, struct fault *f)
 			 l->csv.cells, l->width, l->separator);
 }
 
-static int check_width(const struct list *l, struct fault *f)
+/* Whether a row with fewer cells than titles lacks a cell in the middle, and not at its end. */
+static bool is_shifted(const struct list *l)
 {
+	for (unsigned i = 0; i < l->columns; i++) {
+		const struct column *c = &l->column[i];
+		const char *text = list_text(l, i);
+		/* Some programs end each line with a separator. Excel never writes the first rows
+		 * shorter than the titles. */
+		if (l->place[i] == l->width - 1 && !*c->title && !l->has_full_row
+		    && !*l->csv.cell[l->csv.cells - 1])
+			return true;
+		if (!c->passed && c->holds == HOLDS_SERIAL && !strpbrk(text, "0123456789")
+		    && strpbrk(text, "aeiouyAEIOUY")
+		    && !ident_of(TRAC__IDENTIFIER_KIND__SERIAL, text, "").junk)
+			return true;
+	}
+	return false;
+}
+
+static int check_width(struct list *l, struct fault *f)
+{
+	l->has_full_row |= l->csv.cells >= l->width;
 	for (unsigned i = l->width; i < l->csv.cells; i++) {
 		if (!is_blank(l->csv.cell[i]))
 			return refuse_width(l, f);
@@ -145,6 +165,9 @@ static int check_width(const struct list *l, struct fault *f)
 		if (l->place[i] != NOWHERE && l->place[i] >= l->csv.cells && !l->column[i].passed)
 			return refuse_width(l, f);
 	}
+	if (!l->source.workbook && l->csv.cells < l->width && is_shifted(l))
+		return fault_set(f, FAULT_INPUT, "has fewer cells than the header, and its values seem to be "
+				 "shifted. Remove the title of the missing column, and import the list again");
 	return 0;
 }
 
@@ -238,7 +261,8 @@ static int take_cell(struct list *l, unsigned i, struct fields *out, struct faul
 	}
 	const bool failed = cell_is_error(text);
 	const char *value = c->passed || failed ? text : cell_value(c, text, room, f);
-	if (value && !l->is_read && !failed)
+	/* the first reading does not know the order of day and month yet */
+	if (value && (!l->is_read || c->holds == HOLDS_DATE) && !failed)
 		keep_sample(c, *value ? value : text);
 	if (!value || c->passed)
 		return value ? 0 : -1;
@@ -334,8 +358,13 @@ int list_again(struct list *l, struct fault *f)
 {
 	l->rows = l->empty = l->totals = l->titles = l->line = 0;
 	l->width = l->first_width;
+	l->has_full_row = false;
 	for (unsigned i = 0; i < CSV_COLUMNS_MAX; i++)
 		l->place[i] = i < l->width ? i : NOWHERE;
+	for (unsigned i = 0; i < l->columns; i++) {
+		if (l->column[i].holds == HOLDS_DATE)
+			l->column[i].samples = 0;
+	}
 	if (csv_again(&l->csv, l->separator, f) < 0)
 		return -1;
 	while (l->line < l->header_line) {

@@ -162,7 +162,7 @@ static const char *doubt_of(const struct nwipe_run *r, const struct nwipe_disk *
 }
 
 /* Records a verification only if the log shows that it found data, or that it read the whole disk.
- * The options of a run specify what was planned, which a wipe that failed may never have reached. */
+ * The options of a run specify a plan, which a failed wipe may never have carried out. */
 static void judge_verification(const struct nwipe_run *r, struct nwipe_disk *d)
 {
 	struct report_wipe *e = &d->wipe;
@@ -673,8 +673,8 @@ static int take_message(struct nwipe_run *r, const char *m, unsigned line, struc
 		return nwipe_found_old(r, v), 0;
 	if ((v = nwipe_banner(m))) {
 		/* since 0.34 this is the first line of a run; the version is in the banner, too */
-		/* The hash of the run is part of the event id. In a first run of ShredOS it includes
-		 * the lines above the banner. */
+		/* The hash of the run is part of the event id. In a first run of ShredOS it
+		 * includes the lines above the banner. */
 		int rc = r->count || after(m, "nwipe") ? nwipe_run_end(r, f) : 0;
 		snprintf(r->version, sizeof r->version, "%.*s", (int)strcspn(v, " "), v);
 		return rc;

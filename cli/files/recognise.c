@@ -153,6 +153,9 @@ static const char *advice_for(struct span bytes)
 	static const char no_serial[] = FAULT_WORDS(
 		"this report of Windows is not read: run in PowerShell: Get-CimInstance "
 		"Win32_ComputerSystemProduct | Export-Csv pc.csv, and import pc.csv");
+	static const char no_chromebook[] = FAULT_WORDS(
+		"this is the machine information of a Chromebook, which is not read. Scan its serial "
+		"number with trac scan, or import the list of devices from Google Admin");
 	static const struct { const char *words, *other, *advice; } row[] = {
 		{ "=== START OF INFORMATION SECTION ===", "",
 		  FAULT_WORDS("the text of smartctl is not read: run it with -j") },
@@ -169,6 +172,9 @@ static const char *advice_for(struct span bytes)
 		{ "System Manufacturer", "System Boot Time", no_serial },
 		{ "] Linux version ", "",
 		  FAULT_WORDS("this is the kernel's log (dmesg), which is not read. Import the log of the wipe") },
+		{ "serial_number=\"", "rlz_brand_code=\"", no_chromebook },
+		{ "serial_number=\"", "customization_id=\"", no_chromebook },
+		{ "\"serial_number\"=\"", "", no_chromebook },
 		/* wmic */
 		{ "Manufacturer=", "SerialNumber=", no_serial }, { "Vendor=", "IdentifyingNumber=", no_serial },
 	};
@@ -182,8 +188,8 @@ static const char *advice_for(struct span bytes)
 	return NULL;
 }
 
-/* True if the text begins like a log of nwipe: "[2026/12/01 10:00:00]". The kernel's log also begins
- * with a bracket, and under ShredOS it mentions nwipe. */
+/* True if the text begins like a log of nwipe: "[2026/12/01 10:00:00]". The kernel's log also
+ * begins with a bracket, and under ShredOS it mentions nwipe. */
 static bool is_nwipe_log(struct span bytes)
 {
 	struct civil at;
@@ -281,14 +287,16 @@ enum report_format report_recognise(struct span bytes)
 
 /* --- reading it --- */
 
-/* Windows gives the EUI-64 of an NVMe disk as its serial: "0025_3852_9150_1234.". */
+/* Windows gives the EUI-64 or the NGUID of an NVMe disk as its serial, in four or eight groups:
+ * "0025_3852_9150_1234.". Some agents drop the final dot. */
 static void take_eui(struct report_disk *m)
 {
 	char digits[FOUND_TEXT] = "";
+	const size_t size = strcspn(m->serial, ".");
 	unsigned used = 0;
-	if (strlen(m->serial) != 20 || m->serial[19] != '.')
+	if ((size != 19 && size != 39) || strlen(m->serial) > size + 1)
 		return;
-	for (unsigned i = 0; i < 19; i++) {
+	for (unsigned i = 0; i < size; i++) {
 		if (i % 5 == 4 ? m->serial[i] != '_' : !isxdigit((unsigned char)m->serial[i]))
 			return;
 		if (i % 5 != 4)
@@ -297,6 +305,7 @@ static void take_eui(struct report_disk *m)
 	m->serial[0] = '\0';
 	if (!m->wwn[0])
 		found_wwn(m->wwn, digits);
+	found_wire(m, "nvme");
 }
 
 static int read_tree(enum report_format format, struct span text, struct report *out,
@@ -531,31 +540,44 @@ static int cut_rows(struct cut *c)
 
 int report_each(enum report_format format, struct span text, report_tell *tell, void *ctx)
 {
+	return report_each_ordered(format, text, DATES_UNDECIDED, tell, ctx);
+}
+
+/* Tells a row of a table as a report; the titles are a line of each. */
+static int tell_row(const struct cut *c, struct span row, enum date_order order, unsigned lines,
+		    report_tell *tell, void *ctx)
+{
+	struct buffer b;
+	buffer_init(&b, c->text.size + DATE_TEXT_SIZE);
+	blancco_write_row(part(c->text, 0, c->titles), row, order, &b);
+	const int rc = b.failed ? -1 : tell(ctx, (struct span){ b.data, b.used }, lines - 1);
+	buffer_clear(&b);
+	return rc;
+}
+
+int report_each_ordered(enum report_format format, struct span text, enum date_order answer,
+			report_tell *tell, void *ctx)
+{
 	struct cut c = { .text = text };
 	const uint8_t *told = text.data;       /* so far, and the lines before that */
+	char ambiguous[FOUND_TEXT];
 	unsigned lines = 0;
 	int rc = format == REPORT_BLANCCO ? cut_elements(&c)
 		: format == REPORT_BLANCCO_CSV ? cut_rows(&c)
 		: format == REPORT_APPLE && span_has(text, "\"Output\"") ? cut_members(&c)
 		: is_read(format) ? cut_text(&c) : 0;
-	if (rc == 0 && c.count < 2)
+	const enum date_order order = c.titles ? blancco_date_order(text, answer, ambiguous)
+		: answer;
+	if (rc == 0 && c.count == 1 && c.titles)
+		rc = tell_row(&c, part(text, c.titles, text.size), order, 1, tell, ctx);
+	else if (rc == 0 && c.count < 2)
 		rc = tell(ctx, text, 0);
 	for (unsigned i = 0; rc == 0 && c.count > 1 && i < c.count; i++) {
 		const struct span report = c.report[i];
 		for (; told < report.data; told++)
 			lines += *told == '\n';
-		uint8_t *copy = c.titles ? malloc(c.titles + report.size) : NULL;
-		if (!c.titles) {
-			rc = tell(ctx, report, lines);
-		} else if (!copy) {
-			rc = -1;
-		} else {
-			/* the titles are a line of each report */
-			memcpy(copy, text.data, c.titles);
-			memcpy(copy + c.titles, report.data, report.size);
-			rc = tell(ctx, (struct span){ copy, c.titles + report.size }, lines - 1);
-		}
-		free(copy);
+		rc = c.titles ? tell_row(&c, report, order, lines, tell, ctx)
+			: tell(ctx, report, lines);
 	}
 	free(c.report);
 	return rc;

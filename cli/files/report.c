@@ -7,6 +7,7 @@
 #include <strings.h>
 
 #include "proto/event/reflect.h"
+#include "proto/event/value.h"
 #include "proto/ident/ident.h"
 #include "proto/wire/array.h"
 
@@ -54,7 +55,9 @@ bool found_is_part(const struct report_disk *m)
 
 bool found_is_virtual(const char *name)
 {
-	static const char *const prefixes[] = { "loop", "ram", "zram", "sr", "fd", "md", "dm-", "nbd" };
+	static const char *const prefixes[] = {
+		"loop", "ram", "zram", "sr", "fd", "md", "dm-", "nbd",
+	};
 	for (size_t i = 0; i < sizeof prefixes / sizeof *prefixes; i++) {
 		const size_t size = strlen(prefixes[i]);
 		if (!strncmp(name, prefixes[i], size) && name[size] >= '0' && name[size] <= '9')
@@ -147,35 +150,34 @@ bool found_civil(const char *text, size_t size, struct civil *out)
 	return civil_parse(strict, 0, out) == 0;
 }
 
-/* Parses "12/11/2026 10:30", as offices write it and spreadsheets save it: with the day in front,
- * as in lists, unless it can be none. */
-static bool office_time(const char *text, struct civil *out)
+/* Parses "12/11/2026 10:30", as offices write it and spreadsheets save it. */
+static struct found_time office_time(const char *text, enum date_order order)
 {
-	int a = 0, b = 0, c = 0, hour = 12, minute = 0, second = 0;
-	char strict[40];
-	if (sscanf(text, "%4d%*1[/.-]%2d%*1[/.-]%4d %2d:%2d:%2d", &a, &b, &c, &hour, &minute,
-		   &second) < 3 || strpbrk(text, "aApP"))
-		return false;
-	const bool is_iso = a > 31, is_month_first = !is_iso && b > 12;
-	const int day = is_iso ? c : is_month_first ? b : a, month = is_month_first ? a : b;
-	const int year = is_iso ? a : c < 100 ? 2000 + c : c;
-	snprintf(strict, sizeof strict, "%04d-%02d-%02dT%02d:%02d:%02dZ", year, month, day, hour,
-		 minute, second);
-	return civil_parse(strict, 0, out) == 0;
+	struct found_time t = { .is_ambiguous = !order && date_is_ambiguous(text) };
+	char ordered[DATE_TEXT_SIZE];
+	struct fault ignored;
+	const char *date = date_normalise(text, order ? order : date_order_shown(text), ordered);
+	t.known = t.was_unread = date && !t.is_ambiguous
+		&& civil_read("date", date, &t.at, &ignored) > 0;
+	t.is_day_only = t.known && t.at.hour == 12 && !t.at.minute && !t.at.second;
+	found_words(t.unread, text, t.known ? 0 : strlen(text));
+	return t;
 }
 
 struct found_time found_when(const char *text)
+{
+	return found_when_ordered(text, DATES_UNDECIDED);
+}
+
+struct found_time found_when_ordered(const char *text, enum date_order order)
 {
 	struct found_time t = { .known = false };
 	char strict[40];
 	const size_t size = strlen(text);
 	const char *zone = size > 19 ? text + 19 : "";
 	t.known = found_civil(text, size > 19 ? 19 : size, &t.at);
-	if (!t.known) {
-		t.known = t.was_unread = office_time(text, &t.at);
-		found_words(t.unread, text, t.known ? 0 : size);
-		return t;
-	}
+	if (!t.known)
+		return office_time(text, order);
 	zone += *zone == '.' ? 1 + strspn(zone + 1, "0123456789") : 0;
 	if (!*zone || strlen(zone) > 6)
 		return t;
@@ -223,7 +225,8 @@ static const struct typed_word families[] = {
 	{ "ProDesk", TRAC__DEVICE_TYPE__DESKTOP }, { "ThinkCentre", TRAC__DEVICE_TYPE__DESKTOP },
 	{ "Veriton", TRAC__DEVICE_TYPE__DESKTOP }, { "ESPRIMO", TRAC__DEVICE_TYPE__DESKTOP },
 	{ "iMac", TRAC__DEVICE_TYPE__DESKTOP }, { "PowerEdge", TRAC__DEVICE_TYPE__SERVER },
-	{ "ProLiant", TRAC__DEVICE_TYPE__SERVER },
+	{ "ProLiant", TRAC__DEVICE_TYPE__SERVER }, { "Mac mini", TRAC__DEVICE_TYPE__DESKTOP },
+	{ "Mac Studio", TRAC__DEVICE_TYPE__DESKTOP }, { "Mac Pro", TRAC__DEVICE_TYPE__DESKTOP },
 };
 
 Trac__DeviceType found_type(const char *chassis, const char *model)

@@ -18,6 +18,7 @@
 #ifndef TRAC_FILES_REPORT_H
 #define TRAC_FILES_REPORT_H
 
+#include "cli/files/date_order.h"
 #include "proto/event/event.h"
 #include "proto/tree/tree.h"
 #include "proto/wire/bytes.h"
@@ -50,6 +51,8 @@ enum report_format {
 /* A time as the tool wrote it; many tools write local time without a zone. */
 struct found_time {
 	bool known, zoned;
+	bool is_day_only;              /* the file gives no time of day, and `at` is noon */
+	bool is_ambiguous;             /* `unread` fits both orders of day and month */
 	bool was_unread;               /* by earlier versions */
 	struct civil at;
 	char unread[FOUND_TEXT];       /* a date that nobody understands; "": there is none */
@@ -63,6 +66,7 @@ struct found_device {
 	char board_serial[FOUND_TEXT], board_maker[FOUND_TEXT];
 	char cpu[FOUND_TEXT];
 	uint64_t memory_bytes;         /* 0: not given */
+	bool is_locked;                /* by an activation lock, which only its owner can remove */
 	bool memory_rough;             /* less than the installed memory */
 	Trac__DeviceType type;
 };
@@ -76,6 +80,7 @@ struct report_disk {
 	Trac__MediumInterface interface;
 	bool by_usb;                   /* the serial may be that of an adapter */
 	bool removable;                /* an SD card, or a virtual device such as /dev/loop0 */
+	bool is_eui_open;              /* it may be a disk that is known only by its EUI */
 	bool serial_shared;            /* other disks have it too: a controller gave its own */
 };
 
@@ -89,7 +94,7 @@ struct report_part {
 
 struct report_wipe {
 	unsigned disk;                 /* in report.disk; see wiped_disk() */
-	char tool[FOUND_TEXT], method[FOUND_TEXT], version[32];
+	char tool[32], method[FOUND_TEXT], version[32];
 	/* false: the run only reads. Its result is a success if it found the whole disk blank, and
 	 * `verified` is a failure if it found data. */
 	bool is_erasure;
@@ -120,7 +125,7 @@ struct report {
 	bool is_wipe_log;              /* written by a wiping tool; wipe_count may be 0 */
 	struct found_device device;
 	struct found_time time;        /* of a wipe log: when its last run ended */
-	struct found_time began;       /* of a wipe log: when the disks were listed, before any wipe */
+	struct found_time began;       /* of a wipe log: when the disks were listed */
 	unsigned disk_count, part_count, wipe_count;
 	unsigned disk_room, part_room, wipe_room;
 	struct report_disk *disk;      /* owned; all that the tool saw, touched or not */
@@ -165,6 +170,9 @@ bool report_has_rows(enum report_format format);
  */
 typedef int report_tell(void *ctx, struct span report, unsigned line);
 int report_each(enum report_format format, struct span text, report_tell *tell, void *ctx);
+/* The same with a person's answer about the dates of a table that do not show their order. */
+int report_each_ordered(enum report_format format, struct span text, enum date_order answer,
+			report_tell *tell, void *ctx);
 
 /*
  * Reads a file of that format. The caller clears *out with report_clear(), also
@@ -216,10 +224,11 @@ void found_model(struct found_device *d, const char *product, const char *versio
 /* Parses "2026/11/22 22:51:11", also with '-' and 'T'. False if it is not a valid time. */
 bool found_civil(const char *text, size_t size, struct civil *out);
 /* The same with a zone behind it, if there is one, Z, +01:00 or +0100; or as offices write it,
- * 12/11/2026 10:30. */
+ * 25/11/2026 10:30. A date such as 12/11/2026 is not known unless the order is given. */
 struct found_time found_when(const char *text);
+struct found_time found_when_ordered(const char *text, enum date_order order);
 
-/* True if the kernel's name is that of no physical disk: "loop0", "zram0", "sr0", "mmcblk0boot0". */
+/* True if the kernel's name is of no physical disk: "loop0", "zram0", "sr0", "mmcblk0boot0". */
 bool found_is_virtual(const char *name);
 /* Sets the fault for a wipe report that lists no disk. Returns -1. */
 int report_no_disk(const char *tool, struct fault *f);
@@ -234,5 +243,13 @@ int hdparm_read(struct span bytes, struct report *out, struct fault *f);
 int blancco_csv_read(struct span bytes, struct report *out, struct fault *f);
 /* Whether the first row is that of Blancco's list of reports. */
 bool blancco_is_csv(struct span bytes);
+/* The order of day and month in the list: by its dates, else by the answer, else by its separator.
+ * If that leaves a date ambiguous, copies it to `ambiguous`; otherwise sets that to "". */
+enum date_order blancco_date_order(struct span list, enum date_order answer,
+				   char ambiguous[FOUND_TEXT]);
+/* Writes one row of a list as a report of its own, below the titles. If the row alone would be read
+ * in another order than the list has, the title of its date states the order. */
+void blancco_write_row(struct span header, struct span row, enum date_order order,
+		       struct buffer *out);
 
 #endif

@@ -69,6 +69,37 @@ bool title_equal(const char *a, const char *b)
 	return x == y;
 }
 
+/* words: in lower case, each between spaces. */
+static bool has_word_of(const char *title, const char *words)
+{
+	while (*title) {
+		char word[LETTERS_MAX + 3] = " ", piece[LETTERS_MAX + 1];
+		const size_t size = strcspn(title, " _-.'/");
+		const char *at = piece;
+		size_t used = 1;
+		snprintf(piece, sizeof piece, "%.*s", (int)size, title);
+		while ((word[used] = next_letter(&at)))
+			used++;
+		word[used] = ' ';
+		if (used > 1 && strstr(words, word))
+			return true;
+		title += size + (title[size] != '\0');
+	}
+	return false;
+}
+
+bool title_is_english(const char *title)
+{
+	return has_word_of(title, " serial number manufacturer maker make brand model name asset device "
+				  "purchase received pickup collected donor ");
+}
+
+bool title_is_french(const char *title)
+{
+	return has_word_of(title, " de du le serie numero marque modele fabricant constructeur nom "
+				  "materiel inventaire donateur recu ");
+}
+
 static bool is_listed(const char *title, struct meaning *out)
 {
 	for (unsigned i = 0; i < data_columns.count; i++) {
@@ -79,6 +110,7 @@ static bool is_listed(const char *title, struct meaning *out)
 			continue;
 		out->how = !strcmp(how, "euros") ? HOW_EUROS : !strcmp(how, "number") ? HOW_NUMBER
 			: !strcmp(how, "gib") ? HOW_GIB : !strcmp(how, "loose") ? HOW_LOOSE
+			: !strcmp(how, "label") ? HOW_LABEL
 			: !strcmp(how, "note") ? HOW_NOTE : HOW_PLAIN;
 		snprintf(out->field, sizeof out->field, "%s",
 			 strcmp(cell[CELL_FIELD], "-") ? cell[CELL_FIELD] : "");

@@ -13,6 +13,7 @@ enum how {
 	HOW_NUMBER,       /* only numbers are taken */
 	HOW_GIB,          /* 8 is 8 GiB */
 	HOW_LOOSE,        /* another column of that field says it better */
+	HOW_LABEL,        /* free labels, which are types of devices only if some cell is one */
 	HOW_NOTE,         /* kept at the workshop, and in no event */
 };
 
@@ -36,6 +37,9 @@ bool is_field(const char *name);
 bool is_field_of_all(const char *name);
 /* Whether two titles are equal but for case, accents, blanks and punctuation. */
 bool title_equal(const char *a, const char *b);
+/* True if a title contains a word that is only English, or only French. */
+bool title_is_english(const char *title);
+bool title_is_french(const char *title);
 /* The number of letters to change, add or leave out to make one title of the other. Only the first
  * 40 are compared. */
 unsigned title_distance(const char *a, const char *b);

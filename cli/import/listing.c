@@ -15,6 +15,7 @@
 #include "cli/files/letters.h"
 #include "cli/files/map.h"
 #include "cli/home/remarks.h"
+#include "cli/import/listing_dates.h"
 #include "cli/output/clock.h"
 #include "cli/output/lines.h"
 #include "cli/output/progress.h"
@@ -601,11 +602,14 @@ static int open_list(struct listing *i, struct fault *f)
 	    || listing_take_date(i, f) < 0)
 		return -1;
 	int refused = read_cells(i, false, f);
+	if (refused >= 0 && dates_decide_list(i, f) < 0)
+		return -1;
 	/* cells in doubt beside others of their column, which may have come later */
 	bool is_mixed = false;
 	for (unsigned k = 0; k < i->list.columns; k++) {
 		const struct column *c = &i->list.column[k];
-		is_mixed |= !c->passed && (c->month_first || (c->has_cents && c->has_whole));
+		is_mixed |= !c->passed && ((c->date_order & DATES_MONTH_FIRST)
+					   || (c->has_cents && c->has_whole));
 	}
 	i->rows = i->list.rows;
 	list_find_model(&i->list);

@@ -5,6 +5,7 @@
  *
  *	listing.c        the order of the steps; the ids and events of rows, and those that wait
  *	listing_ask.c    what the list does not say, and the person who is there is asked
+ *	listing_dates.c  whether the day or the month comes first, when the dates do not show it
  *	listing_known.c  what is known already: lists, rows that waited, the device of a row
  *	listing_say.c    how the list was understood, for people and programs, and what is in doubt
  */

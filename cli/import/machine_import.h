@@ -36,6 +36,9 @@ struct import {
 	const char *map, *sheet;    /* of lists: --map and --sheet; may be NULL */
 	char donor[SIRET_SIZE + 1]; /* of a list: --donor; "": not given */
 	int sensitivity;            /* the same of his data: --sensitivity; 0: not given */
+	enum date_order dates;      /* --date-order */
+	bool dates_told;            /* the person has seen which order is used */
+	bool dates_unknown;         /* the person was asked and does not know it */
 	bool dry;                   /* --dry-run: records nothing */
 	bool again;                 /* --again: devices that are here already came once more */
 	bool no_names;              /* --no-names */

@@ -64,6 +64,7 @@ struct import_file {
 
 struct files {
 	unsigned count, room, folders;
+	struct import *import;      /* is asked about ambiguous dates; may be NULL */
 	unsigned photos;            /* passed over in folders */
 	struct import_file *at;      /* owned */
 };

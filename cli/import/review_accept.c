@@ -7,6 +7,7 @@
 #include "cli/device/known.h"
 #include "cli/files/cell.h"
 #include "cli/home/home.h"
+#include "cli/import/eui.h"
 #include "cli/import/listing.h"
 #include "cli/import/review.h"
 #include "cli/output/clock.h"
@@ -261,6 +262,9 @@ static int wipe_fields(const struct acceptance *a, struct fields *l, struct faul
 	struct report_disk medium = *a->disk;
 	if (a->asked.medium_type)
 		medium.type = a->asked.medium_type;
+	if (device_said(&a->said) && !fields_value(&a->said, "medium.wwn")
+	    && eui_match_disk(a->i, &a->file.found, device_said(&a->said), &medium, f) < 0)
+		return -1;
 	if (erasure_fields(a->wipe, &medium, &a->file, l, f) < 0)
 		return -1;
 	const struct found_device *host = &a->file.found.device;

@@ -295,6 +295,11 @@ int disk_whose(struct import *i, struct import_file *file, const struct report_d
 		rc = medium_clash(&asked.other, disk, f);
 	if (rc == 0 && asked.is_other)
 		rc = medium_by_usb(disk, f);
+	if (rc == 0 && disk->is_eui_open && wipe && wipe->result == TRAC__OUTCOME__SUCCESS
+	    && !asked.is_recorded)
+		rc = fault_set(f, FAULT_INPUT, "the disk %s may be one that a Windows inventory names only by its EUI "
+			       "(see trac show %s). Accept the wipe with medium.wwn=EUI, or as it is if this is "
+			       "another disk", disk->serial, file->found.device.serial);
 	if (rc == 0)
 		rc = whose_find(i, file, disk, &asked, out, f);
 	out->is_told = asked.told;

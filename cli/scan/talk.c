@@ -481,6 +481,7 @@ void talk_looked(struct talk *s, struct talk_known *known, struct buffer *out)
 		return;
 	}
 	const bool waits = known_from_pending(s);
+	struct fault refusal;
 	if (waits)
 		talk_say_line(out, _("Something about it waits already."));
 	if (s->known.candidates || waits) {
@@ -490,6 +491,10 @@ void talk_looked(struct talk *s, struct talk_known *known, struct buffer *out)
 	} else if (is_nothing(s)) {
 		write_format(out, _("\"%s\" identifies nothing: give another identifier, or a label of "
 				    "your own.\n"), safe(s->typed));
+		talk_drop_device(s);
+	} else if (!strcmp(guess_kind(s), "serial")
+		   && fields_check_serial("serial", s->typed, &refusal) < 0) {
+		talk_say_fault(&refusal, out);
 		talk_drop_device(s);
 	} else {
 		/* a page has a button for a wrong scan */

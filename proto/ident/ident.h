@@ -50,6 +50,12 @@ bool ident_is_spoilt(Trac__IdentifierKind kind, const char *text);
  * As one serial they would make one device of two, for good: who typed it is asked for one.
  */
 bool ident_is_several(const char *typed);
+/*
+ * Why a text that a person entered as a serial is probably not what the label shows, as the end of
+ * a sentence: a phrase such as "étiquette arrachée", or a Cyrillic or Greek letter. NULL: no
+ * objection. This only guards new input. Such values in stored events keep their normal form.
+ */
+const char *ident_serial_refusal(const char *typed);
 /* Why an IMEI, UUID or MAC address is none, as the end of a sentence; NULL: it is well formed, or
  * of another kind. */
 const char *ident_form_refusal(Trac__IdentifierKind kind, const char *typed);

@@ -271,10 +271,10 @@ trac alpha record --quiet identified serial=$'\357\273\2775CG8TSTZW3\342\200\213
 trac alpha record --quiet identified serial=1234E56 maker=HP device_type=laptop
 if trac alpha record identified serial=HT0TEST001 maker='<b>HP</b>' 2>"$WORK/out"; then fail "HTML is a maker"; fi
 list wiped.csv 'Report Date;System Serial;System Manufacturer;Disk Serial;Erasure State' \
-	'03/25/2026 10:30 PM;5CG8TSTLS3;HP;S3YJTSTLS3;Successful' \
+	'25/03/2026 soir;5CG8TSTLS3;HP;S3YJTSTLS3;Successful' \
 	'16/03/2026 10:30;5CG8TSTLS2;HP;S3YJTSTLS2;Successful' \
 	'12/03/2026 10:30;12/10/2020;HP;S3YJTSTLS1;Successful'
-imported 65 '03/25/2026 10:30 PM\" is not understood' --json --own-disks --date 2026-03-30 "$WORK/wiped.csv"
+imported 65 '25/03/2026 soir\" is not understood' --json --own-disks --date 2026-03-30 "$WORK/wiped.csv"
 has 5CG8TSTLS2 2026-03-16
 hasnt 12/10/2020
 hasnt 5CG8TSTLS3

@@ -11,6 +11,7 @@
 
 #include "cli/files/cell.h"
 #include "cli/files/map.h"
+#include "proto/ident/ident.h"
 
 static char path[] = "/tmp/trac-list-XXXXXX";
 
@@ -309,8 +310,80 @@ static void test_dates(void **state)
 	row(o, 7, "date", "31/02/2026");     /* refused with the event */
 	ends(o);
 	o = OPEN("serial;date\nA1;03/12/2026\nA2;03/25/2026\n");
-	row(o, 2, "refused", "the month in front");
-	row(o, 3, "refused", "the month in front");
+	row(o, 2, "date", "2026-03-12");
+	row(o, 3, "date", "2026-03-25");
+	ends(o);
+	o = OPEN("serial;date\nA1;03/12/2026\nA2;03/25/2026\nA3;25/03/2026\nA4;2026-03-01\n");
+	for (unsigned line = 2; line < 5; line++)
+		row(o, line, "refused", "some dates have the day first");
+	row(o, 5, "date", "2026-03-01");
+	ends(o);
+}
+
+static void test_ambiguous_dates(void **state)
+{
+	static const struct { const char *list; bool is_asked; } lists[] = {
+		{ "Serial number,Date\nA1,03/11/2026\n", true },
+		{ "Serial\tModel\tDate\nA1\tX\t3/11/26 9:30 PM\n", true },
+		{ "Serial number;Date\nA1;03/11/2026\n", false },
+		{ "N° de série,Model,Date\nA1,X,03/11/2026\n", false },
+		{ "serial,model,date\nA1,X,03/11/2026\n", false },
+		{ "Serial number,Date\nA1,03.11.2026\nA2,03/03/2026\n", false },
+		{ "Serial number,Date\nA1,03/11/2026\nA2,13/11/2026\n", false },
+	};
+	char out[DATE_TEXT_SIZE];
+	(void)state;
+	for (size_t i = 0; i < sizeof lists / sizeof *lists; i++) {
+		struct opened *o = open_bytes(lists[i].list, strlen(lists[i].list));
+		if ((list_order_dates(&o->list, DATES_UNDECIDED) != NULL) != lists[i].is_asked)
+			fail_msg("%s", lists[i].list);
+		done(o);
+	}
+	struct opened *o = OPEN("Serial number,Date\nA1,03/11/2026\n");
+	assert_null(list_order_dates(&o->list, DATES_MONTH_FIRST));
+	row(o, 2, "date", "2026-03-11");
+	ends(o);
+	assert_string_equal(date_normalise("3/11/26 12:05 AM", DATES_MONTH_FIRST, out), "11/03/26 00:05");
+	assert_string_equal(date_normalise("3/11/26 12:05:09PM", DATES_DAY_FIRST, out),
+			    "03/11/26 12:05:09");
+}
+
+static void test_no_serials(void **state)
+{
+	static const char *const refused[] = {
+		"étiquette arrachée", "ETIQUETTE ARRACHEE", "arrachée", "label torn off", "voir carton 3",
+		"pas d'etiquette", "5\u0421G8123ABC", "5CG8123\u0391BC",
+	};
+	static const char *const accepted[] = {
+		"JXKWPQR", "ABCDEFG", "CZC 123 4ABC", "CN 0X123 ABC DEF", "N° de série : 5CG8123ABC",
+		"5CG8123ABC (HP)", "JXK WPQR", "non renseigné", "5CG\u00a08123\u2011ABC", " ABCDEFG ",
+		"VMware-56 4d ab cd ef 01",
+	};
+	(void)state;
+	for (size_t i = 0; i < sizeof refused / sizeof *refused; i++) {
+		if (!ident_serial_refusal(refused[i]))
+			fail_msg("%s is accepted", refused[i]);
+	}
+	for (size_t i = 0; i < sizeof accepted / sizeof *accepted; i++) {
+		if (ident_serial_refusal(accepted[i]))
+			fail_msg("%s is refused", accepted[i]);
+	}
+}
+
+static void test_shifted_rows(void **state)
+{
+	(void)state;
+	struct opened *o = OPEN("Machine;Modèle;N° de série;Utilisateur;\nLatitude;7TSTC11;jdupont2;\n");
+	row(o, 2, "refused", "shifted");
+	ends(o);
+	o = OPEN("Machine,Modèle,N° de série,Utilisateur\nLatitude,7TSTC11,jdupont\n");
+	row(o, 2, "refused", "shifted");
+	ends(o);
+	/* Excel and people leave out empty cells at the end */
+	o = OPEN("N° de série;Marque;Remarques;\nAB1234;HP;;x\nAB1235;HP;\nJXKWPQR;Dell\n");
+	row(o, 2, "serial", "AB1234");
+	row(o, 3, "serial", "AB1235");
+	row(o, 4, "serial", "JXKWPQR");
 	ends(o);
 }
 
@@ -400,7 +473,9 @@ int main(void)
 		cmocka_unit_test(test_rows), cmocka_unit_test(test_letters),
 		cmocka_unit_test(test_spoilt), cmocka_unit_test(test_errors),
 		cmocka_unit_test(test_amounts), cmocka_unit_test(test_donor_column),
-		cmocka_unit_test(test_dates), cmocka_unit_test(test_map),
+		cmocka_unit_test(test_dates),
+		cmocka_unit_test(test_ambiguous_dates), cmocka_unit_test(test_no_serials),
+		cmocka_unit_test(test_shifted_rows), cmocka_unit_test(test_map),
 		cmocka_unit_test(test_owner), cmocka_unit_test(test_model),
 		cmocka_unit_test(test_tables), cmocka_unit_test(test_two_serials),
 		cmocka_unit_test(test_html),

@@ -101,7 +101,8 @@ static void test_doubtful_states(void **state)
 		  TRAC__OUTCOME__SUCCESS },
 		{ TARGET("", ENTRY("type", "partition")), TRAC__OUTCOME__PARTIAL },
 		{ TARGET("", ENTRY("capacity", "1073741824")), TRAC__OUTCOME__PARTIAL },
-		{ TARGET(ENTRY("cleaned_sectors", "7"), ENTRY("sectors", "8")), TRAC__OUTCOME__PARTIAL },
+		{ TARGET(ENTRY("cleaned_sectors", "7"), ENTRY("sectors", "8")),
+		  TRAC__OUTCOME__PARTIAL },
 	};
 	(void)state;
 	for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
@@ -125,7 +126,8 @@ static void test_blancco_without_erasure(void **state)
 {
 	(void)state;
 	struct report found = found_by(REPORT_BLANCCO, HARDWARE(
-		LIST("disk", ENTRY("model", "ST1000LM035")) LIST("disk", ENTRY("interface_type", "USB"))));
+		LIST("disk", ENTRY("model", "ST1000LM035"))
+		LIST("disk", ENTRY("interface_type", "USB"))));
 	assert_true(found.is_wipe_log && found.has_device && !found.wipe_count);
 	assert_int_equal(found.disk_count, 2);
 	assert_true(found_is_part(&found.disk[0]) && !found_is_part(&found.disk[1]));
@@ -157,9 +159,9 @@ static void test_blancco_list(void **state)
 static void test_dates(void **state)
 {
 	static const struct { const char *text; int month, day, hour; } row[] = {
-		{ "2026-11-12 10:30:12", 11, 12, 10 }, { "12/11/2026 10:30", 11, 12, 10 },
+		{ "2026-11-12 10:30:12", 11, 12, 10 }, { "12/11/2026 10:30", 0, 0, 0 },
 		{ "2026-11-12 10:30", 11, 12, 10 }, { "25.11.26", 11, 25, 12 },
-		{ "11/25/2026 9:30:00", 11, 25, 9 }, { "11/25/2026 9:30:00 PM", 0, 0, 0 },
+		{ "11/25/2026 9:30:00", 11, 25, 9 }, { "11/25/2026 9:30:00 PM", 11, 25, 21 },
 		{ "31/11/2026 10:30", 0, 0, 0 }, { "Thursday", 0, 0, 0 }, { "", 0, 0, 0 },
 	};
 	(void)state;

@@ -342,8 +342,9 @@ static void test_verification_is_not_assumed(void **state)
 		struct report found = read_log(row[i].log);
 		assert_int_equal(found.wipe->verified, row[i].verified);
 		assert_int_equal(found.wipe->verified_percent, row[i].percent);
-		assert_int_equal(found.wipe->verification == TRAC__VERIFICATION_TYPE__NO_VERIFICATION,
-				 !row[i].verified);
+		assert_int_equal(found.wipe->verification, row[i].verified
+				 ? TRAC__VERIFICATION_TYPE__FULL
+				 : TRAC__VERIFICATION_TYPE__NO_VERIFICATION);
 		report_clear(&found);
 	}
 }
@@ -413,8 +414,8 @@ static void test_shredos(void **state)
 	assert_string_equal(nwipe_banner("ShredOS v2021.08.2_21_i586_0.32.023"), "0.32.023");
 	assert_string_equal(nwipe_banner("ShredOS v2027.02_31_x86-64"), "");
 	assert_null(nwipe_banner("nwipe exited"));
-	assert_int_equal(report_recognise((struct span){ (const uint8_t *)dmesg, sizeof dmesg - 1 }),
-			 REPORT_OTHER_TEXT);
+	const struct span kernel_log = { (const uint8_t *)dmesg, sizeof dmesg - 1 };
+	assert_int_equal(report_recognise(kernel_log), REPORT_OTHER_TEXT);
 	for (size_t i = 0; i < sizeof own / sizeof *own; i++)
 		assert_true(shredos_is_own_file(own[i]));
 	for (size_t i = 0; i < sizeof other / sizeof *other; i++)

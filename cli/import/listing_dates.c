@@ -1,0 +1,165 @@
+/* The answer comes from --date-order, from an earlier import of the same kind of file, or from the
+ * person at the terminal, in that order. Each answer is a file in the home, bench/dates-HASH. */
+#include "cli/import/listing_dates.h"
+
+#include <string.h>
+#include <unistd.h>
+
+#include "cli/home/home.h"
+#include "cli/output/files.h"
+#include "cli/output/text.h"
+#include "cli/output/wrap.h"
+
+static const char *const words[] = {
+	[DATES_DAY_FIRST] = "day-first",
+	[DATES_MONTH_FIRST] = "month-first",
+};
+
+static enum date_order parse_word(const char *text)
+{
+	if (strcmp(text, words[DATES_DAY_FIRST]) == 0)
+		return DATES_DAY_FIRST;
+	return strcmp(text, words[DATES_MONTH_FIRST]) == 0 ? DATES_MONTH_FIRST : DATES_UNDECIDED;
+}
+
+int dates_parse_option(const char *value, enum date_order *out, struct fault *f)
+{
+	*out = value ? parse_word(value) : DATES_UNDECIDED;
+	if (value && !*out)
+		return fault_set(f, FAULT_USAGE, "--date-order must be day-first or month-first");
+	return 0;
+}
+
+/* source: what files with the same order have in common, such as their titles. */
+static void find_answer_file(const struct import *i, struct span source, char path[PATH_MAX])
+{
+	char hex[17], name[32];
+	struct hash h;
+	hash_bytes(source.data, source.size, &h);
+	hex_write(hex, h.b, 8);
+	snprintf(name, sizeof name, "dates-%s", hex);
+	shared_file(i->c->home, name, path);
+}
+
+static enum date_order recall_answer(const char *path)
+{
+	char word[16] = "";
+	FILE *in = fopen(path, "re");
+	if (!in)
+		return DATES_UNDECIDED;
+	const bool has_word = fgets(word, sizeof word, in) != NULL;
+	fclose(in);
+	word[strcspn(word, "\n")] = '\0';
+	return has_word ? parse_word(word) : DATES_UNDECIDED;
+}
+
+static enum date_order ask_person(const struct context *c, const char *file, const char *example)
+{
+	char above[PATH_MAX + 400], answer[ANSWER_MAX];
+	struct fault f;
+	struct question q = {
+		.above = above,
+		.ask = _("1 the day (French order), 2 the month (American order): "),
+		.help = _(
+			"Every date in this file is valid in both orders. Your answer also applies to "
+			"later files of this kind. To change it, import with --date-order."),
+	};
+	snprintf(above, sizeof above, _("\n%s has dates such as %s. Which comes first?\n"),
+		 safe(file), safe(example));
+	while (question_ask(c, &q, answer, &f) == 0 && !answer_is_unknown(answer)) {
+		if (strcmp(answer, "1") == 0 || strcmp(answer, "2") == 0)
+			return *answer == '1' ? DATES_DAY_FIRST : DATES_MONTH_FIRST;
+		fault_set(&f, FAULT_INPUT, "answer 1 or 2");
+		question_refuse(c, &f);
+	}
+	return DATES_UNDECIDED;
+}
+
+static enum date_order get_answer(struct import *i, const char *file, struct span source,
+				  const char *example)
+{
+	const struct context *c = i->c;
+	const bool is_read = !c->json && !c->quiet;
+	char path[PATH_MAX];
+	struct fault ignored; /* an answer that cannot be stored is asked for again */
+	find_answer_file(i, source, path);
+	const enum date_order before = recall_answer(path);
+	enum date_order order = i->dates ? i->dates : before;
+	if (order && !i->dates && is_read && !i->dates_told)
+		wrap_format(c->out,
+			    _("%s: dates are read with --date-order %s, as answered before\n"),
+			    safe(file), words[order]);
+	if (!order && is_read && !i->dates_unknown && isatty(STDIN_FILENO)
+	    && isatty(STDOUT_FILENO)) {
+		order = ask_person(c, file, example);
+		i->dates_unknown = !order;
+		/* A dry run stores nothing, so it keeps the answer in memory. */
+		if (i->dry)
+			i->dates = order;
+	}
+	i->dates_told |= order != DATES_UNDECIDED;
+	if (order && order != before && !i->dry && *path) {
+		const struct span word = { (const uint8_t *)words[order], strlen(words[order]) };
+		file_write(path, word, 0660, FILE_SHARED, &ignored);
+	}
+	return order;
+}
+
+int dates_decide_list(struct listing *i, struct fault *f)
+{
+	const char *example = list_order_dates(&i->list, DATES_UNDECIDED);
+	enum date_order order = i->import->dates;
+	if (example) {
+		struct buffer titles;
+		buffer_init(&titles, CSV_ROW_MAX);
+		for (unsigned k = 0; k < i->list.columns; k++)
+			write_format(&titles, "%s\n", i->list.column[k].title);
+		order = get_answer(i->import, i->path, (struct span){ titles.data, titles.used },
+				   example);
+		buffer_clear(&titles);
+	}
+	if (example && !order)
+		return fault_set(
+			f, FAULT_INPUT,
+			"dates such as %s can have the day or the month first. Import the file "
+			"with --date-order day-first or --date-order month-first, or write them as "
+			"2026-03-25",
+			example);
+	list_order_dates(&i->list, order);
+	return 0;
+}
+
+enum date_order dates_decide_table(struct import *i, const struct import_file *file,
+				   enum report_format format, struct span text)
+{
+	char example[FOUND_TEXT] = "";
+	if (format != REPORT_BLANCCO_CSV)
+		return DATES_UNDECIDED;
+	blancco_date_order(text, DATES_UNDECIDED, example);
+	if (!*example)
+		return i->dates;
+	const uint8_t *end = memchr(text.data, '\n', text.size);
+	const struct span titles = { text.data, end ? (size_t)(end - text.data) : text.size };
+	return get_answer(i, file->path, titles, example);
+}
+
+static void resolve_time(struct import *i, const struct import_file *file, struct found_time *t)
+{
+	const char *tool = report_name(file->format);
+	const struct span source = { (const uint8_t *)tool, strlen(tool) };
+	if (t->is_ambiguous)
+		*t = found_when_ordered(t->unread, get_answer(i, file->path, source, t->unread));
+}
+
+void dates_decide_report(struct import *i, struct import_file *file)
+{
+	struct report *r = &file->found;
+	if (file->format == REPORT_BLANCCO_CSV)
+		return;
+	resolve_time(i, file, &r->began);
+	resolve_time(i, file, &r->time);
+	for (unsigned k = 0; k < r->wipe_count; k++) {
+		resolve_time(i, file, &r->wipe[k].began);
+		resolve_time(i, file, &r->wipe[k].ended);
+	}
+}
