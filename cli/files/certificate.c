@@ -425,7 +425,8 @@ static int list_begin(struct blancco_list *l, struct span bytes, struct fault *f
 		return fault_set(f, FAULT_IO, "no memory");
 	const int got = csv_open(&l->csv, l->in, l->separator, f) < 0 ? -1 : csv_next(&l->csv, f);
 	for (unsigned i = 0; got > 0 && i < l->csv.cells; i++) {
-		char *title = l->csv.cell[i];
+		char title[FOUND_TEXT];
+		found_text(title, l->csv.cell[i], strlen(l->csv.cell[i]));
 		for (char *at = title; *at; at++)
 			*at = (char)tolower((unsigned char)*at);
 		const char *mark = after(title, DATE_TITLE);
@@ -555,10 +556,10 @@ int blancco_csv_read(struct span bytes, struct report *out, struct fault *f)
 	char ambiguous[FOUND_TEXT];
 	const enum date_order order = blancco_date_order(bytes, DATES_UNDECIDED, ambiguous);
 	int got = list_begin(&l, bytes, f);
-	if (got > 0)
-		got = list_row(&l, f);
-	if (got > 0 && (*tree_text(l.row, titles[0]) || *tree_text(l.row, titles[1])))
-		got = blancco_row(out, l.row, order, l.csv.row_line, f);
+	while (got > 0 && !out->wipe_count && (got = list_row(&l, f)) > 0) {
+		if (*tree_text(l.row, titles[0]) || *tree_text(l.row, titles[1]))
+			got = blancco_row(out, l.row, order, l.csv.row_line, f);
+	}
 	list_end(&l);
 	return got < 0 ? -1 : out->wipe_count ? 0 : none_told(f);
 }

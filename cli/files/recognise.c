@@ -444,7 +444,7 @@ static bool begins(struct span past, const char *row)
 	if (!found)
 		return message && nwipe_banner(message + 2)
 		       && (span_has(past, "Found ") || span_has(past, "devices not found")
-			   || !span_has(past, "nwipe"));
+			   || (!span_has(past, "nwipe") && !span_has(past, ": ShredOS v")));
 	const char *name = strstr(found, "/dev/");
 	return memmem(past.data, past.size, found,
 		      (size_t)(name - found) + strcspn(name, ",\"") + 1);
@@ -524,15 +524,17 @@ static int cut_elements(struct cut *c)
 static int cut_rows(struct cut *c)
 {
 	size_t from = 0;
-	bool quoted = false;
+	bool quoted = false, is_filled = false;
 	for (size_t at = 0; at < c->text.size; at++) {
 		quoted ^= c->text.data[at] == '"';
+		is_filled |= isalnum(c->text.data[at]) != 0;
 		if ((quoted || c->text.data[at] != '\n') && at + 1 < c->text.size)
 			continue;
 		if (!c->titles)
 			c->titles = at + 1;
-		else if (at > from + 1 && add(c, part(c->text, from, at + 1)) < 0)
+		else if (is_filled && add(c, part(c->text, from, at + 1)) < 0)
 			return -1;
+		is_filled = false;
 		from = at + 1;
 	}
 	return 0;

@@ -21,6 +21,7 @@
 	"[2026/03/02 10:00:01]  notice: Invoking method 'Zeros' on /dev/sda\n"
 #define OLD_RUN "[2026/03/02 10:00:00]  notice: Found /dev/sda, ATA, A, 5 GB, S/N=W0QA\n" \
 	"[2026/03/02 10:00:00]  notice:   banner   = nwipe 0.33\n"
+#define SHREDOS "[2026/03/02 10:00:00]    info: ShredOS v2024.11_27_x86-64_0.35\n"
 #define GLPI "<?xml version=\"1.0\"?>\n<REQUEST><CONTENT></CONTENT></REQUEST>\n"
 #define ROW "A,B,Disk Serial,Erasure State\n"
 
@@ -53,7 +54,10 @@ static void test_reports(void **state)
 		{ IPHONE("A1") IPHONE("A2") "\n" IPHONE("A3"), "Apple:0 Apple:3 Apple:7 " },
 		{ RUN RUN, "nwipe:0 nwipe:3 " }, { OLD_RUN OLD_RUN, "nwipe:0 nwipe:2 " },
 		{ DMI("A1") RUN, "dmidecode:0 nwipe:7 " }, { GLPI GLPI, "GLPI XML:0 GLPI XML:2 " },
+		{ SHREDOS RUN SHREDOS RUN, "nwipe:0 nwipe:4 " },
+		{ RUN SHREDOS OLD_RUN, "nwipe:0 nwipe:3 " },
 		{ ROW "1,2,3,4\n", "Blancco CSV:0 " },
+		{ ROW "1,2,3,4\n,,,\n  \n5,6,7,8\n", "Blancco CSV:0 Blancco CSV:3 " },
 		{ ROW "1,2,3,4\n\n5,\"6\n7\",8,9\n", "Blancco CSV:0 Blancco CSV:2 " },
 		{ "{\"kind\": \"graded\"}\n{\"kind\": \"graded\"}\n", "JSON lines:0 " },
 	};
