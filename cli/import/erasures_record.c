@@ -1,8 +1,9 @@
 /* Records the erasures of logs and certificates, each for the device that holds the disk. */
+#include <stdio.h>
 #include <string.h>
 #include <strings.h>
 
-#include "cli/import/machine_import.h"
+#include "cli/import/evidence.h"
 
 /* What another erasure with the same serial says about this one. */
 enum other_reading { READING_FREE, READING_TOLD, READING_CLASH };
@@ -51,7 +52,7 @@ static enum other_reading other_readings(const struct import *i, const struct im
 {
 	const struct report_disk *disk = wiped_disk(&file->found, e);
 	enum other_reading worst = READING_FREE;
-	for (unsigned n = 0; n < i->files.count; n++) {
+	for (unsigned n = 0; *disk->serial && n < i->files.count; n++) {
 		const struct import_file *one = &i->files.at[n];
 		if (one != file && hash_equal(&one->hash, &file->hash))
 			continue;
@@ -71,9 +72,6 @@ static enum other_reading other_readings(const struct import *i, const struct im
 static int erasure_check(const struct report_wipe *e, const struct report_disk *disk,
 			 unsigned above, struct fault *f)
 {
-	if (!e->is_erasure)
-		return fault_set(f, FAULT_INPUT, "line %u: method \"%s\" only reads: it is no erasure",
-				 above + e->line, e->method);
 	if (e->by_hand)
 		return fault_set(f, FAULT_INPUT, "line %u: the disk %s was erased in another way (%s), and the file "
 				 "does not say enough of it: record that with trac scan, then leave this out",
@@ -82,29 +80,76 @@ static int erasure_check(const struct report_wipe *e, const struct report_disk *
 	if (!e->result)
 		return fault_set(f, FAULT_INPUT, "%1s is \"%s\" by the certificate, which nobody knows here: read it, "
 				 "and say success, partial or failure", "result", e->said);
-	if (!disk->serial[0])
-		return fault_set(f, FAULT_INPUT, "line %u: disk %s has no serial: the wipe cannot be credited to any "
-				 "disk, and is never a success", above + e->line, disk->name);
 	return found_check_age(&e->ended, f);
 }
 
-/* Attaches the log, and the PDF certificates next to it, which have the serial of the disk or of
- * its machine in their names. */
-static int attach_proofs(struct import *i, struct import_file *log, const char *disk,
+/* nwipe writes the PDF of a run at its end. The margin covers the time until the name is made. */
+#define PDF_MARGIN_MS 60000
+
+/* Finds the time that nwipe puts into the name of a PDF: "2026-12-01-10-25-00". */
+static bool name_time(const char *name, struct civil *out)
+{
+	char text[20];
+	for (; strlen(name) >= sizeof text - 1; name++) {
+		snprintf(text, sizeof text, "%.10s %.2s:%.2s:%.2s", name, name + 11, name + 14,
+			 name + 17);
+		if (found_civil(text, sizeof text - 1, out))
+			return true;
+	}
+	return false;
+}
+
+static bool name_has(const char *name, const char *serial)
+{
+	return strlen(serial) >= 6 && strcasestr(name, serial);
+}
+
+/* True if the name of a PDF contains the serial number of the wiped disk, or that of the machine
+ * and of none of its disks. */
+static bool names_run(const char *name, const struct report *log, const struct report_wipe *e)
+{
+	bool names_disk = false;
+	for (unsigned k = 0; k < log->disk_count; k++)
+		names_disk |= name_has(name, log->disk[k].serial);
+	return name_has(name, names_disk ? wiped_disk(log, e)->serial : log->device.serial);
+}
+
+/* True if the PDF certifies this run. A name without a time must fit no other report. */
+static bool certifies_run(const struct import *i, const struct import_file *pdf,
+			  const struct import_file *log, const struct report_wipe *e)
+{
+	const char *name = strrchr(pdf->path, '/');
+	struct civil at;
+	if (pdf->format != REPORT_PDF || pdf->folder != log->folder || pdf->state == FILE_SETTLED
+	    || !name || !names_run(name, &log->found, e))
+		return false;
+	if (log->format == REPORT_NWIPE && e->began.known && name_time(name, &at))
+		return civil_to_ms(&at) >= civil_to_ms(&e->began.at)
+		       && civil_to_ms(&at) <= civil_to_ms(&log->found.time.at) + PDF_MARGIN_MS;
+	for (unsigned n = 0; n < i->files.count; n++) {
+		const struct import_file *other = &i->files.at[n];
+		if (other->folder != log->folder || hash_equal(&other->hash, &log->hash))
+			continue;
+		for (unsigned k = 0; k < other->found.wipe_count; k++) {
+			const struct report_wipe *run = &other->found.wipe[k];
+			if (names_run(name, &other->found, run)
+			    && civil_to_ms(&run->ended.at) != civil_to_ms(&e->ended.at))
+				return false;
+		}
+	}
+	return true;
+}
+
+/* Attaches the log, and the PDF certificates of this run that are stored next to it. */
+static int attach_proofs(struct import *i, struct import_file *log, const struct report_wipe *e,
 			 struct fields *l, struct fault *f)
 {
-	const char *const serial[] = { disk, log->found.device.serial };
 	unsigned left = EVENT_ATTACHMENTS_MAX - 1;
 	if (import_attach(i, log, f) < 0 || attachment_field(log, l, f) < 0)
 		return -1;
 	for (unsigned k = 0; k < i->files.count && left; k++) {
 		struct import_file *file = &i->files.at[k];
-		const char *name = file->path ? strrchr(file->path, '/') : NULL;
-		bool is_named = false;
-		for (int n = 0; name && n < 2; n++)
-			is_named |= strlen(serial[n]) >= 6 && strcasestr(name, serial[n]);
-		if (file->format != REPORT_PDF || file->folder != log->folder || !is_named
-		    || file->state == FILE_SETTLED)
+		if (!certifies_run(i, file, log, e))
 			continue;
 		if (import_attach(i, file, f) < 0 || attachment_field(file, l, f) < 0)
 			return -1;
@@ -115,36 +160,48 @@ static int attach_proofs(struct import *i, struct import_file *log, const char *
 	return 0;
 }
 
-static int erasure_send(struct import *i, struct import_file *file,
+/* Records the final event of a run, and closes its item. -1 with the client open: *f is the
+ * question to a person. */
+static int erasure_send(struct import *i, struct import_file *file, const struct host *h,
 			const struct report_wipe *e, struct fault *f)
 {
-	struct fields l = { 0 };
-	struct whose whose = { 0 };
+	const struct batch *b = &i->batch;
+	const uint64_t recorded = b->recorded;
 	const struct report_disk *disk = wiped_disk(&file->found, e);
-	uint8_t id[EVENT_ID_SIZE];
-	if (erasure_check(e, disk, file->above, f) < 0)
-		return -1;
-	const enum other_reading others = other_readings(i, file, e, f);
-	if (others == READING_CLASH)
-		return -1;
-	if (others == READING_TOLD) {
-		import_told(file, false);
-		return 0;
-	}
-	int rc = disk_whose(i, file, disk, e, &whose, f) < 0
-			|| fields_join(&l, &whose.device, f) < 0
+	char reference[REFERENCE_MAX];
+	struct fields l = { 0 };
+	struct whose whose;
+	int rc = disk_whose(i, file, h, disk, e, &whose, f);
+	if (rc < 0 && b->client.fd >= 0 && !disk->serial[0])
+		fault_set(f, FAULT_INPUT, "line %u: disk %s has no serial: the wipe cannot be credited to any "
+			  "disk, and is never a success", file->above + e->line, disk->name);
+	/* what the run itself leaves open is asked first */
+	if (b->client.fd >= 0 && erasure_check(e, disk, file->above, f) < 0)
+		rc = -1;
+	if (rc == 0 && (fields_join(&l, &whose.device, f) < 0
 			|| erasure_fields(e, &whose.disk, file, &l, f) < 0
 			|| date_field(i, &e->ended, file, &l, f) < 0
-			|| attach_proofs(i, file, disk->serial, &l, f) < 0
-		? -1
-		: 0;
-	if (rc == 0 && whose.is_told)
+			|| (!whose.is_recorded && wipe_check_date(i, &l, f) < 0)
+			|| attach_proofs(i, file, e, &l, f) < 0))
+		rc = -1;
+	if (rc == 0 && !whose.is_told)
+		rc = import_send(i, file, &l, whose.ids.id[WIPE_FINAL], f);
+	/* nobody is asked about a wipe that is recorded */
+	if ((rc < 0 || whose.is_told) && whose.is_recorded && b->client.fd >= 0) {
 		import_told(file, false);
-	else if (rc == 0 && (rc = erasure_id(i, disk, e, id, f)) == 0)
-		rc = import_send(i, file, &l, id, f);
+		rc = 0;
+	}
 	fields_clear(&whose.device);
 	fields_clear(&l);
-	return rc;
+	struct waiting_item *item = rc == 0 ? import_waits(i, file, e->line) : NULL;
+	if (item && b->recorded > recorded)
+		waiting_became(&i->review, item,
+			       member_reference(b->member, b->epoch, b->next - 1, reference));
+	else if (item)
+		waiting_done(&i->review, &item->hash, item->line);
+	if (rc < 0 || b->recorded == recorded)
+		return rc;
+	return evidence_retract_failure(i, &whose.ids, whose.ids.id[WIPE_FINAL], f);
 }
 
 /* Has the erasure wait: "erasure of S21H... (SAMSUNG ...): partial: ...". The file tells the first
@@ -172,30 +229,56 @@ static int erasure_wait(struct import *i, struct import_file *file, const struct
 	return 0;
 }
 
+/* refused: why the disks of the report could not be recorded, or NULL. The run then waits. */
+static int erasure_record(struct import *i, struct import_file *file, const struct host *h,
+			  const struct report_wipe *e, const struct fault *refused, struct fault *f)
+{
+	const struct waiting_item *before = import_waits(i, file, e->line);
+	struct fault later;
+	/* already decided by a person */
+	if (before && before->state != ITEM_WAITS) {
+		if (file->state == FILE_UNREAD)
+			file->state = FILE_SETTLED;
+		return 0;
+	}
+	const enum other_reading others = other_readings(i, file, e, f);
+	if (others == READING_TOLD)
+		import_told(file, false);
+	if (others == READING_TOLD || wipe_found_blank(e)) {
+		if (before)
+			waiting_done(&i->review, &before->hash, before->line);
+		return 0;
+	}
+	if (refused)
+		*f = *refused;
+	bool waits = refused || others == READING_CLASH || erasure_send(i, file, h, e, f) < 0;
+	if (i->batch.client.fd >= 0)
+		waits |= evidence_record_failure(i, file, h, e, waits ? &later : f) < 0;
+	if (i->batch.client.fd < 0)
+		return -1;
+	return waits ? erasure_wait(i, file, e, f) : 0;
+}
+
 int erasures_record(struct import *i, struct import_file *file, struct fault *f)
 {
-	const struct batch *b = &i->batch;
-	char reference[REFERENCE_MAX];
-	for (unsigned k = 0; k < file->found.wipe_count; k++) {
-		const struct report_wipe *e = &file->found.wipe[k];
-		struct waiting_item *before = import_waits(i, file, e->line);
-		/* already decided by a person */
-		if (before && before->state != ITEM_WAITS) {
-			if (file->state == FILE_UNREAD)
-				file->state = FILE_SETTLED;
-			continue;
-		}
-		const uint64_t recorded = b->recorded;
-		if (erasure_send(i, file, e, f) < 0) {
-			if (b->client.fd < 0 || erasure_wait(i, file, e, f) < 0)
-				return -1;
-		} else if (before && b->recorded > recorded) {
-			waiting_became(
-				&i->review, before,
-				member_reference(b->member, b->epoch, b->next - 1, reference));
-		} else if (before) {
-			waiting_done(&i->review, &before->hash, before->line);
-		}
+	const bool is_log = file->found.is_wipe_log;
+	struct host h;
+	int rc = host_open(i, &file->found.device, &h, f);
+	if (rc == 0 && is_log)
+		rc = evidence_record_disks(i, file, &h, f);
+	const struct fault why = *f, *refused = rc < 0 ? &why : NULL;
+	rc = i->batch.client.fd < 0 ? -1 : 0;
+	for (unsigned k = 0; rc == 0 && k < file->found.wipe_count; k++)
+		rc = erasure_record(i, file, &h, &file->found.wipe[k], refused, f);
+	host_close(&h);
+	if (rc < 0 || !is_log || file->state == FILE_WAITS)
+		return rc;
+	if (refused) {
+		file->fault = why;      /* import_rest() has it wait */
+		return 0;
 	}
+	waiting_done(&i->review, &file->hash, 0);
+	if (file->state == FILE_UNREAD)
+		file->state = FILE_PASSED;
 	return 0;
 }

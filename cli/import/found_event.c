@@ -74,6 +74,22 @@ int date_field(const struct import *i, const struct found_time *t, const struct 
 	return fields_add(l, "date", date, f);
 }
 
+bool date_parse(const char *date, int64_t *ms)
+{
+	struct found_time t = { .known = true };
+	struct fault ignored;
+	char zoned[30];
+	const int rc = civil_read("date", date, &t.at, &ignored);
+	if (rc < 0)
+		return false;
+	t.zoned = rc == 0;
+	found_date(&t, zoned);
+	if (civil_parse(zoned, 0, &t.at) < 0)
+		return false;
+	*ms = civil_to_ms(&t.at);
+	return true;
+}
+
 void files_id_add(const char *member, const char *what, const struct hash *hash, unsigned count,
 		  const struct found_time *t, struct made_id *id)
 {
@@ -101,12 +117,38 @@ int import_id(const struct import *i, const char *what, const struct hash *hash,
 	return made_id_ask((struct client *)&i->batch.client, &made, id, f);
 }
 
-int erasure_id(const struct import *i, const struct report_disk *disk,
-	       const struct report_wipe *e, uint8_t id[EVENT_ID_SIZE], struct fault *f)
+int wipe_ids_ask(const struct import *i, const struct report_disk *disk,
+		 const struct report_wipe *e, struct wipe_ids *out, struct fault *f)
 {
+	static const char *const purpose[WIPE_IDS] = {
+		"data_erased", "host failure", "disk failure", "undated host failure",
+		"undated disk failure",
+	};
+	struct client *c = (struct client *)&i->batch.client;
+	struct made_id made[WIPE_IDS] = { 0 };
 	char what[FOUND_TEXT + 16];
-	snprintf(what, sizeof what, "data_erased %s", disk->name);
-	return import_id(i, what, &e->run, 1, &e->ended, id, f);
+	for (unsigned k = 0; k < WIPE_IDS; k++) {
+		snprintf(what, sizeof what, "%s %s", purpose[k], disk->name);
+		files_id_add(i->batch.member, what, &e->run, 1, &e->ended, &made[k]);
+	}
+	made_ids_recorded(c, made, WIPE_IDS, out->is_recorded);
+	return made_ids_ask(c, made, WIPE_IDS, out->id, f);
+}
+
+bool wipe_found_blank(const struct report_wipe *e)
+{
+	return !e->is_erasure && e->result == TRAC__OUTCOME__SUCCESS;
+}
+
+const char *device_said(const struct fields *l)
+{
+	static const char *const names[] = {
+		"serial", "label", "imei", "asset_tag", "uuid", "board_serial", "gs1",
+	};
+	const char *value = NULL;
+	for (size_t k = 0; !value && k < sizeof names / sizeof *names; k++)
+		value = fields_value(l, names[k]);
+	return value;
 }
 
 /* A number as text; "" for 0. */
@@ -206,8 +248,6 @@ int identified_fields(const struct report *all, struct fields *l, struct fault *
 int erasure_fields(const struct report_wipe *e, const struct report_disk *disk,
 		   const struct import_file *file, struct fields *l, struct fault *f)
 {
-	const bool is_full = e->verification == TRAC__VERIFICATION_TYPE__FULL;
-	const bool is_sample = e->verification == TRAC__VERIFICATION_TYPE__SAMPLED;
 	char hex[2 * HASH_SIZE + 1];
 	hex_write(hex, file->kept.b, HASH_SIZE);
 	if (fields_say(l, f, "kind", "data_erased", NULL) < 0 || medium_fields(disk, l, f) < 0)
@@ -219,7 +259,7 @@ int erasure_fields(const struct report_wipe *e, const struct report_disk *disk,
 			       : TRAC__ERASURE_TECHNIQUE__OVERWRITE),
 			  "tool", e->tool, "tool_version", e->version, "verification",
 			  WORD(verification_type, e->verification), "verified_percent",
-			  is_full ? "100" : number(is_sample ? e->verified_percent : 0).text,
+			  number(e->verified_percent).text,
 			  "verification_result", WORD(outcome, e->verified), "result",
 			  WORD(outcome, e->result), "hidden_areas", WORD(hidden_areas, e->hidden),
 			  "passes", number(e->passes <= 100 ? e->passes : 0).text, "erased_bytes",

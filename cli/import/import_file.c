@@ -198,7 +198,7 @@ static int disks_known(struct import *i, struct import_file *file, struct fault 
 	memcpy(likely, file->likely, sizeof likely);
 	for (unsigned k = 0; known && k < file->found.disk_count; k++) {
 		struct whose whose;
-		known = disk_whose(i, file, &file->found.disk[k], NULL, &whose, f) == 0;
+		known = disk_whose(i, file, NULL, &file->found.disk[k], NULL, &whose, f) == 0;
 		fields_clear(&whose.device);
 		if (!known && i->batch.client.fd < 0)
 			return -1;

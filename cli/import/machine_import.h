@@ -8,6 +8,7 @@
  *	found_event.c      what was found, as the fields of events and in the words of people
  *	machines_record.c  records machines, many at once, unless they may be known
  *	erasures_record.c  records the erasures of logs
+ *	evidence.h         what is recorded before any question
  */
 #ifndef TRAC_IMPORT_MACHINE_IMPORT_H
 #define TRAC_IMPORT_MACHINE_IMPORT_H
@@ -46,6 +47,27 @@ struct import {
 	char commune[COMMUNE_SIZE + 1];
 	uint64_t rows;              /* number of rows from CSV and JSON lines */
 	unsigned taken_up;          /* recorded of files that waited for an inventory */
+	json_t *unwiped;            /* owned; disks that were seen and still hold data */
+	json_t *added;              /* owned by reread_run(); the events that it adds, by id */
+};
+
+/* --- the events of one run of a wiping tool --- */
+
+/* The final event, and the provisional failures for the machine that the report names and for the
+ * disk's holder. A provisional failure has the report's date or else the time of the import. */
+enum wipe_event {
+	WIPE_FINAL, WIPE_HOST, WIPE_DISK, WIPE_HOST_UNDATED, WIPE_DISK_UNDATED, WIPE_IDS
+};
+
+struct wipe_ids {
+	uint8_t id[WIPE_IDS][EVENT_ID_SIZE];
+	bool is_recorded[WIPE_IDS];
+};
+
+/* The final event of a run as it is recorded. */
+struct recorded_wipe {
+	int64_t time_ms;            /* 0: there is no valid one */
+	bool succeeded;
 };
 
 /* --- whose is a disk? --- */
@@ -61,6 +83,11 @@ struct disk_holder {
 	bool is_other;              /* the serial came by USB, and stands for another wipe */
 	bool is_loose;              /* it is in no device, and still has data */
 	bool is_recorded;           /* this wipe is, from this file or another */
+	bool is_known, has_data;    /* an event names the disk; it is not erased now */
+	bool is_assumed;            /* only a provisional failure of this wipe places it there */
+	struct wipe_ids ids;        /* of this wipe */
+	struct recorded_wipe final;
+	int64_t imported_ms;        /* when the first event of this wipe was recorded; 0: never */
 };
 /* wipe: of that disk, to find out whether it was told before; or NULL. */
 int disk_holder_ask(const struct import *i, const struct report_disk *disk,
@@ -70,11 +97,15 @@ struct whose {
 	struct fields device;       /* owned; what names it */
 	struct report_disk disk;   /* with all that is known of it */
 	bool is_told;               /* this wipe is recorded already, from another file */
+	bool is_recorded;           /* the same, from this file or another */
+	struct wipe_ids ids;
 };
+struct host;
 /* -1 with the client open: *f is the question to a person, and file->likely its likely answer.
- * fields_clear() is due for out->device in any case. */
-int disk_whose(struct import *i, struct import_file *file, const struct report_disk *disk,
-	       const struct report_wipe *wipe, struct whose *out, struct fault *f);
+ * fields_clear() is due for out->device in any case. h and wipe are NULL without a wipe. */
+int disk_whose(struct import *i, struct import_file *file, const struct host *h,
+	       const struct report_disk *disk, const struct report_wipe *wipe, struct whose *out,
+	       struct fault *f);
 /* Whether a log tells that the disk is a part of the machine which wiped it: those of a laptop are
  * built in, unless they came by USB or are too many. A desktop wipes the disks of others. */
 bool disk_is_own(const struct report *log, const struct report_disk *disk);
@@ -99,15 +130,21 @@ int found_check_age(const struct found_time *t, struct fault *f);
 /* Adds the date that the file gives, else the one of --date. */
 int date_field(const struct import *i, const struct found_time *t, const struct import_file *file,
 	       struct fields *l, struct fault *f);
+/* Converts the value of a date field; without a zone it is local time. false: it is no date. */
+bool date_parse(const char *date, int64_t *ms);
 /* Adds the hash of author, files and content, of which the id of an event is made. */
 void files_id_add(const char *member, const char *what, const struct hash *hash, unsigned count,
 		  const struct found_time *t, struct made_id *id);
 /* Asks tracd for that id. */
 int import_id(const struct import *i, const char *what, const struct hash *hash, unsigned count,
 	      const struct found_time *t, uint8_t id[EVENT_ID_SIZE], struct fault *f);
-/* The same for an erasure, from the log lines of its run: it does not change when the log grows. */
-int erasure_id(const struct import *i, const struct report_disk *disk,
-	       const struct report_wipe *e, uint8_t id[EVENT_ID_SIZE], struct fault *f);
+/* The same for an erasure, from the log lines of its run: they do not change when the log grows. */
+int wipe_ids_ask(const struct import *i, const struct report_disk *disk,
+		 const struct report_wipe *e, struct wipe_ids *out, struct fault *f);
+/* True if the run only read the disk and found it blank. That is neither a wipe nor a failure. */
+bool wipe_found_blank(const struct report_wipe *e);
+/* What names a device in these fields; NULL: nothing does. */
+const char *device_said(const struct fields *l);
 /* Adds "serial" and "maker", or another identifier. */
 int device_fields(const struct found_device *d, struct fields *l, struct fault *f);
 /* Adds the fields of an identified event, without date and device. */
@@ -167,7 +204,8 @@ struct waiting_item *import_waits(struct import *i, const struct import_file *fi
 int waiting_file_open(struct import *i, const struct waiting_item *item, struct import_file *file,
 		      struct fault *f);
 /* Records what waits because nobody knew which device has the disk, and the machines of this import
- * now tell, or those that a person has just said to be in a device: learnt, or NULL. */
+ * now tell, or those that a person has just said to be in a device: learnt, or NULL. If learnt is a
+ * wipe report, the items keep waiting, and only their failures are brought up to date. */
 int waiting_files_record(struct import *i, const struct report *learnt, struct fault *f);
 
 #endif

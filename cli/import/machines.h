@@ -48,6 +48,7 @@ struct import_file {
 	uint8_t *text;              /* owned; the report alone; NULL: it is the whole file */
 	uint64_t size;
 	int64_t mtime_ms;
+	int64_t imported_ms;        /* of a kept report: when it was first imported; else 0 */
 	enum report_format format;
 	bool given;                 /* by its own path, not found in a folder */
 	bool good;                  /* found is valid */

@@ -6,7 +6,7 @@
 
 #include "cli/device/attach.h"
 #include "cli/device/known.h"
-#include "cli/import/machine_import.h"
+#include "cli/import/evidence.h"
 #include "cli/output/clock.h"
 #include "cli/output/progress.h"
 
@@ -186,10 +186,30 @@ static int machine_wait(struct import *i, const struct machine *m, const struct 
 	for (unsigned k = 0; k < m->file_count; k++) {
 		struct import_file *file = &i->files.at[m->file[k]];
 		file->fault = *why;
-		if (import_wait(i, file, 0, &what, f) < 0)
+		if ((evidence_record(i, file, &m->all.device, f) < 0 && i->batch.client.fd < 0)
+		    || import_wait(i, file, 0, &what, f) < 0)
 			return -1;
 	}
 	return 0;
+}
+
+/* Retracts the provisional events of the machine's files that had waited. */
+static int machine_retract(struct import *i, const struct machine *m, struct fault *f)
+{
+	struct fields device = { 0 };
+	struct made_id made = { 0 };
+	uint8_t id[EVENT_ID_SIZE];
+	int rc = device_fields(&m->all.device, &device, f);
+	machine_id(i, m, 0, &made);
+	for (unsigned k = 0; rc == 0 && k < m->file_count; k++) {
+		const struct import_file *file = &i->files.at[m->file[k]];
+		const struct waiting_item *item = import_waits(i, file, 0);
+		if (item && item->state == ITEM_WAITS
+		    && (rc = made_id_ask(&i->batch.client, &made, id, f)) == 0)
+			rc = evidence_retract_disks(i, &file->found, &device, id, f);
+	}
+	fields_clear(&device);
+	return rc;
 }
 
 static int machine_record(struct import *i, const struct machine *m, struct fault *f)
@@ -209,7 +229,7 @@ static int machine_record(struct import *i, const struct machine *m, struct faul
 		const struct fault why = *f;
 		return i->batch.client.fd < 0 ? -1 : machine_wait(i, m, &why, f);
 	}
-	return machine_done(i, m);
+	return machine_retract(i, m, f) < 0 ? -1 : machine_done(i, m);
 }
 
 /* --- many at once --- */

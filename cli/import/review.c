@@ -225,11 +225,16 @@ static int dismiss(struct context *c, const struct arguments *a, const char *num
 		review_decided(i, f);
 		i = NULL;
 	}
+	const bool is_failure = i && i->line && !i->row
+		&& (strstr(i->what, "): failure") || strstr(i->what, "): partial"));
 	if (i && asks)
 		reason = review_ask_reason(c, &r, i, f);
 	rc = i && reason ? leave_out(c, &r, i, reason, f) : -1;
 	if (rc == 0 && !c->quiet && !c->json)
 		wrap_format(c->out, _("dismissed: %s\n"), safe(i->file));
+	if (rc == 0 && !c->quiet && !c->json && is_failure)
+		wrap_format(c->out, _("A failure that the import has recorded for this wipe remains valid until "
+				      "the disk is wiped again.\n"));
 	if (rc == 0 && c->json)
 		rc = json_print(c->out, review_json(i), f);
 	waiting_close(&r);

@@ -90,10 +90,10 @@ struct acceptance {
 
 /* trac review --accept N FIELD=VALUE... */
 review_decide review_accept;
-/* What names a device in these fields; NULL: nothing does. */
-const char *device_said(const struct fields *l);
 /* Asks tracd which device has the disk of the wipe. */
 int accept_look(struct acceptance *a, struct fault *f);
+/* Forgets the device that a provisional failure has assumed: the disk is in none. */
+void accept_without_holder(struct acceptance *a);
 
 /* --- questions --- */
 

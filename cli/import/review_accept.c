@@ -8,6 +8,7 @@
 #include "cli/files/cell.h"
 #include "cli/home/home.h"
 #include "cli/import/eui.h"
+#include "cli/import/evidence.h"
 #include "cli/import/listing.h"
 #include "cli/import/review.h"
 #include "cli/output/clock.h"
@@ -42,17 +43,6 @@ static int add_unsaid(struct fields *l, const struct fields *from, const struct 
 			return -1;
 	}
 	return 0;
-}
-
-const char *device_said(const struct fields *l)
-{
-	static const char *const names[] = {
-		"serial", "label", "imei", "asset_tag", "uuid", "board_serial", "gs1",
-	};
-	const char *value = NULL;
-	for (size_t k = 0; !value && k < sizeof names / sizeof *names; k++)
-		value = fields_value(l, names[k]);
-	return value;
 }
 
 /* Takes the device from another file of the same machine, by its name and their folder, if the file
@@ -104,10 +94,12 @@ static int accept_send(struct acceptance *a, const struct fields *l, uint8_t id[
 	struct told told = { .is_new = true };
 	struct batch *b = &a->i->batch;
 	struct hash h;
-	b->tell = on_told;
 	b->ctx = &told;
 	for (;;) {
-		if (import_send(a->i, &a->file, l, id, f) < 0)
+		b->tell = on_told;
+		const int sent = import_send(a->i, &a->file, l, id, f);
+		b->tell = NULL;
+		if (sent < 0)
 			return -1;
 		member_reference(b->member, b->epoch, told.index, a->event);
 		if (told.is_new)
@@ -213,7 +205,7 @@ static int check_wipe(const struct acceptance *a, struct fault *f)
 	const struct report_wipe *e = a->wipe;
 	if (!e)
 		return 0;
-	if (!e->is_erasure)
+	if (wipe_found_blank(e))
 		return fault_set(f, FAULT_INPUT, "method \"%s\" only reads: dismiss it", e->method);
 	if (e->by_hand)
 		return fault_set(f, FAULT_USAGE, "the file does not say enough of this erasure: record it with trac "
@@ -234,6 +226,12 @@ static int check_wipe(const struct acceptance *a, struct fault *f)
 	return 0;
 }
 
+void accept_without_holder(struct acceptance *a)
+{
+	fields_clear(&a->asked.identity);
+	a->asked.count = 0;
+}
+
 int accept_look(struct acceptance *a, struct fault *f)
 {
 	const char *serial = fields_value(&a->said, "medium.serial");
@@ -244,8 +242,10 @@ int accept_look(struct acceptance *a, struct fault *f)
 		found_text(disk.serial, serial, strlen(serial));
 	if (!disk.serial[0] && !disk.wwn[0])
 		return 0;
-	if (disk_holder_ask(a->i, &disk, NULL, &a->asked, f) < 0)
+	if (disk_holder_ask(a->i, &disk, a->wipe, &a->asked, f) < 0)
 		return -1;
+	if (a->asked.is_assumed && !strcmp(review_likely(a->item), "none"))
+		accept_without_holder(a);
 	/* the disk is in another device than the one that was said */
 	const char *said = device_said(&a->said), *known = device_said(&a->asked.identity);
 	if (!serial && a->disk->by_usb && said && known && strcasecmp(said, known))
@@ -337,13 +337,40 @@ static int say_date(struct acceptance *a, const char *date, struct fault *f)
 	return fields_add(&a->said, "date", time, f);
 }
 
+/* Sends the wipe, and retracts the provisional failures that it replaces. */
+static int send_wipe(struct acceptance *a, const struct fields *l, struct fault *f)
+{
+	const uint64_t recorded = a->i->batch.recorded;
+	struct wipe_ids ids;
+	if ((!fields_value(&a->said, "date") && wipe_check_date(a->i, l, f) < 0)
+	    || wipe_ids_ask(a->i, a->disk, a->wipe, &ids, f) < 0
+	    || accept_send(a, l, ids.id[WIPE_FINAL], f) < 0)
+		return -1;
+	return a->i->batch.recorded == recorded ? 0
+		: evidence_retract_failure(a->i, &ids, ids.id[WIPE_FINAL], f);
+}
+
+/* The same for a whole file. */
+static int send_file(struct acceptance *a, const struct fields *l, struct fault *f)
+{
+	const struct report *found = &a->file.found;
+	struct fields own = { 0 };
+	uint8_t id[EVENT_ID_SIZE];
+	char what[64];
+	snprintf(what, sizeof what, "accepted %u", a->item->line);
+	const int rc = import_id(a->i, what, &a->item->hash, 1, &found->time, id, f) < 0
+		|| accept_send(a, l, id, f) < 0 || device_fields(&found->device, &own, f) < 0
+		|| evidence_retract_disks(a->i, found, own.count ? &own : l, id, f) < 0 ? -1 : 0;
+	fields_clear(&own);
+	return rc;
+}
+
 /* Records what the file says, with what the person said. */
 static int record_file(struct acceptance *a, struct fault *f)
 {
 	const struct found_time *t = a->wipe ? &a->wipe->ended : &a->file.found.time;
 	struct fields from = { 0 }, l = { 0 };
-	uint8_t id[EVENT_ID_SIZE];
-	char what[64], date[30];
+	char date[30];
 	int rc = a->wipe ? wipe_fields(a, &from, f) : machine_fields(a, &from, f);
 	if (rc == 0)
 		rc = fields_check_typed(&a->said, review_kind(a->item), f);
@@ -359,12 +386,8 @@ static int record_file(struct acceptance *a, struct fault *f)
 				|| import_attach(a->i, &a->file, f) < 0
 			? -1
 			: 0;
-	snprintf(what, sizeof what, "accepted %u", a->item->line);
 	if (rc == 0)
-		rc = a->wipe ? erasure_id(a->i, a->disk, a->wipe, id, f)
-			: import_id(a->i, what, &a->item->hash, 1, &a->file.found.time, id, f);
-	if (rc == 0)
-		rc = accept_send(a, &l, id, f);
+		rc = a->wipe ? send_wipe(a, &l, f) : send_file(a, &l, f);
 	fields_clear(&from);
 	fields_clear(&l);
 	return rc;
@@ -414,6 +437,19 @@ static int open_file(struct acceptance *a, const char *date, struct fault *f)
 	return take_type(a, f);
 }
 
+/* Records the disks that the report of the accepted wipe shows and that were not wiped. */
+static int record_other_disks(struct acceptance *a, struct fault *f)
+{
+	struct host h;
+	a->i->date = fields_value(&a->said, "date");
+	int rc = host_open(a->i, &a->file.found.device, &h, f);
+	if (rc == 0)
+		rc = evidence_record_disks(a->i, &a->file, &h, f);
+	host_close(&h);
+	a->i->date = NULL;
+	return rc;
+}
+
 /* --- the verb --- */
 
 static int accept_one(struct acceptance *a, struct waiting_item *item, const struct arguments *args,
@@ -455,7 +491,10 @@ static int accept_one(struct acceptance *a, struct waiting_item *item, const str
 	struct waiting *r = &a->i->review;
 	rc = review_others(a, f);
 	waiting_became(r, waiting_number(r, number), a->event);
-	if (rc == 0 && !a->wipe)
+	/* The answer may be the first event about the machine that the report names. */
+	if (rc == 0 && a->wipe && a->file.found.is_wipe_log)
+		rc = record_other_disks(a, f);
+	if (rc == 0 && (!a->wipe || a->file.found.is_wipe_log))
 		rc = waiting_files_record(a->i, &a->file.found, f);
 	a->item = waiting_number(r, number);                    /* the list may have moved */
 	return waiting_save(r, f) < 0 ? -1 : rc;

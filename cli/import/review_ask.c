@@ -203,7 +203,9 @@ static void say_neighbours(const struct acceptance *a)
 static int ask_device(struct acceptance *a, const struct talk_step *s, struct fault *f)
 {
 	/* the wipe of a disk that has a name can do without a device */
-	const bool is_free = a->wipe && a->asked.count == 0
+	const bool is_open = a->wipe && a->asked.is_assumed
+		&& !disk_is_own(&a->file.found, a->disk);
+	const bool is_free = a->wipe && (a->asked.count == 0 || is_open)
 		&& (a->disk->serial[0] || fields_value(&a->said, "medium.serial"));
 	const char *likely = a->item->likely;
 	char line[300], answer[ANSWER_MAX], by[200] = "";
@@ -213,7 +215,7 @@ static int ask_device(struct acceptance *a, const struct talk_step *s, struct fa
 		 ? _("0: none has it, Enter: not known yet") : _("Enter: not known yet"));
 	struct question q = question_of(a, s, by, line);
 	const struct report *found = &a->file.found;
-	const bool is_known = a->wipe ? a->asked.count == 1
+	const bool is_known = a->wipe ? a->asked.count == 1 && !is_open
 		: !a->file.good || (!found->has_device && !found->disk_count)
 		  || device_is_named(&found->device);
 	if (is_known || device_said(&a->said) || fields_value(&a->said, "kind"))
@@ -224,8 +226,10 @@ static int ask_device(struct acceptance *a, const struct talk_step *s, struct fa
 	for (;;) {
 		if (question_ask(a->i->c, &q, answer, f) < 0)
 			return -1;
-		if (is_free && answer_is_none(answer))
+		if (is_free && answer_is_none(answer)) {
+			accept_without_holder(a);
 			return 0;
+		}
 		if (!*answer || answer_is_unknown(answer))
 			return leave(a, f);
 		if (review_take_device(a, likely && !strcmp(answer, "1") ? likely : answer, f) == 0)

@@ -339,6 +339,15 @@ struct waiting_item *waiting_find(struct waiting *r, const struct hash *hash, un
 	return NULL;
 }
 
+bool waiting_is_first(const struct waiting *r, const struct waiting_item *i)
+{
+	for (const struct waiting_item *other = r->item; other < i; other++) {
+		if (other->state == ITEM_WAITS && hash_equal(&other->hash, &i->hash))
+			return false;
+	}
+	return true;
+}
+
 bool waiting_is_back(const struct waiting_item *i)
 {
 	return i->state == ITEM_WAITS && i->event;

@@ -73,6 +73,8 @@ void waiting_became(struct waiting *r, struct waiting_item *i, const char *event
 int waiting_dismiss(struct waiting *r, struct waiting_item *i, const char *reason, struct fault *f);
 /* Whether nobody needs the copy of its file that tracd has: all of it was dismissed. */
 bool waiting_is_whole(const struct waiting *r, const struct waiting_item *i);
+/* True if no earlier item of the same file waits. */
+bool waiting_is_first(const struct waiting *r, const struct waiting_item *i);
 /* Whether it waits because its event was taken back. */
 bool waiting_is_back(const struct waiting_item *i);
 const char *item_state_name(enum item_state s);

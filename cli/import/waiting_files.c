@@ -7,7 +7,7 @@
 #include <sys/stat.h>
 
 #include "cli/device/attach.h"
-#include "cli/import/machine_import.h"
+#include "cli/import/evidence.h"
 #include "cli/output/files.h"
 
 
@@ -76,6 +76,7 @@ int waiting_file_open(struct import *i, const struct waiting_item *item, struct 
 		if (item->line)
 			report_each(file->format, p.text, choose_report, &c);
 		plain_close(&p);
+		file->imported_ms = item->at_ms;
 	}
 	buffer_clear(&b);
 	return rc;
@@ -87,13 +88,8 @@ int waiting_file_open(struct import *i, const struct waiting_item *item, struct 
 static bool is_first(const struct import *i, unsigned n)
 {
 	const struct waiting_item *item = &i->review.item[n];
-	if (item->state != ITEM_WAITS || item->row)
+	if (item->state != ITEM_WAITS || item->row || !waiting_is_first(&i->review, item))
 		return false;
-	for (unsigned k = 0; k < n; k++) {
-		if (i->review.item[k].state == ITEM_WAITS
-		    && hash_equal(&i->review.item[k].hash, &item->hash))
-			return false;
-	}
 	for (unsigned k = 0; k < i->files.count; k++) {
 		if (hash_equal(&i->files.at[k].hash, &item->hash))
 			return false;
@@ -148,9 +144,14 @@ int waiting_files_record(struct import *i, const struct report *learnt, struct f
 			continue;
 		if (waiting_file_open(i, &i->review.item[n], &file, &gone) == 0 && file.good
 		    && is_wanted(i, learnt, &file)) {
-			rc = file.found.wipe_count ? erasures_record(i, &file, f)
-				: import_rest(i, &file, f);
-			i->taken_up += file.recorded;
+			if (learnt && learnt->is_wipe_log) {
+				evidence_record(i, &file, &file.found.device, f);
+				rc = i->batch.client.fd < 0 ? -1 : 0;
+			} else {
+				rc = file.found.wipe_count ? erasures_record(i, &file, f)
+					: import_rest(i, &file, f);
+				i->taken_up += file.recorded;
+			}
 		}
 		import_file_clear(&file);
 	}

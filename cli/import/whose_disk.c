@@ -2,20 +2,25 @@
  * Whose is a disk? The only answer of an import; nobody else compares serials. In this order:
  *
  *	two disks have its serial, or a controller made it    a person says what is on the label
+ *	it is built into a received laptop, by the log        that laptop
  *	a machine of this import lists it                     that one
  *	tracd knows its device                                that one
  *	it was received by itself                             none
  *	the log tells that it is built in (disk_is_own)       the machine that wiped it
  *	else                                                  a person says it; likely is the
  *	                                                      machine that the log names
+ *
+ * A person is also asked if the log may show the disk in another machine than the one found here,
+ * and about a success behind USB.
  */
 #include <stdio.h>
 #include <string.h>
 
 #include "cli/device/known.h"
-#include "cli/import/machine_import.h"
+#include "cli/import/evidence.h"
 #include "cli/output/text.h"
 #include "proto/device/doubt.h"
+#include "proto/device/here.h"
 #include "proto/device/sighting.h"
 #include "proto/ident/ident.h"
 #include "proto/wire/array.h"
@@ -36,6 +41,20 @@ static int identity_of(const struct life *life, struct fields *l, struct fault *
 		|| best->kind == TRAC__IDENTIFIER_KIND__ASSET_TAG;
 	return fields_say(l, f, word_of(&trac__identifier_kind__descriptor, (int)best->kind, false),
 			  best->value, is_label ? "scope" : "maker", best->scope, NULL);
+}
+
+static bool has_id(const Trac__Event *e, const uint8_t id[EVENT_ID_SIZE])
+{
+	return e->id.len == EVENT_ID_SIZE && !memcmp(e->id.data, id, EVENT_ID_SIZE);
+}
+
+static bool is_provisional(const struct wipe_ids *ids, const Trac__Event *e)
+{
+	for (unsigned k = WIPE_FINAL + 1; k < WIPE_IDS; k++) {
+		if (ids->is_recorded[k] && has_id(e, ids->id[k]))
+			return true;
+	}
+	return false;
 }
 
 /* Finds the device of the disk's last stay, unless the disk was removed since. */
@@ -67,7 +86,10 @@ static int holder_find(const struct view *v, const struct report_disk *disk,
 			out->other = known;
 			continue;
 		}
-		out->is_loose |= last && !last->to && last->device < 0 && data_is_left(last->data);
+		out->is_known = true;
+		out->has_data |= last && data_is_left(last->data);
+		out->is_loose |= last && !last->to && last->device < 0 && data_is_left(last->data)
+				 && !is_provisional(&out->ids, last->from->event);
 		if (!last || last->to || last->device < 0)
 			continue;
 		struct fields identity = { 0 };
@@ -80,6 +102,7 @@ static int holder_find(const struct view *v, const struct report_disk *disk,
 		fields_clear(&out->identity);
 		out->identity = identity;
 		out->medium_type = p->medium_type;
+		out->is_assumed = is_provisional(&out->ids, last->from->event);
 		out->count++;
 	}
 	return 0;
@@ -94,46 +117,53 @@ static bool is_wipe_of(const Trac__Event *event, const struct report_disk *disk)
 }
 
 /* Finds out whether the wipe is recorded, and what speaks against its serial. */
-static int ask_wipe(const struct import *i, const struct view *v, const struct report_disk *disk,
-		    const struct report_wipe *e, struct disk_holder *out, struct fault *f)
+static void ask_wipe(const struct import *i, const struct view *v, const struct report_disk *disk,
+		     const struct report_wipe *e, struct disk_holder *out)
 {
-	bool told = false, own = false;
-	uint8_t id[EVENT_ID_SIZE];
+	bool told = false, own = out->ids.is_recorded[WIPE_FINAL];
+	const struct life_line *line;
 	char date[30] = "";
-	struct civil c = { 0 };
-	if (erasure_id(i, disk, e, id, f) < 0)
-		return -1;
+	int64_t ms = 0;
 	if (e->ended.known)
 		found_date(&e->ended, date);
-	const bool is_dated = civil_parse(date, 0, &c) == 0;
-	for (unsigned k = 0; k < v->count; k++) {
-		const Trac__Event *event = v->input[k].event;
-		const bool is_wipe = is_wipe_of(event, disk);
-		out->is_other |= disk->by_usb && is_wipe;
-		if (strcmp(v->input[k].author, i->batch.member) || event->id.len != EVENT_ID_SIZE)
-			continue;
+	date_parse(date, &ms);
+	for (unsigned k = 0, n = 0; (line = lives_next(&v->lives, &k, &n));) {
+		const Trac__Event *event = line->input->event;
+		const bool is_mine = !strcmp(line->input->author, i->batch.member);
+		const bool is_final = is_mine && has_id(event, out->ids.id[WIPE_FINAL]);
+		const bool is_interim = is_mine && is_provisional(&out->ids, event);
+		const bool is_wipe = !is_interim && is_wipe_of(event, disk);
 		/* from another file this workshop recorded it under another id */
-		const bool is_own = !memcmp(event->id.data, id, EVENT_ID_SIZE);
-		own |= is_own;
-		told |= is_wipe && !is_own && is_dated && event->data_erased->result == e->result
-			&& civil_to_ms(&c) == event->time_ms;
+		const bool is_copy = is_mine && is_wipe && !is_final && ms == event->time_ms
+			&& event->data_erased->result == e->result;
+		out->is_other |= disk->by_usb && is_wipe;
+		own |= is_final;
+		told |= is_copy;
+		if ((is_final || is_copy) && event->data_erased && line_counts(line))
+			out->final = (struct recorded_wipe){
+				event->time_ms, erasure_succeeded(event->data_erased) };
+		if ((is_final || is_copy || is_interim)
+		    && (!out->imported_ms || event->recorded_ms < out->imported_ms))
+			out->imported_ms = event->recorded_ms;
 	}
 	out->told = told && !own;
 	out->is_recorded = told || own;
 	out->is_other &= !own;
-	return 0;
 }
 
 int disk_holder_ask(const struct import *i, const struct report_disk *disk,
 		    const struct report_wipe *erasure, struct disk_holder *out, struct fault *f)
 {
+	const char *name = disk->serial[0] ? disk->serial : disk->wwn;
 	struct view v = { 0 };
 	*out = (struct disk_holder){ 0 };
-	int rc = known_look(&i->batch.client, disk->serial[0] ? disk->serial : disk->wwn, &v, f);
+	int rc = erasure ? wipe_ids_ask(i, disk, erasure, &out->ids, f) : 0;
+	if (rc == 0 && (*name || !erasure))
+		rc = known_look(&i->batch.client, name, &v, f);
 	if (rc == 0)
 		rc = holder_find(&v, disk, out, f);
 	if (rc == 0 && erasure)
-		rc = ask_wipe(i, &v, disk, erasure, out, f);
+		ask_wipe(i, &v, disk, erasure, out);
 	view_clear(&v);
 	return rc;
 }
@@ -230,12 +260,11 @@ const char wiped_elsewhere[] = FAULT_WORDS("%s wiped the disk %s, and may have d
 
 /* The machines of this import have the first word, then tracd, then the log itself. */
 static int whose_find(struct import *i, struct import_file *file, const struct report_disk *disk,
-		      struct disk_holder *asked, struct whose *out, struct fault *f)
+		      const struct disk_holder *asked, struct whose *out, struct fault *f)
 {
 	const struct found_device *own = &file->found.device;
 	const struct report_disk *known = disk;
-	const char *name = *disk->serial ? disk->serial : disk->wwn;
-	const char *holder = fields_value(&asked->identity, "serial");
+	const char *name = *disk->serial ? disk->serial : *disk->wwn ? disk->wwn : disk->name;
 	bool several;
 	const struct machine *m = machine_with(&i->machines, file->folder, disk, &several, &known);
 	if (several)
@@ -257,19 +286,15 @@ static int whose_find(struct import *i, struct import_file *file, const struct r
 	if (asked->count > 1)
 		return fault_set(f, FAULT_INPUT, "the disk %s is in %u devices: say which one",
 				 disk->serial, asked->count);
-	/* nwipe may run on a laptop that wipes the disks of others: an inventory knows better */
-	if (holder && file->format != REPORT_NWIPE && disk_is_own(&file->found, disk)
-	    && !value_same(TRAC__IDENTIFIER_KIND__SERIAL, own->serial, "", holder, ""))
-		return fault_set(f, FAULT_INPUT, "the certificate finds the disk %s in %.60s, and it is known to be in "
-				 "%.60s: say which device has it", disk->serial, own->serial, holder);
-	if (asked->count) {
+	if (asked->count && !asked->is_assumed) {
 		out->disk.type = asked->medium_type ? asked->medium_type : disk->type;
 		return fields_join(&out->device, &asked->identity, f);
 	}
 	/* nobody is asked about a wipe that is recorded */
 	if (asked->is_loose || asked->is_recorded)
 		return 0;
-	if ((i->own_disks && device_is_named(own)) || disk_is_own(&file->found, disk))
+	if ((i->own_disks && device_is_named(own) && !disk->by_usb && !disk->removable)
+	    || disk_is_own(&file->found, disk))
 		return device_fields(own, &out->device, f);
 	char host[200];
 	device_words(own, host);
@@ -277,20 +302,48 @@ static int whose_find(struct import *i, struct import_file *file, const struct r
 		return fault_set(f, FAULT_INPUT,
 				 "nobody knows which device has the disk %s: import an inventory of it, "
 				 "or say it", name);
-	if (!disk->by_usb && has_room(&file->found))
+	if (!disk->by_usb && !disk->removable && has_room(&file->found))
 		memcpy(file->likely, own->serial, sizeof file->likely);
 	return fault_set(f, FAULT_INPUT, wiped_elsewhere, host, name);
 }
 
-int disk_whose(struct import *i, struct import_file *file, const struct report_disk *disk,
-	       const struct report_wipe *wipe, struct whose *out, struct fault *f)
+/* Compares the device that was found with the machine that the report names. */
+static int whose_check(const struct report *log, const struct host *h,
+		       const struct report_wipe *wipe, struct whose *out, struct fault *f)
 {
-	struct disk_holder asked = { 0 };
-	*out = (struct whose){ .disk = *disk };
+	const struct report_disk *disk = wiped_disk(log, wipe);
+	const bool is_success = wipe->result == TRAC__OUTCOME__SUCCESS;
+	const char *holder = device_said(&out->device);
+	if (is_success && disk->by_usb)
+		return fault_set(f, FAULT_INPUT, "the disk %s was wiped through USB, where an adapter may report "
+				 "its own serial number. Check the label of the disk, then accept the wipe",
+				 disk->serial);
+	if (!found_is_part(disk) || host_is(h, &out->device))
+		return 0;
+	if (h->is_received && disk_is_own(log, disk)) {
+		fields_clear(&out->device);
+		return fields_join(&out->device, &h->identity, f);
+	}
+	/* A bench keeps its own disks. If one is missing, disks may have been swapped. */
+	if (holder && (disk_is_own(log, disk) || (h->life && !is_success)
+		       || (h->is_received && host_misses_disk(h, log))))
+		return fault_set(f, FAULT_INPUT, "the report shows the disk %s in %.60s, but it is recorded in "
+				 "%.60s. Specify which device has it", disk->serial,
+				 device_said(&h->identity), holder);
+	return 0;
+}
+
+int disk_whose(struct import *i, struct import_file *file, const struct host *h,
+	       const struct report_disk *disk, const struct report_wipe *wipe, struct whose *out,
+	       struct fault *f)
+{
+	struct disk_holder asked;
 	file->likely[0] = '\0';
-	int rc = shared_check(i, disk, f);
+	int rc = disk_holder_ask(i, disk, wipe, &asked, f);
+	*out = (struct whose){ .disk = *disk, .is_told = asked.told,
+			       .is_recorded = asked.is_recorded, .ids = asked.ids };
 	if (rc == 0)
-		rc = disk_holder_ask(i, disk, wipe, &asked, f);
+		rc = shared_check(i, disk, f);
 	if (rc == 0 && asked.clash)
 		rc = medium_clash(&asked.other, disk, f);
 	if (rc == 0 && asked.is_other)
@@ -302,7 +355,8 @@ int disk_whose(struct import *i, struct import_file *file, const struct report_d
 			       "another disk", disk->serial, file->found.device.serial);
 	if (rc == 0)
 		rc = whose_find(i, file, disk, &asked, out, f);
-	out->is_told = asked.told;
+	if (rc == 0 && wipe && !asked.is_recorded)
+		rc = whose_check(&file->found, h, wipe, out, f);
 	fields_clear(&asked.identity);
 	return rc;
 }

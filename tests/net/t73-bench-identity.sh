@@ -74,7 +74,7 @@ mkdir -p "$WORK/dock/monday" "$WORK/dock/tuesday"
 wipe 02 sdb 'TOSHIBA MG04ACA4' 201601DOCK51 4000787030016 '-FAILED-' >"$WORK/dock/monday/log"
 wipe 03 sdb 'ST3250318AS' 201601DOCK51 250059350016 ' Erased ' >"$WORK/dock/tuesday/log"
 imported 65 "$WORK/dock"
-is recorded 0
+is recorded 1
 said 'two disks have the serial 201601DOCK51: .*MG04ACA4 (4 TB).*ST3250318AS (250.1 GB)'
 LANG=C.UTF-8 LANGUAGE=fr trac alpha review >"$WORK/out"
 said '250,1.Go'

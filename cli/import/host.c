@@ -1,0 +1,222 @@
+/* The machine that a report names, and whether the report's dates fit the history of a device. */
+#include <string.h>
+
+#include "cli/device/known.h"
+#include "cli/import/evidence.h"
+#include "cli/output/clock.h"
+#include "proto/device/here.h"
+#include "proto/event/commune.h"
+
+#define DAY_MS INT64_C(86400000)
+
+/* Finds the device that the fields identify. Two makers may use the same serial number. */
+static const struct life *find_life(const struct lives *all, const struct fields *device)
+{
+	const char *serial = fields_value(device, "serial");
+	const char *maker = fields_value(device, "maker");
+	if (!serial)
+		return life_meant(all, device_said(device));
+	const struct ident id = ident_of(TRAC__IDENTIFIER_KIND__SERIAL, serial, maker ? maker : "");
+	for (unsigned n = 0; n < all->count; n++) {
+		for (unsigned k = 0; k < all->life[n].ident_count; k++) {
+			if (ident_same(&all->life[n].ident[k], &id))
+				return &all->life[n];
+		}
+	}
+	return NULL;
+}
+
+/* Sets *life to the device, or to NULL if it is unknown. The caller clears the view. */
+static int look_up(const struct import *i, const struct fields *device, struct view *v,
+		   const struct life **life, struct fault *f)
+{
+	const char *name = device_said(device);
+	*life = NULL;
+	if (!name)
+		return 0;
+	if (known_look(&i->batch.client, name, v, f) < 0)
+		return -1;
+	const struct life *found = find_life(&v->lives, device);
+	*life = found && !life_is_void(found) ? found : NULL;
+	return 0;
+}
+
+int host_open(const struct import *i, const struct found_device *device, struct host *out,
+	      struct fault *f)
+{
+	*out = (struct host){ 0 };
+	if (device_fields(device, &out->identity, f) < 0
+	    || look_up(i, &out->identity, &out->view, &out->life, f) < 0)
+		return -1;
+	out->is_received = out->life
+			   && (life_arrival(out->life, i->batch.member)
+			       || life_identified(out->life));
+	return 0;
+}
+
+void host_close(struct host *h)
+{
+	fields_clear(&h->identity);
+	view_clear(&h->view);
+}
+
+bool host_is(const struct host *h, const struct fields *device)
+{
+	const char *name = device_said(device), *own = device_said(&h->identity);
+	if (!name || !own)
+		return false;
+	return h->life ? life_is_meant(h->life, name)
+		       : value_same(TRAC__IDENTIFIER_KIND__SERIAL, name, "", own, "");
+}
+
+/* --- its disks --- */
+
+static bool is_in_host(const struct host *h, const struct stay *s)
+{
+	return s->device >= 0 && &h->view.lives.life[s->device] == h->life;
+}
+
+static bool part_is_disk(const struct part_life *p, const struct report_disk *disk)
+{
+	struct report_disk known = { 0 };
+	const bool is_wwn = p->ident.kind == TRAC__IDENTIFIER_KIND__WWN;
+	found_text(is_wwn ? known.wwn : known.serial, p->said, strlen(p->said));
+	return p->component == TRAC__COMPONENT__DISK && medium_compare(&known, disk) == MEDIUM_SAME;
+}
+
+const struct part_life *host_find_disk(const struct host *h, const struct report_disk *disk)
+{
+	for (unsigned n = 0; n < h->view.parts.count; n++) {
+		const struct part_life *p = &h->view.parts.part[n];
+		for (unsigned k = 0; k < p->stay_count; k++) {
+			if (is_in_host(h, &p->stay[k]) && part_is_disk(p, disk))
+				return p;
+		}
+	}
+	return NULL;
+}
+
+bool host_holds(const struct host *h, const struct part_life *p, int64_t from_ms, int64_t to_ms)
+{
+	for (unsigned k = 0; k < p->stay_count; k++) {
+		const struct stay *s = &p->stay[k];
+		if (is_in_host(h, s) && s->from->event->time_ms <= from_ms
+		    && (!s->to || s->to->event->time_ms > to_ms))
+			return true;
+	}
+	return false;
+}
+
+bool host_lost_disk(const struct host *h, int64_t before_ms)
+{
+	for (unsigned n = 0; n < h->view.parts.count; n++) {
+		const struct part_life *p = &h->view.parts.part[n];
+		for (unsigned k = 0; p->component == TRAC__COMPONENT__DISK && k < p->stay_count;
+		     k++) {
+			const struct stay *s = &p->stay[k];
+			if (is_in_host(h, s) && s->to && s->to->event->time_ms < before_ms)
+				return true;
+		}
+	}
+	return false;
+}
+
+bool host_misses_disk(const struct host *h, const struct report *report)
+{
+	for (unsigned n = 0; n < h->view.parts.count; n++) {
+		const struct part_life *p = &h->view.parts.part[n];
+		bool is_missing = p->component == TRAC__COMPONENT__DISK
+				  && host_holds(h, p, INT64_MAX, INT64_MAX);
+		for (unsigned k = 0; is_missing && k < report->disk_count; k++)
+			is_missing = !part_is_disk(p, &report->disk[k]);
+		if (is_missing)
+			return true;
+	}
+	return false;
+}
+
+/* --- dates --- */
+
+bool time_is_possible(const struct life *life, int64_t ms)
+{
+	if (ms < EVENT_TIME_MIN_MS || ms > clock_now_ms() + EVENT_FUTURE_MAX_MS)
+		return false;
+	/* A history that begins with an arrival shows when the device first reached a workshop.
+	 * Events from reports are skipped, because their clock is in question. The margin of a day
+	 * allows for an arrival that was typed after the work. */
+	for (unsigned k = 0; life && k < life->line_count; k++) {
+		const Trac__Event *e = life->line[k].input->event;
+		if (!line_counts(&life->line[k]) || e->body_case == TRAC__EVENT__BODY_DATA_ERASED
+		    || e->body_case == TRAC__EVENT__BODY_IDENTIFIED)
+			continue;
+		const bool is_arrival = e->body_case == TRAC__EVENT__BODY_DONATION_ANNOUNCED
+					|| e->body_case == TRAC__EVENT__BODY_COLLECTED
+					|| e->body_case == TRAC__EVENT__BODY_RECEIVED;
+		return !is_arrival || ms > e->time_ms - DAY_MS;
+	}
+	return true;
+}
+
+int device_time_is_possible(const struct import *i, const struct fields *device, int64_t ms,
+			    bool *out, struct fault *f)
+{
+	struct view v = { 0 };
+	const struct life *life;
+	const int rc = look_up(i, device, &v, &life, f);
+	*out = time_is_possible(life, ms);
+	view_clear(&v);
+	return rc;
+}
+
+static bool is_on_day(const Trac__Event *e, int64_t ms)
+{
+	const int64_t zone_ms = event_zone(e) * INT64_C(60000);
+	return (e->time_ms + zone_ms) / DAY_MS == (ms + zone_ms) / DAY_MS;
+}
+
+/* Hand-overs and returns are stored without their hour, so a wipe of the same day may have been
+ * before both. If the device left on an earlier day, it had to come back before it was wiped. */
+static bool left_and_returned_on(const struct life *life, int64_t ms)
+{
+	bool left_earlier = false;
+	for (unsigned k = 0; life && k < life->line_count; k++) {
+		const Trac__Event *e = life->line[k].input->event;
+		if (!line_counts(&life->line[k]))
+			continue;
+		if (e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE)
+			left_earlier = !is_on_day(e, ms);
+		if (e->body_case != TRAC__EVENT__BODY_RETURNED)
+			continue;
+		if (!left_earlier && is_on_day(e, ms))
+			return true;
+		left_earlier = false;
+	}
+	return false;
+}
+
+int wipe_check_date(const struct import *i, const struct fields *event, struct fault *f)
+{
+	const char *date = fields_value(event, "date"), *result = fields_value(event, "result");
+	struct view v = { 0 };
+	const struct life *life;
+	int64_t ms;
+	if (!date || !result || !date_parse(date, &ms))
+		return 0; /* the event's own validation reports that */
+	const bool is_success = word_value(&trac__outcome__descriptor, result)
+				== TRAC__OUTCOME__SUCCESS;
+	int rc = look_up(i, event, &v, &life, f);
+	if (rc == 0 && is_success && left_and_returned_on(life, ms))
+		rc = fault_set(f, FAULT_INPUT,
+			       "%1s is %.10s, the day on which the device left and came back. "
+			       "If it was wiped after its return, accept the wipe with its date. "
+			       "Otherwise dismiss it and wipe the device again",
+			       "date", date);
+	else if (rc == 0 && !is_success && !time_is_possible(life, ms))
+		rc = fault_set(f, FAULT_INPUT,
+			       "%1s is %.10s, when the device was not in the workshop. "
+			       "The clock of the computer may be wrong: "
+			       "accept the wipe with its true date",
+			       "date", date);
+	view_clear(&v);
+	return rc;
+}

@@ -1,0 +1,91 @@
+/* Lists the disks that the wipe reports of an import show and that still hold data after it. */
+#include "cli/import/evidence.h"
+#include "cli/output/json.h"
+#include "cli/output/lang.h"
+#include "cli/output/text.h"
+#include "cli/output/wrap.h"
+
+/* The last run on that disk; NULL if the tool did not work on it. */
+static const struct report_wipe *last_run(const struct report *report, unsigned disk)
+{
+	for (unsigned k = report->wipe_count; k-- > 0;) {
+		if (report->wipe[k].disk == disk && !wipe_found_blank(&report->wipe[k]))
+			return &report->wipe[k];
+	}
+	return NULL;
+}
+
+static void add_once(json_t *list, json_t *disk)
+{
+	for (size_t k = 0; k < json_array_size(list); k++) {
+		if (json_equal(json_array_get(list, k), disk)) {
+			json_decref(disk);
+			return;
+		}
+	}
+	json_array_append_new(list, disk);
+}
+
+/* Adds the disk if it holds data. A disk that is in no known device is added only if its wipe
+ * failed or nothing was wiped, because it is probably the system disk of a bench. */
+static int check_disk(struct import *i, const struct report *report, const struct report_disk *disk,
+		      bool has_failed, struct fault *f)
+{
+	struct disk_holder asked = { 0 };
+	struct host h = { 0 };
+	const bool is_named = medium_key(disk) != 0;
+	const int rc = is_named ? disk_holder_ask(i, disk, NULL, &asked, f)
+				: host_open(i, &report->device, &h, f);
+	const char *device = h.life ? device_said(&h.identity) : device_said(&asked.identity);
+	const bool is_known = h.life || asked.is_known;
+	const bool has_data = h.life ? data_is_left(h.life->data) : asked.has_data;
+	if (rc == 0 && (is_known ? has_data : has_failed || !report->wipe_count))
+		add_once(i->unwiped,
+			 json_pack("{s:o, s:o, s:o, s:b}", "device", json_text(device), "disk",
+				   json_text(*disk->serial ? disk->serial : disk->name), "model",
+				   json_text(disk->model), "failed", has_failed));
+	fields_clear(&asked.identity);
+	host_close(&h);
+	return rc;
+}
+
+int unwiped_find(struct import *i, struct fault *f)
+{
+	for (unsigned n = 0; n < i->files.count; n++) {
+		const struct import_file *file = &i->files.at[n];
+		const struct report *report = &file->found;
+		if (!file->good || file->state == FILE_SETTLED
+		    || !(report->is_wipe_log || report->wipe_count))
+			continue;
+		for (unsigned k = 0; k < report->disk_count; k++) {
+			const struct report_wipe *e = last_run(report, k);
+			const bool has_failed = e && e->result
+						&& e->result != TRAC__OUTCOME__SUCCESS;
+			if ((e ? has_failed : found_is_part(&report->disk[k]))
+			    && check_disk(i, report, &report->disk[k], has_failed, f) < 0)
+				return -1;
+		}
+	}
+	return 0;
+}
+
+void unwiped_print(const struct import *i)
+{
+	for (size_t k = 0; k < json_array_size(i->unwiped); k++) {
+		const json_t *one = json_array_get(i->unwiped, k);
+		const char *device = json_string_value(json_object_get(one, "device"));
+		const char *disk = json_string_value(json_object_get(one, "disk"));
+		const char *model = json_string_value(json_object_get(one, "model"));
+		char name[2 * FOUND_TEXT + 4];
+		snprintf(name, sizeof name, model ? "%s (%s)" : "%s%s", disk ? disk : "?",
+			 model ? model : "");
+		if (device)
+			fprintf(i->c->out, _("%s is NOT ERASED:\n"), safe(device));
+		wrap_format(
+			i->c->out,
+			json_is_true(json_object_get(one, "failed"))
+				? _("  The wipe of disk %s did not succeed. Wipe it again, or remove it.\n")
+				: _("  Disk %s was seen but not wiped. Wipe it, or remove it.\n"),
+			safe(name));
+	}
+}
