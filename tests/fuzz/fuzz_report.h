@@ -52,7 +52,8 @@ static inline void fuzz_findings(const struct report *f)
 	for (unsigned i = 0; i < f->part_count; i++)
 		REQUIRE(f->part[i].serial[0] && f->part[i].component);
 	for (unsigned i = 0; i < f->wipe_count; i++)
-		fuzz_erasure(f, &f->wipe[i], f->is_wipe_log && f->format != REPORT_NWIPE);
+		fuzz_erasure(f, &f->wipe[i], f->format == REPORT_BLANCCO
+			     || (f->is_wipe_log && f->format != REPORT_NWIPE));
 }
 
 /* Reads the input as that format, whatever format is recognised. */
