@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "cli/device/hand_back.h"
 #include "cli/device/household.h"
 #include "cli/home/home.h"
 #include "cli/home/typed.h"
@@ -273,11 +274,29 @@ static int make_event(struct batch *b, const struct fields *l, const struct defa
 	return fields_event(l, &own, &b->bytes, b->id[b->count], f);
 }
 
+/* Builds a hand-back that leaves fields to the history of its device. That history may end in this
+ * batch, which is therefore sent first. */
+static int make_hand_back(struct batch *b, const struct fields *l, const struct defaults *d,
+			  struct fault *f)
+{
+	const char *device = household_device(l);
+	struct fields whole = { 0 };
+	int rc = batch_send(b, f);
+	for (unsigned i = 0; rc == 0 && i < l->count; i++)
+		rc = fields_add(&whole, l->at[i].name, l->at[i].value, f);
+	if (rc == 0 && device)
+		rc = hand_back_complete(&b->client, device, &whole, f);
+	if (rc == 0)
+		rc = make_event(b, &whole, d, f);
+	fields_clear(&whole);
+	return rc;
+}
+
 /* made: NULL if d has the id. */
 static int add(struct batch *b, const struct fields *l, const struct defaults *d,
 	       const struct made_id *made, unsigned line, struct fault *f)
 {
-	if (make_event(b, l, d, f) < 0) {
+	if ((hand_back_is_incomplete(l) ? make_hand_back : make_event)(b, l, d, f) < 0) {
 		b->bytes.used = batch_end(b);
 		if (line)
 			fault_prefix(f, "line %u", line);

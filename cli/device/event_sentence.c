@@ -233,6 +233,10 @@ static void say_available(const struct telling *t)
 	bool mode = b->mode > 0 && (size_t)b->mode < sizeof how / sizeof *how;
 	bool type = b->recipient_type > 0
 		    && (size_t)b->recipient_type < sizeof whom / sizeof *whom;
+	if (b->to_owner) {
+		write_format(t->out, "%s", _("handed back to its user"));
+		return;
+	}
 	write_format(t->out, "%s", mode ? _(how[b->mode]) : _("made available"));
 	if (type)
 		write_format(t->out, " %s", _(whom[b->recipient_type]));

@@ -41,8 +41,7 @@ static bool is_about_household(const Trac__Event *e)
 		   && e->training_given->has_commitment);
 }
 
-/* What the device is called here; NULL: the event is about none. */
-static const char *device_of(const struct fields *l)
+const char *household_device(const struct fields *l)
 {
 	for (unsigned i = 0; i < l->count; i++) {
 		if (word_value(&trac__identifier_kind__descriptor, l->at[i].name) > 0)
@@ -101,7 +100,7 @@ int household_hide(struct batch *b, const struct fields *l, struct span tried, s
 {
 	struct fault ignored;
 	Trac__Event *e = event_open(tried, &ignored);
-	const char *device = device_of(l);
+	const char *device = household_device(l);
 	const bool hides = e && is_about_household(e);
 	int rc = hides;
 	if (hides) {

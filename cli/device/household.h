@@ -10,6 +10,8 @@
 
 /* Whether such an event may be about a household: a hand-over, a return, a training. */
 bool household_may(const struct fields *l);
+/* What the device is called here; NULL: the event is about none. */
+const char *household_device(const struct fields *l);
 /* Leaves of the time in a new id its day only, if the event may be about a household. */
 void household_id(const struct fields *l, uint8_t id[EVENT_ID_SIZE]);
 /* Looks at the event as it was tried, behind those that wait, and sets in d what it is to say

@@ -227,7 +227,8 @@ static Trac__Event *last_given(const Trac__RecipientsReply *r, struct fault *f)
 	Trac__Event *last = NULL;
 	for (size_t i = 0; i < r->n_event; i++) {
 		Trac__Event *e = event_of(&r->event[i]);
-		const bool given = e && e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE;
+		const bool given = e && e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE
+				   && !e->made_available->to_owner;
 		if (given && (!last || e->time_ms > last->time_ms)) {
 			unpack_free(last);
 			last = e;

@@ -8,7 +8,7 @@
 #include "proto/bundle/bundle.h"
 #include "proto/bundle/bundle_said.h"
 #include "proto/device/doubt.h"
-#include "proto/device/part.h"
+#include "proto/device/here.h"
 #include "proto/event/commune.h"
 #include "proto/members/policy.h"
 #include "proto/verdict/verdict.h"
@@ -119,12 +119,6 @@ static json_t *wipe_json(const struct view *v, const struct life_line *by)
 	return wipe;
 }
 
-/* The erasure by which a disk had no data at the end of the stay. */
-static json_t *stay_wipe_json(const struct view *v, const struct part_life *p, const struct stay *s)
-{
-	return wipe_json(v, data_is_left(s->data) ? NULL : part_wipe(p, s->to));
-}
-
 /* The disks of a device that have neither serial nor WWN. */
 static json_t *view_unnamed_json(const struct view *v, unsigned life)
 {
@@ -153,7 +147,7 @@ static json_t *view_parts_json(const struct view *v, unsigned life)
 			continue;
 		json_t *one = part_json(p);
 		json_object_set_new(one, "data", data_json(p, now));
-		json_object_set_new(one, "wipe", stay_wipe_json(v, p, now));
+		json_object_set_new(one, "wipe", wipe_json(v, now->by));
 		json_array_append_new(list, one);
 	}
 	return list;
@@ -187,7 +181,7 @@ static json_t *stay_json(const struct view *v, const struct part_life *p, const 
 			 reference_json(v, s->from), "until", time_json(s->to), "to",
 			 reference_json(v, s->to), "holder", json_text(s->holder), "data",
 			 data_json(p, s), "erased", reference_json(v, s->erased), "wipe",
-			 stay_wipe_json(v, p, s));
+			 wipe_json(v, s->by));
 }
 
 static json_t *view_stays_json(const struct view *v)
@@ -276,10 +270,11 @@ static json_t *view_verdicts_json(const struct view *v, unsigned life)
 json_t *view_life_json(const struct view *v, unsigned life)
 {
 	const struct life *l = &v->lives.life[life];
-	return json_pack("{s:o, s:o, s:o, s:s, s:s, s:o, s:i, s:o, s:o, s:o, s:o, s:o}", "identifiers",
+	return json_pack("{s:o, s:o, s:o, s:s, s:s, s:b, s:o, s:i, s:o, s:o, s:o, s:o, s:o}", "identifiers",
 			 view_idents_json(l), "why_one", view_why_json(v, l), "type",
 			 json_text(word_of(&trac__device_type__descriptor, l->type, false)),
 			 "state", life_state_name(l->state), "data", data_state_name(l->data),
+			 "in_repair", life_holds_user_files(l),
 			 "holder", json_text(l->holder), "cycles", (int)l->cycle_count, "parts",
 			 view_parts_json(v, life), "unnamed_disks", view_unnamed_json(v, life),
 			 "alarms", view_alarms_json(v, (int)life),

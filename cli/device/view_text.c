@@ -253,8 +253,7 @@ static int print_stays(const struct view *v, const struct part_life *p, bool fre
 		if (p->component != TRAC__COMPONENT__DISK)
 			continue;
 		table_cell(&t, "%s", data_state_label(s->data, french));
-		const struct life_line *by = data_is_left(s->data) ? NULL : part_wipe(p, s->to);
-		table_cell(&t, "%s", by ? when_text(by->input, french, when) : "");
+		table_cell(&t, "%s", s->by ? when_text(s->by->input, french, when) : "");
 	}
 	return table_print(&t, out, f);
 }

@@ -21,7 +21,7 @@
 #include "cli/output/text.h"
 #include "proto/device/doubt.h"
 #include "proto/device/here.h"
-#include "proto/device/sighting.h"
+#include "proto/device/looks.h"
 #include "proto/ident/ident.h"
 #include "proto/wire/array.h"
 

@@ -40,7 +40,7 @@ static uint64_t warranty_of(const struct life *l, unsigned cycle)
 		const Trac__Event *e = l->line[k].input->event;
 		if (l->line[k].cycle != cycle)
 			continue;
-		if (!line_counts(&l->line[k]))
+		if (!line_counts(&l->line[k]) || l->line[k].handed_back)
 			continue;
 		if (e->body_case == TRAC__EVENT__BODY_REFURBISHED_DECLARED)
 			months = e->refurbished_declared->warranty_months;

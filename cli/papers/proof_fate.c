@@ -73,6 +73,7 @@ int proof_deciding(const struct life *l, unsigned cycle)
 	/* who passes a device on ends no cycle */
 	for (unsigned i = l->line_count; i-- > 0 && c->fate == STATE_DISTRIBUTED;) {
 		if (l->line[i].cycle == cycle && !(l->line[i].notes & NOTE_CORRECTED)
+		    && !l->line[i].handed_back
 		    && l->line[i].input->event->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE)
 			return (int)i;
 	}

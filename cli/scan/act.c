@@ -77,7 +77,7 @@ static void find_disks(const struct parts *p, int device, struct talk_known *kno
 		if (last->device != device || last->to
 		    || part->ident.kind == TRAC__IDENTIFIER_KIND__PART_SERIAL)
 			continue;
-		const struct life_line *by = part_wipe(part, NULL);
+		const struct life_line *by = last->by;
 		struct talk_disk d = { .type = part->medium_type, .data = last->data,
 			.capacity_bytes = part->capacity_bytes, .doubts = by ? by->doubts : 0 };
 		snprintf(d.serial, sizeof d.serial, "%s", part->said);
@@ -121,6 +121,7 @@ static int take_life(const struct brief *b, unsigned at, struct talk_known *know
 	known->type = l->type;
 	known->state = l->state;
 	known->data = l->data;
+	known->in_repair = l->in_repair;
 	snprintf(known->holder, sizeof known->holder, "%s", life_is_here(l) ? l->holder : "");
 	known->has_arrived = *known->holder && life_arrival(l, known->holder);
 	for (unsigned i = 0; i < l->line_count; i++) {
@@ -131,7 +132,7 @@ static int take_life(const struct brief *b, unsigned at, struct talk_known *know
 		known->last_tag = e->body_case;
 		if (line->cycle + 1 == l->cycle_count)         /* what was done since it came */
 			talk_learn_work(known, e);
-		if (l->data == DATA_ERASED && e->body_case == TRAC__EVENT__BODY_DATA_ERASED)
+		if (l->data == DATA_DOUBTED && e->body_case == TRAC__EVENT__BODY_DATA_ERASED)
 			doubts = line->doubts;
 		if (l->state != STATE_ANNOUNCED
 		    || e->body_case != TRAC__EVENT__BODY_DONATION_ANNOUNCED)
@@ -520,8 +521,12 @@ void act_close(struct act *a)
 void act_choose(struct act *a, struct talk *s, const struct act_kind *k)
 {
 	const struct kind *kind = kind_by_name(k->kind);
-	if (act_is_open(s) && talk_kind_fits(s, kind))
-		talk_form_open(s, kind, &a->said);
+	struct fault ignored;                  /* without memory, the form asks for the fields */
+	if (!act_is_open(s) || !talk_kind_fits(s, kind))
+		return;
+	if (act_hands_back(k) && fields_set(&s->given, k->field, k->word, &ignored) == 0)
+		talk_fill_hand_back(s, &s->given);
+	talk_form_open(s, kind, &a->said);
 }
 
 /* The id of its event: the same whenever this act is sent. */

@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "cli/device/hand_back.h"
 #include "cli/output/lang.h"
 #include "cli/output/text.h"
 #include "cli/scan/talk_say.h"
@@ -30,6 +31,8 @@ static const struct act_kind row[] = {
 	{ "disk_removed", "medium_removed", ngettext("Disk taken out", "Disks taken out") },
 	{ "disk_destroyed", "medium_destroyed", ngettext("Disk destroyed", "Disks destroyed") },
 	{ "returned", "returned", ngettext("Come back", "Come back") },
+	{ "handed_back", "made_available",
+	  ngettext("Handed back to its user", "Handed back to their users"), "to_owner", "yes" },
 	{ "lost", "lost", ngettext("Lost or stolen", "Lost or stolen") },
 	{ "arrived", "transfer_received",
 	  ngettext("Arrived from a workshop", "Arrived from a workshop") },
@@ -68,6 +71,8 @@ const struct act_kind *act_kind_named(const char *name)
 const struct act_kind *act_kind_of(const struct fields *event)
 {
 	const char *kind = fields_value(event, "kind");
+	if (is_hand_back(event))
+		return act_kind_named("handed_back");
 	for (unsigned i = 0; i < sizeof row / sizeof *row; i++) {
 		const char *value = row[i].field ? fields_value(event, row[i].field) : NULL;
 		if (!strcmp(row[i].kind, kind)
@@ -80,6 +85,11 @@ const struct act_kind *act_kind_of(const struct fields *event)
 bool act_is_gift(const struct act_kind *k)
 {
 	return !strcmp(k->kind, "received") || !strcmp(k->kind, "medium_received");
+}
+
+bool act_hands_back(const struct act_kind *k)
+{
+	return !strcmp(k->name, "handed_back");
 }
 
 /* --- what comes next --- */
@@ -99,6 +109,11 @@ bool act_holds_data(const struct talk_known *k)
 	return data_is_left(k->data) || (k->data == DATA_UNKNOWN && device_has_medium(k->type));
 }
 
+bool act_holds_user_files(const struct talk_known *k)
+{
+	return k->in_repair && act_holds_data(k) && k->data != DATA_FAILED;
+}
+
 /* Names of acts that follow, the likeliest first. "=" says that all of it is answered. */
 static const char *next_of(const struct talk *s)
 {
@@ -113,6 +128,9 @@ static const char *next_of(const struct talk *s)
 		return "returned received";
 	if (!is_here(s))
 		return "received";
+	if (act_holds_user_files(k))
+		return k->is_tested && !k->broken ? "handed_back repaired"
+						  : "repaired tested handed_back";
 	if (act_holds_data(k))
 		return "wiped disk_removed stored";
 	if (k->decision == TRAC__AUDIT_DECISION__PARTS || k->decision == TRAC__AUDIT_DECISION__WEEE)
@@ -123,6 +141,8 @@ static const char *next_of(const struct talk *s)
 		return "described";
 	if (!k->is_tested)
 		return "=tested tested stored";
+	if (k->in_repair)
+		return "handed_back stored sold given";
 	return !k->is_ready && !talk_lacks(s, ignored) ? "=ready stored sold given"
 	       : "sold given lent stored";
 }
@@ -178,6 +198,10 @@ static enum against against_data(const struct talk_known *k, unsigned tag, struc
 	const bool wipes = tag == TRAC__EVENT__BODY_DATA_ERASED, is_doubted = talk_disk_doubts(k);
 	if (tag == TRAC__EVENT__BODY_TRANSFER_SENT && act_holds_data(k))
 		return say(why, AGAINST_LITTLE, _("leaves with its data"));
+	if (ends && act_holds_user_files(k))
+		return say(why, AGAINST_MUCH, _("holds the files of its user: wipe it first"));
+	if (wipes && act_holds_user_files(k))
+		return say(why, AGAINST_MUCH, _("holds the files of its user, who expects them back"));
 	if (ends && act_holds_data(k))
 		return say(why, AGAINST_MUCH, k->data == DATA_FAILED
 			   ? _("its wipe failed: data are on it") : _("never wiped"));
@@ -216,6 +240,8 @@ enum against act_against(const struct talk *s, const struct act_kind *k, struct 
 {
 	const unsigned tag = kind_by_name(k->kind)->tag;
 	enum against how = against_place(s, tag, why);
+	if (how == AGAINST_NOTHING && act_hands_back(k))
+		return s->known.in_repair ? how : say(why, AGAINST_MUCH, _("did not come for a repair"));
 	if (how == AGAINST_NOTHING)
 		how = against_data(&s->known, tag, why);
 	return how == AGAINST_NOTHING ? against_work(s, tag, why) : how;

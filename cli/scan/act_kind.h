@@ -25,6 +25,9 @@ const struct act_kind *act_kind_of(const struct fields *event);
 /* Whether it came from a donor, who may have a name. */
 bool act_is_gift(const struct act_kind *k);
 
+/* True if it returns a repaired device to its user. */
+bool act_hands_back(const struct act_kind *k);
+
 /* An act that usually comes next. */
 struct act_offer {
 	const struct act_kind *kind;
@@ -36,6 +39,8 @@ unsigned act_offers(const struct talk *s, struct act_offer out[ACT_OFFERS_MAX]);
 
 /* Data may be on what can have a disk, also when nobody ever noted one. */
 bool act_holds_data(const struct talk_known *k);
+/* True if these data belong to a user who brought the device for repair. */
+bool act_holds_user_files(const struct talk_known *k);
 
 /* What speaks against an act for a device. */
 enum against {

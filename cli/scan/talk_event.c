@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/device/hand_back.h"
 #include "cli/device/household.h"
 #include "cli/device/known.h"
 #include "cli/output/text.h"
@@ -99,6 +100,12 @@ static bool may_ask(const struct talk *s, const struct talk_step *step)
 	if (!strcmp(step->field, "donor"))
 		return !by_person || !type || word_value(&trac__donor_type__descriptor, type)
 					      != TRAC__DONOR_TYPE__INDIVIDUAL;
+	if (!strcmp(step->field, "to_owner"))
+		return talk_asks_hand_back(s);
+	if (is_hand_back(&s->given) || is_hand_back(&s->event))
+		return strcmp(step->field, "price_cents") && !fields_value(&s->given, step->field);
+	if (!strcmp(step->field, "part") && !strcmp(step->of, "upgraded"))
+		return by_person;
 	if (!strcmp(step->field, "lot"))
 		return by_person && s->is_many && !fields_value(s->always, "lot");
 	if (!strcmp(step->field, "asset_tag"))
@@ -130,7 +137,7 @@ static bool is_wiped_type(const struct talk *s, const char *field)
 bool talk_is_single(const char *field)
 {
 	return !strcmp(field, "medium.serial") || !strcmp(field, "asset_tag")
-	       || !strcmp(field, "date");
+	       || !strcmp(field, "date") || !strcmp(field, "to_owner");
 }
 
 const char *talk_last(const struct talk *s, const struct talk_step *step)
@@ -433,6 +440,12 @@ void talk_kind_propose(struct talk *s)
 void talk_advance(struct talk *s, const struct talk_now *now, struct buffer *out)
 {
 	struct talk_step step;
+	if (is_hand_back(&s->event)) {
+		talk_fill_hand_back(s, &s->event);
+	} else if (fields_value(&s->event, "to_owner") && talk_kind_warn(s, out)) {
+		talk_drop_event(s);
+		return;
+	}
 	for (; talk_step_of(s->kind->name, s->step, &step); s->step++) {
 		const bool tested = !strcmp(step.field, "failed") && fields_value(&s->event, "results");
 		if (talk_step_applies(&step, &s->event) && may_ask(s, &step) && !tested

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/device/hand_back.h"
 #include "cli/device/known.h"
 #include "cli/scan/act_kind.h"
 #include "cli/scan/talk_event.h"
@@ -134,21 +135,6 @@ static void learn_disk(struct talk_known *k, const Trac__Medium *m)
 	talk_disk_add(k, &d);
 }
 
-/* What a wipe says against itself; whether it fits the device is known once it is recorded. */
-static unsigned own_doubts(const Trac__Event *e)
-{
-	struct life_input input = { .event = e, .author = "", .valid = true };
-	const unsigned of_device = DOUBT_TOO_EARLY | DOUBT_OTHER_MEDIUM;
-	struct lives l;
-	struct parts p;
-	if (e->body_case != TRAC__EVENT__BODY_DATA_ERASED || devices_fold(&input, 1, &l, &p) < 0)
-		return 0;                          /* without memory, there is no hint */
-	const unsigned doubts = l.count ? l.life->line->doubts & ~of_device : 0;
-	parts_clear(&p);
-	lives_clear(&l);
-	return doubts;
-}
-
 /* One disk of several leaves the others as they were; so does the wipe of another one that failed
  * and has no name. */
 static void learn_data(struct talk_known *k, const Trac__Medium *m, enum data_state data,
@@ -200,6 +186,12 @@ void talk_learn(struct talk *s, const struct fields *pending)
 		k->shipment[0] = '\0';
 		k->has_arrived = true;
 	}
+	if (e->body_case == TRAC__EVENT__BODY_RETURNED) {
+		k->in_repair = e->returned->reason == TRAC__RETURN_REASON__AFTER_SALES;
+		if (k->in_repair && k->data == DATA_ERASED)
+			k->data = DATA_TO_ERASE;
+	}
+	k->in_repair &= e->body_case != TRAC__EVENT__BODY_MADE_AVAILABLE;
 	if (!passed_on && arrives) {
 		k->broken = 0;                     /* another life begins */
 		k->decision = 0;
@@ -212,7 +204,7 @@ void talk_learn(struct talk *s, const struct fields *pending)
 		learn_disk(k, e->identified->medium[0]);
 	if (e->body_case == TRAC__EVENT__BODY_DATA_ERASED)
 		learn_data(k, e->data_erased->medium, erasure_succeeded(e->data_erased)
-			   ? DATA_ERASED : DATA_FAILED, own_doubts(e));
+			   ? DATA_ERASED : DATA_FAILED, erasure_own_doubts(e, 0, 0));
 	if (e->body_case == TRAC__EVENT__BODY_MEDIUM_DESTROYED)
 		learn_data(k, e->medium_destroyed->medium, e->medium_destroyed->result
 			   == TRAC__OUTCOME__SUCCESS ? DATA_DESTROYED : DATA_FAILED, 0);
@@ -381,6 +373,10 @@ const struct kind *talk_kind_next(const struct talk *s)
 	char name[128], ignored[VERDICT_REASON_MAX];
 	if (talk_is_elsewhere(s))
 		return kind_by_tag(TRAC__EVENT__BODY_TRANSFER_RECEIVED);
+	/* a device in after-sales is repaired and tested, and goes back with its files */
+	if (talk_is_by_person(s) && act_holds_user_files(k))
+		return kind_by_name(k->broken ? "repaired" : k->is_tested ? "made_available"
+				    : k->last_tag == TRAC__EVENT__BODY_RETURNED ? "repaired" : "tested");
 	after_name(k, name);
 	const char *then = talk_recall(s, name);
 	const struct kind *next = then ? kind_by_name(then) : next_by_life(k);
@@ -453,9 +449,25 @@ static const struct kind *find_first(const struct talk *s, struct buffer *out)
 			     : is_broken ? TRAC__EVENT__BODY_REPAIRED : TRAC__EVENT__BODY_TESTED);
 }
 
+bool talk_asks_hand_back(const struct talk *s)
+{
+	return s->is_typed && s->known.in_repair
+	       && s->kind->tag == TRAC__EVENT__BODY_MADE_AVAILABLE;
+}
+
+void talk_fill_hand_back(const struct talk *s, struct fields *event)
+{
+	const struct life *l = s->known.life ? life_meant(&s->known.life->view.lives, s->typed)
+					     : NULL;
+	struct fault ignored;                  /* the fields that are absent are asked for */
+	if (l)
+		hand_back_fill(l, event, &ignored);
+}
+
 bool talk_kind_warn(struct talk *s, struct buffer *out)
 {
-	if (s->warned == s->kind->tag)
+	const bool is_open = talk_asks_hand_back(s) && !fields_value(&s->event, "to_owner");
+	if (s->warned == s->kind->tag || is_open)
 		return false;
 	const struct kind *first = find_first(s, out);
 	if (!first)

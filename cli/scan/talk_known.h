@@ -34,6 +34,7 @@ struct talk_known {
 	Trac__DeviceType type;
 	enum life_state state;
 	enum data_state data;              /* of its disks */
+	bool in_repair;                    /* it is in after-sales, and belongs to its user */
 	char holder[MEMBER_NAME_MAX + 1];  /* who has it; "": nobody, or that is not known */
 	bool has_arrived;                  /* an arrival there is noted */
 	unsigned last_tag;                 /* kind of its last event; 0: none */
@@ -85,6 +86,10 @@ void talk_learn_work(struct talk_known *k, const Trac__Event *e);
 struct talk;
 /* Adds what a pending event says of the scanned device. */
 void talk_learn(struct talk *s, const struct fields *pending);
+/* True if a person at a terminal is asked whether the device goes back to its user. */
+bool talk_asks_hand_back(const struct talk *s);
+/* Adds the fields that a hand-back takes from the history of the device. */
+void talk_fill_hand_back(const struct talk *s, struct fields *event);
 /* What to note before the device may be called refurbished, and why, as trac show says it; NULL: it
  * may be. */
 const struct kind *talk_lacks(const struct talk *s, char why[VERDICT_REASON_MAX]);

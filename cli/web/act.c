@@ -86,7 +86,8 @@ static void write_paper(struct visit *v, const struct act_done *one)
 {
 	const struct act_kind *k = act_kind_named(one->kind);
 	const bool is_gift = k && act_is_gift(k);
-	if (!k || (!is_gift && strcmp(k->kind, "made_available") && strcmp(k->kind, "transfer_sent")))
+	if (!k || act_hands_back(k)
+	    || (!is_gift && strcmp(k->kind, "made_available") && strcmp(k->kind, "transfer_sent")))
 		return;
 	form_about(v, is_gift ? "/print/proof" : "/print/delivery", FORM_ONE, "act", one->id);
 	html(v, "<button>%s</button></form>\n", is_gift ? _("Certificate") : _("Delivery note"));

@@ -306,7 +306,7 @@ static void write_person(struct visit *v, const struct act_form *f)
 	struct people book;
 	struct fault ignored;
 	struct acts all;
-	if (!gives && strcmp(f->kind->kind, "made_available") != 0)
+	if (!gives && (strcmp(f->kind->kind, "made_available") != 0 || act_hands_back(f->kind)))
 		return;
 	html(v, "<div class=\"question\" data-person=\"%s\"><label><span>%s</span>"
 		"<input name=\"" ANSWER ACT_PERSON "\" list=\"names\" autocomplete=\"off\" value=\"%s\">"

@@ -49,14 +49,16 @@ static void write_step(struct visit *v, const struct brief *b, const char *name,
 static void write_steps(struct visit *v, const struct brief *b, const struct talk_known *k,
 			const struct life *l)
 {
-	const bool is_open = data_is_left(k->data) || k->data == DATA_UNKNOWN;
+	const bool is_open = data_is_left(k->data) || k->data == DATA_UNKNOWN
+			     || k->data == DATA_DOUBTED;
 	const struct life_input *wiped = done_of(l, TRAC__EVENT__BODY_DATA_ERASED);
 	const struct life_input *came = done_of(l, TRAC__EVENT__BODY_RECEIVED);
 	if (!came)
 		came = done_of(l, TRAC__EVENT__BODY_TRANSFER_RECEIVED);
 	html(v, "<ol class=\"steps\">\n");
 	write_step(v, b, lang_plural("Received", "Received", 1), came, "now");
-	if (device_has_medium(l->type) && k->data != DATA_NO_MEDIUM)
+	if (device_has_medium(l->type) && k->data != DATA_NO_MEDIUM && !act_holds_user_files(k)
+	    && l->handed_back_at < 0)
 		write_step(v, b, lang_plural("Wiped", "Wiped", 1),
 			   is_open ? NULL : wiped ? wiped : came,
 			   k->data == DATA_FAILED ? "wrong" : came ? "now" : "");
@@ -104,7 +106,8 @@ static void write_life(struct visit *v, const struct talk *s, const struct brief
 	brief_place(b, l, text);
 	html(v, "<p>%s</p>\n", foreign(text_end(text)));
 	if (is_open)
-		html(v, "<p class=\"warn\">%s</p>\n", s->known.data == DATA_FAILED
+		html(v, "<p class=\"warn\">%s</p>\n", life_holds_user_files(l)
+			? _("In after-sales: do not wipe it") : s->known.data == DATA_FAILED
 			? _("Its wipe FAILED: data are on it") : _("Never wiped: data may be on it"));
 	if (s->known.broken) {
 		buffer_reset(text);
@@ -113,7 +116,7 @@ static void write_life(struct visit *v, const struct talk *s, const struct brief
 	}
 	brief_alarms(b, (int)at);
 	if (l->state != STATE_ANNOUNCED && !life_is_void(l)) {
-		if (s->known.disks || s->known.unnamed_left)
+		if (s->known.disks || s->known.unnamed_left || l->disk_missing)
 			brief_disks(b, at);
 		answer_end(b->ctx);
 		write_steps(v, b, &s->known, l);
@@ -195,6 +198,7 @@ static void write_next(struct visit *v, const struct act *a)
 		bool is_offered = false;
 		for (unsigned n = 0; n < count; n++)
 			is_offered |= likely[n].kind == k;
+		is_offered |= act_hands_back(k) && !a->device->known.in_repair;
 		if (!is_offered && talk_kind_fits(a->device, kind_by_name(k->kind)))
 			write_offer(v, a, &(struct act_offer){ .kind = k }, false);
 	}

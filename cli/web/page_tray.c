@@ -84,6 +84,7 @@ static const char *stage_of(const struct talk *s)
 	return k->is_new ? _("never seen here") : k->data == DATA_FAILED ? _("its wipe FAILED")
 	       : k->state == STATE_ANNOUNCED ? _("announced")
 	       : !k->is_loose && strcmp(k->holder, s->member) != 0 ? _("has left")
+	       : act_holds_user_files(k) ? _("in after-sales: do not wipe")
 	       : act_holds_data(k) ? _("to be wiped") : k->broken ? _("does not work")
 	       : k->is_ready ? _("ready") : k->is_tested ? _("tested")
 	       : k->data == DATA_ERASED ? _("wiped") : _("received");

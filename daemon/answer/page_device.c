@@ -14,7 +14,6 @@
 #include "daemon/pages/facts.h"
 #include "proto/bundle/bundle_said.h"
 #include "proto/device/here.h"
-#include "proto/device/repair.h"
 #include "proto/event/commune.h"
 #include "proto/event/event.h"
 #include "proto/ident/label.h"
@@ -219,7 +218,8 @@ static void take_line(const struct opened_bundle *b, const struct life_input *at
 		out->warranty_months = (uint16_t)e->refurbished_declared->warranty_months;
 		commune_department(e->commune ? e->commune : "", out->department);
 		take_workshop(b, at->author, out);
-	} else if (e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE) {
+	} else if (e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE
+		   && !e->made_available->to_owner) {
 		out->given_ms = civil_ms(e);
 		take_workshop(b, at->author, out);
 		if (e->made_available->has_warranty_months)
@@ -262,9 +262,7 @@ static void take_disks(const struct folded *d, unsigned life, struct facts_devic
 		const bool is_here = s && !s->to && s->device == (int)life;
 
 		if (part->component == TRAC__COMPONENT__DISK && is_here)
-			take_disk(part->medium_type, part->capacity_bytes, s->data,
-				  data_is_left(s->data) ? NULL :
-				  part_wipe(part, s->to), out);
+			take_disk(part->medium_type, part->capacity_bytes, s->data, s->by, out);
 	}
 	for (unsigned i = 0; i < all->unnamed_count && out->disks < FACTS_DISKS_MAX; i++) {
 		const struct unnamed *u = &all->unnamed[i];
@@ -356,8 +354,9 @@ static bool take_repaired(const struct node *n, const struct folded *d, const ch
 {
 	struct folded then = { .bundle = d->bundle };
 	enum facts_found found;
-	const struct life_input *back;
-	const unsigned from = life_repair(now, NULL, &back);
+	const bool is_back = now->handed_back_at >= 0 && now->came_back_at > 0;
+	const struct life_input *back = is_back ? now->line[now->handed_back_at].input : NULL;
+	const unsigned from = is_back ? (unsigned)now->came_back_at : 0;
 	int life = -1;
 	then.input = from ? calloc(d->count + 1, sizeof *then.input) : NULL;
 	for (unsigned i = 0; then.input && i < d->count; i++) {

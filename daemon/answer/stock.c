@@ -49,6 +49,8 @@ static void stage_count(Trac__Stage *s, const struct held *h)
 	s->state = h->state;
 	s->data = h->data;
 	s->count++;
+	s->in_repair += h->in_repair;
+	s->has_in_repair = s->in_repair > 0;
 }
 
 static bool is_of_lot(const struct taking *w, const struct held *h)
@@ -63,7 +65,8 @@ static bool is_of_lot(const struct taking *w, const struct held *h)
 static bool is_asked(const struct taking *w, const struct held *h)
 {
 	const Trac__StockRequest *q = w->asked;
-	return (!q->has_state || q->state == h->state) && (!q->with_data || data_is_left(h->data))
+	return (!q->has_state || q->state == h->state)
+	       && (!q->with_data || (data_is_left(h->data) && !h->in_repair))
 	       && (!q->has_before_ms || h->since_ms < q->before_ms) && (!q->lot || is_of_lot(w, h));
 }
 
@@ -118,6 +121,8 @@ static void stock_tell(const struct taking *w, const struct held *h, struct told
 		SET(r, device_type, h->type);
 	SET(r, time_ms, h->since_ms);
 	SET(r, unreceived, h->unreceived);
+	if (h->in_repair)
+		SET(r, in_repair, true);
 	if (o->since)
 		SET(r, zone_minutes, event_zone(o->since));
 	if (o->named)

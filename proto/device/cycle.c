@@ -4,7 +4,7 @@
  *
  * A cycle begins with the first collection or external reception. It ends when a final user has the
  * device for good, or when the device is refused, dismantled, waste or lost. A return reopens the
- * cycle and cancels the distribution.
+ * cycle and cancels the distribution; handing the device back to the same user restores it.
  */
 #include "proto/device/cycle.h"
 
@@ -33,8 +33,9 @@ static void open_cycle(struct fold *f)
 	f->now = &l->cycle[l->cycle_count++];
 	*f->now = (struct cycle){
 		.collected_at = -1, .refurbished_at = -1, .distributed_at = -1, .ended_at = -1,
+		.passage = NO_PASSAGE,
 	};
-	f->closed = false;
+	f->closed = f->is_cancelled = false;
 }
 
 static void end_cycle(struct fold *f, int at, enum life_state fate)
@@ -66,7 +67,6 @@ static void begin_cycle(struct fold *f, const struct entry *e)
 	if (!away || !entry_is_from_outside(e))
 		return;
 	open_cycle(f);
-	shelf_used(f->shelf, f->number);
 	l->state = STATE_UNKNOWN;
 	f->holder = "";
 }
@@ -100,7 +100,7 @@ static void apply_type(struct fold *f, const Trac__Event *e)
  * list them. */
 static bool data_are_left(const struct fold *f)
 {
-	return data_is_left(shelf_worst(f->shelf, f->number));
+	return data_is_left(shelf_worst(&f->parts->shelf, f->number));
 }
 
 static void lapse(struct fold *f, enum lapse why, int declared_at)
@@ -150,8 +150,26 @@ static bool is_failed_audit(const Trac__Audited *b)
 	       || b->decision == TRAC__AUDIT_DECISION__WEEE;
 }
 
+/* The first hand-over counts again, as it did before the device came for repair. */
+static void hand_back(struct fold *f, int at)
+{
+	f->life->line[at].handed_back = true;
+	if (f->is_cancelled) {
+		*f->now = f->given;
+		f->closed = f->was_closed;
+	} else if (!f->now->distributed) {
+		end_cycle(f, at, STATE_DISTRIBUTED);
+	}
+	f->is_cancelled = false;
+}
+
 static void make_available(struct fold *f, int at, const Trac__MadeAvailable *b)
 {
+	if (b->to_owner && f->has_user) {
+		hand_back(f, at);
+		return;
+	}
+	f->is_cancelled = false;
 	if (f->closed || b->recipient_type != TRAC__RECIPIENT_TYPE__FINAL_USER)
 		return;
 	f->now->distributed = true;
@@ -167,13 +185,13 @@ static void take_back(struct fold *f, int at, const struct entry *e)
 	if (away && is_donated_back(e)) {
 		open_cycle(f);
 		collect(f, at);
-		shelf_used(f->shelf, f->number);
 		return;
 	}
 	if (!away)
 		return;
-	if (e->input->event->returned->reason != TRAC__RETURN_REASON__DELIVERY_ERROR)
-		shelf_used(f->shelf, f->number);
+	f->given = *f->now;
+	f->was_closed = f->closed;
+	f->is_cancelled = true;
 	f->closed = false;
 	f->now->ended_at = -1;
 	f->now->distributed = false;
@@ -185,7 +203,10 @@ static unsigned apply_kind(struct fold *f, int at, const struct entry *e)
 {
 	const Trac__Event *event = e->input->event;
 	unsigned tag = entry_tag(e);
-	shelf_event(f->shelf, event, f->number);
+	if (tag == TRAC__EVENT__BODY_RETURNED)
+		take_back(f, at, e);
+	movement_arrive(f, (unsigned)at, e);
+	parts_apply(f->parts, f->number, &f->life->line[at]);
 	apply_type(f, event);
 	if (entry_is_from_outside(e))
 		collect(f, at);
@@ -198,8 +219,7 @@ static unsigned apply_kind(struct fold *f, int at, const struct entry *e)
 		take_back_refurbished(f);
 	if (tag == TRAC__EVENT__BODY_MADE_AVAILABLE)
 		make_available(f, at, event->made_available);
-	if (tag == TRAC__EVENT__BODY_RETURNED)
-		take_back(f, at, e);
+	movement_leave(f, (unsigned)at, e);
 	return NOTE_NONE;
 }
 
@@ -282,8 +302,9 @@ static void fold_line(struct fold *f, unsigned at, const struct entry *e)
 	enum life_state next = next_state(f, e, step);
 	bool moved = next != l->state && is_moved(f, foreseen, next);
 	line->notes |= custody_apply(f, e, step);
-	line->notes |= apply_kind(f, (int)at, e);
-	if (!foreseen)
+	const unsigned notes = apply_kind(f, (int)at, e);
+	line->notes |= notes;
+	if (!foreseen && !line->handed_back)
 		line->notes |= NOTE_OUT_OF_ORDER;
 	if (moved)
 		move(f, at, e, next);
@@ -334,6 +355,7 @@ static unsigned cycles_max(const struct fold *f)
 static int fold_begin(struct fold *f)
 {
 	struct life *l = f->life;
+	l->came_back_at = l->handed_back_at = -1;
 	l->cycle = calloc(cycles_max(f), sizeof *l->cycle);
 	return l->cycle ? 0 : -1;
 }
@@ -344,7 +366,8 @@ static void fold_end(struct fold *f)
 	assert(f->next == l->line_count && l->cycle_count <= cycles_max(f));
 	if (f->now && !f->closed)
 		f->now->fate = l->state;
-	l->data = shelf_worst(f->shelf, f->number);
+	l->data = shelf_worst(&f->parts->shelf, f->number);
+	l->disk_missing = f->parts->shelf.rack[f->number].missing;
 	strncpy(l->holder, f->holder, MEMBER_NAME_MAX);
 	judge_fne(l);
 }
@@ -354,19 +377,17 @@ static void fold_next(struct fold *f, const struct entry *e)
 {
 	struct life *l = f->life;
 	unsigned at = f->next++;
-	l->line[at].notes = e->notes;
 	if (e->counted)
 		fold_line(f, at, e);
 	l->line[at].state = l->state;
-	shelf_place(f->shelf, f->number, l->state);
-	l->line[at].holder = f->holder;
+	l->line[at].holder = f->parts->device[f->number].holder = f->holder;
 	l->line[at].cycle = l->cycle_count ? l->cycle_count - 1 : 0;
 }
 
 /* Everything that one call allocates, so that one label frees it. */
 struct work {
 	struct fold *fold;         /* one for each life */
-	struct shelf shelf;
+	struct part_work parts;
 	uint32_t *first;           /* for each entry: its first place in about */
 	uint32_t *about;           /* numbers of lives, ordered by entry */
 };
@@ -392,11 +413,11 @@ static int folds_begin(struct work *w, struct lives *l, const struct entry *entr
 {
 	size_t member = 0;
 	w->fold = calloc((size_t)l->count + 1, sizeof *w->fold);
-	if (!w->fold || shelf_init(&w->shelf, l) < 0)
+	if (!w->fold || parts_begin(&w->parts, l) < 0)
 		return -1;
 	for (uint32_t i = 0; i < l->count; i++) {
 		w->fold[i] = (struct fold){
-			.life = &l->life[i], .number = i, .shelf = &w->shelf, .entry = entry,
+			.life = &l->life[i], .number = i, .parts = &w->parts, .entry = entry,
 			.member = g->member + member, .holder = "",
 		};
 		member += l->life[i].line_count;
@@ -406,19 +427,24 @@ static int folds_begin(struct work *w, struct lives *l, const struct entry *entr
 	return 0;
 }
 
-static void fold_entries(struct work *w, const struct entry *entry, unsigned count)
+static void fold_entries(struct work *w, struct lives *l, const struct entry *entry,
+			 unsigned count)
 {
+	struct life_line *other = l->other;
 	for (unsigned e = 0; e < count; e++) {
 		for (uint32_t i = w->first[e]; i < w->first[e + 1]; i++)
 			fold_next(&w->fold[w->about[i]], &entry[e]);
+		if (w->first[e] < w->first[e + 1])
+			continue;
 		/* an event about a disk that is not in a device */
-		if (entry[e].counted && w->first[e] == w->first[e + 1])
-			shelf_event(&w->shelf, entry[e].input->event, IN_STOCK);
+		if (entry[e].counted)
+			parts_apply(&w->parts, IN_STOCK, other);
+		other++;
 	}
 }
 
 int cycles_fold(struct lives *l, const struct entry *entry, unsigned entry_count,
-		const struct groups *g)
+		const struct groups *g, struct parts *parts)
 {
 	struct work w = { .fold = NULL };
 	int rc = -1;
@@ -426,18 +452,16 @@ int cycles_fold(struct lives *l, const struct entry *entry, unsigned entry_count
 		goto out;
 	for (unsigned e = 0; e < entry_count; e++) {
 		if (entry[e].counted)
-			shelf_name(&w.shelf, entry[e].input->event);
+			shelf_name(&w.parts.shelf, entry[e].input->event);
 	}
-	fold_entries(&w, entry, entry_count);
-	if (w.shelf.failed)
-		goto out;
+	fold_entries(&w, l, entry, entry_count);
 	for (uint32_t i = 0; i < l->count; i++)
 		fold_end(&w.fold[i]);
-	rc = 0;
+	rc = parts_finish(&w.parts, parts);
 out:
 	free(w.fold);
 	free(w.first);
 	free(w.about);
-	shelf_clear(&w.shelf);
+	parts_work_clear(&w.parts);
 	return rc;
 }

@@ -1,8 +1,8 @@
-/* The fold of one life, entry by entry; used only by cycle.c and custody.c. */
+/* The fold of one life, entry by entry; used only by cycle.c, custody.c and movement.c. */
 #ifndef TRAC_DEVICE_CYCLE_H
 #define TRAC_DEVICE_CYCLE_H
 
-#include "proto/device/media.h"
+#include "proto/device/part_work.h"
 
 struct fold {
 	struct life *life;
@@ -10,7 +10,7 @@ struct fold {
 	unsigned next;                /* index of the next line */
 	const struct entry *entry;    /* all entries */
 	const struct group_member *member;  /* the entry of each line */
-	struct shelf *shelf;          /* shared by all lives */
+	struct part_work *parts;      /* shared by all lives */
 	struct cycle *now;            /* current cycle; NULL before the first event that counts */
 	bool closed;                  /* the current cycle has ended */
 	bool identified;              /* life->type comes from an identification */
@@ -19,6 +19,15 @@ struct fold {
 	enum life_state before_transfer;
 	const struct life_input *shipment;
 	bool sent_back;               /* the recipient has refused it */
+	/* of movement.c */
+	const struct life_input *left;   /* its last departure; NULL: it is in a workshop */
+	bool has_arrived;             /* an arrival is recorded */
+	bool is_collected;            /* the last arrival is a collection, not yet received */
+	bool is_sighted;              /* it was seen again, and its return is not recorded */
+	bool has_user;                /* it belongs to the user who had it last */
+	/* The cycle before a return cancelled its distribution, for a hand-back to restore. */
+	struct cycle given;
+	bool is_cancelled, was_closed;
 };
 
 const struct entry *fold_entry(const struct fold *f, unsigned line);
@@ -39,5 +48,10 @@ unsigned custody_check_shipment(const struct fold *f, const struct entry *e);
 unsigned custody_apply(struct fold *f, const struct entry *e, const struct step *step);
 /* Called after it. Nobody holds a device that has left. */
 void custody_release(struct fold *f, const struct entry *e);
+
+/* Called before the facts of a line are applied: handles an arrival or a return. */
+void movement_arrive(struct fold *f, unsigned at, const struct entry *e);
+/* Called after them: handles a departure. */
+void movement_leave(struct fold *f, unsigned at, const struct entry *e);
 
 #endif

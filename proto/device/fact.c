@@ -58,7 +58,7 @@ static void tell_identified(struct facts *t, const Trac__Identified *b)
 
 static enum fact_kind came_in(Trac__PartOrigin origin)
 {
-	return origin == TRAC__PART_ORIGIN__PART_USED ? FACT_USED : FACT_NEW;
+	return origin == TRAC__PART_ORIGIN__PART_NEW ? FACT_NEW : FACT_USED;
 }
 
 static void tell_dismantled(struct facts *t, const Trac__Dismantled *b)
@@ -69,10 +69,22 @@ static void tell_dismantled(struct facts *t, const Trac__Dismantled *b)
 		tell_part(t, FACT_TAKEN, b->recovered[i]);
 }
 
+/* A disk that is installed without a description may still hold data, unless it is new. */
+static void tell_installed(struct facts *t, Trac__PartOrigin origin, const Trac__Part *p,
+			   bool is_disk)
+{
+	tell_part(t, came_in(origin), p);
+	if (p && p->component == TRAC__COMPONENT__DISK)
+		return;
+	if (is_disk && came_in(origin) == FACT_USED)
+		tell_medium(t, FACT_USED, NULL);
+}
+
 static void tell_upgraded(struct facts *t, const Trac__Upgraded *b)
 {
 	tell_part(t, FACT_TAKEN, b->removed);
-	tell_part(t, came_in(b->part), b->installed);
+	tell_installed(t, b->part, b->installed,
+		       b->component == TRAC__COMPONENT__DISK && !b->medium);
 	if (b->medium)
 		tell_medium(t, came_in(b->part), b->medium);
 }
@@ -94,7 +106,9 @@ unsigned event_facts(const Trac__Event *e, struct fact out[FACTS_MAX])
 		tell_medium(&t, FACT_CAME, e->medium_received->medium);
 	} else if (e->body_case == TRAC__EVENT__BODY_REPAIRED) {
 		tell_part(&t, FACT_TAKEN, e->repaired->removed);
-		tell_part(&t, came_in(e->repaired->part), e->repaired->installed);
+		tell_installed(&t, e->repaired->part, e->repaired->installed,
+			       e->repaired->operation == TRAC__FUNCTION__STORAGE
+			       && e->repaired->has_part);
 	} else if (e->body_case == TRAC__EVENT__BODY_UPGRADED) {
 		tell_upgraded(&t, e->upgraded);
 	} else if (e->body_case == TRAC__EVENT__BODY_DISMANTLED) {

@@ -5,10 +5,12 @@
  *	group.c   which entries are about which device; its stages are in group.h
  *	cycle.c   all devices, entry by entry: cycles and notes
  *	custody.c who has a device: shipments and receptions
+ *	movement.c when a device arrives, comes back and leaves
  *	state.c   the table of states
  *	fact.c    what an event says about disks and parts
  *	looks.c   which disk is meant when nobody read its serial
- *	media.c   the data on the disks of a device
+ *	media.c   the data on the disks of a device: the rule for "erased"
+ *	part.c    where each part was; passage.c and part_alarm.c record what media.c decides
  */
 #ifndef TRAC_DEVICE_FOLD_H
 #define TRAC_DEVICE_FOLD_H
@@ -18,6 +20,7 @@
 #define NO_ENTRY UINT32_MAX
 
 struct groups;
+struct parts;
 
 /* --- order.c --- */
 
@@ -103,6 +106,6 @@ bool shipment_is_for(const struct life_input *shipment, const char *member);
  * line_count and ident of each life must be set; the lines are the members of its group, in order.
  * -1: no memory. */
 int cycles_fold(struct lives *l, const struct entry *entry, unsigned entry_count,
-		const struct groups *g);
+		const struct groups *g, struct parts *parts);
 
 #endif

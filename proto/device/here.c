@@ -30,6 +30,12 @@ bool life_is_here(const struct life *l)
 	       && l->state != STATE_IN_TRANSFER;
 }
 
+bool life_holds_user_files(const struct life *l)
+{
+	return l->in_repair && (l->data == DATA_TO_ERASE
+				|| (l->data == DATA_UNKNOWN && device_has_medium(l->type)));
+}
+
 const struct life_input *life_arrival(const struct life *l, const char *member)
 {
 	for (unsigned i = l->line_count; i-- > 0;) {

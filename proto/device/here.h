@@ -13,6 +13,8 @@ bool line_counts(const struct life_line *line);
 bool life_is_void(const struct life *l);
 /* Whether life.holder has the device with him: not announced, not on its way, and not gone. */
 bool life_is_here(const struct life *l);
+/* True if the device is in after-sales, and may hold files that its user expects back. */
+bool life_holds_user_files(const struct life *l);
 /* The last event by which that member has taken the device; NULL: none is noted. */
 const struct life_input *life_arrival(const struct life *l, const char *member);
 /* When the work of today began that this member has recorded of a device before it came; 0: it had

@@ -5,7 +5,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "proto/device/doubt.h"
 #include "proto/device/fold.h"
+#include "proto/device/part.h"
 #include "proto/device/same_part.h"
 
 /* Everything that one call allocates, so that one label frees it. */
@@ -26,6 +28,7 @@ static int fill_life(struct work *w, struct life *l, const struct group_member *
 		const struct entry *e = &w->entry[m[i].entry];
 		w->placed[m[i].entry] = true;
 		l->line[i].input = e->input;
+		l->line[i].notes = e->notes;
 	}
 	return 0;
 }
@@ -104,11 +107,12 @@ static int fill_other(struct work *w, struct lives *out)
 	return 0;
 }
 
-int lives_fold(struct life_input *input, unsigned count, struct lives *out)
+int devices_fold(struct life_input *input, unsigned count, struct lives *out, struct parts *parts)
 {
 	struct work w = { .entry = NULL };
 	int rc = -1;
 	memset(out, 0, sizeof *out);
+	memset(parts, 0, sizeof *parts);
 	if (count == 0)
 		return 0;
 	if (order_entries(input, count, &w.entry, &w.entry_count) < 0)
@@ -127,9 +131,9 @@ int lives_fold(struct life_input *input, unsigned count, struct lives *out)
 	w.placed = calloc(w.entry_count, sizeof *w.placed);
 	if (!w.placed)
 		goto out;
-	if (fill_lives(&w, out) < 0 || fill_other(&w, out) < 0)
+	if (fill_lives(&w, out) < 0 || fill_other(&w, out) < 0 || lives_doubt(out) < 0)
 		goto out;
-	if (cycles_fold(out, w.entry, w.entry_count, &w.groups) < 0)
+	if (cycles_fold(out, w.entry, w.entry_count, &w.groups, parts) < 0)
 		goto out;
 	rc = 0;
 out:

@@ -53,6 +53,7 @@ struct cycle {
 	enum lapse lapse;
 	int lapsed_at;             /* the declaration, if it lapsed */
 	enum life_state fate;      /* state at the end of the cycle, or current state */
+	uint32_t passage;          /* the passage by which its erasure is judged (passage.h) */
 };
 
 enum life_note {
@@ -76,6 +77,7 @@ struct life_line {
 	enum life_state state;           /* state after it */
 	const char *holder;              /* holder after it; borrowed; "": unknown */
 	unsigned cycle;                  /* number of its cycle, from 0 */
+	bool handed_back;                /* a hand-over to the user who already had the device */
 };
 
 /* Why two identifiers belong to one device. */
@@ -104,6 +106,11 @@ struct life {
 	struct cycle *cycle;             /* owned */
 	enum life_state state;
 	enum data_state data;
+	bool disk_missing;               /* a disk with data was seen in another device */
+	bool in_repair;                  /* it is in after-sales, and still belongs to its user */
+	/* Indexes in line; -1: none. Both are reset when the device goes to another user. */
+	int came_back_at;                /* its first return or sighting since it left */
+	int handed_back_at;              /* its return to that user, unless it came back since */
 	char holder[MEMBER_NAME_MAX + 1];  /* current holder; "": unknown */
 };
 
@@ -117,15 +124,6 @@ struct lives {
 	struct same_parts *same;         /* owned; of all inputs */
 };
 
-/*
- * Groups the inputs into devices and folds each one. Two events are about one device if they share
- * a strong identifier, two of medium strength, or a UUID and nothing better, directly or through
- * other events, or if an IdentityLinked event links them; a SPLIT removes the link. Identifiers
- * that would join contradicting devices join nothing, and both devices list them (group.h has all
- * rules). The inputs may have any order and contain duplicates; the result is the same. -1: no
- * memory.
- */
-int lives_fold(struct life_input *input, unsigned count, struct lives *out);
 void lives_clear(struct lives *l);
 
 const char *life_state_name(enum life_state s);   /* "in_work" */

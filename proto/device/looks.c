@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "proto/device/same_part.h"
 #include "proto/wire/limits.h"
 
 /* Below this, a size was given in the wrong unit: no disk of a computer is so small. */
@@ -10,6 +11,36 @@
 
 /* An inventory of more disks than this settles nothing about one without a name. */
 #define COMPARED_MAX 64
+
+bool medium_is_flash(Trac__MediumType t)
+{
+	return t == TRAC__MEDIUM_TYPE__SSD || t == TRAC__MEDIUM_TYPE__NVME
+	       || t == TRAC__MEDIUM_TYPE__EMMC || t == TRAC__MEDIUM_TYPE__FLASH;
+}
+
+static void normalise(Trac__IdentifierKind kind, const char *value, char out[TEXT_MAX + 1])
+{
+	Trac__Identifier i = TRAC__IDENTIFIER__INIT;
+	struct ident ident;
+	out[0] = '\0';
+	if (!value)
+		return;
+	i.has_kind = 1;
+	i.kind = kind;
+	i.value = (char *)value;
+	ident_normalise(&i, &ident);
+	if (!ident.junk)
+		memcpy(out, ident.value, sizeof ident.value);
+}
+
+void medium_name(const struct same_parts *same, const Trac__Medium *m, char serial[TEXT_MAX + 1],
+		 char wwn[TEXT_MAX + 1])
+{
+	char said[TEXT_MAX + 1];
+	normalise(TRAC__IDENTIFIER_KIND__MEDIUM_SERIAL, m ? m->serial : NULL, said);
+	memcpy(serial, part_serial(same, said), sizeof said);
+	normalise(TRAC__IDENTIFIER_KIND__WWN, m ? m->wwn : NULL, wwn);
+}
 
 uint64_t fact_size(const struct fact *f)
 {
@@ -84,15 +115,15 @@ static bool type_agrees(Trac__MediumType a, Trac__MediumType b, bool listed)
 {
 	if (!a || !b || a == b)
 		return true;
-	if (!listed)
-		return false;
 	if (a == TRAC__MEDIUM_TYPE__MEDIUM_OTHER || b == TRAC__MEDIUM_TYPE__MEDIUM_OTHER)
 		return true;
+	if (!listed)
+		return false;
 	return (a == TRAC__MEDIUM_TYPE__SSD || a == TRAC__MEDIUM_TYPE__NVME)
 	       && (b == TRAC__MEDIUM_TYPE__SSD || b == TRAC__MEDIUM_TYPE__NVME);
 }
 
-/* Looser than medium_compare() of cli/import/import_medium.c: people typed and rounded what events
+/* Looser than medium_compare() of cli/import/whose_disk.c: people typed and rounded what events
  * say, nobody can be asked, and another rule would change what is counted of old events. */
 static bool may_be_one(const struct looks *a, const struct looks *b, bool listed)
 {

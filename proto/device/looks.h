@@ -9,8 +9,6 @@
  * - An inventory that lists several disks which can be the one that was erased shows none of them
  *   to be erased.
  * - A disk that is put in was not there before.
- *
- * media.c and the verdicts both ask here, so that they find the same disks.
  */
 #ifndef TRAC_DEVICE_LOOKS_H
 #define TRAC_DEVICE_LOOKS_H
@@ -20,7 +18,7 @@
 /* What an event says about one part. */
 enum fact_kind {
 	FACT_SEEN,                 /* an inventory found it in the device */
-	FACT_USED,                 /* it was installed, and used before */
+	FACT_USED,                 /* it was installed, and is not stated to be new */
 	FACT_NEW,                  /* it was installed and never used before */
 	FACT_ERASED,
 	FACT_FAILED,               /* an erasure or destruction failed */
@@ -40,6 +38,11 @@ struct fact {
 /* Lists the facts of an event in the order in which they apply. */
 #define FACTS_MAX (2 * EVENT_LIST_MAX)
 unsigned event_facts(const Trac__Event *e, struct fact out[FACTS_MAX]);
+
+/* Normalises the identifiers of a medium; "": none, or junk. same: life_input.same, or NULL. */
+void medium_name(const struct same_parts *same, const Trac__Medium *m,
+		 char serial[TEXT_MAX + 1], char wwn[TEXT_MAX + 1]);
+bool medium_is_flash(Trac__MediumType t);
 
 /* The size in bytes that a fact gives; 0: none that a disk can have. */
 uint64_t fact_size(const struct fact *f);

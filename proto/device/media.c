@@ -7,7 +7,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "proto/device/doubt.h"
 #include "proto/device/same_part.h"
+#include "proto/event/law.h"
 #include "proto/wire/array.h"
 
 /* --- keys --- */
@@ -104,7 +106,8 @@ static uint32_t item_make(struct shelf *s, struct key *k)
 	memcpy(copy, k->text, strlen(k->text) + 1);
 	s->item[s->count] = (struct item){
 		.key = copy, .ident = k->ident, .said = k->said, .medium = k->medium,
-		.alias = NO_ITEM, .twin = NO_ITEM, .home = IN_STOCK, .next = NO_ITEM,
+		.alias = NO_ITEM, .twin = NO_ITEM, .home = IN_STOCK, .taken_from = IN_STOCK,
+		.next = NO_ITEM, .state = DATA_TO_ERASE,
 	};
 	return s->count++;
 }
@@ -116,7 +119,7 @@ int shelf_init(struct shelf *s, const struct lives *l)
 	if (!s->rack)
 		return -1;
 	for (uint32_t i = 0; i < l->count; i++)
-		s->rack[i].first = NO_ITEM;
+		s->rack[i].first = s->rack[i].taken = NO_ITEM;
 	return 0;
 }
 
@@ -193,6 +196,13 @@ static void tie_wwn(struct shelf *s, uint32_t serial, const char *wwn)
 		*alias = at;
 }
 
+/* "Other" is also what a person records who does not know the type. */
+static void learn_type(struct item *i, const Trac__Medium *m)
+{
+	if (m && m->type && (!i->type || m->type != TRAC__MEDIUM_TYPE__MEDIUM_OTHER))
+		i->type = m->type;
+}
+
 void shelf_name(struct shelf *s, const Trac__Event *e)
 {
 	struct fact fact[FACTS_MAX];
@@ -203,6 +213,8 @@ void shelf_name(struct shelf *s, const Trac__Event *e)
 		if (!fact_key(&k, IN_STOCK, &fact[i]) || k.text[0] != KEY_SERIAL)
 			continue;
 		uint32_t at = make_sized(s, &k, fact_size(&fact[i]));
+		if (at != NO_ITEM)
+			learn_type(&s->item[at], m);
 		if (at != NO_ITEM && m && m->wwn)
 			tie_wwn(s, at, m->wwn);
 	}
@@ -210,45 +222,48 @@ void shelf_name(struct shelf *s, const Trac__Event *e)
 
 /* --- places --- */
 
-/* Removes an item from its device. */
-static void leave_home(struct shelf *s, uint32_t at)
+static bool is_named(const struct item *i)
 {
-	struct item *i = &s->item[at];
-	if (i->home == IN_STOCK)
-		return;
-	struct rack *r = &s->rack[i->home];
-	uint32_t *link = &r->first;
+	return i->key[0] != KEY_NAMELESS;
+}
+
+static void list_remove(struct shelf *s, uint32_t *link, unsigned *count, uint32_t at)
+{
 	while (*link != at && *link != NO_ITEM)
 		link = &s->item[*link].next;
 	if (*link == at) {
-		*link = i->next;
-		r->count--;
+		*link = s->item[at].next;
+		--*count;
 	}
-	i->home = IN_STOCK;
+}
+
+/* Lists are in order of arrival. */
+static void list_append(struct shelf *s, uint32_t *link, unsigned *count, uint32_t at)
+{
+	while (*link != NO_ITEM)
+		link = &s->item[*link].next;
+	*link = at;
+	++*count;
+}
+
+/* Removes an item from its device, or from the media that were taken out of one. */
+static void leave_home(struct shelf *s, uint32_t at)
+{
+	struct item *i = &s->item[at];
+	if (i->home != IN_STOCK)
+		list_remove(s, &s->rack[i->home].first, &s->rack[i->home].count, at);
+	if (i->taken_from != IN_STOCK)
+		list_remove(s, &s->rack[i->taken_from].taken, &s->rack[i->taken_from].taken_count,
+			    at);
+	i->home = i->taken_from = IN_STOCK;
 	i->next = NO_ITEM;
-}
-
-void shelf_place(struct shelf *s, uint32_t life, enum life_state state)
-{
-	s->rack[life].away = state == STATE_DISTRIBUTED || state == STATE_REFUSED ||
-			     state == STATE_WEEE || state == STATE_LOST;
-}
-
-bool shelf_came_used(const struct shelf *s, uint32_t at, uint32_t life)
-{
-	const struct item *i = &s->item[at];
-	return life != IN_STOCK && i->home != IN_STOCK && i->home != life && i->state == DATA_ERASED
-	       && s->rack[i->home].away;
 }
 
 static void come_home(struct shelf *s, uint32_t at, uint32_t life)
 {
 	struct item *i = &s->item[at];
-	i->known = true;
 	if (life == IN_STOCK || i->home == life)
 		return;
-	if (shelf_came_used(s, at, life))
-		i->state = DATA_TO_ERASE;
 	leave_home(s, at);
 	struct rack *r = &s->rack[life];
 	if (i->medium && r->count == MEDIA_MAX) {
@@ -259,25 +274,20 @@ static void come_home(struct shelf *s, uint32_t at, uint32_t life)
 	if (!i->medium)
 		return;
 	r->none = false;
-	r->count++;
-	/* append it: a rack is in order of arrival */
-	uint32_t *link = &r->first;
-	while (*link != NO_ITEM)
-		link = &s->item[*link].next;
-	*link = at;
+	list_append(s, &r->first, &r->count, at);
 }
 
 /* --- media without identifiers --- */
 
-/* The medium in the device that a fact is about although one of both lacks a name; or NO_ITEM. */
-static uint32_t best_fit(const struct shelf *s, uint32_t life, const struct fact *f, bool named)
+/* The medium of a list that a fact is about although one of both lacks a name; or NO_ITEM. */
+static uint32_t fit_in_list(const struct shelf *s, uint32_t first, bool alone,
+			    const struct fact *f, bool named)
 {
-	const struct rack *r = &s->rack[life];
 	uint32_t best = NO_ITEM;
 	unsigned most = 0;
-	for (uint32_t at = r->first; at != NO_ITEM; at = s->item[at].next) {
+	for (uint32_t at = first; at != NO_ITEM; at = s->item[at].next) {
 		const struct item *i = &s->item[at];
-		const unsigned fit = looks_fit(&i->looks, i->state, f, named, r->count == 1);
+		const unsigned fit = looks_fit(&i->looks, i->state, f, named, alone);
 		if (fit > most) {
 			most = fit;
 			best = at;
@@ -286,6 +296,17 @@ static uint32_t best_fit(const struct shelf *s, uint32_t life, const struct fact
 	if (most && !looks_settle(&s->item[best].looks, s->item[best].state, f, named))
 		return NO_ITEM;
 	return best;
+}
+
+/* Searches the device, then the media that were taken out of it: these may be erased or destroyed
+ * later, and a removal may be recorded twice. */
+static uint32_t best_fit(const struct shelf *s, uint32_t life, const struct fact *f, bool named)
+{
+	const struct rack *r = &s->rack[life];
+	const uint32_t inside = fit_in_list(s, r->first, r->count == 1, f, named);
+	if (inside != NO_ITEM || f->kind == FACT_SEEN || (f->kind == FACT_TAKEN && named))
+		return inside;
+	return fit_in_list(s, r->taken, r->taken_count == 1, f, named);
 }
 
 uint32_t shelf_find(struct shelf *s, uint32_t life, const struct fact *f)
@@ -303,11 +324,6 @@ uint32_t shelf_find(struct shelf *s, uint32_t life, const struct fact *f)
 	return alias ? s->item[at].alias : choose_twin(s, at, f);
 }
 
-static bool is_named(const struct item *i)
-{
-	return i->key[0] != KEY_NAMELESS;
-}
-
 uint32_t shelf_nameless(const struct shelf *s, uint32_t life, uint32_t at, const struct fact *f)
 {
 	const struct item *i = &s->item[at];
@@ -316,109 +332,213 @@ uint32_t shelf_nameless(const struct shelf *s, uint32_t life, uint32_t at, const
 	return best_fit(s, life, f, true);
 }
 
-static void adopt_nameless(struct shelf *s, uint32_t life, uint32_t at, const struct fact *f)
+void shelf_adopt(struct shelf *s, uint32_t life, uint32_t at, uint32_t nameless)
 {
 	struct item *i = &s->item[at];
-	uint32_t nameless = shelf_nameless(s, life, at, f);
-	if (nameless == NO_ITEM)
-		return;
-	i->state = s->item[nameless].state;
-	i->looks = s->item[nameless].looks;
+	const struct item *from = &s->item[nameless];
 	i->known = true;
+	i->looks = from->looks;
+	i->type = i->type ? i->type : from->type;
+	i->state = from->state;
+	i->by = from->by;
+	i->outdated = from->outdated;
+	i->retry = from->retry;
+	i->since = from->since;
+	i->uses = from->uses;
+	i->foreign = from->foreign;
 	leave_home(s, nameless);
 	come_home(s, at, life);
 }
 
-/* --- facts --- */
+/* --- the rule --- */
 
-static void empty_rack(struct shelf *s, uint32_t life)
+static void set_state(struct item *i, enum data_state state, const struct life_line *by)
 {
-	if (life == IN_STOCK)
+	i->state = state;
+	i->by = by;
+	i->since = by ? by->input : NULL;
+	i->outdated = i->retry = NULL;
+	i->obsolete = false;
+}
+
+/* The medium may have received new data, so its erasure no longer counts. */
+static void void_erasure(struct item *i)
+{
+	const struct life_line *erasure = i->by;
+	i->uses++;
+	if (i->state != DATA_ERASED)
 		return;
-	while (s->rack[life].first != NO_ITEM)
-		leave_home(s, s->rack[life].first);
-	s->rack[life].none = true;
+	set_state(i, DATA_TO_ERASE, NULL);
+	i->outdated = erasure;
+}
+
+/* True if the medium was made clean before its device arrived. A first arrival is compared by day,
+ * because it is often recorded without a time, or after the work of that day. */
+static bool is_older_than_arrival(const struct item *i, const struct rack *r)
+{
+	if (i->state != DATA_ERASED || !r->arrival)
+		return false;
+	if (r->used)
+		return order_compare(i->since, r->arrival) < 0;
+	return event_day(i->since->event) < event_day(r->arrival->event);
+}
+
+void shelf_arrive(struct shelf *s, uint32_t life, const struct life_input *at, bool used)
+{
+	struct rack *r = &s->rack[life];
+	r->arrival = at;
+	r->used = used;
+	r->none &= !used;          /* its user may have added a disk */
+	for (uint32_t k = r->first; k != NO_ITEM; k = s->item[k].next) {
+		struct item *i = &s->item[k];
+		if (used || is_older_than_arrival(i, r))
+			void_erasure(i);
+		i->obsolete |= used && i->state == DATA_DESTROYED;
+		i->foreign = false;
+	}
+}
+
+/* Applies what the place of a medium implies, when a fact shows it in a device. */
+static void find_in_device(struct shelf *s, uint32_t at, uint32_t life, const struct fact *f)
+{
+	struct item *i = &s->item[at];
+	struct rack *from = i->home == IN_STOCK ? NULL : &s->rack[i->home];
+	const bool is_installed = f->kind == FACT_USED || f->kind == FACT_NEW;
+	if (i->state == DATA_DESTROYED && (is_installed || f->kind == FACT_SEEN)
+	    && event_day(i->since->event) < event_day(f->event))
+		set_state(i, DATA_TO_ERASE, NULL);
+	if (i->home == life)
+		return;
+	if (from && !from->away && data_is_left(i->state))
+		from->missing = true;
+	/* A spare disk keeps its erasure when it is installed, but not when it is merely found. */
+	if ((from && from->away) || (!is_installed && is_older_than_arrival(i, &s->rack[life])))
+		void_erasure(i);
+	i->foreign = is_installed || (i->known && i->taken_from != life);
+}
+
+/* True if the medium failed at the time of this success. Events without a time of their own are in
+ * the order in which they were recorded. */
+static bool ties_with_failure(const struct item *i, const Trac__Event *success)
+{
+	return i->state == DATA_FAILED && i->by->input->event->time_ms == success->time_ms
+	       && success->time_ms != success->recorded_ms;
+}
+
+static void erase(struct shelf *s, struct item *i, const struct life_line *line)
+{
+	if (ties_with_failure(i, line->input->event)) {
+		i->retry = line;
+		return;
+	}
+	set_state(i, DATA_ERASED, line);
+	if (i->home == IN_STOCK)
+		return;
+	for (uint32_t k = s->rack[i->home].first; k != NO_ITEM; k = s->item[k].next) {
+		struct item *other = &s->item[k];
+		if (other->state == DATA_FAILED && looks_confusable(&other->looks, &i->looks))
+			other->retry = line;
+	}
 }
 
 static void take_out(struct shelf *s, uint32_t life, uint32_t at)
 {
-	bool here = life != IN_STOCK && s->item[at].home == life;
-	bool known = s->item[at].known;
-	leave_home(s, at);
-	s->item[at].known = true;
-	if (!known)
-		s->item[at].state = DATA_TO_ERASE;
-	if (here && s->item[at].medium && s->rack[life].count == 0)
-		s->rack[life].none = true;
-}
-
-void shelf_apply(struct shelf *s, uint32_t life, const struct fact *f, uint32_t at)
-{
-	if (f->kind == FACT_EMPTY)
-		empty_rack(s, life);
-	if (f->kind != FACT_EMPTY && at == NO_ITEM && s->count == SHELF_MAX && life != IN_STOCK)
-		s->rack[life].overflow = true;
-	if (at == NO_ITEM)
-		return;
-	adopt_nameless(s, life, at, f);
 	struct item *i = &s->item[at];
-	if (i->medium)
-		looks_learn(&i->looks, f, is_named(i));
-	bool known = i->known;
-	if (f->kind == FACT_TAKEN) {
-		take_out(s, life, at);
+	const bool here = i->home == life;
+	leave_home(s, at);
+	if (life == IN_STOCK || !i->medium)
 		return;
-	}
-	if (f->kind == FACT_CAME) {            /* who gave it has used it, whatever was known */
-		leave_home(s, at);
-		i->known = true;
-		i->state = DATA_TO_ERASE;
+	struct rack *r = &s->rack[life];
+	r->missing &= here;        /* otherwise this removal explains where the disk went */
+	r->none |= here && r->count == 0;
+	if (r->taken_count == MEDIA_MAX)
 		return;
-	}
-	come_home(s, at, life);
-	if (f->kind == FACT_ERASED)
-		i->state = DATA_ERASED;
-	else if (f->kind == FACT_DESTROYED)
-		i->state = DATA_DESTROYED;
-	else if (f->kind == FACT_FAILED)
-		i->state = DATA_FAILED;
-	else if (!known)
-		/* a new disk has no data, unless it was seen before */
-		i->state = f->kind == FACT_NEW ? DATA_ERASED : DATA_TO_ERASE;
+	i->taken_from = life;
+	list_append(s, &r->taken, &r->taken_count, at);
 }
 
-void shelf_event(struct shelf *s, const Trac__Event *e, uint32_t life)
+static void apply_to_medium(struct shelf *s, struct item *i, const struct fact *f,
+			    const struct life_line *line)
 {
-	struct fact fact[FACTS_MAX];
-	unsigned count = event_facts(e, fact);
-	for (unsigned i = 0; i < count; i++)
-		shelf_apply(s, life, &fact[i], shelf_find(s, life, &fact[i]));
+	if (f->kind == FACT_ERASED) {
+		erase(s, i, line);
+	} else if (f->kind == FACT_FAILED || (line->doubts & DOUBT_DEGAUSSED_FLASH)) {
+		set_state(i, DATA_FAILED, line);
+	} else if (f->kind == FACT_DESTROYED) {
+		set_state(i, DATA_DESTROYED, line);
+	} else if (f->kind == FACT_CAME) {     /* its donor has used it, whatever was known */
+		set_state(i, DATA_TO_ERASE, NULL);
+		i->uses++;
+	} else if (f->kind == FACT_NEW && !i->known) {
+		set_state(i, DATA_ERASED, NULL);
+		i->since = line->input;
+	}
+}
+
+void shelf_apply(struct shelf *s, uint32_t life, const struct fact *f, uint32_t at,
+		 struct life_line *line)
+{
+	struct item *i = at == NO_ITEM ? NULL : &s->item[at];
+	struct rack *r = life == IN_STOCK ? NULL : &s->rack[life];
+	line->doubts |= erasure_own_doubts(f->event, i ? i->type : 0, i ? i->size : 0);
+	if (line->doubts)
+		line->notes |= NOTE_IMPLAUSIBLE;
+	if (r && f->kind == FACT_EMPTY) {
+		r->none = true;
+		r->missing = false;
+	} else if (r && !i && s->count == SHELF_MAX) {
+		r->overflow = true;
+	}
+	if (!i)
+		return;
+	if (r && i->medium && f->kind != FACT_CAME)
+		find_in_device(s, at, life, f);
+	if (f->kind == FACT_TAKEN || f->kind == FACT_CAME)
+		take_out(s, f->kind == FACT_TAKEN ? life : IN_STOCK, at);
+	else
+		come_home(s, at, life);
+	if (i->medium) {
+		looks_learn(&i->looks, f, is_named(i));
+		learn_type(i, f->medium);
+		if (r && f->kind == FACT_SEEN)
+			r->missing = false;
+		apply_to_medium(s, i, f, line);
+	}
+	i->known = true;
 }
 
 /* --- the state of a device's data --- */
 
-void shelf_used(struct shelf *s, uint32_t life)
+bool item_is_clean(const struct item *i)
 {
-	for (uint32_t at = s->rack[life].first; at != NO_ITEM; at = s->item[at].next) {
-		if (s->item[at].state == DATA_ERASED)
-			s->item[at].state = DATA_TO_ERASE;
-	}
+	return !data_is_left(i->state) && !(i->by && i->by->doubts);
+}
+
+bool shelf_knows_media(const struct shelf *s, uint32_t life)
+{
+	const struct rack *r = &s->rack[life];
+	bool is_known = r->none;
+	for (uint32_t at = r->first; at != NO_ITEM; at = s->item[at].next)
+		is_known |= !s->item[at].obsolete;
+	return is_known && !r->missing;
 }
 
 enum data_state shelf_worst(const struct shelf *s, uint32_t life)
 {
-	/* from best to worst; doubts come later */
+	/* from best to worst */
 	static const int rank[] = {
-		[DATA_NO_MEDIUM] = 0, [DATA_DESTROYED] = 1, [DATA_ERASED] = 2, [DATA_UNKNOWN] = 3,
-		[DATA_TO_ERASE] = 4, [DATA_FAILED] = 5,
+		[DATA_NO_MEDIUM] = 0, [DATA_DESTROYED] = 1, [DATA_ERASED] = 2, [DATA_DOUBTED] = 3,
+		[DATA_UNKNOWN] = 4, [DATA_TO_ERASE] = 5, [DATA_FAILED] = 6,
 	};
 	const struct rack *r = &s->rack[life];
-	enum data_state worst = r->overflow ? DATA_TO_ERASE : DATA_NO_MEDIUM;
-	if (r->count == 0 && !r->none)
-		return DATA_UNKNOWN;
+	enum data_state worst = r->overflow ? DATA_TO_ERASE
+		: shelf_knows_media(s, life) ? DATA_NO_MEDIUM : DATA_UNKNOWN;
 	for (uint32_t at = r->first; at != NO_ITEM; at = s->item[at].next) {
-		if (rank[s->item[at].state] > rank[worst])
-			worst = s->item[at].state;
+		const struct item *i = &s->item[at];
+		const enum data_state state = data_is_left(i->state) || item_is_clean(i)
+			? i->state : DATA_DOUBTED;
+		if (rank[state] > rank[worst])
+			worst = state;
 	}
 	return worst;
 }

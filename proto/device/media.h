@@ -5,7 +5,11 @@
  *
  * A part is identified by its serial, and a medium without one by its WWN. A medium that has
  * neither, or only a junk serial, exists only within its device: it is on no list of parts, but its
- * data counts. Used only by cycle.c and part.c.
+ * data counts. Used only inside the fold.
+ *
+ * The shelf is the only place that decides whether data are left. A device is erased only if a disk
+ * is known in it, and every disk in it has a successful erasure that is later than the arrival of
+ * the device and than every failure. doc/erasure.md explains the rule.
  *
  * Behind a USB dock or a RAID controller, all disks may have the serial of the box. Readings of one
  * serial whose sizes contradict each other are therefore of different disks, and a successful
@@ -37,18 +41,33 @@ struct item {
 	bool known;                /* an event that was applied names it */
 	uint32_t alias;            /* for a WWN: the medium with that serial */
 	uint64_t size;             /* in bytes, as any event gives it; 0: none does */
+	Trac__MediumType type;     /* as last recorded, or else as a later event records it */
 	struct looks looks;        /* media only, as the events so far give them */
 	uint32_t twin;             /* next medium with the same serial and another size */
 	uint32_t home;             /* number of a life, or IN_STOCK */
-	uint32_t next;             /* next medium in the same device */
-	enum data_state state;     /* media only */
+	uint32_t taken_from;       /* life whose list of removed media has it, or IN_STOCK */
+	uint32_t next;             /* next medium in the same list */
+	/* The remaining fields are for media only. */
+	enum data_state state;
+	const struct life_line *by;       /* the erasure, destruction or failure behind state */
+	const struct life_line *outdated; /* an erasure that an arrival has made void */
+	const struct life_line *retry;    /* of a failure: see struct wipe_failure */
+	const struct life_input *since;   /* the event that made it clean */
+	unsigned uses;             /* how often it may have received new data */
+	bool foreign;              /* it was put into its device after the device arrived */
+	bool obsolete;             /* it was destroyed before its device came back */
 };
 
 /* The media in one device. */
 struct rack {
 	uint32_t first;            /* first medium; NO_ITEM: none */
 	unsigned count;
+	uint32_t taken;            /* first of the media that were taken out of it */
+	unsigned taken_count;
+	const struct life_input *arrival;   /* the last one; NULL: none is recorded */
+	bool used;                 /* that arrival was a return from use */
 	bool none;                 /* recorded as having none */
+	bool missing;              /* a medium with data was seen in another device */
 	bool away;                 /* a user has the device, or nobody knows who */
 	bool overflow;
 };
@@ -76,17 +95,19 @@ uint32_t shelf_find(struct shelf *s, uint32_t life, const struct fact *f);
 /* The medium without identifiers that an item turns out to be with this fact, which is the first to
  * name it. NO_ITEM: none. */
 uint32_t shelf_nameless(const struct shelf *s, uint32_t life, uint32_t at, const struct fact *f);
-/* Applies a fact to the item returned by shelf_find(). */
-void shelf_apply(struct shelf *s, uint32_t life, const struct fact *f, uint32_t at);
-/* Finds the items of all facts of an event and applies them. */
-void shelf_event(struct shelf *s, const Trac__Event *e, uint32_t life);
-/* Records whether the device left the workshops with that state. */
-void shelf_place(struct shelf *s, uint32_t life, enum life_state state);
-/* Whether a medium was erased and then used, because it comes to this device from one that had
- * left: nobody else has recorded that it was taken out. */
-bool shelf_came_used(const struct shelf *s, uint32_t at, uint32_t life);
-/* The device was used, so its erased media must be erased again. */
-void shelf_used(struct shelf *s, uint32_t life);
+/* Gives an item the place and the state of the medium that shelf_nameless() returned. */
+void shelf_adopt(struct shelf *s, uint32_t life, uint32_t at, uint32_t nameless);
+/* Applies a fact of the line to the item returned by shelf_find(), and adds the doubts about an
+ * erasure to the line. */
+void shelf_apply(struct shelf *s, uint32_t life, const struct fact *f, uint32_t at,
+		 struct life_line *line);
+/* Records an arrival, which makes earlier erasures void. used: it is a return from use. */
+void shelf_arrive(struct shelf *s, uint32_t life, const struct life_input *at, bool used);
+
+/* True if the medium has no data, and nothing casts doubt on that. */
+bool item_is_clean(const struct item *i);
+/* True if the events establish which media the device contains, or that it has none. */
+bool shelf_knows_media(const struct shelf *s, uint32_t life);
 enum data_state shelf_worst(const struct shelf *s, uint32_t life);
 
 #endif

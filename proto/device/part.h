@@ -6,12 +6,10 @@
  * An alarm reports that data left the custody of the member responsible for it, and that a person
  * must act. Every node computes the same alarms from the same events.
  *
- * A medium has data from the moment it is seen, unless it was new, until a valid erasure or
- * destruction. It has data again when the device comes back from use: when it is returned (except
- * after an error of delivery), or donated or collected again. Each change of custody with data left
- * raises an alarm, unless a user gets a device back from a repair (repair.h). That includes loans,
- * thefts and losses, because a member is responsible to the donor for the data, not only for the
- * device.
+ * media.h decides whether a medium has data. Each change of custody of a device that is not erased
+ * raises an alarm, also when an erasure is only in doubt, unless the device is handed back to the
+ * user who had it. That includes loans, thefts and losses, because a member is responsible to the
+ * donor for the data, not only for the device.
  *
  * Dismantling raises no alarm: media that were not removed leave later, with the waste. A device
  * recorded without a medium raises none either. A device whose media are unknown raises an alarm
@@ -21,7 +19,7 @@
 #ifndef TRAC_DEVICE_PART_H
 #define TRAC_DEVICE_PART_H
 
-#include "proto/device/life.h"
+#include "proto/device/passage.h"
 
 /* A period in which a part was in one place. */
 struct stay {
@@ -30,21 +28,16 @@ struct stay {
 	const struct life_input *to;   /* event that removed it; NULL: still there */
 	const struct life_input *erased;  /* last valid erasure or destruction in this period */
 	enum data_state data;          /* at the end of the period; media only */
+	const struct life_line *by;    /* by which it had no data then; NULL: it had, or was new */
+	const struct life_line *outdated;  /* an erasure that an arrival had made void by then */
 	char holder[MEMBER_NAME_MAX + 1]; /* at the end of the period; "": unknown */
-};
-
-/* An erasure or destruction, and how long it tells whether the medium has data. */
-struct wipe_span {
-	const struct life_line *by;    /* borrowed from the lives */
-	bool failed;                   /* it left data */
-	const struct life_input *until; /* event since which it has data again; NULL: none */
 };
 
 /* An erasure or destruction that failed, so that a medium has data. */
 struct wipe_failure {
 	const struct life_line *at;    /* borrowed from the lives; NULL: none, or made good */
 	/* A later erasure that may have been of this medium, although both do not name it in the
-	 * same way: only a person can tell. NULL: none. */
+	 * same way or both have the same time: only a person can tell. NULL: none. */
 	const struct life_line *retry;
 };
 
@@ -57,8 +50,7 @@ struct part_life {
 	const char *model;             /* borrowed; NULL: unknown */
 	unsigned stay_count;
 	struct stay *stay;             /* owned; in order */
-	unsigned wipe_count;
-	struct wipe_span *wipe;        /* owned; in order, also failed ones; media only */
+	unsigned wipe_count;           /* erasures and destructions, also failed ones */
 	struct wipe_failure failure;
 };
 
@@ -69,6 +61,7 @@ struct unnamed {
 	uint64_t capacity_bytes;       /* 0: unknown */
 	enum data_state data;
 	const struct life_line *by;    /* by which it has no data; borrowed; NULL: it has */
+	const struct life_line *outdated;  /* as in struct stay */
 	struct wipe_failure failure;
 };
 
@@ -88,6 +81,11 @@ struct alarm {
 	struct ident medium;               /* value "": unknown media, or without a serial */
 	const char *said;                  /* its identifier as first read; NULL: none */
 	bool unknown;                      /* nobody recorded a medium, or that there is none */
+	/* The event that raised it, if that is dated after the change of custody although no
+	 * return is recorded: a failed erasure, or a disk that was unknown. NULL otherwise. */
+	const struct life_input *late;
+	bool doubted;                      /* the medium was erased, but that is in doubt */
+	bool after_sales;                  /* the device had come back for a repair */
 	bool healed;                       /* erased or destroyed later */
 };
 
@@ -97,43 +95,33 @@ struct parts {
 	struct part_life *part;        /* owned; ordered by first event, then ident */
 	unsigned alarm_count;
 	struct alarm *alarm;           /* owned; ordered by event, then medium */
-	unsigned wiped_count;
-	const struct part_life **wiped;   /* owned; media with a wipe, by identifier */
+	struct passage *passage;       /* owned; struct cycle has the indexes */
+	unsigned disk_count;
+	struct passage_disk *disk;     /* owned; those of all passages, and loose ones */
 	unsigned unnamed_count;
 	struct unnamed *unnamed;       /* owned; ordered by device, then arrival */
 };
 
 /*
- * Folds events into the lives of devices and of their parts, with the doubts about their erasures:
- * both are complete then. The inputs may have any order and contain duplicates; the result is the
- * same. A part is where the last event placed it; an erasure that names no device does not move it.
- * -1: no memory, and nothing is left to be freed.
+ * Groups the inputs into devices, and folds them into the lives of these devices and of their
+ * parts. Two events are about one device if they share a strong identifier, two of medium strength,
+ * or a UUID and nothing better, directly or through other events, or if an IdentityLinked event
+ * links them; a SPLIT removes the link. Identifiers that would join contradicting devices join
+ * nothing, and both devices list them (group.h has all rules). The inputs may have any order and
+ * contain duplicates; the result is the same. A part is where the last event placed it; an erasure
+ * that names no device does not move it. -1: no memory, and nothing is left to be freed.
  */
 int devices_fold(struct life_input *input, unsigned count, struct lives *l, struct parts *p);
 void parts_clear(struct parts *p);
 
-/* The erasure or destruction by which a medium had no data just before an event, or has none now if
- * that is NULL, wherever it took place. NULL: it had data, or was new. */
-const struct life_line *part_wipe(const struct part_life *p, const struct life_input *before);
-/* The last erasure or destruction before an event, or of all if that is NULL, wherever it took
- * place. NULL: there is none, or the medium was used since. */
-const struct wipe_span *part_last_wipe(const struct part_life *p, const struct life_input *before);
-/* The one that tells what became of the data that were on the medium after an event, which may be
- * an erasure: once they are gone, what was written to it later does not matter. before: as above.
- * NULL: none does. */
-const struct wipe_span *part_wipe_since(const struct part_life *p, const struct life_input *since,
-					const struct life_input *before);
 /* The disk, memory module or battery that is called so, as typed or scanned; NULL: none. */
 const struct part_life *parts_find(const struct parts *p, const char *typed);
-/* The medium with this normalised identifier if somebody erased it, or tried to. NULL: none, or two
- * of different sizes have it. */
-const struct part_life *parts_wiped(const struct parts *p, const char *value);
 
 /* True if devices of this type normally have a medium, and if nobody recorded their type. */
 bool device_has_medium(Trac__DeviceType type);
 
 /* True if an erasure succeeded. Remaining hidden areas or a failed verification mean failure,
- * whatever the tool reports (doc/domain.md). */
+ * whatever the tool reports (doc/erasure.md). */
 bool erasure_succeeded(const Trac__DataErased *b);
 /* True if all or a sample of the medium was read back after it. A success that nobody verified is a
  * success all the same. */

@@ -4,11 +4,10 @@
 #include <string.h>
 
 #include "proto/device/part_work.h"
-#include "proto/device/repair.h"
 #include "proto/wire/array.h"
 
-static void raise_alarm(struct part_work *w, enum alarm_kind kind, uint32_t life,
-			const struct life_input *at, uint32_t item, bool unknown)
+/* Adds an alarm about a device, which names the item if that has an identifier. */
+static void raise_alarm(struct part_work *w, struct alarm alarm, uint32_t item)
 {
 	if (w->alarm_count == ALARMS_MAX || w->failed)
 		return;
@@ -17,16 +16,13 @@ static void raise_alarm(struct part_work *w, enum alarm_kind kind, uint32_t life
 		return;
 	}
 	bool named = item != NO_ITEM && w->shelf.item[item].ident.value[0] != '\0';
-	uint32_t *chain = named ? &w->track[item].alarm : &w->device[life].alarm;
-	struct raised *r = &w->alarm[w->alarm_count];
-	*r = (struct raised){
-		.alarm = { .kind = kind, .device = (int)life, .at = at, .unknown = unknown },
-		.before = *chain,
-	};
+	uint32_t *chain = named ? &w->track[item].alarm : &w->device[alarm.device].alarm;
 	if (named) {
-		r->alarm.medium = w->shelf.item[item].ident;
-		r->alarm.said = w->shelf.item[item].said;
+		alarm.doubted = !data_is_left(w->shelf.item[item].state);
+		alarm.medium = w->shelf.item[item].ident;
+		alarm.said = w->shelf.item[item].said;
 	}
+	w->alarm[w->alarm_count] = (struct raised){ .alarm = alarm, .before = *chain };
 	*chain = w->alarm_count++;
 }
 
@@ -52,27 +48,56 @@ bool device_has_medium(Trac__DeviceType type)
 	       || type == TRAC__DEVICE_TYPE__DEVICE_UNSPECIFIED;
 }
 
-void alarm_custody(struct part_work *w, uint32_t life, const struct life_input *at)
+/* Unknown media matter only in a type of device that has some. The type may be recorded late. */
+static bool is_void(const struct part_work *w, const struct alarm *a)
+{
+	return a->unknown && !device_has_medium(w->lives->life[a->device].type);
+}
+
+void alarm_custody(struct part_work *w, uint32_t life, const struct life_line *line,
+		   bool in_repair)
 {
 	const struct rack *r = &w->shelf.rack[life];
-	enum alarm_kind kind = custody_alarm(at->event);
-	const struct life_input *back;
-	/* a user who gets his device back from a repair finds his own files */
-	if (!kind || (life_repair(&w->lives->life[life], at, &back) && back == at))
+	struct alarm alarm = {
+		.kind = custody_alarm(line->input->event), .device = (int)life, .at = line->input,
+		.after_sales = in_repair && !line->handed_back,
+	};
+	bool unnamed = r->overflow, has_data = r->overflow;
+	if (!alarm.kind)
 		return;
-	bool unnamed = r->overflow;
 	for (uint32_t i = r->first; i != NO_ITEM; i = w->shelf.item[i].next) {
 		const struct item *item = &w->shelf.item[i];
-		if (!data_is_left(item->state))
+		/* users may have their own files back, but not a disk of somebody else */
+		if (item_is_clean(item) || (line->handed_back && !item->foreign))
 			continue;
 		if (item->ident.value[0] != '\0')
-			raise_alarm(w, kind, life, at, i, false);
+			raise_alarm(w, alarm, i);
 		else
 			unnamed = true;
+		has_data |= item->ident.value[0] == '\0' && data_is_left(item->state);
 	}
-	bool unknown = r->count == 0 && !r->none && !r->overflow;
-	if (unnamed || (unknown && device_has_medium(w->lives->life[life].type)))
-		raise_alarm(w, kind, life, at, NO_ITEM, unknown);
+	alarm.doubted = unnamed && !has_data;
+	alarm.unknown = !unnamed && !line->handed_back && !shelf_knows_media(&w->shelf, life);
+	if (unnamed || alarm.unknown)
+		raise_alarm(w, alarm, NO_ITEM);
+}
+
+void alarm_late(struct part_work *w, uint32_t item, const struct life_input *at)
+{
+	const uint32_t life = w->shelf.item[item].home;
+	const struct device_track *d = &w->device[life];
+	const struct alarm alarm = {
+		.kind = custody_alarm(d->departure->event), .device = (int)life,
+		.at = d->departure, .late = at,
+	};
+	const uint32_t open[] = { w->track[item].alarm, d->alarm };
+	for (unsigned i = 0; i < 2; i++) {
+		const struct alarm *a = open[i] == NO_ALARM ? NULL : &w->alarm[open[i]].alarm;
+		if (a && a->at == alarm.at && !a->healed && !is_void(w, a))
+			return;
+	}
+	if (alarm.kind)
+		raise_alarm(w, alarm, item);
 }
 
 void alarm_reuse(struct part_work *w, uint32_t item, uint32_t life, const struct life_input *at)
@@ -87,8 +112,9 @@ void alarm_reuse(struct part_work *w, uint32_t item, uint32_t life, const struct
 		int device = t->part.stay[i].device;
 		if (device < 0)
 			continue;
+		const struct alarm alarm = { .kind = ALARM_REUSED, .device = (int)life, .at = at };
 		if (device != (int)life)
-			raise_alarm(w, ALARM_REUSED, life, at, item, false);
+			raise_alarm(w, alarm, item);
 		return;
 	}
 }
@@ -105,7 +131,8 @@ static void heal(struct part_work *w, uint32_t *chain, bool unknown_only)
 
 void alarm_heal(struct part_work *w, uint32_t item, uint32_t life, const struct fact *f)
 {
-	if (item != NO_ITEM && (f->kind == FACT_ERASED || f->kind == FACT_DESTROYED))
+	if (item != NO_ITEM && (f->kind == FACT_ERASED || f->kind == FACT_DESTROYED)
+	    && item_is_clean(&w->shelf.item[item]))
 		heal(w, &w->track[item].alarm, false);
 	if (life == IN_STOCK || w->device[life].alarm == NO_ALARM)
 		return;
@@ -137,8 +164,10 @@ void alarms_finish(struct part_work *w, struct parts *out)
 	}
 	if (w->alarm_count > 0)
 		qsort(w->alarm, w->alarm_count, sizeof *w->alarm, compare_raised);
-	for (uint32_t i = 0; i < w->alarm_count; i++)
-		out->alarm[out->alarm_count++] = w->alarm[i].alarm;
+	for (uint32_t i = 0; i < w->alarm_count; i++) {
+		if (!is_void(w, &w->alarm[i].alarm))
+			out->alarm[out->alarm_count++] = w->alarm[i].alarm;
+	}
 }
 
 static const struct {

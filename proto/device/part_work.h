@@ -1,5 +1,5 @@
-/* The internals of parts_fold(): part.c follows the parts, part_wipe.c their erasures, part_alarm.c
- * handles the alarms. */
+/* What the fold records about parts while it applies events to the shelf: part.c follows the parts,
+ * passage.c keeps what the verdicts read, part_alarm.c handles the alarms. */
 #ifndef TRAC_DEVICE_PART_WORK_H
 #define TRAC_DEVICE_PART_WORK_H
 
@@ -15,17 +15,21 @@
 /* The history of an item of the shelf, by item number. */
 struct track {
 	struct part_life part;
-	unsigned stay_room, wipe_room;   /* of part.stay and part.wipe */
+	unsigned stay_room;              /* of part.stay */
 	const struct life_input *first;  /* NULL: no event that counts names it */
 	const char *keeper;              /* author of its last event; "": back at the donor */
 	uint32_t alarm;                  /* its last alarm that is not healed, or NO_ALARM */
+	uint32_t followers;              /* first passage_disk that follows it, or NO_DISK */
 };
 
 struct device_track {
 	const char *holder;
-	enum life_state state;
-	unsigned cycle;
 	uint32_t alarm;                  /* of its unnamed media */
+	uint32_t passage;                /* the current one */
+	/* The event by which the device left, and the passage that it ended, as long as no return
+	 * is recorded; NULL otherwise. */
+	const struct life_input *departure;
+	uint32_t departed;
 };
 
 struct raised {
@@ -41,38 +45,58 @@ struct part_work {
 	struct device_track *device;     /* owned; one for each life */
 	uint32_t alarm_count, alarm_room;
 	struct raised *alarm;            /* owned */
+	uint32_t passage_count, passage_room, disk_count, disk_room;
+	struct passage *passage;         /* owned */
+	struct passage_disk *disk;       /* owned */
 	bool failed;                     /* no memory */
 };
 
-/* part_wipe.c: a fact that erased the medium, or failed to; its use; the device was used, call it
- * before shelf_used(); a medium without identifiers turned out to be this one. */
-void wipe_note(struct part_work *w, struct track *t, enum fact_kind kind,
-	       const struct life_line *line);
-/* The same fact, for the other media of the device, which it may be about. */
-void wipe_retry(struct part_work *w, uint32_t item, enum fact_kind kind,
-		const struct life_line *line);
-void wipe_end(struct track *t, const struct life_input *at);
-void wipe_use(struct part_work *w, uint32_t life, const struct life_input *at);
-void wipe_adopt(struct track *to, struct track *nameless);
-/* Sets parts.unnamed, before the tracks are sorted. -1: no memory. */
-int unnamed_list(const struct part_work *w, struct parts *out);
-/* Sets parts.wiped. -1: no memory. */
-int wiped_index(struct parts *p);
+/* --- part.c --- */
 
-/* Raises alarms if this line, which counts, moves the device to other hands with data on it. */
-void alarm_custody(struct part_work *w, uint32_t life, const struct life_input *at);
+/* Returns -1 if memory runs out. The caller must call parts_work_clear() in any case. */
+int parts_begin(struct part_work *w, const struct lives *l);
+/* Applies the facts of a line that counts. life is IN_STOCK if the line is about no device. */
+void parts_apply(struct part_work *w, uint32_t life, struct life_line *line);
+/* Applies an arrival: see shelf_arrive(). */
+void parts_arrive(struct part_work *w, uint32_t life, const struct life_input *at, bool used);
+/* Moves the result to out. Returns -1 if memory ran out at any time. */
+int parts_finish(struct part_work *w, struct parts *out);
+void parts_work_clear(struct part_work *w);
+
+/* --- passage.c --- */
+
+/* Ends the current passage of a device, if there is one. at is the event that begins the next. */
+void passage_end(struct part_work *w, uint32_t life, const struct life_input *at);
+/* Begins a passage with the media that the device contains. */
+void passage_begin(struct part_work *w, uint32_t life, unsigned cycle, const struct life_input *at);
+/* Records a change of custody: the device leaves the workshops, or goes to another one. */
+void passage_leave(struct part_work *w, uint32_t life, const struct life_input *at);
+/* Records a fact that the shelf has applied to a medium. from is its device before that. */
+void passage_note(struct part_work *w, uint32_t item, uint32_t from, uint32_t life,
+		  const struct fact *f, const struct life_input *at);
+/* Records that the device has no medium. */
+void passage_note_none(struct part_work *w, uint32_t life, const struct life_input *at);
+/* Adds a medium to the passage that ended with the last departure of its device. */
+void passage_add_late(struct part_work *w, uint32_t item, const struct life_input *at);
+/* Copies the state of a medium to the passages that follow it. */
+void passage_follow(struct part_work *w, uint32_t item);
+/* Replaces a medium without identifiers by the item that it turned out to be. */
+void passage_adopt(struct part_work *w, uint32_t item, uint32_t nameless);
+
+/* --- part_alarm.c --- */
+
+/* Raises alarms if this line, which counts, moves a device that is not erased to other hands.
+ * in_repair: the device is in after-sales. */
+void alarm_custody(struct part_work *w, uint32_t life, const struct life_line *line,
+		   bool in_repair);
+/* Raises an alarm for the last departure of the device that holds this medium, unless one is open.
+ * at is the later event that shows data on the medium. */
+void alarm_late(struct part_work *w, uint32_t item, const struct life_input *at);
 /* Raises an alarm if this part had data in another device before it came into this one. */
 void alarm_reuse(struct part_work *w, uint32_t item, uint32_t life, const struct life_input *at);
 /* Marks alarms as healed after a fact that erased or destroyed the data. */
 void alarm_heal(struct part_work *w, uint32_t item, uint32_t life, const struct fact *f);
 /* Moves the alarms to the result, ordered by event, then medium. */
 void alarms_finish(struct part_work *w, struct parts *out);
-
-/* Follows the parts of folded lives, which must outlive the result. -1: no memory. */
-int parts_fold(const struct lives *l, struct parts *out);
-/* Sets DATA_DOUBTED on the devices whose data are gone only by an erasure with doubts. */
-void parts_mark_doubted(const struct parts *p, struct lives *l);
-/* Completes folded lives: doubts, parts, and what doubts mean for devices. -1: no memory. */
-int lives_complete(struct lives *l, struct parts *out);
 
 #endif

@@ -9,6 +9,8 @@
 
 #define BIT(name) (1u << STATE_##name)
 #define FINAL (BIT(REFUSED) | BIT(DISMANTLED) | BIT(WEEE) | BIT(LOST))
+#define WORKED (BIT(IDENTIFIED) | BIT(AUDITED) | BIT(IN_WORK) | BIT(REFURBISHED) | BIT(STOCKED) \
+		| BIT(RESERVED) | BIT(RETURNED))
 #define ANY UINT32_MAX
 /* No change of state; cycle.c has other effects. */
 #define STAYS STATE_UNKNOWN
@@ -31,7 +33,8 @@ static const struct {
 	{ TRAC__EVENT__BODY_RECEIVED, {
 		BIT(UNKNOWN) | BIT(ANNOUNCED) | BIT(COLLECTED), 0, STATE_RECEIVED, TAKE } },
 	{ TRAC__EVENT__BODY_IDENTIFIED, {
-		BIT(RECEIVED) | BIT(ANNOUNCED), 0, STATE_IDENTIFIED, HOLD } },
+		/* every report of a wiping tool is an inventory, at any stage of the work */
+		BIT(RECEIVED) | BIT(ANNOUNCED) | WORKED, WORKED, STATE_IDENTIFIED, HOLD } },
 	{ TRAC__EVENT__BODY_INTAKE_REFUSED, {
 		BIT(RECEIVED) | BIT(IDENTIFIED), 0, STATE_REFUSED, HOLD } },
 	{ TRAC__EVENT__BODY_AUDITED, {

@@ -120,7 +120,7 @@ static const struct field_rule made_available_fields[] = {
 	NEED(mode), NEED(recipient_type), NEED(public), MAY_ZERO(price_cents, CENTS_MAX),
 	NEED(department), MAY_IN(commitment, SHA256_SIZE, SHA256_SIZE), MAY(prescriber_type),
 	MAY(priority_district), MAY(need), MAY_ZERO(warranty_months, MONTHS_MAX),
-	MAY(charter_signed), MAY(prescriber), MAY(person), END
+	MAY(charter_signed), MAY(prescriber), MAY(person), MAY(to_owner), END
 };
 static const struct field_rule returned_fields[] = {
 	NEED(reason), END

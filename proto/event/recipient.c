@@ -26,6 +26,8 @@ static void hide_given(Trac__MadeAvailable *b, enum stays what)
 	b->recipient_type = all.recipient_type;
 	b->has_warranty_months = all.has_warranty_months;
 	b->warranty_months = all.warranty_months;
+	b->has_to_owner = all.has_to_owner;
+	b->to_owner = all.to_owner;
 	if (what < STAYS_PRICE || is_lent(&all)) {
 		b->has_mode = all.has_mode;
 		b->mode = all.mode;

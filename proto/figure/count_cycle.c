@@ -276,7 +276,7 @@ void count_handovers(const struct counting *w)
 	for (unsigned i = 0; i < w->life->line_count; i++) {
 		const struct life_line *line = &w->life->line[i];
 		const Trac__Event *given = line->input->event;
-		if (!line_counts(line) || !is_handover(given))
+		if (!line_counts(line) || line->handed_back || !is_handover(given))
 			continue;
 		const Trac__Event *back = next_return(w->life, i + 1);
 		const Trac__ReturnReason why = back ? back->returned->reason : 0;

@@ -200,14 +200,15 @@ static int take_loose(struct donor_year *p, const struct donor_choice *choice)
 			  && match_is_in_year(line, choice->year);
 		if (!part || !is_meant)
 			continue;
-		const struct wipe_span *wipe = part_wipe_since(part, line->input, NULL);
-		struct donor_loose one = { .part = part, .came = line, .by = wipe ? wipe->by : NULL,
-					   .data = DATA_TO_ERASE };
-		const unsigned how = wipe ? wipe->by->input->event->body_case : 0;
-		if (wipe)
-			one.data = wipe->failed ? DATA_FAILED : wipe->by->doubts ? DATA_DOUBTED
-				   : how == TRAC__EVENT__BODY_DATA_ERASED ? DATA_ERASED
-				   : DATA_DESTROYED;
+		struct donor_loose one = { .part = part, .came = line, .data = DATA_TO_ERASE };
+		for (unsigned k = 0; k < p->parts->disk_count; k++) {
+			const struct passage_disk *d = &p->parts->disk[k];
+			if (d->seen != line->input)
+				continue;
+			one.by = d->by;
+			one.data = !data_is_left(d->data) && d->by && d->by->doubts ? DATA_DOUBTED
+										    : d->data;
+		}
 		if (!ARRAY_MORE(p->loose, p->loose_count, p->loose_room)) {
 			rc = -1;
 			break;

@@ -27,42 +27,8 @@ static struct judged judged_of(const struct donor_year *p, const struct donor_de
 {
 	return (struct judged){
 		.lives = p->lives, .parts = p->parts, .life = &p->lives->life[d->life],
-		.cycle = d->cycle,
+		.cycle = d->cycle, .for_donor = !p->for_next,
 	};
-}
-
-static bool all_are_clean(const struct media_facts *f)
-{
-	for (unsigned i = 0; i < f->count; i++) {
-		if (!medium_is_clean(&f->item[i]))
-			return false;
-	}
-	return f->count > 0 && !f->overflow;
-}
-
-/* The event by which the device first came back from a user; NULL: it never did. */
-static const struct life_input *first_return(const struct judged *j)
-{
-	for (unsigned i = line_next(j, 0); i < j->life->line_count; i = line_next(j, i + 1)) {
-		if (j->life->line[i].input->event->body_case == TRAC__EVENT__BODY_RETURNED)
-			return j->life->line[i].input;
-	}
-	return NULL;
-}
-
-/* Disks that were all clean when the device went to a user stay so for the donor. */
-static void find_media(const struct donor_year *p, const struct donor_device *d,
-		       struct media_facts *out)
-{
-	struct judged j = judged_of(p, d);
-	struct media_facts then;
-	media_find(&j, out);
-	j.until = first_return(&j);
-	if (p->for_next || !j.until || all_are_clean(out))
-		return;
-	media_find(&j, &then);
-	if (all_are_clean(&then))
-		*out = then;
 }
 
 static bool is_back(const struct medium_fact *m)
@@ -74,8 +40,9 @@ static bool is_back(const struct medium_fact *m)
 void donor_disks(const struct donor_year *p, const struct donor_device *d,
 		 struct donor_disks *out)
 {
+	const struct judged j = judged_of(p, d);
 	struct media_facts f;
-	find_media(p, d, &f);
+	media_find(&j, &f);
 	*out = (struct donor_disks){ .more = f.overflow, .none = f.none_at != NULL };
 	for (; out->count < f.count && out->count < DONOR_DISKS_MAX; out->count++) {
 		const struct medium_fact *m = &f.item[out->count];
@@ -87,10 +54,12 @@ void donor_disks(const struct donor_year *p, const struct donor_device *d,
 	}
 }
 
-/* Whether the alarm is about this cycle. */
-static bool is_in_cycle(const struct life *l, unsigned cycle, const struct alarm *a)
+/* Whether the alarm is about this cycle, and was raised before the event until, unless that is
+ * NULL. */
+static bool is_in_cycle(const struct life *l, unsigned cycle, const struct life_input *until,
+			const struct alarm *a)
 {
-	for (unsigned i = 0; i < l->line_count; i++) {
+	for (unsigned i = 0; i < l->line_count && l->line[i].input != until; i++) {
 		if (l->line[i].input == a->at)
 			return l->line[i].cycle == cycle;
 	}
@@ -103,22 +72,23 @@ static unsigned alarm_trouble(const struct alarm *a, bool known)
 {
 	const bool unknown = !a->medium.value[0] && !known;
 	if (a->kind != ALARM_LEFT
-	    || (a->healed && (unknown || a->at->event->body_case
+	    || (a->healed && (unknown || a->late || a->at->event->body_case
 			      == TRAC__EVENT__BODY_TRANSFER_SENT)))
 		return 0;
-	return unknown ? TROUBLE_UNKNOWN : TROUBLE_LEFT;
+	return a->doubted ? TROUBLE_DOUBT : unknown ? TROUBLE_UNKNOWN : TROUBLE_LEFT;
 }
 
-static unsigned find_alarms(const struct donor_year *p, const struct donor_device *d, bool known)
+static unsigned find_alarms(const struct donor_year *p, const struct donor_device *d,
+			    const struct media_facts *f)
 {
 	const struct life *l = &p->lives->life[d->life];
 	unsigned trouble = 0;
 	for (unsigned i = 0; p->parts && i < p->parts->alarm_count; i++) {
 		const struct alarm *a = &p->parts->alarm[i];
-		if (a->device == (int)d->life && is_in_cycle(l, d->cycle, a))
-			trouble |= alarm_trouble(a, known);
+		if (a->device == (int)d->life && is_in_cycle(l, d->cycle, f->until, a))
+			trouble |= alarm_trouble(a, f->count > 0 && !f->is_incomplete);
 	}
-	return trouble & TROUBLE_LEFT ? TROUBLE_LEFT : trouble;
+	return trouble & TROUBLE_LEFT ? trouble & ~(unsigned)TROUBLE_UNKNOWN : trouble;
 }
 
 static unsigned disk_trouble(const struct medium_fact *m)
@@ -151,9 +121,10 @@ static Trac__Sensitivity sensitivity_of(const struct donor_year *p, const struct
 /* What its disks are to the donor. One that was given back is neither erased nor left. */
 static void judge_media(const struct donor_year *p, struct donor_device *d)
 {
+	const struct judged j = judged_of(p, d);
 	struct media_facts f;
 	unsigned kept = 0;
-	find_media(p, d, &f);
+	media_find(&j, &f);
 	d->asks = sensitivity_of(p, d);
 	for (unsigned i = 0; i < f.count; i++) {
 		d->trouble |= disk_trouble(&f.item[i]);
@@ -167,10 +138,10 @@ static void judge_media(const struct donor_year *p, struct donor_device *d)
 	}
 	const Trac__DeviceType type = p->lives->life[d->life].type;
 	d->has_disk = kept || (!f.count && !f.none_at && device_has_medium(type));
-	if (f.overflow || (d->has_disk && !f.count))
+	if (f.overflow || (d->has_disk && f.is_incomplete))
 		d->trouble |= TROUBLE_WAITING;
 	d->clean = !(d->trouble & (TROUBLE_WAITING | TROUBLE_DOUBT | TROUBLE_LEVEL));
-	d->trouble |= find_alarms(p, d, f.count > 0);
+	d->trouble |= find_alarms(p, d, &f);
 }
 
 void donor_judge_disks(const struct donor_year *p, struct donor_device *d)

@@ -116,9 +116,10 @@ static unsigned weight(enum truth t)
 }
 
 /* Without a mode, its workshop keeps whether the device was sold. */
-static bool may_be_capped(const Trac__Event *e)
+static bool may_be_capped(const struct life_line *line)
 {
-	return e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE
+	const Trac__Event *e = line->input->event;
+	return e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE && !line->handed_back
 	       && (e->made_available->mode == TRAC__MODE__SOLIDARITY_SALE
 		   || (e->has_kept && !e->made_available->has_mode));
 }
@@ -131,7 +132,7 @@ static bool judge_sales(const struct judged *j, struct verdict *v)
 	for (unsigned i = line_next(j, 0); i < j->life->line_count; i = line_next(j, i + 1)) {
 		const struct life_input *input = j->life->line[i].input;
 		struct verdict part = *v;
-		if (!may_be_capped(input->event))
+		if (!may_be_capped(&j->life->line[i]))
 			continue;
 		judge_sale(j, input, &part);
 		if (!any || weight(part.truth) > weight(worst.truth))

@@ -179,8 +179,10 @@ void judge_donor_erasure(const struct judged *j, struct verdict *v)
 {
 	struct origin o;
 	struct media_facts f;
+	struct judged donor = *j;
+	donor.for_donor = true;
 	origin_find(j, &o);
-	media_find(j, &f);
+	media_find(&donor, &f);
 	const struct life_input *refused = refusal(j);
 	if (refused && o.sensitivity >= TRAC__SENSITIVITY__RESTRICTED) {
 		verdict_say(v, TRUE_, "it was refused at intake, as its data ask",
@@ -198,7 +200,9 @@ void judge_donor_erasure(const struct judged *j, struct verdict *v)
 		return;
 	}
 	judge_media(&f, o.sensitivity, v);
-	if (v->truth == TRUE_)
+	if (v->truth == TRUE_ && f.is_incomplete)
+		media_say_unknown(v, j->life->type);
+	else if (v->truth == TRUE_)
 		say_enough(v, &o, &f);
 	else if (v->truth == FALSE_)
 		verdict_cite(v, o.sensitivity_at);
@@ -247,7 +251,7 @@ void judge_plausible(const struct judged *j, struct verdict *v)
 		const struct life_line *line = &j->life->line[i];
 		if (!is_wipe(line->input->event))
 			continue;
-		unsigned bits = erasure_doubts(line);
+		unsigned bits = line->doubts;
 		verdict_cite(bits ? &bad : &good, line->input);
 		all |= bits;
 		judged++;

@@ -26,7 +26,7 @@ static void held_write(const struct held *h, struct buffer *out)
 	write_u8(out, (uint8_t)h->state);
 	write_u8(out, (uint8_t)h->data);
 	write_u8(out, (uint8_t)h->type);
-	write_u8(out, h->unreceived);
+	write_u8(out, (uint8_t)(h->unreceived | h->in_repair << 1));
 	write_u64(out, (uint64_t)h->since_ms);
 	position_write(h->since, out);
 	position_write(h->named, out);
@@ -54,6 +54,7 @@ void held_take(const struct lives *l, const struct parts *p,
 			.named = where(ctx, life_identified(life)),
 			.lot = where(ctx, life_lot(life)),
 			.unreceived = !life_arrival(life, life->holder),
+			.in_repair = life_holds_user_files(life),
 		};
 		if (!life_is_here(life) || h.since.log == 0)
 			continue;
@@ -86,7 +87,9 @@ static bool held_read(struct span *row, struct held *out)
 	*out = (struct held){ .state = read_u8(&r) };
 	out->data = read_u8(&r);
 	out->type = read_u8(&r);
-	out->unreceived = read_u8(&r);
+	const unsigned flags = read_u8(&r);
+	out->unreceived = flags & 1;
+	out->in_repair = flags & 2;
 	out->since_ms = (int64_t)read_u64(&r);
 	out->since = position_read(&r);
 	out->named = position_read(&r);

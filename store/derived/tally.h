@@ -15,7 +15,9 @@
 /* Version of the rules by which events become devices, lives and figures, and of these bytes. When
  * a change gives other results for the same events, it takes the next number: a store is then
  * folded anew. */
-#define FOLD_RULES 14
+#define FOLD_RULES 15
+/* The first version that calls a device erased only on positive evidence. */
+#define FOLD_RULES_EVIDENCE 15
 /* The same, and the version of the rows that each device has (device.h), which other nodes need not
  * share: when it changes, a store is folded anew as well. */
 #define FOLD_ROWS (6 << 16 | FOLD_RULES)

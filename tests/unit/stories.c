@@ -25,6 +25,7 @@ struct story *story_begin(void)
 
 void story_end(struct story *s)
 {
+	parts_clear(&s->parts);
 	lives_clear(&s->lives);
 	for (unsigned i = 0; i < s->count; i++)
 		unpack_free((void *)s->input[i].event);
@@ -94,9 +95,24 @@ void story_refurbish(struct story *s, const char *author, const char *device)
 
 const struct lives *story_lives(struct story *s)
 {
+	parts_clear(&s->parts);
 	lives_clear(&s->lives);
-	assert_int_equal(lives_fold(s->input, s->count, &s->lives), 0);
+	assert_int_equal(devices_fold(s->input, s->count, &s->lives, &s->parts), 0);
 	return &s->lives;
+}
+
+const struct parts *story_parts(struct story *s)
+{
+	story_lives(s);
+	return &s->parts;
+}
+
+int lives_fold(struct life_input *input, unsigned count, struct lives *out)
+{
+	struct parts parts;
+	const int rc = devices_fold(input, count, out, &parts);
+	parts_clear(&parts);
+	return rc;
 }
 
 const struct life *story_life(struct story *s)

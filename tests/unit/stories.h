@@ -3,7 +3,7 @@
 #ifndef TRAC_TESTS_UNIT_STORIES_H
 #define TRAC_TESTS_UNIT_STORIES_H
 
-#include "proto/device/life.h"
+#include "proto/device/part.h"
 #include "proto/event/event.h"
 
 #define STORY_MAX 400
@@ -12,6 +12,7 @@ struct story {
 	struct life_input input[STORY_MAX];
 	unsigned count;
 	struct lives lives;
+	struct parts parts;
 };
 
 /* Common fields, in the format of events.h. */
@@ -33,5 +34,9 @@ void story_refurbish(struct story *s, const char *author, const char *device);
 /* Folds the events so far and returns the only device history. */
 const struct life *story_life(struct story *s);
 const struct lives *story_lives(struct story *s);
+/* Folds the events so far and returns the histories of their parts, which the story owns. */
+const struct parts *story_parts(struct story *s);
+/* Like devices_fold(), for tests that do not look at parts. */
+int lives_fold(struct life_input *input, unsigned count, struct lives *out);
 
 #endif

@@ -8,7 +8,7 @@
 
 #include <cmocka.h>
 
-#include "proto/device/part_work.h"
+#include "proto/device/part.h"
 #include "proto/event/commune.h"
 #include "proto/figure/figure.h"
 #include "proto/verdict/verdict.h"
@@ -54,21 +54,13 @@ static bool is_here(void *ctx, const struct life_input *input)
 	return input != t->elsewhere;
 }
 
-static void contribute(const struct lives *l, const struct contribution_sink *sink)
-{
-	struct parts parts;
-	assert_int_equal(lives_complete((struct lives *)l, &parts), 0);
-	lives_contribute(l, &parts, sink);
-	parts_clear(&parts);
-}
-
-static void tell(const struct lives *l, struct told *t)
+static void tell(struct story *s, struct told *t)
 {
 	const struct contribution_sink sink = { add, is_here, t };
 	memset(t, 0xff, sizeof *t);
 	t->count = 0;
 	t->elsewhere = NULL;
-	contribute(l, &sink);
+	lives_contribute(story_lives(s), &s->parts, &sink);
 }
 
 static const struct contribution *find(const struct told *t, enum counter counter)
@@ -99,7 +91,7 @@ static void a_life_counts_where_it_was_lived(void **state)
 	/* late on 31 December in Paris is already 2025 in Mayotte */
 	story_tell(s, "humanis", "made_available", LAPTOP DONATED
 		   " commune=97608 date=2025-01-01T00:30:00+03:00");
-	tell(story_lives(s), &t);
+	tell(s, &t);
 	assert_int_equal(t.count, 5);
 	const struct contribution *collected = find(&t, COUNT_COLLECTED);
 	assert_string_equal(collected->structure, "envie");
@@ -122,7 +114,7 @@ static void a_life_counts_where_it_was_lived(void **state)
 	/* whole days from 1 January 2024 to 1 January 2025 */
 	assert_int_equal(find(&t, COUNT_DELAY)->detail, 366);
 	/* cells are compared byte by byte, so padding must be equal, too */
-	tell(story_lives(s), &again);
+	tell(s, &again);
 	assert_int_equal(again.count, 5);
 	assert_memory_equal(&t.list, &again.list, 5 * sizeof *t.list);
 	story_end(s);
@@ -142,7 +134,7 @@ static void every_cycle_counts(void **state)
 		   "waste_code=160214 weight_grams=2000");
 	story_tell(s, "envie", "weee_handed_over", LAPTOP "recipient=732829320 "
 		   "waste_code=160214 weight_grams=500");
-	tell(story_lives(s), &t);
+	tell(s, &t);
 	measure(&t, m);
 	assert_int_equal(m[MEASURE_COLLECTED], 2);
 	assert_int_equal(m[MEASURE_FATE + FATE_DISTRIBUTED], 1);
@@ -155,7 +147,7 @@ static void every_cycle_counts(void **state)
 	/* a device that was never received is not counted */
 	s = story_begin();
 	story_tell(s, "envie", "audited", LAPTOP "decision=reuse");
-	tell(story_lives(s), &t);
+	tell(s, &t);
 	assert_int_equal(t.count, 0);
 	story_end(s);
 }
@@ -186,7 +178,7 @@ static void hub_and_member_do_not_sum(void **state)
 		story_tell(s, "m1", i < 17 ? "refurbished_declared" : "weee_handed_over", pairs);
 	}
 	assert_int_equal(story_lives(s)->count, 20);
-	tell(story_lives(s), &t);
+	tell(s, &t);
 	measure(&t, m);
 	assert_int_equal(m[MEASURE_COLLECTED], 20);
 	assert_int_equal(m[MEASURE_REFURBISHED], 17);
@@ -230,7 +222,7 @@ static void events_count_once(void **state)
 	s->input[s->count] = s->input[s->count - 3];
 	s->input[s->count].index = 4000;
 	s->count++;
-	tell(story_lives(s), &t);
+	tell(s, &t);
 	s->count--;
 	measure(&t, m);
 	assert_int_equal(m[MEASURE_COST_TECHNICAL], 5000 + 1200 + 3000);
@@ -256,9 +248,8 @@ static void what_is_elsewhere_counts_elsewhere(void **state)
 	unsigned number = story_tell(s, "envie", "cost_recorded",
 				     "item=part amount_cents=100 tax_included=no");
 	story_tell(s, "envie", "cost_recorded", "item=part amount_cents=7 tax_included=no");
-	const struct lives *l = story_lives(s);
 	t.elsewhere = &s->input[number];
-	contribute(l, &sink);
+	lives_contribute(story_lives(s), &s->parts, &sink);
 	assert_int_equal(t.count, 1);
 	assert_int_equal(t.list[0].amount, 7);
 	story_end(s);
@@ -276,7 +267,7 @@ static void party_is(const char *received, const char *given, const char *donor,
 	story_tell(s, "envie", "refurbished_declared", LAPTOP);
 	snprintf(pairs, sizeof pairs, LAPTOP DONATED " %s", given);
 	story_tell(s, "envie", "made_available", pairs);
-	tell(story_lives(s), &t);
+	tell(s, &t);
 	assert_string_equal(find(&t, COUNT_COLLECTED)->party, donor);
 	assert_string_equal(find(&t, COUNT_REFURBISHED)->party, donor);
 	assert_string_equal(find(&t, COUNT_DISTRIBUTED)->party, prescriber);
@@ -311,7 +302,7 @@ static void distributions_have_their_bits(void **state)
 	story_tell(s, "envie", "made_available", LAPTOP "mode=solidarity_sale price_cents=9900 "
 		   "recipient_type=final_user public=precarious department=31 need=n-7f3a9c22 "
 		   "priority_district=yes");
-	tell(story_lives(s), &t);
+	tell(s, &t);
 	assert_int_equal(find(&t, COUNT_DISTRIBUTED)->detail, DIST_FNE | DIST_SOLIDARITY
 			 | DIST_SALE | DIST_GIVEN_HERE | DIST_PRIORITY | DIST_NEED
 			 | DIST_ORIGIN_KNOWN | DIST_GOAL_KNOWN | DIST_PRIORITY_KNOWN);
@@ -328,7 +319,7 @@ static void distributions_have_their_bits(void **state)
 		   "device_type=screen");
 	story_tell(s, "envie", "refurbished_declared", LAPTOP);
 	story_tell(s, "envie", "made_available", LAPTOP DONATED);
-	tell(story_lives(s), &t);
+	tell(s, &t);
 	measure(&t, m);
 	assert_int_equal(m[MEASURE_DISTRIBUTED], 1);
 	assert_int_equal(m[MEASURE_FNE], 0);
@@ -356,7 +347,7 @@ static void months_are_those_of_the_place(void **state)
 		snprintf(pairs, sizeof pairs, LAPTOP "origin=external donor_type=state commune=%s "
 			 "date=%s", cases[i].commune, cases[i].time);
 		story_tell(s, "envie", "received", pairs);
-		tell(story_lives(s), &t);
+		tell(s, &t);
 		assert_int_equal(find(&t, COUNT_COLLECTED)->month, 2025 * 12 + cases[i].month - 1);
 		story_end(s);
 	}
@@ -371,7 +362,7 @@ static void declarations_are_confirmed(void **state)
 	struct story *s = story_begin();
 	story_refurbish(s, "envie", LAPTOP);
 	story_tell(s, "envie", "made_available", LAPTOP DONATED);
-	tell(story_lives(s), &t);
+	tell(s, &t);
 	measure(&t, m);
 	assert_int_equal(m[MEASURE_REFURBISHED], 1);
 	assert_int_equal(m[MEASURE_REFURBISHED_CONFIRMED], 0);    /* no test */
@@ -382,7 +373,7 @@ static void declarations_are_confirmed(void **state)
 	story_tell(s, "envie", "identified", LAPTOP "device_type=laptop medium.serial=S3ZDATA1 "
 		   "medium.type=ssd");
 	story_tell(s, "envie", "made_available", LAPTOP DONATED);
-	tell(story_lives(s), &t);
+	tell(s, &t);
 	measure(&t, m);
 	assert_int_equal(m[MEASURE_DISTRIBUTED], 1);
 	assert_int_equal(m[MEASURE_DATA_LEFT], 1);
@@ -397,14 +388,14 @@ static void returns_and_stock_count(void **state)
 	uint64_t m[MEASURE_COUNT];
 	struct story *s = story_begin();
 	story_refurbish(s, "envie", LAPTOP);
-	tell(story_lives(s), &t);
+	tell(s, &t);
 	measure(&t, m);
 	assert_int_equal(m[MEASURE_STOCK], 1);
 	assert_int_equal(find(&t, COUNT_STOCK)->detail, 1);
 	story_tell(s, "envie", "made_available", LAPTOP DONATED);
 	story_tell(s, "envie", "returned", LAPTOP "reason=after_sales");
 	story_tell(s, "envie", "made_available", LAPTOP DONATED);
-	tell(story_lives(s), &t);
+	tell(s, &t);
 	measure(&t, m);
 	assert_int_equal(m[MEASURE_STOCK], 0);
 	assert_int_equal(m[MEASURE_DISTRIBUTED], 1);
@@ -427,7 +418,7 @@ static void gifts_are_told_from_purchases(void **state)
 			 how[i]);
 		story_tell(s, "envie", "received", pairs);
 		story_tell(s, "envie", "made_available", LAPTOP DONATED);
-		tell(story_lives(s), &t);
+		tell(s, &t);
 		assert_int_equal(find(&t, COUNT_COLLECTED)->donor_type, TRAC__DONOR_TYPE__SCHOOL);
 		assert_int_equal(find(&t, COUNT_DISTRIBUTED)->donor_type, TRAC__DONOR_TYPE__SCHOOL);
 		assert_int_equal(find(&t, COUNT_DISTRIBUTED)->public, TRAC__PUBLIC__LOW_INCOME);

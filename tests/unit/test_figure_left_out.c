@@ -8,7 +8,7 @@
 
 #include <cmocka.h>
 
-#include "proto/device/part_work.h"
+#include "proto/device/part.h"
 #include "proto/figure/figure.h"
 #include "tests/unit/stories.h"
 
@@ -19,13 +19,9 @@ static void add(void *ctx, const struct contribution *c)
 
 static void measure(struct story *s, uint64_t m[MEASURE_COUNT])
 {
-	struct lives *l = (struct lives *)story_lives(s);
 	const struct contribution_sink sink = { add, NULL, m };
-	struct parts parts;
 	memset(m, 0, MEASURE_COUNT * sizeof *m);
-	assert_int_equal(lives_complete(l, &parts), 0);
-	lives_contribute(l, &parts, &sink);
-	parts_clear(&parts);
+	lives_contribute(story_lives(s), &s->parts, &sink);
 }
 
 /* Who was not asked is no part of the share. */

@@ -18,7 +18,7 @@ static const struct { enum life_state state; unsigned notes; } after[KIND_COUNT]
 	{ STATE_AUDITED, NOTE_OUT_OF_ORDER },     /* donation_announced */
 	{ STATE_AUDITED, NOTE_OUT_OF_ORDER },     /* collected */
 	{ STATE_AUDITED, NOTE_OUT_OF_ORDER },     /* received */
-	{ STATE_AUDITED, NOTE_OUT_OF_ORDER },     /* identified */
+	{ STATE_AUDITED, NOTE_NONE },             /* identified */
 	{ STATE_REFUSED, NOTE_OUT_OF_ORDER },     /* intake_refused */
 	{ STATE_AUDITED, NOTE_OUT_OF_ORDER },     /* audited */
 	{ STATE_IN_WORK, NOTE_NONE },             /* data_erased */

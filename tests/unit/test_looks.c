@@ -9,7 +9,7 @@
 #include <cmocka.h>
 
 #include "proto/device/looks.h"
-#include "proto/device/part_work.h"
+#include "proto/device/part.h"
 #include "tests/unit/verdicts.h"
 
 #define WIPE(medium, result) ERASE(medium, "clear", "overwrite", "full", result)
@@ -28,12 +28,9 @@ struct row {
 /* Whether the rule on data says of the laptop that none are left. */
 static enum truth erased_by_rule(struct story *s)
 {
-	struct parts p;
 	struct cycle_truth t;
-	struct lives *l = (struct lives *)story_lives(s);
-	assert_int_equal(lives_complete(l, &p), 0);
-	cycle_judge(l, &p, 0, l->life[0].cycle_count - 1, &t);
-	parts_clear(&p);
+	const struct lives *l = story_lives(s);
+	cycle_judge(l, &s->parts, 0, l->life[0].cycle_count - 1, &t);
 	return t.erased;
 }
 
@@ -182,17 +179,14 @@ static void a_retry_is_left_to_a_person(void **state)
 	(void)state;
 	for (unsigned i = 0; i < sizeof row / sizeof *row; i++) {
 		struct story *s = story_begin();
-		struct parts p;
 		tale_tell(s, row[i].story);
-		assert_int_equal(parts_fold(story_lives(s), &p), 0);
-		const struct life_line *failed = retried(&p);
+		const struct life_line *failed = retried(story_parts(s));
 		if ((failed != NULL) != row[i].retried)
 			fail_msg("story %u:\n%s", i, row[i].story);
 		if (failed) {
 			story_correct(s, strdup("envoi"), (unsigned)(failed->input - s->input));
 			assert_int_equal(story_life(s)->data, DATA_ERASED);
 		}
-		parts_clear(&p);
 		tale_end(s);
 	}
 }

@@ -15,6 +15,7 @@
 #include "store/derived/tail.h"
 #include "tests/unit/events_help.h"
 #include "tests/unit/store_help.h"
+#include "tests/unit/stories.h"
 
 static struct world w;
 

@@ -9,7 +9,7 @@
 
 #include <cmocka.h>
 
-#include "proto/device/part_work.h"
+#include "proto/device/part.h"
 #include "proto/device/watch.h"
 #include "tests/unit/stories.h"
 
@@ -18,13 +18,6 @@
 #define D1 "medium=S3Z9NB0K1:ssd "
 #define D2 "medium=WD1234562:hdd "
 #define WIPE "level=purge tool=nwipe technique=block_erase verification=full result=success"
-
-static struct parts fold(struct story *s)
-{
-	struct parts p;
-	assert_int_equal(parts_fold(story_lives(s), &p), 0);
-	return p;
-}
 
 static const struct part_life *find_part(const struct parts *p, const char *value)
 {
@@ -52,7 +45,7 @@ static void expect_stay(const struct story *s, const struct part_life *p, unsign
 static void expect_alarms(struct story *s, const char *expected)
 {
 	char text[600] = "";
-	struct parts p = fold(s);
+	struct parts p = *story_parts(s);
 	for (unsigned i = 0; i < p.alarm_count; i++) {
 		const struct alarm *a = &p.alarm[i];
 		size_t used = strlen(text);
@@ -61,34 +54,27 @@ static void expect_alarms(struct story *s, const char *expected)
 			 *a->medium.value ? a->medium.value : "?", a->healed ? " healed" : "");
 	}
 	assert_string_equal(text, expected);
-	parts_clear(&p);
 }
 
-/* By which erasure a disk is clean: also one before it came, and one that did not name it. */
+/* By which erasure a disk is clean: also one that names no device, and one that names no disk. */
 static void test_wipes(void **state)
 {
 	struct story *s = story_begin();
 	(void)state;
-	story_tell(s, "envie", "data_erased", D1 WIPE);                                    /* 0 */
 	story_tell(s, "envie", "received", A "origin=external donor_type=company");
-	story_tell(s, "envie", "identified", A "device_type=laptop " D1);                  /* 2 */
-	story_tell(s, "envie", "made_available", A LENT);                                  /* 3 */
-	story_tell(s, "envie", "returned", A "reason=loan_ended");                         /* 4 */
+	story_tell(s, "envie", "identified", A "device_type=laptop " D1);
+	story_tell(s, "envie", "data_erased", D1 WIPE);                                    /* 2 */
+	assert_ptr_equal(story_parts(s)->part->stay->by->input, &s->input[2]);
+	story_tell(s, "envie", "made_available", A LENT);
+	story_tell(s, "envie", "returned", A "reason=loan_ended");
+	assert_null(story_parts(s)->part->stay->by);
+	assert_ptr_equal(s->parts.part->stay->outdated->input, &s->input[2]);
 	story_tell(s, "envie", "data_erased", A "medium.type=ssd " WIPE);                  /* 5 */
+	assert_ptr_equal(story_parts(s)->part->stay->by->input, &s->input[5]);
 	story_tell(s, "envie", "received", B "origin=external donor_type=company");
 	story_tell(s, "envie", "data_erased", B "medium.type=hdd " WIPE);                  /* 7 */
 	story_tell(s, "envie", "identified", B "device_type=laptop " D2);
-	struct parts p = fold(s);
-	const struct part_life *d = find_part(&p, "S3Z9NB0K1");
-	assert_ptr_equal(part_wipe(d, &s->input[2])->input, &s->input[0]);
-	assert_ptr_equal(part_wipe(d, &s->input[4])->input, &s->input[0]);
-	assert_null(part_wipe(d, &s->input[5]));
-	assert_ptr_equal(part_wipe(d, NULL)->input, &s->input[5]);
-	assert_null(part_wipe(d, &s->input[0]));
-	assert_ptr_equal(parts_wiped(&p, "S3Z9NB0K1"), d);
-	assert_null(parts_wiped(&p, "S3Z9NB0K2"));
-	assert_ptr_equal(part_wipe(find_part(&p, "WD1234562"), NULL)->input, &s->input[7]);
-	parts_clear(&p);
+	assert_ptr_equal(find_part(story_parts(s), "WD1234562")->stay->by->input, &s->input[7]);
 	story_end(s);
 }
 
@@ -99,22 +85,19 @@ static void a_disk_that_was_given_has_data(void **state)
 	struct story *s = story_begin();
 	(void)state;
 	story_tell(s, "envie", "medium_received", D1 "donor_type=company");                /* 0 */
-	struct parts p = fold(s);
+	struct parts p = *story_parts(s);
 	expect_stay(s, p.part, 0, -1, 0, -1, DATA_TO_ERASE, "envie");
-	parts_clear(&p);
 	story_tell(s, "envie", "data_erased", D1 WIPE);                                    /* 1 */
-	p = fold(s);
+	p = *story_parts(s);
 	expect_stay(s, p.part, 0, -1, 0, -1, DATA_ERASED, "envie");
-	assert_non_null(part_wipe(p.part, NULL));
-	parts_clear(&p);
+	assert_non_null(p.part->stay[0].by);
 	story_tell(s, "envie", "received", A "origin=external donor_type=company");
 	story_tell(s, "envie", "identified", A "device_type=laptop " D1);                  /* 3 */
 	story_tell(s, "envie", "medium_received", D1 "donor_type=school");                 /* 4 */
-	p = fold(s);
+	p = *story_parts(s);
 	expect_stay(s, p.part, 1, 0, 3, 4, DATA_ERASED, "envie");
 	expect_stay(s, p.part, 2, -1, 4, -1, DATA_TO_ERASE, "envie");
-	assert_null(part_wipe(p.part, NULL));
-	parts_clear(&p);
+	assert_null(p.part->stay[2].by);
 	story_end(s);
 }
 
@@ -132,7 +115,7 @@ static void a_disk_lives_in_two_devices(void **state)
 		   "part=used " D1);
 	story_tell(s, "envie", "upgraded", B "component=ram before_bytes=0 after_bytes=8GiB "
 		   "part=used installed=ram:RAM00001");
-	struct parts p = fold(s);
+	struct parts p = *story_parts(s);
 	assert_int_equal(p.count, 2);
 	assert_int_equal(p.part[0].ident.kind, TRAC__IDENTIFIER_KIND__MEDIUM_SERIAL);
 	const struct part_life *d = find_part(&p, "S3Z9NB0K1");
@@ -153,7 +136,6 @@ static void a_disk_lives_in_two_devices(void **state)
 	/* the data state moves with the disk */
 	assert_int_equal(s->lives.life[1].data, DATA_ERASED);
 	assert_int_equal(s->lives.life[0].data, DATA_NO_MEDIUM);
-	parts_clear(&p);
 	story_end(s);
 }
 
@@ -164,34 +146,31 @@ static void a_disk_is_in_one_place(void **state)
 	struct story *s = story_begin();
 	story_tell(s, "envie", "identified", A "device_type=laptop " D1);
 	story_tell(s, "envie", "identified", B "device_type=laptop " D1);
-	struct parts p = fold(s);
+	struct parts p = *story_parts(s);
 	assert_int_equal(find_part(&p, "S3Z9NB0K1")->stay_count, 2);
 	expect_stay(s, find_part(&p, "S3Z9NB0K1"), 0, 0, 0, 1, DATA_TO_ERASE, "envie");
 	assert_int_equal(s->lives.life[0].data, DATA_UNKNOWN);
 	assert_int_equal(s->lives.life[1].data, DATA_TO_ERASE);
-	parts_clear(&p);
 	story_end(s);
 	/* a junk serial does not identify a disk */
 	s = story_begin();
 	story_tell(s, "envie", "identified", A "device_type=laptop medium=00000000:ssd");
 	story_tell(s, "envie", "identified", B "device_type=laptop medium=00000000:ssd");
 	story_tell(s, "envie", "data_erased", A "medium=00000000:ssd " WIPE);
-	p = fold(s);
+	p = *story_parts(s);
 	assert_int_equal(p.count, 0);
 	assert_int_equal(s->lives.life[0].data, DATA_ERASED);
 	assert_int_equal(s->lives.life[1].data, DATA_TO_ERASE);
-	parts_clear(&p);
 	story_end(s);
 	s = story_begin();
-	story_tell(s, "envie", "data_erased", A "medium.wwn=5000C500A1B2C3D4 medium.type=hdd "
+	story_tell(s, "envie", "data_erased", A "medium.wwn=5000C500A1B2C3D4 medium.type=ssd "
 		   WIPE);
-	story_tell(s, "envie", "identified", A "device_type=laptop medium.type=hdd "
+	story_tell(s, "envie", "identified", A "device_type=laptop medium.type=ssd "
 		   "medium.serial=ZA1XYZ99 medium.wwn=5000C500A1B2C3D4");
-	p = fold(s);
+	p = *story_parts(s);
 	assert_int_equal(p.count, 1);
 	assert_string_equal(p.part[0].ident.value, "ZA1XYZ99");
 	assert_int_equal(s->lives.life[0].data, DATA_ERASED);
-	parts_clear(&p);
 	story_end(s);
 }
 
@@ -203,44 +182,39 @@ static void parts_that_come_and_go(void **state)
 	/* a disk replaced by a repair is tracked like any other */
 	story_tell(s, "envie", "repaired", A "operation=storage result=success part=new "
 		   "installed=disk:NEWDISK01 removed=disk:OLDDISK01");
-	struct parts p = fold(s);
+	struct parts p = *story_parts(s);
 	assert_int_equal(p.count, 2);
 	expect_stay(s, find_part(&p, "OLDDISK01"), 0, 0, 1, 1, DATA_UNKNOWN, "envie");
 	expect_stay(s, find_part(&p, "OLDDISK01"), 1, -1, 1, -1, DATA_TO_ERASE, "envie");
 	expect_stay(s, find_part(&p, "NEWDISK01"), 0, 0, 1, -1, DATA_ERASED, "envie");
 	assert_int_equal(s->lives.life[0].data, DATA_ERASED);
-	parts_clear(&p);
 	story_tell(s, "envie", "dismantled", A "part=ram,disk recovered=ram:RAM00002 "
 		   "medium=NEWDISK01:ssd");
 	story_tell(s, "envie", "medium_destroyed", "medium=OLDDISK01:hdd method=shredding "
 		   "result=success");
-	p = fold(s);
+	p = *story_parts(s);
 	assert_int_equal(p.count, 3);
 	expect_stay(s, find_part(&p, "RAM00002"), 1, -1, 2, -1, DATA_UNKNOWN, "envie");
 	expect_stay(s, find_part(&p, "NEWDISK01"), 1, -1, 2, -1, DATA_ERASED, "envie");
 	expect_stay(s, find_part(&p, "OLDDISK01"), 1, -1, 1, -1, DATA_DESTROYED, "envie");
 	assert_ptr_equal(find_part(&p, "OLDDISK01")->stay[1].erased, &s->input[3]);
-	parts_clear(&p);
 	/* correcting the repair undoes its effect on the disks */
 	story_correct(s, "envie", 1);
-	p = fold(s);
+	p = *story_parts(s);
 	assert_int_equal(find_part(&p, "OLDDISK01")->stay_count, 1);
 	assert_int_equal(find_part(&p, "OLDDISK01")->stay[0].device, -1);
-	parts_clear(&p);
 	/* a device without disks: where they went is unknown */
 	story_tell(s, "envie", "identified", B "device_type=laptop " D1 D2);
 	story_tell(s, "envie", "identified", B "device_type=laptop no_medium=yes");
-	p = fold(s);
+	p = *story_parts(s);
 	assert_int_equal(find_part(&p, "S3Z9NB0K1")->stay[1].device, -1);
 	assert_int_equal(find_part(&p, "WD1234562")->stay[1].device, -1);
 	assert_int_equal(s->lives.life[1].data, DATA_NO_MEDIUM);
-	parts_clear(&p);
 	/* returned to the donor: no member holds it */
 	story_tell(s, "envie", "identified", B "device_type=laptop " D2);
 	story_tell(s, "envie", "medium_removed", B D2 "destination=back_to_donor");
-	p = fold(s);
+	p = *story_parts(s);
 	assert_string_equal(find_part(&p, "WD1234562")->stay[3].holder, "");
-	parts_clear(&p);
 	story_end(s);
 }
 
@@ -333,37 +307,6 @@ static void use_after_an_erasure_counts(void **state)
 	story_end(s);
 }
 
-#define CODE "0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcde"
-
-/* Who brings a device for a repair finds his own files on it; nobody else may. */
-static void a_user_gets_a_repaired_device_back(void **state)
-{
-	static const struct { const char *kind, *pairs; bool alarms; } way[] = {
-		{ "tested", A "grid=standard grid_version=1 functions_expected=1 results=power:success",
-		  false },
-		{ "stocked", A "place=storeroom", true },
-		{ "refurbished_declared", A "warranty_months=6", true },
-		{ "repaired", A "operation=storage result=success", true },
-	};
-	/* each hand-over has a code of its own, also to the same person */
-	static const char *const given[][2] = {
-		{ A DONATED, A DONATED },
-		{ A DONATED " commitment=" CODE "1", A DONATED " commitment=" CODE "2" },
-	};
-	(void)state;
-	for (size_t i = 0; i < 2 * sizeof way / sizeof *way; i++) {
-		struct story *s = begin_device(A "device_type=laptop " D1);
-		story_tell(s, "envie", "data_erased", A D1 WIPE);
-		story_tell(s, "envie", "made_available", given[i % 2][0]);
-		story_tell(s, "envie", "returned", A "reason=after_sales");
-		story_tell(s, "envie", "repaired", A "operation=keyboard result=success");
-		story_tell(s, "envie", way[i / 2].kind, way[i / 2].pairs);
-		story_tell(s, "envie", "made_available", given[i % 2][1]);
-		expect_alarms(s, way[i / 2].alarms ? "left 0 7 S3Z9NB0K1" : "");
-		story_end(s);
-	}
-}
-
 /* A disk that left with its device comes back in another one: somebody used it. Within the workshop
  * it stays erased. */
 static void a_disk_from_a_device_that_left_was_used(void **state)
@@ -376,12 +319,11 @@ static void a_disk_from_a_device_that_left_was_used(void **state)
 			story_tell(s, "envie", "made_available", A DONATED);
 		story_tell(s, "envie", "received", B "origin=external donor_type=company");
 		story_tell(s, "envie", "identified", B "device_type=laptop " D1);
-		struct parts p = fold(s);
+		struct parts p = *story_parts(s);
 		const struct part_life *d = find_part(&p, "S3Z9NB0K1");
 		assert_int_equal(s->lives.life[1].data, left ? DATA_TO_ERASE : DATA_ERASED);
 		assert_int_equal(d->stay[1].data, left ? DATA_TO_ERASE : DATA_ERASED);
-		assert_int_equal(part_wipe(d, NULL) == NULL, left);
-		parts_clear(&p);
+		assert_int_equal(d->stay[1].by == NULL, left);
 		story_end(s);
 	}
 }
@@ -467,7 +409,7 @@ static void watches_are_listed_by_event(void **state)
 	story_tell(s, "envie", "identified", B "device_type=laptop " "medium=OTHER0001:ssd");
 	story_tell(s, "envie", "transfer_sent", B "recipient=hub nature=ownership");
 	story_arrive(s, "hub", B, 4, "");
-	struct parts p = fold(s);
+	struct parts p = *story_parts(s);
 	assert_int_equal(p.alarm_count, 3);
 	assert_int_equal(lives_watch(&s->lives, &p, &w), 3);
 	assert_int_equal(w[0].kind, WATCH_LIMBO);
@@ -478,7 +420,6 @@ static void watches_are_listed_by_event(void **state)
 	assert_int_equal(w[2].kind, WATCH_ALARM);
 	assert_ptr_equal(w[2].at, &s->input[4]);
 	free(w);
-	parts_clear(&p);
 	story_end(s);
 	assert_string_equal(watch_name(WATCH_LIMBO), "limbo");
 	assert_int_equal(watch_by_name("alarm"), WATCH_ALARM);
@@ -495,7 +436,6 @@ int main(void)
 		cmocka_unit_test(parts_that_come_and_go),
 		cmocka_unit_test(custody_with_data_alarms),
 		cmocka_unit_test(only_the_disk_with_data_alarms),
-		cmocka_unit_test(a_user_gets_a_repaired_device_back),
 		cmocka_unit_test(use_after_an_erasure_counts),
 		cmocka_unit_test(a_disk_from_a_device_that_left_was_used),
 		cmocka_unit_test(unknown_media_alarm_by_type),

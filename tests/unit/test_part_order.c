@@ -10,7 +10,6 @@
 #include <cmocka.h>
 
 #include "proto/device/part.h"
-#include "proto/device/part_work.h"
 #include "tests/unit/stories.h"
 
 #define WIPE "level=purge tool=nwipe technique=block_erase verification=full result=success"
@@ -115,8 +114,7 @@ static char *dump_of(struct life_input *input, unsigned count)
 	struct parts p;
 	char *text = NULL;
 	size_t size;
-	assert_int_equal(lives_fold(input, count, &l), 0);
-	assert_int_equal(parts_fold(&l, &p), 0);
+	assert_int_equal(devices_fold(input, count, &l, &p), 0);
 	FILE *f = open_memstream(&text, &size);
 	dump(&l, &p, f);
 	fclose(f);

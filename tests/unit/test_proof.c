@@ -57,8 +57,10 @@ static void all_disks_are_told(void **state)
 	erase(&w, 3, "success");
 	assert_disks(&w, false, "DISK0002: ERASURE FAILED\n"
 		     "DISK0001, DISK0003: all erased on 2025-01-04 (overwrite), verified");
-	erase(&w, 2, "success");
-	for (unsigned i = 4; i <= DONOR_DISKS_MAX + 1; i++)
+	stop(&w);
+	start(&w);
+	receive(&w, "AAAA0001", "DISK0001");
+	for (unsigned i = 1; i <= DONOR_DISKS_MAX + 1; i++)
 		erase(&w, i, "success");
 	look(&w);
 	collect(&w, SIRET, 2025, &p);

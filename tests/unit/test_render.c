@@ -243,8 +243,8 @@ static void test_short_disks(void **state)
 	       "date=2026-02-05T09:00:00+01:00", 5);
 	view_of(&w, &v);
 	char *text = text_of(&v, false, false);
-	has(text, "Disk WD-77002: DATA ON IT, to be erased\n"
-	    "More disks: 3, of which 3 WITH DATA OR IN DOUBT\n");
+	has(text, "Disk WD-77003: DATA ON IT, to be erased\n"
+	    "More disks: 3, of which 2 WITH DATA OR IN DOUBT\n");
 	free(text);
 	view_clear(&v);
 	world_clear(&w);

@@ -11,7 +11,7 @@
 
 #include <cmocka.h>
 
-#include "proto/device/part_work.h"
+#include "proto/device/part.h"
 #include "proto/event/recipient.h"
 #include "proto/figure/figure_sum.h"
 #include "proto/wire/unpack.h"

@@ -100,7 +100,7 @@ static void test_refurbished_without_data(void **state)
 		  GIVEN, TRUE_, NULL, 0 },
 		/* a disk that came with a repair, of which nobody erased the data */
 		{ CAME BARE OK "repaired operation=storage result=success part=used"
-		  " installed=disk:USED0001\n" TESTED, UNDETERMINED, "data may be left", 0 },
+		  " installed=disk:USED0001\n" TESTED, UNDETERMINED, "disk USED0001", 0 },
 		/* what erased the disk last, failed, although no device was named */
 		{ GOOD "-" ERASE("S3Z9NB0K:ssd", "purge", "ata_secure_erase", "full", "failure"),
 		  FALSE_, "the last erasure of disk S3Z9NB0K failed", 2 },

@@ -8,7 +8,7 @@
 #include <string.h>
 #include <cmocka.h>
 
-#include "proto/device/part_work.h"
+#include "proto/device/part.h"
 #include "proto/event/event.h"
 #include "proto/wire/unpack.h"
 #include "store/derived/figures.h"
@@ -146,8 +146,7 @@ static char *folded(void)
 	struct buffer b;
 
 	buffer_init(&b, 1 << 20);
-	assert_int_equal(lives_fold(it.input, it.count, &lives), 0);
-	assert_int_equal(parts_fold(&lives, &parts), 0);
+	assert_int_equal(devices_fold(it.input, it.count, &lives, &parts), 0);
 	int count = lives_watch(&lives, &parts, &list);
 	assert_true(count >= 0);
 	for (int k = 1; k < WATCH_KINDS; k++) {

@@ -11,7 +11,7 @@
 
 #include <cmocka.h>
 
-#include "proto/device/part_work.h"
+#include "proto/device/part.h"
 
 static void tell_line(struct story *s, const char *line)
 {
@@ -48,15 +48,12 @@ void tale_end(struct story *s)
 
 void tale_judge(struct story *s, struct verdict out[RULE_COUNT])
 {
-	struct parts p;
-	struct lives *l = (struct lives *)story_lives(s);
+	const struct lives *l = story_lives(s);
 	unsigned at = 0;
-	assert_int_equal(lives_complete(l, &p), 0);
 	while (at < l->count && strcmp(l->life[at].ident[0].value, "PF0S0001") != 0)
 		at++;
 	assert_in_range(at, 0, l->count - 1);
-	verdicts_judge(l, &p, at, l->life[at].cycle_count - 1, out);
-	parts_clear(&p);
+	verdicts_judge(l, &s->parts, at, l->life[at].cycle_count - 1, out);
 }
 
 void verdict_check_order(const struct verdict *v)

@@ -1,0 +1,82 @@
+/* Completes the event that hands a repaired device back to its user. */
+#include "cli/device/hand_back.h"
+
+#include <string.h>
+
+#include "cli/device/known.h"
+#include "proto/device/here.h"
+#include "proto/event/commune.h"
+#include "proto/event/value.h"
+
+static const char *const required[] = { "mode", "recipient_type", "public", "department" };
+#define REQUIRED (sizeof required / sizeof *required)
+
+bool is_hand_back(const struct fields *event)
+{
+	const char *value = fields_value(event, "to_owner");
+	struct fault ignored;
+	bool yes = false;
+	return value && value_yes("to_owner", value, &yes, &ignored) == 0 && yes;
+}
+
+bool hand_back_is_incomplete(const struct fields *event)
+{
+	if (!is_hand_back(event))
+		return false;
+	for (unsigned i = 0; i < REQUIRED; i++) {
+		if (!fields_value(event, required[i]))
+			return true;
+	}
+	return false;
+}
+
+static const Trac__MadeAvailable *last_hand_over(const struct life *l)
+{
+	for (unsigned i = l->line_count; i-- > 0;) {
+		const Trac__Event *e = l->line[i].input->event;
+		if (e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE && line_counts(&l->line[i]))
+			return e->made_available;
+	}
+	return NULL;
+}
+
+int hand_back_fill(const struct life *l, struct fields *event, struct fault *f)
+{
+	static const Trac__MadeAvailable unknown = TRAC__MADE_AVAILABLE__INIT;
+	const Trac__MadeAvailable *b = last_hand_over(l);
+	char here[4];
+	if (!b)
+		b = &unknown;
+	commune_department(l->line[l->line_count - 1].input->event->commune, here);
+	/* What a workshop keeps private about a household is not copied. */
+	const int type = b->recipient_type ? b->recipient_type : TRAC__RECIPIENT_TYPE__FINAL_USER;
+	const int public = b->public_ ? b->public_ : TRAC__PUBLIC__PUBLIC_NOT_KNOWN;
+	const char *const value[REQUIRED] = {
+		word_of(&trac__mode__descriptor, b->mode, false),
+		word_of(&trac__recipient_type__descriptor, type, false),
+		word_of(&trac__public__descriptor, public, false),
+		b->department ? b->department : here,
+	};
+	for (unsigned i = 0; i < REQUIRED; i++) {
+		if (value[i] && *value[i] && !fields_value(event, required[i])
+		    && fields_add(event, required[i], value[i], f) < 0)
+			return -1;
+	}
+	return 0;
+}
+
+int hand_back_complete(struct client *c, const char *device, struct fields *event, struct fault *f)
+{
+	struct query k;
+	int rc = query_ask_over(&k, c, device, TRAC__LOOKUP_SCOPE__LOOKUP_DEVICE, f);
+	const struct life *l = rc == 0 ? life_meant(&k.view.lives, device) : NULL;
+	if (l && (l->in_repair || l->state == STATE_DISTRIBUTED))
+		rc = hand_back_fill(l, event, f);
+	else if (rc == 0)
+		rc = fault_set(f, FAULT_INPUT,
+			       "cannot hand back \"%s\": it did not come from a user for repair. "
+			       "If it did, first record it as returned, with reason=after_sales",
+			       device);
+	query_clear(&k);
+	return rc;
+}

@@ -1,0 +1,167 @@
+/*
+ * Decides when a device arrives at the workshops, comes back from use, and leaves. The rule for
+ * "erased" (media.h) depends on these moments.
+ */
+#include "proto/device/cycle.h"
+
+#include "proto/event/law.h"
+
+/* The most lines of one day that are searched for the record of a return. */
+#define LOOK_AHEAD_MAX 64
+
+enum arrival {
+	ARRIVAL_NONE,
+	ARRIVAL_UNUSED,   /* it had left, but no user had it */
+	ARRIVAL_SIGHTED,  /* an event shows it in a workshop, and no return is recorded */
+	ARRIVAL_RECORDED, /* it was collected, received from outside, or returned */
+};
+
+static bool is_returned_for(const struct entry *e, Trac__ReturnReason reason)
+{
+	return entry_tag(e) == TRAC__EVENT__BODY_RETURNED
+	       && e->input->event->returned->reason == reason;
+}
+
+static bool is_recorded_arrival(const struct entry *e)
+{
+	return entry_is_from_outside(e) || entry_tag(e) == TRAC__EVENT__BODY_RETURNED;
+}
+
+/* True if the event requires the device to be in a workshop. */
+static bool shows_device(const struct fold *f, const struct entry *e)
+{
+	switch (entry_tag(e)) {
+	case TRAC__EVENT__BODY_IDENTIFIED:
+	case TRAC__EVENT__BODY_AUDITED:
+	case TRAC__EVENT__BODY_DATA_ERASED:
+	case TRAC__EVENT__BODY_MEDIUM_REMOVED:
+	case TRAC__EVENT__BODY_REPAIRED:
+	case TRAC__EVENT__BODY_UPGRADED:
+	case TRAC__EVENT__BODY_OS_INSTALLED:
+	case TRAC__EVENT__BODY_TESTED:
+	case TRAC__EVENT__BODY_TRANSFER_SENT:
+	case TRAC__EVENT__BODY_DISMANTLED:
+	case TRAC__EVENT__BODY_WEEE_HANDED_OVER:
+		return true;
+	case TRAC__EVENT__BODY_MADE_AVAILABLE:
+		/* A loan may become a gift, and an intermediary may pass the device on. */
+		return f->closed;
+	default:
+		return entry_is_from_network(e);
+	}
+}
+
+static bool went_to_intermediary(const Trac__Event *left)
+{
+	return left->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE
+	       && left->made_available->recipient_type != TRAC__RECIPIENT_TYPE__FINAL_USER;
+}
+
+static enum arrival classify(const struct fold *f, const struct entry *e)
+{
+	if (is_returned_for(e, TRAC__RETURN_REASON__DELIVERY_ERROR))
+		return f->left ? ARRIVAL_UNUSED : ARRIVAL_NONE;
+	if (is_recorded_arrival(e)) {
+		const bool completes = f->is_collected
+				       && entry_tag(e) == TRAC__EVENT__BODY_RECEIVED;
+		return completes ? ARRIVAL_NONE : ARRIVAL_RECORDED;
+	}
+	if (!f->left || !shows_device(f, e))
+		return ARRIVAL_NONE;
+	if (entry_is_from_network(e) && went_to_intermediary(f->left->event))
+		return ARRIVAL_UNUSED;
+	/* Hand-overs have no time of day, so the work of the same day may sort after them. */
+	const bool is_later = event_day(e->input->event) > event_day(f->left->event);
+	return is_later ? ARRIVAL_SIGHTED : ARRIVAL_NONE;
+}
+
+/* True if a later line of the same day records the return that this line implies. */
+static bool is_return_ahead(const struct fold *f, unsigned at)
+{
+	const int day = event_day(fold_entry(f, at)->input->event);
+	for (unsigned i = at + 1; i < f->life->line_count && i - at <= LOOK_AHEAD_MAX; i++) {
+		const struct entry *e = fold_entry(f, i);
+		if (event_day(e->input->event) != day)
+			break;
+		if (e->counted && is_recorded_arrival(e))
+			return true;
+	}
+	return false;
+}
+
+/* Tracks whose device it is. A device sold before the workshop kept records may come for repair. */
+static void update_user(struct fold *f, unsigned at, const struct entry *e, enum arrival how)
+{
+	struct life *l = f->life;
+	if (how != ARRIVAL_SIGHTED) {
+		f->has_user = is_returned_for(e, TRAC__RETURN_REASON__AFTER_SALES)
+			      && (f->has_user || !f->has_arrived);
+		l->in_repair = f->has_user;
+	}
+	if (f->left && l->came_back_at < 0)
+		l->came_back_at = (int)at;
+	l->handed_back_at = -1;
+}
+
+void movement_arrive(struct fold *f, unsigned at, const struct entry *e)
+{
+	struct device_track *device = &f->parts->device[f->number];
+	const enum arrival how = classify(f, e);
+	const bool is_return = entry_tag(e) == TRAC__EVENT__BODY_RETURNED && !f->is_sighted;
+	const bool is_back = how != ARRIVAL_NONE && (f->left || is_return);
+	const bool is_first = f->now->passage == NO_PASSAGE;
+	if (is_back || is_first)
+		passage_end(f->parts, f->number, e->input);
+	if (how != ARRIVAL_NONE) {
+		update_user(f, at, e, how);
+		f->parts->shelf.rack[f->number].away = false;
+		if (how != ARRIVAL_UNUSED)
+			parts_arrive(f->parts, f->number, e->input, is_back);
+		if (how != ARRIVAL_SIGHTED || is_return_ahead(f, at))
+			device->departure = NULL;
+		f->left = NULL;
+		f->has_arrived = true;
+		f->is_sighted = how == ARRIVAL_SIGHTED;
+	}
+	if (is_recorded_arrival(e))
+		f->is_collected = entry_tag(e) == TRAC__EVENT__BODY_COLLECTED;
+	if (is_back || is_first)
+		passage_begin(f->parts, f->number, f->life->cycle_count - 1, e->input);
+	/* A sighting does not change how the last hand-over is judged. */
+	if (is_first || (how != ARRIVAL_NONE && how != ARRIVAL_SIGHTED))
+		f->now->passage = device->passage;
+}
+
+static bool is_departure(const struct entry *e)
+{
+	const unsigned tag = entry_tag(e);
+	if (tag == TRAC__EVENT__BODY_INTAKE_REFUSED)
+		return e->input->event->intake_refused->sent_back;
+	return tag == TRAC__EVENT__BODY_MADE_AVAILABLE || tag == TRAC__EVENT__BODY_WEEE_HANDED_OVER
+	       || tag == TRAC__EVENT__BODY_LOST;
+}
+
+void movement_leave(struct fold *f, unsigned at, const struct entry *e)
+{
+	struct life *l = f->life;
+	struct device_track *device = &f->parts->device[f->number];
+	const struct life_line *line = &l->line[at];
+	const bool departs = is_departure(e);
+	if (!departs && entry_tag(e) != TRAC__EVENT__BODY_TRANSFER_SENT)
+		return;
+	f->parts->shelf.rack[f->number].away |= departs;
+	alarm_custody(f->parts, f->number, line, l->in_repair);
+	if (!line->handed_back)
+		passage_leave(f->parts, f->number, e->input);
+	if (!departs)
+		return;
+	f->left = e->input;
+	f->is_collected = f->is_sighted = l->in_repair = false;
+	f->has_user = entry_tag(e) == TRAC__EVENT__BODY_MADE_AVAILABLE;
+	l->handed_back_at = line->handed_back ? (int)at : -1;
+	device->departure = line->handed_back ? NULL : e->input;
+	if (line->handed_back)
+		return;
+	l->came_back_at = -1;
+	f->now->passage = device->departed = device->passage;
+}
