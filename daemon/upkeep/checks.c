@@ -1,15 +1,18 @@
 /* The checks of a node. Each returns 0, or -1 and what is not well; trac doctor says what to do. */
 #include "daemon/upkeep/checks.h"
 
+#include <fcntl.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 #include "daemon/gossip/cosigner.h"
 #include "daemon/host/clock.h"
 #include "daemon/process/transport.h"
 #include "daemon/record/clock_watch.h"
 #include "daemon/standing.h"
+#include "store/derived/figures.h"
 #include "store/home/saved.h"
 
 #define HOUR_MS (3600000)
@@ -158,6 +161,35 @@ static int check_program(struct node *n, struct fault *f)
 	return fault_set(f, FAULT_IO, "alerts reach nobody: %s fails", n->settings.alert_program);
 }
 
+/* --- upgrades --- */
+
+void checks_note_upgrade(struct node *n)
+{
+	char path[sizeof n->settings.home + 32];
+	struct fault ignored;
+	struct txn *t = txn_begin(n->store, false, &ignored);
+	const bool is_due = t && figures_were_lenient(t, n->own);
+	txn_abort(t);
+	snprintf(path, sizeof path, "%s/" REASSESS_DUE, n->settings.home);
+	const int fd = is_due ? open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0640) : -1;
+	if (fd >= 0)
+		close(fd);
+}
+
+static int check_reassessed(struct node *n, struct fault *f)
+{
+	static const char *const marker[] = { REASSESS_DUE, REASSESS_DONE };
+	char path[sizeof n->settings.home + 32];
+	for (unsigned i = 0; i < 2 && written_ms(n, REASSESS_DONE); i++) {
+		snprintf(path, sizeof path, "%s/%s", n->settings.home, marker[i]);
+		unlink(path);
+	}
+	if (!written_ms(n, REASSESS_DUE))
+		return 0;
+	return fault_set(f, FAULT_UNPROVED, "this version has a stricter rule for \"erased\", so a certificate "
+			 "that you have sent may be wrong: run trac reassess");
+}
+
 void checks_look(struct node *n)
 {
 	static const struct {
@@ -168,6 +200,7 @@ void checks_look(struct node *n)
 		{ TOPIC_VOUCHED, check_vouched }, { TOPIC_BACKUP, check_backup },
 		{ TOPIC_SEALED, check_keys }, { TOPIC_COPY, check_copy },
 		{ TOPIC_SETTINGS, check_settings }, { TOPIC_PROGRAM, check_program },
+		{ TOPIC_REASSESS, check_reassessed },
 	};
 	struct fault f;
 	for (size_t i = 0; i < sizeof checks / sizeof *checks; i++) {

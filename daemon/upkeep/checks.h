@@ -10,5 +10,8 @@ struct node;
 
 /* Call it from time to time, and before the alerts are told. */
 void checks_look(struct node *n);
+/* Leaves a reminder to run trac reassess if an older version has folded the store. Call it before
+ * the store is folded again. */
+void checks_note_upgrade(struct node *n);
 
 #endif

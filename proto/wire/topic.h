@@ -40,6 +40,7 @@ enum topic {
 	TOPIC_VOUCHED,        /* fewer hubs vouch for logs than witness_policy asks */
 	TOPIC_SETTINGS,       /* are refused: the next start fails */
 	TOPIC_PROGRAM,        /* the alert_program fails */
+	TOPIC_REASSESS,       /* the rule for "erased" has changed, and nobody has looked yet */
 };
 
 /* The topic of one of several, by its name. The bare topic stands for all of them. */

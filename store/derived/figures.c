@@ -98,3 +98,10 @@ unsigned figures_version(void)
 {
 	return FOLD_RULES;
 }
+
+bool figures_were_lenient(struct txn *t, uint32_t log)
+{
+	/* The oldest version stored no number for its rules. */
+	return progress_get(t, PROGRESS_FOLDED, log) > 0
+	       && (progress_get(t, PROGRESS_CONTEST, 1) & 0xffff) < FOLD_RULES_EVIDENCE;
+}

@@ -72,6 +72,9 @@ int figures_compare(struct figures *g, struct txn *t, const struct figures_rules
 
 /* The version of the rules by which events become figures. */
 unsigned figures_version(void);
+/* True if entries of that log were last folded by a version that called devices erased without
+ * positive evidence. */
+bool figures_were_lenient(struct txn *t, uint32_t log);
 
 /* Selects cells. Both bounds are included; 0 and "" select all. */
 struct figures_query {

@@ -12,6 +12,10 @@
 
 /* There while the alert_program fails. */
 #define PROGRAM_FAILED "alerts-failed"
+/* tracd creates the first after an upgrade that changes the rule for "erased". trac reassess
+ * creates the second, where the users of a node may write; tracd then removes both. */
+#define REASSESS_DUE "reassess-due"
+#define REASSESS_DONE "bench/reassess-done"
 
 struct saved {
 	int64_t at_ms;                 /* 0: none known */
