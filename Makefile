@@ -80,7 +80,7 @@ STORE_A = $(BUILD)/libstore.a $(PROTO_A)
 # trac web writes its pages with daemon/pages
 CLI_A = $(BUILD)/libcli.a $(BUILD)/libdaemon.a $(STORE_A)
 ALL_A = $(BUILD)/libdaemon.a $(BUILD)/libcore.a $(STORE_A)
-PROTO_L = -lsodium -lnettle -lprotobuf-c
+PROTO_L = -lsodium -lnettle -lprotobuf-c -lutf8proc
 STORE_L = -llmdb $(PROTO_L)
 CLI_L = -ljansson -lconfuse -lqrencode -lhpdf -lpng -lxlsxwriter -lexpat -lzip -lcurl \
 	-levent_core -levent_extra -levent_openssl -lssl -lcrypto -lm
@@ -174,7 +174,7 @@ $(BUILD)/bin/tracd-http: $(call obj,$(http_SRC)) $(BUILD)/libdaemon.a $(BUILD)/l
 $(BUILD)/bin/trac: $(call obj,cli/main.c proto/tree/digest_light.c) $(BUILD)/libcli.a $(STORE_A)
 	@mkdir -p $(@D)
 	$(call tell,LINK,$@)
-	$(Q)$(CC) $(LDFLAGS) -o $@ $^ -lsodium -lprotobuf-c -ljansson -lconfuse
+	$(Q)$(CC) $(LDFLAGS) -o $@ $^ -lsodium -lprotobuf-c -lutf8proc -ljansson -lconfuse
 $(BUILD)/bin/trac-all: $(call obj,cli/main_all.c) $(CLI_A)
 	@mkdir -p $(@D)
 	$(call tell,LINK,$@)

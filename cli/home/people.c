@@ -9,7 +9,7 @@
 #include "cli/home/home.h"
 #include "cli/output/clock.h"
 #include "cli/output/files.h"
-#include "proto/event/words.h"
+#include "proto/event/name.h"
 #include "proto/wire/array.h"
 
 void people_open(struct people *p, const char *home)
@@ -103,47 +103,27 @@ static int people_lock(const struct people *p, struct fault *f)
 
 /* --- names --- */
 
-static bool has_word(const struct words *w, const struct words *of, unsigned i)
-{
-	const struct word *one = &of->word[i];
-	for (unsigned k = 0; k < w->count; k++) {
-		if (w->word[k].size == one->size
-		    && !memcmp(w->low + w->word[k].start, of->low + one->start, one->size))
-			return true;
-	}
-	return false;
-}
-
 /* "DUPONT Jean" is "jean.dupont". */
 static bool is_same_name(const char *a, const char *b)
 {
-	struct words left, right;
-	if (strlen(a) > TEXT_MAX || strlen(b) > TEXT_MAX)
-		return false;
-	words_split(a, &left);
-	words_split(b, &right);
-	bool same = left.count == right.count && left.count > 0;
-	for (unsigned i = 0; same && i < left.count; i++)
-		same = has_word(&right, &left, i) && has_word(&left, &right, i);
-	return same || !strcmp(a, b);
+	char left[NAME_FOLDED_SIZE], right[NAME_FOLDED_SIZE];
+	name_sort_key(a, left);
+	name_sort_key(b, right);
+	return !strcmp(left, right);
 }
 
 bool people_is_meant(const char *name, const char *question)
 {
 	static const char idle[] = " ou est sont l d la le les de du des un une a ordinateur ordinateurs "
 				   "appareil pc mme m mr where is the computer of ";
-	struct words name_words, asked;
+	char folded[NAME_FOLDED_SIZE], padded[NAME_FOLDED_SIZE + 2];
 	unsigned meant = 0;
-	if (strlen(name) > TEXT_MAX || strlen(question) > TEXT_MAX)
-		return false;
-	words_split(name, &name_words);
-	words_split(question, &asked);
-	for (unsigned i = 0; i < asked.count; i++) {
-		char word[TEXT_MAX + 3];
-		snprintf(word, sizeof word, " %.*s ", (int)asked.word[i].size, asked.low + asked.word[i].start);
-		if (strstr(idle, word))
+	name_fold(question, folded);
+	for (char *rest = folded, *word; (word = strsep(&rest, " "));) {
+		snprintf(padded, sizeof padded, " %s ", word);
+		if (strstr(idle, padded))
 			continue;
-		if (!has_word(&name_words, &asked, i))
+		if (!name_has_words(name, word))
 			return false;
 		meant++;
 	}

@@ -6,19 +6,12 @@
 #include "cli/output/lang.h"
 #include "cli/output/text.h"
 #include "cli/verb.h"
-#include "proto/event/words.h"
+#include "proto/event/name.h"
 
 /* Whether the name has the text in it, but for case and accents, or the code is that. */
 static bool is_meant(const struct people_row *one, const char *text)
 {
-	struct words name, part;
-	if (!text || !strcmp(one->code, text))
-		return true;
-	if (strlen(text) > TEXT_MAX || strlen(one->name) > TEXT_MAX)
-		return false;
-	words_split(one->name, &name);
-	words_split(text, &part);
-	return strstr(name.low, part.low) != NULL;
+	return !text || !strcmp(one->code, text) || name_contains(one->name, text);
 }
 
 static json_t *person_json(const struct people_row *one)

@@ -4,11 +4,11 @@
 
 #include "cli/home/people.h"
 #include "cli/node/erase.h"
-#include "cli/node/name_cut.h"
 #include "cli/output/json.h"
 #include "cli/output/lang.h"
 #include "cli/output/text.h"
 #include "cli/output/wrap.h"
+#include "proto/event/name.h"
 #include "store/home/settings.h"
 
 /* --- before --- */

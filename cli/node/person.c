@@ -6,7 +6,6 @@
 #include "cli/home/remarks.h"
 #include "cli/import/waiting.h"
 #include "cli/node/erase.h"
-#include "cli/node/name_cut.h"
 #include "cli/output/clock.h"
 #include "cli/output/json.h"
 #include "cli/output/lang.h"
@@ -15,6 +14,7 @@
 #include "proto/event/erases.h"
 #include "proto/event/keys.h"
 #include "proto/event/kind.h"
+#include "proto/event/name.h"
 #include "proto/wire/unpack.h"
 #include "store/home/texts.h"
 

@@ -12,7 +12,7 @@
 #include "daemon/record/hash_key.h"
 #include "daemon/record/recorder.h"
 #include "daemon/upkeep/copies.h"
-#include "proto/event/words.h"
+#include "proto/event/name.h"
 #include "proto/wire/unpack.h"
 #include "store/derived/named.h"
 
@@ -163,9 +163,6 @@ static void answer_erased(struct node *n, struct buffer *b)
 }
 
 /* --- a name goes from own events --- */
-
-/* A shorter name would be in many words. */
-#define NAME_LETTERS_MIN 3
 
 /* A text that goes. */
 struct renamed {
@@ -403,7 +400,9 @@ static int ask_hub(struct eraser *e, struct fault *f)
 		return fault_set(f, FAULT_LIMIT, "\"%s\" is in more than %d different texts: give more of "
 				 "the name", e->name, ERASE_TEXTS_MAX);
 	body.origin = e->node->origin;
-	body.name = e->name;
+	/* Released hubs replace the listed texts that contain this name, by their own rules of
+	 * matching. Every text contains the empty name. */
+	body.name = "";
 	body.text = text;
 	body.n_index = e->count;
 	body.index = index;
@@ -418,14 +417,12 @@ static int eraser_begin(struct node *n, const Trac__EraseRequest *q, struct faul
 {
 	struct eraser *e = n->eraser;
 	struct txn *t;
-	struct words w;
 	int rc;
 	if (!q->name || strlen(q->name) > TEXT_MAX)
 		return fault_set(f, FAULT_INPUT, "erase: which name?");
-	words_split(q->name, &w);
-	if (strlen(w.low) < NAME_LETTERS_MIN)
+	if (name_length(q->name) < NAME_LENGTH_MIN)
 		return fault_set(f, FAULT_INPUT, "\"%s\" is in too many words: give at least %d letters of "
-				 "the name", q->name, NAME_LETTERS_MIN);
+				 "the name", q->name, NAME_LENGTH_MIN);
 	if (n->aside)
 		return fault_set(f, FAULT_BUSY, "this node is in quarantine: see trac status");
 	memcpy(e->name, q->name, strlen(q->name) + 1);

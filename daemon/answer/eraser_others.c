@@ -313,14 +313,15 @@ static const char *alias_of(void *ctx, const char *text)
 	return text;
 }
 
-/* The copy as it is recorded, or as it will be. */
+/* The copy as it is recorded, or as it will be. The author lists the texts that change, so both
+ * nodes need not match names in the same way. */
 static Trac__Event *copy_of(const struct confirming *w, size_t i)
 {
 	if (w->q->n_at > 0)
 		return event_stored(w->txn, (struct position){ w->log, w->q->at[i] });
 	Trac__Event *e = event_stored(w->txn, (struct position){ w->log, w->q->index[i] });
 	if (e)
-		erases_name(e, w->q->index[i], w->q->name, alias_of, (void *)w->q);
+		erases_texts(e, w->q->index[i], alias_of, (void *)w->q);
 	return e;
 }
 

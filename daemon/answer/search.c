@@ -8,7 +8,7 @@
 #include "proto/device/here.h"
 #include "proto/event/erases.h"
 #include "proto/event/keys.h"
-#include "proto/ident/fold.h"
+#include "proto/event/name.h"
 #include "proto/ident/ident.h"
 #include "proto/wire/unpack.h"
 #include "store/derived/named.h"
@@ -27,24 +27,18 @@ struct words {
 	struct txn *txn;
 	const struct texts *typed;     /* what events have codes for */
 	unsigned left;                 /* events that may still be read */
-	char text[TEXT_MAX + 1];       /* in capitals, cut at its spaces */
 	unsigned count;
-	const char *word[WORDS_MAX];
+	char word[WORDS_MAX][NAME_FOLDED_SIZE];
 	unsigned found;
 	char *device[FOUND_MAX];
 	Trac__Event *event[FOUND_MAX]; /* owned; has the texts */
 };
 
-static bool is_plain(char c)
-{
-	return (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9');
-}
-
 static bool has_word(const char *text, const char *word)
 {
-	const bool inside = strlen(word) >= INSIDE_LEAST;
+	const bool inside = name_length(word) >= INSIDE_LEAST;
 	for (const char *at = text; (at = strstr(at, word)); at++) {
-		if (inside || at == text || !is_plain(at[-1]))
+		if (inside || at == text || at[-1] == ' ')
 			return true;
 	}
 	return false;
@@ -53,10 +47,10 @@ static bool has_word(const char *text, const char *word)
 /* Marks the words that the text has. */
 static void mark(const struct words *w, const char *text, unsigned *seen)
 {
-	char all[TEXT_MAX + 1];
+	char all[NAME_FOLDED_SIZE];
 	if (!text || strlen(text) > TEXT_MAX)
 		return;
-	fold_capitals(text, all);
+	name_fold(text, all);
 	for (unsigned i = 0; i < w->count; i++)
 		*seen |= has_word(all, w->word[i]) ? 1U << i : 0;
 }
@@ -115,12 +109,12 @@ void answer_words(struct node *n, const Trac__Request *request, struct buffer *b
 	Trac__WordsReply reply = TRAC__WORDS_REPLY__INIT;
 	struct fault f;
 	struct words w = { .left = PART_MAX, .typed = n->texts };
-	char *rest = w.text, *word;
+	char typed[TEXT_MAX + 1] = "", *rest = typed, *word;
 	if (strlen(text) <= TEXT_MAX)
-		fold_capitals(text, w.text);
+		memcpy(typed, text, strlen(text) + 1);
 	while (w.count < WORDS_MAX && (word = strsep(&rest, " \t"))) {
-		if (*word)
-			w.word[w.count++] = word;
+		name_fold(word, w.word[w.count]);
+		w.count += *w.word[w.count] != '\0';
 	}
 	w.txn = txn_begin(n->store, false, &f);
 	if (!w.txn) {

@@ -4,9 +4,9 @@
 #include <string.h>
 
 #include "proto/event/check.h"
+#include "proto/event/name.h"
 #include "proto/event/recipient.h"
 #include "proto/event/reflect.h"
-#include "proto/event/words.h"
 #include "proto/wire/value.h"
 
 /* --- aliases --- */
@@ -199,18 +199,11 @@ void erases_idents(const Trac__Event *old, const Trac__Event *copy, renamed_visi
 /* --- making a copy --- */
 
 struct renaming {
-	struct words name;
+	const char *name;              /* NULL: every text is offered */
 	alias_for *alias;
 	void *ctx;
 	unsigned count;
 };
-
-static bool has_name(const struct renaming *r, const char *text)
-{
-	struct words w;
-	words_split(text, &w);
-	return strstr(w.low, r->name.low) != NULL;
-}
 
 static void rename_texts(struct renaming *r, const ProtobufCMessage *m)
 {
@@ -223,7 +216,7 @@ static void rename_texts(struct renaming *r, const ProtobufCMessage *m)
 			if (f->type == PROTOBUF_C_TYPE_MESSAGE)
 				rename_texts(r, field_message(m, f, k));
 			if (f->type != PROTOBUF_C_TYPE_STRING || !text_may_name(f->name) ||
-			    !has_name(r, *text))
+			    (r->name && !name_contains(*text, r->name)))
 				continue;
 			const char *alias = r->alias(r->ctx, *text);
 
@@ -235,13 +228,17 @@ static void rename_texts(struct renaming *r, const ProtobufCMessage *m)
 
 unsigned erases_name(Trac__Event *e, uint64_t index, const char *name, alias_for *alias, void *ctx)
 {
-	struct renaming r = { .alias = alias, .ctx = ctx };
-	words_split(name, &r.name);
+	struct renaming r = { .name = name, .alias = alias, .ctx = ctx };
 	rename_texts(&r, &e->base);
 	e->has_salt = false;
 	e->has_erases = true;
 	e->erases = index;
 	return r.count;
+}
+
+unsigned erases_texts(Trac__Event *e, uint64_t index, alias_for *alias, void *ctx)
+{
+	return erases_name(e, index, NULL, alias, ctx);
 }
 
 const char *event_recipient(const Trac__Event *e)

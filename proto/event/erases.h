@@ -47,5 +47,7 @@ bool copy_is_like(struct span entry);
  */
 typedef const char *alias_for(void *ctx, const char *text);
 unsigned erases_name(Trac__Event *e, uint64_t index, const char *name, alias_for *alias, void *ctx);
+/* The same, but offers alias() every text that may contain a name. */
+unsigned erases_texts(Trac__Event *e, uint64_t index, alias_for *alias, void *ctx);
 
 #endif

@@ -19,7 +19,7 @@ __ctype_(b|tolower|toupper)_loc __errno_location
 __assert_fail abort
 __stack_chk_fail __(mem|str|sn|vsn|as|vas)[a-z]+_chk _GLOBAL_OFFSET_TABLE_
 (__asan|__ubsan|__sanitizer|__lsan|__sancov)_.*
-protobuf_c_.*
+protobuf_c_.* utf8proc_.*
 sodium_(init|memcmp|memzero|is_zero|compare|bin2hex|hex2bin|bin2base64|base642bin)
 sodium_base64_encoded_len sodium_malloc sodium_free crypto_scalarmult_base
 nettle_sha256_(init|update|digest)

@@ -1,0 +1,475 @@
+/* Folds text one character at a time with libutf8proc, and finds names in it. */
+#include "proto/event/name.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <utf8proc.h>
+
+/* A name of this length is also found inside words, such as the login "mkowalczyk". */
+#define WITHIN_WORDS_MIN 5
+/* The longest decomposition in Unicode is that of U+FDFA. */
+#define DECOMPOSED_MAX 18
+#define IDEOGRAPH_LENGTH 3
+#define COUNT(array) (sizeof(array) / sizeof *(array))
+
+/* --- decoding --- */
+
+enum encoding { ENCODING_BYTES, ENCODING_UTF16_LE, ENCODING_UTF16_BE };
+
+struct source {
+	const uint8_t *bytes;
+	size_t size;
+	enum encoding encoding;
+};
+
+static struct source source_of_string(const char *text)
+{
+	return (struct source){ (const uint8_t *)text, strlen(text), ENCODING_BYTES };
+}
+
+static enum encoding detect_encoding(const uint8_t *at, size_t size)
+{
+	if (size < 4)
+		return ENCODING_BYTES;
+	if ((at[0] == 0xff && at[1] == 0xfe) || (at[0] && !at[1] && at[2] && !at[3]))
+		return ENCODING_UTF16_LE;
+	if ((at[0] == 0xfe && at[1] == 0xff) || (!at[0] && at[1] && !at[2] && at[3]))
+		return ENCODING_UTF16_BE;
+	return ENCODING_BYTES;
+}
+
+static int32_t utf16_unit(enum encoding encoding, const uint8_t *at)
+{
+	return encoding == ENCODING_UTF16_LE ? at[0] | at[1] << 8 : at[1] | at[0] << 8;
+}
+
+/* The decoders return the size of the character in bytes. */
+static size_t decode_utf16(enum encoding encoding, const uint8_t *at, size_t left, int32_t *code)
+{
+	*code = left < 2 ? 0 : utf16_unit(encoding, at);
+	if (left < 4 || (*code & 0xfc00) != 0xd800)
+		return left < 2 ? left : 2;
+	const int32_t low = utf16_unit(encoding, at + 2);
+	if ((low & 0xfc00) != 0xdc00)
+		return 2;
+	*code = 0x10000 + ((*code & 0x3ff) << 10 | (low & 0x3ff));
+	return 4;
+}
+
+/* Decodes "\u00e9", "&#233;" or "&#xe9;". Returns 0 for anything else. */
+static size_t decode_escape(const uint8_t *at, size_t left, int32_t *code)
+{
+	char text[sizeof "&#1114111;"] = "", *end;
+	memcpy(text, at, left < sizeof text ? left : sizeof text - 1);
+	const bool is_json = !strncmp(text, "\\u", 2), is_hex = !strncmp(text, "&#x", 3);
+	if (!is_json && strncmp(text, "&#", 2) != 0)
+		return 0;
+	if (is_json)
+		text[6] = '\0';
+	const long value = strtol(text + 2 + is_hex, &end, is_json || is_hex ? 16 : 10);
+	if (value <= 0 || value > 0x10ffff || (is_json ? end != text + 6 : *end != ';'))
+		return 0;
+	*code = (int32_t)value;
+	return (size_t)(end - text) + !is_json;
+}
+
+/* Windows-1252 is Latin-1 with a few more letters. */
+static int32_t decode_windows_1252(uint8_t byte)
+{
+	static const int32_t letter[0x20] = {
+		[0x0a] = 0x160, [0x0c] = 0x152, [0x0e] = 0x17d, [0x1a] = 0x161,
+		[0x1c] = 0x153, [0x1e] = 0x17e, [0x1f] = 0x178,
+	};
+	return byte < 0xa0 ? letter[byte - 0x80] : byte;
+}
+
+static size_t decode(const struct source *s, size_t offset, int32_t *code)
+{
+	const uint8_t *at = s->bytes + offset;
+	const size_t left = s->size - offset;
+	if (s->encoding != ENCODING_BYTES)
+		return decode_utf16(s->encoding, at, left, code);
+	if (*at < 0x80) {
+		*code = *at;
+		const size_t size = *at == '\\' || *at == '&' ? decode_escape(at, left, code) : 0;
+		return size ? size : 1;
+	}
+	const utf8proc_ssize_t size = utf8proc_iterate(at, (utf8proc_ssize_t)left, code);
+	if (size > 0)
+		return (size_t)size;
+	*code = decode_windows_1252(*at);
+	return 1;
+}
+
+/* --- folding one character --- */
+
+enum class { CLASS_SEPARATOR, CLASS_ACCENT, CLASS_DIGIT, CLASS_LETTER, CLASS_CAPITAL };
+
+struct character {
+	size_t size; /* in the source */
+	enum class class;
+	size_t length; /* of folded; 0 for separators and accents */
+	char folded[4 * DECOMPOSED_MAX];
+};
+
+/* Marks that people omit when they type a name. The vowel signs of Indic scripts and of Thai, and
+ * the voicing marks of Japanese, distinguish names and are kept. */
+static bool is_optional_mark(int32_t code)
+{
+	static const int32_t range[][2] = {
+		{ 0x0300, 0x036f }, { 0x1ab0, 0x1aff }, { 0x1dc0, 0x1dff }, /* accents */
+		{ 0x0591, 0x05bd }, { 0x05bf, 0x05c2 },                     /* Hebrew points */
+		{ 0x0640, 0x0640 }, { 0x064b, 0x065f }, { 0x0670, 0x0670 }, /* Arabic vowels */
+	};
+	for (size_t i = 0; i < COUNT(range); i++) {
+		if (code >= range[i][0] && code <= range[i][1])
+			return true;
+	}
+	return false;
+}
+
+/* The usual spelling of letters that Unicode does not decompose, or NULL. */
+static const char *plain_spelling(int32_t code)
+{
+	static const struct {
+		int32_t code;
+		const char *plain;
+	} letter[] = {
+		{ u'æ', "ae" }, { u'œ', "oe" }, { u'þ', "th" }, { u'ø', "o" }, { u'ð', "d" },
+		{ u'đ', "d" },  { u'ħ', "h" },  { u'ı', "i" },  { u'ł', "l" }, { u'ŧ', "t" },
+	};
+	for (size_t i = 0; i < COUNT(letter); i++) {
+		if (letter[i].code == code)
+			return letter[i].plain;
+	}
+	return NULL;
+}
+
+static enum class classify(int32_t code) {
+	const utf8proc_category_t category = utf8proc_category(code);
+	if (is_optional_mark(code) || category == UTF8PROC_CATEGORY_CF) return CLASS_ACCENT;
+	if (code >= 0x02b9 && code <= 0x02bf) /* apostrophes that Unicode calls letters */
+	return CLASS_SEPARATOR;
+	if (category == UTF8PROC_CATEGORY_LU
+	    || category == UTF8PROC_CATEGORY_LT) return CLASS_CAPITAL;
+	if (category >= UTF8PROC_CATEGORY_ND
+	    && category <= UTF8PROC_CATEGORY_NO) return CLASS_DIGIT;
+	/* this includes unassigned characters, which may be letters in a later Unicode version */
+	return category <= UTF8PROC_CATEGORY_ME ? CLASS_LETTER : CLASS_SEPARATOR;
+}
+
+static void append_code(struct character *c, int32_t code)
+{
+	const char *plain = plain_spelling(code);
+	for (const char *at = plain; at && *at; at++)
+		c->folded[c->length++] = *at;
+	if (!plain && classify(code) > CLASS_ACCENT)
+		c->length += (size_t)utf8proc_encode_char(code, (uint8_t *)c->folded + c->length);
+}
+
+static void fold_unicode(int32_t code, struct character *c)
+{
+	const utf8proc_option_t options = UTF8PROC_DECOMPOSE | UTF8PROC_COMPAT | UTF8PROC_CASEFOLD
+					  | UTF8PROC_IGNORE;
+	utf8proc_int32_t part[DECOMPOSED_MAX];
+	int boundary = 0;
+	c->class = classify(code);
+	if (c->class <= CLASS_ACCENT)
+		return;
+	const utf8proc_ssize_t count = utf8proc_decompose_char(code, part, DECOMPOSED_MAX, options,
+							       &boundary);
+	for (utf8proc_ssize_t i = 0; i < count && i < DECOMPOSED_MAX; i++)
+		append_code(c, part[i]);
+	if (c->length == 0)
+		c->class = CLASS_ACCENT;
+}
+
+/* Reads the character at an offset below s->size. */
+static void read_character(const struct source *s, size_t offset, struct character *c)
+{
+	int32_t code;
+	c->size = decode(s, offset, &code);
+	c->length = 0;
+	if (code >= 0x80) {
+		fold_unicode(code, c);
+		return;
+	}
+	c->class = code >= 'a' && code <= 'z'   ? CLASS_LETTER
+		   : code >= 'A' && code <= 'Z' ? CLASS_CAPITAL
+		   : code >= '0' && code <= '9' ? CLASS_DIGIT
+						: CLASS_SEPARATOR;
+	if (c->class != CLASS_SEPARATOR)
+		c->folded[c->length++] = (char)(code | 0x20);
+}
+
+/* --- words --- */
+
+/* Where a word ends, besides at a separator. */
+enum split { SPLIT_WORDS, SPLIT_CAPITALS, SPLIT_CAPITALS_AND_DIGITS };
+
+static bool is_boundary(enum split split, enum class before, enum class now)
+{
+	if (split >= SPLIT_CAPITALS && before == CLASS_LETTER && now == CLASS_CAPITAL)
+		return true;
+	return split == SPLIT_CAPITALS_AND_DIGITS
+	       && (before == CLASS_DIGIT) != (now == CLASS_DIGIT);
+}
+
+static void split_text(const char *text, enum split split, name_word_visit *visit, void *ctx)
+{
+	const struct source s = source_of_string(text);
+	char word[NAME_FOLDED_SIZE];
+	enum class before = CLASS_SEPARATOR;
+	struct character c;
+	size_t used = 0;
+	for (size_t at = 0; at < s.size; at += c.size) {
+		read_character(&s, at, &c);
+		if (c.class == CLASS_ACCENT)
+			continue;
+		const bool ends = c.class == CLASS_SEPARATOR || is_boundary(split, before, c.class);
+		if (used > 0 && (ends || used + c.length >= sizeof word)) {
+			word[used] = '\0';
+			visit(ctx, word);
+			used = 0;
+		}
+		memcpy(word + used, c.folded, c.length);
+		used += c.length;
+		before = c.class;
+	}
+	word[used] = '\0';
+	if (used > 0)
+		visit(ctx, word);
+}
+
+static void append_word(void *ctx, const char *word)
+{
+	char *out = ctx;
+	size_t used = strlen(out);
+	const size_t size = strlen(word);
+	if (used + (used > 0) + size >= NAME_FOLDED_SIZE)
+		return;
+	if (used > 0)
+		out[used++] = ' ';
+	memcpy(out + used, word, size + 1);
+}
+
+void name_fold(const char *text, char out[NAME_FOLDED_SIZE])
+{
+	out[0] = '\0';
+	split_text(text, SPLIT_WORDS, append_word, out);
+}
+
+static unsigned folded_length(const char *folded)
+{
+	unsigned length = 0;
+	for (const uint8_t *at = (const uint8_t *)folded; *at; at++) {
+		if ((*at & 0xc0) != 0x80) /* kana and ideographs begin at U+3000, with this byte */
+			length += *at >= 0xe3 ? IDEOGRAPH_LENGTH : 1;
+	}
+	return length;
+}
+
+unsigned name_length(const char *name)
+{
+	char folded[NAME_FOLDED_SIZE];
+	name_fold(name, folded);
+	return folded_length(folded);
+}
+
+static int compare_words(const void *a, const void *b)
+{
+	return strcmp(*(const char *const *)a, *(const char *const *)b);
+}
+
+void name_sort_key(const char *name, char out[NAME_FOLDED_SIZE])
+{
+	char words[NAME_FOLDED_SIZE] = "", *rest = words;
+	const char *word[NAME_FOLDED_SIZE / 2 + 1];
+	size_t count = 0;
+	split_text(name, SPLIT_CAPITALS, append_word, words);
+	snprintf(out, NAME_FOLDED_SIZE, "%s", *words ? "" : name);
+	while (rest && *rest)
+		word[count++] = strsep(&rest, " ");
+	qsort((void *)word, count, sizeof *word, compare_words);
+	for (size_t i = 0; i < count; i++)
+		append_word(out, word[i]);
+}
+
+void name_each_word(const char *text, name_word_visit *visit, void *ctx)
+{
+	split_text(text, SPLIT_WORDS, visit, ctx);
+	split_text(text, SPLIT_CAPITALS_AND_DIGITS, visit, ctx);
+}
+
+static void keep_longest(void *ctx, const char *word)
+{
+	if (strlen(word) > strlen(ctx))
+		memcpy(ctx, word, strlen(word) + 1);
+}
+
+void name_longest_word(const char *name, char out[NAME_FOLDED_SIZE])
+{
+	out[0] = '\0';
+	split_text(name, SPLIT_WORDS, keep_longest, out);
+}
+
+struct wanted {
+	const char *word;
+	bool is_found;
+};
+
+static void note_wanted(void *ctx, const char *word)
+{
+	struct wanted *w = ctx;
+	w->is_found |= strcmp(word, w->word) == 0;
+}
+
+bool name_has_words(const char *text, const char *name)
+{
+	char folded[NAME_FOLDED_SIZE], *rest = folded;
+	name_fold(name, folded);
+	while (rest) {
+		struct wanted w = { strsep(&rest, " "), false };
+
+		name_each_word(text, note_wanted, &w);
+		if (!w.is_found)
+			return false;
+	}
+	return true;
+}
+
+/* --- occurrences --- */
+
+/* The folded name, twice: each rotation of its words is a substring of "jean dupont jean dupont". */
+struct pattern {
+	char twice[2 * NAME_FOLDED_SIZE];
+	size_t length; /* of one name */
+	unsigned rotations;
+	uint16_t start[NAME_FOLDED_SIZE / 2 + 1];
+	bool is_long;
+};
+
+static void pattern_init(struct pattern *p, const char *name)
+{
+	name_fold(name, p->twice);
+	p->length = strlen(p->twice);
+	p->is_long = folded_length(p->twice) >= WITHIN_WORDS_MIN;
+	/* the order of numbers matters: lot 1-12 is not lot 12-1 */
+	const bool may_rotate = !strpbrk(p->twice, "0123456789");
+	p->rotations = 0;
+	for (size_t i = 0; i < p->length; i++) {
+		if (i == 0 || (may_rotate && p->twice[i - 1] == ' '))
+			p->start[p->rotations++] = (uint16_t)i;
+	}
+	p->twice[p->length] = ' ';
+	memcpy(p->twice + p->length + 1, p->twice, p->length);
+}
+
+/* Returns the offset after the folded text, and after the accents of its last letter, if that text
+ * begins at this offset. Otherwise returns 0. */
+static size_t match_at(const struct source *s, size_t at, const char *folded, size_t length)
+{
+	struct character c;
+	size_t done = 0;
+	for (; at < s->size; at += c.size) {
+		read_character(s, at, &c);
+		if (c.class == CLASS_ACCENT)
+			continue;
+		if (done == length)
+			break;
+		if (c.class == CLASS_SEPARATOR && done > 0 && folded[done - 1] == ' ')
+			continue;
+		if (c.class == CLASS_SEPARATOR)
+			c.folded[c.length++] = ' ';
+		const size_t size = c.length < length - done ? c.length : length - done;
+		if (memcmp(c.folded, folded + done, size) != 0)
+			return 0;
+		done += size;
+	}
+	return done == length ? at : 0;
+}
+
+static bool is_letter_at(const struct source *s, size_t at)
+{
+	struct character c;
+	if (at == s->size)
+		return false;
+	read_character(s, at, &c);
+	return c.class >= CLASS_LETTER;
+}
+
+/* Finds the first occurrence at or after *start. Sets *start, and returns its end, or 0. */
+static size_t find_next(const struct source *s, const struct pattern *p, bool within, size_t *start)
+{
+	struct character c;
+	bool follows_letter = false;
+	for (size_t at = *start; at < s->size; at += c.size) {
+		read_character(s, at, &c);
+		for (unsigned i = 0; c.length && (within || !follows_letter) && i < p->rotations;
+		     i++) {
+			const char *name = p->twice + p->start[i];
+			const size_t end = *name == *c.folded ? match_at(s, at, name, p->length)
+							      : 0;
+
+			if (end && (within || !is_letter_at(s, end))) {
+				*start = at;
+				return end;
+			}
+		}
+		if (c.class != CLASS_ACCENT)
+			follows_letter = c.class >= CLASS_LETTER;
+	}
+	return 0;
+}
+
+bool name_contains(const char *text, const char *name)
+{
+	const struct source s = source_of_string(text);
+	struct pattern p;
+	size_t start = 0;
+	pattern_init(&p, name);
+	return find_next(&s, &p, true, &start) > 0;
+}
+
+/* Keeps the characters that structure CSV, JSON and XML, which may separate two words of a name. */
+static void cross_out(const struct source *s, uint8_t *bytes, size_t start, size_t end)
+{
+	int32_t code;
+	for (size_t at = start, size; at < end; at += size) {
+		size = decode(s, at, &code);
+		if (code < 0x80 && strchr("\t\r\n\",;:|=/\\<>[]{}", code))
+			continue;
+		for (size_t i = at; i < at + size; i++) {
+			const bool is_low = (i % 2 == 0) == (s->encoding == ENCODING_UTF16_LE);
+
+			bytes[i] = s->encoding == ENCODING_BYTES || is_low ? 'x' : 0;
+		}
+	}
+}
+
+unsigned name_cut(const char *name, uint8_t *bytes, size_t size, bool cut)
+{
+	const struct source s = { bytes, size, detect_encoding(bytes, size) };
+	struct pattern p;
+	unsigned count = 0;
+	pattern_init(&p, name);
+	for (size_t start = 0, end; (end = find_next(&s, &p, p.is_long, &start)) > 0; start = end) {
+		if (cut)
+			cross_out(&s, bytes, start, end);
+		count++;
+	}
+	return count;
+}
+
+unsigned name_cut_text(const char *name, char *text, bool cut)
+{
+	return text ? name_cut(name, (uint8_t *)text, strlen(text), cut) : 0;
+}
+
+bool name_may_cut(const uint8_t *bytes, size_t size)
+{
+	if (size >= 4 && !memcmp(bytes, "%PDF", 4))
+		return false;
+	return detect_encoding(bytes, size) != ENCODING_BYTES || !memchr(bytes, 0, size);
+}

@@ -1,0 +1,56 @@
+/*
+ * Matches the names of people, whatever their case, accents, ligatures and punctuation: "NGUYEN"
+ * finds "Nguyễn", and "Lecoeur" finds "Lecœur". Letters of different alphabets stay different.
+ *
+ * The results depend on the Unicode version of libutf8proc. Use them for local searches only, never
+ * for anything on which nodes must agree: identifiers (proto/ident/fold.h), codes and the words
+ * that may leave a workshop (words.h) have their own, fixed rules.
+ */
+#ifndef TRAC_EVENT_NAME_H
+#define TRAC_EVENT_NAME_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "proto/wire/limits.h"
+
+/* Holds any text of TEXT_MAX bytes: folding expands a character at most elevenfold. */
+#define NAME_FOLDED_SIZE (11 * TEXT_MAX + 1)
+/* A shorter name occurs in too many words to be searched for. */
+#define NAME_LENGTH_MIN 3
+
+/* Writes the words of a text in lower case and without accents, separated by single spaces:
+ * "Œdipe N’DIAYE" becomes "oedipe n diaye". Words that do not fit are omitted. */
+void name_fold(const char *text, char out[NAME_FOLDED_SIZE]);
+/* The number of folded characters. An ideograph, which is a whole syllable, counts as three. */
+unsigned name_length(const char *name);
+/* Writes a key that is equal for all spellings of a name, in any order of its words:
+ * "DUPONT Jean", "jean.dupont", "JeanDupont". A text without words is its own key. */
+void name_sort_key(const char *name, char out[NAME_FOLDED_SIZE]);
+
+/* --- whole words --- */
+
+/* Visits each folded word of a text of any length, and also the parts of words such as "JeanDupont"
+ * and "dupont2". A word may be visited more than once. */
+typedef void name_word_visit(void *ctx, const char *word);
+void name_each_word(const char *text, name_word_visit *visit, void *ctx);
+/* Writes the longest folded word of a name, which is the best one to look up in an index. */
+void name_longest_word(const char *name, char out[NAME_FOLDED_SIZE]);
+/* Whether the name has words, and name_each_word() finds all of them in the text. */
+bool name_has_words(const char *text, const char *name);
+
+/* --- occurrences: "Jean Dupont" also occurs in "DUPONT, Jean" --- */
+
+/* Whether the name occurs in the text, even inside a word. */
+bool name_contains(const char *text, const char *name);
+/* Counts the occurrences of the name in UTF-8, UTF-16 or Windows-1252 text, which may have the
+ * numeric escapes of JSON and XML. A short name such as "Rey" counts only as a whole word. With
+ * `cut`, each occurrence is overwritten with x; the size and the field separators stay. */
+unsigned name_cut(const char *name, uint8_t *bytes, size_t size, bool cut);
+/* The same for a string, which may be NULL. */
+unsigned name_cut_text(const char *name, char *text, bool cut);
+/* Whether the bytes are text, which remains valid after name_cut(). */
+bool name_may_cut(const uint8_t *bytes, size_t size);
+
+#endif
