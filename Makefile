@@ -81,7 +81,7 @@ STORE_A = $(BUILD)/libstore.a $(PROTO_A)
 CLI_A = $(BUILD)/libcli.a $(BUILD)/libdaemon.a $(STORE_A)
 ALL_A = $(BUILD)/libdaemon.a $(BUILD)/libcore.a $(STORE_A)
 PROTO_L = -lsodium -lnettle -lprotobuf-c -lutf8proc
-STORE_L = -llmdb $(PROTO_L)
+STORE_L = -llmdb -lsqlite3 $(PROTO_L)
 CLI_L = -ljansson -lconfuse -lqrencode -lhpdf -lpng -lxlsxwriter -lexpat -lzip -lcurl \
 	-levent_core -levent_extra -levent_openssl -lssl -lcrypto -lm
 # tracd-sql needs libpq, and nothing else does: where its header is missing, the rest is built
@@ -150,12 +150,14 @@ endef
 $(eval $(call library,wire,$(PROTOS:%.proto=$(BUILD)/obj/gen/%.pb-c.o)))
 $(eval $(call library,life,$(DATA:%.tsv=$(BUILD)/obj/gen/%.o)))
 $(eval $(call library,daemon,$(PAGES:$(BUILD)/gen/%.c=$(BUILD)/obj/gen/%.o)))
-$(foreach l,log store core cli,$(eval $(call library,$(l))))
+$(eval $(call library,store,$(BUILD)/obj/gen/store/private/schema.o))
+$(foreach l,log core cli,$(eval $(call library,$(l))))
 
 include daemon/pages/verify/verify.mk
 include cli/web/web.mk
 include cli/papers/privacy.mk
 include cli/sql/sql.mk
+include store/private/private.mk
 
 $(BUILD)/bin/tracd: $(call obj,daemon/main.c) $(ALL_A)
 	@mkdir -p $(@D)
@@ -174,7 +176,7 @@ $(BUILD)/bin/tracd-http: $(call obj,$(http_SRC)) $(BUILD)/libdaemon.a $(BUILD)/l
 $(BUILD)/bin/trac: $(call obj,cli/main.c proto/tree/digest_light.c) $(BUILD)/libcli.a $(STORE_A)
 	@mkdir -p $(@D)
 	$(call tell,LINK,$@)
-	$(Q)$(CC) $(LDFLAGS) -o $@ $^ -lsodium -lprotobuf-c -lutf8proc -ljansson -lconfuse
+	$(Q)$(CC) $(LDFLAGS) -o $@ $^ -lsqlite3 -lsodium -lprotobuf-c -lutf8proc -ljansson -lconfuse
 $(BUILD)/bin/trac-all: $(call obj,cli/main_all.c) $(CLI_A)
 	@mkdir -p $(@D)
 	$(call tell,LINK,$@)

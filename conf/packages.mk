@@ -4,11 +4,11 @@ BUILD_PACKAGES = gcc libc6-dev make protobuf-c-compiler libprotobuf-c-dev libzmq
 	liblmdb-dev libsodium-dev nettle-dev libevent-dev libconfuse-dev \
 	libjansson-dev libqrencode-dev libhpdf-dev libpng-dev libxlsxwriter-dev \
 	libexpat1-dev libzip-dev libseccomp-dev libssl-dev libcurl4-openssl-dev libpq-dev \
-	libutf8proc-dev gettext procps
+	libsqlite3-dev libutf8proc-dev gettext procps
 CHECK_PACKAGES = libcmocka-dev libglpk-dev ccache clang shellcheck systemd curl mandoc binutils \
 	openssl openssh-server fonts-liberation poppler-utils unzip zbar-tools librsvg2-bin \
 	golang-go golang-golang-x-mod-dev chromium chromium-headless-shell python3 postgresql \
-	python3-markdown-it jq dosfstools fusefat exfatprogs exfat-fuse fuse3 \
+	python3-markdown-it jq sqlite3 dosfstools fusefat exfatprogs exfat-fuse fuse3 \
 	$(LINT_PACKAGES) $(RELEASED_PACKAGES)
 # openssh-server and postgresql also start the machine's own servers, where systemd runs:
 # systemctl disable --now ssh postgresql
@@ -26,4 +26,4 @@ DEB_PACKAGES += crossbuild-essential-$(ARCH)
 endif
 REPO_PACKAGES = systemd-container mmdebstrap apt-utils gnupg
 INSTALLED_PACKAGES = $(REPO_PACKAGES) iproute2 lintian python3
-BENCH_PACKAGES = libczmq-dev postgresql libsqlite3-dev iproute2 procps
+BENCH_PACKAGES = libczmq-dev postgresql iproute2 procps

@@ -1,0 +1,33 @@
+/* The connection behind struct private_db, for the files that call SQLite directly. */
+#ifndef TRAC_PRIVATE_CONNECTION_H
+#define TRAC_PRIVATE_CONNECTION_H
+
+#include <limits.h>
+#include <sys/types.h>
+
+#include <sqlite3.h>
+
+#include "store/private/db.h"
+
+struct private_db {
+	sqlite3 *sqlite;
+	char path[PATH_MAX]; /* "" for a database in memory */
+	unsigned users;
+	unsigned depth;  /* of nested transactions */
+	int64_t changes; /* SQLite's count of changed rows when the transaction began */
+	int wait_ms;     /* for a lock */
+	bool timed_out;  /* the last attempt to get a lock failed */
+	pid_t process;   /* a forked child must not use the connection */
+	struct private_db *next;
+};
+
+/* Sets the error that corresponds to a result code of SQLite. Returns -1. */
+int connection_fault(const struct private_db *db, int status, struct fault *f);
+/* Runs a statement without parameters, and without starting a transaction for it. */
+int connection_run(struct private_db *db, const char *sql, struct fault *f);
+/* Reconnects if the file was replaced, as by a repair. Returns a result code of SQLite. */
+int connection_refresh(struct private_db *db);
+/* Creates a database with empty tables at a new path, with the given mode. */
+struct private_db *connection_create(const char *path, mode_t mode, struct fault *f);
+
+#endif

@@ -1,0 +1,68 @@
+/*
+ * The private database: one SQLite file with the data that stays at a workshop. tracd and the trac
+ * of every member of the node's group share it. The tables are described in schema.sql, and each
+ * has a typed interface in this directory.
+ *
+ * A reader delays writers and a writer delays everybody, including tracd. Therefore never wait for
+ * tracd, a user or a pipe while a transaction or a query is open.
+ */
+#ifndef TRAC_PRIVATE_DB_H
+#define TRAC_PRIVATE_DB_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "proto/wire/fault.h"
+
+#define PRIVATE_DIRECTORY "bench"
+#define PRIVATE_FILE "private.db"
+#define PRIVATE_PATH PRIVATE_DIRECTORY "/" PRIVATE_FILE
+
+struct private_db;
+
+enum private_mode {
+	/* Creates nothing. A home without a database appears as a read-only database in memory, with
+	 * the content of the files of older versions, if it has any. */
+	PRIVATE_READ,
+	/* Creates the database if necessary. Refuses a home that tracd has yet to migrate. */
+	PRIVATE_WRITE,
+	/* For tracd: like PRIVATE_WRITE, but accepts such a home and waits less for locks. */
+	PRIVATE_DAEMON,
+};
+
+/* Opens the database of a home. Callers in one process share one connection and its transaction,
+ * so a nested open is cheap. Not for use by several threads. */
+struct private_db *private_open(const char *home, enum private_mode mode, struct fault *f);
+/* Opens an existing database by its path, such as the copy in a backup. */
+struct private_db *private_open_file(const char *path, struct fault *f);
+/* Creates an empty, writable database in memory. */
+struct private_db *private_open_memory(struct fault *f);
+void private_close(struct private_db *db); /* accepts NULL */
+
+/* Starts a write transaction. Transactions nest. A statement outside a transaction is committed
+ * by itself. FAULT_BUSY: another process holds the lock for too long. */
+int private_begin(struct private_db *db, struct fault *f);
+/* Starts a transaction in which several queries see the same state. Do not write in it. */
+int private_begin_read(struct private_db *db, struct fault *f);
+/* Ends the innermost transaction: commits it if rc >= 0, otherwise rolls it back. The outermost
+ * commit is durable. Returns rc, or -1 if the commit failed. FAULT_FULL: the disk is full. */
+int private_end(struct private_db *db, int rc, struct fault *f);
+
+/* Rewrites the file, so that no unused part of a page retains deleted data. Call it outside a
+ * transaction, after an erasure. It needs free space for a second copy. */
+int private_compact(struct private_db *db, struct fault *f);
+
+/* Writes a consistent, durable copy to a new file of mode 0600. Every page is verified as it is
+ * read, so a damaged database is refused. After a failure, the file does not exist. */
+int private_snapshot(struct private_db *db, const char *path, struct fault *f);
+
+/* Verifies the checksum of every page. Writers wait only for short moments. */
+int private_check(struct private_db *db, struct fault *f);
+/* Verifies at most `count` pages from *next, which starts at 0. Advances *next, and resets it to 0
+ * after the last page. */
+int private_check_part(struct private_db *db, uint32_t *next, uint32_t count, struct fault *f);
+
+/* Whether an error of this module reports a damaged database. */
+bool private_is_damage(const struct fault *f);
+
+#endif

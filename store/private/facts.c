@@ -1,0 +1,43 @@
+/* Reads and writes the table of single values. */
+#include "store/private/facts.h"
+
+#include "store/private/sql.h"
+
+static const char select_value[] = "SELECT value FROM facts WHERE name = ?";
+
+int fact_get_number(struct private_db *db, const char *name, int64_t *out, struct fault *f)
+{
+	return sql_number(db, select_value, SQL_ARGS(sql_text(name)), out, f);
+}
+
+int fact_get_text(struct private_db *db, const char *name, struct buffer *out, struct fault *f)
+{
+	struct sql_rows r;
+	sql_select(&r, db, select_value, SQL_ARGS(sql_text(name)));
+	const bool found = sql_next(&r);
+	if (found) {
+		const struct span value = sql_column_blob(&r, 0);
+		write_bytes(out, value.data, value.size);
+	}
+	if (sql_finish(&r, f) < 0)
+		return -1;
+	return out->failed ? fault_set(f, FAULT_FULL, "no memory") : found;
+}
+
+static int set_value(struct private_db *db, const char *name, struct sql_value value,
+		     struct fault *f)
+{
+	const int rc = sql_run(db, "INSERT OR REPLACE INTO facts (name, value) VALUES (?, ?)",
+			       SQL_ARGS(sql_text(name), value), f);
+	return rc < 0 ? -1 : 0;
+}
+
+int fact_set_number(struct private_db *db, const char *name, int64_t value, struct fault *f)
+{
+	return set_value(db, name, sql_int(value), f);
+}
+
+int fact_set_text(struct private_db *db, const char *name, struct span value, struct fault *f)
+{
+	return set_value(db, name, sql_text_span(value), f);
+}

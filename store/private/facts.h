@@ -1,0 +1,22 @@
+/* Single values in the private database. */
+#ifndef TRAC_PRIVATE_FACTS_H
+#define TRAC_PRIVATE_FACTS_H
+
+#include "proto/wire/bytes.h"
+#include "store/private/db.h"
+
+/* 1 if the files of an older version were imported without damage. */
+#define FACT_MIGRATED "migrated"
+/* The time, in ms since 1970, since when households stay out of the log. */
+#define FACT_HOUSEHOLDS_SINCE "households-since"
+/* The household counts that were published, as households_write() formats them. */
+#define FACT_HOUSEHOLDS_PUBLISHED "households-published"
+
+/* Both return 1, 0 if the fact is absent, or -1. An absent number is 0. */
+int fact_get_number(struct private_db *db, const char *name, int64_t *out, struct fault *f);
+int fact_get_text(struct private_db *db, const char *name, struct buffer *out, struct fault *f);
+
+int fact_set_number(struct private_db *db, const char *name, int64_t value, struct fault *f);
+int fact_set_text(struct private_db *db, const char *name, struct span value, struct fault *f);
+
+#endif

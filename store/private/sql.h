@@ -1,0 +1,58 @@
+/*
+ * SQL statements, for the table modules in this directory only. Statements are prepared once for
+ * each connection. Errors are sticky and are reported at the end:
+ *
+ *	struct sql_rows r;
+ *	sql_select(&r, db, "SELECT text FROM notes WHERE device = ?", SQL_ARGS(sql_text(device)));
+ *	while (sql_next(&r))
+ *		use(sql_column_text(&r, 0));
+ *	return sql_finish(&r, f);
+ */
+#ifndef TRAC_PRIVATE_SQL_H
+#define TRAC_PRIVATE_SQL_H
+
+#include "proto/wire/bytes.h"
+#include "store/private/db.h"
+
+struct sql_value {
+	enum { SQL_END, SQL_NULL, SQL_INT, SQL_TEXT, SQL_BLOB } type;
+	int64_t number;
+	struct span bytes;
+};
+
+/* The values of a statement's parameters, in order. Pass NULL if it has none. */
+#define SQL_ARGS(...) ((const struct sql_value[]){ __VA_ARGS__, { .type = SQL_END } })
+struct sql_value sql_null(void);
+struct sql_value sql_int(int64_t number);
+struct sql_value sql_text(const char *text); /* NULL becomes SQL's NULL */
+struct sql_value sql_text_span(struct span text);
+struct sql_value sql_blob(const void *data, size_t size);
+
+/* Runs a statement that returns no rows. Returns the number of changed rows, or -1. */
+int sql_run(struct private_db *db, const char *sql, const struct sql_value *args, struct fault *f);
+/* Reads the first column of the first row. Returns 1, 0 if there is no row (*out is 0), or -1. */
+int sql_number(struct private_db *db, const char *sql, const struct sql_value *args, int64_t *out,
+	       struct fault *f);
+/* The rowid of the last row that was inserted. */
+int64_t sql_last_id(const struct private_db *db);
+
+struct sql_rows {
+	struct private_db *db;
+	struct sqlite3_stmt *statement; /* NULL after the last row */
+	bool is_first;
+	int status;
+};
+
+/* Starts a query. sql_finish() must follow, also if not all rows are read. */
+void sql_select(struct sql_rows *r, struct private_db *db, const char *sql,
+		const struct sql_value *args);
+bool sql_next(struct sql_rows *r);
+int sql_finish(struct sql_rows *r, struct fault *f);
+
+/* Columns count from 0. Texts and blobs are valid until the next sql_next() or sql_finish(). */
+bool sql_column_is_null(const struct sql_rows *r, int column);
+int64_t sql_column_int(const struct sql_rows *r, int column);
+const char *sql_column_text(const struct sql_rows *r, int column); /* "" for NULL */
+struct span sql_column_blob(const struct sql_rows *r, int column);
+
+#endif

@@ -1,0 +1,24 @@
+/*
+ * A layer between SQLite and the file system, with two tasks:
+ *
+ * - Every page ends with a checksum, which is written and verified here. SQLite has none, and would
+ *   return a value that contains a zeroed block. A mismatch is reported as SQLITE_IOERR_DATA.
+ * - A journal gets the group of its database. Otherwise tracd could not roll back the transaction
+ *   of a trac that another user ran and that was killed.
+ */
+#ifndef TRAC_PRIVATE_VFS_H
+#define TRAC_PRIVATE_VFS_H
+
+#include <sys/types.h>
+
+#define VFS_PAGE_SIZE 4096
+#define VFS_CHECKSUM_SIZE 8
+
+/* Registers the layer if necessary, and returns its name. */
+const char *vfs_name(void);
+
+/* Creates an empty file with exactly that mode, and as far as permitted with the owner and group
+ * of the file or directory `like`. Returns -1 with errno, also if the file exists. */
+int vfs_create_file(const char *path, mode_t mode, const char *like);
+
+#endif

@@ -1,0 +1,158 @@
+/* The private database: transactions, checksums, snapshots and versions. */
+#include <fcntl.h>
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <cmocka.h>
+
+#include "store/private/facts.h"
+#include "store/private/sql.h"
+
+static char home[64], path[128];
+static struct fault f;
+
+static int make_home(void **state)
+{
+	(void)state;
+	strcpy(home, "/tmp/test-private-XXXXXX");
+	if (!mkdtemp(home))
+		return -1;
+	snprintf(path, sizeof path, "%s/" PRIVATE_PATH, home);
+	return 0;
+}
+
+static int remove_home(void **state)
+{
+	char directory[128];
+	(void)state;
+	snprintf(directory, sizeof directory, "%s/" PRIVATE_DIRECTORY, home);
+	unlink(path);
+	rmdir(directory);
+	return rmdir(home);
+}
+
+static struct private_db *open_home(enum private_mode mode)
+{
+	struct private_db *db = private_open(home, mode, &f);
+	if (!db)
+		fail_msg("%s", f.text);
+	return db;
+}
+
+static int64_t number_of(struct private_db *db, const char *name)
+{
+	int64_t value;
+	assert_int_not_equal(fact_get_number(db, name, &value, &f), -1);
+	return value;
+}
+
+static void reading_creates_nothing(void **state)
+{
+	(void)state;
+	struct private_db *db = open_home(PRIVATE_READ);
+	assert_int_equal(number_of(db, "a"), 0);
+	assert_int_equal(fact_set_number(db, "a", 1, &f), -1);
+	private_close(db);
+	assert_int_equal(access(path, F_OK), -1);
+}
+
+static void transactions_nest(void **state)
+{
+	int64_t commits;
+	(void)state;
+	struct private_db *db = open_home(PRIVATE_WRITE), *same = open_home(PRIVATE_READ);
+	assert_ptr_equal(db, same);
+	private_close(same);
+	assert_int_equal(private_begin(db, &f), 0);
+	assert_int_equal(fact_set_number(db, "kept", 1, &f), 0);
+	assert_int_equal(private_begin(db, &f), 0);
+	assert_int_equal(fact_set_number(db, "dropped", 1, &f), 0);
+	assert_int_equal(private_end(db, -1, &f), -1);
+	assert_int_equal(private_end(db, 0, &f), 0);
+	assert_int_equal(private_compact(db, &f), 0);
+	private_close(db);
+	db = open_home(PRIVATE_READ);
+	assert_int_equal(number_of(db, "kept"), 1);
+	assert_int_equal(number_of(db, "dropped"), 0);
+	assert_int_equal(sql_number(db, "SELECT count(*) FROM history", NULL, &commits, &f), 1);
+	assert_int_equal(commits, 1);
+	assert_int_equal(private_check(db, &f), 0);
+	private_close(db);
+}
+
+static void a_snapshot_is_a_database(void **state)
+{
+	char copy[128];
+	(void)state;
+	snprintf(copy, sizeof copy, "%s/copy", home);
+	struct private_db *db = open_home(PRIVATE_WRITE);
+	assert_int_equal(fact_set_number(db, "a", 7, &f), 0);
+	assert_int_equal(private_snapshot(db, copy, &f), 0);
+	private_close(db);
+	db = private_open_file(copy, &f);
+	assert_non_null(db);
+	assert_int_equal(private_check(db, &f), 0);
+	assert_int_equal(number_of(db, "a"), 7);
+	private_close(db);
+	unlink(copy);
+}
+
+static void zeros_inside_a_value_are_detected(void **state)
+{
+	static uint8_t value[20000], zeros[512];
+	char copy[128];
+	struct buffer b;
+	struct stat s;
+	(void)state;
+	memset(value, 'v', sizeof value);
+	struct private_db *db = open_home(PRIVATE_WRITE);
+	assert_int_equal(fact_set_text(db, "long", (struct span){ value, sizeof value }, &f), 0);
+	private_close(db);
+	const int fd = open(path, O_WRONLY);
+	assert_int_equal(fstat(fd, &s), 0);
+	assert_int_equal(pwrite(fd, zeros, sizeof zeros, s.st_size - 6144), sizeof zeros);
+	close(fd);
+	db = open_home(PRIVATE_READ);
+	buffer_init(&b, sizeof value);
+	assert_int_equal(fact_get_text(db, "long", &b, &f), -1);
+	assert_true(private_is_damage(&f));
+	assert_int_equal(private_check(db, &f), -1);
+	snprintf(copy, sizeof copy, "%s/copy", home);
+	assert_int_equal(private_snapshot(db, copy, &f), -1);
+	assert_true(private_is_damage(&f));
+	buffer_clear(&b);
+	private_close(db);
+}
+
+static void emptied_and_newer_files_are_refused(void **state)
+{
+	(void)state;
+	struct private_db *db = open_home(PRIVATE_WRITE);
+	assert_int_not_equal(sql_run(db, "PRAGMA user_version = 2", NULL, &f), -1);
+	private_close(db);
+	assert_null(private_open(home, PRIVATE_WRITE, &f));
+	assert_int_equal(f.code, FAULT_CONFIG);
+	assert_int_equal(truncate(path, 0), 0);
+	assert_null(private_open(home, PRIVATE_WRITE, &f));
+	assert_true(private_is_damage(&f));
+}
+
+#define TEST(name) cmocka_unit_test_setup_teardown(name, make_home, remove_home)
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		TEST(reading_creates_nothing),
+		TEST(transactions_nest),
+		TEST(a_snapshot_is_a_database),
+		TEST(zeros_inside_a_value_are_detected),
+		TEST(emptied_and_newer_files_are_refused),
+	};
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
