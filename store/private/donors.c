@@ -1,0 +1,61 @@
+/* Queries and changes the table of donors. */
+#include "store/private/donors.h"
+
+#include "proto/event/name.h"
+#include "store/private/sql.h"
+
+#define SELECT "SELECT number, name FROM donors "
+
+static const char *fold_donor(const char *name, char out[NAME_FOLDED_SIZE])
+{
+	char *to = out;
+	name_fold(name, out);
+	for (const char *from = out; *from; from++) {
+		if (*from != ' ')
+			*to++ = *from;
+	}
+	*to = '\0';
+	return out;
+}
+
+static int visit_rows(struct private_db *db, const char *sql, struct sql_value value,
+		      donor_visit *visit, void *ctx, struct fault *f)
+{
+	struct sql_rows r;
+	sql_select(&r, db, sql, SQL_ARGS(value));
+	while (sql_next(&r))
+		visit(ctx, sql_column_text(&r, 0), sql_column_text(&r, 1));
+	return sql_finish(&r, f);
+}
+
+int donors_select_by_name(struct private_db *db, const char *name, donor_visit *visit, void *ctx,
+			  struct fault *f)
+{
+	char folded[NAME_FOLDED_SIZE];
+	return visit_rows(db, SELECT "WHERE folded = ? ORDER BY id",
+			  sql_text(fold_donor(name, folded)), visit, ctx, f);
+}
+
+int donors_select_by_number(struct private_db *db, const char *number, donor_visit *visit,
+			    void *ctx, struct fault *f)
+{
+	return visit_rows(db, SELECT "WHERE number = ? ORDER BY id", sql_text(number), visit, ctx,
+			  f);
+}
+
+int donors_select_newest(struct private_db *db, unsigned limit, donor_visit *visit, void *ctx,
+			 struct fault *f)
+{
+	return visit_rows(db, SELECT "ORDER BY id DESC LIMIT ?", sql_int(limit), visit, ctx, f);
+}
+
+int donors_add(struct private_db *db, const char *number, const char *name, struct fault *f)
+{
+	char folded[NAME_FOLDED_SIZE];
+	const int rc = sql_run(
+		db,
+		"INSERT INTO donors (number, name, folded) SELECT ?1, ?2, ?3 "
+		"WHERE NOT EXISTS (SELECT 1 FROM donors WHERE number = ?1 AND folded = ?3)",
+		SQL_ARGS(sql_text(number), sql_text(name), sql_text(fold_donor(name, folded))), f);
+	return rc < 0 ? -1 : 0;
+}

@@ -1,0 +1,50 @@
+/* Queries and changes the table of notes. */
+#include "store/private/notes.h"
+
+#include "store/private/sql.h"
+
+#define SELECT "SELECT id, day, device, text FROM notes "
+
+static int visit_rows(struct sql_rows *r, note_visit *visit, void *ctx, struct fault *f)
+{
+	int rc = 0;
+	while (rc == 0 && sql_next(r)) {
+		const struct note_row row = { sql_column_int(r, 0), sql_column_text(r, 1),
+					      sql_column_text(r, 2), sql_column_text(r, 3) };
+		rc = visit(ctx, &row, f);
+	}
+	return sql_finish(r, f) < 0 ? -1 : rc;
+}
+
+int notes_select(struct private_db *db, const char *device, note_visit *visit, void *ctx,
+		 struct fault *f)
+{
+	struct sql_rows r;
+	sql_select(&r, db, SELECT "WHERE device = ? ORDER BY id", SQL_ARGS(sql_text(device)));
+	return visit_rows(&r, visit, ctx, f);
+}
+
+int notes_get(struct private_db *db, int64_t id, note_visit *visit, void *ctx, struct fault *f)
+{
+	struct sql_rows r;
+	sql_select(&r, db, SELECT "WHERE id = ?", SQL_ARGS(sql_int(id)));
+	return visit_rows(&r, visit, ctx, f);
+}
+
+int notes_add(struct private_db *db, const struct note_row *row, struct fault *f)
+{
+	const int rc =
+		sql_run(db,
+			"INSERT INTO notes (day, device, text) SELECT ?1, ?2, ?3 "
+			"WHERE NOT EXISTS (SELECT 1 FROM notes WHERE device = ?2 AND text = ?3)",
+			SQL_ARGS(sql_text(row->day), sql_text(row->device), sql_text(row->text)),
+			f);
+	return rc < 0 ? -1 : 0;
+}
+
+int notes_remove(struct private_db *db, const char *device, const char *text, struct fault *f)
+{
+	const int rc = sql_run(db, "DELETE FROM notes WHERE device = ? AND text = ?",
+			       SQL_ARGS(sql_text(device), sql_text(text)), f);
+	return rc < 0 ? -1 : 0;
+}

@@ -1,0 +1,25 @@
+/* The table of notes on devices. */
+#ifndef TRAC_PRIVATE_NOTES_H
+#define TRAC_PRIVATE_NOTES_H
+
+#include "store/private/db.h"
+
+struct note_row {
+	int64_t id;         /* assigned by the database, in the order of writing */
+	const char *day;    /* "2026-11-12" */
+	const char *device; /* a normalised identifier */
+	const char *text;
+};
+
+typedef int note_visit(void *ctx, const struct note_row *row, struct fault *f);
+/* Visits the notes of one identifier, the oldest first. */
+int notes_select(struct private_db *db, const char *device, note_visit *visit, void *ctx,
+		 struct fault *f);
+/* Visits the note with that id, if it exists. */
+int notes_get(struct private_db *db, int64_t id, note_visit *visit, void *ctx, struct fault *f);
+
+/* Adds a note, unless the device has one with the same text. */
+int notes_add(struct private_db *db, const struct note_row *row, struct fault *f);
+int notes_remove(struct private_db *db, const char *device, const char *text, struct fault *f);
+
+#endif

@@ -1,0 +1,26 @@
+/* The table behind trac review. */
+#ifndef TRAC_PRIVATE_REVIEW_ITEMS_H
+#define TRAC_PRIVATE_REVIEW_ITEMS_H
+
+#include "proto/tree/tree.h"
+#include "store/private/db.h"
+
+/* The fields are those of struct waiting_item (cli/import/waiting.h). */
+struct review_row {
+	int64_t number;
+	const char *state; /* "waits", "accepted" or "dismissed" */
+	struct hash sha256, kept;
+	int64_t line, ms;
+	const char *file, *format, *what, *why;
+	const char *what_parts, *why_parts, *likely, *reason, *event, *row_json; /* may be NULL */
+};
+
+typedef int review_visit(void *ctx, const struct review_row *row, struct fault *f);
+/* Visits all items, in the order of their numbers. */
+int review_items_select(struct private_db *db, review_visit *visit, void *ctx, struct fault *f);
+/* Adds the item, or updates the one with its number. */
+int review_items_store(struct private_db *db, const struct review_row *row, struct fault *f);
+/* Deletes accepted and dismissed items, except the `keep` with the highest numbers. */
+int review_items_prune(struct private_db *db, unsigned keep, struct fault *f);
+
+#endif

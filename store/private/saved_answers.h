@@ -1,0 +1,21 @@
+/* The table of answers that are proposed again. */
+#ifndef TRAC_PRIVATE_SAVED_ANSWERS_H
+#define TRAC_PRIVATE_SAVED_ANSWERS_H
+
+#include "proto/wire/bytes.h"
+#include "store/private/db.h"
+
+/* The key is a hash of the column titles; the value has the format of trac import --map. */
+#define SAVED_MAP "map"
+/* The key is a hash of the kind of file; the value is that of --date-order. */
+#define SAVED_DATES "dates"
+/* The key is empty; the value is the number of labels on a sheet and the next free one: "24 5". */
+#define SAVED_LABEL_SHEET "label-sheet"
+
+/* Appends the value to `out`, if there is one. */
+int saved_answers_get(struct private_db *db, const char *topic, const char *key, struct buffer *out,
+		      struct fault *f);
+int saved_answers_set(struct private_db *db, const char *topic, const char *key, const char *value,
+		      struct fault *f);
+
+#endif
