@@ -57,11 +57,17 @@ int date_field(const struct import *i, const struct found_time *t, const struct 
 	       struct fields *l, struct fault *f)
 {
 	char date[40];
+	/* --date may replace the date of an inventory, but not that of a wipe */
+	const bool is_unread = *t->unread && (file->found.wipe_count || !i->date);
 	if (found_check_age(t, f) < 0)
 		return -1;
 	if (t->known)
 		found_date(t, date);
-	else if (*t->unread)
+	else if (is_unread && t->is_ambiguous)
+		return fault_set(f, FAULT_INPUT, "its date \"%s\" can have the day or the month first. Accept it "
+				 "with its date, or import the file again with --date-order day-first or "
+				 "--date-order month-first", t->unread);
+	else if (is_unread)
 		return fault_set(f, FAULT_INPUT, "its date \"%s\" is not understood: write it 2026-03-25, or accept "
 				 "the wipe with its date", t->unread);
 	else if (!i->date)

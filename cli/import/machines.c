@@ -349,6 +349,8 @@ static int report_join(struct report *to, const struct report *from, struct faul
 	if (from->time.known && (!to->time.known || civil_to_ms(&from->time.at)
 				 > civil_to_ms(&to->time.at)))
 		to->time = from->time;
+	if (!to->time.known && *from->time.unread)
+		to->time = from->time;
 	for (unsigned i = 0; i < from->disk_count; i++) {
 		const struct report_disk *m = &from->disk[i];
 		unsigned k = 0;

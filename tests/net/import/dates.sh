@@ -67,9 +67,18 @@ dated DT0TEST010 data_erased 2025-03-11T10:30
 say "an ambiguous list of certificates waits until the order is given"
 write h.csv "$titles" '03/11/2025 10:30,DT0TEST012,S3DTTST012,Successful'
 exits 65 import h.csv
+grep -q -- --date-order "$WORK/out" || fail "no advice: $(cat "$WORK/out")"
 json_matches '[.devices[] | select(.data == "erased")] == []' trac alpha show --json DT0TEST012 ||
 	fail "a wipe with an ambiguous date counts"
 exits 0 import h.csv --date-order month-first
 dated DT0TEST012 data_erased 2025-03-11T10:30
 assert_json '[.items[] | select(.what | test("S3DTTST012"))] == []' trac alpha review --json
+
+say "so does an inventory with an ambiguous date"
+write i.xml '<REQUEST><CONTENT><ACCESSLOG><LOGDATE>03/11/2025</LOGDATE></ACCESSLOG>' \
+	'<BIOS><SSN>DT0TEST013</SSN></BIOS></CONTENT></REQUEST>'
+exits 65 import i.xml
+grep -q -- --date-order "$WORK/out" || fail "no advice: $(cat "$WORK/out")"
+exits 0 import i.xml --date-order day-first
+dated DT0TEST013 identified 2025-11-03
 check_all

@@ -1,0 +1,187 @@
+#!/usr/bin/env bash
+# Files of wiping benches and donors that were once misread. No case may end in a false "erased".
+# rooms: cli/files cli/import proto/device
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+# shellcheck source=tests/net/lib.sh
+. tests/net/lib.sh
+export TZ=Europe/Paris
+
+make_authority
+make_node workshop alpha --commune 31555
+start alpha
+
+# import ARGUMENT...: imports files of the current case. Status 65 means that something waits.
+import() {
+	(cd "$IN" && trac alpha import --json "$@") >"$WORK/import" 2>"$WORK/err" </dev/null ||
+		[ $? = 65 ] || fail "import $*: $(cat "$WORK/err")"
+}
+imported() { assert_json "$1" cat "$WORK/import"; }
+# device IDENTIFIER FILTER: exactly one device has the identifier, and it satisfies the jq filter
+device() { assert_json ".devices | length == 1 and (.[0] | $2)" trac alpha show --json "$1"; }
+erased() { device "$1" '.data == "erased"'; }
+not_erased() { device "$1" '.data | type == "string" and . != "erased"'; }
+WIPES='[.events[] | select(.kind == "data_erased" and .counted)]'
+# waiting FILTER: the items of the current case in the review list satisfy the jq filter
+waiting() {
+	trac alpha review --json >"$WORK/review" || true
+	assert_json "[.items[] | select(.file | contains(\"/${IN##*/}/\"))] | $1" cat "$WORK/review"
+}
+arrives() {
+	exits 0 trac alpha record received "serial=$1" maker=HP origin=external donor_type=company \
+		device_type=laptop "date=${2:-2026-11-20}"
+}
+leaves() {
+	exits 0 trac alpha record made_available "serial=$1" maker=HP mode=donation \
+		recipient_type=final_user public=low_income department=31 "date=$2"
+}
+has_alarm() { device "$1" '.alarms | length > 0'; }
+
+# --- a disk that was seen and not wiped still holds data ---
+
+case_second_disk_not_wiped() {
+	arrives 5CG8TSTA01
+	import nwipe.log
+	not_erased 5CG8TSTA01
+	device 5CG8TSTA01 'any(.parts[]; .value == "WL1TSTA01" and .data != "erased")'
+	leaves 5CG8TSTA01 2026-12-10
+	has_alarm 5CG8TSTA01
+}
+case_second_disk_not_wiped_blancco() {
+	arrives 5CG8TSTA02
+	import report.xml
+	not_erased 5CG8TSTA02
+}
+case_failed_disk_without_serial() {
+	arrives 5CG8TSTA05
+	import nwipe.log
+	not_erased 5CG8TSTA05
+}
+case_blancco_partition() {
+	arrives 5CG8TSTL01
+	import report.xml
+	not_erased 5CG8TSTL01
+	device 5CG8TSTL01 "$WIPES"' | map(.body.result) == ["partial"]'
+}
+case_disks_swapped() {
+	import a.json b.json
+	import nwipe.log
+	not_erased 5CG8TSTF01
+}
+
+# --- bad news counts at once ---
+
+case_verify_finds_data() {
+	arrives 5CG8TSTC07
+	import 1-wipe.log
+	erased 5CG8TSTC07
+	import 2-verify.log
+	not_erased 5CG8TSTC07
+}
+case_blancco_list_same_day() {
+	arrives 5CG8TSTM05 2026-10-20
+	import --own-disks list.csv
+	not_erased 5CG8TSTM05
+	device 5CG8TSTM05 "$WIPES"' | map(.time[:10]) == ["2026-11-03", "2026-11-03"]'
+}
+case_back_on_the_bench() {
+	arrives 5CG8TSTE05 2026-02-20
+	import nwipe.log
+	leaves 5CG8TSTE05 2026-03-10
+	import inventory.json
+	leaves 5CG8TSTE05 2026-12-10
+	has_alarm 5CG8TSTE05
+}
+
+# --- ShredOS ---
+
+case_shredos_stick() {
+	import .
+	erased 5CG8TSTS01
+	device 5CG8TSTS01 "$WIPES"'[0] | .body.tool_version == "0.41" and (.attachments | length == 3)'
+	waiting 'length == 0'
+}
+case_shredos_two_runs_joined() {
+	import all.txt
+	not_erased 5CG8TSTB03
+	device 5CG8TSTB03 '[.parts[].value] == ["S3TSTB03"]'
+	erased 5CG8TSTB04
+	device 5CG8TSTB04 '[.parts[].value] == ["S4TSTB04"]'
+}
+case_nwipe_no_disk_found() {
+	import nwipe_log.txt
+	imported '.recorded == 0 and (.files[0].why | test("no disk.*RAID.*AHCI"))'
+}
+
+# --- an event states only what happened ---
+
+case_failed_wipe_called_verified() {
+	import nwipe.log
+	device 5CG8TSTWR7 "$WIPES"' | length == 1 and (.[0].body | .result == "failure"
+		and .verification == "no_verification" and .verified_percent == null
+		and .verification_result == null)'
+}
+case_pdf_of_another_run() {
+	local first second
+	first=$(sha256sum "$IN"/*2026-12-01*.pdf) second=$(sha256sum "$IN"/*2026-12-02*.pdf)
+	import .
+	erased 5CG8TSTS02
+	device 5CG8TSTS02 "$WIPES"' | sort_by(.time)
+		| map([.attachments[] | select(.media_type == "application/pdf").sha256])
+		== '"[[\"${first%% *}\"], [\"${second%% *}\"]]"
+}
+case_blancco_phone() {
+	import iphone.xml
+	erased 356938035643809
+	device 356938035643809 '.type == "smartphone"'
+	device 356938035643809 "$WIPES"'[0].body | .tool == "Blancco Mobile" and .technique != "overwrite"'
+	says 'Activation lock' trac alpha show 356938035643809
+}
+
+# --- lists and inventories ---
+
+case_ocs_list_shifted() {
+	import --map r.map --date 2026-12-01 export.csv
+	imported '.recorded == 0 and .waiting == 2'
+	waiting 'all(.why | test("shifted"))'
+}
+case_ocs_windows_disk_model() {
+	import pc.xml
+	import nwipe.log
+	erased 5CG8TSTO01
+	waiting 'length == 0'
+}
+case_intune_category() {
+	import --map r.map --date 2026-12-01 devices.csv
+	imported '.recorded == 2 and .waiting == 0'
+	device 5CG8INTUN7 '.type == null'
+}
+case_mac_since_m2() {
+	import --date 2026-12-01 mac.txt
+	device HXJTST02QY '.type == "laptop"'
+	assert_json '.notes == []' trac alpha show --json HXJTST02QY
+}
+case_mac_activation_lock() {
+	says 'events recorded: 1' trac alpha import --date 2026-12-01 "$IN/mac.txt"
+	grep -q 'Activation lock' "$WORK/err" || fail "the import does not warn of the lock"
+	says 'Activation lock' trac alpha show FVFTST01Q6L4
+}
+case_chromebook_machine_info() {
+	import --date 2026-12-01 cb01.txt
+	imported '.recorded == 0 and (.files[0].why | test("Chromebook"))'
+}
+
+# Each case runs in a subshell, so that one failure does not hide the others.
+failed=()
+for IN in "$PWD"/tests/vectors/benches/*/; do
+	IN=${IN%/}
+	name=${IN##*/}
+	say "$name"
+	set +e
+	(set -e; "case_${name//-/_}")
+	status=$?
+	set -e
+	[ "$status" = 0 ] || failed+=("$name")
+done
+[ ${#failed[@]} = 0 ] || fail "${failed[*]}"
+check_all
