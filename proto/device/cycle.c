@@ -100,7 +100,7 @@ static void apply_type(struct fold *f, const Trac__Event *e)
  * list them. */
 static bool data_are_left(const struct fold *f)
 {
-	return data_is_left(shelf_worst(&f->parts->shelf, f->number));
+	return shelf_has_data(&f->parts->shelf, f->number);
 }
 
 static void lapse(struct fold *f, enum lapse why, int declared_at)

@@ -56,6 +56,14 @@ static void tell_identified(struct facts *t, const Trac__Identified *b)
 		tell_part(t, FACT_SEEN, b->part[i]);
 }
 
+Trac__PartOrigin event_part_origin(const Trac__Event *e)
+{
+	if (e->body_case == TRAC__EVENT__BODY_UPGRADED)
+		return e->upgraded->part;
+	return e->body_case == TRAC__EVENT__BODY_REPAIRED
+		? e->repaired->part : TRAC__PART_ORIGIN__PART_ORIGIN_UNSPECIFIED;
+}
+
 static enum fact_kind came_in(Trac__PartOrigin origin)
 {
 	return origin == TRAC__PART_ORIGIN__PART_NEW ? FACT_NEW : FACT_USED;

@@ -39,6 +39,9 @@ struct fact {
 #define FACTS_MAX (2 * EVENT_LIST_MAX)
 unsigned event_facts(const Trac__Event *e, struct fact out[FACTS_MAX]);
 
+/* Whether the part that an upgrade or a repair installs is new or used; 0: not stated. */
+Trac__PartOrigin event_part_origin(const Trac__Event *e);
+
 /* Normalises the identifiers of a medium; "": none, or junk. same: life_input.same, or NULL. */
 void medium_name(const struct same_parts *same, const Trac__Medium *m,
 		 char serial[TEXT_MAX + 1], char wwn[TEXT_MAX + 1]);

@@ -346,6 +346,7 @@ void shelf_adopt(struct shelf *s, uint32_t life, uint32_t at, uint32_t nameless)
 	i->since = from->since;
 	i->uses = from->uses;
 	i->foreign = from->foreign;
+	i->unstated = from->unstated;
 	leave_home(s, nameless);
 	come_home(s, at, life);
 }
@@ -358,7 +359,7 @@ static void set_state(struct item *i, enum data_state state, const struct life_l
 	i->by = by;
 	i->since = by ? by->input : NULL;
 	i->outdated = i->retry = NULL;
-	i->obsolete = false;
+	i->obsolete = i->unstated = false;
 }
 
 /* The medium may have received new data, so its erasure no longer counts. */
@@ -366,6 +367,7 @@ static void void_erasure(struct item *i)
 {
 	const struct life_line *erasure = i->by;
 	i->uses++;
+	i->unstated = false;
 	if (i->state != DATA_ERASED)
 		return;
 	set_state(i, DATA_TO_ERASE, NULL);
@@ -472,6 +474,8 @@ static void apply_to_medium(struct shelf *s, struct item *i, const struct fact *
 	} else if (f->kind == FACT_NEW && !i->known) {
 		set_state(i, DATA_ERASED, NULL);
 		i->since = line->input;
+	} else if (f->kind == FACT_USED && !i->known) {
+		i->unstated = !event_part_origin(f->event);
 	}
 }
 
@@ -521,6 +525,14 @@ bool shelf_knows_media(const struct shelf *s, uint32_t life)
 	for (uint32_t at = r->first; at != NO_ITEM; at = s->item[at].next)
 		is_known |= !s->item[at].obsolete;
 	return is_known && !r->missing;
+}
+
+bool shelf_has_data(const struct shelf *s, uint32_t life)
+{
+	bool has_data = s->rack[life].overflow;
+	for (uint32_t at = s->rack[life].first; at != NO_ITEM; at = s->item[at].next)
+		has_data |= data_is_left(s->item[at].state) && !s->item[at].unstated;
+	return has_data;
 }
 
 enum data_state shelf_worst(const struct shelf *s, uint32_t life)

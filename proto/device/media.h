@@ -55,6 +55,7 @@ struct item {
 	const struct life_input *since;   /* the event that made it clean */
 	unsigned uses;             /* how often it may have received new data */
 	bool foreign;              /* it was put into its device after the device arrived */
+	bool unstated;             /* it was installed, and nobody stated whether it is new */
 	bool obsolete;             /* it was destroyed before its device came back */
 };
 
@@ -108,6 +109,8 @@ void shelf_arrive(struct shelf *s, uint32_t life, const struct life_input *at, b
 bool item_is_clean(const struct item *i);
 /* True if the events establish which media the device contains, or that it has none. */
 bool shelf_knows_media(const struct shelf *s, uint32_t life);
+/* True if a medium is known to have been used, and has not been erased since. */
+bool shelf_has_data(const struct shelf *s, uint32_t life);
 enum data_state shelf_worst(const struct shelf *s, uint32_t life);
 
 #endif

@@ -10,13 +10,13 @@ static bool is_success(const Trac__Event *e)
 	return e->body_case == TRAC__EVENT__BODY_DATA_ERASED && erasure_succeeded(e->data_erased);
 }
 
-/* Earlier versions assumed that such a disk was new. */
-static bool installs_unknown_disk(const Trac__Event *e)
+/* Earlier versions assumed that such a disk was new, or ignored it if it had no description. */
+static bool has_unknown_origin(const struct medium_fact *m)
 {
-	if (e->body_case == TRAC__EVENT__BODY_UPGRADED)
-		return !e->upgraded->part;
-	return e->body_case == TRAC__EVENT__BODY_REPAIRED
-	       && (!e->repaired->part || !e->repaired->installed);
+	const Trac__Event *e = m->seen->event;
+	const bool is_installed = e->body_case == TRAC__EVENT__BODY_UPGRADED
+				  || e->body_case == TRAC__EVENT__BODY_REPAIRED;
+	return is_installed && (!event_part_origin(e) || !m->said);
 }
 
 static int64_t later(int64_t ms, const struct life_input *at)
@@ -34,7 +34,7 @@ static int64_t last_good_news(const struct judged *j, const struct media_facts *
 	}
 	for (const struct medium_fact *m = f->item; m < f->item + f->count; m++) {
 		ms = later(later(ms, m->wiped_at), m->outdated);
-		if (installs_unknown_disk(m->seen->event))
+		if (has_unknown_origin(m))
 			ms = later(ms, m->seen);
 	}
 	return ms;
@@ -61,7 +61,7 @@ static enum lost_erasure cause_of(const struct judged *j, const struct medium_fa
 	}
 	if (m->outdated)
 		return LOST_BEFORE_ARRIVAL;
-	if (installs_unknown_disk(m->seen->event))
+	if (has_unknown_origin(m))
 		return LOST_ORIGIN_UNKNOWN;
 	return m->seen->event->recorded_ms > good_ms ? LOST_OTHER_DISK : LOST_NOTHING;
 }

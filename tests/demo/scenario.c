@@ -250,7 +250,7 @@ static void loop_a_envoi(struct out *o, struct device *d)
 			      "before_bytes", "4GiB", "after_bytes", "8GiB", NULL);
 		else if (i < 2 * A_UPGRADES)
 			event(o, id, "upgraded", at + 24 * HOUR, &d[i], "component", "disk",
-			      "before_bytes", "128GB", "after_bytes", "256GB", "part", "new", NULL);
+			      "before_bytes", "128GB", "after_bytes", "256GB", NULL);
 		declare(o, &d[i], at + 26 * HOUR, "Windows");
 		event(o, d[i].shipped, "transfer_sent", at + 72 * HOUR, &d[i], "recipient",
 		      "sicoval", "nature", "ownership", NULL);

@@ -130,10 +130,13 @@ says 'Disk WDLATER1: erased on 2026-03-13'
 ! grep -qi doubt "$WORK/show" || fail "an inventory is a doubt: $(cat "$WORK/show")"
 rec alpha received 15 "${pc[@]}" origin=external donor_type=company
 plain PF0LATER
-says 'Disk WDLATER1: erased on 2026-03-13, BUT IN DOUBT: older than the arrival of the disk'
+says 'Disk WDLATER1: DATA ON IT, to be erased'
+says 'Its erasure of 2026-03-13 does not count'
 says 'May be called "refurbished": not yet'
 
-say "nor does any other screen, or the certificate, call it erased"
+say "no screen or certificate calls a device erased whose erasure is in doubt"
+rec alpha data_erased 21 "${pc[@]}" "${disk[@]}" level=purge technique=overwrite tool=nwipe \
+	verification=full result=success
 trac alpha show --detail PF0LATER >"$WORK/show"
 says 'data: ERASURE IN DOUBT'
 trac alpha stock >"$WORK/show"
@@ -271,7 +274,7 @@ rec alpha made_available 22 "${own[@]}" "${to[@]}" beneficiary=new
 code=$(tr -d ' \n' <"$WORK/out" | sed 's/.*"beneficiaries":\["\([^"]*\)".*/\1/')
 rec alpha returned 23 "${own[@]}" reason=after_sales
 rec alpha repaired 24 "${own[@]}" operation=battery result=success
-rec alpha made_available 25 "${own[@]}" "${to[@]}" beneficiary="$code"
+rec alpha made_available 25 "${own[@]}" "${to[@]}" beneficiary="$code" to_owner=yes
 plain PF0OWN
 says 'Disks: with files of its user, who got it back from a repair'
 ! grep -q ALARM "$WORK/show" || fail "an alarm: $(cat "$WORK/show")"

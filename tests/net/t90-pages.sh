@@ -101,7 +101,7 @@ trac alpha label 5CG8123ABC --json >"$WORK/out"
 [ "$(label_of code) $(label_of new)" = "https://hub.example/d/$label false" ] ||
 	fail "not the label that it has: $(cat "$WORK/out")"
 trac alpha record received serial=5CG8124DEF maker=HP origin=external donor_type=company \
-	device_type=laptop >/dev/null
+	device_type=laptop date="$year-01-02" >/dev/null
 trac alpha label 5CG8124DEF --json >"$WORK/out"
 drawn=$(label_of value)
 [ "$(label_of code) $(label_of new)" = "https://hub.example/d/$drawn true" ] ||
@@ -153,8 +153,7 @@ later 01 returned reason=after_sales
 says_so() { is 200 "$world/d/$label" && grep -qF "$1" "$WORK/page"; }
 wait_for 20 "the page says that it is back" says_so 'Cet appareil est dans un atelier.'
 later 02 repaired operation=keyboard result=success
-later 03 made_available mode=solidarity_sale price_cents=9900 recipient_type=final_user \
-	public=low_income department=82
+later 03 made_available to_owner=yes
 wait_for 20 "the page says that its user has it" says_so 'Rendu à son utilisateur après une réparation'
 says "terminée depuis le 2 juillet $year"
 never 'ouvrez pas'

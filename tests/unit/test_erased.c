@@ -237,6 +237,23 @@ static void test_hand_back_restores_the_cycle(void **state)
 	tale_end(s);
 }
 
+/* Earlier versions did not ask whether a disk is new. What workshops declared then still counts. */
+static void test_unstated_origin_keeps_a_declaration(void **state)
+{
+	static const char *const story[] = {
+		CLEAN INSTALLS(HDD, ON("05")) "refurbished_declared" ON("06") "\n",
+		CLEAN INSTALLS(HDD " part=used", ON("05")) "refurbished_declared" ON("06") "\n",
+	};
+	(void)state;
+	for (unsigned used = 0; used < 2; used++) {
+		struct story *s = story_begin();
+		tale_tell(s, story[used]);
+		assert_int_equal(story_life(s)->data, DATA_TO_ERASE);
+		assert_int_equal(story_life(s)->cycle->refurbished, !used);
+		tale_end(s);
+	}
+}
+
 /* The workshop sold the device before it kept records. */
 static void test_repair_of_an_unknown_device(void **state)
 {
@@ -259,6 +276,7 @@ int main(void)
 		cmocka_unit_test(test_disks_that_leave),
 		cmocka_unit_test(test_after_sales),
 		cmocka_unit_test(test_hand_back_restores_the_cycle),
+		cmocka_unit_test(test_unstated_origin_keeps_a_declaration),
 		cmocka_unit_test(test_repair_of_an_unknown_device),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
