@@ -13,33 +13,14 @@
 #include "cli/output/wrap.h"
 #include "cli/verb.h"
 
-static bool is_asked(const struct view *v, const struct remark *one)
+int device_remarks_read(struct remarks *n, const char *home, const struct view *v, struct fault *f)
 {
+	*n = (struct remarks){ .count = 0 };
 	for (unsigned i = 0; i < v->lives.count; i++) {
-		if (v->asked[i] && remark_is_of(one, &v->lives.life[i]))
-			return true;
+		if (v->asked[i] && remarks_read(n, home, &v->lives.life[i], f) < 0)
+			return -1;
 	}
-	return false;
-}
-
-void device_remarks_read(struct device_remarks *n, const char *home, const struct view *v)
-{
-	struct fault ignored;
-	*n = (struct device_remarks){ .count = 0 };
-	remarks_open(&n->all, home);
-	if (remarks_read(&n->all, &ignored) < 0 || !n->all.count)
-		return;
-	n->at = calloc(n->all.count, sizeof *n->at);
-	for (unsigned i = 0; n->at && i < n->all.count; i++) {
-		if (is_asked(v, &n->all.at[i]))
-			n->at[n->count++] = &n->all.at[i];
-	}
-}
-
-void device_remarks_clear(struct device_remarks *n)
-{
-	free(n->at);
-	remarks_close(&n->all);
+	return 0;
 }
 
 const char *remark_day(const struct remark *one, bool french, char out[TIME_TEXT])
@@ -50,24 +31,24 @@ const char *remark_day(const struct remark *one, bool french, char out[TIME_TEXT
 	return date_text(civil_to_ms(&day), day.zone_minutes, french, out);
 }
 
-void device_remarks_print(const struct device_remarks *n, bool french, FILE *out)
+void device_remarks_print(const struct remarks *n, bool french, FILE *out)
 {
 	char day[TIME_TEXT];
 	if (n->count)
 		fprintf(out, "%s\n", _("Notes of this workshop, which stay here:"));
 	for (unsigned i = 0; i < n->count; i++)
-		wrap_format(out, "  %u  %s  %s\n", i + 1, remark_day(n->at[i], french, day),
-			    safe(n->at[i]->text));
+		wrap_format(out, "  %u  %s  %s\n", i + 1, remark_day(&n->at[i], french, day),
+			    safe(n->at[i].text));
 	if (n->count)
 		fputc('\n', out);
 }
 
-json_t *device_remarks_json(const struct device_remarks *n)
+json_t *device_remarks_json(const struct remarks *n)
 {
 	json_t *list = json_array();
 	for (unsigned i = 0; i < n->count; i++)
-		json_array_append_new(list, json_pack("{s:o, s:o}", "day", json_text(n->at[i]->day),
-						      "text", json_text(n->at[i]->text)));
+		json_array_append_new(list, json_pack("{s:o, s:o}", "day", json_text(n->at[i].day),
+						      "text", json_text(n->at[i].text)));
 	return list;
 }
 
@@ -76,7 +57,6 @@ int device_remark_add(const char *home, const struct view *v, const char *text, 
 	const int64_t now_ms = clock_now_ms();
 	const struct life *one = NULL;
 	char day[30];
-	struct remarks all;
 	for (unsigned i = 0; i < v->lives.count; i++)
 		one = v->asked[i] ? &v->lives.life[i] : one;
 	const int at = one && v->asked_count == 1 ? life_ident(one) : -1;
@@ -87,25 +67,20 @@ int device_remark_add(const char *home, const struct view *v, const char *text, 
 	civil_format(now_ms, clock_zone(now_ms), day);
 	struct remark note = { .ident = (char *)one->ident[at].value, .text = (char *)text };
 	memcpy(note.day, day, sizeof note.day - 1);
-	remarks_open(&all, home);
-	const int rc = remarks_add(&all, &note, 1, f);
-	remarks_close(&all);
-	return rc;
+	return remarks_add(home, &note, 1, f);
 }
 
 int device_remark_remove(const char *home, const struct view *v, const char *number,
 			 struct fault *f)
 {
-	struct device_remarks own;
-	struct remarks all;
+	struct remarks own;
 	const unsigned long at = strtoul(number, NULL, 10);
-	device_remarks_read(&own, home, v);
-	remarks_open(&all, home);
-	const int rc = at && at <= own.count ? remarks_remove(&all, own.at[at - 1], f)
-		: fault_set(f, FAULT_USAGE, "there is no note %s: trac note %s lists them with "
-			    "their numbers", number, v->bundle.message->query);
-	remarks_close(&all);
-	device_remarks_clear(&own);
+	int rc = device_remarks_read(&own, home, v, f);
+	if (rc == 0)
+		rc = at && at <= own.count ? remarks_remove(home, &own.at[at - 1], f)
+			: fault_set(f, FAULT_USAGE, "there is no note %s: trac note %s lists them with "
+				    "their numbers", number, v->bundle.message->query);
+	remarks_clear(&own);
 	return rc;
 }
 
@@ -132,9 +107,10 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 		rc = device_remark_remove(c->home, &k.view, gone, f);
 	else if (rc == 0 && *text)
 		rc = device_remark_add(c->home, &k.view, text, f);
+	struct remarks own = { .count = 0 };
+	if (rc == 0)
+		rc = device_remarks_read(&own, c->home, &k.view, f);
 	if (rc == 0) {
-		struct device_remarks own;
-		device_remarks_read(&own, c->home, &k.view);
 		if (c->json)
 			rc = json_print(c->out,
 					json_pack("{s:o}", "notes", device_remarks_json(&own)), f);
@@ -142,8 +118,8 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 			device_remarks_print(&own, c->french, c->out);
 		else if (!c->quiet)
 			fprintf(c->out, "%s\n", _("There is no note on it."));
-		device_remarks_clear(&own);
 	}
+	remarks_clear(&own);
 	query_clear(&k);
 	return rc;
 }

@@ -8,18 +8,12 @@
 #include "cli/home/remarks.h"
 #include "cli/output/lang.h"
 
-struct device_remarks {
-	struct remarks all;
-	unsigned count;
-	const struct remark **at;        /* owned; in all.at, the oldest first */
-};
-
-/* Notes that cannot be read are none: they say nothing of what is proved. */
-void device_remarks_read(struct device_remarks *n, const char *home, const struct view *v);
-void device_remarks_clear(struct device_remarks *n);
-void device_remarks_print(const struct device_remarks *n, bool french, FILE *out);
+/* Reads the notes of the devices that are asked for, the oldest first. remarks_clear() is due also
+ * after a failure. */
+int device_remarks_read(struct remarks *n, const char *home, const struct view *v, struct fault *f);
+void device_remarks_print(const struct remarks *n, bool french, FILE *out);
 /* [{"day", "text"}] */
-json_t *device_remarks_json(const struct device_remarks *n);
+json_t *device_remarks_json(const struct remarks *n);
 /* The day of a note as people read it. */
 const char *remark_day(const struct remark *one, bool french, char out[TIME_TEXT]);
 /* Adds a note on the one device that is asked for. */

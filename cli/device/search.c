@@ -145,7 +145,7 @@ void search_words(const char *home, const char *text, struct search_inside *s)
 	struct client client;
 	struct donor_numbers donors;
 	struct fault ignored;
-	donors_find(home, text, &donors);
+	donors_find(home, text, &donors, &ignored);
 	*s = (struct search_inside){ .found = TRAC__SEARCH_REPLY__INIT };
 	s->found.value = s->value;
 	q.text = (char *)(people_read(&book, &ignored) == 0 ? code_of(&book, &donors, text)

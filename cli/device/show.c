@@ -9,6 +9,7 @@
 #include "cli/output/json.h"
 #include "cli/output/lang.h"
 #include "cli/output/text.h"
+#include "cli/output/wrap.h"
 #include "cli/verb.h"
 
 static int show_print(struct context *c, const struct view *v, bool detail, const char *query,
@@ -16,13 +17,18 @@ static int show_print(struct context *c, const struct view *v, bool detail, cons
 {
 	bool found = v->lives.count || v->lives.other_count;
 	json_t *json = c->json ? view_json(v) : NULL;
-	struct device_remarks notes;
-	device_remarks_read(&notes, c->home, v);
+	char words[FAULT_TEXT_MAX];
+	struct remarks notes;
+	struct fault why;
+	/* the history is proved without the notes, so it is still shown */
+	if (device_remarks_read(&notes, c->home, v, &why) < 0)
+		wrap_format(c->err, _("Notes are not shown: %s\n"),
+			    safe_sentence(lang_fault(&why, words)));
 	if (c->json)
 		json_object_set_new(json, "notes", device_remarks_json(&notes));
 	else
 		device_remarks_print(&notes, c->french, c->out);
-	device_remarks_clear(&notes);
+	remarks_clear(&notes);
 	if (c->json && !found)
 		suggest_json(c, query, json);
 	int rc = c->json ? json_print(c->out, json, f) :

@@ -3,116 +3,71 @@
 
 #include <stdio.h>
 #include <string.h>
-#include <unistd.h>
 
-#include "cli/files/title.h"
-#include "cli/home/home.h"
-#include "cli/output/files.h"
 #include "cli/output/text.h"
 #include "proto/event/check.h"
 #include "proto/event/value.h"
+#include "store/private/donors.h"
 
-#define DONORS_BYTES_MAX 262144
-
-static bool place(const char *home, char out[PATH_MAX])
+static void take_number(void *ctx, const char *number, const char *name)
 {
-	/* tracd makes this folder, where its group may write */
-	const bool shared = home_path(home, "bench", out) && access(out, F_OK) == 0;
-	return home_path(home, shared ? "bench/donors" : "donors", out);
+	struct donor_numbers *out = ctx;
+	(void)name;
+	if (out->count < DONORS_SAME_MAX && strlen(number) <= SIRET_SIZE)
+		memcpy(out->number[out->count++], number, strlen(number) + 1);
 }
 
-/* Reads the file, if it is there, and ends it with a NUL. */
-static char *read_all(const char *home, struct buffer *b)
+int donors_find(const char *home, const char *name, struct donor_numbers *out, struct fault *f)
 {
-	char path[PATH_MAX];
-	struct fault ignored;
-	if (place(home, path) && access(path, R_OK) == 0)
-		file_read(path, b, &ignored);
-	write_u8(b, 0);
-	return b->failed ? NULL : (char *)b->data;
-}
-
-void donors_find(const char *home, const char *name, struct donor_numbers *out)
-{
-	struct buffer b;
+	struct private_db *db = private_open(home, PRIVATE_READ, f);
 	out->count = 0;
-	buffer_init(&b, DONORS_BYTES_MAX + 1);
-	char *rest = read_all(home, &b), *line;
-	while ((line = strsep(&rest, "\n")) && out->count < DONORS_SAME_MAX) {
-		const char *number = strsep(&line, " ");
-		if (line && strlen(number) <= SIRET_SIZE && title_equal(line, name))
-			memcpy(out->number[out->count++], number, strlen(number) + 1);
-	}
-	buffer_clear(&b);
+	const int rc = db ? donors_select_by_name(db, name, take_number, out, f) : -1;
+	private_close(db);
+	return rc;
+}
+
+struct only_name {
+	char *out;
+	unsigned count;
+};
+
+static void take_name(void *ctx, const char *number, const char *name)
+{
+	struct only_name *only = ctx;
+	(void)number;
+	if (only->count++ == 0 && strlen(name) < DONOR_NAME_SIZE)
+		memcpy(only->out, name, strlen(name) + 1);
 }
 
 bool donors_name(const char *home, const char *number, char out[DONOR_NAME_SIZE])
 {
-	struct buffer b;
-	bool is_one = true;
+	struct only_name only = { out, 0 };
+	struct fault ignored;                  /* then the number is shown */
+	struct private_db *db = private_open(home, PRIVATE_READ, &ignored);
 	out[0] = '\0';
-	buffer_init(&b, DONORS_BYTES_MAX + 1);
-	char *rest = read_all(home, &b), *name;
-	while (is_one && (name = strsep(&rest, "\n"))) {
-		const char *own = strsep(&name, " ");
-		if (!name || strcmp(own, number))
-			continue;
-		is_one = strlen(name) < DONOR_NAME_SIZE && (!*out || title_equal(out, name));
-		if (is_one && !*out)
-			memcpy(out, name, strlen(name) + 1);
-	}
-	buffer_clear(&b);
-	return is_one && *out;
+	const int rc = db ? donors_select_by_number(db, number, take_name, &only, &ignored) : -1;
+	private_close(db);
+	return rc == 0 && only.count == 1 && *out;
 }
 
 void donors_each(const char *home, void (*tell)(void *ctx, const char *number, const char *name),
 		 void *ctx)
 {
-	struct buffer b;
-	buffer_init(&b, DONORS_BYTES_MAX + 1);
-	char *all = read_all(home, &b);
-	size_t size = all ? strlen(all) : 0;
-	for (unsigned told = 0; size && told < DONORS_TOLD_MAX; told++) {
-		if (all[size - 1] == '\n')
-			all[size - 1] = '\0';
-		char *line = strrchr(all, '\n'), *name;
-		line = line ? line + 1 : all;
-		size = (size_t)(line - all);
-		name = strchr(line, ' ');
-		if (!name)
-			continue;
-		*name = '\0';
-		tell(ctx, line, name + 1);
-	}
-	buffer_clear(&b);
+	struct fault ignored;                  /* then no donor is proposed */
+	struct private_db *db = private_open(home, PRIVATE_READ, &ignored);
+	if (db)
+		donors_select_newest(db, DONORS_TOLD_MAX, tell, ctx, &ignored);
+	private_close(db);
 }
 
-static bool is_kept(const char *home, const char *name, const char *number)
+int donors_keep(const char *home, const char *name, const char *number, struct fault *f)
 {
-	struct donor_numbers known;
-	donors_find(home, name, &known);
-	for (unsigned k = 0; k < known.count; k++) {
-		if (!strcmp(known.number[k], number))
-			return true;
-	}
-	return known.count == DONORS_SAME_MAX;
-}
-
-void donors_keep(const char *home, const char *name, const char *number)
-{
-	char path[PATH_MAX];
-	struct buffer b;
-	struct fault ignored;
-	if (strpbrk(name, "\r\n") || is_kept(home, name, number) || !place(home, path))
-		return;
-	buffer_init(&b, DONORS_BYTES_MAX);
-	if (read_all(home, &b))
-		b.used--;                              /* the NUL */
-	write_format(&b, "%s %s\n", number, name);
-	const struct span all = { b.data, b.used };
-	if (!b.failed)
-		file_write(path, all, 0660, FILE_SHARED, &ignored);
-	buffer_clear(&b);
+	if (strpbrk(name, "\r\n"))
+		return 0;
+	struct private_db *db = private_open(home, PRIVATE_WRITE, f);
+	const int rc = db ? donors_add(db, number, name, f) : -1;
+	private_close(db);
+	return rc;
 }
 
 /* --- as people say it --- */
@@ -136,7 +91,8 @@ int donors_typed(const char *home, const char *typed, char out[TEXT_MAX + 1], st
 	const int rc = value_text("donor", "donor", typed, out, f);
 	if (rc <= 0)
 		return rc;
-	donors_find(home, typed, &known);
+	if (donors_find(home, typed, &known, f) < 0)
+		return -1;
 	if (known.count > 1)
 		return refuse_several(typed, &known, f);
 	snprintf(out, TEXT_MAX + 1, "%s", known.count ? known.number[0] : typed);

@@ -1,6 +1,6 @@
 /*
  * The SIRETs of donors that lists call by name. No event has the name, which may be that of a
- * person: it stays in the home of this node, a line for each, so that people can say it again.
+ * person: it stays in the private database, so that people can use it again.
  */
 #ifndef TRAC_FILES_DONORS_H
 #define TRAC_FILES_DONORS_H
@@ -19,10 +19,9 @@ struct donor_numbers {
 	char number[DONORS_SAME_MAX][SIRET_SIZE + 1];    /* a SIRET, or the RNA of an association */
 };
 
-/* Keeps the number of a donor, if there is room. Without it people have to type the number. */
-void donors_keep(const char *home, const char *name, const char *number);
+int donors_keep(const char *home, const char *name, const char *number, struct fault *f);
 /* Finds the numbers of all donors of that name, but for case, accents and punctuation. */
-void donors_find(const char *home, const char *name, struct donor_numbers *out);
+int donors_find(const char *home, const char *name, struct donor_numbers *out, struct fault *f);
 /* Finds the name of the donor with that number. false: none is known, or several, of which one is
  * that of somebody else. */
 bool donors_name(const char *home, const char *number, char out[DONOR_NAME_SIZE]);

@@ -3,10 +3,10 @@
 
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
-#include "cli/home/home.h"
+#include "cli/home/answers.h"
 #include "cli/output/files.h"
+#include "cli/output/text.h"
 #include "proto/tree/tree.h"
 
 void map_clear(struct map *m)
@@ -50,26 +50,29 @@ static int take_line(struct map *m, char *line, struct fault *f)
 			  arrow ? field : value, f);
 }
 
+static int take_lines(struct map *m, struct buffer *text, const char *source, struct fault *f)
+{
+	char *rest, *line;
+	unsigned number = 1;
+	write_u8(text, 0);
+	for (rest = (char *)text->data; (line = strsep(&rest, "\n")); number++) {
+		if (take_line(m, line, f) < 0)
+			return fault_prefix(f, "%s: line %u", source, number);
+	}
+	return 0;
+}
+
 int map_read(struct map *m, const char *path, struct fault *f)
 {
 	struct buffer b;
-	char *rest, *line;
-	unsigned number = 1;
 	buffer_init(&b, MAP_BYTES_MAX);
-	int rc = file_read(path, &b, f);
-	write_u8(&b, 0);
-	for (rest = (char *)b.data; rc == 0 && (line = strsep(&rest, "\n")); number++) {
-		rc = take_line(m, line, f);
-		if (rc < 0)
-			fault_prefix(f, "%s: line %u", path, number);
-	}
+	const int rc = file_read(path, &b, f) < 0 ? -1 : take_lines(m, &b, path, f);
 	buffer_clear(&b);
 	return rc;
 }
 
-bool map_place(const struct list *l, const char *home, char out[PATH_MAX])
+static const char *hash_titles(const struct list *l, char hex[17])
 {
-	char folder[PATH_MAX], name[64], hex[17];
 	struct buffer b;
 	struct hash h;
 	buffer_init(&b, CSV_ROW_MAX * 2);
@@ -78,14 +81,24 @@ bool map_place(const struct list *l, const char *home, char out[PATH_MAX])
 	hash_bytes(b.data, b.used, &h);
 	buffer_clear(&b);
 	hex_write(hex, h.b, 8);
-	/* tracd makes this folder, where its group may write */
-	const bool shared = home_path(home, "bench", folder) && access(folder, F_OK) == 0;
-	snprintf(name, sizeof name, "%slist-%s.map", shared ? "bench/" : "", hex);
-	return home_path(home, name, out);
+	return hex;
 }
 
-int map_keep(const struct list *l, const char *path, struct fault *f)
+int map_recall(struct map *m, const struct list *l, const char *home, struct fault *f)
 {
+	char key[17];
+	struct buffer b;
+	buffer_init(&b, MAP_BYTES_MAX + 1);
+	int rc = answer_recall(home, SAVED_MAP, hash_titles(l, key), &b, f);
+	if (rc == 0)
+		rc = take_lines(m, &b, PRIVATE_PATH, f);
+	buffer_clear(&b);
+	return rc;
+}
+
+int map_keep(const struct list *l, const char *home, struct fault *f)
+{
+	char key[17];
 	struct buffer b;
 	buffer_init(&b, MAP_BYTES_MAX);
 	write_format(&b, "# what trac import was told of lists with these titles:\n#");
@@ -99,7 +112,7 @@ int map_keep(const struct list *l, const char *path, struct fault *f)
 			write_format(&b, "%s=%s\n", one->name, one->value);
 	}
 	const int rc = b.failed ? fault_set(f, FAULT_INPUT, "the titles are too long to be kept")
-		: file_write(path, (struct span){ b.data, b.used }, 0660, FILE_SHARED, f);
+		: answer_save(home, SAVED_MAP, hash_titles(l, key), text_end(&b), f);
 	buffer_clear(&b);
 	return rc;
 }

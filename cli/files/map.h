@@ -15,9 +15,9 @@ void map_clear(struct map *m);   /* a zeroed struct is an empty map */
 /* Adds what the file says. */
 int map_read(struct map *m, const char *path, struct fault *f);
 
-/* The file with the answers for lists with the titles of this one, in the home. */
-bool map_place(const struct list *l, const char *home, char out[PATH_MAX]);
-/* Keeps the fixed fields of the list there. */
-int map_keep(const struct list *l, const char *path, struct fault *f);
+/* Adds the answers that were saved for lists with the titles of this one. */
+int map_recall(struct map *m, const struct list *l, const char *home, struct fault *f);
+/* Saves the fixed fields of the list as these answers. */
+int map_keep(const struct list *l, const char *home, struct fault *f);
 
 #endif

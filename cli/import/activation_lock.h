@@ -5,6 +5,6 @@
 #include "cli/import/machine_import.h"
 
 /* Warns of each locked device of the import, and adds a note that trac show displays. */
-void activation_locks_note(const struct import *i);
+int activation_locks_note(const struct import *i, struct fault *f);
 
 #endif

@@ -195,8 +195,7 @@ static int erasure_send(struct import *i, struct import_file *file, const struct
 	fields_clear(&l);
 	struct waiting_item *item = rc == 0 ? import_waits(i, file, e->line) : NULL;
 	if (item && b->recorded > recorded)
-		waiting_became(&i->review, item,
-			       member_reference(b->member, b->epoch, b->next - 1, reference));
+		waiting_became(item, member_reference(b->member, b->epoch, b->next - 1, reference));
 	else if (item)
 		waiting_done(&i->review, &item->hash, item->line);
 	if (rc < 0 || b->recorded == recorded)

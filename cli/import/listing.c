@@ -260,7 +260,7 @@ static int keep(struct listing *i, struct waiting *r, const struct bad_row *row,
 static int bad_rows_keep(struct listing *i, struct fault *f)
 {
 	struct waiting *r = &i->import->review;
-	/* the import of a folder has opened it, and saves it at its end */
+	/* the import of a folder has opened it */
 	int rc = !i->among && r->lock < 0 ? waiting_open(r, i->c->home, true, f) : 0;
 	for (unsigned k = 0; rc == 0 && k < noted(i); k++)
 		rc = keep(i, r, &i->wait[k], f);
@@ -271,7 +271,7 @@ static int bad_rows_keep(struct listing *i, struct fault *f)
 		rc = keep(i, r, &(struct bad_row){ .why = all.text, .why_parts = all.parts }, f);
 		i->waiting += i->bad - ROWS_WAIT_MAX - 1;
 	}
-	return rc == 0 && !i->among ? waiting_save(r, f) : rc;
+	return rc == 0 ? waiting_save(r, f) : rc;
 }
 
 /* --- a list that waits as a whole --- */
@@ -450,7 +450,7 @@ static int take_row(struct listing *i, struct fields *l, struct fault *f)
 		return 0;
 	}
 	/* tracd or the connection failed, and not this row */
-	if (!i->import->dry && (b->client.fd < 0 || b->count != waiting))
+	if (!i->import->dry && (b->client.fd < 0 || b->count != waiting || i->lacks_notes))
 		return fault_take(f, why.code, why.text, why.parts);
 	fault_unprefix(&why, "line %u");
 	listing_tell_bad(i, i->bad + 1, &why);
@@ -524,41 +524,52 @@ static int take_refused(struct listing *i, struct fault *f)
 	return rc;
 }
 
+static void clear_notes(struct listing *i)
+{
+	struct remarks all = { .count = i->notes, .at = i->note };
+	remarks_clear(&all);
+	i->note = NULL;
+	i->notes = i->note_room = 0;
+}
+
+/* Stores the notes of the rows that were read so far. */
+static int store_notes(struct listing *i, struct fault *f)
+{
+	if (i->notes && remarks_add(i->c->home, i->note, i->notes, f) < 0)
+		return -1;
+	clear_notes(i);
+	return 0;
+}
+
+/* Notes are stored before their events: a row whose note cannot be kept is not recorded. */
+static int prepare_send(void *ctx, struct fault *f)
+{
+	struct listing *i = ctx;
+	if (!i->announces && !i->corrects && listing_check_alike(i, f) < 0)
+		return -1;
+	i->lacks_notes = store_notes(i, f) < 0;
+	return i->lacks_notes ? -1 : 0;
+}
+
 /* Records all rows, or only checks them with --dry-run. What is refused is noted. */
 static int listing_record(struct listing *i, struct fault *f)
 {
 	struct batch *b = &i->import->batch;
-	struct remarks all;
-	struct fault why;
-	char words[FAULT_TEXT_MAX];
 	b->refused = note_refused;
-	b->check = i->announces || i->corrects ? NULL : listing_check_alike;
+	b->check = prepare_send;
 	b->ctx = i;
 	b->amounts_checked = true;
 	i->next = b->next;
 	if (!i->import->dry)
 		old_rows_read(i);
 	int rc = read_rows(i, f);
-	/* remarks that cannot be kept are told, and cost no row */
-	remarks_open(&all, i->c->home);
-	if (i->notes && remarks_add(&all, i->note, i->notes, &why) < 0)
-		wrap_format(i->c->err, "%s\n", safe_sentence(lang_fault(&why, words)));
-	remarks_close(&all);
-	while (i->notes > 0) {
-		free(i->note[--i->notes].ident);
-		free(i->note[i->notes].text);
-	}
-	free(i->note);
-	i->note = NULL;
-	i->note_room = 0;
+	if (rc == 0)
+		rc = store_notes(i, f);
+	clear_notes(i);
 	b->refused = NULL;
 	b->check = NULL;
 	b->amounts_checked = false;
-	if (rc == 0)
-		rc = take_refused(i, f);
-	if (rc == 0 && !i->import->dry)
-		listing_remember(i);
-	return rc;
+	return rc < 0 ? -1 : take_refused(i, f);
 }
 
 /* --- a list is read twice: first to find out what is in doubt --- */
@@ -668,6 +679,9 @@ static int record(struct listing *i, struct fault *f)
 		rc = fault_take(f, later.code, later.text, later.parts);
 	if (rc == 0 && !dry && whole_list_done(i, &later) < 0)
 		rc = fault_take(f, later.code, later.text, later.parts);
+	/* last, because a repeated import may skip a list that is remembered */
+	if (rc == 0 && !dry)
+		listing_remember(i);
 	if (listing_report(i, &later) < 0 && rc == 0)
 		rc = fault_take(f, later.code, later.text, later.parts);
 	return rc;
@@ -714,6 +728,8 @@ int listing_file(struct import *import, struct import_file *file, struct fault *
 	if (rc == 0 && !i->is_recorded)
 		rc = listing_record(i, f) < 0 || old_rows_done(i, f) < 0
 			|| (i->bad && !import->dry && bad_rows_keep(i, f) < 0) ? -1 : 0;
+	if (rc == 0 && !i->is_recorded && !import->dry)
+		listing_remember(i);
 	file->recorded += (unsigned)(b->recorded - recorded);
 	file->known += (unsigned)(b->known_before + b->repeated - known);
 	import->rows += i->good + i->bad;

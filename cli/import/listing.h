@@ -70,6 +70,7 @@ struct listing {
 	unsigned olds, settled;     /* of them, those that are recorded now */
 	struct remark *note;          /* owned; of the rows so far */
 	unsigned notes, note_room;
+	bool lacks_notes;             /* they cannot be stored, so nothing more is sent */
 	uint64_t known;             /* rows of other lists that were recorded before */
 	uint64_t next;              /* new entries have at least this index */
 	struct recorded_before before;
@@ -126,8 +127,6 @@ int announce_check(const struct listing *i, const struct fields *l, struct fault
 
 /* --- what is known already --- */
 
-/* The file in the home with the lists that were recorded. */
-#define BEFORE_FILE "lists"
 /* Returns 1 if this very list was recorded, and neither what is said of it now nor the person who
  * is there speaks for something new; else 0. Without tracd nobody knows. */
 int listing_was_recorded(struct listing *i, struct fault *f);

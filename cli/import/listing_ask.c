@@ -410,8 +410,9 @@ static int listing_take_donor(struct listing *i, struct fault *f)
 	if (!*number)
 		return 0;
 	const struct column *name = list_column(&i->list, "donor");
-	if (name && name->first && !i->import->dry)
-		donors_keep(i->c->home, name->first, number);
+	if (name && name->first && !i->import->dry
+	    && donors_keep(i->c->home, name->first, number, f) < 0)
+		return -1;
 	return fields_add(&i->list.fixed, "donor", number, f);
 }
 
@@ -619,12 +620,11 @@ static int take_answers(struct listing *i, const struct map *before, struct faul
 	return rc;
 }
 
-static int complete(struct listing *i, const char *place, struct fault *f)
+static int complete(struct listing *i, struct fault *f)
 {
 	struct map before = { .fixed.count = 0 };
-	const bool known = *place && access(place, R_OK) == 0;
 	const char *field;
-	int rc = known ? map_read(&before, place, f) : 0;
+	int rc = map_recall(&before, &i->list, i->c->home, f);
 	if (rc == 0 && !i->asks)
 		rc = take_answers(i, &before, f);
 	list_find_owner(&i->list);
@@ -686,7 +686,6 @@ static int check_doubts(struct listing *i, struct fault *f)
 
 int listing_complete(struct listing *i, struct fault *f)
 {
-	char place[PATH_MAX];
 	struct fault unkept;
 	if (add_implied(i, f) < 0)
 		return -1;
@@ -694,14 +693,12 @@ int listing_complete(struct listing *i, struct fault *f)
 		const int was = listing_was_recorded(i, f);
 		if (was)
 			return was < 0 ? -1 : 0;
-		if (!map_place(&i->list, i->c->home, place))
-			place[0] = '\0';
-		if (complete(i, place, f) < 0)
+		if (complete(i, f) < 0)
 			return -1;
 		/* answers that cannot be kept are asked again; the next list with these titles may
 		 * be of devices that have come, or whose donor is known */
-		if (i->was_asked && !i->announces && !i->is_unsure && !i->import->dry && *place)
-			map_keep(&i->list, place, &unkept);
+		if (i->was_asked && !i->announces && !i->is_unsure && !i->import->dry)
+			map_keep(&i->list, i->c->home, &unkept);
 	}
 	if (listing_take_donor(i, f) < 0 || listing_ask_sensitivity(i, f) < 0)
 		return -1;

@@ -1,14 +1,15 @@
 /* The answer comes from --date-order, from an earlier import of the same kind of file, or from the
- * person at the terminal, in that order. Each answer is a file in the home, bench/dates-HASH. */
+ * person at the terminal, in that order. Answers are saved in the private database. */
 #include "cli/import/listing_dates.h"
 
 #include <string.h>
 #include <unistd.h>
 
-#include "cli/home/home.h"
-#include "cli/output/files.h"
+#include "cli/home/answers.h"
 #include "cli/output/text.h"
 #include "cli/output/wrap.h"
+
+#define SOURCE_KEY_SIZE 17
 
 static const char *const words[] = {
 	[DATES_DAY_FIRST] = "day-first",
@@ -31,26 +32,22 @@ int dates_parse_option(const char *value, enum date_order *out, struct fault *f)
 }
 
 /* source: what files with the same order have in common, such as their titles. */
-static void find_answer_file(const struct import *i, struct span source, char path[PATH_MAX])
+static void hash_source(struct span source, char key[SOURCE_KEY_SIZE])
 {
-	char hex[17], name[32];
 	struct hash h;
 	hash_bytes(source.data, source.size, &h);
-	hex_write(hex, h.b, 8);
-	snprintf(name, sizeof name, "dates-%s", hex);
-	shared_file(i->c->home, name, path);
+	hex_write(key, h.b, SOURCE_KEY_SIZE / 2);
 }
 
-static enum date_order recall_answer(const char *path)
+static enum date_order recall_order(const char *home, const char *key)
 {
-	char word[16] = "";
-	FILE *in = fopen(path, "re");
-	if (!in)
-		return DATES_UNDECIDED;
-	const bool has_word = fgets(word, sizeof word, in) != NULL;
-	fclose(in);
-	word[strcspn(word, "\n")] = '\0';
-	return has_word ? parse_word(word) : DATES_UNDECIDED;
+	struct buffer word;
+	struct fault ignored; /* an answer that cannot be read is asked for again */
+	buffer_init(&word, ANSWER_MAX);
+	answer_recall(home, SAVED_DATES, key, &word, &ignored);
+	const enum date_order order = parse_word(text_end(&word));
+	buffer_clear(&word);
+	return order;
 }
 
 static enum date_order ask_person(const struct context *c, const char *file, const char *example)
@@ -80,10 +77,10 @@ static enum date_order get_answer(struct import *i, const char *file, struct spa
 {
 	const struct context *c = i->c;
 	const bool is_read = !c->json && !c->quiet;
-	char path[PATH_MAX];
+	char key[SOURCE_KEY_SIZE];
 	struct fault ignored; /* an answer that cannot be stored is asked for again */
-	find_answer_file(i, source, path);
-	const enum date_order before = recall_answer(path);
+	hash_source(source, key);
+	const enum date_order before = recall_order(c->home, key);
 	enum date_order order = i->dates ? i->dates : before;
 	if (order && !i->dates && is_read && !i->dates_told)
 		wrap_format(c->out,
@@ -98,10 +95,8 @@ static enum date_order get_answer(struct import *i, const char *file, struct spa
 			i->dates = order;
 	}
 	i->dates_told |= order != DATES_UNDECIDED;
-	if (order && order != before && !i->dry && *path) {
-		const struct span word = { (const uint8_t *)words[order], strlen(words[order]) };
-		file_write(path, word, 0660, FILE_SHARED, &ignored);
-	}
+	if (order && order != before && !i->dry)
+		answer_save(c->home, SAVED_DATES, key, words[order], &ignored);
 	return order;
 }
 

@@ -27,6 +27,7 @@
 #include "proto/tree/digest.h"
 #include "proto/wire/array.h"
 #include "proto/wire/unpack.h"
+#include "store/private/imported_lists.h"
 
 /* Rows for which tracd is asked before one is found to be known. */
 #define ROWS_ASKED_MAX 20
@@ -532,15 +533,9 @@ int listing_check_alike(void *ctx, struct fault *f)
 /*
  * --- lists that were recorded, so that nobody is asked again what such a list does not say ---
  *
- * They are lines of bench/lists in the home, the newest at the end, with tabs between:
- *
- *	SHA-256 of its text   its first event, alpha/12   rows   what was said of all rows ...
- *
- * What was said is there as hashes, since a lot may be called after somebody.
+ * They are in the private database (store/private/imported_lists.h). What was said of all rows is
+ * there as hashes, since a lot may be called after somebody.
  */
-
-/* Some thousand lists, those of years; the oldest ones are forgotten. */
-#define BEFORE_BYTES_MAX (1024 * 1024)
 
 /* The text is that of the sheet: a workbook that was saved again is the same list. */
 static void text_hash(const struct listing *i, char hex[2 * HASH_SIZE + 1])
@@ -555,16 +550,6 @@ static void text_hash(const struct listing *i, char hex[2 * HASH_SIZE + 1])
 		digest_add(&d, piece, got);
 	digest_end(&d, &h);
 	hex_write(hex, h.b, HASH_SIZE);
-}
-
-/* Reads the lines into out, and ends them. */
-static void read_all(const char *path, struct buffer *out)
-{
-	struct fault ignored;
-	buffer_init(out, BEFORE_BYTES_MAX + TEXT_MAX);
-	if (access(path, F_OK) == 0 && file_read(path, out, &ignored) < 0)
-		buffer_reset(out);
-	write_u8(out, 0);
 }
 
 /* The first half of the SHA-256 of "lot=L-9". */
@@ -606,31 +591,46 @@ static bool is_recorded(const struct listing *i, struct recorded_before *before)
 	return counts;
 }
 
-static void look_for(struct listing *i)
+/* Earlier imports of the list with the same answers, the newest first. */
+struct earlier_imports {
+	const struct listing *listing;
+	unsigned count, room;
+	struct recorded_before *at;
+};
+
+static int take_earlier(void *ctx, const struct imported_list *row, struct fault *f)
 {
-	const struct fields *now = &i->list.fixed;
-	const char *donor = i->import->donor;
-	char path[PATH_MAX], hash[2 * HASH_SIZE + 1], *rest, *line;
-	struct buffer b;
+	struct earlier_imports *all = ctx;
+	const struct fields *now = &all->listing->list.fixed;
+	const char *donor = all->listing->import->donor;
+	/* what is said of it now was said then, too: another date is another arrival */
+	bool agrees = !*donor || was_said(row->answers, "donor", donor);
+	for (unsigned k = 0; k < now->count; k++)
+		agrees &= was_said(row->answers, now->at[k].name, now->at[k].value);
+	if (!agrees || row->row_count <= 0)
+		return 0;
+	if (!ARRAY_MORE(all->at, all->count, all->room))
+		return fault_set(f, FAULT_IO, "no memory");
+	struct recorded_before *one = &all->at[all->count++];
+	*one = (struct recorded_before){ .rows = (uint64_t)row->row_count };
+	snprintf(one->event, sizeof one->event, "%s", row->first_entry);
+	return 0;
+}
+
+static int look_for(struct listing *i, struct fault *f)
+{
+	char hash[2 * HASH_SIZE + 1];
+	struct earlier_imports all = { .listing = i };
 	text_hash(i, hash);
-	shared_file(i->c->home, BEFORE_FILE, path);
-	read_all(path, &b);
-	for (rest = (char *)b.data; (line = strsep(&rest, "\n"));) {
-		struct recorded_before found = { .rows = 0 };
-		const char *of = strsep(&line, "\t"), *event = strsep(&line, "\t");
-		const char *said = line ? strchr(line, '\t') : NULL;
-		if (!said || strcmp(of, hash) || strlen(event) >= sizeof found.event)
-			continue;
-		snprintf(found.event, sizeof found.event, "%s", event);
-		found.rows = strtoull(line, NULL, 10);
-		/* what is said of it now was said then, too: another date is another arrival */
-		bool agrees = !*donor || was_said(said, "donor", donor);
-		for (unsigned k = 0; k < now->count; k++)
-			agrees &= was_said(said, now->at[k].name, now->at[k].value);
-		if (found.rows && agrees && is_recorded(i, &found))
-			i->before = found;
+	struct private_db *db = private_open(i->c->home, PRIVATE_READ, f);
+	const int rc = db ? imported_lists_select(db, hash, take_earlier, &all, f) : -1;
+	private_close(db);
+	for (unsigned k = 0; rc == 0 && k < all.count && !i->before.rows; k++) {
+		if (is_recorded(i, &all.at[k]))
+			i->before = all.at[k];
 	}
-	buffer_clear(&b);
+	free(all.at);
+	return rc;
 }
 
 int listing_was_recorded(struct listing *i, struct fault *f)
@@ -638,7 +638,8 @@ int listing_was_recorded(struct listing *i, struct fault *f)
 	bool is_new = false;
 	if (i->import->again)
 		return 0;
-	look_for(i);
+	if (look_for(i, f) < 0)
+		return -1;
 	/* a person may have something new to say of the same devices */
 	if (i->before.rows && i->asks) {
 		listing_tell_before(i);
@@ -657,10 +658,10 @@ int listing_was_recorded(struct listing *i, struct fault *f)
 
 void listing_remember(const struct listing *i)
 {
-	char path[PATH_MAX], hash[2 * HASH_SIZE + 1], event[REFERENCE_MAX];
+	char hash[2 * HASH_SIZE + 1], event[REFERENCE_MAX];
 	char said[2 * SAID_BYTES + 1];
 	struct fault ignored;                   /* then a person is asked again */
-	struct buffer old, b;
+	struct buffer b;
 	/* the first entry that the list has made, unless too many events of others lie between */
 	const struct batch *own = &i->import->batch;
 	unsigned run = 0;
@@ -673,25 +674,17 @@ void listing_remember(const struct listing *i)
 	const uint64_t first = own->run[run].first > i->next ? own->run[run].first : i->next;
 	member_reference(own->member, own->epoch, first, event);
 	text_hash(i, hash);
-	shared_file(i->c->home, BEFORE_FILE, path);
-	const int lock = shared_file_lock(path);
-	read_all(path, &old);
-	buffer_init(&b, BEFORE_BYTES_MAX);
-	/* the oldest lines give way to a new one */
-	const char *text = (const char *)old.data, *cut = strlen(text) < BEFORE_BYTES_MAX / 2 ? NULL
-		: strchr(text + strlen(text) / 2, '\n');
-	write_format(&b, "%s%s\t%s\t%" PRIu64 "\t", cut ? cut + 1 : text, hash, event, i->good);
+	buffer_init(&b, (i->list.fixed.count + 1) * sizeof said);
 	for (unsigned k = 0; k < i->list.fixed.count; k++) {
 		said_hash(i->list.fixed.at[k].name, i->list.fixed.at[k].value, said);
 		write_format(&b, "%s\t", said);
 	}
-	write_format(&b, "\n");
-	if (lock >= 0 && !b.failed)
-		file_write(path, (struct span){ b.data, b.used }, 0660, FILE_SHARED, &ignored);
-	buffer_clear(&old);
+	const struct imported_list row = { hash, event, (int64_t)i->good, text_end(&b) };
+	struct private_db *db = private_open(i->c->home, PRIVATE_WRITE, &ignored);
+	if (db)
+		imported_lists_add(db, &row, &ignored);
+	private_close(db);
 	buffer_clear(&b);
-	if (lock >= 0)
-		close(lock);
 }
 
 void listing_tell_before(const struct listing *i)

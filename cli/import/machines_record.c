@@ -387,7 +387,7 @@ static int plugged_ask(struct import *i, const struct machine *m, const struct r
 	if (before && (before->state != ITEM_WAITS || waiting_is_back(before)))
 		return 0;
 	if (before && strcmp(before->why, why.text))
-		return waiting_dismiss(&i->review, before, "not_ours", f);
+		return waiting_dismiss(before, "not_ours", f);
 	int rc = identified_fields(&with, &l, f);
 	if (rc == 0)
 		rc = device_fields(d, &l, f);

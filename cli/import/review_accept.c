@@ -490,7 +490,7 @@ static int accept_one(struct acceptance *a, struct waiting_item *item, const str
 	const unsigned number = item->number;
 	struct waiting *r = &a->i->review;
 	rc = review_others(a, f);
-	waiting_became(r, waiting_number(r, number), a->event);
+	waiting_became(waiting_number(r, number), a->event);
 	/* The answer may be the first event about the machine that the report names. */
 	if (rc == 0 && a->wipe && a->file.found.is_wipe_log)
 		rc = record_other_disks(a, f);

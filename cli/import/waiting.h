@@ -1,24 +1,16 @@
 /*
- * The review list: files, and parts of files, that need a decision by a person. It
- * is stored as review.jsonl, one item per line, in the folder bench/ of the node's
- * home, where all members of its group may write. Each change replaces the whole
- * file, under a lock. Accepted and dismissed items are kept while there is room, so
- * that the same file is not listed again.
- *
- * The first release stored the list in the home itself. Its items are read as well,
- * and move to the new list with the next change.
+ * The review list: files, and parts of files, that need a decision by a person. It is read from the
+ * private database (store/private/review_items.h), changed in memory, and saved. Accepted and
+ * dismissed items are kept for a while, so that the same file is not listed again.
  */
 #ifndef TRAC_IMPORT_WAITING_H
 #define TRAC_IMPORT_WAITING_H
 
-#include <limits.h>
-
 #include "proto/tree/tree.h"
 #include "proto/wire/fault.h"
 
-/* Enough for the open items and some years of decisions. */
-#define WAITING_ITEMS_MAX 4096
-#define WAITING_BYTES_MAX (8 * 1024 * 1024)
+/* So many accepted and dismissed items are kept: some years of decisions. */
+#define WAITING_DECIDED_KEPT 4096
 
 enum item_state { ITEM_WAITS, ITEM_ACCEPTED, ITEM_DISMISSED };
 
@@ -35,24 +27,23 @@ struct waiting_item {
 	char *row;                 /* owned; the fields of a row of a list as JSON, or NULL */
 	char *event;               /* owned; reference of the event that it became, or NULL */
 	int64_t at_ms;             /* when it was added */
+	bool changed;              /* since it was read or saved */
 };
 
 struct waiting {
 	int lock;                  /* -1: opened read-only */
-	char path[PATH_MAX];
-	char older[PATH_MAX];      /* path of the old list in the home itself; "": none */
+	const char *home;          /* borrowed */
 	unsigned count, room, last;
 	struct waiting_item *item;  /* owned; sorted by number */
-	bool changed;
 };
 
 /*
- * Reads the list; a missing file is an empty list. What was accepted and taken back since waits
- * again, if the tracd of home answers. write: locks the list until waiting_close(); FAULT_BUSY if
- * another process has the lock. waiting_close() is due also after a failure.
+ * Reads the list. What was accepted and taken back since waits again, if the tracd of home answers.
+ * write: excludes other imports and reviews until waiting_close(), without locking the database;
+ * FAULT_BUSY if one is at work. waiting_close() is due also after a failure.
  */
 int waiting_open(struct waiting *r, const char *home, bool write, struct fault *f);
-/* Writes the list if it changed. */
+/* Stores the items that have changed, in one transaction. */
 int waiting_save(struct waiting *r, struct fault *f);
 void waiting_close(struct waiting *r);
 
@@ -60,17 +51,17 @@ void waiting_close(struct waiting *r);
 struct waiting_item *waiting_find(struct waiting *r, const struct hash *hash, unsigned line);
 struct waiting_item *waiting_number(struct waiting *r, unsigned number);
 /* Adds a copy of an item. If the file and line are already listed and open, updates their path
- * and reason. NULL: no memory, or the list is full of open items. */
+ * and reason. NULL: no memory. */
 struct waiting_item *waiting_add(struct waiting *r, const struct waiting_item *like,
 				 struct fault *f);
 /* Marks the item as accepted, because it was imported after all. What a person took back waits on,
  * as importing the same file once more records nothing. */
 void waiting_done(struct waiting *r, const struct hash *hash, unsigned line);
 /* Marks the item as accepted; event: the reference of what it became, or NULL. */
-void waiting_became(struct waiting *r, struct waiting_item *i, const char *event);
+void waiting_became(struct waiting_item *i, const char *event);
 /* Marks the item as dismissed, and drops what it said: only its hash stays, so that the same file
  * is not listed again. */
-int waiting_dismiss(struct waiting *r, struct waiting_item *i, const char *reason, struct fault *f);
+int waiting_dismiss(struct waiting_item *i, const char *reason, struct fault *f);
 /* Whether nobody needs the copy of its file that tracd has: all of it was dismissed. */
 bool waiting_is_whole(const struct waiting *r, const struct waiting_item *i);
 /* True if no earlier item of the same file waits. */

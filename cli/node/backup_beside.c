@@ -64,30 +64,12 @@ void beside_save_attachments(struct beside *b)
 
 /* --- the review list --- */
 
-/* Merges both review lists of the home into one file. */
-static int write_review(struct beside *b, struct waiting *r, struct fault *f)
-{
-	char path[PATH_MAX];
-	struct owner was;
-	if (made_path(b->folder, "review.jsonl", path, f) < 0 ||
-	    made_place(b->made, path, r->path, f) < 0)
-		return -1;
-	r->older[0] = '\0';
-	r->changed = true;
-	owner_enter(&was, path);
-	int rc = waiting_save(r, f);
-	owner_leave(&was);
-	return rc;
-}
-
 static int save_review(struct beside *b, struct fault *f)
 {
 	struct waiting r;
 	int rc = 0;
 	if (waiting_open(&r, b->home, false, f) < 0)
 		leave_out(b, f);
-	else if (r.count > 0)
-		rc = write_review(b, &r, f);
 	b->review = waiting_count(&r);
 	waiting_close(&r);
 	return rc;
@@ -178,17 +160,14 @@ static int save_file(struct beside *b, const char *from, const char *name, size_
 static int save_files(struct beside *b, struct fault *f)
 {
 	char told[PATH_MAX], recipients[PATH_MAX], texts[PATH_MAX];
-	struct remarks notes;
 	struct people book;
 	people_open(&book, b->home);
-	remarks_open(&notes, b->home);
 	if (made_path(b->home, HOUSEHOLDS_FOLDER "/" HOUSEHOLDS_FILE, told, f) < 0
 	    || made_path(b->home, "private/" RECIPIENTS_FILE, recipients, f) < 0
 	    || save_file(b, recipients, RECIPIENTS_FILE, RECIPIENTS_BYTES_MAX, 0600, f) < 0
 	    || made_path(b->home, "bench/" TEXTS_FILE, texts, f) < 0
 	    || save_file(b, texts, TEXTS_FILE, TEXTS_BYTES_MAX, 0640, f) < 0
-	    || save_file(b, book.path, PEOPLE_FILE, PEOPLE_BYTES_MAX, 0640, f) < 0
-	    || save_file(b, notes.path, REMARKS_FILE, REMARKS_BYTES_MAX, 0640, f) < 0)
+	    || save_file(b, book.path, PEOPLE_FILE, PEOPLE_BYTES_MAX, 0640, f) < 0)
 		return -1;
 	return save_file(b, told, HOUSEHOLDS_FOLDER, HOUSEHOLDS_BYTES_MAX, 0600, f);
 }

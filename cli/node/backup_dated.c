@@ -26,7 +26,7 @@
 
 /* The files of a backup other than attachments; a crash may leave some as NAME.new. */
 static const char *const saved_file[] = {
-	"data.mdb", "review.jsonl", PEOPLE_FILE, REMARKS_FILE, TEXTS_FILE, HOUSEHOLDS_FOLDER,
+	"data.mdb", "review.jsonl", PEOPLE_FILE, "notes", TEXTS_FILE, HOUSEHOLDS_FOLDER,
 	RECIPIENTS_FILE, SEALED_KEYS, "authority.vkey", "tracd.conf",
 };
 #define SAVED_FILES (sizeof saved_file / sizeof *saved_file)

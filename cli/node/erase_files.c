@@ -18,6 +18,7 @@
 #include "proto/wire/array.h"
 #include "proto/wire/unpack.h"
 #include "store/home/texts.h"
+#include "store/private/db.h"
 
 /* The names of all members. */
 #define READERS_BYTES_MAX (MEMBERS_MAX * (MEMBER_NAME_MAX + 1))
@@ -145,10 +146,10 @@ static int look_waiting(struct erase_files *e, bool cut, struct fault *f)
 	int rc = waiting_open(&w, e->home, cut, f);
 	for (unsigned i = 0; rc == 0 && i < w.count; i++) {
 		e->places += cut_item(e->name, &w.item[i], cut);
+		w.item[i].changed = cut;
 		if (cut)
 			follow_kept(e, &w.item[i]);
 	}
-	w.changed = cut;
 	if (rc == 0 && cut)
 		rc = waiting_save(&w, f);
 	waiting_close(&w);
@@ -178,7 +179,7 @@ static int look_file(struct erase_files *e, const char *file, bool cut, struct f
 	struct buffer b;
 	shared_file(e->home, file, path);
 	const int lock = cut ? shared_file_lock(path) : -1;
-	buffer_init(&b, REMARKS_BYTES_MAX);
+	buffer_init(&b, TEXTS_BYTES_MAX);
 	int rc = file_read(path, &b, f);
 	const bool is_typed = !strcmp(file, TEXTS_FILE);
 	const unsigned count = rc == 0 ? name_cut(e->name, b.data, b.used, cut && !is_typed) : 0;
@@ -209,7 +210,7 @@ static int look_recipients(struct erase_files *e, bool cut, struct fault *f)
 /* The address book is where names belong: who is in it is told, and stays. */
 static bool is_other(const char *file)
 {
-	return *file != '.' && strcmp(file, PEOPLE_FILE) != 0 && strcmp(file, "review.jsonl") != 0;
+	return *file != '.' && strcmp(file, PEOPLE_FILE) != 0 && strncmp(file, PRIVATE_FILE, strlen(PRIVATE_FILE)) != 0;
 }
 
 static int look_home(struct erase_files *e, bool cut, struct fault *f)

@@ -110,21 +110,6 @@ static int find_texts(struct person *p, struct client *client, struct fault *f)
 	return rc;
 }
 
-static int find_notes(struct person *p, struct fault *f)
-{
-	struct remarks all;
-	remarks_open(&all, p->c->home);
-	const int rc = remarks_read(&all, f);
-	for (unsigned i = 0; rc == 0 && i < all.count; i++) {
-		if (is_meant(p, all.at[i].text))
-			json_array_append_new(p->note, json_pack(
-				"{s:s, s:o, s:o}", "date", all.at[i].day, "device",
-				json_text(all.at[i].ident), "text", json_text(all.at[i].text)));
-	}
-	remarks_close(&all);
-	return rc;
-}
-
 static int find_rows(struct person *p, struct fault *f)
 {
 	struct waiting w;
@@ -232,7 +217,7 @@ static int find_all(struct person *p, struct erase_files *e, struct erase_also *
 		rc = find_recipients(p, p->name, f);
 	if (rc == 0 && p->code)
 		rc = find_recipients(p, p->code, f);
-	if (rc < 0 || find_notes(p, f) < 0 || find_rows(p, f) < 0 || erase_files_find(e, f) < 0 ||
+	if (rc < 0 || find_rows(p, f) < 0 || erase_files_find(e, f) < 0 ||
 	    erase_also_find(p->c->home, p->name, a, f) < 0)
 		return -1;
 	if (!p->c->json)

@@ -56,7 +56,7 @@ static int copy_review(struct restoring *k, struct fault *f)
 	char from[PATH_MAX];
 	if (made_path(k->from, "review.jsonl", from, f) < 0)
 		return -1;
-	return access(from, F_OK) < 0 ? 0 : copy_text(k, "review.jsonl", WAITING_BYTES_MAX, f);
+	return access(from, F_OK) < 0 ? 0 : copy_text(k, "review.jsonl", TEXTS_BYTES_MAX, f);
 }
 
 /* Restores a file to a folder of the home, if the backup has it. */
@@ -119,7 +119,7 @@ static int make_home(struct restoring *k, struct fault *f)
 	if (restore_keys(&k->keys, f) < 0 || copy_text(k, "authority.vkey", TEXT_FILE_MAX, f) < 0 ||
 	    copy_text(k, "tracd.conf", TEXT_FILE_MAX, f) < 0 || copy_review(k, f) < 0 ||
 	    copy_into(k, "bench", PEOPLE_FILE, PEOPLE_FILE, PEOPLE_BYTES_MAX, 0660, f) < 0 ||
-	    copy_into(k, "bench", REMARKS_FILE, REMARKS_FILE, REMARKS_BYTES_MAX, 0660, f) < 0 ||
+	    copy_into(k, "bench", "notes", "notes", TEXTS_BYTES_MAX, 0660, f) < 0 ||
 	    copy_into(k, "bench", TEXTS_FILE, TEXTS_FILE, TEXTS_BYTES_MAX, 0660, f) < 0 ||
 	    copy_into(k, HOUSEHOLDS_FOLDER, HOUSEHOLDS_FILE, HOUSEHOLDS_FOLDER,
 		      HOUSEHOLDS_BYTES_MAX, 0600, f) < 0 || copy_recipients(k, f) < 0 ||

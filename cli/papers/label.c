@@ -10,6 +10,7 @@
 #include "cli/device/known.h"
 #include "cli/device/same.h"
 #include "cli/files/list.h"
+#include "cli/home/answers.h"
 #include "cli/home/home.h"
 #include "cli/output/clock.h"
 #include "cli/output/files.h"
@@ -40,8 +41,6 @@
 /* One more line must make the letters so much larger. */
 #define WORTH_A_LINE 1.3f
 #define TEXT_LINES_MAX 4
-/* In the home, for all who print at this workshop: "24 5". */
-#define SHEET_FILE "label-sheet"
 
 struct label {
 	char value[TEXT_MAX + 1];      /* the value to search for */
@@ -576,24 +575,22 @@ static int label_print(struct context *c, const struct arguments *a, const struc
 struct label_sheet label_sheet_begun(const char *home)
 {
 	struct label_sheet s;
-	char path[PATH_MAX];
-	shared_file(home, SHEET_FILE, path);
-	FILE *in = fopen(path, "re");
-	const bool known = in && fscanf(in, "%u %u", &s.labels, &s.next) == 2 && s.next
+	struct buffer text;
+	struct fault ignored;                  /* then the form proposes the first label */
+	buffer_init(&text, TEXT_MAX);
+	answer_recall(home, SAVED_LABEL_SHEET, "", &text, &ignored);
+	const bool known = sscanf(text_end(&text), "%u %u", &s.labels, &s.next) == 2 && s.next
 			   && s.next <= s.labels;
-	if (in)
-		fclose(in);
+	buffer_clear(&text);
 	return known ? s : (struct label_sheet){ 24, 1 };
 }
 
 static void keep_begun(const char *home, unsigned labels, unsigned next)
 {
-	char path[PATH_MAX], text[40];
+	char text[40];
 	struct fault ignored;                  /* then the next form proposes the first label */
-	const int size = snprintf(text, sizeof text, "%u %u\n", labels, next);
-	shared_file(home, SHEET_FILE, path);
-	file_write(path, (struct span){ (const uint8_t *)text, (size_t)size }, 0660, FILE_SHARED,
-		   &ignored);
+	snprintf(text, sizeof text, "%u %u", labels, next);
+	answer_save(home, SAVED_LABEL_SHEET, "", text, &ignored);
 }
 
 static int sheet_tell(struct context *c, const struct labels *l, const char *path,

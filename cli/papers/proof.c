@@ -314,7 +314,7 @@ static void learn_name(const struct proof_work *w, const struct arguments *a)
 	const char *name = given(a, "name"), *donor = w->choice.choice.donor;
 	if (name && given(a, "donor") && !w->choice.name
 	    && strspn(donor, "0123456789") == SIRET_SIZE)
-		donors_keep(w->c->home, name, donor);
+		donors_keep(w->c->home, name, donor, &(struct fault){ 0 });
 }
 
 static int run(struct context *c, const struct arguments *a, struct fault *f)

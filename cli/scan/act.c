@@ -643,7 +643,7 @@ static int make_event(struct act *a, struct talk *s, const struct act_said *said
 				&& act_mixes(a->by.home, s, &answers, disk, tag, &a->said))
 		  && talk_form_take(s, &answers, &now, &a->said) && s->pending_count == 1
 		  && act_name(s->pending, fields_value(said->answers, ACT_PERSON));
-	s->known.type = type;                  /* act_note() says what it was */
+	s->known.type = type;                  /* the history says what it was */
 	s->known.is_loose = is_loose;
 	if (is_good)                           /* "Noted:" is not true before all are recorded */
 		a->said.used = before;
@@ -694,33 +694,28 @@ static bool is_kept(const struct act_kind *k, const struct fields *event)
 	       && (fields_value(event, ACT_PERSON) || (type && !strcmp(type, "final_user")));
 }
 
-void act_note(const struct act *a, const struct act_said *said, const struct batch *b)
+void act_note_prepare(struct act_note *n, const struct act *a, const struct act_said *said)
 {
-	const char *name = fields_value(said->answers, ACT_PERSON), *code = NULL;
 	const bool kept = is_kept(said->kind, a->device->pending);
-	char entries[ACT_ENTRIES_MAX], id[2 * EVENT_ID_SIZE + 1], event[2 * EVENT_ID_SIZE + 1];
-	struct buffer answers, what;
-	struct people book;
-	struct fault ignored;                  /* it is recorded: the log can tell as well */
-	act_entries(b, entries);
-	hex_write(id, said->id, EVENT_ID_SIZE);
-	hex_write(event, b->id[0], EVENT_ID_SIZE);     /* of those that were sent last */
-	buffer_init(&answers, TALK_TEXT_MAX);
-	buffer_init(&what, TALK_LINE_MAX);
+	hex_write(n->id, said->id, EVENT_ID_SIZE);
+	buffer_init(&n->answers, TALK_TEXT_MAX);
+	buffer_init(&n->what, TALK_LINE_MAX);
 	if (!kept)
-		write_answers(a, said->kind, &answers);
-	act_write_what(a, &what);
-	people_open(&book, a->by.home);
-	if (!kept && name && *name && (!is_structure(said->answers)
-				       || people_add_role(&book, name, &ignored) == 0))
-		code = people_code(&book, name, &ignored);
-	if (*entries)
-		acts_add(a->by.home, &(struct act_done){
-			clock_now_ms(), said->who, id, said->kind->name, entries, text_end(&what),
-			code ? code : "", text_end(&answers), kept ? event : NULL }, &ignored);
-	people_close(&book);
-	buffer_clear(&what);
-	buffer_clear(&answers);
+		write_answers(a, said->kind, &n->answers);
+	act_write_what(a, &n->what);
+	n->commit = (struct act_commit){
+		.row = { .id = n->id, .worker = said->who, .kind = said->kind->name,
+			 .subject = text_end(&n->what), .answers = text_end(&n->answers) },
+		.donor = kept ? NULL : fields_value(said->answers, ACT_PERSON),
+		.is_structure = is_structure(said->answers),
+		.is_hand_over = kept,
+	};
+}
+
+void act_note_clear(struct act_note *n)
+{
+	buffer_clear(&n->what);
+	buffer_clear(&n->answers);
 }
 
 /* What is known, or was just answered; 0: neither. */
@@ -741,15 +736,18 @@ int act_record(struct act *a, const struct act_said *said, struct fault *f)
 	for (unsigned i = 0; rc == 0 && i < a->count; i++)
 		rc = make_event(a, &a->device[i], said, f);
 	if (rc == 0) {
+		struct act_note note;
+		act_note_prepare(&note, a, said);
 		rc = batch_try(b, a->by.home, f);
+		act_commit_begin(&note.commit, b);
 		d.commune = a->device->commune;
 		/* dates have a resolution of seconds: the time of recording preserves the order */
 		for (unsigned i = 0; rc == 0 && i < a->count; i++, d.now_ms++)
 			rc = batch_add(b, &a->device[i].pending[0], &d, 0, f);
 		if (rc == 0)
 			rc = batch_send(b, f);
-		if (rc == 0)
-			act_note(a, said, b);
+		act_commit_end(&note.commit);
+		act_note_clear(&note);
 		batch_close(b);
 	}
 	free(b);
@@ -878,7 +876,7 @@ void act_say_answer(const struct act_kind *k, const char *field, const char *val
 }
 
 static void say_answers(const struct act_done *one, const struct act_kind *k,
-			const struct people *book, bool french, struct buffer *out)
+			struct people *book, bool french, struct buffer *out)
 {
 	const char *person = act_person(one, book), *name = person ? person : _("somebody");
 	const bool gives = act_is_gift(k);
@@ -897,7 +895,7 @@ static void say_answers(const struct act_done *one, const struct act_kind *k,
 	}
 }
 
-void act_say_again(const struct act_done *one, const struct people *book, bool french,
+void act_say_again(const struct act_done *one, struct people *book, bool french,
 		   struct buffer *out)
 {
 	const struct act_kind *k = act_kind_named(one->kind);
@@ -924,19 +922,22 @@ void act_say_open(const struct act *a, const struct act_kind *k, struct buffer *
 	buffer_clear(&answers);
 }
 
-void act_say(const struct acts *a, const struct act_done *one, const struct people *book,
-	     bool french, struct buffer *out)
+void act_say(const struct acts *a, const struct act_done *one, struct people *book, bool french,
+	     struct buffer *out)
 {
 	const struct act_kind *k = act_kind_named(one->kind);
-	const struct act_done *of = k ? NULL : acts_find(a, one->what);
+	struct acts undone = { .home = a->home, .with_recipients = a->with_recipients,
+			       .is_offline = a->is_offline };
+	struct fault ignored;                  /* then the id of the act is shown */
 	if (k) {
 		act_say_head(one->what, k, out);
 		say_answers(one, k, book, french, out);
 		return;
 	}
 	write_format(out, "%s", _("taken back: "));
-	if (of)
-		act_say(a, of, book, french, out);
+	if (acts_find(&undone, ACTIONS_WITH_ID, one->what, 1, &ignored) == 0 && undone.count)
+		act_say(a, undone.at, book, french, out);
 	else
 		write_format(out, "%s", *one->answers ? one->answers : one->what);
+	acts_clear(&undone);
 }

@@ -7,6 +7,7 @@
 #define TRAC_SCAN_ACT_H
 
 #include "cli/device/query.h"
+#include "cli/scan/act_commit.h"
 #include "cli/scan/act_kind.h"
 #include "cli/scan/acts.h"
 
@@ -53,14 +54,21 @@ struct act_said {
 	const struct fields *answers;  /* by field, as typed; and ACT_PERSON */
 	const char *who;               /* works here */
 };
-/* Records it of all devices that were looked up, and notes it in the file of acts. FAULT_INPUT: an
+/* Records it of all devices that were looked up, and adds it to the history. FAULT_INPUT: an
  * answer was refused, says a->said. */
 int act_record(struct act *a, const struct act_said *said, struct fault *f);
 /* Appends which devices it is about, as struct act_done has it: "laptop:5 screen:2", or of a single
  * one "laptop=5CG8123ABC". */
 void act_write_what(const struct act *a, struct buffer *out);
-/* Notes in the file of acts what was recorded of these devices, whose events are pending still. */
-void act_note(const struct act *a, const struct act_said *said, const struct batch *b);
+/* An act for the history. act_note_clear() is due after act_note_prepare(). */
+struct act_note {
+	struct act_commit commit;
+	char id[2 * EVENT_ID_SIZE + 1];
+	struct buffer what, answers;
+};
+/* Describes the act whose events are pending, for act_commit_begin(). `said` is borrowed. */
+void act_note_prepare(struct act_note *n, const struct act *a, const struct act_said *said);
+void act_note_clear(struct act_note *n);
 /* Each of several devices keeps who announced it. Whether all have that: nobody is asked then. */
 bool act_keeps(const struct act *a, const char *field);
 /* One device is asked for all of them: who announced that one is not proposed for the others. */
@@ -97,12 +105,12 @@ void act_say_answer(const struct act_kind *k, const char *field, const char *val
 		    struct buffer *out);
 /* Appends it without the devices, as it would be said of the next one: "Received from Mme Vasseur,
  * company, laptop". */
-void act_say_again(const struct act_done *one, const struct people *book, bool french,
+void act_say_again(const struct act_done *one, struct people *book, bool french,
 		   struct buffer *out);
 /* Appends what will be recorded, by the event that waits of the first device. */
 void act_say_open(const struct act *a, const struct act_kind *k, struct buffer *out);
 /* Appends the whole sentence. Names come from the address book, if they still stand there. */
-void act_say(const struct acts *a, const struct act_done *one, const struct people *book,
-	     bool french, struct buffer *out);
+void act_say(const struct acts *a, const struct act_done *one, struct people *book, bool french,
+	     struct buffer *out);
 
 #endif

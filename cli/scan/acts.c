@@ -1,12 +1,10 @@
-/* Reads and extends the file of acts, and takes them back. */
+/* Reads the history of acts, and takes them back. */
 #include "cli/scan/acts.h"
 
-#include <errno.h>
+#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
-#include <unistd.h>
 
 #include "cli/device/brief.h"
 #include "cli/device/known.h"
@@ -14,58 +12,18 @@
 #include "cli/home/home.h"
 #include "cli/output/body.h"
 #include "cli/output/clock.h"
-#include "cli/output/files.h"
 #include "cli/output/text.h"
+#include "cli/scan/act_commit.h"
 #include "cli/scan/act_kind.h"
 #include "cli/scan/talk_event.h"
 #include "proto/device/here.h"
+#include "proto/event/name.h"
 #include "proto/event/recipient.h"
 #include "proto/wire/array.h"
 #include "proto/wire/unpack.h"
 
-#define ACTS_FILE "acts"
-#define COLUMNS 8
-/* Stands before the id of an event in the place of a person. */
-#define KEPT "@"
 /* Entries about which tracd is asked at once. */
 #define ASKED_MAX 500
-
-void acts_read(struct acts *a, const char *home, size_t most)
-{
-	char path[PATH_MAX], *line;
-	struct stat s;
-	*a = (struct acts){ 0 };
-	shared_file(home, ACTS_FILE, path);
-	FILE *in = fopen(path, "re");
-	if (!in || fstat(fileno(in), &s) < 0 || !(a->text = malloc(most + 1))) {
-		if (in)
-			fclose(in);
-		return;
-	}
-	const bool is_cut = (size_t)s.st_size > most;
-	if (is_cut)
-		fseeko(in, s.st_size - (off_t)most, SEEK_SET);
-	a->text[fread(a->text, 1, most, in)] = '\0';
-	fclose(in);
-	char *at = a->text;
-	if (is_cut)
-		strsep(&at, "\n");
-	while ((line = strsep(&at, "\n")) != NULL) {
-		const char *cell[COLUMNS] = { "", "", "", "", "", "", "", "" };
-		for (unsigned i = 0; i < COLUMNS - 1 && line; i++)
-			cell[i] = strsep(&line, "\t");
-		cell[COLUMNS - 1] = line ? line : "";
-		if (!*cell[2] || !*cell[3])
-			continue;                          /* a line that somebody has cut */
-		if (!ARRAY_MORE(a->at, a->count, a->room))
-			return;
-		const bool is_kept = *cell[6] == *KEPT;
-		a->at[a->count++] = (struct act_done){
-			strtoll(cell[0], NULL, 10), cell[1], cell[2], cell[3], cell[4], cell[5],
-			is_kept ? "" : cell[6], cell[7], is_kept ? cell[6] + 1 : NULL,
-		};
-	}
-}
 
 void act_write_answers(const char *kind, const struct fields *l, struct buffer *out)
 {
@@ -83,10 +41,19 @@ void act_write_answers(const char *kind, const struct fields *l, struct buffer *
 
 /* --- who got the devices --- */
 
+/* Returns a copy that ends with a zero byte and lives as long as the list. NULL: no memory. */
+static const char *keep_bytes(struct acts *a, const void *data, size_t size)
+{
+	json_t *kept = json_stringn_nocheck(size ? data : "", size);
+	if (!a->texts)
+		a->texts = json_array();
+	return json_array_append_new(a->texts, kept) == 0 ? json_string_value(kept) : NULL;
+}
+
 static const char *keep_text(struct acts *a, const char *text)
 {
-	json_t *kept = json_string(text);
-	return json_array_append_new(a->told, kept) == 0 ? json_string_value(kept) : "";
+	const char *kept = keep_bytes(a, text, strlen(text));
+	return kept ? kept : "";
 }
 
 static void take_recipient(struct acts *a, struct act_done *one, const Trac__Event *e)
@@ -104,7 +71,7 @@ static void take_recipient(struct acts *a, struct act_done *one, const Trac__Eve
 }
 
 /* Asks for so many acts, by the ids of their events. */
-static void ask_recipients(struct acts *a, const char *home, struct act_done **act, unsigned count)
+static void ask_recipients(struct acts *a, struct act_done **act, unsigned count)
 {
 	uint8_t id[ASKED_MAX][EVENT_ID_SIZE] = { { 0 } };
 	ProtobufCBinaryData event[ASKED_MAX];
@@ -116,7 +83,7 @@ static void ask_recipients(struct acts *a, const char *home, struct act_done **a
 	}
 	q.event = event;
 	q.n_event = count;
-	Trac__Reply *r = client_recipients(home, &q, &ignored);
+	Trac__Reply *r = client_recipients(a->home, &q, &ignored);
 	for (size_t k = 0; r && k < r->recipients->n_event; k++) {
 		const ProtobufCBinaryData *bytes = &r->recipients->event[k];
 		Trac__Event *e = event_open((struct span){ bytes->data, bytes->len }, &ignored);
@@ -129,114 +96,198 @@ static void ask_recipients(struct acts *a, const char *home, struct act_done **a
 	unpack_free(r);
 }
 
-void acts_complete(struct acts *a, const char *home, const struct act_done *from)
+static void add_recipients(struct acts *a, unsigned from)
 {
 	struct act_done *kept[ASKED_MAX];
 	unsigned count = 0;
-	a->told = json_array();
-	for (unsigned i = from ? (unsigned)(from - a->at) : 0; i < a->count; i++) {
+	for (unsigned i = from; i < a->count; i++) {
 		if (a->at[i].kept)
 			kept[count++] = &a->at[i];
 		if (count < ASKED_MAX && (!count || i + 1 < a->count))
 			continue;
-		ask_recipients(a, home, kept, count);
+		ask_recipients(a, kept, count);
 		count = 0;
 	}
 }
 
-const char *act_person(const struct act_done *one, const struct people *book)
+const char *act_person(const struct act_done *one, struct people *book)
 {
 	if (one->kept || !*one->person)
 		return *one->person ? one->person : NULL;
+	if (!book->is_read)
+		people_read(book, &(struct fault){ 0 });
 	const struct people_row *row = people_find(book, one->person);
 	return row ? row->name : NULL;
 }
 
-/* --- the file --- */
+/* --- reading --- */
 
 void acts_clear(struct acts *a)
 {
 	free(a->at);
-	free(a->text);
-	json_decref(a->told);
+	json_decref(a->texts);
 	*a = (struct acts){ 0 };
 }
 
-int acts_add(const char *home, const struct act_done *one, struct fault *f)
+static int take_row(void *ctx, const struct action_row *row, struct fault *f)
 {
-	char path[PATH_MAX];
-	struct acts last;
-	struct buffer b;
-	struct stat s;
-	shared_file(home, ACTS_FILE, path);
-	const int file = shared_file_lock(path);
-	if (file < 0)
-		return fault_set(f, FAULT_IO, "%s: %s", path, strerror(errno));
-	acts_read(&last, home, ACTS_LAST);
-	buffer_init(&b, ACTS_LAST / 2);
-	if (!acts_find(&last, one->id))
-		write_format(&b, "%lld\t%s\t%s\t%s\t%s\t%s\t%s%s\t%s\n", (long long)one->ms,
-			     one->who, one->id, one->kind, one->entries, one->what,
-			     one->kept ? KEPT : "", one->kept ? one->kept : one->person,
-			     one->answers);
-	int rc = b.failed || fstat(file, &s) < 0 ? -1 : 0;
-	if (rc == 0 && !s.st_size)
-		rc = file_write(path, (struct span){ b.data, b.used }, 0660, FILE_SHARED, f);
-	else if (rc == 0 && b.used && (lseek(file, 0, SEEK_END) < 0
-				       || write(file, b.data, b.used) != (ssize_t)b.used))
-		rc = fault_set(f, FAULT_IO, "%s: %s", path, strerror(errno));
-	buffer_clear(&b);
-	acts_clear(&last);
-	close(file);
+	struct acts *a = ctx;
+	const char *events = keep_bytes(a, row->events.data, row->events.size);
+	if (!events || !ARRAY_MORE(a->at, a->count, a->room))
+		return fault_set(f, FAULT_IO, "no memory");
+	a->at[a->count++] = (struct act_done){
+		.ms = row->ms, .seq = row->seq, .is_pending = row->is_pending,
+		.who = keep_text(a, row->worker), .id = keep_text(a, row->id),
+		.kind = keep_text(a, row->kind), .entries = keep_text(a, row->entries),
+		.what = keep_text(a, row->subject), .person = keep_text(a, row->person),
+		.answers = keep_text(a, row->answers),
+		.kept = *row->hand_over ? keep_text(a, row->hand_over) : NULL,
+		.events = { (const uint8_t *)events, row->events.size },
+	};
+	a->query.before = row->seq;
+	return 0;
+}
+
+/* Completes a pending act. Returns false if tracd has none of its events. */
+static bool recover(struct acts *a, struct act_done *one)
+{
+	const struct action_row row = { .id = one->id, .ms = one->ms, .entries = one->entries,
+					.events = one->events };
+	struct buffer entries;
+	struct fault ignored;                  /* then the act stays pending */
+	buffer_init(&entries, ACT_BYTES_MAX);
+	one->is_pending = a->is_offline || act_commit_recover(a->home, &row, &entries, &ignored) < 0;
+	a->is_offline |= one->is_pending;
+	if (!one->is_pending && *text_end(&entries))
+		one->entries = keep_text(a, text_end(&entries));
+	buffer_clear(&entries);
+	return one->is_pending || *one->entries;
+}
+
+static int find_undo(struct acts *a, struct act_done *one, struct fault *f)
+{
+	struct acts undos = { .home = a->home, .is_offline = a->is_offline };
+	const int rc = acts_find(&undos, ACTIONS_UNDOING, one->id, UINT_MAX, f);
+	for (unsigned i = 0; rc == 0 && i < undos.count && !one->undone_by; i++) {
+		if (*undos.at[i].entries && !undos.at[i].undone_by)
+			one->undone_by = keep_text(a, undos.at[i].id);
+	}
+	acts_clear(&undos);
 	return rc;
 }
 
-const struct act_done *acts_find(const struct acts *a, const char *id)
+/* Adds the acts among the next `most` rows. Returns the number of rows, or -1. tracd is asked only
+ * after the query has ended, because it may be waiting for the database. */
+static int read_rows(struct acts *a, struct private_db *db, unsigned most, struct fault *f)
 {
-	for (unsigned i = a->count; i-- > 0;) {
-		if (!strcmp(a->at[i].id, id))
-			return &a->at[i];
+	const struct action_query query = a->query;
+	const unsigned from = a->count;
+	int rc = actions_select(db, &query, most, take_row, a, f);
+	const unsigned end = a->count;
+	a->count = from;
+	for (unsigned i = from; rc == 0 && i < end; i++) {
+		if (a->at[i].is_pending && !recover(a, &a->at[i]))
+			continue;
+		rc = find_undo(a, &a->at[i], f);
+		a->at[a->count] = a->at[i];
+		a->count += rc == 0;
 	}
-	return NULL;
+	return rc < 0 ? -1 : (int)(end - from);
 }
 
-const struct act_done *acts_last(const struct acts *a, const char *who, const char *kind)
+int acts_find_more(struct acts *a, unsigned most, struct fault *f)
 {
-	for (unsigned i = a->count; i-- > 0;) {
-		if ((!who || !strcmp(a->at[i].who, who)) && (!kind || !strcmp(a->at[i].kind, kind)))
-			return &a->at[i];
-	}
-	return NULL;
+	const unsigned from = a->count;
+	struct private_db *db = private_open(a->home, PRIVATE_READ, f);
+	int rows = db ? 1 : -1;
+	while (rows > 0 && a->count - from < most)
+		rows = read_rows(a, db, most - (a->count - from), f);
+	private_close(db);
+	if (a->with_recipients && !a->is_offline)
+		add_recipients(a, from);
+	return rows < 0 ? -1 : 0;
 }
 
-const struct act_done *acts_undone(const struct acts *a, const struct act_done *one)
+static int compare_newest_first(const void *left, const void *right)
 {
-	for (unsigned i = a->count; i-- > 0 && &a->at[i] != one;) {
-		if (!strcmp(a->at[i].kind, ACT_UNDO) && !strcmp(a->at[i].what, one->id)
-		    && !acts_undone(a, &a->at[i]))
-			return &a->at[i];
+	const struct act_done *a = left, *b = right;
+	return (a->seq < b->seq) - (a->seq > b->seq);
+}
+
+int acts_find(struct acts *a, enum action_filter filter, const char *value, unsigned most,
+	      struct fault *f)
+{
+	const unsigned before = a->count;
+	a->query = (struct action_query){ .filter = filter, .value = value };
+	const int rc = acts_find_more(a, most, f);
+	if (before && a->count > before)
+		qsort(a->at, a->count, sizeof *a->at, compare_newest_first);
+	return rc;
+}
+
+/* --- finding by name --- */
+
+static int find_donors(struct acts *a, struct people *book, const char *question, unsigned most,
+		       struct fault *f)
+{
+	int rc = people_read(book, f);
+	for (unsigned i = 0; rc == 0 && i < book->count; i++) {
+		const struct people_row *one = &book->at[i];
+		if (people_is_meant(one->name, question))
+			rc = acts_find(a, ACTIONS_OF_PERSON,
+				       strcmp(one->code, PEOPLE_NOBODY) ? one->code : one->name, most, f);
 	}
-	return NULL;
+	return rc;
+}
+
+/* Keeps the longest word that can be part of a name, unlike "ordinateur". */
+static void keep_longest_word(void *ctx, const char *word)
+{
+	char *longest = ctx;
+	if (strlen(word) > strlen(longest) && people_is_meant(word, word))
+		snprintf(longest, NAME_FOLDED_SIZE, "%s", word);
+}
+
+static int find_recipients(struct acts *a, const char *question, unsigned most, struct fault *f)
+{
+	char word[NAME_FOLDED_SIZE] = "", id[2 * EVENT_ID_SIZE + 1];
+	Trac__RecipientsRequest q = TRAC__RECIPIENTS_REQUEST__INIT;
+	const unsigned before = a->count;
+	struct fault ignored;
+	name_each_word(question, keep_longest_word, word);
+	if (!*word)
+		return 0;
+	q.name = word;
+	Trac__Reply *r = client_recipients(a->home, &q, f);
+	int rc = r ? 0 : -1;
+	for (size_t k = r ? r->recipients->n_event : 0; rc == 0 && a->count - before < most && k-- > 0;) {
+		const ProtobufCBinaryData *bytes = &r->recipients->event[k];
+		Trac__Event *e = event_open((struct span){ bytes->data, bytes->len }, &ignored);
+		const char *name = e && e->id.len == EVENT_ID_SIZE ? recipient_name(e) : NULL;
+		if (name && people_is_meant(name, question)) {
+			hex_write(id, e->id.data, EVENT_ID_SIZE);
+			rc = acts_find(a, ACTIONS_OF_HAND_OVER, id, 1, f);
+		}
+		unpack_free(e);
+	}
+	unpack_free(r);
+	return rc;
+}
+
+int acts_find_by_name(struct acts *a, struct people *book, const char *question, unsigned most,
+		      struct fault *f)
+{
+	struct private_db *db = private_open(a->home, PRIVATE_READ, f);    /* for all queries */
+	a->with_recipients = false;            /* they are asked for together */
+	const bool is_read = db && find_donors(a, book, question, most, f) == 0
+			     && find_recipients(a, question, most, f) == 0;
+	private_close(db);
+	a->with_recipients = true;
+	add_recipients(a, 0);
+	return is_read ? 0 : -1;
 }
 
 /* --- entries --- */
-
-void act_entries(const struct batch *b, char out[ACT_ENTRIES_MAX])
-{
-	char first[REFERENCE_MAX];
-	size_t used = 0;
-	*out = '\0';
-	for (unsigned i = 0; i < b->runs && i < BATCH_RUNS_MAX; i++) {
-		const struct batch_run *run = &b->run[i];
-		if (used >= ACT_ENTRIES_MAX - REFERENCE_MAX)
-			break;
-		member_reference(b->member, b->epoch, run->first, first);
-		used += (size_t)snprintf(out + used, ACT_ENTRIES_MAX - used, "%s%s", i ? "," : "", first);
-		if (run->count > 1)
-			used += (size_t)snprintf(out + used, ACT_ENTRIES_MAX - used, "-%llu",
-						 (unsigned long long)(run->first + run->count - 1));
-	}
-}
 
 struct range {
 	char log[REFERENCE_MAX];       /* "alpha/" */
@@ -258,20 +309,19 @@ static bool range_next(char **list, struct range *r)
 
 bool acts_have(const struct acts *a, const char *entry)
 {
-	char name[ACT_ENTRIES_MAX], *one = name;
+	char name[REFERENCE_MAX], *one = name;
 	struct range wanted, r;
+	bool has = false;
 	snprintf(name, sizeof name, "%s", entry);
 	if (!range_next(&one, &wanted))
 		return false;
-	for (unsigned i = a->count; i-- > 0;) {
-		char copy[ACT_ENTRIES_MAX], *at = copy;
-		snprintf(copy, sizeof copy, "%s", a->at[i].entries);
-		while (range_next(&at, &r)) {
-			if (r.at <= wanted.at && wanted.at <= r.last && !strcmp(r.log, wanted.log))
-				return true;
-		}
+	for (unsigned i = 0; !has && i < a->count; i++) {
+		char *copy = strdup(a->at[i].entries), *at = copy;
+		while (!has && range_next(&at, &r))
+			has = r.at <= wanted.at && wanted.at <= r.last && !strcmp(r.log, wanted.log);
+		free(copy);
 	}
-	return false;
+	return has;
 }
 
 /* --- taking back --- */
@@ -280,9 +330,16 @@ bool acts_have(const struct acts *a, const char *entry)
 typedef int entry_visit(void *ctx, const struct life *of, const struct life_line *line,
 			struct fault *f);
 
+/* After a restore that lost the end of the log, the entry of an act may hold another event. */
+static bool is_event_of(const struct act_done *one, const Trac__Event *e)
+{
+	return !one->events.size
+	       || (e->id.len == EVENT_ID_SIZE && act_has_event(one->events, e->id.data));
+}
+
 /* r has at most ASKED_MAX entries. */
-static int visit_range(const char *home, const struct range *r, entry_visit *visit, void *ctx,
-		       struct fault *f)
+static int visit_range(const char *home, const struct act_done *one, const struct range *r,
+		       entry_visit *visit, void *ctx, struct fault *f)
 {
 	char (*name)[REFERENCE_MAX] = calloc(ASKED_MAX, sizeof *name), *list[ASKED_MAX];
 	bool done[ASKED_MAX] = { false };      /* an event may be about two devices */
@@ -304,7 +361,7 @@ static int visit_range(const char *home, const struct range *r, entry_visit *vis
 		if (at->index < r->at || at->index > r->last || done[at->index - r->at])
 			continue;
 		member_reference(at->author, at->epoch, at->index, entry);
-		if (strcmp(entry, name[at->index - r->at]))
+		if (strcmp(entry, name[at->index - r->at]) || !is_event_of(one, at->event))
 			continue;
 		done[at->index - r->at] = true;
 		rc = visit(ctx, of < l->count ? &l->life[of] : NULL, line, f);
@@ -314,17 +371,17 @@ static int visit_range(const char *home, const struct range *r, entry_visit *vis
 	return rc;
 }
 
-static int visit_entries(const char *home, const char *entries, entry_visit *visit, void *ctx,
-			 struct fault *f)
+static int visit_entries(const char *home, const struct act_done *one, entry_visit *visit,
+			 void *ctx, struct fault *f)
 {
-	char *copy = strdup(entries), *at = copy;
+	char *copy = strdup(one->entries), *at = copy;
 	struct range r;
 	int rc = copy ? 0 : fault_set(f, FAULT_IO, "no memory");
 	while (rc == 0 && range_next(&at, &r)) {
 		const uint64_t last = r.last;
 		for (; rc == 0 && r.at <= last; r.at = r.last + 1) {
 			r.last = last - r.at < ASKED_MAX ? last : r.at + ASKED_MAX - 1;
-			rc = visit_range(home, &r, visit, ctx, f);
+			rc = visit_range(home, one, &r, visit, ctx, f);
 		}
 	}
 	free(copy);
@@ -345,93 +402,152 @@ static int write_device(void *ctx, const struct life *of, const struct life_line
 	return 0;
 }
 
+int act_write_devices(const char *home, const struct act_done *one, struct buffer *out,
+		      struct fault *f)
+{
+	return visit_entries(home, one, write_device, out, f);
+}
+
 struct undoing {
-	struct batch *batch;
+	struct batch batch;
+	struct act_commit commit;
+	char id[2 * EVENT_ID_SIZE + 1];
+	bool is_of_act;                /* which then describes the undo */
 	struct buffer devices;
+	char summary[TEXT_MAX + 5];    /* the first device, for an undo of entries */
 };
+
+static int take_pending_id(void *ctx, const struct action_row *row, struct fault *f)
+{
+	struct undoing *u = ctx;
+	(void)f;
+	if (row->is_pending)
+		snprintf(u->id, sizeof u->id, "%s", row->id);
+	return 0;
+}
+
+/* An interrupted undo keeps its id, so that its corrections are recorded only once. */
+static int choose_undo_id(struct undoing *u, const char *home, const char *what, struct fault *f)
+{
+	const struct action_query earlier = { .filter = ACTIONS_UNDOING, .value = what };
+	uint8_t id[EVENT_ID_SIZE];
+	random_event_id(clock_now_ms(), id);
+	hex_write(u->id, id, EVENT_ID_SIZE);
+	struct private_db *db = private_open(home, PRIVATE_READ, f);
+	const int rc = db ? actions_select(db, &earlier, 1, take_pending_id, u, f) : -1;
+	private_close(db);
+	return rc;
+}
+
+/* The time and version of the undo's id, then a hash of that id and the target's. */
+static void derive_correction_id(const struct undoing *u, const uint8_t target[EVENT_ID_SIZE],
+				 uint8_t id[EVENT_ID_SIZE])
+{
+	enum { KEPT_BYTES = 7 };
+	uint8_t both[2 * EVENT_ID_SIZE] = { 0 };
+	struct hash h;
+	hex_read(both, EVENT_ID_SIZE, u->id);
+	memcpy(both + EVENT_ID_SIZE, target, EVENT_ID_SIZE);
+	hash_bytes(both, sizeof both, &h);
+	memcpy(id, both, KEPT_BYTES);
+	memcpy(id + KEPT_BYTES, h.b, EVENT_ID_SIZE - KEPT_BYTES);
+}
+
+static void summarise_devices(struct undoing *u)
+{
+	const char *first = text_end(&u->devices), *more = strchr(first, '\n');
+	if (more)
+		snprintf(u->summary, sizeof u->summary, "%.*s%s", (int)(more - first), first,
+			 more[1] ? "…" : "");
+}
 
 static int correct(void *ctx, const struct life *of, const struct life_line *line, struct fault *f)
 {
 	struct undoing *u = ctx;
-	struct defaults d = { .commune = u->batch->commune, .now_ms = clock_now_ms() };
+	const ProtobufCBinaryData *target = &line->input->event->id;
+	struct defaults d = { .commune = u->batch.commune, .now_ms = clock_now_ms() };
 	char hex[2 * EVENT_ID_SIZE + 1];
 	struct fields l = { 0 };
-	write_device(&u->devices, of, line, f);
-	if (!line_counts(line) || line->input->event->id.len != EVENT_ID_SIZE)
+	if (!line_counts(line) || target->len != EVENT_ID_SIZE)
 		return 0;
-	hex_write(hex, line->input->event->id.data, EVENT_ID_SIZE);
-	random_event_id(d.now_ms, d.id);
+	if (!u->is_of_act) {
+		write_device(&u->devices, of, line, f);
+		summarise_devices(u);
+	}
+	hex_write(hex, target->data, EVENT_ID_SIZE);
+	derive_correction_id(u, target->data, d.id);
 	const bool is_whole = fields_add(&l, "kind", "corrected", f) == 0
 			      && fields_add(&l, "target", hex, f) == 0
 			      && fields_add(&l, "reason", "did_not_occur", f) == 0;
-	const int rc = is_whole ? batch_add(u->batch, &l, &d, 0, f) : -1;
+	const int rc = is_whole ? batch_add(&u->batch, &l, &d, 0, f) : -1;
 	fields_clear(&l);
 	return rc;
 }
 
 int undo_act(const char *home, const char *who, const char *what, struct fault *f)
 {
-	struct batch *b = malloc(sizeof *b);
-	char id[2 * EVENT_ID_SIZE + 1], entries[ACT_ENTRIES_MAX], said[TEXT_MAX + 5] = "";
-	struct undoing u = { .batch = b };
-	uint8_t raw[EVENT_ID_SIZE];
-	struct acts all;
-	struct fault ignored;                  /* it is taken back: the log can tell as well */
-	if (!b)
+	const struct act_done entries = { .entries = what };
+	struct undoing *u = calloc(1, sizeof *u);
+	struct acts found = { .home = home };
+	if (!u)
 		return fault_set(f, FAULT_IO, "no memory");
-	acts_read(&all, home, ACTS_BYTES_MAX);
-	const struct act_done *one = acts_find(&all, what);
-	buffer_init(&u.devices, ACTS_LAST);
-	int rc = batch_try(b, home, f);
+	buffer_init(&u->devices, TALK_TEXT_MAX);
+	u->commit.row = (struct action_row){ .id = u->id, .worker = who, .kind = ACT_UNDO,
+					     .subject = what, .answers = u->summary };
+	int rc = batch_try(&u->batch, home, f);
 	if (rc == 0)
-		rc = visit_entries(home, one ? one->entries : what, correct, &u, f);
+		rc = choose_undo_id(u, home, what, f);
 	if (rc == 0)
-		rc = batch_send(b, f);
-	const int count = rc < 0 ? -1 : (int)b->recorded;
-	const char *first = text_end(&u.devices), *more = strchr(first, '\n');
-	if (more && !one)                      /* an act is told by what it was */
-		snprintf(said, sizeof said, "%.*s%s", (int)(more - first), first, more[1] ? "…" : "");
-	act_entries(b, entries);
-	random_event_id(clock_now_ms(), raw);
-	hex_write(id, raw, EVENT_ID_SIZE);
-	if (count > 0)
-		acts_add(home, &(struct act_done){ clock_now_ms(), who, id, ACT_UNDO, entries, what,
-						   "", said, NULL }, &ignored);
-	buffer_clear(&u.devices);
-	acts_clear(&all);
-	batch_close(b);
-	free(b);
+		rc = acts_find(&found, ACTIONS_WITH_ID, what, 1, f);
+	u->is_of_act = found.count > 0;
+	if (rc == 0 && u->is_of_act && found.at->is_pending)
+		rc = fault_set(f, FAULT_UNAVAILABLE, "tracd did not report what this action has "
+			       "recorded, so nothing was undone. Try again");
+	act_commit_begin(&u->commit, &u->batch);
+	if (rc == 0)
+		rc = visit_entries(home, u->is_of_act ? found.at : &entries, correct, u, f);
+	if (rc == 0)
+		rc = batch_send(&u->batch, f);
+	act_commit_end(&u->commit);
+	const int count = rc < 0 ? -1 : (int)u->batch.recorded;
+	buffer_clear(&u->devices);
+	acts_clear(&found);
+	batch_close(&u->batch);
+	free(u);
 	return count;
 }
 
 /* --- papers --- */
 
+static bool is_gift(const struct act_done *one)
+{
+	const struct act_kind *k = act_kind_named(one->kind);
+	return k && act_is_gift(k);
+}
+
 int act_devices(const char *home, const char *id, struct buffer *out, char name[TEXT_MAX + 1],
 		struct fault *f)
 {
+	struct acts named = { .home = home, .with_recipients = true }, gifts = { .home = home };
 	struct people book;
-	struct acts all;
-	struct fault ignored;                  /* then the paper has no name */
-	acts_read(&all, home, ACTS_BYTES_MAX);
 	people_open(&book, home);
-	people_read(&book, &ignored);
-	const struct act_done *one = acts_find(&all, id);
-	if (one && one->kept)
-		acts_complete(&all, home, one);
+	int rc = acts_find(&named, ACTIONS_WITH_ID, id, 1, f);
+	const struct act_done *one = named.count ? named.at : NULL;
 	const char *person = one ? act_person(one, &book) : NULL;
-	int rc = one ? 0 : fault_set(f, FAULT_ABSENT, "this act is not in the list any more: name its "
-				     "devices");
+	if (rc == 0 && !one)
+		rc = fault_set(f, FAULT_ABSENT, "this act is not in the list any more: name its "
+			       "devices");
 	snprintf(name, TEXT_MAX + 1, "%s", person ? person : "");
-	for (unsigned i = 0; rc == 0 && i < all.count; i++) {
-		const struct act_done *at = &all.at[i];
-		const struct act_kind *k = act_kind_named(at->kind);
-		const bool is_same_gift = person && k && act_is_gift(k)
-			&& act_is_gift(act_kind_named(one->kind))
-					  && !strcmp(at->person, one->person);
-		if ((at == one || is_same_gift) && !acts_undone(&all, at))
-			rc = visit_entries(home, at->entries, write_device, out, f);
+	if (rc == 0 && person && is_gift(one))
+		rc = acts_find(&gifts, ACTIONS_OF_PERSON, one->person, UINT_MAX, f);
+	else if (rc == 0 && one && !one->undone_by)
+		rc = act_write_devices(home, one, out, f);
+	for (unsigned i = gifts.count; rc == 0 && i-- > 0;) {
+		if (is_gift(&gifts.at[i]) && !gifts.at[i].undone_by)
+			rc = act_write_devices(home, &gifts.at[i], out, f);
 	}
 	people_close(&book);
-	acts_clear(&all);
+	acts_clear(&gifts);
+	acts_clear(&named);
 	return rc;
 }

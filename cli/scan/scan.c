@@ -76,6 +76,8 @@ static void flush(struct scan *b)
 
 /* Entries at the end of the own log among which events are looked for. */
 #define OWN_ENTRIES_MAX 60
+/* More than these entries can belong to. */
+#define ACTS_AT_ONCE (2 * OWN_ENTRIES_MAX)
 /* Older events are offered by their device, at a terminal. */
 #define OWN_DAYS_MAX 7
 #define DAY_MS (24 * 60 * 60 * INT64_C(1000))
@@ -149,12 +151,16 @@ static int recall_ask(const struct scan *b, struct query *k, struct fault *f)
 	return count ? query_ask_list(k, b->c->home, list, count, f) : rc;
 }
 
-/* The next older act that counts; NULL: there is none. */
-static const struct act_done *act_before(const struct acts *all, unsigned *at)
+/* The next older act that counts; NULL: there is none. Earlier results become invalid. */
+static const struct act_done *act_before(struct acts *all, unsigned *at)
 {
-	while (*at > 0) {
-		const struct act_done *one = &all->at[--*at];
-		if (strcmp(one->kind, ACT_UNDO) != 0 && !acts_undone(all, one))
+	struct fault ignored;                  /* then older acts are not offered */
+	while (all->home) {
+		if (*at == all->count && (acts_find_more(all, ACTS_AT_ONCE, &ignored) < 0
+					  || *at == all->count))
+			break;
+		const struct act_done *one = &all->at[(*at)++];
+		if (*one->entries && !one->undone_by)
 			return one;
 	}
 	return NULL;
@@ -169,23 +175,20 @@ static void recall(struct scan *b)
 	char entry[REFERENCE_MAX] = "", time[TIME_TEXT];
 	const struct life *of = NULL;
 	struct query k = { 0 };
-	struct acts all = { 0 };
+	const bool has_acts = s->is_typed && !*s->about;
+	struct acts all = { .home = has_acts ? b->c->home : NULL, .with_recipients = true };
 	struct people book;
 	struct fault f;
-	unsigned count = 0, left = s->older;
-	if (recall_ask(b, &k, &f) < 0) {
+	unsigned count = 0, left = s->older, at = 0;
+	if (recall_ask(b, &k, &f) < 0
+	    || (has_acts && acts_find(&all, ACTIONS_EXCEPT_UNDO, NULL, ACTS_AT_ONCE, &f) < 0)) {
 		talk_say_fault(&f, &b->out);
+		acts_clear(&all);
 		query_clear(&k);
 		return;
 	}
 	people_open(&book, b->c->home);
-	if (s->is_typed && !*s->about) {
-		people_read(&book, &f);
-		acts_read(&all, b->c->home, ACTS_BYTES_MAX);
-		acts_complete(&all, b->c->home, NULL);
-	}
 	const struct brief brief = { .view = &k.view, .french = s->french, .out = stdout };
-	unsigned at = all.count;
 	const struct act_done *act = act_before(&all, &at);
 	const struct life_line *line = own_before(b, &k.view.lives, UINT64_MAX, &of);
 	while (count < TALK_DONE_MAX && (act || line)) {
@@ -239,29 +242,36 @@ static void take_back(struct scan *b)
 
 /* --- recording --- */
 
+/* Sends the one pending event as an act. The act has the id of the event, which a retry keeps. */
+static int send_act(struct scan *b, unsigned *sent, struct fault *f)
+{
+	struct talk *s = &b->talk;
+	const struct act a = { .by = { .home = b->c->home }, .count = 1, .device = s };
+	const char *id = fields_value(s->pending, "id");
+	struct act_said said = { .kind = act_kind_of(s->pending), .answers = s->pending, .who = "" };
+	struct act_note note;
+	if (!id || hex_read(said.id, EVENT_ID_SIZE, id) < 0)
+		random_event_id(clock_now_ms(), said.id);
+	act_note_prepare(&note, &a, &said);
+	const int rc = scan_send(s, &b->batch, b->c->home, &note.commit, sent, f);
+	act_note_clear(&note);
+	if (*sent)
+		fields_clear(&b->heap);
+	return rc;
+}
+
 static void send_pending(struct scan *b)
 {
 	char words[FAULT_TEXT_MAX];
 	struct talk *s = &b->talk;
-	const struct act a = { .by = { .home = b->c->home }, .count = 1, .device = s };
 	unsigned sent;
 	struct fault f;
-	b->batch.runs = 0;
 	if (s->pending_count == 1)
 		act_name(s->pending, b->person);
-	const int rc = scan_send(s, &b->batch, b->c->home, &sent, &f);
-	if (s->is_typed && sent == 1 && s->known.ident.count) {
-		struct fields answers = { 0 };
-		struct act_said said = { .kind = act_kind_of(s->pending), .answers = &answers,
-					 .who = "" };
-		struct fault ignored;          /* then it is only not in the list of acts */
-		random_event_id(clock_now_ms(), said.id);
-		if (talk_fields_copy(&answers, s->pending)
-		    && fields_set(&answers, ACT_PERSON, b->person, &ignored) == 0)
-			act_note(&a, &said, &b->batch);
-		fields_clear(&answers);
-		fields_clear(&b->heap);
-	}
+	const bool is_act = s->is_typed && s->pending_count == 1 && s->known.ident.count
+			    && act_kind_of(s->pending);
+	const int rc = is_act ? send_act(b, &sent, &f)
+		: scan_send(s, &b->batch, b->c->home, NULL, &sent, &f);
 	talk_sent(s, sent, rc < 0 ? lang_fault(&f, words) : NULL, &b->out);
 }
 

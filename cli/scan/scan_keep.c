@@ -11,8 +11,8 @@
 
 #define KEPT_BYTES_MAX (TALK_PENDING_MAX * ENTRY_SIZE_MAX)
 
-int scan_send(const struct talk *s, struct batch *b, const char *home, unsigned *sent,
-	      struct fault *f)
+int scan_send(const struct talk *s, struct batch *b, const char *home, struct act_commit *act,
+	      unsigned *sent, struct fault *f)
 {
 	struct defaults d = { .commune = s->commune, .now_ms = clock_now_ms() };
 	int rc = 0;
@@ -20,12 +20,16 @@ int scan_send(const struct talk *s, struct batch *b, const char *home, unsigned 
 		batch_close(b);
 		rc = batch_open(b, home, f);
 	}
+	if (act)
+		act_commit_begin(act, b);
 	const uint64_t before = b->recorded + b->known_before + b->repeated;
 	/* dates have a resolution of seconds, so the time of recording preserves the order */
 	for (unsigned i = 0; rc == 0 && i < s->pending_count; i++, d.now_ms++)
 		rc = batch_add(b, &s->pending[i], &d, i + 1, f);
 	if (rc == 0)
 		rc = batch_send(b, f);
+	if (act)
+		act_commit_end(act);
 	*sent = (unsigned)(b->recorded + b->known_before + b->repeated - before);
 	b->count = 0;
 	buffer_reset(&b->bytes);

@@ -8,7 +8,7 @@
 
 #include <limits.h>
 
-#include "cli/device/batch.h"
+#include "cli/scan/act_commit.h"
 #include "cli/scan/talk.h"
 
 /* Whose files: they lie in folders of these names. */
@@ -24,9 +24,9 @@ unsigned scan_kept_count(const char *by, const char *home);
 /*
  * Sends the pending events; *sent: how many of them are on disk, for talk_sent(), which is due also
  * after a failure. Each has a fixed id, so sending it twice records it once. Opens b again if its
- * connection is closed.
+ * connection is closed. act: the action that the events belong to, or NULL.
  */
-int scan_send(const struct talk *s, struct batch *b, const char *home, unsigned *sent,
-	      struct fault *f);
+int scan_send(const struct talk *s, struct batch *b, const char *home, struct act_commit *act,
+	      unsigned *sent, struct fault *f);
 
 #endif

@@ -1,24 +1,21 @@
 /* Reads and changes the trays of a workshop. */
 #include "cli/scan/tray.h"
 
-#include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
-#include <unistd.h>
 
-#include "cli/home/home.h"
-#include "cli/output/files.h"
+#include "cli/output/text.h"
 #include "proto/wire/array.h"
+#include "store/private/trays.h"
 
-#define TRAYS_FILE "trays"
-/* Some full trays, and a stock that is taken. */
-#define TRAYS_BYTES_MAX (8 * 1024 * 1024)
+/* More than the answers of any form. */
+#define ANSWERS_BYTES_MAX (1024 * 1024)
 
 static const char *const place_name[TRAY_PLACES] = { "on", "sure", "late", "due", "seen" };
 
-/* --- the file --- */
+/* --- the database --- */
 
 static struct tray *trays_more(struct trays *t, const char *who, const char *act)
 {
@@ -42,78 +39,119 @@ static int tray_add(struct tray *t, const char *code, enum tray_place place, int
 	return 0;
 }
 
-static void read_line(struct trays *t, char *line)
+static int take_tray(void *ctx, const struct tray_row *row, struct fault *f)
 {
-	struct tray *last = t->count ? &t->at[t->count - 1] : NULL;
-	const char *name = strsep(&line, "\t"), *first = line ? strsep(&line, "\t") : NULL;
-	char *second = line ? strsep(&line, "\t") : NULL, *answer;
-	struct fault ignored;
-	if (!second)
-		return;                        /* a line that somebody has cut */
-	if (!strcmp(name, "tray")) {
-		last = trays_more(t, first, second);
-		while (last && (answer = strsep(&line, "\t")) != NULL) {
-			const char *field = strsep(&answer, "=");
-			if (answer)
-				fields_add(&last->answers, field, answer, &ignored);
-		}
+	struct tray *one = trays_more(ctx, row->worker, row->action);
+	char *copy = one ? strdup(row->answers) : NULL, *rest = copy, *answer;
+	struct fault ignored;                  /* then the form asks again */
+	if (!copy)
+		return fault_set(f, FAULT_IO, "no memory");
+	one->row = row->id;
+	while ((answer = strsep(&rest, "\t")) != NULL) {
+		const char *field = strsep(&answer, "=");
+		if (answer)
+			fields_add(&one->answers, field, answer, &ignored);
 	}
-	for (int place = 0; last && place < TRAY_PLACES; place++) {
-		if (!strcmp(name, place_name[place]))
-			tray_add(last, second, (enum tray_place)place, strtoll(first, NULL, 10),
-				 &ignored);
-	}
+	free(copy);
+	return 0;
+}
+
+static int take_item(void *ctx, const struct tray_item_row *row, struct fault *f)
+{
+	struct trays *t = ctx;
+	struct tray *last = &t->at[t->count - 1];
+	int place = 0;
+	while (place < TRAY_PLACES && strcmp(row->place, place_name[place]) != 0)
+		place++;
+	if (place == TRAY_PLACES || last->count == TRAY_ITEMS_MAX)
+		return 0;
+	if (tray_add(last, row->code, (enum tray_place)place, row->ms, f) < 0)
+		return -1;
+	last->item[last->count - 1].row = row->id;
+	return 0;
+}
+
+int trays_open_own(struct trays *t, const char *home, const char *who, bool write, struct fault *f)
+{
+	const struct tray_visitor visitor = { take_tray, take_item, t };
+	struct private_db *db = private_open(home, write ? PRIVATE_WRITE : PRIVATE_READ, f);
+	*t = (struct trays){ .count = 0 };
+	int rc = !db ? -1 : write ? private_begin(db, f) : 0;
+	if (rc == 0 && write)
+		t->db = db;
+	if (rc == 0)
+		rc = trays_select(db, who, &visitor, f);
+	if (!t->db)
+		private_close(db);
+	return rc;
 }
 
 int trays_open(struct trays *t, const char *home, bool write, struct fault *f)
 {
-	struct buffer text;
-	*t = (struct trays){ .lock = -1 };
-	shared_file(home, TRAYS_FILE, t->path);
-	if (write && (t->lock = shared_file_lock(t->path)) < 0)
-		return fault_set(f, FAULT_IO, "%s: %s", t->path, strerror(errno));
-	if (access(t->path, F_OK) < 0)
-		return 0;
-	buffer_init(&text, TRAYS_BYTES_MAX + 1);
-	const int rc = file_read(t->path, &text, f);
-	write_u8(&text, 0);
-	char *at = rc == 0 ? (char *)text.data : NULL, *line;
-	while ((line = strsep(&at, "\n")) != NULL)
-		read_line(t, line);
-	buffer_clear(&text);
-	return rc;
+	return trays_open_own(t, home, NULL, write, f);
 }
 
-/* A tab or a new line would begin another column. */
+/* A tab would begin another answer. */
 static void write_cell(struct buffer *out, const char *text)
 {
 	for (; *text; text++)
 		write_u8(out, (uint8_t)*text < ' ' ? ' ' : (uint8_t)*text);
 }
 
+/* Writes only what has changed. Saved items come first, in the order of their rows, so the rows
+ * between two of them were taken off the tray. */
+static int save_items(struct private_db *db, const struct tray *t, struct fault *f)
+{
+	int64_t previous = 0;
+	int rc = 0;
+	for (unsigned i = 0; rc == 0 && i < t->count && t->item[i].row; i++) {
+		if (t->item[i].row > previous + 1)
+			rc = trays_remove_items(db, t->row, previous, t->item[i].row, f);
+		previous = t->item[i].row;
+	}
+	if (rc == 0)
+		rc = trays_remove_items(db, t->row, previous, INT64_MAX, f);
+	for (unsigned i = 0; rc == 0 && i < t->count; i++) {
+		const struct tray_item *item = &t->item[i];
+		struct tray_item_row row = { item->row, t->row, place_name[item->place], item->ms,
+					     item->code };
+		if (!item->row || item->has_moved)
+			rc = trays_store_item(db, &row, f);
+	}
+	return rc;
+}
+
+static int save_tray(struct private_db *db, struct tray *t, struct fault *f)
+{
+	struct buffer answers;
+	if (!t->count && !*t->act)
+		return trays_remove(db, t->row, f);
+	buffer_init(&answers, ANSWERS_BYTES_MAX);
+	for (unsigned i = 0; i < t->answers.count; i++) {
+		write_format(&answers, "%s%s=", i ? "\t" : "", t->answers.at[i].name);
+		write_cell(&answers, t->answers.at[i].value);
+	}
+	struct tray_row row = { t->row, t->who, t->act, text_end(&answers) };
+	const int rc = answers.failed ? fault_set(f, FAULT_IO, "no memory") : trays_store(db, &row, f);
+	buffer_clear(&answers);
+	t->row = row.id;
+	return rc < 0 ? -1 : save_items(db, t, f);
+}
+
+static int end_transaction(struct trays *t, int rc, struct fault *f)
+{
+	rc = private_end(t->db, rc, f);
+	private_close(t->db);
+	t->db = NULL;
+	return rc;
+}
+
 int trays_save(struct trays *t, struct fault *f)
 {
-	struct buffer text;
-	buffer_init(&text, TRAYS_BYTES_MAX);
-	for (const struct tray *one = t->at; one < t->at + t->count; one++) {
-		if (!one->count && !*one->act)
-			continue;
-		write_format(&text, "tray\t");
-		write_cell(&text, one->who);
-		write_format(&text, "\t%s", one->act);
-		for (unsigned i = 0; i < one->answers.count; i++) {
-			write_format(&text, "\t%s=", one->answers.at[i].name);
-			write_cell(&text, one->answers.at[i].value);
-		}
-		for (const struct tray_item *i = one->item; i < one->item + one->count; i++)
-			write_format(&text, "\n%s\t%lld\t%s", place_name[i->place],
-				     (long long)i->ms, i->code);
-		write_format(&text, "\n");
-	}
-	const int rc = text.failed ? fault_set(f, FAULT_LIMIT, "the trays hold too much: record or empty one first")
-		: file_write(t->path, (struct span){ text.data, text.used }, 0660, FILE_SHARED, f);
-	buffer_clear(&text);
-	return rc;
+	int rc = 0;
+	for (unsigned i = 0; rc == 0 && i < t->count; i++)
+		rc = save_tray(t->db, &t->at[i], f);
+	return end_transaction(t, rc, f);
 }
 
 void trays_close(struct trays *t)
@@ -123,9 +161,9 @@ void trays_close(struct trays *t)
 		fields_clear(&t->at[i].answers);
 	}
 	free(t->at);
-	if (t->lock >= 0)
-		close(t->lock);
-	*t = (struct trays){ .lock = -1 };
+	if (t->db)
+		end_transaction(t, -1, &(struct fault){ 0 });
+	*t = (struct trays){ .count = 0 };
 }
 
 /* --- one tray --- */
@@ -215,6 +253,7 @@ void tray_move(struct tray *t, enum tray_place from, enum tray_place to, int64_t
 			continue;
 		t->item[i].place = to;
 		t->item[i].ms = ms;
+		t->item[i].has_moved = true;
 	}
 }
 

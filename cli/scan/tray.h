@@ -1,18 +1,14 @@
 /*
- * Trays: devices to which the same happened, until a person records it. All of them are in one file
- * in the home of the node, bench/trays, a line for each tray, and below it one for each device:
- *
- *	tray	Léa	given	person=École Jean Jaurès	public=everyone
- *	on	1766399999000	5CG8123ABC
+ * Trays: devices to which the same happened, until a person records it. They are read from the
+ * private database (store/private/trays.h), changed in memory, and saved.
  *
  * Nothing here records anything. Each person has one tray; that of nobody was put aside.
  */
 #ifndef TRAC_SCAN_TRAY_H
 #define TRAC_SCAN_TRAY_H
 
-#include <limits.h>
-
 #include "cli/output/fields.h"
+#include "store/private/db.h"
 
 /* Who was away for longer may have forgotten what lies there: it sleeps. */
 #define TRAY_SLEEPS_MS (30 * 60000)
@@ -32,6 +28,8 @@ struct tray_item {
 	enum tray_place place;
 	int64_t ms;
 	char code[TEXT_MAX + 1];
+	int64_t row;                   /* in the database; 0: not saved yet */
+	bool has_moved;                /* since it was read */
 };
 
 struct tray {
@@ -40,17 +38,20 @@ struct tray {
 	struct fields answers;         /* owned; to the questions of the act */
 	unsigned count, room;
 	struct tray_item *item;        /* owned; the last one is the newest */
+	int64_t row;                   /* in the database; 0: not saved yet */
 };
 
 struct trays {
-	char path[PATH_MAX];
-	int lock;                      /* -1: only read */
+	struct private_db *db;         /* while a write transaction is open; else NULL */
 	unsigned count, room;
 	struct tray *at;               /* owned */
 };
 
-/* Reads them; with write they are locked until trays_close(), which is due also after a failure. */
+/* Reads all trays. With write, the database is locked until trays_save() or trays_close(), so tracd
+ * must not be asked in between. trays_close() is due also after a failure. */
 int trays_open(struct trays *t, const char *home, bool write, struct fault *f);
+/* The same for the tray of one person; NULL: of all. */
+int trays_open_own(struct trays *t, const char *home, const char *who, bool write, struct fault *f);
 int trays_save(struct trays *t, struct fault *f);
 void trays_close(struct trays *t);
 

@@ -101,47 +101,48 @@ void undo_button(struct visit *v, const char *name, const char *value, const cha
 }
 
 /* What an act was, with its way back. */
-static void write_act(struct visit *v, const struct acts *all, const struct people *book,
+static void write_act(struct visit *v, const struct acts *all, struct people *book,
 		      const struct act_done *one)
 {
-	const struct act_done *back = acts_undone(all, one);
+	const char *back = one->undone_by;
 	const bool is_undone = back || !strcmp(one->kind, ACT_UNDO);
 	struct buffer *text = text_new();
 	act_say(all, one, book, v->page.french, text);
 	html(v, "<span class=\"what\">%s</span> ", foreign(text_end(text)));
 	if (!is_undone && v->who->is_here)
 		write_paper(v, one);
-	undo_button(v, "act", back ? back->id : one->id, is_undone ? _("Restore") : _("Undo"));
+	undo_button(v, "act", back ? back : one->id, is_undone ? _("Restore") : _("Undo"));
 }
 
 unsigned acts_write(struct visit *v, const char *asked, bool today)
 {
 	const int64_t now_ms = clock_now_ms();
-	struct acts all;
+	const unsigned most = today ? SHOWN_TODAY : SHOWN_ACTS;
+	struct acts all = { .home = v->web->c->home, .with_recipients = true };
 	struct people book;
-	struct fault ignored;
+	struct fault f;
 	char now[TIME_TEXT], time[TIME_TEXT];
 	unsigned shown = 0;
 	date_text(now_ms, clock_zone(now_ms), v->page.french, now);
-	acts_read(&all, v->web->c->home, today ? ACTS_LAST : ACTS_BYTES_MAX);
-	acts_complete(&all, v->web->c->home, NULL);
 	people_open(&book, v->web->c->home);
-	people_read(&book, &ignored);
+	/* an undo is not listed: its act shows that it was taken back */
+	const int rc = *asked ? acts_find_by_name(&all, &book, asked, most, &f)
+		: acts_find(&all, ACTIONS_EXCEPT_UNDO, NULL, most, &f);
+	if (rc < 0)
+		frame_note(v, "warn", visit_fault(v, &f));
 	html(v, "<ul class=\"life\">\n");
-	for (unsigned i = all.count; i-- > 0 && shown < (today ? SHOWN_TODAY : SHOWN_ACTS);) {
+	for (unsigned i = 0; i < all.count && shown < most; i++) {
 		const struct act_done *one = &all.at[i];
 		const char *person = act_person(one, &book);
 		const char *device = strchr(one->what, '=');
 		time_text(one->ms, clock_zone(one->ms), v->page.french, time);
 		if (today && strncmp(time, now, strlen(now)) != 0)
 			break;
-		/* the act itself says that it was taken back */
-		if (!strcmp(one->kind, ACT_UNDO)
-		    || (*asked && !(person && people_is_meant(person, asked))))
+		if (!*one->entries || (*asked && !(person && people_is_meant(person, asked))))
 			continue;
 		shown++;
 		html(v, "<li%s><span class=\"day\">%s %s</span> ",
-			acts_undone(&all, one) ? " class=\"undone\"" : "",
+			one->undone_by ? " class=\"undone\"" : "",
 			today ? strrchr(time, ' ') + 1 : time, foreign(one->who));
 		write_act(v, &all, &book, one);
 		html(v, "%s</li>\n", device ? device_link(device + 1, "") : "");
@@ -149,7 +150,7 @@ unsigned acts_write(struct visit *v, const char *asked, bool today)
 	html(v, "</ul>\n");
 	people_close(&book);
 	acts_clear(&all);
-	return shown;
+	return shown + (rc < 0);
 }
 
 static int show_acts(struct visit *v, struct fault *f)
@@ -163,18 +164,19 @@ static int show_acts(struct visit *v, struct fault *f)
 
 void act_last_write(struct visit *v)
 {
-	struct acts all;
+	struct acts all = { .home = v->web->c->home, .with_recipients = true,
+			    .is_offline = !v->may_wait };
 	struct people book;
-	struct fault ignored;
+	struct fault f;
 	char time[TIME_TEXT];
-	acts_read(&all, v->web->c->home, ACTS_LAST);
-	const struct act_done *one = acts_last(&all, visit_who(v), NULL);
+	const int rc = acts_find(&all, ACTIONS_OF_WORKER, visit_who(v), 1, &f);
+	const struct act_done *one = all.count ? all.at : NULL;
 	html(v, "<div id=\"said\" role=\"status\">");
-	if (one && clock_now_ms() - one->ms < LAST_MS) {
-		if (v->may_wait)
-			acts_complete(&all, v->web->c->home, one);
+	if (rc < 0)
+		frame_note(v, "warn", visit_fault(v, &f));
+	/* while the last act is in doubt, offering the one before would undo the wrong device */
+	if (one && *one->entries && clock_now_ms() - one->ms < LAST_MS) {
 		people_open(&book, v->web->c->home);
-		people_read(&book, &ignored);
 		time_text(one->ms, clock_zone(one->ms), v->page.french, time);
 		html(v, "<div class=\"note good\"><span>%s %s</span> ", _("Recorded at"),
 			strrchr(time, ' ') + 1);

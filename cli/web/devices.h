@@ -78,7 +78,7 @@ void trays_write(struct visit *v, const struct trays *all);
 /* --- act.c --- */
 
 /* Writes all acts, the newest first, or those of who is named; asked "": all. today: only those of
- * today. Returns how many. */
+ * today. Returns how many; an error, which is shown in their place, counts as one. */
 unsigned acts_write(struct visit *v, const char *asked, bool today);
 /* A button that takes back an act, or entries, and comes back to this page. */
 void undo_button(struct visit *v, const char *name, const char *value, const char *text);

@@ -13,7 +13,9 @@
 /* Names of people that are offered: those of late, which stand in the last bytes of the acts. Each
  * is compared with all later ones. */
 #define NAMES_MAX 200
-#define NAMES_BYTES (1024 * 1024)
+/* The names come from so many recent acts of each kind. Recipients have to be decrypted. */
+#define DONOR_ACTS 2000
+#define RECIPIENT_ACTS 300
 /* The answer "another one", a disk whose serial number is typed beside it. */
 #define OTHER "?"
 
@@ -282,20 +284,14 @@ static void write_aside(struct visit *v, const struct act_form *f,
 /* --- names --- */
 
 /* Each name once, with what was said of it last. */
-static bool is_offered(const struct acts *all, unsigned at, const struct act_kind *k)
+static bool is_offered(const struct acts *all, unsigned at)
 {
 	const char *person = all->at[at].person;
-	const struct act_kind *is = *person ? act_kind_named(all->at[at].kind) : NULL;
-	if (!is || strcmp(is->kind, k->kind) != 0)
-		return false;
-	for (unsigned i = all->count; i-- > at + 1;) {
-		if (strcmp(all->at[i].person, person) != 0)
-			continue;
-		const struct act_kind *later = act_kind_named(all->at[i].kind);
-		if (later && !strcmp(later->kind, k->kind))
+	for (unsigned later = at; *person && later-- > 0;) {
+		if (!strcmp(all->at[later].person, person))
 			return false;
 	}
-	return true;
+	return *person && *all->at[at].entries;
 }
 
 /* Says of each name what was answered with it: who is known is not asked about again. */
@@ -305,7 +301,8 @@ static void write_person(struct visit *v, const struct act_form *f)
 	const char *typed = fields_value(f->answers, ACT_PERSON);
 	struct people book;
 	struct fault ignored;
-	struct acts all;
+	struct acts all = { .home = v->web->c->home, .with_recipients = !gives };
+	const struct act_kind *k;
 	if (!gives && (strcmp(f->kind->kind, "made_available") != 0 || act_hands_back(f->kind)))
 		return;
 	html(v, "<div class=\"question\" data-person=\"%s\"><label><span>%s</span>"
@@ -314,13 +311,13 @@ static void write_person(struct visit *v, const struct act_form *f)
 		gives ? _("From whom? The name stays here") : _("To whom? The name stays here"),
 		foreign(typed ? typed : ""));
 	people_open(&book, v->web->c->home);
-	people_read(&book, &ignored);
-	acts_read(&all, v->web->c->home, NAMES_BYTES);
-	if (!gives)
-		acts_complete(&all, v->web->c->home, NULL);
-	for (unsigned i = all.count, n = 0; i-- > 0 && n < NAMES_MAX;) {
-		const char *person = is_offered(&all, i, f->kind) ? act_person(&all.at[i], &book)
-			: NULL;
+	for (unsigned i = 0; (k = act_kind_at(i)); i++) {
+		if (!strcmp(k->kind, f->kind->kind))
+			acts_find(&all, ACTIONS_OF_KIND, k->name, gives ? DONOR_ACTS : RECIPIENT_ACTS,
+				  &ignored);
+	}
+	for (unsigned i = 0, n = 0; i < all.count && n < NAMES_MAX; i++) {
+		const char *person = is_offered(&all, i) ? act_person(&all.at[i], &book) : NULL;
 		if (!person)
 			continue;
 		n++;

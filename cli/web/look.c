@@ -49,7 +49,7 @@ static int look_put(struct visit *v, const char *code, bool on_tray, struct faul
 	if (on_tray)                           /* nobody else waits for it */
 		query_ask(&k, v->web->c->home, plain, TRAC__LOOKUP_SCOPE__LOOKUP_DEVICE,
 			  &ignored);
-	int rc = trays_open(&t, v->web->c->home, true, f);
+	int rc = trays_open_own(&t, v->web->c->home, visit_who(v), true, f);
 	struct tray *mine = rc == 0 ? tray_for(&t, visit_who(v)) : NULL;
 	const char *due = mine ? due_as(mine, &k) : NULL;
 	if (due)

@@ -152,11 +152,11 @@ static void write_offer(struct visit *v, const struct act *a, const struct act_o
  * today. It is offered, and never applied by itself. */
 static void write_again(struct visit *v, const struct act *a)
 {
-	struct acts all;
+	struct acts all = { .home = v->web->c->home };
 	struct people book;
-	struct fault ignored;
-	acts_read(&all, v->web->c->home, ACTS_LAST);
-	const struct act_done *one = acts_last(&all, visit_who(v), NULL);
+	struct fault ignored;                  /* the frame shows it */
+	acts_find(&all, ACTIONS_OF_WORKER, visit_who(v), 1, &ignored);
+	const struct act_done *one = all.count ? all.at : NULL;
 	if (one && !strcmp(one->kind, "received") && !strchr(one->what, ' ')
 	    && strstr(one->answers, "donor_type=")
 	    && clock_now_ms() - one->ms < AGAIN_MS && a->device->known.is_new
@@ -165,7 +165,6 @@ static void write_again(struct visit *v, const struct act *a)
 		struct buffer *text = text_new();
 		act_begin(v, a, act_kind_named(one->kind), FORM_ONE);
 		people_open(&book, v->web->c->home);
-		people_read(&book, &ignored);
 		act_say_again(one, &book, v->page.french, text);
 		people_close(&book);
 		snprintf(copy, sizeof copy, "%s", one->answers);
@@ -204,7 +203,7 @@ static void write_next(struct visit *v, const struct act *a)
 	}
 	html(v, "</div></details>\n");
 	/* who forgot the tray scans nothing again */
-	const unsigned seen = trays_open(&t, v->web->c->home, false, &ignored) == 0
+	const unsigned seen = trays_open_own(&t, v->web->c->home, visit_who(v), false, &ignored) == 0
 		? tray_count(tray_of(&t, visit_who(v)), TRAY_SEEN) : 0;
 	trays_close(&t);
 	snprintf(text, sizeof text, _("Put these %u together on a tray"), seen);
@@ -311,9 +310,11 @@ static void write_detail(struct visit *v, const struct view *view)
 
 static void write_notes(struct visit *v, const struct view *view, const char *device)
 {
-	struct device_remarks n;
+	struct remarks n;
+	struct fault f;
 	char day[TIME_TEXT];
-	device_remarks_read(&n, v->web->c->home, view);
+	if (device_remarks_read(&n, v->web->c->home, view, &f) < 0)
+		frame_note(v, "warn", visit_fault(v, &f));
 	html(v, "<details%s>\n<summary>%s</summary>\n<ul class=\"life\">\n", n.count ? " open" : "",
 		_("Notes, which stay at this workshop"));
 	for (unsigned i = 0; i < n.count; i++) {
@@ -321,7 +322,7 @@ static void write_notes(struct visit *v, const struct view *view, const char *de
 		form_about(v, "/note", "", "device", device);
 		html(v, "<span class=\"faint\">%s</span> %s <button class=\"second\" "
 			"name=\"remove\" value=\"%u\">%s</button></form></li>\n",
-			remark_day(n.at[i], v->page.french, day), foreign(n.at[i]->text), i + 1,
+			remark_day(&n.at[i], v->page.french, day), foreign(n.at[i].text), i + 1,
 			_("Remove"));
 	}
 	html(v, "</ul>\n");
@@ -329,7 +330,7 @@ static void write_notes(struct visit *v, const struct view *view, const char *de
 	html(v, "<label for=\"note\">%s</label>\n"
 		"<input id=\"note\" name=\"text\" maxlength=\"%d\" required>\n"
 		"<button>%s</button>\n</form>\n</details>\n", _("New note"), REMARK_MAX, _("Keep it"));
-	device_remarks_clear(&n);
+	remarks_clear(&n);
 }
 
 static void write_rest(struct visit *v, const struct talk *s, const struct brief *b,

@@ -203,7 +203,7 @@ static int web_left(struct visit *v, struct fault *f)
 		home_commune(v->web->c->home, s->commune);
 		rc = batch_try(b, v->web->c->home, f);
 		if (rc == 0)
-			rc = scan_send(s, b, v->web->c->home, &sent, f);
+			rc = scan_send(s, b, v->web->c->home, NULL, &sent, f);
 		batch_close(b);
 	}
 	if (*path && rc == 0)

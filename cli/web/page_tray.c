@@ -613,7 +613,7 @@ static int web_tray(struct visit *v, struct fault *f)
 	static const char *const fills[] = { "step", "stock", "lot", "donor", "unreceived" };
 	const char *what = visit_arg(v, "do");
 	struct tray filled = { .count = 0 };
-	struct trays t = { .lock = -1 };
+	struct trays t = { .count = 0 };
 	int rc = 0;
 	if (!v->is_post)
 		return tray_show(v, "", f);

@@ -143,7 +143,7 @@ CREATE INDEX imported_lists_by_hash ON imported_lists (sha256);
 -- on the last sheet of labels.
 CREATE TABLE saved_answers (
 	id    INTEGER PRIMARY KEY,
-	topic TEXT NOT NULL, -- 'map', 'dates' or 'label-sheet'
+	topic TEXT NOT NULL, -- see saved_answers.h
 	key   TEXT NOT NULL,
 	value TEXT NOT NULL,
 	UNIQUE (topic, key)

@@ -546,7 +546,12 @@ said 'Record: 2 laptops, put away, external store'
 trac alpha show --json 5CG8300BA2 | grep -q external_store || fail "another place than was shown"
 
 say "papers are made from the act, with the warranty that was declared"
-act() { awk -F'\t' -v kind="$1" '$4 == kind { id = $3 } END { print id }' "$WORK/alpha/bench/acts"; }
+act() {
+	/usr/bin/python3 -c 'import sqlite3, sys
+print(*sqlite3.connect(f"file:{sys.argv[1]}?mode=ro", uri=True).execute(
+    "SELECT id FROM actions WHERE kind = ? ORDER BY seq DESC", sys.argv[2:]).fetchone())' \
+		"$WORK/alpha/bench/private.db" "$1"
+}
 trac alpha proof --act "$(act disk_received)" --out "$WORK/proof" --here --pending --json >"$WORK/out"
 said '"disks": 2'
 typed 5CG8300BA3 tested 0 5CG8300BA3 refurbished_declared 12 \

@@ -1,37 +1,31 @@
-/* Tests of the review list: stored, found again, limited in size, locked. */
+/* Tests of the review list: stored, found again, pruned, locked. */
 
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
-#include <time.h>
-#include <unistd.h>
 
 #include <cmocka.h>
 
 #include "cli/import/waiting.h"
 #include "cli/output/files.h"
-static char home[64];
+#include "tests/unit/store_help.h"
+
+static const char *home;
 
 static int set_up(void **state)
 {
 	(void)state;
-	snprintf(home, sizeof home, "/tmp/trac-review-XXXXXX");
-	return mkdtemp(home) ? 0 : -1;
+	home = scratch_create();
+	return 0;
 }
 
 static int tear_down(void **state)
 {
-	static const char *const name[] = { "review.jsonl", "bench/review.jsonl", "bench" };
-	char path[100];
 	(void)state;
-	for (int i = 0; i < 3; i++) {
-		snprintf(path, sizeof path, "%s/%s", home, name[i]);
-		remove(path);
-	}
-	return rmdir(home);
+	scratch_remove(home);
+	return 0;
 }
 
 static void open_list(struct waiting *r, bool write)
@@ -63,8 +57,8 @@ static void test_kept(void **state)
 	assert_int_equal(add(&r, 1, 7)->number, 2);
 	assert_int_equal(add(&r, 1, 0)->number, 1);
 	assert_int_equal(r.count, 2);
-	r.item[1].state = ITEM_DISMISSED;
-	r.item[1].reason = strdup("duplicate");
+	assert_int_equal(waiting_save(&r, &f), 0);
+	assert_int_equal(waiting_dismiss(&r.item[1], "duplicate", &f), 0);
 	assert_int_equal(waiting_save(&r, &f), 0);
 	waiting_close(&r);
 
@@ -74,71 +68,6 @@ static void test_kept(void **state)
 	assert_string_equal(waiting_find(&r, &h, 7)->reason, "duplicate");
 	assert_string_equal(waiting_find(&r, &h, 0)->why, "no device");
 	assert_null(waiting_find(&r, &h, 8));
-	waiting_close(&r);
-}
-
-/* The old list in the home is merged: open items are kept with their numbers, and items decided
- * since are not opened again. */
-static void test_moves_to_the_bench(void **state)
-{
-	struct waiting r;
-	struct fault f;
-	struct hash decided = { { 1 } };
-	struct stat s;
-	char path[100];
-	(void)state;
-	open_list(&r, true);
-	add(&r, 1, 0);
-	add(&r, 2, 0);
-	assert_int_equal(waiting_save(&r, &f), 0);
-	waiting_close(&r);
-	snprintf(path, sizeof path, "%s/bench", home);
-	assert_int_equal(mkdir(path, 0700), 0);
-
-	open_list(&r, false);
-	assert_int_equal(waiting_count(&r), 2);
-	waiting_close(&r);
-	open_list(&r, true);
-	assert_int_equal(waiting_number(&r, 2)->hash.b[0], 2);
-	waiting_done(&r, &decided, 0);
-	assert_int_equal(waiting_save(&r, &f), 0);
-	waiting_close(&r);
-	snprintf(path, sizeof path, "%s/review.jsonl", home);
-	assert_int_equal(access(path, F_OK), -1);
-	snprintf(path, sizeof path, "%s/bench/review.jsonl", home);
-	assert_int_equal(stat(path, &s), 0);
-	assert_int_equal(s.st_mode & 0777, 0660);
-	open_list(&r, false);
-	assert_int_equal(waiting_count(&r), 1);
-	assert_int_equal(r.count, 2);
-	waiting_close(&r);
-}
-
-/* An import by an older version was still running and wrote a new list in the home. */
-static void test_two_lists(void **state)
-{
-	struct waiting r;
-	struct fault f;
-	char path[100];
-	(void)state;
-	open_list(&r, true);
-	add(&r, 1, 0);
-	add(&r, 2, 0);
-	assert_int_equal(waiting_save(&r, &f), 0);
-	waiting_close(&r);
-	snprintf(path, sizeof path, "%s/bench", home);
-	assert_int_equal(mkdir(path, 0700), 0);
-	snprintf(path, sizeof path, "%s/bench/review.jsonl", home);
-	FILE *file = fopen(path, "w");
-	assert_non_null(file);
-	fprintf(file, "{\"number\":1,\"state\":\"waits\",\"sha256\":\"03%062d\",\"line\":0}\n"
-		"{\"number\":2,\"state\":\"accepted\",\"sha256\":\"02%062d\",\"line\":0}\n", 0, 0);
-	fclose(file);
-	open_list(&r, false);
-	assert_int_equal(r.count, 3);
-	assert_int_equal(waiting_count(&r), 2);
-	assert_int_equal(waiting_number(&r, 3)->hash.b[0], 1);
-	assert_int_equal(waiting_number(&r, 2)->state, ITEM_ACCEPTED);
 	waiting_close(&r);
 }
 
@@ -172,42 +101,27 @@ static void test_one_at_a_time(void **state)
 	waiting_close(&b);
 }
 
-/* When the list is full, the oldest decided item is dropped, never an open one. */
-static void test_bounded(void **state)
+/* Only the newest decided items are kept. Open items have no limit. */
+static void test_pruned(void **state)
 {
-	struct waiting r;
-	(void)state;
-	open_list(&r, true);
-	for (uint32_t i = 1; i <= WAITING_ITEMS_MAX; i++)
-		assert_non_null(add(&r, i, 0));
-	assert_null(add(&r, WAITING_ITEMS_MAX + 1, 0));
-	r.item[9].state = ITEM_ACCEPTED;
-	assert_int_equal(add(&r, WAITING_ITEMS_MAX + 1, 0)->number, WAITING_ITEMS_MAX + 1);
-	assert_int_equal(r.count, WAITING_ITEMS_MAX);
-	assert_null(waiting_number(&r, 10));
-	waiting_close(&r);
-}
-
-static void test_harmed(void **state)
-{
-	static const char *const text[] = {
-		"{", "[]\n", "{\"number\": 1}\n",
-		"{\"number\":0,\"state\":\"waits\",\"sha256\":\"00\",\"line\":0}\n",
-	};
-	char path[100];
+	const unsigned open = WAITING_DECIDED_KEPT + 1;
 	struct waiting r;
 	struct fault f;
 	(void)state;
-	snprintf(path, sizeof path, "%s/review.jsonl", home);
-	for (size_t i = 0; i < sizeof text / sizeof *text; i++) {
-		FILE *file = fopen(path, "w");
-		assert_non_null(file);
-		fputs(text[i], file);
-		fclose(file);
-		assert_int_equal(waiting_open(&r, home, false, &f), -1);
-		assert_non_null(strstr(f.text, "line 1"));
-		waiting_close(&r);
+	open_list(&r, true);
+	for (uint32_t i = 1; i <= open + WAITING_DECIDED_KEPT + 1; i++) {
+		struct waiting_item *item = add(&r, i, 0);
+		assert_non_null(item);
+		if (i > open)
+			waiting_became(item, NULL);
 	}
+	assert_int_equal(waiting_save(&r, &f), 0);
+	waiting_close(&r);
+	open_list(&r, false);
+	assert_int_equal(waiting_count(&r), open);
+	assert_int_equal(r.count, open + WAITING_DECIDED_KEPT);
+	assert_null(waiting_number(&r, open + 1));
+	waiting_close(&r);
 }
 
 /* File names may contain any bytes. */
@@ -258,12 +172,9 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_setup_teardown(test_kept, set_up, tear_down),
-		cmocka_unit_test_setup_teardown(test_moves_to_the_bench, set_up, tear_down),
-		cmocka_unit_test_setup_teardown(test_two_lists, set_up, tear_down),
 		cmocka_unit_test_setup_teardown(test_decided, set_up, tear_down),
 		cmocka_unit_test_setup_teardown(test_one_at_a_time, set_up, tear_down),
-		cmocka_unit_test_setup_teardown(test_bounded, set_up, tear_down),
-		cmocka_unit_test_setup_teardown(test_harmed, set_up, tear_down),
+		cmocka_unit_test_setup_teardown(test_pruned, set_up, tear_down),
 		cmocka_unit_test_setup_teardown(test_any_name, set_up, tear_down),
 		cmocka_unit_test(test_told_apart),
 	};
