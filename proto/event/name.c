@@ -302,6 +302,11 @@ void name_each_word(const char *text, name_word_visit *visit, void *ctx)
 	split_text(text, SPLIT_CAPITALS_AND_DIGITS, visit, ctx);
 }
 
+void name_each_whole_word(const char *text, name_word_visit *visit, void *ctx)
+{
+	split_text(text, SPLIT_WORDS, visit, ctx);
+}
+
 static void keep_longest(void *ctx, const char *word)
 {
 	if (strlen(word) > strlen(ctx))

@@ -35,6 +35,8 @@ void name_sort_key(const char *name, char out[NAME_FOLDED_SIZE]);
  * and "dupont2". A word may be visited more than once. */
 typedef void name_word_visit(void *ctx, const char *word);
 void name_each_word(const char *text, name_word_visit *visit, void *ctx);
+/* The same without the parts: each word once, in order. */
+void name_each_whole_word(const char *text, name_word_visit *visit, void *ctx);
 /* Writes the longest folded word of a name, which is the best one to look up in an index. */
 void name_longest_word(const char *name, char out[NAME_FOLDED_SIZE]);
 /* Whether the name has words, and name_each_word() finds all of them in the text. */

@@ -14,6 +14,7 @@
 #include "store/files/folder.h"
 #include "store/files/owner.h"
 #include "store/private/connection.h"
+#include "store/private/mentions.h"
 #include "store/private/migrate.h"
 #include "store/private/sql.h"
 #include "store/private/vfs.h"
@@ -91,8 +92,10 @@ static int connect_file(struct private_db *db)
 {
 	const int flags = SQLITE_OPEN_READWRITE | SQLITE_OPEN_NOFOLLOW | SQLITE_OPEN_NOMUTEX
 			  | SQLITE_OPEN_EXRESCODE;
-	const int status = sqlite3_open_v2(*db->path ? db->path : ":memory:", &db->sqlite, flags,
-					   vfs_name());
+	int status = sqlite3_open_v2(*db->path ? db->path : ":memory:", &db->sqlite, flags,
+				     vfs_name());
+	if (status == SQLITE_OK)
+		status = mentions_register(db->sqlite);
 	if (status != SQLITE_OK)
 		return status;
 	sqlite3_busy_handler(db->sqlite, wait_for_lock, db);

@@ -176,7 +176,7 @@ CREATE INDEX review_items_by_state ON review_items (state);
 CREATE TABLE person (
 	id       INTEGER PRIMARY KEY,
 	code     TEXT,          -- 'p-482193'; NULL for a role, which identifies nobody
-	name     TEXT NOT NULL,
+	name     TEXT NOT NULL, -- '' after a removal: the code stays reserved
 	name_key TEXT NOT NULL  -- its folded words, sorted
 );
 CREATE INDEX person_by_code ON person (code);
@@ -187,5 +187,139 @@ CREATE TABLE erased (
 	id        INTEGER PRIMARY KEY,
 	reference TEXT NOT NULL UNIQUE -- 'beta/5'
 );
+
+-- Derived: the folded words of all free text, by which a name is found and erased (mentions.h).
+-- FTS5 is not used, because it keeps deleted words. name_words() is defined in mentions.c.
+CREATE TABLE name_word (
+	source INTEGER NOT NULL, -- the table: enum mention_source
+	word   TEXT NOT NULL,
+	row    INTEGER NOT NULL, -- the rowid in that table
+	PRIMARY KEY (source, word, row)
+) WITHOUT ROWID;
+
+-- Inserting into this view adds the words of a row to the index (is_added = 1) or removes them.
+CREATE VIEW name_word_change (is_added, source, row, words) AS SELECT 0, 0, 0, '' WHERE 0;
+CREATE TRIGGER name_word_changed INSTEAD OF INSERT ON name_word_change BEGIN
+	INSERT INTO name_word SELECT DISTINCT new.source, value, new.row FROM json_each(new.words)
+		WHERE new.is_added ON CONFLICT DO NOTHING;
+	DELETE FROM name_word WHERE NOT new.is_added AND source = new.source AND row = new.row
+		AND word IN (SELECT value FROM json_each(new.words));
+END;
+
+CREATE TRIGGER person_added AFTER INSERT ON person BEGIN
+	INSERT INTO name_word_change VALUES (1, 1, new.rowid, name_words(1, new.name));
+END;
+CREATE TRIGGER person_removed AFTER DELETE ON person BEGIN
+	INSERT INTO name_word_change VALUES (0, 1, old.rowid, name_words(1, old.name));
+END;
+CREATE TRIGGER person_changed AFTER UPDATE OF name ON person BEGIN
+	INSERT INTO name_word_change VALUES (0, 1, old.rowid, name_words(1, old.name));
+	INSERT INTO name_word_change VALUES (1, 1, new.rowid, name_words(1, new.name));
+END;
+
+CREATE TRIGGER texts_added AFTER INSERT ON texts BEGIN
+	INSERT INTO name_word_change VALUES (1, 2, new.rowid, name_words(2, new.text));
+END;
+CREATE TRIGGER texts_removed AFTER DELETE ON texts BEGIN
+	INSERT INTO name_word_change VALUES (0, 2, old.rowid, name_words(2, old.text));
+END;
+CREATE TRIGGER texts_changed AFTER UPDATE OF text ON texts BEGIN
+	INSERT INTO name_word_change VALUES (0, 2, old.rowid, name_words(2, old.text));
+	INSERT INTO name_word_change VALUES (1, 2, new.rowid, name_words(2, new.text));
+END;
+
+CREATE TRIGGER notes_added AFTER INSERT ON notes BEGIN
+	INSERT INTO name_word_change VALUES (1, 3, new.rowid, name_words(3, new.text, new.device));
+END;
+CREATE TRIGGER notes_removed AFTER DELETE ON notes BEGIN
+	INSERT INTO name_word_change VALUES (0, 3, old.rowid, name_words(3, old.text, old.device));
+END;
+CREATE TRIGGER notes_changed AFTER UPDATE OF text, device ON notes BEGIN
+	INSERT INTO name_word_change VALUES (0, 3, old.rowid, name_words(3, old.text, old.device));
+	INSERT INTO name_word_change VALUES (1, 3, new.rowid, name_words(3, new.text, new.device));
+END;
+
+CREATE TRIGGER actions_added AFTER INSERT ON actions BEGIN
+	INSERT INTO name_word_change VALUES (1, 4, new.rowid, name_words(4, new.worker,
+		new.subject, new.person, new.answers));
+END;
+CREATE TRIGGER actions_removed AFTER DELETE ON actions BEGIN
+	INSERT INTO name_word_change VALUES (0, 4, old.rowid, name_words(4, old.worker,
+		old.subject, old.person, old.answers));
+END;
+CREATE TRIGGER actions_changed AFTER UPDATE OF worker, subject, person, answers ON actions BEGIN
+	INSERT INTO name_word_change VALUES (0, 4, old.rowid, name_words(4, old.worker,
+		old.subject, old.person, old.answers));
+	INSERT INTO name_word_change VALUES (1, 4, new.rowid, name_words(4, new.worker,
+		new.subject, new.person, new.answers));
+END;
+
+CREATE TRIGGER trays_added AFTER INSERT ON trays BEGIN
+	INSERT INTO name_word_change VALUES (1, 5, new.rowid, name_words(5, new.worker,
+		new.answers));
+END;
+CREATE TRIGGER trays_removed AFTER DELETE ON trays BEGIN
+	INSERT INTO name_word_change VALUES (0, 5, old.rowid, name_words(5, old.worker,
+		old.answers));
+END;
+CREATE TRIGGER trays_changed AFTER UPDATE OF worker, answers ON trays BEGIN
+	INSERT INTO name_word_change VALUES (0, 5, old.rowid, name_words(5, old.worker,
+		old.answers));
+	INSERT INTO name_word_change VALUES (1, 5, new.rowid, name_words(5, new.worker,
+		new.answers));
+END;
+
+CREATE TRIGGER tray_items_added AFTER INSERT ON tray_items BEGIN
+	INSERT INTO name_word_change VALUES (1, 6, new.rowid, name_words(6, new.code));
+END;
+CREATE TRIGGER tray_items_removed AFTER DELETE ON tray_items BEGIN
+	INSERT INTO name_word_change VALUES (0, 6, old.rowid, name_words(6, old.code));
+END;
+CREATE TRIGGER tray_items_changed AFTER UPDATE OF code ON tray_items BEGIN
+	INSERT INTO name_word_change VALUES (0, 6, old.rowid, name_words(6, old.code));
+	INSERT INTO name_word_change VALUES (1, 6, new.rowid, name_words(6, new.code));
+END;
+
+CREATE TRIGGER donors_added AFTER INSERT ON donors BEGIN
+	INSERT INTO name_word_change VALUES (1, 7, new.rowid, name_words(7, new.name));
+END;
+CREATE TRIGGER donors_removed AFTER DELETE ON donors BEGIN
+	INSERT INTO name_word_change VALUES (0, 7, old.rowid, name_words(7, old.name));
+END;
+CREATE TRIGGER donors_changed AFTER UPDATE OF name ON donors BEGIN
+	INSERT INTO name_word_change VALUES (0, 7, old.rowid, name_words(7, old.name));
+	INSERT INTO name_word_change VALUES (1, 7, new.rowid, name_words(7, new.name));
+END;
+
+CREATE TRIGGER saved_answers_added AFTER INSERT ON saved_answers BEGIN
+	INSERT INTO name_word_change VALUES (1, 8, new.rowid, name_words(8, new.value));
+END;
+CREATE TRIGGER saved_answers_removed AFTER DELETE ON saved_answers BEGIN
+	INSERT INTO name_word_change VALUES (0, 8, old.rowid, name_words(8, old.value));
+END;
+CREATE TRIGGER saved_answers_changed AFTER UPDATE OF value ON saved_answers BEGIN
+	INSERT INTO name_word_change VALUES (0, 8, old.rowid, name_words(8, old.value));
+	INSERT INTO name_word_change VALUES (1, 8, new.rowid, name_words(8, new.value));
+END;
+
+CREATE TRIGGER review_items_added AFTER INSERT ON review_items BEGIN
+	INSERT INTO name_word_change VALUES (1, 9, new.rowid, name_words(9, new.row_json,
+		new.what, new.file, new.why, new.what_parts, new.why_parts, new.likely,
+		new.reason));
+END;
+CREATE TRIGGER review_items_removed AFTER DELETE ON review_items BEGIN
+	INSERT INTO name_word_change VALUES (0, 9, old.rowid, name_words(9, old.row_json,
+		old.what, old.file, old.why, old.what_parts, old.why_parts, old.likely,
+		old.reason));
+END;
+CREATE TRIGGER review_items_changed AFTER UPDATE OF row_json, what, file, why, what_parts,
+	why_parts, likely, reason ON review_items BEGIN
+	INSERT INTO name_word_change VALUES (0, 9, old.rowid, name_words(9, old.row_json,
+		old.what, old.file, old.why, old.what_parts, old.why_parts, old.likely,
+		old.reason));
+	INSERT INTO name_word_change VALUES (1, 9, new.rowid, name_words(9, new.row_json,
+		new.what, new.file, new.why, new.what_parts, new.why_parts, new.likely,
+		new.reason));
+END;
 
 COMMIT;

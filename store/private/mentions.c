@@ -1,0 +1,287 @@
+/* Maintains the index of folded words, and searches the free text of all tables with it. */
+#include "store/private/mentions.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include <sqlite3.h>
+
+#include "proto/event/name.h"
+#include "proto/wire/array.h"
+#include "store/private/sql.h"
+
+#define DIGITS "0123456789"
+/* In bytes. Shorter runs of letters are mostly parts of serial numbers. */
+#define INDEXED_MIN 3
+/* Of a person's code, "p-482193". */
+#define CODE_DIGITS 6
+#define COLUMNS_MAX 9
+#define SQL_SIZE 1024
+
+/* The columns with free text. The triggers in schema.sql must index the same ones. */
+static const struct source {
+	const char *table;
+	const char *column[COLUMNS_MAX];
+	const char *day, *about; /* SQL expressions */
+	bool has_fields;         /* the texts have the form FIELD=VALUE, separated by tabs */
+	bool is_deleted;         /* an erasure deletes the row */
+} sources[MENTION_SOURCES_END] = {
+	[MENTION_PERSON] = { "person", { "name" }, "''", "code", .is_deleted = true },
+	[MENTION_TEXT] = { "texts",
+			   { "text" },
+			   "''",
+			   "(SELECT group_concat(key, ' ') FROM text_keys WHERE text = texts.id)",
+			   .is_deleted = true },
+	[MENTION_NOTE] = { "notes", { "text", "device" }, "day", "device" },
+	[MENTION_ACTION] = { "actions",
+			     { "worker", "subject", "person", "answers" },
+			     "date(time_ms / 1000, 'unixepoch', 'localtime')",
+			     "kind",
+			     .has_fields = true },
+	[MENTION_TRAY] = { "trays", { "worker", "answers" }, "''", "''", .has_fields = true },
+	[MENTION_TRAY_ITEM] = { "tray_items", { "code" }, "''", "''" },
+	[MENTION_DONOR] = { "donors", { "name" }, "''", "number", .is_deleted = true },
+	[MENTION_SAVED_ANSWER] = { "saved_answers", { "value" }, "''", "''" },
+	[MENTION_REVIEW_ITEM] = { "review_items",
+				  { "row_json", "what", "file", "why", "what_parts", "why_parts",
+				    "likely", "reason" },
+				  "''",
+				  "file" },
+};
+
+/* The length of a leading "donor_type=", "laptop:" or "alpha/", which is the product's own text. */
+static size_t field_prefix(const char *text)
+{
+	const size_t size = strspn(text, "abcdefghijklmnopqrstuvwxyz_.-" DIGITS);
+	const bool has_number = text[size] && strspn(text + size + 1, DIGITS) > 0;
+	return text[size] == '=' || (has_number && strchr(":/", text[size])) ? size + 1 : 0;
+}
+
+/* Replaces the names of the fields with spaces, so that they are neither indexed nor erased. */
+static void blank_fields(char *text)
+{
+	for (char *at = text; *at; at += *at != '\0') {
+		memset(at, ' ', field_prefix(at));
+		at += strcspn(at, "\t,");
+	}
+}
+
+/* --- the index --- */
+
+/* Reduces folded words to what is indexed: runs of letters, and the digits of people's codes. */
+struct keys {
+	void (*visit)(void *ctx, const char *key, size_t size);
+	void *ctx;
+	bool follows_p;
+};
+
+static void visit_keys(void *ctx, const char *word)
+{
+	struct keys *k = ctx;
+	if (k->follows_p && strspn(word, DIGITS) == CODE_DIGITS)
+		k->visit(k->ctx, word, CODE_DIGITS);
+	k->follows_p = !strcmp(word, "p");
+	for (size_t size; *word; word += size) {
+		word += strspn(word, DIGITS);
+		size = strcspn(word, DIGITS);
+		if (size >= INDEXED_MIN)
+			k->visit(k->ctx, word, size);
+	}
+}
+
+/* Folded words contain nothing that JSON must escape. */
+static void append_key(void *json, const char *key, size_t size)
+{
+	sqlite3_str_appendf(json, "%s\"%.*s\"", sqlite3_str_length(json) > 1 ? "," : "", (int)size,
+			    key);
+}
+
+/* name_words(SOURCE, TEXT...) returns the keys of the texts as a JSON array. */
+static void sql_name_words(sqlite3_context *context, int count, sqlite3_value **value)
+{
+	const int source = count > 0 ? sqlite3_value_int(value[0]) : 0;
+	const bool has_fields = source > 0 && source < MENTION_SOURCES_END
+				&& sources[source].has_fields;
+	sqlite3_str *json = sqlite3_str_new(NULL);
+	bool failed = false;
+	sqlite3_str_appendchar(json, 1, '[');
+	for (int i = 1; i < count && !failed; i++) {
+		char *text = sqlite3_mprintf("%s", sqlite3_value_text(value[i]));
+
+		failed = !text;
+		if (text && has_fields)
+			blank_fields(text);
+		if (text)
+			name_each_whole_word(text, visit_keys,
+					     &(struct keys){ append_key, json, false });
+		sqlite3_free(text);
+	}
+	sqlite3_str_appendchar(json, 1, ']');
+	if (failed || sqlite3_str_errcode(json) != SQLITE_OK)
+		sqlite3_result_error_nomem(context);
+	else
+		sqlite3_result_text(context, sqlite3_str_value(json), -1, SQLITE_TRANSIENT);
+	sqlite3_free(sqlite3_str_finish(json));
+}
+
+int mentions_register(struct sqlite3 *sqlite)
+{
+	return sqlite3_create_function(sqlite, "name_words", -1,
+				       SQLITE_UTF8 | SQLITE_DETERMINISTIC | SQLITE_INNOCUOUS, NULL,
+				       sql_name_words, NULL, NULL);
+}
+
+/* --- searching --- */
+
+static void keep_longest(void *longest, const char *key, size_t size)
+{
+	if (size > strlen(longest))
+		snprintf(longest, NAME_FOLDED_SIZE, "%.*s", (int)size, key);
+}
+
+/* A name can be inside a word, as in "mkowalczyk". The query therefore steps through the distinct
+ * words of the index, and reads only the rows of the words that contain the key. */
+static const char rows_with_key[] =
+	" WHERE rowid IN (WITH RECURSIVE words (word) AS (SELECT '' UNION ALL"
+	" SELECT (SELECT min(word) FROM name_word WHERE source = ?1 AND word > words.word)"
+	" FROM words WHERE word IS NOT NULL)"
+	" SELECT row FROM name_word WHERE source = ?1"
+	" AND word IN (SELECT word FROM words WHERE instr(word, ?2)))";
+
+/* Selects rowid, day, about and the texts. A name without a key, such as "Li" or a telephone
+ * number, needs all rows. */
+static void select_candidates(struct sql_rows *r, struct private_db *db, enum mention_source source,
+			      const char *name)
+{
+	const struct source *s = &sources[source];
+	char key[NAME_FOLDED_SIZE] = "", sql[SQL_SIZE];
+	name_each_whole_word(name, visit_keys, &(struct keys){ keep_longest, key, false });
+	size_t used = (size_t)snprintf(sql, sizeof sql, "SELECT rowid, %s, %s", s->day, s->about);
+	for (const char *const *column = s->column; *column; column++)
+		used += (size_t)snprintf(sql + used, sizeof sql - used, ", %s", *column);
+	snprintf(sql + used, sizeof sql - used, " FROM %s%s ORDER BY rowid", s->table,
+		 *key ? rows_with_key : "");
+	sql_select(r, db, sql, *key ? SQL_ARGS(sql_int(source), sql_text(key)) : NULL);
+}
+
+/* Adds one column of the current row if it passes the test. Returns false without memory. */
+static bool add_column(const struct sql_rows *r, const struct source *s, int column,
+		       const char *name, mention_test *test, struct mentions *out)
+{
+	char *values = strdup(sql_column_text(r, 3 + column));
+	if (!values)
+		return false;
+	if (s->has_fields)
+		blank_fields(values);
+	const bool passes = test(values, name);
+	free(values);
+	if (!passes)
+		return true;
+	if (!ARRAY_MORE(out->at, out->count, out->room))
+		return false;
+	struct mention *m = &out->at[out->count++];
+	*m = (struct mention){ sql_column_int(r, 0), s->column[column],
+			       strdup(sql_column_text(r, 3 + column)),
+			       strdup(sql_column_text(r, 1)), strdup(sql_column_text(r, 2)) };
+	return m->text && m->day && m->about;
+}
+
+int mentions_find(struct private_db *db, enum mention_source source, const char *name,
+		  mention_test *test, struct mentions *out, struct fault *f)
+{
+	const struct source *s = &sources[source];
+	struct sql_rows r;
+	bool has_memory = true;
+	*out = (struct mentions){ 0 };
+	select_candidates(&r, db, source, name);
+	while (has_memory && sql_next(&r)) {
+		for (int i = 0; has_memory && s->column[i]; i++)
+			has_memory = add_column(&r, s, i, name, test, out);
+	}
+	if (sql_finish(&r, f) < 0)
+		return -1;
+	return has_memory ? 0 : fault_set(f, FAULT_FULL, "no memory");
+}
+
+void mentions_clear(struct mentions *m)
+{
+	for (unsigned i = 0; i < m->count; i++) {
+		free(m->at[i].text);
+		free(m->at[i].day);
+		free(m->at[i].about);
+	}
+	free(m->at);
+	*m = (struct mentions){ 0 };
+}
+
+/* --- erasing --- */
+
+bool mention_is_erasable(const char *text, const char *name)
+{
+	return name_cut_text(name, (char *)text, false) > 0;
+}
+
+static int overwrite(struct private_db *db, const struct source *s, const struct mention *m,
+		     const char *name, struct fault *f)
+{
+	char sql[SQL_SIZE], *cut = strdup(m->text);
+	if (!cut)
+		return fault_set(f, FAULT_FULL, "no memory");
+	if (s->has_fields)
+		blank_fields(cut);
+	name_cut_text(name, cut, true);
+	for (size_t i = 0; cut[i]; i++) {
+		if (cut[i] == ' ')
+			cut[i] = m->text[i];
+	}
+	snprintf(sql, sizeof sql, "UPDATE %s SET %s = ? WHERE rowid = ?", s->table, m->column);
+	const int rc = sql_run(db, sql, SQL_ARGS(sql_text(cut), sql_int(m->row)), f);
+	free(cut);
+	return rc;
+}
+
+static int erase_source(struct private_db *db, enum mention_source source, const char *name,
+			bool erase, struct fault *f)
+{
+	const struct source *s = &sources[source];
+	char delete_row[SQL_SIZE];
+	struct mentions all;
+	int rows = 0;
+	snprintf(delete_row, sizeof delete_row, "DELETE FROM %s WHERE rowid = ?", s->table);
+	int rc = mentions_find(db, source, name, mention_is_erasable, &all, f);
+	for (unsigned i = 0; rc >= 0 && i < all.count; i++) {
+		const struct mention *m = &all.at[i];
+
+		if (source == MENTION_PERSON && *m->about)
+			continue;
+		rows += i == 0 || all.at[i - 1].row != m->row;
+		if (erase)
+			rc = s->is_deleted ? sql_run(db, delete_row, SQL_ARGS(sql_int(m->row)), f)
+					   : overwrite(db, s, m, name, f);
+	}
+	mentions_clear(&all);
+	return rc < 0 ? -1 : rows;
+}
+
+int mentions_erase(struct private_db *db, const char *name, bool erase, struct fault *f)
+{
+	int rows = 0;
+	if (erase && private_begin(db, f) < 0)
+		return -1;
+	for (int source = MENTION_PERSON; rows >= 0 && source < MENTION_SOURCES_END; source++) {
+		const int more = erase_source(db, source, name, erase, f);
+
+		rows = more < 0 ? -1 : rows + more;
+	}
+	return erase ? private_end(db, rows, f) : rows;
+}
+
+int mentions_replace_file(struct private_db *db, const struct hash *old, const struct hash *now,
+			  struct fault *f)
+{
+	const int rc = sql_run(db, "UPDATE review_items SET kept = ? WHERE kept = ?",
+			       SQL_ARGS(sql_blob(now->b, HASH_SIZE), sql_blob(old->b, HASH_SIZE)),
+			       f);
+	return rc < 0 ? -1 : 0;
+}

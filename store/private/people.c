@@ -1,0 +1,88 @@
+/* Reads and writes the tables person and erased. */
+#include "store/private/people.h"
+
+#include "proto/event/name.h"
+#include "store/private/sql.h"
+
+/* ?1 is a code or a name, and ?2 its key. */
+#define SELECTED \
+	"(SELECT id FROM person WHERE (code = ?1 OR name_key = ?2) AND name <> '' " \
+	"ORDER BY code IS NOT ?1, name <> ?1, id LIMIT 1)"
+
+int person_insert(struct private_db *db, const char *code, const char *name, struct fault *f)
+{
+	char key[NAME_FOLDED_SIZE];
+	name_sort_key(name, key);
+	const int rc = sql_run(db, "INSERT INTO person (code, name, name_key) VALUES (?, ?, ?)",
+			       SQL_ARGS(sql_text(code), sql_text(name), sql_text(key)), f);
+	return rc < 0 ? -1 : 0;
+}
+
+/* Returns 1 if there was a row, 0 if not, or -1. */
+static int visit_people(struct sql_rows *r, person_visit *visit, void *ctx, struct fault *f)
+{
+	bool found = false;
+	for (; sql_next(r); found = true)
+		visit(ctx, sql_column_is_null(r, 0) ? NULL : sql_column_text(r, 0),
+		      sql_column_text(r, 1));
+	return sql_finish(r, f) < 0 ? -1 : found;
+}
+
+int person_find(struct private_db *db, const char *text, person_visit *visit, void *ctx,
+		struct fault *f)
+{
+	char key[NAME_FOLDED_SIZE];
+	struct sql_rows r;
+	name_sort_key(text, key);
+	sql_select(&r, db, "SELECT code, name FROM person WHERE id = " SELECTED,
+		   SQL_ARGS(sql_text(text), sql_text(key)));
+	return visit_people(&r, visit, ctx, f);
+}
+
+int person_each(struct private_db *db, person_visit *visit, void *ctx, struct fault *f)
+{
+	struct sql_rows r;
+	sql_select(&r, db, "SELECT code, name FROM person WHERE name <> '' ORDER BY id", NULL);
+	return visit_people(&r, visit, ctx, f) < 0 ? -1 : 0;
+}
+
+int person_code_is_used(struct private_db *db, const char *code, struct fault *f)
+{
+	int64_t id;
+	return sql_number(db, "SELECT id FROM person WHERE code = ?", SQL_ARGS(sql_text(code)), &id,
+			  f);
+}
+
+int person_remove(struct private_db *db, const char *text, struct fault *f)
+{
+	char key[NAME_FOLDED_SIZE];
+	name_sort_key(text, key);
+	return sql_run(db,
+		       "UPDATE person SET name = '', name_key = '' "
+		       "WHERE (code = ?1 AND name <> '') OR id = " SELECTED,
+		       SQL_ARGS(sql_text(text), sql_text(key)), f);
+}
+
+int erased_add(struct private_db *db, const char *reference, struct fault *f)
+{
+	const int rc = sql_run(db, "INSERT OR IGNORE INTO erased (reference) VALUES (?)",
+			       SQL_ARGS(sql_text(reference)), f);
+	return rc < 0 ? -1 : 0;
+}
+
+int erased_remove(struct private_db *db, const char *reference, struct fault *f)
+{
+	const int rc = sql_run(db, "DELETE FROM erased WHERE reference = ?",
+			       SQL_ARGS(sql_text(reference)), f);
+	return rc < 0 ? -1 : 0;
+}
+
+int erased_each(struct private_db *db, void (*visit)(void *ctx, const char *reference), void *ctx,
+		struct fault *f)
+{
+	struct sql_rows r;
+	sql_select(&r, db, "SELECT reference FROM erased ORDER BY id", NULL);
+	while (sql_next(&r))
+		visit(ctx, sql_column_text(&r, 0));
+	return sql_finish(&r, f);
+}

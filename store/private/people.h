@@ -1,0 +1,29 @@
+/* The address book, and the list of other members' events that still contain an erased name. */
+#ifndef TRAC_PRIVATE_PEOPLE_H
+#define TRAC_PRIVATE_PEOPLE_H
+
+#include "store/private/db.h"
+
+/* The code of a role is NULL. The texts are valid during the call, which must not block. */
+typedef void person_visit(void *ctx, const char *code, const char *name);
+
+int person_insert(struct private_db *db, const char *code, const char *name, struct fault *f);
+/* Visits the entry that has this code or this whole name (name_sort_key()). Of several, it is the
+ * one with exactly that spelling, or else the oldest. Returns 1, 0 if there is none, or -1. */
+int person_find(struct private_db *db, const char *text, person_visit *visit, void *ctx,
+		struct fault *f);
+/* Visits all entries, the oldest first. */
+int person_each(struct private_db *db, person_visit *visit, void *ctx, struct fault *f);
+/* Returns 1 if somebody has or had this code, 0 if not, or -1. */
+int person_code_is_used(struct private_db *db, const char *code, struct fault *f);
+/* Removes all entries with this code, or else the one that person_find() selects. The code stays
+ * reserved, because events still contain it. Returns the number of entries, or -1. */
+int person_remove(struct private_db *db, const char *text, struct fault *f);
+
+/* References such as "beta/5". Adding one twice has no effect. */
+int erased_add(struct private_db *db, const char *reference, struct fault *f);
+int erased_remove(struct private_db *db, const char *reference, struct fault *f);
+int erased_each(struct private_db *db, void (*visit)(void *ctx, const char *reference), void *ctx,
+		struct fault *f);
+
+#endif
