@@ -8,6 +8,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "cli/files/header.h"
 #include "cli/files/tree.h"
 #include "cli/output/csv.h"
 
@@ -403,6 +404,41 @@ static const char *const order_marks[] = {
 	[DATES_MONTH_FIRST] = " (mm/dd/yyyy)", [DATES_MIXED] = " (mixed)",
 };
 
+/* The list may have all columns that the console knows. */
+#define HEADER_SIZE 8192
+
+static bool has_titles(struct span line, char row[HEADER_SIZE])
+{
+	const int size = line.size < HEADER_SIZE ? (int)line.size : HEADER_SIZE - 1;
+	snprintf(row, HEADER_SIZE, "%.*s", size, (const char *)line.data);
+	return strcasestr(row, titles[0]) && strcasestr(row, titles[1]);
+}
+
+static struct span first_line(struct span bytes)
+{
+	const uint8_t *end = memchr(bytes.data, '\n', bytes.size);
+	return (struct span){ bytes.data, end ? (size_t)(end - bytes.data) : bytes.size };
+}
+
+struct span blancco_find_header(struct span bytes)
+{
+	char row[HEADER_SIZE], *rest;
+	for (size_t at = 0, n = 0; at < bytes.size && n < HEADER_ROWS; n++) {
+		const struct span left = { bytes.data + at, bytes.size - at };
+		const struct span line = first_line(left);
+		at += line.size + 1;
+		/* A title row may mention the columns, too, but not as a whole cell. */
+		for (rest = has_titles(line, row) ? row : NULL; rest;) {
+			const char *cell = strsep(&rest, ",;\t\"\r");
+			char title[FOUND_TEXT];
+			found_text(title, cell, strlen(cell));
+			if (!strcasecmp(title, titles[0]))
+				return line;
+		}
+	}
+	return first_line(bytes);
+}
+
 /* Reads the rows of a list as objects, whose keys are the titles in lower case. */
 struct blancco_list {
 	struct csv csv;
@@ -415,12 +451,12 @@ struct blancco_list {
 /* list_end() is due also after a failure. */
 static int list_begin(struct blancco_list *l, struct span bytes, struct fault *f)
 {
-	const uint8_t *end = memchr(bytes.data, '\n', bytes.size);
-	const size_t first = end ? (size_t)(end - bytes.data) : bytes.size;
+	const struct span header = blancco_find_header(bytes);
+	bytes = (struct span){ header.data, bytes.size - (size_t)(header.data - bytes.data) };
 	*l = (struct blancco_list){ .in = fmemopen((void *)bytes.data, bytes.size, "r"),
 				    .titles = json_array(), .row = json_object() };
-	l->separator = memchr(bytes.data, ';', first) ? ';'
-		: memchr(bytes.data, '\t', first) ? '\t' : ',';
+	l->separator = memchr(bytes.data, ';', header.size) ? ';'
+		: memchr(bytes.data, '\t', header.size) ? '\t' : ',';
 	if (!l->in || !l->titles || !l->row)
 		return fault_set(f, FAULT_IO, "no memory");
 	const int got = csv_open(&l->csv, l->in, l->separator, f) < 0 ? -1 : csv_next(&l->csv, f);
@@ -540,13 +576,8 @@ static int blancco_row(struct report *out, const json_t *j, enum date_order orde
 
 bool blancco_is_csv(struct span bytes)
 {
-	/* the list may have all columns that the console knows */
-	char row[8192];
-	const uint8_t *end = memchr(bytes.data, '\n', bytes.size);
-	const size_t size = end ? (size_t)(end - bytes.data) : bytes.size;
-	snprintf(row, sizeof row, "%.*s", (int)(size < sizeof row ? size : sizeof row - 1),
-		 (const char *)bytes.data);
-	return strcasestr(row, titles[0]) && strcasestr(row, titles[1]);
+	char row[HEADER_SIZE];
+	return has_titles(blancco_find_header(bytes), row);
 }
 
 /* Reads the titles and one row: recognise.c puts them together. */

@@ -4,9 +4,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Letterheads and remarks above a table take a few rows. */
-#define HEADER_ROWS 30
-
 /* A list with the column `kind` comes from a program that knows the fields. */
 static bool is_typed(const struct header *h)
 {

@@ -4,6 +4,9 @@
 
 #include "cli/files/list.h"
 
+/* Letterheads and remarks above a table take a few rows. */
+#define HEADER_ROWS 30
+
 struct header {
 	char separator;
 	unsigned first, line;    /* of the row with the titles, or the upper and lower of two */

@@ -383,7 +383,7 @@ int report_read(enum report_format format, struct span bytes, struct report *out
 
 struct cut {
 	struct span text;
-	size_t titles;                 /* size of the first row, which stands above each report */
+	size_t above, titles;          /* bounds of the header row, repeated in each report */
 	enum report_format last;        /* of the last report */
 	unsigned count, room;
 	struct span *report;           /* owned */
@@ -525,7 +525,8 @@ static int cut_rows(struct cut *c)
 {
 	size_t from = 0;
 	bool quoted = false, is_filled = false;
-	for (size_t at = 0; at < c->text.size; at++) {
+	c->above = (size_t)(blancco_find_header(c->text).data - c->text.data);
+	for (size_t at = c->above; at < c->text.size; at++) {
 		quoted ^= c->text.data[at] == '"';
 		is_filled |= isalnum(c->text.data[at]) != 0;
 		if ((quoted || c->text.data[at] != '\n') && at + 1 < c->text.size)
@@ -551,7 +552,7 @@ static int tell_row(const struct cut *c, struct span row, enum date_order order,
 {
 	struct buffer b;
 	buffer_init(&b, c->text.size + DATE_TEXT_SIZE);
-	blancco_write_row(part(c->text, 0, c->titles), row, order, &b);
+	blancco_write_row(part(c->text, c->above, c->titles), row, order, &b);
 	const int rc = b.failed ? -1 : tell(ctx, (struct span){ b.data, b.used }, lines - 1);
 	buffer_clear(&b);
 	return rc;
@@ -570,8 +571,10 @@ int report_each_ordered(enum report_format format, struct span text, enum date_o
 		: is_read(format) ? cut_text(&c) : 0;
 	const enum date_order order = c.titles ? blancco_date_order(text, answer, ambiguous)
 		: answer;
+	for (; told < text.data + c.above; told++)
+		lines += *told == '\n';
 	if (rc == 0 && c.count == 1 && c.titles)
-		rc = tell_row(&c, part(text, c.titles, text.size), order, 1, tell, ctx);
+		rc = tell_row(&c, part(text, c.titles, text.size), order, lines + 1, tell, ctx);
 	else if (rc == 0 && c.count < 2)
 		rc = tell(ctx, text, 0);
 	for (unsigned i = 0; rc == 0 && c.count > 1 && i < c.count; i++) {

@@ -81,6 +81,7 @@ struct report_disk {
 	bool by_usb;                   /* the serial may be that of an adapter */
 	bool removable;                /* an SD card, or a virtual device such as /dev/loop0 */
 	bool is_eui_open;              /* it may be a disk that is known only by its EUI */
+	bool is_excluded;              /* the tool skipped it, and logged only its name */
 	bool serial_shared;            /* other disks have it too: a controller gave its own */
 };
 
@@ -243,6 +244,8 @@ int hdparm_read(struct span bytes, struct report *out, struct fault *f);
 int blancco_csv_read(struct span bytes, struct report *out, struct fault *f);
 /* Whether the first row is that of Blancco's list of reports. */
 bool blancco_is_csv(struct span bytes);
+/* Returns the header row of such a list, without its newline. Title rows may precede it. */
+struct span blancco_find_header(struct span bytes);
 /* The order of day and month in the list: by its dates, else by the answer, else by its separator.
  * If that leaves a date ambiguous, copies it to `ambiguous`; otherwise sets that to "". */
 enum date_order blancco_date_order(struct span list, enum date_order answer,

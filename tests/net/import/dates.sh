@@ -74,7 +74,20 @@ exits 0 import h.csv --date-order month-first
 dated DT0TEST012 data_erased 2025-03-11T10:30
 assert_json '[.items[] | select(.what | test("S3DTTST012"))] == []' trac alpha review --json
 
-say "so does an inventory with an ambiguous date"
+say "title rows above the header of a list of certificates are skipped"
+write j.csv 'Blancco; "Rapports' 'Filter: Erasure State = any, sorted by Disk Serial' '' "$titles" \
+	'03/25/2025 10:30,DT0TEST014,S3DTTST014,Successful' \
+	'03/11/2025 10:30,DT0TEST015,S3DTTST015,Successful'
+write k.csv 'Blancco report,,,' "$titles" '03/25/2025 10:30,DT0TEST016,S3DTTST016,Successful'
+exits 0 import j.csv
+exits 0 import k.csv
+dated DT0TEST014 data_erased 2025-03-25T10:30
+dated DT0TEST015 data_erased 2025-03-11T10:30
+dated DT0TEST016 data_erased 2025-03-25T10:30
+sed -i 1,3d "$WORK/j.csv"
+assert_json '.recorded == 0' import j.csv --json
+
+say "an answer is also needed for an inventory with an ambiguous date"
 write i.xml '<REQUEST><CONTENT><ACCESSLOG><LOGDATE>03/11/2025</LOGDATE></ACCESSLOG>' \
 	'<BIOS><SSN>DT0TEST013</SSN></BIOS></CONTENT></REQUEST>'
 exits 65 import i.xml
