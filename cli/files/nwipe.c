@@ -48,6 +48,7 @@ struct nwipe_run {
 	enum { TABLE_NONE, TABLE_ERRORS, TABLE_BYTES, TABLE_STATUS } table;
 	enum { LEVEL_TOLD, LEVEL_WARNING, LEVEL_ERROR } level;     /* of the last line */
 	bool old;                      /* lines begin with "nwipe: ", as before 0.28 */
+	bool is_shredos;
 	bool counts_syncs;             /* the Error Summary has a column for fdatasync */
 	bool overflow;                 /* more disks than NWIPE_DISKS_MAX */
 	struct digest lines;           /* hash of the lines of this run read so far */
@@ -209,6 +210,26 @@ static void nwipe_judge(const struct nwipe_run *r, struct nwipe_disk *d)
 	judge_verification(r, d);
 }
 
+/*
+ * True if the log shows that an excluded disk is the USB drive that ShredOS started from. nwipe
+ * logs only its name, so this works by elimination: no other drive can be the boot drive.
+ * ShredOS excludes at most one drive by itself, and Linux names USB drives after built-in disks.
+ */
+static bool is_boot_drive(const struct nwipe_run *r, const struct nwipe_disk *d)
+{
+	if (!r->is_shredos || !after(d->is.name, "sd"))
+		return false;
+	for (unsigned i = 0; i < r->count; i++) {
+		const struct nwipe_disk *other = &r->disk[i];
+		const bool is_later = (other->listed || other->is.is_excluded)
+				      && after(other->is.name, "sd")
+				      && strverscmp(other->is.name, d->is.name) > 0;
+		if (other->is.by_usb ? !other->started : is_later)
+			return false;
+	}
+	return true;
+}
+
 /* Ends the run: adds its disks, and the result of each wipe, and resets the state. */
 static int nwipe_run_end(struct nwipe_run *r, struct fault *f)
 {
@@ -224,7 +245,8 @@ static int nwipe_run_end(struct nwipe_run *r, struct fault *f)
 		struct report_wipe *e = &d->wipe, *to = NULL;
 		const bool is_wiped = d->started || d->status[0];
 		const struct report_disk *m;
-		if (!is_wiped && (!d->listed || found_is_virtual(d->is.name)))
+		const bool is_present = d->listed || (d->is.is_excluded && !is_boot_drive(r, d));
+		if (!is_wiped && (!is_present || found_is_virtual(d->is.name)))
 			continue;
 		if (!is_wiped && !d->is.capacity_bytes) {
 			d->is.capacity_bytes = d->listed_bytes;
@@ -677,6 +699,7 @@ static int take_message(struct nwipe_run *r, const char *m, unsigned line, struc
 		 * includes the lines above the banner. */
 		int rc = r->count || after(m, "nwipe") ? nwipe_run_end(r, f) : 0;
 		snprintf(r->version, sizeof r->version, "%.*s", (int)strcspn(v, " "), v);
+		r->is_shredos = after(m, "ShredOS") != NULL;
 		return rc;
 	}
 	if ((v = after(m, "smartctl: rotation rate:"))) {
@@ -691,11 +714,14 @@ static int take_message(struct nwipe_run *r, const char *m, unsigned line, struc
 	struct nwipe_disk *d = last ? nwipe_disk(r, last, name_size(last)) : NULL;
 	if (d)
 		take_disk(r, d, m, line);
-	/* An excluded /dev/sdX is usually the boot drive. An NVMe disk is always built in. */
-	if (d && after(d->is.name, "nvme") && strstr(m, " excluded as per ")) {
+	if (d && strstr(m, " excluded as per "))
+		d->is.is_excluded = true;
+	if (d && d->is.is_excluded && after(d->is.name, "nvme")) {
 		d->listed = true;
 		found_wire(&d->is, "nvme");
 	}
+	if (d && strstr(m, " ignored as per command line option --nousb"))
+		d->is.by_usb = true;
 	take_complaint(r, d, m);
 	return take_sanitize(r, m, line, f);
 }

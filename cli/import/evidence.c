@@ -234,6 +234,40 @@ static int64_t undated_disks_ms(struct import *i, const struct import_file *file
 	return left && left->event->time_ms <= ms ? left->event->time_ms - 1 : ms;
 }
 
+/*
+ * Adds the disks that the tool was told to exclude. Nothing is known about such a disk, so the wipe
+ * of any other one would be taken for its wipe. The other disks are therefore listed before it,
+ * without their serial numbers if they may belong to another device.
+ */
+static int list_excluded(const struct import *i, const struct import_file *file,
+			 const struct host *h, struct report *listed, struct fault *f)
+{
+	const struct report *report = &file->found;
+	unsigned count = 0;
+	for (unsigned k = 0; k < report->disk_count; k++)
+		count += report->disk[k].is_excluded;
+	/* A known disk that the report does not list is the excluded one. */
+	if (!count || (count == 1 && host_misses_disk(h, report))
+	    || !device_said(&h->identity)
+	    || !(h->life || i->own_disks || report->device.type == TRAC__DEVICE_TYPE__LAPTOP))
+		return 0;
+	for (int excluded = 0; excluded <= 1; excluded++) {
+		for (unsigned k = 0; k < report->disk_count; k++) {
+			struct report_disk disk = report->disk[k];
+			bool is_listed = false;
+			for (unsigned n = 0; n < listed->disk_count; n++)
+				is_listed |= !strcmp(listed->disk[n].name, disk.name);
+			if (is_listed || !found_is_part(&disk) || disk.is_excluded != excluded)
+				continue;
+			if (!host_find_disk(h, &disk))
+				disk.serial[0] = '\0';
+			if (!report_add_disk(listed, &disk, f))
+				return -1;
+		}
+	}
+	return 0;
+}
+
 int evidence_record_disks(struct import *i, struct import_file *file, const struct host *h,
 			  struct fault *f)
 {
@@ -254,11 +288,13 @@ int evidence_record_disks(struct import *i, struct import_file *file, const stru
 	int rc = 0;
 	for (unsigned k = 0; rc == 0 && k < report->disk_count; k++) {
 		const struct report_disk *disk = &report->disk[k];
-		if (found_is_part(disk) && may_be_in_host(i, file, h, disk)
+		if (found_is_part(disk) && !disk->is_excluded && may_be_in_host(i, file, h, disk)
 		    && (!report->is_wipe_log || !has_run(report, k)
 			|| (is_certain && disk_is_own(report, disk))))
 			rc = report_add_disk(&listed, disk, f) ? 0 : -1;
 	}
+	if (rc == 0)
+		rc = list_excluded(i, file, h, &listed, f);
 	if (rc == 0 && listed.disk_count)
 		rc = disks_send(i, file, h, &listed, ms, f);
 	report_clear(&listed);
