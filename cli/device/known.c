@@ -173,6 +173,16 @@ bool identifier_is_known(struct client *c, const char *text)
 	return one.is_known;
 }
 
+int known_check_serials(struct client *c, const struct fields *l, struct fault *f)
+{
+	for (unsigned i = 0; i < l->count; i++) {
+		if (fields_check_new_serial(l->at[i].name, l->at[i].value, f) < 0
+		    && !identifier_is_known(c, l->at[i].value))
+			return -1;
+	}
+	return 0;
+}
+
 void device_alike(struct client *c, const char *typed, char out[TEXT_MAX + 1])
 {
 	struct alike_asked one;

@@ -14,6 +14,7 @@
 #define TRAC_DEVICE_KNOWN_H
 
 #include "cli/device/query.h"
+#include "cli/output/fields.h"
 
 /* --- devices --- */
 
@@ -54,5 +55,7 @@ const struct life_line *known_entry(const struct view *v, const char *reference)
 
 /* Whether an event held here has the text as an identifier, by the word of tracd. */
 bool identifier_is_known(struct client *c, const char *text);
+/* Applies fields_check_new_serial() to the serial numbers that no event held here contains. */
+int known_check_serials(struct client *c, const struct fields *l, struct fault *f);
 
 #endif

@@ -144,6 +144,8 @@ static int record_words(struct recording *r, const char *kind, const struct argu
 		rc = fields_add_words(&l, kind_by_name(kind), a->operand, a->count, f);
 	if (rc == 0)
 		rc = fields_check_typed(&l, NULL, f);
+	if (rc == 0)
+		rc = known_check_serials(&r->batch.client, &l, f);
 	const char *serial = rc == 0 && !r->c->quiet ? fields_value(&l, "serial") : NULL;
 	if (serial) {
 		device_alike(&r->batch.client, serial, r->alike);

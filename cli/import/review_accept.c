@@ -374,6 +374,8 @@ static int record_file(struct acceptance *a, struct fault *f)
 	int rc = a->wipe ? wipe_fields(a, &from, f) : machine_fields(a, &from, f);
 	if (rc == 0)
 		rc = fields_check_typed(&a->said, review_kind(a->item), f);
+	if (rc == 0)
+		rc = known_check_serials(&a->i->batch.client, &a->said, f);
 	if (rc == 0 && t->known && !fields_value(&a->said, "date") && !fields_value(&a->said, "kind")) {
 		found_date(t, date);
 		rc = fields_add(&from, "date", date, f);
@@ -401,6 +403,7 @@ static int record_row(struct acceptance *a, struct fault *f)
 	struct made_id made = { 0 };
 	uint8_t id[EVENT_ID_SIZE];
 	int rc = fields_check_typed(&a->said, review_kind(a->item), f) < 0
+		|| known_check_serials(&a->i->batch.client, &a->said, f) < 0
 		|| fields_from_json(&from, row, strlen(row), f) < 0 ? -1 : 0;
 	if (rc == 0 && a->is_other) {
 		fields_drop(&from, "serial");

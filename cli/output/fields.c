@@ -112,15 +112,18 @@ int fields_check_structure(const char *name, const char *value, struct fault *f)
 			 "last one does not fit the others: read it again", name, quote_text(value).text);
 }
 
+int fields_check_new_serial(const char *name, const char *value, struct fault *f)
+{
+	const char *why = !strcmp(name, "serial") || !strcmp(name, "medium.serial")
+		? ident_serial_refusal(value) : NULL;
+	if (!why)
+		return 0;
+	return fault_set(f, FAULT_INPUT, "%1s \"%s\" %s", name, quote_text(value).text, why);
+}
+
 int fields_check_serial(const char *name, const char *value, struct fault *f)
 {
-	const bool is_device = !strcmp(name, "serial");
-	const char *why = is_device || !strcmp(name, "medium.serial")
-		? ident_serial_refusal(value) : NULL;
-	if (why)
-		return fault_set(f, FAULT_INPUT, "%1s \"%s\" %s", name, quote_text(value).text,
-				 why);
-	if (!is_device || !ident_is_several(value))
+	if (strcmp(name, "serial") || !ident_is_several(value))
 		return 0;
 	return fault_set(f, FAULT_INPUT, "%1s is \"%s\": these are several devices: give the serial of "
 			 "one, and record each by itself", name, quote_text(value).text);

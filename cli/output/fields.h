@@ -40,6 +40,9 @@ int fields_check_typed(const struct fields *l, const struct kind *k, struct faul
 int fields_check_structure(const char *name, const char *value, struct fault *f);
 /* The third part of it. */
 int fields_check_serial(const char *name, const char *value, struct fault *f);
+/* Rejects a phrase or a look-alike letter as the serial number of a device or disk. Released
+ * versions stored such serial numbers, so apply this only to one that the node does not know. */
+int fields_check_new_serial(const char *name, const char *value, struct fault *f);
 /* The first value with that name; NULL: none. */
 const char *fields_value(const struct fields *l, const char *name);
 

@@ -493,7 +493,8 @@ void talk_looked(struct talk *s, struct talk_known *known, struct buffer *out)
 				    "your own.\n"), safe(s->typed));
 		talk_drop_device(s);
 	} else if (!strcmp(guess_kind(s), "serial")
-		   && fields_check_serial("serial", s->typed, &refusal) < 0) {
+		   && (fields_check_new_serial("serial", s->typed, &refusal) < 0
+		       || fields_check_serial("serial", s->typed, &refusal) < 0)) {
 		talk_say_fault(&refusal, out);
 		talk_drop_device(s);
 	} else {
@@ -534,6 +535,7 @@ static bool take_named(struct talk *s, const char *line, struct buffer *out)
 		value = typed;
 	}
 	if (rc < 0 || talk_check(&s->event, name, value, &f) < 0
+	    || talk_check_serial(&s->known, name, value, &f) < 0
 	    || fields_add(&s->event, name, value, &f) < 0)
 		talk_say_fault(&f, out);
 	else if (s->is_typed && d)                      /* "Noted:" tells only what was asked */
@@ -840,6 +842,7 @@ static bool take_early(struct talk *s, const char *line, struct buffer *out)
 	if (fields_add(&event, "kind", talk_kind_at(0)->name, &f) < 0
 	    || !talk_fields_copy(&event, &s->known.ident) || !talk_fields_copy(&event, &s->given)
 	    || talk_check(&event, name, value, &f) < 0
+	    || talk_check_serial(&s->known, name, value, &f) < 0
 	    || fields_add(&s->given, name, value, &f) < 0)
 		talk_say_fault(&f, out);
 	else

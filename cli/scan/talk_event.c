@@ -288,6 +288,7 @@ int talk_take(struct talk *s, const struct talk_step *step, const char *line, bo
 	else if (talk_read(s, step->field, line, value, f) < 0)
 		return -1;
 	if (talk_check(&s->event, step->field, value, f) < 0
+	    || talk_check_serial(&s->known, step->field, value, f) < 0
 	    || fields_add(&s->event, step->field, value, f) < 0)
 		return -1;
 	/* the type of a known disk is asked only of programs, whose lines answer as ever */

@@ -42,6 +42,14 @@ struct talk_disk *talk_disk_named(struct talk_known *k, const char *serial)
 	return NULL;
 }
 
+int talk_check_serial(struct talk_known *k, const char *name, const char *value, struct fault *f)
+{
+	const char *own = k->is_new ? NULL : fields_value(&k->ident, name);
+	if ((own && !strcmp(own, value)) || talk_disk_named(k, value))
+		return 0;
+	return fields_check_new_serial(name, value, f);
+}
+
 void talk_disk_add(struct talk_known *k, const struct talk_disk *d)
 {
 	if (k->disks < TALK_DISKS_MAX)

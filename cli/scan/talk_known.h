@@ -71,6 +71,8 @@ void talk_known_clear(struct talk_known *k);
 bool talk_disk_same(const char *a, const char *b);
 /* The disk with that serial; NULL: none is known to be in the device, or serial is NULL. */
 struct talk_disk *talk_disk_named(struct talk_known *k, const char *serial);
+/* Applies fields_check_new_serial(), unless the serial number is that of the device or its disk. */
+int talk_check_serial(struct talk_known *k, const char *name, const char *value, struct fault *f);
 void talk_disk_add(struct talk_known *k, const struct talk_disk *d);
 /* The doubts about all wipes that left no data on it, as bits of enum doubt. */
 unsigned talk_disk_doubts(const struct talk_known *k);

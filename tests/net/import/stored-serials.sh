@@ -1,0 +1,48 @@
+#!/usr/bin/env bash
+# A serial number that a released version stored stays usable, even if a new one like it is refused.
+# rooms: cli/device cli/import cli/output cli/scan
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+# shellcheck source=tests/net/lib.sh
+. tests/net/lib.sh
+export TZ=UTC
+need_released
+cyrillic=$'5\xd0\xa1G8TSTID2' disk=$'S3\xce\x91TSTID2' phrase='étiquette arrachée'
+
+make_authority
+BIN=${released[-1]} make_node workshop alpha --commune 31555
+BIN=${released[-1]} start alpha
+for serial in "$cyrillic" "$phrase"; do
+	BIN=${released[-1]} exits 0 trac alpha record received "serial=$serial" maker=HP \
+		origin=external donor_type=company date=2025-11-03
+done
+BIN=${released[-1]} exits 0 trac alpha record identified "serial=$cyrillic" maker=HP \
+	device_type=laptop "medium.serial=$disk" medium.type=ssd date=2025-11-04
+stop alpha
+start alpha
+
+say "the stored devices and the stored disk get further events"
+for serial in "$cyrillic" "$phrase"; do
+	exits 0 trac alpha record stocked "serial=$serial" maker=HP place=shop
+	assert_json '[.devices[].events[].kind] | index("received") and index("stocked")' \
+		trac alpha show --json "$serial"
+done
+erasure=(data_erased "serial=$cyrillic" maker=HP medium.type=ssd technique=overwrite tool=nwipe
+	level=clear verification=no_verification result=success)
+exits 0 trac alpha record "${erasure[@]}" "medium.serial=$disk"
+
+printf '%s\n' "$cyrillic" data_erased "medium.serial=$disk" "medium.serial=${disk}9" >"$WORK/typed"
+trac alpha scan <"$WORK/typed" >"$WORK/scan" 2>&1 || true
+[[ $(grep -c Greek "$WORK/scan") = 1 ]] || fail "only the new disk is refused: $(cat "$WORK/scan")"
+
+say "other serial numbers of that kind are still refused"
+refused 65 Cyrillic trac alpha record stocked "serial=${cyrillic%2}" place=shop
+refused 65 phrase trac alpha record stocked 'serial=étiquette illisible au dos' place=shop
+refused 65 Greek trac alpha record "${erasure[@]}" "medium.serial=${disk}9"
+
+say "a row of a list can be accepted for a stored device"
+printf '%s\n' 'kind,date,serial,maker,place' "stocked,2025-11-05,$cyrillic,HP,shop" \
+	>"$WORK/list.csv"
+exits 65 trac alpha import "$WORK/list.csv"
+exits 0 trac alpha review --accept 1 "serial=$cyrillic"
+check_all
