@@ -94,6 +94,10 @@ static enum date_order get_answer(struct import *i, const char *file, struct spa
 		if (i->dry)
 			i->dates = order;
 	}
+	if (!*i->ambiguous || (!order && i->ambiguous_read)) {
+		found_text(i->ambiguous, example, strlen(example));
+		i->ambiguous_read = words[order];
+	}
 	i->dates_told |= order != DATES_UNDECIDED;
 	if (order && order != before && !i->dry)
 		answer_save(c->home, SAVED_DATES, key, words[order], &ignored);
@@ -133,9 +137,7 @@ enum date_order dates_decide_table(struct import *i, const struct import_file *f
 	blancco_date_order(text, DATES_UNDECIDED, example);
 	if (!*example)
 		return i->dates;
-	const uint8_t *end = memchr(text.data, '\n', text.size);
-	const struct span titles = { text.data, end ? (size_t)(end - text.data) : text.size };
-	return get_answer(i, file->path, titles, example);
+	return get_answer(i, file->path, blancco_find_header(text), example);
 }
 
 static void resolve_time(struct import *i, const struct import_file *file, struct found_time *t)

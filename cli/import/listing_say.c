@@ -390,12 +390,14 @@ int listing_look(const struct listing *i, struct fault *f)
 	for (unsigned k = 0; k < i->list.source.sheets; k++)
 		json_array_append_new(sheets, json_text(i->list.source.sheet[k].name));
 	return json_print(i->c->out, json_pack(
-		"{s:o, s:o, s:I, s:I, s:I, s:I, s:I, s:I, s:I, s:o, s:o, s:o, s:o, s:o, s:o}",
+		"{s:o, s:o, s:I, s:I, s:I, s:I, s:I, s:I, s:I, s:o, s:o, s:o, s:o, s:o, s:o, s:o, s:s?}",
 		"file", json_path(i->path), "recorded_before", listing_before_json(i),
 		"rows", (json_int_t)(rows ? rows : i->rows), "recorded", (json_int_t)0,
 		"known_before", (json_int_t)0, "repeated", (json_int_t)0,
 		"waiting", (json_int_t)i->bad, "without_donor", (json_int_t)i->nameless,
 		"without_sensitivity", (json_int_t)i->unsaid,
 		"columns", columns, "missing", missing, "donor_type", json_text(donor),
-		"refused", refused, "doubts", doubts, "sheets", sheets), f);
+		"refused", refused, "doubts", doubts, "sheets", sheets,
+		"ambiguous_date", json_text(i->import->ambiguous),
+		"date_order", i->import->ambiguous_read), f);
 }

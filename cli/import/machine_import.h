@@ -40,6 +40,8 @@ struct import {
 	enum date_order dates;      /* --date-order */
 	bool dates_told;            /* the person has seen which order is used */
 	bool dates_unknown;         /* the person was asked and does not know it */
+	char ambiguous[FOUND_TEXT]; /* a date whose file does not show the order; may be "" */
+	const char *ambiguous_read; /* the --date-order used for that date; NULL: none yet */
 	bool dry;                   /* --dry-run: records nothing */
 	bool again;                 /* --again: devices that are here already came once more */
 	bool no_names;              /* --no-names */

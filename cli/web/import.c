@@ -12,6 +12,7 @@
 #include "cli/device/brief.h"
 #include "cli/device/known.h"
 #include "cli/import/listing.h"
+#include "cli/import/listing_dates.h"
 #include "cli/import/waiting.h"
 #include "cli/output/body.h"
 #include "cli/output/text.h"
@@ -224,6 +225,26 @@ static void ask_sheet(struct visit *v, const struct drop *d, const json_t *sheet
 	html(v, "</select></label>\n<button>%s</button>\n</form>\n", _("Go on"));
 }
 
+/* Asks whether the day or the month comes first, if the dates of a file do not show it. An earlier
+ * answer is shown and can be changed. Returns true if the answer is still missing. */
+static bool ask_date_order(struct visit *v, const struct drop *d, const json_t *j)
+{
+	const char *example = text_in(j, "ambiguous_date"), *order = text_in(j, "date_order");
+	if (!*example)
+		return false;
+	form_begin(v, d->page, "");
+	html(v, "<label><span>");
+	html(v, _("In dates such as %s, which comes first?"), foreign(example));
+	html(v, *order ? "</span> <select name=\"date-order\">\n"
+		: "</span> <select name=\"date-order\" required autofocus>\n<option value=\"\"></option>\n");
+	write_option(v, "day-first", _("the day (French order)"), !strcmp(order, "day-first"));
+	write_option(v, "month-first", _("the month (American order)"), !strcmp(order, "month-first"));
+	html(v, *order ? "</select></label>\n<button class=\"second\">%s</button>\n</form>\n"
+		: "</select></label>\n<button>%s</button>\n</form>\n",
+		*order ? _("Change the order") : _("Go on"));
+	return !*order;
+}
+
 /* --- columns and rows --- */
 
 static void show_column(struct visit *v, size_t number, const json_t *column)
@@ -332,6 +353,8 @@ static void show_list(struct visit *v, const struct drop *d, const json_t *list,
 		return;
 	}
 	import_total(v, rows, dngettext("tracd", "row", "rows", rows));
+	if (ask_date_order(v, d, list))
+		return;
 	json_array_foreach(json_object_get(list, "doubts"), k, one)
 		frame_note(v, "warn", said_in(v, one, "text"));
 	json_array_foreach(json_object_get(list, "columns"), k, one)
@@ -381,6 +404,10 @@ static int take_answers(struct visit *v, const struct drop *d, struct fault *f)
 		rc = drop_answer(d, &said, f);
 	if (rc == 0 && *visit_arg(v, "sheet"))
 		rc = drop_write(d, "sheet", visit_arg(v, "sheet"), f);
+	const char *order = visit_arg(v, "date-order");
+	if (rc == 0 && *order)
+		rc = dates_parse_option(order, &(enum date_order){ 0 }, f) < 0 ? -1
+			: drop_write(d, "dates", order, f);
 	map_clear(&said);
 	return rc < 0 ? -1 : visit_go(v, "%s", d->page);
 }
@@ -753,6 +780,7 @@ static void show_tools(struct visit *v, const struct drop *d, const json_t *j)
 	import_total(v, rows, dngettext("tracd", "row of lists", "rows of lists", rows));
 	import_total(v, waiting, dngettext("tracd", "file to check: you will be asked about it",
 					   "files to check: you will be asked about them", waiting));
+	ask_date_order(v, d, j);       /* failed wipes can be recorded without an answer */
 	record_begin(v, d->id);
 	form_check(v, "mtime", _("Files without a date: take the date of the file"));
 	html(v, "<button autofocus>%s</button>\n</form>\n", _("Record it"));

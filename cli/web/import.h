@@ -6,6 +6,7 @@
  *	drop-ID/path     the path that was typed instead
  *	drop-ID/map      what was answered about a list, for trac import --map
  *	drop-ID/sheet    the sheet of a workbook that was chosen
+ *	drop-ID/dates    the answer for trac import --date-order
  *	drop-ID/donor    the SIRET of its donor, as it was typed
  *	drop-ID/count    how many files and bytes it has
  *
@@ -42,7 +43,7 @@ void drop_date(const struct drop *d, const char *name, uint64_t ms);
 int drop_type(const struct drop *d, const char *path, struct fault *f);
 /* What trac import is called with: the answers, and the only file or the folder. */
 struct drop_words {
-	char map[PATH_MAX], sheet[200], target[PATH_MAX];
+	char map[PATH_MAX], sheet[200], dates[16], target[PATH_MAX];
 	const char *word[8];           /* of the above; ends with NULL */
 };
 int drop_words(const struct drop *d, struct drop_words *out, struct fault *f);

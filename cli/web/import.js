@@ -83,6 +83,15 @@
 	for (const wait of document.querySelectorAll("[data-then]"))
 		location.replace(wait.dataset.then)
 
+	// A date order that was chosen but not yet sent would be ignored, so recording waits for it.
+	for (const order of document.querySelectorAll("select[name=date-order]")) {
+		const sent = order.value
+		order.addEventListener("change", () => {
+			for (const button of document.querySelectorAll("form[data-once] button"))
+				button.disabled = order.value !== sent
+		})
+	}
+
 	// A double click must not begin a task twice.
 	for (const form of document.querySelectorAll("form[data-once]"))
 		form.addEventListener("submit", () => setTimeout(() => { form.querySelector("button").disabled = true }))

@@ -262,6 +262,11 @@ int drop_words(const struct drop *d, struct drop_words *out, struct fault *f)
 		out->word[n++] = "--sheet";
 		out->word[n++] = out->sheet;
 	}
+	drop_read(d, "dates", out->dates, sizeof out->dates);
+	if (*out->dates) {
+		out->word[n++] = "--date-order";
+		out->word[n++] = out->dates;
+	}
 	out->word[n++] = out->target;
 	out->word[n] = NULL;
 	return 0;

@@ -138,6 +138,42 @@ await done()
 const announced = JSON.parse(trac("show", "WEB3MURET2", "--json")).devices
 check(announced.every(d => d.state === "announced"), `it is ${announced.map(d => d.state)}`)
 
+// the page asks for the order of ambiguous dates, and the answer can be changed
+const order = page.getByLabel("03/11/2025")
+const dateOf = (serial, kind) => JSON.parse(trac("show", serial, "--json")).devices[0].events
+	.find(e => e.kind === kind && e.counted).time.slice(0, 10)
+latin("us.csv", ["Serial number,Manufacturer,Date", "WEB0DATE01,HP,03/11/2025", "WEB0DATE02,HP,04/05/2025"])
+await choose("us.csv")
+await order.selectOption("day-first")
+await p.look("import-date-order")
+await press("Continuer")
+await gave("company")
+await press("Continuer")
+await page.getByRole("button", { name: "Enregistrer 2 lignes" }).waitFor()
+await order.selectOption("month-first")
+check(await page.getByRole("button", { name: "Enregistrer 2 lignes" }).isDisabled(),
+	"the list can be recorded with an order that is not the one shown")
+await press("Changer l'ordre")
+await says("11/03/2025")
+await p.look("import-date-answered")
+await press("Enregistrer 2 lignes")
+await done()
+check(dateOf("WEB0DATE01", "received") === "2025-03-11", "the list is not read with the month first")
+
+// the same question for a list of certificates
+record({ kind: "identified", serial: "WEB0DATE01", maker: "HP", device_type: "laptop",
+	"medium.serial": "S3WEBDATE1", "medium.type": "ssd", date: "2025-03-12" })
+latin("blancco.csv", ["Report Date,System Serial,Disk Serial,Erasure State",
+	"03/11/2025 10:30,WEB0DATE01,S3WEBDATE1,Successful"])
+await choose("blancco.csv")
+await order.selectOption("day-first")
+await p.look("import-date-reports")
+await press("Continuer")
+await page.getByRole("button", { name: "Changer l'ordre" }).waitFor()
+await press("Enregistrer")
+await done()
+check(dateOf("WEB0DATE01", "data_erased") === "2025-11-03", "the wipe is not read with the day first")
+
 // a list of several donors has a SIRET in each row, or none
 async function giveAll(name, ...towns) {
 	latin(name, [`${titles};Donateur`, ...towns.map((town, n) =>
