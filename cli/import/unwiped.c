@@ -1,4 +1,6 @@
 /* Lists the disks that the wipe reports of an import show and that still hold data after it. */
+#include <string.h>
+
 #include "cli/import/evidence.h"
 #include "cli/output/json.h"
 #include "cli/output/lang.h"
@@ -71,6 +73,7 @@ int unwiped_find(struct import *i, struct fault *f)
 
 void unwiped_print(const struct import *i)
 {
+	const char *above = "";
 	for (size_t k = 0; k < json_array_size(i->unwiped); k++) {
 		const json_t *one = json_array_get(i->unwiped, k);
 		const char *device = json_string_value(json_object_get(one, "device"));
@@ -79,8 +82,11 @@ void unwiped_print(const struct import *i)
 		char name[2 * FOUND_TEXT + 4];
 		snprintf(name, sizeof name, model ? "%s (%s)" : "%s%s", disk ? disk : "?",
 			 model ? model : "");
-		if (device)
+		if (device && (!k || strcmp(device, above)))
 			fprintf(i->c->out, _("%s is NOT ERASED:\n"), safe(device));
+		else if (!device && (!k || *above))
+			fprintf(i->c->out, "%s\n", _("NOT ERASED, and in no known device:"));
+		above = device ? device : "";
 		wrap_format(
 			i->c->out,
 			json_is_true(json_object_get(one, "failed"))
