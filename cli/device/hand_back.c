@@ -1,7 +1,7 @@
 /* Completes the event that hands a repaired device back to its user. */
 #include "cli/device/hand_back.h"
 
-#include <string.h>
+#include <stdio.h>
 
 #include "cli/device/known.h"
 #include "proto/device/here.h"
@@ -19,6 +19,13 @@ bool is_hand_back(const struct fields *event)
 	return value && value_yes("to_owner", value, &yes, &ignored) == 0 && yes;
 }
 
+static bool is_sale(const struct fields *event)
+{
+	const char *word = fields_value(event, "mode");
+	const int mode = word ? word_value(&trac__mode__descriptor, word) : 0;
+	return mode == TRAC__MODE__SOLIDARITY_SALE || mode == TRAC__MODE__MARKET_SALE;
+}
+
 bool hand_back_is_incomplete(const struct fields *event)
 {
 	if (!is_hand_back(event))
@@ -27,7 +34,7 @@ bool hand_back_is_incomplete(const struct fields *event)
 		if (!fields_value(event, required[i]))
 			return true;
 	}
-	return false;
+	return is_sale(event) && !fields_value(event, "price_cents");
 }
 
 static const Trac__MadeAvailable *last_hand_over(const struct life *l)
@@ -62,7 +69,11 @@ int hand_back_fill(const struct life *l, struct fields *event, struct fault *f)
 		    && fields_add(event, required[i], value[i], f) < 0)
 			return -1;
 	}
-	return 0;
+	if (!b->has_price_cents || !is_sale(event) || fields_value(event, "price_cents"))
+		return 0;
+	char price[16];
+	snprintf(price, sizeof price, "%u", (unsigned)b->price_cents);
+	return fields_add(event, "price_cents", price, f);
 }
 
 int hand_back_complete(struct client *c, const char *device, struct fields *event, struct fault *f)

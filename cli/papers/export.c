@@ -29,7 +29,7 @@
 /* In any event: roles or pseudonyms, codes of households and of their requests. */
 static const char *const never[] = { "operator", "commitment", "need" };
 /* What is left of a hand-over to a household. */
-static const char *const household[] = { "mode", "recipient_type", "department" };
+static const char *const household[] = { "mode", "recipient_type", "department", "to_owner" };
 
 bool personal_field(const char *field)
 {

@@ -363,7 +363,7 @@ static void write_last(const struct export_row *row, const struct path *p, struc
 	}
 	for (unsigned i = row->life->line_count; i-- > 0;) {
 		const struct life_line *line = &row->life->line[i];
-		if (export_counts(row->view, line)
+		if (export_counts(row->view, line) && !line->handed_back
 		    && (is_failed_wipe(line, p) || write_event(row, line, p, out)))
 			return;
 	}

@@ -206,7 +206,8 @@ static unsigned apply_kind(struct fold *f, int at, const struct entry *e)
 	if (tag == TRAC__EVENT__BODY_RETURNED)
 		take_back(f, at, e);
 	movement_arrive(f, (unsigned)at, e);
-	parts_apply(f->parts, f->number, &f->life->line[at]);
+	parts_apply(f->parts, movement_spares_device(f, e) ? IN_STOCK : f->number,
+		    &f->life->line[at]);
 	apply_type(f, event);
 	if (entry_is_from_outside(e))
 		collect(f, at);
@@ -368,6 +369,8 @@ static void fold_end(struct fold *f)
 		f->now->fate = l->state;
 	l->data = shelf_worst(&f->parts->shelf, f->number);
 	l->disk_missing = f->parts->shelf.rack[f->number].missing;
+	l->has_foreign_data = shelf_has_foreign_data(&f->parts->shelf, f->number);
+	l->passage = f->parts->device[f->number].passage;
 	strncpy(l->holder, f->holder, MEMBER_NAME_MAX);
 	judge_fne(l);
 }

@@ -106,7 +106,9 @@ struct life {
 	struct cycle *cycle;             /* owned */
 	enum life_state state;
 	enum data_state data;
-	bool disk_missing;               /* a disk with data was seen in another device */
+	bool disk_missing;               /* it may contain a disk that is not listed */
+	bool has_foreign_data;           /* a disk that was put in since it came back has data */
+	uint32_t passage;                /* its last one (passage.h) */
 	bool in_repair;                  /* it is in after-sales, and still belongs to its user */
 	/* Indexes in line; -1: none. Both are reset when the device goes to another user. */
 	int came_back_at;                /* its first return or sighting since it left */

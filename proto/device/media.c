@@ -9,6 +9,8 @@
 
 #include "proto/device/doubt.h"
 #include "proto/device/same_part.h"
+#include "proto/event/commune.h"
+#include "proto/event/event.h"
 #include "proto/event/law.h"
 #include "proto/wire/array.h"
 
@@ -287,7 +289,8 @@ static uint32_t fit_in_list(const struct shelf *s, uint32_t first, bool alone,
 	unsigned most = 0;
 	for (uint32_t at = first; at != NO_ITEM; at = s->item[at].next) {
 		const struct item *i = &s->item[at];
-		const unsigned fit = looks_fit(&i->looks, i->state, f, named, alone);
+		const bool is_gone = i->state == DATA_DESTROYED && f->kind == FACT_SEEN;
+		const unsigned fit = is_gone ? 0 : looks_fit(&i->looks, i->state, f, named, alone);
 		if (fit > most) {
 			most = fit;
 			best = at;
@@ -396,35 +399,62 @@ void shelf_arrive(struct shelf *s, uint32_t life, const struct life_input *at, b
 		if (used || is_older_than_arrival(i, r))
 			void_erasure(i);
 		i->obsolete |= used && i->state == DATA_DESTROYED;
-		i->foreign = false;
+		i->foreign &= !used;
 	}
+}
+
+/* True if an installation states that the device had no disk before. */
+static bool had_no_disk(const Trac__Event *e)
+{
+	return e->body_case == TRAC__EVENT__BODY_UPGRADED && e->upgraded->has_before_bytes
+	       && e->upgraded->before_bytes == 0;
 }
 
 /* Applies what the place of a medium implies, when a fact shows it in a device. */
 static void find_in_device(struct shelf *s, uint32_t at, uint32_t life, const struct fact *f)
 {
 	struct item *i = &s->item[at];
-	struct rack *from = i->home == IN_STOCK ? NULL : &s->rack[i->home];
+	struct rack *r = &s->rack[life], *from = i->home == IN_STOCK ? NULL : &s->rack[i->home];
 	const bool is_installed = f->kind == FACT_USED || f->kind == FACT_NEW;
 	if (i->state == DATA_DESTROYED && (is_installed || f->kind == FACT_SEEN)
 	    && event_day(i->since->event) < event_day(f->event))
 		set_state(i, DATA_TO_ERASE, NULL);
 	if (i->home == life)
 		return;
+	/* A replacement proves nothing about a disk that nobody recorded. A disk that is erased in
+	 * a device without disks shows that the device was not empty. */
+	if (is_installed ? r->count == 0 && !r->none && !had_no_disk(f->event)
+			 : r->emptied && f->kind == FACT_ERASED)
+		r->missing = true;
 	if (from && !from->away && data_is_left(i->state))
 		from->missing = true;
+	else if (from && !from->away && from->count == 1)
+		from->none = is_installed || from->dismantled;
 	/* A spare disk keeps its erasure when it is installed, but not when it is merely found. */
-	if ((from && from->away) || (!is_installed && is_older_than_arrival(i, &s->rack[life])))
+	if ((from && from->away) || (!is_installed && is_older_than_arrival(i, r)))
 		void_erasure(i);
 	i->foreign = is_installed || (i->known && i->taken_from != life);
 }
 
-/* True if the medium failed at the time of this success. Events without a time of their own are in
- * the order in which they were recorded. */
+/* An event that was recorded with a date only has the time of noon. */
+static bool has_no_time_of_day(const Trac__Event *e)
+{
+	struct civil t;
+	civil_from_ms(e->time_ms, event_zone(e), &t);
+	return t.hour == 12 && t.minute == 0 && t.second == 0 && t.ms == 0;
+}
+
+/* True if the medium has failed, and this success is not known to be later. Events without a time
+ * of their own are in the order in which they were recorded. */
 static bool ties_with_failure(const struct item *i, const Trac__Event *success)
 {
-	return i->state == DATA_FAILED && i->by->input->event->time_ms == success->time_ms
-	       && success->time_ms != success->recorded_ms;
+	if (i->state != DATA_FAILED)
+		return false;
+	const Trac__Event *failure = i->by->input->event;
+	if (failure->time_ms == success->time_ms)
+		return success->time_ms != success->recorded_ms;
+	return failure->recorded_ms > success->recorded_ms && has_no_time_of_day(failure)
+	       && event_day(failure) == event_day(success);
 }
 
 static void erase(struct shelf *s, struct item *i, const struct life_line *line)
@@ -452,7 +482,7 @@ static void take_out(struct shelf *s, uint32_t life, uint32_t at)
 		return;
 	struct rack *r = &s->rack[life];
 	r->missing &= here;        /* otherwise this removal explains where the disk went */
-	r->none |= here && r->count == 0;
+	r->none |= r->count == 0 && (here || !i->known);
 	if (r->taken_count == MEDIA_MAX)
 		return;
 	i->taken_from = life;
@@ -505,13 +535,22 @@ void shelf_apply(struct shelf *s, uint32_t life, const struct fact *f, uint32_t 
 		looks_learn(&i->looks, f, is_named(i));
 		learn_type(i, f->medium);
 		if (r && f->kind == FACT_SEEN)
-			r->missing = false;
+			r->missing = r->emptied = false;
 		apply_to_medium(s, i, f, line);
 	}
 	i->known = true;
 }
 
 /* --- the state of a device's data --- */
+
+bool shelf_was_removed(const struct shelf *s, uint32_t life, const Trac__Medium *m)
+{
+	struct key k;
+	if (!m || !medium_key(&k, IN_STOCK, m->serial, m->wwn))
+		return false;
+	const uint32_t at = item_of(s, k.text);
+	return at != HASHTABLE_END && s->item[at].taken_from == life;
+}
 
 bool item_is_clean(const struct item *i)
 {
@@ -525,6 +564,14 @@ bool shelf_knows_media(const struct shelf *s, uint32_t life)
 	for (uint32_t at = r->first; at != NO_ITEM; at = s->item[at].next)
 		is_known |= !s->item[at].obsolete;
 	return is_known && !r->missing;
+}
+
+bool shelf_has_foreign_data(const struct shelf *s, uint32_t life)
+{
+	bool has_data = false;
+	for (uint32_t at = s->rack[life].first; at != NO_ITEM; at = s->item[at].next)
+		has_data |= s->item[at].foreign && !item_is_clean(&s->item[at]);
+	return has_data;
 }
 
 bool shelf_has_data(const struct shelf *s, uint32_t life)

@@ -68,7 +68,9 @@ struct rack {
 	const struct life_input *arrival;   /* the last one; NULL: none is recorded */
 	bool used;                 /* that arrival was a return from use */
 	bool none;                 /* recorded as having none */
-	bool missing;              /* a medium with data was seen in another device */
+	bool missing;              /* it may contain a medium that is not listed */
+	bool emptied;              /* it was recorded as having none while one had data */
+	bool dismantled;
 	bool away;                 /* a user has the device, or nobody knows who */
 	bool overflow;
 };
@@ -105,10 +107,14 @@ void shelf_apply(struct shelf *s, uint32_t life, const struct fact *f, uint32_t 
 /* Records an arrival, which makes earlier erasures void. used: it is a return from use. */
 void shelf_arrive(struct shelf *s, uint32_t life, const struct life_input *at, bool used);
 
+/* True if the medium has an identifier, and its removal from this device is recorded. */
+bool shelf_was_removed(const struct shelf *s, uint32_t life, const Trac__Medium *m);
 /* True if the medium has no data, and nothing casts doubt on that. */
 bool item_is_clean(const struct item *i);
 /* True if the events establish which media the device contains, or that it has none. */
 bool shelf_knows_media(const struct shelf *s, uint32_t life);
+/* True if a medium that was put into the device since its return is not clean. */
+bool shelf_has_foreign_data(const struct shelf *s, uint32_t life);
 /* True if a medium is known to have been used, and has not been erased since. */
 bool shelf_has_data(const struct shelf *s, uint32_t life);
 enum data_state shelf_worst(const struct shelf *s, uint32_t life);

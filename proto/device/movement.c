@@ -4,9 +4,11 @@
  */
 #include "proto/device/cycle.h"
 
+#include <string.h>
+
 #include "proto/event/law.h"
 
-/* The most lines of one day that are searched for the record of a return. */
+/* The most lines that are searched for the record of a return. */
 #define LOOK_AHEAD_MAX 64
 
 enum arrival {
@@ -27,34 +29,47 @@ static bool is_recorded_arrival(const struct entry *e)
 	return entry_is_from_outside(e) || entry_tag(e) == TRAC__EVENT__BODY_RETURNED;
 }
 
-/* True if the event requires the device to be in a workshop. */
-static bool shows_device(const struct fold *f, const struct entry *e)
+static bool is_lent(const Trac__MadeAvailable *b)
 {
-	switch (entry_tag(e)) {
-	case TRAC__EVENT__BODY_IDENTIFIED:
-	case TRAC__EVENT__BODY_AUDITED:
-	case TRAC__EVENT__BODY_DATA_ERASED:
-	case TRAC__EVENT__BODY_MEDIUM_REMOVED:
-	case TRAC__EVENT__BODY_REPAIRED:
-	case TRAC__EVENT__BODY_UPGRADED:
-	case TRAC__EVENT__BODY_OS_INSTALLED:
-	case TRAC__EVENT__BODY_TESTED:
-	case TRAC__EVENT__BODY_TRANSFER_SENT:
-	case TRAC__EVENT__BODY_DISMANTLED:
-	case TRAC__EVENT__BODY_WEEE_HANDED_OVER:
-		return true;
-	case TRAC__EVENT__BODY_MADE_AVAILABLE:
-		/* A loan may become a gift, and an intermediary may pass the device on. */
-		return f->closed;
-	default:
-		return entry_is_from_network(e);
-	}
+	return b->mode == TRAC__MODE__LOAN || b->mode == TRAC__MODE__RENTAL;
 }
 
 static bool went_to_intermediary(const Trac__Event *left)
 {
 	return left->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE
-	       && left->made_available->recipient_type != TRAC__RECIPIENT_TYPE__FINAL_USER;
+	       && left->made_available->recipient_type == TRAC__RECIPIENT_TYPE__INTERMEDIARY;
+}
+
+/* True if a hand-over continues the last one: a loan becomes a gift or a sale, or an intermediary
+ * passes the device on. */
+static bool continues(const Trac__Event *left, const Trac__MadeAvailable *b)
+{
+	return went_to_intermediary(left)
+	       || (left->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE
+		   && is_lent(left->made_available) && !is_lent(b));
+}
+
+bool movement_spares_device(const struct fold *f, const struct entry *e)
+{
+	const Trac__Event *event = e->input->event;
+	const Trac__Medium *m = NULL;
+	if (entry_tag(e) == TRAC__EVENT__BODY_DATA_ERASED)
+		m = event->data_erased->medium;
+	else if (entry_tag(e) == TRAC__EVENT__BODY_MEDIUM_DESTROYED)
+		m = event->medium_destroyed->medium;
+	return f->left && shelf_was_removed(&f->parts->shelf, f->number, m);
+}
+
+/* True if the event requires a device that has left to be in a workshop. */
+static bool shows_device(const struct fold *f, const struct entry *e)
+{
+	const unsigned tag = entry_tag(e);
+	if (tag == TRAC__EVENT__BODY_MADE_AVAILABLE)
+		return !continues(f->left->event, e->input->event->made_available);
+	if (tag == TRAC__EVENT__BODY_DATA_ERASED)
+		return !movement_spares_device(f, e);
+	return tag == TRAC__EVENT__BODY_MEDIUM_REMOVED || entry_is_from_network(e)
+	       || (state_step(e->kind)->custody == CUSTODY_HOLD && tag != TRAC__EVENT__BODY_LOST);
 }
 
 static enum arrival classify(const struct fold *f, const struct entry *e)
@@ -68,23 +83,25 @@ static enum arrival classify(const struct fold *f, const struct entry *e)
 	}
 	if (!f->left || !shows_device(f, e))
 		return ARRIVAL_NONE;
-	if (entry_is_from_network(e) && went_to_intermediary(f->left->event))
+	/* The intermediary is a member, and records its own work. */
+	if (went_to_intermediary(f->left->event) && strcmp(e->input->author, f->left->author) != 0)
 		return ARRIVAL_UNUSED;
 	/* Hand-overs have no time of day, so the work of the same day may sort after them. */
 	const bool is_later = event_day(e->input->event) > event_day(f->left->event);
 	return is_later ? ARRIVAL_SIGHTED : ARRIVAL_NONE;
 }
 
-/* True if a later line of the same day records the return that this line implies. */
+/* True if a later line confirms the return that this line implies: the return is recorded on the
+ * same day, or the next hand-over goes back to the same user. */
 static bool is_return_ahead(const struct fold *f, unsigned at)
 {
 	const int day = event_day(fold_entry(f, at)->input->event);
 	for (unsigned i = at + 1; i < f->life->line_count && i - at <= LOOK_AHEAD_MAX; i++) {
 		const struct entry *e = fold_entry(f, i);
-		if (event_day(e->input->event) != day)
-			break;
 		if (e->counted && is_recorded_arrival(e))
-			return true;
+			return event_day(e->input->event) == day;
+		if (e->counted && entry_tag(e) == TRAC__EVENT__BODY_MADE_AVAILABLE)
+			return e->input->event->made_available->to_owner;
 	}
 	return false;
 }
@@ -147,6 +164,7 @@ void movement_leave(struct fold *f, unsigned at, const struct entry *e)
 	struct device_track *device = &f->parts->device[f->number];
 	const struct life_line *line = &l->line[at];
 	const bool departs = is_departure(e);
+	f->parts->shelf.rack[f->number].dismantled |= entry_tag(e) == TRAC__EVENT__BODY_DISMANTLED;
 	if (!departs && entry_tag(e) != TRAC__EVENT__BODY_TRANSFER_SENT)
 		return;
 	f->parts->shelf.rack[f->number].away |= departs;

@@ -202,6 +202,7 @@ static void follow_fact(struct part_work *w, uint32_t life, const struct fact *f
 static void follow_empty(struct part_work *w, uint32_t life, struct life_line *line)
 {
 	const struct fact gone = { .kind = FACT_TAKEN, .event = line->input->event };
+	w->shelf.rack[life].emptied |= shelf_has_data(&w->shelf, life);
 	while (w->shelf.rack[life].first != NO_ITEM)
 		follow_item(w, w->shelf.rack[life].first, life, &gone, line);
 	passage_note_none(w, life, line->input);

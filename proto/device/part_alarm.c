@@ -62,13 +62,15 @@ void alarm_custody(struct part_work *w, uint32_t life, const struct life_line *l
 		.kind = custody_alarm(line->input->event), .device = (int)life, .at = line->input,
 		.after_sales = in_repair && !line->handed_back,
 	};
+	/* it goes back to its user, or to another workshop for the repair */
+	const bool keeps_user = line->handed_back || (in_repair && alarm.kind == ALARM_MOVED);
 	bool unnamed = r->overflow, has_data = r->overflow;
 	if (!alarm.kind)
 		return;
 	for (uint32_t i = r->first; i != NO_ITEM; i = w->shelf.item[i].next) {
 		const struct item *item = &w->shelf.item[i];
 		/* users may have their own files back, but not a disk of somebody else */
-		if (item_is_clean(item) || (line->handed_back && !item->foreign))
+		if (item_is_clean(item) || (keeps_user && !item->foreign))
 			continue;
 		if (item->ident.value[0] != '\0')
 			raise_alarm(w, alarm, i);
@@ -77,7 +79,7 @@ void alarm_custody(struct part_work *w, uint32_t life, const struct life_line *l
 		has_data |= item->ident.value[0] == '\0' && data_is_left(item->state);
 	}
 	alarm.doubted = unnamed && !has_data;
-	alarm.unknown = !unnamed && !line->handed_back && !shelf_knows_media(&w->shelf, life);
+	alarm.unknown = !unnamed && !keeps_user && !shelf_knows_media(&w->shelf, life);
 	if (unnamed || alarm.unknown)
 		raise_alarm(w, alarm, NO_ITEM);
 }

@@ -4,6 +4,11 @@
 #include "proto/device/part_work.h"
 #include "proto/wire/array.h"
 
+/* Limits on the work that the events of one member can cause. Beyond them, disks count as holding
+ * data. No real disk comes back so often without being erased. */
+#define FOLLOWERS_MAX 16
+#define DISKS_MAX (2 * SHELF_MAX)
+
 static struct passage_disk *find_disk(const struct part_work *w, uint32_t passage, uint32_t item)
 {
 	uint32_t at = passage == NO_PASSAGE ? NO_DISK : w->passage[passage].first_disk;
@@ -17,7 +22,7 @@ static struct passage_disk *add_disk(struct part_work *w, uint32_t passage, uint
 				     const struct life_input *at)
 {
 	struct passage *p = passage == NO_PASSAGE ? NULL : &w->passage[passage];
-	if (p && p->disk_count == MEDIA_MAX) {
+	if (p && (p->disk_count == MEDIA_MAX || w->disk_count >= DISKS_MAX)) {
 		p->overflow = true;
 		return NULL;
 	}
@@ -58,10 +63,15 @@ void passage_follow(struct part_work *w, uint32_t item)
 {
 	const struct item *i = &w->shelf.item[item];
 	uint32_t *link = &w->track[item].followers;
-	while (*link != NO_DISK) {
+	for (unsigned count = 0; *link != NO_DISK; count++) {
 		struct passage_disk *d = &w->disk[*link];
 		/* Once its data are gone, later use of the disk does not concern a passage. */
-		if (d->is_released && !data_is_left(d->data) && d->uses != i->uses) {
+		const bool is_done = d->is_released && !data_is_left(d->data) && d->uses != i->uses;
+		if (!is_done && count >= FOLLOWERS_MAX) {
+			d->data = DATA_TO_ERASE;
+			d->by = NULL;
+		}
+		if (is_done || count >= FOLLOWERS_MAX) {
 			d->is_following = false;
 			*link = d->next_follower;
 			continue;

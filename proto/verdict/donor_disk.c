@@ -27,7 +27,7 @@ static struct judged judged_of(const struct donor_year *p, const struct donor_de
 {
 	return (struct judged){
 		.lives = p->lives, .parts = p->parts, .life = &p->lives->life[d->life],
-		.cycle = d->cycle, .for_donor = !p->for_next,
+		.cycle = d->cycle, .for_donor = !p->for_next, .as_now = p->for_next,
 	};
 }
 

@@ -128,7 +128,8 @@ static bool all_are_clean(const struct media_facts *f)
 
 void media_find(const struct judged *j, struct media_facts *out)
 {
-	const uint32_t at = judged_cycle(j)->passage;
+	const bool is_now = j->as_now && j->cycle + 1 == j->life->cycle_count;
+	const uint32_t at = is_now ? j->life->passage : judged_cycle(j)->passage;
 	const struct passage *last = at == NO_PASSAGE ? NULL : &j->parts->passage[at];
 	const struct passage *first = last;
 	while (first && earlier(j->parts, first))

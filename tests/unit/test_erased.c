@@ -28,10 +28,14 @@
 #define WIPES(disk, when) RUN(disk, "success", when)
 #define FAILS(disk, when) RUN(disk, "failure", when)
 #define LEAVES(when) "made_available " DONATED when "\n"
+#define PASSES(to) "made_available mode=donation public=everyone department=31" \
+	" recipient_type=" to ON("10") "\n"
 #define RETURNS(reason, when) "returned reason=" reason when "\n"
 #define HANDS_BACK(when) "made_available to_owner=yes " DONATED when "\n"
 #define INSTALLS(what, when) "upgraded component=disk before_bytes=0 after_bytes=256GB" \
 	what when "\n"
+#define REPLACES(when) "upgraded component=disk before_bytes=128GB after_bytes=256GB" \
+	" part=new" SSD when "\n"
 #define REMOVES(disk, when) "medium_removed destination=to_destruction" disk when "\n"
 #define SHREDS(disk, when) "medium_destroyed method=shredding result=success" disk when "\n"
 
@@ -67,6 +71,14 @@ static const struct row every_disk[] = {
 	  DATA_TO_ERASE, 0, false, false },
 	{ CLEAN "repaired operation=storage result=success" ON("05") "\n",
 	  DATA_ERASED, 0, true, true },
+	/* a replacement proves nothing about the disk that the device came with */
+	{ ARRIVES(ON("02")) REPLACES(ON("03")) LEAVES(ON("10")), DATA_UNKNOWN, 1, false, false },
+	{ ARRIVES(ON("02")) REMOVES(HDD, ON("03")) REPLACES(ON("04")) "-" SHREDS(HDD, ON("05"))
+	  LEAVES(ON("10")), DATA_ERASED, 0, true, true },
+	{ ARRIVES(ON("02")) LISTS(BOTH, ON("03")) LISTS(" no_medium=yes", ON("04"))
+	  WIPES(SSD, ON("05")) LEAVES(ON("10")), DATA_UNKNOWN, 1, false, false },
+	{ ARRIVES(ON("02")) SHREDS(" medium=:hdd", ON("04")) LISTS(HDD, AT("04", "15")),
+	  DATA_TO_ERASE, 0, false, false },
 	/* a spare disk keeps its erasure */
 	{ "-" WIPES(HDD, ON("01")) CLEAN INSTALLS(HDD " part=used", ON("05")),
 	  DATA_ERASED, 0, true, true },
@@ -118,6 +130,14 @@ static const struct row comes_back[] = {
 	{ SOLD_CLEAN RETURNS("delivery_error", ON("11")) LEAVES(ON("12")),
 	  DATA_ERASED, 0, true, true },
 	{ CLEAN "made_available " LENT ON("10") "\n" LEAVES(ON("20")), DATA_ERASED, 0, true, true },
+	{ CLEAN "made_available " LENT ON("10") "\nmade_available " LENT ON("20") "\n",
+	  DATA_TO_ERASE, 1, false, true },
+	{ SOLD_CLEAN "stocked place=shop" ON("20") "\n", DATA_TO_ERASE, 0, true, true },
+	{ CLEAN PASSES("intermediary") "@sicoval " LISTS(SSD, ON("20")) "@sicoval " LEAVES(ON("21")),
+	  DATA_ERASED, 0, true, true },
+	{ CLEAN PASSES("intermediary") LISTS(SSD, ON("20")), DATA_TO_ERASE, 0, true, true },
+	{ CLEAN PASSES("public_body") "@sicoval received origin=network" ON("20") "\n",
+	  DATA_TO_ERASE, 0, true, true },
 	/* its user may have put a disk into it */
 	{ CLEAN SHREDS(SSD, ON("05")) LEAVES(ON("10")) RETURNS("donated_back", ON("20")),
 	  DATA_UNKNOWN, 0, true, true },
@@ -137,6 +157,12 @@ static const struct row disks_that_leave[] = {
 	  DATA_UNKNOWN, 0, false, false },
 	{ ARRIVES(ON("02")) LISTS(BOTH, ON("03")) "-" WIPES(HDD OTHER, ON("04")) WIPES(SSD, ON("05"))
 	  LISTS(SSD, ON("06")), DATA_ERASED, 0, true, true },
+	{ CLEAN "dismantled part=ram" ON("05") "\n-" LISTS(SSD OTHER, ON("06")),
+	  DATA_NO_MEDIUM, 0, true, true },
+	{ CLEAN "-" INSTALLS(SSD OTHER " part=used", ON("06")), DATA_NO_MEDIUM, 0, true, true },
+	/* a removed disk is erased later, under the serial number of the device */
+	{ ARRIVES(ON("02")) REMOVES(HDD, ON("03")) REPLACES(ON("04")) LEAVES(ON("10"))
+	  WIPES(HDD, ON("20")), DATA_ERASED, 0, true, true },
 	/* what happens to a disk after its device has left does not concern the donor */
 	{ SOLD_CLEAN "-" FAILS(SSD OTHER, ON("20")), DATA_UNKNOWN, 0, true, true },
 };
@@ -148,6 +174,9 @@ static const struct row after_sales[] = {
 	{ IN_REPAIR HANDS_BACK(ON("21")) RETURNS("after_sales", ON("22")) HANDS_BACK(ON("23")),
 	  DATA_TO_ERASE, 0, true, true },
 	{ SOLD_CLEAN HANDS_BACK(ON("21")), DATA_TO_ERASE, 0, true, true },
+	{ SOLD_CLEAN LISTS(HDD, ON("20")) HANDS_BACK(ON("21")), DATA_TO_ERASE, 0, true, true },
+	{ IN_REPAIR "transfer_sent recipient=sicoval nature=possession" ON("21") "\n",
+	  DATA_TO_ERASE, 0, false, true },
 	/* anybody else needs an erasure; the data are not those of the donor */
 	{ IN_REPAIR FIXED("keyboard", "success" ON("21")) LEAVES(ON("22")),
 	  DATA_TO_ERASE, 1, false, true },
@@ -180,7 +209,7 @@ static struct row observe(struct story *s)
 	is.counted = truth.erased == TRUE_;
 	assert_int_equal(donor_collect(l, &s->parts, &choice, &proof), 0);
 	assert_int_equal(proof.count, 1);
-	is.certified = proof.clean == 1 && proof.device->trouble == 0;
+	is.certified = proof.clean == 1 && (proof.device->trouble & ~TROUBLE_ON_WAY) == 0;
 	/* a certificate never counts a device that it has a warning about */
 	assert_int_equal(is.certified, proof.clean == 1);
 	donor_clear(&proof);
@@ -237,6 +266,37 @@ static void test_hand_back_restores_the_cycle(void **state)
 	tale_end(s);
 }
 
+/* A failure that has only a date may have come after any success of that day. */
+static void test_failure_without_a_time(void **state)
+{
+	struct story *s = story_begin();
+	(void)state;
+	tale_tell(s, ARRIVES(ON("02")) WIPES(SSD, AT("04", "15")) FAILS(SSD, " date=2024-01-04"));
+	((Trac__Event *)s->input[2].event)->recorded_ms = s->input[1].event->recorded_ms + 1;
+	assert_int_equal(story_life(s)->data, DATA_FAILED);
+	((Trac__Event *)s->input[2].event)->recorded_ms = s->input[1].event->recorded_ms - 1;
+	assert_int_equal(story_life(s)->data, DATA_ERASED);
+	tale_end(s);
+}
+
+/* Every passage with data follows its disk, so their number must be limited. */
+static void test_endless_returns(void **state)
+{
+	struct story *s = story_begin();
+	(void)state;
+	tale_tell(s, CAME SEEN);
+	for (unsigned i = 0; i < 300; i++)
+		tale_tell(s, "returned reason=loan_ended\n");
+	const struct parts *p = story_parts(s);
+	unsigned following = 0;
+	for (unsigned i = 0; i < p->disk_count; i++)
+		following += p->disk[i].is_following;
+	assert_in_range(following, 1, 20);
+	tale_tell(s, WIPED);
+	assert_int_equal(story_life(s)->data, DATA_ERASED);
+	tale_end(s);
+}
+
 /* Earlier versions did not ask whether a disk is new. What workshops declared then still counts. */
 static void test_unstated_origin_keeps_a_declaration(void **state)
 {
@@ -277,6 +337,8 @@ int main(void)
 		cmocka_unit_test(test_after_sales),
 		cmocka_unit_test(test_hand_back_restores_the_cycle),
 		cmocka_unit_test(test_unstated_origin_keeps_a_declaration),
+		cmocka_unit_test(test_failure_without_a_time),
+		cmocka_unit_test(test_endless_returns),
 		cmocka_unit_test(test_repair_of_an_unknown_device),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -76,6 +76,8 @@ assert_json '.alarms == []' t alarms --json
 say "each device counts once, in the month of its first hand-over"
 counted I03 03 4
 counted I03 08 0
+assert_json 'select(.kind == "made_available") | .body.to_owner or (.time | test("2026-03"))
+	or any(.notes[]; . == "corrected")' t export events --as json
 
 say "a hand-back is refused for a device that no user had, and cannot restart the warranty"
 record received 5CG0000005 03-01 origin=external donor_type=company device_type=laptop
