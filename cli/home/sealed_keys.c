@@ -8,6 +8,7 @@
 #include <sys/stat.h>
 #include <termios.h>
 #include <unistd.h>
+#include <utf8proc.h>
 
 #include "cli/home/home.h"
 #include "cli/output/clock.h"
@@ -34,6 +35,26 @@ static bool is_name(const char *name)
 {
 	return *name && *name != '.' && strlen(name) <= 64 &&
 	       strspn(name, "abcdefghijklmnopqrstuvwxyz0123456789.") == strlen(name);
+}
+
+/* --- forms of a passphrase --- */
+
+/* Canonical decomposition makes a UTF-8 text at most three times as long. */
+#define FORM_SIZE (3 * PASSPHRASE_MAX + 1)
+
+/* Writes the passphrase in a Unicode normal form: UTF8PROC_COMPOSE or UTF8PROC_DECOMPOSE. Text that
+ * is not UTF-8 is copied unchanged. The caller wipes out. */
+static void normalize_passphrase(const char *passphrase, utf8proc_option_t form,
+				 char out[FORM_SIZE])
+{
+	utf8proc_int32_t work[FORM_SIZE];
+	const utf8proc_option_t options = UTF8PROC_NULLTERM | UTF8PROC_STABLE | form;
+	const utf8proc_ssize_t count = utf8proc_decompose((const uint8_t *)passphrase, 0, work,
+							  FORM_SIZE - 1, options);
+	const bool is_text = count >= 0 && count < FORM_SIZE &&
+			     utf8proc_reencode(work, count, options) >= 0;
+	snprintf(out, FORM_SIZE, "%.*s", FORM_SIZE - 1, is_text ? (char *)work : passphrase);
+	explicit_bzero(work, sizeof work);
 }
 
 /* --- sealing --- */
@@ -102,8 +123,11 @@ static int seal(FILE *file, const char *home, const char *passphrase, struct sea
 		struct fault *f)
 {
 	uint8_t salt[SEALED_SALT_SIZE];
+	char composed[FORM_SIZE];
 	random_bytes(salt, sizeof salt);
-	struct sealing k = { .to = sealed_begin(file, passphrase, salt, f), .f = f };
+	normalize_passphrase(passphrase, UTF8PROC_COMPOSE, composed);
+	struct sealing k = { .to = sealed_begin(file, composed, salt, f), .f = f };
+	explicit_bzero(composed, sizeof composed);
 	int rc = k.to ? seal_keys(&k, home) : -1;
 	out->keys = k.count;
 	if (rc == 0)
@@ -158,8 +182,9 @@ static int keys_tell(uint8_t *secret, size_t size, sealed_each *each, void *ctx,
 	return !each ? 0 : each(ctx, name, bytes, f);
 }
 
-int sealed_keys_read(const char *path, const char *passphrase, sealed_each *each, void *ctx,
-		     struct sealed_count *out, struct fault *f)
+/* Sets *fits once the passphrase has opened a record. */
+static int read_with(const char *path, const char *passphrase, bool *fits, sealed_each *each,
+		     void *ctx, struct sealed_count *out, struct fault *f)
 {
 	uint8_t secret[SEALED_BYTES_MAX];
 	size_t size;
@@ -171,6 +196,7 @@ int sealed_keys_read(const char *path, const char *passphrase, sealed_each *each
 	struct sealed *from = sealed_open(file, passphrase, f);
 	if (from) {
 		while ((more = sealed_next(from, secret, &size, f)) > 0) {
+			*fits = true;
 			if (keys_tell(secret, size, each, ctx, out, f))
 				break;
 		}
@@ -180,6 +206,25 @@ int sealed_keys_read(const char *path, const char *passphrase, sealed_each *each
 	sealed_free(from);
 	fclose(file);
 	return rc < 0 ? fault_prefix(f, "%s", path) : 0;
+}
+
+/* Keys are sealed with the composed form. Released versions used the passphrase as it was typed,
+ * so the other forms are tried too. */
+int sealed_keys_read(const char *path, const char *passphrase, sealed_each *each, void *ctx,
+		     struct sealed_count *out, struct fault *f)
+{
+	char form[3][FORM_SIZE];
+	bool fits = false;
+	normalize_passphrase(passphrase, UTF8PROC_COMPOSE, form[0]);
+	normalize_passphrase(passphrase, UTF8PROC_DECOMPOSE, form[1]);
+	snprintf(form[2], FORM_SIZE, "%s", passphrase);
+	int rc = read_with(path, form[0], &fits, each, ctx, out, f);
+	for (unsigned i = 1; i < 3 && rc < 0 && !fits && f->code == FAULT_UNPROVED; i++) {
+		if (strcmp(form[i], form[0]) != 0 && strcmp(form[i], form[i - 1]) != 0)
+			rc = read_with(path, form[i], &fits, each, ctx, out, f);
+	}
+	explicit_bzero(form, sizeof form);
+	return rc;
 }
 
 /* --- the passphrase --- */

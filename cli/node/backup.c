@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include "cli/home/home.h"
+#include "cli/node/backup_archive.h"
 #include "cli/node/backup_beside.h"
 #include "cli/node/backup_dated.h"
 #include "cli/node/send.h"
@@ -64,7 +65,12 @@ static int check_folder(const struct saving *k, struct fault *f)
 	if (*member && !saved_is_of(k->folder, &k->home))
 		return fault_set(f, FAULT_REFUSED, "%s is a backup of another node, %s: name another "
 				 "folder", k->folder, member);
-	return 0;
+	/* an interrupted backup has no store, and is overwritten */
+	if (access(k->file, F_OK) < 0 ||
+	    private_covers_folder(k->c->home, &k->home.self.key, k->folder, f) == 0)
+		return 0;
+	return f->code != FAULT_REFUSED ? -1
+		: fault_prefix(f, "%.200s is not replaced, so name another folder", k->folder);
 }
 
 /* --- the folder --- */
@@ -121,7 +127,7 @@ static void told(void *ctx, const char *folder, const struct fault *why)
  * hard-linked. */
 static int choose_dated(struct saving *k, const char *parent, struct fault *f)
 {
-	if (!dated_newest(parent, &k->home, k->beside.earlier))
+	if (!dated_previous(parent, &k->home, k->beside.earlier))
 		k->beside.earlier[0] = '\0';
 	return dated_next(parent, k->folder, f);
 }
@@ -144,10 +150,12 @@ static int finish(struct saving *k, const char *named, struct fault *f)
 {
 	if (made_keep(&k->made, f) < 0)
 		return -1;
+	private_remove_old_files(k->folder);
 	beside_save_attachments(&k->beside);
 	if (folder_sync_path(k->folder, f) < 0)
 		return -1;
-	return k->is_dated ? dated_prune(named, k->folder, k->keep, &k->home, told, k, f) : 0;
+	return !k->is_dated ? 0
+		: dated_prune(named, k->folder, k->keep, k->c->home, &k->home, told, k, f);
 }
 
 static int save(struct saving *k, const char *named, struct fault *f)
@@ -178,6 +186,13 @@ static void say_sending(const struct saving *k, uint64_t bytes)
 	fflush(k->c->out);
 }
 
+static uint64_t size_of(const char *folder, const char *name)
+{
+	char path[PATH_MAX];
+	struct stat st;
+	return home_path(folder, name, path) && stat(path, &st) == 0 ? (uint64_t)st.st_size : 0;
+}
+
 /* The backup is made here first. Its attachments are hard links to those of the home. */
 static int save_there(struct saving *k, const struct remote *to, struct fault *f)
 {
@@ -188,7 +203,8 @@ static int save_there(struct saving *k, const struct remote *to, struct fault *f
 	if (save(k, k->sending.made, f) < 0)
 		return -1;
 	k->is_dated = true;
-	const uint64_t bytes = k->backup.bytes + k->beside.attachments.bytes;
+	const uint64_t bytes = k->backup.bytes + k->beside.attachments.bytes +
+			       size_of(k->folder, PRIVATE_FILE) + size_of(k->folder, ARCHIVE_FILE);
 	say_sending(k, bytes);
 	if (send_backup(&k->sending, bytes, f) < 0)
 		return -1;
@@ -389,25 +405,43 @@ static int note_copied(const char *home, const char *place, struct fault *f)
 	return 0;
 }
 
-static int run(struct context *c, const struct arguments *a, struct fault *f)
+/* Notes for tracd whether the copy has failed, so that it raises an alert at once. */
+static void note_outcome(const char *home, const char *place, bool has_failed)
+{
+	char path[PATH_MAX];
+	if (has_failed)
+		home_note_saved(home, COPY_FAILED, place);
+	else if (home_path(home, COPY_FAILED, path))
+		unlink(path);
+}
+
+static int make_copy(struct context *c, const struct arguments *a, struct fault *f)
 {
 	static const struct dated_keep copies = COPIES_KEPT;
-	const char *folder;
-	if (given(a, "copied") && !given(a, "copy") && !a->count)
-		return note_copied(c->home, given(a, "copied"), f);
-	if ((given(a, "copy") != NULL) == (a->count > 0))
-		return fault_set(f, FAULT_USAGE, "name a folder, or say --copy");
-	if (a->count)
-		return back_up(c, a, a->operand[0], (struct dated_keep){ 0 }, f);
-	if (find_copy(c, &folder, f) < 0)
-		return -1;
-	if (*folder)
-		return back_up(c, a, folder, copies, f);
+	const char *folder = "";
+	int rc = find_copy(c, &folder, f);
+	if (rc == 0 && *folder)
+		rc = back_up(c, a, folder, copies, f);
+	/* a mistyped option or passphrase is no failure of the destination */
+	if (*folder && (rc == 0 || (f->code != FAULT_USAGE && f->code != FAULT_INPUT)))
+		note_outcome(c->home, folder, rc < 0);
+	if (rc < 0 || *folder)
+		return rc;
 	if (c->json)
 		return json_print(c->out, json_pack("{s:n}", "file"), f);
 	if (!c->quiet)
 		fprintf(c->out, "%s\n", _("the setting backup_copy names no folder: nothing is copied"));
 	return 0;
+}
+
+static int run(struct context *c, const struct arguments *a, struct fault *f)
+{
+	if (given(a, "copied") && !given(a, "copy") && !a->count)
+		return note_copied(c->home, given(a, "copied"), f);
+	if ((given(a, "copy") != NULL) == (a->count > 0))
+		return fault_set(f, FAULT_USAGE, "name a folder, or say --copy");
+	return a->count ? back_up(c, a, a->operand[0], (struct dated_keep){ 0 }, f)
+		: make_copy(c, a, f);
 }
 
 static const struct option_row option[] = {
@@ -425,12 +459,14 @@ static const struct option_row option[] = {
 const struct verb verb_backup = {
 	.name = "backup", .operands = "[DIR]",
 	.summary = N_("copy the store, the settings and what lies beside them to a folder, and verify it"),
-	.manual = N_("Works beside a running tracd. An older backup in DIR is replaced at once, and only\n"
-		     "by one that lacks nothing of it. With --keys it holds all that a lost disk takes;\n"
-		     "keep the passphrase elsewhere. Look at it with: trac restore --check DIR, and\n"
-		     "bring it back with: trac restore --from DIR."),
+	.manual = N_("Saves the events, the private database, the attachments and the other files of the\n"
+		     "home, also while tracd runs. An older backup is not replaced or removed if it holds\n"
+		     "data that this node has lost. --keys adds the keys: keep their passphrase elsewhere.\n"
+		     "Verify a backup with trac restore --check DIR, and restore it with --from DIR."),
 	.json = "{\"file\": string, \"logs\", \"entries\", \"own_entries\", \"bytes\", \"attachments\",\n"
-		" \"review\", \"keys\", \"beneficiaries\": N, \"compact\": bool, \"left_out\": [string]};\n"
+		" \"review\", \"keys\", \"beneficiaries\": N, \"compact\": bool, \"left_out\": [string],\n"
+		" \"private\": {\"people\", \"recipients\", \"notes\", \"texts\",\n"
+		" \"actions\": N}};\n"
 		" with --keep also {\"removed\", \"told\": [string]}",
 	.option = option, .most = 1, .run = run,
 };

@@ -8,16 +8,11 @@
 #include <unistd.h>
 
 #include "cli/home/home.h"
-#include "cli/home/people.h"
-#include "cli/home/remarks.h"
-#include "cli/import/waiting.h"
+#include "cli/node/backup_archive.h"
 #include "cli/output/lang.h"
 #include "cli/output/text.h"
-#include "proto/figure/households.h"
 #include "proto/tree/tree.h"
 #include "store/files/folder.h"
-#include "store/files/owner.h"
-#include "store/home/texts.h"
 
 static void leave_out(void *ctx, const struct fault *why)
 {
@@ -60,19 +55,6 @@ void beside_save_attachments(struct beside *b)
 	fault_prefix(&b->lacks, "all but the attachments is saved");
 	b->attachments.files = b->attachments.bytes = 0;
 	made_undo(&made);
-}
-
-/* --- the review list --- */
-
-static int save_review(struct beside *b, struct fault *f)
-{
-	struct waiting r;
-	int rc = 0;
-	if (waiting_open(&r, b->home, false, f) < 0)
-		leave_out(b, f);
-	b->review = waiting_count(&r);
-	waiting_close(&r);
-	return rc;
 }
 
 /* --- keys --- */
@@ -138,43 +120,20 @@ static int save_keys(struct beside *b, struct fault *f)
 	return made_copy(b->made, earlier, path, SEALED_KEYS_MAX, 0600, f);
 }
 
-/* Copies a file of the home that belongs to no store, if there is one. */
-static int save_file(struct beside *b, const char *from, const char *name, size_t most, mode_t mode,
-		     struct fault *f)
-{
-	char path[PATH_MAX];
-	if (access(from, F_OK) < 0 && errno == ENOENT)
-		return 0;
-	if (access(from, R_OK) < 0) {
-		fault_set(f, FAULT_REFUSED, "%s is left out: only the user of tracd may read it", from);
-		leave_out(b, f);
-		return 0;
-	}
-	return made_path(b->folder, name, path, f) < 0 ? -1
-		: made_copy(b->made, from, path, most, mode, f);
-}
+/* --- the rest --- */
 
-/* The address book and the notes of the workshop, without which codes in events name nobody; and at
- * a hub what was told of households, so that no restored one tells it otherwise. Who got a device
- * is encrypted by a key of the node. */
-static int save_files(struct beside *b, struct fault *f)
+static void leave_out_file(void *ctx, const char *path)
 {
-	char told[PATH_MAX], recipients[PATH_MAX], texts[PATH_MAX];
-	struct people book;
-	people_open(&book, b->home);
-	if (made_path(b->home, HOUSEHOLDS_FOLDER "/" HOUSEHOLDS_FILE, told, f) < 0
-	    || made_path(b->home, "private/" RECIPIENTS_FILE, recipients, f) < 0
-	    || save_file(b, recipients, RECIPIENTS_FILE, RECIPIENTS_BYTES_MAX, 0600, f) < 0
-	    || made_path(b->home, "bench/" TEXTS_FILE, texts, f) < 0
-	    || save_file(b, texts, TEXTS_FILE, TEXTS_BYTES_MAX, 0640, f) < 0
-	    || save_file(b, book.path, PEOPLE_FILE, PEOPLE_BYTES_MAX, 0640, f) < 0)
-		return -1;
-	return save_file(b, told, HOUSEHOLDS_FOLDER, HOUSEHOLDS_BYTES_MAX, 0600, f);
+	struct fault f;
+	fault_set(&f, FAULT_REFUSED, "%s is left out: only the user of tracd may read it", path);
+	leave_out(ctx, &f);
 }
 
 int beside_save(struct beside *b, struct fault *f)
 {
-	return save_keys(b, f) == 0 && save_files(b, f) == 0 && save_review(b, f) == 0 ? 0 : -1;
+	if (save_keys(b, f) < 0 || private_save(b->home, b->folder, b->made, &b->counts, f) < 0)
+		return -1;
+	return archive_save(b->home, b->folder, b->made, leave_out_file, b, f);
 }
 
 /* --- output --- */
@@ -182,28 +141,20 @@ int beside_save(struct beside *b, struct fault *f)
 void beside_json(const struct beside *b, json_t *into)
 {
 	json_object_set_new(into, "attachments", json_integer((json_int_t)b->attachments.files));
-	json_object_set_new(into, "review", json_integer(b->review));
+	json_object_set_new(into, "review", json_integer(b->counts.review));
+	json_object_set_new(into, "private", private_json(&b->counts));
 	json_object_set_new(into, "keys", json_integer(b->sealed.keys));
 	json_object_set_new(into, "beneficiaries", json_integer(b->sealed.beneficiaries));
 	json_object_set(into, "left_out", b->left_out);
 }
 
-unsigned beside_review(const char *folder)
-{
-	struct waiting r;
-	struct fault ignored;
-	unsigned waiting = waiting_open(&r, folder, false, &ignored) < 0 ? 0 : waiting_count(&r);
-	waiting_close(&r);
-	return waiting;
-}
-
 void beside_print_held(const struct context *c, const struct carrying *attachments,
-		       unsigned review, const struct sealed_count *sealed)
+		       const struct private_counts *counts, const struct sealed_count *sealed)
 {
 	char n[4][NUMBER_TEXT], size[NUMBER_TEXT];
 	fprintf(c->out, _("attachments: %s, %s\n"), number_text(attachments->files, c->french, n[0]),
 		size_text(attachments->bytes, c->french, size));
-	fprintf(c->out, _("waiting in review: %s\n"), number_text(review, c->french, n[1]));
+	private_print(c, counts);
 	if (sealed && !sealed->beneficiaries)
 		fprintf(c->out, _("keys of the node, sealed: %s\n"),
 			number_text(sealed->keys, c->french, n[2]));
@@ -230,7 +181,7 @@ void beside_print(const struct beside *b, const struct context *c)
 {
 	json_t *line;
 	size_t i;
-	beside_print_held(c, &b->attachments, b->review, b->passphrase ? &b->sealed : NULL);
+	beside_print_held(c, &b->attachments, &b->counts, b->passphrase ? &b->sealed : NULL);
 	json_array_foreach(b->left_out, i, line)
 		fprintf(c->out, "%s\n", safe_sentence(json_string_value(line)));
 	print_keys(b, c);

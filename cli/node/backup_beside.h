@@ -1,7 +1,7 @@
 /*
- * The parts of a backup other than the store: attachments, open items of the review list, the
- * address book and, with a passphrase, the keys of the node and of its beneficiaries. What the user
- * may not read is left out and reported.
+ * The parts of a backup other than the store: attachments, the private database, the other files
+ * of the home and, with a passphrase, the keys of the node. What the user may not read is left out
+ * and reported.
  */
 #ifndef TRAC_NODE_BACKUP_BESIDE_H
 #define TRAC_NODE_BACKUP_BESIDE_H
@@ -10,6 +10,7 @@
 
 #include "cli/home/sealed_keys.h"
 #include "cli/node/backup_attachments.h"
+#include "cli/node/backup_private.h"
 #include "cli/verb.h"
 
 struct beside {
@@ -22,12 +23,12 @@ struct beside {
 	/* results */
 	struct carrying attachments;
 	struct sealed_count sealed;
-	unsigned review;                 /* open items */
+	struct private_counts counts;
 	json_t *left_out;                /* owned; array of messages */
 	struct fault lacks;              /* why the attachments could not be saved */
 };
 
-/* Saves the review list, the address book and the keys. */
+/* Saves everything but the attachments. */
 int beside_save(struct beside *b, struct fault *f);
 /* Saves the attachments. Called after the store is saved, so that a disk too small for the
  * attachments still gets the store. */
@@ -36,10 +37,8 @@ void beside_save_attachments(struct beside *b);
 void beside_json(const struct beside *b, json_t *into);
 void beside_print(const struct beside *b, const struct context *c);
 
-/* The number of open items in the review list of a home or backup; 0 also if it cannot be read. */
-unsigned beside_review(const char *folder);
 /* sealed: NULL if the sealed keys were not opened. */
 void beside_print_held(const struct context *c, const struct carrying *attachments,
-		       unsigned review, const struct sealed_count *sealed);
+		       const struct private_counts *counts, const struct sealed_count *sealed);
 
 #endif

@@ -9,15 +9,13 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "cli/home/people.h"
-#include "cli/home/remarks.h"
 #include "cli/home/sealed_keys.h"
+#include "cli/node/backup_archive.h"
 #include "cli/node/backup_attachments.h"
+#include "cli/node/backup_private.h"
 #include "cli/output/clock.h"
 #include "proto/event/event.h"
-#include "proto/figure/households.h"
 #include "store/files/folder.h"
-#include "store/home/texts.h"
 #include "store/upkeep/backup.h"
 
 #define DAY_MS INT64_C(86400000)
@@ -26,8 +24,9 @@
 
 /* The files of a backup other than attachments; a crash may leave some as NAME.new. */
 static const char *const saved_file[] = {
-	"data.mdb", "review.jsonl", PEOPLE_FILE, "notes", TEXTS_FILE, HOUSEHOLDS_FOLDER,
-	RECIPIENTS_FILE, SEALED_KEYS, "authority.vkey", "tracd.conf",
+	"data.mdb", PRIVATE_FILE, PRIVATE_FILE "-journal", ARCHIVE_FILE,
+	"review.jsonl", "people", "notes", "texts", "households", "recipients",   /* formerly */
+	SEALED_KEYS, "authority.vkey", "tracd.conf",
 };
 #define SAVED_FILES (sizeof saved_file / sizeof *saved_file)
 
@@ -154,35 +153,66 @@ bool dated_is_same_day(const char *a, const char *b)
 	return !strncmp(a, b, strlen(DAY_FORM));
 }
 
-/* Whether the backup in a holds more than that in b, of the same node. */
-static bool exceeds(const char *parent, const char *a, const char *b)
+void dated_init(struct dated *d, const char *name)
 {
-	char folder[PATH_MAX], file[2][PATH_MAX];
-	struct verifier own = { 0 }, authority;
-	char member[MEMBER_NAME_MAX + 1], network[NETWORK_MAX + 1];
-	struct fault ignored;
-	if (!home_path(parent, b, folder) || !home_path(folder, "data.mdb", file[1]) ||
-	    !home_path(parent, a, folder) || !home_path(folder, "data.mdb", file[0]) ||
-	    home_authority(folder, &authority, network, &ignored) < 0)
-		return false;
-	home_member(folder, member);
-	snprintf(own.name, sizeof own.name, "%s/%s", network, member);
-	return store_backup_exceeds(&own, file[0], file[1]);
+	char day[2][DATED_SIZE];
+	struct civil then, today;
+	*d = (struct dated){ 0 };
+	snprintf(d->name, sizeof d->name, "%.*s", DATED_SIZE - 1, name);
+	snprintf(day[0], DATED_SIZE, "%.*s", (int)strlen(DAY_FORM), name);
+	dated_day(clock_now_ms(), day[1]);
+	if (civil_parse(day[0], 0, &then) == 0 && civil_parse(day[1], 0, &today) == 0)
+		d->days_old = (civil_to_ms(&today) - civil_to_ms(&then)) / DAY_MS;
 }
 
-/* Lists the dated folders, the oldest first. Returns their number, or -1. */
-static int list_dated(const char *parent, struct dirent ***list)
+static void read_content(struct dated *d, const char *folder, const struct home *of)
 {
-	const int count = scandir(parent, list, is_dated, by_name);
-	for (int i = 0; i + 1 < count; i++) {
-		struct dirent *one = (*list)[i], *next = (*list)[i + 1];
-		if (!has_form(one->d_name, DAY_FORM) ||
-		    !dated_is_same_day(one->d_name, next->d_name) ||
-		    !exceeds(parent, one->d_name, next->d_name))
-			continue;
-		(*list)[i] = next;
-		(*list)[i + 1] = one;
+	char file[PATH_MAX];
+	struct backup_weight w;
+	struct private_held held;
+	struct fault ignored;
+	if (!home_path(folder, "data.mdb", file) ||
+	    store_backup_weigh(&of->self.key, file, &w, &ignored) < 0)
+		return;
+	d->is_known = true;
+	d->own_entries = w.own_entries;
+	d->entries = w.own_scope ? 0 : w.entries;
+	if (private_read_held(folder, &held, &ignored) == 0) {
+		d->private_origin = held.state.origin;
+		d->private_changes = held.state.changes;
 	}
+}
+
+/* Lists the complete backups of a node, or of any if `of` is NULL, except the one in the folder
+ * `but`. The caller frees the list. */
+static unsigned list_complete(const char *parent, const struct home *of, const char *but,
+			      struct dated **out)
+{
+	struct dirent **names = NULL;
+	char folder[PATH_MAX];
+	const int count = scandir(parent, &names, is_dated, by_name);
+	unsigned found = 0;
+	*out = count > 0 ? calloc((size_t)count, sizeof **out) : NULL;
+	for (int i = count; *out && i-- > 0;) {
+		if (home_path(parent, names[i]->d_name, folder) && strcmp(folder, but) != 0 &&
+		    has_store(folder) && (!of || saved_is_of(folder, of)))
+			dated_init(&(*out)[found++], names[i]->d_name);
+	}
+	list_free(names, count);
+	return found;
+}
+
+/* The same, the newest first. */
+static unsigned list_sorted(const char *parent, const struct home *of, const char *but,
+			    struct dated **out)
+{
+	char folder[PATH_MAX];
+	const unsigned count = list_complete(parent, of, but, out);
+	for (unsigned i = 0; i < count; i++) {
+		if (home_path(parent, (*out)[i].name, folder))
+			read_content(&(*out)[i], folder, of);
+	}
+	dated_sort(*out, count);
 	return count;
 }
 
@@ -201,35 +231,66 @@ int dated_next(const char *parent, char out[PATH_MAX], struct fault *f)
 	return made_path(parent, name, out, f);
 }
 
-bool dated_newest(const char *parent, const struct home *of, char out[PATH_MAX])
+bool dated_previous(const char *parent, const struct home *of, char out[PATH_MAX])
 {
-	struct dirent **list = NULL;
-	int count = list_dated(parent, &list);
-	bool found = false;
-	for (int i = count; i-- > 0 && !found;)
-		found = home_path(parent, list[i]->d_name, out) && has_store(out) &&
-			(!of || saved_is_of(out, of));
-	list_free(list, count);
+	struct dated *list;
+	const unsigned count = list_complete(parent, of, "", &list);
+	unsigned last = 0;
+	for (unsigned i = 1; i < count; i++)
+		last = dated_is_named_later(&list[i], &list[last]) ? i : last;
+	const bool found = count > 0 && home_path(parent, list[last].name, out);
+	free(list);
 	return found;
 }
 
-static int64_t written_s(const char *folder)
+/* Whether the backup in the parent folder itself is newer than a dated one in it. It has no name
+ * to decide between equal contents, so the time of its file does. */
+static bool is_parent_newer(const char *parent, const struct home *of, const struct dated *other)
 {
-	char file[PATH_MAX];
+	char file[PATH_MAX], name[DATED_SIZE];
+	struct dated both[2] = { *other };
 	struct stat st;
-	return home_path(folder, "data.mdb", file) && stat(file, &st) == 0 ? st.st_mtime : -1;
+	if (!home_path(parent, "data.mdb", file) || stat(file, &st) < 0)
+		return false;
+	name_at((int64_t)st.st_mtime * 1000, TIME_FORM, name);
+	dated_init(&both[1], name);
+	read_content(&both[1], parent, of);
+	dated_sort(both, 2);
+	return strcmp(both[0].name, other->name) != 0;
 }
 
 bool dated_find(const char *folder, char out[PATH_MAX])
 {
-	if (dated_newest(folder, NULL, out) && written_s(out) >= written_s(folder))
-		return true;
-	snprintf(out, PATH_MAX, "%s", folder);
-	return false;
+	struct dated *list = NULL;
+	struct fault ignored;
+	struct home of;
+	bool found = dated_previous(folder, NULL, out);
+	if (found && home_read_keyless(out, &of, &ignored) == 0 &&
+	    list_sorted(folder, &of, "", &list) > 0)
+		found = !is_parent_newer(folder, &of, list) && home_path(folder, list->name, out);
+	free(list);
+	if (!found)
+		snprintf(out, PATH_MAX, "%s", folder);
+	return found;
+}
+
+bool dated_find_uncovered(const char *parent, const char *home, const struct home *of,
+			  char out[PATH_MAX])
+{
+	struct dated *list;
+	struct fault f = { 0 };
+	const unsigned count = list_sorted(parent, of, "", &list);
+	bool found = false;
+	for (unsigned i = 0; i < count && !found; i++)
+		found = home_path(parent, list[i].name, out) &&
+			private_covers_folder(home, &of->self.key, out, &f) < 0 &&
+			f.code == FAULT_REFUSED;
+	free(list);
+	return found;
 }
 
 struct pruning {
-	const char *made;
+	const char *made, *home_path;
 	const struct home *home;
 	dated_told *told;
 	void *ctx;
@@ -256,6 +317,8 @@ static int covers(const struct pruning *p, const char *folder, struct fault *f)
 	    !home_path(folder, ATTACHMENTS, old[1]) || !home_path(p->made, ATTACHMENTS, new[1]))
 		return fault_set(f, FAULT_USAGE, "its path is too long");
 	if (store_backup_covers(&p->home->self.key, old[0], new[0], f) ||
+	    (has_store(folder) &&
+	     private_covers_folder(p->home_path, &p->home->self.key, folder, f)) ||
 	    attachments_cover(old[1], new[1], f))
 		return -1;
 	return has_keys(folder) ? saved_covers_keys(p->made, f) : 0;
@@ -269,38 +332,38 @@ static void prune(const struct pruning *p, const char *folder)
 	p->told(p->ctx, folder, bad ? &f : NULL);
 }
 
-bool dated_is_old(const char *name, unsigned days)
+/* Removes what interrupted backups have left. */
+static int prune_incomplete(const struct pruning *p, const char *parent, struct fault *f)
 {
-	char day[DATED_SIZE];
-	const int64_t now = clock_now_ms();
-	struct civil c;
-	snprintf(day, sizeof day, "%.*s", (int)strlen(DAY_FORM), name);
-	if (!days || civil_parse(day, clock_zone(now), &c) < 0)
-		return false;
-	/* a day alone is its noon */
-	return now - civil_to_ms(&c) > days * DAY_MS + DAY_MS / 2;
-}
-
-int dated_prune(const char *parent, const char *made, struct dated_keep keep, const struct home *h,
-		dated_told *told, void *ctx, struct fault *f)
-{
-	const struct pruning p = { .made = made, .home = h, .told = told, .ctx = ctx };
-	struct dirent **list = NULL;
+	struct dirent **names = NULL;
 	char folder[PATH_MAX];
-	int count = list_dated(parent, &list);
-	unsigned whole = 1;
+	const int count = scandir(parent, &names, is_dated, by_name);
 	if (count < 0)
 		return fault_set(f, FAULT_IO, "%s cannot be read: %s", parent, strerror(errno));
-	/* count from the newest on; skip the new backup, which a wrong clock may have given
-	 * an old date */
-	for (int i = count; i-- > 0;) {
-		if (!home_path(parent, list[i]->d_name, folder) || !strcmp(folder, made) ||
-		    !saved_is_of(folder, h))
-			continue;
-		if (!has_store(folder) || (++whole > keep.count && keep.count) ||
-		    dated_is_old(list[i]->d_name, keep.days))
+	for (int i = 0; i < count; i++) {
+		if (home_path(parent, names[i]->d_name, folder) && !has_store(folder) &&
+		    saved_is_of(folder, p->home))
+			prune(p, folder);
+	}
+	list_free(names, count);
+	return 0;
+}
+
+int dated_prune(const char *parent, const char *made, struct dated_keep keep, const char *home,
+		const struct home *h, dated_told *told, void *ctx, struct fault *f)
+{
+	const struct pruning p = {
+		.made = made, .home_path = home, .home = h, .told = told, .ctx = ctx,
+	};
+	struct dated *list;
+	char folder[PATH_MAX];
+	if (prune_incomplete(&p, parent, f) < 0)
+		return -1;
+	const unsigned count = list_sorted(parent, h, made, &list);
+	for (unsigned i = 0; i < count; i++) {
+		if (dated_is_due(list, count, i, keep) && home_path(parent, list[i].name, folder))
 			prune(&p, folder);
 	}
-	list_free(list, count);
+	free(list);
 	return 0;
 }

@@ -1,15 +1,14 @@
 /* Dated backups in one parent folder. Each has a folder named after its day, 2026-12-18, or
- * 2026-12-18-173005 for a later one of the same day, so that names sort by time. Released versions
- * gave the name of a day again once its first backup was removed: what is in that one places it. */
+ * 2026-12-18-173005 for a later one of the same day, so that names sort by time if the clock was
+ * right. backup_order.h decides which one is the newest. */
 #ifndef TRAC_NODE_BACKUP_DATED_H
 #define TRAC_NODE_BACKUP_DATED_H
 
 #include <limits.h>
 
 #include "cli/home/home.h"
+#include "cli/node/backup_order.h"
 
-/* 2026-12-18-173005 and its end. */
-#define DATED_SIZE 18
 /* The name of the first backup of that day. */
 void dated_day(int64_t ms, char out[DATED_SIZE]);
 /* Makes the name of a new backup sort after another of its day: by the time, or by a later one, as
@@ -22,11 +21,18 @@ bool dated_is_same_day(const char *a, const char *b);
 /* The folder for the next backup. An incomplete one left by a crash is used again, but
  * none that belongs to another user. */
 int dated_next(const char *parent, char out[PATH_MAX], struct fault *f);
-/* Finds the newest complete backup: of that node, or of any if of is NULL. False: none. */
-bool dated_newest(const char *parent, const struct home *of, char out[PATH_MAX]);
+/* Sets the name of a backup, and its age. */
+void dated_init(struct dated *d, const char *name);
+/* Finds the complete backup of that node that was made last, and so has the keys that were sealed
+ * last. False: none. */
+bool dated_previous(const char *parent, const struct home *of, char out[PATH_MAX]);
 /* Resolves a folder given by the user, which may be a backup, contain dated ones, or both.
  * Returns true if out is the newest dated backup. */
 bool dated_find(const char *folder, char out[PATH_MAX]);
+
+/* Finds a dated backup in parent with private data that the restored home lacks. False: none. */
+bool dated_find_uncovered(const char *parent, const char *home, const struct home *of,
+			  char out[PATH_MAX]);
 
 /* Whether the folder is a complete or incomplete backup of this node. */
 bool saved_is_of(const char *folder, const struct home *h);
@@ -36,22 +42,14 @@ bool saved_is_foreign(const char *name);
 /* Whether the new backup may replace one that holds the sealed keys. */
 int saved_covers_keys(const char *made, struct fault *f);
 
-/* Which backups stay: the newest `count`, and of those the ones of the last `days`; 0: no limit. */
-struct dated_keep {
-	unsigned count, days;
-};
-
-/* Whether a backup of that name is older than so many days. */
-bool dated_is_old(const char *name, unsigned days);
-
 /*
  * Removes the oldest backups of this node, as `keep` says. Never
- * removes the one just made, a backup with entries, attachments or keys that the
+ * removes the one just made, a backup with entries, private data, attachments or keys that the
  * new one lacks, or other files. told is called for each backup removed, with why
  * NULL, or kept, with why as the reason.
  */
 typedef void dated_told(void *ctx, const char *folder, const struct fault *why);
-int dated_prune(const char *parent, const char *made, struct dated_keep keep, const struct home *h,
-		dated_told *told, void *ctx, struct fault *f);
+int dated_prune(const char *parent, const char *made, struct dated_keep keep, const char *home,
+		const struct home *h, dated_told *told, void *ctx, struct fault *f);
 
 #endif

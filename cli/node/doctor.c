@@ -123,7 +123,7 @@ static void doctor_look(struct doctor_facts *d, const char *home)
 		d->made_ms = (int64_t)s.st_mtime * 1000;
 	saved_read(d->home, "last-backup", &d->backup);
 	saved_read(d->home, "last-copy", &d->copy);
-	saved_read(d->home, "last-keys", &d->keys);
+	d->keys_seen = saved_keys(d->home, &d->keys) == KEYS_SEALED;
 	if (settings_read(&set, d->home, &ignored) == 0)
 		snprintf(d->copy_to, sizeof d->copy_to, "%s", set.backup_copy);
 }
@@ -315,11 +315,17 @@ static void advise_backup(const struct doctor_facts *d, struct doctor_line *l)
 static void judge_keys(const struct doctor_facts *d, struct doctor_line *l)
 {
 	const char *slash = strrchr(d->keys.folder, '/');
-	char folder[PATH_MAX];
+	const int64_t age = d->now_ms > d->keys.at_ms ? d->now_ms - d->keys.at_ms : 0;
+	char folder[PATH_MAX], n[NUMBER_TEXT];
 	snprintf(folder, sizeof folder, "%.*s", slash && is_of_day(slash + 1)
 		 ? (int)(slash - d->keys.folder)
 		 : PATH_MAX - 1, d->keys.folder);
-	judge_say(l, FAULT_NONE, _("a sealed copy lies in %s"), safe(folder));
+	if (d->keys_seen)
+		judge_say(l, FAULT_NONE, _("a sealed copy lies in %s"), safe(folder));
+	else
+		judge_say(l, FAULT_NONE, _("a sealed copy was written to %s, which cannot be checked now; "
+					   "days since then: %s"), safe(folder),
+			  number_text((uint64_t)(age / DAY_MS), d->french, n));
 }
 
 static void advise_keys(const struct doctor_facts *d, struct doctor_line *l)

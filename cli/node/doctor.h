@@ -38,6 +38,7 @@ struct doctor_facts {
 
 	/* the last backup, the last with sealed keys, and the last on another disk */
 	struct saved backup, keys, copy;
+	bool keys_seen;                  /* the sealed keys are there now */
 	/* beside the last backup and copy: made before the last name was erased, and since */
 	struct doctor_old {
 		char folder[PATH_MAX];

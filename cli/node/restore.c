@@ -1,4 +1,8 @@
 /* trac restore: recreates the home of a node from its keys or from a backup. */
+#include <dirent.h>
+#include <unistd.h>
+
+#include "cli/node/backup_dated.h"
 #include "cli/node/init.h"
 #include "cli/node/restore_backup.h"
 #include "cli/node/restore_keys.h"
@@ -6,15 +10,66 @@
 #include "cli/output/lang.h"
 #include "cli/verb.h"
 
+/* trac init and trac backup --copy create a folder named after the member on the disk. Descends
+ * into it if it is the only one with keys. */
+static void find_member_folder(const char *named, char out[PATH_MAX])
+{
+	char inside[PATH_MAX], newest[PATH_MAX], sealed[PATH_MAX], found[PATH_MAX];
+	unsigned count = 0;
+	DIR *all = opendir(named);
+	for (const struct dirent *e; all && (e = readdir(all));) {
+		if (*e->d_name == '.' || !home_path(named, e->d_name, inside))
+			continue;
+		dated_find(inside, newest);
+		if (sealed_keys_find(newest, sealed) && count++ == 0)
+			snprintf(found, sizeof found, "%s", inside);
+	}
+	if (all)
+		closedir(all);
+	snprintf(out, PATH_MAX, "%s", count == 1 ? found : named);
+}
+
+/* Finds the sealed keys that --keys means, and the folder with them or with their dated backups. */
+static bool find_keys(const char *named, char folder[PATH_MAX], char sealed[PATH_MAX])
+{
+	char newest[PATH_MAX], plain[PATH_MAX];
+	snprintf(folder, PATH_MAX, "%s", named);
+	if (sealed_keys_find(named, sealed))
+		return true;
+	if (home_path(named, "sign.key", plain) && access(plain, F_OK) == 0)
+		return false;
+	if (!dated_find(named, newest))
+		find_member_folder(named, folder);
+	dated_find(folder, newest);
+	return sealed_keys_find(newest, sealed);
+}
+
+static int restore_with_keys(struct context *c, const struct arguments *a, const char *folder,
+			     const char *sealed, struct fault *f)
+{
+	char backup[PATH_MAX], store[PATH_MAX];
+	dated_find(folder, backup);
+	/* a role on the command line comes with settings that a backup would override */
+	if (a->count > 0 || !home_path(backup, "data.mdb", store) || access(store, F_OK) < 0)
+		return restore_sealed(c, a, sealed, f);
+	return restore_backup(c, folder, sealed, given(a, "passphrase-file"), f);
+}
+
 static int run(struct context *c, const struct arguments *a, struct fault *f)
 {
+	char folder[PATH_MAX], sealed[PATH_MAX];
+	const char *from = given(a, "from"), *keys = given(a, "keys");
 	if (given(a, "check"))
 		return restore_check(c, a, f);
-	if (given(a, "from"))
-		return restore_backup(c, a, f);
-	char sealed[PATH_MAX];
-	if (given(a, "keys") && sealed_keys_find(given(a, "keys"), sealed))
-		return restore_sealed(c, a, f);
+	if (given(a, "private"))
+		return from ? restore_private(c, from, f)
+			: fault_set(f, FAULT_USAGE, "--private needs --from, with the folder of a backup");
+	const bool is_sealed = keys && find_keys(keys, folder, sealed);
+	if (from)
+		return restore_backup(c, from, is_sealed ? sealed : keys,
+				      given(a, "passphrase-file"), f);
+	if (is_sealed)
+		return restore_with_keys(c, a, folder, sealed, f);
 	if (a->count == 0)
 		return fault_set(f, FAULT_USAGE, "is the lost node an authority, a hub or a workshop? "
 				 "with a backup, --from names its folder");
@@ -30,6 +85,7 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 static const struct option_row option[] = {
 	{ "from", 0, "DIR", false, N_("the folder that trac backup wrote, instead of the peers") },
 	{ "check", 0, "DIR", false, N_("only verify that backup, and say what would be there") },
+	{ "private", 0, NULL, false, N_("with --from: replace only the private data of this stopped node") },
 	{ "keys", 0, "DIR", false, N_("what trac backup --keys wrote, a folder or its keys.sealed; or a "
 				      "folder with copies of the keys") },
 	{ "passphrase-file", 0, "FILE", false, N_("of keys.sealed: its first line; else it is asked") },
@@ -41,15 +97,19 @@ static const struct option_row option[] = {
 const struct verb verb_restore = {
 	.name = "restore", .operands = "[authority|hub|workshop]",
 	.summary = N_("make the home of a lost node anew from its keys"),
-	.manual = N_("Its log comes back from its peers, or with --from out of a backup, whose settings\n"
-		     "it then takes. Sealed keys have the settings, too: --keys FILE is enough. Until the\n"
-		     "peers have answered it records and looks up, and publishes nothing. Events that\n"
-		     "neither had received are lost."),
+	.manual = N_("Restores the backup in --from, or the one in the folder --keys. With keys alone, the\n"
+		     "events come back from the peers, but names, notes, recipients and attachments do not.\n"
+		     "Until the peers have answered, the node records and looks up, but publishes nothing.\n"
+		     "Events that neither the backup nor a peer holds are lost."),
 	.json = "{\"home\", \"network\", \"member\", \"authority_vkey\", \"sign_vkey\",\n"
 		" \"join_address\": string};\n"
-		" with --from {\"home\", \"from\": string, \"logs\", \"entries\", \"own_entries\",\n"
-		" \"attachments\", \"damaged\", \"review\", \"beneficiaries\": N, \"stayed\": [string]};\n"
+		" from sealed keys alone {\"home\": string, \"keys\": N, \"backup\": string|null};\n"
+		" from a backup {\"home\", \"from\": string, \"logs\", \"entries\", \"own_entries\", \"keys\",\n"
+		" \"attachments\", \"damaged\", \"review\", \"beneficiaries\": N, \"stayed\": [string],\n"
+		" \"private\": as of trac backup};\n"
+		" with --private {\"home\", \"from\": string, \"replaced\": string|null, \"private\"};\n"
 		" with --check {\"from\", \"member\": string, \"entries\", \"own_entries\", \"attachments\",\n"
-		" \"review\", \"keys\", \"beneficiaries\": N, \"sealed\", \"opened\": bool, \"damaged\": [string]}",
+		" \"review\", \"keys\", \"beneficiaries\": N, \"sealed\", \"opened\": bool, \"damaged\": [string],\n"
+		" \"private\"}",
 	.option = option, .least = 0, .most = 1, .run = run,
 };

@@ -3,15 +3,14 @@
 #include "cli/node/restore_backup.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #include "cli/home/home.h"
-#include "cli/home/people.h"
-#include "cli/home/remarks.h"
-#include "cli/import/waiting.h"
+#include "cli/node/backup_archive.h"
 #include "cli/node/backup_beside.h"
 #include "cli/node/backup_dated.h"
 #include "cli/node/restore_keys.h"
@@ -20,22 +19,23 @@
 #include "cli/output/lang.h"
 #include "cli/output/progress.h"
 #include "cli/output/text.h"
-#include "proto/figure/households.h"
+#include "store/db/place.h"
 #include "store/files/folder.h"
-#include "store/home/texts.h"
+#include "store/files/owner.h"
 #include "store/upkeep/backup.h"
 
 #define TEXT_FILE_MAX 65536
 
 struct restoring {
-	const char *home;
+	const char *home, *named;  /* named: the folder that the user gave */
 	char from[PATH_MAX];
 	bool is_newest;            /* the newest of several backups in the given folder */
 	struct made made;
 	struct restoring_keys keys;
 	struct carrying attachments;
 	unsigned damaged;          /* number of attachments */
-	unsigned review;           /* open review items in the restored home */
+	struct private_counts counts;
+	char other[PATH_MAX];      /* a backup with private data that this one lacks; "": none */
 	struct progress progress;
 };
 
@@ -47,40 +47,6 @@ static int copy_text(struct restoring *k, const char *name, size_t max, struct f
 	if (made_path(k->from, name, from, f) < 0 || made_path(k->home, name, to, f) < 0)
 		return -1;
 	return made_copy(&k->made, from, to, max, 0640, f);
-}
-
-/* Restores the review list to its old place in the home itself; the next import or review merges
- * it with bench/. */
-static int copy_review(struct restoring *k, struct fault *f)
-{
-	char from[PATH_MAX];
-	if (made_path(k->from, "review.jsonl", from, f) < 0)
-		return -1;
-	return access(from, F_OK) < 0 ? 0 : copy_text(k, "review.jsonl", TEXTS_BYTES_MAX, f);
-}
-
-/* Restores a file to a folder of the home, if the backup has it. */
-static int copy_into(struct restoring *k, const char *folder, const char *name, const char *saved,
-		     size_t most, mode_t mode, struct fault *f)
-{
-	char from[PATH_MAX], path[PATH_MAX], to[PATH_MAX];
-	if (made_path(k->from, saved, from, f) < 0 || made_path(k->home, folder, path, f) < 0)
-		return -1;
-	if (access(from, F_OK) < 0)
-		return 0;
-	if (made_folder(&k->made, path, f) < 0 || made_path(path, name, to, f) < 0)
-		return -1;
-	return made_copy(&k->made, from, to, most, mode, f);
-}
-
-/* One that is there stays: somebody may have been forgotten since. */
-static int copy_recipients(struct restoring *k, struct fault *f)
-{
-	char path[PATH_MAX];
-	if (made_path(k->home, "private/" RECIPIENTS_FILE, path, f) < 0)
-		return -1;
-	return access(path, F_OK) == 0 ? 0 : copy_into(k, "private", RECIPIENTS_FILE,
-		RECIPIENTS_FILE, RECIPIENTS_BYTES_MAX, 0600, f);
 }
 
 static void on_damaged(void *ctx, const struct fault *why)
@@ -117,15 +83,20 @@ static int make_home(struct restoring *k, struct fault *f)
 			return -1;
 	}
 	if (restore_keys(&k->keys, f) < 0 || copy_text(k, "authority.vkey", TEXT_FILE_MAX, f) < 0 ||
-	    copy_text(k, "tracd.conf", TEXT_FILE_MAX, f) < 0 || copy_review(k, f) < 0 ||
-	    copy_into(k, "bench", PEOPLE_FILE, PEOPLE_FILE, PEOPLE_BYTES_MAX, 0660, f) < 0 ||
-	    copy_into(k, "bench", "notes", "notes", TEXTS_BYTES_MAX, 0660, f) < 0 ||
-	    copy_into(k, "bench", TEXTS_FILE, TEXTS_FILE, TEXTS_BYTES_MAX, 0660, f) < 0 ||
-	    copy_into(k, HOUSEHOLDS_FOLDER, HOUSEHOLDS_FILE, HOUSEHOLDS_FOLDER,
-		      HOUSEHOLDS_BYTES_MAX, 0600, f) < 0 || copy_recipients(k, f) < 0 ||
-	    copy_attachments(k, f) < 0)
+	    copy_text(k, "tracd.conf", TEXT_FILE_MAX, f) < 0 || copy_attachments(k, f) < 0)
 		return -1;
 	return restore_mark(&k->made, k->home, f);
+}
+
+/* Extracting the archive cannot be undone, so it is the last step. */
+static int restore_rest(struct restoring *k, const struct backup *b, struct fault *f)
+{
+	char path[PATH_MAX];
+	if (made_path(k->home, "store/data.mdb", path, f) < 0 || made_note(&k->made, path, f) < 0 ||
+	    restore_note_entries(&k->made, k->home, b->own_entries, f) < 0 ||
+	    private_restore(k->from, k->home, &k->made, f) < 0)
+		return -1;
+	return archive_restore(k->from, k->home, f);
 }
 
 static void on_progress(void *ctx, uint64_t entries)
@@ -140,7 +111,9 @@ static int restore(struct context *c, struct restoring *k, struct backup *b, str
 	struct home h;
 	bool keyless;
 	if (made_path(k->from, "data.mdb", file, f) < 0 || made_path(k->home, "store", store, f) < 0 ||
-	    made_path(k->home, "keys/sign.key.next", next, f) < 0 || make_home(k, f) < 0 ||
+	    made_path(k->home, "keys/sign.key.next", next, f) < 0 ||
+	    private_verify(k->from, &k->counts, f) < 0 || archive_check(k->from, f) < 0 ||
+	    make_home(k, f) < 0 ||
 	    home_read_open(k->home, &h, &keyless, f) < 0)
 		return -1;
 	*b = (struct backup){
@@ -151,7 +124,11 @@ static int restore(struct context *c, struct restoring *k, struct backup *b, str
 	progress_start(&k->progress, _("verifying"), !c->quiet && !c->json);
 	int rc = store_restore(b, file, store, f);
 	progress_end(&k->progress);
-	return rc;
+	if (rc < 0 || restore_rest(k, b, f) < 0)
+		return -1;
+	if (!dated_find_uncovered(k->named, k->home, &h, k->other))
+		*k->other = '\0';
+	return 0;
 }
 
 /* Says what happened to the keys of beneficiaries: some may have been deleted on request after
@@ -170,13 +147,19 @@ static void print_private(const struct context *c, const struct restoring_keys *
 
 static void print_beside(const struct context *c, const struct restoring *k)
 {
+	char command[COMMAND_MAX];
 	json_t *path;
 	size_t i;
-	beside_print_held(c, &k->attachments, k->review, k->keys.unsealed ? &k->keys.sealed : NULL);
+	beside_print_held(c, &k->attachments, &k->counts,
+			  k->keys.unsealed ? &k->keys.sealed : NULL);
 	json_array_foreach(k->made.stayed, i, path)
 		fprintf(c->out, _("%s differs from the backup, and stays as it was\n"),
 			safe(json_string_value(path)));
 	print_private(c, &k->keys);
+	if (*k->other)
+		fprintf(c->out, _("%s holds private data that this backup lacks. To use it instead, run: "
+				  "%srestore --private --from %s\n"), safe(k->other),
+			home_trac_command(c->home, command), safe(k->other));
 }
 
 static int backup_print(struct context *c, const struct restoring *k, const struct backup *b,
@@ -185,13 +168,15 @@ static int backup_print(struct context *c, const struct restoring *k, const stru
 	char n[2][NUMBER_TEXT], command[COMMAND_MAX];
 	if (c->json) {
 		return json_print(c->out, json_pack(
-			"{s:s, s:o, s:I, s:I, s:I, s:I, s:I, s:I, s:I, s:O}", "home", c->home, "from",
-			json_path(k->from), "logs", (json_int_t)b->logs, "entries",
+			"{s:s, s:o, s:I, s:I, s:I, s:I, s:I, s:I, s:I, s:O, s:o, s:I}", "home", c->home,
+			"from", json_path(k->from), "logs", (json_int_t)b->logs, "entries",
 			(json_int_t)b->entries, "own_entries", (json_int_t)b->own_entries,
 			"attachments", (json_int_t)k->attachments.files,
-			"damaged", (json_int_t)k->damaged, "review", (json_int_t)k->review,
+			"damaged", (json_int_t)k->damaged, "review", (json_int_t)k->counts.review,
 			"beneficiaries", k->keys.has_private ? (json_int_t)0 :
-			(json_int_t)k->keys.sealed.beneficiaries, "stayed", k->made.stayed), f);
+			(json_int_t)k->keys.sealed.beneficiaries, "stayed", k->made.stayed,
+			"private", private_json(&k->counts), "keys",
+			(json_int_t)k->keys.sealed.keys), f);
 	}
 	if (c->quiet)
 		return 0;
@@ -208,23 +193,104 @@ static int backup_print(struct context *c, const struct restoring *k, const stru
 	return 0;
 }
 
-int restore_backup(struct context *c, const struct arguments *a, struct fault *f)
+int restore_backup(struct context *c, const char *folder, const char *keys,
+		   const char *passphrase_file, struct fault *f)
 {
-	struct restoring k = { .home = c->home, .made = { .stayed = json_array() } };
+	struct restoring k = { .home = c->home, .named = folder, .made.stayed = json_array() };
 	struct backup b;
-	k.is_newest = dated_find(given(a, "from"), k.from);
+	k.is_newest = dated_find(folder, k.from);
 	k.keys = (struct restoring_keys){
-		.home = c->home, .from = given(a, "keys"), .backup = k.from,
-		.passphrase_file = given(a, "passphrase-file"), .made = &k.made,
+		.home = c->home, .from = keys, .backup = k.from,
+		.passphrase_file = passphrase_file, .made = &k.made,
 	};
 	int rc = restore(c, &k, &b, f);
 	if (rc == 0) {
-		k.review = beside_review(c->home);
 		made_keep(&k.made, f);
 		rc = backup_print(c, &k, &b, f);
 	} else {
 		made_undo(&k.made);
 	}
+	json_decref(k.made.stayed);
+	return rc;
+}
+
+/* --- private data alone --- */
+
+/* Keeps tracd from running meanwhile. Returns a descriptor for the caller to close, or -1. */
+static int lock_store(const char *home, struct fault *f)
+{
+	char path[PATH_MAX];
+	if (made_path(home, "store", path, f) < 0)
+		return -1;
+	const int folder = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	if (folder < 0)
+		return folder_fault(f, path, "cannot be opened");
+	struct owner was;
+	char lock[PATH_MAX + 16];
+	snprintf(lock, sizeof lock, "%s/writer.lock", path);
+	owner_enter(&was, lock);
+	const int fd = writer_lock(folder, path, f);
+	owner_leave(&was);
+	close(folder);
+	return fd;
+}
+
+static int replace_private(struct restoring *k, char aside[PATH_MAX], struct fault *f)
+{
+	char file[PATH_MAX];
+	struct backup_weight weight;
+	struct home h;
+	if (home_read_keyless(k->home, &h, f) < 0 || made_path(k->from, "data.mdb", file, f) < 0)
+		return -1;
+	if (access(file, F_OK) < 0)
+		return fault_set(f, FAULT_ABSENT, "%s is missing: there is no backup in this folder", file);
+	if (!saved_is_of(k->from, &h))
+		return fault_set(f, FAULT_REFUSED, "it is a backup of another node");
+	if (store_backup_weigh(&h.self.key, file, &weight, f) < 0 ||
+	    private_verify(k->from, &k->counts, f) < 0 || archive_check(k->from, f) < 0 ||
+	    copy_attachments(k, f) < 0 ||
+	    private_replace(k->from, k->home, &k->made, aside, f) < 0)
+		return -1;
+	/* a later failure must not undo the new database */
+	if (made_keep(&k->made, f) < 0 || archive_restore(k->from, k->home, f) < 0)
+		return -1;
+	return restore_note_entries(&k->made, k->home, weight.own_entries, f);
+}
+
+static int print_replaced(struct context *c, const struct restoring *k, const char *aside,
+			  struct fault *f)
+{
+	char command[COMMAND_MAX];
+	if (c->json)
+		return json_print(c->out, json_pack(
+			"{s:s, s:o, s:o, s:o}", "home", c->home, "from", json_path(k->from),
+			"private", private_json(&k->counts),
+			"replaced", *aside ? json_path(aside) : json_null()), f);
+	if (c->quiet)
+		return 0;
+	fprintf(c->out, _("restored the private data of %s\n"), safe(k->from));
+	beside_print_held(c, &k->attachments, &k->counts, NULL);
+	if (*aside)
+		fprintf(c->out, _("the previous database is now %s. It contains names: delete it when you "
+				  "no longer need it\n"), safe(aside));
+	fprintf(c->out, "%s\n", _("erase again any person who was erased after this backup was made"));
+	fprintf(c->out, _("next: start it with: %s\n"), home_start_command(c->home, command));
+	return 0;
+}
+
+int restore_private(struct context *c, const char *folder, struct fault *f)
+{
+	struct restoring k = { .home = c->home, .made = { .stayed = json_array() } };
+	char aside[PATH_MAX];
+	dated_find(folder, k.from);
+	const int lock = lock_store(c->home, f);
+	int rc = lock < 0 ? -1 : replace_private(&k, aside, f);
+	if (rc == 0)
+		rc = made_keep(&k.made, f) < 0 ? -1 : print_replaced(c, &k, aside, f);
+	else
+		made_undo(&k.made);
+	if (lock >= 0)
+		close(lock);
 	json_decref(k.made.stayed);
 	return rc;
 }

@@ -11,7 +11,12 @@
  * store is verified before it is put in place; existing files are never
  * overwritten.
  */
-int restore_backup(struct context *c, const struct arguments *a, struct fault *f);
+int restore_backup(struct context *c, const char *folder, const char *keys,
+		   const char *passphrase_file, struct fault *f);
+
+/* --private: replaces the private database of an existing, stopped node with that of a backup, and
+ * adds the attachments and other files that the home lacks. The store is not touched. */
+int restore_private(struct context *c, const char *folder, struct fault *f);
 
 /* Verifies everything in a backup and prints what a restore would give; writes nothing. */
 int restore_check(struct context *c, const struct arguments *a, struct fault *f);

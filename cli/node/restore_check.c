@@ -4,6 +4,7 @@
 #include <unistd.h>
 
 #include "cli/home/home.h"
+#include "cli/node/backup_archive.h"
 #include "cli/node/backup_beside.h"
 #include "cli/node/backup_dated.h"
 #include "cli/node/restore_backup.h"
@@ -19,7 +20,7 @@ struct rehearsal {
 	struct home home;
 	struct backup backup;
 	struct carrying attachments;
-	unsigned review;
+	struct private_counts counts;
 	bool has_keys, opened;         /* keys.sealed exists; it was opened with its passphrase */
 	struct sealed_count sealed;
 	struct progress progress;
@@ -89,7 +90,8 @@ static int check_look(struct rehearsal *k, const struct arguments *a, struct fau
 	k->attachments = (struct carrying){ .tell = on_damaged, .ctx = k };
 	if (attachments_look(&k->attachments, folder, f) < 0)
 		return -1;
-	k->review = beside_review(k->from);
+	if (private_verify(k->from, &k->counts, f) < 0 || archive_check(k->from, f) < 0)
+		return -1;
 	return look_keys(k, given(a, "keys"), given(a, "passphrase-file"), f);
 }
 
@@ -103,7 +105,7 @@ static void print_text(const struct rehearsal *k)
 	fprintf(c->out, _("%s entries, %s of them of this node, verified\n"),
 		number_text(k->backup.entries, c->french, n[0]),
 		number_text(k->backup.own_entries, c->french, n[1]));
-	beside_print_held(c, &k->attachments, k->review, k->opened ? &k->sealed : NULL);
+	beside_print_held(c, &k->attachments, &k->counts, k->opened ? &k->sealed : NULL);
 	if (!k->opened)
 		fprintf(c->out, "%s\n", k->has_keys ?
 			_("keys, sealed: not opened, since no passphrase was given") :
@@ -117,15 +119,15 @@ static int check_print(const struct rehearsal *k, struct fault *f)
 {
 	if (k->c->json)
 		return json_print(k->c->out, json_pack(
-			"{s:o, s:s, s:I, s:I, s:I, s:I, s:b, s:b, s:I, s:I, s:O}",
+			"{s:o, s:s, s:I, s:I, s:I, s:I, s:b, s:b, s:I, s:I, s:O, s:o}",
 			"from", json_path(k->from), "member", k->home.self.name,
 			"entries", (json_int_t)k->backup.entries,
 			"own_entries", (json_int_t)k->backup.own_entries,
 			"attachments", (json_int_t)k->attachments.files,
-			"review", (json_int_t)k->review, "sealed", (int)k->has_keys,
+			"review", (json_int_t)k->counts.review, "sealed", (int)k->has_keys,
 			"opened", (int)k->opened, "keys", (json_int_t)k->sealed.keys,
 			"beneficiaries", (json_int_t)k->sealed.beneficiaries,
-			"damaged", k->damaged), f);
+			"damaged", k->damaged, "private", private_json(&k->counts)), f);
 	if (!k->c->quiet)
 		print_text(k);
 	return 0;

@@ -122,3 +122,17 @@ int restore_mark(struct made *m, const char *home, struct fault *f)
 	const struct span bytes = { (const uint8_t *)text, sizeof text - 1 };
 	return made_file(m, path, bytes, 0640, f);
 }
+
+int restore_note_entries(struct made *m, const char *home, uint64_t entries, struct fault *f)
+{
+	char path[2][PATH_MAX], text[32];
+	const int size = snprintf(text, sizeof text, "%llu\n", (unsigned long long)entries);
+	const struct span bytes = { (const uint8_t *)text, (size_t)size };
+	if (made_path(home, RESTORED_ENTRIES, path[0], f) < 0 ||
+	    made_path(home, RESTORED_UNCOUNTED, path[1], f) < 0)
+		return -1;
+	unlink(path[0]);
+	unlink(path[1]);
+	return made_file(m, path[0], bytes, 0640, f) < 0 ? -1
+		: made_file(m, path[1], (struct span){ bytes.data, 0 }, 0640, f);
+}

@@ -23,5 +23,8 @@ int restore_keys(struct restoring_keys *k, struct fault *f);
 /* Marks the home as restored: tracd signs nothing in it until its peers have said what they
  * hold. */
 int restore_mark(struct made *m, const char *home, struct fault *f);
+/* Notes how many of the node's own entries the backup had, from which tracd counts the private data
+ * that was lost (store/home/saved.h). */
+int restore_note_entries(struct made *m, const char *home, uint64_t entries, struct fault *f);
 
 #endif

@@ -1,14 +1,20 @@
 /* Restores a home from a keys.sealed file, without any backup of the store. */
 #include "cli/node/restore_sealed.h"
 
+#include <libgen.h>
 #include <string.h>
 #include <unistd.h>
 
 #include "cli/home/home.h"
+#include "cli/node/backup_dated.h"
 #include "cli/node/init.h"
 #include "cli/node/restore_keys.h"
 #include "cli/output/json.h"
 #include "cli/output/lang.h"
+#include "cli/output/text.h"
+
+/* Where tracd-backup.service writes. */
+#define NIGHTLY_BACKUPS "/var/backups/tracd"
 
 static int make_folders(struct made *m, const char *home, struct fault *f)
 {
@@ -47,24 +53,53 @@ static int restore_older(struct context *c, const struct arguments *a, struct fa
 	return init_home(c, &own, f);
 }
 
+static bool find_backup_in(const char *folder, const struct home *h, char out[PATH_MAX])
+{
+	char store[PATH_MAX];
+	dated_find(folder, out);
+	return home_path(out, "data.mdb", store) && access(store, F_OK) == 0 && saved_is_of(out, h);
+}
+
+/* Finds a backup of the restored node: next to its sealed keys, or else a nightly one. */
+static bool find_backup(const char *home, const char *sealed, char out[PATH_MAX])
+{
+	char folder[PATH_MAX];
+	struct fault ignored;
+	struct home h;
+	snprintf(folder, sizeof folder, "%s", sealed);
+	return home_read_keyless(home, &h, &ignored) == 0 &&
+	       (find_backup_in(dirname(folder), &h, out) ||
+		(home_is_service(home) && find_backup_in(NIGHTLY_BACKUPS, &h, out)));
+}
+
 static int restored_print(struct context *c, const struct restoring_keys *k, struct fault *f)
 {
-	char command[COMMAND_MAX];
+	char command[COMMAND_MAX], backup[PATH_MAX];
+	const bool has_backup = find_backup(c->home, k->from, backup);
 	if (c->json)
-		return json_print(c->out, json_pack("{s:s, s:I}", "home", c->home, "keys",
-						    (json_int_t)k->sealed.keys), f);
-	if (!c->quiet)
-		fprintf(c->out, _("%s has its keys and settings again; the log comes back from its "
-				  "peers\nnext: start it with: %s\n"), c->home,
-			home_start_command(c->home, command));
+		return json_print(c->out, json_pack(
+			"{s:s, s:I, s:o}", "home", c->home, "keys", (json_int_t)k->sealed.keys,
+			"backup", has_backup ? json_path(backup) : json_null()), f);
+	if (c->quiet)
+		return 0;
+	fprintf(c->out, _("%s has its keys and settings again, and its events will come back from its "
+			  "peers.\nNames, notes, typed texts, recipients and attachments are only in "
+			  "backups, and were not restored.\nOnce the events are back, trac status reports "
+			  "how many of them are affected.\n"), c->home);
+	if (has_backup)
+		fprintf(c->out, _("%s is a backup of this node. To restore it too, run this before you start "
+				  "the node: %srestore --from %s\n"), safe(backup),
+			home_trac_command(c->home, command), safe(backup));
+	fprintf(c->out, _("next: start it with: %s\n"), home_start_command(c->home, command));
 	return 0;
 }
 
-int restore_sealed(struct context *c, const struct arguments *a, struct fault *f)
+int restore_sealed(struct context *c, const struct arguments *a, const char *sealed,
+		   struct fault *f)
 {
 	struct made made = { .stayed = json_array() };
 	struct restoring_keys k = {
-		.home = c->home, .from = given(a, "keys"), .made = &made,
+		.home = c->home, .from = sealed, .made = &made,
 		.passphrase_file = given(a, "passphrase-file"),
 	};
 	char conf[PATH_MAX];
@@ -81,6 +116,8 @@ int restore_sealed(struct context *c, const struct arguments *a, struct fault *f
 			       "init");
 	if (rc == 0 && is_whole)
 		rc = restore_mark(&made, c->home, f);
+	if (rc == 0 && is_whole)
+		rc = restore_note_entries(&made, c->home, 0, f);
 	if (rc == 0)
 		rc = made_keep(&made, f);
 	else

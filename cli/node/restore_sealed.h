@@ -6,6 +6,7 @@
 
 /* The log comes back from the peers that the settings in the file name. Older files have no
  * settings: they need the operand and options of trac init. */
-int restore_sealed(struct context *c, const struct arguments *a, struct fault *f);
+int restore_sealed(struct context *c, const struct arguments *a, const char *sealed,
+		   struct fault *f);
 
 #endif

@@ -9,8 +9,9 @@
 #include <unistd.h>
 
 #include "cli/home/sealed_keys.h"
+#include "cli/node/backup_archive.h"
 #include "cli/node/backup_attachments.h"
-#include "cli/node/backup_made.h"
+#include "cli/node/backup_private.h"
 #include "cli/output/clock.h"
 #include "cli/output/files.h"
 #include "cli/output/program.h"
@@ -22,9 +23,12 @@
 
 #define PART ".part"
 #define HELD ".held"
+#define PRIVATE_LINE "private "
 #define SENDING "sending"
 /* Where it is read back to. */
 #define BACK "back"
+/* Where the descriptions of the older copies are fetched to. */
+#define OLDER "older"
 /* A name with .part. */
 #define NAME_ROOM (DATED_SIZE + sizeof PART)
 /* A listing of 10,000 copies and some lines for each, or of 100,000 attachments. */
@@ -86,7 +90,7 @@ static int take_name(struct sending *s, const char *line, struct fault *f)
 		return remove_there(s, line, f);
 	if (!ARRAY_MORE(s->there, s->count, s->room))
 		return fault_set(f, FAULT_LIMIT, "no memory");
-	memcpy(s->there[s->count++], name, sizeof name);
+	dated_init(&s->there[s->count++], name);
 	return 0;
 }
 
@@ -120,10 +124,13 @@ static int list_there(struct sending *s, struct fault *f)
 static int fetch_keys(struct sending *s, struct fault *f)
 {
 	char commands[2 * DATED_SIZE + 60];
+	unsigned last = 0;
 	if (s->count == 0)
 		return 0;
+	for (unsigned i = 1; i < s->count; i++)
+		last = dated_is_named_later(&s->there[i], &s->there[last]) ? i : last;
 	snprintf(commands, sizeof commands, "-get %s/" SEALED_KEYS " %s/" SEALED_KEYS "\n",
-		 s->there[s->count - 1], s->name);
+		 s->there[last].name, s->name);
 	s->sftp.file_max = SEALED_KEYS_MAX;
 	return sftp_do(&s->sftp, commands, f);
 }
@@ -132,7 +139,9 @@ int send_begin(struct sending *s, const char *home, const struct home *h, const 
 	       struct fault *f)
 {
 	char trac[COMMAND_MAX];
-	*s = (struct sending){ .home = h, .sftp = { .to = *to, .here = s->here }, .lock = -1 };
+	*s = (struct sending){
+		.home_path = home, .home = h, .sftp = { .to = *to, .here = s->here }, .lock = -1,
+	};
 	snprintf(s->try, sizeof s->try, "%sbackup --copy", home_trac_command(home, trac));
 	s->sftp.try = s->try;
 	buffer_init(&s->sftp.said, SAID_MAX);
@@ -140,7 +149,7 @@ int send_begin(struct sending *s, const char *home, const struct home *h, const 
 		return -1;
 	dated_day(clock_now_ms(), s->name);
 	for (unsigned i = 0; i < s->count; i++)
-		dated_follow(s->name, s->there[i]);
+		dated_follow(s->name, s->there[i].name);
 	remote_write(&s->sftp.to, s->name, s->place);
 	if (made_path(s->here, s->name, s->made, f) < 0)
 		return -1;
@@ -169,6 +178,7 @@ static int compare(const struct sending *s, struct fault *f)
 static int tell_held(const struct sending *s, struct fault *f)
 {
 	char file[PATH_MAX], path[PATH_MAX + sizeof HELD];
+	struct private_held held;
 	struct buffer told;
 	buffer_init(&told, BACKUP_TOLD_MAX);
 	snprintf(path, sizeof path, "%s" HELD, s->made);
@@ -176,8 +186,13 @@ static int tell_held(const struct sending *s, struct fault *f)
 	if (rc == 0)
 		rc = store_backup_describe(&s->home->self.key, file, &told, f);
 	if (rc == 0)
-		rc = file_write(path, (struct span){ told.data, told.used - 1 }, 0600,
-				FILE_REPLACE, f);
+		rc = private_read_held(s->made, &held, f);
+	if (rc == 0) {
+		told.used--;           /* the NUL */
+		write_format(&told, PRIVATE_LINE "%lld %lld %lld\n", (long long)held.state.origin,
+			     (long long)held.state.changes, (long long)held.state.mark);
+		rc = file_write(path, (struct span){ told.data, told.used }, 0600, FILE_REPLACE, f);
+	}
 	buffer_clear(&told);
 	return rc;
 }
@@ -222,8 +237,10 @@ static bool is_of_home(const struct sending *s, const char *name)
 }
 
 /* Judges the files of a copy by their names there, which the last commands have listed. */
-static int covers_files(const struct sending *s, const char *name, struct fault *f)
+static int covers_files(const struct sending *s, const char *name, struct private_held *old,
+			struct fault *f)
 {
+	bool has_database = false, has_archive = false;
 	char attachments[PATH_MAX], *rest, *said = strdup((char *)s->sftp.said.data);
 	const size_t size = strlen(name);
 	int rc = said ? made_path(s->made, ATTACHMENTS, attachments, f)
@@ -232,6 +249,9 @@ static int covers_files(const struct sending *s, const char *name, struct fault 
 	     line = strtok_r(NULL, "\n", &rest)) {
 		if (strncmp(line, name, size) || line[size] != '/')
 			continue;
+		has_database |= !strcmp(line + size + 1, PRIVATE_FILE);
+		has_archive |= !strcmp(line + size + 1, ARCHIVE_FILE);
+		old->has_old_files |= private_is_old_file(line + size + 1);
 		if (!strcmp(line + size + 1, SEALED_KEYS))
 			rc = saved_covers_keys(s->made, f);
 		else if (!strncmp(line + size + 1, ATTACHMENTS "/", sizeof ATTACHMENTS))
@@ -241,35 +261,93 @@ static int covers_files(const struct sending *s, const char *name, struct fault 
 			rc = fault_set(f, FAULT_REFUSED, "there are other files in it");
 	}
 	free(said);
-	return rc;
+	old->has_old_files |= has_archive && !has_database;
+	if (rc == 0 && has_database && old->state.changes < 0)
+		return fault_set(f, FAULT_REFUSED, "its description %s" HELD " is missing or incomplete. "
+				 "Delete the backup if you no longer need it", name);
+	old->state.changes = has_database ? old->state.changes : 0;
+	return rc < 0 ? -1 : private_covers(s->home_path, old, f);
+}
+
+/* Fetches the descriptions of all older copies. */
+static int fetch_held(struct sending *s, struct fault *f)
+{
+	char path[PATH_MAX];
+	if (made_path(s->here, OLDER, path, f) < 0)
+		return -1;
+	if (mkdir(path, 0700) < 0)
+		return folder_fault(f, path, "cannot be made");
+	return sftp_do(&s->sftp, "-get *" HELD " " OLDER "/\n", f);
+}
+
+/* Reads the description of an older copy as a string. Returns 1, or 0 if the copy has none. */
+static int read_held(const struct sending *s, const char *name, struct buffer *out, struct fault *f)
+{
+	char path[PATH_MAX + NAME_ROOM + sizeof OLDER];
+	snprintf(path, sizeof path, "%s/" OLDER "/%s" HELD, s->here, name);
+	if (access(path, F_OK) < 0)
+		return 0;
+	if (file_read(path, out, f) < 0)
+		return -1;
+	write_u8(out, 0);
+	return out->failed ? fault_set(f, FAULT_LIMIT, "no memory") : 1;
+}
+
+/* Parses a description, and cuts its line on the private database off. Without that line,
+ * state.changes is -1. */
+static struct private_held parse_held(char *text)
+{
+	struct private_held held = { .state.changes = -1 };
+	const char *number = strchr(text, ' ');
+	char *line = strstr(text, "\n" PRIVATE_LINE), *next;
+	held.own_entries = number ? strtoull(number, NULL, 10) : 0;
+	if (!line)
+		return held;
+	held.state.origin = strtoll(line + sizeof PRIVATE_LINE, &next, 10);
+	held.state.changes = strtoll(next, &next, 10);
+	held.state.mark = strtoll(next, &next, 10);
+	if (*next != '\n')
+		held.state.changes = -1;
+	*line = '\0';
+	return held;
+}
+
+static void read_content(const struct sending *s, struct dated *d)
+{
+	struct buffer text;
+	struct fault ignored;
+	buffer_init(&text, BACKUP_TOLD_MAX);
+	d->is_known = read_held(s, d->name, &text, &ignored) > 0;
+	if (d->is_known) {
+		const struct private_held held = parse_held((char *)text.data);
+		d->own_entries = held.own_entries;
+		d->private_origin = held.state.origin;
+		d->private_changes = held.state.changes;
+	}
+	buffer_clear(&text);
 }
 
 /* Whether the new backup lacks nothing of a copy there, which is not fetched for that. */
 static int covers_there(struct sending *s, const char *name, struct fault *f)
 {
-	char commands[4 * DATED_SIZE + 80], file[PATH_MAX], path[PATH_MAX];
-	struct buffer told;
-	snprintf(commands, sizeof commands, "-get %s" HELD " old" HELD "\n-ls -1 %s\n-ls -1 %s/" ATTACHMENTS "\n",
-		 name, name, name);
-	if (made_path(s->here, "old" HELD, path, f) < 0 || made_path(s->made, "data.mdb", file, f) < 0)
+	char commands[2 * DATED_SIZE + 80], file[PATH_MAX];
+	struct private_held old = { .state.changes = -1 };
+	struct buffer held;
+	snprintf(commands, sizeof commands, "-ls -1 %s\n-ls -1 %s/" ATTACHMENTS "\n", name, name);
+	if (made_path(s->made, "data.mdb", file, f) < 0 || sftp_do(&s->sftp, commands, f) < 0)
 		return -1;
-	unlink(path);                  /* a broken connection may have left that of another copy */
-	if (sftp_do(&s->sftp, commands, f) < 0)
-		return -1;
-	if (access(path, F_OK) < 0)
-		return is_of_home(s, name) ? covers_files(s, name, f)
-			: fault_set(f, FAULT_REFUSED, "it is from before this node was restored, and does not say "
-				    "what is in it: remove it there when the node lacks nothing");
-	buffer_init(&told, BACKUP_TOLD_MAX);
-	int rc = file_read(path, &told, f);
-	unlink(path);
-	write_u8(&told, 0);
-	if (rc == 0 && told.failed)
-		rc = fault_set(f, FAULT_LIMIT, "no memory");
-	if (rc == 0)
-		rc = store_backup_covers_told(&s->home->self.key, (char *)told.data, name, file, f);
-	buffer_clear(&told);
-	return rc == 0 ? covers_files(s, name, f) : rc;
+	buffer_init(&held, BACKUP_TOLD_MAX);
+	int rc = read_held(s, name, &held, f);
+	if (rc > 0)
+		old = parse_held((char *)held.data);
+	old.is_of_home = is_of_home(s, name);
+	if (rc > 0)
+		rc = store_backup_covers_told(&s->home->self.key, (char *)held.data, name, file, f);
+	else if (rc == 0 && !old.is_of_home)
+		rc = fault_set(f, FAULT_REFUSED, "it is from before this node was restored, and does not say "
+			       "what is in it: remove it there when the node lacks nothing");
+	buffer_clear(&held);
+	return rc == 0 ? covers_files(s, name, &old, f) : rc;
 }
 
 static int prune_one(struct sending *s, const char *name, struct fault *f)
@@ -281,12 +359,15 @@ void send_prune(struct sending *s, struct dated_keep keep, dated_told *told, voi
 {
 	char place[sizeof s->place];
 	struct fault why;
+	const bool has_held = s->count > 0 && fetch_held(s, &why) == 0;
+	for (unsigned i = 0; has_held && i < s->count; i++)
+		read_content(s, &s->there[i]);
+	dated_sort(s->there, s->count);
 	for (unsigned i = 0; i < s->count; i++) {
-		const bool is_many = keep.count && i + keep.count <= s->count;
-		if (!is_many && !dated_is_old(s->there[i], keep.days))
+		if (!dated_is_due(s->there, s->count, i, keep))
 			continue;
-		const int rc = prune_one(s, s->there[i], &why);
-		remote_write(&s->sftp.to, s->there[i], place);
+		const int rc = has_held ? prune_one(s, s->there[i].name, &why) : -1;
+		remote_write(&s->sftp.to, s->there[i].name, place);
 		told(ctx, place, rc < 0 ? &why : NULL);
 	}
 }

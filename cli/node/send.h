@@ -2,7 +2,8 @@
  * Backups on another machine, which sftp carries there:
  *
  *	FOLDER/MEMBER/2026-12-18/         as trac backup wrote it, and as it was read back
- *	FOLDER/MEMBER/2026-12-18.held     what is in it: store_backup_describe()
+ *	FOLDER/MEMBER/2026-12-18.held     what is in it: store_backup_describe(), and a last line
+ *	                                  "private ORIGIN CHANGES MARK" (struct private_state)
  *	FOLDER/MEMBER/2026-12-18.part/    on its way, or what a broken connection left of one
  *
  * A backup is first made in HOME/sending, which nobody else uses meanwhile.
@@ -14,6 +15,7 @@
 #include "cli/node/sftp.h"
 
 struct sending {
+	const char *home_path;
 	const struct home *home;
 	struct sftp sftp;
 	int lock;
@@ -22,8 +24,8 @@ struct sending {
 	char name[DATED_SIZE];                 /* of the new one */
 	char place[REMOTE_TEXT_MAX];           /* of the new one there, for people */
 	char try[COMMAND_MAX + 20];            /* trac backup --copy */
-	unsigned count, room;                  /* of those that are there, the oldest first */
-	char (*there)[DATED_SIZE];
+	unsigned count, room;                  /* of those that are there */
+	struct dated *there;                   /* owned */
 };
 
 /* Asks what is there. The folder `made` has the sealed keys of the newest one, if it has any.

@@ -49,7 +49,7 @@ static void program_hear(int from, struct buffer *said)
 int program_run(const struct program *p, struct buffer *said)
 {
 	int ends[2], status = -1;
-	const int in = program_input(p);
+	const int in = p->file ? fcntl(p->file, F_DUPFD_CLOEXEC, 0) : program_input(p);
 	if (in < 0 || pipe2(ends, O_CLOEXEC) < 0) {
 		if (in >= 0)
 			close(in);

@@ -11,6 +11,7 @@ struct program {
 	const char *folder;        /* where it runs; NULL: here */
 	const char *input;         /* what it reads from standard input; NULL: the bytes */
 	struct span bytes;         /* the same of any kind; size 0: nothing */
+	int file;                  /* a descriptor to read instead of both; 0: none */
 	uint64_t file_max;         /* no file that it writes grows larger; 0: no limit */
 };
 

@@ -12,6 +12,7 @@
 #include "daemon/process/transport.h"
 #include "daemon/record/clock_watch.h"
 #include "daemon/standing.h"
+#include "daemon/upkeep/losses.h"
 #include "store/derived/figures.h"
 #include "store/home/saved.h"
 
@@ -116,10 +117,13 @@ static int check_backup(struct node *n, struct fault *f)
 
 static int check_keys(struct node *n, struct fault *f)
 {
-	struct saved ignored;
-	const enum saved_keys are = saved_keys(n->settings.home, &ignored);
-	if (are == KEYS_SEALED)
+	struct saved last;
+	const enum saved_keys are = saved_keys(n->settings.home, &last);
+	if (are == KEYS_SEALED || are == KEYS_AWAY)
 		return 0;
+	if (are == KEYS_REMOVED)
+		return fault_set(f, FAULT_ABSENT, "the sealed keys of this node are no longer in %.300s",
+				 last.folder);
 	return are == KEYS_CHANGED
 		? fault_set(f, FAULT_ABSENT, "the keys of this node were changed after they were sealed")
 		: fault_set(f, FAULT_ABSENT, "no sealed copy of the keys of this node is known on another "
@@ -130,9 +134,12 @@ static int check_copy(struct node *n, struct fault *f)
 {
 	const char *to = n->settings.backup_copy;
 	struct saved last;
+	saved_read(n->settings.home, COPY_FAILED, &last);
+	if (*to && !strcmp(last.folder, to))
+		return fault_set(f, FAULT_IO, "the last attempt to copy the backup to %s failed", to);
 	saved_read(n->settings.home, "last-copy", &last);
-	/* the setting may be newer than the last copy */
-	const int64_t since_ms = *to ? later(last.at_ms, written_ms(n, "tracd.conf")) : last.at_ms;
+	/* the first night with this setting may still come */
+	const int64_t since_ms = *to && !last.at_ms ? written_ms(n, "tracd.conf") : last.at_ms;
 	const int64_t days = (clock_wall_ms() - since_ms) / DAY_MS;
 	if (days < (*to ? NIGHTLY_OLD_DAYS : CARRIED_OLD_DAYS))
 		return 0;
@@ -209,5 +216,6 @@ void checks_look(struct node *n)
 		else
 			node_alert_clear(n, checks[i].topic);
 	}
+	losses_report(n);
 	clock_watch_look(n);
 }

@@ -1,6 +1,8 @@
 /* Reads where a node was saved, and tells one disk from another. */
 #include "store/home/saved.h"
 
+#include <errno.h>
+#include <fnmatch.h>
 #include <glob.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -16,6 +18,8 @@
 
 /* A partition in a volume in an encrypted one, and some more. */
 #define LAYERS_MAX 8
+/* The name of a dated backup, for glob(). */
+#define DATED "[0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]*"
 
 void saved_read(const char *home, const char *name, struct saved *out)
 {
@@ -36,6 +40,18 @@ void saved_read(const char *home, const char *name, struct saved *out)
 	}
 	if (file)
 		fclose(file);
+}
+
+bool saved_restored_entries(const char *home, uint64_t *out)
+{
+	char path[PATH_MAX + sizeof "/" RESTORED_ENTRIES], number[32] = "";
+	snprintf(path, sizeof path, "%s/" RESTORED_ENTRIES, home);
+	FILE *file = fopen(path, "re");
+	const bool has = file && fgets(number, sizeof number, file);
+	if (file)
+		fclose(file);
+	*out = strtoull(number, NULL, 10);
+	return has;
 }
 
 /* The device below, as the kernel names it: the disk of a partition, the first part of a volume. */
@@ -96,12 +112,39 @@ static bool was_together(const char *home, const char *folder)
 	char beside[PATH_MAX + 64];
 	glob_t found;
 	const char *slash = strrchr(folder, '/');
-	snprintf(beside, sizeof beside, "%.*s/[0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]*",
+	snprintf(beside, sizeof beside, "%.*s/" DATED,
 		 slash ? (int)(slash - folder) : 0, folder);
 	const bool was = glob(beside, 0, NULL, &found) == 0 &&
 			 saved_together(home, found.gl_pathv[0]);
 	globfree(&found);
 	return was;
+}
+
+static enum saved_keys look_in(const char *folder)
+{
+	char path[PATH_MAX + sizeof "/" SEALED_KEYS];
+	struct stat there, root;
+	snprintf(path, sizeof path, "%s/" SEALED_KEYS, folder);
+	if (*folder != '/' || stat(folder, &there) < 0 || stat("/", &root) < 0)
+		return KEYS_AWAY;
+	if (access(path, F_OK) == 0)
+		return KEYS_SEALED;
+	/* the mount point of an absent disk is an empty folder of the system disk */
+	return errno == ENOENT && there.st_dev != root.st_dev ? KEYS_REMOVED : KEYS_AWAY;
+}
+
+/* Sealed keys pass from one dated backup to the next, so the last copy next to that folder counts
+ * too. tracd may not list directories outside its home. */
+static enum saved_keys look_for_keys(const char *home, const char *folder)
+{
+	struct saved copy;
+	const enum saved_keys found = look_in(folder);
+	const char *slash = strrchr(folder, '/');
+	saved_read(home, "last-copy", &copy);
+	if (found == KEYS_SEALED || !slash || fnmatch(DATED, slash + 1, 0) != 0 ||
+	    strncmp(folder, copy.folder, (size_t)(slash + 1 - folder)) != 0)
+		return found;
+	return look_in(copy.folder);
 }
 
 enum saved_keys saved_keys(const char *home, struct saved *out)
@@ -115,5 +158,5 @@ enum saved_keys saved_keys(const char *home, struct saved *out)
 		return KEYS_ALONE;
 	snprintf(path, sizeof path, "%s/keys/sign.key", home);
 	return stat(path, &key) == 0 && (int64_t)key.st_mtime * 1000 > out->at_ms ? KEYS_CHANGED
-		: KEYS_SEALED;
+		: look_for_keys(home, out->folder);
 }

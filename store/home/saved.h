@@ -10,6 +10,8 @@
 /* Keys sealed with a passphrase, in the folder of a backup. */
 #define SEALED_KEYS "keys.sealed"
 
+/* Exists while trac backup --copy fails, and names its destination. */
+#define COPY_FAILED "copy-failed"
 /* There while the alert_program fails. */
 #define PROGRAM_FAILED "alerts-failed"
 /* tracd creates the first after an upgrade that changes the rule for "erased". trac reassess
@@ -25,12 +27,22 @@ struct saved {
 /* Reads the note of that name: "TIME FOLDER". */
 void saved_read(const char *home, const char *name, struct saved *out);
 
+/* trac restore writes to this file how many of the node's own entries the backup had. Private data
+ * about later entries was lost. */
+#define RESTORED_ENTRIES "restored-entries"
+/* Exists until tracd has counted and reported that loss. */
+#define RESTORED_UNCOUNTED "restored-uncounted"
+/* Reads RESTORED_ENTRIES. false: the file is absent, and *out is 0. */
+bool saved_restored_entries(const char *home, uint64_t *out);
+
 /* Whether both are there, on one disk: its partitions are lost together. What lies in memory is
  * lost with any. */
 bool saved_together(const char *home, const char *path);
 
 enum saved_keys {
-	KEYS_SEALED,                   /* on another disk or machine, which may be away */
+	KEYS_SEALED,                   /* on another disk, where they are now */
+	KEYS_AWAY,                     /* on a disk or machine that cannot be checked now */
+	KEYS_REMOVED,                  /* their disk is mounted, but no longer has them */
 	KEYS_ALONE,                    /* no such copy is known */
 	KEYS_CHANGED,                  /* since they were sealed */
 };

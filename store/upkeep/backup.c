@@ -14,7 +14,6 @@
 
 #include "store/files/folder.h"
 #include "store/files/owner.h"
-#include "store/upkeep/backup_judge.h"
 #include "store/upkeep/check.h"
 #include "store/upkeep/check_keys.h"
 
@@ -272,23 +271,24 @@ int store_backup_covers_told(const struct verifier *own, char *told, const char 
 	return rc;
 }
 
-static bool weigh_file(const struct verifier *own, const char *file, struct backup_weight *out)
+int store_backup_weigh(const struct verifier *own, const char *file, struct backup_weight *out,
+		       struct fault *f)
 {
-	struct fault ignored;
-	struct store *s = store_open(file, STORE_FILE, &ignored);
-	const bool done = s && backup_weigh(s, own, out, &ignored) == 0;
+	struct store *s = store_open(file, STORE_FILE, f);
+	const int rc = s ? backup_weigh(s, own, out, f) : -1;
 	store_close(s);
-	return done;
+	return rc;
 }
 
-bool store_backup_exceeds(const struct verifier *own, const char *file, const char *other)
+bool store_backup_is_of(const char *store, const char *file)
 {
-	struct backup_weight a, b;
-	if (!weigh_file(own, file, &a) || !weigh_file(own, other, &b))
-		return false;
-	/* with scope own, the logs of others come and go */
-	return a.own_entries != b.own_entries ? a.own_entries > b.own_entries
-		: !a.own_scope && !b.own_scope && a.entries > b.entries;
+	struct fault ignored;
+	struct store *a = store_open(store, STORE_READ_ONLY, &ignored);
+	struct store *b = store_open(file, STORE_FILE, &ignored);
+	const bool is_same = a && b && !memcmp(store_uuid(a), store_uuid(b), STORE_UUID_SIZE);
+	store_close(b);
+	store_close(a);
+	return is_same;
 }
 
 /* --- restore --- */

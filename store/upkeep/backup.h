@@ -8,6 +8,7 @@
 
 #include "proto/note/keys.h"
 #include "store/db/db.h"
+#include "store/upkeep/backup_judge.h"
 
 struct backup {
 	const struct verifier *authority;
@@ -47,9 +48,12 @@ int store_backup_covers_told(const struct verifier *own, char *told, const char 
 int store_backup_describe(const struct verifier *own, const char *file, struct buffer *out,
 		      struct fault *f);
 
-/* Whether a backup holds more than another one of the same node: own entries, or else all.
- * false also if one cannot be read. The name of own is the origin of the own log. */
-bool store_backup_exceeds(const struct verifier *own, const char *file, const char *other);
+/* Whether a backup was made from the store in that folder, or from a copy of it. */
+bool store_backup_is_of(const char *store, const char *file);
+
+/* Counts the entries of a backup. The name of own is the origin of the own log. */
+int store_backup_weigh(const struct verifier *own, const char *file, struct backup_weight *out,
+		       struct fault *f);
 
 /*
  * Restores a backup: copies the file into an existing folder without a store, checks the copy and

@@ -30,8 +30,7 @@ int backup_weigh(struct store *s, const struct verifier *own, struct backup_weig
 	return txn_commit(t, f);
 }
 
-/* True for logs that only grow. Entries aside return to the own log later. */
-static bool is_steady(const struct verifier *own, const char *origin)
+bool backup_is_steady(const struct verifier *own, const char *origin)
 {
 	const char *last = strrchr(origin, '/');
 	return is_own(own, origin) && strcmp(last, "/aside") && strcmp(last, "/branch");
@@ -51,7 +50,7 @@ int backup_describe(struct store *s, const struct verifier *own, struct buffer *
 		     (unsigned long long)w.entries);
 	int rc = 0;
 	for (uint32_t log = 1, last = log_last(t); log <= last && rc == 0; log++) {
-		if (!log_origin(t, log, origin) || !is_steady(own, origin))
+		if (!log_origin(t, log, origin) || !backup_is_steady(own, origin))
 			continue;
 		if (!log_frontier(t, log, &held))
 			rc = fault_set(f, FAULT_UNPROVED, "the tree of %s cannot be read", origin);

@@ -21,6 +21,9 @@ struct backup_weight {
 int backup_weigh(struct store *s, const struct verifier *own, struct backup_weight *out,
 		 struct fault *f);
 
+/* True for the own logs that only grow. Entries aside return to the own log later. */
+bool backup_is_steady(const struct verifier *own, const char *origin);
+
 /* Writes what a backup holds, as text that ends with a NUL:
  *	ORIGIN OWN_ENTRIES ALL_ENTRIES
  *	ORIGIN SIZE ROOT                  for each own log that only grows */

@@ -186,8 +186,11 @@ misses_disk() {
 	link
 }
 backs_up() {
-	at atelier systemctl start tracd-backup
-	at atelier sh -c 'find /var/backups/tracd -name data.mdb | grep .'
+	at atelier sh -ec 'install -o tracd -g tracd -m 640 /etc/os-release /var/lib/tracd/added.txt
+		su - alice -c "trac note 5CG8123ABC needs a charger"
+		systemctl start tracd-backup
+		trac restore --check /var/backups/tracd --json | grep "\"notes\": 1"
+		su - alice -c "trac backup by-alice"'
 }
 copies() {
 	breaks 'echo "backup_copy = /media/usb/copies" >>/var/lib/tracd/tracd.conf' "sudo trac backup --copy"
@@ -219,7 +222,7 @@ copies_by_ssh() {
 comes_from_there() {
 	at_terminal scp -qr -oStrictHostKeyChecking=no \
 		keeper@authority.test.example:saved/atelier /srv/fetched
-	loses_disk --from /srv/fetched
+	restores_all --from /srv/fetched
 }
 # loses_disk OPTION...: the home is lost, and comes back by doing what trac restore says
 loses_disk() {
@@ -232,6 +235,20 @@ loses_disk() {
 	link
 	wait_for "its log is back" at atelier trac show 5CG8123ABC
 	event_crosses "$ANEW"
+}
+# restores_all OPTION...: the same, and a member of the group finds and changes the private data
+restores_all() {
+	loses_disk "$@"
+	at atelier sh -ec 'cmp /etc/os-release /var/lib/tracd/added.txt
+		su - alice -c "trac note 5CG8123ABC restored" | grep "needs a charger"'
+	[ "$(at atelier find /var/lib/tracd -user root)" = "" ]
+}
+# as doc/operation.md says
+restores_private_data() {
+	at atelier sh -ec "$(sed -n 's|DIR|/srv/usb|; /^## Restore private/,/^## Move/s/^sudo //p' \
+		doc/operation.md)"
+	at atelier su - alice -c 'trac note 5CG8123ABC restored' | grep "needs a charger"
+	[ "$(at atelier find /var/lib/tracd -user root)" = "" ]
 }
 seals_keys() {
 	at atelier sh -ec 'echo "four words for one test" >/srv/words
@@ -285,6 +302,7 @@ step "a new version that another key has signed is refused" refuses_other_key
 step "unattended-upgrades installs it under the right key, and the node goes on" upgrades_itself
 step "a version that disappoints is left for the one before" goes_back
 step "reload takes new settings" reloads
+step "a downgrade warns of the private database, and disables unknown settings" goes_further_back
 step "root changes which logs the workshop keeps, and its node goes on" changes_scope
 step "reload fails when settings are refused, and the node goes on" refuses_to_reload
 step "an event crosses afterwards" event_crosses 5CG8123ABD
@@ -297,8 +315,9 @@ step "and another one on a disk that the settings name" copies
 step "or by ssh on another machine, from the sandbox of the unit" copies_by_ssh
 step "its keys are sealed for the day on which the disk is lost" seals_keys
 ANEW=5CG8123ABE step "the disk is lost: last night's copy and the sealed keys bring the node back" \
-	loses_disk --from /var/backups/tracd --keys /srv/usb/keys.sealed
+	restores_all --from /var/backups/tracd --keys /srv/usb/keys.sealed
 ANEW=5CG8123ABF step "so do the sealed keys alone" loses_disk --keys /srv/usb/keys.sealed
+step "a backup that is found later brings the private data back" restores_private_data
 ANEW=5CG8123ABG step "and a copy from the other machine, with the keys in it" comes_from_there
 step "both stop cleanly" both stops
 step "remove leaves keys and log" both keeps_keys

@@ -103,8 +103,8 @@ say "a full disk"
 mkdir "$WORK/tight"
 if mount -t tmpfs -o size=32k,mode=700 none "$WORK/tight" 2>/dev/null; then
 	trap 'umount -l "$WORK/tight"; cleanup' EXIT
-	refused "no room" trac alpha backup "$WORK/tight" --keep 3
-	refused "no room" trac alpha backup "$WORK/tight/one"
+	refused "no room\|disk is full" trac alpha backup "$WORK/tight" --keep 3
+	refused "no room\|disk is full" trac alpha backup "$WORK/tight/one"
 	[ -z "$(find "$WORK/tight" -mindepth 1)" ] || fail "left: $(find "$WORK/tight")"
 else
 	say "not possible: a full disk needs root to mount one"

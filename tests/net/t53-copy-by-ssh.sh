@@ -126,6 +126,7 @@ say "the oldest go, but none that holds more; the sealed keys are taken along"
 # as released versions sent them; one is of another node that had the name, or of this one before
 # a restore
 for day in 2020-01-01 2020-01-02; do cp -a "$SAVED/$today" "$SAVED/$day"; done
+rm "$SAVED"/2020-*/{private.db,home.tar.gz}
 copy --keep 3
 grep -q '2020-01-01 stays: it is from before this node' "$WORK/out" || fail "$(cat "$WORK/out")"
 rm -r "$SAVED/$today"-*
@@ -162,6 +163,23 @@ grep -q '2020-01-01 stays: it holds an attachment' "$WORK/out" || fail "$(cat "$
 rm -r "$SAVED/2020-01-01/attachments/"* "${SAVED:?}/$today" "${SAVED:?}/$today.held"
 copy --keep 1
 [ "$(names)" = "$today " ] || fail "there are $(names): $(cat "$WORK/out")"
+
+say "a copy with private data that the node has lost stays"
+trac alpha people --add "Anne Morvan" >/dev/null
+copy --keep 1
+with_name=$(names)
+mv "$WORK/alpha/bench/private.db" "$WORK/private.db"
+copy --keep 1
+grep -q "${with_name% } stays: the backup holds private data" "$WORK/out" || fail "$(cat "$WORK/out")"
+mv "$WORK/private.db" "$WORK/alpha/bench/private.db"
+
+say "a copy from the future is removed in its turn"
+for one in "$SAVED/${with_name% }"{,.held}; do mv "$one" "${one/"${with_name% }"/2099-01-01}"; done
+rm -r "$SAVED/$today"*
+copy
+copy --keep 2
+[ ! -e "$SAVED/2099-01-01" ] || fail "there are $(names)"
+rm -r "$SAVED/$today"-*
 
 say "no name is given twice, within one second or after a clock went back"
 cp -a "$SAVED/$today" "$SAVED/$today-230000"

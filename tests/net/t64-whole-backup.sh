@@ -114,7 +114,7 @@ cmp "$WORK/wipe.pdf" "$WORK/rotten/attachments/$hash" || fail "it is still damag
 
 say "a disk that is too small for them still gets the store, and it is said"
 mkdir "$WORK/tight"
-size=$(stat -c %s "$WORK/alpha/store/data.mdb")
+size=$(cat "$WORK/alpha"/{store/data.mdb,bench/private.db} | wc -c)
 if mount -t tmpfs -o size=$((size / 1024 + 100))k,mode=700 none "$WORK/tight" 2>/dev/null; then
 	trap 'umount -l "$WORK/tight"; cleanup' EXIT
 	refused "all but the attachments is saved: .* No space left" trac alpha backup "$WORK/tight/saved"
@@ -141,14 +141,16 @@ refused "not known here" trac alpha beneficiary "$token"
 stop alpha
 
 say "the sealed keys alone are enough: the rest comes back from the others"
-for given in "$last/keys.sealed" "$last"; do
+mkdir "$WORK/only-keys"
+cp "$last/keys.sealed" "$WORK/only-keys"
+for given in "$last/keys.sealed" "$WORK/only-keys"; do
 	rm -r "$WORK/alpha"
 	told "next: start it with: tracd --home" trac alpha restore --keys "$given" \
 		--passphrase-file "$WORDS"
 	diff -r "$WORK/lost/keys" "$WORK/alpha/keys" || fail "the keys differ"
 	diff "$WORK/lost/tracd.conf" "$WORK/alpha/tracd.conf" || fail "the settings differ"
 done
-refused "never overwritten" trac alpha restore --keys "$last" --passphrase-file "$WORDS"
+refused "never overwritten" trac alpha restore --keys "$given" --passphrase-file "$WORDS"
 start alpha
 wait_for 30 "its log comes back" trac alpha show 5CG8301XYZ
 wait_for 30 "it publishes again" field_is alpha quarantine false
@@ -180,7 +182,7 @@ for trac in "${released[@]/%//trac}"; do
 done
 
 say "a backup with the files of the released version is one, too"
-rm -r "$last/attachments" "$last/review.jsonl" "$last/keys.sealed"
+rm -r "$last/attachments" "$last/private.db" "$last/home.tar.gz" "$last/keys.sealed"
 rm -r "$WORK/alpha"
 told "no keys: a restore needs" trac alpha restore --check "$SAVED"
 told "did not come with it" trac alpha restore --from "$SAVED" --keys "$WORK/lost/keys"

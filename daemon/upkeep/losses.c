@@ -1,0 +1,137 @@
+/* Compares the events that came back from peers after a restore with the private database. */
+#include "daemon/upkeep/losses.h"
+
+#include <fcntl.h>
+#include <stdio.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "proto/event/erases.h"
+#include "proto/event/recipient.h"
+#include "proto/event/reflect.h"
+#include "proto/wire/unpack.h"
+#include "store/home/saved.h"
+#include "store/private/contents.h"
+#include "store/upkeep/backup_judge.h"
+
+/* Numbers of events. */
+struct losses {
+	unsigned long long recipients, names, texts;
+};
+
+struct missing {
+	bool name, text;
+};
+
+static bool is_person_code(const char *text)
+{
+	return !strncmp(text, "p-", 2) && text[2] && !text[2 + strspn(text + 2, "0123456789")];
+}
+
+static int check_code(struct private_db *db, const char *text, struct missing *out, struct fault *f)
+{
+	struct alias code;
+	int rc = 1;
+	if (is_person_code(text)) {
+		rc = contents_have_person(db, text, f);
+		out->name |= rc == 0;
+	} else if (alias_read(text, &code)) {
+		rc = contents_have_text(db, code.text, f);
+		out->text |= rc == 0;
+	}
+	return rc < 0 ? -1 : 0;
+}
+
+/* Looks up every code in a message. */
+// NOLINTNEXTLINE(misc-no-recursion): event_open() limits the depth
+static int check_codes(struct private_db *db, const ProtobufCMessage *m, struct missing *out,
+		       struct fault *f)
+{
+	int rc = 0;
+	for (unsigned i = 0; rc == 0 && i < m->descriptor->n_fields; i++) {
+		const ProtobufCFieldDescriptor *field = &m->descriptor->fields[i];
+		for (size_t k = 0; rc == 0 && k < field_count(m, field); k++) {
+			if (field->type == PROTOBUF_C_TYPE_MESSAGE)
+				rc = check_codes(db, field_message(m, field, k), out, f);
+			else if (field->type == PROTOBUF_C_TYPE_STRING)
+				rc = check_code(db, *(const char *const *)field_value(m, field, k),
+						out, f);
+		}
+	}
+	return rc;
+}
+
+/* Redacted entries are not events, and are skipped. */
+static int count_entry(struct private_db *db, struct span entry, struct losses *out,
+		       struct fault *f)
+{
+	struct missing missing = { 0 };
+	struct fault ignored;
+	Trac__Event *e = event_open(entry, &ignored);
+	if (!e)
+		return 0;
+	int rc = check_codes(db, &e->base, &missing, f);
+	out->names += missing.name;
+	out->texts += missing.text;
+	if (rc == 0 && (e->has_kept || recipient_is_told(e)) && e->id.len == EVENT_ID_SIZE) {
+		rc = contents_have_recipient(db, e->id.data, f);
+		out->recipients += rc == 0;
+	}
+	unpack_free(e);
+	return rc < 0 ? -1 : 0;
+}
+
+/* Skips the entries that the backup had: what they lack was erased on purpose. */
+static int count_losses(struct node *n, struct private_db *db, struct losses *out, struct fault *f)
+{
+	char origin[ORIGIN_MAX + 1];
+	struct verifier own = { 0 };
+	struct span entry;
+	uint64_t skipped;
+	struct txn *t = txn_begin(n->store, false, f);
+	if (!t)
+		return -1;
+	saved_restored_entries(n->settings.home, &skipped);
+	snprintf(own.name, sizeof own.name, "%s/%s", n->settings.network, n->settings.member);
+	int rc = 0;
+	for (uint32_t log = 1; rc == 0 && log <= log_last(t); log++) {
+		if (!log_origin(t, log, origin) || !backup_is_steady(&own, origin))
+			continue;
+		const uint64_t size = log_size(t, log), first = skipped < size ? skipped : size;
+		skipped -= first;
+		for (uint64_t i = first; rc == 0 && i < size && log_entry(t, log, i, &entry); i++)
+			rc = count_entry(db, entry, out, f);
+	}
+	txn_abort(t);
+	return rc;
+}
+
+void losses_report(struct node *n)
+{
+	char marker[sizeof n->settings.home + sizeof "/" RESTORED_UNCOUNTED];
+	struct losses lost = { 0 };
+	struct fault f;
+	snprintf(marker, sizeof marker, "%s/" RESTORED_UNCOUNTED, n->settings.home);
+	/* a restore from plain copies of the keys leaves no marker */
+	const int fd = n->restored ? open(marker, O_WRONLY | O_CREAT | O_CLOEXEC, 0640) : -1;
+	if (fd >= 0)
+		close(fd);
+	if (n->restored || n->doubt || access(marker, F_OK) < 0)
+		return;
+	/* after a failure, the marker stays for the next attempt */
+	struct private_db *db = private_open(n->settings.home, PRIVATE_DAEMON, &f);
+	int rc = db ? private_begin_read(db, &f) : -1;
+	if (rc == 0)
+		rc = private_end(db, count_losses(n, db, &lost, &f), &f);
+	private_close(db);
+	if (rc < 0 || unlink(marker) < 0 || lost.recipients + lost.names + lost.texts == 0)
+		return;
+	fault_set(
+		&f, FAULT_ABSENT,
+		"private data is missing since the restore. Events without their recipient or "
+		"household: %llu; without a person's name: %llu; without a typed text: %llu. Their "
+		"notes and attachments are missing too. If a newer backup exists, stop tracd and run "
+		"trac restore --private --from DIR",
+		lost.recipients, lost.names, lost.texts);
+	node_tell(n, &f);
+}

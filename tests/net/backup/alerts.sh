@@ -1,0 +1,56 @@
+#!/usr/bin/env bash
+# A failed or old copy and removed sealed keys raise an alert.
+# rooms: cli/node/backup cli/node/doctor daemon/upkeep/checks store/home/saved
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+# runs where it may mount a disk
+if [ -z "${OWN_WORLD:-}" ]; then
+	own=(--mount)
+	[ "$(id -u)" = 0 ] || own+=(--user --map-root-user)
+	OWN_WORLD=1 exec unshare "${own[@]}" bash tests/net/backup/alerts.sh
+fi
+# shellcheck source=tests/net/lib.sh
+. tests/net/lib.sh
+# shellcheck source=tests/net/backup/workshop.bash
+. tests/net/backup/workshop.bash
+
+# doctor_prints PATTERN: after tracd has run its checks
+doctor_prints() {
+	trac alpha reload >/dev/null
+	trac alpha doctor >"$WORK/doctor" 2>&1 || true
+	grep -q "^$1" "$WORK/doctor" || fail "no '$1' in: $(cat "$WORK/doctor")"
+}
+
+start_workshop
+mount -t tmpfs none /mnt
+rm "$WORK/alpha/last-copy"
+echo 'backup_copy = "/mnt/copies"' >>"$WORK/alpha/tracd.conf"
+doctor_prints 'ok  copy'
+
+say "a failed copy is reported at once, until one succeeds"
+refused 69 'is not there' trac alpha backup --copy
+doctor_prints '!!  copy .*failed'
+mkdir /mnt/copies
+trac alpha backup --quiet --copy --keys "${PASSPHRASE[@]}"
+doctor_prints 'ok  copy'
+
+say "a change of the settings does not make an old copy recent"
+sed -i "s/^[^ ]*/$(date -u -d '40 days ago' +%FT%TZ)/" "$WORK/alpha/last-copy"
+touch "$WORK/alpha/tracd.conf"
+doctor_prints '!!  copy .*40 days'
+
+say "sealed keys pass from one copy to the next, and are missed when they are removed"
+trac alpha backup --quiet --copy --keep 1
+doctor_prints 'ok  keys .*lies in /mnt/copies'
+rm /mnt/copies/*/keys.sealed
+doctor_prints '!!  keys .*no longer in'
+trac alpha backup --quiet --keys /mnt "${PASSPHRASE[@]}"
+doctor_prints 'ok  keys .*lies in /mnt'
+rm /mnt/keys.sealed
+doctor_prints '!!  keys .*no longer in'
+
+say "a disk that was taken away raises no alert"
+trac alpha backup --quiet --keys /mnt/copies "${PASSPHRASE[@]}"
+umount /mnt
+doctor_prints 'ok  keys .*cannot be checked now'
+check_all

@@ -1,0 +1,59 @@
+#!/usr/bin/env bash
+# A downgrade warns and names the backup to use, and the steps of the manual work.
+# rooms: conf/debian store/private doc/operation
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+# shellcheck source=tests/net/lib.sh
+. tests/net/lib.sh
+# shellcheck source=tests/net/backup/workshop.bash
+. tests/net/backup/workshop.bash
+need_released
+installed dpkg || { say "not possible: dpkg is not installed"; exit 0; }
+
+# Runs commands that are meant for the installed node on alpha, without systemd.
+on_alpha() {
+	sed "s|/var/lib/tracd|$WORK/alpha|g; /systemctl\|confmodule\|db_stop/s/.*/:/
+		s|^sudo trac|$BIN/trac --home $WORK/alpha|; s/^sudo //" | sh -es -- "$@"
+}
+prerm() { on_alpha upgrade "$1" <conf/debian/tracd.prerm; }
+
+last=${released[-1]}
+make_authority
+BIN=$last make_node workshop alpha --commune 31555
+printf ' keep_prices = "yes"\n\tmove_hand_overs\t= "yes"\n' >>"$WORK/alpha/tracd.conf"
+BIN=$last start alpha
+BIN=$last lend 5CG9000001 "Anne Morvan" "Zoe Quelennec"
+stop alpha
+start alpha
+lend 5CG9000002 "Karim Benali" "Odile Petit"
+wait_for 20 "the authority has all events" knows_all authority alpha
+stop alpha
+
+say "an upgrade prints nothing"
+[ -z "$(prerm 0.4.0)" ] || fail "$(prerm 0.4.0)"
+
+say "back to the last release"
+says "backup to use with the older version is $WORK/alpha/bench/before-database" \
+	prerm 0.3.0~20261226010720~deb12u1
+sed -n '/^## Downgrade/,/^## Back up/{/systemctl stop/,/systemctl start/p}' doc/operation.md |
+	BIN=$last on_alpha >/dev/null
+BIN=$last recover 4
+BIN=$last says "Anne Morvan" trac alpha people
+BIN=$last says "Zoe Quelennec" trac alpha household 5CG9000001
+BIN=$last trac alpha note 5CG9000001 "written by the older version" >/dev/null
+stop alpha
+
+say "the releases before it accept the settings"
+for version in -2:0.3.0~20261222072511~deb12u1 -3:0.2.0+20261220235111; do
+	says "does not know some of your settings" prerm "${version#*:}"
+	exits 0 "${released[${version%%:*}]}/tracd" --home "$WORK/alpha" -n
+done
+
+say "after the next upgrade, the settings and the private data of both versions are there"
+on_alpha configure <conf/debian/tracd.postinst
+grep -q '^ *keep_prices' "$WORK/alpha/tracd.conf" || fail "the setting is still a comment"
+start alpha
+says "Odile Petit" trac alpha household 5CG9000002
+says "written by the older version" trac alpha note 5CG9000001
+[ "$(grep -c 'scratch on' "$WORK/out")" = 1 ] || fail "a note is doubled: $(cat "$WORK/out")"
+check_all

@@ -1,0 +1,40 @@
+# shellcheck shell=bash
+# Shared by the tests of backups: the workshop alpha, and private data for it.
+
+# a time zone in which it is noon, so that the date does not change during a test
+TZ=NOON$((10#$(date -u +%H) - 12))
+export TZ
+echo 'four words for one test' >"$WORK/words"
+# shellcheck disable=SC2034
+PASSPHRASE=(--passphrase-file "$WORK/words")
+
+start_workshop() {
+	make_authority
+	make_node workshop alpha --commune 31555
+	start alpha
+}
+
+# lend SERIAL OPERATOR RECIPIENT: records two events with a name, a typed text and a recipient, and
+# adds a note
+lend() {
+	trac alpha record --quiet received serial="$1" maker=HP origin=external donor_type=school \
+		device_type=screen lot="don Guivarch $1" operator="$2" 2>/dev/null
+	trac alpha record --quiet made_available serial="$1" maker=HP mode=loan \
+		recipient_type=final_user public=low_income department=31 person="$3"
+	trac alpha note "$1" "scratch on $1" >/dev/null
+}
+
+# lose_disk: stops alpha once the authority has its events, and moves its home to $WORK/lost
+lose_disk() {
+	wait_for 20 "the authority has all events" knows_all authority alpha
+	stop alpha
+	rm -rf "$WORK/lost" "$WORK/alpha.fence"
+	mv "$WORK/alpha" "$WORK/lost"
+}
+
+# recover SIZE: starts the restored alpha, and waits until its log has that size again
+recover() {
+	start alpha
+	wait_for 30 "the log is back" field_is alpha own_size "$1"
+	wait_for 30 "the quarantine has ended" field_is alpha quarantine false
+}

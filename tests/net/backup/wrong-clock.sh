@@ -1,0 +1,57 @@
+#!/usr/bin/env bash
+# The newest backup is chosen by its content, and a wrong clock removes no good backup.
+# rooms: cli/node/backup cli/node/restore store/upkeep
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+# shellcheck source=tests/net/lib.sh
+. tests/net/lib.sh
+# shellcheck source=tests/net/backup/workshop.bash
+. tests/net/backup/workshop.bash
+late_clock || exit 0
+
+SAVED=$WORK/saved
+# back_up DAYS OPTION...: makes a dated backup with the clock that many days ahead, and sets $MADE
+back_up() {
+	LATE_S=$(($1 * 86400)) LD_PRELOAD=$LATE exits 0 "$BIN/trac" --home "$WORK/alpha" backup \
+		"$SAVED" --json "${@:2}"
+	MADE=$(dirname "$(jq -r .file "$WORK/out")")
+}
+nightly() { back_up "$1" --keep 3 --keep-days 30; }
+newest_is() { assert_json ".from == \"$1\"" trac alpha restore --check "$SAVED" --json; }
+
+start_workshop
+receive alpha SERIAL0001
+nightly 0
+first=$MADE
+
+say "a night with the clock ten years ahead keeps the earlier backup"
+nightly 3650
+future=$MADE
+[ -d "$first" ] || fail "the earlier backup was removed"
+
+say "the backup from the future is not the newest, and is removed in its turn"
+receive alpha SERIAL0002
+nightly 0
+newest_is "$MADE"
+nightly 0
+nightly 0
+[ ! -e "$future" ] || fail "the backup from the future stays"
+
+say "a backup with the clock ten years behind is the newest"
+receive alpha SERIAL0003
+nightly -3650
+newest_is "$MADE"
+
+say "also if only private data has changed"
+trac alpha note SERIAL0003 "needs a charger" >/dev/null
+nightly -3651
+newest_is "$MADE"
+
+say "without --keep, backups from before a jump and from the future expire too"
+rm -r "$SAVED"
+back_up -3650 --keep-days 30
+back_up 3650 --keep-days 30
+back_up 0 --keep-days 30
+back_up 31 --keep-days 30
+[ "$(echo "$SAVED"/*)" = "$MADE" ] || fail "there are: $(ls "$SAVED")"
+check_all
