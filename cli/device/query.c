@@ -82,7 +82,7 @@ int query_ask_list(struct query *k, const char *home, char *const *device, unsig
 	return rc;
 }
 
-int query_again(struct query *k, const uint8_t authority_key[KEY_SIZE], const struct texts *typed,
+int query_again(struct query *k, const uint8_t authority_key[KEY_SIZE], struct texts *typed,
 		struct fault *f)
 {
 	const struct reach reach = k->view.reach;
@@ -96,7 +96,7 @@ int query_again(struct query *k, const uint8_t authority_key[KEY_SIZE], const st
 }
 
 int query_read(struct query *k, struct span bundle, const uint8_t authority_key[KEY_SIZE],
-	       const struct texts *typed, struct fault *f)
+	       struct texts *typed, struct fault *f)
 {
 	*k = (struct query){ .bytes = { .max = BUNDLE_WIDE_BYTES_MAX } };
 	write_bytes(&k->bytes, bundle.data, bundle.size);

@@ -90,7 +90,7 @@ static int view_ask(struct view *v, struct fault *f)
 }
 
 int view_open(struct view *v, struct span bundle, const uint8_t authority_key[KEY_SIZE],
-	      const struct texts *typed, struct fault *f)
+	      struct texts *typed, struct fault *f)
 {
 	*v = (struct view){ .reach = { .need = POLICY_DEFAULT } };
 	if (bundle_open(&v->bundle, bundle, authority_key, f) < 0) {

@@ -32,7 +32,7 @@ struct view {
  * (cli/home/typed.h; may be NULL). Fails with FAULT_INPUT or FAULT_UNPROVED. view_clear() is due
  * also after a failure. */
 int view_open(struct view *v, struct span bundle, const uint8_t authority_key[KEY_SIZE],
-	      const struct texts *typed, struct fault *f);
+	      struct texts *typed, struct fault *f);
 void view_clear(struct view *v);
 /* Puts events that this workshop knows whole in the place of those that the log has, for its own
  * screens: no paper may have them. */

@@ -1,6 +1,7 @@
 /* Puts what was typed in the place of codes. */
 #include "cli/home/typed.h"
 
+#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -11,13 +12,37 @@
 #include "proto/event/erases.h"
 #include "proto/ident/fold.h"
 #include "proto/wire/unpack.h"
-#include "store/home/texts.h"
+#include "store/private/texts.h"
+
+/* Without the texts, codes are shown. The user learns why, once. */
+static void warn_unreadable(const struct fault *f)
+{
+	static bool has_warned;
+	char text[FAULT_TEXT_MAX];
+	if (has_warned || !(private_is_damage(f) || f->code == FAULT_BUSY))
+		return;
+	has_warned = true;
+	fprintf(stderr, "trac: %s\n", lang_fault(f, text));
+}
+
+static struct texts *typed_create(struct private_db *db)
+{
+	struct texts *t = db ? calloc(1, sizeof *t) : NULL;
+	if (t)
+		t->db = db;
+	else
+		private_close(db);
+	return t;
+}
 
 struct texts *typed_open(const char *home)
 {
-	struct texts *t = calloc(1, sizeof *t);
-	struct fault ignored;                  /* without them the codes are shown */
-	if (t && texts_open(t, home, &ignored) == 0 && t->count)
+	struct fault f;
+	struct private_db *db = private_open(home, PRIVATE_READ, &f);
+	if (!db)
+		warn_unreadable(&f);
+	struct texts *t = typed_create(db);
+	if (t && texts_last_id(t) > 0)
 		return t;
 	typed_close(t);
 	return NULL;
@@ -25,15 +50,18 @@ struct texts *typed_open(const char *home)
 
 void typed_close(struct texts *t)
 {
-	if (t)
-		texts_close(t);
+	if (!t)
+		return;
+	warn_unreadable(&t->fault);
+	texts_release(t);
+	private_close(t->db);
 	free(t);
 }
 
 unsigned typed_count(const char *home)
 {
 	struct texts *t = typed_open(home);
-	const unsigned count = t ? t->count : 0;
+	const unsigned count = t ? (unsigned)texts_last_id(t) : 0;
 	typed_close(t);
 	return count;
 }
@@ -44,20 +72,21 @@ unsigned typed_count(const char *home)
 void typed_say_new(const char *home, unsigned before, FILE *out)
 {
 	struct texts *t = typed_open(home);
-	const unsigned count = t ? t->count : 0;
-	for (unsigned i = before; i < count && i < before + TOLD_MAX; i++) {
-		const char *text = t->at[i].text;
+	const unsigned count = t ? texts_count_after(t, before) : 0;
+	const struct text_row *row = count ? texts_after(t, before, TOLD_MAX) : NULL;
+	for (; row; row = row->next) {
+		const char *text = row->text;
 		if (*text == TEXTS_REDIRECT)
 			continue;
-		if (alias_is(t->at[i].key))
-			wrap_format(out, _("\"%s\" stays here: others see %s\n"), safe(text), t->at[i].key);
+		if (alias_is(row->key))
+			wrap_format(out, _("\"%s\" stays here: others see %s\n"), safe(text), row->key);
 		else
 			wrap_format(out, _("\"%s\" stays here: others see the words that products have\n"),
 				    safe(text + strcspn(text, "=") + 1));
 	}
-	if (count > before + TOLD_MAX)
+	if (count > TOLD_MAX)
 		wrap_format(out, dngettext("trac", "%u more text stays here\n", "%u more texts stay here\n",
-					   count - before - TOLD_MAX), count - before - TOLD_MAX);
+					   count - TOLD_MAX), count - TOLD_MAX);
 	typed_close(t);
 }
 
@@ -75,7 +104,7 @@ static void *typed_own(void *borrowing, const ProtobufCMessageDescriptor *type, 
 	return own;
 }
 
-Trac__Event *typed_event(const struct texts *t, Trac__Event *e)
+Trac__Event *typed_event(struct texts *t, Trac__Event *e)
 {
 	return t && texts_return_event(t, e) ? typed_own(e, &trac__event__descriptor, SIZE_MAX) : e;
 }
@@ -98,56 +127,52 @@ static int typed_add(struct texts **to, const char *key, const char *text)
 {
 	struct fault ignored;
 	if (!*to)
-		*to = calloc(1, sizeof **to);
-	return *to && texts_add(*to, key, text, &ignored) ? 0 : -1;
+		*to = typed_create(private_open_memory(&ignored));
+	return *to ? texts_add((*to)->db, key, text, &ignored) : -1;
 }
 
-int typed_pick(const struct texts *from, struct span entry, const Trac__Event *e,
+int typed_pick(struct texts *from, struct span entry, const Trac__Event *e,
 	       struct texts **to)
 {
 	char id[2 * EVENT_ID_SIZE + 1] = "", code[ALIAS_SIZE + 1] = "";
-	const struct text_row *one = NULL;
+	const struct text_row *one;
 	int rc = 0;
 	if (e->id.len == EVENT_ID_SIZE)
 		hex_write(id, e->id.data, EVENT_ID_SIZE);
-	while (rc == 0 && (one = texts_find(from, id, one)))
+	for (one = texts_find(from, id); rc == 0 && one; one = one->next)
 		rc = typed_add(to, id, one->text);
 	for (size_t i = 0; rc == 0 && i + ALIAS_SIZE <= entry.size; i++) {
 		if (entry.data[i] != 'x' || entry.data[i + 1] != '-')
 			continue;
 		memcpy(code, entry.data + i, ALIAS_SIZE);
-		one = alias_is(code) ? texts_find(from, code, NULL) : NULL;
+		one = alias_is(code) ? texts_find(from, code) : NULL;
 		if (one)
 			rc = typed_add(to, code, one->text);
 	}
 	return rc;
 }
 
-int typed_pick_text(const struct texts *from, const char *text, struct texts **to)
+int typed_pick_text(struct texts *from, const char *text, struct texts **to)
 {
-	for (unsigned i = 0; i < from->count; i++) {
-		if (alias_is(from->at[i].key) && fold_is_same(from->at[i].text, text)
-		    && typed_add(to, from->at[i].key, from->at[i].text) < 0)
+	for (const struct text_row *row = texts_find_codes(from, text); row; row = row->next) {
+		if (typed_add(to, row->key, row->text) < 0)
 			return -1;
 	}
 	return 0;
 }
 
 /* The code of a lot by any name that it has had; NULL: it has none. */
-static const char *code_of_lot(const struct texts *t, const char *lot)
+static const char *code_of_lot(struct texts *t, const char *lot)
 {
-	for (unsigned i = t ? t->count : 0; i-- > 0;) {
-		if (alias_is(t->at[i].key) && fold_is_same(t->at[i].text, lot))
-			return t->at[i].key;
-	}
-	return NULL;
+	const struct text_row *row = t ? texts_find_codes(t, lot) : NULL;
+	return row ? row->key : NULL;
 }
 
 const char *typed_lot(const char *home, const char *lot, char room[TEXT_MAX + 1])
 {
 	struct texts *t = lot ? typed_open(home) : NULL;
 	const char *code = !t ? NULL : alias_is(lot) ? lot : code_of_lot(t, lot);
-	const struct text_row *now = code ? texts_find(t, code, NULL) : NULL;
+	const struct text_row *now = code ? texts_find(t, code) : NULL;
 	if (now && !fold_is_same(now->text, lot)) {
 		snprintf(room, TEXT_MAX + 1, "%s", now->text);
 		lot = room;
@@ -156,16 +181,17 @@ const char *typed_lot(const char *home, const char *lot, char room[TEXT_MAX + 1]
 	return lot;
 }
 
-void typed_say_lot(const struct texts *t, const char *lot, char out[TYPED_LOT_SIZE])
+void typed_say_lot(struct texts *t, const char *lot, char out[TYPED_LOT_SIZE])
 {
 	const char *code = code_of_lot(t, lot);
 	snprintf(out, TYPED_LOT_SIZE, code ? _("%s (other workshops know it as %s)") : "%s", lot, code);
 }
 
-void typed_write(const struct texts *t, const char *word, struct buffer *out)
+void typed_write(struct texts *t, const char *word, struct buffer *out)
 {
-	for (unsigned i = 0; t && i < t->count; i++)
-		write_format(out, "%s%s %s\n", word, t->at[i].key, t->at[i].text);
+	const struct text_row *row = t ? texts_after(t, 0, UINT_MAX) : NULL;
+	for (; row; row = row->next)
+		write_format(out, "%s%s %s\n", word, row->key, row->text);
 }
 
 int typed_read(const char *line, struct texts **to)

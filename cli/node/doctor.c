@@ -29,6 +29,7 @@
 #include "store/files/room.h"
 #include "store/home/saved.h"
 #include "store/home/settings.h"
+#include "store/private/copies.h"
 
 /* Width of the column with the name of the check. */
 #define NAME_WIDTH 13
@@ -564,6 +565,19 @@ static void advise_program(const struct doctor_facts *d, struct doctor_line *l)
 
 /* The list. An alert of that topic makes a line bad; else judge says what is well. Without tracd
  * only the first lines can be judged. */
+static void judge_private(const struct doctor_facts *d, struct doctor_line *l)
+{
+	char text[FAULT_TEXT_MAX];
+	if (d->private_data == SEEN_BAD)
+		judge_say(l, d->private_why.code, "%s", lang_fault(&d->private_why, text));
+	else if (d->private_data == SEEN_GOOD && d->has_damaged_copies)
+		judge_say(l, FAULT_NONE, _("the private database is intact. %s/%s contains damaged files "
+					   "with personal data: delete them when you no longer need them"),
+			  d->home, COPIES_DAMAGED);
+	else if (d->private_data == SEEN_GOOD)
+		judge_say(l, FAULT_NONE, _("the private database is intact"));
+}
+
 static const struct check {
 	const char *name;
 	enum topic topic;                  /* TOPIC_PAST: none */
@@ -575,7 +589,8 @@ static const struct check {
 	{ N_("settings"), TOPIC_SETTINGS, FAULT_CONFIG, judge_settings, advise_settings },
 	{ N_("owner"), TOPIC_PAST, FAULT_NONE, judge_owner, NULL },
 	{ N_("service"), TOPIC_PAST, FAULT_NONE, judge_service, NULL },
-#define WITHOUT_TRACD 4
+	{ N_("private"), TOPIC_PRIVATE, FAULT_IO, judge_private, NULL },
+#define WITHOUT_TRACD 5
 	{ N_("version"), TOPIC_PAST, FAULT_NONE, judge_version, NULL },
 	{ N_("member"), TOPIC_STANDING, FAULT_REFUSED, judge_member, advise_member },
 	{ N_("links"), TOPIC_HUBS, FAULT_UNAVAILABLE, judge_links, advise_links },
@@ -730,15 +745,35 @@ static int doctor_tell(struct context *c, const struct doctor_line *line, unsign
 			 count);
 }
 
-unsigned doctor_check(const char *home, bool french, const Trac__StatusReply *status,
-		      const struct fault *silence, struct doctor_line line[DOCTOR_LINES_MAX])
+static void look_private(struct doctor_facts *d)
+{
+	if (d->state != HOME_GOOD)
+		return;
+	d->has_damaged_copies = copies_has_damaged(d->home);
+	if (private_check_home(d->home, &d->private_why) == 0)
+		d->private_data = SEEN_GOOD;
+	else if (d->private_why.code != FAULT_REFUSED)
+		d->private_data = SEEN_BAD;
+}
+
+/* thorough: also read the whole private database, which tracd verifies only once an hour. */
+static unsigned look_and_judge(const char *home, bool french, const Trac__StatusReply *status,
+			       const struct fault *silence, bool thorough, struct doctor_line *line)
 {
 	static struct doctor_facts d;
 	d = (struct doctor_facts){ .french = french, .status = status, .silence = *silence };
 	doctor_look(&d, home);
 	doctor_look_old(&d, &d.backup, &d.old);
 	doctor_look_old(&d, &d.copy, &d.old_copy);
+	if (thorough)
+		look_private(&d);
 	return doctor_judge(&d, line);
+}
+
+unsigned doctor_check(const char *home, bool french, const Trac__StatusReply *status,
+		      const struct fault *silence, struct doctor_line line[DOCTOR_LINES_MAX])
+{
+	return look_and_judge(home, french, status, silence, false, line);
 }
 
 unsigned doctor_ask(const char *home, bool french, struct doctor_line line[DOCTOR_LINES_MAX])
@@ -746,7 +781,8 @@ unsigned doctor_ask(const char *home, bool french, struct doctor_line line[DOCTO
 	struct fault silence = { 0 };
 	Trac__Reply *r = client_ask_plain(home, TRAC__REQUEST__BODY_STATUS,
 					  TRAC__REPLY__BODY_STATUS, &silence);
-	const unsigned count = doctor_check(home, french, r ? r->status : NULL, &silence, line);
+	const unsigned count =
+		look_and_judge(home, french, r ? r->status : NULL, &silence, true, line);
 	unpack_free(r);
 	return count;
 }

@@ -33,6 +33,10 @@ struct doctor_facts {
 	char foreign[PATH_MAX];          /* the first file with a wrong owner */
 	char fence[PATH_MAX];
 
+	enum seen private_data;          /* result of verifying every page of the database */
+	struct fault private_why;
+	bool has_damaged_copies;
+
 	uint64_t disk_free, disk_size;   /* 0: not known */
 	int64_t made_ms;                 /* creation time of the home; 0: unknown */
 
@@ -66,7 +70,7 @@ unsigned doctor_judge(const struct doctor_facts *d, struct doctor_line line[DOCT
  * tracd has answered; NULL: nothing, because of silence. */
 unsigned doctor_check(const char *home, bool french, const Trac__StatusReply *status,
 		      const struct fault *silence, struct doctor_line line[DOCTOR_LINES_MAX]);
-/* Asks tracd first. */
+/* Asks tracd first, and also verifies the private database. */
 unsigned doctor_ask(const char *home, bool french, struct doctor_line line[DOCTOR_LINES_MAX]);
 
 #endif

@@ -17,8 +17,8 @@
 #include "proto/event/name.h"
 #include "proto/wire/array.h"
 #include "proto/wire/unpack.h"
-#include "store/home/texts.h"
 #include "store/private/db.h"
+#include "store/private/texts.h"
 
 /* The names of all members. */
 #define READERS_BYTES_MAX (MEMBERS_MAX * (MEMBER_NAME_MAX + 1))

@@ -16,7 +16,7 @@
 #include "proto/event/kind.h"
 #include "proto/event/name.h"
 #include "proto/wire/unpack.h"
-#include "store/home/texts.h"
+#include "store/private/texts.h"
 
 struct person {
 	struct context *c;
@@ -94,19 +94,20 @@ static bool is_meant(const struct person *p, char *text)
 /* What was typed, and the events that have a code for it. */
 static int find_texts(struct person *p, struct client *client, struct fault *f)
 {
-	struct texts all;
+	struct texts all = { .db = private_open(p->c->home, PRIVATE_READ, f) };
 	struct alias code;
-	int rc = texts_open(&all, p->c->home, f);
-	for (unsigned i = 0; rc == 0 && i < all.count; i++) {
-		if (!is_meant(p, all.at[i].text))
+	int rc = all.db ? 0 : -1;
+	const struct text_row *row = texts_after(&all, 0, UINT_MAX);
+	for (; rc == 0 && row; row = row->next) {
+		if (!is_meant(p, row->text))
 			continue;
 		json_array_append_new(p->text, json_pack(
-			"{s:o, s:o}", "code", json_text(all.at[i].key), "text",
-			json_text(all.at[i].text)));
-		if (alias_read(all.at[i].key, &code))
-			rc = ask_events(p, client, all.at[i].key, f);
+			"{s:o, s:o}", "code", json_text(row->key), "text", json_text(row->text)));
+		if (alias_read(row->key, &code))
+			rc = ask_events(p, client, row->key, f);
 	}
-	texts_close(&all);
+	texts_release(&all);
+	private_close(all.db);
 	return rc;
 }
 

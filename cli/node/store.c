@@ -1,6 +1,7 @@
 /* trac store: recomputes all hashes, rebuilds what is derived, and sets damaged data aside. */
 #include "cli/node/store.h"
 
+#include <fcntl.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -11,7 +12,11 @@
 #include "cli/output/person.h"
 #include "cli/output/text.h"
 #include "cli/verb.h"
+#include "store/db/place.h"
 #include "store/derived/rebuild.h"
+#include "store/files/folder.h"
+#include "store/private/copies.h"
+#include "store/private/salvage.h"
 #include "store/upkeep/check.h"
 #include "store/upkeep/check_keys.h"
 #include "store/upkeep/repair.h"
@@ -104,6 +109,18 @@ static int print_report(struct checking *k, const struct check_report *r, uint64
 	return 0;
 }
 
+/* Counts damage of the private database as a difference. Returns 1 if it is damaged. */
+static int check_private(struct checking *k, struct check_report *r, struct fault *why)
+{
+	if (private_check_home(k->told.c->home, why) == 0)
+		return 0;
+	if (!private_is_damage(why))
+		return -1;
+	store_told_sentence(&k->told, why);
+	r->bad++;
+	return 1;
+}
+
 static int check_check(struct context *c, struct store *s, const char *path, struct fault *f)
 {
 	struct checking k = { .keys = NULL };
@@ -115,8 +132,12 @@ static int check_check(struct context *c, struct store *s, const char *path, str
 		r.is_signed = is_signed;
 	int rc = store_check(s, &r, f);
 	progress_end(&k.told.progress);
-	if (rc == 0)
-		rc = print_report(&k, &r, store_lost(s), f);
+	const int private_damage = rc == 0 ? check_private(&k, &r, f) : -1;
+	rc = private_damage < 0 ? -1 : print_report(&k, &r, store_lost(s), f);
+	if (rc == 0 && private_damage && r.bad == 1) {
+		f->code = FAULT_UNPROVED;
+		rc = -1;
+	}
 	if (rc == 0 && r.bad)
 		rc = fault_set(f, FAULT_UNPROVED, "%s: %llu differences: a derived one goes with "
 			       "trac store check --rebuild; for a damaged entry, hash or head stop "
@@ -192,6 +213,46 @@ static bool may_shrink(void *ctx, const struct repair *r)
 	return person_confirm(stderr, question, &refused) == 0;
 }
 
+/* Repairs the private database, or without `confirmed` only reports damage. Returns 1 if it was
+ * damaged. */
+static int repair_private(struct store_told *k, const char *store, bool confirmed, struct fault *f)
+{
+	const char *home = k->c->home;
+	struct salvage s;
+	struct fault said;
+	if (private_check_home(home, f) == 0)
+		return 0;
+	if (!private_is_damage(f))
+		return -1;
+	if (!confirmed) {
+		fault_set(&said, FAULT_IO, "the private database is damaged. A repair keeps its readable "
+			  "rows. If you have a recent backup, trac restore --private DIR may lose less");
+		store_told_sentence(k, &said);
+		return 1;
+	}
+	const int folder = open(store, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	if (folder < 0)
+		return folder_fault(f, store, "cannot be opened");
+	const int lock = writer_lock(folder, store, f);
+	close(folder);
+	if (lock < 0)
+		return -1;
+	const int rc = salvage_home(home, &s, f);
+	close(lock);
+	if (rc < 0)
+		return -1;
+	if (*s.incomplete)
+		fault_set(&said, FAULT_IO, "the private database was rebuilt with %llu rows. Rows were lost "
+			  "from these tables: %s. The damaged file is kept in %s/%s. To return to a backup "
+			  "instead, run trac restore --private DIR", (unsigned long long)s.rows,
+			  s.incomplete, home, COPIES_DAMAGED);
+	else
+		fault_set(&said, FAULT_IO, "the private database was rebuilt with all of its %llu rows. The "
+			  "damaged file is kept in %s/%s", (unsigned long long)s.rows, home, COPIES_DAMAGED);
+	store_told_sentence(k, &said);
+	return 1;
+}
+
 static int print_json(struct store_told *k, const struct repair *r, struct fault *f)
 {
 	return json_print(k->c->out, json_pack(
@@ -244,9 +305,13 @@ static int repair_run(struct context *c, const struct arguments *a, struct fault
 	store_told_start(&k, c, _("repairing"));
 	int rc = store_repair(&r, f);
 	progress_end(&k.progress);
+	const bool is_store_bad = r.bad > 0;
+	const int private_damage = rc == 0 ? repair_private(&k, path, r.confirmed, f) : -1;
+	rc = private_damage < 0 ? -1 : 0;
+	r.bad += private_damage > 0;
 	if (rc == 0 && c->json)
 		rc = print_json(&k, &r, f);
-	else if (rc == 0 && !c->quiet)
+	else if (rc == 0 && !c->quiet && (is_store_bad || !private_damage))
 		print_text(&k, &r);
 	if (rc == 0 && r.bad && !r.confirmed)
 		rc = fault_set(f, FAULT_UNPROVED, "%s: nothing was changed yet: say --yes to do it",

@@ -204,7 +204,7 @@ static bool is_of_disks(const Trac__Event *e)
 
 /* Picks what came with the devices of the donor, and the serials of their disks. How the workshop
  * calls its people, tools and lots is its own. */
-static int pick_event(const struct proof_work *w, unsigned at, const struct texts *all,
+static int pick_event(const struct proof_work *w, unsigned at, struct texts *all,
 		      struct texts **to)
 {
 	const struct view *v = &w->query.view;

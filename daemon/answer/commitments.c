@@ -14,11 +14,13 @@
 #include "daemon/host/random.h"
 #include "daemon/process/reply.h"
 #include "daemon/record/hash_key.h"
+#include "daemon/record/private_data.h"
 #include "daemon/record/recipients.h"
 #include "proto/note/secret.h"
 #include "proto/tree/tree.h"
 #include "proto/wire/unpack.h"
 #include "store/files/folder.h"
+#include "store/private/copies.h"
 
 #define FOLDER "private"
 /* A key on disk: the id of its event, then the key. Records are only appended. Rewriting the file
@@ -345,16 +347,13 @@ void answer_commit(struct node *n, const Trac__Request *request, struct buffer *
 static int let_go(struct node *n, const uint8_t token[TOKEN_SIZE], struct fault *f)
 {
 	struct tied tied[TOKEN_KEYS_MAX];
-	struct recipients list = { .count = 0 };
 	const int count = commitments_list(n, token, tied, TOKEN_KEYS_MAX, f);
-	int rc = count <= 0 ? count : recipients_read(n, NULL, 0, &list, f);
-	for (int i = 0; rc == 0 && i < count; i++) {
-		struct recipient *one = recipients_find(&list, tied[i].event);
-		if (one && !one->goes)
-			rc = recipients_let_go(n, &list, one, f);
-	}
-	recipients_clear(&list);
-	return rc;
+	int rc = count < 0 ? -1 : 0;
+	for (int i = 0; rc == 0 && i < count; i++)
+		rc = recipients_let_go(n, tied[i].event, f);
+	if (private_data_commit(n, rc, f) < 0)
+		return -1;
+	return count > 0 ? copies_remove_before(n->settings.home, f) : 0;
 }
 
 void answer_forget(struct node *n, const Trac__Request *request, struct buffer *b)

@@ -440,8 +440,9 @@ void answer_horizon(struct node *n, const Trac__Request *request, struct buffer 
 		horizon_write(&h->text, &text);
 	if (rc == 0 && h->left == 0 && q->from && q->to)
 		rc = reporting_read(&who, h->past, h->registry, q->from, q->to, &f);
+	if (rc == 0)
+		rc = page_households_read(n, &households, &f);
 	if (rc == 0) {
-		page_households_read(n, &households);
 		r.has_households = households.used > 0;
 		r.households = (ProtobufCBinaryData){ households.used, households.data };
 		r.has_text = r.has_entries = r.has_left = r.has_threshold = true;

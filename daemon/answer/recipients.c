@@ -6,12 +6,15 @@
 #include "daemon/host/clock.h"
 #include "daemon/process/reply.h"
 #include "daemon/record/hash_key.h"
+#include "daemon/record/private_data.h"
 #include "daemon/record/recipients.h"
 #include "proto/event/event.h"
 #include "proto/event/keys.h"
+#include "proto/event/name.h"
 #include "proto/event/recipient.h"
 #include "proto/wire/unpack.h"
 #include "store/derived/named.h"
+#include "store/private/copies.h"
 
 /* Texts of one event that can lose a name at once. */
 #define ALIASES_MAX 64
@@ -20,7 +23,6 @@ struct asked {
 	struct node *node;
 	const Trac__RecipientsRequest *request;
 	struct txn *txn;
-	struct recipients list;
 	unsigned count;
 	char value[IDENT_READINGS_MAX][TEXT_MAX + 1];   /* of the device */
 	bool meant;
@@ -41,10 +43,49 @@ static void look_at(void *ctx, const struct ident *id)
 static const char *alias_of(void *ctx, const char *text)
 {
 	struct asked *a = ctx;
-	if (a->aliases == ALIASES_MAX)
+	if (a->aliases == ALIASES_MAX || !name_has_words(text, a->request->name))
 		return NULL;
 	hash_key_alias(a->node, text, &a->alias[a->aliases]);
 	return a->alias[a->aliases++].text;
+}
+
+static bool is_listed(const struct recipient_list *list, unsigned end, const struct recipient *one)
+{
+	for (unsigned i = 0; i < end; i++) {
+		if (!memcmp(list->one[i].id, one->id, EVENT_ID_SIZE))
+			return true;
+	}
+	return false;
+}
+
+/* Removes the rows from `first` on that the list already has before it. */
+static void drop_repeated(struct recipient_list *list, unsigned first)
+{
+	unsigned kept = first;
+	for (unsigned i = first; i < list->count; i++) {
+		if (!is_listed(list, first, &list->one[i]))
+			list->one[kept++] = list->one[i];
+	}
+	list->count = kept;
+}
+
+/* Lists the rows that the request may concern, by their indexes. */
+static int list_candidates(struct asked *a, struct recipient_list *list, struct fault *f)
+{
+	const Trac__RecipientsRequest *q = a->request;
+	struct private_db *db = private_data(a->node, f);
+	int rc = db ? 0 : -1;
+	if (q->name)
+		return recipients_of_name(a->node, q->name, list, f);
+	for (size_t i = 0; rc == 0 && i < q->n_event + a->count; i++) {
+		const unsigned before = list->count;
+		if (i >= q->n_event)
+			rc = recipients_of_device(a->node, a->value[i - q->n_event], list, f);
+		else if (q->event[i].len == EVENT_ID_SIZE)
+			rc = recipient_list_by_id(db, q->event[i].data, list, f);
+		drop_repeated(list, before);
+	}
+	return rc;
 }
 
 /* Whether a line is asked for. A name that is asked for is not in e any more. */
@@ -53,7 +94,7 @@ static bool is_meant(struct asked *a, const struct recipient *one, Trac__Event *
 	const Trac__RecipientsRequest *q = a->request;
 	if (q->name) {
 		a->aliases = 0;
-		a->meant = erases_name(e, 0, q->name, alias_of, a) > 0;
+		a->meant = erases_texts(e, 0, alias_of, a) > 0;
 		e->has_erases = false;
 		e->has_salt = true;
 		return a->meant;
@@ -63,42 +104,68 @@ static bool is_meant(struct asked *a, const struct recipient *one, Trac__Event *
 		a->meant = q->event[i].len == EVENT_ID_SIZE &&
 			!memcmp(q->event[i].data, one->id, EVENT_ID_SIZE);
 	event_idents(e, look_at, a);
-	return a->meant && one->month && !one->goes;
+	return a->meant && !one->is_leaving;
 }
 
 /* The entry of a line; empty: it was not recorded, or waits in quarantine. */
-static struct span entry_of(const struct asked *a, const struct recipient *one)
+static struct span entry_of(const struct asked *a, const uint8_t id[EVENT_ID_SIZE])
 {
 	struct span entry = { NULL, 0 };
 	struct position at;
-	if (recipients_logged(a->node, a->txn, one->id, &at))
+	if (recipients_logged(a->node, a->txn, id, &at))
 		log_entry(a->txn, at.log, at.index, &entry);
 	return entry;
 }
 
-/* Tells the line if it is asked for, and lets it go, or the name in it. A line that a later one
- * has replaced goes whole. */
-static int answer_line(struct asked *a, struct recipient *one, Trac__RecipientsReply *to,
-		       struct fault *f)
+/* Adds a row to the reply if it is asked for, and lets it go, or the name in it. */
+static int answer_row(struct asked *a, const struct recipient *one, const Trac__Recipient *row,
+		      Trac__RecipientsReply *to, struct fault *f)
 {
 	const Trac__RecipientsRequest *q = a->request;
-	Trac__Event *e = recipients_event(&a->list, one);
+	Trac__Event *e = recipients_event(row, f);
+	int rc = e ? 0 : -1;
 	const bool meant = e && is_meant(a, one, e);
-	int rc = 0;
-	if (meant && one->month)
-		to->event[to->n_event++] = (ProtobufCBinaryData){ one->event_size,
-								  a->list.bytes.data + one->event };
+	if (meant)
+		to->event[to->n_event++] = row->event;
 	if (meant && q->device) {
-		const struct span entry = entry_of(a, one);
+		const struct span entry = entry_of(a, one->id);
 		to->logged[to->n_logged++] = (ProtobufCBinaryData){ entry.size,
 								    (uint8_t *)entry.data };
 	}
-	if (q->forget && !one->month)
-		rc = recipients_forget(a->node, one, f);
-	else if (q->forget && meant)
-		rc = q->name ? recipients_replace(a->node, one, e, f) :
-			recipients_let_go(a->node, &a->list, one, f);
+	if (meant && q->forget)
+		rc = q->name ? recipients_replace(a->node, e, one->is_leaving, f) :
+			recipients_let_go(a->node, one->id, f);
 	unpack_free(e);
+	return rc;
+}
+
+/* Writes the reply, unless it fails. */
+static int answer_rows(struct asked *a, const struct recipient_list *list, struct buffer *b,
+		       struct fault *f)
+{
+	Trac__RecipientsReply body = TRAC__RECIPIENTS_REPLY__INIT;
+	Trac__Recipient **row = calloc(list->count + 1, sizeof *row);
+	body.event = calloc(list->count + 1, sizeof *body.event);
+	body.logged = calloc(list->count + 1, sizeof *body.logged);
+	int rc = row && body.event && body.logged ? 0 :
+		fault_set(f, FAULT_FULL, "no memory for recipients");
+	for (unsigned i = 0; rc == 0 && i < list->count; i++) {
+		row[i] = recipients_open(a->node, list->one[i].id, f);
+		if (row[i])
+			rc = answer_row(a, &list->one[i], row[i], &body, f);
+		else if (f->code != FAULT_ABSENT)
+			rc = -1;
+	}
+	rc = private_data_commit(a->node, rc, f);
+	if (rc == 0 && a->request->forget && body.n_event > 0)
+		rc = copies_remove_before(a->node->settings.home, f);
+	if (rc == 0)
+		reply_body(TRAC__REPLY__BODY_RECIPIENTS, &body, b);
+	for (unsigned i = 0; row && i < list->count; i++)
+		unpack_free(row[i]);
+	free(row);
+	free(body.event);
+	free(body.logged);
 	return rc;
 }
 
@@ -128,50 +195,43 @@ static int change(struct asked *a, struct span changed, struct fault *f)
 	Trac__Event *e = event_checked(changed, clock_wall_ms(), f);
 	if (!e)
 		return -1;
-	const struct recipient *one = e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE ?
-		recipients_find(&a->list, e->id.data) : NULL;
-	Trac__Event *was = one && !one->goes ? recipients_event(&a->list, one) : NULL;
-	Trac__Event *logged = was ? event_open(entry_of(a, one), &ignored) : NULL;
-	int rc = was ? 0 : fault_set(f, FAULT_ABSENT, "nothing is kept here of that event");
+	Trac__Recipient *row = recipients_open(a->node, e->id.data, f);
+	const bool is_kept = row && !row->goes && e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE;
+	if (row && !is_kept)
+		fault_set(f, FAULT_ABSENT, "nothing is kept here of that event");
+	Trac__Event *was = is_kept ? recipients_event(row, f) : NULL;
+	Trac__Event *logged = was ? event_open(entry_of(a, e->id.data), &ignored) : NULL;
+	int rc = -1;
 	if (was) {
 		e->has_salt = true;
 		e->salt = was->salt;
 		rc = is_same_to_others(was, e, logged ? recipient_stays(logged) : STAYS_NAME) ?
-			recipients_replace(a->node, one, e, f) :
+			recipients_replace(a->node, e, false, f) :
 			fault_set(f, FAULT_REFUSED, "the log has this, so it cannot be changed here: correct "
 				  "the event with trac record corrected");
 	}
 	unpack_free(logged);
 	unpack_free(was);
+	unpack_free(row);
 	unpack_free(e);
-	return rc;
+	return private_data_commit(a->node, rc, f);
 }
 
 void answer_recipients(struct node *n, const Trac__Request *request, struct buffer *b)
 {
 	const Trac__RecipientsRequest *q = request->recipients;
 	struct asked a = { .node = n, .request = q };
-	Trac__RecipientsReply body = TRAC__RECIPIENTS_REPLY__INIT;
+	struct recipient_list list = { .count = 0 };
 	struct fault f = { 0 };
 	if (q->device && strlen(q->device) <= TEXT_MAX)
 		a.count = ident_readings(q->device, a.value);
-	int rc = recipients_read(n, q->event, q->n_event, &a.list, &f);
-	body.event = calloc(a.list.count + 1, sizeof *body.event);
-	body.logged = calloc(a.list.count + 1, sizeof *body.logged);
-	if (rc == 0 && (!body.event || !body.logged))
-		rc = fault_set(&f, FAULT_FULL, "no memory for recipients");
-	if (rc == 0 && !(a.txn = txn_begin(n->store, false, &f)))
-		rc = -1;
-	if (rc == 0 && q->has_changed)
-		rc = change(&a, (struct span){ q->changed.data, q->changed.len }, &f);
-	for (unsigned i = 0; rc == 0 && !q->has_changed && i < a.list.count; i++)
-		rc = answer_line(&a, &a.list.one[i], &body, &f);
-	if (rc == 0 && recipients_sync(n, &f) == 0)
-		reply_body(TRAC__REPLY__BODY_RECIPIENTS, &body, b);
-	else
+	a.txn = txn_begin(n->store, false, &f);
+	int rc = a.txn ? 0 : -1;
+	if (rc == 0)
+		rc = q->has_changed ? change(&a, (struct span){ q->changed.data, q->changed.len }, &f) :
+			list_candidates(&a, &list, &f);
+	if (rc < 0 || answer_rows(&a, &list, b, &f) < 0)
 		reply_refusal(&f, b);
 	txn_abort(a.txn);
-	free(body.event);
-	free(body.logged);
-	recipients_clear(&a.list);
+	recipient_list_clear(&list);
 }

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "daemon/answer/answers.h"
+#include "daemon/record/private_data.h"
 #include "daemon/record/typed.h"
 #include "proto/device/here.h"
 #include "proto/event/erases.h"
@@ -13,7 +14,7 @@
 #include "proto/wire/unpack.h"
 #include "store/derived/named.h"
 #include "store/derived/names.h"
-#include "store/home/texts.h"
+#include "store/private/texts.h"
 
 /* Events that one reply reads: about 10 ms. */
 #define PART_MAX 512
@@ -25,7 +26,7 @@
 
 struct words {
 	struct txn *txn;
-	const struct texts *typed;     /* what events have codes for */
+	struct texts *typed;           /* what events have codes for */
 	unsigned left;                 /* events that may still be read */
 	unsigned count;
 	char word[WORDS_MAX][NAME_FOLDED_SIZE];
@@ -124,12 +125,14 @@ void answer_words(struct node *n, const Trac__Request *request, struct buffer *b
 	const uint32_t last = log_last(w.txn);
 	uint32_t log = q->has_log && q->log < last ? q->log : last;
 	uint64_t before = q->has_before ? q->before : UINT64_MAX;
+	private_data_hold(n);
 	for (; log > 0 && w.count; log--) {
 		before = read_log(&w, log, before);
 		if (before > 0)
 			break;
 		before = UINT64_MAX;
 	}
+	private_data_unhold(n);
 	reply.has_next_log = reply.has_next_before = log > 0 && w.count;
 	reply.next_log = log;
 	reply.next_before = before;
@@ -151,28 +154,39 @@ static bool is_identifier(struct node *n, struct txn *t, const char *code)
 	return index_find(n->index, t, KEY_VALUE, value, strlen(value), &at, 1) > 0;
 }
 
+struct typed_search {
+	struct node *node;
+	struct txn *txn;
+	bool inside;
+	char asked[TEXT_MAX + 1];
+};
+
+static bool is_typed_match(void *ctx, const char *code, const char *text)
+{
+	const struct typed_search *s = ctx;
+	char is[TEXT_MAX + 1];
+	ident_query(text, is);
+	const char *found = strstr(is, s->asked);
+	return found && strcmp(is, s->asked) && (s->inside || found == is)
+	       && is_identifier(s->node, s->txn, code);
+}
+
 /* Adds those that were typed here, where events have codes. Returns how many there are then. */
 static unsigned add_typed(struct node *n, struct txn *t, const struct names_query *q, char **value,
 			  unsigned count)
 {
-	char asked[TEXT_MAX + 1], is[TEXT_MAX + 1];
+	struct typed_search s = { .node = n, .txn = t, .inside = q->inside };
 	struct alias code;
 	if (*q->after || count == SEARCH_VALUES_MAX)
 		return count;
 	if (typed_code(n, q->text, &code) && is_identifier(n, t, code.text))
 		value[count++] = (char *)q->text;
-	ident_query(q->text, asked);
+	ident_query(q->text, s.asked);
 	/* lists ask for look-alikes, of each device */
-	for (unsigned i = 0; i < n->texts->count && !q->look_alikes && *asked; i++) {
-		const struct text_row *one = &n->texts->at[i];
-		if (count == SEARCH_VALUES_MAX || !alias_is(one->key))
-			continue;
-		ident_query(one->text, is);
-		const char *found = strstr(is, asked);
-		if (found && strcmp(is, asked) && (q->inside || found == is)
-		    && is_identifier(n, t, one->key))
-			value[count++] = one->text;
-	}
+	const struct text_row *row = q->look_alikes || !*s.asked ? NULL :
+		texts_filter_codes(n->texts, is_typed_match, &s, SEARCH_VALUES_MAX - count);
+	for (; row; row = row->next)
+		value[count++] = row->text;
 	return count;
 }
 

@@ -13,7 +13,7 @@
 #include "proto/wire/unpack.h"
 #include "store/derived/held.h"
 #include "store/derived/named.h"
-#include "store/home/texts.h"
+#include "store/private/texts.h"
 
 /* Devices that one reply looks at; fewer if the events of most of them have to be read, which takes
  * some ten times as long. Both are about 10 ms. */

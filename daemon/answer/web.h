@@ -45,7 +45,7 @@ void page_data_file(const struct node *n, const char *name, uint32_t from, struc
 /* Counts the households of the last month on each 10th; call it now and then. */
 void page_households_look(struct node *n);
 /* Appends the text that is kept of them; none: there is none yet. */
-void page_households_read(const struct node *n, struct buffer *out);
+int page_households_read(const struct node *n, struct buffer *out, struct fault *f);
 
 /* Logs as static files (daemon/answer/tiles.c). */
 bool tiles_serve(const char *path);

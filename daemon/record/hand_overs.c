@@ -9,6 +9,7 @@
 #include "daemon/process/sheet.h"
 #include "daemon/record/derive.h"
 #include "daemon/record/hash_key.h"
+#include "daemon/record/private_data.h"
 #include "daemon/record/recipients.h"
 #include "daemon/record/recorder.h"
 #include "daemon/record/writer.h"
@@ -104,37 +105,52 @@ static void tell_level(struct node *n)
 
 /* --- counting here --- */
 
-static struct figures_rules own_rules(struct node *n, struct recipients *list)
+static struct figures_rules own_rules(struct recipients_reader *reader)
 {
-	struct figures_rules rules = node_figures_rules(n);
+	struct figures_rules rules = node_figures_rules(reader->node);
 	rules.whole = recipients_whole;
-	rules.whole_ctx = list;
+	rules.whole_ctx = reader;
 	return rules;
+}
+
+/* Passes on the error of a row that could not be read while counting. */
+static int check_reader(const struct recipients_reader *reader, int rc, struct fault *f)
+{
+	if (!reader->fault.code)
+		return rc;
+	*f = reader->fault;
+	return -1;
+}
+
+static int list_recipients(struct node *n, struct recipient_list *list, struct fault *f)
+{
+	struct private_db *db = private_data(n, f);
+	*list = (struct recipient_list){ .count = 0 };
+	return db ? recipient_list_all(db, list, f) : -1;
 }
 
 struct txn *hand_overs_begin(struct node *n, struct fault *f)
 {
-	struct recipients list = { .count = 0 };
-	struct txn *t = NULL;
+	struct recipient_list list = { .count = 0 };
+	struct recipients_reader reader = { .node = n };
+	const struct figures_rules rules = own_rules(&reader);
 	struct position at;
 	/* a hub reads its own sums like those of others */
-	const bool counts = n->settings.role == TRAC__ROLE__WORKSHOP;
-	if (counts && recipients_read(n, NULL, 0, &list, f) < 0)
-		goto out;
+	int rc = n->settings.role == TRAC__ROLE__WORKSHOP ? list_recipients(n, &list, f) : 0;
 	if (list.count > 0)
 		writer_settle(n);
-	t = txn_begin(n->store, list.count > 0, f);
-	const struct figures_rules rules = own_rules(n, &list);
-	for (unsigned i = 0; t && i < list.count; i++) {
-		if (!recipients_logged(n, t, list.one[i].id, &at) ||
-		    figures_count_whole(n->figures, t, &rules, &at, 1, f) == 0)
-			continue;
-		txn_abort(t);
-		t = NULL;
+	struct txn *t = rc == 0 ? txn_begin(n->store, list.count > 0, f) : NULL;
+	private_data_hold(n);
+	for (unsigned i = 0; t && rc == 0 && i < list.count; i++) {
+		if (recipients_logged(n, t, list.one[i].id, &at))
+			rc = figures_count_whole(n->figures, t, &rules, &at, 1, f);
 	}
-out:
-	recipients_clear(&list);
-	return t;
+	private_data_unhold(n);
+	recipient_list_clear(&list);
+	if (check_reader(&reader, rc, f) == 0)
+		return t;
+	txn_abort(t);
+	return NULL;
 }
 
 /* --- reading what others state --- */
@@ -234,7 +250,7 @@ struct statement {
 
 /* The lines of a period that were recorded between two places; NULL: no such bound. */
 struct lines {
-	struct recipients *list;
+	struct recipient_list *list;
 	struct period period;
 	const struct position *after, *before;
 	unsigned next;
@@ -277,11 +293,12 @@ static void take_difference(void *ctx, const struct contribution *c, int sign)
 }
 
 /* Counts what the period comes to, beside what stands of it. */
-static int count(struct node *n, struct txn *t, struct recipients *list, struct statement *s,
+static int count(struct node *n, struct txn *t, struct recipient_list *list, struct statement *s,
 		 struct fault *f)
 {
 	struct lines old = { .list = list, .period = s->period }, all = old;
-	const struct figures_rules rules = own_rules(n, list);
+	struct recipients_reader reader = { .node = n };
+	const struct figures_rules rules = own_rules(&reader);
 	struct position last, from, at;
 	uint8_t id[EVENT_ID_SIZE];
 	int rc = 0;
@@ -312,7 +329,7 @@ static int count(struct node *n, struct txn *t, struct recipients *list, struct 
 	}
 	s->said.has_moved = all.moved > 0;
 	s->said.moved = all.moved;
-	return rc;
+	return check_reader(&reader, rc, f);
 }
 
 /* --- stating --- */
@@ -388,12 +405,15 @@ out:
 	return rc;
 }
 
-static int state_period(struct node *n, struct recipients *list, struct period p, struct fault *f)
+static int state_period(struct node *n, struct recipient_list *list, struct period p,
+			struct fault *f)
 {
 	struct statement s = { .period = p, .said = TRAC__HAND_OVERS__INIT };
 	struct txn *t = txn_begin(n->store, false, f);
 	s.sums.whole_year = p.whole_year;
+	private_data_hold(n);
 	int rc = t ? count(n, t, list, &s, f) : -1;
+	private_data_unhold(n);
 	txn_abort(t);
 	s.said.has_month = s.said.has_events = true;
 	s.said.month = p.month;
@@ -405,19 +425,19 @@ static int state_period(struct node *n, struct recipients *list, struct period p
 	return rc;
 }
 
-static unsigned first_month(const struct recipients *list, unsigned last)
+static unsigned first_month(const struct recipient_list *list, unsigned last)
 {
 	unsigned first = last;
 	for (unsigned i = 0; i < list->count; i++) {
-		if (list->one[i].month && list->one[i].month < first)
+		if (list->one[i].month < first)
 			first = list->one[i].month;
 	}
 	return first;
 }
 
-/* Overwrites the lines that are old, replaced, or were let go. All months up to the last are
+/* Deletes the rows that are old or were let go. All months up to the last are
  * stated; one whose event is on its way out of the log has to be counted yet. */
-static int sweep(struct node *n, const struct recipients *list, unsigned last, struct fault *f)
+static int sweep(struct node *n, const struct recipient_list *list, unsigned last, struct fault *f)
 {
 	struct txn *t = txn_begin(n->store, false, f);
 	struct position at;
@@ -425,14 +445,13 @@ static int sweep(struct node *n, const struct recipients *list, unsigned last, s
 	for (unsigned i = 0; rc == 0 && i < list->count; i++) {
 		const struct recipient *one = &list->one[i];
 		const bool is_old = one->month / 12u + KEPT_YEARS < (last + 1) / 12;
-		if (!is_old && (!one->goes || one->month > last))
+		if (!is_old && (!one->is_leaving || one->month > last))
 			continue;
-		if (!one->month || !recipients_logged(n, t, one->id, &at) ||
-		    !event_is_copied(n->index, t, at))
-			rc = recipients_forget(n, one, f);
+		if (!recipients_logged(n, t, one->id, &at) || !event_is_copied(n->index, t, at))
+			rc = recipients_forget(n, one->id, f);
 	}
 	txn_abort(t);
-	return rc < 0 ? -1 : recipients_sync(n, f);
+	return private_data_commit(n, rc, f);
 }
 
 /* States one month after the other, up to the last one that is due, which is how it is known that
@@ -440,8 +459,8 @@ static int sweep(struct node *n, const struct recipients *list, unsigned last, s
 static int state_some(struct node *n, unsigned last, struct fault *f)
 {
 	const int64_t end = clock_mono_ms() + TURN_MS;
-	struct recipients list;
-	int rc = recipients_read(n, NULL, 0, &list, f);
+	struct recipient_list list;
+	int rc = list_recipients(n, &list, f);
 	const unsigned first = recipients_since(n) ? first_month(&list, last) : last + 1;
 	if (n->hand_overs_month < first)
 		n->hand_overs_month = first;
@@ -455,14 +474,14 @@ static int state_some(struct node *n, unsigned last, struct fault *f)
 	}
 	if (rc == 0 && n->hand_overs_month > last)
 		rc = sweep(n, &list, last, f);
-	recipients_clear(&list);
+	recipient_list_clear(&list);
 	return rc;
 }
 
 /* --- hand-overs that have left the log --- */
 
 /* Whether hand-overs of the period have moved that its last statement does not count. */
-static bool has_moved(struct node *n, struct recipients *list, struct period p)
+static bool has_moved(struct node *n, struct recipient_list *list, struct period p)
 {
 	struct lines all = { .list = list, .period = p };
 	struct position at;
@@ -483,8 +502,8 @@ static bool has_moved(struct node *n, struct recipients *list, struct period p)
  * are stated now, without waiting for a 3rd. */
 static int state_moved(struct node *n, unsigned last, struct fault *f)
 {
-	struct recipients list;
-	int rc = recipients_read(n, NULL, 0, &list, f);
+	struct recipient_list list;
+	int rc = list_recipients(n, &list, f);
 	for (unsigned month = first_month(&list, last); rc == 0 && month <= last; month++) {
 		const struct period year = { month, true }, alone = { month, false };
 		if (month % 12 == 11 && has_moved(n, &list, year))
@@ -492,7 +511,7 @@ static int state_moved(struct node *n, unsigned last, struct fault *f)
 		if (rc == 0 && has_moved(n, &list, alone))
 			rc = state_period(n, &list, alone, f);
 	}
-	recipients_clear(&list);
+	recipient_list_clear(&list);
 	return rc;
 }
 

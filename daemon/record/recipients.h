@@ -1,71 +1,61 @@
 /*
- * Who got a device. What events say of that (proto/event/recipient.h) leaves this node in no log:
- * HOME/private/recipients has each such event as it was typed, in a line of its own that only a key
- * of this home opens. Lines are only appended, and on the disk before the log has the event.
- * Nothing of them enters the store, whose copies travel.
+ * Who received a device. This part of an event (proto/event/recipient.h) enters no log. The private
+ * database has each such event as it was typed, encrypted with a key of this home, and committed
+ * before the log has the event. Nothing of it enters the store, whose copies travel.
  */
 #ifndef TRAC_RECORD_RECIPIENTS_H
 #define TRAC_RECORD_RECIPIENTS_H
 
 #include "daemon/node.h"
 #include "store/derived/index.h"
-
-int recipients_create(struct node *n, struct fault *f);
-void recipients_destroy(struct node *n);
-
-/* Keeps an event that is to be recorded, and takes out of e what stays here: until all hubs know
- * sums (hand_overs.h), only the name. Returns 1: e has changed; what it has got is valid until the
- * next call. */
-int recipients_keep(struct node *n, struct txn *t, Trac__Event *e, struct fault *f);
-/* Call it before the commit of these events. */
-int recipients_sync(struct node *n, struct fault *f);
+#include "store/private/recipients.h"
 
 /* Since when households stay out of the log, in ms since 1970; 0: they do not yet. */
 int64_t recipients_since(const struct node *n);
-
-/* --- the lines, read --- */
-
-struct recipient {
-	uint8_t id[EVENT_ID_SIZE];     /* of the event */
-	uint16_t month;                /* year * 12 + month - 1, where the workshop is; 0: a later
-	                                * line is about the same event */
-	size_t event, event_size;      /* as it was typed: in bytes of the list */
-	size_t at;                     /* of the line in the file */
-	bool goes;                     /* somebody asked for that: it only counts still */
-};
-struct recipients {
-	unsigned count, room;
-	struct recipient *one;         /* owned */
-	struct hashtable by_id;
-	struct buffer bytes;
-};
-
-/* Reads the lines of so many events, or with count 0 all. Clear it also after a failure. */
-int recipients_read(const struct node *n, const ProtobufCBinaryData *id, size_t count,
-		    struct recipients *out, struct fault *f);
-void recipients_clear(struct recipients *r);
-/* NULL: the list has no event with that id. */
-struct recipient *recipients_find(const struct recipients *r, const uint8_t id[EVENT_ID_SIZE]);
-/* The event of a line, for unpack_free(); NULL: no memory. */
-Trac__Event *recipients_event(const struct recipients *r, const struct recipient *one);
-/* The same for struct figures_rules. NULL: nothing of it stays here. */
-Trac__Event *recipients_whole(void *recipients, const Trac__Event *e);
-/* The month of an event, as lines have it. */
+/* The month of an event, as rows have it. */
 unsigned recipients_month(const Trac__Event *e);
 /* Finds an own event, in whichever of the own logs it is; not its copy, until it is emptied. */
 bool recipients_logged(struct node *n, struct txn *t, const uint8_t id[EVENT_ID_SIZE],
 		       struct position *at);
 
-/* Keeps an event of the log that still says its household, and takes that out of e, as
- * recipients_keep() does. r has the line of it, if there is one. */
-int recipients_move(struct node *n, const struct recipients *r, Trac__Event *e, struct fault *f);
-/* Puts an event in the place of a line. */
-int recipients_replace(struct node *n, const struct recipient *one, const Trac__Event *typed,
+/* --- reading --- */
+
+/* Both append candidates to a list: the rows that may concern a normalised identifier, and those
+ * that may contain all words of a name. Decrypt a row to be sure. */
+int recipients_of_device(struct node *n, const char *value, struct recipient_list *out,
+			 struct fault *f);
+int recipients_of_name(struct node *n, const char *name, struct recipient_list *out,
 		       struct fault *f);
-/* The name goes now. Nobody is told of the rest any more, which goes once its month is stated. */
-int recipients_let_go(struct node *n, const struct recipients *r, struct recipient *one,
-		      struct fault *f);
-/* Overwrites a line where it lies; recipients_sync() is due. */
-int recipients_forget(struct node *n, const struct recipient *one, struct fault *f);
+
+/* Decrypts the row of an event, for unpack_free(). NULL with FAULT_ABSENT: there is no such row, or
+ * another key has encrypted it. */
+Trac__Recipient *recipients_open(struct node *n, const uint8_t id[EVENT_ID_SIZE], struct fault *f);
+/* The event of a row as it was typed, for unpack_free(). */
+Trac__Event *recipients_event(const Trac__Recipient *row, struct fault *f);
+
+/* For struct figures_rules. A result is wrong if `fault` is set afterwards. */
+struct recipients_reader {
+	struct node *node;
+	struct fault fault;
+};
+Trac__Event *recipients_whole(void *reader, const Trac__Event *e);
+
+/* --- writing; private_data_commit() must follow --- */
+
+/* Stores an event that is to be recorded, and takes out of e what stays here: until all hubs know
+ * sums (hand_overs.h), only the name. Returns 1: e has changed; what it has got is valid until the
+ * next call. */
+int recipients_keep(struct node *n, struct txn *t, Trac__Event *e, struct fault *f);
+/* The same for an event of the log that still contains its household. */
+int recipients_move(struct node *n, Trac__Event *e, struct fault *f);
+/* Stores an event in place of its row. */
+int recipients_replace(struct node *n, const Trac__Event *typed, bool is_leaving, struct fault *f);
+/* Removes the name from an event's row, if there is one. The rest is no longer shown, and is
+ * deleted once its month has been reported. */
+int recipients_let_go(struct node *n, const uint8_t id[EVENT_ID_SIZE], struct fault *f);
+int recipients_forget(struct node *n, const uint8_t id[EVENT_ID_SIZE], struct fault *f);
+
+/* For struct migration: stores an encrypted row of an older version. */
+int recipients_import(void *node, struct private_db *db, struct span sealed, struct fault *f);
 
 #endif

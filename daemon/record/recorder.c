@@ -10,6 +10,7 @@
 #include "daemon/record/clock_watch.h"
 #include "daemon/record/derive.h"
 #include "daemon/record/hash_key.h"
+#include "daemon/record/private_data.h"
 #include "daemon/record/stays.h"
 #include "daemon/record/writer.h"
 #include "proto/event/event.h"
@@ -201,6 +202,22 @@ static int check_and_take(struct node *n, struct txn *reader, struct span bytes,
 	return rc;
 }
 
+/* Removes the events of the last request from the batch, because their private rows are lost. */
+static void drop_request(struct recorder *r, struct request *q, const struct fault *why)
+{
+	/* a full disk or damage that has already stopped the request is the cause */
+	if (!q->refused || (q->refusal.code != FAULT_FULL && q->refusal.code != FAULT_IO))
+		q->refusal = *why;
+	q->refused = true;
+	while (r->count > q->first) {
+		const struct item *it = &r->item[--r->count];
+		r->fresh -= !it->repeated;
+		r->bytes.used = it->offset;
+		r->keys.used = it->keys;
+	}
+	hashtable_cut(&r->by_id, r->count);
+}
+
 void recorder_add(struct node *n, const struct span *event, unsigned count, unsigned no_names,
 		  recorder_done *done, void *ctx)
 {
@@ -235,6 +252,8 @@ void recorder_add(struct node *n, const struct span *event, unsigned count, unsi
 	}
 	txn_abort(reader);
 	q->refusal = f;
+	if (private_data_commit(n, 0, &f) < 0)
+		drop_request(r, q, &f);
 	q->count = r->count - q->first;
 	writer_soon(n);
 }
@@ -265,8 +284,6 @@ int recorder_append(struct node *n, struct fault *f)
 	}
 	if (count == 0)
 		return 0;
-	if (stays_sync(n, f) < 0)
-		return -1;
 	t = writer_txn(n, f);
 	if (!t || log_append(t, log, entry, count, NULL) < 0)
 		return t ? 0 : -1;   /* the commit will report the failure */

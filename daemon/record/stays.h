@@ -1,6 +1,6 @@
 /*
  * What stays at the workshop. Before a new event is recorded, tracd takes out of it what others
- * have no need to know, and keeps that in files of the home. So it holds for every door, and for
+ * have no need to know, and keeps that in the private database. So it holds for every door, and for
  * older programs that record here.
  */
 #ifndef TRAC_RECORD_STAYS_H
@@ -11,15 +11,13 @@
 
 /*
  * Changes an event that nobody has recorded yet, so that it says only what may leave the workshop,
- * and writes the rest to files of the home. changed: whether it did; the event is packed anew then.
+ * and writes the rest to the private database; private_data_commit() must follow.
+ * changed: whether it did; the event is packed anew then.
  * What it puts into the event is valid until the next call. The same event may come again, after a
- * commit that failed: it gets the same codes, and its new line in the list of recipients replaces
+ * commit that failed: it gets the same codes, and its new row of recipients replaces
  * the earlier one. no_names: as recorder_add() has it.
  */
 int stays_take(struct node *n, struct txn *reader, Trac__Event *e, unsigned no_names, bool *changed,
 	       struct fault *f);
-
-/* Makes what was written durable. Called before each commit of events; -1: nothing is recorded. */
-int stays_sync(struct node *n, struct fault *f);
 
 #endif

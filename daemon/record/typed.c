@@ -2,10 +2,10 @@
 #include "daemon/record/typed.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "daemon/record/hash_key.h"
+#include "daemon/record/private_data.h"
 #include "proto/event/check.h"
 #include "proto/event/erases.h"
 #include "proto/event/leaves.h"
@@ -13,32 +13,17 @@
 #include "proto/ident/ident.h"
 #include "proto/wire/unpack.h"
 #include "store/derived/named.h"
-#include "store/home/texts.h"
-
-int typed_begin(struct node *n, struct fault *f)
-{
-	n->texts = calloc(1, sizeof *n->texts);
-	return n->texts ? texts_open(n->texts, n->settings.home, f)
-	       : fault_set(f, FAULT_FULL, "no memory");
-}
-
-void typed_end(struct node *n)
-{
-	if (n->texts)
-		texts_close(n->texts);
-	free(n->texts);
-	n->texts = NULL;
-}
+#include "store/private/texts.h"
 
 /* The newest events of a device tell its lot. */
 #define PARTNER_EVENTS_MAX 64
 
 /* The row of a text, by its own code. */
-static const struct text_row *text_row_of(const struct texts *t, const struct alias *own)
+static const struct text_row *text_row_of(struct texts *t, const struct alias *own)
 {
-	const struct text_row *one = texts_find(t, own->text, NULL);
+	const struct text_row *one = texts_find(t, own->text);
 	return one && *one->text == TEXTS_REDIRECT && alias_is(one->text + 1)
-	       ? texts_find(t, one->text + 1, NULL) : one;
+	       ? texts_find(t, one->text + 1) : one;
 }
 
 bool typed_code(const struct node *n, const char *text, struct alias *out)
@@ -110,7 +95,7 @@ static bool is_nobody(const struct node *n, const char *text)
 static bool is_partner_lot(const struct taking *t, struct position at, struct alias *out)
 {
 	Trac__Event *e = at.log == t->n->own ? NULL : event_stored(t->reader, at);
-	const bool is = e && e->lot && alias_is(e->lot) && !texts_find(t->n->texts, e->lot, NULL)
+	const bool is = e && e->lot && alias_is(e->lot) && !texts_find(t->n->texts, e->lot)
 			&& alias_read(e->lot, out);
 	unpack_free(e);
 	return is;
@@ -135,17 +120,31 @@ static bool find_partner_lot(const struct taking *t, struct alias *out)
 	return false;
 }
 
+/* Fails if a lookup has failed: a text must not get a second code for that reason. */
+static int check_lookups(const struct node *n, struct fault *f)
+{
+	if (!n->texts->fault.code)
+		return 0;
+	*f = n->texts->fault;
+	return -1;
+}
+
+static int add_text(struct node *n, const char *key, const char *text, struct fault *f)
+{
+	struct private_db *db = check_lookups(n, f) < 0 ? NULL : private_data_write(n, f);
+	return db ? texts_add(db, key, text, f) : -1;
+}
+
 /* Files a text under a code that was not made of it, and that code under the text's own. */
-static const struct text_row *file_under(struct node *n, const struct alias *code, const char *text,
-					 struct fault *f)
+static int file_under(struct node *n, const struct alias *code, const char *text, struct fault *f)
 {
 	char to[ALIAS_SIZE + 2];
 	struct alias own;
 	hash_key_alias(n, text, &own);
 	snprintf(to, sizeof to, "%c%s", TEXTS_REDIRECT, code->text);
-	if (strcmp(own.text, code->text) && !texts_add(n->texts, own.text, to, f))
-		return NULL;
-	return texts_add(n->texts, code->text, text, f);
+	if (strcmp(own.text, code->text) && add_text(n, own.text, to, f) < 0)
+		return -1;
+	return add_text(n, code->text, text, f);
 }
 
 static const char *code_of(void *ctx, const char *field, const char *text)
@@ -159,11 +158,15 @@ static const char *code_of(void *ctx, const char *field, const char *text)
 	if (!strcmp(field, "need"))
 		alias_as_need(&code);
 	const struct text_row *one = text_row_of(t->n->texts, &code);
-	if (!one && !strcmp(field, "lot") && find_partner_lot(t, &code))
-		one = file_under(t->n, &code, text, t->fault);
-	if (!one)
-		one = texts_add(t->n->texts, code.text, text, t->fault);
-	return one ? one->key : NULL;
+	if (one)
+		return one->key;
+	const bool is_partners = !strcmp(field, "lot") && find_partner_lot(t, &code);
+	const int rc = is_partners ? file_under(t->n, &code, text, t->fault)
+				   : add_text(t->n, code.text, text, t->fault);
+	if (rc < 0)
+		return NULL;
+	one = texts_find(t->n->texts, code.text);
+	return check_lookups(t->n, t->fault) < 0 ? NULL : one->key;
 }
 
 static bool keep(void *ctx, const char *placed)
@@ -171,7 +174,7 @@ static bool keep(void *ctx, const char *placed)
 	const struct taking *t = ctx;
 	char id[2 * EVENT_ID_SIZE + 1];
 	hex_write(id, t->event->id.data, EVENT_ID_SIZE);
-	return texts_add(t->n->texts, id, placed, t->fault) != NULL;
+	return add_text(t->n, id, placed, t->fault) == 0;
 }
 
 int typed_take(struct node *n, struct txn *reader, Trac__Event *e, unsigned no_names, bool *changed,
@@ -184,8 +187,11 @@ int typed_take(struct node *n, struct txn *reader, Trac__Event *e, unsigned no_n
 	/* a lot keeps its code, also when its name would leave, or a partner has let it out */
 	struct alias code;
 	const bool has_code = e->lot && typed_code(n, e->lot, &code);
-	if (has_code)
-		e->lot = texts_find(n->texts, code.text, NULL)->key;
+	const struct text_row *lot = has_code ? texts_find(n->texts, code.text) : NULL;
+	if (e->lot && (!private_data(n, f) || check_lookups(n, f) < 0))
+		return -1;
+	if (lot)
+		e->lot = lot->key;
 	const int count = leaves_only(e, &how);
 	*changed |= has_code || count > 0;
 	return count < 0 ? -1 : 0;
@@ -217,11 +223,13 @@ int typed_call_lot(struct node *n, const char *lot, const char *name, struct fau
 		(typed_code(n, name, &other) ? strcmp(other.text, code.text) != 0
 		 : is_lot(n, t, name));
 	txn_abort(t);
+	if (!private_data(n, f) || check_lookups(n, f) < 0)
+		return -1;
 	if (!is_known)
 		return fault_set(f, FAULT_ABSENT, "no event held here has a code for the lot \"%.128s\": give "
 				 "the code that trac show or the delivery note has", lot);
 	if (is_other)
 		return fault_set(f, FAULT_REFUSED, "\"%s\" stands for something else here: choose another "
 				 "name", name);
-	return file_under(n, &code, name, f) ? texts_save(n->texts, f) : -1;
+	return private_data_commit(n, file_under(n, &code, name, f), f);
 }

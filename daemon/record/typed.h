@@ -1,5 +1,5 @@
 /*
- * What was typed here and no event says (store/home/texts.h), as tracd keeps it: a new event gets
+ * What was typed here and no event says (store/private/texts.h), as tracd keeps it: a new event gets
  * codes for it, and whoever asks for a text finds the events with its code.
  */
 #ifndef TRAC_RECORD_TYPED_H
@@ -7,9 +7,6 @@
 
 #include "daemon/node.h"
 #include "proto/event/erases.h"
-
-int typed_begin(struct node *n, struct fault *f);
-void typed_end(struct node *n);
 
 /* A call of stays_take(): leaves in the event what may leave, and keeps the rest. */
 int typed_take(struct node *n, struct txn *reader, Trac__Event *e, unsigned no_names, bool *changed,

@@ -9,6 +9,7 @@
 #include "daemon/host/log.h"
 #include "daemon/record/derive.h"
 #include "daemon/record/hand_overs.h"
+#include "daemon/record/private_data.h"
 #include "daemon/record/recipients.h"
 #include "daemon/record/recorder.h"
 #include "daemon/record/writer.h"
@@ -111,15 +112,13 @@ static int copy_hand_overs(struct copies *c, struct txn *t, struct buffer *b,
 {
 	struct node *n = c->node;
 	const uint64_t end = c->moved + MOVE_TURN;
-	struct recipients list = { .count = 0 };
 	int count = 0, rc = 0;
 	for (; rc == 0 && c->moved < end && c->moved < n->own_held && count < ERASE_EVENTS_MAX &&
 	     b->used < COMMIT_BYTES_MAX; c->moved++) {
 		Trac__Event *e = event_stored(t, (struct position){ n->own, c->moved });
 		const size_t before = b->used;
 		if (has_to_move(c, t, e, c->moved)) {
-			rc = count == 0 ? recipients_read(n, NULL, 0, &list, f) : 0;
-			rc = rc < 0 ? -1 : recipients_move(n, &list, e, f);
+			rc = recipients_move(n, e, f);
 			e->has_salt = false;
 			e->has_erases = e->has_moved = true;
 			e->erases = c->moved;
@@ -130,7 +129,6 @@ static int copy_hand_overs(struct copies *c, struct txn *t, struct buffer *b,
 		}
 		unpack_free(e);
 	}
-	recipients_clear(&list);
 	return rc < 0 ? -1 : b->failed ? fault_set(f, FAULT_FULL, "no memory for a copy") : count;
 }
 
@@ -146,8 +144,8 @@ static int move_hand_overs(struct copies *c, struct fault *f)
 	txn_abort(t);
 	for (int i = 0; i < count; i++)
 		entry[i].data = i ? entry[i - 1].data + entry[i - 1].size : b.data;
-	if (count > 0 && (recipients_sync(n, f) < 0 ||
-			  recorder_own(n, entry, (unsigned)count, f) < 0))
+	count = private_data_commit(n, count, f);
+	if (count > 0 && recorder_own(n, entry, (unsigned)count, f) < 0)
 		count = -1;
 	buffer_clear(&b);
 	return count;

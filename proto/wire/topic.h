@@ -41,6 +41,7 @@ enum topic {
 	TOPIC_SETTINGS,       /* are refused: the next start fails */
 	TOPIC_PROGRAM,        /* the alert_program fails */
 	TOPIC_REASSESS,       /* the rule for "erased" has changed, and nobody has looked yet */
+	TOPIC_PRIVATE,        /* the private database is damaged, or cannot be opened */
 };
 
 /* The topic of one of several, by its name. The bare topic stands for all of them. */

@@ -46,6 +46,14 @@ int private_check(struct private_db *db, struct fault *f)
 	return rc;
 }
 
+int private_check_home(const char *home, struct fault *f)
+{
+	struct private_db *db = private_open(home, PRIVATE_READ, f);
+	const int rc = db ? private_check(db, f) : -1;
+	private_close(db);
+	return rc;
+}
+
 /* The source is locked while its pages are read, but not while the copy is flushed. */
 static int copy_pages(struct private_db *from, struct private_db *to, struct fault *f)
 {

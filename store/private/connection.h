@@ -17,12 +17,13 @@ struct private_db {
 	int64_t changes; /* SQLite's count of changed rows when the transaction began */
 	int wait_ms;     /* for a lock */
 	bool timed_out;  /* the last attempt to get a lock failed */
-	pid_t process;   /* a forked child must not use the connection */
+	bool has_met_damage;
+	pid_t process; /* a forked child must not use the connection */
 	struct private_db *next;
 };
 
 /* Sets the error that corresponds to a result code of SQLite. Returns -1. */
-int connection_fault(const struct private_db *db, int status, struct fault *f);
+int connection_fault(struct private_db *db, int status, struct fault *f);
 /* Runs a statement without parameters, and without starting a transaction for it. */
 int connection_run(struct private_db *db, const char *sql, struct fault *f);
 /* Reconnects if the file was replaced, as by a repair. Returns a result code of SQLite. */

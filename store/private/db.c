@@ -6,7 +6,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/file.h>
 #include <sys/stat.h>
 #include <time.h>
 #include <unistd.h>
@@ -41,13 +40,22 @@ bool private_is_damage(const struct fault *f)
 	return f->code == FAULT_IO && fault_is(f, damaged);
 }
 
-int connection_fault(const struct private_db *db, int status, struct fault *f)
+bool private_has_met_damage(struct private_db *db)
+{
+	const bool has = db->has_met_damage;
+	db->has_met_damage = false;
+	return has;
+}
+
+int connection_fault(struct private_db *db, int status, struct fault *f)
 {
 	const int kind = status & 0xff, why = db->sqlite ? sqlite3_system_errno(db->sqlite) : 0;
 	const bool is_system = kind == SQLITE_IOERR || kind == SQLITE_CANTOPEN;
 	if (status == SQLITE_IOERR_DATA || status == SQLITE_IOERR_CORRUPTFS
-	    || kind == SQLITE_CORRUPT || kind == SQLITE_NOTADB)
+	    || kind == SQLITE_CORRUPT || kind == SQLITE_NOTADB) {
+		db->has_met_damage = true;
 		return fault_set(f, FAULT_IO, damaged, db->path);
+	}
 	if (kind == SQLITE_BUSY)
 		return fault_set(f, FAULT_BUSY,
 				 "%.300s is locked by another process. Resume or end any suspended "
@@ -273,29 +281,29 @@ static int create_directory(const char *home, const char *path, struct fault *f)
 	return folder_sync_path(home, f);
 }
 
-/* Builds the file under a temporary name. The directory's lock excludes other creators. */
+/* Builds the file under a temporary name. If another process is faster, its file is used. */
 static int create_database(const char *home, const char *path, struct fault *f)
 {
-	char directory[PATH_MAX], fresh[PATH_MAX + 8], journal[PATH_MAX + 8];
+	char directory[PATH_MAX], other[PATH_MAX + 32];
 	snprintf(directory, sizeof directory, "%s/" PRIVATE_DIRECTORY, home);
-	snprintf(fresh, sizeof fresh, "%s.new", path);
-	snprintf(journal, sizeof journal, "%s-journal", path);
 	if (create_directory(home, directory, f) < 0)
 		return -1;
-	const int fd = open(directory, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	if (fd < 0)
-		return folder_fault(f, directory, "cannot be opened");
-	int rc = flock(fd, LOCK_EX) < 0 ? folder_fault(f, directory, "cannot be opened") : 0;
-	if (rc == 0 && access(path, F_OK) < 0) {
-		unlink(fresh);
-		unlink(journal); /* of a deleted database */
-		struct private_db *db = connection_create(fresh, 0660, f);
-		rc = db ? 0 : -1;
-		private_close(db);
-		if (rc == 0 && (rename(fresh, path) < 0 || fsync(fd) < 0))
-			rc = folder_fault(f, path, "cannot be made");
-	}
-	close(fd);
+	/* The journal of a deleted database must not be applied to the new one. */
+	snprintf(other, sizeof other, "%s-journal", path);
+	if (access(other, F_OK) == 0 && access(path, F_OK) < 0)
+		unlink(other);
+	snprintf(other, sizeof other, "%s.new%ld", path, (long)getpid());
+	unlink(other);
+	struct private_db *db = connection_create(other, 0660, f);
+	if (!db)
+		return -1;
+	private_close(db);
+	int rc = renameat2(AT_FDCWD, other, AT_FDCWD, path, RENAME_NOREPLACE);
+	if (rc < 0 && errno == EINVAL)
+		rc = link(other, path);
+	rc = rc < 0 && errno != EEXIST ? folder_fault(f, path, "cannot be made")
+				       : folder_sync_path(directory, f);
+	unlink(other);
 	return rc;
 }
 
@@ -309,28 +317,43 @@ static struct private_db *open_substitute(const char *home, struct fault *f)
 	return NULL;
 }
 
+static bool is_unused(struct private_db *db)
+{
+	struct fault ignored;
+	int64_t number;
+	return db->users == 1
+	       && sql_number(db, "SELECT number FROM history LIMIT 1", NULL, &number, &ignored)
+			  == 0;
+}
+
 struct private_db *private_open(const char *home, enum private_mode mode, struct fault *f)
 {
+	const int wait_ms = mode == PRIVATE_DAEMON ? DAEMON_WAIT_MS : WAIT_MS;
+	struct private_db *db = NULL;
 	char path[PATH_MAX];
 	struct stat s;
 	if (snprintf(path, sizeof path, "%s/" PRIVATE_PATH, home) >= (int)sizeof path) {
 		fault_set(f, FAULT_USAGE, "%.100s...: the path is too long", home);
 		return NULL;
 	}
-	const bool is_absent = lstat(path, &s) < 0 && (errno == ENOENT || errno == ENOTDIR);
-	if (is_absent && mode == PRIVATE_READ)
+	const bool exists = lstat(path, &s) == 0 || (errno != ENOENT && errno != ENOTDIR);
+	if (exists && !(db = open_existing(path, wait_ms, f)))
+		return NULL;
+	/* An unused database next to old files is left by a migration that has not committed. */
+	const bool is_due = mode != PRIVATE_DAEMON && (!db || is_unused(db))
+			    && migrate_is_due(home);
+	if (db && !is_due)
+		return db;
+	private_close(db);
+	if (mode == PRIVATE_READ)
 		return open_substitute(home, f);
-	if (is_absent && mode == PRIVATE_WRITE && migrate_is_due(home)) {
-		fault_set(
-			f, FAULT_UNAVAILABLE,
-			"%.300s contains private data in the format of an older version. Start or "
-			"restart tracd, which converts it",
-			home);
-		return NULL;
-	}
-	if (is_absent && create_database(home, path, f) < 0)
-		return NULL;
-	return open_existing(path, mode == PRIVATE_DAEMON ? DAEMON_WAIT_MS : WAIT_MS, f);
+	if (!is_due)
+		return create_database(home, path, f) < 0 ? NULL : open_existing(path, wait_ms, f);
+	fault_set(f, FAULT_UNAVAILABLE,
+		  "%.300s contains private data in the format of an older version. Start or "
+		  "restart tracd, which converts it",
+		  home);
+	return NULL;
 }
 
 /* --- transactions --- */
@@ -378,9 +401,4 @@ int private_end(struct private_db *db, int rc, struct fault *f)
 		db->timed_out = false;
 	db->depth--;
 	return rc;
-}
-
-int private_compact(struct private_db *db, struct fault *f)
-{
-	return connection_run(db, "VACUUM", f);
 }

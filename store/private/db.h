@@ -48,21 +48,21 @@ int private_begin_read(struct private_db *db, struct fault *f);
  * commit is durable. Returns rc, or -1 if the commit failed. FAULT_FULL: the disk is full. */
 int private_end(struct private_db *db, int rc, struct fault *f);
 
-/* Rewrites the file, so that no unused part of a page retains deleted data. Call it outside a
- * transaction, after an erasure. It needs free space for a second copy. */
-int private_compact(struct private_db *db, struct fault *f);
-
 /* Writes a consistent, durable copy to a new file of mode 0600. Every page is verified as it is
  * read, so a damaged database is refused. After a failure, the file does not exist. */
 int private_snapshot(struct private_db *db, const char *path, struct fault *f);
 
 /* Verifies the checksum of every page. Writers wait only for short moments. */
 int private_check(struct private_db *db, struct fault *f);
+/* The same for the database of a home, which may have none. */
+int private_check_home(const char *home, struct fault *f);
 /* Verifies at most `count` pages from *next, which starts at 0. Advances *next, and resets it to 0
  * after the last page. */
 int private_check_part(struct private_db *db, uint32_t *next, uint32_t count, struct fault *f);
 
 /* Whether an error of this module reports a damaged database. */
 bool private_is_damage(const struct fault *f);
+/* Whether this connection has reported damage since the last call. */
+bool private_has_met_damage(struct private_db *db);
 
 #endif

@@ -7,6 +7,8 @@
 
 /* 1 if the files of an older version were imported without damage. */
 #define FACT_MIGRATED "migrated"
+/* In that case, the number of entries in the node's own logs at that time. */
+#define FACT_MIGRATED_ENTRIES "migrated-entries"
 /* The time, in ms since 1970, since when households stay out of the log. */
 #define FACT_HOUSEHOLDS_SINCE "households-since"
 /* The household counts that were published, as households_write() formats them. */

@@ -37,7 +37,7 @@ CREATE TABLE migrated_files (
 CREATE TABLE texts (
 	id     INTEGER PRIMARY KEY,
 	text   TEXT NOT NULL UNIQUE,
-	folded TEXT NOT NULL -- its letters and digits, in capitals and without accents
+	folded TEXT NOT NULL -- its words, without case and accents
 );
 CREATE INDEX texts_by_folded ON texts (folded);
 
@@ -55,13 +55,11 @@ CREATE INDEX text_keys_by_text ON text_keys (text);
 -- Events that identify who received a device, as they were typed. Only tracd can decrypt them.
 CREATE TABLE recipients (
 	id         INTEGER PRIMARY KEY,
-	event      BLOB UNIQUE,                -- the event's id; NULL if tracd has not decrypted the row
-	month      INTEGER,                    -- year * 12 + month - 1; NULL likewise
+	event      BLOB NOT NULL UNIQUE,       -- the event's id
+	month      INTEGER NOT NULL,           -- year * 12 + month - 1
 	is_leaving INTEGER NOT NULL DEFAULT 0, -- 1: delete the row once its month has been reported
 	sealed     BLOB NOT NULL               -- nonce (16 bytes), then an encrypted Recipient message
 );
-CREATE INDEX recipients_by_month ON recipients (month);
-CREATE INDEX recipients_leaving ON recipients (month) WHERE is_leaving;
 
 -- Derived: keyed hashes of the device identifiers and of the words of the names in each row.
 CREATE TABLE recipient_keys (

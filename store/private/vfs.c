@@ -45,12 +45,36 @@ static int read_verified(sqlite3_file *file, void *to, int size, sqlite3_int64 o
 	return SQLITE_OK;
 }
 
+/* secure_delete overwrites deleted rows, but when SQLite moves rows between pages it leaves copies
+ * in the gap between a page's cell pointers and its cells. Other kinds of pages begin with a page
+ * number, whose first byte is below 2 in any file of less than 128 GiB. */
+static void clear_gap(uint8_t *page, bool is_first)
+{
+	enum {
+		FILE_HEADER = 100,
+		INDEX_INNER = 2,
+		TABLE_INNER = 5,
+		INDEX_LEAF = 10,
+		TABLE_LEAF = 13
+	};
+	const size_t at = is_first ? FILE_HEADER : 0;
+	const bool is_inner = page[at] == INDEX_INNER || page[at] == TABLE_INNER;
+	if (!is_inner && page[at] != INDEX_LEAF && page[at] != TABLE_LEAF)
+		return;
+	const size_t cells = page[at + 3] << 8 | page[at + 4];
+	const size_t start = at + (is_inner ? 12 : 8) + 2 * cells;
+	const size_t end = page[at + 5] << 8 | page[at + 6];
+	if (start < end && end <= CONTENT_SIZE)
+		memset(page + start, 0, end - start);
+}
+
 static int write_with_checksum(sqlite3_file *file, const void *from, int size, sqlite3_int64 offset)
 {
 	uint8_t page[VFS_PAGE_SIZE];
 	if (size != VFS_PAGE_SIZE || offset % VFS_PAGE_SIZE)
 		return SQLITE_IOERR_WRITE;
 	memcpy(page, from, CONTENT_SIZE);
+	clear_gap(page, offset == 0);
 	compute_checksum(page, offset, page + CONTENT_SIZE);
 	return plain_io->xWrite(file, page, size, offset);
 }

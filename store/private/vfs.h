@@ -1,8 +1,9 @@
 /*
- * A layer between SQLite and the file system, with two tasks:
+ * A layer between SQLite and the file system, with three tasks:
  *
  * - Every page ends with a checksum, which is written and verified here. SQLite has none, and would
  *   return a value that contains a zeroed block. A mismatch is reported as SQLITE_IOERR_DATA.
+ * - The unused part of a page is cleared, so that no copy of a deleted row survives there.
  * - A journal gets the group of its database. Otherwise tracd could not roll back the transaction
  *   of a trac that another user ran and that was killed.
  */

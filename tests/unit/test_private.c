@@ -75,7 +75,6 @@ static void transactions_nest(void **state)
 	assert_int_equal(fact_set_number(db, "dropped", 1, &f), 0);
 	assert_int_equal(private_end(db, -1, &f), -1);
 	assert_int_equal(private_end(db, 0, &f), 0);
-	assert_int_equal(private_compact(db, &f), 0);
 	private_close(db);
 	db = open_home(PRIVATE_READ);
 	assert_int_equal(number_of(db, "kept"), 1);

@@ -1,0 +1,31 @@
+/*
+ * The private database in tracd: opening and migrating it, its write transaction, and the search
+ * for damage. tracd also runs without it, for example on a full disk. It then replicates as usual,
+ * raises an alert, and refuses only the requests that need private data.
+ */
+#ifndef TRAC_RECORD_PRIVATE_DATA_H
+#define TRAC_RECORD_PRIVATE_DATA_H
+
+#include "daemon/node.h"
+#include "store/private/db.h"
+
+/* Needs the hash key and the store. Fails only if a newer version has written the database. */
+int private_data_create(struct node *n, struct fault *f);
+void private_data_destroy(struct node *n);
+
+/* Returns the database, or NULL and the reason why it is not open. */
+struct private_db *private_data(const struct node *n, struct fault *f);
+/* The same, inside a write transaction that the first call starts. */
+struct private_db *private_data_write(struct node *n, struct fault *f);
+/* Ends that transaction, if there is one, as private_end() does. Call it before returning to the
+ * event loop, and before recording the events that rely on its rows. */
+int private_data_commit(struct node *n, int rc, struct fault *f);
+
+/* Makes many lookups of texts cheaper by sharing one lock. Do not write between the two calls. */
+void private_data_hold(struct node *n);
+void private_data_unhold(struct node *n);
+
+/* Call it periodically. Retries opening, verifies the next pages, and raises or clears the alert. */
+void private_data_look(struct node *n);
+
+#endif

@@ -1,0 +1,43 @@
+/*
+ * The table of who received a device. Its rows are encrypted and its search keys are keyed hashes,
+ * so this module cannot interpret either; daemon/record/recipients.h does.
+ */
+#ifndef TRAC_PRIVATE_RECIPIENTS_H
+#define TRAC_PRIVATE_RECIPIENTS_H
+
+#include "proto/event/event.h"
+#include "store/private/db.h"
+
+/* The part of a row that is not encrypted. */
+struct recipient {
+	uint8_t id[EVENT_ID_SIZE]; /* of the event */
+	uint16_t month;            /* year * 12 + month - 1, in the workshop's time zone */
+	bool is_leaving;           /* the row only counts until its month has been reported */
+};
+
+/* Start with a zeroed list, and clear it also after a failure. */
+struct recipient_list {
+	unsigned count, room;
+	struct recipient *one;
+};
+void recipient_list_clear(struct recipient_list *list);
+
+/* These append rows to a list, in the order in which the rows were stored. */
+int recipient_list_all(struct private_db *db, struct recipient_list *list, struct fault *f);
+int recipient_list_by_key(struct private_db *db, int32_t key, struct recipient_list *list,
+			  struct fault *f);
+int recipient_list_by_id(struct private_db *db, const uint8_t id[EVENT_ID_SIZE],
+			 struct recipient_list *list, struct fault *f);
+
+/* Appends the encrypted part of an event's row to `out`. Returns 1, 0 if there is none, or -1. */
+int recipient_get_sealed(struct private_db *db, const uint8_t id[EVENT_ID_SIZE], struct buffer *out,
+			 struct fault *f);
+
+/* Stores a row in place of any row of the same event. Add its keys in the same transaction. */
+int recipient_put(struct private_db *db, const struct recipient *row, struct span sealed,
+		  struct fault *f);
+int recipient_add_key(struct private_db *db, const uint8_t id[EVENT_ID_SIZE], int32_t key,
+		      struct fault *f);
+int recipient_delete(struct private_db *db, const uint8_t id[EVENT_ID_SIZE], struct fault *f);
+
+#endif

@@ -1,0 +1,198 @@
+/* Reads and writes the typed texts. */
+#include "store/private/texts.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "proto/event/erases.h"
+#include "proto/event/leaves.h"
+#include "proto/event/name.h"
+#include "proto/event/reflect.h"
+#include "store/private/sql.h"
+
+#define SELECT_ROWS "SELECT k.id, k.key, t.text FROM text_keys k JOIN texts t ON t.id = k.text "
+
+void texts_release(struct texts *t)
+{
+	while (t->allocated) {
+		struct text_row *row = t->allocated;
+		t->allocated = row->allocated_before;
+		free(row);
+	}
+	t->fault.code = FAULT_NONE;
+}
+
+static bool is_readable(const struct texts *t)
+{
+	return t->db && t->fault.code == FAULT_NONE;
+}
+
+static struct text_row *copy_row(struct texts *t, const struct sql_rows *r)
+{
+	const char *key = sql_column_text(r, 1), *text = sql_column_text(r, 2);
+	const size_t key_size = strlen(key) + 1, text_size = strlen(text) + 1;
+	struct text_row *row = malloc(sizeof *row + key_size + text_size);
+	if (!row) {
+		fault_set(&t->fault, FAULT_FULL, "no memory");
+		return NULL;
+	}
+	*row = (struct text_row){ .id = sql_column_int(r, 0), .allocated_before = t->allocated };
+	row->key = memcpy(row + 1, key, key_size);
+	row->text = memcpy(row->key + key_size, text, text_size);
+	t->allocated = row;
+	return row;
+}
+
+static const struct text_row *select_rows(struct texts *t, const char *sql,
+					  const struct sql_value *args)
+{
+	struct text_row *first = NULL, **end = &first;
+	struct sql_rows r;
+	if (!is_readable(t))
+		return NULL;
+	sql_select(&r, t->db, sql, args);
+	while (sql_next(&r) && (*end = copy_row(t, &r)))
+		end = &(*end)->next;
+	return sql_finish(&r, &t->fault) < 0 ? NULL : first;
+}
+
+const struct text_row *texts_find(struct texts *t, const char *key)
+{
+	return select_rows(t, SELECT_ROWS "WHERE k.key = ? ORDER BY k.id DESC",
+			   SQL_ARGS(sql_text(key)));
+}
+
+/* A text without letters or digits is compared as it is. */
+static const char *fold_text(const char *text, char out[NAME_FOLDED_SIZE])
+{
+	name_fold(text, out);
+	return *out ? out : text;
+}
+
+const struct text_row *texts_find_codes(struct texts *t, const char *text)
+{
+	char folded[NAME_FOLDED_SIZE];
+	return select_rows(t,
+			   SELECT_ROWS
+			   "WHERE t.folded = ? AND +k.key GLOB 'x-*' ORDER BY k.id DESC",
+			   SQL_ARGS(sql_text(fold_text(text, folded))));
+}
+
+const struct text_row *texts_after(struct texts *t, int64_t id, unsigned most)
+{
+	return select_rows(t, SELECT_ROWS "WHERE k.id > ? ORDER BY k.id LIMIT ?",
+			   SQL_ARGS(sql_int(id), sql_int(most)));
+}
+
+const struct text_row *texts_filter_codes(struct texts *t, texts_filter *accepts, void *ctx,
+					  unsigned most)
+{
+	struct text_row *first = NULL, **end = &first;
+	struct sql_rows r;
+	if (!is_readable(t))
+		return NULL;
+	sql_select(&r, t->db, SELECT_ROWS "WHERE k.key GLOB 'x-*' ORDER BY +k.id", NULL);
+	while (most > 0 && sql_next(&r)) {
+		if (!accepts(ctx, sql_column_text(&r, 1), sql_column_text(&r, 2)))
+			continue;
+		if (!(*end = copy_row(t, &r)))
+			break;
+		end = &(*end)->next;
+		most--;
+	}
+	return sql_finish(&r, &t->fault) < 0 ? NULL : first;
+}
+
+int64_t texts_last_id(struct texts *t)
+{
+	int64_t id = 0;
+	if (is_readable(t))
+		sql_number(t->db, "SELECT max(id) FROM text_keys", NULL, &id, &t->fault);
+	return id;
+}
+
+unsigned texts_count_after(struct texts *t, int64_t id)
+{
+	int64_t count = 0;
+	if (is_readable(t))
+		sql_number(t->db, "SELECT count(*) FROM text_keys WHERE id > ?",
+			   SQL_ARGS(sql_int(id)), &count, &t->fault);
+	return (unsigned)count;
+}
+
+/* --- restoring texts in messages --- */
+
+static unsigned return_text(struct texts *t, const char **text)
+{
+	struct alias code;
+	const struct text_row *row = alias_read(*text, &code) ? texts_find(t, code.text) : NULL;
+	if (row)
+		*text = row->text;
+	return row != NULL;
+}
+
+unsigned texts_return(struct texts *t, const ProtobufCMessage *m)
+{
+	unsigned count = 0;
+	for (unsigned i = 0; i < m->descriptor->n_fields; i++) {
+		const ProtobufCFieldDescriptor *f = &m->descriptor->fields[i];
+		const bool is_text = f->type == PROTOBUF_C_TYPE_STRING;
+		if (!is_text && f->type != PROTOBUF_C_TYPE_MESSAGE)
+			continue;
+		for (size_t k = 0; k < field_count(m, f); k++)
+			count += is_text ? return_text(t, (const char **)field_value(m, f, k))
+					 : texts_return(t, field_message(m, f, k));
+	}
+	return count;
+}
+
+unsigned texts_return_event(struct texts *t, Trac__Event *e)
+{
+	unsigned count = texts_return(t, &e->base);
+	char id[2 * EVENT_ID_SIZE + 1];
+	if (e->id.len != EVENT_ID_SIZE)
+		return count;
+	hex_write(id, e->id.data, EVENT_ID_SIZE);
+	for (const struct text_row *row = texts_find(t, id); row; row = row->next, count++)
+		leaves_return(e, row->text);
+	return count;
+}
+
+/* --- writing --- */
+
+static int find_or_add_text(struct private_db *db, const char *text, int64_t *id, struct fault *f)
+{
+	char folded[NAME_FOLDED_SIZE];
+	const int found = sql_number(db, "SELECT id FROM texts WHERE text = ?",
+				     SQL_ARGS(sql_text(text)), id, f);
+	if (found != 0)
+		return found;
+	const int rc = sql_run(db, "INSERT INTO texts (text, folded) VALUES (?, ?)",
+			       SQL_ARGS(sql_text(text), sql_text(fold_text(text, folded))), f);
+	*id = sql_last_id(db);
+	return rc;
+}
+
+static int add_key(struct private_db *db, const char *key, int64_t text, struct fault *f)
+{
+	/* A code may return to an earlier text, so only its newest row counts as a duplicate. */
+	static const char current[] = "SELECT text = ?2 FROM text_keys WHERE key = ?1 "
+				      "ORDER BY id DESC LIMIT 1";
+	static const char any[] = "SELECT 1 FROM text_keys WHERE key = ?1 AND +text = ?2";
+	const struct sql_value *args = SQL_ARGS(sql_text(key), sql_int(text));
+	int64_t is_duplicate;
+	if (sql_number(db, alias_is(key) ? current : any, args, &is_duplicate, f) < 0)
+		return -1;
+	return is_duplicate
+		       ? 0
+		       : sql_run(db, "INSERT INTO text_keys (key, text) VALUES (?, ?)", args, f);
+}
+
+int texts_add(struct private_db *db, const char *key, const char *text, struct fault *f)
+{
+	int64_t id;
+	if (private_begin(db, f) < 0)
+		return -1;
+	const bool failed = find_or_add_text(db, text, &id, f) < 0 || add_key(db, key, id, f) < 0;
+	return private_end(db, failed ? -1 : 0, f);
+}

@@ -1,0 +1,64 @@
+/*
+ * Typed texts that events do not contain, because logs are public. A text is found by a key:
+ *
+ *	x-gqmrhmpgnrnf                     don Dupont
+ *	0198f6a2c4007a10b1c2d3e4f5061728   received.0.model.0=ThinkPad T480 Fatoumata
+ *
+ * The first key is a code that replaces the text in events. The second is the id of an event that
+ * contains only a part of the text. tracd adds texts, and trac reads them to show what was typed.
+ */
+#ifndef TRAC_PRIVATE_TEXTS_H
+#define TRAC_PRIVATE_TEXTS_H
+
+#include "proto/event/event.h"
+#include "store/private/db.h"
+
+#define TEXTS_FILE "texts"
+#define TEXTS_BYTES_MAX (8 * 1024 * 1024)
+/* A text that begins with this character is another code, under which the real text is stored. */
+#define TEXTS_REDIRECT '='
+
+struct text_row {
+	int64_t id; /* increases with each addition */
+	char *key, *text;
+	struct text_row *next; /* in the same result */
+	struct text_row *allocated_before;
+};
+
+/* A reader of the texts, which owns the rows that it returns. After an error a query finds nothing,
+ * so that codes are shown instead of texts. A caller that cannot accept this tests `fault`. */
+struct texts {
+	struct private_db *db; /* borrowed; NULL: there are no texts */
+	struct text_row *allocated;
+	struct fault fault; /* the first error since texts_release() */
+};
+
+/* Frees all rows that were returned, and clears the error. The reader remains usable. */
+void texts_release(struct texts *t);
+
+/* These return a list of rows, or NULL. */
+/* The texts of a key, the newest first. For a code, only the newest is current. */
+const struct text_row *texts_find(struct texts *t, const char *key);
+/* The codes whose text equals this one except for case, accents and punctuation, the newest
+ * first. */
+const struct text_row *texts_find_codes(struct texts *t, const char *text);
+/* At most `most` rows with an id above `id`, the oldest first. */
+const struct text_row *texts_after(struct texts *t, int64_t id, unsigned most);
+
+/* At most `most` codes that the caller's function accepts, the oldest first. It reads all codes. */
+typedef bool texts_filter(void *ctx, const char *code, const char *text);
+const struct text_row *texts_filter_codes(struct texts *t, texts_filter *accepts, void *ctx,
+					  unsigned most);
+
+int64_t texts_last_id(struct texts *t);
+unsigned texts_count_after(struct texts *t, int64_t id);
+
+/* Replaces the codes in a message with their texts, which the message borrows from `t`. For an
+ * event, it also restores shortened texts. Returns the number of replacements. */
+unsigned texts_return(struct texts *t, const ProtobufCMessage *m);
+unsigned texts_return_event(struct texts *t, Trac__Event *e);
+
+/* Adds a text to a key, unless the key has it. For a code, the text becomes the current one. */
+int texts_add(struct private_db *db, const char *key, const char *text, struct fault *f);
+
+#endif
