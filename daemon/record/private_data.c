@@ -1,18 +1,28 @@
 /* Owns tracd's connection to the private database. */
 #include "daemon/record/private_data.h"
 
+#include <fcntl.h>
 #include <stdlib.h>
+#include <sys/statvfs.h>
+#include <unistd.h>
 
 #include "daemon/host/clock.h"
 #include "daemon/host/log.h"
+#include "daemon/host/notify.h"
 #include "daemon/record/recipients.h"
+#include "daemon/record/writer.h"
+#include "store/files/folder.h"
 #include "store/private/copies.h"
 #include "store/private/migrate.h"
 #include "store/private/texts.h"
+#include "store/upkeep/backup_judge.h"
 
 /* 16 MiB at each look, until the whole file is verified. The next pass starts an hour later. */
 #define PAGES_PER_LOOK 4096
 #define PASS_INTERVAL_MS 3600000
+/* A larger store, as at a hub, would delay the start for minutes if it were copied. */
+#define STORE_COPY_MAX (UINT64_C(2) << 30)
+#define MIGRATION_TIMEOUT_USEC "1800000000"
 
 struct private_data {
 	struct texts texts;    /* its db is NULL while the database is not open */
@@ -22,11 +32,66 @@ struct private_data {
 	int64_t next_pass_ms;
 };
 
+/* --- opening and migrating --- */
+
+/* The migration does not change the store, so a backup without it is still useful. */
+static int save_store(void *node, int directory, struct fault *f)
+{
+	struct node *n = node;
+	struct statvfs disk;
+	struct fault why;
+	bool compact;
+	const uint64_t bytes = store_bytes(n->store);
+	if (bytes > STORE_COPY_MAX || fstatvfs(directory, &disk) < 0
+	    || disk.f_bavail * disk.f_frsize < 3 * bytes) {
+		log_line(LOG_NOTE, "the store is too large for the backup in " COPIES_BEFORE);
+		return 0;
+	}
+	const int fd = openat(directory, "data.mdb", O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
+	if (fd < 0)
+		return folder_fault(f, COPIES_BEFORE, "cannot be written");
+	if (store_copy(n->store, fd, &compact, &why) < 0 || fsync(fd) < 0) {
+		log_line(LOG_NOTE, "the store could not be copied to " COPIES_BEFORE);
+		unlinkat(directory, "data.mdb", 0);
+	}
+	close(fd);
+	return 0;
+}
+
+static void report_migration(struct node *n, const struct migration *m)
+{
+	struct fault f;
+	if (m->imported > 0)
+		log_line(LOG_NOTE, "%u files were moved into " PRIVATE_PATH, m->imported);
+	if (m->skipped.code)
+		node_tell(n, &m->skipped);
+	if (!*m->damaged)
+		return;
+	fault_set(&f, FAULT_IO,
+		  "these files were damaged, and only their readable parts are in the private "
+		  "database: %s. The originals are in %s/%s. Keep your older backups, which may "
+		  "contain the rest",
+		  m->damaged, n->settings.home, COPIES_DAMAGED);
+	node_tell(n, &f);
+}
+
 static int migrate(struct node *n, struct private_db *db, struct fault *f)
 {
-	(void)n;
-	(void)db;
-	(void)f;
+	struct backup_weight weight;
+	if (!migrate_is_due(n->settings.home))
+		return 0;
+	notify_systemd("EXTEND_TIMEOUT_USEC=" MIGRATION_TIMEOUT_USEC);
+	if (backup_weigh(n->store, signer_verifier(n->signer), &weight, f) < 0)
+		weight.own_entries = 0;
+	struct migration m = {
+		.add_recipient = recipients_import,
+		.save_store = n->restored ? NULL : save_store, /* it came from a backup */
+		.ctx = n,
+		.own_entries = (int64_t)weight.own_entries,
+	};
+	if (migrate_home(db, n->settings.home, &m, f) < 0)
+		return -1;
+	report_migration(n, &m);
 	return 0;
 }
 
@@ -34,7 +99,7 @@ static void try_open(struct node *n)
 {
 	struct private_data *p = n->private_data;
 	struct private_db *db = private_open(n->settings.home, PRIVATE_DAEMON, &p->unopened);
-	if (db && migrate(n, db, &p->unopened) == 0)
+	if (db && migrate(n, db, &p->unopened) == 0 && recipients_reindex(n, db, &p->unopened) == 0)
 		p->texts.db = db;
 	else
 		private_close(db);
@@ -63,6 +128,8 @@ void private_data_destroy(struct node *n)
 	n->private_data = NULL;
 	n->texts = NULL;
 }
+
+/* --- access --- */
 
 struct private_db *private_data(const struct node *n, struct fault *f)
 {
@@ -104,6 +171,8 @@ void private_data_unhold(struct node *n)
 	p->is_held = false;
 }
 
+/* --- looking for damage --- */
+
 /* Starts a pass early if a query has met damage. A pass stays on a damaged page, so the alert lasts
  * until the file is repaired. */
 static void verify_pages(struct node *n)
@@ -125,9 +194,13 @@ static void verify_pages(struct node *n)
 void private_data_look(struct node *n)
 {
 	struct private_data *p = n->private_data;
+	struct fault ignored; /* the next look tries again */
 	texts_release(&p->texts);
-	if (!p->texts.db)
+	copies_expire_before(n->settings.home, clock_wall_ms(), &ignored);
+	if (!p->texts.db) {
+		writer_settle(n);
 		try_open(n);
+	}
 	if (p->texts.db)
 		verify_pages(n);
 	else

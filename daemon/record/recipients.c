@@ -246,6 +246,30 @@ int recipients_import(void *node, struct private_db *db, struct span sealed, str
 	return rc;
 }
 
+int recipients_reindex(struct node *n, struct private_db *db, struct fault *f)
+{
+	struct recipient_list all = { .count = 0 };
+	struct buffer sealed;
+	int64_t is_due;
+	if (fact_get_number(db, FACT_RECIPIENTS_UNINDEXED, &is_due, f) < 0)
+		return -1;
+	if (!is_due)
+		return 0;
+	if (private_begin(db, f) < 0)
+		return -1;
+	buffer_init(&sealed, SEALED_MAX);
+	int rc = recipient_list_all(db, &all, f);
+	for (unsigned i = 0; rc >= 0 && i < all.count; i++) {
+		buffer_reset(&sealed);
+		rc = recipient_get_sealed(db, all.one[i].id, &sealed, f);
+		if (rc > 0)
+			rc = recipients_import(n, db, (struct span){ sealed.data, sealed.used }, f);
+	}
+	buffer_clear(&sealed);
+	recipient_list_clear(&all);
+	return private_end(db, rc < 0 ? -1 : fact_set_number(db, FACT_RECIPIENTS_UNINDEXED, 0, f), f);
+}
+
 /* Notes that households stay out of the log from now on. */
 static int note_since(struct node *n, struct fault *f)
 {

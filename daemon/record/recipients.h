@@ -57,5 +57,7 @@ int recipients_forget(struct node *n, const uint8_t id[EVENT_ID_SIZE], struct fa
 
 /* For struct migration: stores an encrypted row of an older version. */
 int recipients_import(void *node, struct private_db *db, struct span sealed, struct fault *f);
+/* Computes the search keys of all rows, if a repair has dropped them. */
+int recipients_reindex(struct node *n, struct private_db *db, struct fault *f);
 
 #endif

@@ -1,31 +1,173 @@
-/* Finds and removes the copies of private data. */
+/* Creates, finds and removes the copies of private data. The group can write their parent
+ * directory, so no symbolic link is followed. */
 #include "store/private/copies.h"
 
 #include <errno.h>
 #include <fcntl.h>
-#include <ftw.h>
 #include <limits.h>
 #include <stdio.h>
+#include <string.h>
+#include <sys/mman.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
+#include "proto/tree/tree.h"
 #include "store/files/folder.h"
+#include "store/private/vfs.h"
 
-static int remove_entry(const char *path, const struct stat *s, int type, struct FTW *at)
+#define UNFINISHED COPIES_BEFORE ".new"
+#define DAY_SECONDS 86400
+
+static const char *path_in(const char *home, const char *name, char out[PATH_MAX])
 {
-	(void)s;
-	(void)type;
-	(void)at;
-	return remove(path);
+	snprintf(out, PATH_MAX, "%s/%s", home, name);
+	return out;
+}
+
+int copies_map(const char *path, struct span *out)
+{
+	struct stat s;
+	*out = (struct span){ (const uint8_t *)"", 0 };
+	const int fd = open(path, O_RDONLY | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK);
+	if (fd < 0)
+		return -1;
+	int error = fstat(fd, &s) < 0 ? errno : S_ISREG(s.st_mode) ? 0 : EINVAL;
+	if (!error && s.st_size > 0) {
+		const void *all = mmap(NULL, (size_t)s.st_size, PROT_READ, MAP_PRIVATE, fd, 0);
+		if (all == MAP_FAILED)
+			error = errno;
+		else
+			*out = (struct span){ all, (size_t)s.st_size };
+	}
+	close(fd);
+	errno = error;
+	return error ? -1 : 0;
+}
+
+void copies_unmap(struct span file)
+{
+	if (file.size > 0)
+		munmap((void *)file.data, file.size);
+}
+
+int copies_write(int directory, const char *name, struct span content)
+{
+	struct stat parent;
+	const int fd = openat(directory, name, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
+	if (fd < 0)
+		return -1;
+	const bool is_written = fstat(directory, &parent) == 0 && vfs_share(fd, 0640, &parent) == 0
+				&& folder_write(fd, content, 0) == 0 && fsync(fd) == 0;
+	const int error = errno;
+	close(fd);
+	if (!is_written)
+		unlinkat(directory, name, 0);
+	errno = error;
+	return is_written ? 0 : -1;
+}
+
+/* Creates a directory if necessary, in which the group can delete files, and opens it. */
+static int open_directory(const char *home, const char *name, struct fault *f)
+{
+	char path[PATH_MAX], parent_path[PATH_MAX];
+	struct stat parent;
+	const bool is_new = mkdir(path_in(home, name, path), 0700) == 0;
+	if (!is_new && errno != EEXIST)
+		return folder_fault(f, path, "cannot be made");
+	const int fd = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC | O_NOFOLLOW);
+	if (fd < 0)
+		return folder_fault(f, path, "cannot be opened");
+	if (is_new && stat(path_in(home, PRIVATE_DIRECTORY, parent_path), &parent) == 0)
+		vfs_share(fd, 0770, &parent);
+	return fd;
+}
+
+static int sync_parent(const char *home, struct fault *f)
+{
+	char path[PATH_MAX];
+	return folder_sync_path(path_in(home, PRIVATE_DIRECTORY, path), f);
+}
+
+/* --- the migration's backup --- */
+
+static int remove_entry(void *directory, const char *name)
+{
+	return unlinkat(*(const int *)directory, name, 0);
+}
+
+static int remove_directory(const char *home, const char *name, struct fault *f)
+{
+	char path[PATH_MAX];
+	int fd = open(path_in(home, name, path), O_RDONLY | O_DIRECTORY | O_CLOEXEC | O_NOFOLLOW);
+	if (fd < 0)
+		return errno == ENOENT ? 0 : folder_fault(f, path, "cannot be removed");
+	const int rc = folder_each(fd, remove_entry, &fd) < 0 || rmdir(path) < 0
+			       ? folder_fault(f, path, "cannot be removed")
+			       : sync_parent(home, f);
+	close(fd);
+	return rc;
+}
+
+int copies_begin_before(const char *home, struct fault *f)
+{
+	return remove_directory(home, UNFINISHED, f) < 0 ? -1 : open_directory(home, UNFINISHED, f);
+}
+
+int copies_end_before(const char *home, int directory, int rc, struct fault *f)
+{
+	char from[PATH_MAX], to[PATH_MAX];
+	struct fault ignored;
+	if (rc == 0)
+		rc = folder_sync(directory, path_in(home, UNFINISHED, from), f);
+	close(directory);
+	if (rc == 0)
+		rc = remove_directory(home, COPIES_BEFORE, f);
+	if (rc == 0 && rename(from, path_in(home, COPIES_BEFORE, to)) < 0)
+		rc = folder_fault(f, to, "cannot be made");
+	if (rc == 0)
+		return sync_parent(home, f);
+	remove_directory(home, UNFINISHED, &ignored);
+	return -1;
 }
 
 int copies_remove_before(const char *home, struct fault *f)
 {
+	return remove_directory(home, COPIES_BEFORE, f);
+}
+
+int copies_expire_before(const char *home, int64_t now_ms, struct fault *f)
+{
 	char path[PATH_MAX];
-	snprintf(path, sizeof path, "%s/" COPIES_BEFORE, home);
-	if (nftw(path, remove_entry, 4, FTW_DEPTH | FTW_PHYS) < 0)
-		return errno == ENOENT ? 0 : folder_fault(f, path, "cannot be removed");
-	snprintf(path, sizeof path, "%s/" PRIVATE_DIRECTORY, home);
-	return folder_sync_path(path, f);
+	struct stat s;
+	if (lstat(path_in(home, COPIES_BEFORE, path), &s) < 0
+	    || now_ms / 1000 - s.st_mtime < COPIES_BEFORE_DAYS * DAY_SECONDS)
+		return 0;
+	return copies_remove_before(home, f);
+}
+
+/* --- damaged originals --- */
+
+int copies_set_aside(const char *home, const char *path, struct fault *f)
+{
+	char name[NAME_MAX + 1], digits[9];
+	const char *slash = strrchr(path, '/');
+	struct span content;
+	struct hash h;
+	if (copies_map(path, &content) < 0)
+		return folder_fault(f, path, "cannot be read");
+	hash_bytes(content.data, content.size, &h);
+	hex_write(digits, h.b, 4);
+	snprintf(name, sizeof name, "%.200s.%s", slash ? slash + 1 : path, digits);
+	const int directory = open_directory(home, COPIES_DAMAGED, f);
+	int rc = directory < 0 ? -1 : 0;
+	if (rc == 0) {
+		unlinkat(directory, name, 0); /* an earlier attempt */
+		if (copies_write(directory, name, content) < 0 || fsync(directory) < 0)
+			rc = folder_fault(f, path, "its copy cannot be written");
+		close(directory);
+	}
+	copies_unmap(content);
+	return rc < 0 ? -1 : sync_parent(home, f);
 }
 
 static int is_any(void *ctx, const char *name)
@@ -38,8 +180,8 @@ static int is_any(void *ctx, const char *name)
 bool copies_has_damaged(const char *home)
 {
 	char path[PATH_MAX];
-	snprintf(path, sizeof path, "%s/" COPIES_DAMAGED, home);
-	const int directory = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	const int directory = open(path_in(home, COPIES_DAMAGED, path),
+				   O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 	if (directory < 0)
 		return false;
 	const bool has = folder_each(directory, is_any, NULL) > 0;

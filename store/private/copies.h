@@ -2,6 +2,7 @@
 #ifndef TRAC_PRIVATE_COPIES_H
 #define TRAC_PRIVATE_COPIES_H
 
+#include "proto/wire/bytes.h"
 #include "store/private/db.h"
 
 /* The backup that the migration takes, which the previous version can restore. */
@@ -10,9 +11,24 @@
 /* Damaged originals. They may hold the only copy of some data, so only the user deletes them. */
 #define COPIES_DAMAGED PRIVATE_DIRECTORY "/damaged"
 
+/* Starts the migration's backup under a temporary name. Returns a descriptor of the directory. */
+int copies_begin_before(const char *home, struct fault *f);
+/* Closes that descriptor. If rc is 0, the backup gets its name; otherwise it is removed. */
+int copies_end_before(const char *home, int directory, int rc, struct fault *f);
 /* Removes the migration's backup, if there is one. Call it when personal data is erased. */
 int copies_remove_before(const char *home, struct fault *f);
+/* The same, but only if the backup is older than COPIES_BEFORE_DAYS. */
+int copies_expire_before(const char *home, int64_t now_ms, struct fault *f);
+
+/* Copies a file to COPIES_DAMAGED, durably. Its name there ends with a hash of its content. */
+int copies_set_aside(const char *home, const char *path, struct fault *f);
 /* Whether damaged originals are kept. An erasure does not reach them, and must report that. */
 bool copies_has_damaged(const char *home);
+
+/* Maps a regular file that is not a symbolic link. Returns -1 with errno. */
+int copies_map(const char *path, struct span *out);
+void copies_unmap(struct span file);
+/* Writes a new file that the group of the directory can read, durably. Returns -1 with errno. */
+int copies_write(int directory, const char *name, struct span content);
 
 #endif

@@ -9,6 +9,8 @@
 #define FACT_MIGRATED "migrated"
 /* In that case, the number of entries in the node's own logs at that time. */
 #define FACT_MIGRATED_ENTRIES "migrated-entries"
+/* 1 after a repair, until tracd has computed the search keys of the recipients again. */
+#define FACT_RECIPIENTS_UNINDEXED "recipients-unindexed"
 /* The time, in ms since 1970, since when households stay out of the log. */
 #define FACT_HOUSEHOLDS_SINCE "households-since"
 /* The household counts that were published, as households_write() formats them. */

@@ -1,18 +1,41 @@
-/* Converts the files in which versions up to 0.3.0 kept private data. Only this module parses
- * them. */
+/*
+ * Converts the files in which older versions kept private data.
+ *
+ * A home is converted in three steps, each of which can be repeated after a crash: a backup of the
+ * files, one transaction that imports them and notes their hashes, and the removal of the files
+ * whose hashes are noted. Files that appear later, as after a downgrade, are merged the same way.
+ */
 #ifndef TRAC_PRIVATE_MIGRATE_H
 #define TRAC_PRIVATE_MIGRATE_H
 
+#include "proto/wire/bytes.h"
 #include "store/private/db.h"
 
 enum migrate_layout { MIGRATE_HOME, MIGRATE_BACKUP };
 
-/* Whether the home has such files. */
+/* Whether the home has such files, as far as this user can see. */
 bool migrate_is_due(const char *home);
 
-/* Adds the content of the files that this user may read to a database, in one transaction. The
- * directory is not changed. */
+/* Adds the content of the files that this user may read to a database, in one transaction, except
+ * the recipients, which need a key. The directory is not changed. */
 int migrate_read(struct private_db *db, const char *directory, enum migrate_layout layout,
 		 struct fault *f);
+
+struct migration {
+	/* Stores an encrypted row of recipients. Returns 1, 0 if it cannot be decrypted, or -1. */
+	int (*add_recipient)(void *ctx, struct private_db *db, struct span sealed, struct fault *f);
+	/* Adds the LMDB store to the backup in that directory. NULL: no backup is taken. */
+	int (*save_store)(void *ctx, int directory, struct fault *f);
+	void *ctx;
+	int64_t own_entries; /* for FACT_MIGRATED_ENTRIES */
+
+	/* results */
+	unsigned imported;    /* files */
+	char damaged[200];    /* the files that were imported in part, and set aside */
+	struct fault skipped; /* why a file was left in place; its code is 0 if none was */
+};
+
+/* Converts a home. Call it only in tracd, because an older tracd may have the files open. */
+int migrate_home(struct private_db *db, const char *home, struct migration *m, struct fault *f);
 
 #endif

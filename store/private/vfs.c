@@ -26,9 +26,21 @@ static void compute_checksum(const uint8_t *page, sqlite3_int64 offset,
 	crypto_shorthash_siphash24(out, page, CONTENT_SIZE, key);
 }
 
+void vfs_seal(uint8_t *page, int64_t offset)
+{
+	compute_checksum(page, offset, page + CONTENT_SIZE);
+}
+
+bool vfs_is_intact(const uint8_t *page, int64_t offset)
+{
+	uint8_t expected[VFS_CHECKSUM_SIZE];
+	compute_checksum(page, offset, expected);
+	return memcmp(expected, page + CONTENT_SIZE, VFS_CHECKSUM_SIZE) == 0;
+}
+
 static int read_verified(sqlite3_file *file, void *to, int size, sqlite3_int64 offset)
 {
-	uint8_t page[VFS_PAGE_SIZE], expected[VFS_CHECKSUM_SIZE];
+	uint8_t page[VFS_PAGE_SIZE];
 	const sqlite3_int64 inside = offset % VFS_PAGE_SIZE, start = offset - inside;
 	/* SQLite reads parts of the header without a lock, and later the whole first page. */
 	if (start == 0 && size < VFS_PAGE_SIZE)
@@ -38,8 +50,7 @@ static int read_verified(sqlite3_file *file, void *to, int size, sqlite3_int64 o
 	const int status = plain_io->xRead(file, page, VFS_PAGE_SIZE, start);
 	if (status != SQLITE_OK)
 		return status == SQLITE_IOERR_SHORT_READ ? SQLITE_IOERR_DATA : status;
-	compute_checksum(page, start, expected);
-	if (memcmp(expected, page + CONTENT_SIZE, VFS_CHECKSUM_SIZE))
+	if (!vfs_is_intact(page, start))
 		return SQLITE_IOERR_DATA;
 	memcpy(to, page + inside, (size_t)size);
 	return SQLITE_OK;
@@ -75,26 +86,34 @@ static int write_with_checksum(sqlite3_file *file, const void *from, int size, s
 		return SQLITE_IOERR_WRITE;
 	memcpy(page, from, CONTENT_SIZE);
 	clear_gap(page, offset == 0);
-	compute_checksum(page, offset, page + CONTENT_SIZE);
+	vfs_seal(page, offset);
 	return plain_io->xWrite(file, page, size, offset);
+}
+
+int vfs_share(int fd, mode_t mode, const struct stat *like)
+{
+	const uid_t owner = geteuid() == 0 ? like->st_uid : geteuid();
+	struct stat s;
+	if (fstat(fd, &s) < 0)
+		return -1;
+	/* This fails for a user outside the group, who then shares the file with nobody. */
+	if ((s.st_uid != owner || s.st_gid != like->st_gid) && fchown(fd, owner, like->st_gid) < 0)
+		mode &= 0700;
+	/* File systems without modes, such as FAT, refuse this. */
+	(void)fchmod(fd, mode);
+	return 0;
 }
 
 int vfs_create_file(const char *path, mode_t mode, const char *like)
 {
-	struct stat model, made;
+	struct stat model;
 	if (stat(like, &model) < 0)
 		return -1;
 	const int fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
 	if (fd < 0)
 		return -1;
-	const uid_t owner = geteuid() == 0 ? model.st_uid : geteuid();
-	/* This fails for a user outside the group, who then shares the file with nobody. */
-	if (fstat(fd, &made) == 0 && (made.st_uid != owner || made.st_gid != model.st_gid)
-	    && fchown(fd, owner, model.st_gid) < 0)
-		mode &= 0700;
-	/* File systems without modes, such as FAT, refuse this. */
-	(void)fchmod(fd, mode);
-	return close(fd);
+	const int rc = vfs_share(fd, mode, &model);
+	return close(fd) < 0 ? -1 : rc;
 }
 
 /* SQLite creates a journal only under the write lock, and after any rollback. A file that is still

@@ -10,7 +10,9 @@
 #ifndef TRAC_PRIVATE_VFS_H
 #define TRAC_PRIVATE_VFS_H
 
-#include <sys/types.h>
+#include <stdbool.h>
+#include <stdint.h>
+#include <sys/stat.h>
 
 #define VFS_PAGE_SIZE 4096
 #define VFS_CHECKSUM_SIZE 8
@@ -18,8 +20,13 @@
 /* Registers the layer if necessary, and returns its name. */
 const char *vfs_name(void);
 
-/* Creates an empty file with exactly that mode, and as far as permitted with the owner and group
- * of the file or directory `like`. Returns -1 with errno, also if the file exists. */
+/* Write and verify the checksum of the page at that offset of a database. */
+void vfs_seal(uint8_t *page, int64_t offset);
+bool vfs_is_intact(const uint8_t *page, int64_t offset);
+
+/* Gives a new file exactly that mode, and as far as permitted the owner and group of another. */
+int vfs_share(int fd, mode_t mode, const struct stat *like);
+/* Creates such a file, empty. Returns -1 with errno, also if the file exists. */
 int vfs_create_file(const char *path, mode_t mode, const char *like);
 
 #endif
