@@ -13,6 +13,7 @@
 #include "proto/ident/ident.h"
 #include "proto/wire/unpack.h"
 #include "store/derived/named.h"
+#include "store/private/people.h"
 #include "store/private/texts.h"
 
 /* The newest events of a device tell its lot. */
@@ -74,21 +75,12 @@ static bool is_said(const struct taking *t, const char *field, const char *text)
 	return false;
 }
 
-/* Whether the address book says that it names nobody: it has a line for each such text, behind "-"
- * (cli/home/people.h). */
+/* Whether the address book lists the text as a role. After an error the text gets a code. */
 static bool is_nobody(const struct node *n, const char *text)
 {
-	char path[sizeof n->settings.home + 16], line[TEXT_MAX + 8];
-	bool is = false;
-	snprintf(path, sizeof path, "%s/bench/people", n->settings.home);
-	FILE *book = fopen(path, "re");
-	while (book && !is && fgets(line, sizeof line, book)) {
-		line[strcspn(line, "\n")] = '\0';
-		is = !strncmp(line, "- ", 2) && !strcmp(line + 2, text);
-	}
-	if (book)
-		fclose(book);
-	return is;
+	struct fault ignored;
+	struct private_db *db = private_data(n, &ignored);
+	return db && person_is_role(db, text, &ignored) > 0;
 }
 
 /* Whether another member says a lot there under a code for which there is no text here yet. */

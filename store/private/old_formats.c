@@ -12,6 +12,7 @@
 #include "store/private/facts.h"
 #include "store/private/imported_lists.h"
 #include "store/private/notes.h"
+#include "store/private/people.h"
 #include "store/private/review_items.h"
 #include "store/private/saved_answers.h"
 #include "store/private/sql.h"
@@ -143,8 +144,7 @@ static int import_erased(struct old_import *x, char *line)
 {
 	if (!strchr(line, '/'))
 		return 0;
-	return stored(sql_run(x->db, "INSERT OR IGNORE INTO erased (reference) VALUES (?)",
-			      SQL_ARGS(sql_text(line)), x->fault));
+	return stored(erased_add(x->db, line, x->fault));
 }
 
 static const char *text_or_null(const struct sql_rows *r, int column)

@@ -53,6 +53,16 @@ int person_code_is_used(struct private_db *db, const char *code, struct fault *f
 			  f);
 }
 
+int person_is_role(struct private_db *db, const char *text, struct fault *f)
+{
+	char key[NAME_FOLDED_SIZE];
+	int64_t ignored;
+	name_sort_key(text, key);
+	return sql_number(db,
+			  "SELECT 1 FROM person WHERE name_key = ? AND name = ? AND +code IS NULL",
+			  SQL_ARGS(sql_text(key), sql_text(text)), &ignored, f);
+}
+
 int person_remove(struct private_db *db, const char *text, struct fault *f)
 {
 	char key[NAME_FOLDED_SIZE];

@@ -16,6 +16,8 @@ int person_find(struct private_db *db, const char *text, person_visit *visit, vo
 int person_each(struct private_db *db, person_visit *visit, void *ctx, struct fault *f);
 /* Returns 1 if somebody has or had this code, 0 if not, or -1. */
 int person_code_is_used(struct private_db *db, const char *code, struct fault *f);
+/* Returns 1 if exactly this text is listed as a role, 0 if not, or -1. */
+int person_is_role(struct private_db *db, const char *text, struct fault *f);
 /* Removes all entries with this code, or else the one that person_find() selects. The code stays
  * reserved, because events still contain it. Returns the number of entries, or -1. */
 int person_remove(struct private_db *db, const char *text, struct fault *f);
