@@ -234,30 +234,43 @@ static int64_t undated_disks_ms(struct import *i, const struct import_file *file
 	return left && left->event->time_ms <= ms ? left->event->time_ms - 1 : ms;
 }
 
+/* True for a built-in disk that the tool left alone, and whose serial number is unknown. That of a
+ * RAID volume belongs to its controller. */
+static bool is_anonymous(const struct report *report, unsigned k)
+{
+	const struct report_disk *disk = &report->disk[k];
+	const bool has_serial =
+		!ident_of(TRAC__IDENTIFIER_KIND__MEDIUM_SERIAL, disk->serial, "").junk
+		&& !found_is_volume(disk->model);
+	return disk->is_excluded
+	       || (report->is_wipe_log && !has_serial && !disk->wwn[0] && !disk->by_usb
+		   && !disk->removable && !has_run(report, k));
+}
+
 /*
- * Adds the disks that the tool was told to exclude. Nothing is known about such a disk, so the wipe
- * of any other one would be taken for its wipe. The other disks are therefore listed before it,
+ * Adds the anonymous disks, such as those that the tool was told to exclude. The wipe of any other
+ * disk could be taken for the wipe of such a disk. The other disks are therefore listed too,
  * without their serial numbers if they may belong to another device.
  */
-static int list_excluded(const struct import *i, const struct import_file *file,
-			 const struct host *h, struct report *listed, struct fault *f)
+static int list_anonymous(const struct import *i, const struct import_file *file,
+			  const struct host *h, struct report *listed, struct fault *f)
 {
 	const struct report *report = &file->found;
 	unsigned count = 0;
 	for (unsigned k = 0; k < report->disk_count; k++)
-		count += report->disk[k].is_excluded;
-	/* A known disk that the report does not list is the excluded one. */
-	if (!count || (count == 1 && host_misses_disk(h, report))
-	    || !device_said(&h->identity)
+		count += is_anonymous(report, k);
+	/* A known disk that the report does not list is the anonymous one. */
+	if (!count || (count == 1 && host_misses_disk(h, report)) || !device_said(&h->identity)
 	    || !(h->life || i->own_disks || report->device.type == TRAC__DEVICE_TYPE__LAPTOP))
 		return 0;
-	for (int excluded = 0; excluded <= 1; excluded++) {
+	for (int anonymous = 0; anonymous <= 1; anonymous++) {
 		for (unsigned k = 0; k < report->disk_count; k++) {
 			struct report_disk disk = report->disk[k];
 			bool is_listed = false;
 			for (unsigned n = 0; n < listed->disk_count; n++)
 				is_listed |= !strcmp(listed->disk[n].name, disk.name);
-			if (is_listed || !found_is_part(&disk) || disk.is_excluded != excluded)
+			if (is_listed || is_anonymous(report, k) != anonymous
+			    || !(anonymous || found_is_part(&disk)))
 				continue;
 			if (!host_find_disk(h, &disk))
 				disk.serial[0] = '\0';
@@ -294,7 +307,7 @@ int evidence_record_disks(struct import *i, struct import_file *file, const stru
 			rc = report_add_disk(&listed, disk, f) ? 0 : -1;
 	}
 	if (rc == 0)
-		rc = list_excluded(i, file, h, &listed, f);
+		rc = list_anonymous(i, file, h, &listed, f);
 	if (rc == 0 && listed.disk_count)
 		rc = disks_send(i, file, h, &listed, ms, f);
 	report_clear(&listed);

@@ -625,6 +625,24 @@ static void show_totals(struct visit *v, const struct task *t, const json_t *j)
 		html(v, "<p><a href=\"%s\">%s</a></p>\n", t->again, _("Add their SIRET"));
 }
 
+/* Names the devices in which the reports show a disk that still holds data. */
+static void show_unwiped(struct visit *v, const json_t *j)
+{
+	const json_t *one;
+	size_t k;
+	json_array_foreach(json_object_get(j, "not_wiped"), k, one) {
+		if (k == SHOWN_MAX)
+			break;
+		/* tell_devices() shows the failures */
+		if (!*text_in(one, "device") || json_is_true(json_object_get(one, "failed")))
+			continue;
+		html(v, "<p class=\"warn\">");
+		html(v, _("%s is not erased: disk %s still holds data."),
+		     device_link(text_in(one, "device"), ""), foreign(text_in(one, "disk")));
+		html(v, "</p>\n");
+	}
+}
+
 static void show_done(struct visit *v, const struct task *t, const json_t *j)
 {
 	const json_t *file;
@@ -633,6 +651,7 @@ static void show_done(struct visit *v, const struct task *t, const json_t *j)
 	/* it was cut off, and has not only left something to decide */
 	if (t->state == TASK_REFUSED && t->fault.code != FAULT_INPUT)
 		task_refusal(v, t);
+	show_unwiped(v, j);
 	tell_devices(v, j);
 	show_totals(v, t, j);
 	const int pdf = kept_pdf(v, j, NULL, &ignored);

@@ -83,4 +83,11 @@ sed 's/TSTX09/TSTX12/; s/\(chassis-type *=\).*/\1 Tower/' "$WORK/09.log" >"$WORK
 exits 65 trac alpha import "$WORK/12.log"
 exits 0 trac alpha review --accept 1 device=5CG8TSTX12
 erased 12 false
+
+say "a disk without a serial number, or a RAID volume, is not taken for the disk that was wiped"
+twin=$(sed -n 's,.*\(Found /dev/nvme\)0\(.*S/N=\).*,\11\2,p' "$WORK/01.log")
+wipe 13 '' "$twin"
+erased 13 false
+wipe 14 '' 'Found /dev/sda,  ATA    , LOGICAL VOLUME,  500 GB, S/N=600508B1001C'
+erased 14 false
 check_all
