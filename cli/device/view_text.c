@@ -20,6 +20,7 @@
 #include "cli/output/wrap.h"
 #include "proto/bundle/bundle.h"
 #include "proto/bundle/bundle_said.h"
+#include "proto/device/here.h"
 #include "proto/device/part.h"
 #include "proto/event/commune.h"
 #include "proto/members/policy.h"
@@ -322,7 +323,7 @@ static void print_life(const struct view *v, unsigned life, bool french, FILE *o
 	wrap_print(out, text_end(&text), 0, 2);
 	buffer_reset(&text);
 	write_format(&text, _("type: %s; state: %s; data: %s; held by: %s"), type ? type : "?",
-		     life_state_label(l->state, french), data_state_label(l->data, french),
+		     life_state_label(l->state, french), life_data_label(l, french),
 		     member_title(v, l->holder));
 	wrap_print(out, text_end(&text), 0, 2);
 	buffer_clear(&text);

@@ -9,6 +9,7 @@
 #include "cli/papers/export.h"
 #include "cli/papers/proof.h"
 #include "cli/papers/reuse.h"
+#include "proto/device/here.h"
 #include "proto/device/part.h"
 #include "proto/event/check.h"
 #include "proto/event/event.h"
@@ -404,7 +405,7 @@ static void write_device(const struct life *l, const struct path *p, struct buff
 			     : life_state_name(l->state));
 		break;
 	case DEVICE_DATA:
-		write_format(out, "%s", fr ? data_state_label(l->data, true)
+		write_format(out, "%s", fr ? life_data_label(l, true)
 			     : data_state_name(l->data));
 		break;
 	case DEVICE_HOLDER:

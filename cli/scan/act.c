@@ -55,7 +55,7 @@ static void say_life(const struct brief *b, unsigned at, struct buffer *out)
 	say_reach(b->view, out);
 	write_format(out, "  ");
 	brief_place(b, l, out);
-	write_format(out, _("; data: %s\n"), data_state_label(l->data, b->french));
+	write_format(out, _("; data: %s\n"), life_data_label(l, b->french));
 	while (lines > 0 && !line_counts(&l->line[lines - 1]))
 		lines--;
 	if (!lines)

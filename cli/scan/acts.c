@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "cli/device/brief.h"
+#include "cli/device/hand_back.h"
 #include "cli/device/known.h"
 #include "cli/device/query.h"
 #include "cli/home/home.h"
@@ -29,7 +30,7 @@ void act_write_answers(const char *kind, const struct fields *l, struct buffer *
 {
 	const char *results = fields_value(l, "results"), *last = "";
 	struct talk_step step;
-	for (unsigned i = 0; talk_step_of(kind, i, &step); i++) {
+	for (unsigned i = 0; !is_hand_back(l) && talk_step_of(kind, i, &step); i++) {
 		const char *value = fields_value(l, step.field);
 		if (value && !talk_is_single(step.field) && strcmp(last, step.field) != 0)
 			write_format(out, "%s%s=%s", out->used ? "\t" : "", step.field, value);

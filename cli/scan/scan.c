@@ -6,6 +6,7 @@
 
 #include "cli/device/brief.h"
 #include "cli/device/event_sentence.h"
+#include "cli/device/hand_back.h"
 #include "cli/device/known.h"
 #include "cli/device/name.h"
 #include "cli/output/clock.h"
@@ -50,7 +51,7 @@ static bool is_given(struct scan *b)
 	const struct talk *s = scan_talk(b);
 	const char *kind = s->want == WANT_RECORD && s->known.ident.count
 		? fields_value(s->pending, "kind") : NULL;
-	return kind && !strcmp(kind, "made_available");
+	return kind && !strcmp(kind, "made_available") && !is_hand_back(s->pending);
 }
 
 /* Prints what was said: lines are broken at the width of the terminal, and the question at the end

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "cli/device/event_sentence.h"
+#include "cli/device/hand_back.h"
 #include "cli/output/body.h"
 #include "cli/output/text.h"
 #include "cli/scan/talk_event.h"
@@ -174,12 +175,12 @@ void talk_say_event(const struct fields *l, bool french, struct buffer *out)
 	write_format(out, "%s%s", safe(device), *device ? ", " : "");
 	/* the name of the kind would say that it was done: what failed is told as trac show tells
 	 * it */
-	if (e && has_failed(e))
+	if (e && (has_failed(e) || is_hand_back(l)))
 		event_sentence(e, "", french, out);
 	else
 		write_format(out, "%s", french ? k->label_fr : k->label);
 	unpack_free(e);
-	for (unsigned i = 0; talk_step_of(k->name, i, &step); i++) {
+	for (unsigned i = 0; !is_hand_back(l) && talk_step_of(k->name, i, &step); i++) {
 		const char *value = fields_value(l, step.field);
 		if (!value || !strcmp(step.field, last) || !talk_field(k, step.field))
 			continue;

@@ -36,6 +36,13 @@ bool life_holds_user_files(const struct life *l)
 				|| (l->data == DATA_UNKNOWN && device_has_medium(l->type)));
 }
 
+const char *life_data_label(const struct life *l, bool fr)
+{
+	if (life_holds_user_files(l) || (l->handed_back_at >= 0 && l->data == DATA_TO_ERASE))
+		return fr ? "fichiers de son utilisateur" : "files of its user";
+	return data_state_label(l->data, fr);
+}
+
 const struct life_input *life_arrival(const struct life *l, const char *member)
 {
 	for (unsigned i = l->line_count; i-- > 0;) {

@@ -15,6 +15,8 @@ bool life_is_void(const struct life *l);
 bool life_is_here(const struct life *l);
 /* True if the device is in after-sales, and may hold files that its user expects back. */
 bool life_holds_user_files(const struct life *l);
+/* Like data_state_label(), but does not ask to erase the files of the device's user. */
+const char *life_data_label(const struct life *l, bool fr);
 /* The last event by which that member has taken the device; NULL: none is noted. */
 const struct life_input *life_arrival(const struct life *l, const char *member);
 /* When the work of today began that this member has recorded of a device before it came; 0: it had
