@@ -148,8 +148,7 @@ void search_words(const char *home, const char *text, struct search_inside *s)
 	donors_find(home, text, &donors, &ignored);
 	*s = (struct search_inside){ .found = TRAC__SEARCH_REPLY__INIT };
 	s->found.value = s->value;
-	q.text = (char *)(people_read(&book, &ignored) == 0 ? code_of(&book, &donors, text)
-			  : text);
+	q.text = (char *)code_of(&book, &donors, text);
 	request.body_case = TRAC__REQUEST__BODY_WORDS;
 	request.words = &q;
 	if (strlen(text) < WORDS_LEAST || client_open(&client, home, &ignored) < 0) {

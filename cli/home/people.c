@@ -1,179 +1,182 @@
 /* Reads and writes the address book of the workshop. */
 #include "cli/home/people.h"
 
-#include <errno.h>
+#include <search.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
-#include "cli/home/home.h"
 #include "cli/output/clock.h"
-#include "cli/output/files.h"
 #include "proto/event/name.h"
 #include "proto/wire/array.h"
+#include "store/private/mentions.h"
+#include "store/private/people.h"
+
+#define CODE_TEXT sizeof "p-482193"
+/* So many draws all fail only if more than 99 % of the codes are used. */
+#define DRAWS_MAX 5000
+
+struct people_cache {
+	struct private_db *db;
+	bool is_writable;
+	void *rows;                    /* a tree of struct people_row, one block each */
+	const struct people_row *last; /* that keep_row() was given; NULL: no memory */
+};
 
 void people_open(struct people *p, const char *home)
 {
-	*p = (struct people){ .path = "" };
-	shared_file(home, PEOPLE_FILE, p->path);
-}
-
-static void people_clear(struct people *p)
-{
-	for (unsigned i = 0; i < p->count; i++) {
-		free(p->at[i].code);
-		free(p->at[i].name);
-	}
-	p->count = 0;
+	*p = (struct people){ .cache = calloc(1, sizeof *p->cache) };
+	snprintf(p->home, sizeof p->home, "%s", home ? home : "");
 }
 
 void people_close(struct people *p)
 {
-	people_clear(p);
+	if (p->cache) {
+		private_close(p->cache->db);
+		tdestroy(p->cache->rows, free);
+	}
+	free(p->cache);
 	free(p->at);
-	*p = (struct people){ .path = "" };
+	*p = (struct people){ .home = "" };
 }
 
-/* --- the file --- */
-
-static struct people_row *people_append(struct people *p, const char *code, const char *name,
-					struct fault *f)
+static int no_memory(struct fault *f)
 {
-	struct people_row one = { strdup(code), strdup(name) };
-	if (!one.code || !one.name || !ARRAY_MORE(p->at, p->count, p->room)) {
-		free(one.code);
-		free(one.name);
-		fault_set(f, FAULT_IO, "no memory");
+	return fault_set(f, FAULT_IO, "no memory");
+}
+
+/* Reading creates no database, so the first change has to open it again. */
+static struct private_db *open_database(const struct people *p, bool write, struct fault *f)
+{
+	struct people_cache *c = p->cache;
+	if (!c) {
+		no_memory(f);
 		return NULL;
 	}
-	p->at[p->count] = one;
-	return &p->at[p->count++];
+	if (c->db && (c->is_writable || !write))
+		return c->db;
+	struct private_db *db = private_open(p->home, write ? PRIVATE_WRITE : PRIVATE_READ, f);
+	private_close(c->db);
+	c->is_writable = write;
+	return c->db = db;
 }
 
-static int parse(struct people *p, char *rest, struct fault *f)
+/* --- reading --- */
+
+static int compare_rows(const void *a, const void *b)
 {
-	char *line;
-	while ((line = strsep(&rest, "\n"))) {
-		const char *code = strsep(&line, " ");
-		if (line && *code && *code != '#' && !people_append(p, code, line, f))
-			return -1;
-	}
-	return 0;
+	const struct people_row *left = a, *right = b;
+	const int order = strcmp(left->code, right->code);
+	return order ? order : strcmp(left->name, right->name);
 }
 
-int people_read(struct people *p, struct fault *f)
+/* Keeps one copy of each entry, however often it is read. */
+static void keep_row(void *cache, const char *code, const char *name)
 {
-	struct buffer b;
-	int rc = 0;
-	people_clear(p);
-	buffer_init(&b, PEOPLE_BYTES_MAX + 1);
-	if (access(p->path, F_OK) == 0)
-		rc = file_read(p->path, &b, f);
-	write_u8(&b, 0);
-	if (rc == 0)
-		rc = b.failed ? fault_set(f, FAULT_FULL, "%s: is larger than %d bytes: take out who is gone",
-					  p->path, PEOPLE_BYTES_MAX) : parse(p, (char *)b.data, f);
-	buffer_clear(&b);
-	p->is_read = rc == 0;
-	return rc;
+	struct people_cache *c = cache;
+	code = code && *code ? code : PEOPLE_NOBODY;
+	struct people_row *row = malloc(sizeof *row + strlen(code) + strlen(name) + 2);
+	c->last = NULL;
+	if (!row)
+		return;
+	row->code = (char *)(row + 1);
+	row->name = stpcpy(row->code, code) + 1;
+	stpcpy(row->name, name);
+	struct people_row **kept = tsearch(row, &c->rows, compare_rows);
+	c->last = kept ? *kept : NULL;
+	if (c->last != row)
+		free(row);
 }
 
-static int people_save(const struct people *p, struct fault *f)
+int people_get(const struct people *p, const char *text, const struct people_row **out,
+	       struct fault *f)
 {
-	struct buffer b;
-	buffer_init(&b, PEOPLE_BYTES_MAX);
-	for (unsigned i = 0; i < p->count; i++)
-		write_format(&b, "%s %s\n", p->at[i].code, p->at[i].name);
-	const struct span all = { b.data ? b.data : (const uint8_t *)"", b.used };
-	int rc = b.failed ? fault_set(f, FAULT_FULL, "%s: would be larger than %d bytes: take out who is "
-				      "gone, with trac people --remove", p->path, PEOPLE_BYTES_MAX)
-		: file_write(p->path, all, 0660, FILE_SHARED, f);
-	buffer_clear(&b);
-	return rc;
-}
-
-static int people_lock(const struct people *p, struct fault *f)
-{
-	const int fd = shared_file_lock(p->path);
-	if (fd < 0)
-		return fault_set(f, FAULT_IO, "%s: the names of people stay in it, and it cannot be "
-				 "opened: %s", p->path, strerror(errno));
-	return fd;
-}
-
-/* --- names --- */
-
-/* "DUPONT Jean" is "jean.dupont". */
-static bool is_same_name(const char *a, const char *b)
-{
-	char left[NAME_FOLDED_SIZE], right[NAME_FOLDED_SIZE];
-	name_sort_key(a, left);
-	name_sort_key(b, right);
-	return !strcmp(left, right);
-}
-
-bool people_is_meant(const char *name, const char *question)
-{
-	static const char idle[] = " ou est sont l d la le les de du des un une a ordinateur ordinateurs "
-				   "appareil pc mme m mr where is the computer of ";
-	char folded[NAME_FOLDED_SIZE], padded[NAME_FOLDED_SIZE + 2];
-	unsigned meant = 0;
-	name_fold(question, folded);
-	for (char *rest = folded, *word; (word = strsep(&rest, " "));) {
-		snprintf(padded, sizeof padded, " %s ", word);
-		if (strstr(idle, padded))
-			continue;
-		if (!name_has_words(name, word))
-			return false;
-		meant++;
-	}
-	return meant > 0;
+	struct private_db *db = open_database(p, false, f);
+	const int found = db ? person_find(db, text, keep_row, p->cache, f) : -1;
+	*out = found > 0 ? p->cache->last : NULL;
+	return found > 0 && !*out ? no_memory(f) : found;
 }
 
 const struct people_row *people_find(const struct people *p, const char *text)
 {
-	for (unsigned i = 0; i < p->count; i++) {
-		const struct people_row *one = &p->at[i];
-		const bool is_code = strcmp(one->code, PEOPLE_NOBODY) && !strcmp(one->code, text);
-		if (is_code || is_same_name(one->name, text))
-			return one;
-	}
-	return NULL;
+	const struct people_row *one;
+	struct fault ignored;
+	people_get(p, text, &one, &ignored);
+	return one;
 }
 
-/* Draws a code that nobody has: digits, which make no word and are easily told on the telephone. */
-static void people_draw(const struct people *p, char out[16])
+struct listing {
+	struct people *p;
+	bool failed;
+};
+
+static void list_row(void *listing, const char *code, const char *name)
 {
-	uint32_t random;
-	do {
-		random_bytes(&random, sizeof random);
-		snprintf(out, 16, "p-%06u", random % 999999 + 1);
-	} while (people_find(p, out));
+	struct listing *l = listing;
+	struct people *p = l->p;
+	keep_row(p->cache, code, name);
+	if (p->cache->last && ARRAY_MORE(p->at, p->count, p->room))
+		p->at[p->count++] = *p->cache->last;
+	else
+		l->failed = true;
+}
+
+static int list_matching(struct people *p, const char *text, mention_test *test, struct fault *f)
+{
+	struct private_db *db = open_database(p, false, f);
+	struct listing l = { p, false };
+	struct mentions found = { 0 };
+	p->count = 0;
+	const int rc = !db ? -1 : text ? mentions_find(db, MENTION_PERSON, text, test, &found, f)
+		: person_each(db, list_row, &l, f);
+	for (unsigned i = 0; rc == 0 && i < found.count; i++)
+		list_row(&l, found.at[i].about, found.at[i].text);
+	mentions_clear(&found);
+	return l.failed ? no_memory(f) : rc;
+}
+
+static bool has_part(const char *name, const char *part)
+{
+	return name_contains(name, part) || name_has_words(name, part);
+}
+
+int people_list(struct people *p, const char *text, struct fault *f)
+{
+	struct listing l = { p, false };
+	const struct people_row *one = NULL;
+	if (text && people_get(p, text, &one, f) < 0)
+		return -1;
+	if (list_matching(p, text && *text ? text : NULL, has_part, f) < 0)
+		return -1;
+	/* an entry that was found by its code, or as "JeanDupont" */
+	if (one && !has_part(one->name, text))
+		list_row(&l, one->code, one->name);
+	return l.failed ? no_memory(f) : 0;
+}
+
+/* Writes the folded words of a question that can be part of a name. */
+static void name_in_question(const char *question, char out[NAME_FOLDED_SIZE])
+{
+	static const char idle[] = " ou est sont l d la le les de du des un une a ordinateur ordinateurs "
+				   "appareil pc mme m mr where is the computer of ";
+	name_fold_without(question, idle, out);
+}
+
+bool people_is_meant(const char *name, const char *question)
+{
+	char words[NAME_FOLDED_SIZE];
+	name_in_question(question, words);
+	return name_has_words(name, words);
+}
+
+int people_search(struct people *p, const char *question, struct fault *f)
+{
+	char words[NAME_FOLDED_SIZE];
+	name_in_question(question, words);
+	p->count = 0;
+	return *words ? list_matching(p, words, name_has_words, f) : 0;
 }
 
 /* --- changes --- */
-
-/* Adds a line, unless another bench did meanwhile. code: NULL draws one. */
-static const struct people_row *people_join(struct people *p, const char *code, const char *name,
-					struct fault *f)
-{
-	char drawn[16];
-	const int lock = people_lock(p, f);
-	if (lock < 0)
-		return NULL;
-	const struct people_row *one = people_read(p, f) == 0 ? people_find(p, name) : NULL;
-	if (!one && p->is_read) {
-		if (!code)
-			people_draw(p, drawn);
-		one = people_append(p, code ? code : drawn, name, f);
-		if (one && people_save(p, f) < 0)
-			one = NULL;
-		if (one && !code && p->tell)
-			people_say_new(one, p->tell);
-	}
-	close(lock);
-	return one;
-}
 
 static int check_name(const char *name, struct fault *f)
 {
@@ -183,45 +186,87 @@ static int check_name(const char *name, struct fault *f)
 			 TEXT_MAX);
 }
 
+/* Draws a code that nobody has: digits, which make no word and are easily told on the telephone. */
+static int draw_code(struct private_db *db, char out[CODE_TEXT], struct fault *f)
+{
+	for (unsigned i = 0; i < DRAWS_MAX; i++) {
+		uint32_t random;
+
+		random_bytes(&random, sizeof random);
+		snprintf(out, CODE_TEXT, "p-%06u", random % 999999 + 1);
+		const int is_used = person_code_is_used(db, out, f);
+		if (is_used <= 0)
+			return is_used;
+	}
+	return fault_set(f, FAULT_LIMIT, "the address book has used up its million codes. Record a role "
+			 "instead of a name");
+}
+
+/* Adds a person, unless another process did meanwhile. */
+static int add_person(struct people *p, const char *name, const struct people_row **out,
+		      struct fault *f)
+{
+	char code[CODE_TEXT];
+	struct private_db *db = open_database(p, true, f);
+	if (!db || private_begin(db, f) < 0)
+		return -1;
+	int rc = people_get(p, name, out, f);
+	const bool is_new = rc == 0;
+	if (is_new)
+		rc = draw_code(db, code, f) < 0 || person_insert(db, code, name, f) < 0
+			? -1 : people_get(p, code, out, f);
+	rc = private_end(db, rc, f);
+	if (rc > 0 && is_new && p->tell)
+		people_say_new(*out, p->tell);
+	return rc;
+}
+
 const char *people_code(void *book, const char *name, struct fault *f)
 {
-	struct people *p = book;
-	if (check_name(name, f) < 0 || (!p->is_read && people_read(p, f) < 0))
-		return NULL;
-	const struct people_row *one = people_find(p, name);
-	if (!one)
-		one = people_join(p, NULL, name, f);
-	return !one ? NULL : strcmp(one->code, PEOPLE_NOBODY) ? one->code : name;
+	const struct people_row *one = NULL;
+	int rc = check_name(name, f) < 0 ? -1 : people_get(book, name, &one, f);
+	if (rc == 0)
+		rc = add_person(book, name, &one, f);
+	return rc <= 0 ? NULL : strcmp(one->code, PEOPLE_NOBODY) ? one->code : name;
 }
 
 int people_add_role(struct people *p, const char *text, struct fault *f)
 {
-	struct fault absent;
-	if (check_name(text, f) < 0)
+	const struct people_row *one;
+	if (check_name(text, f) < 0 || people_get(p, text, &one, f) < 0)
 		return -1;
-	if (people_remove(p, text, &absent) < 0 && absent.code != FAULT_ABSENT)
-		return fault_take(f, absent.code, absent.text, absent.parts);
-	return people_join(p, PEOPLE_NOBODY, text, f) ? 0 : -1;
+	if (one && !strcmp(one->code, PEOPLE_NOBODY) && !strcmp(one->name, text))
+		return 0;
+	struct private_db *db = open_database(p, true, f);
+	if (!db || private_begin(db, f) < 0)
+		return -1;
+	const int rc = person_remove(db, text, f) < 0 ? -1 : person_insert(db, NULL, text, f);
+	return private_end(db, rc, f);
+}
+
+int people_set_name(struct people *p, const char *code, const char *name, struct fault *f)
+{
+	const struct people_row *one;
+	if (!*code || people_code_size(code) != strlen(code))
+		return fault_set(f, FAULT_INPUT, "\"%.40s\" is not a code such as p-482193", code);
+	struct private_db *db = check_name(name, f) < 0 ? NULL : open_database(p, true, f);
+	if (!db || private_begin(db, f) < 0)
+		return -1;
+	int rc = people_get(p, name, &one, f);
+	if (rc > 0 && strcmp(one->code, code) != 0)
+		rc = fault_set(f, FAULT_INPUT, "the address book already has \"%s\". Remove that entry "
+			       "first, or add a word that tells the two apart", one->name);
+	if (rc >= 0)
+		rc = person_remove(db, code, f) < 0 ? -1 : person_insert(db, code, name, f);
+	return private_end(db, rc, f);
 }
 
 int people_remove(struct people *p, const char *text, struct fault *f)
 {
-	const int lock = people_lock(p, f);
-	if (lock < 0)
-		return -1;
-	int rc = people_read(p, f);
-	const struct people_row *one = rc == 0 ? people_find(p, text) : NULL;
-	if (one) {
-		const unsigned at = (unsigned)(one - p->at);
-		free(one->code);
-		free(one->name);
-		p->count--;
-		memmove(p->at + at, p->at + at + 1, (p->count - at) * sizeof *p->at);
-		rc = people_save(p, f);
-	} else if (rc == 0) {
-		rc = fault_set(f, FAULT_ABSENT, "nobody in the address book is \"%s\": give the code or the "
-			       "whole name, as trac people lists them", text);
-	}
-	close(lock);
-	return rc;
+	struct private_db *db = open_database(p, true, f);
+	const int count = db ? person_remove(db, text, f) : -1;
+	if (count == 0)
+		return fault_set(f, FAULT_ABSENT, "nobody in the address book is \"%s\": give the code or the "
+				 "whole name, as trac people lists them", text);
+	return count < 0 ? -1 : 0;
 }

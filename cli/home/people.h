@@ -1,12 +1,8 @@
 /*
- * The address book of a workshop: who is who by the codes that its events have. It is a file in the
- * home of the node, bench/people, a line for each, which people may read and mend:
- *
- *	p-482193 Aline Chérif
- *	- Dachser
- *
- * "-" stands before what a person said names nobody: events have it as it is. Codes are drawn at
- * random, so that nothing follows from them. The book leaves the workshop in its backups only.
+ * The address book of a workshop maps the codes in its events to names: p-482193 is Aline Chérif.
+ * It is stored in the private database (store/private/people.h). Codes are random, so that nothing
+ * follows from them. An entry can also declare that a text is a role or a structure, which events
+ * then contain unchanged. The book leaves the workshop only in its backups.
  */
 #ifndef TRAC_HOME_PEOPLE_H
 #define TRAC_HOME_PEOPLE_H
@@ -18,42 +14,50 @@
 #include "proto/wire/bytes.h"
 #include "proto/wire/fault.h"
 
-#define PEOPLE_FILE "people"
 /* The code of what names nobody. */
 #define PEOPLE_NOBODY "-"
-/* Some 20,000 people: more than any workshop has, and read in a moment. */
-#define PEOPLE_BYTES_MAX (512 * 1024)
 
 struct people_row {
-	char *code, *name;             /* owned; code "-": it names nobody */
+	char *code, *name;             /* valid until people_close() */
 };
 
 struct people {
-	char path[PATH_MAX];
-	bool is_read;
+	char home[PATH_MAX];
+	struct people_cache *cache;    /* owned; the connection, and the entries that were read */
 	unsigned count, room;
-	struct people_row *at;             /* owned */
+	struct people_row *at;         /* owned; the result of people_list() or people_search() */
 	FILE *tell;                    /* who joins is told there; NULL: nowhere */
 };
 
-/* Only notes where the book is: it is read when it is needed. people_close() is due. */
+/* Only notes where the book is: it is opened when it is needed. people_close() is due. */
 void people_open(struct people *p, const char *home);
 void people_close(struct people *p);
-/* Reads the book anew; where there is none it is empty. */
-int people_read(struct people *p, struct fault *f);
+
+/* Finds an entry by code or by the whole name, whatever the order of its words. Returns 1, 0 if
+ * there is none, or -1. */
+int people_get(const struct people *p, const char *text, const struct people_row **out,
+	       struct fault *f);
+/* The same for display, where a failure only leaves a code unexplained. NULL: none. */
+const struct people_row *people_find(const struct people *p, const char *text);
+/* Sets `at` to the entries with this code or with this text in their name. NULL selects all. */
+int people_list(struct people *p, const char *text, struct fault *f);
+/* Whether a question such as "où est l'ordinateur de Mme Benali ?" names somebody of that name. */
+bool people_is_meant(const char *name, const char *question);
+/* Sets `at` to the entries for which people_is_meant() is true. */
+int people_search(struct people *p, const char *question, struct fault *f);
 
 /* The code of a person, who joins the book if need be; a role or a structure stays as it is. The
  * signature is that of struct coder (cli/output/fields.h), book a struct people. */
 const char *people_code(void *book, const char *name, struct fault *f);
 /* Notes that a text names nobody. */
 int people_add_role(struct people *p, const char *text, struct fault *f);
-/* Finds a person by code or by the whole name, whatever the order of its words; NULL: none. */
-const struct people_row *people_find(const struct people *p, const char *text);
-/* Whether a question such as "où est l'ordinateur de Mme Benali ?" names somebody of that name. */
-bool people_is_meant(const char *name, const char *question);
-/* Takes a line out of the book for good; text as for people_find(). FAULT_ABSENT. */
+/* Gives a code this name, in place of any other. Refuses the name of another entry. */
+int people_set_name(struct people *p, const char *code, const char *name, struct fault *f);
+/* Removes an entry for good; text as for people_get(). FAULT_ABSENT. */
 int people_remove(struct people *p, const char *text, struct fault *f);
 
+/* The size of the code that begins here, "p-482193"; 0: none does. */
+size_t people_code_size(const char *at);
 /* Appends a text, with the name behind each code: "p-482193 (Aline Chérif)". For screens of this
  * workshop only. */
 void people_write(struct people *p, const char *text, struct buffer *out);

@@ -7,21 +7,17 @@
 
 #define CODE_SIZE 8
 
-/* The size of the code that begins here, "p-482193"; 0: none does. */
-static size_t code_at(const char *at)
+size_t people_code_size(const char *at)
 {
 	return !strncmp(at, "p-", 2) && strspn(at + 2, "0123456789") == CODE_SIZE - 2 ? CODE_SIZE : 0;
 }
 
 void people_write(struct people *p, const char *text, struct buffer *out)
 {
-	struct fault ignored;
 	char code[CODE_SIZE + 1];
-	if (!p->is_read)
-		people_read(p, &ignored);
 	for (const char *at = text; *at; at++) {
 		write_u8(out, (uint8_t)*at);
-		if (!code_at(at))
+		if (!people_code_size(at))
 			continue;
 		memcpy(code, at, CODE_SIZE);
 		code[CODE_SIZE] = '\0';

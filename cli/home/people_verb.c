@@ -6,13 +6,7 @@
 #include "cli/output/lang.h"
 #include "cli/output/text.h"
 #include "cli/verb.h"
-#include "proto/event/name.h"
-
-/* Whether the name has the text in it, but for case and accents, or the code is that. */
-static bool is_meant(const struct people_row *one, const char *text)
-{
-	return !text || !strcmp(one->code, text) || name_contains(one->name, text);
-}
+#include "store/private/copies.h"
 
 static json_t *person_json(const struct people_row *one)
 {
@@ -21,15 +15,13 @@ static json_t *person_json(const struct people_row *one)
 			 json_path(one->name));
 }
 
-static int list(struct context *c, const struct people *p, const char *text, struct fault *f)
+static int list(struct context *c, struct people *p, const char *text, struct fault *f)
 {
+	if (people_list(p, text, f) < 0)
+		return -1;
 	json_t *all = json_array();
-	unsigned count = 0;
 	for (unsigned i = 0; i < p->count; i++) {
 		const struct people_row *one = &p->at[i];
-		if (!is_meant(one, text))
-			continue;
-		count++;
 		if (c->json)
 			json_array_append_new(all, person_json(one));
 		else if (strcmp(one->code, PEOPLE_NOBODY))
@@ -41,18 +33,21 @@ static int list(struct context *c, const struct people *p, const char *text, str
 	if (c->json)
 		return json_print(c->out, json_pack("{s:o}", "people", all), f);
 	json_decref(all);
-	if (count)
+	if (p->count)
 		return 0;
 	return text ? fault_set(f, FAULT_ABSENT, "nobody in the address book is called \"%s\"", text)
 		: fault_set(f, FAULT_ABSENT, "the address book is empty: who is named in an event joins it, "
 			    "and trac people --add NAME adds others");
 }
 
-static int add(struct context *c, struct people *p, const char *name, struct fault *f)
+static int add(struct context *c, struct people *p, const char *name, const char *wanted,
+	       struct fault *f)
 {
+	const struct people_row *one;
+	if (wanted && people_set_name(p, wanted, name, f) < 0)
+		return -1;
 	const char *code = people_code(p, name, f);
-	const struct people_row *one = code ? people_find(p, name) : NULL;
-	if (!one)
+	if (!code || people_get(p, name, &one, f) <= 0)
 		return -1;
 	if (c->json)
 		return json_print(c->out, person_json(one), f);
@@ -62,8 +57,14 @@ static int add(struct context *c, struct people *p, const char *name, struct fau
 
 static int take_out(struct context *c, struct people *p, const char *text, struct fault *f)
 {
+	/* the copy goes first, so that a failure can be repeated */
+	if (people_find(p, text) && copies_remove_before(c->home, f) < 0)
+		return -1;
 	if (people_remove(p, text, f) < 0)
 		return -1;
+	if (!c->quiet && copies_has_damaged(c->home))
+		fprintf(c->err, _("The damaged files in %s/%s may still contain the name. Delete them "
+				  "when you no longer need them.\n"), safe(c->home), COPIES_DAMAGED);
 	if (!c->quiet && !c->json)
 		fprintf(c->out, "%s\n", _("removed: nobody can tell any more whose code it was. Backups of "
 					  "before have the name: see trac backup --keep-days"));
@@ -77,18 +78,20 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	if ((name != NULL) + (gone != NULL) + (role != NULL) + (a->count > 0) > 1)
 		return fault_set(f, FAULT_USAGE, "--add, --remove, --role, or a name to search: choose one, "
 				 "and put a name of several words in quotes");
+	if (given(a, "code") && !name)
+		return fault_set(f, FAULT_USAGE, "--code needs --add NAME");
 	people_open(&p, c->home);
-	int rc = people_read(&p, f);
-	if (rc == 0)
-		rc = name ? add(c, &p, name, f) : gone ? take_out(c, &p, gone, f)
-			: role ? people_add_role(&p, role, f)
-			: list(c, &p, a->count ? a->operand[0] : NULL, f);
+	const int rc = name ? add(c, &p, name, given(a, "code"), f) : gone ? take_out(c, &p, gone, f)
+		: role ? people_add_role(&p, role, f)
+		: list(c, &p, a->count ? a->operand[0] : NULL, f);
 	people_close(&p);
 	return rc;
 }
 
 static const struct option_row option[] = {
 	{ "add", 0, "NAME", false, N_("add somebody, and say the code") },
+	{ "code", 0, "CODE", false,
+	  N_("with --add: use this code, to correct its name or to enter a lost one again") },
 	{ "remove", 0, "NAME", false, N_("take somebody out for good, by name or code") },
 	{ "role", 0, "TEXT", false,
 	  N_("this is nobody's name, but a role or a structure: events have it as it is") },

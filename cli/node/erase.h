@@ -2,7 +2,8 @@
  * trac erase: takes the name of a person out of what a workshop has recorded and kept.
  *
  *	erase.c         the verb: events, which tracd records again without the name
- *	erase_files.c   files that events cite, and those of the benches in the home
+ *	erase_files.c   files that events cite, and the private database
+ *	erase_copies.c  the backup of the migration, and damaged files that were kept
  *	erase_also.c    other members that had recorded the same name
  *	erase_say.c     what is told
  */
@@ -38,10 +39,18 @@ struct erase_files {
 
 /* Looks for the name in all files of the home; nothing changes. erase_files_clear() is due. */
 int erase_files_find(struct erase_files *e, struct fault *f);
+/* The same for attached files only. */
+int erase_files_search(struct erase_files *e, struct fault *f);
 /* Takes it out of those that were found. */
 int erase_files_cut(struct erase_files *e, struct fault *f);
 void erase_files_clear(struct erase_files *e);
 json_t *erase_files_json(const struct erase_files *e);
+
+/* The number of readable copies of private data (store/private/copies.h) that contain the name. */
+unsigned erase_copies_count(const char *home, const char *name);
+bool erase_copies_has_backup(const char *home);
+/* Removes the backup of the migration, and overwrites the name in damaged files where it can. */
+int erase_copies(const char *home, const char *name, struct fault *f);
 
 /* Asks for a name. Typed here, it is in no history of a shell, and in no list of processes. */
 int erase_which(struct context *c, char name[ANSWER_MAX], struct fault *f);

@@ -1,53 +1,21 @@
-/* Remembers which events of other members had a name that was erased here, until they have not. The
- * file bench/erased has a reference a line, such as "beta/5". */
-#include <errno.h>
+/* Remembers which events of other members had a name that was erased here, until they have not. */
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
-#include "cli/home/home.h"
 #include "cli/node/erase.h"
-#include "cli/output/files.h"
 #include "proto/event/event.h"
 #include "proto/wire/unpack.h"
-
-#define ALSO_FILE "erased"
-/* Some thousand references, more than a workshop ever waits for. */
-#define ALSO_BYTES_MAX (64 * 1024)
-
-/* Opens the file against other benches, and reads it. Returns a lock to be closed, or -1. */
-static int also_open(const char *home, char path[PATH_MAX], struct buffer *b, struct fault *f)
-{
-	shared_file(home, ALSO_FILE, path);
-	const int lock = shared_file_lock(path);
-	buffer_init(b, ALSO_BYTES_MAX);
-	if (lock < 0)
-		return fault_set(f, FAULT_IO, "%s: cannot be opened: %s", path, strerror(errno));
-	if (file_read(path, b, f) == 0)
-		return lock;
-	close(lock);
-	return -1;
-}
-
-static int also_close(int lock, const char *path, struct buffer *b, struct fault *f)
-{
-	const int rc = b->failed ? fault_set(f, FAULT_FULL, "no memory for %s", path)
-		: file_write(path, (struct span){ b->data, b->used }, 0660, FILE_SHARED, f);
-	close(lock);
-	return rc;
-}
+#include "store/private/people.h"
 
 int erase_also_note(const char *home, const struct erase_also *a, struct fault *f)
 {
-	char path[PATH_MAX];
-	struct buffer b;
 	if (json_array_size(a->also) == 0)
 		return 0;
-	const int lock = also_open(home, path, &b, f);
-	for (size_t i = 0; lock >= 0 && i < json_array_size(a->also); i++)
-		write_format(&b, "%s\n", json_string_value(json_array_get(a->also, i)));
-	const int rc = lock < 0 ? -1 : also_close(lock, path, &b, f);
-	buffer_clear(&b);
+	struct private_db *db = private_open(home, PRIVATE_WRITE, f);
+	int rc = db ? 0 : -1;
+	for (size_t i = 0; rc == 0 && i < json_array_size(a->also); i++)
+		rc = erased_add(db, json_string_value(json_array_get(a->also, i)), f);
+	private_close(db);
 	return rc;
 }
 
@@ -149,28 +117,30 @@ static bool is_left(struct client *c, const char *reference)
 	return left;
 }
 
+static void append_reference(void *list, const char *reference)
+{
+	json_array_append_new(list, json_string(reference));
+}
+
 int erase_also_left(const char *home, void (*tell)(void *ctx, const char *reference), void *ctx,
 		    struct fault *f)
 {
-	char path[PATH_MAX];
-	struct buffer all, left;
 	struct client c;
-	int lock, rc = client_open(&c, home, f);
-	if (rc < 0 || (lock = also_open(home, path, &all, f)) < 0)
+	if (client_open(&c, home, f) < 0)
 		return -1;
-	write_u8(&all, 0);
-	buffer_init(&left, ALSO_BYTES_MAX);
-	for (char *at = (char *)all.data, *end; at && (end = strchr(at, '\n')); at = end + 1) {
-		*end = '\0';
-		if (!is_left(&c, at))
-			continue;
-		tell(ctx, at);
-		write_bytes(&left, at, strlen(at));
-		write_u8(&left, '\n');
+	json_t *all = json_array();
+	struct private_db *db = private_open(home, PRIVATE_WRITE, f);
+	int rc = db ? erased_each(db, append_reference, all, f) : -1;
+	for (size_t i = 0; rc == 0 && i < json_array_size(all); i++) {
+		const char *reference = json_string_value(json_array_get(all, i));
+
+		if (is_left(&c, reference))
+			tell(ctx, reference);
+		else
+			rc = erased_remove(db, reference, f);
 	}
-	rc = also_close(lock, path, &left, f);
+	private_close(db);
+	json_decref(all);
 	client_close(&c);
-	buffer_clear(&all);
-	buffer_clear(&left);
 	return rc;
 }

@@ -1,24 +1,17 @@
 /* Searches the files of a home for a name, and takes it out. */
-#include <dirent.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "cli/device/attach.h"
-#include "cli/home/home.h"
-#include "cli/home/people.h"
-#include "cli/home/remarks.h"
 #include "cli/import/waiting.h"
 #include "cli/node/erase.h"
-#include "cli/output/files.h"
 #include "cli/output/lang.h"
 #include "cli/output/program.h"
 #include "cli/output/progress.h"
 #include "proto/event/name.h"
 #include "proto/wire/array.h"
 #include "proto/wire/unpack.h"
-#include "store/private/db.h"
-#include "store/private/texts.h"
+#include "store/private/mentions.h"
 
 /* The names of all members. */
 #define READERS_BYTES_MAX (MEMBERS_MAX * (MEMBER_NAME_MAX + 1))
@@ -119,82 +112,45 @@ static int cut_one(struct client *c, const char *name, struct kept_file *k, stru
 	return rc < 0 ? -1 : attach_delete(c, k->hash.b, f);
 }
 
-/* --- what waits for review --- */
+/* --- the private database --- */
 
-static unsigned cut_item(const char *name, struct waiting_item *i, bool cut)
+static int erase_rows(const struct erase_files *e, struct private_db *db, struct fault *f)
 {
-	char *const text[] = { i->file, i->what, i->why, i->what_parts, i->why_parts, i->reason,
-			       i->row };
-	unsigned count = 0;
-	for (size_t k = 0; k < sizeof text / sizeof *text; k++)
-		count += name_cut_text(name, text[k], cut);
-	return count > 0;
+	if (private_begin(db, f) < 0)
+		return -1;
+	int rc = 0;
+	for (unsigned i = 0; rc == 0 && i < e->count; i++)
+		rc = mentions_replace_file(db, &e->kept[i].hash, &e->kept[i].now, f);
+	return private_end(db, rc < 0 ? -1 : mentions_erase(db, e->name, true, f), f);
 }
 
-/* Its file is the one without the name now. */
-static void follow_kept(const struct erase_files *e, struct waiting_item *i)
+/* An import in progress holds review items in memory, and would save the name again. If any item
+ * changes, the lock of the review list is therefore needed. */
+static int erase_database(const struct erase_files *e, struct private_db *db, struct fault *f)
 {
-	for (unsigned k = 0; k < e->count; k++) {
-		if (hash_equal(&i->kept, &e->kept[k].hash))
-			i->kept = e->kept[k].now;
-	}
-}
-
-static int look_waiting(struct erase_files *e, bool cut, struct fault *f)
-{
+	struct mentions items;
 	struct waiting w;
-	int rc = waiting_open(&w, e->home, cut, f);
-	for (unsigned i = 0; rc == 0 && i < w.count; i++) {
-		e->places += cut_item(e->name, &w.item[i], cut);
-		w.item[i].changed = cut;
-		if (cut)
-			follow_kept(e, &w.item[i]);
-	}
-	if (rc == 0 && cut)
-		rc = waiting_save(&w, f);
+	int rc = mentions_find(db, MENTION_REVIEW_ITEM, e->name, mention_is_erasable, &items, f);
+	const bool needs_lock = items.count + e->cut > 0;
+	mentions_clear(&items);
+	if (rc < 0 || !needs_lock)
+		return rc < 0 ? -1 : erase_rows(e, db, f);
+	rc = waiting_open(&w, e->home, true, f) < 0 ? -1 : erase_rows(e, db, f);
 	waiting_close(&w);
 	return rc;
 }
 
-/* --- other files of the benches --- */
-
-/* What was typed goes whole: its code is then all that is known of it. */
-static void drop_lines(const char *name, struct buffer *b)
+static int look_database(struct erase_files *e, bool cut, struct fault *f)
 {
-	size_t kept = 0, next;
-	for (size_t at = 0; at < b->used; at = next) {
-		const uint8_t *end = memchr(b->data + at, '\n', b->used - at);
-		next = end ? (size_t)(end - b->data) + 1 : b->used;
-		if (name_cut(name, b->data + at, next - at, false))
-			continue;
-		memmove(b->data + kept, b->data + at, next - at);
-		kept += next - at;
-	}
-	b->used = kept;
+	struct private_db *db = private_open(e->home, cut ? PRIVATE_WRITE : PRIVATE_READ, f);
+	const int rows = !db ? -1 : cut ? erase_database(e, db, f)
+		: mentions_erase(db, e->name, false, f);
+	private_close(db);
+	e->places += rows > 0 ? (unsigned)rows : 0;
+	return rows < 0 ? -1 : 0;
 }
 
-static int look_file(struct erase_files *e, const char *file, bool cut, struct fault *f)
-{
-	char path[PATH_MAX];
-	struct buffer b;
-	shared_file(e->home, file, path);
-	const int lock = cut ? shared_file_lock(path) : -1;
-	buffer_init(&b, TEXTS_BYTES_MAX);
-	int rc = file_read(path, &b, f);
-	const bool is_typed = !strcmp(file, TEXTS_FILE);
-	const unsigned count = rc == 0 ? name_cut(e->name, b.data, b.used, cut && !is_typed) : 0;
-	e->places += count;
-	if (cut && count && is_typed)
-		drop_lines(e->name, &b);
-	if (rc == 0 && cut && count)
-		rc = file_write(path, (struct span){ b.data, b.used }, 0660, FILE_SHARED, f);
-	buffer_clear(&b);
-	if (lock >= 0)
-		close(lock);
-	return rc;
-}
-
-/* Who got a device: tracd has the file. */
+/* Who got a device: only tracd can decrypt that. */
 static int look_recipients(struct erase_files *e, bool cut, struct fault *f)
 {
 	Trac__RecipientsRequest body = TRAC__RECIPIENTS_REQUEST__INIT;
@@ -207,27 +163,15 @@ static int look_recipients(struct erase_files *e, bool cut, struct fault *f)
 	return rc;
 }
 
-/* The address book is where names belong: who is in it is told, and stays. */
-static bool is_other(const char *file)
-{
-	return *file != '.' && strcmp(file, PEOPLE_FILE) != 0 && strncmp(file, PRIVATE_FILE, strlen(PRIVATE_FILE)) != 0;
-}
-
+/* The copies go first: if that fails, the next run still finds the name. */
 static int look_home(struct erase_files *e, bool cut, struct fault *f)
 {
-	char bench[PATH_MAX];
-	int rc = look_waiting(e, cut, f) < 0 ? -1 : look_recipients(e, cut, f);
-	DIR *d = home_path(e->home, "bench", bench) ? opendir(bench) : NULL;
-	for (struct dirent *one; d && rc == 0 && (one = readdir(d));) {
-		if (one->d_type != DT_DIR && is_other(one->d_name))
-			rc = look_file(e, one->d_name, cut, f);
-	}
-	if (d)
-		closedir(d);
-	return rc;
+	if (cut && erase_copies(e->home, e->name, f) < 0)
+		return -1;
+	return look_database(e, cut, f) < 0 ? -1 : look_recipients(e, cut, f);
 }
 
-int erase_files_find(struct erase_files *e, struct fault *f)
+int erase_files_search(struct erase_files *e, struct fault *f)
 {
 	struct searching s = { .e = e, .f = f };
 	buffer_init(&e->readers, READERS_BYTES_MAX);
@@ -238,7 +182,16 @@ int erase_files_find(struct erase_files *e, struct fault *f)
 		s.rc = -1;
 	progress_end(&s.progress);
 	client_close(&s.client);
-	return s.rc < 0 ? -1 : look_home(e, false, f);
+	return s.rc < 0 ? -1 : 0;
+}
+
+int erase_files_find(struct erase_files *e, struct fault *f)
+{
+	if (erase_files_search(e, f) < 0 || look_home(e, false, f) < 0)
+		return -1;
+	if (e->places == 0)
+		e->places = erase_copies_count(e->home, e->name);
+	return 0;
 }
 
 int erase_files_cut(struct erase_files *e, struct fault *f)

@@ -10,6 +10,7 @@
 #include "cli/output/wrap.h"
 #include "proto/event/name.h"
 #include "store/home/settings.h"
+#include "store/private/copies.h"
 
 /* --- before --- */
 
@@ -41,6 +42,9 @@ void erase_say_plan(struct context *c, const Trac__EraseReply *r, const struct e
 		wrap_format(c->out, _("It also goes from this workshop: from kept files: %u, from notes, what "
 				      "waits for review and the list of who got a device: %u\n"),
 			    e->cut, e->places);
+	if (erase_copies_has_backup(c->home))
+		wrap_format(c->out, _("This also removes %s/%s, the backup from before the upgrade.\n"),
+			    safe(c->home), COPIES_BEFORE);
 	if (r->n_old_member > 0)
 		fputs(_("These members may run a version that cannot erase. They keep the name, and get "
 			"nothing new of this log until they are updated:"), c->out);
@@ -78,7 +82,7 @@ static void say_people(struct context *c, const struct erase_files *e)
 	struct people p;
 	struct fault ignored;
 	people_open(&p, c->home);
-	people_read(&p, &ignored);
+	people_list(&p, e->name, &ignored);
 	for (unsigned i = 0; i < p.count; i++) {
 		if (strcmp(p.at[i].code, PEOPLE_NOBODY) &&
 		    name_cut_text(e->name, p.at[i].name, false))
@@ -121,6 +125,9 @@ void erase_say_left(struct context *c, const struct erase_files *e, const struct
 	say_files(c, e);
 	say_people(c, e);
 	say_member(c, e);
+	if (copies_has_damaged(c->home))
+		wrap_format(c->out, _("The damaged files in %s/%s may still contain the name. Delete them "
+				      "when you no longer need them.\n"), safe(c->home), COPIES_DAMAGED);
 	print_list(c, _("Not done yet: other members have recorded the same name. Ask them to erase it, too, "
 			"as you did:"), a->also);
 	print_list(c, _("These events keep the name, as nobody can add to their logs any more:"), a->gone);

@@ -88,6 +88,7 @@ const struct verb verb_privacy = {
 	.manual = N_("incident: what to do when somebody's name got into an event. register: the entry of\n"
 		     "the register of processing (article 30 of the GDPR). agreement: between authority,\n"
 		     "hubs and workshops, with notices for donors and beneficiaries. They are in French, as\n"
-		     "HTML for browsers and word processors; what people have to decide is marked."),
+		     "HTML for browsers and word processors; what people have to decide is marked.\n"
+		     "To answer somebody who asks what you hold about them, run trac privacy person."),
 	.option = option, .most = 1, .run = run,
 };

@@ -115,8 +115,6 @@ const char *act_person(const struct act_done *one, struct people *book)
 {
 	if (one->kept || !*one->person)
 		return *one->person ? one->person : NULL;
-	if (!book->is_read)
-		people_read(book, &(struct fault){ 0 });
 	const struct people_row *row = people_find(book, one->person);
 	return row ? row->name : NULL;
 }
@@ -231,12 +229,11 @@ int acts_find(struct acts *a, enum action_filter filter, const char *value, unsi
 static int find_donors(struct acts *a, struct people *book, const char *question, unsigned most,
 		       struct fault *f)
 {
-	int rc = people_read(book, f);
+	int rc = people_search(book, question, f);
 	for (unsigned i = 0; rc == 0 && i < book->count; i++) {
 		const struct people_row *one = &book->at[i];
-		if (people_is_meant(one->name, question))
-			rc = acts_find(a, ACTIONS_OF_PERSON,
-				       strcmp(one->code, PEOPLE_NOBODY) ? one->code : one->name, most, f);
+		rc = acts_find(a, ACTIONS_OF_PERSON,
+			       strcmp(one->code, PEOPLE_NOBODY) ? one->code : one->name, most, f);
 	}
 	return rc;
 }

@@ -49,28 +49,64 @@ static int web_erase(struct visit *v, struct fault *f)
 
 /* --- what is kept about somebody --- */
 
+/* The answer has blocks that begin with a heading; the items of a block are indented. */
+static void write_answer(struct visit *v, char *text)
+{
+	bool is_list = false;
+	html(v, "<article>\n<h2>");
+	html_text(&v->page, strsep(&text, "\n"));
+	html(v, "</h2>\n");
+	for (const char *line; (line = strsep(&text, "\n"));) {
+		const bool is_item = !strncmp(line, "  ", 2);
+		if (is_item != is_list)
+			html(v, is_item ? "<ul>\n" : "</ul>\n");
+		is_list = is_item;
+		if (!*line)
+			continue;
+		html(v, is_item ? "<li>" : "<p>");
+		html_text(&v->page, line + (is_item ? 2 : 0));
+		html(v, is_item ? "</li>\n" : "</p>\n");
+	}
+	html(v, "</article>\n");
+}
+
+static void answer_person(struct visit *v, const char *name)
+{
+	const bool wants_others = *visit_arg(v, "others");
+	const char *const argv[] = { "privacy", "person", wants_others ? "--others" : "--quiet", "--",
+				     name, NULL };
+	struct buffer *text = text_new();
+	struct fault f;
+	const int rc = verb_text(v, argv, text, &f);
+	if (rc < 0)
+		frame_fault(v, &f);
+	else
+		write_answer(v, (char *)text_end(text));
+	if (wants_others || (rc < 0 && f.code != FAULT_INPUT))
+		return;
+	form_about(v, "/privacy/person", "", "name", name);
+	html(v, "<button name=\"others\" value=\"1\">%s</button>\n</form>\n",
+		_("For the workshop only: show similar records"));
+}
+
+/* The instructions are part of the form, so that they are not printed. */
 static int web_person(struct visit *v, struct fault *f)
 {
 	const char *name = visit_arg(v, "name");
-	const char *const argv[] = { "privacy", "person", name, NULL };
-	struct buffer *text = text_new();
 	if (!v->who->is_here)
 		return fault_set(f, FAULT_REFUSED, "what is kept about people is shown at the computer of trac "
 				 "web only: open this page there");
 	frame_titled(v, _("What do you have about me?"));
-	html(v, "<p>%s</p>\n", _("Somebody asks what is kept about them: who works or helps here, gave or got "
-				 "something. Answer within a month. This page can be printed."));
 	form_begin(v, "/privacy/person", "");
-	html(v, "<label>%s <input name=\"name\" required minlength=\"3\" autofocus autocomplete=\"off\"></label>\n"
+	html(v, "<p>%s %s</p>\n", _("Somebody asks what is kept about them: who works or helps here, gave or got "
+				    "something. Answer within a month. This page can be printed."),
+		_("Before you hand this page over, check the person's identity and read "
+		  "it: namesakes cannot be told apart, and a note can mention other people."));
+	html(v, "<label>%s <input name=\"name\" required minlength=\"2\" autofocus autocomplete=\"off\"></label>\n"
 		"<button>%s</button>\n</form>\n", _("The name, or a code such as p-482193"), _("Look"));
-	if (v->is_post && *name) {
-		const int rc = verb_text(v, argv, text, f);
-
-		frame_lines(v, (char *)text_end(text));
-		if (rc < 0)
-			frame_fault(v, f);
-	}
-	html(v, "<p><a href=\"/privacy\">%s</a></p>\n", _("Data protection"));
+	if (v->is_post && *name)
+		answer_person(v, name);
+	html(v, "<p class=\"other\"><a href=\"/privacy\">%s</a></p>\n", _("Data protection"));
 	frame_end(v);
 	return 0;
 }

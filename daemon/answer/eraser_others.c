@@ -15,6 +15,7 @@
 #include "daemon/upkeep/renamed.h"
 #include "proto/device/mention.h"
 #include "proto/event/erases.h"
+#include "proto/event/name.h"
 #include "proto/note/gap.h"
 #include "proto/wire/unpack.h"
 #include "store/derived/key.h"
@@ -561,6 +562,7 @@ struct saying {
 	struct node *node;
 	struct txn *txn;
 	const char *name;
+	const Trac__SayersRequest *request;
 	unsigned left;                 /* events that may still be read */
 	struct position at;            /* of the first one that has it */
 };
@@ -594,6 +596,16 @@ static bool read_log(struct saying *w, uint32_t log, uint64_t *index, bool *foun
 	return true;
 }
 
+static const char *if_asked(void *ctx, const char *text)
+{
+	const struct saying *w = ctx;
+	for (size_t i = 0; i < w->request->n_code; i++) {
+		if (strstr(text, w->request->code[i]))
+			return text;
+	}
+	return name_contains(text, w->name) ? text : NULL;
+}
+
 /* Adds own events that have the name, from *index on, and what they say of who got something. */
 static void read_own(struct saying *w, uint64_t *index, Trac__SayersReply *body,
 		     ProtobufCBinaryData event[PART_MAX])
@@ -605,7 +617,7 @@ static void read_own(struct saying *w, uint64_t *index, Trac__SayersReply *body,
 		Trac__Event *e = event_stored(w->txn, at);
 		struct span entry;
 
-		if (e && erases_name(e, *index, w->name, stays, NULL) > 0 &&
+		if (e && erases_texts(e, *index, if_asked, w) > 0 &&
 		    log_entry(w->txn, at.log, at.index, &entry)) {
 			event[body->n_event++] = (ProtobufCBinaryData){
 				entry.size, (uint8_t *)entry.data,
@@ -623,11 +635,11 @@ void answer_sayers(struct node *n, const Trac__Request *request, struct buffer *
 {
 	const Trac__SayersRequest *q = request->sayers;
 	Trac__SayersReply body = TRAC__SAYERS_REPLY__INIT;
-	struct saying w = { .node = n, .name = q->name, .left = PART_MAX };
+	struct saying w = { .node = n, .name = q->name, .request = q, .left = PART_MAX };
 	char reference[REFERENCE_MAX];
 	struct fault f = { 0 };
 	bool found = false;
-	if (!q->name || !*q->name || strlen(q->name) > TEXT_MAX)
+	if (!q->name || !*q->name || strlen(q->name) > TEXT_MAX || q->n_code > SAYERS_CODES_MAX)
 		fault_set(&f, FAULT_INPUT, "erase: which name?");
 	w.txn = f.code ? NULL : txn_begin(n->store, false, &f);
 	if (!w.txn) {

@@ -9,9 +9,11 @@
 #include <assert.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <limits.h>
 #include <sched.h>
 #include <signal.h>
 #include <stdint.h>
+#include <stdio.h>
 #include <string.h>
 #include <sys/ioctl.h>
 #include <sys/mman.h>
@@ -342,6 +344,11 @@ static void allow_folders(const struct landlock *l, enum sandbox_role role, cons
 		"/run/resolvconf", "/run/NetworkManager",
 	};
 	if (role == SANDBOX_STORE) {
+		char store[PATH_MAX];
+
+		/* rules follow real directories, and store/ may be a link to another disk */
+		snprintf(store, sizeof store, "%s/store", home);
+		allow_below(l, store, all);
 		allow_below(l, home, all);
 		allow_below(l, fence, all);
 		allow_below(l, "/proc/self", READING);       /* its memory use, for the metrics */

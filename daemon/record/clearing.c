@@ -16,6 +16,7 @@
 #include "proto/wire/unpack.h"
 #include "store/log/branch.h"
 #include "store/log/emptied.h"
+#include "store/private/copies.h"
 
 /* A disk copies it within a second or two. */
 #define AT_ONCE_BYTES ((uint64_t)256 << 20)
@@ -62,7 +63,8 @@ static void renew(struct node *n)
 	/* a large store takes longer than systemd waits for a sign of life */
 	derive_pause(n);
 	notify_systemd("WATCHDOG_USEC=" COPY_US);
-	const int rc = store_renew(n->store, &f);
+	/* the backup of the migration has a copy of the store, with the same names */
+	const int rc = copies_remove_before(n->settings.home, &f) < 0 ? -1 : store_renew(n->store, &f);
 	notify_systemd("WATCHDOG_USEC=30000000");
 	if (rc < 0 && store_is_dead(n->store)) {
 		node_die(n, &f);

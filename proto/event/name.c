@@ -260,6 +260,20 @@ void name_fold(const char *text, char out[NAME_FOLDED_SIZE])
 	split_text(text, SPLIT_WORDS, append_word, out);
 }
 
+void name_fold_without(const char *text, const char *list, char out[NAME_FOLDED_SIZE])
+{
+	char folded[NAME_FOLDED_SIZE], padded[NAME_FOLDED_SIZE + 2];
+	name_fold(text, folded);
+	out[0] = '\0';
+	for (char *rest = folded; rest;) {
+		const char *word = strsep(&rest, " ");
+
+		snprintf(padded, sizeof padded, " %s ", word);
+		if (!strstr(list, padded))
+			append_word(out, word);
+	}
+}
+
 static unsigned folded_length(const char *folded)
 {
 	unsigned length = 0;

@@ -23,6 +23,8 @@
 /* Writes the words of a text in lower case and without accents, separated by single spaces:
  * "Œdipe N’DIAYE" becomes "oedipe n diaye". Words that do not fit are omitted. */
 void name_fold(const char *text, char out[NAME_FOLDED_SIZE]);
+/* The same without the words of a list, which has a space before and after each: " m mme ". */
+void name_fold_without(const char *text, const char *list, char out[NAME_FOLDED_SIZE]);
 /* The number of folded characters. An ideograph, which is a whole syllable, counts as three. */
 unsigned name_length(const char *name);
 /* Writes a key that is equal for all spellings of a name, in any order of its words:

@@ -173,6 +173,8 @@
  * have it. The word of the hub is recorded in events of GAPS_MAX entries. */
 #define ERASE_EVENTS_MAX COMMIT_EVENTS_MAX
 #define ERASE_TEXTS_MAX 256
+/* Codes that one pass over the log looks for; each is compared with every text. */
+#define SAYERS_CODES_MAX 64
 #define GAPS_MAX 128
 
 /* Ways in which the versions of trac made the id of one event: each costs two lookups. */
