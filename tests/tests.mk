@@ -172,6 +172,14 @@ soak: all $(BUILD)/soak/faulty.so
 
 .PHONY: soak
 
+# the tests of the private database at full size
+soak-private: all
+	@BUILD=$(BUILD) tests/net/private/kills.sh 500
+	@BUILD=$(BUILD) tests/net/private/power-loss.sh 200
+	@BUILD=$(BUILD) tests/net/private/concurrent.sh 60
+
+.PHONY: soak-private
+
 # The same warnings with clang, without output. One process reads all files,
 # because starting clang takes longer than reading a file.
 CLANG_SRC = $(wildcard proto/*/*.c store/*/*.c daemon/*.c daemon/*/*.c cli/*.c cli/*/*.c \

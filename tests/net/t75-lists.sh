@@ -215,12 +215,14 @@ waiting $((before + 1))
 
 say "what an older version listed, by its good cells alone, is not listed again"
 row='{"kind":["stocked"],"date":["2026-04-15"],"maker":["HP"],"place":["shop"]}'
+stop alpha   # tracd converts the file when it starts
 old='{"number":900,"state":"dismissed","reason":"other","file":"x.csv","sha256"'
 printf '%s:"%s",%s,%s,%s}\n' "$old" \
 	"$(printf %s "$row" | sha256sum | cut -d' ' -f1)" '"format":"list","line":2,"what":"HP"' \
 	'"why":"two serials in one cell, \"TW0TEST003, TW0TEST003B\": write one row'\
 ' for each device"' \
 	"\"row\":$row" >>"$WORK/alpha/bench/review.jsonl"
+start alpha
 pair third TW0TEST003
 imported 0 'recorded: 0' "$WORK/third.csv"
 waiting $((before + 1))

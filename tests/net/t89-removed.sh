@@ -79,7 +79,7 @@ trac alpha review --json >"$WORK/waits"
 numbers=$(sed -n 's/.*"number": \([0-9]*\).*/\1/p' "$WORK/waits" | paste -sd,)
 trac alpha review --dismiss "$numbers" --reason other --quiet
 [ "$(files)" = "$before" ] || fail "the copy of a dismissed file stays"
-if grep -l Konat "$WORK/alpha/bench/review.jsonl"; then fail "the dismissed row stays"; fi
+if grep -l Konat "$WORK/alpha/bench/private.db"; then fail "the dismissed row stays"; fi
 list || true
 grep -q "nothing waits" <(trac alpha review) || fail "it is asked about again"
 

@@ -1,0 +1,14 @@
+#!/usr/bin/env bash
+# Concurrent pages, commands and imports lose nothing. Usage: concurrent.sh [COUNT]
+# rooms: store/private cli/scan
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+# shellcheck source=tests/net/lib.sh
+. tests/net/lib.sh
+
+make_authority
+make_node workshop alpha --commune 31555
+start alpha
+PYTHONDONTWRITEBYTECODE=1 tests/net/private/writers.py "$BIN" "$WORK/alpha" "${1:-3}" ||
+	fail "see above"
+check_all

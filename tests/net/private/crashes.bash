@@ -1,0 +1,30 @@
+# shellcheck shell=bash
+# Shared by the tests that run crashes.py. Source it after lib.sh.
+
+export PYTHONDONTWRITEBYTECODE=1
+
+# prepare_crashes NAME...: builds the preloaded library and creates workshops. All daemons are
+# stopped afterwards, so that no peer can give back an event that a crash has lost.
+prepare_crashes() {
+	local name
+	if ! "${CC:-cc}" -D_GNU_SOURCE -shared -fPIC -O1 -o "$WORK/crash_points.so" \
+		tests/net/private/crash_points.c -ldl; then
+		say "not possible: no compiler to build crash_points.c with"
+		exit 0
+	fi
+	make_authority
+	for name; do
+		make_node workshop "$name" --commune 31555
+		start "$name"
+		stop "$name"
+	done
+	stop authority
+}
+
+# crashes NAME COUNT [OPTION...]
+crashes() {
+	local sanitizer
+	sanitizer=$(ldd "$BIN/tracd" | sed -n 's/.*=> \(.*libasan[^ ]*\) .*/\1:/p')
+	tests/net/private/crashes.py "$BIN" "$WORK/$1" "$sanitizer$WORK/crash_points.so" "${@:2}" \
+		--seed "${SEED:-1}"
+}

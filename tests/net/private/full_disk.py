@@ -1,0 +1,53 @@
+#!/usr/bin/python3
+"""Performs every operation with less and less free space. Usage: full_disk.py PROGRAMS HOME WORK"""
+import os
+import sys
+
+from driver import Workshop
+from operations import OPERATIONS, Arrival, Import
+
+# From room for both databases, through room for one of them, to none.
+FREE_KIB = 160, 48, 0
+
+
+def fill_disk(path, free_kib):
+    space = os.statvfs(os.path.dirname(path))
+    with open(path, 'wb') as file:
+        os.posix_fallocate(file.fileno(), 0, space.f_bavail * space.f_frsize - free_kib * 1024)
+
+
+def check(operation, ballast, free_kib):
+    """Returns True if the operation was refused."""
+    fill_disk(ballast, free_kib)
+    is_refused = not operation.perform()
+    counts = operation.count()
+    os.remove(ballast)
+    what = f'{type(operation).__name__} with {free_kib} KiB: {counts}'
+    if not is_refused:
+        assert set(counts) == {1}, 'acknowledged, but not stored: ' + what
+    elif isinstance(operation, Import):
+        assert counts[0] <= counts[2], 'an event without its note: ' + what
+    else:
+        assert set(counts) == {0}, 'refused, but stored: ' + what
+    operation.complete()
+    assert set(operation.count()) == {1}, 'lost or doubled: ' + what
+    return is_refused
+
+
+def main(programs, home, work):
+    shop = Workshop(programs, home, work=work)
+    ballast = os.path.join(os.path.dirname(home), 'ballast')
+    try:
+        shop.start_tracd()
+        shop.start_web()
+        for number, (free_kib, kind) in enumerate((f, k) for f in FREE_KIB for k in OPERATIONS):
+            is_refused = check(kind(shop, number), ballast, free_kib)
+            print(kind.__name__, free_kib, 'KiB:', 'refused' if is_refused else 'stored')
+            assert is_refused or free_kib or kind is not Arrival, 'the disk was not full'
+    finally:
+        shop.kill_clients()
+        shop.kill_tracd()
+
+
+if __name__ == '__main__':
+    main(*sys.argv[1:])
