@@ -28,7 +28,8 @@ static int take_note(void *ctx, const struct note_row *row, struct fault *f)
 		at--;
 	if (at > 0 && n->at[at - 1].id == row->id)
 		return 0;
-	struct remark one = { .ident = strdup(row->device), .text = strdup(row->text), .id = row->id };
+	struct remark one = { .ident = strdup(row->device), .text = strdup(row->text),
+			      .id = row->id };
 	if (!one.ident || !one.text || !ARRAY_MORE(n->at, n->count, n->room)) {
 		free(one.ident);
 		free(one.text);
@@ -61,10 +62,11 @@ static int check_text(const char *text, struct fault *f)
 		: fault_set(f, FAULT_INPUT, "a note is one line of text");
 }
 
-static int add_all(struct private_db *db, const struct remark *more, unsigned count, struct fault *f)
+static int add_all(struct private_db *db, const struct remark *more, unsigned count,
+		   struct fault *f)
 {
 	for (const struct remark *one = more; one < more + count; one++) {
-		const struct note_row row = { .day = one->day, .device = one->ident, .text = one->text };
+		const struct note_row row = { 0, one->day, one->ident, one->text };
 		if (check_text(one->text, f) < 0 || notes_add(db, &row, f) < 0)
 			return -1;
 	}

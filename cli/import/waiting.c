@@ -195,7 +195,8 @@ static int store_changed(const struct waiting *r, struct private_db *db, struct 
 			.kept = hash_equal(&i->kept, &none) ? i->hash : i->kept, .line = i->line,
 			.ms = i->at_ms, .file = i->file, .format = i->format, .what = i->what,
 			.why = i->why, .what_parts = i->what_parts, .why_parts = i->why_parts,
-			.likely = i->likely, .reason = i->reason, .event = i->event, .row_json = i->row,
+			.likely = i->likely, .reason = i->reason, .event = i->event,
+			.row_json = i->row,
 		};
 		if (i->changed && review_items_store(db, &row, f) < 0)
 			return -1;

@@ -9,8 +9,6 @@
 #include "cli/output/text.h"
 #include "proto/wire/unpack.h"
 
-#define PENDING_MS (24 * INT64_C(3600000))
-
 bool act_has_event(struct span events, const uint8_t id[EVENT_ID_SIZE])
 {
 	for (size_t at = 0; at + EVENT_ID_SIZE <= events.size; at += EVENT_ID_SIZE) {
@@ -184,7 +182,6 @@ int act_commit_recover(const char *home, const struct action_row *row, struct bu
 		       struct fault *f)
 {
 	const size_t step = (size_t)BATCH_EVENTS * EVENT_ID_SIZE;
-	const bool has_expired = clock_now_ms() - row->ms > PENDING_MS;
 	struct batch *b = malloc(sizeof *b);
 	struct buffer indexes;
 	if (!b)
@@ -199,13 +196,11 @@ int act_commit_recover(const char *home, const struct action_row *row, struct bu
 	write_entries(b, &indexes, entries);
 	struct action_row settled = *row;
 	settled.entries = text_end(entries);
-	settled.is_pending = !has_expired
-			     && indexes.used / sizeof(uint64_t) < row->events.size / EVENT_ID_SIZE;
+	settled.is_pending = indexes.used / sizeof(uint64_t) < row->events.size / EVENT_ID_SIZE;
 	if (rc == 0 && (indexes.failed || entries->failed))
 		rc = fault_set(f, FAULT_IO, "no memory");
-	if (rc == 0
-	    && (!settled.is_pending
-		|| (indexes.used && strcmp(settled.entries, row->entries) != 0)))
+	const bool has_changed = !settled.is_pending || strcmp(settled.entries, row->entries) != 0;
+	if (rc == 0 && indexes.used && has_changed)
 		settle_row(home, &settled);
 	buffer_clear(&indexes);
 	batch_close(b);

@@ -7,8 +7,8 @@
  * 3. The row gets the entries of the events, and is no longer pending.
  *
  * If the process dies after step 1, the next reader asks tracd which of the ids are recorded, and
- * performs step 3. A row without a recorded event is never shown. It is deleted only after a day,
- * because its events may still be on their way.
+ * performs step 3. A row without a recorded event is never shown. Readers do not delete it either,
+ * because its events may still be on their way, from a killed trac or from a peer after a restore.
  */
 #ifndef TRAC_SCAN_ACT_COMMIT_H
 #define TRAC_SCAN_ACT_COMMIT_H
@@ -40,7 +40,7 @@ void act_commit_begin(struct act_commit *c, struct batch *b);
 void act_commit_end(struct act_commit *c);
 
 /* Asks tracd about the events of a pending row, appends the entries of the recorded ones to
- * `entries`, and updates or deletes the row if the database can be written. */
+ * `entries`, and updates the row if the database can be written. */
 int act_commit_recover(const char *home, const struct action_row *row, struct buffer *entries,
 		       struct fault *f);
 

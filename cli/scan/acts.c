@@ -150,12 +150,13 @@ static int take_row(void *ctx, const struct action_row *row, struct fault *f)
 /* Completes a pending act. Returns false if tracd has none of its events. */
 static bool recover(struct acts *a, struct act_done *one)
 {
-	const struct action_row row = { .id = one->id, .ms = one->ms, .entries = one->entries,
+	const struct action_row row = { .id = one->id, .entries = one->entries,
 					.events = one->events };
 	struct buffer entries;
 	struct fault ignored;                  /* then the act stays pending */
 	buffer_init(&entries, ACT_BYTES_MAX);
-	one->is_pending = a->is_offline || act_commit_recover(a->home, &row, &entries, &ignored) < 0;
+	one->is_pending = a->is_offline
+			  || act_commit_recover(a->home, &row, &entries, &ignored) < 0;
 	a->is_offline |= one->is_pending;
 	if (!one->is_pending && *text_end(&entries))
 		one->entries = keep_text(a, text_end(&entries));
@@ -258,7 +259,8 @@ static int find_recipients(struct acts *a, const char *question, unsigned most, 
 	q.name = word;
 	Trac__Reply *r = client_recipients(a->home, &q, f);
 	int rc = r ? 0 : -1;
-	for (size_t k = r ? r->recipients->n_event : 0; rc == 0 && a->count - before < most && k-- > 0;) {
+	size_t k = r ? r->recipients->n_event : 0;
+	while (rc == 0 && a->count - before < most && k-- > 0) {
 		const ProtobufCBinaryData *bytes = &r->recipients->event[k];
 		Trac__Event *e = event_open((struct span){ bytes->data, bytes->len }, &ignored);
 		const char *name = e && e->id.len == EVENT_ID_SIZE ? recipient_name(e) : NULL;
@@ -316,7 +318,8 @@ bool acts_have(const struct acts *a, const char *entry)
 	for (unsigned i = 0; !has && i < a->count; i++) {
 		char *copy = strdup(a->at[i].entries), *at = copy;
 		while (!has && range_next(&at, &r))
-			has = r.at <= wanted.at && wanted.at <= r.last && !strcmp(r.log, wanted.log);
+			has = r.at <= wanted.at && wanted.at <= r.last
+			      && !strcmp(r.log, wanted.log);
 		free(copy);
 	}
 	return has;

@@ -26,10 +26,10 @@ struct act_done {
 	/* in hexadecimal: the event whose person and answers tracd keeps; NULL: none. Then person
 	 * is a name, not a code. */
 	const char *kept;
-	const char *undone_by;         /* the id of the undo that is in force; NULL: the act counts */
+	const char *undone_by;         /* id of the undo that is in force; NULL: the act counts */
 	int64_t seq;                   /* rises in the order of recording */
 	struct span events;            /* their ids; empty for an act of an older version */
-	bool is_pending;               /* without entries: tracd could not be asked if it is recorded */
+	bool is_pending;               /* tracd could not be asked, so it may lack entries */
 };
 
 /* A list of acts, the newest first. Initialise the first three fields, and zero the others. */

@@ -249,7 +249,8 @@ static int send_act(struct scan *b, unsigned *sent, struct fault *f)
 	struct talk *s = &b->talk;
 	const struct act a = { .by = { .home = b->c->home }, .count = 1, .device = s };
 	const char *id = fields_value(s->pending, "id");
-	struct act_said said = { .kind = act_kind_of(s->pending), .answers = s->pending, .who = "" };
+	struct act_said said = { .kind = act_kind_of(s->pending), .answers = s->pending,
+				 .who = "" };
 	struct act_note note;
 	if (!id || hex_read(said.id, EVENT_ID_SIZE, id) < 0)
 		random_event_id(clock_now_ms(), said.id);

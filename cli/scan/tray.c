@@ -132,7 +132,8 @@ static int save_tray(struct private_db *db, struct tray *t, struct fault *f)
 		write_cell(&answers, t->answers.at[i].value);
 	}
 	struct tray_row row = { t->row, t->who, t->act, text_end(&answers) };
-	const int rc = answers.failed ? fault_set(f, FAULT_IO, "no memory") : trays_store(db, &row, f);
+	const int rc = answers.failed ? fault_set(f, FAULT_IO, "no memory")
+		: trays_store(db, &row, f);
 	buffer_clear(&answers);
 	t->row = row.id;
 	return rc < 0 ? -1 : save_items(db, t, f);

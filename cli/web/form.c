@@ -313,8 +313,8 @@ static void write_person(struct visit *v, const struct act_form *f)
 	people_open(&book, v->web->c->home);
 	for (unsigned i = 0; (k = act_kind_at(i)); i++) {
 		if (!strcmp(k->kind, f->kind->kind))
-			acts_find(&all, ACTIONS_OF_KIND, k->name, gives ? DONOR_ACTS : RECIPIENT_ACTS,
-				  &ignored);
+			acts_find(&all, ACTIONS_OF_KIND, k->name,
+				  gives ? DONOR_ACTS : RECIPIENT_ACTS, &ignored);
 	}
 	for (unsigned i = 0, n = 0; i < all.count && n < NAMES_MAX; i++) {
 		const char *person = is_offered(&all, i) ? act_person(&all.at[i], &book) : NULL;

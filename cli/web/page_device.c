@@ -203,7 +203,8 @@ static void write_next(struct visit *v, const struct act *a)
 	}
 	html(v, "</div></details>\n");
 	/* who forgot the tray scans nothing again */
-	const unsigned seen = trays_open_own(&t, v->web->c->home, visit_who(v), false, &ignored) == 0
+	const unsigned seen = trays_open_own(&t, v->web->c->home, visit_who(v), false,
+					     &ignored) == 0
 		? tray_count(tray_of(&t, visit_who(v)), TRAY_SEEN) : 0;
 	trays_close(&t);
 	snprintf(text, sizeof text, _("Put these %u together on a tray"), seen);
