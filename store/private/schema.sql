@@ -166,7 +166,6 @@ CREATE TABLE review_items (
 	event      TEXT,
 	row_json   TEXT
 );
-CREATE INDEX review_items_by_state ON review_items (state);
 
 -- === People and erasure =========================================================================
 
