@@ -114,7 +114,7 @@ cmp "$WORK/wipe.pdf" "$WORK/rotten/attachments/$hash" || fail "it is still damag
 
 say "a disk that is too small for them still gets the store, and it is said"
 mkdir "$WORK/tight"
-size=$(cat "$WORK/alpha"/{store/data.mdb,bench/private.db} | wc -c)
+size=$(cat "$WORK/alpha"/{store/data.mdb,bench/private.db{,}} | wc -c) # and its journal
 if mount -t tmpfs -o size=$((size / 1024 + 100))k,mode=700 none "$WORK/tight" 2>/dev/null; then
 	trap 'umount -l "$WORK/tight"; cleanup' EXIT
 	refused "all but the attachments is saved: .* No space left" trac alpha backup "$WORK/tight/saved"
