@@ -14,6 +14,7 @@
 #include "cli/node/backup_attachments.h"
 #include "cli/node/backup_private.h"
 #include "cli/output/clock.h"
+#include "cli/output/json.h"
 #include "proto/event/event.h"
 #include "store/files/folder.h"
 #include "store/upkeep/backup.h"
@@ -274,19 +275,19 @@ bool dated_find(const char *folder, char out[PATH_MAX])
 	return found;
 }
 
-bool dated_find_uncovered(const char *parent, const char *home, const struct home *of,
-			  char out[PATH_MAX])
+void dated_list_uncovered(const char *parent, const char *home, const struct home *of, json_t *out)
 {
+	char folder[PATH_MAX];
 	struct dated *list;
-	struct fault f = { 0 };
+	struct fault f;
 	const unsigned count = list_sorted(parent, of, "", &list);
-	bool found = false;
-	for (unsigned i = 0; i < count && !found; i++)
-		found = home_path(parent, list[i].name, out) &&
-			private_covers_folder(home, &of->self.key, out, &f) < 0 &&
-			f.code == FAULT_REFUSED;
+	for (unsigned i = 0; i < count; i++) {
+		if (home_path(parent, list[i].name, folder) &&
+		    private_covers_folder(home, &of->self.key, folder, &f) < 0 &&
+		    f.code == FAULT_REFUSED)
+			json_array_append_new(out, json_path(folder));
+	}
 	free(list);
-	return found;
 }
 
 struct pruning {

@@ -4,6 +4,7 @@
 #ifndef TRAC_NODE_BACKUP_DATED_H
 #define TRAC_NODE_BACKUP_DATED_H
 
+#include <jansson.h>
 #include <limits.h>
 
 #include "cli/home/home.h"
@@ -30,9 +31,8 @@ bool dated_previous(const char *parent, const struct home *of, char out[PATH_MAX
  * Returns true if out is the newest dated backup. */
 bool dated_find(const char *folder, char out[PATH_MAX]);
 
-/* Finds a dated backup in parent with private data that the restored home lacks. False: none. */
-bool dated_find_uncovered(const char *parent, const char *home, const struct home *of,
-			  char out[PATH_MAX]);
+/* Appends the path of each dated backup in parent with private data that the home lacks. */
+void dated_list_uncovered(const char *parent, const char *home, const struct home *of, json_t *out);
 
 /* Whether the folder is a complete or incomplete backup of this node. */
 bool saved_is_of(const char *folder, const struct home *h);

@@ -135,7 +135,7 @@ int private_verify(const char *folder, struct private_counts *out, struct fault 
 	return is_good ? 0 : -1;
 }
 
-/* The node's group shares bench/, whatever the umask. */
+/* The node's group shares bench/ and its subdirectories, whatever the umask. */
 static int make_directory(const char *home, const char *name, struct made *made, struct fault *f)
 {
 	char path[PATH_MAX];
@@ -145,7 +145,7 @@ static int make_directory(const char *home, const char *name, struct made *made,
 		return 0;
 	if (made_folder(made, path, f) < 0)
 		return -1;
-	if (!strcmp(name, PRIVATE_DIRECTORY) && chmod(path, 0770) < 0)
+	if (!strncmp(name, PRIVATE_DIRECTORY, strlen(PRIVATE_DIRECTORY)) && chmod(path, 0770) < 0)
 		return folder_fault(f, path, "cannot be made");
 	return 0;
 }
@@ -239,8 +239,11 @@ int private_restore(const char *folder, const char *home, struct made *made, str
 			json_array_append_new(made->stayed, json_path(path));
 		return 0;
 	}
+	/* a backup has both if an older version has written over it after a downgrade */
+	if (restore_old_files(folder, home, made, f) < 0)
+		return -1;
 	if (!has_file(folder, PRIVATE_FILE))
-		return restore_old_files(folder, home, made, f);
+		return 0;
 	if (copy_database(folder, home, made, path, f) < 0)
 		return -1;
 	return install_database(home, path, made, f);
@@ -252,8 +255,8 @@ int private_replace(const char *folder, const char *home, struct made *made, cha
 	char copy[PATH_MAX];
 	const bool has_database = has_file(folder, PRIVATE_FILE);
 	*aside = '\0';
-	if (has_database ? copy_database(folder, home, made, copy, f) < 0
-			 : restore_old_files(folder, home, made, f) < 0)
+	if (restore_old_files(folder, home, made, f) < 0
+	    || (has_database && copy_database(folder, home, made, copy, f) < 0))
 		return -1;
 	if (uses_database(home) && move_aside(home, made, aside, f) < 0)
 		return -1;
@@ -306,7 +309,7 @@ int private_covers(const char *home, const struct private_held *old, struct faul
 		fault_set(
 			f, FAULT_REFUSED,
 			"the backup holds private data that this node never had or has lost, such "
-			"as names and notes. Restore it with trac restore --private --from DIR, or "
+			"as names and notes. Restore it with trac restore --private DIR, or "
 			"delete the backup if you no longer need it");
 	return rc > 0 ? 0 : -1;
 }

@@ -62,8 +62,7 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	if (given(a, "check"))
 		return restore_check(c, a, f);
 	if (given(a, "private"))
-		return from ? restore_private(c, from, f)
-			: fault_set(f, FAULT_USAGE, "--private needs --from, with the folder of a backup");
+		return restore_private(c, given(a, "private"), f);
 	const bool is_sealed = keys && find_keys(keys, folder, sealed);
 	if (from)
 		return restore_backup(c, from, is_sealed ? sealed : keys,
@@ -85,7 +84,8 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 static const struct option_row option[] = {
 	{ "from", 0, "DIR", false, N_("the folder that trac backup wrote, instead of the peers") },
 	{ "check", 0, "DIR", false, N_("only verify that backup, and say what would be there") },
-	{ "private", 0, NULL, false, N_("with --from: replace only the private data of this stopped node") },
+	{ "private", 0, "DIR", false, N_("replace only the private data of this stopped node, from that "
+					 "backup") },
 	{ "keys", 0, "DIR", false, N_("what trac backup --keys wrote, a folder or its keys.sealed; or a "
 				      "folder with copies of the keys") },
 	{ "passphrase-file", 0, "FILE", false, N_("of keys.sealed: its first line; else it is asked") },

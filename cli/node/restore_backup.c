@@ -35,7 +35,7 @@ struct restoring {
 	struct carrying attachments;
 	unsigned damaged;          /* number of attachments */
 	struct private_counts counts;
-	char other[PATH_MAX];      /* a backup with private data that this one lacks; "": none */
+	json_t *others;            /* owned; backups with private data that this one lacks */
 	struct progress progress;
 };
 
@@ -126,8 +126,7 @@ static int restore(struct context *c, struct restoring *k, struct backup *b, str
 	progress_end(&k->progress);
 	if (rc < 0 || restore_rest(k, b, f) < 0)
 		return -1;
-	if (!dated_find_uncovered(k->named, k->home, &h, k->other))
-		*k->other = '\0';
+	dated_list_uncovered(k->named, k->home, &h, k->others);
 	return 0;
 }
 
@@ -156,10 +155,10 @@ static void print_beside(const struct context *c, const struct restoring *k)
 		fprintf(c->out, _("%s differs from the backup, and stays as it was\n"),
 			safe(json_string_value(path)));
 	print_private(c, &k->keys);
-	if (*k->other)
+	json_array_foreach(k->others, i, path)
 		fprintf(c->out, _("%s holds private data that this backup lacks. To use it instead, run: "
-				  "%srestore --private --from %s\n"), safe(k->other),
-			home_trac_command(c->home, command), safe(k->other));
+				  "%srestore --private %s\n"), safe(json_string_value(path)),
+			home_trac_command(c->home, command), safe(json_string_value(path)));
 }
 
 static int backup_print(struct context *c, const struct restoring *k, const struct backup *b,
@@ -196,7 +195,10 @@ static int backup_print(struct context *c, const struct restoring *k, const stru
 int restore_backup(struct context *c, const char *folder, const char *keys,
 		   const char *passphrase_file, struct fault *f)
 {
-	struct restoring k = { .home = c->home, .named = folder, .made.stayed = json_array() };
+	struct restoring k = {
+		.home = c->home, .named = folder, .others = json_array(),
+		.made = { .stayed = json_array() },
+	};
 	struct backup b;
 	k.is_newest = dated_find(folder, k.from);
 	k.keys = (struct restoring_keys){
@@ -211,6 +213,7 @@ int restore_backup(struct context *c, const char *folder, const char *keys,
 		made_undo(&k.made);
 	}
 	json_decref(k.made.stayed);
+	json_decref(k.others);
 	return rc;
 }
 

@@ -11,11 +11,6 @@
 #include "proto/wire/bytes.h"
 #include "proto/wire/fault.h"
 
-/* Who got a device, in HOME/private (daemon/record/recipients.h). More than a large workshop gives
- * away in the years for which it is kept. */
-#define RECIPIENTS_FILE "recipients"
-#define RECIPIENTS_BYTES_MAX ((size_t)256 << 20)
-
 /* Opens HOME/NAME, and creates it with mode 0700 if necessary. Refuses a folder that others can
  * read. Returns a descriptor, which the caller must close, or -1. */
 int folder_open(const char *home, const char *name, struct fault *f);

@@ -174,7 +174,8 @@ for trac in "${released[@]/%//trac}"; do
 		trac back restore --from "$WORK/old" --passphrase-file "$WORDS"
 	diff -r "$WORK/lost/private" "$WORK/back/private" || fail "what concerns beneficiaries differs"
 	rm -r "$WORK/back"
-	refused "does not say whose keys" trac back restore --keys "$WORK/old" --passphrase-file "$WORDS"
+	refused "does not say whose keys" trac back restore --keys "$WORK/old/keys.sealed" \
+		--passphrase-file "$WORDS"
 	told "next: start it with" trac back restore workshop --keys "$WORK/old" --name alpha \
 		--commune 31555 --authority "$VKEY" --peer "$JOIN" --passphrase-file "$WORDS"
 	diff -r "$WORK/lost/keys" "$WORK/back/keys" || fail "the keys differ"

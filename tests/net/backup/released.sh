@@ -76,7 +76,7 @@ for programs in "$BIN" "$old"; do
 	refused 77 'holds private data' trac alpha backup "$WORK/old"
 done
 stop alpha
-trac alpha restore --quiet --private --from "$WORK/old"
+trac alpha restore --quiet --private "$WORK/old"
 start alpha
 has_all
 rm -r "$WORK/lost"
