@@ -16,6 +16,7 @@
 #include "store/files/folder.h"
 #include "store/files/owner.h"
 #include "store/private/copies.h"
+#include "store/private/migrate.h"
 
 #define NAMES_BYTES_MAX ((size_t)64 << 20)
 #define OUTPUT_BYTES_MAX 300
@@ -24,9 +25,9 @@
  * them. */
 static const char *const excluded[] = {
 	/* saved in another way */
-	"store", "attachments", "tracd.conf", "authority.vkey", PRIVATE_PATH "*",
+	"store", "attachments", "tracd.conf", "authority.vkey", (PRIVATE_PATH "*"),
 	/* older copies of private data, from which nothing can be erased */
-	COPIES_BEFORE "*", COPIES_DAMAGED,
+	(COPIES_BEFORE "*"), (COPIES_DAMAGED),
 	/* secrets, including the keys of beneficiaries and stray copies */
 	"keys", "private/[0-9a-f]*", ".ssh", "*.key", "*.key.next",
 	/* the state of this installation */
@@ -55,6 +56,8 @@ static int list_files(char *home, const struct stat *target, struct buffer *name
 		      archive_left_out *left_out, void *ctx, struct fault *f)
 {
 	char *const roots[] = { home, NULL };
+	/* after the migration, private/ holds only the keys of beneficiaries */
+	const bool needs_private = migrate_is_due(home);
 	FTS *tree = fts_open(roots, FTS_PHYSICAL | FTS_NOCHDIR, NULL);
 	if (!tree)
 		return folder_fault(f, home, "cannot be read");
@@ -63,7 +66,8 @@ static int list_files(char *home, const struct stat *target, struct buffer *name
 			continue;
 		const char *name = e->fts_path + strlen(home) + 1;
 		const int needed = S_ISDIR(e->fts_statp->st_mode) ? R_OK | X_OK : R_OK;
-		if (is_excluded(e->fts_path, name, e->fts_statp, target)) {
+		if (is_excluded(e->fts_path, name, e->fts_statp, target)
+		    || (!needs_private && !strcmp(name, "private"))) {
 			fts_set(tree, e, FTS_SKIP);
 		} else if (e->fts_info != FTS_SL && access(e->fts_path, needed) < 0) {
 			left_out(ctx, e->fts_path);

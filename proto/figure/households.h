@@ -50,9 +50,6 @@ unsigned households_last(int64_t now_ms);
  * recorded late. */
 void households_keep(struct households *kept, const struct households *now, unsigned last,
 		     unsigned threshold);
-/* Where a node keeps them, in its home; a backup has the file under the name of the folder. */
-#define HOUSEHOLDS_FOLDER "households"
-#define HOUSEHOLDS_FILE "told.txt"
 #define HOUSEHOLDS_BYTES_MAX (8 * 1024 * 1024)
 /* The text of a file. households_read() takes the rows that were kept up to last. -1: malformed. */
 void households_write(const struct households *h, struct buffer *out);
