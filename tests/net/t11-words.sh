@@ -79,6 +79,6 @@ printf 'a long passphrase\n' >"$WORK/pass"
 trac alpha backup --keys --passphrase-file "$WORK/pass" "$WORK/saved" >/dev/null
 stop alpha
 trac back restore --from "$WORK/saved" --passphrase-file "$WORK/pass" >/dev/null
-grep -q Dupont "$WORK/back/bench/notes" || fail "the notes are not in the backup"
+grep -q Dupont "$WORK/back/bench/private.db" || fail "the notes are not in the backup"
 
 check_all

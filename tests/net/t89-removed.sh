@@ -77,9 +77,12 @@ trac alpha import --quiet "$WORK/undated.json" >"$WORK/out" 2>&1 || true
 [ "$(files)" = $((before + 1)) ] || fail "a file that waits is not kept: $(cat "$WORK/out")"
 trac alpha review --json >"$WORK/waits"
 numbers=$(sed -n 's/.*"number": \([0-9]*\).*/\1/p' "$WORK/waits" | paste -sd,)
+# with its quote: the lot of the recorded row stays among the typed texts
+has_row() { grep -q '"Konat' "$WORK/alpha/bench/private.db"; }
+has_row || fail "the waiting row is not stored"
 trac alpha review --dismiss "$numbers" --reason other --quiet
 [ "$(files)" = "$before" ] || fail "the copy of a dismissed file stays"
-if grep -l Konat "$WORK/alpha/bench/private.db"; then fail "the dismissed row stays"; fi
+if has_row; then fail "the dismissed row stays"; fi
 list || true
 grep -q "nothing waits" <(trac alpha review) || fail "it is asked about again"
 
