@@ -130,12 +130,4 @@ enum seen { SEEN_NOT, SEEN_GOOD, SEEN_BAD };
  * this trac. */
 enum seen home_judge(const char *home, struct fault *why);
 
-/* --- files in it that all who work at a workshop read and write --- */
-
-/* Where such a file is; "": the path is too long. */
-void shared_file(const char *home, const char *name, char path[PATH_MAX]);
-/* Locks it against others, and creates it if need be. A write replaces the file, so the lock
- * counts only on the one that still has the name. -1: errno says why. */
-int shared_file_lock(const char *path);
-
 #endif

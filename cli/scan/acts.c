@@ -456,10 +456,11 @@ static void derive_correction_id(const struct undoing *u, const uint8_t target[E
 
 static void summarise_devices(struct undoing *u)
 {
-	const char *first = text_end(&u->devices), *more = strchr(first, '\n');
-	if (more)
-		snprintf(u->summary, sizeof u->summary, "%.*s%s", (int)(more - first), first,
-			 more[1] ? "…" : "");
+	const char *first = (const char *)u->devices.data;
+	const char *end = first ? memchr(first, '\n', u->devices.used) : NULL;
+	if (end)
+		snprintf(u->summary, sizeof u->summary, "%.*s%s", (int)(end - first), first,
+			 end + 1 < first + u->devices.used ? "…" : "");
 }
 
 static int correct(void *ctx, const struct life *of, const struct life_line *line, struct fault *f)
