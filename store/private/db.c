@@ -341,7 +341,8 @@ struct private_db *private_open(const char *home, enum private_mode mode, struct
 		return NULL;
 	/* An unused database next to old files is left by a migration that has not committed. */
 	const bool is_due = mode != PRIVATE_DAEMON && (!db || is_unused(db))
-			    && migrate_is_due(home);
+			    && (mode == PRIVATE_READ ? migrate_is_due
+						     : migrate_is_needed_to_write)(home);
 	if (db && !is_due)
 		return db;
 	private_close(db);

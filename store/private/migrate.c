@@ -31,7 +31,7 @@ struct walk {
 	enum migrate_layout layout;
 	/* Called for each readable file; NULL only counts them. */
 	int (*visit)(struct walk *w, const struct old_file *file);
-	unsigned count;
+	unsigned count, count_of_trac;
 	struct private_db *db;
 	struct migration *migration; /* NULL: only reading */
 	int backup;                  /* descriptor of its directory */
@@ -62,6 +62,7 @@ static int visit_file(struct walk *w, struct old_file *file)
 	if (lstat(file->path, &s) < 0 || S_ISDIR(s.st_mode))
 		return 0;
 	w->count++;
+	w->count_of_trac += !file->format->is_of_tracd;
 	if (!w->visit)
 		return 0;
 	if (copies_map(file->path, &file->content) == 0) {
@@ -119,6 +120,13 @@ bool migrate_is_due(const char *home)
 	struct walk w = { .root = home, .layout = MIGRATE_HOME };
 	walk(&w, NULL);
 	return w.count > 0;
+}
+
+bool migrate_is_needed_to_write(const char *home)
+{
+	struct walk w = { .root = home, .layout = MIGRATE_HOME };
+	walk(&w, NULL);
+	return w.count_of_trac > 0;
 }
 
 /* --- the backup --- */

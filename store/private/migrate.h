@@ -15,6 +15,8 @@ enum migrate_layout { MIGRATE_HOME, MIGRATE_BACKUP };
 
 /* Whether the home has such files, as far as this user can see. */
 bool migrate_is_due(const char *home);
+/* Whether trac wrote any of them. Otherwise a new trac can work with an older tracd. */
+bool migrate_is_needed_to_write(const char *home);
 
 /* Adds the content of the files that this user may read to a database, in one transaction, except
  * the recipients, which need a key. The directory is not changed. */

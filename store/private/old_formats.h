@@ -25,6 +25,7 @@ struct old_format {
 	int (*line)(struct old_import *x, char *line);
 	/* What follows a zeroed block is a whole line only if it matches this. NULL: never. */
 	const char *line_pattern;
+	bool is_of_tracd;  /* trac never wrote it */
 	bool has_torn_end; /* a last line without a newline was never acknowledged */
 };
 

@@ -277,6 +277,18 @@ receive() {
 		donor_type=school device_type=desktop date=2025-03-05T10:00:00Z commune=31555
 }
 
+# private_sql NAME QUERY: reads the private database of that node
+private_sql() { sqlite3 -readonly -cmd '.timeout 30000' "$WORK/$1/bench/private.db" "$2"; }
+# zero_bytes FILE OFFSET COUNT: imitates a block that the disk has lost
+zero_bytes() { dd if=/dev/zero of="$1" bs=1 seek="$2" count="$3" conv=notrunc status=none; }
+# zero_page_of NAME TABLE N: zeroes 512 bytes in the Nth leaf page of a table or index, from 0
+zero_page_of() {
+	local page
+	page=$(private_sql "$1" "SELECT pageno FROM dbstat WHERE name = '$2' AND pagetype = 'leaf'
+		ORDER BY path LIMIT 1 OFFSET $3")
+	zero_bytes "$WORK/$1/bench/private.db" $((page * 4096 - 1024)) 512
+}
+
 # checks that no daemon has logged a bug and that every store is undamaged
 check_all() {
 	local store name

@@ -99,7 +99,8 @@ days=$(((($(date -d "$(date +%Y-%m-11) +2 months" +%s) - $(date +%s)) / 86400) +
 export LATE_S=$((days * 86400))
 for name in authority occitanie shop0; do start $name env "LD_PRELOAD=$LATE"; done
 wait_for 20 "HTTP is up again" addresses
-wait_for 30 "the households are kept" grep -q ' R\?[0-9AB]* ' "$WORK/occitanie/households/told.txt"
+published() { private_sql "$1" "SELECT value FROM facts WHERE name = 'households-published'"; }
+wait_for 30 "the households are kept" prints ' R\?[0-9AB]* ' published occitanie
 fetch 'months.csv?department=R76' kept
 given=$(grep -m 3 '"made_available".*"low_income"' "$WORK/seed/0" | sed 's/.*"serial": "\([^"]*\)".*/\1/')
 for serial in $given; do
@@ -116,5 +117,5 @@ says "Ateliers sans nouvelles depuis plus de 31 jours"
 say "a hub that is restored tells no other numbers than before"
 LD_PRELOAD=$LATE trac occitanie backup "$WORK/saved" --quiet
 "$BIN/trac" --home "$WORK/restored" restore --from "$WORK/saved" --keys "$WORK/occitanie/keys" >/dev/null
-cmp "$WORK"/{occitanie,restored}/households/told.txt || fail "what was told is lost"
+cmp <(published occitanie) <(published restored) || fail "what was told is lost"
 check_all

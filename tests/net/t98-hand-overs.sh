@@ -58,7 +58,7 @@ say "then no other node has it, nor the own store, also after a kill"
 tests/net/hand_overs.py lives 120 >"$WORK/events"
 trac alpha record - <"$WORK/events" >/dev/null &
 recording=$!
-wait_for 30 "some are recorded" test -s "$WORK/alpha/private/recipients"
+wait_for 30 "some are recorded" prints 1 private_sql alpha "SELECT 1 FROM recipients LIMIT 1"
 kill -9 "$(pid_of alpha)"
 wait "$(pid_of alpha)" || true
 start alpha
@@ -186,7 +186,8 @@ say "a lost list takes nothing back, nor does who is forgotten"
 trac alpha household "$given" --forget >/dev/null
 if trac alpha household "$given" 2>/dev/null; then fail "it is not forgotten"; fi
 stop alpha
-truncate -s 9000 "$WORK/alpha/private/recipients"
+zero_page_of alpha recipients 1
+trac alpha store repair --yes >/dev/null
 start alpha env "LD_PRELOAD=$LATE"
 before=$(field alpha own_size)
 later 93
