@@ -551,6 +551,7 @@ void hand_overs_look(struct node *n)
 	struct fault f = { 0 };
 	if (n->stopping || n->aside)
 		return;
+	private_data_settle(n);
 	tell_level(n);
 	if (is_due(n, last, &f) && (!recipients_since(n) || derive_now(n, &f) == 0))
 		state_some(n, last, &f);

@@ -157,6 +157,12 @@ int private_data_commit(struct node *n, int rc, struct fault *f)
 	return private_end(p->texts.db, rc, f);
 }
 
+void private_data_settle(struct node *n)
+{
+	if (n->private_data->is_writing)
+		writer_commit(n);
+}
+
 void private_data_hold(struct node *n)
 {
 	struct private_data *p = n->private_data;
@@ -195,6 +201,7 @@ void private_data_look(struct node *n)
 {
 	struct private_data *p = n->private_data;
 	struct fault ignored; /* the next look tries again */
+	private_data_settle(n);
 	texts_release(&p->texts);
 	copies_expire_before(n->settings.home, clock_wall_ms(), &ignored);
 	if (!p->texts.db) {

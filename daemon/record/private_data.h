@@ -17,9 +17,11 @@ void private_data_destroy(struct node *n);
 struct private_db *private_data(const struct node *n, struct fault *f);
 /* The same, inside a write transaction that the first call starts. */
 struct private_db *private_data_write(struct node *n, struct fault *f);
-/* Ends that transaction, if there is one, as private_end() does. Call it before returning to the
- * event loop, and before recording the events that rely on its rows. */
+/* Ends that transaction, if there is one, as private_end() does. Call it before recording the
+ * events that rely on its rows. Only the recorder leaves it open for more requests. */
 int private_data_commit(struct node *n, int rc, struct fault *f);
+/* Commits the recorder's batch if it has private rows. Any other writer needs this first. */
+void private_data_settle(struct node *n);
 
 /* Makes many lookups of texts cheaper by sharing one lock. Do not write between the two calls. */
 void private_data_hold(struct node *n);

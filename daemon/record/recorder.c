@@ -202,22 +202,6 @@ static int check_and_take(struct node *n, struct txn *reader, struct span bytes,
 	return rc;
 }
 
-/* Removes the events of the last request from the batch, because their private rows are lost. */
-static void drop_request(struct recorder *r, struct request *q, const struct fault *why)
-{
-	/* a full disk or damage that has already stopped the request is the cause */
-	if (!q->refused || (q->refusal.code != FAULT_FULL && q->refusal.code != FAULT_IO))
-		q->refusal = *why;
-	q->refused = true;
-	while (r->count > q->first) {
-		const struct item *it = &r->item[--r->count];
-		r->fresh -= !it->repeated;
-		r->bytes.used = it->offset;
-		r->keys.used = it->keys;
-	}
-	hashtable_cut(&r->by_id, r->count);
-}
-
 void recorder_add(struct node *n, const struct span *event, unsigned count, unsigned no_names,
 		  recorder_done *done, void *ctx)
 {
@@ -252,8 +236,6 @@ void recorder_add(struct node *n, const struct span *event, unsigned count, unsi
 	}
 	txn_abort(reader);
 	q->refusal = f;
-	if (private_data_commit(n, 0, &f) < 0)
-		drop_request(r, q, &f);
 	q->count = r->count - q->first;
 	writer_soon(n);
 }
@@ -267,6 +249,31 @@ void recorder_cancel(struct node *n, void *ctx)
 	}
 }
 
+/* Commits the private rows of the batch, or else refuses all its requests. Only a full disk also
+ * fails the commit of the store: a locked or damaged private database must not stop replication. */
+static int commit_private(struct node *n, struct fault *f)
+{
+	struct recorder *r = n->recorder;
+	struct fault why;
+	if (private_data_commit(n, 0, &why) == 0)
+		return 0;
+	/* if an error has already rolled the transaction back, that error is the cause */
+	for (unsigned i = r->request_count; i-- > 0;) {
+		const struct fault *earlier = &r->request[i].refusal;
+		if (r->request[i].refused && (earlier->code == FAULT_FULL || earlier->code == FAULT_IO))
+			why = *earlier;
+	}
+	for (unsigned i = 0; i < r->request_count; i++) {
+		struct request *q = &r->request[i];
+		*q = (struct request){ .done = q->done, .ctx = q->ctx, .refused = true, .refusal = why };
+	}
+	r->count = r->fresh = 0;
+	if (why.code != FAULT_FULL)
+		return 0;
+	*f = why;
+	return -1;
+}
+
 int recorder_append(struct node *n, struct fault *f)
 {
 	struct recorder *r = n->recorder;
@@ -275,6 +282,8 @@ int recorder_append(struct node *n, struct fault *f)
 	struct log_id aside = { { 0 } };   /* the core does not know the log aside */
 	unsigned count = 0;
 	struct txn *t;
+	if (commit_private(n, f) < 0)
+		return -1;
 	for (unsigned i = 0; i < r->count; i++) {
 		r->item[i].bytes.data = r->bytes.data + r->item[i].offset;
 		if (r->item[i].repeated)

@@ -339,21 +339,18 @@ struct private_db *private_open(const char *home, enum private_mode mode, struct
 	const bool exists = lstat(path, &s) == 0 || (errno != ENOENT && errno != ENOTDIR);
 	if (exists && !(db = open_existing(path, wait_ms, f)))
 		return NULL;
-	/* An unused database next to old files is left by a migration that has not committed. */
+	/* A database is also unused after a migration that was killed before its commit. */
 	const bool is_due = mode != PRIVATE_DAEMON && (!db || is_unused(db))
-			    && (mode == PRIVATE_READ ? migrate_is_due
-						     : migrate_is_needed_to_write)(home);
-	if (db && !is_due)
+			    && migrate_is_due(home);
+	if (mode == PRIVATE_READ && (!db || is_due)) {
+		private_close(db);
+		return open_substitute(home, f);
+	}
+	if (!db && create_database(home, path, f) == 0)
+		db = open_existing(path, wait_ms, f);
+	if (!db || !is_due || migrate_read(db, home, MIGRATE_HOME, f) == 0)
 		return db;
 	private_close(db);
-	if (mode == PRIVATE_READ)
-		return open_substitute(home, f);
-	if (!is_due)
-		return create_database(home, path, f) < 0 ? NULL : open_existing(path, wait_ms, f);
-	fault_set(f, FAULT_UNAVAILABLE,
-		  "%.300s contains private data in the format of an older version. Start or "
-		  "restart tracd, which converts it",
-		  home);
 	return NULL;
 }
 

@@ -24,9 +24,9 @@ enum private_mode {
 	/* Creates nothing. A home without a database appears as a read-only database in memory, with
 	 * the content of the files of older versions, if it has any. */
 	PRIVATE_READ,
-	/* Creates the database if necessary. Refuses a home that tracd has yet to migrate. */
+	/* Creates the database if necessary, with the content of such files. */
 	PRIVATE_WRITE,
-	/* For tracd: like PRIVATE_WRITE, but accepts such a home and waits less for locks. */
+	/* For tracd: creates an empty database if necessary, and waits less for locks. */
 	PRIVATE_DAEMON,
 };
 

@@ -31,7 +31,7 @@ struct walk {
 	enum migrate_layout layout;
 	/* Called for each readable file; NULL only counts them. */
 	int (*visit)(struct walk *w, const struct old_file *file);
-	unsigned count, count_of_trac;
+	unsigned count;
 	struct private_db *db;
 	struct migration *migration; /* NULL: only reading */
 	int backup;                  /* descriptor of its directory */
@@ -62,7 +62,6 @@ static int visit_file(struct walk *w, struct old_file *file)
 	if (lstat(file->path, &s) < 0 || S_ISDIR(s.st_mode))
 		return 0;
 	w->count++;
-	w->count_of_trac += !file->format->is_of_tracd;
 	if (!w->visit)
 		return 0;
 	if (copies_map(file->path, &file->content) == 0) {
@@ -122,11 +121,17 @@ bool migrate_is_due(const char *home)
 	return w.count > 0;
 }
 
-bool migrate_is_needed_to_write(const char *home)
+int migrate_check_done(struct private_db *db, const char *home, struct fault *f)
 {
-	struct walk w = { .root = home, .layout = MIGRATE_HOME };
-	walk(&w, NULL);
-	return w.count_of_trac > 0;
+	int64_t ignored;
+	const int found = migrate_is_due(home) ? fact_get_number(db, FACT_MIGRATED, &ignored, f)
+					       : 1;
+	if (found != 0)
+		return found < 0 ? -1 : 0;
+	return fault_set(f, FAULT_UNAVAILABLE,
+			 "%.300s contains private data in the files of an older version. Start or "
+			 "restart tracd, which converts them, then try again",
+			 home);
 }
 
 /* --- the backup --- */
@@ -160,11 +165,10 @@ static int save_setting(struct walk *w, const char *name)
 static int take_backup(struct walk *w)
 {
 	const struct migration *m = w->migration;
-	int64_t is_later;
-	if (sql_number(w->db, "SELECT 1 FROM migrated_files", NULL, &is_later, w->fault) < 0)
-		return -1;
-	if (is_later || !m->save_store)
-		return 0;
+	int64_t ignored;
+	const int is_later = fact_get_number(w->db, FACT_MIGRATED, &ignored, w->fault);
+	if (is_later != 0 || !m->save_store)
+		return is_later < 0 ? -1 : 0;
 	w->backup = copies_begin_before(w->root, w->fault);
 	if (w->backup < 0)
 		return -1;
@@ -196,10 +200,12 @@ static int import_file(struct walk *w, const struct old_file *file)
 		return known < 0 ? -1 : 0;
 	if (old_format_import(file->format, &x, file->content) < 0)
 		return -1;
-	if (!m)
+	/* Only tracd can finish with these files, so it must import them again. */
+	if (!m && (x.is_damaged || file->format->is_of_tracd))
 		return 0;
-	m->imported++;
-	if (x.is_damaged) {
+	if (m)
+		m->imported++;
+	if (m && x.is_damaged) {
 		const size_t used = strlen(m->damaged);
 		snprintf(m->damaged + used, sizeof m->damaged - used, "%s%s", used ? ", " : "",
 			 file->name);

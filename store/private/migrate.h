@@ -15,11 +15,12 @@ enum migrate_layout { MIGRATE_HOME, MIGRATE_BACKUP };
 
 /* Whether the home has such files, as far as this user can see. */
 bool migrate_is_due(const char *home);
-/* Whether trac wrote any of them. Otherwise a new trac can work with an older tracd. */
-bool migrate_is_needed_to_write(const char *home);
+/* Fails if tracd has yet to migrate the home. An erasure would then miss the old files. */
+int migrate_check_done(struct private_db *db, const char *home, struct fault *f);
 
 /* Adds the content of the files that this user may read to a database, in one transaction, except
- * the recipients, which need a key. The directory is not changed. */
+ * the recipients, which need a key. The directory is not changed. trac does this in a home that
+ * tracd has yet to migrate, so that it also works with an older tracd. */
 int migrate_read(struct private_db *db, const char *directory, enum migrate_layout layout,
 		 struct fault *f);
 

@@ -14,7 +14,8 @@ answers() {
 	trac "$1" review --json | jq -c '[.. | objects | select(.number) | {number, file, why}]'
 	BIN=$old has_command note || return 0
 	trac "$1" people --json | jq -c .people
-	trac "$1" note 5CG8000001 --json | jq -c '[.. | objects | select(.text) | .text]'
+	trac "$1" note 5CG8000001 --json | jq -c '[.. | objects | select(.text) | .text] |
+		. - ["before the restart"]'
 	BIN=$old trac "$1" household --help &>/dev/null || return 0
 	for device in 0 3 59; do
 		trac "$1" household "$(workshop serial $device)" --json | jq -c .events || true
@@ -38,11 +39,12 @@ for old in "${released[@]}"; do
 	grep -q unknown.txt "$WORK/before" || fail "nothing waits for review"
 	BIN=$TODAY
 	says unknown.txt trac "$node" review --json
-	stop "$node"
 	[ "$old" != "${released[3]}" ] || add_bench_files "$node"
-	refused 69 'restart tracd' trac "$node" people --add 'Too Early'
+	exits 0 trac "$node" note 5CG8000001 'before the restart'
+	stop "$node"
 
 	start "$node"
+	says 'before the restart' trac "$node" note 5CG8000001
 	same_answers "$node" "after the migration"
 	left=$(find "$home" -type f \( -path '*/bench/*' -o -name review.jsonl -o -name recipients \
 		-o -name told.txt \) ! -name private.db ! -path '*/before-database/*')
@@ -84,6 +86,6 @@ assert_json '[.people[].name] | index("Paul Marchand") and index("Anne Guivarch"
 [ -e "$home/bench/before-database/notes" ] || fail "the first backup was replaced"
 
 say "an erasure also removes the migration's backup"
-exits 0 trac "$node" household "$(workshop serial 5)" --forget --yes
+exits 0 trac "$node" household "$(workshop serial 5)" --forget
 [ ! -e "$home/bench/before-database" ] || fail "the backup still has the buyer"
 check_all

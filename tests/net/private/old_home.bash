@@ -24,7 +24,7 @@ fill_home() {
 	exits 0 trac "$1" people --role 'équipe du mardi'
 	trac "$1" household --help &>/dev/null || return 0
 	workshop events 0 "$2" | trac "$1" record -q - &>/dev/null
-	exits 0 trac "$1" household "$(workshop serial 3)" --forget --yes
+	exits 0 trac "$1" household "$(workshop serial 3)" --forget
 }
 
 # add_bench_files NAME: the files that version 0.3.0 writes from its web pages and prompts
