@@ -7,6 +7,7 @@
 #include "cli/output/text.h"
 #include "cli/verb.h"
 #include "store/private/copies.h"
+#include "store/private/migrate.h"
 
 static json_t *person_json(const struct people_row *one)
 {
@@ -57,6 +58,8 @@ static int add(struct context *c, struct people *p, const char *name, const char
 
 static int take_out(struct context *c, struct people *p, const char *text, struct fault *f)
 {
+	if (migrate_check_done(c->home, f) < 0)
+		return -1;
 	/* the copy goes first, so that a failure can be repeated */
 	if (people_find(p, text) && copies_remove_before(c->home, f) < 0)
 		return -1;

@@ -8,6 +8,7 @@
 #include "cli/output/text.h"
 #include "cli/output/wrap.h"
 #include "proto/wire/unpack.h"
+#include "store/private/migrate.h"
 
 /* tracd is asked again while it waits for a hub, whose answer takes some milliseconds. */
 #define AGAIN_US 50000
@@ -58,7 +59,7 @@ static int erase_all(struct context *c, Trac__EraseRequest *q, bool events, stru
 	Trac__EraseReply none = TRAC__ERASE_REPLY__INIT;
 	Trac__Reply *r = NULL;
 	q->has_record = q->record = true;
-	if (events && !(r = erase_ask(c, q, f)))
+	if (migrate_check_done(c->home, f) < 0 || (events && !(r = erase_ask(c, q, f))))
 		return -1;
 	const Trac__EraseReply *done = r ? r->erase : &none;
 	erase_also_take(a, done);

@@ -15,7 +15,6 @@
 #include "store/private/copies.h"
 #include "store/private/migrate.h"
 #include "store/private/texts.h"
-#include "store/upkeep/backup_judge.h"
 
 /* 16 MiB at each look, until the whole file is verified. The next pass starts an hour later. */
 #define PAGES_PER_LOOK 4096
@@ -77,17 +76,13 @@ static void report_migration(struct node *n, const struct migration *m)
 
 static int migrate(struct node *n, struct private_db *db, struct fault *f)
 {
-	struct backup_weight weight;
 	if (!migrate_is_due(n->settings.home))
 		return 0;
 	notify_systemd("EXTEND_TIMEOUT_USEC=" MIGRATION_TIMEOUT_USEC);
-	if (backup_weigh(n->store, signer_verifier(n->signer), &weight, f) < 0)
-		weight.own_entries = 0;
 	struct migration m = {
 		.add_recipient = recipients_import,
 		.save_store = n->restored ? NULL : save_store, /* it came from a backup */
 		.ctx = n,
-		.own_entries = (int64_t)weight.own_entries,
 	};
 	if (migrate_home(db, n->settings.home, &m, f) < 0)
 		return -1;

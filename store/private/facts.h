@@ -5,10 +5,8 @@
 #include "proto/wire/bytes.h"
 #include "store/private/db.h"
 
-/* 1 if the files of an older version were imported without damage. */
+/* Present once tracd has imported the files of an older version; 1 if nothing of them is lost. */
 #define FACT_MIGRATED "migrated"
-/* In that case, the number of entries in the node's own logs at that time. */
-#define FACT_MIGRATED_ENTRIES "migrated-entries"
 /* 1 after a repair, until tracd has computed the search keys of the recipients again. */
 #define FACT_RECIPIENTS_UNINDEXED "recipients-unindexed"
 /* The time, in ms since 1970, since when households stay out of the log. */

@@ -121,11 +121,14 @@ bool migrate_is_due(const char *home)
 	return w.count > 0;
 }
 
-int migrate_check_done(struct private_db *db, const char *home, struct fault *f)
+int migrate_check_done(const char *home, struct fault *f)
 {
 	int64_t ignored;
-	const int found = migrate_is_due(home) ? fact_get_number(db, FACT_MIGRATED, &ignored, f)
-					       : 1;
+	if (!migrate_is_due(home))
+		return 0;
+	struct private_db *db = private_open(home, PRIVATE_READ, f);
+	const int found = db ? fact_get_number(db, FACT_MIGRATED, &ignored, f) : -1;
+	private_close(db);
 	if (found != 0)
 		return found < 0 ? -1 : 0;
 	return fault_set(f, FAULT_UNAVAILABLE,
@@ -233,9 +236,7 @@ static int note_result(struct private_db *db, const struct migration *m, struct 
 	const int found = fact_get_number(db, FACT_MIGRATED, &ignored, f);
 	if (found != 0)
 		return found < 0 ? -1 : 0;
-	if (fact_set_number(db, FACT_MIGRATED, is_complete, f) < 0)
-		return -1;
-	return is_complete ? fact_set_number(db, FACT_MIGRATED_ENTRIES, m->own_entries, f) : 0;
+	return fact_set_number(db, FACT_MIGRATED, is_complete, f);
 }
 
 /* A file that an older trac has changed in the meantime stays for the next migration. */

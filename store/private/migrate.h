@@ -16,7 +16,7 @@ enum migrate_layout { MIGRATE_HOME, MIGRATE_BACKUP };
 /* Whether the home has such files, as far as this user can see. */
 bool migrate_is_due(const char *home);
 /* Fails if tracd has yet to migrate the home. An erasure would then miss the old files. */
-int migrate_check_done(struct private_db *db, const char *home, struct fault *f);
+int migrate_check_done(const char *home, struct fault *f);
 
 /* Adds the content of the files that this user may read to a database, in one transaction, except
  * the recipients, which need a key. The directory is not changed. trac does this in a home that
@@ -30,7 +30,6 @@ struct migration {
 	/* Adds the LMDB store to the backup in that directory. NULL: no backup is taken. */
 	int (*save_store)(void *ctx, int directory, struct fault *f);
 	void *ctx;
-	int64_t own_entries; /* for FACT_MIGRATED_ENTRIES */
 
 	/* results */
 	unsigned imported;    /* files */

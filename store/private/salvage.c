@@ -123,8 +123,7 @@ static int copy_tables(struct copying *c, struct fault *f)
 	    || sql_run(c->to, "DELETE FROM tray_items WHERE tray NOT IN (SELECT id FROM trays)",
 		       NULL, f)
 		       < 0
-	    || sql_run(c->to, "DELETE FROM facts WHERE name = '" FACT_MIGRATED_ENTRIES "'", NULL, f)
-		       < 0
+	    || fact_set_number(c->to, FACT_MIGRATED, 0, f) < 0
 	    || fact_set_number(c->to, FACT_RECIPIENTS_UNINDEXED, 1, f) < 0)
 		rc = -1;
 	return private_end(c->to, rc, f);

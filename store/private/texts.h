@@ -13,8 +13,6 @@
 #include "proto/event/event.h"
 #include "store/private/db.h"
 
-#define TEXTS_FILE "texts"
-#define TEXTS_BYTES_MAX (8 * 1024 * 1024)
 /* A text that begins with this character is another code, under which the real text is stored. */
 #define TEXTS_REDIRECT '='
 

@@ -41,6 +41,7 @@ for old in "${released[@]}"; do
 	says unknown.txt trac "$node" review --json
 	[ "$old" != "${released[3]}" ] || add_bench_files "$node"
 	exits 0 trac "$node" note 5CG8000001 'before the restart'
+	refused 69 'restart tracd' trac "$node" people --remove 'Anne Guivarch'
 	stop "$node"
 
 	start "$node"

@@ -7,8 +7,9 @@ has_command() { prints "^  $1 " "$BIN/trac" help; }
 # fill_home NAME DEVICES: uses every kind of private data that the version has
 fill_home() {
 	local list=$WORK/$1.csv
-	echo 'written by no tool' >"$WORK/unknown.txt"
-	exits 65 trac "$1" import "$WORK/unknown.txt"
+	mkdir -p "$WORK/reports"
+	echo '{"written": "by no tool"}' >"$WORK/reports/unknown.txt"
+	exits 65 trac "$1" import "$WORK/reports"
 	receive "$1" 5CG8000001
 	has_command web || return 0
 	printf '%s\n' 'N° de série;Marque;Date de collecte;Donateur' \

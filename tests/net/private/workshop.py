@@ -7,6 +7,7 @@ workshop.py serial N           the serial number of device N
 workshop.py buyer N            its buyer, whose family name is unique
 """
 import hashlib
+import itertools
 import json
 import sys
 import time
@@ -14,6 +15,7 @@ import time
 SYLLABLES = 'ber mar dup gui tre que len mor van dal rou fon cha lam bou ker nic ol ant et'.split()
 FIRST_NAMES = 'Aline Karim Fatou Jean Marie Yann Omar'.split()
 YEAR_START = 1767600000
+BLOCK = 1000  # devices that arrive before the first of them is sold
 
 
 def serial(number):
@@ -40,8 +42,9 @@ def events(number):
 
 
 def print_events(first, end):
-    for number in range(first, end):
-        for seconds, event in events(number):
+    for start in range(first, end, BLOCK):
+        lives = [events(number) for number in range(start, min(start + BLOCK, end))]
+        for seconds, event in itertools.chain(*zip(*lives)):
             event['date'] = time.strftime('%Y-%m-%dT%H:%M:%SZ', time.gmtime(seconds))
             event['id'] = hashlib.md5(json.dumps(event).encode()).hexdigest()
             print(json.dumps(event))
