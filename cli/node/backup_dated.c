@@ -280,7 +280,7 @@ void dated_list_uncovered(const char *parent, const char *home, const struct hom
 	char folder[PATH_MAX];
 	struct dated *list;
 	struct fault f;
-	const unsigned count = list_sorted(parent, of, "", &list);
+	const unsigned count = list_complete(parent, of, "", &list);
 	for (unsigned i = 0; i < count; i++) {
 		if (home_path(parent, list[i].name, folder) &&
 		    private_covers_folder(home, &of->self.key, folder, &f) < 0 &&

@@ -24,8 +24,8 @@ bool dated_is_same_day(const char *a, const char *b);
 int dated_next(const char *parent, char out[PATH_MAX], struct fault *f);
 /* Sets the name of a backup, and its age. */
 void dated_init(struct dated *d, const char *name);
-/* Finds the complete backup of that node that was made last, and so has the keys that were sealed
- * last. False: none. */
+/* Finds the complete backup that was made last, and so has the keys that were sealed last: of that
+ * node, or of any if of is NULL. False: none. */
 bool dated_previous(const char *parent, const struct home *of, char out[PATH_MAX]);
 /* Resolves a folder given by the user, which may be a backup, contain dated ones, or both.
  * Returns true if out is the newest dated backup. */

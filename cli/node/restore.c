@@ -1,5 +1,6 @@
 /* trac restore: recreates the home of a node from its keys or from a backup. */
 #include <dirent.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "cli/node/backup_dated.h"
@@ -10,49 +11,45 @@
 #include "cli/output/lang.h"
 #include "cli/verb.h"
 
-/* trac init and trac backup --copy create a folder named after the member on the disk. Descends
- * into it if it is the only one with keys. */
-static void find_member_folder(const char *named, char out[PATH_MAX])
+/* Finds the keys that were sealed last in a folder, or in its dated backups. */
+static bool find_sealed(const char *folder, char sealed[PATH_MAX])
 {
-	char inside[PATH_MAX], newest[PATH_MAX], sealed[PATH_MAX], found[PATH_MAX];
+	char last[PATH_MAX];
+	return sealed_keys_find(folder, sealed) ||
+	       (dated_previous(folder, NULL, last) && sealed_keys_find(last, sealed));
+}
+
+/* Finds the sealed keys that --keys means, and the folder with them or with their dated backups.
+ * trac init and trac backup --copy create a folder named after the member, so a subfolder counts if
+ * it is the only one with keys. */
+static bool find_keys(const char *named, char folder[PATH_MAX], char sealed[PATH_MAX])
+{
+	char inside[PATH_MAX];
+	struct stat st;
 	unsigned count = 0;
+	snprintf(folder, PATH_MAX, "%s", named);
+	if (find_sealed(named, sealed))
+		return true;
+	if (home_path(named, "sign.key", inside) && access(inside, F_OK) == 0)
+		return false;
 	DIR *all = opendir(named);
 	for (const struct dirent *e; all && (e = readdir(all));) {
-		if (*e->d_name == '.' || !home_path(named, e->d_name, inside))
+		if (*e->d_name == '.' || !home_path(named, e->d_name, inside) ||
+		    stat(inside, &st) < 0 || !S_ISDIR(st.st_mode) || !find_sealed(inside, sealed))
 			continue;
-		dated_find(inside, newest);
-		if (sealed_keys_find(newest, sealed) && count++ == 0)
-			snprintf(found, sizeof found, "%s", inside);
+		snprintf(folder, PATH_MAX, "%s", inside);
+		count++;
 	}
 	if (all)
 		closedir(all);
-	snprintf(out, PATH_MAX, "%s", count == 1 ? found : named);
+	return count == 1 && find_sealed(folder, sealed);
 }
 
-/* Finds the sealed keys that --keys means, and the folder with them or with their dated backups. */
-static bool find_keys(const char *named, char folder[PATH_MAX], char sealed[PATH_MAX])
+static bool has_backup(const char *folder)
 {
-	char newest[PATH_MAX], plain[PATH_MAX];
-	snprintf(folder, PATH_MAX, "%s", named);
-	if (sealed_keys_find(named, sealed))
-		return true;
-	if (home_path(named, "sign.key", plain) && access(plain, F_OK) == 0)
-		return false;
-	if (!dated_find(named, newest))
-		find_member_folder(named, folder);
-	dated_find(folder, newest);
-	return sealed_keys_find(newest, sealed);
-}
-
-static int restore_with_keys(struct context *c, const struct arguments *a, const char *folder,
-			     const char *sealed, struct fault *f)
-{
-	char backup[PATH_MAX], store[PATH_MAX];
-	dated_find(folder, backup);
-	/* a role on the command line comes with settings that a backup would override */
-	if (a->count > 0 || !home_path(backup, "data.mdb", store) || access(store, F_OK) < 0)
-		return restore_sealed(c, a, sealed, f);
-	return restore_backup(c, folder, sealed, given(a, "passphrase-file"), f);
+	char path[PATH_MAX];
+	return dated_previous(folder, NULL, path) ||
+	       (home_path(folder, "data.mdb", path) && access(path, F_OK) == 0);
 }
 
 static int run(struct context *c, const struct arguments *a, struct fault *f)
@@ -67,8 +64,11 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	if (from)
 		return restore_backup(c, from, is_sealed ? sealed : keys,
 				      given(a, "passphrase-file"), f);
+	/* a role on the command line comes with settings that a backup would override */
+	if (is_sealed && a->count == 0 && has_backup(folder))
+		return restore_backup(c, folder, sealed, given(a, "passphrase-file"), f);
 	if (is_sealed)
-		return restore_with_keys(c, a, folder, sealed, f);
+		return restore_sealed(c, a, sealed, f);
 	if (a->count == 0)
 		return fault_set(f, FAULT_USAGE, "is the lost node an authority, a hub or a workshop? "
 				 "with a backup, --from names its folder");
