@@ -86,7 +86,9 @@ goes_further_back() {
 		dpkg-deb --raw-extract "$deb" "$old"
 		sed -i -E 's/^(Version: ).*/\10.3.0~20261222072511/
 			s/(trac-cli \(= )[^)]*/\10.3.0~20261222072511/' "$old/DEBIAN/control"
-		sed -i 's/^if grep -qs .^#0.*/if false; then/' "$old"/DEBIAN/p*
+		# this package stands for a version that leaves the comments alone
+		find "$old/DEBIAN" -name postinst \
+			-exec sed -i 's/^if grep -qs .^#0.*/if false; then/' {} +
 		dpkg-deb --build -Znone "$old" "$WORK/atelier/srv/older"
 		rm -r "$old"
 	done
