@@ -35,6 +35,7 @@ say "an upgrade prints nothing"
 say "back to the last release"
 says "backup to use with the older version is $WORK/alpha/bench/before-database" \
 	prerm 0.3.0~20261226010720~deb12u1
+if grep '^#0.3.0#' "$WORK/alpha/tracd.conf"; then fail "a known setting is disabled"; fi
 sed -n '/^## Downgrade/,/^## Back up/{/systemctl stop/,/systemctl start/p}' doc/operation.md |
 	BIN=$last on_alpha >/dev/null
 BIN=$last recover 4

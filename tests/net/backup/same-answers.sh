@@ -27,12 +27,12 @@ open_browser() {
 answers() {
 	local command path
 	for command in 'show 5CG900000'{1,2,7} {household,note}' 5CG9000001' people lot stock \
-		review alarms {search,'privacy person'}' '{Guivarch,Quelennec} 'export devices' \
-		'indicators --csv'; do
+		review alarms {search,'privacy person'}' '{Guivarch,Quelennec} 'export devices'; do
 		say "--- $command"
 		# shellcheck disable=SC2086
 		trac alpha $command 2>&1 || say "exit status $?"
 	done
+	trac alpha indicators --csv | sed -E 's/,20[0-9-]{8}T[^,]*//' # without the time
 	exits 0 trac alpha proof --donor "Mairie de Labège" --here --pending --json -o "$WORK/proof"
 	rm -r "$WORK/proof"*
 	for path in /acts /devices /lots /donors /tray /import /print /device/5CG900000{1,2,7}; do
