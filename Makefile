@@ -10,6 +10,7 @@
 #   make sim-long   thousands of seeds of the simulated networks and of a simulated workshop
 #   make country    397 workshops and 13 hubs as daemons on this machine, some 5 minutes
 #   make soak       kills, a full disk and failing writes at once, for 20 minutes
+#   make soak-private   crashes, power losses and 300,000 devices in the private database
 #   make bench      compare the performance with that of other databases
 #   make install    DESTDIR= PREFIX=/usr; make uninstall takes the same files away
 #   make deb        the packages tracd and trac-cli, in build/deb

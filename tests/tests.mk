@@ -177,6 +177,8 @@ soak-private: all
 	@BUILD=$(BUILD) tests/net/private/kills.sh 500
 	@BUILD=$(BUILD) tests/net/private/power-loss.sh 200
 	@BUILD=$(BUILD) tests/net/private/concurrent.sh 60
+	@BUILD=$(BUILD) tests/net/private/migration-killed.sh 1
+	@BUILD=$(BUILD) tests/net/private/large.sh 300000
 
 .PHONY: soak-private
 

@@ -1,5 +1,5 @@
 /* Creates, finds and removes the copies of private data. The group can write their parent
- * directory, so no symbolic link is followed. */
+ * directory, so a symbolic link must not make tracd copy or delete its own secrets. */
 #include "store/private/copies.h"
 
 #include <errno.h>
@@ -28,10 +28,17 @@ int copies_map(const char *path, struct span *out)
 {
 	struct stat s;
 	*out = (struct span){ (const uint8_t *)"", 0 };
-	const int fd = open(path, O_RDONLY | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK);
-	if (fd < 0)
+	int fd = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK | O_NOFOLLOW);
+	const bool is_link = fd < 0 && errno == ELOOP;
+	if (is_link)
+		fd = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
+	if (fd < 0) {
+		errno = is_link ? ELOOP : errno;
 		return -1;
+	}
 	int error = fstat(fd, &s) < 0 ? errno : S_ISREG(s.st_mode) ? 0 : EINVAL;
+	if (!error && is_link && !(s.st_mode & (S_IRGRP | S_IROTH)))
+		error = ELOOP;
 	if (!error && s.st_size > 0) {
 		const void *all = mmap(NULL, (size_t)s.st_size, PROT_READ, MAP_PRIVATE, fd, 0);
 		if (all == MAP_FAILED)

@@ -25,7 +25,8 @@ int copies_set_aside(const char *home, const char *path, struct fault *f);
 /* Whether damaged originals are kept. An erasure does not reach them, and must report that. */
 bool copies_has_damaged(const char *home);
 
-/* Maps a regular file that is not a symbolic link. Returns -1 with errno. */
+/* Maps a regular file. A symbolic link is followed only to a file that others can read too.
+ * Returns -1 with errno. */
 int copies_map(const char *path, struct span *out);
 void copies_unmap(struct span file);
 /* Writes a new file that the group of the directory can read, durably. Returns -1 with errno. */

@@ -21,8 +21,8 @@
 struct private_db;
 
 enum private_mode {
-	/* Creates nothing. A home without a database appears as a read-only database in memory, with
-	 * the content of the files of older versions, if it has any. */
+	/* Creates nothing. A home without a database appears as a read-only database in memory,
+	 * with the content of the files of older versions, if it has any. */
 	PRIVATE_READ,
 	/* Creates the database if necessary, with the content of such files. */
 	PRIVATE_WRITE,

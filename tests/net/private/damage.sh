@@ -77,7 +77,7 @@ is_whole_at_the_end
 [ "$(rows recipients)" = 300 ] || fail "$(rows recipients) buyers remain"
 start_again
 
-say "the last page of a table, and a file that is cut short"
+say "a file that is cut short"
 truncate -s -5000 "$db"
 is_reported
 repair 'was rebuilt'

@@ -26,8 +26,10 @@ sed 's/"sha256":"..../"sha256":"0000/; s/unknown.txt/older.txt/' "$home/bench/re
 	head -n 1 >"$home/review.jsonl"
 echo '{"number":9,"sta' >>"$home/review.jsonl"
 printf '\0\0\0\0%s\tLéa\t0193aa\ttested\talpha/0\tlaptop:1\t\t\n' 1766399999000 >"$home/bench/acts"
-ln -s ../keys/sign.key "$home/bench/donors.link"
-mv "$home"/bench/{donors.link,donors}
+ln -sf ../keys/sign.key "$home/bench/donors"
+echo beta/5 >"$WORK/linked"
+chmod 644 "$WORK/linked"
+ln -sf "$WORK/linked" "$home/bench/erased"
 files=(bench/{texts,people,notes} private/recipients)
 for file in "${files[@]}"; do
 	zero_bytes "$home/$file" 1024 512
@@ -58,7 +60,8 @@ says older.txt trac alpha review
 says unknown.txt trac alpha review
 assert_json 'all(.people[]; .code == null or (.code | test("^p-[0-9]{6}$")))' trac alpha people --json
 
-say "a symbolic link is reported, and not followed"
+say "a symbolic link is followed, except to a secret"
+at_least erased 1
 assert_json 'any(.alerts[]; tostring | test("donors was not moved"))' trac alpha status --json
 if grep -rqFf "$home/keys/sign.key" "$home/bench"; then fail "the key was copied"; fi
 check_all
