@@ -119,8 +119,8 @@ static int households_at(struct folder *w, const Trac__HorizonReply *r, struct f
 		return -1;
 	if (r->has_households &&
 	    households_read(kept, households_last(civil_to_ms(&when)), &w->p.households) < 0)
-		return fault_set(f, FAULT_UNPROVED, "what this node keeps of households is damaged: "
-				 "households/told.txt");
+		return fault_set(f, FAULT_UNPROVED, "what this node keeps of households is damaged. "
+				 "Run trac store check");
 	return 0;
 }
 

@@ -109,11 +109,13 @@ static int connect_file(struct private_db *db)
 	sqlite3_busy_handler(db->sqlite, wait_for_lock, db);
 	sqlite3_db_config(db->sqlite, SQLITE_DBCONFIG_DEFENSIVE, 1, NULL);
 	sqlite3_db_config(db->sqlite, SQLITE_DBCONFIG_TRUSTED_SCHEMA, 0, NULL);
-	return sqlite3_exec(db->sqlite,
-			    "PRAGMA secure_delete = ON; PRAGMA temp_store = MEMORY;"
-			    "PRAGMA foreign_keys = ON; PRAGMA cell_size_check = ON;"
-			    "PRAGMA recursive_triggers = ON; PRAGMA synchronous = EXTRA",
-			    NULL, NULL, NULL);
+	return sqlite3_exec(
+		db->sqlite,
+		"PRAGMA secure_delete = ON; PRAGMA temp_store = MEMORY;"
+		"PRAGMA foreign_keys = ON; PRAGMA cell_size_check = ON;"
+		"PRAGMA cache_size = -32768;" /* KiB; a batch must fit, or it is flushed in parts */
+		"PRAGMA recursive_triggers = ON; PRAGMA synchronous = EXTRA",
+		NULL, NULL, NULL);
 }
 
 static void disconnect(struct private_db *db)

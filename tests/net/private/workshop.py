@@ -45,7 +45,7 @@ def print_events(first, end):
     for start in range(first, end, BLOCK):
         lives = [events(number) for number in range(start, min(start + BLOCK, end))]
         for seconds, event in itertools.chain(*zip(*lives)):
-            event['date'] = time.strftime('%Y-%m-%dT%H:%M:%SZ', time.gmtime(seconds))
+            event['date'] = time.strftime('%Y-%m-%d', time.gmtime(seconds))
             event['id'] = hashlib.md5(json.dumps(event).encode()).hexdigest()
             print(json.dumps(event))
 
