@@ -1,11 +1,12 @@
 // Many devices, one act: who cannot go along stays, with the reason. A tray records nothing by itself,
 // outlives its window, sleeps after half an hour, and belongs to one person.
-import { execFileSync } from "node:child_process"
-import { readFileSync, writeFileSync } from "node:fs"
+import { execFileSync, spawn } from "node:child_process"
+import { mkdtempSync } from "node:fs"
+import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { check, person, record } from "./lib.mjs"
 
-const { TRAC, HOME_DIR } = process.env
+const { TRAC, HOME_DIR, LATE } = process.env
 const status = () => JSON.parse(execFileSync(TRAC, ["--home", HOME_DIR, "status", "--json"]))
 const life = device => JSON.parse(execFileSync(TRAC, ["--home", HOME_DIR, "show", "--json", device])).devices[0]
 const came = { kind: "received", maker: "HP", origin: "external", donor_type: "company", device_type: "laptop" }
@@ -15,6 +16,9 @@ record({ ...came, serial: "TRY0WIPED1" }, { ...came, serial: "TRY0WIPED2" }, { .
 	{ ...wiped, serial: "TRY0WIPED1" }, { ...wiped, serial: "TRY0WIPED2" })
 
 const p = await person(), { page } = p
+const post = (who, path, fields) => who.page.evaluate(([path, fields]) => fetch(path, { method: "POST",
+	body: new URLSearchParams({ ...fields, form: document.querySelector("[name=form]").value }) }).then(r => r.text()), [path, fields])
+await post(p, "/who", { name: "Odile" })
 const at = (selector, options) => page.locator(selector, options)
 const put = async (...codes) => {
 	for (const code of codes) {
@@ -68,8 +72,20 @@ check(life("TRY0WIPED1").state !== "distributed", "it cannot be taken back")
 await p.go("/tray")
 await press("Oui")                        // it is TRY0WIPED1
 await at(".load").getByText("TRY0WIPEDI").waitFor({ state: "detached" })
-const file = join(HOME_DIR, "bench", "trays"), now = readFileSync(file, "utf8")
-writeFileSync(file, now.replace(/\t(\d{13})\t/g, (_, ms) => `\t${ms - 31 * 60000}\t`))
+// To age the tray, the same worker picks it up again on a trac web whose clock is 31 minutes slow.
+const folder = mkdtempSync(join(tmpdir(), "trac-tray-"))
+const slow = spawn(TRAC, ["--home", HOME_DIR, "web", "--no-browser", "--json"], { env: { ...process.env,
+	XDG_RUNTIME_DIR: folder, XDG_STATE_HOME: folder, LD_PRELOAD: LATE, LATE_S: -31 * 60 } })
+try {
+	const earlier = await person({ address: await new Promise(started =>
+		slow.stdout.once("data", text => started(JSON.parse(text).address))) })
+	await post(earlier, "/who", { name: "Odile" })
+	await post(earlier, "/tray", { do: "aside" })
+	await post(earlier, "/tray", { do: "take", code: "TRY0WIPED1" })
+	await earlier.close()
+} finally {
+	slow.kill()
+}
 await p.scan("TRY0WIPED2")
 await p.sees("Scannés depuis")
 await p.look("tray-asleep")
