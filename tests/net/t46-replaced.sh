@@ -42,7 +42,7 @@ for shop in "$restored" "$keyed"; do
 done
 trac authority member revoke est --reason retired >/dev/null
 start_hubs ouest
-trac "$keyed" restore --keys "$WORK/keys" --passphrase-file "$WORK/words" >/dev/null
+trac "$keyed" restore --quiet --keys "$WORK/keys/keys.sealed" --passphrase-file "$WORK/words"
 start "$keyed"
 trac "$restored" restore --from "$WORK/month" --passphrase-file "$WORK/words" >/dev/null
 start "$restored"
