@@ -7,6 +7,8 @@ cd "$(dirname "$0")/../../.."
 . tests/net/lib.sh
 
 is_erased() { ! grep -Rqsia Kowalczyk "$WORK/alpha" "$WORK/disk"; }
+# A small store can also lose a name by chance, when its pages are reused.
+is_rewritten() { [ ! "$WORK/disk/store/data.mdb" -ef "$WORK/old.mdb" ]; }
 
 make_authority
 start_hubs lille
@@ -20,11 +22,13 @@ stop alpha
 mkdir "$WORK/disk"
 mv "$WORK/alpha/store" "$WORK/disk/store"
 ln -s "$WORK/disk/store" "$WORK/alpha/store"
+ln "$WORK/disk/store/data.mdb" "$WORK/old.mdb"
 start alpha
 ! is_erased || fail "there is no name to erase"
 
 wait_for 20 "a hub confirms the erasure" trac alpha erase --name Kowalczyk --yes --quiet
-wait_for 30 "the name is in no file" is_erased
+wait_for 30 "the store is rewritten" is_rewritten
+is_erased || fail "a file still has the name"
 [ -L "$WORK/alpha/store" ] || fail "the link was replaced"
 receive alpha 5CG8LINK02
 check_all
