@@ -179,6 +179,7 @@ soak-private: all
 	@BUILD=$(BUILD) tests/net/private/concurrent.sh 60
 	@BUILD=$(BUILD) tests/net/private/migration-killed.sh 1
 	@BUILD=$(BUILD) tests/net/private/large.sh 300000
+	@BUILD=$(BUILD) tests/net/private/erase-everywhere.sh 300000
 
 .PHONY: soak-private
 

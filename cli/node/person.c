@@ -84,6 +84,15 @@ static void add_people(struct search *s)
 
 /* --- the private database --- */
 
+/* Writes a stored day, "2026-11-12", as other dates are written. */
+static const char *day_text(const struct search *s, const char *day, char out[TIME_TEXT])
+{
+	if (!s->c->french || strlen(day) != strlen("2026-11-12"))
+		return safe(day);
+	snprintf(out, TIME_TEXT, "%.2s/%.2s/%.4s", day + 8, day + 5, day);
+	return safe(out);
+}
+
 static void add_typed(struct search *s, const struct mention *m, bool is_own)
 {
 	struct alias alias;
@@ -126,6 +135,7 @@ static void add_row(struct search *s, const struct mention *m, bool is_own)
 /* Adds the matching values of a text that may have the form FIELD=VALUE, separated by tabs. */
 static void add_other(struct search *s, const struct mention *m, const char *name)
 {
+	char day[TIME_TEXT];
 	for (char *rest = m->text; rest;) {
 		const char *value = strsep(&rest, "\t"), *equals = strchr(value, '=');
 
@@ -134,27 +144,30 @@ static void add_other(struct search *s, const struct mention *m, const char *nam
 			add(s, SECTION_OTHER, subject_owns(&s->who, value),
 			    json_pack("{s:o, s:o}", "date", json_text(*m->day ? m->day : NULL),
 				      "text", json_text(value)),
-			    "%s%s%s", m->day, *m->day ? "  " : "", safe(value));
+			    "%s%s%s", day_text(s, m->day, day), *m->day ? "  " : "", safe(value));
 	}
 }
 
 static void add_mention(struct search *s, enum mention_source source, const struct mention *m,
 			const char *name)
 {
+	char day[TIME_TEXT];
 	const bool is_own = subject_owns(&s->who, m->text);
+	/* people in the address book, and the devices that they gave, have their own sections */
+	const bool is_listed = source == MENTION_PERSON
+				       ? *m->about != '\0'
+				       : !strcmp(m->column, "person")
+						 && subject_has_code(&s->who, m->text);
 	if (source == MENTION_TEXT)
 		add_typed(s, m, is_own);
 	else if (source == MENTION_NOTE)
 		add(s, SECTION_NOTES, is_own,
 		    json_pack("{s:o, s:o, s:o}", "date", json_text(m->day), "device",
 			      json_text(m->about), "text", json_text(m->text)),
-		    "%s  %s  %s", safe(m->day), safe(m->about), safe_sentence(m->text));
+		    "%s  %s  %s", day_text(s, m->day, day), safe(m->about), safe_sentence(m->text));
 	else if (source == MENTION_REVIEW_ITEM)
 		add_row(s, m, is_own);
-	/* people in the address book, and what they gave, have their own sections */
-	else if (source == MENTION_PERSON
-			 ? !*m->about
-			 : !subject_has_code(&s->who, m->text) || strcmp(m->column, "person") != 0)
+	else if (!is_listed)
 		add_other(s, m, name);
 }
 
@@ -185,12 +198,12 @@ static int find_mentions(struct search *s, const char *name, const char *done, s
 static void add_gift(struct search *s, int64_t ms, const char *device)
 {
 	char day[TIME_TEXT];
-	const json_t *all = json_object_get(s->json, json_key[SECTION_GAVE]);
+	json_t *all = json_object_get(s->json, json_key[SECTION_GAVE]);
 	const size_t lines = json_object_size(s->own.section[SECTION_GAVE]);
 	add(s, SECTION_GAVE, true, NULL, "%s  %s", date_text(ms, clock_zone(ms), s->c->french, day),
 	    safe(device));
 	if (json_object_size(s->own.section[SECTION_GAVE]) > lines)
-		json_array_append_new((json_t *)all,
+		json_array_append_new(all,
 				      json_pack("{s:o, s:o}", "date", json_time(ms, clock_zone(ms)),
 						"device", json_text(device)));
 }
@@ -265,6 +278,11 @@ static void add_event(struct search *s, enum section section, Trac__Event *e, st
 	    "%s  %s  %s", date_text(e->time_ms, e->zone_minutes, s->c->french, day),
 	    safe(device ? device : "-"), text_end(&words));
 	buffer_clear(&words);
+	const char *donor = e->body_case == TRAC__EVENT__BODY_RECEIVED    ? e->received->donor
+			    : e->body_case == TRAC__EVENT__BODY_COLLECTED ? e->collected->donor
+									  : NULL;
+	if (donor && device && subject_has_code(&s->who, donor))
+		add_gift(s, e->time_ms, device);
 }
 
 /* `seen` has the ids of the events that were already added. */

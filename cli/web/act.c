@@ -169,7 +169,8 @@ void act_last_write(struct visit *v)
 	struct people book;
 	struct fault f;
 	char time[TIME_TEXT];
-	const int rc = acts_find(&all, ACTIONS_OF_WORKER, visit_who(v), 1, &f);
+	const int rc = v->is_handed_out ? 0
+		: acts_find(&all, ACTIONS_OF_WORKER, visit_who(v), 1, &f);
 	const struct act_done *one = all.count ? all.at : NULL;
 	html(v, "<div id=\"said\" role=\"status\">");
 	if (rc < 0)

@@ -96,6 +96,7 @@ static int web_person(struct visit *v, struct fault *f)
 	if (!v->who->is_here)
 		return fault_set(f, FAULT_REFUSED, "what is kept about people is shown at the computer of trac "
 				 "web only: open this page there");
+	v->is_handed_out = true;
 	frame_titled(v, _("What do you have about me?"));
 	form_begin(v, "/privacy/person", "");
 	html(v, "<p>%s %s</p>\n", _("Somebody asks what is kept about them: who works or helps here, gave or got "

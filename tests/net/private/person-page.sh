@@ -34,6 +34,8 @@ device=$(sed -n 's/.*name="device" value="\([^"]*\)".*/\1/p' "$WORK/out" | head 
 post /act act=received "device=$device" id=0123456789abcdef0123456789abcdef a.maker=HP \
 	'a.person=Mme Apolline Gueguen' a.donor_type=individual a.device_type=laptop a.origin=external
 trac alpha record --quiet audited serial=5CG7WHO002 maker=HP decision=reuse operator='Ilyes Bouzidane'
+trac alpha record --quiet received serial=5CG7WHO007 maker=HP origin=external \
+	donor_type=individual donor='Mme Apolline Gueguen'
 give 5CG7WHO003 'Apolline Gueguen' 61
 give 5CG7WHO004 'Marie Martin' 62
 give 5CG7WHO005 'Jean-Marie Martin' 63
@@ -47,8 +49,9 @@ say "part of a name finds the person, and the devices that they gave, received o
 says 'Personal data about Ilyes Bouzidane' trac alpha privacy person bouzi
 shown 5CG7WHO002 "$(trac alpha people --add 'Ilyes Bouzidane')"
 for name in Gueguen 'Apolline Gueguen' 'madame GUÉGUEN Apolline'; do
-	assert_json '[.gave[].device] == ["5CG7WHO001"], [.recipients[].device] == ["5CG7WHO003"],
-		.matches == 1' trac alpha privacy person "$name" --json
+	assert_json '[.gave[].device] == ["5CG7WHO001", "5CG7WHO007"], .matches == 1,
+		[.recipients[].device] == ["5CG7WHO003"]' \
+		trac alpha privacy person "$name" --json
 done
 says 5CG7WHO001 trac alpha privacy person "$(jq -r .code "$WORK/out")"
 shown 5CG7WHO003 61.00
@@ -60,7 +63,7 @@ refused 65 '2 people match' trac alpha privacy person Martin
 if grep -q Marie "$WORK/err"; then fail "the error names them"; fi
 
 say "the whole name gives a page without the others"
-others=(Jean Anne Paul lundi Martinez 5CG7WHO005 5CG7WHO006 63.00)
+others=(Gueguen Jean Anne Paul lundi Martinez 5CG7WHO005 5CG7WHO006 63.00)
 says 5CG7WHO004 trac alpha privacy person 'marie martin'
 shown 62.00 'rappeler MARTIN Marie' 'may concern somebody else'
 hidden "${others[@]}"
