@@ -74,13 +74,13 @@ static void keep_row(void *cache, const char *code, const char *name)
 {
 	struct people_cache *c = cache;
 	code = code && *code ? code : PEOPLE_NOBODY;
-	struct people_row *row = malloc(sizeof *row + strlen(code) + strlen(name) + 2);
+	const size_t code_size = strlen(code) + 1, name_size = strlen(name) + 1;
+	struct people_row *row = malloc(sizeof *row + code_size + name_size);
 	c->last = NULL;
 	if (!row)
 		return;
-	row->code = (char *)(row + 1);
-	row->name = stpcpy(row->code, code) + 1;
-	stpcpy(row->name, name);
+	row->code = memcpy(row + 1, code, code_size);
+	row->name = memcpy(row->code + code_size, name, name_size);
 	struct people_row **kept = tsearch(row, &c->rows, compare_rows);
 	c->last = kept ? *kept : NULL;
 	if (c->last != row)

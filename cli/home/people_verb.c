@@ -84,7 +84,8 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	if (given(a, "code") && !name)
 		return fault_set(f, FAULT_USAGE, "--code needs --add NAME");
 	people_open(&p, c->home);
-	const int rc = name ? add(c, &p, name, given(a, "code"), f) : gone ? take_out(c, &p, gone, f)
+	const int rc = name ? add(c, &p, name, given(a, "code"), f)
+		: gone ? take_out(c, &p, gone, f)
 		: role ? people_add_role(&p, role, f)
 		: list(c, &p, a->count ? a->operand[0] : NULL, f);
 	people_close(&p);

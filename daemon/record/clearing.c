@@ -64,7 +64,8 @@ static void renew(struct node *n)
 	derive_pause(n);
 	notify_systemd("WATCHDOG_USEC=" COPY_US);
 	/* the backup of the migration has a copy of the store, with the same names */
-	const int rc = copies_remove_before(n->settings.home, &f) < 0 ? -1 : store_renew(n->store, &f);
+	const int rc = copies_remove_before(n->settings.home, &f) < 0 ? -1
+		: store_renew(n->store, &f);
 	notify_systemd("WATCHDOG_USEC=30000000");
 	if (rc < 0 && store_is_dead(n->store)) {
 		node_die(n, &f);

@@ -170,6 +170,7 @@ static void append_code(struct character *c, int32_t code)
 
 static void fold_unicode(int32_t code, struct character *c)
 {
+	/* NOLINTNEXTLINE(clang-analyzer-optin.core.EnumCastOutOfRange): the values are flags */
 	const utf8proc_option_t options = UTF8PROC_DECOMPOSE | UTF8PROC_COMPAT | UTF8PROC_CASEFOLD
 					  | UTF8PROC_IGNORE;
 	utf8proc_int32_t part[DECOMPOSED_MAX];
@@ -191,6 +192,7 @@ static void read_character(const struct source *s, size_t offset, struct charact
 	int32_t code;
 	c->size = decode(s, offset, &code);
 	c->length = 0;
+	c->folded[0] = '\0';
 	if (code >= 0x80) {
 		fold_unicode(code, c);
 		return;
@@ -371,6 +373,7 @@ struct pattern {
 
 static void pattern_init(struct pattern *p, const char *name)
 {
+	memset(p->twice, 0, sizeof p->twice);
 	name_fold(name, p->twice);
 	p->length = strlen(p->twice);
 	p->is_long = folded_length(p->twice) >= WITHIN_WORDS_MIN;

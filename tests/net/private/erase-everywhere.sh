@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # After a migration, an erased name is in no file of the home, however many rows the database has.
-# rooms: store/private/mentions store/private/people cli/node/erase cli/home/people daemon/record/clearing
+# rooms: store/private cli/node/erase cli/home/people daemon/record/clearing
 # usage: erase-everywhere.sh [DEVICES]
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
@@ -49,15 +49,17 @@ BEGIN {
 	for (i = 1; i <= devices; i++) {
 		serial = sprintf("5CG%07dK", i)
 		if (i % 20 == 0) printf "p-%06d Aline %s\n", i / 20, name(i) >>(bench "/people")
-		if (i % 3 == 0) printf "2026-06-01\t%s\trayé, voir %s\n", serial, name(i) >>(bench "/notes")
+		if (i % 3 == 0) printf "2026-06-01\t%s\tvoir %s\n", serial, name(i) \
+			>>(bench "/notes")
 		for (k = 1; k <= 3 && i <= 100000; k++)
-			printf "1766399999000\tLéa\t%x%d\ttested\talpha/0\tlaptop=%s\t\tresult=pass\n",
-				i, k, serial >>(bench "/acts")
+			printf "1766399999000\tLéa\t%x%d\ttested\talpha/0\tlaptop=%s\t\t%s\n",
+				i, k, serial, "result=pass" >>(bench "/acts")
 	}
 }'
 printf '1766399999000\tKowalczyk\tabc\treceived\talpha/0\tlaptop=PC-KOWALCZYK\t%s\t%s\n' \
 	'Garage Kowalczyk' $'donor_type=company\tlot=don Kowalczyk' >>"$bench/acts"
-printf 'tray\tKowalczyk\tgiven\tperson=Marek Kowalczyk\non\t1766399999000\tPC-KOWALCZYK\n' >"$bench/trays"
+printf 'tray\tKowalczyk\tgiven\tperson=Marek Kowalczyk\non\t1766399999000\tPC-KOWALCZYK\n' \
+	>"$bench/trays"
 printf 'kind=received\nlot=Kowalczyk\n' >"$bench/list-00112233aabbccdd.map"
 printf '21310395500018 SARL Kowalczyk\n' >"$bench/donors"
 printf '\0\0\0\0 torn Kowalczyk\n' >>"$bench/notes"

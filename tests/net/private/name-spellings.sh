@@ -34,7 +34,9 @@ nguyen=$(trac alpha people --add 'Linh Nguyễn')
 says "$nguyen" trac alpha people --add "$DECOMPOSED Linh"
 assert_json '[.people[].name] == ["Linh Nguyễn"]' trac alpha people nguyen --json
 assert_json '[.people[].name] == ["Иван Иванов"]' trac alpha people иванов --json
-for name in 'иван иванов' 'Петров Петр' 'linh nguyen'; do exits 0 trac alpha people --remove "$name"; done
+for name in 'иван иванов' 'Петров Петр' 'linh nguyen'; do
+	exits 0 trac alpha people --remove "$name"
+done
 
 say "search, and the answer to a person"
 for pair in иванов=1 nguyen=3 "$DECOMPOSED=3" lecoeur=4; do

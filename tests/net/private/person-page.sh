@@ -32,8 +32,10 @@ form=$(sed -n 's/.*name="form" value="\([^"]*\)".*/\1/p' "$WORK/out" | head -n 1
 page "$site/device/5CG7WHO001?act=received"
 device=$(sed -n 's/.*name="device" value="\([^"]*\)".*/\1/p' "$WORK/out" | head -n 1)
 post /act act=received "device=$device" id=0123456789abcdef0123456789abcdef a.maker=HP \
-	'a.person=Mme Apolline Gueguen' a.donor_type=individual a.device_type=laptop a.origin=external
-trac alpha record --quiet audited serial=5CG7WHO002 maker=HP decision=reuse operator='Ilyes Bouzidane'
+	'a.person=Mme Apolline Gueguen' a.donor_type=individual a.device_type=laptop \
+	a.origin=external
+trac alpha record --quiet audited serial=5CG7WHO002 maker=HP decision=reuse \
+	operator='Ilyes Bouzidane'
 trac alpha record --quiet received serial=5CG7WHO007 maker=HP origin=external \
 	donor_type=individual donor='Mme Apolline Gueguen'
 give 5CG7WHO003 'Apolline Gueguen' 61
@@ -83,7 +85,8 @@ say "a shorter entry is not denied, and a corrected name keeps its code"
 code=$(trac alpha people --add 'M. Lecœur')
 says 'may concern somebody else' trac alpha privacy person 'Yann Lecoeur'
 says "$code" trac alpha people --add 'Yann Lecœur' --code "$code"
-assert_json "[.people[] | .name, .code] == [\"Yann Lecœur\", \"$code\"]" trac alpha people lecoeur --json
+assert_json "[.people[] | .name, .code] == [\"Yann Lecœur\", \"$code\"]" \
+	trac alpha people lecoeur --json
 refused 65 'already has' trac alpha people --add 'Ilyes Bouzidane' --code "$code"
 refused 65 'is not a code' trac alpha people --add 'Omar Sy' --code 12
 
