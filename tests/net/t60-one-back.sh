@@ -9,7 +9,7 @@ cd "$(dirname "$0")/../.."
 
 # script NAME ARGUMENT...: that script of the package, for the home of alpha
 script() {
-	sed "s|/var/lib/tracd|$WORK/alpha|; /debconf/d; /systemctl/d; /^db_stop/d" \
+	sed "s|/var/lib/tracd|$WORK/alpha|; /debconf/d; /systemctl/s/.*/:/; /^db_stop/d" \
 		"conf/debian/tracd.$1" | sh -s "${@:2}"
 }
 # settings PROGRAMS: the names that its tracd knows
@@ -30,7 +30,7 @@ wait_for 20 "it is published" field_is alpha published_size 1
 stop alpha
 
 say "apt installs 0.2.0"
-script prerm upgrade 0.2.0~deb12u1 | grep -q 'does not know all settings' || fail "nobody is told"
+says 'does not know some of your settings' script prerm upgrade 0.2.0~deb12u1
 today=$BIN BIN=$before
 start alpha
 receive alpha 5CG8BACK01
