@@ -228,7 +228,8 @@ void answer_recipients(struct node *n, const Trac__Request *request, struct buff
 	a.txn = txn_begin(n->store, false, &f);
 	int rc = a.txn ? 0 : -1;
 	if (rc == 0)
-		rc = q->has_changed ? change(&a, (struct span){ q->changed.data, q->changed.len }, &f) :
+		rc = q->has_changed ?
+			change(&a, (struct span){ q->changed.data, q->changed.len }, &f) :
 			list_candidates(&a, &list, &f);
 	if (rc < 0 || answer_rows(&a, &list, b, &f) < 0)
 		reply_refusal(&f, b);

@@ -27,7 +27,7 @@ void private_data_settle(struct node *n);
 void private_data_hold(struct node *n);
 void private_data_unhold(struct node *n);
 
-/* Call it periodically. Retries opening, verifies the next pages, and raises or clears the alert. */
+/* Call it periodically. Retries opening, verifies the next pages, and updates the alert. */
 void private_data_look(struct node *n);
 
 #endif

@@ -123,7 +123,8 @@ static const char *index_words(void *ctx, const char *text)
 static int put_row(const struct node *n, struct private_db *db, Trac__Event e, bool is_leaving,
 		   struct span sealed, struct fault *f)
 {
-	struct recipient row = { .month = (uint16_t)recipients_month(&e), .is_leaving = is_leaving };
+	struct recipient row = { .month = (uint16_t)recipients_month(&e),
+				 .is_leaving = is_leaving };
 	struct indexing x = { n, db, row.id, 0, f };
 	memcpy(row.id, e.id.data, EVENT_ID_SIZE);
 	if (private_begin(db, f) < 0)
@@ -198,8 +199,8 @@ Trac__Event *recipients_whole(void *reader, const Trac__Event *e)
 
 /* --- writing --- */
 
-static int seal_row(struct node *n, struct private_db *db, const Trac__Event *typed, bool is_leaving,
-		    struct span body, struct fault *f)
+static int seal_row(struct node *n, struct private_db *db, const Trac__Event *typed,
+		    bool is_leaving, struct span body, struct fault *f)
 {
 	static uint8_t sealed[SEALED_MAX];
 	uint8_t key[HMAC_SIZE];
@@ -267,7 +268,9 @@ int recipients_reindex(struct node *n, struct private_db *db, struct fault *f)
 	}
 	buffer_clear(&sealed);
 	recipient_list_clear(&all);
-	return private_end(db, rc < 0 ? -1 : fact_set_number(db, FACT_RECIPIENTS_UNINDEXED, 0, f), f);
+	if (rc >= 0)
+		rc = fact_set_number(db, FACT_RECIPIENTS_UNINDEXED, 0, f);
+	return private_end(db, rc, f);
 }
 
 /* Notes that households stay out of the log from now on. */
@@ -289,7 +292,8 @@ static int keep(struct node *n, Trac__Event typed, bool is_leaving, Trac__Event 
 	struct buffer audited;
 	typed.has_salt = true;
 	typed.salt = (ProtobufCBinaryData){ SALT_SIZE, salt };
-	if (random_salt(salt, SALT_SIZE, f) < 0 || recipients_replace(n, &typed, is_leaving, f) < 0 ||
+	if (random_salt(salt, SALT_SIZE, f) < 0 ||
+	    recipients_replace(n, &typed, is_leaving, f) < 0 ||
 	    (what > STAYS_NAME && note_since(n, f) < 0))
 		return -1;
 	if (what > STAYS_NAME) {

@@ -260,12 +260,14 @@ static int commit_private(struct node *n, struct fault *f)
 	/* if an error has already rolled the transaction back, that error is the cause */
 	for (unsigned i = r->request_count; i-- > 0;) {
 		const struct fault *earlier = &r->request[i].refusal;
-		if (r->request[i].refused && (earlier->code == FAULT_FULL || earlier->code == FAULT_IO))
+		if (r->request[i].refused &&
+		    (earlier->code == FAULT_FULL || earlier->code == FAULT_IO))
 			why = *earlier;
 	}
 	for (unsigned i = 0; i < r->request_count; i++) {
 		struct request *q = &r->request[i];
-		*q = (struct request){ .done = q->done, .ctx = q->ctx, .refused = true, .refusal = why };
+		*q = (struct request){ .done = q->done, .ctx = q->ctx, .refused = true,
+				       .refusal = why };
 	}
 	r->count = r->fresh = 0;
 	if (why.code != FAULT_FULL)

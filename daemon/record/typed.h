@@ -1,6 +1,6 @@
 /*
- * What was typed here and no event says (store/private/texts.h), as tracd keeps it: a new event gets
- * codes for it, and whoever asks for a text finds the events with its code.
+ * What was typed here and no event says (store/private/texts.h), as tracd keeps it: a new event
+ * gets codes for it, and whoever asks for a text finds the events with its code.
  */
 #ifndef TRAC_RECORD_TYPED_H
 #define TRAC_RECORD_TYPED_H

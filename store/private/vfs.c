@@ -112,8 +112,11 @@ int vfs_create_file(const char *path, mode_t mode, const char *like)
 	const int fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
 	if (fd < 0)
 		return -1;
-	const int rc = vfs_share(fd, mode, &model);
-	return close(fd) < 0 ? -1 : rc;
+	if (vfs_share(fd, mode, &model) == 0)
+		return close(fd);
+	close(fd);
+	errno = EIO;
+	return -1;
 }
 
 /* SQLite creates a journal only under the write lock, and after any rollback. A file that is still

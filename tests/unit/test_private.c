@@ -114,6 +114,8 @@ static void zeros_inside_a_value_are_detected(void **state)
 	assert_int_equal(fact_set_text(db, "long", (struct span){ value, sizeof value }, &f), 0);
 	private_close(db);
 	const int fd = open(path, O_WRONLY);
+	if (fd < 0)
+		abort();
 	assert_int_equal(fstat(fd, &s), 0);
 	assert_int_equal(pwrite(fd, zeros, sizeof zeros, s.st_size - 6144), sizeof zeros);
 	close(fd);

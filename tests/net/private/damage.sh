@@ -24,7 +24,8 @@ has_alert() { json_matches "any(.alerts[]; tostring | test(\"$advice\"))" trac a
 # Damage is found with tracd stopped and running, and the log still works.
 is_reported() {
 	exits 2 trac alpha store check
-	json_matches 'any(.checks[]; .check == "private" and .good == false)' trac alpha doctor --json ||
+	json_matches 'any(.checks[]; .check == "private" and .good == false)' \
+		trac alpha doctor --json ||
 		fail "doctor misses the damage"
 	start alpha
 	wait_for 20 "tracd raises an alert" has_alert

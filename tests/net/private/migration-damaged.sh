@@ -58,7 +58,8 @@ says 'clavier neuf' trac alpha show "$(workshop serial 99)"
 says 'Person Number299' trac alpha people p-000299
 says older.txt trac alpha review
 says unknown.txt trac alpha review
-assert_json 'all(.people[]; .code == null or (.code | test("^p-[0-9]{6}$")))' trac alpha people --json
+assert_json 'all(.people[]; .code == null or (.code | test("^p-[0-9]{6}$")))' \
+	trac alpha people --json
 
 say "a symbolic link is followed, except to a secret"
 at_least erased 1

@@ -62,7 +62,8 @@ say "the files of the bench"
 node=shop-$(basename "${released[3]%/bin}") home=$WORK/$node
 grep -q 'Aline Berberberberber' "$WORK/before" || fail "no buyer was compared"
 has_row "$node" actions "id = '0193aa' AND worker = 'Léa' AND person = 'p-482193'
-	AND entries = '$node/0' AND answers = 'donor_type=individual' || char(9) || 'origin=external'"
+	AND entries = '$node/0'
+	AND answers = 'donor_type=individual' || char(9) || 'origin=external'"
 has_row "$node" actions "id = '0193bb' AND person = '' AND hand_over = '0193cc'"
 has_row "$node" 'trays JOIN tray_items ON tray = trays.id' "action = 'given' AND code = '5CG8000001'"
 has_row "$node" saved_answers "key = '00112233aabbccdd' AND value LIKE '%kind=received_'"
