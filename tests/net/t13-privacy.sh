@@ -77,7 +77,7 @@ wait_for 20 "beta holds all" field_is beta entries 4
 trac beta show 5CG8301XYZ --json --proof "$WORK/before" >"$WORK/show-before"
 grep -q "$(head -n 1 "$WORK/commitments")" "$WORK/show-before" || fail "no commitment is shown"
 trac alpha forget "$token" >/dev/null
-[ "$(ls "$WORK/alpha/private")" = recipients ] || fail "keys are left"
+[ -z "$(ls "$WORK/alpha/private")" ] || fail "keys are left"
 stop alpha
 start alpha
 refused "not known here" trac alpha beneficiary "$token"
