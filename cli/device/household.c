@@ -111,8 +111,11 @@ int household_hide(struct batch *b, const struct fields *l, struct span tried, s
 		const bool is_day = ms == day + NOON_MS;
 		if (!is_day && is_waiting(b, device, b->bytes.used - tried.size))
 			rc = batch_send(b, f) < 0 ? -1 : 1;
+		/* On the day when summer time begins, midnight still had the winter offset. */
+		const int gained = d->zone_minutes - commune_zone(b->commune, day, e->zone_minutes);
+		const int64_t start = gained > 0 ? day + gained * INT64_C(60000) : day;
 		d->coarse = true;
-		d->time_ms = is_day || rc < 0 ? ms : last_ms(b, device, day, ms) + 1;
+		d->time_ms = is_day || rc < 0 ? ms : last_ms(b, device, start, ms) + 1;
 		/* who records it on the day itself says when it was */
 		d->recorded_ms = d->now_ms - day < DAY_MS ? d->time_ms : d->now_ms;
 	}
