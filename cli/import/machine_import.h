@@ -86,6 +86,7 @@ struct disk_holder {
 	bool is_loose;              /* it is in no device, and still has data */
 	bool is_recorded;           /* this wipe is, from this file or another */
 	bool is_known, has_data;    /* an event names the disk; it is not erased now */
+	bool has_success;           /* a successful wipe is recorded under this serial */
 	bool is_assumed;            /* only a provisional failure of this wipe places it there */
 	struct wipe_ids ids;        /* of this wipe */
 	struct recorded_wipe final;

@@ -337,17 +337,31 @@ static int say_date(struct acceptance *a, const char *date, struct fault *f)
 	return fields_add(&a->said, "date", time, f);
 }
 
+/* True if the answer shows that a device's disk shares its serial number with the disk of this run.
+ * An earlier success under that number may then belong to either disk. */
+static bool holder_is_in_doubt(const struct acceptance *a, const struct disk_holder *reported)
+{
+	const char *serial = fields_value(&a->said, "medium.serial");
+	return serial && reported->count && reported->has_success && !a->disk->by_usb
+	       && !value_same(TRAC__IDENTIFIER_KIND__MEDIUM_SERIAL, serial, "", a->disk->serial, "");
+}
+
 /* Sends the wipe, and retracts the provisional failures that it replaces. */
 static int send_wipe(struct acceptance *a, const struct fields *l, struct fault *f)
 {
 	const uint64_t recorded = a->i->batch.recorded;
-	struct wipe_ids ids;
-	if ((!fields_value(&a->said, "date") && wipe_check_date(a->i, l, f) < 0)
-	    || wipe_ids_ask(a->i, a->disk, a->wipe, &ids, f) < 0
-	    || accept_send(a, l, ids.id[WIPE_FINAL], f) < 0)
+	struct disk_holder reported;
+	if (!fields_value(&a->said, "date") && wipe_check_date(a->i, l, f) < 0)
 		return -1;
+	const int rc = disk_holder_ask(a->i, a->disk, a->wipe, &reported, f);
+	struct wipe_ids *ids = &reported.ids;
+	fields_clear(&reported.identity);
+	if (rc < 0 || accept_send(a, l, ids->id[WIPE_FINAL], f) < 0)
+		return -1;
+	if (holder_is_in_doubt(a, &reported))
+		ids->is_recorded[WIPE_DISK] = ids->is_recorded[WIPE_DISK_UNDATED] = false;
 	return a->i->batch.recorded == recorded ? 0
-		: evidence_retract_failure(a->i, &ids, ids.id[WIPE_FINAL], f);
+		: evidence_retract_failure(a->i, ids, ids->id[WIPE_FINAL], f);
 }
 
 /* The same for a whole file. */

@@ -137,6 +137,8 @@ static void ask_wipe(const struct import *i, const struct view *v, const struct 
 		const bool is_copy = is_mine && is_wipe && !is_final && ms == event->time_ms
 			&& event->data_erased->result == e->result;
 		out->is_other |= disk->by_usb && is_wipe;
+		out->has_success |= is_wipe && line_counts(line)
+				    && erasure_succeeded(event->data_erased);
 		own |= is_final;
 		told |= is_copy;
 		if ((is_final || is_copy) && event->data_erased && line_counts(line))
