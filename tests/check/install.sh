@@ -61,7 +61,7 @@ left=$(cd "$tree" && find . ! -type d)
 # the smallest library; most of it is generated code
 for folder in a another; do
 	mkdir "$work/$folder"
-	cp -r Makefile cli conf daemon proto tests "$work/$folder"
+	cp -r Makefile cli conf daemon proto store tests "$work/$folder"
 	run -C "$work/$folder" BUILD=build build/libwire.a
 done
 cmp "$work"/{a,another}/build/libwire.a ||
