@@ -32,6 +32,7 @@ static const char *const excluded[] = {
 	"keys", "private/[0-9a-f]*", ".ssh", "*.key", "*.key.next",
 	/* the state of this installation */
 	"last-*", "copy-failed", "restored*", "told-alerts.json", "alerts-failed", "sql.state",
+	(PRIVATE_CREATED),
 	/* temporary files */
 	"sending", "hindsight", "rescued*.mdb", "lost+found", "*.new", "*.part"
 };

@@ -2,6 +2,7 @@
 #include "daemon/record/private_data.h"
 
 #include <fcntl.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <sys/statvfs.h>
 #include <unistd.h>
@@ -90,10 +91,32 @@ static int migrate(struct node *n, struct private_db *db, struct fault *f)
 	return 0;
 }
 
+/* Opens or creates the database. A marker file distinguishes a lost database from a new home. */
+static struct private_db *open_or_create(struct node *n, struct fault *f)
+{
+	char path[sizeof n->settings.home + 32], marker[sizeof path];
+	struct fault lost;
+	snprintf(path, sizeof path, "%s/" PRIVATE_PATH, n->settings.home);
+	snprintf(marker, sizeof marker, "%s/" PRIVATE_CREATED, n->settings.home);
+	const bool is_lost = access(marker, F_OK) == 0 && access(path, F_OK) < 0;
+	struct private_db *db = private_open(n->settings.home, PRIVATE_DAEMON, f);
+	if (db && is_lost) {
+		fault_set(&lost, FAULT_IO,
+			  "%.300s was missing, and an empty one was created. To get names, notes "
+			  "and recipients back, stop tracd and run trac restore --private BACKUP",
+			  path);
+		node_tell(n, &lost);
+	}
+	const int fd = db ? open(marker, O_WRONLY | O_CREAT | O_CLOEXEC, 0640) : -1;
+	if (fd >= 0)
+		close(fd);
+	return db;
+}
+
 static void try_open(struct node *n)
 {
 	struct private_data *p = n->private_data;
-	struct private_db *db = private_open(n->settings.home, PRIVATE_DAEMON, &p->unopened);
+	struct private_db *db = open_or_create(n, &p->unopened);
 	if (db && migrate(n, db, &p->unopened) == 0 && recipients_reindex(n, db, &p->unopened) == 0)
 		p->texts.db = db;
 	else

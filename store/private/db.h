@@ -17,6 +17,8 @@
 #define PRIVATE_DIRECTORY "bench"
 #define PRIVATE_FILE "private.db"
 #define PRIVATE_PATH PRIVATE_DIRECTORY "/" PRIVATE_FILE
+/* An empty file in the home, which tracd creates once the database exists. */
+#define PRIVATE_CREATED "private-created"
 
 struct private_db;
 

@@ -91,4 +91,17 @@ is_reported
 repair 'Rows were lost'
 workshop events 500 501 | trac alpha record -q - &>/dev/null
 says "$(workshop buyer 500)" trac alpha household "$(workshop serial 500)"
+
+say "a deleted file raises an alert, whose advice brings the data back"
+exits 0 trac alpha backup "$WORK/saved"
+stop alpha
+rm "$db"
+advice='trac restore --private'
+start alpha
+wait_for 20 "tracd raises an alert" has_alert
+stop alpha
+exits 0 trac alpha restore --private "$WORK/saved"
+start alpha
+if has_alert; then fail "the alert stays"; fi
+says "$(workshop buyer 500)" trac alpha household "$(workshop serial 500)"
 check_all
