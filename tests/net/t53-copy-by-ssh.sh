@@ -175,7 +175,7 @@ mv "$WORK/private.db" "$WORK/alpha/bench/private.db"
 
 say "a copy from the future is removed in its turn"
 for one in "$SAVED/${with_name% }"{,.held}; do mv "$one" "${one/"${with_name% }"/2099-01-01}"; done
-rm -r "$SAVED/$today"*
+rm -r "${SAVED:?}/$today"*
 copy
 copy --keep 2
 [ ! -e "$SAVED/2099-01-01" ] || fail "there are $(names)"
