@@ -66,6 +66,16 @@ static int batch_begin(struct batch *b, struct sending *s, struct fault *f)
 	return b->block ? 0 : -1;
 }
 
+/* VACUUM FULL keeps the deleted rows that an older snapshot can still see, so this waits for such
+ * snapshots to end. */
+static const char await_readers[] =
+	"do $$ declare horizon xid := xid(pg_snapshot_xmax(pg_current_snapshot())); begin "
+	"for attempt in 1..200 loop perform pg_stat_clear_snapshot(); "
+	"if not exists (select from pg_stat_activity where datname = current_database() "
+	"and pid <> pg_backend_pid() and age(backend_xmin) > age(horizon)) then return; end if; "
+	"perform pg_sleep(0.1); end loop; "
+	"raise 'an open transaction keeps erased rows: end it (see pg_stat_activity)'; end $$";
+
 /* Old text stays in the files of tables until they are written anew: the entry, and a donor that it
  * named, for whom devices count until the figures are those of the copy. So do frequent values, in
  * the statistics. What waits for that is forgotten last, so that a kill in between leaves it to the
@@ -73,8 +83,8 @@ static int batch_begin(struct batch *b, struct sending *s, struct fault *f)
 static int finish_erasing(PGconn *to, struct fault *f)
 {
 	static const char *const step[] = {
-		"vacuum full event", "vacuum full contribution",
-		"analyze event", "analyze contribution", "vacuum full pg_statistic",
+		await_readers, "vacuum full event", "vacuum full contribution",
+		"analyze event", "analyze contribution", await_readers, "vacuum full pg_statistic",
 		("delete from erasure r using event e where e.log = r.log "
 		 "and e.index = r.index and e.id is null"),
 	};

@@ -279,9 +279,16 @@ wait_for 30 "devices count for the name" names contribution ">"
 sql "analyze tracd_data.event, tracd_data.contribution"   # as the database does at times
 sql checkpoint
 in_files || fail "the files of the database never had the name"
+# A reader whose snapshot is older than the erasure must not keep the name in the files.
+sql "begin isolation level repeatable read; select pg_sleep(600)" &>/dev/null &
+PIDS+=($!)
+reader="from pg_stat_activity where query like 'begin isolation%' and backend_xmin is not null"
+is_reading() { [ "$(sql "select count(*) $reader")" = 1 ]; }
+wait_for 30 "the reader has its snapshot" is_reading
 trac alpha erase --name Kowalczyk --yes >/dev/null
 wait_for 60 "the name is gone" names event "="
 wait_for 60 "nothing counts for the name" names contribution "="
+sql "select pg_terminate_backend(pid) $reader" >/dev/null
 gone_from_files() { sql checkpoint && ! in_files; }
 wait_for 30 "no table has the name in its file" gone_from_files
 check "after the name was erased"
