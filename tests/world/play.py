@@ -134,8 +134,11 @@ class Play:
             says["alarms"] = all((a["device"] or {}).get("value") != c.serial
                                  for a in self.trac("alarms")["alarms"])
         if not c.came_back:  # the proof is about the data of the first donor only
-            says["proof"] = self.trac("proof", "--pending", "--lot", f"lot-{c.serial}",
-                                      "--out", str(self.folder))["erased"] > 0
+            proof = self.trac("proof", "--pending", "--lot", f"lot-{c.serial}",
+                              "--out", str(self.folder))
+            if "erased" not in proof:
+                raise RuntimeError(f"trac proof failed for {c.serial}: {proof}")
+            says["proof"] = proof["erased"] > 0
         return says
 
     def compare(self, c: Computer, is_last: bool) -> None:
