@@ -3,32 +3,19 @@
 
 #include "store/private/sql.h"
 
-#define SELECT "SELECT id, day, device, text FROM notes "
-
-static int visit_rows(struct sql_rows *r, note_visit *visit, void *ctx, struct fault *f)
-{
-	int rc = 0;
-	while (rc == 0 && sql_next(r)) {
-		const struct note_row row = { sql_column_int(r, 0), sql_column_text(r, 1),
-					      sql_column_text(r, 2), sql_column_text(r, 3) };
-		rc = visit(ctx, &row, f);
-	}
-	return sql_finish(r, f) < 0 ? -1 : rc;
-}
-
 int notes_select(struct private_db *db, const char *device, note_visit *visit, void *ctx,
 		 struct fault *f)
 {
 	struct sql_rows r;
-	sql_select(&r, db, SELECT "WHERE device = ? ORDER BY id", SQL_ARGS(sql_text(device)));
-	return visit_rows(&r, visit, ctx, f);
-}
-
-int notes_get(struct private_db *db, int64_t id, note_visit *visit, void *ctx, struct fault *f)
-{
-	struct sql_rows r;
-	sql_select(&r, db, SELECT "WHERE id = ?", SQL_ARGS(sql_int(id)));
-	return visit_rows(&r, visit, ctx, f);
+	int rc = 0;
+	sql_select(&r, db, "SELECT id, day, device, text FROM notes WHERE device = ? ORDER BY id",
+		   SQL_ARGS(sql_text(device)));
+	while (rc == 0 && sql_next(&r)) {
+		const struct note_row row = { sql_column_int(&r, 0), sql_column_text(&r, 1),
+					      sql_column_text(&r, 2), sql_column_text(&r, 3) };
+		rc = visit(ctx, &row, f);
+	}
+	return sql_finish(&r, f) < 0 ? -1 : rc;
 }
 
 int notes_add(struct private_db *db, const struct note_row *row, struct fault *f)

@@ -15,8 +15,6 @@ typedef int note_visit(void *ctx, const struct note_row *row, struct fault *f);
 /* Visits the notes of one identifier, the oldest first. */
 int notes_select(struct private_db *db, const char *device, note_visit *visit, void *ctx,
 		 struct fault *f);
-/* Visits the note with that id, if it exists. */
-int notes_get(struct private_db *db, int64_t id, note_visit *visit, void *ctx, struct fault *f);
 
 /* Adds a note, unless the device has one with the same text. */
 int notes_add(struct private_db *db, const struct note_row *row, struct fault *f);
