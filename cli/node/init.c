@@ -372,15 +372,9 @@ static int ask_ask(struct plan *p, struct context *c, const struct question *q, 
 	}
 }
 
-/* Asks for missing parts in the terminal, but not for those given as options in a. Fails if a
- * required part is missing and there is no terminal. */
+/* Asks for the parts that are not given as options in a. */
 static int plan_ask(struct plan *p, struct context *c, const struct arguments *a, struct fault *f)
 {
-	char listen[16];
-	if (plan_is_whole(p, f) == 0)
-		return 0;
-	if (c->json || c->quiet || !isatty(STDIN_FILENO) || !isatty(STDOUT_FILENO))
-		return -1;
 	for (unsigned i = 0; i < sizeof questions / sizeof *questions; i++) {
 		const struct question *q = &questions[i];
 		const bool known = q->option ? given(a, q->option) != NULL : p->home.self.role != 0;
@@ -388,12 +382,23 @@ static int plan_ask(struct plan *p, struct context *c, const struct arguments *a
 		if (!known && asked && ask_ask(p, c, q, f) < 0)
 			return -1;
 	}
-	/* unless given, the listening port is that of the public address */
+	return 0;
+}
+
+/* Unless given, the listening port is that of the public address. */
+static int plan_listen(struct plan *p, struct fault *f)
+{
 	const struct member *m = &p->home.self;
+	char listen[16];
 	if (*p->listen || !m->address_count)
 		return 0;
 	snprintf(listen, sizeof listen, "*%s", strrchr(m->address[0], ':'));
 	return ask_take(p, "listen", listen, f);
+}
+
+static bool may_ask(const struct context *c)
+{
+	return !c->json && !c->quiet && isatty(STDIN_FILENO) && isatty(STDOUT_FILENO);
 }
 
 /* --- the commune: half of the postal codes are the INSEE codes of others --- */
@@ -765,7 +770,8 @@ static void offer_seal(struct context *c, const struct plan *p)
 
 /* --- the verb --- */
 
-static int print_made(struct context *c, const struct plan *p, bool restored, struct fault *f)
+static int print_made(struct context *c, const struct plan *p, bool restored, bool started,
+		      struct fault *f)
 {
 	const struct member *m = &p->home.self;
 	char join[JOIN_MAX + 1];
@@ -782,7 +788,9 @@ static int print_made(struct context *c, const struct plan *p, bool restored, st
 	fprintf(c->out, _("join       %s\n"), *join ? join : _("none: this node only dials out"));
 	if (!c->quiet) {
 		char start[COMMAND_MAX], trac[COMMAND_MAX];
-		fprintf(c->out, _("next: start it with: %s\n"), home_start_command(c->home, start));
+		if (!started)
+			fprintf(c->out, _("next: start it with: %s\n"),
+				home_start_command(c->home, start));
 		if (!restored) {
 			if (p->home.self.role == TRAC__ROLE__AUTHORITY)
 				fprintf(c->out, _("then give hubs and workshops the authority and join lines\n"));
@@ -800,38 +808,104 @@ static int print_made(struct context *c, const struct plan *p, bool restored, st
 	return 0;
 }
 
-int init_home(struct context *c, const struct arguments *a, struct fault *f)
+/* Returns an empty plan for a new home, or NULL if no node can be created there. */
+static struct plan *plan_create(const char *home, bool restores, struct fault *f)
 {
-	const char *keys = given(a, "keys");
-	const enum home_state s = home_state(c->home);
-	if (!keys && (s == HOME_ABSENT || s == HOME_EMPTY) && home_check_gone(c->home, f) < 0)
-		return -1;
+	/* tracd creates a socket in the home, and the system limits the length of its path */
+	const size_t most = sizeof ((struct sockaddr_un *)0)->sun_path - sizeof "/tracd.sock";
+	const enum home_state s = home_state(home);
+	if (!restores && (s == HOME_ABSENT || s == HOME_EMPTY) && home_check_gone(home, f) < 0)
+		return NULL;
+	if (strlen(home) > most) {
+		fault_set(f, FAULT_USAGE, "%s: a home's path has at most %zu bytes, this one "
+			  "has %zu: choose a shorter one", home, most, strlen(home));
+		return NULL;
+	}
 	struct plan *p = calloc(1, sizeof *p);
 	if (!p)
-		return fault_set(f, FAULT_IO, "no memory");
-	/* tracd creates a socket in the home, and the system limits the length of its path */
-	const char *home = c->home;
-	const size_t most = sizeof ((struct sockaddr_un *)0)->sun_path - sizeof "/tracd.sock";
-	int rc = strlen(home) <= most
-		? 0
-		: fault_set(f, FAULT_USAGE, "%s: a home's path has at most %zu bytes, this one "
-			    "has %zu: choose a shorter one", home, most, strlen(home));
-	if (rc == 0)
-		rc = plan_given(p, a, f);
-	if (rc == 0)
-		rc = keys ? plan_is_whole(p, f) : plan_ask(p, c, a, f);
-	if (rc == 0 && !keys)
-		rc = confirm_commune(p, c, f);
-	if (rc == 0 && plan_keys(p, keys, f) == 0 && plan_make(p, c->home, keys != NULL, f) == 0) {
-		if (!keys)
-			offer_seal(c, p);
-		rc = print_made(c, p, keys != NULL, f);
-	} else {
-		rc = -1;
-	}
+		fault_set(f, FAULT_IO, "no memory");
+	return p;
+}
+
+static void plan_destroy(struct plan *p)
+{
 	sodium_memzero(p, sizeof *p);
 	free(p);
+}
+
+static int create_home(struct plan *p, struct context *c, const struct arguments *a,
+		       struct fault *f)
+{
+	const char *keys = given(a, "keys");
+	if (plan_given(p, a, f) < 0)
+		return -1;
+	if (plan_is_whole(p, f) < 0 &&
+	    (keys || !may_ask(c) || plan_ask(p, c, a, f) < 0 || plan_listen(p, f) < 0))
+		return -1;
+	if ((!keys && confirm_commune(p, c, f) < 0) || plan_keys(p, keys, f) < 0 ||
+	    plan_make(p, c->home, keys != NULL, f) < 0)
+		return -1;
+	if (keys)
+		return print_made(c, p, true, false, f);
+	offer_seal(c, p);
+	/* a script may edit the settings before it starts the service itself */
+	const int started = may_ask(c) ? service_start(c, f) : 0;
+	return print_made(c, p, false, started != 0, f) < 0 || started < 0 ? -1 : 0;
+}
+
+int init_home(struct context *c, const struct arguments *a, struct fault *f)
+{
+	struct plan *p = plan_create(c->home, given(a, "keys") != NULL, f);
+	if (!p)
+		return -1;
+	const int rc = create_home(p, c, a, f);
+	plan_destroy(p);
 	return rc;
+}
+
+/* --- a member of a network that is known already --- */
+
+static int create_member(struct plan *p, struct context *c, const struct init_member *m,
+			 struct fault *f)
+{
+	const char *const parts[][2] = {
+		{ "authority", m->authority }, { "name", m->name }, { "title", m->title },
+		{ "commune", m->commune }, { "address", m->address }, { "peer", m->peer },
+	};
+	const bool asks = !m->yes && may_ask(c);
+	struct arguments a = { 0 };
+	for (unsigned i = 0; i < sizeof parts / sizeof *parts; i++) {
+		if (!parts[i][1])
+			continue;
+		a.given[a.given_count].name = parts[i][0];
+		a.given[a.given_count++].value = parts[i][1];
+	}
+	p->home.self.role = m->role;
+	if (plan_given(p, &a, f) < 0 || (asks && plan_ask(p, c, &a, f) < 0) ||
+	    plan_listen(p, f) < 0 || plan_is_whole(p, f) < 0 ||
+	    (asks && confirm_commune(p, c, f) < 0) || plan_keys(p, NULL, f) < 0 ||
+	    plan_make(p, c->home, false, f) < 0)
+		return -1;
+	if (asks)
+		offer_seal(c, p);
+	return 0;
+}
+
+int init_member(struct context *c, const struct init_member *m, struct fault *f)
+{
+	struct plan *p = plan_create(c->home, false, f);
+	if (!p)
+		return -1;
+	const int rc = create_member(p, c, m, f);
+	plan_destroy(p);
+	return rc;
+}
+
+int init_member_undo(struct context *c, struct fault *f)
+{
+	(void)c;
+	(void)f;
+	return 0;
 }
 
 static const struct option_row option[] = {

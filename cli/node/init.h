@@ -4,6 +4,7 @@
 
 #include "cli/home/home.h"
 #include "cli/node/peers.h"
+#include "cli/node/service.h"
 #include "cli/verb.h"
 #include "proto/wire/limits.h"
 
@@ -34,6 +35,28 @@ int plan_peer(struct plan *p, const char *text, struct fault *f);
  * node's log.
  */
 int init_home(struct context *c, const struct arguments *a, struct fault *f);
+
+/* A workshop or hub of an existing network. A NULL string is not given. */
+struct init_member {
+	unsigned role;           /* TRAC__ROLE__WORKSHOP or TRAC__ROLE__HUB */
+	const char *name, *title, *commune;
+	const char *address;     /* HOST:PORT; the node listens on that port */
+	const char *authority;   /* the authority's key, or a file with it */
+	const char *peer;        /* a join line */
+	bool yes;                /* ask nothing */
+};
+
+/*
+ * Sets up c->home as that member, which is not admitted yet. In a terminal, asks for the missing
+ * parts. Prints no summary: call service_start() next. A standalone home is converted after the
+ * user has confirmed it, and keeps its keys; a running tracd follows without a restart. Any other
+ * existing home is refused.
+ */
+int init_member(struct context *c, const struct init_member *m, struct fault *f);
+
+/* Call it if admission was refused. Returns 1 if init_member() had converted a standalone home,
+ * which is now standalone again; 0 for any other home, which is unchanged; -1 on failure. */
+int init_member_undo(struct context *c, struct fault *f);
 
 /* Options that say who a node is, also one that comes back. */
 #define INIT_OPTIONS \
