@@ -7,7 +7,7 @@
 #include <unistd.h>
 
 #include "proto/event/words.h"
-#include "proto/note/secret.h"
+#include "proto/note/hmac.h"
 #include "proto/tree/tree.h"
 #include "store/files/keyfile.h"
 
@@ -32,7 +32,7 @@ int hash_key_open(struct node *n, struct fault *f)
 	snprintf(path, sizeof path, "%s/keys/hash.key", n->settings.home);
 	rc = access(path, F_OK) == 0 ? keyfile_read(path, key, f) : make_key(n, path, key, f);
 	if (rc == 0)
-		n->hash_key = secret_copy(key, sizeof key);
+		n->hash_key = hmac_key_create(key);
 	secret_wipe(key, sizeof key);
 	if (rc == 0 && !n->hash_key)
 		return fault_set(f, FAULT_FULL, "no memory for keys");
@@ -41,7 +41,7 @@ int hash_key_open(struct node *n, struct fault *f)
 
 void hash_key_close(struct node *n)
 {
-	secret_free(n->hash_key);
+	hmac_key_free(n->hash_key);
 	n->hash_key = NULL;
 }
 
@@ -49,7 +49,7 @@ void hash_key_use(const struct node *n, char use, const uint8_t in[16], uint8_t 
 {
 	uint8_t text[17] = { (uint8_t)use };
 	memcpy(text + 1, in, 16);
-	secret_hmac(n->hash_key, text, sizeof text, out);
+	hmac_compute(n->hash_key, text, sizeof text, out);
 }
 
 void hash_key_id(const struct node *n, uint8_t id[EVENT_ID_SIZE])

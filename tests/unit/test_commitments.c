@@ -14,7 +14,7 @@
 #include <cmocka.h>
 
 #include "daemon/record/hash_key.h"
-#include "proto/note/secret.h"
+#include "proto/note/hmac.h"
 #include "store/files/keyfile.h"
 #include "tests/unit/store_help.h"
 
@@ -171,6 +171,14 @@ static void it_is_hmac_sha_256(void **state)
 		"5bdcc146bf60754e6a042426089575c75a003f089d2739839dec58b964ec3843"));
 	secret_hmac(key, "what do ya want for nothing?", 28, out);
 	assert_memory_equal(out, expected, sizeof out);
+
+	struct hmac_key *prepared = hmac_key_create(key);
+	for (int use = 0; use < 2; use++) {
+		memset(out, 0, sizeof out);
+		hmac_compute(prepared, "what do ya want for nothing?", 28, out);
+		assert_memory_equal(out, expected, sizeof out);
+	}
+	hmac_key_free(prepared);
 }
 
 static void the_token_is_on_no_disk(void **state)
