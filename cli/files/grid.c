@@ -44,7 +44,11 @@ static int put_cell(struct grid *g, unsigned column, const char *text, size_t si
 	for (; g->columns < column; g->columns++)
 		write_u8(&g->row, ',');
 	write_u8(&g->row, '"');
-	for (size_t i = 0; i < size; i++) {
+	size_t plain = 0;
+	while (plain < size && (uint8_t)text[plain] >= ' ' && text[plain] != '"')
+		plain++;
+	write_bytes(&g->row, text, plain);
+	for (size_t i = plain; i < size; i++) {
 		if (text[i] == '"')
 			write_u8(&g->row, '"');
 		/* one row, one line */

@@ -296,7 +296,7 @@ struct reading {
 	struct styles styles;
 	struct buffer cell;             /* the text of the current cell */
 	unsigned row, column;
-	char type[12];
+	enum cell_type { TYPE_TEXT, TYPE_NUMBER, TYPE_SHARED, TYPE_BOOLEAN } type;
 	unsigned style;
 	bool in_value, in_phonetic, is_hidden;
 	unsigned hidden;
@@ -443,27 +443,42 @@ static int by_place(const void *a, const void *b)
 	return x->column < y->column ? -1 : x->column > y->column;
 }
 
+/* Like !strcmp(), but inline: each tag of a sheet is compared with several short names. */
+static inline bool is(const char *name, const char *wanted)
+{
+	for (; *wanted && *name == *wanted; wanted++)
+		name++;
+	return *name == *wanted;
+}
+
+static enum cell_type type_of(const char *type)
+{
+	if (!type || is(type, "n"))
+		return TYPE_NUMBER;
+	return is(type, "s") ? TYPE_SHARED : is(type, "b") ? TYPE_BOOLEAN : TYPE_TEXT;
+}
+
 static int cell_start(void *ctx, const char *name, const char **attribute, struct fault *f)
 {
 	struct reading *r = ctx;
 	(void)f;
-	if (!strcmp(name, "mergeCell"))
+	if (is(name, "mergeCell"))
 		take_merge(r, part_attribute(attribute, "ref"));
-	if (!strcmp(name, "row")) {
+	if (is(name, "row")) {
 		r->row = r->grid.number = part_number(attribute, "r", r->row + 1);
 		r->column = 0;
 		r->is_hidden = part_boolean(attribute, "hidden", false);
-	} else if (!strcmp(name, "c")) {
+	} else if (is(name, "c")) {
 		const char *at = part_attribute(attribute, "r"), *type = part_attribute(attribute, "t");
 		const int column = at ? column_of(at) : -1;
 		if (column >= (int)r->column)
 			r->column = (unsigned)column;
 		r->style = part_number(attribute, "s", 0);
-		snprintf(r->type, sizeof r->type, "%s", type ? type : "n");
+		r->type = type_of(type);
 		buffer_reset(&r->cell);
 	}
-	r->in_phonetic |= !strcmp(name, "rPh");
-	r->in_value = !r->in_phonetic && (!strcmp(name, "v") || !strcmp(name, "t"));
+	r->in_phonetic |= is(name, "rPh");
+	r->in_value = !r->in_phonetic && (is(name, "v") || is(name, "t"));
 	return 0;
 }
 
@@ -482,17 +497,17 @@ static int cell_text(void *ctx, const char *text, size_t size, struct fault *f)
 static int take_cell(struct reading *r, struct fault *f)
 {
 	char number[NUMBER_CELL];
-	if (!r->cell.failed && r->cell.used)
+	if (!r->cell.failed && r->cell.used && memchr(r->cell.data, '_', r->cell.used))
 		r->cell.used = unescape((char *)r->cell.data, r->cell.used);
 	write_u8(&r->cell, 0);
 	const char *text = r->cell.failed ? "" : (const char *)r->cell.data;
 	const struct shared *s = &r->shared;
-	if (!strcmp(r->type, "s")) {
+	if (r->type == TYPE_SHARED) {
 		const unsigned long i = strtoul(text, NULL, 10);
 		text = *text && i < s->count ? (const char *)s->text.data + s->start[i].at : "";
-	} else if (!strcmp(r->type, "b")) {
+	} else if (r->type == TYPE_BOOLEAN) {
 		text = !*text ? "" : *text == '1' || !strcmp(text, "true") ? "yes" : "no";
-	} else if (!strcmp(r->type, "n") && *text) {
+	} else if (r->type == TYPE_NUMBER && *text) {
 		styles_number(&r->styles, r->style, text, number);
 		text = number;
 	}
@@ -512,11 +527,11 @@ static int cell_end(void *ctx, const char *name, struct fault *f)
 {
 	struct reading *r = ctx;
 	r->in_value = false;
-	if (!strcmp(name, "rPh"))
+	if (is(name, "rPh"))
 		r->in_phonetic = false;
-	if (!strcmp(name, "c"))
+	if (is(name, "c"))
 		return take_cell(r, f);
-	if (strcmp(name, "row"))
+	if (!is(name, "row"))
 		return 0;
 	r->hidden += r->is_hidden && r->grid.row.used;
 	return grid_row(&r->grid, 1, f);

@@ -99,9 +99,11 @@ static int check_identifier(const Trac__Identifier *i, const char *where, struct
 {
 	if (message_check(&i->base, message_rules(i->base.descriptor), where, f) < 0)
 		return -1;
-	const char *word = word_of(&trac__identifier_kind__descriptor, i->kind, false);
 	struct ident id;
 	ident_normalise(i, &id);
+	if (!id.junk && (i->kind != TRAC__IDENTIFIER_KIND__ASSET_TAG || i->scope))
+		return 0;
+	const char *word = word_of(&trac__identifier_kind__descriptor, i->kind, false);
 	const char *why = id.junk ? ident_form_refusal(i->kind, i->value) : NULL;
 	if (why)
 		return fault_set(f, FAULT_INPUT, "%1s %1s \"%s\" %s", where, word,
@@ -111,10 +113,8 @@ static int check_identifier(const Trac__Identifier *i, const char *where, struct
 				 "such values, or it is malformed): leave it out and give another, "
 				 "such as a label of your own", where, word,
 				 quote_text(i->value).text);
-	if (i->kind == TRAC__IDENTIFIER_KIND__ASSET_TAG && !i->scope)
-		return fault_set(f, FAULT_INPUT, "%1s %1s \"%s\" needs %1s: the donor whose inventory "
-				 "number it is", where, word, quote_text(i->value).text, "scope");
-	return 0;
+	return fault_set(f, FAULT_INPUT, "%1s %1s \"%s\" needs %1s: the donor whose inventory "
+			 "number it is", where, word, quote_text(i->value).text, "scope");
 }
 
 static int check_device(const Trac__Event *e, const struct kind *k, struct fault *f)

@@ -5,8 +5,10 @@
 #include "proto/event/kind.h"
 
 #include <assert.h>
+#include <string.h>
 
 #include "proto/event/reflect.h"
+#include "proto/wire/known_good.h"
 #include "proto/wire/limits.h"
 
 /* NEED: required. MAY: optional. _IN: with bounds. _ZERO: 0 is allowed. LIST: may be empty. */
@@ -287,19 +289,25 @@ bool kind_is_called(const struct kind *k, const char *name)
 
 const struct kind *kind_by_name(const char *name)
 {
-	for (unsigned i = 0; i < KIND_COUNT; i++) {
-		if (kind_is_called(&kinds[i], name))
-			return &kinds[i];
+	const struct span text = { (const uint8_t *)name, strlen(name) };
+	int at;
+	if (!known_answer(kinds, text, &at)) {
+		at = 0;
+		while (at < KIND_COUNT && !kind_is_called(&kinds[at], name))
+			at++;
+		now_known_answer(kinds, text, at);
 	}
-	return NULL;
+	return at < KIND_COUNT ? &kinds[at] : NULL;
 }
 
 /* The field of Trac__Event that holds the body of this kind. */
 static const ProtobufCFieldDescriptor *body_field(const struct kind *k)
 {
+	/* fields are sorted by tag, and the bodies have the highest */
+	const ProtobufCMessageDescriptor *event = &trac__event__descriptor;
 	const ProtobufCFieldDescriptor *f =
-		protobuf_c_message_descriptor_get_field(&trac__event__descriptor, k->tag);
-	assert(f && f->type == PROTOBUF_C_TYPE_MESSAGE);
+		&event->fields[event->n_fields - KIND_COUNT + (k->tag - TAG_FIRST)];
+	assert(f->id == k->tag && f->type == PROTOBUF_C_TYPE_MESSAGE);
 	return f;
 }
 

@@ -11,22 +11,6 @@ static const void *at(const ProtobufCMessage *m, unsigned offset)
 	return (const uint8_t *)m + offset;
 }
 
-static bool is_pointer(const ProtobufCFieldDescriptor *f)
-{
-	return f->type == PROTOBUF_C_TYPE_STRING || f->type == PROTOBUF_C_TYPE_MESSAGE;
-}
-
-size_t field_count(const ProtobufCMessage *m, const ProtobufCFieldDescriptor *f)
-{
-	if (f->label == PROTOBUF_C_LABEL_REPEATED)
-		return *(const size_t *)at(m, f->quantifier_offset);
-	if (f->flags & PROTOBUF_C_FIELD_FLAG_ONEOF)
-		return *(const uint32_t *)at(m, f->quantifier_offset) == f->id;
-	if (is_pointer(f))
-		return *(const void *const *)at(m, f->offset) != NULL;
-	return *(const protobuf_c_boolean *)at(m, f->quantifier_offset) != 0;
-}
-
 size_t field_value_size(const ProtobufCFieldDescriptor *f)
 {
 	switch (f->type) {

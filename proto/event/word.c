@@ -10,6 +10,7 @@
 
 #include "proto/event/reflect.h"
 #include "proto/ident/data.h"
+#include "proto/wire/known_good.h"
 
 enum {
 	CELL_ENUMERATION, CELL_VALUE, CELL_ENGLISH, CELL_FRENCH, CELL_LABEL, CELL_LABEL_FRENCH,
@@ -103,9 +104,8 @@ static int value_by_custom(const ProtobufCEnumDescriptor *e, const char *word)
 	return -1;
 }
 
-int word_value(const ProtobufCEnumDescriptor *e, const char *word)
+static int find_value(const ProtobufCEnumDescriptor *e, const char *word)
 {
-	/* search once for all words: an import calls this for every cell of every row */
 	unsigned at = first_row(e->short_name);
 	for (int v = 1; is_of(at, e->short_name); v++, at++) {
 		const struct data_row row = data_row(&data_words, at);
@@ -116,6 +116,18 @@ int word_value(const ProtobufCEnumDescriptor *e, const char *word)
 	}
 	const int v = value_by_short(e, word);
 	return v > 0 ? v : value_by_custom(e, word);
+}
+
+/* An import asks for the same few words in every row. */
+int word_value(const ProtobufCEnumDescriptor *e, const char *word)
+{
+	const struct span text = { (const uint8_t *)word, strlen(word) };
+	int value;
+	if (!known_answer(e, text, &value)) {
+		value = find_value(e, word);
+		now_known_answer(e, text, value);
+	}
+	return value;
 }
 
 /* The list of the enumeration whose first row this is. */

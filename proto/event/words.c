@@ -61,8 +61,10 @@ bool data_has_word(const struct data_table *sorted, const char *at, size_t size)
 	while (low < high) {
 		const unsigned middle = (low + high) / 2;
 		const char *word = data_row(sorted, middle).cell[0];
-		int order = strncmp(at, word, size);
+		int order = (unsigned char)*at - (unsigned char)*word;
 
+		if (order == 0 || size == 0)
+			order = strncmp(at, word, size);
 		if (order == 0 && word[size] == '\0')
 			return true;
 		if (order > 0)

@@ -1,19 +1,11 @@
 /* Memory of one unpacked message, freed in one call. */
 #include "proto/wire/arena.h"
 
-#include <stdbool.h>
 #include <stdlib.h>
-
-#define ALIGNMENT sizeof(uint64_t)
 
 struct chunk {
 	struct chunk *next;       /* the one allocated before */
 };
-
-static size_t arena_round(size_t size)
-{
-	return (size + ALIGNMENT - 1) & ~(ALIGNMENT - 1);
-}
 
 struct arena *arena_create(size_t block, size_t budget)
 {
@@ -32,7 +24,7 @@ struct arena *arena_create(size_t block, size_t budget)
 	return a;
 }
 
-static bool arena_extend(struct arena *a, size_t size)
+bool arena_extend(struct arena *a, size_t size)
 {
 	size_t block = 2 * a->block;
 	if (block < size)
@@ -51,19 +43,6 @@ static bool arena_extend(struct arena *a, size_t size)
 	a->block = block;
 	a->budget -= block;
 	return true;
-}
-
-void *arena_alloc(struct arena *a, size_t size)
-{
-	if (size > SIZE_MAX - ALIGNMENT)
-		return NULL;
-	size = arena_round(size);
-	if (size > a->left && !arena_extend(a, size))
-		return NULL;
-	void *at = a->at;
-	a->at += size;
-	a->left -= size;
-	return at;
 }
 
 void arena_destroy(struct arena *a)

@@ -5,6 +5,7 @@
 #ifndef TRAC_WIRE_ARENA_H
 #define TRAC_WIRE_ARENA_H
 
+#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -24,7 +25,28 @@ struct arena {
 struct arena *arena_create(size_t block, size_t budget);
 void arena_destroy(struct arena *a);
 
+/* Starts a further block of at least this size. false: over budget or no memory. */
+bool arena_extend(struct arena *a, size_t size);
+
+#define ARENA_ALIGNMENT sizeof(uint64_t)
+
+static inline size_t arena_round(size_t size)
+{
+	return (size + ARENA_ALIGNMENT - 1) & ~(ARENA_ALIGNMENT - 1);
+}
+
 /* Returns memory aligned for every type of a message. NULL: over budget or no memory. */
-void *arena_alloc(struct arena *a, size_t size);
+static inline void *arena_alloc(struct arena *a, size_t size)
+{
+	if (size > SIZE_MAX - ARENA_ALIGNMENT)
+		return NULL;
+	size = arena_round(size);
+	if (size > a->left && !arena_extend(a, size))
+		return NULL;
+	void *at = a->at;
+	a->at += size;
+	a->left -= size;
+	return at;
+}
 
 #endif

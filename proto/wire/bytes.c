@@ -9,32 +9,31 @@
 
 #define BUFFER_FIRST 256
 
+/* The Makefile accepts only little-endian machines. */
 void put_u32(uint8_t *to, uint32_t v)
 {
-	for (int i = 3; i >= 0; i--, v >>= 8)
-		to[i] = (uint8_t)v;
+	v = __builtin_bswap32(v);
+	memcpy(to, &v, sizeof v);
 }
 
 void put_u64(uint8_t *to, uint64_t v)
 {
-	for (int i = 7; i >= 0; i--, v >>= 8)
-		to[i] = (uint8_t)v;
+	v = __builtin_bswap64(v);
+	memcpy(to, &v, sizeof v);
 }
 
 uint32_t get_u32(const uint8_t *from)
 {
-	uint32_t v = 0;
-	for (int i = 0; i < 4; i++)
-		v = v << 8 | from[i];
-	return v;
+	uint32_t v;
+	memcpy(&v, from, sizeof v);
+	return __builtin_bswap32(v);
 }
 
 uint64_t get_u64(const uint8_t *from)
 {
-	uint64_t v = 0;
-	for (int i = 0; i < 8; i++)
-		v = v << 8 | from[i];
-	return v;
+	uint64_t v;
+	memcpy(&v, from, sizeof v);
+	return __builtin_bswap64(v);
 }
 
 /* --- reader --- */
@@ -204,6 +203,11 @@ void write_bytes(struct buffer *b, const void *data, size_t size)
 	assert(data || size == 0);
 	if (size == 0)
 		return;
+	if (!b->failed && size <= b->room - b->used) {
+		b->used += size;
+		memcpy(b->data + b->used - size, data, size);
+		return;
+	}
 	uint8_t *at = buffer_grow(b, size);
 	if (at)
 		memcpy(at, data, size);
@@ -211,7 +215,10 @@ void write_bytes(struct buffer *b, const void *data, size_t size)
 
 void write_u8(struct buffer *b, uint8_t v)
 {
-	write_bytes(b, &v, 1);
+	if (!b->failed && b->used < b->room)
+		b->data[b->used++] = v;
+	else
+		write_bytes(b, &v, 1);
 }
 
 void write_u16(struct buffer *b, uint16_t v)

@@ -14,4 +14,8 @@
 bool is_known_good(const void *rule, struct span what);
 void now_known_good(const void *rule, struct span what);
 
+/* The same for a rule whose result is a small number, such as the value of a word. */
+bool known_answer(const void *rule, struct span what, int *answer);
+void now_known_answer(const void *rule, struct span what, int answer);
+
 #endif

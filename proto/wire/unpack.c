@@ -47,7 +47,7 @@ static void *member_at(const struct frame *w, unsigned offset)
 	return (uint8_t *)w->message + offset;
 }
 
-static void *task_alloc(const struct task *t, const struct frame *w, size_t size)
+static inline void *task_alloc(const struct task *t, const struct frame *w, size_t size)
 {
 	void *at = arena_alloc(t->arena, size);
 	if (!at)
@@ -151,8 +151,10 @@ static int refuse_type(const struct task *t, const struct frame *w,
 			 "another program", w->type->short_name, field->name);
 }
 
-static int store_value(const struct task *t, const struct frame *w,
-		       const ProtobufCFieldDescriptor *field, const struct value *v, void *to)
+__attribute__((always_inline))
+static inline int store_value(const struct task *t, const struct frame *w,
+			      const ProtobufCFieldDescriptor *field, const struct value *v,
+			      void *to)
 {
 	unsigned wire = value_wire[field->type];
 	if (v->wire != wire)
