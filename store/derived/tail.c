@@ -44,7 +44,7 @@ void tail_cut(struct tail *q, unsigned used)
 	q->used = used;
 }
 
-static int row_compare(const void *left, const void *right)
+static inline int row_compare(const void *left, const void *right)
 {
 	const struct tail_row *a = left, *b = right;
 	uint32_t a_type = a->type_log >> 24, b_type = b->type_log >> 24;
@@ -57,10 +57,73 @@ static int row_compare(const void *left, const void *right)
 	return (a->index > b->index) - (a->index < b->index);
 }
 
+/* The type and the eight bytes of the prefix. */
+#define RADIX_DIGITS 9
+#define INSERTION_MAX 24
+
+static unsigned digit_of(const struct tail_row *r, unsigned digit)
+{
+	return digit == 0 ? r->type_log >> 24 : (uint8_t)(r->prefix >> (64 - 8 * digit));
+}
+
+static void insertion_sort(struct tail_row *row, unsigned count)
+{
+	for (unsigned i = 1; i < count; i++) {
+		const struct tail_row moved = row[i];
+		unsigned at = i;
+
+		for (; at > 0 && row_compare(&row[at - 1], &moved) > 0; at--)
+			row[at] = row[at - 1];
+		row[at] = moved;
+	}
+}
+
+static bool is_sorted(const struct tail_row *row, unsigned count)
+{
+	unsigned i = 1;
+	while (i < count && row_compare(&row[i - 1], &row[i]) <= 0)
+		i++;
+	return i >= count;
+}
+
+/* Sorts rows that agree in all digits before this one. The distribution is stable, so the rows of
+ * one key and log keep their order and need no further pass. */
+static void radix_sort(struct tail_row *row, struct tail_row *scratch, unsigned count,
+		       unsigned digit)
+{
+	if (count <= INSERTION_MAX) {
+		insertion_sort(row, count);
+		return;
+	}
+	if (is_sorted(row, count))
+		return;
+	if (digit == RADIX_DIGITS || !scratch) {
+		qsort(row, count, sizeof *row, row_compare);
+		return;
+	}
+	unsigned next[257] = { 0 };
+	for (unsigned i = 0; i < count; i++)
+		next[digit_of(&row[i], digit) + 1]++;
+	if (next[digit_of(row, digit) + 1] == count) {
+		radix_sort(row, scratch, count, digit + 1);
+		return;
+	}
+	for (unsigned value = 1; value < 256; value++)
+		next[value] += next[value - 1];
+	for (unsigned i = 0; i < count; i++)
+		scratch[next[digit_of(&row[i], digit)]++] = row[i];
+	memcpy(row, scratch, count * sizeof *row);
+	for (unsigned value = 0, start = 0; value < 256; start = next[value++]) {
+		if (next[value] - start > 1)
+			radix_sort(row + start, scratch, next[value] - start, digit + 1);
+	}
+}
+
 void tail_sort(struct tail *q)
 {
-	if (q->used)
-		qsort(q->row, q->used, sizeof *q->row, row_compare);
+	struct tail_row *scratch = q->used ? malloc(q->used * sizeof *scratch) : NULL;
+	radix_sort(q->row, scratch, q->used, 0);
+	free(scratch);
 }
 
 void tail_link(struct tail *q)
