@@ -274,7 +274,7 @@ static void judge_age(const struct doctor_facts *d, const struct saved *s, struc
 }
 
 /* The command makes a new one first, and removes none that has what the new one lacks. Those of the
- * service go by themselves within 30 days, so nothing is wrong with them. */
+ * service expire, so they are no fault. */
 static void judge_old(const struct doctor_facts *d, const struct doctor_old *old,
 		      struct doctor_line *l)
 {
@@ -283,8 +283,9 @@ static void judge_old(const struct doctor_facts *d, const struct doctor_old *old
 		return;
 	number_text(old->before, d->french, n);
 	if (d->has_unit && old->dated) {
-		judge_say(l, FAULT_NONE, _("personal data were erased, and older backups may have them "
-					   "until they go within 30 days: %s, in %s; now: %sbackup %s --keep %u"), n,
+		judge_say(l, FAULT_NONE, _("personal data were erased, and older backups may have them: %s, in "
+					   "%s. They are removed within 30 days, except any that holds data which "
+					   "this node has lost. To remove them now: %sbackup %s --keep %u"), n,
 			  safe(old->folder), d->trac, safe(old->folder), old->since + 1);
 		return;
 	}

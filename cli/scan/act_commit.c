@@ -8,6 +8,7 @@
 #include "cli/output/clock.h"
 #include "cli/output/text.h"
 #include "proto/wire/unpack.h"
+#include "store/private/people.h"
 
 bool act_has_event(struct span events, const uint8_t id[EVENT_ID_SIZE])
 {
@@ -59,11 +60,15 @@ static int take_earlier_events(void *ctx, const struct action_row *row, struct f
 }
 
 /* Returns the donor's code, a structure's name, or "". NULL: an error. */
-static const char *register_donor(const struct act_commit *c, struct fault *f)
+static const char *register_donor(struct act_commit *c, struct fault *f)
 {
 	struct people *book = &c->batch->people;
+	const struct people_row *known;
 	if (!c->donor || !*c->donor)
 		return "";
+	if (people_get(book, c->donor, &known, f) < 0)
+		return NULL;
+	c->is_new_donor |= !known;
 	if (c->is_structure && people_add_role(book, c->donor, f) < 0)
 		return NULL;
 	return people_code(book, c->donor, f);
@@ -126,6 +131,34 @@ void act_commit_begin(struct act_commit *c, struct batch *b)
 	b->unsure = false;
 }
 
+static int note_use(void *is_used, const struct action_row *row, struct fault *f)
+{
+	(void)row;
+	(void)f;
+	*(bool *)is_used = true;
+	return 0;
+}
+
+/* Removes the donor of a refused action from the address book, unless another action has used the
+ * entry meanwhile. */
+static void forget_donor(const struct act_commit *c)
+{
+	struct fault ignored;
+	bool is_used = false;
+	const struct people_row *one = people_find(&c->batch->people, c->donor);
+	struct private_db *db = private_open(c->batch->client.home, PRIVATE_WRITE, &ignored);
+	if (one && db && private_begin(db, &ignored) == 0) {
+		const struct action_query theirs = { .filter = ACTIONS_OF_PERSON,
+						     .value = c->is_structure ? one->name
+									      : one->code };
+		int rc = actions_select(db, &theirs, 1, note_use, &is_used, &ignored);
+		if (rc == 0 && !is_used)
+			rc = person_remove(db, theirs.value, &ignored);
+		private_end(db, rc, &ignored);
+	}
+	private_close(db);
+}
+
 void act_commit_end(struct act_commit *c)
 {
 	struct batch *b = c->batch;
@@ -142,6 +175,8 @@ void act_commit_end(struct act_commit *c)
 	/* After a repeat, only tracd knows what the earlier attempt has recorded. */
 	if (c->is_staged && !c->earlier_size && !entries.failed && (is_complete || is_refused))
 		settle_row(b->client.home, &row);
+	if (c->is_staged && c->is_new_donor && is_refused)
+		forget_donor(c);
 	buffer_clear(&entries);
 	buffer_clear(&c->events);
 	buffer_clear(&c->indexes);

@@ -31,6 +31,7 @@ struct act_commit {
 	size_t earlier_size;   /* the part of them from an earlier attempt */
 	struct buffer indexes; /* of the acknowledged events, as uint64_t */
 	bool is_staged;
+	bool is_new_donor; /* staging added the donor to the address book */
 };
 
 /* Attaches to an open batch: all events that it sends from now on belong to the action. */

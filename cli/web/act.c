@@ -25,6 +25,8 @@ static int do_act(struct visit *v, struct act *a, const uint32_t *mark, struct f
 						 "recorded now. This is how it is."));
 	} else {
 		form_take_disk(a->device, answers);
+		if (is_tray && tray_sending(v, f) < 0)
+			return -1;
 		if (act_record(a, &said, f) == 0) {
 			tray_recorded(v, a, is_tray);
 			return is_tray ? 0 : visit_go(v, "/device/%s", coded(a->device->typed));

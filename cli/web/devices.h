@@ -65,6 +65,9 @@ int web_note(struct visit *v, struct fault *f);
 
 /* The page of the tray of who asks. why: what was refused; foreign. */
 int tray_show(struct visit *v, const char *why, struct fault *f);
+/* Notes on the user's tray which action is about to be sent, so that it is not offered again if
+ * it succeeds unnoticed. */
+int tray_sending(struct visit *v, struct fault *f);
 /* An act has recorded these devices: they are no longer on the tray, or among those that were
  * looked at. */
 int tray_recorded(struct visit *v, const struct act *a, bool was_tray);

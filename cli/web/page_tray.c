@@ -19,6 +19,8 @@
 #define WHY_MAX 300
 /* Among the answers on a tray: the id of the act, pressed while tracd was away. */
 #define PRESSED "pressed"
+/* Also among them: the id of the last action that was sent. A crash may have hidden its success. */
+#define SENT "sent"
 
 /* What lies on the tray in front, the newest first; in the end those that stay. */
 struct load {
@@ -50,6 +52,13 @@ static bool is_again(const struct act *a, unsigned device)
 	return false;
 }
 
+static bool is_recorded(const struct load *l, unsigned device)
+{
+	const char *sent = fields_value(&l->mine->answers, SENT);
+	uint8_t id[EVENT_ID_SIZE];
+	return sent && hex_read(id, sizeof id, sent) == 0 && act_is_recorded(&l->a, device, id);
+}
+
 static enum against judge(const struct load *l, unsigned device, const struct act_kind *k,
 			  struct buffer *why)
 {
@@ -58,6 +67,7 @@ static enum against judge(const struct load *l, unsigned device, const struct ac
 	const bool is_doubtful = s->known.is_new && item->place != TRAY_SURE;
 	const char *against = !act_is_open(s) ? _("not clear which device it is")
 		: is_doubtful && device_is_ean(item->code) ? _("the code of the model, not of the device")
+		: k && k == l->kind && is_recorded(l, device) ? _("this action is already recorded")
 		: is_again(&l->a, device) ? _("on the tray already, by another number")
 		: k && !talk_kind_fits(s, kind_by_name(k->kind)) ? _("not for a disk by itself")
 		: k && s->known.disks > 1 && strstr("data_erased medium_destroyed medium_removed", k->kind)
@@ -451,12 +461,26 @@ void tray_press(struct visit *v, const char *device, const struct fields *answer
 			   && !find_pressed(&t, act) ? tray_for(&t, PRESSED) : NULL;
 	if (new && talk_fields_copy(&new->answers, answers)
 	    && fields_add(&new->answers, PRESSED, act, &ignored) == 0
+	    && fields_add(&new->answers, SENT, act, &ignored) == 0
 	    && tray_put(new, device, TRAY_ON, clock_now_ms(), &ignored) == 0) {
 		snprintf(new->act, sizeof new->act, "%s", visit_arg(v, "act"));
 		tray_set_aside(new);
 		trays_save(&t, &ignored);
 	}
 	trays_close(&t);
+}
+
+int tray_sending(struct visit *v, struct fault *f)
+{
+	struct trays t;
+	int rc = trays_open_own(&t, v->web->c->home, visit_who(v), true, f);
+	struct tray *mine = rc == 0 ? tray_of(&t, visit_who(v)) : NULL;
+	if (mine)
+		rc = fields_set(&mine->answers, SENT, visit_arg(v, "id"), f);
+	if (mine && rc == 0)
+		rc = trays_save(&t, f);
+	trays_close(&t);
+	return rc;
 }
 
 int tray_recorded(struct visit *v, const struct act *a, bool was_tray)
@@ -551,6 +575,16 @@ static int part(struct trays *t, struct tray *mine, const char *who, int64_t now
 	return rc;
 }
 
+static int keep_answers(const struct visit *v, struct tray *mine, struct fault *f)
+{
+	const char *sent = fields_value(&mine->answers, SENT);
+	char id[2 * EVENT_ID_SIZE + 1];
+	snprintf(id, sizeof id, "%s", sent ? sent : "");
+	if (form_answers(v, &mine->answers, f) < 0)
+		return -1;
+	return *id ? fields_set(&mine->answers, SENT, id, f) : 0;
+}
+
 /* filled: what the tray is to have instead; without items: as it is. */
 static int change(struct visit *v, struct trays *t, const char *what, struct tray *filled,
 		  struct fault *f)
@@ -562,7 +596,7 @@ static int change(struct visit *v, struct trays *t, const char *what, struct tra
 	if (!mine)
 		return fault_set(f, FAULT_IO, "no memory");
 	if (!strcmp(what, "keep"))
-		return form_answers(v, &mine->answers, f);
+		return keep_answers(v, mine, f);
 	if (!strcmp(what, "sure"))
 		return tray_put(mine, code, TRAY_SURE, now_ms, f);
 	if (!strcmp(what, "lacking"))

@@ -328,6 +328,19 @@ static bool is_unused(struct private_db *db)
 			  == 0;
 }
 
+/* Only tracd replaces a database that has disappeared, because it also raises an alert. */
+static int check_not_lost(const char *home, const char *path, struct fault *f)
+{
+	char marker[PATH_MAX + sizeof PRIVATE_CREATED];
+	snprintf(marker, sizeof marker, "%s/" PRIVATE_CREATED, home);
+	if (access(marker, F_OK) < 0 || migrate_is_due(home))
+		return 0;
+	return fault_set(f, FAULT_IO,
+			 "%.300s is missing. Stop tracd and run trac restore --private BACKUP, or "
+			 "restart tracd to continue without names, notes and recipients",
+			 path);
+}
+
 struct private_db *private_open(const char *home, enum private_mode mode, struct fault *f)
 {
 	const int wait_ms = mode == PRIVATE_DAEMON ? DAEMON_WAIT_MS : WAIT_MS;
@@ -340,6 +353,8 @@ struct private_db *private_open(const char *home, enum private_mode mode, struct
 	}
 	const bool exists = lstat(path, &s) == 0 || (errno != ENOENT && errno != ENOTDIR);
 	if (exists && !(db = open_existing(path, wait_ms, f)))
+		return NULL;
+	if (!exists && mode != PRIVATE_DAEMON && check_not_lost(home, path, f) < 0)
 		return NULL;
 	/* A database is also unused after a migration that was killed before its commit. */
 	const bool is_due = mode != PRIVATE_DAEMON && (!db || is_unused(db))

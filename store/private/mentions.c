@@ -12,8 +12,8 @@
 #include "store/private/sql.h"
 
 #define DIGITS "0123456789"
-/* In bytes. Shorter runs of letters are mostly parts of serial numbers. */
-#define INDEXED_MIN 3
+/* In bytes, for names such as "Li Na". Single letters are initials or parts of serial numbers. */
+#define INDEXED_MIN 2
 /* Of a person's code, "p-482193". */
 #define CODE_DIGITS 6
 #define COLUMNS_MAX 9
@@ -149,8 +149,8 @@ static const char rows_with_key[] =
 	" SELECT row FROM name_word WHERE source = ?1"
 	" AND word IN (SELECT word FROM words WHERE instr(word, ?2)))";
 
-/* Selects rowid, day, about and the texts. A name without a key, such as "Li" or a telephone
- * number, needs all rows. */
+/* Selects rowid, day, about and the texts. A text without a key, such as a telephone number,
+ * needs all rows. */
 static void select_candidates(struct sql_rows *r, struct private_db *db, enum mention_source source,
 			      const char *name)
 {

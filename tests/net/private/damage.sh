@@ -97,6 +97,8 @@ exits 0 trac alpha backup "$WORK/saved"
 stop alpha
 rm "$db"
 advice='trac restore --private'
+refused 74 "$advice" trac alpha people
+[ ! -e "$db" ] || fail "trac has replaced the database without an alert"
 start alpha
 wait_for 20 "tracd raises an alert" has_alert
 stop alpha

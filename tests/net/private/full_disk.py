@@ -4,7 +4,7 @@ import os
 import sys
 
 from driver import Workshop
-from operations import OPERATIONS, Arrival, Import
+from operations import OPERATIONS, Arrival, Import, Undo
 
 # From room for both databases, through room for one of them, to none.
 FREE_KIB = 160, 48, 0
@@ -29,6 +29,8 @@ def check(operation, ballast, free_kib):
         assert counts[0] <= counts[2], 'an event without its note: ' + what
     else:
         assert set(counts) == {0}, 'refused, but stored: ' + what
+        if not isinstance(operation, Undo):
+            assert operation.name not in operation.shop.output('people').stdout, what
     operation.complete()
     assert set(operation.count()) == {1}, 'lost or doubled: ' + what
     return is_refused

@@ -58,6 +58,30 @@ class TrayArrival(Arrival):
         pass
 
 
+class ReloadedTray(Operation):
+    """Devices on a tray. After a failure, the user loads the tray again and presses its button."""
+
+    def prepare(self):
+        for serial in self.serials:
+            assert self.shop.run('record', 'received', 'serial=' + serial, *RECEIVED)
+        self.shop.post('/tray', {'do': 'empty'})
+        for serial in self.serials:
+            assert self.shop.post('/tray', {'do': 'sure', 'code': serial})
+        self.page = self.shop.get('/tray?act=stored')
+
+    def perform(self):
+        page, self.page = self.page or self.shop.get('/tray'), None
+        devices = re.findall(r'name="device" value="([0-9a-f]+ [^"]*)"', page)
+        if not devices:
+            return True
+        return self.shop.post('/act', {
+            'act': 'stored', 'tray': '1', 'device': devices, 'a.place': 'storeroom',
+            'id': re.search(r'name="id" value="([0-9a-f]+)"', page)[1]})
+
+    def count(self):
+        return [len(self.shop.events(serial, 'stocked')) for serial in self.serials]
+
+
 class Sale(Operation):
     """A device to a named buyer, whom tracd stores."""
 
@@ -167,4 +191,4 @@ class Import(Operation):
                 + [sum(item['file'] == self.path for item in waiting)])
 
 
-OPERATIONS = [Arrival, TrayArrival, Sale, Undo, Scan, Record, Note, Import]
+OPERATIONS = [Arrival, TrayArrival, ReloadedTray, Sale, Undo, Scan, Record, Note, Import]
