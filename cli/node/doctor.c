@@ -482,7 +482,9 @@ static void judge_links(const struct doctor_facts *d, struct doctor_line *l)
 /* Who does not know the members cannot find another way by itself. */
 static void advise_links(const struct doctor_facts *d, struct doctor_line *l)
 {
-	if (!d->status->members_size)
+	if (!d->status->members_size && d->status->role == TRAC__ROLE__AUTHORITY)
+		status_regain_members(d->home, l->todo);
+	else if (!d->status->members_size)
 		judge_advise(l, _("ask the authority or a hub for its join line, then: %sjoin LINE"), d->trac);
 	else
 		judge_advise(l, _("%speers says why; ask who runs it. When it is gone for ever, the authority "

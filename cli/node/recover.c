@@ -7,9 +7,11 @@
 #include "cli/home/client.h"
 #include "cli/home/home.h"
 #include "cli/home/statement.h"
+#include "cli/node/status.h"
 #include "cli/output/clock.h"
 #include "cli/output/json.h"
 #include "cli/output/lang.h"
+#include "cli/output/wrap.h"
 #include "cli/verb.h"
 #include "proto/members/request.h"
 #include "proto/wire/unpack.h"
@@ -69,9 +71,21 @@ static void print_text(struct context *c, const Trac__Recovery *r, bool consente
 		fputs(when_answered(r, consented), c->out);
 }
 
+static bool lacks_member_log(const char *home)
+{
+	struct fault ignored;
+	Trac__Reply *r = client_ask_plain(home, TRAC__REQUEST__BODY_STATUS,
+					  TRAC__REPLY__BODY_STATUS, &ignored);
+	const bool lacks = r && r->status->role == TRAC__ROLE__AUTHORITY
+			   && !r->status->members_size;
+	unpack_free(r);
+	return lacks;
+}
+
 static int recover_print(struct context *c, const Trac__Recovery *r, bool consented,
 			 struct fault *f)
 {
+	char advice[SAID_ROOM];
 	if (c->json) {
 		return json_print(c->out, json_pack(
 			"{s:b, s:b, s:b, s:I, s:I, s:I, s:i, s:i, s:i}", "quarantine",
@@ -81,8 +95,33 @@ static int recover_print(struct context *c, const Trac__Recovery *r, bool consen
 			(int)r->answers, "answers_due", (int)r->answers_due, "epoch",
 			(int)r->epoch), f);
 	}
-	if (!c->quiet)
+	if (!c->quiet && r->quarantine && lacks_member_log(c->home))
+		wrap_format(c->out, _("This authority refuses its members, because it has lost the list of "
+				      "them. Next, %s\n"), status_regain_members(c->home, advice));
+	else if (!c->quiet)
 		print_text(c, r, consented);
+	return 0;
+}
+
+/* Accepts the connections of a workshop, which has no address that this node could dial. */
+static int run_from(struct context *c, const char *key, struct fault *f)
+{
+	char setting[2 * LINK_KEY_SIZE + 32];
+	uint8_t bytes[LINK_KEY_SIZE];
+	if (hex_read(bytes, sizeof bytes, key) < 0)
+		return fault_set(f, FAULT_USAGE, "--from needs a link key of 64 hexadecimal digits. Run trac "
+				 "status --detail at a workshop to see it");
+	if (!lacks_member_log(c->home))
+		return fault_set(f, FAULT_REFUSED, "--from is only for a running authority that has lost the "
+				 "member log. Run trac status");
+	snprintf(setting, sizeof setting, "peers += {\"%s\"}", key);
+	if (conf_add(c->home, setting, NULL, f) < 0 || client_reload(c->home, f) < 0)
+		return -1;
+	if (c->json)
+		return json_print(c->out, json_pack("{s:s}", "peer", key), f);
+	if (!c->quiet)
+		wrap_format(c->out, "%s\n", _("That workshop may now connect, and will bring the member log "
+					      "within a minute. Check the result with trac members."));
 	return 0;
 }
 
@@ -186,6 +225,8 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 		unpack_free(r);
 		return rc;
 	}
+	if (given(a, "from"))
+		return run_from(c, given(a, "from"), f);
 	if (given(a, "new-epoch"))
 		return run_epoch(c, a, f);
 	if (given(a, "clock"))
@@ -198,6 +239,7 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 
 static const struct option_row option[] = {
 	{ "consent", 0, NULL, false, N_("go on with what the peers that answered hold") },
+	{ "from", 0, "KEY", false, N_("restored authority: get the member log from that workshop") },
 	{ "clock", 0, NULL, false, N_("the clock of this machine was wrong, and is right now") },
 	{ "new-epoch", 0, NULL, false, N_("write the request by which the log is begun anew") },
 	{ "reason", 0, "WORD", false, N_("of a new epoch: why, for others to read") },
@@ -213,6 +255,6 @@ const struct verb verb_recover = {
 		     "this log. Nobody answered is never enough."),
 	.json = "{\"quarantine\", \"keys_wait\", \"forked\": bool, \"signed_size\", \"known\",\n"
 		" \"waiting\", \"answers\", \"answers_due\", \"epoch\": N};\n"
-		"with --new-epoch: {\"file\", \"note\"}",
+		"with --new-epoch: {\"file\", \"note\"}; with --from: {\"peer\"}",
 	.option = option, .run = run,
 };

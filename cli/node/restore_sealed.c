@@ -9,9 +9,12 @@
 #include "cli/node/backup_dated.h"
 #include "cli/node/init.h"
 #include "cli/node/restore_keys.h"
+#include "cli/node/status.h"
 #include "cli/output/json.h"
 #include "cli/output/lang.h"
 #include "cli/output/text.h"
+#include "cli/output/wrap.h"
+#include "store/home/settings.h"
 
 /* Where tracd-backup.service writes. */
 #define NIGHTLY_BACKUPS "/var/backups/tracd"
@@ -72,8 +75,16 @@ static bool find_backup(const char *home, const char *sealed, char out[PATH_MAX]
 		(home_is_service(home) && find_backup_in(NIGHTLY_BACKUPS, &h, out)));
 }
 
+static bool is_authority(const char *home)
+{
+	static struct settings set;
+	struct fault ignored;
+	return settings_read(&set, home, &ignored) == 0 && set.role == TRAC__ROLE__AUTHORITY;
+}
+
 static int restored_print(struct context *c, const struct restoring_keys *k, struct fault *f)
 {
+	char advice[SAID_ROOM];
 	char command[COMMAND_MAX], backup[PATH_MAX];
 	const bool has_backup = find_backup(c->home, k->from, backup);
 	if (c->json)
@@ -91,6 +102,9 @@ static int restored_print(struct context *c, const struct restoring_keys *k, str
 				  "the node: %srestore --from %s\n"), safe(backup),
 			home_trac_command(c->home, command), safe(backup));
 	fprintf(c->out, _("next: start it with: %s\n"), home_start_command(c->home, command));
+	if (is_authority(c->home))
+		wrap_format(c->out, _("The authority will refuse its members until it has their list again. "
+				      "After the start, %s\n"), status_regain_members(c->home, advice));
 	return 0;
 }
 

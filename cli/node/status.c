@@ -52,6 +52,16 @@ bool status_is_restored(const Trac__StatusReply *s)
 	return !s->admitted && !s->members_size && s->recovery && s->recovery->quarantine;
 }
 
+const char *status_regain_members(const char *home, char out[SAID_ROOM])
+{
+	char trac[COMMAND_MAX];
+	home_trac_command(home, trac);
+	snprintf(out, SAID_ROOM, _("get the member log from a member. Run trac join on a hub, then here: %sjoin "
+				   "LINE. Without a hub, read the link key in trac status --detail at a "
+				   "workshop, then here: %srecover --from KEY"), trac, trac);
+	return out;
+}
+
 /* --- what needs a person --- */
 
 /* A sentence in lines that fit the terminal. */
@@ -248,7 +258,7 @@ static void status_say(struct context *c, const Trac__StatusReply *s,
 				     "says which.", s->limbo),
 		    number_text(s->limbo, c->french, number));
 	const bool hubless = s->has_no_hub_ms && clock_now_ms() - s->no_hub_ms > HUBLESS_MS;
-	if (status_is_restored(s))
+	if (status_is_restored(s) && s->role != TRAC__ROLE__AUTHORITY)
 		say_say(c, "%s", _("It was restored and does not know the members yet: the next member that "
 				   "links with it brings their list."));
 	else if (hubless)

@@ -4,11 +4,14 @@
 
 #include <stdbool.h>
 
+#include "cli/output/said.h"
 #include "proto/wire/control.pb-c.h"
 
 /* Other nodes that are linked; several links with one count once. */
 unsigned status_nodes(const Trac__StatusReply *s);
 /* It was made anew from its keys, and does not know the members yet. */
 bool status_is_restored(const Trac__StatusReply *s);
+/* Writes what the operator of an authority without the member log must do. Returns out. */
+const char *status_regain_members(const char *home, char out[SAID_ROOM]);
 
 #endif

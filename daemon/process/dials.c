@@ -48,7 +48,8 @@ static void want_peer(struct node *n, struct dials *all, const struct peer_addre
 	const uint8_t *key = m ? m->link_key : p->key;
 	if (m && !member_may_link(m))
 		return;
-	want(n, all, p->address, key);
+	if (*p->address)
+		want(n, all, p->address, key);
 	if (m && m->address_count > 0)
 		want(n, all, m->address[0], key);
 }

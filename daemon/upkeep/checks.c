@@ -46,6 +46,17 @@ static int64_t later(int64_t a_ms, int64_t b_ms)
 	return a_ms > b_ms ? a_ms : b_ms;
 }
 
+/* A node that refuses the key is reachable: check_standing() reports the missing admission. */
+static bool is_refused(const struct node *n)
+{
+	const struct dials *all = transport_dials(n);
+	for (unsigned i = 0; i < all->count; i++) {
+		if (all->dial[i].why == WHY_KEY_REFUSED)
+			return true;
+	}
+	return false;
+}
+
 /* The hubs that this node relies on are those that it dials all the time. */
 static int check_hubs(struct node *n, struct fault *f)
 {
@@ -55,10 +66,15 @@ static int check_hubs(struct node *n, struct fault *f)
 	struct core_counts c;
 	core_counts(n->core, &c);
 	const bool is_new = now_ms - n->started_ms < SETTLED_MS;
+	if (n->member_signer && registry_count(n->registry) == 0)
+		return fault_set(f, FAULT_UNAVAILABLE, "this authority has lost the member log, so it refuses "
+				 "the connections of its members");
 	/* nobody is known but those in the settings */
 	if (c.links == 0 && registry_count(n->registry) == 0 && !transport_listens(n)[0]) {
 		if (n->settings.peer_count == 0)
 			return fault_set(f, FAULT_UNAVAILABLE, "no other node is named in the settings");
+		if (!n->restored && is_refused(n))
+			return 0;
 		return now_ms - n->started_ms < GREETED_MS ? 0
 			: fault_set(f, FAULT_UNAVAILABLE, "no node that the settings name can be reached");
 	}

@@ -118,12 +118,15 @@ static bool is_folder(const char *text)
 	return *text == '\0' || *text == '/';
 }
 
-/* Parses key@host:port. */
+/* Parses key@host:port, or the key alone of a node that connects to this one. */
 static bool read_peer(struct peer_address *to, const char *text)
 {
 	char key[2 * LINK_KEY_SIZE + 1];
 	const char *at = strchr(text, '@');
-	if (!at || at - text != 2 * LINK_KEY_SIZE || !is_host_port(at + 1, 1, false) ||
+	to->address[0] = '\0';
+	if (!at)
+		return hex_read(to->key, LINK_KEY_SIZE, text) == 0;
+	if (at - text != 2 * LINK_KEY_SIZE || !is_host_port(at + 1, 1, false) ||
 	    strlen(at + 1) + strlen("tcp://") > ADDRESS_MAX)
 		return false;
 	memcpy(key, text, sizeof key - 1);
