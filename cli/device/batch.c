@@ -155,12 +155,21 @@ static int send_all(struct batch *b, unsigned *accepted, struct fault *f)
 	/* an older tracd takes no such word */
 	append.no_names = b->no_names;
 	append.has_no_names = b->no_names > 0;
+	append.given = (ProtobufCBinaryData){ b->count, b->given };
+	for (unsigned i = 0; i < b->count; i++)
+		append.has_given |= b->given[i] != 0;
 	Trac__Request request = TRAC__REQUEST__INIT;
 	request.body_case = TRAC__REQUEST__BODY_APPEND;
 	request.append = &append;
 	const unsigned before = b->client.repeated;
 	b->stopped_at = b->line[0];
 	Trac__Reply *r = client_ask(&b->client, &request, f);
+	/* During an upgrade, the running tracd may refuse the field as unknown. */
+	if (r && append.has_given && r->body_case != TRAC__REPLY__BODY_APPEND) {
+		unpack_free(r);
+		append.has_given = false;
+		r = client_ask(&b->client, &request, f);
+	}
 	const bool again = b->client.repeated > before;
 	int rc = r ? read_answer(b, r, again, accepted, f) : -1;
 	/* After a refusal nothing more was recorded, except when an earlier attempt got no reply
@@ -182,6 +191,7 @@ static void drop(struct batch *b, unsigned first, unsigned last)
 	memmove(b->line + first, b->line + last, rest * sizeof *b->line);
 	memmove(b->id + first, b->id + last, rest * sizeof *b->id);
 	memmove(b->made + first, b->made + last, rest * sizeof *b->made);
+	memmove(b->given + first, b->given + last, rest * sizeof *b->given);
 	for (unsigned i = 0; i < rest; i++)
 		b->end[first + i] = b->end[last + i] - (end - start);
 	b->bytes.used -= end - start;
@@ -313,6 +323,7 @@ static int add(struct batch *b, const struct fields *l, const struct defaults *d
 	b->made[b->count].count = 0;
 	if (made)
 		b->made[b->count] = *made;
+	b->given[b->count] = (uint8_t)d->given;
 	b->end[b->count] = b->bytes.used;
 	b->line[b->count++] = line;
 	if (b->count < BATCH_EVENTS && b->bytes.used < BATCH_BYTES)

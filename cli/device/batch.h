@@ -35,6 +35,9 @@ struct batch {
 	unsigned line[BATCH_EVENTS];         /* the input line of each event; 0: none */
 	uint8_t id[BATCH_EVENTS][EVENT_ID_SIZE];
 	struct made_id made[BATCH_EVENTS];   /* of events whose id tracd has still to tell */
+	uint8_t given[BATCH_EVENTS];         /* as in AppendRequest */
+	bool has_id_secret;                  /* given_id.c */
+	uint8_t id_secret[EVENT_ID_SIZE];
 	struct buffer bytes;
 	struct amounts amounts;              /* of the list that is being read */
 	bool amounts_checked;                /* the caller has compared them in each column */

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/device/given_id.h"
 #include "cli/output/body.h"
 #include "cli/output/json.h"
 #include "cli/output/lang.h"
@@ -92,9 +93,17 @@ int beneficiary_fields(struct client *c, struct fields *l, const uint8_t default
 	commit.event = (ProtobufCBinaryData){ sizeof id, id };
 	commit.has_token = !out->is_new;
 	commit.token = (ProtobufCBinaryData){ sizeof token, token };
-	if (beneficiary_ask(c, &commit, out, commitment, f) < 0)
-		return -1;
-	return replace(at, "commitment", commitment, f);
+	/* A retry draws no second token, and is valid after its token was forgotten. */
+	const bool is_retry = given_id_is_recorded(c, l);
+	if (!is_retry || !out->is_new) {
+		if (beneficiary_ask(c, &commit, out, commitment, f) == 0)
+			return replace(at, "commitment", commitment, f);
+		if (!is_retry || f->code != FAULT_ABSENT)
+			return -1;
+	}
+	out->is_new = false;
+	fields_drop(l, "beneficiary");
+	return 0;
 }
 
 static Trac__Reply *forget(struct client *c, uint8_t token[TOKEN_SIZE], struct fault *f)

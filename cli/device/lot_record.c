@@ -265,6 +265,9 @@ static int check_typed(const struct lot_job *j, struct fault *f)
 		rc = fields_add_words(&typed, kind_by_name(j->kind), j->a->operand, j->a->count, f);
 	if (rc == 0)
 		rc = fields_check_typed(&typed, NULL, f);
+	if (rc == 0 && fields_value(&typed, "id"))
+		rc = fault_set(f, FAULT_USAGE, "an id names one event, but --lot records one for each "
+			       "device. Omit the id: repeating the command today records nothing twice");
 	fields_clear(&typed);
 	return rc;
 }

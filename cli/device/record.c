@@ -6,6 +6,7 @@
 #include "cli/device/attach.h"
 #include "cli/device/batch.h"
 #include "cli/device/beneficiary.h"
+#include "cli/device/given_id.h"
 #include "cli/device/household.h"
 #include "cli/device/known.h"
 #include "cli/device/lot_record.h"
@@ -121,6 +122,8 @@ static int add_fields(struct recording *r, struct fields *l, unsigned line, stru
 	struct beneficiary b;
 	line_id(r, line, d.id);
 	household_id(l, d.id);
+	if (given_id_resolve(r->dry ? NULL : &r->batch, l, &d, f) < 0)
+		return line ? fault_prefix(f, "line %u", line) : -1;
 	if (r->dry) {
 		int rc = try_fields(r, l, &d, f);
 		return rc < 0 && line ? fault_prefix(f, "line %u", line) : rc;
@@ -382,6 +385,8 @@ const struct verb verb_record = {
 		     "\"serial\": \"5CD1234XYZ\", \"decision\": \"reuse\"}. The date is now and the commune is\n"
 		     "the node's own unless given. What was acknowledged is on disk.\n"
 		     "Fields may have their French names, too: fabricant=HP modèle=T480.\n"
+		     "id=TEXT makes a retry safe: the same event is recorded once, and another event with\n"
+		     "that id is refused. A correction may cite the text as its target.\n"
 		     "attachment=FILE keeps a file and cites its hash; beneficiary=new draws a token\n"
 		     "for a person, beneficiary=TOKEN ties one more event to it.\n"
 		     "trac record --help KIND explains the fields of a kind, --help all those of all."),

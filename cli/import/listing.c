@@ -11,6 +11,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "cli/device/given_id.h"
 #include "cli/files/cell.h"
 #include "cli/files/letters.h"
 #include "cli/files/map.h"
@@ -432,10 +433,14 @@ static int take_row(struct listing *i, struct fields *l, struct fault *f)
 		return -1;
 	drop_placeholder(l);
 	i->named += !i->import->no_names && row_may_name(l);
-	int rc = listing_compare(i, l, &why) < 0
+	int rc = given_id_resolve(i->import->dry ? NULL : b, l, &d, &why) < 0
+		|| listing_compare(i, l, &why) < 0
 		|| keep_disk(l, &why) < 0
 		|| listing_check_device(i, l, &why) < 0 || announce_check(i, l, &why) < 0
 		|| row_keep_maker(l, &why) < 0 || keep_storage(l, &why) < 0 ? -1 : 0;
+	/* A date that is not in the file may be another one at the next import. */
+	if (d.given && !list_column(&i->list, "date"))
+		d.given &= ~(unsigned)(TRAC__GIVEN__GIVEN_DAY | TRAC__GIVEN__GIVEN_TIME);
 	if (rc == 0 && i->import->dry) {
 		buffer_init(&tried, 2 * ENTRY_SIZE_MAX);
 		rc = fields_event(l, &d, &tried, d.id, &why);
@@ -839,7 +844,8 @@ static int take_line(struct reading *r, const char *text, size_t size, unsigned 
 		return 0;
 	int rc = fields_from_json(&l, text, size, &bad);
 	if (rc == 0)
-		rc = row_id_add(b->member, NULL, &l, &id, &bad) < 0 ? -1
+		rc = row_id_add(b->member, NULL, &l, &id, &bad) < 0
+			|| given_id_resolve(b, &l, &d, &bad) < 0 ? -1
 			: batch_add_made(b, &l, &d, &id, line, &bad);
 	fields_clear(&l);
 	r->good += rc == 0;

@@ -69,6 +69,7 @@ struct defaults {
 	int64_t now_ms;            /* time of recording */
 	bool date_needed;          /* refuse an event without date; else its date is now_ms */
 	uint8_t id[EVENT_ID_SIZE]; /* id of the event */
+	unsigned given;            /* Given bits (control.proto), set by given_id_resolve() */
 	const struct coder *coder; /* NULL: the event is only tried, and names nobody */
 	/* With coarse, the event says these, and commune, whatever the fields say. */
 	bool coarse;

@@ -11,6 +11,7 @@
 #include "daemon/record/derive.h"
 #include "daemon/record/hash_key.h"
 #include "daemon/record/private_data.h"
+#include "daemon/record/retry.h"
 #include "daemon/record/stays.h"
 #include "daemon/record/writer.h"
 #include "proto/event/event.h"
@@ -115,6 +116,23 @@ static bool find_item(struct node *n, struct item *it, const uint8_t id[EVENT_ID
 	return it->repeated;
 }
 
+/* Refuses an event that is not a retry of the one that find_item() found. */
+static int check_retry(struct node *n, struct txn *reader, const struct item *it, Trac__Event *e,
+		       unsigned given, struct fault *f)
+{
+	const struct recorder *r = n->recorder;
+	const uint32_t same = item_of(r, it->id);
+	struct span entry = { NULL, 0 };
+	if (same != HASHTABLE_END && !r->item[same].repeated)
+		entry = (struct span){ r->bytes.data + r->item[same].offset,
+				       r->item[same].bytes.size };
+	else if (it->index < n->own_held)
+		log_entry(reader, n->own, it->index, &entry);
+	else
+		log_entry(reader, n->aside, it->index - n->own_held, &entry);
+	return retry_check(n, e, given, entry, it->index, f);
+}
+
 /* What holds for all events of a request: the clock, and what somebody said of them. */
 struct moment {
 	unsigned no_names;            /* recorder_add() */
@@ -167,7 +185,7 @@ static int take_out(struct node *n, struct txn *reader, struct item *it, Trac__E
 }
 
 static int take_event(struct node *n, struct txn *reader, struct span bytes, Trac__Event *e,
-		      const struct moment *at, struct fault *f)
+		      unsigned given, const struct moment *at, struct fault *f)
 {
 	struct recorder *r = n->recorder;
 	struct item *it = &r->item[r->count];
@@ -185,6 +203,8 @@ static int take_event(struct node *n, struct txn *reader, struct span bytes, Tra
 			return -1;
 		it->index = n->own_held + (n->aside ? n->aside_held : 0) + r->fresh;
 		event_keys_write(e, &r->keys);
+	} else if (given && check_retry(n, reader, it, e, given, f) < 0) {
+		return -1;
 	}
 	if (r->bytes.failed || r->keys.failed || hashtable_add(&r->by_id, id_hash(it->id)) < 0)
 		return fault_set(f, FAULT_FULL, "no memory for %zu bytes of events", bytes.size);
@@ -193,17 +213,17 @@ static int take_event(struct node *n, struct txn *reader, struct span bytes, Tra
 	return 0;
 }
 
-static int check_and_take(struct node *n, struct txn *reader, struct span bytes,
+static int check_and_take(struct node *n, struct txn *reader, struct span bytes, unsigned given,
 			  const struct moment *at, struct fault *f)
 {
 	Trac__Event *e = event_checked(bytes, at->now_ms, f);
-	const int rc = e ? take_event(n, reader, bytes, e, at, f) : -1;
+	const int rc = e ? take_event(n, reader, bytes, e, given, at, f) : -1;
 	unpack_free(e);
 	return rc;
 }
 
-void recorder_add(struct node *n, const struct span *event, unsigned count, unsigned no_names,
-		  recorder_done *done, void *ctx)
+void recorder_add(struct node *n, const struct span *event, const uint8_t *given, unsigned count,
+		  unsigned no_names, recorder_done *done, void *ctx)
 {
 	struct recorder *r = n->recorder;
 	struct moment at = { .no_names = no_names, .now_ms = clock_wall_ms() };
@@ -230,7 +250,7 @@ void recorder_add(struct node *n, const struct span *event, unsigned count, unsi
 	if (!reader)
 		q->refused = true;
 	for (unsigned i = 0; i < count && !q->refused; i++) {
-		q->refused = check_and_take(n, reader, event[i], &at, &f) < 0;
+		q->refused = check_and_take(n, reader, event[i], given ? given[i] : 0, &at, &f) < 0;
 		if (q->refused && count > 1)
 			fault_prefix(&f, "event %u of %u", i + 1, count);
 	}

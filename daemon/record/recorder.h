@@ -1,7 +1,7 @@
 /*
  * Records events of clients in groups. All requests that are waiting when the loop becomes idle
  * share one transaction, and each is answered when that is durable. If the log already has an event
- * with the same id, the answer is the position of that event.
+ * with the same id, the answer is the position of that event, or a refusal (retry.h).
  */
 #ifndef TRAC_RECORD_RECORDER_H
 #define TRAC_RECORD_RECORDER_H
@@ -24,9 +24,10 @@ void recorder_destroy(struct node *n);
 /* Queues a request of at most COMMIT_EVENTS_MAX events, which are copied. done is called once,
  * after the commit. It is not called if the request is cancelled or tracd stops; the connection
  * ends then, and trac repeats the request to the next tracd. no_names: somebody said that no
- * inventory number in them names a person (1), or no text (2). */
-void recorder_add(struct node *n, const struct span *event, unsigned count, unsigned no_names,
-		  recorder_done *done, void *ctx);
+ * inventory number in them names a person (1), or no text (2). given: NULL, or as in
+ * AppendRequest. */
+void recorder_add(struct node *n, const struct span *event, const uint8_t *given, unsigned count,
+		  unsigned no_names, recorder_done *done, void *ctx);
 /* Cancels the answer, because the client is gone. Its events are recorded nevertheless. */
 void recorder_cancel(struct node *n, void *ctx);
 

@@ -1,0 +1,25 @@
+/*
+ * Event ids that a user or a program chooses, so that a retry is recorded only once.
+ *
+ * 32 hexadecimal digits are the id itself. Any other text, such as "ERP-2026-000123", is hashed
+ * with a secret of this node, so that the log does not reveal it.
+ */
+#ifndef TRAC_DEVICE_GIVEN_ID_H
+#define TRAC_DEVICE_GIVEN_ID_H
+
+#include "cli/device/batch.h"
+
+#define GIVEN_ID_MAX 128
+
+/*
+ * Call this on fields from outside before any other use of their id. Replaces a text in "id" with
+ * the event id, and likewise a text in "target" or "replacement" if it is the id of an earlier
+ * event. Sets d->given, so that tracd refuses the event if its id belongs to a different one
+ * (proto/event/id.h). `b` is NULL if the event is only validated.
+ */
+int given_id_resolve(struct batch *b, struct fields *l, struct defaults *d, struct fault *f);
+
+/* Whether the fields, once resolved, have the id of a recorded event. */
+bool given_id_is_recorded(struct client *c, const struct fields *l);
+
+#endif
