@@ -18,6 +18,7 @@
 #include "daemon/gossip/rekey.h"
 #include "daemon/gossip/scope.h"
 #include "daemon/gossip/strays.h"
+#include "daemon/gossip/unsent.h"
 #include "daemon/hooks.h"
 #include "daemon/host/clock.h"
 #include "daemon/host/log.h"
@@ -198,7 +199,9 @@ static void cosign(struct node *n, const struct core_effect *fx)
 static void recover(struct node *n, const struct core_effect *fx)
 {
 	struct fault f = { 0 };
-	const int rc = fx->type == FX_ASIDE ? recovery_aside(n, &f) : recovery_resume(n, &f);
+	int rc = fx->type == FX_ASIDE ? recovery_aside(n, &f) : recovery_resume(n, &f);
+	if (rc == 0 && unsent_is_aside(n))
+		rc = unsent_restore(n, &f);
 	if (rc < 0 && (f.code != FAULT_FULL || !n->index || !n->figures)) {
 		node_die(n, &f);
 		return;
@@ -212,6 +215,14 @@ static void recover(struct node *n, const struct core_effect *fx)
 		node_alert_clear(n, TOPIC_UNFINISHED);
 	}
 	engine_log_changed(n, &n->log);
+}
+
+/* A checkpoint of this node's log may cover entries that only the holding log has. */
+static void take_head(struct node *n, const struct core_effect *fx)
+{
+	if (engine_take(n, fx) == INTAKE_TAKEN && !memcmp(&fx->log, &n->log, sizeof n->log) &&
+	    unsent_is_aside(n))
+		recover(n, &(struct core_effect){ .type = FX_ASIDE });
 }
 
 static void wake_at(struct node *n, int64_t at_ms)
@@ -234,6 +245,8 @@ static void perform(struct node *n, const struct core_effect *fx)
 		intake_serve(n, fx);
 		break;
 	case FX_TAKE_HEAD:
+		take_head(n, fx);
+		break;
 	case FX_TAKE_FRAME:
 	case FX_TAKE_EVIDENCE:
 		engine_take(n, fx);

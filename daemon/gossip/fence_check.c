@@ -14,35 +14,13 @@ struct held_tree {
 	uint32_t log, aside;
 };
 
-/* Computes the root that the own log will have when the entries aside are appended. */
-static int root_with_aside(const struct held_tree *h, uint64_t size, struct hash *out)
-{
-	const uint64_t held = log_size(h->txn, h->log);
-	struct frontier at;
-	struct span entry;
-	struct hash leaf;
-	if (!h->aside || size - held > log_size(h->txn, h->aside))
-		return -1;
-	frontier_init(&at);
-	if (held > 0 && !log_frontier(h->txn, h->log, &at))
-		return -1;
-	for (uint64_t i = 0; at.size < size; i++) {
-		if (!log_entry(h->txn, h->aside, i, &entry))
-			return -1;
-		hash_leaf(entry.data, entry.size, &leaf);
-		frontier_append(&at, &leaf, NULL, NULL);
-	}
-	frontier_root(&at, out);
-	return 0;
-}
-
 static int root_of(void *ctx, uint64_t size, struct hash *out)
 {
 	const struct held_tree *h = ctx;
 	struct tree_reader reader;
 	struct log_tree tree;
 	if (size > log_size(h->txn, h->log))
-		return root_with_aside(h, size, out);
+		return aside_root(NULL, h->txn, h->log, h->aside, size, out);
 	log_tree(&tree, &reader, h->txn, h->log);
 	return tree_root(&reader, size, out);
 }

@@ -64,6 +64,30 @@ static bool is_there(struct index *x, struct txn *t, uint32_t log, struct span e
 	return there;
 }
 
+int aside_root(struct index *x, struct txn *t, uint32_t log, uint32_t aside, uint64_t size,
+	       struct hash *out)
+{
+	const uint64_t held = log_size(t, log);
+	struct frontier at;
+	struct span entry;
+	struct hash leaf;
+	if (!aside || size - held > log_size(t, aside))
+		return -1;
+	frontier_init(&at);
+	if (held > 0 && !log_frontier(t, log, &at))
+		return -1;
+	for (uint64_t i = 0; at.size < size; i++) {
+		if (!log_entry(t, aside, i, &entry))
+			return -1;
+		if (x && is_there(x, t, log, entry))
+			continue;
+		hash_leaf(entry.data, entry.size, &leaf);
+		frontier_append(&at, &leaf, NULL, NULL);
+	}
+	frontier_root(&at, out);
+	return 0;
+}
+
 /* Appends the entries [first, end) that the other log does not have yet. They are copied first,
  * because a write moves pages. */
 static int copy_step(struct store *s, struct index *x, uint32_t from, uint64_t first, uint64_t end,

@@ -19,6 +19,11 @@ uint32_t aside_open(struct txn *t, const char *origin);
 bool aside_doubt(struct txn *t, uint32_t log);
 void aside_set_doubt(struct txn *t, uint32_t log, bool doubt);
 
+/* Computes the root that the log would have at a larger size, with the entries aside appended. With
+ * an index, events that the log already has are skipped. -1: there are too few entries. */
+int aside_root(struct index *x, struct txn *t, uint32_t log, uint32_t aside, uint64_t size,
+	       struct hash *out);
+
 /*
  * Moves the entries of a log from first on to the end of another one, except events that are
  * already there, then cuts them off. No transaction may be open, and the index must be flushed.
