@@ -3,6 +3,7 @@
 
 #include <stdio.h>
 #include <string.h>
+#include <strings.h>
 
 #include "daemon/record/hash_key.h"
 #include "daemon/record/private_data.h"
@@ -11,6 +12,7 @@
 #include "proto/event/leaves.h"
 #include "proto/event/personal.h"
 #include "proto/ident/ident.h"
+#include "proto/members/member.h"
 #include "proto/wire/unpack.h"
 #include "store/derived/named.h"
 #include "store/private/people.h"
@@ -169,6 +171,26 @@ static bool keep(void *ctx, const char *placed)
 	return add_text(t->n, id, placed, t->fault) == 0;
 }
 
+/* Replaces a member's title, as the recipient of a shipment, by its name. Returns 1 if it did. */
+static int name_recipient(const struct node *n, Trac__TransferSent *sent, struct fault *f)
+{
+	const struct member *titled[2] = { NULL, NULL };
+	for (unsigned i = 0; i < registry_count(n->registry); i++) {
+		const struct member *m = registry_member(n->registry, i);
+		if (member_is_named(m, sent->recipient))
+			return 0;
+		if (member_may_link(m) && *m->title && !strcasecmp(m->title, sent->recipient))
+			titled[titled[0] != NULL] = m;
+	}
+	if (titled[1])
+		return fault_set(f, FAULT_INPUT, "the members %s and %s both have the title \"%s\": give the "
+				 "recipient's short name, as trac members lists it", titled[0]->name,
+				 titled[1]->name, sent->recipient);
+	if (titled[0])
+		sent->recipient = (char *)titled[0]->name;
+	return titled[0] != NULL;
+}
+
 int typed_take(struct node *n, struct txn *reader, Trac__Event *e, unsigned no_names, bool *changed,
 	       struct fault *f)
 {
@@ -184,8 +206,11 @@ int typed_take(struct node *n, struct txn *reader, Trac__Event *e, unsigned no_n
 		return -1;
 	if (lot)
 		e->lot = lot->key;
-	const int count = leaves_only(e, &how);
-	*changed |= has_code || count > 0;
+	const bool is_sent = e->body_case == TRAC__EVENT__BODY_TRANSFER_SENT;
+	const int named = is_sent && e->transfer_sent->recipient ?
+		name_recipient(n, e->transfer_sent, f) : 0;
+	const int count = named < 0 ? -1 : leaves_only(e, &how);
+	*changed |= has_code || named > 0 || count > 0;
 	return count < 0 ? -1 : 0;
 }
 
