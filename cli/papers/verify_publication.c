@@ -117,7 +117,7 @@ static int publication_print(struct context *c, const struct checked *k, struct 
 				  "unchanged: %u files are as they were signed\n", p->count), p->count);
 	fprintf(c->out, _("proved: the member log of %s is signed by its authority, and lists the signer\n"),
 		registry_network(k->members.registry));
-	if (!hub)
+	if (k->author->role == TRAC__ROLE__WORKSHOP)
 		fprintf(c->out, _("the signer is no hub: it may have counted a part of the network\n"));
 	fprintf(c->out, _("whoever holds the logs counts again: trac indicators --at %s\n"),
 		safe(k->dir));

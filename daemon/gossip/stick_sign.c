@@ -106,6 +106,29 @@ void stick_ask(struct node *n, uint64_t stick, struct gossip *ask, struct buffer
 		ask->ask.body = (struct span){ note->data, note->used };
 }
 
+/* Hubs answer. The authority does so only in a network without a hub, where it receives all logs
+ * first: otherwise it may have been off for days. */
+static bool may_answer(const struct registry *r, const struct member *m)
+{
+	if (!m || !member_may_link(m) || m->role == TRAC__ROLE__WORKSHOP)
+		return false;
+	for (unsigned i = 0; m->role == TRAC__ROLE__AUTHORITY && i < registry_count(r); i++) {
+		const struct member *other = registry_member(r, i);
+		if (other->role == TRAC__ROLE__HUB && member_may_link(other))
+			return false;
+	}
+	return true;
+}
+
+/* A network's only server may never have a connection, so it relies on its high-water mark. */
+static bool is_up_to_date(const struct node *n)
+{
+	if (!n->member_signer)
+		return core_may_cosign(n->core, clock_mono_ms());
+	return !n->doubt &&
+	       may_answer(n->registry, registry_by_name(n->registry, n->settings.member));
+}
+
 /* An old copy of a hub knows less than it said before, so it must have met its peers. A log with
  * two histories gets no more signatures. */
 bool stick_answer(struct node *n, const struct gossip *ask, struct gossip *answer,
@@ -117,7 +140,7 @@ bool stick_answer(struct node *n, const struct gossip *ask, struct gossip *answe
 	struct head h;
 	struct fault f;
 	bool forked;
-	if (!core_may_cosign(n->core, clock_mono_ms()) || head_parse(&h, ask->ask.body, &f) < 0)
+	if (!is_up_to_date(n) || head_parse(&h, ask->ask.body, &f) < 0)
 		return false;
 	log_id_of(h.c.origin, &log);
 	if (!known_log_open(n, &log, &l))
@@ -157,8 +180,7 @@ static bool note_read(const struct node *n, struct span note, struct seen *out)
 		return false;
 	log_id_of(out->by, &by);
 	m = registry_by_log(n->registry, &by);
-	return m && m->role == TRAC__ROLE__HUB && member_may_link(m) &&
-	       seen_check(note, &m->key, &f) == 0;
+	return may_answer(n->registry, m) && seen_check(note, &m->key, &f) == 0;
 }
 
 static bool word_read(const struct node *n, struct span word, struct seen *out)

@@ -34,11 +34,17 @@
  * entries change most of them again. */
 #define BUSY_MS 1000
 
+/* True for a hub, and for an authority that others connect to. */
+static bool is_server(const struct node *n)
+{
+	return n->settings.role == TRAC__ROLE__HUB ||
+	       (n->settings.role == TRAC__ROLE__AUTHORITY && *n->settings.listen);
+}
+
 /* True for a workshop to which entries came within the last second. */
 static bool is_busy(const struct node *n)
 {
-	return n->settings.role != TRAC__ROLE__HUB &&
-	       clock_mono_ms() - n->derive->grown_ms < IDLE_MS;
+	return !is_server(n) && clock_mono_ms() - n->derive->grown_ms < IDLE_MS;
 }
 
 void derive_ask(struct node *n)
@@ -102,7 +108,7 @@ void derive_on_slice(evutil_socket_t fd, short what, void *ctx)
 	writer_settle(n);
 	if (n->stopping)
 		return;
-	left = count(n, n->settings.role == TRAC__ROLE__HUB ? SLICE_HUB : SLICE_BENCH);
+	left = count(n, is_server(n) ? SLICE_HUB : SLICE_BENCH);
 	if (n->stopping)
 		return;
 	derive_merge(n);

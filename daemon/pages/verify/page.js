@@ -67,7 +67,7 @@ function unproved(a) {
 		return a.isPartial ? words.partial : words.open;
 	if (a.kind === "certificate")
 		return words.uncounted;
-	return a.signer.role === HUB ? words.unrepeated : words.noHub;
+	return a.signer.role === WORKSHOP ? words.noHub : words.unrepeated;
 }
 
 function lines(a, authority) {
