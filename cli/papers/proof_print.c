@@ -111,7 +111,7 @@ static void say_households(const struct context *c, const struct view *v)
 {
 	unsigned count = 0;
 	for (unsigned i = 0; i < v->count; i++)
-		count += recipient_is_shown(v->event[i]);
+		count += recipient_has_details(v->event[i]);
 	if (count)
 		fprintf(c->out, dngettext("trac",
 			"  %u event in the bundle still says for whom a device was, without a name\n",

@@ -104,7 +104,7 @@ static int found_network(struct node *n, struct fault *f)
 	int rc = -1;
 	buffer_init(&b, ENTRY_SIZE_MAX);
 	if (membership_self(n, &m, f) == 0 &&
-	    found_write(&b, n->settings.network, &m, clock_wall_ms(), f) == 0)
+	    found_write_private(&b, n->settings.network, &m, clock_wall_ms(), f) == 0)
 		rc = append_statement(n, (struct span){ b.data, b.used }, n->member_signer, f);
 	buffer_clear(&b);
 	if (rc == 0)

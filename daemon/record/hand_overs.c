@@ -78,6 +78,12 @@ bool hand_overs_are_read(const struct node *n, struct txn *t)
 	return readers > 0 && known == readers;
 }
 
+bool hand_overs_stay(const struct node *n, struct txn *t)
+{
+	return registry_size(n->registry) == 0 || registry_keeps_households(n->registry) ||
+	       hand_overs_are_read(n, t);
+}
+
 /* The salt of a hub's newest event shows its level, so an updated hub records one. A workshop holds
  * the logs of only a few hubs, so each hub also records, once, that all of them read sums. */
 static void tell_level(struct node *n)
@@ -104,6 +110,17 @@ static void tell_level(struct node *n)
 }
 
 /* --- counting here --- */
+
+/* An authority without other members has nobody to report to, and counts like a workshop. */
+static bool is_only_member(const struct node *n)
+{
+	return n->member_signer && registry_count(n->registry) == 1;
+}
+
+static bool is_reporting(const struct node *n)
+{
+	return recipients_since(n) && !is_only_member(n);
+}
 
 static struct figures_rules own_rules(struct recipients_reader *reader)
 {
@@ -136,7 +153,8 @@ struct txn *hand_overs_begin(struct node *n, struct fault *f)
 	const struct figures_rules rules = own_rules(&reader);
 	struct position at;
 	/* a hub reads its own sums like those of others */
-	int rc = n->settings.role == TRAC__ROLE__WORKSHOP ? list_recipients(n, &list, f) : 0;
+	const bool reads_rows = n->settings.role == TRAC__ROLE__WORKSHOP || is_only_member(n);
+	int rc = reads_rows ? list_recipients(n, &list, f) : 0;
 	if (list.count > 0)
 		writer_settle(n);
 	struct txn *t = rc == 0 ? txn_begin(n->store, list.count > 0, f) : NULL;
@@ -461,8 +479,9 @@ static int state_some(struct node *n, unsigned last, struct fault *f)
 	const int64_t end = clock_mono_ms() + TURN_MS;
 	struct recipient_list list;
 	int rc = list_recipients(n, &list, f);
-	const unsigned first = recipients_since(n) ? first_month(&list, last) : last + 1;
-	if (n->hand_overs_month < first)
+	const unsigned first = is_reporting(n) ? first_month(&list, last) : last + 1;
+	/* The months that an only member skipped are reported once it has admitted others. */
+	if (n->hand_overs_month < first || n->hand_overs_month > last)
 		n->hand_overs_month = first;
 	while (rc == 0 && n->hand_overs_month <= last && clock_mono_ms() < end && !n->stopping) {
 		const unsigned month = n->hand_overs_month;
@@ -534,7 +553,7 @@ unsigned hand_overs_last(void)
 static bool is_due(struct node *n, unsigned last, struct fault *f)
 {
 	const struct civil day = stated_day();
-	if (!recipients_since(n))
+	if (!is_reporting(n))
 		return n->hand_overs_month <= last;
 	const bool begun = recipients_since(n) < civil_to_ms(&day);
 	struct txn *t = begun ? txn_begin(n->store, false, f) : NULL;
@@ -553,7 +572,7 @@ void hand_overs_look(struct node *n)
 		return;
 	private_data_settle(n);
 	tell_level(n);
-	if (is_due(n, last, &f) && (!recipients_since(n) || derive_now(n, &f) == 0))
+	if (is_due(n, last, &f) && (!is_reporting(n) || derive_now(n, &f) == 0))
 		state_some(n, last, &f);
 	if (n->hand_overs_moved && derive_now(n, &f) == 0)
 		n->hand_overs_moved = state_moved(n, last, &f) < 0;

@@ -14,9 +14,12 @@
 
 #include "daemon/node.h"
 
-/* Whether all hubs and the authority are known to read these sums. Before that, events say all that
- * they said. Who has begun goes on, though a new hub may not have told yet. */
+/* Whether all hubs and the authority are known to read these sums. Also true once a household
+ * has stayed out of this node's log, so that the admission of a hub does not undo that. */
 bool hand_overs_are_read(const struct node *n, struct txn *t);
+/* Whether the household of a new hand-over stays out of the log. It leaves only in a network that
+ * an older version founded, until hand_overs_are_read(). Without the member log, it stays. */
+bool hand_overs_stay(const struct node *n, struct txn *t);
 
 /* Begins to read the store, with all that this node knows. txn_abort() it: nothing is written. */
 struct txn *hand_overs_begin(struct node *n, struct fault *f);

@@ -294,7 +294,7 @@ static int keep(struct node *n, Trac__Event typed, bool is_leaving, Trac__Event 
 	typed.salt = (ProtobufCBinaryData){ SALT_SIZE, salt };
 	if (random_salt(salt, SALT_SIZE, f) < 0 ||
 	    recipients_replace(n, &typed, is_leaving, f) < 0 ||
-	    (what > STAYS_NAME && note_since(n, f) < 0))
+	    (what > STAYS_NAME && recipient_is_told(e) && note_since(n, f) < 0))
 		return -1;
 	if (what > STAYS_NAME) {
 		buffer_init(&audited, ENTRY_SIZE_MAX);
@@ -313,14 +313,17 @@ int recipients_keep(struct node *n, struct txn *t, Trac__Event *e, struct fault 
 	const bool is_named = recipient_name(e) != NULL;
 	enum stays what = STAYS_NAME;
 	int64_t since_ms;
-	if (!is_named && !recipient_is_told(e))
+	if (!is_named && !recipient_is_told(e) && !recipient_has_details(e))
 		return 0;
 	/* not recipients_since(): an error must not let a household into the log */
 	struct private_db *db = private_data_write(n, f);
 	if (!db || fact_get_number(db, FACT_HOUSEHOLDS_SINCE, &since_ms, f) < 0)
 		return -1;
-	if (recipient_is_told(e) && (since_ms || hand_overs_are_read(n, t)))
+	if (recipient_is_told(e) && (since_ms || hand_overs_stay(n, t)))
 		what = n->settings.keep_prices ? STAYS_PRICE : STAYS_HOUSEHOLD;
+	/* No indicator counts the details of other recipients, so no hub needs them. */
+	if (!recipient_is_told(e) && recipient_has_details(e))
+		what = STAYS_HOUSEHOLD;
 	return keep(n, *e, false, e, what, f) < 0 ? -1 : is_named || what > STAYS_NAME;
 }
 

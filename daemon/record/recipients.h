@@ -42,9 +42,8 @@ Trac__Event *recipients_whole(void *reader, const Trac__Event *e);
 
 /* --- writing; private_data_commit() must follow --- */
 
-/* Stores an event that is to be recorded, and takes out of e what stays here: until all hubs know
- * sums (hand_overs.h), only the name. Returns 1: e has changed; what it has got is valid until the
- * next call. */
+/* Stores an event that is to be recorded, and takes out of e what stays here (hand_overs_stay()).
+ * Returns 1: e has changed; what it has got is valid until the next call. */
 int recipients_keep(struct node *n, struct txn *t, Trac__Event *e, struct fault *f);
 /* The same for an event of the log that still contains its household. */
 int recipients_move(struct node *n, Trac__Event *e, struct fault *f);

@@ -60,6 +60,15 @@ bool recipient_is_told(const Trac__Event *e)
 	       e->body_case == TRAC__EVENT__BODY_RESERVED;
 }
 
+bool recipient_has_details(const Trac__Event *e)
+{
+	if (!is_given(e))
+		return !e->has_kept && recipient_is_told(e);
+	const Trac__MadeAvailable *b = e->made_available;
+	return b->has_public_ || b->department || b->has_commitment || b->has_prescriber_type ||
+	       b->has_priority_district || b->need || b->has_charter_signed || b->prescriber;
+}
+
 const char *recipient_name(const Trac__Event *e)
 {
 	return is_given(e) ? e->made_available->person : NULL;
@@ -69,7 +78,7 @@ void recipient_hide(Trac__Event *e, enum stays what)
 {
 	if (is_given(e))
 		e->made_available->person = NULL;
-	if (what == STAYS_NAME || !recipient_is_told(e))
+	if (what == STAYS_NAME || (!is_given(e) && !recipient_is_told(e)))
 		return;
 	if (is_given(e)) {
 		hide_given(e->made_available, what);

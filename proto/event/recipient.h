@@ -16,6 +16,8 @@ enum stays {
 
 /* Whether the event is about a household. */
 bool recipient_is_told(const Trac__Event *e);
+/* Whether the event contains details of a household, whatever the type of its recipient. */
+bool recipient_has_details(const Trac__Event *e);
 /* Whether its device stays: who was helped, or asked, had it. No verdict rests on such an event,
  * and an answer about the device may have lost it since. */
 bool recipient_hides_device(const Trac__Event *e);
@@ -25,7 +27,8 @@ const char *recipient_name(const Trac__Event *e);
 void recipient_hide(Trac__Event *e, enum stays what);
 /* What has stayed of an event that is in a log. */
 enum stays recipient_stays(const Trac__Event *logged);
-/* Whether an event in a log still says something of a household. */
+/* Whether an event in a log is about a household, and was recorded whole. Only such an event can
+ * be replaced by a copy without the household: nodes of all versions must agree on this. */
 bool recipient_is_shown(const Trac__Event *logged);
 
 /* Gives an event as it was typed the place of that in the log, which may be a copy. */

@@ -157,6 +157,14 @@ int registry_check(const struct registry *r, struct span statement, struct fault
 	return registry_change(r, statement, &c, f);
 }
 
+/* The first byte of the field Statement.found: its number, and the wire type of a message. */
+#define FOUND_TAG (TRAC__STATEMENT__BODY_FOUND << 3 | PROTOBUF_C_WIRE_TYPE_LENGTH_PREFIXED)
+
+bool registry_keeps_households(const struct registry *r)
+{
+	return r->keeps_households;
+}
+
 int registry_apply(struct registry *r, uint64_t index, struct span statement, struct fault *f)
 {
 	struct change c;
@@ -176,6 +184,8 @@ int registry_apply(struct registry *r, uint64_t index, struct span statement, st
 		reorder(r, BY_LOG, c.target);
 	}
 	apply_keys(r, &c);
+	if (index == 0)
+		r->keeps_households = statement.data[0] == FOUND_TAG;
 	r->last = c.kind;
 	r->size++;
 	return 0;

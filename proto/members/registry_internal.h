@@ -30,6 +30,7 @@ struct registry {
 	struct log_id log;              /* of the member log */
 	uint64_t size;
 	Trac__Statement__BodyCase last; /* kind of the last statement */
+	bool keeps_households;
 	unsigned count, room;
 	struct member *member;          /* owned; room of them */
 	unsigned closed_count, closed_room;

@@ -27,6 +27,13 @@ int admit_write(struct buffer *out, const struct member *m, int64_t time_ms, str
 /* Appends the Found statement, entry 0 of a new network, to out. m is the authority. */
 int found_write(struct buffer *out, const char *network, const struct member *m,
 		int64_t time_ms, struct fault *f);
+/*
+ * The same for a network whose workshops keep household details out of their logs from the start.
+ * Released versions reject unknown fields in a statement, so the order of the fields carries this
+ * flag: `found` precedes `time_ms`. Every protobuf decoder accepts both orders.
+ */
+int found_write_private(struct buffer *out, const char *network, const struct member *m,
+			int64_t time_ms, struct fault *f);
 int revoke_write(struct buffer *out, const char *name, uint64_t from_index,
 		 unsigned reason, int64_t time_ms, struct fault *f);
 

@@ -32,7 +32,10 @@ for line in "${members[@]}"; do
 	make_node "$role" "$name" "${options[@]}"
 	[ "$role" = hub ] && start "$name"
 done
-for name in "${shops[@]}"; do start "$name"; done
+# The workshops record five weeks ago, so that their monthly totals of households are due today.
+late_clock || exit 1
+start_earlier() { LATE_S=$((-35 * 86400)) start "$1" env "LD_PRELOAD=$LATE"; }
+for name in "${shops[@]}"; do start_earlier "$name"; done
 say "   $(trac authority members --json | grep -o '"name"' | wc -l) members admitted by $NETWORK"
 
 say "== 2. Loops A (Sicoval, full size) and B (Ordi Grand Ouest, 1:10) are recorded"
@@ -47,7 +50,7 @@ half=$(field "$victim" own_size)
 kill -KILL "$(pid_of "$victim")"
 wait "$(pid_of "$victim")" 2>/dev/null || true
 say "   $victim: killed (SIGKILL) after $half of $rows events"
-start "$victim"
+start_earlier "$victim"
 kept=$(field "$victim" own_size)
 [ "$kept" -ge "$half" ] || fail "$victim lost acknowledged events: $half, then $kept"
 trac "$victim" import --quiet "$data/$victim.csv"
@@ -68,6 +71,13 @@ say "== 4. The same, verified offline from the bundle with nothing but the autho
 "$BIN/trac" --home /nonexistent verify "$WORK/proof.trac" --authority "$VKEY"
 
 say "== 5. The indicators of the hub rhinocc beside the study's figures"
+say "   Household details stay at the workshops, which report monthly totals on the 3rd."
+for name in "${shops[@]}"; do stop "$name" && start "$name"; done
+has_households() {
+	json_matches '.figures[] | select(.id == "I03") | .numerator >= 80' \
+		trac rhinocc indicators --json --department 31
+}
+wait_for 60 "the totals of Sicoval arrive" has_households
 trac rhinocc indicators
 
 wrong=0

@@ -22,7 +22,7 @@ say "== Loop $(cat "$data/title")"
 
 hubs=() online=() closing=() offline=()
 declare -A events
-make_authority
+make_older_network
 for line in "${members[@]}"; do
 	IFS=$'\t' read -r name role commune when count <<<"$line"
 	events[$name]=$count
@@ -60,6 +60,7 @@ for name in "${closing[@]}"; do
 done
 # these record without any network
 if [ "${#offline[@]}" -gt 0 ]; then
+	for name in "${offline[@]}"; do start "$name" && stop "$name"; done   # they get the member log
 	stop authority
 	for name in "${hubs[@]}"; do stop "$name"; done
 	for name in "${offline[@]}"; do

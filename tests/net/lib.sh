@@ -163,15 +163,26 @@ stop() {
 saved() { printf '%s /media/stick\n' "$(date -u +%FT%TZ)" | tee "$WORK/$1"/last-{backup,copy,keys} >/dev/null; }
 
 # make_authority: creates and starts home `authority`; sets $VKEY to its vkey and
-# $JOIN to its join address
+# $JOIN to its join address. If $FOUNDER is set, the programs there found the network.
 make_authority() {
 	next_port
 	trac authority init authority --network "$NETWORK" --name authority \
 		--title Authority --listen "127.0.0.1:$PORT" --address "127.0.0.1:$PORT" >/dev/null
 	VKEY=$(cat "$WORK/authority/authority.vkey")
 	saved authority
+	if [ "${FOUNDER:-}" ]; then
+		BIN=$FOUNDER start authority
+		stop authority
+	fi
 	start authority
 	JOIN="$(field authority link_key)@127.0.0.1:$PORT"
+}
+
+# make_older_network: make_authority for a network that a released version founded. For its first
+# hour, workshops record household details in their logs, so hubs count them at once.
+make_older_network() {
+	need_released
+	FOUNDER=${released[-1]} make_authority
 }
 
 # make_node ROLE NAME [OPTION...]: creates an admitted node that knows the

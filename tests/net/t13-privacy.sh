@@ -20,7 +20,7 @@ given() {
 		recipient_type=final_user public=low_income department=31 "$@"
 }
 
-make_authority
+make_older_network
 next_port
 make_node hub lille --listen "127.0.0.1:$PORT" --address "127.0.0.1:$PORT" --commune 59350
 hub_port=$PORT

@@ -9,7 +9,7 @@ cd "$(dirname "$0")/../.."
 . tests/net/lib.sh
 
 DONOR=21310555400017
-make_authority
+make_older_network
 make_node workshop alpha --commune 31555 --title 'Atelier Été & Réemploi'
 start alpha
 now=$(date +%Y)

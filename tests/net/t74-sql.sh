@@ -97,7 +97,7 @@ lives() {
 }
 
 say "no database: the hub works, and trac status says what is missing"
-make_authority
+make_older_network
 next_port
 make_node hub hub --listen "127.0.0.1:$PORT" --address "127.0.0.1:$PORT"
 printf 'sql = "host=%s dbname=tracd user=tracd"\n' "$PG" >>"$WORK/hub/tracd.conf"

@@ -27,7 +27,7 @@ refused() {
 	grep -q -- "$reason" "$WORK/err" || fail "no \"$reason\": indicators $*: $(cat "$WORK/err")"
 }
 
-make_authority
+make_older_network
 next_port
 make_node hub hub --listen "127.0.0.1:$PORT" --address "127.0.0.1:$PORT"
 start hub

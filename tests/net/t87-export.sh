@@ -23,7 +23,7 @@ refused() {
 # is WHAT WANTED GOT
 is() { [ "$2" = "$3" ] || fail "$1: \"$3\", not \"$2\""; }
 
-make_authority
+make_older_network
 make_node workshop alpha --title 'Atelier Garonne' --commune 31555
 start alpha
 make_node workshop beta --commune 31555

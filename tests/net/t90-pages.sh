@@ -16,7 +16,7 @@ is() { # STATUS CURL-ARGUMENT...
 says() { grep -qF -- "$1" "$WORK/page" || fail "no \"$1\" in: $(head -c 3000 "$WORK/page")"; }
 never() { ! grep -qiF -- "$1" "$WORK/page" || fail "the page says \"$1\""; }
 
-make_authority
+make_older_network
 make_node hub rhinocc --title 'Hub <RhinOcc> & Cie' --http 127.0.0.1:0
 cat >>"$WORK/rhinocc/tracd.conf" <<-END
 	http_public = "127.0.0.1:0"

@@ -7,7 +7,7 @@ cd "$(dirname "$0")/../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
 
-make_authority
+make_older_network
 make_node hub occitanie --http 127.0.0.1:0
 start occitanie
 make_node workshop alpha --commune 31555

@@ -13,7 +13,7 @@ export TZ=UTC
 late_clock || exit 0
 shops=${WORKSHOPS:-3} devices=${DEVICES:-700}
 
-make_authority
+make_older_network
 make_node hub occitanie --http 127.0.0.1:0 --title 'Hub Occitanie'
 echo 'http_public = "127.0.0.1:0"' >>"$WORK/occitanie/tracd.conf"
 start occitanie

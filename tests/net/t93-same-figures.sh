@@ -12,7 +12,7 @@ KEEP=
 export TZ=UTC
 
 TOWN=21310555400017
-make_authority
+make_older_network
 make_node hub occitanie --http 127.0.0.1:0 --title 'Hub Occitanie'
 echo 'contact = "05 00 00 00 00"' >>"$WORK/occitanie/tracd.conf"
 start occitanie

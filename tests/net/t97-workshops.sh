@@ -8,7 +8,7 @@ cd "$(dirname "$0")/../.."
 . tests/net/lib.sh
 export TZ=UTC COLUMNS=200
 
-make_authority
+make_older_network
 make_node hub occitanie
 start occitanie
 make_node workshop alpha --title 'Atelier Garonne' --commune 31555

@@ -30,7 +30,7 @@ later() {
 	for name in authority lille paris alpha; do start "$name" env "LD_PRELOAD=$LATE"; done
 }
 
-make_authority
+make_older_network
 start_hubs lille paris
 echo 'http = "127.0.0.1:0"' >>"$WORK/lille/tracd.conf"
 make_node workshop alpha --commune 31555 --peer "$JOIN"

@@ -20,7 +20,7 @@ as_before() {
 same() { figures alpha before && as_before lille; }
 says() { grep -q -- "$3" <(trac "$1" show "$2" --json); }
 
-make_authority
+make_older_network
 start_hubs lille
 make_node workshop alpha --commune 31555
 make_node workshop beta --commune 46042
