@@ -101,8 +101,7 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 					 i > 1 ? " " : "", a->operand[i]);
 	int rc = query_ask(&k, c->home, a->operand[0], TRAC__LOOKUP_SCOPE__LOOKUP_DEVICE, f);
 	if (rc == 0 && !k.view.lives.count)
-		rc = fault_set(f, FAULT_ABSENT, "no event held here names \"%s\": check the identifier",
-			       a->operand[0]);
+		rc = query_refuse_unknown(&k, a->operand[0], f);
 	if (rc == 0 && gone)
 		rc = device_remark_remove(c->home, &k.view, gone, f);
 	else if (rc == 0 && *text)

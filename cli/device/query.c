@@ -6,6 +6,8 @@
 
 #include "cli/home/home.h"
 #include "cli/output/body.h"
+#include "proto/event/erases.h"
+#include "proto/event/leaves.h"
 #include "proto/members/policy.h"
 #include "proto/wire/unpack.h"
 
@@ -162,6 +164,26 @@ int query_complete(struct query *k, struct fault *f)
 	unpack_free(r);
 	free(body.event);
 	return rc;
+}
+
+int query_refuse_unknown(const struct query *k, const char *typed, struct fault *f)
+{
+	const struct view *v = &k->view;
+	const bool is_reference = strchr(typed, '/') != NULL;
+	if (reach_is_here(&v->reach) && v->reach.kept)
+		return fault_set(f, FAULT_ABSENT, "no event held here names \"%s\"; hubs are asked "
+				 "for identifiers only, which have digits", typed);
+	if (!is_reference && !alias_is(typed) && !leaves_as_serial(typed))
+		return fault_set(f, FAULT_ABSENT, "no event held here names \"%s\": it may contain "
+				 "personal data, so a workshop that records it publishes a code "
+				 "instead. Look up the device's label, or the reference of an event, "
+				 "which trac show --detail prints at that workshop", typed);
+	if (reach_is_here(&v->reach))
+		return fault_set(f, FAULT_ABSENT, "no event held here names \"%s\", and no hub "
+				 "answers, which would know the others: see trac peers", typed);
+	return fault_set(f, FAULT_ABSENT, "no event held here names \"%s\"%s", typed,
+			 view_missing(v) ? FAULT_WORDS(", but not all that is known is held here")
+			 : FAULT_WORDS(": check the identifier"));
 }
 
 void query_clear(struct query *k)

@@ -34,6 +34,8 @@ int query_again(struct query *k, const uint8_t authority_key[KEY_SIZE], struct t
 int query_whole(struct query *k, const char *home, struct fault *f);
 /* Adds what this workshop keeps of households, for its own screens: no paper may have it. */
 int query_complete(struct query *k, struct fault *f);
+/* Fails with the reason why no event names this identifier. */
+int query_refuse_unknown(const struct query *k, const char *typed, struct fault *f);
 void query_clear(struct query *k);
 
 /* Adds the identifiers that name this device in a new event: a strong one, or all without scope. */

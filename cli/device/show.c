@@ -12,9 +12,10 @@
 #include "cli/output/wrap.h"
 #include "cli/verb.h"
 
-static int show_print(struct context *c, const struct view *v, bool detail, const char *query,
+static int show_print(struct context *c, const struct query *k, bool detail, const char *query,
 		      struct fault *f)
 {
+	const struct view *v = &k->view;
 	bool found = v->lives.count || v->lives.other_count;
 	json_t *json = c->json ? view_json(v) : NULL;
 	char words[FAULT_TEXT_MAX];
@@ -44,15 +45,7 @@ static int show_print(struct context *c, const struct view *v, bool detail, cons
 	if (some)
 		return fault_set(f, FAULT_ABSENT, "\"%s\" is no whole identifier that is known "
 				 "here: choose one of those above", query);
-	if (reach_is_here(&v->reach) && v->reach.kept)
-		return fault_set(f, FAULT_ABSENT, "no event held here names \"%s\"; hubs are asked "
-				 "for identifiers only, which have digits", query);
-	if (reach_is_here(&v->reach))
-		return fault_set(f, FAULT_ABSENT, "no event held here names \"%s\", and no hub "
-				 "answers, which would know the others: see trac peers", query);
-	return fault_set(f, FAULT_ABSENT, "no event held here names \"%s\"%s", query,
-			 view_missing(v) ? FAULT_WORDS(", but not all that is known is held here")
-			 : FAULT_WORDS(": check the identifier"));
+	return query_refuse_unknown(k, query, f);
 }
 
 static int run(struct context *c, const struct arguments *a, struct fault *f)
@@ -67,7 +60,7 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	if (rc == 0)
 		rc = query_complete(&k, f);
 	if (rc == 0)
-		rc = show_print(c, &k.view, detail, query, f);
+		rc = show_print(c, &k, detail, query, f);
 	if (rc == 0 && file)
 		rc = file_write(file, (struct span){ k.bytes.data, k.bytes.used }, 0644, FILE_KEEP,
 				f);

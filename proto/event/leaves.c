@@ -171,6 +171,11 @@ bool leaves_as_number(const char *text)
 	return is_number(text);
 }
 
+bool leaves_as_serial(const char *text)
+{
+	return is_serial(text);
+}
+
 /* Trackdéchets gives notes numbers such as BSD-20260317-ABCDEFGHI. */
 static bool is_consignment_note(const char *text)
 {

@@ -36,6 +36,8 @@ void leaves_return(Trac__Event *e, const char *placed);
 /* Whether an inventory number or a sticker leaves as it is. The others may name people, and only a
  * person can tell: "LABEGE-1", "PC-CHERIF". */
 bool leaves_as_number(const char *text);
+/* Whether a serial number leaves as it is, and not as a code. */
+bool leaves_as_serial(const char *text);
 /* The same for who did something: "tech-2", "p-482193", and not "jdupont". */
 bool leaves_as_role(const char *text);
 /* Copies the SIREN, SIRET or RNA that stands in a text: "CCAS Labège 263100174". By a code of each
