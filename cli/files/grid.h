@@ -12,8 +12,8 @@
 /* 32,767 characters, the most that a cell of Excel holds, of up to 4 bytes. */
 #define CELL_BYTES_MAX (32767 * 4)
 #define GRID_ROWS_MAX 1048576
-/* Enough for a full sheet at 256 bytes a row. It lies on the disk, not in memory. */
-#define GRID_BYTES_MAX (GRID_ROWS_MAX * 256ull)
+/* The text lies on the disk, not in memory. */
+#define GRID_BYTES_MAX SOURCE_BYTES_MAX
 
 /* Columns in which cells are merged: more than a list has. */
 #define GRID_MERGED_MAX 128

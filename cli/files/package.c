@@ -19,6 +19,7 @@ struct parse {
 	const struct part_reader *reader;
 	struct fault *f;
 	size_t silent;                  /* bytes since Expat last told anything */
+	unsigned depth;                 /* open elements */
 	bool refused;
 };
 
@@ -91,6 +92,10 @@ static void on_start(void *ctx, const XML_Char *name, const XML_Char **attribute
 {
 	struct parse *p = ctx;
 	p->silent = 0;
+	if (++p->depth > PART_DEPTH_MAX && !p->refused)
+		package_take(p, fault_set(p->f, FAULT_INPUT, "the workbook's XML is nested deeper than "
+					  "the limit of %d levels: save the workbook again",
+					  PART_DEPTH_MAX));
 	if (!p->refused)
 		package_take(p, p->reader->start(p->reader->ctx, local(name), attribute, p->f));
 }
@@ -99,6 +104,7 @@ static void on_end(void *ctx, const XML_Char *name)
 {
 	struct parse *p = ctx;
 	p->silent = 0;
+	p->depth--;
 	if (!p->refused)
 		package_take(p, p->reader->end(p->reader->ctx, local(name), p->f));
 }
@@ -123,20 +129,21 @@ static void on_doctype(void *ctx, const XML_Char *name, const XML_Char *system,
 				  "writes one"));
 }
 
-static int parse(struct parse *p, zip_file_t *in, const char *part)
+/* declared: the unpacked size that the archive states. libzip does not enforce it. */
+static int parse(struct parse *p, zip_file_t *in, const char *part, uint64_t declared)
 {
 	char block[BLOCK];
 	uint64_t size = 0;
 	zip_int64_t got;
+	if (declared > PART_BYTES_MAX)
+		return fault_set(p->f, FAULT_INPUT, "%.100s unpacks to more than 1 GB, the most "
+				 "that is accepted: divide the list", part);
 	do {
 		got = zip_fread(in, block, sizeof block);
-		if (got < 0)
+		if (got < 0 || (uint64_t)got > declared - size)
 			return fault_set(p->f, FAULT_INPUT, "%.100s is damaged: save the workbook again",
 					 part);
 		size += (uint64_t)got;
-		if (size > PART_BYTES_MAX)
-			return fault_set(p->f, FAULT_INPUT, "%.100s unpacks to more than 1 GB, the most "
-					 "that is accepted: divide the list", part);
 		p->silent += (size_t)got;
 		if (p->silent > PART_TAG_MAX)
 			return fault_set(p->f, FAULT_INPUT, "%.100s has a tag that is longer than a cell can "
@@ -154,8 +161,9 @@ int package_read(struct package *p, const char *part, const struct part_reader *
 {
 	struct parse x = { .parser = XML_ParserCreate(NULL), .reader = r, .f = f };
 	zip_file_t *in = zip_fopen(p->zip, part, ZIP_FL_NOCASE);
+	zip_stat_t entry;
 	int rc;
-	if (!in)
+	if (!in || zip_stat(p->zip, part, ZIP_FL_NOCASE, &entry) < 0)
 		rc = fault_set(f, FAULT_INPUT, "the workbook has no part %.100s, or a password: save it "
 			       "again, without a password", part);
 	else if (!x.parser)
@@ -165,7 +173,7 @@ int package_read(struct package *p, const char *part, const struct part_reader *
 		XML_SetElementHandler(x.parser, on_start, on_end);
 		XML_SetCharacterDataHandler(x.parser, on_text);
 		XML_SetStartDoctypeDeclHandler(x.parser, on_doctype);
-		rc = parse(&x, in, part);
+		rc = parse(&x, in, part, entry.size);
 	}
 	if (in)
 		zip_fclose(in);

@@ -20,6 +20,9 @@
  * each block, so that one of a megabyte would take hours. */
 #define PART_TAG_MAX (128 * 1024)
 
+/* Spreadsheet programs nest elements about 15 deep. Expat needs memory for each open element. */
+#define PART_DEPTH_MAX 256
+
 struct package;
 
 /* What to do with an XML file. Names and attributes come without their prefix. -1 ends it. */

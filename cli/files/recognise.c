@@ -260,8 +260,9 @@ static enum report_format recognise(struct span bytes)
 	if (bytes.data[0] == '{') {
 		/* one event a line: the first is a whole object with a "kind" */
 		const uint8_t *end = memchr(bytes.data, '\n', bytes.size);
-		json_t *j = json_loadb((const char *)bytes.data,
-				       end ? (size_t)(end - bytes.data) : bytes.size, 0, NULL);
+		const size_t size = end ? (size_t)(end - bytes.data) : bytes.size;
+		json_t *j = size > REPORT_JSON_MAX ? NULL
+			: json_loadb((const char *)bytes.data, size, 0, NULL);
 		const bool is_event = json_is_string(json_object_get(j, "kind"));
 		json_decref(j);
 		return is_event ? REPORT_JSON_LINES : recognise_json(bytes);
@@ -330,6 +331,23 @@ static int read_tree(enum report_format format, struct span text, struct report 
 	return d.failed ? -1 : rc;
 }
 
+/* JSON or XML that exceeds a limit cannot be recognised. Returns true, with that limit in f. */
+static bool exceeds_limit(struct span text, struct fault *f)
+{
+	struct documents d = { .text = NULL };
+	json_t *j = NULL;
+	if (!text.size || !memchr("{[<", *text.data, 3))
+		return false;
+	if (*text.data == '<')
+		j = xml_read(text, f);
+	else if (documents_open(&d, text, f) == 0)
+		j = documents_next(&d, f);
+	const bool exceeds = !j && f->code == FAULT_LIMIT;
+	json_decref(j);
+	documents_close(&d);
+	return exceeds;
+}
+
 /* What nobody reads here is refused with advice on what to do with it. */
 static int refuse(enum report_format format, struct span bytes, struct span text, struct fault *f)
 {
@@ -338,6 +356,8 @@ static int refuse(enum report_format format, struct span bytes, struct span text
 	const char *advice = format == REPORT_OTHER_TEXT ? advice_for(text) : NULL;
 	if (advice)
 		return fault_set(f, FAULT_INPUT, "%s", advice);
+	if (exceeds_limit(text, f))
+		return -1;
 	/* what plain_open() does not decode */
 	if (bytes.size > 1 && (bytes.size % 2 || bytes.size > PLAIN_MAX)
 	    && (!memcmp(bytes.data, "\xff\xfe", 2) || !memcmp(bytes.data, "\xfe\xff", 2)))
@@ -366,6 +386,9 @@ int report_read(enum report_format format, struct span bytes, struct report *out
 		: is_text ? formats[format].read(p.text, out, f)
 		: read_tree(format, p.text, out, f);
 	plain_close(&p);
+	/* for callers, a file above a limit is invalid input like any other */
+	if (rc < 0 && f->code == FAULT_LIMIT)
+		f->code = FAULT_INPUT;
 	for (unsigned i = 0; !formats[format].by_rows && i < out->wipe_count; i++)
 		out->wipe[i].line = i + 1;
 	for (unsigned i = 0; !out->is_wipe_log && i < out->disk_count; i++)

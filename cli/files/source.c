@@ -9,14 +9,19 @@
 #include "cli/files/letters.h"
 #include "cli/files/workbook.h"
 
-/* Standard input cannot be read twice, so it is copied first. */
+#define BLOCK 65536
+
+/* Standard input cannot be read twice, so it is copied first. Copying stops just above the limit,
+ * for which source_open() then refuses it. */
 static FILE *copy_input(struct fault *f)
 {
-	char block[BUFSIZ];
-	size_t got;
+	char block[BLOCK];
+	size_t got, size = 0;
 	FILE *to = tmpfile();
-	while (to && (got = fread(block, 1, sizeof block, stdin)) > 0)
+	while (to && size <= SOURCE_BYTES_MAX && (got = fread(block, 1, sizeof block, stdin)) > 0) {
 		fwrite(block, 1, got, to);
+		size += got;
+	}
 	if (to && !ferror(stdin) && !ferror(to) && fflush(to) == 0)
 		return to;
 	fault_set(f, FAULT_IO, "cannot be copied to a temporary file: %s", strerror(errno));
@@ -79,6 +84,11 @@ int source_open(struct source *s, const char *path, struct fault *f)
 	FILE *in = open_file(path, f);
 	if (!in)
 		return -1;
+	if (size_of(in) > SOURCE_BYTES_MAX) {
+		fclose(in);
+		return fault_set(f, FAULT_INPUT, "the file is larger than the limit of %d MiB: split it "
+				 "into smaller files", SOURCE_BYTES_MAX >> 20);
+	}
 	rewind(in);
 	const size_t size = fread(first, 1, sizeof first, in);
 	rewind(in);

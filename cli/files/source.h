@@ -12,6 +12,9 @@
 
 #include "proto/wire/fault.h"
 
+/* The largest list, as a file or as the text of a sheet: 1,048,576 rows, the most that a
+ * spreadsheet has, of 256 bytes. */
+#define SOURCE_BYTES_MAX (256 * 1024 * 1024)
 #define SHEETS_MAX 32
 #define SHEET_NAME_MAX 128      /* 31 characters in Excel */
 

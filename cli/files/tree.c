@@ -283,7 +283,10 @@ static json_t *documents_refuse(const char *text, const char *document, const js
 	const char *near = strstr(e->text, "near '");
 	if (near && strlen(near) > 7)
 		snprintf(token, sizeof token, "%.*s", (int)strlen(near) - 7, near + 6);
-	if (json_error_code(e) == json_error_premature_end_of_input)
+	if (json_error_code(e) == json_error_stack_overflow)
+		fault_set(f, FAULT_LIMIT, "the JSON is nested deeper than the limit of %d levels",
+			  JSON_PARSER_MAX_DEPTH);
+	else if (json_error_code(e) == json_error_premature_end_of_input)
 		fault_set(f, FAULT_INPUT, "the JSON ends too early, in line %d: save the whole output of the tool",
 			  line);
 	else if (token[0])
@@ -299,7 +302,7 @@ int documents_open(struct documents *d, struct span bytes, struct fault *f)
 {
 	*d = (struct documents){ .text = NULL };
 	if (bytes.size > REPORT_JSON_MAX)
-		return fault_set(f, FAULT_INPUT, "JSON of %zu bytes: at most %d are accepted",
+		return fault_set(f, FAULT_LIMIT, "JSON of %zu bytes: at most %d are accepted",
 				 bytes.size, REPORT_JSON_MAX);
 	d->text = malloc(bytes.size + 1);
 	if (!d->text)
@@ -398,7 +401,10 @@ static void on_start(void *ctx, const XML_Char *name, const XML_Char **attribute
 	if (x->refused)
 		return;
 	if (x->depth == REPORT_DEPTH_MAX || ++x->elements > ELEMENTS_MAX) {
-		xml_refuse(x, FAULT_WORDS("more elements, or deeper ones, than an inventory has"));
+		fault_set(x->f, FAULT_LIMIT, "line %lu: the XML is nested deeper than %d levels, or has "
+			  "more than %d elements", line_of(x), REPORT_DEPTH_MAX, ELEMENTS_MAX);
+		x->refused = true;
+		XML_StopParser(x->parser, XML_FALSE);
 		return;
 	}
 	/* <entry name="serial"> is the element serial */
@@ -508,7 +514,7 @@ json_t *xml_read(struct span bytes, struct fault *f)
 	struct buffer text;
 	json_t *all = NULL;
 	if (bytes.size > REPORT_JSON_MAX) {
-		fault_set(f, FAULT_INPUT, "XML of %zu bytes: at most %d are accepted", bytes.size,
+		fault_set(f, FAULT_LIMIT, "XML of %zu bytes: at most %d are accepted", bytes.size,
 			  REPORT_JSON_MAX);
 		return NULL;
 	}

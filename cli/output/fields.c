@@ -479,6 +479,9 @@ int fields_from_json(struct fields *l, const char *text, size_t size, struct fau
 {
 	json_error_t e;
 	json_t *line = json_loadb(text, size, JSON_REJECT_DUPLICATES, &e);
+	if (!line && json_error_code(&e) == json_error_stack_overflow)
+		return fault_set(f, FAULT_INPUT, "the JSON is nested deeper than the limit of %d levels",
+				 JSON_PARSER_MAX_DEPTH);
 	if (!line)
 		return fault_set(f, FAULT_INPUT, "not JSON: column %d: a line is one object, {\"kind\": "
 				 "\"received\", ...}, and has each name once", e.column);

@@ -37,7 +37,10 @@ int file_read(const char *path, struct buffer *out, struct fault *f)
 	int fd = standard ? STDIN_FILENO : open(path, O_RDONLY | O_CLOEXEC);
 	if (fd < 0)
 		return fault_set(f, FAULT_IO, "%s: cannot be opened: %s", path, strerror(errno));
-	int rc = read_all(fd, out);
+	struct stat s;
+	const bool is_too_large = !standard && fstat(fd, &s) == 0 && S_ISREG(s.st_mode)
+				  && (uint64_t)s.st_size > out->max;
+	int rc = is_too_large ? 1 : read_all(fd, out);
 	int why = errno;
 	if (!standard)
 		close(fd);

@@ -766,7 +766,8 @@ static int take_piece(struct visit *v, struct fault *f)
 	struct drop d;
 	if (!v->is_post)
 		return visit_go(v, "/import");
-	if ((*id ? drop_find(v->web, id, &d, f) : drop_make(v->web, &d, f)) < 0)
+	if (drop_check_size(strtoull(visit_arg(v, "total"), NULL, 10), f) < 0 ||
+	    (*id ? drop_find(v->web, id, &d, f) : drop_make(v->web, &d, f)) < 0)
 		return -1;
 	if (drop_add(&d, name, strtoull(visit_arg(v, "at"), NULL, 10), v->body, kept, f) < 0) {
 		folder_remove(d.folder);       /* the script sends no more */

@@ -33,6 +33,8 @@ struct drop {
 
 int drop_make(const struct web *w, struct drop *d, struct fault *f);
 int drop_find(const struct web *w, const char *id, struct drop *d, struct fault *f);
+/* Fails if one upload may not have so many bytes. */
+int drop_check_size(uint64_t bytes, struct fault *f);
 /* Adds a piece to a file at the place where it ends so far. name: with its folders; foreign. The
  * first piece makes the file, never in place of another one: kept is the name for what follows. */
 int drop_add(const struct drop *d, const char *name, uint64_t at, struct span piece,

@@ -45,7 +45,7 @@
 			let name = given           // trac web may keep it under another one
 			say.textContent = name
 			for (let at = 0; !at || at < file.size; at += PIECE) {
-				const asked = new URLSearchParams({ drop, name, at, time: file.lastModified })
+				const asked = new URLSearchParams({ drop, name, at, total, time: file.lastModified })
 				const answer = await reach(`${area.dataset.import}&${asked}`, {
 					method: "POST", body: file.slice(at, at + PIECE),
 					headers: { "Content-Type": "application/octet-stream" },

@@ -137,10 +137,19 @@ static int file_place(const struct drop *d, const char *name, char out[PATH_MAX]
 	return depth ? 0 : fault_set(f, FAULT_INPUT, "a file without a name");
 }
 
+int drop_check_size(uint64_t bytes, struct fault *f)
+{
+	char limit[NUMBER_TEXT];
+	if (bytes <= DROP_BYTES_MAX)
+		return 0;
+	return fault_set(f, FAULT_LIMIT, "more than %s at once: choose fewer files, or type the "
+			 "path of the folder", size_text(DROP_BYTES_MAX, false, limit));
+}
+
 /* Counts the files and bytes of the drop, so that it stays within its bounds. */
 static int count_piece(const struct drop *d, bool is_new, size_t size, struct fault *f)
 {
-	char text[60], limit[NUMBER_TEXT];
+	char text[60];
 	struct statvfs disk;
 	unsigned long files = 0, bytes = 0;
 	drop_read(d, "count", text, sizeof text);
@@ -150,9 +159,8 @@ static int count_piece(const struct drop *d, bool is_new, size_t size, struct fa
 	if (files > IMPORT_FILES_MAX)
 		return fault_set(f, FAULT_LIMIT, "more than %d files in one import: import the folders "
 				 "one after the other", IMPORT_FILES_MAX);
-	if (bytes > DROP_BYTES_MAX)
-		return fault_set(f, FAULT_LIMIT, "more than %s at once: choose fewer files, or type the "
-				 "path of the folder", size_text(DROP_BYTES_MAX, false, limit));
+	if (drop_check_size(bytes, f) < 0)
+		return -1;
 	if (statvfs(d->folder, &disk) == 0 &&
 	    (uint64_t)disk.f_bavail * disk.f_frsize < DROP_LEAVES + size)
 		return fault_set(f, FAULT_FULL, "no room for these files on this computer: type the path "
