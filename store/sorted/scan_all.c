@@ -62,6 +62,17 @@ int scan_all_end(struct scan_all *c, struct fault *f)
 	return c->failed ? -1 : 0;
 }
 
+/* A search finds a page by its key, which must therefore be the page's first string. */
+static bool is_named_by_first(struct txn *t, struct span key, struct span page)
+{
+	struct run_reader r = { .txn = t, .page = page };
+	if (page.size == 0)
+		return false;
+	run_next(&r);
+	return r.has && span_equal((struct span){ r.string, r.size },
+				   (struct span){ key.data + 4, key.size - 4 });
+}
+
 bool runs_are_whole(struct txn *t)
 {
 	struct span key, value;
@@ -73,6 +84,8 @@ bool runs_are_whole(struct txn *t)
 
 		if (listed || key.size == 4 || (key.size == 9 && key.data[4] == RUN_FILTER))
 			whole = guard_is_good(key, value);
+		else if (key.size > 4 && get_u32(key.data) > 0)
+			whole = is_named_by_first(t, key, value);
 	}
 	walk_end(&w);
 	return whole;

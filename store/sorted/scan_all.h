@@ -28,7 +28,7 @@ bool scan_all_next(struct scan_all *c, struct span *string);
 int scan_all_end(struct scan_all *c, struct fault *f);
 
 /* Whether each row that lists a run or says how far a log is indexed, and each page of a filter, is
- * what was written. */
+ * what was written, and each page of strings has the right key. */
 bool runs_are_whole(struct txn *t);
 
 #endif
