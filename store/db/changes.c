@@ -6,6 +6,7 @@
 
 #include "proto/wire/array.h"
 #include "proto/wire/hashtable.h"
+#include "proto/wire/keyed_hash.h"
 
 /* The rows of 8,192 devices take some ten MiB. */
 #define BYTES_MAX ((size_t)256 << 20)
@@ -49,7 +50,7 @@ static struct span key_of(const struct changes *d, const struct row_change *c)
 
 static uint64_t key_hash(enum table table, struct span key)
 {
-	return hash_data(key.data, key.size) ^ table;
+	return keyed_hash(key.data, key.size) ^ table;
 }
 
 static struct row_change *find(const struct changes *d, enum table table, struct span key)

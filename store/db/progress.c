@@ -9,7 +9,7 @@
 static enum table table_of(char letter)
 {
 	const bool of_runs = letter == PROGRESS_INDEXED || letter == PROGRESS_OLD_FILTERS
-			     || letter == PROGRESS_OLD_KINDS;
+			     || letter == PROGRESS_OLD_KINDS || letter == PROGRESS_OLD_IDS;
 	return of_runs ? TABLE_SORTED : TABLE_META;
 }
 
@@ -63,12 +63,25 @@ void progress_drop_index(struct txn *t)
 	drop_rows(t, PROGRESS_TREE);
 }
 
-bool progress_has(struct txn *t, char letter)
+/* Whether any log has such a row. Logs are numbered from 1. */
+static bool has_rows(struct txn *t, char letter)
 {
-	const struct span prefix = { (const uint8_t *)&letter, 1 };
+	uint8_t key[4];
 	struct row below, above;
-	txn_around(t, table_of(letter), prefix, &below, &above);
+	txn_around(t, table_of(letter), log_key(key, letter, 0), &below, &above);
 	return above.key.size == 4 && above.key.data[0] == (uint8_t)letter;
+}
+
+bool progress_index_is_outdated(struct txn *t)
+{
+	return has_rows(t, PROGRESS_TREE) || has_rows(t, PROGRESS_OLD_FILTERS)
+	       || has_rows(t, PROGRESS_OLD_KINDS) || has_rows(t, PROGRESS_OLD_IDS);
+}
+
+/* Older versions look for a row of any log, including 0. */
+void progress_mark_index(struct txn *t)
+{
+	progress_put(t, PROGRESS_OLD_FILTERS, 0, 0);
 }
 
 void progress_drop(struct txn *t)

@@ -1,5 +1,5 @@
 /*
- * The number of entries of each log that are indexed ('l', in TABLE_SORTED, so that earlier
+ * The number of entries of each log that are indexed ('m', in TABLE_SORTED, so that earlier
  * releases do not stumble over it) and folded ('g'), in rows of TABLE_META. They are guarded,
  * because a number that is too large would leave events out of all derived tables. Dropping these
  * rows also starts a rebuild of the derived tables. Used only inside store/.
@@ -9,13 +9,13 @@
 
 #include "store/db/db.h"
 
-#define PROGRESS_INDEXED 'l'
-/* The same of an index that was a tree, of one whose filters had other places, and of one that did
- * not find disks by which they came (medium_received). Who finds such rows drops the index: it is
- * not complete, also when an older release has run in between. */
+#define PROGRESS_INDEXED 'm'
+/* The same for older formats of the index: a tree, other filters, no keys for medium_received, and
+ * event ids filed without a hash. An index with such rows is rebuilt. */
 #define PROGRESS_TREE 'i'
 #define PROGRESS_OLD_FILTERS 'j'
 #define PROGRESS_OLD_KINDS 'k'
+#define PROGRESS_OLD_IDS 'l'
 #define PROGRESS_FOLDED 'g'
 /* What the current figures rest on. For log 0: their mark (contest.h), mixed with the rules by
  * which they were folded; for log 1: these rules (FOLD_RULES). */
@@ -29,6 +29,10 @@ void progress_put(struct txn *t, char letter, uint32_t log, uint64_t size);
 void progress_drop(struct txn *t);
 void progress_drop_figures(struct txn *t);   /* devices, counters and watches only */
 void progress_drop_index(struct txn *t);
-bool progress_has(struct txn *t, char letter);   /* of any log */
+
+/* Whether an older version has written to the index, which must then be rebuilt. */
+bool progress_index_is_outdated(struct txn *t);
+/* Makes older versions rebuild this index after a downgrade, instead of adding to it. */
+void progress_mark_index(struct txn *t);
 
 #endif

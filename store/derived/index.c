@@ -149,6 +149,7 @@ static bool tell_entry(struct index *x, struct position at, struct span entry)
 
 static void reach_write(struct txn *t, const struct index *x)
 {
+	progress_mark_index(t);
 	for (uint32_t log = 1; log < x->room; log++) {
 		if (x->reach[log].told != x->reach[log].written)
 			progress_put(t, PROGRESS_INDEXED, log, x->reach[log].told);
@@ -265,8 +266,7 @@ static int drop_tree(struct store *s, struct fault *f)
 	struct txn *t = txn_begin(s, false, f);
 	if (!t)
 		return -1;
-	const bool has = progress_has(t, PROGRESS_TREE) || progress_has(t, PROGRESS_OLD_FILTERS)
-			 || progress_has(t, PROGRESS_OLD_KINDS);
+	const bool has = progress_index_is_outdated(t);
 	txn_abort(t);
 	if (!has)
 		return 0;

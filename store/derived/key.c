@@ -18,9 +18,10 @@
 
 uint64_t key_prefix(const struct store *s, enum event_key type, const void *key, size_t size)
 {
+	const uint64_t hash = hash_short(store_salt(s), key, size);
 	if ((type == KEY_EVENT || type == KEY_TARGET) && size == EVENT_ID_SIZE)
-		return get_u64(key);
-	return hash_short(store_salt(s), key, size);
+		return (uint64_t)get_u32(key) << 32 | (uint32_t)hash;
+	return hash;
 }
 
 bool origin_is_members(const char *origin)
@@ -86,7 +87,7 @@ void candidates_end(struct candidates *c)
 
 bool event_is_mentioned(struct index *x, struct txn *t, const uint8_t id[EVENT_ID_SIZE])
 {
-	const uint64_t prefix = get_u64(id);
+	const uint64_t prefix = key_prefix(index_store(x), KEY_EVENT, id, EVENT_ID_SIZE);
 	const unsigned waiting = tail_count(index_tail_rows(x), KEY_EVENT, prefix, 0) +
 		tail_count(index_tail_rows(x), KEY_TARGET, prefix, 0);
 	return waiting + sorted_mentions(index_runs(x), t, prefix) > 1;

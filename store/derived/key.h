@@ -8,9 +8,9 @@
 #include "store/sorted/sorted.h"
 
 /*
- * The 8 bytes under which a key is filed. Event ids are filed unchanged: they begin with their
- * time, so new ones are adjacent. Values are hashed with the salt of the store, so that nobody can
- * choose values that are filed next to each other.
+ * The 8 bytes under which a key is filed: its hash under the salt of the store, so that nobody can
+ * choose keys that collide. An event id keeps its first 4 bytes, followed by 4 bytes of the hash.
+ * Most ids begin with their time, so a search can skip the runs of other periods.
  */
 uint64_t key_prefix(const struct store *s, enum event_key type, const void *key, size_t size);
 

@@ -11,6 +11,7 @@
 #include "proto/event/keys.h"
 #include "proto/wire/array.h"
 #include "proto/wire/unpack.h"
+#include "store/db/progress.h"
 #include "store/db/row.h"
 #include "store/derived/key.h"
 #include "store/sorted/scan_all.h"
@@ -185,6 +186,8 @@ static int sum_strings(struct checker *c, struct key_sum *sum, struct fault *f)
 	struct span string;
 	struct scan_all scan;
 	scan_all_begin(&scan, c->store, (struct span){ (const uint8_t *)"", 0 });
+	/* The keys of an older version differ. tracd replaces them at its next start. */
+	const bool is_outdated = scan.txn && progress_index_is_outdated(scan.txn);
 	while (scan_all_next(&scan, &string)) {
 		if (string.data[0] == SORTED_NAME)
 			continue;
@@ -197,7 +200,8 @@ static int sum_strings(struct checker *c, struct key_sum *sum, struct fault *f)
 			continue;
 		if (is_value((enum event_key)string.data[0]))
 			names_mark(&c->names, get_u64(string.data + 1));
-		sum_string(c, sum, scan.txn, string);
+		if (!is_outdated)
+			sum_string(c, sum, scan.txn, string);
 	}
 	if (scan.damaged)
 		check_bad(c, FAULT_WORDS("a row of the index is no key"));
