@@ -3,11 +3,13 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/output/clock.h"
 #include "cli/output/json.h"
 #include "cli/output/lang.h"
 #include "cli/output/screen.h"
 #include "cli/output/wrap.h"
 #include "cli/verb.h"
+#include "proto/wire/keyed_hash.h"
 #include "store/home/settings.h"
 
 static int start_refuse(const struct context *c, const struct fault *f)
@@ -39,6 +41,9 @@ int trac_start(int argc, char **argv, const struct verb *const *verbs, bool all)
 		fault_set(&f, FAULT_IO, "libsodium does not start: no random numbers");
 		return start_refuse(&c, &f);
 	}
+	uint8_t seed[KEYED_HASH_SEED_SIZE];
+	random_bytes(seed, sizeof seed);
+	keyed_hash_seed(seed);
 	int rc = trac_run(&c, argc, argv, &f);
 	/* A failed flush is an error: a script would take truncated output for complete. */
 	if ((fflush(stdout) || ferror(stdout)) && rc == 0)

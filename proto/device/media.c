@@ -13,6 +13,7 @@
 #include "proto/event/event.h"
 #include "proto/event/law.h"
 #include "proto/wire/array.h"
+#include "proto/wire/keyed_hash.h"
 
 /* --- keys --- */
 
@@ -80,7 +81,7 @@ static bool fact_key(struct key *k, uint32_t life, const struct fact *f)
 
 static uint32_t item_of(const struct shelf *s, const char *key)
 {
-	uint32_t i = hashtable_find(&s->by_key, hash_text(key));
+	uint32_t i = hashtable_find(&s->by_key, keyed_hash_text(key));
 	while (i != HASHTABLE_END && strcmp(s->item[i].key, key) != 0)
 		i = hashtable_next(&s->by_key, i);
 	return i;
@@ -100,7 +101,7 @@ static uint32_t item_make(struct shelf *s, struct key *k)
 	if (s->count == SHELF_MAX)
 		return NO_ITEM;
 	char *copy = ARRAY_MORE(s->item, s->count, s->room) ? malloc(strlen(k->text) + 1) : NULL;
-	if (!copy || hashtable_add(&s->by_key, hash_text(k->text)) < 0) {
+	if (!copy || hashtable_add(&s->by_key, keyed_hash_text(k->text)) < 0) {
 		free(copy);
 		s->failed = true;
 		return NO_ITEM;

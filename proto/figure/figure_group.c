@@ -6,6 +6,7 @@
 #include "proto/event/event.h"
 #include "proto/figure/sum.h"
 #include "proto/wire/array.h"
+#include "proto/wire/keyed_hash.h"
 #include "proto/wire/limits.h"
 
 /* Name in a dimension that is no time, borrowed; NULL: unknown. */
@@ -113,7 +114,7 @@ struct figure_group *figure_group_of(struct figure_sum *s, const struct contribu
 	/* cells come in the order of their months and départements */
 	if (s->group_count > 0 && !strcmp(s->group[s->group_last].name, name))
 		return &s->group[s->group_last];
-	const uint64_t hash = hash_text(name);
+	const uint64_t hash = keyed_hash_text(name);
 	uint32_t i = hashtable_find(&s->by_group, hash);
 	while (i != HASHTABLE_END && strcmp(s->group[i].name, name) != 0)
 		i = hashtable_next(&s->by_group, i);

@@ -3,6 +3,7 @@
 
 #include "proto/figure/sum.h"
 #include "proto/wire/array.h"
+#include "proto/wire/keyed_hash.h"
 #include "proto/wire/limits.h"
 
 /* Points that most groups have, at most. */
@@ -12,7 +13,7 @@ _Static_assert(FIGURE_POINTS_MAX < 1 << 28, "the number of a name fits into a po
 
 unsigned figure_name(struct figure_sum *s, const char *name)
 {
-	const uint64_t hash = hash_text(name);
+	const uint64_t hash = keyed_hash_text(name);
 	uint32_t i = hashtable_find(&s->by_name, hash);
 	while (i != HASHTABLE_END && strcmp(s->name[i], name) != 0)
 		i = hashtable_next(&s->by_name, i);

@@ -26,7 +26,8 @@ int hashtable_add(struct hashtable *h, uint64_t hash);
 uint32_t hashtable_find(const struct hashtable *h, uint64_t hash);
 uint32_t hashtable_next(const struct hashtable *h, uint32_t item);
 
-/* Hashes. Two numbers never have the same one; two texts may. */
+/* Hashes. Two numbers never have the same one; two texts may. For keys that other members choose,
+ * use keyed_hash.h. */
 uint64_t hash_number(uint64_t n);
 uint64_t hash_text(const char *text);
 uint64_t hash_data(const uint8_t *data, size_t size);
