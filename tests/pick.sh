@@ -35,6 +35,7 @@ whole() {
 	done
 	echo "$plain tests/demo/run.sh $plain"
 	echo "$plain tests/bench/year.sh $plain 430000"
+	echo "$plain tests/country/country.py $plain/bin 12"
 	for t in tests/loops/*.loop; do echo "$plain tests/loops/loop.sh $plain $t"; done
 	programs "$plain" | grep -E "$as_installed" | sed "s|^|$plain |"
 	programs "$sanitized" | grep -vE "$unsanitized" | sed "s|^|$sanitized |" | with_corpus
@@ -79,6 +80,6 @@ part() {
 }
 
 # those that wait for a minute or more come first, so that others use the processors meanwhile
-long='/t(41-|54-|57-reports|60-released|67-|74-|79-answers|9[2358]-)|test_(swarm|net_why)'
+long='/t(41-|54-|57-reports|60-released|67-|74-|79-answers|9[2358]-)|test_(swarm|net_why)|country'
 if [ -n "$sanitized" ]; then whole; else part; fi | awk -v long="$long" \
 	'$0 ~ long { print; next } { rest = rest $0 "\n" } END { printf "%s", rest }'

@@ -4,7 +4,8 @@
     country.py PROGRAMS [WORKSHOPS]
 
 Prints what it costs, and fails if anything is lost or hubs differ in the end. Each region has a network
-of its own, so that it can be cut off. Needs unshare, nsenter and ip.
+of its own, so that it can be cut off. Needs unshare, nsenter and ip. With fewer than 50 workshops, as in
+make check, it checks the behaviour and omits the long measurements.
 """
 import csv
 import json
@@ -22,8 +23,11 @@ import unicodedata
 
 if os.environ.get("COUNTRY") != "inside":
     user = [] if os.getuid() == 0 else ["--user", "--map-root-user"]
-    os.execvpe("unshare", ["unshare", *user, "--net", "--mount", sys.executable, *sys.argv],
-               {**os.environ, "COUNTRY": "inside"})
+    unshare = ["unshare", *user, "--net", "--mount"]
+    if subprocess.run([*unshare, "true"], check=False).returncode:
+        print("not possible: this user may not create network namespaces")
+        sys.exit(0)
+    os.execvpe("unshare", [*unshare, sys.executable, *sys.argv], {**os.environ, "COUNTRY": "inside"})
 
 sys.path.insert(0, os.path.dirname(__file__))
 import nodes  # noqa: E402  (the namespace comes first)
@@ -35,6 +39,7 @@ HUBS = {"84": "lyon", "27": "dijon", "53": "rennes", "24": "orleans", "94": "aja
         "32": "lille", "11": "paris", "28": "rouen", "75": "bordeaux", "76": "toulouse", "52": "nantes",
         "93": "marseille"}
 PORT = 7465
+MEASURED_FROM = 50     # workshops
 
 
 def say(text, *values):
@@ -44,6 +49,11 @@ def say(text, *values):
 def slug(text):
     plain = unicodedata.normalize("NFKD", text).encode("ascii", "ignore").decode().lower()
     return re.sub("[^a-z0-9]+", "-", plain).strip("-")[:40].strip("-") or "atelier"
+
+
+def serial_of(number):
+    """A serial number as HP writes them."""
+    return "5CG8%03d%sK%s" % (number % 1000, "BCDFGHJKLMNPQRSTVWXZ"[number // 1000], "LMNP"[number % 4])
 
 
 def read_workshops(count):
@@ -69,6 +79,7 @@ class Country:
         nodes.run("ip", "link", "add", "country", "type", "bridge")
         nodes.run("ip", "link", "set", "country", "up")
         self.places = {hub: Place(i + 1) for i, hub in enumerate(HUBS.values())}
+        self.is_measured = count >= MEASURED_FROM
         self.authority = Node(self.top, "authority", self.places["paris"], programs)
         self.hubs = [Node(self.top, "hub-" + hub, place, programs) for hub, place in self.places.items()]
         self.workshops = []
@@ -76,6 +87,7 @@ class Country:
         for name, _, hub in self.list:
             self.workshops.append(Node(self.top, name, self.places[hub], programs))
         self.recorded = 0
+        self.serials = []
 
     def all(self):
         return [self.authority, *self.hubs, *self.workshops]
@@ -127,9 +139,10 @@ class Country:
 
     def record(self, node, kind="received", *words):
         self.recorded += 1
-        serial = "COUNTRY%05d" % self.recorded
+        serial = serial_of(self.recorded)
         node.trac("record", "--quiet", kind, "serial=" + serial, "maker=HP", "origin=external",
                   "donor_type=company", "commune=31555", *words)
+        self.serials.append(serial)
         return serial
 
     def know_all(self, seconds=120):
@@ -154,19 +167,23 @@ class Country:
         shutil.rmtree(self.top)
 
 
+def all_record(c):
+    for node in c.workshops:
+        c.record(node)
+    c.know_all()
+    say("each workshop has recorded, and all hubs hold it")
+
+
 def first_events(c, figures):
     time.sleep(45)     # what follows from the start is over by then
     idle = c.idle_s()
     figures["idle, of two cores"] = "%.1f %%" % (100 * idle / 2)
     before, began = nodes.work_s(), time.monotonic()
-    for node in c.workshops:
-        c.record(node)
-    c.know_all()
+    all_record(c)
     c.idle_s(5)
     passed = time.monotonic() - began
     used = nodes.work_s() - before - idle * passed
     figures["an event, all nodes together"] = "%.2f s" % (used / len(c.workshops))
-    say("each workshop has recorded, and all hubs hold it")
 
 
 def news(c, figures, count=100):
@@ -184,13 +201,19 @@ def news(c, figures, count=100):
     say("%d events at two a second", count)
 
 
+def has_two_hubs(c, node):
+    """Whether a lookup succeeds without a remark about missing hubs."""
+    done = node.trac("show", c.serials[6], check=False)
+    return done.returncode == 0 and " hub" not in done.stdout
+
+
 def look_afar(c, figures, count=100):
     """Devices of others, shown by way of hubs."""
     took = []
     for _ in range(count):
         node = random.choice(c.workshops)
         began = time.monotonic()
-        done = node.trac("show", "COUNTRY%05d" % random.randint(1, c.recorded), check=False)
+        done = node.trac("show", random.choice(c.serials), check=False)
         took.append(time.monotonic() - began)
         if done.returncode or "As far as" in done.stdout or "one hub" in done.stdout:
             raise RuntimeError("%s: %s%s" % (node.name, done.stdout, done.stderr))
@@ -223,7 +246,7 @@ def trouble(c):
     for node in c.workshops[1::10]:
         c.record(node)
     hub.start()
-    asking = [subprocess.Popen([n.programs + "/trac", "--home", n.home, "show", "COUNTRY00001"],
+    asking = [subprocess.Popen([n.programs + "/trac", "--home", n.home, "show", c.serials[0]],
                                stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
               for n in c.workshops]
     if any([each.wait() for each in asking]):
@@ -284,8 +307,7 @@ def fire(c):
         c.record(node)
     c.know_all(200)
     for node in c.workshops[1::10]:
-        wait_for(node.name + " is answered by two hubs", 150,
-                 lambda: " hub" not in node.trac("show", "COUNTRY00007").stdout)
+        wait_for(node.name + " is answered by two hubs", 150, lambda: has_two_hubs(c, node))
     say("two hubs are lost, and everybody has found others")
 
 
@@ -304,9 +326,15 @@ def main():
     try:
         c.make()
         c.start()
-        first_events(c, figures)
-        news(c, figures)
-        look_afar(c, figures)
+        if c.is_measured:
+            first_events(c, figures)
+            news(c, figures)
+            look_afar(c, figures)
+        else:
+            all_record(c)
+            wait_for("each workshop is answered by two hubs", 150,
+                     lambda: all(has_two_hubs(c, node) for node in c.workshops))
+            look_afar(c, figures, count)
         trouble(c)
         journey(c)
         fire(c)
