@@ -18,9 +18,10 @@
 #include <unistd.h>
 
 #include <event2/bufferevent.h>
+#include <event2/bufferevent_ssl.h>
 #include <event2/http.h>
 
-#include "cli/web/cert.h"
+#include "cli/home/tls.h"
 
 /* --- whose program is at the other end of a connection of this machine --- */
 
@@ -182,8 +183,11 @@ static void on_request(struct evhttp_request *r, void *arg)
 static struct bufferevent *make_stream(struct event_base *base, void *arg)
 {
 	struct door *d = arg;
-	return guests_add(&d->guests, d->cert ? cert_guest(base, d->cert)
-					       : bufferevent_socket_new(base, -1, 0));
+	if (!d->cert)
+		return guests_add(&d->guests, bufferevent_socket_new(base, -1, 0));
+	struct ssl_st *session = tls_accept(d->cert, -1);
+	return guests_add(&d->guests, !session ? NULL : bufferevent_openssl_socket_new(
+		base, -1, session, BUFFEREVENT_SSL_ACCEPTING, BEV_OPT_CLOSE_ON_FREE));
 }
 
 int door_open(struct door *d, struct web *w, const char *host, uint16_t *port, struct fault *f)
@@ -215,6 +219,6 @@ void door_close(struct door *d)
 	if (d->server)
 		evhttp_free(d->server);
 	guests_close(&d->guests);
-	cert_close(d->cert);
+	tls_close(d->cert);
 	*d = (struct door){ 0 };
 }

@@ -16,9 +16,9 @@
 #include <event2/http.h>
 #include <event2/keyvalq_struct.h>
 
+#include "cli/home/tls.h"
 #include "cli/output/clock.h"
 #include "cli/output/qr.h"
-#include "cli/web/cert.h"
 #include "store/files/folder.h"
 
 #define ROOM_PORT 8443
@@ -51,6 +51,15 @@ static void code_make(struct tablets *room)
 }
 
 /* --- opening --- */
+
+static struct tls *open_certificate(const char *folder, const char *address, struct fault *f)
+{
+	char path[PATH_MAX + 16];
+	snprintf(path, sizeof path, "%s/web.pem", folder);
+	/* Tablets refuse certificates that are valid for longer than 825 days. */
+	const struct tls_own own = { path, "trac web", (const char *[]){ address, NULL }, 800 };
+	return tls_open_own(&own, f);
+}
 
 /* Where the certificate is kept: the runtime folder is emptied when the person logs out. */
 static int keep_folder(char out[PATH_MAX], struct fault *f)
@@ -130,7 +139,7 @@ int tablets_open(struct web *w, const char *listen, const char *proxy, struct fa
 	if (proxy && proxy_at(room, proxy, f) == 0)
 		return 0;
 	if (listen && address_read(listen, address, &port, f) == 0 && keep_folder(folder, f) == 0)
-		room->door.cert = cert_open(folder, address, f);
+		room->door.cert = open_certificate(folder, address, f);
 	if (room->door.cert && door_open(&room->door, w, address, &port, f) == 0) {
 		snprintf(room->host, sizeof room->host, "%s:%u", address, port);
 		return 0;
@@ -379,7 +388,7 @@ static void write_code(struct visit *v, const char *host)
 void tablets_say(struct visit *v)
 {
 	const struct tablets *room = v->web->room;
-	char print[CERT_PRINT];
+	char print[TLS_FINGERPRINT_SIZE];
 	html(v, "<h2 id=\"room\">%s</h2>\n", _("Tablets of this room"));
 	if (!room) {
 		offer(v);
@@ -393,7 +402,7 @@ void tablets_say(struct visit *v)
 		html(v, "<p>%s</p>\n<p><code>%s</code></p>\n",
 			_("The connection is encrypted. The tablet warns once, because this "
 			  "computer made the certificate itself; it has this fingerprint:"),
-			cert_print(room->door.cert, print));
+			tls_fingerprint(room->door.cert, print));
 	else
 		html(v, "<p>%s</p>\n", _("The proxy in front encrypts the connection."));
 	if (!v->who->is_here)
