@@ -167,6 +167,18 @@ CREATE TABLE review_items (
 	row_json   TEXT
 );
 
+-- === The HTTP API (tokens.h) ====================================================================
+
+-- A token is deleted when it is revoked.
+CREATE TABLE tokens (
+	id         INTEGER PRIMARY KEY,
+	name       TEXT NOT NULL UNIQUE, -- an identifier of the program or bench, not free text
+	sha256     BLOB NOT NULL UNIQUE, -- of the secret
+	scopes     INTEGER NOT NULL,     -- bits of enum token_scope
+	created_ms INTEGER NOT NULL,
+	used_ms    INTEGER NOT NULL      -- 0: never
+);
+
 -- === People and erasure =========================================================================
 
 -- The address book.
