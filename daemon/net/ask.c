@@ -6,6 +6,7 @@
  * A dial has at most one open question. If it gives up, the late answer has a number that no dial
  * expects, and is ignored.
  */
+#include <arpa/inet.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <netdb.h>
@@ -19,6 +20,7 @@
 
 #include <event2/event.h>
 
+#include "daemon/host/mdns.h"
 #include "daemon/net/net.h"
 
 #define KNOCK_MS 6000            /* longer than the slowest round trip of 5 s */
@@ -102,6 +104,21 @@ static void answer(struct question *q, struct answer *a)
 	free(q);
 }
 
+/* For a name that the system could not resolve: asks the local network if it ends in .local. */
+static void look_up_local(const struct question *q, struct answer *a)
+{
+	const char *from = q->address + strlen("tcp://"), *colon = strrchr(from, ':');
+	char host[ADDRESS_MAX + 1], digits[INET_ADDRSTRLEN];
+	struct in_addr found[MDNS_ADDRESSES_MAX];
+	snprintf(host, sizeof host, "%.*s", colon ? (int)(colon - from) : 0, from);
+	if (!mdns_is_local(host))
+		return;
+	const unsigned count = mdns_resolve(host, found);
+	a->why = WHY_NO_LOCAL_NAME;
+	if (count > 0 && inet_ntop(AF_INET, &found[q->turn % count], digits, sizeof digits))
+		snprintf(a->address, sizeof a->address, "tcp://%s%.6s", digits, colon);
+}
+
 static void *name_thread(void *arg)
 {
 	struct question *q = arg;
@@ -115,6 +132,8 @@ static void *name_thread(void *arg)
 		a.why = error == EAI_AGAIN || error == EAI_SYSTEM ? WHY_NO_NAMES : WHY_NO_NAME;
 	if (list)
 		freeaddrinfo(list);
+	else
+		look_up_local(q, &a);
 	answer(q, &a);
 	return NULL;
 }

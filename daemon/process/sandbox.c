@@ -14,6 +14,7 @@
 #include <signal.h>
 #include <stdint.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/ioctl.h>
 #include <sys/mman.h>
@@ -334,6 +335,19 @@ static void allow_below(const struct landlock *l, const char *path, uint64_t rig
 	close(rule.parent_fd);
 }
 
+/* /etc/resolv.conf may be a link. The network manager replaces its target, so the rule covers the
+ * target's directory, unless that is as wide as / or /run. */
+static void allow_resolver(const struct landlock *l)
+{
+	char path[PATH_MAX];
+	if (!realpath("/etc/resolv.conf", path))
+		return;
+	allow_below(l, path, LANDLOCK_ACCESS_FS_READ_FILE);
+	*strrchr(path, '/') = '\0';
+	if (*path && strchr(path + 1, '/'))
+		allow_below(l, path, READING);
+}
+
 static void allow_folders(const struct landlock *l, enum sandbox_role role, const char *home,
 			  const char *fence)
 {
@@ -341,7 +355,7 @@ static void allow_folders(const struct landlock *l, enum sandbox_role role, cons
 		LANDLOCK_ACCESS_FS_REFER;
 	static const char *const readable[] = {
 		"/etc", "/usr/lib", "/lib", "/lib64", "/usr/share", "/run/systemd/resolve",
-		"/run/resolvconf", "/run/NetworkManager",
+		"/run/resolvconf", "/run/NetworkManager", "/run/connman",
 	};
 	if (role == SANDBOX_STORE) {
 		char store[PATH_MAX];
@@ -357,6 +371,7 @@ static void allow_folders(const struct landlock *l, enum sandbox_role role, cons
 		return;
 	for (unsigned i = 0; i < sizeof readable / sizeof readable[0]; i++)
 		allow_below(l, readable[i], READING);
+	allow_resolver(l);
 }
 
 static int close_files(enum sandbox_role role, const char *home, const char *fence,

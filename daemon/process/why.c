@@ -13,7 +13,7 @@ static const char *const text[] = {
 	[WHY_NO_NAME] = "no machine has that name: is it spelled right?",
 	[WHY_NO_NAMES] = "its name cannot be looked up: is this machine connected to the Internet?",
 	[WHY_KEY_REFUSED] = "waits for the authority to admit this node: send it the output of trac "
-		"member request",
+		"member request, unless this node joined with an invitation",
 	[WHY_OTHER_KEY] = "another key answers there: ask who runs that node for its address and key",
 	[WHY_OTHER_PROGRAM] = "what answers there is not tracd: is the port right, or does this network "
 		"want a login in a browser first?",
@@ -29,6 +29,9 @@ static const char *const text[] = {
 	[WHY_LINKED] = "not needed: that node has connected to this one",
 	[WHY_SLOW] = "the line is slow, and that node has hung up: does it run an older tracd, which "
 		"waits for 3 s only? If not, ask who runs it for its address and key",
+	[WHY_NO_LOCAL_NAME] = "no machine of the local network answers to this .local name. Check that it "
+		"is on, that it runs avahi-daemon and that no firewall blocks multicast DNS, or use its "
+		"IP address",
 };
 
 const char *why_text(enum why why)

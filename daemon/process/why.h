@@ -28,6 +28,7 @@ enum why {
 	WHY_REVOKED,        /* our key is refused, because this node is revoked */
 	WHY_LINKED,         /* that node has connected to this one */
 	WHY_SLOW,           /* the peer closed the connection before the handshake was complete */
+	WHY_NO_LOCAL_NAME,  /* no machine of the local network answers to a .local name */
 	WHY_COUNT
 };
 
