@@ -17,6 +17,9 @@ struct hooks {
 			bool inbound);
 	void (*link_down)(struct node *n, uint32_t link);
 	void (*message)(struct node *n, uint32_t link, const struct gossip *g);
+	/* Called by daemon/process/transport.c for a JoinRequest that came with that key. */
+	void (*invited)(struct node *n, uint32_t link, const uint8_t key[LINK_KEY_SIZE],
+			struct span message);
 	/* Called by daemon/gossip/letters.c for a verified letter to this node; borrowed. */
 	void (*letter)(struct node *n, uint32_t link, const struct gossip *g,
 		       const struct member *from);

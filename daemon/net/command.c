@@ -32,6 +32,16 @@ static bool take_allow(struct net *n, struct reader *r)
 	return true;
 }
 
+static bool take_invited(struct net *n, const struct reader *r)
+{
+	const size_t count = r->left / KEY_BYTES;
+	if (r->left % KEY_BYTES != 0 || count > IPC_INVITATIONS_MAX ||
+	    zap_invite(n, r->data, (unsigned)count) < 0)
+		return false;
+	link_check_all(n);
+	return true;
+}
+
 static bool take_open(struct net *n, struct reader *r)
 {
 	n->is_open = read_u8(r) != 0;
@@ -66,7 +76,7 @@ static bool take_send(struct net *n, struct reader *r)
 	if (r->failed)
 		return false;
 	struct link *l = link_by_id(n, id);
-	if (l && l->is_up)
+	if (l && (l->is_up || l->is_invited))
 		link_send(l, (struct span){ r->data, r->left });
 	return true;
 }
@@ -84,13 +94,16 @@ static bool take_drop(struct net *n, struct reader *r)
 
 static bool take(struct net *n, uint8_t type, struct reader *r)
 {
-	if (!n->is_configured && type != IPC_NET_CONFIG && type != IPC_NET_ALLOW)
+	if (!n->is_configured && type != IPC_NET_CONFIG && type != IPC_NET_ALLOW &&
+	    type != IPC_NET_INVITED)
 		return false;
 	switch (type) {
 	case IPC_NET_CONFIG:
 		return take_config(n, r);
 	case IPC_NET_ALLOW:
 		return take_allow(n, r);
+	case IPC_NET_INVITED:
+		return take_invited(n, r);
 	case IPC_NET_OPEN:
 		return take_open(n, r);
 	case IPC_NET_DIAL:

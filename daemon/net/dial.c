@@ -93,7 +93,7 @@ static enum why dial_bar(const struct dialer *d)
 		    memcmp(twin->key, d->key, KEY_BYTES) == 0)
 			return WHY_TWIN;
 	}
-	return zap_is_allowed(d->net, d->key) ? 0 : WHY_UNLISTED;
+	return zap_is_allowed(d->net, d->key) || zap_is_invited(d->net, d->key) ? 0 : WHY_UNLISTED;
 }
 
 /* Waits until the address may be tried. */

@@ -7,6 +7,7 @@
 
 #include "daemon/host/clock.h"
 #include "daemon/net/net.h"
+#include "daemon/process/ipc.h"
 
 /* The first byte of an encoded frame: field 5, type bytes. */
 #define FRAME_TAG 0x2a
@@ -85,24 +86,44 @@ static uint32_t free_id(struct net *n)
 	return 0;
 }
 
+static void limit_invited(struct net *n)
+{
+	struct link *oldest = NULL;
+	unsigned count = 0;
+	for (unsigned i = 0; i < LINK_SLOTS; i++) {
+		struct link *l = n->link[i];
+		if (!l || !l->is_invited)
+			continue;
+		count++;
+		if (!oldest || (int32_t)(l->id - oldest->id) < 0)
+			oldest = l;
+	}
+	if (count > INVITED_LINKS_MAX)
+		link_drop(oldest, "too many invited nodes are connected", true);
+}
+
 struct link *link_create(struct net *n, bool inbound, const uint8_t key[KEY_BYTES])
 {
-	if (inbound && n->inbound_count >= LINKS_MAX)
+	const bool is_invited = zap_is_invited(n, key);
+	if (inbound && !is_invited && n->inbound_count >= LINKS_MAX)
 		return NULL;
 	uint32_t id = free_id(n);
 	struct link *l = id ? calloc(1, sizeof *l) : NULL;
 	if (!l)
 		return NULL;
 	*l = (struct link){ .id = id, .net = n, .inbound = inbound, .fd = -1 };
+	l->is_invited = is_invited;
 	l->last = &l->first;
 	memcpy(l->key, key, KEY_BYTES);
 	rate_init(&l->rate, PEER_RATE, PEER_BURST, clock_mono_ms());
 	n->link[id % LINK_SLOTS] = l;
-	n->inbound_count += inbound;
+	n->inbound_count += inbound && !is_invited;
 	/* each key may have only one connection that has not sent anything */
 	struct link *twin = inbound ? link_twin(l, false, 1) : NULL;
 	if (twin)
 		link_drop(twin, "its key connected again", true);
+	if (is_invited)
+		limit_invited(n);
 	return l;
 }
 
@@ -126,7 +147,7 @@ void link_release(struct link *l, const char *why)
 		free(w);
 	}
 	n->waiting_bytes -= l->waiting_bytes;
-	n->inbound_count -= l->inbound;
+	n->inbound_count -= l->inbound && !l->is_invited;
 	n->link[l->id % LINK_SLOTS] = NULL;
 	if (l->dial)
 		l->dial->link = NULL;
@@ -151,7 +172,10 @@ void link_check_all(struct net *n)
 	for (unsigned i = 0; i < LINK_SLOTS; i++) {
 		struct link *l = n->link[i];
 
-		if (l && !(l->inbound ? zap_may_come : zap_is_allowed)(n, l->key))
+		if (l && l->is_invited && !zap_is_invited(n, l->key))
+			link_drop(l, "its invitation was deleted", true);
+		else if (l && !l->is_invited &&
+			 !(l->inbound ? zap_may_come : zap_is_allowed)(n, l->key))
 			link_drop(l, "its key is no longer a member's", true);
 	}
 }
@@ -171,6 +195,10 @@ static void link_ban(struct link *l, const char *why)
 
 void link_junk(struct link *l, const char *what)
 {
+	if (l->is_invited) {
+		link_drop(l, what, true);
+		return;
+	}
 	if (l->junk++ == 0)
 		report_note(l->net, LOG_NOTE, "the peer with key %s... sends junk, "
 			    "dropped and counted from now on: %s", key_name(l->key), what);
@@ -196,10 +224,25 @@ static bool link_may_send(struct link *l, struct span bytes)
 	return false;
 }
 
+/* An inbound invited link never comes up, so the core of tracd does not learn of it. */
+static void receive_invited(struct link *l, struct span bytes)
+{
+	if (l->has_sent || bytes.size > IPC_JOIN_BYTES_MAX) {
+		link_drop(l, "an invitation allows one short message", true);
+		return;
+	}
+	l->has_sent = true;
+	report_join(l->net, l, bytes);
+}
+
 void link_receive(struct link *l, struct span bytes)
 {
 	struct gossip_box box;
 	struct fault f;
+	if (l->is_invited) {
+		receive_invited(l, bytes);
+		return;
+	}
 	if (!link_may_send(l, bytes))
 		return;
 	if (bytes.size > GOSSIP_BYTES_MAX) {

@@ -177,7 +177,7 @@ static struct link *letter_link(struct net *n, const struct letter *m, int fd,
 	memcpy(l->routing_id, zmq_msg_data(from), size);
 	l->routing_id_size = (uint8_t)size;
 	l->fd = fd;
-	c->has_link = true;
+	c->has_link = !l->is_invited;   /* make_room() may close an invited one */
 	return l;
 }
 

@@ -43,6 +43,9 @@
 /* Slots for links in both directions, and for dials. */
 #define LINK_SLOTS 1024
 #define DIAL_SLOTS 64
+/* Inbound links with the key of an invitation, in addition to LINKS_MAX. Each key has at most one.
+ * Above this number, the oldest is closed. */
+#define INVITED_LINKS_MAX 32
 /* A peer that sends more invalid messages is closed and banned. */
 #define JUNK_MAX 100
 /* Timeouts for slow lines. Satellites and poor mobile lines have a round trip of up to 5 s.
@@ -69,6 +72,8 @@ struct link {
 	uint32_t id;
 	struct net *net;               /* borrowed */
 	bool inbound, is_up;           /* is_up: reported to tracd */
+	bool is_invited;               /* carries one message of invitation.proto, and no gossip */
+	bool has_sent;                 /* is_invited: that message has arrived */
 	struct dialer *dial;             /* outbound; borrowed */
 	uint8_t routing_id[255];       /* inbound */
 	uint8_t routing_id_size;
@@ -141,6 +146,8 @@ struct net {
 
 	uint8_t (*allowed)[KEY_BYTES]; /* sorted; owned */
 	unsigned allowed_count;
+	uint8_t (*invited)[KEY_BYTES]; /* keys of invitations; sorted; owned */
+	unsigned invited_count;
 	bool is_open;                  /* any key may connect */
 	struct ban ban[BANS_MAX];
 	unsigned ban_next;
@@ -176,6 +183,8 @@ void report_down(struct net *n, const struct link *l, const char *why);
 void report_dial(struct net *n, const struct dialer *d, enum why why);
 /* These bytes came over l; holds the sockets when tracd is behind. */
 void report_message(struct net *n, const struct link *l, struct span bytes);
+/* The one message of an invited link. */
+void report_join(struct net *n, const struct link *l, struct span bytes);
 void report_note(struct net *n, enum log_level level, const char *fmt, ...)
 	__attribute__((format(printf, 3, 4)));
 /* Ends the loop. */
@@ -189,7 +198,10 @@ int zap_open(struct net *n, struct fault *f);
 /* Replaces the list of admitted keys with a copy of keys: count times KEY_BYTES. -1: no memory. */
 int zap_allow(struct net *n, const uint8_t *keys, unsigned count);
 bool zap_is_allowed(const struct net *n, const uint8_t key[KEY_BYTES]);
-/* The same for who connects to this node. */
+/* The same two functions for the keys of invitations. An admitted key is never invited. */
+int zap_invite(struct net *n, const uint8_t *keys, unsigned count);
+bool zap_is_invited(const struct net *n, const uint8_t key[KEY_BYTES]);
+/* True if the key may connect to this node. */
 bool zap_may_come(const struct net *n, const uint8_t key[KEY_BYTES]);
 /* Refuses the key for BAN_MS. */
 void zap_ban(struct net *n, const uint8_t key[KEY_BYTES]);

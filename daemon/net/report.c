@@ -83,6 +83,17 @@ void report_message(struct net *n, const struct link *l, struct span bytes)
 		sources_hold(n, true);
 }
 
+void report_join(struct net *n, const struct link *l, struct span bytes)
+{
+	struct buffer *b = report_begin(n, IPC_NET_JOIN);
+	write_u32(b, l->id);
+	write_bytes(b, l->key, KEY_BYTES);
+	write_bytes(b, bytes.data, bytes.size);
+	end(n);
+	if (channel_queued(n->channel) > CHANNEL_BUSY)
+		sources_hold(n, true);
+}
+
 void report_note(struct net *n, enum log_level level, const char *fmt, ...)
 {
 	char text[FAULT_TEXT_MAX];

@@ -28,7 +28,8 @@ static int compare_keys(const void *a, const void *b)
 	return memcmp(a, b, KEY_BYTES);
 }
 
-int zap_allow(struct net *n, const uint8_t *keys, unsigned count)
+static int replace_keys(uint8_t (**list)[KEY_BYTES], unsigned *list_count, const uint8_t *keys,
+			unsigned count)
 {
 	uint8_t (*copy)[KEY_BYTES] = calloc((size_t)count + 1, KEY_BYTES);
 	if (!copy)
@@ -36,10 +37,20 @@ int zap_allow(struct net *n, const uint8_t *keys, unsigned count)
 	if (count > 0)
 		memcpy(copy, keys, (size_t)count * KEY_BYTES);
 	qsort(copy, count, KEY_BYTES, compare_keys);
-	free(n->allowed);
-	n->allowed = copy;
-	n->allowed_count = count;
+	free(*list);
+	*list = copy;
+	*list_count = count;
 	return 0;
+}
+
+int zap_allow(struct net *n, const uint8_t *keys, unsigned count)
+{
+	return replace_keys(&n->allowed, &n->allowed_count, keys, count);
+}
+
+int zap_invite(struct net *n, const uint8_t *keys, unsigned count)
+{
+	return replace_keys(&n->invited, &n->invited_count, keys, count);
 }
 
 static bool is_banned(const struct net *n, const uint8_t key[KEY_BYTES])
@@ -58,9 +69,15 @@ bool zap_is_allowed(const struct net *n, const uint8_t key[KEY_BYTES])
 	       bsearch(key, n->allowed, n->allowed_count, KEY_BYTES, compare_keys) != NULL;
 }
 
+bool zap_is_invited(const struct net *n, const uint8_t key[KEY_BYTES])
+{
+	return n->invited && !zap_is_allowed(n, key) &&
+	       bsearch(key, n->invited, n->invited_count, KEY_BYTES, compare_keys) != NULL;
+}
+
 bool zap_may_come(const struct net *n, const uint8_t key[KEY_BYTES])
 {
-	return n->is_open || zap_is_allowed(n, key);
+	return n->is_open || zap_is_allowed(n, key) || zap_is_invited(n, key);
 }
 
 void zap_ban(struct net *n, const uint8_t key[KEY_BYTES])

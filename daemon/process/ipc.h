@@ -14,6 +14,10 @@
 #define IPC_FD 3
 /* A gossip message with its header. */
 #define IPC_BYTES_MAX (GOSSIP_BYTES_MAX + 4096)
+/* Invitations that one node keeps: more than twice the number of workshops in France. */
+#define IPC_INVITATIONS_MAX 1024
+/* A JoinRequest or JoinReply (invitation.proto). */
+#define IPC_JOIN_BYTES_MAX PETITION_BYTES_MAX
 
 enum ipc_type {
 	/* tracd to tracd-net */
@@ -59,6 +63,10 @@ enum ipc_type {
 	IPC_HTTP_IMPRINT,    /* texts publisher, director, hosting and contact: the settings */
 	/* tracd to tracd-net */
 	IPC_NET_OPEN,        /* u8: whether any key may connect, besides those of IPC_NET_ALLOW */
+	IPC_NET_INVITED,     /* 32 bytes each (rest of the message): CURVE keys whose connections
+	                      * carry one message of invitation.proto, not gossip; replaces all */
+	/* tracd-net to tracd; IPC_NET_SEND answers it */
+	IPC_NET_JOIN,        /* u32 link, 32 bytes key, that message (rest), as received */
 };
 
 /* What tracd-http asks for as the path /metrics when the client does not accept OpenMetrics. */

@@ -15,10 +15,12 @@
 #include "daemon/process/net_links.h"
 #include "daemon/process/seal.h"
 #include "proto/note/secret.h"
+#include "proto/wire/unpack.h"
 
 struct transport {
 	struct child child;
 	struct buffer out;               /* buffer for outgoing messages */
+	struct buffer invited;           /* the last IPC_NET_INVITED; empty: none */
 	uint8_t *secret;                 /* locked memory */
 	uint8_t public[LINK_KEY_SIZE];
 	char listens[ADDRESS_MAX + 1];
@@ -100,10 +102,32 @@ void transport_update(struct node *n)
 	dials_update(n, &n->transport->dials);
 }
 
+void transport_set_invited(struct node *n, struct span keys)
+{
+	struct transport *t = n->transport;
+	if (keys.size == 0 && t->invited.used == 0)
+		return;
+	buffer_reset(&t->invited);
+	write_u8(&t->invited, IPC_NET_INVITED);
+	write_bytes(&t->invited, keys.data, keys.size);
+	child_send(&t->child, &t->invited);
+}
+
+void transport_answer_invited(struct node *n, uint32_t link, const Trac__JoinReply *reply)
+{
+	struct buffer *b = transport_begin(n->transport, IPC_NET_SEND);
+	write_u32(b, link);
+	pack(reply, b);
+	child_send(&n->transport->child, b);
+}
+
 static void on_started(struct node *n)
 {
 	struct transport *t = n->transport;
 	struct buffer *b = transport_begin(t, IPC_NET_CONFIG);
+	/* before it listens, or it would refuse a valid invitation as unknown */
+	if (t->invited.used > 0)
+		child_send(&t->child, &t->invited);
 	write_bytes(b, t->secret, LINK_KEY_SIZE);
 	write_bytes(b, t->public, LINK_KEY_SIZE);
 	write_text(b, n->settings.listen);
@@ -181,6 +205,14 @@ static void link_message(struct node *n, struct reader *r)
 	gossip_box_clear(&box);
 }
 
+static void join_message(struct node *n, struct reader *r)
+{
+	const uint32_t id = read_u32(r);
+	const uint8_t *key = read_bytes(r, LINK_KEY_SIZE);
+	if (!r->failed && r->left <= IPC_JOIN_BYTES_MAX)
+		n->hooks->invited(n, id, key, (struct span){ r->data, r->left });
+}
+
 static void note(struct node *n, struct reader *r)
 {
 	enum log_level level = read_u8(r);
@@ -233,6 +265,9 @@ static void on_message(struct node *n, struct span bytes)
 	case IPC_NET_MESSAGE:
 		link_message(n, &r);
 		break;
+	case IPC_NET_JOIN:
+		join_message(n, &r);
+		break;
 	case IPC_NET_NOTE:
 		note(n, &r);
 		break;
@@ -269,6 +304,7 @@ int transport_create(struct node *n, const uint8_t secret[32], struct fault *f)
 		return fault_set(f, FAULT_FULL, "no memory for the transport");
 	n->transport = t;
 	buffer_init(&t->out, IPC_BYTES_MAX);
+	buffer_init(&t->invited, IPC_BYTES_MAX);
 	t->secret = secret_copy(secret, LINK_KEY_SIZE);
 	if (!t->secret || secret_link_public(secret, t->public) < 0)
 		return fault_set(f, FAULT_CONFIG, "keys/link.key: not a usable key");
@@ -305,6 +341,7 @@ void transport_destroy(struct node *n)
 		return;
 	child_destroy(&t->child);
 	buffer_clear(&t->out);
+	buffer_clear(&t->invited);
 	secret_free(t->secret);
 	free(t);
 	n->transport = NULL;

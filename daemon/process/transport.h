@@ -6,6 +6,7 @@
 #define TRAC_PROCESS_TRANSPORT_H
 
 #include "daemon/process/dials.h"
+#include "proto/wire/invitation.pb-c.h"
 
 /* Copies the CURVE secret key into locked memory. transport_destroy() wipes it. */
 int transport_create(struct node *n, const uint8_t secret[32], struct fault *f);
@@ -27,6 +28,11 @@ void transport_send(struct node *n, uint32_t link, const struct gossip *g);
 void transport_drop(struct node *n, uint32_t link, const struct fault *why);
 /* Call it when the admitted keys or the members to dial may have changed. */
 void transport_update(struct node *n);
+
+/* Sets the keys of all invitations, LINK_KEY_SIZE bytes each. Their messages go to
+ * hooks->invited, and never to the core. */
+void transport_set_invited(struct node *n, struct span keys);
+void transport_answer_invited(struct node *n, uint32_t link, const Trac__JoinReply *reply);
 
 /* The addresses to which tracd-net keeps connecting, and their state. */
 struct dials *transport_dials(const struct node *n);
