@@ -5,6 +5,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "cli/home/group.h"
 #include "cli/output/files.h"
 #include "cli/output/screen.h"
 #include "proto/ident/fold.h"
@@ -166,6 +167,7 @@ int trac_run(struct context *c, int argc, char **argv, struct fault *f)
 		return verb_version.run(c, &(struct arguments){ .count = 0 }, f);
 	if (globals_read(c, argc, argv, &used, &help, f) < 0)
 		return -1;
+	group_enter(c->home, whole + 1);
 	argc -= used;
 	argv += used;
 	const struct verb *v = help ? NULL : verb_find(c, argc, argv, &words);

@@ -4,6 +4,12 @@
 #include <string.h>
 
 #include "daemon/record/hand_overs.h"
+#include "proto/members/standalone.h"
+
+bool node_is_standalone(const struct node *n)
+{
+	return is_standalone(n->settings.network);
+}
 
 bool node_is_revoked(const struct node *n)
 {

@@ -4,6 +4,7 @@
 
 #include "daemon/node.h"
 
+bool node_is_standalone(const struct node *n);
 /* True if this node is listed with its present key and not revoked. */
 bool node_is_admitted(const struct node *n);
 /* True if the authority has revoked this node, according to the local member log or to a peer. A

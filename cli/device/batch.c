@@ -11,6 +11,17 @@
 #include "cli/home/typed.h"
 #include "proto/wire/unpack.h"
 
+/* A standalone workshop may have joined under another name. A file that it imports again must still
+ * give the same ids. */
+static void take_names(struct batch *b, const Trac__StatusReply *s)
+{
+	char alone[NETWORK_MAX + 1];
+	settings_standalone(b->client.home, s->network ? s->network : "", alone);
+	alone[strcspn(alone, ".")] = '\0';
+	snprintf(b->member, sizeof b->member, "%s", s->member);
+	snprintf(b->id_name, sizeof b->id_name, "%s", *alone ? alone : s->member);
+}
+
 static int who_are_you(struct batch *b, struct fault *f)
 {
 	Trac__Empty empty = TRAC__EMPTY__INIT;
@@ -31,7 +42,7 @@ static int who_are_you(struct batch *b, struct fault *f)
 		if (!member_name_is_valid(member))
 			rc = fault_set(f, FAULT_PROTOCOL, "tracd does not say which member it is");
 		else
-			snprintf(b->member, sizeof b->member, "%s", member);
+			take_names(b, r->status);
 	}
 	unpack_free(r);
 	return rc;

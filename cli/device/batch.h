@@ -23,6 +23,7 @@
 struct batch {
 	struct client client;
 	char member[MEMBER_NAME_MAX + 1];    /* of this node */
+	char id_name[MEMBER_NAME_MAX + 1];   /* its first name, from which event ids are derived */
 	char commune[COMMUNE_SIZE + 1];      /* of this node; "" if the settings name none */
 	unsigned epoch;                      /* of its log */
 	struct people people;                /* whose names events have as codes */

@@ -132,7 +132,7 @@ static void make_id(const struct lot_job *j, const struct fields *l, struct made
 	struct hash h;
 	buffer_init(&text, ENTRY_SIZE_MAX * 4);
 	write_text(&text, "tracd event of a lot v1");
-	write_text(&text, j->batch.member);
+	write_text(&text, j->batch.id_name);
 	write_text(&text, j->day);
 	for (unsigned i = 0; i < l->count; i++) {
 		write_text(&text, l->at[i].name);

@@ -18,8 +18,10 @@
 #include "cli/output/lang.h"
 #include "cli/output/person.h"
 #include "cli/output/program.h"
+#include "cli/output/text.h"
 #include "proto/event/event.h"
 #include "proto/members/policy.h"
+#include "proto/members/standalone.h"
 #include "proto/note/fence.h"
 #include "proto/wire/bytes.h"
 #include "proto/wire/remark.h"
@@ -206,6 +208,24 @@ int home_authority(const char *home, struct verifier *v, char network[NETWORK_MA
 	return authority_read(path, v, network, f);
 }
 
+bool home_is_standalone(const char *home)
+{
+	char network[NETWORK_MAX + 1];
+	struct verifier v;
+	struct fault ignored;
+	return home_authority(home, &v, network, &ignored) == 0 && is_standalone(network);
+}
+
+int home_refuse_standalone(const char *home, struct fault *f)
+{
+	char trac[COMMAND_MAX];
+	if (!home_is_standalone(home))
+		return 0;
+	return fault_set(f, FAULT_REFUSED, "this node is standalone. To join a network, run trac join "
+			 "with an invitation, or: %.200sinit workshop --authority KEY --peer LINE",
+			 home_trac_command(home, trac));
+}
+
 const char *home_vkey(const char *home, char out[VKEY_TEXT_MAX])
 {
 	char network[NETWORK_MAX + 1];
@@ -224,6 +244,26 @@ int address_complete(const char *text, char out[ADDRESS_MAX + 1])
 	bool scheme = strstr(text, "://") != NULL;
 	int size = snprintf(out, ADDRESS_MAX + 1, "%s%s", scheme ? "" : "tcp://", text);
 	return size <= ADDRESS_MAX && address_is_valid(out) ? 0 : -1;
+}
+
+/* Whether text is a link key in 64 hexadecimal digits, '@' and HOST:PORT. */
+static bool is_peer(const char *text)
+{
+	uint8_t key[LINK_KEY_SIZE];
+	char hex[2 * LINK_KEY_SIZE + 1], address[ADDRESS_MAX + 1];
+	const char *at = strchr(text, '@');
+	if (!at || at - text != 2 * LINK_KEY_SIZE)
+		return false;
+	snprintf(hex, sizeof hex, "%s", text);
+	return hex_read(key, sizeof key, hex) == 0 && address_complete(at + 1, address) == 0;
+}
+
+int join_line_check(const char *text, struct fault *f)
+{
+	if (!is_peer(text))
+		return fault_set(f, FAULT_USAGE, "--peer \"%s\" is not KEYHEX@HOST:PORT: take the join "
+				 "line that trac join prints on that node", safe(text));
+	return 0;
 }
 
 int home_member_read(const char *home, struct member *m, struct fault *f)
@@ -353,6 +393,7 @@ int home_read(const char *home, struct home *h, struct fault *f)
 		return -1;
 	snprintf(h->self.origin, sizeof h->self.origin, "%s/%s", h->network, h->self.name);
 	log_id_of(h->self.origin, &h->self.log);
+	settings_standalone(home, h->network, h->standalone);
 	struct signer *s = home_signer(home, h, f);
 	if (!s)
 		return -1;
@@ -366,6 +407,7 @@ int home_read_keyless(const char *home, struct home *h, struct fault *f)
 	*h = (struct home){ 0 };
 	if (home_authority(home, &h->authority, h->network, f) < 0)
 		return -1;
+	settings_standalone(home, h->network, h->standalone);
 	home_member(home, h->self.name);
 	if (!*h->self.name)
 		return fault_set(f, FAULT_CONFIG, "%s/tracd.conf cannot be read: run this as the user "

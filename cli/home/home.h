@@ -52,6 +52,7 @@ int home_entry(const char *home, struct fault *f);
 
 struct home {
 	char network[NETWORK_MAX + 1];    /* from the authority's key */
+	char standalone[NETWORK_MAX + 1]; /* settings_standalone() */
 	struct verifier authority;        /* named <network>/members */
 	struct member self;               /* from tracd.conf and keys/; may not be admitted yet */
 };
@@ -65,7 +66,11 @@ int authority_read(const char *path, struct verifier *v, char network[NETWORK_MA
 int home_authority(const char *home, struct verifier *v, char network[NETWORK_MAX + 1],
 		   struct fault *f);
 
-/* The same key as text, for commands that others type; "VKEY" if it cannot be read. */
+bool home_is_standalone(const char *home);
+/* Fails if the home is standalone, with the commands that join a network. */
+int home_refuse_standalone(const char *home, struct fault *f);
+
+/* The authority's key as text, for commands that others type; "VKEY" if it cannot be read. */
 const char *home_vkey(const char *home, char out[VKEY_TEXT_MAX]);
 
 /* Reads the member from the settings, without its keys. */
@@ -109,6 +114,8 @@ void home_note_saved(const char *home, const char *name, const char *place);
 /* Completes HOST:PORT to a tcp:// address; takes a whole tcp:// or ipc:// address as it is. -1:
  * not an address. */
 int address_complete(const char *text, char out[ADDRESS_MAX + 1]);
+/* Fails unless text has the form of a join line, KEYHEX@HOST:PORT. */
+int join_line_check(const char *text, struct fault *f);
 /* The public link key, from its file, which only the owner and root may read. */
 int home_link_key(const char *home, uint8_t out[LINK_KEY_SIZE], struct fault *f);
 /* Derives the public half of a CURVE secret key. */

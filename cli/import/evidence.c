@@ -163,7 +163,7 @@ static void disks_id(const struct import *i, const struct report *report,
 		h[1] = report->wipe[0].run;
 	snprintf(text, sizeof text, "disks of %s",
 		 ident_of(TRAC__IDENTIFIER_KIND__SERIAL, device_said(device), "").value);
-	files_id_add(i->batch.member, text, h, 2, &report->time, id);
+	files_id_add(i->batch.id_name, text, h, 2, &report->time, id);
 }
 
 /*

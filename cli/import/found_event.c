@@ -118,7 +118,7 @@ int import_id(const struct import *i, const char *what, const struct hash *hash,
 	      const struct found_time *t, uint8_t id[EVENT_ID_SIZE], struct fault *f)
 {
 	struct made_id made = { 0 };
-	files_id_add(i->batch.member, what, hash, count, t, &made);
+	files_id_add(i->batch.id_name, what, hash, count, t, &made);
 	/* the connection is used, the import stays as it is */
 	return made_id_ask((struct client *)&i->batch.client, &made, id, f);
 }
@@ -135,7 +135,7 @@ int wipe_ids_ask(const struct import *i, const struct report_disk *disk,
 	char what[FOUND_TEXT + 16];
 	for (unsigned k = 0; k < WIPE_IDS; k++) {
 		snprintf(what, sizeof what, "%s %s", purpose[k], disk->name);
-		files_id_add(i->batch.member, what, &e->run, 1, &e->ended, &made[k]);
+		files_id_add(i->batch.id_name, what, &e->run, 1, &e->ended, &made[k]);
 	}
 	made_ids_recorded(c, made, WIPE_IDS, out->is_recorded);
 	return made_ids_ask(c, made, WIPE_IDS, out->id, f);

@@ -15,7 +15,9 @@
 #include "cli/files/cell.h"
 #include "cli/files/letters.h"
 #include "cli/files/map.h"
+#include "cli/home/log_held.h"
 #include "cli/home/remarks.h"
+#include "cli/import/exported.h"
 #include "cli/import/listing_dates.h"
 #include "cli/output/clock.h"
 #include "cli/output/lines.h"
@@ -167,7 +169,7 @@ static int add_loose(const struct listing *i, const struct fields *l, struct mad
 	}
 	take_off(&old);
 	if (rc == 0)
-		rc = row_id_add(i->import->batch.member, NULL, &old, id, f);
+		rc = row_id_add(i->import->batch.id_name, NULL, &old, id, f);
 	fields_clear(&old);
 	return rc;
 }
@@ -180,7 +182,7 @@ static int add_loose(const struct listing *i, const struct fields *l, struct mad
 static int listing_row_id(const struct listing *i, struct fields *l, struct made_id *id,
 			  struct fault *f)
 {
-	const char *member = i->import->batch.member;
+	const char *member = i->import->batch.id_name;
 	id->count = 0;
 	if ((i->list.is_renamed || !is_plain(l)) && row_id_add(member, &i->list, l, id, f) < 0)
 		return -1;
@@ -800,6 +802,8 @@ struct reading {
 	struct import *i;
 	struct import_file *file;
 	unsigned good, bad;
+	json_t *linked;            /* exported_events(); NULL until the first exported event */
+	struct held members;
 };
 
 static void tell_line(struct reading *r, unsigned line, const struct fault *f)
@@ -823,8 +827,8 @@ static void line_refused(void *ctx, unsigned line, const struct fault *why)
 }
 
 /* -1: the connection to tracd is lost, or amounts of earlier lines are in doubt. */
-static int take_line(struct reading *r, const char *text, size_t size, unsigned line,
-		     struct fault *f)
+static int take_event(struct reading *r, const char *text, size_t size, unsigned line,
+		      struct fault *f)
 {
 	struct defaults d = { .commune = r->i->commune, .now_ms = clock_now_ms(),
 			      .date_needed = true };
@@ -833,18 +837,9 @@ static int take_line(struct reading *r, const char *text, size_t size, unsigned 
 	struct fields l = { 0 };
 	struct made_id id = { 0 };
 	struct fault bad = { 0 };
-	/* PowerShell and editors of Windows begin a file with a byte order mark */
-	if (line == 1 && size >= 3 && !memcmp(text, "\xef\xbb\xbf", 3)) {
-		text += 3;
-		size -= 3;
-	}
-	while (size && (text[size - 1] == '\r' || text[size - 1] == ' '))
-		size--;
-	if (!size)
-		return 0;
 	int rc = fields_from_json(&l, text, size, &bad);
 	if (rc == 0)
-		rc = row_id_add(b->member, NULL, &l, &id, &bad) < 0
+		rc = row_id_add(b->id_name, NULL, &l, &id, &bad) < 0
 			|| given_id_resolve(b, &l, &d, &bad) < 0 ? -1
 			: batch_add_made(b, &l, &d, &id, line, &bad);
 	fields_clear(&l);
@@ -859,6 +854,50 @@ static int take_line(struct reading *r, const char *text, size_t size, unsigned 
 	fault_unprefix(&bad, "line %u");
 	tell_line(r, line, &bad);
 	return 0;
+}
+
+static int take_exported(struct reading *r, const json_t *exported, unsigned line, struct fault *f)
+{
+	const struct batch *b = &r->i->batch;
+	const unsigned good = r->good, bad = r->bad;
+	struct fault why;
+	int rc = 0;
+	if (!r->linked && held_open(&r->members, b->client.home, f) < 0)
+		return -1;
+	if (!r->linked)
+		r->linked = json_object();
+	json_t *events = exported_events(exported, r->members.registry, b->member, r->linked,
+					 &why);
+	if (!events)
+		tell_line(r, line, &why);
+	for (size_t k = 0; rc == 0 && r->bad == bad && k < json_array_size(events); k++) {
+		char *text = json_dumps(json_array_get(events, k), JSON_COMPACT);
+		rc = text ? take_event(r, text, strlen(text), line, f)
+			: fault_set(f, FAULT_IO, "no memory");
+		free(text);
+	}
+	r->good = good + (r->bad == bad);
+	json_decref(events);
+	return rc;
+}
+
+static int take_line(struct reading *r, const char *text, size_t size, unsigned line,
+		     struct fault *f)
+{
+	/* PowerShell and editors of Windows begin a file with a byte order mark */
+	if (line == 1 && size >= 3 && !memcmp(text, "\xef\xbb\xbf", 3)) {
+		text += 3;
+		size -= 3;
+	}
+	while (size && (text[size - 1] == '\r' || text[size - 1] == ' '))
+		size--;
+	if (!size)
+		return 0;
+	json_t *exported = exported_parse(text, size);
+	const int rc = exported ? take_exported(r, exported, line, f)
+		: take_event(r, text, size, line, f);
+	json_decref(exported);
+	return rc;
 }
 
 static int read_lines(struct reading *r, struct fault *f)
@@ -888,13 +927,15 @@ static int read_lines(struct reading *r, struct fault *f)
 
 int json_lines_record(struct import *i, struct import_file *file, struct fault *f)
 {
-	struct reading r = { i, file, 0, 0 };
+	struct reading r = { .i = i, .file = file };
 	struct batch *b = &i->batch;
 	struct fault later = { 0 };
 	uint64_t recorded = b->recorded, known = b->known_before + b->repeated;
 	b->refused = line_refused;
 	b->ctx = &r;
 	int rc = read_lines(&r, f);
+	held_close(&r.members);
+	json_decref(r.linked);
 	/* record the valid lines before an invalid one */
 	if (b->client.fd >= 0 && batch_send(b, &later) < 0 && rc == 0) {
 		*f = later;

@@ -220,7 +220,7 @@ static int correct(struct listing *i, const uint8_t wrong[EVENT_ID_SIZE],
 	hex_write(replacement, right, EVENT_ID_SIZE);
 	const int rc = fields_say(&l, f, "kind", "corrected", "target", target, "reason",
 				  "incorrect_data", "replacement", replacement, NULL) < 0
-		|| row_id_add(i->import->batch.member, NULL, &l, &id, f) < 0
+		|| row_id_add(i->import->batch.id_name, NULL, &l, &id, f) < 0
 		|| batch_add_made(&i->import->batch, &l, &d, &id, i->list.line, f) < 0 ? -1 : 0;
 	fields_clear(&l);
 	i->mended += rc == 0;

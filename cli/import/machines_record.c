@@ -134,8 +134,8 @@ static void machine_id(const struct import *i, const struct machine *m, unsigned
 	}
 	qsort(whole, wholes, sizeof *whole, by_hash);
 	if (is_joined && !is_mixed)
-		files_id_add(i->batch.member, "identified", whole, wholes, &m->all.time, id);
-	files_id_add(i->batch.member, "identified", hash, count, &m->all.time, id);
+		files_id_add(i->batch.id_name, "identified", whole, wholes, &m->all.time, id);
+	files_id_add(i->batch.id_name, "identified", hash, count, &m->all.time, id);
 }
 
 /* Describes the machine for an event, with its files from that one on: an event has at most 16

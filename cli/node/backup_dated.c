@@ -16,6 +16,7 @@
 #include "cli/output/clock.h"
 #include "cli/output/json.h"
 #include "proto/event/event.h"
+#include "proto/members/standalone.h"
 #include "store/files/folder.h"
 #include "store/upkeep/backup.h"
 
@@ -45,11 +46,11 @@ bool saved_is_of(const char *folder, const struct home *h)
 	struct verifier authority;
 	struct fault ignored;
 	home_member(folder, member);
-	if (strcmp(member, h->self.name) != 0)
-		return false;
 	/* an incomplete backup may lack the authority's key */
-	return home_authority(folder, &authority, network, &ignored) < 0 ||
-	       !strcmp(network, h->network);
+	if (home_authority(folder, &authority, network, &ignored) < 0)
+		return !strcmp(member, h->self.name) || is_standalone_member(h->standalone, member);
+	return !strcmp(network, h->standalone) ||
+	       (!strcmp(network, h->network) && !strcmp(member, h->self.name));
 }
 
 bool saved_is_foreign(const char *name)

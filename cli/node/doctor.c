@@ -668,6 +668,28 @@ static unsigned judge_forks(const Trac__StatusReply *s, struct doctor_line *line
 	return count;
 }
 
+/* Answers the checks that are about a network, for a node that has none. */
+static bool judge_standalone(const struct doctor_facts *d, const char *check, struct doctor_line *l)
+{
+	static const char *const says[][2] = {
+		{ "member", N_("this workshop is standalone") },
+		{ "links", N_("a standalone workshop needs none") },
+		{ "names", N_("a standalone workshop looks up none") },
+		{ "clock", N_("there is no hub to compare it with") },
+		{ "hubs", N_("no third party cosigns the events of a standalone workshop") },
+		{ "events", N_("they are only on this machine and in its backups") },
+	};
+	if (!d->status || !status_is_standalone(d->status))
+		return false;
+	for (size_t i = 0; i < sizeof says / sizeof *says; i++) {
+		if (strcmp(check, says[i][0]) != 0)
+			continue;
+		judge_say(l, FAULT_NONE, "%s", _(says[i][1]));
+		return true;
+	}
+	return false;
+}
+
 unsigned doctor_judge(const struct doctor_facts *d, struct doctor_line line[DOCTOR_LINES_MAX])
 {
 	/* if the home cannot be read, only the first check applies */
@@ -682,7 +704,7 @@ unsigned doctor_judge(const struct doctor_facts *d, struct doctor_line line[DOCT
 		if (alerts || !checks[k].judge)
 			continue;
 		*l = (struct doctor_line){ checks[k].name, .topic = hash_text(checks[k].name) };
-		if (k < judged)
+		if (k < judged && !judge_standalone(d, checks[k].name, l))
 			checks[k].judge(d, l);
 		count++;
 	}

@@ -2,6 +2,7 @@
 #include <stdarg.h>
 #include <string.h>
 
+#include "cli/home/home.h"
 #include "cli/home/people.h"
 #include "cli/node/erase.h"
 #include "cli/output/json.h"
@@ -136,7 +137,10 @@ void erase_say_left(struct context *c, const struct erase_files *e, const struct
 void erase_say_done(struct context *c, const Trac__EraseReply *r, const struct erase_files *e,
 		    const struct erase_also *a)
 {
-	if (r->recorded)
+	if (r->recorded && home_is_standalone(c->home))
+		wrap_format(c->out, "%s\n", _("The events no longer contain the name. Older backups still "
+					      "do: trac doctor lists them."));
+	else if (r->recorded)
 		wrap_format(c->out, "%s\n", _("Recorded without the name. All nodes that are linked erase it "
 					      "within seconds, and from their files within a day. "
 					      "Older backups have it still: trac doctor names them tomorrow."));

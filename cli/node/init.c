@@ -6,16 +6,19 @@
 #include <sodium.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
 #include <sys/un.h>
 #include <unistd.h>
 
+#include "cli/home/client.h"
 #include "cli/home/home.h"
 #include "cli/home/sealed_keys.h"
 #include "cli/home/statement.h"
 #include "cli/node/communes.h"
 #include "cli/node/peers.h"
+#include "cli/node/standalone.h"
 #include "cli/output/clock.h"
 #include "cli/output/files.h"
 #include "cli/output/json.h"
@@ -23,10 +26,12 @@
 #include "cli/output/person.h"
 #include "cli/output/said.h"
 #include "cli/output/text.h"
+#include "cli/output/wrap.h"
 #include "cli/verb.h"
 #include "proto/event/commune.h"
 #include "proto/event/kind.h"
 #include "proto/event/value.h"
+#include "proto/members/standalone.h"
 #include "proto/wire/limits.h"
 #include "proto/wire/member.pb-c.h"
 #include "store/files/keyfile.h"
@@ -39,9 +44,11 @@
 
 static int plan_role(struct plan *p, const char *word, struct fault *f)
 {
-	const int role = word_value(&trac__role__descriptor, word);
+	p->standalone = !strcasecmp(word, "standalone") || !strcasecmp(word, "autonome");
+	const int role = p->standalone ? TRAC__ROLE__WORKSHOP
+		: word_value(&trac__role__descriptor, word);
 	if (role <= 0)
-		return fault_set(f, FAULT_USAGE, "\"%s\": a node is an authority, a hub or a workshop",
+		return fault_set(f, FAULT_USAGE, "\"%s\": a node is standalone, a workshop, a hub or an authority",
 				 safe(word));
 	p->home.self.role = (unsigned)role;
 	return 0;
@@ -52,11 +59,14 @@ static int take_network(struct plan *p, const char *name, struct fault *f)
 	if (!network_name_is_valid(name))
 		return fault_set(f, FAULT_USAGE, "\"%s\" is no network name: lower-case labels "
 				 "joined by dots, 1 to %d characters", safe(name), NETWORK_MAX);
+	if (is_standalone(name))
+		return fault_set(f, FAULT_USAGE, "a network name that ends in .standalone is reserved "
+				 "for standalone workshops: choose another");
 	snprintf(p->home.network, sizeof p->home.network, "%s", name);
 	return 0;
 }
 
-static int take_authority(struct plan *p, const char *key, struct fault *f)
+static int read_authority(struct plan *p, const char *key, struct fault *f)
 {
 	if (access(key, F_OK) == 0)
 		return authority_read(key, &p->authority, p->home.network, f);
@@ -66,8 +76,44 @@ static int take_authority(struct plan *p, const char *key, struct fault *f)
 	return authority_parse(key, &p->authority, p->home.network, f);
 }
 
+static int take_authority(struct plan *p, const char *key, struct fault *f)
+{
+	if (read_authority(p, key, f) < 0)
+		return -1;
+	return !is_standalone(p->home.network) ? 0
+		: fault_set(f, FAULT_INPUT, "this is the key of a standalone workshop, which admits no "
+			    "members: ask for the key of a network's authority");
+}
+
+static int take_title(struct plan *p, const char *text, struct fault *f);
+static void propose_name(const struct plan *p, char out[ANSWER_MAX]);
+
+/* A standalone workshop has one name to give, as people read it. The short name follows from it. */
+static int take_standalone_name(struct plan *p, const char *name, struct fault *f)
+{
+	char plain[ANSWER_MAX];
+	snprintf(plain, sizeof plain, "%s", name);
+	if (!member_name_is_valid(name)) {
+		if (take_title(p, name, f) < 0)
+			return -1;
+		propose_name(p, plain);
+	}
+	size_t size = strnlen(plain, STANDALONE_NAME_MAX);
+	size -= size > 0 && plain[size - 1] == '-';
+	plain[size] = '\0';
+	if (!member_name_is_valid(plain))
+		return fault_set(f, FAULT_USAGE, "\"%s\" gives no short name: use some of the letters "
+				 "a to z, or digits", safe(name));
+	memcpy(p->home.self.name, plain, size + 1);
+	snprintf(p->home.network, sizeof p->home.network, "%.*s" STANDALONE_SUFFIX,
+		 (int)STANDALONE_NAME_MAX, plain);
+	return 0;
+}
+
 static int take_name(struct plan *p, const char *name, struct fault *f)
 {
+	if (p->standalone)
+		return take_standalone_name(p, name, f);
 	if (!member_name_is_valid(name))
 		return fault_set(f, FAULT_USAGE, "--name %s: a member name is 1 to %d of a-z 0-9 "
 				 "and single inner hyphens, and not \"members\"", safe(name),
@@ -143,23 +189,10 @@ static int take_http(struct plan *p, const char *text, struct fault *f)
 	return take_text(p->http, ADDRESS_MAX, text, "http", f);
 }
 
-/* Whether text is a link key in 64 hexadecimal digits, '@' and HOST:PORT. */
-static bool is_peer(const char *text)
-{
-	uint8_t key[LINK_KEY_SIZE];
-	char hex[2 * LINK_KEY_SIZE + 1], address[ADDRESS_MAX + 1];
-	const char *at = strchr(text, '@');
-	if (!at || at - text != 2 * LINK_KEY_SIZE)
-		return false;
-	snprintf(hex, sizeof hex, "%s", text);
-	return hex_read(key, sizeof key, hex) == 0 && address_complete(at + 1, address) == 0;
-}
-
 int plan_peer(struct plan *p, const char *text, struct fault *f)
 {
-	if (!is_peer(text))
-		return fault_set(f, FAULT_USAGE, "--peer \"%s\" is not KEYHEX@HOST:PORT: take the join "
-				 "line that trac join prints on that node", safe(text));
+	if (join_line_check(text, f) < 0)
+		return -1;
 	if (p->peer_count == DIALS_MAX)
 		return fault_set(f, FAULT_USAGE, "more than %d peers: at most so many are dialled",
 				 DIALS_MAX);
@@ -186,12 +219,25 @@ static bool is_wildcard(const char *listen)
 	return false;
 }
 
+static int refuse_network_options(const struct arguments *a, struct fault *f)
+{
+	static const char *const option[] = { "network", "authority", "peer", "listen", "address" };
+	for (unsigned i = 0; i < sizeof option / sizeof *option; i++) {
+		if (given(a, option[i]))
+			return fault_set(f, FAULT_USAGE, "a standalone workshop has no network: leave out "
+					 "--%s, or run trac init workshop", option[i]);
+	}
+	return 0;
+}
+
 /* Takes the parts from the operand and the options. */
 static int plan_given(struct plan *p, const struct arguments *a, struct fault *f)
 {
 	struct member *m = &p->home.self;
 	const char *text;
 	if (a->count && plan_role(p, a->operand[0], f) < 0)
+		return -1;
+	if (p->standalone && refuse_network_options(a, f) < 0)
 		return -1;
 	const bool founds = m->role == TRAC__ROLE__AUTHORITY;
 	if (m->role && given(a, founds ? "authority" : "network")) {
@@ -219,8 +265,11 @@ static int plan_is_whole(const struct plan *p, struct fault *f)
 {
 	const struct member *m = &p->home.self;
 	if (!m->role)
-		return fault_set(f, FAULT_USAGE, "usage: trac init authority|hub|workshop: the word "
+		return fault_set(f, FAULT_USAGE, "usage: trac init standalone|workshop|hub|authority: the word "
 				 "that says what the node is was not given; see trac init --help");
+	if (p->standalone && (!m->name[0] || !m->commune[0]))
+		return fault_set(f, FAULT_USAGE, "a standalone workshop needs its name and its commune: "
+				 "trac init standalone --name NAME --commune INSEE");
 	if (!p->home.network[0]) {
 		return (m->role == TRAC__ROLE__AUTHORITY)
 			? fault_set(f, FAULT_USAGE, "an authority founds a network: give it a "
@@ -272,7 +321,7 @@ static int plan_keys(struct plan *p, const char *folder, struct fault *f)
 	if (rc == 0) {
 		m->key = *signer_verifier(own);
 		verifier_format(&m->key, p->sign_vkey);
-		if (m->role == TRAC__ROLE__AUTHORITY)
+		if (m->role == TRAC__ROLE__AUTHORITY || p->standalone)
 			p->authority = *signer_verifier(members);
 		verifier_format(&p->authority, p->vkey);
 	}
@@ -292,12 +341,14 @@ struct question {
 };
 
 #define TO(role) (1u << TRAC__ROLE__##role)
+#define TO_STANDALONE 1u   /* no role has the number 0 */
 #define TO_ALL (TO(AUTHORITY) | TO(HUB) | TO(WORKSHOP))
 
 static void propose_role(const struct plan *p, char out[ANSWER_MAX])
 {
-	(void)p;
-	snprintf(out, ANSWER_MAX, "%s", _("workshop"));
+	const bool has_network = *p->home.network || p->peer_count > 0 || *p->listen ||
+				 p->home.self.address_count > 0;
+	snprintf(out, ANSWER_MAX, "%s", has_network ? _("workshop") : _("standalone"));
 }
 
 /* Proposes envie-strasbourg-equipe for "Envie Strasbourg, équipé"; drops the accents of U+00E0
@@ -326,7 +377,12 @@ static void propose_name(const struct plan *p, char out[ANSWER_MAX])
 }
 
 static const struct question questions[] = {
-	{ NULL, N_("What is this node? authority, hub or workshop"), TO_ALL, true, propose_role },
+	{ NULL, N_("What is this node? standalone, or in a network: workshop, hub or authority"), TO_ALL,
+	  true, propose_role },
+	{ "name", N_("The name of your workshop, for example Envie Strasbourg"), TO_STANDALONE, true,
+	  NULL },
+	{ "commune", N_("The INSEE code of its commune (not the postal code)"), TO_STANDALONE, true,
+	  NULL },
 	{ "network", N_("The network that it founds, for example fne.example"), TO(AUTHORITY), true,
 	  NULL },
 	{ "authority", N_("The authority's key, NETWORK/members+..., or a file with it"),
@@ -378,8 +434,13 @@ static int plan_ask(struct plan *p, struct context *c, const struct arguments *a
 	for (unsigned i = 0; i < sizeof questions / sizeof *questions; i++) {
 		const struct question *q = &questions[i];
 		const bool known = q->option ? given(a, q->option) != NULL : p->home.self.role != 0;
-		const bool asked = !q->option || (q->roles & 1u << p->home.self.role);
-		if (!known && asked && ask_ask(p, c, q, f) < 0)
+		const unsigned role = p->standalone ? TO_STANDALONE : 1u << p->home.self.role;
+		if (known || (q->option && !(q->roles & role)))
+			continue;
+		if (ask_ask(p, c, q, f) < 0)
+			return -1;
+		/* the options were read before the role was known */
+		if (!q->option && p->standalone && plan_given(p, a, f) < 0)
 			return -1;
 	}
 	return 0;
@@ -422,7 +483,7 @@ static void say_commune(const struct context *c, const char *code,
 
 /* Asks whether the node is there, and for another code if it is not. The code is signed into the
  * member log, and places each event in a region. */
-static int confirm_commune(struct plan *p, struct context *c, struct fault *f)
+static int confirm_commune(struct plan *p, struct context *c, bool asks, struct fault *f)
 {
 	char ask[200], answer[ANSWER_MAX], words[FAULT_TEXT_MAX];
 	struct commune_named named;
@@ -432,7 +493,9 @@ static int confirm_commune(struct plan *p, struct context *c, struct fault *f)
 	while (*code && commune_find(code, &named)) {
 		bool yes = false;
 		say_commune(c, code, &named);
-		if (!person_is_there(c->out))
+		const bool is_sure = *named.name && (!*named.postal_code ||
+						     !strcmp(named.postal_code, code));
+		if (!asks || !person_is_there(c->out) || (p->standalone && is_sure))
 			return 0;
 		snprintf(ask, sizeof ask, _("Is the node in %s? yes, or the INSEE code of its commune: "),
 			 *named.name ? named.name : code);
@@ -770,6 +833,25 @@ static void offer_seal(struct context *c, const struct plan *p)
 
 /* --- the verb --- */
 
+static void print_standalone(struct context *c, const struct plan *p, bool started)
+{
+	char start[COMMAND_MAX], trac[COMMAND_MAX];
+	wrap_format(c->out, _("%s is a standalone workshop. Its data is in %s.\n"),
+		    p->home.self.name, c->home);
+	fprintf(c->out, _("Donors verify its certificates with this key:\n  %s\n"), p->vkey);
+	if (c->quiet)
+		return;
+	if (!started)
+		fprintf(c->out, _("next: start it with: %s\n"), home_start_command(c->home, start));
+	if (home_has_unit(c->home))
+		wrap_format(c->out, "%s\n", _("To open the app, choose \"Workshop (trac)\" in the desktop "
+					      "menu, or run: trac web"));
+	else
+		wrap_format(c->out, _("To open the app, run: %sweb\n"), home_trac_command(c->home, trac));
+	wrap_format(c->out, _("No other machine has a copy. Back up to a USB drive with: %sbackup --keys "
+			      "DIR\n"), home_trac_command(c->home, trac));
+}
+
 static int print_made(struct context *c, const struct plan *p, bool restored, bool started,
 		      struct fault *f)
 {
@@ -781,6 +863,10 @@ static int print_made(struct context *c, const struct plan *p, bool restored, bo
 			"{s:s, s:s, s:s, s:s, s:s, s:o}", "home", c->home, "network", p->home.network,
 			"member", p->home.self.name, "authority_vkey", p->vkey, "sign_vkey", p->sign_vkey,
 			"join_address", json_text(join)), f);
+	}
+	if (p->standalone) {
+		print_standalone(c, p, started);
+		return 0;
 	}
 	fprintf(c->out, _("network    %s\nmember     %s\nhome       %s\n"), p->home.network,
 		m->name, c->home);
@@ -839,18 +925,103 @@ static int create_home(struct plan *p, struct context *c, const struct arguments
 	const char *keys = given(a, "keys");
 	if (plan_given(p, a, f) < 0)
 		return -1;
-	if (plan_is_whole(p, f) < 0 &&
+	const bool is_given = plan_is_whole(p, f) == 0;
+	if (!is_given &&
 	    (keys || !may_ask(c) || plan_ask(p, c, a, f) < 0 || plan_listen(p, f) < 0))
 		return -1;
-	if ((!keys && confirm_commune(p, c, f) < 0) || plan_keys(p, keys, f) < 0 ||
+	const bool asks = !given(a, "yes") && !(p->standalone && is_given);
+	if ((!keys && confirm_commune(p, c, asks, f) < 0) || plan_keys(p, keys, f) < 0 ||
 	    plan_make(p, c->home, keys != NULL, f) < 0)
 		return -1;
 	if (keys)
 		return print_made(c, p, true, false, f);
-	offer_seal(c, p);
-	/* a script may edit the settings before it starts the service itself */
-	const int started = may_ask(c) ? service_start(c, f) : 0;
+	if (asks && !p->standalone)
+		offer_seal(c, p);
+	/* a script written for a released version may edit the settings before it starts tracd */
+	const int started = may_ask(c) || p->standalone ? service_start(c, f) : 0;
 	return print_made(c, p, false, started != 0, f) < 0 || started < 0 ? -1 : 0;
+}
+
+/* --- a home that is or was standalone --- */
+
+/* Completes the plan from the home, whose keys stay. */
+static int plan_from_home(struct plan *p, const char *home, struct fault *f)
+{
+	struct home h;
+	if (home_read(home, &h, f) < 0)
+		return -1;
+	if (!*p->home.self.name)
+		memcpy(p->home.self.name, h.self.name, sizeof h.self.name);
+	if (p->standalone) {
+		p->authority = h.authority;
+		memcpy(p->home.network, h.network, sizeof h.network);
+	}
+	verifier_format(&p->authority, p->vkey);
+	verifier_format(&h.self.key, p->sign_vkey);
+	return 0;
+}
+
+/* Replaces the settings that were given. */
+static int update_settings(const struct plan *p, const char *home, struct fault *f)
+{
+	const struct member *m = &p->home.self;
+	const char *const setting[][2] = {
+		{ "title", m->title }, { "structure", m->structure }, { "commune", m->commune },
+		{ "http", p->http },
+	};
+	int rc = 0;
+	for (unsigned i = 0; rc == 0 && i < sizeof setting / sizeof *setting; i++) {
+		struct buffer line;
+		buffer_init(&line, CONF_MAX);
+		write_setting(&line, setting[i][0], setting[i][1]);
+		if (line.used > 0 && !line.failed) {
+			line.data[line.used - 1] = '\0';
+			rc = conf_add(home, (const char *)line.data, setting[i][0], f);
+		}
+		buffer_clear(&line);
+	}
+	return rc;
+}
+
+static int join_network(struct plan *p, struct context *c, bool yes, struct fault *f)
+{
+	const struct member *m = &p->home.self;
+	if (m->role != TRAC__ROLE__WORKSHOP || *p->listen || m->address_count)
+		return fault_set(f, FAULT_REFUSED, "%s is the home of a standalone workshop, which can only "
+				 "join a network as a workshop that dials out. Set up a hub or an "
+				 "authority on another machine", c->home);
+	if (plan_from_home(p, c->home, f) < 0 || plan_is_whole(p, f) < 0)
+		return -1;
+	return standalone_join(c, p, yes, f) < 0 ? -1 : update_settings(p, c->home, f);
+}
+
+static bool is_running(const char *home)
+{
+	struct client client;
+	struct fault ignored;
+	const bool is = client_open(&client, home, &ignored) == 0;
+	client_close(&client);
+	return is;
+}
+
+static int convert_home(struct plan *p, struct context *c, const struct arguments *a,
+			enum standalone_state state, struct fault *f)
+{
+	char trac[COMMAND_MAX];
+	if (plan_given(p, a, f) < 0)
+		return -1;
+	if (!p->home.self.role || (p->standalone && state == STANDALONE_ALONE))
+		return fault_set(f, FAULT_REFUSED, "%s is the home of a node already, and is never "
+				 "overwritten. To see its state, run: %.200sstatus", c->home,
+				 home_trac_command(c->home, trac));
+	if (p->standalone) {
+		*p->home.self.name = '\0';
+		if (standalone_return(c->home, f) < 0 || plan_from_home(p, c->home, f) < 0)
+			return -1;
+	} else if (join_network(p, c, given(a, "yes") != NULL, f) < 0) {
+		return -1;
+	}
+	return print_made(c, p, false, is_running(c->home), f);
 }
 
 int init_home(struct context *c, const struct arguments *a, struct fault *f)
@@ -858,7 +1029,10 @@ int init_home(struct context *c, const struct arguments *a, struct fault *f)
 	struct plan *p = plan_create(c->home, given(a, "keys") != NULL, f);
 	if (!p)
 		return -1;
-	const int rc = create_home(p, c, a, f);
+	const enum standalone_state state = given(a, "keys") ? STANDALONE_NO
+		: standalone_state(c->home);
+	const int rc = state == STANDALONE_NO ? create_home(p, c, a, f)
+		: convert_home(p, c, a, state, f);
 	plan_destroy(p);
 	return rc;
 }
@@ -881,9 +1055,11 @@ static int create_member(struct plan *p, struct context *c, const struct init_me
 		a.given[a.given_count++].value = parts[i][1];
 	}
 	p->home.self.role = m->role;
+	if (standalone_state(c->home) != STANDALONE_NO)
+		return plan_given(p, &a, f) < 0 ? -1 : join_network(p, c, m->yes, f);
 	if (plan_given(p, &a, f) < 0 || (asks && plan_ask(p, c, &a, f) < 0) ||
 	    plan_listen(p, f) < 0 || plan_is_whole(p, f) < 0 ||
-	    (asks && confirm_commune(p, c, f) < 0) || plan_keys(p, NULL, f) < 0 ||
+	    confirm_commune(p, c, asks, f) < 0 || plan_keys(p, NULL, f) < 0 ||
 	    plan_make(p, c->home, false, f) < 0)
 		return -1;
 	if (asks)
@@ -903,25 +1079,31 @@ int init_member(struct context *c, const struct init_member *m, struct fault *f)
 
 int init_member_undo(struct context *c, struct fault *f)
 {
-	(void)c;
-	(void)f;
-	return 0;
+	if (standalone_state(c->home) != STANDALONE_JOINING)
+		return 0;
+	return standalone_return(c->home, f) < 0 ? -1 : 1;
 }
 
 static const struct option_row option[] = {
 	{ "network", 0, "NAME", false, N_("authority: the network it founds, fne.example") },
 	INIT_OPTIONS,
+	{ "yes", 'y', NULL, false, N_("do not ask") },
 	{ NULL, 0, NULL, false, NULL },
 };
 
 const struct verb verb_init = {
-	.name = "init", .operands = "[authority|hub|workshop]",
+	.name = "init", .operands = "[standalone|workshop|hub|authority]",
 	.summary = N_("make a node: its folder, keys and settings"),
 	.manual = N_("Makes the folder named by --home with mode 0700: tracd.conf, authority.vkey,\n"
 		     "keys/ and store/. Never overwrites. Secret keys stay in keys/, mode 0600.\n"
 		     "Without --home root makes the node of the installed service, which belongs to the\n"
 		     "user tracd. In a terminal it asks for what the options leave out, and for another disk\n"
-		     "onto which it seals the keys, so that a lost disk does not end the node."),
+		     "onto which it seals the keys, so that a lost disk does not end the node.\n"
+		     "\n"
+		     "A standalone workshop needs no network, only --name and --commune. For it, and in\n"
+		     "a terminal for any node, root also starts the installed service and gives the user\n"
+		     "of sudo access. In a standalone home, trac init workshop joins a network with the\n"
+		     "whole history. Until the node is admitted, trac init standalone undoes that."),
 	.json = "{\"home\", \"network\", \"member\", \"authority_vkey\", \"sign_vkey\",\n"
 		" \"join_address\": string or null}",
 	.option = option, .least = 0, .most = 1, .run = init_home,

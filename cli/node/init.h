@@ -10,6 +10,7 @@
 
 struct plan {
 	struct home home;        /* role 0 and network "": not given yet */
+	bool standalone;         /* a workshop with a network of its own */
 	struct verifier authority;
 	char listen[ADDRESS_MAX + 1];
 	char http[ADDRESS_MAX + 1];

@@ -65,7 +65,7 @@ static int run_request(struct context *c, const struct arguments *a, struct faul
 {
 	struct home h;
 	struct buffer note;
-	if (home_read(c->home, &h, f) < 0)
+	if (home_refuse_standalone(c->home, f) < 0 || home_read(c->home, &h, f) < 0)
 		return -1;
 	struct signer *s = home_signer(c->home, &h, f);
 	if (!s)

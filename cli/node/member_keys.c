@@ -129,6 +129,8 @@ static int rotate_ask(struct context *c, const struct arguments *a, const struct
 	if (h->self.role == TRAC__ROLE__AUTHORITY)
 		return fault_set(f, FAULT_REFUSED, "the authority's next key is named by its guardians: "
 				 "trac member succession");
+	if (home_refuse_standalone(c->home, f) < 0)
+		return -1;
 	struct signer *now = home_signer(c->home, h, f);
 	if (!now || home_next_make(c->home, h, &next, f) < 0) {
 		signer_destroy(now);

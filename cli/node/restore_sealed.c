@@ -93,10 +93,14 @@ static int restored_print(struct context *c, const struct restoring_keys *k, str
 			"backup", has_backup ? json_path(backup) : json_null()), f);
 	if (c->quiet)
 		return 0;
-	fprintf(c->out, _("%s has its keys and settings again, and its events will come back from its "
-			  "peers.\nNames, notes, typed texts, recipients and attachments are only in "
-			  "backups, and were not restored.\nOnce the events are back, trac status reports "
-			  "how many of them are affected.\n"), c->home);
+	if (home_is_standalone(c->home))
+		wrap_format(c->out, _("%s has its keys and settings again, but no events: those of a standalone "
+				      "workshop are only in its backups.\n"), c->home);
+	else
+		fprintf(c->out, _("%s has its keys and settings again, and its events will come back from its "
+				  "peers.\nNames, notes, typed texts, recipients and attachments are only in "
+				  "backups, and were not restored.\nOnce the events are back, trac status reports "
+				  "how many of them are affected.\n"), c->home);
 	if (has_backup)
 		fprintf(c->out, _("%s is a backup of this node. To restore it too, run this before you start "
 				  "the node: %srestore --from %s\n"), safe(backup),

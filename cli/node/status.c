@@ -29,6 +29,7 @@
 #include "cli/verb.h"
 #include "proto/event/check.h"
 #include "proto/event/kind.h"
+#include "proto/members/standalone.h"
 #include "proto/wire/control.pb-c.h"
 #include "proto/wire/topic.h"
 #include "proto/wire/unpack.h"
@@ -45,6 +46,11 @@ static uint64_t status_unpublished(const Trac__StatusReply *s)
 unsigned status_nodes(const Trac__StatusReply *s)
 {
 	return s->has_nodes ? s->nodes : s->links;   /* older versions of tracd only count links */
+}
+
+bool status_is_standalone(const Trac__StatusReply *s)
+{
+	return s->network && is_standalone(s->network);
 }
 
 bool status_is_restored(const Trac__StatusReply *s)
@@ -169,7 +175,10 @@ static void say_sent(struct context *c, const Trac__StatusReply *s, bool is_note
 	const uint64_t left = waiting(s);
 	if (s->has_last_event_ms)
 		time_text(s->last_event_ms, clock_zone(s->last_event_ms), c->french, time);
-	if (left && s->sent >= s->own_size)
+	if (status_is_standalone(s) && s->own_size)
+		say_say(c, _("Events recorded here: %s, the last one of %s."),
+			number_text(s->own_size, c->french, number), time);
+	else if (left && s->sent >= s->own_size)
 		say_say(c, dngettext("trac", "%s event was sent just now, and no other node has confirmed "
 				     "it yet.", "%s events were sent just now, and no other node has "
 				     "confirmed them yet.", left),
@@ -234,7 +243,9 @@ static void status_say(struct context *c, const Trac__StatusReply *s,
 	if (needs)
 		fputc('\n', c->out);
 	const unsigned nodes = status_nodes(s);
-	if (nodes)
+	if (status_is_standalone(s))
+		say_say(c, _("%s works standalone: it belongs to no network."), safe(s->member));
+	else if (nodes)
 		say_say(c, dngettext("trac", "%s works and is linked with %u other node.",
 				     "%s works and is linked with %u other nodes.", nodes),
 		    safe(s->member), nodes);
@@ -607,6 +618,7 @@ static int print_json(struct context *c, const Trac__StatusReply *s, struct faul
 		"epoch", (int)(s->recovery ? s->recovery->epoch : 1),
 		"witness_policy", (int)s->witness_policy, "few_hubs", (int)s->few_hubs, "forks",
 		forks_json(s));
+	json_object_set_new(trouble, "standalone", json_boolean(status_is_standalone(s)));
 	json_object_set_new(trouble, "sql", sql_json(c->home, s));
 	if (json_object_update(status, trouble) < 0) {
 		json_decref(status);
@@ -663,7 +675,7 @@ const struct verb verb_status = {
 		" \"alerts\": [string], \"alerts_since\": [time], \"revoked\": bool, \"unpublished\": N,\n"
 		" \"scope\": \"own\" or \"all\", \"at_two_hubs\": N, \"two_hubs_until\": time or null,\n"
 		" \"delivered_known\", \"at_two_hubs_known\": when that was last known, or null: now,\n"
-		" \"nodes\": N, \"no_hub_since\": time or null,\n"
+		" \"standalone\": bool, \"nodes\": N, \"no_hub_since\": time or null,\n"
 		" \"delivered\": N or null, \"last_event\": time or null, \"clock_ahead_ms\": N or null,\n"
 		" \"sql\": {\"behind\": N, \"since\": time or null, \"why\"} or null,\n"
 		DIALS_JSON "}",

@@ -8,6 +8,7 @@
 #include "cli/papers/proof_choice.h"
 #include "proto/bundle/bundle_said.h"
 #include "proto/event/commune.h"
+#include "proto/members/standalone.h"
 
 #define QR_SIDE_MM 30
 #define FIRST_PAGE_SIZE 10
@@ -173,6 +174,9 @@ static void put_who(struct pdf *pdf, const struct donor_year *p, const struct pr
 	if (*contact)
 		pdf_text(pdf, _("Questions: %s"), contact);
 	proof_put_reach(pdf, by);
+	if (is_standalone(by->network))
+		pdf_text(pdf, "%s", _("This workshop belongs to no network. It has signed these records "
+				      "itself, and no third party has cosigned them."));
 	pdf_small(pdf, "%s", _("The code beside this contains the hash of the file that proves this."));
 	if (by->pages)
 		pdf_small(pdf, _("It opens %s/verify, which checks both files in a browser."), by->pages);
@@ -185,6 +189,7 @@ static void put_who(struct pdf *pdf, const struct donor_year *p, const struct pr
 static void put_key(struct pdf *pdf, const struct proof_frame *by)
 {
 	const struct member *authority = registry_member(by->proved->registry, 0);
+	const char *title = *authority->title ? authority->title : authority->name;
 	char name[ORIGIN_MAX + 1], key[VKEY_TEXT_MAX] = "";
 	struct verifier v;
 	struct fault ignored;
@@ -194,11 +199,15 @@ static void put_key(struct pdf *pdf, const struct proof_frame *by)
 	pdf_small(pdf, "%s", _("The electronic signature is in the PDF file, not on paper. Keep that file, with "
 			       "the file .bundle that came with it: by both, anyone checks each line without "
 			       "trust in whoever made it, with trac verify FILE.pdf --authority KEY."));
-	pdf_small(pdf, _("KEY is the public key of the network %s. Ask its authority, %s, for it, or read it "
-			 "where it publishes it. Compare it with this one, which proves nothing by itself:"),
-		  by->network, *authority->title ? authority->title : authority->name);
+	if (is_standalone(by->network))
+		pdf_small(pdf, _("KEY is the public key of the workshop. Ask %s for it directly. Compare it "
+				 "with this one, which proves nothing by itself:"), title);
+	else
+		pdf_small(pdf, _("KEY is the public key of the network %s. Ask its authority, %s, for it, or read it "
+				 "where it publishes it. Compare it with this one, which proves nothing by itself:"),
+			  by->network, title);
 	pdf_small(pdf, "%s", key);
-	if (!by->pages)
+	if (!by->pages && !is_standalone(by->network))
 		pdf_small(pdf, "%s", _("Without a command line: each hub of the network has a page /verify, "
 				       "which checks both files in a browser."));
 }

@@ -22,6 +22,7 @@
 #include "proto/bundle/bundle.h"
 #include "proto/bundle/bundle_said.h"
 #include "proto/members/policy.h"
+#include "proto/members/standalone.h"
 #include "proto/wire/unpack.h"
 
 /* Says what who has no node needs: a donor who got a certificate, for instance. */
@@ -345,6 +346,8 @@ static void verify_say_short(const struct context *c, const struct view *v, cons
 		proved = _("who wrote each event, that nobody changed it since, and that everybody is "
 			   "shown the same");
 	said_print(c->out, _("Proved:      "), proved);
+	if (is_standalone(registry_network(v->bundle.registry)))
+		said_print(c->out, _("Cosigned:    "), _("by no third party: the workshop belongs to no network"));
 	said_print(c->out, _("Not proved:  "), partly
 		   ? _("that what they wrote is true, or that this is all: the node that made this file "
 		       "knew of more, so ask a hub for a new one")
@@ -520,6 +523,20 @@ static int check_all_known(struct context *c, const struct arguments *a, const s
 	return 0;
 }
 
+/* What a workshop signed while it was standalone verifies against its key of that time. */
+static void choose_former_key(const char *home, struct span file, struct verifier *key)
+{
+	char path[PATH_MAX], network[NETWORK_MAX + 1], signature[NETWORK_MAX + 16];
+	struct verifier former;
+	struct fault ignored;
+	if (!home_path(home, STANDALONE_VKEY, path) ||
+	    authority_read(path, &former, network, &ignored) < 0)
+		return;
+	const int size = snprintf(signature, sizeof signature, "\n\u2014 %s/", network);
+	if (file.size > 0 && memmem(file.data, file.size, signature, (size_t)size))
+		*key = former;
+}
+
 static int run(struct context *c, const struct arguments *a, struct fault *f)
 {
 	struct verifier authority;
@@ -536,6 +553,8 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	buffer_init(&bundle, BUNDLE_WIDE_BYTES_MAX);
 	int rc = file_read(a->operand[0], &bundle, f);
 	struct span bytes = { bundle.data, bundle.used };
+	if (rc == 0 && !given(a, "authority"))
+		choose_former_key(c->home, bytes, &authority);
 	if (rc == 0 && proof_is_pdf(bytes)) {
 		rc = verify_pages(c, a->operand[0], bytes, given(a, "bundle"), &authority, f);
 		buffer_clear(&bundle);

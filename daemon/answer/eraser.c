@@ -8,9 +8,11 @@
 #include <string.h>
 
 #include "daemon/ask/asker.h"
+#include "daemon/gossip/standalone.h"
 #include "daemon/process/reply.h"
 #include "daemon/record/hash_key.h"
 #include "daemon/record/recorder.h"
+#include "daemon/standing.h"
 #include "daemon/upkeep/copies.h"
 #include "proto/event/name.h"
 #include "proto/wire/unpack.h"
@@ -250,6 +252,7 @@ static int make_copy(struct eraser *e, struct txn *t, uint64_t index, Trac__Even
 		return fault_set(f, FAULT_LIMIT, "more than %d events say it: they cannot all change at "
 				 "once", ERASE_EVENTS_MAX);
 	e->guessable += !has_salt;
+	event->has_erases = !node_is_standalone(e->node);
 	struct buffer *b = &e->copy[e->count].bytes;
 	e->copy[e->count++].index = index;
 	buffer_init(b, ENTRY_SIZE_MAX);
@@ -431,19 +434,23 @@ static int eraser_begin(struct node *n, const Trac__EraseRequest *q, struct faul
 		return -1;
 	rc = q->n_reference > 0 ? copy_listed(e, t, q, f) : copy_all(e, t, f);
 	txn_abort(t);
-	return rc < 0 ? -1 : ask_hub(e, f);
+	return rc < 0 || node_is_standalone(n) ? rc : ask_hub(e, f);
 }
 
 static int record_copies(struct eraser *e, struct fault *f)
 {
 	struct span entry[ERASE_EVENTS_MAX];
+	uint64_t index[ERASE_EVENTS_MAX];
 	for (unsigned i = 0; i < e->count; i++) {
 		struct buffer *b = &e->copy[i].bytes;
 
 		if (recorder_salt(b->used, b, f) < 0)
 			return -1;
 		entry[i] = (struct span){ b->data, b->used };
+		index[i] = e->copy[i].index;
 	}
+	if (node_is_standalone(e->node))
+		return standalone_replace(e->node, index, entry, e->count, f);
 	if (recorder_own(e->node, entry, e->count, f) < 0)
 		return -1;
 	copies_soon(e->node);
@@ -453,7 +460,8 @@ static int record_copies(struct eraser *e, struct fault *f)
 static void write_plan(const struct eraser *e, bool recorded, struct buffer *b)
 {
 	Trac__EraseReply body = TRAC__ERASE_REPLY__INIT;
-	const Trac__ConfirmReply *told = e->hub.told->confirm;
+	const Trac__ConfirmReply nobody = TRAC__CONFIRM_REPLY__INIT;
+	const Trac__ConfirmReply *told = e->hub.told ? e->hub.told->confirm : &nobody;
 	size_t count = 0, i = 0;
 	for (const struct renamed *r = e->first; r; r = r->next)
 		count++;
@@ -498,7 +506,9 @@ static int eraser_follow(struct node *n, const Trac__EraseRequest *q, struct fau
 	buffer_init(&b, CONTROL_BYTES_MAX);
 	pack(&same, &b);
 	const struct buffer *was = &n->eraser->request;
-	if (was->used == b.used && b.used > 0 && !memcmp(was->data, b.data, b.used)) {
+	/* without a hub to wait for, the log is searched again, and may have grown */
+	if (!node_is_standalone(n) && was->used == b.used && b.used > 0 &&
+	    !memcmp(was->data, b.data, b.used)) {
 		buffer_clear(&b);
 		return 0;
 	}
@@ -522,11 +532,12 @@ void answer_erase(struct node *n, const Trac__Request *request, struct buffer *b
 		write_waits(b);
 		return;
 	}
-	if (rc == 0 && hub_word_refused(&e->hub, TRAC__REPLY__BODY_CONFIRM, b)) {
+	const bool has_hub = rc == 0 && !node_is_standalone(n);
+	if (has_hub && hub_word_refused(&e->hub, TRAC__REPLY__BODY_CONFIRM, b)) {
 		eraser_reset(n);
 		return;
 	}
-	if (rc == 0 && q->record && e->hub.told->confirm->n_old_hub > 0)
+	if (has_hub && q->record && e->hub.told->confirm->n_old_hub > 0)
 		rc = fault_set(&f, FAULT_REFUSED, "hub %s is too old to erase anything: update it first",
 			       e->hub.told->confirm->old_hub[0]);
 	if (rc == 0 && q->record)

@@ -193,7 +193,7 @@ int64_t push_sign(struct core *c)
 	if (own->held <= own->proved || c->quarantine || c->held || c->weighing > 0 ||
 	    !is_admitted(c))
 		return NEVER_MS;
-	if (!has_greeted_link(c) || claims_wait_until(c) == NEVER_MS)
+	if ((!c->standalone && !has_greeted_link(c)) || claims_wait_until(c) == NEVER_MS)
 		return NEVER_MS;
 	at_ms = first_sign_ms(c);
 	if (c->signed_once && at_ms < c->sign_ms + SIGN_MS)

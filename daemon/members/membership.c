@@ -14,6 +14,7 @@
 #include "daemon/record/derive.h"
 #include "daemon/record/fence.h"
 #include "daemon/record/writer.h"
+#include "daemon/standing.h"
 #include "proto/members/request.h"
 #include "proto/wire/unpack.h"
 #include "store/log/branch.h"
@@ -134,6 +135,9 @@ static int check_key(const struct node *n, struct fault *f)
 static bool may_found(const struct node *n, struct txn *t)
 {
 	const uint32_t own = log_find(t, n->origin);
+	/* nobody else holds the member log of a standalone node */
+	if (node_is_standalone(n))
+		return true;
 	return !n->restored && (!own || log_size(t, own) == 0) && !fence_may_know_members(n);
 }
 
@@ -291,6 +295,9 @@ static int append(struct node *n, struct span statement, struct fault *f)
 int membership_state(struct node *n, struct span statement, struct fault *f)
 {
 	struct fault late = { 0 };
+	if (node_is_standalone(n))
+		return fault_set(f, FAULT_REFUSED, "a standalone workshop has no members. To found a "
+				 "network, run trac init authority on another machine, then join it from here");
 	if (!n->member_signer)
 		return fault_set(f, FAULT_REFUSED, "only the authority's node changes the members "
 				 "of %s: run this with the home of that node", n->settings.network);

@@ -17,6 +17,8 @@ struct fences {
 	uint64_t cosigned;             /* value of n->cosigned at the last write */
 };
 
+extern const char *const fence_name[FENCES];
+
 uint32_t fence_log_number(const struct node *n, enum fence_log which);
 const char *fence_log_origin(const struct node *n, enum fence_log which);
 

@@ -93,7 +93,8 @@ static void tell_level(struct node *n)
 	Trac__Event e = TRAC__EVENT__INIT;
 	uint8_t id[EVENT_ID_SIZE];
 	struct fault f;
-	if (!m || !sheet_is_for(m, SHEET_HUBS) || clock_wall_ms() - n->started_ms < TELL_AFTER_MS)
+	if (!m || !sheet_is_for(m, SHEET_HUBS) || node_is_standalone(n) ||
+	    clock_wall_ms() - n->started_ms < TELL_AFTER_MS)
 		return;
 	struct txn *t = txn_begin(n->store, false, &f);
 	const bool is_new = t && !reads(t, m);
@@ -119,7 +120,7 @@ static bool is_only_member(const struct node *n)
 
 static bool is_reporting(const struct node *n)
 {
-	return recipients_since(n) && !is_only_member(n);
+	return recipients_since(n) && !is_only_member(n) && registry_size(n->registry) > 0;
 }
 
 static struct figures_rules own_rules(struct recipients_reader *reader)

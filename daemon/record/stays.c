@@ -1,6 +1,7 @@
 /* Takes out of new events what stays at the workshop: one call for each kind of thing. */
 #include "daemon/record/stays.h"
 
+#include "daemon/record/own_labels.h"
 #include "daemon/record/recipients.h"
 #include "daemon/record/typed.h"
 #include "store/private/texts.h"
@@ -9,8 +10,9 @@ int stays_take(struct node *n, struct txn *reader, Trac__Event *e, unsigned no_n
 	       struct fault *f)
 {
 	texts_release(n->texts);
+	const bool unscoped = own_labels_unscope(n, e);
 	/* first, as the list has what was typed */
 	const int household = recipients_keep(n, reader, e, f);
-	*changed = household > 0;
+	*changed = household > 0 || unscoped;
 	return household < 0 ? -1 : typed_take(n, reader, e, no_names, changed, f);
 }

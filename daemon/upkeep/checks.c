@@ -22,6 +22,8 @@
 #define NIGHTLY_OLD_DAYS 2
 /* People carry copies to another disk by hand. */
 #define CARRIED_OLD_DAYS 31
+/* That copy is the only other one of a standalone node's events. */
+#define STANDALONE_OLD_DAYS 8
 /* To be offline is normal in a hangar, and hubs are repaired within days. */
 #define AWAY_DAYS 7
 /* After a start, networks and links need a while. */
@@ -157,7 +159,8 @@ static int check_copy(struct node *n, struct fault *f)
 	/* the first night with this setting may still come */
 	const int64_t since_ms = *to && !last.at_ms ? written_ms(n, "tracd.conf") : last.at_ms;
 	const int64_t days = (clock_wall_ms() - since_ms) / DAY_MS;
-	if (days < (*to ? NIGHTLY_OLD_DAYS : CARRIED_OLD_DAYS))
+	const int carried_days = node_is_standalone(n) ? STANDALONE_OLD_DAYS : CARRIED_OLD_DAYS;
+	if (days < (*to ? NIGHTLY_OLD_DAYS : carried_days))
 		return 0;
 	if (*to)
 		return fault_set(f, FAULT_ABSENT, "no copy of the backups has come to %s for %lld days", to,

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "proto/members/confirmed.h"
+#include "proto/members/standalone.h"
 #include "store/derived/contest.h"
 #include "store/log/branch.h"
 
@@ -106,7 +107,7 @@ void standing_frame(const struct registry *r, struct txn *t, int64_t today,
 		const struct member *m = registry_member(r, i);
 		const uint32_t log = log_find(t, m->origin);
 
-		if (m->role != TRAC__ROLE__WORKSHOP)
+		if (m->role != TRAC__ROLE__WORKSHOP && !is_standalone(m->origin))
 			continue;
 		out->workshops++;
 		out->reporting += (log && log_size(t, log) > 0) || m->epoch > 1;

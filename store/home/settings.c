@@ -16,6 +16,7 @@
 
 #include <confuse.h>
 
+#include "proto/members/standalone.h"
 #include "proto/wire/near.h"
 #include "proto/wire/remark.h"
 #include "store/home/settings_table.h"
@@ -281,9 +282,31 @@ int settings_read(struct settings *s, const char *home, struct fault *f)
 	return rc;
 }
 
+void settings_standalone(const char *home, const char *network, char out[NETWORK_MAX + 1])
+{
+	char path[PATH_ROOM];
+	struct fault ignored;
+	snprintf(path, sizeof path, "%s/" STANDALONE_VKEY, home);
+	char *text = is_standalone(network) ? NULL : read_text_file(path, 1024, &ignored);
+	const char *name = text ? text : network;
+	snprintf(out, NETWORK_MAX + 1, "%.*s", is_standalone(name) ? (int)strcspn(name, "/") : 0,
+		 name);
+	free(text);
+}
+
 int settings_load(struct settings *s, const char *home, struct fault *f)
 {
-	return settings_read(s, home, f) < 0 ? -1 : load_authority(s, f);
+	if (settings_read(s, home, f) < 0 || load_authority(s, f) < 0)
+		return -1;
+	settings_standalone(home, s->network, s->standalone);
+	if (!is_standalone(s->network))
+		return 0;
+	if (s->role != TRAC__ROLE__WORKSHOP || s->peer_count > 0 ||
+	    !is_standalone_member(s->network, s->member))
+		return fault_set(f, FAULT_CONFIG, "%s/tracd.conf: a standalone node needs member = "
+				 "\"%.*s\", role = \"workshop\" and no peers. To join a network, run "
+				 "trac join", home, (int)strcspn(s->network, "."), s->network);
+	return 0;
 }
 
 /* --- the sample --- */

@@ -6,6 +6,7 @@
  *	tracd.conf       settings
  *	authority.vkey   public key of the network's authority: one C2SP vkey line with the name
  *	                 <network>/members; the only root of trust
+ *	standalone.vkey  what authority.vkey was while the node was standalone
  *	keys/sign.key    Ed25519 seed, mode 0600 (store/files/keyfile.h)
  *	keys/link.key    CURVE secret key, mode 0600
  *	keys/cosign.key  Ed25519 seed of a hub that cosigns logs of others, mode 0600
@@ -25,6 +26,7 @@
 
 /* The home of the service that the package installs. */
 #define SERVICE_HOME "/var/lib/tracd"
+#define STANDALONE_VKEY "standalone.vkey"
 /* The longest path of a program or folder. */
 #define PROGRAM_MAX 255
 /* The longest connection string of PostgreSQL. */
@@ -42,6 +44,7 @@ struct settings {
 	char home[256];
 	char network[NETWORK_MAX + 1];     /* from authority.vkey */
 	struct verifier authority;         /* named <network>/members */
+	char standalone[NETWORK_MAX + 1];  /* settings_standalone() */
 	char member[MEMBER_NAME_MAX + 1];
 	unsigned role;                     /* enum Role of member.proto */
 	char title[TITLE_MAX + 1];
@@ -80,6 +83,9 @@ struct settings {
 int settings_load(struct settings *s, const char *home, struct fault *f);
 /* Reads home/tracd.conf alone. */
 int settings_read(struct settings *s, const char *home, struct fault *f);
+/* Writes the name of the network of its own that the node has or had (proto/members/standalone.h);
+ * "": it never was standalone. network: the present one. */
+void settings_standalone(const char *home, const char *network, char out[NETWORK_MAX + 1]);
 #define SETTINGS_NAMES_MAX 512
 /* Writes the names of the settings that differ, with commas between. */
 void settings_differ(const struct settings *a, const struct settings *b,

@@ -135,6 +135,12 @@ bool emptied_is_soiled(struct txn *t)
 	return identity_may_have_gaps(t) && !progress_get(t, CLEAN_ROW, 1);
 }
 
+void emptied_soil(struct txn *t)
+{
+	identity_has_gaps(t);
+	progress_put(t, CLEAN_ROW, 1, 0);
+}
+
 void emptied_clean(struct txn *t, int64_t now_ms)
 {
 	struct emptied e = { 0 };

@@ -45,8 +45,11 @@ struct emptied {
 };
 bool emptied_next(struct txn *t, uint32_t log, uint64_t index, struct emptied *out);
 void emptied_forget(struct txn *t, const struct emptied *e);
-/* Whether a release that did not clean pages may have copied the file last. */
+/* Whether a release that did not clean pages may have copied the file last, or emptied_soil() was
+ * called since. */
 bool emptied_is_soiled(struct txn *t);
+/* Notes that the file may still have a name from entries that were cut off. */
+void emptied_soil(struct txn *t);
 /* The file was copied at this time: it has none of their bytes any more. */
 void emptied_clean(struct txn *t, int64_t now_ms);
 /* When that was last; 0: never. Copies of the file from before may have them. */

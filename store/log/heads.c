@@ -231,6 +231,13 @@ void head_cut(struct txn *t, uint32_t log)
 	}
 }
 
+void head_drop_all(struct txn *t, uint32_t log)
+{
+	uint8_t key[4];
+	for (unsigned kind = 0; kind < HEAD_KINDS; kind++)
+		txn_delete(t, TABLE_HEADS, head_key(key, log, (enum head_kind)kind));
+}
+
 void head_replace(struct txn *t, uint32_t log, enum head_kind kind, enum head_kind by)
 {
 	struct checkpoint c;

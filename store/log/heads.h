@@ -53,6 +53,7 @@ void head_set_copied(struct txn *t, uint32_t log, uint64_t size);
 /* Call this after log_cut(). Removes the proved and vouched heads whose entries are not all held.
  * The larger ones say what to fetch again. */
 void head_cut(struct txn *t, uint32_t log);
+void head_drop_all(struct txn *t, uint32_t log);
 
 /*
  * Stops fetching a forked log. If entries of the target are held already and fit, it stays the

@@ -16,6 +16,8 @@
 uint32_t log_find(struct txn *t, const char *origin);
 /* The same, but creates the log if necessary; 0 when the transaction has failed. */
 uint32_t log_open(struct txn *t, const char *origin);
+/* Gives a log an origin that no other log has. Its heads still name the old one: drop them. */
+void log_rename(struct txn *t, uint32_t log, const char *origin);
 /* The highest number in use. Logs have the numbers 1 to this. */
 uint32_t log_last(struct txn *t);
 /* Copies the origin (ORIGIN_MAX + 1 bytes). false: unknown log. */

@@ -4,13 +4,37 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "proto/event/event.h"
+#include "proto/members/standalone.h"
+#include "store/log/emptied.h"
 #include "store/log/followed.h"
 
 static bool is_own(const struct verifier *own, const char *origin)
 {
 	size_t size = strlen(own->name);
+	/* a backup from before the node joined its network */
+	if (is_standalone(origin))
+		return strcmp(origin + strcspn(origin, "/"), "/members") != 0;
 	return !strncmp(origin, own->name, size) &&
 	       (origin[size] == '\0' || origin[size] == '/');
+}
+
+/* Stands for the root of a standalone node's log. A redaction rewrites the entries of that log, but
+ * not the ids with which they begin. */
+static bool hash_ids(struct txn *t, uint32_t log, uint64_t size, struct hash *out)
+{
+	struct { struct hash before; uint8_t id[2 + EVENT_ID_SIZE]; } chain = { 0 };
+	struct span entry;
+	for (uint64_t i = 0; i < size; i++) {
+		if (!log_entry(t, log, emptied_copy(t, log, i), &entry))
+			return false;
+		memcpy(chain.id, entry.data,
+		       entry.size < sizeof chain.id ? entry.size : sizeof chain.id);
+		hash_bytes(&chain, sizeof chain, out);
+		chain.before = *out;
+	}
+	*out = chain.before;
+	return true;
 }
 
 int backup_weigh(struct store *s, const struct verifier *own, struct backup_weight *out,
@@ -24,6 +48,7 @@ int backup_weigh(struct store *s, const struct verifier *own, struct backup_weig
 				       .own_scope = followed_has(t, log_find(t, own->name)) };
 	for (uint32_t log = 1; log <= out->logs && log_origin(t, log, origin); log++) {
 		uint64_t size = log_size(t, log);
+		out->known |= is_standalone(origin) && !is_standalone(own->name);
 		out->entries += size;
 		out->own_entries += is_own(own, origin) ? size : 0;
 	}
@@ -55,6 +80,8 @@ int backup_describe(struct store *s, const struct verifier *own, struct buffer *
 		if (!log_frontier(t, log, &held))
 			rc = fault_set(f, FAULT_UNPROVED, "the tree of %s cannot be read", origin);
 		frontier_root(&held, &root);
+		if (is_standalone(origin))
+			hash_ids(t, log, held.size, &root);
 		hex_write(hex, root.b, HASH_SIZE);
 		write_format(out, "%s %llu %s\n", origin, (unsigned long long)held.size, hex);
 	}
@@ -77,13 +104,17 @@ static bool split(char *line, const char **name, uint64_t *number, const char **
 }
 
 /* True if the new log begins with all entries of the old one. */
-static bool continues(struct txn *new, uint32_t log, uint64_t size, const char *hex)
+static bool continues(struct txn *new, const struct verifier *own, const char *origin,
+		      uint64_t size, const char *hex)
 {
+	const uint32_t log = log_find(new, is_standalone(origin) ? own->name : origin);
 	struct tree_reader reader;
 	struct hash root, want;
 	struct log_tree lt;
 	if (hex_read(want.b, HASH_SIZE, hex) || size > log_size(new, log))
 		return false;
+	if (is_standalone(origin))
+		return hash_ids(new, log, size, &root) && hash_equal(&root, &want);
 	log_tree(&lt, &reader, new, log);
 	return size == 0 || (tree_root(&reader, size, &root) == 0 && hash_equal(&root, &want));
 }
@@ -111,7 +142,8 @@ int backup_judge(char *told, struct store *new, const struct verifier *own, cons
 	const char *name, *rest;
 	struct backup_weight is;
 	uint64_t number;
-	if (!line || !split(line, &name, &number, &rest) || strcmp(name, own->name) != 0)
+	if (!line || !split(line, &name, &number, &rest) ||
+	    (strcmp(name, own->name) != 0 && !is_standalone(name)))
 		return fault_set(f, FAULT_REFUSED, "it is a backup of another node");
 	if (backup_weigh(new, own, &is, f) ||
 	    compare_weights(number, strtoull(rest, NULL, 10), &is, path, f))
@@ -120,7 +152,7 @@ int backup_judge(char *told, struct store *new, const struct verifier *own, cons
 	int rc = t ? 0 : -1;
 	while (rc == 0 && (line = strtok_r(NULL, "\n", &next))) {
 		if (!split(line, &name, &number, &rest) ||
-		    !continues(t, log_find(t, name), number, rest))
+		    !continues(t, own, name, number, rest))
 			rc = fault_set(f, FAULT_REFUSED, "%s holds entries of %s that are not "
 				       "in the store, and maybe nowhere else: it is not "
 				       "replaced: name another folder", path, line);

@@ -6,6 +6,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "proto/members/standalone.h"
 #include "store/db/row.h"
 #include "store/log/branch.h"
 #include "store/log/emptied.h"
@@ -375,6 +376,11 @@ int repair_log(struct repairing *p, uint32_t log)
 	 * again */
 	if (k.kept < k.signed_size && is_members(p, k.origin))
 		k.own = false;
+	/* no peer has what a standalone node signed, so it keeps every intact entry */
+	if (k.own && k.kept < k.signed_size && is_standalone(k.origin)) {
+		k.signed_size = 0;
+		memset(k.note, 0, sizeof k.note);
+	}
 	if (copy_kept(&k) || heads_write(&k) || (k.own && save_tail(&k)))
 		return -1;
 	log_say(&k);

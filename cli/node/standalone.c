@@ -1,0 +1,247 @@
+/* Switches the home of a standalone workshop to a network, and back. */
+#include "cli/node/standalone.h"
+
+#include <string.h>
+#include <unistd.h>
+
+#include "cli/home/client.h"
+#include "cli/home/log_held.h"
+#include "cli/node/init.h"
+#include "cli/output/clock.h"
+#include "cli/output/files.h"
+#include "cli/output/lang.h"
+#include "cli/output/person.h"
+#include "cli/output/said.h"
+#include "cli/output/text.h"
+#include "cli/output/wrap.h"
+#include "proto/event/kind.h"
+#include "proto/members/standalone.h"
+#include "proto/wire/unpack.h"
+#include "store/derived/named.h"
+#include "store/files/owner.h"
+
+#define AGAIN_US 50000
+/* Above the tag of every kind of event. */
+#define TAGS_MAX 256
+
+static bool has_store(const char *home)
+{
+	char path[PATH_MAX];
+	return home_path(home, "store/data.mdb", path) && access(path, F_OK) == 0;
+}
+
+/* True also if the store cannot be read. */
+static bool may_have_member_log(const char *home)
+{
+	struct fault ignored;
+	struct held h;
+	if (!has_store(home))
+		return false;
+	const bool may = held_open(&h, home, &ignored) < 0 || registry_size(h.registry) > 0;
+	held_close(&h);
+	return may;
+}
+
+enum standalone_state standalone_state(const char *home)
+{
+	struct fault ignored;
+	struct home h;
+	if (home_read_keyless(home, &h, &ignored) < 0 || !*h.standalone)
+		return STANDALONE_NO;
+	if (is_standalone(h.network))
+		return STANDALONE_ALONE;
+	return may_have_member_log(home) ? STANDALONE_NO : STANDALONE_JOINING;
+}
+
+/* --- what will leave the workshop --- */
+
+struct history {
+	uint64_t events, with_files, of_tag[TAGS_MAX];
+	int64_t first_ms, last_ms;
+};
+
+static void count_event(struct history *all, const Trac__Event *e)
+{
+	if (!e || e->body_case == TRAC__EVENT__BODY__NOT_SET || e->body_case >= TAGS_MAX)
+		return;
+	if (!all->events || e->time_ms < all->first_ms)
+		all->first_ms = e->time_ms;
+	if (!all->events || e->time_ms > all->last_ms)
+		all->last_ms = e->time_ms;
+	all->events++;
+	all->of_tag[e->body_case]++;
+	all->with_files += e->n_attachment > 0;
+}
+
+static int read_history(const char *home, struct history *all, struct fault *f)
+{
+	struct held h;
+	if (!has_store(home))
+		return 0;
+	struct txn *t = held_open(&h, home, f) < 0 ? NULL : txn_begin(h.store, false, f);
+	char origin[ORIGIN_MAX + 1];
+	for (uint32_t log = 1; t && log <= log_last(t) && log_origin(t, log, origin); log++) {
+		const uint64_t size = strcmp(strrchr(origin, '/'), "/members") ? log_size(t, log)
+									       : 0;
+		for (uint64_t i = 0; i < size; i++) {
+			Trac__Event *e = event_stored(t, (struct position){ log, i });
+			count_event(all, e);
+			unpack_free(e);
+		}
+	}
+	const int rc = t ? txn_commit(t, f) : -1;
+	held_close(&h);
+	return rc;
+}
+
+static void print_history(const struct context *c, const struct history *all)
+{
+	char number[NUMBER_TEXT], first[TIME_TEXT], last[TIME_TEXT];
+	date_text(all->first_ms, clock_zone(all->first_ms), c->french, first);
+	date_text(all->last_ms, clock_zone(all->last_ms), c->french, last);
+	wrap_format(c->out,
+		    dngettext("trac", "%s event, dated from %s to %s, will leave the workshop:\n",
+			      "%s events, dated from %s to %s, will leave the workshop:\n",
+			      all->events),
+		    number_text(all->events, c->french, number), first, last);
+	for (unsigned tag = 0; tag < TAGS_MAX; tag++) {
+		const struct kind *k = all->of_tag[tag] ? kind_by_tag(tag) : NULL;
+		if (k)
+			fprintf(c->out, "%8llu  %s\n", (unsigned long long)all->of_tag[tag],
+				c->french ? k->label_fr : k->label);
+	}
+}
+
+static void print_preview(const struct context *c, const struct plan *p, const struct history *all)
+{
+	char trac[COMMAND_MAX];
+	wrap_format(c->out, _("This workshop is about to join the network %s as %s.\n"),
+		    p->home.network, p->home.self.name);
+	if (all->events)
+		print_history(c, all);
+	else
+		wrap_format(c->out, "%s\n", _("No event has been recorded here yet."));
+	wrap_format(c->out, "%s\n",
+		    _("Every member will be able to read these and all later events, permanently: "
+		      "serial numbers, models, dates, erasures, tests, prices, and the SIRET of "
+		      "donors that are organisations."));
+	wrap_format(c->out, "%s\n",
+		    _("Names of people, notes, attached files and the details of households stay "
+		      "here. Hubs receive only monthly totals of households."));
+	if (all->events)
+		wrap_format(c->out, _("To read the events first, run: %sexport events\n"),
+			    home_trac_command(c->home, trac));
+}
+
+static int confirm(struct context *c, const struct plan *p, bool yes, struct fault *f)
+{
+	struct history all = { 0 };
+	const bool prints = !c->json && !c->quiet;
+	if (prints && read_history(c->home, &all, f) < 0)
+		return -1;
+	if (prints)
+		print_preview(c, p, &all);
+	if (yes)
+		return 0;
+	if (!prints || !person_is_there(c->out))
+		return fault_set(f, FAULT_USAGE,
+				 "nothing was changed: joining shares this workshop's history with "
+				 "the network. To confirm that without a terminal, add --yes");
+	return person_confirm(c->out, _("Join the network? yes or no: "), f);
+}
+
+/* --- the files --- */
+
+static int write_key(const char *home, const char *name, const struct verifier *key,
+		     struct fault *f)
+{
+	char path[PATH_MAX], line[VKEY_TEXT_MAX + 1];
+	struct owner was;
+	if (!home_path(home, name, path))
+		return fault_set(f, FAULT_USAGE, "%.100s...: the path is too long", home);
+	verifier_format(key, line);
+	const size_t size = strlen(line);
+	line[size] = '\n';
+	owner_enter(&was, path);
+	const int rc = file_write(path, (struct span){ (uint8_t *)line, size + 1 }, 0640,
+				  FILE_REPLACE, f);
+	owner_leave(&was);
+	return rc;
+}
+
+static int write_member(const char *home, const char *name, struct fault *f)
+{
+	char line[MEMBER_NAME_MAX + 16];
+	snprintf(line, sizeof line, "member = \"%s\"", name);
+	return conf_add(home, line, "member", f);
+}
+
+static int write_peers(const char *home, const struct plan *p, struct fault *f)
+{
+	struct buffer line;
+	buffer_init(&line, DIALS_MAX * (JOIN_MAX + 4) + 16);
+	write_format(&line, "peers = {");
+	for (unsigned i = 0; p && i < p->peer_count; i++)
+		write_format(&line, "%s\"%s\"", i ? ", " : "", p->peer[i]);
+	write_bytes(&line, "}", 2);
+	const int rc = line.failed ? fault_set(f, FAULT_IO, "no memory")
+				   : conf_add(home, (const char *)line.data, "peers", f);
+	buffer_clear(&line);
+	return rc;
+}
+
+/* Makes a running tracd follow the settings, and waits until it answers under the new name. */
+static int follow(const char *home, const char *network, const char *member, struct fault *f)
+{
+	const int64_t end_ms = clock_now_ms() + CLIENT_BACK_MS;
+	struct client running;
+	struct fault ignored;
+	bool follows = false;
+	if (client_open(&running, home, &ignored) < 0)
+		return 0;
+	client_close(&running);
+	client_reload(home, &ignored);
+	while (!follows && clock_now_ms() < end_ms) {
+		Trac__Reply *r = client_ask_plain(home, TRAC__REQUEST__BODY_STATUS,
+						  TRAC__REPLY__BODY_STATUS, &ignored);
+		follows = r && r->status->network && !strcmp(r->status->network, network)
+			  && r->status->member && !strcmp(r->status->member, member);
+		unpack_free(r);
+		if (!follows)
+			usleep(AGAIN_US);
+	}
+	return follows ? 0
+		       : fault_set(f, FAULT_UNAVAILABLE,
+				   "the settings were changed, but tracd has not followed: run "
+				   "trac doctor");
+}
+
+int standalone_join(struct context *c, const struct plan *p, bool yes, struct fault *f)
+{
+	const char *home = c->home, *name = p->home.self.name;
+	struct home h;
+	if (home_read(home, &h, f) < 0 || confirm(c, p, yes, f) < 0)
+		return -1;
+	if (is_standalone(h.network) && write_key(home, STANDALONE_VKEY, &h.authority, f) < 0)
+		return -1;
+	/* the name changes only while the home is joining */
+	if (write_key(home, "authority.vkey", &p->authority, f) < 0
+	    || write_member(home, name, f) < 0 || write_peers(home, p, f) < 0)
+		return -1;
+	return follow(home, p->home.network, name, f);
+}
+
+int standalone_return(const char *home, struct fault *f)
+{
+	char path[PATH_MAX], network[NETWORK_MAX + 1], name[MEMBER_NAME_MAX + 1];
+	struct verifier key;
+	if (!home_path(home, STANDALONE_VKEY, path))
+		return fault_set(f, FAULT_USAGE, "%.100s...: the path is too long", home);
+	if (authority_read(path, &key, network, f) < 0)
+		return -1;
+	snprintf(name, sizeof name, "%.*s", (int)strcspn(network, "."), network);
+	if (write_peers(home, NULL, f) < 0 || write_member(home, name, f) < 0
+	    || write_key(home, "authority.vkey", &key, f) < 0)
+		return -1;
+	return follow(home, network, name, f);
+}

@@ -1,0 +1,28 @@
+/*
+ * Switches the home of a standalone workshop to a network, and back. Only the settings and
+ * authority.vkey change here; tracd renames the log (daemon/gossip/standalone.h). After a kill, the
+ * home is either standalone or joining, and both functions can be called again.
+ */
+#ifndef TRAC_NODE_STANDALONE_H
+#define TRAC_NODE_STANDALONE_H
+
+#include "cli/verb.h"
+
+struct plan;
+
+enum standalone_state {
+	STANDALONE_NO, /* no home, or that of a member of a network */
+	STANDALONE_ALONE,
+	STANDALONE_JOINING, /* was standalone, and has not received a member log since */
+};
+
+enum standalone_state standalone_state(const char *home);
+
+/* Shows what will leave the workshop, asks for confirmation unless yes, and switches the home to
+ * the plan's network, name and peers. */
+int standalone_join(struct context *c, const struct plan *p, bool yes, struct fault *f);
+
+/* Makes a joining home standalone again, under its earlier name. */
+int standalone_return(const char *home, struct fault *f);
+
+#endif
