@@ -13,8 +13,8 @@
 
 #include "daemon/answer/answers.h"
 #include "daemon/upkeep/renamed.h"
-#include "proto/device/mention.h"
 #include "proto/event/erases.h"
+#include "proto/event/mention.h"
 #include "proto/event/name.h"
 #include "proto/note/gap.h"
 #include "proto/wire/unpack.h"

@@ -39,7 +39,7 @@
 #define TRAC_DEVICE_GROUP_H
 
 #include "proto/device/fold.h"
-#include "proto/device/mention.h"
+#include "proto/event/mention.h"
 #include "proto/wire/bytes.h"
 
 #define NO_NODE UINT32_MAX

@@ -1,13 +1,20 @@
 /* Follows identifiers and event ids from event to event. */
 #include "store/derived/closure.h"
 
+#include <limits.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "proto/event/join_keys.h"
 #include "proto/event/keys.h"
+#include "proto/members/member.h"
 #include "proto/wire/array.h"
+#include "proto/wire/keyed_hash.h"
 #include "proto/wire/unpack.h"
 #include "store/log/branch.h"
+
+/* An id is remembered as part of a device that is too large if so many entries lead from it. */
+#define CROWDED_LOOKS 16
 
 static const uint8_t no_id[EVENT_ID_SIZE];
 
@@ -33,6 +40,7 @@ void closure_clear(struct closure *c)
 	free_events(c);
 	free(c->tied);
 	hashtable_clear(&c->by_position);
+	hashtable_clear(&c->followed_ids);
 	free(c->wanted);
 	*c = (struct closure){ 0 };
 }
@@ -41,8 +49,9 @@ void closure_reset(struct closure *c)
 {
 	free_events(c);
 	hashtable_cut(&c->by_position, 0);
+	hashtable_cut(&c->followed_ids, 0);
 	c->count = c->wanted_count = c->own = c->own_wanted = c->judged = 0;
-	c->large.value[0] = '\0';
+	c->large.value[0] = c->crowded.value[0] = '\0';
 	c->cut = c->failed = false;
 	c->looks = CLOSURE_LOOKS_MAX;
 }
@@ -64,12 +73,6 @@ static bool is_wanted(const struct ident *id, const struct ident *want)
 }
 
 _Static_assert(LOOKUP_IDENTIFIERS_MAX <= 64, "numbers of wanted are bits");
-
-/* True for identifiers that join events only in pairs. A serial without its maker joins alone. */
-static bool is_medium(const struct ident *id)
-{
-	return id->strength == MEDIUM && id->kind != TRAC__IDENTIFIER_KIND__SERIAL;
-}
 
 /* Bit of an identifier in wanted; 0: it is not there. */
 static uint64_t wanted_bit(const struct closure *c, const struct ident *id)
@@ -126,18 +129,6 @@ static bool has_new_pairs(const struct closure *c, unsigned n)
 	return (w->pairs & ~w->pairs_done) >> n > 1;
 }
 
-/* True for what names the machine by itself: a strong identifier or a serial. */
-static bool is_better(const struct ident *id)
-{
-	return id->strength == STRONG || id->kind == TRAC__IDENTIFIER_KIND__SERIAL;
-}
-
-static bool is_of_board(const struct ident *id)
-{
-	return id->kind == TRAC__IDENTIFIER_KIND__UUID ||
-	       id->kind == TRAC__IDENTIFIER_KIND__BOARD_SERIAL;
-}
-
 struct taking {
 	struct closure *closure;
 	bool alone;
@@ -148,7 +139,7 @@ struct taking {
 static int take_mention(void *ctx, const struct ident *id, enum mention how)
 {
 	struct taking *w = ctx;
-	bool joins = how == MENTION_LINKED || is_better(id);
+	bool joins = how == MENTION_LINKED || join_is_sufficient(id);
 
 	/* the serials announced by a donation do not join each other */
 	if (how == MENTION_ANNOUNCED)
@@ -156,11 +147,11 @@ static int take_mention(void *ctx, const struct ident *id, enum mention how)
 	w->alone = w->alone && !joins;
 	const uint64_t bit = closure_want(w->closure, id, joins);
 	w->names |= bit;
-	if (how == MENTION_DEVICE && is_medium(id))
+	if (how == MENTION_DEVICE && join_needs_pair(id))
 		w->mediums |= bit;
-	if (how == MENTION_DEVICE && is_of_board(id))
+	if (how == MENTION_DEVICE && join_is_of_board(id))
 		w->boards |= bit;
-	w->better = w->better || (how == MENTION_DEVICE && is_better(id));
+	w->better = w->better || (how == MENTION_DEVICE && join_is_sufficient(id));
 	return 0;
 }
 
@@ -246,9 +237,9 @@ static int match_mention(void *ctx, const struct ident *id, enum mention how)
 	struct seek *k = ctx;
 	if (how == MENTION_DEVICE) {
 		k->named = k->named || is_wanted(id, k->ident);
-		k->better = k->better || is_better(id);
+		k->better = k->better || join_is_sufficient(id);
 	}
-	if (k->links_only && how == MENTION_DEVICE && is_medium(id))
+	if (k->links_only && how == MENTION_DEVICE && join_needs_pair(id))
 		k->mediums |= wanted_bit(k->closure, id);
 	if ((k->links_only && how != MENTION_LINKED) || !is_wanted(id, k->ident))
 		return 0;
@@ -284,7 +275,9 @@ static void follow(struct closure *c, struct index *x, struct txn *t, enum event
 	struct candidates found;
 	struct position at;
 	candidates_begin(&found, x, t, type, key_prefix(index_store(x), type, key, size), 0);
-	while (!c->failed && c->looks > 0 && candidates_next(&found, &at)) {
+	/* A disk that leads to too many devices is given up at once. */
+	while (!c->failed && c->looks > 0 && !(c->cut && c->own > 0) &&
+	       candidates_next(&found, &at)) {
 		const struct tied *d = tied_at(c, at);
 		if (d && !d->shown)
 			continue;
@@ -312,39 +305,42 @@ static void follow(struct closure *c, struct index *x, struct txn *t, enum event
 	candidates_end(&found);
 }
 
-static void follow_value(struct closure *c, struct index *x, struct txn *t, const char *value,
-			 struct seek *k)
-{
-	follow(c, x, t, KEY_VALUE, value, strlen(value), k);
-	if (!c->without_announced)
-		follow(c, x, t, KEY_ANNOUNCED, value, strlen(value), k);
-}
-
 void closure_add_value(struct closure *c, struct index *x, struct txn *t, const char *value)
 {
 	struct seek k = { .ident = NULL };
-	follow_value(c, x, t, value, &k);
+	follow(c, x, t, KEY_VALUE, value, strlen(value), &k);
+	if (!c->without_announced)
+		follow(c, x, t, KEY_ANNOUNCED, value, strlen(value), &k);
 }
 
-void closure_show_value(struct closure *c, struct index *x, struct txn *t, const char *value,
-			unsigned most)
+/* Finds up to most + 1 events with this value. Of the tail, it reads only the newest tail_most. */
+static unsigned find_named(struct closure *c, struct index *x, struct txn *t, const char *value,
+			   unsigned tail_most, struct position *named, unsigned most)
 {
 	const size_t size = strlen(value);
-	struct position *named = calloc(most + 1, sizeof *named);
 	unsigned count = 0;
 	struct candidates found;
 	struct position at;
-	c->failed = c->failed || !named;
-	candidates_begin(&found, x, t, KEY_VALUE,
-			 key_prefix(index_store(x), KEY_VALUE, value, size), 0);
-	while (named && count <= most && c->looks > 0 && candidates_next(&found, &at)) {
+	candidates_begin_some(&found, x, t, KEY_VALUE,
+			      key_prefix(index_store(x), KEY_VALUE, value, size), 0, tail_most);
+	while (count <= most && c->looks > 0 && candidates_next(&found, &at)) {
 		Trac__Event *e = is_left_out(c, t, at) ? NULL : event_at(t, at);
 		c->looks--;
 		if (e && event_has_key(e, KEY_VALUE, value, size))
 			named[count++] = at;
 		unpack_free(e);
 	}
+	const bool may_miss = count <= most && found.tail_count == (long)tail_most;
 	candidates_end(&found);
+	return may_miss ? find_named(c, x, t, value, UINT_MAX, named, most) : count;
+}
+
+void closure_show_value(struct closure *c, struct index *x, struct txn *t, const char *value,
+			unsigned most)
+{
+	struct position *named = calloc(most + 1, sizeof *named);
+	const unsigned count = named ? find_named(c, x, t, value, 2 * most, named, most) : 0;
+	c->failed = c->failed || !named;
 	for (unsigned i = 0; count <= most && i < count; i++) {
 		Trac__Event *e = event_at(t, named[i]);
 
@@ -354,32 +350,62 @@ void closure_show_value(struct closure *c, struct index *x, struct txn *t, const
 	free(named);
 }
 
+static void follow_join(struct closure *c, struct index *x, struct txn *t, enum join how,
+			const struct ident *id, const struct ident *other, struct seek *k)
+{
+	uint8_t key[JOIN_KEY_MAX];
+	follow(c, x, t, KEY_JOIN, key, join_key(how, id, other, key), k);
+}
+
+/* Whether the store has a log of this member. The network is that of the closure's first event. */
+static bool is_author(const struct closure *c, struct txn *t, const char *name)
+{
+	char network[ORIGIN_MAX + 1], origin[ORIGIN_MAX + 1];
+	if (strlen(name) > MEMBER_NAME_MAX || !log_origin(t, c->tied[0].at.log, network))
+		return false;
+	network[strcspn(network, "/")] = '\0';
+	for (unsigned epoch = 1; epoch <= EPOCHS_MAX; epoch++) {
+		epoch_origin(network, name, epoch, origin);
+		if (log_find(t, origin))
+			return true;
+	}
+	return false;
+}
+
+static void follow_scoped(struct closure *c, struct index *x, struct txn *t, struct seek *k)
+{
+	struct ident unscoped = *k->ident;
+	follow_join(c, x, t, JOIN_SCOPED, k->ident, NULL, k);
+	if (unscoped.kind != TRAC__IDENTIFIER_KIND__LABEL || !is_author(c, t, unscoped.scope))
+		return;
+	memcpy(unscoped.scope, JOIN_SCOPE_OF_AUTHOR, sizeof JOIN_SCOPE_OF_AUTHOR);
+	follow_join(c, x, t, JOIN_SCOPED, &unscoped, NULL, k);
+}
+
 static void follow_ident(struct closure *c, struct index *x, struct txn *t, unsigned n)
 {
 	struct wanted *w = &c->wanted[n];
 	struct seek k = { .ident = &w->ident, .links_only = !w->joins, .closure = c,
 			  .bare = w->bare };
+	const struct wanted was = *w;
 	w->done = true;
 	w->pairs_done = w->pairs;
 	w->joined = w->joins;
 	w->bare_done = w->bare;
-	follow_value(c, x, t, w->ident.value, &k);
-}
-
-/* Follows the ids of an event to its repetitions, to its corrections and to the event that it
- * corrects. */
-static void follow_ids(struct closure *c, struct index *x, struct txn *t, unsigned n)
-{
-	const struct tied d = c->tied[n];
-	struct seek k = { .show_only = d.shown };
-	if (memcmp(d.id, no_id, EVENT_ID_SIZE) != 0 && event_is_mentioned(x, t, d.id)) {
-		follow(c, x, t, KEY_EVENT, d.id, EVENT_ID_SIZE, &k);
-		follow(c, x, t, KEY_TARGET, d.id, EVENT_ID_SIZE, &k);
+	if (was.joins && join_has_keys(k.ident) && *k.ident->scope)
+		follow_scoped(c, x, t, &k);
+	else if (was.joins)
+		follow(c, x, t, KEY_VALUE, k.ident->value, strlen(k.ident->value), &k);
+	else if (!was.done)
+		follow_join(c, x, t, JOIN_LINKED, k.ident, NULL, &k);
+	if (!was.joins && was.bare && !was.bare_done)
+		follow_join(c, x, t, JOIN_BARE, k.ident, NULL, &k);
+	for (unsigned other = n + 1; !was.joins && other < c->wanted_count; other++) {
+		if ((was.pairs & ~was.pairs_done) >> other & 1)
+			follow_join(c, x, t, JOIN_PAIR, k.ident, &c->wanted[other].ident, &k);
 	}
-	if (memcmp(d.target, no_id, EVENT_ID_SIZE) != 0)
-		follow(c, x, t, KEY_EVENT, d.target, EVENT_ID_SIZE, &k);
-	c->tied[n].followed = true;
-	c->tied[n].followed_shown = d.shown;
+	if (was.joins && !c->without_announced)
+		follow(c, x, t, KEY_ANNOUNCED, k.ident->value, strlen(k.ident->value), &k);
 }
 
 static bool is_stopped(struct closure *c, const struct ident *id, struct position at)
@@ -387,6 +413,41 @@ static bool is_stopped(struct closure *c, const struct ident *id, struct positio
 	bool stop = c->stop && c->stop(c->stop_ctx, id, at);
 	c->cut = c->cut || stop;
 	return stop;
+}
+
+/* Adds the events that have this id, or those that correct it. Any number of events may lead to one
+ * id, so it is looked up once, and not at all if it belongs to a device that is too large. */
+static void follow_id(struct closure *c, struct index *x, struct txn *t, enum event_key type,
+		      const uint8_t id[EVENT_ID_SIZE], bool show_only)
+{
+	const uint64_t hash = keyed_hash(id, EVENT_ID_SIZE) ^ ((uint64_t)type << 1 | show_only);
+	const unsigned looks = c->looks;
+	struct seek k = { .show_only = show_only };
+	struct ident named = { .kind = TRAC__IDENTIFIER_KIND__IDENTIFIER_UNSPECIFIED };
+	if (hashtable_find(&c->followed_ids, hash) != HASHTABLE_END)
+		return;
+	c->failed = c->failed || hashtable_add(&c->followed_ids, hash) < 0;
+	hex_write(named.value, id, EVENT_ID_SIZE);
+	if (!show_only && is_stopped(c, &named, (struct position){ 0 }))
+		return;
+	follow(c, x, t, type, id, EVENT_ID_SIZE, &k);
+	if (!show_only && looks - c->looks >= CROWDED_LOOKS && !*c->crowded.value)
+		c->crowded = named;
+}
+
+/* Follows the ids of an event to its repetitions, to its corrections and to the event that it
+ * corrects. */
+static void follow_ids(struct closure *c, struct index *x, struct txn *t, unsigned n)
+{
+	const struct tied d = c->tied[n];
+	if (memcmp(d.id, no_id, EVENT_ID_SIZE) != 0 && event_is_mentioned(x, t, d.id)) {
+		follow_id(c, x, t, KEY_EVENT, d.id, d.shown);
+		follow_id(c, x, t, KEY_TARGET, d.id, d.shown);
+	}
+	if (memcmp(d.target, no_id, EVENT_ID_SIZE) != 0)
+		follow_id(c, x, t, KEY_EVENT, d.target, d.shown);
+	c->tied[n].followed = true;
+	c->tied[n].followed_shown = d.shown;
 }
 
 /* Follows each identifier once, and again if a link has made it join or if an event has added a

@@ -13,7 +13,7 @@
 #ifndef TRAC_DERIVED_CLOSURE_H
 #define TRAC_DERIVED_CLOSURE_H
 
-#include "proto/device/mention.h"
+#include "proto/event/mention.h"
 #include "proto/wire/hashtable.h"
 #include "store/derived/contest.h"
 #include "store/derived/key.h"
@@ -55,6 +55,7 @@ struct closure {
 	unsigned count, room;
 	struct tied *tied;       /* owned */
 	struct hashtable by_position;   /* of tied */
+	struct hashtable followed_ids;  /* hashes of the ids that were looked up, and how */
 	unsigned wanted_count;
 	struct wanted *wanted;   /* owned; LOOKUP_IDENTIFIERS_MAX */
 	unsigned looks;          /* number of entries that may still be read */
@@ -69,6 +70,8 @@ struct closure {
 	unsigned own, own_wanted, judged;
 	/* Set by closure_add_media(): the first medium that led to more than the limits allow. */
 	struct ident large;      /* value "": none */
+	/* The first id that very many events have or correct, in hex and without a kind. */
+	struct ident crowded;    /* value "": none */
 	/* Called before an identifier, or an event if id is NULL, is followed. Returning true ends
 	 * the closure as if a limit were reached. May be NULL. */
 	bool (*stop)(void *ctx, const struct ident *id, struct position at);

@@ -2,6 +2,7 @@
 #include "store/derived/key.h"
 
 #include <assert.h>
+#include <limits.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -43,10 +44,16 @@ static void row_advance(struct candidates *c)
 void candidates_begin(struct candidates *c, struct index *x, struct txn *t,
 		      enum event_key type, uint64_t prefix, uint32_t log)
 {
+	candidates_begin_some(c, x, t, type, prefix, log, UINT_MAX);
+}
+
+void candidates_begin_some(struct candidates *c, struct index *x, struct txn *t,
+			   enum event_key type, uint64_t prefix, uint32_t log, unsigned tail_most)
+{
 	struct tail_row row = { .prefix = prefix, .type_log = tail_type_log(type, log) };
 	*c = (struct candidates){ .left = CANDIDATES_MAX };
 	tail_key(&row, c->prefix);
-	c->tail_count = tail_find(index_tail_rows(x), type, prefix, log, &c->tail);
+	c->tail_count = tail_find(index_tail_rows(x), type, prefix, log, tail_most, &c->tail);
 	if (c->tail_count < 0) {
 		struct fault f;
 		fault_set(&f, FAULT_LIMIT, "no memory to look an event up");
@@ -88,8 +95,8 @@ void candidates_end(struct candidates *c)
 bool event_is_mentioned(struct index *x, struct txn *t, const uint8_t id[EVENT_ID_SIZE])
 {
 	const uint64_t prefix = key_prefix(index_store(x), KEY_EVENT, id, EVENT_ID_SIZE);
-	const unsigned waiting = tail_count(index_tail_rows(x), KEY_EVENT, prefix, 0) +
-		tail_count(index_tail_rows(x), KEY_TARGET, prefix, 0);
+	const unsigned waiting = tail_count(index_tail_rows(x), KEY_EVENT, prefix, 0, 2) +
+		tail_count(index_tail_rows(x), KEY_TARGET, prefix, 0, 2);
 	return waiting + sorted_mentions(index_runs(x), t, prefix) > 1;
 }
 

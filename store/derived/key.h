@@ -42,6 +42,10 @@ struct candidates {
 /* log is 0 for all logs. */
 void candidates_begin(struct candidates *c, struct index *x, struct txn *t,
 		      enum event_key type, uint64_t prefix, uint32_t log);
+/* The same, with only the newest tail_most positions of the tail, which must otherwise all be
+ * sorted first. */
+void candidates_begin_some(struct candidates *c, struct index *x, struct txn *t,
+			   enum event_key type, uint64_t prefix, uint32_t log, unsigned tail_most);
 bool candidates_next(struct candidates *c, struct position *at);
 void candidates_end(struct candidates *c);
 

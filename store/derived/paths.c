@@ -219,6 +219,8 @@ void device_mark_large(const struct closure *c, struct txn *t)
 {
 	const unsigned wanted = c->own > 0 ? c->own_wanted : c->wanted_count;
 	uint8_t key[DEVICE_KEY];
+	if (*c->crowded.value)
+		medium_mark_large(&c->crowded, t);
 	for (unsigned i = 0; i < wanted; i++) {
 		if (c->wanted[i].joins)
 			medium_mark_large(&c->wanted[i].ident, t);

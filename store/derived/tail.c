@@ -150,42 +150,43 @@ static bool row_matches(const struct tail_row *r, uint32_t wanted, uint64_t pref
 	return (wanted & LOG_NUMBER_MAX) == 0 || r->type_log == wanted;
 }
 
-unsigned tail_count(const struct tail *q, enum event_key type, uint64_t prefix, uint32_t log)
+/* Visits the newest positions of a key, and copies them unless out is NULL. An entry may have a key
+ * several times; those rows follow each other in the chain. */
+static unsigned collect(const struct tail *q, uint32_t wanted, uint64_t prefix, unsigned most,
+			struct position *out)
 {
-	const uint32_t wanted = tail_type_log(type, log);
+	const struct tail_row *last = NULL;
 	unsigned count = 0;
-	for (uint32_t i = hashtable_find(&q->by_key, key_hash(wanted, prefix)); i != HASHTABLE_END;
-	     i = hashtable_next(&q->by_key, i))
-		count += row_matches(&q->row[i], wanted, prefix);
+	for (uint32_t i = hashtable_find(&q->by_key, key_hash(wanted, prefix));
+	     i != HASHTABLE_END && count < most; i = hashtable_next(&q->by_key, i)) {
+		const struct tail_row *r = &q->row[i];
+		if (!row_matches(r, wanted, prefix) ||
+		    (last && last->type_log == r->type_log && last->index == r->index))
+			continue;
+		if (out)
+			out[count] = (struct position){ r->type_log & LOG_NUMBER_MAX, r->index };
+		last = r;
+		count++;
+	}
 	return count;
 }
 
-long tail_find(const struct tail *q, enum event_key type, uint64_t prefix, uint32_t log,
-	       struct position **out)
+unsigned tail_count(const struct tail *q, enum event_key type, uint64_t prefix, uint32_t log,
+		    unsigned most)
 {
-	const uint32_t wanted = tail_type_log(type, log);
-	const uint32_t first = hashtable_find(&q->by_key, key_hash(wanted, prefix));
-	const unsigned count = tail_count(q, type, prefix, log);
-	unsigned kept = 0;
-	*out = NULL;
-	if (count == 0)
-		return 0;
-	struct position *at = malloc(count * sizeof *at);
-	if (!at)
-		return -1;
-	for (uint32_t i = first; i != HASHTABLE_END; i = hashtable_next(&q->by_key, i)) {
-		const struct tail_row *r = &q->row[i];
-		if (row_matches(r, wanted, prefix))
-			at[kept++] = (struct position){ r->type_log & LOG_NUMBER_MAX, r->index };
-	}
-	qsort(at, count, sizeof *at, position_compare);
-	kept = 1;
-	for (unsigned i = 1; i < count; i++) {
-		if (position_compare(&at[i], &at[kept - 1]) != 0)
-			at[kept++] = at[i];
-	}
-	*out = at;
-	return kept;
+	return collect(q, tail_type_log(type, log), prefix, most, NULL);
+}
+
+long tail_find(const struct tail *q, enum event_key type, uint64_t prefix, uint32_t log,
+	       unsigned most, struct position **out)
+{
+	const unsigned count = tail_count(q, type, prefix, log, most);
+	*out = count > 0 ? malloc(count * sizeof **out) : NULL;
+	if (!*out)
+		return count > 0 ? -1 : 0;
+	collect(q, tail_type_log(type, log), prefix, count, *out);
+	qsort(*out, count, sizeof **out, position_compare);
+	return count;
 }
 
 void tail_key(const struct tail_row *r, uint8_t to[INDEX_KEY_SIZE])

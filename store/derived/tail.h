@@ -47,12 +47,13 @@ void tail_cut(struct tail *q, unsigned used);
 void tail_sort(struct tail *q);
 /* Makes sorted rows findable again. */
 void tail_link(struct tail *q);
-/* Finds the positions of a key, ordered and without duplicates; log is 0 for all logs. Returns
- * their number. The caller frees *out. -1: no memory. */
+/* Finds the newest `most` positions of a key, ordered and without duplicates; log is 0 for all
+ * logs. Returns their number. The caller frees *out. -1: no memory. */
 long tail_find(const struct tail *q, enum event_key type, uint64_t prefix, uint32_t log,
-	       struct position **out);
-/* The number of rows with a key; log is 0 for all logs. */
-unsigned tail_count(const struct tail *q, enum event_key type, uint64_t prefix, uint32_t log);
+	       unsigned most, struct position **out);
+/* The number of positions with a key, up to `most`; log is 0 for all logs. */
+unsigned tail_count(const struct tail *q, enum event_key type, uint64_t prefix, uint32_t log,
+		    unsigned most);
 /* Writes the string of a row in the index. */
 void tail_key(const struct tail_row *r, uint8_t to[INDEX_KEY_SIZE]);
 

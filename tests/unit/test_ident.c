@@ -381,14 +381,14 @@ static void events_have_their_keys(void **state)
 	keys_of("identified", "serial=pf0s-0001 maker=LENOVO label=A-12 device_type=laptop "
 		"seen=uuid:33221100-5544-7766-8899-aabbccddeeff,serial:None "
 		"medium=S3Z9-NB0K:ssd,n/a:hdd,:emmc", &t);
-	assert_int_equal(t.count, 5);
+	assert_int_equal(t.count, 6);   /* the label also has a key that joins */
 	assert_int_equal(t.line[0][0], 'e');
 	assert_true(is_told(&t, "vPF0S0001"));
 	assert_true(is_told(&t, "vA12"));
 	assert_true(is_told(&t, "v00112233445566778899AABBCCDDEEFF"));
 	assert_true(is_told(&t, "vS3Z9NB0K"));
 	keys_of("identity_linked", "a=serial:PF0S0001:LENOVO b=label:A12 direction=link", &t);
-	assert_int_equal(t.count, 3);
+	assert_int_equal(t.count, 4);
 	assert_true(is_told(&t, "vA12"));
 	keys_of("donation_announced", "donor_type=state count=2 "
 		"announced=serial:AAAA1,serial:BBBB2", &t);

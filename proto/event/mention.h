@@ -3,16 +3,16 @@
  * a node (store/derived/closure.h) ask here, so that they agree on which events are about one
  * device.
  */
-#ifndef TRAC_DEVICE_MENTION_H
-#define TRAC_DEVICE_MENTION_H
+#ifndef TRAC_EVENT_MENTION_H
+#define TRAC_EVENT_MENTION_H
 
 #include "proto/ident/ident.h"
 #include "proto/wire/event.pb-c.h"
 
 enum mention {
-	MENTION_DEVICE,      /* of the device that the event is about */
-	MENTION_ANNOUNCED,   /* of one of many devices announced by a donation */
-	MENTION_LINKED,      /* one end of a link */
+	MENTION_DEVICE,    /* of the device that the event is about */
+	MENTION_ANNOUNCED, /* of one of many devices announced by a donation */
+	MENTION_LINKED,    /* one end of a link */
 };
 
 /* 0: go on; else event_mentions() ends and returns that. */

@@ -1,5 +1,5 @@
 /* Walks the identifiers of an event. */
-#include "proto/device/mention.h"
+#include "proto/event/mention.h"
 
 #include "proto/event/event.h"
 #include "proto/event/keys.h"
