@@ -30,8 +30,6 @@
 #define REQUESTS_MAX 250
 /* Shorter texts are inside too many others. */
 #define INSIDE_LEAST 3
-/* Parts that are asked for: 200,000 events, in about two seconds. */
-#define PARTS_MAX 400
 /* Shorter texts are in too many others. */
 #define WORDS_LEAST 2
 /* One screenful; trac search lists all. */
@@ -164,7 +162,6 @@ void search_words(const char *home, const char *text, struct search_inside *s)
 		q.has_log = q.has_before = good && r->words->has_next_log;
 		q.log = q.has_log ? r->words->next_log : 0;
 		q.before = q.has_log ? r->words->next_before : 0;
-		s->found.more |= q.has_log && part + 1 == PARTS_MAX;
 		unpack_free(r);
 	}
 	client_close(&client);

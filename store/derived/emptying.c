@@ -6,6 +6,7 @@
 #include "proto/event/erases.h"
 #include "proto/event/event.h"
 #include "proto/wire/unpack.h"
+#include "store/derived/catalog.h"
 #include "store/log/branch.h"
 #include "store/log/emptied.h"
 #include "store/log/tree_row.h"
@@ -69,6 +70,7 @@ static void empty(const struct emptying *w, uint32_t log, const Trac__Gap *g,
 {
 	index_forget_event(w->store, w->txn, (struct position){ log, g->index }, old);
 	entry_empty(w->txn, log, g);
+	catalog_renew(w->store, w->txn, (struct position){ log, g->index });
 }
 
 /* Of a forked log, the other branch may have the same entry, by which its device was found. */

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "store/derived/catalog.h"
 #include "store/derived/key.h"
 
 /* Largest number of rows that a search may skip, because a hostile member could file any number of
@@ -120,6 +121,37 @@ static void search_run(struct search *s, struct names_found *out)
 	}
 }
 
+static bool keep_value(void *ctx, const char *value)
+{
+	struct names_found *out = ctx;
+	for (unsigned i = 0; i < out->count; i++) {
+		if (!strcmp(out->value[i], value))
+			return true;
+	}
+	out->more = out->count == SEARCH_VALUES_MAX;
+	if (!out->more && strlen(value) <= TEXT_MAX)
+		memcpy(out->value[out->count++], value, strlen(value) + 1);
+	return !out->more;
+}
+
+static int value_compare(const void *left, const void *right)
+{
+	uint8_t a[NAME_KEY_MAX], b[NAME_KEY_MAX];
+	return span_compare((struct span){ a, name_key(a, left, strlen(left)) },
+			    (struct span){ b, name_key(b, right, strlen(right)) });
+}
+
+/* Searches inside all values at once. If more match than fit, the newest are kept. */
+static bool search_catalog(struct index *x, struct txn *t, const char *text,
+			   struct names_found *out)
+{
+	if (!catalog_find_values(x, t, text, keep_value, out))
+		return false;
+	qsort(out->value, out->count, sizeof *out->value, value_compare);
+	strcpy(out->looked, out->count > 0 ? out->value[out->count - 1] : "");
+	return true;
+}
+
 int index_search(struct index *x, struct txn *t, const struct names_query *q,
 		 struct names_found *out, struct fault *f)
 {
@@ -128,6 +160,8 @@ int index_search(struct index *x, struct txn *t, const struct names_query *q,
 	out->more = false;
 	if (search_begin(&s, q, f))
 		return -1;
+	if (q->inside && !*q->after && search_catalog(x, t, s.text, out))
+		return 0;
 	struct span prefix = { s.prefix, s.prefix_size }, after = { s.after, s.after_size };
 	if (names_find(index_names(x), prefix, q->inside ? s.text : "", &s.tail))
 		return fault_set(f, FAULT_LIMIT, "no memory for a search");

@@ -40,6 +40,7 @@ CREATE TABLE texts (
 	folded TEXT NOT NULL -- its words, without case and accents
 );
 CREATE INDEX texts_by_folded ON texts (folded);
+CREATE INDEX texts_by_letters ON texts (replace(folded, ' ', ''));
 
 -- The codes and events that stand for a text. For a code, the row with the highest id counts.
 CREATE TABLE text_keys (
@@ -68,6 +69,33 @@ CREATE TABLE recipient_keys (
 	PRIMARY KEY (hash, recipient)
 ) WITHOUT ROWID;
 CREATE INDEX recipient_keys_by_recipient ON recipient_keys (recipient);
+
+-- Derived: what the households add to the indicators, encrypted like them (own_counters.h). A block
+-- is 256 entries of a log, and is valid while the store has the same stamp for it.
+CREATE TABLE counter_blocks (
+	block  INTEGER PRIMARY KEY,
+	stamp  INTEGER NOT NULL,
+	sealed BLOB NOT NULL
+) WITHOUT ROWID;
+CREATE INDEX counter_stamps ON counter_blocks (block, stamp);
+
+-- Derived: the sums of all blocks, by the month of the events.
+CREATE TABLE counter_months (
+	month  INTEGER PRIMARY KEY,
+	sealed BLOB NOT NULL
+) WITHOUT ROWID;
+
+-- Derived: events whose row in recipients was replaced or deleted, until their block is expired.
+CREATE TABLE counter_changes (event BLOB PRIMARY KEY) WITHOUT ROWID;
+CREATE TRIGGER recipients_removed AFTER DELETE ON recipients
+	WHEN EXISTS (SELECT 1 FROM counter_blocks) BEGIN
+	INSERT INTO counter_changes VALUES (old.event) ON CONFLICT DO NOTHING;
+END;
+-- Only a migration adds the rows of events that the log already has.
+CREATE TRIGGER file_migrated AFTER INSERT ON migrated_files BEGIN
+	DELETE FROM counter_blocks;
+	DELETE FROM counter_months;
+END;
 
 -- === Work at the bench ==========================================================================
 

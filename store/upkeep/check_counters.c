@@ -10,6 +10,7 @@
 
 #include "store/db/progress.h"
 #include "store/derived/authors.h"
+#include "store/derived/catalog.h"
 #include "store/derived/held.h"
 #include "store/derived/paths.h"
 #include "store/derived/tally.h"
@@ -70,13 +71,14 @@ static void check_device_row(struct checker *c, struct txn *t, struct counter_su
 			bad(c, s, FAULT_WORDS("who knows a device is damaged"));
 		return;
 	}
-	if (!kind || !strchr("dwsip", kind) || (kind != 'i' && key.size != DEVICE_KEY))
+	if (!kind || !strchr("dwsipck", kind) || (kind != 'i' && key.size != DEVICE_KEY))
 		bad(c, s, FAULT_WORDS("there is a row of devices that is none"));
 	else if (strchr("dws", kind) && !is_led_to(t, key))
 		bad(c, s, FAULT_WORDS("no way leads to a device"));
 	else if (kind == 'd')
 		device_add(c, s, value);
-	else if (kind == 's' && !held_is_whole(key, value))
+	else if ((kind == 's' && !held_is_whole(key, value))
+		 || (kind == 'c' && !catalog_is_whole(key, value)))
 		bad(c, s, FAULT_WORDS("the list of devices is damaged"));
 }
 

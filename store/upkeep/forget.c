@@ -8,6 +8,7 @@
 #include "proto/wire/unpack.h"
 #include "store/db/progress.h"
 #include "store/db/row.h"
+#include "store/derived/catalog.h"
 #include "store/derived/device.h"
 #include "store/derived/key.h"
 
@@ -93,6 +94,7 @@ int index_forget(struct store *s, struct txn *t, uint32_t log, uint64_t size)
 	runs_clear(&w.runs);
 	if (device_forget(t, log, size, &ignored) < 0)
 		return txn_fail(t, &ignored);
+	catalog_forget(t, (struct position){ log, size });
 	progress_cut(t, PROGRESS_INDEXED, log, size);
 	progress_cut(t, PROGRESS_FOLDED, log, size);
 	return txn_failed(t) ? -1 : 0;
