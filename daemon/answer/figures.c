@@ -8,7 +8,8 @@
 #include "daemon/host/clock.h"
 #include "daemon/process/reply.h"
 #include "daemon/record/derive.h"
-#include "daemon/record/hand_overs.h"
+#include "daemon/record/own_counters.h"
+#include "daemon/record/private_data.h"
 #include "proto/event/commune.h"
 #include "proto/wire/array.h"
 #include "proto/wire/unpack.h"
@@ -274,7 +275,7 @@ static int answer_sums(struct node *n, const struct asked *a, struct hindsight *
 {
 	struct figure_sum *sum = figure_sum_create(a->by, a->by_count);
 	struct rows *rows = malloc(sizeof *rows);
-	struct txn *t = then ? hindsight_begin(then, f) : hand_overs_begin(n, f);
+	struct txn *t = then ? hindsight_begin(then, f) : own_counters_begin(n, &a->query, f);
 	const struct figure_group *group;
 	struct figure_frame frame;
 	unsigned count;
@@ -400,13 +401,23 @@ static void explain_tell(void *ctx, const struct contribution *c, struct positio
 static int answer_part(struct node *n, const struct asked *a, struct hindsight *then,
 		       struct counted_place *place, struct buffer *b, struct fault *f)
 {
-	struct telling w = { .txn = then ? txn_begin(n->store, false, f) : hand_overs_begin(n, f) };
+	struct telling w = { .txn = txn_begin(n->store, false, f) };
 	struct txn *counted = then ? hindsight_begin(then, f) : w.txn;
-	const struct counted_sink sink = { explain_tell, &w };
+	struct recipients_reader reader = { .node = n };
+	const struct figures_rules whole = own_counters_rules(&reader);
+	const bool has_households = !then && own_counters_are_used(n);
+	const struct counted_sink sink = { explain_tell, &w, n->figures,
+					   has_households ? &whole : NULL };
 	const int64_t today = (then ? hindsight_ms(then) : clock_wall_ms()) / (24 * 3600 * 1000);
 	Trac__ExplainReply e = TRAC__EXPLAIN_REPLY__INIT;
+	private_data_hold(n);
 	int rc = !w.txn || !counted ? -1 :
 		figures_counted(counted, &a->query, a->figure[0], today, PART_MAX, place, &sink, f);
+	private_data_unhold(n);
+	if (reader.fault.code) {
+		*f = reader.fault;
+		rc = -1;
+	}
 	if (rc == 0)
 		e.counted = calloc(w.count + 1, sizeof *e.counted);
 	if (rc == 0 && (!e.counted || w.failed))

@@ -8,14 +8,18 @@
 #include "daemon/host/clock.h"
 #include "daemon/host/log.h"
 #include "daemon/record/derive_state.h"
+#include "daemon/record/own_counters.h"
 #include "daemon/record/writer.h"
 #include "proto/figure/figure.h"
+#include "store/derived/catalog.h"
 
 /* Devices in a slice of figures. This takes about 20 ms at a hub, which nobody notices, and 5 ms at
  * a workshop, where people wait for each event. All nodes compute all devices, so that every node
  * can raise an alarm. */
 #define SLICE_HUB 512
 #define SLICE_BENCH 128
+/* Pages of the catalog in a slice, which take about 1 ms each. */
+#define SLICE_PAGES 16
 /* With more entries than this to be counted, a second thread does it, so many devices at a time:
  * some 0.4 s. The loop writes their rows in 30 ms. */
 #define MANY 4096
@@ -93,6 +97,19 @@ static int64_t count(struct node *n, unsigned devices)
 	return left;
 }
 
+/* Prepares what makes later answers fast, and returns whether more is due. Answers are right
+ * without it and report errors themselves, so a failure only ends the work until the next entry. */
+static bool summarise(struct node *n)
+{
+	struct fault f = { 0 };
+	if (is_busy(n))
+		return true;
+	const int pages = catalog_catch_up(n->index, SLICE_PAGES, &f);
+	if (pages < 0 && f.code == FAULT_IO)
+		node_die(n, &f);
+	return !n->stopping && (pages > 0 || own_counters_catch_up(n, &f) > 0);
+}
+
 void derive_on_slice(evutil_socket_t fd, short what, void *ctx)
 {
 	struct node *n = ctx;
@@ -112,10 +129,13 @@ void derive_on_slice(evutil_socket_t fd, short what, void *ctx)
 	if (n->stopping)
 		return;
 	derive_merge(n);
-	if (left > 0 || n->derive->merge_due)
+	if (left > 0 || n->derive->merge_due) {
 		derive_ask(n);
-	else if (left == 0)
+	} else if (left == 0) {
+		if (summarise(n))
+			derive_ask(n);
 		n->hooks->counted(n);
+	}
 }
 
 /* Waits until the second thread is ready, but no longer than this. */

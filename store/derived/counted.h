@@ -19,6 +19,9 @@ struct counted_sink {
 	/* value: as of figure_counts(); at: the event that decides. */
 	void (*tell)(void *ctx, const struct contribution *c, struct position at, uint64_t value);
 	void *ctx;
+	/* If set, devices with events that lack details (kept.h) are folded again by these rules. */
+	struct figures *figures;
+	const struct figures_rules *whole;
 };
 
 /* Goes through devices from a place on, and moves it behind them. It stops when `most` devices and

@@ -21,6 +21,10 @@
 int device_count(const struct closure *c, struct index *x, struct txn *t,
 		 const struct figures_rules *rules, struct fault *f);
 
+/* Adds the stored contributions of the closure's device to `out`, with the sign -1. */
+int device_subtract_stored(const struct closure *c, struct index *x, struct txn *t,
+			   struct tally *out, struct fault *f);
+
 /* Call this before log_cut(), in the same transaction: takes back what the devices count that have
  * ways from these entries on. They count again once the same events return in any log. */
 int device_forget(struct txn *t, uint32_t log, uint64_t from, struct fault *f);

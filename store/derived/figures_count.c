@@ -264,6 +264,18 @@ int figures_count_whole(struct figures *g, struct txn *t, const struct figures_r
 	return rc;
 }
 
+int count_device_of(struct figures *g, struct txn *t, const struct figures_rules *rules,
+		    struct position at, struct tally *out, struct fault *f)
+{
+	if (!take_stored(g, t, at))
+		return 0;
+	close_device(g, t);
+	g->work = 0;
+	if (g->closure.cut)
+		return 0;
+	return device_contribute(&g->closure, t, rules, out, f) < 0 ? -1 : 1;
+}
+
 /* Tells what the event there counts for by these rules. */
 static int tell_event(struct figures *g, struct txn *t, const struct figures_rules *rules,
 		      struct position at, figures_differ *differ, void *ctx, int sign,

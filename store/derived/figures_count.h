@@ -44,6 +44,11 @@ struct figures {
 int count_look(struct figures *g, struct fault *f);
 /* Folds at most max devices. Returns how many entries remain, or -1 on a fault. */
 int64_t count_entries(struct figures *g, struct txn *t, unsigned max, struct fault *f);
+/* Adds to `out` what the device of that event counts for by other rules, and leaves its events in
+ * g->closure. Writes nothing. Returns 1, 0 if the device does not count, or -1. */
+struct tally;
+int count_device_of(struct figures *g, struct txn *t, const struct figures_rules *rules,
+		    struct position at, struct tally *out, struct fault *f);
 /* Forgets which devices were counted. */
 void count_forget(struct figures *g);
 /* The mark on which the figures rest, if they are right. */

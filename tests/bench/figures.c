@@ -177,7 +177,7 @@ static void list(struct store *s, const struct figure *g)
 	const struct figures_query month = { .from_month = march, .to_month = march };
 	struct counted_place place = { 0 };
 	uint64_t found = 0;
-	const struct counted_sink sink = { count_one, &found };
+	const struct counted_sink sink = { .tell = count_one, .ctx = &found };
 	struct samples part = { .count = 0 };
 	const int64_t start = worked_ns();
 	struct fault f = { 0 };

@@ -149,7 +149,7 @@ static struct total listed(struct txn *t, const struct figures_query *q, const s
 {
 	struct counted_place place = { 0 };
 	struct total total = { 0 };
-	const struct counted_sink sink = { total_add, &total };
+	const struct counted_sink sink = { .tell = total_add, .ctx = &total };
 	struct fault f;
 
 	do {
