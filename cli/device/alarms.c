@@ -1,9 +1,12 @@
 /* trac alarms: lists disks that changed hands with data on them. */
+#include "cli/device/alarms.h"
+
 #include <string.h>
 
 #include "cli/device/brief.h"
 #include "cli/device/name.h"
 #include "cli/home/home.h"
+#include "cli/home/typed.h"
 #include "cli/output/body.h"
 #include "cli/output/json.h"
 #include "cli/output/lang.h"
@@ -12,6 +15,36 @@
 #include "cli/verb.h"
 #include "proto/device/watch.h"
 #include "proto/event/commune.h"
+#include "proto/wire/unpack.h"
+
+int alarms_ask_own(struct query *k, const char *home, unsigned most, struct fault *f)
+{
+	Trac__LookupRequest lookup = TRAC__LOOKUP_REQUEST__INIT;
+	Trac__Request request = TRAC__REQUEST__INIT;
+	struct buffer bundle = { .max = BUNDLE_WIDE_BYTES_MAX };
+	struct verifier authority;
+	char network[NETWORK_MAX + 1];
+	*k = (struct query){ 0 };
+	if (home_authority(home, &authority, network, f) < 0)
+		return -1;
+	lookup.query = (char *)watch_name(WATCH_ALARM);
+	lookup.has_scope = lookup.has_own_newest = true;
+	lookup.scope = TRAC__LOOKUP_SCOPE__LOOKUP_WATCH;
+	lookup.own_newest = most;
+	request.body_case = TRAC__REQUEST__BODY_LOOKUP;
+	request.lookup = &lookup;
+	Trac__Reply *r = client_ask_once(home, &request, TRAC__REPLY__BODY_BUNDLE, f);
+	if (!r)                                /* an older tracd refuses own_newest */
+		return f->code == FAULT_INPUT ? query_ask(k, home, lookup.query, lookup.scope, f) : -1;
+	pack(r->bundle, &bundle);
+	unpack_free(r);
+	struct texts *typed = typed_open(home);
+	const int rc = query_read(k, (struct span){ bundle.data, bundle.used }, authority.key, typed, f);
+	typed_close(typed);
+	buffer_clear(&bundle);
+	k->view.home = home;
+	return rc;
+}
 
 /* The newest first; JSON has them last. */
 static void alarms_say(struct rows *r, const struct view *v)

@@ -21,7 +21,8 @@
 /* Lots of a list without a name: some years of a workshop. */
 #define LISTED_MAX 1000
 
-/* Parts that are asked for: 400,000 events, some years of a large workshop. */
+/* Parts that are asked for. Each covers at least 2,000 events, and millions once they have a
+ * catalog. */
 #define PARTS_MAX 800
 
 /* Adds the numbers by type of an announcement, or those of the devices that it does not name. It
@@ -308,11 +309,10 @@ static int print_text(struct context *c, const struct lot_report *r, const struc
 
 static bool is_listed(const struct lot_names *l, const char *name, bool is_donor)
 {
-	char one[TEXT_MAX + 1], other[TEXT_MAX + 1];
+	char one[TEXT_MAX + 1];
 	ident_scope(name, one);
 	for (unsigned i = 0; i < l->count; i++) {
-		ident_scope(l->at[i].name, other);
-		if (l->at[i].is_donor == is_donor && !strcmp(one, other))
+		if (l->at[i].is_donor == is_donor && !strcmp(one, l->at[i].key))
 			return true;
 	}
 	return false;
@@ -338,6 +338,7 @@ static int add_some(struct lot_names *l, Trac__Lot *const *some, size_t count, b
 					 .is_donor = is_donor };
 		l->donors += is_donor;
 		memcpy(to->name, from->name, strlen(from->name));
+		ident_scope(to->name, to->key);
 	}
 	return 0;
 }

@@ -39,6 +39,7 @@ struct lot_names {
 	unsigned donors;               /* of them */
 	struct lot_name {
 		char name[TEXT_MAX + 1];
+		char key[TEXT_MAX + 1];    /* by which names are compared */
 		int64_t time_ms;       /* of its newest event */
 		int zone_minutes;
 		bool is_donor;

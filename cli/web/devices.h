@@ -21,16 +21,11 @@ struct answer_lines {
 extern const struct brief_sink answer_lines;
 void answer_end(struct answer_lines *a);
 
-/* What a device waits for. That it was never wiped counts as much as a failed wipe. */
-enum device_step { STEP_WIPE, STEP_WORK, STEP_READY, STEPS };
-enum device_step device_step(const struct stock_row *r);
 enum device_step device_step_named(const char *name);      /* STEPS: none */
 /* What kind of device it is, as foreign(). */
 const char *device_kind(const struct stock_row *r, bool french);
 /* How many wait for each, with links to them; now: the one that is shown, or STEPS. */
 void steps_write(struct visit *v, const uint64_t at[STEPS], enum device_step now);
-/* Devices that are asked of tracd for such a list; 300 bytes each. */
-#define DEVICES_MAX 50000
 
 /* --- page_todo.c --- */
 

@@ -4,6 +4,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "cli/device/alarms.h"
 #include "cli/device/lot.h"
 #include "cli/device/name.h"
 #include "cli/home/home.h"
@@ -47,8 +48,7 @@ static int write_alarms(struct visit *v, struct fault *f)
 {
 	struct query k;
 	unsigned shown = 0;
-	const int rc = query_ask(&k, v->web->c->home, watch_name(WATCH_ALARM),
-				 TRAC__LOOKUP_SCOPE__LOOKUP_WATCH, f);
+	const int rc = alarms_ask_own(&k, v->web->c->home, SHOWN_MAX, f);
 	const struct brief b = { .view = &k.view, .french = v->page.french, .out = stdout };
 	for (unsigned i = rc == 0 ? k.view.parts.alarm_count : 0; i-- > 0 && shown < SHOWN_MAX;) {
 		const struct alarm *a = &k.view.parts.alarm[i];
@@ -219,21 +219,15 @@ static int web_left(struct visit *v, struct fault *f)
 
 static int web_todo(struct visit *v, struct fault *f)
 {
-	const struct stock_query all = { .stage = -1, .most = DEVICES_MAX };
+	const struct stock_query oldest = { .stage = -1, .most = SHOWN_MAX, .by_step = true };
 	const char *home = v->web->c->home;
-	uint64_t at[STEPS] = { 0 }, unwiped = 0, unreceived = 0;
 	char number[NUMBER_ROOM];
 	struct trays trays;
 	struct query disks;
 	struct fault ignored;
 	struct stock s;
-	int rc = stock_ask(&s, home, &all, f);
-	for (unsigned i = 0; i < s.count; i++) {
-		const enum device_step step = device_step(&s.row[i]);
-		at[step]++;
-		unwiped += step == STEP_WIPE && s.row[i].data != DATA_FAILED;
-		unreceived += s.row[i].unreceived;
-	}
+	int rc = stock_ask(&s, home, &oldest, f);
+	const uint64_t unwiped = s.at_step[STEP_WIPE] - s.failed, unreceived = s.unreceived;
 	frame_begin(v, _("To do"));
 	html(v, "<div class=\"two\">\n<div>\n<h1>%s</h1>\n<ul class=\"todo\">\n", _("To do"));
 	if (rc == 0)
@@ -280,7 +274,7 @@ static int web_todo(struct visit *v, struct fault *f)
 	html(v, dngettext("trac", "%s device is here", "%s devices are here", s.held),
 		html_number(&v->page, s.held, number));
 	html(v, "</h2>\n");
-	steps_write(v, at, STEPS);
+	steps_write(v, s.at_step, STEPS);
 	html(v, "<h2>%s</h2>\n", _("Recorded today"));
 	acts_write(v, "", true);
 	html(v, "<p><a href=\"/acts\">%s</a></p>\n</aside>\n</div>\n", _("All that was recorded"));

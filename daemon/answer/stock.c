@@ -4,21 +4,31 @@
 
 #include "daemon/answer/answers.h"
 #include "daemon/record/derive.h"
+#include "daemon/record/private_data.h"
 #include "daemon/record/typed.h"
 #include "proto/device/here.h"
 #include "proto/device/media.h"
+#include "proto/device/step.h"
 #include "proto/event/commune.h"
 #include "proto/ident/ident.h"
 #include "proto/wire/array.h"
 #include "proto/wire/unpack.h"
+#include "store/derived/catalog.h"
 #include "store/derived/held.h"
 #include "store/derived/named.h"
+#include "store/derived/tail.h"
 #include "store/private/texts.h"
 
-/* Devices that one reply looks at; fewer if the events of most of them have to be read, which takes
- * some ten times as long. Both are about 10 ms. */
-#define PART_MAX 4096
+/* Rows that one reply looks at, and devices whose events it reads. Each takes about 10 ms. */
+#define PART_ROWS 131072
 #define PART_READ 512
+/* The most devices in a reply, which exceeds PART_READ by the last rows and by groups. */
+#define PART_MAX 4096
+/* Without by_step, all devices are in the first group. */
+#define GROUP_FAILED STEPS
+#define GROUPS (STEPS + 1)
+/* Events of one lot that are taken from the index. For a larger lot, each device's event is read. */
+#define LOT_EVENTS_MAX 4096
 #define STATES (STATE_LOST + 1)
 #define DATAS (DATA_FAILED + 1)
 
@@ -29,14 +39,25 @@ struct told {
 	char reference[REFERENCE_MAX];
 };
 
+/* The oldest devices that fit the request, and some more. */
+struct group {
+	uint64_t found;
+	unsigned count, room;
+	struct held *held;                     /* owned */
+	bool is_cut;                           /* the first `most` are sorted */
+};
+
 struct taking {
-	const struct node *node;
+	struct node *node;
 	const Trac__StockRequest *asked;
 	struct txn *txn;
 	char lot[TEXT_MAX + 1], code[TEXT_MAX + 1];   /* as ident_scope() writes them */
 	Trac__Stage stage[STATES][DATAS];
-	unsigned count, room;
-	struct held *held;                     /* owned; those that fit the request */
+	unsigned lot_count;                    /* above LOT_EVENTS_MAX: not all are known */
+	struct position *lot_event;            /* owned; sorted */
+	unsigned read;                         /* events that were read for their lot */
+	uint64_t unreceived;
+	struct group group[GROUPS];
 	struct told *told;                     /* owned */
 	bool failed;                           /* no memory */
 };
@@ -53,21 +74,80 @@ static void stage_count(Trac__Stage *s, const struct held *h)
 	s->has_in_repair = s->in_repair > 0;
 }
 
-static bool is_of_lot(const struct taking *w, const struct held *h)
+static int find_lot_events(struct taking *w, struct fault *f)
+{
+	const char *const name[] = { w->lot, w->code };
+	if (!(w->lot_event = calloc(LOT_EVENTS_MAX, sizeof *w->lot_event)))
+		return fault_set(f, FAULT_FULL, "no memory for the list of devices");
+	if (!*w->lot)                          /* devices without a lot are in no index */
+		w->lot_count = LOT_EVENTS_MAX + 1;
+	for (unsigned i = 0; i < 2 && *name[i] && w->lot_count <= LOT_EVENTS_MAX; i++)
+		w->lot_count += index_find(w->node->index, w->txn, KEY_LOT, name[i],
+					   strlen(name[i]), w->lot_event + w->lot_count,
+					   LOT_EVENTS_MAX - w->lot_count);
+	if (w->lot_count <= LOT_EVENTS_MAX)
+		qsort(w->lot_event, w->lot_count, sizeof *w->lot_event, position_compare);
+	return 0;
+}
+
+static bool is_of_lot(struct taking *w, const struct held *h)
 {
 	char lot[TEXT_MAX + 1] = "";
+	if (w->lot_count <= LOT_EVENTS_MAX)
+		return bsearch(&h->lot, w->lot_event, w->lot_count, sizeof h->lot,
+			       position_compare) != NULL;
+	w->read++;
 	Trac__Event *e = h->lot.log ? event_stored(w->txn, h->lot) : NULL;
 	ident_scope(e && e->lot ? e->lot : "", lot);
 	unpack_free(e);
 	return !strcmp(lot, w->lot) || (*w->code && !strcmp(lot, w->code));
 }
 
-static bool is_asked(const struct taking *w, const struct held *h)
+static bool is_asked(struct taking *w, const struct held *h)
 {
 	const Trac__StockRequest *q = w->asked;
 	return (!q->has_state || q->state == h->state)
 	       && (!q->with_data || (data_is_left(h->data) && !h->in_repair))
 	       && (!q->has_before_ms || h->since_ms < q->before_ms) && (!q->lot || is_of_lot(w, h));
+}
+
+static int oldest_first(const void *left, const void *right)
+{
+	const struct held *a = left, *b = right;
+	if (a->since_ms != b->since_ms)
+		return a->since_ms < b->since_ms ? -1 : 1;
+	return position_compare(&a->since, &b->since);
+}
+
+static void group_cut(struct group *g, unsigned most)
+{
+	if (g->count > 1)
+		qsort(g->held, g->count, sizeof *g->held, oldest_first);
+	g->is_cut = g->count >= most;
+	g->count = g->is_cut ? most : g->count;
+}
+
+/* Returns false if there is no memory. */
+static bool group_add(struct group *g, const struct held *h, unsigned most)
+{
+	g->found++;
+	if (most == 0 || (g->is_cut && oldest_first(h, &g->held[most - 1]) > 0))
+		return true;
+	if (!ARRAY_MORE(g->held, g->count, g->room))
+		return false;
+	g->held[g->count++] = *h;
+	if (g->count / 2 >= most)
+		group_cut(g, most);
+	return true;
+}
+
+static unsigned group_of(const struct taking *w, const struct held *h)
+{
+	if (!w->asked->by_step)
+		return 0;
+	const enum device_step step =
+		step_awaited(h->state, h->data, (Trac__DeviceType)h->type, h->in_repair);
+	return step == STEP_WIPE && h->data == DATA_FAILED ? GROUP_FAILED : step;
 }
 
 static void stock_take(void *ctx, const struct held *h)
@@ -79,16 +159,8 @@ static void stock_take(void *ctx, const struct held *h)
 	stage_count(&w->stage[h->state][h->data], h);
 	if (!is_asked(w, h))
 		return;
-	if (ARRAY_MORE(w->held, w->count, w->room))
-		w->held[w->count++] = *h;
-	else
-		w->failed = true;
-}
-
-static int oldest_first(const void *left, const void *right)
-{
-	const struct held *a = left, *b = right;
-	return (a->since_ms > b->since_ms) - (a->since_ms < b->since_ms);
+	w->unreceived += h->unreceived;
+	w->failed |= !group_add(&w->group[group_of(w, h)], h, w->asked->most);
 }
 
 /* The event that is stored there, as it was typed. */
@@ -146,7 +218,35 @@ static void taking_clear(struct taking *w, unsigned told)
 		unpack_free(w->told[i].named);
 	}
 	free(w->told);
-	free(w->held);
+	free(w->lot_event);
+	for (unsigned i = 0; i < GROUPS; i++)
+		free(w->group[i].held);
+}
+
+static uint64_t count_found(const struct taking *w)
+{
+	uint64_t found = 0;
+	for (unsigned i = 0; i < GROUPS; i++)
+		found += w->group[i].found;
+	return found;
+}
+
+/* A short list usually takes one reply, and a long one a reply for every PART_READ devices. */
+static int take_part(struct taking *w, struct counted_place *place, struct fault *f)
+{
+	const bool is_long = w->asked->most > PART_READ;
+	unsigned rows = 0;
+	if (w->asked->lot && find_lot_events(w, f) < 0)
+		return -1;
+	do {
+		if (held_part(w->txn, PART_READ, place, stock_take, w, f) < 0)
+			return -1;
+		rows += PART_READ;
+	} while (place->size > 0 && rows < PART_ROWS && w->read < 4 * PART_READ &&
+		 !(is_long && count_found(w) >= PART_READ));
+	for (unsigned i = 0; i < GROUPS; i++)
+		group_cut(&w->group[i], w->asked->most);
+	return 0;
 }
 
 static int answer_part(struct taking *w, struct counted_place *place, struct buffer *b,
@@ -155,31 +255,42 @@ static int answer_part(struct taking *w, struct counted_place *place, struct buf
 	Trac__StockReply s = TRAC__STOCK_REPLY__INIT;
 	Trac__Stage *stage[STATES * DATAS];
 	Trac__Held *held[PART_MAX];
-	const bool reads = w->asked->lot || w->asked->most > PART_READ;
-	if (held_part(w->txn, reads ? PART_READ : PART_MAX, place, stock_take, w, f) < 0)
+	uint64_t at_step[STEPS] = { 0 };
+	unsigned told = 0;
+	if (take_part(w, place, f) < 0)
 		return -1;
-	unsigned told = w->count < w->asked->most ? w->count : w->asked->most;
-	told = told < PART_MAX ? told : PART_MAX;
+	for (unsigned i = 0; i < GROUPS; i++) {
+		told += w->group[i].count;
+		at_step[i == GROUP_FAILED ? STEP_WIPE : i] += w->group[i].found;
+	}
 	w->told = calloc(told + 1, sizeof *w->told);
 	if (!w->told || w->failed)
 		return fault_set(f, FAULT_FULL, "no memory for the list of devices");
-	if (w->count)
-		qsort(w->held, w->count, sizeof *w->held, oldest_first);
 	s.stage = stage;
 	for (unsigned i = 0; i < STATES * DATAS; i++) {
 		if (w->stage[i / DATAS][i % DATAS].has_count)
 			stage[s.n_stage++] = &w->stage[i / DATAS][i % DATAS];
 	}
 	s.held = held;
-	for (; s.n_held < told; s.n_held++) {
-		stock_tell(w, &w->held[s.n_held], &w->told[s.n_held]);
-		held[s.n_held] = &w->told[s.n_held].row;
+	private_data_hold(w->node);
+	for (const struct group *g = w->group; g < w->group + GROUPS; g++) {
+		for (unsigned i = 0; i < g->count && s.n_held < PART_MAX; i++, s.n_held++) {
+			stock_tell(w, &g->held[i], &w->told[s.n_held]);
+			held[s.n_held] = &w->told[s.n_held].row;
+		}
 	}
-	SET(&s, found, w->count);
+	private_data_unhold(w->node);
+	SET(&s, found, count_found(w));
+	if (w->asked->by_step) {
+		s.at_step = at_step;
+		s.n_at_step = STEPS;
+		SET(&s, failed, w->group[GROUP_FAILED].found);
+		SET(&s, unreceived, w->unreceived);
+	}
 	s.has_next = place->size > 0;
 	s.next = (ProtobufCBinaryData){ place->size, place->key };
 	reply_body(TRAC__REPLY__BODY_STOCK, &s, b);
-	taking_clear(w, told);
+	taking_clear(w, (unsigned)s.n_held);
 	return 0;
 }
 
@@ -216,8 +327,6 @@ out:
 /* --- trac lot without a name: the lots that this workshop works on, and the donors who have
  * announced devices --- */
 
-/* Events that one reply reads: about 10 ms. */
-#define EVENTS_MAX 512
 /* Lots, or donors, that one reply tells; the next one goes on behind them. */
 #define LOTS_MAX 256
 
@@ -231,15 +340,15 @@ struct names {
 struct listing {
 	const struct node *node;
 	struct txn *txn;
-	unsigned left;                 /* events that may still be read */
 	struct names lots, donors;
 	unsigned count;
-	Trac__Event *event[EVENTS_MAX];  /* owned; has the texts */
+	Trac__Event *event[2 * LOTS_MAX];  /* owned; has the texts */
 };
 
 /* Whether this node wrote the log, in any epoch. */
-static bool is_own(const struct listing *w, uint32_t log)
+static bool is_own(void *ctx, uint32_t log)
 {
+	const struct listing *w = ctx;
 	const struct member *m = log_author(w->node->registry, w->txn, log);
 	return log == w->node->own || (m && !strcmp(m->name, w->node->settings.member));
 }
@@ -277,17 +386,29 @@ static void lots_take(struct listing *w, Trac__Event *e)
 		unpack_free(e);
 }
 
-/* Reads a log from its end. Returns the index before which it goes on; 0: it is done. */
-static uint64_t read_log(struct listing *w, uint32_t log, uint64_t before)
+static bool choose_names(void *ctx, const struct catalog_page *page, bool chosen[CATALOG_PAGE])
 {
-	const uint64_t size = log_size(w->txn, log);
-	for (before = before < size ? before : size; before > 0; before--) {
-		if (w->left == 0 || w->lots.count == LOTS_MAX || w->donors.count == LOTS_MAX)
-			break;
-		w->left--;
-		lots_take(w, event_typed(w->node, w->txn, (struct position){ log, before - 1 }));
-	}
-	return before;
+	(void)ctx;
+	for (size_t i = 0; i < page->name_entries.size; i++)
+		chosen[page->name_entries.data[i]] = true;
+	return page->name_entries.size > 0;
+}
+
+/* Returns the position before which the next reply continues; log 0: there is none. */
+static struct position list_names(struct node *n, struct listing *w, const Trac__LotsRequest *q)
+{
+	struct catalog_walk walk = {
+		.txn = w->txn, .wants_log = is_own, .choose = choose_names, .ctx = w,
+		.before = { q->has_log ? q->log : UINT32_MAX,
+			    q->has_before ? q->before : UINT64_MAX },
+	};
+	struct position at;
+	private_data_hold(n);
+	while (w->lots.count < LOTS_MAX && w->donors.count < LOTS_MAX &&
+	       catalog_previous(&walk, &at))
+		lots_take(w, event_typed(n, w->txn, at));
+	private_data_unhold(n);
+	return walk.before;
 }
 
 void answer_lots(struct node *n, const Trac__Request *request, struct buffer *b)
@@ -304,8 +425,7 @@ void answer_lots(struct node *n, const Trac__Request *request, struct buffer *b)
 	}
 	struct listing *w = calloc(1, sizeof *w);
 	if (w)
-		*w = (struct listing){ .node = n, .left = EVENTS_MAX,
-				       .txn = txn_begin(n->store, false, &f) };
+		*w = (struct listing){ .node = n, .txn = txn_begin(n->store, false, &f) };
 	else
 		fault_set(&f, FAULT_FULL, "no memory for the list of lots");
 	if (!w || !w->txn) {
@@ -313,18 +433,10 @@ void answer_lots(struct node *n, const Trac__Request *request, struct buffer *b)
 		free(w);
 		return;
 	}
-	const uint32_t last = log_last(w->txn);
-	uint32_t log = q->has_log && q->log < last ? q->log : last;
-	uint64_t before = q->has_before ? q->before : UINT64_MAX;
-	for (; log > 0; log--) {
-		before = is_own(w, log) ? read_log(w, log, before) : 0;
-		if (before > 0)
-			break;
-		before = UINT64_MAX;
-	}
-	reply.has_next_log = reply.has_next_before = log > 0;
-	reply.next_log = log;
-	reply.next_before = before;
+	const struct position next = list_names(n, w, q);
+	reply.has_next_log = reply.has_next_before = next.log > 0;
+	reply.next_log = next.log;
+	reply.next_before = next.index;
 	reply.lot = w->lots.pointer;
 	reply.n_lot = w->lots.count;
 	reply.donor = w->donors.pointer;

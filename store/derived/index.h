@@ -27,6 +27,7 @@ static inline uint64_t position_hash(struct position at)
 }
 
 struct index;
+struct registry;
 
 /* Opens the index and reads the entries that are not indexed yet. After a crash these are at most
  * the tail; more are written in slices. */
@@ -103,6 +104,10 @@ struct wide_query {
 	const char *name;         /* name of the lot or donor */
 	enum watch_kind watch;
 	const struct member *recipient;   /* of WATCH_LIMBO: only what was sent to it; NULL: all */
+	/* of WIDE_WATCH: only the newest watches that events of this member cause; 0: all */
+	unsigned newest;
+	const char *author;
+	const struct registry *registry;
 	size_t bytes_max;
 };
 int index_lookup_wide(struct index *x, struct txn *t, const struct wide_query *q,

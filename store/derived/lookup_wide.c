@@ -13,6 +13,7 @@
 #include "proto/wire/array.h"
 #include "proto/wire/unpack.h"
 #include "store/derived/closure.h"
+#include "store/derived/named.h"
 #include "store/derived/watch.h"
 #include "store/log/branch.h"
 
@@ -207,6 +208,19 @@ static void seeds_sent_to(struct wide *w, const struct member *m)
 	w->seed_count = kept;
 }
 
+static void seeds_of_author(struct wide *w)
+{
+	const struct wide_query *q = w->query;
+	unsigned kept = 0;
+	for (unsigned i = 0; i < w->seed_count && kept < q->newest; i++) {
+		const struct member *m = log_author(q->registry, w->txn, w->seed[i].at.log);
+
+		if (m && !strcmp(m->name, q->author))
+			w->seed[kept++] = w->seed[i];
+	}
+	w->seed_count = kept;
+}
+
 static void seeds_find(struct wide *w)
 {
 	switch (w->query->scope) {
@@ -225,6 +239,8 @@ static void seeds_find(struct wide *w)
 	}
 	if (w->seed_count > 1)
 		qsort(w->seed, w->seed_count, sizeof *w->seed, seed_compare);
+	if (w->query->newest)
+		seeds_of_author(w);
 }
 
 /* --- devices --- */

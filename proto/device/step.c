@@ -1,0 +1,15 @@
+/* Decides what a device at a workshop waits for. */
+#include "proto/device/step.h"
+
+#include "proto/device/media.h"
+
+enum device_step step_awaited(enum life_state stage, enum data_state data, Trac__DeviceType type,
+			      bool in_repair)
+{
+	if (in_repair)
+		return STEP_WORK;
+	if (data_is_left(data) || data == DATA_DOUBTED
+	    || (data == DATA_UNKNOWN && device_has_medium(type)))
+		return STEP_WIPE;
+	return stage >= STATE_REFURBISHED && stage <= STATE_RESERVED ? STEP_READY : STEP_WORK;
+}
