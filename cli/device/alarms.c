@@ -34,12 +34,15 @@ int alarms_ask_own(struct query *k, const char *home, unsigned most, struct faul
 	request.body_case = TRAC__REQUEST__BODY_LOOKUP;
 	request.lookup = &lookup;
 	Trac__Reply *r = client_ask_once(home, &request, TRAC__REPLY__BODY_BUNDLE, f);
-	if (!r)                                /* an older tracd refuses own_newest */
-		return f->code == FAULT_INPUT ? query_ask(k, home, lookup.query, lookup.scope, f) : -1;
+	if (!r && f->code == FAULT_INPUT)      /* an older tracd refuses own_newest */
+		return query_ask(k, home, lookup.query, lookup.scope, f);
+	if (!r)
+		return -1;
 	pack(r->bundle, &bundle);
 	unpack_free(r);
 	struct texts *typed = typed_open(home);
-	const int rc = query_read(k, (struct span){ bundle.data, bundle.used }, authority.key, typed, f);
+	const struct span bytes = { bundle.data, bundle.used };
+	const int rc = query_read(k, bytes, authority.key, typed, f);
 	typed_close(typed);
 	buffer_clear(&bundle);
 	k->view.home = home;

@@ -27,7 +27,7 @@
 /* Without by_step, all devices are in the first group. */
 #define GROUP_FAILED STEPS
 #define GROUPS (STEPS + 1)
-/* Events of one lot that are taken from the index. For a larger lot, each device's event is read. */
+/* Events of one lot that are taken from the index. In a larger lot, events are read instead. */
 #define LOT_EVENTS_MAX 4096
 #define STATES (STATE_LOST + 1)
 #define DATAS (DATA_FAILED + 1)

@@ -9,6 +9,7 @@
 #include "daemon/process/sheet.h"
 #include "daemon/record/derive.h"
 #include "daemon/record/hash_key.h"
+#include "daemon/record/own_counters.h"
 #include "daemon/record/private_data.h"
 #include "daemon/record/recipients.h"
 #include "daemon/record/recorder.h"
@@ -112,23 +113,10 @@ static void tell_level(struct node *n)
 
 /* --- counting here --- */
 
-/* An authority without other members has nobody to report to, and counts like a workshop. */
-static bool is_only_member(const struct node *n)
-{
-	return n->member_signer && registry_count(n->registry) == 1;
-}
-
 static bool is_reporting(const struct node *n)
 {
-	return recipients_since(n) && !is_only_member(n) && registry_size(n->registry) > 0;
-}
-
-static struct figures_rules own_rules(struct recipients_reader *reader)
-{
-	struct figures_rules rules = node_figures_rules(reader->node);
-	rules.whole = recipients_whole;
-	rules.whole_ctx = reader;
-	return rules;
+	return recipients_since(n) && !own_counters_is_only_member(n) &&
+	       registry_size(n->registry) > 0;
 }
 
 /* Passes on the error of a row that could not be read while counting. */
@@ -145,31 +133,6 @@ static int list_recipients(struct node *n, struct recipient_list *list, struct f
 	struct private_db *db = private_data(n, f);
 	*list = (struct recipient_list){ .count = 0 };
 	return db ? recipient_list_all(db, list, f) : -1;
-}
-
-struct txn *hand_overs_begin(struct node *n, struct fault *f)
-{
-	struct recipient_list list = { .count = 0 };
-	struct recipients_reader reader = { .node = n };
-	const struct figures_rules rules = own_rules(&reader);
-	struct position at;
-	/* a hub reads its own sums like those of others */
-	const bool reads_rows = n->settings.role == TRAC__ROLE__WORKSHOP || is_only_member(n);
-	int rc = reads_rows ? list_recipients(n, &list, f) : 0;
-	if (list.count > 0)
-		writer_settle(n);
-	struct txn *t = rc == 0 ? txn_begin(n->store, list.count > 0, f) : NULL;
-	private_data_hold(n);
-	for (unsigned i = 0; t && rc == 0 && i < list.count; i++) {
-		if (recipients_logged(n, t, list.one[i].id, &at))
-			rc = figures_count_whole(n->figures, t, &rules, &at, 1, f);
-	}
-	private_data_unhold(n);
-	recipient_list_clear(&list);
-	if (check_reader(&reader, rc, f) == 0)
-		return t;
-	txn_abort(t);
-	return NULL;
 }
 
 /* --- reading what others state --- */
@@ -317,7 +280,7 @@ static int count(struct node *n, struct txn *t, struct recipient_list *list, str
 {
 	struct lines old = { .list = list, .period = s->period }, all = old;
 	struct recipients_reader reader = { .node = n };
-	const struct figures_rules rules = own_rules(&reader);
+	const struct figures_rules rules = own_counters_rules(&reader);
 	struct position last, from, at;
 	uint8_t id[EVENT_ID_SIZE];
 	int rc = 0;

@@ -21,9 +21,6 @@ bool hand_overs_are_read(const struct node *n, struct txn *t);
  * an older version founded, until hand_overs_are_read(). Without the member log, it stays. */
 bool hand_overs_stay(const struct node *n, struct txn *t);
 
-/* Begins to read the store, with all that this node knows. txn_abort() it: nothing is written. */
-struct txn *hand_overs_begin(struct node *n, struct fault *f);
-
 /* For struct figures_rules: opens the sums of another member. NULL: the event has none for us. */
 Trac__Event *hand_overs_open(void *node, const Trac__Event *e);
 

@@ -59,10 +59,14 @@ static int no_memory(struct fault *f)
 	return fault_set(f, FAULT_FULL, "no memory to count hand-overs");
 }
 
+bool own_counters_is_only_member(const struct node *n)
+{
+	return n->member_signer && registry_count(n->registry) == 1;
+}
+
 bool own_counters_are_used(const struct node *n)
 {
-	const bool is_only_member = n->member_signer && registry_count(n->registry) == 1;
-	return n->settings.role == TRAC__ROLE__WORKSHOP || is_only_member;
+	return n->settings.role == TRAC__ROLE__WORKSHOP || own_counters_is_only_member(n);
 }
 
 struct figures_rules own_counters_rules(struct recipients_reader *reader)

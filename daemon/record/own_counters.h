@@ -13,6 +13,8 @@
 #include "daemon/node.h"
 #include "daemon/record/recipients.h"
 
+/* An authority without other members has nobody to report to, and counts like a workshop. */
+bool own_counters_is_only_member(const struct node *n);
 /* Whether the node's indicators use its own rows. A hub reads its sums like those of others. */
 bool own_counters_are_used(const struct node *n);
 

@@ -191,7 +191,7 @@ Trac__Event *recipients_whole(void *reader, const Trac__Event *e)
 	struct recipients_reader *r = reader;
 	Trac__Event *whole = NULL;
 	bool is_leaving;
-	if (e->id.len == EVENT_ID_SIZE && e->has_kept &&
+	if (e->id.len == EVENT_ID_SIZE && e->has_kept && !r->fault.code &&
 	    read_typed(r->node, e->id.data, &whole, &is_leaving, &r->fault) > 0)
 		recipient_complete(whole, e);
 	return whole;

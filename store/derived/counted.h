@@ -19,7 +19,7 @@ struct counted_sink {
 	/* value: as of figure_counts(); at: the event that decides. */
 	void (*tell)(void *ctx, const struct contribution *c, struct position at, uint64_t value);
 	void *ctx;
-	/* If set, devices with events that lack details (kept.h) are folded again by these rules. */
+	/* If set, devices with events that lack details (kept.h) are folded by these rules. */
 	struct figures *figures;
 	const struct figures_rules *whole;
 };

@@ -58,13 +58,10 @@ int figures_drop(struct figures *g, struct fault *f);
 void figures_contest_changed(struct figures *g);
 
 /*
- * For what a node knows and its store must not have. All entries have to be counted. The first one
- * counts the devices of these events again in t, by other rules: t is for answers, then to be
- * aborted. The second one changes nothing: it tells what the events count for by these rules, with
- * sign 1, and by those of g, with -1.
+ * For what a node knows and its store must not have. All entries have to be counted. Changes
+ * nothing: it tells what the events count for by the rules `whole`, with sign 1, and by those of g,
+ * with -1.
  */
-int figures_count_whole(struct figures *g, struct txn *t, const struct figures_rules *whole,
-			const struct position *at, unsigned count, struct fault *f);
 typedef void figures_differ(void *ctx, const struct contribution *c, int sign);
 int figures_compare(struct figures *g, struct txn *t, const struct figures_rules *whole,
 		    const struct position *at, unsigned count, figures_differ *differ, void *ctx,

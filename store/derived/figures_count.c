@@ -249,21 +249,6 @@ static bool take_stored(struct figures *g, struct txn *t, struct position at)
 	return e != NULL;
 }
 
-int figures_count_whole(struct figures *g, struct txn *t, const struct figures_rules *whole,
-			const struct position *at, unsigned count, struct fault *f)
-{
-	const struct figures_rules own = g->rules;
-	int rc = 0;
-	g->rules = *whole;
-	for (unsigned i = 0; !rc && i < count; i++) {
-		if (take_stored(g, t, at[i]))
-			rc = count_closure(g, t, f);
-	}
-	g->rules = own;
-	g->work = 0;
-	return rc;
-}
-
 int count_device_of(struct figures *g, struct txn *t, const struct figures_rules *rules,
 		    struct position at, struct tally *out, struct fault *f)
 {

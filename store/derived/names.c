@@ -148,7 +148,8 @@ static bool search_catalog(struct index *x, struct txn *t, const char *text,
 	if (!catalog_find_values(x, t, text, keep_value, out))
 		return false;
 	qsort(out->value, out->count, sizeof *out->value, value_compare);
-	strcpy(out->looked, out->count > 0 ? out->value[out->count - 1] : "");
+	if (out->more)
+		memcpy(out->looked, out->value[out->count - 1], sizeof out->looked);
 	return true;
 }
 

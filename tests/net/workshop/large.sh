@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # The shortcuts of a large workshop save work and give complete answers: the catalog of the log, the
 # saved sums of households, and the short lists of the pages. No check depends on timing.
-# rooms: store/derived daemon/answer daemon/record/own_counters store/private cli/device/s cli/web/page
+# rooms: store/derived daemon/answer daemon/record/own_counters store/private cli/device/s
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
@@ -68,8 +68,7 @@ exits 0 trac alpha household "$(serial 20)" public=everyone
 households 537
 exits 0 trac alpha record corrected target="$(data 'print(d.event_id(100, 5))')" reason=did_not_occur
 households 536
-kill -KILL "$(pid_of alpha)"
-wait "$(pid_of alpha)" 2>/dev/null || true
+{ kill -KILL "$(pid_of alpha)" && wait "$(pid_of alpha)"; } 2>/dev/null || true
 start alpha
 households 536
 assert_json '.different == 0' trac alpha indicators I03 --recompute --json
