@@ -155,6 +155,7 @@ $(eval $(call library,store,$(BUILD)/obj/gen/store/private/schema.o))
 $(foreach l,log core cli,$(eval $(call library,$(l))))
 
 include daemon/pages/verify/verify.mk
+include cli/api/api.mk
 include cli/web/web.mk
 include cli/papers/privacy.mk
 include cli/sql/sql.mk

@@ -8,13 +8,14 @@
 #include "cli/output/wrap.h"
 #include "cli/verb.h"
 
-enum group { WORK, DOCUMENTS, PRIVACY, NETWORK, MAINTENANCE, AUTHORITY };
+enum group { WORK, DOCUMENTS, PRIVACY, NETWORK, API, MAINTENANCE, AUTHORITY };
 
 static const char *const group_title[] = {
 	[WORK] = N_("Daily work:"),
 	[DOCUMENTS] = N_("Documents:"),
 	[PRIVACY] = N_("Privacy:"),
 	[NETWORK] = N_("Network:"),
+	[API] = N_("Other programs:"),
 	[MAINTENANCE] = N_("Maintenance:"),
 	[AUTHORITY] = N_("Authority:"),
 };
@@ -37,7 +38,7 @@ static const char *const stand_in[] __attribute__((unused)) = {
 	N_("NETWORK"), N_("PATH"), N_("REASON"), N_("REFERENCE"), N_("REGION"),
 	N_("ROLE"), N_("SECONDS"),
 	N_("SERIAL"), N_("STAGE"), N_("TEXT"), N_("TOKEN"), N_("VALUE"), N_("VERB"), N_("VKEY"),
-	N_("WORD"), N_("YEAR"), N_("YYYY-MM"),
+	N_("WORD"), N_("YEAR"), N_("YYYY-MM"), N_("LIST"), N_("CURSOR"),
 };
 
 const char *usage_text(const char *usage, char out[USAGE_ROOM])

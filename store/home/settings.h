@@ -40,6 +40,15 @@ struct peer_address {
 	char address[ADDRESS_MAX + 1];     /* tcp://host:port */
 };
 
+/* Read by trac api. */
+struct api_settings {
+	char listen[ADDRESS_MAX + 1];      /* host:port; "": none */
+	char certificate[PROGRAM_MAX + 1]; /* "": a self-signed one */
+	char key[PROGRAM_MAX + 1];         /* "": in the file of the certificate */
+	unsigned plain_upload;             /* 1: other machines may upload without TLS */
+	unsigned rate;                     /* requests a minute, for each token */
+};
+
 struct settings {
 	char home[256];
 	char network[NETWORK_MAX + 1];     /* from authority.vkey */
@@ -63,6 +72,7 @@ struct settings {
 	char hosting[NOTICE_MAX + 1];
 	char contact[NOTICE_MAX + 1];      /* whom people ask */
 	char sql[SQL_MAX + 1];             /* where tracd-sql connects to; "": nowhere */
+	struct api_settings api;
 	unsigned peer_count;
 	struct peer_address peer[DIALS_MAX];
 	char fence[256];                   /* folder of the fence; "": HOME.fence */

@@ -41,6 +41,16 @@ static bool is_host_port(const char *text, long least_port, bool any)
 	return host > 0 && text[host] == ':' && is_port(text + host + 1, least_port);
 }
 
+bool setting_is_host_port(const char *text)
+{
+	return is_host_port(text, 0, true);
+}
+
+static bool is_api(const char *text)
+{
+	return *text == '\0' || setting_is_host_port(text);
+}
+
 static bool is_listen(const char *text)
 {
 	return *text == '\0' ||
@@ -225,6 +235,24 @@ const struct setting settings_table[] = {
 	  FAULT_WORDS("a connection string of PostgreSQL, as in host=/run/postgresql dbname=tracd, or "
 		      "nothing"),
 	  NULL, 0, NULL, FIELD(sql) },
+	{ "api", SETTING_TEXT, "bytes", 0, ADDRESS_MAX, "", NULL,
+	  "The address at which trac api serves programs and benches",
+	  FAULT_WORDS("host:port, *:port for all interfaces, or nothing"),
+	  NULL, 0, is_api, FIELD(api.listen) },
+	{ "api_certificate", SETTING_TEXT, "bytes", 0, PROGRAM_MAX, "", NULL,
+	  "The TLS certificate chain of trac api; nothing: a self-signed certificate",
+	  FAULT_WORDS("the absolute path of a PEM file, or nothing"),
+	  NULL, 0, is_whole_path, FIELD(api.certificate) },
+	{ "api_key", SETTING_TEXT, "bytes", 0, PROGRAM_MAX, "", NULL,
+	  "The private key of api_certificate; nothing: it is in the same file",
+	  FAULT_WORDS("the absolute path of a PEM file, or nothing"),
+	  NULL, 0, is_whole_path, FIELD(api.key) },
+	{ "api_plain_upload", SETTING_CHOICE, "", 1, 1, "no", NULL,
+	  "Whether benches may upload reports without TLS, as ShredOS needs",
+	  FAULT_WORDS("no or yes"), no_yes, 0, NULL, FIELD(api.plain_upload) },
+	{ "api_rate", SETTING_NUMBER, "requests", 1, 1000000, "6000", NULL,
+	  "How many requests each token may send in a minute",
+	  FAULT_WORDS("a number from 1 to 1000000"), NULL, 0, NULL, FIELD(api.rate) },
 	{ "peers", SETTING_PEERS, "peers", 0, DIALS_MAX, "", NULL,
 	  "Nodes to connect to; the first contact with a network needs one, "
 	  "the member log names the others",

@@ -36,6 +36,8 @@ struct setting {
 extern const struct setting settings_table[];
 extern const unsigned settings_count;
 
+/* Accepts HOST:PORT, [IPv6]:PORT and *:PORT. */
+bool setting_is_host_port(const char *text);
 bool setting_is_list(const struct setting *t);
 /* Checks a value and writes it to its field. false: not accepted, nothing changed. */
 bool setting_take(const struct setting *t, struct settings *s, const char *value);

@@ -1,0 +1,9 @@
+# The handwritten parts of the OpenAPI document, compiled in as one JSON array.
+API_PARTS = $(BUILD)/gen/cli/api/parts.c
+$(API_PARTS): $(sort $(wildcard cli/api/*.json))
+	@mkdir -p $(@D)
+	$(call tell,DATA,cli/api)
+	$(Q){ echo 'const char api_openapi_parts[] = "[{}"'; \
+		for file in $^; do echo '","'; sed 's/^\s*//; s/[\\"]/\\&/g; s/.*/"&"/' $$file; done; \
+		echo '"]";'; } > $@
+$(BUILD)/libcli.a: $(API_PARTS:$(BUILD)/gen/%.c=$(BUILD)/obj/gen/%.o)
