@@ -491,6 +491,8 @@ static int sync_all(struct sync *s, const struct context *c)
 static int run(struct context *c, const struct arguments *a, struct fault *f)
 {
 	const bool sign = given(a, "sign");
+	if (home_refuse_standalone(c->home, f) < 0)
+		return -1;
 	if (sign && home_confirm(c->home, given(a, "yes"), _(SYNC_QUESTION), f) < 0)
 		return -1;
 	struct sync *s = calloc(1, sizeof *s);

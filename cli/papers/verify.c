@@ -532,7 +532,7 @@ static void choose_former_key(const char *home, struct span file, struct verifie
 	if (!home_path(home, STANDALONE_VKEY, path) ||
 	    authority_read(path, &former, network, &ignored) < 0)
 		return;
-	const int size = snprintf(signature, sizeof signature, "\n\u2014 %s/", network);
+	const int size = snprintf(signature, sizeof signature, "\u2014 %s/", network);
 	if (file.size > 0 && memmem(file.data, file.size, signature, (size_t)size))
 		*key = former;
 }

@@ -40,6 +40,9 @@ static int check_standing(struct node *n, struct fault *f)
 				 "reaches nobody any more");
 	if (n->restored || registry_by_name(n->registry, n->settings.member))
 		return 0;
+	if (*n->settings.standalone)
+		return fault_set(f, FAULT_REFUSED, "this node is no member yet. To return to standalone work "
+				 "meanwhile, run: sudo trac init standalone");
 	return fault_set(f, FAULT_REFUSED, "this node is no member yet");
 }
 

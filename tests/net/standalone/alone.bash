@@ -19,6 +19,7 @@ refurbish() {
 	trac "$1" record -q data_erased "${device[@]}" "medium.serial=WD$2" medium.type=hdd level=clear \
 		technique=overwrite tool=nwipe verification=full verification_result=success \
 		result=success date=2026-03-06T10:00:00Z
+	trac "$1" record -q refurbished_declared "${device[@]}" date=2026-03-07T10:00:00Z
 	trac "$1" record -q made_available "${device[@]}" mode=donation recipient_type=final_user \
 		public=low_income department=81 'person=Odile Petit' date=2026-04-07T10:00:00Z
 }

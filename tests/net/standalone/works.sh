@@ -18,7 +18,7 @@ says 'no third party has cosigned' sh -c "pdftotext '$WORK/first.pdf' - | tr '\n
 exits 0 trac donor verify "$WORK/first.pdf" --authority "$WORK/lac/authority.vkey"
 says 'by no third party' trac lac verify "$WORK/first.bundle"
 indicator_is lac I01 1 || fail "I01 is $(indicator lac I01)"
-indicator_is lac I03t 1 || fail "I03t is $(indicator lac I03t)"
+indicator_is lac I03 1 || fail "I03 is $(indicator lac I03)"
 assert_json '.devices[0].events[-1].body | has("public") | not' \
 	trac donor verify "$WORK/first.bundle" --authority "$WORK/lac/authority.vkey" --json
 
@@ -26,6 +26,7 @@ assert_json '.devices[0].events[-1].body | has("public") | not' \
 refused 77 'this node is standalone' trac lac member request
 refused 77 'this node is standalone' trac lac member rotate
 refused 77 'this node is standalone' trac lac join "$(printf '%064d' 1)@127.0.0.1:1"
+refused 77 'this node is standalone' trac lac sync "$WORK"
 refused 77 'never overwritten' trac lac init standalone --name lac --commune 31555
 refused 65 'admits no members' trac other init workshop --name other \
 	--authority "$WORK/lac/authority.vkey"
