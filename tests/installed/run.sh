@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Builds the packages on each release of Debian, installs them on booted machines
-# of that release and runs story.sh there. Needs root or sudo.
-# usage: run.sh BUILD SUITE...	(STAMP: what follows the version)
+# of that release and runs alone.sh and story.sh there. Needs root or sudo.
+# usage: run.sh BUILD SUITE...	(STAMP: what follows the version; STORIES: only these scripts)
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 BUILT=$(realpath -m "$1") KEPT=$(realpath -m "$1")/installed
@@ -15,7 +15,7 @@ if [[ " ${*:2} " = *" $HERE "* && -z ${HAS_PACKAGES:-} ]]; then
 fi
 if [ "$(id -u)" -ne 0 ]; then
 	exec sudo env TMPDIR="${TMPDIR:-/var/tmp}" STAMP="$STAMP" HAS_PACKAGES="${HAS_PACKAGES:-}" \
-		"$PWD/tests/installed/run.sh" "$@"
+		STORIES="${STORIES:-}" "$PWD/tests/installed/run.sh" "$@"
 fi
 WORK=$(mktemp -d "${TMPDIR:-/var/tmp}/tracd-installed-XXXXXX")
 shift
@@ -53,8 +53,10 @@ play() {
 	build_on "$1"
 	echo "ok      the packages are built, and lintian finds no error"
 	prepare "$1"
-	echo "Debian $1: two machines boot, with nothing but loopback between them"
-	unshare --net tests/installed/story.sh "$1"
+	echo "Debian $1: machines boot, with nothing but loopback between them"
+	for story in ${STORIES:-alone story}; do
+		unshare --net "tests/installed/$story.sh" "$1"
+	done
 }
 
 passed=0 failed=0

@@ -6,30 +6,12 @@
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 . conf/machine.sh
+. tests/installed/step.sh
 . tests/installed/repository.sh
 . tests/installed/advice.sh
 trap 'power_off; close_repository' EXIT
-said=$(mktemp "$WORK/said-XXXXXX")
 
-# step SENTENCE COMMAND...: runs a step and prints the sentence. Later steps
-# depend on earlier ones, so the first failure ends the story and prints the
-# output and the logs of the nodes.
-step() {
-	local sentence=$1 rc=0
-	shift
-	set +e
-	(set -e; "$@") >"$said" 2>&1
-	rc=$?
-	set -e
-	if [ "$rc" -ne 0 ]; then
-		printf 'FAILED  %s\n' "$sentence"
-		{ tail -n 20 "$said"; both journal; } | sed 's/^/        /'
-		exit 1
-	fi
-	printf 'ok      %s\n' "$sentence"
-	sed -n 's/^note: /        /p' "$said"
-}
-journal() { echo "--- $1" && at "$1" journalctl --quiet --no-pager --lines 15 --unit 'tracd*'; }
+journals() { both journal; }
 both() {
 	"$1" authority
 	"$1" atelier
