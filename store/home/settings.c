@@ -22,7 +22,7 @@
 #include "store/home/settings_table.h"
 
 #define FILE_BYTES_MAX (64 * 1024)     /* with 16 peers and the longest texts a file has 8 KiB */
-#define ROWS_MAX 32
+#define ROWS_MAX 64
 #define PATH_ROOM 320
 #define TRANSLATION_EXTRA 48           /* bytes that a translation may add to an error */
 
