@@ -3,6 +3,7 @@
 #include <ctype.h>
 #include <string.h>
 
+#include "cli/api/event_schema.h"
 #include "cli/api/route.h"
 
 extern const char api_openapi_parts[]; /* see api.mk */
@@ -74,6 +75,7 @@ static int handle(struct api_call *call, struct fault *f)
 	for (size_t i = 0; rc == 0 && i < json_array_size(parts); i++)
 		rc = json_object_update_recursive(document, json_array_get(parts, i));
 	json_decref(parts);
+	event_schemas_add(json_object_get(json_object_get(document, "components"), "schemas"));
 	for (const struct api_route *const *r = api_routes; rc == 0 && *r; r++)
 		rc = describe_route(json_object_get(document, "paths"), *r);
 	if (rc == 0)

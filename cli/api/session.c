@@ -7,6 +7,7 @@
 
 #include "cli/api/connection.h"
 #include "cli/api/route.h"
+#include "cli/home/typed.h"
 #include "cli/output/clock.h"
 
 #define RESPONSE_MAX (256 * 1024 * 1024)
@@ -161,6 +162,13 @@ static int read_body(struct api_call *call, struct buffer *body)
 	return body->used ? check_not_revoked(call) : 0;
 }
 
+/* A request that reads is shown what other members see: codes instead of typed texts. */
+static int call_handler(struct api_call *call, struct fault *f)
+{
+	typed_withhold(call->route->scope == TOKEN_READ);
+	return call->route->handle(call, f);
+}
+
 static void dispatch(struct api_call *call)
 {
 	struct api_session *s = call->session;
@@ -169,7 +177,7 @@ static void dispatch(struct api_call *call)
 	if (api_find_route(call, s->identifier, s->allow) < 0)
 		count_anonymous(call);
 	else if (admit(call) == 0 && api_check_parameters(call) == 0 && read_body(call, &body) == 0
-		 && call->route->handle(call, &f) < 0 && !call->problem)
+		 && call_handler(call, &f) < 0 && !call->problem)
 		api_reject_fault(call, &f);
 	buffer_clear(&body);
 }

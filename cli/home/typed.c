@@ -35,9 +35,23 @@ static struct texts *typed_create(struct private_db *db)
 	return t;
 }
 
+static bool is_withheld;
+
+void typed_withhold(bool withholds)
+{
+	is_withheld = withholds;
+}
+
+bool typed_is_withheld(void)
+{
+	return is_withheld;
+}
+
 struct texts *typed_open(const char *home)
 {
 	struct fault f;
+	if (is_withheld)
+		return NULL;
 	struct private_db *db = private_open(home, PRIVATE_READ, &f);
 	if (!db)
 		warn_unreadable(&f);

@@ -118,14 +118,19 @@ static ProtobufCMessage *nested_message(struct draft *d, const ProtobufCFieldDes
 
 static int set_named(struct draft *d, const char *name, const char *value, struct fault *f);
 
+const char draft_mistyped_field[] =
+	FAULT_WORDS("%1s has no field \"%s\": did you mean %1s? trac record --help %1s lists them");
+const char draft_unknown_field[] =
+	FAULT_WORDS("%1s has no field \"%s\": it has date, commune, serial, maker, imei, uuid, label, "
+		    "lot, operator,%1s");
+
 static int refuse_field(const struct draft *d, const char *name, struct fault *f)
 {
 	char known[300] = "", near[FIELD_NAME_SIZE];
 	size_t used = 0;
 	if (field_near(d->kind, name, near))
-		return fault_set(f, FAULT_INPUT, "%1s has no field \"%s\": did you mean %1s? trac record "
-				 "--help %1s lists them", d->kind->name, quote_text(name).text, near,
-				 d->kind->name);
+		return fault_set(f, FAULT_INPUT, draft_mistyped_field, d->kind->name,
+				 quote_text(name).text, near, d->kind->name);
 	for (const struct field_rule *r = d->kind->field; r->name; r++) {
 		size_t size = strlen(r->name);
 		if (used + size + 3 > sizeof known)
@@ -134,9 +139,8 @@ static int refuse_field(const struct draft *d, const char *name, struct fault *f
 		memcpy(known + used + 1, r->name, size + 1);
 		used += size + 1;
 	}
-	return fault_set(f, FAULT_INPUT, "%1s has no field \"%s\": it has date, commune, serial, "
-			 "maker, imei, uuid, label, lot, operator,%1s", d->kind->name,
-			 quote_text(name).text, known);
+	return fault_set(f, FAULT_INPUT, draft_unknown_field, d->kind->name, quote_text(name).text,
+			 known);
 }
 
 /* Takes a label, as "type" for device_type, that was read before the kind was known. */
@@ -293,9 +297,9 @@ static int add_identifiers(struct draft *d, const char *name, int kind, const ch
 
 static int refuse_attachment(const char *value, struct fault *f)
 {
-	return fault_set(f, FAULT_INPUT, "attachment is \"%s\": give the SHA-256 of the file in 64 "
+	return fault_set(f, FAULT_INPUT, "%1s is \"%s\": give the SHA-256 of the file in 64 "
 			 "hexadecimal digits, then, if known, its size and type: "
-			 "9f86...:12345:application/pdf", quote_text(value).text);
+			 "9f86...:12345:application/pdf", "attachment", quote_text(value).text);
 }
 
 /* Adds an attachment, given as "HEX", "HEX:SIZE" or "HEX:SIZE:TYPE". */

@@ -87,5 +87,7 @@ void civil_format(int64_t ms, int zone_minutes, char out[30]);
 
 /* Refusals that are asked about: fault_is(). */
 extern const char event_too_old[], event_needs_device[];
+/* The second argument of these two is the name of the field. */
+extern const char draft_unknown_field[], draft_mistyped_field[];
 
 #endif

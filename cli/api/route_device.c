@@ -1,0 +1,76 @@
+/* GET /devices/{identifier} and its bundle. */
+#include "cli/api/route.h"
+#include "cli/device/query.h"
+#include "cli/papers/export.h"
+#include "proto/event/recipient.h"
+
+/* query_clear() is due also after a failure. */
+static int look_up(struct api_call *call, struct query *q, struct fault *f)
+{
+	const struct view *v = &q->view;
+	if (query_ask(q, call->context->home, call->identifier, TRAC__LOOKUP_SCOPE__LOOKUP_DEVICE,
+		      f)
+	    < 0)
+		return f->code == FAULT_USAGE ? api_reject(call, 400, "identifier", "%s", f->text)
+					      : -1;
+	if (v->lives.count || v->lives.other_count)
+		return 0;
+	const bool is_partial = reach_is_here(&v->reach) || view_missing(v);
+	api_reject(call, 404, "identifier", "No event known here has this identifier.%s",
+		   is_partial ? " Other nodes may know it." : "");
+	json_object_set_new(call->problem, "complete", json_boolean(!is_partial));
+	return -1;
+}
+
+static void leave_out_people(json_t *events)
+{
+	for (size_t i = 0; i < json_array_size(events); i++)
+		personal_leave_out(json_array_get(events, i));
+}
+
+static json_t *history_json(struct view *v)
+{
+	/* A new network and older versions record households in the log. */
+	for (unsigned i = 0; i < v->count; i++)
+		recipient_hide(v->event[i], STAYS_HOUSEHOLD);
+	json_t *history = view_json(v), *devices = json_object_get(history, "devices");
+	for (size_t i = 0; i < json_array_size(devices); i++)
+		leave_out_people(json_object_get(json_array_get(devices, i), "events"));
+	leave_out_people(json_object_get(history, "other"));
+	return history;
+}
+
+static int handle_history(struct api_call *call, struct fault *f)
+{
+	struct query q;
+	int rc = look_up(call, &q, f);
+	if (rc == 0)
+		rc = api_respond_json(call, 200, history_json(&q.view), f);
+	query_clear(&q);
+	return rc;
+}
+
+static int handle_bundle(struct api_call *call, struct fault *f)
+{
+	struct query q;
+	int rc = look_up(call, &q, f);
+	if (rc == 0)
+		rc = api_respond(call, 200, "application/octet-stream",
+				 (struct span){ q.bytes.data, q.bytes.used }, f);
+	query_clear(&q);
+	return rc;
+}
+
+const struct api_route api_route_history = {
+	.method = "GET",
+	.path = "/devices/{identifier}",
+	.scope = TOKEN_READ,
+	.handle = handle_history,
+};
+
+const struct api_route api_route_bundle = {
+	.method = "GET",
+	.path = "/devices/{identifier}/bundle",
+	.scope = TOKEN_READ,
+	.handle = handle_bundle,
+};

@@ -1,0 +1,329 @@
+/*
+ * GET /devices, /alarms and /indicators: the lists of trac stock, trac alarms and trac indicators.
+ *
+ * Each row has a sort key, and the key of a page's last row is the cursor of the next page. A row
+ * that leaves the list between two pages therefore does not make the client skip another one.
+ */
+#include <stdlib.h>
+#include <string.h>
+
+#include "cli/api/route.h"
+#include "cli/device/stock.h"
+#include "cli/output/json.h"
+#include "proto/device/part.h"
+#include "proto/event/event.h"
+#include "proto/tree/tree.h"
+
+#define KEY_BYTES 16
+#define FIGURES_MAX 64
+/* The most devices of which the oldest are selected. */
+#define STOCK_MAX 1000000
+
+#define LIMIT_PARAMETER "limit", API_NUMBER, 1, 1000, 100, "The most rows to return."
+#define AFTER_PARAMETER "after", API_TEXT, .description = "The value of next in the last response."
+
+/* --- pages --- */
+
+struct keyed_row {
+	uint8_t key[KEY_BYTES];
+	size_t index;
+};
+
+struct page {
+	struct keyed_row *row; /* owned; the rows after the cursor */
+	size_t count;
+	uint8_t after[KEY_BYTES];
+	bool has_more;
+};
+
+/* Call free(p->row) also after a failure. */
+static int page_begin(struct page *p, struct api_call *call, size_t rows, struct fault *f)
+{
+	const char *after = api_text(call, "after");
+	*p = (struct page){ .row = calloc(rows + 1, sizeof *p->row) };
+	if (!p->row) {
+		fault_set(f, FAULT_IO, "no memory");
+		return -1;
+	}
+	if (after && hex_read(p->after, KEY_BYTES, after) < 0)
+		return api_reject(call, 400, "after",
+				  "after must be the value of next in the previous response.");
+	return 0;
+}
+
+/* Rows are ordered by their rank. Their identity orders those of equal rank. */
+static void page_offer(struct page *p, size_t index, int64_t rank, const char *identity)
+{
+	struct keyed_row *row = &p->row[p->count];
+	struct hash hash;
+	hash_bytes(identity, strlen(identity), &hash);
+	put_u64(row->key, (uint64_t)rank ^ UINT64_C(1) << 63);
+	memcpy(row->key + 8, hash.b, KEY_BYTES - 8);
+	row->index = index;
+	p->count += memcmp(row->key, p->after, KEY_BYTES) > 0;
+}
+
+static int compare_keys(const void *a, const void *b)
+{
+	return memcmp(a, b, KEY_BYTES);
+}
+
+static void page_cut(struct page *p, const struct api_call *call)
+{
+	const unsigned limit = api_number(call, "limit");
+	qsort(p->row, p->count, sizeof *p->row, compare_keys);
+	p->has_more = p->count > limit;
+	if (p->has_more)
+		p->count = limit;
+}
+
+static json_t *next_json(const struct page *p)
+{
+	return p->has_more ? json_hex((struct span){ p->row[p->count - 1].key, KEY_BYTES })
+			   : json_null();
+}
+
+/* Responds with a command's document, in which the list `name` is replaced with the page. */
+static int respond_page(struct api_call *call, struct page *p, json_t *document, const char *name,
+			struct fault *f)
+{
+	json_t *all = json_object_get(document, name), *rows = json_array();
+	page_cut(p, call);
+	for (size_t i = 0; i < p->count; i++)
+		json_array_append(rows, json_array_get(all, p->row[i].index));
+	json_object_set_new(document, name, rows);
+	json_object_set_new(document, "next", next_json(p));
+	return api_respond_json(call, 200, json_incref(document), f);
+}
+
+/* Returns what a command prints with --json, or NULL with a fault. */
+static json_t *run_command(const struct api_call *call, const struct verb *v,
+			   const struct arguments *a, struct fault *f)
+{
+	struct context c = *call->context;
+	char *text = NULL;
+	size_t size = 0;
+	c.out = open_memstream(&text, &size);
+	const int rc = c.out ? v->run(&c, a, f) : 0;
+	json_t *document = c.out && fclose(c.out) == 0 && rc == 0 ? json_loadb(text, size, 0, NULL)
+								  : NULL;
+	free(text);
+	if (!document && rc == 0)
+		fault_set(f, FAULT_IO, "no memory");
+	return document;
+}
+
+static const char *text_of(const json_t *row, const char *key)
+{
+	const char *text = json_string_value(json_object_get(row, key));
+	return text ? text : "";
+}
+
+/* --- devices --- */
+
+static int respond_stock(struct api_call *call, const struct stock *s, struct page *p,
+			 struct fault *f)
+{
+	struct stock one = *s;
+	struct rows rows;
+	for (unsigned i = 0; i < s->count; i++)
+		page_offer(p, i, s->row[i].since_ms, s->row[i].reference);
+	page_cut(p, call);
+	rows_start(&rows, call->context, NULL);
+	one.count = 1;
+	for (size_t i = 0; i < p->count; i++) {
+		one.row = &s->row[p->row[i].index];
+		stock_say(&rows, &one);
+	}
+	return api_respond_json(call, 200,
+				json_pack("{s:I, s:I, s:o, s:o}", "held", (json_int_t)s->held,
+					  "found", (json_int_t)s->found, "devices",
+					  rows_json(&rows), "next", next_json(p)),
+				f);
+}
+
+static int handle_devices(struct api_call *call, struct fault *f)
+{
+	const char *stage = api_text(call, "stage");
+	const struct stock_query q = {
+		.stage = stage ? stock_stage(stage, f) : -1,
+		.with_data = api_boolean(call, "with_data"),
+		.older_days = api_number(call, "older"),
+		.lot = api_text(call, "lot"),
+		.most = STOCK_MAX,
+	};
+	struct page p = { 0 };
+	struct stock s;
+	if (stage && q.stage < 0)
+		return api_reject(call, 400, "stage", "%s", f->text);
+	int rc = stock_ask(&s, call->context->home, &q, f);
+	if (rc == 0)
+		rc = page_begin(&p, call, s.count, f);
+	if (rc == 0)
+		rc = respond_stock(call, &s, &p, f);
+	free(p.row);
+	stock_clear(&s);
+	return rc;
+}
+
+static const struct api_parameter device_parameter[] = {
+	{ "stage", API_TEXT, .description = "Only devices at this stage, such as received." },
+	{ "lot", API_TEXT, .description = "Only devices of this lot." },
+	{ "older", API_NUMBER, 1, 36500, 0, "Only devices at their stage for this many days." },
+	{ "with_data", API_BOOLEAN, .description = "true: only devices that must be erased." },
+	{ LIMIT_PARAMETER },
+	{ AFTER_PARAMETER },
+	{ 0 },
+};
+
+const struct api_route api_route_devices = {
+	.method = "GET",
+	.path = "/devices",
+	.scope = TOKEN_READ,
+	.parameter = device_parameter,
+	.handle = handle_devices,
+};
+
+/* --- alarms --- */
+
+static bool is_alarm_name(const char *name)
+{
+	return !strcmp(name, alarm_name(ALARM_LEFT)) || !strcmp(name, alarm_name(ALARM_MOVED))
+	       || !strcmp(name, alarm_name(ALARM_REUSED));
+}
+
+static bool passes_filter(const struct api_call *call, const json_t *row, const char *key)
+{
+	const char *wanted = api_text(call, key);
+	return !wanted || !strcmp(wanted, text_of(row, key));
+}
+
+static void offer_alarm(struct page *p, size_t index, const json_t *row)
+{
+	char identity[4 * TEXT_MAX];
+	struct civil time;
+	const bool has_time = civil_parse(text_of(row, "time"), 0, &time) == 0;
+	/* One event can raise an alarm for each of several disks, which may have no serial. */
+	snprintf(identity, sizeof identity, "%s %s %zu", text_of(row, "reference"),
+		 text_of(row, "medium"), *text_of(row, "medium") ? 0 : index);
+	page_offer(p, index, has_time ? civil_to_ms(&time) : 0, identity);
+}
+
+static int handle_alarms(struct api_call *call, struct fault *f)
+{
+	const char *kind = api_text(call, "alarm");
+	struct page p = { 0 };
+	if (kind && !is_alarm_name(kind))
+		return api_reject(call, 400, "alarm", "alarm must be left, moved or reused.");
+	json_t *document = run_command(call, &verb_alarms, &(struct arguments){ 0 }, f);
+	const json_t *all = json_object_get(document, "alarms");
+	int rc = document ? page_begin(&p, call, json_array_size(all), f) : -1;
+	for (size_t i = 0; rc == 0 && i < json_array_size(all); i++) {
+		const json_t *row = json_array_get(all, i);
+		if (passes_filter(call, row, "alarm") && passes_filter(call, row, "author"))
+			offer_alarm(&p, i, row);
+	}
+	if (rc == 0)
+		rc = respond_page(call, &p, document, "alarms", f);
+	free(p.row);
+	json_decref(document);
+	return rc;
+}
+
+static const struct api_parameter alarm_parameter[] = {
+	{ "alarm", API_TEXT, .description = "Only alarms of this kind: left, moved or reused." },
+	{ "author", API_TEXT, .description = "Only alarms about events of this member." },
+	{ LIMIT_PARAMETER },
+	{ AFTER_PARAMETER },
+	{ 0 },
+};
+
+const struct api_route api_route_alarms = {
+	.method = "GET",
+	.path = "/alarms",
+	.scope = TOKEN_READ,
+	.parameter = alarm_parameter,
+	.handle = handle_alarms,
+};
+
+/* --- indicators --- */
+
+/* Runs trac indicators with these parameters: id lists its operands, the others are options. */
+static json_t *run_indicators(const struct api_call *call, const struct http_field *parameter,
+			      unsigned count, struct fault *f)
+{
+	char *operand[FIGURES_MAX + 1], *ids = NULL;
+	struct arguments a = { .operand = operand };
+	for (const struct http_field *p = parameter; p < parameter + count; p++) {
+		if (strcmp(p->name, "id")) {
+			a.given[a.given_count].name = p->name;
+			a.given[a.given_count++].value = p->value;
+		} else if (!ids && !(ids = strdup(p->value))) {
+			fault_set(f, FAULT_IO, "no memory");
+			return NULL;
+		}
+	}
+	for (char *rest = ids; rest; a.count++)
+		operand[a.count] = strsep(&rest, a.count < FIGURES_MAX ? "," : "");
+	json_t *document = run_command(call, &verb_indicators, &a, f);
+	free(ids);
+	return document;
+}
+
+/* The error does not name its parameter, so they are added one by one until it occurs. */
+static int reject_indicators(struct api_call *call, const struct fault *f)
+{
+	const struct http_request *r = call->request;
+	struct fault again;
+	unsigned count = 1;
+	if (r->parameter_count == 0 || (f->code != FAULT_USAGE && f->code != FAULT_INPUT))
+		return -1;
+	for (json_t *document; count < r->parameter_count
+			       && (document = run_indicators(call, r->parameter, count, &again));
+	     count++)
+		json_decref(document);
+	return api_reject(call, 400, r->parameter[count - 1].name, "%s",
+			  count < r->parameter_count ? again.text : f->text);
+}
+
+static int handle_indicators(struct api_call *call, struct fault *f)
+{
+	const struct http_request *r = call->request;
+	struct page p;
+	json_t *document = run_indicators(call, r->parameter, r->parameter_count, f);
+	if (!document)
+		return reject_indicators(call, f);
+	const size_t count = json_array_size(json_object_get(document, "figures"));
+	int rc = page_begin(&p, call, count, f);
+	for (size_t i = 0; rc == 0 && i < count; i++)
+		page_offer(&p, i, (int64_t)i, "");
+	if (rc == 0)
+		rc = respond_page(call, &p, document, "figures", f);
+	free(p.row);
+	json_decref(document);
+	return rc;
+}
+
+static const struct api_parameter indicator_parameter[] = {
+	{ "id", API_TEXT, .description = "Only these indicators, such as I01,I03." },
+	{ "month", API_TEXT, .description = "Only this month, as YYYY-MM." },
+	{ "from", API_TEXT, .description = "The first month, as YYYY-MM." },
+	{ "to", API_TEXT, .description = "The last month, as YYYY-MM." },
+	{ "department", API_TEXT, .description = "Only workshops in this département." },
+	{ "origin", API_TEXT, .description = "Only devices from this département." },
+	{ "destination", API_TEXT, .description = "Only devices that went to this département." },
+	{ "member", API_TEXT, .description = "Only what is attributed to this member." },
+	{ "by", API_TEXT,
+	  .description = "Up to three groupings, as for trac indicators --by: month,type." },
+	{ LIMIT_PARAMETER },
+	{ AFTER_PARAMETER },
+	{ 0 },
+};
+
+const struct api_route api_route_indicators = {
+	.method = "GET",
+	.path = "/indicators",
+	.scope = TOKEN_READ,
+	.parameter = indicator_parameter,
+	.handle = handle_indicators,
+};
