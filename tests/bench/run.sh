@@ -101,6 +101,13 @@ files_round() {
 	rm -rf "$WORK/files"{,.fence}
 }
 
+api_round() {
+	ours_authority api
+	take ours.api python3 "$here/api.py" "$BIN/trac" "$WORK/api"
+	ours_stop api
+	rm -rf "$WORK/api"{,.fence}
+}
+
 say "bench: $EVENTS events, $ROUNDS rounds, load $(cut -d' ' -f1-3 /proc/loadavg)"
 peers_start
 ours_authority record
@@ -118,6 +125,7 @@ for round in $(seq $bulk_rounds); do
 	say "bench: bulk, round $round of $bulk_rounds"
 	bulk_round "$round"
 	files_round
+	api_round
 done
 say "bench: hypercore and ssb-db2"
 node_peers 100000
