@@ -31,6 +31,7 @@
 #include "proto/event/commune.h"
 #include "proto/event/kind.h"
 #include "proto/event/value.h"
+#include "proto/ident/code.h"
 #include "proto/members/standalone.h"
 #include "proto/wire/limits.h"
 #include "proto/wire/member.pb-c.h"
@@ -200,12 +201,26 @@ int plan_peer(struct plan *p, const char *text, struct fault *f)
 	return 0;
 }
 
+/* The ports of a node with public pages, as in tracd(8). */
+#define DEFAULT_HTTP "127.0.0.1:7480"
+#define DEFAULT_HTTP_PUBLIC "127.0.0.1:7481"
+
+static int take_public_url(struct plan *p, const char *text, struct fault *f)
+{
+	if (!public_url_is_valid(text))
+		return fault_set(f, FAULT_USAGE, "--public-url \"%s\" is not https://HOST or "
+				 "https://HOST/PATH of at most %d bytes", safe(text), PUBLIC_URL_MAX);
+	if (!*p->http)
+		snprintf(p->http, sizeof p->http, DEFAULT_HTTP);
+	return take_text(p->public_url, PUBLIC_URL_MAX, text, "public-url", f);
+}
+
 /* Ends with a NULL option. */
 static const struct part plan_part[] = {
 	{ "network", take_network }, { "authority", take_authority }, { "name", take_name },
 	{ "title", take_title }, { "structure", take_structure }, { "commune", take_commune },
 	{ "listen", take_listen }, { "address", take_address }, { "http", take_http },
-	{ "peer", plan_peer },
+	{ "public-url", take_public_url }, { "peer", plan_peer },
 	{ NULL, NULL },
 };
 
@@ -221,7 +236,8 @@ static bool is_wildcard(const char *listen)
 
 static int refuse_network_options(const struct arguments *a, struct fault *f)
 {
-	static const char *const option[] = { "network", "authority", "peer", "listen", "address" };
+	static const char *const option[] = { "network", "authority", "peer", "listen", "address",
+					      "public-url" };
 	for (unsigned i = 0; i < sizeof option / sizeof *option; i++) {
 		if (given(a, option[i]))
 			return fault_set(f, FAULT_USAGE, "a standalone workshop has no network: leave out "
@@ -758,6 +774,8 @@ static int plan_make(struct plan *p, const char *home, bool restores, struct fau
 	write_setting(&conf, "listen", p->listen);
 	write_setting(&conf, "address", m->address_count ? m->address[0] : "");
 	write_setting(&conf, "http", p->http);
+	write_setting(&conf, "http_public", *p->public_url ? DEFAULT_HTTP_PUBLIC : "");
+	write_setting(&conf, "public_url", p->public_url);
 	if (p->peer_count) {
 		write_format(&conf, "peers = {");
 		for (unsigned i = 0; i < p->peer_count; i++) {
@@ -872,6 +890,9 @@ static int print_made(struct context *c, const struct plan *p, bool restored, bo
 		m->name, c->home);
 	fprintf(c->out, _("authority  %s\n"), p->vkey);
 	fprintf(c->out, _("join       %s\n"), *join ? join : _("none: this node only dials out"));
+	if (*p->public_url)
+		wrap_format(c->out, _("For the public pages, have a web server forward %s to http://%s (see man "
+				      "tracd).\n"), p->public_url, DEFAULT_HTTP_PUBLIC);
 	if (!c->quiet) {
 		char start[COMMAND_MAX], trac[COMMAND_MAX];
 		if (!started)
@@ -929,6 +950,8 @@ static int create_home(struct plan *p, struct context *c, const struct arguments
 	if (!is_given &&
 	    (keys || !may_ask(c) || plan_ask(p, c, a, f) < 0 || plan_listen(p, f) < 0))
 		return -1;
+	if (*p->public_url && plan_listen(p, f) < 0)
+		return -1;
 	const bool asks = !given(a, "yes") && !(p->standalone && is_given);
 	if ((!keys && confirm_commune(p, c, asks, f) < 0) || plan_keys(p, keys, f) < 0 ||
 	    plan_make(p, c->home, keys != NULL, f) < 0)
@@ -967,7 +990,8 @@ static int update_settings(const struct plan *p, const char *home, struct fault 
 	const struct member *m = &p->home.self;
 	const char *const setting[][2] = {
 		{ "title", m->title }, { "structure", m->structure }, { "commune", m->commune },
-		{ "http", p->http },
+		{ "http", p->http }, { "public_url", p->public_url },
+		{ "http_public", *p->public_url ? DEFAULT_HTTP_PUBLIC : "" },
 	};
 	int rc = 0;
 	for (unsigned i = 0; rc == 0 && i < sizeof setting / sizeof *setting; i++) {
@@ -1087,6 +1111,7 @@ int init_member_undo(struct context *c, struct fault *f)
 static const struct option_row option[] = {
 	{ "network", 0, "NAME", false, N_("authority: the network it founds, fne.example") },
 	INIT_OPTIONS,
+	{ "public-url", 0, "URL", false, N_("serve public pages, for this address on the web") },
 	{ "yes", 'y', NULL, false, N_("do not ask") },
 	{ NULL, 0, NULL, false, NULL },
 };

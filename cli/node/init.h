@@ -14,6 +14,7 @@ struct plan {
 	struct verifier authority;
 	char listen[ADDRESS_MAX + 1];
 	char http[ADDRESS_MAX + 1];
+	char public_url[PUBLIC_URL_MAX + 1];
 	unsigned peer_count;
 	char peer[DIALS_MAX][JOIN_MAX + 1];
 	uint8_t seed[KEY_SEED_SIZE], link[LINK_KEY_SIZE], cosign[KEY_SEED_SIZE];

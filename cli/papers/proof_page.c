@@ -8,6 +8,7 @@
 #include "cli/papers/proof_choice.h"
 #include "proto/bundle/bundle_said.h"
 #include "proto/event/commune.h"
+#include "proto/members/cosign.h"
 #include "proto/members/standalone.h"
 
 #define QR_SIDE_MM 30
@@ -177,6 +178,9 @@ static void put_who(struct pdf *pdf, const struct donor_year *p, const struct pr
 	if (is_standalone(by->network))
 		pdf_text(pdf, "%s", _("This workshop belongs to no network. It has signed these records "
 				      "itself, and no third party has cosigned them."));
+	else if (cosign_marks_all(by->proved->registry) == 0)
+		pdf_text(pdf, "%s", _("Each workshop has signed its own records. This network has no hub that "
+				      "cosigns them."));
 	pdf_small(pdf, "%s", _("The code beside this contains the hash of the file that proves this."));
 	if (by->pages)
 		pdf_small(pdf, _("It opens %s/verify, which checks both files in a browser."), by->pages);
@@ -207,7 +211,7 @@ static void put_key(struct pdf *pdf, const struct proof_frame *by)
 				 "where it publishes it. Compare it with this one, which proves nothing by itself:"),
 			  by->network, title);
 	pdf_small(pdf, "%s", key);
-	if (!by->pages && !is_standalone(by->network))
+	if (!by->pages && cosign_marks_all(by->proved->registry) != 0)
 		pdf_small(pdf, "%s", _("Without a command line: each hub of the network has a page /verify, "
 				       "which checks both files in a browser."));
 }

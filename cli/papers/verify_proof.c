@@ -87,6 +87,39 @@ static void say_devices(const struct context *c, const struct donor_year *p)
 	buffer_clear(&title);
 }
 
+/* The number of members' logs in the bundle that this hub has cosigned, and that it has not. */
+static void count_cosigned(const struct opened_bundle *b, const struct member *hub, unsigned *has,
+			   unsigned *lacks)
+{
+	*has = *lacks = 0;
+	for (unsigned i = 1; i < b->log_count; i++) {
+		const struct vouches *v = &b->log[i].vouches;
+		bool found = false;
+		for (unsigned k = 0; k < v->count; k++)
+			found |= v->vouch[k].hub == hub;
+		*has += found;
+		*lacks += !found && b->log[i].size > 0;
+	}
+}
+
+static void say_cosigned(const struct context *c, const struct opened_bundle *b)
+{
+	struct buffer names;
+	buffer_init(&names, COSIGNERS_MAX * (MEMBER_NAME_MAX + 64));
+	for (unsigned i = 0; i < registry_cosigners(b->registry); i++) {
+		const struct member *hub = registry_cosigner(b->registry, i);
+		unsigned has, lacks;
+		count_cosigned(b, hub, &has, &lacks);
+		if (has == 0)
+			continue;
+		write_format(&names, "%s", names.used ? ", " : "");
+		write_format(&names, lacks ? _("%s (some of the logs)") : "%s", hub->name);
+	}
+	said_print(c->out, _("Cosigned:    "), names.used ? proof_text(&names)
+		   : _("by no third party, so it is not proved that everybody is shown the same events"));
+	buffer_clear(&names);
+}
+
 static void say_proved(const struct context *c, const struct checked *k)
 {
 	const struct view *v = &k->query.view;
@@ -96,6 +129,7 @@ static void say_proved(const struct context *c, const struct checked *k)
 		"%s events, each in the signed log of its author; neither the document nor its bundle was changed",
 		v->proved), number_text(v->proved, c->french, n));
 	said_print(c->out, _("Proved:      "), text);
+	say_cosigned(c, &v->bundle);
 	said_print(c->out, _("Not proved:  "),
 		   _("that what they wrote is true, or that this is all: a newer file may say more"));
 	if (k->shape.frame.name)
