@@ -11,6 +11,7 @@
 #include "cli/output/text.h"
 #include "cli/output/wrap.h"
 #include "cli/verb.h"
+#include "proto/event/recipient.h"
 
 static int show_print(struct context *c, const struct query *k, bool detail, const char *query,
 		      struct fault *f)
@@ -59,6 +60,9 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 		rc = query_whole(&k, c->home, f);
 	if (rc == 0)
 		rc = query_complete(&k, f);
+	/* others may see this screen; trac household prints the recipient's name */
+	for (unsigned i = 0; rc == 0 && !c->json && i < k.view.count; i++)
+		recipient_hide(k.view.event[i], STAYS_NAME);
 	if (rc == 0)
 		rc = show_print(c, &k, detail, query, f);
 	if (rc == 0 && file)

@@ -32,10 +32,7 @@ for line in "${members[@]}"; do
 	make_node "$role" "$name" "${options[@]}"
 	[ "$role" = hub ] && start "$name"
 done
-# The workshops record five weeks ago, so that their monthly totals of households are due today.
-late_clock || exit 1
-start_earlier() { LATE_S=$((-35 * 86400)) start "$1" env "LD_PRELOAD=$LATE"; }
-for name in "${shops[@]}"; do start_earlier "$name"; done
+for name in "${shops[@]}"; do start "$name"; done
 say "   $(trac authority members --json | grep -o '"name"' | wc -l) members admitted by $NETWORK"
 
 say "== 2. Loops A (Sicoval, full size) and B (Ordi Grand Ouest, 1:10) are recorded"
@@ -50,7 +47,7 @@ half=$(field "$victim" own_size)
 kill -KILL "$(pid_of "$victim")"
 wait "$(pid_of "$victim")" 2>/dev/null || true
 say "   $victim: killed (SIGKILL) after $half of $rows events"
-start_earlier "$victim"
+start "$victim"
 kept=$(field "$victim" own_size)
 [ "$kept" -ge "$half" ] || fail "$victim lost acknowledged events: $half, then $kept"
 trac "$victim" import --quiet "$data/$victim.csv"
@@ -72,12 +69,16 @@ say "== 4. The same, verified offline from the bundle with nothing but the autho
 
 say "== 5. The indicators of the hub rhinocc beside the study's figures"
 say "   Household details stay at the workshops, which report monthly totals on the 3rd."
-for name in "${shops[@]}"; do stop "$name" && start "$name"; done
-has_households() {
-	json_matches '.figures[] | select(.id == "I03") | .numerator >= 80' \
-		trac rhinocc indicators --json --department 31
-}
-wait_for 60 "the totals of Sicoval arrive" has_households
+say "   All nodes are therefore restarted with their clocks five weeks ahead."
+late_clock || exit 1
+wait_for 60 "sicoval has its partners' logs, and so can count its households" json_matches \
+	'.figures[0].numerator == 80' trac sicoval indicators I03 --member sicoval --json
+for name in "${shops[@]}" "${hubs[@]}" authority; do kill "$(pid_of "$name")"; done
+wait
+for name in authority "${hubs[@]}" "${shops[@]}"; do
+	LATE_S=$((35 * 86400)) start "$name" env "LD_PRELOAD=$LATE"
+done
+wait_for 60 "the totals arrive" json_matches '.not_said_to_whom == 0' trac rhinocc indicators --json
 trac rhinocc indicators
 
 wrong=0

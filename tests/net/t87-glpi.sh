@@ -11,7 +11,7 @@ unset http_proxy https_proxy
 
 DONOR=21310395500018
 serial() { printf '5CD83%05d' "$1"; }
-make_authority
+make_older_network
 make_node workshop alpha --title 'Atelier Garonne' --commune 31555
 start alpha
 

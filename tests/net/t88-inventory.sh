@@ -12,7 +12,7 @@ export TZ=Europe/Paris COLUMNS=100
 unset http_proxy https_proxy
 
 DONOR=21310395500018
-make_authority
+make_older_network
 make_node workshop alpha --title 'Atelier Garonne' --structure 73282932000074 --commune 31555
 printf 'public_url = "https://hub.example"\n' >>"$WORK/alpha/tracd.conf"
 start alpha
