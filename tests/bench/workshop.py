@@ -24,6 +24,7 @@ import workshop_data as data  # noqa: E402
 
 FIXED_MS, FIXED_RATIO = 100, 3
 BULK_RATE, BULK_DELAY_MS = 5000, 50
+BYTES_PER_DEVICE = 20000  # generous, because other programs need memory too
 COMMAND_RUNS, PAGE_RUNS = 3, 5
 
 
@@ -114,9 +115,7 @@ def create_network(authority, workshop):
             wait_for('the workshop joins', lambda: workshop.succeeds('show', '8CB0000001'), 90)
 
 
-def fill(authority, workshop, size):
-    create_network(authority, workshop)
-    data.write_bench_files(size, workshop.home / 'bench', 'alpha')
+def record_histories(authority, workshop, size):
     with workshop.running():
         with subprocess.Popen(workshop.command('record', '--quiet', '-'), text=True,
                               stdin=subprocess.PIPE, stdout=subprocess.DEVNULL) as record:
@@ -129,7 +128,21 @@ def fill(authority, workshop, size):
     settings = workshop.home / 'tracd.conf'
     settings.write_text(re.sub(r'(?m)^peers? *=.*\n', '', settings.read_text()))
     shutil.rmtree(workshop.home / 'bench' / 'before-database', ignore_errors=True)
-    shutil.rmtree(authority.home)
+    with workshop.running():
+        wait_for('tracd is idle', workshop.is_idle, 3600)
+
+
+def fill(programs, directory, size):
+    """Fills in memory if there is room: waiting for the disk takes several times as long."""
+    has_room = shutil.disk_usage('/dev/shm').free > size * BYTES_PER_DEVICE
+    with tempfile.TemporaryDirectory(dir='/dev/shm' if has_room else directory) as scratch:
+        authority, workshop = (Node(programs, Path(scratch, n)) for n in ('authority', 'alpha'))
+        create_network(authority, workshop)
+        data.write_bench_files(size, workshop.home / 'bench', 'alpha')
+        record_histories(authority, workshop, size)
+        for name in 'alpha', 'alpha.fence':
+            shutil.rmtree(directory / name, ignore_errors=True)
+            shutil.move(Path(scratch, name), directory)
 
 
 @contextlib.contextmanager
@@ -141,9 +154,7 @@ def filled_workshop(programs, directory, size):
         fcntl.flock(lock, fcntl.LOCK_EX)
         if not (directory / 'filled').exists():
             print('filling', directory, file=sys.stderr)
-            for name in 'alpha', 'alpha.fence', 'authority', 'authority.fence':
-                shutil.rmtree(directory / name, ignore_errors=True)
-            fill(Node(programs, directory / 'authority'), workshop, size)
+            fill(programs, directory, size)
             (directory / 'filled').touch()
         with workshop.running():
             wait_for('tracd is idle', workshop.is_idle, 3600)
