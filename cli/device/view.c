@@ -12,6 +12,7 @@
 #include "proto/event/recipient.h"
 #include "proto/members/policy.h"
 #include "proto/wire/unpack.h"
+#include "store/private/texts.h"
 
 void view_clear(struct view *v)
 {
@@ -89,6 +90,23 @@ static int view_ask(struct view *v, struct fault *f)
 	return 0;
 }
 
+/* Restores the typed texts under one lock for many events. Writers wait a few milliseconds. */
+static void open_events(const struct opened_bundle *b, struct texts *typed, Trac__Event **out)
+{
+	enum { EVENTS_PER_LOCK = 512 };
+	struct fault ignored;                  /* typed->fault has any error that matters */
+	for (unsigned first = 0; first < b->count; first += EVENTS_PER_LOCK) {
+		const bool is_held = typed && typed->db &&
+			private_begin_read(typed->db, &ignored) == 0;
+		for (unsigned i = first; i < b->count && i < first + EVENTS_PER_LOCK; i++) {
+			Trac__Event *e = event_open(b->entry[i].bytes, &ignored);
+			out[i] = e ? typed_event(typed, e) : NULL;
+		}
+		if (is_held)
+			private_end(typed->db, 0, &ignored);
+	}
+}
+
 int view_open(struct view *v, struct span bundle, const uint8_t authority_key[KEY_SIZE],
 	      struct texts *typed, struct fault *f)
 {
@@ -103,12 +121,10 @@ int view_open(struct view *v, struct span bundle, const uint8_t authority_key[KE
 	v->entry = calloc(room, sizeof *v->entry);
 	if (!v->event || !v->input || !v->entry)
 		return fault_set(f, FAULT_IO, "no memory for %u events", v->bundle.count);
+	open_events(&v->bundle, typed, v->event);
 	for (unsigned i = 0; i < v->bundle.count; i++) {
 		const struct proved_entry *e = &v->bundle.entry[i];
-		struct fault ignored;
-		Trac__Event *event = event_open(e->bytes, &ignored);
-		if (event)
-			event = typed_event(typed, event);
+		Trac__Event *event = v->event[i];
 		v->proved += e->proof == LINE_PROVED;
 		v->pending += e->proof == LINE_PENDING;
 		v->revoked += e->proof == LINE_REVOKED;

@@ -11,6 +11,7 @@
 #include <event2/http.h>
 #include <event2/keyvalq_struct.h>
 
+#include "cli/home/typed.h"
 #include "cli/output/text.h"
 
 /* Points v->page to v, after it has moved or its language has changed. */
@@ -203,7 +204,11 @@ static int page_work(void *arg, FILE *out, struct fault *f)
 {
 	struct waiting *wait = arg;
 	struct visit *v = &wait->visit;
-	if (wait->page->show(v, f) < 0)
+	/* All queries of the page share this connection to the private database. */
+	struct texts *typed = typed_open(v->web->c->home);
+	const int rc = wait->page->show(v, f);
+	typed_close(typed);
+	if (rc < 0)
 		return -1;
 	if (v->out.failed)
 		return fault_set(f, FAULT_LIMIT, "the page is too large: ask for less");
