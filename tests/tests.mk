@@ -196,3 +196,4 @@ check-clang: $(GEN_H)
 .PHONY: check check-clang sanitized
 
 include tests/bench/bench.mk
+include tests/bench/workshop.mk
