@@ -34,8 +34,10 @@ donor_verifies() {
 		runuser -u nobody -- trac verify /srv/proof-*.pdf --authority /srv/authority.vkey'
 }
 asks_only_for_backups() {
-	at alone trac doctor --quiet | awk '$1 == "!!" { print $2 }' | xargs | tee /dev/stderr |
-		grep -x 'keys copy'
+	local checks
+	checks=$(at alone trac doctor --quiet || true)
+	echo "$checks"
+	[ "$(awk '$1 == "!!" { print $2 }' <<<"$checks" | xargs)" = 'keys copy' ]
 }
 backs_up() {
 	at alone systemctl start tracd-backup
