@@ -18,6 +18,7 @@
 #include "cli/papers/verify.h"
 #include "cli/verb.h"
 #include "proto/event/event.h"
+#include "proto/members/standalone.h"
 #include "proto/note/keys.h"
 #include "proto/note/note.h"
 
@@ -129,6 +130,8 @@ static void say_proved(const struct context *c, const struct checked *k)
 		"%s events, each in the signed log of its author; neither the document nor its bundle was changed",
 		v->proved), number_text(v->proved, c->french, n));
 	said_print(c->out, _("Proved:      "), text);
+	if (is_standalone(registry_network(v->bundle.registry)))
+		said_print(c->out, _("Cosigned:    "), _("by no third party: the workshop belongs to no network"));
 	say_cosigned(c, &v->bundle);
 	said_print(c->out, _("Not proved:  "),
 		   _("that what they wrote is true, or that this is all: a newer file may say more"));

@@ -15,7 +15,8 @@ assert_json '.member == "atelier-du-lac" and .admitted' trac lac status --json
 refurbish lac 5CG8123ABC
 certify lac first
 says 'no third party has cosigned' sh -c "pdftotext '$WORK/first.pdf' - | tr '\n' ' '"
-exits 0 trac donor verify "$WORK/first.pdf" --authority "$WORK/lac/authority.vkey"
+says 'by no third party' trac donor verify "$WORK/first.pdf" \
+	--authority "$WORK/lac/authority.vkey"
 says 'by no third party' trac lac verify "$WORK/first.bundle"
 indicator_is lac I01 1 || fail "I01 is $(indicator lac I01)"
 indicator_is lac I03 1 || fail "I03 is $(indicator lac I03)"
