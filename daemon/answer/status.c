@@ -372,6 +372,11 @@ void metrics_write(struct node *n, struct buffer *b, bool openmetrics)
 		entries += log == n->members || branch_is(t, log) ? 0 : log_size(t, log);
 		forked += fork_level(t, log) > 0;
 	}
+	if (t) {
+		gauge(b, "tracd_own_alarms", "Alarms about devices that this member has handled.",
+		      watch_count_member_alarms(t, n->settings.member));
+		gauge(b, "tracd_alarms", "Alarms in all stored logs.", watch_count(t, WATCH_ALARM));
+	}
 	txn_abort(t);
 	core_counts(n->core, &c);
 	checks_look(n);

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "proto/tree/tree.h"
 #include "proto/wire/array.h"
 #include "store/db/row.h"
 
@@ -15,6 +16,15 @@ static void key_write(uint8_t to[WATCH_KEY_SIZE], enum watch_kind kind, int64_t 
 {
 	to[0] = (uint8_t)kind;
 	put_u64(to + 1, (uint64_t)time_ms ^ TIME_SIGN);
+	entry_key(to + 9, at.log, at.index);
+}
+
+static void member_key_write(uint8_t to[WATCH_KEY_SIZE], const char *member, struct position at)
+{
+	struct hash name;
+	hash_bytes(member, strlen(member), &name);
+	to[0] = WATCH_MEMBER;
+	memcpy(to + 1, name.b, 8);
 	entry_key(to + 9, at.log, at.index);
 }
 
@@ -49,6 +59,15 @@ int watches_add(struct watches *w, enum watch_kind kind, int64_t time_ms, struct
 	if (!key)
 		return -1;
 	key_write(key, kind, time_ms, at);
+	return 0;
+}
+
+int watches_add_member(struct watches *w, const char *member, struct position alarm)
+{
+	uint8_t *key = watches_more(w);
+	if (!key)
+		return -1;
+	member_key_write(key, member, alarm);
 	return 0;
 }
 
@@ -90,25 +109,39 @@ struct span watches_span(const struct watches *w)
 
 /* --- watches of all devices --- */
 
-static struct span count_key(uint8_t to[2], enum watch_kind kind)
+/* The key of the counter that includes this row. */
+static struct span count_key(uint8_t to[WATCH_MEMBER_COUNT_SIZE], const uint8_t *row)
 {
+	const size_t size = row[0] == WATCH_MEMBER ? WATCH_MEMBER_COUNT_SIZE : 2;
 	to[0] = 0;
-	to[1] = (uint8_t)kind;
-	return (struct span){ to, 2 };
+	memcpy(to + 1, row, size - 1);
+	return (struct span){ to, size };
+}
+
+static uint64_t count_get(struct txn *t, const uint8_t *row)
+{
+	uint8_t key[WATCH_MEMBER_COUNT_SIZE];
+	struct span v;
+	return txn_get(t, TABLE_WATCH, count_key(key, row), &v) && v.size == 8 ?
+		get_u64(v.data) : 0;
 }
 
 uint64_t watch_count(struct txn *t, enum watch_kind kind)
 {
-	uint8_t key[2];
-	struct span v;
-	return txn_get(t, TABLE_WATCH, count_key(key, kind), &v) && v.size == 8 ?
-		get_u64(v.data) : 0;
+	return count_get(t, (const uint8_t[WATCH_KEY_SIZE]){ (uint8_t)kind });
 }
 
-static void count_add(struct txn *t, enum watch_kind kind, bool more)
+uint64_t watch_count_member_alarms(struct txn *t, const char *member)
 {
-	uint64_t was = watch_count(t, kind);
-	uint8_t key[2], value[8];
+	uint8_t row[WATCH_KEY_SIZE];
+	member_key_write(row, member, (struct position){ 0, 0 });
+	return count_get(t, row);
+}
+
+static void count_add(struct txn *t, const uint8_t *row, bool more)
+{
+	uint64_t was = count_get(t, row);
+	uint8_t key[WATCH_MEMBER_COUNT_SIZE], value[8];
 	struct fault f;
 	if (!more && was == 0) {
 		fault_set(&f, FAULT_BUG, "fewer than no devices would be under watch: run "
@@ -117,7 +150,7 @@ static void count_add(struct txn *t, enum watch_kind kind, bool more)
 		return;
 	}
 	put_u64(value, more ? was + 1 : was - 1);
-	txn_put(t, TABLE_WATCH, count_key(key, kind), (struct span){ value, sizeof value });
+	txn_put(t, TABLE_WATCH, count_key(key, row), (struct span){ value, sizeof value });
 }
 
 void watches_replace(struct txn *t, const struct watches *old, const struct watches *now)
@@ -125,14 +158,14 @@ void watches_replace(struct txn *t, const struct watches *old, const struct watc
 	for (unsigned i = 0; i < old->count; i++) {
 		struct span key = { old->key[i], WATCH_KEY_SIZE };
 		if (txn_delete(t, TABLE_WATCH, key))
-			count_add(t, (enum watch_kind)key.data[0], false);
+			count_add(t, key.data, false);
 	}
 	for (unsigned i = 0; i < now->count; i++) {
 		struct span key = { now->key[i], WATCH_KEY_SIZE }, v;
 		if (txn_get(t, TABLE_WATCH, key, &v))
 			continue;
 		txn_put(t, TABLE_WATCH, key, (struct span){ (const uint8_t *)"", 0 });
-		count_add(t, (enum watch_kind)key.data[0], true);
+		count_add(t, key.data, true);
 	}
 }
 

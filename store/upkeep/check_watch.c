@@ -10,6 +10,7 @@
 struct watch_sum {
 	uint64_t of_devices;
 	uint64_t rows[WATCH_KINDS];
+	uint64_t member_rows, member_counts;
 	bool bad;
 };
 
@@ -52,7 +53,11 @@ static void check_rows(struct checker *c, struct txn *t, struct watch_sum *s)
 	while (walk_next(&w, &key, &value)) {
 		if (key.size == 2 && key.data[0] == 0)
 			continue;
-		if (value.size > 0 || !watch_read(key, &kind, &seed) ||
+		if (key.size == WATCH_MEMBER_COUNT_SIZE && key.data[0] == 0 && value.size == 8)
+			s->member_counts += get_u64(value.data);
+		else if (key.size == WATCH_KEY_SIZE && key.data[0] == WATCH_MEMBER)
+			s->member_rows++;
+		else if (value.size > 0 || !watch_read(key, &kind, &seed) ||
 		    seed.at.index >= log_size(t, seed.at.log))
 			bad(c, s, FAULT_WORDS("a watch is of no event that is held"));
 		else
@@ -75,7 +80,9 @@ int check_watches(struct checker *c, struct fault *f)
 		if (s.rows[k] != watch_count(t, (enum watch_kind)k))
 			bad(c, &s, FAULT_WORDS("the number of watches is not that of their rows"));
 	}
-	if (s.of_devices != rows)
+	if (s.member_rows != s.member_counts)
+		bad(c, &s, FAULT_WORDS("the number of watches is not that of their rows"));
+	if (s.of_devices != rows + s.member_rows)
 		bad(c, &s, FAULT_WORDS("there is a watch of no device"));
 	return txn_commit(t, f);
 }
