@@ -252,8 +252,11 @@ void tablets_answer(struct web *w, struct evhttp_request *r)
 	visit_begin(&v, w, &nobody);
 	if (visit_read(&v, r, evhttp_request_get_evhttp_uri(r), &f) == 0) {
 		address_of(w, r, address);
-		if (v.is_post)
+		if (v.is_post && fields_value(&v.args, "code"))
 			guess = guess_take(w->room, address, visit_arg(&v, "code"));
+		/* A bench takes any 2xx to mean that its report is stored. */
+		if (v.is_post && guess == GUESS_NONE)
+			v.status = 403;
 		if (guess != GUESS_RIGHT)
 			ask_code(&v, guess);
 	}

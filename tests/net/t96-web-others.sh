@@ -119,6 +119,9 @@ code=$("${mine[@]}" -s "$SITE/node" | sed -n 's/.*class="big">\([0-9]* [0-9]*\)<
 [ "$code" ] || fail "no code is shown"
 from=(other curl -H 'Host: atelier.example' -H 'Accept-Language: en' -H)
 gets 200 "Which code?" "${from[@]}" 'X-Forwarded-For: 10.0.0.7' "$SITE/"
+for type in application/json application/x-www-form-urlencoded; do
+	gets 403 "" "${from[@]}" "Content-Type: $type" -d 'report={"type": "Snapshot"}' "$SITE/"
+done
 gets 200 "Which code?" "${from[@]}" 'X-Forwarded-For: 10.0.0.7' "$SITE/?code=${code/ /}"
 for _ in 1 2 3 4; do
 	gets 200 "not the code" "${from[@]}" 'X-Forwarded-For: 10.0.0.7' -d "code=000000" "$SITE/"
