@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include "cli/device/attach.h"
+#include "cli/import/inbox.h"
 #include "cli/import/question.h"
 #include "cli/output/clock.h"
 #include "cli/output/json.h"
@@ -149,6 +150,7 @@ static int list_people(struct context *c, const struct waiting *r, bool all, str
 static int list(struct context *c, bool all, struct fault *f)
 {
 	struct waiting r;
+	struct inbox in = { 0 };
 	json_t *items = json_array();
 	int rc = waiting_open(&r, c->home, false, f);
 	for (unsigned i = 0; rc == 0 && c->json && i < r.count; i++) {
@@ -156,9 +158,19 @@ static int list(struct context *c, bool all, struct fault *f)
 			json_array_append_new(items, review_json(&r.item[i]));
 	}
 	if (rc == 0)
-		rc = !c->json ? list_people(c, &r, all, f)
-			: json_print(c->out, json_pack("{s:O, s:I}", "items", items, "waiting",
-						       (json_int_t)waiting_count(&r)), f);
+		rc = inbox_load(&in, c->home, f);
+	const bool has_items = all || waiting_count(&r) > 0;
+	if (rc == 0 && c->json)
+		rc = json_print(c->out, json_pack("{s:O, s:I, s:o}", "items", items, "waiting",
+						  (json_int_t)waiting_count(&r), "inbox",
+						  inbox_benches_json(&in)), f);
+	if (rc == 0 && !c->json && (has_items || !in.bench_count))
+		rc = list_people(c, &r, all, f);
+	if (rc == 0 && !c->json && in.bench_count) {
+		fputs(has_items ? "\n" : "", c->out);
+		rc = inbox_print_benches(c, &in, f);
+	}
+	inbox_clear(&in);
 	json_decref(items);
 	waiting_close(&r);
 	return rc;
@@ -440,8 +452,8 @@ const struct verb verb_review = {
 		     "given; an erasure of a disk is of the device that has it, if one is known. The row of a\n"
 		     "list has what the list says; what is given replaces it. device= takes what names a\n"
 		     "device that is known, as it is scanned."),
-	.json = "{\"items\": [ITEM], \"waiting\": N}; with --accept and --dismiss: ITEM,\n"
-		"one after the other for several\n"
+	.json = "{\"items\": [ITEM], \"waiting\": N, \"inbox\": the benches of trac inbox};\n"
+		"with --accept and --dismiss: ITEM, one after the other for several\n"
 		"ITEM: {\"number\": N, \"state\": \"waits\", \"accepted\" or \"dismissed\", \"file\",\n"
 		" \"sha256\", \"format\", \"line\": N, \"what\", \"why\", \"reason\", \"at\": time,\n"
 		" \"what_parts\", \"why_parts\": the templates of the texts, \"row\": its fields,\n"

@@ -5,12 +5,14 @@
 #include "cli/device/attach.h"
 #include "cli/import/waiting.h"
 #include "cli/node/erase.h"
+#include "cli/output/clock.h"
 #include "cli/output/lang.h"
 #include "cli/output/program.h"
 #include "cli/output/progress.h"
 #include "proto/event/name.h"
 #include "proto/wire/array.h"
 #include "proto/wire/unpack.h"
+#include "store/private/inbox_reports.h"
 #include "store/private/mentions.h"
 
 /* The names of all members. */
@@ -140,13 +142,41 @@ static int erase_database(const struct erase_files *e, struct private_db *db, st
 	return rc;
 }
 
+/* A PDF cannot be edited, so one in the inbox that contains the name is deleted.
+ * Returns their number, or -1. */
+static int look_inbox_pdf(const struct erase_files *e, struct private_db *db, bool cut,
+			  struct fault *f)
+{
+	struct inbox_reports all;
+	int count = inbox_reports_list(db, &all, f);
+	for (unsigned i = 0; count >= 0 && i < all.count; i++) {
+		struct buffer body, text;
+		buffer_init(&body, ATTACHMENT_BYTES_MAX);
+		buffer_init(&text, ATTACHMENT_BYTES_MAX);
+		int rc = inbox_reports_read(db, all.at[i].number, &body, f);
+		const bool has_name = rc > 0 && !name_may_cut(body.data, body.used) &&
+			(name_cut(e->name, body.data, body.used, false) ||
+			 (read_pdf(&body, &text) &&
+			  name_cut(e->name, text.data, text.used - 1, false)));
+		count += has_name;
+		if (has_name && cut)
+			rc = inbox_reports_finish(db, all.at[i].number, clock_now_ms(), f);
+		count = rc < 0 ? -1 : count;
+		buffer_clear(&body);
+		buffer_clear(&text);
+	}
+	free(all.at);
+	return count;
+}
+
 static int look_database(struct erase_files *e, bool cut, struct fault *f)
 {
 	struct private_db *db = private_open(e->home, cut ? PRIVATE_WRITE : PRIVATE_READ, f);
-	const int rows = !db ? -1 : cut ? erase_database(e, db, f)
+	const int pdf = db ? look_inbox_pdf(e, db, cut, f) : -1;
+	const int rows = pdf < 0 ? -1 : cut ? erase_database(e, db, f)
 		: mentions_erase(db, e->name, false, f);
 	private_close(db);
-	e->places += rows > 0 ? (unsigned)rows : 0;
+	e->places += rows >= 0 ? (unsigned)(rows + pdf) : 0;
 	return rows < 0 ? -1 : 0;
 }
 

@@ -36,6 +36,7 @@
 #include "store/files/owner.h"
 #include "store/home/saved.h"
 #include "store/home/settings.h"
+#include "store/private/inbox_reports.h"
 
 /* Own entries that were recorded but not published yet. */
 static uint64_t status_unpublished(const Trac__StatusReply *s)
@@ -133,6 +134,21 @@ static unsigned need_review(struct context *c)
 				  "%s things wait for a decision: trac review lists them", count),
 		     number_text(count, c->french, number));
 	return count > 0;
+}
+
+static unsigned need_inbox(struct context *c)
+{
+	struct fault ignored;      /* trac inbox reports it */
+	struct inbox_usage waiting = { 0 };
+	struct private_db *db = private_open(c->home, PRIVATE_READ, &ignored);
+	if (db)
+		inbox_reports_usage(db, NULL, &waiting, &ignored);
+	private_close(db);
+	if (waiting.reports)
+		need(c, dngettext("trac", "%u report from a bench is not recorded yet: run trac inbox",
+				  "%u reports from benches are not recorded yet: run trac inbox",
+				  waiting.reports), (unsigned)waiting.reports);
+	return waiting.reports > 0;
 }
 
 /* What people have noted on the pages of trac web. */
@@ -236,7 +252,7 @@ static void status_say(struct context *c, const Trac__StatusReply *s,
 	char time[TIME_TEXT];
 	struct sql_state sql;
 	needs += need_devices(c, s);
-	needs += need_review(c);
+	needs += need_review(c) + need_inbox(c);
 	const unsigned noted = need_dialogue(c) + need_pages(c);
 	needs += noted;
 	needs += need_sql(c, s);
@@ -431,8 +447,23 @@ static void told_see(struct telling *t, uint64_t topic, const char *text)
 		return;
 	if (i == t->count)
 		t->at[t->count++] = (struct told){ .topic = topic, .is_new = true };
+	/* Each further alarm is news, although the first has not ended. */
+	if (topic == TOPIC_ALARMS && strcmp(t->at[i].text, text) != 0)
+		t->at[i].at_ms = 0;
 	t->at[i].is_now = true;
 	snprintf(t->at[i].text, sizeof t->at[i].text, "%s", text);
+}
+
+static void see_alarms(struct telling *t, const Trac__StatusReply *s)
+{
+	char text[SAID_ROOM];
+	if (!s || !s->own_alarms)
+		return;
+	snprintf(text, sizeof text,
+		 dngettext("trac", "%llu alarm: a device that this workshop handled has left with data on it. "
+			   "Run trac alarms", "%llu alarms: devices that this workshop handled have left with "
+			   "data on them. Run trac alarms", s->own_alarms), (unsigned long long)s->own_alarms);
+	told_see(t, TOPIC_ALARMS, text);
 }
 
 static int program_run(const char *program, const char *what, const char *text, struct fault *f)
@@ -488,7 +519,7 @@ static int tell_gone(const char *home, const char *link, struct fault *f)
 /* Runs the program with "alert" or "end" and the sentence, once for each cause within an hour. What
  * was told is kept in the home, and whether the program fails, for tracd to say so. */
 static int alerts_tell(struct context *c, const struct doctor_line *line, unsigned lines,
-		       bool is_silent, struct fault *f)
+		       const Trac__StatusReply *s, struct fault *f)
 {
 	struct telling *t = calloc(1, sizeof *t);
 	struct settings set;
@@ -510,7 +541,7 @@ static int alerts_tell(struct context *c, const struct doctor_line *line, unsign
 	}
 	told_read(path, t);
 	/* nobody knows whether what tracd has said is over */
-	for (unsigned i = 0; i < t->count && is_silent; i++)
+	for (unsigned i = 0; i < t->count && !s; i++)
 		t->at[i].is_now = !t->at[i].is_over;
 	for (unsigned i = 0; i < lines; i++) {
 		if (!line[i].code || line[i].topic == TOPIC_PROGRAM)
@@ -518,6 +549,7 @@ static int alerts_tell(struct context *c, const struct doctor_line *line, unsign
 		snprintf(text, sizeof text, *line[i].todo ? "%s -> %s" : "%s", line[i].says, line[i].todo);
 		told_see(t, line[i].topic, text);
 	}
+	see_alarms(t, s);
 	struct fault why;
 	if (access(set.alert_program, X_OK) < 0)
 		rc = fault_set(f, FAULT_IO, "%s cannot be run: %s", set.alert_program, strerror(errno));
@@ -619,6 +651,8 @@ static int print_json(struct context *c, const Trac__StatusReply *s, struct faul
 		"witness_policy", (int)s->witness_policy, "few_hubs", (int)s->few_hubs, "forks",
 		forks_json(s));
 	json_object_set_new(trouble, "standalone", json_boolean(status_is_standalone(s)));
+	json_object_set_new(trouble, "own_alarms", !s->has_own_alarms ? json_null()
+			    : json_integer((json_int_t)s->own_alarms));
 	json_object_set_new(trouble, "sql", sql_json(c->home, s));
 	if (json_object_update(status, trouble) < 0) {
 		json_decref(status);
@@ -639,7 +673,7 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	if (tells || (s && !c->json))
 		lines = doctor_check(c->home, c->french, s, f, line);
 	if (tells) {
-		const int told = alerts_tell(c, line, lines, !s, f);
+		const int told = alerts_tell(c, line, lines, s, f);
 		unpack_free(r);
 		return told;
 	}
@@ -669,7 +703,7 @@ const struct verb verb_status = {
 	.json = "{\"network\", \"member\", \"role\", \"version\", \"admitted\": bool, \"started\": time,\n"
 		" \"own_size\", \"published_size\", \"entries\", \"missing\", \"logs\",\n"
 		" \"links\", \"members_size\", \"store_bytes\", \"index_tail\", \"net_restarts\": N, \"listen\",\n"
-		" \"http_port\": N, \"link_key\": hex, \"alarms\", \"limbo\": N,\n"
+		" \"http_port\": N, \"link_key\": hex, \"alarms\", \"own_alarms\", \"limbo\": N,\n"
 		" \"quarantine\": bool, \"waiting\", \"epoch\", \"witness_policy\", \"few_hubs\": N,\n"
 		" \"forks\": [{\"log\", \"small\", \"large\", \"common\", \"held\": N, \"shown_by\"}],\n"
 		" \"alerts\": [string], \"alerts_since\": [time], \"revoked\": bool, \"unpublished\": N,\n"

@@ -14,6 +14,7 @@
 #include "cli/scan/talk_say.h"
 #include "cli/web/devices.h"
 #include "cli/web/import.h"
+#include "cli/web/page_inbox.h"
 #include "proto/device/watch.h"
 
 /* Alarms and failed wipes; who settles these sees the others. */
@@ -250,6 +251,7 @@ static int web_todo(struct visit *v, struct fault *f)
 		todo_buttons(v);
 		todo_end(v, "/devices?step=wipe", _("Look"));
 	}
+	inbox_write_todo(v);
 	import_questions_write(v);
 	rc = write_lots(v, f);
 	if (rc < 0)

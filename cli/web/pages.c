@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "cli/web/page_inbox.h"
+
 /* Pages ask for this while they are open, and when they are left (here.js). */
 static int web_here(struct visit *v, struct fault *f)
 {
@@ -35,7 +37,7 @@ static const struct web_page pages_own[] = {
 /* One table for each entry of the menu, in its order; then those without one. */
 static const struct web_page *const pages[] = {
 	pages_todo, pages_tray, pages_act, pages_look, pages_devices, pages_import, pages_lots,
-	pages_print, pages_region, pages_node, pages_privacy, pages_own,
+	pages_print, pages_region, pages_node, pages_privacy, pages_inbox, pages_own,
 };
 
 const struct web_page *web_page_at(unsigned i)

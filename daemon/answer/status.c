@@ -191,6 +191,7 @@ static void count_entries(struct node *n, Trac__StatusReply *s)
 	}
 	SET(s, clean_ms, emptied_clean_ms(t));
 	SET(s, alarms, watch_count(t, WATCH_ALARM));
+	SET(s, own_alarms, watch_count_member_alarms(t, n->settings.member));
 	SET(s, limbo, watch_count(t, WATCH_LIMBO));
 	txn_abort(t);
 	SET(s, entries, entries);

@@ -9,6 +9,7 @@
 
 #include "proto/event/name.h"
 #include "proto/wire/array.h"
+#include "store/private/inbox_reports.h"
 #include "store/private/sql.h"
 
 #define DIGITS "0123456789"
@@ -273,6 +274,11 @@ int mentions_erase(struct private_db *db, const char *name, bool erase, struct f
 		const int more = erase_source(db, source, name, erase, f);
 
 		rows = more < 0 ? -1 : rows + more;
+	}
+	if (rows >= 0) {
+		const int reports = inbox_reports_erase(db, name, erase, f);
+
+		rows = reports < 0 ? -1 : rows + reports;
 	}
 	return erase ? private_end(db, rows, f) : rows;
 }

@@ -48,7 +48,8 @@ void mentions_clear(struct mentions *m);
 
 /* Returns the number of rows from which the name can be erased, or -1. With `erase`, also erases
  * it, in one transaction. Typed texts, roles and donors are deleted; in other rows the name is
- * overwritten. People in the address book are neither counted nor changed. */
+ * overwritten. People in the address book are neither counted nor changed. Reports in the
+ * inbox have no index, and are read whole. */
 int mentions_erase(struct private_db *db, const char *name, bool erase, struct fault *f);
 /* Makes review items refer to the redacted copy of an attached file. */
 int mentions_replace_file(struct private_db *db, const struct hash *old, const struct hash *now,

@@ -195,6 +195,24 @@ CREATE TABLE review_items (
 	row_json   TEXT
 );
 
+-- Reports that benches have delivered (inbox_reports.h). An erasure reads them whole, so they have
+-- no words in name_word.
+CREATE TABLE inbox_reports (
+	number   INTEGER PRIMARY KEY AUTOINCREMENT,
+	state    INTEGER NOT NULL,     -- enum inbox_state
+	time_ms  INTEGER NOT NULL,     -- of its arrival; in the state 2, of its removal
+	bench    TEXT NOT NULL,        -- the name of a token or of a directory
+	name     TEXT NOT NULL,        -- of the file, or ''
+	format   TEXT NOT NULL,
+	device   TEXT NOT NULL,
+	parts    INTEGER NOT NULL,
+	wipes    INTEGER NOT NULL,
+	failures INTEGER NOT NULL,
+	sha256   BLOB NOT NULL UNIQUE, -- of the body when it arrived
+	body     BLOB NOT NULL         -- without personal data, unless it is a PDF
+);
+CREATE INDEX inbox_reports_by_state ON inbox_reports (state, time_ms);
+
 -- === The HTTP API (tokens.h) ====================================================================
 
 -- A token is deleted when it is revoked.
