@@ -19,6 +19,8 @@
 
 /* 16 MiB at each look, until the whole file is verified. The next pass starts an hour later. */
 #define PAGES_PER_LOOK 4096
+/* The first look precedes tracd's first answer, so it verifies only 1 MiB. */
+#define PAGES_AT_START 256
 #define PASS_INTERVAL_MS 3600000
 /* A larger store, as at a hub, would delay the start for minutes if it were copied. */
 #define STORE_COPY_MAX (UINT64_C(2) << 30)
@@ -27,7 +29,7 @@
 struct private_data {
 	struct texts texts;    /* its db is NULL while the database is not open */
 	struct fault unopened; /* the reason for that */
-	bool is_writing, is_held;
+	bool is_writing, is_held, has_looked;
 	uint32_t next_page;
 	int64_t next_pass_ms;
 };
@@ -160,6 +162,7 @@ struct private_db *private_data_write(struct node *n, struct fault *f)
 {
 	struct private_data *p = n->private_data;
 	struct private_db *db = private_data(n, f);
+	private_data_unhold(n);
 	if (!db || (!p->is_writing && private_begin(db, f) < 0))
 		return NULL;
 	p->is_writing = true;
@@ -184,7 +187,8 @@ void private_data_settle(struct node *n)
 void private_data_hold(struct node *n)
 {
 	struct private_data *p = n->private_data;
-	p->is_held = p->texts.db && private_begin_read(p->texts.db, &p->texts.fault) == 0;
+	p->is_held = p->texts.db && !p->is_writing
+		     && private_begin_read(p->texts.db, &p->texts.fault) == 0;
 }
 
 void private_data_unhold(struct node *n)
@@ -205,7 +209,9 @@ static void verify_pages(struct node *n)
 	struct fault f;
 	if (clock_mono_ms() < p->next_pass_ms && !private_has_met_damage(p->texts.db))
 		return;
-	if (private_check_part(p->texts.db, &p->next_page, PAGES_PER_LOOK, &f) < 0) {
+	const uint32_t pages = p->has_looked ? PAGES_PER_LOOK : PAGES_AT_START;
+	p->has_looked = true;
+	if (private_check_part(p->texts.db, &p->next_page, pages, &f) < 0) {
 		if (f.code != FAULT_BUSY)
 			node_tried(n, TOPIC_PRIVATE, &f);
 		p->next_pass_ms = 0;
@@ -221,6 +227,7 @@ void private_data_look(struct node *n)
 	struct fault ignored; /* the next look tries again */
 	private_data_settle(n);
 	texts_release(&p->texts);
+	n->uncoded_lot[0] = '\0'; /* the file may have been replaced */
 	copies_expire_before(n->settings.home, clock_wall_ms(), &ignored);
 	if (!p->texts.db) {
 		writer_settle(n);

@@ -23,7 +23,7 @@ int private_data_commit(struct node *n, int rc, struct fault *f);
 /* Commits the recorder's batch if it has private rows. Any other writer needs this first. */
 void private_data_settle(struct node *n);
 
-/* Makes many lookups of texts cheaper by sharing one lock. Do not write between the two calls. */
+/* Makes many lookups of texts cheaper by sharing one lock. private_data_write() releases it. */
 void private_data_hold(struct node *n);
 void private_data_unhold(struct node *n);
 

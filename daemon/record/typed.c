@@ -125,6 +125,7 @@ static int check_lookups(const struct node *n, struct fault *f)
 
 static int add_text(struct node *n, const char *key, const char *text, struct fault *f)
 {
+	n->uncoded_lot[0] = '\0';
 	struct private_db *db = check_lookups(n, f) < 0 ? NULL : private_data_write(n, f);
 	return db ? texts_add(db, key, text, f) : -1;
 }
@@ -200,12 +201,15 @@ int typed_take(struct node *n, struct txn *reader, Trac__Event *e, unsigned no_n
 				     .are_products = no_names > 1 };
 	/* a lot keeps its code, also when its name would leave, or a partner has let it out */
 	struct alias code;
-	const bool has_code = e->lot && typed_code(n, e->lot, &code);
+	const bool is_other_lot = e->lot && strcmp(e->lot, n->uncoded_lot);
+	const bool has_code = is_other_lot && typed_code(n, e->lot, &code);
 	const struct text_row *lot = has_code ? texts_find(n->texts, code.text) : NULL;
 	if (e->lot && (!private_data(n, f) || check_lookups(n, f) < 0))
 		return -1;
 	if (lot)
 		e->lot = lot->key;
+	else if (is_other_lot && !has_code)
+		snprintf(n->uncoded_lot, sizeof n->uncoded_lot, "%s", e->lot);
 	const bool is_sent = e->body_case == TRAC__EVENT__BODY_TRANSFER_SENT;
 	const int named = is_sent && e->transfer_sent->recipient ?
 		name_recipient(n, e->transfer_sent, f) : 0;

@@ -12,6 +12,7 @@
 #include "proto/ident/form.h"
 #include "proto/ident/ident.h"
 #include "proto/ident/label.h"
+#include "proto/wire/known_good.h"
 
 /* --- letters that stand together --- */
 
@@ -98,7 +99,7 @@ static bool is_number(const char *text)
 		return true;
 	words_split(text, &w);
 	for (const char *at = w.low; next_letters(at, w.low, &l); at = l.at + l.size) {
-		if (l.has_vowel && !is_listed(&l) && !is_in_number(&l, &w))
+		if (l.has_vowel && !is_in_number(&l, &w) && !is_listed(&l))
 			return false;
 	}
 	return !strchr(text, '@') && !personal_has_number(text);
@@ -366,19 +367,35 @@ static bool leave_code(struct leaves *l, const char *field, const char **text)
 	return true;
 }
 
+/* Whether a text leaves by its field's rule alone. The same makers, models and lots come in event
+ * after event, so the result is remembered. */
+static bool is_harmless(const ProtobufCFieldDescriptor *field, const char *text)
+{
+	const struct span bytes = { (const uint8_t *)text, strlen(text) };
+	char cut[TEXT_MAX + 1];
+	if (is_known_good(field, bytes))
+		return true;
+	const struct rule *r = rule_of(field->name);
+	if (!alias_is(text) && (r->leaves ? !r->leaves(text) : cut_to_product(text, cut)))
+		return false;
+	now_known_good(field, bytes);
+	return true;
+}
+
+/* Handles a text that is not harmless. */
 static bool leave_text(struct leaves *l, const ProtobufCMessage *m, const struct place *at,
 		       const char **text)
 {
 	const char *field = at->field;
 	const struct rule *r = rule_of(field);
 	char cut[TEXT_MAX + 1], placed[PLACE_MAX + TEXT_MAX + 1];
-	if (alias_is(*text))
-		return true;
 	if (r->leaves == is_structure && l->how->is_member(l->how->ctx, *text))
 		return true;
-	if (r->leaves ? r->leaves(*text) || (r->leaves == is_number && is_known_value(l->how, m))
-	    : !cut_to_product(*text, cut) || (l->how->are_products && !personal_has_number(*text)))
+	if (r->leaves ? r->leaves == is_number && is_known_value(l->how, m)
+	    : l->how->are_products && !personal_has_number(*text))
 		return true;
+	if (!r->leaves)
+		cut_to_product(*text, cut);
 	if (r->leaves ? strcmp(field, "prescriber") || !leaves_structure(*text, cut)
 	    : !*cut && is_needed(m, field))
 		return leave_code(l, field, text);
@@ -401,10 +418,10 @@ static bool leave_message(struct leaves *l, const ProtobufCMessage *m, const str
 		const bool is_text = f->type == PROTOBUF_C_TYPE_STRING;
 		if (!is_text && f->type != PROTOBUF_C_TYPE_MESSAGE)
 			continue;
-		for (size_t k = 0; k < field_count(m, f); k++) {
+		for (size_t k = 0, count = field_count(m, f); k < count; k++) {
 			const char **value = (const char **)field_value(m, f, k);
 			const struct place at = { in, f->name, k };
-			if (is_text ? !leave_text(l, m, &at, value)
+			if (is_text ? !is_harmless(f, *value) && !leave_text(l, m, &at, value)
 			    : !leave_message(l, field_message(m, f, k), &at))
 				return false;
 		}

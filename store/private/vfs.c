@@ -156,6 +156,8 @@ const char *vfs_name(void)
 {
 	static sqlite3_vfs vfs;
 	if (!plain_vfs) {
+		/* Memory statistics take a lock for each allocation. */
+		sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0);
 		plain_vfs = sqlite3_vfs_find(NULL);
 		vfs = *plain_vfs;
 		vfs.zName = "tracd";
