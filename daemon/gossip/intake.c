@@ -149,12 +149,13 @@ static enum intake_result prove_frame(struct node *n, struct txn *t, uint32_t lo
 enum intake_result intake_frame(struct node *n, const struct core_effect *fx, struct fault *f)
 {
 	const struct gossip *g = fx->message;
+	const bool more_follows = g->frame.start + g->frame.count < g->frame.tree_size;
 	struct hash leaf[FRAME_ENTRIES_MAX];
 	enum intake_result r;
 	struct known_log l;
 	size_t bytes = 0;
 	int rc;
-	derive_keep_up(n);
+	derive_keep_up(n, more_follows);
 	if (!derive_ready(n)) {
 		fault_set(f, FAULT_FULL, "the index cannot be written, so nothing is taken from "
 			  "peers: make room on the disk of %s", n->settings.home);
@@ -175,6 +176,7 @@ enum intake_result intake_frame(struct node *n, const struct core_effect *fx, st
 	for (uint32_t i = 0; i < g->frame.count; i++)
 		bytes += g->frame.entry[i].size;
 	writer_changed(n, &g->frame.log, l.number, g->frame.start, g->frame.count, bytes);
+	writer_expect(n, more_follows);
 	return INTAKE_TAKEN;
 }
 

@@ -15,9 +15,9 @@ void derive_destroy(struct node *n);
  * largest commit, after writing it if necessary. false: that failed (full disk), and the entries
  * must be refused, since lookups would not find them. May commit. */
 bool derive_ready(struct node *n);
-/* Call it while peers send much, which leaves no moment idle: a second thread counts what came. May
- * commit. */
-void derive_keep_up(struct node *n);
+/* Call it while peers send much, which leaves no moment idle: a second thread counts what came. A
+ * workshop leaves its processors to the transfer while more frames follow. May commit. */
+void derive_keep_up(struct node *n, bool more_follows);
 /* Call it after each commit, when no transaction is open: while entries come without a pause, the
  * index is put in order between them. */
 void derive_in_order(struct node *n);

@@ -24,8 +24,8 @@
  * some 0.4 s. The loop writes their rows in 30 ms. */
 #define MANY 4096
 #define SLICE_AHEAD 8192
-/* Who brings entries waits this long for each frame while so many are not counted: what came last
- * is in memory, and finding it again later costs three times as much. */
+/* A hub waits this long for each frame while so many entries are not counted: what came last is in
+ * memory, and finding it again later costs three times as much. */
 #define LAG_MAX (2 * INDEX_TAIL_MAX)
 #define LAG_MS 20
 /* How often the loop looks whether that thread is ready. */
@@ -146,12 +146,13 @@ static void wait_ahead(struct node *n, int ms)
 		nanosleep(&one, NULL);
 }
 
-void derive_keep_up(struct node *n)
+void derive_keep_up(struct node *n, bool more_follows)
 {
 	struct derive *d = n->derive;
-	if (!d->news || d->uncounted <= MANY)
+	const bool is_workshop = n->settings.role == TRAC__ROLE__WORKSHOP;
+	if (!d->news || d->uncounted <= (is_workshop && more_follows ? LAG_MAX : MANY))
 		return;
-	if (d->uncounted > LAG_MAX)
+	if (d->uncounted > LAG_MAX && !is_workshop)
 		wait_ahead(n, LAG_MS);
 	if (figures_are_ahead(n->figures))
 		return;

@@ -249,15 +249,23 @@ void recorder_add(struct node *n, const struct span *event, const uint8_t *given
 	reader = ready ? txn_begin(n->store, false, &f) : NULL;
 	if (!reader)
 		q->refused = true;
+	if (count > 1)
+		private_data_hold(n);
 	for (unsigned i = 0; i < count && !q->refused; i++) {
 		q->refused = check_and_take(n, reader, event[i], given ? given[i] : 0, &at, &f) < 0;
 		if (q->refused && count > 1)
 			fault_prefix(&f, "event %u of %u", i + 1, count);
 	}
+	private_data_unhold(n);
 	txn_abort(reader);
 	q->refusal = f;
 	q->count = r->count - q->first;
 	writer_soon(n);
+}
+
+bool recorder_is_waiting(const struct node *n)
+{
+	return n->recorder->request_count > 0;
 }
 
 void recorder_cancel(struct node *n, void *ctx)

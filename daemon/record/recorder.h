@@ -28,6 +28,8 @@ void recorder_destroy(struct node *n);
  * AppendRequest. */
 void recorder_add(struct node *n, const struct span *event, const uint8_t *given, unsigned count,
 		  unsigned no_names, recorder_done *done, void *ctx);
+/* Whether a request waits for the next commit. */
+bool recorder_is_waiting(const struct node *n);
 /* Cancels the answer, because the client is gone. Its events are recorded nevertheless. */
 void recorder_cancel(struct node *n, void *ctx);
 

@@ -14,10 +14,12 @@
 #include "daemon/record/rescue.h"
 #include "daemon/record/room.h"
 
-/* Sockets have priority 1, so all available input is read first. */
+/* The default priority, which sockets have too: the commit follows the input of its turn. */
 #define COMMIT_PRIORITY 2
 /* A stream of frames may delay the commit for this time. */
 #define OPEN_MAX_MS 20
+/* How long the next frame of a transfer is awaited. */
+#define LINGER_MS 5
 /* Logs changed in one transaction. More cause a commit. */
 #define CHANGES_MAX 64
 
@@ -71,6 +73,20 @@ void writer_destroy(struct node *n)
 void writer_soon(struct node *n)
 {
 	event_active(n->writer->commit, EV_TIMEOUT, 1);
+}
+
+void writer_expect(struct node *n, bool more_follows)
+{
+	static const struct timeval linger = { 0, LINGER_MS * 1000 };
+	struct writer *w = n->writer;
+	if (!w->txn)
+		return;
+	if (!more_follows || recorder_is_waiting(n)) {
+		writer_soon(n);
+		return;
+	}
+	event_del(w->commit);
+	evtimer_add(w->commit, &linger);
 }
 
 struct txn *writer_txn(struct node *n, struct fault *f)

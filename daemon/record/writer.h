@@ -24,6 +24,10 @@ void writer_changed(struct node *n, const struct log_id *log, uint32_t number, u
 /* Requests a commit when the loop becomes idle, even if no transaction is open. */
 void writer_soon(struct node *n);
 
+/* Call it after storing a frame. If more frames follow and no client is waiting, the open
+ * transaction waits some milliseconds for them, so that they share its flushes. */
+void writer_expect(struct node *n, bool more_follows);
+
 /* Commits the open transaction and the waiting requests, and reports the consequences. */
 void writer_commit(struct node *n);
 
