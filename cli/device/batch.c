@@ -10,6 +10,7 @@
 #include "cli/home/home.h"
 #include "cli/home/typed.h"
 #include "proto/wire/unpack.h"
+#include "store/private/db.h"
 
 /* A standalone workshop may have joined under another name. A file that it imports again must still
  * give the same ids. */
@@ -50,6 +51,7 @@ static int who_are_you(struct batch *b, struct fault *f)
 
 static int open_batch(struct batch *b, const char *home, bool repeats, struct fault *f)
 {
+	struct fault ignored;                  /* whatever needs the database reports its errors */
 	memset(b, 0, sizeof *b);
 	b->client.fd = -1;
 	buffer_init(&b->bytes, BATCH_BYTES + ENTRY_SIZE_MAX + 1024);
@@ -57,6 +59,7 @@ static int open_batch(struct batch *b, const char *home, bool repeats, struct fa
 		return -1;
 	b->client.repeats = repeats;
 	home_commune(home, b->commune);
+	b->private_db = private_open(home, PRIVATE_READ, &ignored);
 	people_open(&b->people, home);
 	b->typed = typed_count(home);
 	return who_are_you(b, f);
@@ -79,6 +82,8 @@ void batch_close(struct batch *b)
 	client_close(&b->client);
 	buffer_clear(&b->bytes);
 	people_close(&b->people);
+	private_close(b->private_db);
+	b->private_db = NULL;
 }
 
 static void note_entry(struct batch *b, uint64_t index)
@@ -290,6 +295,11 @@ static int make_event(struct batch *b, const struct fields *l, const struct defa
 	const int hides = household_may(l) ? household_hide(b, l, tried, &own, f) : 0;
 	if (hides < 0)
 		return hides;
+	bool names_somebody = false;
+	for (unsigned i = 0; i < l->count; i++)
+		names_somebody |= who_is_named(l, &l->at[i]);
+	if (!hides && !names_somebody)
+		return 0;
 	b->bytes.used = batch_end(b);
 	own.coder = &coder;
 	return fields_event(l, &own, &b->bytes, b->id[b->count], f);

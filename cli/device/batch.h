@@ -32,6 +32,7 @@ struct batch {
 	uint64_t size_before;                /* of its log at the start, with quarantine */
 	uint64_t next;                       /* new entries have at least this index */
 	unsigned count;
+	struct private_db *private_db;       /* kept open: opening it for each device is slow */
 	size_t end[BATCH_EVENTS];            /* the end of each event in bytes */
 	unsigned line[BATCH_EVENTS];         /* the input line of each event; 0: none */
 	uint8_t id[BATCH_EVENTS][EVENT_ID_SIZE];
