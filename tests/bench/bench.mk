@@ -63,6 +63,22 @@ bench: packages-bench
 	@$(MAKE) $(JOBS) all $(BENCH_PROGRAMS)
 	@tests/bench/run.sh $(BUILD)
 
+# For tests/net/speed/instructions.sh: a tracd that can run under Valgrind, and how it was compiled
+$(BUILD)/callgrind/tracd: $(call obj,tests/bench/unconfined.c daemon/main.c) $(ALL_A)
+	@mkdir -p $(@D)
+	$(call tell,LINK,$@)
+	$(Q)$(CC) $(LDFLAGS) -o $@ $^ $(STORE_L) -levent_core -lconfuse -lseccomp
+	@ln -sf $(abspath $(addprefix $(BUILD)/bin/,tracd-net tracd-http)) $(@D)
+	@echo $(lastword $(CC)) $$($(CC) -dumpversion) $$($(CC) -dumpmachine) $(OPTIMIZE) \
+		>$(@D)/compiler
+ifndef SANITIZE
+tests: $(BUILD)/callgrind/tracd $(BENCH)/client
+endif
+
+# records the instruction budgets of this compiler in tests/bench/budgets.tsv
+budgets: all $(BUILD)/callgrind/tracd $(BENCH)/client
+	@BUILD=$(BUILD) tests/net/speed/instructions.sh --record
+
 # not analysed by clang: headers that are installed only for the benchmark
 CLANG_SRC := $(filter-out tests/bench/peer_%.c tests/bench/crowd.c,$(CLANG_SRC))
 
@@ -71,4 +87,4 @@ YEAR_EVENTS ?= 43000000
 year: all $(BENCH)/year $(BENCH)/many
 	@tests/bench/year.sh $(BUILD) $(YEAR_EVENTS)
 
-.PHONY: bench bench-figures year
+.PHONY: bench budgets bench-figures year

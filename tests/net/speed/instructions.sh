@@ -1,0 +1,75 @@
+#!/usr/bin/env bash
+# Recording, replicating and looking up a fixed set of events stay within their instruction budgets.
+# Callgrind counts only the functions that do this work, so the machine's load has little effect.
+# usage: instructions.sh [--record]    --record writes the counts to tests/bench/budgets.tsv
+# rooms: proto/event proto/wire store/log store/sorted store/private/recipients
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+# shellcheck source=tests/net/lib.sh
+. tests/net/lib.sh
+
+BUDGETS=tests/bench/budgets.tsv
+EVENTS=10000 LOOKUPS=50 SEED=1
+MARGIN_PERCENT=15
+mode=${1:-}
+client=$BUILD/bench/client
+counted_bin=$(cd "$BUILD/callgrind" && pwd)
+compiler=$(<"$counted_bin/compiler")
+
+# Prints the budget of a task for this compiler, or nothing.
+budget_of() { awk -F'\t' -v c="$compiler" -v t="$1" '$1 == c && $2 == t { print $3 }' "$BUDGETS"; }
+
+if [ "$mode" != --record ] && [ -z "$(budget_of record)" ]; then
+	say "missing: $BUDGETS has no budgets for $compiler; make budgets records them"
+	exit 0
+fi
+
+# Counts the instructions for handling messages, for commits, and for writing the index. Each entry
+# to one of these functions toggles the counting, so none of them may call another.
+COUNTED=(on_readable on_commit on_flush derive_destroy)
+
+# For start, whose first argument is the usual tracd.
+under_callgrind() {
+	exec valgrind --quiet --tool=callgrind --vgdb=no "${COUNTED[@]/#/--toggle-collect=}" \
+		--callgrind-out-file="$WORK/callgrind.%p" "$counted_bin/tracd" "${@:2}"
+}
+
+# finish TASK NODE COUNT: stops the node, and saves its instructions for each of COUNT operations
+finish() {
+	local total
+	stop "$2"
+	total=$(sed -n 's/^totals: //p' "$WORK/callgrind.$(pid_of "$2")")
+	printf '%s\t%s\t%s\n' "$compiler" "$1" $((total / $3)) >>"$WORK/counts"
+}
+
+make_authority
+stop authority
+start authority under_callgrind
+"$client" import "$WORK/authority" $SEED $EVENTS 1000 >/dev/null
+finish record authority $EVENTS
+
+start authority
+make_node workshop sink
+start sink under_callgrind
+wait_for 90 "the sink has all events" field_is sink entries $EVENTS
+finish replicate sink $EVENTS
+
+stop authority
+start authority under_callgrind
+"$client" process $SEED $EVENTS $LOOKUPS "$BIN/trac" --home "$WORK/authority" show >/dev/null
+finish lookup authority $LOOKUPS
+
+if [ "$mode" = --record ]; then
+	awk -F'\t' -v c="$compiler" '$1 != c' "$BUDGETS" | cat - "$WORK/counts" >"$WORK/budgets"
+	cp "$WORK/budgets" "$BUDGETS"
+fi
+while IFS=$'\t' read -r _ task count; do
+	budget=$(budget_of "$task")
+	say "$task: $count instructions, budget $budget"
+	((count * 100 <= budget * (100 + MARGIN_PERCENT))) ||
+		fail "$task exceeds its budget by more than $MARGIN_PERCENT %. Profile the change" \
+			"with callgrind_annotate $WORK/callgrind.PID, or run make budgets if the cost is intended"
+	((count * 2 > budget)) ||
+		fail "$task takes less than half of its budget. Check that the counted functions" \
+			"still exist, then run make budgets"
+done <"$WORK/counts"
