@@ -9,8 +9,8 @@
 #include "daemon/record/hand_overs.h"
 #include "daemon/record/hash_key.h"
 #include "daemon/record/private_data.h"
+#include "daemon/record/search_keys.h"
 #include "proto/event/commune.h"
-#include "proto/event/keys.h"
 #include "proto/event/name.h"
 #include "proto/event/recipient.h"
 #include "proto/wire/unpack.h"
@@ -25,9 +25,6 @@
 #define SALT_SIZE 16
 /* Own logs and those of earlier epochs that may have an event. */
 #define FOUND_MAX (EPOCHS_MAX + 2)
-/* The uses of the hash key for search keys. */
-#define KEY_OF_DEVICE 'd'
-#define KEY_OF_WORD 'w'
 
 int64_t recipients_since(const struct node *n)
 {
@@ -65,20 +62,11 @@ bool recipients_logged(struct node *n, struct txn *t, const uint8_t id[EVENT_ID_
 
 /* --- search keys --- */
 
-static int32_t search_key(const struct node *n, char use, const char *text)
-{
-	uint8_t keyed[HMAC_SIZE];
-	struct hash h;
-	hash_bytes(text, strlen(text), &h);
-	hash_key_use(n, use, h.b, keyed);
-	return (int32_t)get_u32(keyed);
-}
-
 int recipients_of_device(struct node *n, const char *value, struct recipient_list *out,
 			 struct fault *f)
 {
 	struct private_db *db = private_data(n, f);
-	return db ? recipient_list_by_key(db, search_key(n, KEY_OF_DEVICE, value), out, f) : -1;
+	return db ? recipient_list_by_key(db, search_key_of_device(n, value), out, f) : -1;
 }
 
 int recipients_of_name(struct node *n, const char *name, struct recipient_list *out,
@@ -87,37 +75,7 @@ int recipients_of_name(struct node *n, const char *name, struct recipient_list *
 	char word[NAME_FOLDED_SIZE];
 	struct private_db *db = private_data(n, f);
 	name_longest_word(name, word);
-	return db ? recipient_list_by_key(db, search_key(n, KEY_OF_WORD, word), out, f) : -1;
-}
-
-struct indexing {
-	const struct node *node;
-	struct private_db *db;
-	const uint8_t *id;
-	int rc;
-	struct fault *fault;
-};
-
-static void index_text(struct indexing *x, char use, const char *text)
-{
-	if (x->rc == 0)
-		x->rc = recipient_add_key(x->db, x->id, search_key(x->node, use, text), x->fault);
-}
-
-static void index_device(void *ctx, const struct ident *id)
-{
-	index_text(ctx, KEY_OF_DEVICE, id->value);
-}
-
-static void index_word(void *ctx, const char *word)
-{
-	index_text(ctx, KEY_OF_WORD, word);
-}
-
-static const char *index_words(void *ctx, const char *text)
-{
-	name_each_word(text, index_word, ctx);
-	return NULL;
+	return db ? recipient_list_by_key(db, search_key_of_word(n, word), out, f) : -1;
 }
 
 static int put_row(const struct node *n, struct private_db *db, Trac__Event e, bool is_leaving,
@@ -125,14 +83,9 @@ static int put_row(const struct node *n, struct private_db *db, Trac__Event e, b
 {
 	struct recipient row = { .month = (uint16_t)recipients_month(&e),
 				 .is_leaving = is_leaving };
-	struct indexing x = { n, db, row.id, 0, f };
 	memcpy(row.id, e.id.data, EVENT_ID_SIZE);
-	if (private_begin(db, f) < 0)
-		return -1;
-	x.rc = recipient_put(db, &row, sealed, f);
-	event_idents(&e, index_device, &x);
-	erases_texts(&e, 0, index_words, &x);
-	return private_end(db, x.rc, f);
+	const int64_t number = recipient_put(db, &row, sealed, f);
+	return number < 0 ? -1 : search_keys_add(n, db, number, e, f);
 }
 
 /* --- reading --- */

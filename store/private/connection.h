@@ -9,6 +9,8 @@
 
 #include "store/private/db.h"
 
+#define BLOCK_KEYS_MAX 256
+
 struct private_db {
 	sqlite3 *sqlite;
 	char path[PATH_MAX]; /* "" for a database in memory */
@@ -20,6 +22,12 @@ struct private_db {
 	bool has_met_damage;
 	pid_t process; /* a forked child must not use the connection */
 	struct private_db *next;
+	/* The common keys of recipients that the current transaction has written. */
+	struct block_key {
+		bool is_set;
+		int32_t key;
+		int64_t block;
+	} block_keys[BLOCK_KEYS_MAX];
 };
 
 /* Sets the error that corresponds to a result code of SQLite. Returns -1. */

@@ -414,6 +414,8 @@ int private_end(struct private_db *db, int rc, struct fault *f)
 			     NULL, NULL);
 	else if (has_written && !is_nested)
 		db->timed_out = false;
+	if (rc < 0 || !is_nested)
+		memset(db->block_keys, 0, sizeof db->block_keys);
 	db->depth--;
 	return rc;
 }

@@ -1,13 +1,19 @@
 /* Reads and writes the table of recipients and its search keys. */
 #include "store/private/recipients.h"
 
+#include <assert.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "proto/wire/array.h"
+#include "store/private/connection.h"
 #include "store/private/sql.h"
 
 #define SELECT_ROWS "SELECT event, month, is_leaving FROM recipients "
+/* A common key belongs to any one row of a block of consecutive ids, and finds the whole block. It
+ * is stored with an offset, which puts it above all other keys. */
+#define BLOCK_SIZE 64
+#define COMMON_OFFSET (INT64_C(1) << 40)
 
 void recipient_list_clear(struct recipient_list *list)
 {
@@ -43,10 +49,14 @@ int recipient_list_all(struct private_db *db, struct recipient_list *list, struc
 int recipient_list_by_key(struct private_db *db, int32_t key, struct recipient_list *list,
 			  struct fault *f)
 {
-	return select_rows(db,
-			   SELECT_ROWS "JOIN recipient_keys ON recipient = id WHERE hash = ? "
-				       "ORDER BY recipient",
-			   SQL_ARGS(sql_int(key)), list, f);
+	static const char select[] = SELECT_ROWS
+		"WHERE id IN (SELECT recipient FROM recipient_keys WHERE hash = ?1 UNION ALL "
+		"SELECT r.id FROM (SELECT DISTINCT recipient - recipient % ?3 AS first "
+		"FROM recipient_keys WHERE hash = ?2) CROSS JOIN recipients r "
+		"WHERE r.id >= first AND r.id < first + ?3) ORDER BY id";
+	return select_rows(
+		db, select,
+		SQL_ARGS(sql_int(key), sql_int(key + COMMON_OFFSET), sql_int(BLOCK_SIZE)), list, f);
 }
 
 int recipient_list_by_id(struct private_db *db, const uint8_t id[EVENT_ID_SIZE],
@@ -72,31 +82,70 @@ int recipient_get_sealed(struct private_db *db, const uint8_t id[EVENT_ID_SIZE],
 	return out->failed ? fault_set(f, FAULT_FULL, "no memory for recipients") : found;
 }
 
-int recipient_put(struct private_db *db, const struct recipient *row, struct span sealed,
-		  struct fault *f)
+/* A row without its keys could not be found or erased. A savepoint would prevent that too, but it
+ * copies every page that the row changes. */
+static int run_or_abandon(struct private_db *db, const char *sql, const struct sql_value *args,
+			  struct fault *f)
 {
-	const int rc = sql_run(
-		db,
-		"INSERT OR REPLACE INTO recipients (event, month, is_leaving, sealed) VALUES (?, ?, ?, ?)",
-		SQL_ARGS(sql_blob(row->id, EVENT_ID_SIZE), sql_int(row->month),
-			 sql_int(row->is_leaving), sql_blob(sealed.data, sealed.size)),
-		f);
-	return rc < 0 ? -1 : 0;
+	assert(db->depth > 0);
+	const int rc = sql_run(db, sql, args, f);
+	if (rc < 0)
+		sqlite3_exec(db->sqlite, "ROLLBACK", NULL, NULL, NULL);
+	return rc;
 }
 
-int recipient_add_key(struct private_db *db, const uint8_t id[EVENT_ID_SIZE], int32_t key,
+/* INSERT OR REPLACE would need a statement journal for every row. */
+int64_t recipient_put(struct private_db *db, const struct recipient *row, struct span sealed,
 		      struct fault *f)
 {
-	const int rc = sql_run(db,
-			       "INSERT OR IGNORE INTO recipient_keys (hash, recipient) "
-			       "VALUES (?, (SELECT id FROM recipients WHERE event = ?))",
-			       SQL_ARGS(sql_int(key), sql_blob(id, EVENT_ID_SIZE)), f);
-	return rc < 0 ? -1 : 0;
+	static const char insert[] =
+		"INSERT OR IGNORE INTO recipients (event, month, is_leaving, sealed) "
+		"VALUES (?, ?, ?, ?)";
+	const struct sql_value event = sql_blob(row->id, EVENT_ID_SIZE);
+	const struct sql_value *args = SQL_ARGS(event, sql_int(row->month),
+						sql_int(row->is_leaving),
+						sql_blob(sealed.data, sealed.size));
+	int rc = run_or_abandon(db, insert, args, f);
+	if (rc == 0)
+		rc = recipient_delete(db, row->id, f) < 0 ? -1
+							  : run_or_abandon(db, insert, args, f);
+	return rc < 0 ? -1 : sql_last_id(db);
+}
+
+static int insert_key(struct private_db *db, int64_t row, int64_t hash, struct fault *f)
+{
+	static const char insert[] = "INSERT OR IGNORE INTO recipient_keys VALUES (?, ?)";
+	return run_or_abandon(db, insert, SQL_ARGS(sql_int(hash), sql_int(row)), f) < 0 ? -1 : 0;
+}
+
+int recipient_add_key(struct private_db *db, int64_t row, int32_t key, struct fault *f)
+{
+	return insert_key(db, row, key, f);
+}
+
+int recipient_add_common_key(struct private_db *db, int64_t row, int32_t key, struct fault *f)
+{
+	struct block_key *known = &db->block_keys[(uint32_t)key % BLOCK_KEYS_MAX];
+	if (known->is_set && known->key == key && known->block == row / BLOCK_SIZE)
+		return 0;
+	if (insert_key(db, row, key + COMMON_OFFSET, f) < 0)
+		return -1;
+	*known = (struct block_key){ true, key, row / BLOCK_SIZE };
+	return 0;
 }
 
 int recipient_delete(struct private_db *db, const uint8_t id[EVENT_ID_SIZE], struct fault *f)
 {
-	const int rc = sql_run(db, "DELETE FROM recipients WHERE event = ?",
-			       SQL_ARGS(sql_blob(id, EVENT_ID_SIZE)), f);
-	return rc < 0 ? -1 : 0;
+	/* Another row of the block inherits the common keys. Without one, the update is ignored. */
+	static const char hand_on[] =
+		"UPDATE OR IGNORE recipient_keys SET recipient = (SELECT max(id) FROM recipients "
+		"WHERE id <> recipient AND id >= recipient - recipient % ?2 "
+		"AND id < recipient - recipient % ?2 + ?2) "
+		"WHERE recipient = (SELECT id FROM recipients WHERE event = ?1) AND +hash > ?3";
+	const struct sql_value event = sql_blob(id, EVENT_ID_SIZE);
+	memset(db->block_keys, 0, sizeof db->block_keys);
+	if (sql_run(db, hand_on, SQL_ARGS(event, sql_int(BLOCK_SIZE), sql_int(INT32_MAX)), f) < 0)
+		return -1;
+	return sql_run(db, "DELETE FROM recipients WHERE event = ?", SQL_ARGS(event), f) < 0 ? -1
+											     : 0;
 }

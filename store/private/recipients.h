@@ -33,11 +33,16 @@ int recipient_list_by_id(struct private_db *db, const uint8_t id[EVENT_ID_SIZE],
 int recipient_get_sealed(struct private_db *db, const uint8_t id[EVENT_ID_SIZE], struct buffer *out,
 			 struct fault *f);
 
-/* Stores a row in place of any row of the same event. Add its keys in the same transaction. */
-int recipient_put(struct private_db *db, const struct recipient *row, struct span sealed,
-		  struct fault *f);
-int recipient_add_key(struct private_db *db, const uint8_t id[EVENT_ID_SIZE], int32_t key,
+/* These three need an open transaction, and a failed insertion rolls all of it back. */
+/* Stores a row in place of any row of the same event. Returns its number for the keys, or -1. */
+int64_t recipient_put(struct private_db *db, const struct recipient *row, struct span sealed,
 		      struct fault *f);
+int recipient_add_key(struct private_db *db, int64_t row, int32_t key, struct fault *f);
+/* Adds a key that many rows have. A transaction stores it once for a block of neighbouring rows.
+ * It finds the whole block and remains while the block has a row, so it must not stand for a
+ * name. */
+int recipient_add_common_key(struct private_db *db, int64_t row, int32_t key, struct fault *f);
+
 int recipient_delete(struct private_db *db, const uint8_t id[EVENT_ID_SIZE], struct fault *f);
 
 #endif

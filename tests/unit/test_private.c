@@ -12,6 +12,7 @@
 #include <cmocka.h>
 
 #include "store/private/facts.h"
+#include "store/private/recipients.h"
 #include "store/private/sql.h"
 
 static char home[64], path[128];
@@ -144,6 +145,60 @@ static void emptied_and_newer_files_are_refused(void **state)
 	assert_true(private_is_damage(&f));
 }
 
+enum { COMMON_KEY = -7, ROWS = 200 };
+
+static int put_recipient(struct private_db *db, uint8_t number)
+{
+	const struct recipient one = { .id = { number } };
+	const int64_t row = recipient_put(db, &one, (struct span){ one.id, 1 }, &f);
+	if (row < 0 || recipient_add_key(db, row, number, &f) < 0)
+		return -1;
+	return recipient_add_common_key(db, row, COMMON_KEY, &f);
+}
+
+static unsigned rows_with(struct private_db *db, int32_t key)
+{
+	struct recipient_list list = { 0 };
+	assert_int_equal(recipient_list_by_key(db, key, &list, &f), 0);
+	const unsigned count = list.count;
+	recipient_list_clear(&list);
+	return count;
+}
+
+static void common_keys_survive_rollbacks_and_deletions(void **state)
+{
+	(void)state;
+	struct private_db *db = open_home(PRIVATE_WRITE);
+	int64_t keys;
+	assert_int_equal(private_begin(db, &f), 0);
+	assert_int_equal(put_recipient(db, 0), 0);
+	private_end(db, -1, &f);
+	assert_int_equal(private_begin(db, &f), 0);
+	for (unsigned i = 0; i <= ROWS; i++) /* the last replaces the first */
+		assert_int_equal(put_recipient(db, (uint8_t)(i % ROWS)), 0);
+	for (unsigned i = 0; i < ROWS; i++) {
+		assert_int_equal(rows_with(db, COMMON_KEY), ROWS - i);
+		assert_int_equal(rows_with(db, (int32_t)i), 1);
+		assert_int_equal(recipient_delete(db, (uint8_t[EVENT_ID_SIZE]){ (uint8_t)i }, &f),
+				 0);
+	}
+	assert_int_equal(sql_number(db, "SELECT hash FROM recipient_keys", NULL, &keys, &f), 0);
+	assert_int_equal(private_end(db, 0, &f), 0);
+	private_close(db);
+}
+
+static void a_recipient_is_not_committed_without_its_keys(void **state)
+{
+	(void)state;
+	struct private_db *db = open_home(PRIVATE_WRITE);
+	assert_int_equal(private_begin(db, &f), 0);
+	assert_int_equal(put_recipient(db, 1), 0);
+	assert_int_equal(recipient_add_key(db, 99, 1, &f), -1); /* there is no such row */
+	assert_int_equal(private_end(db, 0, &f), -1);
+	assert_int_equal(rows_with(db, 1), 0);
+	private_close(db);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, make_home, remove_home)
 
 int main(void)
@@ -151,6 +206,8 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		TEST(reading_creates_nothing),
 		TEST(transactions_nest),
+		TEST(common_keys_survive_rollbacks_and_deletions),
+		TEST(a_recipient_is_not_committed_without_its_keys),
 		TEST(a_snapshot_is_a_database),
 		TEST(zeros_inside_a_value_are_detected),
 		TEST(emptied_and_newer_files_are_refused),
