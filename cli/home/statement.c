@@ -1,6 +1,8 @@
 /* Checks the authority's statements and sends them to tracd. */
 #include "cli/home/statement.h"
 
+#include <string.h>
+
 #include "cli/home/client.h"
 #include "cli/output/files.h"
 #include "cli/output/json.h"
@@ -23,6 +25,24 @@ int statement_state(const char *home, const struct buffer *statement, struct fau
 	unpack_free(s);
 	unpack_free(r);
 	return r ? 0 : -1;
+}
+
+int statement_read_note(const char *path, struct buffer *note, struct fault *f)
+{
+	size_t size = 0;
+	if (file_read(path, note, f) < 0)
+		return -1;
+	const bool has_mark = note->used >= 3 && !memcmp(note->data, "\xef\xbb\xbf", 3);
+	for (size_t i = has_mark ? 3 : 0; i < note->used; i++) {
+		if (note->data[i] != '\r')
+			note->data[size++] = note->data[i];
+	}
+	while (size > 0 && (note->data[size - 1] == '\n' || note->data[size - 1] == ' '))
+		size--;
+	note->used = size;
+	if (size > 0 && size < note->max)
+		write_u8(note, '\n');
+	return 0;
 }
 
 int statement_names_check(const struct member *m, struct fault *f)

@@ -27,6 +27,7 @@
 #include "cli/output/text.h"
 #include "cli/verb.h"
 #include "proto/event/commune.h"
+#include "proto/event/kind.h"
 #include "proto/members/request.h"
 #include "proto/note/note.h"
 #include "proto/wire/unpack.h"
@@ -44,20 +45,26 @@ struct requests {
 /* --- the request of this node --- */
 
 static int deliver(struct context *c, const char *path, const struct buffer *note,
-		   struct fault *f)
+		   const struct verifier *key, struct fault *f)
 {
+	char vkey[VKEY_TEXT_MAX];
+	verifier_format(key, vkey);
 	if (path && file_write(path, (struct span){ note->data, note->used }, 0644,
 			       FILE_REPLACE, f) < 0)
 		return -1;
 	if (c->json) {
-		return json_print(c->out, json_pack("{s:o, s:s#}", "file", json_text(path), "note",
-						    (const char *)note->data, (int)note->used), f);
+		return json_print(c->out, json_pack("{s:o, s:s#, s:s}", "file", json_text(path),
+						    "note", (const char *)note->data,
+						    (int)note->used, "sign_vkey", vkey), f);
 	}
 	if (!path)
 		fwrite(note->data, 1, note->used, c->out);
 	else if (!c->quiet)
 		fprintf(c->out, _("%s: written; the authority runs: trac member admit %s\n"), path,
 			path);
+	fflush(c->out);
+	if (!c->quiet)
+		fprintf(path ? c->out : c->err, _("The authority should see this key:\n  %s\n"), vkey);
 	return 0;
 }
 
@@ -73,7 +80,7 @@ static int run_request(struct context *c, const struct arguments *a, struct faul
 	buffer_init(&note, NOTE_BYTES_MAX);
 	int rc = request_write(&note, h.network, &h.self, s, f);
 	if (rc == 0)
-		rc = deliver(c, given(a, "output"), &note, f);
+		rc = deliver(c, given(a, "output"), &note, &h.self.key, f);
 	buffer_clear(&note);
 	signer_destroy(s);
 	return rc;
@@ -88,7 +95,7 @@ const struct verb verb_member_request = {
 	.name = "member request", .operands = "",
 	.summary = N_("write the request by which this node is admitted"),
 	.manual = N_("Needs no daemon. The note is public: it holds no secret and may be mailed."),
-	.json = "{\"file\": string or null, \"note\": string}",
+	.json = "{\"file\": string or null, \"note\": string, \"sign_vkey\"}",
 	.option = request_option, .run = run_request,
 };
 
@@ -110,7 +117,7 @@ static int request_find(const char *home, const char *name, struct buffer *note,
 	struct fault silent;
 	bool found = false;
 	if (access(name, F_OK) == 0 || !member_name_is_valid(name))
-		return file_read(name, note, f);
+		return statement_read_note(name, note, f);
 	Trac__Reply *r = client_ask_plain(home, TRAC__REQUEST__BODY_MEMBERS,
 					  TRAC__REPLY__BODY_MEMBERS, &silent);
 	for (size_t i = 0; r && !found && i < r->members->n_request; i++) {
@@ -156,15 +163,15 @@ static int is_shown(const struct dirent *d)
 }
 
 /* Reads whom a request, or the petition of a hub, is for. */
-static bool read_member(const char *path, struct member *out)
+static bool read_member(const char *home, const char *path, struct member *out)
 {
 	char network[NETWORK_MAX + 1];
 	struct petition p;
 	struct buffer note;
 	struct fault why;
 	buffer_init(&note, NOTE_BYTES_MAX);
-	const struct span bytes = file_read(path, &note, &why) < 0 ? (struct span){ NULL, 0 }
-		: (struct span){ note.data, note.used };
+	const struct span bytes = request_find(home, path, &note, &why) < 0
+		? (struct span){ NULL, 0 } : (struct span){ note.data, note.used };
 	bool good = bytes.size && request_open(bytes, network, out, &why) == 0;
 	if (bytes.size && !good && petition_open(bytes, network, &p, &why) == 0) {
 		*out = p.member;
@@ -175,7 +182,7 @@ static bool read_member(const char *path, struct member *out)
 }
 
 /* What else lies in the folder is passed over. */
-static int add_folder(struct requests *r, const char *folder, struct fault *f)
+static int add_folder(const char *home, struct requests *r, const char *folder, struct fault *f)
 {
 	struct dirent **list;
 	char path[PATH_MAX];
@@ -186,7 +193,7 @@ static int add_folder(struct requests *r, const char *folder, struct fault *f)
 		return fault_set(f, FAULT_IO, "%s: cannot be read", folder);
 	for (int i = 0; i < count; i++) {
 		if (rc == 0 && home_path(folder, list[i]->d_name, path) && stat(path, &s) == 0
-		    && S_ISREG(s.st_mode) && read_member(path, &m))
+		    && S_ISREG(s.st_mode) && read_member(home, path, &m))
 			rc = add_path(r, path, f);
 		free(list[i]);
 	}
@@ -195,14 +202,15 @@ static int add_folder(struct requests *r, const char *folder, struct fault *f)
 	return rc;
 }
 
-static int requests_find(const struct arguments *a, struct requests *out, struct fault *f)
+static int requests_find(const char *home, const struct arguments *a, struct requests *out,
+			 struct fault *f)
 {
 	struct stat s;
 	int rc = 0;
 	*out = (struct requests){ 0 };
 	for (int i = 0; rc == 0 && i < a->count; i++) {
 		const char *path = a->operand[i];
-		rc = stat(path, &s) == 0 && S_ISDIR(s.st_mode) ? add_folder(out, path, f)
+		rc = stat(path, &s) == 0 && S_ISDIR(s.st_mode) ? add_folder(home, out, path, f)
 			: add_path(out, path, f);
 	}
 	return rc == 0 && !out->count ? fault_set(f, FAULT_ABSENT, "there is no request in %s",
@@ -245,6 +253,32 @@ static void find_listed(FILE *in, const struct member *m, char out[200])
 
 /* --- the question --- */
 
+/* In a terminal, shows the name and the key of each request, and asks once. A request that cannot
+ * be read is reported when its turn comes. */
+static int keys_confirm(struct context *c, const struct requests *r, struct fault *f)
+{
+	char vkey[VKEY_TEXT_MAX];
+	unsigned shown = 0;
+	struct member m;
+	struct stat s;
+	if (c->json || c->quiet || !person_is_there(c->out))
+		return 0;
+	for (int i = 0; i < r->count; i++) {
+		/* a pipe can be read only once */
+		if ((stat(r->path[i], &s) == 0 && !S_ISREG(s.st_mode)) ||
+		    !strcmp(r->path[i], "-") || !read_member(c->home, r->path[i], &m))
+			continue;
+		verifier_format(&m.key, vkey);
+		fprintf(c->out, _("%s (%s) requests admission with this key:\n  %s\n"), m.name,
+			*m.title ? safe(m.title) : word_label(&trac__role__descriptor, (int)m.role,
+							      c->french), vkey);
+		shown++;
+	}
+	if (!shown || !person_confirm(c->out, _("Compare with the sender. Admit? yes or no: "), f))
+		return 0;
+	return fault_set(f, FAULT_USAGE, "nobody was admitted");
+}
+
 /* Shows whom these requests are of, beside the national list, and asks once. -1: they are not to
  * be admitted. */
 static int requests_confirm(struct context *c, const struct arguments *a, const struct requests *r,
@@ -253,8 +287,10 @@ static int requests_confirm(struct context *c, const struct arguments *a, const 
 	char question[ANSWER_MAX];
 	char path[PATH_MAX];
 	struct table t;
-	if (!r->has_folder || given(a, "yes"))
+	if (given(a, "yes"))
 		return 0;
+	if (!r->has_folder)
+		return keys_confirm(c, r, f);
 	if (c->json || !person_is_there(c->out))
 		return fault_set(f, FAULT_USAGE, "nobody is there to confirm a whole folder: say --yes");
 	FILE *list = beside_shared("conf", "ateliers.csv", path) ? fopen(path, "re") : NULL;
@@ -266,7 +302,7 @@ static int requests_confirm(struct context *c, const struct arguments *a, const 
 	for (int i = 0; i < r->count; i++) {
 		char listed[200];
 		struct member m;
-		if (!read_member(r->path[i], &m))
+		if (!read_member(c->home, r->path[i], &m))
 			continue;
 		find_listed(list, &m, listed);
 		table_line(&t);
@@ -506,7 +542,7 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 		return 0;
 	}
 	struct requests all;
-	if (requests_find(a, &all, f) < 0 || requests_confirm(c, a, &all, f) < 0) {
+	if (requests_find(c->home, a, &all, f) < 0 || requests_confirm(c, a, &all, f) < 0) {
 		requests_clear(&all);
 		return -1;
 	}
@@ -518,7 +554,7 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 }
 
 static const struct option_row option[] = {
-	{ "yes", 'y', NULL, false, N_("do not ask about the requests of a folder") },
+	{ "yes", 'y', NULL, false, N_("do not ask") },
 	{ "withdraw", 'w', "NAME", false, N_("ask for that workshop no longer, or turn down what came by a stick") },
 	{ NULL, 0, NULL, false, NULL },
 };

@@ -310,7 +310,7 @@ static int run_petition(struct context *c, const struct arguments *a, struct fau
 		return -1;
 	buffer_init(&request, NOTE_BYTES_MAX);
 	buffer_init(&note, NOTE_BYTES_MAX);
-	int rc = file_read(a->operand[0], &request, f);
+	int rc = statement_read_note(a->operand[0], &request, f);
 	if (rc == 0 && petition(c, &h, (struct span){ request.data, request.used }, &note, f) < 0)
 		rc = fault_prefix(f, "%s", a->operand[0]);
 	if (rc == 0)
@@ -386,7 +386,7 @@ static int run_epoch(struct context *c, const struct arguments *a, struct fault 
 	if (home_read(c->home, &h, f) < 0)
 		return -1;
 	buffer_init(&note, NOTE_BYTES_MAX);
-	int rc = file_read(a->operand[0], &note, f);
+	int rc = statement_read_note(a->operand[0], &note, f);
 	if (rc == 0 && epoch_request_open((struct span){ note.data, note.used }, &q, f) < 0)
 		rc = fault_prefix(f, "%s", a->operand[0]);
 	if (rc == 0 && strcmp(q.network, h.network))

@@ -177,7 +177,7 @@ static int state(struct context *c, const char *path, const struct home *h, stru
 	struct buffer note, statement;
 	buffer_init(&note, NOTE_BYTES_MAX);
 	buffer_init(&statement, ENTRY_SIZE_MAX);
-	int rc = file_read(path, &note, f);
+	int rc = statement_read_note(path, &note, f);
 	const bool is_read = rc == 0;      /* else the refusal names the file */
 	const struct span bytes = { note.data, note.used };
 	if (rc == 0)
@@ -390,7 +390,7 @@ static int run_sign(struct context *c, const struct arguments *a, struct fault *
 	if (!given(a, "key"))
 		return fault_set(f, FAULT_USAGE, "--key KEYFILE is missing: the guardian's key");
 	buffer_init(&note, NOTE_BYTES_MAX);
-	int rc = file_read(a->operand[0], &note, f);
+	int rc = statement_read_note(a->operand[0], &note, f);
 	if (rc == 0)
 		rc = sign(c, a, &note, f);
 	buffer_clear(&note);
@@ -487,7 +487,7 @@ static int run_succeed(struct context *c, const struct arguments *a, struct faul
 		return -1;
 	buffer_init(&note, NOTE_BYTES_MAX);
 	buffer_init(&statement, ENTRY_SIZE_MAX);
-	int rc = file_read(a->operand[0], &note, f);
+	int rc = statement_read_note(a->operand[0], &note, f);
 	const bool is_read = rc == 0;      /* else the refusal names the file */
 	if (rc == 0)
 		rc = collect(c->home, (struct span){ note.data, note.used }, &q, f);

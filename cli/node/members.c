@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "cli/home/client.h"
+#include "cli/home/home.h"
 #include "cli/node/member_admit.h"
 #include "cli/output/json.h"
 #include "cli/output/lang.h"
@@ -91,6 +92,7 @@ static void request_tell(void *ctx, const struct member *m)
 static int print(struct context *c, const struct arguments *a, const Trac__MembersReply *r,
 		 struct fault *f)
 {
+	char vkey[VKEY_TEXT_MAX];
 	struct rows rows;
 	rows_start(&rows, c, a);
 	for (size_t i = 0; i < r->n_member; i++) {
@@ -105,6 +107,8 @@ static int print(struct context *c, const struct arguments *a, const Trac__Membe
 	}
 	if (rows_print(&rows, c->out, f) < 0)
 		return -1;
+	if (!given(a, "csv") && given(a, "detail"))
+		fprintf(c->out, _("The authority's key is:\n  %s\n"), home_vkey(c->home, vkey));
 	if (!given(a, "csv"))
 		each_request(r, request_tell, c->out);
 	return 0;
