@@ -6,6 +6,9 @@
 #include <string.h>
 
 #include "cli/output/files.h"
+#include "cli/output/text.h"
+#include "proto/event/commune.h"
+#include "proto/event/value.h"
 #include "store/files/beside.h"
 
 /* Each line has a postal code, then "INSEE name" of each of its communes, with ';' between. */
@@ -29,6 +32,21 @@ static void find_in(const char *text, const char *code, struct commune_named *ou
 			take(at + size + 2 + strlen(out->postal_code), ";\n", out->postal_name);
 		}
 	}
+}
+
+int commune_check(const char *code, struct fault *f)
+{
+	char department[4], plain[VALUE_TEXT_SIZE];
+	/* many postal codes are no INSEE code at all, and the communes that have them are known */
+	if (value_commune("commune", code, plain, f) < 0)
+		return -1;
+	commune_department(code, department);
+	/* codes that end in 000, such as 67000, are postal codes: no commune has the number 0 */
+	const char *commune = *department ? code + strlen(department) : "";
+	if (*code && !commune[strspn(commune, "0")])
+		return fault_set(f, FAULT_USAGE, "--commune \"%s\" is no INSEE code of 5 "
+				 "characters (not the postal code)", safe(code));
+	return 0;
 }
 
 bool commune_find(const char *code, struct commune_named *out)

@@ -4,6 +4,8 @@
 
 #include <stdbool.h>
 
+#include "proto/wire/fault.h"
+
 /* The longest name has 45 letters. */
 #define COMMUNE_NAME 80
 
@@ -12,6 +14,9 @@ struct commune_named {
 	/* the largest commune whose postal code it is: "31113", "Castanet-Tolosan"; "": none */
 	char postal_code[COMMUNE_NAME], postal_name[COMMUNE_NAME];
 };
+
+/* Checks the value of an option --commune. "" is accepted. */
+int commune_check(const char *code, struct fault *f);
 
 /* false: the list is not installed. */
 bool commune_find(const char *code, struct commune_named *out);

@@ -28,7 +28,6 @@
 #include "cli/output/text.h"
 #include "cli/output/wrap.h"
 #include "cli/verb.h"
-#include "proto/event/commune.h"
 #include "proto/event/kind.h"
 #include "proto/event/value.h"
 #include "proto/ident/code.h"
@@ -149,16 +148,8 @@ static int take_structure(struct plan *p, const char *text, struct fault *f)
 
 static int take_commune(struct plan *p, const char *text, struct fault *f)
 {
-	char department[4], plain[VALUE_TEXT_SIZE];
-	/* many postal codes are no INSEE code at all, and the communes that have them are known */
-	if (value_commune("commune", text, plain, f) < 0)
+	if (commune_check(text, f) < 0)
 		return -1;
-	commune_department(text, department);
-	/* codes that end in 000, such as 67000, are postal codes: no commune has the number 0 */
-	const char *commune = *department ? text + strlen(department) : "";
-	if (*text && !commune[strspn(commune, "0")])
-		return fault_set(f, FAULT_USAGE, "--commune \"%s\" is no INSEE code of 5 "
-				 "characters (not the postal code)", safe(text));
 	return take_text(p->home.self.commune, COMMUNE_SIZE, text, "commune", f);
 }
 
@@ -192,12 +183,17 @@ static int take_http(struct plan *p, const char *text, struct fault *f)
 
 int plan_peer(struct plan *p, const char *text, struct fault *f)
 {
-	if (join_line_check(text, f) < 0)
+	char line[ANSWER_MAX];
+	/* a copied line may have blanks around it */
+	snprintf(line, sizeof line, "%s", text + strspn(text, " \t\r\n"));
+	for (size_t size = strlen(line); size > 0 && strchr(" \t\r\n", line[size - 1]); size--)
+		line[size - 1] = '\0';
+	if (join_line_check(line, f) < 0)
 		return -1;
 	if (p->peer_count == DIALS_MAX)
 		return fault_set(f, FAULT_USAGE, "more than %d peers: at most so many are dialled",
 				 DIALS_MAX);
-	snprintf(p->peer[p->peer_count++], sizeof p->peer[0], "%s", text);
+	snprintf(p->peer[p->peer_count++], sizeof p->peer[0], "%.*s", JOIN_MAX, line);
 	return 0;
 }
 

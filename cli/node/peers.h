@@ -14,6 +14,7 @@
 #define NO_ADDRESS N_("no other node is named in the settings: ask the authority or a hub for its join " \
 		      "line, then: trac join LINE")
 
+void join_line_of(const uint8_t link_key[LINK_KEY_SIZE], const char *host, char out[JOIN_MAX + 1]);
 /* Builds the line from the link key and the first address; "" if the node has no address. */
 void join_line(const struct member *m, char out[JOIN_MAX + 1]);
 

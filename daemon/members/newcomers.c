@@ -7,7 +7,6 @@
 #include <unistd.h>
 
 #include "daemon/gossip/stick.h"
-#include "daemon/host/clock.h"
 #include "daemon/members/membership.h"
 #include "daemon/members/petitions_internal.h"
 #include "store/files/folder.h"
@@ -168,22 +167,12 @@ int newcomers_open(struct node *n, struct fault *f)
 /* Whether this node could have it admitted, as far as it can tell. */
 static int newcomers_judge(const struct node *n, const struct member *m, struct fault *f)
 {
-	struct buffer b;
-	int rc;
 	if (n->petitions->newcomers < 0)
 		return fault_set(f, FAULT_REFUSED, "take the stick to the authority or the hub of its "
 				 "region");
 	if (m->role != TRAC__ROLE__WORKSHOP)
 		return fault_set(f, FAULT_REFUSED, "only workshops are admitted by a stick");
-	buffer_init(&b, ENTRY_SIZE_MAX);
-	if (!n->member_signer)
-		rc = petition_make(n, m, &b, f);
-	else if (petition_texts(m, f) || admit_write(&b, m, clock_wall_ms(), f))
-		rc = -1;
-	else
-		rc = registry_check(n->registry, (struct span){ b.data, b.used }, f);
-	buffer_clear(&b);
-	return rc;
+	return admission_check(n, m, f);
 }
 
 /* A person may be comparing the key by telephone now: what waits is not replaced by the request of

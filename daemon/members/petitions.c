@@ -12,6 +12,7 @@
 #include "daemon/host/clock.h"
 #include "daemon/host/log.h"
 #include "daemon/host/random.h"
+#include "daemon/members/invitations.h"
 #include "daemon/members/newcomers.h"
 #include "daemon/members/petitions_internal.h"
 #include "daemon/process/reply.h"
@@ -77,6 +78,21 @@ int petition_make(const struct node *n, const struct member *m, struct buffer *n
 	buffer_clear(&statement);
 	/* the authority alone counts the admissions of a day */
 	return rc && f->code != FAULT_BUSY ? -1 : 0;
+}
+
+int admission_check(const struct node *n, const struct member *m, struct fault *f)
+{
+	struct buffer b;
+	int rc;
+	buffer_init(&b, ENTRY_SIZE_MAX);
+	if (!n->member_signer)
+		rc = petition_make(n, m, &b, f);
+	else if (petition_texts(m, f) || admit_write(&b, m, clock_wall_ms(), f))
+		rc = -1;
+	else
+		rc = registry_check(n->registry, (struct span){ b.data, b.used }, f);
+	buffer_clear(&b);
+	return rc;
 }
 
 /* Makes the letter with that petition, which it borrows. */
@@ -294,6 +310,45 @@ static int petitions_begin(struct node *n, const struct member *m, struct span r
 	return 0;
 }
 
+static bool is_for(const struct asked *a, const struct member *m)
+{
+	return a && !memcmp(a->member.key.key, m->key.key, KEY_SIZE);
+}
+
+int petition_check_slot(struct node *n, const struct member *m, struct fault *f)
+{
+	if (petition_waits(n, m->name) && !is_for(petitions_find(n, m->name), m))
+		return fault_set(f, FAULT_REFUSED, "another node is already waiting to be admitted as %s. "
+				 "Ask %s for an invitation with another name", m->name,
+				 n->settings.member);
+	if (!place(n, m->name, f))
+		return fault_set(f, FAULT_BUSY, "the hub %s already has %d admission requests that await "
+				 "the authority, which is its limit", n->settings.member, PETITIONS_MAX);
+	return 0;
+}
+
+int petition_submit(struct node *n, const struct member *m, struct span request, bool *is_delayed,
+		    struct fault *f)
+{
+	if (!is_for(petitions_find(n, m->name), m) && petitions_begin(n, m, request, f) < 0)
+		return -1;
+	struct asked *a = petitions_find(n, m->name);
+	*is_delayed = a->why.code != FAULT_NONE;
+	if (!a->refused)
+		return 0;
+	fault_take(f, FAULT_REFUSED, a->why.text, a->why.parts);
+	petition_drop(n, a);
+	return -1;
+}
+
+bool petition_cancel(struct node *n, const char *name)
+{
+	struct asked *a = petitions_find(n, name);
+	if (a)
+		petition_drop(n, a);
+	return a != NULL;
+}
+
 /* Reports the state of a petition. A refusal is forgotten once it was reported. */
 static int petitions_tell(struct node *n, const struct member *m, struct buffer *b, struct fault *f)
 {
@@ -326,14 +381,15 @@ static int petitions_tell(struct node *n, const struct member *m, struct buffer 
 
 static int withdraw(struct node *n, const char *name, struct buffer *b, struct fault *f)
 {
-	struct asked *a = petitions_find(n, name);
+	const bool asked = petition_cancel(n, name);
 	const bool waited = newcomers_drop(n, name);
-	if (!a && !waited)
+	if (!asked && !waited)
 		return fault_set(f, FAULT_ABSENT, "no admission of \"%s\" waits here: see trac "
 				 "status",
 				 member_name_is_valid(name) ? name : "?");
-	if (a)
-		petition_drop(n, a);
+	/* an invited workshop could otherwise repeat its request */
+	if (asked && invitations_revoke(n, name, f) < 0)
+		return -1;
 	reply_done(b);
 	return 0;
 }
@@ -382,7 +438,7 @@ int petitions_create(struct node *n, struct fault *f)
 	p->work = evtimer_new(n->base, on_work, n);
 	if (!p->turn || !p->work)
 		return fault_set(f, FAULT_FULL, "no memory for petitions");
-	if (newcomers_open(n, f) < 0)
+	if (newcomers_open(n, f) < 0 || invitations_open(n, f) < 0)
 		return -1;
 	if (n->settings.role != TRAC__ROLE__HUB)
 		return 0;
@@ -402,6 +458,7 @@ void petitions_destroy(struct node *n)
 	struct petitions *p = n->petitions;
 	if (!p)
 		return;
+	invitations_close(n);
 	if (p->turn)
 		event_free(p->turn);
 	if (p->work)

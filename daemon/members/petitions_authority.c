@@ -43,6 +43,18 @@ int petition_texts(const struct member *m, struct fault *f)
 	return 0;
 }
 
+int authority_check_ready(const struct node *n, struct fault *f)
+{
+	/* The guardians sign a succession for the next index: no other statement may come first. */
+	if (n->rotating)
+		return fault_set(f, FAULT_BUSY, "the authority's key is being replaced: until then "
+				 "nobody is admitted");
+	if (n->doubt)
+		return fault_set(f, FAULT_BUSY, "the authority's node is in quarantine: its "
+				 "operator has to look at trac recover");
+	return 0;
+}
+
 static int authority_judge(struct node *n, const struct come *c, struct buffer *statement,
 			   struct fault *f)
 {
@@ -51,14 +63,8 @@ static int authority_judge(struct node *n, const struct come *c, struct buffer *
 	if (!n->member_signer)
 		return fault_set(f, FAULT_REFUSED, "\"%s\" does not keep the member log of %s",
 				 n->settings.member, n->settings.network);
-	/* The guardians sign a succession for the next index: no other statement may come first. */
-	if (n->rotating)
-		return fault_set(f, FAULT_BUSY, "the authority's key is being replaced: until then "
-				 "nobody is admitted");
-	if (n->doubt)
-		return fault_set(f, FAULT_BUSY, "the authority's node is in quarantine: its "
-				 "operator has to look at trac recover");
-	if (petition_judge(n->registry, c->from, note, clock_wall_ms(), &p, statement, f) ||
+	if (authority_check_ready(n, f) ||
+	    petition_judge(n->registry, c->from, note, clock_wall_ms(), &p, statement, f) ||
 	    petition_texts(&p.member, f))
 		return -1;
 	if (statement->used == 0)

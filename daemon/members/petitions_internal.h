@@ -38,6 +38,7 @@ struct come {
 struct petitions {
 	int folder;                  /* HOME/petitions of a hub; -1: none */
 	int newcomers;               /* HOME/newcomers of a hub or the authority; -1: none */
+	struct invitations *invitations;   /* NULL at a workshop */
 	struct event *turn, *work;
 	struct asked asked[PETITIONS_MAX];
 	unsigned come_count;
@@ -49,6 +50,16 @@ struct petitions {
  * node can tell. */
 int petition_make(const struct node *n, const struct member *m, struct buffer *note,
 		  struct fault *f);
+/* Checks that the authority would admit the member, directly or on this hub's petition. */
+int admission_check(const struct node *n, const struct member *m, struct fault *f);
+/* Fails if another node waits under that name, or if this hub can keep no further petition. */
+int petition_check_slot(struct node *n, const struct member *m, struct fault *f);
+/* Starts the petition for an invited workshop, unless it is under way. Sets *is_delayed if the
+ * authority is known to be unreachable. -1: the petition was refused, or cannot be kept. */
+int petition_submit(struct node *n, const struct member *m, struct span request, bool *is_delayed,
+		    struct fault *f);
+/* Stops sending the petition for that name. false: there is none. */
+bool petition_cancel(struct node *n, const char *name);
 /* Whether the member log lists it with that key. */
 bool petition_is_done(const struct node *n, const struct member *m);
 /* Whether the authority is asked for it now. */
@@ -61,6 +72,8 @@ int petition_keep(struct node *n, const struct asked *a, struct fault *f);
 void petition_drop(struct node *n, struct asked *a);
 
 /* --- petitions_authority.c --- */
+/* FAULT_BUSY if the authority cannot append an admission at present. */
+int authority_check_ready(const struct node *n, struct fault *f);
 /* Queues a petition. It is answered later. */
 void petition_take(struct node *n, uint32_t link, const struct gossip *g);
 

@@ -1,0 +1,176 @@
+/* trac invite: creates, lists and revokes invitations. */
+#include <unistd.h>
+
+#include "cli/home/client.h"
+#include "cli/node/communes.h"
+#include "cli/node/standalone.h"
+#include "cli/output/clock.h"
+#include "cli/output/json.h"
+#include "cli/output/lang.h"
+#include "cli/output/rows.h"
+#include "cli/output/text.h"
+#include "cli/output/wrap.h"
+#include "cli/verb.h"
+#include "proto/event/kind.h"
+#include "proto/members/invitation.h"
+#include "proto/wire/unpack.h"
+
+static const char *const states[][2] = {
+	[TRAC__INVITATION__STATE__OPEN] = { "open", N_("not used yet") },
+	[TRAC__INVITATION__STATE__WAITING] = { "waiting", N_("used; admission pending") },
+	[TRAC__INVITATION__STATE__USED] = { "used", N_("used; admitted") },
+	[TRAC__INVITATION__STATE__EXPIRED] = { "expired", N_("expired unused") },
+	[TRAC__INVITATION__STATE__REVOKED] = { "revoked", N_("invitation revoked") },
+	[TRAC__INVITATION__STATE__OBSOLETE] = { "obsolete", N_("the name is taken") },
+};
+
+static void add_row(struct rows *r, const Trac__Invitation *in)
+{
+	const bool is_known = in->state > 0 && in->state < sizeof states / sizeof *states;
+	row_next(r);
+	row_name(r, "name", _("NAME"), in->name);
+	row_word(r, "role", _("ROLE"), word_of(&trac__role__descriptor, in->role, false),
+		 word_label(&trac__role__descriptor, in->role, r->french));
+	row_word(r, "state", _("STATE"), is_known ? states[in->state][0] : NULL,
+		 is_known ? _(states[in->state][1]) : NULL);
+	row_text(r, "title", NULL, in->title);
+	row_name(r, "commune", NULL, in->commune);
+	row_time(r, "created", NULL, in->created_ms, ZONE_HERE);
+	row_time(r, "expires", _("VALID UNTIL"), in->created_ms + INVITATION_VALID_MS, ZONE_HERE);
+	row_time(r, "used", _("USED ON"), in->used_ms, ZONE_HERE);
+}
+
+static int print_list(struct context *c, const Trac__InviteReply *reply, struct fault *f)
+{
+	struct rows rows;
+	rows_start(&rows, c, NULL);
+	for (size_t i = 0; i < reply->n_invitation; i++)
+		add_row(&rows, reply->invitation[i]);
+	if (c->json)
+		return json_print(c->out, json_pack("{s:o}", "invitations", rows_json(&rows)), f);
+	if (reply->n_invitation == 0)
+		wrap_format(c->out, "%s\n",
+			    _("This node has no invitations. To create one: trac invite NAME"));
+	return rows_print(&rows, c->out, f);
+}
+
+static int print_revoked(struct context *c, const char *name, const Trac__InviteReply *reply,
+			 struct fault *f)
+{
+	bool was_used = false;
+	if (c->json)
+		return json_print(c->out, json_pack("{s:s}", "revoked", name), f);
+	for (size_t i = 0; i < reply->n_invitation; i++)
+		was_used |= reply->invitation[i]->has_used_by;
+	wrap_format(c->out, _("The invitation for %s is revoked.\n"), safe(name));
+	if (was_used)
+		wrap_format(
+			c->out, "%s\n",
+			_("It had been used. If the authority has already received the request, "
+			  "the member may still be admitted: check with trac members."));
+	return 0;
+}
+
+/* Only the line goes to standard output, so that a script can capture it. */
+static int print_created(struct context *c, const Trac__InviteReply *reply, struct fault *f)
+{
+	if (reply->n_invitation != 1 || !reply->line)
+		return fault_set(f, FAULT_PROTOCOL, "tracd returned no invitation");
+	const Trac__Invitation *in = reply->invitation[0];
+	struct commune_named commune;
+	if (c->json)
+		return json_print(c->out,
+				  json_pack("{s:s, s:s, s:s, s:o}", "invitation", reply->line,
+					    "name", in->name, "role",
+					    word_of(&trac__role__descriptor, in->role, false),
+					    "expires",
+					    json_time(in->created_ms + INVITATION_VALID_MS, 0)),
+				  f);
+	fprintf(c->out, "%s\n", reply->line);
+	if (c->quiet || !isatty(fileno(c->err)))
+		return 0;
+	fflush(c->out);
+	wrap_format(c->err,
+		    _("\nSend this line privately to %s: anyone who has it can join under that "
+		      "name. It works once, within seven days. They run: sudo trac join LINE\n"),
+		    in->name);
+	if (in->commune && commune_find(in->commune, &commune) && *commune.name)
+		wrap_format(c->err, _("Their commune is %s (%s).\n"), commune.name, in->commune);
+	if (!in->commune && reply->default_commune)
+		wrap_format(c->err,
+			    _("If they name no commune, they are registered as %s: an unknown "
+			      "commune in that département. To set it yourself, use --commune.\n"),
+			    reply->default_commune);
+	return 0;
+}
+
+static int check_usage(const struct context *c, const struct arguments *a, struct fault *f)
+{
+	const bool has_terms = given(a, "hub") || given(a, "title") || given(a, "commune");
+	if (a->count + (given(a, "list") != NULL) + (given(a, "revoke") != NULL) != 1
+	    || (has_terms && a->count == 0))
+		return fault_set(f, FAULT_USAGE,
+				 "use one of: trac invite NAME, trac invite --list, "
+				 "trac invite --revoke NAME");
+	if (standalone_state(c->home) == STANDALONE_ALONE)
+		return fault_set(f, FAULT_REFUSED,
+				 "a standalone workshop cannot invite others. To found a network, "
+				 "run on its server: sudo trac init authority");
+	return given(a, "commune") ? commune_check(given(a, "commune"), f) : 0;
+}
+
+static int run(struct context *c, const struct arguments *a, struct fault *f)
+{
+	Trac__Invitation terms = TRAC__INVITATION__INIT;
+	Trac__InviteRequest q = TRAC__INVITE_REQUEST__INIT;
+	Trac__Request request = TRAC__REQUEST__INIT;
+	if (check_usage(c, a, f) < 0)
+		return -1;
+	if (a->count > 0) {
+		terms.name = a->operand[0];
+		terms.has_role = true;
+		terms.role = given(a, "hub") ? TRAC__ROLE__HUB : TRAC__ROLE__WORKSHOP;
+		terms.title = (char *)given(a, "title");
+		terms.commune = (char *)given(a, "commune");
+		q.create = &terms;
+	}
+	q.revoke = (char *)given(a, "revoke");
+	request.body_case = TRAC__REQUEST__BODY_INVITE;
+	request.invite = &q;
+	Trac__Reply *r = client_ask_once(c->home, &request, TRAC__REPLY__BODY_INVITE, f);
+	if (!r)
+		return -1;
+	const int rc = q.create   ? print_created(c, r->invite, f)
+		       : q.revoke ? print_revoked(c, q.revoke, r->invite, f)
+				  : print_list(c, r->invite, f);
+	unpack_free(r);
+	return rc;
+}
+
+static const struct option_row option[] = {
+	{ "hub", 0, NULL, false, N_("invite a hub instead of a workshop (authority only)") },
+	{ "title", 0, "TEXT", false, N_("the name that people read") },
+	{ "commune", 0, "INSEE", false, N_("INSEE code of the seat") },
+	{ "list", 'l', NULL, false, N_("list the invitations of this node") },
+	{ "revoke", 0, "NAME", false, N_("revoke the invitations for that name") },
+	{ NULL, 0, NULL, false, NULL },
+};
+
+const struct verb verb_invite = {
+	.name = "invite",
+	.operands = "[NAME]",
+	.summary = N_("invite a workshop or a hub; list or revoke invitations"),
+	.manual = N_(
+		"Run it at the authority, or at a hub for a workshop of its region. NAME is the\n"
+		"new member's permanent short name, such as envie-strasbourg. The command prints\n"
+		"one line, with which the new member runs: sudo trac join LINE\n"
+		"The line is a secret. It works once, expires after seven days, and is not shown\n"
+		"again. --title and --commune are defaults, which the new member can override."),
+	.json = "{\"invitation\", \"name\", \"role\", \"expires\": time}; with --revoke: {\"revoked\": NAME};\n"
+		" with --list: {\"invitations\": [{\"name\", \"role\", \"title\", \"commune\", \"created\": time,\n"
+		" \"expires\": time, \"used\": time or null,\n"
+		" \"state\": \"open\", \"waiting\", \"used\", \"expired\", \"revoked\" or \"obsolete\"}]}",
+	.option = option,
+	.most = 1,
+	.run = run,
+};

@@ -1,0 +1,253 @@
+/* trac join: joins a network with an invitation, prints this node's join line, or adds another. */
+#include "cli/node/join.h"
+
+#include <ctype.h>
+#include <string.h>
+#include <strings.h>
+
+#include "cli/home/client.h"
+#include "cli/home/home.h"
+#include "cli/node/join_invited.h"
+#include "cli/node/peers.h"
+#include "cli/output/files.h"
+#include "cli/output/json.h"
+#include "cli/output/lang.h"
+#include "cli/output/person.h"
+#include "proto/wire/unpack.h"
+
+/* Enough for a whole e-mail. */
+#define TEXT_BYTES_MAX ((size_t)256 * 1024)
+
+/* --- this node's join line --- */
+
+/* Asks tracd for the link key; all members of its group may do so. */
+static int ask_link_key(const char *home, uint8_t key[LINK_KEY_SIZE], struct fault *f)
+{
+	Trac__Reply *r = client_ask_plain(home, TRAC__REQUEST__BODY_STATUS,
+					  TRAC__REPLY__BODY_STATUS, f);
+	if (!r)
+		return -1;
+	const char *hex = r->status->link_key;
+	const int rc = hex && hex_read(key, LINK_KEY_SIZE, hex) == 0
+			       ? 0
+			       : fault_set(f, FAULT_PROTOCOL, "tracd does not tell its link key");
+	unpack_free(r);
+	return rc;
+}
+
+static int print_value(struct context *c, const char *key, const char *value, struct fault *f)
+{
+	if (c->json)
+		return json_print(c->out, json_pack("{s:s}", key, value), f);
+	fprintf(c->out, "%s\n", value);
+	return 0;
+}
+
+static int print_join_line(struct context *c, struct fault *f)
+{
+	char line[JOIN_MAX + 1];
+	struct fault unread;
+	struct member m;
+	if (home_member_read(c->home, &m, f) < 0)
+		return -1;
+	if (!m.address_count)
+		return fault_set(f, FAULT_ABSENT,
+				 "this node has no join line: it only dials out; where "
+				 "others reach it is the setting address in %s/tracd.conf",
+				 c->home);
+	if (home_link_key(c->home, m.link_key, &unread) < 0
+	    && ask_link_key(c->home, m.link_key, f) < 0)
+		return -1;
+	join_line(&m, line);
+	return print_value(c, "join_address", line, f);
+}
+
+static int print_authority(struct context *c, struct fault *f)
+{
+	char network[NETWORK_MAX + 1], text[VKEY_TEXT_MAX];
+	struct verifier key;
+	if (home_authority(c->home, &key, network, f) < 0)
+		return -1;
+	verifier_format(&key, text);
+	return print_value(c, "authority_vkey", text, f);
+}
+
+/* --- the join line of another node --- */
+
+int join_add_peer(const char *home, const char *line, struct fault *f)
+{
+	static struct settings set;
+	char known[JOIN_MAX + 1], setting[JOIN_MAX + 32];
+	if (settings_read(&set, home, f) < 0)
+		return -1;
+	for (unsigned i = 0; i < set.peer_count; i++) {
+		join_line_of(set.peer[i].key, set.peer[i].address, known);
+		if (strcasecmp(known, line) == 0)
+			return 0;
+	}
+	if (set.peer_count >= DIALS_MAX)
+		return fault_set(f, FAULT_LIMIT,
+				 "%s/tracd.conf has %d peers, and "
+				 "no more are dialled: remove one first",
+				 home, DIALS_MAX);
+	snprintf(setting, sizeof setting, "peers += {\"%s\"}", line);
+	return conf_add(home, setting, NULL, f) < 0 ? -1 : 1;
+}
+
+static int add_join_line(struct context *c, const char *line, struct fault *f)
+{
+	char command[COMMAND_MAX];
+	struct fault ignored;
+	if (join_line_check(line, f) < 0 || home_refuse_standalone(c->home, f) < 0)
+		return -1;
+	const int added = join_add_peer(c->home, line, f);
+	if (added == 0)
+		fault_set(f, FAULT_ABSENT, "%s/tracd.conf has this join line already", c->home);
+	if (added <= 0)
+		return -1;
+	const bool dialled = client_reload(c->home, &ignored) == 0;
+	if (c->json)
+		return json_print(c->out, json_pack("{s:s, s:b}", "peer", line, "dialled", dialled),
+				  f);
+	if (!c->quiet && dialled)
+		fprintf(c->out, "%s\n", _("added to the settings; tracd connects to it now"));
+	else if (!c->quiet)
+		fprintf(c->out, _("added to the settings; next: start it with: %s\n"),
+			home_start_command(c->home, command));
+	return 0;
+}
+
+/* --- the operands --- */
+
+/* Returns the text in the buffer as a string, which is valid until the buffer changes. */
+static char *as_string(struct buffer *b, struct fault *f)
+{
+	write_u8(b, 0);
+	if (b->failed) {
+		fault_set(f, FAULT_INPUT, "the text is too long: give only the invitation");
+		return NULL;
+	}
+	b->used--;
+	return (char *)b->data;
+}
+
+/* In a terminal, reads further lines while the invitation is incomplete. A pasted line break has
+ * ended the command, and the rest may already be waiting in the terminal. */
+static int read_invitation(struct context *c, struct buffer *text, struct invitation *out,
+			   struct fault *f)
+{
+	char line[ANSWER_MAX];
+	struct fault ignored;
+	for (const char *all; (all = as_string(text, f));) {
+		if (invitation_parse(all, out, f) == 0)
+			return 0;
+		if (!fault_is(f, invitation_incomplete) || c->json || !person_is_there(c->out))
+			break;
+		fputs(_("The invitation is incomplete. Paste the rest of it (Enter: cancel): "),
+		      c->out);
+		fflush(c->out);
+		if (person_answer(line, &ignored) < 0 || !*line)
+			break;
+		write_format(text, " %s", line);
+	}
+	return -1;
+}
+
+static int read_operands(struct context *c, const struct arguments *a, struct buffer *text,
+			 struct fault *f)
+{
+	char line[ANSWER_MAX];
+	if (a->count != 1 || strcmp(a->operand[0], "-") != 0) {
+		for (int i = 0; i < a->count; i++)
+			write_format(text, "%s%s", i ? " " : "", a->operand[i]);
+		return 0;
+	}
+	if (c->json || !person_is_there(c->out))
+		return file_read("-", text, f);
+	fputs(_("Paste the invitation: "), c->out);
+	fflush(c->out);
+	if (person_answer(line, f) < 0)
+		return fault_set(f, FAULT_USAGE, "no invitation was given");
+	write_format(text, "%s", line);
+	return 0;
+}
+
+static char *trim(char *text)
+{
+	size_t size = strlen(text);
+	while (size > 0 && isspace((unsigned char)text[size - 1]))
+		text[--size] = '\0';
+	return text + strspn(text, " \t\r\n");
+}
+
+static int check_home(const char *home, struct fault *f)
+{
+	const enum home_state state = home_state(home);
+	return state == HOME_GOOD ? 0 : home_refuse(home, state, f);
+}
+
+static int join_by_text(struct context *c, const struct arguments *a, struct buffer *b,
+			struct fault *f)
+{
+	struct invitation invitation;
+	struct fault ignored;
+	char *text = read_operands(c, a, b, f) < 0 ? NULL : as_string(b, f);
+	if (!text)
+		return -1;
+	if (invitation_is_in(text) && join_line_check(text, &ignored) < 0)
+		return read_invitation(c, b, &invitation, f) < 0
+			       ? -1
+			       : join_invited(c, a, &invitation, f);
+	if (!strchr(text, '@'))
+		return fault_set(f, FAULT_USAGE,
+				 "this is neither an invitation, which begins with %s, nor a join "
+				 "line: it is not KEYHEX@HOST:PORT. Copy the whole line again",
+				 INVITATION_PREFIX);
+	return check_home(c->home, f) < 0 ? -1 : add_join_line(c, trim(text), f);
+}
+
+static int run(struct context *c, const struct arguments *a, struct fault *f)
+{
+	struct buffer text;
+	if (given(a, "authority") && a->count > 0)
+		return fault_set(f, FAULT_USAGE,
+				 "--authority only prints the authority's key: use it alone");
+	if (given(a, "authority"))
+		return print_authority(c, f);
+	if (a->count == 0)
+		return check_home(c->home, f) < 0 ? -1 : print_join_line(c, f);
+	buffer_init(&text, TEXT_BYTES_MAX);
+	const int rc = join_by_text(c, a, &text, f);
+	buffer_clear(&text);
+	return rc;
+}
+
+static const struct option_row option[] = {
+	{ "yes", 'y', NULL, false, N_("do not ask") },
+	{ "title", 0, "TEXT", false, N_("the name that people read") },
+	{ "commune", 0, "INSEE", false, N_("INSEE code of the seat") },
+	{ "address", 0, "HOST:PORT", false, N_("for a hub: where other nodes connect to it") },
+	{ "authority", 0, NULL, false, N_("print the public key of the network's authority") },
+	{ NULL, 0, NULL, false, NULL },
+};
+
+const struct verb verb_join = {
+	.name = "join",
+	.operands = "[INVITATION|LINE]",
+	.summary = N_("join a network with an invitation; print or add a join line"),
+	.manual = N_(
+		"INVITATION is the line that trac invite prints. On a new machine, the command\n"
+		"creates the node, has it admitted and starts the service. A standalone workshop\n"
+		"keeps its history, and first shows what it will share. Spaces, line breaks and\n"
+		"quotation marks in the line are ignored, and - reads it from standard input.\n"
+		"If the command is interrupted, repeat it.\n"
+		"\n"
+		"Without an operand, prints this node's join line: its public connection key and\n"
+		"its address. LINE is the join line of another node, and is added to the settings."),
+	.json = "{\"join_address\": string}; with LINE: {\"peer\": string, \"dialled\": bool};\n"
+		" with INVITATION: {\"home\", \"network\", \"member\", \"authority_vkey\", \"sign_vkey\",\n"
+		" \"peer\", \"admitted\": bool, \"running\": bool}; with --authority: {\"authority_vkey\"}",
+	.option = option,
+	.most = OPERANDS_ANY,
+	.run = run,
+};

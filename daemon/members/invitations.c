@@ -1,0 +1,558 @@
+/* Stores invitations, and answers trac invite and the admission requests of invited nodes. */
+#include "daemon/members/invitations.h"
+
+#include <fcntl.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "daemon/host/clock.h"
+#include "daemon/host/log.h"
+#include "daemon/host/random.h"
+#include "daemon/members/membership.h"
+#include "daemon/members/petitions_internal.h"
+#include "daemon/process/ipc.h"
+#include "daemon/process/transport.h"
+#include "proto/event/commune.h"
+#include "proto/event/event.h"
+#include "proto/members/invitation.h"
+#include "proto/members/member.h"
+#include "proto/note/secret.h"
+#include "proto/wire/unpack.h"
+#include "store/files/folder.h"
+
+#define FOLDER "invitations"
+#define FILE_BYTES_MAX 1024
+#define DAY_MS (INT64_C(24) * 3600 * 1000)
+/* An invitation is kept after it has expired, so that its holder learns why it is refused. */
+#define KEPT_MS (INVITATION_VALID_MS + 30 * DAY_MS)
+
+struct record {
+	uint8_t key[LINK_KEY_SIZE];
+	Trac__Invitation *stored; /* owned */
+};
+
+struct invitations {
+	int folder;
+	struct event *hourly;
+	unsigned count;
+	struct record record[IPC_INVITATIONS_MAX];
+};
+
+/* --- storage --- */
+
+static void publish_keys(struct node *n)
+{
+	const struct invitations *all = n->petitions->invitations;
+	uint8_t keys[IPC_INVITATIONS_MAX][LINK_KEY_SIZE];
+	for (unsigned i = 0; i < all->count; i++)
+		memcpy(keys[i], all->record[i].key, LINK_KEY_SIZE);
+	transport_set_invited(n, (struct span){ keys[0], (size_t)all->count * LINK_KEY_SIZE });
+}
+
+static Trac__Invitation *parse_record(struct span bytes, struct fault *f)
+{
+	Trac__Invitation *in = unpack(&trac__invitation__descriptor, bytes, UNPACK_KEEP_UNKNOWN, f);
+	if (in && in->name && in->has_role && in->has_created_ms && in->created_ms >= 0
+	    && in->created_ms < INT64_MAX - KEPT_MS
+	    && (!in->has_used_by || in->used_by.len == KEY_SIZE))
+		return in;
+	unpack_free(in);
+	fault_set(f, FAULT_INPUT, "the invitation cannot be stored in this form");
+	return NULL;
+}
+
+/* Replaces the record durably. On failure, the record in memory is unchanged. */
+static int save_record(const struct invitations *all, struct record *r, const Trac__Invitation *in,
+		       struct fault *f)
+{
+	char name[2 * LINK_KEY_SIZE + 1];
+	struct buffer b;
+	buffer_init(&b, FILE_BYTES_MAX);
+	pack(in, &b);
+	hex_write(name, r->key, LINK_KEY_SIZE);
+	const struct span bytes = { b.data, b.failed ? 0 : b.used };
+	Trac__Invitation *copy = parse_record(bytes, f);
+	int rc = copy ? 0 : -1;
+	if (copy && folder_put(all->folder, name, bytes) < 0)
+		rc = folder_fault(f, FOLDER, "the invitation cannot be stored");
+	unpack_free(rc == 0 ? r->stored : copy);
+	if (rc == 0)
+		r->stored = copy;
+	buffer_clear(&b);
+	return rc;
+}
+
+static int load_record(void *ctx, const char *name)
+{
+	struct invitations *all = ctx;
+	uint8_t bytes[FILE_BYTES_MAX];
+	struct record r = { 0 };
+	struct fault f;
+	const int fd = openat(all->folder, name, O_RDONLY | O_CLOEXEC | O_NOFOLLOW);
+	const long size = fd < 0 ? -1 : folder_read(fd, bytes, sizeof bytes, 0);
+	if (fd >= 0)
+		close(fd);
+	if (size > 0 && all->count < IPC_INVITATIONS_MAX
+	    && hex_read(r.key, LINK_KEY_SIZE, name) == 0)
+		r.stored = parse_record((struct span){ bytes, (size_t)size }, &f);
+	if (r.stored)
+		all->record[all->count++] = r;
+	else
+		log_line(LOG_ALERT, FOLDER "/%s is not a readable invitation: remove it", name);
+	return 0;
+}
+
+static void delete_record(struct invitations *all, struct record *r)
+{
+	char name[2 * LINK_KEY_SIZE + 1];
+	hex_write(name, r->key, LINK_KEY_SIZE);
+	unlinkat(all->folder, name, 0);
+	unpack_free(r->stored);
+	*r = all->record[--all->count];
+}
+
+static void delete_old_records(evutil_socket_t fd, short what, void *ctx)
+{
+	struct node *n = ctx;
+	struct invitations *all = n->petitions->invitations;
+	(void)fd;
+	(void)what;
+	for (unsigned i = all->count; i-- > 0;) {
+		if (all->record[i].stored->created_ms + KEPT_MS < clock_wall_ms())
+			delete_record(all, &all->record[i]);
+	}
+	publish_keys(n);
+}
+
+int invitations_open(struct node *n, struct fault *f)
+{
+	static const struct timeval hour = { 3600, 0 };
+	if (n->settings.role == TRAC__ROLE__WORKSHOP)
+		return 0;
+	struct invitations *all = calloc(1, sizeof *all);
+	if (!all)
+		return fault_set(f, FAULT_FULL, "no memory");
+	n->petitions->invitations = all;
+	all->folder = folder_open(n->settings.home, FOLDER, f);
+	if (all->folder < 0)
+		return -1;
+	if (folder_each(all->folder, load_record, all) < 0)
+		return folder_fault(f, FOLDER, "cannot be read");
+	all->hourly = event_new(n->base, -1, EV_PERSIST, delete_old_records, n);
+	if (!all->hourly || event_add(all->hourly, &hour) < 0)
+		return fault_set(f, FAULT_FULL, "no memory");
+	delete_old_records(-1, 0, n);
+	return 0;
+}
+
+void invitations_close(struct node *n)
+{
+	struct invitations *all = n->petitions->invitations;
+	if (!all)
+		return;
+	for (unsigned i = 0; i < all->count; i++)
+		unpack_free(all->record[i].stored);
+	if (all->hourly)
+		event_free(all->hourly);
+	if (all->folder >= 0)
+		close(all->folder);
+	free(all);
+}
+
+/* --- states --- */
+
+static Trac__Invitation__State state_of(const struct node *n, const Trac__Invitation *in)
+{
+	const struct member *m = registry_by_name(n->registry, in->name);
+	const int64_t age_ms = clock_wall_ms() - in->created_ms;
+	if (in->has_revoked_ms)
+		return TRAC__INVITATION__STATE__REVOKED;
+	if (in->has_used_by && !m)
+		return TRAC__INVITATION__STATE__WAITING;
+	if (in->has_used_by)
+		return m->rotations > 0 || memcmp(m->key.key, in->used_by.data, KEY_SIZE) == 0
+			       ? TRAC__INVITATION__STATE__USED
+			       : TRAC__INVITATION__STATE__OBSOLETE;
+	/* An invitation made while the clock was far ahead must not stay valid for years. */
+	if (age_ms >= INVITATION_VALID_MS || age_ms < -DAY_MS)
+		return TRAC__INVITATION__STATE__EXPIRED;
+	return m ? TRAC__INVITATION__STATE__OBSOLETE : TRAC__INVITATION__STATE__OPEN;
+}
+
+static bool is_pending(const struct node *n, const Trac__Invitation *in)
+{
+	const Trac__Invitation__State state = state_of(n, in);
+	return state == TRAC__INVITATION__STATE__OPEN || state == TRAC__INVITATION__STATE__WAITING;
+}
+
+/* Returns the stored invitation with its current state, for a reply. */
+static Trac__Invitation *with_state(const struct node *n, const struct record *r)
+{
+	r->stored->has_state = true;
+	r->stored->state = state_of(n, r->stored);
+	return r->stored;
+}
+
+static const char *format_day(int64_t ms, const struct node *n, char out[30])
+{
+	civil_format(ms, commune_zone(n->settings.commune, ms, 0), out);
+	out[strlen("YYYY-MM-DD")] = '\0';
+	return out;
+}
+
+static int check_open(const struct node *n, const Trac__Invitation *in, struct fault *f)
+{
+	const Trac__Invitation__State state = state_of(n, in);
+	const char *inviter = n->settings.member;
+	char day[30];
+	if (state == TRAC__INVITATION__STATE__OPEN)
+		return 0;
+	if (state == TRAC__INVITATION__STATE__REVOKED)
+		return fault_set(f, FAULT_REFUSED,
+				 "the invitation was revoked on %s. Ask %s for a new one",
+				 format_day(in->revoked_ms, n, day), inviter);
+	if (state == TRAC__INVITATION__STATE__EXPIRED)
+		return fault_set(f, FAULT_REFUSED,
+				 "the invitation has expired: it was valid for seven days from %s. "
+				 "Ask %s for a new one",
+				 format_day(in->created_ms, n, day), inviter);
+	if (state == TRAC__INVITATION__STATE__OBSOLETE)
+		return fault_set(f, FAULT_REFUSED,
+				 "the network already has a member named %s. "
+				 "Ask %s for an invitation with another name",
+				 in->name, inviter);
+	return fault_set(f, FAULT_REFUSED,
+			 "the invitation was already used on %s, and works only once. "
+			 "If your organisation did not use it, report that to %s",
+			 format_day(in->used_ms, n, day), inviter);
+}
+
+/* Checks that this node can have the member admitted, as far as its role and commune are known. */
+static int check_inviter(const struct node *n, const Trac__Invitation *in, struct fault *f)
+{
+	const struct member *self = registry_by_name(n->registry, n->settings.member);
+	const char *name = n->settings.member;
+	if (n->member_signer)
+		return 0;
+	if (!self || !member_may_link(self))
+		return fault_set(f, FAULT_BUSY,
+				 "the hub %s cannot admit workshops, because its member log does "
+				 "not list it as a current member. Run trac status at that hub",
+				 name);
+	if (in->role != TRAC__ROLE__WORKSHOP)
+		return fault_set(f, FAULT_REFUSED,
+				 "a hub can only invite workshops. Invite a hub at the authority");
+	if (self->department_count == 0)
+		return fault_set(f, FAULT_REFUSED,
+				 "no region is delegated to the hub %s. "
+				 "The authority must first run: trac member delegate %s REGION",
+				 name, name);
+	if (in->commune && !member_may_admit(self, in->commune))
+		return fault_set(
+			f, FAULT_REFUSED,
+			"the commune %s is outside region %s, for which the hub %s admits "
+			"workshops. Correct the commune, or ask the authority for an invitation",
+			in->commune, self->region, name);
+	return 0;
+}
+
+/*
+ * Every node verifies that a workshop admitted by a hub has a commune in the hub's region. A
+ * workshop that names none is registered with the number 999, which stands for an unknown commune,
+ * in the hub's département. Returns NULL at the authority, which needs no commune.
+ */
+static char *default_commune(const struct node *n, char out[COMMUNE_SIZE + 1])
+{
+	const struct member *self = registry_by_name(n->registry, n->settings.member);
+	char department[4];
+	if (n->member_signer || !self || self->department_count == 0)
+		return NULL;
+	commune_department(self->commune, department);
+	const char *prefix = *department && member_may_admit(self, self->commune)
+				     ? department
+				     : self->department[0];
+	snprintf(out, COMMUNE_SIZE + 1, "99999");
+	memcpy(out, prefix, strnlen(prefix, DEPARTMENT_SIZE));
+	return out;
+}
+
+/* --- trac invite --- */
+
+static int check_terms(const struct node *n, const Trac__Invitation *in, struct fault *f)
+{
+	struct member m = { 0 };
+	if (!in->name || !member_name_is_valid(in->name))
+		return fault_set(
+			f, FAULT_USAGE,
+			"the name is not valid: use 1 to %d lower-case letters, digits and "
+			"single hyphens, as in envie-strasbourg",
+			MEMBER_NAME_MAX);
+	if (in->role != TRAC__ROLE__WORKSHOP && in->role != TRAC__ROLE__HUB)
+		return fault_set(f, FAULT_USAGE, "only a workshop or a hub can be invited");
+	if (registry_by_name(n->registry, in->name))
+		return fault_set(f, FAULT_INPUT,
+				 "the network already has a member named %s: choose another name",
+				 in->name);
+	snprintf(m.name, sizeof m.name, "%s", in->name);
+	if (member_text(m.title, sizeof m.title, in->title, "title", f) < 0
+	    || member_text(m.commune, sizeof m.commune, in->commune, "commune", f) < 0
+	    || petition_texts(&m, f) < 0)
+		return -1;
+	return check_inviter(n, in, f);
+}
+
+static int find_address(const struct node *n, char out[ADDRESS_MAX + 1], struct fault *f)
+{
+	const struct member *self = registry_by_name(n->registry, n->settings.member);
+	const char *address = n->settings.address;
+	if (!*address && self && self->address_count > 0)
+		address = self->address[0];
+	if (!*n->settings.listen || strncmp(address, "tcp://", 6) != 0)
+		return fault_set(f, FAULT_CONFIG,
+				 "an invited node could not connect to this one. "
+				 "Set listen and address in %s/tracd.conf, then restart tracd",
+				 n->settings.home);
+	snprintf(out, ADDRESS_MAX + 1, "%s", address);
+	return 0;
+}
+
+/* If the table is full, deletes an invitation that can no longer be used. */
+static int make_room(const struct node *n, struct invitations *all, struct fault *f)
+{
+	for (unsigned i = 0; all->count == IPC_INVITATIONS_MAX; i++) {
+		if (i == all->count)
+			return fault_set(f, FAULT_LIMIT,
+					 "%d invitations are open, which is the limit. "
+					 "Revoke one with: trac invite --revoke NAME",
+					 IPC_INVITATIONS_MAX);
+		if (!is_pending(n, all->record[i].stored))
+			delete_record(all, &all->record[i]);
+	}
+	return 0;
+}
+
+/* Returns the new record, or NULL. */
+static const struct record *create_invitation(struct node *n, const Trac__Invitation *terms,
+					      char line[INVITATION_LINE_SIZE], struct fault *f)
+{
+	struct invitations *all = n->petitions->invitations;
+	Trac__Invitation in = TRAC__INVITATION__INIT;
+	uint8_t secret[LINK_KEY_SIZE];
+	struct invitation token;
+	struct record r = { 0 };
+	in.name = terms->name;
+	in.title = terms->title;
+	in.commune = terms->commune;
+	in.has_role = in.has_created_ms = true;
+	in.role = terms->role;
+	in.created_ms = clock_wall_ms();
+	const bool failed = check_terms(n, &in, f) < 0 || find_address(n, token.address, f) < 0
+			    || make_room(n, all, f) < 0
+			    || transport_public_key(n, token.node_key, f) < 0
+			    || random_fill(token.secret, sizeof token.secret, f) < 0
+			    || invitation_keys(&token, secret, r.key, f) < 0
+			    || save_record(all, &r, &in, f) < 0;
+	if (!failed)
+		invitation_format(&token, line);
+	secret_wipe(secret, sizeof secret);
+	secret_wipe(&token, sizeof token);
+	if (failed)
+		return NULL;
+	all->record[all->count++] = r;
+	publish_keys(n);
+	log_line(LOG_NOTE, "invited %s", in.name);
+	return &all->record[all->count - 1];
+}
+
+int invitations_revoke(struct node *n, const char *name, struct fault *f)
+{
+	struct invitations *all = n->petitions->invitations;
+	int count = 0;
+	for (unsigned i = 0; all && i < all->count; i++) {
+		struct record *r = &all->record[i];
+		Trac__Invitation in = *r->stored;
+		if (strcmp(in.name, name) != 0 || !is_pending(n, &in))
+			continue;
+		if (in.has_used_by)
+			petition_cancel(n, name);
+		in.has_revoked_ms = true;
+		in.revoked_ms = clock_wall_ms();
+		if (save_record(all, r, &in, f) < 0)
+			return -1;
+		log_line(LOG_NOTE, "revoked an invitation for %s", name);
+		count++;
+	}
+	return count;
+}
+
+static int revoke_by_name(struct node *n, const char *name, struct fault *f)
+{
+	const int count = invitations_revoke(n, name, f);
+	if (count != 0)
+		return count < 0 ? -1 : 0;
+	if (registry_by_name(n->registry, name))
+		return fault_set(f, FAULT_ABSENT,
+				 "%s has already been admitted. "
+				 "To remove a member, the authority runs: trac member revoke %s",
+				 name, name);
+	return fault_set(f, FAULT_ABSENT,
+			 "this node has no open invitation for \"%s\": see trac invite --list",
+			 name);
+}
+
+static int compare_age(const void *a, const void *b)
+{
+	const Trac__Invitation *const *x = a, *const *y = b;
+	return ((*x)->created_ms > (*y)->created_ms) - ((*x)->created_ms < (*y)->created_ms);
+}
+
+void answer_invite(struct node *n, const Trac__Request *request, struct buffer *b)
+{
+	const Trac__InviteRequest *q = request->invite;
+	const struct invitations *all = n->petitions->invitations;
+	Trac__InviteReply reply = TRAC__INVITE_REPLY__INIT;
+	Trac__Invitation *list[IPC_INVITATIONS_MAX];
+	char line[INVITATION_LINE_SIZE], commune[COMMUNE_SIZE + 1];
+	struct fault f = { 0 };
+	reply.invitation = list;
+	if (!all) {
+		fault_set(&f, FAULT_REFUSED,
+			  "only the authority and the hubs of a network invite members: "
+			  "run this command on one of those nodes");
+	} else if (q->create) {
+		const struct record *r = create_invitation(n, q->create, line, &f);
+		if (r)
+			list[reply.n_invitation++] = with_state(n, r);
+		reply.line = line;
+		reply.default_commune = default_commune(n, commune);
+	} else if (!q->revoke || revoke_by_name(n, q->revoke, &f) == 0) {
+		for (unsigned i = 0; i < all->count; i++) {
+			if (!q->revoke || strcmp(q->revoke, all->record[i].stored->name) == 0)
+				list[reply.n_invitation++] = with_state(n, &all->record[i]);
+		}
+		qsort((void *)list, reply.n_invitation, sizeof(Trac__Invitation *), compare_age);
+	}
+	if (f.code)
+		reply_refusal(&f, b);
+	else
+		reply_body(TRAC__REPLY__BODY_INVITE, &reply, b);
+	secret_wipe(line, sizeof line);
+}
+
+/* --- the admission request of an invited node --- */
+
+static int check_ready(const struct node *n, const Trac__Invitation *in, struct fault *f)
+{
+	return n->member_signer ? authority_check_ready(n, f) : check_inviter(n, in, f);
+}
+
+static int open_request(const struct node *n, const Trac__Invitation *in, struct span request,
+			struct member *m, struct fault *f)
+{
+	char network[NETWORK_MAX + 1];
+	if (request_open(request, network, m, f) < 0)
+		return -1;
+	if (strcmp(network, n->settings.network) != 0 || strcmp(m->name, in->name) != 0
+	    || m->role != (unsigned)in->role)
+		return fault_set(f, FAULT_REFUSED,
+				 "the invitation is for another name, role or network than this "
+				 "node has. Ask %s for a new one",
+				 n->settings.member);
+	return 0;
+}
+
+/* Binds the invitation to the member's key, unless it is bound to that key already. A request that
+ * would be refused leaves the invitation open. */
+static int redeem(struct node *n, struct record *r, struct member *m, struct fault *f)
+{
+	Trac__Invitation in = *r->stored;
+	const bool is_repeated = state_of(n, &in) == TRAC__INVITATION__STATE__WAITING
+				 && memcmp(in.used_by.data, m->key.key, KEY_SIZE) == 0;
+	in.commune = *m->commune ? m->commune : NULL;
+	if ((!is_repeated && check_open(n, &in, f) < 0) || check_ready(n, &in, f) < 0
+	    || admission_check(n, m, f) < 0 || petition_check_slot(n, m, f) < 0)
+		return -1;
+	if (is_repeated)
+		return 0;
+	in.has_used_by = in.has_used_ms = true;
+	in.used_by = (ProtobufCBinaryData){ KEY_SIZE, m->key.key };
+	in.used_ms = clock_wall_ms();
+	return save_record(n->petitions->invitations, r, &in, f);
+}
+
+static int admit_directly(struct node *n, const struct member *m, struct fault *f)
+{
+	struct buffer b;
+	buffer_init(&b, ENTRY_SIZE_MAX);
+	int rc = admit_write(&b, m, clock_wall_ms(), f);
+	if (rc == 0)
+		rc = membership_state(n, (struct span){ b.data, b.used }, f);
+	buffer_clear(&b);
+	if (rc == 0)
+		log_line(LOG_NOTE, "admitted %s by invitation", m->name);
+	return rc;
+}
+
+static Trac__JoinReply__Outcome decide(struct node *n, struct record *r, const Trac__JoinRequest *q,
+				       struct fault *f)
+{
+	const struct span request = { q->request.data, q->request.len };
+	bool is_delayed = false;
+	struct member m;
+	if (!q->has_request)
+		return check_open(n, r->stored, f) < 0 || check_ready(n, r->stored, f) < 0
+			       ? TRAC__JOIN_REPLY__OUTCOME__REFUSED
+			       : TRAC__JOIN_REPLY__OUTCOME__TERMS;
+	if (open_request(n, r->stored, request, &m, f) < 0)
+		return TRAC__JOIN_REPLY__OUTCOME__REFUSED;
+	if (petition_is_done(n, &m))
+		return TRAC__JOIN_REPLY__OUTCOME__ADMITTED;
+	if (redeem(n, r, &m, f) < 0)
+		return TRAC__JOIN_REPLY__OUTCOME__REFUSED;
+	if (n->member_signer)
+		return admit_directly(n, &m, f) < 0 ? TRAC__JOIN_REPLY__OUTCOME__REFUSED
+						    : TRAC__JOIN_REPLY__OUTCOME__ADMITTED;
+	if (petition_submit(n, &m, request, &is_delayed, f) < 0)
+		return TRAC__JOIN_REPLY__OUTCOME__REFUSED;
+	return is_delayed ? TRAC__JOIN_REPLY__OUTCOME__DELAYED
+			  : TRAC__JOIN_REPLY__OUTCOME__FORWARDED;
+}
+
+static struct record *find_record(struct invitations *all, const uint8_t key[LINK_KEY_SIZE])
+{
+	for (unsigned i = 0; all && i < all->count; i++) {
+		if (memcmp(all->record[i].key, key, LINK_KEY_SIZE) == 0)
+			return &all->record[i];
+	}
+	return NULL;
+}
+
+void invitations_answer(struct node *n, uint32_t link, const uint8_t key[LINK_KEY_SIZE],
+			struct span message)
+{
+	struct record *r = find_record(n->petitions->invitations, key);
+	Trac__JoinReply reply = TRAC__JOIN_REPLY__INIT;
+	char authority[VKEY_TEXT_MAX], commune[COMMUNE_SIZE + 1];
+	struct fault f = { 0 };
+	if (!r)
+		return;
+	Trac__JoinRequest *q = unpack(&trac__join_request__descriptor, message, UNPACK_KEEP_UNKNOWN,
+				      &f);
+	reply.has_outcome = true;
+	reply.outcome = q ? decide(n, r, q, &f) : TRAC__JOIN_REPLY__OUTCOME__REFUSED;
+	unpack_free(q);
+	if (reply.outcome == TRAC__JOIN_REPLY__OUTCOME__REFUSED) {
+		reply.has_code = reply.has_parts = true;
+		reply.code = f.code;
+		reply.text = f.text;
+		reply.parts = reply_parts(&f);
+	}
+	verifier_format(&n->settings.authority, authority);
+	reply.invitation = with_state(n, r);
+	reply.inviter = n->settings.member;
+	reply.authority = authority;
+	reply.default_commune = default_commune(n, commune);
+	transport_answer_invited(n, link, &reply);
+}
