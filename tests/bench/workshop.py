@@ -125,8 +125,10 @@ def record_histories(authority, workshop, size):
     # A node signs its log only for a peer. The authority need not receive the entries.
     with authority.running(), workshop.running():
         wait_for('the log is signed', workshop.has_signed, 600)
+    # From now on the workshop is offline: another program may get the authority's port.
     settings = workshop.home / 'tracd.conf'
-    settings.write_text(re.sub(r'(?m)^peers? *=.*\n', '', settings.read_text()))
+    settings.write_text(re.sub(r'(?m)^peers? *=.*\n', '', settings.read_text())
+                        + 'hubs_to_dial = 0\n')
     shutil.rmtree(workshop.home / 'bench' / 'before-database', ignore_errors=True)
     with workshop.running():
         wait_for('tracd is idle', workshop.is_idle, 3600)
