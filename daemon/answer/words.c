@@ -156,8 +156,7 @@ static bool may_match(const struct words *w, const struct catalog_page *page)
 	const unsigned typed = w->common | words_of_codes(w, page, NULL)
 			       | words_of_keys(w, page_hash(page->first));
 	for (unsigned i = 0; i < w->count; i++) {
-		if (!(typed & 1U << i)
-		    && !memmem(page->lines.data, page->lines.size, w->word[i], strlen(w->word[i])))
+		if (!(typed & 1U << i) && !catalog_find_text(page->lines, w->word[i]))
 			return false;
 	}
 	return true;

@@ -23,6 +23,8 @@
 /* Beyond these, one request cannot search all identifiers in about 50 ms. */
 #define VALUES_PAGES_MAX 32768
 #define VALUES_EVENTS_MAX 8192
+#define CACHE_LINE 64
+#define PREFETCH_MAX 4096
 
 static struct span page_key(uint8_t to[KEY_SIZE_OF_PAGE], struct position first)
 {
@@ -230,6 +232,27 @@ const char *catalog_next_string(struct span *list)
 	return first;
 }
 
+/* Compares the first and the last byte of the text at 16 places at once. */
+const char *catalog_find_text(struct span list, const char *text)
+{
+	typedef uint8_t bytes __attribute__((vector_size(16)));
+	const size_t size = strlen(text);
+	size_t at = 0;
+	for (; size > 0 && at + size - 1 + sizeof(bytes) <= list.size; at += sizeof(bytes)) {
+		bytes first, last;
+		uint64_t hits[2];
+		memcpy(&first, list.data + at, sizeof first);
+		memcpy(&last, list.data + at + size - 1, sizeof last);
+		first = (bytes)((first == (uint8_t)text[0]) & (last == (uint8_t)text[size - 1]));
+		memcpy(hits, &first, sizeof hits);
+		for (size_t i = 0; (hits[0] | hits[1]) && i < sizeof(bytes); i++) {
+			if (first[i] && !memcmp(list.data + at + i, text, size))
+				return (const char *)list.data + at + i;
+		}
+	}
+	return memmem(list.data + at, list.size - at, text, size);
+}
+
 static struct span read_list(struct reader *r)
 {
 	const struct span list = read_span(r, ROW_MAX);
@@ -260,7 +283,12 @@ static bool read_page(struct txn *t, struct position first, struct catalog_page 
 	uint8_t key[KEY_SIZE_OF_PAGE];
 	struct span row;
 	out->first = first;
-	return txn_get(t, TABLE_DEVICES, page_key(key, first), &row) && parse_page(row, out);
+	if (!txn_get(t, TABLE_DEVICES, page_key(key, first), &row))
+		return false;
+	/* A search waits mostly for memory, so the cache lines are requested together. */
+	for (size_t at = CATALOG_PAGE; at < row.size && at < PREFETCH_MAX; at += CACHE_LINE)
+		__builtin_prefetch(row.data + at);
+	return parse_page(row, out);
 }
 
 /* Moves to the end of the next wanted log if this one is finished. */
@@ -320,8 +348,9 @@ struct value_search {
 static void search_list(struct value_search *s, struct span list)
 {
 	const char *at = (const char *)list.data, *const end = at + list.size, *hit;
-	const size_t size = strlen(s->text);
-	while (!s->is_done && at < end && (hit = memmem(at, (size_t)(end - at), s->text, size))) {
+	while (!s->is_done && at < end
+	       && (hit = catalog_find_text((struct span){ (const uint8_t *)at, (size_t)(end - at) },
+					   s->text))) {
 		while (hit > at && hit[-1])
 			hit--;
 		s->is_done = !s->visit(s->ctx, hit);

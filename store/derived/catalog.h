@@ -25,6 +25,9 @@ struct catalog_page {
 /* Removes the first string from a list. NULL: the list is empty. */
 const char *catalog_next_string(struct span *list);
 
+/* Like memmem(), but several times faster for the short texts that people type. */
+const char *catalog_find_text(struct span list, const char *text);
+
 /* The description of an event: its brand, model, donor, lot and makers. */
 typedef void catalog_text_visit(void *ctx, const char *text);
 void catalog_describe(const Trac__Event *e, catalog_text_visit *visit, void *ctx);

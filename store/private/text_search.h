@@ -6,6 +6,7 @@
 #include "store/private/db.h"
 
 enum text_search {
+	/* These two visit the keys with an empty text. */
 	TEXT_HAS_WORD_START, /* keys of texts in which a word begins with the part */
 	TEXT_HAS_PART,       /* keys of texts that contain the part */
 	/* These two ignore spaces and punctuation, as identifiers do, and find only codes. */
