@@ -84,25 +84,6 @@ const struct text_row *texts_after(struct texts *t, int64_t id, unsigned most)
 			   SQL_ARGS(sql_int(id), sql_int(most)));
 }
 
-const struct text_row *texts_filter_codes(struct texts *t, texts_filter *accepts, void *ctx,
-					  unsigned most)
-{
-	struct text_row *first = NULL, **end = &first;
-	struct sql_rows r;
-	if (!is_readable(t))
-		return NULL;
-	sql_select(&r, t->db, SELECT_ROWS "WHERE k.key GLOB 'x-*' ORDER BY +k.id", NULL);
-	while (most > 0 && sql_next(&r)) {
-		if (!accepts(ctx, sql_column_text(&r, 1), sql_column_text(&r, 2)))
-			continue;
-		if (!(*end = copy_row(t, &r)))
-			break;
-		end = &(*end)->next;
-		most--;
-	}
-	return sql_finish(&r, &t->fault) < 0 ? NULL : first;
-}
-
 int64_t texts_last_id(struct texts *t)
 {
 	int64_t id = 0;

@@ -43,11 +43,6 @@ const struct text_row *texts_find_codes(struct texts *t, const char *text);
 /* At most `most` rows with an id above `id`, the oldest first. */
 const struct text_row *texts_after(struct texts *t, int64_t id, unsigned most);
 
-/* At most `most` codes that the caller's function accepts, the oldest first. It reads all codes. */
-typedef bool texts_filter(void *ctx, const char *code, const char *text);
-const struct text_row *texts_filter_codes(struct texts *t, texts_filter *accepts, void *ctx,
-					  unsigned most);
-
 int64_t texts_last_id(struct texts *t);
 unsigned texts_count_after(struct texts *t, int64_t id);
 
