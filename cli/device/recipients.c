@@ -51,12 +51,27 @@ static void event_print(struct context *c, const char *words, const Trac__Event 
 	buffer_clear(&said);
 }
 
+/* is_logged: the log contains details of the household. */
+static const char *closing_text(bool forget, bool is_logged)
+{
+	if (!forget)
+		return _("What others do not read stays at this workshop until the end of the third year.");
+	if (is_logged)
+		return _("The name is deleted, but other members can still read the household details listed "
+			 "above, because the log contains them. trac doctor explains how to redact them.");
+	return _("The name is deleted, and the household details are no longer shown. They are deleted once "
+		 "their month has been reported to the hubs, on the 3rd of the next one. Other members can "
+		 "still read the rest of the event, as listed above.");
+}
+
 static int print(struct context *c, const Trac__RecipientsReply *r, bool forget, struct fault *f)
 {
 	json_t *all = json_array();
+	bool is_logged = false;
 	for (size_t i = 0; i < r->n_event; i++) {
 		Trac__Event *e = event_of(&r->event[i]);
 		Trac__Event *logged = i < r->n_logged ? event_of(&r->logged[i]) : NULL;
+		is_logged |= logged && recipient_has_details(logged);
 		if (e && c->json) {
 			json_t *one = event_json(e);
 			json_object_set_new(one, "others_read",
@@ -71,13 +86,11 @@ static int print(struct context *c, const Trac__RecipientsReply *r, bool forget,
 		unpack_free(e);
 	}
 	if (c->json)
-		return json_print(c->out, json_pack("{s:o, s:b}", "events", all, "forgotten", (int)forget), f);
+		return json_print(c->out, json_pack("{s:o, s:b, s:b}", "events", all, "forgotten", (int)forget,
+						    "details_in_log", (int)is_logged), f);
 	json_decref(all);
-	if (!c->quiet)
-		wrap_format(c->out, "\n%s\n", forget
-			? _("Forgotten: the name is gone, and nobody is told of the rest any more. That leaves the "
-			    "disk once the month is counted for hubs, on the 3rd of the next one.")
-			: _("What others do not read stays at this workshop until the end of the third year."));
+	if (!c->quiet || (forget && is_logged))
+		wrap_format(c->out, "\n%s\n", closing_text(forget, is_logged));
 	return 0;
 }
 
@@ -342,12 +355,14 @@ static const struct option_row option[] = {
 const struct verb verb_household = {
 	.name = "household", .operands = "[IDENT [FIELD=VALUE...]]",
 	.summary = N_("what this workshop keeps of who got a device"),
-	.manual = N_("The name, for whom a device was, where, and who sent them stay here: no other member\n"
-		     "reads it. This answers a person who asks. A FIELD corrects what was said, one without\n"
-		     "a VALUE goes; sums that hubs have follow on the next 3rd. What the log has is corrected\n"
-		     "there. An auditor picks devices from trac indicators explain I03: the log has a hash\n"
-		     "of each line, so that none can be changed unseen."),
+	.manual = N_("Prints who received a device, their situation, département and prescriber, and the part\n"
+		     "of the event that other members can read. Use it to answer a person who asks.\n"
+		     "FIELD=VALUE corrects a field that stays here, and FIELD= removes it; the totals at the\n"
+		     "hubs follow on the next 3rd. Correct other fields with trac record corrected.\n"
+		     "An auditor picks devices from trac indicators explain I03. The log has a hash of each\n"
+		     "record, so that a later change is detected."),
 	.json = "{\"events\": [{\"id\": hex, \"time\", \"kind\", \"body\": {fields}, \"others_read\": {fields}}],\n"
-		" \"forgotten\": bool}; --audit: {\"file\"}; --check: events with \"device\", \"holds\": bool",
+		" \"forgotten\", \"details_in_log\": bool};\n"
+		"--audit: {\"file\"}; --check: events with \"device\", \"holds\": bool",
 	.option = option, .most = OPERANDS_ANY, .run = run,
 };

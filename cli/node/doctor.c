@@ -581,6 +581,16 @@ static void judge_private(const struct doctor_facts *d, struct doctor_line *l)
 		judge_say(l, FAULT_NONE, _("the private database is intact"));
 }
 
+static void judge_households(const struct doctor_facts *d, struct doctor_line *l)
+{
+	char text[SAID_ROOM];
+	if (!d->has_exposure)
+		return;
+	judge_say(l, FAULT_NONE, "%s", exposure_text(&d->exposure, text));
+	judge_advise(l, "%s", exposure_advice(&d->exposure));
+	l->is_notice = !exposure_is_none(&d->exposure);
+}
+
 static const struct check {
 	const char *name;
 	enum topic topic;                  /* TOPIC_PAST: none */
@@ -602,6 +612,7 @@ static const struct check {
 	{ N_("fence"), TOPIC_OWN_LOG, FAULT_REFUSED, judge_fence, advise_fence },
 	{ N_("hubs"), TOPIC_VOUCHED, FAULT_UNPROVED, judge_hubs, advise_hubs },
 	{ N_("events"), TOPIC_PAST, FAULT_NONE, judge_events, NULL },
+	{ N_("households"), TOPIC_PAST, FAULT_NONE, judge_households, NULL },
 	{ N_("disk"), TOPIC_ROOM, FAULT_FULL, judge_disk, NULL },
 	{ N_("backup"), TOPIC_BACKUP, FAULT_ABSENT, judge_backup, advise_backup },
 	{ N_("keys"), TOPIC_SEALED, FAULT_ABSENT, judge_keys, advise_keys },
@@ -746,7 +757,7 @@ static int doctor_tell(struct context *c, const struct doctor_line *line, unsign
 				fault_exit(l->code), "says", l->says, "todo", json_text(l->todo)));
 		if (c->json || !l->known || (c->quiet && !l->code))
 			continue;
-		print_row(c, l->code ? "!!" : "ok", _(l->name), l->says);
+		print_row(c, l->code ? "!!" : l->is_notice ? "!" : "ok", _(l->name), l->says);
 		if (*l->todo)
 			said_print(c->out, "              -> ", l->todo);
 	}
@@ -786,12 +797,14 @@ static unsigned look_and_judge(const char *home, bool french, const Trac__Status
 			       const struct fault *silence, bool thorough, struct doctor_line *line)
 {
 	static struct doctor_facts d;
+	struct fault ignored;
 	d = (struct doctor_facts){ .french = french, .status = status, .silence = *silence };
 	doctor_look(&d, home);
 	doctor_look_old(&d, &d.backup, &d.old);
 	doctor_look_old(&d, &d.copy, &d.old_copy);
 	if (thorough)
 		look_private(&d);
+	d.has_exposure = thorough && status && exposure_ask(home, &d.exposure, &ignored) == 0;
 	return doctor_judge(&d, line);
 }
 

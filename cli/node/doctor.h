@@ -4,6 +4,7 @@
 #ifndef TRAC_NODE_DOCTOR_H
 #define TRAC_NODE_DOCTOR_H
 
+#include "cli/device/exposure.h"
 #include "cli/home/home.h"
 #include "cli/output/said.h"
 #include "cli/verb.h"
@@ -36,6 +37,8 @@ struct doctor_facts {
 	enum seen private_data;          /* result of verifying every page of the database */
 	struct fault private_why;
 	bool has_damaged_copies;
+	bool has_exposure;               /* only trac doctor has the whole log read */
+	struct exposure exposure;
 
 	uint64_t disk_free, disk_size;   /* 0: not known */
 	int64_t made_ms;                 /* creation time of the home; 0: unknown */
@@ -57,6 +60,7 @@ struct doctor_line {
 	uint64_t topic;                  /* what it is about: it stays when the words change */
 	bool known;                      /* false: could not be checked; the line is not printed */
 	enum fault_code code;            /* FAULT_NONE: no problem */
+	bool is_notice;                  /* no problem with this node, but not to be marked ok */
 	char says[SAID_ROOM];
 	char todo[SAID_ROOM];            /* how to fix it; "": nothing to do */
 };

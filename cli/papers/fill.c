@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "cli/device/exposure.h"
 #include "cli/home/client.h"
 #include "cli/output/clock.h"
 #include "cli/output/lang.h"
@@ -15,6 +16,7 @@ struct filling {
 	const struct settings *set;
 	const Trac__MembersReply *members;
 	struct buffer *out;
+	const struct exposure *exposure;       /* NULL: tracd is too old to report it */
 };
 
 static void fill_text(const struct filling *k, const char *text)
@@ -89,16 +91,55 @@ static void fill_workshops(const struct filling *k, const char *rest)
 
 static void fill_hubs(const struct filling *k, const char *rest)
 {
+	Trac__Role role = TRAC__ROLE__AUTHORITY;       /* it serves a network that has no hub */
 	(void)rest;
+	for (size_t i = 0; i < k->members->n_member; i++) {
+		if (has_role(k->members->member[i], TRAC__ROLE__HUB))
+			role = TRAC__ROLE__HUB;
+	}
 	write_format(k->out, "<ul>\n");
 	for (size_t i = 0; i < k->members->n_member; i++) {
-		if (!has_role(k->members->member[i], TRAC__ROLE__HUB))
+		if (!has_role(k->members->member[i], role))
 			continue;
 		write_format(k->out, "<li>");
 		fill_text(k, title_of(k->members->member[i]->member));
 		write_format(k->out, "</li>\n");
 	}
 	write_format(k->out, "</ul>\n");
+}
+
+/* For the register: what other members receive about households. */
+static void fill_households(const struct filling *k, const char *rest)
+{
+	const struct exposure *e = k->exposure;
+	(void)rest;
+	if (!e) {
+		write_format(k->out, "<mark>inconnu&nbsp;: redémarrez le service tracd, puis refaites ce "
+			     "document</mark>");
+		return;
+	}
+	write_format(k->out, "%s", e->stays
+		     ? "rien pour les nouvelles remises&nbsp;: les hubs reçoivent des totaux par mois, sans "
+		       "appareil."
+		     : "<strong>tous ces champs, à côté du numéro de l'appareil</strong>, tant que les hubs et "
+		       "l'autorité ne sont pas tous à jour.");
+	if (e->readable > 0)
+		write_format(k->out, " <strong>Événements déjà enregistrés où les autres membres peuvent "
+			     "encore les lire&nbsp;: %u.</strong> Le réglage <code>move_hand_overs</code> les "
+			     "en retire, sauf pour une remise à un intermédiaire ou à un organisme public.",
+			     e->readable);
+	else
+		write_format(k->out, " Aucun événement déjà enregistré ne les contient.");
+}
+
+/* For the notice to beneficiaries: a warning while their details are recorded in the log. */
+static void fill_warning(const struct filling *k, const char *rest)
+{
+	(void)rest;
+	if (!k->exposure || !k->exposure->stays)
+		write_format(k->out, "<strong>Tant que tous les hubs ne sont pas à jour, il reçoit aussi "
+			     "votre situation, votre département et qui vous a adressé à nous, à côté du "
+			     "numéro de l'appareil.</strong>");
 }
 
 /* Whether this node serves pages that anybody may read. */
@@ -156,7 +197,7 @@ static const struct word {
 	{ "title", fill_title }, { "structure", fill_structure }, { "network", fill_network },
 	{ "today", fill_today }, { "authority", fill_authority }, { "workshops", fill_workshops },
 	{ "hubs", fill_hubs }, { "pages", fill_pages }, { "label", fill_label }, { "kinds", fill_kinds },
-	{ "rights", fill_rights },
+	{ "rights", fill_rights }, { "households", fill_households }, { "warning", fill_warning },
 };
 
 /* Fills one word of a template: "{hubs}", "{label operator}". Returns what follows it. */
@@ -184,7 +225,10 @@ int paper_fill(const struct paper *p, const char *home, struct buffer *out, stru
 					  TRAC__REPLY__BODY_MEMBERS, f);
 	if (!r)
 		return -1;
-	const struct filling k = { &set, r->members, out };
+	struct exposure exposure;
+	struct fault ignored;
+	const bool is_known = exposure_ask(home, &exposure, &ignored) == 0;
+	const struct filling k = { &set, r->members, out, is_known ? &exposure : NULL };
 	for (const char *at = p->text; *at;) {
 		const size_t size = strcspn(at, "{");
 

@@ -3,8 +3,10 @@
 
 #include <string.h>
 
+#include "cli/device/exposure.h"
 #include "cli/output/files.h"
 #include "cli/output/lang.h"
+#include "cli/output/wrap.h"
 #include "cli/verb.h"
 
 extern const char privacy_incident[], privacy_register[], privacy_agreement[];
@@ -52,8 +54,13 @@ int paper_write(const struct paper *p, const char *home, struct buffer *out, str
 static int print_list(struct context *c)
 {
 	const struct paper *p;
+	char text[SAID_ROOM];
+	struct exposure e;
+	struct fault ignored;                  /* the list needs no tracd */
 	for (unsigned i = 0; (p = paper_at(i)); i++)
 		fprintf(c->out, "%-10s %s\n", p->name, p->title);
+	if (exposure_ask(c->home, &e, &ignored) == 0 && !exposure_is_none(&e))
+		wrap_format(c->out, "\n%s %s\n", exposure_text(&e, text), exposure_advice(&e));
 	return 0;
 }
 

@@ -148,8 +148,9 @@ static void write_checks(struct visit *v)
 		if ((l->code == FAULT_NONE) != (i >= count))
 			continue;
 		html(v, "<tr><th scope=\"row\">%s</th><td class=\"%s\">%s</td><td>", _(l->name),
-			!l->known ? "faint" : l->code ? "warn" : "good",
-			!l->known ? _("not seen") : l->code ? _("to do") : _("good"));
+			!l->known ? "faint" : l->code || l->is_notice ? "warn" : "good",
+			!l->known ? _("not seen") : l->code ? _("to do") :
+			l->is_notice ? _("please note") : _("good"));
 		frame_sentence(v, l->known ? l->says : "");
 		if (*l->todo) {
 			html(v, "<br><strong>");

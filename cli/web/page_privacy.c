@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "cli/device/exposure.h"
 #include "cli/output/text.h"
 #include "cli/papers/privacy.h"
 
@@ -117,7 +118,12 @@ static int web_person(struct visit *v, struct fault *f)
 static int show_list(struct visit *v)
 {
 	const struct paper *p;
+	char text[SAID_ROOM];
+	struct exposure e;
+	struct fault ignored;
 	frame_titled(v, _("Data protection"));
+	if (exposure_ask(v->web->c->home, &e, &ignored) == 0)
+		html(v, "<p>%s</p>\n", exposure_text(&e, text));
 	html(v, "<p>%s</p>\n<ul class=\"todo\">\n",
 		_("Papers to fill in and sign. What the node knows stands there already."));
 	for (unsigned i = 0; (p = paper_at(i)); i++)

@@ -61,6 +61,8 @@ void eraser_destroy(struct node *n);
 
 /* What stays here of events about households (daemon/answer/recipients.c). */
 answer_request answer_recipients;
+/* What has left all the same (daemon/answer/exposure.c). */
+answer_request answer_exposure;
 /* Beneficiaries and their events (daemon/answer/commitments.c). */
 answer_request answer_commit;
 answer_request answer_forget;

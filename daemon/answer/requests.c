@@ -75,6 +75,7 @@ static const struct {
 	{ TRAC__REQUEST__BODY_SAYERS, answer_sayers },
 	{ TRAC__REQUEST__BODY_GAPS, answer_gaps },
 	{ TRAC__REQUEST__BODY_RECIPIENTS, answer_recipients },
+	{ TRAC__REQUEST__BODY_EXPOSURE, answer_exposure },
 	{ TRAC__REQUEST__BODY_COMMIT, answer_commit },
 	{ TRAC__REQUEST__BODY_FORGET, answer_forget },
 	{ TRAC__REQUEST__BODY_ATTACH, answer_attach },

@@ -1,0 +1,67 @@
+/* Asks tracd which household details have left the workshop, and describes the answer. */
+#include "cli/device/exposure.h"
+
+#include "cli/home/client.h"
+#include "cli/output/lang.h"
+#include "proto/wire/unpack.h"
+
+int exposure_ask(const char *home, struct exposure *out, struct fault *f)
+{
+	Trac__ExposureRequest body = TRAC__EXPOSURE_REQUEST__INIT;
+	Trac__Request request = TRAC__REQUEST__INIT;
+	request.body_case = TRAC__REQUEST__BODY_EXPOSURE;
+	request.exposure = &body;
+	body.has_skip = true;
+	*out = (struct exposure){ .readable = 0 };
+	for (uint32_t examined = 1; examined > 0; body.skip += examined) {
+		Trac__Reply *r = client_ask_once(home, &request, TRAC__REPLY__BODY_EXPOSURE, f);
+		if (!r)
+			return -1;
+		out->stays = r->exposure->stays;
+		out->readable += r->exposure->readable;
+		examined = r->exposure->examined;
+		unpack_free(r);
+	}
+	return 0;
+}
+
+bool exposure_is_none(const struct exposure *e)
+{
+	return e->stays && e->readable == 0;
+}
+
+const char *exposure_text(const struct exposure *e, char out[SAID_ROOM])
+{
+	const int used = snprintf(
+		out, SAID_ROOM, "%s ",
+		e->stays
+			? _("Household details (situation, département, prescriber) of new hand-overs stay here.")
+			: _("Other members can read the household details (situation, département, prescriber) of "
+			    "new hand-overs."));
+	if (e->readable == 0)
+		snprintf(out + used, SAID_ROOM - used, "%s",
+			 _("No recorded event contains such details."));
+	else
+		snprintf(
+			out + used, SAID_ROOM - used,
+			dngettext(
+				"trac",
+				"%u recorded event contains such details, which other members can still read.",
+				"%u recorded events contain such details, which other members can still read.",
+				e->readable),
+			e->readable);
+	return out;
+}
+
+const char *exposure_advice(const struct exposure *e)
+{
+	if (!e->stays)
+		return _(
+			"An older version founded this network. Details stay here once every hub and the "
+			"authority have been upgraded and have run for an hour.");
+	if (e->readable > 0)
+		return _(
+			"The setting move_hand_overs redacts them once their month is over, unless the "
+			"recipient was an intermediary or a public body. See man tracd.conf.");
+	return "";
+}
