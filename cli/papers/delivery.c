@@ -189,8 +189,9 @@ static int delivery_find(struct delivery *d, struct fault *f)
 	if (d->query.view.bundle.message->cut)
 		return fault_set(f, FAULT_LIMIT, "these devices have more events than one answer holds: "
 				 "make a note for each part");
-	return d->all.count ? 0 : fault_set(f, FAULT_ABSENT, "no device held here came in the %s",
-					    d->choice.label);
+	if (!d->all.count)
+		return fault_set(f, FAULT_ABSENT, "no device held here came in the %s", d->choice.label);
+	return choice_check_complete(&d->choice, &d->all, f);
 }
 
 const char *delivery_warning(uint64_t count, bool french, char out[DELIVERY_WARNING])

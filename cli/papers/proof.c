@@ -18,6 +18,7 @@
 #include "proto/event/keys.h"
 #include "proto/note/note.h"
 #include "proto/wire/unpack.h"
+#include "store/private/texts.h"
 
 #define STOCK_MAX 100000000
 
@@ -178,6 +179,8 @@ static int check_proved(const struct proof_work *w, const struct arguments *a, s
 				 "proof would not be whole", w->proof.donor);
 	if (!w->proof.count && !w->proof.announced && !w->proof.loose_count)
 		return refuse_empty(w, f);
+	if (choice_check_complete(&w->choice, &w->proof, f) < 0)
+		return -1;
 	if (v->pending && !given(a, "pending"))
 		return fault_set(f, FAULT_UNPROVED, "%u of %u entries are not under a signed checkpoint "
 				 "yet, and the donor could not verify them: repeat when a hub has "
@@ -230,6 +233,23 @@ static int pick_event(const struct proof_work *w, unsigned at, struct texts *all
 	return rc;
 }
 
+/* Locking the database costs more than a query, but a long lock would delay recording. */
+#define EVENTS_PER_LOCK 256
+
+static int pick_events(const struct proof_work *w, unsigned first, struct texts *all,
+		       struct texts **to)
+{
+	struct fault ignored;                  /* all->fault has any error that matters */
+	const bool is_held = private_begin_read(all->db, &ignored) == 0;
+	int rc = 0;
+	const unsigned end = first + EVENTS_PER_LOCK;
+	for (unsigned i = first; rc == 0 && i < end && i < w->query.view.count; i++)
+		rc = pick_event(w, i, all, to);
+	if (is_held)
+		private_end(all->db, 0, &ignored);
+	return rc;
+}
+
 /* Of what was typed here the donor reads what concerns him: others verify the pages with it. */
 static int take_typed(struct proof_work *w, struct fault *f)
 {
@@ -238,8 +258,8 @@ static int take_typed(struct proof_work *w, struct fault *f)
 	int rc = all && choice->lot ? typed_pick_text(all, choice->lot, to) : 0;
 	for (unsigned i = 0; all && rc == 0 && i < choice->device_count; i++)
 		rc = typed_pick_text(all, choice->device[i], to);
-	for (unsigned i = 0; all && rc == 0 && i < w->query.view.count; i++)
-		rc = pick_event(w, i, all, to);
+	for (unsigned i = 0; all && rc == 0 && i < w->query.view.count; i += EVENTS_PER_LOCK)
+		rc = pick_events(w, i, all, to);
 	const bool any = all != NULL;
 	typed_close(all);
 	return rc < 0 ? fault_set(f, FAULT_IO, "no memory")

@@ -10,6 +10,7 @@
 #include "cli/output/clock.h"
 #include "cli/output/text.h"
 #include "cli/scan/acts.h"
+#include "proto/device/here.h"
 #include "proto/event/check.h"
 #include "proto/event/event.h"
 #include "proto/event/value.h"
@@ -264,6 +265,69 @@ static int check_found(const struct proof_choice *p, const struct view *v, struc
 	return !unknown ? 0 : fault_set(f, FAULT_ABSENT, "%u of the %u devices in the list are unknown "
 					"here, the first is \"%s\": correct or remove them, see trac "
 					"search", unknown, p->choice.device_count, first);
+}
+
+/* Whether the document has this disk, by itself or in one of its devices. */
+static bool has_disk(const struct donor_year *all, const struct part_life *part)
+{
+	struct donor_disks disks;
+	for (unsigned i = 0; i < all->loose_count; i++) {
+		if (all->loose[i].part == part)
+			return true;
+	}
+	for (unsigned i = 0; i < all->count; i++) {
+		donor_disks(all, &all->device[i], &disks);
+		for (unsigned k = 0; k < disks.count; k++) {
+			const char *serial = disks.item[k].said;
+			if (serial && ident_is(&part->ident, serial))
+				return true;
+		}
+	}
+	return false;
+}
+
+/* False if all events of the device were undone. */
+static bool has_valid_event(const struct life *l)
+{
+	for (unsigned i = 0; i < l->line_count; i++) {
+		if (line_counts(&l->line[i]) &&
+		    l->line[i].input->event->body_case != TRAC__EVENT__BODY_CORRECTED)
+			return true;
+	}
+	return false;
+}
+
+/* listed: room for a flag for each history. */
+static int check_included(const char *typed, const struct donor_year *all, bool *listed,
+			  struct fault *f)
+{
+	memset(listed, 0, all->lives->count * sizeof *listed);
+	donor_list(all->lives, typed, listed);
+	for (unsigned i = 0; i < all->count; i++) {
+		const unsigned life = all->device[i].life;
+		if (listed[life] && has_valid_event(&all->lives->life[life]))
+			return 0;
+	}
+	const struct part_life *part = parts_find(all->parts, typed);
+	if (!part)
+		return fault_set(f, FAULT_ABSENT, "\"%s\" would be missing from the document, because no "
+				 "valid event describes it: check it with trac show, or remove it from the "
+				 "list", typed);
+	if (has_disk(all, part))
+		return 0;
+	return fault_set(f, FAULT_ABSENT, "\"%s\" would be missing from the document, because it is a "
+			 "disk or a part of a device: list that device instead (trac show names it)", typed);
+}
+
+int choice_check_complete(const struct proof_choice *p, const struct donor_year *all,
+			  struct fault *f)
+{
+	bool *listed = calloc(all->lives->count + 1, sizeof *listed);
+	int rc = listed ? 0 : fault_set(f, FAULT_IO, "no memory for a list");
+	for (unsigned i = 0; listed && rc == 0 && i < p->choice.device_count; i++)
+		rc = check_included(p->device[i], all, listed, f);
+	free(listed);
+	return rc;
 }
 
 int choice_ask(const struct proof_choice *p, const char *home, struct query *q, struct fault *f)
