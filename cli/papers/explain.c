@@ -44,7 +44,7 @@ void explained_clear(struct explained *e)
 {
 	explained_cut(e, 0);
 	free(e->row);
-	*e = (struct explained){ .most = e->most, .here = e->here };
+	*e = (struct explained){ .most = e->most };
 }
 
 /* Copies the texts into one block. */
@@ -99,10 +99,6 @@ int explained_list(struct context *c, Trac__IndicatorRequest *asked, struct expl
 	request.explain = &q;
 	do {
 		Trac__Reply *r = figures_ask(c, &request, TRAC__REPLY__BODY_EXPLAIN, f);
-		if (!r && e->here && !q.here && f->code == FAULT_UNAVAILABLE) {
-			q.has_here = q.here = true;
-			r = figures_ask(c, &request, TRAC__REPLY__BODY_EXPLAIN, f);
-		}
 		if (!r)
 			return -1;
 		rc = explained_add(e, r->explain, f);

@@ -2,6 +2,7 @@
  * trac export: many devices, or their events, for the systems of others.
  *
  *	export.c        the verb: which devices these are, and where the answer goes
+ *	export_period.c finds the devices of a range of months
  *	path.c          what a column asks for, KIND.FIELD, and its value for a device or event
  *	template.c      the table of a partner: his titles, our paths; its rows, CSV or a workbook
  *	reuse.c         what éco-organismes ask for each quarter, and what devices usually weigh
@@ -26,6 +27,7 @@ struct export_row {
 	const struct life *life;            /* NULL: an event about none, such as an announcement */
 	const struct life_line *line;       /* NULL: a device */
 	const struct reuse_row *reuse;      /* alone: sums of a quarter (reuse.h) */
+	json_t **json;                      /* where path.c keeps line as JSON; may be NULL */
 };
 typedef int export_take(void *ctx, const struct export_row *row, struct fault *f);
 

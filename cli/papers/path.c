@@ -327,6 +327,23 @@ static json_t *event_without_people(const struct export_row *row, const struct l
 }
 
 /* false: the event says nothing of that. */
+/* The event as JSON, with at least what the column needs. The whole is built once for a row. */
+static json_t *event_for(const struct export_row *row, const struct life_line *line,
+			 const struct kind *k, const struct path *p)
+{
+	if (line == row->line && row->json) {
+		if (!*row->json)
+			*row->json = event_without_people(row, line);
+		return json_incref(*row->json);
+	}
+	if (p->envelope)
+		return event_without_people(row, line);
+	json_t *event = json_pack("{s:s, s:o?}", "kind", k->name, "body",
+				  body_json(line->input->event));
+	personal_leave_out(event);
+	return event;
+}
+
 static bool write_event(const struct export_row *row, const struct life_line *line,
 			const struct path *p, struct buffer *out)
 {
@@ -335,7 +352,7 @@ static bool write_event(const struct export_row *row, const struct life_line *li
 	event_body(line->input->event, &k);
 	if (!k || (p->kind && p->kind != k) || (!p->envelope && !path_find(k, p->field)))
 		return false;
-	json_t *event = event_without_people(row, line), *body = json_object_get(event, "body");
+	json_t *event = event_for(row, line, k, p), *body = json_object_get(event, "body");
 	const ProtobufCFieldDescriptor *field = p->envelope ? NULL : path_find(k, p->field);
 	const struct cell c = { p, field, out, before, false };
 	if (p->envelope && !strcmp(p->field, "details"))

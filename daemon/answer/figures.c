@@ -5,6 +5,7 @@
 
 #include "daemon/answer/answers.h"
 #include "daemon/answer/horizon.h"
+#include "daemon/answer/period.h"
 #include "daemon/host/clock.h"
 #include "daemon/process/reply.h"
 #include "daemon/record/derive.h"
@@ -447,6 +448,13 @@ void answer_explain(struct node *n, const Trac__Request *request, struct buffer 
 	struct counted_place place = { .size = q->has_after ? q->after.len : 0 };
 	struct asked asked;
 	struct fault f = { 0 };
+	if (q->asked && q->asked->n_figure == 0) {
+		if (read_month(q->asked->from, "from", &asked.query.from_month, &f) < 0 ||
+		    read_month(q->asked->to, "to", &asked.query.to_month, &f) < 0 ||
+		    period_answer(n, q, &asked.query, b, &f) < 0)
+			goto refuse;
+		return;
+	}
 	if (!q->asked || q->asked->n_figure != 1 || q->asked->has_by) {
 		fault_set(&f, FAULT_INPUT, "explain: ask for one figure, without groups");
 		goto refuse;

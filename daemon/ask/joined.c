@@ -585,7 +585,8 @@ bool joined_is_missed(const struct node *n, const Trac__Request *q)
 	if (body == TRAC__REQUEST__BODY_INDICATORS)
 		return !q->indicators->structure;
 	if (body == TRAC__REQUEST__BODY_EXPLAIN)
-		return !q->explain->here && (!q->explain->asked || !q->explain->asked->structure);
+		return !q->explain->here && (!q->explain->asked || !q->explain->asked->structure ||
+					     q->explain->asked->n_figure == 0);
 	return body == TRAC__REQUEST__BODY_HORIZON || body == TRAC__REQUEST__BODY_DIFFERENCE ||
 	       body == TRAC__REQUEST__BODY_SIGN_PUBLICATION;
 }

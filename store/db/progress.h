@@ -1,5 +1,5 @@
 /*
- * The number of entries of each log that are indexed ('m', in TABLE_SORTED, so that earlier
+ * The number of entries of each log that are indexed ('n', in TABLE_SORTED, so that earlier
  * releases do not stumble over it) and folded ('g'), in rows of TABLE_META. They are guarded,
  * because a number that is too large would leave events out of all derived tables. Dropping these
  * rows also starts a rebuild of the derived tables. Used only inside store/.
@@ -9,7 +9,7 @@
 
 #include "store/db/db.h"
 
-#define PROGRESS_INDEXED 'm'
+#define PROGRESS_INDEXED 'n'
 /* The same for older formats of the index: a tree, other filters, no keys for medium_received, and
  * event ids filed without a hash. An index with such rows is rebuilt. */
 #define PROGRESS_TREE 'i'

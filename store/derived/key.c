@@ -65,6 +65,22 @@ void candidates_begin_some(struct candidates *c, struct index *x, struct txn *t,
 	row_advance(c);
 }
 
+void candidates_skip(struct candidates *c, struct index *x, struct txn *t, struct position to)
+{
+	const struct span with = c->walk.prefix;
+	uint8_t from[INDEX_KEY_SIZE];
+	while (c->tail_at < c->tail_count && position_compare(&c->tail[c->tail_at], &to) < 0)
+		c->tail_at++;
+	if (!c->has_row || position_compare(&c->row, &to) >= 0)
+		return;
+	memcpy(from, c->prefix, sizeof from);
+	put_u24(from + INDEX_KEY_LOG - 3, to.log);
+	put_u40(from + INDEX_KEY_LOG, to.index);
+	sorted_end(&c->walk);
+	sorted_begin(&c->walk, index_runs(x), t, with, (struct span){ from, sizeof from });
+	row_advance(c);
+}
+
 bool candidates_next(struct candidates *c, struct position *at)
 {
 	bool has_tail = c->tail_at < c->tail_count;

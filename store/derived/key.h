@@ -46,6 +46,8 @@ void candidates_begin(struct candidates *c, struct index *x, struct txn *t,
  * sorted first. */
 void candidates_begin_some(struct candidates *c, struct index *x, struct txn *t,
 			   enum event_key type, uint64_t prefix, uint32_t log, unsigned tail_most);
+/* Continues at this position, which must not be before one that was returned. */
+void candidates_skip(struct candidates *c, struct index *x, struct txn *t, struct position to);
 bool candidates_next(struct candidates *c, struct position *at);
 void candidates_end(struct candidates *c);
 

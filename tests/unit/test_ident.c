@@ -339,6 +339,8 @@ struct told {
 static void tell(void *ctx, enum event_key type, const void *key, size_t size)
 {
 	struct told *t = ctx;
+	if (type == KEY_MONTH)         /* every event has one */
+		return;
 	assert_in_range(t->count, 0, 19);
 	char *line = t->line[t->count++];
 	line[0] = (char)type;

@@ -1,0 +1,102 @@
+/* Lists the events of a period with their devices, one page at a time, for trac export. */
+#include "daemon/answer/period.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "daemon/process/reply.h"
+#include "store/db/row.h"
+#include "store/derived/named.h"
+#include "store/derived/period.h"
+
+/* Events that are read for one reply, which must fit into UNPACK_BUDGET however short its rows
+ * are. */
+#define PAGE_EVENTS 512
+
+struct page {
+	struct node *node;
+	struct txn *txn;
+	const char *member; /* NULL: any */
+	unsigned read, count;
+	char reference[PAGE_EVENTS][REFERENCE_MAX], device[PAGE_EVENTS][TEXT_MAX + 1];
+	Trac__Counted row[PAGE_EVENTS], *rows[PAGE_EVENTS];
+};
+
+static bool wants_log(void *ctx, uint32_t log)
+{
+	const struct page *p = ctx;
+	char reference[REFERENCE_MAX];
+	if (!p->member)
+		return true;
+	reference_write(p->txn, (struct position){ log == p->node->aside ? p->node->own : log, 0 },
+			reference);
+	reference[strcspn(reference, "/")] = '\0';
+	return !strcmp(reference, p->member);
+}
+
+static bool add_event(void *ctx, struct position at)
+{
+	struct page *p = ctx;
+	const struct node *n = p->node;
+	if (p->read++ == PAGE_EVENTS)
+		return false;
+	if (!period_device(n->index, p->txn, at, p->device[p->count]))
+		return true;
+	/* As in a bundle, entries of the holding log have their future place in the local log. */
+	if (at.log == n->aside)
+		at = (struct position){ n->own, n->own_held + at.index };
+	reference_write(p->txn, at, p->reference[p->count]);
+	Trac__Counted *row = p->rows[p->count] = &p->row[p->count];
+	trac__counted__init(row);
+	row->reference = p->reference[p->count];
+	row->device = p->device[p->count];
+	p->count++;
+	return true;
+}
+
+/* Where the next page begins: a month (u16), a log (u24) and an index (u40). */
+#define PLACE_SIZE 10
+
+static int write_page(struct page *p, struct period_place place, unsigned last_month,
+		      struct buffer *b, struct fault *f)
+{
+	const struct period_visitor visitor = { wants_log, add_event, p };
+	Trac__ExplainReply reply = TRAC__EXPLAIN_REPLY__INIT;
+	uint8_t next[PLACE_SIZE];
+	p->txn = txn_begin(p->node->store, false, f);
+	if (!p->txn)
+		return -1;
+	reply.has_next = period_visit(p->node->index, p->txn, &place, last_month, &visitor);
+	if (txn_commit(p->txn, f) < 0)
+		return -1;
+	next[0] = (uint8_t)(place.month >> 8);
+	next[1] = (uint8_t)place.month;
+	put_u24(next + 2, place.at.log);
+	put_u40(next + 5, place.at.index);
+	reply.next = (ProtobufCBinaryData){ sizeof next, next };
+	reply.n_counted = p->count;
+	reply.counted = p->rows;
+	reply_body(TRAC__REPLY__BODY_EXPLAIN, &reply, b);
+	return 0;
+}
+
+int period_answer(struct node *n, const Trac__ExplainRequest *q, const struct figures_query *asked,
+		  struct buffer *b, struct fault *f)
+{
+	struct period_place place = { .month = asked->from_month };
+	const uint8_t *after = q->after.data;
+	if (q->has_after && q->after.len != PLACE_SIZE)
+		return fault_set(f, FAULT_INPUT, "explain: this is no place in a list of devices");
+	if (q->has_after) {
+		place.month = (unsigned)after[0] << 8 | after[1];
+		place.at = (struct position){ get_u24(after + 2), get_u40(after + 5) };
+	}
+	struct page *p = calloc(1, sizeof *p);
+	if (!p)
+		return fault_set(f, FAULT_FULL, "no memory");
+	p->node = n;
+	p->member = q->asked->structure;
+	const int rc = write_page(p, place, q->asked->to ? asked->to_month : UINT16_MAX, b, f);
+	free(p);
+	return rc;
+}
