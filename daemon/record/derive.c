@@ -185,5 +185,8 @@ bool derive_entry(struct node *n, uint32_t log, uint64_t index, struct span entr
 bool derive_keys(struct node *n, uint32_t log, uint64_t index, struct span keys)
 {
 	struct fault f = { 0 };
-	return derived(n, index_add_keys(n->index, (struct position){ log, index }, keys, &f), &f);
+	const int rc = index_add_keys(n->index, (struct position){ log, index }, keys, &f);
+	const bool is_added = derived(n, rc, &f);
+	n->derive->recorded_ms = n->derive->grown_ms;
+	return is_added;
 }

@@ -45,10 +45,14 @@ static bool is_server(const struct node *n)
 	       (n->settings.role == TRAC__ROLE__AUTHORITY && *n->settings.listen);
 }
 
-/* True for a workshop to which entries came within the last second. */
+/* True for a workshop to which entries came within the last second, and for a server during a
+ * local import. */
 static bool is_busy(const struct node *n)
 {
-	return !is_server(n) && clock_mono_ms() - n->derive->grown_ms < IDLE_MS;
+	const struct derive *d = n->derive;
+	if (is_server(n))
+		return d->uncounted > MANY && clock_mono_ms() - d->recorded_ms < IDLE_MS;
+	return clock_mono_ms() - d->grown_ms < IDLE_MS;
 }
 
 void derive_ask(struct node *n)

@@ -15,6 +15,7 @@ struct derive {
 	bool merge_due;             /* the index is to be put in order */
 	bool news;                  /* the second thread has something to count */
 	int64_t grown_ms;           /* when the last entry came */
+	int64_t recorded_ms;        /* when the last entry came from a local client */
 	int64_t uncounted;          /* entries that the figures lack, or a few more */
 	bool behind;                /* the index lacks committed entries */
 };
