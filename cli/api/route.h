@@ -56,7 +56,8 @@ struct api_route {
 };
 
 /* The first route that matches is used. */
-#define API_ROUTES(X) X(openapi) X(bundle) X(history) X(alarms) X(indicators) X(record)
+#define API_ROUTES(X) \
+	X(openapi) X(bundle) X(history) X(devices) X(feed) X(alarms) X(indicators) X(record)
 
 #define API_ROUTE_DECLARE(name) extern const struct api_route api_route_##name;
 API_ROUTES(API_ROUTE_DECLARE)

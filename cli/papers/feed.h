@@ -1,0 +1,21 @@
+/* The event feed, for trac export events --after and for the HTTP API. */
+#ifndef TRAC_PAPERS_FEED_H
+#define TRAC_PAPERS_FEED_H
+
+#include "cli/device/view.h"
+#include "cli/verb.h"
+
+/* How often a waiting client asks for new events. */
+#define FEED_POLL_MS 200
+
+/*
+ * Reads and verifies at most `most` events that the node has stored after the cursor. Returns
+ * {"events": [...], "cursor": ..., "more": bool}, or NULL with a fault. The list is empty only if
+ * there is nothing more. FAULT_USAGE: the cursor is invalid.
+ */
+json_t *feed_read(struct client *c, const char *after, unsigned most, struct fault *f);
+
+/* Runs trac export events --after. */
+int feed_export(struct context *c, const struct arguments *a, struct fault *f);
+
+#endif
