@@ -1,0 +1,42 @@
+#!/usr/bin/env bash
+# The commands and the Python program of doc/api.md work as they are printed.
+# rooms: cli/api doc/api.md
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+# shellcheck source=tests/net/lib.sh
+. tests/net/lib.sh
+# shellcheck source=tests/net/api_lib.sh
+. tests/net/api_lib.sh
+
+# blocks LANGUAGE FROM TO: prints the code blocks between two headings
+blocks() { sed -n "/^$2/,/^$3/p" doc/api.md | sed -n "/^\`\`\`$1\$/,/^\`\`\`\$/{/^\`\`\`/!p}"; }
+
+make_authority
+make_node workshop alpha --commune 31555
+start alpha
+next_port
+mkdir "$WORK/shell"
+blocks python '## ' '## Limits' >"$WORK/shell/follow.py"
+blocks sh '## Quick start' '## Tokens' |
+	sed "s/8440/$PORT/; s,/var/lib/tracd,$WORK/alpha,; s/sudo //" >"$WORK/steps"
+
+# These two stand in for systemd and for the installed trac.
+systemctl() {
+	[ "$*" = "enable --now tracd-api" ] || fail "systemctl $*"
+	start_api alpha --quiet
+}
+trac() { "$BIN/trac" --home "$WORK/alpha" "$@"; }
+cd "$WORK/shell"
+# shellcheck disable=SC1091
+. "$WORK/steps" >"$WORK/printed"
+for text in '"reference":"alpha/0"' '"state": "received"' '"repeated":1' '"kind": "audited"'; do
+	grep -qF "$text" "$WORK/printed" || fail "no $text in: $(cat "$WORK/printed")"
+done
+
+/usr/bin/python3 -u follow.py >followed &
+PIDS+=($!)
+wait_for 10 "the program saves its cursor" test -s cursor.txt
+trac record stocked serial=5CG8123ABC maker=HP place=shop >/dev/null
+wait_for 10 "the program prints the new event" grep 'alpha/2 stocked' followed
+[ "$(wc -l <followed)" = 3 ] || fail "$(cat followed)"
+check_api_log

@@ -1,0 +1,19 @@
+#!/usr/bin/env bash
+# No response of the API contains a private name, a note, a buyer or a household.
+# rooms: cli/api cli/home/typed cli/papers/feed daemon/answer/stock
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+# shellcheck source=tests/net/lib.sh
+. tests/net/lib.sh
+# shellcheck source=tests/net/api_lib.sh
+. tests/net/api_lib.sh
+
+make_authority
+make_node workshop alpha --commune 31555
+older alpha # keeps all logs, so that all indicators can be asked
+start alpha
+start_api alpha
+api_python alpha tests/net/api/privacy.py
+check_api_log
+if grep -i quelennec "$WORK/alpha/api.log"; then fail "a name is in the log"; fi
+check_all
