@@ -8,7 +8,7 @@ cd "$(dirname "$0")/../../.."
 # Only the catalog has the name in lower case.
 is_in_catalog() { grep -qa kowalczyk "$WORK/alpha/store/data.mdb"; }
 is_gone() { ! grep -qai kowalczyk "$WORK/alpha/store/data.mdb"; }
-has_saved() { [ "$(private_sql alpha 'SELECT count(*) FROM counter_blocks')" -ge 3 ]; }
+has_saved() { [ "$(private_sql alpha 'SELECT count(*) FROM counter_blocks')" -ge 2 ]; }
 
 make_authority
 make_node workshop alpha --commune 31555

@@ -83,7 +83,7 @@ check_all
 
 say "the indicators read no row of the saved blocks"
 stop alpha
-zero_page_of alpha recipients 15
+zero_page_of alpha recipients 3
 start alpha
 assert_json '.figures[0].numerator == 537' trac alpha indicators I03 --json
 refused 74 'is damaged' trac alpha indicators explain I03
