@@ -5,10 +5,12 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/home/client.h"
 #include "cli/node/doctor.h"
 #include "cli/node/sync.h"
 #include "cli/output/text.h"
 #include "cli/web/tablets.h"
+#include "proto/wire/unpack.h"
 
 void node_say(struct visit *v)
 {
@@ -141,7 +143,14 @@ static void table_begin(struct visit *v, const char *title, const char *first, c
 static void write_checks(struct visit *v)
 {
 	struct doctor_line line[DOCTOR_LINES_MAX];
-	const unsigned count = doctor_ask(v->web->c->home, v->who->french, line);
+	const char *home = v->web->c->home;
+	struct fault silence = { 0 };
+	/* Not doctor_ask(), which reads the whole private database. tracd reports damage itself. */
+	Trac__Reply *r = client_ask_plain(home, TRAC__REQUEST__BODY_STATUS,
+					  TRAC__REPLY__BODY_STATUS, &silence);
+	const unsigned count =
+		doctor_check(home, v->who->french, r ? r->status : NULL, &silence, line);
+	unpack_free(r);
 	table_begin(v, _("Checks"), N_("What"), N_("Why, and what to do"));
 	for (unsigned i = 0; i < 2 * count; i++) {          /* what needs something comes first */
 		const struct doctor_line *l = &line[i % count];
