@@ -4,14 +4,18 @@ BUILD_PACKAGES = gcc libc6-dev make protobuf-c-compiler libprotobuf-c-dev libzmq
 	liblmdb-dev libsodium-dev nettle-dev libevent-dev libconfuse-dev \
 	libjansson-dev libqrencode-dev libhpdf-dev libpng-dev libxlsxwriter-dev \
 	libexpat1-dev libzip-dev libseccomp-dev libssl-dev libcurl4-openssl-dev libpq-dev \
-	libsqlite3-dev libutf8proc-dev gettext procps
+	libsqlite3-dev libutf8proc-dev zlib1g-dev gettext procps
 CHECK_PACKAGES = libcmocka-dev libglpk-dev ccache clang shellcheck systemd curl mandoc binutils \
 	openssl openssh-server fonts-liberation poppler-utils unzip zbar-tools librsvg2-bin \
 	golang-go golang-golang-x-mod-dev chromium chromium-headless-shell python3 postgresql \
 	python3-markdown-it jq sqlite3 dosfstools fusefat exfatprogs exfat-fuse fuse3 valgrind \
-	$(LINT_PACKAGES) $(RELEASED_PACKAGES)
+	$(BENCH_TOOL_PACKAGES) $(LINT_PACKAGES) $(RELEASED_PACKAGES)
 # openssh-server and postgresql also start the machine's own servers, where systemd runs:
 # systemctl disable --now ssh postgresql
+# tests/net/inbox/tools.sh unpacks Debian's two inventory agents, which need these Perl modules
+BENCH_TOOL_PACKAGES = busybox lftp libwww-perl libnet-ip-perl libuniversal-require-perl \
+	libfile-which-perl libxml-treepp-perl libxml-simple-perl libtext-template-perl \
+	libproc-daemon-perl libhttp-daemon-perl libyaml-tiny-perl libparse-edid-perl
 # version 19 is the one that both Debian 12 and 13 have
 LINT_PACKAGES = clang-format-19 clang-tidy-19 flake8 eslint
 FUZZ_PACKAGES = clang libclang-rt-dev

@@ -7,3 +7,11 @@ $(API_PARTS): $(sort $(wildcard cli/api/*.json))
 		for file in $^; do echo '","'; sed 's/^\s*//; s/[\\"]/\\&/g; s/.*/"&"/' $$file; done; \
 		echo '"]";'; } > $@
 $(BUILD)/libcli.a: $(API_PARTS:$(BUILD)/gen/%.c=$(BUILD)/obj/gen/%.o)
+
+# The script that GET /shredos.sh returns.
+$(BUILD)/gen/cli/api/shredos.c: cli/api/shredos.sh
+	@mkdir -p $(@D)
+	$(call tell,DATA,$<)
+	$(Q){ echo 'const char api_shredos_script[] ='; \
+		sed 's/[\\"]/\\&/g; s/.*/"&\\n"/' $<; echo ';'; } > $@
+$(BUILD)/libcli.a: $(BUILD)/obj/gen/cli/api/shredos.o

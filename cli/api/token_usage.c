@@ -2,6 +2,7 @@
 #include "cli/api/token_usage.h"
 
 #include "cli/api/address.h"
+#include "cli/api/token_benches.h"
 #include "cli/home/home.h"
 #include "cli/output/lang.h"
 #include "cli/output/wrap.h"
@@ -51,4 +52,9 @@ void token_usage_print(FILE *out, const char *home, const char *secret, unsigned
 	if (scopes & TOKEN_WRITE)
 		print_curl(out, &e, secret, _("Record the events of a file:"),
 			   "--json @events.json ", "/events");
+	if (scopes & TOKEN_UPLOAD)
+		print_curl(out, &e, secret, _("Send a wipe log or an inventory:"),
+			   "--data-binary @nwipe.log ", "/reports");
+	if (scopes == TOKEN_UPLOAD)
+		token_benches_print(out, &address, &s.api, e.certificate, secret);
 }

@@ -71,6 +71,7 @@ static bool is_typed_in(const char *group, const char *key)
 	static const char *const typed[][2] = {
 		{ "envs", "val" }, { "hardware", "description" }, { "localgroups", "member" },
 		{ "localusers", "home" }, { "localusers", "name" }, { "printers", "name" },
+		{ "processes", "cmd" }, { "processes", "user" },
 		{ "userdata", "" }, { "users", "name" },
 	};
 	for (size_t i = 0; i < sizeof typed / sizeof *typed; i++) {

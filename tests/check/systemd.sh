@@ -25,7 +25,7 @@ fi
 # systemd-analyze may return 0 although it prints errors
 said=$(systemd-analyze verify --man=no --root="$tree" tracd.service tracd-backup.timer \
 	tracd-alert.timer tracd-publish.timer tracd-copy.service tracd-sql.service \
-	tracd-api.service 2>&1) ||
+	tracd-api.service tracd-inbox.service 2>&1) ||
 	told=1
 [ -z "$said" ] || tell systemd "$said"
 
@@ -36,7 +36,8 @@ while read -r unit; do
 		tell "systemd/$unit.service" "systemctl enable does not enable it: it needs [Install]"
 done < <(sed -n 's/.*systemctl enable --now //p' "$root"/doc/man/*)
 
-for unit in tracd.service tracd-backup.service tracd-publish.service tracd-api.service; do
+for unit in tracd.service tracd-backup.service tracd-publish.service tracd-api.service \
+	tracd-inbox.service; do
 	said=$(systemd-analyze security --offline=true --threshold=$exposure_max \
 		"$units/$unit" 2>&1) ||
 		tell "systemd/$unit" "$(echo "$said" | grep '✗'; echo "more than $exposure_max")"
