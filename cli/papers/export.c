@@ -15,6 +15,7 @@
 #include "cli/output/text.h"
 #include "cli/papers/epcis.h"
 #include "cli/papers/export_period.h"
+#include "cli/papers/feed.h"
 #include "cli/papers/proof_choice.h"
 #include "cli/papers/reuse.h"
 #include "cli/papers/template.h"
@@ -379,6 +380,8 @@ static int read_choice(struct exporting *e, const struct arguments *a, struct fa
 static int run(struct context *c, const struct arguments *a, struct fault *f)
 {
 	struct exporting e = { .c = c, .as = given(a, "as"), .path = given(a, "output") };
+	if (given(a, "after") || given(a, "wait"))
+		return feed_export(c, a, f);
 	if (!e.as)
 		e.as = e.path && ends_in(e.path, ".xlsx") ? "xlsx"
 			: e.path && ends_in(e.path, ".csv") ? "csv" : "json";
@@ -409,6 +412,9 @@ static const struct option_row option[] = {
 	{ "to", 0, "YYYY-MM", false, N_("to this month, included") },
 	{ "member", 0, "NAME", false, N_("only what this member recorded") },
 	{ "output", 'o', "FILE", false, N_("write to this file; its ending may say the format") },
+	{ "after", 0, "CURSOR", false,
+	  N_("the feed: events stored since this cursor, or since start or now") },
+	{ "wait", 0, NULL, false, N_("with --after: wait until there is an event") },
 	{ NULL, 0, NULL, false, NULL },
 };
 
@@ -426,6 +432,7 @@ const struct verb verb_export = {
 		     "usual-weights.csv from /usr/share/tracd/export to the folder export of the home,\n"
 		     "and change them there in a spreadsheet."),
 	.json = "A line each: of devices, one of \"devices\" of trac show --json; of events, an EVENT,\n"
-		"with the \"identifiers\" of its device",
+		"with the \"identifiers\" of its device.\n"
+		"With --after: an EVENT a line, as GET /events has it, then {\"cursor\"} for the next call",
 	.option = option, .run = run,
 };

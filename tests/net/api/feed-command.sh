@@ -1,0 +1,26 @@
+#!/usr/bin/env bash
+# trac export events --after prints the same feed as the API.
+# rooms: cli/papers/feed cli/papers/export
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+# shellcheck source=tests/net/lib.sh
+. tests/net/lib.sh
+# shellcheck source=tests/net/api_lib.sh
+. tests/net/api_lib.sh
+
+make_authority
+receive authority 5CG7100000
+start_api authority
+cursor=$(trac authority export events --after now | jq -r .cursor)
+"$BIN/trac" --home "$WORK/authority" export events --after "$cursor" --wait >"$WORK/lines" &
+PIDS+=($!)
+receive authority 5CG7100002
+wait "${PIDS[-1]}"
+curl_answers 200 GET "/events?after=$cursor" -u ":$(new_token authority erp read)"
+json_matches '[.events[].reference] == ["authority/1"]' cat "$WORK/out" || fail "$(cat "$WORK/out")"
+[ "$(jq -c '.events[].id, .cursor' "$WORK/out")" = "$(jq -c '.id // .cursor' "$WORK/lines")" ] ||
+	fail "the command prints another feed: $(cat "$WORK/lines")"
+
+refused 64 "cursor is invalid" trac authority export events --after "${cursor}A"
+refused 64 "no other options" trac authority export events --wait
+refused 64 "no other options" trac authority export events --after start --lot 7
