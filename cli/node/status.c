@@ -176,8 +176,12 @@ static unsigned need_dialogue(struct context *c)
 /* To be offline for some minutes is nothing to tell. */
 #define HUBLESS_MS (10 * INT64_C(60000))
 
-/* Own events that no other node is known to hold. */
-static uint64_t waiting(const Trac__StatusReply *s)
+bool status_is_hubless(const Trac__StatusReply *s)
+{
+	return s->has_no_hub_ms && clock_now_ms() - s->no_hub_ms > HUBLESS_MS;
+}
+
+uint64_t status_unsent(const Trac__StatusReply *s)
 {
 	const uint64_t there = s->has_delivered ? s->delivered : s->published_size;
 	return (s->own_size > there ? s->own_size - there : 0)
@@ -188,7 +192,7 @@ static uint64_t waiting(const Trac__StatusReply *s)
 static void say_sent(struct context *c, const Trac__StatusReply *s, bool is_noted)
 {
 	char number[NUMBER_TEXT], time[TIME_TEXT] = "";
-	const uint64_t left = waiting(s);
+	const uint64_t left = status_unsent(s);
 	if (s->has_last_event_ms)
 		time_text(s->last_event_ms, clock_zone(s->last_event_ms), c->french, time);
 	if (status_is_standalone(s) && s->own_size)
@@ -284,11 +288,10 @@ static void status_say(struct context *c, const Trac__StatusReply *s,
 				     "which.", "%s devices that were sent have not arrived: trac limbo "
 				     "says which.", s->limbo),
 		    number_text(s->limbo, c->french, number));
-	const bool hubless = s->has_no_hub_ms && clock_now_ms() - s->no_hub_ms > HUBLESS_MS;
 	if (status_is_restored(s) && s->role != TRAC__ROLE__AUTHORITY)
 		say_say(c, "%s", _("It was restored and does not know the members yet: the next member that "
 				   "links with it brings their list."));
-	else if (hubless)
+	else if (status_is_hubless(s))
 		say_say(c, _("No hub was reached since %s: trac peers says why."),
 			time_text(s->no_hub_ms, clock_zone(s->no_hub_ms), c->french, time));
 	else if (!needs)

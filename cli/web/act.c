@@ -92,25 +92,27 @@ static void write_paper(struct visit *v, const struct act_done *one)
 	    || (!is_gift && strcmp(k->kind, "made_available") && strcmp(k->kind, "transfer_sent")))
 		return;
 	form_about(v, is_gift ? "/print/proof" : "/print/delivery", FORM_ONE, "act", one->id);
-	html(v, "<button>%s</button></form>\n", is_gift ? _("Certificate") : _("Delivery note"));
+	html(v, "<button class=\"quiet\">%s</button></form>\n",
+		is_gift ? _("Certificate") : _("Delivery note"));
 }
 
 void undo_button(struct visit *v, const char *name, const char *value, const char *text)
 {
 	form_about(v, "/undo", FORM_ONE, name, value);
-	html(v, "<input type=\"hidden\" name=\"back\" value=\"%s%s%s\"><button class=\"record\">%s"
-		"</button></form>\n", v->path, *v->rest ? "/" : "", coded(v->rest), text);
+	html(v, "<input type=\"hidden\" name=\"back\" value=\"%s%s%s\">"
+		"<button class=\"quiet\" data-records>%s</button></form>\n", v->path,
+		*v->rest ? "/" : "", coded(v->rest), text);
 }
 
-/* What an act was, with its way back. */
+/* What an act was, then the markup `after`, then its way back. */
 static void write_act(struct visit *v, const struct acts *all, struct people *book,
-		      const struct act_done *one)
+		      const struct act_done *one, const char *after)
 {
 	const char *back = one->undone_by;
 	const bool is_undone = back || !strcmp(one->kind, ACT_UNDO);
 	struct buffer *text = text_new();
 	act_say(all, one, book, v->page.french, text);
-	html(v, "<span class=\"what\">%s</span> ", foreign(text_end(text)));
+	html(v, "<span class=\"what\">%s</span>%s", foreign(text_end(text)), after);
 	if (!is_undone && v->who->is_here)
 		write_paper(v, one);
 	undo_button(v, "act", back ? back : one->id, is_undone ? _("Restore") : _("Undo"));
@@ -146,7 +148,7 @@ unsigned acts_write(struct visit *v, const char *asked, bool today)
 		html(v, "<li%s><span class=\"day\">%s %s</span> ",
 			one->undone_by ? " class=\"undone\"" : "",
 			today ? strrchr(time, ' ') + 1 : time, foreign(one->who));
-		write_act(v, &all, &book, one);
+		write_act(v, &all, &book, one, " ");
 		html(v, "%s</li>\n", device ? device_link(device + 1, "") : "");
 	}
 	html(v, "</ul>\n");
@@ -181,9 +183,10 @@ void act_last_write(struct visit *v)
 	if (one && *one->entries && clock_now_ms() - one->ms < LAST_MS) {
 		people_open(&book, v->web->c->home);
 		time_text(one->ms, clock_zone(one->ms), v->page.french, time);
-		html(v, "<div class=\"note good\"><span>%s %s</span> ", _("Recorded at"),
-			strrchr(time, ' ') + 1);
-		write_act(v, &all, &book, one);
+		html(v, "<div class=\"note ok\"><p><b>");
+		html(v, _("Recorded at %s:"), strrchr(time, ' ') + 1);
+		html(v, "</b> ");
+		write_act(v, &all, &book, one, "</p>");
 		html(v, "</div>");
 		people_close(&book);
 	}

@@ -84,15 +84,17 @@ const char *visit_who(const struct visit *v)
 	return out;
 }
 
-int web_who(struct visit *v, struct fault *f)
+void browser_rename(struct visit *v, const char *name)
 {
-	(void)f;
-	const char *name = visit_arg(v, "name");       /* of one line: files have it */
-	if (v->is_post) {
-		snprintf(v->who->name, WHO_MAX + 1, "%.*s", (int)strcspn(name, "\t\r\n"), name);
-		browsers_keep(v->web);
-	}
-	return visit_go(v, "/");
+	size_t size = strcspn(name, "\t\r\n");         /* of one line: files have it */
+	if (size > WHO_MAX)
+		size = WHO_MAX;
+	while (size && (name[size] & 0xc0) == 0x80)    /* not in the middle of a character */
+		size--;
+	snprintf(v->who->name, WHO_MAX + 1, "%.*s", (int)size, name);
+	if (!size)
+		snprintf(v->who->name, WHO_MAX + 1, "%s", visit_who(v));
+	browsers_keep(v->web);
 }
 
 /* Cookies belong to a host, not to a port, so the name has the port. */

@@ -22,6 +22,7 @@
 #include <event2/http.h>
 
 #include "cli/home/tls.h"
+#include "daemon/pages/assets.h"
 
 /* --- whose program is at the other end of a connection of this machine --- */
 
@@ -169,7 +170,7 @@ static void on_request(struct evhttp_request *r, void *arg)
 	if (p && (mine || !p->is_here)) {
 		guests_know(&d->guests, stream_of(r));
 		answer(w, p, r);
-	} else if (!strcmp(evhttp_uri_get_path(uri), "/style.css")) {
+	} else if (asset_find(evhttp_uri_get_path(uri), &(struct asset){ 0 })) {
 		answer(w, &(struct browser){ 0 }, r);
 	} else if (!is_private(d) && (!mine || tablets_is_host(w, host))) {
 		tablets_answer(w, r);

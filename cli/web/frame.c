@@ -1,4 +1,4 @@
-/* What all pages begin and end with, and their forms. */
+/* What pages are written with: escaping, forms, notes and errors. */
 #include "cli/web/web.h"
 
 #include <stdarg.h>
@@ -7,6 +7,7 @@
 
 #include "cli/output/text.h"
 #include "cli/web/advice.h"
+#include "cli/web/ui.h"
 
 const char *visit_arg(const struct visit *v, const char *name)
 {
@@ -21,20 +22,6 @@ int visit_go(struct visit *v, const char *fmt, ...)
 	vsnprintf(v->go, sizeof v->go, fmt, args);
 	va_end(args);
 	return 0;
-}
-
-static void write_menu(struct visit *v)
-{
-	const struct web_page *page;
-	html(v, "<nav id=\"menu\" aria-label=\"%s\">\n<ul>\n", _("Pages"));
-	for (unsigned i = 0; (page = web_page_at(i)); i++) {
-		/* workshops of others are the business of a hub */
-		if (page->name && (page != pages_region || v->web->is_hub))
-			html(v, "<li><a href=\"%s\"%s>%s</a></li>\n", page->path,
-				!strcmp(page->path, v->path) ? " aria-current=\"page\"" : "",
-				_(page->name));
-	}
-	html(v, "</ul>\n</nav>\n");
 }
 
 /* --- texts of others --- */
@@ -71,64 +58,7 @@ const char *device_link(const char *ident, const char *text)
 	return text_end(out);
 }
 
-/* --- the frame --- */
-
-void frame_begin(struct visit *v, const char *title)
-{
-	const bool french = v->page.french, is_known = *v->who->cookie;
-	const char *site = v->web->member, *other = french ? "en" : "fr";
-	html(v, "<!DOCTYPE html>\n<html lang=\"%s\">\n<head>\n<meta charset=\"utf-8\">\n"
-		"<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n"
-		"<title>%s – %s</title>\n<link rel=\"icon\" href=\"data:,\">\n"
-		"<link rel=\"stylesheet\" href=\"/style.css\">\n"
-		"<script src=\"/early.js\"></script>\n<script src=\"/script.js\" defer></script>\n"
-		"</head>\n<body>\n<a class=\"skip\" href=\"#main\">%s</a>\n<header>\n"
-		"<a class=\"site\" href=\"/\">%s</a>\n", french ? "fr" : "en", foreign(title),
-		foreign(site), _("Skip to the content"), foreign(*site ? site : "trac"));
-	if (is_known)
-		write_menu(v);
-	html(v, "<a class=\"other\" lang=\"%s\" hreflang=\"%s\" href=\"?lang=%s\">%s</a>\n", other,
-		other, other, french ? "English" : "Français");
-	if (is_known) {
-		html(v, "<details class=\"who\"><summary>%s</summary>\n", foreign(visit_who(v)));
-		form_begin(v, "/who", "");
-		html(v, "<label>%s <input name=\"name\" maxlength=\"%d\" value=\"%s\"></label>\n"
-			"<button>%s</button>\n</form>\n</details>\n",
-			_("Who works here? The name stays at the workshop"), WHO_MAX,
-			foreign(v->who->name), _("Keep this name"));
-	}
-	html(v, "</header>\n");
-	if (is_known) {
-		/* not replaced while the page is open: it takes every scan (scanner.js) */
-		form_begin(v, "/look", " id=\"look\" role=\"search\"");
-		html(v, "<input type=\"hidden\" name=\"at\">\n<label for=\"code\">%s</label>\n"
-			"<input id=\"code\" name=\"code\" autocomplete=\"off\" "
-			"autocapitalize=\"off\" spellcheck=\"false\" enterkeyhint=\"search\">\n"
-			"<button tabindex=\"-1\">%s</button> "
-			"<button id=\"camera\" type=\"button\" tabindex=\"-1\" hidden>%s</button>\n"
-			"</form>\n"
-			"<p id=\"lost\" class=\"note warn\" role=\"alert\" hidden>%s</p>\n"
-			"<p id=\"away\" class=\"note warn\" role=\"alert\" hidden>%s</p>\n",
-			_("Scan or search"), _("Look"), _("Camera"),
-			_("The beginning of the code is lost, as the page was opening: scan once more."),
-			_("The program behind these pages does not answer. If it was closed, open \"Workshop "
-			  "(trac)\" from the menu of its computer: this page goes on by itself, and nothing is "
-			  "lost."));
-		act_last_write(v);
-	}
-	html(v, "<main id=\"main\" tabindex=\"-1\">\n");
-}
-
-void frame_titled(struct visit *v, const char *title)
-{
-	frame_begin(v, title);
-	html(v, "<h1>%s</h1>\n", foreign(title));
-}
-
-void frame_end(struct visit *v)
-{
-	html(v, "</main>\n</body>\n</html>\n");
-}
+/* --- tables, forms and notes --- */
 
 void frame_columns(struct visit *v, const char *const *title)
 {
@@ -171,10 +101,10 @@ void form_check(struct visit *v, const char *name, const char *label)
 
 void frame_note(struct visit *v, const char *level, const char *text)
 {
-	html(v, "<p class=\"note %s\" role=\"%s\">", level,
-		!strcmp(level, "warn") ? "alert" : "status");
+	html(v, "<div class=\"note %s\" role=\"%s\"%s><p>", strcmp(level, "good") ? level : UI_OK,
+		!strcmp(level, UI_WARN) ? "alert" : "status", *level ? "" : ICON("info-circle"));
 	frame_sentence(v, text);
-	html(v, "</p>\n");
+	html(v, "</p></div>\n");
 }
 
 void frame_fault(struct visit *v, const struct fault *f)
@@ -183,7 +113,7 @@ void frame_fault(struct visit *v, const struct fault *f)
 	/* what shows, or records once however often it is sent, is sent again (show.js) */
 	const bool is_again = is_away && (!v->is_post || !strcmp(v->path, "/look")
 					  || !strcmp(v->path, "/act"));
-	html(v, "<div%s>", is_again ? " data-again" : "");
+	html(v, "<div class=\"stack\"%s>", is_again ? " data-again" : "");
 	frame_note(v, "warn", visit_fault(v, f));
 	if (is_again)
 		html(v, "<p>%s</p>\n", _("This page goes on by itself as soon as it can."));
@@ -219,8 +149,8 @@ void frame_lines(struct visit *v, char *text)
 		const bool needs = !strncmp(line, "! ", 2);
 		if (!*line)
 			continue;
-		html(v, needs ? "<p class=\"note warn\">" : "<p>");
+		html(v, needs ? "<div class=\"note warn\"><p>" : "<p>");
 		frame_sentence(v, line + (needs ? 2 : 0));
-		html(v, "</p>\n");
+		html(v, needs ? "</p></div>\n" : "</p>\n");
 	}
 }

@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "daemon/pages/assets.h"
+
 #include "cli/web/page_inbox.h"
 
 /* Pages ask for this while they are open, and when they are left (here.js). */
@@ -14,30 +16,41 @@ static int web_here(struct visit *v, struct fault *f)
 	return 0;
 }
 
+static int web_script_show(struct visit *v, struct fault *f)
+{
+	(void)f;
+	snprintf(v->type, sizeof v->type, "text/javascript; charset=utf-8");
+	write_format(&v->out, "%s", !strcmp(v->path, "/early.js") ? web_early : web_script);
+	return 0;
+}
+
 static int web_asset(struct visit *v, struct fault *f)
 {
-	const bool is_style = !strcmp(v->path, "/style.css"), is_early = !strcmp(v->path, "/early.js");
-	(void)f;
-	snprintf(v->type, sizeof v->type, "text/%s; charset=utf-8", is_style ? "css" : "javascript");
-	write_format(&v->out, "%s%s", is_style ? pages_style : "",
-		     is_style ? web_style : is_early ? web_early : web_script);
+	struct asset a;
+	if (!asset_find(v->path, &a))
+		return fault_set(f, FAULT_ABSENT, "there is nothing at this address");
+	snprintf(v->type, sizeof v->type, "%s", a.type);
+	v->is_cached = a.is_stable;
+	write_bytes(&v->out, a.body.data, a.body.size);
+	if (!strcmp(v->path, "/style.css"))
+		write_format(&v->out, "%s", web_style);
 	return 0;
 }
 
 static const struct web_page pages_own[] = {
 	{ "/task", NULL, WEB_APART, web_task },
 	{ "/here", NULL, WEB_HERE, web_here },
-	{ "/who", NULL, WEB_HERE, web_who },
-	{ "/early.js", NULL, WEB_HERE, web_asset },
+	{ "/early.js", NULL, WEB_HERE, web_script_show },
+	{ "/script.js", NULL, WEB_HERE, web_script_show },
 	{ "/style.css", NULL, WEB_HERE, web_asset },
-	{ "/script.js", NULL, WEB_HERE, web_asset },
+	{ "/logo.svg", NULL, WEB_HERE, web_asset },
+	{ "/inter.ttf", NULL, WEB_HERE, web_asset },
 	{ 0 },
 };
 
-/* One table for each entry of the menu, in its order; then those without one. */
 static const struct web_page *const pages[] = {
 	pages_todo, pages_tray, pages_act, pages_look, pages_devices, pages_import, pages_lots,
-	pages_print, pages_region, pages_node, pages_privacy, pages_inbox, pages_own,
+	pages_print, pages_region, pages_node, pages_privacy, pages_inbox, pages_frame, pages_own,
 };
 
 const struct web_page *web_page_at(unsigned i)

@@ -8,6 +8,7 @@ function types(it) {
 }
 
 if (field) {
+	const RECORDS = "button.record, .record button, [data-records]"      // buttons that record
 	const FAST_MS = 50                        // from key to key; people need twice as long
 	const CODE_LEAST = 4                      // characters; a shorter one may be an answer
 	const CALM_MS = 300                       // an Enter this soon after other keys may be the scanner's
@@ -56,7 +57,7 @@ if (field) {
 			held = isIn(at) ? { at, value: at.value } : null
 		if (!line && !field.value)
 			isWhole = isFirst(event)
-		if (event.key === " " && !line && at.matches("button:not(.record), summary, [type=radio], [type=checkbox]"))
+		if (event.key === " " && !line && !at.matches(RECORDS) && at.matches("button, summary, [type=radio], [type=checkbox]"))
 			return
 		line += event.key
 		last = event.timeStamp
@@ -66,7 +67,7 @@ if (field) {
 
 	// To the next question, at last to the button, which it does not press.
 	function goOn(at) {
-		const all = [...at.closest("form").querySelectorAll("input:not([type=hidden]), .final .record")]
+		const all = [...at.closest("form").querySelectorAll(`input:not([type=hidden]), ${RECORDS}`)]
 		const rest = all.slice(all.indexOf(at) + 1)
 		rest.find(it => it.checkVisibility() && (it.name !== at.name || it.matches("button")))?.focus()
 	}
@@ -80,7 +81,7 @@ if (field) {
 		} else if (at.closest("form.act") && at.matches("input")) {
 			event.preventDefault()
 			goOn(at)
-		} else if (at.matches(".record") && (isSoon || event.repeat || at.dataset.led !== "1")) {
+		} else if (at.matches(RECORDS) && (isSoon || event.repeat || at.dataset.led !== "1")) {
 			event.preventDefault()
 			event.stopImmediatePropagation()
 		}
@@ -91,11 +92,11 @@ if (field) {
 		const at = event.target, step = ["ArrowDown", "ArrowRight"].includes(event.key) ? 1 : -1
 		if (isIn(at) || at.matches("[type=radio]") || at === field && event.key !== "ArrowDown")
 			return
-		if (at.matches(".record") && at.dataset.led !== "1") {
+		if (at.matches(RECORDS) && at.dataset.led !== "1") {
 			at.dataset.led = "1"              // Enter led there, and may press it now
 			return event.preventDefault()
 		}
-		const all = [...document.querySelectorAll("main .buttons button, main .buttons a, main .final > *")]
+		const all = [...document.querySelectorAll("main :is(.buttons, .actions) :is(a, button), main .final > *")]
 			.filter(it => it.checkVisibility())
 		event.preventDefault()
 		const next = at === field ? all[0] : all[all.indexOf(at) + step]
@@ -129,7 +130,7 @@ if (field) {
 	// Which button an arrow or Tab led to.
 	let led = false
 	function onFocus({ target }) {
-		if (target.matches && target.matches(".record"))
+		if (target.matches && target.matches(RECORDS))
 			target.dataset.led = led ? "1" : ""
 	}
 

@@ -1,6 +1,6 @@
 // Pages of the bench are shown in place of each other: the field on top stays, and takes what a
 // scanner types meanwhile.
-const HERE = /^\/(act|undo|look|device|devices|note|same|lots|donors|acts|tray|who)?(\/|$)/
+const HERE = /^\/(act|undo|look|device|devices|note|same|lots|donors|acts|tray|who|more|help)?(\/|$)/
 const FRESH_MS = 250                      // who presses sooner meant what was there before
 
 const isHere = address => Boolean(field) && HERE.test(new URL(address, location).pathname)
@@ -17,13 +17,13 @@ let sent = null                           // what was scanned or pressed and not
 async function replace(address, { back, ...options }) {
 	const answer = await reach(address, options)
 	const page = new DOMParser().parseFromString(await answer.text(), "text/html")
-	if (!page.getElementById("look"))
+	if (!page.getElementById("look") || page.documentElement.lang !== document.documentElement.lang)
 		return location.assign(answer.url)
 	const isWhole = !options.method || answer.redirected      // or else an address that only takes forms
 	sent = isWhole ? null : [address, options]
 	if (isWhole && answer.url !== location.href)
 		history[back ? "replaceState" : "pushState"](null, "", answer.url)
-	for (const part of ["menu", "said", "main"])
+	for (const part of ["menu", "who", "said", "main", "dock"])
 		document.getElementById(part).replaceWith(page.getElementById(part))
 	document.title = page.title
 	const main = document.getElementById("main")

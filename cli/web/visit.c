@@ -13,6 +13,7 @@
 
 #include "cli/home/typed.h"
 #include "cli/output/text.h"
+#include "cli/web/ui.h"
 
 /* Points v->page to v, after it has moved or its language has changed. */
 static void visit_aim(struct visit *v)
@@ -126,7 +127,7 @@ const struct web_page *visit_page(struct visit *v, const char *path)
 /* --- the answer --- */
 
 /* Pages load nothing from elsewhere, whatever may get into them, and no other site shows them. */
-#define POLICY "default-src 'none'; style-src 'self'; script-src 'self'; img-src 'self' data: blob:; " \
+#define POLICY "default-src 'none'; " ASSETS_POLICY " blob:; script-src 'self'; " \
 	"connect-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'"
 
 /* The page that says why there is none. */
@@ -142,7 +143,7 @@ static void write_refusal(struct visit *v, const struct fault *f)
 	snprintf(v->type, sizeof v->type, "text/html; charset=utf-8");
 	frame_titled(v, _("That did not work"));
 	frame_fault(v, f);
-	html(v, "<p><a href=\"/\">%s</a></p>\n", _("To the first page"));
+	html(v, "<p>%s</p>\n", ui_link("", ICON("house"), "/", _("To the first page")));
 	frame_end(v);
 }
 
@@ -176,7 +177,7 @@ void answer_send(struct evhttp_request *r, struct visit *v, const struct fault *
 	if (*v->file)
 		add_file_name(out, v->file);
 	evhttp_add_header(out, "Content-Type", v->type);
-	evhttp_add_header(out, "Cache-Control", "no-store");
+	evhttp_add_header(out, "Cache-Control", v->is_cached ? "max-age=86400" : "no-store");
 	evhttp_add_header(out, "X-Content-Type-Options", "nosniff");
 	/* with "no-referrer" a browser would not say which site a form comes from */
 	evhttp_add_header(out, "Referrer-Policy", "same-origin");

@@ -149,9 +149,11 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 		return fault_set(f, FAULT_IO, "no memory");
 	w->c = c;
 	home_member(c->home, w->member);
-	w->is_hub = home_member_read(c->home, &self, f) == 0 &&
-		    (self.role == TRAC__ROLE__HUB ||
-		     (self.role == TRAC__ROLE__AUTHORITY && self.address_count > 0));
+	if (home_member_read(c->home, &self, f) == 0) {
+		w->is_hub = self.role == TRAC__ROLE__HUB ||
+			    (self.role == TRAC__ROLE__AUTHORITY && self.address_count > 0);
+		snprintf(w->title, sizeof w->title, "%s", self.title);
+	}
 	signal(SIGPIPE, SIG_IGN);
 	int rc = ticket_folder(w, f);
 	if (rc == 0 && !w->port)

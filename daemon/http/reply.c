@@ -9,9 +9,11 @@
 #include <event2/http.h>
 
 #include "daemon/http/http.h"
+#include "daemon/pages/assets.h"
 #include "proto/wire/hashtable.h"
 
-/* The pages load nothing, whatever may get into them. The one with scripts has its own policy. */
+/* The pages load only the assets, whatever may get into them. The one with scripts
+ * has its own policy. */
 static void add_page_headers(struct evkeyvalq *out, const struct answer *a)
 {
 	evhttp_add_header(out, "Vary", "Accept-Language");
@@ -21,8 +23,8 @@ static void add_page_headers(struct evkeyvalq *out, const struct answer *a)
 		evhttp_add_header(out, "X-Robots-Tag", "noindex");
 	if (!a->has_scripts)
 		evhttp_add_header(out, "Content-Security-Policy", "default-src 'none'; "
-				  "style-src 'unsafe-inline'; form-action 'self'; base-uri 'none'; "
-				  "frame-ancestors 'none'");
+				  ASSETS_POLICY "; style-src-elem 'self' 'unsafe-inline'; "
+				  "form-action 'self'; base-uri 'none'; frame-ancestors 'none'");
 }
 
 static void add_headers(struct evhttp_request *r, const struct answer *a)

@@ -8,6 +8,7 @@
 #include <event2/http.h>
 
 #include "daemon/http/http.h"
+#include "daemon/pages/assets.h"
 #include "daemon/pages/facts.h"
 #include "daemon/pages/pages.h"
 
@@ -163,10 +164,24 @@ static void route_service(struct http *h, struct evhttp_request *r, const char *
 		forward(h, r);
 }
 
+/* Sends the stylesheet, the logo or the font. Returns false if the request is for none of them. */
+static bool route_asset(struct evhttp_request *r, const char *path)
+{
+	struct asset a;
+	if (!(evhttp_request_get_command(r) & (EVHTTP_REQ_GET | EVHTTP_REQ_HEAD))
+	    || !asset_find(path, &a))
+		return false;
+	server_reply(r, &(struct answer){
+		.status = 200, .type = a.type, .total = (uint32_t)a.body.size, .body = a.body,
+		.cache = a.is_stable ? IPC_CACHE_DAY : IPC_CACHE_SHORT,
+	});
+	return true;
+}
+
 void route(struct door *d, struct evhttp_request *r)
 {
 	const char *path = server_path(r);
-	if (path && visit(d, r, path))
+	if (path && (route_asset(r, path) || visit(d, r, path)))
 		return;
 	const bool data = path && d->http->visits && d->http->groups & GROUP_FIGURES &&
 			  !strncmp(path, DATA_PATH, sizeof DATA_PATH - 1);

@@ -29,7 +29,7 @@ for (const [width, sign] of [[1366, "D"], [390, "T"]]) {
 	const button = text => at("main").getByRole("button", { name: text })
 	const link = text => at("main").getByRole("link", { name: text })
 	const chip = text => at("form.act .chip").getByText(text, { exact: true })
-	const menu = text => at("nav").getByRole("link", { name: text, exact: true })
+	const menu = text => { clicks++; return p.menu(text) }
 	const recorded = words => at("#said").getByText(words).first().waitFor()
 	const scan = async device => {
 		await p.scan(device)
@@ -52,7 +52,7 @@ for (const [width, sign] of [[1366, "D"], [390, "T"]]) {
 	}
 
 	await task("14 laptops of one donor", 5, async () => {
-		await click(menu("Plateau"))
+		await menu("Plateau")
 		await at("h1").getByText("Plateau").waitFor()
 		await put(...list("BOX", 10, 24))
 		await click(link("Reçus…"))
@@ -78,7 +78,7 @@ for (const [width, sign] of [[1366, "D"], [390, "T"]]) {
 	})
 	const disks = Array.from({ length: 6 }, (_, n) => `WX71A417${sign}12${n}`)
 	await task("6 loose disks received", 4, async () => {
-		await click(menu("Plateau"))
+		await menu("Plateau")
 		await at("h1").getByText("Plateau").waitFor()
 		await put(...disks)
 		await click(link("Disques reçus…"))
@@ -97,7 +97,7 @@ for (const [width, sign] of [[1366, "D"], [390, "T"]]) {
 		return log
 	})
 	await task("reports of 13 computers and a bench", 2, async () => {
-		await click(menu("Importer"))
+		await menu("Importer")
 		await p.choose(logs)
 		await page.waitForURL(/import\/[0-9a-f]{16}/)
 		await click(button("Enregistrer"))
@@ -116,7 +116,7 @@ for (const [width, sign] of [[1366, "D"], [390, "T"]]) {
 		await recorded("vendu à Mme Benali")
 	})
 	await task("5 to a school", 4, async () => {
-		await click(menu("Plateau"))
+		await menu("Plateau")
 		await at("h1").getByText("Plateau").waitFor()
 		await put(...list("GIFT", 1, 6))
 		await click(link("Donnés…"))

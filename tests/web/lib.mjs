@@ -3,6 +3,7 @@
 //
 //	const p = await person()              a browser that has opened the address
 //	await p.scan("5CG8123ABC")            keys as a scanner presses them, and Enter
+//	await p.menu("Importer")              follows an entry of the menu, at any width
 //	await p.type("Mairie")                as people do, who are slower
 //	await p.look("scan")                  axe-core, at the widths of a desk and of telephones, and
 //	                                      pictures in $KEEP if that is set
@@ -93,6 +94,16 @@ export async function person({ address = ADDRESS, lang = "fr", phone = false, da
 					throw e
 				return page.waitForLoadState().then(() => null)
 			}));
+		},
+		// Follows an entry of the menu; on a phone, some are behind "Plus".
+		menu: async name => {
+			const link = where => page.locator(where).getByRole("link", { name })
+			await stays()
+			if (await link("#menu ul, #dock").count())
+				return link("#menu ul, #dock").click()
+			await page.locator("#dock a[href='/more']").click()
+			await page.waitForURL("**/more")
+			await link("main").click()
 		},
 		// Waits until the page says so, and has been drawn: only then does a field get the cursor.
 		sees: async words => {

@@ -209,7 +209,7 @@ try {
 
 	await task("let a tablet in", [1, 7, 0], async () => {
 		execFileSync(TRAC, [...words, "--listen", rooms[0]], { env })
-		await open("Ce nœud", "node")
+		await open("Réglages", "node")
 		const said = await p.text()
 		const tablet = await person({ address: said.match(/https:[^\s]+/)[0], phone: true })
 		await tablet.isAt("Code à 6 chiffres")

@@ -1,0 +1,323 @@
+/* The frame around every page: the menu, the scan field and the bottom bar of phones, and the
+ * small pages to which only the frame leads. */
+#include <string.h>
+
+#include "cli/home/client.h"
+#include "cli/node/status.h"
+#include "cli/scan/tray.h"
+#include "cli/web/ui.h"
+#include "proto/wire/unpack.h"
+
+#define LOGO "<img src=\"/logo.svg\" alt=\"\" width=\"40\" height=\"40\">"
+#define CURRENT " aria-current=\"page\""
+
+/* The group WORK is at the top of the menu, and REST at its bottom. DOCK entries belong to WORK,
+ * and are also in the bottom bar of phones. HUB entries are shown only on a hub. */
+enum place { DOCK, WORK, HUB, REST };
+
+enum { TODO, TRAY, DEVICES };
+static const struct entry {
+	const char *path, *name, *icon;
+	enum place place;
+	const char *also; /* other pages for which this entry is the current one */
+} menu[] = {
+	[TODO] = { "/", N_("To do"), ICON("check2-square"), DOCK, "" },
+	[TRAY] = { "/tray", N_("Tray"), ICON("inbox"), DOCK, "" },
+	[DEVICES] = { "/devices", N_("Devices"), ICON("laptop"), DOCK, "/device " },
+	{ "/lots", N_("Donors"), ICON("building"), WORK, "/donors /lots " },
+	{ "/import", N_("Import"), ICON("upload"), WORK, "/import/decide /inbox " },
+	{ "/print", N_("Print"), ICON("printer"), WORK, "" },
+	{ "/region", N_("Workshops"), ICON("geo-alt"), HUB, "" },
+	{ "/acts", N_("History"), ICON("clock-history"), REST, "" },
+	{ "/node", N_("Settings"), ICON("gear"), REST,
+	  "/stick /tokens /privacy /privacy/erase /privacy/person " },
+	{ "/help", N_("Help"), ICON("question-circle"), REST, "" },
+};
+#define MENU_END (menu + sizeof menu / sizeof *menu)
+
+static bool is_shown(const struct visit *v, const struct entry *e)
+{
+	return e->place != HUB || v->web->is_hub;
+}
+
+static bool is_current(const struct visit *v, const struct entry *e)
+{
+	char word[64];
+	snprintf(word, sizeof word, "%s ", v->path);
+	return !strcmp(e->path, v->path) || (*v->path && strstr(e->also, word));
+}
+
+/* The server itself must not wait for the database, so its pages show no count. */
+static unsigned count_tray(const struct visit *v)
+{
+	struct trays all;
+	struct fault ignored;
+	unsigned count = 0;
+	if (!v->may_wait)
+		return 0;
+	if (trays_open_own(&all, v->web->c->home, visit_who(v), false, &ignored) == 0) {
+		const struct tray *mine = tray_of(&all, visit_who(v));
+		count = mine ? tray_load(mine) : 0;
+	}
+	trays_close(&all);
+	return count;
+}
+
+static void write_link(struct visit *v, const struct entry *e)
+{
+	html(v, "<a href=\"%s\"%s%s>%s", e->path, e->icon, is_current(v, e) ? CURRENT : "",
+	     _(e->name));
+	if (e == &menu[TRAY] && v->on_tray)
+		html(v, " <b>%u</b>", v->on_tray);
+	html(v, "</a>");
+}
+
+static void write_menu(struct visit *v, const char *site)
+{
+	html(v, "<nav id=\"menu\" class=\"menu\" aria-label=\"%s\">\n", _("Menu"));
+	html(v, "<a class=\"brand\" href=\"/\">" LOGO "%s</a>\n<ul>\n", foreign(site));
+	for (const struct entry *e = menu; e < MENU_END; e++) {
+		if (e->place == REST && e[-1].place != REST)
+			html(v, "</ul>\n<ul>\n");
+		if (!is_shown(v, e))
+			continue;
+		html(v, "<li>");
+		write_link(v, e);
+		html(v, "</li>\n");
+	}
+	html(v, "</ul>\n</nav>\n");
+}
+
+static void write_dock(struct visit *v)
+{
+	html(v, "<nav id=\"dock\" class=\"dock\" aria-label=\"%s\">", _("Menu for phones"));
+	write_link(v, &menu[TODO]);
+	write_link(v, &menu[TRAY]);
+	html(v, "<a href=\"/camera\"%s>%s%s</a>", strcmp(v->path, "/camera") ? "" : CURRENT,
+	     ui_tile(UI_PLAIN, ICON("camera-fill")), _("Scan"));
+	write_link(v, &menu[DEVICES]);
+	html(v, "<a href=\"/more\"" ICON("three-dots") "%s>%s</a></nav>\n",
+	     strcmp(v->path, "/more") ? "" : CURRENT, _("More"));
+}
+
+/* The scan field is not replaced while the window is open, so it receives every scan
+ * (scanner.js). sending.js fills in the state of sending, which no page should wait for. */
+static void write_top(struct visit *v, const char *site)
+{
+	html(v, "<header class=\"top\">\n");
+	html(v, "<a class=\"brand\" href=\"/\" aria-label=\"%s\">" LOGO "</a>\n", foreign(site));
+	form_begin(v, "/look", " id=\"look\" class=\"scan\" role=\"search\"");
+	form_hidden(v, "at", "");
+	html(v, "<label for=\"code\"" ICON("upc-scan") ">%s</label>\n", _("Scan or search"));
+	html(v,
+	     "<input id=\"code\" name=\"code\" placeholder=\"%s\" autocomplete=\"off\" "
+	     "autocapitalize=\"off\" spellcheck=\"false\" enterkeyhint=\"search\">\n",
+	     _("serial number, model, name…"));
+	html(v, "<button class=\"quiet\" tabindex=\"-1\">%s</button>", _("Look"));
+	html(v,
+	     "<button id=\"camera\" class=\"quiet\" type=\"button\" tabindex=\"-1\" hidden>%s"
+	     "</button>\n</form>\n",
+	     _("Camera"));
+	html(v, "<a id=\"sending\" href=\"/node\"" ICON("cloud") ">%s</a>\n", _("Checking…"));
+	html(v, "<a id=\"who\" href=\"/who\"" ICON("person-circle") ">%s</a>\n</header>\n",
+	     foreign(visit_who(v)));
+}
+
+static void write_notices(struct visit *v)
+{
+	static const char note[] =
+		"<div id=\"%s\" class=\"note warn\" role=\"alert\" hidden><p>%s</p></div>\n";
+	html(v, "<div class=\"notices\">\n");
+	html(v, note, "lost",
+	     _("The beginning of the code is lost, as the page was opening: scan once more."));
+	html(v, note, "away",
+	     _("The program behind these pages does not answer. If it was closed, open \"Workshop "
+	       "(trac)\" from the menu of its computer: this page goes on by itself, and nothing is "
+	       "lost."));
+	act_last_write(v);
+	html(v, "</div>\n");
+}
+
+static const char *language_link(const struct visit *v)
+{
+	return v->page.french ? "<a lang=\"en\" hreflang=\"en\" href=\"?lang=en\">English</a>"
+			      : "<a lang=\"fr\" hreflang=\"fr\" href=\"?lang=fr\">Français</a>";
+}
+
+void frame_begin(struct visit *v, const char *title)
+{
+	const struct web *w = v->web;
+	const char *site = *w->title ? w->title : *w->member ? w->member : "trac";
+	const bool is_known = *v->who->cookie;
+	html(v,
+	     "<!DOCTYPE html>\n<html lang=\"%s\">\n<head>\n<meta charset=\"utf-8\">\n"
+	     "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n"
+	     "<title>%s – %s</title>\n<link rel=\"icon\" href=\"/logo.svg\">\n"
+	     "<link rel=\"stylesheet\" href=\"/style.css\">\n",
+	     v->page.french ? "fr" : "en", foreign(title), foreign(site));
+	html(v, "<script src=\"/early.js\"></script>\n"
+		"<script src=\"/script.js\" defer></script>\n</head>\n");
+	html(v, "<body class=\"%s\">\n<a class=\"skip\" href=\"#main\">%s</a>\n",
+	     is_known ? "app" : "site", _("Skip to the content"));
+	if (is_known) {
+		v->on_tray = count_tray(v);
+		write_menu(v, site);
+		write_top(v, site);
+		write_notices(v);
+	} else {
+		html(v, "<header><a class=\"brand\" href=\"/\">" LOGO "%s</a>%s</header>\n",
+		     foreign(site), language_link(v));
+	}
+	html(v, "<main id=\"main\" tabindex=\"-1\">\n");
+}
+
+void frame_titled(struct visit *v, const char *title)
+{
+	frame_begin(v, title);
+	ui_head(v, foreign(title), "", "");
+}
+
+void frame_end(struct visit *v)
+{
+	html(v, "</main>\n");
+	if (*v->who->cookie)
+		write_dock(v);
+	html(v, "</body>\n</html>\n");
+}
+
+/* --- the state of sending --- */
+
+static void write_state(struct visit *v, const char *status, const char *icon, const char *text)
+{
+	html(v, "<a id=\"sending\" class=\"%s\" href=\"/node\"%s>%s</a>", status, icon, text);
+}
+
+static void write_sending(struct visit *v, const Trac__StatusReply *s)
+{
+	const uint64_t unsent = status_unsent(s);
+	const bool is_offline = status_is_hubless(s) && !status_nodes(s);
+	char number[NUMBER_ROOM], text[200];
+	snprintf(text, sizeof text, is_offline ? _("Offline, %s to send") : _("%s to send"),
+		 html_number(&v->page, unsent, number));
+	if (status_is_standalone(s))
+		write_state(v, UI_PLAIN, ICON("pc-display"), _("Standalone"));
+	else if (unsent && is_offline)
+		write_state(v, UI_WARN, ICON("cloud-slash-fill"), text);
+	else if (unsent)
+		write_state(v, UI_PLAIN, ICON("cloud-arrow-up"), text);
+	else if (!s->own_size)
+		write_state(v, UI_PLAIN, ICON("cloud"), _("Nothing to send"));
+	else if (!s->has_delivered)
+		write_state(v, UI_PLAIN, ICON("cloud"), _("Sending not confirmed"));
+	else
+		write_state(v, UI_OK, ICON("cloud-check-fill"), _("All is sent"));
+}
+
+static int show_sending(struct visit *v, struct fault *f)
+{
+	Trac__Reply *r = client_ask_plain(v->web->c->home, TRAC__REQUEST__BODY_STATUS,
+					  TRAC__REPLY__BODY_STATUS, f);
+	if (r)
+		write_sending(v, r->status);
+	else
+		write_state(v, UI_WARN, "", _("tracd does not answer"));
+	unpack_free(r);
+	return 0;
+}
+
+/* --- who works here --- */
+
+void who_ask(struct visit *v)
+{
+	form_begin(v, "/who", " class=\"card\"");
+	html(v, "<h2>%s</h2>\n", _("Who works here?"));
+	html(v,
+	     "<label>%s <small>%s</small><input name=\"name\" maxlength=\"%d\" "
+	     "autocomplete=\"off\" value=\"%s\"></label>\n",
+	     _("First name"), _("It appears in the history, and stays at the workshop."), WHO_MAX,
+	     foreign(v->who->name));
+	html(v,
+	     "<div class=\"actions\"><button>%s</button>\n"
+	     "<button class=\"quiet\" name=\"skip\" value=\"1\">%s</button></div>\n</form>\n",
+	     _("Keep this name"), _("Work without a name"));
+}
+
+static int show_who(struct visit *v, struct fault *f)
+{
+	(void)f;
+	if (v->is_post) {
+		browser_rename(v, *visit_arg(v, "skip") ? "" : visit_arg(v, "name"));
+		return visit_go(v, "/");
+	}
+	frame_titled(v, _("This browser"));
+	html(v, "<div class=\"cols\">\n");
+	who_ask(v);
+	ui_card_begin(v, _("Language"), "");
+	html(v, "<p>%s</p>\n", language_link(v));
+	ui_card_end(v);
+	html(v, "</div>\n");
+	frame_end(v);
+	return 0;
+}
+
+/* --- the rest of the menu for phones, and help --- */
+
+static int show_more(struct visit *v, struct fault *f)
+{
+	(void)f;
+	frame_titled(v, _("More"));
+	html(v, "<div class=\"card\"><ul class=\"rows\">\n");
+	for (const struct entry *e = menu; e < MENU_END; e++) {
+		if (e->place == DOCK || !is_shown(v, e))
+			continue;
+		ui_row_begin(v, ui_tile(UI_PLAIN, e->icon), e->path, _(e->name), "");
+		ui_row_end(v);
+	}
+	ui_row_begin(v, ui_tile(UI_PLAIN, ICON("person-circle")), "/who", foreign(visit_who(v)),
+		     _("Name and language"));
+	ui_row_end(v);
+	html(v, "</ul></div>\n");
+	frame_end(v);
+	return 0;
+}
+
+static int show_help(struct visit *v, struct fault *f)
+{
+	static const struct {
+		const char *icon, *title, *text;
+	} topic[] = {
+		{ ICON("upc-scan"), N_("A scan only shows"),
+		  N_("Scan a label on any page, or type a number or a name at the top. Nothing is recorded.") },
+		{ ICON("check-lg"), N_("A button records what it says"),
+		  N_("The page of a device offers its next step. Read the sentence above the button, then press.") },
+		{ ICON("inbox"), N_("The tray is for many devices"),
+		  N_("Open the tray, scan the devices, then record once what happened to all of them.") },
+		{ ICON("upload"), N_("Reports and lists are imported"),
+		  N_("Drop wipe reports or a donor's list on the Import page. You see their content first.") },
+		{ ICON("arrow-counterclockwise"), N_("A mistake can be undone"),
+		  N_("Press Undo in the green bar, or later in the history.") },
+		{ ICON("cloud-slash"), N_("You can work offline"),
+		  N_("Everything is recorded on this computer, and is sent when the connection returns.") },
+	};
+	(void)f;
+	frame_titled(v, _("Help"));
+	html(v, "<div class=\"card\"><ul class=\"rows\">\n");
+	for (size_t i = 0; i < sizeof topic / sizeof *topic; i++) {
+		ui_row_begin(v, ui_tile(UI_PLAIN, topic[i].icon), NULL, _(topic[i].title),
+			     _(topic[i].text));
+		ui_row_end(v);
+	}
+	html(v, "</ul></div>\n");
+	ui_note(v, UI_PLAIN, "",
+		_("The full guide is installed on the workshop's computer: /usr/share/doc/tracd/doc/guide.md"));
+	frame_end(v);
+	return 0;
+}
+
+const struct web_page pages_frame[] = {
+	{ "/sending", NULL, WEB_APART, show_sending },
+	{ "/who", NULL, WEB_HERE, show_who },
+	{ "/more", NULL, WEB_APART, show_more },
+	{ "/help", NULL, WEB_APART, show_help },
+	{ 0 },
+};
