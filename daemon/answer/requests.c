@@ -3,6 +3,7 @@
 
 #include "daemon/attach/attachments.h"
 #include "daemon/attach/transfer.h"
+#include "daemon/members/invitations.h"
 #include "daemon/members/membership.h"
 #include "daemon/members/petitions.h"
 #include "daemon/upkeep/partners.h"
@@ -84,6 +85,7 @@ static const struct {
 	{ TRAC__REQUEST__BODY_FETCH, answer_fetch },
 	{ TRAC__REQUEST__BODY_STATE, answer_state },
 	{ TRAC__REQUEST__BODY_PETITION, answer_petition },
+	{ TRAC__REQUEST__BODY_INVITE, answer_invite },
 	{ TRAC__REQUEST__BODY_RECOVER, answer_recover },
 	{ TRAC__REQUEST__BODY_SYNC, answer_sync },
 	{ TRAC__REQUEST__BODY_RELOAD, answer_reload },
