@@ -53,6 +53,7 @@ laptop_log spool/left/failed.txt 5CG0000001 failed 04
 collect 5
 is_not_erased 5CG0000001
 says FAILED trac shop show 5CG0000001
+says '"refurbished": no ' trac shop show 5CG0000001
 says FAILED trac shop scan <<<5CG0000001
 enter_web shop
 prints FAILED page /device/5CG0000001 || fail "the page of the device does not show it"
