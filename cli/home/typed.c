@@ -42,11 +42,6 @@ void typed_withhold(bool withholds)
 	is_withheld = withholds;
 }
 
-bool typed_is_withheld(void)
-{
-	return is_withheld;
-}
-
 struct texts *typed_open(const char *home)
 {
 	struct fault f;

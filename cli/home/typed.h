@@ -16,7 +16,6 @@ struct span;
 /* While this is set, the process shows codes as if the home had no texts: its output is for
  * programs that must not receive private names. */
 void typed_withhold(bool withholds);
-bool typed_is_withheld(void);
 
 /* The texts of that home; NULL: there are none. */
 struct texts *typed_open(const char *home);
