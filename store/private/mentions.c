@@ -49,6 +49,10 @@ static const struct source {
 				    "likely", "reason" },
 				  "''",
 				  .about = "file" },
+	[MENTION_PLACEMENT] = { "placements",
+				{ "reserved_for", "shelf", "device" },
+				"''",
+				.about = "device" },
 };
 
 /* The length of a leading "donor_type=", "laptop:" or "alpha/", which is the product's own text. */

@@ -20,6 +20,7 @@ enum mention_source {
 	MENTION_DONOR, /* about: the SIRET or RNA */
 	MENTION_SAVED_ANSWER,
 	MENTION_REVIEW_ITEM, /* about: the file */
+	MENTION_PLACEMENT,   /* about: the device */
 	MENTION_SOURCES_END,
 };
 

@@ -136,6 +136,20 @@ CREATE TABLE tray_items (
 );
 CREATE INDEX tray_items_by_tray ON tray_items (tray);
 
+-- The shelves, due dates and reservations of devices (placements.h).
+CREATE TABLE placements (
+	id           INTEGER PRIMARY KEY,
+	event        BLOB NOT NULL UNIQUE, -- the id of the event that was recorded with it
+	device       TEXT NOT NULL,        -- a normalised identifier
+	shelf        TEXT NOT NULL,
+	due          TEXT NOT NULL,        -- '2027-01-15'
+	reserved_for TEXT NOT NULL,
+	is_undone    INTEGER NOT NULL DEFAULT 0,
+	correction   BLOB                  -- the id of the event that last changed is_undone
+);
+CREATE INDEX placements_by_device ON placements (device);
+CREATE INDEX placements_by_correction ON placements (correction) WHERE correction IS NOT NULL;
+
 -- Notes on devices.
 CREATE TABLE notes (
 	id     INTEGER PRIMARY KEY,
@@ -375,6 +389,21 @@ CREATE TRIGGER review_items_changed AFTER UPDATE OF row_json, what, file, why, w
 	INSERT INTO name_word_change VALUES (1, 9, new.rowid, name_words(9, new.row_json,
 		new.what, new.file, new.why, new.what_parts, new.why_parts, new.likely,
 		new.reason));
+END;
+
+CREATE TRIGGER placements_added AFTER INSERT ON placements BEGIN
+	INSERT INTO name_word_change VALUES (1, 10, new.rowid, name_words(10, new.reserved_for,
+		new.shelf, new.device));
+END;
+CREATE TRIGGER placements_removed AFTER DELETE ON placements BEGIN
+	INSERT INTO name_word_change VALUES (0, 10, old.rowid, name_words(10, old.reserved_for,
+		old.shelf, old.device));
+END;
+CREATE TRIGGER placements_changed AFTER UPDATE OF reserved_for, shelf, device ON placements BEGIN
+	INSERT INTO name_word_change VALUES (0, 10, old.rowid, name_words(10, old.reserved_for,
+		old.shelf, old.device));
+	INSERT INTO name_word_change VALUES (1, 10, new.rowid, name_words(10, new.reserved_for,
+		new.shelf, new.device));
 END;
 
 COMMIT;

@@ -1,0 +1,95 @@
+/* Queries and changes the table of placements. */
+#include "store/private/placements.h"
+
+#include <stdio.h>
+
+#include "proto/ident/ident.h"
+#include "store/private/sql.h"
+
+#define SELECT "SELECT device, shelf, due, reserved_for FROM placements p "
+
+static void read_row(const struct sql_rows *r, struct placement *out)
+{
+	snprintf(out->device, sizeof out->device, "%s", sql_column_text(r, 0));
+	snprintf(out->shelf, sizeof out->shelf, "%s", sql_column_text(r, 1));
+	snprintf(out->due, sizeof out->due, "%s", sql_column_text(r, 2));
+	snprintf(out->reserved_for, sizeof out->reserved_for, "%s", sql_column_text(r, 3));
+}
+
+static int select_one(struct private_db *db, const char *sql, struct sql_value key,
+		      struct placement *out, struct fault *f)
+{
+	struct sql_rows r;
+	*out = (struct placement){ .device = "" };
+	sql_select(&r, db, sql, SQL_ARGS(key));
+	const bool found = sql_next(&r);
+	if (found)
+		read_row(&r, out);
+	return sql_finish(&r, f) < 0 ? -1 : found;
+}
+
+int placements_get(struct private_db *db, const char *device, struct placement *out,
+		   struct fault *f)
+{
+	char value[TEXT_MAX + 1];
+	ident_query(device, value);
+	return select_one(db, SELECT "WHERE device = ? AND NOT is_undone ORDER BY id DESC LIMIT 1",
+			  sql_text(value), out, f);
+}
+
+int placements_of_event(struct private_db *db, const uint8_t event[EVENT_ID_SIZE],
+			struct placement *out, struct fault *f)
+{
+	return select_one(db, SELECT "WHERE event = ?", sql_blob(event, EVENT_ID_SIZE), out, f);
+}
+
+int placements_each(struct private_db *db, placement_visit *visit, void *ctx, struct fault *f)
+{
+	struct sql_rows r;
+	struct placement one;
+	int rc = 0;
+	sql_select(&r, db,
+		   SELECT "WHERE shelf || due || reserved_for <> '' AND id = (SELECT max(id) FROM "
+			  "placements WHERE device = p.device AND NOT is_undone) ORDER BY id DESC",
+		   NULL);
+	while (rc == 0 && sql_next(&r)) {
+		read_row(&r, &one);
+		rc = visit(ctx, &one, f);
+	}
+	return sql_finish(&r, f) < 0 ? -1 : rc;
+}
+
+static int change(struct private_db *db, const char *sql, const struct sql_value *args,
+		  struct fault *f)
+{
+	return sql_run(db, sql, args, f) < 0 ? -1 : 0;
+}
+
+int placements_add(struct private_db *db, const uint8_t event[EVENT_ID_SIZE],
+		   const struct placement *p, struct fault *f)
+{
+	char value[TEXT_MAX + 1];
+	ident_query(p->device, value);
+	return change(db,
+		      "INSERT INTO placements (event, device, shelf, due, reserved_for) "
+		      "VALUES (?, ?, ?, ?, ?) ON CONFLICT (event) DO NOTHING",
+		      SQL_ARGS(sql_blob(event, EVENT_ID_SIZE), sql_text(value), sql_text(p->shelf),
+			       sql_text(p->due), sql_text(p->reserved_for)),
+		      f);
+}
+
+int placements_remove(struct private_db *db, const uint8_t event[EVENT_ID_SIZE], struct fault *f)
+{
+	return change(db, "DELETE FROM placements WHERE event = ?",
+		      SQL_ARGS(sql_blob(event, EVENT_ID_SIZE)), f);
+}
+
+int placements_correct(struct private_db *db, const uint8_t target[EVENT_ID_SIZE],
+		       const uint8_t correction[EVENT_ID_SIZE], struct fault *f)
+{
+	return change(
+		db,
+		"UPDATE placements SET is_undone = (event = ?1 OR NOT is_undone), correction = ?2 "
+		"WHERE event = ?1 OR correction = ?1",
+		SQL_ARGS(sql_blob(target, EVENT_ID_SIZE), sql_blob(correction, EVENT_ID_SIZE)), f);
+}

@@ -1,0 +1,46 @@
+/*
+ * Placements: the shelf of a device, the day on which its loan ends, and the person for whom it is
+ * reserved. No event contains these, so they stay at the workshop.
+ *
+ * A placement belongs to the event that was recorded with it, and is undone with that event. The
+ * newest placement of a device replaces all earlier ones.
+ */
+#ifndef TRAC_PRIVATE_PLACEMENTS_H
+#define TRAC_PRIVATE_PLACEMENTS_H
+
+#include "proto/wire/limits.h"
+#include "store/private/db.h"
+
+#define SHELF_MAX 40
+
+/* A text is "" if it does not apply. */
+struct placement {
+	char device[TEXT_MAX + 1]; /* a normalised identifier */
+	char shelf[SHELF_MAX + 1];
+	char due[sizeof "2027-01-15"];
+	char reserved_for[TEXT_MAX + 1];
+};
+
+/* Reads the current placement of a device, by an identifier as typed or as in a list. Returns 1, 0
+ * if there is none (*out is empty), or -1. Events from the command line have no placement, so show
+ * `due` only for a device that is lent, and `reserved_for` only for one that is reserved. */
+int placements_get(struct private_db *db, const char *device, struct placement *out,
+		   struct fault *f);
+/* Like placements_get(), for the placement of an event, even if that was undone. */
+int placements_of_event(struct private_db *db, const uint8_t event[EVENT_ID_SIZE],
+			struct placement *out, struct fault *f);
+
+typedef int placement_visit(void *ctx, const struct placement *p, struct fault *f);
+/* Visits the current placements that are not empty, the newest first. */
+int placements_each(struct private_db *db, placement_visit *visit, void *ctx, struct fault *f);
+
+/* Stores the placement of an event, before the event is sent. */
+int placements_add(struct private_db *db, const uint8_t event[EVENT_ID_SIZE],
+		   const struct placement *p, struct fault *f);
+/* Deletes the placement of an event that was refused. */
+int placements_remove(struct private_db *db, const uint8_t event[EVENT_ID_SIZE], struct fault *f);
+/* Applies a correction of an event, or of an earlier correction, which restores the placement. */
+int placements_correct(struct private_db *db, const uint8_t target[EVENT_ID_SIZE],
+		       const uint8_t correction[EVENT_ID_SIZE], struct fault *f);
+
+#endif
