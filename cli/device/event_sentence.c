@@ -291,6 +291,25 @@ static void say_cost(const struct telling *t)
 		     euros_text(t->event->cost_recorded->amount_cents, t->french, euros));
 }
 
+static void say_locks(const struct telling *t, const Trac__LockType *lock, size_t count)
+{
+	for (size_t i = 0; i < count; i++)
+		write_format(t->out, "%s%s", i ? ", " : _(": "),
+			     label_of(t, &trac__lock_type__descriptor, lock[i]));
+}
+
+static void say_locked(const struct telling *t)
+{
+	write_format(t->out, "%s", _("locked"));
+	say_locks(t, t->event->locked->lock, t->event->locked->n_lock);
+}
+
+static void say_unlocked(const struct telling *t)
+{
+	write_format(t->out, "%s", _("unlocked"));
+	say_locks(t, t->event->unlocked->lock, t->event->unlocked->n_lock);
+}
+
 /* --- all kinds --- */
 
 /* In the order of the tags: the words, or what says them. */
@@ -308,7 +327,7 @@ static const struct {
 	{ .say = say_returned }, { .words = N_("training given") }, { .say = say_satisfaction },
 	{ .words = N_("dismantled for parts") }, { .words = N_("handed over as waste (WEEE)") },
 	{ .say = say_lost }, { .say = say_linked }, { .say = say_corrected }, { .say = say_cost },
-	{ .say = say_disk_received },
+	{ .say = say_disk_received }, { .say = say_locked }, { .say = say_unlocked },
 };
 
 void event_sentence(const Trac__Event *e, const char *other, bool french, struct buffer *out)

@@ -83,7 +83,7 @@ void reach_json(const struct reach *r, json_t *to);
 	" \"devices\": [{\"identifiers\": [IDENT], \"why_one\": [{\"a\", \"b\": IDENT, \"how\",\n" \
 	"     \"reference\"}], \"type\",\n" \
 	"   \"state\", \"data\", \"holder\", \"cycles\": N, \"parts\": [PART with \"data\", \"wipe\"],\n" \
-	"   \"in_repair\": bool (in after-sales: do not erase),\n" \
+	"   \"in_repair\": bool (in after-sales: do not erase), \"locks\": [string],\n" \
 	"   \"unnamed_disks\": [{\"type\", \"capacity_bytes\", \"data\", \"wipe\"}],\n" \
 	"   \"alarms\": [ALARM], \"verdicts\": [{\"cycle\": N, \"rule\", \"verdict\",\n" \
 	"     \"reason\", \"source\", \"decided_by\": N, \"events\": [reference]}],\n" \

@@ -1,4 +1,5 @@
 /* A view as JSON, in the format of VIEW_JSON in view.h. */
+#include "cli/device/lock.h"
 #include "cli/device/name.h"
 #include "cli/device/view.h"
 #include "cli/home/client.h"
@@ -270,11 +271,12 @@ static json_t *view_verdicts_json(const struct view *v, unsigned life)
 json_t *view_life_json(const struct view *v, unsigned life)
 {
 	const struct life *l = &v->lives.life[life];
-	return json_pack("{s:o, s:o, s:o, s:s, s:s, s:b, s:o, s:i, s:o, s:o, s:o, s:o, s:o}", "identifiers",
+	return json_pack("{s:o, s:o, s:o, s:s, s:s, s:b, s:o, s:o, s:i, s:o, s:o, s:o, s:o, s:o}", "identifiers",
 			 view_idents_json(l), "why_one", view_why_json(v, l), "type",
 			 json_text(word_of(&trac__device_type__descriptor, l->type, false)),
 			 "state", life_state_name(l->state), "data", data_state_name(l->data),
 			 "in_repair", life_holds_user_files(l),
+			 "locks", locks_json(life_locks(l, l->cycle_count)),
 			 "holder", json_text(l->holder), "cycles", (int)l->cycle_count, "parts",
 			 view_parts_json(v, life), "unnamed_disks", view_unnamed_json(v, life),
 			 "alarms", view_alarms_json(v, (int)life),

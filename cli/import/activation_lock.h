@@ -4,7 +4,7 @@
 
 #include "cli/import/machine_import.h"
 
-/* Warns of each locked device of the import, and adds a note that trac show displays. */
-int activation_locks_note(const struct import *i, struct fault *f);
+/* Records a `locked` event for each locked device of the import, and warns of it. */
+int activation_locks_record(struct import *i, struct fault *f);
 
 #endif

@@ -323,7 +323,7 @@ static void take_life(const struct node *n, const struct folded *d, unsigned lif
 	}
 	if (l->cycle_count > 0)
 		cycle_judge(&d->lives, &d->parts, life, l->cycle_count - 1, &truth);
-	out->refurbished = truth_of(truth.refurbished);
+	out->refurbished = truth_of(life_locks(l, l->cycle_count) ? FALSE_ : truth.refurbished);
 	out->erased = truth_of(truth.erased);
 	take_disks(d, life, out);
 	take_proof(n, &d->bundle, out);

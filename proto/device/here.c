@@ -36,6 +36,32 @@ bool life_holds_user_files(const struct life *l)
 				|| (l->data == DATA_UNKNOWN && device_has_medium(l->type)));
 }
 
+/* A lock of a later version counts as "other". */
+static unsigned lock_bits(const Trac__LockType *lock, size_t count)
+{
+	const int other = TRAC__LOCK_TYPE__LOCK_OTHER;
+	unsigned bits = 0;
+	for (size_t i = 0; i < count; i++)
+		bits |= 1u << ((int)lock[i] > 0 && (int)lock[i] < other ? (int)lock[i] : other);
+	return bits;
+}
+
+unsigned life_locks(const struct life *l, unsigned cycle)
+{
+	unsigned locks = 0;
+	for (unsigned i = 0; i < l->line_count && l->line[i].cycle <= cycle; i++) {
+		const Trac__Event *e = l->line[i].input->event;
+		if (!line_counts(&l->line[i]))
+			continue;
+		if (e->body_case == TRAC__EVENT__BODY_LOCKED)
+			locks |= lock_bits(e->locked->lock, e->locked->n_lock);
+		if (e->body_case == TRAC__EVENT__BODY_UNLOCKED)
+			locks &= e->unlocked->n_lock
+				 ? ~lock_bits(e->unlocked->lock, e->unlocked->n_lock) : 0;
+	}
+	return locks;
+}
+
 const char *life_data_label(const struct life *l, bool fr)
 {
 	if (life_holds_user_files(l) || (l->handed_back_at >= 0 && l->data == DATA_TO_ERASE))

@@ -15,6 +15,9 @@ bool life_is_void(const struct life *l);
 bool life_is_here(const struct life *l);
 /* True if the device is in after-sales, and may hold files that its user expects back. */
 bool life_holds_user_files(const struct life *l);
+/* The locks of the device at the end of that cycle, as bits by enum LockType; l->cycle_count: now.
+ * A lock stays when the device changes hands. */
+unsigned life_locks(const struct life *l, unsigned cycle);
 /* Like data_state_label(), but does not ask to erase the files of the device's user. */
 const char *life_data_label(const struct life *l, bool fr);
 /* The last event by which that member has taken the device; NULL: none is noted. */

@@ -87,6 +87,9 @@ static const struct {
 	{ TRAC__EVENT__BODY_CORRECTED, { ANY, 0, STAYS, NONE } },
 	{ TRAC__EVENT__BODY_COST_RECORDED, { ANY, 0, STAYS, NONE } },
 	{ TRAC__EVENT__BODY_MEDIUM_RECEIVED, { ANY, 0, STAYS, NONE } },
+	/* Released nodes do not know these kinds, and must compute the same states and cycles. */
+	{ TRAC__EVENT__BODY_LOCKED, { ANY, 0, STAYS, NONE } },
+	{ TRAC__EVENT__BODY_UNLOCKED, { ANY, 0, STAYS, NONE } },
 };
 
 static const struct step nothing = { ANY, 0, STAYS, NONE };

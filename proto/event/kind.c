@@ -1,5 +1,5 @@
 /*
- * The 31 kinds of events and the fields of each. Rules that involve several fields ("a sale has a
+ * The kinds of events and the fields of each. Rules that involve several fields ("a sale has a
  * price") are in check_kind.c.
  */
 #include "proto/event/kind.h"
@@ -156,6 +156,12 @@ static const struct field_rule cost_recorded_fields[] = {
 	NEED(item), NEED_ZERO(amount_cents, AMOUNT_MAX), NEED(tax_included),
 	MAY_ZERO(minutes, MINUTES_MAX), END
 };
+static const struct field_rule locked_fields[] = {
+	NEED(lock), END
+};
+static const struct field_rule unlocked_fields[] = {
+	LIST(lock), END
+};
 
 /* Rules of messages inside a body or the envelope. */
 static const struct field_rule identifier_fields[] = {
@@ -233,6 +239,8 @@ static const struct kind kinds[KIND_COUNT] = {
 	KIND(130, cost_recorded, "cout", "cost recorded", "coût enregistré", FREE),
 	KIND(131, medium_received, "reception_support", "storage medium received",
 	     "disque reçu", FREE),
+	KIND(132, locked, "verrouillage", "found locked", "verrouillé", DEVICE),
+	KIND(133, unlocked, "deverrouillage", "unlocked", "déverrouillé", DEVICE),
 };
 
 static const struct {

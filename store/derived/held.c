@@ -26,7 +26,7 @@ static void held_write(const struct held *h, struct buffer *out)
 	write_u8(out, (uint8_t)h->state);
 	write_u8(out, (uint8_t)h->data);
 	write_u8(out, (uint8_t)h->type);
-	write_u8(out, (uint8_t)(h->unreceived | h->in_repair << 1));
+	write_u8(out, (uint8_t)(h->unreceived | h->in_repair << 1 | h->is_locked << 2));
 	write_u64(out, (uint64_t)h->since_ms);
 	position_write(h->since, out);
 	position_write(h->named, out);
@@ -55,6 +55,7 @@ void held_take(const struct lives *l, const struct parts *p,
 			.lot = where(ctx, life_lot(life)),
 			.unreceived = !life_arrival(life, life->holder),
 			.in_repair = life_holds_user_files(life),
+			.is_locked = life_locks(life, life->cycle_count) != 0,
 		};
 		if (!life_is_here(life) || h.since.log == 0)
 			continue;
@@ -90,6 +91,7 @@ static bool held_read(struct span *row, struct held *out)
 	const unsigned flags = read_u8(&r);
 	out->unreceived = flags & 1;
 	out->in_repair = flags & 2;
+	out->is_locked = flags & 4;
 	out->since_ms = (int64_t)read_u64(&r);
 	out->since = position_read(&r);
 	out->named = position_read(&r);

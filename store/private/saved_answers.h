@@ -11,8 +11,6 @@
 #define SAVED_DATES "dates"
 /* The key is empty; the value is the number of labels on a sheet and the next free one: "24 5". */
 #define SAVED_LABEL_SHEET "label-sheet"
-/* The key is the hash of a report whose activation lock has been noted; the value is "noted". */
-#define SAVED_ACTIVATION_LOCK "activation-lock"
 
 /* Appends the value to `out`, if there is one. */
 int saved_answers_get(struct private_db *db, const char *topic, const char *key, struct buffer *out,

@@ -26,8 +26,8 @@ while read -r kind example; do
 	trac alpha record --help "$kind" --json >"$WORK/help.json"
 	grep -q '"fields"' "$WORK/help.json" || fail "$kind: no fields in JSON"
 done <conf/data/examples.tsv
-[ "$count" = 31 ] || fail "$count examples for 31 kinds"
-field_is alpha own_size 31 || fail "own size $(field alpha own_size)"
+[ "$count" = 33 ] || fail "$count examples for 33 kinds"
+field_is alpha own_size 33 || fail "own size $(field alpha own_size)"
 
 say "and so is each that the French help gives"
 LANGUAGE=fr trac alpha record --help all >"$WORK/page"
@@ -40,7 +40,7 @@ while read -r _ _ kind example; do
 	LANGUAGE=fr trac alpha record --help "$kind" >"$WORK/help"
 	grep -qF "trac record $kind $example" "$WORK/help" || fail "$kind: no example in its help"
 done < <(grep '^    trac record ' "$WORK/page")
-[ "$count" = 31 ] || fail "$count French examples for 31 kinds"
+[ "$count" = 33 ] || fail "$count French examples for 33 kinds"
 grep -q 'trac record reçu numéro_de_série=.* type_de_donateur=collectivité' "$WORK/page" ||
 	fail "the French examples are not in French"
 trac alpha show --detail 5CG8301XYZ --json | tr -d ' \n' >"$WORK/out"

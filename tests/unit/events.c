@@ -60,6 +60,8 @@ static const char *const samples[KIND_COUNT] = {
 	"target=" ID " reason=did_not_occur replacement=ffeeddccbbaa99887766554433221100",
 	"item=labour amount_cents=2800,00 tax_included=no minutes=60",
 	"medium.serial=WX12A3456789 medium.type=hdd donor_type=company",
+	"lock=autopilot",
+	"lock=mdm",
 };
 
 const char *event_sample_pairs(unsigned i)

@@ -31,7 +31,7 @@ static void every_kind_has_its_names(void **state)
 	}
 	assert_null(kind_by_tag(0));
 	assert_null(kind_by_tag(100));
-	assert_null(kind_by_tag(132));
+	assert_null(kind_by_tag(101 + KIND_COUNT));
 	assert_null(kind_by_name("stolen"));
 	assert_null(kind_by_name(""));
 	assert_ptr_equal(kind_by_name("Collected"), kind_by_name("COLLECTE"));

@@ -1,4 +1,4 @@
-/* Tests that each of the 31 kinds of events can be recorded and folded, with a defined effect on
+/* Tests that each of the kinds of events can be recorded and folded, with a defined effect on
  * the state of the device or none, and tests of the rules between fields. */
 #include <setjmp.h>
 #include <stdarg.h>
@@ -45,6 +45,9 @@ static const struct { enum life_state state; unsigned notes; } after[KIND_COUNT]
 	{ STATE_AUDITED, NOTE_NONE },             /* identity_linked: no effect */
 	{ STATE_AUDITED, NOTE_NONE },             /* corrected: no effect of its own */
 	{ STATE_AUDITED, NOTE_NONE },             /* cost_recorded: no effect */
+	{ STATE_AUDITED, NOTE_NONE },             /* medium_received: not about a device */
+	{ STATE_AUDITED, NOTE_NONE },             /* locked: no effect */
+	{ STATE_AUDITED, NOTE_NONE },             /* unlocked: no effect */
 };
 
 static void every_kind_is_recorded_and_folded(void **state)

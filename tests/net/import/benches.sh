@@ -135,7 +135,7 @@ case_blancco_phone() {
 	erased 356938035643809
 	device 356938035643809 '.type == "smartphone"'
 	device 356938035643809 "$WIPES"'[0].body | .tool == "Blancco Mobile" and .technique != "overwrite"'
-	says 'Activation lock' trac alpha show 356938035643809
+	says 'Locked: activation lock' trac alpha show 356938035643809
 }
 
 # --- lists and inventories ---
@@ -162,9 +162,12 @@ case_mac_since_m2() {
 	assert_json '.notes == []' trac alpha show --json HXJTST02QY
 }
 case_mac_activation_lock() {
-	says 'events recorded: 1' trac alpha import --date 2026-12-01 "$IN/mac.txt"
+	says 'events recorded: 2' trac alpha import --date 2026-12-01 "$IN/mac.txt"
 	grep -q 'Activation lock' "$WORK/err" || fail "the import does not warn of the lock"
-	says 'Activation lock' trac alpha show FVFTST01Q6L4
+	device FVFTST01Q6L4 '.locks == ["activation_lock"]'
+	exits 0 trac alpha record unlocked serial=FVFTST01Q6L4 maker=Apple date=2026-12-02
+	import --date 2026-12-03 mac.txt
+	device FVFTST01Q6L4 '.locks == []'
 }
 case_chromebook_machine_info() {
 	import --date 2026-12-01 cb01.txt

@@ -1,0 +1,45 @@
+/* Names locks, and lists the devices that have one. */
+#include "cli/device/lock.h"
+
+#include "cli/device/query.h"
+#include "proto/device/fold.h"
+#include "proto/device/here.h"
+
+void locks_write(unsigned locks, bool french, struct buffer *out)
+{
+	const char *separator = "";
+	for (int lock = 1; lock <= TRAC__LOCK_TYPE__LOCK_OTHER; lock++) {
+		if (!(locks >> lock & 1))
+			continue;
+		write_format(out, "%s%s", separator,
+			     word_label(&trac__lock_type__descriptor, lock, french));
+		separator = ", ";
+	}
+}
+
+json_t *locks_json(unsigned locks)
+{
+	json_t *words = json_array();
+	for (int lock = 1; lock <= TRAC__LOCK_TYPE__LOCK_OTHER; lock++) {
+		if (locks >> lock & 1)
+			json_array_append_new(words,
+					      json_string(word_of(&trac__lock_type__descriptor,
+								  lock, false)));
+	}
+	return words;
+}
+
+unsigned locks_each(const struct lives *all, lock_visit *visit, void *ctx)
+{
+	unsigned count = 0;
+	for (const struct life *l = all->life; l < all->life + all->count; l++) {
+		const unsigned locks = life_locks(l, l->cycle_count);
+		const int name = life_ident(l);
+		if (!locks || name < 0 || state_is_final(l->state))
+			continue;
+		count++;
+		if (visit)
+			visit(ctx, l, l->ident[name].value, locks);
+	}
+	return count;
+}
