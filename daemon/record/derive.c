@@ -15,6 +15,8 @@
 /* A long tail is written soon, but after the answers of the commit that made it long. */
 #define FLUSH_SOON_MS 1
 #define TAIL_LONG (INDEX_TAIL_MAX / 2)
+/* A tail of this length is written in a few milliseconds. */
+#define TAIL_SHORT 4096
 /* Whoever brings entries waits until it is written when it gets longer than this. */
 #define TAIL_FULL (INDEX_TAIL_MAX - COMMIT_ENTRIES_MAX)
 /* The most entries of a commit: a batch of the recorder, and frames up to the limit. */
@@ -54,6 +56,16 @@ void derive_flush(struct node *n)
 		return;
 	n->derive->merge_due = n->derive->news = true;
 	index_tried(n, index_flush(n->index, &f), &f);
+}
+
+bool derive_early(struct node *n)
+{
+	if (index_tail(n->index) < TAIL_SHORT)
+		return false;
+	writer_settle(n);
+	if (!n->stopping)
+		derive_flush(n);
+	return index_tail(n->index) == 0;
 }
 
 static void on_flush(evutil_socket_t fd, short what, void *ctx)

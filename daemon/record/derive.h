@@ -38,5 +38,7 @@ void derive_figures(struct node *n);
 int derive_now(struct node *n, struct fault *f);
 /* Computes the figures again from the start. A revocation changes which entries count. */
 void derive_drop_figures(struct node *n);
+/* Writes the tail of the index while that is still quick. Returns whether it has. */
+bool derive_early(struct node *n);
 
 #endif

@@ -135,7 +135,7 @@ static int check_retry(struct node *n, struct txn *reader, const struct item *it
 
 /* What holds for all events of a request: the clock, and what somebody said of them. */
 struct moment {
-	unsigned no_names;            /* recorder_add() */
+	unsigned no_names;            /* as in AppendRequest */
 	int64_t now_ms;
 	bool wrong;                  /* the clock is not plausible; why has the reason */
 	struct fault why;
@@ -222,11 +222,12 @@ static int check_and_take(struct node *n, struct txn *reader, struct span bytes,
 	return rc;
 }
 
-void recorder_add(struct node *n, const struct span *event, const uint8_t *given, unsigned count,
-		  unsigned no_names, recorder_done *done, void *ctx)
+void recorder_add(struct node *n, const Trac__AppendRequest *a, unsigned first, unsigned count,
+		  recorder_done *done, void *ctx)
 {
 	struct recorder *r = n->recorder;
-	struct moment at = { .no_names = no_names, .now_ms = clock_wall_ms() };
+	struct moment at = { .no_names = a->no_names, .now_ms = clock_wall_ms() };
+	const uint8_t *given = a->given.len == a->n_event ? a->given.data : NULL;
 	bool ready;
 	struct request *q;
 	struct txn *reader;
@@ -251,10 +252,12 @@ void recorder_add(struct node *n, const struct span *event, const uint8_t *given
 		q->refused = true;
 	if (count > 1)
 		private_data_hold(n);
-	for (unsigned i = 0; i < count && !q->refused; i++) {
-		q->refused = check_and_take(n, reader, event[i], given ? given[i] : 0, &at, &f) < 0;
-		if (q->refused && count > 1)
-			fault_prefix(&f, "event %u of %u", i + 1, count);
+	for (unsigned i = first; i < first + count && !q->refused; i++) {
+		const struct span event = { a->event[i].data, a->event[i].len };
+
+		q->refused = check_and_take(n, reader, event, given ? given[i] : 0, &at, &f) < 0;
+		if (q->refused && a->n_event > 1)
+			fault_prefix(&f, "event %u of %u", i + 1, (unsigned)a->n_event);
 	}
 	private_data_unhold(n);
 	txn_abort(reader);

@@ -7,6 +7,7 @@
 #define TRAC_RECORD_RECORDER_H
 
 #include "daemon/node.h"
+#include "proto/wire/control.pb-c.h"
 
 /* The result of one request. */
 struct recorded {
@@ -21,13 +22,11 @@ typedef void recorder_done(void *ctx, const struct recorded *r);
 int recorder_create(struct node *n, struct fault *f);
 void recorder_destroy(struct node *n);
 
-/* Queues a request of at most COMMIT_EVENTS_MAX events, which are copied. done is called once,
+/* Queues at most COMMIT_EVENTS_MAX events of a request, which are copied. done is called once,
  * after the commit. It is not called if the request is cancelled or tracd stops; the connection
- * ends then, and trac repeats the request to the next tracd. no_names: somebody said that no
- * inventory number in them names a person (1), or no text (2). given: NULL, or as in
- * AppendRequest. */
-void recorder_add(struct node *n, const struct span *event, const uint8_t *given, unsigned count,
-		  unsigned no_names, recorder_done *done, void *ctx);
+ * ends then, and trac repeats the request to the next tracd. */
+void recorder_add(struct node *n, const Trac__AppendRequest *a, unsigned first, unsigned count,
+		  recorder_done *done, void *ctx);
 /* Whether a request waits for the next commit. */
 bool recorder_is_waiting(const struct node *n);
 /* Cancels the answer, because the client is gone. Its events are recorded nevertheless. */
