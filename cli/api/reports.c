@@ -1,5 +1,5 @@
 /* POST and PUT /reports, and the script with which ShredOS sends its logs there. */
-#include "cli/api/reports.h"
+#include "cli/api/route.h"
 
 #include <string.h>
 

@@ -5,11 +5,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/api/reports.h"
 #include "cli/output/json.h"
 
 #define ROW(name) &api_route_##name,
-const struct api_route *const api_routes[] = { API_ROUTES(ROW) API_BENCH_ROUTES(ROW) NULL };
+const struct api_route *const api_routes[] = { API_ROUTES(ROW) NULL };
 
 /* --- paths --- */
 

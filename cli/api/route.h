@@ -56,8 +56,11 @@ struct api_route {
 };
 
 /* The first route that matches is used. */
+// clang-format off
 #define API_ROUTES(X) \
-	X(openapi) X(bundle) X(history) X(devices) X(feed) X(alarms) X(indicators) X(record)
+	X(openapi) X(bundle) X(history) X(devices) X(feed) X(alarms) X(indicators) X(record) \
+	X(post_report) X(put_report) X(shredos)
+// clang-format on
 
 #define API_ROUTE_DECLARE(name) extern const struct api_route api_route_##name;
 API_ROUTES(API_ROUTE_DECLARE)

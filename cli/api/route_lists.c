@@ -13,7 +13,6 @@
 #include "proto/device/part.h"
 #include "proto/event/event.h"
 #include "proto/tree/tree.h"
-#include "store/private/texts.h"
 
 #define KEY_BYTES 16
 #define FIGURES_MAX 64
@@ -122,31 +121,6 @@ static const char *text_of(const json_t *row, const char *key)
 
 /* --- devices --- */
 
-/* tracd returns these rows as they were typed. Texts that stay at the workshop become codes again.
- * Brand and model are removed, because only their event shows which of their words are private. */
-static int hide_typed_texts(const char *home, json_t *rows, struct fault *f)
-{
-	static const char *const coded[] = { "device", "lot" };
-	struct texts texts = { .db = private_open(home, PRIVATE_READ, f) };
-	if (!texts.db)
-		return -1;
-	for (size_t i = 0; i < json_array_size(rows); i++) {
-		json_t *row = json_array_get(rows, i);
-		json_object_del(row, "brand");
-		json_object_del(row, "model");
-		for (size_t k = 0; k < sizeof coded / sizeof *coded; k++) {
-			const char *text = text_of(row, coded[k]);
-			const struct text_row *code = *text ? texts_find_codes(&texts, text) : NULL;
-			if (code)
-				json_object_set_new(row, coded[k], json_string(code->key));
-		}
-	}
-	*f = texts.fault;
-	texts_release(&texts);
-	private_close(texts.db);
-	return f->code ? -1 : 0;
-}
-
 static int respond_stock(struct api_call *call, const struct stock *s, struct page *p,
 			 struct fault *f)
 {
@@ -162,10 +136,6 @@ static int respond_stock(struct api_call *call, const struct stock *s, struct pa
 		stock_say(&rows, &one);
 	}
 	json_t *devices = rows_json(&rows);
-	if (hide_typed_texts(call->context->home, devices, f) < 0) {
-		json_decref(devices);
-		return -1;
-	}
 	return api_respond_json(call, 200,
 				json_pack("{s:I, s:I, s:o, s:o}", "held", (json_int_t)s->held,
 					  "found", (json_int_t)s->found, "devices", devices, "next",
@@ -182,6 +152,7 @@ static int handle_devices(struct api_call *call, struct fault *f)
 		.older_days = api_number(call, "older"),
 		.lot = api_text(call, "lot"),
 		.most = STOCK_MAX,
+		.codes = true,
 	};
 	struct page p = { 0 };
 	struct stock s;

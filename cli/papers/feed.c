@@ -68,17 +68,13 @@ static int add_events(const char *home, const Trac__Bundle *bundle, json_t *even
 
 static Trac__Reply *ask_page(struct client *c, const char *after, unsigned most, struct fault *f)
 {
-	Trac__LookupRequest lookup = TRAC__LOOKUP_REQUEST__INIT;
+	Trac__FeedRequest feed = TRAC__FEED_REQUEST__INIT;
 	Trac__Request request = TRAC__REQUEST__INIT;
-	char *cursor = (char *)after;
-	lookup.has_scope = lookup.has_here = lookup.here = lookup.has_own_newest = true;
-	lookup.scope = TRAC__LOOKUP_SCOPE__LOOKUP_WATCH;
-	lookup.query = FEED_WATCH;
-	lookup.n_device = 1;
-	lookup.device = &cursor;
-	lookup.own_newest = most;
-	request.body_case = TRAC__REQUEST__BODY_LOOKUP;
-	request.lookup = &lookup;
+	feed.after = (char *)after;
+	feed.has_most = true;
+	feed.most = most;
+	request.body_case = TRAC__REQUEST__BODY_FEED;
+	request.feed = &feed;
 	return client_answer(c, &request, TRAC__REPLY__BODY_BUNDLE, f);
 }
 
@@ -90,7 +86,7 @@ static json_t *read_page(struct client *c, const char *after, unsigned most, str
 	Trac__Bundle bundle = *r->bundle;
 	json_t *page = json_pack("{s:[], s:s, s:b}", "events", "cursor", bundle.query, "more",
 				 bundle.cut);
-	bundle.query = FEED_WATCH;
+	bundle.query = "feed"; /* a cursor may be longer than a query */
 	if (!page) {
 		fault_set(f, FAULT_IO, "no memory");
 	} else if (bundle.n_log

@@ -143,14 +143,9 @@ static int write_page(struct node *n, struct page *p, struct fault *f)
 	return rc;
 }
 
-bool feed_is_asked(const Trac__LookupRequest *q)
+void answer_feed(struct node *n, const Trac__Request *request, struct buffer *b)
 {
-	return q->has_scope && q->scope == TRAC__LOOKUP_SCOPE__LOOKUP_WATCH && q->query
-	       && !strcmp(q->query, FEED_WATCH) && q->n_device == 1;
-}
-
-void feed_answer(struct node *n, const Trac__LookupRequest *q, struct buffer *b)
-{
+	const Trac__FeedRequest *q = request->feed;
 	struct position at[FEED_EVENTS_MAX];
 	struct page *p = calloc(1, sizeof *p);
 	struct fault f = { 0 };
@@ -160,11 +155,10 @@ void feed_answer(struct node *n, const Trac__LookupRequest *q, struct buffer *b)
 		return;
 	}
 	p->node = n;
-	p->most = q->own_newest && q->own_newest < FEED_EVENTS_MAX ? q->own_newest
-								   : FEED_EVENTS_MAX;
+	p->most = q->most && q->most < FEED_EVENTS_MAX ? q->most : FEED_EVENTS_MAX;
 	p->found.at = at;
 	p->out = b;
-	if (select_entries(p, q->device[0], &f) < 0 || write_page(n, p, &f) < 0)
+	if (select_entries(p, q->after ? q->after : "", &f) < 0 || write_page(n, p, &f) < 0)
 		reply_refusal(&f, b);
 	free(p);
 }

@@ -1,4 +1,4 @@
-/* Lookups by cursor: the event feed. */
+/* The event feed: what this node has stored since a cursor. */
 #ifndef TRAC_ANSWER_FEED_H
 #define TRAC_ANSWER_FEED_H
 
@@ -6,10 +6,7 @@
 
 struct found;
 
-/* Whether a lookup asks for a page of the feed (proto/wire/cursor.h). */
-bool feed_is_asked(const Trac__LookupRequest *q);
-/* Writes one packed Reply to b. */
-void feed_answer(struct node *n, const Trac__LookupRequest *q, struct buffer *b);
+answer_request answer_feed;
 
 /* Like bundler_make(), for given entries in the order of their positions. It may remove some from
  * the list (daemon/answer/lookup.c). */

@@ -1,6 +1,7 @@
 /* Which function answers which request of trac. */
 #include "daemon/answer/answers.h"
 
+#include "daemon/answer/feed.h"
 #include "daemon/attach/attachments.h"
 #include "daemon/attach/transfer.h"
 #include "daemon/members/invitations.h"
@@ -52,6 +53,7 @@ static const struct {
 	answer_request *answer;
 } row[] = {
 	{ TRAC__REQUEST__BODY_LOOKUP, answer_lookup },
+	{ TRAC__REQUEST__BODY_FEED, answer_feed },
 	{ TRAC__REQUEST__BODY_SEARCH, answer_search },
 	{ TRAC__REQUEST__BODY_STATUS, answer_status },
 	{ TRAC__REQUEST__BODY_PEERS, answer_peers },

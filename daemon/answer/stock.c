@@ -174,17 +174,22 @@ static Trac__Event *event_typed(const struct node *n, struct txn *t, struct posi
 
 #define SET(r, field, value) ((r)->has_##field = true, (r)->field = (value))
 
+static Trac__Event *event_told(const struct taking *w, struct position at)
+{
+	return w->asked->codes ? event_stored(w->txn, at) : event_typed(w->node, w->txn, at);
+}
+
 static void stock_tell(const struct taking *w, const struct held *h, struct told *o)
 {
 	Trac__Held *r = &o->row;
 	const char *brand = NULL, *model = NULL;
 	trac__held__init(r);
-	o->since = event_typed(w->node, w->txn, h->since);
-	o->named = h->named.log ? event_typed(w->node, w->txn, h->named) : NULL;
+	o->since = event_told(w, h->since);
+	o->named = h->named.log ? event_told(w, h->named) : NULL;
 	if (h->lot.log == h->since.log && h->lot.index == h->since.index)
 		o->lot = o->since;
 	else
-		o->lot = h->lot.log ? event_typed(w->node, w->txn, h->lot) : NULL;
+		o->lot = h->lot.log ? event_told(w, h->lot) : NULL;
 	reference_write(w->txn, h->since, o->reference);
 	r->reference = o->reference;
 	SET(r, state, h->state);

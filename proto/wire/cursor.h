@@ -21,12 +21,6 @@
 /* Every member has a log, and some have earlier epochs or a second branch. */
 #define CURSOR_LOGS_MAX (2 * LOGS_MAX)
 #define CURSOR_TEXT_MAX (20 * CURSOR_LOGS_MAX)
-/*
- * A page of the feed is a lookup of the watch FEED_WATCH, with `here`. Its only `device` is the
- * cursor, and `own_newest` limits the events. In the bundle, `query` is the next cursor and `cut`
- * means that more is stored. The bundle of an empty page has nothing else.
- */
-#define FEED_WATCH "feed"
 /* Events and bytes of entries in one page of the feed. */
 #define FEED_EVENTS_MAX 1000
 #define FEED_BYTES_MAX (2 * 1024 * 1024)

@@ -213,7 +213,7 @@ static void test_backups_with_an_erased_name(void **state)
 	facts.old_copy = facts.old;
 	only("backup", FAULT_ABSENT, "5, in /var/saved", "trac backup /var/saved --keep 3 ");
 	facts.has_unit = facts.enabled = true;
-	only("backup", FAULT_NONE, "5, in /var/saved; now: trac backup /var/saved --keep 3", "");
+	only("backup", FAULT_NONE, "remove them now: trac backup /var/saved --keep 3", "");
 	facts.old = (struct doctor_old){ "/var/saved", false, 0, 1 };
 	facts.old_copy = (struct doctor_old){ "/usb", false, 1, 0 };
 	only("copy", FAULT_ABSENT, "1, in /usb", "trac backup /usb replaces it");

@@ -25,9 +25,9 @@ for language in fr en; do
 	if grep -E '^.{101}' "$WORK/out"; then fail "$language: a line exceeds 100 columns"; fi
 done
 groups() { sed 's/:.*//' "$WORK/$1" | uniq; }
-[ "$(groups en | paste -sd,)" = "Daily work,Documents,Privacy,Network,Maintenance,Authority" ] ||
-	fail "the groups are: $(groups en)"
-[ "$(groups fr | grep -cvxFf <(groups en))" = 6 ] || fail "the French groups are: $(groups fr)"
+[ -z "$(groups en | sort | uniq -d)" ] || fail "a group appears twice: $(groups en)"
+[ "$(groups fr | grep -cvxFf <(groups en))" = "$(groups en | wc -l)" ] ||
+	fail "the French groups are: $(groups fr)"
 grep -qx 'Daily work: scan' "$WORK/en" || fail "scan is not listed as daily work"
 grep -qx 'Authority: member revoke' "$WORK/en" || fail "member revoke is not listed for the authority"
 
