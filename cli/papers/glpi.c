@@ -58,7 +58,9 @@ static const struct { const char *error, *advice; } advice[] = {
 	  "General, API") },
 	{ "ERROR_RIGHT_MISSING", FAULT_WORDS("the profile of this token may not do that: give it the right to "
 	  "update the inventory") },
-	{ "ERROR_LOGIN_PARAMETERS_MISSING", FAULT_WORDS("the file of --token-file holds no token") },
+	{ "ERROR_LOGIN_PARAMETERS_MISSING", FAULT_WORDS("the token was sent, but GLPI did not receive it. "
+	  "Its web server probably drops the Authorization header: for Apache, ask its administrator to "
+	  "add \"CGIPassAuth On\" to the Directory section of GLPI") },
 };
 
 /* A type of items, once it was asked for. */
@@ -73,6 +75,7 @@ struct work {
 	CURL *curl;                        /* owned */
 	char url[URL_SIZE];                /* up to apirest.php */
 	char token[TOKEN_SIZE], app_token[TOKEN_SIZE];   /* app_token "": none */
+	const char *ca_file;               /* borrowed; NULL: the authorities of the system */
 	char session[TOKEN_SIZE];          /* "": none yet */
 	struct view view;
 	struct donor_year given;
@@ -146,11 +149,25 @@ static struct curl_slist *header_add(struct curl_slist *all, const char *name, c
 	return *value ? curl_slist_append(all, line) : all;
 }
 
+static int fail_transfer(const struct work *w, CURLcode code, const char *detail, struct fault *f)
+{
+	if (code == CURLE_SSL_CACERT_BADFILE && w->ca_file)
+		return fault_set(f, FAULT_INPUT, "%s: cannot be read as a certificate: --ca-file needs the "
+				 "certificate of the certificate authority, in PEM format", w->ca_file);
+	if (code == CURLE_PEER_FAILED_VERIFICATION)
+		return fault_set(f, FAULT_UNAVAILABLE, "%s: its TLS certificate is not trusted (%s). If your "
+				 "organisation has its own certificate authority, give that authority's "
+				 "certificate with --ca-file FILE", w->url, safe(detail));
+	return fault_set(f, FAULT_UNAVAILABLE, "%s does not answer: %s", w->url,
+			 curl_easy_strerror(code));
+}
+
 /* One request. body NULL: GET, which must have none; else PUT, or POST for what changes no item. */
 static int ask_once(struct work *w, const char *path, const char *body, struct answer *out,
 		    struct fault *f)
 {
 	const bool is_item = strchr(path, '/');
+	char detail[CURL_ERROR_SIZE] = "";
 	struct buffer url, answer;
 	struct curl_header *range;             /* "Content-Range: 0-49/120" */
 	struct curl_slist *headers = header_add(NULL, "Content-Type: ", "application/json");
@@ -172,11 +189,15 @@ static int ask_once(struct work *w, const char *path, const char *body, struct a
 	curl_easy_setopt(w->curl, CURLOPT_NOSIGNAL, 1L);
 	curl_easy_setopt(w->curl, CURLOPT_WRITEFUNCTION, take_bytes);
 	curl_easy_setopt(w->curl, CURLOPT_WRITEDATA, &answer);
+	curl_easy_setopt(w->curl, CURLOPT_ERRORBUFFER, detail);
+	if (w->ca_file)
+		curl_easy_setopt(w->curl, CURLOPT_CAINFO, w->ca_file);
 	if (body) {
 		curl_easy_setopt(w->curl, CURLOPT_CUSTOMREQUEST, is_item ? "PUT" : "POST");
 		curl_easy_setopt(w->curl, CURLOPT_POSTFIELDS, body);
 	}
 	const CURLcode code = url.failed ? CURLE_URL_MALFORMAT : curl_easy_perform(w->curl);
+	curl_easy_setopt(w->curl, CURLOPT_ERRORBUFFER, NULL);
 	curl_easy_getinfo(w->curl, CURLINFO_RESPONSE_CODE, &out->status);
 	const bool is_part = curl_easy_header(w->curl, "Content-Range", 0, CURLH_HEADER, -1, &range)
 			     == CURLHE_OK && strchr(range->value, '/');
@@ -185,8 +206,7 @@ static int ask_once(struct work *w, const char *path, const char *body, struct a
 	curl_slist_free_all(headers);
 	buffer_clear(&url);
 	buffer_clear(&answer);
-	return code == CURLE_OK ? 0 : fault_set(f, FAULT_UNAVAILABLE, "%s does not answer: %s", w->url,
-						curl_easy_strerror(code));
+	return code == CURLE_OK ? 0 : fail_transfer(w, code, detail, f);
 }
 
 /* A session sees one entity of the donor until it asks for all. */
@@ -679,6 +699,7 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	if (!w)
 		return fault_set(f, FAULT_IO, "no memory");
 	w->c = c;
+	w->ca_file = given(a, "ca-file");
 	w->dry = given(a, "dry-run") != NULL;
 	for (unsigned i = 0; i < ITEMS; i++)
 		w->kept[i].changes = json_array();
@@ -706,6 +727,7 @@ static const struct option_row option[] = {
 	{ "url", 'u', "URL", false, N_("of GLPI, such as https://glpi.example.org") },
 	{ "token-file", 't', "FILE", false, N_("with your token: GLPI, preferences, \"API token\"") },
 	{ "app-token-file", 0, "FILE", false, N_("with the token of an application, if this GLPI wants one") },
+	{ "ca-file", 0, "FILE", false, N_("trust this certificate authority (PEM) for https://") },
 	{ "authority", 'a', "VKEY", false,
 	  N_("the authority's public key, or a file with it (else that of the home)") },
 	{ "states", 0, "FILE", false, N_("names of the states in this GLPI: lines such as given=Donné") },

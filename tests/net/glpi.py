@@ -5,9 +5,12 @@ FILE holds the inventory, {"Computer": [{"id", "serial", "otherserial", "comment
 "entities_id"}], "State": [...]}, and is written again after each change. Prints its port, on loopback
 only. Each session is forgotten after some requests, and sees entity 0 until it asks for all; an item
 with "locked" refuses changes. With "breaks": N the server breaks once, after N more changes.
+With "drops_authorization" it behaves as behind an Apache that drops that header. With "tls": PEM it
+serves HTTPS, with the key and certificate in that file.
 """
 import html
 import json
+import ssl
 import sys
 import urllib.parse
 from http.server import BaseHTTPRequestHandler, HTTPServer
@@ -98,6 +101,8 @@ class Glpi(BaseHTTPRequestHandler):
                 self.refuse(400, "ERROR_BAD_REQUEST", "GET must have no body")
             word, _, rest = path.partition("/")
             if path == "initSession":
+                if ITEMS.get("drops_authorization"):
+                    self.refuse(400, "ERROR_LOGIN_PARAMETERS_MISSING")
                 if self.headers.get("Authorization") != "user_token s3cret":
                     self.refuse(401, "ERROR_GLPI_LOGIN_USER_TOKEN")
                 session["count"] += 1
@@ -164,5 +169,9 @@ class Glpi(BaseHTTPRequestHandler):
 
 
 server = HTTPServer(("127.0.0.1", 0), Glpi)
+if "tls" in ITEMS:
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+    context.load_cert_chain(ITEMS["tls"])
+    server.socket = context.wrap_socket(server.socket, server_side=True)
 print(server.server_port, flush=True)
 server.serve_forever()

@@ -199,4 +199,26 @@ told 'answers 502: its server has trouble'
 glpi || fail "$(cat "$WORK/out")"
 told 'changed: 7, written before: 51'
 
+say "a GLPI with its own certificate authority needs --ca-file"
+openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=glpi \
+	-addext subjectAltName=IP:127.0.0.1 -keyout "$WORK/key.pem" -out "$WORK/ca.pem" 2>/dev/null
+cat "$WORK/key.pem" "$WORK/ca.pem" >"$WORK/server.pem"
+sed -i "s|^{|{\"tls\": \"$WORK/server.pem\", |" "$WORK/glpi.json"
+another secure
+url=https${url#http}
+if glpi; then fail "an unknown certificate authority is trusted"; fi
+told '--ca-file FILE'
+for file in token absent; do
+	if glpi --ca-file "$WORK/$file"; then fail "$file is accepted as a certificate"; fi
+	told 'cannot be read as a certificate'
+done
+glpi --ca-file "$WORK/ca.pem" || fail "$(cat "$WORK/out")"
+told 'changed: 0, written before: 58'
+
+say "when the web server drops the token, the advice is about the web server"
+echo '{"drops_authorization": true}' >"$WORK/glpi.json"
+another apache
+if glpi; then fail "a session without a token"; fi
+told 'CGIPassAuth On'
+
 check_all
