@@ -51,18 +51,28 @@ bool donor_counts(const struct donor_device *d)
 	return d->oriented && d->verdict[RULE_REUSE_TARGET].truth == TRUE_;
 }
 
-static bool lacks_year(const struct donor_year *p, const struct donor_device *d)
+static bool lacks_year(const struct judged *j, const struct donor_device *d)
 {
-	const struct judged j = {
-		.lives = p->lives, .parts = p->parts, .life = &p->lives->life[d->life],
-		.cycle = d->cycle,
-	};
 	struct origin o;
 	if (!d->oriented || d->verdict[RULE_REUSE_TARGET].truth != UNDETERMINED
-	    || d->verdict[RULE_PUBLIC_DONATION].truth != TRUE_)
+	    || d->verdict[RULE_PUBLIC_DONATION].truth != TRUE_
+	    || reuse_covers_type(j->life->type) != TRUE_)
 		return false;
-	origin_find(&j, &o);
+	origin_find(j, &o);
 	return !o.service_at;
+}
+
+/* Evaluates the rules. Called again once the device is paired with a row of the donor's list. */
+static void judge_device(const struct donor_year *p, struct donor_device *d)
+{
+	const struct life *l = &p->lives->life[d->life];
+	const struct judged j = {
+		.lives = p->lives, .parts = p->parts, .life = l, .cycle = d->cycle,
+		.listed = d->announced != l ? d->announced : NULL,
+	};
+	judge_all(&j, d->verdict);
+	d->lacks_year = lacks_year(&j, d);
+	donor_judge_disks(p, d);
 }
 
 static void tally(struct donor_year *p, const struct donor_device *d)
@@ -73,7 +83,8 @@ static void tally(struct donor_year *p, const struct donor_device *d)
 	p->reused += counts;
 	p->lack_year += d->lacks_year;
 	p->reused_unproved += counts && is_unproved(d);
-	p->public_donor |= d->verdict[RULE_REUSE_TARGET].truth != NOT_APPLICABLE;
+	p->public_donor |= d->verdict[RULE_REUSE_TARGET].truth != NOT_APPLICABLE
+			   && d->verdict[RULE_PUBLIC_DONATION].truth == TRUE_;
 	p->distributed += c->distributed;
 	p->refurbished += c->refurbished;
 	p->by_state[c->fate]++;
@@ -137,9 +148,7 @@ static int take_cycle(struct donor_year *p, const struct donor_match *m, unsigne
 	d->is_reused = c->fate == STATE_DISTRIBUTED || c->distributed
 		       || (c->refurbished && c->ended_at < 0);
 	d->is_earlier = !any_year && !match_cycle(m, l, cycle, false);
-	verdicts_judge(p->lives, p->parts, at, cycle, d->verdict);
-	d->lacks_year = lacks_year(p, d);
-	donor_judge_disks(p, d);
+	judge_device(p, d);
 	d->is_announced = match_is_announced(m, l);
 	p->count++;
 	return 0;
@@ -241,7 +250,7 @@ int donor_collect(const struct lives *lives, const struct parts *parts,
 		struct donor_device *d = &out->device[i];
 		const struct life *l = &lives->life[d->life];
 		if (d->announced)
-			donor_judge_disks(out, d);
+			judge_device(out, d);
 		d->name = d->serial ? d->serial->value : l->ident_count ? l->ident[0].value : "";
 	}
 	for (unsigned i = 0; i < out->count; i++)

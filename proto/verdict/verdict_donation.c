@@ -121,6 +121,7 @@ static bool may_be_capped(const struct life_line *line)
 	const Trac__Event *e = line->input->event;
 	return e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE && !line->handed_back
 	       && (e->made_available->mode == TRAC__MODE__SOLIDARITY_SALE
+		   || e->made_available->mode == TRAC__MODE__MARKET_SALE
 		   || (e->has_kept && !e->made_available->has_mode));
 }
 
@@ -149,8 +150,7 @@ void judge_price_cap(const struct judged *j, const struct verdict *public_donati
 		     struct verdict *v)
 {
 	if (!judge_sales(j, v)) {
-		verdict_say(v, NOT_APPLICABLE, "it was not sold at a solidarity price",
-			    "il n'a pas été vendu à un prix solidaire");
+		verdict_say(v, NOT_APPLICABLE, "it was not sold", "il n'a pas été vendu");
 		return;
 	}
 	if (public_donation->truth == FALSE_)
@@ -164,6 +164,32 @@ void judge_price_cap(const struct judged *j, const struct verdict *public_donati
 		v->truth = UNDETERMINED;
 	for (unsigned i = 0; i < public_donation->count && i < VERDICT_EVENTS_MAX; i++)
 		verdict_cite(v, public_donation->event[i]);
+}
+
+/* --- value --- */
+
+void judge_unit_value(const struct judged *j, const struct verdict *public_donation,
+		      struct verdict *v)
+{
+	struct origin o;
+	origin_find(j, &o);
+	if (!o.value_at || public_donation->truth != TRUE_) {
+		verdict_say(v, NOT_APPLICABLE, "no public body has announced its value",
+			    "aucune personne publique n'a annoncé sa valeur");
+		return;
+	}
+	const int day = event_day(o.value_at->event);
+	const long long most = law_value("unit_value_max", day, &v->source);
+	verdict_cite(v, o.value_at);
+	if (most < 0) {
+		verdict_say(v, NOT_APPLICABLE, "no limit was in force on the day of the donation",
+			    "aucun plafond n'était en vigueur le jour du don");
+		return;
+	}
+	verdict_say(v, o.value_cents <= most ? TRUE_ : FALSE_,
+		    "valued at %u.%02u EUR, the limit is %lld EUR",
+		    "estimé à %u,%02u €, le plafond est de %lld €", o.value_cents / 100,
+		    o.value_cents % 100, most / 100);
 }
 
 /* --- age --- */
@@ -318,6 +344,19 @@ void judge_reuse_target(const struct judged *j, const struct verdict done[RULE_C
 		verdict_cite(v, o.type_at);
 		return;
 	}
+	if (donation->truth == TRUE_ && o.type != TRAC__DONOR_TYPE__STATE
+	    && o.type != TRAC__DONOR_TYPE__LOCAL_AUTHORITY) {
+		verdict_say(v, NOT_APPLICABLE, "the target binds only the State and local authorities",
+			    "l'objectif ne s'impose qu'à l'État et aux collectivités territoriales");
+		verdict_cite(v, o.type_at);
+		return;
+	}
+	const enum truth covered = reuse_covers_type(j->life->type);
+	if (covered == FALSE_) {
+		verdict_say(v, FALSE_, "left out: neither a screen nor small IT equipment",
+			    "exclu : ni écran ni petit équipement informatique");
+		return;
+	}
 	if (old->truth == TRUE_ || o.sensitivity >= TRAC__SENSITIVITY__RESTRICTED) {
 		verdict_say(v, FALSE_, "left out: more than ten years old, or under obligations of "
 			    "security", "exclu : plus de dix ans, ou sous obligations de sécurité");
@@ -331,6 +370,9 @@ void judge_reuse_target(const struct judged *j, const struct verdict done[RULE_C
 	if (donation->truth != TRUE_)
 		verdict_say(v, UNDETERMINED, "reused, but who gave it is not known for certain",
 			    "réemployé, mais son donateur n'est pas certain");
+	else if (covered == UNDETERMINED)
+		verdict_say(v, UNDETERMINED, "reused, but it may not be small IT equipment",
+			    "réemployé, mais ce n'est peut-être pas un petit équipement informatique");
 	else if (old->truth == UNDETERMINED)
 		verdict_say(v, UNDETERMINED, "reused, but its age when retired is not known",
 			    "réemployé, mais son âge à la réforme n'est pas connu");

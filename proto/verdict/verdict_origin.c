@@ -50,6 +50,16 @@ bool donor_is_public(Trac__DonorType t)
 	       || t == TRAC__DONOR_TYPE__HOSPITAL;
 }
 
+/* The décret names screens and small IT equipment: categories 2 and 6 of R. 543-172 of the code de
+ * l'environnement. A server can be large equipment, and events do not record its size. */
+enum truth reuse_covers_type(Trac__DeviceType t)
+{
+	if (t == TRAC__DEVICE_TYPE__CONSOLE)
+		return FALSE_;
+	return t == TRAC__DEVICE_TYPE__SERVER || t == TRAC__DEVICE_TYPE__DEVICE_OTHER
+		? UNDETERMINED : TRUE_;
+}
+
 /* Reads a date. A year alone, such as "2016", gives its first and last day. Foreign text that is no
  * date is ignored. */
 static bool read_days(const char *text, int *first, int *last)
@@ -88,6 +98,11 @@ static void origin_take(struct origin *o, const struct life_input *i)
 	struct told t = told_by(i->event);
 	int first, last;
 	take_type(o, &t, i);
+	if (i->event->body_case == TRAC__EVENT__BODY_DONATION_ANNOUNCED
+	    && i->event->donation_announced->has_unit_value_cents) {
+		o->value_cents = i->event->donation_announced->unit_value_cents;
+		o->value_at = i;
+	}
 	if (t.has_sensitivity && t.sensitivity > o->sensitivity) {
 		o->sensitivity = t.sensitivity;
 		o->sensitivity_at = i;
@@ -170,16 +185,28 @@ static void take_year(const struct judged *j, struct origin *o)
 	}
 }
 
+static void take_cycle(const struct judged *j, struct origin *o)
+{
+	for (unsigned i = line_next(j, 0); i < j->life->line_count; i = line_next(j, i + 1))
+		origin_take(o, j->life->line[i].input);
+}
+
 void origin_find(const struct judged *j, struct origin *out)
 {
 	struct arrivals a;
 	*out = (struct origin){ 0 };
 	find_arrivals(j, &a);
 	take_lots(j, &a, out);
-	for (unsigned i = line_next(j, 0); i < j->life->line_count; i = line_next(j, i + 1))
-		origin_take(out, j->life->line[i].input);
+	const struct judged listed = {
+		.life = j->listed, .cycle = j->listed ? j->listed->cycle_count - 1 : 0,
+	};
+	if (listed.life)
+		take_cycle(&listed, out);
+	take_cycle(j, out);
 	if (!out->service_at)
 		take_year(j, out);
+	if (!out->service_at && listed.life)
+		take_year(&listed, out);
 	if (!out->retired_at && a.count) {
 		out->retired = event_day(a.at[0]->event);
 		out->retired_at = a.at[0];

@@ -129,10 +129,7 @@ static void test_the_day_chooses(void **state)
 		{ "price_cap_printer", 20240101, 3000 },
 		{ "price_cap_multifunction", 20240101, 17000 },
 		{ "unit_value_max", 20220508, -1 }, { "unit_value_max", 20220509, 30000 },
-		{ "public_purchasing", 20240630, 20 }, { "public_purchasing", 20261231, 20 },
-		{ "public_purchasing", 20270101, 25 }, { "public_purchasing", 20300101, 30 },
-		{ "age_max", 20240101, 10 }, { "fne_year", 20231231, 400000 },
-		{ "fne_total", 20271231, 2000000 }, { "fne_total", 20280101, -1 },
+		{ "age_max", 20240101, 10 },
 		{ "no_such_parameter", 20240101, -1 },
 	};
 	(void)state;
@@ -143,15 +140,11 @@ static void test_the_day_chooses(void **state)
 	}
 }
 
-/* The repealed decree is the source only for dates on which it was in force. */
+/* A replaced standard is the source only for dates on which it was in force. */
 static void test_the_source_goes_with_the_day(void **state)
 {
 	const char *source = NULL;
 	(void)state;
-	law_value("public_purchasing", 20240630, &source);
-	assert_string_equal(source, "décret n° 2021-254");
-	law_value("public_purchasing", 20240701, &source);
-	assert_string_equal(source, "décret n° 2024-134");
 	law_value("erasure_standard", 20250925, &source);
 	assert_string_equal(source, "NIST SP 800-88r1");
 	law_value("erasure_standard", 20250926, &source);

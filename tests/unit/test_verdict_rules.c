@@ -169,7 +169,9 @@ static void test_price_cap(void **state)
 		{ TYPE("server") SOLD("solidarity_sale", "10,00"), UNDETERMINED, "no cap for", 0 },
 		{ CAME_OF("state") SOLD("solidarity_sale", "10,00"), UNDETERMINED, "no cap for", 0 },
 		{ TYPE("laptop") GIVEN, NOT_APPLICABLE, "not sold", 0 },
-		{ TYPE("laptop") SOLD("market_sale", "300,00"), NOT_APPLICABLE, NULL, 0 },
+		{ TYPE("laptop") SOLD("market_sale", "450,00"), FALSE_, "450.00", 2 },
+		{ TYPE("laptop") SOLD("market_sale", "180,00"), TRUE_, NULL, 0 },
+		{ CAME SEEN SOLD("market_sale", "450,00"), NOT_APPLICABLE, "public body", 0 },
 		{ CAME SEEN SOLD("solidarity_sale", "300,00"), NOT_APPLICABLE, "public body", 0 },
 		{ "received origin=network device_type=laptop\n" SOLD("solidarity_sale", "300,00"),
 		  UNDETERMINED, "over the cap", 0 },
@@ -195,6 +197,21 @@ static void test_price_cap(void **state)
 	};
 	(void)state;
 	EXPECT(RULE_PRICE_CAP, row);
+}
+
+#define VALUED(donor, value) "donation_announced count=1 donor_type=" donor \
+	" unit_value_cents=" value "\n" CAME_OF(donor)
+
+static void test_unit_value(void **state)
+{
+	static const struct expected row[] = {
+		{ VALUED("state", "300,00"), TRUE_, "300.00 EUR, the limit is 300 EUR", 1 },
+		{ VALUED("hospital", "300,01"), FALSE_, "300.01", 1 },
+		{ VALUED("company", "900,00"), NOT_APPLICABLE, NULL, 0 },
+		{ CAME_OF("state"), NOT_APPLICABLE, NULL, 0 },
+	};
+	(void)state;
+	EXPECT(RULE_UNIT_VALUE, row);
 }
 
 /* --- older than ten years --- */
@@ -229,6 +246,8 @@ static void test_over_ten_years(void **state)
 }
 
 #define YOUNG AGED("2018-01-01", "2023-12-31")
+#define REUSED(donor, type) "received origin=external in_service_on=2018 donor_type=" donor \
+	" device_type=" type "\n" GIVEN
 
 static void test_reuse_target(void **state)
 {
@@ -245,6 +264,12 @@ static void test_reuse_target(void **state)
 		  " sensitivity=classified\n" OK GIVEN, FALSE_, "left out", 0 },
 		{ CAME_OF("state") OK GIVEN, UNDETERMINED, "age", 0 },
 		{ CAME OK GIVEN, NOT_APPLICABLE, "no public body", 0 },
+		{ REUSED("local_authority", "screen"), TRUE_, NULL, 0 },
+		{ REUSED("hospital", "laptop"), NOT_APPLICABLE, "only the State", 0 },
+		{ REUSED("school", "laptop"), NOT_APPLICABLE, "only the State", 0 },
+		{ REUSED("social_body", "laptop"), NOT_APPLICABLE, "only the State", 0 },
+		{ REUSED("state", "console"), FALSE_, "left out", 0 },
+		{ REUSED("state", "server"), UNDETERMINED, "small IT equipment", 0 },
 		{ "received origin=network in_service_on=2018 retired_on=2023-12-31\n" OK GIVEN,
 		  UNDETERMINED, "who gave it", 0 },
 		/* the year of the reuse, in its own time zone, decides the target */
@@ -291,6 +316,7 @@ int main(void)
 		cmocka_unit_test(test_erasure_plausible),
 		cmocka_unit_test(test_public_donation),
 		cmocka_unit_test(test_price_cap),
+		cmocka_unit_test(test_unit_value),
 		cmocka_unit_test(test_over_ten_years),
 		cmocka_unit_test(test_reuse_target),
 		cmocka_unit_test(test_final_fate),
