@@ -4,7 +4,7 @@ BUILD_PACKAGES = gcc libc6-dev make protobuf-c-compiler libprotobuf-c-dev libzmq
 	liblmdb-dev libsodium-dev nettle-dev libevent-dev libconfuse-dev \
 	libjansson-dev libqrencode-dev libhpdf-dev libpng-dev libxlsxwriter-dev \
 	libexpat1-dev libzip-dev libseccomp-dev libssl-dev libcurl4-openssl-dev libpq-dev \
-	libsqlite3-dev libutf8proc-dev zlib1g-dev gettext procps
+	libsqlite3-dev libutf8proc-dev zlib1g-dev libzint-dev gettext procps
 CHECK_PACKAGES = libcmocka-dev libglpk-dev ccache clang shellcheck systemd curl mandoc binutils \
 	time \
 	openssl openssh-server fonts-liberation poppler-utils unzip zbar-tools librsvg2-bin \

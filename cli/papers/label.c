@@ -1,4 +1,5 @@
-/* trac label: labels with QR codes, of an identifier or new, on the terminal, as SVG and as PDF. */
+/* trac label: labels with QR codes, of an identifier or new, on the terminal, as SVG and as PDF.
+ * label_roll.c draws those for label printers. */
 #include "cli/papers/label.h"
 
 #include <hpdf.h>
@@ -19,7 +20,9 @@
 #include "cli/output/pdf.h"
 #include "cli/output/qr.h"
 #include "cli/output/text.h"
+#include "cli/papers/label_roll.h"
 #include "cli/verb.h"
+#include "proto/device/here.h"
 #include "proto/event/kind.h"
 #include "proto/ident/fold.h"
 #include "proto/ident/ident.h"
@@ -41,16 +44,6 @@
 /* One more line must make the letters so much larger. */
 #define WORTH_A_LINE 1.3f
 #define TEXT_LINES_MAX 4
-
-struct label {
-	char value[TEXT_MAX + 1];      /* the value to search for */
-	char shown[TEXT_MAX + 4];      /* the text to type, with its check character */
-	char code[CODE_MAX + 1];       /* the content of the QR code */
-	char check;
-	bool is_new, is_word;
-	char model[TEXT_MAX + 1], serial[TEXT_MAX + 1];    /* "": not given */
-	char device[TEXT_MAX + 1];     /* what was asked for; "": the label itself */
-};
 
 struct labels {
 	char url[PUBLIC_URL_MAX + 1];  /* for the codes; "": none */
@@ -120,6 +113,14 @@ static int label_of(struct labels *l, const char *typed, struct fault *f)
 	return 0;
 }
 
+/* "HP EliteBook 840", also when only the model names the maker. Both may be NULL. */
+static void set_model(struct label *l, const char *maker, const char *model)
+{
+	const bool twice = maker && model && !strncasecmp(maker, model, strlen(maker));
+	snprintf(l->model, sizeof l->model, "%s%s%s", maker && !twice ? maker : "",
+		 maker && model && !twice ? " " : "", model ? model : "");
+}
+
 /* --- the devices of a list, which is one that trac import would take, or identifiers alone --- */
 
 /* Cleans an identifier of that kind. false: it identifies nothing. */
@@ -157,11 +158,8 @@ static int take_row(struct labels *l, const struct fields *row, unsigned line, s
 	}
 	if (label_of(l, ident, f) < 0)
 		return -1;
-	/* "HP EliteBook 840", also when only the model says the maker */
 	struct label *new = &l->at[l->count - 1];
-	const bool twice = maker && model && !strncasecmp(maker, model, strlen(maker));
-	snprintf(new->model, sizeof new->model, "%s%s%s", maker && !twice ? maker : "",
-		 maker && model && !twice ? " " : "", model ? model : "");
+	set_model(new, maker, model);
 	if (read_ident("serial", fields_value(row, "serial"), serial)) {
 		ident_query(serial, query);
 		if (strcmp(query, new->value) != 0)
@@ -288,6 +286,34 @@ static int labels_tie(struct context *c, struct labels *l, struct fault *f)
 	batch_close(b);
 	free(b);
 	return rc;
+}
+
+/* Fills in the models that this node knows. Labels are printed without them if tracd is stopped. */
+static void labels_describe(const struct context *c, struct labels *l)
+{
+	struct client client;
+	struct fault f;
+	if (l->drawn == l->count)
+		return;
+	int rc = client_open(&client, c->home, &f);
+	for (unsigned i = 0; rc == 0 && i < l->count; i++) {
+		struct label *at = &l->at[i];
+		const char *device = *at->device ? at->device : at->value;
+		const char *brand = NULL, *model = NULL;
+		struct view v = { 0 };
+		if (*at->model || at->is_word || (at->is_new && !*at->device))
+			continue;
+		rc = known_look(&client, device, &v, &f);
+		const struct life *life = rc == 0 ? life_meant(&v.lives, device) : NULL;
+		const struct life_input *identified = life ? life_identified(life) : NULL;
+		if (identified)
+			event_model(identified->event, &brand, &model);
+		set_model(at, brand, model);
+		view_clear(&v);
+	}
+	client_close(&client);
+	if (rc < 0)
+		fputs(_("The labels may lack their models, because tracd does not answer.\n"), c->err);
 }
 
 /* --- on paper --- */
@@ -617,13 +643,22 @@ static int sheet_tell(struct context *c, const struct labels *l, const char *pat
 	return 0;
 }
 
+/* Writes labels.pdf, or labels-2.pdf and so on if that file exists. Returns out. */
+static const char *unused_name(char out[32])
+{
+	snprintf(out, 32, "labels.pdf");
+	for (unsigned i = 2; i < NAMES_MAX && access(out, F_OK) == 0; i++)
+		snprintf(out, 32, "labels-%u.pdf", i);
+	return out;
+}
+
 /* Writes the labels as --pdf, --sheet and --from say, and tells where they are. */
 static int labels_write(struct context *c, const struct arguments *a, const struct labels *l,
 			struct fault *f)
 {
 	const char *path = given(a, "pdf"), *sheet = given(a, "sheet");
 	const struct label_paper *paper = label_paper(sheet);
-	char name[32] = "labels.pdf";
+	char name[32];
 	unsigned from = 1;
 	struct buffer pdf;
 	if (!paper || (sheet && paper->columns == 1))
@@ -634,16 +669,61 @@ static int labels_write(struct context *c, const struct arguments *a, const stru
 				 "--sheet 65");
 	if (given_number(a, "from", 1, paper->columns * paper->rows, &from, f) < 0)
 		return -1;
-	/* a name that no file has yet */
-	for (unsigned i = 2; !path && i < NAMES_MAX && access(name, F_OK) == 0; i++)
-		snprintf(name, sizeof name, "labels-%u.pdf", i);
-	path = path ? path : name;
+	path = path ? path : unused_name(name);
 	buffer_init(&pdf, PDF_BYTES_MAX);
 	int rc = labels_draw(l, paper, from - 1, &pdf, f);
 	if (rc == 0)
 		rc = file_write(path, (struct span){ pdf.data, pdf.used }, 0644, FILE_REPLACE, f);
 	buffer_clear(&pdf);
 	return rc < 0 ? -1 : sheet_tell(c, l, path, paper, from - 1, f);
+}
+
+/* Reads --roll, --zpl and --dpi. The width remains 0 without them. */
+static int roll_given(const struct arguments *a, struct label_roll *roll, struct fault *f)
+{
+	const char *size = given(a, "roll");
+	roll->is_zpl = given(a, "zpl");
+	if (!size && (roll->is_zpl || given(a, "dpi")))
+		return fault_set(f, FAULT_USAGE, "the size of the labels is missing: add --roll 62x29, "
+				 "--roll 89x36 or another size");
+	if (size && (given(a, "sheet") || given(a, "from") || given(a, "svg")
+		     || (roll->is_zpl && given(a, "pdf"))))
+		return fault_set(f, FAULT_USAGE, "--roll writes one file: use it with either --pdf or "
+				 "--zpl, and without --sheet, --from and --svg");
+	return size ? label_roll_parse(roll, size, given(a, "dpi"), f) : 0;
+}
+
+static int roll_write(struct context *c, const struct arguments *a, struct labels *l,
+		      struct label_roll roll, struct fault *f)
+{
+	const char *format = roll.is_zpl ? "zpl" : "pdf";
+	char name[32], member[MEMBER_NAME_MAX + 1] = "";
+	const char *path = given(a, format) ? given(a, format) : unused_name(name);
+	struct member self;
+	struct fault ignored;                  /* a node that is not admitted yet has no title */
+	struct buffer file;
+	home_member(c->home, member);
+	roll.workshop = home_member_read(c->home, &self, &ignored) == 0 && *self.title ? self.title
+										       : member;
+	labels_describe(c, l);
+	buffer_init(&file, PDF_BYTES_MAX);
+	const int without_bars = label_roll_write(&roll, l->at, l->count, &file, f);
+	const int rc = without_bars < 0 ? -1
+		: file_write(path, (struct span){ file.data, file.used }, 0644, FILE_REPLACE, f);
+	buffer_clear(&file);
+	if (rc < 0)
+		return -1;
+	if (c->json)
+		return json_print(c->out, json_pack("{s:o, s:o, s:i, s:i, s:i}", "labels", labels_json(l),
+						    format, json_path(path), "pages", (int)l->count,
+						    "next", 1, "without_bars", without_bars), f);
+	if (without_bars)
+		fprintf(c->err, _("Labels with only a QR code: %d. Their identifiers do not fit into a bar "
+				  "code.\n"), without_bars);
+	if (!c->quiet && file_descriptor(path) < 0)
+		fprintf(c->out, dngettext("trac", "%s: %u label\n", "%s: %u labels\n", l->count),
+			safe(path), l->count);
+	return 0;
 }
 
 /* --- the verb --- */
@@ -724,13 +804,16 @@ static void advise(const struct context *c, const struct labels *l)
 static int run(struct context *c, const struct arguments *a, struct fault *f)
 {
 	struct labels l = { .count = 0 };
-	int rc = home_public_url(c->home, l.url, f);
+	struct label_roll roll = { 0 };
+	int rc = roll_given(a, &roll, f);
+	if (rc == 0)
+		rc = home_public_url(c->home, l.url, f);
 	if (rc == 0)
 		rc = collect(a, &l, f);
 	if (rc == 0)
 		rc = labels_tie(c, &l, f);
 	if (rc == 0)
-		rc = show(c, a, &l, f);
+		rc = roll.width_mm && l.count ? roll_write(c, a, &l, roll, f) : show(c, a, &l, f);
 	if (rc == 0)
 		advise(c, &l);
 	if (rc == 0 && l.nameless)
@@ -744,6 +827,9 @@ static const struct option_row option[] = {
 	{ "sheet", 0, "24|65", false, N_("write a PDF for A4 sheets with so many labels") },
 	{ "from", 0, "N", false, N_("begin at this label of the sheet, when others are used") },
 	{ "pdf", 'o', "FILE", false, N_("write a PDF, without --sheet with one label a page") },
+	{ "roll", 0, "WxH", false, N_("for a label printer: 62x29 (Brother), 89x36 (Dymo), in mm") },
+	{ "zpl", 0, "FILE", false, N_("with --roll: write ZPL for a Zebra printer, not a PDF") },
+	{ "dpi", 0, "203|300", false, N_("the printer's resolution (default: 300, for ZPL 203)") },
 	{ "count", 'n', "N", false, N_("so many new labels") },
 	{ "devices", 'd', "FILE", false, N_("a label for each device of a list, or for each line") },
 	{ "svg", 's', "FILE", false, N_("write it as a picture instead (SVG, 30 mm wide)") },
@@ -766,6 +852,7 @@ const struct verb verb_label = {
 	.json = "{\"value\", \"shown\", \"code\", \"check\", \"new\": bool,\n"
 		" \"device\": what was asked for, when the label is another one, or null}\n"
 		"Several labels: {\"labels\": [the same]}; with --pdf or --sheet, also of one:\n"
-		"{\"labels\": [the same], \"pdf\", \"pages\": N, \"next\": N}",
+		"{\"labels\": [the same], \"pdf\", \"pages\": N, \"next\": N}\n"
+		"With --roll also \"without_bars\": N labels; with --zpl, \"zpl\" replaces \"pdf\"",
 	.option = option, .most = OPERANDS_ANY, .run = run,
 };

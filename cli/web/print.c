@@ -5,11 +5,13 @@
 #include <string.h>
 #include <time.h>
 
+#include "cli/home/answers.h"
 #include "cli/output/clock.h"
 #include "cli/output/files.h"
+#include "cli/output/text.h"
 #include "cli/papers/label.h"
 #include "cli/papers/proof.h"
-#include "cli/web/web.h"
+#include "cli/web/ui.h"
 
 #define PDF "application/pdf"
 
@@ -17,8 +19,15 @@
 
 static void form_part(struct visit *v, const char *title, const char *path)
 {
-	html(v, "<section>\n<h2>%s</h2>\n", title);
-	form_begin(v, path, "");
+	ui_card_begin(v, title, "");
+	form_begin(v, path, " class=\"stack\"");
+}
+
+static void form_finish(struct visit *v, const char *kind, const char *button)
+{
+	html(v, "<div class=\"actions\"><button class=\"%s\"" ICON("printer") ">%s</button></div>\n"
+		"</form>\n", kind, button);
+	ui_card_end(v);
 }
 
 static void ask(struct visit *v, const char *name, const char *label, const char *more)
@@ -28,8 +37,8 @@ static void ask(struct visit *v, const char *name, const char *label, const char
 
 static void ask_devices(struct visit *v, const char *label)
 {
-	html(v, "<label>%s <textarea name=\"devices\" data-scan rows=\"3\" cols=\"24\"></textarea>"
-		"</label>\n", label);
+	html(v, "<label>%s <textarea name=\"devices\" data-scan rows=\"3\"></textarea></label>\n",
+		label);
 }
 
 /* Adds an option for each field that was filled in: its name, or that and the value. */
@@ -76,15 +85,33 @@ static const char *type_of(const char *name)
 	return dot && !strcmp(dot, ".pdf") ? PDF : "application/octet-stream";
 }
 
-/* A link to a file that the task has written, and one that saves it: browsers show only PDF. */
+/* Buttons for a file that the task has written: one opens a PDF, and one saves the file. */
 static void write_link(struct visit *v, const struct task *t, const json_t *j, const char *key,
 		       const char *text)
 {
 	const char *path = text_in(j, key), *slash = strrchr(path, '/');
-	for (int save = 0; slash && save < 1 + !strcmp(type_of(path), PDF); save++)
-		html(v, "<a class=\"%s\" href=\"/print/file/%u/%s%s>%s</a>\n", save ? "save" : "open",
-			t->id, foreign(slash + 1), save ? "?save=1\" download" : "\" target=\"_blank\"",
-			save ? _("Save") : text);
+	const bool is_pdf = !strcmp(type_of(path), PDF);
+	if (!slash)
+		return;
+	if (is_pdf)
+		html(v, "<a class=\"button primary\"" ICON("printer") " href=\"/print/file/%u/%s\" "
+			"target=\"_blank\">%s</a>\n", t->id, foreign(slash + 1), text);
+	html(v, "<a class=\"button\"" ICON("download") " href=\"/print/file/%u/%s?save=1\" "
+		"download>%s</a>\n", t->id, foreign(slash + 1), is_pdf ? _("Save") : text);
+}
+
+/* The card with what was made. Its title is a count. */
+static void result_begin(struct visit *v, uint64_t count, const char *text)
+{
+	char number[NUMBER_TEXT];
+	html(v, "<section class=\"card next\">\n<header><h2>%s %s</h2></header>\n",
+		number_text(count, v->who->french, number), text);
+}
+
+static void result_end(struct visit *v)
+{
+	ui_card_end(v);
+	html(v, "<p>%s</p>\n", ui_link("quiet", ICON("arrow-left"), "/print", _("Print more")));
 }
 
 /* /print/file/TASK/NAME */
@@ -108,33 +135,102 @@ static int web_file(struct visit *v, struct fault *f)
 
 /* --- labels: new ones, or those of devices --- */
 
+/* A choice of the form. The last one is saved, because the button on a device's page uses it. */
+struct choice {
+	const char *value, *text;
+};
+
+/* A sheet has its number of labels as value, and a roll its size. */
+static const struct choice papers[] = {
+	{ "24", N_("A4 sheet of 24 labels (70 x 37 mm)") },
+	{ "65", N_("A4 sheet of 65 labels (38 x 21 mm)") },
+	{ "62x29", N_("Roll, 62 x 29 mm (Brother)") },
+	{ "89x36", N_("Roll, 89 x 36 mm (Dymo)") },
+	{ "57x32", N_("Roll, 57 x 32 mm (Zebra)") },
+	{ "70x37", N_("Roll, 70 x 37 mm") },
+	{ 0 },
+};
+
+/* For ZPL, the value is the resolution. */
+static const struct choice printers[] = {
+	{ "pdf", N_("Brother, Dymo and others (PDF)") },
+	{ "203", N_("Zebra, 203 dpi (ZPL)") },
+	{ "300", N_("Zebra, 300 dpi (ZPL)") },
+	{ 0 },
+};
+
+/* The value that the form has sent, else the one that was used last, else the first. */
+static const char *chosen(const struct visit *v, const char *name, const struct choice *all)
+{
+	const char *home = v->web->c->home, *sent = visit_arg(v, name);
+	struct buffer *saved = text_new();
+	struct fault ignored;
+	answer_recall(home, SAVED_LABEL_SHEET, name, saved, &ignored);
+	for (const struct choice *c = all; c->value; c++) {
+		if (strcmp(c->value, *sent ? sent : text_end(saved)) != 0)
+			continue;
+		if (*sent && v->is_post)
+			answer_save(home, SAVED_LABEL_SHEET, name, sent, &ignored);
+		return c->value;
+	}
+	return all->value;
+}
+
+static void ask_choice(struct visit *v, const char *name, const char *label,
+		       const struct choice *all)
+{
+	const char *now = chosen(v, name, all);
+	html(v, "<label>%s <select name=\"%s\">\n", label, name);
+	for (const struct choice *c = all; c->value; c++)
+		html(v, "<option value=\"%s\"%s>%s</option>\n", c->value,
+			c->value == now ? " selected" : "", _(c->text));
+	html(v, "</select></label>\n");
+}
+
 static void show_labels(struct visit *v, const struct task *t, const json_t *j)
 {
 	const size_t count = json_array_size(json_object_get(j, "labels"));
-	frame_count(v, count, dngettext("trac", "label", "labels", count));
-	html(v, "<p>");
-	write_link(v, t, j, "pdf", _("Open and print"));
-	html(v, "</p>\n<p>%s</p>\n", _("Print it in its real size (100 %), not fitted to the page."));
+	result_begin(v, count, dngettext("trac", "label", "labels", count));
+	html(v, "<p>%s</p>\n", *text_in(j, "zpl")
+		? _("Send this file unchanged to the Zebra printer, for example with lp -o raw labels.zpl.")
+		: _("Print it in its real size (100 %), not fitted to the page."));
 	if (number_in(j, "next") > 1)
 		html(v, "<p>%s <b>%u</b></p>\n", _("Next free label of the last sheet:"),
 			(unsigned)number_in(j, "next"));
+	if (number_in(j, "without_bars"))
+		ui_note(v, UI_WARN, "", _("A label has only a QR code if its identifier does not fit "
+					  "into a bar code."));
 	if (t->state == TASK_REFUSED)
 		task_refusal(v, t);
-	html(v, "<p><a href=\"/print\">%s</a></p>\n", _("Print more"));
+	html(v, "<div class=\"actions\">");
+	write_link(v, t, j, "pdf", _("Open and print"));
+	write_link(v, t, j, "zpl", _("Save the ZPL file"));
+	html(v, "</div>\n");
+	result_end(v);
 }
 
 static int make_labels(struct visit *v, struct fault *f)
 {
-	char folder[PATH_MAX], pdf[PATH_MAX + 20], list[PATH_MAX];
-	const char *argv[12] = { "label", "--pdf", pdf };
-	unsigned n = 3;
+	char folder[PATH_MAX], file[PATH_MAX + 20], list[PATH_MAX];
 	if (!v->is_post)
 		return visit_go(v, "/print");
+	const char *paper = chosen(v, "sheet", papers), *printer = chosen(v, "printer", printers);
+	const bool is_roll = strchr(paper, 'x'), is_zpl = is_roll && printer != printers->value;
+	const char *argv[12] = { "label", is_zpl ? "--zpl" : "--pdf", file };
+	unsigned n = 3;
 	if (make_folder(v, folder, list, f) < 0)
 		return -1;
-	snprintf(pdf, sizeof pdf, "%s/labels.pdf", folder);
-	if (*visit_arg(v, "sheet"))
+	snprintf(file, sizeof file, "%s/labels.%s", folder, is_zpl ? "zpl" : "pdf");
+	if (is_roll) {
+		argv[n++] = "--roll";
+		argv[n++] = paper;
+	} else if (*visit_arg(v, "sheet")) {   /* not from the page of a device */
 		n = add_given(v, argv, n, (const char *const[]){ "sheet", "from", NULL });
+	}
+	if (is_zpl) {
+		argv[n++] = "--dpi";
+		argv[n++] = printer;
+	}
 	if (has_devices(v)) {
 		argv[n++] = "--devices";
 		argv[n++] = list;
@@ -146,18 +242,33 @@ static int make_labels(struct visit *v, struct fault *f)
 	return task_start(v, N_("Labels"), argv, folder, "", show_labels, f);
 }
 
+static void ask_labels(struct visit *v)
+{
+	char from[80];
+	snprintf(from, sizeof from, " type=\"number\" min=\"1\" max=\"65\" value=\"%u\"",
+		 label_sheet_begun(v->web->c->home).next);
+	form_part(v, _("Labels"), "/print/labels");
+	ask(v, "count", _("New labels"), " type=\"number\" min=\"1\" max=\"2000\" value=\"24\"");
+	ask_devices(v, _("or of these devices: scan one after the other"));
+	ask_choice(v, "sheet", _("Paper"), papers);
+	ask_choice(v, "printer", _("Label printer"), printers);
+	ask(v, "from", _("First free label of the sheet"), from);
+	form_finish(v, "primary", _("Make the labels"));
+}
+
 /* --- a delivery note, for devices that are scanned or for a lot --- */
 
 static void show_delivery(struct visit *v, const struct task *t, const json_t *j)
 {
 	const uint64_t count = number_in(j, "devices"), left = number_in(j, "not_erased");
 	char words[DELIVERY_WARNING];
-	frame_count(v, count, dngettext("tracd", "device on the note", "devices on the note", count));
+	result_begin(v, count, dngettext("tracd", "device on the note", "devices on the note", count));
 	if (left)
 		frame_note(v, "warn", delivery_warning(left, v->who->french, words));
-	html(v, "<p>");
+	html(v, "<div class=\"actions\">");
 	write_link(v, t, j, "pdf", _("Open and print"));
-	html(v, "</p>\n<p><a href=\"/print\">%s</a></p>\n", _("Print more"));
+	html(v, "</div>\n");
+	result_end(v);
 }
 
 static int make_delivery(struct visit *v, struct fault *f)
@@ -184,30 +295,55 @@ static int make_delivery(struct visit *v, struct fault *f)
 	return task_start(v, N_("Delivery note"), argv, folder, "", show_delivery, f);
 }
 
+static void ask_delivery(struct visit *v)
+{
+	form_part(v, _("Delivery note"), "/print/delivery");
+	ask_devices(v, _("Devices: scan one after the other"));
+	ask(v, "lot", _("or a lot"), "");
+	ask(v, "to", _("Who gets them"), "");
+	ask(v, "warranty", _("Warranty in months"), " type=\"number\" min=\"1\" max=\"120\"");
+	form_finish(v, "", _("Make the note"));
+}
+
 /* --- the certificate of a donor: the options of trac proof are the form --- */
 
 static void show_proof(struct visit *v, const struct task *t, const json_t *j)
 {
 	const size_t others = json_array_size(json_object_get(j, "other_serial"));
-	frame_count(v, number_in(j, "devices"), _("devices"));
-	frame_count(v, number_in(j, "erased"), _("of them with data erased"));
-	frame_count(v, number_in(j, "used"), _("of them reused"));
+	result_begin(v, number_in(j, "devices"), _("devices"));
+	html(v, "<p>%u %s<br>%u %s</p>\n", (unsigned)number_in(j, "erased"),
+		_("of them with data erased"), (unsigned)number_in(j, "used"), _("of them reused"));
 	if (others)
 		html(v, "<p class=\"note warn\"><a href=\"/lots\">%s</a></p>\n",
 			dngettext("tracd", "A device came under another serial than it was announced: compare them",
 				  "Devices came under other serials than they were announced: compare them",
 				  others));
-	html(v, "<p>");
+	html(v, "<div class=\"actions\">");
 	write_link(v, t, j, "document", _("Open the certificate"));
-	html(v, "</p>\n<p>%s</p>\n<p>", _("Give the donor this file, too: it proves the certificate."));
+	html(v, "</div>\n<p>%s</p>\n<div class=\"actions\">",
+		_("Give the donor this file, too: it proves the certificate."));
 	write_link(v, t, j, "bundle", _("Proofs"));
 	write_link(v, t, j, "workbook", _("Workbook"));
-	html(v, "</p>\n<p><a href=\"/print\">%s</a></p>\n", _("Print more"));
+	html(v, "</div>\n");
+	result_end(v);
+}
+
+/* The form has the chosen logo as a PNG in base64 (pictures.js). */
+static int write_logo(const char *base64, const char *path, struct fault *f)
+{
+	const size_t length = strlen(base64);
+	uint8_t *png = malloc(length);
+	const long size = png ? base64_read(png, length, base64, length) : -1;
+	const int rc = size > 0
+		? file_write(path, (struct span){ png, (size_t)size }, 0600, FILE_REPLACE, f)
+		: fault_set(f, FAULT_INPUT, "the logo cannot be read: choose a PNG or JPEG file");
+	free(png);
+	return rc;
 }
 
 static int make_proof(struct visit *v, struct fault *f)
 {
-	char folder[PATH_MAX], list[PATH_MAX];
+	char folder[PATH_MAX], list[PATH_MAX], logo[PATH_MAX + 20];
 	const char *argv[24] = { "proof", "--out", folder };
 	if (!v->is_post)
 		return visit_go(v, "/print");
@@ -217,60 +353,61 @@ static int make_proof(struct visit *v, struct fault *f)
 				 "or the name of a lot");
 	const unsigned n = add_given(v, argv, 3, (const char *const[]){
 		"donor", "lot", "year", "name", "act", "stock", "annex", "xlsx", "pending", NULL });
-	if (*visit_arg(v, "logo") && v->who->is_here) {
+	if (make_folder(v, folder, list, f) < 0)
+		return -1;
+	snprintf(logo, sizeof logo, "%s/logo.png", folder);
+	if (*visit_arg(v, "logo")) {
 		argv[n] = "--logo";
-		argv[n + 1] = visit_arg(v, "logo");
+		argv[n + 1] = logo;
 	}
-	return make_folder(v, folder, list, f) < 0 ? -1
-	       : task_start(v, N_("Certificate of a donor"), argv, folder, "", show_proof, f);
+	if (argv[n] && write_logo(visit_arg(v, "logo"), logo, f) < 0) {
+		folder_remove(folder);
+		return -1;
+	}
+	return task_start(v, N_("Certificate of a donor"), argv, folder, "", show_proof, f);
+}
+
+static void ask_proof(struct visit *v)
+{
+	const time_t now = (time_t)(clock_now_ms() / 1000);
+	char year[60];
+	snprintf(year, sizeof year, " type=\"number\" min=\"2000\" max=\"2100\" value=\"%d\"",
+		 gmtime(&now)->tm_year + 1900);
+	form_part(v, _("Certificate of a donor"), "/print/proof");
+	ask(v, "donor", _("SIRET, RNA or name of the donor"), " list=\"" DONORS_LIST "\"");
+	html(v, "<div class=\"even\">\n");
+	ask(v, "year", _("Year"), year);
+	ask(v, "lot", _("or a lot"), "");
+	html(v, "</div>\n");
+	ask(v, "name", _("Name as it stands in the document"), "");
+	html(v, "<details><summary>%s</summary>\n<div class=\"stack\">\n", _("More options"));
+	html(v, "<label>%s <input type=\"file\" accept=\"image/*\" data-logo=\"%s\"></label>\n",
+		_("Logo of the workshop"), _("This file is not a picture that the browser can read. "
+					     "Choose a JPEG or PNG file."));
+	form_hidden(v, "logo", "");
+	ask(v, "stock", _("Retired equipment in stock on 1 January"), " type=\"number\" min=\"1\"");
+	html(v, "<div>\n");
+	form_check(v, "annex", _("Details of each device"));
+	form_check(v, "xlsx", _("Workbook, too"));
+	form_check(v, "pending", _("Also what no hub has confirmed yet"));
+	html(v, "</div>\n</div></details>\n");
+	donors_offer(v);
+	form_finish(v, "", _("Make the certificate"));
 }
 
 /* --- the page --- */
 
 static int web_print(struct visit *v, struct fault *f)
 {
-	const struct label_sheet sheet = label_sheet_begun(v->web->c->home);
-	const struct { unsigned labels; const char *text; } paper[] = {
-		{ 24, _("A4 sheet of 24 labels (70 x 37 mm)") },
-		{ 65, _("A4 sheet of 65 labels (38 x 21 mm)") },
-	};
-	const time_t now = (time_t)(clock_now_ms() / 1000);
-	char year[60];
 	(void)f;
-	frame_titled(v, _("Print"));
-	form_part(v, _("Labels"), "/print/labels");
-	ask(v, "count", _("New labels"), " type=\"number\" min=\"1\" max=\"2000\" value=\"24\"");
-	ask_devices(v, _("or of these devices: scan one after the other"));
-	html(v, "<label>%s <select name=\"sheet\">\n", _("Paper"));
-	for (size_t k = 0; k < sizeof paper / sizeof *paper; k++)
-		html(v, "<option value=\"%u\"%s>%s</option>\n", paper[k].labels,
-			paper[k].labels == sheet.labels ? " selected" : "", paper[k].text);
-	html(v, "<option value=\"\">%s</option>\n</select></label>\n"
-		"<label>%s <input type=\"number\" name=\"from\" min=\"1\" max=\"65\" value=\"%u\"></label>\n"
-		"<button>%s</button>\n</form>\n</section>\n", _("Label printer, one a page"),
-		_("First free label of the sheet"), sheet.next, _("Make the labels"));
-	form_part(v, _("Delivery note"), "/print/delivery");
-	ask_devices(v, _("Devices: scan one after the other"));
-	ask(v, "lot", _("or a lot"), "");
-	ask(v, "to", _("Who gets them"), " size=\"30\"");
-	ask(v, "warranty", _("Warranty in months"), " type=\"number\" min=\"1\" max=\"120\"");
-	html(v, "<button>%s</button>\n</form>\n</section>\n", _("Make the note"));
-	snprintf(year, sizeof year, " type=\"number\" min=\"2000\" max=\"2100\" value=\"%d\"",
-		 gmtime(&now)->tm_year + 1900);
-	form_part(v, _("Certificate of a donor"), "/print/proof");
-	ask(v, "donor", _("SIRET, RNA or name of the donor"), " size=\"24\" list=\"" DONORS_LIST "\"");
-	ask(v, "year", _("Year"), year);
-	ask(v, "lot", _("or a lot"), "");
-	ask(v, "name", _("Name as it stands in the document"), " size=\"30\"");
-	if (v->who->is_here)
-		ask(v, "logo", _("Logo: path of a PNG file"), " size=\"24\"");
-	ask(v, "stock", _("Retired equipment in stock on 1 January"), " type=\"number\" min=\"1\"");
-	form_check(v, "annex", _("Details of each device"));
-	form_check(v, "xlsx", _("Workbook, too"));
-	form_check(v, "pending", _("Also what no hub has confirmed yet"));
-	html(v, "<button>%s</button>\n</form>\n</section>\n", _("Make the certificate"));
-	donors_offer(v);
-	html(v, "<p><a href=\"/privacy\">%s</a></p>\n", _("Papers for data protection"));
+	frame_begin(v, _("Print"));
+	ui_head(v, _("Print"), "",
+		ui_link("", ICON("shield-lock"), "/privacy", _("Papers for data protection")));
+	html(v, "<div class=\"cards\">\n");
+	ask_labels(v);
+	ask_delivery(v);
+	ask_proof(v);
+	html(v, "</div>\n");
 	frame_end(v);
 	return 0;
 }
