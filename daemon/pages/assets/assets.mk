@@ -20,3 +20,5 @@ $(BUILD)/gen/$(ASSETS)/whole.css: $(ASSETS)/style.css $(BUILD)/gen/$(ASSETS)/ico
 $(BUILD)/obj/daemon/pages/assets.o: $(BUILD)/gen/$(ASSETS)/whole.css $(ASSETS)/logo.svg $(FONT)
 $(BUILD)/obj/daemon/pages/assets.o: CPPFLAGS += -DASSET_FONT='"$(FONT)"' \
 	-DASSET_STYLE='"$(BUILD)/gen/$(ASSETS)/whole.css"'
+# ccache does not notice when a file that the assembler includes has changed.
+$(BUILD)/obj/daemon/pages/assets.o: export CCACHE_DISABLE = 1
