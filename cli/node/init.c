@@ -896,7 +896,8 @@ static int print_made(struct context *c, const struct plan *p, bool restored, bo
 				home_start_command(c->home, start));
 		if (!restored) {
 			if (p->home.self.role == TRAC__ROLE__AUTHORITY)
-				fprintf(c->out, _("then give hubs and workshops the authority and join lines\n"));
+				fprintf(c->out, _("To add a workshop, run: %sinvite NAME\n"),
+					home_trac_command(c->home, trac));
 			else
 				fprintf(c->out,
 					_("then: %smember request -o request.txt\n"

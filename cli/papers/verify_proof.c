@@ -132,7 +132,8 @@ static void say_proved(const struct context *c, const struct checked *k)
 	said_print(c->out, _("Proved:      "), text);
 	if (is_standalone(registry_network(v->bundle.registry)))
 		said_print(c->out, _("Cosigned:    "), _("by no third party: the workshop belongs to no network"));
-	say_cosigned(c, &v->bundle);
+	else
+		say_cosigned(c, &v->bundle);
 	said_print(c->out, _("Not proved:  "),
 		   _("that what they wrote is true, or that this is all: a newer file may say more"));
 	if (k->shape.frame.name)
