@@ -154,6 +154,7 @@ $(eval $(call library,daemon,$(PAGES:$(BUILD)/gen/%.c=$(BUILD)/obj/gen/%.o)))
 $(eval $(call library,store,$(BUILD)/obj/gen/store/private/schema.o))
 $(foreach l,log core cli,$(eval $(call library,$(l))))
 
+include daemon/pages/assets/assets.mk
 include daemon/pages/verify/verify.mk
 include cli/api/api.mk
 include cli/web/web.mk

@@ -4,13 +4,14 @@ BUILD_PACKAGES = gcc libc6-dev make protobuf-c-compiler libprotobuf-c-dev libzmq
 	liblmdb-dev libsodium-dev nettle-dev libevent-dev libconfuse-dev \
 	libjansson-dev libqrencode-dev libhpdf-dev libpng-dev libxlsxwriter-dev \
 	libexpat1-dev libzip-dev libseccomp-dev libssl-dev libcurl4-openssl-dev libpq-dev \
-	libsqlite3-dev libutf8proc-dev zlib1g-dev libzint-dev gettext procps
+	libsqlite3-dev libutf8proc-dev zlib1g-dev libzint-dev gettext procps \
+	bootstrap-icons fonts-inter-variable
 CHECK_PACKAGES = libcmocka-dev libglpk-dev ccache clang shellcheck systemd curl mandoc binutils \
 	time \
 	openssl openssh-server fonts-liberation poppler-utils unzip zbar-tools librsvg2-bin \
 	golang-go golang-golang-x-mod-dev chromium chromium-headless-shell python3 postgresql \
 	python3-jsonschema iproute2 \
-	python3-markdown-it jq sqlite3 dosfstools fusefat exfatprogs exfat-fuse fuse3 valgrind \
+	python3-markdown-it jq sqlite3 dosfstools fusefat exfatprogs exfat-fuse fuse3 firefox-esr valgrind \
 	$(BENCH_TOOL_PACKAGES) $(LINT_PACKAGES) $(RELEASED_PACKAGES)
 # openssh-server and postgresql also start the machine's own servers, where systemd runs:
 # systemctl disable --now ssh postgresql

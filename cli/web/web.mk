@@ -1,5 +1,4 @@
 # The styles and scripts of trac web, compiled in: no file has to be found at run time.
-include daemon/pages/assets/assets.mk
 WEB = $(BUILD)/gen/cli/web/style.c $(BUILD)/gen/cli/web/script.c $(BUILD)/gen/cli/web/early.c
 $(BUILD)/gen/cli/web/style.c: $(sort $(wildcard cli/web/*.css))
 $(BUILD)/gen/cli/web/script.c: $(filter-out cli/web/early.js,$(sort $(wildcard cli/web/*.js)))
