@@ -12,6 +12,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "cli/device/stock.h"
 #include "cli/home/client.h"
 #include "cli/home/home.h"
 #include "cli/home/sql_state.h"
@@ -119,6 +120,34 @@ static unsigned need_devices(struct context *c, const Trac__StatusReply *s)
 				  "recorded that their data were erased: trac alarms lists them", s->alarms),
 		     number_text(s->alarms, c->french, number));
 	return s->alarms > 0;
+}
+
+/* Devices and loose disks of this workshop whose last wipe has failed. */
+static unsigned need_wipes(struct context *c, const Trac__StatusReply *s)
+{
+	char number[NUMBER_TEXT], why[FAULT_TEXT_MAX];
+	uint64_t failed[2] = { 0 };
+	for (int disks = 0; disks < 2 && s->own_size; disks++) {
+		const struct stock_query q = { .stage = -1, .by_step = true, .disks = disks };
+		struct stock held;
+		struct fault f;
+		const int rc = stock_ask(&held, c->home, &q, &f);
+		failed[disks] = held.failed;
+		stock_clear(&held);
+		if (rc < 0) {
+			need(c, _("cannot check for failed wipes: %s"), lang_fault(&f, why));
+			return 1;
+		}
+	}
+	if (failed[0])
+		need(c, dngettext("trac", "the wipe of %s device has failed: run trac stock --with-data",
+				  "the wipes of %s devices have failed: run trac stock --with-data", failed[0]),
+		     number_text(failed[0], c->french, number));
+	if (failed[1])
+		need(c, dngettext("trac", "the wipe of %s loose disk has failed: run trac stock --with-data",
+				  "the wipes of %s loose disks have failed: run trac stock --with-data", failed[1]),
+		     number_text(failed[1], c->french, number));
+	return failed[0] || failed[1];
 }
 
 /* What trac import could not take without a person. */
@@ -255,6 +284,7 @@ static void status_say(struct context *c, const Trac__StatusReply *s,
 	unsigned needs = need_checks(c, line, lines);
 	char time[TIME_TEXT];
 	struct sql_state sql;
+	needs += need_wipes(c, s);
 	needs += need_devices(c, s);
 	needs += need_review(c) + need_inbox(c);
 	const unsigned noted = need_dialogue(c) + need_pages(c);

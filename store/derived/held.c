@@ -39,13 +39,30 @@ static void held_write(const struct held *h, struct buffer *out)
 	}
 }
 
+/* The failed wipe of a device whose arrival nobody has recorded; else NULL. Whoever tried to wipe
+ * it has the device, and must not lose sight of it. */
+static const struct life_input *failure_before_arrival(const struct life *l)
+{
+	if (l->data != DATA_FAILED || (l->state != STATE_UNKNOWN && l->state != STATE_ANNOUNCED))
+		return NULL;
+	for (unsigned i = l->line_count; i-- > 0 && l->line[i].state == l->state;) {
+		const struct life_input *at = l->line[i].input;
+		if (line_counts(&l->line[i])
+		    && at->event->body_case == TRAC__EVENT__BODY_DATA_ERASED)
+			return at;
+	}
+	return NULL;
+}
+
 void held_take(const struct lives *l, const struct parts *p,
 	       struct position (*where)(const void *ctx, const struct life_input *input),
 	       const void *ctx, struct buffer *out)
 {
 	for (unsigned i = 0; i < l->count; i++) {
 		const struct life *life = &l->life[i];
-		const struct life_input *since = life_since(life);
+		const struct life_input *failure = failure_before_arrival(life);
+		const struct life_input *since = failure ? failure : life_since(life);
+		const char *holder = failure ? failure->author : life->holder;
 		struct held h = {
 			.state = life->state, .data = life->data,
 			/* foreign events may say any number */
@@ -53,14 +70,14 @@ void held_take(const struct lives *l, const struct parts *p,
 			.since = where(ctx, since),
 			.named = where(ctx, life_identified(life)),
 			.lot = where(ctx, life_lot(life)),
-			.unreceived = !life_arrival(life, life->holder),
+			.unreceived = failure || !life_arrival(life, holder),
 			.in_repair = life_holds_user_files(life),
 			.is_locked = life_locks(life, life->cycle_count) != 0,
 		};
-		if (!life_is_here(life) || h.since.log == 0)
+		if (!(failure || life_is_here(life)) || h.since.log == 0)
 			continue;
 		h.since_ms = since->event->time_ms;
-		memcpy(h.holder, life->holder, sizeof h.holder);
+		strncpy(h.holder, holder, MEMBER_NAME_MAX);
 		held_write(&h, out);
 	}
 	for (unsigned i = 0; i < p->count; i++) {
