@@ -1,5 +1,5 @@
-/* What verbs say, for people at a page: their refusals in the words of its forms, and the commands
- * that they advise as links. */
+/* What verbs say, for people at a page: their refusals in the words of its forms, and with
+ * advice that can be followed there. */
 #include "cli/web/advice.h"
 
 #include <string.h>
@@ -8,7 +8,106 @@
 #include "cli/output/text.h"
 #include "cli/web/web.h"
 
-/* --- refusals --- */
+/* --- messages that name a command --- */
+
+/* tests/unit/test_advice.c fails if the source no longer has one of these templates. */
+const struct advice advice_table[] = {
+	{ "this is text, and no list: its lines have no columns. If a tool wrote it, trac import "
+	  "--help names the outputs that are read",
+	  N_("this file is neither a list with columns nor the report of a known tool") },
+	{ "the sheets \"%.100s\" and \"%.100s\" both hold a list: save one of them alone, or name it to"
+	  " trac import with --sheet NAME",
+	  N_("the sheets \"%.100s\" and \"%.100s\" both contain a list: choose one") },
+	{ "the output of an erasing command names no disk by its serial: record the wipe with trac "
+	  "scan, then leave the file out",
+	  N_("the file does not identify the disk. Record the wipe on the page of the device, then "
+	     "leave the file out") },
+	{ "the file does not say which disk was wiped: record the wipe with trac scan, then leave "
+	  "the file out",
+	  N_("the file does not identify the disk. Record the wipe on the page of the device, then "
+	     "leave the file out") },
+	{ "the file does not say enough of this erasure: record it with trac scan, then leave it "
+	  "out: trac review --dismiss %u",
+	  N_("the file lacks details of this wipe. Record it on the page of the device, then leave the"
+	     " file out") },
+	{ "line %u: the disk %s was erased in another way (%s), and the file does not say enough of"
+	  " it: record that with trac scan, then leave this out",
+	  N_("line %u: the disk %s was erased in another way (%s). Record that on the page of the "
+	     "device, then leave this out") },
+	{ "a photo is not read: type what it shows, or keep it with trac attach",
+	  N_("a photo cannot be imported. Record what it shows on the page of the device") },
+	{ "this is the machine information of a Chromebook, which is not read. Scan its serial "
+	  "number with trac scan, or import the list of devices from Google Admin",
+	  N_("the machine information of a Chromebook cannot be imported. Scan its serial number, or "
+	     "import the list of devices from Google Admin") },
+	{ "says the same as %s, without a serial: if it is another machine, stick a label on that, "
+	  "and record it with trac scan",
+	  N_("same content as %s, without a serial number. If it is another machine, label it and scan"
+	     " the label") },
+	{ "names no serial, UUID, IMEI or board: say which device it is, with trac review",
+	  N_("the file does not identify its device: enter the serial number") },
+	{ "%.60s looks like %.60s, which was typed by hand: accept this, and if both are one "
+	  "device, say so: trac same %.60s %.60s",
+	  N_("%.60s looks like %.60s, which was typed by hand. Record this. If both are one device, "
+	     "join them on its page") },
+	{ "its chassis has the serial of %.60s: accept this, and if its mainboard was replaced, say"
+	  " that both are one device: trac same %.60s %.60s",
+	  N_("its chassis has the serial number of %.60s. Record this. If its mainboard was replaced, "
+	     "join both on the page of the device") },
+	{ "no item %.20s waits: trac review lists what does",
+	  N_("this question is already answered: load the page again") },
+	{ "no device can be read in this file: leave it out with trac review --dismiss %u; if it "
+	  "certifies a wipe, trac review --accept %u kind=data_erased asks what it says",
+	  N_("no device can be read in this file. If it certifies a wipe, record that on the page of "
+	     "the device. Then leave the file out") },
+	{ "a list of devices that does not say what happened to them: import it alone, and trac "
+	  "asks once",
+	  N_("this list does not state what happened to its devices: import it alone, and you are "
+	     "asked") },
+	{ "no event held here names \"%s\", and no hub answers, which would know the others: see trac"
+	  " peers",
+	  N_("\"%s\" is unknown here, and no hub can be asked at the moment") },
+	{ "\"%s\" names no device here, or several: trac show %s tells more",
+	  N_("\"%s\" identifies no device here, or several: search for it first") },
+	{ "%u of %u entries are not under a signed checkpoint yet, and the donor could not verify "
+	  "them: repeat when a hub has answered (trac status), or give --pending",
+	  N_("%u of %u records are not signed yet, so the donor could not verify them. Try again when "
+	     "all is sent") },
+	{ "%u of the %u devices in the list are unknown here, the first is \"%s\": correct or remove "
+	  "them, see trac search",
+	  N_("%u of the %u devices in the list are unknown here, the first is \"%s\": correct or remove "
+	     "them") },
+	{ "\"%s\" would be missing from the document, because no valid event describes it: check it "
+	  "with trac show, or remove it from the list",
+	  N_("nothing valid is recorded about \"%s\": check its page, or remove it from the list") },
+	{ "\"%s\" would be missing from the document, because it is a disk or a part of a device: "
+	  "list that device instead (trac show names it)",
+	  N_("\"%s\" is a disk or a part of a device: list that device instead") },
+	{ 0 },
+};
+
+void advice_reword(const struct fault *f, struct fault *out)
+{
+	static const char separators[] = { TEMPLATE_ARGUMENT, TEMPLATE_NEXT, '\0' };
+	size_t used = 0;
+	*out = *f;
+	/* An argument may be a sentence, too. */
+	for (const char *at = f->parts; *at && used < sizeof out->parts;) {
+		const size_t size = strcspn(at, separators);
+		const struct advice *a = advice_table;
+		while (a->template
+		       && (strlen(a->template) != size || memcmp(a->template, at, size)))
+			a++;
+		used += (size_t)snprintf(out->parts + used, sizeof out->parts - used, "%.*s%.1s",
+					 a->template ? INT_MAX : (int)size,
+					 a->template ? a->wording : at, at + size);
+		at += size + (at[size] != '\0');
+	}
+	if (used >= sizeof out->parts)
+		*out = *f;
+}
+
+/* --- options and paths in refusals --- */
 
 /* What fills an option in, as the forms call it. Most fields have the name of their option. */
 static const struct { const char *option, *field; } field_of[] = {
@@ -70,7 +169,9 @@ const char *visit_fault(const struct visit *v, const struct fault *f)
 	const char *folder = v->web->folder, *next;
 	char words[FAULT_TEXT_MAX];
 	struct buffer *text = text_new();
-	for (const char *at = lang_fault(f, words); *at; at = next) {
+	struct fault reworded;
+	advice_reword(f, &reworded);
+	for (const char *at = lang_fault(&reworded, words); *at; at = next) {
 		next = *at == '-' ? put_option(text, at) : NULL;
 		if (*folder && !strncmp(at, folder, strlen(folder)))
 			next = put_path(text, at + strlen(folder));
@@ -80,125 +181,4 @@ const char *visit_fault(const struct visit *v, const struct fault *f)
 		next = at + 1;
 	}
 	return text_end(text);
-}
-
-/* --- commands --- */
-
-#define CAPITALS "ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_"
-#define SMALL "abcdefghijklmnopqrstuvwxyz"
-/* A no-break space stands before these in French. */
-#define NO_BREAK "\u00a0"
-
-static const struct page_of { const char *verb, *path, *name; } page_of[] = {
-	{ "alarms", "/", N_("the page To do") }, { "delivery", "/print", N_("the page Print") },
-	{ "doctor", "/node", N_("the page This node") }, { "erase", "/privacy/erase", N_("the page Data protection") },
-	{ "import", "/import", N_("the page Import") },
-	{ "label", "/print", N_("the page Print") }, { "limbo", "/lots", N_("the page Lots") },
-	{ "lot", "/lots", N_("the page Lots") }, { "peers", "/node", N_("the page This node") },
-	{ "proof", "/print", N_("the page Print") }, { "record", "/", N_("the page To do") },
-	{ "review", "/import/decide", N_("the page Import") },
-	{ "same", "/devices", N_("the page Devices") }, { "scan", "/", N_("the page To do") },
-	{ "search", "/devices", N_("the page Devices") }, { "show", "/devices", N_("the page Devices") },
-	{ "status", "/node", N_("the page This node") }, { "stock", "/devices", N_("the page Devices") },
-	{ "sync", "/stick", N_("the page USB stick") }, { "web", "/", N_("the page To do") },
-};
-
-/* Programs that advice names beside ours. */
-static const char *const program[] = {
-	"sudo ", "systemctl ", "journalctl ", "runuser ", "chown ", "timedatectl ", "tracd --",
-};
-
-/* --- what is a command --- */
-
-/* The verb that follows "trac ", also behind --home DIR; NULL: none, as in "trac and tracd". */
-static const char *verb_at(const struct verb *const *verbs, const char *at)
-{
-	if (!strncmp(at, "--home ", 7)) {
-		at += 7;
-		at += strcspn(at, " ");
-		at += *at == ' ';
-	}
-	const size_t size = strspn(at, SMALL "-");
-	for (; *verbs && size; verbs++) {
-		if (!strncmp((*verbs)->name, at, size) && strchr(" ", (*verbs)->name[size]))
-			return at;
-	}
-	return NULL;
-}
-
-/* Whether a command begins there; *verb: that of trac, or NULL. */
-static bool is_command(const struct verb *const *verbs, const char *at, const char **verb)
-{
-	const char *ours = strncmp(at, "sudo trac ", 10) ? at : at + 5;
-	*verb = strncmp(ours, "trac ", 5) ? NULL : verb_at(verbs, ours + 5);
-	for (size_t i = 0; !*verb && i < sizeof program / sizeof *program; i++) {
-		if (!strncmp(at, program[i], strlen(program[i])))
-			return true;
-	}
-	return *verb;
-}
-
-static const struct page_of *page_at(const char *verb)
-{
-	const size_t size = verb ? strspn(verb, SMALL "-") : 0;
-	for (size_t i = 0; size && i < sizeof page_of / sizeof *page_of; i++) {
-		if (strlen(page_of[i].verb) == size && !strncmp(page_of[i].verb, verb, size))
-			return &page_of[i];
-	}
-	return NULL;
-}
-
-/* --- how far it goes --- */
-
-/* Behind the verb and what is no word of the sentence: options, NAMES and numbers. */
-static const char *skip_arguments(const char *at)
-{
-	at += strspn(at, SMALL "-");
-	for (;;) {
-		const size_t size = *at == ' ' ? strcspn(at + 1, " ,;.)") : 0;
-		const bool is_option = !strncmp(at, " --", 3);
-		if (!size || (!is_option && strspn(at + 1, CAPITALS) < size))
-			return at;
-		at += 1 + size;
-	}
-}
-
-static bool is_end(const char *at)
-{
-	return !*at || *at == ';' || *at == ')' || *at == '\n' || !strncmp(at, NO_BREAK ";", 3) ||
-	       (*at == '.' && (!at[1] || at[1] == ' ' || at[1] == '\n'));
-}
-
-/* Where the clause begins in which the command stands: "start it: sudo ..." is one. */
-static size_t clause_start(const char *text, size_t at)
-{
-	while (at && text[at - 1] == ' ')
-		at--;
-	at -= at && text[at - 1] == ':';
-	while (at && !strchr(":;(\n", text[at - 1]) && !(text[at - 1] == '.' && text[at] == ' '))
-		at--;
-	return at;
-}
-
-bool advice_find(const struct verb *const *verbs, const char *text, struct advice *a)
-{
-	const char *verb;
-	for (const char *at = text; *at; at++) {
-		const bool is_word = at == text || strchr(" (\n\"", at[-1]);
-		if (!is_word || !is_command(verbs, at, &verb))
-			continue;
-		const struct page_of *page = page_at(verb);
-		*a = (struct advice){ .kept = (size_t)(at - text), .rest = at };
-		if (page) {
-			a->path = page->path;
-			a->name = page->name;
-			a->rest = skip_arguments(verb);
-			return true;
-		}
-		a->kept = clause_start(text, a->kept);
-		while (!is_end(a->rest))
-			a->rest++;
-		return true;
-	}
-	return false;
 }

@@ -1,20 +1,18 @@
-/* What verbs advise, for people at a page: it names a command, which they cannot type. */
+/* Advice for people at a page, who cannot type the commands that messages name. */
 #ifndef TRAC_WEB_ADVICE_H
 #define TRAC_WEB_ADVICE_H
 
-#include <stdbool.h>
-#include <stddef.h>
+#include "proto/wire/fault.h"
 
-#include "cli/verb.h"
-
+/* What a page shows instead of a message. The wording may omit the last arguments. */
 struct advice {
-	size_t kept;                   /* so many bytes of the text precede it */
-	const char *path, *name;       /* the page that does the same, N_(); NULL: none does */
-	const char *rest;              /* of the text, behind it */
+	const char *template;          /* of the message, as in fault_set() */
+	const char *wording;           /* N_() */
 };
+/* Ends with a NULL template. */
+extern const struct advice advice_table[];
 
-/* Finds the first command in a sentence: with its arguments if a page replaces it, else the whole
- * clause, which would make no sense without it. verbs ends with NULL. false: there is none. */
-bool advice_find(const struct verb *const *verbs, const char *text, struct advice *a);
+/* Copies a fault, with the wording of the table for each template that it has. */
+void advice_reword(const struct fault *f, struct fault *out);
 
 #endif

@@ -6,7 +6,6 @@
 #include <string.h>
 
 #include "cli/output/text.h"
-#include "cli/web/advice.h"
 #include "cli/web/ui.h"
 
 const char *visit_arg(const struct visit *v, const char *name)
@@ -71,8 +70,8 @@ void frame_columns(struct visit *v, const char *const *title)
 void frame_count(struct visit *v, uint64_t count, const char *text)
 {
 	char n[NUMBER_TEXT];
-	html(v, "<p><span class=\"big\">%s</span> %s</p>\n", number_text(count, v->who->french, n),
-		text);
+	html(v, "<p class=\"total\"><strong>%s</strong> %s</p>\n",
+		number_text(count, v->who->french, n), text);
 }
 
 void form_begin(struct visit *v, const char *path, const char *more)
@@ -101,22 +100,37 @@ void form_check(struct visit *v, const char *name, const char *label)
 
 void frame_note(struct visit *v, const char *level, const char *text)
 {
-	html(v, "<div class=\"note %s\" role=\"%s\"%s><p>", strcmp(level, "good") ? level : UI_OK,
-		!strcmp(level, UI_WARN) ? "alert" : "status", *level ? "" : ICON("info-circle"));
-	frame_sentence(v, text);
-	html(v, "</p></div>\n");
+	ui_note(v, strcmp(level, "good") ? level : UI_OK, "", foreign(text));
+}
+
+void frame_admin(struct visit *v, const char *details)
+{
+	html(v, "<details class=\"admin\"><summary>%s</summary>\n<pre>%s</pre>\n</details>\n",
+		_("Details for the administrator"), foreign(details));
 }
 
 void frame_fault(struct visit *v, const struct fault *f)
 {
 	const bool is_away = f->code == FAULT_UNAVAILABLE || f->code == FAULT_BUSY;
+	const bool is_system = f->code == FAULT_IO || f->code == FAULT_FULL || f->code == FAULT_BUG
+			       || f->code == FAULT_CONFIG || f->code == FAULT_PROTOCOL;
 	/* what shows, or records once however often it is sent, is sent again (show.js) */
 	const bool is_again = is_away && (!v->is_post || !strcmp(v->path, "/look")
 					  || !strcmp(v->path, "/act"));
-	html(v, "<div class=\"stack\"%s>", is_again ? " data-again" : "");
-	frame_note(v, "warn", visit_fault(v, f));
-	if (is_again)
-		html(v, "<p>%s</p>\n", _("This page goes on by itself as soon as it can."));
+	const char *ask = _("If this lasts, ask whoever looks after this computer.");
+	char text[FAULT_TEXT_MAX];
+	if (!is_again) {
+		frame_note(v, UI_WARN, visit_fault(v, f));
+		if (is_system || is_away)
+			html(v, "<p>%s</p>\n", ask);
+		return;
+	}
+	html(v, "<div class=\"card\" data-again>\n");
+	ui_note(v, UI_WARN, f->code == FAULT_BUSY ? _("The workshop's program is busy.")
+		: _("The workshop's program does not answer."),
+		_("This page goes on by itself as soon as it can."));
+	html(v, "<progress aria-label=\"%s\"></progress>\n<p>%s</p>\n", _("Progress"), ask);
+	frame_admin(v, lang_fault(f, text));
 	html(v, "</div>\n");
 }
 
@@ -124,33 +138,13 @@ void frame_fault(struct visit *v, const struct fault *f)
 
 void frame_sentence(struct visit *v, const char *text)
 {
-	struct advice a;
-	bool has_asked = false;
-	for (; advice_find(v->web->c->verbs, text, &a); text = a.rest) {
-		while (!a.path && has_asked && a.kept && strchr(" :;(", text[a.kept - 1]))
-			a.kept--;
-		char *before = strndup(text, a.kept);
-		html_text(&v->page, before ? before : "");
-		free(before);
-		if (a.path)
-			html(v, "<a href=\"%s\">%s</a>", a.path, _(a.name));
-		else if (!has_asked)
-			html(v, "%s%s", a.kept && text[a.kept - 1] != '(' ? " " : "",
-				_("ask whoever looks after this computer"));
-		has_asked |= !a.path;
-	}
 	html_text(&v->page, text);
 }
 
 void frame_lines(struct visit *v, char *text)
 {
-	char *line;
-	while ((line = strsep(&text, "\n")) != NULL) {
-		const bool needs = !strncmp(line, "! ", 2);
-		if (!*line)
-			continue;
-		html(v, needs ? "<div class=\"note warn\"><p>" : "<p>");
-		frame_sentence(v, line + (needs ? 2 : 0));
-		html(v, needs ? "</p></div>\n" : "</p>\n");
+	for (const char *line; (line = strsep(&text, "\n"));) {
+		if (*line)
+			html(v, "<p>%s</p>\n", foreign(line));
 	}
 }

@@ -19,6 +19,7 @@
 #include "cli/scan/acts.h"
 #include "cli/scan/talk_steps.h"
 #include "cli/web/devices.h"
+#include "cli/web/ui.h"
 #include "proto/device/here.h"
 
 /* A list of 10,000 rows, which takes a second. */
@@ -60,18 +61,32 @@ const char *import_label(const struct visit *v, const char *field)
 	       : !strcmp(field, "lot") ? _("lot") : listing_label(field, v->who->french);
 }
 
-/* Begins a table with that caption, and these columns. */
-static void table_begin(struct visit *v, const char *caption, const char *const *column)
+#define FORM_CARD " class=\"card next\""
+
+/* Begins a card with that title, and a table with these columns. */
+static void table_begin(struct visit *v, const char *title, const char *const *column)
 {
-	html(v, "<div class=\"scroll rows\" tabindex=\"0\" role=\"region\" aria-label=\"%s\">\n"
-		"<table>\n<caption>%s</caption>\n", caption, caption);
-	frame_columns(v, column);
+	ui_card_begin(v, title, "");
+	ui_table_begin(v, title, column);
+}
+
+static void table_end(struct visit *v)
+{
+	ui_table_end(v);
+	ui_card_end(v);
+}
+
+/* Ends a form with its one button. */
+static void form_end(struct visit *v, const char *kind, const char *text)
+{
+	html(v, "<div class=\"actions\"><button class=\"%s\">%s</button></div>\n</form>\n",
+		kind, text);
 }
 
 /* Begins the form that records the drop. */
 static void record_begin(struct visit *v, const char *id)
 {
-	form_about(v, "/import/record", " class=\"first\" data-once", "drop", id);
+	form_about(v, "/import/record", FORM_CARD " data-once", "drop", id);
 }
 
 static void write_option(struct visit *v, const char *value, const char *text, bool chosen)
@@ -109,16 +124,15 @@ static const char *first_value(const json_t *list, const char *field, bool *diff
 	return first;
 }
 
-/* Asks for the SIRET of the donor, if the list is of one and does not say it. Returns whether it
- * did. */
-static bool ask_siret(struct visit *v, const struct drop *d, const json_t *list)
+/* Asks for the SIRET of the donor, if the list is of one and does not say it. */
+static void ask_siret(struct visit *v, const struct drop *d, const json_t *list)
 {
 	const uint64_t count = number_in(list, "without_donor");
 	char typed[TYPED_MAX + 1], number[SIRET_SIZE + 1], words[FAULT_TEXT_MAX], n[NUMBER_TEXT];
 	bool differs = false;
 	struct fault why;
 	if (!count)
-		return false;
+		return;
 	number_text(count, v->who->french, n);
 	const char *name = first_value(list, "donor", &differs);
 	first_value(list, "donor_type", &differs);
@@ -126,7 +140,7 @@ static bool ask_siret(struct visit *v, const struct drop *d, const json_t *list)
 		snprintf(words, sizeof words, _("no certificate finds devices without the SIRET of their donor (%s):\n"
 			 "  write it into each row, in a column SIRET, and import the list again\n"), n);
 		frame_note(v, "warn", words);
-		return false;
+		return;
 	}
 	drop_read(d, "donor", typed, sizeof typed);
 	const bool is_wrong = *typed && donor_typed(typed, number, &why) < 0;
@@ -138,14 +152,13 @@ static bool ask_siret(struct visit *v, const struct drop *d, const json_t *list)
 		foreign(name ? name : ""), name ? ")" : "", TYPED_MAX,
 		is_wrong ? " aria-invalid=\"true\"" : "", foreign(typed));
 	donors_offer(v);
-	html(v, "<p id=\"donor-why\">");
+	html(v, "<p id=\"donor-why\"><small>");
 	html(v, dngettext("tracd",
 		"14 digits. Without it, this device is in no certificate. You may leave it empty, and "
 		"add it later.",
 		"14 digits. Without it, these %s devices are in no certificate. You may leave it empty, "
 		"and add it later.", count), n);
-	html(v, "</p>\n");
-	return true;
+	html(v, "</small></p>\n");
 }
 
 /* Asks once how sensitive the data of the donor are, if the list does not say it. */
@@ -196,7 +209,7 @@ static void ask_all(struct visit *v, const struct drop *d, const json_t *list)
 {
 	const json_t *one;
 	size_t k;
-	form_begin(v, d->page, "");
+	form_begin(v, d->page, FORM_CARD);
 	json_array_foreach(json_object_get(list, "missing"), k, one)
 		ask_missing(v, json_string_value(one), text_in(list, "donor_type"));
 	json_array_foreach(json_object_get(list, "columns"), k, one) {
@@ -210,19 +223,20 @@ static void ask_all(struct visit *v, const struct drop *d, const json_t *list)
 		write_option(v, "-", _("not recorded"), false);
 		html(v, "</select></label>\n");
 	}
-	html(v, "<button>%s</button>\n</form>\n", _("Go on"));
+	form_end(v, "primary", _("Go on"));
 }
 
 static void ask_sheet(struct visit *v, const struct drop *d, const json_t *sheets)
 {
 	const json_t *one;
 	size_t k;
-	form_begin(v, d->page, "");
+	form_begin(v, d->page, FORM_CARD);
 	html(v, "<label>%s <select name=\"sheet\" autofocus>\n", _("Which sheet has the list?"));
 	json_array_foreach(sheets, k, one)
 		html(v, "<option>%s</option>\n",
 			foreign(json_string_value(one) ? json_string_value(one) : ""));
-	html(v, "</select></label>\n<button>%s</button>\n</form>\n", _("Go on"));
+	html(v, "</select></label>\n");
+	form_end(v, "primary", _("Go on"));
 }
 
 /* Asks whether the day or the month comes first, if the dates of a file do not show it. An earlier
@@ -232,16 +246,15 @@ static bool ask_date_order(struct visit *v, const struct drop *d, const json_t *
 	const char *example = text_in(j, "ambiguous_date"), *order = text_in(j, "date_order");
 	if (!*example)
 		return false;
-	form_begin(v, d->page, "");
+	form_begin(v, d->page, *order ? " class=\"card\"" : FORM_CARD);
 	html(v, "<label><span>");
 	html(v, _("In dates such as %s, which comes first?"), foreign(example));
 	html(v, *order ? "</span> <select name=\"date-order\">\n"
 		: "</span> <select name=\"date-order\" required autofocus>\n<option value=\"\"></option>\n");
 	write_option(v, "day-first", _("the day (French order)"), !strcmp(order, "day-first"));
 	write_option(v, "month-first", _("the month (American order)"), !strcmp(order, "month-first"));
-	html(v, *order ? "</select></label>\n<button class=\"second\">%s</button>\n</form>\n"
-		: "</select></label>\n<button>%s</button>\n</form>\n",
-		*order ? _("Change the order") : _("Go on"));
+	html(v, "</select></label>\n");
+	form_end(v, *order ? "" : "primary", *order ? _("Change the order") : _("Go on"));
 	return !*order;
 }
 
@@ -287,22 +300,22 @@ static void show_table(struct visit *v, const struct drop *d, const json_t *list
 		table_begin(v, _("Rows that cannot be recorded so"), (const char *const[]){
 			N_("Line"), N_("What"), N_("Why"), NULL });
 		json_array_foreach(refused, k, one) {
-			html(v, "<tr><td class=\"n\">%u</td><td>%s</td><td>",
-				(unsigned)number_in(one, "line"), foreign(text_in(one, "what")));
-			frame_sentence(v, said_in(v, one, "why"));
-			html(v, "</td></tr>\n");
+			html(v, "<tr><td>%u</td><td>%s</td><td>%s</td></tr>\n",
+				(unsigned)number_in(one, "line"), foreign(text_in(one, "what")),
+				foreign(said_in(v, one, "why")));
 		}
-		html(v, "</tbody>\n</table>\n</div>\n");
+		table_end(v);
 	}
-	form_begin(v, d->page, " class=\"plain\"");
-	table_begin(v, _("How the columns are understood"), (const char *const[]){
+	form_begin(v, d->page, " class=\"card\"");
+	html(v, "<header><h2>%s</h2></header>\n", _("How the columns are understood"));
+	ui_table_begin(v, _("How the columns are understood"), (const char *const[]){
 		N_("Column"), N_("Recorded as"), N_("First values"), NULL });
 	json_array_foreach(json_object_get(list, "columns"), k, one) {
 		if (number_in(one, "filled") && *text_in(one, "column"))
 			show_column(v, k, one);
 	}
-	html(v, "</tbody>\n</table>\n</div>\n<p><button class=\"second\">%s</button></p>\n"
-		"</form>\n", _("Understand the columns so"));
+	ui_table_end(v);
+	form_end(v, "", _("Understand the columns so"));
 }
 
 /* The same list once more: nobody is asked what it does not say, unless the devices came again. */
@@ -316,7 +329,7 @@ static void show_known(struct visit *v, const struct drop *d, const json_t *befo
 		 date_text(civil_to_ms(&at), at.zone_minutes, v->who->french, day),
 		 number_text(number_in(before, "rows"), v->who->french, n));
 	frame_note(v, "good", words);
-	html(v, "<p>%s</p>\n<p><a href=\"%s?again=1\">%s</a></p>\n",
+	html(v, "<div class=\"card\"><p>%s</p>\n<p><a href=\"%s?again=1\">%s</a></p></div>\n",
 		device_link(text_in(before, "reference"), _("Show the first of its devices")), d->page,
 		_("They came once more, or something is to be corrected"));
 }
@@ -339,6 +352,34 @@ static void ask_names(struct visit *v, const json_t *list)
 	html(v, "</select></label>\n");
 }
 
+static const char *link_others(void)
+{
+	return ui_link("", ICON("upload"), "/import", _("Choose other files"));
+}
+
+static void ask_record(struct visit *v, const struct drop *d, const json_t *list, uint64_t good,
+		       uint64_t bad)
+{
+	char n[NUMBER_TEXT];
+	if (good)
+		record_begin(v, d->id);
+	import_total(v, bad, dngettext(
+		"tracd", "of them cannot be recorded so: it will wait for your decision",
+		"of them cannot be recorded so: they will wait for your decision", bad));
+	if (!good)
+		return;
+	ask_sensitivity(v, list);
+	ask_names(v, list);
+	ask_siret(v, d, list);
+	ui_record_begin(v, _("The rows of this list, with the columns shown below."));
+	html(v, "<button class=\"primary\"" ICON("check-lg") ">");
+	html(v, dngettext("tracd", "Record %s row", "Record %s rows", good),
+		number_text(good, v->who->french, n));
+	html(v, "</button>");
+	ui_record_end(v);
+	html(v, "</form>\n");
+}
+
 /* why: the list was refused, else FAULT_NONE. */
 static void show_list(struct visit *v, const struct drop *d, const json_t *list,
 		      const struct fault *why)
@@ -347,12 +388,14 @@ static void show_list(struct visit *v, const struct drop *d, const json_t *list,
 	const json_t *before = json_object_get(list, "recorded_before"), *one;
 	size_t k, doubts = json_array_size(json_object_get(list, "missing"));
 	char n[NUMBER_TEXT];
-	html(v, "<h1>%s</h1>\n", foreign(name_in(list)));
+	struct buffer *line = text_new();
+	write_format(line, "%s %s", number_text(rows, v->who->french, n),
+		     dngettext("tracd", "row", "rows", rows));
+	ui_head(v, foreign(name_in(list)), text_end(line), link_others());
 	if (json_is_object(before) && !*visit_arg(v, "again")) {
 		show_known(v, d, before);
 		return;
 	}
-	import_total(v, rows, dngettext("tracd", "row", "rows", rows));
 	if (ask_date_order(v, d, list))
 		return;
 	json_array_foreach(json_object_get(list, "doubts"), k, one)
@@ -364,18 +407,7 @@ static void show_list(struct visit *v, const struct drop *d, const json_t *list,
 	} else if (why->code != FAULT_NONE && !bad) {
 		frame_note(v, "warn", visit_fault(v, why));
 	} else {
-		import_total(v, bad, dngettext(
-			"tracd", "of them cannot be recorded so: it will wait for your decision",
-			"of them cannot be recorded so: they will wait for your decision", bad));
-		if (rows > bad) {
-			record_begin(v, d->id);
-			ask_sensitivity(v, list);
-			ask_names(v, list);
-			html(v, ask_siret(v, d, list) ? "<button>" : "<button autofocus>");
-			html(v, dngettext("tracd", "Record %s row", "Record %s rows", good),
-				number_text(good, v->who->french, n));
-			html(v, "</button>\n</form>\n");
-		}
+		ask_record(v, d, list, good, bad);
 	}
 	show_table(v, d, list);
 }
@@ -453,10 +485,11 @@ static void write_line(struct visit *v, const struct brief *b, const struct life
 	const char *number = ident >= 0 ? of->ident[ident].value : m ? m->serial : NULL;
 	struct buffer *words = text_new();
 	brief_event(b, line->input, words);
-	html(v, "<li%s>%s%s%s", has_failed(line) ? " class=\"open\"" : "",
-		number ? device_link(number, "") : "", _(": "), foreign(text_end(words)));
+	const char *status = !line_counts(line) ? UI_PLAIN : has_failed(line) ? UI_RISK : UI_OK;
+	html(v, "<li>%s<p>%s <small>%s</small></p>", ui_tile(status, *status ? "" : ICON("x-lg")),
+		number ? device_link(number, "") : "", foreign(text_end(words)));
 	if (!line_counts(line))
-		html(v, " – %s", _("taken back"));
+		html(v, "%s", ui_badge(UI_PLAIN, "", _("taken back")));
 	html(v, "</li>\n");
 }
 
@@ -467,7 +500,8 @@ static unsigned tell_events(struct visit *v, const struct query *q, const json_t
 	const struct lives *l = &q->view.lives;
 	const struct life_line *line;
 	unsigned shown = 0, counting = 0;
-	html(v, "<ul class=\"told\">\n");
+	ui_card_begin(v, _("What was recorded"), "");
+	html(v, "<ul class=\"rows told\">\n");
 	for (int failed = 1; failed >= 0; failed--) {
 		for (unsigned i = 0, k = 0; shown < SHOWN_MAX && (line = lives_next(l, &i, &k));) {
 			if (has_failed(line) != failed || !is_ours(v, done, line->input))
@@ -478,6 +512,7 @@ static unsigned tell_events(struct visit *v, const struct query *q, const json_t
 		}
 	}
 	html(v, "</ul>\n");
+	ui_card_end(v);
 	return counting;
 }
 
@@ -570,8 +605,8 @@ static void show_left(struct visit *v, const struct task *t, uint64_t count, con
 	import_total(v, count, text);
 	if (!count)
 		return;
-	record_begin(v, strrchr(t->folder, '-') + 1);
-	html(v, "<button name=\"%s\" value=\"1\">%s</button>\n</form>\n", name, button);
+	form_about(v, "/import/record", " data-once", "drop", strrchr(t->folder, '-') + 1);
+	html(v, "<button data-records name=\"%s\" value=\"1\">%s</button>\n</form>\n", name, button);
 }
 
 /* The same files once more: when they were recorded, and of which device. */
@@ -582,7 +617,7 @@ static void show_before(struct visit *v, const json_t *j, uint64_t count)
 	size_t k;
 	import_total(v, count, dngettext("tracd", "file was recorded already: nothing is recorded twice",
 					 "files were recorded already: nothing is recorded twice", count));
-	html(v, "<ul class=\"told\">\n");
+	html(v, "<ul>\n");
 	json_array_foreach(json_object_get(j, "before"), k, one) {
 		struct civil at;
 		civil_parse(text_in(one, "time"), 0, &at);
@@ -616,13 +651,13 @@ static void show_totals(struct visit *v, const struct task *t, const json_t *j)
 	import_total(v, waiting,
 		     dngettext("tracd", "thing waits for your decision", "things wait for your decision", waiting));
 	if (waiting)
-		html(v, "<form action=\"/import/decide\"><button autofocus>%s</button></form>\n",
-			_("Decide now"));
+		html(v, "<form action=\"/import/decide\"><button class=\"primary\" autofocus>%s"
+			"</button></form>\n", _("Decide now"));
 	import_total(v, unproved, dngettext("tracd",
 		"device is in no certificate: the SIRET of its donor is missing",
 		"devices are in no certificate: the SIRET of their donor is missing", unproved));
 	if (unproved && *t->again)
-		html(v, "<p><a href=\"%s\">%s</a></p>\n", t->again, _("Add their SIRET"));
+		html(v, "<p>%s</p>\n", ui_link("", "", t->again, _("Add their SIRET")));
 }
 
 /* Names the devices in which the reports show a disk that still holds data. */
@@ -636,10 +671,10 @@ static void show_unwiped(struct visit *v, const json_t *j)
 		/* tell_devices() shows the failures */
 		if (!*text_in(one, "device") || json_is_true(json_object_get(one, "failed")))
 			continue;
-		html(v, "<p class=\"warn\">");
+		html(v, "<div class=\"note risk\"><p>");
 		html(v, _("%s is not erased: disk %s still holds data."),
 		     device_link(text_in(one, "device"), ""), foreign(text_in(one, "disk")));
-		html(v, "</p>\n");
+		html(v, "</p></div>\n");
 	}
 }
 
@@ -652,7 +687,8 @@ static void show_done(struct visit *v, const struct task *t, const json_t *j)
 	if (t->state == TASK_REFUSED && t->fault.code != FAULT_INPUT)
 		task_refusal(v, t);
 	show_unwiped(v, j);
-	tell_devices(v, j);
+	html(v, "<div class=\"even\">\n<div class=\"stack\">\n");
+	ui_card_begin(v, _("Result"), "");
 	show_totals(v, t, j);
 	const int pdf = kept_pdf(v, j, NULL, &ignored);
 	if (pdf > 0) {
@@ -660,8 +696,9 @@ static void show_done(struct visit *v, const struct task *t, const json_t *j)
 							 "PDF are kept here as they are, with the names in them", pdf));
 		form_begin(v, "/import/pdf", "");
 		html(v, "<input type=\"hidden\" name=\"task\" value=\"%u\">\n"
-			"<button class=\"second\">%s</button>\n</form>\n", t->id, _("Delete them here"));
+			"<button data-records>%s</button>\n</form>\n", t->id, _("Delete them here"));
 	}
+	ui_card_end(v);
 	json_array_foreach(json_object_get(j, "files"), k, file) {
 		if (strcmp(text_in(file, "state"), "refused") != 0)
 			continue;              /* it could at least be opened */
@@ -669,7 +706,10 @@ static void show_done(struct visit *v, const struct task *t, const json_t *j)
 		write_format(words, "%s%s%s", name_in(file), _(": "), said_in(v, file, "why"));
 		frame_note(v, "warn", text_end(words));
 	}
-	html(v, "<p><a href=\"/import\">%s</a></p>\n", _("Import more"));
+	html(v, "<p>%s</p>\n</div>\n<div class=\"stack\">\n",
+		ui_link("", ICON("upload"), "/import", _("Import more")));
+	tell_devices(v, j);
+	html(v, "</div>\n</div>\n");
 }
 
 /* --- the first page --- */
@@ -679,21 +719,23 @@ static void show_done(struct visit *v, const struct task *t, const json_t *j)
 static void show_paths(struct visit *v)
 {
 	glob_t found = { 0 };
-	html(v, "<h2>%s</h2>\n", _("From this computer"));
+	ui_card_begin(v, _("From this computer"), "");
 	glob("/media/*/*", GLOB_ONLYDIR, NULL, &found);
 	glob("/run/media/*/*", GLOB_ONLYDIR | GLOB_APPEND, NULL, &found);
 	for (size_t k = 0; k < found.gl_pathc; k++) {
 		if (access(found.gl_pathv[k], R_OK | X_OK) < 0)
 			continue;
 		form_about(v, "/import", "", "path", found.gl_pathv[k]);
-		html(v, "<button>%s %s</button>\n</form>\n", _("Everything on the stick"),
+		html(v, "<button" ICON("usb-drive") ">%s %s</button>\n</form>\n",
+			_("Everything on the stick"),
 			foreign(strrchr(found.gl_pathv[k], '/') + 1));
 	}
 	globfree(&found);
-	form_begin(v, "/import", "");
-	html(v, "<label>%s <input name=\"path\" required size=\"40\" "
-		"placeholder=\"/media/usb/logs\"></label>\n<button>%s</button>\n</form>\n",
-		_("Path of a file or folder"), _("Look at it"));
+	form_begin(v, "/import", " class=\"stack\"");
+	html(v, "<label>%s <input name=\"path\" required placeholder=\"/media/usb/logs\"></label>\n",
+		_("Path of a file or folder"));
+	form_end(v, "", _("Look at it"));
+	ui_card_end(v);
 }
 
 /* Those that run or have ended: nobody loses one by closing the browser. */
@@ -711,19 +753,23 @@ static void show_tasks(struct visit *v)
 		struct fault ignored;
 		if (!t || t->show != show_done || !strchr(t->folder, '-'))
 			continue;
-		if (!any)
-			html(v, "<h2>%s</h2>\n<ul>\n", _("Last imports"));
+		if (!any) {
+			ui_card_begin(v, _("Last imports"), "");
+			html(v, "<ul class=\"rows\">\n");
+		}
 		any = true;
 		/* "dons.csv", or the folder that was named */
 		const char *id = strrchr(t->folder, '-') + 1, *name = "";
 		if (drop_find(v->web, id, &d, &ignored) == 0
 		    && drop_words(&d, &words, &ignored) == 0)
 			name = strrchr(words.target, '/') + 1;
-		html(v, "<li><a href=\"/task/%u\">%s</a> – %s</li>\n", t->id,
+		html(v, "<li><p><a href=\"/task/%u\">%s</a></p>%s</li>\n", t->id,
 			foreign(*name && strcmp(name, "files") != 0 ? name : _("several files")),
-			_(state[t->state]));
+			ui_badge(t->state == TASK_DONE ? UI_OK
+				 : t->state == TASK_RUNS ? UI_PLAIN : UI_WARN,
+				 "", _(state[t->state])));
 	}
-	html(v, any ? "</ul>\n" : "");
+	html(v, any ? "</ul>\n</section>\n" : "");
 }
 
 static int show_first(struct visit *v)
@@ -736,22 +782,26 @@ static int show_first(struct visit *v)
 	waiting_close(&r);
 	frame_titled(v, _("Import"));
 	if (waiting) {
-		html(v, "<p class=\"note warn\"><a href=\"/import/decide\">");
+		html(v, "<div class=\"note warn\"><p>");
 		html(v, dngettext("tracd", "%s thing waits for your decision", "%s things wait for your decision",
 				  waiting), number_text(waiting, v->who->french, n));
-		html(v, "</a></p>\n");
+		html(v, "</p>%s</div>\n", ui_link("quiet", "", "/import/decide", _("Decide now")));
 	}
-	html(v, "<p>%s</p>\n", _("Lists of devices (Excel, LibreOffice, CSV), wipe reports, "
-				 "inventories: you see first how they are understood."));
-	html(v, "<div class=\"drop\" data-import=\"/import/piece?form=%s\" hidden>\n"
-		"<p class=\"big\">%s</p>\n<label>%s <input type=\"file\" multiple></label>\n"
-		"<label>%s <input type=\"file\" webkitdirectory></label>\n"
+	html(v, "<div class=\"cols\">\n<div class=\"drop\" data-import=\"/import/piece?form=%s\" "
+		"hidden>\n%s<h2>%s</h2>\n<small>%s</small>\n", v->who->form,
+		ui_tile("big", ICON("upload")), _("Drop files or a folder here"),
+		_("Lists of devices (Excel, LibreOffice, CSV), wipe reports, "
+		  "inventories: you see first how they are understood."));
+	html(v, "<div class=\"actions\"><label class=\"button primary\">%s"
+		"<input class=\"unseen\" type=\"file\" multiple></label>\n<label class=\"button\">%s"
+		"<input class=\"unseen\" type=\"file\" webkitdirectory></label></div>\n"
 		"<progress aria-label=\"%s\" max=\"1\" value=\"0\" hidden></progress>\n"
-		"<p role=\"status\"></p>\n</div>\n", v->who->form, _("Drop files or a folder here"),
-		_("or choose files"), _("or choose a folder"), _("Progress"));
+		"<p role=\"status\"></p>\n</div>\n<div class=\"stack\">\n", _("Choose files"),
+		_("Choose a folder"), _("Progress"));
 	if (v->who->is_here)
 		show_paths(v);
 	show_tasks(v);
+	html(v, "</div>\n</div>\n");
 	frame_end(v);
 	return 0;
 }
@@ -792,34 +842,39 @@ static void show_tools(struct visit *v, const struct drop *d, const json_t *j)
 		failed = number_in(j, "failed");
 	const json_t *file;
 	size_t k;
-	html(v, "<h1>%s</h1>\n", _("This is in the files"));
-	import_total(v, failed, dngettext("tracd", "wipe FAILED: data are on the disk",
-					  "wipes FAILED: data are on the disks", failed));
+	char n[NUMBER_TEXT];
+	ui_head(v, _("This is in the files"), "", link_others());
+	ask_date_order(v, d, j);       /* failed wipes can be recorded without an answer */
+	record_begin(v, d->id);
+	if (failed)
+		html(v, "<p class=\"total risk\"><strong>%s</strong> %s</p>\n",
+			number_text(failed, v->who->french, n),
+			dngettext("tracd", "wipe FAILED: data are on the disk",
+				  "wipes FAILED: data are on the disks", failed));
 	import_total(v, devices, dngettext("tracd", "device in inventories", "devices in inventories", devices));
 	import_total(v, wipes, dngettext("tracd", "wipe", "wipes", wipes));
 	import_total(v, rows, dngettext("tracd", "row of lists", "rows of lists", rows));
 	import_total(v, waiting, dngettext("tracd", "file to check: you will be asked about it",
 					   "files to check: you will be asked about them", waiting));
-	ask_date_order(v, d, j);       /* failed wipes can be recorded without an answer */
-	record_begin(v, d->id);
 	form_check(v, "mtime", _("Files without a date: take the date of the file"));
-	html(v, "<button autofocus>%s</button>\n</form>\n", _("Record it"));
+	ui_record_begin(v, _("The content of the files listed below."));
+	html(v, "<button class=\"primary\"" ICON("check-lg") ">%s</button>", _("Record it"));
+	ui_record_end(v);
+	html(v, "</form>\n");
 	table_begin(v, _("Files"), (const char *const[]){
 		N_("File"), N_("Format"), N_("Wipes or rows"), N_("To check"), NULL });
 	for (int doubt = 1; doubt >= 0; doubt--) {     /* those with one come first */
 		json_array_foreach(json_object_get(j, "files"), k, file) {
 			const uint64_t count = number_in(file, "erasures") + number_in(file, "rows");
-			char n[NUMBER_TEXT];
 			if (json_is_true(json_object_get(file, "doubt")) != doubt)
 				continue;
-			html(v, "<tr><td>%s</td><td>%s</td><td class=\"n\">%s</td><td>",
+			html(v, "<tr><td>%s</td><td>%s</td><td>%s</td><td>%s</td></tr>\n",
 				foreign(name_in(file)), foreign(_(text_in(file, "format"))),
-				count ? number_text(count, v->who->french, n) : "");
-			frame_sentence(v, doubt ? said_in(v, file, "why") : "");
-			html(v, "</td></tr>\n");
+				count ? number_text(count, v->who->french, n) : "",
+				foreign(doubt ? said_in(v, file, "why") : ""));
 		}
 	}
-	html(v, "</tbody>\n</table>\n</div>\n");
+	table_end(v);
 }
 
 static int show_drop(struct visit *v, const struct drop *d)
@@ -834,10 +889,10 @@ static int show_drop(struct visit *v, const struct drop *d)
 			     && s.st_size > LONG_BYTES;
 	/* a browser shows this page until the next one arrives */
 	if (is_long && !*visit_arg(v, "read")) {
-		frame_begin(v, _("Import"));
-		html(v, "<h1>%s</h1>\n<progress aria-label=\"%s\" data-then=\"%s?read=1\">"
+		frame_titled(v, _("The list is being read"));
+		html(v, "<progress aria-label=\"%s\" data-then=\"%s?read=1\">"
 			"</progress>\n<noscript><p><a href=\"%s?read=1\">%s</a></p></noscript>\n",
-			_("The list is being read"), _("Progress"), d->page, d->page, _("Go on"));
+			_("Progress"), d->page, d->page, _("Go on"));
 		frame_end(v);
 		return 0;
 	}
@@ -852,7 +907,7 @@ static int show_drop(struct visit *v, const struct drop *d)
 	frame_begin(v, _("Import"));
 	const json_t *sheets = json_object_get(j, "sheets");
 	if (!j || (sheets && !json_array_size(json_object_get(j, "columns")))) {
-		html(v, "<h1>%s</h1>\n", _("This cannot be read"));
+		ui_head(v, _("This cannot be read"), "", link_others());
 		frame_note(v, "warn", visit_fault(v, &why));
 		if (json_array_size(sheets) > 1)
 			ask_sheet(v, d, sheets);
@@ -861,7 +916,6 @@ static int show_drop(struct visit *v, const struct drop *d)
 	} else {
 		show_list(v, d, j, &why);
 	}
-	html(v, "<p><a href=\"/import\">%s</a></p>\n", _("Choose other files"));
 	frame_end(v);
 	json_decref(j);
 	return 0;

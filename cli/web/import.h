@@ -68,7 +68,7 @@ const char *import_label(const struct visit *v, const char *field);
 /* What waits for a decision, as questions. */
 int import_decide(struct visit *v, struct fault *f);
 /* The same as items of what waits, those of one folder as one: who brought a stick of reports
- * answers them together. */
-void import_questions_write(struct visit *v);
+ * answers them together. Writes either the folders with failed wipes, or the others. */
+void import_questions_write(struct visit *v, bool with_failures);
 
 #endif

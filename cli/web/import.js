@@ -29,7 +29,7 @@
 	// What a refusal says to people.
 	async function reason(answer) {
 		const page = new DOMParser().parseFromString(await answer.text(), "text/html")
-		const note = page.querySelector(".note")
+		const note = page.querySelector("main .note")
 		return note ? note.textContent : String(answer.status)
 	}
 

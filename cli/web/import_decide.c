@@ -8,6 +8,7 @@
 #include "cli/files/title.h"
 #include "cli/import/review.h"
 #include "cli/web/devices.h"
+#include "cli/web/ui.h"
 
 /* Further ones follow when these are decided. */
 #define SHOWN_MAX 20
@@ -95,7 +96,7 @@ static void write_questions(struct visit *v, json_t *item, bool again, bool firs
 	const bool is_row = json_is_object(json_object_get(item, "row"));
 	const json_t *one;
 	size_t k;
-	decision_begin(v, "", number_in(item, "number"));
+	decision_begin(v, " class=\"stack\"", number_in(item, "number"));
 	json_array_foreach(json_object_get(item, "questions"), k, one) {
 		const char *name = text_in(one, "field"), *words = text_in(one, "ask");
 		const char *label = *words ? _(words) : import_label(v, name);
@@ -108,17 +109,18 @@ static void write_questions(struct visit *v, json_t *item, bool again, bool firs
 	}
 	if (is_row)
 		write_more(v, item, again);
-	html(v, "<button>%s</button>\n", _("Record it"));
+	html(v, "<div class=\"actions\"><button class=\"primary\" data-records>%s</button>\n",
+		_("Record it"));
 	if (*likely && is_asked(item, "device"))
-		html(v, "<button class=\"second\" name=\"device\" value=\"%s\">%s %s</button>\n",
+		html(v, "<button data-records name=\"device\" value=\"%s\">%s %s</button>\n",
 			foreign(likely), _("It is of"), foreign(likely));
 	if (json_is_true(json_object_get(item, "may_be_other")))
-		html(v, "<button class=\"second\" name=\"other\" value=\"1\">%s</button>\n",
+		html(v, "<button data-records name=\"other\" value=\"1\">%s</button>\n",
 			_("It is another device"));
 	if (number_in(item, "line") && !is_row)
-		html(v, "<button class=\"second\" name=\"alone\" value=\"1\">%s</button>\n",
+		html(v, "<button data-records name=\"alone\" value=\"1\">%s</button>\n",
 			_("Nobody knows: record the disk alone"));
-	html(v, "</form>\n");
+	html(v, "</div>\n</form>\n");
 }
 
 /* why: that the answer to this item was refused; NULL: it was not. */
@@ -126,13 +128,13 @@ static void show_item(struct visit *v, json_t *item, const struct fault *why, bo
 {
 	const bool is_row = json_is_object(json_object_get(item, "row")), is_said = *text_in(item, "what");
 	const bool is_list = !strcmp(text_in(item, "format"), "list") && !is_row;
-	html(v, "<section class=\"item\">\n<h2>%s</h2>\n<p>",
-		foreign(is_said ? said_in(v, item, "what") : name_in(item)));
-	frame_sentence(v, said_in(v, item, "why"));
-	html(v, "</p>\n<p class=\"faint\">%s", foreign(is_said ? name_in(item) : ""));
+	html(v, "<section class=\"card item prose\">\n<h2>%s</h2>\n<p>%s",
+		foreign(is_said ? said_in(v, item, "what") : name_in(item)),
+		foreign(said_in(v, item, "why")));
+	html(v, " <small>%s", foreign(is_said ? name_in(item) : ""));
 	if (is_row && number_in(item, "line"))
 		html(v, _(", line %u"), (unsigned)number_in(item, "line"));
-	html(v, "</p>\n");
+	html(v, "</small></p>\n");
 	if (why)
 		frame_note(v, "warn", visit_fault(v, why));
 	if (is_list && v->who->is_here) {      /* it is looked at alone */
@@ -142,9 +144,9 @@ static void show_item(struct visit *v, json_t *item, const struct fault *why, bo
 		write_questions(v, item, why != NULL, first);
 	}
 	html(v, "<details>\n<summary>%s</summary>\n", _("Leave it out"));
-	decision_begin(v, "", number_in(item, "number"));
+	decision_begin(v, " class=\"actions\"", number_in(item, "number"));
 	for (unsigned k = 0; k < REVIEW_REASONS; k++)
-		html(v, "<button class=\"second\" name=\"leave\" value=\"%s\">%s</button>\n",
+		html(v, "<button data-records name=\"leave\" value=\"%s\">%s</button>\n",
 			review_reason[k].word, _(review_reason[k].text));
 	html(v, "</form>\n</details>\n</section>\n");
 }
@@ -158,7 +160,13 @@ static int show_all(struct visit *v, unsigned refused, const struct fault *why, 
 		return -1;
 	const uint64_t waiting = number_in(j, "waiting");
 	frame_begin(v, _("To decide"));
-	html(v, "<h1>%s</h1>\n", waiting ? _("To decide") : _("Nothing waits for a decision"));
+	ui_head(v, _("To decide"), "", ui_link("", ICON("upload"), "/import", _("Import more")));
+	if (!waiting) {
+		html(v, "<div class=\"card\">");
+		ui_empty(v, ICON("check2-all"), _("Nothing waits for a decision"),
+			 _("Questions appear here when an import cannot record something."));
+		html(v, "</div>\n");
+	}
 	if (waiting > 1)
 		import_total(v, waiting, _("questions; nothing of them is recorded or lost until you answer"));
 	json_array_foreach(json_object_get(j, "items"), k, item) {
@@ -166,7 +174,6 @@ static int show_all(struct visit *v, unsigned refused, const struct fault *why, 
 		if (k < SHOWN_MAX)
 			show_item(v, item, is_refused ? why : NULL, refused ? is_refused : k == 0);
 	}
-	html(v, "<p><a href=\"/import\">%s</a></p>\n", _("Import more"));
 	frame_end(v);
 	json_decref(j);
 	return 0;
@@ -223,7 +230,15 @@ static bool is_beside(const struct waiting_item *a, const struct waiting_item *b
 	return !strncmp(a->file, b->file, folder) && !strchr(b->file + folder, '/');
 }
 
-void import_questions_write(struct visit *v)
+/* Whether it is about a wipe that did not succeed: see erasure_wait(). */
+static bool is_failure(const struct waiting_item *one)
+{
+	static const char *const result[] = { "\x1e" "failure\x1e", "\x1e" "partial\x1e" };
+	return one->what_parts
+	       && (strstr(one->what_parts, result[0]) || strstr(one->what_parts, result[1]));
+}
+
+void import_questions_write(struct visit *v, bool with_failures)
 {
 	struct waiting r;
 	struct fault ignored;
@@ -231,19 +246,23 @@ void import_questions_write(struct visit *v)
 	for (unsigned i = 0; i < all; i++) {
 		const struct waiting_item *one = &r.item[i];
 		const char *slash = strrchr(one->file, '/');
-		unsigned count = 0, of[GUESSES] = { 0 }, k = 0;
+		unsigned count = 0, failures = 0, of[GUESSES] = { 0 }, k = 0;
 		for (; one->state == ITEM_WAITS && k < all; k++) {
 			if (r.item[k].state != ITEM_WAITS || !is_beside(one, &r.item[k]))
 				continue;
 			if (k < i)
 				break;             /* it was told with that one */
 			count++;
+			failures += is_failure(&r.item[k]);
 			for (size_t n = 0; n < GUESSES; n++)
 				of[n] += !strcmp(review_likely(&r.item[k]), guess[n].answer);
 		}
-		if (!count || k < all)
+		if (!count || k < all || !failures == with_failures)
 			continue;
-		todo_begin(v, false, _("Questions of an import"));
+		todo_begin(v, failures, _("Questions of an import"));
+		if (failures)
+			html(v, dngettext("trac", "%u wipe has failed. ", "%u wipes have failed. ", failures),
+				failures);
 		html(v, dngettext("trac", "%u thing waits for an answer:", "%u things wait for an answer:", count),
 			count);
 		html(v, " %s%s", foreign(slash ? slash + 1 : one->file), count > 1 ? "…" : "");
@@ -252,7 +271,7 @@ void import_questions_write(struct visit *v)
 			if (!of[n])
 				continue;
 			decision_begin(v, FORM_ONE, one->number);
-			html(v, "<button class=\"record\" name=\"likely\" value=\"%s\">",
+			html(v, "<button data-records name=\"likely\" value=\"%s\">",
 				guess[n].answer);
 			html(v, _(guess[n].text), of[n]);
 			html(v, "</button></form>\n");

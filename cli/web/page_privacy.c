@@ -7,6 +7,13 @@
 #include "cli/device/exposure.h"
 #include "cli/output/text.h"
 #include "cli/papers/privacy.h"
+#include "cli/web/ui.h"
+
+static void begin_page(struct visit *v, const char *title)
+{
+	frame_begin(v, title);
+	ui_head(v, title, "", ui_link("", ICON("arrow-left"), "/privacy", _("Data protection")));
+}
 
 static void erase(struct visit *v, const char *name)
 {
@@ -15,14 +22,16 @@ static void erase(struct visit *v, const char *name)
 	struct buffer *text = text_new();
 	struct fault f;
 	const int rc = verb_text(v, argv, text, &f);
+	html(v, "<div class=\"card prose\">\n");
 	frame_lines(v, (char *)text_end(text));
 	if (rc < 0 && !yes && f.code == FAULT_USAGE) {     /* it wants to be told --yes */
 		form_about(v, "/privacy/erase", "", "name", name);
-		html(v, "<button name=\"yes\" value=\"1\">%s</button>\n</form>\n",
+		html(v, "<button class=\"primary\" data-records name=\"yes\" value=\"1\">%s</button>\n</form>\n",
 			_("Take it out everywhere: there is no way back"));
 	} else if (rc < 0) {
 		frame_fault(v, &f);
 	}
+	html(v, "</div>\n");
 }
 
 static int web_erase(struct visit *v, struct fault *f)
@@ -31,19 +40,18 @@ static int web_erase(struct visit *v, struct fault *f)
 	if (!v->who->is_here)
 		return fault_set(f, FAULT_REFUSED, "a name is taken out at the computer of trac web only: "
 				 "open this page there");
-	frame_titled(v, _("Take a name out"));
+	begin_page(v, _("Take a name out"));
 	if (v->is_post && *name) {
 		erase(v, name);
 	} else {
+		form_begin(v, "/privacy/erase", " class=\"card prose\"");
 		html(v, "<p>%s</p>\n", _("Was somebody's name recorded by mistake? Take it out "
 			"here: it goes from the logs of the whole network, and all proofs still hold. First "
 			"you see what would change."));
-		form_begin(v, "/privacy/erase", "");
 		html(v, "<label>%s <input name=\"name\" required minlength=\"3\" autofocus "
-			"autocomplete=\"off\"></label>\n<button>%s</button>\n</form>\n",
-			_("The name, or a part of it"), _("Look where it is"));
+			"autocomplete=\"off\"></label>\n<button class=\"primary\">%s</button>\n"
+			"</form>\n", _("The name, or a part of it"), _("Look where it is"));
 	}
-	html(v, "<p><a href=\"/privacy\">%s</a></p>\n", _("Data protection"));
 	frame_end(v);
 	return 0;
 }
@@ -54,7 +62,7 @@ static int web_erase(struct visit *v, struct fault *f)
 static void write_answer(struct visit *v, char *text)
 {
 	bool is_list = false;
-	html(v, "<article>\n<h2>");
+	html(v, "<article class=\"card prose\">\n<h2>");
 	html_text(&v->page, strsep(&text, "\n"));
 	html(v, "</h2>\n");
 	for (const char *line; (line = strsep(&text, "\n"));) {
@@ -98,17 +106,17 @@ static int web_person(struct visit *v, struct fault *f)
 		return fault_set(f, FAULT_REFUSED, "what is kept about people is shown at the computer of trac "
 				 "web only: open this page there");
 	v->is_handed_out = true;
-	frame_titled(v, _("What do you have about me?"));
-	form_begin(v, "/privacy/person", "");
+	begin_page(v, _("What do you have about me?"));
+	form_begin(v, "/privacy/person", " class=\"card prose unprinted\"");
 	html(v, "<p>%s %s</p>\n", _("Somebody asks what is kept about them: who works or helps here, gave or got "
 				    "something. Answer within a month. This page can be printed."),
 		_("Before you hand this page over, check the person's identity and read "
 		  "it: namesakes cannot be told apart, and a note can mention other people."));
 	html(v, "<label>%s <input name=\"name\" required minlength=\"2\" autofocus autocomplete=\"off\"></label>\n"
-		"<button>%s</button>\n</form>\n", _("The name, or a code such as p-482193"), _("Look"));
+		"<button class=\"primary\">%s</button>\n</form>\n",
+		_("The name, or a code such as p-482193"), _("Look"));
 	if (v->is_post && *name)
 		answer_person(v, name);
-	html(v, "<p class=\"other\"><a href=\"/privacy\">%s</a></p>\n", _("Data protection"));
 	frame_end(v);
 	return 0;
 }
@@ -123,15 +131,27 @@ static int show_list(struct visit *v)
 	struct fault ignored;
 	frame_titled(v, _("Data protection"));
 	if (exposure_ask(v->web->c->home, &e, &ignored) == 0)
-		html(v, "<p>%s</p>\n", exposure_text(&e, text));
-	html(v, "<p>%s</p>\n<ul class=\"todo\">\n",
+		frame_note(v, UI_PLAIN, exposure_text(&e, text));
+	html(v, "<div class=\"cols\">\n");
+	ui_card_begin(v, _("Documents"), "");
+	html(v, "<p>%s</p>\n<ul class=\"rows\">\n",
 		_("Papers to fill in and sign. What the node knows stands there already."));
 	for (unsigned i = 0; (p = paper_at(i)); i++)
-		html(v, "<li><a href=\"/privacy/%s\"><strong lang=\"fr\">%s</strong></a></li>\n",
-			p->name, p->title);
-	html(v, "<li><a href=\"/privacy/person\"><strong>%s</strong></a></li>\n"
-		"<li><a href=\"/privacy/erase\"><strong>%s</strong></a></li>\n</ul>\n",
-		_("What do you have about me?"), _("Take a name out"));
+		html(v, "<li>%s<p><a href=\"/privacy/%s\" lang=\"fr\">%s</a></p></li>\n",
+			ui_tile(UI_PLAIN, ICON("file-earmark-text")), p->name, p->title);
+	html(v, "</ul>\n");
+	ui_card_end(v);
+	ui_card_begin(v, _("Requests of people"), "");
+	html(v, "<ul class=\"rows\">\n");
+	ui_row_begin(v, ui_tile(UI_PLAIN, ICON("search")), "/privacy/person",
+		     _("What do you have about me?"), _("A printable answer for the person"));
+	ui_row_end(v);
+	ui_row_begin(v, ui_tile(UI_PLAIN, ICON("eraser")), "/privacy/erase", _("Take a name out"),
+		     _("If a name was recorded by mistake"));
+	ui_row_end(v);
+	html(v, "</ul>\n");
+	ui_card_end(v);
+	html(v, "</div>\n");
 	frame_end(v);
 	return 0;
 }
@@ -146,8 +166,9 @@ static int show_privacy(struct visit *v, struct fault *f)
 		return paper_write(p, v->web->c->home, &v->out, f);
 	}
 	frame_begin(v, p->title);
-	html(v, "<p><a class=\"save\" href=\"/privacy/%s?save=1\">%s</a></p>\n"
-		"<article lang=\"fr\">\n", p->name, _("Save, to fill it in with a word processor"));
+	html(v, "<p><a class=\"button\" download href=\"/privacy/%s?save=1\"" ICON("download") ">%s"
+		"</a></p>\n<article class=\"card prose\" lang=\"fr\">\n", p->name,
+		_("Save, to fill it in with a word processor"));
 	if (paper_fill(p, v->web->c->home, &v->out, f) < 0)
 		return -1;
 	html(v, "</article>\n");

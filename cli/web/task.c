@@ -16,6 +16,7 @@
 
 #include "cli/output/progress.h"
 #include "cli/output/text.h"
+#include "cli/web/ui.h"
 
 /* --- a child that does one piece of work: what it writes lies in a file without a name --- */
 
@@ -342,9 +343,9 @@ json_t *task_json(const struct task *t)
 
 void task_refusal(struct visit *v, const struct task *t)
 {
-	frame_note(v, "warn", visit_fault(v, &t->fault));
+	frame_note(v, UI_WARN, visit_fault(v, &t->fault));
 	if (*t->again)
-		html(v, "<p><a class=\"big\" href=\"%s\">%s</a></p>\n", t->again, _("Try again"));
+		html(v, "<p>%s</p>\n", ui_link("primary", "", t->again, _("Try again")));
 }
 
 int web_task(struct visit *v, struct fault *f)
@@ -362,13 +363,13 @@ int web_task(struct visit *v, struct fault *f)
 	frame_titled(v, _(t->title));
 	if (t->state == TASK_RUNS) {
 		/* the script asks for this page until the task has ended */
-		html(v, "<div class=\"task\" data-task=\"/task/%u\">\n<p>%s</p>\n"
+		html(v, "<div class=\"card\" data-task=\"/task/%u\">\n<p>%s</p>\n"
 			"<progress aria-label=\"%s\"", t->id,
 			_("This is being done. You may go on working."), _("Progress"));
 		if (t->total)
 			html(v, " max=\"%llu\" value=\"%llu\"", (unsigned long long)t->total,
 				(unsigned long long)t->done);
-		html(v, "></progress>\n<p class=\"count\">%s</p>\n"
+		html(v, "></progress>\n<p class=\"total\"><strong>%s</strong></p>\n"
 			"<noscript><p><a href=\"/task/%u\">%s</a></p></noscript>\n</div>\n",
 			number_text(t->count, v->who->french, number), t->id, _("How far is it?"));
 	} else if (has_failed) {

@@ -57,6 +57,23 @@ void ui_card_end(struct visit *v)
 	html(v, "</section>\n");
 }
 
+void ui_table_begin(struct visit *v, const char *name, const char *const *column)
+{
+	html(v, "<div class=\"table\" role=\"region\" aria-label=\"%s\" tabindex=\"0\">", name);
+	html(v, "<table>\n<caption class=\"unseen\">%s</caption>\n", name);
+	frame_columns(v, column);
+}
+
+void ui_table_end(struct visit *v)
+{
+	html(v, "</tbody></table></div>\n");
+}
+
+void ui_fact(struct visit *v, const char *name, const char *value)
+{
+	html(v, "<div><dt>%s</dt><dd>%s</dd></div>\n", name, value);
+}
+
 void ui_empty(struct visit *v, const char *icon, const char *title, const char *text)
 {
 	html(v, "<div class=\"empty\">%s<p><strong>%s</strong> <small>%s</small></p></div>\n",

@@ -35,6 +35,12 @@ void ui_note(struct visit *v, const char *status, const char *lead, const char *
 /* A card about one subject. aside is shown at the right of the title, and may be "". */
 void ui_card_begin(struct visit *v, const char *title, const char *aside);
 void ui_card_end(struct visit *v);
+/* A table with these columns (N_(), ending with NULL), up to the start of its body. It scrolls if
+ * it is too wide. name is for screen readers. */
+void ui_table_begin(struct visit *v, const char *name, const char *const *column);
+void ui_table_end(struct visit *v);
+/* An item of a <dl class="facts">. */
+void ui_fact(struct visit *v, const char *name, const char *value);
 /* What a list shows while it is empty. */
 void ui_empty(struct visit *v, const char *icon, const char *title, const char *text);
 /* An item of a <ul class="rows">: a tile, a title and a line below it. With a path, the whole row

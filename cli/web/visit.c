@@ -141,7 +141,7 @@ static void write_refusal(struct visit *v, const struct fault *f)
 	v->status = status[f->code] ? status[f->code] : 400;
 	*v->file = *v->go = '\0';
 	snprintf(v->type, sizeof v->type, "text/html; charset=utf-8");
-	frame_titled(v, _("That did not work"));
+	frame_titled(v, v->status == 503 ? _("Please wait") : _("That did not work"));
 	frame_fault(v, f);
 	html(v, "<p>%s</p>\n", ui_link("", ICON("house"), "/", _("To the first page")));
 	frame_end(v);

@@ -1,62 +1,60 @@
-/* Commands in sentences are found with all that would make no sense without them. */
+/* Pages reword the messages that name a command, by their templates. */
 #include "cli/web/advice.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
-#include <stdio.h>
 #include <string.h>
 
 #include <cmocka.h>
 
-/* What is left of a sentence: "[/lots]" for a page, "[?]" where somebody has to be asked. */
-static void leaves(const char *text, const char *expected)
+#include "cli/output/lang.h"
+
+static void assert_shown(const struct fault *f, const char *expected)
 {
-	char left[500] = "";
-	struct advice a;
-	size_t used = 0;
-	for (; advice_find(verbs_all, text, &a); text = a.rest)
-		used += (size_t)snprintf(left + used, sizeof left - used, "%.*s[%s]", (int)a.kept,
-					 text, a.path ? a.path : "?");
-	snprintf(left + used, sizeof left - used, "%s", text);
-	assert_string_equal(left, expected);
+	char text[FAULT_TEXT_MAX];
+	struct fault reworded;
+	advice_reword(f, &reworded);
+	assert_string_equal(lang_fault(&reworded, text), expected);
 }
 
-static void commands_become_pages(void **state)
+static void arguments_and_prefixes_are_kept(void **state)
 {
+	struct fault f;
 	(void)state;
-	leaves("2 were sent: trac limbo says which.", "2 were sent: [/lots] says which.");
-	leaves("trac review --accept N records one", "[/import/decide] records one");
-	leaves("one device? trac same 5CG8123ABC PF0A1; or not", "one device? [/devices]; or not");
-	leaves("sudo trac --home /var/lib/x peers", "[/node]");
-	leaves("voir trac limbo\u00a0; ou non", "voir [/lots]\u00a0; ou non");
+	fault_set(&f, FAULT_INPUT, "\"%s\" names no device here, or several: trac show %s tells more",
+		  "PF0", "PF0");
+	fault_prefix(&f, "line %u", 3);
+	assert_shown(&f, "line 3: \"PF0\" identifies no device here, or several: search for it first");
 }
 
-static void others_take_their_clause_along(void **state)
+static void other_messages_are_not_cut(void **state)
 {
+	struct fault f;
 	(void)state;
-	leaves("/x: tracd does not run: start it with: sudo systemctl start tracd", "/x: tracd does not run:[?]");
-	leaves("trac --home /x backup DIR, on another disk; why it fails: journalctl -u x -n 20",
-	       "[?];[?]");
-	leaves("It waits. trac recover says what for. It is safe.", "It waits.[?]. It is safe.");
-	leaves("it is frozen (trac evidence tells more)", "it is frozen ([?])");
+	fault_set(&f, FAULT_INPUT, "no backup since %s: run trac backup DIR", "09:41");
+	assert_shown(&f, "no backup since 09:41: run trac backup DIR");
 }
 
-static void other_texts_stay(void **state)
+/* The catalog has exactly the messages of the source. */
+static void each_template_is_a_message(void **state)
 {
 	(void)state;
-	leaves("trac and tracd are of version 1", "trac and tracd are of version 1");
-	leaves("contract show", "contract show");
-	leaves("", "");
+	assert_true(lang_use(true));
+	for (const struct advice *a = advice_table; a->template; a++) {
+		assert_string_not_equal(lang_text(a->template), a->template);
+		assert_null(strstr(lang_text(a->wording), "trac "));
+	}
+	lang_english();
 }
 
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(commands_become_pages),
-		cmocka_unit_test(others_take_their_clause_along),
-		cmocka_unit_test(other_texts_stay),
+		cmocka_unit_test(arguments_and_prefixes_are_kept),
+		cmocka_unit_test(other_messages_are_not_cut),
+		cmocka_unit_test(each_template_is_a_message),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

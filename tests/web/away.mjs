@@ -48,7 +48,7 @@ try {
 	await startTracd()
 	await page.waitForURL("**/device/PF0AWAY01")
 	await p.go("/")
-	await p.sees("alpha fonctionne")
+	await p.sees("En priorité")
 
 	// what is pressed while tracd is away is recorded by itself once it is back
 	const press = async device => {
@@ -64,7 +64,7 @@ try {
 	await startTracd()
 	await page.locator("#said").getByText("PF0AWAY02, reçu").waitFor()
 	await p.go("/")
-	await p.sees("alpha fonctionne")
+	await p.sees("En priorité")
 	check(!await waits(p).count(), "what is recorded still waits")
 
 	// or by whoever finds it there, if the window was closed

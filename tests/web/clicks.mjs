@@ -132,7 +132,7 @@ for (const [width, sign] of [[1366, "D"], [390, "T"]]) {
 		await link(name("SALE")).waitFor()
 	})
 	await task("take back a sale", 3, async () => {
-		await click(link("Tout ce qui a été enregistré"))
+		await click(link("Tout l'historique"))
 		await click(at(".life li", { hasText: `${name("SALE")}, vendu` }).getByRole("button", { name: "Annuler" }))
 		await recorded("annulé")
 	})

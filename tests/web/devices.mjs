@@ -39,7 +39,7 @@ await p.look("home")
 const gone = p.page.locator(".todo li", { hasText: "5CG40D1A04" })
 await gone.getByRole("button", { name: "Il n'est jamais parti" }).click()
 await gone.waitFor({ state: "detached" })
-await p.page.locator(".stages .grave a").click()
+await p.page.locator(".flow a.risk").click()
 await p.page.waitForURL("**/devices?step=wipe")
 const unwiped = await p.text()
 check(["02", "03", "04"].every(n => unwiped.includes(`5CG40D1A${n}`)) && !unwiped.includes("5CG40D1A01"),

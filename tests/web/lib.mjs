@@ -63,7 +63,7 @@ export async function person({ address = ADDRESS, lang = "fr", phone = false, da
 		permissions: ["camera"],
 	})
 	const page = await context.newPage()
-	page.setDefaultTimeout(90000)             // it only catches what hangs
+	page.setDefaultTimeout(+process.env.PATIENCE_MS || 90000)             // it only catches what hangs
 	const wait = page.waitForFunction.bind(page)      // asked at each frame, it costs more than the page
 	page.waitForFunction = (test, arg) => wait(test, arg, { polling: 50 })
 	// Until its script runs, a page keeps all keys for the field on top, and it doubts a scan that

@@ -17,7 +17,7 @@ const pages = [["/", life], ["/import", life], ["/import/decide", life], ["/node
 const FIELDS = "main input:not([type=hidden], [type=file]), main select, main textarea"
 const arrives = (path, arrived, what) => arrived().catch(() =>
 	check(false, `${path}: a scan is lost, with the cursor in ${what}`))
-const unfold = () => page.evaluate(() => document.querySelectorAll("details").forEach(d => { d.open = true }))
+const unfold = () => page.evaluate(() => document.querySelectorAll("details:not(.admin)").forEach(d => { d.open = true }))
 
 let tried = 0
 for (const [path, arrived] of pages) {

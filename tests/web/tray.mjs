@@ -140,7 +140,7 @@ await p.go("/")
 await p.look("todo")
 let clicks = 0
 const click = async it => { clicks++; await it.click() }
-await click(at(".todo li", { hasText: "LOT-71" }).getByRole("button", { name: "Ils arrivent" }))
+await click(at(".todo li", { hasText: "LOT-71" }).getByRole("button", { name: "Scanner l'arrivée" }))
 await at("h1").getByText("Plateau").waitFor()
 await put("TRY0DUE1", "TRY0DUE2")
 await p.sees("2 sur 3")
@@ -150,7 +150,7 @@ await at("#said").getByText("2 ordinateurs portables, reçus").waitFor()
 check(clicks === 2, `${clicks} clicks`)
 check(!["received", "identified"].includes(life("TRY0DUE3")?.state), "who did not come counts as here")
 await p.go("/")
-await at(".todo li", { hasText: "LOT-71" }).getByText("pas venus").waitFor()
+await at(".todo li", { hasText: "LOT-71" }).getByText(/pas arrivé/).waitFor()
 
 // two donors have announced devices: each keeps its own, whoever else stands on the tray
 const MAIRIE = "21310395000019", COMPANY = "55208131766522"

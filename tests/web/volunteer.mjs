@@ -41,7 +41,7 @@ async function open(name, key) {
 await p.go("/")
 await open("Importer", "Shift+Tab")         // the menu is before the field on top, all that waits behind it
 await page.waitForURL(/import$/)
-await p.isAt("choisissez des fichiers")
+await p.isAt("Choisir des fichiers")
 // a busy browser may lose a key that comes just after the page: people press it again
 const again = setInterval(() => press("Space"), 3000)
 const [chooser] = await Promise.all([page.waitForEvent("filechooser"), press("Space")]).finally(() => clearInterval(again))

@@ -1,0 +1,456 @@
+/* The home page: the number of devices at each stage, what needs a person, the expected deliveries,
+ * and what was recorded today. Failed wipes always come first. */
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "cli/device/alarms.h"
+#include "cli/device/lot.h"
+#include "cli/home/home.h"
+#include "cli/import/inbox.h"
+#include "cli/output/clock.h"
+#include "cli/output/text.h"
+#include "cli/scan/scan_keep.h"
+#include "cli/scan/talk_say.h"
+#include "cli/web/devices.h"
+#include "cli/web/import.h"
+#include "cli/web/page_inbox.h"
+#include "cli/web/ui.h"
+
+/* Alarms and failed wipes that get a row each. */
+#define SHOWN_MAX 20
+#define DISKS_MAX 50
+/* Recent lots and donors whose missing devices are counted. Each costs a query to tracd. */
+#define LOTS_MAX 6
+#define LOT_MS (60 * 86400 * INT64_C(1000))
+
+struct delivery {
+	struct lot_name name;
+	uint64_t missing;
+	bool has_begun; /* some of its devices have arrived */
+	char summary[BRIEF_TEXT_MAX];
+};
+
+struct overview {
+	struct stock devices, disks;
+	unsigned delivery_count;
+	struct delivery delivery[LOTS_MAX];
+};
+
+static void begin_item(struct visit *v, const char *tile, const char *title)
+{
+	html(v, "<li>%s<p><strong>%s</strong> <small>", tile, title);
+}
+
+void todo_begin(struct visit *v, bool is_grave, const char *title)
+{
+	begin_item(v, ui_tile(is_grave ? UI_RISK : UI_WARN, ""), title);
+}
+
+void todo_buttons(struct visit *v)
+{
+	html(v, "</small></p><div class=\"actions\">");
+}
+
+void todo_end(struct visit *v, const char *path, const char *text)
+{
+	html(v, "%s</div></li>\n", path ? ui_link("", "", path, text) : "");
+}
+
+/* Fills in a translated template that has one %s, for a number. */
+static const char *with_count(const struct visit *v, const char *template, uint64_t count)
+{
+	char number[NUMBER_ROOM];
+	struct buffer *out = text_new();
+	write_format(out, template, html_number(&v->page, count, number));
+	return text_end(out);
+}
+
+/* --- data that may remain --- */
+
+static void write_failed(struct visit *v, const struct stock *s)
+{
+	uint64_t shown = 0;
+	for (const struct stock_row *r = s->row; r < s->row + s->count && shown < SHOWN_MAX; r++) {
+		if (r->data != DATA_FAILED)
+			continue;
+		struct buffer *title = text_new(), *path = text_new();
+		write_format(title, _("Failed wipe: %s"), device_kind(r, v->page.french));
+		write_format(title, " <code>%s</code>", foreign(r->device));
+		write_format(path, "/device/%s", coded(*r->device ? r->device : r->reference));
+		ui_row_begin(v, ui_tile(UI_RISK, ""), text_end(path), text_end(title),
+			     _("Data remain. Try again, or destroy the disk."));
+		ui_row_end(v);
+		shown++;
+	}
+	if (s->failed <= shown)
+		return;
+	const uint64_t more = s->failed - shown;
+	ui_row_begin(v, ui_tile(UI_RISK, ""), "/devices?step=wipe",
+		     with_count(v,
+				dngettext("trac", "%s more failed wipe", "%s more failed wipes",
+					  more),
+				more),
+		     "");
+	ui_row_end(v);
+}
+
+/* Disks in no device: either those whose wipe failed, or the others that hold data. */
+static void write_disks(struct visit *v, const struct stock *s, bool have_failed)
+{
+	const uint64_t count = have_failed ? s->failed : s->found - s->failed;
+	unsigned shown = 0;
+	if (!count)
+		return;
+	todo_begin(v, true,
+		   with_count(v,
+			      have_failed ? dngettext("trac", "Failed wipe: %s loose disk",
+						      "Failed wipe: %s loose disks", count)
+					  : dngettext("trac", "%s loose disk to wipe",
+						      "%s loose disks to wipe", count),
+			      count));
+	for (const struct stock_row *r = s->row; r < s->row + s->count && shown < DISKS_MAX; r++) {
+		if ((r->data == DATA_FAILED) == have_failed)
+			html(v, "%s%s", shown++ ? ", " : "",
+			     device_link(*r->device ? r->device : r->reference, ""));
+	}
+	html(v, "%s %s", shown < count ? "…" : ".",
+	     have_failed ? _("Data remain. Try again, or destroy the disk.") : "");
+	todo_buttons(v);
+	todo_end(v, NULL, NULL);
+}
+
+/* Such a wipe is usually recorded on arrival, but not if its report identifies nothing. */
+static void write_inbox_failures(struct visit *v)
+{
+	struct fault ignored; /* the page of the inbox reports it */
+	struct inbox in;
+	unsigned count = 0;
+	if (inbox_load(&in, v->web->c->home, &ignored) == 0) {
+		for (unsigned i = 0; i < in.bench_count; i++)
+			count += in.bench[i].failures;
+	}
+	inbox_clear(&in);
+	if (!count)
+		return;
+	ui_row_begin(v, ui_tile(UI_RISK, ""), "/inbox",
+		     with_count(v,
+				dngettext("trac", "%s failed wipe in the reports from benches",
+					  "%s failed wipes in the reports from benches", count),
+				count),
+		     "");
+	ui_row_end(v);
+}
+
+/* Devices that left with data on them. Usually nobody had wiped them, or they never left. */
+static int write_alarms(struct visit *v, struct fault *f)
+{
+	struct query k;
+	unsigned shown = 0;
+	const int rc = alarms_ask_own(&k, v->web->c->home, SHOWN_MAX, f);
+	const struct brief b = { .view = &k.view, .french = v->page.french, .out = stdout };
+	for (unsigned i = rc == 0 ? k.view.parts.alarm_count : 0; i-- > 0 && shown < SHOWN_MAX;) {
+		const struct alarm *a = &k.view.parts.alarm[i];
+		const struct life *l = a->device >= 0 ? &k.view.lives.life[a->device] : NULL;
+		const int ident = l ? life_ident(l) : -1;
+		const char *number = ident >= 0 ? l->ident[ident].value : a->said ? a->said : "";
+		char day[TIME_TEXT], entry[REFERENCE_MAX];
+		struct buffer *text = text_new();
+		if (a->healed || strcmp(a->at->author, v->web->member) != 0)
+			continue;
+		shown++;
+		brief_event(&b, a->at, text);
+		todo_begin(v, true, _("Left with data on it"));
+		html(v, "%s%s%s (%s). %s", device_link(number, ""), _(": "),
+		     foreign(text_end(text)), brief_day(&b, a->at, day),
+		     _("Get it back and wipe it, or tell its donor. Was it wiped before? Record that."));
+		todo_buttons(v);
+		bundle_reference(k.view.entry[a->at - k.view.input], entry);
+		undo_button(v, "entries", entry, _("It never left"));
+		todo_end(v, NULL, NULL);
+	}
+	query_clear(&k);
+	return rc;
+}
+
+/* --- announced devices that have not arrived --- */
+
+/* seen: the first missing device of each delivery, because a donor and its lot have the same. */
+static void add_delivery(const struct visit *v, const struct lot_name *name, struct fields *seen,
+			 struct overview *o)
+{
+	const struct lot_choice choice = { .lot = name->is_donor ? NULL : name->name,
+					   .donor = name->is_donor ? name->name : NULL };
+	const char *first = NULL;
+	struct lot_report r;
+	struct fault ignored;
+	const bool is_read = lot_report_ask(&r, v->web->c->home, &choice, &ignored) == 0;
+	for (unsigned i = 0; is_read && i < r.lot.count && !first; i++) {
+		if (r.lot.row[i].match == LOT_MISSING)
+			first = r.lot.row[i].announced.value;
+	}
+	if (first && !fields_value(seen, first) && fields_add(seen, first, "", &ignored) == 0) {
+		const struct brief b = { .view = &r.query.view,
+					 .french = v->page.french,
+					 .out = stdout };
+		struct delivery *d = &o->delivery[o->delivery_count++];
+		struct buffer *summary = text_new();
+		*d = (struct delivery){ .name = *name,
+					.missing = r.lot.number[LOT_MISSING],
+					.has_begun = lot_report_received(&r) > 0 };
+		lot_say_sum(&b, &r, summary);
+		snprintf(d->summary, sizeof d->summary, "%s", text_end(summary));
+	}
+	lot_report_clear(&r);
+}
+
+static int find_deliveries(const struct visit *v, struct overview *o, struct fault *f)
+{
+	struct lot_names l;
+	struct fields seen = { 0 };
+	const int rc = lot_names_ask(&l, v->web->c->home, LOTS_MAX, f);
+	const int64_t since_ms = clock_now_ms() - LOT_MS;
+	for (unsigned i = 0;
+	     rc == 0 && i < l.count && o->delivery_count < LOTS_MAX && l.at[i].time_ms > since_ms;
+	     i++)
+		add_delivery(v, &l.at[i], &seen, o);
+	fields_clear(&seen);
+	free(l.at);
+	return rc;
+}
+
+static unsigned count_deliveries(const struct overview *o, bool has_begun)
+{
+	unsigned count = 0;
+	for (unsigned i = 0; i < o->delivery_count; i++)
+		count += o->delivery[i].has_begun == has_begun;
+	return count;
+}
+
+static void write_deliveries(struct visit *v, const struct overview *o, bool has_begun)
+{
+	for (const struct delivery *d = o->delivery; d < o->delivery + o->delivery_count; d++) {
+		if (d->has_begun != has_begun)
+			continue;
+		const char *title =
+			has_begun ? dngettext("trac", "%s announced device has not arrived",
+					      "%s announced devices have not arrived", d->missing)
+				  : dngettext("trac", "%s device is expected",
+					      "%s devices are expected", d->missing);
+		begin_item(v, has_begun ? ui_tile(UI_WARN, "") : ui_tile(UI_PLAIN, ICON("truck")),
+			   with_count(v, title, d->missing));
+		html(v, "%s", foreign(d->summary));
+		todo_buttons(v);
+		tray_button(v, d->name.is_donor ? "donor" : "lot", d->name.name,
+			    _("Scan the arrival"));
+		todo_end(v, NULL, NULL);
+	}
+}
+
+/* --- what earlier versions of these pages had noted and not recorded --- */
+
+/* Those of one file; once a person has said what becomes of them, the next one is there. */
+static void write_left(struct visit *v)
+{
+	struct talk *s = calloc(1, sizeof *s);
+	char path[PATH_MAX];
+	if (s)
+		scan_kept_read(KEPT_BY_WEB, v->web->c->home, s, path);
+	for (unsigned i = 0; s && i < s->pending_count; i++) {
+		struct buffer *text = text_new();
+		if (!i)
+			todo_begin(v, false, _("Noted before an update, and not recorded"));
+		talk_say_event(&s->pending[i], v->page.french, text);
+		html(v, "%s%s", i ? "<br>" : "", foreign(text_end(text)));
+	}
+	if (s && s->pending_count) {
+		todo_buttons(v);
+		form_begin(v, "/left", FORM_ONE);
+		html(v,
+		     "<button data-records>%s</button>\n"
+		     "<button data-records name=\"drop\" value=\"1\">%s</button></form>\n",
+		     _("Record all of it"), _("It did not happen: drop it"));
+		todo_end(v, NULL, NULL);
+		talk_clear(s);
+	}
+	free(s);
+}
+
+static int web_left(struct visit *v, struct fault *f)
+{
+	char path[PATH_MAX] = "";
+	struct talk *s = calloc(1, sizeof *s);
+	struct batch *b = calloc(1, sizeof *b);
+	unsigned sent;
+	int rc = 0;
+	if (s && b && v->is_post)
+		scan_kept_read(KEPT_BY_WEB, v->web->c->home, s, path);
+	if (*path && !*visit_arg(v, "drop")) {
+		home_commune(v->web->c->home, s->commune);
+		rc = batch_try(b, v->web->c->home, f);
+		if (rc == 0)
+			rc = scan_send(s, b, v->web->c->home, NULL, &sent, f);
+		batch_close(b);
+	}
+	if (*path && rc == 0)
+		unlink(path);
+	if (s)
+		talk_clear(s);
+	free(s);
+	free(b);
+	return rc < 0 ? -1 : visit_go(v, "/");
+}
+
+/* --- the page --- */
+
+/* look: the attribute for its icon or status. */
+static void write_stage(struct visit *v, const char *path, const char *look, const char *name,
+			const char *count, const char *line)
+{
+	html(v, "<li><a href=\"%s\"%s>%s <strong>%s</strong></a> <small>%s</small></li>\n", path,
+	     look, name, count, line);
+}
+
+static void write_flow(struct visit *v, const struct overview *o)
+{
+	const struct stock *s = &o->devices;
+	const uint64_t reserved = s->stage[STATE_RESERVED].count;
+	uint64_t expected = 0;
+	for (unsigned i = 0; i < o->delivery_count; i++)
+		expected += o->delivery[i].missing;
+	html(v, "<ol class=\"figures flow\" aria-label=\"%s\">\n", _("Devices by stage"));
+	write_stage(v, "/lots", ICON("truck"), _("Expected"), with_count(v, "%s", expected),
+		    _("in recent lots"));
+	write_stage(v, "/devices?step=wipe",
+		    s->at_step[STEP_WIPE] ? " class=\"risk\"" : ICON("eraser"), _("To be wiped"),
+		    with_count(v, "%s", s->at_step[STEP_WIPE]),
+		    s->failed ? with_count(v,
+					   dngettext("trac", "including %s failed wipe",
+						     "including %s failed wipes", s->failed),
+					   s->failed)
+			      : "");
+	write_stage(v, "/devices?step=work", ICON("clipboard-check"), _("To prepare"),
+		    with_count(v, "%s", s->at_step[STEP_WORK]),
+		    s->in_repair ? with_count(v, _("including %s in after-sales"), s->in_repair)
+				 : "");
+	write_stage(v, "/devices?step=ready", ICON("box-seam"), _("Ready to leave"),
+		    with_count(v, "%s", s->at_step[STEP_READY]),
+		    reserved ? with_count(v,
+					  dngettext("trac", "%s is reserved", "%s are reserved",
+						    reserved),
+					  reserved)
+			     : "");
+	html(v, "</ol>\n");
+}
+
+static void write_unreceived(struct visit *v, uint64_t count)
+{
+	if (!count)
+		return;
+	todo_begin(v, false, _("Here, and never received"));
+	html(v, "%s",
+	     with_count(v,
+			dngettext("trac", "Nobody has said who gave %s device.",
+				  "Nobody has said who gave %s devices.", count),
+			count));
+	todo_buttons(v);
+	tray_button(v, "unreceived", "", _("Say it"));
+	todo_end(v, NULL, NULL);
+}
+
+static int write_priorities(struct visit *v, const struct overview *o, struct fault *f)
+{
+	struct trays trays;
+	struct fault ignored;
+	ui_card_begin(v, _("Priorities"), "");
+	html(v, "<ul class=\"rows todo\">\n");
+	const size_t empty = v->out.used;
+	write_failed(v, &o->devices);
+	write_disks(v, &o->disks, true);
+	import_questions_write(v, true);
+	write_inbox_failures(v);
+	if (write_alarms(v, f) < 0)
+		return -1;
+	write_disks(v, &o->disks, false);
+	inbox_write_todo(v);
+	import_questions_write(v, false);
+	write_deliveries(v, o, true);
+	write_unreceived(v, o->devices.unreceived);
+	if (trays_open(&trays, v->web->c->home, false, &ignored) == 0)
+		trays_write(v, &trays);
+	trays_close(&trays);
+	write_left(v);
+	settings_write_todo(v);
+	const bool is_empty = v->out.used == empty;
+	html(v, "</ul>\n");
+	if (is_empty)
+		ui_empty(v, ICON("upc-scan"), _("Nothing is urgent"),
+			 _("Scan a device, or choose a stage above."));
+	ui_card_end(v);
+	return 0;
+}
+
+static void write_head(struct visit *v, const struct stock *s)
+{
+	char day[NUMBER_ROOM];
+	struct buffer *line = text_new();
+	write_format(line, "%s · %s",
+		     html_day(&v->page, s->now_ms + clock_zone(s->now_ms) * INT64_C(60000), day),
+		     with_count(v,
+				dngettext("trac", "%s device is here", "%s devices are here",
+					  s->held),
+				s->held));
+	ui_head(v, _("To do"), text_end(line), "");
+}
+
+static int write_home(struct visit *v, const struct overview *o, struct fault *f)
+{
+	frame_begin(v, _("To do"));
+	write_head(v, &o->devices);
+	write_flow(v, o);
+	html(v, "<div class=\"cols\">\n<div class=\"stack\">\n");
+	if (write_priorities(v, o, f) < 0)
+		return -1;
+	if (count_deliveries(o, false)) {
+		ui_card_begin(v, _("Expected deliveries"), "");
+		html(v, "<ul class=\"rows todo\">\n");
+		write_deliveries(v, o, false);
+		html(v, "</ul>\n");
+		ui_card_end(v);
+	}
+	html(v, "</div>\n<div class=\"stack\">\n");
+	if (!*v->who->name)
+		who_ask(v);
+	stick_offer(v, NULL);
+	ui_card_begin(v, _("Today"), ui_link("quiet", "", "/acts", _("The whole history")));
+	if (!acts_write(v, "", true))
+		html(v, "<p><small>%s</small></p>\n",
+		     _("What you record on these pages today appears here."));
+	ui_card_end(v);
+	html(v, "</div>\n</div>\n");
+	frame_end(v);
+	return 0;
+}
+
+static int show_home(struct visit *v, struct fault *f)
+{
+	const struct stock_query devices = { .stage = -1, .most = SHOWN_MAX, .by_step = true };
+	const struct stock_query disks = {
+		.stage = -1, .most = DISKS_MAX, .by_step = true, .disks = true
+	};
+	const char *home = v->web->c->home;
+	struct overview o = { 0 };
+	const bool is_read = stock_ask(&o.devices, home, &devices, f) == 0
+			     && stock_ask(&o.disks, home, &disks, f) == 0
+			     && find_deliveries(v, &o, f) == 0;
+	const int rc = is_read ? write_home(v, &o, f) : -1;
+	stock_clear(&o.devices);
+	stock_clear(&o.disks);
+	return rc;
+}
+
+const struct web_page pages_todo[] = {
+	{ "/", NULL, WEB_APART, show_home },
+	{ "/left", NULL, WEB_APART, web_left },
+	{ 0 },
+};

@@ -1,0 +1,391 @@
+/* Settings: the checks of this node, the state of sending, the USB stick that carries logs between
+ * nodes, and the end of the work. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "cli/home/client.h"
+#include "cli/node/doctor.h"
+#include "cli/node/status.h"
+#include "cli/node/sync.h"
+#include "cli/output/clock.h"
+#include "cli/output/text.h"
+#include "cli/web/tablets.h"
+#include "cli/web/ui.h"
+#include "proto/wire/unpack.h"
+
+/* --- a stick that is plugged in --- */
+
+/* A button for each stick, to exchange by it, or to sign for it. */
+static void write_buttons(struct visit *v, char folder[][PATH_MAX], unsigned count, bool signs)
+{
+	html(v, "<div class=\"actions\">");
+	for (unsigned i = 0; i < count; i++) {
+		html(v, "<button" ICON("usb-drive") " name=\"folder\" value=\"%s\">",
+		     foreign(folder[i]));
+		html(v, signs ? _("Sign by the stick \"%s\"") : _("Exchange by the stick \"%s\""),
+		     foreign(strrchr(folder[i], '/') + 1));
+		html(v, "</button>\n");
+	}
+	html(v, "</div>\n");
+}
+
+void stick_offer(struct visit *v, const char *none)
+{
+	char folder[STICKS_SHOWN_MAX][PATH_MAX];
+	const unsigned count = sticks_find(folder);
+	if (count || none) {
+		html(v, "<section class=\"card\" data-sticks=\"%u\">\n", sticks_count());
+		html(v, "<h2>%s</h2>\n", _("USB stick"));
+	} else {
+		html(v, "<section hidden data-sticks=\"%u\">", sticks_count());
+	}
+	if (count) {
+		form_begin(v, "/stick/exchange", " class=\"stack\"");
+		html(v, "<p>%s</p>\n",
+		     _("A USB stick is plugged in. It carries what was "
+		       "recorded from one node to the next, without a network."));
+		write_buttons(v, folder, count, false);
+		html(v, "</form>\n");
+	} else if (none) {
+		html(v, "<p>%s</p>\n", none);
+	}
+	html(v, "</section>\n");
+}
+
+/* Nobody types the name of a node by habit. */
+static void ask_sign(struct visit *v)
+{
+	char folder[STICKS_SHOWN_MAX][PATH_MAX];
+	const unsigned count = sticks_find(folder);
+	if (!count || !v->who->is_here)
+		return;
+	form_begin(v, "/stick/exchange", " class=\"card prose\"");
+	html(v, "<h2>%s</h2>\n<p>%s</p>\n", _("Does this workshop have no network?"),
+	     _("Then a hub answers on the stick, and what waits is signed when it comes back."));
+	html(v, "<p>%s</p>\n<label>", _(SYNC_QUESTION));
+	html(v, _("Type the name of this node, %s, to go on: "), foreign(v->web->member));
+	html(v, "<input name=\"node\" required autocomplete=\"off\"></label>\n");
+	write_buttons(v, folder, count, true);
+	html(v, "</form>\n");
+}
+
+/* The sentences of trac sync, except for those that name a command. */
+static void write_exchange(struct visit *v, struct sync_told told)
+{
+	char *text = NULL;
+	size_t size = 0;
+	if (told.quarantine) {
+		ui_note(v, UI_WARN, _("This workshop cannot sign its records at the moment."),
+			_("If this lasts, ask whoever looks after this computer."));
+		return;
+	}
+	if (told.alone)
+		ui_note(v, UI_WARN, _("This hub cannot answer workshops yet."),
+			_("Connect it to the network, then exchange once more."));
+	told.alone = false;
+	told.came = 0;
+	FILE *out = open_memstream(&text, &size);
+	if (out) {
+		sync_say(&told, v->who->french, out);
+		fclose(out);
+	}
+	html(v, "<div class=\"card prose\">\n");
+	frame_lines(v, text);
+	html(v, "</div>\n");
+	free(text);
+}
+
+static void show_done(struct visit *v, const struct task *t, const json_t *done)
+{
+	struct sync_told told;
+	struct fault f;
+	(void)t;
+	if (sync_read(done, &told) < 0) {
+		fault_set(&f, FAULT_BUG, "trac sync printed no JSON: please report it");
+		frame_fault(v, &f);
+		return;
+	}
+	frame_note(v, UI_OK, _("All is written: you may take the stick out."));
+	write_exchange(v, told);
+	if (sync_may_ask(&told))
+		ask_sign(v);
+	html(v, "<p>%s</p>\n", ui_link("", "", "/stick", _("Exchange once more")));
+}
+
+static int exchange(struct visit *v, struct fault *f)
+{
+	/* node: typed to confirm that this machine alone runs it; NULL: nobody was asked */
+	const char *folder = visit_arg(v, "folder"), *node = fields_value(&v->args, "node");
+	const char *const argv[] = { "sync", folder, node ? "--sign" : NULL, "--yes", NULL };
+	if (!v->is_post)
+		return visit_go(v, "/stick");
+	/* two would write one file; who clicked twice sees the first */
+	for (unsigned k = 0; k < TASKS_MAX; k++) {
+		const struct task *t = v->web->task[k];
+		if (t && t->show == show_done && t->state == TASK_RUNS)
+			return visit_go(v, "/task/%u", t->id);
+	}
+	if (!sticks_has(folder))
+		return fault_set(f, FAULT_ABSENT, "the stick is no longer there: plug it in again");
+	if (node && !v->who->is_here)
+		return fault_set(f, FAULT_REFUSED,
+				 "this is confirmed at the computer of trac web only: "
+				 "open this page there");
+	if (node && strcmp(node, v->web->member) != 0)
+		return fault_set(f, FAULT_REFUSED, "not confirmed: nothing was changed");
+	return task_start(v, N_("USB stick"), argv, "", "/stick", show_done, f);
+}
+
+/* /stick, and /stick/count for the script. */
+static int show_stick(struct visit *v, struct fault *f)
+{
+	(void)f;
+	if (!strcmp(v->rest, "count")) {
+		snprintf(v->type, sizeof v->type, "text/plain");
+		write_format(&v->out, "%u", sticks_count());
+		return 0;
+	}
+	frame_titled(v, _("Exchange without a network"));
+	stick_offer(v, _("No USB stick is there: plug one in."));
+	frame_end(v);
+	return 0;
+}
+
+/* --- checks --- */
+
+struct checks {
+	Trac__Reply *reply; /* owned; NULL: tracd does not answer */
+	struct fault silence;
+	unsigned count, failed;
+	struct doctor_line line[DOCTOR_LINES_MAX];
+};
+
+/* Not doctor_ask(), which reads the whole private database. tracd reports damage itself. */
+static void run_checks(const struct visit *v, struct checks *c)
+{
+	const char *home = v->web->c->home;
+	c->silence = (struct fault){ 0 };
+	c->reply = client_ask_plain(home, TRAC__REQUEST__BODY_STATUS, TRAC__REPLY__BODY_STATUS,
+				    &c->silence);
+	c->count = doctor_check(home, v->who->french, c->reply ? c->reply->status : NULL,
+				&c->silence, c->line);
+	c->failed = 0;
+	for (unsigned i = 0; i < c->count; i++)
+		c->failed += c->line[i].code != FAULT_NONE;
+}
+
+/* What a failed check means for the workshop. The text of the check is for its administrator. */
+static const char *describe_problem(const struct doctor_line *l)
+{
+	static const struct {
+		const char *check, *title;
+	} problem[] = {
+		{ "backup", N_("The backups need attention") },
+		{ "clock", N_("The clock of this computer is wrong") },
+		{ "copy", N_("The copy of the backups on another disk needs attention") },
+		{ "disk", N_("The disk of this computer is almost full") },
+		{ "fence", N_("What is recorded here cannot be signed and sent at the moment") },
+		{ "hubs", N_("Too few hubs have cosigned the records") },
+		{ "keys", N_("The workshop's keys have no backup") },
+		{ "links", N_("No hub has been reached for a long time") },
+		{ "member", N_("This workshop is not a member of the network") },
+		{ "private", N_("The workshop's private data are damaged or unreadable") },
+		{ "settings", N_("The settings contain an error") },
+		{ "version", N_("An update is not finished") },
+	};
+	for (size_t i = 0; i < sizeof problem / sizeof *problem; i++) {
+		if (!strcmp(problem[i].check, l->name))
+			return _(problem[i].title);
+	}
+	return _("The workshop's program reports a problem");
+}
+
+void settings_write_todo(struct visit *v)
+{
+	static struct checks c;
+	run_checks(v, &c);
+	const struct doctor_line *first = c.line;
+	while (c.failed && !first->code)
+		first++;
+	if (c.failed) {
+		char line[300];
+		snprintf(line, sizeof line,
+			 dngettext("trac",
+				   "%u point to check, for whoever looks after this computer.",
+				   "%u points to check, for whoever looks after this computer.",
+				   c.failed),
+			 c.failed);
+		ui_row_begin(v, ui_tile(UI_WARN, ""), "/node", describe_problem(first), line);
+		ui_row_end(v);
+	}
+	unpack_free(c.reply);
+}
+
+static void write_problem(struct visit *v, const struct doctor_line *l)
+{
+	struct buffer *details = text_new();
+	write_format(details, "%s%s%s", l->says, *l->todo ? "\n→ " : "", l->todo);
+	ui_row_begin(v, ui_tile(UI_WARN, ""), NULL, describe_problem(l), "");
+	frame_admin(v, text_end(details));
+	ui_row_end(v);
+}
+
+static void write_checks(struct visit *v, const struct checks *c)
+{
+	ui_card_begin(v, _("Checks"),
+		      c->failed ? ui_badge(UI_WARN, "", _("To check"))
+				: ui_badge(UI_OK, "", _("No problem found")));
+	if (c->failed)
+		html(v, "<ul class=\"rows\">\n");
+	for (unsigned i = 0; i < c->count; i++) {
+		if (c->line[i].code)
+			write_problem(v, &c->line[i]);
+	}
+	html(v, "%s<details class=\"admin\"><summary>%s</summary>\n<dl class=\"facts\">\n",
+	     c->failed ? "</ul>\n" : "", _("Checks that passed"));
+	for (const struct doctor_line *l = c->line; l < c->line + c->count; l++) {
+		if (l->known && !l->code)
+			ui_fact(v, _(l->name), foreign(l->says));
+	}
+	html(v, "</dl>\n</details>\n");
+	ui_card_end(v);
+}
+
+/* --- sending --- */
+
+static void write_time(struct visit *v, const char *name, int64_t ms)
+{
+	char time[TIME_TEXT];
+	if (ms)
+		ui_fact(v, name, time_text(ms, clock_zone(ms), v->page.french, time));
+}
+
+static void write_dial(struct visit *v, const Trac__Dial *d)
+{
+	char why[SAID_ROOM];
+	const char *name = d->member && *d->member ? d->member : d->address;
+	ui_row_begin(v, ui_tile(UI_PLAIN, ICON("hdd-network")), NULL, foreign(name ? name : ""),
+		     !d->linked && d->why ? foreign(said(d->why, why)) : "");
+	html(v, "%s",
+	     d->linked ? ui_badge(UI_OK, "", _("linked")) : ui_badge(UI_WARN, "", _("not linked")));
+	ui_row_end(v);
+}
+
+static void write_sending(struct visit *v, const Trac__StatusReply *s)
+{
+	char number[NUMBER_ROOM];
+	const uint64_t unsent = status_unsent(s);
+	ui_card_begin(v, _("Sending"), "");
+	if (status_is_standalone(s))
+		html(v, "<p>%s</p>\n",
+		     _("This workshop is standalone. Its records are only on this computer and in its backups."));
+	html(v, "<dl class=\"facts\">\n");
+	ui_fact(v, _("Records"), html_number(&v->page, s->own_size, number));
+	write_time(v, _("Last record"), s->last_event_ms);
+	if (!status_is_standalone(s)) {
+		const bool is_known = unsent || s->has_delivered || !s->own_size;
+		ui_fact(v, _("To send"),
+			is_known ? html_number(&v->page, unsent, number) : _("not known yet"));
+		write_time(v, _("At two hubs up to"), s->two_hubs_ms);
+		write_time(v, _("No hub since"), status_is_hubless(s) ? s->no_hub_ms : 0);
+	}
+	html(v, "</dl>\n%s", s->n_dial ? "<ul class=\"rows\">\n" : "");
+	for (size_t i = 0; i < s->n_dial; i++)
+		write_dial(v, s->dial[i]);
+	html(v, "%s", s->n_dial ? "</ul>\n" : "");
+	ui_card_end(v);
+}
+
+static void write_workshop(struct visit *v, const Trac__StatusReply *s)
+{
+	ui_card_begin(v, _("This workshop"), "");
+	html(v, "<dl class=\"facts\">\n");
+	if (*v->web->title)
+		ui_fact(v, _("Name"), foreign(v->web->title));
+	ui_fact(v, _("Identifier"), foreign(v->web->member));
+	if (s && s->network && !status_is_standalone(s))
+		ui_fact(v, _("Network"), foreign(s->network));
+	ui_fact(v, _("Version"), TRAC_VERSION);
+	html(v, "</dl>\n<ul class=\"rows\">\n");
+	ui_row_begin(v, ui_tile(UI_PLAIN, ICON("person-circle")), "/who", _("Name and language"),
+		     foreign(visit_who(v)));
+	ui_row_end(v);
+	ui_row_begin(v, ui_tile(UI_PLAIN, ICON("shield-lock")), "/privacy", _("Data protection"),
+		     "");
+	ui_row_end(v);
+	html(v, "</ul>\n");
+	ui_card_end(v);
+}
+
+/* --- the page, and the end of the work --- */
+
+static void write_others(struct visit *v)
+{
+	bool any = false;
+	for (unsigned i = 0; i < BROWSERS_MAX; i++) {
+		const struct browser *p = &v->web->browser[i];
+		if (p == v->who || !browser_is_here(p))
+			continue;
+		if (!any)
+			html(v, "<p>%s</p>\n<ul>\n", _("Others work here, and go on:"));
+		any = true;
+		html(v, "<li>%s%s%s</li>\n", foreign(p->name), *p->name ? ", " : "",
+		     p->is_here ? _("another browser of this computer") : _("a tablet"));
+	}
+	if (any)
+		html(v, "</ul>\n");
+	else
+		html(v, "<p>%s</p>\n", _("Nobody else works here now."));
+}
+
+static int show_node(struct visit *v, struct fault *f)
+{
+	static struct checks c;
+	(void)f;
+	run_checks(v, &c);
+	const Trac__StatusReply *s = c.reply ? c.reply->status : NULL;
+	frame_titled(v, _("Settings"));
+	if (!s)
+		frame_fault(v, &c.silence);
+	html(v, "<div class=\"cols\">\n<div class=\"stack\">\n");
+	write_checks(v, &c);
+	if (s)
+		write_sending(v, s);
+	stick_offer(
+		v,
+		_("Without a network, a USB stick carries what was recorded from node to node: plug "
+		  "one in."));
+	html(v, "</div>\n<div class=\"stack\">\n");
+	write_workshop(v, s);
+	html(v, "<section class=\"card\">\n");
+	tablets_say(v);
+	html(v, "</section>\n");
+	form_begin(v, "/end", " class=\"card\"");
+	html(v, "<h2>%s</h2>\n", _("End of work"));
+	write_others(v);
+	html(v, "<button>%s</button>\n</form>\n</div>\n</div>\n", _("Close these pages"));
+	frame_end(v);
+	unpack_free(c.reply);
+	return 0;
+}
+
+static int show_end(struct visit *v, struct fault *f)
+{
+	(void)f;
+	if (!v->is_post)
+		return visit_go(v, "/node");
+	v->leaves = true;
+	*v->who->cookie = '\0'; /* its menu would lead nowhere */
+	frame_begin(v, _("Closed"));
+	html(v, "<h1 data-close>%s</h1>\n<p>%s</p>\n", _("Closed"),
+	     _("You may close this window; tracd goes on."));
+	write_others(v);
+	frame_end(v);
+	return 0;
+}
+
+const struct web_page pages_node[] = {
+	{ "/node", NULL, WEB_APART, show_node },   { "/room", NULL, WEB_HERE, tablets_page },
+	{ "/end", NULL, WEB_APART, show_end },     { "/stick/exchange", NULL, WEB_HERE, exchange },
+	{ "/stick", NULL, WEB_APART, show_stick }, { 0 },
+};
