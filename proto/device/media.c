@@ -490,6 +490,14 @@ static void take_out(struct shelf *s, uint32_t life, uint32_t at)
 	list_append(s, &r->taken, &r->taken_count, at);
 }
 
+/* True if a loose disk comes for the first time, and was erased earlier on that day. As for a
+ * device, a first arrival is compared by day. */
+static bool is_erased_on_arrival(const struct item *i, const Trac__Event *arrival)
+{
+	return i->state == DATA_ERASED && i->by && !i->uses && i->since->event->n_device == 0
+	       && event_day(i->since->event) == event_day(arrival);
+}
+
 static void apply_to_medium(struct shelf *s, struct item *i, const struct fact *f,
 			    const struct life_line *line)
 {
@@ -500,7 +508,8 @@ static void apply_to_medium(struct shelf *s, struct item *i, const struct fact *
 	} else if (f->kind == FACT_DESTROYED) {
 		set_state(i, DATA_DESTROYED, line);
 	} else if (f->kind == FACT_CAME) {     /* its donor has used it, whatever was known */
-		set_state(i, DATA_TO_ERASE, NULL);
+		if (!is_erased_on_arrival(i, f->event))
+			set_state(i, DATA_TO_ERASE, NULL);
 		i->uses++;
 	} else if (f->kind == FACT_NEW && !i->known) {
 		set_state(i, DATA_ERASED, NULL);

@@ -124,7 +124,7 @@ static void follow_part(struct part_work *w, uint32_t item, uint32_t life, const
 	struct stay *s = last_stay(t);
 	if (s && (f->kind == FACT_ERASED || f->kind == FACT_DESTROYED))
 		s->erased = at;
-	if (s && f->kind == FACT_CAME)
+	if (s && f->kind == FACT_CAME && data_is_left(w->shelf.item[item].state))
 		s->erased = NULL;
 }
 
