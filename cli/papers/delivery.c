@@ -3,6 +3,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "cli/device/ownership.h"
 #include "cli/home/home.h"
 #include "cli/home/typed.h"
 #include "cli/output/clock.h"
@@ -12,6 +13,7 @@
 #include "cli/output/text.h"
 #include "cli/papers/proof_choice.h"
 #include "proto/device/here.h"
+#include "proto/event/commune.h"
 
 #define TEXT_SIZE 10
 #define TABLE_SIZE 9
@@ -32,31 +34,11 @@ struct delivery {
 
 /* --- one device --- */
 
-/* The warranty that was recorded last in this cycle, in months; 0: none. */
-static uint64_t warranty_of(const struct life *l, unsigned cycle)
-{
-	uint64_t months = 0;
-	for (unsigned k = 0; k < l->line_count; k++) {
-		const Trac__Event *e = l->line[k].input->event;
-		if (l->line[k].cycle != cycle)
-			continue;
-		if (!line_counts(&l->line[k]) || l->line[k].handed_back)
-			continue;
-		if (e->body_case == TRAC__EVENT__BODY_REFURBISHED_DECLARED)
-			months = e->refurbished_declared->warranty_months;
-		/* a hand-over that says none leaves the one that was declared */
-		if (e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE
-		    && e->made_available->has_warranty_months)
-			months = e->made_available->warranty_months;
-	}
-	return months;
-}
-
 /* "24 months", as it was recorded, else as given. */
 static void put_warranty(const struct delivery *d, const struct donor_device *at,
 			 struct buffer *out)
 {
-	const uint64_t recorded = warranty_of(&d->all.lives->life[at->life], at->cycle);
+	const uint64_t recorded = warranty_months(&d->all.lives->life[at->life], at->cycle);
 	const uint64_t months = recorded ? recorded : d->warranty;
 	if (months)
 		write_format(out, dngettext("trac", "%u month", "%u months", months),
@@ -112,10 +94,34 @@ static int put_devices(struct delivery *d, struct pdf *pdf, struct fault *f)
 
 /* --- the page --- */
 
+/* The event by which the device has left; NULL: it is still here. */
+static const Trac__Event *departure_of(const struct life *l)
+{
+	const bool has_left = l->state == STATE_DISTRIBUTED || l->state == STATE_IN_TRANSFER;
+	const struct life_input *at = has_left ? life_since(l) : NULL;
+	return at ? at->event : NULL;
+}
+
+/* The day on which the last of the devices left, or today if one is still here. */
+static const char *delivery_day(const struct delivery *d, char out[TIME_TEXT])
+{
+	const int64_t now = clock_now_ms();
+	const Trac__Event *last = NULL;
+	for (unsigned k = 0; k < d->all.count; k++) {
+		const Trac__Event *e = departure_of(&d->all.lives->life[d->all.device[k].life]);
+		if (!e) {
+			last = NULL;
+			break;
+		}
+		last = last && last->time_ms > e->time_ms ? last : e;
+	}
+	return last ? date_text(last->time_ms, event_zone(last), d->c->french, out)
+		    : date_text(now, clock_zone(now), d->c->french, out);
+}
+
 static int draw(struct delivery *d, struct buffer *out, struct fault *f)
 {
 	char member[MEMBER_NAME_MAX + 1] = "", date[TIME_TEXT], count[NUMBER_TEXT];
-	const int64_t now = clock_now_ms();
 	struct pdf *pdf = pdf_create(_("Delivery note"), d->c->french);
 	if (!pdf)
 		return fault_set(f, FAULT_IO, "no memory for a PDF");
@@ -127,7 +133,7 @@ static int draw(struct delivery *d, struct buffer *out, struct fault *f)
 	pdf_size(pdf, TEXT_SIZE);
 	pdf_text(pdf, _("From: %s"), by.title);
 	pdf_text(pdf, _("To: %s"), *d->to ? d->to : "........................................");
-	pdf_text(pdf, _("Date: %s"), date_text(now, clock_zone(now), d->c->french, date));
+	pdf_text(pdf, _("Date: %s"), delivery_day(d, date));
 	if (d->choice.choice.lot) {
 		struct texts *typed = typed_open(d->c->home);
 		char lot[TYPED_LOT_SIZE];
