@@ -143,6 +143,8 @@ static int take_life(const struct brief *b, unsigned at, struct talk_known *know
 		known->donor_type = by->donor_type;
 		snprintf(known->lot, sizeof known->lot, "%s", e->lot ? e->lot : "");
 	}
+	known->locks = life_locks(l, l->cycle_count);
+	known->is_ready &= !known->locks;
 	find_early(b, l, known);
 	for (unsigned i = 0; i < l->ident_count; i++)
 		known->is_tagged |= l->ident[i].kind == TRAC__IDENTIFIER_KIND__ASSET_TAG;
@@ -411,6 +413,8 @@ static void take_known(struct act *a, struct talk *s, struct talk_known *known)
 	memmove(a->said.data + before, a->said.data + before + summary, a->said.used - before);
 	if (s->known.is_new)
 		a->said.used = before;
+	if (!strcmp(a->by.thing, "disks"))
+		talk_ask_thing(s, kind_by_tag(TRAC__EVENT__BODY_MEDIUM_RECEIVED));
 	/* whether it is a disk, if somebody has said so, or if it looks like one among others */
 	if (s->want == WANT_THING && (*a->by.thing || a->count > 1))
 		talk_line_thing(s, strcmp(a->by.thing, "device") ? "1" : "2", &now, &a->said);
@@ -539,7 +543,8 @@ static void event_id(const struct talk *s, const uint8_t act[EVENT_ID_SIZE],
 		id[EVENT_ID_SIZE - 1 - i] ^= (uint8_t)(hash >> 8 * i);
 }
 
-bool act_is_recorded(const struct act *a, unsigned device, const uint8_t act[EVENT_ID_SIZE])
+static const struct life_line *find_recorded(const struct act *a, unsigned device,
+					     const uint8_t act[EVENT_ID_SIZE])
 {
 	const struct talk *s = &a->device[device];
 	const struct lives *l = s->known.life ? &s->known.life->view.lives : &a->all.view.lives;
@@ -550,9 +555,20 @@ bool act_is_recorded(const struct act *a, unsigned device, const uint8_t act[EVE
 		const ProtobufCBinaryData *is = &line->input->event->id;
 		/* that of a household has no time */
 		if (is->len == EVENT_ID_SIZE && !memcmp(is->data + 8, id + 8, EVENT_ID_SIZE - 8))
-			return true;
+			return line;
 	}
-	return false;
+	return NULL;
+}
+
+bool act_is_recorded(const struct act *a, unsigned device, const uint8_t id[EVENT_ID_SIZE])
+{
+	return find_recorded(a, device, id) != NULL;
+}
+
+bool act_is_in_force(const struct act *a, unsigned device, const uint8_t id[EVENT_ID_SIZE])
+{
+	const struct life_line *line = find_recorded(a, device, id);
+	return line && line_counts(line);
 }
 
 /* Structures stand in the address book as what names nobody. */
@@ -615,6 +631,24 @@ static bool answers_for(const struct act *a, const struct talk *s, const struct 
 	return whole;
 }
 
+/* Adds the fields of the event that no question asks for. */
+static int give_fields(struct talk *s, const struct act_said *said, struct fault *f)
+{
+	const struct act_kind *k = said->kind;
+	const char *months = fields_value(said->answers, ACT_WARRANTY);
+	char need[sizeof "n-7f3a9c21"] = "n-";
+	if (act_hands_over(k) && months && *months
+	    && fields_set(&s->given, ACT_WARRANTY, months, f) < 0)
+		return -1;
+	/* A page asks for a name, but the event requires the code of a request. */
+	hex_write(need + 2, said->id + EVENT_ID_SIZE - 4, 4);
+	if (!strcmp(k->kind, "reserved") && !fields_value(said->answers, "need")
+	    && (fields_set(&s->given, "need", need, f) < 0
+		|| (k->field && fields_set(&s->given, k->field, k->word, f) < 0)))
+		return -1;
+	return act_day_apply(s, k, fields_value(said->answers, ACT_DAY), f);
+}
+
 /* Makes the event of a device, which waits in its dialogue. */
 static int make_event(struct act *a, struct talk *s, const struct act_said *said, struct fault *f)
 {
@@ -627,6 +661,8 @@ static int make_event(struct act *a, struct talk *s, const struct act_said *said
 	event_id(s, said->id, now.id);
 	if (commune && !*s->commune)
 		snprintf(s->commune, sizeof s->commune, "%s", commune);
+	if (give_fields(s, said, f) < 0)
+		return -1;
 	act_choose(a, s, said->kind);
 	bool is_good = answers_for(a, s, said->kind, said->answers, &answers)
 		&& talk_form_is_open(s);
@@ -678,6 +714,23 @@ static void write_answers(const struct act *a, const struct act_kind *k, struct 
 	fields_clear(&same);
 }
 
+/* Appends the answers that are not to questions of the event. */
+static void write_extras(const struct act *a, const struct act_said *said, struct buffer *out)
+{
+	static const char *const names[] = {
+		ACT_RESERVED_FOR, ACT_REPLACES, ACT_WARRANTY, ACT_SHELF, ACT_DUE, ACT_DAY,
+	};
+	char today[TIME_TEXT];
+	act_today(a->device, today);
+	for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
+		const char *value = fields_value(said->answers, names[i]);
+		if (value && *value && !strchr(value, '\t')
+		    && (strcmp(names[i], ACT_DAY) || strcmp(value, today))
+		    && (strcmp(names[i], ACT_WARRANTY) || act_hands_over(said->kind)))
+			write_format(out, "%s%s=%s", out->used ? "\t" : "", names[i], value);
+	}
+}
+
 bool act_name(struct fields *event, const char *person)
 {
 	const char *kind = fields_value(event, "kind");
@@ -702,6 +755,7 @@ void act_note_prepare(struct act_note *n, const struct act *a, const struct act_
 	buffer_init(&n->what, TALK_LINE_MAX);
 	if (!kept)
 		write_answers(a, said->kind, &n->answers);
+	write_extras(a, said, &n->answers);
 	act_write_what(a, &n->what);
 	n->commit = (struct act_commit){
 		.row = { .id = n->id, .worker = said->who, .kind = said->kind->name,
@@ -726,30 +780,98 @@ static Trac__DeviceType type_of_device(const struct talk *s, const struct fields
 	return is > 0 ? (Trac__DeviceType)is : s->known.type;
 }
 
+/* What an action stores besides the events of its own devices. */
+struct prepared {
+	struct placement *placement;   /* owned; by device */
+	struct act replaced;           /* ACT_REPLACES; count 0: none */
+};
+
+static int prepare_replaced(struct act *a, const struct act_said *said, struct act *old,
+			    struct fault *f)
+{
+	const char *typed = fields_value(said->answers, ACT_REPLACES);
+	const char *day = fields_value(said->answers, ACT_DAY);
+	struct fields answers = { 0 };
+	struct act_said other = *said;
+	if (strcmp(said->kind->name, "replacement") != 0)
+		return 0;
+	if (act_open(old, &a->by, (char *const[]){ (char *)(typed ? typed : "") }, 1, f) < 0)
+		return -1;
+	const struct talk_known *known = &old->device->known;
+	if (a->count > 1 || known->mark == a->device->known.mark
+	    || (!known->in_repair && !act_is_recorded(old, 0, said->id)))
+		return fault_set(f, FAULT_INPUT, _("Only a device in after-sales can be replaced, by one other "
+						   "device. Open its page again."));
+	other.kind = act_kind_named("replaced");
+	other.answers = &answers;
+	int rc = fields_add(&answers, ACT_DAY, day ? day : "", f);
+	if (rc == 0)
+		rc = make_event(old, old->device, &other, f);
+	fields_clear(&answers);
+	return rc;
+}
+
+/* Makes all events. prepared_clear() is due also after a failure. */
+static int prepare(struct act *a, const struct act_said *said, struct prepared *p, struct fault *f)
+{
+	struct fault ignored;                  /* the queries that follow report it */
+	*p = (struct prepared){ .placement = calloc(a->count + 1, sizeof *p->placement) };
+	int rc = p->placement ? prepare_replaced(a, said, &p->replaced, f)
+			      : fault_set(f, FAULT_IO, "no memory");
+	struct private_db *db = private_open(a->by.home, PRIVATE_READ, &ignored);  /* opened once */
+	for (unsigned i = 0; rc == 0 && i < a->count; i++) {
+		struct talk *s = &a->device[i];
+		s->known.type = type_of_device(s, said->answers);
+		rc = act_placement_after(a->by.home, s, said->kind, said->answers, &p->placement[i],
+					 f);
+	}
+	private_close(db);
+	for (unsigned i = 0; rc == 0 && i < a->count; i++)
+		rc = make_event(a, &a->device[i], said, f);
+	return rc;
+}
+
+static void prepared_clear(struct prepared *p)
+{
+	free(p->placement);
+	act_close(&p->replaced);
+}
+
+static int send_events(const struct act *a, const struct prepared *p, struct batch *b,
+		       struct fault *f)
+{
+	struct defaults d = { .now_ms = clock_now_ms(), .commune = a->device->commune };
+	struct fault ignored;
+	int rc = act_placements_store(a->by.home, a->device, p->placement, a->count, false, f);
+	/* dates have a resolution of seconds: the time of recording preserves the order */
+	for (unsigned i = 0; rc == 0 && i < a->count; i++, d.now_ms++)
+		rc = batch_add(b, &a->device[i].pending[0], &d, 0, f);
+	if (rc == 0 && p->replaced.count)
+		rc = batch_add(b, p->replaced.device->pending, &d, 0, f);
+	if (rc == 0)
+		rc = batch_send(b, f);
+	if (rc < 0 && !b->unsure && !b->recorded && !b->known_before)
+		act_placements_store(a->by.home, a->device, p->placement, a->count, true, &ignored);
+	return rc;
+}
+
 int act_record(struct act *a, const struct act_said *said, struct fault *f)
 {
 	struct batch *b = malloc(sizeof *b);
-	struct defaults d = { .now_ms = clock_now_ms() };
-	int rc = b ? 0 : fault_set(f, FAULT_IO, "no memory");
-	for (unsigned i = 0; i < a->count; i++)
-		a->device[i].known.type = type_of_device(&a->device[i], said->answers);
-	for (unsigned i = 0; rc == 0 && i < a->count; i++)
-		rc = make_event(a, &a->device[i], said, f);
+	struct prepared p = { 0 };
+	int rc = b ? prepare(a, said, &p, f) : fault_set(f, FAULT_IO, "no memory");
 	if (rc == 0) {
 		struct act_note note;
 		act_note_prepare(&note, a, said);
 		rc = batch_try(b, a->by.home, f);
 		act_commit_begin(&note.commit, b);
-		d.commune = a->device->commune;
-		/* dates have a resolution of seconds: the time of recording preserves the order */
-		for (unsigned i = 0; rc == 0 && i < a->count; i++, d.now_ms++)
-			rc = batch_add(b, &a->device[i].pending[0], &d, 0, f);
 		if (rc == 0)
-			rc = batch_send(b, f);
+			rc = send_events(a, &p, b, f);
 		act_commit_end(&note.commit);
 		act_note_clear(&note);
 		batch_close(b);
 	}
+	prepared_clear(&p);
 	free(b);
 	return rc;
 }
@@ -840,6 +962,8 @@ void act_say_head(const char *what, const struct act_kind *k, struct buffer *out
 			write_format(out, "%s", !n ? "" : at ? ", " : _(" and "));
 			n += say_some(part, out);
 		}
+	if (!strcmp(k->name, "disk_received"))         /* the disks are named already */
+		k = act_kind_named("received");
 	const char *name = lang_plural(k->one, k->many, n);
 	write_format(out, ", %c%s", tolower((unsigned char)*name), name + 1);
 }
@@ -849,9 +973,8 @@ void act_say_head(const char *what, const struct act_kind *k, struct buffer *out
 bool act_tells(const char *field)
 {
 	static const char *const quiet[] = {
-		"origin", "mode", "recipient_type", "department", "level", "technique", "tool",
-		"waste_code", "asset_tag", "maker", "scope", "donor", "device_type", "brand",
-		"nature", "minutes", "licence",
+		"origin", "mode", "recipient_type", "department", "level", "tool", "asset_tag",
+		"maker", "scope", "donor", "device_type", "need",
 	};
 	for (size_t i = 0; i < sizeof quiet / sizeof *quiet; i++) {
 		if (!strcmp(quiet[i], field))
@@ -864,13 +987,25 @@ void act_say_answer(const struct act_kind *k, const char *field, const char *val
 		    struct buffer *out)
 {
 	const ProtobufCFieldDescriptor *d = talk_field(kind_by_name(k->kind), field);
-	if (!strcmp(field, "results")) {
+	char day[TIME_TEXT];
+	if (!strcmp(field, ACT_DAY) || !strcmp(field, ACT_DUE)) {
+		write_format(out, strcmp(field, ACT_DUE) ? _(", on %s") : _(", due back on %s"),
+			     act_day_text(value, french, day));
+	} else if (!strcmp(field, ACT_SHELF)) {
+		write_format(out, _(", shelf %s"), value);
+	} else if (!strcmp(field, ACT_RESERVED_FOR)) {
+		write_format(out, _(" for %s"), value);
+	} else if (!strcmp(field, ACT_REPLACES)) {
+		write_format(out, _(", in place of %s"), value);
+	} else if (!strcmp(field, "results")) {
 		talk_say_results(value, french, out);
 	} else if (!strcmp(field, "warranty_months")) {
 		write_format(out, strcmp(value, "0") ? _(", warranty of %s months")
 			     : _(", without warranty"), value);
 	} else if (d && act_tells(field) && *value) {
 		write_format(out, ", ");
+		if (!strcmp(field, "verification") || !strcmp(field, "waste_code"))
+			write_format(out, "%s%s", field_label(field, french), _(": "));
 		talk_say_value(d, value, french, out);
 	}
 }
@@ -890,7 +1025,10 @@ static void say_answers(const struct act_done *one, const struct act_kind *k,
 	while ((answer = strsep(&at, "\t")) != NULL) {
 		char *value = answer;
 		strsep(&value, "=");
-		if (value)
+		/* the form offers a public body as one of the publics: see answers_for() */
+		if (!strcmp(answer, "public") && strstr(one->answers, "recipient_type=public_body"))
+			write_format(out, ", %s", _("school, town hall"));
+		else if (value)
 			act_say_answer(k, answer, value, french, out);
 	}
 }
@@ -920,6 +1058,32 @@ void act_say_open(const struct act *a, const struct act_kind *k, struct buffer *
 		    a->by.french, out);
 	buffer_clear(&what);
 	buffer_clear(&answers);
+}
+
+int act_preview(struct act *a, const struct act_said *said, struct buffer *out, struct fault *f)
+{
+	const char *person = fields_value(said->answers, ACT_PERSON);
+	struct prepared p;
+	struct buffer answers, what;
+	const int rc = prepare(a, said, &p, f);
+	prepared_clear(&p);
+	if (rc < 0)
+		return -1;
+	buffer_init(&answers, TALK_TEXT_MAX);
+	buffer_init(&what, TALK_LINE_MAX);
+	write_answers(a, said->kind, &answers);
+	write_extras(a, said, &answers);
+	act_write_what(a, &what);
+	act_say_head(text_end(&what), said->kind, out);
+	write_u8(out, '\t');
+	/* with `kept`, the person is a name */
+	say_answers(&(struct act_done){ .person = person ? person : "",
+					.kept = "",
+					.answers = text_end(&answers) },
+		    said->kind, NULL, a->by.french, out);
+	buffer_clear(&what);
+	buffer_clear(&answers);
+	return 0;
 }
 
 void act_say(const struct acts *a, const struct act_done *one, struct people *book, bool french,

@@ -8,14 +8,18 @@
 
 #include "cli/device/query.h"
 #include "cli/scan/act_commit.h"
+#include "cli/scan/act_day.h"
 #include "cli/scan/act_kind.h"
+#include "cli/scan/act_placement.h"
 #include "cli/scan/acts.h"
 
 /* For whom devices are looked up. */
 struct act_by {
 	const char *home, *member;     /* borrowed */
 	bool french;
-	const char *thing;             /* "disk" or "device": what a new one was said to be; "" */
+	/* What a new one was said to be, if it looks like a disk: "disk" or "device"; or "". With
+	 * "disks", every new one is a disk. */
+	const char *thing;
 };
 
 struct act {
@@ -47,6 +51,12 @@ bool act_name(struct fields *event, const char *person);
 /* A text that was doubted, and is meant. */
 #define ACT_SURE "sure"
 
+/* Of a hand-over: its warranty, in place of the one that was declared. */
+#define ACT_WARRANTY "warranty_months"
+/* Of a replacement: the device in after-sales that it replaces. The same action records that this
+ * one no longer belongs to its user. */
+#define ACT_REPLACES "replaces"
+
 /* What a person says, and who that is. */
 struct act_said {
 	const struct act_kind *kind;
@@ -57,6 +67,10 @@ struct act_said {
 /* Records it of all devices that were looked up, and adds it to the history. FAULT_INPUT: an
  * answer was refused, says a->said. */
 int act_record(struct act *a, const struct act_said *said, struct fault *f);
+/* Checks the answers as act_record() does, and appends the sentence that the history would have,
+ * with a tab after its head. Records nothing.
+ * After either call, only act_close() is left to do. */
+int act_preview(struct act *a, const struct act_said *said, struct buffer *out, struct fault *f);
 /* Appends which devices it is about, as struct act_done has it: "laptop:5 screen:2", or of a single
  * one "laptop=5CG8123ABC". */
 void act_write_what(const struct act *a, struct buffer *out);
@@ -75,6 +89,8 @@ bool act_keeps(const struct act *a, const char *field);
 void act_ask_one(const struct act *a, struct talk *s);
 /* Whether the act with that id has recorded something of the device already. */
 bool act_is_recorded(const struct act *a, unsigned device, const uint8_t id[EVENT_ID_SIZE]);
+/* The same, unless that was undone. */
+bool act_is_in_force(const struct act *a, unsigned device, const uint8_t id[EVENT_ID_SIZE]);
 
 /* --- a single device --- */
 

@@ -8,6 +8,7 @@
 #include "cli/output/lang.h"
 #include "cli/output/text.h"
 #include "cli/scan/talk_say.h"
+#include "proto/device/fold.h"
 #include "proto/device/media.h"
 #include "proto/verdict/verdict.h"
 
@@ -16,39 +17,77 @@
 
 /* In the usual order of work. */
 static const struct act_kind row[] = {
-	{ "received", "received", ngettext("Received", "Received") },
-	{ "wiped", "data_erased", ngettext("Wiped", "Wiped") },
-	{ "tested", "tested", ngettext("Tested", "Tested") },
-	{ "repaired", "repaired", ngettext("Repaired", "Repaired") },
-	{ "ready", "refurbished_declared", ngettext("Refurbished, ready", "Refurbished, ready") },
-	{ "stored", "stocked", ngettext("Put away", "Put away") },
-	{ "sold", "made_available", ngettext("Sold", "Sold"), "mode", "solidarity_sale" },
-	{ "given", "made_available", ngettext("Given", "Given"), "mode", "donation" },
-	{ "lent", "made_available", ngettext("Lent", "Lent"), "mode", "loan" },
-	{ "sent", "transfer_sent", ngettext("Sent to a workshop", "Sent to a workshop") },
-	{ "recycled", "weee_handed_over", ngettext("Gone to recycling", "Gone to recycling") },
-	{ "dismantled", "dismantled", ngettext("Taken apart", "Taken apart") },
-	{ "disk_removed", "medium_removed", ngettext("Disk taken out", "Disks taken out") },
-	{ "disk_destroyed", "medium_destroyed", ngettext("Disk destroyed", "Disks destroyed") },
-	{ "returned", "returned", ngettext("Come back", "Come back") },
-	{ "handed_back", "made_available",
+	{ "received", "received", GROUP_ARRIVAL, N_("Receive"),
+	  ngettext("Received", "Received") },
+	{ "wiped", "data_erased", GROUP_DISKS, N_("Wipe"),
+	  ngettext("Wiped", "Wiped") },
+	{ "tested", "tested", GROUP_WORK, N_("Test"),
+	  ngettext("Tested", "Tested") },
+	{ "repaired", "repaired", GROUP_WORK, N_("Repair"),
+	  ngettext("Repaired", "Repaired") },
+	{ "ready", "refurbished_declared", GROUP_WORK, N_("Declare ready"),
+	  ngettext("Refurbished, ready", "Refurbished, ready") },
+	{ "stored", "stocked", GROUP_WORK, N_("Store"),
+	  ngettext("Put away", "Put away") },
+	{ "sold", "made_available", GROUP_DEPARTURE, N_("Sell"),
+	  ngettext("Sold", "Sold"), "mode", "solidarity_sale" },
+	{ "given", "made_available", GROUP_DEPARTURE, N_("Give"),
+	  ngettext("Given", "Given"), "mode", "donation" },
+	{ "lent", "made_available", GROUP_DEPARTURE, N_("Lend"),
+	  ngettext("Lent", "Lent"), "mode", "loan" },
+	{ "sent", "transfer_sent", GROUP_DEPARTURE, N_("Transfer"),
+	  ngettext("Sent to a workshop", "Sent to a workshop") },
+	{ "recycled", "weee_handed_over", GROUP_DEPARTURE, N_("Recycle"),
+	  ngettext("Gone to recycling", "Gone to recycling") },
+	{ "dismantled", "dismantled", GROUP_DEPARTURE, N_("Dismantle"),
+	  ngettext("Taken apart", "Taken apart") },
+	{ "disk_removed", "medium_removed", GROUP_DISKS, N_("Remove a disk"),
+	  ngettext("Disk taken out", "Disks taken out") },
+	{ "disk_destroyed", "medium_destroyed", GROUP_DISKS, N_("Destroy a disk"),
+	  ngettext("Disk destroyed", "Disks destroyed") },
+	{ "returned", "returned", GROUP_ARRIVAL, N_("Take back"),
+	  ngettext("Come back", "Come back") },
+	{ "handed_back", "made_available", GROUP_DEPARTURE, N_("Hand back"),
 	  ngettext("Handed back to its user", "Handed back to their users"), "to_owner", "yes" },
-	{ "lost", "lost", ngettext("Lost or stolen", "Lost or stolen") },
-	{ "arrived", "transfer_received",
+	{ "lost", "lost", GROUP_OTHER, N_("Report a loss or theft"),
+	  ngettext("Lost or stolen", "Lost or stolen") },
+	{ "arrived", "transfer_received", GROUP_ARRIVAL, N_("Receive from a workshop"),
 	  ngettext("Arrived from a workshop", "Arrived from a workshop") },
-	{ "sorted", "audited", ngettext("Sorted", "Sorted") },
-	{ "described", "identified", ngettext("Described", "Described") },
-	{ "upgraded", "upgraded", ngettext("Upgraded", "Upgraded") },
-	{ "installed", "os_installed", ngettext("System installed", "Systems installed") },
-	{ "graded", "graded", ngettext("Graded", "Graded") },
-	{ "reserved", "reserved", ngettext("Reserved", "Reserved") },
-	{ "sold_dear", "made_available",
+	{ "sorted", "audited", GROUP_WORK, N_("Examine"),
+	  ngettext("Sorted", "Sorted") },
+	{ "described", "identified", GROUP_WORK, N_("Describe"),
+	  ngettext("Described", "Described") },
+	{ "upgraded", "upgraded", GROUP_WORK, N_("Upgrade"),
+	  ngettext("Upgraded", "Upgraded") },
+	{ "installed", "os_installed", GROUP_WORK, N_("Install a system"),
+	  ngettext("System installed", "Systems installed") },
+	{ "graded", "graded", GROUP_WORK, N_("Give a grade"),
+	  ngettext("Graded", "Graded") },
+	{ "reserved", "reserved", GROUP_DEPARTURE, N_("Reserve"),
+	  ngettext("Reserved", "Reserved") },
+	{ "sold_dear", "made_available", GROUP_DEPARTURE, N_("Sell at the market price"),
 	  ngettext("Sold at the market price", "Sold at the market price"), "mode", "market_sale" },
-	{ "rented", "made_available", ngettext("Rented out", "Rented out"), "mode", "rental" },
-	{ "refused", "intake_refused", ngettext("Refused", "Refused") },
-	{ "taught", "training_given", ngettext("Explained to its user", "Explained to their users") },
-	{ "disk_received", "medium_received", ngettext("Disk received", "Disks received") },
-	{ "cost", "cost_recorded", ngettext("Cause of a cost", "Cause of a cost") },
+	{ "rented", "made_available", GROUP_DEPARTURE, N_("Rent out"),
+	  ngettext("Rented out", "Rented out"), "mode", "rental" },
+	{ "refused", "intake_refused", GROUP_ARRIVAL, N_("Refuse"),
+	  ngettext("Refused", "Refused") },
+	{ "taught", "training_given", GROUP_OTHER, N_("Train its user"),
+	  ngettext("Explained to its user", "Explained to their users") },
+	{ "disk_received", "medium_received", GROUP_ARRIVAL, N_("Receive as a loose disk"),
+	  ngettext("Disk received", "Disks received") },
+	{ "cost", "cost_recorded", GROUP_OTHER, N_("Add a cost"),
+	  ngettext("Cause of a cost", "Cause of a cost") },
+	{ "locked", "locked", GROUP_WORK, N_("Report a lock"),
+	  ngettext("Found locked", "Found locked") },
+	{ "unlocked", "unlocked", GROUP_WORK, N_("Release the lock"),
+	  ngettext("Unlocked", "Unlocked") },
+	{ "unreserved", "reserved", GROUP_DEPARTURE, N_("Cancel the reservation"),
+	  ngettext("No longer reserved", "No longer reserved"), "cancelled", "yes" },
+	/* The two halves of a replacement: see ACT_REPLACES. */
+	{ "replacement", "made_available", ACT_GROUPS, N_("Replace"),
+	  ngettext("Handed over as a replacement", "Handed over as replacements") },
+	{ "replaced", "returned", ACT_GROUPS, N_("Replace"),
+	  ngettext("Replaced", "Replaced"), "reason", "replaced" },
 };
 
 const struct act_kind *act_kind_at(unsigned i)
@@ -92,6 +131,11 @@ bool act_hands_back(const struct act_kind *k)
 	return !strcmp(k->name, "handed_back");
 }
 
+bool act_hands_over(const struct act_kind *k)
+{
+	return !strcmp(k->kind, "made_available") && !act_hands_back(k);
+}
+
 /* --- what comes next --- */
 
 static bool is_here(const struct talk *s)
@@ -102,6 +146,27 @@ static bool is_here(const struct talk *s)
 static bool has_left(enum life_state state)
 {
 	return state == STATE_DISTRIBUTED || state == STATE_IN_TRANSFER || state >= STATE_REFUSED;
+}
+
+bool act_takes_away(const struct act_kind *k)
+{
+	return has_left(state_step(kind_by_name(k->kind))->next);
+}
+
+bool act_applies(const struct talk *s, const struct act_kind *k)
+{
+	const struct talk_known *known = &s->known;
+	if (k->group == ACT_GROUPS || !talk_kind_fits(s, kind_by_name(k->kind)))
+		return false;
+	if (act_hands_back(k))
+		return known->in_repair;
+	if (k->group == GROUP_ARRIVAL && is_here(s) && !has_left(known->state))
+		return !strcmp(k->name, "refused") && known->state <= STATE_IDENTIFIED;
+	if (!strcmp(k->name, "reserved"))
+		return !known->is_reserved;
+	if (!strcmp(k->name, "unlocked"))
+		return known->locks;
+	return strcmp(k->name, "unreserved") || known->is_reserved;
 }
 
 bool act_holds_data(const struct talk_known *k)
@@ -135,6 +200,8 @@ static const char *next_of(const struct talk *s)
 		return "wiped disk_removed stored";
 	if (k->decision == TRAC__AUDIT_DECISION__PARTS || k->decision == TRAC__AUDIT_DECISION__WEEE)
 		return "recycled dismantled";
+	if (k->locks)
+		return "unlocked stored dismantled";
 	if (k->broken)
 		return "repaired dismantled recycled";
 	if (!k->type)
@@ -221,6 +288,8 @@ static enum against against_work(const struct talk *s, unsigned tag, struct buff
 	char reason[VERDICT_REASON_MAX] = "";
 	if (!is_ready && tag != TRAC__EVENT__BODY_MADE_AVAILABLE)
 		return AGAINST_NOTHING;
+	if (k->locks)
+		return say(why, AGAINST_MUCH, _("locked: its donor must release it"));
 	if (k->broken) {
 		write_format(why, "%s ", _("does not work:"));
 		talk_say_functions(k->broken, s->french, why);
@@ -236,10 +305,26 @@ static enum against against_work(const struct talk *s, unsigned tag, struct buff
 	       : AGAINST_NOTHING;
 }
 
+static enum against against_reservation(const struct talk_known *known, const struct act_kind *k,
+					struct buffer *why)
+{
+	if (k->field)
+		return known->is_reserved ? AGAINST_NOTHING
+		       : say(why, AGAINST_MUCH, _("is not reserved"));
+	if (known->is_reserved)
+		return say(why, AGAINST_MUCH, _("reserved already"));
+	return known->locks ? say(why, AGAINST_MUCH, _("locked: its donor must release it"))
+	       : AGAINST_NOTHING;
+}
+
 enum against act_against(const struct talk *s, const struct act_kind *k, struct buffer *why)
 {
 	const unsigned tag = kind_by_name(k->kind)->tag;
+	if (!strcmp(k->name, "unlocked"))      /* also after it has left */
+		return s->known.locks ? AGAINST_NOTHING : say(why, AGAINST_MUCH, _("is not locked"));
 	enum against how = against_place(s, tag, why);
+	if (how == AGAINST_NOTHING && tag == TRAC__EVENT__BODY_RESERVED)
+		return against_reservation(&s->known, k, why);
 	if (how == AGAINST_NOTHING && act_hands_back(k))
 		return s->known.in_repair ? how : say(why, AGAINST_MUCH, _("did not come for a repair"));
 	if (how == AGAINST_NOTHING)

@@ -8,9 +8,14 @@
 
 #include "cli/scan/talk.h"
 
+/* Where pages list an action. */
+enum act_group { GROUP_ARRIVAL, GROUP_WORK, GROUP_DISKS, GROUP_DEPARTURE, GROUP_OTHER, ACT_GROUPS };
+
 struct act_kind {
 	const char *name;              /* in addresses and files: "sold" */
 	const char *kind;              /* of its event */
+	enum act_group group;
+	const char *verb;              /* on the button that opens its form: "Sell", N_() */
 	const char *one, *many;        /* "Sold", for lang_plural() */
 	const char *field, *word;      /* the question that it answers itself; NULL: none */
 };
@@ -27,6 +32,13 @@ bool act_is_gift(const struct act_kind *k);
 
 /* True if it returns a repaired device to its user. */
 bool act_hands_back(const struct act_kind *k);
+
+/* True if it gives a device to a recipient, who may have a name. */
+bool act_hands_over(const struct act_kind *k);
+/* True if the device is no longer at the workshop afterwards. */
+bool act_takes_away(const struct act_kind *k);
+/* False if the action makes no sense for the device, as "unlocked" for one without a lock. */
+bool act_applies(const struct talk *s, const struct act_kind *k);
 
 /* An act that usually comes next. */
 struct act_offer {

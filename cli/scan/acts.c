@@ -16,6 +16,7 @@
 #include "cli/output/text.h"
 #include "cli/scan/act_commit.h"
 #include "cli/scan/act_kind.h"
+#include "cli/scan/act_placement.h"
 #include "cli/scan/talk_event.h"
 #include "proto/device/here.h"
 #include "proto/event/name.h"
@@ -65,6 +66,8 @@ static void take_recipient(struct acts *a, struct act_done *one, const Trac__Eve
 	buffer_init(&answers, TALK_TEXT_MAX);
 	if (body_fields(e, &l, &ignored) == 0)
 		act_write_answers("made_available", &l, &answers);
+	if (*one->answers)                     /* the day, and others that no event has */
+		write_format(&answers, "\t%s", one->answers);
 	one->answers = keep_text(a, text_end(&answers));
 	one->person = keep_text(a, recipient_name(e) ? recipient_name(e) : "");
 	buffer_clear(&answers);
@@ -397,8 +400,11 @@ static int write_device(void *ctx, const struct life *of, const struct life_line
 	const int at = of ? life_ident(of) : -1;
 	const Trac__Medium *m = brief_medium(line->input->event);
 	const char *name = at >= 0 ? of->ident[at].value : m && m->serial ? m->serial : NULL;
+	const Trac__Event *e = line->input->event;
+	const bool is_replaced = e->body_case == TRAC__EVENT__BODY_RETURNED
+				 && e->returned->reason == TRAC__RETURN_REASON__REPLACED;
 	(void)f;
-	if (name && line_counts(line))
+	if (name && line_counts(line) && !is_replaced)  /* it stays, and is on no delivery note */
 		write_format(out, "%s\n", name);
 	return 0;
 }
@@ -415,6 +421,7 @@ struct undoing {
 	char id[2 * EVENT_ID_SIZE + 1];
 	bool is_of_act;                /* which then describes the undo */
 	struct buffer devices;
+	struct buffer corrected;       /* for act_placements_correct() */
 	char summary[TEXT_MAX + 5];    /* the first device, for an undo of entries */
 };
 
@@ -478,6 +485,8 @@ static int correct(void *ctx, const struct life *of, const struct life_line *lin
 	}
 	hex_write(hex, target->data, EVENT_ID_SIZE);
 	derive_correction_id(u, target->data, d.id);
+	write_bytes(&u->corrected, target->data, EVENT_ID_SIZE);
+	write_bytes(&u->corrected, d.id, EVENT_ID_SIZE);
 	const bool is_whole = fields_add(&l, "kind", "corrected", f) == 0
 			      && fields_add(&l, "target", hex, f) == 0
 			      && fields_add(&l, "reason", "did_not_occur", f) == 0;
@@ -494,6 +503,7 @@ int undo_act(const char *home, const char *who, const char *what, struct fault *
 	if (!u)
 		return fault_set(f, FAULT_IO, "no memory");
 	buffer_init(&u->devices, TALK_TEXT_MAX);
+	buffer_init(&u->corrected, 2 * ACT_BYTES_MAX);
 	u->commit.row = (struct action_row){ .id = u->id, .worker = who, .kind = ACT_UNDO,
 					     .subject = what, .answers = u->summary };
 	int rc = batch_try(&u->batch, home, f);
@@ -511,6 +521,10 @@ int undo_act(const char *home, const char *who, const char *what, struct fault *
 	if (rc == 0)
 		rc = batch_send(&u->batch, f);
 	act_commit_end(&u->commit);
+	if (rc == 0)
+		rc = act_placements_correct(home, (struct span){ u->corrected.data,
+								 u->corrected.used }, f);
+	buffer_clear(&u->corrected);
 	const int count = rc < 0 ? -1 : (int)u->batch.recorded;
 	buffer_clear(&u->devices);
 	acts_clear(&found);

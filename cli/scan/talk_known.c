@@ -120,6 +120,13 @@ void talk_learn_work(struct talk_known *k, const Trac__Event *e)
 	case TRAC__EVENT__BODY_REFURBISHED_DECLARED:
 		k->is_ready = true;
 		break;
+	case TRAC__EVENT__BODY_RESERVED:
+		k->is_reserved = !e->reserved->cancelled;
+		break;
+	case TRAC__EVENT__BODY_MADE_AVAILABLE:
+	case TRAC__EVENT__BODY_TRANSFER_SENT:
+		k->is_reserved = false;
+		break;
 	case TRAC__EVENT__BODY_REPAIRED:
 		if (e->repaired->result == TRAC__OUTCOME__SUCCESS)
 			learn_repair(k, (int)e->repaired->operation);
@@ -355,6 +362,8 @@ static unsigned needed_first(const struct talk_known *k, unsigned tag)
 		return TRAC__EVENT__BODY_REPAIRED;
 	if (is_for_use && (may_have_data(k) || talk_disk_doubts(k)))
 		return TRAC__EVENT__BODY_DATA_ERASED;
+	if (is_for_use && k->locks)
+		return TRAC__EVENT__BODY_UNLOCKED;
 	return declares && !k->is_tested ? TRAC__EVENT__BODY_TESTED : tag;
 }
 
@@ -435,6 +444,10 @@ static const struct kind *find_first(const struct talk *s, struct buffer *out)
 			     ? _("CAREFUL: its arrival is noted already, and it has not left since.")
 			     : _("CAREFUL: it is noted already that it was given, sold or lent."));
 		return next_by_life(k);
+	}
+	if (is_for_use && k->locks && s->is_typed && !is_grave) {
+		write_format(out, "%s\n", _("CAREFUL: it is locked, so nobody else can use it."));
+		return kind_by_tag(TRAC__EVENT__BODY_UNLOCKED);
 	}
 	const struct kind *first = declares && s->is_typed ? talk_lacks(s, why) : NULL;
 	if (*why && !(first && is_grave)) {

@@ -41,6 +41,8 @@ struct talk_known {
 	uint32_t broken;                   /* bits by number: functions to be repaired */
 	bool is_tested;                    /* since its last repair or return */
 	bool is_ready;                     /* declared refurbished since then */
+	unsigned locks;                    /* life_locks(); with any, it is not ready */
+	bool is_reserved;                  /* the last reservation is not cancelled or fulfilled */
 	uint32_t mark;                     /* changes with each event that is recorded of it */
 	Trac__AuditDecision decision;      /* of its last audit; 0: none */
 	unsigned disks;                    /* that are known to be in it, also beyond the first: */

@@ -28,7 +28,7 @@ static const char *const kind_name[] = {
 	"stocked", "made_available", "transfer_sent", "transfer_received", "repaired",
 	"upgraded", "os_installed", "graded", "medium_removed", "medium_destroyed", "reserved",
 	"returned", "intake_refused", "dismantled", "weee_handed_over", "lost",
-	"training_given", "cost_recorded", "medium_received",
+	"training_given", "cost_recorded", "medium_received", "locked", "unlocked",
 };
 
 /* Why something is asked that a file, a row or a list does not say. */
@@ -138,6 +138,9 @@ static const struct talk_step step[] = {
 	  .help = N_("It puts the disk on the certificate of its donor."), .is_spoken = true },
 	{ "medium_received", "lot", N_("Name of their lot, such as MAIRIE-7"), .optional = true,
 	  .help = N_("Lists, labels and certificates of all of them are found by it.") },
+	{ "locked", "lock", N_("Which lock does it have? Several: 1,2"), .is_spoken = true },
+	{ "unlocked", "lock", N_("Which lock was released? Several: 1,2"), .optional = true, .is_spoken = true,
+	  .help = N_("Without an answer, all its locks count as released.") },
 	/* what waits for a person, and lists that do not say enough */
 	{ "wipe", "medium.serial", N_("The serial on its label"), .optional = true,
 	  .help = N_("A wipe counts for the disk whose serial the log names. Here the log names "

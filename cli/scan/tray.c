@@ -13,6 +13,9 @@
 /* More than the answers of any form. */
 #define ANSWERS_BYTES_MAX (1024 * 1024)
 
+/* Earlier sendings of one action that a tray remembers. */
+#define SENT_MAX 20
+
 static const char *const place_name[TRAY_PLACES] = { "on", "sure", "late", "due", "seen" };
 
 /* --- the database --- */
@@ -279,6 +282,35 @@ int tray_see(struct tray *t, const char *code, int64_t ms, struct fault *f)
 	return tray_put(t, code, TRAY_SEEN, ms, f);
 }
 
+void tray_forget_answers(struct tray *t)
+{
+	for (unsigned i = t->answers.count; i-- > 0;) {
+		if (strcmp(t->answers.at[i].name, TRAY_SENT) != 0)
+			fields_drop_at(&t->answers, i);
+	}
+}
+
+const char *tray_sent_id(const struct field *answer, const char *action)
+{
+	const size_t size = strlen(action);
+	return !strcmp(answer->name, TRAY_SENT) && !strncmp(answer->value, action, size)
+	       && answer->value[size] == ' ' ? answer->value + size + 1 : NULL;
+}
+
+int tray_note_sent(struct tray *t, const char *action, const char *id, struct fault *f)
+{
+	char value[TEXT_MAX + 1];
+	unsigned kept = 0;
+	for (unsigned i = t->answers.count; i-- > 0;) {
+		const char *earlier = tray_sent_id(&t->answers.at[i], action);
+		if (!strcmp(t->answers.at[i].name, TRAY_SENT)
+		    && (!earlier || !strcmp(earlier, id) || ++kept >= SENT_MAX))
+			fields_drop_at(&t->answers, i);
+	}
+	snprintf(value, sizeof value, "%s %s", action, id);
+	return fields_add(&t->answers, TRAY_SENT, value, f);
+}
+
 void tray_next(struct tray *t)
 {
 	for (unsigned i = t->count; i-- > 0;) {
@@ -286,13 +318,14 @@ void tray_next(struct tray *t)
 			take_out(t, &t->item[i]);
 	}
 	t->act[0] = '\0';
-	fields_clear(&t->answers);
+	tray_forget_answers(t);
 }
 
 void tray_empty(struct tray *t)
 {
 	t->count = 0;
 	tray_next(t);
+	fields_clear(&t->answers);
 }
 
 void tray_set_aside(struct tray *t)

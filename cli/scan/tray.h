@@ -15,6 +15,14 @@
 /* A stock that is taken, and more. */
 #define TRAY_ITEMS_MAX 20000
 
+/* Among the answers, once for each time that the last action was sent: "tested ID". These outlive
+ * the other answers, so that a reloaded page does not record the action of a device again. */
+#define TRAY_SENT "sent"
+/* Among the answers, until they change: the last action included every device. */
+#define TRAY_FINISHED "finished"
+/* Among the answers: the id of an action that was pressed while tracd was away. */
+#define TRAY_PRESSED "pressed"
+
 enum tray_place {
 	TRAY_ON,                       /* lies on the tray */
 	TRAY_SURE,                     /* the same, and somebody said that its number is right */
@@ -78,7 +86,13 @@ void tray_drop(struct tray *t, const char *code);
 int tray_see(struct tray *t, const char *code, int64_t ms, struct fault *f);
 /* Forgets all that lies on it, what is expected and what happened. */
 void tray_empty(struct tray *t);
-/* An act was recorded: what is left waits for another one, and nothing is expected any more. */
+/* Forgets the answers, except TRAY_SENT. */
+void tray_forget_answers(struct tray *t);
+/* Notes that an action is about to be sent. Those of other actions are forgotten. */
+int tray_note_sent(struct tray *t, const char *action, const char *id, struct fault *f);
+/* The id in a TRAY_SENT answer about that action; NULL: it is another answer. */
+const char *tray_sent_id(const struct field *answer, const char *action);
+/* An act was recorded: the devices wait for the next one, and nothing is expected any more. */
 void tray_next(struct tray *t);
 /* Leaves what lies on it to anybody: who had it has none now. */
 void tray_set_aside(struct tray *t);

@@ -37,7 +37,37 @@ static int do_act(struct visit *v, struct act *a, const uint32_t *mark, struct f
 	}
 	if (is_tray)
 		return tray_show(v, text_end(&a->said), f);
+	/* tracd refused the event, after the dialogue had closed the device */
+	if (!act_is_open(a->device))
+		return fault_set(f, FAULT_INPUT, "%s", text_end(&a->said));
 	device_write(v, a, said.kind, answers);
+	return 0;
+}
+
+/* Answers with the sentence of what would be recorded, or with the reason for a refusal. */
+static int do_preview(struct visit *v, struct act *a, struct fields *answers, struct fault *f)
+{
+	const struct act_said said = { .kind = act_kind_named(visit_arg(v, "act")),
+				       .answers = answers, .who = "" };
+	struct buffer *text = text_new();
+	if (!said.kind || !a->count)
+		return fault_set(f, FAULT_INPUT, "this form is not whole: load the page again");
+	form_take_disk(a->device, answers);
+	buffer_reset(&a->said);
+	const int rc = act_preview(a, &said, text, f);
+	if (rc < 0 && f->code != FAULT_INPUT)
+		return -1;
+	const char *head = text_end(text), *rest = head + strcspn(head, "\t");
+	json_t *reply = rc == 0 ? json_pack("{s:s%, s:s}", "head", head, (size_t)(rest - head),
+					    "rest", rest + 1)
+				: json_pack("{s:s}", "problem",
+					    a->said.used ? text_end(&a->said) : visit_fault(v, f));
+	char *json = reply ? json_dumps(reply, 0) : NULL;
+	snprintf(v->type, sizeof v->type, "application/json");
+	html(v, "%s", json ? json : "null");
+	free(json);
+	json_decref(reply);
+	f->code = FAULT_NONE;
 	return 0;
 }
 
@@ -46,6 +76,7 @@ static int do_act(struct visit *v, struct act *a, const uint32_t *mark, struct f
 static int web_act(struct visit *v, struct fault *f)
 {
 	const struct act_by by = act_by(v);
+	const bool is_preview = !strcmp(v->path, "/preview");
 	char **device = calloc(v->args.count + 1, sizeof *device);
 	uint32_t *mark = calloc(v->args.count + 1, sizeof *mark);
 	struct fields answers = { 0 };
@@ -64,8 +95,9 @@ static int web_act(struct visit *v, struct fault *f)
 	if (rc == 0 && !v->is_post)
 		visit_go(v, "/");
 	else if (rc == 0 && (rc = act_open(&a, &by, device, count, f)) == 0)
-		rc = do_act(v, &a, mark, &answers, f);
-	if (rc < 0 && f->code == FAULT_UNAVAILABLE && count == 1 && !*visit_arg(v, "tray"))
+		rc = is_preview ? do_preview(v, &a, &answers, f) : do_act(v, &a, mark, &answers, f);
+	if (rc < 0 && f->code == FAULT_UNAVAILABLE && count == 1 && !*visit_arg(v, "tray")
+	    && !is_preview)
 		tray_press(v, *device, &answers);      /* a tray keeps its own */
 	act_close(&a);
 	fields_clear(&answers);
@@ -206,6 +238,7 @@ static int web_undo(struct visit *v, struct fault *f)
 
 const struct web_page pages_act[] = {
 	{ "/act", NULL, WEB_APART, web_act },
+	{ "/preview", NULL, WEB_APART, web_act },
 	{ "/undo", NULL, WEB_APART, web_undo },
 	{ "/acts", NULL, WEB_APART, show_acts },
 	{ 0 },

@@ -1,6 +1,8 @@
 /* Writes the questions of an act. */
 #include "cli/web/form.h"
 
+#include <stdarg.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "cli/files/donors.h"
@@ -8,6 +10,8 @@
 #include "cli/output/text.h"
 #include "cli/scan/talk_event.h"
 #include "cli/scan/talk_say.h"
+#include "cli/scan/tray.h"
+#include "cli/web/ui.h"
 #include "proto/event/value.h"
 
 /* Names of people that are offered: those of late, which stand in the last bytes of the acts. Each
@@ -18,6 +22,21 @@
 #define RECIPIENT_ACTS 300
 /* The answer "another one", a disk whose serial number is typed beside it. */
 #define OTHER "?"
+
+const char *ui_text(const char *format, ...)
+{
+	char *text;
+	va_list args;
+	va_start(args, format);
+	const int size = vasprintf(&text, format, args);
+	va_end(args);
+	if (size < 0)
+		return "";
+	struct buffer *out = text_new();
+	write_bytes(out, text, (size_t)size);
+	free(text);
+	return text_end(out);
+}
 
 /* --- what is sent --- */
 
@@ -30,7 +49,10 @@ struct act_by act_by(const struct visit *v)
 int form_answers(const struct visit *v, struct fields *out, struct fault *f)
 {
 	int rc = 0;
-	fields_clear(out);
+	for (unsigned i = out->count; i-- > 0;) {
+		if (strcmp(out->at[i].name, TRAY_SENT) != 0)
+			fields_drop_at(out, i);
+	}
 	for (unsigned i = 0; rc == 0 && i < v->args.count; i++) {
 		const struct field *a = &v->args.at[i];
 		if (!strncmp(a->name, ANSWER, strlen(ANSWER)))
@@ -65,7 +87,7 @@ void act_begin(struct visit *v, const struct act *a, const struct act_kind *k, c
 static void write_chip(struct visit *v, const char *field, const char *value, const char *label,
 		       bool is_list, bool chosen)
 {
-	html(v, "<label class=\"chip\"><input name=\"" ANSWER "%s\" value=\"%s\" type=\"%s\"%s> %s</label>\n",
+	html(v, "<label><input name=\"" ANSWER "%s\" value=\"%s\" type=\"%s\"%s><span>%s</span></label>\n",
 		field, value, is_list ? "checkbox" : "radio", chosen ? " checked" : "", label);
 }
 
@@ -89,20 +111,21 @@ static void write_choices(struct visit *v, const struct talk *s, const struct ta
 	static const char *const months[] = { "6", "12", "24", "0" };      /* of a warranty */
 	const bool is_list = !d || d->label == PROTOBUF_C_LABEL_REPEATED;
 	const bool is_enum = d && d->type == PROTOBUF_C_TYPE_ENUM;
+	const bool is_release = s->kind->tag == TRAC__EVENT__BODY_UNLOCKED;
 	const char *ask = _(q->step.ask), *name;
 	const size_t size = strcspn(ask, "?");     /* without how several are typed */
 	char label[80];
-	html(v, "<legend>%.*s</legend>\n<div class=\"choices\">\n",
+	html(v, "<legend>%.*s</legend>\n<div class=\"chips\">\n",
 		(int)(size + (ask[size] == '?')), ask);
 	if (is_list)                           /* none chosen is an answer, too */
 		html(v, "<input type=\"hidden\" name=\"" ANSWER "%s\" value=\"\">", q->step.field);
 	for (unsigned i = 0; !d && (name = talk_grid_at(s->known.type, i)); i++)
 		write_choice(v, q, &trac__function__descriptor,
 			     word_value(&trac__function__descriptor, name), true);
-	if (!d)
-		html(v, "<small>%s</small>\n", _("Nothing ticked means that all works."));
-	for (int i = 1; is_enum && word_label(d->descriptor, i, false); i++)
-		write_choice(v, q, d->descriptor, i, is_list);
+	for (int i = 1; is_enum && word_label(d->descriptor, i, false); i++) {
+		if (!is_release || s->known.locks >> i & 1 || s->is_many)
+			write_choice(v, q, d->descriptor, i, is_list);
+	}
 	for (unsigned i = 0; d && !is_enum && i < 4; i++) {
 		snprintf(label, sizeof label, *months[i] == '0' ? _("none") : _("%s months"), months[i]);
 		write_chip(v, q->step.field, months[i], label, false, !strcmp(q->value, months[i]));
@@ -111,6 +134,9 @@ static void write_choices(struct visit *v, const struct talk *s, const struct ta
 		write_chip(v, "public", "public_body", _("school, town hall"), false,
 			   !strcmp(q->value, "public_body"));
 	html(v, "</div>\n");
+	if (!d || is_release)
+		html(v, "<small>%s</small>\n",
+			d ? _(q->step.help) : _("Nothing ticked means that all works."));
 }
 
 /* --- which disk of several: a wipe that names none of them, or the wrong one, leaves data on a
@@ -129,7 +155,7 @@ static bool is_of_disk(const struct talk *s, const char *field)
 
 static void write_disk(struct visit *v, const char *serial, bool chosen)
 {
-	html(v, "<label class=\"chip\"><input type=\"radio\"%s name=\"" ANSWER "medium.serial\" value=\"%s\"> ",
+	html(v, "<label><input type=\"radio\"%s name=\"" ANSWER "medium.serial\" value=\"%s\"> ",
 		chosen ? " checked" : "", foreign(serial));
 }
 
@@ -137,7 +163,7 @@ static void write_disks(struct visit *v, const struct talk *s, const char *value
 {
 	const bool is_other = *value && !talk_disk_named((struct talk_known *)&s->known, value);
 	struct buffer text;
-	html(v, "<legend>%s</legend>\n<div class=\"choices disks\">\n", _("Which disk?"));
+	html(v, "<legend>%s</legend>\n<div class=\"chips disks\">\n", _("Which disk?"));
 	buffer_init(&text, TALK_TEXT_MAX);
 	talk_ask_disk(s, &text);               /* "  1. Samsung MZ7LN256, S4EUNX0M715, 256 GB" */
 	write_u8(&text, 0);
@@ -187,6 +213,8 @@ static void write_when(struct visit *v, const struct talk *s, const struct talk_
 	}
 	if (!strcmp(q->step.field, "donor"))   /* the whole network would read the name */
 		html(v, " data-unless=\"donor_type=individual\"");
+	if (!strcmp(q->step.field, "recipient_type"))  /* that answer says it */
+		html(v, " data-unless=\"public=public_body\"");
 	for (unsigned i = 0; q->step.when && i < same; i++)
 		html(v, "%s%s%s", i ? " " : " data-when=\"", q[i].step.when,
 			i + 1 < same ? "" : "\"");
@@ -206,9 +234,8 @@ static void write_question(struct visit *v, const struct act_form *f, const stru
 	const bool is_disk = !strcmp(field, "medium.serial") && has_several(f->s), is_test = !strcmp(field, "failed");
 	const bool has_choices = is_disk || is_test || !strcmp(field, "warranty_months")
 				 || (d && d->type == PROTOBUF_C_TYPE_ENUM);
-	html(v, "<%s class=\"question\"%s%s", has_choices ? "fieldset" : "div",
-		is_needed(f->s, q) ? " data-needed" : "",
-		act_tells(field) || !strcmp(field, "device_type") ? " data-told" : "");
+	html(v, "<%s class=\"question\"%s", has_choices ? "fieldset" : "div",
+		is_needed(f->s, q) ? " data-needed" : "");
 	write_when(v, f->s, q, same);
 	html(v, ">");
 	if (is_disk) {
@@ -225,10 +252,12 @@ static void write_question(struct visit *v, const struct act_form *f, const stru
 	html(v, has_choices ? "</fieldset>\n" : "</div>\n");
 }
 
-/* Whether nobody is asked: the act says it, or each device has its own. */
+/* Whether nobody is asked: the act says it, each device has its own, or form_write_details() asks
+ * it in another way. */
 static bool is_said(const struct act_form *f, const char *field)
 {
-	return (f->kind->field && !strcmp(field, f->kind->field))
+	return (f->kind->field && !strcmp(field, f->kind->field)) || !strcmp(field, "date")
+	       || !strcmp(field, "need")
 	       || (f->act->count > 1 && talk_is_single(field)) || act_keeps(f->act, field);
 }
 
@@ -256,29 +285,32 @@ static void write_some(struct visit *v, const struct act_form *f,
 	}
 }
 
-/* "SSD, simple, nwipe": what is recorded unless somebody changes it. */
+/* The title of the fold lists its questions, with what is recorded unless somebody changes it. */
 static void write_aside(struct visit *v, const struct act_form *f,
-			const struct talk_question *opened, unsigned count)
+			const struct talk_question *opened)
 {
+	struct talk_question now[TALK_QUESTIONS_MAX];
+	const unsigned count = talk_form(f->s, f->answers, now);
 	struct buffer *text = text_new();
-	unsigned aside = 0;
 	for (unsigned i = 0; i < count; i++) {
-		const struct talk_question *q = &opened[i];
-		if (!is_aside(f, q) || is_said(f, q->step.field))
+		const struct talk_question *q = &now[i];
+		const char *field = q->step.field, *dot = strchr(field, '.');
+		if (!is_aside(f, &opened[i]) || is_said(f, field))
 			continue;
-		aside++;
-		if (!q->is_asked || !*q->value)
+		write_format(text, "%s%s", text->used ? ", " : "",
+			     field_label(dot ? dot + 1 : field, v->page.french));
+		if (!q->is_asked || !*q->value || !strcmp(field, "recipient_type"))
 			continue;
-		write_format(text, text->used ? ", " : "");
-		talk_say_value(talk_field(f->s->kind, q->step.field), q->value, v->page.french,
-			       text);
+		write_format(text, " (");
+		talk_say_value(talk_field(f->s->kind, field), q->value, v->page.french, text);
+		write_format(text, ")");
 	}
-	if (aside) {
-		html(v, "<details class=\"settled\"><summary>%s %s</summary>\n", _("More:"),
-			foreign(text->used ? text_end(text) : _("number of the donor, sticker")));
-		write_some(v, f, opened, true);
-		html(v, "</details>\n");
-	}
+	if (!text->used)
+		return;
+	html(v, "<details class=\"settled\"><summary><span>%s <span>%s</span></span></summary>\n"
+		"<div class=\"stack\">\n", _("More:"), foreign(text_end(text)));
+	write_some(v, f, opened, true);
+	html(v, "</div></details>\n");
 }
 
 /* --- names --- */
@@ -303,13 +335,14 @@ static void write_person(struct visit *v, const struct act_form *f)
 	struct fault ignored;
 	struct acts all = { .home = v->web->c->home, .with_recipients = !gives };
 	const struct act_kind *k;
-	if (!gives && (strcmp(f->kind->kind, "made_available") != 0 || act_hands_back(f->kind)))
+	if (!gives && !act_hands_over(f->kind))
 		return;
-	html(v, "<div class=\"question\" data-person=\"%s\"><label><span>%s</span>"
+	if (!typed && !gives)
+		typed = f->recipient;
+	html(v, "<div class=\"question\"><label><span>%s</span> <small>%s</small>"
 		"<input name=\"" ANSWER ACT_PERSON "\" list=\"names\" autocomplete=\"off\" value=\"%s\">"
-		"</label></div>\n<datalist id=\"names\">\n", gives ? _(" from %s") : _(" to %s"),
-		gives ? _("From whom? The name stays here") : _("To whom? The name stays here"),
-		foreign(typed ? typed : ""));
+		"</label></div>\n<datalist id=\"names\">\n", gives ? _("From whom?") : _("To whom?"),
+		_("This name stays at the workshop."), foreign(typed ? typed : ""));
 	people_open(&book, v->web->c->home);
 	for (unsigned i = 0; (k = act_kind_at(i)); i++) {
 		if (!strcmp(k->kind, f->kind->kind))
@@ -344,31 +377,52 @@ void donors_offer(struct visit *v)
 
 /* --- the form --- */
 
-void form_write(struct visit *v, const struct act_form *f)
+/* form.js fills in the sentence, and replaces its label while the answers cannot be recorded. */
+static void write_record(struct visit *v, const struct act_form *f)
 {
-	struct talk_question opened[TALK_QUESTIONS_MAX];
-	const unsigned count = talk_form(f->s, &(const struct fields){ 0 }, opened);
-	act_begin(v, f->act, f->kind, " class=\"act\"");
-	if (f->is_tray)
-		form_hidden(v, "tray", "1");
 	struct buffer *what = text_new(), *head = text_new();
 	act_write_what(f->act, what);
 	act_say_head(text_end(what), f->kind, head);
-	html(v, "<h2 id=\"act\" data-head=\"%s\">%s</h2>\n", foreign(text_end(head)),
-		lang_plural(f->kind->one, f->kind->many, f->act->count));
+	html(v, "<div class=\"record\"><p aria-live=\"polite\"><small data-records-as=\"%s\" "
+		"data-lacks=\"%s\" data-refused=\"%s\">%s</small> ", _("Will be recorded"),
+		_("An answer is missing"), _("Cannot be recorded"), _("Will be recorded"));
+	html(v, "<span class=\"sentence\"><strong>%s</strong><span></span></span>",
+		foreign(text_end(head)));
+	if (f->left_out)
+		html(v, " <small>%s</small>",
+			ui_text(dngettext("trac", "%u other device is not included.",
+					  "The %u other devices are not included.", f->left_out),
+				f->left_out));
+	html(v,
+	     "</p>\n<div class=\"actions\"><button class=\"primary\"" ICON(
+		     "check-lg") ">%s</button>"
+				 "%s",
+	     _("Record"), ui_link("", "", f->close, _("Close")));
+	ui_record_end(v);
+}
+
+void form_write(struct visit *v, const struct act_form *f)
+{
+	struct talk_question opened[TALK_QUESTIONS_MAX];
+	talk_form(f->s, &(const struct fields){ 0 }, opened);
+	act_begin(v, f->act, f->kind, " class=\"card next act\" aria-labelledby=\"act\"");
+	if (f->is_tray)
+		form_hidden(v, "tray", "1");
 	if (*f->s->doubted)
 		form_hidden(v, ANSWER ACT_SURE, f->s->doubted);
+	html(v, "%s<h2 id=\"act\"%s>%s</h2>\n<div class=\"stack\">\n", f->tabs ? f->tabs : "",
+		f->tabs ? " class=\"unseen\"" : "", _(f->kind->verb));
 	write_person(v, f);
 	write_some(v, f, opened, false);
-	write_aside(v, f, opened, count);
 	if (!*f->s->commune)
 		html(v, "<div class=\"question\" data-needed><label><span>%s</span><input name=\""
 			ANSWER "commune\" autocomplete=\"on\"></label></div>\n",
 			_("In which commune is this workshop? Its INSEE code, such as 31555: "));
-	html(v, "<p class=\"final\">"
-		"<button class=\"record\" data-lacks=\"%s\" data-record=\"%s\">%s</button> "
-		"<a class=\"button\" href=\"%s\">%s</a></p>\n</form>\n",
-		_("Missing: "), _("Record: "), _("Record"), f->close, _("Close"));
+	form_write_details(v, f);
+	write_aside(v, f, opened);
+	html(v, "</div>\n");
+	write_record(v, f);
+	html(v, "</form>\n");
 	if (act_is_gift(f->kind))
 		donors_offer(v);
 }

@@ -1,12 +1,15 @@
 /*
  * The questions of an act, and the one button that records it. While somebody answers, nothing is
- * replaced: form.js shows and hides questions, and says on the button what will be recorded.
+ * replaced: form.js shows and hides questions, and asks /preview what will be recorded.
  */
 #ifndef TRAC_WEB_FORM_H
 #define TRAC_WEB_FORM_H
 
 #include "cli/scan/act.h"
 #include "cli/web/web.h"
+
+/* Formats a string that lives as long as those of foreign(). */
+const char *ui_text(const char *format, ...) __attribute__((format(printf, 1, 2)));
 
 /* Answers are sent under this and the name of their field. */
 #define ANSWER "a."
@@ -18,9 +21,15 @@ struct act_form {
 	const struct fields *answers;  /* that were given before */
 	const char *close;             /* the page without the form */
 	bool is_tray;                  /* they lie on a tray, which keeps the answers */
+	const char *tabs;              /* of a tray: HTML at the top of the card */
+	unsigned left_out;             /* of a tray: devices that the action does not include */
+	const char *recipient, *shelf; /* proposed answers; NULL or "": none */
 };
 void form_write(struct visit *v, const struct act_form *f);
-/* The answers that were sent, by the names of their fields, in place of those in out. */
+/* The questions that no event has a field for: date, shelf, due date (form_details.c). */
+void form_write_details(struct visit *v, const struct act_form *f);
+/* The answers that were sent, by the names of their fields, in place of those in out; what a tray
+ * remembers under TRAY_SENT stays. */
 int form_answers(const struct visit *v, struct fields *out, struct fault *f);
 /* Puts the serial of the disk that was chosen into the answers. */
 void form_take_disk(const struct talk *s, struct fields *answers);

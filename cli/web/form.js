@@ -13,26 +13,51 @@
 		})
 	}
 
-	// What was answered to a question, as people read it.
-	function answerOf(question) {
-		const chosen = [...question.querySelectorAll(":checked")].map(it => text(it.closest("label")))
-		const typed = [...question.querySelectorAll("input:not([type])")]
-			.map(it => it.value.trim().replace(/.$/, it.name.endsWith("_cents") ? "$&\u00a0€" : "$&"))
-		return [...chosen, ...typed].filter(Boolean).join(", ")
+	const isFilled = question => Boolean(question.querySelector(":checked")) ||
+		[...question.querySelectorAll("input:not([type]), [type=date]")].some(it => it.value.trim())
+
+	// state: "recordsAs", "lacks" or "refused"
+	function say(form, state, head, rest) {
+		const label = form.querySelector(".record small"), sentence = form.querySelector(".sentence")
+		label.textContent = label.dataset[state]
+		label.className = state === "recordsAs" ? "" : "problem"
+		sentence.firstChild.textContent = head
+		sentence.lastChild.textContent = rest
+		sentence.ariaBusy = null
 	}
 
-	// The button says all that it records, or what is missing.
+	// The server writes the sentence, with the code that will record the answers. One request is
+	// under way at a time; answers that changed meanwhile are sent after it.
+	let asking = null
+	async function preview(form) {
+		const answers = () => new URLSearchParams(new FormData(form)).toString()
+		form.querySelector(".sentence").ariaBusy = "true"
+		if (asking === form)
+			return
+		asking = form
+		let body, reply
+		do {
+			body = answers()
+			reply = await fetch("/preview", { method: "POST", body: new URLSearchParams(body) })
+				.then(it => it.json()).catch(() => null)
+		} while (form.isConnected && body !== answers())
+		asking = asking === form ? null : asking
+		if (!form.isConnected || findMissing())
+			return
+		if (reply?.problem)
+			say(form, "refused", "", reply.problem)
+		else
+			say(form, "recordsAs", reply?.head ?? text(form.querySelector("#act")), reply?.rest ?? "")
+	}
+
+	const findMissing = () => parts().find(it => !it.hidden && "needed" in it.dataset && !isFilled(it))
+
 	function tell(form) {
-		const button = form.querySelector(".final .record"), { lacks, record } = button.dataset
-		const asked = parts().filter(it => !it.hidden)
-		const missing = asked.find(it => "needed" in it.dataset && !answerOf(it))
-		const person = asked.find(it => it.dataset.person), name = person && answerOf(person)
-		const told = asked.filter(it => "told" in it.dataset).map(it => answerOf(it)).filter(Boolean)
-		const by = name ? person.dataset.person.replace("%s", name).replace(/^ de (?=[aeiouyhâàéèêëîïôû])/i, " d'") : ""
-		const said = [form.querySelector("#act").dataset.head + by, ...told].join(", ")
-		button.classList.toggle("lacks", Boolean(missing))
-		button.textContent = missing ? lacks + text(missing.querySelector("legend, span")) : record + said
-		return missing
+		const missing = findMissing()
+		if (missing)
+			say(form, "lacks", "", text(missing.querySelector("legend, span")))
+		else
+			preview(form)
 	}
 
 	// Who is known is not asked about again.
@@ -51,7 +76,7 @@
 			const { when, unless } = question.dataset
 			question.hidden = Boolean(when && !isAnswered(form, when) || unless && isAnswered(form, unless))
 		}
-		return tell(form)
+		tell(form)
 	}
 
 	function onInput(event) {
@@ -93,18 +118,23 @@
 				else if (!input.matches("[type=hidden]"))
 					input.value = value
 		refresh(form)
-		if (location.search)              // a scan for the tray leaves the cursor on top
-			form.querySelector(".question:not([hidden]) input:not([type=hidden])")?.focus({ preventScroll: true })
+		if (!location.search)             // a scan for the tray leaves the cursor on top
+			return
+		form.querySelector(".question:not([hidden]) input:not([type=hidden], [type=date])")?.focus({ preventScroll: true })
+		const first = form.elements.tray ? form : form.parentElement      // with the warnings above it
+		if (first.getBoundingClientRect().top > innerHeight / 2)
+			first.scrollIntoView()
 	}
 
 	// What is missing is asked, not recorded.
 	function onClick(event) {
-		const button = event.target.closest(".act .final .record"), missing = button && refresh(button.form)
-		if (event.target.closest(".act .final a"))
+		const missing = event.target.closest(".act .record button") && findMissing()
+		if (event.target.closest(".act .record a"))
 			sessionStorage.removeItem(location.pathname)
 		if (!missing)
 			return
 		event.preventDefault()
+		missing.closest("details")?.setAttribute("open", "")
 		missing.querySelector("input:not([type=hidden])").focus()
 	}
 

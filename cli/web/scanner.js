@@ -8,7 +8,7 @@ function types(it) {
 }
 
 if (field) {
-	const RECORDS = "button.record, .record button, [data-records]"      // buttons that record
+	const RECORDS = ".record button, [data-records]"      // buttons that record
 	const FAST_MS = 50                        // from key to key; people need twice as long
 	const CODE_LEAST = 4                      // characters; a shorter one may be an answer
 	const CALM_MS = 300                       // an Enter this soon after other keys may be the scanner's
@@ -67,7 +67,7 @@ if (field) {
 
 	// To the next question, at last to the button, which it does not press.
 	function goOn(at) {
-		const all = [...at.closest("form").querySelectorAll(`input:not([type=hidden]), ${RECORDS}`)]
+		const all = [...at.closest("form").querySelectorAll(`input:not([type=hidden], [type=date]), ${RECORDS}`)]
 		const rest = all.slice(all.indexOf(at) + 1)
 		rest.find(it => it.checkVisibility() && (it.name !== at.name || it.matches("button")))?.focus()
 	}
@@ -96,10 +96,10 @@ if (field) {
 			at.dataset.led = "1"              // Enter led there, and may press it now
 			return event.preventDefault()
 		}
-		const all = [...document.querySelectorAll("main :is(.buttons, .actions) :is(a, button), main .final > *")]
+		const all = [...document.querySelectorAll("main :is(.buttons, .actions) :is(a, button)")]
 			.filter(it => it.checkVisibility())
 		event.preventDefault()
-		const next = at === field ? all[0] : all[all.indexOf(at) + step]
+		const next = at === field ? all.find(it => it.closest(".next")) || all[0] : all[all.indexOf(at) + step]
 		;(next || field).focus()
 	}
 

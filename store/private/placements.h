@@ -11,19 +11,19 @@
 #include "proto/wire/limits.h"
 #include "store/private/db.h"
 
-#define SHELF_MAX 40
+#define SHELF_NAME_MAX 40
 
 /* A text is "" if it does not apply. */
 struct placement {
 	char device[TEXT_MAX + 1]; /* a normalised identifier */
-	char shelf[SHELF_MAX + 1];
+	char shelf[SHELF_NAME_MAX + 1];
 	char due[sizeof "2027-01-15"];
 	char reserved_for[TEXT_MAX + 1];
 };
 
 /* Reads the current placement of a device, by an identifier as typed or as in a list. Returns 1, 0
  * if there is none (*out is empty), or -1. Events from the command line have no placement, so show
- * `due` only for a device that is lent, and `reserved_for` only for one that is reserved. */
+ * `due` only for a device that has left, and the other texts only for one that is here. */
 int placements_get(struct private_db *db, const char *device, struct placement *out,
 		   struct fault *f);
 /* Like placements_get(), for the placement of an event, even if that was undone. */

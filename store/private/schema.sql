@@ -115,6 +115,7 @@ CREATE TABLE actions (
 	is_pending INTEGER NOT NULL -- 1 until all events are known to be in the log
 );
 CREATE INDEX actions_by_worker ON actions (worker);
+CREATE INDEX actions_by_time ON actions (time_ms);
 CREATE INDEX actions_by_kind ON actions (kind);
 CREATE INDEX actions_by_person ON actions (person) WHERE person <> '';
 CREATE INDEX actions_by_hand_over ON actions (hand_over) WHERE hand_over <> '';

@@ -1,0 +1,14 @@
+/* Finds the action that recorded an event, for the history of a device. */
+#ifndef TRAC_PRIVATE_ACTION_OF_EVENT_H
+#define TRAC_PRIVATE_ACTION_OF_EVENT_H
+
+#include "proto/wire/limits.h"
+#include "store/private/actions.h"
+
+/* Visits the actions of that period that may have recorded the event: the one that lists its id,
+ * and those of older versions, which list only entries. Of each row, only worker, person, entries
+ * and events are set. */
+int actions_of_event(struct private_db *db, const uint8_t event[EVENT_ID_SIZE], int64_t from_ms,
+		     int64_t to_ms, action_visit *visit, void *ctx, struct fault *f);
+
+#endif
