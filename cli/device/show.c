@@ -1,6 +1,8 @@
 /* trac show: prints the history of a device across all workshops. */
+#include <stdlib.h>
 #include <string.h>
 
+#include "cli/device/attested.h"
 #include "cli/device/note.h"
 #include "cli/device/query.h"
 #include "cli/device/search.h"
@@ -49,15 +51,44 @@ static int show_print(struct context *c, const struct query *k, bool detail, con
 	return query_refuse_unknown(k, query, f);
 }
 
+static int look_up(const struct context *c, const char *query, bool detail, struct query *k,
+		   struct fault *f)
+{
+	if (query_ask(k, c->home, query, TRAC__LOOKUP_SCOPE__LOOKUP_DEVICE, f) < 0)
+		return -1;
+	return detail || c->json ? 0 : query_whole(k, c->home, f);
+}
+
+/* Adds the attestations of hubs to the bundle, unless it is about a single event. */
+static int attest(const struct context *c, const char *query, bool detail, struct query *k,
+		  struct completeness *out, struct fault *f)
+{
+	for (unsigned attempt = 1; !view_is_of_event(&k->view); attempt++) {
+		struct claim claim;
+		int rc = claim_of_bundle(&claim, &k->view, f);
+		claim.donor[0] = '\0';   /* a serial number can look like a SIREN */
+		if (rc == 0)
+			rc = attested_fetch(out, k, &claim, attempt, c->err, f);
+		free(claim.device);
+		if (rc <= 0)
+			return rc;
+		query_clear(k);
+		if (look_up(c, query, detail, k, f) < 0)
+			return -1;
+	}
+	return 0;
+}
+
 static int run(struct context *c, const struct arguments *a, struct fault *f)
 {
 	const char *query = a->operand[0], *file = given(a, "proof");
 	bool detail = given(a, "detail");
 	char vkey[VKEY_TEXT_MAX];
 	struct query k;
-	int rc = query_ask(&k, c->home, query, TRAC__LOOKUP_SCOPE__LOOKUP_DEVICE, f);
-	if (rc == 0 && !detail && !c->json)
-		rc = query_whole(&k, c->home, f);
+	struct completeness attested = { .missing = NULL };
+	int rc = look_up(c, query, detail, &k, f);
+	if (rc == 0 && file)
+		rc = attest(c, query, detail, &k, &attested, f);
 	if (rc == 0)
 		rc = query_complete(&k, f);
 	/* others may see this screen; trac household prints the recipient's name */
@@ -68,9 +99,12 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	if (rc == 0 && file)
 		rc = file_write(file, (struct span){ k.bytes.data, k.bytes.used }, 0644, FILE_KEEP,
 				f);
-	if (rc == 0 && file && !c->json && !c->quiet)
+	if (rc == 0 && file && !c->json && !c->quiet) {
 		fprintf(c->out, _("\n%s: written; anyone verifies it with: trac verify %s "
 				  "--authority %s\n"), file, file, home_vkey(c->home, vkey));
+		attested_print(&attested, c->french, c->out);
+	}
+	completeness_clear(&attested);
 	query_clear(&k);
 	return rc;
 }

@@ -6,6 +6,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "cli/device/attested.h"
 #include "cli/device/name.h"
 #include "cli/device/view.h"
 #include "cli/home/client.h"
@@ -325,7 +326,7 @@ static bool is_vouched(const struct view *v)
 
 /* Prints the answer for people in some 15 lines. sure: every entry is proved. */
 static void verify_say_short(const struct context *c, const struct view *v, const char *path,
-			     bool sure)
+			     const struct completeness *attested, bool sure)
 {
 	char more[SAID_ROOM];
 	char day[TIME_TEXT];
@@ -348,6 +349,7 @@ static void verify_say_short(const struct context *c, const struct view *v, cons
 	said_print(c->out, _("Proved:      "), proved);
 	if (is_standalone(registry_network(v->bundle.registry)))
 		said_print(c->out, _("Cosigned:    "), _("by no third party: the workshop belongs to no network"));
+	attested_print(attested, c->french, c->out);
 	said_print(c->out, _("Not proved:  "), partly
 		   ? _("that what they wrote is true, or that this is all: the node that made this file "
 		       "knew of more, so ask a hub for a new one")
@@ -421,7 +423,7 @@ unsigned verify_say_erased(const struct context *c, const struct opened_bundle *
 /* --- the verb --- */
 
 static int print(struct context *c, const struct view *v, const struct verifier *authority,
-		 struct fault *f)
+		 const struct completeness *attested, struct fault *f)
 {
 	char day[TIME_TEXT];
 	char size[NUMBER_TEXT], last[TIME_TEXT], key[KEY_TEXT], given[KEY_TEXT];
@@ -429,6 +431,7 @@ static int print(struct context *c, const struct view *v, const struct verifier 
 	if (c->json) {
 		json_t *all = view_json(v);
 		json_object_set_new(all, "erased", json_integer(verify_say_erased(c, &v->bundle)));
+		json_object_set_new(all, "attestation", attested_json(attested));
 		return json_print(c->out, all, f);
 	}
 	const struct opened_bundle *b = &v->bundle;
@@ -462,6 +465,7 @@ static int print(struct context *c, const struct view *v, const struct verifier 
 	else
 		fprintf(c->out, _("not proved: that it was made on %s, and that this is all there is: a "
 				  "node said so\n"), when(m->made_ms, c->french, day));
+	attested_print(attested, c->french, c->out);
 	fputc('\n', c->out);
 	return view_print(v, true, c->french, c->out, f);
 }
@@ -537,12 +541,22 @@ static void choose_former_key(const char *home, struct span file, struct verifie
 		*key = former;
 }
 
+static int check_attested(const struct view *v, struct completeness *out, struct fault *f)
+{
+	struct claim claim;
+	const int rc = claim_of_bundle(&claim, v, f) < 0 ? -1
+		: completeness_read(out, &v->bundle, &claim, f);
+	free(claim.device);
+	return rc;
+}
+
 static int run(struct context *c, const struct arguments *a, struct fault *f)
 {
 	struct verifier authority;
 	char network[NETWORK_MAX + 1];
 	struct buffer bundle;
 	struct view v = { 0 };
+	struct completeness attested = { .missing = NULL };
 	unsigned left_out = 0;
 	if (given(a, "vkey"))
 		return verify_with_keys(c, a, f);
@@ -573,19 +587,25 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 		rc = home_policy(c->home, &v.reach.need, f);
 	if (rc == 0)
 		rc = check_all_known(c, a, &v, &authority, &left_out, f);
+	if (rc == 0)
+		rc = check_attested(&v, &attested, f);
 	if (rc == 0 && !c->json && !given(a, "detail"))
-		verify_say_short(c, &v, a->operand[0],
-				 !left_out && verify_doubts(&v, a->operand[0], f) == 0);
+		verify_say_short(c, &v, a->operand[0], &attested,
+				 !left_out && !completeness_is_refuted(&attested) &&
+				 verify_doubts(&v, a->operand[0], f) == 0);
 	else if (rc == 0)
-		rc = print(c, &v, &authority, f);
+		rc = print(c, &v, &authority, &attested, f);
 	if (rc == 0 && !c->json)
 		verify_say_erased(c, &v.bundle);
+	if (rc == 0)
+		rc = attested_refuse(&attested, a->operand[0], f);
 	if (rc == 0)
 		rc = verify_doubts(&v, a->operand[0], f);
 	if (rc == 0 && left_out)
 		rc = fault_set(f, FAULT_UNPROVED, "%s: it leaves out %u entries that are known to answer "
 			       "the same question: ask for a new bundle, at a hub", a->operand[0],
 			       left_out);
+	completeness_clear(&attested);
 	view_clear(&v);
 	buffer_clear(&bundle);
 	return rc;
@@ -616,6 +636,7 @@ const struct verb verb_verify = {
 		     "With --vkey FILE is a C2SP signed note, a checkpoint with its cosignatures, a\n"
 		     "tlog-proof, or a folder of tlog-tiles, of any log of anyone: every key given must\n"
 		     "have signed. A folder is proved whole: every checkpoint, tile and entry."),
-	.json = VIEW_JSON "\n\"erased\": N events from which personal data were erased since, as this node knows\n",
+	.json = VIEW_JSON "\n\"erased\": N events from which personal data were erased since, as this node knows\n"
+		ATTESTED_JSON "\n",
 	.option = option, .least = 1, .most = 1, .paged = true, .run = run,
 };

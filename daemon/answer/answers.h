@@ -70,6 +70,10 @@ answer_request answer_forget;
  * texts itself, so that clients cannot have anything else signed (daemon/answer/proofs.c). */
 answer_request answer_sign_proof;
 answer_request answer_sign_publication;
+/* A node attests only for other members. To trac it returns no attestation of its own, and
+ * daemon/ask/joined.h adds those of hubs (daemon/answer/attestations.c). */
+answer_request answer_attest;
+void answer_attest_to_member(struct node *n, const Trac__AttestRequest *q, struct buffer *b);
 /* Sheets of a stick (daemon/answer/sync_answers.c). */
 answer_request answer_sync;
 

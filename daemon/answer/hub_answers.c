@@ -100,6 +100,8 @@ static void answer_like_trac(struct node *n, const Trac__Request *q, const struc
 	buffer_init(&b, ANSWER_BYTES_MAX);
 	if (q->body_case == TRAC__REQUEST__BODY_INDICATORS)
 		answer_indicators_to(n, q->indicators, to->asker, &b);
+	else if (q->body_case == TRAC__REQUEST__BODY_ATTEST)
+		answer_attest_to_member(n, q->attest, &b);
 	else
 		requests_answer(n, q, &b);
 	Trac__Reply *reply = unpack(&trac__reply__descriptor, (struct span){ b.data, b.used },
@@ -128,6 +130,7 @@ static void answer_question(struct node *n, const Trac__Request *q, struct hub_r
 	    q->body_case == TRAC__REQUEST__BODY_HOLDERS ||
 	    q->body_case == TRAC__REQUEST__BODY_SHOW ||
 	    q->body_case == TRAC__REQUEST__BODY_PARTNERS ||
+	    q->body_case == TRAC__REQUEST__BODY_ATTEST ||
 	    (q->body_case == TRAC__REQUEST__BODY_INDICATORS && !q->indicators->recompute &&
 	     !q->indicators->has_at))
 		answer_like_trac(n, q, to);

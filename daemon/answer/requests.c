@@ -68,6 +68,7 @@ static const struct {
 	{ TRAC__REQUEST__BODY_SIGN_PUBLICATION, answer_sign_publication },
 	{ TRAC__REQUEST__BODY_EVIDENCE, answer_evidence },
 	{ TRAC__REQUEST__BODY_SIGN_PROOF, answer_sign_proof },
+	{ TRAC__REQUEST__BODY_ATTEST, answer_attest },
 	{ TRAC__REQUEST__BODY_IDS, answer_ids },
 	{ TRAC__REQUEST__BODY_ERASE, answer_erase },
 	{ TRAC__REQUEST__BODY_CONFIRM, answer_confirm },

@@ -12,6 +12,7 @@
 #include "daemon/host/alerts.h"
 #include "daemon/host/log.h"
 #include "daemon/process/reply.h"
+#include "proto/bundle/attestation.h"
 #include "proto/bundle/bundle_join.h"
 #include "proto/device/watch.h"
 #include "proto/ident/ident.h"
@@ -33,6 +34,7 @@ struct joining {
 	bool only_known;               /* hubs tell of the devices that are known here, not which
 	                                * others a lot or donor has */
 	unsigned hub_count;            /* that answered each part */
+	unsigned refusals;             /* answers of hubs that were useless */
 	char hub[HUBS_TRIED_MAX][MEMBER_NAME_MAX + 1];
 	joined_done *done;
 	void *ctx;
@@ -187,6 +189,38 @@ static void joined_search(const Trac__Reply *held, const struct told *told, unsi
 	reply.search = &search;
 	reply.asked = &asked;
 	reply_write(&reply, b);
+}
+
+/* --- attestations are passed on: trac verifies them against its bundle --- */
+
+/* One more than are needed, so that two hubs can be preferred to the authority. */
+#define ATTESTERS_ASKED (ATTESTATIONS_MAX + 1)
+
+/* answered: the number of hubs that sent any answer, including a refusal. */
+static void joined_attestations(const struct node *n, const struct told *told, unsigned count,
+				unsigned answered, struct buffer *b)
+{
+	Trac__AttestReply all = TRAC__ATTEST_REPLY__INIT;
+	ProtobufCBinaryData text[HUBS_TRIED_MAX];
+	const ProtobufCBinaryData *of_authority = NULL;
+	uint32_t link[ATTESTATIONS_MAX];
+	all.attestation = text;
+	all.has_later = true;
+	all.later = answered < core_hubs(n->core, link, ATTESTATIONS_MAX);
+	for (unsigned i = 0; i < count; i++) {
+		const Trac__AttestReply *r = told[i].reply->reply->attest;
+
+		all.later |= r->later;
+		if (r->n_attestation != 1 || r->attestation->len > ATTESTATIONS_BYTES_MAX)
+			continue;
+		if (!strcmp(told[i].hub, registry_member(n->registry, 0)->name))
+			of_authority = r->attestation;
+		else
+			text[all.n_attestation++] = *r->attestation;
+	}
+	if (of_authority)
+		text[all.n_attestation++] = *of_authority;
+	reply_body(TRAC__REPLY__BODY_ATTEST, &all, b);
 }
 
 /* --- joining --- */
@@ -487,7 +521,7 @@ static bool ask_known_instead(struct joining *j)
 }
 
 /* Keeps the answers to the question. *more: other hubs are asked in the place of the rest. */
-static unsigned keep_answers(const struct joining *j, const struct told *told, unsigned count,
+static unsigned keep_answers(struct joining *j, const struct told *told, unsigned count,
 			     struct told *kept, bool *more)
 {
 	unsigned answers = 0;
@@ -500,6 +534,7 @@ static unsigned keep_answers(const struct joining *j, const struct told *told, u
 		}
 		log_line(LOG_NOTE, "hub %s: %s", told[i].hub,
 			 r && r->refusal && r->refusal->text ? r->refusal->text : "no answer");
+		j->refusals++;
 		*more |= asker_replace(j->node, j, told[i].hub);
 	}
 	return answers;
@@ -517,6 +552,8 @@ static void on_told(void *ctx, const struct told *all, unsigned count)
 	buffer_init(&b, BUNDLE_WIDE_BYTES_MAX);
 	if (j->held->body_case == TRAC__REPLY__BODY_SEARCH) {
 		joined_search(j->held, told, count, &b);
+	} else if (j->held->body_case == TRAC__REPLY__BODY_ATTEST) {
+		joined_attestations(j->node, told, count, count + j->refusals, &b);
 	} else if (j->held->body_case == TRAC__REPLY__BODY_INDICATORS) {
 		if (!joined_figures(j->node, j->held, told, count, &b))
 			joined_refuse(j->node, &b);
@@ -540,6 +577,8 @@ static bool ask_hubs(struct joining *j, const Trac__Request *q)
 	const char *text;
 	if (j->held->refusal)
 		return false;
+	if (q->body_case == TRAC__REQUEST__BODY_ATTEST)
+		return asker_ask(j->node, q, ATTESTERS_ASKED, on_told, j);
 	if (q->body_case == TRAC__REQUEST__BODY_LOOKUP && !j->held->asked)
 		return false;      /* nobody else has to be asked */
 	if (q->body_case == TRAC__REQUEST__BODY_LOOKUP && q->lookup->has_scope &&
@@ -560,7 +599,8 @@ static bool ask_hubs(struct joining *j, const Trac__Request *q)
 struct joining *joined_ask(struct node *n, const Trac__Request *q, struct span held,
 			   joined_done *done, void *ctx)
 {
-	struct joining *j = n->own_scope ? calloc(1, sizeof *j) : NULL;
+	const bool needs_hubs = n->own_scope || q->body_case == TRAC__REQUEST__BODY_ATTEST;
+	struct joining *j = needs_hubs ? calloc(1, sizeof *j) : NULL;
 	struct fault f;
 	if (!j)
 		return NULL;

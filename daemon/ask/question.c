@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "proto/event/check.h"
+#include "proto/bundle/attestation.h"
 #include "proto/event/event.h"
 #include "proto/event/keys.h"
 #include "proto/wire/array.h"
@@ -64,8 +64,7 @@ bool is_identifier_like(const char *typed)
 bool donor_travels(const char *typed)
 {
 	char donor[TEXT_MAX + 1];
-	ident_scope(typed, donor);
-	return rna_is_valid(donor) || siret_is_valid(donor);
+	return donor_number(typed, donor);
 }
 
 bool ident_travels(const Trac__Identifier *i, struct ident *out)

@@ -100,8 +100,9 @@ int index_lookup(struct index *x, struct txn *t, const char *query, struct found
  * result has at most LOOKUP_WIDE_EVENTS_MAX events, which take at most bytes_max bytes in a bundle.
  */
 struct wide_query {
-	enum wide_scope { WIDE_LOT, WIDE_DONOR, WIDE_WATCH } scope;
+	enum wide_scope { WIDE_LOT, WIDE_DONOR, WIDE_WATCH, WIDE_DEVICES } scope;
 	const char *name;         /* name of the lot or donor */
+	const struct found *devices;   /* also the devices of these entries; NULL: none */
 	enum watch_kind watch;
 	const struct member *recipient;   /* of WATCH_LIMBO: only what was sent to it; NULL: all */
 	/* of WIDE_WATCH: only the newest watches that events of this member cause; 0: all */

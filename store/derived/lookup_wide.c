@@ -236,7 +236,11 @@ static void seeds_find(struct wide *w)
 		if (w->query->recipient)
 			seeds_sent_to(w, w->query->recipient);
 		break;
+	case WIDE_DEVICES:
+		break;
 	}
+	for (unsigned i = 0; w->query->devices && i < w->query->devices->count; i++)
+		seed_add(w, w->query->devices->at[i], INT64_MIN);
 	if (w->seed_count > 1)
 		qsort(w->seed, w->seed_count, sizeof *w->seed, seed_compare);
 	if (w->query->newest)

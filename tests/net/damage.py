@@ -127,4 +127,5 @@ def main():
         write(f'-{size}', data[:size])
 
 
-main()
+if __name__ == '__main__':
+    main()

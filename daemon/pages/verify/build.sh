@@ -7,5 +7,5 @@ sed -n '/^@style$/q; p' page.html
 cat style.css
 sed -n '/^@style$/,/^@script$/{ /^@/!p; }' page.html
 cat words.js bytes.js message.js tree.js note.js member.js registry.js fork.js bundle.js \
-	document.js page.js
+	attestation.js document.js page.js
 sed -n '/^@script$/,$ { /^@/!p; }' page.html

@@ -160,7 +160,7 @@ async function openBundle(bytes, authority, progress = () => {}) {
 		if (log.entry.length)
 			authors.add(author.title || author.name);
 	}
-	return { registry, count, all, authors: [...authors], isForked: forks.has(authority.name),
+	return { message: b, registry, count, all, authors: [...authors], isForked: forks.has(authority.name),
 		made: b.made ?? 0, query: b.query ?? "",
 		isPartial: Boolean(b.cut) || b.known.some((known) => known.held < known.size) };
 }

@@ -64,11 +64,18 @@ async function openCertificate(file, files, authority, progress) {
 		throw new Refusal(others.length ? words.unfit(others.join(", ")) : words.noBundle, words.incomplete);
 	const opened = await openBundle(bundle.bytes, authority, progress);
 	const signer = await findSigner(opened.registry, note, origin);
-	return { ...opened, kind: "certificate", signer, donor, year, made: Date.parse(made), bundleHash };
+	const attestation = await checkAttestations(opened,
+		{ donor: claimedDonor(document, donor), made: Date.parse(made), signer });
+	return { ...opened, kind: "certificate", signer, donor, year, made: Date.parse(made), bundleHash,
+		attestation };
 }
 
-const openAlone = async ({ bytes }, files, authority, progress) =>
-	({ kind: "bundle", ...await openBundle(bytes, authority, progress), bundleHash: hex(await sha256(bytes)) });
+async function openAlone({ bytes }, files, authority, progress) {
+	const opened = await openBundle(bytes, authority, progress);
+	const attestation = await checkAttestations(opened,
+		{ donor: donorNumber(opened.query), made: opened.made });
+	return { ...opened, kind: "bundle", bundleHash: hex(await sha256(bytes)), attestation };
+}
 
 /* --- published figures --- */
 

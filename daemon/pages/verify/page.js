@@ -23,7 +23,7 @@ const isOther = (a) => Boolean(scanned && a.bundleHash && a.bundleHash !== scann
 
 /* Whether every event counts, as trac verify asks for its exit code 0. */
 const isSure = (a) => !a.isForked && !a.count.contested && !a.count.pending && !a.count.void &&
-	!isOther(a);
+	!isOther(a) && !a.attestation?.isRefuted;
 
 /* Whether to trust it: "yes", "partly" or "no". A certificate's figures are not computed here. */
 function word(a) {
@@ -76,6 +76,7 @@ function lines(a, authority) {
 	const all = [
 		[words.beware, doubts(a)],
 		[words.proved, proved(a)],
+		[words.attestation, a.attestation && say(attestationText(a.attestation))],
 		[words.unproved, say(unproved(a))],
 		[words.trust, say(words.authority(authority.name.slice(0, -8), hex(authority.id)))],
 	];

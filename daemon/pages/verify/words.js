@@ -57,6 +57,7 @@ const words = {
 	why: ["Pourquoi", "Why"],
 	beware: ["Attention", "Beware"],
 	proved: ["Prouvé", "Proved"],
+	attestation: ["Attestation", "Attestation"],
 	unproved: ["Non prouvé", "Not proved"],
 	trust: ["Confiance", "Trust"],
 	made: ["Fichier du", "File made"],

@@ -1,0 +1,136 @@
+/* Reports what the attestations of hubs establish, as text and as JSON. */
+#include <inttypes.h>
+#include <string.h>
+
+#include "cli/device/attested.h"
+#include "cli/output/json.h"
+#include "cli/output/lang.h"
+#include "cli/output/said.h"
+#include "cli/output/text.h"
+
+#define HUBS_TEXT (2 * MEMBER_NAME_MAX + 80)
+/* Missing entries that are printed as one paragraph. */
+#define REFERENCES_AT_ONCE 16
+
+/* The authority was admitted first, so it is never the second one. */
+static const char *hubs_text(const struct completeness *c, char out[HUBS_TEXT])
+{
+	const bool is_authority = c->hub[0]->role == TRAC__ROLE__AUTHORITY;
+	if (c->hub_count == 1 && is_authority)
+		snprintf(out, HUBS_TEXT, "%s", _("the network's authority"));
+	else if (c->hub_count == 1)
+		snprintf(out, HUBS_TEXT, _("hub %s"), c->hub[0]->name);
+	else if (is_authority)
+		snprintf(out, HUBS_TEXT, _("hub %s and the network's authority"), c->hub[1]->name);
+	else
+		snprintf(out, HUBS_TEXT, _("hubs %s and %s"), c->hub[0]->name, c->hub[1]->name);
+	return out;
+}
+
+static void write_attested(const struct completeness *c, bool french, struct buffer *out)
+{
+	char time[TIME_TEXT], hubs[HUBS_TEXT];
+	write_format(out, _("complete as of %s UTC, according to %s"),
+		     time_text(c->time_ms, 0, french, time), hubs_text(c, hubs));
+	if (*c->donor)
+		write_format(out, _(", for all devices recorded under donor %s"), c->donor);
+	else if (c->covered < c->device_count)
+		write_format(out, _(", for only %u of the %u devices in this file"), c->covered,
+			     c->device_count);
+	else if (c->covered == 1)
+		write_format(out, "%s", _(", for this device only"));
+	else
+		write_format(out, _(", for these %u devices only"), c->covered);
+	if (c->days_old > 0)
+		write_format(
+			out,
+			dngettext(
+				"trac",
+				". That was %u day before this file was made, so later events may be missing",
+				". That was %u days before this file was made, so later events may be missing",
+				c->days_old),
+			c->days_old);
+}
+
+static const char *unattested_text(enum attestation_flaw flaw)
+{
+	static const char *const text[] = {
+		[FLAW_NONE] = N_("nobody has attested that this file is complete"),
+		[FLAW_INVALID] = N_("nobody has attested that this file is complete: its "
+				    "attestation is damaged, or not signed by a hub"),
+		[FLAW_QUESTION] = N_("nobody has attested that this file is complete: its "
+				     "attestation is about another donor or fewer devices"),
+		[FLAW_BEHIND] = N_("nobody has attested that this file is complete: its "
+				   "attestation is older than some of its events"),
+	};
+	return _(text[flaw]);
+}
+
+const char *attested_sentence(const struct completeness *c, bool french, char out[ATTESTED_TEXT])
+{
+	struct buffer text;
+	buffer_init(&text, ATTESTED_TEXT);
+	if (c->missing_count > 0)
+		write_format(&text,
+			     dngettext("trac", "INCOMPLETE: %u event that a hub lists is missing",
+				       "INCOMPLETE: %u events that a hub lists are missing",
+				       c->missing_count),
+			     c->missing_count);
+	else if (c->differs)
+		write_format(&text, "%s",
+			     _("CONTRADICTED: a hub holds other events under the same references"));
+	else if (c->hub_count > 0)
+		write_attested(c, french, &text);
+	else
+		write_format(&text, "%s", unattested_text(c->flaw));
+	snprintf(out, ATTESTED_TEXT, "%s", text_end(&text));
+	buffer_clear(&text);
+	return out;
+}
+
+void attested_print(const struct completeness *c, bool french, FILE *out)
+{
+	char text[ATTESTED_TEXT];
+	struct buffer line;
+	said_print(out, _("Attestation: "), attested_sentence(c, french, text));
+	buffer_init(&line, SAID_ROOM);
+	for (unsigned i = 0; i < c->missing_count; i++) {
+		write_format(&line, "%s%s/%" PRIu64, line.used ? " " : "", safe(c->missing[i].log),
+			     c->missing[i].index);
+		if ((i + 1) % REFERENCES_AT_ONCE == 0 || i + 1 == c->missing_count) {
+			said_print(out, _("             "), text_end(&line));
+			buffer_reset(&line);
+		}
+	}
+	buffer_clear(&line);
+}
+
+json_t *attested_json(const struct completeness *c)
+{
+	json_t *hubs = json_array(), *missing = json_array();
+	const char *state = completeness_is_refuted(c) ? "incomplete"
+			    : c->hub_count > 0         ? "complete"
+						       : "none";
+	char time[30];
+	civil_format(c->time_ms, 0, time);
+	for (unsigned i = 0; i < c->hub_count; i++)
+		json_array_append_new(hubs, json_string(c->hub[i]->name));
+	for (unsigned i = 0; i < c->missing_count; i++)
+		json_array_append_new(missing, json_sprintf("%s/%" PRIu64, c->missing[i].log,
+							    c->missing[i].index));
+	return json_pack("{s:s, s:o, s:s?, s:i, s:s?, s:i, s:i, s:o, s:b}", "state", state, "hubs",
+			 hubs, "time", c->hub_count ? time : NULL, "days_old", (int)c->days_old,
+			 "donor", *c->donor ? c->donor : NULL, "devices", (int)c->device_count,
+			 "devices_covered", (int)c->covered, "missing", missing, "differs",
+			 (int)c->differs);
+}
+
+int attested_refuse(const struct completeness *c, const char *path, struct fault *f)
+{
+	if (!completeness_is_refuted(c))
+		return 0;
+	return fault_set(f, FAULT_UNPROVED,
+			 "%s: it lacks events that a hub has attested. Ask a hub for the same "
+			 "document, and inform the network's authority",
+			 path);
+}

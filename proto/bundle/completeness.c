@@ -1,0 +1,190 @@
+/* Compares a bundle with the attestations of hubs. */
+#include "proto/bundle/completeness.h"
+
+#include <limits.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "proto/members/standalone.h"
+#include "proto/wire/array.h"
+
+#define DAY_MS INT64_C(86400000)
+
+/* The member whose valid signature the attestation has, if it may attest this file. */
+static const struct member *find_hub(const struct attestation *a, const struct registry *r,
+				     const struct claim *claim)
+{
+	const char *slash = strchr(a->hub, '/');
+	const struct member *m = slash ? registry_by_name(r, slash + 1) : NULL;
+	char name[ORIGIN_MAX + 1];
+	if (!m || (m->role != TRAC__ROLE__HUB && m->role != TRAC__ROLE__AUTHORITY)
+	    || m->revoked_from != REVOKED_NEVER || is_standalone(m->origin)
+	    || (claim->signer && strcmp(claim->signer, m->name) == 0))
+		return NULL;
+	member_lasting_name(m, name);
+	if (strcmp(name, a->hub) != 0 || verifier_check(&m->key, a->text, a->signature) < 0)
+		return NULL;
+	return m;
+}
+
+static const struct proved_log *find_log(const struct opened_bundle *b, const char *origin)
+{
+	for (unsigned i = 1; i < b->log_count; i++) {
+		if (!b->log[i].branch && strcmp(b->log[i].origin, origin) == 0)
+			return &b->log[i];
+	}
+	return NULL;
+}
+
+/* Finds a signed entry of the log, from entry[*at] on. l may be NULL. */
+static const struct proved_entry *find_entry(const struct opened_bundle *b,
+					     const struct proved_log *l, unsigned *at,
+					     uint64_t index)
+{
+	if (!l)
+		return NULL;
+	const struct proved_entry *entry = b->entry + l->first;
+	while (*at < l->count && entry[*at].index < index)
+		++*at;
+	const bool is_there = *at < l->count && entry[*at].index == index;
+	return is_there && entry[*at].tree_size > 0 ? &entry[*at] : NULL;
+}
+
+/* Records the listed entries that the bundle lacks or has in another form. false: no memory. */
+static bool compare_entries(struct completeness *c, const struct opened_bundle *b,
+			    const struct attested_log *listed)
+{
+	const struct proved_log *l = find_log(b, listed->origin);
+	const unsigned before = c->missing_count;
+	struct frontier tree;
+	struct hash hash;
+	frontier_init(&tree);
+	for (unsigned i = 0, at = 0; i < listed->entries.count; i++) {
+		const struct proved_entry *e = find_entry(b, l, &at, listed->entries.index[i]);
+		if (e) {
+			hash_leaf(e->bytes.data, e->bytes.size, &hash);
+			frontier_append(&tree, &hash, NULL, NULL);
+			continue;
+		}
+		if (!ARRAY_MORE(c->missing, c->missing_count, c->missing_room))
+			return false;
+		struct missing_entry *m = &c->missing[c->missing_count++];
+		snprintf(m->log, sizeof m->log, "%s", strchr(listed->origin, '/') + 1);
+		m->index = listed->entries.index[i];
+	}
+	frontier_root(&tree, &hash);
+	c->differs |= c->missing_count == before && !hash_equal(&hash, &listed->root);
+	return true;
+}
+
+/* Counts the devices of the claim that the hub was asked about, and the entries of the bundle that
+ * it held. */
+static void count_coverage(const struct attestation *a, const struct opened_bundle *b,
+			   const struct claim *claim, unsigned *devices, unsigned *held)
+{
+	*devices = *held = 0;
+	for (unsigned i = 0; i < a->log_count; i++) {
+		const struct index_list *named = &a->log[i].devices;
+		const struct proved_log *l = find_log(b, a->log[i].origin);
+		for (unsigned k = 0, at = 0; k < named->count; k++) {
+			const struct proved_entry *e = find_entry(b, l, &at, named->index[k]);
+			*devices += e && claim->device[e - b->entry];
+		}
+		for (unsigned k = 0; l && k < l->count; k++)
+			*held += b->entry[l->first + k].index < a->log[i].size;
+	}
+}
+
+/* Counts the attestation of this hub, or returns why it does not count. */
+static enum attestation_flaw count_hub(struct completeness *c, const struct member *hub,
+				       const struct attestation *a, const struct opened_bundle *b,
+				       const struct claim *claim)
+{
+	unsigned covered, held;
+	count_coverage(a, b, claim, &covered, &held);
+	/* A bundle by itself does not show which of its devices are meant. The verifier reports how
+	 * many are covered. */
+	const bool is_narrower = claim->signer ? covered < claim->device_count
+					       : covered == 0 && !*a->donor;
+	if (is_narrower || ((claim->signer || *a->donor) && strcmp(a->donor, claim->donor) != 0)
+	    || (c->hub_count > 0 && (strcmp(a->donor, c->donor) != 0 || covered != c->covered)))
+		return FLAW_QUESTION;
+	if (held < b->count)
+		return FLAW_BEHIND;
+	if (c->hub_count > 0 && c->hub[0] == hub)
+		return FLAW_INVALID;
+	if (c->hub_count == 0 || a->time_s * 1000 < c->time_ms)
+		c->time_ms = a->time_s * 1000;
+	memcpy(c->donor, a->donor, sizeof c->donor);
+	c->covered = covered;
+	c->hub[c->hub_count++] = hub;
+	if (hub->admitted_index < c->hub[0]->admitted_index) {
+		c->hub[1] = c->hub[0];
+		c->hub[0] = hub;
+	}
+	return FLAW_NONE;
+}
+
+static int missing_compare(const void *left, const void *right)
+{
+	const struct missing_entry *a = left, *b = right;
+	const int order = strcmp(a->log, b->log);
+	return order ? order : (a->index > b->index) - (a->index < b->index);
+}
+
+static void sort_missing(struct completeness *c)
+{
+	unsigned kept = 0;
+	if (c->missing_count > 1)
+		qsort(c->missing, c->missing_count, sizeof *c->missing, missing_compare);
+	for (unsigned i = 0; i < c->missing_count; i++) {
+		if (kept == 0 || missing_compare(&c->missing[kept - 1], &c->missing[i]) != 0)
+			c->missing[kept++] = c->missing[i];
+	}
+	c->missing_count = kept;
+}
+
+int completeness_check(struct completeness *out, const struct opened_bundle *b, struct span all,
+		       const struct claim *claim, struct fault *f)
+{
+	bool has_memory = true, is_parsed = true;
+	*out = (struct completeness){ .device_count = claim->device_count };
+	for (unsigned n = 0; n < ATTESTATIONS_MAX && all.size > 0 && is_parsed; n++) {
+		struct attestation a;
+		is_parsed = attestation_take(&all, &a);
+		const struct member *hub = is_parsed ? find_hub(&a, b->registry, claim) : NULL;
+		for (unsigned i = 0; hub && has_memory && i < a.log_count; i++)
+			has_memory = compare_entries(out, b, &a.log[i]);
+		const enum attestation_flaw flaw = hub ? count_hub(out, hub, &a, b, claim)
+						       : FLAW_INVALID;
+		out->flaw = out->flaw ? out->flaw : flaw;
+		attestation_clear(&a);
+	}
+	sort_missing(out);
+	if (out->hub_count > 0 && claim->made_ms > out->time_ms) {
+		const int64_t days = (claim->made_ms - out->time_ms) / DAY_MS;
+		out->days_old = days < INT_MAX ? (unsigned)days : INT_MAX;
+	}
+	return has_memory ? 0 : fault_set(f, FAULT_FULL, "no memory");
+}
+
+int completeness_read(struct completeness *out, const struct opened_bundle *b,
+		      const struct claim *claim, struct fault *f)
+{
+	struct buffer all;
+	int rc = 0;
+	buffer_init(&all, ATTESTATIONS_BYTES_MAX);
+	if (attestations_extract(b->message, &all))
+		rc = completeness_check(out, b, (struct span){ all.data, all.used }, claim, f);
+	else
+		*out = (struct completeness){ .flaw = FLAW_INVALID };
+	buffer_clear(&all);
+	return rc;
+}
+
+void completeness_clear(struct completeness *c)
+{
+	free(c->missing);
+	*c = (struct completeness){ .missing = NULL };
+}
