@@ -9,6 +9,7 @@
 #include "daemon/process/transport.h"
 #include "proto/wire/gossip.h"
 #include "proto/wire/unpack.h"
+#include "store/derived/coverage.h"
 #include "store/derived/named.h"
 
 #define SET(r, field, value) ((r)->has_##field = true, (r)->field = (value))
@@ -49,13 +50,14 @@ static void fill_member(const struct node *n, struct txn *t, const struct member
 	SET(row, head_size, s.head[HEAD_SEEN]);
 	SET(row, held, s.held);
 	SET(row, admitted_ms, m->admitted_ms);
-	SET(row, recorded_ms, answer_recorded_ms(t, log, s.held));
+	SET(row, recorded_ms, coverage_last_recorded(t, m, NULL));
 	row->has_recorded_ms = row->recorded_ms > 0;
 	unsigned level;
 	row->has_older = row->older = s.held > 0 &&
 		(!level_recorded(t, m, &level) || level < LEVEL_HAND_OVERS);
 	/* the last sign of life: its link, or an entry, whose author's clock may be ahead */
-	row->heard_ms = linked_ms > row->recorded_ms ? linked_ms : row->recorded_ms;
+	const int64_t newest_ms = answer_recorded_ms(t, log, s.held);
+	row->heard_ms = linked_ms > newest_ms ? linked_ms : newest_ms;
 	if (row->heard_ms > now_ms || !strcmp(m->name, n->settings.member))
 		row->heard_ms = now_ms;
 	row->has_heard_ms = row->heard_ms > 0;

@@ -4,7 +4,19 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "daemon/pages/html.h"
+const char *told_text(const struct page *p, const struct told *t, char out[NUMBER_ROOM])
+{
+	char number[NUMBER_ROOM];
+	if (t->status == FIGURE_EXACT)
+		return html_number(p, t->is, out);
+	if (t->status == FIGURE_AT_LEAST)
+		snprintf(out, NUMBER_ROOM, "%s\u00a0%.25s", say(p, "au moins", "at least"),
+			 html_number(p, t->is, number));
+	else
+		snprintf(out, NUMBER_ROOM, "%s", t->status == FIGURE_SECRET ? "secret" :
+			 say(p, "pas encore connu", "not yet known"));
+	return out;
+}
 
 static void sums_add(struct sums *to, const struct facts_row *r)
 {
@@ -12,6 +24,7 @@ static void sums_add(struct sums *to, const struct facts_row *r)
 		to->of[i].is += r->number[i];
 		to->of[i].secret = to->of[i].secret || (r->secret && i < FACTS_HOUSEHOLDS);
 	}
+	to->late = to->late || r->late;
 }
 
 static void households_never(struct sums *of)
@@ -115,6 +128,44 @@ static void set_never(const struct facts_figures *g, struct counts *out)
 		households_never(&out->place[i]);
 }
 
+/* Gives the sums of a period and a place their statuses. */
+static void qualify_sums(const struct facts_figures *g, struct sums *s, unsigned from, unsigned to,
+			 const char *place)
+{
+	const struct backlog_scope period = { .from = from, .to = to };
+	s->unattributed = backlog_select(&g->backlog, &period).unattributed;
+	for (unsigned i = 0; i < FACTS_NUMBERS; i++) {
+		struct told *t = &s->of[i];
+		const bool of_households = i < FACTS_HOUSEHOLDS;
+		const struct public_number number = {
+			.basis = of_households ? BASIS_HOUSEHOLDS :
+				 i == FACTS_OUT ? BASIS_RECIPIENT : BASIS_WORKSHOP,
+			.from = from, .to = to, .place = place, .counted = t->never ? 0 : t->is,
+			.is_partial = g->waiting || from < g->since * 12u || t->never ||
+				      (of_households && s->late),
+			.is_secret = t->secret && !t->never,
+		};
+		const struct qualified q = public_number_qualify(&number, &g->backlog, g->told);
+		t->is = q.number;
+		t->status = q.status;
+	}
+}
+
+static void qualify_all(const struct facts_figures *g, const char *where, struct counts *out)
+{
+	const unsigned first = out->first, last = first + (out->months ? out->months - 1 : 0);
+	qualify_sums(g, &out->programme, FIRST_MONTH, out->now, HOUSEHOLDS_EVERYWHERE);
+	qualify_sums(g, &out->chosen, first, last, where);
+	qualify_sums(g, &out->elsewhere, first, last, "");
+	for (unsigned i = 0; i < out->months; i++)
+		qualify_sums(g, &out->month[i], first + i, first + i, where);
+	for (unsigned from = first / 3 * 3; from <= last; from += 3)
+		qualify_sums(g, &out->quarter[from / 3 - first / 3], from < first ? first : from,
+			     least(from + 2, last), where);
+	for (unsigned i = 0; i < places_number(); i++)
+		qualify_sums(g, &out->place[i], first, last, place_at(i).code);
+}
+
 void counts_make(const struct facts_figures *g, const struct choice *c, struct counts *out)
 {
 	const char *where = *c->department ? c->department : HOUSEHOLDS_EVERYWHERE;
@@ -135,4 +186,5 @@ void counts_make(const struct facts_figures *g, const struct choice *c, struct c
 			sums_add(&out->chosen, r);
 	}
 	set_never(g, out);
+	qualify_all(g, where, out);
 }

@@ -9,19 +9,26 @@
 
 #include "daemon/pages/choice.h"
 #include "daemon/pages/facts.h"
+#include "daemon/pages/html.h"
 #include "daemon/pages/places.h"
+#include "proto/figure/status.h"
 
 /* From 2023 on, until 2049. A later month is that of a wrong clock and is left out. */
 #define COUNTED_MONTHS_MAX (27 * 12)
 
 struct told {
-	uint64_t is;
-	bool secret;                   /* the number is larger; is: what is told of its months */
+	uint64_t is;                   /* exact or a lower bound; 0 if it is unknown or secret */
+	enum figure_status status;
+	bool secret;                   /* some of its months are; is: the sum of the others */
 	bool never;                    /* it is not told of such a time, or not yet */
 };
 
 struct sums {
 	struct told of[FACTS_NUMBERS];
+	/* Hand-overs of this period, in the whole network, whose place and household are not yet
+	 * reported. Any of them may belong to this territory. */
+	uint64_t unattributed;
+	bool late;                     /* as in struct facts_row */
 };
 
 struct counts {
@@ -42,6 +49,8 @@ struct counts {
 };
 
 void counts_make(const struct facts_figures *g, const struct choice *c, struct counts *out);
+/* A number with its status, for people: "1 234", "at least 1 234", "not yet known" or "secret". */
+const char *told_text(const struct page *p, const struct told *t, char out[NUMBER_ROOM]);
 /* True if a workshop is in the chosen territory and has not reported of late. */
 bool counts_is_silent(const struct facts_figures *g, const struct choice *c,
 		      const struct facts_workshop *w);

@@ -52,6 +52,17 @@ static const struct {
 	{ FACTS_WASTE, "waste", "Remis à la filière DEEE" },
 };
 
+/* The status of what a file has in place of the number. */
+static enum figure_status file_status(const struct told *t)
+{
+	return t->secret && !t->never ? FIGURE_SECRET : t->status;
+}
+
+static bool is_withheld(const struct told *t)
+{
+	return t->never || (t->status == FIGURE_UNKNOWN && !t->secret);
+}
+
 /* Writes a foreign text in quotes, with a mark before each that is in it. */
 static void write_quoted(struct buffer *out, const char *text, char mark)
 {
@@ -80,8 +91,8 @@ static void csv_numbers(const struct download *d, const struct sums *s, unsigned
 	for (unsigned i = first; i < end; i++) {
 		const struct told *t = &s->of[column[i].number];
 		write_format(d->p->out, "%s", is_french(d) ? ";" : ",");
-		if (t->secret || t->never)
-			write_format(d->p->out, "%s", t->never ? "" : "secret");
+		if (t->secret || is_withheld(t))
+			write_format(d->p->out, "%s", is_withheld(t) ? "" : "secret");
 		else
 			write_format(d->p->out, "%llu", (unsigned long long)t->is);
 	}
@@ -99,6 +110,17 @@ static void csv_chosen(const struct download *d, const char *territory)
 	write_quoted(out, d->p->site, '"');
 }
 
+static void csv_statuses(const struct download *d, const struct sums *s)
+{
+	const char between = is_french(d) ? ';' : ',';
+	for (unsigned i = 0; i < FACTS_NUMBERS; i++) {
+		const enum figure_status status = file_status(&s->of[column[i].number]);
+		write_format(d->p->out, "%c%s", between, is_french(d) ?
+			     figure_status_french(status) : figure_status_name(status));
+	}
+	write_format(d->p->out, "%c%llu", between, (unsigned long long)s->unattributed);
+}
+
 static void csv_row(const struct download *d, const char *key, const char *name,
 		    const struct sums *s, bool first)
 {
@@ -112,8 +134,9 @@ static void csv_row(const struct download *d, const char *key, const char *name,
 	csv_chosen(d, name ? d->n->around : d->c->department);
 	csv_numbers(d, s, FIRST_LATER, FACTS_NUMBERS);
 	write_format(out, "%c", between);
-	if (!s->of[FACTS_GIVEN].never)
+	if (!is_withheld(&s->of[FACTS_GIVEN]))
 		write_format(out, "%llu", (unsigned long long)s->of[FACTS_GIVEN].is);
+	csv_statuses(d, s);
 	write_format(out, "\r\n");
 }
 
@@ -130,8 +153,13 @@ static void csv_head(const struct download *d, const char *key, const char *fren
 		write_format(out, "%s%s", is_french(d) ? ";" : ",", is_french(d) ? column[i].french :
 			     column[i].name);
 	}
-	write_format(out, "%s\r\n", is_french(d) ?
+	write_format(out, "%s", is_french(d) ?
 		     ";Remis à des ménages modestes, sans les mois et trimestres secrets" : ",given_told");
+	for (unsigned i = 0; i < FACTS_NUMBERS; i++)
+		write_format(out, is_french(d) ? ";%s (statut)" : ",%s_status",
+			     is_french(d) ? column[i].french : column[i].name);
+	write_format(out, "%s\r\n", is_french(d) ? ";Remises pas encore attribuées (tout le réseau)" :
+		     ",unattributed");
 }
 
 void page_months_csv(const struct page *p, const struct facts_figures *g, const struct choice *c,
@@ -159,7 +187,7 @@ static void json_sums(const struct sums *s, struct buffer *out)
 	for (unsigned i = 0; i < FACTS_NUMBERS; i++) {
 		const struct told *t = &s->of[column[i].number];
 		write_format(out, "\"%s\": ", column[i].name);
-		if (t->secret || t->never)
+		if (t->secret || is_withheld(t))
 			write_format(out, "null, ");
 		else
 			write_format(out, "%llu, ", (unsigned long long)t->is);
@@ -174,7 +202,11 @@ static void json_sums(const struct sums *s, struct buffer *out)
 		write_format(out, "%s\"%s\"", between, column[i].name);
 		between = ", ";
 	}
-	write_format(out, "]}");
+	write_format(out, "], \"status\": {");
+	for (unsigned i = 0; i < FACTS_NUMBERS; i++)
+		write_format(out, "%s\"%s\": \"%s\"", i ? ", " : "", column[i].name,
+			     figure_status_name(file_status(&s->of[column[i].number])));
+	write_format(out, "}, \"unattributed\": %llu}", (unsigned long long)s->unattributed);
 }
 
 static void json_row(const struct download *d, const char *key, const char *name,

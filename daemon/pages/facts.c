@@ -4,8 +4,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "daemon/pages/html.h"
+
 /* The first byte says what follows, so that a changed form is refused and not misread. */
-#define FORM_FIGURES 5
+#define FORM_FIGURES 6
 #define FORM_DEVICE 5
 #define FORM_DATA 1
 
@@ -18,7 +20,7 @@ static void write_row(struct buffer *out, const struct facts_row *r)
 	for (unsigned i = 0; i < FACTS_NUMBERS; i++)
 		some |= (r->number[i] > 0) << i;
 	write_u16(out, r->month);
-	write_u8(out, (uint8_t)(r->months | r->secret << 7));
+	write_u8(out, (uint8_t)(r->months | r->late << 6 | r->secret << 7));
 	write_bytes(out, r->place, 3);
 	write_u8(out, (uint8_t)some);
 	for (unsigned i = 0; i < FACTS_NUMBERS; i++) {
@@ -34,7 +36,8 @@ static void read_row(struct reader *in, struct facts_row *r)
 {
 	r->month = read_u16(in);
 	const uint8_t months = read_u8(in), *place = read_bytes(in, 3), some = read_u8(in);
-	r->months = months & 127;
+	r->months = months & 63;
+	r->late = months & 64;
 	r->secret = months > 127;
 	if (place)
 		memcpy(r->place, place, 3);
@@ -67,12 +70,14 @@ void facts_figures_write(const struct facts_figures *g, struct buffer *out)
 		write_u64(out, (uint64_t)g->workshop[i].last_ms);
 		write_text(out, g->workshop[i].title);
 	}
+	backlog_write(&g->backlog, month_of(g->made_ms), out);
 }
 
 void facts_figures_clear(struct facts_figures *g)
 {
 	free(g->row);
 	free(g->workshop);
+	backlog_clear(&g->backlog);
 	*g = (struct facts_figures){ .count = 0 };
 }
 
@@ -104,6 +109,7 @@ int facts_figures_read(struct span bytes, struct facts_figures *g)
 		w->last_ms = (int64_t)read_u64(&in);
 		read_text(&in, w->title, sizeof w->title);
 	}
+	backlog_read(&in, &g->backlog);
 	if (g->row && g->workshop && reader_done(&in))
 		return 0;
 	facts_figures_clear(g);

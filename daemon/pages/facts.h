@@ -43,19 +43,20 @@ struct facts_row {
 	uint16_t month;                /* year * 12 + month - 1 */
 	uint8_t months;                /* of households: so many from that one on; 0: of others */
 	bool secret;                   /* the numbers do not leave tracd */
+	bool late;                     /* of households: more were given than were counted */
 	char place[4];                 /* "31"; "": not known; of households also "R76" and "FR" */
 	uint32_t number[FACTS_NUMBERS];
 };
 
 struct facts_workshop {
 	char department[4];
-	int64_t last_ms;               /* when its newest entry was recorded; 0: there is none */
+	int64_t last_ms;               /* when a person last recorded an event there; 0: never */
 	char title[TITLE_MAX + 1];     /* of those that have not reported of late; else "" */
 };
 
 struct facts_figures {
 	int64_t made_ms;               /* when this was collected */
-	int64_t newest_ms;             /* when the newest entry was recorded; 0: there is none */
+	int64_t newest_ms;             /* the newest last_ms of all workshops; 0: there is none */
 	uint32_t waiting;              /* entries that the figures lack so far */
 	uint32_t reporting;            /* workshops of which an event is held */
 	bool own;                      /* only of workshops whose logs concern this one */
@@ -65,10 +66,11 @@ struct facts_figures {
 	uint32_t count, workshops;
 	struct facts_row *row;         /* owned, like the next */
 	struct facts_workshop *workshop;   /* admitted */
+	struct backlog backlog;        /* owned; what the rows lack */
 };
 
 /* A workshop that was silent for longer than this is named. */
-#define FACTS_SILENT_MS (INT64_C(31) * 24 * 3600 * 1000)
+#define FACTS_SILENT_MS BACKLOG_SILENT_MS
 
 void facts_figures_write(const struct facts_figures *g, struct buffer *out);
 /* Reads what the function above wrote; facts_figures_clear() frees it. -1: malformed, or no

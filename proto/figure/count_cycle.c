@@ -4,6 +4,7 @@
 
 #include "proto/event/commune.h"
 #include "proto/event/leaves.h"
+#include "proto/event/recipient.h"
 #include "proto/figure/counting.h"
 #include "proto/verdict/verdict.h"
 
@@ -176,6 +177,15 @@ static void count_delay(const struct counting *w, const struct cycle *c, const s
 	counting_tell(w, &d);
 }
 
+static void count_kept(const struct counting *w, const struct life_input *input)
+{
+	struct contribution d = counting_make(w, COUNT_COVERAGE, input);
+	d.device_type = 0;
+	d.detail = recipient_stays(input->event) == STAYS_PRICE ? COVERAGE_KEPT_PRICE :
+		COVERAGE_KEPT;
+	counting_tell(w, &d);
+}
+
 static void count_distribution(const struct counting *w, const struct cycle *c,
 			       const struct source *s, const struct cycle_truth *truth)
 {
@@ -203,6 +213,8 @@ static void count_distribution(const struct counting *w, const struct cycle *c,
 	counting_tell(w, &d);
 	if (c->collected)
 		count_delay(w, c, s);
+	if (input->event->has_kept)
+		count_kept(w, input);
 }
 
 /* A device in stock is ready since it was declared refurbished, else since its last event. One with

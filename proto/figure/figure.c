@@ -192,6 +192,10 @@ void measure_cell(const struct contribution *c, int64_t carbon, uint64_t m[MEASU
 		if (c->detail < STATED_COUNT)
 			m[stated_measure[c->detail]] += c->number;
 		return;
+	case COUNT_COVERAGE:
+		m[MEASURE_KEPT] += c->detail < COVERAGE_MONTHLY ? c->number : 0;
+		m[MEASURE_KEPT] -= c->detail == COVERAGE_MONTHLY ? c->number : 0;
+		return;
 	case COUNT_DELAY:      /* not a sum: figure_sum.h */
 		return;
 	}

@@ -32,7 +32,17 @@ enum counter {
 	COUNT_STATED = 13,         /* a sum that its workshop has stated; party: a prescriber;
 	                            * detail: place in stated_measure (stated.h); number: may be
 	                            * below 0, as a complement of two */
-	COUNTER_LAST = COUNT_STATED,
+	COUNT_COVERAGE = 14,       /* hand-overs that need a report, or that a report covers
+	                            * (backlog.h); detail: enum coverage */
+	COUNTER_LAST = COUNT_COVERAGE,
+};
+
+enum coverage {
+	COVERAGE_KEPT,             /* a distribution whose household stays at the workshop */
+	COVERAGE_KEPT_PRICE,       /* the same, and its mode and price stay there too */
+	COVERAGE_MONTHLY,          /* number: such distributions in a monthly report */
+	COVERAGE_YEARLY,           /* the same in a yearly report */
+	COVERAGE_DESTINATION,      /* number: those of a monthly report that went to destination */
 };
 
 /* The fate of a collected cycle. */
@@ -149,6 +159,7 @@ enum measure {
 	MEASURE_HANDOVERS, MEASURE_AFTER_SALES,
 	MEASURE_STOCK, MEASURE_STOCK_MEDIAN, MEASURE_STOCK_BASE,
 	MEASURE_WORKSHOPS, MEASURE_WORKSHOPS_REPORTING,
+	MEASURE_KEPT,                               /* distributions that need a report */
 	MEASURE_COUNT
 };
 

@@ -30,6 +30,16 @@ void households_add(struct households *h, const struct household_row *row)
 		h->failed = true;
 }
 
+void households_omit_unattributed(struct households *now, const struct backlog *b)
+{
+	for (unsigned i = 0; i < now->count; i++) {
+		struct household_row *r = &now->row[i];
+		const struct backlog_scope month = { .from = r->month, .to = r->month };
+		const uint64_t open = *r->place ? 0 : backlog_select(b, &month).unattributed;
+		r->given = r->given > open ? r->given - (uint32_t)open : 0;
+	}
+}
+
 unsigned households_last(int64_t now_ms)
 {
 	struct civil now;
@@ -295,6 +305,48 @@ void households_tell(const struct households *h, unsigned last, unsigned thresho
 		tell_month(&w, month);
 		if (month % 3 == 2)
 			tell_quarter(&w, month - 2);
+	}
+}
+
+/* Passes on the regions of a month that have grown, or the départements of a region in a quarter.
+ * Returns whether there are any. */
+static bool tell_grown(const struct telling *w, const struct households *now, unsigned first,
+		       const char *region)
+{
+	struct household_told t = { (uint16_t)first, region ? 3 : 1, .late = true };
+	struct cells was, is;
+	bool any = false;
+	cells_fill(&was, w->h, first, first + t.months - 1, region, !region);
+	cells_fill(&is, now, first, first + t.months - 1, region, !region);
+	for (unsigned i = 0; i < is.count; i++) {
+		if (is.cell[i].given <= cell_of(&was, is.cell[i].place)->given)
+			continue;
+		memcpy(t.place, is.cell[i].place, sizeof t.place);
+		w->tell(w->ctx, &t);
+		any = true;
+	}
+	return any;
+}
+
+void households_tell_late(const struct households *kept, const struct households *now,
+			  unsigned last, void tell(void *ctx, const struct household_told *t),
+			  void *ctx)
+{
+	const struct telling w = { .h = kept, .tell = tell, .ctx = ctx };
+	struct cells regions;
+	for (unsigned month = first_month(now, last); month <= last; month++) {
+		const struct household_told country = {
+			(uint16_t)month, 1, HOUSEHOLDS_EVERYWHERE, .late = true,
+		};
+		if (tell_grown(&w, now, month, NULL))
+			tell(ctx, &country);
+		if (month % 3 != 2)
+			continue;
+		cells_fill(&regions, now, month - 2, month, NULL, false);
+		for (unsigned i = 0; i < regions.count; i++) {
+			if (*regions.cell[i].place)
+				tell_grown(&w, now, month - 2, regions.cell[i].place);
+		}
 	}
 }
 

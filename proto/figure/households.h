@@ -17,6 +17,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "proto/figure/backlog.h"
 #include "proto/wire/bytes.h"
 
 #define HOUSEHOLDS_DAY 10              /* of a month, UTC: the one before is counted */
@@ -44,6 +45,8 @@ void households_clear(struct households *h);
 /* One row for each month and département, in any order; none before HOUSEHOLDS_FIRST counts. */
 #define HOUSEHOLDS_FIRST (2000 * 12)
 void households_add(struct households *h, const struct household_row *row);
+/* Takes the unattributed hand-overs out of the rows without a place. */
+void households_omit_unattributed(struct households *now, const struct backlog *b);
 /* The last month that is over and counted at this time. */
 unsigned households_last(int64_t now_ms);
 /* Adds to what is kept what is counted now: the months up to last that it lacks, and what was
@@ -61,10 +64,16 @@ struct household_told {
 	uint8_t months;                /* 1, or 3 for a département */
 	char place[4];                 /* "FR", "R76", "31"; "": not known, or in no region */
 	bool secret;
+	bool late;                     /* only from households_tell_late() */
 	uint32_t of[HOUSEHOLD_NUMBERS];
 };
 /* Passes on all that is told of the months up to last. */
 void households_tell(const struct households *h, unsigned last, unsigned threshold,
 		     void tell(void *ctx, const struct household_told *t), void *ctx);
+/* Passes on, without numbers, each time and place that has more hand-overs now than when it was
+ * counted. This depends only on the numbers of devices given, which are public. */
+void households_tell_late(const struct households *kept, const struct households *now,
+			  unsigned last, void tell(void *ctx, const struct household_told *t),
+			  void *ctx);
 
 #endif

@@ -20,6 +20,7 @@ const enum measure stated_measure[STATED_COUNT] = {
 	MEASURE_FNE_PROGRAMME, MEASURE_OUT_TYPE, MEASURE_OUT_MADE, MEASURE_GOAL_KNOWN,
 	MEASURE_GIVEN_HERE, MEASURE_ALL_KNOWN, MEASURE_ALL_HERE, MEASURE_PRIORITY,
 	MEASURE_PRIORITY_KNOWN, MEASURE_NEEDS_MET, MEASURE_COMMITTED,
+	[STATED_KEPT] = MEASURE_KEPT,
 };
 
 bool stated_only(const struct figure *g)
@@ -83,6 +84,8 @@ static void add_sources(struct stated *s, const struct contribution *c,
 	donor.donor_type = c->donor_type;
 	memcpy(origin.origin, c->origin, sizeof origin.origin);
 	const struct stated_row *const group[] = { &type, &donor, &origin };
+	if (c->counter == COUNT_COVERAGE)
+		row_add(s, &nameless, measure, sign);
 	for (unsigned i = 0; i < 3; i++) {
 		row_add(s, group[i], measure, sign);
 		row_add(s, &nameless, measure, -sign);
@@ -175,6 +178,37 @@ static void place_read(const char *text, char out[4])
 		memcpy(out, text, strlen(text));
 }
 
+/* The hand-overs that a row covers. Earlier versions do not state that number, but their monthly
+ * sums take each hand-over that they attribute out of the row without destination and public. */
+static int64_t row_covers(const Trac__HandOvers *all, const Trac__HandOverRow *row)
+{
+	int64_t n = 0;
+	if (row->n_number > STATED_KEPT)
+		n = row->number[STATED_KEPT];
+	else if (row->n_number > 0 && !all->whole_year && !row->destination && !row->public_)
+		n = row->number[0];
+	return n < 0 && n >= -NUMBER_MOST ? -n : 0;
+}
+
+/* of_row: a contribution with the month and the places of the row. */
+static void count_coverage(const struct counting *w, const struct contribution *of_row,
+			   const Trac__HandOvers *all, const Trac__HandOverRow *row)
+{
+	struct contribution c = counting_make(w, COUNT_COVERAGE, of_row->at);
+	c.month = of_row->month;
+	memcpy(c.department, of_row->department, sizeof c.department);
+	c.detail = all->whole_year ? COVERAGE_YEARLY : COVERAGE_MONTHLY;
+	c.number = (uint64_t)row_covers(all, row);
+	counting_tell(w, &c);
+	if (!*of_row->destination || row->n_number == 0 || row->number[0] < 0 ||
+	    row->number[0] > NUMBER_MOST)
+		return;
+	memcpy(c.destination, of_row->destination, sizeof c.destination);
+	c.detail = COVERAGE_DESTINATION;
+	c.number = (uint64_t)row->number[0];
+	counting_tell(w, &c);
+}
+
 void count_stated(const struct counting *w, const struct life_input *input)
 {
 	const Trac__HandOvers *all = input->event->hand_overs;
@@ -201,7 +235,8 @@ void count_stated(const struct counting *w, const struct life_input *input)
 		c.detail = STATED_COUNT;       /* of no measure */
 		if (row->prescriber)
 			counting_tell(w, &c);
-		for (unsigned k = 0; k < STATED_COUNT && k < row->n_number; k++) {
+		count_coverage(w, &c, all, row);
+		for (unsigned k = 0; k < STATED_KEPT && k < row->n_number; k++) {
 			const int64_t n = row->number[k];
 			c.detail = (uint16_t)k;
 			c.number = (uint64_t)n;

@@ -14,10 +14,12 @@
 #include "proto/figure/figure.h"
 
 /* The numbers of a row. Final, as they stand in logs: others may only be added at the end. */
-#define STATED_COUNT 30
+#define STATED_COUNT 31
 extern const enum measure stated_measure[STATED_COUNT];
 /* Others see the first ones as well, in the events of the devices. */
 #define STATED_SEEN 15
+/* This one is negative: it takes back the hand-overs that the sums cover (backlog.h). */
+#define STATED_KEPT 30
 
 /* Whether a figure counts what only a workshop sees, and those who read its sums. */
 bool stated_only(const struct figure *g);

@@ -249,7 +249,7 @@ static void few_households_are_not_told(void **state)
 	const int there = place_find("82"), with = place_find("09"), known = place_find("31");
 	(void)state;
 	home("period=2026-T1&department=R76", true);
-	assert_true(counts.place[there].of[FACTS_GIVEN].secret);
+	assert_int_equal(counts.place[there].of[FACTS_GIVEN].status, FIGURE_SECRET);
 	/* the total would tell the one that is missing */
 	assert_true(counts.place[with].of[FACTS_GIVEN].secret);
 	is_told(&counts.place[known], FACTS_GIVEN, 30);
@@ -262,7 +262,8 @@ static void few_households_are_not_told(void **state)
 	page_places_csv(&p, &g, &chosen, &counts);
 	assert_non_null(strstr(written(), "\r\n82,Tarn-et-Garonne,secret,secret,0,0,secret,2026-T1,"
 					  "\"Occitanie\",2026-12-20,\"Hub "));
-	assert_non_null(strstr((const char *)out.data, "\",13,0,0,0\r\n"));
+	assert_non_null(strstr((const char *)out.data,
+			       "\",13,0,0,0,secret,secret,exact,exact,secret,exact,exact,exact,0"));
 	p = begin(true);
 	p.lang = "fr";
 	page_places_csv(&p, &g, &chosen, &counts);
@@ -274,7 +275,7 @@ static void few_households_are_not_told(void **state)
 	p = begin(true);
 	page_json(&p, &g, &chosen, &counts);
 	assert_non_null(strstr(written(), "\"given_told\": 0, \"secret\": [\"given\", "
-					  "\"given_confirmed\", \"given_erased\"]}"));
+					  "\"given_confirmed\", \"given_erased\"], \"status\""));
 }
 
 /* Its last data are of September: what it refurbished since is not 0. */
