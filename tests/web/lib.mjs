@@ -133,8 +133,8 @@ export async function person({ address = ADDRESS, lang = "fr", phone = false, da
 		// The field for files is shown when it takes them.
 		choose: files => page.locator("[data-import]:not([hidden]) input").first().setInputFiles(files),
 		type: text => page.keyboard.type(text, { delay: 60 }),
-		// name: of the picture. Refused pages log their status as an error, which is none.
-		look: async name => {
+		// name: of the picture; dark: also in the dark scheme. Refused pages log their status as an error, which is none.
+		look: async (name, { dark = false } = {}) => {
 			const before = page.viewportSize()
 			await stays()
 			for (const width of WIDTHS) {
@@ -149,6 +149,14 @@ export async function person({ address = ADDRESS, lang = "fr", phone = false, da
 				await page.evaluate(axe)
 			const found = await page.evaluate(() => window.axe.run({ resultTypes: ["violations"] }))
 			check(found.passes.length > 5, `${name}: axe-core did not look`)
+			if (dark) {                       // only the colours differ
+				await page.emulateMedia({ colorScheme: "dark" })
+				if (KEEP)
+					await page.screenshot({ path: join(KEEP, `${name}-dark.png`) })
+				found.violations.push(...(await page.evaluate(() =>
+					window.axe.run({ runOnly: ["color-contrast", "link-in-text-block"] }))).violations)
+				await page.emulateMedia({ colorScheme: "light" })
+			}
 			check(!found.violations.length, `${name}: ` + found.violations.map(v =>
 				`${v.id}: ${v.nodes.map(n => n.target).join(" ")}`).join("; "))
 		},
