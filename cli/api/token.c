@@ -7,6 +7,7 @@
 #include "cli/output/json.h"
 #include "cli/output/lang.h"
 #include "cli/output/rows.h"
+#include "cli/output/wrap.h"
 #include "store/private/tokens.h"
 
 static struct private_db *open_tokens(const char *home, enum private_mode mode, struct fault *f)
@@ -29,6 +30,16 @@ static json_t *scopes_json(unsigned scopes)
 }
 
 /* --- add --- */
+
+static void print_usage(void *out, const char *text, const char *lines)
+{
+	wrap_format(out, "\n%s\n", text);
+	while (lines && *lines) {
+		const size_t size = strcspn(lines, "\n");
+		fprintf(out, "  %.*s\n", (int)size, lines);
+		lines += size + (lines[size] != '\0');
+	}
+}
 
 static int run_add(struct context *c, const struct arguments *a, struct fault *f)
 {
@@ -58,7 +69,7 @@ static int run_add(struct context *c, const struct arguments *a, struct fault *f
 		return 0;
 	}
 	fprintf(c->out, _("The token of %s is shown only this once:\n\n  %s\n"), name, secret);
-	token_usage_print(c->out, c->home, secret, scopes);
+	token_usage_each(c->home, secret, scopes, print_usage, c->out);
 	return 0;
 }
 

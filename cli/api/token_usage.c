@@ -1,60 +1,114 @@
-/* Prints how each tool uses a token. */
+/* Composes the lines by which each tool uses a token. */
 #include "cli/api/token_usage.h"
 
+#include <stdarg.h>
+
 #include "cli/api/address.h"
-#include "cli/api/token_benches.h"
 #include "cli/home/home.h"
 #include "cli/output/lang.h"
-#include "cli/output/wrap.h"
 #include "store/private/tokens.h"
 
 /* What the lines assume while the setting api is empty. */
 #define SUGGESTED_ADDRESS "127.0.0.1:8440"
+/* The name under which a bench is assumed to have the certificate. */
+#define CERTIFICATE "api-certificate.pem"
+#define LINES_SIZE (PATH_MAX + 1024)
 
-/* How clients reach the API. */
-struct endpoint {
+struct usage {
+	const char *secret;
+	struct api_address address;
 	char url[API_URL_SIZE];
 	char certificate[PATH_MAX]; /* the self-signed one, which clients must be given; or "" */
+	token_usage_visit *visit;
+	void *ctx;
 };
 
-static void print_curl(FILE *out, const struct endpoint *e, const char *secret, const char *title,
-		       const char *options, const char *path)
+__attribute__((format(printf, 3, 4))) static void give(const struct usage *u, const char *title,
+						       const char *format, ...)
 {
-	fprintf(out, "\n%s\n  curl -H 'Authorization: Bearer %s' \\\n", title, secret);
-	if (*e->certificate)
-		fprintf(out, "    --cacert %s \\\n", e->certificate);
-	fprintf(out, "    %s%s%s\n", options, e->url, path);
+	char lines[LINES_SIZE];
+	va_list args;
+	va_start(args, format);
+	vsnprintf(lines, sizeof lines, format, args);
+	va_end(args);
+	u->visit(u->ctx, title, lines);
 }
 
-void token_usage_print(FILE *out, const char *home, const char *secret, unsigned scopes)
+static void give_curl(const struct usage *u, const char *title, const char *options,
+		      const char *path)
 {
+	give(u, title, "curl -H 'Authorization: Bearer %s' \\\n  %s%s%s%s%s%s", u->secret,
+	     *u->certificate ? "--cacert " : "", u->certificate, *u->certificate ? " \\\n  " : "",
+	     options, u->url, path);
+}
+
+static void give_agent(const struct usage *u, const char *title, const char *program,
+		       const char *certificate_option)
+{
+	give(u, title, "%s%s \\\n  --server '%s/reports?token=%s'", program,
+	     *u->certificate ? certificate_option : "", u->url, u->secret);
+}
+
+static void give_benches(const struct usage *u, const struct api_settings *settings)
+{
+	char plain_url[API_URL_SIZE];
+	if (u->address.is_loopback)
+		u->visit(u->ctx,
+			 _("Other machines cannot reach this address. For benches, set api = "
+			   "\"*:8440\" in tracd.conf, and use the address of this machine."),
+			 NULL);
+	if (*u->certificate)
+		give(u, _("Copy this certificate to the bench:"), "%s", u->certificate);
+	give_agent(u, "FusionInventory", "fusioninventory-agent", " --ca-cert-file " CERTIFICATE);
+	give_agent(u, "GLPI Agent", "glpi-agent", " --ca-cert-file " CERTIFICATE);
+	give_agent(u, "OCS Inventory", "ocsinventory-agent", " --ca " CERTIFICATE);
+	give(u, _("eReuse Workbench, in settings.ini:"),
+	     "url = %s/reports\ntoken = %s\ndisable_qr = True", u->url, u->secret);
+	if (*u->certificate)
+		give(u, _("Start it with"), "SSL_CERT_FILE=" CERTIFICATE);
+	/* ShredOS runs the commands of lftp= after the wipe, so a node that is off cannot prevent
+	 * it. The option shredos_post_wipe would: it downloads its script first. */
+	api_address_url(&u->address, false, plain_url);
+	give(u, _("ShredOS, at the end of the line \"linux\" in both grub.cfg files:"),
+	     "lftp=\"!wget -O /tmp/send.sh %s/shredos.sh && sh /tmp/send.sh %s %s\"", plain_url,
+	     plain_url, u->secret);
+	if (!settings->plain_upload && !u->address.is_loopback)
+		u->visit(u->ctx,
+			 _("ShredOS has no TLS. For that line to work, set api_plain_upload = "
+			   "\"yes\" in tracd.conf and restart the API."),
+			 NULL);
+}
+
+void token_usage_each(const char *home, const char *secret, unsigned scopes,
+		      token_usage_visit *visit, void *ctx)
+{
+	struct usage u = { .secret = secret, .visit = visit, .ctx = ctx };
 	struct settings s;
-	struct api_address address;
-	struct endpoint e = { .certificate = "" };
 	struct fault ignored;
-	if (settings_read(&s, home, &ignored) < 0
-	    || api_address_parse(&address, *s.api.listen ? s.api.listen : SUGGESTED_ADDRESS,
-				 &ignored)
-		       < 0)
+	char advice[LINES_SIZE];
+	if (settings_read(&s, home, &ignored) < 0)
 		return;
-	const bool has_tls = api_address_has_tls(&address, &s.api);
-	api_address_url(&address, has_tls, e.url);
+	const char *listen = *s.api.listen ? s.api.listen : SUGGESTED_ADDRESS;
+	if (api_address_parse(&u.address, listen, &ignored) < 0)
+		return;
+	const bool has_tls = api_address_has_tls(&u.address, &s.api);
+	api_address_url(&u.address, has_tls, u.url);
 	if (has_tls && !*s.api.certificate)
-		home_path(home, API_OWN_CERTIFICATE, e.certificate);
-	if (!*s.api.listen)
-		wrap_format(
-			out,
-			_("\nThe API has no address yet. The lines below assume api = \"%s\" in "
-			  "tracd.conf. To start the API, see trac help api.\n"),
-			SUGGESTED_ADDRESS);
+		home_path(home, API_OWN_CERTIFICATE, u.certificate);
+	if (!*s.api.listen) {
+		snprintf(advice, sizeof advice,
+			 _("The API has no address yet. The lines below assume api = \"%s\" in "
+			   "tracd.conf. To start the API, see trac help api."),
+			 listen);
+		visit(ctx, advice, NULL);
+	}
 	if (scopes & TOKEN_READ)
-		print_curl(out, &e, secret, _("List the devices:"), "", "/devices");
+		give_curl(&u, _("List the devices:"), "", "/devices");
 	if (scopes & TOKEN_WRITE)
-		print_curl(out, &e, secret, _("Record the events of a file:"),
-			   "--json @events.json ", "/events");
+		give_curl(&u, _("Record the events of a file:"), "--json @events.json ", "/events");
 	if (scopes & TOKEN_UPLOAD)
-		print_curl(out, &e, secret, _("Send a wipe log or an inventory:"),
-			   "--data-binary @nwipe.log ", "/reports");
+		give_curl(&u, _("Send a wipe log or an inventory:"), "--data-binary @nwipe.log ",
+			  "/reports");
 	if (scopes == TOKEN_UPLOAD)
-		token_benches_print(out, &address, &s.api, e.certificate, secret);
+		give_benches(&u, &s.api);
 }

@@ -1,10 +1,13 @@
-/* The lines that a user pastes into each tool to use a new token. */
+/* The lines that a user pastes into each tool to use a new token. doc/benches.md explains them. */
 #ifndef TRAC_API_TOKEN_USAGE_H
 #define TRAC_API_TOKEN_USAGE_H
 
-#include <stdio.h>
+/* Receives a title and the lines to paste, without a final newline. If `lines` is NULL, the text is
+ * advice on a setting. */
+typedef void token_usage_visit(void *ctx, const char *text, const char *lines);
 
-/* Prints them for the address in the settings of that home, or explains how to set one. */
-void token_usage_print(FILE *out, const char *home, const char *secret, unsigned scopes);
+/* Visits the lines for the address in the settings of that home. */
+void token_usage_each(const char *home, const char *secret, unsigned scopes,
+		      token_usage_visit *visit, void *ctx);
 
 #endif

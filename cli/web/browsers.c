@@ -153,7 +153,8 @@ void browser_let_in(struct web *w, struct evhttp_request *r, bool is_here)
 	snprintf(cookie, sizeof cookie, "%s%s; Path=/; HttpOnly; SameSite=Strict; Max-Age=604800%s",
 		 name, p->cookie, is_here ? "" : "; Secure");
 	evhttp_add_header(out, "Set-Cookie", cookie);
-	evhttp_add_header(out, "Location", "/");
+	if (!evhttp_find_header(out, "Location"))      /* the caller may have chosen a page */
+		evhttp_add_header(out, "Location", "/");
 	evhttp_send_reply(r, 303, NULL, NULL);
 }
 

@@ -780,7 +780,9 @@ static int show_first(struct visit *v)
 	const bool is_read = waiting_open(&r, v->web->c->home, false, &ignored) == 0;
 	const unsigned waiting = is_read ? waiting_count(&r) : 0;
 	waiting_close(&r);
-	frame_titled(v, _("Import"));
+	frame_begin(v, _("Import"));
+	ui_head(v, _("Import"), "",
+		ui_link("", ICON("envelope"), "/inbox", _("Reports from benches")));
 	if (waiting) {
 		html(v, "<div class=\"note warn\"><p>");
 		html(v, dngettext("tracd", "%s thing waits for your decision", "%s things wait for your decision",

@@ -1,6 +1,8 @@
 /* /look takes what was scanned or typed into the field on top, and only shows: it leads to the page
  * of a device, of a lot, of what somebody gave or got, or of what looks like it. While a tray is in
  * front, a device is put on that. */
+#include "cli/web/look.h"
+
 #include <ctype.h>
 #include <string.h>
 
@@ -20,6 +22,13 @@
 static bool is_number(const char *typed)
 {
 	return strlen(typed) >= 5 && strpbrk(typed, "0123456789") && !strpbrk(typed, " \t");
+}
+
+bool look_is_device(const char *code)
+{
+	char value[TEXT_MAX + 1];
+	return code_read(code, value) || label_read(code, value)
+	       || (is_number(code) && strlen(code) <= TEXT_MAX && !strstr(code, "://"));
 }
 
 /* --- what was scanned --- */
@@ -67,6 +76,12 @@ static int look_put(struct visit *v, const char *code, bool on_tray, struct faul
 	return rc;
 }
 
+int look_put_on_tray(const struct visit *v, const char *code, struct fault *f)
+{
+	struct visit without_answers = { .web = v->web, .who = v->who };
+	return look_put(&without_answers, code, true, f);
+}
+
 static int web_look(struct visit *v, struct fault *f)
 {
 	char room[CODE_MAX + 1];
@@ -85,7 +100,7 @@ static int web_look(struct visit *v, struct fault *f)
 	/* a card that recorded in earlier versions does not do it any more */
 	if (!*code || card || talk_command(code) != COMMAND_NONE)
 		return visit_go(v, "%s", is_here ? at : "/");
-	if (on_tray && is_number(code))
+	if (on_tray && look_is_device(code))
 		return look_put(v, code, true, f) < 0 ? -1 : visit_go(v, "/tray");
 	const int rc = devices_find(v, code, f);
 	if (rc == 0 && !strncmp(v->go, "/device/", 8))

@@ -114,9 +114,7 @@ static void write_top(struct visit *v, const char *site)
 	     "autocapitalize=\"off\" spellcheck=\"false\" enterkeyhint=\"search\">\n",
 	     _("serial number, model, name…"));
 	html(v, "<button class=\"quiet\" tabindex=\"-1\">%s</button>", _("Look"));
-	html(v,
-	     "<button id=\"camera\" class=\"quiet\" type=\"button\" tabindex=\"-1\" hidden>%s"
-	     "</button>\n</form>\n",
+	html(v, "<a class=\"button quiet wide\" href=\"/camera\" tabindex=\"-1\">%s</a>\n</form>\n",
 	     _("Camera"));
 	html(v, "<a id=\"sending\" href=\"/node\"" ICON("cloud") ">%s</a>\n", _("Checking…"));
 	html(v, "<a id=\"who\" href=\"/who\"" ICON("person-circle") ">%s</a>\n</header>\n",

@@ -1,4 +1,4 @@
-/* /inbox: lists the waiting reports by bench, and records them. */
+/* /inbox: lists the waiting reports by bench, and records or discards them. */
 #include "cli/web/page_inbox.h"
 
 #include <stdlib.h>
@@ -7,8 +7,9 @@
 #include "cli/output/clock.h"
 #include "cli/output/text.h"
 #include "cli/web/devices.h"
+#include "cli/web/ui.h"
 
-/* The newest reports of each bench. */
+/* The reports of each bench that are listed: failures first, then the newest. */
 #define SHOWN_MAX 100
 
 /* The button records only the reports that had arrived when the page was written. */
@@ -19,7 +20,8 @@ static void write_button(struct visit *v, const struct inbox *in, const char *be
 	snprintf(last, sizeof last, "%lld", (long long)in->last_number);
 	form_about(v, "/inbox", FORM_ONE, "last", last);
 	form_hidden(v, "bench", bench);
-	html(v, "<button class=\"record\">%s</button></form>\n", text);
+	html(v, "<button class=\"%s\" data-records>%s</button></form>\n", *bench ? "" : "primary",
+	     text);
 }
 
 void inbox_write_todo(struct visit *v)
@@ -38,29 +40,104 @@ void inbox_write_todo(struct visit *v)
 	inbox_clear(&in);
 }
 
+static void write_report(struct visit *v, const struct inbox_report *r)
+{
+	char when[TIME_TEXT];
+	time_text(r->received_ms, clock_zone(r->received_ms), v->page.french, when);
+	html(v, "<li>%s<p><strong><code>%s</code></strong> %s <small>%s · %s</small></p>",
+	     ui_tile(r->failures ? UI_RISK : UI_PLAIN, r->failures ? ""
+						       : r->wipes  ? ICON("device-hdd")
+								   : ICON("cpu")),
+	     foreign(*r->device ? r->device : r->name),
+	     r->failures ? ui_badge(UI_RISK UI_LOUD, "", _("Erasure failed")) : "",
+	     foreign(_(r->format)), when);
+	html(v, "<a class=\"button quiet\" href=\"/inbox?discard=%lld\">%s</a>",
+	     (long long)r->number, _("Discard…"));
+	ui_row_end(v);
+}
+
 static void write_bench(struct visit *v, const struct inbox *in, const struct inbox_bench *b)
 {
-	static const char *const title[] = { N_("Arrival"), N_("Format"), N_("Device"),
-					     N_("Wipes"),   N_("Failed"), NULL };
-	html(v, "<h2>%s (%u)</h2>\n", foreign(b->name), b->count);
+	struct buffer *count = text_new();
+	write_format(count, dngettext("trac", "%u report", "%u reports", b->count), b->count);
+	ui_card_begin(v, foreign(b->name), ui_badge(UI_PLAIN, "", text_end(count)));
 	if (b->urgent)
-		frame_note(
-			v, "warn",
+		ui_note(v, UI_RISK, "",
 			_("A failed wipe could not be recorded on arrival, so its device does not "
 			  "show it yet."));
-	html(v, "<table>\n");
-	frame_columns(v, title);
-	for (unsigned k = b->count; k-- > 0 && b->count - k <= SHOWN_MAX;) {
-		const struct inbox_report *r = &b->report[k];
-		char when[TIME_TEXT];
-		time_text(r->received_ms, clock_zone(r->received_ms), v->page.french, when);
-		html(v, "<tr><td>%s</td><td>%s</td><td>%s</td><td>%u</td><td>%u</td></tr>\n", when,
-		     foreign(_(r->format)), *r->device ? device_link(r->device, "") : "", r->wipes,
-		     r->failures);
+	html(v, "<ul class=\"rows\">\n");
+	unsigned shown = 0;
+	for (int failed = 1; failed >= 0; failed--) {
+		for (unsigned k = b->count; k-- > 0 && shown < SHOWN_MAX;) {
+			if ((b->report[k].failures > 0) != failed)
+				continue;
+			write_report(v, &b->report[k]);
+			shown++;
+		}
 	}
-	html(v, "</tbody></table>\n");
-	if (in->bench_count > 1)
+	html(v, "</ul>\n");
+	if (shown < b->count) {
+		html(v, "<p>");
+		html(v, _("Older reports that are not listed: %u."), b->count - shown);
+		html(v, "</p>\n");
+	}
+	if (in->bench_count > 1) {
+		html(v, "<div class=\"actions\">");
 		write_button(v, in, b->name, _("Record the reports of this bench"));
+		html(v, "</div>\n");
+	}
+	ui_card_end(v);
+}
+
+static void write_total(struct visit *v, const struct inbox *in)
+{
+	struct buffer *sentence = text_new();
+	unsigned wipes = 0, failures = 0;
+	for (unsigned k = 0; k < in->bench_count; k++) {
+		wipes += in->bench[k].wipes;
+		failures += in->bench[k].failures;
+	}
+	write_format(sentence, _("Reports: %u. Wipes in them: %u, of which failed: %u."),
+		     in->reports.count, wipes, failures);
+	html(v, "<section class=\"card next\">\n<h2>%s</h2>\n<p>%s</p>\n",
+	     _("These reports wait for you"),
+	     _("A device counts as wiped only once you have recorded its report. A failed wipe is "
+	       "recorded on arrival."));
+	ui_record_begin(v, text_end(sentence));
+	write_button(v, in, "", _("Record all reports"));
+	ui_record_end(v);
+	ui_card_end(v);
+}
+
+/* Returns false if no such report is waiting. */
+static bool ask_discard(struct visit *v, const struct inbox *in, const char *number)
+{
+	const struct inbox_report *r = in->reports.at;
+	unsigned k = 0;
+	while (k < in->reports.count && r[k].number != strtoll(number, NULL, 10))
+		k++;
+	if (k == in->reports.count)
+		return false;
+	form_about(v, "/inbox", " class=\"card next\"", "discard", number);
+	html(v, "<h2>%s</h2>\n<p><code>%s</code> <small>%s · %s</small></p>\n<p>%s</p>\n",
+	     _("Discard this report?"), foreign(r[k].device), foreign(r[k].bench),
+	     foreign(r[k].name),
+	     _("It is deleted without being recorded. A failed wipe in it remains recorded."));
+	html(v,
+	     "<div class=\"actions\"><button class=\"primary\" data-records>%s</button>%s</div>\n"
+	     "</form>\n",
+	     _("Discard the report"), ui_link("quiet", "", "/inbox", _("Close")));
+	return true;
+}
+
+static int discard(struct visit *v, struct fault *f)
+{
+	const int64_t number = strtoll(visit_arg(v, "discard"), NULL, 10);
+	const struct inbox_selection which = { .first = number, .last = number };
+	struct context c = *v->web->c;
+	struct inbox_result r;
+	c.quiet = true;
+	return number > 0 && inbox_discard(&c, &which, &r, f) < 0 ? -1 : visit_go(v, "/inbox");
 }
 
 static int record(struct visit *v, struct fault *f)
@@ -81,30 +158,39 @@ static void write_result(struct visit *v)
 	const unsigned long questions = strtoul(visit_arg(v, "questions"), NULL, 10);
 	if (!*visit_arg(v, "recorded"))
 		return;
-	html(v, "<p role=\"status\">");
+	html(v, "<div class=\"note %s\" role=\"status\"><p>", questions ? UI_WARN : UI_OK);
 	html(v, _("Events recorded: %lu."), strtoul(visit_arg(v, "recorded"), NULL, 10));
 	if (questions) {
 		html(v, " <a href=\"/import/decide\">");
 		html(v, _("Questions to answer: %lu."), questions);
 		html(v, "</a>");
 	}
-	html(v, "</p>\n");
+	html(v, "</p></div>\n");
 }
 
 static int web_inbox(struct visit *v, struct fault *f)
 {
 	struct inbox in;
 	if (v->is_post)
-		return record(v, f);
+		return *visit_arg(v, "discard") ? discard(v, f) : record(v, f);
 	const int rc = inbox_load(&in, v->web->c->home, f);
-	frame_titled(v, _("Reports from benches"));
+	frame_begin(v, _("Reports from benches"));
+	ui_head(v, _("Reports from benches"), "",
+		ui_link("", ICON("plug"), "/tokens", _("Connect a bench")));
 	write_result(v);
-	if (in.bench_count)
-		write_button(v, &in, "", _("Record all reports"));
-	else
-		html(v, "<p>%s</p>\n", _("The inbox is empty."));
+	if (!in.bench_count) {
+		html(v, "<div class=\"card\">");
+		ui_empty(
+			v, ICON("envelope"), _("The inbox is empty."),
+			_("Benches that are connected send their wipe logs and inventories here."));
+		html(v, "</div>\n");
+	} else if (!ask_discard(v, &in, visit_arg(v, "discard"))) {
+		write_total(v, &in);
+	}
+	html(v, "<div class=\"cards\">\n");
 	for (unsigned k = 0; k < in.bench_count; k++)
 		write_bench(v, &in, &in.bench[k]);
+	html(v, "</div>\n");
 	frame_end(v);
 	inbox_clear(&in);
 	return rc;

@@ -310,6 +310,9 @@ static void write_workshop(struct visit *v, const Trac__StatusReply *s)
 	ui_row_begin(v, ui_tile(UI_PLAIN, ICON("person-circle")), "/who", _("Name and language"),
 		     foreign(visit_who(v)));
 	ui_row_end(v);
+	ui_row_begin(v, ui_tile(UI_PLAIN, ICON("plug")), "/tokens", _("Benches and programs"),
+		     _("Tokens of the API"));
+	ui_row_end(v);
 	ui_row_begin(v, ui_tile(UI_PLAIN, ICON("shield-lock")), "/privacy", _("Data protection"),
 		     "");
 	ui_row_end(v);
@@ -351,15 +354,13 @@ static int show_node(struct visit *v, struct fault *f)
 	write_checks(v, &c);
 	if (s)
 		write_sending(v, s);
+	tablets_say(v);
 	stick_offer(
 		v,
 		_("Without a network, a USB stick carries what was recorded from node to node: plug "
 		  "one in."));
 	html(v, "</div>\n<div class=\"stack\">\n");
 	write_workshop(v, s);
-	html(v, "<section class=\"card\">\n");
-	tablets_say(v);
-	html(v, "</section>\n");
 	form_begin(v, "/end", " class=\"card\"");
 	html(v, "<h2>%s</h2>\n", _("End of work"));
 	write_others(v);

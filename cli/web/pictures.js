@@ -19,7 +19,8 @@
 	// The logo of a certificate is sent with its form.
 	async function takeLogo(input) {
 		const [file] = input.files, canvas = file && await redraw(file, 480).catch(() => null)
-		input.form.elements.logo.value = canvas ? canvas.toDataURL("image/png").split(",")[1] : ""
+		const { logo } = input.form.elements
+		logo.value = canvas ? canvas.toDataURL("image/png").split(",")[1] : ""
 		input.setCustomValidity(file && !canvas ? input.dataset.logo : "")
 		input.reportValidity()
 	}

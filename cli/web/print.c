@@ -142,8 +142,8 @@ struct choice {
 
 /* A sheet has its number of labels as value, and a roll its size. */
 static const struct choice papers[] = {
-	{ "24", N_("A4 sheet of 24 labels (70 x 37 mm)") },
-	{ "65", N_("A4 sheet of 65 labels (38 x 21 mm)") },
+	{ "24", N_("A4, 24 labels (70 x 37 mm)") },
+	{ "65", N_("A4, 65 labels (38 x 21 mm)") },
 	{ "62x29", N_("Roll, 62 x 29 mm (Brother)") },
 	{ "89x36", N_("Roll, 89 x 36 mm (Dymo)") },
 	{ "57x32", N_("Roll, 57 x 32 mm (Zebra)") },

@@ -1,4 +1,4 @@
-/* Tablets of the same room: how they reach trac web, the code that lets them in, and the button
+/* Phones and tablets: how they reach trac web, the codes that let them in, and the button
  * that opens and closes this way. */
 #include "cli/web/tablets.h"
 
@@ -19,6 +19,7 @@
 #include "cli/home/tls.h"
 #include "cli/output/clock.h"
 #include "cli/output/qr.h"
+#include "cli/web/ui.h"
 #include "store/files/folder.h"
 
 #define ROOM_PORT 8443
@@ -28,6 +29,16 @@
 /* Each address may type 5 wrong codes in 10 minutes. All of these together would hit one
  * of a million codes in three weeks. */
 #define GUESSERS_MAX 64
+
+/* The QR code is replaced after this time. It works for twice as long, so that one that was just
+ * scanned survives the phone's warning about the certificate. */
+#define INVITATION_MS (5 * 60000)
+
+/* The secret in a QR code. */
+struct invitation {
+	char secret[WEB_SECRET + 1];   /* "": none */
+	int64_t made_ms;               /* real time, which also passes in standby */
+};
 
 /* An address from which wrong codes came. */
 struct guesser {
@@ -40,12 +51,35 @@ struct tablets {
 	char host[300];                /* "192.168.1.10:8443" as browsers name it */
 	struct door door;              /* not open: a proxy is in front */
 	char code[PAIR_DIGITS + 1];    /* one that lets one browser in */
+	struct invitation shown, before;
 	struct guesser guesser[GUESSERS_MAX];
 };
 
+static void invitation_make(struct invitation *i)
+{
+	uint8_t random[WEB_SECRET / 2];
+	random_bytes(random, sizeof random);
+	hex_write(i->secret, random, sizeof random);
+	i->made_ms = clock_now_ms();
+}
+
+static bool is_younger(const struct invitation *i, int64_t ms)
+{
+	const int64_t age_ms = clock_now_ms() - i->made_ms;
+	return *i->secret && age_ms >= 0 && age_ms < ms;
+}
+
+static bool is_invited(const struct invitation *i, const char *secret)
+{
+	return is_younger(i, 2 * INVITATION_MS) && !strcmp(i->secret, secret);
+}
+
+/* Replaces the digits and the QR code. */
 static void code_make(struct tablets *room)
 {
 	uint32_t number;
+	invitation_make(&room->shown);
+	*room->before.secret = '\0';
 	random_bytes(&number, sizeof number);
 	snprintf(room->code, sizeof room->code, "%06u", number % 1000000);
 }
@@ -159,8 +193,13 @@ void tablets_close(struct web *w)
 
 void tablets_sweep(struct web *w)
 {
-	if (w->room)
-		guests_sweep(&w->room->door.guests);
+	if (!w->room)
+		return;
+	guests_sweep(&w->room->door.guests);
+	if (!is_younger(&w->room->shown, INVITATION_MS)) {
+		w->room->before = w->room->shown;
+		invitation_make(&w->room->shown);
+	}
 }
 
 bool tablets_has_proxy(const struct web *w)
@@ -208,7 +247,8 @@ static struct guesser *guesser_at(struct tablets *room, const char *address)
 
 enum guess { GUESS_NONE, GUESS_RIGHT, GUESS_WRONG, GUESS_TOO_MANY };
 
-static enum guess guess_take(struct tablets *room, const char *address, const char *typed)
+static enum guess guess_take(struct tablets *room, const char *address, const char *typed,
+			     const char *secret)
 {
 	char digits[PAIR_DIGITS + 1];
 	size_t used = 0;
@@ -220,7 +260,8 @@ static enum guess guess_take(struct tablets *room, const char *address, const ch
 			digits[used++] = *typed;
 	}
 	digits[used] = '\0';
-	if (!strcmp(digits, room->code))
+	if (!strcmp(digits, room->code) || is_invited(&room->shown, secret)
+	    || is_invited(&room->before, secret))
 		return GUESS_RIGHT;
 	if (g->wrong++ == 0)
 		g->since_ms = clock_steady_ms();
@@ -231,14 +272,27 @@ static void ask_code(struct visit *v, enum guess guess)
 {
 	frame_titled(v, _("Which code?"));
 	if (guess != GUESS_NONE)
-		frame_note(v, "warn", guess == GUESS_TOO_MANY
-			   ? _("Too many wrong codes: wait 10 minutes.")
-			   : _("That is not the code that is shown now."));
-	html(v, "<p>%s</p>\n", _("The computer on which trac web runs shows it, on the page of this node."));
-	form_begin(v, "/", "");
+		ui_note(v, UI_WARN, "", guess == GUESS_TOO_MANY
+			? _("Too many wrong codes: wait 10 minutes.") : *visit_arg(v, "join")
+			? _("This QR code has expired or was already used. Scan the one that is shown now.")
+			: _("That is not the code that is shown now."));
+	form_begin(v, "/", " class=\"card\"");
+	html(v, "<p>%s</p>\n", _("On the workshop's computer, open Settings. Scan the QR code there, or "
+				"type its digits here."));
 	html(v, "<label>%s <input name=\"code\" inputmode=\"numeric\" autocomplete=\"off\" "
-		"maxlength=\"9\" autofocus required></label>\n<button>%s</button>\n</form>\n",
-		_("Code of 6 digits"), _("Go on"));
+		"maxlength=\"9\" autofocus required></label>\n"
+		"<button class=\"primary\">%s</button>\n</form>\n", _("Code of 6 digits"), _("Go on"));
+	frame_end(v);
+}
+
+/* Camera applications fetch an address for a preview, so only a button uses the secret up. */
+static void ask_join(struct visit *v)
+{
+	frame_titled(v, _("Connect this phone"));
+	form_about(v, "/", " class=\"card\"", "join", visit_arg(v, "join"));
+	html(v, "<p>%s</p>\n<button class=\"primary\">%s</button>\n</form>\n",
+		_("It will scan labels, take photos and show the pages of the workshop."),
+		_("Connect this phone"));
 	frame_end(v);
 }
 
@@ -252,12 +306,18 @@ void tablets_answer(struct web *w, struct evhttp_request *r)
 	visit_begin(&v, w, &nobody);
 	if (visit_read(&v, r, evhttp_request_get_evhttp_uri(r), &f) == 0) {
 		address_of(w, r, address);
-		if (v.is_post && fields_value(&v.args, "code"))
-			guess = guess_take(w->room, address, visit_arg(&v, "code"));
+		const char *secret = visit_arg(&v, "join");
+		if (v.is_post && (*secret || fields_value(&v.args, "code")))
+			guess = guess_take(w->room, address, visit_arg(&v, "code"), secret);
 		/* A bench takes any 2xx to mean that its report is stored. */
 		if (v.is_post && guess == GUESS_NONE)
 			v.status = 403;
-		if (guess != GUESS_RIGHT)
+		if (guess == GUESS_RIGHT && *secret)
+			evhttp_add_header(evhttp_request_get_output_headers(r), "Location",
+					  "/camera");
+		else if (*secret && !v.is_post)
+			ask_join(&v);
+		else if (guess != GUESS_RIGHT)
 			ask_code(&v, guess);
 	}
 	if (guess == GUESS_RIGHT) {
@@ -304,6 +364,8 @@ int tablets_call(const struct web *w, const char *listen, const char *proxy, str
 	struct evhttp_request *r = c ? evhttp_request_new(on_reply, &reply) : NULL;
 	snprintf(host, sizeof host, "127.0.0.1:%u", w->port);
 	if (r && evhttp_add_header(evhttp_request_get_output_headers(r), "Host", host) == 0 &&
+	    /* or the loop would wait until the idle connection times out */
+	    evhttp_add_header(evhttp_request_get_output_headers(r), "Connection", "close") == 0 &&
 	    evhttp_make_request(c, r, EVHTTP_REQ_POST, path) == 0)
 		event_base_dispatch(base);
 	if (c)
@@ -350,34 +412,34 @@ static void offer(struct visit *v)
 	if (!v->who->is_here)
 		return;
 	getifaddrs(&all);
-	form_begin(v, "/room", "");
+	form_begin(v, "/room", " class=\"actions\"");
 	for (const struct ifaddrs *at = all; at; at = at->ifa_next) {
 		const struct sockaddr_in *in = (const void *)at->ifa_addr;
 		if (!(at->ifa_flags & IFF_UP) || at->ifa_flags & IFF_LOOPBACK || !in
 		    || in->sin_family != AF_INET)
 			continue;
 		inet_ntop(AF_INET, &in->sin_addr, address, sizeof address);
-		html(v, "<button name=\"listen\" value=\"%s\">%s (%s)</button>\n", address,
-			_("Let tablets in"), address);
+		html(v, "<button name=\"listen\" value=\"%s\"" ICON("phone") ">%s (%s)</button>\n",
+			address, _("Let phones in"), address);
 	}
 	if (!*address)
-		html(v, "<p>%s</p>\n", _("To let tablets in, connect it to the network of the room first."));
+		html(v, "<p>%s</p>\n", _("To let phones in, connect it to the workshop's network first."));
 	html(v, "</form>\n");
 	freeifaddrs(all);
 }
 
-/* For the camera of the tablet. */
-static void write_code(struct visit *v, const char *host)
+static void write_qr(struct visit *v, const struct tablets *room)
 {
-	char address[sizeof((struct tablets *)0)->host + 8];
+	char address[sizeof room->host + WEB_SECRET + 32];
 	struct fault ignored;
 	struct qr code;
 	int run;
-	snprintf(address, sizeof address, "https://%s", host);
+	snprintf(address, sizeof address, "https://%s/camera?join=%s", room->host,
+		 room->shown.secret);
 	if (qr_make(&code, address, &ignored) < 0)
 		return;
 	const unsigned side = code.size + 2 * QR_MARGIN;
-	html(v, "<svg class=\"qr\" aria-hidden=\"true\" viewBox=\"-%d -%d %u %u\">"
+	html(v, "<svg aria-hidden=\"true\" viewBox=\"-%d -%d %u %u\">"
 		"<path fill=\"#fff\" d=\"M-9-9h99v99h-99z\"/>"
 		"<path shape-rendering=\"crispEdges\" d=\"", QR_MARGIN, QR_MARGIN, side, side);
 	for (int y = 0; y < (int)code.size; y++) {
@@ -388,35 +450,52 @@ static void write_code(struct visit *v, const char *host)
 	qr_clear(&code);
 }
 
+/* join.js replaces this element when the codes have changed. */
+static void write_codes(struct visit *v, const struct tablets *room)
+{
+	html(v, "<div class=\"join\" data-join=\"%s\">\n", room->shown.secret);
+	write_qr(v, room);
+	html(v, "<ol>\n<li>%s</li>\n<li>%s <small>%s</small></li>\n",
+		_("Connect the phone to the workshop's Wi-Fi."), _("Scan this QR code with its camera."),
+		_("It lets one phone in, within 10 minutes."));
+	if (room->door.cert)
+		html(v, "<li>%s <small>%s</small></li>\n", _("Accept the browser's warning."),
+			_("It appears because this computer made its certificate itself."));
+	html(v, "</ol>\n<p>%s <strong>https://%s</strong> <br>%s <strong class=\"big\">%.3s %.3s</strong>"
+		"</p>\n</div>\n", _("Without a camera, open"), foreign(room->host),
+		_("and type this code:"), room->code, room->code + 3);
+}
+
 void tablets_say(struct visit *v)
 {
 	const struct tablets *room = v->web->room;
 	char print[TLS_FINGERPRINT_SIZE];
-	html(v, "<h2 id=\"room\">%s</h2>\n", _("Tablets of this room"));
-	if (!room) {
-		offer(v);
-		return;
-	}
-	write_code(v, room->host);
-	html(v, "<p>%s <strong>https://%s</strong></p>\n"
-		"<p>%s <strong class=\"big\">%.3s %.3s</strong></p>\n", _("Open there:"), foreign(room->host),
-		_("Then type this code, which lets one tablet in:"), room->code, room->code + 3);
-	if (room->door.cert)
-		html(v, "<p>%s</p>\n<p><code>%s</code></p>\n",
-			_("The connection is encrypted. The tablet warns once, because this "
-			  "computer made the certificate itself; it has this fingerprint:"),
-			tls_fingerprint(room->door.cert, print));
+	html(v, "<section id=\"room\" class=\"card\">\n<header><h2>%s</h2></header>\n",
+		_("Phones and tablets"));
+	if (room)
+		write_codes(v, room);
 	else
+		offer(v);
+	if (room && room->door.cert)
+		html(v, "<details><summary>%s</summary>\n<pre class=\"paste\">%s</pre></details>\n",
+			_("Fingerprint of the certificate"), tls_fingerprint(room->door.cert, print));
+	else if (room)
 		html(v, "<p>%s</p>\n", _("The proxy in front encrypts the connection."));
-	if (!v->who->is_here)
-		return;
-	form_begin(v, "/room", "");
-	html(v, "<button class=\"plain\">%s</button>\n</form>\n", _("Let no tablets in any more"));
+	if (room && v->who->is_here) {
+		form_begin(v, "/room", "");
+		html(v, "<button>%s</button>\n</form>\n", _("Let no phones in any more"));
+	}
+	ui_card_end(v);
 }
 
 int tablets_page(struct visit *v, struct fault *f)
 {
 	const char *listen = visit_arg(v, "listen");
+	if (!strcmp(v->rest, "codes")) {
+		if (v->web->room)
+			write_codes(v, v->web->room);
+		return 0;
+	}
 	if (v->is_post && !v->who->is_here)
 		return fault_set(f, FAULT_REFUSED, "only a browser on the computer of these pages lets "
 				 "tablets in");

@@ -1,6 +1,6 @@
 /*
  * Tablets of the same room. They come over TLS of our own (--listen), or through a proxy that has a
- * certificate (--proxy), and are let in by a code that is shown on this machine.
+ * certificate (--proxy), and are let in by a QR code or six digits that this machine shows.
  */
 #ifndef TRAC_WEB_TABLETS_H
 #define TRAC_WEB_TABLETS_H
@@ -11,7 +11,7 @@
  * at another one no longer. Both NULL: nothing changes. */
 int tablets_open(struct web *w, const char *listen, const char *proxy, struct fault *f);
 void tablets_close(struct web *w);
-/* Call it after each turn of the loop. */
+/* Call it after each turn of the loop. It also renews the QR code. */
 void tablets_sweep(struct web *w);
 /* Whether others come through a proxy, on loopback. */
 bool tablets_has_proxy(const struct web *w);
@@ -19,9 +19,9 @@ bool tablets_has_proxy(const struct web *w);
 bool tablets_is_host(const struct web *w, const char *host);
 /* Answers a browser of the room that is not let in: asks for the code, or takes it. */
 void tablets_answer(struct web *w, struct evhttp_request *r);
-/* Writes how a tablet gets in, for the page of the node. */
+/* Writes the card of the settings page that shows how a phone joins. */
 void tablets_say(struct visit *v);
-/* /room: opens and closes it by a button. */
+/* /room: opens and closes it by a button. /room/codes: the codes that are valid now. */
 int tablets_page(struct visit *v, struct fault *f);
 /* Asks the server that runs already, by a ticket, to open it. */
 int tablets_call(const struct web *w, const char *listen, const char *proxy, struct fault *f);

@@ -1,5 +1,5 @@
 // The browser that all people share, since starting one costs more than most of what they do.
-// Prints the address at which lib.mjs finds it.
+// Prints the address at which lib.mjs finds it. $CAMERA may name the video that its camera shows.
 import { existsSync } from "node:fs"
 import { createRequire } from "node:module"
 import { join } from "node:path"
@@ -14,7 +14,8 @@ const server = await chromium.launchServer({
 		"--disable-sync", "--no-first-run",
 		"--disable-gpu", "--process-per-site", "--renderer-process-limit=1",
 		"--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1",
-		"--use-fake-device-for-media-stream", "--use-fake-ui-for-media-stream"],
+		"--use-fake-device-for-media-stream", "--use-fake-ui-for-media-stream",
+		...process.env.CAMERA ? [`--use-file-for-fake-video-capture=${process.env.CAMERA}`] : []],
 })
 console.log(server.wsEndpoint())
 process.on("SIGTERM", () => server.close().then(() => process.exit()))

@@ -45,6 +45,33 @@ try {
 	check(named === 403, `a tablet named files of the computer: ${named}`)
 	await desk.go("/node")
 	check(!(await desk.text()).includes(said.match(/\b(\d{3} \d{3})\b/)[1]), "a code worked twice")
+
+	// The QR code is read from the screen, and changes there once it is used.
+	const shownCode = async () => execFileSync("zbarimg", ["--quiet", "--raw", "--nodbus", "png:-"],
+		{ input: await desk.page.locator("[data-join] svg").screenshot(), encoding: "utf8" }).trim()
+	const invitation = await shownCode()
+	const phone = await person({ address: `https://${rooms[1]}`, phone: true })
+	async function connect() {
+		await phone.page.context().clearCookies()
+		await phone.page.goto(invitation)
+		await phone.look("join")
+		await phone.page.getByRole("button", { name: "Connecter ce téléphone" }).click()
+	}
+	await phone.page.goto(invitation)          // a preview does not use it up
+	await connect()
+	await phone.page.waitForURL("**/camera")
+	await desk.page.waitForFunction(old => !old.includes(document.querySelector("[data-join]").dataset.join), invitation)
+	check(await shownCode() !== invitation, "the used QR code is still shown")
+
+	await phone.go("/tokens")
+	await phone.sees("ordinateur de l'atelier")
+	const made = await phone.page.evaluate(async () => (await fetch("/tokens", { method: "POST", body: new URLSearchParams(
+		{ form: document.querySelector("[name=form]").value, name: "phone", scope: "read" }) })).status)
+	check(made === 403, `a phone created a token: ${made}`)
+	await connect()
+	await phone.sees("déjà servi")
+	await phone.close()
+
 	await desk.page.getByRole("button", { name: "Ne plus admettre" }).click()
 	await desk.sees("Seul cet ordinateur voit ces pages")
 	check(!await fetch(`https://${rooms[1]}`).catch(refused => refused.cause.code !== "ECONNREFUSED"),
