@@ -55,9 +55,4 @@ static inline bool completeness_is_refuted(const struct completeness *c)
 	return c->missing_count > 0 || c->differs;
 }
 
-static inline bool completeness_is_attested(const struct completeness *c)
-{
-	return c->hub_count > 0 && !completeness_is_refuted(c);
-}
-
 #endif
