@@ -8,7 +8,8 @@ BUILD_PACKAGES = gcc libc6-dev make protobuf-c-compiler libprotobuf-c-dev libzmq
 	bootstrap-icons fonts-inter-variable
 CHECK_PACKAGES = libcmocka-dev libglpk-dev ccache clang shellcheck systemd curl mandoc binutils \
 	time \
-	openssl openssh-server fonts-liberation poppler-utils unzip zbar-tools librsvg2-bin \
+	openssl openssh-server fonts-liberation fonts-dejavu-core \
+	poppler-utils unzip zbar-tools librsvg2-bin \
 	golang-go golang-golang-x-mod-dev chromium chromium-headless-shell python3 postgresql \
 	python3-jsonschema iproute2 \
 	python3-markdown-it jq sqlite3 dosfstools fusefat exfatprogs exfat-fuse fuse3 valgrind \

@@ -84,19 +84,6 @@ int query_ask_list(struct query *k, const char *home, char *const *device, unsig
 	return rc;
 }
 
-int query_again(struct query *k, const uint8_t authority_key[KEY_SIZE], struct texts *typed,
-		struct fault *f)
-{
-	const struct reach reach = k->view.reach;
-	const char *home = k->view.home;
-	view_clear(&k->view);
-	const int rc = view_open(&k->view, (struct span){ k->bytes.data, k->bytes.used },
-				 authority_key, typed, f);
-	k->view.reach = reach;
-	k->view.home = home;
-	return rc;
-}
-
 int query_read(struct query *k, struct span bundle, const uint8_t authority_key[KEY_SIZE],
 	       struct texts *typed, struct fault *f)
 {

@@ -26,9 +26,6 @@ int query_ask_list(struct query *k, const char *home, char *const *device, unsig
 /* Like query_ask(), from an existing bundle, which is copied; typed: as view_open() has it. */
 int query_read(struct query *k, struct span bundle, const uint8_t authority_key[KEY_SIZE],
 	       struct texts *typed, struct fault *f);
-/* Reads what is there once more, with these texts in the place of codes, and no others. */
-int query_again(struct query *k, const uint8_t authority_key[KEY_SIZE], struct texts *typed,
-		struct fault *f);
 /* After a query for an event by its reference: if that is about one device, asks for this device,
  * so that its whole life is known. Otherwise does nothing. */
 int query_whole(struct query *k, const char *home, struct fault *f);

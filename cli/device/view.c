@@ -14,7 +14,7 @@
 #include "proto/wire/unpack.h"
 #include "store/private/texts.h"
 
-void view_clear(struct view *v)
+static void clear_events(struct view *v)
 {
 	parts_clear(&v->parts);
 	lives_clear(&v->lives);
@@ -24,6 +24,12 @@ void view_clear(struct view *v)
 	free(v->input);
 	free(v->entry);
 	free(v->asked);
+	*v = (struct view){ .bundle = v->bundle, .reach = v->reach, .home = v->home };
+}
+
+void view_clear(struct view *v)
+{
+	clear_events(v);
 	bundle_clear(&v->bundle);
 	*v = (struct view){ 0 };
 }
@@ -115,7 +121,13 @@ int view_open(struct view *v, struct span bundle, const uint8_t authority_key[KE
 		v->bundle = (struct opened_bundle){ 0 };
 		return -1;
 	}
-	size_t room = v->bundle.count + 1;
+	return view_fold(v, typed, f);
+}
+
+int view_fold(struct view *v, struct texts *typed, struct fault *f)
+{
+	const size_t room = v->bundle.count + 1;
+	clear_events(v);
 	v->event = calloc(room, sizeof *v->event);
 	v->input = calloc(room, sizeof *v->input);
 	v->entry = calloc(room, sizeof *v->entry);

@@ -33,6 +33,8 @@ struct view {
  * also after a failure. */
 int view_open(struct view *v, struct span bundle, const uint8_t authority_key[KEY_SIZE],
 	      struct texts *typed, struct fault *f);
+/* Reads and folds the events again with these texts, and no others. The bundle stays open. */
+int view_fold(struct view *v, struct texts *typed, struct fault *f);
 void view_clear(struct view *v);
 /* Puts events that this workshop knows whole in the place of those that the log has, for its own
  * screens: no paper may have them. */

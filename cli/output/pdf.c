@@ -1,7 +1,6 @@
-/* Documents in PDF, made with libharu and read back. */
+/* Documents in PDF, made with libharu. */
 #include "cli/output/pdf.h"
 
-#include <ctype.h>
 #include <hpdf.h>
 #include <stdarg.h>
 #include <stdio.h>
@@ -9,38 +8,65 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "cli/output/text.h"
+#include "cli/output/pdf_letters.h"
 
 #define MM (72.0f / 25.4f)
-#define PAGE_WIDTH (210 * MM)
 #define PAGE_HEIGHT (297 * MM)
-#define MARGIN (20 * MM)
-#define BOTTOM (22 * MM)
+/* Distances from the top of the page. */
+#define TOP 48
+#define BOTTOM 780
+#define FOOT 786
 #define SIZE_TITLE 18
 #define SIZE_HEADING 12
 #define SIZE_TEXT 9
+#define SIZE_FOOT 8.5f
 #define SIZE_TABLE 7.5f
-#define LEADING 1.3f
+#define LEADING 1.33f
 /* The lines of a cell belong together. */
 #define TABLE_LEADING 1.15f
+/* Points for each of the 170 mm that the columns of a table share. */
+#define COLUMN_MM (PDF_WIDTH / 170)
 /* Limits for one paragraph or cell. */
-#define TEXT_ROOM 2048
+#define TEXT_ROOM 4096
 #define LINES_MAX 64
 /* Table, row and cell. */
 #define TAGS_MAX 4
-#define SIZE_FIGURE 20
 #define GAP (3 * MM)
+
+/* Liberation Sans has almost the widths of Helvetica, which replaces it if it is not installed. */
+#define MAIN_FONTS "/usr/share/fonts/truetype/liberation/LiberationSans-"
+#define WIDE_FONTS "/usr/share/fonts/truetype/dejavu/DejaVuSans"
+static const struct {
+	const char *standard, *main, *wide;
+} font_names[2] = {
+	{ "Helvetica", MAIN_FONTS "Regular.ttf", WIDE_FONTS ".ttf" },
+	{ "Helvetica-Bold", MAIN_FONTS "Bold.ttf", WIDE_FONTS "-Bold.ttf" },
+};
+
+/* The regular or the bold typeface. */
+struct face {
+	/* Of Helvetica, in thousandths of the size. Lines break by these widths whatever font draws
+	 * them, so that every machine makes the same pages. */
+	uint16_t width[PDF_WIDE];
+	HPDF_Font font;
+	bool used[PDF_WIDE];
+	HPDF_Dict wide;                   /* the Unicode font; NULL: not needed yet */
+	HPDF_FontDef glyphs;              /* its file; NULL: not installed */
+	bool wide_used[PDF_CHARACTER_END];
+};
 
 struct pdf {
 	HPDF_Doc doc;
-	HPDF_Font plain, bold;
+	struct face face[2];              /* indexed by is_bold */
+	enum pdf_alphabet alphabet;
 	HPDF_Page page;
 	unsigned pages;
-	float y;                          /* top of the next line */
+	float y;                          /* from the top of the page to the next line */
 	float size;                       /* of paragraphs */
-	float narrow_until, narrow_by;    /* space taken by the picture at the right */
-	float bar_top;                    /* where pdf_bar() began */
+	float keep;                       /* height that must remain below the next row */
 	const struct pdf_column *column;  /* borrowed; NULL: no table */
+	char first_foot[TEXT_ROOM];       /* "": the same as on other pages */
+	struct buffer operators;          /* of the page; not yet given to libharu */
 	bool failed;
 
 	/* what screen readers follow */
@@ -50,121 +76,64 @@ struct pdf {
 	HPDF_Array marks, marks_of;       /* the element of each piece of this page; of all pages */
 };
 
-/* Text in WinAnsi, broken into lines. */
+/* Text, broken into lines. */
 struct wrapped {
-	char text[TEXT_ROOM];
+	uint16_t text[TEXT_ROOM];
 	unsigned count;
 	struct { unsigned from, size; } line[LINES_MAX];
 };
 
-/* --- letters: WinAnsi, the characters of the fonts. What they lack is written as it is read --- */
+/* --- the content of a page. Formatting it here takes a fraction of the time of libharu --- */
 
-/* Unicode values of the WinAnsi bytes 0x80 to 0x9f. */
-static const uint16_t winansi[32] = {
-	0x20ac, 0, 0x201a, 0x192, 0x201e, 0x2026, 0x2020, 0x2021, 0x2c6, 0x2030, 0x160, 0x2039,
-	0x152, 0, 0x17d, 0, 0, 0x2018, 0x2019, 0x201c, 0x201d, 0x2022, 0x2013, 0x2014, 0x2dc,
-	0x2122, 0x161, 0x203a, 0x153, 0, 0x17e, 0x178,
-};
-
-/* Letters without their accents, from U+0100 and from U+1E00 on; ' ': no letter of ours. */
-static const char extended[] =
-	"AaAaAaCcCcCcCcDdDdEeEeEeEeEeGgGgGgGgHhHhIiIiIiIiIiIiJjKkkLlLlLlL"
-	"lLlNnNnNnnNnOoOoOoOoRrRrRrSsSsSsSsTtTtTtUuUuUuUuUuUuWwYyYZzZzZzs";
-static const char additional[] =
-	"AaBbBbBbCcDdDdDdDdDdEeEeEeEeEeFfGgHhHhHhHhHhIiIiKkKkKkLlLlLlLlMm"
-	"MmMmNnNnNnNnOoOoOoOoPpPpRrRrRrRrSsSsSsSsSsTtTtTtTtUuUuUuUuUuVvVv"
-	"WwWwWwWwWwXxXxYyZzZzZzhtwy      AaAaAaAaAaAaAaAaAaAaAaAaEeEeEeEe"
-	"EeEeEeEeIiIiOoOoOoOoOoOoOoOoOoOoOoOoUuUuUuUuUuUuUuYyYyYyYy      ";
-
-static const struct { uint16_t character; char read[3]; } other[] = {
-	{ 0x218, "S" }, { 0x219, "s" }, { 0x21a, "T" }, { 0x21b, "t" },
-	{ 0x3bc, "\xb5" },                          /* mu, for micro */
-	{ 0x2010, "-" }, { 0x2011, "-" }, { 0x2212, "-" },
-	{ 0x2032, "'" }, { 0x2033, "\"" },           /* feet and inches */
-	{ 0x2007, "\xa0" }, { 0x2009, " " }, { 0x202f, "\xa0" },
-	{ 0x2192, "->" }, { 0x2264, "<=" }, { 0x2265, ">=" },
-	{ 0xfb01, "fi" }, { 0xfb02, "fl" },          /* in text that was copied from a PDF */
-};
-
-/* The byte of a character; '\0': the fonts lack it. */
-static char byte_of(uint32_t c)
+static void operate(struct pdf *p, const char *operator)
 {
-	if (c == '\n' || (c >= ' ' && c < 0x7f) || (c >= 0xa0 && c <= 0xff))
-		return (char)c;
-	for (unsigned i = 0; i < 32; i++) {
-		if (winansi[i] && winansi[i] == c)
-			return (char)(0x80 + i);
+	write_bytes(&p->operators, operator, strlen(operator));
+}
+
+/* Writes a number with at most two decimals, and a space. */
+static void operand(struct pdf *p, float value)
+{
+	char text[16], *const end = text + sizeof text, *at = end;
+	unsigned n = (unsigned)((value < 0 ? -value : value) * 100 + 0.5f);
+	*--at = ' ';
+	if (n % 100) {
+		*--at = (char)('0' + n % 10);
+		*--at = (char)('0' + n / 10 % 10);
+		*--at = '.';
 	}
-	return '\0';
+	n /= 100;
+	do {
+		*--at = (char)('0' + n % 10);
+	} while (n /= 10);
+	if (value < 0)
+		*--at = '-';
+	write_bytes(&p->operators, at, (size_t)(end - at));
 }
 
-/* The character that a byte of the fonts stands for. */
-static uint32_t pdf_character(uint8_t byte)
+static void rectangle(struct pdf *p, float x, float top, float width, float height)
 {
-	const bool is_own = byte >= 0x80 && byte < 0xa0 && winansi[byte - 0x80];
-	return is_own ? winansi[byte - 0x80] : byte;
+	operand(p, x);
+	operand(p, PAGE_HEIGHT - top - height);
+	operand(p, width);
+	operand(p, height);
+	operate(p, "re\n");
 }
 
-/* Writes a character as one or two bytes. */
-static void read_as(uint32_t c, char out[3])
+static void set_grey(struct pdf *p, float grey)
 {
-	const char plain = c >= 0x100 && c < 0x180 ? extended[c - 0x100]
-		: c >= 0x1e00 && c < 0x1f00 ? additional[c - 0x1e00] : ' ';
-	const char byte = byte_of(c);
-	out[0] = byte ? byte : plain != ' ' ? plain : '?';
-	out[1] = '\0';
-	for (size_t i = 0; i < sizeof other / sizeof *other; i++) {
-		if (other[i].character == c)
-			memcpy(out, other[i].read, sizeof other[i].read);
+	operand(p, grey);
+	operate(p, "g\n");
+}
+
+/* Appends the operators to the page. Due before libharu draws, and before the page changes. */
+static void flush(struct pdf *p)
+{
+	p->failed |= p->operators.failed;
+	if (!p->failed && p->operators.used) {
+		const struct _HPDF_PageAttr_Rec *page = p->page->attr;
+		HPDF_Stream_Write(page->stream, p->operators.data, (HPDF_UINT)p->operators.used);
 	}
-}
-
-/* The letter with that accent, or without if the fonts lack it. */
-static char with_accent(char letter, uint32_t accent)
-{
-	/* the bytes from 0xc0 on; those of small letters are 32 higher */
-	static const char letters[] = "AAAAAA CEEEEIIII NOOOOO  UUUUY";
-	static const char accents[] = "`'^~:o ,`'^:`'^: ~`'^~:  `'^:'";
-	static const char from_0x300[] = "`'^~    : o";
-	const char sign = accent == 0x327 ? ','
-		: accent <= 0x30a ? from_0x300[accent - 0x300] : ' ';
-	for (unsigned i = 0; sign != ' ' && letters[i]; i++) {
-		if (accents[i] == sign && letters[i] == toupper((unsigned char)letter))
-			return (char)(0xc0 + i + (islower((unsigned char)letter) ? 32 : 0));
-	}
-	return letter;
-}
-
-/* Whether no line may end at this space: before : ; ! ? % », after « and n°, and in "dept. 82". */
-static bool is_bound(const char *text, size_t before, const unsigned char *after)
-{
-	const char last = before ? text[before - 1] : ' ';
-	return (*after && strchr(":;!?%", *after)) || (after[0] == 0xc2 && after[1] == 0xbb)
-	       || last == (char)0xab || last == (char)0xb0
-	       || (last == '.' && *after >= '0' && *after <= '9');
-}
-
-void pdf_encode(const char *text, char *out, size_t room)
-{
-	size_t used = 0;
-	unsigned size;
-	for (; *text && used + 2 < room; text += size) {
-		const uint32_t c = character_at(text, &size);
-		if (c >= 0x300 && c < 0x370) {       /* an accent by itself, as a Mac writes it */
-			if (used)
-				out[used - 1] = with_accent(out[used - 1], c);
-			continue;
-		}
-		char as[3];
-		read_as(c, as);
-		if (*as == ' ' && is_bound(out, used, (const unsigned char *)text + size))
-			*as = (char)0xa0;
-		if (c == '\'' && used && isalpha((unsigned char)out[used - 1]))
-			*as = (char)0x92;             /* the apostrophe of print */
-		for (const char *at = as; *at; at++)
-			out[used++] = *at;
-	}
-	out[used] = '\0';
+	buffer_reset(&p->operators);
 }
 
 /* --- structure, which screen readers follow. libharu has no calls for it, but those from which it
@@ -180,6 +149,11 @@ static void append(struct pdf *p, HPDF_Array to, void *value)
 {
 	if (!p->failed && HPDF_Array_Add(to, value) != HPDF_OK)
 		p->failed = true;
+}
+
+static void put_number(struct pdf *p, HPDF_Dict in, const char *key, int value)
+{
+	put(p, in, key, HPDF_Number_New(p->doc->mmgr, value));
 }
 
 /* An object with a number, by which others refer to it. */
@@ -238,23 +212,21 @@ static void pdf_tag_titles(struct pdf *p)
 static void pdf_tag_figure(struct pdf *p, const char *instead, HPDF_Box box)
 {
 	const HPDF_MMgr memory = p->doc->mmgr;
-	char text[TEXT_ROOM];
+	uint16_t letter[TEXT_ROOM];
+	uint8_t utf16[2 * TEXT_ROOM + 2] = { 0xfe, 0xff };
 	pdf_tag(p, "Figure");
 	if (p->failed)
 		return;
 	HPDF_Dict figure = p->tag[p->tags - 1], place = HPDF_Dict_New(memory);
-	pdf_encode(instead, text, sizeof text);
-	put(p, figure, "Alt", HPDF_String_New(memory, text, p->doc->cur_encoder));
+	const size_t count = pdf_letters(instead, PDF_UNICODE, letter, TEXT_ROOM);
+	for (size_t i = 0; i < count; i++) {
+		utf16[2 * i + 2] = (uint8_t)(pdf_character(letter[i]) >> 8);
+		utf16[2 * i + 3] = (uint8_t)pdf_character(letter[i]);
+	}
+	put(p, figure, "Alt", HPDF_Binary_New(memory, utf16, (HPDF_UINT)(2 * count + 2)));
 	put(p, figure, "A", place);
 	put(p, place, "O", name(p, "Layout"));
 	put(p, place, "BBox", HPDF_Box_Array_New(memory, box));
-}
-
-static void operate(struct pdf *p, const char *operator)
-{
-	const struct _HPDF_PageAttr_Rec *page = p->page->attr;
-	if (!p->failed && HPDF_Stream_WriteStr(page->stream, operator) != HPDF_OK)
-		p->failed = true;
 }
 
 /* Tells an element of its piece on this page, which need not be the one where it began. */
@@ -278,7 +250,6 @@ static void add_mark(struct pdf *p, HPDF_Dict to, HPDF_INT32 number)
 static void pdf_mark(struct pdf *p)
 {
 	HPDF_Dict to = p->tags ? p->tag[p->tags - 1] : NULL;
-	char text[40];
 	if (p->failed)
 		return;
 	if (!to) {
@@ -286,8 +257,9 @@ static void pdf_mark(struct pdf *p)
 		return;
 	}
 	const HPDF_UINT number = HPDF_Array_Items(p->marks);
-	snprintf(text, sizeof text, "/P <</MCID %u>> BDC\n", number);
-	operate(p, text);
+	operate(p, "/P <</MCID ");
+	operand(p, (float)number);
+	operate(p, ">> BDC\n");
 	append(p, p->marks, to);
 	add_mark(p, to, (HPDF_INT32)number);
 }
@@ -297,22 +269,149 @@ static void pdf_mark_end(struct pdf *p)
 	operate(p, "EMC\n");
 }
 
-/* --- text --- */
+/* --- the Unicode font. That of libharu cannot be searched or copied, and maps all 65,536 codes.
+ * Here the code of a letter is its code point --- */
 
-static float width_of(HPDF_Font font, float size, const char *bytes, size_t count)
+bool pdf_has_unicode_font(void)
 {
-	HPDF_TextWidth w = HPDF_Font_TextWidth(font, (const HPDF_BYTE *)bytes, (HPDF_UINT)count);
-	return (float)w.width * size / 1000;
+	return access(font_names[0].wide, R_OK) == 0 && access(font_names[1].wide, R_OK) == 0;
 }
 
-/* Number of bytes that fit into the width: up to a line feed or a space, or part of a word that is
- * too long. */
-static size_t fitting(HPDF_Font font, float size, const char *at, float width)
+static void wide_load(struct pdf *p, struct face *face)
+{
+	const char *file = font_names[face - p->face].wide;
+	face->wide = numbered(p, HPDF_Dict_New(p->doc->mmgr));
+	/* without the file, the text can still be compared with that of another document */
+	const char *loaded = access(file, R_OK) == 0
+		? HPDF_LoadTTFontFromFile(p->doc, file, HPDF_TRUE) : NULL;
+	face->glyphs = loaded ? HPDF_GetFontDef(p->doc, loaded) : NULL;
+}
+
+static HPDF_Dict stream_new(struct pdf *p, HPDF_Dict in, const char *key)
+{
+	HPDF_Dict stream = p->failed ? NULL : HPDF_DictStream_New(p->doc->mmgr, p->doc->xref);
+	put(p, in, key, stream);
+	if (!p->failed)
+		stream->filter = HPDF_STREAM_FILTER_FLATE_DECODE;
+	return stream;
+}
+
+/* Adds the glyph and the width of each letter that was used. */
+static void wide_put_glyphs(struct pdf *p, const struct face *face, HPDF_Dict font)
+{
+	const HPDF_MMgr memory = p->doc->mmgr;
+	uint8_t map[2 * PDF_CHARACTER_END] = { 0 };
+	HPDF_Array widths = HPDF_Array_New(memory);
+	put(p, font, "W", widths);
+	for (uint16_t c = 0; c < PDF_CHARACTER_END; c++) {
+		if (!face->wide_used[c])
+			continue;
+		const uint16_t glyph = HPDF_TTFontDef_GetGlyphid(face->glyphs, c);
+		const int width = HPDF_TTFontDef_GetCharWidth(face->glyphs, c);
+		map[2 * c] = (uint8_t)(glyph >> 8);
+		map[2 * c + 1] = (uint8_t)glyph;
+		append(p, widths, HPDF_Number_New(memory, c));
+		append(p, widths, HPDF_Number_New(memory, c));
+		append(p, widths, HPDF_Number_New(memory, width));
+	}
+	HPDF_Dict stream = stream_new(p, font, "CIDToGIDMap");
+	if (!p->failed)
+		HPDF_Stream_Write(stream->stream, map, sizeof map);
+}
+
+/* Embeds the glyphs whose widths were asked for. */
+static void wide_put_file(struct pdf *p, HPDF_FontDef glyphs, HPDF_Dict font)
+{
+	const struct _HPDF_TTFontDefAttr_Rec *file = glyphs->attr;
+	HPDF_Dict d = numbered(p, HPDF_Dict_New(p->doc->mmgr));
+	put(p, font, "FontDescriptor", d);
+	put(p, d, "Type", name(p, "FontDescriptor"));
+	put(p, d, "FontName", name(p, file->base_font));
+	put(p, d, "FontBBox", HPDF_Box_Array_New(p->doc->mmgr, glyphs->font_bbox));
+	put_number(p, d, "Flags", HPDF_FONT_SYMBOLIC);
+	put_number(p, d, "ItalicAngle", 0);
+	put_number(p, d, "Ascent", glyphs->ascent);
+	put_number(p, d, "Descent", glyphs->descent);
+	put_number(p, d, "CapHeight", glyphs->ascent);
+	put_number(p, d, "StemV", glyphs->stemv);
+	HPDF_Dict stream = stream_new(p, d, "FontFile2");
+	if (!p->failed)
+		HPDF_TTFontDef_SaveFontData(glyphs, stream->stream);
+	put_number(p, stream, "Length1", (int)file->length1);
+}
+
+/* Adds the table by which readers search and copy the text. */
+static void wide_put_characters(struct pdf *p, const struct face *face)
+{
+	const unsigned blocks = PDF_CHARACTER_END / 256 + 1;
+	char line[40];
+	HPDF_Dict map = stream_new(p, face->wide, "ToUnicode");
+	if (p->failed)
+		return;
+	HPDF_Stream_WriteStr(map->stream,
+		"/CIDInit /ProcSet findresource begin 12 dict begin begincmap\n"
+		"/CIDSystemInfo <</Registry (Adobe) /Ordering (UCS) /Supplement 0>> def\n"
+		"/CMapName /Adobe-Identity-UCS def /CMapType 2 def\n"
+		"1 begincodespacerange <0000> <FFFF> endcodespacerange\n");
+	snprintf(line, sizeof line, "%u beginbfrange\n", blocks);
+	HPDF_Stream_WriteStr(map->stream, line);
+	for (unsigned i = 0; i < blocks; i++) {
+		snprintf(line, sizeof line, "<%02X00> <%02XFF> <%02X00>\n", i, i, i);
+		HPDF_Stream_WriteStr(map->stream, line);
+	}
+	HPDF_Stream_WriteStr(map->stream,
+		"endbfrange endcmap CMapName currentdict /CMap defineresource pop end end\n");
+}
+
+static void wide_finish(struct pdf *p, const struct face *face)
+{
+	const HPDF_MMgr memory = p->doc->mmgr;
+	const struct _HPDF_TTFontDefAttr_Rec *file = face->glyphs->attr;
+	HPDF_Dict font = numbered(p, HPDF_Dict_New(memory)), system = HPDF_Dict_New(memory);
+	HPDF_Array descendants = HPDF_Array_New(memory);
+	put(p, face->wide, "Type", name(p, "Font"));
+	put(p, face->wide, "Subtype", name(p, "Type0"));
+	put(p, face->wide, "BaseFont", name(p, file->base_font));
+	put(p, face->wide, "Encoding", name(p, "Identity-H"));
+	put(p, face->wide, "DescendantFonts", descendants);
+	append(p, descendants, font);
+	put(p, font, "Type", name(p, "Font"));
+	put(p, font, "Subtype", name(p, "CIDFontType2"));
+	put(p, font, "BaseFont", name(p, file->base_font));
+	put(p, font, "CIDSystemInfo", system);
+	put(p, system, "Registry", HPDF_String_New(memory, "Adobe", NULL));
+	put(p, system, "Ordering", HPDF_String_New(memory, "Identity", NULL));
+	put_number(p, system, "Supplement", 0);
+	wide_put_glyphs(p, face, font);
+	wide_put_file(p, face->glyphs, font);
+	wide_put_characters(p, face);
+}
+
+/* --- text --- */
+
+static unsigned letter_width(const struct face *face, uint16_t letter)
+{
+	return face->width[letter < PDF_WIDE ? letter : pdf_similar_byte(letter)];
+}
+
+/* In thousandths of the font size. */
+static unsigned width_of(const struct face *face, const uint16_t *text, size_t count)
+{
+	unsigned width = 0;
+	for (size_t i = 0; i < count; i++)
+		width += letter_width(face, text[i]);
+	return width;
+}
+
+/* Number of letters that fit into the width: up to a line feed or a space, or part of a word that
+ * is too long. */
+static size_t fitting(const struct face *face, const uint16_t *at, unsigned width)
 {
 	size_t end = 0, good = 0;
+	unsigned used = 0;
 	while (at[end] && at[end] != '\n') {
-		end++;
-		if (width_of(font, size, at, end) > width)
+		used += letter_width(face, at[end++]);
+		if (used > width)
 			return good ? good : end > 1 ? end - 1 : 1;
 		if (at[end] == ' ' || at[end] == '\n' || !at[end])
 			good = end;
@@ -320,13 +419,15 @@ static size_t fitting(HPDF_Font font, float size, const char *at, float width)
 	return end;
 }
 
-static void pdf_wrap(struct wrapped *w, HPDF_Font font, float size, const char *text, float width)
+static void pdf_wrap(const struct pdf *p, struct wrapped *w, const struct pdf_style *s,
+		     const char *text, float width)
 {
+	const unsigned most = (unsigned)(width * 1000 / s->size);
 	unsigned at = 0;
-	pdf_encode(text, w->text, sizeof w->text);
+	pdf_letters(text, p->alphabet, w->text, TEXT_ROOM);
 	w->count = 0;
 	do {
-		size_t n = fitting(font, size, w->text + at, width);
+		size_t n = fitting(&p->face[s->is_bold], w->text + at, most);
 		w->line[w->count].from = at;
 		w->line[w->count++].size = (unsigned)n;
 		at += (unsigned)n;
@@ -336,15 +437,121 @@ static void pdf_wrap(struct wrapped *w, HPDF_Font font, float size, const char *
 	} while (w->text[at] && w->count < LINES_MAX);
 }
 
+static void set_font(struct pdf *p, HPDF_Dict font, float size)
+{
+	const char *local = p->failed ? NULL : HPDF_Page_GetLocalFontName(p->page, font);
+	operate(p, "/");
+	operate(p, local ? local : "");
+	operate(p, " ");
+	operand(p, size);
+	operate(p, "Tf ");
+}
+
+/* Draws letters of WinAnsi, and the space after them. */
+static void show(struct pdf *p, struct face *face, float size, const uint16_t *text, size_t count)
+{
+	char string[4 * TEXT_ROOM], *at = string;
+	for (size_t i = 0; i < count; i++) {
+		const unsigned c = text[i];
+		face->used[c] = true;
+		if (c < 0x7f && c != '(' && c != ')' && c != '\\') {
+			*at++ = (char)c;
+			continue;
+		}
+		*at++ = '\\';
+		*at++ = (char)('0' + (c >> 6));
+		*at++ = (char)('0' + (c >> 3 & 7));
+		*at++ = (char)('0' + (c & 7));
+	}
+	set_font(p, face->font, size);
+	operate(p, "(");
+	write_bytes(&p->operators, string, (size_t)(at - string));
+	operate(p, " ) Tj ");
+}
+
+/* The same in the Unicode font, narrowed to the width by which the line was broken. */
+static void show_wide(struct pdf *p, struct face *face, float size, const uint16_t *text,
+		      size_t count)
+{
+	const unsigned allowed = width_of(face, text, count);
+	unsigned natural = 0;
+	if (!face->wide)
+		wide_load(p, face);
+	for (size_t i = 0; i < count; i++) {
+		const uint16_t c = (uint16_t)pdf_character(text[i]);
+		face->wide_used[c] = true;
+		if (face->glyphs)
+			natural += (unsigned)HPDF_TTFontDef_GetCharWidth(face->glyphs, c);
+	}
+	face->wide_used[' '] = true;
+	set_font(p, face->wide, size);
+	operand(p, natural > allowed ? 100 * (float)allowed / (float)natural : 100);
+	operate(p, "Tz <");
+	for (size_t i = 0; i < count; i++)
+		write_format(&p->operators, "%04X", (unsigned)pdf_character(text[i]));
+	operate(p, "0020> Tj 100 Tz ");
+}
+
+/* The length of the first word, and whether it needs the Unicode font. */
+static size_t first_word(const uint16_t *text, size_t count, bool *is_wide)
+{
+	size_t size = 0;
+	for (*is_wide = false; size < count && text[size] != ' '; size++)
+		*is_wide |= text[size] >= PDF_WIDE;
+	return size;
+}
+
+/* Draws words in as few strings as possible. The font never changes within a word. */
+static void show_words(struct pdf *p, const struct pdf_style *s, const uint16_t *text, size_t count)
+{
+	struct face *face = &p->face[s->is_bold];
+	for (size_t from = 0, end; from < count; from = end + 1) {
+		bool is_wide, is_next_wide;
+		end = from + first_word(text + from, count - from, &is_wide);
+		while (end < count) {
+			const size_t at = end + 1;
+			const size_t size = first_word(text + at, count - at, &is_next_wide);
+			if (is_next_wide != is_wide)
+				break;
+			end = at + size;
+		}
+		(is_wide ? show_wide : show)(p, face, s->size, text + from, end - from);
+	}
+}
+
+/* Draws line i of w in a box of that width. */
+static void pdf_line(struct pdf *p, const struct wrapped *w, unsigned i, const struct pdf_style *s,
+		     float x, float top, float width)
+{
+	const uint16_t *text = w->text + w->line[i].from;
+	if (s->align != PDF_LEFT) {
+		const unsigned used = width_of(&p->face[s->is_bold], text, w->line[i].size);
+		x += (width - (float)used * s->size / 1000) / (s->align == PDF_CENTRE ? 2 : 1);
+	}
+	pdf_mark(p);
+	if (s->grey > 0)
+		set_grey(p, s->grey);
+	operate(p, "BT ");
+	operand(p, x);
+	operand(p, PAGE_HEIGHT - top - s->size);
+	operate(p, "Td ");
+	show_words(p, s, text, w->line[i].size);
+	operate(p, "ET\n");
+	if (s->grey > 0)
+		set_grey(p, 0);
+	pdf_mark_end(p);
+}
+
 /* --- pages --- */
 
 /* Begins another page, also in the structure. */
 static void page_add(struct pdf *p)
 {
 	const HPDF_MMgr memory = p->doc->mmgr;
+	flush(p);
 	p->page = HPDF_AddPage(p->doc);
 	if (!p->failed) {
-		put(p, p->page, "StructParents", HPDF_Number_New(memory, (HPDF_INT32)p->pages));
+		put_number(p, p->page, "StructParents", (int)p->pages);
 		p->marks = numbered(p, HPDF_Array_New(memory));
 		append(p, p->marks_of, HPDF_Number_New(memory, (HPDF_INT32)p->pages));
 		append(p, p->marks_of, p->marks);
@@ -354,54 +561,67 @@ static void page_add(struct pdf *p)
 		p->part = add(p, p->document, "Div");
 	p->pages++;
 	HPDF_Page_SetSize(p->page, HPDF_PAGE_SIZE_A4, HPDF_PAGE_PORTRAIT);
-	p->y = PAGE_HEIGHT - MARGIN;
-	p->narrow_until = PAGE_HEIGHT;
-	p->narrow_by = 0;
+	p->y = TOP;
 }
 
-/* Begins another page unless that height is left on this one. */
-static void pdf_need(struct pdf *p, float height)
+void pdf_need(struct pdf *p, float height)
 {
-	if (p->y - height < BOTTOM)
-		page_add(p);
+	if (p->y + height > BOTTOM)
+		pdf_page(p);
 }
 
-static void draw(struct pdf *p, HPDF_Font font, float size, float x, float y, const char *text)
+float pdf_y(const struct pdf *p)
 {
-	pdf_mark(p);
-	HPDF_Page_BeginText(p->page);
-	HPDF_Page_SetFontAndSize(p->page, font, size);
-	HPDF_Page_TextOut(p->page, x, y, text);
-	operate(p, "<20> Tj\n");             /* the space behind the last word of a line */
-	HPDF_Page_EndText(p->page);
-	pdf_mark_end(p);
+	return p->y;
 }
 
-/* Draws a line of w below top. */
-static void pdf_line(struct pdf *p, const struct wrapped *w, unsigned i, HPDF_Font font, float size,
-	      float x, float top)
+void pdf_move(struct pdf *p, float y)
 {
-	char line[TEXT_ROOM];
-	memcpy(line, w->text + w->line[i].from, w->line[i].size);
-	line[w->line[i].size] = '\0';
-	draw(p, font, size, x, top - size, line);
+	p->y = y;
 }
 
-static void paragraph(struct pdf *p, const char *role, HPDF_Font font, float size, const char *text)
+/* Large type needs less space between its lines. */
+static float line_height(const struct pdf_style *s)
+{
+	return s->size * (s->size > SIZE_TITLE ? 1.12f : LEADING);
+}
+
+float pdf_height(const struct pdf *p, const struct pdf_style *s, float width, const char *text)
 {
 	struct wrapped w;
-	if (p->failed)
+	pdf_wrap(p, &w, s, text, width);
+	return *text ? (float)w.count * line_height(s) : 0;
+}
+
+void pdf_write(struct pdf *p, const struct pdf_style *s, float x, float width, const char *text)
+{
+	const float height = line_height(s);
+	struct wrapped w;
+	if (p->failed || !*text)
 		return;
-	float width = PAGE_WIDTH - 2 * MARGIN - (p->y > p->narrow_until ? p->narrow_by : 0);
-	pdf_wrap(&w, font, size, text, width);
-	pdf_need(p, size * LEADING);
-	pdf_tag(p, role);
+	pdf_wrap(p, &w, s, text, width);
+	pdf_need(p, height);
+	pdf_tag(p, s->role ? s->role : "P");
 	for (unsigned i = 0; i < w.count; i++) {
-		pdf_need(p, size * LEADING);
-		pdf_line(p, &w, i, font, size, MARGIN, p->y);
-		p->y -= size * LEADING;
+		pdf_need(p, height);
+		pdf_line(p, &w, i, s, x, p->y, width);
+		p->y += height;
 	}
 	pdf_tag_end(p);
+}
+
+void pdf_fill(struct pdf *p, float x, float top, float width, float height, float grey)
+{
+	operate(p, "/Artifact BMC\n");
+	set_grey(p, grey);
+	rectangle(p, x, top, width, height);
+	operate(p, "f 0 g EMC\n");
+}
+
+static void paragraph(struct pdf *p, const char *role, bool is_bold, float size, const char *text)
+{
+	const struct pdf_style s = { .size = size, .is_bold = is_bold, .role = role };
+	pdf_write(p, &s, PDF_MARGIN, PDF_WIDTH, text);
 }
 
 /* Returning is enough: libharu then fails all later calls. */
@@ -413,15 +633,31 @@ static void on_error(HPDF_STATUS code, HPDF_STATUS detail, void *ctx)
 	p->failed = true;
 }
 
-/* Debian's fonts-liberation, whose letters are as wide as those of Helvetica. */
-#define FONTS "/usr/share/fonts/truetype/liberation/LiberationSans-"
-
-/* A font that comes with the document; where it is not installed, the reader's own. */
-static HPDF_Font font(const struct pdf *p, const char *file, const char *own)
+static void face_load(struct pdf *p, bool is_bold)
 {
-	const bool has = access(file, R_OK) == 0;
-	const char *name = has ? HPDF_LoadTTFontFromFile(p->doc, file, HPDF_TRUE) : own;
-	return HPDF_GetFont(p->doc, name, "WinAnsiEncoding");
+	struct face *face = &p->face[is_bold];
+	const char *file = font_names[is_bold].main, *standard = font_names[is_bold].standard;
+	const HPDF_FontDef helvetica = HPDF_GetFontDef(p->doc, standard);
+	for (uint16_t c = ' '; helvetica && c < PDF_WIDE; c++) {
+		/* Helvetica has no glyph for the no-break space or the soft hyphen */
+		const uint32_t like = c == 0xa0 ? ' ' : c == 0xad ? '-' : pdf_character(c);
+		face->width[c] = (uint16_t)HPDF_Type1FontDef_GetWidth(helvetica, (uint16_t)like);
+	}
+	const char *loaded = access(file, R_OK) == 0
+		? HPDF_LoadTTFontFromFile(p->doc, file, HPDF_TRUE) : standard;
+	face->font = HPDF_GetFont(p->doc, loaded, "WinAnsiEncoding");
+	face->used[' '] = true;
+}
+
+static void face_finish(struct pdf *p, const struct face *face)
+{
+	/* libharu embeds the glyphs that it has measured */
+	for (unsigned c = 0; c < PDF_WIDE && !p->failed; c++) {
+		if (face->used[c])
+			HPDF_Font_TextWidth(face->font, &(HPDF_BYTE){ (HPDF_BYTE)c }, 1);
+	}
+	if (face->glyphs && !p->failed)
+		wide_finish(p, face);
 }
 
 /* Says what the document is for screen readers, before its first page. */
@@ -446,21 +682,23 @@ static void pdf_tags_start(struct pdf *p, bool french)
 		p->document = add(p, root, "Document");
 }
 
-static struct pdf *create(const char *title, bool french, HPDF_UINT compression)
+static struct pdf *create(const char *title, bool french, bool unicode, HPDF_UINT compression)
 {
 	char encoded[TEXT_ROOM];
 	struct pdf *p = calloc(1, sizeof *p);
 	if (!p)
 		return NULL;
 	p->size = SIZE_TEXT;
+	p->alphabet = unicode ? PDF_UNICODE : PDF_LATIN;
+	buffer_init(&p->operators, PDF_BYTES_MAX);
 	p->doc = HPDF_New(on_error, p);
 	if (!p->doc) {
 		free(p);
 		return NULL;
 	}
 	HPDF_SetCompressionMode(p->doc, compression);
-	p->plain = font(p, FONTS "Regular.ttf", "Helvetica");
-	p->bold = font(p, FONTS "Bold.ttf", "Helvetica-Bold");
+	face_load(p, false);
+	face_load(p, true);
 	HPDF_SetInfoAttr(p->doc, HPDF_INFO_CREATOR, "trac");
 	HPDF_SetInfoAttr(p->doc, HPDF_INFO_PRODUCER, "libharu");   /* without its version */
 	/* properties are not in the letters of the fonts: libharu writes them as UTF-16 then */
@@ -474,12 +712,12 @@ static struct pdf *create(const char *title, bool french, HPDF_UINT compression)
 
 struct pdf *pdf_create(const char *title, bool french)
 {
-	return create(title, french, HPDF_COMP_ALL);
+	return create(title, french, pdf_has_unicode_font(), HPDF_COMP_ALL);
 }
 
-struct pdf *pdf_create_readable(const char *title, bool french)
+struct pdf *pdf_create_readable(const char *title, bool french, bool unicode)
 {
-	return create(title, french, HPDF_COMP_NONE);
+	return create(title, french, unicode, HPDF_COMP_NONE);
 }
 
 void pdf_destroy(struct pdf *p)
@@ -487,32 +725,41 @@ void pdf_destroy(struct pdf *p)
 	if (!p)
 		return;
 	HPDF_Free(p->doc);
+	buffer_clear(&p->operators);
 	free(p);
 }
 
 void pdf_title(struct pdf *p, const char *text)
 {
-	paragraph(p, "H1", p->bold, SIZE_TITLE, text);
+	paragraph(p, "H1", true, SIZE_TITLE, text);
 	pdf_space(p);
+}
+
+void pdf_section(struct pdf *p, float below)
+{
+	if (p->y > TOP)
+		p->y += 13;
+	pdf_need(p, SIZE_HEADING * LEADING + 9 + below);
+}
+
+void pdf_column_heading(struct pdf *p, float x, float width, const char *text)
+{
+	const struct pdf_style s = { .size = SIZE_HEADING, .is_bold = true, .role = "H2" };
+	pdf_write(p, &s, x, width, text);
+	pdf_fill(p, x, p->y + 2, width, 1, 0);
+	p->y += 8;
 }
 
 void pdf_heading(struct pdf *p, const char *text)
 {
-	if (p->failed)
-		return;
-	if (p->y > p->narrow_until)
-		p->y = p->narrow_until;          /* continue below the picture */
-	pdf_space(p);
-	pdf_need(p, 6 * SIZE_HEADING * LEADING);
-	paragraph(p, "H2", p->bold, SIZE_HEADING, text);
+	pdf_section(p, 6 * SIZE_TEXT * LEADING);
+	pdf_column_heading(p, PDF_MARGIN, PDF_WIDTH, text);
 }
 
 void pdf_strong(struct pdf *p, const char *text)
 {
-	if (p->failed)
-		return;
 	pdf_need(p, 5 * p->size * LEADING);
-	paragraph(p, "H3", p->bold, p->size, text);
+	paragraph(p, "H3", true, p->size, text);
 }
 
 void pdf_text(struct pdf *p, const char *fmt, ...)
@@ -522,7 +769,7 @@ void pdf_text(struct pdf *p, const char *fmt, ...)
 	va_start(args, fmt);
 	vsnprintf(text, sizeof text, fmt, args);
 	va_end(args);
-	paragraph(p, "P", p->plain, p->size, text);
+	paragraph(p, "P", false, p->size, text);
 }
 
 void pdf_small(struct pdf *p, const char *fmt, ...)
@@ -532,7 +779,7 @@ void pdf_small(struct pdf *p, const char *fmt, ...)
 	va_start(args, fmt);
 	vsnprintf(text, sizeof text, fmt, args);
 	va_end(args);
-	paragraph(p, "P", p->plain, SIZE_TABLE, text);
+	paragraph(p, "P", false, SIZE_TABLE, text);
 }
 
 void pdf_size(struct pdf *p, unsigned points)
@@ -542,13 +789,13 @@ void pdf_size(struct pdf *p, unsigned points)
 
 void pdf_space(struct pdf *p)
 {
-	p->y -= SIZE_TEXT * LEADING / 2;
+	p->y += SIZE_TEXT * LEADING / 2;
 }
 
 void pdf_sink(struct pdf *p, unsigned height_mm)
 {
-	const float top = BOTTOM + (float)height_mm * MM;
-	if (p->y > top)
+	const float top = BOTTOM - (float)height_mm * MM;
+	if (p->y < top)
 		p->y = top;
 }
 
@@ -563,90 +810,50 @@ unsigned pdf_page_number(const struct pdf *p)
 	return p->pages;
 }
 
-/* --- figures, pictures and frames --- */
+/* --- pictures and frames --- */
 
-void pdf_qr(struct pdf *p, const struct qr *q, unsigned side_mm, const char *instead)
+static HPDF_Box box_of(float x, float top, float width, float height)
 {
-	if (p->failed)
-		return;
-	const float side = (float)side_mm * MM, module = side / (float)(q->size + 2 * QR_MARGIN);
-	pdf_need(p, side);
-	const float top = p->y, right = PAGE_WIDTH - MARGIN;
-	const float left = right - side + QR_MARGIN * module;
-	pdf_tag_figure(p, instead, (HPDF_Box){ right - side, top - side, right, top });
+	return (HPDF_Box){ x, PAGE_HEIGHT - top - height, x + width, PAGE_HEIGHT - top };
+}
+
+void pdf_qr(struct pdf *p, const struct qr *q, float left, float side, const char *instead)
+{
+	/* in whole hundredths of a point, so that rounding leaves no seams between the rows */
+	const float module = (float)(int)(100 * side / (float)q->size) / 100;
+	pdf_tag_figure(p, instead, box_of(left, p->y, side, side));
 	pdf_mark(p);
 	for (int y = 0; y < (int)q->size; y++) {
 		for (int x = 0, run; (run = qr_run(q, &x, y)) > 0; x += run)
-			HPDF_Page_Rectangle(p->page, left + (float)x * module,
-					    top - (float)(y + QR_MARGIN + 1) * module,
-					    (float)run * module, module);
+			rectangle(p, left + (float)x * module, p->y + (float)y * module,
+				  (float)run * module, module);
 	}
-	HPDF_Page_Fill(p->page);
+	operate(p, "f\n");
 	pdf_mark_end(p);
 	pdf_tag_end(p);
-	p->narrow_by = side + GAP;
-	p->narrow_until = top - side;
+	p->y += side;
 }
 
-void pdf_picture(struct pdf *p, const struct picture *picture, unsigned height_mm,
-		 const char *instead)
+float pdf_picture(struct pdf *p, const struct picture *picture, float most_width, float height,
+		  const char *instead)
 {
-	if (p->failed || !picture->width)
-		return;
+	if (p->failed)
+		return 0;
 	HPDF_Image image = HPDF_LoadRawImageFromMem(p->doc, picture->rgb, picture->width,
 						    picture->height, HPDF_CS_DEVICE_RGB, 8);
-	const float room = PAGE_WIDTH / 2 - MARGIN;
-	float height = (float)height_mm * MM;
 	float width = height * (float)picture->width / (float)picture->height;
-	if (width > room) {
-		height *= room / width;
-		width = room;
+	if (width > most_width) {
+		height *= most_width / width;
+		width = most_width;
 	}
-	pdf_need(p, height + GAP);
-	pdf_tag_figure(p, instead, (HPDF_Box){ MARGIN, p->y - height, MARGIN + width, p->y });
+	const HPDF_Box box = box_of(PDF_MARGIN, p->y, width, height);
+	pdf_tag_figure(p, instead, box);
 	pdf_mark(p);
-	HPDF_Page_DrawImage(p->page, image, MARGIN, p->y - height, width, height);
+	flush(p);
+	HPDF_Page_DrawImage(p->page, image, box.left, box.bottom, width, height);
 	pdf_mark_end(p);
 	pdf_tag_end(p);
-	p->y -= height + GAP;
-}
-
-void pdf_bar(struct pdf *p)
-{
-	p->bar_top = p->y;
-}
-
-void pdf_bar_end(struct pdf *p)
-{
-	if (p->failed || p->y >= p->bar_top)
-		return;
-	pdf_mark(p);
-	HPDF_Page_Rectangle(p->page, MARGIN - GAP, p->y, MM, p->bar_top - p->y);
-	HPDF_Page_Fill(p->page);
-	pdf_mark_end(p);
-}
-
-void pdf_figures(struct pdf *p, const struct pdf_figure *figure, unsigned count)
-{
-	const float width = (PAGE_WIDTH - 2 * MARGIN) / (float)(count ? count : 1);
-	struct wrapped w;
-	unsigned tallest = 1;
-	if (p->failed)
-		return;
-	pdf_need(p, SIZE_FIGURE * LEADING + 3 * SIZE_TEXT * LEADING);
-	for (unsigned i = 0; i < count; i++) {
-		const float x = MARGIN + (float)i * width, below = p->y - SIZE_FIGURE * LEADING;
-		pdf_tag(p, "P");
-		pdf_wrap(&w, p->bold, SIZE_FIGURE, figure[i].number, width);
-		pdf_line(p, &w, 0, p->bold, SIZE_FIGURE, x, p->y);
-		pdf_wrap(&w, p->plain, SIZE_TEXT, figure[i].what, width - GAP);
-		for (unsigned k = 0; k < w.count; k++)
-			pdf_line(p, &w, k, p->plain, SIZE_TEXT, x,
-				 below - (float)k * SIZE_TEXT * LEADING);
-		pdf_tag_end(p);
-		tallest = w.count > tallest ? w.count : tallest;
-	}
-	p->y -= SIZE_FIGURE * LEADING + (float)(tallest + 1) * SIZE_TEXT * LEADING;
+	return width;
 }
 
 void pdf_frames(struct pdf *p, const char *const *title, unsigned height_mm)
@@ -655,80 +862,64 @@ void pdf_frames(struct pdf *p, const char *const *title, unsigned height_mm)
 	unsigned count = 0;
 	while (title[count])
 		count++;
-	if (p->failed || !count)
+	if (!count)
 		return;
 	pdf_need(p, height);
-	const float all = PAGE_WIDTH - 2 * MARGIN + GAP, width = all / (float)count - GAP;
-	const float top = BOTTOM + height;
+	const float top = p->y, width = (PDF_WIDTH + GAP) / (float)count - GAP;
 	for (unsigned i = 0; i < count; i++) {
-		const float x = MARGIN + (float)i * (width + GAP);
-		struct wrapped w;
-		pdf_mark(p);
-		HPDF_Page_SetLineWidth(p->page, 0.5f);
-		HPDF_Page_Rectangle(p->page, x, BOTTOM, width, height);
-		HPDF_Page_Stroke(p->page);
-		pdf_mark_end(p);
-		pdf_wrap(&w, p->plain, SIZE_TABLE, title[i], width - 2 * GAP);
-		pdf_tag(p, "P");
-		for (unsigned k = 0; k < w.count; k++)
-			pdf_line(p, &w, k, p->plain, SIZE_TABLE, x + GAP,
-				 top - GAP - (float)k * SIZE_TABLE * LEADING);
-		pdf_tag_end(p);
+		const float x = PDF_MARGIN + (float)i * (width + GAP);
+		operate(p, "/Artifact BMC 0.5 w\n");
+		rectangle(p, x, top, width, height);
+		operate(p, "S EMC\n");
+		p->y = top + GAP;
+		pdf_write(p, &(struct pdf_style){ .size = SIZE_TABLE }, x + GAP, width - 2 * GAP,
+			  title[i]);
 	}
-	p->y = BOTTOM;
+	p->y = top + height;
 }
 
 /* --- tables --- */
 
-/* Draws the line below a row. */
-static void rule(struct pdf *p, float right, float width)
-{
-	pdf_tag(p, NULL);
-	pdf_mark(p);
-	HPDF_Page_SetLineWidth(p->page, width);
-	HPDF_Page_MoveTo(p->page, MARGIN, p->y + 1);
-	HPDF_Page_LineTo(p->page, right, p->y + 1);
-	HPDF_Page_Stroke(p->page);
-	pdf_mark_end(p);
-	pdf_tag_end(p);
-}
-
 /* Draws a row, on the next page below the titles if it does not fit here. cell NULL: the titles. */
-static void row(struct pdf *p, HPDF_Font font, const char *const *cell)
+static void row(struct pdf *p, bool is_bold, const char *const *cell)
 {
+	const struct pdf_style s = { .size = SIZE_TABLE, .is_bold = is_bold };
 	const bool titles = !cell;
 	struct wrapped w[PDF_COLUMNS_MAX];
 	unsigned tallest = 1, n = 0;
-	for (; p->column[n].title && n < PDF_COLUMNS_MAX; n++) {
-		float width = (float)p->column[n].width_mm * MM - 6;
-		pdf_wrap(&w[n], font, SIZE_TABLE, titles ? p->column[n].title : cell[n], width);
+	for (; n < PDF_COLUMNS_MAX && p->column[n].title; n++) {
+		const float width = (float)p->column[n].width_mm * COLUMN_MM - 6;
+		pdf_wrap(p, &w[n], &s, titles ? p->column[n].title : cell[n], width);
 		if (w[n].count > tallest)
 			tallest = w[n].count;
 	}
-	const float height = (float)tallest * SIZE_TABLE * TABLE_LEADING + 2;
-	if (p->y - height < BOTTOM) {
+	const float height = (float)tallest * SIZE_TABLE * TABLE_LEADING + 4;
+	const float needed = height + p->keep;
+	p->keep = 0;
+	if (p->y + needed > BOTTOM) {
 		page_add(p);
 		if (!titles) {
 			pdf_tag(p, NULL);          /* they were read before */
-			row(p, p->bold, NULL);
+			row(p, true, NULL);
 			pdf_tag_end(p);
 		}
 	}
-	float x = MARGIN;
+	float x = PDF_MARGIN;
 	pdf_tag(p, "TR");
 	for (unsigned c = 0; c < n; c++) {
 		pdf_tag(p, titles ? "TH" : "TD");
 		if (titles)
 			pdf_tag_titles(p);
 		for (unsigned i = 0; i < w[c].count; i++)
-			pdf_line(p, &w[c], i, font, SIZE_TABLE, x,
-				 p->y - (float)i * SIZE_TABLE * TABLE_LEADING);
-		x += (float)p->column[c].width_mm * MM;
+			pdf_line(p, &w[c], i, &s, x,
+				 p->y + (float)i * SIZE_TABLE * TABLE_LEADING, 0);
+		x += (float)p->column[c].width_mm * COLUMN_MM;
 		pdf_tag_end(p);
 	}
 	pdf_tag_end(p);
-	p->y -= height;
-	rule(p, x, titles ? 0.8f : 0.3f);
+	p->y += height;
+	pdf_fill(p, PDF_MARGIN, p->y - 1.5f, x - PDF_MARGIN, titles ? 0.6f : 0.3f,
+		 titles ? 0 : 0.6f);
 }
 
 void pdf_table(struct pdf *p, const struct pdf_column *column)
@@ -738,19 +929,24 @@ void pdf_table(struct pdf *p, const struct pdf_column *column)
 		return;
 	pdf_need(p, 4 * SIZE_TABLE * LEADING);
 	pdf_tag(p, "Table");
-	row(p, p->bold, NULL);
+	row(p, true, NULL);
 }
 
 void pdf_row(struct pdf *p, const char *const *cell)
 {
 	if (!p->failed)
-		row(p, p->plain, cell);
+		row(p, false, cell);
 }
 
 void pdf_row_strong(struct pdf *p, const char *const *cell)
 {
 	if (!p->failed)
-		row(p, p->bold, cell);
+		row(p, true, cell);
+}
+
+void pdf_keep(struct pdf *p, unsigned height_mm)
+{
+	p->keep = (float)height_mm * MM;
 }
 
 void pdf_table_end(struct pdf *p)
@@ -780,83 +976,35 @@ int pdf_take(void *doc, struct buffer *out, struct fault *f)
 				       "for a part of the devices", out->max) : 0;
 }
 
+void pdf_first_foot(struct pdf *p, const char *foot)
+{
+	snprintf(p->first_foot, sizeof p->first_foot, "%s", foot);
+}
+
+static void put_foot(struct pdf *p, const char *foot, unsigned page)
+{
+	const struct pdf_style text = { .size = SIZE_FOOT, .grey = PDF_GREY };
+	const struct pdf_style number = { .size = SIZE_FOOT, .is_bold = true, .align = PDF_RIGHT };
+	const float number_width = 20 * MM;          /* of "1000 / 1000", and a gap */
+	char pages[40];
+	struct wrapped w;
+	pdf_fill(p, PDF_MARGIN, FOOT, PDF_WIDTH, 0.4f, 0);
+	pdf_wrap(p, &w, &text, foot, PDF_WIDTH - number_width);
+	pdf_line(p, &w, 0, &text, PDF_MARGIN, FOOT + 6, PDF_WIDTH);
+	snprintf(pages, sizeof pages, "%u / %u", page, p->pages);
+	pdf_wrap(p, &w, &number, pages, number_width);
+	pdf_line(p, &w, 0, &number, PDF_MARGIN, FOOT + 6, PDF_WIDTH);
+}
+
 int pdf_finish(struct pdf *p, const char *foot, struct buffer *out, struct fault *f)
 {
-	const float top = BOTTOM - 2 * SIZE_TEXT + SIZE_TABLE, right = PAGE_WIDTH - MARGIN;
-	const float number_width = 20 * MM;          /* of "1000 / 1000", and a gap */
-	char number[40];
-	struct wrapped w;
-	pdf_wrap(&w, p->plain, SIZE_TABLE, foot, right - MARGIN - number_width);
+	flush(p);
 	for (unsigned i = 0; i < p->pages && !p->failed; i++) {
 		p->page = HPDF_GetPageByIndex(p->doc, i);
-		pdf_line(p, &w, 0, p->plain, SIZE_TABLE, MARGIN, top);
-		snprintf(number, sizeof number, "%u / %u", i + 1, p->pages);
-		HPDF_Page_SetFontAndSize(p->page, p->plain, SIZE_TABLE);
-		draw(p, p->plain, SIZE_TABLE, right - HPDF_Page_TextWidth(p->page, number),
-		     top - SIZE_TABLE, number);
+		put_foot(p, i == 0 && *p->first_foot ? p->first_foot : foot, i + 1);
+		flush(p);
 	}
+	face_finish(p, &p->face[false]);
+	face_finish(p, &p->face[true]);
 	return pdf_take(p->failed ? NULL : p->doc, out, f);
-}
-
-/* --- our own files read back, as libharu writes them: "(Donor: Mairie) Tj" --- */
-
-static bool is_at(const struct span *s, size_t at, const char *word)
-{
-	const size_t size = strlen(word);
-	return s->size - at >= size && !memcmp(s->data + at, word, size);
-}
-
-/* A byte of a string, which may be written as a backslash and an octal number or a character. */
-static uint8_t take_byte(struct span s, size_t *at)
-{
-	unsigned value = 0, digits = 0;
-	if (s.data[*at] != '\\' || *at + 1 >= s.size)
-		return s.data[(*at)++];
-	for (++*at; digits < 3 && *at < s.size && (s.data[*at] & ~7) == '0'; digits++)
-		value = value * 8 + (unsigned)(s.data[(*at)++] - '0');
-	return digits ? (uint8_t)value : s.data[(*at)++];
-}
-
-/* Appends one of at most 3 bytes, which all letters of the fonts are. */
-static void put_character(uint32_t c, struct buffer *out)
-{
-	if (c >= 0x800)
-		write_u8(out, (uint8_t)(0xe0 | c >> 12));
-	if (c >= 0x80)
-		write_u8(out, (uint8_t)(c >= 0x800 ? 0x80 | (c >> 6 & 0x3f) : 0xc0 | c >> 6));
-	write_u8(out, (uint8_t)(c >= 0x80 ? 0x80 | (c & 0x3f) : c));
-}
-
-/* Appends the string that begins at *at, behind its parenthesis, as UTF-8. */
-static void take_string(struct span s, size_t *at, struct buffer *out)
-{
-	/* libharu writes other bytes as a backslash and a number, so that pixels are no strings */
-	while (*at < s.size && s.data[*at] >= ' ' && s.data[*at] < 0x7f
-	       && s.data[*at] != '(' && s.data[*at] != ')') {
-		const uint8_t byte = take_byte(s, at);
-		/* as people type it */
-		put_character(byte == 0x92 ? '\'' : pdf_character(byte), out);
-	}
-}
-
-void pdf_words(struct span file, struct buffer *out)
-{
-	bool any = false;
-	for (size_t at = 0; at < file.size;) {
-		if (file.data[at] == '(') {
-			const size_t before = out->used;
-			at++;
-			take_string(file, &at, out);
-			if (is_at(&file, at, ") Tj"))
-				write_u8(out, '\n');
-			else
-				out->used = before;
-			any |= out->used > before;
-		} else if (any && is_at(&file, at, "endstream")) {
-			write_u8(out, '\f');
-			any = false;
-		} else {
-			at++;
-		}
-	}
 }

@@ -4,9 +4,9 @@
  * file contains no creation date. It is a tagged PDF: screen readers find its headings,
  * paragraphs and tables in the order of the calls.
  *
- * Text is UTF-8. The fonts cover the characters of Western Europe (WinAnsi); other
- * letters lose their accents, and what has no reading becomes '?'. Errors are sticky: after
- * a failure further calls do nothing, and pdf_finish() reports it.
+ * Text is UTF-8; pdf_letters.h lists the scripts that are printed. Lines and pages break at the
+ * same places whatever fonts are installed. Errors are sticky: after a failure further calls do
+ * nothing, and pdf_finish() reports it.
  */
 #ifndef TRAC_OUTPUT_PDF_H
 #define TRAC_OUTPUT_PDF_H
@@ -24,8 +24,10 @@ struct pdf;
 
 /* title is set in the document's properties, french is its language. NULL: no memory. */
 struct pdf *pdf_create(const char *title, bool french);
-/* The same with text that is not compressed, so that pdf_words() can read it. */
-struct pdf *pdf_create_readable(const char *title, bool french);
+/* The same with text that is not compressed, so that pdf_words() can read it. unicode: letters
+ * beyond WinAnsi are written as they are; they are visible only if pdf_has_unicode_font(). */
+struct pdf *pdf_create_readable(const char *title, bool french, bool unicode);
+bool pdf_has_unicode_font(void);
 void pdf_destroy(struct pdf *p);   /* p may be NULL */
 
 void pdf_title(struct pdf *p, const char *text);
@@ -46,16 +48,33 @@ void pdf_page(struct pdf *p);
 /* Number of the page that is being written, from 1. */
 unsigned pdf_page_number(const struct pdf *p);
 
-/* Marks what is written between the calls, on one page, with a bar at the left margin. */
-void pdf_bar(struct pdf *p);
-void pdf_bar_end(struct pdf *p);
+/* Free layout. Lengths are points, from the left edge and from the top of the page. */
+#define PDF_MARGIN 48.0f
+#define PDF_WIDTH 499.0f               /* between the margins */
+#define PDF_GREY 0.27f                 /* of secondary text */
 
-/* Large figures side by side, each above what it counts; at most PDF_COLUMNS_MAX. */
-struct pdf_figure {
-	const char *number, *what;
+struct pdf_style {
+	float size;
+	bool is_bold;
+	float grey;                    /* 0: black; 1: white */
+	enum { PDF_LEFT, PDF_CENTRE, PDF_RIGHT } align;
+	const char *role;              /* for screen readers, such as "H1"; NULL: a paragraph */
 };
-void pdf_figures(struct pdf *p, const struct pdf_figure *figure, unsigned count);
-/* Frames for signatures at the bottom of the page, each with its title; a NULL ends the list. */
+/* The top of the next line. */
+float pdf_y(const struct pdf *p);
+void pdf_move(struct pdf *p, float y);
+/* Begins another page unless that height is left on this one. */
+void pdf_need(struct pdf *p, float height);
+/* Adds a wrapped paragraph in a column, and moves below it. An empty text has no height. */
+void pdf_write(struct pdf *p, const struct pdf_style *s, float x, float width, const char *text);
+float pdf_height(const struct pdf *p, const struct pdf_style *s, float width, const char *text);
+void pdf_fill(struct pdf *p, float x, float top, float width, float height, float grey);
+/* Leaves space before a heading, and begins another page unless the heading and that height below
+ * it fit on this one. */
+void pdf_section(struct pdf *p, float below);
+void pdf_column_heading(struct pdf *p, float x, float width, const char *text);
+
+/* Frames for signatures, each with its title; a NULL ends the list. */
 void pdf_frames(struct pdf *p, const char *const *title, unsigned height_mm);
 
 /* A column with title NULL ends the list. The widths add up to 170 mm. */
@@ -69,15 +88,18 @@ void pdf_table(struct pdf *p, const struct pdf_column *column);
 void pdf_row(struct pdf *p, const char *const *cell);
 /* The same in bold print. */
 void pdf_row_strong(struct pdf *p, const char *const *cell);
+/* Keeps the next row on one page with this height below it. */
+void pdf_keep(struct pdf *p, unsigned height_mm);
 void pdf_table_end(struct pdf *p);
 
-/* Places the code at the right margin; the text that follows flows beside it. Who does not see it
- * hears instead, here and below. */
-void pdf_qr(struct pdf *p, const struct qr *q, unsigned side_mm, const char *instead);
-/* Places a picture at the left margin, as large as fits into the height and half of the width. */
-void pdf_picture(struct pdf *p, const struct picture *picture, unsigned height_mm,
-		 const char *instead);
+/* Draws the code without its quiet zone, and moves below it. Screen readers read instead. */
+void pdf_qr(struct pdf *p, const struct qr *q, float x, float side, const char *instead);
+/* Draws a picture at the left margin, as large as fits, and returns its width. Does not move. */
+float pdf_picture(struct pdf *p, const struct picture *picture, float most_width, float height,
+		  const char *instead);
 
+/* Gives the first page a foot of its own. */
+void pdf_first_foot(struct pdf *p, const char *foot);
 /* Adds foot and "PAGE / PAGES" to each page and appends the file to out. A foot is one line: what
  * exceeds it is left out. */
 int pdf_finish(struct pdf *p, const char *foot, struct buffer *out, struct fault *f);

@@ -117,6 +117,7 @@ static int read_frame(struct proof_work *w, const struct arguments *a, struct fa
 	by->name = name ? name : known && is_name(known) ? known : NULL;
 	by->annex = given(a, "annex") != NULL;
 	by->french = w->c->french;
+	by->unicode = pdf_has_unicode_font();
 	by->made_ms = clock_now_ms();
 	by->made_ms += clock_zone(by->made_ms) * INT64_C(60000);
 	if (stock && choice_number("stock", stock, 1, STOCK_MAX, &by->stock, f) < 0)
@@ -196,17 +197,18 @@ int proof_collect(const struct query *query, const struct donor_choice *choice,
 	return 0;
 }
 
-/* Says which disks a device had, and what became of them. */
-static bool is_of_disks(const Trac__Event *e)
+/* Says which disks a device had, what became of them, or who took the device as waste. */
+static bool is_printed(const Trac__Event *e)
 {
 	return e->body_case == TRAC__EVENT__BODY_IDENTIFIED
 	       || e->body_case == TRAC__EVENT__BODY_DATA_ERASED
 	       || e->body_case == TRAC__EVENT__BODY_MEDIUM_REMOVED
-	       || e->body_case == TRAC__EVENT__BODY_MEDIUM_DESTROYED;
+	       || e->body_case == TRAC__EVENT__BODY_MEDIUM_DESTROYED
+	       || e->body_case == TRAC__EVENT__BODY_WEEE_HANDED_OVER;
 }
 
-/* Picks what came with the devices of the donor, and the serials of their disks. How the workshop
- * calls its people, tools and lots is its own. */
+/* Picks what came with the devices of the donor, the serials of their disks, and who took the
+ * waste. How the workshop calls its people, tools and lots is its own. */
 static int pick_event(const struct proof_work *w, unsigned at, struct texts *all,
 		      struct texts **to)
 {
@@ -214,7 +216,7 @@ static int pick_event(const struct proof_work *w, unsigned at, struct texts *all
 	struct fault ignored;
 	struct buffer b;
 	const bool is_his = donor_is(event_donor(v->event[at]), w->choice.choice.donor);
-	Trac__Event *e = is_his || is_of_disks(v->event[at])
+	Trac__Event *e = is_his || is_printed(v->event[at])
 			 ? event_open(v->entry[at]->bytes, &ignored) : NULL;
 	if (!e)
 		return 0;
@@ -225,6 +227,8 @@ static int pick_event(const struct proof_work *w, unsigned at, struct texts *all
 		e->data_erased->tool = NULL;
 	if (e->body_case == TRAC__EVENT__BODY_MEDIUM_DESTROYED)
 		e->medium_destroyed->witness_role = NULL;
+	if (e->body_case == TRAC__EVENT__BODY_WEEE_HANDED_OVER)
+		e->weee_handed_over->flow = NULL;
 	buffer_init(&b, ENTRY_SIZE_MAX);
 	pack(e, &b);
 	const int rc = typed_pick(all, (struct span){ b.data, b.used }, e, to);
@@ -263,7 +267,7 @@ static int take_typed(struct proof_work *w, struct fault *f)
 	const bool any = all != NULL;
 	typed_close(all);
 	return rc < 0 ? fault_set(f, FAULT_IO, "no memory")
-		: any ? query_again(&w->query, w->authority.key, *to, f) : 0;
+		: any ? view_fold(&w->query.view, *to, f) : 0;
 }
 
 static int fill_glpi(struct proof_work *w, struct fault *f)
@@ -284,7 +288,7 @@ static int proof_fill(struct proof_work *w, const struct arguments *a, struct fa
 	w->frame.proved = &w->query.view.bundle;
 	w->frame.choice = w->choice.choice;
 	hash_bytes(bundle.data, bundle.size, &w->frame.bundle);
-	if (proof_page(&w->proof, &w->frame, &w->pdf, f) < 0
+	if (proof_find_waiting(w, f) < 0 || proof_page(&w->proof, &w->frame, &w->pdf, f) < 0
 	    || (given(a, "glpi") && fill_glpi(w, f) < 0))
 		return -1;
 	return given(a, "xlsx") ? proof_book(&w->proof, &w->frame, &w->book, f) : 0;
@@ -396,8 +400,8 @@ const struct verb verb_proof = {
 	.manual = N_("Writes proof-DONOR-YEAR.pdf, signed by this member, and proof-DONOR-YEAR.bundle,\n"
 		     "which proves every line of it. The first page says how many devices were\n"
 		     "announced, arrived, erased and reused, the rate of décret n° 2023-266, and what\n"
-		     "went wrong, by serial. A line for each device follows. Of a device that a\n"
-		     "household has only month, département and mode are told."),
+		     "went wrong, by serial and inventory number. A line for each device follows. Of a\n"
+		     "device given to a household it shows the month and the mode, such as a donation."),
 	.json = "{\"donor\", \"year\": N, \"devices\": N, \"refurbished\": N, \"distributed\": N,\n"
 		" \"reused\": N (A), \"stock\": N (B; 0: not given), \"public_donor\": bool,\n"
 		" \"document\", \"bundle\", \"document_sha256\", \"bundle_sha256\",\n"
@@ -411,6 +415,7 @@ const struct verb verb_proof = {
 		" \"other_serial\": [serial] (than announced),\n"
 		" \"not_erased_yet\": [serial], \"on_the_way\": [serial], \"given_back\": [serial],\n"
 		" \"used\": N, \"year_unknown\": [serial], \"disks\": N, \"disks_erased\": N,\n"
+		" \"waiting_rows\": N (of the donor's lists, in trac review),\n"
 		" \"replaces\": bool (files made before),\n " REACH_JSON "}",
 	.option = option, .run = run,
 };

@@ -6,7 +6,9 @@
  *	proof_print.c    its answer
  *	proof_pairs.c    devices that seem to have come under another serial, asked before
  *	proof_choice.c   which devices it is about, from the options or a list
- *	proof_page.c     the document: its first page, the order of the others, the annex
+ *	proof_waiting.c  rows of the donor's lists that are not recorded yet
+ *	proof_page.c     the document: the order of its parts, the table of devices, the annex
+ *	proof_front.c    its first page: who made it for whom, and how to verify it
  *	proof_figures.c  its figures, and the rate of the décret
  *	proof_limits.c   what a reader must know of them
  *	proof_year.c     which devices lack a year for that rate, and how to add it
@@ -49,6 +51,9 @@ struct proof_frame {
 	struct weight usual[WEIGHED_TYPES];
 	const char *pages;                 /* borrowed; address of a hub's pages; NULL: none */
 	bool french, annex;
+	bool unicode;                      /* the maker had the font for letters beyond WinAnsi */
+	unsigned waiting;                  /* rows of the donor's lists that wait in trac review */
+	const char *waiting_names;         /* borrowed; the first of them */
 	/* On whose word it rests, beside this member's: here: no hub's; hub: this one's alone,
 	 * borrowed, or NULL; known: which other devices there are was not asked. */
 	bool here, known;
@@ -56,6 +61,12 @@ struct proof_frame {
 	struct texts *typed;               /* owned; what the donor gave, where events have codes */
 };
 #define PROOF_NAME_MAX 120
+/* Devices that the first page names for each kind of trouble. */
+#define PROOF_NAMES_MAX 6
+/* The second column of the first page, and the size of its text, in points. */
+#define PROOF_COLUMN_X 298.0f
+#define PROOF_COLUMN_WIDTH (PDF_MARGIN + PDF_WIDTH - PROOF_COLUMN_X)
+#define PROOF_TEXT_SIZE 9.5f
 
 /* Appends the text of the QR code: what to verify, in a few lines. */
 void proof_code(const struct donor_year *p, const struct proof_frame *by, struct buffer *out);
@@ -69,11 +80,22 @@ int proof_book(const struct donor_year *p, const struct proof_frame *by, struct 
 const char *proof_subject(const struct donor_year *p, const struct proof_frame *by,
 			  char out[2 * TEXT_MAX]);
 
+/* Whether a lot or a list stands for the donor. */
+bool proof_is_nameless(const struct donor_year *p, const struct proof_frame *by);
+
+/* --- proof_front.c --- */
+
+/* Writes the logo, the title, the QR code, the donor, the period and the date. */
+int proof_put_head(struct pdf *pdf, const struct donor_year *p, const struct proof_frame *by,
+		   struct fault *f);
+/* Writes who answers for the document, and how to verify it. */
+void proof_put_verify(struct pdf *pdf, const struct donor_year *p, const struct proof_frame *by);
+
 /* --- proof_line.c --- */
 
 /* The cells of a device. */
 enum proof_cell {
-	CELL_INVENTORY, CELL_MODEL, CELL_SERIAL, CELL_DISKS, CELL_FATE, PROOF_CELLS
+	CELL_INVENTORY, CELL_SERIAL, CELL_MODEL, CELL_DISKS, CELL_FATE, PROOF_CELLS
 };
 #define CELL_ROOM 2000
 struct proof_line {
@@ -104,8 +126,9 @@ unsigned proof_came(const struct donor_year *p, const struct proof_frame *by);
 void proof_put_figures(struct pdf *pdf, const struct donor_year *p, const struct proof_frame *by);
 /* Writes what the weights on the first page rest on. */
 void proof_put_weights(struct pdf *pdf, const struct donor_year *p, const struct proof_frame *by);
-/* Writes what limits the figures. */
-void proof_put_limits(struct pdf *pdf, const struct donor_year *p, const struct proof_frame *by);
+/* Appends what limits the figures, as sentences that each end with a space. */
+void proof_add_limits(const struct donor_year *p, const struct proof_frame *by, struct buffer *out);
+/* Writes the reuse rate, and beside it the weights and CO2e. */
 void proof_put_rate(struct pdf *pdf, const struct donor_year *p, const struct proof_frame *by);
 /* Prints which devices do not count for want of a year, and how to add it; nothing if none does. */
 void proof_print_lacking(const struct donor_year *p, bool french, FILE *out);
@@ -113,10 +136,12 @@ void proof_print_lacking(const struct donor_year *p, bool french, FILE *out);
 void proof_put_fates(struct pdf *pdf, const struct donor_year *p, bool french);
 /* The line of the life that decided the fate of this cycle; -1: the device is still on its way. */
 int proof_deciding(const struct life *l, unsigned cycle);
-/* "donation, April 2026, département 82". Of a device that a household has only month, département
- * and mode are told. */
+/* "donation, April 2026". Of a household it adds only the département, if the event has it. */
 void proof_fate(const struct donor_year *p, const struct donor_device *d, bool french,
 		struct buffer *out);
+
+/* "March"; month is 1 to 12. */
+const char *proof_month(unsigned month);
 
 /* Writes on whose word the document rests, unless two hubs were asked (proof_page.c). */
 void proof_put_reach(struct pdf *pdf, const struct proof_frame *by);
@@ -145,17 +170,14 @@ unsigned trouble_count(const struct donor_year *p, enum donor_trouble t);
 /* "3 devices left with data on a disk". */
 void trouble_title(const struct donor_year *p, enum donor_trouble t, bool french,
 		   struct buffer *out);
-/* Appends the serials of at most `most` devices, from the first-th, counted from 0, and no more
- * than out has room for. Returns how many follow. */
-unsigned trouble_names(const struct donor_year *p, enum donor_trouble t, bool french,
-		       unsigned first, unsigned most, struct buffer *out);
 /* Prints each trouble with its number of devices. */
 void trouble_print(const struct donor_year *p, bool french, FILE *out);
 /* What the line of a device says of it: "LEFT WITH DATA". */
 const char *trouble_mark(enum donor_trouble t);
-/* Writes all of it on the first page, with a few serials of each; returns how many it left out. */
-unsigned trouble_put(struct pdf *pdf, const struct donor_year *p, bool french);
-/* Writes all serials of what trouble_put() cut. */
+/* Writes all of it with a few devices of each, and what limits the figures. Returns how many
+ * devices it left out. */
+unsigned trouble_put(struct pdf *pdf, const struct donor_year *p, const struct proof_frame *by);
+/* Writes all devices of what trouble_put() cut. */
 void trouble_put_all(struct pdf *pdf, const struct donor_year *p, bool french);
 
 /* --- proof_shape.c --- */

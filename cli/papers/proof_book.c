@@ -33,6 +33,8 @@ static void put_figures(struct book *b, const struct donor_year *p, const struct
 {
 	if (p->announced)
 		book_figure(b, _("devices announced"), p->announced);
+	if (by->waiting)
+		book_figure(b, _("rows of the donor's lists that are not yet recorded"), by->waiting);
 	book_figure(b, _("devices that arrived"), p->arrived);
 	if (proof_came(p, by) != p->arrived)
 		book_figure(b, _("devices that arrived in this year"), proof_came(p, by));

@@ -3,6 +3,7 @@
 
 #include "cli/output/lang.h"
 #include "cli/papers/proof.h"
+#include "proto/event/erases.h"
 #include "proto/event/event.h"
 
 /* A donor need not know the steps of a workshop. */
@@ -35,27 +36,55 @@ static unsigned count_alike(const struct donor_year *p, enum life_state s)
 	return count;
 }
 
+#define BAR_STEP 16.0f
+
 void proof_put_fates(struct pdf *pdf, const struct donor_year *p, bool fr)
 {
-	static const enum life_state order[] = {
-		STATE_DISTRIBUTED, STATE_STOCKED, STATE_REFURBISHED, STATE_IN_WORK, STATE_RETURNED,
-		STATE_IN_TRANSFER, STATE_DISMANTLED, STATE_WEEE, STATE_REFUSED, STATE_LOST,
+	/* the first REUSED rows have black bars */
+	enum { ROWS = 10, REUSED = 3 };
+	static const struct { enum life_state state; const char *label; } row[ROWS] = {
+		{ STATE_DISTRIBUTED, N_("Handed over for a new use") },
+		{ STATE_STOCKED, N_("In stock at the workshop") },
+		{ STATE_REFURBISHED, N_("Declared refurbished, at the workshop") },
+		{ STATE_IN_WORK, N_("In progress at the workshop") },
+		{ STATE_RETURNED, N_("Returned to the workshop") },
+		{ STATE_IN_TRANSFER, N_("On the way to another workshop") },
+		{ STATE_DISMANTLED, N_("Dismantled for parts") },
+		{ STATE_WEEE, N_("Handed over as waste (WEEE)") },
+		{ STATE_REFUSED, N_("Refused and sent back") },
+		{ STATE_LOST, N_("Reported lost or stolen") },
 	};
-	char n[NUMBER_TEXT];
-	struct buffer all;
-	buffer_init(&all, 1024);
-	for (unsigned i = 0; i < sizeof order / sizeof *order; i++) {
-		const unsigned count = count_alike(p, order[i]);
-		if (count)
-			write_format(&all, "%s%s (%s)", all.used ? ", " : "", _(fate[order[i]]),
-				     number_text(count, fr, n));
+	const struct pdf_style label = { .size = 10 };
+	const struct pdf_style number = { .size = 10, .is_bold = true, .align = PDF_RIGHT };
+	const float width = PROOF_COLUMN_X - PDF_MARGIN - 10;
+	char n[NUMBER_TEXT], heading[160];
+	unsigned count[ROWS], most = 0, rows = 0;
+	for (unsigned i = 0; i < ROWS; i++) {
+		count[i] = count_alike(p, row[i].state);
+		most = count[i] > most ? count[i] : most;
+		rows += count[i] > 0;
 	}
-	if (all.used)
-		pdf_text(pdf, _("Today: %s."), proof_text(&all));
-	buffer_clear(&all);
+	if (!rows)
+		return;
+	snprintf(heading, sizeof heading, p->arrived == 1 ? _("What became of the device")
+		 : _("What became of the %s devices"), number_text(p->arrived, fr, n));
+	pdf_section(pdf, (float)rows * BAR_STEP);
+	pdf_column_heading(pdf, PDF_MARGIN, PDF_WIDTH, heading);
+	for (unsigned i = 0; i < ROWS; i++) {
+		const float top = pdf_y(pdf);
+		const float bar = PROOF_COLUMN_WIDTH * (float)count[i] / (float)most;
+		if (!count[i])
+			continue;
+		pdf_write(pdf, &label, PDF_MARGIN, width, _(row[i].label));
+		pdf_move(pdf, top);
+		pdf_write(pdf, &number, PDF_MARGIN, width, number_text(count[i], fr, n));
+		pdf_fill(pdf, PROOF_COLUMN_X, top + 1.5f, bar < 1 ? 1 : bar, 10,
+			 i < REUSED ? 0 : 0.6f);
+		pdf_move(pdf, top + BAR_STEP);
+	}
 }
 
-static const char *month_name(unsigned month)
+const char *proof_month(unsigned month)
 {
 	static const char *const name[] = {
 		N_("January"), N_("February"), N_("March"), N_("April"), N_("May"), N_("June"),
@@ -84,8 +113,14 @@ int proof_deciding(const struct life *l, unsigned cycle)
 static void put_waste(const Trac__WeeeHandedOver *b, bool fr, struct buffer *out)
 {
 	char kilograms[NUMBER_TEXT];
-	if (b->recipient)
-		write_format(out, _(", to SIREN %s"), b->recipient);
+	const char *to = b->recipient ? b->recipient : "";
+	const size_t digits = to[strspn(to, "0123456789")] ? 0 : strlen(to);
+	/* only the workshop that recorded a code knows the name */
+	if (alias_is(to))
+		write_format(out, "%s", _(", recipient known to the workshop that handed it over"));
+	else if (*to)
+		write_format(out, digits == 9 ? _(", to SIREN %s") : digits == 14 ? _(", to SIRET %s")
+			     : _(", recipient: %s"), to);
 	if (b->consignment_note)
 		write_format(out, _(", note %s"), b->consignment_note);
 	if (b->waste_code)
@@ -108,14 +143,14 @@ void proof_fate(const struct donor_year *p, const struct donor_device *d, bool f
 	line_month(&l->line[at], &year, &month);
 	const Trac__Event *e = l->line[at].input->event;
 	if (e->body_case != TRAC__EVENT__BODY_MADE_AVAILABLE) {
-		write_format(out, "%s, %s %u", _(fate[c->fate]), month_name(month), year);
+		write_format(out, "%s, %s %u", _(fate[c->fate]), proof_month(month), year);
 		if (e->body_case == TRAC__EVENT__BODY_WEEE_HANDED_OVER)
 			put_waste(e->weee_handed_over, fr, out);
 		return;
 	}
 	const Trac__MadeAvailable *b = e->made_available;
 	const char *mode = word_label(&trac__mode__descriptor, (int)b->mode, fr);
-	write_format(out, "%s, %s %u", mode ? mode : _("made available"), month_name(month), year);
+	write_format(out, "%s, %s %u", mode ? mode : _("made available"), proof_month(month), year);
 	if (b->recipient_type == TRAC__RECIPIENT_TYPE__INTERMEDIARY)
 		write_format(out, "%s", _(", to an association or body that passes it on"));
 	if (b->department)

@@ -8,21 +8,7 @@
 #include "proto/event/law.h"
 #include "proto/figure/figure.h"
 
-#define WORDS_MAX 160
-
-/* Reused, or what a reader must know of them. */
-static void say_used(const struct donor_year *p, bool fr, char out[WORDS_MAX])
-{
-	char n[NUMBER_TEXT];
-	if (p->used_unproved)
-		snprintf(out, WORDS_MAX, dngettext("trac",
-			"is reused or ready for it, but %s WITHOUT A PROVED ERASURE",
-			"are reused or ready for it, but %s WITHOUT A PROVED ERASURE", p->used),
-			 number_text(p->used_unproved, fr, n));
-	else
-		snprintf(out, WORDS_MAX, "%s", dngettext("trac", "is reused or ready for it",
-							 "are reused or ready for it", p->used));
-}
+#define WORDS_MAX 240
 
 unsigned proof_came(const struct donor_year *p, const struct proof_frame *by)
 {
@@ -38,46 +24,6 @@ unsigned proof_came(const struct donor_year *p, const struct proof_frame *by)
 		count += year == p->year;
 	}
 	return count;
-}
-
-/* "197 of 200 announced, and 2 that were not announced" */
-static void say_announced(const struct donor_year *p, bool fr, char *out, size_t room)
-{
-	const unsigned absent = p->absent + p->absent_more;
-	char came[NUMBER_TEXT], of[NUMBER_TEXT], others[NUMBER_TEXT];
-	if (!p->announced || absent > p->announced || !(absent + p->extra))
-		return;
-	number_text(p->announced - absent, fr, came);
-	number_text(p->announced, fr, of);
-	number_text(p->extra, fr, others);
-	if (p->extra)
-		snprintf(out, room, dngettext("trac",
-			": %s of %s announced, and %s that was not announced",
-			": %s of %s announced, and %s that were not announced", p->extra),
-			 came, of, others);
-	else
-		snprintf(out, room, _(": %s of %s announced"), came, of);
-}
-
-static void say_arrived(const struct donor_year *p, const struct proof_frame *by,
-			char out[WORDS_MAX])
-{
-	const unsigned then = proof_came(p, by);
-	char n[NUMBER_TEXT];
-	int size;
-	if (then == p->arrived)
-		size = snprintf(out, WORDS_MAX, "%s",
-				dngettext("trac", "has arrived", "have arrived", p->arrived));
-	else if (then)
-		size = snprintf(out, WORDS_MAX, dngettext("trac", "devices, %s of which arrived in %u",
-							  "devices, %s of which arrived in %u", then),
-				number_text(then, by->french, n), p->year);
-	else
-		size = snprintf(out, WORDS_MAX, dngettext("trac", "device, which did not arrive in %u",
-							  "devices, which did not arrive in %u",
-							  p->arrived), p->year);
-	if (size < WORDS_MAX)
-		say_announced(p, by->french, out + size, WORDS_MAX - (size_t)size);
 }
 
 /* --- weight and CO2e --- */
@@ -105,7 +51,8 @@ static unsigned grams_of(const struct donor_year *p, const struct donor_device *
 struct impact {
 	uint64_t reused, waste;            /* grams */
 	uint64_t carbon;                   /* grams of CO2e that reuse avoids */
-	unsigned weighed, estimated, unknown, with_factor;
+	unsigned weighed, estimated, unknown;
+	unsigned with_factor, without_factor;   /* of the devices that were handed over */
 	const char *source;                /* of the factors */
 };
 
@@ -127,30 +74,51 @@ static void add_device(const struct donor_year *p, const struct donor_device *d,
 	line_month(&l->line[c->distributed_at], &year, &month);
 	const int64_t carbon = carbon_factor(l->type, year * 12 + month - 1, &out->source);
 	out->carbon += carbon > 0 ? (uint64_t)carbon : 0;
-	out->with_factor += carbon > 0;
+	++*(carbon > 0 ? &out->with_factor : &out->without_factor);
 }
 
-static void put_impact(struct pdf *pdf, const struct donor_year *p, const struct proof_frame *by)
+/* A short section of the first page. Two of them stand side by side. */
+struct column {
+	const char *heading;               /* NULL: there is nothing to say */
+	char lead[2 * WORDS_MAX];          /* the first sentence, in bold */
+	struct buffer rest;
+};
+
+static void describe_impact(const struct donor_year *p, const struct proof_frame *by,
+			    struct column *out)
 {
 	struct impact all = { .source = "" };
 	char reused[NUMBER_TEXT], waste[NUMBER_TEXT], carbon[NUMBER_TEXT], n[NUMBER_TEXT];
+	const bool fr = by->french;
 	for (unsigned i = 0; i < p->count; i++)
 		add_device(p, &p->device[i], by, &all);
-	ratio_text(all.reused, 1000, 1, by->french, reused);
-	ratio_text(all.waste, 1000, 1, by->french, waste);
-	if (all.weighed + all.estimated)
-		pdf_text(pdf, all.unknown
-			 ? _("Weight: %s kg reused or ready for it, %s kg handed over as waste; weighed: %u, "
-			     "estimated: %u, not known: %u.")
-			 : _("Weight: %s kg reused or ready for it, %s kg handed over as waste; weighed: %u, "
-			     "estimated: %u."), reused, waste, all.weighed, all.estimated,
-			 all.unknown);
-	if (all.with_factor)
-		pdf_text(pdf, dngettext("trac", "CO2e avoided: %s kg, by %s device in the place of a new one (%s).",
-					"CO2e avoided: %s kg, by %s devices in the place of new ones (%s).",
-					all.with_factor),
-			 ratio_text(all.carbon, 1000, 0, by->french, carbon),
-			 number_text(all.with_factor, by->french, n), all.source);
+	if (!all.weighed && !all.estimated && !all.with_factor)
+		return;
+	out->heading = _("Weight and climate");
+	ratio_text(all.reused, 1000, all.reused < 10000, fr, reused);
+	ratio_text(all.waste, 1000, all.waste && all.waste < 10000, fr, waste);
+	if (all.weighed + all.estimated) {
+		snprintf(out->lead, sizeof out->lead, _("%s kg reused or ready, %s kg as waste."), reused,
+			 waste);
+		write_format(&out->rest, _("Devices weighed: %s"), number_text(all.weighed, fr, n));
+		write_format(&out->rest, _("; estimated: %s"), number_text(all.estimated, fr, n));
+		if (all.unknown)
+			write_format(&out->rest, _("; weight unknown: %s"),
+				     number_text(all.unknown, fr, n));
+		write_format(&out->rest, ".\n");
+	}
+	if (!all.with_factor)
+		return;
+	write_format(&out->rest, dngettext("trac",
+		"CO2e avoided: %s kg, estimated for %s device handed over (%s).",
+		"CO2e avoided: %s kg, estimated for %s devices handed over (%s).", all.with_factor),
+		     ratio_text(all.carbon, 1000, 0, fr, carbon),
+		     number_text(all.with_factor, fr, n), all.source);
+	if (all.without_factor)
+		write_format(&out->rest, dngettext("trac",
+			" %s other is not counted: its type has no factor.",
+			" %s others are not counted: their types have no factor.", all.without_factor),
+			     number_text(all.without_factor, fr, n));
 }
 
 void proof_put_weights(struct pdf *pdf, const struct donor_year *p, const struct proof_frame *by)
@@ -192,105 +160,211 @@ static const char *find_sensitivity(const struct donor_year *p, bool fr)
 	return all ? word_label(&trac__sensitivity__descriptor, (int)all, fr) : NULL;
 }
 
-static void say_erased(const struct donor_year *p, bool fr, char out[WORDS_MAX])
+/* --- the large figures --- */
+
+struct key_figure {
+	unsigned number;
+	const char *label;
+	char note[WORDS_MAX];
+	bool is_warning;                   /* the note is printed in bold */
+};
+
+/* "of 200 announced", "197 of 200 announced, and 2 others" */
+static void describe_arrived(const struct donor_year *p, const struct proof_frame *by,
+			     struct key_figure *out)
+{
+	const unsigned absent = p->absent + p->absent_more, then = proof_came(p, by);
+	char came[NUMBER_TEXT], of[NUMBER_TEXT], others[NUMBER_TEXT];
+	struct buffer note;
+	buffer_init(&note, WORDS_MAX);
+	if (p->announced && absent <= p->announced) {
+		const unsigned expected = p->announced - absent;
+		number_text(expected, by->french, came);
+		number_text(p->announced, by->french, of);
+		if (p->extra)
+			write_format(&note, dngettext("trac", "%s of %s announced, and %s other",
+				     "%s of %s announced, and %s others", p->extra), came, of,
+				     number_text(p->extra, by->french, others));
+		else if (expected != p->arrived)
+			write_format(&note, _("%s of %s announced"), came, of);
+		else
+			write_format(&note, dngettext("trac", "of %s announced", "of %s announced",
+						      p->announced), of);
+		write_u8(&note, '\n');
+	}
+	if (then != p->arrived)
+		write_format(&note, _("%s of them in %u"), number_text(then, by->french, came), p->year);
+	out->number = p->arrived;
+	out->label = dngettext("trac", "device arrived", "devices arrived", p->arrived);
+	snprintf(out->note, WORDS_MAX, "%s", proof_text(&note));
+	buffer_clear(&note);
+}
+
+static void describe_erased(const struct donor_year *p, bool fr, struct key_figure *out)
 {
 	const char *data = find_sensitivity(p, fr);
-	char disks[NUMBER_TEXT];
-	number_text(p->with_disk, fr, disks);
-	if (data)
-		snprintf(out, WORDS_MAX, dngettext("trac",
-			"was erased as \"%s\" asks, of %s that can hold data",
-			"were erased as \"%s\" asks, of %s that can hold data", p->clean), data, disks);
-	else
-		snprintf(out, WORDS_MAX, dngettext("trac",
-			"was erased, of %s that can hold data",
-			"were erased, of %s that can hold data", p->clean), disks);
+	char n[NUMBER_TEXT];
+	out->number = p->clean;
+	out->label = dngettext("trac", "device erased", "devices erased", p->clean);
+	const int size = snprintf(out->note, WORDS_MAX, p->with_disk == p->arrived
+		? dngettext("trac", "of %s that arrived", "of %s that arrived", p->with_disk)
+		: _("of %s that can hold data"), number_text(p->with_disk, fr, n));
+	if (data && size < WORDS_MAX)
+		snprintf(out->note + size, WORDS_MAX - (size_t)size, _(", at the level \"%s\""), data);
+}
+
+static void describe_used(const struct donor_year *p, bool fr, struct key_figure *out)
+{
+	char n[NUMBER_TEXT];
+	bool all_have_disks = true;
+	for (unsigned i = 0; i < p->count; i++)
+		all_have_disks &= !p->device[i].is_reused || p->device[i].has_disk;
+	out->number = p->used;
+	out->label = dngettext("trac", "reused or ready", "reused or ready", p->used);
+	out->is_warning = p->used_unproved > 0;
+	if (p->used_unproved)
+		snprintf(out->note, WORDS_MAX, _("but %s without a proved erasure"),
+			 number_text(p->used_unproved, fr, n));
+	else if (p->used)
+		snprintf(out->note, WORDS_MAX, "%s", all_have_disks
+			 ? dngettext("trac", "and erased", "all erased", p->used)
+			 : dngettext("trac", "erased, or without a disk", "all erased, or without a disk",
+				     p->used));
+}
+
+static void put_band(struct pdf *pdf, const struct key_figure *figure, unsigned count, bool fr)
+{
+	const struct pdf_style number = { .size = 28, .is_bold = true };
+	const struct pdf_style label = { .size = 10.5f, .is_bold = true };
+	const struct pdf_style note[] = {
+		{ .size = 9, .grey = PDF_GREY }, { .size = 9, .is_bold = true },
+	};
+	const float padding = 14, step = (PDF_WIDTH - padding) / (float)count, width = step - 8;
+	const float top = pdf_y(pdf), label_top = top + 39;
+	char n[NUMBER_TEXT];
+	float tallest = 0;
+	for (unsigned i = 0; i < count; i++) {
+		const float height = pdf_height(pdf, &label, width, figure[i].label)
+			+ pdf_height(pdf, &note[figure[i].is_warning], width, figure[i].note);
+		tallest = height > tallest ? height : tallest;
+	}
+	const float bottom = label_top + tallest + 8;
+	pdf_fill(pdf, PDF_MARGIN, top, PDF_WIDTH, bottom - top, 0.93f);
+	for (unsigned i = 0; i < count; i++) {
+		const float x = PDF_MARGIN + padding + (float)i * step;
+		pdf_move(pdf, top + 6);
+		pdf_write(pdf, &number, x, width, number_text(figure[i].number, fr, n));
+		pdf_move(pdf, label_top);
+		pdf_write(pdf, &label, x, width, figure[i].label);
+		pdf_write(pdf, &note[figure[i].is_warning], x, width, figure[i].note);
+	}
+	pdf_move(pdf, bottom);
 }
 
 void proof_put_figures(struct pdf *pdf, const struct donor_year *p, const struct proof_frame *by)
 {
-	const bool fr = by->french;
-	char number[4][NUMBER_TEXT];
-	char arrived[WORDS_MAX], erased[WORDS_MAX], used[WORDS_MAX];
-	struct pdf_figure figure[4];
-	unsigned n = 0;
-	say_erased(p, fr, erased);
-	say_arrived(p, by, arrived);
-	say_used(p, fr, used);
-	if (p->announced)
-		figure[n++] = (struct pdf_figure){
-			number_text(p->announced, fr, number[0]),
-			dngettext("trac", "was announced", "were announced", p->announced) };
-	figure[n++] = (struct pdf_figure){ number_text(p->arrived, fr, number[1]), arrived };
-	figure[n++] = (struct pdf_figure){ number_text(p->clean, fr, number[2]), erased };
-	figure[n++] = (struct pdf_figure){ number_text(p->used, fr, number[3]), used };
-	pdf_heading(pdf, _("Devices"));
-	pdf_figures(pdf, figure, n);
-	proof_put_fates(pdf, p, fr);
-	put_impact(pdf, p, by);
-	if (p->loose_count)
-		pdf_text(pdf, dngettext("trac", "%u disk came by itself: %u of them has no data any more.",
-					"%u disks came by themselves: %u of them have no data any more.",
-					p->loose_count), p->loose_count, p->loose_clean);
+	struct key_figure figure[4] = { {
+		.number = p->announced,
+		.label = dngettext("trac", "device announced", "devices announced", p->announced),
+	} };
+	snprintf(figure[0].note, WORDS_MAX, by->waiting
+		 ? dngettext("trac", "and %u row not yet recorded", "and %u rows not yet recorded",
+			     by->waiting)
+		 : _("by the donor"), by->waiting);
+	describe_arrived(p, by, &figure[1]);
+	describe_erased(p, by->french, &figure[2]);
+	describe_used(p, by->french, &figure[3]);
+	put_band(pdf, p->announced ? figure : figure + 1, p->announced ? 4 : 3, by->french);
 }
 
+/* --- the rate of the décret --- */
+
 /* How many devices count, and the rate when the donor has told its stock. */
-static void put_counted(struct pdf *pdf, const struct donor_year *p, uint64_t stock, bool fr)
+static void describe_counted(const struct donor_year *p, uint64_t stock, bool fr,
+			     struct column *out)
 {
 	char a[NUMBER_TEXT], b[NUMBER_TEXT], rate[NUMBER_TEXT];
 	number_text(p->reused, fr, a);
-	number_text(stock, fr, b);
-	if (stock)
-		pdf_text(pdf, dngettext("trac", "%s: %s device counts in %u, of %s retired ones in stock on "
-					"1 January as the donor says.", "%s: %s devices count in %u, of %s "
-					"retired ones in stock on 1 January as the donor says.", p->reused),
-			 percent_text(p->reused, stock, 1, fr, rate), a, p->year, b);
-	else if (!p->reused)
-		pdf_text(pdf, _("No device counts in %u."), p->year);
+	if (p->reused)
+		snprintf(out->lead, sizeof out->lead, dngettext("trac", "%s device counts for %u.",
+			 "%s devices count for %u.", p->reused), a, p->year);
 	else
-		pdf_text(pdf, dngettext("trac", "%s device counts in %u. Rate = %s ÷ the number of retired "
-					"devices that the donor had in stock on 1 January.",
-					"%s devices count in %u. Rate = %s ÷ the number of retired "
-					"devices that the donor had in stock on 1 January.", p->reused),
-			 a, p->year, a);
+		snprintf(out->lead, sizeof out->lead, _("No device counts in %u."), p->year);
+	if (stock)
+		write_format(&out->rest, _("Your rate: %s, of the %s retired devices that you declared in "
+					   "stock on 1 January.\n"),
+			     percent_text(p->reused, stock, 1, fr, rate),
+			     number_text(stock, fr, b));
+	else if (p->reused)
+		write_format(&out->rest, _("Your rate: %s ÷ the number of retired devices that you had in "
+					   "stock on 1 January.\n"), a);
 	if (p->reused_unproved)
-		pdf_text(pdf, _("Among them without a proved erasure: %s."),
-			 number_text(p->reused_unproved, fr, a));
+		write_format(&out->rest, _("Counted without a proved erasure: %s.\n"),
+			     number_text(p->reused_unproved, fr, a));
 }
 
-/* What would count, but for a year that nobody has recorded. */
-static void put_lacking(struct pdf *pdf, const struct donor_year *p, bool fr)
+static void describe_rate(const struct donor_year *p, const struct proof_frame *by,
+			  struct column *out)
 {
+	const char *source = "";
+	const int64_t target = law_value("reuse_target", (int)p->year * 10000 + 1231, &source);
 	char n[NUMBER_TEXT];
-	number_text(p->lack_year, fr, n);
-	pdf_text(pdf, p->reused
-		 ? dngettext("trac", "%s other reused device could count, but the year in which it was put "
-				     "in service is not known.",
-				     "%s other reused devices could count, but the year in which they were "
-				     "put in service is not known.", p->lack_year)
-		 : dngettext("trac", "No device counts yet: %s reused device could, but the year in which it "
-				     "was put in service is not known.",
-				     "No device counts yet: %s reused devices could, but the year in which "
-				     "they were put in service is not known.", p->lack_year), n);
-	pdf_text(pdf, "%s", _("The inventory of the donor has that year, or the invoice: the workshop adds it, "
-			      "and makes this document again."));
+	if (!p->public_donor || by->choice.lot || by->choice.device_count)
+		return;
+	out->heading = _("Reuse under the décret");
+	/* a rate of 0 would say that nothing was reused */
+	if (p->reused || !p->lack_year)
+		describe_counted(p, by->stock, by->french, out);
+	else
+		snprintf(out->lead, sizeof out->lead, "%s", _("No device counts yet."));
+	if (p->lack_year)
+		write_format(&out->rest, dngettext("trac",
+			"%s reused device could count once you give the workshop the year in which it was "
+			"put in service.\n",
+			"%s reused devices could count once you give the workshop the year in which they "
+			"were put in service.\n", p->lack_year), number_text(p->lack_year, by->french, n));
+	if (target >= 0)
+		write_format(&out->rest, _("Objective for %u: %lld %% (%s)."), p->year,
+			     (long long)target, source);
+	if (p->used > p->reused + p->lack_year)
+		write_format(&out->rest, "\n%s", _("Not counted: devices reused in another year, older than "
+						   "ten years, or outside the scope of the décret."));
 }
 
 void proof_put_rate(struct pdf *pdf, const struct donor_year *p, const struct proof_frame *by)
 {
-	const char *source = "";
-	const int64_t target = law_value("reuse_target", (int)p->year * 10000 + 1231, &source);
-	if (!p->public_donor || by->choice.lot || by->choice.device_count)
-		return;
-	pdf_heading(pdf, _("Reuse rate"));
-	/* a rate of 0 would say that nothing was reused */
-	if (p->reused || !p->lack_year)
-		put_counted(pdf, p, by->stock, by->french);
-	if (p->lack_year)
-		put_lacking(pdf, p, by->french);
-	if (target >= 0)
-		pdf_text(pdf, _("Objective for %u: %lld %% (%s)."), p->year, (long long)target, source);
-	if (p->used > p->reused + p->lack_year)
-		pdf_text(pdf, "%s", _("Devices of more than ten years or of unknown age, and those reused in "
-				      "another year, do not count."));
+	const struct pdf_style lead = { .size = 10, .is_bold = true };
+	const struct pdf_style plain = { .size = PROOF_TEXT_SIZE };
+	struct column column[2] = { { .heading = NULL }, { .heading = NULL } };
+	buffer_init(&column[0].rest, 2000);
+	buffer_init(&column[1].rest, 2000);
+	describe_rate(p, by, &column[0]);
+	describe_impact(p, by, &column[1]);
+	const bool both = column[0].heading && column[1].heading;
+	const float x[] = { PDF_MARGIN, both ? PROOF_COLUMN_X : PDF_MARGIN };
+	const float width[] = { both ? PROOF_COLUMN_X - PDF_MARGIN - 18 : PDF_WIDTH,
+				both ? PROOF_COLUMN_WIDTH : PDF_WIDTH };
+	const char *rest[] = { proof_text(&column[0].rest), proof_text(&column[1].rest) };
+	float tallest = 0;
+	for (unsigned i = 0; i < 2; i++) {
+		const float height = pdf_height(pdf, &lead, width[i], column[i].lead)
+				     + pdf_height(pdf, &plain, width[i], rest[i]);
+		tallest = height > tallest ? height : tallest;
+	}
+	if (tallest > 0)
+		pdf_section(pdf, tallest);
+	const float top = pdf_y(pdf);
+	float bottom = top;
+	for (unsigned i = 0; i < 2; i++) {
+		if (!column[i].heading)
+			continue;
+		pdf_move(pdf, top);
+		pdf_column_heading(pdf, x[i], width[i], column[i].heading);
+		pdf_write(pdf, &lead, x[i], width[i], column[i].lead);
+		pdf_write(pdf, &plain, x[i], width[i], rest[i]);
+		bottom = pdf_y(pdf) > bottom ? pdf_y(pdf) : bottom;
+	}
+	pdf_move(pdf, bottom);
+	buffer_clear(&column[0].rest);
+	buffer_clear(&column[1].rest);
 }

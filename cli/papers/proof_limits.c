@@ -1,6 +1,19 @@
 /* What a reader must know of the figures on the first page of a proof. */
+#include <stdarg.h>
+
 #include "cli/output/lang.h"
 #include "cli/papers/proof.h"
+
+__attribute__((format(printf, 2, 3)))
+static void add_sentence(struct buffer *out, const char *fmt, ...)
+{
+	char text[400];
+	va_list args;
+	va_start(args, fmt);
+	vsnprintf(text, sizeof text, fmt, args);
+	va_end(args);
+	write_format(out, "%s ", text);
+}
 
 /* Whether a disk of it was erased or destroyed, and another was not. */
 static bool is_partly_erased(const struct donor_year *p, const struct donor_device *d)
@@ -19,7 +32,7 @@ static bool is_partly_erased(const struct donor_year *p, const struct donor_devi
 }
 
 /* Says how far the devices that are counted as erased are so, and why others are not among them. */
-static void put_erased(struct pdf *pdf, const struct donor_year *p)
+static void add_erased(const struct donor_year *p, struct buffer *out)
 {
 	unsigned unverified = 0, unreported = 0, partly = 0, ordinary = 0;
 	for (unsigned i = 0; i < p->count; i++) {
@@ -31,51 +44,53 @@ static void put_erased(struct pdf *pdf, const struct donor_year *p)
 		ordinary += counts && d->may_be_short;
 	}
 	if (partly)
-		pdf_text(pdf, dngettext("trac",
+		add_sentence(out, dngettext("trac",
 			"%u device does not count as erased: one of its disks was, another was not.",
 			"%u devices do not count as erased: one of their disks was, another was not.",
 			partly), partly);
 	if (unverified)
-		pdf_text(pdf, dngettext("trac",
+		add_sentence(out, dngettext("trac",
 			"Of the erased devices, %u was not checked afterwards.",
 			"Of the erased devices, %u were not checked afterwards.",
 			unverified), unverified);
 	if (ordinary)
-		pdf_text(pdf, dngettext("trac",
+		add_sentence(out, dngettext("trac",
 			"Of the erased devices, %u is so for ordinary data only: the donor has not said whether its "
 			"data were personal.",
 			"Of the erased devices, %u are so for ordinary data only: the donor has not said whether their "
 			"data were personal.",
 			ordinary), ordinary);
 	if (unreported)
-		pdf_text(pdf, dngettext("trac",
+		add_sentence(out, dngettext("trac",
 			"Of the erased devices, %u is so as the workshop says: no report of a program is attached.",
 			"Of the erased devices, %u are so as the workshop says: no report of a program is attached.",
 			unreported), unreported);
+	else if (p->clean && p->erased)
+		add_sentence(out, "%s", _("Every erasure that is counted has a report."));
 }
 
-void proof_put_limits(struct pdf *pdf, const struct donor_year *p, const struct proof_frame *by)
+void proof_add_limits(const struct donor_year *p, const struct proof_frame *by, struct buffer *out)
 {
 	unsigned nothing = 0;
 	for (unsigned i = 0; i < by->proved->count; i++)
 		nothing += by->proved->entry[i].proof == LINE_REVOKED;
 	if (nothing)
-		pdf_text(pdf, dngettext("trac",
+		add_sentence(out, dngettext("trac",
 			"%u event counts for nothing here: the authority has revoked the member that wrote it.",
 			"%u events count for nothing here: the authority has revoked the member that wrote them.",
 			nothing), nothing);
-	put_erased(pdf, p);
+	add_erased(p, out);
 	if (p->again)
-		pdf_text(pdf, dngettext("trac",
+		add_sentence(out, dngettext("trac",
 			"%u row of the donor's lists repeats a device, which counts once.",
 			"%u rows of the donor's lists repeat a device, which counts once.",
 			p->again), p->again);
 	if (p->earlier)
-		pdf_text(pdf, dngettext("trac",
+		add_sentence(out, dngettext("trac",
 			"%u device, given or retired before, stands in the proof of that year, too.",
 			"%u devices, given or retired before, stand in the proofs of their years, too.",
 			p->earlier), p->earlier);
 	if (!p->announced && !by->choice.device_count)
-		pdf_text(pdf, "%s", _("What was given was not announced here: compare how many devices "
+		add_sentence(out, "%s", _("What was given was not announced here: compare how many devices "
 				      "arrived with how many you gave."));
 }

@@ -2,23 +2,15 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/home/typed.h"
 #include "cli/output/lang.h"
-#include "cli/output/qr.h"
 #include "cli/papers/proof_choice.h"
-#include "proto/bundle/bundle_said.h"
 #include "proto/event/commune.h"
-#include "proto/members/cosign.h"
-#include "proto/members/standalone.h"
 
-#define QR_SIDE_MM 30
-#define FIRST_PAGE_SIZE 10
-#define OTHER_PAGES_SIZE 9
-#define LOGO_HEIGHT_MM 16
-#define FRAME_HEIGHT_MM 32
-/* The lines above the frames. */
-#define NOTE_HEIGHT_MM 21
-#define WORKSHOPS_MAX 4
+#define FRAME_HEIGHT_MM 28
+/* The note on weights above the frames. */
+#define NOTE_HEIGHT_MM 16
+/* Bytes of a name that leave room for the rest of the foot. */
+#define FOOT_NAME_MAX 50
 
 void proof_code(const struct donor_year *p, const struct proof_frame *by, struct buffer *out)
 {
@@ -34,8 +26,7 @@ void proof_code(const struct donor_year *p, const struct proof_frame *by, struct
 			    "trac verify"), by->network, by->member, p->donor, p->year, bundle);
 }
 
-/* Whether a lot or a list stands for the donor. */
-static bool is_nameless(const struct donor_year *p, const struct proof_frame *by)
+bool proof_is_nameless(const struct donor_year *p, const struct proof_frame *by)
 {
 	char label[TEXT_MAX + 1];
 	choice_label(&by->choice, label);
@@ -46,83 +37,16 @@ const char *proof_subject(const struct donor_year *p, const struct proof_frame *
 			  char out[2 * TEXT_MAX])
 {
 	const unsigned listed = by->choice.device_count;
-	if (by->name && is_nameless(p, by))
+	if (by->name && proof_is_nameless(p, by))
 		snprintf(out, 2 * TEXT_MAX, "%s", by->name);
 	else if (by->name)
 		snprintf(out, 2 * TEXT_MAX, "%s (%s)", by->name, p->donor);
-	else if (listed && is_nameless(p, by))
+	else if (listed && proof_is_nameless(p, by))
 		snprintf(out, 2 * TEXT_MAX, dngettext("trac", "%u device", "%u devices", listed),
 			 listed);
 	else
 		snprintf(out, 2 * TEXT_MAX, "%s", p->donor);
 	return out;
-}
-
-static int put_code(struct pdf *pdf, const struct donor_year *p, const struct proof_frame *by,
-		    struct fault *f)
-{
-	struct buffer text;
-	struct qr q;
-	buffer_init(&text, 1024);
-	proof_code(p, by, &text);
-	int rc = qr_make(&q, proof_text(&text), f);
-	if (rc == 0) {
-		pdf_qr(pdf, &q, QR_SIDE_MM,
-		       _("QR code with the hash of the file that proves this"));
-		qr_clear(&q);
-	}
-	buffer_clear(&text);
-	return rc;
-}
-
-/* --- who --- */
-
-/* "Atelier Garonne (73282932000074)": a SIRET or an RNA, if the member log has it. */
-static void put_workshop(const struct proof_frame *by, const char *member, struct buffer *out)
-{
-	const struct member *m = registry_by_name(by->proved->registry, member);
-	write_format(out, "%s", m && *m->title ? m->title : member);
-	if (m && *m->structure)
-		write_format(out, " (%s)", m->structure);
-}
-
-/* Whether who records this has worked on the device; others have received it or passed it on. */
-static bool is_work(const Trac__Event *e)
-{
-	static const Trac__Event__BodyCase work[] = {
-		TRAC__EVENT__BODY_IDENTIFIED, TRAC__EVENT__BODY_AUDITED,
-		TRAC__EVENT__BODY_DATA_ERASED, TRAC__EVENT__BODY_MEDIUM_DESTROYED,
-		TRAC__EVENT__BODY_REPAIRED, TRAC__EVENT__BODY_UPGRADED, TRAC__EVENT__BODY_TESTED,
-		TRAC__EVENT__BODY_OS_INSTALLED, TRAC__EVENT__BODY_REFURBISHED_DECLARED,
-		TRAC__EVENT__BODY_DISMANTLED,
-	};
-	for (unsigned i = 0; i < sizeof work / sizeof *work; i++) {
-		if (e->body_case == work[i])
-			return true;
-	}
-	return false;
-}
-
-/* Finds the members that worked on the devices, in the order of the events. */
-static unsigned find_workshops(const struct donor_year *p, const char *name[WORKSHOPS_MAX])
-{
-	unsigned count = 0;
-	for (unsigned i = 0; i < p->count; i++) {
-		const struct life *l = &p->lives->life[p->device[i].life];
-		for (unsigned k = 0; k < l->line_count; k++) {
-			const char *author = l->line[k].input->author;
-			unsigned at = 0;
-			if (l->line[k].cycle != p->device[i].cycle
-			    || !is_work(l->line[k].input->event))
-				continue;
-			while (at < count && at < WORKSHOPS_MAX && strcmp(name[at], author))
-				at++;
-			if (at < count || at == WORKSHOPS_MAX)
-				continue;
-			name[count++] = author;
-		}
-	}
-	return count;
 }
 
 void proof_take_reach(struct proof_frame *by, const struct reach *r)
@@ -143,118 +67,81 @@ void proof_put_reach(struct pdf *pdf, const struct proof_frame *by)
 		pdf_text(pdf, _("From one hub alone, %s: no second one was there to compare."), by->hub);
 }
 
-static void put_who(struct pdf *pdf, const struct donor_year *p, const struct proof_frame *by)
-{
-	const char *name[WORKSHOPS_MAX];
-	const unsigned count = find_workshops(p, name);
-	char date[TIME_TEXT], subject[2 * TEXT_MAX], contact[NOTICE_MAX + 1];
-	struct buffer all, maker;
-	buffer_init(&all, 2048);
-	buffer_init(&maker, 512);
-	for (unsigned i = 0; i < count; i++) {
-		write_format(&all, "%s", i ? ", " : "");
-		put_workshop(by, name[i], &all);
-	}
-	put_workshop(by, by->member, &maker);
-	if (by->name || !is_nameless(p, by))
-		pdf_text(pdf, _("Donor: %s"), proof_subject(p, by, subject));
-	else if (p->only_donor)
-		pdf_text(pdf, _("Donor: %s"), p->only_donor);
-	if (by->choice.lot) {
-		char lot[TYPED_LOT_SIZE];
-		typed_say_lot(by->typed, by->choice.lot, lot);
-		pdf_text(pdf, _("Lot: %s"), lot);
-	} else if (!by->choice.device_count) {
-		pdf_text(pdf, _("Year: %u"), p->year);
-	}
-	if (count)
-		pdf_text(pdf, _("Refurbished by: %s"), proof_text(&all));
-	pdf_text(pdf, _("Made on %s by %s"), date_text(by->made_ms, 0, by->french, date),
-		 proof_text(&maker));
-	bundle_contact(by->proved, by->member, contact);
-	if (*contact)
-		pdf_text(pdf, _("Questions: %s"), contact);
-	proof_put_reach(pdf, by);
-	if (is_standalone(by->network))
-		pdf_text(pdf, "%s", _("This workshop belongs to no network. It has signed these records "
-				      "itself, and no third party has cosigned them."));
-	else if (cosign_marks_all(by->proved->registry) == 0)
-		pdf_text(pdf, "%s", _("Each workshop has signed its own records. This network has no hub that "
-				      "cosigns them."));
-	pdf_small(pdf, "%s", _("The code beside this contains the hash of the file that proves this."));
-	if (by->pages)
-		pdf_small(pdf, _("It opens %s/verify, which checks both files in a browser."), by->pages);
-	buffer_clear(&all);
-	buffer_clear(&maker);
-}
-
-/* Says how to verify the file. The key is printed to be compared: whoever forges the document
- * prints his own. */
-static void put_key(struct pdf *pdf, const struct proof_frame *by)
-{
-	const struct member *authority = registry_member(by->proved->registry, 0);
-	const char *title = *authority->title ? authority->title : authority->name;
-	char name[ORIGIN_MAX + 1], key[VKEY_TEXT_MAX] = "";
-	struct verifier v;
-	struct fault ignored;
-	snprintf(name, sizeof name, "%s/members", by->network);
-	if (verifier_init(&v, name, KEY_ED25519, by->authority, &ignored) == 0)
-		verifier_format(&v, key);
-	pdf_small(pdf, "%s", _("The electronic signature is in the PDF file, not on paper. Keep that file, with "
-			       "the file .bundle that came with it: by both, anyone checks each line without "
-			       "trust in whoever made it, with trac verify FILE.pdf --authority KEY."));
-	if (is_standalone(by->network))
-		pdf_small(pdf, _("KEY is the public key of the workshop. Ask %s for it directly. Compare it "
-				 "with this one, which proves nothing by itself:"), title);
-	else
-		pdf_small(pdf, _("KEY is the public key of the network %s. Ask its authority, %s, for it, or read it "
-				 "where it publishes it. Compare it with this one, which proves nothing by itself:"),
-			  by->network, title);
-	pdf_small(pdf, "%s", key);
-	if (!by->pages && cosign_marks_all(by->proved->registry) != 0)
-		pdf_small(pdf, "%s", _("Without a command line: each hub of the network has a page /verify, "
-				       "which checks both files in a browser."));
-}
-
 static void put_signatures(struct pdf *pdf, const struct donor_year *p,
 			   const struct proof_frame *by)
 {
 	char ours[2 * TEXT_MAX], theirs[3 * TEXT_MAX];
 	snprintf(ours, sizeof ours, _("For %s: name, date, signature and stamp"), by->title);
-	if (!by->name && is_nameless(p, by))
+	if (!by->name && proof_is_nameless(p, by))
 		snprintf(theirs, sizeof theirs, "%s", _("For the donor: name, date, signature and stamp"));
 	else
 		snprintf(theirs, sizeof theirs, _("For %s: name, date, signature and stamp"),
 			 by->name ? by->name : p->donor);
-	pdf_sink(pdf, FRAME_HEIGHT_MM + NOTE_HEIGHT_MM);
-	put_key(pdf, by);
+	pdf_space(pdf);
 	pdf_frames(pdf, (const char *const []){ ours, theirs, NULL }, FRAME_HEIGHT_MM);
 }
 
 /* --- the other pages --- */
 
+/* A line of the table of devices. */
+struct sorted_line {
+	const struct donor_device *device;
+	const char *number;                /* in the donor's inventory; NULL: none */
+};
+
+/* The donor compares the table with their inventory, so it is in that order. */
+static int by_number(const void *left, const void *right)
+{
+	const struct sorted_line *a = left, *b = right;
+	const int order = a->number && b->number ? strverscmp(a->number, b->number)
+						 : !a->number - !b->number;
+	return order ? order : (a->device > b->device) - (a->device < b->device);
+}
+
+/* Returns the lines, which the caller frees; NULL: no memory. */
+static struct sorted_line *sort_lines(const struct donor_year *p)
+{
+	struct sorted_line *all = calloc(p->count + p->absent, sizeof *all);
+	for (unsigned i = 0; all && i < p->count + p->absent; i++) {
+		const struct donor_device *d = &p->device[i];
+		const char *number[NUMBERS_MAX] = { NULL };
+		proof_numbers(d, &p->lives->life[d->life], number);
+		all[i] = (struct sorted_line){ d, number[0] };
+	}
+	if (all)
+		qsort(all, p->count + p->absent, sizeof *all, by_number);
+	return all;
+}
+
 static int put_lines(struct pdf *pdf, const struct donor_year *p, bool fr, struct fault *f)
 {
 	const struct pdf_column column[] = {
-		{ _("Inventory"), 24 }, { _("Device"), 42 }, { _("Serial"), 22 }, { _("Disks"), 50 },
-		{ _("Fate"), 32 }, { NULL, 0 },
+		{ _("Inventory"), 22 }, { _("Serial"), 24 }, { _("Device"), 38 }, { _("Disks"), 48 },
+		{ _("Fate"), 38 }, { NULL, 0 },
 	};
 	struct proof_line *line = malloc(sizeof *line);
 	const char *cell[PROOF_CELLS];
-	if (!line)
+	struct sorted_line *sorted = line ? sort_lines(p) : NULL;
+	if (!sorted) {
+		free(line);
 		return fault_set(f, FAULT_IO, "no memory for a PDF");
+	}
 	pdf_heading(pdf, _("Device by device"));
 	pdf_table(pdf, column);
 	for (unsigned i = 0; i < p->count + p->absent; i++) {
-		proof_line(p, &p->device[i], fr, line);
+		proof_line(p, sorted[i].device, fr, line);
 		for (unsigned c = 0; c < PROOF_CELLS; c++)
 			cell[c] = line->cell[c];
-		if (p->device[i].trouble & ~(unsigned)PROOF_PLAIN)
+		/* signatures are never alone on a page */
+		if (i + 1 == p->count + p->absent)
+			pdf_keep(pdf, FRAME_HEIGHT_MM + NOTE_HEIGHT_MM);
+		if (sorted[i].device->trouble & ~(unsigned)PROOF_PLAIN)
 			pdf_row_strong(pdf, cell);
 		else
 			pdf_row(pdf, cell);
 	}
 	pdf_table_end(pdf);
+	free(sorted);
 	free(line);
 	return 0;
 }
@@ -461,39 +348,46 @@ static void put_annex(struct pdf *pdf, const struct donor_year *p, const struct 
 
 /* --- the whole --- */
 
+/* "Mairie de Blagnac · 2026" */
+static void format_foot(const struct donor_year *p, const struct proof_frame *by,
+			char out[3 * TEXT_MAX])
+{
+	char subject[2 * TEXT_MAX];
+	const char *who = by->name && strlen(by->name) <= FOOT_NAME_MAX ? by->name
+		: proof_is_nameless(p, by) ? proof_subject(p, by, subject) : p->donor;
+	snprintf(out, 3 * TEXT_MAX, "%s · %u", who, p->year);
+}
+
 int proof_page(const struct donor_year *p, const struct proof_frame *by, struct buffer *out,
 	       struct fault *f)
 {
-	char foot[3 * TEXT_MAX], subject[2 * TEXT_MAX];
-	struct pdf *pdf = pdf_create_readable(_("Proof of erasure and reuse"), by->french);
+	char foot[3 * TEXT_MAX], first_foot[4 * TEXT_MAX];
+	struct pdf *pdf = pdf_create_readable(_("Proof of erasure and reuse"), by->french,
+					      by->unicode);
 	if (!pdf)
 		return fault_set(f, FAULT_IO, "no memory for a PDF");
-	int rc = put_code(pdf, p, by, f);
-	pdf_picture(pdf, &by->logo, LOGO_HEIGHT_MM, by->title);
-	pdf_title(pdf, _("Proof of erasure and reuse"));
-	pdf_size(pdf, FIRST_PAGE_SIZE);
-	put_who(pdf, p, by);
+	int rc = proof_put_head(pdf, p, by, f);
 	proof_put_figures(pdf, p, by);
-	const unsigned left = trouble_put(pdf, p, by->french);
-	proof_put_limits(pdf, p, by);
+	const unsigned left = trouble_put(pdf, p, by);
+	proof_put_fates(pdf, p, by->french);
 	proof_put_rate(pdf, p, by);
-	put_signatures(pdf, p, by);
-	pdf_size(pdf, OTHER_PAGES_SIZE);
-	pdf_page(pdf);
+	proof_put_verify(pdf, p, by);
+	if (pdf_page_number(pdf) == 1)
+		pdf_page(pdf);
+	format_foot(p, by, foot);
+	snprintf(first_foot, sizeof first_foot, _("%s · the details of each device begin on page %u"),
+		 foot, pdf_page_number(pdf));
+	pdf_first_foot(pdf, first_foot);
 	if (left)
 		trouble_put_all(pdf, p, by->french);
+	if (p->loose_count)
+		put_disks(pdf, p, by->french);
 	if (rc == 0 && (p->count || p->absent))
 		rc = put_lines(pdf, p, by->french, f);
 	proof_put_weights(pdf, p, by);
-	if (p->loose_count)
-		put_disks(pdf, p, by->french);
+	put_signatures(pdf, p, by);
 	if (by->annex)
 		put_annex(pdf, p, by);
-	/* of a long name the end is cut */
-	if (is_nameless(p, by) || !by->name)
-		snprintf(foot, sizeof foot, "%s, %u", proof_subject(p, by, subject), p->year);
-	else
-		snprintf(foot, sizeof foot, "%s, %u, %s", p->donor, p->year, by->name);
 	if (rc == 0)
 		rc = pdf_finish(pdf, foot, out, f);
 	pdf_destroy(pdf);

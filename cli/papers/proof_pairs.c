@@ -4,6 +4,7 @@
  * before it is made, and what he says is recorded.
  */
 #include <stdlib.h>
+#include <string.h>
 #include <unistd.h>
 
 #include "cli/device/same.h"
@@ -120,6 +121,35 @@ int proof_ask_pairs(struct proof_work *w, struct fault *f)
 	return rc == 0 && said ? look_again(w, f) : rc;
 }
 
+/* Whether two serials differ only by two neighbouring characters that changed places. */
+static bool is_swapped(const char *a, const char *b)
+{
+	size_t at = 0;
+	while (a[at] && a[at] == b[at])
+		at++;
+	return a[at] && b[at] && a[at] == b[at + 1] && a[at + 1] == b[at]
+	       && !strcmp(a + at + 2, b + at + 2);
+}
+
+/* Serials of one batch often differ in this way, so such a pair is proposed and never assumed. */
+static void print_swapped(const struct donor_year *p, FILE *out)
+{
+	unsigned told = 0;
+	for (unsigned i = 0; i < p->count; i++) {
+		const struct donor_device *came = &p->device[i], *absent = p->device + p->count;
+		if (came->is_announced || came->announced)
+			continue;
+		for (unsigned k = 0; k < p->absent && told < PAIRS_TOLD; k++) {
+			if (!is_swapped(came->name, absent[k].name))
+				continue;
+			fprintf(out, _("    two characters may be swapped in the list. If these are one device: "
+				       "trac same %s %s\n"), safe(proof_name(p, came)),
+				safe(proof_name(p, &absent[k])));
+			told++;
+		}
+	}
+}
+
 void proof_print_pairs(const struct donor_year *p, FILE *out)
 {
 	unsigned told = 0;
@@ -135,4 +165,5 @@ void proof_print_pairs(const struct donor_year *p, FILE *out)
 	if (told)
 		fprintf(out, "    %s\n", _("If they are one, the same without --not says so, and nobody is asked "
 					   "again."));
+	print_swapped(p, out);
 }

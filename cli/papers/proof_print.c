@@ -61,6 +61,7 @@ static int print_json(const struct proof_work *w, const char *document, struct f
 	json_object_set_new(all, "disks", json_integer(p->loose_count));
 	json_object_set_new(all, "disks_erased", json_integer(p->loose_clean));
 	json_object_set_new(all, "year_unknown", lacking_json(p));
+	json_object_set_new(all, "waiting_rows", json_integer(w->frame.waiting));
 	json_object_set_new(all, "replaces", json_boolean(w->replaces));
 	reach_json(&w->query.view.reach, all);
 	json_object_update(all, more);
@@ -106,6 +107,20 @@ static void print_glpi(const struct proof_work *w)
 			w->glpi_left), w->glpi_left);
 }
 
+static void print_waiting_rows(const struct proof_work *w)
+{
+	char text[SAID_ROOM];
+	if (!w->frame.waiting)
+		return;
+	snprintf(text, sizeof text, dngettext("trac",
+		"%u row of the donor's list waits for a decision and is not counted: %s. Run trac review, "
+		"then make the certificate again.",
+		"%u rows of the donor's lists wait for a decision and are not counted: %s. Run trac review, "
+		"then make the certificate again.", w->frame.waiting), w->frame.waiting,
+		 safe(w->frame.waiting_names));
+	said_print(w->c->out, "  ", text);
+}
+
 /* A signed event cannot be handed out in part. */
 static void say_households(const struct context *c, const struct view *v)
 {
@@ -143,6 +158,7 @@ int proof_print(const struct proof_work *w, struct fault *f)
 	reach_print(&w->query.view.reach, c->out);
 	trouble_print(p, c->french, c->out);
 	proof_print_pairs(p, c->out);
+	print_waiting_rows(w);
 	proof_print_lacking(p, c->french, c->out);
 	if (w->frame.stock && w->frame.stock < p->reused)
 		fprintf(c->out, "  %s\n", _("the stock that you gave is smaller than what was reused: is it "

@@ -8,6 +8,8 @@
  *	% made 1773309600000
  *	% stock 25
  *	% annex
+ *	% unicode
+ *	% waiting 1 5CG8123ABC (INV-21)
  *	% here
  *	% known
  *	% hub lille
@@ -31,7 +33,7 @@
 #define MARK "% tracd shape v1\n"
 /* Which trac wrote a document. Raise the number with every change of a word, here or in cli/fr.po,
  * that a document may have: else trac verify takes an older one for a forgery. */
-#define OURS TRAC_VERSION " words 15"
+#define OURS TRAC_VERSION " words 16"
 /* A list of LOOKUP_LIST_MAX devices with the longest names, and two texts of each. */
 #define SHAPE_BYTES_MAX (LOOKUP_LIST_MAX * 4 * (TEXT_MAX + 32) + 4096)
 
@@ -56,6 +58,10 @@ void proof_shape_add(struct buffer *pdf, const struct proof_frame *by)
 		     OURS, by->french ? "fr" : "en", by->made_ms, by->stock);
 	if (by->annex)
 		write_format(&lines, "%% annex\n");
+	if (by->unicode)
+		write_format(&lines, "%% unicode\n");
+	if (by->waiting)
+		write_format(&lines, "%% waiting %u %s\n", by->waiting, by->waiting_names);
 	if (by->here)
 		write_format(&lines, "%% here\n");
 	if (by->known)
@@ -134,6 +140,13 @@ static int read_weight(struct proof_shape *s, char *text)
 	return 0;
 }
 
+/* "2 NAMES" */
+static void read_waiting(struct proof_frame *by, char *text)
+{
+	by->waiting = (unsigned)strtoul(strsep(&text, " "), NULL, 10);
+	by->waiting_names = text ? text : "";
+}
+
 static int read_line(struct proof_shape *s, char *line, struct span document)
 {
 	struct proof_frame *by = &s->frame;
@@ -148,6 +161,10 @@ static int read_line(struct proof_shape *s, char *line, struct span document)
 		by->stock = strtoull(value, NULL, 10);
 	else if (!strcmp(line, "annex"))
 		by->annex = true;
+	else if (!strcmp(line, "unicode"))
+		by->unicode = true;
+	else if ((value = value_of(line, "waiting ")))
+		read_waiting(by, value);
 	else if (!strcmp(line, "here"))
 		by->here = true;
 	else if (!strcmp(line, "known"))

@@ -21,6 +21,7 @@ struct proof_work {
 	struct buffer pdf, note;
 	struct buffer book, glpi[GLPI_FILES]; /* empty unless asked for */
 	unsigned glpi_left;                  /* devices that are not in glpi, for a person */
+	char waiting_names[2048];            /* for the frame */
 	char reports_path[4096];
 	/* reports that were written, and erasures whose report names people or is not here */
 	unsigned reports, reports_left;
@@ -31,6 +32,8 @@ struct proof_work {
 int proof_ask_pairs(struct proof_work *w, struct fault *f);
 /* Prints those that nobody has decided about, with what decides it. */
 void proof_print_pairs(const struct donor_year *p, FILE *out);
+/* Finds the rows of the donor's lists that wait in trac review, for the frame. */
+int proof_find_waiting(struct proof_work *w, struct fault *f);
 /* Writes the reports of erasures into a folder beside the certificate (proof_reports.c). */
 int proof_write_reports(struct proof_work *w, struct fault *f);
 /* Prints what the files say, where they are, and what to do with them. */

@@ -204,26 +204,13 @@ static int answer(const struct context *c, const struct checked *k, const char *
 	return sure ? 0 : -1;
 }
 
-/* Reads the events with the texts that the document has in the place of codes. */
-static int read_typed(struct checked *k, const struct verifier *authority, struct fault *f)
-{
-	char name[MEMBER_NAME_MAX + 1];
-	if (!k->shape.frame.typed)
-		return 0;
-	snprintf(name, sizeof name, "%s", k->author->name);
-	if (query_again(&k->query, authority->key, k->shape.frame.typed, f) < 0)
-		return -1;
-	k->author = registry_by_name(k->query.view.bundle.registry, name);
-	return 0;
-}
-
 /* Selects the devices as the document did. Returns as proof_shape_read() does. */
-static int select_devices(struct checked *k, struct span document,
-			  const struct verifier *authority, struct fault *f)
+static int select_devices(struct checked *k, struct span document, struct fault *f)
 {
 	struct proof_frame *by = &k->shape.frame;
 	const int shaped = proof_shape_read(&k->shape, document, f);
-	if (shaped >= 0 && read_typed(k, authority, f) < 0)
+	/* the document has texts in the place of some codes */
+	if (shaped >= 0 && by->typed && view_fold(&k->query.view, by->typed, f) < 0)
 		return -1;
 	by->choice.donor = k->attest.donor;
 	by->choice.year = k->attest.year;
@@ -235,7 +222,7 @@ static int check_pages(struct checked *k, struct span document, const struct ver
 		       bool french, struct fault *f)
 {
 	struct proof_frame *by = &k->shape.frame;
-	const int shaped = select_devices(k, document, authority, f);
+	const int shaped = select_devices(k, document, f);
 	by->network = registry_network(k->query.view.bundle.registry);
 	by->member = k->author->name;
 	by->title = *k->author->title ? k->author->title : k->author->name;
@@ -287,7 +274,7 @@ static int check_signed(struct checked *k, struct pair *p, struct span file,
 		struct fault ignored;
 		if (query_read(&k->query, span_of(&p->proof), authority->key, NULL, &ignored) < 0
 		    || check_author(k, span_of(&p->note), &ignored) < 0
-		    || select_devices(k, p->document, authority, &ignored) < 0
+		    || select_devices(k, p->document, &ignored) < 0
 		    || !(k->proof.count + k->proof.announced + k->proof.loose_count))
 			return -1;
 		return fault_set(f, FAULT_UNPROVED, "%s: proves the same donor and year as %s, but they were made "

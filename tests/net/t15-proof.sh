@@ -62,34 +62,37 @@ pdffonts "$pdf" | awk 'NR > 2 { n++; bad += $(NF - 4) != "yes" } END { exit bad 
 	fail "the certificate lacks its fonts: $(pdffonts "$pdf")"
 pdfinfo "$pdf" | grep -q '^Tagged: *yes' || fail "the certificate is no tagged PDF"
 pdfinfo -struct-text "$pdf" | tr -s '\n ' ' ' | sed 's/ "/"/g' >"$WORK/read"
-for part in 'Figure: /BBox' 'H1 (block)"Proof of erasure and reuse"' 'H2 (block)"What went wrong"' \
-	'TR TH: /Scope /Column"Inventory"' 'TD"5CGA000001"'; do
+for part in 'Figure: /BBox' 'H1 (block)"Proof of erasure""and reuse' 'H2 (block)"What went wrong' \
+	'TR TH: /Scope /Column"Inventory' 'TD"5CGA000001'; do
 	grep -qF "$part" "$WORK/read" || fail "screen readers do not find $part: $(cat "$WORK/read")"
 done
 has() { grep -qE -- "$1" "$WORK/text" || fail "not in the document: $1; but: $(cat "$WORK/text")"; }
 has_not() { ! grep -qE -- "$1" "$WORK/text" || fail "in the document: $1"; }
 pages=$(pdfinfo "$pdf" | sed -n 's/^Pages: *//p')
 [ "$pages" = 2 ] || fail "$pages pages, not the message and the lines"
-has "Donor: $DONOR"
-has 'Refurbished by: Atelier Été & Réemploi'
+has 'SIRET 213 105 554 00017'
+has 'Atelier Été & Réemploi'
 has '^ *1 +4 +1 +1$'
-has 'was announced +have arrived: 1 of 1 +was erased, of 3'
-has 'announced, and 3'
-has 'Today: handed over to be used \(1\), in work at the workshop \(2\), handed over as waste'
-has '2 devices may still have data on disks that the workshop keeps'
-has '5CGA000003, 5CGA000004'
+has 'device announced +devices arrived +device erased +reused or ready'
+has '1 of 1 announced, and 3'
+has 'of 3 that can hold data'
+has 'Handed over for a new use +1$'
+has 'In progress at the workshop +2$'
+has 'Handed over as waste .WEEE. +1$'
+has '2 +not yet erased, kept at the workshop +5CGA000003, 5CGA000004'
 has 'décret n° 2023-266'
-has '50.0%: 1 device counts'
+has '1 device counts for'
+has 'Your rate: 50.0%'
 has 'Objective for [0-9]+: (25|35|50) %'
 has ' 1 ?/ ?2$'
-has '5CGA000001 +WDSECRET1: erased'
+has '5CGA000001 +laptop HP +WDSECRET1: erased'
 has 'no report'
 has 'Of the erased devices, 1 is so as the workshop says: no report'
-has '5CGA000003 +disk not noted, erasure unknown'
+has '5CGA000003 +laptop HP +disk not noted, erasure unknown'
 has "donation, April $last,"
 has "dept\..82"
-has 'The code beside this contains the hash of the file that proves this'
-has 'The electronic signature is in the PDF file, not on paper'
+has 'Hash of the bundle'
+has 'The signature is in the PDF file, not on paper'
 has_not 5CGB000009
 has_not "$last-04-17"
 has_not 'ccas'
@@ -98,7 +101,7 @@ say "the annex has the details, the workbook the same lines"
 trac alpha proof --donor $DONOR --year "$last" --annex --xlsx --name "Mairie de l'Été" \
 	--out "$WORK/annex" --quiet
 pdftotext -layout "$WORK/annex/proof-$DONOR-$last.pdf" "$WORK/text"
-has "Donor: Mairie de l.Été \\($DONOR\\)"
+has "^Mairie de l.Été"
 has 'WDSECRET1.*purge'
 has 'nwipe 0.42'
 has 'No erasure or destruction is on record'
@@ -141,11 +144,11 @@ grep -q ': 4 devices' "$WORK/said" || fail "$(cat "$WORK/said")"
 say "in French, and equal but for its date"
 LANGUAGE=fr trac alpha proof --donor $DONOR --year "$last" --out "$WORK/fr" --quiet
 pdftotext -layout "$WORK/fr/proof-$DONOR-$last.pdf" "$WORK/text"
-has "Justificatif d.effacement et de réemploi"
+has "^Justificatif d.effacement"
 pdfinfo "$WORK/fr/proof-$DONOR-$last.pdf" | grep -q '^Title: *Justificatif d.effacement' ||
 	fail "its title is $(pdfinfo "$WORK/fr/proof-$DONOR-$last.pdf" | head -n 1)"
 has "don, avril $last,"
-has "Fait le $(date +%d/%m/%Y)"
+has "$(date +%-d)(er)? [a-zéû]+ $now"
 pdftoppm -r 150 -f 1 -l 1 -png "$WORK/fr/proof-$DONOR-$last.pdf" "$WORK/french"
 code=$(zbarimg -q --raw "$WORK"/french*.png 2>/dev/null)
 case $code in
@@ -213,7 +216,7 @@ refused 2 'made at different times' "$pdf" --bundle "$WORK/fr/proof-$DONOR-$last
 say "a lot and a list have certificates, too"
 trac alpha proof --lot LOT-9 --out "$WORK/lot" --quiet
 pdftotext -layout "$WORK/lot/proof-LOT-9-$now.pdf" "$WORK/text"
-has "Donor: $DONOR"
+has 'SIRET 213 105 554 00017'
 trac alpha proof --lot LOT-9 --out "$WORK/lot" --json | grep -q '"devices": 1,' || fail "lot"
 printf 'Salle;N° de série\n12;5cga-000001\n13;"5CGB000009"\n' >"$WORK/parc.csv"
 printf '5CGA000001\n5CGB000009\n' >"$WORK/plain.txt"

@@ -66,10 +66,10 @@ told 'received.origin is missing'
 say "the name is enough for the certificate, as people write it"
 proved 'MAIRIE de Muret' 3
 pdftotext -layout "$WORK/proof/proof-$MURET-2026.pdf" "$WORK/out"
-told "MAIRIE de Muret ($MURET)"
+told 'MAIRIE de Muret'
 proved $MURET 3
 pdftotext -layout "$WORK/proof/proof-$MURET-2026.pdf" "$WORK/out"
-told "Donor: Mairie de Muret ($MURET)"
+told 'SIRET 213 103 950 00019'
 told 'For Mairie de Muret:'
 trac alpha proof --donor $MURET --year 2026 --pending --out "$WORK/proof" >"$WORK/out"
 told "Mairie de Muret ($MURET), 2026: 3 devices"
@@ -186,14 +186,14 @@ gone() {
 certified() {
 	trac alpha proof --donor $TOWN --year 2026 --pending --out "$WORK/town.d" >"$WORK/out"
 	pdftotext -layout "$WORK/town.d/proof-$TOWN-2026.pdf" "$WORK/text"
-	tr -s ' \n' ' ' <"$WORK/text" >"$WORK/page"
+	pdftotext -raw "$WORK/town.d/proof-$TOWN-2026.pdf" - | tr -s ' \n' ' ' >"$WORK/page"
 }
 printed() { grep -qF -- "$1" "$WORK/page" || fail "no \"$1\" in: $(cat "$WORK/text")"; }
 unprinted() { ! grep -qF -- "$1" "$WORK/page" || fail "\"$1\" in: $(cat "$WORK/text")"; }
 gone AG0TEST001
 gone AG0TEST002
 certified
-printed 'No device counts yet: 2 reused devices could, but the year in which they were put in'
+printed 'No device counts yet. 2 reused devices could count once you give the workshop the year'
 unprinted '0 devices'
 told 'not recorded: AG0TEST001, AG0TEST002'
 for serial in AG0TEST001 AG0TEST002; do
@@ -203,9 +203,9 @@ for serial in AG0TEST001 AG0TEST002; do
 	trac alpha record --quiet $command
 	certified
 done
-printed '2 devices count in 2026. Rate = 2 ÷ the number of retired devices that the donor had'
+printed '2 devices count for 2026. Your rate: 2 ÷ the number of retired devices that you had'
 unprinted 'put in service'
-printed 'laptop HP AG0TEST001'
+printed 'AG0TEST001 laptop HP'
 untold 'put in service'
 unprinted 'not verified'
 
@@ -221,7 +221,7 @@ printed 'no report, not verified'
 say "a later event that names no maker does not take the maker away"
 trac alpha record --quiet identified serial=AG0TEST003 device_type=laptop date=2026-03-04
 certified
-printed 'laptop HP AG0TEST003'
+printed 'AG0TEST003 laptop HP'
 
 say "an inventory number is printed as the donor wrote it, also in an announcement"
 trac alpha record --quiet donation_announced donor_type=local_authority donor=$TOWN count=1 \

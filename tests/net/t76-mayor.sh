@@ -52,26 +52,26 @@ say "what left is never told as kept at the workshop, whatever its type, nor is 
 came MA0TEST003 2026-03-02
 gone MA0TEST003
 certified
-printed '3 devices left although no erasure of their disks is on record'
+printed '3 left without a recorded erasure'
 printed 'MA0TEST001, MA0TEST002, MA0TEST003'
 printed 'LEFT, ERASURE UNKNOWN'
-unprinted 'workshop keeps'
+unprinted 'kept at the workshop'
 untold 'workshop keeps'
 came MA0TEST004 2026-03-02
 certified
-printed '1 device may still have data on a disk that the workshop keeps MA0TEST004'
+printed '1 not yet erased, kept at the workshop MA0TEST004'
 trac alpha record --quiet transfer_sent serial=MA0TEST004 maker=HP recipient=authority \
 	nature=possession date=2026-03-04
 certified
-printed '1 device may still have data on a disk that a workshop keeps or that is on its way to one'
+printed '1 not yet erased, at a workshop or on the way'
 
 say "the first figure says how many came in that year, where others are in the certificate too"
-unprinted ' which arrived in 2026'
-printed ' have arrived '
+unprinted 'of them in 2026'
+printed ' devices arrived '
 came MA0TEST005 2025-03-02 device_type=laptop
 gone MA0TEST005
 certified
-printed 'devices, 4 of which arrived in 2026'
+printed '4 of them in 2026'
 printed '1 device, given or retired before, stands in the proof of that year, too.'
 
 say "what is erased in part is not erased, and no other sentence calls it so"
@@ -116,7 +116,7 @@ untold 'they replace'
 refused 'or was changed' "$WORK/town/proof-$OTHER-2026.bundle"
 
 say "who got the certificate learns whose key it takes, and where to get it"
-printed "KEY is the public key of the network fne.example. Ask its authority, Authority, for it"
+printed "Ask Authority for the key, and compare it with this one"
 printed "$VKEY"
 status=0
 "$BIN/trac" --home "$WORK/none" verify "$WORK/first.pdf" >"$WORK/out" 2>&1 || status=$?
@@ -141,7 +141,7 @@ pdftotext -layout "$WORK/other/proof-$OTHER-2026.pdf" "$WORK/text"
 tr -s ' \n' ' ' <"$WORK/text" >"$WORK/page"
 printed 'WXA1A22334455: erased on'
 unprinted 'NOT ERASED'
-unprinted 'may still have data'
+unprinted 'not yet erased'
 
 say "what an earlier trac scan left unrecorded is told before a certificate lacks it"
 export XDG_STATE_HOME=$WORK/state

@@ -108,7 +108,7 @@ for hub in lille metz; do
 	wait_for 20 "$hub holds those of alpha" holds $hub alpha 4
 done
 for node in lille alpha; do
-	says 'workshop (4), lost or stolen (1)' certificate $node --donor $DONOR --year 2026
+	says 'In progress at the workshop  *4' certificate $node --donor $DONOR --year 2026
 	says '5CG0DON004' certificate $node --donor $DONOR --year 2026
 	says '5 arrived' trac $node lot --donor $DONOR
 	says 5CG0DON003 trac $node export devices --donor $DONOR

@@ -143,8 +143,8 @@ trac alpha stock >"$WORK/show"
 grep -q 'ERASURE IN DOUBT.*PF0LATER' "$WORK/show" || fail "the stock: $(cat "$WORK/show")"
 says '1 whose ERASURE IS IN DOUBT'
 certify PF0LATER
-says 'were erased, of 1 that can hold data'
-says '1 device has an erasure in doubt'
+says 'What went wrong: 1 device'
+says 'with an erasure in doubt'
 trac alpha proof --devices "$WORK/list" --name Mairie --out "$WORK/again" --pending --json \
 	>"$WORK/show"
 says '"erased": 0'
@@ -212,7 +212,7 @@ fails() { # SERIAL FAILED WIPED RESULT: one disk of a device is not wiped, anoth
 	rec alpha data_erased 12 serial="$1" maker=Lenovo "medium=$3" "${over[@]}" result=success
 	rec alpha tested 13 serial="$1" maker=Lenovo "${tests[@]}"
 	certify "$1"
-	says '1 device has a disk whose erasure failed'
+	says 'with a failed erasure'
 	trac alpha show --json "$1" >"$WORK/show"
 	says '"data": "failed"'
 	plain "$1"

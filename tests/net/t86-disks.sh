@@ -55,7 +55,7 @@ said '"disks": 4'
 said '"disks_erased": 3'
 pdftotext -layout "$WORK/proof/proof-21310395500018-2026.pdf" "$WORK/out"
 said '4 disks came by themselves: 3 of them have no data any more.'
-said 'Data may still be on a disk that came by itself'
+said 'separate disk that may still hold data'
 grep -q 'WX71A88ZZ999.*to be erased' "$WORK/out" || fail "not told: $(cat "$WORK/out")"
 grep -q 'WX71A5512345.*erased, 2026-11-22' "$WORK/out" || fail "not told: $(cat "$WORK/out")"
 printf 'WX71A5512345\n' >"$WORK/list"

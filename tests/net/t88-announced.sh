@@ -178,7 +178,8 @@ ends() {
 	told "$(($# - 1)) announced devices are missing"
 }
 ends 4 PA0TEST006 PA0TEST0I1
-line 'PA0TEST002 (announced as PA0TEST0O2), PA0TEST003 (announced as PA0WRONG33)'
+line PA0TEST002 '(PA-0002, announced as PA0TEST0O2)'
+line PA0TEST003 '(PA-0003, announced as PA0WRONG33)'
 line PA-0002 PA0TEST002 'in work'
 line PA-0003 PA0TEST003 'in work'
 line PA-0004 PA0TEST0I1 'NOT ARRIVED'
@@ -205,7 +206,8 @@ for pair in 'PA0TEST002 came, and PA0TEST0O2 (PA-0002)' \
 	grep -qF "$pair, which was announced, did not." "$WORK/asked" || fail "not asked: $(cat "$WORK/out")"
 done
 ends 4 PA0TEST006 PA0TEST0I1
-line 'PA0TEST002 (announced as PA0TEST0O2), PA0TEST003 (announced as PA0WRONG33)'
+line PA0TEST002 '(PA-0002, announced as PA0TEST0O2)'
+line PA0TEST003 '(PA-0003, announced as PA0WRONG33)'
 shown PA0WRONG33 'PA0TEST003' 'Received at alpha'
 certify ''
 if grep -q 'PA0WRONG33.*did not' "$WORK/asked"; then fail "asked again: $(cat "$WORK/out")"; fi

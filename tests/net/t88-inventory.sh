@@ -81,26 +81,30 @@ settled() {
 	trac alpha proof --donor $DONOR --year 2026 --glpi --out "$WORK/proof" >"$WORK/out" 2>&1
 }
 wait_for 30 "a signed checkpoint" settled
-pdftotext -layout -l 1 "$WORK/proof/proof-$DONOR-2026.pdf" "$WORK/page"
-has() { tr -s ' \n' ' ' <"$WORK/page" | grep -qF -- "$1" || fail "no \"$1\" in: $(head -n 60 "$WORK/page")"; }
-has 'have arrived: 116 of 119'
-has 'were erased as "personal are reused'
-has '3 devices were announced and have not arrived 5CG9300030, 5CG9300031, 5CG9301810'
+pdftotext -raw "$WORK/proof/proof-$DONOR-2026.pdf" - | sed 's/\xc2\xa0/ /g' >"$WORK/all"
+sed '/\f/,$d' "$WORK/all" >"$WORK/page"
+has() { grep -qF -- "$1" <(tr -s ' \n' ' ' <"$WORK/page") || fail "no \"$1\" in: $(head -n 90 "$WORK/page")"; }
+has '116 devices arrived of 119 announced'
+has 'at the level "personal data"'
+has '3 announced, but not arrived 5CG9300030 (INV-0030), 5CG9300031 (INV-0031),'
+has '5CG9301810 (INV-0061)'
 has 's lists repeats a device, which counts once'
-has '5CG9300011 (announced as 5CG93OOO11), 5CG9300012 (announced as 5CG9344412)'
-has 'their data ask 5CG9300012, 5CG9300050 (disk S4EUNX000050 reached clear, purge is asked)'
-has 'erasure failed 5CG9300051'
-has 'lost or stolen 5CG9300052'
-has 'Refurbished by: Atelier Garonne (73282932000074)'
-has '1.9 kg handed over as waste; weighed: 1, estimated: 113'
-has 'CO2e avoided: 6,204 kg, by 113 devices in the place of new ones (DINUM, MiNumEco 2023)'
-has 'It opens https://hub.example/verify'
-pdftotext -layout "$WORK/proof/proof-$DONOR-2026.pdf" "$WORK/page"
-has 'INV-0012 laptop HP EliteBook 840 5CG9300012'
-has 'INV-0019, laptop HP EliteBook 840 5CG9300019'
+has '1 with several inventory numbers 5CG9300019 (INV-0019, INV-0020)'
+has '5CG9300011 (INV-0011, announced as 5CG93OOO11), 5CG9300012 (INV-0012, announced as 5CG9344412)'
+has 'than required 5CG9300012 (INV-0012, disk S4EUNX000012 reached clear, purge is asked)'
+has '5CG9300050 (INV-0050, disk'
+has 'failed erasure 5CG9300051 (INV-0051, disk S4EUNX000051)'
+has 'lost or stolen 5CG9300052 (INV-0052)'
+has 'Atelier Garonne SIRET 732 829 320 00074'
+cp "$WORK/all" "$WORK/page"
+has '1.9 kg as waste. Devices weighed: 1; estimated: 113'
+has 'CO2e avoided: 6,204 kg, estimated for 113 devices handed over (DINUM, MiNumEco 2023)'
+has 'Drop both on https://hub.example/verify'
+has 'INV-0012 5CG9300012 laptop HP EliteBook 840'
+has 'INV-0019, INV-0020 5CG9300019 laptop HP EliteBook 840'
 has 'Estimated weights: laptop 1.65 kg (médiane de 407 modèles, Boavizta 2023-02)'
-# each row once
-sed '1,/^\f/d' "$WORK/page" | grep -o 'INV-[0-9]*' | sort >"$WORK/rows"
+# each row once, in the order of the inventory
+sed '1,/Device by device/d' "$WORK/page" | grep -o 'INV-[0-9]*' >"$WORK/rows"
 printf 'INV-%04d\n' {1..120} | cmp - "$WORK/rows" || fail "not each row once: $(uniq -c "$WORK/rows")"
 "$BIN/trac" --home "$WORK/none" verify "$WORK/proof/proof-$DONOR-2026.pdf" --authority "$VKEY" >"$WORK/out" ||
 	fail "$(cat "$WORK/out")"

@@ -80,7 +80,7 @@ say "the papers of a lot have its name, and prove themselves to others"
 mkdir "$WORK/proof"
 trac alpha proof --lot "tregarantec mars 2026" --pending --here --out "$WORK/proof" >/dev/null
 pdf=$(ls "$WORK/proof"/*.pdf)
-grep -qi "tregarantec mars 2026" <(pdftotext -layout "$pdf" -) || fail "the paper does not name it"
+grep -qi "tregarantec mars 2026" <(pdftotext -raw "$pdf" - | tr '\n' ' ') || fail "the paper does not name it"
 trac beta verify "$pdf" >"$WORK/verified" || fail "the paper is not believed: $(cat "$WORK/verified")"
 grep -q "is genuine: what its pages say" "$WORK/verified" || fail "$(cat "$WORK/verified")"
 

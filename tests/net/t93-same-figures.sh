@@ -98,12 +98,14 @@ same "tableur.xlsx" "row: '$year' | $year-01-01 | $year-12-31 | FR | France | | 
 
 say "the certificate of the town, and its workbook"
 LANGUAGE=fr trac alpha proof --donor $TOWN --year "$year" --out "$WORK/town" --xlsx >"$WORK/made"
-pdftotext "$WORK/town/"*.pdf "$WORK/said"
-same "the certificate" '21 20 16 14 annoncés arrivés'
-same "the certificate" 'arrivés : 18 sur 21 annoncés, et 2 qui'
-same "the certificate" 'remis pour un nouvel usage (12), déclaré reconditionné'
+pdftotext -raw "$WORK/town/"*.pdf "$WORK/said"
+same "the certificate" '21 annoncés par le donateur 20 arrivés'
+same "the certificate" '16 effacés'
+same "the certificate" '14 réemployés ou prêts'
+same "the certificate" '18 sur 21 annoncés, et 2 autres'
+same "the certificate" 'Remis pour un nouvel usage 12 Déclarés reconditionnés'
 same "the certificate" '(effacement par blocs), vérifié selon l'
-same "the certificate" 'Taux de réemploi et réutilisation'
+same "the certificate" 'Réemploi et réutilisation'
 tests/net/book.py "$WORK/town/"*.xlsx >"$WORK/said"
 same "the workbook of the town" '| 20'
 

@@ -92,13 +92,20 @@ static inline void receive(struct world *w, const char *serial, const char *disk
 	record(w, "identified", pairs);
 }
 
-/* The devices with this trouble, as the first page names them. */
+/* The devices with this trouble. */
 static inline void assert_trouble(const struct donor_year *p, enum donor_trouble t,
 				  const char *names)
 {
 	struct buffer b;
 	buffer_init(&b, 400);
-	assert_int_equal(trouble_names(p, t, false, 0, 10, &b), 0);
+	for (unsigned i = 0; i < p->count + p->absent; i++) {
+		const struct donor_device *d = &p->device[i];
+		if (!(d->trouble & t))
+			continue;
+		write_format(&b, "%s%s", b.used ? ", " : "", proof_name(p, d));
+		if (t == TROUBLE_SERIAL)
+			write_format(&b, " (announced as %s)", proof_listed(p, d));
+	}
 	assert_string_equal(proof_text(&b), names);
 	buffer_clear(&b);
 }

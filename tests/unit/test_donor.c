@@ -118,7 +118,7 @@ static void what_went_wrong_is_told(void **state)
 	look(&w);
 	collect(&w, SIRET, 2025, &p);
 	assert_trouble(&p, TROUBLE_LEFT, "AAAA0002, AAAA0003, AAAA0006");
-	assert_trouble(&p, TROUBLE_FAILED, "AAAA0004 (disk DISK0004)");
+	assert_trouble(&p, TROUBLE_FAILED, "AAAA0004");
 	assert_trouble(&p, TROUBLE_WAITING, "AAAA0005");
 	assert_trouble(&p, TROUBLE_LOST, "AAAA0006");
 	assert_trouble(&p, TROUBLE_ABSENT, "BBBB0001");
@@ -164,7 +164,7 @@ static void the_last_erasure_of_a_disk_decides(void **state)
 	record(&w, "data_erased", DISK_ALONE("DISK0004", "failure", "4-02"));
 	look(&w);
 	collect(&w, SIRET, 2025, &p);
-	assert_trouble(&p, TROUBLE_FAILED, "AAAA0001 (disk DISK0001), AAAA0003 (disk DISK0003)");
+	assert_trouble(&p, TROUBLE_FAILED, "AAAA0001, AAAA0003");
 	assert_int_equal(p.clean, 2);
 	donor_clear(&p);
 	stop(&w);
@@ -343,7 +343,7 @@ static void a_joined_serial_stays_told(void **state)
 static void a_level_that_is_too_low_is_told(void **state)
 {
 	static const struct { const char *level, *said; } wipe[] = {
-		{ "clear technique=overwrite", "AAAA0001 (disk DISK0001 reached clear, purge is asked)" },
+		{ "clear technique=overwrite", "AAAA0001" },
 		{ "purge technique=block_erase", "" },
 	};
 	struct donor_year p;
