@@ -214,7 +214,7 @@ static int check_filters(struct checker *c, struct fault *f)
 	struct txn *t = txn_begin(c->store, false, f);
 	if (!t)
 		return -1;
-	if (!runs_are_whole(t))
+	if (!progress_index_is_outdated(t) && !runs_are_whole(t))
 		check_bad(c, FAULT_WORDS("a filter of the index is damaged: run 'trac store check "
 					 "--rebuild'"));
 	return txn_commit(t, f);
