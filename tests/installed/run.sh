@@ -54,7 +54,7 @@ play() {
 	echo "ok      the packages are built, and lintian finds no error"
 	prepare "$1"
 	echo "Debian $1: machines boot, with nothing but loopback between them"
-	for story in ${STORIES:-alone story}; do
+	for story in ${STORIES:-alone network story}; do
 		unshare --net "tests/installed/$story.sh" "$1"
 	done
 }
