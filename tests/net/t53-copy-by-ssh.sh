@@ -169,6 +169,7 @@ trac alpha people --add "Anne Morvan" >/dev/null
 copy --keep 1
 with_name=$(names)
 mv "$WORK/alpha/bench/private.db" "$WORK/private.db"
+rm "$WORK/alpha/private-created"
 copy --keep 1
 grep -q "${with_name% } stays: the backup holds private data" "$WORK/out" || fail "$(cat "$WORK/out")"
 mv "$WORK/private.db" "$WORK/alpha/bench/private.db"

@@ -161,6 +161,8 @@ need_released
 for trac in "${released[@]/%//trac}"; do
 	"$trac" help backup | grep -q '^ *--keys' || continue
 	rm -rf "$WORK/old" "$WORK/back"
+	# as the first start after a downgrade does
+	"$trac" --home "$WORK/lost" store check --rebuild >/dev/null
 	"$trac" --home "$WORK/lost" backup "$WORK/old" "${sealed[@]}" >/dev/null
 	if "$trac" help restore | grep -q 'have the settings'; then
 		told "next: start it with" trac back restore --keys "$WORK/old" --passphrase-file "$WORDS"

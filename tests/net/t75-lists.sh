@@ -171,7 +171,7 @@ grep -q 'you decided before: 4 ' "$WORK/out" || fail "decisions are not told: $(
 say "a row that waited is done when a corrected copy of its list is recorded"
 waiting() {
 	trac alpha review --json >"$WORK/review"
-	grep -q "\"waiting\": $1\$" "$WORK/review" || fail "not $1 rows wait: $(cat "$WORK/review")"
+	grep -q "\"waiting\": $1,\?\$" "$WORK/review" || fail "not $1 rows wait: $(cat "$WORK/review")"
 }
 list copied.csv "$head" 'stocked;2026-03-12;CO0TEST001;HP;shop' \
 	'stocked;2026-03-12;CO0TEST002;HP;moon' 'stocked;2026-03-12;1,23457E+12;Dell;shop' \
