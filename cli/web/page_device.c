@@ -10,6 +10,7 @@
 #include "cli/device/same.h"
 #include "cli/output/text.h"
 #include "cli/web/form.h"
+#include "cli/web/page_photos.h"
 #include "proto/device/here.h"
 #include "proto/event/recipient.h"
 #include "proto/ident/code.h"
@@ -105,7 +106,10 @@ static void write_notes(struct visit *v, const struct device_page *p)
 	struct remarks n;
 	struct fault f;
 	char day[TIME_TEXT];
-	ui_card_begin(v, _("Notes"), ui_text("<small>%s</small>", _("They stay at the workshop")));
+	ui_card_begin(v, _("Notes and photos"),
+		      ui_text("<small>%s</small>", _("They stay at the workshop")));
+	if (p->life)
+		photos_write(v, p->life, p->talk->typed);
 	if (device_remarks_read(&n, v->web->c->home, p->view, &f) < 0)
 		frame_note(v, "warn", visit_fault(v, &f));
 	for (unsigned i = 0; i < n.count; i++) {

@@ -313,6 +313,8 @@ static void write_workshop(struct visit *v, const Trac__StatusReply *s)
 	ui_row_begin(v, ui_tile(UI_PLAIN, ICON("plug")), "/tokens", _("Benches and programs"),
 		     _("Tokens of the API"));
 	ui_row_end(v);
+	ui_row_begin(v, ui_tile(UI_PLAIN, ICON("image")), "/photos", _("Photos"), "");
+	ui_row_end(v);
 	ui_row_begin(v, ui_tile(UI_PLAIN, ICON("shield-lock")), "/privacy", _("Data protection"),
 		     "");
 	ui_row_end(v);

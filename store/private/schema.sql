@@ -151,6 +151,17 @@ CREATE TABLE placements (
 CREATE INDEX placements_by_device ON placements (device);
 CREATE INDEX placements_by_correction ON placements (correction) WHERE correction IS NOT NULL;
 
+-- Photos of devices (photos.h). The identifier is hashed, so no row has text that could be a name.
+CREATE TABLE photos (
+	id      INTEGER PRIMARY KEY AUTOINCREMENT,
+	device  BLOB NOT NULL,    -- the SHA-256 of a normalised identifier
+	time_ms INTEGER NOT NULL, -- when it was added
+	size    INTEGER NOT NULL,
+	jpeg    BLOB NOT NULL     -- without metadata
+);
+CREATE INDEX photos_by_device ON photos (device);
+CREATE INDEX photos_by_time ON photos (time_ms, size);
+
 -- Notes on devices.
 CREATE TABLE notes (
 	id     INTEGER PRIMARY KEY,
