@@ -11,7 +11,7 @@ CHECK_PACKAGES = libcmocka-dev libglpk-dev ccache clang shellcheck systemd curl 
 	openssl openssh-server fonts-liberation fonts-dejavu-core \
 	poppler-utils unzip zbar-tools librsvg2-bin \
 	golang-go golang-golang-x-mod-dev chromium chromium-headless-shell python3 postgresql \
-	python3-jsonschema iproute2 \
+	python3-jsonschema iproute2 firefox-esr \
 	python3-markdown-it jq sqlite3 dosfstools fusefat exfatprogs exfat-fuse fuse3 valgrind \
 	$(BENCH_TOOL_PACKAGES) $(LINT_PACKAGES) $(RELEASED_PACKAGES)
 # openssh-server and postgresql also start the machine's own servers, where systemd runs:
