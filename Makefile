@@ -119,13 +119,8 @@ $(BUILD)/gen/%.c: %.tsv conf/data/embed.awk
 	$(call tell,DATA,$<)
 	$(Q)LC_ALL=C awk -f conf/data/embed.awk $< > $@
 
-# the tables and the style of the pages, which tracd-http may read from no file
-PAGES = $(addprefix $(BUILD)/gen/daemon/pages/,map.c rgaa.c style.c)
-$(BUILD)/gen/daemon/pages/style.c: daemon/pages/style.css
-	@mkdir -p $(@D)
-	$(call tell,DATA,$<)
-	$(Q)sed 's/[\\"]/\\&/g; s/.*/"&\\n"/; 1i const char pages_style[] =' $< > $@
-	$(Q)echo ';' >> $@
+# the tables of the pages, which tracd-http may read from no file
+PAGES = $(addprefix $(BUILD)/gen/daemon/pages/,map.c rgaa.c)
 
 $(BUILD)/obj/gen/%.o: $(BUILD)/gen/%.c | $(GEN_H)
 	@mkdir -p $(@D)

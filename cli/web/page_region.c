@@ -1,186 +1,525 @@
 /*
- * The workshops of a region, for its coordinator: who reports, what is ready to be given and can be
- * promised, and how it goes. Only hubs have this page; it prints on one or two sheets.
+ * The coordinator's page, on hubs only: the workshops of a region in a sortable table, with their
+ * stock and their trend. /region/NAME shows one workshop. The server sorts, so no script is needed.
  */
+#include <stdlib.h>
 #include <string.h>
 
 #include "cli/output/clock.h"
 #include "cli/output/text.h"
-#include "cli/web/web.h"
+#include "cli/web/ui.h"
 #include "proto/event/event.h"
 #include "proto/event/kind.h"
+#include "proto/figure/backlog.h"
 
-#define MONTHS 13                      /* a year, and the present month */
-#define PACE 3                         /* months from which the next one is foreseen */
-#define SILENT_MS (INT64_C(31) * 24 * 3600 * 1000)
+#define MONTHS 14                      /* from the last complete month a year ago, until now */
+#define LAST (MONTHS - 2)              /* the last complete month */
+#define TREND 12                       /* months in the small chart of a workshop */
+#define PACE 3                         /* months from which the next one is estimated */
+#define DAY_MS (INT64_C(24) * 3600 * 1000)
+#define AT_LEAST "≥\u00a0"
+#define NOT_KNOWN "–"
 
-enum { COLLECTED, MADE, ERASED, GIVEN, HOUSEHOLDS, NUMBERS };
-static const char *const figure[NUMBERS] = { "I01", "I02", "I02e", "I03t", "I03" };
+enum number { COLLECTED, MADE, ERASED, GIVEN, HOUSEHOLDS, UNATTRIBUTED, NUMBERS };
+static const char *const figure[NUMBERS] = { "I01", "I02", "I02e", "I03t", "I03", "I03xp" };
 
-static const char *month_text(unsigned month, char out[8])
+enum column { BY_NAME, BY_URGENCY, BY_RECORD, BY_COLLECTED, BY_READY, BY_GIVEN, COLUMNS };
+static const char *const column_key[COLUMNS] = {
+	"name", "status", "record", "collected", "ready", "given",
+};
+
+struct workshop {
+	json_t *row;                   /* of trac workshops; borrowed */
+	int64_t recorded_ms;           /* 0: never */
+	bool is_silent;
+	unsigned known;                /* months for which it has reported, from the first */
+	uint64_t month[MONTHS][NUMBERS];
+	int64_t key;                   /* by which the table is sorted */
+};
+
+struct region {
+	struct workshop *workshop;     /* owned */
+	unsigned count, silent;
+	unsigned first, year;          /* the first month; the year of the last complete one */
+	int64_t now_ms;
+};
+
+/* --- the data --- */
+
+static void add_workshop(struct region *r, json_t *row)
 {
-	snprintf(out, 8, "%04u-%02u", month / 12 % 10000, month % 12 + 1);
-	return out;
+	struct workshop *w = &r->workshop[r->count++];
+	struct civil day;
+	struct fault ignored;
+	w->row = row;
+	if (civil_read("recorded", text_in(row, "recorded"), &day, &ignored) == 0)
+		w->recorded_ms = civil_to_ms(&day);
+	w->is_silent = r->now_ms - w->recorded_ms > BACKLOG_SILENT_MS;
+	w->known = !w->is_silent ? MONTHS : month_of(w->recorded_ms) < r->first ? 0 :
+		   month_of(w->recorded_ms) - r->first + 1;
+	r->silent += w->is_silent;
 }
 
-/* The name of a type of device, by its word in figures. */
-static const char *type_label(const struct visit *v, const char *word)
+static void add_figure(struct region *r, const json_t *one)
 {
-	const int type = word_value(&trac__device_type__descriptor, word);
-	return type > 0 ? word_label(&trac__device_type__descriptor, type, v->page.french)
-		: _("type not recorded");
+	const json_t *groups = json_object_get(one, "groups");
+	unsigned year, month, k = 0, i = 0;
+	while (k < NUMBERS && strcmp(text_in(one, "id"), figure[k]))
+		k++;
+	while (i < r->count && strcmp(text_in(groups, "structure"), text_in(r->workshop[i].row, "name")))
+		i++;
+	if (sscanf(text_in(groups, "month"), "%4u-%2u", &year, &month) != 2)
+		return;
+	const unsigned at = year * 12 + month - 1 - r->first;
+	if (k < NUMBERS && i < r->count && at < MONTHS)
+		r->workshop[i].month[at][k] += number_in(one, "numerator");
 }
 
-/* "laptop 12, screen 3" */
-static void write_stock(struct visit *v, json_t *stock)
-{
-	const char *word, *between = "";
-	char number[NUMBER_ROOM];
-	json_t *count;
-	json_object_foreach(stock, word, count) {
-		html(v, "%s%s %s", between, foreign(type_label(v, word)),
-			html_number(&v->page, (uint64_t)json_integer_value(count), number));
-		between = ", ";
-	}
-}
-
-/* --- the workshops --- */
-
-static void write_workshops(struct visit *v, json_t *list)
-{
-	json_t *w;
-	size_t i;
-	html(v, "<h2>%s</h2>\n<div class=\"rows\"><table>\n", _("Workshops"));
-	frame_columns(v, (const char *const[]){
-		N_("Workshop"), N_("Last report"), N_("Ready to give"), N_("Missing from its figures"), NULL });
-	json_array_foreach(list, i, w) {
-		const char *recorded = text_in(w, "recorded");
-		char number[NUMBER_ROOM];
-		struct civil day;
-		struct fault ignored;
-		const bool known = *recorded
-				   && civil_read("recorded", recorded, &day, &ignored) == 0;
-		const bool silent = !known || clock_now_ms() - civil_to_ms(&day) > SILENT_MS;
-		html(v, "<tr><th scope=\"row\">%s<br><span class=\"faint\">%s</span></th><td%s>%s"
-			"</td><td>", foreign(text_in(w, "title")),
-			foreign(text_in(w, "department")), silent ? " class=\"warn\"" : "",
-			known ? html_day(&v->page, civil_to_ms(&day), number) : _("never"));
-		write_stock(v, json_object_get(w, "stock"));
-		html(v, "</td><td%s>%s</td></tr>\n",
-			number_in(w, "left_with_data") ? " class=\"warn\"" : "",
-			foreign(text_in(w, "missing")));
-	}
-	html(v, "</tbody>\n</table></div>\n");
-}
-
-/* --- the months --- */
-
-/* Adds up the figures of a region by month, the present one last; "": of all regions. */
-static int months_ask(const struct visit *v, const char *region, unsigned first,
-		      uint64_t number[MONTHS][NUMBERS], struct fault *f)
+/* Takes all workshops of the list, or the one that the address names. */
+static int region_load(const struct visit *v, json_t *list, struct region *r, struct fault *f)
 {
 	char from[8];
 	json_t *one;
 	size_t i;
-	json_t *j = verb_json(v, (const char *const[]){
-		"indicators", figure[0], figure[1], figure[2], figure[3], figure[4], "--by",
-		"month,region", "--from", month_text(first, from), NULL }, f);
-	json_array_foreach(json_object_get(j, "figures"), i, one) {
-		const json_t *groups = json_object_get(one, "groups");
-		unsigned year, month;
-		if (sscanf(text_in(groups, "month"), "%4u-%2u", &year, &month) != 2 ||
-		    (*region && strcmp(text_in(groups, "region"), region) != 0))
-			continue;
-		const unsigned at = year * 12 + month - 1 - first;
-		for (unsigned k = 0; k < NUMBERS && at < MONTHS; k++)
-			number[at][k] += strcmp(text_in(one, "id"), figure[k]) ? 0 : number_in(one, "numerator");
+	r->now_ms = clock_now_ms();
+	r->first = month_of(r->now_ms) - (MONTHS - 1);
+	r->year = (r->first + LAST) / 12;
+	r->workshop = calloc(json_array_size(list) + 1, sizeof *r->workshop);
+	if (!r->workshop)
+		return fault_set(f, FAULT_IO, "no memory");
+	json_array_foreach(list, i, one) {
+		if (!*v->rest || !strcmp(v->rest, text_in(one, "name")))
+			add_workshop(r, one);
 	}
+	if (*v->rest && !r->count)
+		return fault_set(f, FAULT_ABSENT, "this region has no workshop \"%s\"", v->rest);
+	snprintf(from, sizeof from, "%04u-%02u", r->first / 12 % 10000, r->first % 12 + 1);
+	json_t *j = verb_json(v, (const char *const[]){
+		"indicators", figure[0], figure[1], figure[2], figure[3], figure[4], figure[5],
+		"--by", "month,structure", "--from", from, NULL }, f);
+	json_array_foreach(json_object_get(j, "figures"), i, one)
+		add_figure(r, one);
 	json_decref(j);
 	return j ? 0 : -1;
 }
 
-static void write_promise(struct visit *v, json_t *list, uint64_t number[MONTHS][NUMBERS])
+static uint64_t year_sum(const struct region *r, const struct workshop *w, enum number k)
 {
-	uint64_t ready = 0, made = 0, given = 0;
-	char n[3][NUMBER_ROOM];
-	json_t *w, *all = json_object(), *count;
+	uint64_t sum = 0;
+	for (unsigned i = 0; i < MONTHS; i++)
+		sum += (r->first + i) / 12 == r->year ? w->month[i][k] : 0;
+	return sum;
+}
+
+/* A number that is not exact is a lower bound, and "at least 0" says nothing. */
+static const char *bound_text(const struct visit *v, uint64_t count, bool is_exact)
+{
+	char number[NUMBER_ROOM];
+	struct buffer *out = text_new();
+	write_format(out, "%s%s", is_exact ? "" : count ? AT_LEAST : NOT_KNOWN,
+		     is_exact || count ? html_number(&v->page, count, number) : "");
+	return text_end(out);
+}
+
+static uint64_t month_sum(const struct region *r, unsigned month, enum number k)
+{
+	uint64_t sum = 0;
+	for (unsigned i = 0; i < r->count; i++)
+		sum += r->workshop[i].month[month][k];
+	return sum;
+}
+
+/* A workshop that fell silent during a month may not have reported all of it. */
+static const char *month_text(const struct visit *v, const struct region *r, unsigned month,
+			      enum number k)
+{
+	bool is_exact = k != HOUSEHOLDS || !month_sum(r, month, UNATTRIBUTED);
+	for (unsigned i = 0; i < r->count; i++) {
+		const struct workshop *w = &r->workshop[i];
+		is_exact &= !w->is_silent || !w->recorded_ms || month + 1 < w->known;
+	}
+	return bound_text(v, month_sum(r, month, k), is_exact && r->count > 0);
+}
+
+/* --- the key figures --- */
+
+static bool has_left_data(const struct workshop *w)
+{
+	return number_in(w->row, "left_with_data") > 0;
+}
+
+/* Ends a key figure with the workshop concerned, or with their number. */
+static void write_concerned(struct visit *v, const struct workshop *one, unsigned count)
+{
+	html(v, "<small>");
+	if (count == 1)
+		html(v, "%s", foreign(text_in(one->row, "title")));
+	else if (count)
+		html(v, _("%u workshops, listed first by urgency"), count);
+	html(v, "</small></li>\n");
+}
+
+static void write_figures(struct visit *v, const struct region *r)
+{
+	const struct workshop *silent = NULL, *leaking = NULL;
+	uint64_t ready = 0, left = 0;
+	unsigned leaks = 0;
+	char month[NUMBER_ROOM];
+	for (const struct workshop *w = r->workshop; w < r->workshop + r->count; w++) {
+		ready += w->is_silent ? 0 : number_in(w->row, "ready");
+		left += number_in(w->row, "left_with_data");
+		leaks += has_left_data(w);
+		leaking = has_left_data(w) ? w : leaking;
+		silent = w->is_silent ? w : silent;
+	}
+	html(v, "<ul class=\"figures\">\n<li>%s <strong>%s</strong> <small>", _("Ready to be given"),
+	     bound_text(v, ready, r->silent < r->count));
+	html(v, dngettext("trac", "at %u workshop that is up to date", "at %u workshops that are up to date",
+			  r->count - r->silent), r->count - r->silent);
+	html(v, "</small></li>\n<li>");
+	html(v, _("Given in %s"), html_month_name(&v->page, r->first + LAST));
+	html(v, " <strong>%s</strong> <small>", month_text(v, r, LAST, GIVEN));
+	html(v, _("%s in %s"), month_text(v, r, 0, GIVEN), html_month(&v->page, r->first, month));
+	html(v, "</small></li>\n<li><span class=\"%s\">%s</span> <strong>%s</strong> ",
+	     left ? UI_RISK : "", _("Given with data on a disk"), bound_text(v, left, true));
+	write_concerned(v, leaking, leaks);
+	html(v, "<li><span class=\"%s\">%s</span> <strong>%u</strong> ", r->silent ? UI_WARN : "",
+	     _("Silent workshops"), r->silent);
+	write_concerned(v, silent, r->silent);
+	html(v, "</ul>\n");
+}
+
+/* --- the table of workshops --- */
+
+static int64_t sort_key(const struct region *r, const struct workshop *w, enum column by)
+{
+	const int64_t left = (int64_t)number_in(w->row, "left_with_data");
+	const int64_t key[COLUMNS] = {
+		[BY_URGENCY] = 2 * left + w->is_silent,
+		[BY_RECORD] = w->recorded_ms,
+		[BY_COLLECTED] = (int64_t)year_sum(r, w, COLLECTED),
+		[BY_READY] = w->is_silent ? -1 : (int64_t)number_in(w->row, "ready"),
+		[BY_GIVEN] = (int64_t)year_sum(r, w, GIVEN),
+	};
+	return key[by];
+}
+
+/* The largest key first, then by title. */
+static int compare_workshops(const void *left, const void *right)
+{
+	const struct workshop *a = left, *b = right;
+	return a->key != b->key ? (a->key < b->key) - (a->key > b->key) :
+	       strcoll(text_in(a->row, "title"), text_in(b->row, "title"));
+}
+
+static void write_head(struct visit *v, const struct region *r, enum column by, bool is_reversed)
+{
+	const char *const title[COLUMNS] = {
+		_("Workshop"), _("Situation"), _("Last record"), _("Collected in %u"),
+		_("Ready to give"), _("Given in %u"),
+	};
+	html(v, "<thead><tr>");
+	for (unsigned i = 0; i < COLUMNS; i++) {
+		html(v, "<th scope=\"col\"%s aria-sort=\"%s\"><a href=\"?sort=%s%s\">",
+		     i >= BY_COLLECTED ? " class=\"num\"" : "",
+		     i != by ? "none" : (by == BY_NAME) != is_reversed ? "ascending" : "descending",
+		     column_key[i], i == by && !is_reversed ? "&amp;reverse=1" : "");
+		html(v, title[i], r->year);
+		html(v, "</a></th>");
+	}
+	html(v, "<th scope=\"col\">%s</th></tr></thead>\n", _("Given, 12 months"));
+}
+
+static void write_situation(struct visit *v, const struct workshop *w)
+{
+	const unsigned left = (unsigned)number_in(w->row, "left_with_data");
+	char text[120];
+	snprintf(text, sizeof text, dngettext("trac", "%u left with data", "%u left with data", left), left);
+	html(v, "<td>%s", left ? ui_badge(UI_RISK UI_LOUD, "", text) : "");
+	if (w->is_silent)
+		html(v, "%s%s", left ? "<br>" : "", ui_badge(UI_WARN, "", _("Silent")));
+	else if (!left)
+		html(v, "%s", ui_badge(UI_OK, "", _("Up to date")));
+	html(v, "</td>");
+}
+
+static void write_age(struct visit *v, const struct region *r, const struct workshop *w)
+{
+	const int64_t zone_ms = clock_zone(r->now_ms) * INT64_C(60000);
+	const int64_t days = (r->now_ms + zone_ms) / DAY_MS - (w->recorded_ms + zone_ms) / DAY_MS;
+	html(v, "<td>");
+	if (!w->recorded_ms)
+		html(v, "%s", _("never"));
+	else if (days < 2)
+		html(v, "%s", days < 1 ? _("today") : _("yesterday"));
+	else
+		html(v, _("%u days ago"), (unsigned)days);
+	html(v, "</td>");
+}
+
+static void write_trend(struct visit *v, const struct region *r, const struct workshop *w)
+{
+	const unsigned from = LAST + 1 - TREND, height = 28;
+	uint64_t top = 1;
+	html(v, "<td><svg class=\"spark\" width=\"%u\" height=\"%u\" role=\"img\" aria-label=\"",
+	     TREND * 10, height);
+	for (unsigned i = from; i <= LAST; i++) {
+		top = w->month[i][GIVEN] > top ? w->month[i][GIVEN] : top;
+		html(v, "%s%s %s", i > from ? ", " : "", html_month_name(&v->page, r->first + i),
+		     i < w->known ? bound_text(v, w->month[i][GIVEN], true) : _("not yet known"));
+	}
+	html(v, "\">");
+	for (unsigned i = from; i <= LAST; i++) {
+		const unsigned bar = i >= w->known ? height :
+			1 + (unsigned)(w->month[i][GIVEN] * (height - 1) / top);
+		html(v, "<rect class=\"%s\" x=\"%u\" y=\"%u\" width=\"7\" height=\"%u\" "
+			"rx=\"1.5\"/>",
+		     i >= w->known ? "unknown" : i == LAST ? "q4" : "q2", (i - from) * 10,
+		     height - bar, bar);
+	}
+	html(v, "</svg></td>");
+}
+
+static void write_row(struct visit *v, const struct region *r, const struct workshop *w)
+{
+	const char *department = text_in(w->row, "department");
+	html(v, "<tr><th scope=\"row\"><a href=\"/region/%s\">%s</a>", coded(text_in(w->row, "name")),
+	     foreign(text_in(w->row, "title")));
+	html(v, *department ? " (%s)</th>" : "%s</th>", foreign(department));
+	write_situation(v, w);
+	write_age(v, r, w);
+	html(v, "<td class=\"num\">%s</td><td class=\"num\">%s</td><td class=\"num\">%s</td>",
+	     bound_text(v, year_sum(r, w, COLLECTED), !w->is_silent),
+	     w->is_silent ? NOT_KNOWN : bound_text(v, number_in(w->row, "ready"), true),
+	     bound_text(v, year_sum(r, w, GIVEN), !w->is_silent));
+	write_trend(v, r, w);
+	html(v, "</tr>\n");
+}
+
+static void table_begin(struct visit *v, const char *name)
+{
+	html(v, "<div class=\"table\" role=\"region\" aria-label=\"%s\" tabindex=\"0\"><table>\n"
+		"<caption class=\"unseen\">%s</caption>\n", name, name);
+}
+
+static void write_workshops(struct visit *v, struct region *r)
+{
+	const bool is_reversed = *visit_arg(v, "reverse");
+	enum column by = BY_URGENCY;
+	struct buffer *legend = text_new();
+	for (unsigned i = 0; i < COLUMNS; i++)
+		by = strcmp(visit_arg(v, "sort"), column_key[i]) ? by : i;
+	for (unsigned i = 0; i < r->count; i++)
+		r->workshop[i].key = sort_key(r, &r->workshop[i], by);
+	qsort(r->workshop, r->count, sizeof *r->workshop, compare_workshops);
+	write_format(legend, "<small>%s</small>",
+		     _("\"–\": not known. \"≥\": at least. Each chart has its own scale."));
+	ui_card_begin(v, by == BY_URGENCY && !is_reversed && r->count > 1 ? _("The most urgent first") :
+		      _("Situation"), text_end(legend));
+	table_begin(v, _("Workshops"));
+	write_head(v, r, by, is_reversed);
+	html(v, "<tbody>\n");
+	for (unsigned i = 0; i < r->count; i++)
+		write_row(v, r, &r->workshop[is_reversed ? r->count - 1 - i : i]);
+	html(v, "</tbody></table></div>\n");
+	ui_card_end(v);
+}
+
+/* --- stock, gaps and months --- */
+
+static void write_stock(struct visit *v, const struct region *r)
+{
+	json_t *all = json_object(), *count;
 	const char *word;
-	size_t i;
-	json_array_foreach(list, i, w) {
-		ready += number_in(w, "ready");
-		json_object_foreach(json_object_get(w, "stock"), word, count) {
-			const json_int_t sum = json_integer_value(count) +
-					       (json_int_t)number_in(all, word);
+	uint64_t made = 0, given = 0;
+	for (const struct workshop *w = r->workshop; w < r->workshop + r->count; w++) {
+		json_t *stock = w->is_silent ? NULL : json_object_get(w->row, "stock");
+		json_object_foreach(stock, word, count) {
+			const json_int_t sum = json_integer_value(count) + number_in(all, word);
 			json_object_set_new(all, word, json_integer(sum));
 		}
 	}
-	for (unsigned k = MONTHS - 1 - PACE; k < MONTHS - 1; k++) {
-		made += number[k][MADE];
-		given += number[k][GIVEN];
+	for (unsigned i = LAST + 1 - PACE; i <= LAST; i++) {
+		made += month_sum(r, i, MADE);
+		given += month_sum(r, i, GIVEN);
 	}
-	html(v, "<h2>%s</h2>\n<p><strong class=\"big\">%s</strong> %s ", _("What can be promised"),
-		html_number(&v->page, ready, n[0]), _("devices are ready, without data:"));
-	write_stock(v, all);
-	html(v, ".</p>\n<p>");
-	html(v, _("In the last three months, the workshops refurbished %s devices a month and gave "
-		  "%s. At this pace, some %s more are ready by the end of the next month."),
-		html_number(&v->page, made / PACE, n[0]), html_number(&v->page, given / PACE, n[1]),
-		html_number(&v->page, made / PACE, n[2]));
-	html(v, "</p>\n");
+	ui_card_begin(v, _("What can be promised"), "");
+	html(v, "<p>");
+	html(v, _("Monthly average of the last three months: %s refurbished, %s given."),
+	     bound_text(v, made / PACE, !r->silent), bound_text(v, given / PACE, !r->silent));
+	html(v, "</p>\n%s", json_object_size(all) ? "<dl class=\"facts\">\n" : "");
+	json_object_foreach(all, word, count) {
+		const int type = word_value(&trac__device_type__descriptor, word);
+		html(v, "<div><dt>%s</dt><dd>", type <= 0 ? _("type not recorded") :
+		     foreign(word_label(&trac__device_type__descriptor, type, v->page.french)));
+		html(v, _("%s ready, without data"), bound_text(v, number_in(all, word), true));
+		html(v, "</dd></div>\n");
+	}
+	html(v, "%s", json_object_size(all) ? "</dl>\n" : "");
+	ui_card_end(v);
 	json_decref(all);
 }
 
-static void write_months(struct visit *v, unsigned first, uint64_t number[MONTHS][NUMBERS])
+static void write_gaps(struct visit *v, const struct region *r)
 {
-	const char *const head[] = {
-		_("Month"), _("Collected"), _("Refurbished"), _("with a proved erasure"), _("Given to users"),
-		_("to low-income households"),
-	};
-	const struct page *p = &v->page;
-	char text[NUMBER_ROOM];
-	html(v, "<h2 id=\"year\">%s</h2>\n<div class=\"scroll\" tabindex=\"0\" role=\"region\" "
-		"aria-labelledby=\"year\">\n<table>\n<thead><tr>", _("The last year"));
-	for (unsigned i = 0; i < sizeof head / sizeof *head; i++)
-		html(v, "<th scope=\"col\"%s>%s</th>", i ? " class=\"n\"" : "", head[i]);
-	html(v, "</tr></thead>\n<tbody>\n");
-	for (unsigned i = MONTHS; i-- > 0;) {
-		const uint64_t *n = number[i];
-		html(v, "<tr><th scope=\"row\">%s%s</th>", html_month(p, first + i, text),
-			i == MONTHS - 1 ? _(" (so far)") : "");
-		for (unsigned k = 0; k < NUMBERS; k++)         /* shares are of the column before */
-			html(v, "<td class=\"n\">%s</td>", k == ERASED || k == HOUSEHOLDS
-				? html_percent(p, n[k], n[k - 1], text)
-				: html_number(p, n[k], text));
-		html(v, "</tr>\n");
+	bool has_gaps = false;
+	ui_card_begin(v, _("Missing from the figures"), "");
+	for (const struct workshop *w = r->workshop; w < r->workshop + r->count; w++) {
+		if (!*text_in(w->row, "missing"))
+			continue;
+		html(v, "%s", has_gaps ? "" : "<ul class=\"rows\">\n");
+		ui_row_begin(v, "", NULL, foreign(text_in(w->row, "title")),
+			     foreign(text_in(w->row, "missing")));
+		ui_row_end(v);
+		has_gaps = true;
 	}
-	html(v, "</tbody>\n</table>\n</div>\n");
+	html(v, has_gaps ? "</ul>\n" : "<p>%s</p>\n", _("Nothing is known to be missing."));
+	ui_card_end(v);
 }
 
-static int region_page(struct visit *v, struct fault *f)
+static void write_months(struct visit *v, const struct region *r)
 {
-	uint64_t number[MONTHS][NUMBERS] = { 0 };
-	const unsigned first = month_of(clock_now_ms()) - (MONTHS - 1);
-	json_t *j = verb_json(v, (const char *const[]){ "workshops", NULL }, f), *w;
-	json_t *list = json_object_get(j, "workshops");
-	const char *region = text_in(json_array_get(list, 0), "region");
-	size_t i;
-	/* without a region of its own a hub lists them all */
-	json_array_foreach(list, i, w)
-		region = strcmp(text_in(w, "region"), region) ? "" : region;
-	const int rc = j ? months_ask(v, region, first, number, f) : -1;
+	const char *const head[] = {
+		_("Collected"), _("Refurbished"), _("with a proved erasure"), _("Given to users"),
+		_("to low-income households"),
+	};
+	char month[NUMBER_ROOM];
+	ui_card_begin(v, _("The last year"), "");
+	table_begin(v, _("The last year"));
+	html(v, "<thead><tr><th scope=\"col\">%s</th>", _("Month"));
+	for (unsigned k = 0; k <= HOUSEHOLDS; k++)
+		html(v, "<th scope=\"col\" class=\"num\">%s</th>", head[k]);
+	html(v, "</tr></thead>\n<tbody>\n");
+	for (unsigned i = MONTHS; i-- > 0;) {
+		html(v, "<tr><th scope=\"row\">%s%s</th>",
+		     html_month(&v->page, r->first + i, month), i > LAST ? _(" (so far)") : "");
+		for (unsigned k = 0; k <= HOUSEHOLDS; k++)
+			html(v, "<td class=\"num\">%s</td>", month_text(v, r, i, k));
+		html(v, "</tr>\n");
+	}
+	html(v, "</tbody></table></div>\n");
+	ui_card_end(v);
+}
+
+/* --- the pages --- */
+
+static const char *link_back(void)
+{
+	return ui_link("", ICON("arrow-left"), "/region", _("All workshops"));
+}
+
+static void write_title(struct visit *v, const struct region *r)
+{
+	const char *region = r->count ? text_in(r->workshop[0].row, "region") : "";
+	char title[TITLE_MAX + 1], day[NUMBER_ROOM];
+	/* a hub without a region of its own lists all workshops */
+	for (unsigned i = 0; i < r->count; i++)
+		region = strcmp(text_in(r->workshop[i].row, "region"), region) ? "" : region;
+	if (*v->rest)
+		snprintf(title, sizeof title, "%s", text_in(r->workshop[0].row, "title"));
+	else
+		snprintf(title, sizeof title, r->count > 1 ? _("The %u workshops") : _("Workshops"),
+			 r->count);
+	frame_begin(v, title);
+	struct buffer *line = text_new(), *actions = text_new();
+	write_format(line, "%s%s%s", strlen(region) > 3 ? foreign(region + 3) : "", *region ? " · " : "",
+		     html_day(&v->page, r->now_ms + clock_zone(r->now_ms) * INT64_C(60000), day));
+	if (*v->rest)
+		write_format(actions, "%s", link_back());
+	else
+		write_format(actions, "%s %s", ui_link("", ICON("download"), "/region?csv=1", _("Export as CSV")),
+			     ui_link("primary", ICON("plus-lg"), "/invite", _("Invite a workshop…")));
+	ui_head(v, foreign(title), text_end(line), text_end(actions));
+}
+
+static void write_region(struct visit *v, struct region *r)
+{
+	write_title(v, r);
+	if (!r->count) {
+		html(v, "<div class=\"card\">");
+		ui_empty(v, ICON("geo-alt"), _("No workshop has joined yet"),
+			 _("Invite the first one: its figures appear here when it records."));
+		html(v, "</div>\n");
+		return;
+	}
+	html_hatch(&v->page);
+	write_figures(v, r);
+	write_workshops(v, r);
+	html(v, "<div class=\"cols\">\n");
+	write_gaps(v, r);
+	write_stock(v, r);
+	html(v, "</div>\n");
+	write_months(v, r);
+}
+
+static int show_region(struct visit *v, struct fault *f)
+{
+	struct region r = { .count = 0 };
+	if (*visit_arg(v, "csv")) {
+		snprintf(v->type, sizeof v->type, "text/csv; charset=utf-8");
+		snprintf(v->file, sizeof v->file, "workshops.csv");
+		return verb_text(v, (const char *const[]){ "workshops", "--csv", NULL },
+				 &v->out, f);
+	}
+	json_t *j = verb_json(v, (const char *const[]){ "workshops", NULL }, f);
+	const int rc = j ? region_load(v, json_object_get(j, "workshops"), &r, f) : -1;
 	if (rc == 0) {
-		const char *title = *region ? region + 3 : _("All regions");
-		frame_titled(v, title);
-		write_promise(v, list, number);
-		write_workshops(v, list);
-		write_months(v, first, number);
+		write_region(v, &r);
 		frame_end(v);
 	}
+	free(r.workshop);
 	json_decref(j);
 	return rc;
 }
 
+static void write_invite_form(struct visit *v)
+{
+	const struct {
+		const char *name, *label, *hint;
+	} field[] = {
+		{ "title", _("Name of the workshop"), "" },
+		{ "name", _("Short name"), _("permanent; lowercase letters, digits and hyphens") },
+		{ "commune", _("Commune"), _("its INSEE code, such as 31555") },
+	};
+	form_begin(v, "/invite", " class=\"card\"");
+	for (unsigned i = 0; i < sizeof field / sizeof *field; i++)
+		html(v, "<label>%s <small>%s</small><input name=\"%s\" value=\"%s\" required "
+			"autocomplete=\"off\"></label>\n", field[i].label, field[i].hint,
+		     field[i].name, foreign(visit_arg(v, field[i].name)));
+	html(v, "<div class=\"actions\"><button class=\"primary\" data-records>%s</button></div>\n"
+		"</form>\n", _("Create the invitation"));
+}
+
+static int show_invite(struct visit *v, struct fault *f)
+{
+	struct fault refusal = { 0 };
+	json_t *j = !v->is_post ? NULL : verb_json(v, (const char *const[]){
+		"invite", "--title", visit_arg(v, "title"), "--commune", visit_arg(v, "commune"), "--",
+		visit_arg(v, "name"), NULL }, &refusal);
+	(void)f;
+	frame_titled(v, _("Invite a workshop"));
+	if (j) {
+		ui_card_begin(v, _("Send this line to the workshop"), "");
+		html(v, "<p>%s</p>\n<p class=\"paste\"><code>%s</code></p>\n"
+			"<div class=\"actions\">%s</div>\n",
+		     _("The workshop needs it to join. It is a secret, works once, expires after seven days, "
+		       "and is not shown again."),
+		     foreign(text_in(j, "invitation")), link_back());
+		ui_card_end(v);
+	} else {
+		if (v->is_post)
+			frame_fault(v, &refusal);
+		html(v, "<div class=\"cols\">\n");
+		write_invite_form(v);
+		html(v, "</div>\n");
+	}
+	frame_end(v);
+	json_decref(j);
+	return 0;
+}
+
 const struct web_page pages_region[] = {
-	{ "/region", N_("Workshops"), WEB_APART, region_page },
+	{ "/region", N_("Workshops"), WEB_APART, show_region },
+	{ "/invite", NULL, WEB_APART, show_invite },
 	{ 0 },
 };

@@ -172,11 +172,13 @@ static void take_workshop(const struct opened_bundle *b, const char *name, struc
 	bundle_contact(b, name, out->contact);
 }
 
-/* Memory, system, grade and battery, each as recorded last. */
+/* Processor, memory, system, grade and battery, each as recorded last. */
 static void take_parts(const Trac__Event *e, struct facts_device *out)
 {
 	if (e->body_case == TRAC__EVENT__BODY_IDENTIFIED) {
 		const Trac__Identified *i = e->identified;
+		if (i->cpu && *i->cpu)
+			snprintf(out->cpu, sizeof out->cpu, "%s", i->cpu);
 		if (i->memory_bytes)
 			out->memory_bytes = i->memory_bytes;
 		for (size_t k = 0; k < i->n_part; k++) {
@@ -323,6 +325,8 @@ static void take_life(const struct node *n, const struct folded *d, unsigned lif
 	}
 	if (l->cycle_count > 0)
 		cycle_judge(&d->lives, &d->parts, life, l->cycle_count - 1, &truth);
+	const int collected = l->cycle_count ? l->cycle[l->cycle_count - 1].collected_at : -1;
+	out->collected_ms = collected < 0 ? 0 : civil_ms(l->line[collected].input->event);
 	out->refurbished = truth_of(life_locks(l, l->cycle_count) ? FALSE_ : truth.refurbished);
 	out->erased = truth_of(truth.erased);
 	take_disks(d, life, out);

@@ -23,8 +23,8 @@ static void add_page_headers(struct evkeyvalq *out, const struct answer *a)
 		evhttp_add_header(out, "X-Robots-Tag", "noindex");
 	if (!a->has_scripts)
 		evhttp_add_header(out, "Content-Security-Policy", "default-src 'none'; "
-				  ASSETS_POLICY "; style-src-elem 'self' 'unsafe-inline'; "
-				  "form-action 'self'; base-uri 'none'; frame-ancestors 'none'");
+				  ASSETS_POLICY "; form-action 'self'; base-uri 'none'; "
+				  "frame-ancestors 'none'");
 }
 
 static void add_headers(struct evhttp_request *r, const struct answer *a)

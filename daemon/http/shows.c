@@ -94,6 +94,10 @@ static const char *write_figures(const struct page *p, const char *path,
 				 const struct facts_figures *g, const struct choice *c)
 {
 	struct counts n;
+	if (!strcmp(path, "/")) {
+		page_home(p, g, c);
+		return HTML;
+	}
 	counts_make(g, c, &n);
 	if (!strcmp(path, "/figures.json")) {
 		page_json(p, g, c, &n);
@@ -101,11 +105,9 @@ static const char *write_figures(const struct page *p, const char *path,
 	}
 	if (!strcmp(path, "/months.csv"))
 		page_months_csv(p, g, c, &n);
-	else if (!strcmp(path, "/departments.csv"))
-		page_places_csv(p, g, c, &n);
 	else
-		page_home(p, g, c, &n);
-	return *path && path[1] ? "text/csv; charset=utf-8" : HTML;
+		page_places_csv(p, g, c, &n);
+	return "text/csv; charset=utf-8";
 }
 
 void show_figures(const struct http *h, struct evhttp_request *r, const struct facts_figures *g)

@@ -113,13 +113,15 @@ static void argument(const char *query, const char *name, char out[ARGUMENT_ROOM
 int choice_read(const char *query, const char *accept, struct choice *c, struct fault *f)
 {
 	char value[ARGUMENT_ROOM], to[ARGUMENT_ROOM], both[2 * sizeof value];
-	*c = (struct choice){ .from = 0 };
+	*c = (struct choice){ .is_default = !query || (!strstr(query, "period=") &&
+						       !strstr(query, "department=")) };
 	argument(query, "lang", value);
 	take_language(c, value, accept);
 	argument(query, "from", value);        /* the same in two arguments; sites add others so */
 	argument(query, "to", to);
 	snprintf(both, sizeof both, "%s/%s", value, to);
 	const bool is_month = *value >= '0' && *value <= '9';
+	c->is_default = c->is_default && !is_month;
 	argument(query, "period", value);
 	if (take_period(c, is_month ? both : value, f) < 0)
 		return -1;

@@ -21,6 +21,7 @@ struct choice {
 	char period[PERIOD_SIZE + 1];
 	unsigned from, to;             /* its months, as year * 12 + month - 1; 0: no end */
 	char department[4];            /* "": all; "R76": those of a region */
+	bool is_default;               /* the address names neither, so the dashboard chooses */
 };
 
 /* Reads the part of an address behind "?", which may be NULL, and the header Accept-Language, which

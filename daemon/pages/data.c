@@ -4,8 +4,8 @@
  */
 #include <stdio.h>
 
+#include "daemon/pages/assets.h"
 #include "daemon/pages/pages.h"
-#include "proto/figure/figure.h"
 #include "proto/figure/published.h"
 
 #define LICENCE "https://www.etalab.gouv.fr/licence-ouverte-open-licence/"
@@ -18,90 +18,185 @@ static const char *month_said(const struct page *p, const char *iso, char out[NU
 	return html_month(p, year * 12 + month - 1, out);
 }
 
-static void write_files(const struct page *p, const struct facts_open *d)
+struct file {
+	const char *name, *icon, *french, *english;
+};
+
+static void write_files(const struct page *p, const char *folder, const struct file *file,
+			size_t count)
 {
-	char from[NUMBER_ROOM], to[NUMBER_ROOM];
-	static const struct {
-		const char *name, *french, *english;
-	} file[] = {
-		{ "indicateurs.csv", "les chiffres, pour les programmes", "the figures, for programs" },
-		{ "schema.json", "ses colonnes (Table Schema)", "its columns (Table Schema)" },
-		{ "tableur.xlsx", "les mêmes chiffres pour un tableur", "the same figures for a spreadsheet" },
-		{ "tableur.csv", "les mêmes, avec des points-virgules", "the same, with semicolons" },
-		{ "README.md", "ce qui est compté, et comment", "what is counted, and how" },
-		{ "horizon.txt", "les journaux comptés, avec leur empreinte",
-		  "the logs that were counted, and their hashes" },
-		{ "publication.txt", "la signature, avec l'empreinte de chaque fichier",
-		  "the signature, with the hash of each file" },
-		{ "members.bundle", "la preuve que ce signataire est membre du réseau",
-		  "the proof that the signer is a member of the network" },
+	html_write(p, "<ul class=\"rows\">\n");
+	for (size_t i = 0; i < count; i++)
+		html_write(p, "<li><span class=\"tile\"%s></span><p><a href=\"%s%s%s\">%s</a> "
+			   "<small>%s</small></p></li>\n", file[i].icon, p->root, folder,
+			   file[i].name, say(p, file[i].french, file[i].english), file[i].name);
+	html_write(p, "</ul>\n</section>\n");
+}
+
+static void write_publication(const struct page *p, const struct facts_open *d)
+{
+	static const struct file file[] = {
+		{ "tableur.xlsx", ICON("table"), "Les chiffres, pour un tableur", "The figures, for a spreadsheet" },
+		{ "tableur.csv", ICON("table"), "Les mêmes, avec des points-virgules", "The same, with semicolons" },
+		{ "indicateurs.csv", ICON("braces"), "Les chiffres, pour un programme", "The figures, for a program" },
+		{ "schema.json", ICON("braces"), "Leurs colonnes (Table Schema)", "Their columns (Table Schema)" },
+		{ "README.md", ICON("file-text"), "Ce qui est compté, et comment", "What is counted, and how" },
+		{ "horizon.txt", ICON("file-text"), "Les journaux comptés, avec leur empreinte",
+		  "The logs that were counted, and their hashes" },
+		{ "publication.txt", ICON("patch-check"), "La signature, avec l'empreinte de chaque fichier",
+		  "The signature, with the hash of each file" },
+		{ "members.bundle", ICON("patch-check"), "La preuve que le signataire est membre du réseau",
+		  "The proof that the signer is a member of the network" },
 	};
-	html_write(p, "<h2>%s</h2>\n<p>", say(p, "Publication signée", "Signed publication"));
+	char from[NUMBER_ROOM], to[NUMBER_ROOM], month[NUMBER_ROOM], lang[16];
+	unsigned day = 1;
+	html_card(p, say(p, "Publication signée", "Signed publication"));
+	if (!*d->made) {
+		html_write(p, "<p>%s</p>\n</section>\n",
+			   say(p, "Ce site n'a pas encore publié de chiffres signés.",
+			       "This site has not published signed figures yet."));
+		return;
+	}
+	sscanf(d->made, "%*4u-%*2u-%2u", &day);
+	html_write(p, "<p>");
 	html_text(p, d->signer);
-	html_write(p, say(p, ", le %.10s\u00a0: de %s à %s, par mois, trimestre et territoire. ",
-			  ", on %.10s: %s to %s, by month, quarter and territory. "), d->made,
+	html_write(p, say(p, ", le %u%s %s. Chiffres par mois, trimestre et territoire\u00a0: %s – %s. ",
+			  ", on %u%s %s. Figures by month, quarter and territory: %s – %s. "), day,
+		   p->french && day == 1 ? "er" : "", month_said(p, d->made, month),
 		   month_said(p, d->from, from), month_said(p, d->to, to));
 	if (p->groups & GROUP_VERIFY)
-		html_write(p, "<a href=\"%sverify\">%s</a>.", p->root,
-			   say(p, "Vérifier la signature", "Check the signature"));
-	html_write(p, "</p>\n<ul>\n");
-	for (unsigned i = 0; i < sizeof file / sizeof *file; i++)
-		html_write(p, "<li><a href=\"%sdata/%s\">%s</a>%s%s</li>\n", p->root, file[i].name,
-			   file[i].name, say(p, "\u00a0: ", ": "),
-			   say(p, file[i].french, file[i].english));
-	html_write(p, "</ul>\n");
+		html_write(p, "<a href=\"%sverify%s\">%s</a>", p->root, page_lang(p, lang),
+			   say(p, "Vérifier la signature", "Verify the signature"));
+	html_write(p, "</p>\n");
+	write_files(p, "data/", file, sizeof file / sizeof *file);
 }
 
 static void write_live(const struct page *p)
 {
-	html_write(p, "<h2>%s</h2>\n<p>%s</p>\n<ul>\n",
-		   say(p, "Chiffres du jour", "Figures of today"),
+	static const struct file file[] = {
+		{ "months.csv", ICON("calendar3"), "Par mois", "By month" },
+		{ "departments.csv", ICON("geo-alt"), "Par département", "By département" },
+		{ "figures.json", ICON("braces"), "Tout, pour un programme", "Everything, for a program" },
+	};
+	html_card(p, say(p, "Chiffres du jour", "Today's figures"));
+	html_write(p, "<p>%s</p>\n",
 		   say(p, "Ces adresses acceptent <code>period</code> (2026, 2026-T1, 2026-03 ou 2026-03/2026-08) et "
 		       "<code>department</code> (31, ou R76 pour une région).",
 		       "These addresses take <code>period</code> (2026, 2026-T1, 2026-03 or 2026-03/2026-08) and "
 		       "<code>department</code> (31, or R76 for a region)."));
-	html_write(p, "<li><a href=\"%smonths.csv\">months.csv</a></li>\n"
-		   "<li><a href=\"%sdepartments.csv\">departments.csv</a></li>\n"
-		   "<li><a href=\"%sfigures.json\">figures.json</a></li>\n</ul>\n",
-		   p->root, p->root, p->root);
+	write_files(p, "", file, sizeof file / sizeof *file);
 }
+
+static void write_licence(const struct page *p, const struct facts_open *d)
+{
+	html_card(p, say(p, "Licence et citation", "Licence and citation"));
+	html_write(p, "<p><a href=\"" LICENCE "\">Licence Ouverte 2.0</a>. %s</p>\n<p class=\"paste\">",
+		   say(p, "Pour citer ces chiffres\u00a0:", "To cite these figures:"));
+	html_text(p, p->site);
+	html_write(p, "%s%.10s</p>\n</section>\n",
+		   say(p, ", reconditionnement informatique solidaire, chiffres du ",
+		       ", solidarity refurbishing of computers, figures of "),
+		   *d->made ? d->made : say(p, "JJ/MM/AAAA", "DD/MM/YYYY"));
+}
+
+/* The name and the definition of each published indicator, in French and in English. The formulas
+ * of proto/figure are for analysts, and refer to each other by their codes. */
+static const struct {
+	const char *name[2], *meaning[2];
+} indicator[PUBLISHED_COUNT] = {
+	[PUBLISHED_COLLECTED] = { { "Appareils collectés", "Devices collected" },
+		{ "Appareils venus de l'extérieur du réseau, comptés là où est l'atelier qui les a pris en premier.",
+		  "Devices that came from outside the network, counted where the first workshop is." } },
+	[PUBLISHED_MADE] = { { "Déclarés reconditionnés", "Declared refurbished" },
+		{ "Appareils de tous types, écrans compris, qu'un atelier a déclarés prêts à être remis.",
+		  "Devices of all types, including screens, that a workshop declared ready to be given." } },
+	[PUBLISHED_MADE_SURE] = { { "Reconditionnés, testés et effacés", "Refurbished, tested and erased" },
+		{ "Appareils déclarés reconditionnés dont les tests et l'effacement sont prouvés "
+		  "(décret n°\u00a02022-190).",
+		  "Devices declared refurbished whose tests and erasure are proved (décret n° 2022-190)." } },
+	[PUBLISHED_GIVEN] = { { "Remis à des bénéficiaires", "Given to users" },
+		{ "Appareils remis à une personne, quels que soient ses revenus, comptés là où elle habite.",
+		  "Devices given to a person, whatever their income, counted where that person lives." } },
+	[PUBLISHED_HOUSEHOLDS] = { { "Remis à des ménages modestes", "Given to low-income households" },
+		{ "Ordinateurs, tablettes et téléphones reconditionnés donnés, prêtés, loués ou vendus à prix "
+		  "solidaire à un ménage que l'atelier a noté modeste ou précaire.",
+		  "Refurbished computers, tablets and phones given, lent, rented or sold at a solidarity price "
+		  "to a household that the workshop recorded as low-income or precarious." } },
+	[PUBLISHED_SURE] = { { "Ménages modestes\u00a0: testés et effacés",
+			       "Low-income households: tested and erased" },
+		{ "Appareils remis à des ménages modestes dont les tests et l'effacement sont prouvés.",
+		  "Devices given to low-income households whose tests and erasure are proved." } },
+	[PUBLISHED_ERASED] = { { "Ménages modestes\u00a0: effacement prouvé", "Low-income households: erasure proved" },
+		{ "Appareils remis à des ménages modestes dont chaque disque est effacé ou détruit, "
+		  "ou qui n'en ont pas.",
+		  "Devices given to low-income households whose disks are all erased or destroyed, "
+		  "or that have none." } },
+	[PUBLISHED_DATA_LEFT] = { { "Partis avec des données", "Left with data" },
+		{ "Appareils remis avec un disque non effacé, ou dont le dernier effacement a échoué.",
+		  "Devices given with a disk that was not erased, or whose last erasure failed." } },
+	[PUBLISHED_PEOPLE] = { { "Personnes accompagnées", "People supported" },
+		{ "Personnes présentes aux accompagnements des ateliers, hors professionnels.",
+		  "People who attended a workshop's support sessions, excluding professionals." } },
+	[PUBLISHED_WASTE] = { { "Remis à la filière des déchets", "Handed over as waste" },
+		{ "Appareils remis à la filière des déchets électriques et électroniques (DEEE).",
+		  "Devices handed over as waste electrical and electronic equipment (WEEE)." } },
+};
 
 static void write_columns(const struct page *p)
 {
-	const char *title = say(p, "Colonnes d'indicateurs.csv", "Columns of indicateurs.csv");
-	html_write(p, "<h2>%s</h2>\n<dl>\n", title);
+	html_card(p, say(p, "Ce que comptent les indicateurs", "What the indicators count"));
+	html_write(p, "<dl class=\"facts terms\">\n");
 	for (unsigned i = 0; i < PUBLISHED_COUNT; i++) {
-		const struct figure *g = figure_find(published[figure_column[i].number].id);
-		html_write(p, "<dt>%s</dt>\n<dd>%s</dd>\n", figure_column[i].name,
-			   say(p, g->formula_fr, g->formula));
+		const enum published_number n = figure_column[i].number;
+		html_write(p, "<div><dt><b>%s</b> <small><code>%s</code></small></dt>"
+			   "<dd>%s</dd></div>\n",
+			   indicator[n].name[!p->french], figure_column[i].name,
+			   indicator[n].meaning[!p->french]);
 	}
-	html_write(p, "</dl>\n<p>%s</p>\n",
-		   say(p, "«\u00a0secret\u00a0»\u00a0: trop peu de ménages modestes, ou presque tous les "
-		       "bénéficiaires. Vide\u00a0: ce chiffre n'est pas publié pour cette période et ce "
-		       "territoire, ou pas encore. Les ménages modestes sont comptés une fois, le 10 du mois "
-		       "suivant\u00a0: par mois pour les régions, par trimestre pour les départements.",
-		       "\"secret\": too few low-income households, or nearly all who got a device. Empty: the "
-		       "number is not told of this time and territory, or not yet. Low-income households are "
-		       "counted once, on the 10th of the next month: by month for regions, by quarter for "
-		       "départements."));
+	html_write(p, "</dl>\n</section>\n");
+}
+
+static void write_statuses(const struct page *p)
+{
+	static const char *const status[][4] = {
+		{ "Exact", "Exact", "Tous les ateliers concernés ont transmis leurs chiffres.",
+		  "All workshops concerned have reported." },
+		{ "Au moins (≥)", "At least (≥)",
+		  "Il manque une partie\u00a0: un atelier sans nouvelles, des remises pas encore attribuées à un "
+		  "département, ou un mois secret.",
+		  "A part is missing: a silent workshop, hand-overs not yet attributed to a département, or a "
+		  "secret month." },
+		{ "Pas encore connu (–)", "Not yet known (–)",
+		  "Ce n'est pas zéro. Les ménages modestes sont publiés le 10 du mois suivant\u00a0: par mois pour "
+		  "les régions, par trimestre pour les départements.",
+		  "This is not zero. Low-income households are published on the 10th of the next month: by "
+		  "month for regions, by quarter for départements." },
+		{ "Secret", "Secret",
+		  "Trop peu de ménages modestes, ou presque tous les bénéficiaires\u00a0: on saurait de qui il s'agit.",
+		  "Too few low-income households, or nearly all users: they could be identified." },
+	};
+	html_card(p, say(p, "Comment lire un chiffre", "How to read a figure"));
+	html_write(p, "<dl class=\"facts terms\">\n");
+	for (unsigned i = 0; i < sizeof status / sizeof *status; i++)
+		html_write(p, "<div><dt><b>%s</b></dt><dd>%s</dd></div>\n", status[i][!p->french],
+			   status[i][2 + !p->french]);
+	html_write(p, "</dl>\n</section>\n");
 }
 
 void page_data(const struct page *p, const struct facts_open *d)
 {
 	const char *title = say(p, "Données ouvertes", "Open data");
-	page_begin(p, title, "");
-	html_write(p, "<h1>%s</h1>\n", title);
-	if (*d->made)
-		write_files(p, d);
-	if (p->groups & GROUP_FIGURES)
-		write_live(p);
-	html_write(p, "<h2>%s</h2>\n<p><a href=\"" LICENCE "\">Licence Ouverte 2.0</a>. %s<br>«\u00a0",
-		   say(p, "Licence et citation", "Licence and citation"),
-		   say(p, "Pour citer ces chiffres\u00a0:", "To cite these figures:"));
-	html_text(p, p->site);
-	html_write(p, "%s%.10s\u00a0»</p>\n", say(p, ", reconditionnement informatique solidaire, chiffres du ",
-						  ", solidarity refurbishing of computers, figures of "),
-		   *d->made ? d->made : say(p, "JJ/MM/AAAA", "DD/MM/YYYY"));
+	page_begin(p, title, TAB_DATA);
+	html_hero(p, title, say(p, "Les chiffres du réseau, à télécharger et à réutiliser librement. Leurs "
+				"adresses ne changent pas.",
+				"The network's figures, free to download and reuse. Their addresses do not change."));
+	html_write(p, "<div class=\"cols\">\n");
+	write_publication(p, d);
+	html_write(p, "<div class=\"stack\">\n");
+	write_live(p);
+	write_licence(p, d);
+	html_write(p, "</div>\n</div>\n");
 	write_columns(p);
-	page_end(p);
+	write_statuses(p);
+	page_end(p, "");
 }

@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "daemon/pages/assets.h"
 #include "daemon/pages/pages.h"
 
 /* --- words for the numbers of event.proto, in their order --- */
@@ -18,6 +19,13 @@ static const struct word types[] = {
 	{ "Ordinateur portable", "Laptop" }, { "Tablette", "Tablet" },
 	{ "Téléphone", "Smartphone" }, { "Écran", "Screen" }, { "Imprimante", "Printer" },
 	{ "Serveur", "Server" }, { "Équipement réseau", "Network device" }, { "Console", "Console" },
+};
+static const struct word refurbished_titles[] = {
+	{ "Votre appareil est reconditionné", "Your device is refurbished" },
+	{ "Votre ordinateur est reconditionné", "Your computer is refurbished" },
+	{ "Votre ordinateur est reconditionné", "Your computer is refurbished" },
+	{ "Votre tablette est reconditionnée", "Your tablet is refurbished" },
+	{ "Votre téléphone est reconditionné", "Your phone is refurbished" },
 };
 static const struct word disks[] = {
 	{ "Disque", "Disk" }, { "Disque dur", "Hard disk" }, { "Disque SSD", "Solid-state disk" },
@@ -63,93 +71,73 @@ static bool is_refurbished(const struct facts_device *d)
 	return !is_gone(d) && d->refurbished_ms && d->refurbished == FACTS_YES && is_erased(d);
 }
 
-/* Who answers for the device, and how to reach them, as far as that is known. */
-static void write_workshop(const struct page *p, const struct facts_device *d)
-{
-	const char *contact = *d->contact ? d->contact : p->imprint->contact;
-	html_text(p, d->workshop);
-	html_write(p, "%s", *d->workshop && *contact ? ", " : "");
-	html_contact(p, contact);
-	html_write(p, "%s", *d->workshop || *contact ? ". " : "");
-}
-
-static void write_day(const struct page *p, const char *what, int64_t ms)
-{
-	char day[NUMBER_ROOM];
-	html_write(p, what, html_day(p, ms, day));
-}
-
-/* Refurbished, and by whom it was got. */
-static void write_refurbished(const struct page *p, const struct facts_device *d)
-{
-	char month[NUMBER_ROOM], place[64];
-	html_write(p, "<p class=\"answer good\">%s ", say(p, "Reconditionné en", "Refurbished in"));
-	html_write(p, "%s", html_month(p, month_of(d->refurbished_ms), month));
-	if (*d->department) {
-		html_write(p, "%s", say(p, ", département\u00a0: ", ", département: "));
-		html_text(p, place_title(d->department, place));
-	}
-	if (d->repaired_ms)
-		write_day(p, say(p, ". Rendu à son utilisateur après une réparation, le %s",
-				 ". Given back to its user after a repair, on %s"), d->repaired_ms);
-	else if (d->stage == STAGE_GIVEN && d->given_ms)
-		write_day(p, say(p, ". Remis le %s", ". Handed over on %s"), d->given_ms);
-	html_write(p, ".</p>\n");
-}
-
-/* Where the device is, if it is not with somebody who got it. NULL: it is. */
-static const char *whereabouts(const struct page *p, const struct facts_device *d)
+static const char *headline(const struct page *p, const struct facts_device *d)
 {
 	switch (d->stage) {
 	case STAGE_STOLEN:
-		return say(p, "Cet appareil est déclaré volé.", "This device is reported stolen.");
+		return say(p, "Cet appareil est déclaré volé", "This device is reported stolen");
 	case STAGE_LOST:
-		return say(p, "Cet appareil est déclaré perdu.", "This device is reported lost.");
+		return say(p, "Cet appareil est déclaré perdu", "This device is reported lost");
 	case STAGE_ENDED:
-		return say(p, "Cet appareil a été refusé, démonté ou mis au rebut\u00a0: il n'est pas "
-			   "reconditionné.",
-			   "This device was taken out of use: it is not refurbished.");
+		return say(p, "Cet appareil a été refusé, démonté ou mis au rebut",
+			   "This device was taken out of use");
 	case STAGE_MOVING:
 		return d->made_ms - d->moved_ms > FACTS_SILENT_MS ?
-		       say(p, "Cet appareil a quitté un atelier et n'est jamais arrivé là où il allait.",
-			   "This device left a workshop and never arrived where it was sent.") :
-		       say(p, "Cet appareil est en route entre deux ateliers\u00a0: il n'a encore été remis à "
-			   "personne.", "This device is on its way between two workshops: nobody has got it "
-			   "yet.");
+		       say(p, "Cet appareil a quitté un atelier et n'est jamais arrivé",
+			   "This device left a workshop and never arrived") :
+		       say(p, "Cet appareil est en route entre deux ateliers",
+			   "This device is on its way between two workshops");
 	case STAGE_READY:
-		return say(p, "Cet appareil est en stock dans un atelier\u00a0: il n'a encore été remis à "
-			   "personne.", "This device is in the stock of a workshop: nobody has got it yet.");
+		return say(p, "Cet appareil est en stock dans un atelier",
+			   "This device is in stock at a workshop");
 	case STAGE_WORKSHOP:
-		return d->refurbished_ms ?
-		       say(p, "Cet appareil est dans un atelier.", "This device is in a workshop.") :
-		       say(p, "Cet appareil est dans un atelier, qui ne l'a pas encore déclaré reconditionné.",
-			   "This device is in a workshop, which has not declared it refurbished yet.");
+		return say(p, "Cet appareil est dans un atelier", "This device is at a workshop");
 	case STAGE_GIVEN:
 		break;
 	}
-	return NULL;
+	if (is_refurbished(d))
+		return WORD(p, refurbished_titles, d->type);
+	return d->refurbished_ms ?
+	       say(p, "Rien ne prouve que cet appareil est reconditionné",
+		   "Nothing proves that this device is refurbished") :
+	       say(p, "Cet appareil a été remis sans être déclaré reconditionné",
+		   "This device was handed over without being declared refurbished");
 }
 
-static void write_answer(const struct page *p, const struct facts_device *d)
+/* The sentence after the name of the device. */
+static void write_explanation(const struct page *p, const struct facts_device *d)
 {
-	const char *where = whereabouts(p, d);
-	if (where)
-		html_write(p, "<p class=\"answer warn\">%s</p>\n", where);
-	else if (is_refurbished(d))
-		write_refurbished(p, d);
-	else
-		html_write(p, "<p class=\"answer warn\">%s</p>\n", d->refurbished_ms ?
-			   say(p, "Rien ne prouve que cet appareil est reconditionné, même si l'atelier l'a "
-			       "déclaré.", "Nothing proves that this device is refurbished, even though the "
-			       "workshop declared it.") :
-			   say(p, "Cet appareil a été remis sans être déclaré reconditionné.",
-			       "This device was handed over without being declared refurbished."));
-	if (!where || d->stage == STAGE_ENDED)
-		return;
-	html_write(p, "<p>%s ", say(p, "Si vous l'avez, prévenez l'atelier\u00a0:",
-				    "If you have it, tell the workshop:"));
-	write_workshop(p, d);
-	html_write(p, "</p>\n");
+	char time[NUMBER_ROOM], place[64];
+	if (d->stage == STAGE_READY || d->stage == STAGE_MOVING) {
+		html_write(p, " %s", say(p, "Il n'a encore été remis à personne.",
+					 "It has not been handed over to anybody."));
+	} else if (d->stage == STAGE_WORKSHOP && !d->refurbished_ms) {
+		html_write(p, " %s", say(p, "Il n'est pas encore déclaré reconditionné.",
+					 "It has not been declared refurbished yet."));
+	} else if (d->stage == STAGE_GIVEN && d->refurbished_ms) {
+		html_write(p, "<br>%s %s", is_refurbished(d) ? say(p, "Reconditionné en", "Refurbished in") :
+			   say(p, "L'atelier l'a déclaré reconditionné en", "The workshop declared it refurbished in"),
+			   html_month(p, month_of(d->refurbished_ms), time));
+		html_write(p, "%s", *d->department ? ", " : "");
+		html_text(p, place_title(d->department, place));
+		html_write(p, ".");
+	}
+	if (d->stage == STAGE_GIVEN && d->repaired_ms)
+		html_write(p, say(p, " Rendu à son utilisateur après une réparation, le %s.",
+				  " Returned to its user after a repair, on %s."),
+			   html_day(p, d->repaired_ms, time));
+}
+
+static void write_hero(const struct page *p, const char *name, const char *code,
+		       const struct facts_device *d)
+{
+	html_write(p, "<div class=\"hero\"><div><h1>%s</h1>\n<p>", headline(p, d));
+	html_text(p, name);
+	html_write(p, ".");
+	write_explanation(p, d);
+	html_write(p, "<br>%s <code>", say(p, "Étiquette", "Label"));
+	html_text(p, code);
+	html_write(p, "</code></p></div></div>\n");
 }
 
 /* --- what it rests on --- */
@@ -164,171 +152,253 @@ static void write_bytes_of(const struct page *p, const char *before, uint64_t by
 		html_write(p, "%s%u\u00a0%s", before, (unsigned)n, say(p, "Go", "GB"));
 }
 
+/* One of the large cards under the title. The caller continues its paragraph. */
+static void answer_begin(const struct page *p, const char *status, const char *icon,
+			 const char *title)
+{
+	html_write(p, "<section class=\"card choice\"><span class=\"tile big %s\"%s></span>\n"
+		   "<h2>%s</h2>\n<p>", status, icon, title);
+}
+
 static void write_disk(const struct page *p, const struct facts_disk *k)
 {
 	char day[NUMBER_ROOM];
-	html_write(p, "<li>%s", WORD(p, disks, k->type));
+	html_write(p, "%s", WORD(p, disks, k->type));
 	write_bytes_of(p, " ", k->capacity_bytes, 1000);
 	html_write(p, "%s", say(p, "\u00a0: ", ": "));
 	if (k->data == DISK_ERASED)
-		html_write(p, "%s %s%s%s%s", say(p, "effacé le", "erased on"), html_day(p, k->day_ms, day),
+		html_write(p, "%s %s%s%s.%s", say(p, "effacé le", "erased on"), html_day(p, k->day_ms, day),
 			   WORD(p, techniques, k->technique), k->verified ?
 			   say(p, ", puis relu pour contrôle", ", then read back to check") :
 			   say(p, ", sans relecture de contrôle", ", not read back"), !k->doubted ? "" :
-			   say(p, ". <strong>Cet effacement est douteux.</strong>",
-			       ". <strong>This erasure is in doubt.</strong>"));
+			   say(p, " <strong>Cet effacement est douteux.</strong>",
+			       " <strong>This erasure is in doubt.</strong>"));
 	else if (k->data == DISK_DESTROYED)
-		html_write(p, "%s", say(p, "détruit", "destroyed"));
+		html_write(p, "%s", say(p, "détruit.", "destroyed."));
 	else
-		html_write(p, "<strong class=\"warn\">%s</strong>",
-			   say(p, "rien ne prouve qu'il est effacé", "nothing proves that it was erased"));
-	html_write(p, "</li>\n");
+		html_write(p, "<strong>%s</strong>",
+			   say(p, "rien ne prouve qu'il est effacé.", "nothing proves that it was erased."));
 }
 
 static void write_data(const struct page *p, const struct facts_device *d)
 {
-	bool verified = true;
-	for (unsigned i = 0; i < d->disks; i++)
-		verified = verified && (d->disk[i].verified || d->disk[i].data == DISK_DESTROYED);
-	html_write(p, "<dt>%s</dt>\n<dd>%s", say(p, "Anciennes données", "Earlier data"),
-		   is_erased(d) && verified ? say(p, "Il n'en reste aucune.", "None are left.") :
-		   is_erased(d) ? say(p, "Elles ont été effacées. Personne n'a relu le disque pour le contrôler.",
-				      "They were erased. Nobody read the disk back to check it.") :
-		   say(p, "Il en reste peut-être\u00a0: rien ne prouve qu'elles sont toutes effacées.",
-		       "Some may be left: nothing proves that all were erased."));
-	if (d->disks) {
-		html_write(p, "<ul>\n");
-		for (unsigned i = 0; i < d->disks; i++)
-			write_disk(p, &d->disk[i]);
-		html_write(p, "</ul>\n");
+	if (is_erased(d))
+		answer_begin(p, "ok", ICON("shield-fill-check"),
+			     say(p, "Anciennes données effacées", "Earlier data erased"));
+	else
+		answer_begin(p, "risk", "", say(p, "Il reste peut-être d'anciennes données",
+						"Earlier data may remain"));
+	for (unsigned i = 0; i < d->disks; i++) {
+		html_write(p, "%s", i ? "<br>\n" : "");
+		write_disk(p, &d->disk[i]);
 	}
-	html_write(p, "</dd>\n");
-}
-
-/* What data of somebody else on a disk mean, and whom to ask. */
-static void write_advice(const struct page *p, const struct facts_device *d)
-{
-	if (is_erased(d) || d->stage != STAGE_GIVEN)
-		return;
-	html_write(p, "<div class=\"note\"><p>%s</p>\n<p>",
-		   say(p, "Des fichiers de l'ancien propriétaire sont peut-être encore sur un disque. Vos propres "
-		       "fichiers ne risquent rien. N'ouvrez pas ces fichiers, et demandez à l'atelier de les "
-		       "effacer, ou de vous montrer la preuve de l'effacement.",
-		       "Files of the earlier owner may still be on a disk. Your own data are not affected. Do not "
-		       "open these files, and ask the workshop to erase them, or to show you the proof that it "
-		       "did."));
-	write_workshop(p, d);
-	html_write(p, "</p></div>\n");
+	if (!d->disks)
+		html_write(p, "%s", is_erased(d) ?
+			   say(p, "D'après l'atelier, aucun disque de l'ancien propriétaire ne s'y trouve.",
+			       "According to the workshop, it contains no disk of its earlier owner.") :
+			   say(p, "Aucun effacement n'est prouvé.", "No erasure is proved."));
+	html_write(p, "</p></section>\n");
 }
 
 static void write_tests(const struct page *p, const struct facts_device *d)
 {
-	char day[NUMBER_ROOM];
-	html_write(p, "<dt>%s</dt>\n<dd>", say(p, "Tests", "Tests"));
+	char title[80], day[NUMBER_ROOM];
 	if (!d->tested) {
-		html_write(p, "%s</dd>\n", say(p, "Aucun test n'est enregistré.", "No test is recorded."));
+		answer_begin(p, "warn", "", say(p, "Aucun test enregistré", "No test recorded"));
+		html_write(p, "%s</p></section>\n", say(p, "Rien ne dit si toutes ses fonctions marchent.",
+							"It is not known whether all its functions work."));
 		return;
 	}
-	html_write(p, say(p, "%u fonctions testées le %s", "%u functions tested on %s"), d->tested,
+	snprintf(title, sizeof title, !d->broken ? say(p, "Testé\u00a0: tout marche", "Tested: everything works") :
+		 say(p, "Testé\u00a0: %u en panne", "Tested: %u faulty"), d->broken);
+	answer_begin(p, d->broken ? "warn" : "ok", d->broken ? "" : ICON("clipboard-check-fill"),
+		     title);
+	html_write(p, d->tested == 1 ? say(p, "%u fonction testée le %s.", "%u function tested on %s.") :
+		   say(p, "%u fonctions testées le %s.", "%u functions tested on %s."), d->tested,
 		   html_day(p, d->tested_ms, day));
-	if (d->broken)
-		html_write(p, say(p, "\u00a0: <strong class=\"warn\">%u en panne</strong>",
-				  ": <strong class=\"warn\">%u faulty</strong>"), d->broken);
-	else
-		html_write(p, "%s", say(p, "\u00a0: toutes marchent", ": all work"));
-	html_write(p, ".</dd>\n");
+	html_write(p, "</p></section>\n");
 }
 
-static void write_until(const struct page *p, const struct facts_device *d, unsigned months)
+static bool is_past(const struct facts_device *d, int64_t day_ms)
 {
-	char last[NUMBER_ROOM], iso[2][NUMBER_ROOM];
-	const int64_t end_ms = day_after(d->given_ms, months);
-	const bool over =
-		strcmp(html_iso_day(end_ms, iso[0]), html_iso_day(d->made_ms, iso[1])) < 0;
-	html_write(p, over ? say(p, "terminée depuis le %s", "over since %s") :
-		   say(p, "jusqu'au %s", "until %s"), html_day(p, end_ms, last));
+	char day[NUMBER_ROOM], today[NUMBER_ROOM];
+	return strcmp(html_iso_day(day_ms, day), html_iso_day(d->made_ms, today)) < 0;
 }
 
-/* Only somebody who got the device has one. */
+/* Only somebody who received the device has a warranty. */
 static void write_warranty(const struct page *p, const struct facts_device *d)
 {
+	char title[100], day[NUMBER_ROOM];
 	if (d->stage != STAGE_GIVEN || !d->given_ms)
 		return;
-	html_write(p, "<dt>%s</dt>\n<dd>", say(p, "Garantie", "Warranty"));
-	if (d->warranty_months) {
-		html_write(p, say(p, "De l'atelier, %u mois\u00a0: ", "Of the workshop, %u months: "),
+	const int64_t end_ms = day_after(d->given_ms, d->warranty_months);
+	const int64_t legal_ms = day_after(d->given_ms, 24);
+	const bool runs = d->warranty_months && !is_past(d, end_ms);
+	snprintf(title, sizeof title, runs ? say(p, "Garanti jusqu'au %s", "Under warranty until %s") :
+		 d->warranty_months ? say(p, "Garantie de l'atelier terminée", "Workshop warranty ended") :
+		 say(p, "Pas de garantie enregistrée", "No warranty recorded"),
+		 html_day_short(p, end_ms, day));
+	answer_begin(p, runs ? "ok" : "", runs ? ICON("calendar-check-fill") : ICON("calendar-x"),
+		     title);
+	if (runs)
+		html_write(p, say(p, "L'atelier le garantit %u mois. ", "The workshop guarantees it for %u months. "),
 			   d->warranty_months);
-		write_until(p, d, d->warranty_months);
-	} else {
-		html_write(p, "%s", say(p, "L'atelier n'en a pas enregistré",
-					"The workshop recorded none"));
-	}
-	html_write(p, ". %s ", say(p, "Si un professionnel vous l'a vendu, vous avez aussi la garantie légale "
-				   "de conformité de deux ans\u00a0:", "If a professional sold it to you, you also "
-				   "have the legal guarantee of two years:"));
-	write_until(p, d, 24);
-	html_write(p, ".<br>%s ", say(p, "Demandez à", "Ask"));
-	write_workshop(p, d);
-	html_write(p, "</dd>\n");
+	else if (d->warranty_months)
+		html_write(p, say(p, "Ses %u mois ont pris fin le %s. ", "Its %u months ended on %s. "),
+			   d->warranty_months, html_day(p, end_ms, day));
+	html_write(p, is_past(d, legal_ms) ?
+		   say(p, "Si un professionnel vous l'a vendu, la garantie légale a pris fin le %s.",
+		       "If a professional sold it to you, the legal guarantee ended on %s.") :
+		   say(p, "Si un professionnel vous l'a vendu, la garantie légale court jusqu'au %s.",
+		       "If a professional sold it to you, the legal guarantee runs until %s."),
+		   html_day(p, legal_ms, day));
+	html_write(p, "</p></section>\n");
+}
+
+static void write_advice(const struct page *p, const struct facts_device *d)
+{
+	if (!is_erased(d) && d->stage == STAGE_GIVEN)
+		html_write(p, "<div class=\"note risk\"><p>%s</p></div>\n",
+			   say(p, "Des fichiers de l'ancien propriétaire sont peut-être encore sur un disque. Vos "
+			       "propres fichiers ne risquent rien. N'ouvrez pas ces fichiers, et demandez à "
+			       "l'atelier de les effacer, ou de vous montrer la preuve de l'effacement.",
+			       "Files of the earlier owner may still be on a disk. Your own data are not affected. "
+			       "Do not open these files, and ask the workshop to erase them, or to show you the "
+			       "proof that it did."));
+}
+
+/* day_ms 0: the day is not known. */
+static void write_step(const struct page *p, bool is_done, int64_t day_ms, const char *done,
+		       const char *missing)
+{
+	char day[NUMBER_ROOM];
+	html_write(p, "<li%s>%s", is_done ? " class=\"ok\"" : "", is_done ? done : missing);
+	if (is_done && day_ms)
+		html_write(p, " <small>%s</small>", html_day_short(p, day_ms, day));
+	html_write(p, "</li>\n");
+}
+
+static void write_steps(const struct page *p, const struct facts_device *d)
+{
+	int64_t erased_ms = 0;
+	for (unsigned i = 0; i < d->disks; i++)
+		erased_ms = d->disk[i].day_ms > erased_ms ? d->disk[i].day_ms : erased_ms;
+	html_card(p, say(p, "Son parcours", "Its journey"));
+	html_write(p, "<ol class=\"steps\">\n");
+	write_step(p, true, d->collected_ms, say(p, "Collecté", "Collected"), "");
+	write_step(p, is_erased(d), erased_ms, say(p, "Effacé", "Erased"),
+		   say(p, "À effacer", "To erase"));
+	write_step(p, d->tested, d->tested_ms, say(p, "Testé", "Tested"), say(p, "À tester", "To test"));
+	write_step(p, d->refurbished_ms, d->refurbished_ms, say(p, "Prêt", "Ready"),
+		   say(p, "Pas prêt", "Not ready"));
+	write_step(p, d->given_ms, d->given_ms, say(p, "Remis", "Given"),
+		   say(p, "Pas remis", "Not given"));
+	html_write(p, "</ol>\n</section>\n");
+}
+
+/* text: foreign. The caller may continue the value, and ends it with SPEC_END. */
+#define SPEC_END "</dd></div>\n"
+static void spec_begin(const struct page *p, const char *icon, const char *name, const char *text)
+{
+	html_write(p, "<div><dt%s>%s</dt><dd>", icon, name);
+	html_text(p, text);
 }
 
 static void write_parts(const struct page *p, const struct facts_device *d)
 {
-	if (!d->memory_bytes && !*d->system && !*d->grade && !d->battery)
+	if (!*d->cpu && !d->memory_bytes && !*d->system && !*d->grade && !d->battery)
 		return;
-	html_write(p, "<dt>%s</dt>\n<dd><ul>\n", say(p, "Équipement", "Equipment"));
+	html_card(p, say(p, "Son équipement", "Its equipment"));
+	html_write(p, "<dl class=\"specs\">\n");
+	if (*d->cpu) {
+		spec_begin(p, ICON("cpu"), say(p, "Processeur", "Processor"), d->cpu);
+		html_write(p, SPEC_END);
+	}
 	if (d->memory_bytes) {
 		/* tools count 8 GiB, people write 8 GB: both mean the same memory */
-		write_bytes_of(p, say(p, "<li>Mémoire\u00a0: ", "<li>Memory: "), d->memory_bytes,
-			       d->memory_bytes % 1000000000 ? 1024 : 1000);
-		html_write(p, "</li>\n");
+		spec_begin(p, ICON("memory"), say(p, "Mémoire", "Memory"), "");
+		write_bytes_of(p, "", d->memory_bytes, d->memory_bytes % 1000000000 ? 1024 : 1000);
+		html_write(p, SPEC_END);
+	}
+	if (d->disks == 1 && d->disk[0].capacity_bytes && d->disk[0].data != DISK_DESTROYED) {
+		spec_begin(p, ICON("device-hdd"), say(p, "Stockage", "Storage"), "");
+		write_bytes_of(p, "", d->disk[0].capacity_bytes, 1000);
+		html_write(p, SPEC_END);
+	}
+	if (d->battery) {
+		spec_begin(p, ICON("battery-half"), say(p, "Batterie", "Battery"), "");
+		html_write(p, say(p, "%u\u00a0%% de l'origine" SPEC_END, "%u%% of the original" SPEC_END),
+			   d->battery);
 	}
 	if (*d->system) {
-		html_write(p, "<li>%s", say(p, "Système\u00a0: ", "System: "));
-		html_text(p, d->system);
-		html_write(p, "</li>\n");
+		spec_begin(p, ICON("window"), say(p, "Système", "System"), d->system);
+		html_write(p, SPEC_END);
 	}
-	if (*d->grade)
-		html_write(p, say(p, "<li>Aspect\u00a0: grade %s, de A (comme neuf) à E</li>\n",
-				  "<li>Looks: grade %s, from A (as new) to E</li>\n"), d->grade);
-	if (d->battery)
-		html_write(p, say(p, "<li>Batterie\u00a0: %u\u00a0%% de sa capacité d'origine</li>\n",
-				  "<li>Battery: %u%% of its first capacity</li>\n"), d->battery);
-	html_write(p, "</ul></dd>\n");
+	if (*d->grade) {
+		spec_begin(p, ICON("stars"), say(p, "Aspect", "Appearance"), "Grade ");
+		html_text(p, d->grade);
+		html_write(p, " <small>%s</small>" SPEC_END, say(p, "de A (comme neuf) à E", "from A (as new) to E"));
+	}
+	html_write(p, "</dl>\n</section>\n");
+}
+
+/* Who answers for the device, and how to reach them. The site's contact is the fallback. */
+static void write_contact(const struct page *p, const struct facts_device *d)
+{
+	const char *contact = *d->contact ? d->contact : p->imprint->contact;
+	const bool is_given = d->stage == STAGE_GIVEN;
+	html_write(p, "<section class=\"card next\">\n<header><h2>%s</h2></header>\n<p><strong>",
+		   is_given ? say(p, "Une panne, une question\u00a0?", "A fault or a question?") :
+		   say(p, "Si vous l'avez, prévenez l'atelier", "If you have it, tell the workshop"));
+	html_text(p, *d->workshop ? d->workshop : p->site);
+	html_write(p, "</strong><br>\n%s", *d->contact || !*contact || !*d->workshop ? "" :
+		   say(p, "Par l'intermédiaire du réseau\u00a0: ", "Through the network: "));
+	html_contact(p, contact);
+	html_write(p, "</p>\n");
+	if (is_given)
+		html_write(p, "<p>%s</p>\n",
+			   say(p, "Apportez l'appareil et son chargeur. Si vous le pouvez, "
+			       "copiez d'abord vos fichiers.",
+			       "Bring the device and its charger. If you can, copy your files first."));
+	html_contact_buttons(p, contact);
+	html_write(p, "</section>\n");
 }
 
 static void write_unproved(const struct page *p, uint32_t count, const char *why)
 {
 	if (count)
-		html_write(p, "<li class=\"warn\">%s%s%u</li>\n", why, say(p, "\u00a0: ", ": "), count);
+		html_write(p, "<br>\n%s%s%u.", why, say(p, "\u00a0: ", ": "), count);
 }
 
 static void write_proof(const struct page *p, const struct facts_device *d)
 {
-	const bool whole = !d->pending && !d->void_ && !d->doubted;
-	html_write(p, "<dt>%s</dt>\n<dd>", say(p, "Signatures", "Signatures"));
-	if (whole)
-		html_write(p, say(p, "Toutes sont valables (enregistrements vérifiés\u00a0: %u).",
-				  "All are valid (verified records: %u)."), d->proved);
-	else
-		html_write(p, "%s\n<ul>\n", say(p, "Toutes ne sont pas valables. Enregistrements\u00a0:",
-						"Not all are valid. Records:"));
-	if (whole && d->hubs)
-		html_write(p, say(p, " Serveurs du réseau qui les confirment\u00a0: %u.",
-				  " Servers of the network that confirm them: %u."), d->hubs);
-	write_unproved(p, d->pending, say(p, "pas encore signés", "not signed yet"));
-	write_unproved(p, d->void_, say(p, "d'un auteur qui n'est plus membre, ou d'un journal fermé",
-					"of an author who is no longer a member, or of a closed log"));
-	write_unproved(p, d->doubted, say(p, "douteux, car leur auteur a signé deux versions de son journal",
-					  "in doubt, as their author signed two versions of the log"));
-	html_write(p, "%s</dd>\n", whole ? "" : "</ul>\n");
+	if (d->pending || d->void_ || d->doubted) {
+		html_write(p, "<div class=\"note warn\"><p><b>%s</b>",
+			   say(p, "Certains enregistrements de cet appareil ne sont pas prouvés.",
+			       "Some records of this device are not proved."));
+		write_unproved(p, d->pending, say(p, "Pas encore signés", "Not signed yet"));
+		write_unproved(p, d->void_, say(p, "D'un auteur qui n'est plus membre, ou d'un journal fermé",
+						"By an author who is no longer a member, or in a closed log"));
+		write_unproved(p, d->doubted, say(p, "Douteux, car leur auteur a signé deux versions de son journal",
+						  "In doubt, because their author signed two versions of the log"));
+		html_write(p, "</p></div>\n");
+		return;
+	}
+	html_write(p, "<div class=\"note\"" ICON("patch-check") "><p>");
+	html_write(p, say(p, "Tous les enregistrements de cet appareil (%u) sont signés",
+			  "All records of this device (%u) are signed"), d->proved);
+	if (d->hubs)
+		html_write(p, say(p, ", et confirmés par %u hub%s", ", and confirmed by %u hub%s"), d->hubs,
+			   d->hubs > 1 ? "s" : "");
+	html_write(p, ". %s</p></div>\n", say(p, "Cette page ne dit pas qui vous êtes.",
+					      "This page does not show who you are."));
 }
 
 /* A workshop holds the logs that concern it: what others did later may be missing. */
 static void write_own(const struct page *p, const struct facts_device *d)
 {
 	if (d->own)
-		html_write(p, "<p class=\"note\">%s</p>\n",
+		html_write(p, "<div class=\"note\"" ICON("info-circle") "><p>%s</p></div>\n",
 			   say(p, "Cette page montre ce que cet atelier sait. Le site du réseau peut en savoir "
 			       "plus.",
 			       "This page shows what this workshop knows. The site of the network may know "
@@ -387,82 +457,84 @@ static void write_product(const struct page *p, const char *code, const char *ti
 
 /* --- the page --- */
 
-void page_code_form(const struct page *p, const char *code)
+/* A page that asks for the code of a label. code: the one that was typed; foreign. */
+static void write_search(const struct page *p, const char *title, const char *sentence,
+			 const char *code)
 {
-	html_write(p, "<form action=\"%sd/\">\n<label>%s\n<input name=\"code\" "
-		   "autocomplete=\"off\" autocapitalize=\"characters\" spellcheck=\"false\" "
-		   "required maxlength=\"%d\" value=\"",
-		   p->root, say(p, "Code de l'étiquette, comme K7QX-3M9T-C",
-			    "Code on the label, such as K7QX-3M9T-C"), TEXT_MAX);
+	page_begin(p, title, TAB_DEVICE);
+	html_hero(p, title, sentence);
+	html_write(p, "<form class=\"card fields\" action=\"%sd/\">\n<label>%s <small>%s</small>\n"
+		   "<input name=\"code\" autocomplete=\"off\" autocapitalize=\"characters\" "
+		   "spellcheck=\"false\" required maxlength=\"%d\" value=\"", p->root,
+		   say(p, "Code de l'étiquette", "Code on the label"),
+		   say(p, "comme K7QX-3M9T-C", "such as K7QX-3M9T-C"), TEXT_MAX);
 	html_text(p, code);
 	html_write(p, "\"></label>\n");
 	if (*p->lang)
 		html_write(p, "<input type=\"hidden\" name=\"lang\" value=\"%.2s\">\n", p->lang);
-	html_write(p, "<button>%s</button>\n</form>\n", say(p, "Chercher", "Look up"));
+	html_write(p, "<button class=\"primary\"" ICON("search") ">%s</button>\n</form>\n",
+		   say(p, "Chercher", "Look up"));
 }
 
 void page_label(const struct page *p)
 {
-	const char *title = say(p, "Votre appareil", "Your device");
-	page_begin(p, title, "");
-	html_write(p, "<h1>%s</h1>\n<p>%s</p>\n", title,
-		   say(p, "L'étiquette collée par l'atelier a un code, qui s'écrit comme K7QX-3M9T-C. Tapez-le "
-		       "pour voir ce qui est prouvé sur cet appareil\u00a0: données effacées, tests, garantie.",
-		       "The workshop's label on the device has a code that looks like K7QX-3M9T-C. Type it "
-		       "to see what is proved about the device: data erased, tests, warranty."));
-	page_code_form(p, "");
-	page_end(p);
+	write_search(p, say(p, "Votre appareil", "Your device"),
+		     say(p, "L'étiquette collée par l'atelier porte un code. Tapez-le pour voir ce qui est prouvé "
+			 "sur cet appareil\u00a0: données effacées, tests, garantie.",
+			 "The workshop's label on the device has a code. Type it to see what is proved about "
+			 "the device: data erased, tests, warranty."), "");
+	page_end(p, "");
 }
 
 static void write_none(const struct page *p, const char *code, const struct facts_device *d)
 {
-	const char *title = d->found == FOUND_NONE ?
-		say(p, "Aucun appareil n'a ce code", "No device has this code") :
-		say(p, "Plusieurs appareils ont ce code", "Several devices have this code");
-	page_begin(p, title, "");
-	html_write(p, "<h1>%s</h1>\n<p>%s</p>\n", title, d->found == FOUND_NONE ?
-		   say(p, "Comparez-le avec l'étiquette\u00a0: il s'écrit comme K7QX-3M9T-C, et n'est pas le "
-		       "numéro de série. Si l'appareil vient d'être reconditionné, sa fiche peut "
-		       "encore manquer ici\u00a0: réessayez demain.",
-		       "Compare it with the label: it looks like K7QX-3M9T-C, and is not the serial. If "
-		       "the device was refurbished just now, its records may not be here yet: try again "
-		       "tomorrow.") :
-		   say(p, "Demandez à l'atelier qui vous l'a remis lequel est le vôtre.",
-		       "Ask the workshop that gave it to you which one is yours."));
+	if (d->found == FOUND_NONE)
+		write_search(p, say(p, "Aucun appareil n'a ce code", "No device has this code"),
+			     say(p, "Comparez-le avec l'étiquette\u00a0: ce n'est pas le numéro de série. Si "
+				 "l'appareil vient d'être reconditionné, sa fiche peut encore manquer ici\u00a0: "
+				 "réessayez demain.",
+				 "Compare it with the label: it is not the serial number. If the device was "
+				 "refurbished just now, its records may not be here yet: try again tomorrow."), code);
+	else
+		write_search(p, say(p, "Plusieurs appareils ont ce code", "Several devices have this code"),
+			     say(p, "Demandez à l'atelier qui vous l'a remis lequel est le vôtre.",
+				 "Ask the workshop that gave it to you which one is yours."), code);
 	write_own(p, d);
-	page_code_form(p, code);
-	page_end(p);
+	page_end(p, "");
 }
 
 void page_device(const struct page *p, const char *code, const struct facts_device *d)
 {
-	char title[TEXT_MAX + 40];
+	char name[TEXT_MAX + 40], arguments[TEXT_MAX + 8];
 	if (d->found != FOUND_ONE) {
 		write_none(p, code, d);
 		return;
 	}
-	snprintf(title, sizeof title, "%s%s%s", WORD(p, types, d->type), *d->model ? " " : "", d->model);
-	page_begin(p, title, "");
-	html_write(p, "<h1>");
-	html_text(p, title);
-	html_write(p, "</h1>\n");
-	write_answer(p, d);
-	write_advice(p, d);
-	write_own(p, d);
-	html_write(p, "<dl>\n");
+	snprintf(name, sizeof name, "%s%s%s", WORD(p, types, d->type), *d->model ? " " : "", d->model);
+	page_begin(p, name, TAB_DEVICE);
+	write_hero(p, name, code, d);
+	html_write(p, "<div class=\"even\">\n");
 	write_data(p, d);
 	write_tests(p, d);
-	write_parts(p, d);
 	write_warranty(p, d);
+	html_write(p, "</div>\n");
+	write_advice(p, d);
+	write_own(p, d);
+	html_write(p, "<div class=\"cols\">\n<div class=\"stack\">\n");
+	write_steps(p, d);
+	write_parts(p, d);
+	html_write(p, "</div>\n");
+	if (d->stage != STAGE_ENDED)
+		write_contact(p, d);
+	html_write(p, "</div>\n");
 	write_proof(p, d);
-	html_write(p, "<dt>%s</dt>\n<dd>", say(p, "Code de l'étiquette", "Code on the label"));
-	html_text(p, code);
-	html_write(p, "</dd>\n</dl>\n<p class=\"faint\">%s</p>\n",
+	html_write(p, "<p><small>%s</small></p>\n",
 		   say(p, "«\u00a0Reconditionné\u00a0» veut dire que cet appareil a déjà servi, que toutes ses "
-		       "fonctions ont été testées et que les anciennes données ont été effacées "
+		       "fonctions ont été testées et ses anciennes données effacées "
 		       "(décret n°\u00a02022-190).",
 		       "“Refurbished” means that this device was used before, that all its functions were "
 		       "tested and that earlier data were erased (décret n° 2022-190)."));
-	write_product(p, code, title, d);
-	page_end(p);
+	write_product(p, code, name, d);
+	snprintf(arguments, sizeof arguments, "code=%s&", code);
+	page_end(p, arguments);
 }

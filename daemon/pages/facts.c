@@ -61,6 +61,7 @@ void facts_figures_write(const struct facts_figures *g, struct buffer *out)
 	write_u16(out, g->since);
 	write_u16(out, g->threshold);
 	write_u16(out, g->told);
+	write_text(out, g->region);
 	write_u32(out, g->count);
 	write_u32(out, g->workshops);
 	for (uint32_t i = 0; i < g->count; i++)
@@ -96,6 +97,7 @@ int facts_figures_read(struct span bytes, struct facts_figures *g)
 	g->since = read_u16(&in);
 	g->threshold = read_u16(&in);
 	g->told = read_u16(&in);
+	read_text(&in, g->region, sizeof g->region);
 	const uint32_t count = read_u32(&in), workshops = read_u32(&in);
 	if (in.failed || count > FACTS_ROWS_MAX || workshops > FACTS_WORKSHOPS_MAX)
 		return -1;
@@ -173,6 +175,7 @@ void facts_device_write(const struct facts_device *d, struct buffer *out)
 	write_text(out, d->model);
 	write_u64(out, (uint64_t)d->made_ms);
 	write_u8(out, (uint8_t)d->stage);
+	write_u64(out, (uint64_t)d->collected_ms);
 	write_u64(out, (uint64_t)d->moved_ms);
 	write_u8(out, (uint8_t)d->refurbished);
 	write_u64(out, (uint64_t)d->refurbished_ms);
@@ -186,6 +189,7 @@ void facts_device_write(const struct facts_device *d, struct buffer *out)
 	write_u8(out, d->broken);
 	write_u64(out, (uint64_t)d->tested_ms);
 	write_u64(out, d->memory_bytes);
+	write_text(out, d->cpu);
 	write_text(out, d->system);
 	write_text(out, d->grade);
 	write_u8(out, d->battery);
@@ -213,6 +217,7 @@ int facts_device_read(struct span bytes, struct facts_device *d)
 	read_text(&in, d->model, sizeof d->model);
 	d->made_ms = (int64_t)read_u64(&in);
 	d->stage = read_u8(&in);
+	d->collected_ms = (int64_t)read_u64(&in);
 	d->moved_ms = (int64_t)read_u64(&in);
 	d->refurbished = read_u8(&in);
 	d->refurbished_ms = (int64_t)read_u64(&in);
@@ -226,6 +231,7 @@ int facts_device_read(struct span bytes, struct facts_device *d)
 	d->broken = read_u8(&in);
 	d->tested_ms = (int64_t)read_u64(&in);
 	d->memory_bytes = read_u64(&in);
+	read_text(&in, d->cpu, sizeof d->cpu);
 	read_text(&in, d->system, sizeof d->system);
 	read_text(&in, d->grade, sizeof d->grade);
 	d->battery = read_u8(&in);

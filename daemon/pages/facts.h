@@ -63,6 +63,7 @@ struct facts_figures {
 	uint16_t since;                /* first year that is told; 0: all are */
 	uint16_t threshold;            /* numbers from 1 to below this are secret */
 	uint16_t told;                 /* the last month of which households are told */
+	char region[4];                /* of this hub: "R76"; "": it has none */
 	uint32_t count, workshops;
 	struct facts_row *row;         /* owned, like the next */
 	struct facts_workshop *workshop;   /* admitted */
@@ -123,6 +124,7 @@ struct facts_device {
 	char model[TEXT_MAX + 1];      /* maker and model; "": not recorded */
 	int64_t made_ms;               /* when this was collected, in UTC */
 	enum facts_stage stage;
+	int64_t collected_ms;          /* when it entered the network, in civil time; 0: unknown */
 	int64_t moved_ms;              /* when it left for another workshop; 0: it did not */
 	enum facts_truth refurbished;  /* may be called so */
 	int64_t refurbished_ms;        /* when it was declared, in civil time; 0: it was not */
@@ -137,7 +139,7 @@ struct facts_device {
 	int64_t tested_ms;
 	/* as recorded last; 0 or "": not recorded */
 	uint64_t memory_bytes;
-	char system[TEXT_MAX + 1], grade[2];
+	char cpu[TEXT_MAX + 1], system[TEXT_MAX + 1], grade[2];
 	uint8_t battery;               /* percent of its first capacity */
 	enum facts_truth erased;       /* no data of an earlier owner are left */
 	uint8_t disks;

@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "daemon/pages/assets.h"
 #include "daemon/pages/pages.h"
 
 #define DAY_MS (INT64_C(24) * 3600 * 1000)
@@ -68,6 +69,9 @@ const char *html_percent(const struct page *p, uint64_t part, uint64_t whole,
 
 /* --- contacts --- */
 
+/* A telephone number or a mail address may begin after these. */
+#define WORD_GAPS " ,;:(<"
+
 /* The length of a telephone number at the start of a text, such as "05 00 00 00 00" or "+33 5...";
  * 0: there is none. number: its digits. */
 static size_t telephone(const char *text, char number[24])
@@ -111,9 +115,33 @@ void html_contact(const struct page *p, const char *text)
 		}
 		html_text(p, part);
 		html_write(p, "%s", phone || post ? "</a>" : "");
-		starts = size > 1 || strchr(" ,;:(<", *text);
+		starts = size > 1 || strchr(WORD_GAPS, *text);
 		text += size;
 	}
+}
+
+void html_contact_buttons(const struct page *p, const char *text)
+{
+	char address[NOTICE_MAX + 1] = "", number[24] = "", digits[24];
+	for (const char *at = text; *at; at++) {
+		if (at > text && !strchr(WORD_GAPS, at[-1]))
+			continue;
+		if (!*address)
+			snprintf(address, sizeof address, "%.*s", (int)mail(at), at);
+		if (!*number && telephone(at, digits))
+			memcpy(number, digits, sizeof number);
+	}
+	if (!*address && !*number)
+		return;
+	/* neither can contain a character that HTML interprets */
+	html_write(p, "<div class=\"actions\">");
+	if (*address)
+		html_write(p, "<a class=\"button primary\" href=\"mailto:%s\"" ICON("envelope")
+			   ">%s</a>\n", address, say(p, "Écrire", "Write"));
+	if (*number)
+		html_write(p, "<a class=\"button%s\" href=\"tel:%s\"" ICON("telephone") ">%s</a>\n",
+			   *address ? "" : " primary", number, say(p, "Appeler", "Call"));
+	html_write(p, "</div>\n");
 }
 
 /* --- dates --- */
@@ -151,10 +179,32 @@ unsigned month_of(int64_t ms)
 	return d.year * 12 + d.month;
 }
 
+const char *html_month_name(const struct page *p, unsigned month)
+{
+	return (p->french ? months_fr : months_en)[month % 12];
+}
+
+const char *html_month_short(const struct page *p, unsigned month)
+{
+	static const char *const name[][2] = {
+		{ "janv.", "Jan" }, { "févr.", "Feb" }, { "mars", "Mar" }, { "avr.", "Apr" },
+		{ "mai", "May" }, { "juin", "Jun" }, { "juil.", "Jul" }, { "août", "Aug" },
+		{ "sept.", "Sep" }, { "oct.", "Oct" }, { "nov.", "Nov" }, { "déc.", "Dec" },
+	};
+	return name[month % 12][!p->french];
+}
+
 const char *html_month(const struct page *p, unsigned month, char out[NUMBER_ROOM])
 {
-	snprintf(out, NUMBER_ROOM, "%s %u", (p->french ? months_fr : months_en)[month % 12],
-		 month / 12);
+	snprintf(out, NUMBER_ROOM, "%s %u", html_month_name(p, month), month / 12);
+	return out;
+}
+
+const char *html_day_short(const struct page *p, int64_t ms, char out[NUMBER_ROOM])
+{
+	const struct day d = day_of(ms);
+	snprintf(out, NUMBER_ROOM, "%u%s" NO_BREAK "%s %u", d.day, p->french && d.day == 1 ? "er" : "",
+		 html_month_short(p, d.month), d.year);
 	return out;
 }
 
@@ -208,31 +258,39 @@ const char *page_lang(const struct page *p, char out[16])
 	return out;
 }
 
-static void write_way(const struct page *p, const char *path, const char *text)
+static void write_link(const struct page *p, const char *path, bool is_current, const char *text)
 {
 	char lang[16];
-	html_write(p, "<a href=\"%s%s%s\">%s</a>\n", p->root, path, page_lang(p, lang), text);
+	html_write(p, "<a href=\"%s%s%s\"%s><span>%s</span></a>\n", p->root, path,
+		   page_lang(p, lang), is_current ? " aria-current=\"page\"" : "", text);
 }
 
-/* The ways to all other pages, the same on each. */
-static void write_ways(const struct page *p)
+static void write_header(const struct page *p, enum page_tab current)
 {
+	static const struct {
+		enum page_group group;
+		const char *path, *french, *english;
+	} tab[TAB_NONE] = {
+		{ GROUP_FIGURES, "", "Chiffres", "Figures" },
+		{ GROUP_DEVICES, "d/", "Votre appareil", "Your device" },
+		{ GROUP_VERIFY, "verify", "Vérifier <span class=\"wide\">un justificatif</span>",
+		  "Verify <span class=\"wide\">a certificate</span>" },
+		{ GROUP_FIGURES, "data/", "Données <span class=\"wide\">ouvertes</span>", "Open data" },
+	};
 	char lang[16];
-	html_write(p, "<a class=\"site\" href=\"%s%s\">", p->root, page_lang(p, lang));
+	html_write(p, "<a class=\"brand\" href=\"%s%s\"><img src=\"%slogo.svg\" alt=\"\" "
+		   "width=\"40\" height=\"40\"><span>", p->root, page_lang(p, lang), p->root);
 	html_text(p, p->site);
-	html_write(p, "</a>\n<nav aria-label=\"%s\">\n", say(p, "Pages", "Pages"));
-	if (p->groups & GROUP_FIGURES)
-		write_way(p, "", say(p, "Chiffres", "Figures"));
-	if (p->groups & GROUP_DEVICES)
-		write_way(p, "d/", say(p, "Votre appareil", "Your device"));
-	if (p->groups & GROUP_VERIFY)
-		write_way(p, "verify", say(p, "Vérifier un fichier", "Check a file"));
-	if (p->groups & GROUP_FIGURES)
-		write_way(p, "data/", say(p, "Données ouvertes", "Open data"));
+	html_write(p, "</span></a>\n<nav class=\"tabs\" aria-label=\"Menu\">\n");
+	for (unsigned i = 0; i < TAB_NONE; i++) {
+		if (p->groups & tab[i].group)
+			write_link(p, tab[i].path, i == current,
+				   say(p, tab[i].french, tab[i].english));
+	}
 	html_write(p, "</nav>\n");
 }
 
-void page_begin(const struct page *p, const char *title, const char *other)
+void page_begin(const struct page *p, const char *title, enum page_tab current)
 {
 	html_write(p, "<!DOCTYPE html>\n<html lang=\"%s\">\n<head>\n<meta charset=\"utf-8\">\n"
 		   "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n"
@@ -240,36 +298,35 @@ void page_begin(const struct page *p, const char *title, const char *other)
 	html_text(p, title);
 	html_write(p, " – ");
 	html_text(p, p->site);
-	html_write(p, "</title>\n<style>\n");
-	write_bytes(p->out, pages_style, strlen(pages_style));
-	html_write(p, "</style>\n</head>\n<body>\n"
-		   "<a class=\"skip\" href=\"#main\">%s</a>\n<header>\n",
+	html_write(p, "</title>\n<link rel=\"icon\" href=\"%slogo.svg\">\n"
+		   "<link rel=\"stylesheet\" href=\"%sstyle.css\">\n</head>\n"
+		   "<body class=\"site\">\n"
+		   "<a class=\"skip\" href=\"#main\">%s</a>\n<header>\n", p->root, p->root,
 		   say(p, "Aller au contenu", "Skip to the content"));
-	write_ways(p);
-	html_write(p, "<a class=\"other\" lang=\"%s\" hreflang=\"%s\" href=\"?", say(p, "en", "fr"),
-		   say(p, "en", "fr"));
-	html_text(p, other);
-	html_write(p, "lang=%s\">%s</a>\n</header>\n<main id=\"main\">\n", say(p, "en", "fr"),
-		   say(p, "English", "Français"));
+	write_header(p, current);
+	html_write(p, "</header>\n<main id=\"main\">\n");
 }
 
-/* Who answers for the pages, and how accessible they are. */
-static void write_ends(const struct page *p)
+static void write_footer(const struct page *p)
 {
-	html_write(p, "<p>%s ", say(p, "Accessibilité" NO_BREAK ":", "Accessibility:"));
-	write_way(p, "accessibility", page_conformity(p));
-	html_write(p, "</p>\n<p>");
-	write_way(p, "legal", say(p, "Mentions légales et contact", "Legal notice and contact"));
-	html_write(p, "</p>\n");
+	char text[80];
+	html_write(p, "<p>%s</p>\n", say(p, "Ces pages ne déposent aucun cookie et n'appellent aucun autre site.",
+					 "These pages set no cookie and call no other site."));
+	snprintf(text, sizeof text, "%s %s", say(p, "Accessibilité" NO_BREAK ":", "Accessibility:"),
+		 page_conformity(p));
+	write_link(p, "accessibility", false, text);
+	write_link(p, "legal", false, say(p, "Mentions légales et contact", "Legal notice and contact"));
 }
 
-void page_end(const struct page *p)
+void page_end(const struct page *p, const char *arguments)
 {
+	const char *other = say(p, "en", "fr");
 	html_write(p, "</main>\n<footer>\n");
-	write_ends(p);
-	html_write(p, "<p>%s</p>\n</footer>\n</body>\n</html>\n",
-		   say(p, "Ces pages ne déposent aucun cookie et n'appellent aucun autre site.",
-		       "These pages set no cookie and call no other site."));
+	write_footer(p);
+	html_write(p, "<a lang=\"%s\" hreflang=\"%s\" href=\"?", other, other);
+	html_text(p, arguments);
+	html_write(p, "lang=%s\">%s</a>\n</footer>\n</body>\n</html>\n", other,
+		   say(p, "English", "Français"));
 }
 
 void page_frame(const struct page *p, bool at_end)
@@ -279,7 +336,31 @@ void page_frame(const struct page *p, bool at_end)
 		in.french = i == 0;
 		in.lang = say(&in, "fr", "en");
 		html_write(&in, "<div class=\"frame\" lang=\"%s\">\n", in.lang);
-		(at_end ? write_ends : write_ways)(&in);
+		if (at_end)
+			write_footer(&in);
+		else
+			write_header(&in, TAB_VERIFY);
 		html_write(&in, "</div>\n");
 	}
+}
+
+/* --- components --- */
+
+void html_hero(const struct page *p, const char *title, const char *sentence)
+{
+	html_write(p, "<div class=\"hero\"><div><h1>%s</h1>\n<p>%s</p></div></div>\n", title,
+		   sentence);
+}
+
+void html_card(const struct page *p, const char *title)
+{
+	html_write(p, "<section class=\"card\">\n<header><h2>%s</h2></header>\n", title);
+}
+
+void html_hatch(const struct page *p)
+{
+	html_write(p, "<svg class=\"unseen\" aria-hidden=\"true\">"
+		   "<pattern id=\"hatch\" width=\"6\" "
+		   "height=\"6\" patternUnits=\"userSpaceOnUse\" patternTransform=\"rotate(45)\">"
+		   "<path d=\"M3 0v6\"/></pattern></svg>\n");
 }

@@ -38,6 +38,8 @@ void html_write(const struct page *p, const char *fmt, ...) __attribute__((forma
 void html_text(const struct page *p, const char *text);
 /* The same; telephone numbers and mail addresses in it can be tapped. */
 void html_contact(const struct page *p, const char *text);
+/* Writes a button for the first mail address and for the first telephone number in the text. */
+void html_contact_buttons(const struct page *p, const char *text);
 
 #define NUMBER_ROOM 40
 /* "1 234 567", "1,234,567" */
@@ -53,20 +55,33 @@ int64_t day_after(int64_t ms, unsigned months);
 const char *html_iso_day(int64_t ms, char out[NUMBER_ROOM]);
 /* "mars 2026"; month: year * 12 + month - 1 */
 const char *html_month(const struct page *p, unsigned month, char out[NUMBER_ROOM]);
+/* "septembre", "sept." */
+const char *html_month_name(const struct page *p, unsigned month);
+const char *html_month_short(const struct page *p, unsigned month);
+/* "6 oct. 2026", of a civil time */
+const char *html_day_short(const struct page *p, int64_t ms, char out[NUMBER_ROOM]);
 /* "1er trimestre 2026"; month: the first of it */
 const char *html_quarter(const struct page *p, unsigned month, char out[NUMBER_ROOM]);
 unsigned month_of(int64_t ms);
 
-/* Everything up to the content of <main>, and from there to the end. title: foreign. other: the
- * arguments of this address without a language, each followed by "&". */
-void page_begin(const struct page *p, const char *title, const char *other);
-void page_end(const struct page *p);
-/* The ways to other pages, at the head or at the end, in both languages: for a page with both. */
+/* The entries of the menu. */
+enum page_tab { TAB_FIGURES, TAB_DEVICE, TAB_VERIFY, TAB_DATA, TAB_NONE };
+
+/* Everything up to the content of <main>. title: foreign. */
+void page_begin(const struct page *p, const char *title, enum page_tab current);
+/* Everything after the content. arguments: those of this address except the language, each followed
+ * by "&"; foreign. */
+void page_end(const struct page *p, const char *arguments);
+/* The content of the header or of the footer in both languages, for /verify. */
 void page_frame(const struct page *p, bool at_end);
 /* The argument that keeps the language in a link: "?lang=en", or "". */
 const char *page_lang(const struct page *p, char out[16]);
 
-/* daemon/pages/style.css, compiled in */
-extern const char pages_style[];
+/* The dark band with the title and one sentence, which the next element overlaps. */
+void html_hero(const struct page *p, const char *title, const char *sentence);
+/* Begins a card; end it with "</section>". */
+void html_card(const struct page *p, const char *title);
+/* Defines the pattern of the class "unknown", once for all charts of a page. */
+void html_hatch(const struct page *p);
 
 #endif

@@ -5,7 +5,8 @@
  *	facts     what tracd tells, as bytes
  *	choice    what the reader chose: language, period, territory
  *	counts    sums of the facts for that choice
- *	home      the first page: numbers, curve, map and tables; download its CSV and JSON
+ *	dashboard the first page: key figures, chart, map and tables; download its CSV and JSON
+ *	outline   the geometry of the map
  *	device    what may be known about a device
  *	data      where open data are, and what they mean
  *	refusal   everything that went wrong
@@ -19,13 +20,10 @@
 #include "daemon/pages/counts.h"
 #include "daemon/pages/html.h"
 
-#define CHOICE_ROOM 128
-
 /* The groups of pages that a setting can turn off. */
 enum page_group { GROUP_FIGURES = 1, GROUP_DEVICES = 2, GROUP_VERIFY = 4 };
 
-void page_home(const struct page *p, const struct facts_figures *g, const struct choice *c,
-	       const struct counts *n);
+void page_home(const struct page *p, const struct facts_figures *g, const struct choice *c);
 /* The same figures for programs, with names that stay; CSV is French if the address asks for it. */
 void page_months_csv(const struct page *p, const struct facts_figures *g, const struct choice *c,
 		     const struct counts *n);
@@ -34,13 +32,9 @@ void page_places_csv(const struct page *p, const struct facts_figures *g, const 
 void page_json(const struct page *p, const struct facts_figures *g, const struct choice *c,
 	       const struct counts *n);
 
-/* A number for people: "1 234", "secret", or "at least 1 234" when a part of its time is secret. */
-const char *page_told(const struct page *p, const struct told *t, char out[NUMBER_ROOM]);
-
 /* code: as it was asked for; foreign. */
 void page_device(const struct page *p, const char *code, const struct facts_device *d);
-/* A form for who types the code of a label, and a page with it. */
-void page_code_form(const struct page *p, const char *code);
+/* A page that asks for the code of a label. */
 void page_label(const struct page *p);
 
 void page_data(const struct page *p, const struct facts_open *d);

@@ -9,7 +9,7 @@ const { NPM, ADDRESS, KEEP, PATHS } = process.env
 const need = createRequire(join(NPM, "node_modules", "x"))
 const axe = readFileSync(need.resolve("axe-core/axe.min.js"), "utf8")
 const paths = PATHS ? PATHS.split(" ") : ["/", "/?period=2026&department=31", "/d/", "/d/K7QX3M9TC",
-	"/verify", "/legal", "/accessibility", "/nothing", "/?lang=en", "/accessibility?lang=en"]
+	"/verify", "/data/", "/legal", "/accessibility", "/nothing", "/?lang=en", "/accessibility?lang=en"]
 
 if (!/^http:\/\/127\.0\.0\.1:\d+$/.test(ADDRESS))
 	throw new Error(`no address of the test: ${ADDRESS}`)
@@ -59,12 +59,12 @@ async function fits(page, width, path, how) {
 async function reach() {
 	const page = await browser.newPage()
 	await page.goto(ADDRESS + "/")
-	for (let presses = 1; presses <= 20; presses++) {
+	for (let presses = 1; presses <= 40; presses++) {
 		await page.keyboard.press("Tab")
 		if (await page.evaluate(() => document.activeElement.href?.includes("months.csv")))
 			return presses
 	}
-	wrong.push("no download within 20 presses of Tab")
+	wrong.push("no download within 40 presses of Tab")
 }
 
 for (const path of paths)

@@ -55,7 +55,8 @@ rec() { # KIND FIELD=VALUE...
 disk=(medium.serial=S4EUNX0M715 medium.type=ssd medium.capacity_bytes=256GB)
 functions=power,display,keyboard,pointer,storage,memory,battery,sound,wireless,ports,charger
 rec received origin=external donor_type=company donor=73282932000074
-rec identified device_type=laptop brand=HP model='EliteBook 840' label="$label" scope=alpha "${disk[@]}"
+rec identified device_type=laptop brand=HP model='EliteBook 840' cpu='Core i5-8350U' \
+	label="$label" scope=alpha "${disk[@]}"
 rec data_erased "${disk[@]}" level=purge technique=block_erase tool=nwipe verification=full \
 	verification_result=success result=success
 rec tested grid=standard grid_version=1 functions_expected=11 \
@@ -64,15 +65,18 @@ rec refurbished_declared warranty_months=6
 rec made_available mode=solidarity_sale price_cents=9900 recipient_type=final_user \
 	public=low_income department=82
 wait_for 20 "the hub holds all" field_is rhinocc entries 6
-signed() { is 200 "$url/d/$label" && grep -q 'Toutes sont valables' "$WORK/page"; }
+signed() { is 200 "$url/d/$label" && grep -q 'sont signés' "$WORK/page"; }
 wait_for 20 "all is signed" signed
-says "Reconditionné en janvier $year, département"
+says "Reconditionné en janvier $year, "
+says "Collecté <small>2"
+says 'Core i5-8350U'
 says 'Haute-Garonne (31)'
 says 'Ordinateur portable HP EliteBook 840'
-says 'en reste aucune'
+says 'Anciennes données effacées'
 says '11 fonctions testées'
 says '6 mois'
-says 'Atelier Garonne, <a href="mailto:sav@garonne.example">sav@garonne.example</a>, <a href="tel:0500000000">'
+says '<strong>Atelier Garonne</strong>'
+says '<a href="mailto:sav@garonne.example">sav@garonne.example</a>, <a href="tel:0500000000">'
 for secret in 73282932000074 5CG8123ABC S4EUNX0M715 9900 '99,00' low_income modeste Tarn; do
 	never "$secret"
 done
@@ -139,7 +143,7 @@ wait_for 240 "the laptop is counted" counted
 says '"source": "Hub <RhinOcc> & Cie"'
 says '"since_2023": {"given": 1, "given_confirmed": 1, "refurbished": 1'
 is 200 "$url/?department=82&period=$year"
-says 'remis à des ménages modestes : <strong>1</strong>'
+says '<strong>1</strong> à des ménages modestes'
 is 200 "$url/departments.csv"
 says '82,Tarn-et-Garonne,1,1,0,0,1'
 is 200 "$url/months.csv"
@@ -151,11 +155,11 @@ later() { # DAY KIND FIELD=VALUE...
 }
 later 01 returned reason=after_sales
 says_so() { is 200 "$world/d/$label" && grep -qF "$1" "$WORK/page"; }
-wait_for 20 "the page says that it is back" says_so 'Cet appareil est dans un atelier.'
+wait_for 20 "the page says that it is back" says_so 'Cet appareil est dans un atelier'
 later 02 repaired operation=keyboard result=success
 later 03 made_available to_owner=yes
 wait_for 20 "the page says that its user has it" says_so 'Rendu à son utilisateur après une réparation'
-says "terminée depuis le 2 juillet $year"
+says "ont pris fin le 2 juillet $year"
 never 'ouvrez pas'
 
 say "two doors: the world gets the pages alone"

@@ -93,7 +93,7 @@ get 404 "${from[@]}" "$world/d/k7qx3m9tc"
 say "titles name what was chosen"
 year=$(date +%Y)
 get 200 "$world/?department=31&period=$year-01"
-says "<title>Haute-Garonne (31), janvier $year – "
+says "<title>Haute-Garonne (31), en janvier $year – "
 
 say "who answers for the pages"
 get 200 "$world/legal"

@@ -53,7 +53,7 @@ wait_for 60 "all is counted" counted
 truth months "$WORK/seed" "$WORK/out/months" "$told"
 fetch "?department=R76&period=$told" page
 households=$(sed -n "s/^$told,\([0-9]*\),.*/\1/p" "$WORK/out/months")
-says "remis à des ménages modestes : $households "
+says " $households à des ménages modestes"
 trac occitanie workshops --json | /usr/bin/python3 -c '
 import json, sys
 truth = json.load(open(sys.argv[1]))
@@ -64,7 +64,7 @@ for i, w in enumerate(sorted(json.load(sys.stdin)["workshops"], key=lambda w: in
 enter_web occitanie
 curl -sL -b "$WORK/jar" "$site/region?lang=en" >"$WORK/out/page"
 ready=$(tr -d '{}" ' <"$WORK/seed/truth.json" | tr , '\n' | awk -F: '/^ready/ { n += $2 } END { print n }')
-says "What can be promised $ready devices are ready, without data:"
+says "Ready to be given $ready at $shops workshops"
 
 say "the data officer: a quarter of each département"
 fetch "departments.csv?department=R76&period=$quarter" places

@@ -10,6 +10,8 @@
 
 #include <cmocka.h>
 
+#include "daemon/pages/assets.h"
+#include "daemon/pages/outline.h"
 #include "daemon/pages/pages.h"
 
 #define DAY_MS (INT64_C(24) * 3600 * 1000)
@@ -133,7 +135,7 @@ static const char *home(const char *query, bool french)
 	const struct page p = begin(french);
 	assert_int_equal(choice_read(query, NULL, &c, &f), 0);
 	counts_make(&g, &c, &counts);
-	page_home(&p, &g, &c, &counts);
+	page_home(&p, &g, &c);
 	free(g.row);
 	return written();
 }
@@ -236,9 +238,9 @@ static void a_region_states_its_own_numbers(void **state)
 {
 	(void)state;
 	const char *page = home("period=2026-03&department=R76", true);
-	assert_non_null(strstr(page, "<title>Occitanie, mars 2026 – "));
+	assert_non_null(strstr(page, "<title>Occitanie, en mars 2026 – "));
 	is_told(&counts.chosen, FACTS_GIVEN, 41);
-	assert_non_null(strstr(page, "ménages modestes\u00a0: <strong>41</strong>"));
+	assert_non_null(strstr(page, "<strong>41</strong> à des ménages modestes"));
 	assert_null(strstr(page, "Corse-du-Sud</a>"));
 	home("period=2026&department=R94", true);
 	is_told(&counts.chosen, FACTS_GIVEN, 17);
@@ -270,7 +272,7 @@ static void few_households_are_not_told(void **state)
 	assert_non_null(strstr(written(), "Code;Département;Remis à des ménages modestes;"));
 	assert_non_null(strstr((const char *)out.data, "\r\n82;Tarn-et-Garonne;secret;"));
 	const char *page = home("period=2026&department=82", true);
-	assert_non_null(strstr(page, "modestes\u00a0: <strong>secret</strong>"));
+	assert_non_null(strstr(page, ">secret</strong> à des ménages modestes"));
 	/* what is told of its other quarters */
 	p = begin(true);
 	page_json(&p, &g, &chosen, &counts);
@@ -284,9 +286,8 @@ static void silence_is_not_zero(void **state)
 	(void)state;
 	const char *page = home("department=82", true);
 	assert_non_null(strstr(page, "<li>Recycl&#39;82 &#60;b&#62;, Tarn-et-Garonne (82)\u00a0: "
-				     "11 septembre 2026</li>"));
+				     "dernier enregistrement le 11 septembre 2026</li>"));
 	assert_int_equal(counts.silent, MONTH(2026, 10));
-	assert_non_null(strstr(page, "octobre 2026</th><td class=\"n\">0</td><td class=\"n\">–</td>"));
 	page = home("department=31", true);
 	assert_null(strstr(page, "Recycl"));
 	assert_int_equal(counts.silent, 0);
@@ -301,7 +302,7 @@ static void no_data_make_a_page(void **state)
 	(void)state;
 	assert_int_equal(choice_read("period=2026-12", NULL, &c, &f), 0);
 	counts_make(&g, &c, &counts);
-	page_home(&p, &g, &c, &counts);
+	page_home(&p, &g, &c);
 	assert_null(strstr(written(), "nan"));
 	assert_non_null(strstr((const char *)out.data, "December 2026"));
 }
@@ -323,12 +324,144 @@ static void facts_survive_the_way(void **state)
 		assert_int_equal(facts_figures_read((struct span){ out.data, size }, &back), -1);
 }
 
+/* --- the dashboard --- */
+
+static const char *const occitanie[] = {
+	"31", "34", "30", "66", "81", "11", "12", "65", "82", "32", "46", "09", "48",
+};
+#define OCCITANIE (sizeof occitanie / sizeof *occitanie)
+
+/* A workshop in each département. They gave 1,000 devices from January to November 2025 for every
+ * 1,250 in 2026. The caller clears the result. */
+static struct facts_figures region(void)
+{
+	static const unsigned weight[OCCITANIE] = { 24, 18, 12, 9, 7, 6, 5, 5, 4, 3, 3, 3, 2 };
+	static const unsigned season[12] = { 4, 5, 5, 5, 6, 7, 5, 3, 7, 6, 6, 5 };
+	struct facts_figures g = {
+		.made_ms = today, .newest_ms = today, .threshold = 5, .workshops = OCCITANIE,
+		.workshop = calloc(OCCITANIE, sizeof *g.workshop), .reporting = OCCITANIE,
+	};
+	struct households now = { .count = 0 };
+	assert_non_null(g.workshop);
+	for (unsigned i = 0; i < OCCITANIE * 24; i++) {
+		const unsigned at = i / 24, month = i % 24;
+		const unsigned n = weight[at] * season[month % 12] * (month < 12 ? 4 : 5);
+		memcpy(g.workshop[at].department, occitanie[at], 2);
+		g.workshop[at].last_ms = today;
+		count(&g, &now, MONTH(2025, 1) + month, occitanie[at], n * 3 / 5, n - n * 3 / 5,
+		      n * 8 / 7);
+	}
+	tell(&g, &now);
+	return g;
+}
+
+/* Some hand-overs of December have no place yet. */
+static void add_unattributed(struct facts_figures *g)
+{
+	g->backlog.item = calloc(1, sizeof *g->backlog.item);
+	assert_non_null(g->backlog.item);
+	g->backlog.count = g->backlog.room = 1;
+	g->backlog.item[0].month = MONTH(2026, 12);
+	g->backlog.item[0].counts.unattributed = 240;
+}
+
+/* The workshop of Tarn-et-Garonne recorded last on 11 September. */
+static void add_silence(struct facts_figures *g)
+{
+	unsigned kept = 0;
+	g->workshop[8] = workshop[1];
+	backlog_add_workshop(&g->backlog, "montauban", "82", workshop[1].last_ms, today);
+	for (unsigned i = 0; i < g->count; i++) {
+		if (strcmp(g->row[i].place, "82") || g->row[i].month <= MONTH(2026, 9))
+			g->row[kept++] = g->row[i];
+	}
+	g->count = kept;
+}
+
+static const char *dashboard(const struct facts_figures *g, const char *query)
+{
+	struct choice c;
+	struct fault f;
+	assert_int_equal(choice_read(query, NULL, &c, &f), 0);
+	const struct page p = begin(c.french);
+	page_home(&p, g, &c);
+	return written();
+}
+
+static void the_dashboard_opens_on_its_region_and_year(void **state)
+{
+	struct facts_figures g = region();
+	(void)state;
+	const char *page = dashboard(&g, NULL);
+	assert_non_null(strstr(page, "<h1>Le réemploi informatique en Occitanie</h1>"));
+	assert_non_null(strstr(page, "De janvier à novembre 2026, comparé"));
+	assert_non_null(strstr(page, "<strong>29\u00a0795</strong> remis à des bénéficiaires <small>"
+				     "<b>+25\u00a0%</b> sur 2025 (23\u00a0836)"));
+	assert_non_null(strstr(page, "Les 13 départements"));
+	assert_null(strstr(page, "<title>Paris"));
+	for (unsigned i = 1; i <= 4; i++) {
+		char shape[32];
+		snprintf(shape, sizeof shape, "<path class=\"q%u\"", i);
+		assert_non_null(strstr(page, shape));
+	}
+	/* December is not over, so the years cannot be compared */
+	assert_null(strstr(dashboard(&g, "period=2026&department=R76"), "%</b>"));
+	/* these addresses mean what they always did */
+	assert_non_null(strstr(dashboard(&g, "period=&department="), "<title>France, depuis 2023"));
+	assert_non_null(strstr(dashboard(&g, "period=2025"), "<title>France, en 2025"));
+	memcpy(g.workshop[0].department, "59", 2);
+	assert_non_null(strstr(dashboard(&g, "lang=en"), "<h1>Computer reuse in France</h1>"));
+	memcpy(g.region, "R32", 3);
+	assert_non_null(strstr(dashboard(&g, NULL), "dans les Hauts-de-France</h1>"));
+	facts_figures_clear(&g);
+}
+
+static void the_dashboard_never_shows_unknown_as_zero(void **state)
+{
+	struct facts_figures g = region();
+	(void)state;
+	add_unattributed(&g);
+	add_silence(&g);
+	const char *page = dashboard(&g, NULL);
+	assert_non_null(strstr(page, "<strong>≥\u00a029\u00a0555</strong> remis à des bénéficiaires"));
+	assert_null(strstr(page, "%</b>"));
+	assert_non_null(strstr(page, "<path class=\"unknown\""));
+	assert_non_null(strstr(page, "<rect class=\"unknown\" x=\""));
+	page = dashboard(&g, "period=2026-12&department=82");
+	assert_non_null(strstr(page, "Remises pas encore attribuées\u00a0: 240"));
+	assert_non_null(strstr(page, ">pas encore connu</strong> remis à des bénéficiaires"));
+	assert_null(strstr(page, ">0</strong>"));
+	assert_null(strstr(page, ">0</td>"));
+	facts_figures_clear(&g);
+}
+
+static void every_territory_has_a_map(void **state)
+{
+	struct facts_figures g = region();
+	(void)state;
+	add_unattributed(&g);
+	for (unsigned i = 0; i < places_number(); i++) {
+		const struct place at = place_at(i);
+		struct box b = BOX_EMPTY;
+		struct point center;
+		char query[32];
+		outline_bound(at.outline, &b);
+		assert_true(outline_center(at.outline, &center) > 0);
+		assert_true(b.min.x >= 0 && b.max.x <= 640 && b.min.y >= 0 && b.max.y <= 560);
+		if (at.enlarged || i % 4)
+			continue;
+		snprintf(query, sizeof query, "period=2026&department=%s", at.code);
+		assert_non_null(strstr(dashboard(&g, query), "<path class=\"chosen\" d=\"M"));
+	}
+	facts_figures_clear(&g);
+}
+
 /* --- a device --- */
 
 static const struct facts_device good = {
 	.found = FOUND_ONE, .type = 2, .model = "HP <EliteBook>", .stage = STAGE_GIVEN,
 	.made_ms = (INT64_C(20807)) * DAY_MS, .memory_bytes = UINT64_C(8) << 30, .battery = 81,
-	.system = "Linux <Mint>", .grade = "B",
+	.cpu = "Core i5-8350U", .collected_ms = 20520 * DAY_MS, .system = "Linux <Mint>", .grade = "B",
 	.refurbished = FACTS_YES, .refurbished_ms = 20528 * DAY_MS, .department = "31",
 	.workshop = "Atelier Garonne", .contact = "<sav@garonne.example>",
 	.given_ms = 20600 * DAY_MS, .warranty_months = 6,
@@ -353,10 +486,10 @@ static void a_device_says_what_is_proved(void **state)
 	struct facts_device d = good;
 	(void)state;
 	const char *page = device(&d, true);
-	assert_non_null(strstr(page, "Reconditionné en mars 2026, département\u00a0: Haute-Garonne (31)."));
+	assert_non_null(strstr(page, "Reconditionné en mars 2026, Haute-Garonne (31)."));
 	assert_non_null(strstr(page, "Ordinateur portable HP &#60;EliteBook&#62;"));
-	assert_non_null(strstr(page, "Il n'en reste aucune."));
-	assert_non_null(strstr(page, "Toutes sont valables"));
+	assert_non_null(strstr(page, "Anciennes données effacées"));
+	assert_non_null(strstr(page, "(9) sont signés"));
 	assert_null(strstr(page, "<b>"));
 	d.erased = FACTS_UNKNOWN;
 	d.refurbished = FACTS_UNKNOWN;
@@ -364,8 +497,8 @@ static void a_device_says_what_is_proved(void **state)
 	d.pending = 2;
 	page = device(&d, true);
 	assert_null(strstr(page, "Reconditionné en"));
-	assert_null(strstr(page, "Il n'en reste aucune."));
-	assert_null(strstr(page, "Toutes sont valables"));
+	assert_null(strstr(page, "Anciennes données effacées"));
+	assert_null(strstr(page, "(9) sont signés"));
 	assert_non_null(strstr(page, "rien ne prouve qu'il est effacé"));
 	d.stage = STAGE_LOST;
 	assert_non_null(strstr(device(&d, false), "reported lost"));
@@ -378,9 +511,9 @@ static void a_device_is_where_it_is(void **state)
 		enum facts_stage stage;
 		const char *says;
 	} where[] = {
-		{ STAGE_READY, "en stock dans un atelier\u00a0: il n'a encore été remis à personne" },
+		{ STAGE_READY, "en stock dans un atelier</h1>" },
 		{ STAGE_MOVING, "n'est jamais arrivé" }, { STAGE_STOLEN, "déclaré volé" },
-		{ STAGE_WORKSHOP, "Cet appareil est dans un atelier." },
+		{ STAGE_WORKSHOP, "Cet appareil est dans un atelier</h1>" },
 	};
 	struct facts_device d = good;
 	(void)state;
@@ -389,7 +522,7 @@ static void a_device_is_where_it_is(void **state)
 		const char *page = device(&d, true);
 		assert_non_null(strstr(page, where[i].says));
 		assert_null(strstr(page, "Reconditionné en"));
-		assert_null(strstr(page, "Garantie"));
+		assert_null(strstr(page, "Garanti"));
 		assert_non_null(strstr(page, "prévenez l'atelier"));
 	}
 	d = good;
@@ -397,14 +530,14 @@ static void a_device_is_where_it_is(void **state)
 	const char *page = device(&d, true);
 	assert_non_null(strstr(page, "Rendu à son utilisateur après une réparation, le 4 septembre 2026"));
 	assert_null(strstr(page, "N'ouvrez pas"));
-	assert_non_null(strstr(page, "Mémoire\u00a0: 8\u00a0Go"));
+	assert_non_null(strstr(page, "Mémoire</dt><dd>8\u00a0Go"));
 	assert_non_null(strstr(page, "Disque SSD 256\u00a0Go"));
 	assert_non_null(strstr(page, "Linux &#60;Mint&#62;"));
 	assert_non_null(strstr(page, "81\u00a0%"));
 	d.memory_bytes = 8000000000;           /* as people write it */
-	assert_non_null(strstr(device(&d, true), "Mémoire\u00a0: 8\u00a0Go"));
+	assert_non_null(strstr(device(&d, true), "Mémoire</dt><dd>8\u00a0Go"));
 	d.disk[0].verified = false;
-	assert_null(strstr(device(&d, true), "Il n'en reste aucune."));
+	assert_non_null(strstr(device(&d, true), "sans relecture de contrôle"));
 }
 
 static void a_doubtful_disk_is_not_called_erased(void **state)
@@ -417,7 +550,7 @@ static void a_doubtful_disk_is_not_called_erased(void **state)
 		d.erased = i == 2 ? FACTS_NO : FACTS_YES;
 		const char *page = device(&d, true);
 		assert_null(strstr(page, "Reconditionné en"));
-		assert_null(strstr(page, "Il n'en reste aucune."));
+		assert_null(strstr(page, "Anciennes données effacées"));
 	}
 }
 
@@ -426,15 +559,16 @@ static void who_has_it_knows_what_to_do(void **state)
 {
 	struct facts_device d = good;
 	(void)state;
-	assert_non_null(strstr(device(&d, true), "6 mois\u00a0: terminée depuis le 27 novembre 2026"));
-	assert_non_null(strstr((const char *)out.data, "deux ans\u00a0: jusqu'au 27 mai 2028"));
+	assert_non_null(strstr(device(&d, true), "Ses 6 mois ont pris fin le 27 novembre 2026"));
+	assert_non_null(strstr((const char *)out.data, "légale court jusqu'au 27 mai 2028"));
 	d.given_ms = 20696 * DAY_MS;         /* 31 August 2026 */
-	assert_non_null(strstr(device(&d, false), "6 months: until 28 February 2027"));
+	assert_non_null(strstr(device(&d, false), "Under warranty until 28\u00a0Feb 2027"));
 	d.erased = FACTS_UNKNOWN;
 	d.disk[0].data = DISK_LEFT;
 	assert_non_null(strstr(device(&d, true), "demandez à l'atelier de les effacer"));
-	assert_non_null(strstr((const char *)out.data, "Garonne, &#60;<a href=\"mailto:sav@garonne.example\">"
-					  "sav@garonne.example</a>&#62;. "));
+	assert_non_null(strstr((const char *)out.data,
+			       "<br>\n&#60;<a href=\"mailto:sav@garonne.example\">"
+					  "sav@garonne.example</a>&#62;</p>"));
 	d.contact[0] = '\0';
 	assert_non_null(strstr(device(&d, true), "<a href=\"tel:0500000000\">05 00 00 00 00</a>"));
 }
@@ -482,33 +616,52 @@ static struct facts_figures large(void)
 
 static void keep_home(const struct facts_figures *g, const char *query, const char *name)
 {
-	struct choice c;
-	struct fault f;
-	assert_int_equal(choice_read(query, NULL, &c, &f), 0);
-	const struct page p = begin(c.french);
-	counts_make(g, &c, &counts);
-	page_home(&p, g, &c, &counts);
-	written();
+	dashboard(g, query);
 	keep(name);
+}
+
+static void keep_assets(void)
+{
+	static const char *const name[] = { "/style.css", "/logo.svg", "/inter.ttf" };
+	for (unsigned i = 0; i < sizeof name / sizeof *name; i++) {
+		char path[512];
+		struct asset a;
+		assert_true(asset_find(name[i], &a));
+		snprintf(path, sizeof path, "%s%s", getenv("PAGES"), name[i]);
+		FILE *to = fopen(path, "w");
+		assert_non_null(to);
+		assert_int_equal(fwrite(a.body.data, 1, a.body.size, to), a.body.size);
+		assert_int_equal(fclose(to), 0);
+	}
+}
+
+static void keep_dashboards(void)
+{
+	struct facts_figures g = { .made_ms = today, .waiting = 1200 };
+	keep_home(&g, "", "empty");
+	g = figures();
+	keep_home(&g, "", "few");
+	free(g.row);
+	g = region();
+	add_unattributed(&g);
+	keep_home(&g, "", "region");
+	add_silence(&g);
+	keep_home(&g, "period=2026&department=82", "silent");
+	facts_figures_clear(&g);
+	g = large();
+	keep_home(&g, "period=", "large");
+	keep_home(&g, "lang=en&period=2025&department=R11", "large-english");
+	free(g.row);
 }
 
 static void examples_are_written(void **state)
 {
-	struct facts_figures g = { .made_ms = today, .waiting = 1200 };
 	struct facts_device d = good;
 	(void)state;
 	if (!getenv("PAGES"))
 		skip();
-	keep_home(&g, "", "empty");
-	g = figures();
-	keep_home(&g, "", "few");
-	keep_home(&g, "period=2026&department=82", "few-there");
-	keep_home(&g, "department=R76", "region");
-	free(g.row);
-	g = large();
-	keep_home(&g, "", "large");
-	keep_home(&g, "lang=en&period=2026&department=82", "large-english");
-	free(g.row);
+	keep_assets();
+	keep_dashboards();
 	struct page p = begin(true);
 	page_legal(&p);
 	written();
@@ -559,6 +712,9 @@ int main(void)
 		cmocka_unit_test(silence_is_not_zero),
 		cmocka_unit_test(no_data_make_a_page),
 		cmocka_unit_test(facts_survive_the_way),
+		cmocka_unit_test(the_dashboard_opens_on_its_region_and_year),
+		cmocka_unit_test(the_dashboard_never_shows_unknown_as_zero),
+		cmocka_unit_test(every_territory_has_a_map),
 		cmocka_unit_test(a_device_says_what_is_proved),
 		cmocka_unit_test(a_device_is_where_it_is),
 		cmocka_unit_test(a_doubtful_disk_is_not_called_erased),

@@ -10,11 +10,13 @@ $(FONTS)/%:
 
 # The file is replaced only if it differs, so that a change of a page does not relink tracd.
 $(BUILD)/gen/$(ASSETS)/icons.css: $(ASSETS)/icons.sh $(ASSETS)/style.css \
-		$(wildcard cli/web/*.[ch] cli/web/*.js daemon/pages/*.[ch] daemon/http/*.c)
+		$(wildcard cli/web/*.[ch] cli/web/*.js daemon/pages/*.[ch] daemon/http/*.c) \
+		daemon/pages/verify/page.html
 	@mkdir -p $(@D)
 	$(Q)$< $(ICONS) $(filter-out $<,$^) >$@.new
 	$(Q)if cmp -s $@.new $@; then rm $@.new; else mv $@.new $@; fi
-$(BUILD)/gen/$(ASSETS)/whole.css: $(ASSETS)/style.css $(BUILD)/gen/$(ASSETS)/icons.css
+$(BUILD)/gen/$(ASSETS)/whole.css: $(ASSETS)/style.css $(ASSETS)/hub.css \
+		$(BUILD)/gen/$(ASSETS)/icons.css
 	$(Q)cat $^ >$@
 
 $(BUILD)/obj/daemon/pages/assets.o: $(BUILD)/gen/$(ASSETS)/whole.css $(ASSETS)/logo.svg $(FONT)

@@ -67,7 +67,7 @@ async function openCertificate(file, files, authority, progress) {
 	const attestation = await checkAttestations(opened,
 		{ donor: claimedDonor(document, donor), made: Date.parse(made), signer });
 	return { ...opened, kind: "certificate", signer, donor, year, made: Date.parse(made), bundleHash,
-		attestation };
+		attestation, summary: readSummary(document) };
 }
 
 async function openAlone({ bytes }, files, authority, progress) {

@@ -95,14 +95,26 @@ function element(name, text, className = "") {
 	return e;
 }
 
+function heading(a) {
+	const head = element("header", "", "head"), text = element("div", "");
+	const isGood = !a.refusal && isSure(a) && (a.kind !== "bundle" || a.all > 0) &&
+		(a.kind !== "certificate" || a.summary?.findings.length === 0);
+	text.append(element("h2", say(title(a))), element("small", a.file.name));
+	head.append(element("span", "", `tile big ${isGood ? "ok" : "warn"}`), text);
+	return head;
+}
+
 function show(answers, authority) {
 	$("answers").replaceChildren(...answers.map((a) => {
-		const section = element("section", "", word(a)), list = element("dl", "");
+		const section = element("section", "", "card"), list = element("dl", "", "facts");
 		section.dataset.answer = word(a);
-		for (const [name, text] of lines(a, authority))
-			list.append(element("dt", say(name)), element("dd", text));
-		section.append(element("p", a.file.name, "faint"), element("h2", say(title(a))),
-			list);
+		for (const [name, text] of lines(a, authority)) {
+			const row = element("div", "");
+			row.append(element("dt", say(name)), element("dd", text));
+			list.append(row);
+		}
+		section.append(heading(a),
+			...a.kind === "certificate" ? showFindings(a.summary, isSure(a)) : [], list);
 		return section;
 	}));
 }
@@ -118,7 +130,7 @@ function tell(said, className = "") {
 
 /* What a screen reader says by itself when the answers are there; who sees them needs no more. */
 const heard = (answers) => [0, 1].map((language) =>
-	answers.map((a) => `${a.file.name} : ${title(a)[language]}`).join(" "));
+	answers.map((a) => `${a.file.name} : ${title(a)[language]} ${worstFinding(a.summary)[language]}`).join(" "));
 
 /* How often files were given: an answer about earlier ones comes too late. */
 let turn = 0;
@@ -148,7 +160,7 @@ async function check(given) {
 			return;
 		last = [answers, authority];
 		show(...last);
-		tell(heard(answers), "heard");
+		tell(heard(answers), "unseen");
 	} catch (refusal) {
 		$("answers").replaceChildren();
 		tell(refusal.said ?? [refusal.message, refusal.message]);

@@ -1,9 +1,11 @@
 # The page /verify as one file, and as bytes in libdaemon.a, because tracd-http may open no file.
 VERIFY = daemon/pages/verify
-$(BUILD)/verify.html: $(VERIFY)/build.sh $(wildcard $(addprefix $(VERIFY)/,*.js *.html *.css))
+COMMON_STYLE = $(BUILD)/gen/daemon/pages/assets/whole.css
+$(BUILD)/verify.html: $(VERIFY)/build.sh $(COMMON_STYLE) \
+		$(wildcard $(addprefix $(VERIFY)/,*.js *.html *.css))
 	@mkdir -p $(@D)
 	$(call tell,PAGE,$(VERIFY))
-	$(Q)$< >$@
+	$(Q)$< $(COMMON_STYLE) >$@
 $(BUILD)/gen/$(VERIFY)/page.c: $(BUILD)/verify.html
 	@mkdir -p $(@D)
 	$(Q){ echo 'const unsigned char pages_verify_html[] = {'; \

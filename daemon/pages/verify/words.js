@@ -38,7 +38,7 @@ const words = {
 	untrusting: ["Donnez d'abord, ci-dessous, la clé de l'autorité du réseau.",
 		"First give the key of the network's authority, below."],
 	checking: (done, all) => [`Vérification : ${done} événements sur ${all}`, `Checking: ${done} of ${all} events`],
-	page: ["Vérifier un fichier de preuve", "Check a proof"],
+	page: ["Vérifier un justificatif", "Verify a certificate"],
 
 	/* the answer */
 	refused: ["Ne vous y fiez pas.", "Do not rely on it."],

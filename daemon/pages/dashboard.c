@@ -1,0 +1,501 @@
+/*
+ * The first public page: the key figures of a territory and a period, beside those of the year
+ * before, then a chart, a map and the downloads.
+ */
+#include "daemon/pages/dashboard.h"
+
+#include <ctype.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "daemon/pages/assets.h"
+
+/* The goal of France Numérique Ensemble from 2023 to 2027: doc/domain.md. */
+#define GOAL 2000000
+/* More silent workshops than this are listed only on request. */
+#define SILENT_SHOWN 5
+
+/* --- what the page shows when the address chooses nothing --- */
+
+/* The hub's own region, or the region of all workshops; "" for France. */
+static void default_territory(const struct facts_figures *g, char out[4])
+{
+	const char *region = "";
+	if (place_exists(g->region)) {
+		memcpy(out, g->region, 4);
+		return;
+	}
+	*out = '\0';
+	for (uint32_t i = 0; i < g->workshops; i++) {
+		const int at = place_find(g->workshop[i].department);
+		if (at < 0 || (i > 0 && strcmp(region, place_at(at).region)))
+			return;
+		region = place_at(at).region;
+	}
+	if (*region)
+		snprintf(out, 4, "R%.2s", region);
+}
+
+/* The published months of a year, which can be compared with the same months a year earlier. */
+static void choose_year(const struct facts_figures *g, unsigned year, struct choice *c)
+{
+	c->from = year * 12;
+	c->to = g->told / 12 == year ? g->told : c->from + 11;
+	if (c->to % 12 == 11)
+		snprintf(c->period, sizeof c->period, "%u", year % 10000);
+	else
+		snprintf(c->period, sizeof c->period, "%u-01/%u-%02u", year % 10000, year % 10000,
+			 c->to % 12 + 1);
+}
+
+static void count(struct dashboard *d)
+{
+	struct choice *c = &d->choice;
+	if (c->is_default) {
+		default_territory(d->facts, c->department);
+		if (d->facts->told >= FIRST_MONTH)
+			choose_year(d->facts, d->facts->told / 12, c);
+	}
+	counts_make(d->facts, c, &d->counts);
+	if (c->is_default && !sums_have_devices(&d->counts.chosen)) {
+		c->from = c->to = 0;
+		*c->period = '\0';
+		counts_make(d->facts, c, &d->counts);
+	}
+	period_phrase(d->page, d->counts.first, c->to, d->period);
+}
+
+/* --- the title and the goal --- */
+
+/* "en Occitanie". A département follows a colon, because each name has its own preposition. */
+static const char *preposition(const struct page *p, const char *territory)
+{
+	if (*territory && *territory != 'R')
+		return say(p, "\u00a0:<br> ", ":<br> ");
+	if (!p->french)
+		return " in ";
+	if (!strcmp(territory, "R32") || !strcmp(territory, "R52"))
+		return " dans les ";
+	if (!strcmp(territory, "R04") || !strcmp(territory, "R06"))
+		return " à ";
+	return strcmp(territory, "R44") ? " en " : " dans le ";
+}
+
+static const char *territory_name(const struct choice *c, char out[64])
+{
+	return *c->department ? place_title(c->department, out) : "France";
+}
+
+static void write_goal(const struct dashboard *d)
+{
+	const struct page *p = d->page;
+	const struct told *t = &d->counts.programme.of[FACTS_GIVEN];
+	char text[NUMBER_ROOM], share[NUMBER_ROOM];
+	html_write(p, "<section><h2>%s</h2>\n<p>",
+		   say(p, "Objectif national, de 2023 à 2027", "National goal, from 2023 to 2027"));
+	if (told_has_number(t)) {
+		html_write(p, "<strong>%s</strong> %s", told_short(p, t, text),
+			   say(p, "sur 2\u00a0millions", "of 2\u00a0million"));
+		if (t->is >= GOAL / 1000)
+			html_write(p, " (%s)", html_percent(p, t->is, GOAL, share));
+		html_write(
+			p,
+			"</p>\n<progress value=\"%llu\" max=\"%d\" aria-label=\"%s\"></progress>\n",
+			(unsigned long long)t->is, GOAL,
+			say(p, "Part de l'objectif atteinte", "Share of the goal reached"));
+	} else {
+		html_write(p, "<strong>%s</strong> %s%s</p>\n",
+			   say(p, "2\u00a0millions", "2\u00a0million"),
+			   say(p, "· résultat\u00a0: ", "· result: "), told_short(p, t, text));
+	}
+	html_write(
+		p, "<small>%s</small></section>",
+		say(p,
+		    "Appareils remis à des ménages modestes par tout le réseau (France Numérique Ensemble).",
+		    "Devices given to low-income households by the whole network (France Numérique Ensemble)."));
+}
+
+static void write_hero(const struct dashboard *d)
+{
+	const struct page *p = d->page;
+	const struct choice *c = &d->choice;
+	char place[64], number[NUMBER_ROOM];
+	unsigned count = 0;
+	for (uint32_t i = 0; i < d->facts->workshops; i++)
+		count += !*c->department
+			 || place_holds(c->department, d->facts->workshop[i].department);
+	html_write(p, "<div class=\"hero\"><div><h1>%s%s",
+		   say(p, "Le réemploi informatique", "Computer reuse"),
+		   preposition(p, c->department));
+	html_text(p, territory_name(c, place));
+	html_write(
+		p, "</h1>\n<p>%s %s</p></div>\n",
+		count > 1 ? html_number(p, count, number) : say(p, "Nos", "Our"),
+		say(p,
+		    "ateliers effacent, réparent et remettent des ordinateurs à celles et ceux qui en ont "
+		    "besoin, et gardent la trace signée de chaque appareil.",
+		    "workshops erase, repair and hand over computers to people who need them, and keep a "
+		    "signed record of each device."));
+	/* a workshop does not know the figures of the whole network */
+	if (!d->facts->own)
+		write_goal(d);
+	html_write(p, "</div>\n");
+}
+
+/* --- the key figures --- */
+
+/* A change is computed only between exact numbers of periods that are over. */
+static void write_change(const struct dashboard *d, const struct told *now, const struct told *past)
+{
+	const struct page *p = d->page;
+	const unsigned from = d->choice.from - 12, to = d->choice.to - 12;
+	char text[NUMBER_ROOM], year[16];
+	snprintf(year, sizeof year, from / 12 == to / 12 ? "%u" : "%u–%u", from / 12, to / 12);
+	told_short(p, past, text);
+	if (!told_is_exact(now) || !told_is_exact(past) || !past->is
+	    || d->choice.to >= d->counts.now) {
+		html_write(p, " <small>%s%s%s</small>", year, say(p, "\u00a0: ", ": "), text);
+		return;
+	}
+	const uint64_t change = now->is < past->is ? past->is - now->is : now->is - past->is;
+	char percent[NUMBER_ROOM];
+	html_write(p, " <small><b>%s%s%s</b> %s %s (%s)</small>", now->is < past->is ? "−" : "+",
+		   html_number(p, (100 * change + past->is / 2) / past->is, percent),
+		   say(p, "\u00a0%", "%"), say(p, "sur", "on"), year, text);
+}
+
+/* Counts the same months a year earlier. Returns false if there is nothing to compare with. */
+static bool count_past(const struct dashboard *d, struct sums *out)
+{
+	struct choice c = d->choice;
+	if (c.from < FIRST_MONTH + 12 || !c.to || c.to - c.from >= 12 || !d->counts.months)
+		return false;
+	struct counts *n = malloc(sizeof *n);
+	if (!n)
+		return false;
+	c.from -= 12;
+	c.to = c.from + d->counts.months - 1;
+	counts_make(d->facts, &c, n);
+	*out = n->chosen;
+	free(n);
+	return sums_have_devices(out);
+}
+
+/* Returns whether the figures are compared with the year before. */
+static bool write_figures(const struct dashboard *d)
+{
+	static const struct {
+		enum facts_number number;
+		const char *french, *english;
+	} key[] = {
+		{ FACTS_COLLECTED, "appareils collectés", "devices collected" },
+		{ FACTS_MADE, "déclarés reconditionnés", "declared refurbished" },
+		{ FACTS_OUT, "remis à des bénéficiaires", "given to users" },
+		{ FACTS_GIVEN, "à des ménages modestes", "to low-income households" },
+	};
+	const struct page *p = d->page;
+	struct sums past;
+	char text[NUMBER_ROOM];
+	const bool has_past = count_past(d, &past);
+	html_write(p, "<ul class=\"figures\">\n");
+	for (unsigned i = 0; i < sizeof key / sizeof *key; i++) {
+		const struct told *t = &d->counts.chosen.of[key[i].number];
+		html_write(p, "<li><strong%s>%s</strong> %s",
+			   !told_has_number(t)                              ? " class=\"words\""
+			   : t->is >= (told_is_exact(t) ? 1000000 : 100000) ? " class=\"long\""
+									    : "",
+			   told_short(p, t, text), say(p, key[i].french, key[i].english));
+		if (has_past)
+			write_change(d, t, &past.of[key[i].number]);
+		html_write(p, "</li>\n");
+	}
+	html_write(p, "</ul>\n");
+	return has_past;
+}
+
+static void write_chip(const struct dashboard *d, const char *period, const char *territory,
+		       const char *text)
+{
+	const struct choice *c = &d->choice;
+	html_write(d->page, "<a href=\"");
+	write_address(d->page, period, territory);
+	html_write(d->page, "\"%s>",
+		   strcmp(period, c->period) || strcmp(territory, c->department)
+			   ? ""
+			   : " aria-current=\"true\"");
+	html_text(d->page, text);
+	html_write(d->page, "</a>\n");
+}
+
+static void write_period(const struct dashboard *d, bool has_past)
+{
+	const struct page *p = d->page;
+	const struct choice *c = &d->choice;
+	const unsigned now = d->counts.now / 12;
+	char text[64];
+	bool has_bound = false;
+	for (unsigned i = 0; i < FACTS_NUMBERS; i++)
+		has_bound |= d->counts.chosen.of[i].status == FIGURE_AT_LEAST;
+	html_write(p, "<div class=\"picked\"><small>%c%s%s.%s</small>\n",
+		   toupper((unsigned char)*d->period), d->period + 1,
+		   has_past ? say(p, ", comparé aux mêmes mois un an plus tôt",
+				  ", compared with the same months a year earlier")
+			    : "",
+		   has_bound ? say(p, " ≥\u00a0: au moins.", " ≥: at least.") : "");
+	html_write(p, "<nav class=\"chips\" aria-label=\"%s\">\n",
+		   say(p, "Période et territoire", "Period and territory"));
+	for (unsigned year = now; year + 1 >= now && year >= FIRST_MONTH / 12; year--) {
+		struct choice other = *c;
+		choose_year(d->facts, year, &other);
+		snprintf(text, sizeof text, "%u", year);
+		write_chip(d, strcmp(text, c->period) ? other.period : text, c->department, text);
+	}
+	write_chip(d, "", c->department, say(p, "Depuis 2023", "Since 2023"));
+	if (d->counts.by_quarter)
+		write_chip(d, c->period, d->counts.around, place_title(d->counts.around, text));
+	else if (*c->department)
+		write_chip(d, c->period, "", "France");
+	html_write(p, "<a href=\"#choose\">%s</a>\n</nav></div>\n",
+		   say(p, "Autre choix…", "Other…"));
+}
+
+/* --- what the figures lack --- */
+
+static void write_note(const struct page *p, const char *format, uint64_t count)
+{
+	char number[NUMBER_ROOM];
+	html_write(p, "<div class=\"note\"" ICON("info-circle") "><p>");
+	html_write(p, format, html_number(p, count, number));
+	html_write(p, "</p></div>\n");
+}
+
+static void write_gaps(const struct dashboard *d)
+{
+	const struct page *p = d->page;
+	/* the default period ends before the months that its chart shows as incomplete */
+	const uint64_t unattributed = d->choice.is_default ? d->counts.programme.unattributed
+							   : d->counts.chosen.unattributed;
+	if (d->facts->own)
+		write_note(
+			p,
+			say(p,
+			    "Ces chiffres viennent de cet atelier et de ceux avec qui il échange des appareils. "
+			    "Ceux de tout le réseau sont publiés par ses hubs.",
+			    "These numbers come from this workshop and those it exchanges devices with. "
+			    "The hubs of the network publish those of all workshops."),
+			0);
+	if (d->facts->waiting)
+		write_note(
+			p,
+			say(p,
+			    "Les chiffres sont en cours de calcul\u00a0: ils seront complets dans quelques "
+			    "minutes. Enregistrements à compter\u00a0: %s.",
+			    "The numbers are being computed and will be complete in a few minutes. "
+			    "Records left to count: %s."),
+			d->facts->waiting);
+	if (unattributed)
+		write_note(
+			p,
+			say(p,
+			    "<b>Remises pas encore attribuées\u00a0: %s</b> dans tout le réseau. Les ateliers "
+			    "indiquent leur département et leur public une fois le mois terminé.",
+			    "<b>Hand-overs not yet attributed: %s</b> in the whole network. Workshops report "
+			    "their département and type of household once the month is over."),
+			unattributed);
+}
+
+static void write_silent(const struct dashboard *d)
+{
+	const struct page *p = d->page;
+	const struct facts_figures *g = d->facts;
+	char place[64], day[NUMBER_ROOM];
+	unsigned silent = 0;
+	for (uint32_t i = 0; i < g->workshops; i++)
+		silent += counts_is_silent(g, &d->choice, &g->workshop[i]);
+	if (!silent)
+		return;
+	html_write(p, "<details class=\"card\"%s>\n<summary>%s %u</summary>\n<ul>\n",
+		   silent <= SILENT_SHOWN ? " open" : "",
+		   say(p, "Ateliers sans nouvelles depuis plus de 31 jours\u00a0:",
+		       "Workshops that have recorded nothing for more than 31 days:"),
+		   silent);
+	for (const struct facts_workshop *w = g->workshop; w < g->workshop + g->workshops; w++) {
+		if (!counts_is_silent(g, &d->choice, w))
+			continue;
+		html_write(p, "<li>");
+		html_text(p, w->title);
+		html_write(p, "%s", *w->department ? ", " : "");
+		html_text(p, place_title(w->department, place));
+		if (w->last_ms)
+			html_write(p,
+				   say(p, "\u00a0: dernier enregistrement le %s</li>\n",
+				       ": last record on %s</li>\n"),
+				   html_day(p, w->last_ms, day));
+		else
+			html_write(p, "%s</li>\n",
+				   say(p, "\u00a0: aucun enregistrement", ": no record so far"));
+	}
+	html_write(p, "</ul>\n</details>\n");
+}
+
+/* --- the other figures, and how all are counted --- */
+
+static void write_others(const struct dashboard *d)
+{
+	static const struct {
+		enum facts_number number;
+		const char *french, *english;
+	} other[] = {
+		{ FACTS_MADE_SURE, "Reconditionnés, avec tests et effacement prouvés",
+		  "Refurbished, with proved tests and erasure" },
+		{ FACTS_ERASED, "Remis à des ménages modestes, avec effacement prouvé",
+		  "Given to low-income households, with a proved erasure" },
+		{ FACTS_SURE, "Remis à des ménages modestes, avec tests et effacement prouvés",
+		  "Given to low-income households, with proved tests and erasure" },
+		{ FACTS_WASTE, "Remis à la filière des déchets (DEEE)",
+		  "Handed over as waste (WEEE)" },
+	};
+	const struct page *p = d->page;
+	const char *title = say(p, "Autres chiffres", "Other figures");
+	html_card(p, title);
+	write_table_begin(p, title);
+	html_write(p, "<th scope=\"col\">%s</th>", say(p, "Appareils", "Devices"));
+	write_table_column(p, say(p, "Nombre", "Number"));
+	write_table_body(p);
+	for (unsigned i = 0; i < sizeof other / sizeof *other; i++) {
+		html_write(p, "<tr><th scope=\"row\">%s</th>",
+			   say(p, other[i].french, other[i].english));
+		write_table_cell(p, &d->counts.chosen.of[other[i].number]);
+		html_write(p, "</tr>\n");
+	}
+	html_write(p, "</tbody></table></div>\n</section>\n");
+}
+
+static void write_sources(const struct dashboard *d)
+{
+	const struct page *p = d->page;
+	const struct facts_figures *g = d->facts;
+	char a[NUMBER_ROOM], b[NUMBER_ROOM];
+	html_card(p, say(p, "D'où viennent ces chiffres", "Where these figures come from"));
+	html_write(p, "<p>");
+	html_write(
+		p,
+		say(p,
+		    "Ils sont déclarés par les ateliers du réseau\u00a0: %s sur %s ont transmis des données.",
+		    "The workshops of the network declare them: %s of %s have reported."),
+		html_number(p, g->reporting, a), html_number(p, g->workshops, b));
+	if (g->newest_ms)
+		html_write(p, " %s %s.", say(p, "Dernières données\u00a0:", "Newest data:"),
+			   html_day(p, g->newest_ms, a));
+	html_write(
+		p, "</p>\n<p><small>%s",
+		say(p,
+		    "Les ménages modestes sont publiés le 10 du mois suivant, et par trimestre pour un département.",
+		    "Low-income households are published on the 10th of the next month, "
+		    "and by quarter for a département."));
+	if (g->threshold > 1)
+		html_write(
+			p,
+			say(p,
+			    " «\u00a0Secret\u00a0»\u00a0: moins de %u ménages modestes, ou presque tous les "
+			    "bénéficiaires\u00a0; on saurait de qui il s'agit.",
+			    " \"Secret\": fewer than %u low-income households, or nearly all users, "
+			    "so that they could be identified."),
+			g->threshold);
+	html_write(p, "</small></p>\n</section>\n");
+}
+
+/* The French files have French column titles. */
+static void write_download(const struct dashboard *d, const char *kind, const char *name,
+			   const char *type, const char *text)
+{
+	const struct page *p = d->page;
+	const struct choice *c = &d->choice;
+	html_write(p,
+		   "<a class=\"button%s\" href=\"%s%s.%s?period=%s&amp;department=%s%s\" "
+		   "download=\"%s-%s-%s.%s\"" ICON("download") ">%s</a>\n",
+		   kind, p->root, name, type, c->period, c->department,
+		   p->french ? "&amp;lang=fr" : "", name,
+		   *c->department ? c->department : HOUSEHOLDS_EVERYWHERE,
+		   *c->period ? c->period : "2023", type, text);
+}
+
+static void write_downloads(const struct dashboard *d)
+{
+	const struct page *p = d->page;
+	char lang[16];
+	html_write(p,
+		   "<section class=\"card\">\n<header><h2>%s</h2><small>%s</small></header>\n"
+		   "<div class=\"actions\">\n",
+		   say(p, "Télécharger ces chiffres", "Download these figures"),
+		   say(p, "Licence Ouverte 2.0", "Open Licence 2.0 (Etalab)"));
+	write_download(d, " primary", "months", "csv", say(p, "Par mois (CSV)", "By month (CSV)"));
+	write_download(d, "", "departments", "csv",
+		       say(p, "Par département (CSV)", "By département (CSV)"));
+	write_download(d, "", "figures", "json", say(p, "Tout (JSON)", "All (JSON)"));
+	html_write(p, "<a class=\"button quiet\" href=\"%sdata/%s\">%s</a>\n</div>\n</section>\n",
+		   p->root, page_lang(p, lang),
+		   say(p, "Définitions et publication signée",
+		       "Definitions and signed publication"));
+}
+
+/* --- the page --- */
+
+static void write_content(const struct dashboard *d)
+{
+	const struct page *p = d->page;
+	const bool has_data = sums_have_devices(&d->counts.chosen)
+			      || (d->counts.months && d->counts.chosen.unattributed);
+	bool has_past = false;
+	html_hatch(p);
+	write_hero(d);
+	if (has_data)
+		has_past = write_figures(d);
+	else
+		html_write(
+			p,
+			"<div class=\"card empty\"><span class=\"tile big\"%s></span>"
+			"<p><strong>%s</strong> <small>%s</small></p></div>\n",
+			ICON("bar-chart"),
+			say(p, "Aucun appareil n'est encore compté ici",
+			    "No device is counted here yet"),
+			say(p,
+			    "Les chiffres apparaissent dès qu'un atelier transmet des appareils pour cette période.",
+			    "Figures appear as soon as a workshop reports devices for this period."));
+	write_period(d, has_past);
+	write_gaps(d);
+	if (has_data) {
+		dashboard_chart(d);
+		dashboard_places(d);
+	}
+	write_silent(d);
+	write_downloads(d);
+	html_write(p, "<div class=\"cols\">\n");
+	if (has_data)
+		write_others(d);
+	write_sources(d);
+	html_write(p, "</div>\n");
+	dashboard_form(d);
+}
+
+void page_home(const struct page *p, const struct facts_figures *g, const struct choice *c)
+{
+	struct dashboard *d = calloc(1, sizeof *d);
+	char place[64], title[256], arguments[48];
+	if (!d) {
+		p->out->failed = true;
+		return;
+	}
+	d->page = p;
+	d->facts = g;
+	d->choice = *c;
+	count(d);
+	snprintf(title, sizeof title, "%s, %s – %s", territory_name(&d->choice, place), d->period,
+		 say(p, "Chiffres du réemploi informatique", "Figures of computer reuse"));
+	snprintf(arguments, sizeof arguments, "period=%s&department=%s&", c->period, c->department);
+	page_begin(p, title, TAB_FIGURES);
+	write_content(d);
+	page_end(p, c->is_default ? "" : arguments);
+	free(d);
+}

@@ -1,0 +1,24 @@
+/* The geometry of the outlines in map.tsv, which are SVG paths of the commands M, l and z. */
+#ifndef TRAC_PAGES_OUTLINE_H
+#define TRAC_PAGES_OUTLINE_H
+
+#include "proto/wire/bytes.h"
+
+struct point {
+	double x, y;
+};
+
+struct box {
+	struct point min, max;
+};
+#define BOX_EMPTY ((struct box){ { 1e9, 1e9 }, { -1e9, -1e9 } })
+
+/* Enlarges the box until it contains the outline. */
+void outline_bound(const char *path, struct box *box);
+/* Writes the outline as an SVG path, with the origin moved and then enlarged by zoom. */
+void outline_write(const char *path, struct point origin, double zoom, struct buffer *out);
+/* Finds the best place for a label: the inner point that is farthest from the border. Returns the
+ * square of that distance. */
+double outline_center(const char *path, struct point *center);
+
+#endif

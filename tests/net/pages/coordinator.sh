@@ -1,0 +1,74 @@
+#!/usr/bin/env bash
+# The coordinator's page sorts its workshops, names what is urgent, shows no zero for a workshop
+# that has recorded nothing, and invites a new one.
+# KEEP=DIR keeps the page and its stylesheet there.
+# rooms: cli/web/page_region cli/papers/workshops
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+kept=${KEEP:-}
+KEEP=
+# shellcheck source=tests/net/lib.sh
+. tests/net/lib.sh
+
+make_authority
+make_node workshop alpha --commune 31555 --title 'Atelier <Alpha>'
+make_node workshop beta --commune 34172 --title 'Atelier Beta'
+make_node workshop gamma --commune 82121 --title 'Atelier Gamma'
+start alpha
+start beta
+last=$(date -d "$(date +%Y-%m-15) -1 month" +%Y-%m)
+
+give() { # NODE SERIAL [FIELD=VALUE...]
+	local device=(serial="$2" maker=HP)
+	trac "$1" record --quiet received "${device[@]}" origin=external donor_type=company \
+		device_type=laptop date="$last-02"
+	trac "$1" record --quiet identified "${device[@]}" device_type=laptop "${@:3}" date="$last-03"
+	trac "$1" record --quiet made_available "${device[@]}" mode=donation \
+		recipient_type=final_user public=everyone department=31 date="$last-04"
+}
+give alpha 5CG8123AA1 no_medium=yes
+give alpha 5CG8123AA2 no_medium=yes
+give beta 5CG8123BB1 medium=S4EUNX0M715:ssd
+wait_for 30 "the server has counted all" \
+	json_matches '[.workshops[].given] | add == 3' trac authority workshops --json
+
+enter_web authority
+page() { curl -sf -b "$WORK/jar" "$site$1"; }
+page '/region?lang=en' >/dev/null
+# rows QUERY: the text of the table of workshops, one line for each row
+rows() { page "/region?$1" | grep '<a href="/region/' | sed 's/<[^>]*>/ /g' | tr -s ' '; }
+ordered() { # QUERY NAMES
+	local got
+	got=$(rows "$1" | grep -o 'Alpha\|Beta\|Gamma' | xargs)
+	[ "$got" = "$2" ] || fail "?$1: $got, not $2"
+}
+ordered '' 'Beta Gamma Alpha'
+ordered sort=name 'Alpha Beta Gamma'
+ordered 'sort=name&reverse=1' 'Gamma Beta Alpha'
+ordered sort=given 'Alpha Beta Gamma'
+ordered sort=nonsense 'Beta Gamma Alpha'
+says 'Beta (34) 1 left with data today 1 0 1' rows ''
+says 'Gamma (82) Silent never – – –' rows ''
+says '&#60;Alpha&#62; (31) Up to date today 2 0 2' rows ''
+says 'aria-sort="descending"><a href="?sort=given&amp;reverse=1"' page '/region?sort=given'
+says "$(LC_ALL=C date -d "$last-15" +%B) 2\"><rect" page /region
+says '<h1>Atelier Beta</h1>' page /region/beta
+exits 22 page /region/nobody
+says 'beta,Atelier Beta,34,Occitanie,1,0,1' page '/region?csv=1'
+
+say "an invitation"
+form=$(page /invite | sed -n 's/.*name="form" value="\([^"]*\)".*/\1/p' | tail -n 1)
+invite() {
+	curl -sf -b "$WORK/jar" -H "Origin: $site" "$site/invite" -d "form=$form&title=Delta&$1"
+}
+says 'value="--list"' invite 'name=--list&commune=46042'
+says 'Send this line' invite 'name=delta&commune=46042'
+assert_json '[.invitations[] | [.name, .commune]] == [["delta", "46042"]]' \
+	trac authority invite --list --json
+
+if [ "$kept" ]; then
+	page '/region?lang=fr' >/dev/null
+	page /region >"$kept/coordinator.html"
+	page /style.css >"$kept/app.css"
+fi
+check_all
