@@ -21,10 +21,10 @@ let [web, address] = await serve()
 try {
 	const p = await person({ address }), { page } = p
 	await p.go("/device/PF0AWAY01?act=received")
-	await page.locator(".chip").getByText("entreprise").click()
-	await page.locator(".chip").getByText("ordinateur portable").click()
+	await page.locator(".chips").getByText("entreprise").click()
+	await page.locator(".chips").getByText("ordinateur portable").click()
 	await kill(web)
-	await page.locator(".final .record").click()
+	await page.locator(".record button").click()
 	await page.getByText(away).waitFor()
 	noCommand(await page.locator("body").innerText())
 	;[web] = await serve()
@@ -53,10 +53,10 @@ try {
 	// what is pressed while tracd is away is recorded by itself once it is back
 	const press = async device => {
 		await p.go(`/device/${device}?act=received`)
-		await page.locator(".chip").getByText("entreprise").click()
-		await page.locator(".chip").getByText("ordinateur portable").click()
+		await page.locator(".chips").getByText("entreprise").click()
+		await page.locator(".chips").getByText("ordinateur portable").click()
 		process.kill(+readFileSync(join(HOME_DIR, "pid"), "utf8"), "SIGKILL")
-		await page.locator(".final .record").click()
+		await page.locator(".record button").click()
 		await p.sees("continuera d'elle-même")
 	}
 	const waits = who => who.page.locator(".todo li", { hasText: "Demandé pendant que le programme" })
@@ -75,7 +75,7 @@ try {
 		{ env: { ...process.env, XDG_RUNTIME_DIR: folder, XDG_STATE_HOME: folder } })).address })
 	await other.look("away-pressed")
 	await waits(other).getByRole("button", { name: "Reprendre" }).click()
-	await other.page.locator(".final .record").click()
+	await other.page.locator(".record button").click()
 	await other.page.locator("#said").getByText("PF0AWAY03, reçu").waitFor()
 	await other.close()
 	console.log("who works goes on after a kill of trac web, and of tracd")

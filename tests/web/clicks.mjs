@@ -28,7 +28,7 @@ for (const [width, sign] of [[1366, "D"], [390, "T"]]) {
 	const click = async it => { clicks++; await it.first().click() }
 	const button = text => at("main").getByRole("button", { name: text })
 	const link = text => at("main").getByRole("link", { name: text })
-	const chip = text => at("form.act .chip").getByText(text, { exact: true })
+	const chip = text => at("form.act .chips").getByText(text, { exact: true })
 	const menu = text => { clicks++; return p.menu(text) }
 	const recorded = words => at("#said").getByText(words).first().waitFor()
 	const scan = async device => {
@@ -44,6 +44,9 @@ for (const [width, sign] of [[1366, "D"], [390, "T"]]) {
 	}
 	const list = (what, from, to) => Array.from({ length: to - from }, (_, n) => name(`${what}${from + n}`))
 	const task = async (what, most, work) => {
+		await p.go("/tray")                   // which keeps the devices of the task before
+		if (await button("Vider").count())
+			await button("Vider").click().then(() => p.sees("est vide"))
 		await p.go("/")
 		clicks = 0
 		await work().catch(async e => { throw new Error(`${what}, ${width} pixels: ${e.message}\n${await p.text()}`) })
@@ -55,7 +58,7 @@ for (const [width, sign] of [[1366, "D"], [390, "T"]]) {
 		await menu("Plateau")
 		await at("h1").getByText("Plateau").waitFor()
 		await put(...list("BOX", 10, 24))
-		await click(link("Reçus…"))
+		await click(link("Recevoir…"))
 		await at("[name='a.person']").fill("Assurances Garonne")
 		await click(chip("entreprise"))
 		await click(chip("ordinateur portable"))
@@ -81,10 +84,10 @@ for (const [width, sign] of [[1366, "D"], [390, "T"]]) {
 		await menu("Plateau")
 		await at("h1").getByText("Plateau").waitFor()
 		await put(...disks)
-		await click(link("Disques reçus…"))
+		await click(link("Recevoir comme disque seul…"))
 		await click(chip("entreprise"))
 		await click(button("Enregistrer"))
-		await recorded("6 disques seuls, disques reçus")
+		await recorded("6 disques seuls, reçus")
 	})
 	// each laptop has wiped its own disk, and one wiped those that came by themselves
 	const wipes = list("WIPE", 10, 23), folder = mkdtempSync(join(tmpdir(), "trac-clicks-"))
@@ -108,7 +111,7 @@ for (const [width, sign] of [[1366, "D"], [390, "T"]]) {
 	record(...ready(name("SALE")), ...list("GIFT", 1, 6).flatMap(ready))
 	await task("a sale", 3, async () => {
 		await scan(name("SALE"))
-		await click(link("Vendu…"))
+		await click(link("Vendre…"))
 		await at("[name='a.person']").fill("Mme Benali")
 		await click(chip("ménage modeste"))
 		await at("[name='a.price_cents']").fill("90")
@@ -119,7 +122,7 @@ for (const [width, sign] of [[1366, "D"], [390, "T"]]) {
 		await menu("Plateau")
 		await at("h1").getByText("Plateau").waitFor()
 		await put(...list("GIFT", 1, 6))
-		await click(link("Donnés…"))
+		await click(link("Donner…"))
 		await at("[name='a.person']").fill(`École Jean Jaurès ${sign}`)
 		await click(chip("école, mairie"))
 		await click(button("Enregistrer"))

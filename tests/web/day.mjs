@@ -21,11 +21,11 @@ async function bench(options) {
 	const received = async (device, type, donor) => {
 		await p.go(`/device/${device}?act=received`)
 		check(await page.locator(`[name="a.person"]`).inputValue() === "", `${device}: a donor is there already`)
-		await page.locator("form.act .chip").getByText(type, { exact: true }).click()
-		await page.locator(".chip").getByText("ordinateur portable").click()
+		await page.locator("form.act .chips").getByText(type, { exact: true }).click()
+		await page.locator(".chips").getByText("ordinateur portable").click()
 		await page.getByText("Le reste").click()
 		await page.locator(`[name="a.donor"]`).fill(donor)
-		await page.locator(".final .record").click()
+		await page.locator(".record button").click()
 		await recorded(device)
 	}
 	const again = async device => {
@@ -64,7 +64,7 @@ try {
 	// the tablet sees what Anne has recorded, and offers no second arrival
 	await tablet.scan("DAYMAIRIE1")
 	await tablet.page.waitForURL("**/device/DAYMAIRIE1")
-	check(!await tablet.page.locator(".next .buttons").first().getByText("Reçu").count(), "the same arrival is proposed again")
+	check(!await tablet.page.locator(".next").getByText("Recevoir").count(), "the same arrival is proposed again")
 	for (const p of [anne, louis, tablet])
 		await p.close()
 

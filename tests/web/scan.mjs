@@ -1,6 +1,7 @@
 // One device from the van to the customer, as a volunteer does it: each act is pressed, seen before and
 // after, and taken back when it was wrong. What the numbers cannot tell is asked.
 import { spawnSync } from "node:child_process"
+import { actions } from "./helpers/actions.mjs"
 import { check, person, record } from "./lib.mjs"
 
 const { TRAC, HOME_DIR } = process.env
@@ -22,25 +23,25 @@ const open = async name => {
 }
 const choose = async (...words) => {
 	for (const word of words)
-		await at("form.act .chip").getByText(word, { exact: true }).first().click()
+		await at("form.act .chips").getByText(word, { exact: true }).first().click()
 }
 const recorded = words => at("#said").getByText(words).waitFor()
-const button = async () => (await at(".final .record").innerText()).replace(/\s/g, " ")
+const { sentence } = actions(p)
 
 // --- from the van to the customer ---
 
 await scan("5CG8123ABC")
 await p.look("scan-new")
-await open("Reçu…")
-check((await button()).startsWith("Il manque"), "the button does not say what is missing")
-await press("Il manque")
+await open("Recevoir…")
+check((await sentence()).startsWith("Il manque"), "the button does not say what is missing")
+await press("Enregistrer")
 check(await at("form.act").count() === 1 && !life("5CG8123ABC"), "it was recorded without an answer")
 await at("[name='a.person']").fill("Mme Vasseur")
 await choose("particulier")
 check(!await at("[name='a.donor']").isVisible(), "the number of a private person is asked for")
 await choose("ordinateur portable")
-check(await button() === "Enregistrer : 5CG8123ABC, reçu de Mme Vasseur, particulier, ordinateur portable",
-	`the button says: ${await button()}`)
+check(await sentence() === "Sera enregistré Ordinateur portable 5CG8123ABC, reçu de Mme Vasseur, particulier",
+	`the sentence is: ${await sentence()}`)
 await p.look("scan-received")
 await press("Enregistrer")
 await recorded("ordinateur portable 5CG8123ABC, reçu de Mme Vasseur, particulier")
@@ -49,25 +50,27 @@ await p.look("scan-recorded")
 
 // one more of hers: one press
 await scan("5CG8123ABD")
-await press("Reçu de Mme Vasseur, particulier, ordinateur portable")
+await p.sees("Reçu de Mme Vasseur, particulier, ordinateur portable")
+await press("comme le précédent")
 await recorded("5CG8123ABD")
 check(events("5CG8123ABD")[0].body.device_type === "laptop", "it is no laptop")
 
-await open("Effacé…")
-check(!await at("[data-needed] :checked").count() && (await button()).startsWith("Il manque"), "its wipe is taken for good")
+await open("Effacer…")
+check(!await at("[data-needed] :checked").count() && (await sentence()).startsWith("Il manque"), "its wipe is taken for good")
 await choose("réécriture", "complète", "réussi")
 await p.look("scan-wipe")
 await press("Enregistrer")
 await recorded("effacé")
-await press("Testé, tout marche")
+await press("Enregistrer")
 await recorded("testé, tout marche")
-await press("Déclaré reconditionné, garantie 6 mois")
+await p.sees("Déclaré reconditionné, garantie 6 mois")
+await press("Enregistrer")
 await recorded("garantie 6 mois")
-await open("Vendu…")
+await open("Vendre…")
 await at("[name='a.person']").fill("M. Haddad")
 await choose("ménage modeste")
 await at("[name='a.price_cents']").fill("90")
-check((await button()).includes("vendu à M. Haddad"), `the button says: ${await button()}`)
+check((await sentence()).includes("vendu à M. Haddad"), `the sentence is: ${await sentence()}`)
 await p.look("scan-sale")
 await press("Enregistrer")
 await recorded("vendu à M. Haddad")
@@ -78,7 +81,7 @@ await at("#said").getByRole("button", { name: "Annuler" }).click()
 await recorded("annulé")
 check(life("5CG8123ABD").state !== "distributed", "the sale still counts")
 await at("#said").getByRole("button", { name: "Rétablir" }).click()
-await p.page.waitForFunction(() => document.querySelectorAll(".steps .done").length === 5)
+await p.page.waitForFunction(() => document.querySelectorAll(".steps .ok").length === 5)
 check(life("5CG8123ABD").state === "distributed", "the sale does not count again")
 
 // « où est l'ordinateur de M. Haddad ? », and an act of any day is taken back
@@ -95,20 +98,19 @@ await at(".life li.undone").filter({ hasText: "5CG8123ABD, reçu" }).waitFor({ s
 await scan("5CG8123ABD")
 
 // any line of its life
-await page.getByText("Toute son histoire").click()
-await at(".all li").filter({ hasText: "déclaré" }).getByRole("button", { name: "Annuler" }).click()
+await at(".timeline li").filter({ hasText: "déclaré" }).getByRole("button", { name: "Annuler" }).click()
 await p.page.waitForFunction(() => document.querySelectorAll(".undone").length === 1)
 
 // --- who looks records nothing, and a half answered form is there again ---
 
 await scan("5CG8123ABC")
-await open("Effacé…")
+await open("Effacer…")
 await choose("réussi")
 await scan("5CG8123ABD")
 await scan("5CG8123ABC")
 await at("form.act").waitFor()
 check(await at("[data-needed] :checked").count() === 1, "what was answered is gone")
-await at(".final").getByText("Fermer").click()
+await at(".record").getByText("Fermer").click()
 await at("form.act").waitFor({ state: "detached" })
 check(events("5CG8123ABC").length === 1, "looking at a device recorded something")
 
@@ -151,7 +153,7 @@ await scan("3017620422003")
 await p.sees("le code du modèle")
 await p.scan("WX71A55K1201")
 await p.sees("Qu'est-ce que c'est")
-await page.getByRole("link", { name: "disque seul" }).click()
+await page.getByRole("link", { name: "Disque seul" }).click()
 await p.look("scan-loose")
 
 // --- which of two disks was wiped ---
@@ -160,10 +162,10 @@ const PC = "PF0TWO01", SSD = "S4EUNX0M715", HDD = "WD-WCC6Y4"
 record({ kind: "received", serial: PC, maker: "HP", origin: "external", donor_type: "company", device_type: "laptop" },
 	{ kind: "identified", serial: PC, maker: "HP", device_type: "laptop", medium: `${SSD}:ssd:256GB:Samsung MZ7LN256,${HDD}:hdd:1TB` })
 await scan(PC)
-await open("Effacé…")
+await open("Effacer…")
 check(!await at(`input[name="a.medium.serial"]:checked`).count(), "a disk is chosen beforehand")
 await choose("réécriture", "complète", "réussi")
-check((await button()).includes("Quel disque"), "it is not asked which disk was wiped")
+check((await sentence()).includes("Quel disque"), "it is not asked which disk was wiped")
 await at("label").getByText("WD-WCC6Y4").click()
 await p.look("scan-disks")
 await press("Enregistrer")
@@ -172,8 +174,8 @@ check(life(PC).data === "to_erase", "both disks count as wiped")
 
 // --- what leaves with its data is said before ---
 
-await page.getByText("Autre chose").click()
-await open("Donné…")
+await page.getByText("Autres actions").click()
+await open("Donner…")
 await p.sees("jamais effacé")
 await p.look("scan-doubtful")
 

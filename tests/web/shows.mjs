@@ -45,7 +45,7 @@ const prepare = async ([path, n]) => {
 		question.querySelector("[type=radio]")?.click()
 	const all = [...document.querySelectorAll("a[href], button, input:not([type=hidden]), summary, textarea")]
 		.filter(it => it.checkVisibility() && !it.matches("[type=file]"))
-	const those = n % 3 ? all.filter(it => it.matches(".record")) : all
+	const those = n % 3 ? all.filter(it => it.matches(".record button, [data-records]")) : all
 	;(those.length ? those[n % those.length] : all[n % all.length]).focus()
 }
 

@@ -22,7 +22,7 @@ const costs = [], before = new Set()          // warnings that other tests have 
 const p = await person({ address }), { page } = p
 await page.exposeFunction("warned", said => now ? before.has(said) || now.warnings.add(said) : before.add(said))
 await page.addInitScript(() => {
-	const look = () => document.querySelectorAll(".note.warn, .note.alarm, p.warn, [role=alert]").forEach(it =>
+	const look = () => document.querySelectorAll(".note.warn, .note.alarm, .head .risk, [role=alert]").forEach(it =>
 		it.checkVisibility() && it.innerText.trim() && window.warned(it.innerText.trim()))
 	document.addEventListener("DOMContentLoaded", () => {
 		look()
@@ -69,7 +69,7 @@ const scan = async device => {
 	await page.waitForURL(`**/device/${device}`)
 	await p.text()
 }
-const choose = async words => click(page.locator("form.act .chip").getByText(words, { exact: true }).first())
+const choose = async words => click(page.locator("form.act .chips").getByText(words, { exact: true }).first())
 const ask = async name => {
 	await click(link(name))
 	await page.locator("form.act").waitFor()
@@ -81,7 +81,7 @@ try {
 		await p.go(path)
 	await task("receive the first laptop of a donor", [4, 15, 1], async () => {
 		await scan("TSK0LAPTOP1")
-		await ask("Reçu…")
+		await ask("Recevoir…")
 		await type("Mairie de Muret")
 		await choose("collectivité")
 		await choose("ordinateur portable")
@@ -114,11 +114,11 @@ try {
 
 	await task("test and sell", [6, 13, 0], async () => {
 		await scan("TSK0LAPTOP1")
-		await click(button("Testé, tout marche"))
+		await click(button("Enregistrer"))
 		await recorded("testé")
-		await click(button("Déclaré reconditionné"))
+		await click(button("Enregistrer"))
 		await recorded("garantie")
-		await ask("Vendu…")
+		await ask("Vendre…")
 		await type("M. Haddad")
 		await choose("ménage modeste")
 		await click(page.locator("[name='a.price_cents']"))
@@ -147,7 +147,7 @@ try {
 	// whose number that list has given with the name
 	await task("receive a laptop of a known donor", [3, 15, 1], async () => {
 		await scan("TSK0LAPTOP3")
-		await ask("Reçu…")
+		await ask("Recevoir…")
 		await type("Mairie de Muret")
 		check(await page.locator("[value=local_authority]").isChecked(), "who is known is asked about again")
 		await choose("ordinateur portable")
@@ -180,12 +180,12 @@ try {
 	await task("be warned of a disk with data on it", [1, 0, 1], async () => {
 		await scan("TSK0LAPTOP2")
 		check(now.warnings.size === 1, "the warning is not counted")
-		await ask("Effacé…")
+		await ask("Effacer…")
 	})
 
 	await task("print a label", [1, 0, 1], async () => {
 		await scan("TSK0LAPTOP2")
-		await click(button("Imprimer son étiquette"))
+		await click(button("Étiquette"))
 		await link("Ouvrir et imprimer").waitFor()
 	})
 

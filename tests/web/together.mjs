@@ -40,12 +40,12 @@ try {
 	// both receive the same laptop: who presses first has it, the other one sees that
 	for (const p of [anne, louis]) {
 		await p.go("/device/PF0SLOW01?act=received")
-		await p.page.locator(".chip").getByText("entreprise").click()
-		await p.page.locator(".chip").getByText("ordinateur portable").click()
+		await p.page.locator(".chips").getByText("entreprise").click()
+		await p.page.locator(".chips").getByText("ordinateur portable").click()
 	}
-	await anne.page.locator(".final .record").click()
+	await anne.page.locator(".record button").click()
 	await anne.page.locator("#said").getByText("PF0SLOW01, reçu").waitFor()
-	await louis.page.locator(".final .record").click()
+	await louis.page.locator(".record button").click()
 	await louis.sees("Quelqu'un a enregistré autre chose")
 	await louis.look("together-second")
 	const life = JSON.parse(execFileSync(TRAC, ["--home", HOME_DIR, "show", "--json", "PF0SLOW01"])).devices[0]

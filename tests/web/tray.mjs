@@ -4,6 +4,7 @@ import { execFileSync, spawn } from "node:child_process"
 import { mkdtempSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
+import { actions } from "./helpers/actions.mjs"
 import { check, person, record } from "./lib.mjs"
 
 const { TRAC, HOME_DIR, LATE } = process.env
@@ -28,8 +29,8 @@ const put = async (...codes) => {
 }
 const press = name => at("main").getByRole("button", { name }).first().click()
 const open = name => at("main").getByRole("link", { name }).first().click()
-const button = async () => (await at(".final .record").innerText()).replace(/\s/g, " ")
-const rows = title => at(`h2:has-text("${title}") + .load li`)
+const { sentence } = actions(p)
+const rows = title => at(`header:has-text("${title}") + .load li`)
 
 // --- who gets them ---
 
@@ -40,16 +41,16 @@ await p.look("tray-empty")
 await put("TRY0WIPED1", "TRY0DATA1", "TRY0WIPED2", "TRY0WIPEDI")
 check(status().own_size === before, "a tray has recorded something")
 await p.look("tray")
-await page.getByText("Autre chose").click()
-await open("Donnés…")
+await page.getByText("Autres actions").click()
+await open("Donner…")
 await at("form.act").waitFor()
-check(await rows("restent sur le plateau").count() === 2 && await rows("iront ensemble").count() === 2,
+check(await rows("restent de côté").count() === 2 && await rows("sont concernés").count() === 2,
 	`the wrong ones stay: ${await p.text()}`)
-check(/jamais effacé/.test(await p.text()) && /est-ce TRY0WIPED1/.test(await p.text()), "no reason is given")
+check(/jamais effacé/i.test(await p.text()) && /est-ce TRY0WIPED1/i.test(await p.text()), "no reason is given")
 await at("[name='a.person']").fill("École Jean Jaurès")
-await at(".chip").getByText("école, mairie").click()
-check(await button() === "Enregistrer : 2 ordinateurs portables, donnés à École Jean Jaurès, école, mairie",
-	`the button says: ${await button()}`)
+await at(".chips").getByText("école, mairie").click()
+check((await sentence()).includes("2 ordinateurs portables, donnés à École Jean Jaurès, école, mairie"),
+	`the sentence is: ${await sentence()}`)
 await p.look("tray-given")
 
 // the window is closed, and opened again: all is there
@@ -58,7 +59,7 @@ await p.sees("Votre plateau attend")
 await open("Continuer")
 await at("form.act").waitFor()
 check(await at("[name='a.person']").inputValue() === "École Jean Jaurès", "what was answered is gone")
-check((await button()).includes("2 ordinateurs portables, donnés"), `the button says: ${await button()}`)
+check((await sentence()).includes("2 ordinateurs portables, donnés"), `the sentence is: ${await sentence()}`)
 await press("Enregistrer")
 await at("#said").getByText("2 ordinateurs portables, donnés à École Jean Jaurès").waitFor()
 check(life("TRY0WIPED1").state === "distributed" && life("TRY0DATA1").state !== "distributed", "the wrong ones left")
@@ -117,13 +118,13 @@ await karim.scan("TRY0WIPED1")
 await karim.page.locator(".last").getByText("TRY0WIPED1").waitFor()
 await karim.sees("aussi sur le plateau de")
 check(await karim.page.locator(".load li").count() === 1, "two people have one tray")
-await karim.page.getByRole("link", { name: "Rangé…" }).first().click()
-await karim.page.locator(".final .record").click()
+await actions(karim).open("Ranger")
+await karim.page.locator(".record button").click()
 await karim.page.locator("#said").getByText("rangé").waitFor()
 
 // the page of the other one is of before: nothing of it is recorded
 before = status().own_size
-await open("Testés…")
+await open("Tester…")
 await at("form.act").waitFor()
 record({ kind: "stocked", serial: "TRY0WIPED2", maker: "HP", place: "shop" })
 await press("Enregistrer")
@@ -145,7 +146,7 @@ await at("h1").getByText("Plateau").waitFor()
 await put("TRY0DUE1", "TRY0DUE2")
 await p.sees("2 sur 3")
 await p.look("tray-due")
-await click(at(".final .record"))
+await click(at(".record button"))
 await at("#said").getByText("2 ordinateurs portables, reçus").waitFor()
 check(clicks === 2, `${clicks} clicks`)
 check(!["received", "identified"].includes(life("TRY0DUE3")?.state), "who did not come counts as here")
@@ -157,10 +158,11 @@ const MAIRIE = "21310395000019", COMPANY = "55208131766522"
 record(...[["TRY0OF1", "local_authority", MAIRIE], ["TRY0OF2", "company", COMPANY]].map(([serial, donor_type, donor]) =>
 	({ kind: "donation_announced", donor_type, donor, count: 1, device_type: "laptop", announced: `serial:${serial}:HP` })))
 await p.go("/tray")
+await press("Vider")
 await put("TRY0OF1", "TRY0OF2")
-await open("Reçus…")
+await open("Recevoir…")
 await at("form.act").waitFor()
-check(!/collectivité|entreprise/.test(await button()), `the button says of all what is true of one: ${await button()}`)
+check(!/collectivité|entreprise/.test(await sentence()), `the sentence is of all what is true of one: ${await sentence()}`)
 await press("Enregistrer")
 await at("#said").getByText("2 ordinateurs portables, reçus").waitFor()
 const donors = ["TRY0OF1", "TRY0OF2"].map(device => life(device).events.at(-1).body.donor)
@@ -173,7 +175,7 @@ await p.go("/")
 await at(".todo li", { hasText: "jamais reçus" }).getByRole("button", { name: "L'indiquer" }).click()
 await at(".load").getByText("TRY0LOST1").waitFor()
 await p.look("tray-unreceived")
-await at(".chip").getByText("entreprise", { exact: true }).click()
+await at(".chips").getByText("entreprise", { exact: true }).click()
 await press("Enregistrer")
 await at("#said").getByText("TRY0LOST1, reçu").waitFor()
 await p.go("/")
@@ -183,6 +185,7 @@ await at(".todo li", { hasText: "jamais reçus" }).waitFor({ state: "detached" }
 
 record({ ...came, serial: "TRY0TAG1", asset_tag: "MUR-0231", scope: MAIRIE })
 await p.go("/tray")
+await press("Vider")
 await press("Faire l'inventaire")
 await put("TRY0WIPED1", "TRY0NEW1")
 await p.sees("Pas encore scannés")

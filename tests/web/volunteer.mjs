@@ -64,7 +64,7 @@ await press("ArrowDown", "Enter")
 await page.locator("form.act").waitFor()
 await p.look("volunteer-wipe")
 await press("Space", "Enter", "ArrowRight", "ArrowRight", "Enter", "Space", "Enter")
-await reach("Enregistrer")
+await press("ArrowDown")                   // Enter led to the button, and an arrow arms it
 await page.waitForTimeout(400)             // an Enter that comes sooner may be that of a scanner
 await press("Enter")
 await recorded("effacé")

@@ -39,7 +39,7 @@ says 'Do not erase' t show 5CG0000001
 assert_json '.with_data == 0 and .in_repair == 4 and all(.devices[]; .in_repair)' t stock --json
 enter_web shop
 page() { curl -sL -b "$WORK/jar" "$site$1"; }
-says 'do not wipe' page /device/5CG0000001
+says 'Do not wipe' page /device/5CG0000001
 grep -q 'act=handed_back' "$WORK/out" || fail "the page does not offer to hand it back"
 says '' page '/devices?step=wipe'
 ! grep 5CG0000001 "$WORK/out" || fail "it is listed among the devices to wipe"
