@@ -311,15 +311,43 @@ static int write_glpi(const struct proof_work *w, struct fault *f)
 	return 0;
 }
 
+static int look_up(struct proof_work *w, struct fault *f)
+{
+	if (choice_ask(&w->choice, w->c->home, &w->query, f) < 0 || take_typed(w, f) < 0)
+		return -1;
+	return proof_collect(&w->query, &w->choice.choice, &w->proof, f);
+}
+
+/* Checks the result of the lookup, and adds the attestations of hubs to its bundle. */
+static int attest(struct proof_work *w, const struct arguments *a, struct fault *f)
+{
+	for (unsigned attempt = 1;; attempt++) {
+		struct claim claim;
+		if (check_reach(w, a, f) < 0 || check_proved(w, a, f) < 0)
+			return -1;
+		int rc = claim_of_certificate(&claim, &w->query.view, &w->proof, &w->choice.choice,
+					      f);
+		claim.signer = w->member;
+		claim.made_ms = w->frame.made_ms;
+		if (rc == 0)
+			rc = attested_fetch(&w->frame.attested, &w->query, &claim, attempt,
+					    w->c->err, f);
+		free(claim.device);
+		if (rc <= 0)
+			return rc;
+		donor_clear(&w->proof);
+		query_clear(&w->query);
+		if (look_up(w, f) < 0)
+			return -1;
+	}
+}
+
 static int make(struct proof_work *w, const struct arguments *a, struct fault *f)
 {
 	const char *out = given(a, "out"), *home = w->c->home;
 	if (proof_choice_read(&w->choice, a, home, clock_now_ms(), f) < 0 || read_frame(w, a, f) < 0
-	    || ask_member(w, f) < 0 || choice_ask(&w->choice, home, &w->query, f) < 0
-	    || take_typed(w, f) < 0
-	    || proof_collect(&w->query, &w->choice.choice, &w->proof, f) < 0
-	    || proof_ask_pairs(w, f) < 0 || check_reach(w, a, f) < 0
-	    || check_proved(w, a, f) < 0 || proof_fill(w, a, f) < 0
+	    || ask_member(w, f) < 0 || look_up(w, f) < 0 || proof_ask_pairs(w, f) < 0
+	    || attest(w, a, f) < 0 || proof_fill(w, a, f) < 0
 	    || make_paths(w, out ? out : ".", f) < 0 || sign(w, f) < 0)
 		return -1;
 	w->replaces = access(w->pdf_path, F_OK) == 0 || access(w->bundle_path, F_OK) == 0;
@@ -367,6 +395,7 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	buffer_clear(&w->book);
 	for (unsigned i = 0; i < GLPI_FILES; i++)
 		buffer_clear(&w->glpi[i]);
+	completeness_clear(&w->frame.attested);
 	picture_clear(&w->frame.logo);
 	typed_close(w->frame.typed);
 	choice_clear(&w->choice);
@@ -416,6 +445,6 @@ const struct verb verb_proof = {
 		" \"not_erased_yet\": [serial], \"on_the_way\": [serial], \"given_back\": [serial],\n"
 		" \"used\": N, \"year_unknown\": [serial], \"disks\": N, \"disks_erased\": N,\n"
 		" \"waiting_rows\": N (of the donor's lists, in trac review),\n"
-		" \"replaces\": bool (files made before),\n " REACH_JSON "}",
+		" \"replaces\": bool (files made before),\n " REACH_JSON ",\n " ATTESTED_JSON "}",
 	.option = option, .run = run,
 };

@@ -25,6 +25,7 @@
 #ifndef TRAC_PAPERS_PROOF_H
 #define TRAC_PAPERS_PROOF_H
 
+#include "cli/device/attested.h"
 #include "cli/device/query.h"
 #include "cli/output/pdf.h"
 #include "cli/papers/reuse.h"
@@ -58,6 +59,7 @@ struct proof_frame {
 	 * borrowed, or NULL; known: which other devices there are was not asked. */
 	bool here, known;
 	const char *hub;
+	struct completeness attested;      /* owned; page 1 prints its attested_sentence() */
 	struct texts *typed;               /* owned; what the donor gave, where events have codes */
 };
 #define PROOF_NAME_MAX 120

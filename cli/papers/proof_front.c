@@ -277,11 +277,14 @@ static void add_workshops(const struct donor_year *p, const struct proof_frame *
 	buffer_clear(&all);
 }
 
-/* Who has signed the records, and whom to ask about them. */
+/* Who has signed the records, who attests that they are complete, and whom to ask about them. */
 static void add_signers(const struct donor_year *p, const struct proof_frame *by,
 			struct buffer *out)
 {
-	char contact[NOTICE_MAX + 1];
+	char contact[NOTICE_MAX + 1], attested[ATTESTED_TEXT];
+	write_format(out, _("Attestation: %s."),
+		     attested_sentence(&by->attested, by->french, attested));
+	write_u8(out, '\n');
 	add_workshops(p, by, out);
 	bundle_contact(by->proved, by->member, contact);
 	if (*contact) {

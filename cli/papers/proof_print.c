@@ -64,6 +64,7 @@ static int print_json(const struct proof_work *w, const char *document, struct f
 	json_object_set_new(all, "waiting_rows", json_integer(w->frame.waiting));
 	json_object_set_new(all, "replaces", json_boolean(w->replaces));
 	reach_json(&w->query.view.reach, all);
+	json_object_set_new(all, "attestation", attested_json(&w->frame.attested));
 	json_object_update(all, more);
 	json_decref(more);
 	if (w->reports + w->reports_left)
@@ -182,6 +183,7 @@ int proof_print(const struct proof_work *w, struct fault *f)
 			"  the reports of %u erasures stay here: they are another workshop's, or may name people\n",
 			w->reports_left), w->reports_left);
 	say_households(c, &w->query.view);
+	attested_print(&w->frame.attested, c->french, c->out);
 	fprintf(c->out, _("the donor verifies both with: trac verify %s --authority %s\n"),
 		w->pdf_path, home_vkey(c->home, vkey));
 	if (!w->frame.name)

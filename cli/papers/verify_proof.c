@@ -3,6 +3,7 @@
  * compared, and says what is proved.
  */
 #include <limits.h>
+#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -134,6 +135,7 @@ static void say_proved(const struct context *c, const struct checked *k)
 		said_print(c->out, _("Cosigned:    "), _("by no third party: the workshop belongs to no network"));
 	else
 		say_cosigned(c, &v->bundle);
+	attested_print(&k->shape.frame.attested, c->french, c->out);
 	said_print(c->out, _("Not proved:  "),
 		   _("that what they wrote is true, or that this is all: a newer file may say more"));
 	if (k->shape.frame.name)
@@ -154,13 +156,14 @@ static int verify_print(const struct context *c, const struct checked *k, bool s
 		static const char *const pages[] = { "same", "same text", "not compared" };
 		const struct view *v = &k->query.view;
 		return json_print(c->out, json_pack(
-			"{s:s, s:s, s:i, s:s, s:s, s:i, s:i, s:i, s:i, s:i, s:i, s:s, s:i}", "signed_by",
+			"{s:s, s:s, s:i, s:s, s:s, s:i, s:i, s:i, s:i, s:i, s:i, s:s, s:i, s:o}", "signed_by",
 			k->attest.origin, "donor", k->attest.donor, "year", (int)k->attest.year, "made",
 			k->attest.made, "network", registry_network(v->bundle.registry), "proved",
 			(int)v->proved, "pending", (int)v->pending, "revoked", (int)v->revoked, "devices",
 			(int)k->proof.count, "distributed", (int)k->proof.distributed, "reused",
 			(int)k->proof.reused, "pages", pages[k->match], "erased",
-			(int)verify_say_erased(c, &v->bundle)), f);
+			(int)verify_say_erased(c, &v->bundle), "attestation",
+			attested_json(&k->shape.frame.attested)), f);
 	}
 	const char *answer = _("This proof is genuine: what its pages say of the devices follows from signed events.");
 	enum ink colour = INK_GOOD;
@@ -196,7 +199,8 @@ static int answer(const struct context *c, const struct checked *k, const char *
 		  struct fault *f)
 {
 	struct fault doubt;
-	const bool sure = verify_doubts(&k->query.view, bundle, &doubt) == 0;
+	const bool sure = attested_refuse(&k->shape.frame.attested, bundle, &doubt) == 0
+			  && verify_doubts(&k->query.view, bundle, &doubt) == 0;
 	if (verify_print(c, k, sure, f) < 0)
 		return -1;
 	if (!sure)
@@ -217,6 +221,19 @@ static int select_devices(struct checked *k, struct span document, struct fault 
 	return shaped < 0 || proof_collect(&k->query, &by->choice, &k->proof, f) < 0 ? -1 : shaped;
 }
 
+static int check_attested(struct checked *k, struct fault *f)
+{
+	struct proof_frame *by = &k->shape.frame;
+	struct claim claim;
+	int rc = claim_of_certificate(&claim, &k->query.view, &k->proof, &by->choice, f);
+	claim.signer = k->author->name;
+	claim.made_ms = by->made_ms;
+	if (rc == 0)
+		rc = completeness_read(&by->attested, &k->query.view.bundle, &claim, f);
+	free(claim.device);
+	return rc;
+}
+
 /* Makes the pages of the document again and compares them. */
 static int check_pages(struct checked *k, struct span document, const struct verifier *authority,
 		       bool french, struct fault *f)
@@ -230,9 +247,10 @@ static int check_pages(struct checked *k, struct span document, const struct ver
 	by->proved = &k->query.view.bundle;
 	by->bundle = k->attest.bundle;
 	k->match = MATCH_UNKNOWN;
-	if (shaped < 0)
+	if (shaped < 0 || check_attested(k, f) < 0)
 		return -1;
-	if (!shaped || !lang_use(by->french)) {
+	/* naming the missing events is of more use than the first word that differs */
+	if (!shaped || completeness_is_refuted(&by->attested) || !lang_use(by->french)) {
 		lang_use(french);
 		return 0;
 	}
@@ -288,6 +306,7 @@ static int check_signed(struct checked *k, struct pair *p, struct span file,
 
 static void checked_clear(struct checked *k, struct pair *p)
 {
+	completeness_clear(&k->shape.frame.attested);
 	donor_clear(&k->proof);
 	proof_shape_clear(&k->shape);
 	query_clear(&k->query);
