@@ -91,6 +91,9 @@ sign late 30
 says "days before this file was made" verify "$WORK/late.pdf"
 
 say "a hub does not attest its own certificate"
+wait_for 30 "lille is connected to metz" prints metz trac lille peers
+assert_json '.attestation.hubs | any(. == "metz") and all(. != "lille")' \
+	trac lille proof --donor $DONOR --year 2025 --out "$WORK/at-hub" --json
 edit sign "$WORK/lille" "$WORK/whole.pdf" "$WORK/late.bundle" 0
 attested '.hubs == ["metz"]' "$WORK/late.pdf"
 

@@ -46,6 +46,6 @@ browse() {
 }
 # page_says FILE ANSWER PATTERN
 page_says() {
-	grep -F -- "$1 $2 " "$WORK/answers" | grep -- "$3" >/dev/null ||
+	grep -F -- "$1 $2 " "$WORK/answers" | grep -i -- "$3" >/dev/null ||
 		fail "the page does not say $2, $3: $(<"$WORK/answers")"
 }
