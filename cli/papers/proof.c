@@ -14,6 +14,7 @@
 #include "cli/output/fields.h"
 #include "cli/output/files.h"
 #include "cli/output/lang.h"
+#include "cli/papers/proof_summary.h"
 #include "cli/papers/proof_work.h"
 #include "proto/event/keys.h"
 #include "proto/note/note.h"
@@ -138,6 +139,7 @@ static int sign(struct proof_work *w, struct fault *f)
 	Trac__ProofRequest proof = TRAC__PROOF_REQUEST__INIT;
 	Trac__Request request = TRAC__REQUEST__INIT;
 	proof_shape_add(&w->pdf, &w->frame);
+	proof_summary_write(&w->proof, &w->pdf);
 	hash_bytes(w->pdf.data, w->pdf.used, &document);
 	proof.has_document_sha256 = proof.has_bundle_sha256 = proof.has_year = true;
 	proof.document_sha256 = (ProtobufCBinaryData){ HASH_SIZE, document.b };

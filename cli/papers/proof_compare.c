@@ -4,6 +4,7 @@
 #include "cli/output/lang.h"
 #include "cli/output/text.h"
 #include "cli/papers/proof.h"
+#include "cli/papers/proof_summary.h"
 
 /* Takes the next piece of text, with its page. false: there is none. */
 static bool next_words(struct span *text, unsigned *page, char out[200])
@@ -71,11 +72,15 @@ int proof_compare(const struct donor_year *p, const struct proof_shape *s, struc
 	if (rc == 0 && (made.size != pages.size || memcmp(made.data, pages.data, made.size))) {
 		*out = MATCH_TEXT;
 		rc = compare_text(pages, made, f);
-		if (rc < 0 && f->code == FAULT_UNPROVED && !proof_shape_is_ours(s)) {
-			*out = MATCH_UNKNOWN;
-			*f = (struct fault){ 0 };
-			rc = 0;
-		}
+	}
+	const struct span lines = { document.data + s->document, document.size - s->document };
+	if (rc == 0 && !proof_summary_matches(p, lines))
+		rc = fault_set(f, FAULT_UNPROVED, "its summary for the page /verify differs from the signed "
+			       "events: do not trust the member that signed it");
+	if (rc < 0 && f->code == FAULT_UNPROVED && !proof_shape_is_ours(s)) {
+		*out = MATCH_UNKNOWN;
+		*f = (struct fault){ 0 };
+		rc = 0;
 	}
 	buffer_clear(&again);
 	return rc;

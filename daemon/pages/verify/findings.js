@@ -40,6 +40,10 @@ const FINDINGS = {
 		"disques arrivés seuls contiennent peut-être encore des données",
 		"disk that arrived by itself may still contain data",
 		"disks that arrived by themselves may still contain data"],
+	review: ["warn", "ligne de la liste du donateur attend une décision de l'atelier",
+		"lignes de la liste du donateur attendent une décision de l'atelier",
+		"row of the donor's list awaits a decision at the workshop",
+		"rows of the donor's list await a decision at the workshop"],
 	serial: ["warn", "appareil est arrivé sous un autre numéro de série",
 		"appareils sont arrivés sous un autre numéro de série",
 		"device arrived under another serial number",
@@ -59,6 +63,8 @@ function readSummary(pdf) {
 	if (!line)
 		return null;
 	const counts = new Map(line[3].split(" ").slice(1).map((pair) => pair.split("=")));
+	/* This number is in no event, so the certificate has a line of its own for it. */
+	counts.set("review", (tail.slice(start).match(/\n% waiting (\d{1,9})\b/) || [])[1] || 0);
 	const findings = [];
 	for (const [name, wording] of Object.entries(FINDINGS)) {
 		findings.push({ wording, count: Number(counts.get(name) || 0) });

@@ -54,7 +54,7 @@ says 'aria-sort="descending"><a href="?sort=given&amp;reverse=1"' page '/region?
 says "$(LC_ALL=C date -d "$last-15" +%B) 2\"><rect" page /region
 says '<h1>Atelier Beta</h1>' page /region/beta
 exits 22 page /region/nobody
-says 'beta,Atelier Beta,34,Occitanie,1,0,1' page '/region?csv=1'
+says 'beta,"Atelier Beta",34,Occitanie,1,0,1' page '/region?csv=1'
 
 say "an invitation"
 form=$(page /invite | sed -n 's/.*name="form" value="\([^"]*\)".*/\1/p' | tail -n 1)
