@@ -215,7 +215,7 @@ static int compare_workshops(const void *left, const void *right)
 static void write_head(struct visit *v, const struct region *r, enum column by, bool is_reversed)
 {
 	const char *const title[COLUMNS] = {
-		_("Workshop"), _("Situation"), _("Last record"), _("Collected in %u"),
+		_("Workshop"), _("Situation"), _("Last recorded"), _("Collected in %u"),
 		_("Ready to give"), _("Given in %u"),
 	};
 	html(v, "<thead><tr>");
@@ -345,7 +345,7 @@ static void write_stock(struct visit *v, const struct region *r)
 	}
 	ui_card_begin(v, _("What can be promised"), "");
 	html(v, "<p>");
-	html(v, _("Monthly average of the last three months: %s refurbished, %s given."),
+	html(v, _("Monthly average of the last three months. Refurbished: %s. Given: %s."),
 	     bound_text(v, made / PACE, !r->silent), bound_text(v, given / PACE, !r->silent));
 	html(v, "</p>\n%s", json_object_size(all) ? "<dl class=\"facts\">\n" : "");
 	json_object_foreach(all, word, count) {
