@@ -18,7 +18,7 @@
 #define BATCH_EVENTS 1000
 #define BATCH_BYTES (CONTROL_BYTES_MAX / 2)
 /* Others who record at the same time leave so many gaps between new entries at most. */
-#define BATCH_RUNS_MAX 64
+#define BATCH_RUNS_MAX 1024
 
 struct batch {
 	struct client client;

@@ -335,7 +335,8 @@ static int add_some(struct lot_names *l, Trac__Lot *const *some, size_t count, b
 		struct lot_name *to = &l->at[l->count++];
 		*to = (struct lot_name){ .time_ms = from->time_ms,
 					 .zone_minutes = from->zone_minutes,
-					 .is_donor = is_donor };
+					 .is_donor = is_donor,
+					 .donor_type = (int)from->donor_type };
 		l->donors += is_donor;
 		memcpy(to->name, from->name, strlen(from->name));
 		ident_scope(to->name, to->key);
@@ -356,9 +357,12 @@ static int newest_first(const void *left, const void *right)
 	return (a->time_ms < b->time_ms) - (a->time_ms > b->time_ms);
 }
 
-int lot_names_ask(struct lot_names *l, const char *home, unsigned most, struct fault *f)
+static int ask_names(struct lot_names *l, const char *home, unsigned most, bool only_donors,
+		     struct fault *f)
 {
 	Trac__LotsRequest q = TRAC__LOTS_REQUEST__INIT;
+	q.has_donors = only_donors;
+	q.donors = most + 1;
 	Trac__Request request = TRAC__REQUEST__INIT;
 	struct client c;
 	int rc = 0;
@@ -382,6 +386,16 @@ int lot_names_ask(struct lot_names *l, const char *home, unsigned most, struct f
 	if (l->count > 1)
 		qsort(l->at, l->count, sizeof *l->at, newest_first);
 	return rc;
+}
+
+int lot_names_ask(struct lot_names *l, const char *home, unsigned most, struct fault *f)
+{
+	return ask_names(l, home, most, false, f);
+}
+
+int lot_donors_ask(struct lot_names *l, const char *home, unsigned most, struct fault *f)
+{
+	return ask_names(l, home, most, true, f);
 }
 
 /* The lots, or the donors who have announced devices. */

@@ -43,9 +43,12 @@ struct lot_names {
 		int64_t time_ms;       /* of its newest event */
 		int zone_minutes;
 		bool is_donor;
+		int donor_type;
 	} *at;                         /* owned; free() it */
 	bool more;                     /* there are older ones */
 };
 int lot_names_ask(struct lot_names *l, const char *home, unsigned most, struct fault *f);
+/* Only the donors, including those that announced nothing. */
+int lot_donors_ask(struct lot_names *l, const char *home, unsigned most, struct fault *f);
 
 #endif

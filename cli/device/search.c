@@ -23,6 +23,7 @@
 #include "proto/wire/limits.h"
 #include "proto/wire/near.h"
 #include "proto/wire/unpack.h"
+#include "store/private/remark_search.h"
 
 /* So many identifiers are shown with their devices: each is one more question to tracd. */
 #define EXPLAINED_MAX 20
@@ -406,6 +407,28 @@ static json_t *words_json(struct context *c, const char *text)
 	return list;
 }
 
+/* Prints the devices whose notes or reservations have the words, or adds them to `json`. Returns
+ * false if there are none. */
+static bool print_remarks(struct context *c, const char *text, json_t *json)
+{
+	struct found_remarks found;
+	struct fault ignored;                  /* identifiers are found without the database */
+	const int rc = remarks_search(c->home, text, &found, &ignored);
+	const unsigned count = rc < 0 ? 0 : found.count;
+	if (count && !json && !c->quiet)
+		fprintf(c->out, "%s%s\n", _("In notes and reservations"), _(":"));
+	for (unsigned i = 0; i < count; i++) {
+		if (json)
+			json_array_append_new(json, json_string(found.device[i]));
+		else
+			fprintf(c->out, "%s  %s\n", safe(found.device[i]), safe(found.text[i]));
+	}
+	if (count && found.has_more && !json && !c->quiet)
+		fputs(_("there are more: type more of it\n"), c->out);
+	found_remarks_clear(&found);
+	return count > 0;
+}
+
 /* Prints what has the text inside; false if nothing does. */
 static bool print_inside(struct context *c, const char *text)
 {
@@ -475,11 +498,19 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 		json_t *all = json_pack("{s:o, s:b}", "values", list, "more", (int)s->more);
 		if (devices)
 			json_object_set_new(all, "devices", devices);
+		json_t *noted = json_array();
+		if (asks_words && print_remarks(c, text, noted)) {
+			json_object_set(all, "notes", noted);
+			found = true;
+		}
+		json_decref(noted);
 		rc = json_print(c->out, all, f);
 	} else
 		print_text(c, r->search, text, like);
 	if (!c->json && asks_words)
 		found = print_words(c, text, r->search->n_value > 0);
+	if (!c->json && asks_words)
+		found |= print_remarks(c, text, NULL);
 	const bool none = rc == 0 && !r->search->n_value && !found;
 	if (none && (c->json || like || after || !print_inside(c, text)))
 		rc = fault_set(f, FAULT_ABSENT, like ? "no identifier held here looks like \"%s\""
@@ -506,6 +537,7 @@ const struct verb verb_search = {
 		     "Then come devices of that maker or model, from that donor or of that lot, by what is\n"
 		     "held here: such words are asked of no hub."),
 	.json = "{\"values\": [string], \"more\": bool, \"devices\": [string] by maker, model, donor or\n"
-		" lot; absent where only identifiers are looked for}",
+		" lot; absent where only identifiers are looked for,\n"
+		" \"notes\": [string] devices by their notes and reservations; absent if none}",
 	.option = option, .least = 1, .most = 1, .paged = true, .run = run,
 };

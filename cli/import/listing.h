@@ -85,7 +85,8 @@ int listing_import(struct import *i, const char *path, struct fault *f);
  * what happened waits as a whole. */
 int listing_file(struct import *i, struct import_file *file, struct fault *f);
 /* Reads the number by which events name a donor: a SIRET, or the RNA of an association. */
-int donor_typed(const char *typed, char out[SIRET_SIZE + 1], struct fault *f);
+int donor_typed(const char *home, const char *typed, char out[SIRET_SIZE + 1],
+		struct fault *f);
 /* Whether a file is a list of devices: its titles name an identifier and something more. */
 bool listing_is_list(const char *path);
 /*

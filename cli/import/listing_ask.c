@@ -5,7 +5,7 @@
 
 #include "cli/device/known.h"
 #include "cli/files/cell.h"
-#include "cli/files/donors.h"
+#include "cli/files/donor_record.h"
 #include "cli/files/map.h"
 #include "cli/import/listing.h"
 #include "cli/output/lang.h"
@@ -281,7 +281,7 @@ static int listing_ask_siret(struct listing *i, char out[SIRET_SIZE + 1], struct
 			return feof(stdin) ? 0 : -1;
 		if (answer_is_unknown(answer) || (warned && !*answer))
 			return 0;
-		if (*answer && donor_typed(answer, out, f) == 0)
+		if (*answer && donor_typed(i->c->home, answer, out, f) == 0)
 			return 0;
 		if (*answer)
 			question_refuse(i->c, f);
@@ -336,11 +336,12 @@ int listing_ask_names(struct listing *i, struct fault *f)
 
 /* --- whose devices they are: a certificate finds them only by a SIRET --- */
 
-int donor_typed(const char *typed, char out[SIRET_SIZE + 1], struct fault *f)
+int donor_typed(const char *home, const char *typed, char out[SIRET_SIZE + 1], struct fault *f)
 {
-	char digits[VALUE_TEXT_SIZE], room[CELL_VALUE_SIZE];
-	const int is_number = value_text("donor", "donor", typed, digits, f) == 0;
-	const char *number = cell_donor(is_number ? digits : typed, room);
+	struct donor known;
+	if (donor_find(home, typed, &known, f) < 0)
+		return -1;
+	const char *number = known.number;
 	/* by a SIREN the certificate of an establishment does not find them */
 	if (*number != 'W' && strlen(number) != SIRET_SIZE)
 		return fault_set(f, FAULT_INPUT, "\"%s\" is no SIRET, which has 14 digits, nor the RNA of an "
@@ -410,10 +411,43 @@ static int listing_take_donor(struct listing *i, struct fault *f)
 	if (!*number)
 		return 0;
 	const struct column *name = list_column(&i->list, "donor");
-	if (name && name->first && !i->import->dry
+	if (name && name->first && !i->import->dry && !i->import->donor_name
 	    && donors_keep(i->c->home, name->first, number, f) < 0)
 		return -1;
 	return fields_add(&i->list.fixed, "donor", number, f);
+}
+
+/* The name in a column that was passed over because another one has the number. */
+static const char *listed_name(const struct list *l)
+{
+	for (unsigned k = 0; k < l->columns; k++) {
+		const struct column *c = &l->column[k];
+		if (c->passed == PASSED_TWICE && !strcmp(c->is.field, "donor") && !c->names_donor
+		    && !c->differs && c->first)
+			return c->first;
+	}
+	return "";
+}
+
+/* Stores the name and type of the donor, if all rows have the same number. */
+static int listing_save_donor(struct listing *i, struct fault *f)
+{
+	const char *given = i->import->donor_name, *number = list_fixed(&i->list, "donor");
+	const char *type = said_by_all(&i->list, "donor_type");
+	struct donor d;
+	number = number ? number : said_by_all(&i->list, "donor");
+	if (donor_find(i->c->home, number ? number : "", &d, f) < 0 || !*d.number)
+		return !given ? 0 : fault_set(f, FAULT_INPUT, "a donor's name needs one SIRET for the whole list: "
+					      "give it with --donor, or import the list without the name");
+	if (given && donor_find_both(i->c->home, given, number, &d, f) < 0)
+		return -1;
+	if (!*d.name && strlen(listed_name(&i->list)) <= TEXT_MAX)
+		snprintf(d.name, sizeof d.name, "%s", listed_name(&i->list));
+	d.type = type ? donor_type(cell_word("donor_type", type)) : 0;
+	if (i->import->dry || d.type == TRAC__DONOR_TYPE__INDIVIDUAL)
+		return 0;
+	/* The rows can be recorded without a name that nobody asked to store. */
+	return donor_save(i->c->home, &d, false, f) < 0 && given ? -1 : 0;
 }
 
 /* Asks how sensitive the data on the devices are, which decides how thoroughly they must be erased,
@@ -700,7 +734,8 @@ int listing_complete(struct listing *i, struct fault *f)
 		if (i->was_asked && !i->announces && !i->is_unsure && !i->import->dry)
 			map_keep(&i->list, i->c->home, &unkept);
 	}
-	if (listing_take_donor(i, f) < 0 || listing_ask_sensitivity(i, f) < 0)
+	if (listing_take_donor(i, f) < 0 || listing_save_donor(i, f) < 0
+	    || listing_ask_sensitivity(i, f) < 0)
 		return -1;
 	list_settle(&i->list);
 	if (list_check_serials(&i->list, f) < 0 || check_doubts(i, f) < 0)

@@ -36,6 +36,8 @@ struct import {
 	const char *date;           /* date if a file has none: "mtime" or a date; may be NULL */
 	const char *map, *sheet;    /* of lists: --map and --sheet; may be NULL */
 	char donor[SIRET_SIZE + 1]; /* of a list: --donor; "": not given */
+	const char *donor_name;     /* --donor-name; may be NULL */
+	const char *path;           /* the first operand; may be NULL */
 	int sensitivity;            /* the same of his data: --sensitivity; 0: not given */
 	enum date_order dates;      /* --date-order */
 	bool dates_told;            /* the person has seen which order is used */

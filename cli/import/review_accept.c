@@ -16,6 +16,7 @@
 #include "cli/output/lang.h"
 #include "cli/output/text.h"
 #include "cli/output/wrap.h"
+#include "cli/scan/history.h"
 #include "proto/device/here.h"
 #include "proto/event/check.h"
 
@@ -561,6 +562,8 @@ int review_accept(struct context *c, const struct arguments *args, const char *n
 	home_commune(c->home, i->commune);
 	int rc = waiting_open(&i->review, c->home, true, f);
 	struct waiting_item *item = rc == 0 ? review_find_number(&i->review, number, f) : NULL;
+	char path[PATH_MAX];                   /* the item may move */
+	snprintf(path, sizeof path, "%s", item ? item->file : "");
 	a.item = item;
 	rc = item ? batch_open(&i->batch, c->home, f) : -1;
 	i->batch.people.tell = c->quiet || c->json ? NULL : c->err;
@@ -570,6 +573,7 @@ int review_accept(struct context *c, const struct arguments *args, const char *n
 		review_keep_day(&a);
 		rc = accept_tell(&a, f);
 	}
+	history_add_batch(&i->batch, ACT_ANSWER, path, false, c->err);
 	import_file_clear(&a.file);
 	fields_clear(&a.said);
 	fields_clear(&a.asked.identity);

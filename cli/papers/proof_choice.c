@@ -9,7 +9,7 @@
 #include "cli/home/typed.h"
 #include "cli/output/clock.h"
 #include "cli/output/text.h"
-#include "cli/scan/acts.h"
+#include "cli/scan/donations.h"
 #include "proto/device/here.h"
 #include "proto/event/check.h"
 #include "proto/event/event.h"
@@ -203,6 +203,47 @@ static int check_options(const struct arguments *a, struct fault *f)
 	return 0;
 }
 
+static int list_donations(struct proof_choice *p, const struct donations *all, struct fault *f)
+{
+	for (const struct donation *one = all->at; one < all->at + all->count; one++) {
+		if (!one->is_in_year || !one->has_arrived)
+			continue;
+		if (!one->is_current)
+			return fault_set(f, FAULT_INPUT, "%s has been donated again since, so this certificate cannot "
+					 "include it. Choose the devices with --lot or --devices, or the donor by its "
+					 "SIRET", one->device);
+		if (choice_add(p, one->device, f) < 0)
+			return -1;
+	}
+	choice_label(&p->choice, p->label);
+	return 0;
+}
+
+/* A name also finds the devices that were recorded without the donor's number. If events alone do
+ * not yield all of them, the certificate is made for the list of these devices. */
+static int widen_to_name(struct proof_choice *p, const char *home, const char *typed,
+			 struct fault *f)
+{
+	struct donations all = { 0 };
+	struct donor donor;
+	int rc = donor_find(home, typed, &donor, f);
+	if (rc < 0 || (*donor.number && p->name != typed))
+		return rc;
+	rc = donations_ask(&all, home, &donor, p->choice.year, f);
+	if (rc == 0 && !*all.key)
+		rc = list_donations(p, &all, f);
+	if (rc == 0 && *all.key)
+		snprintf(p->donor, sizeof p->donor, "%s", all.key);
+	if (rc == 0 && strcmp(p->donor, typed) != 0)
+		p->name = typed;
+	if (rc == 0 && p->choice.device_count && !*donor.number) {
+		p->name = typed;
+		p->choice.donor = p->label;
+	}
+	donations_clear(&all);
+	return rc;
+}
+
 static int take_donor(struct proof_choice *p, const char *home, struct fault *f)
 {
 	const char *typed = p->choice.donor;
@@ -211,7 +252,7 @@ static int take_donor(struct proof_choice *p, const char *home, struct fault *f)
 		return -1;
 	p->choice.donor = p->donor;
 	p->name = found > 0 ? typed : donors_name(home, p->donor, p->known) ? p->known : NULL;
-	return 0;
+	return p->choice.lot || p->choice.device_count ? 0 : widen_to_name(p, home, typed, f);
 }
 
 int proof_choice_read(struct proof_choice *p, const struct arguments *a, const char *home,

@@ -10,11 +10,11 @@
 #include "cli/device/known.h"
 #include "cli/device/name.h"
 #include "cli/device/search.h"
-#include "cli/files/donors.h"
 #include "cli/home/home.h"
 #include "cli/output/clock.h"
 #include "cli/output/fields.h"
 #include "cli/output/text.h"
+#include "cli/scan/history.h"
 #include "cli/scan/talk_event.h"
 #include "cli/scan/talk_say.h"
 #include "proto/device/fold.h"
@@ -603,18 +603,13 @@ void act_ask_one(const struct act *a, struct talk *s)
 }
 
 /* Answers for one device: what it is by itself is known of most, a school is a public body whose
- * computers are for everyone, and lists have told the numbers of donors. */
+ * computers are for everyone. */
 static bool answers_for(const struct act *a, const struct talk *s, const struct act_kind *k,
 			const struct fields *all, struct fields *out)
 {
-	const char *public = fields_value(all, "public"), *donor = fields_value(all, "donor");
-	const char *person = fields_value(all, ACT_PERSON);
-	char number[TEXT_MAX + 1];
+	const char *public = fields_value(all, "public");
 	struct fault ignored;
 	bool whole = talk_fields_copy(out, all);
-	if (person && is_structure(all) && !(donor && *donor)
-	    && donors_typed(a->by.home, person, number, &ignored) > 0)
-		whole &= fields_set(out, "donor", number, &ignored) == 0;
 	if (k->field)
 		whole &= fields_set(out, k->field, k->word, &ignored) == 0;
 	const bool own[] = { s->known.type, s->known.disks == 1, is_announced(s, "donor"),
@@ -1090,18 +1085,10 @@ void act_say(const struct acts *a, const struct act_done *one, struct people *bo
 	     struct buffer *out)
 {
 	const struct act_kind *k = act_kind_named(one->kind);
-	struct acts undone = { .home = a->home, .with_recipients = a->with_recipients,
-			       .is_offline = a->is_offline };
-	struct fault ignored;                  /* then the id of the act is shown */
 	if (k) {
 		act_say_head(one->what, k, out);
 		say_answers(one, k, book, french, out);
 		return;
 	}
-	write_format(out, "%s", _("taken back: "));
-	if (acts_find(&undone, ACTIONS_WITH_ID, one->what, 1, &ignored) == 0 && undone.count)
-		act_say(a, undone.at, book, french, out);
-	else
-		write_format(out, "%s", *one->answers ? one->answers : one->what);
-	acts_clear(&undone);
+	history_say(a, one, book, french, out);
 }

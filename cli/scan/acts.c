@@ -334,9 +334,17 @@ bool acts_have(const struct acts *a, const char *entry)
 typedef int entry_visit(void *ctx, const struct life *of, const struct life_line *line,
 			struct fault *f);
 
-/* After a restore that lost the end of the log, the entry of an act may hold another event. */
+bool act_is_import(const struct act_done *one)
+{
+	return one->kind && (!strcmp(one->kind, ACT_IMPORT) || !strcmp(one->kind, ACT_ANSWER));
+}
+
+/* After a restore that lost the end of the log, the entry of an act may hold another event. An
+ * import does not store the ids of its events, but is added after the last of them. */
 static bool is_event_of(const struct act_done *one, const Trac__Event *e)
 {
+	if (act_is_import(one))
+		return e->recorded_ms <= one->ms;
 	return !one->events.size
 	       || (e->id.len == EVENT_ID_SIZE && act_has_event(one->events, e->id.data));
 }
@@ -392,14 +400,39 @@ static int visit_entries(const char *home, const struct act_done *one, entry_vis
 	return rc;
 }
 
+/* The identifier of its device or disk; NULL: it has none. */
+static const char *name_of(const struct life *of, const struct life_line *line)
+{
+	const int at = of ? life_ident(of) : -1;
+	const Trac__Medium *m = brief_medium(line->input->event);
+	return at >= 0 ? of->ident[at].value : m ? m->serial : NULL;
+}
+
+struct device_visitor {
+	act_device_visit *visit;
+	void *ctx;
+};
+
+static int visit_device(void *ctx, const struct life *of, const struct life_line *line,
+			struct fault *f)
+{
+	const struct device_visitor *to = ctx;
+	const char *name = name_of(of, line);
+	return name && line_counts(line) ? to->visit(to->ctx, name, line, f) : 0;
+}
+
+int act_each_device(const char *home, const struct act_done *one, act_device_visit *visit,
+		    void *ctx, struct fault *f)
+{
+	return visit_entries(home, one, visit_device, &(struct device_visitor){ visit, ctx }, f);
+}
+
 /* Adds a line with its device, or disk. */
 static int write_device(void *ctx, const struct life *of, const struct life_line *line,
 			struct fault *f)
 {
 	struct buffer *out = ctx;
-	const int at = of ? life_ident(of) : -1;
-	const Trac__Medium *m = brief_medium(line->input->event);
-	const char *name = at >= 0 ? of->ident[at].value : m && m->serial ? m->serial : NULL;
+	const char *name = name_of(of, line);
 	const Trac__Event *e = line->input->event;
 	const bool is_replaced = e->body_case == TRAC__EVENT__BODY_RETURNED
 				 && e->returned->reason == TRAC__RETURN_REASON__REPLACED;
@@ -531,39 +564,4 @@ int undo_act(const char *home, const char *who, const char *what, struct fault *
 	batch_close(&u->batch);
 	free(u);
 	return count;
-}
-
-/* --- papers --- */
-
-static bool is_gift(const struct act_done *one)
-{
-	const struct act_kind *k = act_kind_named(one->kind);
-	return k && act_is_gift(k);
-}
-
-int act_devices(const char *home, const char *id, struct buffer *out, char name[TEXT_MAX + 1],
-		struct fault *f)
-{
-	struct acts named = { .home = home, .with_recipients = true }, gifts = { .home = home };
-	struct people book;
-	people_open(&book, home);
-	int rc = acts_find(&named, ACTIONS_WITH_ID, id, 1, f);
-	const struct act_done *one = named.count ? named.at : NULL;
-	const char *person = one ? act_person(one, &book) : NULL;
-	if (rc == 0 && !one)
-		rc = fault_set(f, FAULT_ABSENT, "this act is not in the list any more: name its "
-			       "devices");
-	snprintf(name, TEXT_MAX + 1, "%s", person ? person : "");
-	if (rc == 0 && person && is_gift(one))
-		rc = acts_find(&gifts, ACTIONS_OF_PERSON, one->person, UINT_MAX, f);
-	else if (rc == 0 && one && !one->undone_by)
-		rc = act_write_devices(home, one, out, f);
-	for (unsigned i = gifts.count; rc == 0 && i-- > 0;) {
-		if (is_gift(&gifts.at[i]) && !gifts.at[i].undone_by)
-			rc = act_write_devices(home, &gifts.at[i], out, f);
-	}
-	people_close(&book);
-	acts_clear(&gifts);
-	acts_clear(&named);
-	return rc;
 }

@@ -18,6 +18,9 @@
 
 /* The kind of an act that took back another one, whose id is its subject. */
 #define ACT_UNDO "undo"
+/* The kinds of an import, and of answers to its questions. Their subject is a file name, or "". */
+#define ACT_IMPORT "imported"
+#define ACT_ANSWER "answered"
 
 struct act_done {
 	int64_t ms;
@@ -59,6 +62,13 @@ void act_write_answers(const char *kind, const struct fields *l, struct buffer *
 /* Whether an act, also one that was taken back, has recorded that entry of the own log. */
 bool acts_have(const struct acts *a, const char *entry);
 
+bool act_is_import(const struct act_done *one);   /* or an answer */
+
+/* Visits the events of the act that still count, each with its device or disk. */
+typedef int act_device_visit(void *ctx, const char *device, const struct life_line *line,
+			     struct fault *f);
+int act_each_device(const char *home, const struct act_done *one, act_device_visit *visit,
+		    void *ctx, struct fault *f);
 /* Appends the devices for which the act still counts, a line each. */
 int act_write_devices(const char *home, const struct act_done *one, struct buffer *out,
 		      struct fault *f);
@@ -67,10 +77,5 @@ int act_write_devices(const char *home, const struct act_done *one, struct buffe
  * is removed. A correction is taken back as well: then what it took back counts again. Notes who
  * did it. Returns the number of corrections, or -1. */
 int undo_act(const char *home, const char *who, const char *what, struct fault *f);
-
-/* For papers: writes the devices of an act, a line each, and the name of who got or gave them; "":
- * none is known. An arrival brings all that the same person has given. */
-int act_devices(const char *home, const char *id, struct buffer *out, char name[TEXT_MAX + 1],
-		struct fault *f);
 
 #endif

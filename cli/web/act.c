@@ -1,12 +1,13 @@
-/* /act records what a person has seen and pressed, and /undo takes it back. No other page of the
- * bench records anything: a scan only shows. */
+/* /act records what a person has seen and pressed. A scan only shows. */
 #include <stdlib.h>
 #include <string.h>
 
 #include "cli/output/clock.h"
 #include "cli/output/text.h"
+#include "cli/scan/act_donor.h"
 #include "cli/web/devices.h"
 #include "cli/web/form.h"
+#include "cli/web/listing.h"
 
 static int do_act(struct visit *v, struct act *a, const uint32_t *mark, struct fields *answers,
 		  struct fault *f)
@@ -27,7 +28,7 @@ static int do_act(struct visit *v, struct act *a, const uint32_t *mark, struct f
 		form_take_disk(a->device, answers);
 		if (is_tray && tray_sending(v, f) < 0)
 			return -1;
-		if (act_record(a, &said, f) == 0) {
+		if (act_donor_record(a, &said, answers, f) == 0) {
 			tray_recorded(v, a, is_tray);
 			return is_tray ? 0 : visit_go(v, "/device/%s", coded(a->device->typed));
 		}
@@ -54,7 +55,9 @@ static int do_preview(struct visit *v, struct act *a, struct fields *answers, st
 		return fault_set(f, FAULT_INPUT, "this form is not whole: load the page again");
 	form_take_disk(a->device, answers);
 	buffer_reset(&a->said);
-	const int rc = act_preview(a, &said, text, f);
+	struct donor donor;
+	const int rc = act_is_gift(said.kind) && act_donor_complete(a, answers, &donor, f) < 0
+		? -1 : act_preview(a, &said, text, f);
 	if (rc < 0 && f->code != FAULT_INPUT)
 		return -1;
 	const char *head = text_end(text), *rest = head + strcspn(head, "\t");
@@ -106,140 +109,10 @@ static int web_act(struct visit *v, struct fault *f)
 	return rc;
 }
 
-/* --- what was recorded, and taking it back --- */
-
-/* So long after an act nobody thinks of it as the last one. */
-#define LAST_MS (12 * 3600 * INT64_C(1000))
-/* Acts that a page shows: those of some weeks. */
-#define SHOWN_ACTS 300
-/* Beside what waits; a link leads to the others. */
-#define SHOWN_TODAY 4
-
-/* The paper that goes with it: for who got the devices, or who gave them. */
-static void write_paper(struct visit *v, const struct act_done *one)
-{
-	const struct act_kind *k = act_kind_named(one->kind);
-	const bool is_gift = k && act_is_gift(k);
-	if (!k || act_hands_back(k)
-	    || (!is_gift && strcmp(k->kind, "made_available") && strcmp(k->kind, "transfer_sent")))
-		return;
-	form_about(v, is_gift ? "/print/proof" : "/print/delivery", FORM_ONE, "act", one->id);
-	html(v, "<button class=\"quiet\">%s</button></form>\n",
-		is_gift ? _("Certificate") : _("Delivery note"));
-}
-
-void undo_button(struct visit *v, const char *name, const char *value, const char *text)
-{
-	form_about(v, "/undo", FORM_ONE, name, value);
-	html(v, "<input type=\"hidden\" name=\"back\" value=\"%s%s%s\">"
-		"<button class=\"quiet\" data-records>%s</button></form>\n", v->path,
-		*v->rest ? "/" : "", coded(v->rest), text);
-}
-
-/* What an act was, then the markup `after`, then its way back. */
-static void write_act(struct visit *v, const struct acts *all, struct people *book,
-		      const struct act_done *one, const char *after)
-{
-	const char *back = one->undone_by;
-	const bool is_undone = back || !strcmp(one->kind, ACT_UNDO);
-	struct buffer *text = text_new();
-	act_say(all, one, book, v->page.french, text);
-	html(v, "<span class=\"what\">%s</span>%s", foreign(text_end(text)), after);
-	if (!is_undone && v->who->is_here)
-		write_paper(v, one);
-	undo_button(v, "act", back ? back : one->id, is_undone ? _("Restore") : _("Undo"));
-}
-
-unsigned acts_write(struct visit *v, const char *asked, bool today)
-{
-	const int64_t now_ms = clock_now_ms();
-	const unsigned most = today ? SHOWN_TODAY : SHOWN_ACTS;
-	struct acts all = { .home = v->web->c->home, .with_recipients = true };
-	struct people book;
-	struct fault f;
-	char now[TIME_TEXT], time[TIME_TEXT];
-	unsigned shown = 0;
-	date_text(now_ms, clock_zone(now_ms), v->page.french, now);
-	people_open(&book, v->web->c->home);
-	/* an undo is not listed: its act shows that it was taken back */
-	const int rc = *asked ? acts_find_by_name(&all, &book, asked, most, &f)
-		: acts_find(&all, ACTIONS_EXCEPT_UNDO, NULL, most, &f);
-	if (rc < 0)
-		frame_note(v, "warn", visit_fault(v, &f));
-	html(v, "<ul class=\"life\">\n");
-	for (unsigned i = 0; i < all.count && shown < most; i++) {
-		const struct act_done *one = &all.at[i];
-		const char *person = act_person(one, &book);
-		const char *device = strchr(one->what, '=');
-		time_text(one->ms, clock_zone(one->ms), v->page.french, time);
-		if (today && strncmp(time, now, strlen(now)) != 0)
-			break;
-		if (!*one->entries || (*asked && !(person && people_is_meant(person, asked))))
-			continue;
-		shown++;
-		html(v, "<li%s><span class=\"day\">%s %s</span> ",
-			one->undone_by ? " class=\"undone\"" : "",
-			today ? strrchr(time, ' ') + 1 : time, foreign(one->who));
-		write_act(v, &all, &book, one, " ");
-		html(v, "%s</li>\n", device ? device_link(device + 1, "") : "");
-	}
-	html(v, "</ul>\n");
-	people_close(&book);
-	acts_clear(&all);
-	return shown + (rc < 0);
-}
-
-static int show_acts(struct visit *v, struct fault *f)
-{
-	(void)f;
-	frame_titled(v, _("All that was recorded"));
-	acts_write(v, "", false);
-	frame_end(v);
-	return 0;
-}
-
-void act_last_write(struct visit *v)
-{
-	struct acts all = { .home = v->web->c->home, .with_recipients = true,
-			    .is_offline = !v->may_wait };
-	struct people book;
-	struct fault f;
-	char time[TIME_TEXT];
-	const int rc = v->is_handed_out ? 0
-		: acts_find(&all, ACTIONS_OF_WORKER, visit_who(v), 1, &f);
-	const struct act_done *one = all.count ? all.at : NULL;
-	html(v, "<div id=\"said\" role=\"status\">");
-	if (rc < 0)
-		frame_note(v, "warn", visit_fault(v, &f));
-	/* while the last act is in doubt, offering the one before would undo the wrong device */
-	if (one && *one->entries && clock_now_ms() - one->ms < LAST_MS) {
-		people_open(&book, v->web->c->home);
-		time_text(one->ms, clock_zone(one->ms), v->page.french, time);
-		html(v, "<div class=\"note ok\"><p><b>");
-		html(v, _("Recorded at %s:"), strrchr(time, ' ') + 1);
-		html(v, "</b> ");
-		write_act(v, &all, &book, one, "</p>");
-		html(v, "</div>");
-		people_close(&book);
-	}
-	html(v, "</div>\n");
-	acts_clear(&all);
-}
-
-static int web_undo(struct visit *v, struct fault *f)
-{
-	const char *act = visit_arg(v, "act"), *back = visit_arg(v, "back");
-	if (!v->is_post)
-		return visit_go(v, "/");
-	if (undo_act(v->web->c->home, visit_who(v), *act ? act : visit_arg(v, "entries"), f) < 0)
-		return -1;
-	return visit_go(v, "%s", *back == '/' && back[1] != '/' ? back : "/");
-}
-
 const struct web_page pages_act[] = {
 	{ "/act", NULL, WEB_APART, web_act },
 	{ "/preview", NULL, WEB_APART, web_act },
-	{ "/undo", NULL, WEB_APART, web_undo },
-	{ "/acts", NULL, WEB_APART, show_acts },
+	{ .path = "/undo", .where = WEB_APART, .show = history_undo },
+	{ .path = "/acts", .where = WEB_APART, .show = history_show },
 	{ 0 },
 };

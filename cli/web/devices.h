@@ -24,8 +24,6 @@ void answer_end(struct answer_lines *a);
 enum device_step device_step_named(const char *name);      /* STEPS: none */
 /* What kind of device it is, as foreign(). */
 const char *device_kind(const struct stock_row *r, bool french);
-/* How many wait for each, with links to them; now: the one that is shown, or STEPS. */
-void steps_write(struct visit *v, const uint64_t at[STEPS], enum device_step now);
 
 /* --- page_todo.c --- */
 
@@ -35,7 +33,7 @@ void todo_begin(struct visit *v, bool is_grave, const char *title);
 void todo_buttons(struct visit *v);
 void todo_end(struct visit *v, const char *path, const char *text);
 
-/* --- look.c --- */
+/* --- page_search.c --- */
 
 /* /devices?q=: goes to the device or lot that was meant, or shows what looks like it. */
 int devices_find(struct visit *v, const char *typed, struct fault *f);
@@ -73,7 +71,7 @@ void tray_button(struct visit *v, const char *what, const char *code, const char
 /* The trays that wait, as items of a list: that of this person, and those that anybody may take. */
 void trays_write(struct visit *v, const struct trays *all);
 
-/* --- act.c --- */
+/* --- page_history.c --- */
 
 /* Writes all acts, the newest first, or those of who is named; asked "": all. today: only those of
  * today. Returns how many; an error, which is shown in their place, counts as one. */

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/files/donor_record.h"
 #include "cli/files/donors.h"
 #include "cli/output/clock.h"
 #include "cli/output/text.h"
@@ -326,6 +327,18 @@ static bool is_offered(const struct acts *all, unsigned at)
 	return *person && *all->at[at].entries;
 }
 
+/* A donor that has a number is offered with it, and with its type. */
+static void write_known_donor(void *ctx, const char *number, const char *name)
+{
+	struct visit *v = ctx;
+	struct donor d;
+	if (donor_find(v->web->c->home, number, &d, &(struct fault){ 0 }) < 0)
+		return;
+	const char *type = word_of(&trac__donor_type__descriptor, d.type, false);
+	html(v, "<option value=\"%s\" data-said=\"donor_type=%s\">\n", foreign(name),
+		d.type && type ? type : "");
+}
+
 /* Says of each name what was answered with it: who is known is not asked about again. */
 static void write_person(struct visit *v, const struct act_form *f)
 {
@@ -357,6 +370,8 @@ static void write_person(struct visit *v, const struct act_form *f)
 		html(v, "<option value=\"%s\" data-said=\"%s\">\n", foreign(person),
 			foreign(all.at[i].answers));
 	}
+	if (gives)
+		donors_each(v->web->c->home, write_known_donor, v);
 	html(v, "</datalist>\n");
 	acts_clear(&all);
 	people_close(&book);

@@ -11,6 +11,7 @@
 #include "cli/device/attach.h"
 #include "cli/device/brief.h"
 #include "cli/device/known.h"
+#include "cli/files/donor_record.h"
 #include "cli/import/listing.h"
 #include "cli/import/listing_dates.h"
 #include "cli/import/waiting.h"
@@ -143,7 +144,7 @@ static void ask_siret(struct visit *v, const struct drop *d, const json_t *list)
 		return;
 	}
 	drop_read(d, "donor", typed, sizeof typed);
-	const bool is_wrong = *typed && donor_typed(typed, number, &why) < 0;
+	const bool is_wrong = *typed && donor_typed(v->web->c->home, typed, number, &why) < 0;
 	if (is_wrong)
 		frame_note(v, "warn", visit_fault(v, &why));
 	html(v, "<label><span>%s%s%s%s</span> <input name=\"donor\" size=\"20\" maxlength=\"%d\" "
@@ -159,6 +160,21 @@ static void ask_siret(struct visit *v, const struct drop *d, const json_t *list)
 		"14 digits. Without it, these %s devices are in no certificate. You may leave it empty, "
 		"and add it later.", count), n);
 	html(v, "</small></p>\n");
+}
+
+/* Asks for the name of the list's only donor, unless the list or the workshop has it. */
+static void ask_donor_name(struct visit *v, const json_t *list)
+{
+	bool differs = false;
+	const char *listed = first_value(list, "donor", &differs);
+	struct donor d;
+	if (differs || (!listed && !number_in(list, "without_donor"))
+	    || (listed && (donor_find(v->web->c->home, listed, &d, &(struct fault){ 0 }) < 0
+			   || *d.name)))
+		return;
+	html(v, "<label>%s <small>%s</small><input name=\"donor-name\" maxlength=\"%d\" "
+		"autocomplete=\"off\"></label>\n", _("Name of the donor"),
+		_("It is saved with the SIRET, and stays at the workshop."), TEXT_MAX);
 }
 
 /* Asks once how sensitive the data of the donor are, if the list does not say it. */
@@ -371,6 +387,7 @@ static void ask_record(struct visit *v, const struct drop *d, const json_t *list
 	ask_sensitivity(v, list);
 	ask_names(v, list);
 	ask_siret(v, d, list);
+	ask_donor_name(v, list);
 	ui_record_begin(v, _("The rows of this list, with the columns shown below."));
 	html(v, "<button class=\"primary\"" ICON("check-lg") ">");
 	html(v, dngettext("tracd", "Record %s row", "Record %s rows", good),
@@ -951,7 +968,7 @@ static int record_drop(struct visit *v, struct fault *f)
 		{ "again", "--again", NULL }, { "no-names", "--no-names", NULL },
 		{ "mtime", "--date", "mtime" },
 	};
-	const char *argv[20] = { "import" }, *typed = visit_arg(v, "donor");
+	const char *argv[24] = { "import" }, *typed = visit_arg(v, "donor");
 	char donor[SIRET_SIZE + 1];
 	struct drop_words words;
 	struct drop d;
@@ -966,11 +983,16 @@ static int record_drop(struct visit *v, struct fault *f)
 			return visit_go(v, "/task/%u", t->id);
 	}
 	/* the page of the list shows it again, and says why it is refused */
-	if (drop_write(&d, "donor", typed, f) < 0 || (*typed && donor_typed(typed, donor, f) < 0))
+	if (drop_write(&d, "donor", typed, f) < 0
+	    || (*typed && donor_typed(v->web->c->home, typed, donor, f) < 0))
 		return f->code == FAULT_INPUT ? visit_go(v, "%s", d.page) : -1;
 	if (*typed) {
 		argv[n++] = "--donor";
 		argv[n++] = donor;
+	}
+	if (*visit_arg(v, "donor-name")) {
+		argv[n++] = "--donor-name";
+		argv[n++] = visit_arg(v, "donor-name");
 	}
 	if (*visit_arg(v, "sensitivity")) {
 		argv[n++] = "--sensitivity";

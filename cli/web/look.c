@@ -6,29 +6,21 @@
 #include <ctype.h>
 #include <string.h>
 
-#include "cli/device/search.h"
-#include "cli/files/donors.h"
 #include "cli/output/clock.h"
 #include "cli/output/text.h"
 #include "cli/scan/act_kind.h"
 #include "cli/scan/talk_steps.h"
 #include "cli/web/devices.h"
 #include "cli/web/form.h"
+#include "cli/web/listing.h"
 #include "proto/ident/code.h"
 #include "proto/ident/label.h"
-#include "proto/wire/unpack.h"
-
-/* Whether it may be the number of a device that is not known yet. */
-static bool is_number(const char *typed)
-{
-	return strlen(typed) >= 5 && strpbrk(typed, "0123456789") && !strpbrk(typed, " \t");
-}
 
 bool look_is_device(const char *code)
 {
 	char value[TEXT_MAX + 1];
 	return code_read(code, value) || label_read(code, value)
-	       || (is_number(code) && strlen(code) <= TEXT_MAX && !strstr(code, "://"));
+	       || (search_is_number(code) && strlen(code) <= TEXT_MAX && !strstr(code, "://"));
 }
 
 /* --- what was scanned --- */
@@ -100,131 +92,15 @@ static int web_look(struct visit *v, struct fault *f)
 	/* a card that recorded in earlier versions does not do it any more */
 	if (!*code || card || talk_command(code) != COMMAND_NONE)
 		return visit_go(v, "%s", is_here ? at : "/");
+	const int serials = on_tray ? search_serials(v, code, true, f) : 0;
+	if (serials)
+		return serials < 0 ? -1 : 0;
 	if (on_tray && look_is_device(code))
 		return look_put(v, code, true, f) < 0 ? -1 : visit_go(v, "/tray");
 	const int rc = devices_find(v, code, f);
 	if (rc == 0 && !strncmp(v->go, "/device/", 8))
 		look_put(v, code, false, &ignored);
 	return rc;
-}
-
-/* --- what is meant --- */
-
-/* Whether tracd knows events about it. reach: on whose word; or NULL. */
-static bool is_known(struct visit *v, const char *typed, Trac__LookupScope scope,
-		     struct reach *reach)
-{
-	struct fault ignored;
-	struct query k;
-	const bool known = query_ask(&k, v->web->c->home, typed, scope, &ignored) == 0
-			   && k.view.count > 0;
-	if (reach)
-		*reach = k.view.reach;
-	query_clear(&k);
-	return known;
-}
-
-/* Whether it is the name or the whole number of a donor. Short names are looked for among all
- * words. */
-static bool is_donor(struct visit *v, const char *typed, char donor[TEXT_MAX + 1])
-{
-	struct fault ignored;
-	const int found = donors_typed(v->web->c->home, typed, donor, &ignored);
-	return (found > 0 || (found == 0 && strspn(donor, "0123456789") == SIRET_SIZE))
-	       && is_known(v, donor, TRAC__LOOKUP_SCOPE__LOOKUP_DONOR, NULL);
-}
-
-/* Lists identifiers, each with what bears it. */
-static void write_values(struct visit *v, const char *title, const Trac__SearchReply *s)
-{
-	if (!s->n_value)
-		return;
-	html(v, "<h2>%s</h2>\n<ul class=\"life\">\n", title);
-	for (size_t i = 0; i < s->n_value; i++) {
-		struct fault ignored;
-		struct query k;
-		struct buffer *line = text_new();
-		const struct brief b = { .view = &k.view, .french = v->page.french, .out = stdout };
-		if (query_ask(&k, v->web->c->home, s->value[i], TRAC__LOOKUP_SCOPE__LOOKUP_DEVICE,
-			      &ignored) == 0)
-			brief_line(&b, line);
-		query_clear(&k);
-		html(v, "<li>%s <span class=\"what\">%s</span></li>\n", device_link(s->value[i], ""),
-			foreign(text_end(line)));
-	}
-	html(v, "</ul>\n");
-	if (s->more)
-		html(v, "<p>%s</p>\n", _("There are more: type more of it."));
-}
-
-/* Shows whatever has it as a word, looks like it, begins so or has it inside. reach: on whose word
- * nothing has exactly this name. */
-static int find_alike(struct visit *v, const char *typed, const struct reach *reach,
-		      struct fault *f)
-{
-	const char *home = v->web->c->home;
-	Trac__Reply *like = search_ask(home, typed, true, NULL, f);
-	Trac__Reply *begin = like ? search_ask(home, typed, false, NULL, f) : NULL;
-	const int rc = begin ? 0 : -1;
-	const size_t found = rc == 0 ? like->search->n_value + begin->search->n_value : 0;
-	struct search_inside inside = { 0 }, words = { 0 };
-	if (rc == 0 && (!found || search_is_words(typed)))
-		search_words(home, typed, &words);
-	if (rc == 0 && !found && !words.found.n_value)
-		search_inside(home, typed, &inside);
-	const bool is_new = is_number(typed) && !words.found.n_value && !inside.found.n_value;
-	if (rc == 0 && is_new && (!found || (found == 1 && like->search->n_value))) {
-		visit_go(v, "/device/%s", coded(typed));     /* which asks whether it was misread */
-	} else if (found == 1 && !words.found.n_value) {
-		visit_go(v, "/device/%s", coded(begin->search->value[0]));
-	} else if (rc == 0 && v->is_post) {    /* an address that can be shown again */
-		visit_go(v, "/devices?q=%s", coded(typed));
-	} else if (rc == 0) {
-		frame_titled(v, typed);
-		write_values(v, _("By maker, model, donor or lot:"), &words.found);
-		if (!words.found.n_value)
-			frame_note(v, "", found + inside.found.n_value
-				? _("Nothing here has exactly this name.")
-				: _("Nothing here has this name, or one like it. Type only a part of it, or scan it."));
-		struct buffer *text = text_new();
-		reach_write(reach, text);
-		if (text->used)
-			frame_note(v, "", text_end(text));
-		write_values(v, _("Did you mean one of these, which look alike?"), like->search);
-		write_values(v, _("These begin so:"), begin->search);
-		write_values(v, _("These have it in them:"), &inside.found);
-		if (is_number(typed))
-			html(v, "<p>%s</p>\n", device_link(typed, _("None of them: it is a new device")));
-		frame_end(v);
-	}
-	unpack_free(like);
-	unpack_free(begin);
-	return rc;
-}
-
-int devices_find(struct visit *v, const char *typed, struct fault *f)
-{
-	char room[CODE_MAX + 1], donor[TEXT_MAX + 1];
-	struct reach reach;
-	typed = code_serial(typed, room);
-	if (is_known(v, typed, TRAC__LOOKUP_SCOPE__LOOKUP_DEVICE, &reach))
-		return visit_go(v, "/device/%s", coded(typed));
-	if (is_known(v, typed, TRAC__LOOKUP_SCOPE__LOOKUP_LOT, NULL))
-		return visit_go(v, "/lots/%s", coded(typed));
-	if (is_donor(v, typed, donor))
-		return visit_go(v, "/donors/%s", coded(donor));
-	if (!strpbrk(typed, "0123456789")) {   /* who is named: what they gave or got */
-		frame_titled(v, typed);
-		const bool is_person = acts_write(v, typed, false);
-		if (is_person && !v->is_post) {
-			frame_end(v);
-			return 0;
-		}
-		buffer_reset(&v->out);
-		if (is_person)
-			return visit_go(v, "/devices?q=%s", coded(typed));
-	}
-	return find_alike(v, typed, &reach, f);
 }
 
 const struct web_page pages_look[] = {

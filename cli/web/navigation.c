@@ -24,7 +24,7 @@ static const struct entry {
 	[TODO] = { "/", N_("To do"), ICON("check2-square"), DOCK, "" },
 	[TRAY] = { "/tray", N_("Tray"), ICON("inbox"), DOCK, "" },
 	[DEVICES] = { "/devices", N_("Devices"), ICON("laptop"), DOCK, "/device " },
-	{ "/lots", N_("Donors"), ICON("building"), WORK, "/donors /lots " },
+	{ "/donors", N_("Donors"), ICON("building"), WORK, "/donors /lots " },
 	{ "/import", N_("Import"), ICON("upload"), WORK, "/import/decide /inbox " },
 	{ "/print", N_("Print"), ICON("printer"), WORK, "" },
 	{ "/region", N_("Workshops"), ICON("geo-alt"), HUB, "" },

@@ -319,7 +319,7 @@ static void write_flow(struct visit *v, const struct overview *o)
 	for (unsigned i = 0; i < o->delivery_count; i++)
 		expected += o->delivery[i].missing;
 	html(v, "<ol class=\"figures flow\" aria-label=\"%s\">\n", _("Devices by stage"));
-	write_stage(v, "/lots", ICON("truck"), _("Expected"), with_count(v, "%s", expected),
+	write_stage(v, "/donors", ICON("truck"), _("Expected"), with_count(v, "%s", expected),
 		    _("in recent lots"));
 	write_stage(v, "/devices?step=wipe",
 		    s->at_step[STEP_WIPE] ? " class=\"risk\"" : ICON("eraser"), _("To be wiped"),

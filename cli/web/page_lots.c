@@ -1,71 +1,73 @@
-/* Lots and donors: what was announced beside what arrived, and what was sent and never came. */
+/* /lots: what was announced beside what arrived, and the shipments that never arrived. */
 #include <stdlib.h>
 
 #include "cli/device/lot.h"
-#include "cli/files/donors.h"
 #include "cli/output/text.h"
 #include "cli/web/devices.h"
+#include "cli/web/listing.h"
 #include "proto/device/watch.h"
 
-/* Lots, or donors, that are shown with a bar: each is a question to tracd about all of its
- * devices. */
-#define BARS_MAX 8
-/* Lots and donors that are listed. */
+/* Lots that are shown with their numbers. Each costs a lookup of all its devices. */
+#define LOTS_COUNTED 4
 #define LOTS_MAX 200
+
+static const char *sum_of(const struct visit *v, const struct lot_report *r)
+{
+	const struct brief b = { .view = &r->query.view, .french = v->page.french, .out = stdout };
+	struct buffer *sum = text_new();
+	lot_say_sum(&b, r, sum);
+	return text_end(sum);
+}
 
 /* --- one lot --- */
 
-/* Those that ask for something come first, then those that arrived as announced. */
-static void write_rows(struct visit *v, const struct lot *l)
+static void write_needs(struct visit *v, const struct lot_report *r)
 {
-	html(v, "<table>\n<caption>%s</caption>\n", _("Each device, those that are missing first"));
-	frame_columns(v, (const char *const[]){
-		N_("Announced"), N_("Arrived"), N_("Result"), NULL });
-	for (unsigned i = 0; i < l->count; i++) {
-		const struct lot_row *row = &l->row[(i + l->number[LOT_ARRIVED]) % l->count];
-		const char *said = row->announced.value, *came = row->received.value;
-		html(v, "<tr><td>%s</td><td>%s</td><td%s>%s</td></tr>\n",
-			*said ? device_link(said, "") : "–", *came ? device_link(came, "") : "–",
-			row->match == LOT_MISSING ? " class=\"open\"" : "", lot_row_text(row));
-	}
-	html(v, "</tbody>\n</table>\n");
+	struct answer_lines lines = { .visit = v, .titled = true };
+	const struct brief b = { .view = &r->query.view,
+				 .french = v->page.french,
+				 .out = stdout,
+				 .sink = &answer_lines,
+				 .ctx = &lines };
+	lot_say_needs(&b, r);
+	answer_end(&lines);
 }
 
-/* What of it arrived; as an item of a list, or as a page of its own. */
-static int write_lot(struct visit *v, const struct lot_choice *choice, bool is_page,
-		     struct fault *f)
+/* The devices that are missing come first, and those that arrived as announced last. */
+static int write_devices(struct visit *v, const struct lot *l, struct fault *f)
 {
-	const char *name = choice->lot ? choice->lot : choice->donor;
+	char **text = calloc(2 * (size_t)l->count + 1, sizeof *text);
+	if (!text)
+		return fault_set(f, FAULT_IO, "no memory");
+	for (unsigned i = 0; i < l->count; i++) {
+		struct lot_row *row = &l->row[(i + l->number[LOT_ARRIVED]) % l->count];
+		text[i] = *row->received.value ? row->received.value : row->announced.value;
+		text[l->count + i] = row->match == LOT_MISMATCH ? row->announced.value
+				     : row->match == LOT_ARRIVED || !l->promised
+					     ? ""
+					     : (char *)lot_row_text(row);
+	}
+	const struct device_table table = {
+		.title = _("Devices"), .count = l->count, .device = text, .remark = text + l->count
+	};
+	const int rc = device_card_write(v, &table, f);
+	free(text);
+	return rc;
+}
+
+static int show_lot(struct visit *v, struct fault *f)
+{
 	struct lot_report r;
-	struct answer_lines a = { .visit = v, .titled = !is_page };
-	struct buffer *sum = text_new();
-	const int rc = lot_report_ask(&r, v->web->c->home, choice, f);
+	int rc = lot_report_ask(&r, v->web->c->home, &(struct lot_choice){ .lot = v->rest }, f);
 	if (rc == 0) {
-		const struct brief b = { .view = &r.query.view, .french = v->page.french,
-					 .out = stdout, .sink = &answer_lines, .ctx = &a };
-		const uint64_t arrived = lot_report_received(&r);
-		const uint64_t whole = r.lot.promised > arrived ? r.lot.promised : arrived;
-		lot_say_sum(&b, &r, sum);
-		if (is_page) {
-			frame_begin(v, name);
-			brief_say(&b, INK_STRONG, sum);
-		} else {
-			html(v, "<li><a href=\"/%s/%s\">%s</a>\n", choice->lot ? "lots" : "donors",
-				coded(name), foreign(text_end(sum)));
-		}
-		/* the numbers stand beside it as text */
-		html(v, "<progress max=\"%llu\" value=\"%llu\" aria-hidden=\"true\"></progress>\n",
-			(unsigned long long)(whole ? whole : 1), (unsigned long long)arrived);
-		lot_say_needs(&b, &r);
-		answer_end(&a);
-		if (is_page && r.lot.count)
-			write_rows(v, &r.lot);
-		if (is_page && r.query.view.bundle.message->cut)
-			frame_note(v, "", _("Not all are shown: the newest are."));
-		if (is_page)
-			frame_end(v);
-		else
-			html(v, "</li>\n");
+		frame_begin(v, v->rest);
+		ui_head(v, foreign(sum_of(v, &r)), "", "");
+		write_needs(v, &r);
+		if (r.query.view.bundle.message->cut)
+			ui_note(v, UI_PLAIN, "", _("Not all are shown: the newest are."));
+		if (r.lot.count)
+			rc = write_devices(v, &r.lot, f);
+		frame_end(v);
 	}
 	lot_report_clear(&r);
 	return rc;
@@ -73,77 +75,79 @@ static int write_lot(struct visit *v, const struct lot_choice *choice, bool is_p
 
 /* --- all lots --- */
 
-/* The lots, or the donors: the newest with what came of them, the others by name. */
-static int write_some(struct visit *v, const struct lot_names *l, bool donors, struct fault *f)
+static int write_lot(struct visit *v, const struct lot_name *lot, bool is_counted, struct fault *f)
 {
-	unsigned shown = 0;
-	html(v, "<ul class=\"lots\">\n");
-	for (unsigned i = 0; i < l->count; i++) {
-		const char *name = l->at[i].name;
-		const struct lot_choice choice = { .lot = donors ? NULL : name,
-						   .donor = donors ? name : NULL };
-		if (l->at[i].is_donor != donors)
-			continue;
-		if (shown < BARS_MAX && write_lot(v, &choice, false, f) < 0)
-			return -1;
-		if (shown == BARS_MAX)
-			html(v, "</ul>\n<h3>%s</h3>\n<ul class=\"names\">\n",
-				donors ? _("Older donors") : _("Older lots"));
-		if (shown++ < BARS_MAX)
-			continue;
-		html(v, "<li><a href=\"/%s/%s\">%s</a></li>\n", donors ? "donors" : "lots", coded(name),
-			foreign(name));
-	}
-	html(v, "</ul>\n");
-	return 0;
+	struct lot_report r = { 0 };
+	char day[NUMBER_ROOM];
+	const int rc = !is_counted ? 0
+				   : lot_report_ask(&r, v->web->c->home,
+						    &(struct lot_choice){ .lot = lot->name }, f);
+	struct buffer *path = text_new();
+	write_format(path, "/lots/%s", coded(lot->name));
+	ui_row_begin(v, ui_tile(UI_PLAIN, ICON("box-seam")), text_end(path),
+		     foreign(is_counted && rc == 0 ? sum_of(v, &r) : lot->name),
+		     html_day(&v->page, lot->time_ms + lot->zone_minutes * INT64_C(60000), day));
+	ui_row_end(v);
+	lot_report_clear(&r);
+	return rc;
 }
 
-static int lots_page(struct visit *v, struct fault *f)
+static int write_lots(struct visit *v, struct fault *f)
+{
+	struct lot_names all;
+	int rc = lot_names_ask(&all, v->web->c->home, LOTS_MAX, f);
+	html(v, "<div class=\"card\">");
+	donors_tabs(v, "/lots");
+	if (all.count == all.donors)
+		ui_empty(v, ICON("box-seam"), _("No lot yet"),
+			 _("A lot is a name for devices that arrive together."));
+	html(v, "<ul class=\"rows\">\n");
+	for (unsigned i = 0, shown = 0; rc == 0 && i < all.count; i++) {
+		if (!all.at[i].is_donor)
+			rc = write_lot(v, &all.at[i], shown++ < LOTS_COUNTED, f);
+	}
+	html(v, "</ul></div>\n");
+	if (all.more)
+		ui_note(v, UI_PLAIN, "", _("To find an older lot, type its name at the top."));
+	free(all.at);
+	return rc;
+}
+
+static int write_shipments(struct visit *v, struct fault *f)
 {
 	struct query k;
-	struct lot_names l;
-	struct answer_lines a = { .visit = v, .titled = true };
-	const struct brief b = { .view = &k.view, .french = v->page.french, .out = stdout,
-				 .sink = &answer_lines, .ctx = &a };
-	if (*v->rest)
-		return write_lot(v, &(struct lot_choice){ .lot = v->rest }, true, f);
-	frame_begin(v, _("Lots"));
-	html(v, "<h1>%s</h1>\n<h2>%s</h2>\n", _("Lots and shipments"), _("Sent and never arrived"));
+	struct answer_lines lines = { .visit = v, .titled = true };
+	const struct brief b = { .view = &k.view,
+				 .french = v->page.french,
+				 .out = stdout,
+				 .sink = &answer_lines,
+				 .ctx = &lines };
 	int rc = query_ask(&k, v->web->c->home, watch_name(WATCH_LIMBO),
 			   TRAC__LOOKUP_SCOPE__LOOKUP_WATCH, f);
+	ui_card_begin(v, _("Sent and never arrived"), "");
 	if (rc == 0)
 		rc = limbo_say(&b, f) < 0 ? -1 : 0;
-	answer_end(&a);
+	answer_end(&lines);
+	ui_card_end(v);
 	query_clear(&k);
-	if (rc < 0 || lot_names_ask(&l, v->web->c->home, LOTS_MAX, f) < 0)
-		return -1;
-	html(v, "<h2>%s</h2>\n", _("Announced and arrived"));
-	if (!l.count)
-		html(v, "<p>%s</p>\n", _("No event of this workshop names a lot."));
-	if (l.count > l.donors)
-		rc = write_some(v, &l, false, f);
-	if (rc == 0 && l.donors) {
-		html(v, "<h2>%s</h2>\n", _("By donor"));
-		rc = write_some(v, &l, true, f);
-	}
-	free(l.at);
+	return rc;
+}
+
+static int show_lots(struct visit *v, struct fault *f)
+{
+	if (*v->rest)
+		return show_lot(v, f);
+	frame_titled(v, _("Lots and shipments"));
+	html(v, "<div class=\"cols\">\n");
+	const int rc = write_lots(v, f) < 0 ? -1 : write_shipments(v, f);
+	html(v, "</div>\n");
 	frame_end(v);
 	return rc;
 }
 
-/* Of all that a donor has announced or given, in whatever lot, or in none. */
-static int donor_page(struct visit *v, struct fault *f)
-{
-	char donor[TEXT_MAX + 1];
-	if (!*v->rest)
-		return visit_go(v, "/lots");
-	if (donors_typed(v->web->c->home, v->rest, donor, f) < 0)
-		return -1;
-	return write_lot(v, &(struct lot_choice){ .donor = donor }, true, f);
-}
-
 const struct web_page pages_lots[] = {
-	{ "/lots", N_("Lots"), WEB_APART, lots_page },
-	{ "/donors", NULL, WEB_APART, donor_page },
+	{ .path = "/lots", .where = WEB_APART, .show = show_lots },
+	{ .path = "/donors", .where = WEB_APART, .show = donors_show },
+	{ .path = "/donor", .where = WEB_APART, .show = donors_save_form },
 	{ 0 },
 };

@@ -5,6 +5,7 @@
 
 #include "cli/output/clock.h"
 #include "cli/output/text.h"
+#include "cli/scan/act_donor.h"
 #include "cli/scan/talk_event.h"
 #include "cli/web/device_page.h"
 #include "cli/web/form.h"
@@ -25,6 +26,8 @@ struct load {
 	const struct tray_item *last;  /* the newest */
 	struct act a;
 	const struct act_kind *kind;   /* what happened to them; NULL: not said yet */
+	struct donor donor;            /* of an arrival */
+	bool has_donor;
 	unsigned goes;                 /* so many of the devices go along */
 	bool is_repeat;                /* some are left out because it is already recorded */
 	char reserved_for[TEXT_MAX + 1];   /* if all are reserved for the same person; else "" */
@@ -96,6 +99,9 @@ static enum against judge(struct load *l, unsigned device, struct buffer *why)
 	if (why->used)
 		return AGAINST_MUCH;
 	const enum against how = k ? act_against(s, k, why) : AGAINST_NOTHING;
+	if (how != AGAINST_MUCH && l->has_donor
+	    && act_donor_excludes(&l->a, device, &l->donor, why))
+		return AGAINST_MUCH;
 	if (how != AGAINST_MUCH && is_promised(l, device)) {
 		const char *name = l->row[device].reserved_for;
 		buffer_reset(why);
@@ -197,6 +203,12 @@ static int load_open(struct load *l, struct visit *v, struct fault *f)
 	int rc = l->row && code ? act_open(&l->a, &by, code, count, f)
 				: fault_set(f, FAULT_IO, "no memory");
 	free(code);
+	/* If the answers contradict each other, the form shows that. */
+	l->has_donor = rc == 0 && l->kind && act_is_gift(l->kind)
+		       && act_donor_find(&l->a, &l->mine->answers, &l->donor,
+					 &(struct fault){ 0 }) == 0;
+	if (l->has_donor)
+		rc = act_donor_answer(&l->donor, &l->mine->answers, f);
 	if (rc == 0)
 		rc = read_reservations(l, f);
 	for (unsigned i = 0; rc == 0 && i < count; i++) {

@@ -16,6 +16,7 @@
 
 #include "cli/output/progress.h"
 #include "cli/output/text.h"
+#include "cli/scan/history.h"
 #include "cli/web/ui.h"
 
 /* --- a child that does one piece of work: what it writes lies in a file without a name --- */
@@ -175,6 +176,7 @@ static int verb_run(const struct visit *v, bool json, const char *const *argv, F
 		return fault_set(f, FAULT_IO, "no memory");
 	for (; *argv && count <= WORDS_MAX; argv++)
 		word[count++] = (char *)*argv;
+	history_set_worker(visit_who(v));
 	c.out = out;
 	c.json = json;
 	c.french = v->who->french;

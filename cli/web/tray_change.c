@@ -5,6 +5,7 @@
 #include "cli/device/lot.h"
 #include "cli/device/stock.h"
 #include "cli/output/clock.h"
+#include "cli/scan/act_donor.h"
 #include "cli/scan/talk_event.h"
 #include "cli/web/devices.h"
 #include "cli/web/form.h"
@@ -113,6 +114,8 @@ static int fill(struct visit *v, struct tray *mine, const char *what, int64_t no
 		if (r.lot.row[i].match == LOT_MISSING)
 			rc = tray_put(mine, r.lot.row[i].announced.value, TRAY_DUE, now_ms, f);
 	}
+	if (rc == 0 && !is_stock)
+		rc = act_donor_expect(v->web->c->home, &r.lot, &mine->answers, f);
 	lot_report_clear(&r);
 	stock_clear(&s);
 	return rc;

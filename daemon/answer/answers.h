@@ -42,6 +42,8 @@ answer_request answer_difference;
  * (daemon/answer/stock.c). */
 answer_request answer_stock;
 answer_request answer_lots;
+/* A page of a list of this workshop's devices (device_list.c). */
+answer_request answer_devices;
 /* Devices by their maker, model, donor or lot, and identifiers that begin with a text or look like
  * it (daemon/answer/search.c). */
 answer_request answer_words;

@@ -348,6 +348,7 @@ struct listing {
 	const struct node *node;
 	struct txn *txn;
 	struct names lots, donors;
+	bool only_donors;                  /* and also those that announced nothing */
 	unsigned count;
 	Trac__Event *event[2 * LOTS_MAX];  /* owned; has the texts */
 };
@@ -377,6 +378,7 @@ static bool names_take(struct names *n, char *name, const Trac__Event *e)
 	r->has_time_ms = r->has_zone_minutes = true;
 	r->time_ms = e->time_ms;
 	r->zone_minutes = event_zone(e);
+	SET(r, donor_type, event_donor_type(e));
 	memcpy(n->scope[n->count], scope, sizeof scope);
 	n->pointer[n->count++] = r;
 	return true;
@@ -385,8 +387,9 @@ static bool names_take(struct names *n, char *name, const Trac__Event *e)
 static void lots_take(struct listing *w, Trac__Event *e)
 {
 	const bool is_promise = e && e->body_case == TRAC__EVENT__BODY_DONATION_ANNOUNCED;
-	bool is_kept = e && names_take(&w->lots, e->lot, e);
-	is_kept |= is_promise && names_take(&w->donors, e->donation_announced->donor, e);
+	bool is_kept = e && !w->only_donors && names_take(&w->lots, e->lot, e);
+	if (is_promise || (e && w->only_donors))
+		is_kept |= names_take(&w->donors, (char *)event_donor(e), e);
 	if (is_kept)
 		w->event[w->count++] = e;
 	else
@@ -410,8 +413,10 @@ static struct position list_names(struct node *n, struct listing *w, const Trac_
 			    q->has_before ? q->before : UINT64_MAX },
 	};
 	struct position at;
+	const unsigned donors = q->donors && q->donors < LOTS_MAX ? q->donors : LOTS_MAX;
+	w->only_donors = q->donors > 0;
 	private_data_hold(n);
-	while (w->lots.count < LOTS_MAX && w->donors.count < LOTS_MAX &&
+	while (w->lots.count < LOTS_MAX && w->donors.count < donors &&
 	       catalog_previous(&walk, &at))
 		lots_take(w, event_typed(n, w->txn, at));
 	private_data_unhold(n);

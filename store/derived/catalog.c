@@ -73,7 +73,7 @@ static unsigned list_add(struct list *l, const struct store *s, const void *text
 	return l->by_hash.count - 1;
 }
 
-enum { LINES, CODES, VALUES, LOTS, DONORS, LISTS };
+enum { LINES, CODES, VALUES, LOTS, ANNOUNCERS, DONORS, LISTS };
 
 struct summary {
 	const struct store *store;
@@ -121,7 +121,8 @@ static void add_entry(struct summary *s, unsigned offset, const Trac__Event *e)
 	s->line_of[offset] = (uint8_t)list_add(&s->list[LINES], s->store, s->line.data,
 					       s->line.used);
 	const bool is_new_lot = e && is_new_name(s, &s->list[LOTS], e->lot);
-	const bool is_new_donor = announces && is_new_name(s, &s->list[DONORS], event_donor(e));
+	const bool is_new_donor =
+		e && is_new_name(s, &s->list[announces ? ANNOUNCERS : DONORS], event_donor(e));
 	if (is_new_lot || is_new_donor)
 		write_u8(&s->name_entries, (uint8_t)offset);
 }

@@ -17,7 +17,7 @@
 struct catalog_page {
 	struct position first;
 	const uint8_t *line_of;   /* for each entry, the number of its line */
-	struct span name_entries; /* offsets of the last entry of each lot and announcing donor */
+	struct span name_entries; /* offsets of the last entry of each lot, donor and announcer */
 	struct span lines;        /* list: the folded description of an event */
 	struct span codes;        /* list: the codes in these descriptions */
 	struct span values;       /* list: the normalised identifiers */

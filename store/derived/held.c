@@ -1,11 +1,14 @@
 /* Rows of devices that somebody holds. */
 #include "store/derived/held.h"
 
+#include <limits.h>
 #include <string.h>
 
 #include "proto/device/here.h"
+#include "proto/device/specs.h"
 #include "store/db/guard.h"
 #include "store/db/row.h"
+#include "store/derived/held_list.h"
 
 static void position_write(struct position at, struct buffer *out)
 {
@@ -20,7 +23,7 @@ static struct position position_read(struct reader *r)
 	return key ? (struct position){ get_u24(key), get_u40(key + 3) } : (struct position){ 0 };
 }
 
-static void held_write(const struct held *h, struct buffer *out)
+static void held_write(const struct held *h, const struct held_keys *keys, struct buffer *out)
 {
 	const size_t size = strlen(h->holder);
 	write_u8(out, (uint8_t)h->state);
@@ -28,6 +31,10 @@ static void held_write(const struct held *h, struct buffer *out)
 	write_u8(out, (uint8_t)h->type);
 	write_u8(out, (uint8_t)(h->unreceived | h->in_repair << 1 | h->is_locked << 2));
 	write_u64(out, (uint64_t)h->since_ms);
+	write_u8(out, keys->is_lent);
+	write_u8(out, (uint8_t)keys->disk_type);
+	write_u64(out, (uint64_t)keys->memory_mb << 32 | keys->disk_mb);
+	write_u64(out, (uint64_t)keys->arrived_ms);
 	position_write(h->since, out);
 	position_write(h->named, out);
 	position_write(h->lot, out);
@@ -54,6 +61,27 @@ static const struct life_input *failure_before_arrival(const struct life *l)
 	return NULL;
 }
 
+static uint32_t millions(uint64_t bytes)
+{
+	return bytes / 1000000 < UINT32_MAX ? (uint32_t)(bytes / 1000000) : UINT32_MAX;
+}
+
+static struct held_keys keys_of(const struct lives *l, const struct parts *p, unsigned i,
+				const struct held *h)
+{
+	const struct specs specs = life_specs(l, p, i);
+	const struct life_input *loan = life_loan(&l->life[i]);
+	const struct life_input *from = loan ? loan : life_arrival(&l->life[i], h->holder);
+	const unsigned type = (unsigned)specs.disk_type;
+	return (struct held_keys){
+		.is_lent = loan != NULL,
+		.memory_mb = millions(specs.memory_bytes),
+		.disk_mb = millions(specs.disk_bytes),
+		.disk_type = specs.has_no_disk ? HELD_NO_DISK : type < HELD_NO_DISK ? type : 0,
+		.arrived_ms = from ? from->event->time_ms : h->since_ms,
+	};
+}
+
 void held_take(const struct lives *l, const struct parts *p,
 	       struct position (*where)(const void *ctx, const struct life_input *input),
 	       const void *ctx, struct buffer *out)
@@ -62,7 +90,8 @@ void held_take(const struct lives *l, const struct parts *p,
 		const struct life *life = &l->life[i];
 		const struct life_input *failure = failure_before_arrival(life);
 		const struct life_input *since = failure ? failure : life_since(life);
-		const char *holder = failure ? failure->author : life->holder;
+		const struct life_input *loan = life_loan(life);
+		const char *holder = failure ? failure->author : loan ? loan->author : life->holder;
 		struct held h = {
 			.state = life->state, .data = life->data,
 			/* foreign events may say any number */
@@ -74,11 +103,12 @@ void held_take(const struct lives *l, const struct parts *p,
 			.in_repair = life_holds_user_files(life),
 			.is_locked = life_locks(life, life->cycle_count) != 0,
 		};
-		if (!(failure || life_is_here(life)) || h.since.log == 0)
+		if (!(failure || loan || life_is_here(life)) || h.since.log == 0)
 			continue;
 		h.since_ms = since->event->time_ms;
 		strncpy(h.holder, holder, MEMBER_NAME_MAX);
-		held_write(&h, out);
+		const struct held_keys keys = keys_of(l, p, i, &h);
+		held_write(&h, &keys, out);
 	}
 	for (unsigned i = 0; i < p->count; i++) {
 		const struct part_life *part = &p->part[i];
@@ -93,12 +123,12 @@ void held_take(const struct lives *l, const struct parts *p,
 		memcpy(h.holder, last->holder, sizeof h.holder);
 		strncpy(h.disk, part->said, TEXT_MAX);
 		if (h.since.log)
-			held_write(&h, out);
+			held_write(&h, &(struct held_keys){ 0 }, out);
 	}
 }
 
 /* Takes the first life off a row. false: it is damaged. */
-static bool held_read(struct span *row, struct held *out)
+static bool held_read(struct span *row, struct held *out, struct held_keys *keys)
 {
 	struct reader r;
 	reader_init(&r, row->data, row->size);
@@ -110,6 +140,12 @@ static bool held_read(struct span *row, struct held *out)
 	out->in_repair = flags & 2;
 	out->is_locked = flags & 4;
 	out->since_ms = (int64_t)read_u64(&r);
+	keys->is_lent = read_u8(&r);
+	keys->disk_type = read_u8(&r);
+	const uint64_t sizes = read_u64(&r);
+	keys->memory_mb = (uint32_t)(sizes >> 32);
+	keys->disk_mb = (uint32_t)sizes;
+	keys->arrived_ms = (int64_t)read_u64(&r);
 	out->since = position_read(&r);
 	out->named = position_read(&r);
 	out->lot = position_read(&r);
@@ -140,30 +176,32 @@ void held_put(struct txn *t, struct span key, struct buffer *lives)
 bool held_is_whole(struct span key, struct span row)
 {
 	struct held h;
+	struct held_keys keys;
 	if (!guard_is_good(key, row))
 		return false;
 	for (row = guard_cut(row); row.size > 0;) {
-		if (!held_read(&row, &h))
+		if (!held_read(&row, &h, &keys))
 			return false;
 	}
 	return true;
 }
 
 /* Returns the number of lives in the row; -1: it is damaged. */
-static int visit_row(struct span row, held_visit *visit, void *ctx)
+static int visit_row(struct span row, held_list_visit *visit, void *ctx)
 {
 	struct held h;
+	struct held_keys keys;
 	int count = 0;
 	for (; row.size > 0; count++) {
-		if (!held_read(&row, &h))
+		if (!held_read(&row, &h, &keys))
 			return -1;
-		visit(ctx, &h);
+		visit(ctx, &h, &keys);
 	}
 	return count;
 }
 
-int held_part(struct txn *t, unsigned most, struct counted_place *from, held_visit *visit,
-	      void *ctx, struct fault *f)
+static int visit_rows(struct txn *t, unsigned most, struct counted_place *from,
+		      held_list_visit *visit, void *ctx, struct fault *f)
 {
 	const struct counted_place start = *from;
 	const struct span held = { (const uint8_t *)"s", 1 }, after = { start.key, start.size };
@@ -186,4 +224,28 @@ int held_part(struct txn *t, unsigned most, struct counted_place *from, held_vis
 	return count >= 0 && !txn_failed(t) ? 0 :
 	       fault_set(f, FAULT_IO, "the list of devices is damaged: run "
 			 "'trac store check --rebuild'");
+}
+
+struct stock_visitor {
+	held_visit *visit;
+	void *ctx;
+};
+
+static void visit_unless_lent(void *ctx, const struct held *h, const struct held_keys *keys)
+{
+	const struct stock_visitor *to = ctx;
+	if (!keys->is_lent)
+		to->visit(to->ctx, h);
+}
+
+int held_part(struct txn *t, unsigned most, struct counted_place *from, held_visit *visit,
+	      void *ctx, struct fault *f)
+{
+	return visit_rows(t, most, from, visit_unless_lent, &(struct stock_visitor){ visit, ctx },
+			  f);
+}
+
+int held_list(struct txn *t, held_list_visit *visit, void *ctx, struct fault *f)
+{
+	return visit_rows(t, UINT_MAX, &(struct counted_place){ 0 }, visit, ctx, f);
 }

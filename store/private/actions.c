@@ -69,6 +69,20 @@ int actions_add(struct private_db *db, const struct action_row *row, struct faul
 	return rc < 0 ? -1 : 0;
 }
 
+int actions_add_entries(struct private_db *db, const struct action_row *row, struct fault *f)
+{
+	const int rc = sql_run(
+		db,
+		"INSERT INTO actions (" COLUMNS
+		") VALUES (?1, ?2, ?3, ?4, ?5, '', '', '', ?6, x'', 0) "
+		"ON CONFLICT (id) DO UPDATE SET time_ms = ?2, entries = entries || ',' || ?6, "
+		"subject = iif(subject IN ('', ?5), subject, rtrim(subject, '…') || '…')",
+		SQL_ARGS(sql_text(row->id), sql_int(row->ms), sql_text(row->worker),
+			 sql_text(row->kind), sql_text(row->subject), sql_text(row->entries)),
+		f);
+	return rc < 0 ? -1 : 0;
+}
+
 int actions_stage(struct private_db *db, const struct action_row *row, struct fault *f)
 {
 	if (private_begin(db, f) < 0)

@@ -11,6 +11,9 @@
 #define SAVED_DATES "dates"
 /* The key is empty; the value is the number of labels on a sheet and the next free one: "24 5". */
 #define SAVED_LABEL_SHEET "label-sheet"
+/* By the number of a donor: the name that a user chose, and its enum DonorType (donors.h). */
+#define SAVED_DONOR_NAME "donor-name"
+#define SAVED_DONOR_TYPE "donor-type"
 
 /* Appends the value to `out`, if there is one. */
 int saved_answers_get(struct private_db *db, const char *topic, const char *key, struct buffer *out,

@@ -1,4 +1,7 @@
 // A coordinator sees what of a lot never came, and what was sent and has not arrived.
+import { execFileSync } from "node:child_process"
+import { writeFileSync } from "node:fs"
+import { join } from "node:path"
 import { check, person, record } from "./lib.mjs"
 
 const serial = n => `5CG9000A0${n}`
@@ -22,7 +25,7 @@ const rows = await p.page.locator("tbody tr").allInnerTexts()
 check(rows.length === 4 && rows[0].includes(serial(3)) && rows[1].includes(serial(4)),
 	`the missing ones do not come first: ${rows}`)
 await p.look("lot")
-await p.page.getByRole("link", { name: serial(2) }).first().click()
+await p.page.locator("tbody tr", { hasText: serial(2) }).getByRole("link").click()
 check((await p.text()).includes("En route"), "a lot does not lead to its devices")
 
 // a donor's devices are followed without a lot
@@ -31,11 +34,41 @@ record({ kind: "donation_announced", donor_type: "company", donor: DONOR, count:
 	announced: [5, 6].map(n => `serial:${serial(n)}:HP`) },
 { kind: "received", serial: serial(5), maker: "HP", origin: "external", donor_type: "company",
 	device_type: "laptop", date: "2026-04-03" })
-await p.go("/lots")
-await p.look("lots-donors")
-await p.page.getByRole("link", { name: new RegExp(`${DONOR}.*annoncés.: 2, arrivés.: 1`) }).click()
-check((await p.page.locator("tbody tr").first().innerText()).includes(serial(6)), "the missing one is not first")
+await p.go("/donors")
+await p.page.getByRole("link", { name: DONOR }).click()
+await p.page.getByLabel("Nom", { exact: true }).fill("Acme & Fils")
+await p.page.getByRole("button", { name: "Enregistrer le donateur" }).click()
+await p.page.getByRole("heading", { name: "Acme & Fils" }).waitFor()
 await p.look("donor")
+await p.page.getByRole("link", { name: "Voir lesquels" }).click()
+await p.page.getByLabel(`Cocher ${serial(6)}`).waitFor()
+await p.go("/donors")
+await p.look("donors")
+
+// checked devices go on the tray
+record({ kind: "identified", serial: serial(5), maker: "HP", brand: "HP", model: "EliteBook 840 G5", memory: "8",
+	device_type: "laptop", "medium.serial": "S4EUNX9A05", "medium.type": "ssd", "medium.capacity_bytes": 256e9,
+	date: "2026-04-04" })
+await p.go("/devices?type=laptop&sort=date")
+await p.page.getByLabel("Tout cocher").check()
+await p.sees(/\d+ cochés/)
+await p.look("list")
+await p.page.getByRole("button", { name: "Mettre sur le plateau" }).click()
+await p.page.waitForURL("**/tray")
+await p.page.getByRole("button", { name: /Vider/ }).click()
+
+// Undo names what was recorded after an import
+const list = join(process.env.TMPDIR, "don.csv")
+writeFileSync(list, `kind,serial,maker,donor_type,origin,date\nreceived,${serial(7)},HP,school,external,2026-04-03\n`)
+execFileSync(process.env.TRAC, ["--home", process.env.HOME_DIR, "import", "-q", list])
+record({ kind: "stocked", serial: serial(7), maker: "HP", place: "shop" })
+await p.go("/acts")
+await p.look("history")
+await p.page.locator(".history li", { hasText: "don.csv" }).getByRole("button", { name: "Annuler" }).click()
+await p.sees("en dépend")
+await p.look("undo")
+await p.page.getByRole("button", { name: "Annuler quand même" }).click()
+await p.page.locator(".history li.undone", { hasText: "don.csv" }).waitFor()
 
 await p.page.setViewportSize({ width: 390, height: 800 })
 await p.go("/?lang=en")

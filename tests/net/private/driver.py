@@ -114,7 +114,7 @@ class Workshop:
 
     def actions_of(self, name):
         """The list items of the actions that a search for a person finds."""
-        return re.findall(r'<li[^>]*><span class="day">.*?</li>',
+        return re.findall(r'<li data-action.*?</li>',
                           self.get('/devices?q=' + urllib.parse.quote(name)), re.S)
 
     def offered_undo(self):

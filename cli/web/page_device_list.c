@@ -1,0 +1,387 @@
+/* /devices: the devices that are here, lent or gone, with filters, an order and pages. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "cli/output/text.h"
+#include "cli/web/devices.h"
+#include "cli/web/listing.h"
+#include "proto/wire/unpack.h"
+#include "store/private/placements.h"
+
+#define EXPORT_PART 500
+#define EXPORT_MAX 20000
+#define SHELVES_SHOWN 60
+/* Requests for one page of departures. Each searches the log for about 20 ms. */
+#define DEPARTURE_REQUESTS 100
+#define COUNT(array) (sizeof(array) / sizeof *(array))
+
+/* In the order of DeviceView. */
+static const struct {
+	const char *name, *title;
+	enum table_kind kind;
+} view[] = {
+	{ "", N_("At the workshop"), TABLE_HERE },
+	{ "wipe", N_("To wipe"), TABLE_HERE },
+	{ "work", N_("To prepare"), TABLE_HERE },
+	{ "ready", N_("Ready to leave"), TABLE_HERE },
+	{ "reserved", N_("Reservations"), TABLE_RESERVED },
+	{ "lent", N_("On loan"), TABLE_LENT },
+	{ "left", N_("Gone"), TABLE_LEFT },
+};
+/* In the order of DeviceOrder and of DiskFilter. */
+static const char *const orders[] = { "date", "model", "serial", "memory",
+				      "disk", "step",  "shelf",  "due" };
+static const char *const disks[] = { "", "ssd", "hdd", "none" };
+
+static unsigned find_word(const char *const *word, size_t count, const char *text)
+{
+	for (unsigned i = 0; i < count; i++) {
+		if (strcmp(word[i], text) == 0)
+			return i;
+	}
+	return 0;
+}
+
+static unsigned read_memory_gb(const char *text)
+{
+	const unsigned long gb = strtoul(text, NULL, 10);
+	return gb < 10000 ? (unsigned)gb : 0;
+}
+
+static Trac__DevicesRequest read_request(const struct visit *v)
+{
+	const char *step = *visit_arg(v, "data") ? "wipe" : visit_arg(v, "step");
+	const int type = word_value(&trac__device_type__descriptor, visit_arg(v, "type"));
+	Trac__DevicesRequest q = TRAC__DEVICES_REQUEST__INIT;
+	q.has_view = q.has_order = q.has_descending = q.has_skip = q.has_most = true;
+	q.has_device_type = q.has_memory_mb = q.has_disk = true;
+	for (unsigned i = 0; i < COUNT(view); i++)
+		q.view = strcmp(view[i].name, step) == 0 ? (Trac__DeviceView)i : q.view;
+	q.order = q.view == TRAC__DEVICE_VIEW__VIEW_LENT && !*visit_arg(v, "sort")
+			  ? TRAC__DEVICE_ORDER__ORDER_DUE
+			  : (Trac__DeviceOrder)find_word(orders, COUNT(orders),
+							 visit_arg(v, "sort"));
+	q.descending = *visit_arg(v, "down") != '\0';
+	q.device_type = type > 0 ? (uint32_t)type : 0;
+	/* Decimal gigabytes, because an inventory reports a little less than the modules have. */
+	q.memory_mb = read_memory_gb(visit_arg(v, "memory")) * 1000;
+	q.disk = (Trac__DiskFilter)find_word(disks, COUNT(disks), visit_arg(v, "disk"));
+	q.shelf = *visit_arg(v, "shelf") ? (char *)visit_arg(v, "shelf") : NULL;
+	q.skip = q.view == TRAC__DEVICE_VIEW__VIEW_LEFT ? 0 : list_skipped(v);
+	q.most = LIST_PAGE;
+	char *end;
+	q.log = (uint32_t)strtoul(visit_arg(v, "before"), &end, 10);
+	q.has_log = q.has_before = *end == '-';
+	q.before = q.has_log ? strtoull(end + 1, NULL, 10) : 0;
+	return q;
+}
+
+static Trac__Reply *ask_once(const struct visit *v, Trac__DevicesRequest *q, struct fault *f)
+{
+	Trac__Request request = TRAC__REQUEST__INIT;
+	request.body_case = TRAC__REQUEST__BODY_DEVICES;
+	request.devices = q;
+	Trac__Reply *r = client_ask_once(v->web->c->home, &request, TRAC__REPLY__BODY_DEVICES, f);
+	if (!r
+	    || (r->devices->n_device == r->devices->n_reference && r->devices->n_device <= q->most
+		&& r->devices->n_in_view >= COUNT(view)))
+		return r;
+	unpack_free(r);
+	fault_set(f, FAULT_PROTOCOL, "tracd returned an incomplete list: restart it");
+	return NULL;
+}
+
+/* Continues while a part of the log has no departure. */
+static Trac__Reply *ask(const struct visit *v, Trac__DevicesRequest q, struct fault *f)
+{
+	Trac__Reply *r = ask_once(v, &q, f);
+	for (unsigned i = 1;
+	     r && !r->devices->n_device && r->devices->has_next_log && i < DEPARTURE_REQUESTS;
+	     i++) {
+		q.has_log = q.has_before = true;
+		q.log = r->devices->next_log;
+		q.before = r->devices->next_before;
+		unpack_free(r);
+		r = ask_once(v, &q, f);
+	}
+	return r;
+}
+
+static struct device_table table_of(const Trac__DevicesRequest *q, const Trac__DevicesReply *r)
+{
+	return (struct device_table){
+		.kind = view[q->view].kind,
+		.title = _(view[q->view].title),
+		.count = (unsigned)r->n_device,
+		.device = r->device,
+		.reference = r->reference,
+		.sort = q->view == TRAC__DEVICE_VIEW__VIEW_LEFT ? NULL : orders[q->order],
+		.is_descending = q->descending,
+	};
+}
+
+/* --- filters --- */
+
+static const char *memory_label(const char *gb)
+{
+	struct buffer *out = text_new();
+	write_format(out, _("%u GB or more"), read_memory_gb(gb));
+	return text_end(out);
+}
+
+static const char *disk_label(const char *word)
+{
+	static const char *const label[] = { N_("Any disk"), N_("SSD or flash"), N_("Hard disk"),
+					     N_("No disk") };
+	return _(label[find_word(disks, COUNT(disks), word)]);
+}
+
+static const char *shelf_label(const char *shelf)
+{
+	struct buffer *out = text_new();
+	write_format(out, _("Shelf %s"), foreign(shelf));
+	return text_end(out);
+}
+
+static const struct filter {
+	const char *name, *title;
+	const char *(*label)(const char *value);
+	const char *choice[9]; /* none: the shelves that are in use */
+} filters[] = {
+	{ "type",
+	  N_("Type"),
+	  act_type_name,
+	  { "laptop", "desktop", "smartphone", "tablet", "screen", "printer", "server",
+	    "network_device" } },
+	{ "memory", N_("Memory"), memory_label, { "4", "8", "16", "32" } },
+	{ "disk", N_("Disk"), disk_label, { "ssd", "hdd", "none" } },
+	{ "shelf", N_("Shelf"), shelf_label, { NULL } },
+};
+
+static void write_choice(struct visit *v, const struct filter *filter, const char *value)
+{
+	html(v, "<a href=\"%s\">%s</a>", list_address(v, filter->name, value),
+	     filter->label(value));
+}
+
+struct shelves {
+	unsigned count;
+	char name[SHELVES_SHOWN][SHELF_NAME_MAX + 1];
+};
+
+static int add_shelf(void *ctx, const struct placement *p, struct fault *f)
+{
+	struct shelves *all = ctx;
+	(void)f;
+	for (unsigned i = 0; i < all->count; i++) {
+		if (strcasecmp(all->name[i], p->shelf) == 0)
+			return 0;
+	}
+	if (*p->shelf && all->count < SHELVES_SHOWN)
+		memcpy(all->name[all->count++], p->shelf, sizeof p->shelf);
+	return 0;
+}
+
+static int compare_shelves(const void *a, const void *b)
+{
+	return strverscmp(a, b);
+}
+
+static int write_shelves(struct visit *v, const struct filter *filter, struct fault *f)
+{
+	struct shelves all = { 0 };
+	struct private_db *db = private_open(v->web->c->home, PRIVATE_READ, f);
+	const int rc = db ? placements_each(db, add_shelf, &all, f) : -1;
+	private_close(db);
+	qsort(all.name, all.count, sizeof *all.name, compare_shelves);
+	for (unsigned i = 0; i < all.count; i++)
+		write_choice(v, filter, all.name[i]);
+	if (!all.count)
+		html(v, "<small>%s</small>",
+		     _("No shelf is known yet. Enter one when you put a device away."));
+	return rc;
+}
+
+static int write_choices(struct visit *v, const struct filter *filter, struct fault *f)
+{
+	html(v, "<a href=\"%s\"" ICON("chevron-left") "><span class=\"unseen\">%s </span>%s</a>",
+	     list_address(v, "", ""), _("Close"), _(filter->title));
+	for (const char *const *choice = filter->choice; *choice; choice++)
+		write_choice(v, filter, *choice);
+	return *filter->choice ? 0 : write_shelves(v, filter, f);
+}
+
+static int write_filters(struct visit *v, struct fault *f)
+{
+	const struct filter *end = filters + COUNT(filters);
+	for (const struct filter *one = filters; one < end; one++) {
+		if (strcmp(one->name, visit_arg(v, "add")) == 0)
+			return write_choices(v, one, f);
+	}
+	for (const struct filter *one = filters; one < end; one++) {
+		const char *value = visit_arg(v, one->name);
+		if (*value)
+			html(v,
+			     "<a href=\"%s\" aria-current=\"true\"" ICON(
+				     "x-lg") ">"
+					     "<span class=\"unseen\">%s </span>%s</a>",
+			     list_address(v, one->name, ""), _("Remove the filter"),
+			     one->label(value));
+		else
+			html(v, "<a href=\"%s\"" ICON("plus-lg") ">%s</a>",
+			     list_address(v, "add", one->name), _(one->title));
+	}
+	return 0;
+}
+
+/* --- the page --- */
+
+static void write_tabs(struct visit *v, Trac__DeviceView current, const Trac__DevicesReply *r)
+{
+	char number[NUMBER_ROOM];
+	html(v, "<nav class=\"tabs\" aria-label=\"%s\">", _("Stage"));
+	for (unsigned i = 0; i < COUNT(view); i++) {
+		html(v, "<a href=\"%s\"%s>%s", list_address(v, "step", view[i].name),
+		     i == current ? " aria-current=\"true\"" : "", _(view[i].title));
+		if (view[i].kind != TABLE_LEFT)
+			html(v, " <span class=\"badge\">%s</span>",
+			     html_number(&v->page, r->in_view[i], number));
+		html(v, "</a>\n");
+	}
+	html(v, "</nav>\n");
+}
+
+static void write_older_link(struct visit *v, const Trac__DevicesReply *r)
+{
+	char before[2 * NUMBER_ROOM];
+	snprintf(before, sizeof before, "%u-%llu", r->next_log, (unsigned long long)r->next_before);
+	html(v, "<nav class=\"picked\" aria-label=\"%s\"><p></p>", _("Pages"));
+	if (*visit_arg(v, "before"))
+		html(v, "%s", ui_link("quiet", "", list_address(v, "", ""), _("Newest")));
+	if (r->has_next_log)
+		html(v, "%s", ui_link("quiet", "", list_address(v, "before", before), _("Older")));
+	html(v, "</nav>\n");
+}
+
+static int write_list(struct visit *v, const Trac__DevicesRequest *q, const Trac__DevicesReply *r,
+		      struct fault *f)
+{
+	const struct device_table table = table_of(q, r);
+	const bool has_left = table.kind == TABLE_LEFT;
+	struct buffer *export = text_new();
+	if (r->found)
+		write_format(export,
+			     "<a class=\"button\" href=\"%s\" download" ICON("download") ">%s</a>",
+			     list_address(v, "csv", "1"), _("Export"));
+	ui_head(v, _("Devices"), "", text_end(export));
+	device_form_begin(v);
+	write_tabs(v, q->view, r);
+	if (has_left) {
+		html(v, "<div class=\"picked\"><p>%s</p>", _("The last departure comes first."));
+	} else {
+		html(v, "<div class=\"picked\"><nav class=\"chips\" aria-label=\"%s\">",
+		     _("Filters"));
+		if (write_filters(v, f) < 0)
+			return -1;
+		html(v, "</nav>");
+	}
+	if (table.count)
+		device_form_button(v);
+	html(v, "</div>\n");
+	if (!table.count)
+		ui_empty(v, ICON("laptop"), _("No device in this list"),
+			 r->in_view[q->view] ? _("Remove a filter to see more.") : "");
+	else if (device_table_write(v, &table, f) < 0)
+		return -1;
+	if (has_left)
+		write_older_link(v, r);
+	else if (r->found)
+		list_pager(v, r->found);
+	html(v, "</form>\n");
+	return 0;
+}
+
+static int export_list(struct visit *v, Trac__DevicesRequest q, struct fault *f)
+{
+	uint64_t found = 1;
+	int rc = 0;
+	q.most = EXPORT_PART;
+	for (q.skip = 0; rc == 0 && q.skip < found; q.skip += EXPORT_PART) {
+		Trac__Reply *r = ask(v, q, f);
+		if (!r)
+			return -1;
+		const struct device_table table = table_of(&q, r->devices);
+		found = r->devices->found;
+		rc = found <= EXPORT_MAX ? device_table_export(v, &table, f)
+					 : fault_set(f, FAULT_LIMIT,
+						     "a list of more than %d devices cannot be "
+						     "exported here: add a filter",
+						     EXPORT_MAX);
+		unpack_free(r);
+	}
+	return rc;
+}
+
+/* The addresses of released versions that select a stage or a lot. */
+static int show_selection(struct visit *v, struct fault *f)
+{
+	const char *stage = visit_arg(v, "stage"), *lot = visit_arg(v, "lot");
+	struct stock_query q = { .stage = -1, .lot = *lot ? lot : NULL, .most = LOOKUP_LIST_MAX };
+	char *device[LOOKUP_LIST_MAX], *reference[LOOKUP_LIST_MAX];
+	struct device_table table = { .device = device, .reference = reference };
+	struct stock s;
+	if (*stage && (q.stage = stock_stage(stage, f)) < 0)
+		return -1;
+	int rc = stock_ask(&s, v->web->c->home, &q, f);
+	for (; rc == 0 && table.count < s.count; table.count++) {
+		device[table.count] = s.row[table.count].device;
+		reference[table.count] = s.row[table.count].reference;
+	}
+	char title[6 * TEXT_MAX];
+	snprintf(title, sizeof title, "%s", foreign(*lot ? lot : stage));
+	table.title = title;
+	frame_titled(v, _("Devices"));
+	if (s.found > s.count)
+		ui_note(v, UI_PLAIN, "",
+			_("The list is incomplete: only the oldest devices are shown."));
+	if (rc == 0)
+		rc = device_card_write(v, &table, f);
+	frame_end(v);
+	stock_clear(&s);
+	return rc;
+}
+
+int devices_show(struct visit *v, struct fault *f)
+{
+	const Trac__DevicesRequest q = read_request(v);
+	if (*visit_arg(v, "q"))
+		return devices_find(v, visit_arg(v, "q"), f);
+	if (*visit_arg(v, "stage") || *visit_arg(v, "lot"))
+		return show_selection(v, f);
+	if (*visit_arg(v, "csv"))
+		return export_list(v, q, f);
+	Trac__Reply *r = ask(v, q, f);
+	if (!r)
+		return -1;
+	frame_begin(v, _("Devices"));
+	const int rc = write_list(v, &q, r->devices, f);
+	frame_end(v);
+	unpack_free(r);
+	return rc;
+}
+
+int devices_put_checked(struct visit *v, struct fault *f)
+{
+	char *device[LIST_PAGE];
+	unsigned count = 0;
+	if (!v->is_post)
+		return visit_go(v, "/devices");
+	for (unsigned i = 0; i < v->args.count && count < LIST_PAGE; i++) {
+		if (strcmp(v->args.at[i].name, "device") == 0)
+			device[count++] = v->args.at[i].value;
+	}
+	if (!count)
+		return fault_set(f, FAULT_INPUT,
+				 "no device is selected. Go back to the list and select some");
+	return devices_put_on_tray(v, device, count, f);
+}

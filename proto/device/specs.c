@@ -1,0 +1,81 @@
+/* Reads the memory, the disks and the loan of a device from its history. */
+#include "proto/device/specs.h"
+
+#include <stdio.h>
+
+#include "proto/device/here.h"
+
+static uint64_t find_memory(const struct life *l)
+{
+	for (unsigned i = l->line_count; i-- > 0;) {
+		const Trac__Event *e = l->line[i].input->event;
+		if (!line_counts(&l->line[i]))
+			continue;
+		if (e->body_case == TRAC__EVENT__BODY_IDENTIFIED && e->identified->memory_bytes)
+			return e->identified->memory_bytes;
+		if (e->body_case == TRAC__EVENT__BODY_UPGRADED && e->upgraded->after_bytes
+		    && e->upgraded->component == TRAC__COMPONENT__RAM)
+			return e->upgraded->after_bytes;
+	}
+	return 0;
+}
+
+static void add_disk(struct specs *s, Trac__MediumType type, uint64_t bytes)
+{
+	if (s->disks++ == 0 || bytes > s->disk_bytes) {
+		s->disk_type = type;
+		s->disk_bytes = bytes;
+	}
+}
+
+struct specs life_specs(const struct lives *all, const struct parts *parts, unsigned life)
+{
+	const struct life *l = &all->life[life];
+	struct specs s = { .memory_bytes = find_memory(l) };
+	for (unsigned i = 0; i < parts->count; i++) {
+		const struct part_life *p = &parts->part[i];
+		const struct stay *last = p->stay_count ? &p->stay[p->stay_count - 1] : NULL;
+		if (p->component == TRAC__COMPONENT__DISK && last && last->device == (int)life
+		    && !last->to)
+			add_disk(&s, p->medium_type, p->capacity_bytes);
+	}
+	for (unsigned i = 0; i < parts->unnamed_count; i++) {
+		if (parts->unnamed[i].device == life)
+			add_disk(&s, parts->unnamed[i].type, parts->unnamed[i].capacity_bytes);
+	}
+	s.has_no_disk = !s.disks && (l->data == DATA_NO_MEDIUM || l->data == DATA_DESTROYED);
+	return s;
+}
+
+/* Ignores the case of ASCII letters. */
+static bool begins_with(const char *text, const char *start)
+{
+	for (; *start && *text && (*start | 0x20) == (*text | 0x20); start++)
+		text++;
+	return !*start;
+}
+
+void event_model_name(const Trac__Event *e, char out[TEXT_MAX + 1])
+{
+	const char *brand, *model;
+	event_model(e, &brand, &model);
+	if (model && !brand && e->n_device)
+		brand = e->device[0]->maker;
+	if (brand && model && begins_with(model, brand))
+		brand = NULL;
+	snprintf(out, TEXT_MAX + 1, "%s%s%s", brand ? brand : "", brand && model ? " " : "",
+		 model ? model : "");
+}
+
+const struct life_input *life_loan(const struct life *l)
+{
+	for (unsigned i = l->line_count; l->state == STATE_DISTRIBUTED && i-- > 0;) {
+		const Trac__Event *e = l->line[i].input->event;
+		if (!line_counts(&l->line[i]) || e->body_case != TRAC__EVENT__BODY_MADE_AVAILABLE)
+			continue;
+		const Trac__Mode mode = e->made_available->mode;
+		return mode == TRAC__MODE__LOAN || mode == TRAC__MODE__RENTAL ? l->line[i].input
+									      : NULL;
+	}
+	return NULL;
+}

@@ -1,0 +1,23 @@
+/* The facts by which lists sort and filter a device: its memory, its disks and its loan. */
+#ifndef TRAC_DEVICE_SPECS_H
+#define TRAC_DEVICE_SPECS_H
+
+#include "proto/device/part.h"
+
+/* A size is 0 if it is not known. */
+struct specs {
+	uint64_t memory_bytes;
+	unsigned disks;             /* that are known to be in the device */
+	bool has_no_disk;           /* an event states it, or all known disks were removed */
+	uint64_t disk_bytes;        /* of the largest disk */
+	Trac__MediumType disk_type; /* of the same disk */
+};
+
+/* `life` is an index into all->life. */
+struct specs life_specs(const struct lives *all, const struct parts *parts, unsigned life);
+/* Writes the brand and model that an event names, such as "HP EliteBook 840"; "" if it has none. */
+void event_model_name(const Trac__Event *e, char out[TEXT_MAX + 1]);
+/* The event by which the device is lent or rented out now; NULL if it is not. */
+const struct life_input *life_loan(const struct life *l);
+
+#endif

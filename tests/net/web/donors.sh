@@ -1,0 +1,12 @@
+#!/usr/bin/env bash
+# A donor is one record however it was entered, and its certificate has only its own devices.
+# rooms: cli/web cli/scan cli/files cli/import cli/papers
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+# shellcheck source=tests/net/lib.sh
+. tests/net/lib.sh
+
+trac alpha init standalone --name alpha --commune 31555 >/dev/null
+start alpha
+PYTHONDONTWRITEBYTECODE=1 tests/net/web/donors.py "$BIN" "$WORK/alpha" || fail "see above"
+check_all

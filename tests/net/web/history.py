@@ -1,0 +1,57 @@
+#!/usr/bin/python3
+"""Imports are in the history, and Undo names later events. Usage: history.py PROGRAMS HOME"""
+import re
+
+from pages import expect, run, text
+
+LIST = ('kind,serial,maker,donor_type,origin,date\n'
+        'received,5CG1000AA1,HP,school,external,2026-02-01\n'
+        'received,5CG2000BB2,HP,school,external,2026-02-01\n'
+        'received,5CG3000CC3,HP,school,external,someday\n')
+
+
+def rows(shop):
+    return re.findall(r'<li data-action.*?</li>', shop.get('/acts'), re.S)
+
+
+def button(row):
+    return {'act': re.findall(r'name="act" value="(\w+)"', row)[-1], 'back': '/acts'}
+
+
+def bar(shop):
+    return text(re.search(r'<div id="said".*?</div>', shop.get('/acts'), re.S)[0])
+
+
+def held(shop):
+    return shop.query('stock')['held']
+
+
+def check_import(shop):
+    path = shop.write('dons.csv', LIST)
+    for _ in range(2):
+        shop.output('import', path)
+    assert len(rows(shop)) == 1
+    expect('Import of dons.csv, 2 records', text(rows(shop)[0]))
+    shop.post('/import/decide', {'which': '1', 'date': '2026-02-02'})
+    assert held(shop) == 3
+    expect('Answer about the import of dons.csv, 1 record', bar(shop))
+    assert shop.post('/undo', button(rows(shop)[0]))
+    assert held(shop) == 2
+
+
+def check_dependents(shop):
+    shop.record({'kind': 'stocked', 'serial': '5CG2000BB2', 'maker': 'HP', 'place': 'shop'})
+    undo = button(rows(shop)[1])
+    question = shop.submit('/undo', undo)
+    expect('1 later record depends on it', question)
+    assert '5CG2000BB2' in question and '5CG1000AA1' not in question and held(shop) == 2
+    assert shop.post('/undo', dict(undo, sure='1'))
+    assert '5CG1000AA1' not in shop.trac('stock')
+    assert re.fullmatch(r'Undone at \S+ Import of dons.csv, 2 records Restore', bar(shop))
+    assert shop.post('/undo', {'act': shop.offered_undo()})
+    assert re.fullmatch(r'Restored at \S+ Import of dons.csv, 2 records Undo', bar(shop))
+    assert held(shop) == 2
+    expect('1 later record depends on it', shop.submit('/undo', {'act': shop.offered_undo()}))
+
+
+run(check_import, check_dependents)

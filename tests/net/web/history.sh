@@ -1,0 +1,12 @@
+#!/usr/bin/env bash
+# Imports appear in the history, and Undo first names the events that depend on an action.
+# rooms: cli/web cli/scan cli/import
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+# shellcheck source=tests/net/lib.sh
+. tests/net/lib.sh
+
+trac alpha init standalone --name alpha --commune 31555 >/dev/null
+start alpha
+PYTHONDONTWRITEBYTECODE=1 tests/net/web/history.py "$BIN" "$WORK/alpha" || fail "see above"
+check_all
