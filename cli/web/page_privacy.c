@@ -128,10 +128,15 @@ static int show_list(struct visit *v)
 	const struct paper *p;
 	char text[SAID_ROOM];
 	struct exposure e;
-	struct fault ignored;
+	struct fault why;
 	frame_titled(v, _("Data protection"));
-	if (exposure_ask(v->web->c->home, &e, &ignored) == 0)
+	if (!*visit_arg(v, "check"))           /* the check reads the whole log */
+		html(v, "<p>%s</p>\n", ui_link("", ICON("shield-check"), "/privacy?check=1",
+					       _("Check the log for data about households")));
+	else if (exposure_ask(v->web->c->home, &e, &why) == 0)
 		frame_note(v, UI_PLAIN, exposure_text(&e, text));
+	else
+		frame_fault(v, &why);
 	html(v, "<div class=\"cols\">\n");
 	ui_card_begin(v, _("Documents"), "");
 	html(v, "<p>%s</p>\n<ul class=\"rows\">\n",
