@@ -22,7 +22,7 @@ const costs = [], before = new Set()          // warnings that other tests have 
 const p = await person({ address }), { page } = p
 await page.exposeFunction("warned", said => now ? before.has(said) || now.warnings.add(said) : before.add(said))
 await page.addInitScript(() => {
-	const look = () => document.querySelectorAll(".note.warn, .note.alarm, .head .risk, [role=alert]").forEach(it =>
+	const look = () => document.querySelectorAll(".note.warn, .note.alarm, p.warn, [role=alert]").forEach(it =>
 		it.checkVisibility() && it.innerText.trim() && window.warned(it.innerText.trim()))
 	document.addEventListener("DOMContentLoaded", () => {
 		look()
@@ -179,7 +179,7 @@ try {
 		"medium.serial": "TSK0DISK2", "medium.type": "ssd" })
 	await task("be warned of a disk with data on it", [1, 0, 1], async () => {
 		await scan("TSK0LAPTOP2")
-		check(now.warnings.size === 1, "the warning is not counted")
+		await page.locator(".head .risk").getByText("À effacer").waitFor()
 		await ask("Effacer…")
 	})
 
