@@ -64,7 +64,7 @@ say "another user gets nothing but a refusal"
 gets 403 "another user of this computer" other curl "$ADDRESS"
 gets 403 "another user of this computer" other curl "$SITE/"
 enter
-gets 200 "This node" "${mine[@]}" "$SITE/node"
+gets 200 "Settings" "${mine[@]}" "$SITE/node"
 cookie=$(awk '/trac/ { print $6 "=" $7 }' "$WORK/jar")
 gets 403 "another user of this computer" other curl -H "Cookie: $cookie" "$SITE/node"
 gets 403 "another user of this computer" other curl -H "Cookie: $cookie" -d code=PF0S1 "$SITE/look"
@@ -87,7 +87,7 @@ chmod 755 "$WORK" && chmod 644 "$WORK/idle.py"
 "${as_other[@]}" /usr/bin/python3 "$WORK/idle.py" "${SITE##*:}" >"$WORK/held" &
 PIDS+=($!)
 wait_for 20 "the connections are held" test -s "$WORK/held"
-gets 200 "This node" "${mine[@]}" --max-time 10 "$SITE/node"
+gets 200 "Settings" "${mine[@]}" --max-time 10 "$SITE/node"
 kill "${PIDS[-1]}"
 
 say "an address alone records nothing, also one of released pages"

@@ -1,22 +1,29 @@
 // A bench is connected with the lines that the page shows. Its reports are discarded or recorded, and
 // its token is revoked.
 import { execFileSync, spawn } from "node:child_process"
-import { mkdtempSync, readFileSync, writeFileSync } from "node:fs"
+import { appendFileSync, mkdtempSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
-import { join } from "node:path"
+import { dirname, join } from "node:path"
 import { check, nwipeLog, person, rooms } from "./lib.mjs"
 
-const { TRAC, HOME_DIR } = process.env
-const cwd = mkdtempSync(join(tmpdir(), "bench-")), conf = join(HOME_DIR, "tracd.conf"), settings = readFileSync(conf)
-writeFileSync(conf, `${settings}\napi = "${rooms[0]}"\n`)
-const api = spawn(TRAC, ["--home", HOME_DIR, "api", "--json"], { stdio: ["ignore", "pipe", "ignore"] })
-process.on("exit", () => {
-	api.kill()
-	writeFileSync(conf, settings)
-})
-await new Promise(said => api.stdout.once("data", said))
+// A workshop of its own, because other tests would find the failed wipe and the questions.
+const { TRAC } = process.env, cwd = mkdtempSync(join(tmpdir(), "bench-")), home = join(cwd, "home")
+const env = { ...process.env, XDG_RUNTIME_DIR: cwd, XDG_STATE_HOME: cwd }, started = []
+const stopAll = () => started.forEach(child => child.kill())
+process.on("exit", stopAll)
 
-const p = await person(), { page } = p
+// Starts a server, and returns its first output that matches.
+function serve(program, words, ready) {
+	const child = spawn(program, ["--home", home, ...words], { env })
+	started.push(child)
+	return new Promise(done => [child.stdout, child.stderr].forEach(
+		stream => stream.on("data", text => ready.test(text) && done(text))))
+}
+execFileSync(TRAC, ["--home", home, "init", "standalone", "--name", "Atelier", "--commune", "31555"], { env })
+appendFileSync(join(home, "tracd.conf"), `api = "${rooms[0]}"\n`)
+await serve(join(dirname(TRAC), "tracd"), [], /is up/)
+await serve(TRAC, ["api", "--json"], /"url"/)
+const p = await person(JSON.parse(await serve(TRAC, ["web", "--no-browser", "--json"], /"address"/))), { page } = p
 const press = name => page.getByRole("button", { name }).click()
 await p.go("/inbox")
 await p.look("inbox-empty")
@@ -56,4 +63,4 @@ await p.sees("Aucun poste")
 check(deliver("ZBENCH04", " Erased ") === "401", "a revoked token still works")
 await p.close()
 console.log("a bench is connected, delivers, and is revoked")
-api.kill()
+stopAll()
