@@ -106,7 +106,7 @@ await refuses("Bon de livraison", { Appareils: "PRT0T0001", "ou un lot": "mairie
 await refuses("Bon de livraison", { Appareils: "NADA" }, "Appareils")
 await refuses("Bon de livraison", { Appareils: "PRT0T0001\u001d" }, "Appareils")
 await refuses("Bon de livraison", { Appareils: "PRT0T9999" }, "PRT0T9999")
-await page.getByRole("link", { name: "la page Appareils" }).waitFor()
+check(!/\btrac [a-z]/.test(await p.text()), `the page advises a command: ${await p.text()}`)
 await refuses("Bon de livraison", { "ou un lot": "mairie-9", Garantie: "999" }, "Garantie en mois")
 await refuses("Justificatif", {}, "")
 await refuses("Justificatif", { SIRET: donor, "Nombre d'équipements réformés": "0" }, "Nombre d'équipements réformés")
