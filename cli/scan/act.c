@@ -15,6 +15,7 @@
 #include "cli/output/fields.h"
 #include "cli/output/text.h"
 #include "cli/scan/history.h"
+#include "cli/scan/partly_undone.h"
 #include "cli/scan/talk_event.h"
 #include "cli/scan/talk_say.h"
 #include "proto/device/fold.h"
@@ -713,7 +714,7 @@ static void write_answers(const struct act *a, const struct act_kind *k, struct 
 static void write_extras(const struct act *a, const struct act_said *said, struct buffer *out)
 {
 	static const char *const names[] = {
-		ACT_RESERVED_FOR, ACT_REPLACES, ACT_WARRANTY, ACT_SHELF, ACT_DUE, ACT_DAY,
+		ACT_RESERVED_FOR, ACT_REPLACES, ACT_WARRANTY, ACT_SHELF, ACT_DAY, ACT_DUE,
 	};
 	char today[TIME_TEXT];
 	act_today(a->device, today);
@@ -1088,6 +1089,7 @@ void act_say(const struct acts *a, const struct act_done *one, struct people *bo
 	if (k) {
 		act_say_head(one->what, k, out);
 		say_answers(one, k, book, french, out);
+		partly_undone_say(a, one, out);
 		return;
 	}
 	history_say(a, one, book, french, out);

@@ -24,3 +24,14 @@ int actions_of_event(struct private_db *db, const uint8_t event[EVENT_ID_SIZE], 
 	}
 	return sql_finish(&r, f) < 0 ? -1 : rc;
 }
+
+int actions_undo_entry(struct private_db *db, struct span log, int64_t first, int64_t last,
+		       struct fault *f)
+{
+	int64_t ignored;
+	return sql_number(db,
+			  "SELECT 1 FROM actions INDEXED BY actions_by_undone WHERE kind = 'undo' "
+			  "AND subject > ?1 AND subject < ?1 || ':' "
+			  "AND CAST(substr(subject, length(?1) + 1) AS INTEGER) BETWEEN ?2 AND ?3",
+			  SQL_ARGS(sql_text_span(log), sql_int(first), sql_int(last)), &ignored, f);
+}

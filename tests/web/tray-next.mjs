@@ -60,6 +60,16 @@ await a.record(gift)
 check(await rows.count() === 1 && life(laptops[2]).state === "reserved", "the reserved device has left")
 await empty()
 
+// One of the two did not leave after all; the other device is found by the name of its reservation.
+await p.go(`/device/${laptops[0]}`)
+await page.locator(".timeline").getByRole("button", { name: "Annuler" }).first().click()
+await page.locator(".timeline .undone").waitFor()
+await p.go("/acts")
+await p.sees(`${gift} (annulé pour 1 appareil)`)
+await p.go("/devices?q=CCAS")
+await p.sees(laptops[2])
+await p.go("/tray")
+
 // Serial numbers that do not look like those of disks.
 await put("ZA12B3CD", "ZA12B3CE", "ZA12B3CF")
 await a.open("Recevoir comme disque seul")
