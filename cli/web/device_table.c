@@ -254,7 +254,10 @@ static int find_row(const struct lookup *k, unsigned i, struct row *r, struct fa
 	const struct part_life *part = parts_find(&v->parts, t->device[i]);
 	const bool is_disk = part && part->component == TRAC__COMPONENT__DISK && part->stay_count;
 	const enum data_state data = is_disk ? part->stay[part->stay_count - 1].data : DATA_UNKNOWN;
-	snprintf(r->model, sizeof r->model, "%s", is_disk ? _("Disk") : part ? _("Part") : "–");
+	snprintf(r->model, sizeof r->model, "%s",
+		 is_disk ? act_type_name("disk")
+		 : part  ? _("Part")
+			 : "–");
 	if (is_disk)
 		set_step(r, data_is_left(data) ? UI_RISK : UI_PLAIN, "",
 			 data_state_label(data, k->visit->page.french));
@@ -362,7 +365,7 @@ int device_table_write(struct visit *v, const struct device_table *t, struct fau
 	write_heading(v, t, "", "model", _("Model"));
 	write_heading(v, t, "wide", "serial", _("Serial no."));
 	write_heading(v, t, "num wide", "memory", _("Memory"));
-	write_heading(v, t, "wide", "disk", _("Disk"));
+	write_heading(v, t, "wide", "disk", _("Main disk"));
 	write_heading(v, t, "", "step", _("Stage"));
 	write_heading(v, t, "num wide", "date", _(titles[t->kind].date));
 	write_heading(v, t, "", t->kind == TABLE_HERE ? "shelf" : NULL, _(titles[t->kind].place));

@@ -154,7 +154,7 @@ static const struct filter {
 	  { "laptop", "desktop", "smartphone", "tablet", "screen", "printer", "server",
 	    "network_device" } },
 	{ "memory", N_("Memory"), memory_label, { "4", "8", "16", "32" } },
-	{ "disk", N_("Disk"), disk_label, { "ssd", "hdd", "none" } },
+	{ "disk", N_("Main disk"), disk_label, { "ssd", "hdd", "none" } },
 	{ "shelf", N_("Shelf"), shelf_label, { NULL } },
 };
 

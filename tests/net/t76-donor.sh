@@ -124,7 +124,7 @@ grep -q "$LABEGE, $MURET" "$WORK/proved" || fail "not listed: $(cat "$WORK/prove
 say "--donor is the SIRET of one donor"
 imported 64 --donor 21310555400018 "$WORK/labege.csv"
 told 'a digit of this SIREN or SIRET is wrong'
-imported 64 --donor 'Mairie de Muret' "$WORK/labege.csv"
+imported 64 --donor 'Mairie de Nulle-Part' "$WORK/labege.csv"
 told '14 digits'
 list two.csv 'Mairie de Muret' TW0TEST001
 printf 'TW0TEST002;HP;12/03/2026;Mairie de Labège\n' >>"$WORK/two.csv"

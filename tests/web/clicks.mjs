@@ -136,7 +136,7 @@ for (const [width, sign] of [[1366, "D"], [390, "T"]]) {
 	})
 	await task("take back a sale", 3, async () => {
 		await click(link("Tout l'historique"))
-		await click(at(".life li", { hasText: `${name("SALE")}, vendu` }).getByRole("button", { name: "Annuler" }))
+		await click(at(".history li", { hasText: `${name("SALE")}, vendu` }).getByRole("button", { name: "Annuler" }))
 		await recorded("annulé")
 	})
 	const before = size()

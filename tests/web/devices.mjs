@@ -19,8 +19,8 @@ record(
 
 const p = await person()
 await p.go("/devices")
-check(/dont \d+ à effacer/.test(await p.page.locator("h1").innerText()), "data are not told first")
-const rows = "\n" + await p.page.locator(".rows tbody").innerText()
+check(/À effacer\s+[1-9]/.test(await p.page.locator(".tabs").innerText()), "data are not counted")
+const rows = "\n" + await p.page.locator("tbody").innerText()
 check(rows.indexOf("5CG40D1A02") > 0 && rows.indexOf("5CG40D1A02") < rows.indexOf("5CG40D1A01"),
 	"the oldest does not come first")
 check(await p.page.locator("td b").count() === 0, "a model is taken for markup")
@@ -84,7 +84,7 @@ await rowsOfLife(1, "they are still one")
 
 await p.scan("5cg40d1a")
 await p.page.waitForURL("**/devices?q=5cg40d1a")
-check(await p.page.locator(".life a").count() === 4, "not all that begin so are shown")
+check(await p.page.locator("tbody a").count() === 4, "not all that begin so are shown")
 await p.look("search")
 await p.scan("ville-7")
 await p.page.waitForURL("**/lots/ville-7")

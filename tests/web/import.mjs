@@ -230,7 +230,7 @@ for (const again of [false, true]) {
 	await page.getByText("Cet import était une erreur").click()
 	await press("Tout annuler")
 	await page.locator(".told li", { hasText: "WEB0BACK02" }).getByText("annulé").waitFor()
-	await page.locator("#said").getByText("annulé : WEB0BACK01…").waitFor()
+	await page.locator("#said").getByText(/Annulé à.*Import de/).waitFor()
 }
 await says("annulés depuis leur enregistrement")
 await p.look("import-back")
