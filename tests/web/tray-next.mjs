@@ -67,7 +67,7 @@ await page.locator(".timeline .undone").waitFor()
 await p.go("/acts")
 await p.sees(`${gift} (annulé pour 1 appareil)`)
 await p.go("/devices?q=CCAS")
-await p.sees(laptops[2])
+await page.locator("main tr", { hasText: laptops[2] }).first().waitFor()
 await p.go("/tray")
 
 // Serial numbers that do not look like those of disks.
