@@ -94,7 +94,7 @@ check((await p.text()).includes("a/b <c>"), "what is not found is not named")
 await p.page.setViewportSize({ width: 390, height: 800 })
 await p.page.emulateMedia({ colorScheme: "dark" })
 await p.go("/?lang=en")
-for (const [name, path, words] of [["devices-phone", "/devices", "to be wiped"],
+for (const [name, path, words] of [["devices-phone", "/devices", "To wipe"],
 	["device-phone", "/device/5CG40D1A01", "Next step"]]) {
 	await p.go(path)
 	check((await p.text()).includes(words), `${path} does not say "${words}"`)
