@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "cli/papers/indicators.h"
+#include "proto/figure/stated.h"
 
 struct shown shown_figure(const Trac__Figure *figure)
 {
@@ -18,6 +19,23 @@ struct shown shown_figure(const Trac__Figure *figure)
 		.divided = d && (d->denominator || d->target),
 		.towards_target = d && d->target,
 	};
+}
+
+void shown_qualify(struct shown *s, const struct qualified *q)
+{
+	s->status = q->status;
+	s->unattributed = q->unattributed;
+	s->withdrawn = s->numerator - q->number;
+}
+
+const char *status_text(enum figure_status status, const char *value, char out[NUMBER_TEXT])
+{
+	if (status == FIGURE_AT_LEAST)
+		snprintf(out, NUMBER_TEXT, _("at least %s"), value);
+	else
+		snprintf(out, NUMBER_TEXT, "%s",
+			 status == FIGURE_EXACT ? value : _("not yet known"));
+	return out;
 }
 
 /* How values of a unit are written: numerator / (denominator * per), with decimals. */
@@ -38,18 +56,19 @@ static const struct {
 /* The value without unit, as in 53.00, 49.0 or 80; "-" if the denominator is 0. */
 static const char *plain_text(const struct shown *s, bool french, char out[NUMBER_TEXT])
 {
+	const uint64_t over = s->numerator - s->withdrawn;
 	uint64_t under = s->divided ? s->denominator : 1;
 	unsigned decimals = unit_row[s->unit].decimals;
 	if (s->unit == UNIT_PERCENT) {
 		/* progress towards millions needs more decimals than other percentages */
-		percent_text(s->numerator, under, s->towards_target ? 4 : decimals, french, out);
+		percent_text(over, under, s->towards_target ? 4 : decimals, french, out);
 		return out;
 	}
 	if (s->unit == UNIT_DAYS && under == 1)
 		decimals = 0;
 	if (under > UINT64_MAX / unit_row[s->unit].per)
 		under = 0;
-	return ratio_text(s->numerator, under * unit_row[s->unit].per, decimals, french, out);
+	return ratio_text(over, under * unit_row[s->unit].per, decimals, french, out);
 }
 
 /* Weights as people write them: 54.9 kg, 329 kg, 16.9 t. */
@@ -63,7 +82,7 @@ static const char *weight_text(uint64_t grams, bool french, char out[NUMBER_TEXT
 	return out;
 }
 
-const char *shown_value(const struct shown *s, bool french, char out[NUMBER_TEXT])
+static const char *unit_text(const struct shown *s, bool french, char out[NUMBER_TEXT])
 {
 	if (s->unit == UNIT_KG && !s->divided)
 		return weight_text(s->numerator, french, out);
@@ -72,6 +91,20 @@ const char *shown_value(const struct shown *s, bool french, char out[NUMBER_TEXT
 	if (*unit_row[s->unit].sign && strcmp(out, "-") != 0)
 		snprintf(out + used, NUMBER_TEXT - used, "%s", _(unit_row[s->unit].sign));
 	return out;
+}
+
+const char *shown_value(const struct shown *s, bool french, char out[NUMBER_TEXT])
+{
+	char value[NUMBER_TEXT];
+	return status_text(s->status, unit_text(s, french, value), out);
+}
+
+/* Without a value, because the hand-overs that decide it are not attributed. The 0 of a silent
+ * workshop keeps its value: programs rely on a number there. */
+static bool is_awaited(const struct shown *s)
+{
+	return s->status == FIGURE_UNKNOWN && (s->unattributed || s->withdrawn) &&
+	       !(s->divided && s->numerator > s->withdrawn);
 }
 
 const char *shown_plain(const struct shown *s, char out[NUMBER_TEXT])
@@ -83,7 +116,7 @@ const char *shown_plain(const struct shown *s, char out[NUMBER_TEXT])
 			out[kept++] = *c;
 	}
 	out[kept] = '\0';
-	if (!strcmp(out, "-"))
+	if (!strcmp(out, "-") || is_awaited(s))
 		out[0] = '\0';
 	return out;
 }
@@ -93,12 +126,12 @@ const char *shown_parts(const struct shown *s, bool french, char out[2 * NUMBER_
 	char n[2][NUMBER_TEXT];
 	struct shown sum = *s;
 	out[0] = '\0';
-	if (!s->divided || s->unit == UNIT_DAYS)
+	if (!s->divided || s->unit == UNIT_DAYS || is_awaited(s))
 		return out;
 	sum.divided = false;
 	if (s->unit == UNIT_PERCENT || s->unit == UNIT_SCORE)
 		sum.unit = UNIT_COUNT;
-	snprintf(out, 2 * NUMBER_TEXT, "%s / %s", shown_value(&sum, french, n[0]),
+	snprintf(out, 2 * NUMBER_TEXT, "%s / %s", unit_text(&sum, french, n[0]),
 		 number_text(s->denominator, french, n[1]));
 	return out;
 }

@@ -15,7 +15,6 @@
 #include "proto/ident/data.h"
 #include "proto/wire/unpack.h"
 
-#define QUIET_DAYS 31
 #define DAY_MS (INT64_C(24) * 3600 * 1000)
 
 /* The figures that are asked for, and what is made of them. */
@@ -207,7 +206,7 @@ static void lacks_write(const struct workshop *w, bool french, struct buffer *ou
 		return;
 	}
 	lack(out, head > held ? head - held : 0, _("%s entries have not arrived here"), french);
-	if (w->row->recorded_ms && quiet_ms > QUIET_DAYS * DAY_MS)
+	if (w->row->recorded_ms && quiet_ms >= BACKLOG_SILENT_MS)
 		lack(out, (uint64_t)(quiet_ms / DAY_MS), _("nothing for %s days"), french);
 	lack(out, n[MADE] - n[ERASED], _("%s refurbished without a proved erasure"), french);
 	lack(out, n[MADE] - n[TESTED], _("%s refurbished without complete tests"), french);

@@ -2,9 +2,11 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/output/clock.h"
 #include "cli/papers/indicators.h"
 #include "cli/sql/batch.h"
 #include "proto/event/commune.h"
+#include "store/derived/coverage.h"
 
 /* Each way to group figures that has a view. By months, they are summed year by year: a sum has
  * FIGURE_GROUPS_MAX groups at most. */
@@ -47,17 +49,19 @@ static void write_place(struct copy *to, const struct grouping *how, const char 
 }
 
 static void write_group(struct copy *to, const struct grouping *how,
-			const struct figure_group *group)
+			const struct figure_group *group, const struct group_backlog *open)
 {
 	char text[NUMBER_TEXT];
 	for (const struct figure *g = figures; g->id; g++) {
 		const uint64_t under = figure_denominator(g, group->measure);
 		const Trac__Figure row = { .id = (char *)g->id,
 			.numerator = group->measure[g->numerator], .denominator = under };
-		const struct shown shown = shown_figure(&row);
+		const struct qualified q = figure_qualify(g, row.numerator, open);
+		struct shown shown = shown_figure(&row);
 		if (g->narrowed & NEEDS_PEOPLE ||
-		    !figure_is_told(g, group->measure, along(how), how->count > 0))
+		    !figure_has_row(g, group->measure, along(how), how->count > 0, &q))
 			continue;
+		shown_qualify(&shown, &q);
 		write_place(to, how, group->name);
 		copy_text(to, g->id);
 		copy_text(to, *shown_plain(&shown, text) ? text : NULL);
@@ -66,6 +70,8 @@ static void write_group(struct copy *to, const struct grouping *how,
 			copy_number(to, under);
 		else
 			copy_text(to, NULL);
+		copy_text(to, figure_status_name(q.status));
+		copy_number(to, q.unattributed);
 		copy_end(to);
 	}
 }
@@ -73,10 +79,11 @@ static void write_group(struct copy *to, const struct grouping *how,
 /* year: only of this one; 0: of all. years, unless it is NULL, gets a bit for each year from 2000
  * on that is a group. */
 static int write_sum(struct batch *b, const struct grouping *how, unsigned year, uint64_t *years,
-		     struct fault *f)
+		     const struct backlog *backlog, struct fault *f)
 {
 	const struct figures_query query = { .from_month = (uint16_t)(year * 12),
 		.to_month = (uint16_t)(year ? year * 12 + 11 : 0) };
+	const struct breakdown asked = coverage_breakdown(&query, how->by, how->count);
 	struct figure_sum *sum = figure_sum_create(how->by, how->count);
 	const struct figure_group *group = NULL;
 	struct figure_frame frame;
@@ -91,8 +98,9 @@ static int write_sum(struct batch *b, const struct grouping *how, unsigned year,
 		group = figure_sum_finish(sum, &count, f);
 	for (unsigned i = 0; group && i < count; i++) {
 		const long of = strtol(group[i].name, NULL, 10) - 2000;
+		const struct group_backlog open = breakdown_select(&asked, backlog, group[i].name);
 
-		write_group(&b->rows[SQL_NEXT_FIGURE], how, &group[i]);
+		write_group(&b->rows[SQL_NEXT_FIGURE], how, &group[i], &open);
 		if (years && of >= 0 && of < 64)
 			*years |= UINT64_C(1) << of;
 	}
@@ -102,18 +110,25 @@ static int write_sum(struct batch *b, const struct grouping *how, unsigned year,
 
 int batch_figures(struct batch *b, struct fault *f)
 {
+	struct backlog backlog = { .count = 0 };
 	uint64_t years = 0;
-	int rc = 0;
+	int rc = coverage_read_hand_overs(b->txn, NULL, &backlog, f);
+	backlog_drop_reported(&backlog);
+	if (rc == 0)
+		rc = coverage_read_silent(b->txn, b->held->registry, "", NULL, clock_now_ms(),
+					  &backlog, f);
 	for (unsigned i = 0; rc == 0 && i < sizeof grouping / sizeof *grouping; i++) {
 		const struct grouping *how = &grouping[i];
 		const bool by_month = how->count && how->by[0] == TRAC__GROUP_BY__BY_MONTH;
 		if (!by_month)
-			rc = write_sum(b, how, 0, strcmp(how->name, "year") ? NULL : &years, f);
+			rc = write_sum(b, how, 0, strcmp(how->name, "year") ? NULL : &years,
+				       &backlog, f);
 		for (unsigned year = 0; by_month && rc == 0 && year < 64; year++) {
 			if (years >> year & 1)
-				rc = write_sum(b, how, 2000 + year, NULL, f);
+				rc = write_sum(b, how, 2000 + year, NULL, &backlog, f);
 		}
 	}
+	backlog_clear(&backlog);
 	b->figures = rc == 0;
 	return rc;
 }

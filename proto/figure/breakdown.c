@@ -151,3 +151,10 @@ struct qualified figure_qualify(const struct figure *g, uint64_t numerator,
 	d.is_unbounded |= group->is_unresolved || (d.withdrawn && g->unit == UNIT_KG);
 	return figure_status_of(numerator, &d);
 }
+
+bool figure_has_row(const struct figure *g, const uint64_t measure[MEASURE_COUNT], unsigned along,
+		    bool grouped, const struct qualified *q)
+{
+	const bool is_awaited = q->unattributed && measure[MEASURE_DISTRIBUTED] && !g->target;
+	return figure_is_told(g, measure, along, grouped && !is_awaited);
+}

@@ -28,5 +28,9 @@ struct group_backlog breakdown_select(const struct breakdown *how, const struct 
 				      const char *group);
 struct qualified figure_qualify(const struct figure *g, uint64_t numerator,
 				const struct group_backlog *group);
+/* Like figure_is_told(). A group with hand-overs also has a row for an indicator that is not yet
+ * known, because a missing row means 0. */
+bool figure_has_row(const struct figure *g, const uint64_t measure[MEASURE_COUNT], unsigned along,
+		    bool grouped, const struct qualified *q);
 
 #endif

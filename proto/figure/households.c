@@ -399,6 +399,76 @@ void households_keep(struct households *kept, const struct households *now, unsi
 	kept->until = (uint16_t)last;
 }
 
+/* --- the table of another hub --- */
+
+bool households_extends(const struct households *other, const struct households *kept)
+{
+	if (other->count == 0 || other->count < kept->count)
+		return false;
+	for (unsigned i = kept->count; kept->count > 0 && i < other->count; i++) {
+		if (other->row[i].kept <= kept->until)
+			return false;
+	}
+	if (kept->count == 0)
+		return true;
+	return other->until > kept->until &&
+	       !memcmp(other->row, kept->row, kept->count * sizeof *kept->row);
+}
+
+static bool is_part_of(const struct cell *part, const struct cell *all)
+{
+	for (unsigned k = 0; k < HOUSEHOLD_NUMBERS; k++) {
+		if (part->of[k] > all->of[k] || all->of[k] - part->of[k] > all->given - part->given)
+			return false;
+	}
+	return true;
+}
+
+static struct cell place_sum(const struct households *h, const struct household_row *at)
+{
+	struct cell sum = { .given = 0 };
+	for (unsigned i = 0; i < h->count; i++) {
+		const struct household_row *r = &h->row[i];
+		if (r->month != at->month || strcmp(r->place, at->place) != 0)
+			continue;
+		sum.given += r->given;
+		for (unsigned k = 0; k < HOUSEHOLD_NUMBERS; k++)
+			sum.of[k] += r->of[k];
+	}
+	return sum;
+}
+
+static bool are_regions_supported(const struct households *other, const struct households *now,
+				  unsigned month)
+{
+	struct cells part, all;
+	cells_fill(&part, other, month, month, NULL, true);
+	cells_fill(&all, now, month, month, NULL, true);
+	for (unsigned i = 0; i < part.count; i++) {
+		if (!is_part_of(&part.cell[i], cell_of(&all, part.cell[i].place)))
+			return false;
+	}
+	return true;
+}
+
+bool households_are_supported(const struct households *other, unsigned first,
+			      const struct households *now)
+{
+	/* An honest table has little more than one row for each month and place. */
+	if (other->count - first > 2 * now->count)
+		return false;
+	for (unsigned i = first; i < other->count; i++) {
+		const struct household_row *r = &other->row[i];
+		const struct cell part = place_sum(other, r), all = place_sum(now, r);
+		if (*r->place != 'R' && !is_part_of(&part, &all))
+			return false;
+		if ((i == first || r->month != r[-1].month) &&
+		    !are_regions_supported(other, now, r->month))
+			return false;
+	}
+	return true;
+}
+
 /* --- the file --- */
 
 void households_write(const struct households *h, struct buffer *out)

@@ -53,6 +53,12 @@ unsigned households_last(int64_t now_ms);
  * recorded late. */
 void households_keep(struct households *kept, const struct households *now, unsigned last,
 		     unsigned threshold);
+/* Whether another hub's table has all rows of this one, and after them only later ones. */
+bool households_extends(const struct households *other, const struct households *kept);
+/* Whether the rows of another hub's table from `first` on count only hand-overs that are counted
+ * here now. If so, the table cannot overstate a number, nor make a lower one appear exact. */
+bool households_are_supported(const struct households *other, unsigned first,
+			      const struct households *now);
 #define HOUSEHOLDS_BYTES_MAX (8 * 1024 * 1024)
 /* The text of a file. households_read() takes the rows that were kept up to last. -1: malformed. */
 void households_write(const struct households *h, struct buffer *out);

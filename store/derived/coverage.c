@@ -84,8 +84,9 @@ int coverage_read_hand_overs(struct txn *counters, const char *stated_by, struct
 	return b->failed ? fault_set(f, FAULT_FULL, "no memory for the figures") : 0;
 }
 
-void coverage_read_silent(struct txn *t, const struct registry *r, const char *self,
-			  const struct horizon_text *at, int64_t now_ms, struct backlog *b)
+int coverage_read_silent(struct txn *t, const struct registry *r, const char *self,
+			 const struct horizon_text *at, int64_t now_ms, struct backlog *b,
+			 struct fault *f)
 {
 	for (unsigned i = 0; i < registry_count(r); i++) {
 		const struct member *m = registry_member(r, i);
@@ -97,6 +98,7 @@ void coverage_read_silent(struct txn *t, const struct registry *r, const char *s
 		backlog_add_workshop(b, m->name, department, coverage_last_recorded(t, m, at),
 				     now_ms);
 	}
+	return b->failed ? fault_set(f, FAULT_FULL, "no memory for the workshops") : 0;
 }
 
 static const char *text_or_null(const char *text)

@@ -18,8 +18,9 @@ int64_t coverage_last_recorded(struct txn *t, const struct member *m,
 int coverage_read_hand_overs(struct txn *counters, const char *stated_by, struct backlog *b,
 			     struct fault *f);
 /* Adds the workshops that are silent at now_ms, except the member `self`. */
-void coverage_read_silent(struct txn *t, const struct registry *r, const char *self,
-			  const struct horizon_text *at, int64_t now_ms, struct backlog *b);
+int coverage_read_silent(struct txn *t, const struct registry *r, const char *self,
+			 const struct horizon_text *at, int64_t now_ms, struct backlog *b,
+			 struct fault *f);
 
 /* Describes a question for breakdown_select(). The result borrows from the arguments. */
 struct breakdown coverage_breakdown(const struct figures_query *q, const Trac__GroupBy *by,

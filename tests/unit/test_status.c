@@ -1,0 +1,135 @@
+/* Tests of the status of indicators, and of the check of another hub's count of households. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <stdio.h>
+#include <string.h>
+
+#include <cmocka.h>
+
+#include "proto/figure/breakdown.h"
+#include "proto/figure/households.h"
+
+#define MARCH (2026 * 12 + 2)
+#define DAY_MS INT64_C(86400000)
+
+static struct backlog backlog;
+
+static int clear(void **state)
+{
+	(void)state;
+	backlog_clear(&backlog);
+	return 0;
+}
+
+static void add(const char *workshop, enum coverage what, unsigned number, const char *destination)
+{
+	struct contribution c = {
+		.month = MARCH, .detail = what, .number = number, .department = "31"
+	};
+	snprintf(c.structure, sizeof c.structure, "%s", workshop);
+	snprintf(c.destination, sizeof c.destination, "%s", destination);
+	backlog_add_cell(&backlog, &c);
+}
+
+static struct qualified in_group(const char *id, uint64_t counted, Trac__GroupBy by,
+				 const char *name)
+{
+	const struct breakdown how = { .by_count = 1, .by = &by };
+	const struct group_backlog group = breakdown_select(&how, &backlog, name);
+	return figure_qualify(figure_find(id), counted, &group);
+}
+
+#define STATUS(id, counted, by, name) in_group(id, counted, TRAC__GROUP_BY__BY_##by, name).status
+
+static void unattributed_hand_overs_affect_only_what_needs_them(void **state)
+{
+	(void)state;
+	add("alpha", COVERAGE_KEPT, 20, "");
+	add("beta", COVERAGE_KEPT, 9, "");
+	add("beta", COVERAGE_MONTHLY, 9, "");
+	assert_int_equal(STATUS("I03", 0, MONTH, "2026-03"), FIGURE_UNKNOWN);
+	assert_int_equal(STATUS("I03", 7, QUARTER, "2026-Q1"), FIGURE_AT_LEAST);
+	assert_int_equal(STATUS("I03", 7, REGION, "76 Occitanie"), FIGURE_AT_LEAST);
+	assert_int_equal(STATUS("I03", 7, REGION, "53 Bretagne"), FIGURE_EXACT);
+	assert_int_equal(STATUS("I03", 0, QUARTER, "2026-Q2"), FIGURE_EXACT);
+	assert_int_equal(STATUS("I03", 7, STRUCTURE, "beta"), FIGURE_EXACT);
+	assert_int_equal(STATUS("I03t", 29, YEAR, "2026"), FIGURE_EXACT);
+	assert_int_equal(STATUS("I03t", 4, DESTINATION, "56"), FIGURE_AT_LEAST);
+	assert_int_equal(STATUS("I03q", 4, YEAR, "2026"), FIGURE_UNKNOWN);
+	assert_int_equal(STATUS("I25", 4000, YEAR, "2026"), FIGURE_EXACT);
+	add("gamma", COVERAGE_KEPT_PRICE, 1, "");
+	assert_int_equal(STATUS("I25", 4000, YEAR, "2026"), FIGURE_UNKNOWN);
+}
+
+static void types_wait_for_the_yearly_report(void **state)
+{
+	(void)state;
+	add("alpha", COVERAGE_KEPT, 20, "");
+	add("alpha", COVERAGE_MONTHLY, 20, "");
+	assert_int_equal(STATUS("I03", 0, TYPE, "laptop"), FIGURE_UNKNOWN);
+	add("alpha", COVERAGE_YEARLY, 20, "");
+	assert_int_equal(STATUS("I03", 12, TYPE, "laptop"), FIGURE_EXACT);
+	assert_int_equal(STATUS("I03", 0, PARTY, "ccas"), FIGURE_UNKNOWN);
+}
+
+static void a_return_lowers_the_bound_where_the_device_can_have_gone(void **state)
+{
+	(void)state;
+	add("alpha", COVERAGE_KEPT, 18, "");
+	add("alpha", COVERAGE_MONTHLY, 20, "");
+	add("alpha", COVERAGE_DESTINATION, 20, "82");
+	assert_int_equal(in_group("I03t", 20, TRAC__GROUP_BY__BY_DESTINATION, "82").number, 18);
+	assert_int_equal(STATUS("I03t", 20, DESTINATION, "82"), FIGURE_AT_LEAST);
+	assert_int_equal(STATUS("I03t", 1, DESTINATION, "56"), FIGURE_EXACT);
+}
+
+static void silence_begins_with_the_next_month(void **state)
+{
+	const int64_t last_ms = 20528 * DAY_MS; /* 16 March 2026 */
+	(void)state;
+	backlog_add_workshop(&backlog, "alpha", "82", last_ms, last_ms + 30 * DAY_MS);
+	assert_int_equal(STATUS("I01", 0, MONTH, "2026-04"), FIGURE_EXACT);
+	backlog_add_workshop(&backlog, "alpha", "82", last_ms, last_ms + 31 * DAY_MS);
+	assert_int_equal(STATUS("I01", 5, MONTH, "2026-03"), FIGURE_EXACT);
+	assert_int_equal(STATUS("I01", 0, MONTH, "2026-04"), FIGURE_UNKNOWN);
+	assert_int_equal(STATUS("I01", 5, DEPARTMENT, "82"), FIGURE_AT_LEAST);
+	assert_int_equal(STATUS("I01", 5, DEPARTMENT, "31"), FIGURE_EXACT);
+}
+
+static bool is_supported(const char *place, unsigned given, unsigned households)
+{
+	struct household_row here = { MARCH, 0, "31", 20, { 12 } };
+	struct household_row there = { MARCH, MARCH, "", given, { households } };
+	snprintf(there.place, sizeof there.place, "%s", place);
+	const struct households now = { .count = 1, .row = &here };
+	const struct households other = { .until = MARCH, .count = 1, .row = &there };
+	return households_are_supported(&other, 0, &now);
+}
+
+static void another_hub_cannot_change_a_number(void **state)
+{
+	(void)state;
+	assert_true(is_supported("31", 20, 12));
+	assert_true(is_supported("31", 15, 8));
+	assert_false(is_supported("31", 20, 13));
+	assert_false(is_supported("31", 20, 11));
+	assert_false(is_supported("31", 21, 12));
+	assert_false(is_supported("82", 20, 12));
+	assert_false(is_supported("R76", 20, 13));
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test_teardown(unattributed_hand_overs_affect_only_what_needs_them,
+					  clear),
+		cmocka_unit_test_teardown(types_wait_for_the_yearly_report, clear),
+		cmocka_unit_test_teardown(a_return_lowers_the_bound_where_the_device_can_have_gone,
+					  clear),
+		cmocka_unit_test_teardown(silence_begins_with_the_next_month, clear),
+		cmocka_unit_test(another_hub_cannot_change_a_number),
+	};
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
