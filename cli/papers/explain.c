@@ -134,7 +134,7 @@ static int explain_ask(struct context *c, Trac__IndicatorRequest *asked, struct 
 		if (!r)
 			return -1;
 		if (r->indicators->n_figure == 1)
-			e->figure = shown_figure(r->indicators->figure[0]);
+			e->figure = shown_row(r->indicators, 0);
 		e->figure.group = NULL;
 		unpack_free(r);
 		if (is_complete(e))
@@ -175,7 +175,7 @@ static void print_figure(struct context *c, const struct explained *e)
 	const char *label = c->french ? s->label_fr : s->label;
 	shown_parts(s, c->french, parts);
 	shown_value(s, c->french, value);
-	if (e->count == 0)
+	if (e->count == 0 && s->status == FIGURE_EXACT)
 		snprintf(text, sizeof text, _("%s: nothing was counted"), label);
 	else
 		snprintf(text, sizeof text, *parts ? "%s = %s (%s)" : "%s = %s", label, value, parts);
@@ -231,7 +231,8 @@ static int print_json(struct context *c, const struct explained *e, struct rows 
 	const struct shown *s = &e->figure;
 	char value[NUMBER_TEXT];
 	return json_print(c->out, json_pack(
-		"{s:o, s:o, s:s, s:o, s:I, s:o, s:I, s:b, s:o}", "id", json_text(s->id),
+		"{s:o, s:s, s:o, s:s, s:o, s:I, s:o, s:I, s:b, s:o}", "id", json_text(s->id),
+		"status", figure_status_name(s->status),
 		"label", json_text(s->label), "unit", unit_name(s->unit),
 		"value", json_text(shown_plain(s, value)), "numerator", (json_int_t)s->numerator,
 		"denominator", s->divided ? json_integer((json_int_t)s->denominator) : json_null(),
@@ -300,7 +301,7 @@ const struct verb verb_indicators_explain = {
 	.manual = N_("The newest come first. trac show and a reference tell the life of one. Of a share\n"
 		     "those are listed that make its first number. Figures of costs, trainings and\n"
 		     "answers list the events that say them."),
-	.json = "{\"id\", \"label\", \"unit\", \"value\": string or null, \"numerator\": N,\n"
+	.json = "{\"id\", \"status\", \"label\", \"unit\", \"value\": string or null, \"numerator\": N,\n"
 		" \"denominator\": N or null, \"found\": N, \"complete\": bool, \"counted\": [{\"reference\",\n"
 		"   \"time\", \"structure\", \"device\": string or null, \"type\": string or null,\n"
 		"   \"value\": string}]}",

@@ -28,6 +28,23 @@ void shown_qualify(struct shown *s, const struct qualified *q)
 	s->withdrawn = s->numerator - q->number;
 }
 
+struct shown shown_row(const Trac__IndicatorReply *r, size_t i)
+{
+	struct shown s = shown_figure(r->figure[i]);
+	const struct figure *g = figure_find(s.id);
+	if (i < r->n_status && i < r->n_unattributed && i < r->n_withdrawn) {
+		s.status = r->status[i] <= FIGURE_SECRET ? r->status[i] : FIGURE_UNKNOWN;
+		s.unattributed = r->unattributed[i];
+		s.withdrawn = r->withdrawn[i] < s.numerator ? r->withdrawn[i] : s.numerator;
+	} else if (g && stated_only(g)) {
+		/* An earlier version does not state whether all reports have arrived. */
+		const struct figure_doubts d = { .is_partial = true,
+						 .is_unbounded = g->denominator != MEASURE_NONE };
+		s.status = figure_status_of(s.numerator, &d).status;
+	}
+	return s;
+}
+
 const char *status_text(enum figure_status status, const char *value, char out[NUMBER_TEXT])
 {
 	if (status == FIGURE_AT_LEAST)

@@ -32,12 +32,14 @@ struct territory {
 	uint64_t population;           /* 0: not said */
 	unsigned fragility;            /* hundredths; 0: not said */
 	uint64_t given;                /* devices for low-income households (I03) */
+	enum figure_status status;     /* of given */
 	unsigned workshops;
 };
 
 struct territories {
 	unsigned count;
 	struct territory at[TERRITORIES_MAX];
+	struct figure_doubts doubts;   /* about a département to which nothing is attributed */
 };
 
 /* The one with this code, which is added if it is missing. NULL: there are too many. */
@@ -217,10 +219,17 @@ static int given_ask(struct context *c, const struct arguments *a, struct territ
 	for (size_t i = 0; r && i < r->indicators->n_figure; i++) {
 		const Trac__Figure *one = r->indicators->figure[i];
 		struct territory *at = one->group ? territory_of(t, one->group) : NULL;
-		if (at)
-			at->given += one->numerator;
-		else
+		const struct shown row = shown_row(r->indicators, i);
+		if (!at) {
 			rc = fault_set(f, FAULT_INPUT, "more than %d départements", TERRITORIES_MAX);
+			break;
+		}
+		at->given = row.numerator - row.withdrawn;
+		at->status = row.status;
+	}
+	if (r) {
+		t->doubts.unattributed = r->indicators->all_unattributed;
+		t->doubts.is_partial = r->indicators->any_silent;
 	}
 	unpack_free(r);
 	return r ? rc : -1;
@@ -263,10 +272,11 @@ static bool is_left_alone(const struct territory *t)
 	return t->fragility >= FRAGILE && t->workshops == 0;
 }
 
-/* Devices for 10,000 inhabitants. */
+/* Devices for 10,000 inhabitants; "-" if that is not known. */
 static const char *rate_text(const struct territory *t, bool french, char out[NUMBER_TEXT])
 {
-	return ratio_text(t->given * 10000, t->population, 2, french, out);
+	const uint64_t people = t->status == FIGURE_UNKNOWN ? 0 : t->population;
+	return ratio_text(t->given * 10000, people, 2, french, out);
 }
 
 static const char *fragility_text(const struct territory *t, bool french, char out[NUMBER_TEXT])
@@ -277,7 +287,7 @@ static const char *fragility_text(const struct territory *t, bool french, char o
 static int print_table(struct context *c, const struct territories *t, struct fault *f)
 {
 	const struct figure *d = figure_find(FIGURE);
-	char n[4][NUMBER_TEXT];
+	char n[5][NUMBER_TEXT];
 	struct table table;
 	fprintf(c->out, "%s  %s\n\n", d->id, c->french ? d->label_fr : d->label);
 	table_start(&table);
@@ -294,7 +304,8 @@ static int print_table(struct context *c, const struct territories *t, struct fa
 		table_cell(&table, "%s %s", *one->code ? one->code : "-", department_name(one->code));
 		table_cell(&table, "%s", fragility_text(one, c->french, n[0]));
 		table_cell(&table, "%u", one->workshops);
-		table_cell(&table, "%s", number_text(one->given, c->french, n[1]));
+		table_cell(&table, "%s", status_text(one->status,
+			   number_text(one->given, c->french, n[1]), n[4]));
 		table_cell(&table, "%s", one->population ?
 			   number_text(one->population, c->french, n[2]) : "-");
 		table_cell(&table, "%s", rate_text(one, c->french, n[3]));
@@ -315,13 +326,15 @@ static int print_json(struct context *c, const struct territories *t, struct fau
 	for (unsigned i = 0; i < t->count; i++) {
 		const struct territory *one = &t->at[i];
 		json_array_append_new(list, json_pack(
-			"{s:o, s:o, s:I, s:o, s:o, s:o, s:i, s:b}", "department", json_text(one->code),
+			"{s:o, s:o, s:I, s:o, s:o, s:o, s:i, s:b, s:s}",
+			"department", json_text(one->code),
 			"name", json_text(department_name(one->code)),
 			"devices", (json_int_t)one->given, "population",
 			one->population ? json_integer((json_int_t)one->population) : json_null(),
 			"per_10000", known(rate_text(one, false, n[0])),
 			"ifn", known(fragility_text(one, false, n[1])),
-			"workshops", (int)one->workshops, "left_alone", is_left_alone(one)));
+			"workshops", (int)one->workshops, "left_alone", is_left_alone(one),
+			"status", figure_status_name(one->status)));
 	}
 	return json_print(c->out, json_pack("{s:s, s:o}", "id", FIGURE, "departments", list), f);
 }
@@ -329,7 +342,8 @@ static int print_json(struct context *c, const struct territories *t, struct fau
 static int print_csv(struct context *c, const struct territories *t)
 {
 	char n[2][NUMBER_TEXT];
-	fputs("department,name,devices,population,per_10000,ifn,workshops,left_alone\r\n", c->out);
+	fputs("department,name,devices,population,per_10000,ifn,workshops,left_alone,status\r\n",
+	      c->out);
 	for (unsigned i = 0; i < t->count; i++) {
 		const struct territory *one = &t->at[i];
 		const char *rate = rate_text(one, false, n[0]);
@@ -338,9 +352,9 @@ static int print_csv(struct context *c, const struct territories *t)
 			(unsigned long long)one->given);
 		if (one->population)
 			fprintf(c->out, "%llu", (unsigned long long)one->population);
-		fprintf(c->out, ",%s,%s,%u,%s\r\n", strcmp(rate, "-") ? rate : "",
+		fprintf(c->out, ",%s,%s,%u,%s,%s\r\n", strcmp(rate, "-") ? rate : "",
 			strcmp(ifn, "-") ? ifn : "", one->workshops,
-			is_left_alone(one) ? "true" : "false");
+			is_left_alone(one) ? "true" : "false", figure_status_name(one->status));
 	}
 	return 0;
 }
@@ -358,6 +372,10 @@ int indicators_fragile(struct context *c, const struct arguments *a, struct faul
 	}
 	if (given_ask(c, a, &t, f) < 0 || workshops_ask(c, &t, f) < 0)
 		return -1;
+	for (unsigned i = 0; i < t.count; i++) {
+		if (!t.at[i].given && t.at[i].status == FIGURE_EXACT)
+			t.at[i].status = figure_status_of(0, &t.doubts).status;
+	}
 	qsort(t.at, t.count, sizeof *t.at, territory_compare);
 	return c->json ? print_json(c, &t, f) :
 	       given(a, "csv") ? print_csv(c, &t) : print_table(c, &t, f);

@@ -60,40 +60,47 @@ static int target_read(const char *text, uint64_t *target, struct fault *f)
 }
 
 static void add_euros(struct indicators *a, const char *id, const char *label,
-		      const char *label_fr, uint64_t cents)
+		      const char *label_fr, uint64_t cents, enum figure_status status)
 {
 	a->shown[a->count++] = (struct shown){
 		.id = id, .label = label, .label_fr = label_fr, .unit = UNIT_EUROS,
-		.numerator = cents,
+		.numerator = cents, .status = status,
 	};
 }
 
-static uint64_t numerator_of(const struct indicators *a, const char *id)
+static struct shown shown_of(const struct indicators *a, const char *id)
 {
 	for (unsigned i = 0; i < a->count; i++) {
 		if (!strcmp(a->shown[i].id, id))
-			return a->shown[i].numerator;
+			return a->shown[i];
 	}
-	return 0;
+	return (struct shown){ .id = id };
 }
 
 /* The balance covers the actual costs, up to the budget. */
 static void add_budget(struct indicators *a, uint64_t budget)
 {
-	uint64_t advance = budget * ADVANCE_PERCENT / 100, real = numerator_of(a, "I30");
+	const struct shown costs = shown_of(a, "I30");
+	uint64_t advance = budget * ADVANCE_PERCENT / 100, real = costs.numerator;
 	uint64_t paid = real < budget ? real : budget;
-	add_euros(a, "I30a", "Advance: 40 % of the budget", "Acompte : 40 % du budget", advance);
-	add_euros(a, "I30b", "Balance", "Solde", paid > advance ? paid - advance : 0);
+	add_euros(a, "I30a", "Advance: 40 % of the budget", "Acompte : 40 % du budget", advance,
+		  FIGURE_EXACT);
+	add_euros(a, "I30b", "Balance", "Solde", paid > advance ? paid - advance : 0,
+		  costs.status);
 	if (paid < advance)
-		add_euros(a, "I30r", "To be paid back", "À rembourser", advance - paid);
+		add_euros(a, "I30r", "To be paid back", "À rembourser", advance - paid,
+			  costs.status == FIGURE_EXACT ? FIGURE_EXACT : FIGURE_UNKNOWN);
 }
 
 static void add_target(struct indicators *a, uint64_t target)
 {
+	const struct shown given = shown_of(a, "I03");
 	a->shown[a->count++] = (struct shown){
 		.id = "I04t", .label = "Progress towards the target given",
 		.label_fr = "Avancement vers l'objectif donné", .unit = UNIT_PERCENT,
-		.numerator = numerator_of(a, "I03"), .denominator = target, .divided = true,
+		.numerator = given.numerator, .denominator = target, .divided = true,
+		.status = given.status, .unattributed = given.unattributed,
+		.withdrawn = given.withdrawn,
 	};
 }
 
@@ -184,9 +191,15 @@ static void print_horizon(struct context *c, const struct indicators *a)
 		fprintf(c->out, _("not counted, known but not held here: %s\n"),
 			number_text(a->missing, c->french, n[2]));
 	if (a->unsaid)
-		wrap_format(c->out, _("given, not said to whom, and so in no figure of households: %s\n"
-				      "  (workshops that keep this at home tell only hubs, on the 3rd of the next "
-				      "month)\n"), number_text(a->unsaid, c->french, n[2]));
+		wrap_format(c->out, _("given, not said to whom, and so in no figure of households: %s\n"),
+			    number_text(a->unsaid, c->french, n[2]));
+	if (r->all_unattributed)
+		wrap_format(c->out, _("hand-overs not yet attributed to a place and a household: %s\n"
+				      "  (workshops report these to hubs only, on the 3rd of the next month)\n"),
+			    number_text(r->all_unattributed, c->french, n[2]));
+	if (r->any_silent)
+		wrap_format(c->out, _("a workshop has recorded nothing for over 31 days, so sums may be "
+				      "incomplete: see trac workshops\n"));
 	fprintf(c->out, _("workshops that have recorded something: %u of %u\n"),
 		(unsigned)r->reporting, (unsigned)r->known);
 }
@@ -295,6 +308,8 @@ static json_t *shown_json(const struct indicators *a, const struct shown *s)
 			      "value", json_text(shown_plain(s, text)),
 			      "numerator", (json_int_t)s->numerator, "denominator",
 			      s->divided ? json_integer((json_int_t)s->denominator) : json_null());
+	json_object_set_new(j, "status", json_string(figure_status_name(s->status)));
+	json_object_set_new(j, "unattributed", json_integer((json_int_t)s->unattributed));
 	if (j && s->unit == UNIT_PERCENT)
 		json_object_set_new(j, "percent", json_text(text));
 	if (j && grouped)
@@ -314,8 +329,9 @@ static int indicators_json(struct context *c, const struct indicators *a, struct
 			(json_int_t)r->horizon[i]->size, "held", (json_int_t)r->horizon[i]->held));
 	}
 	return json_print(c->out, json_pack(
-		"{s:o, s:I, s:o, s:I, s:I, s:i, s:i, s:o}", "figures", list, "not_said_to_whom",
-		(json_int_t)a->unsaid, "computed",
+		"{s:o, s:I, s:o, s:o, s:I, s:I, s:i, s:i, s:o}", "figures", list, "not_said_to_whom",
+		(json_int_t)a->unsaid, "unattributed", r->has_all_unattributed ?
+		json_integer((json_int_t)r->all_unattributed) : json_null(), "computed",
 		json_time(r->computed_ms, 0), "entries", (json_int_t)a->entries, "missing",
 		(json_int_t)a->missing, "reporting", (int)r->reporting, "known", (int)r->known,
 		"horizon", horizon), f);
@@ -341,7 +357,7 @@ static int indicators_csv(struct context *c, const struct indicators *a)
 	      "unit,group", c->out);
 	for (unsigned i = 0; a->asked->dimension_count > 1 && i < a->asked->dimension_count; i++)
 		fprintf(c->out, ",%s", a->asked->dimension[i]->word);
-	fputs("\r\n", c->out);
+	fputs(",status,unattributed\r\n", c->out);
 	for (unsigned i = 0; i < a->count; i++) {
 		const struct shown *s = &a->shown[i];
 		under[0] = '\0';
@@ -354,7 +370,8 @@ static int indicators_csv(struct context *c, const struct indicators *a)
 			(unsigned)r->known, unit_name(s->unit));
 		if (a->asked->dimension_count > 0)
 			csv_groups(c, a->asked, s->group);
-		fputs("\r\n", c->out);
+		fprintf(c->out, ",%s,%llu\r\n", figure_status_name(s->status),
+			(unsigned long long)s->unattributed);
 	}
 	return 0;
 }
@@ -385,7 +402,7 @@ static int indicators_print(struct context *c, const struct arguments *given_arg
 		const bool is_unsaid = r->figure[i]->id && !strcmp(r->figure[i]->id, UNSAID);
 		a.unsaid += is_unsaid ? r->figure[i]->numerator : 0;
 		if (!is_unsaid || !lacks_unsaid(given_arguments))
-			a.shown[a.count++] = shown_figure(r->figure[i]);
+			a.shown[a.count++] = shown_row(r, i);
 	}
 	if (goals->has_budget)
 		add_budget(&a, goals->budget);
@@ -575,8 +592,10 @@ const struct verb verb_indicators = {
 	.json = "{\"figures\": [{\"id\", \"label\", \"group\": string or null,\n"
 		"   \"groups\": {\"month\": string or null, ...} with --by, \"unit\",\n"
 		"   \"value\": string or null, \"numerator\": N, \"denominator\": N or null,\n"
+		"   \"status\": \"exact\", \"at_least\" or \"unknown\", \"unattributed\": N,\n"
 		"   \"percent\": string where it is one}], \"computed\": time, \"entries\": N, \"missing\": N,\n"
 		" \"not_said_to_whom\": N devices that figures of households lack,\n"
+		" \"unattributed\": N hand-overs that no monthly report covers yet, or null,\n"
 		" \"reporting\": N, \"known\": N, \"horizon\": [{\"log\", \"known\": N, \"held\": N}]}",
 	.option = option, .paged = true, .run = run,
 	.explain = indicators_help,

@@ -14,6 +14,7 @@
 #include "cli/papers/horizon_file.h"
 #include "proto/figure/figure.h"
 #include "proto/figure/published.h"
+#include "proto/figure/status.h"
 
 #define PUBLISH_PLACES_MAX 110
 
@@ -28,6 +29,7 @@ struct publishing {
 	char place[PUBLISH_PLACES_MAX][4];          /* "": not known */
 	uint8_t order[PUBLISH_PLACES_MAX];          /* of place, by their codes */
 	uint64_t *value;                            /* owned; of a number, month and place */
+	struct backlog backlog;                     /* owned */
 	struct households households;               /* up to the month told */
 	unsigned told, told_count, told_room, reporting_count, reporting_room;
 	struct household_told *household;           /* owned, like the next */
@@ -54,7 +56,10 @@ void publish_lines(const struct publishing *p,
 /* The number in this column, or one of these. */
 #define PUBLISHED_SECRET (-1)
 #define PUBLISHED_NEVER (-2)                        /* it is not told of such a line, or not yet */
-int64_t published_value(const struct published_line *line, unsigned column);
+int64_t published_value(const struct published_line *line, unsigned column,
+			enum figure_status *status);
+/* The hand-overs of the line's period, in the whole network, that are not yet attributed. */
+uint64_t published_unattributed(const struct published_line *line);
 /* What stands instead of a negative one. */
 const char *published_word(int64_t value);
 

@@ -15,13 +15,27 @@
 struct line_text {
 	const char *region;
 	int64_t number[1 + PUBLISHED_COUNT];
+	enum figure_status status[PUBLISHED_COUNT];
+	uint64_t unattributed;
 };
+
+#define UNATTRIBUTED_NAME "remises_non_attribuees"
+#define UNATTRIBUTED_TITLE "Remises pas encore attribuées (tout le réseau)"
+#define STATUS_TITLE_SIZE 96
+
+static const char *status_title(unsigned column, char out[STATUS_TITLE_SIZE])
+{
+	const struct figure_column *of = &figure_column[column];
+	snprintf(out, STATUS_TITLE_SIZE, "%s (statut %s)", of->title, published[of->number].id);
+	return out;
+}
 
 static struct line_text line_text(const struct published_line *line)
 {
-	struct line_text t = { *line->region ? line->region + 3 : "", { line->reporting } };
+	struct line_text t = { *line->region ? line->region + 3 : "", { line->reporting },
+			       .unattributed = published_unattributed(line) };
 	for (unsigned i = 0; i < PUBLISHED_COUNT; i++)
-		t.number[1 + i] = published_value(line, i);
+		t.number[1 + i] = published_value(line, i, &t.status[i]);
 	return t;
 }
 
@@ -38,6 +52,15 @@ static void add_numbers(struct buffer *out, char between, const struct line_text
 		else
 			write_format(out, "%c%lld", between, (long long)t->number[i]);
 	}
+}
+
+/* The columns that end a line. */
+static void add_statuses(struct buffer *out, char between, const struct line_text *t,
+			 const char *name(enum figure_status status))
+{
+	for (unsigned i = 0; i < PUBLISHED_COUNT; i++)
+		write_format(out, "%c%s", between, name(t->status[i]));
+	write_format(out, "%c%llu\r\n", between, (unsigned long long)t->unattributed);
 }
 
 /* --- CSV for programs --- */
@@ -81,8 +104,9 @@ static void add_line(void *ctx, const struct published_line *line)
 	write_format(csv->out, "%s,%s,%s,%s,%s,%s,%s", line->period, line->first, line->last,
 		     line->level, line->code, line->name, t.region);
 	add_numbers(csv->out, ',', &t);
-	write_format(csv->out, ",\"" PUBLISH_SOURCE "\"," PUBLISH_LICENCE ",%.2s\r\n", csv->p->network,
+	write_format(csv->out, ",\"" PUBLISH_SOURCE "\"," PUBLISH_LICENCE ",%.2s", csv->p->network,
 		     csv->p->counted, line->region);
+	add_statuses(csv->out, ',', &t, figure_status_name);
 }
 
 void publish_csv(const struct publishing *p, struct buffer *out)
@@ -91,7 +115,10 @@ void publish_csv(const struct publishing *p, struct buffer *out)
 		write_format(out, "%s,", about[i].name);
 	for (unsigned i = 0; i < PUBLISHED_COUNT; i++)
 		write_format(out, "%s,", figure_column[i].name);
-	write_format(out, "source,licence,region_code\r\n");
+	write_format(out, "source,licence,region_code");
+	for (unsigned i = 0; i < PUBLISHED_COUNT; i++)
+		write_format(out, ",%s_statut", figure_column[i].name);
+	write_format(out, "," UNATTRIBUTED_NAME "\r\n");
 	publish_lines(p, add_line, &(struct csv){ p, out });
 }
 
@@ -135,6 +162,28 @@ static json_t *figure_field(unsigned i)
 			 "120", "constraints", "required", 0, "minimum", 0);
 }
 
+static void add_status_fields(json_t *fields)
+{
+	static const struct about unattributed = {
+		UNATTRIBUTED_NAME, "integer", UNATTRIBUTED_TITLE, "Appareils remis pendant la période, "
+		"dans tout le réseau, dont l'atelier n'a pas encore déclaré le département et le public.",
+		NULL, "20",
+	};
+	char name[64], title[STATUS_TITLE_SIZE];
+	for (unsigned i = 0; i < PUBLISHED_COUNT; i++) {
+		snprintf(name, sizeof name, "%s_statut", figure_column[i].name);
+		json_t *field = about_field(&(struct about){
+			name, "string", status_title(i, title), "exact ; at_least : le chiffre est un "
+			"minimum ; unknown : pas encore connu ; secret : non publié.",
+			"^(exact|at_least|unknown|secret)$", "exact" });
+		/* "secret" is one of the schema's missing values */
+		json_object_set_new(json_object_get(field, "constraints"), "required",
+				    json_false());
+		json_array_append_new(fields, field);
+	}
+	json_array_append_new(fields, about_field(&unattributed));
+}
+
 static json_t *schema(const struct publishing *p)
 {
 	json_t *fields = json_array();
@@ -144,12 +193,13 @@ static json_t *schema(const struct publishing *p)
 		json_array_append_new(fields, figure_field(i));
 	for (unsigned i = ABOUT_COUNT - ABOUT_LAST; i < ABOUT_COUNT; i++)
 		json_array_append_new(fields, about_field(&about[i]));
+	add_status_fields(fields);
 	return json_pack("{s:s, s:s, s:s, s:s, s:s, s:s, s:[s,s], s:[s,s], s:o}",
 			 "$schema", "https://frictionlessdata.io/schemas/table-schema.json",
 			 "name", "reconditionnement-solidaire", "title",
 			 "Reconditionnement informatique solidaire : chiffres par mois, trimestre et territoire",
 			 "description", "Appareils collectés, reconditionnés et mis à disposition par les "
-			 "ateliers d'un réseau, comptés dans leurs journaux signés.", "version", "1.1.0",
+			 "ateliers d'un réseau, comptés dans leurs journaux signés.", "version", "1.2.0",
 			 "created", p->counted, "missingValues", "", "secret", "primaryKey", "periode",
 			 "territoire_code", "fields", fields);
 }
@@ -211,23 +261,40 @@ static void add_french(void *ctx, const struct published_line *line)
 		     french_day(line->first, first), french_day(line->last, last), line->code,
 		     line->name, line->code, t.region);
 	add_numbers(csv->out, ';', &t);
-	write_format(csv->out, ";" PUBLISH_SOURCE ";" PUBLISH_LICENCE "\r\n", csv->p->network,
+	write_format(csv->out, ";" PUBLISH_SOURCE ";" PUBLISH_LICENCE, csv->p->network,
 		     csv->p->counted);
+	add_statuses(csv->out, ';', &t, figure_status_french);
 }
 
 void publish_french_csv(const struct publishing *p, struct buffer *out)
 {
+	char title[STATUS_TITLE_SIZE];
 	write_format(out, "\xef\xbb\xbf");   /* spreadsheets take it for UTF-8 */
 	for (unsigned i = 0; i < TEXTS; i++)
 		write_format(out, "%s;", text_column[i].title);
 	write_format(out, "Ateliers déclarants");
 	for (unsigned i = 0; i < PUBLISHED_COUNT; i++)
 		write_format(out, ";%s", figure_column[i].title);
-	write_format(out, ";Source;Licence\r\n");
+	write_format(out, ";Source;Licence");
+	for (unsigned i = 0; i < PUBLISHED_COUNT; i++)
+		write_format(out, ";%s", status_title(i, title));
+	write_format(out, ";" UNATTRIBUTED_TITLE "\r\n");
 	publish_lines(p, add_french, &(struct csv){ p, out });
 }
 
 /* --- workbook --- */
+
+/* After the texts: the workshops, the indicators, their statuses, the unattributed hand-overs. */
+#define NUMBERS (1 + 2 * PUBLISHED_COUNT + 1)
+/* book_numbers() writes a word for a negative number. Statuses descend from this one. */
+#define FIRST_STATUS (PUBLISHED_NEVER - 1)
+
+static const char *book_word(int64_t value)
+{
+	if (value > FIRST_STATUS)
+		return published_word(value);
+	return figure_status_french((enum figure_status)(FIRST_STATUS - value));
+}
 
 static void add_row(void *ctx, const struct published_line *line)
 {
@@ -237,7 +304,11 @@ static void add_row(void *ctx, const struct published_line *line)
 		french_period(line->period, period), line->first, line->last, line->code,
 		line->name, t.region,
 	};
-	book_numbers(ctx, cell, TEXTS, t.number, 1 + PUBLISHED_COUNT, published_word);
+	int64_t number[NUMBERS] = { [NUMBERS - 1] = (int64_t)t.unattributed };
+	memcpy(number, t.number, sizeof t.number);
+	for (unsigned i = 0; i < PUBLISHED_COUNT; i++)
+		number[1 + PUBLISHED_COUNT + i] = FIRST_STATUS - (int64_t)t.status[i];
+	book_numbers(ctx, cell, TEXTS, number, NUMBERS, book_word);
 }
 
 static void add_columns(struct book *s)
@@ -279,7 +350,8 @@ static void add_source(const struct publishing *p, struct book *s)
 
 int publish_book(const struct publishing *p, struct buffer *out, struct fault *f)
 {
-	struct book_column column[TEXTS + 1 + PUBLISHED_COUNT + 1] = { { NULL, 0, BOOK_TEXT } };
+	struct book_column column[TEXTS + NUMBERS + 1] = { { NULL, 0, BOOK_TEXT } };
+	char title[PUBLISHED_COUNT][STATUS_TITLE_SIZE];
 	struct civil when;
 	struct book *s;
 	int rc;
@@ -293,6 +365,10 @@ int publish_book(const struct publishing *p, struct buffer *out, struct fault *f
 	for (unsigned i = 0; i < PUBLISHED_COUNT; i++)
 		column[TEXTS + 1 + i] = (struct book_column){ figure_column[i].title, 18,
 							      BOOK_TEXT };
+	for (unsigned i = 0; i < PUBLISHED_COUNT; i++)
+		column[TEXTS + 1 + PUBLISHED_COUNT + i] =
+			(struct book_column){ status_title(i, title[i]), 18, BOOK_TEXT };
+	column[TEXTS + NUMBERS - 1] = (struct book_column){ UNATTRIBUTED_TITLE, 18, BOOK_TEXT };
 	book_table(s, "Chiffres", column);
 	publish_lines(p, add_row, s);
 	add_columns(s);
@@ -320,7 +396,18 @@ static const char head[] =
 	"| tableur.xlsx, tableur.csv | les tableurs : titres français, points-virgules |\n"
 	"| horizon.txt | ce qui a été compté : chaque journal, sa taille et son empreinte |\n"
 	"| publication.txt | la signature de qui publie, avec l'empreinte de chaque fichier |\n"
-	"| members.bundle | la preuve que ce signataire est membre du réseau |\n\n";
+	"| members.bundle | la preuve que ce signataire est membre du réseau |\n\n"
+	"## Statut des chiffres\n\n"
+	"Chaque chiffre a une colonne de statut. Une case vide ne vaut jamais zéro.\n\n"
+	"| statut | sens |\n| --- | --- |\n"
+	"| exact | tout ce que les ateliers ont enregistré est compté |\n"
+	"| at_least (au moins) | le chiffre est un minimum |\n"
+	"| unknown (pas encore connu) | la case est vide |\n"
+	"| secret | le chiffre n'est pas publié |\n\n"
+	"Les ateliers déclarent le 3 du mois suivant où sont allés les appareils, et à quel public.\n"
+	"La colonne " UNATTRIBUTED_NAME " compte les remises qui attendent cette déclaration.\n"
+	"Un chiffre est aussi un minimum quand un atelier du territoire n'a rien enregistré depuis\n"
+	"31 jours.\n\n";
 
 static const char secrecy[] =
 	"## Chiffres masqués\n\n"
@@ -338,10 +425,12 @@ static const char tail[] =
 	"recompte les chiffres :\n\n"
 	"    trac indicators --at .\n\n"
 	"Le hub qui a publié refait aussi le dossier, octet pour octet, avec --publish AUTRE-DOSSIER.\n"
-	"Chez un autre, les ménages modestes peuvent différer un peu : il les a comptés un autre jour.\n\n"
+	"Un autre hub obtient les mêmes chiffres, sauf s'il a compté les ménages modestes alors qu'il\n"
+	"était coupé des autres.\n\n"
 	"## In English\n\n"
 	"Computers collected, refurbished and handed over by the workshops of a network, by month and\n"
-	"département. Numbers that are \"secret\" are hidden by statistical secrecy. Open Licence 2.0.\n";
+	"département. Numbers that are \"secret\" are hidden by statistical secrecy. The columns\n"
+	"*_statut state whether a number is exact, a lower bound, or not yet known. Open Licence 2.0.\n";
 
 void publish_readme(const struct publishing *p, struct buffer *out)
 {

@@ -21,6 +21,7 @@ void publish_clear(struct publishing *p)
 	free(p->household);
 	free(p->reporting);
 	households_clear(&p->households);
+	backlog_clear(&p->backlog);
 }
 
 /* --- asking --- */
@@ -101,6 +102,18 @@ static int numbers_take(struct publishing *p, const Trac__IndicatorReply *r, str
 	return 0;
 }
 
+static int backlog_take(struct publishing *p, const Trac__IndicatorReply *r, struct fault *f)
+{
+	struct reader in;
+	reader_init(&in, r->backlog.data, r->backlog.len);
+	backlog_clear(&p->backlog);
+	backlog_read(&in, &p->backlog);
+	if (reader_done(&in))
+		return 0;
+	return fault_set(f, FAULT_UNAVAILABLE, "cannot publish: the running tracd is older than trac and "
+			 "does not report which numbers are complete. Restart tracd");
+}
+
 /* Asks for a year, by the places of households or of workshops. */
 static int numbers_ask(struct context *c, struct publishing *p, unsigned first, bool by_household,
 		       struct fault *f)
@@ -122,7 +135,8 @@ static int numbers_ask(struct context *c, struct publishing *p, unsigned first, 
 	q.n_then_by = 1;
 	q.then_by = &place;
 	Trac__Reply *r = figures_take(c, p, &q, f);
-	const int rc = r ? numbers_take(p, r->indicators, f) : -1;
+	const int rc = r && backlog_take(p, r->indicators, f) == 0 ?
+		numbers_take(p, r->indicators, f) : -1;
 	unpack_free(r);
 	return rc;
 }
@@ -146,7 +160,7 @@ static int households_find(struct publishing *p, struct fault *f)
 	if (civil_read("counted", p->counted, &when, f) < 0)
 		return -1;
 	p->told = households_last(civil_to_ms(&when));
-	for (unsigned i = 0; i < p->months * p->places && p->households.count == 0; i++) {
+	for (unsigned i = 0; i < p->months * p->places; i++) {
 		const unsigned month = p->first + i / p->places, place = i % p->places;
 		struct household_row r = { .month = (uint16_t)month };
 		memcpy(r.place, p->place[place], sizeof r.place);
@@ -156,13 +170,15 @@ static int households_find(struct publishing *p, struct fault *f)
 		if (r.given)
 			households_add(&now, &r);
 	}
+	households_omit_unattributed(&now, &p->backlog);
 	if (p->households.count == 0)
 		households_keep(&p->households, &now, p->told, p->threshold);
 	else if (p->households.until < p->told)
 		p->told = p->households.until;
 	p->households.failed = p->households.failed || now.failed;
-	households_clear(&now);
 	households_tell(&p->households, p->told, p->threshold, household_take, p);
+	households_tell_late(&p->households, &now, p->told, household_take, p);
+	households_clear(&now);
 	return p->households.failed ? fault_set(f, FAULT_IO, "no memory") : 0;
 }
 
@@ -291,25 +307,27 @@ int publish_table(struct context *c, struct publishing *p, struct fault *f)
 
 /* --- lines --- */
 
-/* The sum of what is told of the period, if that is all of it. */
-static int64_t household_value(const struct published_line *line, unsigned number)
+/* Sums what is told of the period. The sum is 0 unless all its months are told, and none is
+ * secret. */
+static void household_sum(const struct published_line *line, unsigned number,
+			  struct public_number *out)
 {
 	const struct publishing *p = line->all;
 	const bool by_quarter = !strcmp(line->level, "departement");
-	const char *place = strcmp(line->code, "ND") ? line->code : "";
-	int64_t sum = 0;
+	const char *place = out->place;
 	if (line->to > p->told || (by_quarter && (line->from % 3 != 0 || line->to % 3 != 2)))
-		return PUBLISHED_NEVER;
+		return;
 	for (unsigned i = 0; i < p->told_count; i++) {
 		const struct household_told *t = &p->household[i];
 		if (t->month < line->from || t->month > line->to || strcmp(t->place, place) != 0 ||
 		    (t->months == 3) != by_quarter)
 			continue;
-		if (t->secret)
-			return PUBLISHED_SECRET;
-		sum += t->of[number];
+		out->is_secret |= t->secret;
+		out->is_partial |= t->late;
+		out->counted += t->of[number];
 	}
-	return sum;
+	if (out->is_secret)
+		out->counted = 0;
 }
 
 /* Whether a département is in the place of the line. */
@@ -319,23 +337,49 @@ static bool is_in(const struct published_line *line, const char *department)
 	       (*line->code == 'R' && !strncmp(department_region(department), line->code + 1, 2));
 }
 
-int64_t published_value(const struct published_line *line, unsigned column)
+static uint64_t places_sum(const struct published_line *line, unsigned number)
 {
 	const struct publishing *p = line->all;
-	const unsigned number = figure_column[column].number;
-	int64_t sum = 0;
-	if (number < HOUSEHOLD_NUMBERS)
-		return household_value(line, number);
-	/* whoever wants data knows where to look for them otherwise */
-	if (number == PUBLISHED_DATA_LEFT && strcmp(line->code, "FR") != 0)
-		return PUBLISHED_NEVER;
+	uint64_t sum = 0;
 	for (unsigned place = 0; place < p->places; place++) {
 		if (!is_in(line, p->place[place]))
 			continue;
 		for (unsigned month = line->from; month <= line->to; month++)
-			sum += (int64_t)*value_at(p, number, month, place);
+			sum += *value_at(p, number, month, place);
 	}
 	return sum;
+}
+
+int64_t published_value(const struct published_line *line, unsigned column,
+			enum figure_status *status)
+{
+	const unsigned number = figure_column[column].number;
+	struct public_number n = {
+		.basis = number < HOUSEHOLD_NUMBERS ? BASIS_HOUSEHOLDS :
+			 published[number].by_household ? BASIS_RECIPIENT : BASIS_WORKSHOP,
+		.from = line->from, .to = line->to,
+		.place = strcmp(line->code, "ND") ? line->code : "",
+	};
+	/* whoever wants data knows where to look for them otherwise */
+	if (number == PUBLISHED_DATA_LEFT && strcmp(line->code, "FR") != 0) {
+		*status = FIGURE_SECRET;
+		return PUBLISHED_NEVER;
+	}
+	if (n.basis == BASIS_HOUSEHOLDS)
+		household_sum(line, number, &n);
+	else
+		n.counted = places_sum(line, number);
+	const struct qualified q = public_number_qualify(&n, &line->all->backlog, line->all->told);
+	*status = q.status;
+	if (q.status == FIGURE_EXACT || q.status == FIGURE_AT_LEAST)
+		return (int64_t)q.number;
+	return n.is_secret ? PUBLISHED_SECRET : PUBLISHED_NEVER;
+}
+
+uint64_t published_unattributed(const struct published_line *line)
+{
+	const struct backlog_scope period = { .from = line->from, .to = line->to };
+	return backlog_select(&line->all->backlog, &period).unattributed;
 }
 
 const char *published_word(int64_t value)

@@ -12,6 +12,7 @@
 #include "daemon/record/own_counters.h"
 #include "daemon/record/private_data.h"
 #include "proto/event/commune.h"
+#include "proto/figure/households.h"
 #include "proto/wire/array.h"
 #include "proto/wire/unpack.h"
 #include "store/derived/counted.h"
@@ -25,6 +26,7 @@
 
 struct asked {
 	struct figures_query query;
+	bool is_remote;                    /* another node asks */
 	unsigned by_count;                 /* 0: not grouped */
 	Trac__GroupBy by[FIGURE_DIMENSIONS_MAX];
 	unsigned along;                    /* ALONG_ bits that a figure must have to be told */
@@ -181,6 +183,10 @@ struct rows {
 	unsigned count;
 	Trac__Figure row[FIGURE_ROWS_MAX];
 	Trac__Figure *pointer[FIGURE_ROWS_MAX];
+	uint32_t status[FIGURE_ROWS_MAX], unattributed[FIGURE_ROWS_MAX], withdrawn[FIGURE_ROWS_MAX];
+	struct backlog backlog;            /* owned */
+	struct backlog_counts open;        /* of all groups */
+	struct group_backlog of_group[FIGURE_GROUPS_MAX];
 };
 
 static bool is_asked(const struct asked *a, const struct figure *g)
@@ -192,14 +198,22 @@ static bool is_asked(const struct asked *a, const struct figure *g)
 	return a->figure_count == 0 && !(g->narrowed & NEEDS_PEOPLE);
 }
 
+static uint32_t capped(uint64_t n)
+{
+	return n < UINT32_MAX ? (uint32_t)n : UINT32_MAX;
+}
+
 static int add_row(struct rows *r, const struct figure *g, const struct figure_group *group,
-		   bool grouped, struct fault *f)
+		   bool grouped, const struct qualified *q, struct fault *f)
 {
 	if (r->count == FIGURE_ROWS_MAX)
 		return fault_set(f, FAULT_LIMIT, "figures: more than %d rows: ask for one figure, "
 				 "or for less with --from, --to, --department or --member",
 				 FIGURE_ROWS_MAX);
 	Trac__Figure *row = r->pointer[r->count] = &r->row[r->count];
+	r->status[r->count] = q->status;
+	r->unattributed[r->count] = capped(q->unattributed);
+	r->withdrawn[r->count] = capped(group->measure[g->numerator] - q->number);
 	r->count++;
 	trac__figure__init(row);
 	row->id = (char *)g->id;
@@ -211,16 +225,43 @@ static int add_row(struct rows *r, const struct figure *g, const struct figure_g
 	return 0;
 }
 
+/* counters: the transaction of the sums, which for an earlier horizon has no logs. */
+static int read_backlog(struct node *n, struct txn *counters, const struct hindsight *then,
+			const struct asked *a, struct backlog *out, struct fault *f)
+{
+	if (coverage_read_hand_overs(counters, a->query.stated_by, out, f) < 0)
+		return -1;
+	if (!then)
+		return coverage_read_silent(counters, n->registry, n->settings.member, NULL,
+					    clock_wall_ms(), out, f);
+	struct txn *t = txn_begin(n->store, false, f);
+	const int rc = t ? hindsight_silent(then, t, out, f) : -1;
+	txn_abort(t);
+	return rc;
+}
+
 static int fill_figures(struct rows *r, const struct figure_group *group, unsigned count,
 			const struct asked *a, struct fault *f)
 {
 	const bool grouped = a->by_count > 0;
+	const struct breakdown how = coverage_breakdown(&a->query, a->by, a->by_count);
+	breakdown_prepare(&how, &r->backlog);
+	r->open = backlog_select(&r->backlog, &how.scope);
+	for (unsigned i = 0; i < count; i++)
+		r->of_group[i] = breakdown_select(&how, &r->backlog, group[i].name);
 	for (const struct figure *g = figures; g->id; g++) {
 		if (!is_asked(a, g))
 			continue;
 		for (unsigned i = 0; i < count; i++) {
-			if (figure_is_told(g, group[i].measure, a->along, grouped) &&
-			    add_row(r, g, &group[i], grouped, f) < 0)
+			const uint64_t *m = group[i].measure;
+			const struct qualified q = figure_qualify(g, m[g->numerator],
+								  &r->of_group[i]);
+			/* Workshops compare the rows of two hubs, and one may be of an earlier
+			 * version. */
+			const bool has_row = a->is_remote ?
+				figure_is_told(g, m, a->along, grouped) :
+				figure_has_row(g, m, a->along, grouped, &q);
+			if (has_row && add_row(r, g, &group[i], grouped, &q, f) < 0)
 				return -1;
 		}
 	}
@@ -228,22 +269,32 @@ static int fill_figures(struct rows *r, const struct figure_group *group, unsign
 }
 
 static void write_answer(struct node *n, struct txn *t, const struct hindsight *then,
-			 const struct rows *rows, const struct figure_frame *frame,
-			 struct buffer *b)
+			 struct rows *rows, const struct figure_frame *frame, struct buffer *b)
 {
 	unsigned logs = then ? hindsight_read(then, NULL, 0) : horizon_read(n, t, NULL, 0);
 	struct horizon *h = calloc(logs + 1, sizeof *h);
 	Trac__KnownHead *row = calloc(logs + 1, sizeof *row);
 	Trac__KnownHead **pointer = calloc(logs + 1, sizeof *pointer);
 	Trac__IndicatorReply i = TRAC__INDICATOR_REPLY__INIT;
+	struct buffer summary = { .max = HOUSEHOLDS_BYTES_MAX };
 	struct fault f;
-	if (!h || !row || !pointer) {
+	if (then)
+		backlog_write(&rows->backlog, UINT16_MAX, &summary);
+	if (!h || !row || !pointer || summary.failed) {
 		fault_set(&f, FAULT_FULL, "no memory for the horizon");
 		reply_refusal(&f, b);
 		goto out;
 	}
-	i.n_figure = rows->count;
-	i.figure = (Trac__Figure **)rows->pointer;
+	i.n_figure = i.n_status = i.n_unattributed = i.n_withdrawn = rows->count;
+	i.figure = rows->pointer;
+	i.status = rows->status;
+	i.unattributed = rows->unattributed;
+	i.withdrawn = rows->withdrawn;
+	i.has_all_unattributed = i.has_any_silent = true;
+	i.all_unattributed = rows->open.unattributed;
+	i.any_silent = rows->open.is_silent;
+	i.has_backlog = then != NULL;
+	i.backlog = (ProtobufCBinaryData){ summary.used, summary.data };
 	if (then)
 		hindsight_read(then, h, logs);
 	else
@@ -264,6 +315,7 @@ static void write_answer(struct node *n, struct txn *t, const struct hindsight *
 	i.reporting = frame->reporting;
 	reply_body(TRAC__REPLY__BODY_INDICATORS, &i, b);
 out:
+	buffer_clear(&summary);
 	free(h);
 	free(row);
 	free(pointer);
@@ -281,6 +333,8 @@ static int answer_sums(struct node *n, const struct asked *a, struct hindsight *
 	struct figure_frame frame;
 	unsigned count;
 	int rc = -1;
+	if (rows)
+		rows->backlog = (struct backlog){ .count = 0 };
 	if (!t)
 		goto out;
 	if (!sum || !rows) {
@@ -300,12 +354,15 @@ static int answer_sums(struct node *n, const struct asked *a, struct hindsight *
 		goto out;
 	}
 	group = figure_sum_finish(sum, &count, f);
-	if (!group || fill_figures(rows, group, count, a, f) < 0)
+	if (!group || read_backlog(n, t, then, a, &rows->backlog, f) < 0 ||
+	    fill_figures(rows, group, count, a, f) < 0)
 		goto out;
 	write_answer(n, t, then, rows, &frame, b);
 	rc = 0;
 out:
 	txn_abort(t);
+	if (rows)
+		backlog_clear(&rows->backlog);
 	free(rows);
 	figure_sum_destroy(sum);
 	return rc;
@@ -336,6 +393,7 @@ void answer_indicators_to(struct node *n, const Trac__IndicatorRequest *q,
 	struct fault f = { 0 };
 	if (asked_read(n, q, &asked, &f) < 0)
 		goto refuse;
+	asked.is_remote = asker != NULL;
 	if (asker && asker->role == TRAC__ROLE__WORKSHOP && !is_of_country(&asked))
 		asked.query.stated_by = asker->name;
 	const struct span at = { q->at.data, q->at.len };

@@ -308,6 +308,11 @@ void hindsight_frame(const struct hindsight *h, struct figure_frame *out)
 	}
 }
 
+int hindsight_silent(const struct hindsight *h, struct txn *t, struct backlog *b, struct fault *f)
+{
+	return coverage_read_silent(t, h->registry, "", &h->text, h->counted_ms, b, f);
+}
+
 unsigned hindsight_read(const struct hindsight *h, struct horizon *row, unsigned room)
 {
 	const char *members = registry_verifier(h->registry)->name;

@@ -7,7 +7,7 @@
 #define TRAC_ANSWER_HORIZON_H
 
 #include "daemon/answer/answers.h"
-#include "store/derived/figures.h"
+#include "store/derived/coverage.h"
 
 struct hindsight;
 
@@ -18,6 +18,8 @@ struct hindsight *hindsight_find(struct node *n, struct span text, bool listed, 
 struct txn *hindsight_begin(struct hindsight *h, struct fault *f);
 /* The frame of the sums, and the time and logs for the answer, as horizon_read() has them. */
 void hindsight_frame(const struct hindsight *h, struct figure_frame *out);
+/* Adds the workshops that were silent then. t: a transaction of the node's store. */
+int hindsight_silent(const struct hindsight *h, struct txn *t, struct backlog *b, struct fault *f);
 int64_t hindsight_ms(const struct hindsight *h);
 unsigned hindsight_read(const struct hindsight *h, struct horizon *row, unsigned room);
 

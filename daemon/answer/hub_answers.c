@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "daemon/answer/answers.h"
+#include "daemon/answer/web.h"
 #include "daemon/ask/question.h"
 #include "daemon/host/clock.h"
 #include "daemon/process/transport.h"
@@ -102,6 +103,8 @@ static void answer_like_trac(struct node *n, const Trac__Request *q, const struc
 		answer_indicators_to(n, q->indicators, to->asker, &b);
 	else if (q->body_case == TRAC__REQUEST__BODY_ATTEST)
 		answer_attest_to_member(n, q->attest, &b);
+	else if (q->body_case == TRAC__REQUEST__BODY_HORIZON)
+		page_households_answer(n, &b);
 	else
 		requests_answer(n, q, &b);
 	Trac__Reply *reply = unpack(&trac__reply__descriptor, (struct span){ b.data, b.used },
@@ -130,6 +133,8 @@ static void answer_question(struct node *n, const Trac__Request *q, struct hub_r
 	    q->body_case == TRAC__REQUEST__BODY_HOLDERS ||
 	    q->body_case == TRAC__REQUEST__BODY_SHOW ||
 	    q->body_case == TRAC__REQUEST__BODY_PARTNERS ||
+	    (q->body_case == TRAC__REQUEST__BODY_HORIZON && q->horizon->households &&
+	     to->asker->role != TRAC__ROLE__WORKSHOP) ||
 	    q->body_case == TRAC__REQUEST__BODY_ATTEST ||
 	    (q->body_case == TRAC__REQUEST__BODY_INDICATORS && !q->indicators->recompute &&
 	     !q->indicators->has_at))

@@ -44,6 +44,8 @@ void page_data_facts(const struct node *n, struct buffer *out);
 void page_data_file(const struct node *n, const char *name, uint32_t from, struct web_answer *out);
 /* Counts the households of the last month on each 10th; call it now and then. */
 void page_households_look(struct node *n);
+/* Writes the reply to another hub that asks for that count. */
+void page_households_answer(struct node *n, struct buffer *b);
 /* Appends the text that is kept of them; none: there is none yet. */
 int page_households_read(const struct node *n, struct buffer *out, struct fault *f);
 

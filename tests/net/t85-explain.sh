@@ -80,9 +80,9 @@ printf 'dep,ifn\n82,"6,3"\n48,6.7\n' >"$WORK/ifn.csv"
 trac hub indicators --population "$WORK/insee.csv" --population "$WORK/ifn.csv" --csv >"$WORK/list"
 tr -d '\r' <"$WORK/list" | tail -n +2 >"$WORK/rows"
 diff - "$WORK/rows" <<'E' || fail "I23"
-48,"Lozère",0,,,6.7,0,true
-82,"Tarn-et-Garonne",4,260669,0.15,6.3,1,false
-31,"Haute-Garonne",1,1434367,0.01,4.2,1,false
+48,"Lozère",0,,,6.7,0,true,exact
+82,"Tarn-et-Garonne",4,260669,0.15,6.3,1,false,exact
+31,"Haute-Garonne",1,1434367,0.01,4.2,1,false,exact
 E
 printf 'departement,population\n31,12\n31,13\n' >"$WORK/twice.csv"
 refused "line 3: .*twice" --population "$WORK/twice.csv"

@@ -61,7 +61,7 @@ is "$(line "$last-05" 82)" 0,0,0
 file "$out/year/tableur.xlsx" | grep -q Excel || fail "no workbook"
 grep -q "^mars $last;01/03/$last;31/03/$last;31;Haute-Garonne (31);.*;tracd, réseau fne.example, .*;Licence" \
 	"$out/year/tableur.csv" || fail "the French table does not say where it is from"
-grep -q "^$last-03,.*,76"$'\r''$' "$out/year/indicateurs.csv" || fail "no code of the region"
+grep -q "^$last-03,.*,76,[a-z]" "$out/year/indicateurs.csv" || fail "no code of the region"
 tests/net/book.py "$out/year/tableur.xlsx" >"$WORK/said"
 for text in 'sheets: Chiffres, Colonnes, Source' 'filtered: Chiffres, Colonnes' \
 	"row: mars $last | $last-03-01 | $last-03-31 | '31' | Haute-Garonne" \
