@@ -106,7 +106,7 @@ void held_take(const struct lives *l, const struct parts *p,
 		if (!(failure || loan || life_is_here(life)) || h.since.log == 0)
 			continue;
 		h.since_ms = since->event->time_ms;
-		strncpy(h.holder, holder, MEMBER_NAME_MAX);
+		memcpy(h.holder, holder, strnlen(holder, MEMBER_NAME_MAX));
 		const struct held_keys keys = keys_of(l, p, i, &h);
 		held_write(&h, &keys, out);
 	}
