@@ -46,7 +46,7 @@ static const struct act_kind row[] = {
 	{ "disk_destroyed", "medium_destroyed", GROUP_DISKS, N_("Destroy a disk"),
 	  ngettext("Disk destroyed", "Disks destroyed") },
 	{ "returned", "returned", GROUP_ARRIVAL, N_("Take back"),
-	  ngettext("Come back", "Come back") },
+	  ngettext("Came back", "Came back") },
 	{ "handed_back", "made_available", GROUP_DEPARTURE, N_("Hand back"),
 	  ngettext("Handed back to its user", "Handed back to their users"), "to_owner", "yes" },
 	{ "lost", "lost", GROUP_OTHER, N_("Report a loss or theft"),

@@ -392,7 +392,7 @@ int device_table_export(struct visit *v, const struct device_table *t, struct fa
 	if (!v->out.used)
 		list_csv_begin(v, _("devices.csv"),
 			       (const char *const[]){
-				       _("Model"), _("Serial no."), _("Memory"), _("Disk"),
+				       _("Model"), _("Serial no."), _("Memory"), _("Main disk"),
 				       _("Stage"), _(titles[t->kind].date),
 				       _(titles[t->kind].place), due ? _(due) : NULL, NULL });
 	return write_rows(v, t, write_csv_row, f);

@@ -159,7 +159,7 @@ static void write_figures(struct visit *v, const struct donations *d, const stru
 	html(v, "</small></li>\n<li>%s <strong>%u</strong> <small>", _("Data erased"), s->clean);
 	html(v, _("of %u that may hold data"), s->with_disk);
 	html(v, "</small></li>\n<li>%s <strong>%u</strong> <small>%s, %s</small></li>\n",
-	     _("Reused or ready"), s->share[HANDED_OVER] + s->share[READY],
+	     _("Devices reused or ready"), s->share[HANDED_OVER] + s->share[READY],
 	     counted(shares[HANDED_OVER].one, shares[HANDED_OVER].many, s->share[HANDED_OVER]),
 	     counted(shares[READY].one, shares[READY].many, s->share[READY]));
 	html(v, "<li>%s <strong>%u</strong></li>\n</ul>\n", _("Sent to WEEE recycling"), s->waste);

@@ -6,6 +6,7 @@
 
 #include "cli/device/alarms.h"
 #include "cli/device/lot.h"
+#include "cli/files/donors.h"
 #include "cli/home/home.h"
 #include "cli/import/inbox.h"
 #include "cli/output/clock.h"
@@ -26,9 +27,8 @@
 
 struct delivery {
 	struct lot_name name;
-	uint64_t missing;
-	bool has_begun; /* some of its devices have arrived */
-	char summary[BRIEF_TEXT_MAX];
+	unsigned missing, arrived; /* of the announced devices */
+	bool has_begun;            /* some of its devices have arrived */
 };
 
 struct overview {
@@ -190,16 +190,14 @@ static void add_delivery(const struct visit *v, const struct lot_name *name, str
 			first = r.lot.row[i].announced.value;
 	}
 	if (first && !fields_value(seen, first) && fields_add(seen, first, "", &ignored) == 0) {
-		const struct brief b = { .view = &r.query.view,
-					 .french = v->page.french,
-					 .out = stdout };
-		struct delivery *d = &o->delivery[o->delivery_count++];
-		struct buffer *summary = text_new();
-		*d = (struct delivery){ .name = *name,
-					.missing = r.lot.number[LOT_MISSING],
-					.has_begun = lot_report_received(&r) > 0 };
-		lot_say_sum(&b, &r, summary);
-		snprintf(d->summary, sizeof d->summary, "%s", text_end(summary));
+		/* A donor's earlier or unannounced devices are no part of this delivery. */
+		const unsigned arrived = r.lot.number[LOT_ARRIVED] + r.lot.number[LOT_MISMATCH];
+		o->delivery[o->delivery_count++] = (struct delivery){
+			.name = *name,
+			.missing = r.lot.number[LOT_MISSING],
+			.arrived = arrived,
+			.has_begun = name->is_donor ? arrived > 0 : lot_report_received(&r) > 0,
+		};
 	}
 	lot_report_clear(&r);
 }
@@ -239,7 +237,14 @@ static void write_deliveries(struct visit *v, const struct overview *o, bool has
 					      "%s devices are expected", d->missing);
 		begin_item(v, has_begun ? ui_tile(UI_WARN, "") : ui_tile(UI_PLAIN, ICON("truck")),
 			   with_count(v, title, d->missing));
-		html(v, "%s", foreign(d->summary));
+		char donor[DONOR_NAME_SIZE];
+		const bool is_named = d->name.is_donor
+				      && donors_name(v->web->c->home, d->name.name, donor);
+		html(v, "%s", foreign(is_named ? donor : d->name.name));
+		if (has_begun) {
+			html(v, " · ");
+			html(v, _("arrived: %u of %u"), d->arrived, d->arrived + d->missing);
+		}
 		todo_buttons(v);
 		tray_button(v, d->name.is_donor ? "donor" : "lot", d->name.name,
 			    _("Scan the arrival"));
@@ -319,8 +324,8 @@ static void write_flow(struct visit *v, const struct overview *o)
 	for (unsigned i = 0; i < o->delivery_count; i++)
 		expected += o->delivery[i].missing;
 	html(v, "<ol class=\"figures flow\" aria-label=\"%s\">\n", _("Devices by stage"));
-	write_stage(v, "/donors", ICON("truck"), _("Expected"), with_count(v, "%s", expected),
-		    _("in recent lots"));
+	write_stage(v, "/donors", ICON("truck"), _("Expected devices"),
+		    with_count(v, "%s", expected), _("in recent lots"));
 	write_stage(v, "/devices?step=wipe",
 		    s->at_step[STEP_WIPE] ? " class=\"risk\"" : ICON("eraser"), _("To be wiped"),
 		    with_count(v, "%s", s->at_step[STEP_WIPE]),

@@ -312,7 +312,8 @@ static void show_proof(struct visit *v, const struct task *t, const json_t *j)
 	const size_t others = json_array_size(json_object_get(j, "other_serial"));
 	result_begin(v, number_in(j, "devices"), _("devices"));
 	html(v, "<p>%u %s<br>%u %s</p>\n", (unsigned)number_in(j, "erased"),
-		_("of them with data erased"), (unsigned)number_in(j, "used"), _("of them reused"));
+		_("of them with data erased"), (unsigned)number_in(j, "used"),
+		_("of them reused or ready"));
 	if (others)
 		html(v, "<p class=\"note warn\"><a href=\"/lots\">%s</a></p>\n",
 			dngettext("tracd", "A device came under another serial than it was announced: compare them",
