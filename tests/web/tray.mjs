@@ -160,11 +160,13 @@ record(...[["TRY0OF1", "local_authority", MAIRIE], ["TRY0OF2", "company", COMPAN
 await p.go("/tray")
 await press("Vider")
 await put("TRY0OF1", "TRY0OF2")
-await open("Recevoir…")
-await at("form.act").waitFor()
-check(!/collectivité|entreprise/.test(await sentence()), `the sentence is of all what is true of one: ${await sentence()}`)
-await press("Enregistrer")
-await at("#said").getByText("2 ordinateurs portables, reçus").waitFor()
+for (const [device, type] of [["TRY0OF1", "collectivité"], ["TRY0OF2", "entreprise"]]) {
+	await open("Recevoir…")
+	await at("form.act").waitFor()
+	check((await sentence()).includes(`${device}, reçu, ${type}`), `not one donor at a time: ${await sentence()}`)
+	await press("Enregistrer")
+	await at("#said").getByText(`${device}, reçu`).waitFor()
+}
 const donors = ["TRY0OF1", "TRY0OF2"].map(device => life(device).events.at(-1).body.donor)
 check(donors.join() === [MAIRIE, COMPANY].join(), `they are from ${donors}`)
 
