@@ -1,29 +1,15 @@
 // A bench is connected with the lines that the page shows. Its reports are discarded or recorded, and
 // its token is revoked.
-import { execFileSync, spawn } from "node:child_process"
-import { appendFileSync, mkdtempSync, writeFileSync } from "node:fs"
-import { tmpdir } from "node:os"
-import { dirname, join } from "node:path"
+import { execFileSync } from "node:child_process"
+import { writeFileSync } from "node:fs"
+import { join } from "node:path"
+import { openWorkshop } from "./helpers/workshop.mjs"
 import { check, nwipeLog, person, rooms } from "./lib.mjs"
 
 // A workshop of its own, because other tests would find the failed wipe and the questions.
-const { TRAC } = process.env, cwd = mkdtempSync(join(tmpdir(), "bench-")), home = join(cwd, "home")
-const env = { ...process.env, XDG_RUNTIME_DIR: cwd, XDG_STATE_HOME: cwd }, started = []
-const stopAll = () => started.forEach(child => child.kill())
-process.on("exit", stopAll)
-
-// Starts a server, and returns its first output that matches.
-function serve(program, words, ready) {
-	const child = spawn(program, ["--home", home, ...words], { env })
-	started.push(child)
-	return new Promise(done => [child.stdout, child.stderr].forEach(
-		stream => stream.on("data", text => ready.test(text) && done(text))))
-}
-execFileSync(TRAC, ["--home", home, "init", "standalone", "--name", "Atelier", "--commune", "31555"], { env })
-appendFileSync(join(home, "tracd.conf"), `api = "${rooms[0]}"\n`)
-await serve(join(dirname(TRAC), "tracd"), [], /is up/)
-await serve(TRAC, ["api", "--json"], /"url"/)
-const p = await person(JSON.parse(await serve(TRAC, ["web", "--no-browser", "--json"], /"address"/))), { page } = p
+const { address, folder: cwd, serve, close } = await openWorkshop("Atelier", `api = "${rooms[0]}"\n`)
+await serve(process.env.TRAC, ["api", "--json"], /"url"/)
+const p = await person({ address }), { page } = p
 const press = name => page.getByRole("button", { name }).click()
 await p.go("/inbox")
 await p.look("inbox-empty")
@@ -63,4 +49,4 @@ await p.sees("Aucun poste")
 check(deliver("ZBENCH04", " Erased ") === "401", "a revoked token still works")
 await p.close()
 console.log("a bench is connected, delivers, and is revoked")
-stopAll()
+close()

@@ -1,9 +1,10 @@
 // A day with two donors, two volunteers and a tablet: whose devices they are is said for each, or
-// stands on the button. The certificates are true to the line.
+// stands on the button. The certificates are true to the line. Then the day of the guide.
 import { execFileSync, spawn } from "node:child_process"
 import { mkdtempSync, readFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
+import { playGuide } from "./helpers/guide.mjs"
 import { check, person, rooms } from "./lib.mjs"
 
 const { TRAC, HOME_DIR } = process.env
@@ -81,3 +82,5 @@ try {
 } finally {
 	web.kill()
 }
+await playGuide()
+console.log("the day of the guide, on a laptop and on a phone")

@@ -1,20 +1,9 @@
 // The page of a device says who gave it and who has it, through a reservation, a sale of yesterday,
 // after-sales, a replacement, a loan and a lock.
 import { actions, day, life, plain, trac } from "./helpers/actions.mjs"
+import { ready } from "./helpers/stock.mjs"
 import { check, person, record } from "./lib.mjs"
 
-const at = (offset, time) => `${day(offset)} ${time}`
-const FUNCTIONS = "power display keyboard pointer storage memory battery sound wireless ports charger".split(" ")
-const ready = (serial, offset) => [
-	{ kind: "received", origin: "external", donor_type: "company", device_type: "laptop", date: at(offset, "09:00") },
-	{ kind: "identified", device_type: "laptop", brand: "Dell", model: "Latitude 5490", cpu: "Core i5-8350U", year: 2018,
-		memory_bytes: "8GiB", medium: `SSD${serial}:ssd:256GB`, date: at(offset, "10:00") },
-	{ kind: "data_erased", "medium.serial": `SSD${serial}`, "medium.type": "ssd", level: "purge", technique: "block_erase",
-		tool: "nwipe", verification: "full", result: "success", date: at(offset, "16:00") },
-	{ kind: "tested", grid: "standard", grid_version: 1, functions_expected: FUNCTIONS.length,
-		results: FUNCTIONS.map(name => `${name}:success`), date: at(offset, "17:00") },
-	{ kind: "refurbished_declared", warranty_months: 12, date: at(offset, "17:30") },
-].map(event => ({ ...event, serial, maker: "Dell" }))
 record(...ready("DEV5490A17", -1), ...ready("DEV5490B28", -1), ...ready("DEV5490C39", -9))
 
 const p = await person(), { page } = p, a = actions(p)

@@ -42,7 +42,7 @@ function keysOf(code, azerty) {
 const WIDTHS = [1366, 390, 320]
 
 // What stands out of the window, as people would point at it; "": nothing.
-const tooWide = page => page.evaluate(() => {
+export const tooWide = page => page.evaluate(() => {
 	const over = document.documentElement.scrollWidth - innerWidth
 	if (over <= 0)
 		return ""

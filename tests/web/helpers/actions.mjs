@@ -1,9 +1,9 @@
 // Helpers for the forms of actions, on the page of a device and on the tray.
 import { execFileSync } from "node:child_process"
 
-const { TRAC, HOME_DIR } = process.env
+const { env } = process
 
-export const trac = (...words) => JSON.parse(execFileSync(TRAC, ["--home", HOME_DIR, ...words, "--json"]))
+export const trac = (...words) => JSON.parse(execFileSync(env.TRAC, ["--home", env.HOME_DIR, ...words, "--json"]))
 export const life = device => trac("show", device).devices[0]
 export const plain = text => text.replace(/\s+/g, " ").trim()
 
@@ -23,7 +23,7 @@ export function actions({ page }) {
 			const link = page.locator("main .next").getByRole("link", { name: `${name}…`, exact: true })
 			await page.waitForFunction(() => !document.body.ariaBusy)
 			if (!await link.count())
-				await page.getByText("Autres actions").click()
+				await page.getByText(/Autres actions|Other actions/).click()
 			await link.first().click()
 			await page.locator("form.act").waitFor()
 		},
@@ -34,7 +34,7 @@ export function actions({ page }) {
 		fill: (name, value) => page.locator(`[name="a.${name}"]`).fill(value),
 		// Presses the button, and waits until the page confirms these words.
 		record: async words => {
-			await record.getByRole("button", { name: "Enregistrer" }).click()
+			await record.getByRole("button", { name: /Enregistrer|Record/ }).click()
 			await page.locator("#said").getByText(words).waitFor()
 		},
 	}
