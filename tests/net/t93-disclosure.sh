@@ -64,7 +64,7 @@ counted() {
 }
 wait_for 60 "all is counted" counted
 fetch "?period=$last-T1" page
-grep -q '<td class="n">secret</td>' "$out/page" || fail "the page has no word for a secret number"
+grep -q '<td class="num">secret</td>' "$out/page" || fail "the page has no word for a secret number"
 
 say "all downloads of the pages, and two publications"
 fetch "months.csv?period=$last" "months-$last-FR.csv"

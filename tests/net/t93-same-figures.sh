@@ -68,7 +68,7 @@ same() {
 	sed 's/\xc2\xa0/ /g' "$WORK/said" | tr -s ' \n' ' ' | grep -qF -- "$2" ||
 		fail "$1 has no \"$2\": $(cat "$WORK/said")"
 }
-page() { curl -sf "$url/?period=$year$1" | sed '1,/<main/d; s/<[^>]*>//g' >"$WORK/said"; }
+page() { curl -sf "$url/?period=$year$1" | sed '1,/<main/d; s/<[^>]*>/ /g' >"$WORK/said"; }
 figure() { trac occitanie indicators "$1" --csv | sed -n "s/^$1,\"[^\"]*\",\([0-9]*\),.*/\1/p"; }
 
 say "trac: 20 collected, 14 refurbished, 12 given to households, all 12 erased"
@@ -77,14 +77,13 @@ say "trac: 20 collected, 14 refurbished, 12 given to households, all 12 erased"
 
 say "the page of the hub, and its CSV"
 page ""
-same "the page" 'remis à des ménages modestes : 12'
-same "the page" 'effacement des données prouvé : 12'
-same "the page" 'Déclarés reconditionnés : 14'
-same "the page" 'Appareils collectés : 20'
+same "the page" ' 20 appareils collectés 14 déclarés reconditionnés'
+same "the page" ' 12 remis à des bénéficiaires 12 à des ménages modestes'
+same "the page" 'ménages modestes, avec effacement prouvé 12 '
 page '&department=82'
-same "the page of Tarn-et-Garonne" 'remis à des ménages modestes : 12'
+same "the page of Tarn-et-Garonne" 'bénéficiaires 12 à des ménages modestes'
 page '&department=R76'
-same "the page of Occitanie" 'remis à des ménages modestes : 12'
+same "the page of Occitanie" 'bénéficiaires 12 à des ménages modestes'
 curl -sf "$url/departments.csv?period=$year" >"$WORK/said"
 same "the CSV of the page" '31,Haute-Garonne,0,0,14,14,0'
 same "the CSV of the page" '82,Tarn-et-Garonne,12,12,0,0,12'
