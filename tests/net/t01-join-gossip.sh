@@ -40,6 +40,7 @@ env -u TRAC_HOME "$BIN/trac" verify "$WORK/bundle" --authority "$VKEY" >"$WORK/v
 	fail "the bundle does not verify"
 
 say "a flipped byte is refused"
+"$BIN/trac" verify "$WORK/bundle" --authority "$VKEY" --json >"$WORK/intact"
 size=$(stat -c %s "$WORK/bundle")
 for at in $((size / 5)) $((size / 3)) $((size / 2)) $((size * 2 / 3)) $((size - 40)); do
 	cp "$WORK/bundle" "$WORK/flipped"
@@ -47,9 +48,12 @@ for at in $((size / 5)) $((size / 3)) $((size / 2)) $((size * 2 / 3)) $((size - 
 	# shellcheck disable=SC2059  # the escape sequence is intended
 	printf "\\x$(printf %02x $((byte ^ 1)))" |
 		dd of="$WORK/flipped" bs=1 seek="$at" conv=notrunc status=none
-	if "$BIN/trac" verify "$WORK/flipped" --authority "$VKEY" >"$WORK/out" 2>&1; then
-		cmp -s <("$BIN/trac" verify "$WORK/flipped" --authority "$VKEY" --json) \
-			<("$BIN/trac" verify "$WORK/bundle" --authority "$VKEY" --json) ||
+	if "$BIN/trac" verify "$WORK/flipped" --authority "$VKEY" --json >"$WORK/out" 2>/dev/null
+	then
+		# A damaged attestation counts as none, because anyone can remove it anyway.
+		jq -es '.[0] == .[1] or ((.[1].attestation | .state == "none" and .hubs == [])
+			and (map(del(.attestation)) | .[0] == .[1]))' \
+			"$WORK"/{intact,out} >/dev/null ||
 			fail "byte $at flipped and something else was shown as proved"
 	fi
 done

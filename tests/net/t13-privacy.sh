@@ -83,13 +83,14 @@ start alpha
 refused "not known here" trac alpha beneficiary "$token"
 refused "not known here" trac alpha forget "$token"
 trac beta show 5CG8301XYZ --json --proof "$WORK/after" >"$WORK/show-after"
-# without the cosignatures, which a hub may add at any time
+# A hub may add cosignatures at any time, and attests each bundle anew. trac verify fails if the
+# attestation lists a missing event.
 for bundle in before after; do
 	"$BIN/trac" verify "$WORK/$bundle" --authority "$VKEY" --json |
-		sed '/"made"/d; /"vouched"/,/"other"/d' >"$WORK/verified-$bundle" ||
+		jq 'del(.made, .vouched, .attestation)' >"$WORK/verified-$bundle" ||
 		fail "$bundle does not verify"
 done
-cmp -s "$WORK/verified-before" "$WORK/verified-after" || fail "what is proved has changed"
+diff "$WORK/verified-before" "$WORK/verified-after" || fail "what is proved has changed"
 
 say "a file is kept by its hash, and cited"
 marker=plain-text-that-no-hub-may-read
