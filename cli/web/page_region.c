@@ -10,7 +10,7 @@
 #include "cli/web/ui.h"
 #include "proto/event/event.h"
 #include "proto/event/kind.h"
-#include "proto/figure/backlog.h"
+#include "proto/figure/status.h"
 
 #define MONTHS 14                      /* from the last complete month a year ago, until now */
 #define LAST (MONTHS - 2)              /* the last complete month */
@@ -20,20 +20,25 @@
 #define AT_LEAST "≥\u00a0"
 #define NOT_KNOWN "–"
 
-enum number { COLLECTED, MADE, ERASED, GIVEN, HOUSEHOLDS, UNATTRIBUTED, NUMBERS };
-static const char *const figure[NUMBERS] = { "I01", "I02", "I02e", "I03t", "I03", "I03xp" };
+enum number { COLLECTED, MADE, ERASED, GIVEN, HOUSEHOLDS, NUMBERS };
+static const char *const figure[NUMBERS] = { "I01", "I02", "I02e", "I03t", "I03" };
 
 enum column { BY_NAME, BY_URGENCY, BY_RECORD, BY_COLLECTED, BY_READY, BY_GIVEN, COLUMNS };
 static const char *const column_key[COLUMNS] = {
 	"name", "status", "record", "collected", "ready", "given",
 };
 
+/* An indicator, or a sum of indicators. */
+struct sum {
+	uint64_t count;
+	bool is_partial;               /* the status of one of its terms is not exact */
+};
+
 struct workshop {
 	json_t *row;                   /* of trac workshops; borrowed */
 	int64_t recorded_ms;           /* 0: never */
 	bool is_silent;
-	unsigned known;                /* months for which it has reported, from the first */
-	uint64_t month[MONTHS][NUMBERS];
+	struct sum month[MONTHS][NUMBERS];
 	int64_t key;                   /* by which the table is sorted */
 };
 
@@ -46,6 +51,23 @@ struct region {
 
 /* --- the data --- */
 
+/* The indicators have no row, and thus no status, for a month without events. Returns whether the
+ * workshop is silent. */
+static bool mark_silent_months(const struct region *r, struct workshop *w)
+{
+	struct backlog b = { .count = 0 };
+	bool is_silent = false;
+	backlog_add_workshop(&b, "", "", w->recorded_ms, r->now_ms);
+	for (unsigned i = 0; i < MONTHS; i++) {
+		const struct backlog_scope month = { .from = r->first + i, .to = r->first + i };
+		is_silent = !w->recorded_ms || b.failed || backlog_select(&b, &month).is_silent;
+		for (unsigned k = 0; k < NUMBERS; k++)
+			w->month[i][k].is_partial = is_silent;
+	}
+	backlog_clear(&b);
+	return is_silent;
+}
+
 static void add_workshop(struct region *r, json_t *row)
 {
 	struct workshop *w = &r->workshop[r->count++];
@@ -54,9 +76,7 @@ static void add_workshop(struct region *r, json_t *row)
 	w->row = row;
 	if (civil_read("recorded", text_in(row, "recorded"), &day, &ignored) == 0)
 		w->recorded_ms = civil_to_ms(&day);
-	w->is_silent = r->now_ms - w->recorded_ms > BACKLOG_SILENT_MS;
-	w->known = !w->is_silent ? MONTHS : month_of(w->recorded_ms) < r->first ? 0 :
-		   month_of(w->recorded_ms) - r->first + 1;
+	w->is_silent = mark_silent_months(r, w);
 	r->silent += w->is_silent;
 }
 
@@ -71,8 +91,13 @@ static void add_figure(struct region *r, const json_t *one)
 	if (sscanf(text_in(groups, "month"), "%4u-%2u", &year, &month) != 2)
 		return;
 	const unsigned at = year * 12 + month - 1 - r->first;
-	if (k < NUMBERS && i < r->count && at < MONTHS)
-		r->workshop[i].month[at][k] += number_in(one, "numerator");
+	if (k == NUMBERS || i == r->count || at >= MONTHS)
+		return;
+	/* Unlike the numerator, the value omits hand-overs that may have been withdrawn. */
+	r->workshop[i].month[at][k] = (struct sum){
+		strtoull(text_in(one, "value"), NULL, 10),
+		strcmp(text_in(one, "status"), figure_status_name(FIGURE_EXACT)) != 0,
+	};
 }
 
 /* Takes all workshops of the list, or the one that the address names. */
@@ -95,7 +120,7 @@ static int region_load(const struct visit *v, json_t *list, struct region *r, st
 		return fault_set(f, FAULT_ABSENT, "this region has no workshop \"%s\"", v->rest);
 	snprintf(from, sizeof from, "%04u-%02u", r->first / 12 % 10000, r->first % 12 + 1);
 	json_t *j = verb_json(v, (const char *const[]){
-		"indicators", figure[0], figure[1], figure[2], figure[3], figure[4], figure[5],
+		"indicators", figure[0], figure[1], figure[2], figure[3], figure[4],
 		"--by", "month,structure", "--from", from, NULL }, f);
 	json_array_foreach(json_object_get(j, "figures"), i, one)
 		add_figure(r, one);
@@ -103,42 +128,69 @@ static int region_load(const struct visit *v, json_t *list, struct region *r, st
 	return j ? 0 : -1;
 }
 
-static uint64_t year_sum(const struct region *r, const struct workshop *w, enum number k)
+static void sum_add(struct sum *to, struct sum term)
 {
-	uint64_t sum = 0;
-	for (unsigned i = 0; i < MONTHS; i++)
-		sum += (r->first + i) / 12 == r->year ? w->month[i][k] : 0;
+	to->count += term.count;
+	to->is_partial |= term.is_partial;
+}
+
+static struct sum year_sum(const struct region *r, const struct workshop *w, enum number k)
+{
+	struct sum sum = { 0 };
+	for (unsigned i = 0; i < MONTHS; i++) {
+		if ((r->first + i) / 12 == r->year)
+			sum_add(&sum, w->month[i][k]);
+	}
 	return sum;
 }
 
-/* A number that is not exact is a lower bound, and "at least 0" says nothing. */
-static const char *bound_text(const struct visit *v, uint64_t count, bool is_exact)
+/* As in the indicators, a workshop that has never recorded anything does not affect the sum. */
+static struct sum month_sum(const struct region *r, unsigned month, enum number k)
 {
+	struct sum sum = { 0 };
+	for (const struct workshop *w = r->workshop; w < r->workshop + r->count; w++) {
+		if (w->recorded_ms)
+			sum_add(&sum, w->month[month][k]);
+	}
+	return sum;
+}
+
+static enum figure_status sum_status(struct sum sum)
+{
+	const struct figure_doubts doubts = { .is_partial = sum.is_partial };
+	return figure_status_of(sum.count, &doubts).status;
+}
+
+static const char *sum_text(const struct visit *v, struct sum sum)
+{
+	const enum figure_status status = sum_status(sum);
 	char number[NUMBER_ROOM];
+	if (status == FIGURE_UNKNOWN)
+		return NOT_KNOWN;
 	struct buffer *out = text_new();
-	write_format(out, "%s%s", is_exact ? "" : count ? AT_LEAST : NOT_KNOWN,
-		     is_exact || count ? html_number(&v->page, count, number) : "");
+	write_format(out, "%s%s", status == FIGURE_AT_LEAST ? AT_LEAST : "",
+		     html_number(&v->page, sum.count, number));
 	return text_end(out);
 }
 
-static uint64_t month_sum(const struct region *r, unsigned month, enum number k)
+static const char *exact_text(const struct visit *v, uint64_t count)
 {
-	uint64_t sum = 0;
-	for (unsigned i = 0; i < r->count; i++)
-		sum += r->workshop[i].month[month][k];
-	return sum;
+	return sum_text(v, (struct sum){ .count = count });
 }
 
-/* A workshop that fell silent during a month may not have reported all of it. */
 static const char *month_text(const struct visit *v, const struct region *r, unsigned month,
 			      enum number k)
 {
-	bool is_exact = k != HOUSEHOLDS || !month_sum(r, month, UNATTRIBUTED);
-	for (unsigned i = 0; i < r->count; i++) {
-		const struct workshop *w = &r->workshop[i];
-		is_exact &= !w->is_silent || !w->recorded_ms || month + 1 < w->known;
-	}
-	return bound_text(v, month_sum(r, month, k), is_exact && r->count > 0);
+	return sum_text(v, month_sum(r, month, k));
+}
+
+static const char *average_text(const struct visit *v, const struct region *r, enum number k)
+{
+	struct sum sum = { 0 };
+	for (unsigned i = LAST + 1 - PACE; i <= LAST; i++)
+		sum_add(&sum, month_sum(r, i, k));
+	sum.count /= PACE;
+	return sum_text(v, sum);
 }
 
 /* --- the key figures --- */
@@ -173,7 +225,7 @@ static void write_figures(struct visit *v, const struct region *r)
 		silent = w->is_silent ? w : silent;
 	}
 	html(v, "<ul class=\"figures\">\n<li>%s <strong>%s</strong> <small>", _("Ready to be given"),
-	     bound_text(v, ready, r->silent < r->count));
+	     r->silent < r->count ? exact_text(v, ready) : NOT_KNOWN);
 	html(v, dngettext("trac", "at %u workshop that is up to date", "at %u workshops that are up to date",
 			  r->count - r->silent), r->count - r->silent);
 	html(v, "</small></li>\n<li>");
@@ -181,7 +233,7 @@ static void write_figures(struct visit *v, const struct region *r)
 	html(v, " <strong>%s</strong> <small>", month_text(v, r, LAST, GIVEN));
 	html(v, _("%s in %s"), month_text(v, r, 0, GIVEN), html_month(&v->page, r->first, month));
 	html(v, "</small></li>\n<li><span class=\"%s\">%s</span> <strong>%s</strong> ",
-	     left ? UI_RISK : "", _("Given with data on a disk"), bound_text(v, left, true));
+	     left ? UI_RISK : "", _("Given with data on a disk"), exact_text(v, left));
 	write_concerned(v, leaking, leaks);
 	html(v, "<li><span class=\"%s\">%s</span> <strong>%u</strong> ", r->silent ? UI_WARN : "",
 	     _("Silent workshops"), r->silent);
@@ -197,9 +249,9 @@ static int64_t sort_key(const struct region *r, const struct workshop *w, enum c
 	const int64_t key[COLUMNS] = {
 		[BY_URGENCY] = 2 * left + w->is_silent,
 		[BY_RECORD] = w->recorded_ms,
-		[BY_COLLECTED] = (int64_t)year_sum(r, w, COLLECTED),
+		[BY_COLLECTED] = (int64_t)year_sum(r, w, COLLECTED).count,
 		[BY_READY] = w->is_silent ? -1 : (int64_t)number_in(w->row, "ready"),
-		[BY_GIVEN] = (int64_t)year_sum(r, w, GIVEN),
+		[BY_GIVEN] = (int64_t)year_sum(r, w, GIVEN).count,
 	};
 	return key[by];
 }
@@ -264,17 +316,19 @@ static void write_trend(struct visit *v, const struct region *r, const struct wo
 	html(v, "<td><svg class=\"spark\" width=\"%u\" height=\"%u\" role=\"img\" aria-label=\"",
 	     TREND * 10, height);
 	for (unsigned i = from; i <= LAST; i++) {
-		top = w->month[i][GIVEN] > top ? w->month[i][GIVEN] : top;
+		const struct sum given = w->month[i][GIVEN];
+		top = given.count > top ? given.count : top;
 		html(v, "%s%s %s", i > from ? ", " : "", html_month_name(&v->page, r->first + i),
-		     i < w->known ? bound_text(v, w->month[i][GIVEN], true) : _("not yet known"));
+		     sum_status(given) == FIGURE_UNKNOWN ? _("not yet known") : sum_text(v, given));
 	}
 	html(v, "\">");
 	for (unsigned i = from; i <= LAST; i++) {
-		const unsigned bar = i >= w->known ? height :
-			1 + (unsigned)(w->month[i][GIVEN] * (height - 1) / top);
+		const bool is_unknown = sum_status(w->month[i][GIVEN]) == FIGURE_UNKNOWN;
+		const unsigned bar = is_unknown ? height :
+			1 + (unsigned)(w->month[i][GIVEN].count * (height - 1) / top);
 		html(v, "<rect class=\"%s\" x=\"%u\" y=\"%u\" width=\"7\" height=\"%u\" "
 			"rx=\"1.5\"/>",
-		     i >= w->known ? "unknown" : i == LAST ? "q4" : "q2", (i - from) * 10,
+		     is_unknown ? "unknown" : i == LAST ? "q4" : "q2", (i - from) * 10,
 		     height - bar, bar);
 	}
 	html(v, "</svg></td>");
@@ -289,9 +343,9 @@ static void write_row(struct visit *v, const struct region *r, const struct work
 	write_situation(v, w);
 	write_age(v, r, w);
 	html(v, "<td class=\"num\">%s</td><td class=\"num\">%s</td><td class=\"num\">%s</td>",
-	     bound_text(v, year_sum(r, w, COLLECTED), !w->is_silent),
-	     w->is_silent ? NOT_KNOWN : bound_text(v, number_in(w->row, "ready"), true),
-	     bound_text(v, year_sum(r, w, GIVEN), !w->is_silent));
+	     sum_text(v, year_sum(r, w, COLLECTED)),
+	     w->is_silent ? NOT_KNOWN : exact_text(v, number_in(w->row, "ready")),
+	     sum_text(v, year_sum(r, w, GIVEN)));
 	write_trend(v, r, w);
 	html(v, "</tr>\n");
 }
@@ -331,7 +385,6 @@ static void write_stock(struct visit *v, const struct region *r)
 {
 	json_t *all = json_object(), *count;
 	const char *word;
-	uint64_t made = 0, given = 0;
 	for (const struct workshop *w = r->workshop; w < r->workshop + r->count; w++) {
 		json_t *stock = w->is_silent ? NULL : json_object_get(w->row, "stock");
 		json_object_foreach(stock, word, count) {
@@ -339,20 +392,16 @@ static void write_stock(struct visit *v, const struct region *r)
 			json_object_set_new(all, word, json_integer(sum));
 		}
 	}
-	for (unsigned i = LAST + 1 - PACE; i <= LAST; i++) {
-		made += month_sum(r, i, MADE);
-		given += month_sum(r, i, GIVEN);
-	}
 	ui_card_begin(v, _("What can be promised"), "");
 	html(v, "<p>");
 	html(v, _("Monthly average of the last three months. Refurbished: %s. Given: %s."),
-	     bound_text(v, made / PACE, !r->silent), bound_text(v, given / PACE, !r->silent));
+	     average_text(v, r, MADE), average_text(v, r, GIVEN));
 	html(v, "</p>\n%s", json_object_size(all) ? "<dl class=\"facts\">\n" : "");
 	json_object_foreach(all, word, count) {
 		const int type = word_value(&trac__device_type__descriptor, word);
 		html(v, "<div><dt>%s</dt><dd>", type <= 0 ? _("type not recorded") :
 		     foreign(word_label(&trac__device_type__descriptor, type, v->page.french)));
-		html(v, _("%s ready, without data"), bound_text(v, number_in(all, word), true));
+		html(v, _("%s ready, without data"), exact_text(v, number_in(all, word)));
 		html(v, "</dd></div>\n");
 	}
 	html(v, "%s", json_object_size(all) ? "</dl>\n" : "");

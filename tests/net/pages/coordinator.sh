@@ -56,6 +56,18 @@ says '<h1>Atelier Beta</h1>' page /region/beta
 exits 22 page /region/nobody
 says 'beta,"Atelier Beta",34,Occitanie,1,0,1' page '/region?csv=1'
 
+say "the months have the status of the indicators"
+# this_month: collected, refurbished, erased, given, and given to low-income households
+this_month() { page /region | sed -n 's/<[^>]*>/ /g; s/.*(so far)//p' | xargs; }
+[ "$(this_month)" = '0 0 0 0 0' ] || fail "a month without events: $(this_month)"
+trac alpha record --quiet received serial=5CG8123AA3 maker=HP origin=external donor_type=company \
+	device_type=laptop
+trac alpha record --quiet made_available serial=5CG8123AA3 maker=HP mode=donation \
+	recipient_type=final_user public=low_income department=31
+wait_for 30 "the hand-over is counted, and not yet attributed" json_matches \
+	'.figures[] | .status == "unknown"' trac authority indicators I03 --from "$(date +%Y-%m)" --json
+[ "$(this_month)" = '1 0 0 1 –' ] || fail "a hand-over that is not attributed: $(this_month)"
+
 say "an invitation"
 form=$(page /invite | sed -n 's/.*name="form" value="\([^"]*\)".*/\1/p' | tail -n 1)
 invite() {
@@ -70,5 +82,22 @@ if [ "$kept" ]; then
 	page '/region?lang=fr' >/dev/null
 	page /region >"$kept/coordinator.html"
 	page /style.css >"$kept/app.css"
+fi
+
+if late_clock; then
+	say "ten weeks later, the months of the silent workshops are not known"
+	for node in alpha beta authority; do stop "$node"; done
+	export LATE_S=$((70 * 86400))
+	start authority env "LD_PRELOAD=$LATE"
+	rm -r "$WORK/run" "$WORK/address"
+	LD_PRELOAD=$LATE enter_web authority
+	# The dates of files do not follow the late clock, so the new ticket looks expired.
+	ticket=$(jq -r '.address | sub(".*="; "")' "$WORK/address")
+	find "$WORK/run" -name "ticket-$ticket" -exec touch -d "+$LATE_S seconds" {} +
+	curl -sf -o /dev/null -c "$WORK/jar" "$site/?enter=$ticket"
+	page '/region?lang=en' >/dev/null
+	[ "$(this_month)" = '– – – – –' ] || fail "a month of silence: $(this_month)"
+	says "$(LC_ALL=C date -d "$last-15" +%B) 2, " page /region
+	says 'not yet known"><rect' page /region
 fi
 check_all
