@@ -114,12 +114,15 @@ static unsigned need_checks(struct context *c, const struct doctor_line *line, u
 static unsigned need_devices(struct context *c, const Trac__StatusReply *s)
 {
 	char number[NUMBER_TEXT];
-	if (s->alarms)                         /* one device may have several */
+	/* In a small network a workshop also stores the alarms of all others. */
+	const uint64_t alarms = s->role == TRAC__ROLE__WORKSHOP && s->has_own_alarms ? s->own_alarms
+										     : s->alarms;
+	if (alarms)                            /* one device may have several */
 		need(c, dngettext("trac", "%s device left, and it is not recorded that its data were erased: "
 				  "trac alarms says which", "%s alarms of devices that left, and it is not "
-				  "recorded that their data were erased: trac alarms lists them", s->alarms),
-		     number_text(s->alarms, c->french, number));
-	return s->alarms > 0;
+				  "recorded that their data were erased: trac alarms lists them", alarms),
+		     number_text(alarms, c->french, number));
+	return alarms > 0;
 }
 
 /* Devices and loose disks of this workshop whose last wipe has failed. */

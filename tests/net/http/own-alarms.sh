@@ -42,6 +42,8 @@ receive beta 5CG0000001
 gives_away_unwiped 5CG0000001
 wait_for 20 "alpha stores the alarm" has_metric alpha "tracd_alarms 1"
 has_metric alpha "tracd_own_alarms 0" || fail "alpha counts it as its own"
+exits 0 trac alpha status
+if grep -q 'trac alarms' "$WORK/out"; then fail "alpha is asked to act on beta's device"; fi
 wait_for 20 "beta counts it" has_metric beta "tracd_own_alarms 1"
 was_told "alert .* alarm" 0
 
