@@ -107,6 +107,19 @@ static Trac__Reply *ask(const struct visit *v, Trac__DevicesRequest q, struct fa
 	return r;
 }
 
+/* Whether tracd refuses even the simplest list, as released versions do. */
+static bool is_tracd_older(const struct visit *v)
+{
+	Trac__DevicesRequest q = TRAC__DEVICES_REQUEST__INIT;
+	struct fault f;
+	q.has_most = true;
+	q.most = 1;
+	Trac__Reply *r = ask_once(v, &q, &f);
+	const bool is_older = !r && f.code == FAULT_INPUT;
+	unpack_free(r);
+	return is_older;
+}
+
 static struct device_table table_of(const Trac__DevicesRequest *q, const Trac__DevicesReply *r)
 {
 	return (struct device_table){
@@ -322,8 +335,9 @@ static int export_list(struct visit *v, Trac__DevicesRequest q, struct fault *f)
 	return rc;
 }
 
-/* The addresses of released versions that select a stage or a lot. */
-static int show_selection(struct visit *v, struct fault *f)
+/* A plain list, which released versions of tracd can provide. Their addresses may select a stage
+ * or a lot. `warning` may be NULL. */
+static int show_selection(struct visit *v, const char *warning, struct fault *f)
 {
 	const char *stage = visit_arg(v, "stage"), *lot = visit_arg(v, "lot");
 	struct stock_query q = { .stage = -1, .lot = *lot ? lot : NULL, .most = LOOKUP_LIST_MAX };
@@ -339,8 +353,10 @@ static int show_selection(struct visit *v, struct fault *f)
 	}
 	char title[6 * TEXT_MAX];
 	snprintf(title, sizeof title, "%s", foreign(*lot ? lot : stage));
-	table.title = title;
+	table.title = *title ? title : _("At the workshop");
 	frame_titled(v, _("Devices"));
+	if (warning)
+		ui_note(v, UI_WARN, "", warning);
 	if (s.found > s.count)
 		ui_note(v, UI_PLAIN, "",
 			_("The list is incomplete: only the oldest devices are shown."));
@@ -357,10 +373,18 @@ int devices_show(struct visit *v, struct fault *f)
 	if (*visit_arg(v, "q"))
 		return devices_find(v, visit_arg(v, "q"), f);
 	if (*visit_arg(v, "stage") || *visit_arg(v, "lot"))
-		return show_selection(v, f);
+		return show_selection(v, NULL, f);
 	if (*visit_arg(v, "csv"))
 		return export_list(v, q, f);
 	Trac__Reply *r = ask(v, q, f);
+	if (!r && f->code == FAULT_INPUT && is_tracd_older(v)) {
+		*f = (struct fault){ 0 };
+		return show_selection(
+			v,
+			_("The update of this computer is not finished. "
+			  "Until tracd is restarted, this list cannot be filtered or sorted."),
+			f);
+	}
 	if (!r)
 		return -1;
 	frame_begin(v, _("Devices"));
