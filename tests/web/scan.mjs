@@ -100,6 +100,8 @@ await scan("5CG8123ABD")
 
 // any line of its life
 await at(".timeline li").filter({ hasText: "déclaré" }).getByRole("button", { name: "Annuler" }).click()
+await p.sees("Rien n'est encore annulé")      // the sale depends on it
+await press("Annuler quand même")
 await p.page.waitForFunction(() => document.querySelectorAll(".undone").length === 1)
 
 // --- who looks records nothing, and a half answered form is there again ---

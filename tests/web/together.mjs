@@ -15,26 +15,32 @@ const said = await new Promise(told => web.stdout.once("data", told))
 const ended = new Promise(done => web.once("exit", done))
 const open = () => JSON.parse(execFileSync(TRAC, ["--home", HOME_DIR, "web", "--no-browser", "--json"], { env })).address
 const pid = +readFileSync(join(HOME_DIR, "pid"), "utf8")
-const children = () => readFileSync(`/proc/${web.pid}/task/${web.pid}/children`, "utf8").trim().split(" ").filter(Boolean).length
+const children = () => readFileSync(`/proc/${web.pid}/task/${web.pid}/children`, "utf8").trim().split(" ").filter(Boolean)
+// Gives up before trac web does, which waits 30 seconds for tracd.
 const until = async (is, wrong) => {
 	for (let i = 0; !is(); i++) {
-		check(i < 100, wrong)
+		check(i < 250, wrong)
 		await new Promise(done => setTimeout(done, 100))
 	}
 }
 
 try {
 	const anne = await person({ address: JSON.parse(said).address }), louis = await person({ address: open() })
-	const idle = children()
+	// Each page asks for the state of sending, which also waits for tracd. Only the scan is wanted here.
+	for (const p of [anne, louis]) {
+		await p.page.route("**/sending", request => request.abort())
+		await p.go("/")
+	}
+	await until(() => !children().length, "a process is left although all pages are written")
 	process.kill(pid, "SIGSTOP")
 	await anne.scan("PF0SLOW01")
-	const begun = Date.now()
+	await until(() => children().length, "no page is written")
+	const [writer] = children()
 	await louis.go("/print")
-	check(Date.now() - begun < 5000, `Louis waited ${Date.now() - begun} ms for the scan of Anne`)
+	check(children().includes(writer), "Louis waited for the scan of Anne")
 
-	await until(() => children() > idle, "no page is written")
 	await anne.page.goto("about:blank")
-	await until(() => children() === idle, "a page is written for a browser that has left")
+	await until(() => !children().length, "a page is written for a browser that has left")
 	process.kill(pid, "SIGCONT")
 
 	// both receive the same laptop: who presses first has it, the other one sees that
