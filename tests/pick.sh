@@ -24,9 +24,8 @@ with_corpus() { sed -E 's|(.*/fuzz/replay_(.*))|\1 tests/fuzz/corpus/\2|'; }
 
 whole() {
 	for t in "${network[@]}"; do
-		if [[ $t = */t95-web.sh ]]; then   # the longest, in two parts
-			echo "$plain $t odd"
-			echo "$plain $t even"
+		if [[ $t = */t95-web.sh ]]; then   # each of its scripts is a test
+			"$t" --list | sed "s|^|$plain $t |"
 		elif rooms_of "$t" | grep -qE "$decides"; then
 			echo "$sanitized $t"
 		else

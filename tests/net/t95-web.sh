@@ -1,19 +1,31 @@
 #!/usr/bin/env bash
 # trac web in Chromium: each script of tests/web is a task that a person does from beginning to end,
 # at a workshop of its own.
-# KEEP=DIR keeps pictures of the pages there, to be looked at. ONLY=NAME runs one script.
-# usage: t95-web.sh [odd|even]: all of them, or each second one
+# KEEP=DIR keeps pictures of the pages there, to be looked at.
+# usage: t95-web.sh [NAME...]    those scripts, or all
+#        t95-web.sh --list       prints their names
 # rooms: cli/web
 set -euo pipefail
 cd "$(dirname "$0")/../.."
-pictures=${KEEP:-}
+names() { basename -s .mjs tests/web/*.mjs | grep -vxE 'lib|browser'; }
+if [ "${1:-}" = --list ]; then
+	names
+	exit
+elif [ $# -ne 1 ]; then
+	status=0
+	tasks=("$@")
+	[ $# -gt 0 ] || mapfile -t tasks < <(names)
+	for task in "${tasks[@]}"; do tests/net/t95-web.sh "$task" || status=1; done
+	exit "$status"
+fi
+task=$1 pictures=${KEEP:-}
 KEEP=
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
 installed chromium node npm ||
 	{ say "missing: chromium, node or npm, so no page was tried"; exit 0; }
 
-NPM=$PWD/$BUILD/npm
+NPM=$(realpath "$BUILD")/npm
 mkdir -p "$NPM"
 (
 	flock 9
@@ -63,27 +75,21 @@ late_clock && export LATE
 make_authority
 make_node workshop alpha --title 'Atelier Garonne' --commune 31555
 start alpha
-half=even
-for script in tests/web/*.mjs; do
-	task=$(basename "$script" .mjs)
-	[[ $task != lib && $task != browser && ${ONLY:-$task} = "$task" ]] || continue
-	[ "$half" = odd ] && half=even || half=odd
-	[ "${1:-$half}" = "$half" ] || continue
-	HOME_DIR=$WORK/alpha PID=$(pid_of alpha)
-	if [ "$task" != stick ]; then
-		open_web alpha
-	elif unshare -rmn true 2>/dev/null; then
-		open_island
-	else
-		say "$task: not possible: this machine gives no namespaces"
-		continue
-	fi
-	next_port && ROOMS=127.0.0.1:$PORT   # two places at which a script may let tablets in
-	next_port && ROOMS+=" 127.0.0.1:$PORT"
-	export ROOMS ADDRESS BROWSER NPM HOME_DIR PID TRAC=$BIN/trac
-	TMPDIR=$WORK KEEP=$pictures node "$script" >"$WORK/said" 2>&1 ||
-		fail "$task: $(cat "$WORK/said")"
-	PIDS+=("$(pid_of alpha)")   # a script that kills tracd starts another one
-	say "$task: $(cat "$WORK/said")"
-done
+HOME_DIR=$WORK/alpha PID=$(pid_of alpha)
+if [ "$task" != stick ]; then
+	open_web alpha
+elif unshare -rmn true 2>/dev/null; then
+	open_island
+else
+	say "not possible: this machine gives no namespaces"
+	exit 0
+fi
+next_port && ROOMS=127.0.0.1:$PORT   # two places at which a script may let tablets in
+next_port && ROOMS+=" 127.0.0.1:$PORT"
+export ROOMS ADDRESS BROWSER NPM HOME_DIR PID TRAC=$BIN/trac
+status=0
+TMPDIR=$WORK KEEP=$pictures node "tests/web/$task.mjs" >"$WORK/said" 2>&1 || status=$?
+PIDS+=("$(pid_of alpha)")   # a script that kills tracd starts another one
+[ "$status" -eq 0 ] || fail "$task: $(cat "$WORK/said")"
+say "$task: $(cat "$WORK/said")"
 check_all

@@ -5,7 +5,7 @@ cd "$(dirname "$0")/../.."
 taken=$(mktemp -d)
 trap 'rm -rf "$taken"' EXIT
 
-KEEP=$taken ONLY=day tests/net/t95-web.sh
+KEEP=$taken tests/net/t95-web.sh day
 for picture in "$taken"/guide/*/*.png; do
 	name=${picture#"$taken"/guide/}
 	pngquant --force --strip --nofs --speed 1 --output "doc/images/${name#en/}" 64 "$picture"
