@@ -29,15 +29,15 @@ for (const [path, arrived] of pages) {
 	await p.scan(PC)
 	await arrives(path, arrived, "no field")
 	await p.go(path)
-	const names = await page.locator(FIELDS).evaluateAll(all => {
-		all = all.filter(it => it.checkVisibility())
-		const kinds = all.map(it => it.type + it.matches("[data-scan]"))       // one of each is enough
-		return all.filter((it, i) => kinds.indexOf(kinds[i]) === i).map(it => it.name)
+	const fields = await page.locator(FIELDS).evaluateAll(all => {
+		const kinds = all.map(it => it.checkVisibility() && it.type + it.matches("[data-scan]"))
+		return all.map((it, index) => [index, it.name || it.type])
+			.filter(([index]) => kinds[index] && kinds.indexOf(kinds[index]) === index)   // one of each is enough
 	})
-	for (const name of names) {
+	for (const [index, name] of fields) {
 		await p.go(path)
 		await unfold()
-		const field = page.locator(`main [name="${name}"]:not([type=hidden])`).first()
+		const field = page.locator(FIELDS).nth(index)
 		await field.focus()
 		const isFor = !await field.inputValue() && await field.evaluate(it => it.matches("input[data-scan]"))
 		await p.scan(PC)
