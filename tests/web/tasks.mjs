@@ -156,10 +156,11 @@ try {
 	})
 	check(life("TSK0LAPTOP3").events[0].body.donor === MAIRIE, "the name of a donor is not its number")
 
-	await task("find what a donor gave", [0, 16, 0], async () => {
+	await task("find what a donor gave", [1, 16, 0], async () => {
 		await type("Mairie de Muret")
 		await press("Enter")
 		await page.waitForURL(`**/donors/${MAIRIE}`)
+		await click(part("Lots").locator("tbody a").first())      // the newest
 		await link("TSK0LAPTOP3").waitFor()
 	})
 
