@@ -95,14 +95,14 @@ try {
 	})
 
 	// The log of a wipe that has just ended, of a disk that an inventory has told.
-	const log = join(folder, "nwipe.log"), from = new Date(2026, 10, 22, 22, 51, 11), since = Date.now() - from
-	writeFileSync(log, readFileSync("tests/vectors/bench/erasure/nwipe033-sda-dodshort.log", "utf8").replace(
-		/\[(\d+)\/(\d+)\/(\d+) (\d+):(\d+):(\d+)\]/g, (_, year, month, ...rest) => {
-			const at = new Date(+new Date(year, month - 1, ...rest) + since)
-			return `[${at.toLocaleString("sv").replaceAll("-", "/")}]`
-		}))
 	record({ kind: "identified", serial: "TSK0LAPTOP1", maker: "HP", brand: "HP", model: "EliteBook 840 G5",
 		device_type: "laptop", "medium.serial": DISK, "medium.type": "ssd" })
+	const log = join(folder, "nwipe.log"), STAMP = /(?<=\[)\d+\/\d+\/\d+ \d+:\d+:\d+(?=\])/g
+	const sample = readFileSync("tests/vectors/bench/erasure/nwipe033-sda-dodshort.log", "utf8")
+	const end = Math.ceil(Date.now() / 1000) * 1000, since = end - new Date(sample.match(STAMP).at(-1))
+	writeFileSync(log, sample.replace(STAMP, stamp =>
+		new Date(+new Date(stamp) + since).toLocaleString("sv").replaceAll("-", "/")))
+	await page.waitForFunction(end => Date.now() > end, end)      // logs have whole seconds
 	await task("import the report of a wipe", [3, 0, 0], async () => {
 		await open("Importer", "import")
 		now.clicks++                              // the file, in the window of the browser
@@ -156,12 +156,13 @@ try {
 	})
 	check(life("TSK0LAPTOP3").events[0].body.donor === MAIRIE, "the name of a donor is not its number")
 
-	await task("find what a donor gave", [1, 16, 0], async () => {
+	await task("find what a donor gave", [1, 16, 1], async () => {
 		await type("Mairie de Muret")
 		await press("Enter")
 		await page.waitForURL(`**/donors/${MAIRIE}`)
+		await p.sees(/signalera\s: 202 à effacer/)                 // and none that left with data
 		await click(part("Lots").locator("tbody a").first())      // the newest
-		await link("TSK0LAPTOP3").waitFor()
+		await page.getByRole("row", { name: "TSK0LAPTOP3" }).getByRole("link").waitFor()
 	})
 
 	await task("find a disk", [1, 0, 0], async () => {
