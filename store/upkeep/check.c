@@ -60,7 +60,8 @@ static void check_known(struct checker *c, struct txn *t, uint32_t log)
 	if (log_find(t, origin) != log)
 		check_bad(c, FAULT_WORDS("log %u: %s leads to another log"), (unsigned)log,
 			  origin);
-	c->indexed[log] = progress_get(t, PROGRESS_INDEXED, log);
+	c->indexed[log] = progress_index_is_outdated(t) ? 0
+							: progress_get(t, PROGRESS_INDEXED, log);
 	if (c->indexed[log] > log_size(t, log)) {
 		check_bad(c, FAULT_WORDS("log %u: %s is indexed beyond its end"), (unsigned)log,
 			  origin);
