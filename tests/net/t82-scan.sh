@@ -428,7 +428,7 @@ typed WX12A3456702 3 school '' quit
 trac alpha show WX12A3456702 >"$WORK/out"
 said 'DISK WX12A3456702, hard disk: erased'
 asked WX12A3456703 '<' WX12A3456704 WX12A3456705 + 3 hdd school lycee-31 LOT-9 y quit
-said 'Record: 2 disks on their own, disks received'
+said 'Record: 2 disks on their own, received, school'
 trac alpha stock --json >"$WORK/out"
 said '"disk": "WX12A3456704"'
 
