@@ -203,6 +203,7 @@ enter_web() {
 	local address next
 	export XDG_RUNTIME_DIR=$WORK/run XDG_STATE_HOME=$WORK/run XDG_DATA_HOME=$WORK/run
 	mkdir -m 700 "$WORK/run"
+	rm -f "$WORK/address"
 	"$BIN/trac" --home "$WORK/$1" web --no-browser --json >"$WORK/address" &
 	PIDS+=($!)
 	wait_for 10 "trac web has an address" test -s "$WORK/address"

@@ -20,7 +20,7 @@ add() {
 }
 
 make_authority
-make_node workshop alpha
+make_node workshop alpha --commune 31555
 start alpha
 for serial in 5CG000000{1..3}; do receive alpha "$serial"; done
 open_at -40
