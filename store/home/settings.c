@@ -24,7 +24,6 @@
 #define FILE_BYTES_MAX (64 * 1024)     /* with 16 peers and the longest texts a file has 8 KiB */
 #define ROWS_MAX 64
 #define PATH_ROOM 320
-#define TRANSLATION_EXTRA 48           /* bytes that a translation may add to an error */
 
 struct loading {
 	struct settings *s;
@@ -113,19 +112,9 @@ static int load_authority(struct settings *s, struct fault *f)
 
 /* --- libconfuse --- */
 
-static void names_of_all(char *to, size_t room)
-{
-	size_t used = 0;
-	to[0] = '\0';
-	for (unsigned i = 0; i < settings_count && used < room; i++)
-		used += (size_t)snprintf(to + used, room - used, "%s%s", i ? ", " : "",
-					 settings_table[i].name);
-}
-
 /* Reports an unknown setting. line: FILE:LINE. */
 static void refuse_name(const char *line, const char *name)
 {
-	char names[SETTINGS_NAMES_MAX];
 	struct near meant = near_to(name);
 	for (unsigned i = 0; i < settings_count; i++)
 		near_try(&meant, settings_table[i].name);
@@ -134,13 +123,8 @@ static void refuse_name(const char *line, const char *name)
 			  line, name, meant.best);
 		return;
 	}
-	names_of_all(names, sizeof names);
-	fault_set(now->f, FAULT_CONFIG, "%s: there is no setting \"%.40s\": the settings are %s", line,
-		  name, names);
-	/* A long path would truncate the list. */
-	if (strlen(now->f->text) + TRANSLATION_EXTRA >= FAULT_TEXT_MAX)
-		fault_set(now->f, FAULT_CONFIG, "%s: there is no setting \"%.40s\": run "
-			  "tracd --print-sample to list the settings", line, name);
+	fault_set(now->f, FAULT_CONFIG, "%s: there is no setting \"%.40s\": run "
+		  "tracd --print-sample to list the settings", line, name);
 }
 
 static void on_error(cfg_t *cfg, const char *fmt, va_list args)

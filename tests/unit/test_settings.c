@@ -217,7 +217,7 @@ static void bad_names_and_bad_syntax(void **state)
 	assert_non_null(strstr(f.text, "tracd.conf:2: there is no setting \"rolle\": did you mean "
 			       "role?"));
 	assert_int_equal(load("member = x\ncolour = hub\n"), -1);
-	assert_non_null(strstr(f.text, "\"colour\": the settings are member, role, "));
+	assert_non_null(strstr(f.text, "\"colour\": run tracd --print-sample"));
 	assert_int_equal(load("member = x\nwitnes_polcy = 1\n"), -1);
 	assert_non_null(strstr(f.text, "did you mean witness_policy?"));
 	assert_int_equal(load("member = x\nrole = {\n"), -1);
