@@ -11,9 +11,16 @@ FREE_KIB = 160, 48, 0
 
 
 def fill_disk(path, free_kib):
-    space = os.statvfs(os.path.dirname(path))
-    with open(path, 'wb') as file:
-        os.posix_fallocate(file.fileno(), 0, space.f_bavail * space.f_frsize - free_kib * 1024)
+    # tracd may take some of the space between the two calls
+    for attempts_left in range(9, -1, -1):
+        with open(path, 'wb') as file:
+            space = os.statvfs(os.path.dirname(path))
+            size = space.f_bavail * space.f_frsize - free_kib * 1024
+            try:
+                return os.posix_fallocate(file.fileno(), 0, size)
+            except OSError:
+                if not attempts_left:
+                    raise
 
 
 def check(operation, ballast, free_kib):

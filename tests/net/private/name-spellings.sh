@@ -41,7 +41,9 @@ done
 say "search, and the answer to a person"
 for pair in иванов=1 nguyen=3 "$DECOMPOSED=3" lecoeur=4; do
 	says "5CG8NAME0${pair#*=}" trac alpha search "${pair%=*}"
-	[ "$(grep -c 5CG8NAME0 "$WORK/out")" = 1 ] || fail "other devices are found: $(cat "$WORK/out")"
+	# the note of the last device has all names
+	[ "$(sed '/^In notes/,$d' "$WORK/out" | grep -c 5CG8NAME0)" = 1 ] ||
+		fail "other devices are found: $(cat "$WORK/out")"
 	assert_json "[.events[].device] == [\"5CG8NAME0${pair#*=}\"],
 		(.notes + .files | length == 2)" trac alpha privacy person "${pair%=*}" --json
 done
