@@ -1,6 +1,5 @@
 #!/usr/bin/env bash
 # The error for an unknown setting says how to list the settings.
-# the error names the command that prints the settings.
 # rooms: store/home/settings
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
