@@ -52,9 +52,10 @@ assert_json ".found == 62 and [.devices[].device] == [\"MAMADOU-4471\", \"$(seri
 assert_json '.found == 5' trac alpha stock --lot "$(data 'print(d.lot(100))')" --json
 enter_web alpha
 page() { curl -s -b "$WORK/jar" "$site$1"; }
-says '<strong>60</strong> Ready' page /
-says "$(serial 507) :" page /
-says "$(serial 599)" page '/devices?step=ready'
+says 'Ready to leave <strong>60</strong>' page /
+says "$(serial 507)</a>: sold" page /
+says '<b>1 to 25</b> of 60' page '/devices?step=ready'
+says "$(serial 599)" page '/devices?step=ready&page=3'
 
 # households N: the indicator, from the saved sums, and its list, from the rows, have N devices
 households() {
