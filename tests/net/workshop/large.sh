@@ -84,7 +84,10 @@ check_all
 
 say "the indicators read no row of the saved blocks"
 stop alpha
-zero_page_of alpha recipients 3
+# One changed block is not saved again, so the rows around the corrected hand-over are still read.
+leaves=$(private_sql alpha "SELECT count(*) FROM dbstat
+	WHERE name = 'recipients' AND pagetype = 'leaf'")
+zero_page_of alpha recipients $((leaves / 2))
 start alpha
 assert_json '.figures[0].numerator == 537' trac alpha indicators I03 --json
 refused 74 'is damaged' trac alpha indicators explain I03
