@@ -141,15 +141,17 @@ static int value_compare(const void *left, const void *right)
 			    (struct span){ b, name_key(b, right, strlen(right)) });
 }
 
-/* Searches inside all values at once. If more match than fit, the newest are kept. */
+/* Searches inside all values at once. Returns false if more match than fit, because only the walk
+ * over the index can continue from page to page. */
 static bool search_catalog(struct index *x, struct txn *t, const char *text,
 			   struct names_found *out)
 {
-	if (!catalog_find_values(x, t, text, keep_value, out))
+	if (!catalog_find_values(x, t, text, keep_value, out) || out->more) {
+		out->count = 0;
+		out->more = false;
 		return false;
+	}
 	qsort(out->value, out->count, sizeof *out->value, value_compare);
-	if (out->more)
-		memcpy(out->looked, out->value[out->count - 1], sizeof out->looked);
 	return true;
 }
 
