@@ -210,7 +210,7 @@ static void each_damage_is_named(void **state)
 		{ flip_note, 0, "seen head" },
 		{ drop_key, 1, "the index lacks a key of entry" },
 		{ drop_keys, 3, "the index lacks a key of entry" },
-		{ cut_page, 0, "the names lack a value of entry" },
+		{ cut_page, 0, "a filter of the index is damaged" },
 		{ flip_filter, 1, "a filter of the index is damaged" },
 		{ flip_list, 0, "a filter of the index is damaged" },
 		{ false_key, 1, "the index has a false key of entry 3" },
