@@ -248,7 +248,6 @@ static void page_facts(struct node *n, struct facts_figures *out)
 
 static void page_write(const struct facts_figures *facts, const char *query)
 {
-	static struct counts counts;
 	struct choice choice;
 	struct fault f = { 0 };
 	struct buffer out;
@@ -259,8 +258,7 @@ static void page_write(const struct facts_figures *facts, const char *query)
 
 	buffer_init(&out, PAGE_BYTES_MAX);
 	must(choice_read(query, NULL, &choice, &f), &f);
-	counts_make(facts, &choice, &counts);
-	page_home(&p, facts, &choice, &counts);
+	page_home(&p, facts, &choice);
 	if (out.failed)
 		die("the page is too large");
 	buffer_clear(&out);
