@@ -2,23 +2,25 @@
 // page waits for it.
 if (document.getElementById("sending")) {
 	const SOON_MS = 2000, SELDOM_MS = 60000
-	let timer, isAsking = false
+	let timer, asking = null
+
+	async function update() {
+		const text = await fetch("/sending").then(answer => answer.text()).catch(() => "")
+		const next = new DOMParser().parseFromString(text, "text/html").getElementById("sending")
+		const shown = document.getElementById("sending")
+		if (next && !next.isEqualNode(shown))
+			shown.replaceWith(next)
+	}
 
 	// The delay doubles: events are usually sent within seconds of being recorded, or not for hours.
-	async function refresh(delayMs) {
+	function refresh(delayMs) {
 		clearTimeout(timer)
-		if (!isAsking) {
-			isAsking = true
-			const text = await fetch("/sending").then(answer => answer.text()).catch(() => "")
-			const next = new DOMParser().parseFromString(text, "text/html").getElementById("sending")
-			const shown = document.getElementById("sending")
-			if (next && !next.isEqualNode(shown))
-				shown.replaceWith(next)
-			isAsking = false
-		}
-		const isSent = document.getElementById("sending").matches(".ok")
-		clearTimeout(timer)
-		timer = setTimeout(refresh, isSent ? SELDOM_MS : delayMs, Math.min(2 * delayMs, SELDOM_MS))
+		asking = asking || update().finally(() => { asking = null })
+		asking.then(() => {
+			const isSent = document.getElementById("sending").matches(".ok")
+			clearTimeout(timer)
+			timer = setTimeout(refresh, isSent ? SELDOM_MS : delayMs, Math.min(2 * delayMs, SELDOM_MS))
+		})
 	}
 
 	document.addEventListener("page", () => refresh(SOON_MS))
