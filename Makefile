@@ -213,6 +213,7 @@ packages-bench:
 	@conf/packages.sh $(BUILD_PACKAGES) $(BENCH_PACKAGES)
 
 demo: packages
+	@conf/packages.sh jq
 	@$(MAKE) $(JOBS) all $(BUILD)/demo/scenario
 	@tests/demo/run.sh $(BUILD)
 
