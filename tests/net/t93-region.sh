@@ -104,7 +104,7 @@ wait_for 30 "the households are kept" prints ' R\?[0-9AB]* ' published occitanie
 fetch 'months.csv?department=R76' kept
 given=$(grep -m 3 '"made_available".*"low_income"' "$WORK/seed/0" | sed 's/.*"serial": "\([^"]*\)".*/\1/')
 for serial in $given; do
-	LD_PRELOAD=$LATE trac shop0 record --quiet returned serial="$serial" maker=HP \
+	LD_PRELOAD=${LATE##*:} trac shop0 record --quiet returned serial="$serial" maker=HP \
 		reason=after_sales
 done
 same() { cmp -s <(cut -d, -f"$1" "$WORK/out/kept") <(cut -d, -f"$1" "$WORK/out/now"); }
@@ -115,7 +115,7 @@ fetch '?department=R76' page
 says "Ateliers sans nouvelles depuis plus de 31 jours"
 
 say "a hub that is restored tells no other numbers than before"
-LD_PRELOAD=$LATE trac occitanie backup "$WORK/saved" --quiet
+LD_PRELOAD=${LATE##*:} trac occitanie backup "$WORK/saved" --quiet
 "$BIN/trac" --home "$WORK/restored" restore --from "$WORK/saved" --keys "$WORK/occitanie/keys" >/dev/null
 cmp <(published occitanie) <(published restored) || fail "what was told is lost"
 check_all
