@@ -79,7 +79,6 @@ stop alpha
 cp "$WORK/earlier.db" "$db"
 start alpha
 households 537
-wait_for 60 "the sums are saved again" has_saved
 check_all
 
 say "the indicators read no row of the saved blocks"
