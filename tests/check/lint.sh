@@ -22,6 +22,25 @@ if old=$(git ls-tree -r --name-only $baseline 2>/dev/null) && [ "$old" ]; then
 fi
 [ "$(files_named '*.c')" ] || { tell "$root" "no C file found: this is not the source tree"; exit 1; }
 
+# analyse FILE COMPILER-OPTION...: runs clang-tidy, unless it has already accepted the same file
+# with the same headers and settings. Those results are kept for each user.
+analyse() {
+	local inputs key=
+	if inputs=$(gcc -M -MT '' -x c -std=c11 "$@" 2>/dev/null); then
+		key=$({ echo "$settings $1"; tr -d ':\134' <<<"$inputs" | xargs cat; } | sha256sum)
+		! grep -qxF "$key" "$passed" || return 0
+	fi
+	# without carets, clang does not count the warnings that it suppressed in other headers
+	$tidy --quiet --config-file="$config/.clang-tidy" "$1" -- \
+		-x c -std=c11 -fno-caret-diagnostics "${@:2}" && echo "$key" >>"$passed"
+}
+passed=${XDG_CACHE_HOME:-$HOME/.cache}/tracd/clang-tidy
+mkdir -p "${passed%/*}" && touch "$passed"
+options=${*:2}
+settings="$($tidy --version) $(<"$config/.clang-tidy") ${options//$PWD/}"
+export -f analyse
+export tidy config passed settings
+
 new_files() { files_named "$@" | grep -vxFf $exempt; }
 mapfile -t c < <(new_files '*.c' '*.h')
 mapfile -t python < <(new_files '*.py')
@@ -30,10 +49,8 @@ mapfile -t javascript < <(new_files '*.js' '*.mjs')
 if [ ${#c[@]} -gt 0 ]; then
 	$format --style="file:$config/.clang-format" --dry-run --Werror "${c[@]}" ||
 		tell .clang-format "to correct the layout, run $format -i FILE"
-	# without carets, clang does not count the warnings that it suppressed in other headers
 	printf '%s\n' "${c[@]}" | xargs -P "$(nproc)" -I {} \
-		$tidy --quiet --config-file="$config/.clang-tidy" {} -- \
-		-x c -std=c11 -fno-caret-diagnostics "${@:2}" >&2 || told=1
+		bash -c 'analyse "$@"' - {} "${@:2}" >&2 || told=1
 fi
 if [ ${#python[@]} -gt 0 ]; then
 	$flake8 --config "$config/.flake8" "${python[@]}" >&2 || told=1
