@@ -243,9 +243,7 @@ static int add_device(struct collection *c, const struct donor_year *year,
 	};
 	if (row.is_current && !state_is_final(l->state))
 		row.locks = life_locks(l, l->cycle_count);
-	row.is_ready = row.is_current && life_is_here(l)
-		       && step_awaited(l->state, l->data, l->type, l->in_repair, row.locks)
-				  == STEP_READY;
+	row.is_ready = row.is_current && life_is_here(l) && life_step(l) == STEP_READY;
 	if (named)
 		event_model(named->event, &brand, &model);
 	snprintf(row.device, sizeof row.device, "%s", d->name);

@@ -12,6 +12,7 @@
 #include "cli/scan/talk_say.h"
 #include "proto/device/doubt.h"
 #include "proto/device/fold.h"
+#include "proto/device/step.h"
 #include "proto/wire/unpack.h"
 
 void talk_known_clear(struct talk_known *k)
@@ -80,40 +81,18 @@ bool talk_is_of_disk(const struct kind *k)
 
 /* --- what events say of it --- */
 
-static uint32_t bit(int function)
-{
-	return function > 0 && function < 32 ? UINT32_C(1) << function : 0;
-}
-
-static void learn_repair(struct talk_known *k, int function)
-{
-	k->broken &= ~bit(function);
-	k->is_tested = k->is_ready = false;
-}
-
 /* As the verdict has it, a defect is settled by a repair and a test after it. */
 void talk_learn_work(struct talk_known *k, const Trac__Event *e)
 {
+	k->broken = defects_after(k->broken, e);
 	switch ((unsigned)e->body_case) {
 	case TRAC__EVENT__BODY_TESTED:
-		for (size_t i = 0; i < e->tested->n_results; i++) {
-			if (e->tested->results[i]->result != TRAC__OUTCOME__SUCCESS)
-				k->broken |= bit((int)e->tested->results[i]->function);
-		}
 		k->is_tested = true;
 		break;
 	case TRAC__EVENT__BODY_AUDITED:
-		for (size_t i = 0; i < e->audited->n_defect; i++)
-			k->broken |= bit((int)e->audited->defect[i]);
 		k->decision = e->audited->decision;
 		break;
-	case TRAC__EVENT__BODY_UPGRADED: {
-		const Trac__Component c = e->upgraded->component;
-		learn_repair(k, c == TRAC__COMPONENT__RAM ? TRAC__FUNCTION__MEMORY
-			     : c == TRAC__COMPONENT__DISK ? TRAC__FUNCTION__STORAGE
-			     : c == TRAC__COMPONENT__BATTERY_PACK ? TRAC__FUNCTION__BATTERY : 0);
-		break;
-	}
+	case TRAC__EVENT__BODY_UPGRADED:
 	case TRAC__EVENT__BODY_RETURNED:
 		k->is_tested = k->is_ready = false;
 		break;
@@ -129,7 +108,7 @@ void talk_learn_work(struct talk_known *k, const Trac__Event *e)
 		break;
 	case TRAC__EVENT__BODY_REPAIRED:
 		if (e->repaired->result == TRAC__OUTCOME__SUCCESS)
-			learn_repair(k, (int)e->repaired->operation);
+			k->is_tested = k->is_ready = false;
 		break;
 	default:
 		break;

@@ -110,8 +110,8 @@ static int web_act(struct visit *v, struct fault *f)
 }
 
 const struct web_page pages_act[] = {
-	{ "/act", NULL, WEB_APART, web_act },
-	{ "/preview", NULL, WEB_APART, web_act },
+	{ "/act", WEB_APART, web_act },
+	{ "/preview", WEB_APART, web_act },
 	{ .path = "/undo", .where = WEB_APART, .show = history_undo },
 	{ .path = "/acts", .where = WEB_APART, .show = history_show },
 	{ 0 },

@@ -304,7 +304,7 @@ static void write_user(struct visit *v, const struct device_page *p)
 			   device_event_day(p->hand_over->input), *price ? ", " : "", price));
 	if (is_lent && civil_parse(p->placement.due, 0, &due) == 0)
 		write_fact(v, _("Due back"),
-			   ui_text("%s %s", device_day(civil_to_ms(&due), 0),
+			   ui_text("%s %s", ui_day(civil_to_ms(&due), 0),
 				   strcmp(p->placement.due, act_today(p->talk, today)) < 0
 					   ? ui_badge(UI_WARN, "", _("Overdue"))
 					   : ""),
@@ -319,14 +319,14 @@ static void write_warranty(struct visit *v, const struct device_page *p)
 	if (end_ms && p->hand_over)
 		write_fact(v, _("Warranty"),
 			   ui_text(_("Until %s"),
-				   device_day(end_ms, event_zone(p->hand_over->input->event))),
+				   ui_day(end_ms, event_zone(p->hand_over->input->event))),
 			   "");
 	else if (p->hand_over || p->life->in_repair)
 		write_fact(v, _("Warranty"), _("None is recorded"), "");
 	else if (months && p->talk->known.is_ready && !device_has_left(p->talk))
 		write_fact(v, _("Warranty"),
 			   ui_text(_("Until %s"),
-				   device_day(warranty_end_ms(now_ms, zone, months), zone)),
+				   ui_day(warranty_end_ms(now_ms, zone, months), zone)),
 			   _("if it leaves today"));
 }
 

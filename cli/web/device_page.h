@@ -32,8 +32,6 @@ const struct life *device_life(const struct talk *s);
 bool device_has_left(const struct talk *s);
 /* Its badges, the gravest first. */
 const char *device_badges(const struct talk *s, unsigned most);
-/* "6 Oct", with the year unless it is the current one. */
-const char *device_day(int64_t ms, int zone_minutes);
 const char *device_event_day(const struct life_input *at);
 /* Noon of the last day of its user's warranty; 0: it has no user, or no warranty is recorded. */
 int64_t device_warranty_end_ms(const struct device_page *p);

@@ -3,7 +3,6 @@
 
 #include <ctype.h>
 #include <string.h>
-#include <strings.h>
 
 #include "cli/device/known.h"
 #include "cli/device/lock.h"
@@ -14,9 +13,9 @@
 #include "proto/device/doubt.h"
 #include "proto/device/fold.h"
 #include "proto/device/here.h"
+#include "proto/device/specs.h"
 #include "proto/event/commune.h"
 
-#define NO_BREAK "\xc2\xa0"
 #define HALF_DAY_MS INT64_C(43200000)
 
 const struct life *device_life(const struct talk *s)
@@ -37,6 +36,7 @@ const char *device_name(const struct talk *s)
 	const char *brand = NULL, *model = NULL;
 	const char *type = word_of(&trac__device_type__descriptor, s->known.type, false);
 	struct buffer *name = text_new();
+	char both[TEXT_MAX + 1];
 	if (!l)
 		return s->known.is_loose ? _("Loose disk") : _("New device");
 	if (at)
@@ -47,34 +47,16 @@ const char *device_name(const struct talk *s)
 		const char *kind = type ? act_type_name(type) : _("device");
 		const bool is_accented = !strncmp(kind, "é", 2);
 		write_format(name, is_accented ? "É" : "%c", toupper((unsigned char)*kind));
-		write_format(name, "%s%s%s", kind + 1 + is_accented, brand ? " " : "",
-			     brand ? brand : "");
-	} else if (brand && strncasecmp(brand, model, strlen(brand)) != 0) {
-		write_format(name, "%s %s", brand, model);
-	} else {
-		write_format(name, "%s", model);
+		write_format(name, "%s%s", kind + 1 + is_accented, brand ? " " : "");
 	}
+	model_name(brand, model, both);
+	write_format(name, "%s", both);
 	return foreign(text_end(name));
-}
-
-const char *device_day(int64_t ms, int zone_minutes)
-{
-	const char *month = _("Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec");
-	struct buffer *out = text_new();
-	struct civil day, now;
-	civil_from_ms(ms, zone_minutes, &day);
-	civil_from_ms(clock_now_ms(), zone_minutes, &now);
-	for (int i = 1; i < day.month && strchr(month, ' '); i++)
-		month = strchr(month, ' ') + 1;
-	write_format(out, "%d" NO_BREAK "%.*s", day.day, (int)strcspn(month, " "), month);
-	if (day.year != now.year)
-		write_format(out, " %d", day.year);
-	return text_end(out);
 }
 
 const char *device_event_day(const struct life_input *at)
 {
-	return device_day(at->event->time_ms, event_zone(at->event));
+	return ui_day(at->event->time_ms, event_zone(at->event));
 }
 
 int64_t device_warranty_end_ms(const struct device_page *p)

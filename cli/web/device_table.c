@@ -8,10 +8,11 @@
 #include "cli/output/text.h"
 #include "cli/scan/act.h"
 #include "cli/scan/tray.h"
+#include "cli/web/device_page.h"
 #include "cli/web/listing.h"
 #include "proto/device/here.h"
 #include "proto/device/specs.h"
-#include "proto/event/commune.h"
+#include "proto/event/name.h"
 #include "proto/event/recipient.h"
 #include "store/private/placements.h"
 
@@ -24,6 +25,11 @@ struct row {
 	char date[NUMBER_ROOM], due[NUMBER_ROOM];
 	char place[CELL_SIZE]; /* the shelf, or who has or will get the device */
 	bool is_late;
+	unsigned number; /* in the table */
+	/* by which departures are filtered and sorted */
+	const char *type, *way;
+	struct specs specs;
+	int64_t date_ms;
 };
 
 struct lookup {
@@ -49,18 +55,14 @@ static void read_work(const struct life *l, struct row *r)
 		if (line_counts(&l->line[i]) && l->line[i].cycle + 1 == l->cycle_count)
 			talk_learn_work(&k, l->line[i].input->event);
 	}
-	if (k.broken)
-		set_step(r, UI_WARN, "", _("To repair"));
-	else
-		set_step(r, UI_PLAIN, ICON("clipboard-check"),
-			 k.is_tested ? _("To prepare") : _("To test"));
+	set_step(r, UI_PLAIN, ICON("clipboard-check"),
+		 k.is_tested ? _("To declare") : _("To test"));
 }
 
 static void read_step_here(const struct life *l, struct row *r)
 {
 	const bool is_locked = life_locks(l, l->cycle_count) != 0;
-	const enum device_step step = step_awaited(l->state, l->data, l->type,
-						   life_holds_user_files(l), is_locked);
+	const enum device_step step = life_step(l);
 	if (l->data == DATA_FAILED)
 		set_step(r, UI_RISK UI_LOUD, "", _("Wipe failed"));
 	else if (step == STEP_WIPE)
@@ -68,6 +70,8 @@ static void read_step_here(const struct life *l, struct row *r)
 			 l->data == DATA_DOUBTED ? _("Wipe in doubt") : _("To wipe"));
 	else if (l->in_repair)
 		set_step(r, UI_OWNED, "", _("After-sales"));
+	else if (step == STEP_REPAIR)
+		set_step(r, UI_WARN, "", _("To repair"));
 	else if (is_locked)
 		set_step(r, UI_WARN, ICON("lock-fill"), _("Locked"));
 	else if (l->state == STATE_RESERVED)
@@ -91,7 +95,8 @@ static bool has_alarm(const struct view *v, const struct life *l)
 	return false;
 }
 
-static void read_step_away(const struct lookup *k, const struct life *l, struct row *r)
+static void read_step_away(const struct lookup *k, const struct life *l, const Trac__Event *given,
+			   struct row *r)
 {
 	if (l->data == DATA_FAILED)
 		set_step(r, UI_RISK UI_LOUD, "", _("Wipe failed"));
@@ -104,8 +109,11 @@ static void read_step_away(const struct lookup *k, const struct life *l, struct 
 	else if (life_loan(l))
 		set_step(r, r->is_late ? UI_WARN : UI_OWNED, "",
 			 r->is_late ? _("Overdue") : dngettext("trac", "Lent", "Lent", 1));
-	else if (l->state == STATE_DISTRIBUTED)
-		set_step(r, UI_PLAIN, ICON("box-arrow-right"), _("Handed over"));
+	else if (l->state == STATE_DISTRIBUTED && given)
+		set_step(r, UI_PLAIN, ICON("box-arrow-right"),
+			 given->made_available->to_owner
+				 ? _("Handed back")
+				 : device_hand_over_name(given->made_available));
 	else if (life_is_here(l))
 		set_step(r, UI_PLAIN, "", _("At another workshop"));
 	else
@@ -123,6 +131,8 @@ static void read_specs(const struct lookup *k, const struct life *l, struct row 
 	const char *type = word_of(&trac__device_type__descriptor, (int)l->type, false);
 	const char *disk = word_label(&trac__medium_type__descriptor, (int)s.disk_type, french);
 	char size[NUMBER_TEXT] = "", more[16] = "";
+	r->type = type ? type : "";
+	r->specs = s;
 	if (named)
 		event_model_name(named->event, r->model);
 	if (!*r->model)
@@ -149,14 +159,14 @@ static const Trac__Event *last_of_kind(const struct life *l, Trac__Event__BodyCa
 	return NULL;
 }
 
-static void read_due(const struct visit *v, const char *day, struct row *r)
+static void read_due(const char *day, struct row *r)
 {
 	const int64_t now_ms = clock_now_ms();
 	char today[NUMBER_ROOM];
 	struct civil due;
 	if (!day || !*day || civil_parse(day, 0, &due) < 0)
 		return;
-	html_day(&v->page, civil_to_ms(&due), r->due);
+	snprintf(r->due, sizeof r->due, "%s", ui_day(civil_to_ms(&due), 0));
 	html_iso_day(now_ms + clock_zone(now_ms) * INT64_C(60000), today);
 	r->is_late = strcmp(day, today) < 0;
 }
@@ -175,8 +185,20 @@ static void read_date(const struct lookup *k, const struct life *l, bool is_here
 		snprintf(r->date, sizeof r->date, dngettext("trac", "%u day", "%u days", days),
 			 days);
 	else if (k->table->kind != TABLE_HERE)
-		html_day(&k->visit->page,
-			 at->event->time_ms + event_zone(at->event) * INT64_C(60000), r->date);
+		snprintf(r->date, sizeof r->date, "%s", device_event_day(at));
+	r->date_ms = at->event->time_ms;
+}
+
+static const char *way_out(const struct life *l, const Trac__Event *given)
+{
+	if (l->state != STATE_DISTRIBUTED || !given)
+		return l->state == STATE_WEEE ? "recycled" : "other";
+	const Trac__Mode mode = given->made_available->mode;
+	if (given->made_available->to_owner)
+		return "other";
+	if (mode == TRAC__MODE__SOLIDARITY_SALE || mode == TRAC__MODE__MARKET_SALE)
+		return "sold";
+	return life_loan(l) ? "lent" : mode == TRAC__MODE__DONATION ? "given" : "other";
 }
 
 static int read_row(const struct lookup *k, const struct life *l, const char *device, struct row *r,
@@ -191,20 +213,21 @@ static int read_row(const struct lookup *k, const struct life *l, const char *de
 	if (placements_get(k->db, device, &p, f) < 0)
 		return -1;
 	if (life_loan(l))
-		read_due(k->visit, p.due, r);
+		read_due(p.due, r);
 	if (kind == TABLE_RESERVED && reserved)
-		read_due(k->visit, reserved->reserved->expires_on, r);
+		read_due(reserved->reserved->expires_on, r);
 	if (is_here)
 		place = kind == TABLE_RESERVED ? p.reserved_for : p.shelf;
 	else if (kind != TABLE_HERE && l->state == STATE_DISTRIBUTED && given)
 		place = recipient_name(given);
 	snprintf(r->place, sizeof r->place, "%s", place ? place : "");
+	r->way = way_out(l, given);
 	read_specs(k, l, r);
 	read_date(k, l, is_here, r);
 	if (is_here)
 		read_step_here(l, r);
 	else
-		read_step_away(k, l, r);
+		read_step_away(k, l, given, r);
 	return 0;
 }
 
@@ -242,7 +265,7 @@ static int find_row(const struct lookup *k, unsigned i, struct row *r, struct fa
 {
 	const struct device_table *t = k->table;
 	const struct view *v = &k->query.view;
-	*r = (struct row){ 0 };
+	*r = (struct row){ .number = i, .type = "", .way = "" };
 	for (const struct life *l = v->lives.life; l < v->lives.life + v->lives.count; l++) {
 		const struct life_line *line = t->reference ? find_line(l, t->reference[i]) : NULL;
 		if (t->reference ? !line : !life_is_meant(l, t->device[i]) || life_is_void(l))
@@ -271,6 +294,56 @@ static const char *name_at(const struct device_table *t, unsigned i)
 	return *t->device[i] || !t->reference ? t->device[i] : t->reference[i];
 }
 
+/* --- the order of departures --- */
+
+static int compare_numbers(int64_t a, int64_t b)
+{
+	return (a > b) - (a < b);
+}
+
+static int compare_texts(const char *a, const char *b)
+{
+	char one[NAME_FOLDED_SIZE], other[NAME_FOLDED_SIZE];
+	name_fold(a, one);
+	name_fold(b, other);
+	return strcmp(one, other);
+}
+
+static int compare_by(const struct device_table *t, const struct row *a, const struct row *b)
+{
+	if (strcmp(t->sort, "model") == 0)
+		return compare_texts(a->model, b->model);
+	if (strcmp(t->sort, "serial") == 0)
+		return compare_texts(name_at(t, a->number), name_at(t, b->number));
+	if (strcmp(t->sort, "memory") == 0)
+		return compare_numbers((int64_t)a->specs.memory_bytes,
+				       (int64_t)b->specs.memory_bytes);
+	if (strcmp(t->sort, "disk") == 0)
+		return compare_numbers((int64_t)a->specs.disk_bytes, (int64_t)b->specs.disk_bytes);
+	if (strcmp(t->sort, "step") == 0)
+		return compare_texts(a->step, b->step);
+	if (strcmp(t->sort, "shelf") == 0)
+		return compare_texts(a->place, b->place);
+	return strcmp(t->sort, "date") == 0 ? compare_numbers(a->date_ms, b->date_ms) : 0;
+}
+
+static int compare_rows(const void *left, const void *right, void *table)
+{
+	const struct device_table *t = table;
+	const struct row *a = left, *b = right;
+	const int order = compare_by(t, a, b);
+	return !order ? compare_numbers(a->number, b->number) : t->is_descending ? -order : order;
+}
+
+static bool is_selected(const struct device_table *t, const struct row *r)
+{
+	return t->kind != TABLE_LEFT
+	       || ((!*t->type || strcmp(t->type, r->type) == 0)
+		   && (!*t->way || strcmp(t->way, r->way) == 0));
+}
+
+/* --- output --- */
+
 typedef void row_write(struct visit *v, const struct device_table *t, unsigned i,
 		       const struct row *r);
 
@@ -280,9 +353,12 @@ static int write_rows(struct visit *v, const struct device_table *t, row_write *
 	const char *home = v->web->c->home;
 	struct lookup k = { .visit = v, .table = t };
 	char *name[LOOKUP_LIST_MAX];
-	struct row r;
+	unsigned count = 0;
 	if (!t->count)
 		return 0;
+	struct row *row = calloc(t->count, sizeof *row);
+	if (!row)
+		return fault_set(f, FAULT_IO, "no memory");
 	for (unsigned i = 0; i < t->count; i++)
 		name[i] = (char *)name_at(t, i);
 	int rc = query_ask_list(&k.query, home, name, t->count, f);
@@ -291,16 +367,18 @@ static int write_rows(struct visit *v, const struct device_table *t, row_write *
 	if (rc == 0 && (k.db = private_open(home, PRIVATE_READ, f)) == NULL)
 		rc = -1;
 	for (unsigned i = 0; rc >= 0 && i < t->count; i++) {
-		rc = find_row(&k, i, &r, f);
-		if (rc > 0)
-			write(v, t, i, &r);
+		rc = find_row(&k, i, &row[count], f);
+		count += rc > 0 && is_selected(t, &row[count]);
 	}
+	if (t->kind == TABLE_LEFT)
+		qsort_r(row, count, sizeof *row, compare_rows, (void *)t);
+	for (unsigned i = 0; i < count; i++)
+		write(v, t, row[i].number, &row[i]);
+	free(row);
 	private_close(k.db);
 	query_clear(&k.query);
-	return rc < 0 ? -1 : 0;
+	return rc < 0 ? -1 : (int)count;
 }
-
-/* --- output --- */
 
 static const struct {
 	const char *date, *place, *due; /* NULL: no such column */
@@ -309,6 +387,7 @@ static const struct {
 	[TABLE_RESERVED] = { N_("Here for"), N_("Reserved for"), N_("Until") },
 	[TABLE_LENT] = { N_("Lent on"), N_("Recipient"), N_("Due on") },
 	[TABLE_LEFT] = { N_("Left on"), N_("Recipient"), NULL },
+	[TABLE_EXPECTED] = { N_("Announced on"), N_("Donor or lot"), NULL },
 };
 
 static const char *cell(const char *text)
@@ -332,7 +411,8 @@ static void write_html_row(struct visit *v, const struct device_table *t, unsign
 	     "</th><td class=\"wide\"><code>%s</code></td><td class=\"num wide\">%s</td>"
 	     "<td class=\"wide\">%s</td><td>%s</td>",
 	     name, cell(r->memory), cell(r->disk), ui_badge(r->status, r->icon, r->step));
-	html(v, "<td class=\"num wide\">%s</td><td>%s</td>", cell(r->date), cell(r->place));
+	html(v, "<td class=\"num wide\">%s</td><td>%s</td>", cell(r->date),
+	     cell(t->source ? t->source[i] : r->place));
 	if (titles[t->kind].due)
 		html(v, "<td>%s</td>", r->is_late ? ui_badge(UI_WARN, "", r->due) : cell(r->due));
 	html(v, "</tr>\n");
@@ -348,7 +428,7 @@ static void write_heading(struct visit *v, const struct device_table *t, const c
 	}
 	const bool is_current = strcmp(t->sort, sort) == 0;
 	/* The earliest arrival has the most days. */
-	const bool is_age = strcmp(sort, "date") == 0 && t->kind != TABLE_LENT;
+	const bool is_age = strcmp(sort, "date") == 0 && t->kind < TABLE_LENT;
 	const char *order = t->is_descending != is_age ? "descending" : "ascending";
 	html(v, "<th scope=\"col\" class=\"%s\" aria-sort=\"%s\"><a href=\"%s%s\">%s</a></th>",
 	     class, is_current ? order : "none", list_address(v, "sort", sort),
@@ -368,7 +448,8 @@ int device_table_write(struct visit *v, const struct device_table *t, struct fau
 	write_heading(v, t, "wide", "disk", _("Main disk"));
 	write_heading(v, t, "", "step", _("Stage"));
 	write_heading(v, t, "num wide", "date", _(titles[t->kind].date));
-	write_heading(v, t, "", t->kind == TABLE_HERE ? "shelf" : NULL, _(titles[t->kind].place));
+	write_heading(v, t, "", t->kind == TABLE_HERE || t->kind == TABLE_LEFT ? "shelf" : NULL,
+		      _(titles[t->kind].place));
 	if (titles[t->kind].due)
 		write_heading(v, t, "", t->kind == TABLE_LENT ? "due" : NULL,
 			      _(titles[t->kind].due));
@@ -395,7 +476,7 @@ int device_table_export(struct visit *v, const struct device_table *t, struct fa
 				       _("Model"), _("Serial no."), _("Memory"), _("Main disk"),
 				       _("Stage"), _(titles[t->kind].date),
 				       _(titles[t->kind].place), due ? _(due) : NULL, NULL });
-	return write_rows(v, t, write_csv_row, f);
+	return write_rows(v, t, write_csv_row, f) < 0 ? -1 : 0;
 }
 
 /* --- the form around a table --- */
@@ -428,7 +509,7 @@ int device_card_write(struct visit *v, const struct device_table *t, struct faul
 	html(v, "<div class=\"picked\"><h2>%s</h2>", t->title);
 	device_form_button(v);
 	html(v, "</div>\n");
-	const int rc = device_table_write(v, &page, f);
+	const int rc = device_table_write(v, &page, f) < 0 ? -1 : 0;
 	if (t->count > LIST_PAGE)
 		list_pager(v, t->count);
 	html(v, "</form>\n");

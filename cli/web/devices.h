@@ -22,10 +22,8 @@ extern const struct brief_sink answer_lines;
 void answer_end(struct answer_lines *a);
 
 enum device_step device_step_named(const char *name);      /* STEPS: none */
-/* What kind of device it is, as foreign(). */
-const char *device_kind(const struct stock_row *r, bool french);
 
-/* --- page_todo.c --- */
+/* --- page_home.c --- */
 
 /* An item of what waits: its title, then what follows is said of it, then its buttons, in the end a
  * link; path NULL: none. */

@@ -1,7 +1,6 @@
 /* Writes the questions of an act. */
 #include "cli/web/form.h"
 
-#include <stdarg.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -23,21 +22,6 @@
 #define RECIPIENT_ACTS 300
 /* The answer "another one", a disk whose serial number is typed beside it. */
 #define OTHER "?"
-
-const char *ui_text(const char *format, ...)
-{
-	char *text;
-	va_list args;
-	va_start(args, format);
-	const int size = vasprintf(&text, format, args);
-	va_end(args);
-	if (size < 0)
-		return "";
-	struct buffer *out = text_new();
-	write_bytes(out, text, (size_t)size);
-	free(text);
-	return text_end(out);
-}
 
 /* --- what is sent --- */
 

@@ -8,9 +8,6 @@
 #include "cli/scan/act.h"
 #include "cli/web/web.h"
 
-/* Formats a string that lives as long as those of foreign(). */
-const char *ui_text(const char *format, ...) __attribute__((format(printf, 1, 2)));
-
 /* Answers are sent under this and the name of their field. */
 #define ANSWER "a."
 

@@ -337,12 +337,12 @@ static void show_table(struct visit *v, const struct drop *d, const json_t *list
 /* The same list once more: nobody is asked what it does not say, unless the devices came again. */
 static void show_known(struct visit *v, const struct drop *d, const json_t *before)
 {
-	char words[FAULT_TEXT_MAX], day[TIME_TEXT], n[NUMBER_TEXT];
+	char words[FAULT_TEXT_MAX], n[NUMBER_TEXT];
 	struct civil at;
 	civil_parse(text_in(before, "time"), 0, &at);
 	snprintf(words, sizeof words, _("This list is recorded already, since %s (rows: %s). Nothing is "
 					"recorded twice."),
-		 date_text(civil_to_ms(&at), at.zone_minutes, v->who->french, day),
+		 ui_day(civil_to_ms(&at), at.zone_minutes),
 		 number_text(number_in(before, "rows"), v->who->french, n));
 	frame_note(v, "good", words);
 	html(v, "<div class=\"card\"><p>%s</p>\n<p><a href=\"%s?again=1\">%s</a></p></div>\n",
@@ -630,7 +630,6 @@ static void show_left(struct visit *v, const struct task *t, uint64_t count, con
 static void show_before(struct visit *v, const json_t *j, uint64_t count)
 {
 	const json_t *one;
-	char day[TIME_TEXT];
 	size_t k;
 	import_total(v, count, dngettext("tracd", "file was recorded already: nothing is recorded twice",
 					 "files were recorded already: nothing is recorded twice", count));
@@ -640,7 +639,7 @@ static void show_before(struct visit *v, const json_t *j, uint64_t count)
 		civil_parse(text_in(one, "time"), 0, &at);
 		html(v, "<li>%s%s", device_link(text_in(one, "device"), ""), _(": "));
 		html(v, _("recorded on %s"),
-			date_text(civil_to_ms(&at), at.zone_minutes, v->who->french, day));
+			ui_day(civil_to_ms(&at), at.zone_minutes));
 		html(v, "</li>\n");
 	}
 	html(v, "</ul>\n");
@@ -1010,9 +1009,9 @@ static int record_drop(struct visit *v, struct fault *f)
 }
 
 const struct web_page pages_import[] = {
-	{ "/import/piece", NULL, WEB_HERE, take_piece },
-	{ "/import/record", NULL, WEB_HERE, record_drop },
-	{ "/import/pdf", NULL, WEB_APART, delete_pdf },
-	{ "/import", N_("Import"), WEB_APART, web_import },
+	{ "/import/piece", WEB_HERE, take_piece },
+	{ "/import/record", WEB_HERE, record_drop },
+	{ "/import/pdf", WEB_APART, delete_pdf },
+	{ "/import", WEB_APART, web_import },
 	{ 0 },
 };

@@ -15,7 +15,7 @@ static bool is_kept(const char *argument, const char *replaced)
 {
 	static const char *const kept[] = {
 		"step",  "sort", "down", "type", "memory", "disk", "shelf",
-		"stage", "lot",  "q",    "year", "show",   "day",
+		"stage", "lot",  "q",    "year", "show",   "day",  "way",
 	};
 	for (size_t i = 0; i < sizeof kept / sizeof *kept; i++) {
 		if (strcmp(argument, kept[i]) == 0)

@@ -5,6 +5,8 @@
 #include "cli/web/ui.h"
 
 #define LIST_PAGE 25
+/* The most rows of a table: the departures that are sorted or filtered at a time. */
+#define LIST_ROWS_MAX 200
 
 /* --- the pages --- */
 
@@ -45,7 +47,7 @@ int search_serials(struct visit *v, const char *typed, bool to_tray, struct faul
 /* --- device_table.c --- */
 
 /* The columns that follow the step. */
-enum table_kind { TABLE_HERE, TABLE_RESERVED, TABLE_LENT, TABLE_LEFT };
+enum table_kind { TABLE_HERE, TABLE_RESERVED, TABLE_LENT, TABLE_LEFT, TABLE_EXPECTED };
 
 struct device_table {
 	enum table_kind kind;
@@ -54,11 +56,14 @@ struct device_table {
 	char *const *device;
 	char *const *reference; /* of an event of each device; NULL: they are not known */
 	char *const *remark;    /* text that is shown under each model, or NULL */
+	char *const *source;    /* TABLE_EXPECTED: the donor or lot of each device */
 	const char *sort;       /* the current order; NULL: the columns are not links */
 	bool is_descending;
+	/* tracd cannot sort or filter departures, so the table does. "" selects all. */
+	const char *type, *way;
 };
 /* Looks the devices up, and writes their table with a check box for each. Call it inside
- * device_form_begin() and "</form>". */
+ * device_form_begin() and "</form>". Returns the number of rows, or -1. */
 int device_table_write(struct visit *v, const struct device_table *t, struct fault *f);
 /* The same rows for a CSV file, with the titles if the answer is still empty. */
 int device_table_export(struct visit *v, const struct device_table *t, struct fault *f);

@@ -104,7 +104,7 @@ static int web_look(struct visit *v, struct fault *f)
 }
 
 const struct web_page pages_look[] = {
-	{ "/look", NULL, WEB_APART, web_look },
-	{ "/scan", NULL, WEB_APART, web_look },        /* of released pages */
+	{ "/look", WEB_APART, web_look },
+	{ "/scan", WEB_APART, web_look },        /* of released pages */
 	{ 0 },
 };

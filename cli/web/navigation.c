@@ -313,9 +313,9 @@ static int show_help(struct visit *v, struct fault *f)
 }
 
 const struct web_page pages_frame[] = {
-	{ "/sending", NULL, WEB_APART, show_sending },
-	{ "/who", NULL, WEB_HERE, show_who },
-	{ "/more", NULL, WEB_APART, show_more },
-	{ "/help", NULL, WEB_APART, show_help },
+	{ "/sending", WEB_APART, show_sending },
+	{ "/who", WEB_HERE, show_who },
+	{ "/more", WEB_APART, show_more },
+	{ "/help", WEB_APART, show_help },
 	{ 0 },
 };

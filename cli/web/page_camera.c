@@ -214,7 +214,7 @@ static int decode_frame(struct visit *v, struct fault *f)
 }
 
 const struct web_page pages_camera[] = {
-	{ "/camera/frame", NULL, WEB_APART, decode_frame },
-	{ "/camera", NULL, WEB_APART, show_camera },
+	{ "/camera/frame", WEB_APART, decode_frame },
+	{ "/camera", WEB_APART, show_camera },
 	{ 0 },
 };

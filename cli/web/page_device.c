@@ -105,7 +105,7 @@ static void write_notes(struct visit *v, const struct device_page *p)
 {
 	struct remarks n;
 	struct fault f;
-	char day[TIME_TEXT];
+	struct civil day;
 	ui_card_begin(v, _("Notes and photos"),
 		      ui_text("<small>%s</small>", _("They stay at the workshop")));
 	if (p->life)
@@ -117,8 +117,9 @@ static void write_notes(struct visit *v, const struct device_page *p)
 		html(v,
 		     "<p>%s <small>%s</small></p><button class=\"quiet\" data-records name=\"remove\" "
 		     "value=\"%u\">%s</button></form>\n",
-		     foreign(n.at[i].text), remark_day(&n.at[i], v->page.french, day), i + 1,
-		     _("Remove"));
+		     foreign(n.at[i].text),
+		     civil_parse(n.at[i].day, 0, &day) < 0 ? "" : ui_day(civil_to_ms(&day), 0),
+		     i + 1, _("Remove"));
 	}
 	html(v, "<details><summary>%s</summary>\n", _("Add a note"));
 	form_about(v, "/note", " class=\"stack\"", "device", p->talk->typed);

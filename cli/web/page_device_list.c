@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "cli/output/text.h"
+#include "cli/web/deliveries.h"
 #include "cli/web/devices.h"
 #include "cli/web/listing.h"
 #include "proto/wire/unpack.h"
@@ -15,18 +16,24 @@
 #define DEPARTURE_REQUESTS 100
 #define COUNT(array) (sizeof(array) / sizeof *(array))
 
-/* In the order of DeviceView. */
-static const struct {
+#define VIEW(name) TRAC__DEVICE_VIEW__VIEW_##name
+#define VIEWS (VIEW(REPAIR) + 1)
+
+/* In the order of the page. tracd has no list of the expected devices. */
+static const struct tab {
 	const char *name, *title;
 	enum table_kind kind;
-} view[] = {
-	{ "", N_("At the workshop"), TABLE_HERE },
-	{ "wipe", N_("To wipe"), TABLE_HERE },
-	{ "work", N_("To prepare"), TABLE_HERE },
-	{ "ready", N_("Ready to leave"), TABLE_HERE },
-	{ "reserved", N_("Reservations"), TABLE_RESERVED },
-	{ "lent", N_("On loan"), TABLE_LENT },
-	{ "left", N_("Gone"), TABLE_LEFT },
+	Trac__DeviceView view;
+} tabs[] = {
+	{ "", N_("At the workshop"), TABLE_HERE, VIEW(HERE) },
+	{ "wipe", N_("To wipe"), TABLE_HERE, VIEW(WIPE) },
+	{ "work", N_("To prepare"), TABLE_HERE, VIEW(WORK) },
+	{ "repair", N_("To repair"), TABLE_HERE, VIEW(REPAIR) },
+	{ "ready", N_("Ready to leave"), TABLE_HERE, VIEW(READY) },
+	{ "reserved", N_("Reservations"), TABLE_RESERVED, VIEW(RESERVED) },
+	{ "lent", N_("On loan"), TABLE_LENT, VIEW(LENT) },
+	{ "expected", N_("Awaited"), TABLE_EXPECTED, VIEW(HERE) },
+	{ "left", N_("Gone"), TABLE_LEFT, VIEW(LEFT) },
 };
 /* In the order of DeviceOrder and of DiskFilter. */
 static const char *const orders[] = { "date", "model", "serial", "memory",
@@ -48,15 +55,30 @@ static unsigned read_memory_gb(const char *text)
 	return gb < 10000 ? (unsigned)gb : 0;
 }
 
-static Trac__DevicesRequest read_request(const struct visit *v)
+static const struct tab *read_tab(const struct visit *v)
 {
 	const char *step = *visit_arg(v, "data") ? "wipe" : visit_arg(v, "step");
+	for (const struct tab *t = tabs; t < tabs + COUNT(tabs); t++) {
+		if (strcmp(t->name, step) == 0)
+			return t;
+	}
+	return tabs;
+}
+
+/* Whether the user has sorted or filtered the departures. */
+static bool is_arranged(const struct visit *v)
+{
+	return read_tab(v)->kind == TABLE_LEFT
+	       && (*visit_arg(v, "sort") || *visit_arg(v, "type") || *visit_arg(v, "way"));
+}
+
+static Trac__DevicesRequest read_request(const struct visit *v)
+{
 	const int type = word_value(&trac__device_type__descriptor, visit_arg(v, "type"));
 	Trac__DevicesRequest q = TRAC__DEVICES_REQUEST__INIT;
 	q.has_view = q.has_order = q.has_descending = q.has_skip = q.has_most = true;
 	q.has_device_type = q.has_memory_mb = q.has_disk = true;
-	for (unsigned i = 0; i < COUNT(view); i++)
-		q.view = strcmp(view[i].name, step) == 0 ? (Trac__DeviceView)i : q.view;
+	q.view = read_tab(v)->view;
 	q.order = q.view == TRAC__DEVICE_VIEW__VIEW_LENT && !*visit_arg(v, "sort")
 			  ? TRAC__DEVICE_ORDER__ORDER_DUE
 			  : (Trac__DeviceOrder)find_word(orders, COUNT(orders),
@@ -68,7 +90,7 @@ static Trac__DevicesRequest read_request(const struct visit *v)
 	q.disk = (Trac__DiskFilter)find_word(disks, COUNT(disks), visit_arg(v, "disk"));
 	q.shelf = *visit_arg(v, "shelf") ? (char *)visit_arg(v, "shelf") : NULL;
 	q.skip = q.view == TRAC__DEVICE_VIEW__VIEW_LEFT ? 0 : list_skipped(v);
-	q.most = LIST_PAGE;
+	q.most = is_arranged(v) ? LIST_ROWS_MAX : LIST_PAGE;
 	char *end;
 	q.log = (uint32_t)strtoul(visit_arg(v, "before"), &end, 10);
 	q.has_log = q.has_before = *end == '-';
@@ -84,7 +106,7 @@ static Trac__Reply *ask_once(const struct visit *v, Trac__DevicesRequest *q, str
 	Trac__Reply *r = client_ask_once(v->web->c->home, &request, TRAC__REPLY__BODY_DEVICES, f);
 	if (!r
 	    || (r->devices->n_device == r->devices->n_reference && r->devices->n_device <= q->most
-		&& r->devices->n_in_view >= COUNT(view)))
+		&& r->devices->n_in_view >= VIEWS))
 		return r;
 	unpack_free(r);
 	fault_set(f, FAULT_PROTOCOL, "tracd returned an incomplete list: restart it");
@@ -120,16 +142,20 @@ static bool is_tracd_older(const struct visit *v)
 	return is_older;
 }
 
-static struct device_table table_of(const Trac__DevicesRequest *q, const Trac__DevicesReply *r)
+static struct device_table table_of(const struct visit *v, const Trac__DevicesRequest *q,
+				    const Trac__DevicesReply *r)
 {
+	const struct tab *tab = read_tab(v);
 	return (struct device_table){
-		.kind = view[q->view].kind,
-		.title = _(view[q->view].title),
+		.kind = tab->kind,
+		.title = _(tab->title),
 		.count = (unsigned)r->n_device,
 		.device = r->device,
 		.reference = r->reference,
-		.sort = q->view == TRAC__DEVICE_VIEW__VIEW_LEFT ? NULL : orders[q->order],
+		.sort = tab->kind == TABLE_LEFT && !*visit_arg(v, "sort") ? "" : orders[q->order],
 		.is_descending = q->descending,
+		.type = visit_arg(v, "type"),
+		.way = visit_arg(v, "way"),
 	};
 }
 
@@ -156,19 +182,34 @@ static const char *shelf_label(const char *shelf)
 	return text_end(out);
 }
 
+static const char *way_label(const char *word)
+{
+	const struct act_kind *k = act_kind_named(word);
+	return k ? lang_plural(k->one, k->many, 2) : _("Other");
+}
+
+enum { OF_STOCK = 1, OF_DEPARTURES = 2 };
+
 static const struct filter {
 	const char *name, *title;
+	unsigned lists;
 	const char *(*label)(const char *value);
 	const char *choice[9]; /* none: the shelves that are in use */
 } filters[] = {
 	{ "type",
 	  N_("Type"),
+	  OF_STOCK | OF_DEPARTURES,
 	  act_type_name,
 	  { "laptop", "desktop", "smartphone", "tablet", "screen", "printer", "server",
 	    "network_device" } },
-	{ "memory", N_("Memory"), memory_label, { "4", "8", "16", "32" } },
-	{ "disk", N_("Main disk"), disk_label, { "ssd", "hdd", "none" } },
-	{ "shelf", N_("Shelf"), shelf_label, { NULL } },
+	{ "memory", N_("Memory"), OF_STOCK, memory_label, { "4", "8", "16", "32" } },
+	{ "disk", N_("Main disk"), OF_STOCK, disk_label, { "ssd", "hdd", "none" } },
+	{ "shelf", N_("Shelf"), OF_STOCK, shelf_label, { NULL } },
+	{ "way",
+	  N_("Departure"),
+	  OF_DEPARTURES,
+	  way_label,
+	  { "given", "sold", "lent", "recycled", "other" } },
 };
 
 static void write_choice(struct visit *v, const struct filter *filter, const char *value)
@@ -227,12 +268,15 @@ static int write_choices(struct visit *v, const struct filter *filter, struct fa
 static int write_filters(struct visit *v, struct fault *f)
 {
 	const struct filter *end = filters + COUNT(filters);
+	const unsigned list = read_tab(v)->kind == TABLE_LEFT ? OF_DEPARTURES : OF_STOCK;
 	for (const struct filter *one = filters; one < end; one++) {
 		if (strcmp(one->name, visit_arg(v, "add")) == 0)
 			return write_choices(v, one, f);
 	}
 	for (const struct filter *one = filters; one < end; one++) {
 		const char *value = visit_arg(v, one->name);
+		if (!(one->lists & list))
+			continue;
 		if (*value)
 			html(v,
 			     "<a href=\"%s\" aria-current=\"true\"" ICON(
@@ -249,27 +293,33 @@ static int write_filters(struct visit *v, struct fault *f)
 
 /* --- the page --- */
 
-static void write_tabs(struct visit *v, Trac__DeviceView current, const Trac__DevicesReply *r)
+static void write_tabs(struct visit *v, const Trac__DevicesReply *r)
 {
 	char number[NUMBER_ROOM];
-	html(v, "<nav class=\"tabs\" aria-label=\"%s\">", _("Stage"));
-	for (unsigned i = 0; i < COUNT(view); i++) {
-		html(v, "<a href=\"%s\"%s>%s", list_address(v, "step", view[i].name),
-		     i == current ? " aria-current=\"true\"" : "", _(view[i].title));
-		if (view[i].kind != TABLE_LEFT)
+	html(v, "<nav class=\"tabs many\" aria-label=\"%s\">", _("Stage"));
+	for (const struct tab *t = tabs; t < tabs + COUNT(tabs); t++) {
+		html(v, "<a href=\"%s\"%s>%s", list_address(v, "step", t->name),
+		     t == read_tab(v) ? " aria-current=\"true\"" : "", _(t->title));
+		if (t->kind < TABLE_LEFT)
 			html(v, " <span class=\"badge\">%s</span>",
-			     html_number(&v->page, r->in_view[i], number));
+			     html_number(&v->page, r->in_view[t->view], number));
 		html(v, "</a>\n");
 	}
 	html(v, "</nav>\n");
 }
 
-static void write_older_link(struct visit *v, const Trac__DevicesReply *r)
+static void write_older_link(struct visit *v, const Trac__DevicesReply *r, unsigned shown)
 {
+	const bool is_first = !*visit_arg(v, "before");
 	char before[2 * NUMBER_ROOM];
 	snprintf(before, sizeof before, "%u-%llu", r->next_log, (unsigned long long)r->next_before);
-	html(v, "<nav class=\"picked\" aria-label=\"%s\"><p></p>", _("Pages"));
-	if (*visit_arg(v, "before"))
+	html(v, "<nav class=\"picked\" aria-label=\"%s\"><p><b>", _("Pages"));
+	html(v, dngettext("trac", "%u device", "%u devices", shown), shown);
+	html(v, "</b>");
+	if (is_arranged(v) && (r->has_next_log || !is_first))
+		html(v, _(" among %u consecutive departures"), (unsigned)r->n_device);
+	html(v, "</p>");
+	if (!is_first)
 		html(v, "%s", ui_link("quiet", "", list_address(v, "", ""), _("Newest")));
 	if (r->has_next_log)
 		html(v, "%s", ui_link("quiet", "", list_address(v, "before", before), _("Older")));
@@ -279,8 +329,7 @@ static void write_older_link(struct visit *v, const Trac__DevicesReply *r)
 static int write_list(struct visit *v, const Trac__DevicesRequest *q, const Trac__DevicesReply *r,
 		      struct fault *f)
 {
-	const struct device_table table = table_of(q, r);
-	const bool has_left = table.kind == TABLE_LEFT;
+	const struct device_table table = table_of(v, q, r);
 	struct buffer *export = text_new();
 	if (r->found)
 		write_format(export,
@@ -288,30 +337,58 @@ static int write_list(struct visit *v, const Trac__DevicesRequest *q, const Trac
 			     list_address(v, "csv", "1"), _("Export"));
 	ui_head(v, _("Devices"), "", text_end(export));
 	device_form_begin(v);
-	write_tabs(v, q->view, r);
-	if (has_left) {
-		html(v, "<div class=\"picked\"><p>%s</p>", _("The last departure comes first."));
-	} else {
-		html(v, "<div class=\"picked\"><nav class=\"chips\" aria-label=\"%s\">",
-		     _("Filters"));
-		if (write_filters(v, f) < 0)
-			return -1;
-		html(v, "</nav>");
-	}
+	write_tabs(v, r);
+	html(v, "<div class=\"picked\"><nav class=\"chips\" aria-label=\"%s\">", _("Filters"));
+	if (write_filters(v, f) < 0)
+		return -1;
+	html(v, "</nav>");
 	if (table.count)
 		device_form_button(v);
 	html(v, "</div>\n");
+	const int shown = table.count ? device_table_write(v, &table, f) : 0;
+	if (shown < 0)
+		return -1;
 	if (!table.count)
 		ui_empty(v, ICON("laptop"), _("No device in this list"),
 			 r->in_view[q->view] ? _("Remove a filter to see more.") : "");
-	else if (device_table_write(v, &table, f) < 0)
-		return -1;
-	if (has_left)
-		write_older_link(v, r);
+	if (table.kind == TABLE_LEFT)
+		write_older_link(v, r, (unsigned)shown);
 	else if (r->found)
 		list_pager(v, r->found);
 	html(v, "</form>\n");
 	return 0;
+}
+
+static int write_expected(struct visit *v, const Trac__DevicesReply *r, struct fault *f)
+{
+	char *device[LIST_PAGE], *source[LIST_PAGE];
+	struct device_table table = {
+		.kind = TABLE_EXPECTED, .title = _("Awaited"), .device = device, .source = source
+	};
+	struct deliveries all;
+	int rc = deliveries_find(&all, v->web->c->home, f);
+	void *at = json_object_iter(all.missing);
+	for (unsigned i = 0; at && table.count < LIST_PAGE; i++) {
+		device[table.count] = (char *)json_object_iter_key(at);
+		source[table.count] = (char *)json_string_value(json_object_iter_value(at));
+		table.count += i >= list_skipped(v);
+		at = json_object_iter_next(all.missing, at);
+	}
+	ui_head(v, _("Devices"), "", "");
+	device_form_begin(v);
+	write_tabs(v, r);
+	html(v, "<div class=\"picked\"><p>%s</p>",
+	     _("Recent deliveries. The page of a donor also shows its older ones."));
+	if (table.count)
+		device_form_button(v);
+	html(v, "</div>\n");
+	if (!table.count)
+		ui_empty(v, ICON("truck"), _("No device in this list"), "");
+	else if (rc == 0 && (rc = device_table_write(v, &table, f)) > 0)
+		list_pager(v, json_object_size(all.missing));
+	html(v, "</form>\n");
+	deliveries_clear(&all);
+	return rc < 0 ? -1 : 0;
 }
 
 static int export_list(struct visit *v, Trac__DevicesRequest q, struct fault *f)
@@ -323,7 +400,7 @@ static int export_list(struct visit *v, Trac__DevicesRequest q, struct fault *f)
 		Trac__Reply *r = ask(v, q, f);
 		if (!r)
 			return -1;
-		const struct device_table table = table_of(&q, r->devices);
+		const struct device_table table = table_of(v, &q, r->devices);
 		found = r->devices->found;
 		rc = found <= EXPORT_MAX ? device_table_export(v, &table, f)
 					 : fault_set(f, FAULT_LIMIT,
@@ -374,7 +451,7 @@ int devices_show(struct visit *v, struct fault *f)
 		return devices_find(v, visit_arg(v, "q"), f);
 	if (*visit_arg(v, "stage") || *visit_arg(v, "lot"))
 		return show_selection(v, NULL, f);
-	if (*visit_arg(v, "csv"))
+	if (*visit_arg(v, "csv") && read_tab(v)->kind < TABLE_LEFT)
 		return export_list(v, q, f);
 	Trac__Reply *r = ask(v, q, f);
 	if (!r && f->code == FAULT_INPUT && is_tracd_older(v)) {
@@ -388,7 +465,8 @@ int devices_show(struct visit *v, struct fault *f)
 	if (!r)
 		return -1;
 	frame_begin(v, _("Devices"));
-	const int rc = write_list(v, &q, r->devices, f);
+	const int rc = read_tab(v)->kind == TABLE_EXPECTED ? write_expected(v, r->devices, f)
+							   : write_list(v, &q, r->devices, f);
 	frame_end(v);
 	unpack_free(r);
 	return rc;
@@ -396,11 +474,11 @@ int devices_show(struct visit *v, struct fault *f)
 
 int devices_put_checked(struct visit *v, struct fault *f)
 {
-	char *device[LIST_PAGE];
+	char *device[LIST_ROWS_MAX];
 	unsigned count = 0;
 	if (!v->is_post)
 		return visit_go(v, "/devices");
-	for (unsigned i = 0; i < v->args.count && count < LIST_PAGE; i++) {
+	for (unsigned i = 0; i < v->args.count && count < LIST_ROWS_MAX; i++) {
 		if (strcmp(v->args.at[i].name, "device") == 0)
 			device[count++] = v->args.at[i].value;
 	}

@@ -6,6 +6,7 @@
 #include "cli/output/clock.h"
 #include "cli/output/text.h"
 #include "cli/scan/donations.h"
+#include "cli/web/devices.h"
 #include "cli/web/donor_page.h"
 
 #define LOTS_SHOWN 100
@@ -102,6 +103,18 @@ static void write_certificate(struct visit *v, const struct donations *d)
 	html(v, "</button></form>");
 }
 
+/* Returns false if no announced device is missing. */
+static bool write_arrival(struct visit *v, const struct donations *d)
+{
+	unsigned i = 0;
+	while (i < d->count && !(d->at[i].trouble & TROUBLE_ABSENT && d->at[i].source == 0))
+		i++;
+	if (i < d->count)
+		tray_button(v, "donor", *d->donor.number ? d->donor.number : d->donor.name,
+			    _("Scan the arrival"));
+	return i < d->count;
+}
+
 static void write_head(struct visit *v, const struct donations *d, bool has_year)
 {
 	const struct donor *donor = &d->donor;
@@ -117,8 +130,9 @@ static void write_head(struct visit *v, const struct donations *d, bool has_year
 		     : strlen(donor->number) == SIRET_SIZE ? "SIRET"
 							   : "SIREN",
 		     donor_number_text(donor));
-	html(v, "</p></div><div class=\"actions\">%s",
-	     ui_link("", ICON("upload"), "/import", _("Import a list")));
+	html(v, "</p></div><div class=\"actions\">");
+	if (!write_arrival(v, d))
+		html(v, "%s", ui_link("", ICON("upload"), "/import", _("Import a list")));
 	if (has_year)
 		write_certificate(v, d);
 	html(v, "</div></header>\n");
@@ -238,13 +252,13 @@ static void write_number(struct visit *v, const char *class, bool is_known, unsi
 
 static void write_lot(struct visit *v, const struct donation *newest, const struct sums *s)
 {
-	char day[NUMBER_ROOM], iso[NUMBER_ROOM];
+	char iso[NUMBER_ROOM];
 	html(v, "<tr><th scope=\"row\"><a href=\"%s\">%s</a> <small>",
 	     *newest->lot ? list_address(v, "lot", newest->lot)
 			  : list_address(v, "day", html_iso_day(newest->day_ms, iso)),
 	     *newest->lot ? foreign(newest->lot) : _("Without a lot name"));
 	html(v, newest->has_arrived ? _("Received on %s") : _("Announced on %s"),
-	     html_day(&v->page, newest->day_ms, day));
+	     ui_day(newest->day_ms, 0));
 	html(v, "</small></th>");
 	write_number(v, "num wide", s->announced, s->announced);
 	write_number(v, "num", s->arrived, s->arrived);
@@ -361,29 +375,17 @@ static void show_locks(struct visit *v, const struct donations *d)
 
 /* --- the page --- */
 
-static void write_tasks(struct visit *v, const struct donations *d)
+static void write_locked(struct visit *v, const struct donations *d)
 {
-	unsigned locked = 0, absent = 0;
-	for (unsigned i = 0; i < d->count; i++) {
+	unsigned locked = 0;
+	for (unsigned i = 0; i < d->count; i++)
 		locked += d->at[i].locks != 0;
-		absent += d->at[i].trouble & TROUBLE_ABSENT && d->at[i].source == 0;
-	}
 	if (locked)
-		html(v, "<div class=\"note warn\"" ICON("lock-fill") "><p><b>%s</b></p>%s</div>\n",
+		html(v, "<div class=\"note\"" ICON("key") "><p>%s</p>%s</div>\n",
 		     counted(ngettext("%u device is locked: only the donor can release it.",
 				      "%u devices are locked: only the donor can release them."),
 			     locked),
 		     ui_link("quiet", "", list_address(v, "show", "locks"), _("List to unlock")));
-	if (!absent)
-		return;
-	html(v, "<div class=\"note\"" ICON("truck") "><p>%s</p>",
-	     counted(ngettext("%u announced device has not arrived.",
-			      "%u announced devices have not arrived."),
-		     absent));
-	form_about(v, "/tray", FORM_ONE, "code",
-		   *d->donor.number ? d->donor.number : d->donor.name);
-	html(v, "<button class=\"quiet\" name=\"do\" value=\"donor\">%s</button></form></div>\n",
-	     _("They are here: scan them"));
 }
 
 static void write_record(struct visit *v, const struct donor *d, bool is_incomplete)
@@ -413,7 +415,7 @@ static int show_overview(struct visit *v, const struct donations *d, struct faul
 	write_years(v, d);
 	write_figures(v, d, &year);
 	write_troubles(v, &year);
-	write_tasks(v, d);
+	write_locked(v, d);
 	const int rc = d->count ? write_lots(v, d, f) : 0;
 	if (donor->type != TRAC__DONOR_TYPE__INDIVIDUAL)
 		write_record(v, donor, !*donor->name || !*donor->number);

@@ -121,7 +121,6 @@ static void write_entry(struct visit *v, const struct entry *e)
 	const struct donor *d = &e->donor;
 	const char *type = word_label(&trac__donor_type__descriptor, d->type, v->page.french);
 	const bool is_private = d->type == TRAC__DONOR_TYPE__INDIVIDUAL;
-	char day[NUMBER_ROOM];
 	html(v, "<tr><th scope=\"row\"><a href=\"%s\">%s</a>", donor_path(d),
 	     foreign(donor_title(d)));
 	if (!*d->name)
@@ -131,7 +130,7 @@ static void write_entry(struct visit *v, const struct entry *e)
 	     *d->number   ? donor_number_text(d)
 	     : is_private ? "–"
 			  : ui_badge(UI_WARN, "", _("SIRET missing")),
-	     html_day(&v->page, e->last_ms + clock_zone(e->last_ms) * INT64_C(60000), day));
+	     ui_local_day(e->last_ms));
 }
 
 static void write_roster(struct visit *v, const struct roster *r, unsigned skipped)

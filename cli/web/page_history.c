@@ -7,7 +7,7 @@
 #include "cli/output/clock.h"
 #include "cli/output/text.h"
 #include "cli/scan/history.h"
-#include "cli/web/devices.h"
+#include "cli/web/device_page.h"
 #include "cli/web/listing.h"
 
 /* The bar shows no older action. */
@@ -16,11 +16,6 @@
 #define FOUND_ACTIONS 300
 #define TODAY_ACTIONS 4
 #define LATER_SHOWN 50
-
-static const char *clock_text(const struct visit *v, int64_t ms, char out[TIME_TEXT])
-{
-	return strrchr(time_text(ms, clock_zone(ms), v->page.french, out), ' ') + 1;
-}
 
 static const char *day_text(const struct visit *v, int64_t ms, char out[NUMBER_ROOM])
 {
@@ -116,7 +111,7 @@ unsigned acts_write(struct visit *v, const char *asked, bool today)
 {
 	const unsigned most = today ? TODAY_ACTIONS : FOUND_ACTIONS;
 	struct acts all = { .home = v->web->c->home, .with_recipients = true };
-	char now[NUMBER_ROOM], day[NUMBER_ROOM], time[TIME_TEXT];
+	char now[NUMBER_ROOM], day[NUMBER_ROOM];
 	struct people book;
 	struct fault f;
 	unsigned shown = 0;
@@ -136,7 +131,7 @@ unsigned acts_write(struct visit *v, const char *asked, bool today)
 		if (!*one->entries || (*asked && !(person && people_is_meant(person, asked))))
 			continue;
 		shown++;
-		write_row(v, &all, &book, one, today ? clock_text(v, one->ms, time) : day);
+		write_row(v, &all, &book, one, today ? ui_clock(one->ms) : ui_local_day(one->ms));
 	}
 	html(v, "</ul>\n");
 	people_close(&book);
@@ -146,7 +141,7 @@ unsigned acts_write(struct visit *v, const char *asked, bool today)
 
 static void write_days(struct visit *v, const struct acts *all, unsigned count)
 {
-	char today[NUMBER_ROOM], open[NUMBER_ROOM] = "", day[NUMBER_ROOM], time[TIME_TEXT];
+	char today[NUMBER_ROOM], open[NUMBER_ROOM] = "", day[NUMBER_ROOM];
 	struct people book;
 	people_open(&book, all->home);
 	day_text(v, clock_now_ms(), today);
@@ -160,7 +155,7 @@ static void write_days(struct visit *v, const struct acts *all, unsigned count)
 			html(v, "<ul class=\"rows history\">\n");
 			memcpy(open, day, sizeof open);
 		}
-		write_row(v, all, &book, one, clock_text(v, one->ms, time));
+		write_row(v, all, &book, one, ui_clock(one->ms));
 	}
 	html(v, "%s", *open ? "</ul>\n</section>\n" : "");
 	people_close(&book);
@@ -202,7 +197,6 @@ int history_show(struct visit *v, struct fault *f)
 static void write_bar(struct visit *v, const struct acts *all, const struct act_done *last)
 {
 	struct acts origin = { .home = all->home, .is_offline = all->is_offline };
-	char time[TIME_TEXT];
 	struct people book;
 	const bool is_restored = is_undo(last) && history_find_origin(last, &origin);
 	const struct act_done *one = origin.count ? origin.at : last;
@@ -212,12 +206,11 @@ static void write_bar(struct visit *v, const struct acts *all, const struct act_
 	html(v, "<div class=\"note ok\"><p><b>");
 	if (last == one)
 		html(v, counts ? _("Recorded at %s:") : _("Recorded at %s, then undone:"),
-		     clock_text(v, last->ms, time));
+		     ui_clock(last->ms));
 	else if (counts != is_restored)
 		html(v, "%s", counts ? _("Restored:") : _("Undone:"));
 	else
-		html(v, counts ? _("Restored at %s:") : _("Undone at %s:"),
-		     clock_text(v, last->ms, time));
+		html(v, counts ? _("Restored at %s:") : _("Undone at %s:"), ui_clock(last->ms));
 	html(v, "</b> <span class=\"what\">%s</span></p>", sentence(v, all, &book, last));
 	if (!is_undo(one))
 		write_buttons(v, one);
@@ -259,7 +252,6 @@ static void add_dependent(void *ctx, const struct view *view, const char *device
 {
 	struct dependents *d = ctx;
 	const struct brief b = { .view = view, .french = d->visit->page.french, .out = stdout };
-	char day[TIME_TEXT];
 	if (d->count++ >= LATER_SHOWN)
 		return;
 	struct buffer *text = text_new();
@@ -267,7 +259,7 @@ static void add_dependent(void *ctx, const struct view *view, const char *device
 	write_format(&d->rows,
 		     "<li><p><a href=\"/device/%s\"><code>%s</code></a> <small>%s · %s</small></p>"
 		     "</li>\n",
-		     coded(device), foreign(device), brief_day(&b, line->input, day),
+		     coded(device), foreign(device), device_event_day(line->input),
 		     foreign(text_end(text)));
 }
 

@@ -5,36 +5,26 @@
 #include <unistd.h>
 
 #include "cli/device/alarms.h"
-#include "cli/device/lot.h"
-#include "cli/files/donors.h"
+#include "cli/home/client.h"
 #include "cli/home/home.h"
-#include "cli/import/inbox.h"
 #include "cli/output/clock.h"
 #include "cli/output/text.h"
 #include "cli/scan/scan_keep.h"
 #include "cli/scan/talk_say.h"
-#include "cli/web/devices.h"
+#include "cli/web/deliveries.h"
+#include "cli/web/device_page.h"
 #include "cli/web/import.h"
 #include "cli/web/page_inbox.h"
-#include "cli/web/ui.h"
+#include "proto/device/specs.h"
+#include "proto/wire/unpack.h"
 
 /* Alarms and failed wipes that get a row each. */
 #define SHOWN_MAX 20
 #define DISKS_MAX 50
-/* Recent lots and donors whose missing devices are counted. Each costs a query to tracd. */
-#define LOTS_MAX 6
-#define LOT_MS (60 * 86400 * INT64_C(1000))
-
-struct delivery {
-	struct lot_name name;
-	unsigned missing, arrived; /* of the announced devices */
-	bool has_begun;            /* some of its devices have arrived */
-};
-
 struct overview {
 	struct stock devices, disks;
-	unsigned delivery_count;
-	struct delivery delivery[LOTS_MAX];
+	struct deliveries deliveries;
+	struct inbox inbox;
 };
 
 static void begin_item(struct visit *v, const char *tile, const char *title)
@@ -75,7 +65,14 @@ static void write_failed(struct visit *v, const struct stock *s)
 		if (r->data != DATA_FAILED)
 			continue;
 		struct buffer *title = text_new(), *path = text_new();
-		write_format(title, _("Failed wipe: %s"), device_kind(r, v->page.french));
+		const char *type = word_label(&trac__device_type__descriptor, r->type,
+					      v->page.french);
+		char model[TEXT_MAX + 1];
+		model_name(r->brand, r->model, model);
+		write_format(title, _("Failed wipe: %s"),
+			     *model ? foreign(model)
+			     : type ? type
+				    : "");
 		write_format(title, " <code>%s</code>", foreign(r->device));
 		write_format(path, "/device/%s", coded(*r->device ? r->device : r->reference));
 		ui_row_begin(v, ui_tile(UI_RISK, ""), text_end(path), text_end(title),
@@ -121,16 +118,11 @@ static void write_disks(struct visit *v, const struct stock *s, bool have_failed
 }
 
 /* Such a wipe is usually recorded on arrival, but not if its report identifies nothing. */
-static void write_inbox_failures(struct visit *v)
+static void write_inbox_failures(struct visit *v, const struct inbox *in)
 {
-	struct fault ignored; /* the page of the inbox reports it */
-	struct inbox in;
 	unsigned count = 0;
-	if (inbox_load(&in, v->web->c->home, &ignored) == 0) {
-		for (unsigned i = 0; i < in.bench_count; i++)
-			count += in.bench[i].failures;
-	}
-	inbox_clear(&in);
+	for (unsigned i = 0; i < in->bench_count; i++)
+		count += in->bench[i].failures;
 	if (!count)
 		return;
 	ui_row_begin(v, ui_tile(UI_RISK, ""), "/inbox",
@@ -154,7 +146,7 @@ static int write_alarms(struct visit *v, struct fault *f)
 		const struct life *l = a->device >= 0 ? &k.view.lives.life[a->device] : NULL;
 		const int ident = l ? life_ident(l) : -1;
 		const char *number = ident >= 0 ? l->ident[ident].value : a->said ? a->said : "";
-		char day[TIME_TEXT], entry[REFERENCE_MAX];
+		char entry[REFERENCE_MAX];
 		struct buffer *text = text_new();
 		if (a->healed || strcmp(a->at->author, v->web->member) != 0)
 			continue;
@@ -162,7 +154,7 @@ static int write_alarms(struct visit *v, struct fault *f)
 		brief_event(&b, a->at, text);
 		todo_begin(v, true, _("Left with data on it"));
 		html(v, "%s%s%s (%s). %s", device_link(number, ""), _(": "),
-		     foreign(text_end(text)), brief_day(&b, a->at, day),
+		     foreign(text_end(text)), device_event_day(a->at),
 		     _("Get it back and wipe it, or tell its donor. Was it wiped before? Record that."));
 		todo_buttons(v);
 		bundle_reference(k.view.entry[a->at - k.view.input], entry);
@@ -175,75 +167,33 @@ static int write_alarms(struct visit *v, struct fault *f)
 
 /* --- announced devices that have not arrived --- */
 
-/* seen: the first missing device of each delivery, because a donor and its lot have the same. */
-static void add_delivery(const struct visit *v, const struct lot_name *name, struct fields *seen,
-			 struct overview *o)
-{
-	const struct lot_choice choice = { .lot = name->is_donor ? NULL : name->name,
-					   .donor = name->is_donor ? name->name : NULL };
-	const char *first = NULL;
-	struct lot_report r;
-	struct fault ignored;
-	const bool is_read = lot_report_ask(&r, v->web->c->home, &choice, &ignored) == 0;
-	for (unsigned i = 0; is_read && i < r.lot.count && !first; i++) {
-		if (r.lot.row[i].match == LOT_MISSING)
-			first = r.lot.row[i].announced.value;
-	}
-	if (first && !fields_value(seen, first) && fields_add(seen, first, "", &ignored) == 0) {
-		/* A donor's earlier or unannounced devices are no part of this delivery. */
-		const unsigned arrived = r.lot.number[LOT_ARRIVED] + r.lot.number[LOT_MISMATCH];
-		o->delivery[o->delivery_count++] = (struct delivery){
-			.name = *name,
-			.missing = r.lot.number[LOT_MISSING],
-			.arrived = arrived,
-			.has_begun = name->is_donor ? arrived > 0 : lot_report_received(&r) > 0,
-		};
-	}
-	lot_report_clear(&r);
-}
-
-static int find_deliveries(const struct visit *v, struct overview *o, struct fault *f)
-{
-	struct lot_names l;
-	struct fields seen = { 0 };
-	const int rc = lot_names_ask(&l, v->web->c->home, LOTS_MAX, f);
-	const int64_t since_ms = clock_now_ms() - LOT_MS;
-	for (unsigned i = 0;
-	     rc == 0 && i < l.count && o->delivery_count < LOTS_MAX && l.at[i].time_ms > since_ms;
-	     i++)
-		add_delivery(v, &l.at[i], &seen, o);
-	fields_clear(&seen);
-	free(l.at);
-	return rc;
-}
-
-static unsigned count_deliveries(const struct overview *o, bool has_begun)
+static unsigned count_deliveries(const struct deliveries *all, bool has_begun)
 {
 	unsigned count = 0;
-	for (unsigned i = 0; i < o->delivery_count; i++)
-		count += o->delivery[i].has_begun == has_begun;
+	for (unsigned i = 0; i < all->count; i++)
+		count += all->at[i].has_begun == has_begun;
 	return count;
 }
 
-static void write_deliveries(struct visit *v, const struct overview *o, bool has_begun)
+static void write_deliveries(struct visit *v, const struct deliveries *all, bool has_begun)
 {
-	for (const struct delivery *d = o->delivery; d < o->delivery + o->delivery_count; d++) {
+	for (const struct delivery *d = all->at; d < all->at + all->count; d++) {
 		if (d->has_begun != has_begun)
 			continue;
-		const char *title =
-			has_begun ? dngettext("trac", "%s announced device has not arrived",
-					      "%s announced devices have not arrived", d->missing)
-				  : dngettext("trac", "%s device is expected",
-					      "%s devices are expected", d->missing);
-		begin_item(v, has_begun ? ui_tile(UI_WARN, "") : ui_tile(UI_PLAIN, ICON("truck")),
-			   with_count(v, title, d->missing));
-		char donor[DONOR_NAME_SIZE];
-		const bool is_named = d->name.is_donor
-				      && donors_name(v->web->c->home, d->name.name, donor);
-		html(v, "%s", foreign(is_named ? donor : d->name.name));
 		if (has_begun) {
-			html(v, " · ");
+			todo_begin(v, false,
+				   with_count(v,
+					      dngettext("trac",
+							"%s announced device has not arrived",
+							"%s announced devices have not arrived",
+							d->missing),
+					      d->missing));
+			html(v, "%s · ", foreign(d->title));
 			html(v, _("arrived: %u of %u"), d->arrived, d->arrived + d->missing);
+		} else {
+			begin_item(v, ui_tile(UI_PLAIN, ICON("truck")), foreign(d->title));
+			html(v, dngettext("trac", "%u device", "%u devices", d->missing),
+			     d->missing);
 		}
 		todo_buttons(v);
 		tray_button(v, d->name.is_donor ? "donor" : "lot", d->name.name,
@@ -316,36 +266,75 @@ static void write_stage(struct visit *v, const char *path, const char *look, con
 	     look, name, count, line);
 }
 
+/* "including 3 failed", or "" for none. */
+static const char *if_any(const struct visit *v, const char *template, uint64_t count)
+{
+	return count ? with_count(v, template, count) : "";
+}
+
+/* The devices that final users received in this month: the indicator I03t. */
+static void write_handed_over(struct visit *v, int64_t now_ms)
+{
+	const unsigned month = month_of(now_ms + clock_zone(now_ms) * INT64_C(60000));
+	char period[NUMBER_ROOM], *figure = "I03t";
+	Trac__IndicatorRequest asked = TRAC__INDICATOR_REQUEST__INIT;
+	Trac__Request request = TRAC__REQUEST__INIT;
+	struct fault ignored; /* the number is then shown as unknown */
+	snprintf(period, sizeof period, "%04u-%02u", month / 12, month % 12 + 1);
+	asked.from = asked.to = period;
+	asked.structure = v->web->member;
+	asked.figure = &figure;
+	asked.n_figure = 1;
+	request.body_case = TRAC__REQUEST__BODY_INDICATORS;
+	request.indicators = &asked;
+	Trac__Reply *r = client_ask_once(v->web->c->home, &request, TRAC__REPLY__BODY_INDICATORS,
+					 &ignored);
+	const bool is_known = r && r->indicators->n_figure == 1;
+	write_stage(v, "/devices?step=left", ICON("house-heart"),
+		    ui_text(_("Gone in %s"), html_month_short(&v->page, month)),
+		    is_known ? with_count(v, "%s", r->indicators->figure[0]->numerator) : "–",
+		    _("to final users"));
+	unpack_free(r);
+}
+
 static void write_flow(struct visit *v, const struct overview *o)
 {
 	const struct stock *s = &o->devices;
-	const uint64_t reserved = s->stage[STATE_RESERVED].count;
-	uint64_t expected = 0;
-	for (unsigned i = 0; i < o->delivery_count; i++)
-		expected += o->delivery[i].missing;
+	const uint64_t *at = s->at_step, reserved = s->stage[STATE_RESERVED].count;
+	const unsigned deliveries = o->deliveries.count;
 	html(v, "<ol class=\"figures flow\" aria-label=\"%s\">\n", _("Devices by stage"));
-	write_stage(v, "/donors", ICON("truck"), _("Expected devices"),
-		    with_count(v, "%s", expected), _("in recent lots"));
-	write_stage(v, "/devices?step=wipe",
-		    s->at_step[STEP_WIPE] ? " class=\"risk\"" : ICON("eraser"), _("To be wiped"),
-		    with_count(v, "%s", s->at_step[STEP_WIPE]),
-		    s->failed ? with_count(v,
-					   dngettext("trac", "including %s failed wipe",
-						     "including %s failed wipes", s->failed),
-					   s->failed)
-			      : "");
+	write_stage(v, "/devices?step=expected", ICON("truck"), _("Awaited"),
+		    with_count(v, "%s", json_object_size(o->deliveries.missing)),
+		    if_any(v, dngettext("trac", "%s delivery", "%s deliveries", deliveries),
+			   deliveries));
+	write_stage(v, "/devices?step=wipe", at[STEP_WIPE] ? " class=\"risk\"" : ICON("eraser"),
+		    _("To wipe"), with_count(v, "%s", at[STEP_WIPE]),
+		    if_any(v, dngettext("trac", "%s wipe failed", "%s wipes failed", s->failed),
+			   s->failed));
 	write_stage(v, "/devices?step=work", ICON("clipboard-check"), _("To prepare"),
-		    with_count(v, "%s", s->at_step[STEP_WORK]),
-		    s->in_repair ? with_count(v, _("including %s in after-sales"), s->in_repair)
-				 : "");
+		    with_count(v, "%s", at[STEP_WORK]), _("test, then declare"));
+	write_stage(v, "/devices?step=repair", ICON("tools"), _("To repair"),
+		    with_count(v, "%s", at[STEP_REPAIR]),
+		    if_any(v, _("%s in after-sales"), s->in_repair));
 	write_stage(v, "/devices?step=ready", ICON("box-seam"), _("Ready to leave"),
-		    with_count(v, "%s", s->at_step[STEP_READY]),
-		    reserved ? with_count(v,
-					  dngettext("trac", "%s is reserved", "%s are reserved",
-						    reserved),
-					  reserved)
-			     : "");
+		    with_count(v, "%s", at[STEP_READY]),
+		    if_any(v, dngettext("trac", "%s is reserved", "%s are reserved", reserved),
+			   reserved));
+	write_handed_over(v, s->now_ms);
 	html(v, "</ol>\n");
+}
+
+static void write_after_sales(struct visit *v, uint64_t count)
+{
+	if (!count)
+		return;
+	ui_row_begin(v, ui_tile(UI_OWNED, ""), "/devices?step=repair",
+		     with_count(v,
+				dngettext("trac", "%s device is waiting in after-sales",
+					  "%s devices are waiting in after-sales", count),
+				count),
+		     _("Repair and hand back, but do not wipe."));
+	ui_row_end(v);
 }
 
 static void write_unreceived(struct visit *v, uint64_t count)
@@ -368,18 +357,18 @@ static int write_priorities(struct visit *v, const struct overview *o, struct fa
 	struct trays trays;
 	struct fault ignored;
 	ui_card_begin(v, _("Priorities"), "");
-	html(v, "<ul class=\"rows todo\">\n");
+	html(v, "<ul id=\"priorities\" class=\"rows todo\">\n");
 	const size_t empty = v->out.used;
 	write_failed(v, &o->devices);
 	write_disks(v, &o->disks, true);
 	import_questions_write(v, true);
-	write_inbox_failures(v);
+	write_inbox_failures(v, &o->inbox);
 	if (write_alarms(v, f) < 0)
 		return -1;
 	write_disks(v, &o->disks, false);
-	inbox_write_todo(v);
 	import_questions_write(v, false);
-	write_deliveries(v, o, true);
+	write_deliveries(v, &o->deliveries, true);
+	write_after_sales(v, o->devices.in_repair);
 	write_unreceived(v, o->devices.unreceived);
 	if (trays_open(&trays, v->web->c->home, false, &ignored) == 0)
 		trays_write(v, &trays);
@@ -416,16 +405,17 @@ static int write_home(struct visit *v, const struct overview *o, struct fault *f
 	html(v, "<div class=\"cols\">\n<div class=\"stack\">\n");
 	if (write_priorities(v, o, f) < 0)
 		return -1;
-	if (count_deliveries(o, false)) {
+	if (count_deliveries(&o->deliveries, false)) {
 		ui_card_begin(v, _("Expected deliveries"), "");
 		html(v, "<ul class=\"rows todo\">\n");
-		write_deliveries(v, o, false);
+		write_deliveries(v, &o->deliveries, false);
 		html(v, "</ul>\n");
 		ui_card_end(v);
 	}
 	html(v, "</div>\n<div class=\"stack\">\n");
 	if (!*v->who->name)
 		who_ask(v);
+	inbox_write_card(v, &o->inbox);
 	stick_offer(v, NULL);
 	ui_card_begin(v, _("Today"), ui_link("quiet", "", "/acts", _("The whole history")));
 	if (!acts_write(v, "", true))
@@ -437,6 +427,7 @@ static int write_home(struct visit *v, const struct overview *o, struct fault *f
 	return 0;
 }
 
+/* /priorities is only that card, whose rows the menu counts (priorities.js). */
 static int show_home(struct visit *v, struct fault *f)
 {
 	const struct stock_query devices = { .stage = -1, .most = SHOWN_MAX, .by_step = true };
@@ -445,17 +436,22 @@ static int show_home(struct visit *v, struct fault *f)
 	};
 	const char *home = v->web->c->home;
 	struct overview o = { 0 };
+	inbox_load(&o.inbox, home, &(struct fault){ 0 }); /* the page of the inbox reports errors */
 	const bool is_read = stock_ask(&o.devices, home, &devices, f) == 0
 			     && stock_ask(&o.disks, home, &disks, f) == 0
-			     && find_deliveries(v, &o, f) == 0;
-	const int rc = is_read ? write_home(v, &o, f) : -1;
+			     && deliveries_find(&o.deliveries, home, f) == 0;
+	const bool is_whole = strcmp(v->path, "/") == 0;
+	const int rc = is_read ? (is_whole ? write_home : write_priorities)(v, &o, f) : -1;
+	deliveries_clear(&o.deliveries);
+	inbox_clear(&o.inbox);
 	stock_clear(&o.devices);
 	stock_clear(&o.disks);
 	return rc;
 }
 
 const struct web_page pages_todo[] = {
-	{ "/", NULL, WEB_APART, show_home },
-	{ "/left", NULL, WEB_APART, web_left },
+	{ "/", WEB_APART, show_home },
+	{ "/priorities", WEB_APART, show_home },
+	{ "/left", WEB_APART, web_left },
 	{ 0 },
 };

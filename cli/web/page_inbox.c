@@ -3,10 +3,7 @@
 
 #include <stdlib.h>
 
-#include "cli/import/inbox.h"
-#include "cli/output/clock.h"
 #include "cli/output/text.h"
-#include "cli/web/devices.h"
 #include "cli/web/ui.h"
 
 /* The reports of each bench that are listed: failures first, then the newest. */
@@ -24,33 +21,55 @@ static void write_button(struct visit *v, const struct inbox *in, const char *be
 	     text);
 }
 
-void inbox_write_todo(struct visit *v)
+static const char *count_reports(unsigned count)
 {
-	struct fault ignored; /* the page itself reports it */
-	struct inbox in;
-	if (inbox_load(&in, v->web->c->home, &ignored) == 0 && in.bench_count) {
-		todo_begin(v, false, _("Reports from benches"));
-		for (unsigned k = 0; k < in.bench_count; k++)
-			html(v, "%s%s (%u)", k ? ", " : "", foreign(in.bench[k].name),
-			     in.bench[k].count);
-		todo_buttons(v);
-		write_button(v, &in, "", _("Record all reports"));
-		todo_end(v, "/inbox", _("Look"));
+	return ui_text(dngettext("trac", "%u report", "%u reports", count), count);
+}
+
+static void record_begin(struct visit *v, const struct inbox *in)
+{
+	unsigned wipes = 0, failures = 0;
+	for (unsigned k = 0; k < in->bench_count; k++) {
+		wipes += in->bench[k].wipes;
+		failures += in->bench[k].failures;
 	}
-	inbox_clear(&in);
+	struct buffer *sentence = text_new();
+	write_format(sentence, "<strong>%s</strong>", count_reports(in->reports.count));
+	if (wipes)
+		write_format(sentence,
+			     dngettext("trac", ", with %u wipe", ", with %u wipes", wipes), wipes);
+	if (failures)
+		write_format(sentence, dngettext("trac", " (%u failed)", " (%u failed)", failures),
+			     failures);
+	ui_record_begin(v, text_end(sentence));
+	write_button(v, in, "", _("Record all reports"));
+}
+
+void inbox_write_card(struct visit *v, const struct inbox *in)
+{
+	if (!in->bench_count)
+		return;
+	ui_card_begin(v, _("Reports from benches"), "");
+	html(v, "<ul class=\"rows\">\n");
+	for (const struct inbox_bench *b = in->bench; b < in->bench + in->bench_count; b++)
+		html(v, "<li><p><strong>%s</strong></p>%s</li>\n", foreign(b->name),
+		     ui_badge(b->failures ? UI_RISK : UI_PLAIN, "", count_reports(b->count)));
+	html(v, "</ul>\n");
+	record_begin(v, in);
+	html(v, "%s", ui_link("quiet", "", "/inbox", _("Look")));
+	ui_record_end(v);
+	ui_card_end(v);
 }
 
 static void write_report(struct visit *v, const struct inbox_report *r)
 {
-	char when[TIME_TEXT];
-	time_text(r->received_ms, clock_zone(r->received_ms), v->page.french, when);
 	html(v, "<li>%s<p><strong><code>%s</code></strong> %s <small>%s · %s</small></p>",
 	     ui_tile(r->failures ? UI_RISK : UI_PLAIN, r->failures ? ""
 						       : r->wipes  ? ICON("device-hdd")
 								   : ICON("cpu")),
 	     foreign(*r->device ? r->device : r->name),
 	     r->failures ? ui_badge(UI_RISK UI_LOUD, "", _("Erasure failed")) : "",
-	     foreign(_(r->format)), when);
+	     foreign(_(r->format)), ui_time(r->received_ms));
 	html(v, "<a class=\"button quiet\" href=\"/inbox?discard=%lld\">%s</a>",
 	     (long long)r->number, _("Discard…"));
 	ui_row_end(v);
@@ -58,9 +77,7 @@ static void write_report(struct visit *v, const struct inbox_report *r)
 
 static void write_bench(struct visit *v, const struct inbox *in, const struct inbox_bench *b)
 {
-	struct buffer *count = text_new();
-	write_format(count, dngettext("trac", "%u report", "%u reports", b->count), b->count);
-	ui_card_begin(v, foreign(b->name), ui_badge(UI_PLAIN, "", text_end(count)));
+	ui_card_begin(v, foreign(b->name), ui_badge(UI_PLAIN, "", count_reports(b->count)));
 	if (b->urgent)
 		ui_note(v, UI_RISK, "",
 			_("A failed wipe could not be recorded on arrival, so its device does not "
@@ -91,20 +108,11 @@ static void write_bench(struct visit *v, const struct inbox *in, const struct in
 
 static void write_total(struct visit *v, const struct inbox *in)
 {
-	struct buffer *sentence = text_new();
-	unsigned wipes = 0, failures = 0;
-	for (unsigned k = 0; k < in->bench_count; k++) {
-		wipes += in->bench[k].wipes;
-		failures += in->bench[k].failures;
-	}
-	write_format(sentence, _("Reports: %u. Wipes in them: %u, of which failed: %u."),
-		     in->reports.count, wipes, failures);
 	html(v, "<section class=\"card next\">\n<h2>%s</h2>\n<p>%s</p>\n",
 	     _("These reports wait for you"),
 	     _("A device counts as wiped only once you have recorded its report. A failed wipe is "
 	       "recorded on arrival."));
-	ui_record_begin(v, text_end(sentence));
-	write_button(v, in, "", _("Record all reports"));
+	record_begin(v, in);
 	ui_record_end(v);
 	ui_card_end(v);
 }
@@ -197,6 +205,6 @@ static int web_inbox(struct visit *v, struct fault *f)
 }
 
 const struct web_page pages_inbox[] = {
-	{ "/inbox", NULL, WEB_APART, web_inbox },
+	{ "/inbox", WEB_APART, web_inbox },
 	{ 0 },
 };

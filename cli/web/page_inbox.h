@@ -2,11 +2,12 @@
 #ifndef TRAC_WEB_PAGE_INBOX_H
 #define TRAC_WEB_PAGE_INBOX_H
 
+#include "cli/import/inbox.h"
 #include "cli/web/web.h"
 
 extern const struct web_page pages_inbox[];
 
-/* Writes an item of the list "To do" if reports are waiting. */
-void inbox_write_todo(struct visit *v);
+/* Writes a card for the home page if reports are waiting. */
+void inbox_write_card(struct visit *v, const struct inbox *in);
 
 #endif

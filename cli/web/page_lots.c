@@ -78,7 +78,6 @@ static int show_lot(struct visit *v, struct fault *f)
 static int write_lot(struct visit *v, const struct lot_name *lot, bool is_counted, struct fault *f)
 {
 	struct lot_report r = { 0 };
-	char day[NUMBER_ROOM];
 	const int rc = !is_counted ? 0
 				   : lot_report_ask(&r, v->web->c->home,
 						    &(struct lot_choice){ .lot = lot->name }, f);
@@ -86,7 +85,7 @@ static int write_lot(struct visit *v, const struct lot_name *lot, bool is_counte
 	write_format(path, "/lots/%s", coded(lot->name));
 	ui_row_begin(v, ui_tile(UI_PLAIN, ICON("box-seam")), text_end(path),
 		     foreign(is_counted && rc == 0 ? sum_of(v, &r) : lot->name),
-		     html_day(&v->page, lot->time_ms + lot->zone_minutes * INT64_C(60000), day));
+		     ui_day(lot->time_ms, lot->zone_minutes));
 	ui_row_end(v);
 	lot_report_clear(&r);
 	return rc;

@@ -41,7 +41,7 @@ static int list(struct private_db *db, const struct life *life, struct photo out
 
 static const char *title_of(const struct photo *p)
 {
-	return ui_text(_("Photo of %s"), device_day(p->time_ms, clock_zone(p->time_ms)));
+	return ui_text(_("Photo of %s"), ui_local_day(p->time_ms));
 }
 
 static void write_inputs(struct visit *v)
@@ -221,7 +221,7 @@ static int show_photos(struct visit *v, struct fault *f)
 }
 
 const struct web_page pages_photos[] = {
-	{ "/photos/add", NULL, WEB_APART, add_photo },
-	{ "/photos", NULL, WEB_APART, show_photos },
+	{ "/photos/add", WEB_APART, add_photo },
+	{ "/photos", WEB_APART, show_photos },
 	{ 0 },
 };

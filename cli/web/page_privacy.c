@@ -182,8 +182,8 @@ static int show_privacy(struct visit *v, struct fault *f)
 }
 
 const struct web_page pages_privacy[] = {
-	{ "/privacy/erase", NULL, WEB_APART, web_erase },
-	{ "/privacy/person", NULL, WEB_APART, web_person },
-	{ "/privacy", NULL, WEB_APART, show_privacy },
+	{ "/privacy/erase", WEB_APART, web_erase },
+	{ "/privacy/person", WEB_APART, web_person },
+	{ "/privacy", WEB_APART, show_privacy },
 	{ 0 },
 };

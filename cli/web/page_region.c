@@ -568,7 +568,7 @@ static int show_invite(struct visit *v, struct fault *f)
 }
 
 const struct web_page pages_region[] = {
-	{ "/region", N_("Workshops"), WEB_APART, show_region },
-	{ "/invite", NULL, WEB_APART, show_invite },
+	{ "/region", WEB_APART, show_region },
+	{ "/invite", WEB_APART, show_invite },
 	{ 0 },
 };

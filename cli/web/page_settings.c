@@ -255,9 +255,8 @@ static void write_checks(struct visit *v, const struct checks *c)
 
 static void write_time(struct visit *v, const char *name, int64_t ms)
 {
-	char time[TIME_TEXT];
 	if (ms)
-		ui_fact(v, name, time_text(ms, clock_zone(ms), v->page.french, time));
+		ui_fact(v, name, ui_time(ms));
 }
 
 static void write_dial(struct visit *v, const Trac__Dial *d)
@@ -388,7 +387,7 @@ static int show_end(struct visit *v, struct fault *f)
 }
 
 const struct web_page pages_node[] = {
-	{ "/node", NULL, WEB_APART, show_node },   { "/room", NULL, WEB_HERE, tablets_page },
-	{ "/end", NULL, WEB_APART, show_end },     { "/stick/exchange", NULL, WEB_HERE, exchange },
-	{ "/stick", NULL, WEB_APART, show_stick }, { 0 },
+	{ "/node", WEB_APART, show_node },   { "/room", WEB_HERE, tablets_page },
+	{ "/end", WEB_APART, show_end },     { "/stick/exchange", WEB_HERE, exchange },
+	{ "/stick", WEB_APART, show_stick }, { 0 },
 };

@@ -33,10 +33,9 @@ static void write_token(void *ctx, const struct token *t)
 {
 	struct visit *v = ctx;
 	struct buffer *line = text_new();
-	char day[TIME_TEXT];
 	write_format(line, "%s · ", scopes_text(t->scopes));
 	write_format(line, t->used_ms ? _("last used on %s") : _("never used"),
-		     date_text(t->used_ms, clock_zone(t->used_ms), v->page.french, day));
+		     ui_local_day(t->used_ms));
 	ui_row_begin(
 		v, ui_tile(UI_PLAIN, t->scopes == TOKEN_UPLOAD ? ICON("pc-display") : ICON("plug")),
 		NULL, foreign(t->name), text_end(line));
@@ -182,6 +181,6 @@ static int show_tokens(struct visit *v, struct fault *f)
 }
 
 const struct web_page pages_tokens[] = {
-	{ "/tokens", NULL, WEB_APART, show_tokens },
+	{ "/tokens", WEB_APART, show_tokens },
 	{ 0 },
 };

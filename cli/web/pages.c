@@ -35,19 +35,17 @@ static int web_asset(struct visit *v, struct fault *f)
 	snprintf(v->type, sizeof v->type, "%s", a.type);
 	v->is_cached = a.is_stable;
 	write_bytes(&v->out, a.body.data, a.body.size);
-	if (!strcmp(v->path, "/style.css"))
-		write_format(&v->out, "%s", web_style);
 	return 0;
 }
 
 static const struct web_page pages_own[] = {
-	{ "/task", NULL, WEB_APART, web_task },
-	{ "/here", NULL, WEB_HERE, web_here },
-	{ "/early.js", NULL, WEB_HERE, web_script_show },
-	{ "/script.js", NULL, WEB_HERE, web_script_show },
-	{ "/style.css", NULL, WEB_HERE, web_asset },
-	{ "/logo.svg", NULL, WEB_HERE, web_asset },
-	{ "/inter.ttf", NULL, WEB_HERE, web_asset },
+	{ "/task", WEB_APART, web_task },
+	{ "/here", WEB_HERE, web_here },
+	{ "/early.js", WEB_HERE, web_script_show },
+	{ "/script.js", WEB_HERE, web_script_show },
+	{ "/style.css", WEB_HERE, web_asset },
+	{ "/logo.svg", WEB_HERE, web_asset },
+	{ "/inter.ttf", WEB_HERE, web_asset },
 	{ 0 },
 };
 

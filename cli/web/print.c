@@ -414,10 +414,10 @@ static int web_print(struct visit *v, struct fault *f)
 }
 
 const struct web_page pages_print[] = {
-	{ "/print/file", NULL, WEB_HERE, web_file },
-	{ "/print/labels", NULL, WEB_HERE, make_labels },
-	{ "/print/delivery", NULL, WEB_HERE, make_delivery },
-	{ "/print/proof", NULL, WEB_HERE, make_proof },
-	{ "/print", N_("Print"), WEB_HERE, web_print },
+	{ "/print/file", WEB_HERE, web_file },
+	{ "/print/labels", WEB_HERE, make_labels },
+	{ "/print/delivery", WEB_HERE, make_delivery },
+	{ "/print/proof", WEB_HERE, make_proof },
+	{ "/print", WEB_HERE, web_print },
 	{ 0 },
 };

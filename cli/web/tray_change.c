@@ -277,6 +277,6 @@ static int web_tray(struct visit *v, struct fault *f)
 }
 
 const struct web_page pages_tray[] = {
-	{ "/tray", NULL, WEB_APART, web_tray },
+	{ "/tray", WEB_APART, web_tray },
 	{ 0 },
 };

@@ -1,9 +1,58 @@
 /* The common components of the stylesheet. */
 #include "cli/web/ui.h"
 
+#include <stdarg.h>
+#include <stdlib.h>
 #include <string.h>
 
+#include "cli/output/clock.h"
 #include "cli/output/text.h"
+
+#define NO_BREAK "\xc2\xa0"
+
+const char *ui_text(const char *format, ...)
+{
+	char *text;
+	va_list args;
+	va_start(args, format);
+	const int size = vasprintf(&text, format, args);
+	va_end(args);
+	if (size < 0)
+		return "";
+	struct buffer *out = text_new();
+	write_bytes(out, text, (size_t)size);
+	free(text);
+	return text_end(out);
+}
+
+const char *ui_day(int64_t ms, int zone_minutes)
+{
+	const char *month = _("Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec");
+	struct civil day, now;
+	civil_from_ms(ms, zone_minutes, &day);
+	civil_from_ms(clock_now_ms(), zone_minutes, &now);
+	for (int i = 1; i < day.month && strchr(month, ' '); i++)
+		month = strchr(month, ' ') + 1;
+	return ui_text(day.year == now.year ? "%d" NO_BREAK "%.*s" : "%d" NO_BREAK "%.*s %d",
+		       day.day, (int)strcspn(month, " "), month, day.year);
+}
+
+const char *ui_local_day(int64_t ms)
+{
+	return ui_day(ms, clock_zone(ms));
+}
+
+const char *ui_clock(int64_t ms)
+{
+	struct civil at;
+	civil_from_ms(ms, clock_zone(ms), &at);
+	return ui_text(_("%d:%02d"), at.hour, at.minute);
+}
+
+const char *ui_time(int64_t ms)
+{
+	return ui_text("%s, %s", ui_local_day(ms), ui_clock(ms));
+}
 
 const char *ui_badge(const char *status, const char *icon, const char *text)
 {

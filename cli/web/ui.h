@@ -21,6 +21,15 @@
 #define UI_OWNED "owned" /* belongs or is promised to somebody */
 #define UI_LOUD " loud"  /* appended to a status: UI_RISK UI_LOUD */
 
+/* Formats like printf(). */
+const char *ui_text(const char *format, ...) __attribute__((format(printf, 1, 2)));
+/* "6 Oct", with the year unless it is the current one. */
+const char *ui_day(int64_t ms, int zone_minutes);
+/* In the time zone of this computer: "6 Oct", "14:05", and "6 Oct, 14:05". */
+const char *ui_local_day(int64_t ms);
+const char *ui_clock(int64_t ms);
+const char *ui_time(int64_t ms);
+
 /* A state in a few words. */
 const char *ui_badge(const char *status, const char *icon, const char *text);
 /* An icon in a square, at the start of a row. */

@@ -1,6 +1,5 @@
-# The styles and scripts of trac web, compiled in: no file has to be found at run time.
-WEB = $(BUILD)/gen/cli/web/style.c $(BUILD)/gen/cli/web/script.c $(BUILD)/gen/cli/web/early.c
-$(BUILD)/gen/cli/web/style.c: $(sort $(wildcard cli/web/*.css))
+# The scripts of trac web, compiled in: no file has to be found at run time.
+WEB = $(BUILD)/gen/cli/web/script.c $(BUILD)/gen/cli/web/early.c
 $(BUILD)/gen/cli/web/script.c: $(filter-out cli/web/early.js,$(sort $(wildcard cli/web/*.js)))
 $(BUILD)/gen/cli/web/early.c: cli/web/early.js
 $(WEB):

@@ -22,7 +22,7 @@
 #include "store/private/placements.h"
 #include "store/private/texts.h"
 
-#define VIEWS (TRAC__DEVICE_VIEW__VIEW_LEFT + 1)
+#define VIEWS (TRAC__DEVICE_VIEW__VIEW_REPAIR + 1)
 #define SORT_TEXT 48
 #define DEVICES_PAGE_MAX LOOKUP_LIST_MAX
 /* Bounds the memory for sorting to about 100 MB. */
@@ -93,7 +93,7 @@ static struct placement read_placement(struct list *w, const struct candidate *c
 static unsigned step_of(const struct held *h)
 {
 	return step_awaited(h->state, h->data, (Trac__DeviceType)h->type, h->in_repair,
-			    h->is_locked);
+			    h->is_locked, h->is_broken);
 }
 
 /* Bits by DeviceView. */
@@ -102,6 +102,7 @@ static unsigned views_of(const struct held *h, const struct held_keys *k)
 	static const Trac__DeviceView of_step[STEPS] = {
 		[STEP_WIPE] = TRAC__DEVICE_VIEW__VIEW_WIPE,
 		[STEP_WORK] = TRAC__DEVICE_VIEW__VIEW_WORK,
+		[STEP_REPAIR] = TRAC__DEVICE_VIEW__VIEW_REPAIR,
 		[STEP_READY] = TRAC__DEVICE_VIEW__VIEW_READY,
 	};
 	if (k->is_lent)

@@ -146,7 +146,7 @@ static unsigned group_of(const struct taking *w, const struct held *h)
 	if (!w->asked->by_step)
 		return 0;
 	const enum device_step step = step_awaited(h->state, h->data, (Trac__DeviceType)h->type,
-						   h->in_repair, h->is_locked);
+						   h->in_repair, h->is_locked, h->is_broken);
 	return step == STEP_WIPE && h->data == DATA_FAILED ? GROUP_FAILED : step;
 }
 
@@ -202,6 +202,8 @@ static void stock_tell(const struct taking *w, const struct held *h, struct told
 		SET(r, in_repair, true);
 	if (h->is_locked)
 		SET(r, locked, true);
+	if (h->is_broken)
+		SET(r, broken, true);
 	if (o->since)
 		SET(r, zone_minutes, event_zone(o->since));
 	if (o->named)

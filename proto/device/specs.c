@@ -2,8 +2,10 @@
 #include "proto/device/specs.h"
 
 #include <stdio.h>
+#include <string.h>
 
 #include "proto/device/here.h"
+#include "proto/ident/form.h"
 
 static uint64_t find_memory(const struct life *l)
 {
@@ -55,16 +57,25 @@ static bool begins_with(const char *text, const char *start)
 	return !*start;
 }
 
+void model_name(const char *brand, const char *model, char out[TEXT_MAX + 1])
+{
+	const char *known = brand ? form_maker_known(brand) : NULL;
+	char spelled[TEXT_MAX + 1];
+	snprintf(spelled, sizeof spelled, "%s", known ? known : brand ? brand : "");
+	/* Firmware and identifiers have makers in capitals. Only initials keep them. */
+	for (char *at = spelled + 1; known && strlen(known) > 3 && *at; at++)
+		*at = (char)(*at - 'A' + 'a');
+	if (model && brand && (begins_with(model, brand) || begins_with(model, spelled)))
+		*spelled = '\0';
+	snprintf(out, TEXT_MAX + 1, "%.60s%s%s", spelled, *spelled && model && *model ? " " : "",
+		 model ? model : "");
+}
+
 void event_model_name(const Trac__Event *e, char out[TEXT_MAX + 1])
 {
 	const char *brand, *model;
 	event_model(e, &brand, &model);
-	if (model && !brand && e->n_device)
-		brand = e->device[0]->maker;
-	if (brand && model && begins_with(model, brand))
-		brand = NULL;
-	snprintf(out, TEXT_MAX + 1, "%s%s%s", brand ? brand : "", brand && model ? " " : "",
-		 model ? model : "");
+	model_name(model && !brand && e->n_device ? e->device[0]->maker : brand, model, out);
 }
 
 const struct life_input *life_loan(const struct life *l)

@@ -15,7 +15,9 @@ struct specs {
 
 /* `life` is an index into all->life. */
 struct specs life_specs(const struct lives *all, const struct parts *parts, unsigned life);
-/* Writes the brand and model that an event names, such as "HP EliteBook 840"; "" if it has none. */
+/* Writes a brand and a model for people, such as "Lenovo ThinkPad T480". Both may be NULL. */
+void model_name(const char *brand, const char *model, char out[TEXT_MAX + 1]);
+/* The same for those that an event names; "" if it has none. */
 void event_model_name(const Trac__Event *e, char out[TEXT_MAX + 1]);
 /* The event by which the device is lent or rented out now; NULL if it is not. */
 const struct life_input *life_loan(const struct life *l);

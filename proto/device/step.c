@@ -1,16 +1,66 @@
 /* Decides what a device at a workshop waits for. */
 #include "proto/device/step.h"
 
+#include "proto/device/here.h"
 #include "proto/device/media.h"
 
 enum device_step step_awaited(enum life_state stage, enum data_state data, Trac__DeviceType type,
-			      bool in_repair, bool is_locked)
+			      bool in_repair, bool is_locked, bool is_broken)
 {
 	if (in_repair)
-		return STEP_WORK;
+		return STEP_REPAIR;
 	if (data_is_left(data) || data == DATA_DOUBTED
 	    || (data == DATA_UNKNOWN && device_has_medium(type)))
 		return STEP_WIPE;
+	if (is_broken)
+		return STEP_REPAIR;
 	const bool is_finished = stage >= STATE_REFURBISHED && stage <= STATE_RESERVED;
 	return is_finished && !is_locked ? STEP_READY : STEP_WORK;
+}
+
+enum device_step life_step(const struct life *l)
+{
+	return step_awaited(l->state, l->data, l->type, life_holds_user_files(l),
+			    life_locks(l, l->cycle_count) != 0, life_is_broken(l));
+}
+
+static uint32_t bit(int function)
+{
+	return function > 0 && function < 32 ? UINT32_C(1) << function : 0;
+}
+
+static int function_of(Trac__Component c)
+{
+	if (c == TRAC__COMPONENT__RAM)
+		return TRAC__FUNCTION__MEMORY;
+	if (c == TRAC__COMPONENT__DISK)
+		return TRAC__FUNCTION__STORAGE;
+	return c == TRAC__COMPONENT__BATTERY_PACK ? TRAC__FUNCTION__BATTERY : 0;
+}
+
+uint32_t defects_after(uint32_t before, const Trac__Event *e)
+{
+	const Trac__Event__BodyCase kind = e->body_case;
+	uint32_t found = 0;
+	if (kind == TRAC__EVENT__BODY_UPGRADED)
+		return before & ~bit(function_of(e->upgraded->component));
+	if (kind == TRAC__EVENT__BODY_REPAIRED && e->repaired->result == TRAC__OUTCOME__SUCCESS)
+		return before & ~bit((int)e->repaired->operation);
+	for (size_t i = 0; kind == TRAC__EVENT__BODY_TESTED && i < e->tested->n_results; i++) {
+		if (e->tested->results[i]->result != TRAC__OUTCOME__SUCCESS)
+			found |= bit((int)e->tested->results[i]->function);
+	}
+	for (size_t i = 0; kind == TRAC__EVENT__BODY_AUDITED && i < e->audited->n_defect; i++)
+		found |= bit((int)e->audited->defect[i]);
+	return before | found;
+}
+
+bool life_is_broken(const struct life *l)
+{
+	uint32_t defects = 0;
+	for (unsigned i = 0; i < l->line_count; i++) {
+		if (line_counts(&l->line[i]) && l->line[i].cycle + 1 == l->cycle_count)
+			defects = defects_after(defects, l->line[i].input->event);
+	}
+	return defects != 0;
 }

@@ -5,10 +5,17 @@
 #include "proto/device/part.h"
 
 /* The numbers are used in StockReply. */
-enum device_step { STEP_WIPE, STEP_WORK, STEP_READY, STEPS };
+enum device_step { STEP_WIPE, STEP_WORK, STEP_REPAIR, STEP_READY, STEPS };
 
 /* A device that was never wiped waits for a wipe like one whose wipe failed. */
 enum device_step step_awaited(enum life_state stage, enum data_state data, Trac__DeviceType type,
-			      bool in_repair, bool is_locked);
+			      bool in_repair, bool is_locked, bool is_broken);
+/* The same for a device whose history is at hand. */
+enum device_step life_step(const struct life *l);
+
+/* The functions that do not work after an event, as bits by enum Function. */
+uint32_t defects_after(uint32_t before, const Trac__Event *e);
+/* Whether a defect that was found since the device's last donation is not repaired. */
+bool life_is_broken(const struct life *l);
 
 #endif

@@ -6,6 +6,7 @@
 
 #include "proto/device/here.h"
 #include "proto/device/specs.h"
+#include "proto/device/step.h"
 #include "store/db/guard.h"
 #include "store/db/row.h"
 #include "store/derived/held_list.h"
@@ -29,7 +30,8 @@ static void held_write(const struct held *h, const struct held_keys *keys, struc
 	write_u8(out, (uint8_t)h->state);
 	write_u8(out, (uint8_t)h->data);
 	write_u8(out, (uint8_t)h->type);
-	write_u8(out, (uint8_t)(h->unreceived | h->in_repair << 1 | h->is_locked << 2));
+	write_u8(out, (uint8_t)(h->unreceived | h->in_repair << 1 | h->is_locked << 2
+				| h->is_broken << 3));
 	write_u64(out, (uint64_t)h->since_ms);
 	write_u8(out, keys->is_lent);
 	write_u8(out, (uint8_t)keys->disk_type);
@@ -102,6 +104,7 @@ void held_take(const struct lives *l, const struct parts *p,
 			.unreceived = failure || !life_arrival(life, holder),
 			.in_repair = life_holds_user_files(life),
 			.is_locked = life_locks(life, life->cycle_count) != 0,
+			.is_broken = life_is_broken(life),
 		};
 		if (!(failure || loan || life_is_here(life)) || h.since.log == 0)
 			continue;
@@ -139,6 +142,7 @@ static bool held_read(struct span *row, struct held *out, struct held_keys *keys
 	out->unreceived = flags & 1;
 	out->in_repair = flags & 2;
 	out->is_locked = flags & 4;
+	out->is_broken = flags & 8;
 	out->since_ms = (int64_t)read_u64(&r);
 	keys->is_lent = read_u8(&r);
 	keys->disk_type = read_u8(&r);

@@ -20,6 +20,7 @@ struct held {
 	unsigned type;                 /* enum DeviceType, or HELD_DISK */
 	bool in_repair;                /* it holds the files of a user who brought it for repair */
 	bool is_locked;                /* life_locks() */
+	bool is_broken;                /* life_is_broken() */
 	bool unreceived;               /* the holder has recorded no arrival of it */
 	int64_t since_ms;              /* time of the event that brought it into this state */
 	struct position since;         /* that event */

@@ -1,0 +1,59 @@
+/* Compares the recent announcements with what has arrived. */
+#include "cli/web/deliveries.h"
+
+#include <stdlib.h>
+
+#include "cli/output/clock.h"
+
+#define RECENT_MS (60 * 86400 * INT64_C(1000))
+
+/* Returns the number of devices that no other delivery has: a donor and its lot have the same. */
+static unsigned add_missing(struct deliveries *all, const struct lot *l, const char *title)
+{
+	unsigned added = 0;
+	for (const struct lot_row *row = l->row; row < l->row + l->count; row++) {
+		const char *device = row->announced.value;
+		if (row->match == LOT_MISSING && !json_object_get(all->missing, device))
+			added += json_object_set_new(all->missing, device, json_string(title)) == 0;
+	}
+	return added;
+}
+
+static void add_delivery(struct deliveries *all, const char *home, const struct lot_name *name)
+{
+	const struct lot_choice choice = { .lot = name->is_donor ? NULL : name->name,
+					   .donor = name->is_donor ? name->name : NULL };
+	struct delivery *d = &all->at[all->count];
+	struct lot_report r;
+	struct fault ignored;
+	if (!name->is_donor || !donors_name(home, name->name, d->title))
+		snprintf(d->title, sizeof d->title, "%s", name->name);
+	if (lot_report_ask(&r, home, &choice, &ignored) == 0) {
+		d->name = *name;
+		d->missing = add_missing(all, &r.lot, d->title);
+		/* A donor's earlier or unannounced devices are no part of this delivery. */
+		d->arrived = r.lot.number[LOT_ARRIVED] + r.lot.number[LOT_MISMATCH];
+		d->has_begun = name->is_donor ? d->arrived > 0 : lot_report_received(&r) > 0;
+		all->count += d->missing > 0;
+	}
+	lot_report_clear(&r);
+}
+
+int deliveries_find(struct deliveries *all, const char *home, struct fault *f)
+{
+	const int64_t since_ms = clock_now_ms() - RECENT_MS;
+	struct lot_names l;
+	*all = (struct deliveries){ .missing = json_object() };
+	const int rc = lot_names_ask(&l, home, DELIVERIES_MAX, f);
+	for (unsigned i = 0;
+	     rc == 0 && i < l.count && all->count < DELIVERIES_MAX && l.at[i].time_ms > since_ms;
+	     i++)
+		add_delivery(all, home, &l.at[i]);
+	free(l.at);
+	return rc;
+}
+
+void deliveries_clear(struct deliveries *all)
+{
+	json_decref(all->missing);
+}

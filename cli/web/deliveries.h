@@ -1,0 +1,28 @@
+/* The recent deliveries from which announced devices are still missing. */
+#ifndef TRAC_WEB_DELIVERIES_H
+#define TRAC_WEB_DELIVERIES_H
+
+#include <jansson.h>
+
+#include "cli/device/lot.h"
+#include "cli/files/donors.h"
+
+/* Recent lots and donors that are examined. Each costs a query to tracd. */
+#define DELIVERIES_MAX 6
+
+struct deliveries {
+	unsigned count;
+	struct delivery {
+		struct lot_name name;
+		char title[DONOR_NAME_SIZE]; /* the name of the lot or of the donor */
+		unsigned missing, arrived;   /* of the announced devices */
+		bool has_begun;              /* some of its devices have arrived */
+	} at[DELIVERIES_MAX];
+	json_t *missing; /* owned; for each device that has not arrived, its delivery's title */
+};
+
+/* deliveries_clear() is due also after a failure. */
+int deliveries_find(struct deliveries *all, const char *home, struct fault *f);
+void deliveries_clear(struct deliveries *all);
+
+#endif
