@@ -384,35 +384,72 @@ static void keep_late(struct households *kept, const struct households *now, uns
 	}
 }
 
+static void keep_month(struct households *kept, const struct households *now, unsigned month,
+		       unsigned last, unsigned threshold)
+{
+	bool known = false;
+	for (unsigned i = 0; i < kept->count; i++)
+		known = known || kept->row[i].month == month;
+	if (known)
+		keep_late(kept, now, month, last, threshold);
+	else
+		keep_new(kept, now, month, last);
+}
+
 void households_keep(struct households *kept, const struct households *now, unsigned last,
 		     unsigned threshold)
 {
-	for (unsigned month = first_month(now, last); month <= last; month++) {
-		bool known = false;
-		for (unsigned i = 0; i < kept->count; i++)
-			known = known || kept->row[i].month == month;
-		if (known)
-			keep_late(kept, now, month, last, threshold);
-		else
-			keep_new(kept, now, month, last);
-	}
+	for (unsigned month = first_month(now, last); month <= last; month++)
+		keep_month(kept, now, month, last, threshold);
 	kept->until = (uint16_t)last;
 }
 
 /* --- the table of another hub --- */
 
-bool households_extends(const struct households *other, const struct households *kept)
+/* The next row of a month from *at on, among those kept up to until. NULL: there is none. */
+static const struct household_row *next_row(const struct households *h, unsigned *at,
+					    unsigned month, unsigned until)
 {
-	if (other->count == 0 || other->count < kept->count)
-		return false;
-	for (unsigned i = kept->count; kept->count > 0 && i < other->count; i++) {
-		if (other->row[i].kept <= kept->until)
+	while (*at < h->count && (h->row[*at].month != month || h->row[*at].kept > until))
+		++*at;
+	return *at < h->count ? &h->row[(*at)++] : NULL;
+}
+
+bool households_agree(const struct households *a, const struct households *b, unsigned month)
+{
+	const unsigned until = a->until < b->until ? a->until : b->until;
+	for (unsigned i = 0, k = 0;;) {
+		const struct household_row *x = next_row(a, &i, month, until);
+		const struct household_row *y = next_row(b, &k, month, until);
+		if (!x || !y)
+			return x == y;
+		if (strcmp(x->place, y->place) != 0 || x->given != y->given ||
+		    memcmp(x->of, y->of, sizeof x->of) != 0)
 			return false;
 	}
-	if (kept->count == 0)
-		return true;
-	return other->until > kept->until &&
-	       !memcmp(other->row, kept->row, kept->count * sizeof *kept->row);
+}
+
+void households_adopt(struct households *kept, const struct households *other)
+{
+	for (unsigned month = first_month(other, other->until); month <= other->until; month++) {
+		const struct household_row *r;
+		if (!households_agree(kept, other, month))
+			continue;
+		for (unsigned at = 0; (r = next_row(other, &at, month, other->until));) {
+			if (r->kept > kept->until)
+				households_add(kept, r);
+		}
+	}
+}
+
+void households_keep_rest(struct households *kept, const struct households *other,
+			  const struct households *now, unsigned threshold)
+{
+	for (unsigned month = first_month(now, other->until); month <= other->until; month++) {
+		if (!households_agree(kept, other, month))
+			keep_month(kept, now, month, other->until, threshold);
+	}
+	kept->until = other->until;
 }
 
 static bool is_part_of(const struct cell *part, const struct cell *all)

@@ -53,8 +53,14 @@ unsigned households_last(int64_t now_ms);
  * recorded late. */
 void households_keep(struct households *kept, const struct households *now, unsigned last,
 		     unsigned threshold);
-/* Whether another hub's table has all rows of this one, and after them only later ones. */
-bool households_extends(const struct households *other, const struct households *kept);
+/* Appends the rows that another hub has counted since kept->until, except those of months for which
+ * the two tables already differ. Leaves kept->until unchanged. */
+void households_adopt(struct households *kept, const struct households *other);
+/* Counts the months up to other->until that households_adopt() left out, and sets kept->until. */
+void households_keep_rest(struct households *kept, const struct households *other,
+			  const struct households *now, unsigned threshold);
+/* Whether two tables have the same rows for a month, among those that both have had time to count. */
+bool households_agree(const struct households *a, const struct households *b, unsigned month);
 /* Whether the rows of another hub's table from `first` on count only hand-overs that are counted
  * here now. If so, the table cannot overstate a number, nor make a lower one appear exact. */
 bool households_are_supported(const struct households *other, unsigned first,
