@@ -33,9 +33,9 @@ static Trac__Reply *ask(const struct view *v, const struct claim *claim)
 		trac__attest_log__init(l);
 		l->origin = (char *)b->log[i].origin;
 		l->has_size = true;
+		l->size = completeness_size_needed(b, &b->log[i]);
 		l->device = index + first;
 		for (unsigned k = first; k < end; k++) {
-			l->size = b->entry[k].index + 1;
 			if (claim->device[k])
 				l->device[l->n_device++] = b->entry[k].index;
 		}
@@ -57,6 +57,7 @@ struct collection {
 	const struct member *hub[ATTESTATIONS_MAX];
 	struct buffer all;
 	const struct member *objector; /* a hub that lists entries which the bundle lacks */
+	bool is_last_round;            /* until then, a hub that lags is given time to catch up */
 };
 
 static int collect(struct collection *c, const struct opened_bundle *b, const struct claim *claim,
@@ -76,6 +77,7 @@ static int collect(struct collection *c, const struct opened_bundle *b, const st
 	if (hub && completeness_is_refuted(&one)) {
 		c->objector = hub;
 	} else if (hub && c->count < ATTESTATIONS_MAX && hub != c->hub[0]
+		   && (!one.is_lagging || c->is_last_round)
 		   && text->len <= c->all.max - c->all.used) {
 		c->hub[c->count++] = hub;
 		write_bytes(&c->all, text->data, text->len);
@@ -91,13 +93,13 @@ static int collect_all(struct collection *c, const struct view *v, const struct 
 	const int64_t deadline = clock_steady_ms() + WAIT_MS;
 	for (unsigned pause_ms = PAUSE_FIRST_MS;; pause_ms *= 2) {
 		Trac__Reply *r = ask(v, claim);
-		const bool later = r && r->attest->later;
 		int rc = 0;
+		c->is_last_round = !r || !r->attest->later
+				   || clock_steady_ms() + pause_ms > deadline;
 		for (size_t i = 0; r && rc == 0 && i < r->attest->n_attestation; i++)
 			rc = collect(c, &v->bundle, claim, &r->attest->attestation[i], f);
 		unpack_free(r);
-		if (rc < 0 || !later || c->objector || c->count == ATTESTATIONS_MAX
-		    || clock_steady_ms() + pause_ms > deadline)
+		if (rc < 0 || c->is_last_round || c->objector || c->count == ATTESTATIONS_MAX)
 			return rc;
 		usleep(pause_ms * 1000);
 	}
@@ -111,7 +113,8 @@ int attested_fetch(struct completeness *out, struct query *k, const struct claim
 	int rc = 0;
 	*out = (struct completeness){ .missing = NULL };
 	buffer_init(&c.all, attestations_room(v->bundle.message));
-	if (v->pending == 0 && !v->bundle.message->cut && (claim->device_count || *claim->donor))
+	if (v->pending == 0 && v->contested == 0 && !v->bundle.message->cut
+	    && (claim->device_count || *claim->donor))
 		rc = collect_all(&c, v, claim, f);
 	if (rc == 0 && c.objector && attempt < ATTESTED_LOOKUPS_MAX) {
 		usleep(attempt * 4 * PAUSE_FIRST_MS * 1000);

@@ -50,6 +50,11 @@ static void write_attested(const struct completeness *c, bool french, struct buf
 				". That was %u days before this file was made, so later events may be missing",
 				c->days_old),
 			c->days_old);
+	if (c->is_lagging)
+		write_format(
+			out, "%s",
+			_(". No attesting hub was up to date with the network at that time, so "
+			  "events may be missing"));
 }
 
 static const char *unattested_text(enum attestation_flaw flaw)
@@ -60,8 +65,11 @@ static const char *unattested_text(enum attestation_flaw flaw)
 				    "attestation is damaged, or not signed by a hub"),
 		[FLAW_QUESTION] = N_("nobody has attested that this file is complete: its "
 				     "attestation is about another donor or fewer devices"),
-		[FLAW_BEHIND] = N_("nobody has attested that this file is complete: its "
-				   "attestation is older than some of its events"),
+		[FLAW_BEHIND] = N_(
+			"nobody has attested that this file is complete: its "
+			"attestation is from a hub that had not yet received all events"),
+		[FLAW_FORKED] = N_(
+			"nobody has attested that this file is complete: some of its events are from a log with two histories"),
 	};
 	return _(text[flaw]);
 }
@@ -118,9 +126,10 @@ json_t *attested_json(const struct completeness *c)
 	for (unsigned i = 0; i < c->missing_count; i++)
 		json_array_append_new(missing, json_sprintf("%s/%" PRIu64, c->missing[i].log,
 							    c->missing[i].index));
-	return json_pack("{s:s, s:o, s:s?, s:i, s:s?, s:i, s:i, s:o, s:b}", "state", state, "hubs",
-			 hubs, "time", c->hub_count ? time : NULL, "days_old", (int)c->days_old,
-			 "donor", *c->donor ? c->donor : NULL, "devices", (int)c->device_count,
+	return json_pack("{s:s, s:o, s:s?, s:i, s:b, s:s?, s:i, s:i, s:o, s:b}", "state", state,
+			 "hubs", hubs, "time", c->hub_count ? time : NULL, "days_old",
+			 (int)c->days_old, "lagging", (int)c->is_lagging, "donor",
+			 *c->donor ? c->donor : NULL, "devices", (int)c->device_count,
 			 "devices_covered", (int)c->covered, "missing", missing, "differs",
 			 (int)c->differs);
 }

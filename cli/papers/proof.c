@@ -139,7 +139,7 @@ static int sign(struct proof_work *w, struct fault *f)
 	Trac__ProofRequest proof = TRAC__PROOF_REQUEST__INIT;
 	Trac__Request request = TRAC__REQUEST__INIT;
 	proof_shape_add(&w->pdf, &w->frame);
-	proof_summary_write(&w->proof, &w->pdf);
+	proof_summary_write(&w->proof, w->frame.attested.device_count, &w->pdf);
 	hash_bytes(w->pdf.data, w->pdf.used, &document);
 	proof.has_document_sha256 = proof.has_bundle_sha256 = proof.has_year = true;
 	proof.document_sha256 = (ProtobufCBinaryData){ HASH_SIZE, document.b };

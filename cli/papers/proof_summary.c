@@ -15,9 +15,9 @@ static const char *const finding[] = {
 };
 _Static_assert(sizeof finding / sizeof *finding == TROUBLES, "each finding needs a name");
 
-void proof_summary_write(const struct donor_year *p, struct buffer *out)
+void proof_summary_write(const struct donor_year *p, unsigned claimed, struct buffer *out)
 {
-	write_format(out, "%sdevices=%u reused=%u", MARK, p->count, p->reused);
+	write_format(out, "%sdevices=%u reused=%u claimed=%u", MARK, p->count, p->reused, claimed);
 	for (unsigned i = 0; i < TROUBLES; i++) {
 		const unsigned count = trouble_count(p, 1u << i);
 		if (count)
@@ -28,12 +28,12 @@ void proof_summary_write(const struct donor_year *p, struct buffer *out)
 	write_u8(out, '\n');
 }
 
-bool proof_summary_matches(const struct donor_year *p, struct span lines)
+bool proof_summary_matches(const struct donor_year *p, unsigned claimed, struct span lines)
 {
 	struct buffer expected;
 	struct span line;
 	buffer_init(&expected, SUMMARY_BYTES_MAX);
-	proof_summary_write(p, &expected);
+	proof_summary_write(p, claimed, &expected);
 	bool matches = !expected.failed;
 	while (matches && span_take_line(&lines, &line)) {
 		if (line.size >= strlen(MARK) && !memcmp(line.data, MARK, strlen(MARK)))

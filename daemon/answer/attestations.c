@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "daemon/answer/answers.h"
+#include "daemon/core/core.h"
 #include "daemon/host/clock.h"
 #include "daemon/standing.h"
 #include "proto/bundle/attestation.h"
@@ -130,10 +131,33 @@ static int list_entries(struct node *n, struct txn *t, const struct found *seeds
 	return rc;
 }
 
+/* True if workshops may have sent entries to another hub, and none can pass them on. */
+static bool is_cut_off(const struct node *n)
+{
+	uint32_t link;
+	bool has_other_hub = false;
+	for (unsigned i = 0; i < registry_count(n->registry); i++) {
+		const struct member *m = registry_member(n->registry, i);
+		has_other_hub |= m->role == TRAC__ROLE__HUB && member_may_link(m)
+				 && strcmp(m->name, n->settings.member) != 0;
+	}
+	return has_other_hub && core_hubs(n->core, &link, 1) == 0;
+}
+
+static bool is_catching_up(const struct node *n)
+{
+	struct core_counts counts;
+	core_counts(n->core, &counts);
+	return counts.missing > 0;
+}
+
 static int attest(struct node *n, struct txn *t, const Trac__AttestRequest *q, struct buffer *out,
 		  struct fault *f)
 {
-	struct attestation a = { .time_s = clock_wall_ms() / 1000 };
+	struct attestation a = {
+		.time_s = clock_wall_ms() / 1000,
+		.is_lagging = is_cut_off(n) || is_catching_up(n),
+	};
 	struct found seeds = { .at = calloc(LOOKUP_WIDE_EVENTS_MAX, sizeof *seeds.at) };
 	int rc = seeds.at && take_question(n, t, q, &a, &seeds)
 			 ? list_entries(n, t, &seeds, &a, f)
@@ -162,11 +186,12 @@ void answer_attest_to_member(struct node *n, const Trac__AttestRequest *q, struc
 		return;
 	}
 	buffer_init(&text, ATTESTATIONS_BYTES_MAX);
-	reply.has_later = reply.later = !node_is_admitted(n) || !is_up_to_date(t, q);
-	if (!reply.later && attest(n, t, q, &text, &f) < 0) {
+	const bool can_attest = node_is_admitted(n) && is_up_to_date(t, q);
+	reply.has_later = reply.later = !can_attest || is_catching_up(n);
+	if (can_attest && attest(n, t, q, &text, &f) < 0) {
 		reply_refusal(&f, b);
 	} else {
-		reply.n_attestation = !reply.later;
+		reply.n_attestation = can_attest;
 		reply.attestation = &(ProtobufCBinaryData){ text.used, text.data };
 		reply_body(TRAC__REPLY__BODY_ATTEST, &reply, b);
 	}

@@ -82,6 +82,8 @@ void attestation_write(const struct attestation *a, struct buffer *out)
 {
 	char root[BASE64_ROOM(HASH_SIZE)];
 	write_format(out, TITLE "hub %s\ntime %" PRId64 "\n", a->hub, a->time_s);
+	if (a->is_lagging)
+		write_format(out, "lagging\n");
 	if (*a->donor)
 		write_format(out, "donor %s\n", a->donor);
 	for (const struct attested_log *l = a->log; l != a->log + a->log_count; l++) {
@@ -181,6 +183,7 @@ bool attestation_take(struct span *rest, struct attestation *out)
 	    || !span_take_word(rest, "\n"))
 		return false;
 	out->time_s = (int64_t)time_s;
+	out->is_lagging = span_take_word(rest, "lagging\n");
 	if (span_take_word(rest, "donor ")
 	    && (!span_take_field(rest, "", '\n', out->donor, sizeof out->donor) || !*out->donor))
 		return false;

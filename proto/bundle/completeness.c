@@ -78,22 +78,44 @@ static bool compare_entries(struct completeness *c, const struct opened_bundle *
 	return true;
 }
 
-/* Counts the devices of the claim that the hub was asked about, and the entries of the bundle that
- * it held. */
-static void count_coverage(const struct attestation *a, const struct opened_bundle *b,
-			   const struct claim *claim, unsigned *devices, unsigned *held)
+/* Counts the devices of the claim that the hub was asked about. */
+static unsigned count_covered(const struct attestation *a, const struct opened_bundle *b,
+			      const struct claim *claim)
 {
-	*devices = *held = 0;
+	unsigned covered = 0;
 	for (unsigned i = 0; i < a->log_count; i++) {
 		const struct index_list *named = &a->log[i].devices;
 		const struct proved_log *l = find_log(b, a->log[i].origin);
 		for (unsigned k = 0, at = 0; k < named->count; k++) {
 			const struct proved_entry *e = find_entry(b, l, &at, named->index[k]);
-			*devices += e && claim->device[e - b->entry];
+			covered += e && claim->device[e - b->entry];
 		}
-		for (unsigned k = 0; l && k < l->count; k++)
-			*held += b->entry[l->first + k].index < a->log[i].size;
 	}
+	return covered;
+}
+
+uint64_t completeness_size_needed(const struct opened_bundle *b, const struct proved_log *l)
+{
+	if (l->count == 0)
+		return 0;
+	const struct proved_entry *last = &b->entry[l->first + l->count - 1];
+	/* nodes may hold different checkpoints of a log that has ended */
+	bool has_ended = last->closed;
+	for (unsigned i = 0; i < b->fork_count; i++)
+		has_ended |= strcmp(b->fork[i].origin, l->origin) == 0;
+	return has_ended || l->size <= last->index ? last->index + 1 : l->size;
+}
+
+static bool is_behind(const struct attestation *a, const struct opened_bundle *b)
+{
+	for (const struct proved_log *l = b->log + 1; l != b->log + b->log_count; l++) {
+		uint64_t held = 0;
+		for (unsigned i = 0; i < a->log_count; i++)
+			held = strcmp(a->log[i].origin, l->origin) == 0 ? a->log[i].size : held;
+		if (held < completeness_size_needed(b, l))
+			return true;
+	}
+	return false;
 }
 
 /* Counts the attestation of this hub, or returns why it does not count. */
@@ -101,8 +123,7 @@ static enum attestation_flaw count_hub(struct completeness *c, const struct memb
 				       const struct attestation *a, const struct opened_bundle *b,
 				       const struct claim *claim)
 {
-	unsigned covered, held;
-	count_coverage(a, b, claim, &covered, &held);
+	const unsigned covered = count_covered(a, b, claim);
 	/* A bundle by itself does not show which of its devices are meant. The verifier reports how
 	 * many are covered. */
 	const bool is_narrower = claim->signer ? covered < claim->device_count
@@ -110,7 +131,11 @@ static enum attestation_flaw count_hub(struct completeness *c, const struct memb
 	if (is_narrower || ((claim->signer || *a->donor) && strcmp(a->donor, claim->donor) != 0)
 	    || (c->hub_count > 0 && (strcmp(a->donor, c->donor) != 0 || covered != c->covered)))
 		return FLAW_QUESTION;
-	if (held < b->count)
+	for (unsigned i = 0; i < b->count; i++) {
+		if (b->entry[i].contested)
+			return FLAW_FORKED;
+	}
+	if (is_behind(a, b))
 		return FLAW_BEHIND;
 	if (c->hub_count > 0 && c->hub[0] == hub)
 		return FLAW_INVALID;
@@ -118,6 +143,7 @@ static enum attestation_flaw count_hub(struct completeness *c, const struct memb
 		c->time_ms = a->time_s * 1000;
 	memcpy(c->donor, a->donor, sizeof c->donor);
 	c->covered = covered;
+	c->is_lagging = a->is_lagging && (c->hub_count == 0 || c->is_lagging);
 	c->hub[c->hub_count++] = hub;
 	if (hub->admitted_index < c->hub[0]->admitted_index) {
 		c->hub[1] = c->hub[0];

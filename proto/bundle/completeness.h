@@ -19,7 +19,8 @@ enum attestation_flaw {
 	FLAW_NONE,
 	FLAW_INVALID,  /* malformed, or not signed by a hub other than the certificate's signer */
 	FLAW_QUESTION, /* about another donor, or fewer devices */
-	FLAW_BEHIND,   /* the hub did not hold all entries of the bundle */
+	FLAW_BEHIND,   /* the hub held less of a log than the bundle shows to exist */
+	FLAW_FORKED,   /* an entry of the bundle is contested, so hubs may hold different ones */
 };
 
 struct missing_entry {
@@ -33,6 +34,7 @@ struct completeness {
 	const struct member *hub[ATTESTATIONS_MAX]; /* borrowed from the bundle */
 	int64_t time_ms;                            /* of the earliest one */
 	unsigned days_old;                          /* when the file was made */
+	bool is_lagging;                            /* all of them say so of themselves */
 	char donor[TEXT_MAX + 1];                   /* "": only the devices that were named */
 	unsigned covered, device_count;             /* devices of the claim */
 	enum attestation_flaw flaw;                 /* of one that does not count */
@@ -41,6 +43,9 @@ struct completeness {
 	struct missing_entry *missing; /* owned */
 	bool differs;                  /* a hub holds other entries under the same references */
 };
+
+/* How many entries of this log a hub must hold to attest the bundle. */
+uint64_t completeness_size_needed(const struct opened_bundle *b, const struct proved_log *l);
 
 /* all: attestations, one after another. -1: no memory. Call completeness_clear() in either case. */
 int completeness_check(struct completeness *out, const struct opened_bundle *b, struct span all,

@@ -11,18 +11,19 @@ static bool matches(const char *lines)
 {
 	struct donor_device device[] = { { .trouble = TROUBLE_LEFT }, { .trouble = 0 } };
 	const struct donor_year p = { .count = 2, .reused = 1, .device = device };
-	return proof_summary_matches(&p, (struct span){ (const uint8_t *)lines, strlen(lines) });
+	return proof_summary_matches(&p, 2, (struct span){ (const uint8_t *)lines, strlen(lines) });
 }
 
 static void only_the_true_summary_matches(void **state)
 {
 	(void)state;
-	assert_true(matches("% stock 0\n% reports devices=2 reused=1 left=1\n"));
+	assert_true(matches("% stock 0\n% reports devices=2 reused=1 claimed=2 left=1\n"));
 	assert_true(matches("% stock 0\n")); /* released versions wrote none */
-	assert_false(matches("% reports devices=2 reused=1\n"));
-	assert_false(matches("% reports devices=2 reused=1 left=10\n"));
-	assert_false(
-		matches("% reports devices=2 reused=1\n% reports devices=2 reused=1 left=1\n"));
+	assert_false(matches("% reports devices=2 reused=1 claimed=1 left=1\n"));
+	assert_false(matches("% reports devices=2 reused=1 claimed=2\n"));
+	assert_false(matches("% reports devices=2 reused=1 claimed=2 left=10\n"));
+	assert_false(matches(
+		"% reports devices=2 reused=1 claimed=2\n% reports devices=2 reused=1 claimed=2 left=1\n"));
 }
 
 int main(void)

@@ -1,6 +1,7 @@
 /*
  * Compares a bundle with the attestations of hubs (proto/bundle/completeness.c). This page does not
- * compute devices from events, so it reports how many events of the file the hubs list instead.
+ * compute devices from events, so it takes their number from a certificate's signed summary, and
+ * reports how many events of the file the hubs list.
  */
 /* global AUTHORITY, ENTRIES_MAX, LOGS_MAX, WORKSHOP, base64, fromLatin, hashLeaf, isSigned, latin,
    rootOf, same */
@@ -30,7 +31,7 @@ function parseAttestation(text, start) {
 		end = match ? pattern.lastIndex : end;
 		return match;
 	};
-	const head = take(/tracd attestation v1\nhub (.+)\ntime (0|[1-9][0-9]{0,10})\n(?:donor (.+)\n)?/y);
+	const head = take(/tracd attestation v1\nhub (.+)\ntime (0|[1-9][0-9]{0,10})\n(lagging\n)?(?:donor (.+)\n)?/y);
 	const logs = new Map();
 	const logLines = /log (\S+\/\S*) (0|[1-9][0-9]{0,12}) (\S{44})\ndevices([ 0-9-]*)\nentries([ 0-9-]*)\n/y;
 	while (head && (found = take(logLines))) {
@@ -45,8 +46,8 @@ function parseAttestation(text, start) {
 	}
 	const signed = fromLatin(text.slice(start, end));
 	const signature = head && base64(take(/signature (\S{88})\n/y)?.[1] ?? "?");
-	return signature && { hub: head[1], time: 1000 * head[2], donor: head[3] ?? "", logs, signed,
-		signature, end };
+	return signature && { hub: head[1], time: 1000 * head[2], isLagging: Boolean(head[3]),
+		donor: head[4] ?? "", logs, signed, signature, end };
 }
 
 /* The attestations that a bundle carries; null stands for a malformed one. */
@@ -101,24 +102,33 @@ function claimedDonor(document, donor) {
 	return at >= 0 && /\n% (lot|device) /.test(tail.slice(at)) ? "" : donorNumber(donor);
 }
 
-/* Why a validly signed attestation does not count; "" if it does. */
-function findFlaw(result, a, b, claim) {
-	const isEmpty = !a.donor && [...a.logs.values()].every((log) => !log.devices.length);
-	if (isEmpty || ((claim.signer || a.donor) && a.donor !== claim.donor) ||
-	    (result.hubs.length && a.donor !== result.donor))
-		return "question";
-	const isHeld = (log) => !log.entry.length ||
-		(!log.branch && log.entry.at(-1).index < a.logs.get(log.origin)?.size);
-	return b.log.every(isHeld) ? "" : "behind";
+/* How many of the entries by which the attestation names devices are in the bundle. */
+function countCovered(a, b) {
+	return b.log.filter((log) => !log.branch).reduce((sum, log) => {
+		const named = new Set(a.logs.get(log.origin)?.devices);
+		return sum + log.entry.filter((e) => !e.pending && named.has(e.index)).length;
+	}, 0);
 }
 
-/* claim: { donor, made, signer }; a bundle by itself has no signer. */
-async function checkAttestations({ message: b, registry, all }, claim) {
+/* Why a validly signed attestation does not count; "" if it does. */
+function findFlaw(result, a, b, claim) {
+	const covered = countCovered(a, b);
+	const isNarrower = claim.signer ? covered < claim.devices : covered === 0 && !a.donor;
+	if (isNarrower || ((claim.signer || a.donor) && a.donor !== claim.donor) ||
+	    (result.hubs.length && a.donor !== result.donor))
+		return "question";
+	const isHeld = (log) => log.sizeNeeded <= (a.logs.get(log.origin)?.size ?? 0);
+	return result.isContested ? "forked" : b.log.every(isHeld) ? "" : "behind";
+}
+
+/* claim: { donor, made, signer, devices }; a bundle by itself has only the first two. */
+async function checkAttestations({ message: b, registry, all, count }, claim) {
 	const checked = await Promise.all(extractAttestations(b).map(async (a) => {
 		const hub = await findAttester(a, registry, claim.signer);
 		return hub ? { a, hub, ...await compareEntries(a, b) } : { missing: [] };
 	}));
-	const result = { hubs: [], time: Infinity, listed: all, all,
+	const result = { hubs: [], time: Infinity, listed: all, all, devices: claim.devices, isLagging: true,
+		isContested: count.contested > 0,
 		missing: new Set(checked.flatMap((one) => one.missing)),
 		differs: checked.some((one) => one.differs) };
 	for (const { a, hub } of checked) {
@@ -131,6 +141,7 @@ async function checkAttestations({ message: b, registry, all }, claim) {
 		result.time = Math.min(result.time, a.time);
 		result.listed = Math.min(result.listed, listed);
 		result.donor = a.donor;
+		result.isLagging &&= a.isLagging;
 	}
 	return { ...result, daysOld: Math.floor((claim.made - result.time) / 86400000),
 		isRefuted: result.missing.size > 0 || result.differs };
@@ -147,20 +158,30 @@ function attestersText([first, second]) {
 		[`le hub ${first.name}`, `hub ${first.name}`];
 }
 
-function attestedParts({ hubs, time, donor, listed, all, daysOld }) {
+function scopeText(donor, devices) {
+	if (donor)
+		return [`, pour tous les appareils enregistrés au nom du donateur ${donor}`,
+			`, for all devices recorded under donor ${donor}`];
+	if (!devices)
+		return [", pour les seuls appareils indiqués par l'auteur du fichier",
+			", only for the devices that the file's author named"];
+	return devices === 1 ? [", pour cet appareil seulement", ", for this device only"] :
+		[`, pour ces ${devices} appareils seulement`, `, for these ${devices} devices only`];
+}
+
+function attestedParts({ hubs, time, donor, devices, listed, all, daysOld, isLagging }) {
 	const [, y, m, d, hour] = new Date(time).toISOString().match(/(\d+)-(\d+)-(\d+)T(\d+:\d+)/);
 	const who = attestersText(hubs);
 	return [
 		[`complet au ${d}/${m}/${y} ${hour} UTC, selon ${who[0]}`,
 			`complete as of ${y}-${m}-${d} ${hour} UTC, according to ${who[1]}`],
-		donor ? [`, pour tous les appareils enregistrés au nom du donateur ${donor}`,
-			`, for all devices recorded under donor ${donor}`] :
-			[", pour les seuls appareils indiqués par l'auteur du fichier",
-				", only for the devices that the file's author named"],
+		scopeText(donor, devices),
 		listed < all && [` (${listed} des ${all} événements de ce fichier)`,
 			` (${listed} of the ${all} events in this file)`],
 		daysOld > 0 && [`. C'était ${daysOld} jour${daysOld > 1 ? "s" : ""} avant la création de ce fichier : des événements plus récents peuvent manquer`,
 			`. That was ${daysOld} day${daysOld > 1 ? "s" : ""} before this file was made, so later events may be missing`],
+		isLagging && [". Aucun hub signataire n'était alors à jour avec le réseau\u00a0: des événements peuvent manquer",
+			". No attesting hub was up to date with the network at that time, so events may be missing"],
 	];
 }
 
@@ -169,8 +190,10 @@ const attestationFlaws = {
 		": its attestation is damaged, or not signed by a hub"],
 	question: ["\u00a0: son attestation porte sur un autre donateur ou sur moins d'appareils",
 		": its attestation is about another donor or fewer devices"],
-	behind: ["\u00a0: son attestation est plus ancienne que certains de ses événements",
-		": its attestation is older than some of its events"],
+	forked: ["\u00a0: certains de ses événements viennent d'un journal en deux versions",
+		": some of its events are from a log with two histories"],
+	behind: ["\u00a0: son attestation vient d'un hub qui n'avait pas encore reçu tous les événements",
+		": its attestation is from a hub that had not yet received all events"],
 };
 
 function attestationText(result) {

@@ -150,6 +150,9 @@ async function openBundle(bytes, authority, progress = () => {}) {
 		if (head)
 			await countHubs(registry, head);
 		await checkVouched(registry, log, head);
+		/* what a hub must hold to attest: completeness_size_needed() */
+		log.sizeNeeded = log.entry.length && Math.max(log.entry.at(-1).index + 1,
+			head && !closed && !forks.has(log.origin) ? head.size : 0);
 		for (const entry of log.entry) {
 			count[await judgeEntry(log, entry, head, { closed, author, leads })]++;
 			if (log.branch || entry.index >= forks.get(log.origin))

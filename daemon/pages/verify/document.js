@@ -64,10 +64,11 @@ async function openCertificate(file, files, authority, progress) {
 		throw new Refusal(others.length ? words.unfit(others.join(", ")) : words.noBundle, words.incomplete);
 	const opened = await openBundle(bundle.bytes, authority, progress);
 	const signer = await findSigner(opened.registry, note, origin);
-	const attestation = await checkAttestations(opened,
-		{ donor: claimedDonor(document, donor), made: Date.parse(made), signer });
+	const summary = readSummary(document);
+	const attestation = await checkAttestations(opened, { donor: claimedDonor(document, donor),
+		devices: summary?.claimed ?? Infinity, made: Date.parse(made), signer });
 	return { ...opened, kind: "certificate", signer, donor, year, made: Date.parse(made), bundleHash,
-		attestation, summary: readSummary(document) };
+		attestation, summary };
 }
 
 async function openAlone({ bytes }, files, authority, progress) {

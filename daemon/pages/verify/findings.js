@@ -54,15 +54,15 @@ const OTHER_FINDING = ["warn", "autre point est signalé en première page",
 	"autres points sont signalés en première page",
 	"other finding is listed on the first page", "other findings are listed on the first page"];
 
-/* Returns { devices, reused, findings: [{ wording, count }] }, or null if the PDF has no summary. */
+/* Returns { devices, reused, claimed, findings: [{ wording, count }] }, or null without a summary. */
 function readSummary(pdf) {
 	const tail = latin(pdf.subarray(Math.max(0, pdf.length - 1024 * 1024)));
 	const start = tail.lastIndexOf("\n% tracd shape v1\n");
 	const line = start >= 0 && tail.slice(start).match(
-		/\n% reports devices=(\d{1,9}) reused=(\d{1,9})((?: [a-z_]{1,20}=\d{1,9}){0,40})\n/);
+		/\n% reports devices=(\d{1,9}) reused=(\d{1,9}) claimed=(\d{1,9})((?: [a-z_]{1,20}=\d{1,9}){0,40})\n/);
 	if (!line)
 		return null;
-	const counts = new Map(line[3].split(" ").slice(1).map((pair) => pair.split("=")));
+	const counts = new Map(line[4].split(" ").slice(1).map((pair) => pair.split("=")));
 	/* This number is in no event, so the certificate has a line of its own for it. */
 	counts.set("review", (tail.slice(start).match(/\n% waiting (\d{1,9})\b/) || [])[1] || 0);
 	const findings = [];
@@ -72,7 +72,7 @@ function readSummary(pdf) {
 	}
 	const others = [...counts.values()].reduce((sum, count) => sum + Number(count), 0);
 	findings.push({ wording: OTHER_FINDING, count: others });
-	return { devices: Number(line[1]), reused: Number(line[2]),
+	return { devices: Number(line[1]), reused: Number(line[2]), claimed: Number(line[3]),
 		findings: findings.filter(({ count }) => count > 0) };
 }
 

@@ -58,7 +58,8 @@ assert_json '.pages == "same"' verify "$WORK/whole.pdf" --json
 for end in pdf bundle; do attested ".state == \"complete\" and .donor == \"$DONOR\"" "$WORK/whole.$end"; done
 reveals_nothing whole
 if installed pdftotext; then says "complete as of" pdftotext -l 1 "$WORK/whole.pdf" -; fi
-for old in "${released[@]:2}"; do exits 0 "$old/trac" verify "$WORK/whole.pdf" --authority "$VKEY"; done
+grep -aq '^% reports ' "$WORK/whole.pdf" || fail "the certificate has no summary"
+for old in "${released[@]}"; do exits 0 "$old/trac" verify "$WORK/whole.pdf" --authority "$VKEY"; done
 for old in "${released[@]}"; do exits 0 "$old/trac" verify "$WORK/whole.bundle" --authority "$VKEY"; done
 
 say "entries are left out"
@@ -113,10 +114,10 @@ if browse "$(pair whole)" "$(pair wipe)" "$(pair correction)" "$(pair device)" "
 	page_says "$(pair wipe)" partly "not reliable.*missing: alpha/2 "
 	page_says "$(pair correction)" partly "not reliable.*missing: alpha/5 "
 	page_says "$(pair device)" partly "not reliable.*missing: beta/0 beta/1 "
-	page_says "$(pair lot)" partly "only for the devices that the file's author named"
+	page_says "$(pair lot)" partly "lille and metz, for these 2 devices only"
 	page_says "$(pair bare)" partly "nobody has attested"
 	page_says "$(pair narrow)" partly "nobody has attested.*fewer devices"
-	page_says "$(pair fewer)" partly "(3 of the 6 events in this file)"
+	page_says "$(pair fewer)" partly "nobody has attested.*fewer devices"
 fi
 
 say "offline"

@@ -62,7 +62,7 @@ attested '.state == "none" and .hubs == []' "$WORK/bare"
 
 say "an attestation does not count for later events, or for another device"
 edit attest "$WORK/whole" "$WORK/stale" "$WORK/early"
-says "older than some of its events" verify "$WORK/stale"
+says "had not yet received all events" verify "$WORK/stale"
 exits 0 trac alpha show 5CG8ATT002 --proof "$WORK/second"
 edit attest "$WORK/short" "$WORK/mixed" "$WORK/second"
 lacks "$WORK/mixed" alpha/1
@@ -77,6 +77,6 @@ if browse "$WORK"/{early,whole,short,bare,stale}; then
 	page_says "$WORK/whole" yes "according to hub lille and the network's authority"
 	page_says "$WORK/short" partly "INCOMPLETE.*missing: alpha/3 "
 	page_says "$WORK/bare" yes "nobody has attested"
-	page_says "$WORK/stale" yes "nobody has attested.*older than some"
+	page_says "$WORK/stale" yes "nobody has attested.*had not yet received"
 fi
 check_all
