@@ -68,8 +68,8 @@ static const char *unattested_text(enum attestation_flaw flaw)
 		[FLAW_BEHIND] = N_(
 			"nobody has attested that this file is complete: its "
 			"attestation is from a hub that had not yet received all events"),
-		[FLAW_FORKED] = N_(
-			"nobody has attested that this file is complete: some of its events are from a log with two histories"),
+		[FLAW_FORKED] = N_("nobody has attested that this file is complete: some of its "
+				   "events are from a log with two histories"),
 	};
 	return _(text[flaw]);
 }

@@ -32,7 +32,7 @@ struct attested_log {
 struct attestation {
 	char hub[ORIGIN_MAX + 1]; /* <network>/<name> */
 	int64_t time_s;
-	bool is_lagging; /* the hub was cut off from other hubs, or knew of entries that it lacked */
+	bool is_lagging;          /* the hub was cut off, or knew of entries that it lacked */
 	char donor[TEXT_MAX + 1]; /* the question also covers all devices of this donor; "": none */
 	unsigned log_count, log_room;
 	struct attested_log *log; /* owned */

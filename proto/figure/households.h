@@ -59,7 +59,7 @@ void households_adopt(struct households *kept, const struct households *other);
 /* Counts the months up to other->until that households_adopt() left out, and sets kept->until. */
 void households_keep_rest(struct households *kept, const struct households *other,
 			  const struct households *now, unsigned threshold);
-/* Whether two tables have the same rows for a month, among those that both have had time to count. */
+/* Whether two tables have the same rows for a month, up to the last count of both. */
 bool households_agree(const struct households *a, const struct households *b, unsigned month);
 /* Whether the rows of another hub's table from `first` on count only hand-overs that are counted
  * here now. If so, the table cannot overstate a number, nor make a lower one appear exact. */

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Two hubs count households while they are cut off from each other. Neither shows a false number, the
-# difference is reported when they meet, and they share the count of the next month again.
+# Two hubs count households while they are cut off from each other. Neither shows a false number,
+# the difference is reported when they meet, and they share the count of the next month again.
 # rooms: proto/figure/households daemon/answer/page_figures
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
@@ -33,6 +33,8 @@ on_day() {
 	running=("${@:3}")
 	for name in "${running[@]}"; do start "$name" env "LD_PRELOAD=$LATE"; done
 }
+RECEIVED='"origin":"external","donor_type":"company","device_type":"laptop"'
+GIVEN='"mode":"donation","recipient_type":"final_user","department":"31"'
 # give SHOP MONTHS COUNT: hand-overs to low-income households, and one to somebody else
 give() {
 	local i public device
@@ -41,9 +43,9 @@ give() {
 		[ "$i" -gt 0 ] || public=everyone
 		device="\"serial\":\"CUT$1$2X$i\",\"maker\":\"HP\",\"date\":\"$(month "$2")-01T0"
 		cat <<-END
-			{${device}1:00:00Z","kind":"received","origin":"external","donor_type":"company","device_type":"laptop"}
+			{${device}1:00:00Z","kind":"received",$RECEIVED}
 			{${device}2:00:00Z","kind":"refurbished_declared"}
-			{${device}3:00:00Z","kind":"made_available","mode":"donation","recipient_type":"final_user","department":"31","public":"$public"}
+			{${device}3:00:00Z","kind":"made_available",$GIVEN,"public":"$public"}
 		END
 	done | LD_PRELOAD=$LATE trac "$1" record - >/dev/null
 }
