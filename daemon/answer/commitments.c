@@ -39,7 +39,7 @@ int commitments_create(struct node *n, struct fault *f)
 {
 	struct commitments *c = calloc(1, sizeof *c);
 	if (!c)
-		return fault_set(f, FAULT_FULL, "no memory for beneficiaries");
+		return fault_set(f, FAULT_FULL, "not enough memory for beneficiaries");
 	n->commitments = c;
 	c->tokens = -1;
 	c->folder = folder_open(n->settings.home, FOLDER, f);
@@ -93,7 +93,7 @@ static int keys_erase(const struct node *n, const char *name, struct keys *k, st
 	if (fstat(k->fd, &st) < 0 || st.st_size > (off_t)sizeof k->record ||
 	    folder_write(k->fd, (struct span){ k->record, (size_t)st.st_size }, 0) < 0 ||
 	    fsync(k->fd) < 0 || unlinkat(n->commitments->folder, name, 0) < 0)
-		return folder_fault(f, FOLDER, "keys cannot be destroyed");
+		return folder_fault(f, FOLDER, "cannot destroy the keys of a beneficiary's token");
 	if (n->commitments->tokens > 0)
 		n->commitments->tokens--;
 	return folder_sync(n->commitments->folder, FOLDER, f);
@@ -113,8 +113,8 @@ static bool is_half_erased(const struct keys *k)
 
 static int unknown_token(struct fault *f)
 {
-	return fault_set(f, FAULT_ABSENT, "this token is not known here, or was forgotten: "
-			 "beneficiary=new draws a new one");
+	return fault_set(f, FAULT_ABSENT, "this beneficiary token is unknown here, or was "
+			 "forgotten. Use beneficiary=new to create a new one");
 }
 
 /* Opens the file of a token. A record cut by a crash is ignored, because its commitment was never
@@ -131,7 +131,7 @@ static int keys_open(const struct node *n, const uint8_t token[TOKEN_SIZE], stru
 		return unknown_token(f);
 	got = k->fd < 0 ? -1 : folder_read(k->fd, k->record, sizeof k->record, 0);
 	if (got < 0) {
-		folder_fault(f, FOLDER, "the keys of a token cannot be read");
+		folder_fault(f, FOLDER, "cannot read the keys of a beneficiary's token");
 		keys_close(k);
 		return -1;
 	}
@@ -178,8 +178,9 @@ static int check_room(struct commitments *c, struct fault *f)
 	}
 	if (c->tokens < TOKENS_MAX)
 		return 0;
-	return fault_set(f, FAULT_LIMIT, "this node has %d beneficiaries: forget those whose time "
-			 "has passed (trac forget TOKEN)", TOKENS_MAX);
+	return fault_set(f, FAULT_LIMIT, "this node has %d beneficiaries, which is the limit. "
+			 "Remove those whose retention period has ended with trac forget TOKEN",
+			 TOKENS_MAX);
 }
 
 int commitments_draw(struct node *n, uint8_t token[TOKEN_SIZE], struct fault *f)
@@ -192,7 +193,7 @@ int commitments_draw(struct node *n, uint8_t token[TOKEN_SIZE], struct fault *f)
 	file_name(token, name);
 	fd = openat(c->folder, name, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC | O_NOFOLLOW, 0600);
 	if (fd < 0)
-		return folder_fault(f, FOLDER, "a token cannot be written");
+		return folder_fault(f, FOLDER, "cannot write a beneficiary's token");
 	close(fd);
 	c->tokens++;
 	return folder_sync(c->folder, FOLDER, f);
@@ -205,14 +206,15 @@ static int append_key(struct keys *k, const uint8_t event[EVENT_ID_SIZE], struct
 	const size_t offset = (size_t)k->count * RECORD_SIZE;
 	uint8_t *at = k->record + offset;
 	if (k->count == TOKEN_KEYS_MAX)
-		return fault_set(f, FAULT_LIMIT, "%d events are tied to this token: that is no "
-				 "person; draw another (beneficiary=new)", TOKEN_KEYS_MAX);
+		return fault_set(f, FAULT_LIMIT, "this beneficiary token already has %d events, "
+				 "which is the limit for one person. Use beneficiary=new to create "
+				 "another", TOKEN_KEYS_MAX);
 	memcpy(at, event, EVENT_ID_SIZE);
 	if (random_fill(at + EVENT_ID_SIZE, HMAC_KEY_SIZE, f) < 0)
 		return -1;
 	memcpy(at + EVENT_ID_SIZE, marking, sizeof marking);
 	if (folder_write(k->fd, (struct span){ at, RECORD_SIZE }, offset) < 0 || fsync(k->fd) < 0)
-		return folder_fault(f, FOLDER, "a key cannot be written");
+		return folder_fault(f, FOLDER, "cannot write a key of a beneficiary's token");
 	k->count++;
 	return 0;
 }
@@ -326,7 +328,8 @@ void answer_commit(struct node *n, const Trac__Request *request, struct buffer *
 		return;
 	}
 	if (rc == 0 && q->has_event && q->event.len != EVENT_ID_SIZE)
-		rc = fault_set(&f, FAULT_INPUT, "commit: an event id has %d bytes", EVENT_ID_SIZE);
+		rc = fault_set(&f, FAULT_INPUT, "invalid request for a beneficiary code: an event "
+			       "id must have %d bytes", EVENT_ID_SIZE);
 	if (rc == 0 && q->has_event)
 		memcpy(t.event, q->event.data, EVENT_ID_SIZE);
 	if (rc == 0 && !q->has_token)

@@ -34,7 +34,7 @@ static void on_hub_told(void *ctx, const struct told *told, unsigned count)
 	struct buffer b;
 	w->asking = false;
 	if (count == 0) {
-		fault_set(&w->refusal, FAULT_UNAVAILABLE, "no hub answers now: try again later");
+		fault_set(&w->refusal, FAULT_UNAVAILABLE, "no hub is answering. Try again later");
 		return;
 	}
 	/* the reply is borrowed */
@@ -50,8 +50,8 @@ static int hub_word_ask(struct hub_word *w, struct node *n, const Trac__Request 
 {
 	*w = (struct hub_word){ .node = n };
 	w->asking = asker_ask(n, q, 1, on_hub_told, w);
-	return w->asking ? 0 : fault_set(f, FAULT_UNAVAILABLE, "a hub has to be asked for this, and none "
-					 "is linked: try again later");
+	return w->asking ? 0 : fault_set(f, FAULT_UNAVAILABLE, "a hub must confirm this, but none "
+					 "is connected. Check trac peers, then try again");
 }
 
 /* Writes to b why there is no answer of this kind. false: there is one. */
@@ -66,7 +66,8 @@ static bool hub_word_refused(const struct hub_word *w, Trac__Reply__BodyCase wan
 	else if (w->refusal.code)
 		reply_refusal(&w->refusal, b);
 	else {
-		fault_set(&f, FAULT_UNAVAILABLE, "a hub is too old to erase anything: update it first");
+		fault_set(&f, FAULT_UNAVAILABLE, "a hub runs a version of tracd that is too old to "
+			  "erase names. Update that hub first");
 		reply_refusal(&f, b);
 	}
 	return true;
@@ -111,7 +112,7 @@ static int erased_begin(struct node *n, struct fault *f)
 	Trac__HoldersRequest body = TRAC__HOLDERS_REQUEST__INIT;
 	Trac__Request request = TRAC__REQUEST__INIT;
 	if (!e)
-		return fault_set(f, FAULT_FULL, "no memory to look for what was erased");
+		return fault_set(f, FAULT_FULL, "not enough memory to search for erased names");
 	struct txn *t = txn_begin(n->store, false, f);
 	if (!t)
 		return -1;
@@ -249,15 +250,16 @@ static int make_copy(struct eraser *e, struct txn *t, uint64_t index, Trac__Even
 	if (erases_name(event, index, e->name, alias_of, e) == 0)
 		return 0;
 	if (e->count == ERASE_EVENTS_MAX)
-		return fault_set(f, FAULT_LIMIT, "more than %d events say it: they cannot all change at "
-				 "once", ERASE_EVENTS_MAX);
+		return fault_set(f, FAULT_LIMIT, "more than %d events contain this name, which is "
+				 "too many to change at once", ERASE_EVENTS_MAX);
 	e->guessable += !has_salt;
 	event->has_erases = !node_is_standalone(e->node);
 	struct buffer *b = &e->copy[e->count].bytes;
 	e->copy[e->count++].index = index;
 	buffer_init(b, ENTRY_SIZE_MAX);
 	pack(event, b);
-	return b->failed || e->failed ? fault_set(f, FAULT_FULL, "no memory for a copy") : 0;
+	return b->failed || e->failed ? fault_set(f, FAULT_FULL, "not enough memory to copy an "
+						  "event") : 0;
 }
 
 /* Only the own log has copies. */
@@ -273,8 +275,9 @@ static int read_reference(const struct eraser *e, struct txn *t, const char *tex
 	}
 	if (!strcmp(own, text) && *index < e->node->own_held)
 		return 0;
-	return fault_set(f, FAULT_INPUT, "\"%.80s\" is no event of this node, which can erase only what "
-			 "it has recorded itself: give a reference as trac show --detail prints it", text);
+	return fault_set(f, FAULT_INPUT, "\"%.80s\" is not an event of this node, and a node can "
+			 "erase names only from its own events. Give a reference as printed by "
+			 "trac show --detail", text);
 }
 
 static int compare_copies(const void *a, const void *b)
@@ -309,7 +312,8 @@ static int copy_listed(struct eraser *e, struct txn *t, const Trac__EraseRequest
 		if (rc < 0)
 			return -1;
 		if (e->count == before)
-			return fault_set(f, FAULT_ABSENT, "%s does not say \"%s\"", q->reference[i],
+			return fault_set(f, FAULT_ABSENT, "event %s does not contain \"%s\"",
+					 q->reference[i],
 					 e->name);
 	}
 	qsort(e->copy, e->count, sizeof *e->copy, compare_copies);
@@ -333,18 +337,19 @@ static int refuse_closed(struct eraser *e, struct txn *t, struct fault *f)
 			if (!says)
 				continue;
 			reference_write(t, (struct position){ log, k }, e->now);
-			return fault_set(f, FAULT_ABSENT, "%s says this name, and cannot change any more: this "
-					 "node has begun a new log since", e->now);
+			return fault_set(f, FAULT_ABSENT, "event %s contains this name but can no "
+					 "longer be changed, because this node has started a new "
+					 "log since then", e->now);
 		}
 	}
-	return fault_set(f, FAULT_ABSENT, "no event of this node says \"%s\"", e->name);
+	return fault_set(f, FAULT_ABSENT, "no event of this node contains \"%s\"", e->name);
 }
 
 static int copy_all(struct eraser *e, struct txn *t, struct fault *f)
 {
 	const uint64_t end = e->node->own_held;
 	uint8_t *copied = calloc(end / 8 + 1, 1);
-	int rc = copied ? 0 : fault_set(f, FAULT_FULL, "no memory to look for a name");
+	int rc = copied ? 0 : fault_set(f, FAULT_FULL, "not enough memory to look for a name");
 	/* entries whose copy waits for a hub are left out */
 	for (uint64_t i = 0; copied && i < end; i++) {
 		Trac__Event *event = event_stored(t, (struct position){ e->node->own, i });
@@ -400,8 +405,8 @@ static int ask_hub(struct eraser *e, struct fault *f)
 		index[i] = e->copy[i].index;
 	body.n_text = list_texts(e, row, text);
 	if (body.n_text > ERASE_TEXTS_MAX)
-		return fault_set(f, FAULT_LIMIT, "\"%s\" is in more than %d different texts: give more of "
-				 "the name", e->name, ERASE_TEXTS_MAX);
+		return fault_set(f, FAULT_LIMIT, "\"%s\" occurs in more than %d different texts. "
+				 "Give more of the name", e->name, ERASE_TEXTS_MAX);
 	body.origin = e->node->origin;
 	/* Released hubs replace the listed texts that contain this name, by their own rules of
 	 * matching. Every text contains the empty name. */
@@ -422,10 +427,10 @@ static int eraser_begin(struct node *n, const Trac__EraseRequest *q, struct faul
 	struct txn *t;
 	int rc;
 	if (!q->name || strlen(q->name) > TEXT_MAX)
-		return fault_set(f, FAULT_INPUT, "erase: which name?");
+		return fault_set(f, FAULT_INPUT, "the name to erase is missing or too long");
 	if (name_length(q->name) < NAME_LENGTH_MIN)
-		return fault_set(f, FAULT_INPUT, "\"%s\" is in too many words: give at least %d letters of "
-				 "the name", q->name, NAME_LENGTH_MIN);
+		return fault_set(f, FAULT_INPUT, "\"%s\" is too short and would match other words. "
+				 "Give at least %d letters of the name", q->name, NAME_LENGTH_MIN);
 	if (n->aside)
 		return fault_set(f, FAULT_BUSY, "this node is in quarantine: see trac status");
 	memcpy(e->name, q->name, strlen(q->name) + 1);
@@ -499,7 +504,7 @@ static int eraser_follow(struct node *n, const Trac__EraseRequest *q, struct fau
 	if (!n->eraser) {
 		n->eraser = calloc(1, sizeof *n->eraser);
 		if (!n->eraser)
-			return fault_set(f, FAULT_FULL, "no memory to erase a name");
+			return fault_set(f, FAULT_FULL, "not enough memory to erase a name");
 		eraser_reset(n);
 	}
 	same.has_record = false;
@@ -538,7 +543,8 @@ void answer_erase(struct node *n, const Trac__Request *request, struct buffer *b
 		return;
 	}
 	if (has_hub && q->record && e->hub.told->confirm->n_old_hub > 0)
-		rc = fault_set(&f, FAULT_REFUSED, "hub %s is too old to erase anything: update it first",
+		rc = fault_set(&f, FAULT_REFUSED, "hub %s runs a version of tracd that is too old "
+			       "to erase names. Update that hub first",
 			       e->hub.told->confirm->old_hub[0]);
 	if (rc == 0 && q->record)
 		rc = record_copies(e, &f);

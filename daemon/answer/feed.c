@@ -134,7 +134,7 @@ static int write_page(struct node *n, struct page *p, struct fault *f)
 	cursor_write(&p->cursor, &text);
 	p->next = (char *)text.data;
 	if (text.failed)
-		rc = fault_set(f, FAULT_FULL, "no memory");
+		rc = fault_set(f, FAULT_FULL, "not enough memory");
 	else if (p->found.count)
 		rc = bundler_make_of(n, &p->found, write_reply, p, f);
 	else
@@ -150,7 +150,7 @@ void answer_feed(struct node *n, const Trac__Request *request, struct buffer *b)
 	struct page *p = calloc(1, sizeof *p);
 	struct fault f = { 0 };
 	if (!p) {
-		fault_set(&f, FAULT_FULL, "no memory");
+		fault_set(&f, FAULT_FULL, "not enough memory");
 		reply_refusal(&f, b);
 		return;
 	}

@@ -44,7 +44,7 @@ static int read_month(const char *text, const char *what, uint16_t *month, struc
 		return 0;
 	if (strlen(text) != 7 || sscanf(text, "%4u-%2u%c", &year, &m, &end) != 2 ||
 	    year < 2000 || year > 2999 || m < 1 || m > 12)
-		return fault_set(f, FAULT_INPUT, "%s: '%.32s' is not a month: write it as 2026-03",
+		return fault_set(f, FAULT_INPUT, "%s: '%.32s' is not a month. Write it as 2026-03",
 				 what, text);
 	*month = (uint16_t)(year * 12 + m - 1);
 	return 0;
@@ -55,10 +55,11 @@ static int read_department(const char *text, const char *what, char out[4], stru
 	if (!text || !*text)
 		return 0;
 	if (!strcmp(text, "20"))
-		return fault_set(f, FAULT_INPUT, "%s: 20 is Corsica: is it 2A or 2B?", what);
+		return fault_set(f, FAULT_INPUT, "%s: 20 is the former code of Corsica. Write 2A "
+				 "or 2B", what);
 	if (!is_department(text))
-		return fault_set(f, FAULT_INPUT, "%s: there is no département '%.32s': write 31, 2A "
-				 "or 974", what, text);
+		return fault_set(f, FAULT_INPUT, "%s: there is no département '%.32s'. Write a "
+				 "code such as 31, 2A or 974", what, text);
 	snprintf(out, 4, "%s", text);
 	return 0;
 }
@@ -73,8 +74,8 @@ static int read_query(const struct node *n, const Trac__IndicatorRequest *q,
 	    read_department(q->destination, "destination", out->destination, f) < 0)
 		return -1;
 	if (q->structure && !registry_by_name(n->registry, q->structure))
-		return fault_set(f, FAULT_INPUT, "member: there is no member '%.64s': trac members lists "
-				 "them", q->structure);
+		return fault_set(f, FAULT_INPUT, "there is no member '%.64s'. Run trac members to "
+				 "list the members", q->structure);
 	if (q->structure)
 		snprintf(out->structure, sizeof out->structure, "%s", q->structure);
 	return 0;
@@ -83,13 +84,16 @@ static int read_query(const struct node *n, const Trac__IndicatorRequest *q,
 static int add_dimension(struct asked *a, Trac__GroupBy by, struct fault *f)
 {
 	if (!protobuf_c_enum_descriptor_get_value(&trac__group_by__descriptor, (int)by))
-		return fault_set(f, FAULT_INPUT, "by: %d is no way to group figures", (int)by);
+		return fault_set(f, FAULT_INPUT, "cannot group indicators: grouping number %d is "
+				 "unknown", (int)by);
 	if (a->by_count == FIGURE_DIMENSIONS_MAX)
-		return fault_set(f, FAULT_INPUT, "by: figures are grouped by %d dimensions at most",
+		return fault_set(f, FAULT_INPUT, "indicators can be grouped by at most %d "
+				 "dimensions",
 				 FIGURE_DIMENSIONS_MAX);
 	for (unsigned i = 0; i < a->by_count; i++) {
 		if (a->by[i] == by)
-			return fault_set(f, FAULT_INPUT, "by: one dimension is there twice");
+			return fault_set(f, FAULT_INPUT, "cannot group indicators by the same "
+					 "dimension twice");
 	}
 	a->by[a->by_count++] = by;
 	return 0;
@@ -124,35 +128,37 @@ static int check_along(const struct asked *a, const struct figure *g, struct fau
 {
 	const unsigned missing = a->along & ~g->narrowed;
 	if (g->narrowed & NEEDS_PEOPLE)
-		return fault_set(f, FAULT_INPUT, "%s needs the inhabitants of each département: give them "
-				 "with trac indicators --population FILE", g->id);
+		return fault_set(f, FAULT_INPUT, "%s needs the population of each département. "
+				 "Provide it with trac indicators --population FILE", g->id);
 	if (missing & ALONG_WORKSHOP)
-		return fault_set(f, FAULT_INPUT, "%s is of the whole network: ask for it without "
-				 "department, member and groups", g->id);
+		return fault_set(f, FAULT_INPUT, "%s applies to the whole network. Request it "
+				 "without --department, --member or --by", g->id);
 	if (missing & ALONG_TIME)
-		return fault_set(f, FAULT_INPUT, "%s is of today: ask for it without months, quarters "
-				 "and years", g->id);
+		return fault_set(f, FAULT_INPUT, "%s describes today's situation. Request it "
+				 "without a period, and do not group it by month, quarter or year",
+				 g->id);
 	if (missing & ALONG_ORIGIN)
-		return fault_set(f, FAULT_INPUT, "%s does not say where devices came from: ask for it "
-				 "without origin and type of donor", g->id);
+		return fault_set(f, FAULT_INPUT, "%s cannot be broken down by origin or type of "
+				 "donor. Request it without those", g->id);
 	if (missing & ALONG_DESTINATION)
-		return fault_set(f, FAULT_INPUT, "%s does not say where devices went: ask for it "
-				 "without destination and public", g->id);
+		return fault_set(f, FAULT_INPUT, "%s cannot be broken down by destination or type "
+				 "of recipient. Request it without those", g->id);
 	if (g->target && a->by_count > 0)
-		return fault_set(f, FAULT_INPUT, "%s has one target for the whole programme: ask for it "
-				 "without groups, or for I03", g->id);
+		return fault_set(f, FAULT_INPUT, "%s has a single target for the whole programme. "
+				 "Request it without --by, or request I03", g->id);
 	return 0;
 }
 
 static int read_figures(const Trac__IndicatorRequest *q, struct asked *out, struct fault *f)
 {
 	if (q->n_figure > ASKED_FIGURES_MAX)
-		return fault_set(f, FAULT_INPUT, "figures: at most %d at once", ASKED_FIGURES_MAX);
+		return fault_set(f, FAULT_INPUT, "at most %d indicators can be requested at once",
+				 ASKED_FIGURES_MAX);
 	for (size_t i = 0; i < q->n_figure; i++) {
 		const struct figure *g = figure_find(q->figure[i]);
 		if (!g)
-			return fault_set(f, FAULT_INPUT, "there is no figure '%.40s': trac indicators "
-					 "--help lists them", q->figure[i]);
+			return fault_set(f, FAULT_INPUT, "there is no indicator '%.40s'. Run trac "
+					 "indicators --help to list them", q->figure[i]);
 		if (check_along(out, g, f) < 0)
 			return -1;
 		out->figure[out->figure_count++] = g;
@@ -207,8 +213,9 @@ static int add_row(struct rows *r, const struct figure *g, const struct figure_g
 		   bool grouped, const struct qualified *q, struct fault *f)
 {
 	if (r->count == FIGURE_ROWS_MAX)
-		return fault_set(f, FAULT_LIMIT, "figures: more than %d rows: ask for one figure, "
-				 "or for less with --from, --to, --department or --member",
+		return fault_set(f, FAULT_LIMIT, "the result has more than %d rows. Request one "
+				 "indicator, or narrow the request with --from, --to, --department "
+				 "or --member",
 				 FIGURE_ROWS_MAX);
 	Trac__Figure *row = r->pointer[r->count] = &r->row[r->count];
 	r->status[r->count] = q->status;
@@ -281,7 +288,7 @@ static void write_answer(struct node *n, struct txn *t, const struct hindsight *
 	if (then)
 		backlog_write(&rows->backlog, UINT16_MAX, &summary);
 	if (!h || !row || !pointer || summary.failed) {
-		fault_set(&f, FAULT_FULL, "no memory for the horizon");
+		fault_set(&f, FAULT_FULL, "not enough memory for the snapshot of the logs");
 		reply_refusal(&f, b);
 		goto out;
 	}
@@ -338,7 +345,7 @@ static int answer_sums(struct node *n, const struct asked *a, struct hindsight *
 	if (!t)
 		goto out;
 	if (!sum || !rows) {
-		fault_set(f, FAULT_FULL, "no memory for the figures");
+		fault_set(f, FAULT_FULL, "not enough memory for the indicators");
 		goto out;
 	}
 	rows->count = 0;
@@ -350,7 +357,7 @@ static int answer_sums(struct node *n, const struct asked *a, struct hindsight *
 	for (unsigned i = 0; i < a->figure_count; i++)
 		figure_sum_ask(sum, a->figure[i]);
 	if (figures_sum(t, &a->query, sum) < 0) {
-		fault_set(f, FAULT_IO, "the counters cannot be read");
+		fault_set(f, FAULT_IO, "cannot read the counters of the indicators");
 		goto out;
 	}
 	group = figure_sum_finish(sum, &count, f);
@@ -480,7 +487,7 @@ static int answer_part(struct node *n, const struct asked *a, struct hindsight *
 	if (rc == 0)
 		e.counted = calloc(w.count + 1, sizeof *e.counted);
 	if (rc == 0 && (!e.counted || w.failed))
-		rc = fault_set(f, FAULT_FULL, "no memory for the list of devices");
+		rc = fault_set(f, FAULT_FULL, "not enough memory for the list of devices");
 	for (unsigned i = 0; rc == 0 && i < w.count; i++)
 		e.counted[e.n_counted++] = &w.told[i]->row;
 	e.has_next = place->size > 0;
@@ -514,11 +521,12 @@ void answer_explain(struct node *n, const Trac__Request *request, struct buffer 
 		return;
 	}
 	if (!q->asked || q->asked->n_figure != 1 || q->asked->has_by) {
-		fault_set(&f, FAULT_INPUT, "explain: ask for one figure, without groups");
+		fault_set(&f, FAULT_INPUT, "--explain needs exactly one indicator, and no --by");
 		goto refuse;
 	}
 	if (place.size > sizeof place.key) {
-		fault_set(&f, FAULT_INPUT, "explain: this is no place in a list of devices");
+		fault_set(&f, FAULT_INPUT, "the requested position in the list of devices is "
+			  "invalid");
 		goto refuse;
 	}
 	if (place.size > 0)

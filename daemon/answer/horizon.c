@@ -85,16 +85,19 @@ static int check_rules(const struct node *n, const struct hindsight *h, struct f
 	struct hash tables;
 	horizon_tables(&tables);
 	if (strcmp(h->text.network, n->settings.network) != 0)
-		return fault_set(f, FAULT_INPUT, "the horizon is of the network %s, this node is of %s",
+		return fault_set(f, FAULT_INPUT, "the snapshot belongs to the network %s, but this "
+				 "node belongs to %s",
 				 h->text.network, n->settings.network);
 	if (h->text.rules != figures_version())
-		return fault_set(f, FAULT_UNPROVED, "the figures were counted by rules %u on %s, this "
-				 "tracd counts by rules %u and may get others: ask a node with the tracd "
-				 "of that day", h->text.rules, h->text.counted, figures_version());
+		return fault_set(f, FAULT_UNPROVED, "the indicators were computed with version %u "
+				 "of the counting rules on %s. This tracd uses version %u and may "
+				 "get other results. Use a node that runs the tracd of that date",
+				 h->text.rules, h->text.counted, figures_version());
 	if (!hash_equal(&tables, &h->text.tables))
-		return fault_set(f, FAULT_UNPROVED, "the table of the law, of tests or of junk serials "
-				 "has changed since %s, and the figures with it: ask a node with the "
-				 "tracd of that day", h->text.counted);
+		return fault_set(f, FAULT_UNPROVED, "the tables of legal limits, tests or "
+				 "placeholder serial numbers have changed since %s, which changes "
+				 "the indicators. Use a node that runs the tracd of that date",
+				 h->text.counted);
 	return 0;
 }
 
@@ -106,10 +109,10 @@ static int members_read(struct node *n, struct hindsight *h, struct txn *t, stru
 	struct span bytes;
 	h->registry = registry_create(n->settings.network, n->settings.authority.key);
 	if (!h->registry)
-		return fault_set(f, FAULT_FULL, "no memory for the members of a horizon");
+		return fault_set(f, FAULT_FULL, "not enough memory for the members of a snapshot");
 	if (!to || log_size(t, n->members) < to->size)
-		return fault_set(f, FAULT_ABSENT, "the member log is not held as far as the horizon goes: "
-				 "ask again when this node has heard from a hub");
+		return fault_set(f, FAULT_ABSENT, "this node's member log is older than the "
+				 "snapshot. Try again after this node has synchronised with a hub");
 	for (uint64_t i = 0; i < to->size && log_entry(t, n->members, i, &bytes); i++) {
 		/* a newer statement ends it, as in daemon/members/membership.c */
 		if (registry_apply(h->registry, i, bytes, &newer) < 0)
@@ -146,7 +149,7 @@ static struct hindsight *hindsight_open(struct node *n, struct span text, enum h
 	struct civil when;
 	bool good = false;
 	if (!h)
-		fault_set(f, FAULT_FULL, "no memory for the figures");
+		fault_set(f, FAULT_FULL, "not enough memory for the indicators");
 	if (!h || !t)
 		goto out;
 	hash_bytes(text.data, text.size, &h->id);
@@ -190,8 +193,8 @@ static int make_way(const struct node *n, struct fault *f)
 {
 	if (!n->hindsight || clock_mono_ms() - n->hindsight->asked_ms > KEEP_MS)
 		return 0;
-	return fault_set(f, FAULT_BUSY, "the figures of another horizon are in use: ask again in a "
-			 "moment");
+	return fault_set(f, FAULT_BUSY, "tracd is busy with the indicators of another snapshot. "
+			 "Try again in a moment");
 }
 
 /* Whether the present horizon is that one, and has what is asked for. */
@@ -231,7 +234,8 @@ static int add_log(void *ctx, uint32_t log, const char *origin, const struct log
 	struct horizon_log one = { .size = end->size, .root = end->root };
 	(void)log;
 	snprintf(one.origin, sizeof one.origin, "%s", origin);
-	return horizon_add(ctx, &one) < 0 ? fault_set(f, FAULT_FULL, "no memory for the horizon") : 0;
+	return horizon_add(ctx, &one) < 0 ? fault_set(f, FAULT_FULL,
+		"not enough memory for the snapshot of the logs") : 0;
 }
 
 static int write_now(struct node *n, struct buffer *text, struct fault *f)
@@ -249,7 +253,8 @@ static int write_now(struct node *n, struct buffer *text, struct fault *f)
 	if (rc == 0)
 		horizon_write(&now, text);
 	horizon_clear(&now);
-	return rc == 0 && text->failed ? fault_set(f, FAULT_LIMIT, "the horizon is too long") : rc;
+	return rc == 0 && text->failed ? fault_set(f, FAULT_LIMIT, "the snapshot lists too many "
+						   "logs") : rc;
 }
 
 static int make_now(struct node *n, struct fault *f)
@@ -257,8 +262,9 @@ static int make_now(struct node *n, struct fault *f)
 	struct hindsight *h = NULL;
 	struct buffer text;
 	if (!node_is_admitted(n) || n->doubt || n->aside_held)
-		return fault_set(f, FAULT_REFUSED, "this node is not admitted, was revoked, or is in "
-				 "quarantine: nobody else could count what it counts");
+		return fault_set(f, FAULT_REFUSED, "cannot take a snapshot that other nodes could "
+				 "verify: this node is not admitted, was revoked, or is in "
+				 "quarantine");
 	if (make_way(n, f) < 0 || derive_now(n, f) < 0)
 		return -1;
 	buffer_init(&text, HORIZON_BYTES_MAX);
@@ -281,8 +287,8 @@ struct hindsight *hindsight_find(struct node *n, struct span text, bool listed, 
 		return NULL;
 	if (n->hindsight->left == 0)
 		return n->hindsight;
-	fault_set(f, FAULT_BUSY, "the figures of that horizon are being computed, %lld entries are left: "
-		  "ask again in a moment", (long long)n->hindsight->left);
+	fault_set(f, FAULT_BUSY, "the indicators of that snapshot are being computed (%lld entries "
+		  "left). Try again in a moment", (long long)n->hindsight->left);
 	return NULL;
 }
 
@@ -421,11 +427,12 @@ static int reporting_read(struct reporting *r, struct past *p, const struct regi
 	uint16_t first, last;
 	r->registry = members;
 	if (!month_read(from, &first) || !month_read(to, &last))
-		return fault_set(f, FAULT_INPUT, "horizon: its months are written as 2026-03");
+		return fault_set(f, FAULT_INPUT, "the months of a snapshot must be written as "
+				 "2026-03");
 	if (past_places(p, first, last, reporting_add, r, f) < 0)
 		return -1;
 	if (r->failed || rows_fill(r) < 0)
-		return fault_set(f, FAULT_FULL, "no memory for the workshops of a period");
+		return fault_set(f, FAULT_FULL, "not enough memory for the workshops of a period");
 	return 0;
 }
 
@@ -494,15 +501,15 @@ static int diff_begin(struct node *n, const Trac__DifferenceRequest *q, struct f
 	difference_destroy(n);
 	n->difference = d;
 	if (!d)
-		return fault_set(f, FAULT_FULL, "no memory to compare horizons");
+		return fault_set(f, FAULT_FULL, "not enough memory to compare snapshots");
 	d->before = hindsight_open(n, (struct span){ q->before.data, q->before.len },
 				   HINDSIGHT_BARE, f);
 	if (!d->before)
-		return fault_prefix(f, "the first horizon");
+		return fault_prefix(f, "the first snapshot");
 	d->after = hindsight_open(n, (struct span){ q->after.data, q->after.len }, HINDSIGHT_BARE,
 				  f);
 	if (!d->after)
-		return fault_prefix(f, "the second horizon");
+		return fault_prefix(f, "the second snapshot");
 	d->pair = (struct past_pair){ .a = d->before->past, .b = d->after->past,
 				      .rules_a = hindsight_rules(n, d->before),
 				      .rules_b = hindsight_rules(n, d->after) };
@@ -619,7 +626,7 @@ static int compare(struct difference *d, struct devices *all, struct fault *f)
 	while (left > 0 && all->count < DEVICES_MAX && clock_mono_ms() < end)
 		left = past_diff(&d->pair, DIFF_SLICE, device_add, all, f);
 	if (all->failed)
-		return fault_set(f, FAULT_FULL, "no memory to compare horizons");
+		return fault_set(f, FAULT_FULL, "not enough memory to compare snapshots");
 	return left < 0 ? -1 : 0;
 }
 
@@ -629,7 +636,7 @@ static int write_difference(const struct difference *d, struct devices *all, str
 	Trac__DifferenceReply r = TRAC__DIFFERENCE_REPLY__INIT;
 	all->said = calloc(all->count + 1, sizeof *all->said);
 	if (!all->said)
-		return fault_set(f, FAULT_FULL, "no memory to compare horizons");
+		return fault_set(f, FAULT_FULL, "not enough memory to compare snapshots");
 	for (unsigned i = 0; i < all->count; i++) {
 		/* what changed may be a price or a delay alone */
 		if (all->device[i]->said.n_figure)
@@ -651,7 +658,8 @@ void answer_difference(struct node *n, const Trac__Request *request, struct buff
 	if (q->begin)
 		rc = diff_begin(n, q, &f);
 	else if (!n->difference)
-		rc = fault_set(&f, FAULT_UNAVAILABLE, "tracd was started anew meanwhile: ask again");
+		rc = fault_set(&f, FAULT_UNAVAILABLE, "tracd was restarted during the request. Try "
+			       "again");
 	if (rc == 0)
 		rc = compare(n->difference, &all, &f);
 	if (rc == 0)

@@ -140,7 +140,8 @@ static void answer_question(struct node *n, const Trac__Request *q, struct hub_r
 	     !q->indicators->has_at))
 		answer_like_trac(n, q, to);
 	else if (q->body_case != TRAC__REQUEST__BODY_LOOKUP || !is_of_devices(q->lookup))
-		fault_set(&f, FAULT_REFUSED, "hubs are asked for devices and identifiers only");
+		fault_set(&f, FAULT_REFUSED, "a hub answers only requests about devices and "
+			  "identifiers");
 	else
 		bundler_make(n, q->lookup, take_bundle, to, &f);
 	if (f.code)

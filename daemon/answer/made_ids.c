@@ -32,12 +32,14 @@ static bool settle(struct node *n, struct txn *t, struct span made, uint8_t id[E
 static int ids_check(const Trac__IdsRequest *q, struct fault *f)
 {
 	if (q->n_made > COMMIT_EVENTS_MAX)
-		return fault_set(f, FAULT_LIMIT, "ids: at most %d events at once", COMMIT_EVENTS_MAX);
+		return fault_set(f, FAULT_LIMIT, "at most %d event ids can be requested at once",
+				 COMMIT_EVENTS_MAX);
 	for (size_t i = 0; i < q->n_made; i++) {
 		const size_t size = q->made[i].len;
 
 		if (size == 0 || size % EVENT_ID_SIZE || size > ID_WAYS_MAX * EVENT_ID_SIZE)
-			return fault_set(f, FAULT_INPUT, "ids: an event has 1 to %d hashes of %d bytes",
+			return fault_set(f, FAULT_INPUT, "invalid request for event ids: each "
+					 "event needs 1 to %d hashes of %d bytes",
 					 ID_WAYS_MAX, EVENT_ID_SIZE);
 	}
 	return 0;

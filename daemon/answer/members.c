@@ -97,7 +97,7 @@ void answer_members(struct node *n, const Trac__Request *request, struct buffer 
 	rows = calloc(count + 1, sizeof *rows);
 	if (!t || !rows || !pointer) {
 		if (!f.code)
-			fault_set(&f, FAULT_FULL, "no memory for %u members", count);
+			fault_set(&f, FAULT_FULL, "not enough memory for %u members", count);
 		reply_refusal(&f, b);
 		goto out;
 	}

@@ -86,7 +86,7 @@ void page_data_file(const struct node *n, const char *name, uint32_t from, struc
 	const int fd = named ? file_open(n, name) : -1;
 	if (fd < 0 || fstat(fd, &is) < 0 || !S_ISREG(is.st_mode) || is.st_size > UINT32_MAX ||
 	    from > is.st_size) {
-		write_format(&out->body, "there is no such file of open data\n");
+		write_format(&out->body, "there is no such open data file\n");
 		out->status = 404;
 	} else {
 		const size_t left = (size_t)is.st_size - from;

@@ -60,7 +60,7 @@ static int fold(struct folded *d, struct fault *f)
 		d->event[d->count++] = event;
 	}
 	if (!d->event || !d->input || devices_fold(d->input, d->count, &d->lives, &d->parts))
-		return fault_set(f, FAULT_FULL, "no memory for the page of a device");
+		return fault_set(f, FAULT_FULL, "not enough memory for the page of a device");
 	return 0;
 }
 
@@ -78,7 +78,7 @@ static int device_ask(struct node *n, const char *code, struct folded *d, struct
 	lookup.query = (char *)code;
 	int rc = bundler_make(n, &lookup, pack_bundle, &bundle, f);
 	if (rc < 0)
-		fault_set(f, FAULT_UNAVAILABLE, "this device cannot be looked up now");
+		fault_set(f, FAULT_UNAVAILABLE, "this device cannot be looked up at the moment");
 	else
 		rc = bundle_open(&d->bundle, (struct span){ bundle.data, bundle.used },
 				 n->settings.authority.key, f);

@@ -86,14 +86,16 @@ int period_answer(struct node *n, const Trac__ExplainRequest *q, const struct fi
 	struct period_place place = { .month = asked->from_month };
 	const uint8_t *after = q->after.data;
 	if (q->has_after && q->after.len != PLACE_SIZE)
-		return fault_set(f, FAULT_INPUT, "explain: this is no place in a list of devices");
+		return fault_set(f, FAULT_INPUT,
+				 "the requested position in the list of devices is "
+				 "invalid");
 	if (q->has_after) {
 		place.month = (unsigned)after[0] << 8 | after[1];
 		place.at = (struct position){ get_u24(after + 2), get_u40(after + 5) };
 	}
 	struct page *p = calloc(1, sizeof *p);
 	if (!p)
-		return fault_set(f, FAULT_FULL, "no memory");
+		return fault_set(f, FAULT_FULL, "not enough memory");
 	p->node = n;
 	p->member = q->asked->structure;
 	const int rc = write_page(p, place, q->asked->to ? asked->to_month : UINT16_MAX, b, f);

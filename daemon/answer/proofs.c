@@ -15,8 +15,8 @@ static int sign_begin(const struct node *n, char made[21], struct fault *f)
 {
 	char now[30];
 	if (!node_is_admitted(n))
-		return fault_set(f, FAULT_REFUSED, "this node is not admitted to its network, or was "
-				 "revoked: nobody could verify what it signs");
+		return fault_set(f, FAULT_REFUSED, "this node is not admitted to its network, or "
+				 "was revoked, so nobody could verify its signature");
 	civil_format(clock_wall_ms(), 0, now);
 	snprintf(made, 21, "%.19sZ", now);   /* replaces +00:00 */
 	return 0;
@@ -44,7 +44,7 @@ static int take_hash(const char *name, bool is_there, const ProtobufCBinaryData 
 		     struct hash *out, struct fault *f)
 {
 	if (!is_there || b->len != HASH_SIZE)
-		return fault_set(f, FAULT_INPUT, "%s has %zu bytes: a SHA-256 has %d", name,
+		return fault_set(f, FAULT_INPUT, "%s has %zu bytes, but a SHA-256 has %d", name,
 				 is_there ? b->len : 0, HASH_SIZE);
 	memcpy(out->b, b->data, HASH_SIZE);
 	return 0;
@@ -61,7 +61,8 @@ static int attest_make(const struct node *n, const Trac__ProofRequest *q, struct
 	    take_hash("bundle_sha256", q->has_bundle_sha256, &q->bundle_sha256, &a->bundle, f) < 0)
 		return -1;
 	if (strlen(donor) > TEXT_MAX)
-		return fault_set(f, FAULT_INPUT, "donor has %zu bytes: at most %d are accepted",
+		return fault_set(f, FAULT_INPUT, "the donor's name has %zu bytes: at most %d are "
+				 "accepted",
 				 strlen(donor), TEXT_MAX);
 	snprintf(a->origin, sizeof a->origin, "%s", n->origin);
 	snprintf(a->donor, sizeof a->donor, "%s", donor);
@@ -85,12 +86,12 @@ static int add_file(struct publication *p, const Trac__PublishedFile *from, stru
 {
 	struct published_file *to = &p->file[p->count];
 	if (p->count == PUBLICATION_FILES_MAX)
-		return fault_set(f, FAULT_INPUT, "publication: more than %d files",
+		return fault_set(f, FAULT_INPUT, "a publication can have at most %d files",
 				 PUBLICATION_FILES_MAX);
 	if (!from->name || strlen(from->name) > PUBLICATION_NAME_MAX || !from->has_sha256 ||
 	    from->sha256.len != HASH_SIZE)
-		return fault_set(f, FAULT_INPUT, "publication: a file has no name of at most %d bytes, or "
-				 "no SHA-256", PUBLICATION_NAME_MAX);
+		return fault_set(f, FAULT_INPUT, "each file of a publication needs a name of at "
+				 "most %d bytes and a SHA-256", PUBLICATION_NAME_MAX);
 	snprintf(to->name, sizeof to->name, "%s", from->name);
 	memcpy(to->hash.b, from->sha256.data, HASH_SIZE);
 	p->count++;

@@ -148,7 +148,7 @@ static int answer_rows(struct asked *a, const struct recipient_list *list, struc
 	body.event = calloc(list->count + 1, sizeof *body.event);
 	body.logged = calloc(list->count + 1, sizeof *body.logged);
 	int rc = row && body.event && body.logged ? 0 :
-		fault_set(f, FAULT_FULL, "no memory for recipients");
+		fault_set(f, FAULT_FULL, "not enough memory for recipients");
 	for (unsigned i = 0; rc == 0 && i < list->count; i++) {
 		row[i] = recipients_open(a->node, list->one[i].id, f);
 		if (row[i])
@@ -198,7 +198,7 @@ static int change(struct asked *a, struct span changed, struct fault *f)
 	Trac__Recipient *row = recipients_open(a->node, e->id.data, f);
 	const bool is_kept = row && !row->goes && e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE;
 	if (row && !is_kept)
-		fault_set(f, FAULT_ABSENT, "nothing is kept here of that event");
+		fault_set(f, FAULT_ABSENT, "this node keeps no recipient data for that event");
 	Trac__Event *was = is_kept ? recipients_event(row, f) : NULL;
 	Trac__Event *logged = was ? event_open(entry_of(a, e->id.data), &ignored) : NULL;
 	int rc = -1;
@@ -207,8 +207,8 @@ static int change(struct asked *a, struct span changed, struct fault *f)
 		e->salt = was->salt;
 		rc = is_same_to_others(was, e, logged ? recipient_stays(logged) : STAYS_NAME) ?
 			recipients_replace(a->node, e, false, f) :
-			fault_set(f, FAULT_REFUSED, "the log has this, so it cannot be changed here: correct "
-				  "the event with trac record corrected");
+			fault_set(f, FAULT_REFUSED, "this value is in the signed log and cannot be "
+				  "edited. Correct the event with trac record corrected");
 	}
 	unpack_free(logged);
 	unpack_free(was);

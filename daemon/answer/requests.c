@@ -105,7 +105,8 @@ void requests_answer(struct node *n, const Trac__Request *q, struct buffer *b)
 			return;
 		}
 	}
-	fault_set(&f, FAULT_PROTOCOL, "request: unknown to this tracd (%s): is trac newer?",
+	fault_set(&f, FAULT_PROTOCOL, "this tracd (%s) does not know the request. If trac was "
+		  "updated, restart tracd",
 		  TRAC_VERSION);
 	reply_refusal(&f, b);
 }

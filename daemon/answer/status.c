@@ -146,7 +146,8 @@ void answer_recover(struct node *n, const Trac__Request *request, struct buffer 
 	Trac__Recovery out = TRAC__RECOVERY__INIT;
 	struct checkpoint head;
 	if (q->consent) {
-		log_line(LOG_ALERT, "own log: the operator consents to go on with what has answered");
+		log_line(LOG_ALERT, "quarantine: the administrator has agreed to rely on the peers "
+			 "that have answered");
 		engine_consent(n);
 	}
 	if (q->clock)
@@ -328,17 +329,19 @@ static void machine(struct node *n, struct buffer *b)
 	write_format(b, "# TYPE tracd_build_info gauge\n# HELP tracd_build_info Version of tracd.\n"
 		     "tracd_build_info{version=\"%s\"} 1\n", TRAC_VERSION);
 	if (statvfs(n->settings.home, &disk) == 0)
-		gauge(b, "tracd_disk_free_bytes", "Left on the disk of the store.",
+		gauge(b, "tracd_disk_free_bytes", "Free space on the disk of the database.",
 		       (uint64_t)disk.f_bavail * disk.f_frsize);
 	/* trac backup writes it anew after each one that is good */
 	snprintf(path, sizeof path, "%s/last-backup", n->settings.home);
 	if (stat(path, &saved) == 0 && saved.st_mtime * 1000 <= clock_wall_ms())
-		gauge(b, "tracd_backup_age_seconds", "Since the last good backup.",
+		gauge(b, "tracd_backup_age_seconds", "Time since the last successful backup.",
 		       (uint64_t)(clock_wall_ms() / 1000 - saved.st_mtime));
 	clock_watch_fill(n, &s);
 	if (s.has_clock_ahead_ms)
-		write_format(b, "# TYPE tracd_clock_ahead_seconds gauge\n# HELP tracd_clock_ahead_seconds "
-			     "Of this machine, against the hubs.\ntracd_clock_ahead_seconds %.3f\n",
+		write_format(b, "# TYPE tracd_clock_ahead_seconds gauge\n"
+				"# HELP tracd_clock_ahead_seconds How far the clock of this "
+				"machine is ahead of the hubs.\n"
+				"tracd_clock_ahead_seconds %.3f\n",
 			     (double)s.clock_ahead_ms / 1000);
 }
 
@@ -350,10 +353,13 @@ static void write_counters(struct node *n, struct buffer *b, bool openmetrics,
 		{ "tracd_net_restarts", "Restarts of the transport process.", transport_restarts(n) },
 		{ "tracd_messages_in", "Gossip messages received.", c->messages_in },
 		{ "tracd_messages_out", "Gossip messages sent.", c->messages_out },
-		{ "tracd_frames_taken", "Frames proved and stored.", c->frames_taken },
-		{ "tracd_frames_served", "Frames served.", c->frames_served },
-		{ "tracd_heads_taken", "Signed heads proved and stored.", c->heads_taken },
-		{ "tracd_rejected", "Heads and frames that did not prove.", c->rejected },
+		{ "tracd_frames_taken", "Batches of entries received, verified and stored.",
+		  c->frames_taken },
+		{ "tracd_frames_served", "Batches of entries sent to peers.", c->frames_served },
+		{ "tracd_heads_taken", "Checkpoints received, verified and stored.",
+		  c->heads_taken },
+		{ "tracd_rejected", "Checkpoints and batches of entries that failed verification.",
+		  c->rejected },
 		{ "tracd_cosigned", "Checkpoints of other logs cosigned.", n->cosigned },
 	};
 	for (size_t i = 0; i < sizeof counter / sizeof counter[0]; i++) {
@@ -381,26 +387,29 @@ void metrics_write(struct node *n, struct buffer *b, bool openmetrics)
 	txn_abort(t);
 	core_counts(n->core, &c);
 	checks_look(n);
-	gauge(b, "tracd_own_entries", "Entries of the own log.", n->own_held);
-	gauge(b, "tracd_published_entries", "Entries under the last own signature.",
+	gauge(b, "tracd_own_entries", "Entries in the log of this node.", n->own_held);
+	gauge(b, "tracd_published_entries", "Entries in the log of this node that are signed.",
 	      core_published(n->core));
-	gauge(b, "tracd_entries", "Entries held of all logs.", entries);
-	gauge(b, "tracd_missing_entries", "Entries under signed heads that are not held.",
+	gauge(b, "tracd_entries", "Entries stored, in all logs.", entries);
+	gauge(b, "tracd_missing_entries", "Entries that signed checkpoints announce but this node "
+	      "has not received.",
 	      c.missing);
 	gauge(b, "tracd_members", "Members of the network.", registry_count(n->registry));
-	gauge(b, "tracd_links", "Open links to peers.", c.links);
-	gauge(b, "tracd_alerts", "Things that the operator must act on.", n->alerts.count);
-	gauge(b, "tracd_quarantine", "1 while it is in doubt how the own log goes on, and "
-	      "nothing of it is signed.", n->doubt || c.quarantine);
-	gauge(b, "tracd_waiting_entries", "Recorded entries that wait for the end of that.",
+	gauge(b, "tracd_links", "Open connections to peers.", c.links);
+	gauge(b, "tracd_alerts", "Alerts that need action from the administrator.",
+	      n->alerts.count);
+	gauge(b, "tracd_quarantine", "1 while this node is in quarantine and signs nothing, "
+	      "otherwise 0.", n->doubt || c.quarantine);
+	gauge(b, "tracd_waiting_entries", "Recorded entries that wait for the end of the "
+	      "quarantine.",
 	      recovery_waiting(n));
-	gauge(b, "tracd_forked_logs", "Logs known to be signed in two histories.", forked);
-	gauge(b, "tracd_few_hubs_logs", "Logs that fewer hubs vouch for than witness_policy "
-	      "wants.", cosigner_few(n));
+	gauge(b, "tracd_forked_logs", "Logs known to be forked (signed in two histories).", forked);
+	gauge(b, "tracd_few_hubs_logs", "Logs cosigned by fewer hubs than witness_policy requires.",
+	      cosigner_few(n));
 	gauge(b, "tracd_index_tail", "Entries that wait to be indexed.", index_tail(n->index));
-	gauge(b, "tracd_store_bytes", "Bytes used by the store.", store_bytes(n->store));
+	gauge(b, "tracd_store_bytes", "Bytes used by the database.", store_bytes(n->store));
 	gauge(b, "tracd_control_clients", "Connected local clients.", control_clients(n));
-	gauge(b, "tracd_uptime_seconds", "Since the start.",
+	gauge(b, "tracd_uptime_seconds", "Time since tracd started.",
 	      (uint64_t)(clock_wall_ms() - n->started_ms) / 1000);
 	write_counters(n, b, openmetrics, &c);
 	machine(n, b);

@@ -171,7 +171,7 @@ static void sync_files(struct node *n, const Trac__SyncRequest *q, struct buffer
 	shared_put(n, (struct span){ q->lacks.data, q->lacks.len }, &at, &body);
 	const struct span bytes = { body.data, body.used };
 	if (body.failed)
-		fault_set(&f, FAULT_FULL, "no memory for a sheet");
+		fault_set(&f, FAULT_FULL, "not enough memory to exchange data with the USB drive");
 	else if (bytes.size > 0 && sheet_seal(n, SHEET_ALL, bytes, sheet, &f) == 0)
 		SET(&reply, sheet, data_of((struct span){ sheet->data, sheet->used }));
 	SET(&reply, file, at.file);

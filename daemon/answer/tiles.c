@@ -139,15 +139,17 @@ static void answer_tile(struct source *s, const char *path, uint64_t size, uint3
 	if (tile_parse(path, &t, &f)) {
 		tiles_refuse(a, 400, "%s", f.text);
 	} else if (!tile_exists(&t, size)) {
-		tiles_refuse(a, 404, "this log is signed at size %llu, which has no such tile: fetch its "
-			     "checkpoint", (unsigned long long)size);
+		tiles_refuse(a, 404, "this log is signed at size %llu and has no such tile. Fetch "
+			     "its checkpoint first", (unsigned long long)size);
 	} else if (from >= (t.entries ? t.width : 1)) {
-		tiles_refuse(a, 400, "there is nothing of that tile from %u on", from);
+		tiles_refuse(a, 400, "that tile has no entries from number %u onwards", from);
 	} else if (!t.kept && has_gap(s, &t)) {
-		tiles_refuse(a, 410, "an entry of it was emptied, because it held personal data: tile/kept/ has "
-			     "the others, and what a hub has signed about that one");
+		tiles_refuse(a, 410, "an entry of this tile was redacted because it contained "
+			     "personal data. tile/kept/ has the other entries, and a hub's "
+			     "signature for the redaction");
 	} else if (t.entries ? write_bundle(s, &t, from, a) : write_hashes(s, &t, a)) {
-		tiles_refuse(a, 500, "this tile cannot be read: its node must run trac store check");
+		tiles_refuse(a, 500, "this tile cannot be read. The node's administrator must run "
+			     "trac store check");
 	} else {
 		a->type = "application/octet-stream";
 		a->cache = t.entries ? IPC_CACHE_DAY : IPC_CACHE_FOREVER;
@@ -161,15 +163,15 @@ static void answer_log(struct txn *t, const char *origin, const char *what, uint
 	struct checkpoint head;
 	struct span note;
 	if (s.log == 0 || !head_get(t, s.log, HEAD_PROVED, &head, &note)) {
-		tiles_refuse(a, 404, "no signed log %s is held here: see trac members for those that "
-			     "there are", origin);
+		tiles_refuse(a, 404, "this node has no signed log %s. Run trac members to list the "
+			     "logs", origin);
 	} else if (!strcmp(what, "checkpoint")) {
 		a->cache = IPC_CACHE_SHORT;
 		write_bytes(&a->body, note.data, note.size);
 	} else if (!strncmp(what, "tile/", 5)) {
 		answer_tile(&s, what, head.size, from, a);
 	} else {
-		tiles_refuse(a, 404, "of a log there are checkpoint, tile/LEVEL/NUMBER and "
+		tiles_refuse(a, 404, "the paths of a log are checkpoint, tile/LEVEL/NUMBER and "
 			     "tile/entries/NUMBER");
 	}
 }
@@ -183,14 +185,14 @@ void tiles_answer(struct node *n, const char *path, uint32_t from, struct web_an
 	assert(tiles_serve(path));
 	what = take_origin(path + sizeof PREFIX - 1, n->settings.network, origin);
 	if (!what) {
-		tiles_refuse(out, 400, "a log is asked for as " PREFIX "MEMBER/checkpoint, of a later epoch "
-			     "as " PREFIX "MEMBER/2/checkpoint");
+		tiles_refuse(out, 400, "request a log as " PREFIX "MEMBER/checkpoint, or a later "
+			     "epoch as " PREFIX "MEMBER/2/checkpoint");
 		return;
 	}
 	t = txn_begin(n->store, false, &f);
 	if (t)
 		answer_log(t, origin, what, from, out);
 	else
-		tiles_refuse(out, 503, "the store cannot be read now: try again");
+		tiles_refuse(out, 503, "the database cannot be read at the moment. Try again");
 	txn_abort(t);
 }

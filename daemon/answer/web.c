@@ -167,8 +167,8 @@ static void answer(struct node *n, const char *path, uint32_t from, struct web_a
 	} else if (!strcmp(path, "/ready")) {
 		a->status = write_ready(n, &a->body);
 	} else {
-		write_format(&a->body, "nothing is served there: /health, /ready, /metrics and "
-			     "/logs/MEMBER/checkpoint are\n");
+		write_format(&a->body, "not found. The available paths are /health, /ready, "
+			     "/metrics and /logs/MEMBER/checkpoint\n");
 		a->status = 404;
 	}
 }
@@ -225,7 +225,7 @@ int web_create(struct node *n, struct fault *f)
 	static const struct child_calls calls = { on_started, on_message, on_ended };
 	struct web *w = calloc(1, sizeof *w);
 	if (!w)
-		return fault_set(f, FAULT_FULL, "no memory for HTTP");
+		return fault_set(f, FAULT_FULL, "not enough memory for HTTP");
 	n->web = w;
 	buffer_init(&w->out, IPC_BYTES_MAX);
 	_Static_assert(WEB_PIECE_MAX + HEADER_ROOM <= IPC_BYTES_MAX, "an answer is one message");

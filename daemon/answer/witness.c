@@ -174,8 +174,8 @@ static unsigned is_sure(const struct node *n, struct fault *f)
 		return 503;
 	if (!n->doubt && core_may_cosign(n->core, clock_mono_ms()))
 		return 200;
-	fault_set(f, FAULT_UNAVAILABLE, "this hub may be an old copy of itself, and cosigns nothing "
-		  "until a peer has greeted it: try again");
+	fault_set(f, FAULT_UNAVAILABLE, "this hub cosigns nothing until a peer has confirmed that "
+		  "its data is up to date. Try again later");
 	return 503;
 }
 
@@ -196,8 +196,8 @@ static unsigned judge(struct node *n, struct txn *t, const struct witness_reques
 	if (status != 200)
 		return status;
 	if (parted || !is_borne_out(t, &q->head)) {
-		fault_set(f, FAULT_UNPROVED, "the checkpoint of \"%s\" is not of the entries that this "
-			  "hub holds: the log has been forked by its author", q->head.origin);
+		fault_set(f, FAULT_UNPROVED, "the checkpoint of \"%s\" does not match the entries "
+			  "that this hub holds: the author has forked the log", q->head.origin);
 		return 422;
 	}
 	status = is_sure(n, f);
@@ -289,7 +289,8 @@ void witness_post(struct node *n, struct span body, struct web_answer *out)
 	unsigned status = 503;
 	writer_settle(n);
 	if (n->stopping || !q)
-		fault_set(&f, FAULT_UNAVAILABLE, "this node is stopping or has no memory: try again");
+		fault_set(&f, FAULT_UNAVAILABLE, "this node is stopping or is out of memory. Try "
+			  "again");
 	else if (witness_parse(q, body, &f) < 0)
 		status = 400;
 	else

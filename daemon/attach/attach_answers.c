@@ -13,7 +13,7 @@ static int hash_of(bool given, const ProtobufCBinaryData *bytes, struct hash *ou
 		   struct fault *f)
 {
 	if (!given || bytes->len != HASH_SIZE)
-		return fault_set(f, FAULT_INPUT, "attachment: its SHA-256 must have 32 bytes");
+		return fault_set(f, FAULT_INPUT, "the SHA-256 of an attachment must have 32 bytes");
 	memcpy(out->b, bytes->data, HASH_SIZE);
 	return 0;
 }
@@ -22,7 +22,8 @@ static int add_all(struct node *n, const Trac__AttachRequest *q, struct fault *f
 {
 	struct span file[ATTACH_FILES_MAX];
 	if (q->n_whole > ATTACH_FILES_MAX)
-		return fault_set(f, FAULT_LIMIT, "attachment: %zu files in one request: send at most %d",
+		return fault_set(f, FAULT_LIMIT, "the request names %zu attachments: send at most "
+				 "%d",
 				 q->n_whole, ATTACH_FILES_MAX);
 	for (size_t i = 0; i < q->n_whole; i++)
 		file[i] = (struct span){ q->whole[i].data, q->whole[i].len };
@@ -58,7 +59,7 @@ void answer_read(struct node *n, const Trac__Request *request, struct buffer *b)
 	struct hash name;
 	long got = -1;
 	if (!piece)
-		fault_set(&f, FAULT_FULL, "no memory for a piece of a file");
+		fault_set(&f, FAULT_FULL, "not enough memory for a piece of a file");
 	else if (hash_of(q->has_sha256, &q->sha256, &name, &f) == 0)
 		got = attachments_read(n, &name, q->offset, piece, ATTACH_PIECE_MAX, &f);
 	if (got < 0) {

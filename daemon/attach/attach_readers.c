@@ -41,10 +41,12 @@ int attachments_readers(const struct node *n, const struct hash *name, struct re
 	if (fd < 0 && errno == ENOENT)
 		return 0;
 	if (fd < 0)
-		return folder_fault(f, FOLDER, "who may read a file cannot be read");
+		return folder_fault(f, FOLDER, "cannot read the list of members with whom a file "
+				    "is shared");
 	got = folder_read(fd, text, FILE_BYTES_MAX, 0);
 	if (got < 0)
-		folder_fault(f, FOLDER, "who may read a file cannot be read");
+		folder_fault(f, FOLDER, "cannot read the list of members with whom a file is "
+			     "shared");
 	close(fd);
 	if (got < 0)
 		return -1;
@@ -87,11 +89,11 @@ static int store(const struct node *n, const struct hash *name, const struct rea
 static int check_member(const struct node *n, const char *member, bool withdraw, struct fault *f)
 {
 	if (!member_name_is_valid(member))
-		return fault_set(f, FAULT_INPUT, "this is not the name of a member: trac members "
-				 "lists them");
+		return fault_set(f, FAULT_INPUT, "this is not the name of a member. Run trac "
+				 "members to list the members");
 	if (!withdraw && !registry_by_name(n->registry, member))
-		return fault_set(f, FAULT_ABSENT, "\"%s\" is not a member of this network: trac "
-				 "members lists them", member);
+		return fault_set(f, FAULT_ABSENT, "\"%s\" is not a member of this network. Run "
+				 "trac members to list the members", member);
 	return 0;
 }
 
@@ -103,8 +105,8 @@ int attachments_share(struct node *n, const struct hash *name, const char *membe
 	if (check_member(n, member, withdraw, f) < 0)
 		return -1;
 	if (attachments_size(n, name) < 0)
-		return fault_set(f, FAULT_ABSENT, "this file is not here: trac attach --list lists "
-				 "those that are");
+		return fault_set(f, FAULT_ABSENT, "this node does not have that file. Run trac "
+				 "attach --list to see its files");
 	if (attachments_readers(n, name, &r, f) < 0)
 		return -1;
 	at = readers_find(&r, member);
@@ -113,8 +115,9 @@ int attachments_share(struct node *n, const struct hash *name, const char *membe
 	if (withdraw)
 		memmove(r.name[at], r.name[at + 1], (--r.count - (unsigned)at) * sizeof r.name[0]);
 	else if (r.count == ATTACHMENT_READERS_MAX)
-		return fault_set(f, FAULT_LIMIT, "%d members may ask for this file already: "
-				 "withdraw one first", ATTACHMENT_READERS_MAX);
+		return fault_set(f, FAULT_LIMIT, "this file is already shared with %d members, "
+				 "which is the limit. Stop sharing it with one of them first",
+				 ATTACHMENT_READERS_MAX);
 	else
 		snprintf(r.name[r.count++], sizeof r.name[0], "%s", member);
 	return store(n, name, &r, f);

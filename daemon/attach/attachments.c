@@ -78,7 +78,7 @@ int attachments_create(struct node *n, struct fault *f)
 {
 	struct attachments *a = calloc(1, sizeof *a);
 	if (!a)
-		return fault_set(f, FAULT_FULL, "no memory for attachments");
+		return fault_set(f, FAULT_FULL, "not enough memory for attachments");
 	n->attachments = a;
 	a->folder = folder_open(n->settings.home, FOLDER, f);
 	if (a->folder < 0)
@@ -158,8 +158,9 @@ long attachments_read(const struct node *n, const struct hash *name, uint64_t of
 	file_name(name, "", file);
 	fd = openat(n->attachments->folder, file, O_RDONLY | O_CLOEXEC | O_NOFOLLOW);
 	if (fd < 0)
-		return fault_set(f, FAULT_ABSENT, "attachment %.64s is not here: ask the member "
-				 "that recorded it (trac attach --fetch)", file);
+		return fault_set(f, FAULT_ABSENT, "attachment %.64s is not on this node. Request "
+				 "it from the member that recorded it with trac attach --fetch",
+				 file);
 	got = offset > ATTACHMENT_BYTES_MAX ? 0 : folder_read(fd, to, room, (size_t)offset);
 	if (got < 0)
 		folder_fault(f, FOLDER, "cannot be read");
@@ -175,8 +176,8 @@ static int delete_file(struct node *n, const struct hash *name, struct fault *f)
 	const int64_t size = attachments_size(n, name);
 	char file[NAME_MAX_BYTES], readers[NAME_MAX_BYTES], mark[NAME_MAX_BYTES];
 	if (size < 0)
-		return fault_set(f, FAULT_ABSENT, "this file is not here: trac attach --list lists "
-				 "those that are");
+		return fault_set(f, FAULT_ABSENT, "this node does not have that file. Run trac "
+				 "attach --list to see its files");
 	file_name(name, "", file);
 	file_name(name, ".readers", readers);
 	file_name(name, ".deleted", mark);
@@ -213,7 +214,8 @@ int attachments_delete(struct node *n, const struct hash *name, struct fault *f)
 	e.n_cleared = 1;
 	e.cleared = &cleared;
 	if (recorder_say(n, &e, &unsaid) < 0)
-		log_line(LOG_ALERT, "a file was deleted, and comes back with an older backup: %s",
+		log_line(LOG_ALERT, "cannot record that a file was deleted, so restoring an older "
+			 "backup would bring it back: %s",
 			 unsaid.text);
 	return 0;
 }
@@ -251,7 +253,7 @@ void attachments_restored(struct node *n)
 	txn_abort(t);
 	a->looked = t != NULL;
 	if (count > 0)
-		log_line(LOG_NOTE, "attachments: deleted again, as a backup had brought them back: %u files",
+		log_line(LOG_NOTE, "deleted %u attachments again that a backup had brought back",
 			 count);
 }
 
@@ -281,14 +283,16 @@ static int check_size(const struct attachments *a, uint64_t size, struct fault *
 	if (size == 0)
 		return fault_set(f, FAULT_INPUT, "the file is empty: there is nothing to attach");
 	if (size > ATTACHMENT_BYTES_MAX)
-		return fault_set(f, FAULT_LIMIT, "the file has %llu bytes, an attachment at most %d: "
-				 "divide it, or lower the resolution of its pictures",
+		return fault_set(f, FAULT_LIMIT, "the file has %llu bytes, but an attachment can "
+				 "have at most %d. Split the file, or lower the resolution of its "
+				 "pictures",
 				 (unsigned long long)size, ATTACHMENT_BYTES_MAX);
 	/* files copied here manually and lists of readers may exceed the limit already */
 	if (a->used_bytes > ATTACHMENTS_BYTES_MAX ||
 	    on_disk(size) > ATTACHMENTS_BYTES_MAX - a->used_bytes)
-		return fault_set(f, FAULT_FULL, "the attachments of this node reach their limit of "
-				 "%llu bytes: move old files of HOME/" FOLDER " elsewhere, and restart",
+		return fault_set(f, FAULT_FULL, "the attachments of this node have reached their "
+				 "limit of %llu bytes. Move old files out of " FOLDER "/ in the "
+				 "data directory, then restart tracd",
 				 (unsigned long long)ATTACHMENTS_BYTES_MAX);
 	return 0;
 }
@@ -351,8 +355,9 @@ static int finish(struct attachments *a, struct upload *u, struct fault *f)
 	if (!hash_equal(&got, &u->name)) {
 		hex_write(hex, u->name.b, HASH_SIZE);
 		upload_end(a, u, false);
-		return fault_set(f, FAULT_INPUT, "attachment %.64s: the bytes that came have another "
-				 "SHA-256: the file changed meanwhile? send it again", hex);
+		return fault_set(f, FAULT_INPUT, "the data received for attachment %.64s does not "
+				 "match its SHA-256. The file may have changed during the "
+				 "transfer. Send it again", hex);
 	}
 	if (!a->more)
 		return name_files(a, f);
@@ -365,13 +370,15 @@ static int check_piece(const struct upload *u, uint64_t size, uint64_t offset, s
 		       struct fault *f)
 {
 	if (!u || offset != u->held || size != u->size)
-		return fault_set(f, FAULT_INPUT, "attachment: a piece at %llu of %llu came, expected "
-				 "at %llu of %llu: begin again at 0", (unsigned long long)offset,
+		return fault_set(f, FAULT_INPUT, "part of an attachment arrived at offset %llu of "
+				 "%llu, but offset %llu of %llu was expected. Send the file again "
+				 "from the start", (unsigned long long)offset,
 				 (unsigned long long)size, u ? (unsigned long long)u->held : 0,
 				 u ? (unsigned long long)u->size : size);
 	if (piece.size == 0 || piece.size > ATTACH_PIECE_MAX || piece.size > size - offset)
-		return fault_set(f, FAULT_INPUT, "attachment: a piece of %zu bytes at %llu of %llu: "
-				 "1 to %d bytes are allowed, and none past the end", piece.size,
+		return fault_set(f, FAULT_INPUT, "invalid part of an attachment (%zu bytes at "
+				 "offset %llu of %llu): a part must have 1 to %d bytes and end "
+				 "within the file", piece.size,
 				 (unsigned long long)offset, (unsigned long long)size,
 				 ATTACH_PIECE_MAX);
 	return 0;

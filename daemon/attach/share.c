@@ -28,7 +28,7 @@ static enum letter_refusal make_part(struct node *n, const struct gossip *q,
 					  &f);
 	if (got <= 0 || size > ATTACHMENT_BYTES_MAX ||
 	    seal_make(to->link_key, (struct span){ l->piece, (size_t)got }, l->sealed) < 0) {
-		log_line(LOG_NOTE, "attachments: a file cannot be sent to %s: %s", to->name, f.text);
+		log_line(LOG_NOTE, "cannot send an attachment to %s: %s", to->name, f.text);
 		return LETTER_BUSY;
 	}
 	*g = (struct gossip){ .type = GOSSIP_LETTER };

@@ -26,12 +26,12 @@ int transfer_create(struct node *n, struct fault *f)
 {
 	struct transfers *l = calloc(1, sizeof *l);
 	if (!l)
-		return fault_set(f, FAULT_FULL, "no memory for fetching files");
+		return fault_set(f, FAULT_FULL, "not enough memory for fetching files");
 	n->transfers = l;
 	l->wanted = -1;
 	l->turn = evtimer_new(n->base, on_turn, n);
 	if (!l->turn)
-		return fault_set(f, FAULT_FULL, "no memory for fetching files");
+		return fault_set(f, FAULT_FULL, "not enough memory for fetching files");
 	return wanted_open(n, f);
 }
 
@@ -66,15 +66,16 @@ static void give_up_routes(struct node *n, struct fetch *f)
 	if (f->no_route || f->tries == 0)
 		wanted_add(n, &f->name, f->member);
 	if (f->no_route)
-		give_up(f, FAULT_WORDS("no hub that this node is linked to is linked to %s: it is off or "
-				       "uses another hub; ask again when it is on, link both to one hub, "
-				       "or carry a stick there: trac sync"), f->member);
+		give_up(f, FAULT_WORDS("%s is not connected to any of this node's hubs: it is "
+				       "offline or uses another hub. Try again when it is online, "
+				       "connect both nodes to the same hub, or use a USB drive "
+				       "(trac sync)"), f->member);
 	else if (f->tries > 0)
-		give_up(f, FAULT_WORDS("%s did not answer: its tracd is stopped, or older than this "
-				       "one"), f->member);
+		give_up(f, FAULT_WORDS("%s did not answer: its tracd is stopped, or is an older "
+				       "version"), f->member);
 	else
-		give_up(f, FAULT_WORDS("this node has no link to %s nor to a hub now: see trac peers, or "
-				       "carry a stick there: trac sync"), f->member);
+		give_up(f, FAULT_WORDS("this node is connected neither to %s nor to a hub. Check "
+				       "trac peers, or use a USB drive (trac sync)"), f->member);
 }
 
 /* Requests the next piece over the current route. */
@@ -153,8 +154,9 @@ int transfer_store(struct node *n, const struct gossip *g, struct fault *f)
 	struct hash name;
 	memcpy(name.b, g->letter.sha256, HASH_SIZE);
 	if (size == 0 || transport_unseal(n, sealed, piece) < 0)
-		return fault_set(f, FAULT_PROTOCOL, "%s sent a piece that is not sealed to this node's "
-				 "link key: was the key changed?", g->letter.from);
+		return fault_set(f, FAULT_PROTOCOL, "%s sent data that this node cannot decrypt "
+				 "with its link key. The key may have been changed recently",
+				 g->letter.from);
 	return attachments_add(n, &name, g->letter.total, g->letter.offset,
 			       (struct span){ piece, size }, f);
 }
@@ -180,12 +182,13 @@ int transfer_refused(const struct node *n, const struct gossip *g, struct fault 
 {
 	const char *owner = g->letter.from;
 	if (g->letter.code == LETTER_NOT_SHARED)
-		return fault_set(f, FAULT_REFUSED, "%s does not share this file with %s: ask for it "
-				 "there (trac attach --share HASH %s)", owner, n->settings.member,
+		return fault_set(f, FAULT_REFUSED, "%s does not share this file with %s. Ask that "
+				 "member to run: trac attach --share HASH %s",
+				 owner, n->settings.member,
 				 n->settings.member);
 	if (g->letter.code == LETTER_ABSENT)
 		return fault_set(f, FAULT_ABSENT, "%s no longer has this file", owner);
-	return fault_set(f, FAULT_BUSY, "%s cannot send it now: ask again later", owner);
+	return fault_set(f, FAULT_BUSY, "%s cannot send the file now. Try again later", owner);
 }
 
 static void take_refusal(struct node *n, const struct gossip *g)
@@ -228,12 +231,14 @@ static struct fetch *transfer_begin(struct node *n, const struct hash *name, con
 			free_slot = &n->transfers->fetch[i];
 	}
 	if (!m || !member_may_link(m)) {
-		fault_set(f, FAULT_ABSENT, "\"%s\" is not a member of this network: trac members lists "
-			  "them", member_name_is_valid(member) ? member : "?");
+		fault_set(f, FAULT_ABSENT, "\"%s\" is not a member of this network. Run trac "
+			  "members to list the members",
+			  member_name_is_valid(member) ? member : "?");
 		return NULL;
 	}
 	if (!strcmp(member, n->settings.member)) {
-		fault_set(f, FAULT_ABSENT, "this file is not here, and %s is this node", member);
+		fault_set(f, FAULT_ABSENT, "this node does not have the file, and cannot fetch it "
+			  "from itself (%s)", member);
 		return NULL;
 	}
 	if (!free_slot) {
@@ -290,7 +295,7 @@ void answer_fetch(struct node *n, const Trac__Request *request, struct buffer *b
 	struct hash name;
 	int64_t whole;
 	if (!q->has_sha256 || q->sha256.len != HASH_SIZE) {
-		fault_set(&fault, FAULT_INPUT, "fetch: a file is named by its SHA-256, 32 bytes");
+		fault_set(&fault, FAULT_INPUT, "to fetch a file, give its SHA-256 (32 bytes)");
 		reply_refusal(&fault, b);
 		return;
 	}

@@ -49,7 +49,7 @@ void wanted_add(struct node *n, const struct hash *name, const char *member)
 		return;
 	if (folder_put(n->transfers->wanted, file,
 		       (struct span){ (const uint8_t *)member, strlen(member) }) < 0) {
-		folder_fault(&f, FOLDER, "a request for a file cannot be kept");
+		folder_fault(&f, FOLDER, "cannot save the request for a file");
 		log_line(LOG_NOTE, "%s", f.text);
 	}
 }

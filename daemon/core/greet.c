@@ -2,6 +2,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "daemon/core/heard.h"
 #include "daemon/core/state.h"
 
 void greet_send(struct core *c, struct link *l)
@@ -33,18 +34,19 @@ void greet_again(struct core *c, struct link *l)
 
 /* --- checks --- */
 
-/* The revoked node recognises this text (greet_is_revoked), so it must not change. */
+/* The revoked node recognises this text (greet_is_revoked): keep it the same as in heard.c. */
 static int refuse_revoked(const struct core *c, const char *name, struct fault *f)
 {
-	return fault_set(f, FAULT_REFUSED, "link: \"%s\" has been revoked by the authority of %s: ask "
-			 "it why", name, c->network);
+	return fault_set(f, FAULT_REFUSED, "\"%s\" has been revoked by the authority of %s. Ask "
+			 "the authority for the reason", name, c->network);
 }
 
 bool greet_is_revoked(const struct core *c, const struct gossip *bye)
 {
-	struct fault f;
+	struct fault f, heard;
 	refuse_revoked(c, c->member, &f);
-	return bye->bye.code == (uint32_t)f.code && strcmp(bye->bye.text, f.text) == 0;
+	heard_fault(&heard, bye->bye.code, bye->bye.text);
+	return heard.code == f.code && strcmp(heard.text, f.text) == 0;
 }
 
 bool core_knows_nobody(const struct core *c)
@@ -64,8 +66,9 @@ static int check_key(const struct core *c, const struct link *l, struct fault *f
 	if (m && !member_may_link(m))
 		return refuse_revoked(c, m->name, f);
 	if (!m && l->inbound && !c->open && !core_knows_nobody(c))
-		return fault_set(f, FAULT_REFUSED, "link: this link key is not in the member log of "
-				 "%s: ask its authority to be admitted", c->network);
+		return fault_set(f, FAULT_REFUSED, "the link key of the connecting node is not in "
+				 "the member log of %s. Ask the authority to admit that node",
+				 c->network);
 	return 0;
 }
 
@@ -74,17 +77,19 @@ static int check_name(const struct core *c, const struct link *l, const char *na
 {
 	const struct member *m = core_member(c, l);
 	if (!member_name_is_valid(name))
-		return fault_set(f, FAULT_PROTOCOL, "greeting: the name is not one of a member: "
-				 "check the settings of that node");
+		return fault_set(f, FAULT_PROTOCOL, "a node introduced itself with an invalid "
+				 "member name. Check the settings of that node");
 	if (strcmp(name, c->member) == 0)
-		return fault_set(f, FAULT_REFUSED, "greeting: the other side is \"%s\" too: this "
-				 "node dials itself, or runs twice; stop one", name);
+		return fault_set(f, FAULT_REFUSED, "both ends of the connection are named \"%s\": "
+				 "a node connects to itself, or runs twice. Correct the setting "
+				 "peers, or stop one copy", name);
 	if (m && strcmp(m->name, name) != 0)
-		return fault_set(f, FAULT_PROTOCOL, "greeting: the name is \"%s\", but the link key "
-				 "is that of \"%s\": check the settings of that node", name, m->name);
+		return fault_set(f, FAULT_PROTOCOL, "a node introduced itself as \"%s\" but uses "
+				 "the link key of \"%s\". Check the settings of that node",
+				 name, m->name);
 	if (!m && registry_by_name(c->registry, name))
-		return fault_set(f, FAULT_PROTOCOL, "greeting: the link key is not that of \"%s\": "
-				 "check the key files of that node", name);
+		return fault_set(f, FAULT_PROTOCOL, "a node introduced itself as \"%s\" without "
+				 "that member's link key. Check the key files of that node", name);
 	return 0;
 }
 
@@ -92,15 +97,18 @@ static int check_greeting(const struct core *c, const struct link *l, const stru
 			  struct fault *f)
 {
 	if (g->greeting.version != GOSSIP_VERSION)
-		return fault_set(f, FAULT_PROTOCOL, "greeting: gossip version %" PRIu32 ", this node "
-				 "speaks %d: update the older one", g->greeting.version,
+		return fault_set(f, FAULT_PROTOCOL, "the two nodes use different protocol "
+				 "versions, %u and %d. Update the older node",
+				 g->greeting.version,
 				 GOSSIP_VERSION);
 	if (strcmp(g->greeting.network, c->network) != 0)
-		return fault_set(f, FAULT_PROTOCOL, "greeting: network \"%s\", this node is of "
-				 "\"%s\": check the settings", g->greeting.network, c->network);
+		return fault_set(f, FAULT_PROTOCOL, "the two nodes belong to different networks, "
+				 "\"%s\" and \"%s\". Check their settings",
+				 g->greeting.network, c->network);
 	if (g->greeting.scope != c->scope)
-		return fault_set(f, FAULT_PROTOCOL, "greeting: scope %" PRIu32 ", this version has "
-				 "only %" PRIu32 ", all: update the older one", g->greeting.scope,
+		return fault_set(f, FAULT_PROTOCOL, "the peer uses scope %u, but this "
+				 "version supports only scope %u (all). Update the older "
+				 "node", g->greeting.scope,
 				 c->scope);
 	if (check_name(c, l, g->greeting.member, f))
 		return -1;
@@ -123,8 +131,8 @@ void greet_bound(struct core *c)
 	}
 	if (!first || (count <= STRANGERS_MAX && first->judge_ms > c->now_ms))
 		return;
-	fault_set(&f, FAULT_UNAVAILABLE, "link: this node has to learn first who is a member: link "
-		  "again");
+	fault_set(&f, FAULT_UNAVAILABLE, "this node has not received the member log yet. Connect "
+		  "again later");
 	core_drop(c, first, &f);
 }
 

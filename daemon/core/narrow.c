@@ -43,9 +43,10 @@ bool narrow_judge(struct core *c, const struct link *l, struct fault *f)
 	}
 	if (++n->stuck < LINKS_JUDGED)
 		return false;
-	fault_set(f, FAULT_LIMIT, "line to %s: packets over 1,400 bytes seem to vanish between %s "
-		  "and %s (MTU): on both machines run sysctl -w net.ipv4.tcp_mtu_probing=1, or set "
-		  "a smaller MTU", core_name(c, l), c->member, core_name(c, l));
+	fault_set(f, FAULT_LIMIT, "connection to %s: packets over 1,400 bytes seem to be lost "
+		  "between %s and %s (an MTU problem). On both machines, run sysctl -w "
+		  "net.ipv4.tcp_mtu_probing=1, or set a smaller MTU",
+		  core_name(c, l), c->member, core_name(c, l));
 	core_alert(c, l->id, topic_of(TOPIC_LINE, core_name(c, l)), f);
 	return true;
 }

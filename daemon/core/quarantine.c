@@ -105,9 +105,8 @@ static int64_t put_aside(struct core *c)
 static void tell_second(struct core *c, uint32_t link)
 {
 	struct fault f;
-	fault_set(&f, FAULT_REFUSED, "second node: entries of this node's log were signed "
-		  "elsewhere while it ran: another node runs with its keys, and both will sign two "
-		  "histories sooner or later; find it and stop it");
+	fault_set(&f, FAULT_REFUSED, "a second node uses this node's keys and has signed entries "
+		  "of its log. Find that node and stop it, or the log will fork");
 	core_tell(c, link, &f);
 }
 
@@ -120,10 +119,10 @@ static void learn(struct core *c, uint32_t link, uint64_t size)
 	if (c->quarantine)
 		return;   /* the operator was informed */
 	enter(c);
-	fault_set(&f, FAULT_REFUSED, "own log: others know %" PRIu64 " entries of it under our "
-		  "signature, this node has signed %" PRIu64 ": an old copy of the store is "
-		  "running, or a second node under this name; nothing is published until the log "
-		  "is restored", size, c->logs.row[ROW_OWN].proved);
+	fault_set(&f, FAULT_REFUSED, "other nodes hold %" PRIu64 " signed entries of this node's "
+		  "log, but this node has signed only %" PRIu64 ". Its database is an old copy, or "
+		  "a second node uses the same name. Nothing is published until the log is "
+		  "restored", size, c->logs.row[ROW_OWN].proved);
 	core_alert(c, link, TOPIC_OWN_LOG, &f);
 	if (c->signed_once)
 		tell_second(c, link);
@@ -165,9 +164,9 @@ static void end_of_log(struct core *c, uint32_t link)
 {
 	struct fault f;
 	c->forked = true;
-	fault_set(&f, FAULT_REFUSED, "own log: it was signed in two histories that part below "
-		  "entry %" PRIu64 ", here and elsewhere: a second node ran under this name; it "
-		  "cannot be continued, only begun anew: see trac recover --new-epoch",
+	fault_set(&f, FAULT_REFUSED, "this node's log was signed in two histories that diverge "
+		  "before entry %" PRIu64 ", because a second node used the same name. The log "
+		  "cannot continue. Start a new one with trac recover --new-epoch",
 		  c->logs.row[ROW_OWN].held + 1);
 	core_alert(c, link, TOPIC_OWN_LOG, &f);
 }

@@ -28,8 +28,8 @@ int64_t scope_wait_until(const struct core *c)
 static void scope_turn(struct core *c, bool own)
 {
 	struct fault f;
-	fault_set(&f, FAULT_UNAVAILABLE, "link: which logs this node keeps has changed, and it links "
-		  "again");
+	fault_set(&f, FAULT_UNAVAILABLE, "reconnecting, because the set of logs that this node "
+		  "keeps has changed");
 	for (unsigned i = 0; i < c->links.count; i++) {
 		if (!c->links.item[i]->gone)
 			core_drop(c, c->links.item[i], &f);

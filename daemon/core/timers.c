@@ -28,10 +28,11 @@ static void drop_silent(struct core *c, struct link *l)
 		return;
 	}
 	if (l->greeted)
-		fault_set(&f, FAULT_UNAVAILABLE, "link: nothing was heard of %s for %d s: it is "
-			  "closed", core_name(c, l), (int)(c->now_ms - l->heard_ms) / 1000);
+		fault_set(&f, FAULT_UNAVAILABLE, "closed the connection to %s after %d s of "
+			  "silence", core_name(c, l), (int)(c->now_ms - l->heard_ms) / 1000);
 	else
-		fault_set(&f, FAULT_PROTOCOL, "link: %s did not greet within %d s: it is closed",
+		fault_set(&f, FAULT_PROTOCOL, "closed the connection to %s, which did not complete "
+			  "the handshake within %d s",
 			  core_name(c, l), GREETING_MS / 1000);
 	core_drop(c, l, &f);
 }

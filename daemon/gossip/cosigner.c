@@ -62,9 +62,9 @@ static void remember(struct node *n, struct txn *t, const struct head *h, const 
 	case COSIGN_SMALLER:
 		return;
 	case COSIGN_FORKED:
-		node_tell_text(n, "cosigning: this hub's key has signed two histories of one log: "
-			  "its key is used elsewhere, or an old copy of it ran; ask the "
-			  "authority to revoke it");
+		node_tell_text(n, "this hub's key has cosigned two histories of one log. The key "
+			       "is used elsewhere, or an old copy of this hub was started. Ask the "
+			       "authority to revoke this hub");
 		return;
 	case COSIGN_NEW:
 		break;
@@ -72,7 +72,8 @@ static void remember(struct node *n, struct txn *t, const struct head *h, const 
 	buffer_init(&own, NOTE_BYTES_MAX);
 	if (cosign_sign(&own, &h->note, v, n->cosigner, time_s, &f) == 0) {
 		cosigned_put(t, c, time_s, (struct span){ own.data, own.used });
-		log_line(LOG_NOTE, "cosigning: %s was cosigned at %llu, which this store did not know",
+		log_line(LOG_NOTE, "recovered this hub's cosignature of %s at %llu entries, which "
+			 "was missing from the database",
 			 c->origin, (unsigned long long)c->size);
 	}
 	buffer_clear(&own);
@@ -89,7 +90,8 @@ int cosigner_merge(struct node *n, struct txn *t, uint32_t log, const struct hea
 	known = known_note(t, log, h, &there);
 	cosign_merge(kept, known ? &there : NULL, &h->note, v, n->registry);
 	if (kept->failed)
-		return fault_set(f, FAULT_FULL, "no memory for a head of %s", h->c.origin);
+		return fault_set(f, FAULT_FULL, "not enough memory for a checkpoint of %s",
+				 h->c.origin);
 	remember(n, t, h, v);
 	return 0;
 }
@@ -209,8 +211,8 @@ int cosigner_check(const struct node *n, struct fault *f)
 	if (self && self->cosigns &&
 	    !memcmp(self->cosign_key, signer_verifier(n->cosigner)->key, KEY_SIZE))
 		return 0;
-	return fault_set(f, FAULT_CONFIG, "cosigning: keys/cosign.key is not the key that the member "
-			 "log has of this hub: put the right file back, nothing is cosigned");
+	return fault_set(f, FAULT_CONFIG, "nothing is cosigned: keys/cosign.key is not the key "
+			 "that the member log lists for this hub. Restore the correct file");
 }
 
 /* Stores the cosignature and adds it to the stored heads of that size. */
@@ -227,7 +229,7 @@ static int keep(struct node *n, struct txn *t, uint32_t log, const struct checkp
 		goto out;
 	cosign_merge(&kept, &head, &signed_head, v, n->registry);
 	if (kept.failed) {
-		fault_set(f, FAULT_FULL, "no memory for a cosignature");
+		fault_set(f, FAULT_FULL, "not enough memory for a cosignature");
 		goto out;
 	}
 	cosigned_put(t, c, time_s, (struct span){ own.data, own.used });
@@ -281,9 +283,9 @@ static int sign(struct node *n, struct txn *t, uint32_t log, const struct log_id
 		return 0;
 	case COSIGN_FORKED:
 		accuse(n, t, log, id, c.origin);
-		return fault_set(f, FAULT_REFUSED, "cosigning: %s is held here in another history than "
-				 "the one that this hub cosigned at %llu entries: nothing more of it is "
-				 "cosigned", c.origin, (unsigned long long)last.size);
+		return fault_set(f, FAULT_REFUSED, "this hub no longer cosigns %s: the copy here "
+				 "differs from the history that the hub cosigned at %llu entries",
+				 c.origin, (unsigned long long)last.size);
 	case COSIGN_SAME:
 		return keep(n, t, log, &c, v, last.time_s, note, f);
 	case COSIGN_NEW:

@@ -44,7 +44,7 @@ int engine_create(struct node *n, struct fault *f)
 	if (n->engine)
 		n->engine->wake = evtimer_new(n->base, on_wake, n);
 	if (!n->engine || !n->engine->wake)
-		return fault_set(f, FAULT_FULL, "no memory for the engine");
+		return fault_set(f, FAULT_FULL, "not enough memory to start replication");
 	return 0;
 }
 
@@ -208,7 +208,8 @@ static void recover(struct node *n, const struct core_effect *fx)
 	}
 	n->unfinished = rc < 0;
 	if (rc < 0) {
-		fault_prefix(&f, "quarantine: nothing is recorded until this is done");
+		fault_prefix(&f, "nothing is recorded until the quarantine's changes to the log "
+			     "can be written");
 		node_alert(n, TOPIC_UNFINISHED, &f);
 		push_undone(n, fx);
 	} else {

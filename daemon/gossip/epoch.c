@@ -77,7 +77,7 @@ int epoch_open(struct node *n, struct fault *f)
 	struct txn *t;
 	n->epoch_due = evtimer_new(n->base, on_rest, n);
 	if (!n->epoch_due)
-		return fault_set(f, FAULT_FULL, "no memory for the event loop");
+		return fault_set(f, FAULT_FULL, "not enough memory for the event loop");
 	t = m ? txn_begin(n->store, false, f) : NULL;
 	if (m && !t)
 		return -1;
@@ -92,8 +92,8 @@ static void drop_links(struct node *n)
 {
 	struct core_link l;
 	struct fault f;
-	fault_set(&f, FAULT_UNAVAILABLE, "link: this node begins epoch %u of its log: linking "
-		  "again",
+	fault_set(&f, FAULT_UNAVAILABLE, "reconnecting, because this node starts epoch %u of its "
+		  "log",
 		  registry_by_name(n->registry, n->settings.member)->epoch);
 	while (!n->stopping && core_link(n->core, 0, &l))
 		transport_drop(n, l.link, &f);
@@ -118,7 +118,7 @@ static int change(struct node *n, struct fault *f)
 		node_alert_clear(n, t);
 	node_alert_clear(n, TOPIC_LINE);
 	n->unfinished = false;
-	log_line(LOG_NOTE, "own log: goes on as %s", n->origin);
+	log_line(LOG_NOTE, "this node's log continues as %s", n->origin);
 	engine_start(n);
 	return 0;
 }
@@ -133,7 +133,7 @@ static void soon(struct node *n, long seconds)
 static void wait_for_room(struct node *n, struct fault *f)
 {
 	n->unfinished = true;
-	fault_prefix(f, "own log: the new epoch of this log waits");
+	fault_prefix(f, "the new epoch of this node's log cannot start yet");
 	node_alert(n, TOPIC_OWN_LOG, f);
 	soon(n, ROOM_S);
 }

@@ -71,9 +71,9 @@ static void judge_cosigned(struct node *n, struct txn *t)
 	if (!e->known[FENCE_COSIGNED] || cosigned_sum(t) >= e->last[FENCE_COSIGNED].size)
 		return;
 	n->doubt = true;
-	node_alert_text(n, TOPIC_OWN_LOG, "own log: this store is older than what this hub "
-			"cosigned: a restored copy; nothing is published or cosigned until the "
-			"peers have said what they hold of it");
+	node_alert_text(n, TOPIC_OWN_LOG, "the database is an old copy: this hub has cosigned more "
+			"since. Nothing is published or cosigned until its peers have reported "
+			"what they hold");
 }
 
 /* The size below which quarantine must not end. The fence of another log does not count. Neither
@@ -104,10 +104,10 @@ static void tell_alone(struct node *n)
 {
 	if (n->doubt && n->member_signer && registry_count(n->registry) == 1 &&
 	    n->settings.peer_count == 0)
-		node_alert_text(n, TOPIC_OWN_LOG, "own log: the member log here names nobody but "
-				"this node: when others were admitted since, name a hub in the "
-				"setting peers, and it comes back from there; when nobody ever "
-				"was: trac recover --consent");
+		node_alert_text(n, TOPIC_OWN_LOG, "the member log here lists only this node. If "
+				"other members were admitted since, add a hub to the setting peers "
+				"to get the log back. If none ever was, run trac recover "
+				"--consent");
 }
 
 int fence_check_store(struct node *n, struct fault *f)
@@ -118,9 +118,9 @@ int fence_check_store(struct node *n, struct fault *f)
 	n->doubt |= aside_doubt(t, aside_find(t, n->origin));
 	n->doubt |= aside_doubt(t, n->own) || n->restored;
 	if (n->restored)
-		node_alert_text(n, TOPIC_OWN_LOG, "own log: this home was made anew from its keys; "
-				"nothing is published until the peers have said what they hold of "
-				"it");
+		node_alert_text(n, TOPIC_OWN_LOG, "this node was restored from its keys. Nothing "
+				"is published until its peers have reported how much of its log "
+				"they hold");
 	/* the log of that name belongs to another member */
 	if (rekey_is_misnamed(n))
 		n->doubt = true;

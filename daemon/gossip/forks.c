@@ -93,7 +93,7 @@ static bool keep(struct node *n, struct txn *t, uint32_t log, const struct core_
 		return false;
 	buffer_init(&bytes, EVIDENCE_BYTES_MAX);
 	if (evidence_write(e, &bytes, &f) < 0) {
-		log_line(LOG_NOTE, "no evidence of a fork: %s", f.text);
+		log_line(LOG_NOTE, "cannot write the evidence of a fork: %s", f.text);
 		goto out;
 	}
 	row.bytes = (struct span){ bytes.data, bytes.used };
@@ -102,8 +102,9 @@ static bool keep(struct node *n, struct txn *t, uint32_t log, const struct core_
 	else
 		snprintf(row.from, sizeof row.from, "%s", before.from);
 	if (first)
-		log_line(LOG_ALERT, "fork: %s has been signed in two histories, of %llu and of %llu "
-			 "entries; %s showed it: trac evidence writes the proof", e->small.head.origin,
+		log_line(LOG_ALERT, "fork: %s has been signed in two histories, of %llu and of "
+			 "%llu entries (reported by %s). Run trac evidence to export the proof",
+			 e->small.head.origin,
 			 (unsigned long long)e->small.head.size,
 			 (unsigned long long)e->large.head.size, row.from[0] ? row.from : "a peer");
 	fork_put(t, log, &row);
@@ -208,8 +209,8 @@ static enum intake_result prove_evidence(const struct node *n, const struct log_
 	struct log_id id;
 	log_id_of(e->small.head.origin, &id);
 	if (memcmp(&id, log, sizeof id)) {
-		fault_set(f, FAULT_UNPROVED, "evidence: it is against \"%.80s\" and was sent for "
-			  "another log: update that node", e->small.head.origin);
+		fault_set(f, FAULT_UNPROVED, "a peer sent fork evidence against \"%.80s\" for a "
+			  "different log. That node should be updated", e->small.head.origin);
 		return INTAKE_REJECTED;
 	}
 	if ((registry_key(n->registry, log, 0) ? evidence_check_in(e, n->registry, f) :

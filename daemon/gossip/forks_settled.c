@@ -10,8 +10,8 @@
 #include "daemon/host/log.h"
 #include "daemon/record/writer.h"
 
-static const char went[] = "member log: guardians have replaced the key that signed two histories "
-			   "of it; which of them goes on is settled, and it is followed again";
+static const char went[] = "the fork of the member log is resolved: the guardians have replaced "
+			   "the key that signed two histories, and this node follows the log again";
 
 static bool is_later(const struct node *n, const struct verifier *v)
 {
@@ -67,9 +67,9 @@ bool forks_has_replaced_key(struct node *n, struct txn *t, uint32_t log, const s
 	    (s.held <= s.head[HEAD_PROVED] ||
 	     !registry_past_key(n->registry, registry_log(n->registry), 0)))
 		return false;
-	node_alert_text(n, TOPIC_DAMAGE, "member log: statements are held here that the "
-			"authority's new key does not sign for, whoever had the key before has "
-			"written them; make this home anew from its keys: see trac restore");
+	node_alert_text(n, TOPIC_DAMAGE, "the member log here contains statements that were signed "
+			"with the authority's former key and that its new key does not confirm. "
+			"Recreate this node from its keys with trac restore");
 	return true;
 }
 

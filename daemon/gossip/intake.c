@@ -117,7 +117,7 @@ static enum intake_result prove_frame(struct node *n, struct txn *t, uint32_t lo
 	    g->frame.start != log_size(t, log))
 		return INTAKE_STALE;
 	if (g->frame.start + g->frame.count > c.size || !log_frontier(t, log, &before)) {
-		fault_set(f, FAULT_UNPROVED, "frame: entries %llu to %llu are outside the tree of "
+		fault_set(f, FAULT_UNPROVED, "received entries %llu to %llu, but the log has only "
 			  "%llu",
 			  (unsigned long long)g->frame.start,
 			  (unsigned long long)(g->frame.start + g->frame.count),
@@ -135,8 +135,8 @@ static enum intake_result prove_frame(struct node *n, struct txn *t, uint32_t lo
 		 * sender knows a hub that is new */
 		if (fork_level(t, log) || branch_is(t, log) || !confirmed)
 			return INTAKE_STALE;
-		fault_set(f, FAULT_UNPROVED, "frame: entries %llu to %llu of %s do not prove "
-			  "against its signed head of %llu entries",
+		fault_set(f, FAULT_UNPROVED, "entries %llu to %llu of %s do not match its signed "
+			  "checkpoint of %llu entries",
 			  (unsigned long long)g->frame.start,
 			  (unsigned long long)(g->frame.start + g->frame.count), c.origin,
 			  (unsigned long long)c.size);
@@ -157,8 +157,8 @@ enum intake_result intake_frame(struct node *n, const struct core_effect *fx, st
 	int rc;
 	derive_keep_up(n, more_follows);
 	if (!derive_ready(n)) {
-		fault_set(f, FAULT_FULL, "the index cannot be written, so nothing is taken from "
-			  "peers: make room on the disk of %s", n->settings.home);
+		fault_set(f, FAULT_FULL, "cannot write the index, so nothing is accepted from "
+			  "peers. Free some space on the disk of %s", n->settings.home);
 		return INTAKE_FAILED;
 	}
 	rc = known_log_write(n, &g->frame.log, &l, f);
@@ -194,8 +194,8 @@ static bool may_sign(const struct node *n, uint64_t size, struct fault *f)
 	const struct verifier *v = registry_key(n->registry, &n->log, size);
 	if (!v || !memcmp(v->key, signer_verifier(n->signer)->key, KEY_SIZE))
 		return true;
-	fault_set(f, FAULT_REFUSED, "keys/sign.key is not the key that the member log names for "
-		  "%llu entries of this node: nothing is signed with it", (unsigned long long)size);
+	fault_set(f, FAULT_REFUSED, "nothing is signed: keys/sign.key is not the key that the "
+		  "member log lists for this node at %llu entries", (unsigned long long)size);
 	return false;
 }
 
@@ -212,11 +212,12 @@ int intake_sign(struct node *n, struct fault *f)
 	buffer_init(&note, CHECKPOINT_BYTES_MAX);
 	snprintf(c.origin, sizeof c.origin, "%s", n->origin);
 	if (txn_failed(t)) {
-		fault_set(f, FAULT_FULL, "sign: the open commit has failed: trying again");
+		fault_set(f, FAULT_FULL, "cannot sign because a write to the database failed. "
+			  "tracd will retry");
 		goto out;
 	}
 	if (!log_frontier(t, n->own, &at) || at.size == 0) {
-		fault_set(f, FAULT_BUG, "sign: the own log is empty");
+		fault_set(f, FAULT_BUG, "cannot sign: this node's log is empty");
 		goto out;
 	}
 	c.size = at.size;
@@ -314,7 +315,7 @@ bool intake_make_frame(struct node *n, const struct known_log *l, uint32_t log,
 	log_tree(&tree, &reader, l->txn, log);
 	if (tree_range(&reader, fx->start, fx->start + g->frame.count, fx->tree_size,
 		       &out->proof) < 0) {
-		fault_set(&f, FAULT_UNPROVED, "the hashes of %s are damaged in the store: stop "
+		fault_set(&f, FAULT_UNPROVED, "the hashes of %s are damaged in the database: stop "
 			  "tracd, then run 'trac store repair'", l->origin);
 		node_alert(n, TOPIC_DAMAGE, &f);
 		return false;

@@ -15,7 +15,7 @@ bool letters_sign(struct node *n, struct gossip *g)
 	snprintf(g->letter.from, sizeof g->letter.from, "%s", n->settings.member);
 	if (letter_sign(n->signer, n->settings.network, g, &f) == 0)
 		return true;
-	log_line(LOG_NOTE, "letters: %s", f.text);
+	log_line(LOG_NOTE, "cannot sign a relayed message: %s", f.text);
 	return false;
 }
 
@@ -66,7 +66,8 @@ static int letters_check(const struct node *n, uint32_t link, const struct gossi
 		return letter_check(&from->key, n->settings.network, g, f);
 	if (is_of_peer(n, link, from->name))
 		return 0;
-	return fault_set(f, FAULT_UNPROVED, "a letter of %s, which is not at the other end of the link",
+	return fault_set(f, FAULT_UNPROVED, "received an unsigned message in the name of %s from a "
+			 "different peer",
 			 from->name);
 }
 

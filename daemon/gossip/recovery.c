@@ -123,7 +123,8 @@ int recovery_aside(struct node *n, struct fault *f)
 		return -1;
 	/* After a change of epoch in quarantine nothing has changed, and this was logged before. */
 	if (!was_aside || held != n->own_held || aside != n->aside_held)
-		log_line(LOG_NOTE, "own log: in quarantine at %llu entries, %llu wait aside",
+		log_line(LOG_NOTE, "this node is in quarantine: its log has %llu entries, and %llu "
+			 "more wait to be added",
 			 (unsigned long long)n->own_held, (unsigned long long)n->aside_held);
 	return 0;
 }
@@ -163,7 +164,8 @@ int recovery_resume(struct node *n, struct fault *f)
 	rc = go_back(n, f);
 	if (read_sizes(n, &proved, rc < 0 ? &ignored : f) < 0 || rc < 0)
 		return -1;
-	log_line(LOG_NOTE, "own log: quarantine is over, %llu entries, %llu of them signed",
+	log_line(LOG_NOTE, "the quarantine is over: this node's log has %llu entries, %llu of them "
+		 "signed",
 		 (unsigned long long)n->own_held, (unsigned long long)proved);
 	return 0;
 }

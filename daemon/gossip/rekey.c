@@ -102,15 +102,15 @@ static void tell_misnamed(struct node *n)
 	const struct member *m = admitted_as(n);
 	struct fault f;
 	if (m)
-		fault_set(&f, FAULT_CONFIG, "the name in the settings is \"%s\", and this node was "
-			  "admitted as \"%s\": what is recorded waits here and reaches nobody; "
-			  "write member = \"%s\" in tracd.conf and start tracd again",
+		fault_set(&f, FAULT_CONFIG, "tracd.conf names this node \"%s\", but it was "
+			  "admitted as \"%s\". Events are recorded but not published. Write member "
+			  "= \"%s\" in tracd.conf and restart tracd",
 			  n->settings.member, m->name, m->name);
 	else
-		fault_set(&f, FAULT_CONFIG, "the name in the settings, \"%s\", is that of another "
-			  "member: what is recorded waits here and reaches nobody; choose another "
-			  "name (member in tracd.conf), or, if this is that member set up anew, "
-			  "bring its keys back with trac restore", n->settings.member);
+		fault_set(&f, FAULT_CONFIG, "the name in tracd.conf, \"%s\", belongs to another "
+			  "member. Events are recorded but not published. Choose another name "
+			  "(member in tracd.conf). If you are reinstalling that member, restore "
+			  "its keys with trac restore", n->settings.member);
 	node_alert(n, TOPIC_NAME, &f);
 }
 
@@ -138,17 +138,15 @@ static void weigh_keys(struct node *n)
 	}
 	node_alert_clear(n, TOPIC_NAME);
 	tell_key(n, TOPIC_SIGN_KEY, !is_other_key(n) ? NULL : was_replaced(n) ?
-		 FAULT_WORDS("keys/sign.key was replaced by a later key of this node: nothing is "
-			     "signed with it, events are recorded and not published; put the "
-			     "newest copy of keys/ back and start tracd again") :
-		 FAULT_WORDS("keys/sign.key is not the key that the member log, as far as it is "
-			     "here, names for this node: nothing is signed with it, events are "
-			     "recorded and not published; unless its keys were just changed, put "
-			     "the right copy of keys/ back and start tracd again"));
+		 FAULT_WORDS("keys/sign.key is an old key of this node. Events are recorded but "
+			     "not published. Restore the newest copy of keys/ and restart tracd") :
+		 FAULT_WORDS("keys/sign.key is not the key that the member log here lists for this "
+			     "node. Events are recorded but not published. Unless the keys were "
+			     "just changed, restore the correct copy of keys/ and restart tracd"));
 	tell_key(n, TOPIC_LINK_KEY, !is_other_link_key(n) ? NULL :
-		 FAULT_WORDS("keys/link.key is not the key that the member log, as far as it is "
-			     "here, names for this node: others refuse its links; put the newest "
-			     "copy of keys/ back and start tracd again"));
+		 FAULT_WORDS("keys/link.key is not the key that the member log here lists for this "
+			     "node, so other nodes refuse its connections. Restore the newest copy "
+			     "of keys/ and restart tracd"));
 }
 
 static int sync_keys(const struct node *n, struct fault *f)
@@ -166,7 +164,7 @@ static int take_file(const struct node *n, const char *from, const char *to, str
 	if (!is_there(n, from))
 		return 0;
 	if (rename(old, path) < 0)
-		return fault_set(f, FAULT_IO, "%s: cannot take the place of %s", old, path);
+		return fault_set(f, FAULT_IO, "cannot rename %s to %s", old, path);
 	return sync_keys(n, f);
 }
 
@@ -207,7 +205,8 @@ static int rekey_take(struct node *n, struct fault *f)
 		return -1;
 	n->rotating = false;
 	node_alert_clear(n, TOPIC_NEXT_KEYS);
-	log_line(LOG_NOTE, "new keys: the member log names them, and they are used from here on");
+	log_line(LOG_NOTE, "the member log now lists this node's new keys, which are used from now "
+		 "on");
 	return 0;
 }
 
@@ -230,9 +229,9 @@ void rekey_look(struct node *n)
 	if (!n->rotating)
 		node_alert_clear(n, TOPIC_NEXT_KEYS);
 	else
-		node_alert_text(n, TOPIC_NEXT_KEYS, "new keys wait in keys/ until the authority "
-				"names them (trac member rotate writes the request); until then "
-				"events are recorded and not published");
+		node_alert_text(n, TOPIC_NEXT_KEYS, "the new keys in keys/ await the authority's "
+				"approval (trac member rotate writes the request). Until then, "
+				"events are recorded but not published");
 	weigh_keys(n);
 }
 

@@ -72,8 +72,8 @@ void scope_changed(struct node *n)
 	n->own_scope = core_is_own(n->core);
 	remember(n, n->settings.member, n->own_scope ? KEEP : KEEP_NOT);
 	log_line(LOG_NOTE, n->own_scope
-		 ? "scope own: hubs answer questions, so only the logs that concern this node are "
-			 "kept from now on"
+		 ? "scope own: from now on, this node keeps only the logs that concern it, and "
+		   "queries hubs for the rest"
 		 : "scope all: all logs are kept from now on");
 }
 
@@ -136,7 +136,7 @@ void scope_follow(struct node *n, const struct member *m)
 	    (core_follows(n->core, place_of(n, m)) && !is_lent(n, m)))
 		return;
 	keep(n, m, KEEP);
-	log_line(LOG_NOTE, "scope own: %s is a partner now: its log is kept here", m->name);
+	log_line(LOG_NOTE, "scope own: %s is now a partner, so its log is kept here", m->name);
 }
 
 void scope_lend(struct node *n, const struct member *m)
@@ -144,5 +144,6 @@ void scope_lend(struct node *n, const struct member *m)
 	if (!scope_is_due(n) || core_follows(n->core, place_of(n, m)))
 		return;
 	keep(n, m, KEEP_LENT);
-	log_line(LOG_NOTE, "scope own: hubs have lost the log of %s, and get it from here", m->name);
+	log_line(LOG_NOTE, "scope own: the hubs have lost the log of %s, and will fetch it from "
+		 "this node", m->name);
 }

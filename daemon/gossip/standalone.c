@@ -61,7 +61,7 @@ static int remove_fences(const struct node *n, struct fault *f)
 	int rc = folder < 0 ? -1 : 0;
 	for (unsigned i = FENCE_OWN; rc == 0 && i <= FENCE_MEMBERS; i++) {
 		if (unlinkat(folder, fence_name[i], 0) < 0 && errno != ENOENT)
-			rc = folder_fault(f, fence_name[i], "the fence cannot be written");
+			rc = folder_fault(f, fence_name[i], "cannot write the high-water mark");
 	}
 	if (rc == 0)
 		rc = folder_sync(folder, "fence", f);
@@ -112,7 +112,7 @@ int standalone_open(struct node *n, struct fault *f)
 	close_derived(n);
 	if (rc < 0 || remove_fences(n, f) < 0 || rename_logs(n, was, f) < 0)
 		return -1;
-	log_line(LOG_NOTE, "own log: %s continues as %s", was, n->origin);
+	log_line(LOG_NOTE, "this node's log %s continues as %s", was, n->origin);
 	return 0;
 }
 
@@ -158,7 +158,7 @@ int standalone_check_store(struct node *n, struct fault *f)
 	txn_abort(t);
 	if (n->fences->known[FENCE_OWN] && last->size > held) {
 		fault_set(f, FAULT_ABSENT,
-			  "this store is an older copy. Record the missing events again, or "
+			  "this database is an older copy. Record the missing events again, or "
 			  "restore a newer backup. Missing events: %llu",
 			  (unsigned long long)(last->size - held));
 		node_tell(n, f);
@@ -186,7 +186,7 @@ static int rewrite_log(struct node *n, struct txn *t, const uint64_t *index,
 			write_span(&tail, one);
 	}
 	if (rc == 0 && tail.failed)
-		rc = fault_set(f, FAULT_FULL, "no memory to erase a name");
+		rc = fault_set(f, FAULT_FULL, "not enough memory to erase a name");
 	if (rc == 0) {
 		index_forget(n->store, t, n->own, index[0]);
 		log_cut(t, n->own, index[0]);

@@ -129,7 +129,7 @@ int stick_begin(struct node *n, uint64_t stick, struct span letters, struct buff
 	int rc;
 	item = calloc(LOGS_MAX, sizeof *item);
 	if (!item)
-		return fault_set(f, FAULT_FULL, "no memory for a summary");
+		return fault_set(f, FAULT_FULL, "not enough memory for the summary of the logs");
 	g.summary.count = list_logs(n, item);
 	g.summary.item = item;
 	buffer_init(&body, SHEET_BODY_MAX);
@@ -137,7 +137,7 @@ int stick_begin(struct node *n, uint64_t stick, struct span letters, struct buff
 	put_question(n, stick, &body);
 	write_bytes(&body, letters.data, letters.size);
 	if (body.failed)
-		rc = fault_set(f, FAULT_FULL, "no memory for a summary");
+		rc = fault_set(f, FAULT_FULL, "not enough memory for the summary of the logs");
 	else
 		rc = sheet_seal(n, SHEET_ALL, (struct span){ body.data, body.used }, sheet, f);
 	buffer_clear(&body);

@@ -140,7 +140,8 @@ int stick_give(struct node *n, struct span lacks, struct span messages, struct s
 	g.at.answered = true;
 	give_message(&g, lacks, GOSSIP_SUMMARY);
 	if (g.body.failed)
-		rc = fault_set(f, FAULT_FULL, "no memory for a sheet");
+		rc = fault_set(f, FAULT_FULL, "not enough memory to exchange data with the USB "
+			       "drive");
 	else if (g.body.used == 0)
 		rc = 0;
 	else

@@ -42,7 +42,8 @@ static int number_renew(struct node *n, uint64_t *number, struct fault *f)
 	} while (*number == 0);
 	put_u64(bytes, *number);
 	if (folder_put(n->fences->folder, FILE_NAME, (struct span){ bytes, sizeof bytes }) < 0)
-		return folder_fault(f, FILE_NAME, "the file beside the fence cannot be written");
+		return folder_fault(f, FILE_NAME, "cannot write this file in the directory of the "
+				    "high-water mark");
 	return 0;
 }
 
@@ -87,8 +88,9 @@ static enum fence_word signed_last(struct node *n, struct checkpoint *c, struct 
 int stick_confirm(struct node *n, uint64_t *stick, struct fault *f)
 {
 	if (!is_sound(n))
-		return fault_set(f, FAULT_REFUSED, "--sign is for workshops that are not in quarantine: "
-				 "trac recover says how the log of this node is");
+		return fault_set(f, FAULT_REFUSED, "--sign works only at a workshop that is not in "
+				 "quarantine. Run trac recover to see the state of this node's "
+				 "log");
 	return *stick && *stick == number_read(n) ? 0 : number_renew(n, stick, f);
 }
 
@@ -219,13 +221,14 @@ int stick_sign(struct node *n, uint64_t *stick, const struct span *word, unsigne
 	a.fence = signed_last(n, &a.head, NULL);
 	const enum apart_word why = apart_judge(&a);
 	if (why == APART_OTHER)
-		log_line(LOG_ALERT, "stick: a hub knows another history of the own log, or more of it "
-			 "than was signed here: nothing is signed without a link");
+		log_line(LOG_ALERT, "not signing offline: the USB drive shows that a hub holds a "
+			 "different or longer history of this node's log");
 	if (why != APART_YES)
 		return 0;
 	if (number_renew(n, stick, f) < 0 || intake_sign(n, f) < 0)
 		return -1;
 	writer_settle(n);
-	log_line(LOG_NOTE, "stick: signed the own log without a link, after the word of a hub");
+	log_line(LOG_NOTE, "signed this node's log offline, based on a hub's confirmation on the "
+		 "USB drive");
 	return 1;
 }

@@ -106,7 +106,7 @@ static int gather(struct node *n, uint32_t log, struct fault *f)
 		return -1;
 	derive_figures(n);
 	engine_log_changed(n, &n->log);
-	log_line(LOG_NOTE, "own log: what was recorded under another name goes on as %s",
+	log_line(LOG_NOTE, "events recorded under this node's former name were moved to %s",
 		 n->origin);
 	return 0;
 }
@@ -122,7 +122,8 @@ static void bring_home(struct node *n, uint32_t log)
 		node_die(n, &f);
 		return;
 	}
-	fault_prefix(&f, "own log: what was recorded under another name waits for room");
+	fault_prefix(&f, "events recorded under this node's former name cannot be moved to its log "
+		     "yet");
 	node_alert(n, TOPIC_STRAYS, &f);
 }
 

@@ -39,7 +39,8 @@ int unsent_restore(struct node *n, struct fault *f)
 {
 	struct fault ignored;
 	log_line(LOG_NOTE,
-		 "own log: the holding log contains entries that were signed but never sent");
+		 "the entries set aside by the quarantine include some that were signed but never "
+		 "sent");
 	int rc = recovery_move(n, n->aside, 0, n->own, f);
 	if (rc == 0)
 		rc = advance_checkpoint(n, f);

@@ -33,9 +33,9 @@ static int refuse_last(const struct clock_facts *c, struct fault *f)
 	char now[30], last[30];
 	civil_format(c->now_ms, 0, now);
 	civil_format(c->last_ms, 0, last);
-	return fault_set(f, FAULT_INPUT, "clock: this machine shows %s, but the last event here was "
-			 "recorded on %s: set the clock; if it is right now, say so: trac recover "
-			 "--clock", now, last);
+	return fault_set(f, FAULT_INPUT, "clock: this machine shows %s, but the last event here "
+			 "was recorded on %s. Set the clock. If it is correct, confirm it with "
+			 "trac recover --clock", now, last);
 }
 
 /* If the clock is behind, the user must set it: event_check() refuses the right date, because it
@@ -46,8 +46,8 @@ static int judge_refuse(const struct clock_facts *c, const char *why, int64_t th
 	char now[30], than[30];
 	civil_format(c->now_ms, 0, now);
 	civil_format(than_ms, 0, than);
-	return fault_set(f, FAULT_INPUT, "clock: this machine shows %s, but %s %s: set the "
-			 "clock%s", now, why, than, than_ms > c->now_ms ? ", then record again" :
+	return fault_set(f, FAULT_INPUT, "clock: this machine shows %s, but %s %s. Set the clock%s",
+			 now, why, than, than_ms > c->now_ms ? ", then record again" :
 			 ", or give the date of each event (date=)");
 }
 
@@ -55,11 +55,11 @@ int clock_judge(const struct clock_facts *c, struct fault *f)
 {
 	if (c->compared)
 		return llabs(c->ahead_ms) <= OFF_MS ? 0 :
-			judge_refuse(c, "for the hubs it is", c->now_ms - c->ahead_ms, f);
+			judge_refuse(c, "the time at the hubs is", c->now_ms - c->ahead_ms, f);
 	if (c->now_ms < CLOCK_RELEASED_MS)
 		return judge_refuse(c, "this program was released on", CLOCK_RELEASED_MS, f);
 	if (c->hub_ms - c->now_ms > HEARD_OFF_MS)
-		return judge_refuse(c, "a hub has signed on", c->hub_ms, f);
+		return judge_refuse(c, "a hub has already signed a checkpoint on", c->hub_ms, f);
 	if (c->last_ms - c->now_ms > OFF_MS)
 		return refuse_last(c, f);
 	if (c->linked && c->hub_ms > 0 && c->now_ms - c->hub_ms > SILENCE_MS)

@@ -124,7 +124,7 @@ void log_line(enum log_level level, const char *fmt, ...)
 			    program_name, levels[level].name, clean);
 	if (hidden > 0)
 		size += snprintf(line + size, sizeof line - (size_t)size,
-				 " (and %u more times before)", hidden);
+				 " (repeated %u more times)", hidden);
 	line[size++] = '\n';
 	/* if stderr is closed, there is nothing to do */
 	if (write(STDERR_FILENO, line, (size_t)size) < 0)

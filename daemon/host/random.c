@@ -16,7 +16,7 @@ int random_fill(void *to, size_t size, struct fault *f)
 		if (got < 0 && errno == EINTR)
 			continue;
 		if (got <= 0)
-			return fault_set(f, FAULT_IO, "the system gives no random bytes: %s",
+			return fault_set(f, FAULT_IO, "cannot get random bytes from the system: %s",
 					 strerror(errno));
 		at += got;
 		size -= (size_t)got;

@@ -67,7 +67,7 @@ static int open_doors(struct http *h, const char *host, uint16_t port, struct fa
 	if (door_open(h, &h->local, host, port, f) < 0)
 		return -1;
 	if (h->groups && visits_open(h) < 0)
-		return fault_set(f, FAULT_FULL, "http: no memory for the pages");
+		return fault_set(f, FAULT_FULL, "http: not enough memory for the pages");
 	h->public.is_public = true;
 	return *public ? door_open(h, &h->public, public, h->public.port, f) : 0;
 }
@@ -125,14 +125,14 @@ static void on_message(void *ctx, struct span bytes)
 		    type == IPC_HTTP_ANSWER ? take_answer(h, &r) : false;
 	if (good)
 		return;
-	log_line(LOG_BUG, "tracd sends what cannot be understood: type %u of %zu bytes", type,
+	log_line(LOG_BUG, "invalid message from tracd: type %u, %zu bytes", type,
 		 bytes.size);
 	http_end(h, 1);
 }
 
 static void on_closed(void *ctx, const char *why)
 {
-	log_line(LOG_TRACE, "tracd is gone: %s", why);
+	log_line(LOG_TRACE, "lost the connection to tracd: %s", why);
 	http_end(ctx, 0);
 }
 
@@ -153,7 +153,7 @@ int main(void)
 	if (h.base)
 		h.channel = channel_create(h.base, IPC_FD, IPC_BYTES_MAX, CHANNEL_MAX, &calls);
 	if (!h.channel) {
-		log_line(LOG_ALERT, "no memory to start");
+		log_line(LOG_ALERT, "not enough memory to start");
 		return 1;
 	}
 	while (!h.has_ended) {

@@ -61,7 +61,7 @@ static void on_impatient(evutil_socket_t none, short what, void *arg)
 		return;
 	}
 	pending_clear(p);
-	server_refuse(r, 503, "tracd does not answer: it is busy or starting, try again");
+	server_refuse(r, 503, "tracd does not answer: it is busy or starting. Try again");
 }
 
 static struct pending *pending_free(struct http *h)
@@ -135,7 +135,7 @@ static void forward(struct http *h, struct evhttp_request *r)
 	if (!p || routes_ask(p) < 0) {
 		if (p)
 			p->request = NULL;
-		server_refuse(r, 503, "too many requests wait for tracd: try again");
+		server_refuse(r, 503, "too many requests are waiting for tracd. Try again");
 		return;
 	}
 	evhttp_connection_set_closecb(evhttp_request_get_connection(r), on_left, p);
@@ -159,7 +159,7 @@ static void route_service(struct http *h, struct evhttp_request *r, const char *
 	if (!(evhttp_request_get_command(r) & taken))
 		show_methods(h, r, posts ? "POST" : "GET, HEAD");
 	else if (strlen(path) > PATH_BYTES_MAX || !text_is_clean(path, strlen(path)))
-		server_refuse(r, 400, "the path is too long or is not clean text");
+		server_refuse(r, 400, "the path is too long or contains invalid characters");
 	else
 		forward(h, r);
 }
@@ -194,8 +194,8 @@ void route(struct door *d, struct evhttp_request *r)
 		show_refusal(d->http, r, 404, "Il n'y a rien à cette adresse.", "there is nothing here");
 	else
 		show_refusal(d->http, r, 404, "Il n'y a rien à cette adresse.",
-			     "there is nothing here: ask for /health or /metrics, for /ready, or for "
-			     "/logs/MEMBER/checkpoint");
+			     "there is nothing here. The available paths are /health, /ready, "
+			     "/metrics and /logs/MEMBER/checkpoint");
 }
 
 /* --- answers --- */

@@ -47,13 +47,13 @@ static void on_request(struct evhttp_request *r, void *arg)
 		route(d, r);
 	else if (d->is_public)
 		show_refusal(d->http, r, 403, "Ce site ne porte pas ce nom. Son administrateur doit "
-			     "l'écrire dans public_url, dans tracd.conf.", "this site does not have "
-			     "that name: public_url in tracd.conf must have the one that the proxy "
-			     "passes on");
+			     "l'écrire dans public_url, dans tracd.conf.",
+				"unknown host name. Set public_url in tracd.conf to the name that "
+				"the proxy forwards");
 	else
 		show_refusal(d->http, r, 403, "Cette adresse ne sert que cette machine.",
-			     "the Host header must be localhost, 127.0.0.1 or [::1]: "
-			     "this serves this machine only");
+			     "the Host header must be localhost, 127.0.0.1 or [::1], because this "
+			     "address serves only this machine");
 }
 
 /* --- opening --- */
@@ -94,12 +94,12 @@ int door_open(struct http *h, struct door *d, const char *host, uint16_t port, s
 	d->http = h;
 	host_plain(d->host, sizeof d->host, host);
 	if (!is_loopback(d->host))
-		return fault_set(f, FAULT_CONFIG, "http: %s is not an address of this machine alone: "
-				 "use 127.0.0.1 or [::1]", host);
+		return fault_set(f, FAULT_CONFIG, "the setting http accepts only a loopback "
+				 "address, not %s. Use 127.0.0.1 or [::1]", host);
 	d->server = evhttp_new(h->base);
 	d->guests.life_s = LIFE_S;
 	if (!d->server || guests_open(&d->guests, h->base) < 0)
-		return fault_set(f, FAULT_FULL, "http: no memory");
+		return fault_set(f, FAULT_FULL, "http: not enough memory");
 	evhttp_set_max_headers_size(d->server, HEADERS_MAX);
 	evhttp_set_max_body_size(d->server, BODY_MAX);
 	/* those that nothing takes are refused by a page */
@@ -111,7 +111,8 @@ int door_open(struct http *h, struct door *d, const char *host, uint16_t port, s
 	evhttp_set_gencb(d->server, on_request, d);
 	d->guests.bound = evhttp_bind_socket_with_handle(d->server, d->host, port);
 	if (!d->guests.bound)
-		return fault_set(f, FAULT_BUSY, "http: cannot listen on %s:%u: is the port in use?",
+		return fault_set(f, FAULT_BUSY, "cannot listen for HTTP on %s:%u. Check that no "
+				 "other program uses this port",
 				 host, port);
 	d->port = bound_port(d->guests.bound);
 	return 0;

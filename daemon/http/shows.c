@@ -38,7 +38,7 @@ static void send_page(struct evhttp_request *r, unsigned status, const char *typ
 		      enum ipc_cache cache, const struct buffer *out)
 {
 	if (out->failed) {
-		server_refuse(r, 503, "there is no memory for this page: try again");
+		server_refuse(r, 503, "not enough memory for this page. Try again");
 		return;
 	}
 	server_reply(r, &(struct answer){
@@ -71,7 +71,7 @@ void show_refusal(const struct http *h, struct evhttp_request *r, unsigned statu
 void show_methods(const struct http *h, struct evhttp_request *r, const char *allow)
 {
 	char english[64];
-	snprintf(english, sizeof english, "this address takes %s alone", allow);
+	snprintf(english, sizeof english, "this address accepts only %s", allow);
 	evhttp_add_header(evhttp_request_get_output_headers(r), "Allow", allow);
 	show_refusal(h, r, 405, "Cette adresse ne se demande pas ainsi.", english);
 }
@@ -135,7 +135,7 @@ void show_device(const struct http *h, struct evhttp_request *r, const char *cod
 	int rc;
 	if (facts_device_read(bytes, &d) < 0) {
 		show_refusal(h, r, 503, "Cette page n'est pas disponible pour le moment.",
-			     "tracd and tracd-http are of different versions: restart tracd");
+			     "tracd and tracd-http have different versions. Restart tracd");
 		return;
 	}
 	buffer_init(&out, PAGE_BYTES_MAX);
@@ -154,7 +154,7 @@ void show_data(const struct http *h, struct evhttp_request *r, struct span bytes
 	int rc;
 	if (facts_open_read(bytes, &d) < 0) {
 		show_refusal(h, r, 503, "Cette page n'est pas disponible pour le moment.",
-			     "tracd and tracd-http are of different versions: restart tracd");
+			     "tracd and tracd-http have different versions. Restart tracd");
 		return;
 	}
 	buffer_init(&out, PAGE_BYTES_MAX);

@@ -56,7 +56,7 @@ static void refuse_busy(const struct visits *v, struct evhttp_request *r)
 {
 	evhttp_add_header(evhttp_request_get_output_headers(r), "Retry-After", "5");
 	show_refusal(v->http, r, 503, "Le service est occupé ou vient de démarrer\u00a0: réessayez dans un "
-		     "instant.", "tracd does not answer: it is busy or starting, try again");
+		     "instant.", "tracd does not answer: it is busy or starting. Try again");
 }
 
 static struct evhttp_request *waiting_end(struct waiting *w)

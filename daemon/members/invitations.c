@@ -133,7 +133,7 @@ int invitations_open(struct node *n, struct fault *f)
 		return 0;
 	struct invitations *all = calloc(1, sizeof *all);
 	if (!all)
-		return fault_set(f, FAULT_FULL, "no memory");
+		return fault_set(f, FAULT_FULL, "not enough memory");
 	n->petitions->invitations = all;
 	all->folder = folder_open(n->settings.home, FOLDER, f);
 	if (all->folder < 0)
@@ -142,7 +142,7 @@ int invitations_open(struct node *n, struct fault *f)
 		return folder_fault(f, FOLDER, "cannot be read");
 	all->hourly = event_new(n->base, -1, EV_PERSIST, delete_old_records, n);
 	if (!all->hourly || event_add(all->hourly, &hour) < 0)
-		return fault_set(f, FAULT_FULL, "no memory");
+		return fault_set(f, FAULT_FULL, "not enough memory");
 	delete_old_records(-1, 0, n);
 	return 0;
 }

@@ -47,9 +47,10 @@ static int take_own(struct node *n, struct txn *t, struct span note, struct faul
 		return 0;
 	if (f->code != FAULT_UNPROVED)
 		return -1;
-	return fault_set(f, FAULT_REFUSED, "the authority's key has signed another member log of "
-			 "%llu entries elsewhere: nothing more is stated with it; when it was "
-			 "stolen, have its guardians replace it: see trac member succession",
+	return fault_set(f, FAULT_REFUSED, "the authority's key has signed a different member log "
+			 "of %llu entries elsewhere, so this node makes no more changes to the "
+			 "members. If the key was stolen, have its guardians replace it (see trac "
+			 "member succession)",
 			 (unsigned long long)h.c.size);
 }
 
@@ -69,7 +70,7 @@ static int sign_members(struct node *n, struct txn *t, const struct signer *s, s
 	checkpoint_write(&c, &text);
 	registry_successions(n->registry, &text);
 	if (text.failed)
-		fault_set(f, FAULT_FULL, "no memory for a checkpoint of %s", c.origin);
+		fault_set(f, FAULT_FULL, "not enough memory for a checkpoint of %s", c.origin);
 	else if (note_sign(&note, (struct span){ text.data, text.used }, s, f) == 0)
 		rc = take_own(n, t, (struct span){ note.data, note.used }, f);
 out:
@@ -124,8 +125,8 @@ static int check_key(const struct node *n, struct fault *f)
 	/* the next key is already listed: rekey_open() adopts it */
 	if (registry_size(n->registry) > 0 && rekey_is_named(n))
 		return 0;
-	return fault_set(f, FAULT_CONFIG, "%s/keys/sign.key is not the key of authority.vkey: "
-			 "this home is not the authority of %s", n->settings.home,
+	return fault_set(f, FAULT_CONFIG, "%s/keys/sign.key does not match authority.vkey, so this "
+			 "node is not the authority of %s", n->settings.home,
 			 n->settings.network);
 }
 
@@ -145,10 +146,10 @@ static void await(struct node *n)
 {
 	struct fault f;
 	n->doubt = true;
-	fault_set(&f, FAULT_UNPROVED, "member log: it was founded before, and this store has lost "
-		  "it: it comes back from a peer that holds it, which needs the setting peers; "
-		  "nothing is stated until then; when this home is a new one, an older one has "
-		  "left its fence: take that away");
+	fault_set(&f, FAULT_UNPROVED, "this authority has lost its member log and cannot change "
+		  "the members until a peer sends the log back. Add a peer to the setting peers. "
+		  "If you are founding a new network, remove the high-water mark directory that "
+		  "the earlier node left (setting fence)");
 	node_alert(n, TOPIC_MEMBERS, &f);
 }
 
@@ -158,7 +159,7 @@ int membership_open(struct node *n, struct fault *f)
 	uint64_t size;
 	n->registry = registry_create(n->settings.network, n->settings.authority.key);
 	if (!n->registry)
-		return fault_set(f, FAULT_FULL, "no memory for the registry");
+		return fault_set(f, FAULT_FULL, "not enough memory for the list of members");
 	t = txn_begin(n->store, true, f);
 	if (!t)
 		return -1;
@@ -226,7 +227,7 @@ static int append_succession(struct node *n, struct span statement, struct fault
 	derive_pause(n);
 	rc = registry_apply(r, registry_size(r), statement, f);
 	if (rc == 0 && memcmp(registry_verifier(r)->key, signer_verifier(next)->key, KEY_SIZE))
-		rc = fault_set(f, FAULT_IO, "the succession names another key than "
+		rc = fault_set(f, FAULT_IO, "the succession names a different key from "
 			       "keys/sign.key.next");
 	if (rc == 0 && append_statement(n, statement, next, f) < 0)
 		rc = fault_copy(f, FAULT_IO, f->text);
@@ -267,10 +268,11 @@ static int check_rotation(struct node *n, const Trac__Rotate *rotate, struct fau
 	txn_abort(t);
 	if (known <= rotate->from_index)
 		return 0;
-	return fault_set(f, FAULT_REFUSED, "\"%s\" asks for new keys from %llu entries on, and its "
-			 "present key has signed %llu: those between would no longer be proved. "
-			 "Have the request written again; if they are not its own, it needs a new "
-			 "epoch first (trac recover)", m->name,
+	return fault_set(f, FAULT_REFUSED, "\"%s\" requests new keys from entry %llu, but its "
+			 "current key has already signed %llu entries, and those in between could "
+			 "no longer be verified. Ask for a new request. If the member did not "
+			 "record those entries, it must first start a new epoch (trac recover)",
+			 m->name,
 			 (unsigned long long)rotate->from_index,
 			 (unsigned long long)known);
 }
@@ -299,12 +301,13 @@ int membership_state(struct node *n, struct span statement, struct fault *f)
 		return fault_set(f, FAULT_REFUSED, "a standalone workshop has no members. To found a "
 				 "network, run trac init authority on another machine, then join it from here");
 	if (!n->member_signer)
-		return fault_set(f, FAULT_REFUSED, "only the authority's node changes the members "
-				 "of %s: run this with the home of that node", n->settings.network);
+		return fault_set(f, FAULT_REFUSED, "only the authority can change the members of "
+				 "%s. Run this command on the authority's node",
+				 n->settings.network);
 	if (n->doubt)
-		return fault_set(f, FAULT_REFUSED, "this node is in quarantine: the member log may "
-				 "have grown beyond what it holds, and would fork: see trac "
-				 "recover");
+		return fault_set(f, FAULT_REFUSED, "cannot change the members while this node is "
+				 "in quarantine: its member log may be incomplete, and a change "
+				 "could fork it. Run trac recover");
 	writer_settle(n);
 	if (append(n, statement, f) < 0) {
 		if (f->code == FAULT_IO)

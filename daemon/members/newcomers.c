@@ -30,8 +30,9 @@ int newcomer_write(struct node *n, struct buffer *sheet, struct fault *f)
 	struct member m;
 	int rc;
 	if (n->settings.role != TRAC__ROLE__WORKSHOP)
-		return fault_set(f, FAULT_REFUSED, "the member log here does not list this node: a "
-				 "stick helps a hub once it was admitted and linked to the authority");
+		return fault_set(f, FAULT_REFUSED, "this node is not in the member log. A hub can "
+				 "use a USB drive only after it has been admitted and has "
+				 "connected to the authority");
 	if (registry_by_name(n->registry, n->settings.member))
 		return fault_set(f, FAULT_REFUSED, "the member log lists %s as revoked: see trac members",
 				 n->settings.member);
@@ -47,7 +48,7 @@ int newcomer_write(struct node *n, struct buffer *sheet, struct fault *f)
 	}
 	buffer_clear(&note);
 	if (rc == 0 && sheet->failed)
-		rc = fault_set(f, FAULT_FULL, "no memory for a request");
+		rc = fault_set(f, FAULT_FULL, "not enough memory for a request");
 	return rc;
 }
 
@@ -121,8 +122,8 @@ static void newcomers_tell(struct node *n)
 		node_alert_clear(n, TOPIC_NEWCOMERS);
 		return;
 	}
-	fault_set(&f, FAULT_BUSY, "workshops that asked by a stick to be admitted: %u; trac members names "
-		  "them, and trac member admit NAME admits one", count);
+	fault_set(&f, FAULT_BUSY, "workshops that requested admission by USB drive: %u. List them "
+		  "with trac members, and admit one with trac member admit NAME", count);
 	node_warn(n, TOPIC_NEWCOMERS, &f);
 }
 
@@ -168,10 +169,11 @@ int newcomers_open(struct node *n, struct fault *f)
 static int newcomers_judge(const struct node *n, const struct member *m, struct fault *f)
 {
 	if (n->petitions->newcomers < 0)
-		return fault_set(f, FAULT_REFUSED, "take the stick to the authority or the hub of its "
-				 "region");
+		return fault_set(f, FAULT_REFUSED, "take the USB drive to the authority, or to the "
+				 "hub of the workshop's region");
 	if (m->role != TRAC__ROLE__WORKSHOP)
-		return fault_set(f, FAULT_REFUSED, "only workshops are admitted by a stick");
+		return fault_set(f, FAULT_REFUSED, "only workshops can request admission by USB "
+				 "drive");
 	return admission_check(n, m, f);
 }
 
@@ -189,14 +191,15 @@ static int newcomers_keep(struct node *n, const struct member *m, struct span re
 		request_open((struct span){ note.data, note.used }, network, &known, &unread) == 0;
 	buffer_clear(&note);
 	if (is_there && memcmp(known.key.key, m->key.key, KEY_SIZE) != 0)
-		return fault_set(f, FAULT_REFUSED, "another one with the name %s and another key waits "
-				 "already: trac member admit --withdraw %s turns that one down", m->name,
+		return fault_set(f, FAULT_REFUSED, "a request from another node named %s, with a "
+				 "different key, is already waiting. To reject that request, run: "
+				 "trac member admit --withdraw %s", m->name,
 				 m->name);
 	if (!is_there && newcomers_walk(n, NULL, NULL) >= NEWCOMERS_MAX)
-		return fault_set(f, FAULT_LIMIT, "%d workshops wait here already: admit them, or turn "
-				 "them down, first", NEWCOMERS_MAX);
+		return fault_set(f, FAULT_LIMIT, "%d workshops are already waiting for admission "
+				 "here. Admit or reject them first", NEWCOMERS_MAX);
 	if (folder_put(n->petitions->newcomers, m->name, request) < 0)
-		return folder_fault(f, FOLDER, "the request cannot be kept");
+		return folder_fault(f, FOLDER, "cannot save the request");
 	newcomers_tell(n);
 	return 0;
 }
@@ -209,13 +212,14 @@ int newcomers_take(struct node *n, struct span request, bool *admitted, struct f
 	if (request_open(request, network, &m, f) < 0)
 		return -1;
 	if (strcmp(network, n->settings.network) != 0)
-		return fault_set(f, FAULT_REFUSED, "it asks to join the network %s, this is %s", network,
+		return fault_set(f, FAULT_REFUSED, "the request is for the network %s, but this "
+				 "network is %s", network,
 				 n->settings.network);
 	*admitted = petition_is_done(n, &m);
 	if (*admitted)
 		return 0;
 	if (petition_waits(n, m.name))
-		return fault_set(f, FAULT_BUSY, "the authority is asked for it, over a link or by this stick "
-				 "when that gets there");
+		return fault_set(f, FAULT_BUSY, "the request is being forwarded to the authority, "
+				 "over the network or on this USB drive");
 	return newcomers_judge(n, &m, f) < 0 ? -1 : newcomers_keep(n, &m, request, f);
 }

@@ -40,9 +40,9 @@ static void waits(struct node *n, struct asked *a, const struct fault *why)
 	if (!why->code)
 		return;
 	if (a->refused)
-		fault_prefix(&alert, "admission of %s: refused", a->member.name);
+		fault_prefix(&alert, "the admission of %s was refused", a->member.name);
 	else
-		fault_prefix(&alert, "admission of %s: waits for the authority", a->member.name);
+		fault_prefix(&alert, "the admission of %s waits for the authority", a->member.name);
 	node_alert(n, topic, &alert);
 }
 
@@ -68,7 +68,8 @@ int petition_make(const struct node *n, const struct member *m, struct buffer *n
 	struct petition p;
 	int rc;
 	if (!hub)
-		return fault_set(f, FAULT_REFUSED, "this node is no member yet: have it admitted");
+		return fault_set(f, FAULT_REFUSED, "this node is not a member yet. Ask the "
+				 "authority to admit it");
 	if (petition_texts(m, f) ||
 	    petition_write(note, n->settings.network, hub, m, n->signer, f))
 		return -1;
@@ -133,15 +134,15 @@ static void send_it(struct node *n, struct asked *a, struct span note)
 	uint32_t route[ROUTES_MAX];
 	const unsigned routes = core_routes(n->core, authority->name, route, ROUTES_MAX);
 	if (routes == 0) {
-		waits_text(n, a, FAULT_WORDS("this node has no link to it nor to a hub now: see "
-					     "trac peers"));
+		waits_text(n, a, FAULT_WORDS("this node is connected neither to the authority nor "
+					     "to a hub. Run trac peers"));
 		return;
 	}
 	write_letter(n, a, note, &g);
 	letters_send(n, route[a->tries % routes], &g);
 	if (++a->tries == SOON_TRIES && !a->why.code)
-		waits_text(n, a, FAULT_WORDS("it does not answer: its tracd is stopped, or older "
-					     "than this one"));
+		waits_text(n, a, FAULT_WORDS("the authority does not answer. Its tracd is stopped, "
+					     "or is an older version"));
 }
 
 static void petitions_ask(struct node *n, struct asked *a)
@@ -150,7 +151,8 @@ static void petitions_ask(struct node *n, struct asked *a)
 	struct fault f;
 	a->due_ms = clock_mono_ms() + (a->tries < SOON_TRIES ? SOON_MS : SELDOM_MS);
 	if (!registry_by_name(n->registry, n->settings.member)) {
-		waits_text(n, a, FAULT_WORDS("this node has to get the member log back first"));
+		waits_text(n, a, FAULT_WORDS("this node must first get the member log back from a "
+					     "peer"));
 		return;
 	}
 	buffer_init(&note, PETITION_BYTES_MAX);
@@ -217,8 +219,8 @@ static void take_answer(struct node *n, const struct gossip *g)
 	if (!a || (!is_of_authority && g->letter.kind == LETTER_ANSWER))
 		return;   /* late, or for no petition of ours */
 	if (g->letter.kind == LETTER_REFUSAL) {
-		waits_text(n, a, FAULT_WORDS("no hub that this node is linked to is linked to it "
-					     "now"));
+		waits_text(n, a, FAULT_WORDS("none of this node's hubs is connected to the "
+					     "authority at the moment"));
 		return;
 	}
 	snprintf(text, sizeof text, "%.*s", (int)g->letter.body.size,
@@ -274,8 +276,9 @@ static struct asked *place(struct node *n, const char *name, struct fault *f)
 			best = &n->petitions->asked[i];
 	}
 	if (!best)
-		fault_set(f, FAULT_BUSY, "%d workshops wait for the authority, the most that can: "
-			  "see trac status; withdraw one, or ask when it answers", PETITIONS_MAX);
+		fault_set(f, FAULT_BUSY, "%d workshops are already waiting for the authority, "
+			  "which is the limit (see trac status). Withdraw a request, or try again "
+			  "when the authority has answered", PETITIONS_MAX);
 	return best;
 }
 
@@ -286,10 +289,11 @@ static int petitions_begin(struct node *n, const struct member *m, struct span r
 	struct asked *a;
 	int rc;
 	if (n->petitions->folder < 0)
-		return fault_set(f, FAULT_REFUSED, "this node is no hub: the authority admits "
-				 "members, and hubs those of their regions");
+		return fault_set(f, FAULT_REFUSED, "this node is not a hub. Only the authority "
+				 "admits members, or a hub for its own regions");
 	if (request.size > PETITION_BYTES_MAX)
-		return fault_set(f, FAULT_INPUT, "the request has %zu bytes, at most %d are taken",
+		return fault_set(f, FAULT_INPUT, "the request has %zu bytes, at most %d are "
+				 "accepted",
 				 request.size, PETITION_BYTES_MAX);
 	buffer_init(&note, PETITION_BYTES_MAX);
 	rc = petition_make(n, m, &note, f);
@@ -360,7 +364,7 @@ static int petitions_tell(struct node *n, const struct member *m, struct buffer 
 	if (body.admitted && a)
 		petition_drop(n, a);
 	if (!body.admitted && !a)
-		return fault_set(f, FAULT_ABSENT, "%s is not asked for any more: it was withdrawn",
+		return fault_set(f, FAULT_ABSENT, "the admission request for %s was withdrawn",
 				 m->name);
 	if (!body.admitted && a->refused) {
 		*f = a->why;
@@ -384,8 +388,8 @@ static int withdraw(struct node *n, const char *name, struct buffer *b, struct f
 	const bool asked = petition_cancel(n, name);
 	const bool waited = newcomers_drop(n, name);
 	if (!asked && !waited)
-		return fault_set(f, FAULT_ABSENT, "no admission of \"%s\" waits here: see trac "
-				 "status",
+		return fault_set(f, FAULT_ABSENT, "no admission request for \"%s\" is waiting "
+				 "here. Run trac status to list the requests",
 				 member_name_is_valid(name) ? name : "?");
 	/* an invited workshop could otherwise repeat its request */
 	if (asked && invitations_revoke(n, name, f) < 0)
@@ -407,7 +411,8 @@ void answer_petition(struct node *n, const Trac__Request *asked, struct buffer *
 	else
 		rc = request_open(request, network, &m, &f);
 	if (rc == 0 && !q->withdraw && strcmp(network, n->settings.network))
-		rc = fault_set(&f, FAULT_REFUSED, "it asks to join the network %s, this is %s",
+		rc = fault_set(&f, FAULT_REFUSED, "the request is for the network %s, but this "
+			       "network is %s",
 			       network,
 			       n->settings.network);
 	if (rc == 0 && !q->withdraw && !q->again && !petition_is_done(n, &m))
@@ -431,13 +436,13 @@ int petitions_create(struct node *n, struct fault *f)
 {
 	struct petitions *p = calloc(1, sizeof *p);
 	if (!p)
-		return fault_set(f, FAULT_FULL, "no memory for petitions");
+		return fault_set(f, FAULT_FULL, "not enough memory for admission requests");
 	n->petitions = p;
 	p->folder = p->newcomers = -1;
 	p->turn = evtimer_new(n->base, on_turn, n);
 	p->work = evtimer_new(n->base, on_work, n);
 	if (!p->turn || !p->work)
-		return fault_set(f, FAULT_FULL, "no memory for petitions");
+		return fault_set(f, FAULT_FULL, "not enough memory for admission requests");
 	if (newcomers_open(n, f) < 0 || invitations_open(n, f) < 0)
 		return -1;
 	if (n->settings.role != TRAC__ROLE__HUB)

@@ -2,6 +2,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "daemon/core/heard.h"
 #include "daemon/gossip/letters.h"
 #include "daemon/host/clock.h"
 #include "daemon/host/log.h"
@@ -47,11 +48,11 @@ int authority_check_ready(const struct node *n, struct fault *f)
 {
 	/* The guardians sign a succession for the next index: no other statement may come first. */
 	if (n->rotating)
-		return fault_set(f, FAULT_BUSY, "the authority's key is being replaced: until then "
-				 "nobody is admitted");
+		return fault_set(f, FAULT_BUSY, "the authority's key is being replaced, and no "
+				 "member can be admitted until that is done");
 	if (n->doubt)
-		return fault_set(f, FAULT_BUSY, "the authority's node is in quarantine: its "
-				 "operator has to look at trac recover");
+		return fault_set(f, FAULT_BUSY, "the authority's node is in quarantine. Its "
+				 "administrator must run trac recover");
 	return 0;
 }
 
@@ -61,7 +62,7 @@ static int authority_judge(struct node *n, const struct come *c, struct buffer *
 	const struct span note = { c->note, c->size };
 	struct petition p;
 	if (!n->member_signer)
-		return fault_set(f, FAULT_REFUSED, "\"%s\" does not keep the member log of %s",
+		return fault_set(f, FAULT_REFUSED, "\"%s\" is not the authority of %s",
 				 n->settings.member, n->settings.network);
 	if (authority_check_ready(n, f) ||
 	    petition_judge(n->registry, c->from, note, clock_wall_ms(), &p, statement, f) ||
@@ -71,7 +72,7 @@ static int authority_judge(struct node *n, const struct come *c, struct buffer *
 		return 0;
 	if (membership_state(n, (struct span){ statement->data, statement->used }, f) < 0)
 		return -1;
-	log_line(LOG_NOTE, "admitted %s, which hub %s asked for", p.member.name, c->from);
+	log_line(LOG_NOTE, "admitted %s at the request of hub %s", p.member.name, c->from);
 	return 0;
 }
 
@@ -83,7 +84,8 @@ static void authority_tell(struct node *n, const struct come *c, int rc, const s
 	if (rc == 0) {
 		node_alert_clear(n, topic);
 	} else if (f->code == FAULT_BUSY && !n->doubt && !n->rotating) {
-		fault_set(&alert, FAULT_BUSY, "admissions of hub %s: %s", c->from, f->text);
+		fault_set(&alert, FAULT_BUSY, "admission requests from hub %s: %s",
+			  c->from, f->text);
 		node_alert(n, topic, &alert);
 	}
 }
@@ -91,6 +93,7 @@ static void authority_tell(struct node *n, const struct come *c, int rc, const s
 static void answer(struct node *n, const struct come *c, int rc, const struct fault *f)
 {
 	struct gossip g = { .type = GOSSIP_LETTER };
+	char text[FAULT_TEXT_MAX];
 	g.letter.kind = LETTER_ANSWER;
 	memcpy(g.letter.to, c->from, sizeof g.letter.to);
 	memcpy(g.letter.sha256, c->name.b, HASH_SIZE);
@@ -98,7 +101,8 @@ static void answer(struct node *n, const struct come *c, int rc, const struct fa
 	if (rc < 0) {
 		g.letter.code = f->code == FAULT_BUSY || f->code == FAULT_FULL ||
 				f->code == FAULT_IO ? LETTER_BUSY : LETTER_REFUSED;
-		g.letter.body = (struct span){ (const uint8_t *)f->text, strlen(f->text) };
+		heard_text_to_send(f, text);
+		g.letter.body = (struct span){ (const uint8_t *)text, strlen(text) };
 	}
 	letters_send(n, c->link, &g);
 }

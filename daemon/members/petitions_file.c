@@ -15,7 +15,7 @@ int petition_keep(struct node *n, const struct asked *a, struct fault *f)
 {
 	const struct span request = { a->request, a->size };
 	if (folder_put(n->petitions->folder, a->member.name, request) < 0)
-		return folder_fault(f, FOLDER, "the request cannot be kept");
+		return folder_fault(f, FOLDER, "cannot save the request");
 	return 0;
 }
 
@@ -25,8 +25,8 @@ void petition_drop(struct node *n, struct asked *a)
 	node_alert_clear(n, topic_of(TOPIC_ADMISSION, a->member.name));
 	a->used = false;
 	if (unlinkat(n->petitions->folder, a->member.name, 0) < 0 && errno != ENOENT) {
-		folder_fault(&f, FOLDER, "a request that is done with stays, and is asked again "
-			     "after a restart");
+		folder_fault(&f, FOLDER, "cannot delete a completed request, which will be sent "
+			     "again after a restart");
 		log_line(LOG_NOTE, "%s", f.text);
 	}
 }
@@ -37,7 +37,7 @@ static int load(struct node *n, const char *name, struct asked *a, struct fault 
 	int fd = openat(n->petitions->folder, name, O_RDONLY | O_CLOEXEC | O_NOFOLLOW);
 	long got = fd < 0 ? -1 : folder_read(fd, a->request, sizeof a->request, 0);
 	if (got < 0)
-		folder_fault(f, FOLDER, "a request cannot be read");
+		folder_fault(f, FOLDER, "cannot read a request");
 	if (fd >= 0)
 		close(fd);
 	if (got < 0)
@@ -46,7 +46,8 @@ static int load(struct node *n, const char *name, struct asked *a, struct fault 
 	if (request_open((struct span){ a->request, a->size }, network, &a->member, f))
 		return -1;
 	if (strcmp(a->member.name, name) || strcmp(network, n->settings.network))
-		return fault_set(f, FAULT_INPUT, "it is of %s/%s", network, a->member.name);
+		return fault_set(f, FAULT_INPUT, "the request belongs to %s/%s",
+				 network, a->member.name);
 	return 0;
 }
 
@@ -58,14 +59,16 @@ static int load_next(void *ctx, const char *name)
 	while (a->used && a < n->petitions->asked + PETITIONS_MAX - 1)
 		a++;
 	if (a->used) {
-		log_line(LOG_ALERT, FOLDER ": more than %d requests: the others wait for a restart",
+		log_line(LOG_ALERT, FOLDER ": more than %d requests. The others will be read after "
+			 "a restart",
 			 PETITIONS_MAX);
 		return 1;
 	}
 	memset(a, 0, sizeof *a);
 	a->used = load(n, name, a, &f) == 0;
 	if (!a->used)
-		log_line(LOG_ALERT, FOLDER "/%s: not a request that this hub keeps: %s: remove it",
+		log_line(LOG_ALERT, FOLDER "/%s is not a valid request for this hub (%s). Delete "
+			 "the file",
 			 name, f.text);
 	return 0;
 }

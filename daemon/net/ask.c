@@ -100,7 +100,8 @@ static void answer(struct question *q, struct answer *a)
 	a->number = q->number;
 	/* if the other end is closed, this process is about to end */
 	if (write(q->out, a, sizeof *a) < 0)
-		log_line(LOG_TRACE, "nobody hears what became of %s", q->address);
+		log_line(LOG_TRACE, "cannot report the result of the attempt to reach %s",
+			 q->address);
 	free(q);
 }
 
@@ -235,10 +236,10 @@ int ask_open(struct net *n, struct fault *f)
 	_Static_assert(sizeof(struct answer) <= 512, "PIPE_BUF of POSIX");
 	if (pipe2(n->answers, O_CLOEXEC) < 0 ||
 	    fcntl(n->answers[0], F_SETFL, O_NONBLOCK) < 0)
-		return fault_set(f, FAULT_FULL, "no pipe: %s", strerror(errno));
+		return fault_set(f, FAULT_FULL, "cannot create a pipe: %s", strerror(errno));
 	n->answered = event_new(n->base, n->answers[0], EV_READ | EV_PERSIST, on_answer, n);
 	if (!n->answered || event_add(n->answered, NULL) < 0)
-		return fault_set(f, FAULT_FULL, "no memory to watch a pipe");
+		return fault_set(f, FAULT_FULL, "not enough memory to watch a pipe");
 	return 0;
 }
 

@@ -128,7 +128,7 @@ void command_take(struct net *n, struct span bytes)
 	uint8_t type = read_u8(&r);
 	if (take(n, type, &r))
 		return;
-	log_line(LOG_BUG, "tracd sends what cannot be understood: type %u of %zu bytes", type,
+	log_line(LOG_BUG, "invalid message from tracd: type %u, %zu bytes", type,
 		 bytes.size);
 	net_end(n, 1);
 }

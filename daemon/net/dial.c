@@ -75,7 +75,7 @@ static void dial_failed(struct dialer *d, enum why why)
 {
 	const bool is_refused = why == WHY_KEY_REFUSED;
 	if (!d->is_noted && is_refused)
-		report_note(d->net, LOG_NOTE, "%s refuses our key: trying on", d->address);
+		report_note(d->net, LOG_NOTE, "%s refuses this node's key. Retrying", d->address);
 	else if (!d->is_noted)
 		report_note(d->net, LOG_NOTE, "%s cannot be reached: %s", d->address, why_text(why));
 	d->is_noted = true;
@@ -255,14 +255,15 @@ void dial_start(struct net *n, uint32_t id, const char *address, const uint8_t k
 {
 	dial_stop(n, id);
 	if (strncmp(address, "tcp://", 6) != 0 || memcmp(key, n->public, KEY_BYTES) == 0) {
-		report_note(n, LOG_ALERT, "%s is not dialled: it is %s", address,
-			    strncmp(address, "tcp://", 6) ? "no tcp:// address" : "this node");
+		report_note(n, LOG_ALERT, "not connecting to %s, which is %s", address,
+			    strncmp(address, "tcp://", 6) ? "not a tcp:// address" : "this node");
 		return;
 	}
 	struct dialer *d = dial_free(n);
 	struct event *timer = d ? event_new(n->base, -1, EV_TIMEOUT, on_timer, d) : NULL;
 	if (!timer) {
-		report_note(n, LOG_ALERT, "%s is not dialled: there is room for %d", address,
+		report_note(n, LOG_ALERT, "not connecting to %s: the limit is %d outgoing "
+			    "connections", address,
 			    DIAL_SLOTS);
 		return;
 	}
@@ -278,7 +279,7 @@ void dial_stop(struct net *n, uint32_t id)
 	if (!d)
 		return;
 	if (d->link)
-		link_release(d->link, "no longer dialled");
+		link_release(d->link, "the connection is no longer needed");
 	dial_close(d);
 	event_free(d->timer);
 	*d = (struct dialer){ .state = DIAL_FREE };

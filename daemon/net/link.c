@@ -121,7 +121,7 @@ struct link *link_create(struct net *n, bool inbound, const uint8_t key[KEY_BYTE
 	/* each key may have only one connection that has not sent anything */
 	struct link *twin = inbound ? link_twin(l, false, 1) : NULL;
 	if (twin)
-		link_drop(twin, "its key connected again", true);
+		link_drop(twin, "the same key opened a new connection", true);
 	if (is_invited)
 		limit_invited(n);
 	return l;
@@ -131,7 +131,7 @@ void link_up(struct link *l)
 {
 	struct link *twin = l->inbound ? link_twin(l, true, UP_PER_KEY) : NULL;
 	if (twin)
-		link_drop(twin, "its key connected again", true);
+		link_drop(twin, "the same key opened a new connection", true);
 	l->is_up = true;
 	report_up(l->net, l);
 }
@@ -176,7 +176,7 @@ void link_check_all(struct net *n)
 			link_drop(l, "its invitation was deleted", true);
 		else if (l && !l->is_invited &&
 			 !(l->inbound ? zap_may_come : zap_is_allowed)(n, l->key))
-			link_drop(l, "its key is no longer a member's", true);
+			link_drop(l, "its key no longer belongs to a member", true);
 	}
 }
 
@@ -184,7 +184,7 @@ void link_check_all(struct net *n)
 
 static void link_ban(struct link *l, const char *why)
 {
-	report_note(l->net, LOG_ALERT, "the peer with key %s... %s: it is dropped for %d s",
+	report_note(l->net, LOG_ALERT, "the peer with key %s... %s, and is blocked for %d s",
 		    key_name(l->key), why, BAN_MS / 1000);
 	zap_ban(l->net, l->key);
 	struct dialer *d = l->dial;
@@ -200,10 +200,10 @@ void link_junk(struct link *l, const char *what)
 		return;
 	}
 	if (l->junk++ == 0)
-		report_note(l->net, LOG_NOTE, "the peer with key %s... sends junk, "
-			    "dropped and counted from now on: %s", key_name(l->key), what);
+		report_note(l->net, LOG_NOTE, "the peer with key %s... sends invalid messages, "
+			    "which are now dropped and counted: %s", key_name(l->key), what);
 	if (l->junk > JUNK_MAX)
-		link_ban(l, "sends junk");
+		link_ban(l, "sends invalid messages");
 }
 
 /* Rate limit. Requested frames do not count. */
@@ -217,7 +217,7 @@ static bool link_may_send(struct link *l, struct span bytes)
 		return true;
 	if (!l->is_rate_noted)
 		report_note(l->net, LOG_NOTE, "the peer with key %s... sends more than %u messages "
-			    "a second: the rest is dropped", key_name(l->key), PEER_RATE);
+			    "per second. The excess is dropped", key_name(l->key), PEER_RATE);
 	l->is_rate_noted = true;
 	if (rate_is_flooded(&l->rate))
 		link_ban(l, "floods");
@@ -246,7 +246,7 @@ void link_receive(struct link *l, struct span bytes)
 	if (!link_may_send(l, bytes))
 		return;
 	if (bytes.size > GOSSIP_BYTES_MAX) {
-		link_junk(l, "a message over the limit");
+		link_junk(l, "a message that is too large");
 		return;
 	}
 	if (gossip_unpack(&box, bytes, &f) < 0) {
@@ -280,7 +280,7 @@ static void link_wait(struct link *l, struct span bytes)
 		    bytes.size <= QUEUES_MAX - n->waiting_bytes;
 	struct waiting *w = fits ? malloc(sizeof *w + bytes.size) : NULL;
 	if (!w) {
-		link_drop(l, "it does not read what it is sent", true);
+		link_drop(l, "the peer does not read the messages sent to it", true);
 		return;
 	}
 	w->next = NULL;

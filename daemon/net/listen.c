@@ -84,7 +84,7 @@ static void connection_opened(struct net *n, int fd)
 	*c = (struct connection){ .is_open = true, .turn = ++n->connection_turn };
 	if (n->connection_count <= CONNECTIONS_MAX)
 		return;
-	report_note(n, LOG_ALERT, "more than %d connections: those that say nothing are cut, the "
+	report_note(n, LOG_ALERT, "more than %d connections are open. Closing the silent ones, "
 		    "oldest first", CONNECTIONS_MAX);
 	make_room(n, fd);
 }
@@ -164,13 +164,14 @@ static struct link *letter_link(struct net *n, const struct letter *m, int fd,
 	source_drain_all(&n->router_monitor);
 	l = link_by_routing_id(n, zmq_msg_data(from), size);
 	if (l)
-		link_drop(l, "its name was taken by another connection", true);
+		link_drop(l, "another connection uses the same identity", true);
 	struct connection *c = connection(n, fd);
 	if (!c || !c->is_open || c->is_doomed || size > sizeof l->routing_id)
 		return NULL;
 	l = link_create(n, true, key);
 	if (!l) {
-		report_note(n, LOG_ALERT, "no room for the link of key %s...", key_name(key));
+		report_note(n, LOG_ALERT, "too many connections to accept the peer with key %s...",
+			    key_name(key));
 		connection_doom(n, fd, true);
 		return NULL;
 	}
@@ -251,12 +252,13 @@ static int bind_router(struct net *n, struct fault *f)
 	}
 	if (zmq_bind(socket, n->listen) < 0) {
 		const int why = zmq_errno();
-		fault_set(f, FAULT_BUSY, "cannot listen on %s: %s: trying again every %d s%s", n->listen,
+		fault_set(f, FAULT_BUSY, "cannot listen on %s: %s. Retrying every %d s%s",
+			  n->listen,
 			  zmq_strerror(why), BIND_AGAIN_S, why != EACCES ? "" :
-			  FAULT_WORDS("; ports below 1024 are for root: sysctl -w "
-				      "net.ipv4.ip_unprivileged_port_start=443 lets tracd have them from "
-				      "443 on until the next start of the machine, and a file in "
-				      "/etc/sysctl.d for good"));
+			  FAULT_WORDS(". Ports below 1024 are reserved for root. To allow ports "
+				      "from 443 until the next reboot, run sysctl -w "
+				      "net.ipv4.ip_unprivileged_port_start=443. To make that "
+				      "permanent, add the setting to a file in /etc/sysctl.d"));
 		monitor_close(&n->router_monitor, socket);
 		zmq_close(socket);
 		return -1;

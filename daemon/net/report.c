@@ -22,7 +22,7 @@ static void end(struct net *n)
 {
 	if (n->out.failed ||
 	    channel_send(n->channel, (struct span){ n->out.data, n->out.used }) < 0) {
-		log_line(LOG_BUG, "the queue to tracd is full: starting afresh");
+		log_line(LOG_BUG, "the queue to tracd is full. Restarting tracd-net");
 		net_end(n, 1);
 	}
 }

@@ -37,12 +37,13 @@ int source_open(struct source *s, struct net *n, void *socket, const struct sour
 	*s = (struct source){ .net = n, .socket = socket, .calls = calls };
 	if (zmq_getsockopt(socket, ZMQ_FD, &fd, &size) < 0) {
 		source_close(s, 0);
-		return fault_set(f, FAULT_BUG, "ZMQ_FD: %s", zmq_strerror(zmq_errno()));
+		return fault_set(f, FAULT_BUG, "cannot get the file descriptor of a ZeroMQ socket: "
+				 "%s", zmq_strerror(zmq_errno()));
 	}
 	s->ready = event_new(n->base, fd, EV_READ | EV_PERSIST, on_ready, s);
 	if (!s->ready || event_add(s->ready, NULL) < 0) {
 		source_close(s, 0);
-		return fault_set(f, FAULT_FULL, "no memory to watch a socket");
+		return fault_set(f, FAULT_FULL, "not enough memory to watch a socket");
 	}
 	source_touch(s);
 	return 0;
@@ -131,13 +132,15 @@ void sources_hold(struct net *n, bool hold)
 static void set_number(void *socket, int option, int value, struct fault *f)
 {
 	if (f->code == FAULT_NONE && zmq_setsockopt(socket, option, &value, sizeof value) < 0)
-		fault_set(f, FAULT_BUG, "ZeroMQ option %d: %s", option, zmq_strerror(zmq_errno()));
+		fault_set(f, FAULT_BUG, "cannot set ZeroMQ option %d: %s",
+			  option, zmq_strerror(zmq_errno()));
 }
 
 static void set_bytes(void *socket, int option, const void *value, size_t size, struct fault *f)
 {
 	if (f->code == FAULT_NONE && zmq_setsockopt(socket, option, value, size) < 0)
-		fault_set(f, FAULT_BUG, "ZeroMQ option %d: %s", option, zmq_strerror(zmq_errno()));
+		fault_set(f, FAULT_BUG, "cannot set ZeroMQ option %d: %s",
+			  option, zmq_strerror(zmq_errno()));
 }
 
 bool address_is_ipv6(const char *address)
@@ -202,7 +205,7 @@ void *gossip_socket(struct net *n, const struct gossip_options *o, struct fault 
 {
 	void *socket = zmq_socket(n->context, o->type);
 	if (!socket) {
-		fault_set(f, FAULT_FULL, "no socket: %s", zmq_strerror(zmq_errno()));
+		fault_set(f, FAULT_FULL, "cannot create a socket: %s", zmq_strerror(zmq_errno()));
 		return NULL;
 	}
 	f->code = FAULT_NONE;
@@ -229,7 +232,7 @@ int monitor_open(struct source *s, struct net *n, void *socket, const struct sou
 	if (!pair || zmq_socket_monitor(socket, name, ZMQ_EVENT_ALL) < 0 ||
 	    zmq_connect(pair, name) < 0) {
 		zmq_socket_monitor(socket, NULL, 0);
-		fault_set(f, FAULT_FULL, "no monitor of a socket: %s", zmq_strerror(zmq_errno()));
+		fault_set(f, FAULT_FULL, "cannot monitor a socket: %s", zmq_strerror(zmq_errno()));
 		if (pair)
 			zmq_close(pair);
 		return -1;

@@ -138,10 +138,10 @@ static void note_refusal(struct net *n, const uint8_t key[KEY_BYTES])
 		return;
 	}
 	if (r->untold > 0)
-		snprintf(before, sizeof before, " (and %u more refusals before)", r->untold);
+		snprintf(before, sizeof before, " (%u earlier refusals not shown)", r->untold);
 	report_note(n, LOG_NOTE, "key %s... is refused: %s%s", key_name(key),
-		    is_banned ? "it flooded or sent junk, for 30 s" :
-		    "no member has it, or it was revoked", before);
+		    is_banned ? "it is blocked for 30 s after flooding or invalid messages" :
+		    "it belongs to no member, or was revoked", before);
 	memcpy(r->told[r->count].key, key, KEY_BYTES);
 	r->told[r->count++].is_banned = is_banned;
 	r->untold = 0;
@@ -183,7 +183,8 @@ int zap_open(struct net *n, struct fault *f)
 	static const struct source_calls calls = { .take = zap_take };
 	void *socket = zmq_socket(n->context, ZMQ_REP);
 	if (!socket || zmq_bind(socket, "inproc://zeromq.zap.01") < 0) {
-		fault_set(f, FAULT_IO, "no socket for ZAP: %s", zmq_strerror(zmq_errno()));
+		fault_set(f, FAULT_IO, "cannot create the socket that authenticates peers (ZAP): "
+			  "%s", zmq_strerror(zmq_errno()));
 		if (socket)
 			zmq_close(socket);
 		return -1;

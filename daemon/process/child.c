@@ -91,8 +91,8 @@ static void tell_end(struct child *c, int status)
 			 strsignal(WTERMSIG(status)));
 	else if (!c->last[0])
 		snprintf(c->last, sizeof c->last, "exit code %d", WEXITSTATUS(status));
-	fault_set(&f, FAULT_UNAVAILABLE, "%s keeps ending, and is started again and again: %s: the "
-		  "log of tracd has more", c->name, c->last);
+	fault_set(&f, FAULT_UNAVAILABLE, "%s keeps exiting and being restarted (%s). See the "
+		  "system log: journalctl -u tracd", c->name, c->last);
 	if (c->ends >= ENDS_TOLD)
 		node_warn(c->node, topic_of(TOPIC_ENDS, c->name), &f);
 	if (WIFSIGNALED(status) && WTERMSIG(status) == SIGSYS) {
@@ -151,7 +151,7 @@ static int join(struct child *c, const struct spawned *s, struct fault *f)
 	if (c->channel)
 		return 0;
 	hear_no_more(c);
-	return fault_set(f, FAULT_FULL, "%s: cannot be started: no memory", c->name);
+	return fault_set(f, FAULT_FULL, "cannot start %s: not enough memory", c->name);
 }
 
 int child_start(struct child *c, struct fault *f)
@@ -200,7 +200,7 @@ int child_create(struct child *c, struct node *n, enum spawn_program program, co
 		.wait_ms = RESTART_MS,
 	};
 	c->timer = evtimer_new(n->base, on_timer, c);
-	return c->timer ? 0 : fault_set(f, FAULT_FULL, "no memory for %s", name);
+	return c->timer ? 0 : fault_set(f, FAULT_FULL, "not enough memory for %s", name);
 }
 
 void child_restart(struct child *c, const char *why)

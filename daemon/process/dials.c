@@ -80,8 +80,9 @@ static void check_address(struct node *n)
 		node_alert_clear(n, TOPIC_ADDRESS);
 		return;
 	}
-	fault_set(&f, FAULT_CONFIG, "the settings say that this node is reached at %s, and others look for "
-		  "it at %s: when it has moved, have the authority tell them: trac member move %s %s", own,
+	fault_set(&f, FAULT_CONFIG, "tracd.conf gives this node's address as %s, but the member "
+		  "log lists %s. If the node has moved, ask the authority to run: trac member move "
+		  "%s %s", own,
 		  *known ? known : FAULT_WORDS("no address"), m->name, own);
 	node_warn(n, TOPIC_ADDRESS, &f);
 }
@@ -170,9 +171,9 @@ bool dials_alone(const struct node *n, struct fault *why)
 		fault_words(why, FAULT_UNAVAILABLE, why_text(dial_why(n, d)));
 		fault_prefix(why, "%s", d->address);
 	} else {
-		fault_set(why, FAULT_UNAVAILABLE, "this node listens nowhere and has no address to "
-			  "connect to: ask the authority or a hub for its join line, then: trac join "
-			  "LINE");
+		fault_set(why, FAULT_UNAVAILABLE, "this node has no address to listen on or to "
+			  "connect to. Ask the authority or a hub for its join line, then run: "
+			  "trac join LINE");
 	}
 	return d || !transport_listens(n)[0];
 }

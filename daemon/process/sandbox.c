@@ -143,8 +143,8 @@ static void say_forbidden(int number)
 	const struct iovec line[] = {
 		piece("<3>"), piece(program_invocation_short_name),
 		piece(": alert: sandbox: "), piece(name),
-		piece(" was asked of the kernel, which this program never does: it was ended, and "
-		      "may have been broken into: keep this log and report it\n"),
+		piece(" is a forbidden system call, so the process was stopped. It may have been "
+		      "compromised. Keep this log and report the incident\n"),
 	};
 	if (writev(STDERR_FILENO, line, sizeof line / sizeof line[0]) < 0)
 		return;                 /* stderr is closed: there is nothing to do */
@@ -290,7 +290,7 @@ static int close_calls(enum sandbox_role role, struct fault *f)
 	};
 	struct filter filter = { .ctx = seccomp_init(SCMP_ACT_ERRNO(ENOSYS)) };
 	if (!filter.ctx)
-		return fault_set(f, FAULT_FULL, "sandbox: no memory for the filter");
+		return fault_set(f, FAULT_FULL, "sandbox: not enough memory for the filter");
 	sigaction(SIGSYS, &end, NULL);
 	allow_role(&filter, role);
 	for (unsigned i = 0; i < FORBIDDEN; i++)
@@ -300,8 +300,8 @@ static int close_calls(enum sandbox_role role, struct fault *f)
 		filter.error = -seccomp_load(filter.ctx);
 	seccomp_release(filter.ctx);
 	if (filter.error)
-		return fault_set(f, FAULT_IO, "sandbox: the kernel refuses the filter of system "
-				 "calls: %s: a kernel with seccomp is needed",
+		return fault_set(f, FAULT_IO, "cannot start the sandbox: the kernel rejected the "
+				 "system call filter (%s). tracd needs a kernel with seccomp",
 				 strerror(filter.error));
 	return 0;
 }
@@ -390,12 +390,14 @@ static int close_files(enum sandbox_role role, const char *home, const char *fen
 	struct landlock_ruleset_attr attr = { .handled_access_fs = l.handled };
 	l.fd = (int)syscall(SYS_landlock_create_ruleset, &attr, sizeof attr, 0);
 	if (l.fd < 0)
-		return fault_set(f, FAULT_IO, "sandbox: no Landlock ruleset: %s", strerror(errno));
+		return fault_set(f, FAULT_IO, "sandbox: cannot create the Landlock rules: %s",
+				 strerror(errno));
 	allow_folders(&l, role, home, fence);
 	long rc = syscall(SYS_landlock_restrict_self, l.fd, 0);
 	close(l.fd);
 	if (rc < 0)
-		return fault_set(f, FAULT_IO, "sandbox: Landlock refuses: %s", strerror(errno));
+		return fault_set(f, FAULT_IO, "sandbox: cannot apply the Landlock rules: %s",
+				 strerror(errno));
 	return 0;
 }
 
@@ -404,9 +406,10 @@ static int close_rest(enum sandbox_role role, const char *home, const char *fenc
 {
 	const struct rlimit data = { memory_bytes, memory_bytes };
 	if (memory_bytes > 0 && setrlimit(RLIMIT_DATA, &data) < 0)
-		return fault_set(f, FAULT_IO, "sandbox: no limit of memory: %s", strerror(errno));
+		return fault_set(f, FAULT_IO, "sandbox: cannot set the memory limit: %s",
+				 strerror(errno));
 	if (prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) < 0)
-		return fault_set(f, FAULT_IO, "sandbox: privileges cannot be frozen: %s",
+		return fault_set(f, FAULT_IO, "sandbox: cannot forbid new privileges: %s",
 				 strerror(errno));
 	if (close_files(role, home, fence, f) < 0)
 		return -1;
@@ -435,7 +438,7 @@ int sandbox_enter(enum sandbox_role role, const char *home, const char *fence, s
 	assert((role == SANDBOX_STORE) == (home != NULL));
 	assert((role == SANDBOX_STORE) == (fence != NULL));
 	if (prctl(PR_SET_DUMPABLE, 0, 0, 0, 0) < 0 || setrlimit(RLIMIT_CORE, &none) < 0)
-		return fault_set(f, FAULT_IO, "sandbox: dumps cannot be turned off: %s",
+		return fault_set(f, FAULT_IO, "sandbox: cannot disable core dumps: %s",
 				 strerror(errno));
 	return close_rest(role, home, fence, memory_bytes, f);
 }

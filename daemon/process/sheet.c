@@ -43,7 +43,8 @@ int sheet_seal(const struct node *n, enum sheet_readers readers, struct span bod
 	int rc = -1;
 	buffer_reset(out);
 	if (!sealed)
-		fault_set(f, FAULT_FULL, "no memory for a sheet of %zu bytes", size);
+		fault_set(f, FAULT_FULL, "not enough memory for %zu bytes of data for the USB "
+			  "drive", size);
 	else
 		rc = random_fill(key, sizeof key, f);
 	if (rc == 0) {
@@ -54,7 +55,8 @@ int sheet_seal(const struct node *n, enum sheet_readers readers, struct span bod
 	}
 	free(sealed);
 	if (rc == 0 && out->failed)
-		return fault_set(f, FAULT_FULL, "no memory for a sheet of %zu bytes", size);
+		return fault_set(f, FAULT_FULL, "not enough memory for %zu bytes of data for the "
+				 "USB drive", size);
 	return rc;
 }
 

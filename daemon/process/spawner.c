@@ -203,7 +203,7 @@ static void spawner_main(struct spawning *s)
 	fcntl(s->fd, F_SETFD, FD_CLOEXEC);
 	close_range(IPC_FD + 1, ~0U, 0);
 	if (sandbox_enter(SANDBOX_SPAWNER, NULL, NULL, 0, &f) < 0) {
-		log_line(LOG_ALERT, "spawner: %s", f.text);
+		log_line(LOG_ALERT, "process launcher: %s", f.text);
 		_exit(1);
 	}
 	spawner_run(s);
@@ -221,13 +221,14 @@ int spawner_start(struct spawner *s, const char *folder, struct fault *f)
 		if (size < 0 || size >= PATH_MAX)
 			return fault_set(f, FAULT_CONFIG, "%.80s...: the path is too long", folder);
 		if (access(child.path[i], X_OK) < 0)
-			return fault_set(f, FAULT_CONFIG, "%.300s: cannot be run: %s: install tracd "
-					 "whole", child.path[i], strerror(errno));
+			return fault_set(f, FAULT_CONFIG, "cannot run %.300s: %s. Reinstall tracd",
+					 child.path[i], strerror(errno));
 	}
 	if (s->net_memory_mib > 0)
 		snprintf(child.memory_mib, sizeof child.memory_mib, "%u", s->net_memory_mib);
 	if (socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0, pair) < 0)
-		return fault_set(f, FAULT_IO, "spawner: no socket pair: %s", strerror(errno));
+		return fault_set(f, FAULT_IO, "cannot create a socket pair for the process "
+				 "launcher: %s", strerror(errno));
 	pid_t pid = fork();
 	if (pid == 0) {
 		close(pair[0]);
@@ -237,7 +238,8 @@ int spawner_start(struct spawner *s, const char *folder, struct fault *f)
 	close(pair[1]);
 	if (pid < 0) {
 		close(pair[0]);
-		return fault_set(f, FAULT_IO, "spawner: cannot be forked: %s", strerror(errno));
+		return fault_set(f, FAULT_IO, "cannot start the process launcher: %s",
+				 strerror(errno));
 	}
 	struct timeval wait = { ANSWER_MS / 1000, 0 };
 	setsockopt(pair[0], SOL_SOCKET, SO_RCVTIMEO, &wait, sizeof wait);
@@ -269,17 +271,19 @@ int spawner_spawn(struct spawner *s, enum spawn_program program, struct spawned 
 	int end[ENDS];
 	assert(program < PROGRAMS);
 	if (s->fd < 0 || send(s->fd, &number, 1, MSG_NOSIGNAL) != 1)
-		return fault_set(f, FAULT_IO, "%s: the spawner is gone: start tracd again",
+		return fault_set(f, FAULT_IO, "cannot start %s: the process launcher has exited. "
+				 "Restart tracd",
 				 name[program]);
 	ssize_t got;
 	do {
 		got = recvmsg(s->fd, &m, MSG_CMSG_CLOEXEC);
 	} while (got < 0 && errno == EINTR);
 	if (got != sizeof answer)
-		return fault_set(f, FAULT_IO, "%s: the spawner does not answer: start tracd again",
+		return fault_set(f, FAULT_IO, "cannot start %s: the process launcher does not "
+				 "answer. Restart tracd",
 				 name[program]);
 	if (answer.error != 0 || !received_ends(&m, end))
-		return fault_set(f, FAULT_IO, "%s: cannot be started: %s", name[program],
+		return fault_set(f, FAULT_IO, "cannot start %s: %s", name[program],
 				 strerror(answer.error ? answer.error : EPROTO));
 	*out = (struct spawned){ .pid = answer.pid, .fd = end[ENDS_PAIR], .said = end[ENDS_SAID],
 				 .before = answer.before };

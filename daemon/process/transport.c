@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "daemon/core/heard.h"
 #include "daemon/hooks.h"
 #include "daemon/host/clock.h"
 #include "daemon/host/log.h"
@@ -148,14 +149,15 @@ static void link_up(struct node *n, struct reader *r)
 	const uint8_t *key = read_bytes(r, LINK_KEY_SIZE);
 	struct net_link *l;
 	if (!reader_done(r) || id == 0 || net_links_find(&t->links, id)) {
-		log_line(LOG_BUG, "tracd-net: a link comes up wrongly");
+		log_line(LOG_BUG, "tracd-net: invalid report of a new connection");
 		return;
 	}
 	l = net_links_free(&t->links);
 	if (!l) {
 		struct fault f;
 
-		fault_set(&f, FAULT_LIMIT, "more than %u links: try again later", LINKS_MAX);
+		fault_set(&f, FAULT_LIMIT, "the limit of %u connections is reached. Try again "
+			  "later", LINKS_MAX);
 		transport_drop(n, id, &f);
 		return;
 	}
@@ -175,7 +177,7 @@ static void link_down(struct node *n, struct reader *r)
 	l = id ? net_links_find(&n->transport->links, id) : NULL;
 	if (!reader_done(r) || !l)
 		return;
-	log_line(LOG_TRACE, "link %u: down (%s)", id, why);
+	log_line(LOG_TRACE, "connection %u closed (%s)", id, why);
 	net_link_end(l);
 	n->hooks->link_down(n, id);
 }
@@ -187,7 +189,7 @@ static void dial_tried(struct node *n, struct reader *r)
 	if (reader_done(r) && (unsigned)why < WHY_COUNT)
 		dials_tried(&n->transport->dials, id, why);
 	else
-		log_line(LOG_BUG, "tracd-net: a dial is told of wrongly");
+		log_line(LOG_BUG, "tracd-net: invalid report of a connection attempt");
 }
 
 static void link_message(struct node *n, struct reader *r)
@@ -301,13 +303,13 @@ int transport_create(struct node *n, const uint8_t secret[32], struct fault *f)
 	static const struct child_calls calls = { on_started, on_message, on_ended };
 	struct transport *t = calloc(1, sizeof *t);
 	if (!t)
-		return fault_set(f, FAULT_FULL, "no memory for the transport");
+		return fault_set(f, FAULT_FULL, "not enough memory for network connections");
 	n->transport = t;
 	buffer_init(&t->out, IPC_BYTES_MAX);
 	buffer_init(&t->invited, IPC_BYTES_MAX);
 	t->secret = secret_copy(secret, LINK_KEY_SIZE);
 	if (!t->secret || secret_link_public(secret, t->public) < 0)
-		return fault_set(f, FAULT_CONFIG, "keys/link.key: not a usable key");
+		return fault_set(f, FAULT_CONFIG, "keys/link.key does not contain a usable key");
 	return child_create(&t->child, n, SPAWN_NET, "tracd-net", &calls, f);
 }
 
@@ -321,7 +323,7 @@ int transport_rekey(struct node *n, const uint8_t secret[32], struct fault *f)
 
 	if (!fresh || secret_link_public(secret, t->public) < 0) {
 		secret_free(fresh);
-		return fault_set(f, FAULT_CONFIG, "keys/link.key: not a usable key");
+		return fault_set(f, FAULT_CONFIG, "keys/link.key does not contain a usable key");
 	}
 	secret_free(t->secret);
 	t->secret = fresh;
@@ -350,7 +352,7 @@ void transport_destroy(struct node *n)
 int transport_public_key(const struct node *n, uint8_t key[LINK_KEY_SIZE], struct fault *f)
 {
 	if (!n->transport)
-		return fault_set(f, FAULT_BUG, "the link key is asked for too early");
+		return fault_set(f, FAULT_BUG, "the link key was requested before it was loaded");
 	memcpy(key, n->transport->public, LINK_KEY_SIZE);
 	return 0;
 }
@@ -401,10 +403,10 @@ void transport_drop(struct node *n, uint32_t link, const struct fault *why)
 {
 	struct gossip g = { .type = GOSSIP_BYE };
 	struct transport *t = n->transport;
-	log_line(LOG_NOTE, "link %u (%s): dropped: %s", link, transport_address(n, link),
+	log_line(LOG_NOTE, "connection %u (%s) dropped: %s", link, transport_address(n, link),
 		 why->text);
 	g.bye.code = why->code;
-	memcpy(g.bye.text, why->text, sizeof g.bye.text);
+	heard_text_to_send(why, g.bye.text);
 	if (net_links_find(&t->links, link))
 		transport_send(n, link, &g);
 	cut(n, link);

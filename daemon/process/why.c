@@ -4,31 +4,37 @@
 #include <assert.h>
 
 static const char *const text[] = {
-	[WHY_UNTRIED] = "being tried for the first time",
-	[WHY_REFUSED] = "nothing listens there: is tracd running on that machine, and is the port right? "
-		"When that node has moved, the authority tells all: trac member move",
-	[WHY_SILENT] = "no answer: is that machine on, is the address right, does a firewall let it "
-		"through? When that node has moved, the authority tells all: trac member move",
-	[WHY_NO_WAY] = "no network of this machine leads there: is it connected?",
-	[WHY_NO_NAME] = "no machine has that name: is it spelled right?",
-	[WHY_NO_NAMES] = "its name cannot be looked up: is this machine connected to the Internet?",
-	[WHY_KEY_REFUSED] = "waits for the authority to admit this node: send it the output of trac "
-		"member request, unless this node joined with an invitation",
-	[WHY_OTHER_KEY] = "another key answers there: ask who runs that node for its address and key",
-	[WHY_OTHER_PROGRAM] = "what answers there is not tracd: is the port right, or does this network "
-		"want a login in a browser first?",
-	[WHY_UNLISTED] = "not tried: no member has the key given for it: ask who runs that node for its key",
-	[WHY_TWIN] = "not needed: the same node is linked at another address",
-	[WHY_LOST] = "the connection was closed: it is tried again",
-	[WHY_BANNED] = "it sent what no node may send: it is tried again after 30 s",
-	[WHY_NO_ROOM] = "this machine has no room for one more connection: see the log of tracd",
-	[WHY_SELF] = "this is the node itself: take it out of the setting peers",
-	[WHY_UNHEARD] = "it refuses this node, which was admitted: it has not heard of that yet, or the "
-		"authority has revoked this node since: ask it",
-	[WHY_REVOKED] = "it refuses this node, which the authority has revoked: ask it why",
+	[WHY_UNTRIED] = "the first attempt to connect is in progress",
+	[WHY_REFUSED] = "nothing listens at that address. Check the port, and that tracd runs on "
+			"that machine. If the node has moved, the authority must run trac member "
+			"move",
+	[WHY_SILENT] = "no answer. Check the address, the firewall, and that the machine is on. If "
+		       "the node has moved, the authority must run trac member move",
+	[WHY_NO_WAY] = "no route to that address. Check this machine's network connection",
+	[WHY_NO_NAME] = "no machine has that name. Check its spelling",
+	[WHY_NO_NAMES] = "cannot resolve the host name. Check this machine's Internet connection",
+	[WHY_KEY_REFUSED] = "waits for the authority to admit this node. Unless this node joined "
+			    "with an invitation, send the authority the output of trac member "
+			    "request",
+	[WHY_OTHER_KEY] = "the node at that address has a different key. Ask its administrator for "
+			  "the current address and key",
+	[WHY_OTHER_PROGRAM] = "the program at that address is not tracd. Check the port, and "
+			      "whether this network requires a login in a browser",
+	[WHY_UNLISTED] = "not tried, because no member has the key given for this address. Ask "
+			 "that node's administrator for its key",
+	[WHY_TWIN] = "not needed: the same node is connected at another address",
+	[WHY_LOST] = "the connection was closed, and tracd is reconnecting",
+	[WHY_BANNED] = "that node sent invalid data. tracd reconnects after 30 s",
+	[WHY_NO_ROOM] = "this machine lacks the resources for another connection. See journalctl "
+			"-u tracd",
+	[WHY_SELF] = "this address is the node's own. Remove it from the setting peers",
+	[WHY_UNHEARD] = "the peer refuses this node: either it has not learned of this node's "
+			"admission yet, or this node has been revoked since. Ask the authority",
+	[WHY_REVOKED] = "the peer refuses this node, which the authority has revoked. Ask the "
+			"authority for the reason",
 	[WHY_LINKED] = "not needed: that node has connected to this one",
-	[WHY_SLOW] = "the line is slow, and that node has hung up: does it run an older tracd, which "
-		"waits for 3 s only? If not, ask who runs it for its address and key",
+	[WHY_SLOW] = "the connection is slow, and that node closed it. An older tracd waits only 3 "
+		     "s. If that node is up to date, ask its administrator for its address and key",
 	[WHY_NO_LOCAL_NAME] = "no machine of the local network answers to this .local name. Check that it "
 		"is on, that it runs avahi-daemon and that no firewall blocks multicast DNS, or use its "
 		"IP address",

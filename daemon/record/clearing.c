@@ -50,8 +50,8 @@ static void tell_aside(struct node *n)
 		snprintf(path, sizeof path, "%s/store/aside/data-%u.mdb", n->settings.home, i);
 		if (access(path, F_OK) < 0)
 			continue;
-		fault_set(&f, FAULT_REFUSED, "an old store may still have what was taken out of the logs: "
-			  "remove %s when nobody needs it", path);
+		fault_set(&f, FAULT_REFUSED, "an old copy of the database may still contain erased "
+			  "names. Delete %s when you no longer need it", path);
 		node_tell(n, &f);
 	}
 }
@@ -72,7 +72,7 @@ static void renew(struct node *n)
 		return;
 	}
 	if (rc < 0) {
-		fault_prefix(&f, "what was taken out of the logs is still in the file of the store");
+		fault_prefix(&f, "erased names are still in the database file");
 		n->clear_again_ms = clock_mono_ms() + AGAIN_MS;
 	}
 	node_tried(n, TOPIC_CLEAR, rc < 0 ? &f : NULL);
@@ -137,7 +137,8 @@ static void tell(struct node *n, const struct emptied *first)
 	for (unsigned i = 0; t && i < w.count; i++)
 		emptied_forget(t, &w.entry[i]);
 	writer_settle(n);
-	log_line(LOG_NOTE, "erase: %u entries are in no file of this store any more", w.count);
+	log_line(LOG_NOTE, "erase: %u redacted entries were removed from all database files",
+		 w.count);
 }
 
 void clearing_look(struct node *n)

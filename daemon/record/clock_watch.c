@@ -98,11 +98,13 @@ void clock_watch_look(struct node *n)
 		return;
 	}
 	if (!is_refused && c.ahead_ms > 0)
-		fault_set(&f, FAULT_INPUT, "clock: this machine is %lld minutes ahead of the hubs, and events get "
-			  "its time", (long long)c.ahead_ms / 60000);
+		fault_set(&f, FAULT_INPUT, "clock: this machine is %lld minutes ahead of the hubs, "
+			  "so events are recorded with the wrong time. Set the clock",
+			  (long long)c.ahead_ms / 60000);
 	else if (!is_refused)
-		fault_set(&f, FAULT_INPUT, "clock: this machine is %lld minutes behind the hubs, and events get "
-			  "its time", (long long)-c.ahead_ms / 60000);
+		fault_set(&f, FAULT_INPUT, "clock: this machine is %lld minutes behind the hubs, "
+			  "so events are recorded with the wrong time. Set the clock",
+			  (long long)-c.ahead_ms / 60000);
 	node_warn(n, TOPIC_CLOCK, &f);
 }
 
@@ -119,7 +121,7 @@ int64_t clock_watch_heard_ms(const struct node *n, const struct member *hub)
 
 void clock_watch_confirm(struct node *n)
 {
-	log_line(LOG_NOTE, "clock: the operator confirms it");
+	log_line(LOG_NOTE, "the administrator has confirmed that the clock is correct");
 	n->clock->last_ms = 0;
 	clock_watch_look(n);
 }
@@ -288,7 +290,7 @@ int clock_watch_create(struct node *n, struct fault *f)
 	if (n->clock)
 		watch_begin(n, t);
 	txn_abort(t);
-	return n->clock ? 0 : fault_set(f, FAULT_FULL, "no memory to watch the clock");
+	return n->clock ? 0 : fault_set(f, FAULT_FULL, "not enough memory to watch the clock");
 }
 
 void clock_watch_destroy(struct node *n)

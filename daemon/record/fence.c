@@ -27,16 +27,16 @@ static int read_one(struct node *n, enum fence_log which, struct fault *f)
 	if (fd < 0 && errno == ENOENT)
 		return 0;
 	if (fd < 0)
-		return folder_fault(f, fence_name[which], "the fence cannot be read");
+		return folder_fault(f, fence_name[which], "cannot read the high-water mark");
 	size = folder_read(fd, bytes, sizeof bytes, 0);
 	close(fd);
 	if (size < 0)
-		return folder_fault(f, fence_name[which], "the fence cannot be read");
+		return folder_fault(f, fence_name[which], "cannot read the high-water mark");
 	if (fence_parse(&e->last[which], (struct span){ (uint8_t *)bytes, (size_t)size }, f)) {
 		/* It had a content, so only peers can tell how much was signed, even if the store
 		 * is empty. */
 		n->doubt = true;
-		fault_prefix(f, "own log: the fence file '%s'", fence_name[which]);
+		fault_prefix(f, "cannot use the high-water mark file '%s'", fence_name[which]);
 		node_alert(n, TOPIC_OWN_LOG, f);
 		return 0;
 	}
@@ -87,7 +87,8 @@ static int told(struct node *n, struct fault *f)
 	char path[sizeof n->settings.home + 16];
 	n->fences->failed = true;
 	fence_folder(path, sizeof path, n->settings.home, n->settings.fence);
-	fault_prefix(f, "own log: nothing is published until its fence can be written: see to %s",
+	fault_prefix(f, "cannot write the high-water mark in %s. Events are still recorded, but "
+		     "not published. Check the directory's permissions and free space",
 		     path);
 	return -1;
 }
@@ -99,9 +100,9 @@ static int write_file(int folder, enum fence_log which, const struct fence *now,
 	buffer_init(&b, FENCE_BYTES_MAX);
 	fence_write(now, &b);
 	if (b.failed)
-		rc = fault_set(f, FAULT_FULL, "no memory for the fence");
+		rc = fault_set(f, FAULT_FULL, "not enough memory for the high-water mark");
 	else if (folder_put(folder, fence_name[which], (struct span){ b.data, b.used }) < 0)
-		rc = folder_fault(f, fence_name[which], "the fence cannot be written");
+		rc = folder_fault(f, fence_name[which], "cannot write the high-water mark");
 	buffer_clear(&b);
 	return rc;
 }
@@ -198,10 +199,10 @@ static int tell_forgotten(struct node *n, struct fault *f)
 	if (!t)
 		return -1;
 	if (cosigned_sum(t) < e->last[FENCE_COSIGNED].size)
-		node_tell_text(n, "cosigning: this store was an old copy, and what this hub "
-			       "cosigned since of the logs of witness_log is lost: it could vouch "
-			       "for a second history of them; take them out of the settings, or "
-			       "have the hub admitted anew with other keys");
+		node_tell_text(n, "this hub was restored from an old copy and has lost its latest "
+			       "cosignatures of the logs in witness_log, so it could cosign a "
+			       "conflicting history. Remove those logs from tracd.conf, or have "
+			       "the hub admitted again with new keys");
 	txn_abort(t);
 	return 0;
 }
@@ -215,7 +216,7 @@ int fence_renew(struct node *n, struct fault *f)
 		return -1;
 	restored_path(n, path, sizeof path);
 	if (n->restored && unlink(path) < 0 && errno != ENOENT)
-		return folder_fault(f, path, "cannot be taken away");
+		return folder_fault(f, path, "cannot be removed");
 	n->restored = false;
 	return 0;
 }
@@ -263,7 +264,7 @@ int fence_open(struct node *n, struct fault *f)
 {
 	struct fences *e = calloc(1, sizeof *e);
 	if (!e)
-		return fault_set(f, FAULT_FULL, "no memory for the fence");
+		return fault_set(f, FAULT_FULL, "not enough memory for the high-water mark");
 	n->fences = e;
 	e->cosigned = UINT64_MAX;   /* not counted yet */
 	e->folder = fence_folder_open(&n->settings, f);

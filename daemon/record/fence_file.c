@@ -59,14 +59,15 @@ int fence_folder_open(const struct settings *s, struct fault *f)
 	fence_folder(path, sizeof path, s->home, s->fence);
 	folder = make(path);
 	if (folder < 0)
-		return fault_set(f, FAULT_CONFIG, "%s: the folder of the fence cannot be made: %s: make "
-				 "it for the user of tracd, or name another one with the setting "
-				 "fence", path, strerror(errno));
+		return fault_set(f, FAULT_CONFIG, "cannot create %s, the directory of the "
+				 "high-water mark: %s. Create it for the user who runs tracd, or "
+				 "choose another with the setting fence", path, strerror(errno));
 	if (!is_in_home(folder, s->home))
 		return folder;
 	close(folder);
-	return fault_set(f, FAULT_CONFIG, "%s: the folder of the fence is in the home, where a copy of "
-			 "the home would hold it: name one outside", path);
+	return fault_set(f, FAULT_CONFIG, "%s, the directory of the high-water mark, is inside the "
+			 "data directory and would be copied with it. Choose a directory outside "
+			 "it with the setting fence", path);
 }
 
 bool fence_may_know(const struct settings *s, const char *name, const char *origin)

@@ -56,7 +56,7 @@ struct counting {
 
 static int no_memory(struct fault *f)
 {
-	return fault_set(f, FAULT_FULL, "no memory to count hand-overs");
+	return fault_set(f, FAULT_FULL, "not enough memory to count hand-overs");
 }
 
 bool own_counters_is_only_member(const struct node *n)
@@ -111,7 +111,9 @@ static int add_sealed(void *ctx, struct span sealed, struct fault *f)
 		secret_wipe(key, sizeof key);
 	}
 	const struct span sums = { plain, sealed.size - NONCE_SIZE - LOCK_BYTES };
-	const int rc = c->is_unreadable ? fault_set(f, FAULT_BUSY, "the counters cannot be read")
+	const int rc = c->is_unreadable ? fault_set(f, FAULT_BUSY,
+						    "cannot read the counters of "
+						    "the indicators")
 					: kept_sums_read(c->difference, sums, c->sign, f);
 	free(plain);
 	return rc;

@@ -46,14 +46,14 @@ static int save_store(void *node, int directory, struct fault *f)
 	const uint64_t bytes = store_bytes(n->store);
 	if (bytes > STORE_COPY_MAX || fstatvfs(directory, &disk) < 0
 	    || disk.f_bavail * disk.f_frsize < 3 * bytes) {
-		log_line(LOG_NOTE, "the store is too large for the backup in " COPIES_BEFORE);
+		log_line(LOG_NOTE, "the database is too large for the backup in " COPIES_BEFORE);
 		return 0;
 	}
 	const int fd = openat(directory, "data.mdb", O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
 	if (fd < 0)
 		return folder_fault(f, COPIES_BEFORE, "cannot be written");
 	if (store_copy(n->store, fd, &compact, &why) < 0 || fsync(fd) < 0) {
-		log_line(LOG_NOTE, "the store could not be copied to " COPIES_BEFORE);
+		log_line(LOG_NOTE, "the database could not be copied to " COPIES_BEFORE);
 		unlinkat(directory, "data.mdb", 0);
 	}
 	close(fd);
@@ -129,7 +129,7 @@ int private_data_create(struct node *n, struct fault *f)
 {
 	struct private_data *p = n->private_data = calloc(1, sizeof *p);
 	if (!p)
-		return fault_set(f, FAULT_FULL, "no memory");
+		return fault_set(f, FAULT_FULL, "not enough memory");
 	n->texts = &p->texts;
 	try_open(n);
 	if (p->texts.db || p->unopened.code != FAULT_CONFIG)

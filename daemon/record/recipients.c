@@ -114,7 +114,7 @@ Trac__Recipient *recipients_open(struct node *n, const uint8_t id[EVENT_ID_SIZE]
 	buffer_init(&sealed, SEALED_MAX);
 	if (db && recipient_get_sealed(db, id, &sealed, f) >= 0 &&
 	    !(row = unseal(n, (struct span){ sealed.data, sealed.used })))
-		fault_set(f, FAULT_ABSENT, "nothing is kept here of that event");
+		fault_set(f, FAULT_ABSENT, "this node keeps no recipient data for that event");
 	buffer_clear(&sealed);
 	return row;
 }
@@ -180,7 +180,8 @@ int recipients_replace(struct node *n, const Trac__Event *typed, bool is_leaving
 	row.event = (ProtobufCBinaryData){ event.used, event.data };
 	row.has_goes = row.goes = is_leaving;
 	pack(&row, &body);
-	const int rc = event.failed || body.failed ? fault_set(f, FAULT_FULL, "no memory for recipients") :
+	const int rc = event.failed || body.failed ? fault_set(f, FAULT_FULL,
+		"not enough memory for recipients") :
 		seal_row(n, db, typed, is_leaving, (struct span){ body.data, body.used }, f);
 	buffer_clear(&event);
 	buffer_clear(&body);

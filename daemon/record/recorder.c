@@ -54,7 +54,7 @@ int recorder_create(struct node *n, struct fault *f)
 {
 	struct recorder *r = calloc(1, sizeof *r);
 	if (!r)
-		return fault_set(f, FAULT_FULL, "no memory for the recorder");
+		return fault_set(f, FAULT_FULL, "not enough memory to record events");
 	n->recorder = r;
 	buffer_init(&r->bytes, COMMIT_BYTES_MAX + CONTROL_BYTES_MAX);
 	/* no event has more in its keys than in its bytes, but for their headers */
@@ -207,7 +207,8 @@ static int take_event(struct node *n, struct txn *reader, struct span bytes, Tra
 		return -1;
 	}
 	if (r->bytes.failed || r->keys.failed || hashtable_add(&r->by_id, id_hash(it->id)) < 0)
-		return fault_set(f, FAULT_FULL, "no memory for %zu bytes of events", bytes.size);
+		return fault_set(f, FAULT_FULL, "not enough memory for %zu bytes of events",
+				 bytes.size);
 	r->fresh += !it->repeated;
 	r->count++;
 	return 0;
@@ -239,11 +240,12 @@ void recorder_add(struct node *n, const Trac__AppendRequest *a, unsigned first, 
 	if (n->stopping)
 		return;   /* no answer: trac repeats the request to the next tracd */
 	if (n->unfinished)
-		fault_set(&f, FAULT_FULL, "the own log cannot be put aside or back, so nothing is "
-			  "recorded: make room on the disk of %s", n->settings.home);
+		fault_set(&f, FAULT_FULL, "nothing is recorded, because the quarantine's changes "
+			  "to this node's log cannot be written. Free some space on the disk of %s",
+			  n->settings.home);
 	else if (!ready)
-		fault_set(&f, FAULT_FULL, "the index cannot be written, so nothing is recorded: make "
-			  "room on the disk of %s", n->settings.home);
+		fault_set(&f, FAULT_FULL, "nothing is recorded, because the index cannot be "
+			  "written. Free some space on the disk of %s", n->settings.home);
 	q = &r->request[r->request_count++];
 	*q = (struct request){ .done = done, .ctx = ctx, .first = r->count };
 	at.wrong = clock_watch_judge(n, &at.why) < 0;
@@ -386,7 +388,8 @@ int recorder_own(struct node *n, const struct span *entry, unsigned count, struc
 	writer_settle(n);
 	const uint64_t first = n->own_held;
 	if (!ready || n->aside || n->unfinished || n->stopping)
-		return fault_set(f, FAULT_BUSY, "nothing can be added to the own log now: see trac status");
+		return fault_set(f, FAULT_BUSY, "nothing can be added to this node's log at the "
+				 "moment. Run trac status for the reason");
 	t = writer_txn(n, f);
 	if (!t)
 		return -1;

@@ -52,9 +52,10 @@ static int copy(struct node *n, const char *path, struct fault *f)
 static void tell_waiting(struct node *n, const char *path)
 {
 	struct fault f;
-	fault_set(&f, FAULT_REFUSED, "the store was replaced while tracd ran: what it held is in "
-		  "%s. Stop tracd, move that file to %s/store/data.mdb, or remove it if the new "
-		  "store is the right one, and start tracd", path, n->settings.home);
+	fault_set(&f, FAULT_REFUSED, "the database was replaced while tracd was running. Its "
+		  "former contents were saved in %s. Stop tracd. Move that file to "
+		  "%s/store/data.mdb, or delete it if the new database is the right one. Then "
+		  "start tracd", path, n->settings.home);
 	node_alert(n, TOPIC_RESCUE, &f);
 }
 
@@ -63,7 +64,8 @@ static void rescue(struct node *n)
 	char path[PATH_MAX];
 	struct fault f, why;
 	if (!rescue_find(n, false, path))
-		fault_set(&why, FAULT_LIMIT, "%u are there already: remove those that nobody needs",
+		fault_set(&why, FAULT_LIMIT, "%u saved copies already exist. Delete those that you "
+			  "no longer need",
 			  FILES_MAX);
 	else
 		n->rescued = copy(n, path, &why) == 0;
@@ -71,8 +73,8 @@ static void rescue(struct node *n)
 		node_alert_clear(n, TOPIC_RESCUE);     /* that it could not be kept */
 		return;
 	}
-	fault_set(&f, FAULT_REFUSED, "the store was replaced, and what it held is lost when tracd "
-		  "ends: do not stop it. It cannot be kept in %s: %s", path, why.text);
+	fault_set(&f, FAULT_REFUSED, "do not stop tracd: the database was replaced, and its former "
+		  "contents would be lost. They cannot be saved in %s: %s", path, why.text);
 	node_alert(n, TOPIC_RESCUE, &f);
 }
 

@@ -58,18 +58,19 @@ static void room_tell(struct node *n, const struct room_facts *r)
 	char lasts[80] = "";
 	struct fault f;
 	if (days >= 0)
-		snprintf(lasts, sizeof lasts, ", enough for %lld days at the pace of the store so "
-			 "far",
+		snprintf(lasts, sizeof lasts, ", enough for %lld days at the current rate of "
+			 "growth",
 			 (long long)days);
 	if (aside > 0)
-		fault_set(&f, FAULT_FULL, "disk: %llu MiB are left where %s lies%s: make room, or move it "
-			  "to a larger disk; on a full one nothing is recorded. store/aside has %llu MiB "
-			  "that trac scope own left out, until two hubs have shown them again",
+		fault_set(&f, FAULT_FULL, "disk: %llu MiB are left for %s%s. Nothing is recorded "
+			  "on a full disk. Free some space, or move the directory to a larger "
+			  "disk. store/aside holds %llu MiB of logs dropped by trac scope own, "
+			  "until two hubs confirm that they have them",
 			  (unsigned long long)(r->left_bytes / MIB), n->settings.home, lasts,
 			  (unsigned long long)aside);
 	else
-		fault_set(&f, FAULT_FULL, "disk: %llu MiB are left where %s lies%s: make room, or move it "
-			  "to a larger disk; on a full one nothing is recorded",
+		fault_set(&f, FAULT_FULL, "disk: %llu MiB are left for %s%s. Nothing is recorded "
+			  "on a full disk. Free some space, or move the directory to a larger disk",
 			  (unsigned long long)(r->left_bytes / MIB), n->settings.home, lasts);
 	if (n->room_low)
 		node_warn(n, TOPIC_ROOM, &f);

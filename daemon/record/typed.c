@@ -233,8 +233,9 @@ int typed_call_lot(struct node *n, const char *lot, const char *name, struct fau
 	const char *why = alias_is(name) || *name == TEXTS_REDIRECT ? "" : text_refusal("lot", name);
 	struct alias code, other;
 	if (why)
-		return fault_set(f, FAULT_INPUT, "\"%.40s\" is no name for a lot: give one line of 1 to %d "
-				 "bytes, which is no code", name, TEXT_MAX);
+		return fault_set(f, FAULT_INPUT, "\"%.40s\" is not a valid name for a lot. Give "
+				 "one line of 1 to %d bytes that does not look like a lot code",
+				 name, TEXT_MAX);
 	struct txn *t = txn_begin(n->store, false, f);
 	if (!t)
 		return -1;
@@ -247,10 +248,11 @@ int typed_call_lot(struct node *n, const char *lot, const char *name, struct fau
 	if (!private_data(n, f) || check_lookups(n, f) < 0)
 		return -1;
 	if (!is_known)
-		return fault_set(f, FAULT_ABSENT, "no event held here has a code for the lot \"%.128s\": give "
-				 "the code that trac show or the delivery note has", lot);
+		return fault_set(f, FAULT_ABSENT, "no event on this node has a code for the lot "
+				 "\"%.128s\". Give the code shown by trac show or on the delivery "
+				 "note", lot);
 	if (is_other)
-		return fault_set(f, FAULT_REFUSED, "\"%s\" stands for something else here: choose another "
-				 "name", name);
+		return fault_set(f, FAULT_REFUSED, "the name \"%s\" is already used for something "
+				 "else on this node. Choose another name", name);
 	return private_data_commit(n, file_under(n, &code, name, f), f);
 }

@@ -54,7 +54,7 @@ int writer_create(struct node *n, struct fault *f)
 	if (w)
 		w->commit = event_new(n->base, -1, 0, on_commit, n);
 	if (!w || !w->commit)
-		return fault_set(f, FAULT_FULL, "no memory for the writer");
+		return fault_set(f, FAULT_FULL, "not enough memory to write to the database");
 	event_priority_set(w->commit, COMMIT_PRIORITY);
 	return 0;
 }

@@ -36,14 +36,14 @@
 static int check_standing(struct node *n, struct fault *f)
 {
 	if (node_is_revoked(n))
-		return fault_set(f, FAULT_REFUSED, "the authority has revoked this node: what is recorded here "
-				 "reaches nobody any more");
+		return fault_set(f, FAULT_REFUSED, "the authority has revoked this node, so events "
+				 "recorded here no longer reach other nodes");
 	if (n->restored || registry_by_name(n->registry, n->settings.member))
 		return 0;
 	if (*n->settings.standalone)
-		return fault_set(f, FAULT_REFUSED, "this node is no member yet. To return to standalone work "
-				 "meanwhile, run: sudo trac init standalone");
-	return fault_set(f, FAULT_REFUSED, "this node is no member yet");
+		return fault_set(f, FAULT_REFUSED, "this node is not a member yet. To return to "
+				 "standalone work meanwhile, run: sudo trac init standalone");
+	return fault_set(f, FAULT_REFUSED, "this node is not a member yet");
 }
 
 static int64_t later(int64_t a_ms, int64_t b_ms)
@@ -77,11 +77,12 @@ static int check_hubs(struct node *n, struct fault *f)
 	/* nobody is known but those in the settings */
 	if (c.links == 0 && registry_count(n->registry) == 0 && !transport_listens(n)[0]) {
 		if (n->settings.peer_count == 0)
-			return fault_set(f, FAULT_UNAVAILABLE, "no other node is named in the settings");
+			return fault_set(f, FAULT_UNAVAILABLE, "tracd.conf lists no other node");
 		if (!n->restored && is_refused(n))
 			return 0;
 		return now_ms - n->started_ms < GREETED_MS ? 0
-			: fault_set(f, FAULT_UNAVAILABLE, "no node that the settings name can be reached");
+			: fault_set(f, FAULT_UNAVAILABLE, "none of the nodes listed in tracd.conf "
+				    "can be reached");
 	}
 	const unsigned count = core_dials(n->core, hub, n->settings.hubs_to_dial);
 	for (unsigned i = 0; i < count && !is_new; i++) {
@@ -108,7 +109,8 @@ static int check_vouched(struct node *n, struct fault *f)
 		n->few_since_ms = now_ms;
 	if (!few || now_ms - n->few_since_ms < HOUR_MS)
 		return 0;
-	return fault_set(f, FAULT_UNPROVED, "logs that fewer hubs vouch for than witness_policy asks (%u): %u",
+	return fault_set(f, FAULT_UNPROVED, "logs cosigned by fewer hubs than witness_policy "
+			 "requires (%u): %u",
 			 n->settings.witness_policy, few);
 }
 
@@ -146,9 +148,10 @@ static int check_keys(struct node *n, struct fault *f)
 		return fault_set(f, FAULT_ABSENT, "the sealed keys of this node are no longer in %.300s",
 				 last.folder);
 	return are == KEYS_CHANGED
-		? fault_set(f, FAULT_ABSENT, "the keys of this node were changed after they were sealed")
-		: fault_set(f, FAULT_ABSENT, "no sealed copy of the keys of this node is known on another "
-			    "disk: if this one is lost, the node cannot go on");
+		? fault_set(f, FAULT_ABSENT, "the keys of this node have changed since their "
+			    "sealed copy was made")
+		: fault_set(f, FAULT_ABSENT, "no sealed copy of the keys of this node is known on "
+			    "another disk. If this disk fails, the node cannot be restored");
 }
 
 static int check_copy(struct node *n, struct fault *f)
@@ -166,9 +169,11 @@ static int check_copy(struct node *n, struct fault *f)
 	if (days < (*to ? NIGHTLY_OLD_DAYS : carried_days))
 		return 0;
 	if (*to)
-		return fault_set(f, FAULT_ABSENT, "no copy of the backups has come to %s for %lld days", to,
+		return fault_set(f, FAULT_ABSENT, "no backup has been copied to %s for %lld days",
+				 to,
 				 (long long)days);
-	return !last.at_ms ? fault_set(f, FAULT_ABSENT, "all backups lie on the disk of the node")
+	return !last.at_ms ? fault_set(f, FAULT_ABSENT, "all backups are on the same disk as the "
+				       "node")
 		: fault_set(f, FAULT_ABSENT, "the last backup on another disk is %lld days old",
 			    (long long)days);
 }
@@ -187,7 +192,8 @@ static int check_program(struct node *n, struct fault *f)
 {
 	if (!*n->settings.alert_program || !written_ms(n, PROGRAM_FAILED))
 		return 0;
-	return fault_set(f, FAULT_IO, "alerts reach nobody: %s fails", n->settings.alert_program);
+	return fault_set(f, FAULT_IO, "alerts are not delivered, because the program %s fails",
+			 n->settings.alert_program);
 }
 
 /* --- upgrades --- */

@@ -129,7 +129,8 @@ static int copy_hand_overs(struct copies *c, struct txn *t, struct buffer *b,
 		}
 		unpack_free(e);
 	}
-	return rc < 0 ? -1 : b->failed ? fault_set(f, FAULT_FULL, "no memory for a copy") : count;
+	return rc < 0 ? -1 : b->failed ? fault_set(f, FAULT_FULL, "not enough memory to copy an "
+						   "event") : count;
 }
 
 static int move_hand_overs(struct copies *c, struct fault *f)
@@ -167,9 +168,10 @@ void copies_look(struct node *n)
 	const int count = from < n->own_held ? move_hand_overs(c, &f) : 0;
 	if (count < 0) {
 		c->moved = from;
-		log_line(LOG_NOTE, "old hand-overs are not moved yet: %s", f.text);
+		log_line(LOG_NOTE, "cannot move earlier hand-overs out of the log yet: %s", f.text);
 	} else if (count > 0) {
-		log_line(LOG_NOTE, "the households of %d events leave the log once a hub agrees", count);
+		log_line(LOG_NOTE, "the household data of %d events will be removed from the log "
+			 "once a hub confirms", count);
 		copies_soon(n);
 	}
 }
@@ -189,7 +191,7 @@ static bool record_word(struct node *n, const Trac__ConfirmReply *r)
 		recorder_say(n, &e, &f);
 	}
 	if (f.code)
-		log_line(LOG_ALERT, "erase: the word of a hub is not recorded: %s", f.text);
+		log_line(LOG_ALERT, "erase: cannot record the hub's confirmation: %s", f.text);
 	n->hand_overs_moved = recipients_since(n) != 0;
 	hand_overs_look(n);
 	return !f.code;
@@ -202,7 +204,8 @@ static bool take_word(struct node *n, const Trac__Reply *r)
 		return record_word(n, r->confirm);
 	if (!r || !r->refusal || r->refusal->code != FAULT_REFUSED)
 		return false;
-	log_line(LOG_ALERT, "erase: a hub does not confirm copies of this log: %s", r->refusal->text);
+	log_line(LOG_ALERT, "erase: a hub has not confirmed the corrected copies in this node's "
+		 "log: %s", r->refusal->text);
 	return true;
 }
 
@@ -256,7 +259,7 @@ int copies_create(struct node *n, struct fault *f)
 		n->copies->due = evtimer_new(n->base, on_due, n);
 	}
 	if (!n->copies || !n->copies->due)
-		return fault_set(f, FAULT_FULL, "no memory for copies of events");
+		return fault_set(f, FAULT_FULL, "not enough memory for copies of events");
 	look_in(n, AGAIN_MS);
 	return 0;
 }

@@ -108,7 +108,8 @@ int renamed_add(struct node *n, struct txn *t, const char *value, const char *sc
 	if (same)
 		return 0;
 	if (!ARRAY_MORE(r->at, r->count, r->room))
-		return fault_set(f, FAULT_FULL, "no memory to link what is erased");
+		return fault_set(f, FAULT_FULL, "not enough memory to link redacted events to "
+				 "their copies");
 	struct renamed_link *l = &r->at[r->count++];
 	*l = (struct renamed_link){ .kind = lost->kind, .alias = alias };
 	memcpy(l->value, value, strlen(value) + 1);
@@ -247,6 +248,7 @@ void renamed_look(struct node *n)
 	if (t)
 		writer_settle(n);
 	if (w.rc < 0)
-		log_line(LOG_ALERT, "what was erased and is recorded again cannot be linked: %s", f.text);
+		log_line(LOG_ALERT, "cannot link redacted events to their corrected copies: %s",
+			 f.text);
 	free(w.found.at);
 }

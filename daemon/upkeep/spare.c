@@ -141,10 +141,10 @@ void answer_show(struct node *n, const Trac__Request *request, struct buffer *b)
 	struct fault f = { 0 };
 	struct txn *t = NULL;
 	if (!a)
-		fault_set(&f, FAULT_FULL, "no memory to show entries");
+		fault_set(&f, FAULT_FULL, "not enough memory to send the requested entries");
 	else if (!is_sound(q))
-		fault_set(&f, FAULT_INPUT, "show: a key and at most %d entries of %d logs are asked for "
-			  "at once", SHOW_ENTRIES_MAX, SHOW_RANGES_MAX);
+		fault_set(&f, FAULT_INPUT, "invalid request for entries: it needs a key and can "
+			  "name at most %d entries of %d logs", SHOW_ENTRIES_MAX, SHOW_RANGES_MAX);
 	else
 		t = txn_begin(n->store, false, &f);
 	if (t) {
@@ -487,11 +487,11 @@ static int begin_idle(struct node *n, struct fault *f)
 		s->count += is_idle(n, t, log, &s->log[s->count]);
 	txn_abort(t);
 	if (!s->log)
-		return fault_set(f, FAULT_FULL, "no memory to look for logs");
+		return fault_set(f, FAULT_FULL, "not enough memory to look for logs");
 	if (s->count == 0)
 		return 0;
 	s->showing = shown_ask(n, n->store, s->log, s->count, on_idle_shown, n);
-	return s->showing ? 0 : fault_set(f, FAULT_FULL, "no memory to ask hubs");
+	return s->showing ? 0 : fault_set(f, FAULT_FULL, "not enough memory to ask hubs");
 }
 
 void answer_spare(struct node *n, const Trac__Request *q, struct buffer *b)
@@ -502,7 +502,7 @@ void answer_spare(struct node *n, const Trac__Request *q, struct buffer *b)
 	if (!n->spare)
 		n->spare = calloc(1, sizeof *n->spare);
 	if (!n->spare)
-		fault_set(&f, FAULT_FULL, "no memory to look for logs");
+		fault_set(&f, FAULT_FULL, "not enough memory to look for logs");
 	else if (n->own_scope && q->spare->begin && begin_idle(n, &f) < 0)
 		spare_destroy(n);
 	if (f.code) {
@@ -581,7 +581,7 @@ static void note_look(const struct left_out *l)
 	char path[PATH_ROOM];
 	path_of(l, path);
 	if (utimensat(AT_FDCWD, path, times, AT_SYMLINK_NOFOLLOW) < 0)
-		log_line(LOG_TRACE, "%s: its times cannot be changed", path);
+		log_line(LOG_TRACE, "cannot update the timestamps of %s", path);
 }
 
 static void remove_file(struct left_out *l)
@@ -589,8 +589,8 @@ static void remove_file(struct left_out *l)
 	char path[PATH_ROOM];
 	path_of(l, path);
 	if (unlink(path) == 0)
-		log_line(LOG_NOTE, "store/aside/%s is removed: all that it has is here, or two hubs have "
-			 "shown it again", l->name);
+		log_line(LOG_NOTE, "deleted store/aside/%s: all its entries are in the database, "
+			 "or two hubs have confirmed that they hold them", l->name);
 }
 
 /* --- what comes back --- */
@@ -629,7 +629,8 @@ static int return_some(struct left_out *l, struct txn *was, const struct shown_l
 	const uint64_t first = log_size(k.txn, k.number);
 	if (!head_get(was, log->number, HEAD_PROVED, &head, &note) ||
 	    !continues(was, log, k.txn, k.number))
-		return fault_set(f, FAULT_UNPROVED, "%s has another history here", log->origin);
+		return fault_set(f, FAULT_UNPROVED, "this node holds a different history of %s",
+				 log->origin);
 	if (head_take(k.txn, k.number, &head, note, f) < 0)
 		return -1;
 	while (count < FRAME_ENTRIES_MAX && first + count < log->size && bytes < FRAME_BYTES_MAX &&
@@ -656,8 +657,9 @@ static void return_next(struct left_out *l)
 		l->at++;
 	if (l->at == l->count) {
 		if (l->back > 0) {
-			fault_set(&f, FAULT_REFUSED, "no hub had %llu events any more that lie in store/aside/%s: "
-				  "they are back in the store, and hubs get them from here",
+			fault_set(&f, FAULT_REFUSED, "the hubs no longer had %llu events that were "
+				  "kept in store/aside/%s. These events are back in the database, "
+				  "and the hubs will fetch them from this node",
 				  (unsigned long long)l->back, l->name);
 			node_tell(l->node, &f);
 		}
@@ -672,7 +674,8 @@ static void return_next(struct left_out *l)
 	const int rc = was ? return_some(l, was, &l->log[l->at], &f) : -1;
 	txn_abort(was);
 	if (rc < 0) {
-		fault_prefix(&f, "keep store/aside/%s: hubs lack what it has, and it does not come back",
+		fault_prefix(&f, "do not delete store/aside/%s: it holds events that the hubs "
+			     "lack, and they could not be put back into the database",
 			     l->name);
 		node_tell(l->node, &f);
 	}
@@ -811,7 +814,7 @@ static void take_file(struct left_out *l)
 		compare(l);
 		return;
 	}
-	fault_prefix(&l->fault, "what trac scope own left out cannot be read");
+	fault_prefix(&l->fault, "cannot read the logs that trac scope own set aside");
 	node_tell(l->node, &l->fault);
 	note_look(l);
 	end_look(l);

@@ -173,12 +173,13 @@ static int read_refuse(const char *name, const char *text, struct fault *f)
 	struct civil c;
 	if (strlen(text) == 5 && value_digits(text, &days)) {
 		civil_from_ms(((int64_t)days - SHEET_DAY_1970) * DAY_MS, 0, &c);
-		return fault_set(f, FAULT_INPUT, "%1s is %s, the number by which a spreadsheet keeps "
-				 "%04d-%02d-%02d: format the column as a date", name, text, c.year,
+		return fault_set(f, FAULT_INPUT, "%1s is %s, which is how a spreadsheet stores the "
+				 "date %04d-%02d-%02d: format the column as a date",
+				 name, text, c.year,
 				 c.month, c.day);
 	}
-	return fault_set(f, FAULT_INPUT, "%1s is \"%s\": write it 2026-03-02 or "
-			 "2026-03-02T10:04:11+01:00, or 02/03/2026, the day before the month", name,
+	return fault_set(f, FAULT_INPUT, "%1s is \"%s\": write it as 2026-03-02, "
+			 "2026-03-02T10:04:11+01:00 or 02/03/2026 (day/month/year)", name,
 			 quote_text(text).text);
 }
 

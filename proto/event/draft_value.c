@@ -144,7 +144,7 @@ static int make_value(struct draft *d, const struct target *t, const char *text,
 	case PROTOBUF_C_TYPE_DOUBLE:
 		break;
 	}
-	return fault_set(f, FAULT_BUG, "%1s has a type that no body has", t->name);
+	return fault_set(f, FAULT_BUG, "%1s has a type that this version cannot read", t->name);
 }
 
 /* --- one field --- */

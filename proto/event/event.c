@@ -45,10 +45,10 @@ static int check_times(const Trac__Event *e, int64_t now_ms, struct fault *f)
 	if (!e->has_time_ms)
 		return fault_set(f, FAULT_INPUT, "date is missing: say when it happened");
 	if (!e->has_recorded_ms)
-		return fault_set(f, FAULT_INPUT, "recorded_ms is missing: the date of recording");
+		return fault_set(f, FAULT_INPUT, "recorded_ms, the time of recording, is missing");
 	if (!e->has_zone_minutes || e->zone_minutes < -ZONE_MAX || e->zone_minutes > ZONE_MAX)
-		return fault_set(f, FAULT_INPUT, "zone_minutes is %d: it must be there and be "
-				 "-%d to %d, local time minus UTC",
+		return fault_set(f, FAULT_INPUT, "zone_minutes is %d: it is required, and must be "
+				 "-%d to %d (local time minus UTC)",
 				 e->zone_minutes, ZONE_MAX, ZONE_MAX);
 	if (check_moment("date", e->time_ms, now_ms, e->zone_minutes, f) < 0)
 		return -1;
@@ -71,9 +71,11 @@ static int check_envelope(const Trac__Event *e, struct fault *f)
 	if (e->hand_overs || e->has_kept || e->has_moved)
 		return fault_set(f, FAULT_INPUT, "hand_overs is stated by tracd: leave it out");
 	if (e->has_erases || e->n_gap || e->n_cleared)
-		return fault_set(f, FAULT_INPUT, "what is erased is recorded by tracd: say trac erase");
+		return fault_set(f, FAULT_INPUT, "this kind of event is recorded only by tracd. To "
+				 "erase a name, run trac erase");
 	if (!e->commune)
-		return fault_set(f, FAULT_INPUT, "commune is missing: the INSEE code of the place");
+		return fault_set(f, FAULT_INPUT, "commune is missing: give the INSEE code of the "
+				 "place");
 	for (size_t i = 0; i < sizeof texts / sizeof *texts; i++) {
 		if (!texts[i].text)
 			continue;
@@ -109,9 +111,9 @@ static int check_identifier(const Trac__Identifier *i, const char *where, struct
 		return fault_set(f, FAULT_INPUT, "%1s %1s \"%s\" %s", where, word,
 				 quote_text(i->value).text, why);
 	if (id.junk)
-		return fault_set(f, FAULT_INPUT, "%1s %1s \"%s\" identifies nothing (makers leave "
-				 "such values, or it is malformed): leave it out and give another, "
-				 "such as a label of your own", where, word,
+		return fault_set(f, FAULT_INPUT, "%1s %1s \"%s\" is a manufacturer's placeholder "
+				 "or is malformed, so it identifies nothing. Give another "
+				 "identifier, such as a label of your own", where, word,
 				 quote_text(i->value).text);
 	return fault_set(f, FAULT_INPUT, "%1s %1s \"%s\" needs %1s: the donor whose inventory "
 			 "number it is", where, word, quote_text(i->value).text, "scope");
@@ -143,8 +145,8 @@ static int check_opened(const Trac__Event *e, int64_t now_ms, struct fault *f)
 	const struct kind *k;
 	const ProtobufCMessage *body = event_body(e, &k);
 	if (!body)
-		return fault_set(f, FAULT_INPUT, "event has no kind that is known here: "
-				 "say what happened (collected, received, audited, ...)");
+		return fault_set(f, FAULT_INPUT, "the kind of event is missing or unknown: specify "
+				 "what happened (collected, received, audited, ...)");
 	if (check_times(e, now_ms, f) < 0 || check_envelope(e, f) < 0)
 		return -1;
 	if (message_check(body, k->field, k->name, f) < 0 || kind_check(e, k, f) < 0)

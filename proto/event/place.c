@@ -51,7 +51,7 @@ static int refuse_postal(const char *name, const char *code, const char *row, si
 				 "%.5s", name, code, (int)size - 6, row + 6, row);
 	const char *more = memchr(row, '+', size);
 	const size_t shown = more ? (size_t)(more - row) - 1 : size;
-	const char *others = more ? FAULT_WORDS(", or another of that code") : "";
+	const char *others = more ? FAULT_WORDS(", or another commune with that postal code") : "";
 	return fault_set(f, FAULT_INPUT, "%1s is %s, a postal code: give the INSEE code of the commune: "
 			 "%.*s%s", name, code, (int)shown, row, others);
 }

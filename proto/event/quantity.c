@@ -166,9 +166,10 @@ bool value_digits(const char *text, uint64_t *out)
 static int refuse_doubtful(const char *name, const char *text, const struct quantity *q,
 			   struct fault *f)
 {
-	return fault_set(f, FAULT_INPUT, "%1s is \"%s\": that can be read as %llu%03llu and as "
-			 "%llu.%03llu: write the first without a sign in it, the second with other "
-			 "decimals", name, quote_text(text).text, (unsigned long long)q->whole,
+	return fault_set(f, FAULT_INPUT, "%1s is \"%s\", which could mean %llu%03llu or "
+			 "%llu.%03llu. Write the first without a separator, or the second with "
+			 "more or fewer decimals",
+			 name, quote_text(text).text, (unsigned long long)q->whole,
 			 (unsigned long long)q->part, (unsigned long long)q->whole,
 			 (unsigned long long)q->part);
 }

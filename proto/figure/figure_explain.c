@@ -35,19 +35,19 @@ int figure_listed(const struct figure *g, struct fault *f)
 {
 	const enum measure m = g->numerator;
 	if (m == MEASURE_DONORS || m == MEASURE_DONOR_TYPES)
-		return fault_set(f, FAULT_INPUT, "%s counts donors, not devices: trac indicators I01 "
-				 "--by party names them", g->id);
+		return fault_set(f, FAULT_INPUT, "%s counts donors, not devices. To list them, run "
+				 "trac indicators I01 --by party", g->id);
 	if (m == MEASURE_PRESCRIBERS)
-		return fault_set(f, FAULT_INPUT, "%s counts prescribers, not devices: trac indicators "
-				 "I03t --by party names them", g->id);
+		return fault_set(f, FAULT_INPUT, "%s counts prescribers, not devices. To list "
+				 "them, run trac indicators I03t --by party", g->id);
 	if (m == MEASURE_STRUCTURES_LOCAL)
-		return fault_set(f, FAULT_INPUT, "%s counts structures, not devices: trac indicators "
-				 "I09d --by structure shows each", g->id);
+		return fault_set(f, FAULT_INPUT, "%s counts structures, not devices. To list them, "
+				 "run trac indicators I09d --by structure", g->id);
 	if (m == MEASURE_SOLIDARITY_MEDIAN)
-		return fault_set(f, FAULT_INPUT, "%s is a rate of structures, not of devices: trac "
-				 "indicators I05 --by structure shows each", g->id);
+		return fault_set(f, FAULT_INPUT, "%s is computed over structures, not devices. To "
+				 "list them, run trac indicators I05 --by structure", g->id);
 	if (m == MEASURE_WORKSHOPS_REPORTING)
-		return fault_set(f, FAULT_INPUT, "%s counts workshops, not devices: trac members shows "
-				 "each", g->id);
+		return fault_set(f, FAULT_INPUT, "%s counts workshops, not devices. To list them, "
+				 "run trac members", g->id);
 	return 0;
 }

@@ -237,16 +237,17 @@ static bool is_ordered(const struct figure_sum *s)
 
 static void failed_say(const struct figure_sum *s, struct fault *f)
 {
-	static const char less[] = "ask for one figure, or for less with --from, --to, --department or "
-				   "--member";
+	static const char less[] = "request one indicator, or narrow the request with --from, "
+				   "--to, --department or --member";
 	if (s->failed == SUM_GROUPS)
-		fault_set(f, FAULT_LIMIT, "figures: more than %d groups: %s", FIGURE_GROUPS_MAX,
+		fault_set(f, FAULT_LIMIT, "the indicators have more than %d groups: %s",
+			  FIGURE_GROUPS_MAX,
 			  less);
 	else if (s->failed == SUM_POINTS)
-		fault_set(f, FAULT_LIMIT, "figures: more than %d donors, prescribers and delays: "
-			  "%s", FIGURE_POINTS_MAX, less);
+		fault_set(f, FAULT_LIMIT, "the indicators cover more than %d donors, prescribers "
+			  "and delays: %s", FIGURE_POINTS_MAX, less);
 	else
-		fault_set(f, FAULT_LIMIT, "figures: no memory to sum them: %s", less);
+		fault_set(f, FAULT_LIMIT, "not enough memory to add up the indicators: %s", less);
 }
 
 static void never_below_0(uint64_t *sum, unsigned count)

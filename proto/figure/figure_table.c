@@ -8,130 +8,139 @@
 const struct figure figures[] = {
 	{ "I01", "Devices collected", "Appareils collectés", UNIT_COUNT,
 	  MEASURE_COLLECTED, 0, 0, FROM_ORIGIN,
-	  "Devices that came in from outside the network, each cycle once, by the first that took "
-	  "them in.",
+	  "Devices that entered the network from outside, counted once per passage through the "
+	  "network, at the first workshop that received them.",
 	  "Appareils venus de l'extérieur du réseau, une fois par passage dans le réseau, chez "
 	  "qui les a pris en premier." },
 	{ "I02", "Devices declared refurbished", "Appareils déclarés reconditionnés", UNIT_COUNT,
 	  MEASURE_REFURBISHED, 0, 0, FROM_ORIGIN,
-	  "Devices whose last declaration as refurbished still holds, at the workshop that declared; "
-	  "devices of all types, screens, too.",
+	  "Devices of any type, including screens, whose latest declaration as refurbished is "
+	  "still valid, counted at the workshop that declared it.",
 	  "Appareils dont la dernière déclaration de reconditionnement reste valable, chez l'atelier qui "
 	  "a déclaré ; appareils de tous types, écrans compris." },
 	{ "I02c", "Of these confirmed: tested and erased",
 	  "Dont confirmés : testés et effacés", UNIT_COUNT,
 	  MEASURE_REFURBISHED_CONFIRMED, 0, 0, FROM_ORIGIN,
-	  "Those of I02 of which the recorded tests, repairs and erasures show that they may be called "
+	  "Devices of I02 whose recorded tests, repairs and wipes show that they may be called "
 	  "refurbished (décret n° 2022-190).",
 	  "Ceux d'I02 dont les tests, réparations et effacements enregistrés montrent qu'ils peuvent "
 	  "être dits reconditionnés (décret n° 2022-190)." },
 	{ "I02e", "Of these with a proved erasure", "Dont effacement prouvé", UNIT_COUNT,
 	  MEASURE_REFURBISHED_ERASED, 0, 0, FROM_ORIGIN,
-	  "Those of I02 on which no data are left by what is recorded, whatever their tests say.",
+	  "Devices of I02 on which no data is left according to the records, whatever their test "
+	  "results.",
 	  "Ceux d'I02 où il ne reste pas de données d'après ce qui est enregistré, quels que soient "
 	  "leurs tests." },
 	{ "I02f", "Of these with complete tests", "Dont tests complets", UNIT_COUNT,
 	  MEASURE_REFURBISHED_TESTED, 0, 0, FROM_ORIGIN,
-	  "Those of I02 all of whose functions were tested and work, whatever is known of their disks.",
+	  "Devices of I02 whose functions were all tested and work, whatever the state of their "
+	  "disks.",
 	  "Ceux d'I02 dont toutes les fonctions ont été testées et marchent, quoi qu'on sache de leurs "
 	  "disques." },
 	{ "I02xd", "Left out of I02: data on a disk", "Hors I02 : données sur un disque", UNIT_COUNT,
 	  MEASURE_LAPSED_DATA, 0, 0, FROM_ORIGIN,
-	  "Declared refurbished while a disk had data on it, and not again after it was erased.",
+	  "Devices declared refurbished while a disk still held data, and not declared again after "
+	  "the wipe.",
 	  "Déclarés reconditionnés alors qu'un disque portait des données, et pas de nouveau après son "
 	  "effacement." },
 	{ "I02xf", "Left out of I02: failed afterwards", "Hors I02 : échec par la suite", UNIT_COUNT,
 	  MEASURE_LAPSED_FAILED, 0, 0, FROM_ORIGIN,
-	  "Declared refurbished before a test or an audit that failed, and not again since.",
+	  "Devices declared refurbished that later failed a test or an audit, and were not "
+	  "declared again.",
 	  "Déclarés reconditionnés avant un test ou un audit en échec, et pas de nouveau depuis." },
 	{ "I03", "Declared given to low-income households (FNE)",
 	  "Déclarés remis à des ménages modestes (FNE)", UNIT_COUNT,
 	  MEASURE_FNE, 0, 0, EVERYWHERE,
-	  "Desktops, laptops, tablets and smartphones declared refurbished that a low-income or "
-	  "precarious household got, given, lent, rented or sold at a solidarity price.",
+	  "Desktops, laptops, tablets and smartphones declared refurbished and given, lent, rented "
+	  "or sold at a solidarity price to a low-income or precarious household.",
 	  "Ordinateurs, tablettes et smartphones déclarés reconditionnés qu'un ménage modeste ou "
 	  "précaire a reçus : dons, prêts, locations et ventes solidaires." },
 	{ "I03e", "Of these with a proved erasure", "Dont effacement prouvé", UNIT_COUNT,
 	  MEASURE_FNE_ERASED, 0, 0, EVERYWHERE,
-	  "Those of I03 of which every disk is recorded as erased or destroyed without doubt, or which "
-	  "have none.",
+	  "Devices of I03 that have no disk, or whose disks are all recorded as erased or "
+	  "destroyed without doubt.",
 	  "Ceux d'I03 dont chaque disque est enregistré comme effacé ou détruit sans aucun doute, ou qui "
 	  "n'en ont pas." },
 	{ "I03f", "Of these with complete tests", "Dont tests complets", UNIT_COUNT,
 	  MEASURE_FNE_TESTED, 0, 0, EVERYWHERE,
-	  "Those of I03 all of whose functions were tested and work.",
+	  "Devices of I03 whose functions were all tested and work.",
 	  "Ceux d'I03 dont toutes les fonctions ont été testées et marchent." },
 	{ "I03c", "Of these confirmed: tested and erased",
 	  "Dont confirmés : testés et effacés", UNIT_COUNT,
 	  MEASURE_FNE_CONFIRMED, 0, 0, EVERYWHERE,
-	  "Those of I03 that may be called refurbished by what is recorded, and left without data.",
+	  "Devices of I03 that may be called refurbished according to the records, and that left "
+	  "without data.",
 	  "Ceux d'I03 qui peuvent être dits reconditionnés d'après ce qui est enregistré, et partis "
 	  "sans données." },
 	{ "I03xr", "Left out of I03: not declared refurbished",
 	  "Hors I03 : pas déclarés reconditionnés", UNIT_COUNT, MEASURE_OUT_MADE, 0, 0, EVERYWHERE,
-	  "Computers and telephones that such a household got without a declaration that holds, or at "
-	  "the market price.",
+	  "Computers and phones that a low-income household received without a valid declaration "
+	  "as refurbished, or at the market price.",
 	  "Ordinateurs et téléphones qu'un tel ménage a reçus sans déclaration de reconditionnement "
 	  "valable, ou au prix du marché." },
 	{ "I03xt", "Left out of I03: other devices", "Hors I03 : autres appareils", UNIT_COUNT,
 	  MEASURE_OUT_TYPE, 0, 0, EVERYWHERE,
-	  "What such a household got and is no computer, tablet or smartphone, or of no recorded type.",
+	  "Devices that a low-income household received and that are not computers, tablets or "
+	  "smartphones, or have no recorded type.",
 	  "Ce qu'un tel ménage a reçu et qui n'est ni ordinateur, ni tablette, ni smartphone, ou dont le "
 	  "type n'est pas enregistré." },
 	{ "I03xp", "Left out of I03: not said to whom", "Hors I03 : public non précisé", UNIT_COUNT,
 	  MEASURE_OUT_PUBLIC, 0, 0, EVERYWHERE,
-	  "Those of I03t of which no event says for whom they were.",
+	  "Devices of I03t for which the type of recipient is not recorded.",
 	  "Ceux d'I03t dont aucun événement ne dit pour qui ils étaient." },
 	{ "I03t", "Made available in all", "Mis à disposition au total", UNIT_COUNT,
 	  MEASURE_DISTRIBUTED, 0, 0, EVERYWHERE,
-	  "Devices that ended, or are, with a final user, whoever that is; not those given to public "
-	  "bodies or intermediaries.",
+	  "Devices handed over to a final user of any kind, excluding those given to public bodies "
+	  "or intermediaries.",
 	  "Appareils remis à un bénéficiaire, quel qu'il soit ; ni ceux remis à des organismes publics "
 	  "ou à des intermédiaires." },
 	{ "I03d", "Made available with data left on a disk",
 	  "Mis à disposition avec des données sur un disque", UNIT_COUNT,
 	  MEASURE_DATA_LEFT, 0, 0, EVERYWHERE,
-	  "Those of I03t with a disk that left not erased, or whose last erasure failed.",
+	  "Devices of I03t that left with a disk that was not erased, or whose last wipe failed.",
 	  "Ceux d'I03t dont un disque est parti non effacé, ou dont le dernier effacement a échoué." },
 	{ "I03q", "Share in priority districts (QPV)", "Part en quartier prioritaire (QPV)",
 	  UNIT_PERCENT, MEASURE_PRIORITY, MEASURE_PRIORITY_KNOWN, 0, EVERYWHERE,
-	  "Those given in a priority district, out of those of I03t of which an event says whether they "
-	  "were.",
+	  "Devices given in a priority district, as a share of the devices of I03t for which this "
+	  "is recorded.",
 	  "Ceux remis en quartier prioritaire, sur ceux d'I03t dont un événement dit s'ils l'ont été." },
 	{ "I03qu", "Left out of I03q: district not said", "Hors I03q : quartier non précisé",
 	  UNIT_COUNT, MEASURE_PRIORITY_UNKNOWN, 0, 0, EVERYWHERE,
-	  "Those of I03t of which no event says whether they were given in a priority district.",
+	  "Devices of I03t for which it is not recorded whether they were given in a priority "
+	  "district.",
 	  "Ceux d'I03t dont aucun événement ne dit s'ils ont été remis en quartier prioritaire." },
 	{ "I03n", "Requests met", "Demandes satisfaites", UNIT_PERCENT,
 	  MEASURE_NEEDS_MET, MEASURE_NEEDS, 0, AT_WORKSHOP,
-	  "Distributions that answer a request, out of the requests of households recorded.",
+	  "Distributions that answer a request, as a share of the recorded requests of households.",
 	  "Mises à disposition qui répondent à une demande, sur les demandes de ménages "
 	  "enregistrées." },
 	/* 2 million over 2023-2027, about 400,000 a year */
 	{ "I04", "Progress towards the FNE target", "Avancement FNE", UNIT_PERCENT,
 	  MEASURE_FNE_PROGRAMME, 0, 2000000, EVERYWHERE,
-	  "I03 since 1 January 2023, out of the 2 million devices of the programme.",
+	  "I03 since 1 January 2023, as a share of the programme's target of 2 million devices.",
 	  "I03 depuis le 1er janvier 2023, sur les 2 millions d'appareils du programme." },
 	{ "I05", "Solidarity rate", "Taux solidaire", UNIT_PERCENT,
 	  MEASURE_SOLIDARITY, MEASURE_DISTRIBUTED, 0, EVERYWHERE,
-	  "Gifts and sales at a solidarity price, out of I03t.",
+	  "Gifts and sales at a solidarity price, as a share of I03t.",
 	  "Dons et ventes à prix solidaire, sur I03t." },
 	{ "I05m", "Solidarity rate: median of structures",
 	  "Taux solidaire : médiane des structures", UNIT_PERCENT,
 	  MEASURE_SOLIDARITY_MEDIAN, MEASURE_SOLIDARITY_BASE, 0, EVERYWHERE,
-	  "The middle one of the solidarity rates of all structures, each with the same weight.",
+	  "The median of the solidarity rates of all structures, each with the same weight.",
 	  "Le taux solidaire de la structure médiane, chaque structure pesant autant." },
 	{ "I06", "Reuse rate (flow)", "Taux de réemploi (flux)", UNIT_PERCENT,
 	  MEASURE_REFURBISHED, MEASURE_COLLECTED, 0, FROM_ORIGIN,
-	  "I02 out of I01 of the same period.", "I02 sur I01 de la même période." },
+	  "I02 divided by I01 for the same period.", "I02 sur I01 de la même période." },
 	{ "I07", "Reuse rate (cohort of known fate)",
 	  "Taux de réemploi (cohorte au devenir connu)", UNIT_PERCENT,
 	  MEASURE_FATE + FATE_DISTRIBUTED, MEASURE_FATE_KNOWN, 0, FROM_ORIGIN,
-	  "Of the devices collected in the period whose fate is known, those made available.",
+	  "Devices made available, as a share of the devices collected in the period whose fate is "
+	  "known.",
 	  "Parmi les appareils collectés dans la période au devenir connu, ceux mis à disposition." },
 	{ "I08d", "Fate: made available", "Devenir : mis à disposition", UNIT_COUNT,
 	  MEASURE_FATE + FATE_DISTRIBUTED, 0, 0, FROM_ORIGIN,
-	  "Where the devices collected in the period are now; I08 of all fates add up to I01.",
+	  "Devices collected in the period that have been made available. The I08 values of all "
+	  "fates add up to I01.",
 	  "Où sont les appareils collectés dans la période ; la somme des I08 fait I01." },
 	{ "I08s", "Fate: in stock", "Devenir : en stock", UNIT_COUNT,
 	  MEASURE_FATE + FATE_STOCK, 0, 0, FROM_ORIGIN,
@@ -153,27 +162,28 @@ const struct figure figures[] = {
 	  "Collectés dans la période, et déclarés perdus ou volés." },
 	{ "I08u", "Fate: under way", "Devenir : en cours", UNIT_COUNT,
 	  MEASURE_FATE + FATE_UNDERWAY, 0, 0, FROM_ORIGIN,
-	  "Collected in the period, and still in work or in transfer.",
+	  "Collected in the period, and still being worked on or in transfer.",
 	  "Collectés dans la période, encore en atelier ou en transfert." },
 	{ "I09", "Same department from collection to destination",
 	  "Même département de la collecte à la destination", UNIT_PERCENT,
 	  MEASURE_ALL_HERE, MEASURE_ALL_KNOWN, 0, EVERYWHERE,
-	  "Of the solidarity distributions whose origin and destination are known, those that stayed in "
-	  "the département of the workshop.",
+	  "Solidarity distributions that stayed in the workshop's département, as a share of those "
+	  "whose origin and destination are known.",
 	  "Parmi les mises à disposition solidaires dont l'origine et la destination sont connues, "
 	  "celles restées dans le département de l'atelier." },
 	{ "I09c", "Collected in the department of the workshop",
 	  "Collecté dans le département de l'atelier", UNIT_PERCENT,
 	  MEASURE_COLLECTED_HERE, MEASURE_ORIGIN_KNOWN, 0, EVERYWHERE,
-	  "The same, of the origin alone.", "De même, pour la seule origine." },
+	  "Like I09, but considering only the origin.", "De même, pour la seule origine." },
 	{ "I09d", "Given in the department of the workshop",
 	  "Distribué dans le département de l'atelier", UNIT_PERCENT,
 	  MEASURE_GIVEN_HERE, MEASURE_GOAL_KNOWN, 0, EVERYWHERE,
-	  "The same, of the destination alone.", "De même, pour la seule destination." },
+	  "Like I09, but considering only the destination.",
+	  "De même, pour la seule destination." },
 	{ "I09u", "Left out of I09: origin or destination unknown",
 	  "Hors I09 : origine ou destination inconnue", UNIT_COUNT,
 	  MEASURE_PLACE_UNKNOWN, 0, 0, EVERYWHERE,
-	  "Solidarity distributions of which no event names both places.",
+	  "Solidarity distributions whose origin or destination is not recorded.",
 	  "Mises à disposition solidaires dont aucun événement ne nomme les deux lieux." },
 	{ "I10", "Structures that mostly give in their department",
 	  "Structures qui donnent surtout dans leur département", UNIT_PERCENT,
@@ -184,14 +194,14 @@ const struct figure figures[] = {
 	  "département, sur celles aux destinations connues." },
 	{ "I11", "Technical cost of a refurbished device", "Coût technique par reconditionné",
 	  UNIT_EUROS, MEASURE_COST_TECHNICAL, MEASURE_REFURBISHED_COSTED, 0, AT_WORKSHOP,
-	  "Collection, labour, parts and licences, out of the devices refurbished by the structures "
-	  "that recorded such costs.",
+	  "Costs of collection, labour, parts and licences, divided by the devices refurbished by "
+	  "the structures that recorded such costs.",
 	  "Collecte, main-d'œuvre, pièces et licences, rapportées aux appareils reconditionnés des "
 	  "structures qui ont enregistré ces coûts." },
 	{ "I12", "Whole cost of a device made available", "Coût complet par mise à disposition",
 	  UNIT_EUROS, MEASURE_COST_ALL, MEASURE_DISTRIBUTED_COSTED, 0, AT_WORKSHOP,
-	  "All costs but subsidies, out of the devices made available by the structures that recorded "
-	  "costs.",
+	  "All costs except subsidies, divided by the devices made available by the structures "
+	  "that recorded costs.",
 	  "Tous les coûts hors subventions, rapportés aux mises à disposition des structures qui ont "
 	  "enregistré des coûts." },
 	{ "I12s", "Subsidies", "Subventions", UNIT_EUROS, MEASURE_SUBSIDY, 0, 0, AT_WORKSHOP,
@@ -199,22 +209,25 @@ const struct figure figures[] = {
 	{ "I13", "Days from collection to distribution: median",
 	  "Jours de la collecte à la distribution : médiane", UNIT_DAYS,
 	  MEASURE_DELAY_MEDIAN, MEASURE_DELAY_MEDIAN_BASE, 0, EVERYWHERE,
-	  "Whole days between the two, of the devices made available in the period.",
+	  "Median number of whole days from collection to distribution, for the devices made "
+	  "available in the period.",
 	  "Jours entiers entre les deux, pour les appareils mis à disposition dans la période." },
 	{ "I13p", "Days from collection to distribution: 9 of 10 within",
 	  "Jours de la collecte à la distribution : 9 sur 10 en", UNIT_DAYS,
 	  MEASURE_DELAY_P90, MEASURE_DELAY_BASE, 0, EVERYWHERE,
-	  "The time within which nine of ten of these devices were made available.",
+	  "The number of days from collection within which nine in ten devices were made "
+	  "available.",
 	  "Le délai que neuf de ces appareils sur dix n'ont pas dépassé." },
 	{ "I13x", "Days from collection to distribution: the longest",
 	  "Jours de la collecte à la distribution : le plus long", UNIT_DAYS,
 	  MEASURE_DELAY_LONGEST, MEASURE_DELAY_BASE, 0, EVERYWHERE,
-	  "The longest of these times.", "Le plus long de ces délais." },
+	  "The longest time from collection to distribution, for the devices made available in the "
+	  "period.", "Le plus long de ces délais." },
 	{ "I14", "Minutes of work on a refurbished device",
 	  "Minutes de travail par reconditionné", UNIT_MINUTES,
 	  MEASURE_WORK_MINUTES, MEASURE_REFURBISHED_TIMED, 0, AT_WORKSHOP,
-	  "Minutes recorded with costs and repairs, out of the devices refurbished by the structures "
-	  "that recorded minutes.",
+	  "Minutes recorded with costs and repairs, divided by the devices refurbished by the "
+	  "structures that recorded minutes.",
 	  "Minutes enregistrées avec les coûts et réparations, rapportées aux appareils reconditionnés "
 	  "des structures qui en ont enregistré." },
 	{ "I15", "Made available with a commitment", "Mises à disposition avec code du bénéficiaire",
@@ -223,66 +236,69 @@ const struct figure figures[] = {
 	  "Mises à disposition qui portent le code d'un bénéficiaire (trac beneficiary)." },
 	{ "I16", "People supported", "Personnes accompagnées", UNIT_COUNT,
 	  MEASURE_PEOPLE, 0, 0, AT_WORKSHOP,
-	  "People at the trainings recorded, without those for staff.",
+	  "Participants in recorded training sessions, excluding sessions for staff.",
 	  "Personnes présentes aux accompagnements enregistrés, hors professionnels." },
 	{ "I16h", "Hours of support", "Heures d'accompagnement", UNIT_HOURS,
 	  MEASURE_PEOPLE_MINUTES, 0, 0, AT_WORKSHOP,
-	  "The hours of this support.", "Les heures de ces accompagnements." },
+	  "Hours of recorded training sessions, excluding sessions for staff.",
+	  "Les heures de ces accompagnements." },
 	{ "I17", "Staff and prescribers trained", "Professionnels et prescripteurs formés", UNIT_COUNT,
 	  MEASURE_STAFF, 0, 0, AT_WORKSHOP,
 	  "People at trainings for staff and prescribers.",
 	  "Personnes aux formations de professionnels et de prescripteurs." },
 	{ "I18", "Satisfaction (1 to 5)", "Satisfaction (1 à 5)", UNIT_SCORE,
 	  MEASURE_SCORES, MEASURE_ANSWERS, 0, AT_WORKSHOP,
-	  "The mean of all answers.", "La moyenne de toutes les réponses." },
+	  "The mean of all satisfaction scores.", "La moyenne de toutes les réponses." },
 	{ "I18p", "Satisfied (4 or 5)", "Satisfaits (4 ou 5)", UNIT_PERCENT,
 	  MEASURE_ANSWERS_GOOD, MEASURE_ANSWERS, 0, AT_WORKSHOP,
-	  "Answers of 4 or 5, out of all answers.", "Réponses de 4 ou 5, sur toutes les réponses." },
+	  "Satisfaction scores of 4 or 5, as a share of all scores.",
+	  "Réponses de 4 ou 5, sur toutes les réponses." },
 	{ "I19", "Made available with a proved erasure",
 	  "Mis à disposition avec un effacement prouvé", UNIT_PERCENT,
 	  MEASURE_ERASED, MEASURE_DISTRIBUTED, 0, EVERYWHERE,
-	  "Devices of I03t of which every disk is recorded as erased or destroyed without doubt, or "
-	  "which have none.",
+	  "Devices of I03t that have no disk, or whose disks are all recorded as erased or "
+	  "destroyed without doubt.",
 	  "Appareils d'I03t dont chaque disque est enregistré comme effacé ou détruit sans aucun doute, "
 	  "ou qui n'en ont pas." },
 	{ "I20", "CO2e avoided", "Émissions évitées (CO2e)", UNIT_KG, MEASURE_CARBON, 0, 0, EVERYWHERE,
-	  "I03t times the factor of each type of device, for a refurbished one instead of a new one "
-	  "(DINUM 2023: laptop 54.9 kg; smartphone 25.5 kg).",
+	  "I03t multiplied by the emissions avoided when a refurbished device of that type "
+	  "replaces a new one (DINUM 2023: laptop 54.9 kg; smartphone 25.5 kg).",
 	  "I03t fois le facteur de chaque type d'appareil, pour un reconditionné au lieu d'un neuf "
 	  "(DINUM 2023 : ordinateur portable 54,9 kg ; smartphone 25,5 kg)." },
 	{ "I20c", "Devices with a factor of CO2e", "Appareils ayant un facteur d'émission", UNIT_PERCENT,
 	  MEASURE_CARBON_KNOWN, MEASURE_DISTRIBUTED, 0, EVERYWHERE,
-	  "The part of I03t that I20 covers; other types have no factor from a good source.",
+	  "The part of I03t that I20 covers. Other types of device have no emission factor from a "
+	  "reliable source.",
 	  "La part d'I03t que couvre I20 ; les autres types n'ont pas de facteur de bonne source." },
 	{ "I21", "Devices handed over as waste (WEEE)", "Appareils remis à la filière DEEE",
 	  UNIT_COUNT, MEASURE_WEEE, 0, 0, AT_WORKSHOP,
-	  "Devices named in hand-overs as waste, each cycle once.",
+	  "Devices handed over as waste, counted once per passage through the network.",
 	  "Appareils nommés dans les remises à la filière DEEE, une fois par passage dans le réseau." },
 	{ "I21k", "Weight handed over as waste (WEEE)", "Poids remis à la filière DEEE", UNIT_KG,
 	  MEASURE_WEEE_GRAMS, 0, 0, AT_WORKSHOP,
-	  "The weight of these hand-overs, pallets included.", "Le poids de ces remises, palettes "
+	  "The weight handed over as waste, pallets included.", "Le poids de ces remises, palettes "
 	  "comprises." },
 	{ "I23", "Given to low-income households per 10000 inhabitants",
 	  "Remis à des ménages modestes pour 10 000 habitants", UNIT_COUNT,
 	  MEASURE_FNE, 0, 0, FROM_ORIGIN | NEEDS_PEOPLE,
-	  "I03 by département of destination beside its inhabitants and its index of digital fragility "
-	  "(IFN), which trac indicators --population FILE reads from your files.",
+	  "I03 by département of destination, compared with its population and its digital "
+	  "fragility index (IFN), which trac indicators --population FILE reads from your files.",
 	  "I03 par département de destination, à côté de ses habitants et de son indice de fragilité "
 	  "numérique (IFN), que trac indicators --population FICHIER lit dans vos fichiers." },
 	{ "I24d", "Donors named", "Donateurs nommés", UNIT_COUNT, MEASURE_DONORS, 0, 0, FROM_ORIGIN,
-	  "Different donors that the collections of the period name.",
+	  "Distinct donors named in the collections of the period.",
 	  "Donateurs différents que nomment les collectes de la période." },
 	{ "I24c", "Types of donors without a name", "Types de donateurs sans nom", UNIT_COUNT,
 	  MEASURE_DONOR_TYPES, 0, 0, FROM_ORIGIN,
-	  "Types, such as company, of collections that name no donor.",
+	  "Distinct types of donor, such as company, in collections that name no donor.",
 	  "Types, comme entreprise, des collectes qui ne nomment pas de donateur." },
 	{ "I24p", "Active prescribers", "Prescripteurs actifs", UNIT_COUNT,
 	  MEASURE_PRESCRIBERS, 0, 0, EVERYWHERE,
-	  "Different prescribers, or types of them, that referred a household.",
+	  "Distinct prescribers, or types of prescriber, that referred a household.",
 	  "Prescripteurs différents, ou types de prescripteurs, qui ont orienté un ménage." },
 	{ "I25", "Mean solidarity price", "Prix solidaire moyen", UNIT_EUROS,
 	  MEASURE_PRICE, MEASURE_PRICED, 0, EVERYWHERE,
-	  "Prices of the sales at a solidarity price, out of their number.",
+	  "The total of the sales at a solidarity price, divided by their number.",
 	  "Prix des ventes solidaires, rapportés à leur nombre." },
 	{ "I25b", "Sold above the cap of the price", "Vendus au-dessus du plafond de prix", UNIT_COUNT,
 	  MEASURE_OVER_CAP, 0, 0, EVERYWHERE,
@@ -291,19 +307,19 @@ const struct figure figures[] = {
 	  "2022-1413." },
 	{ "I26", "Gifts among the devices collected", "Dons parmi les appareils collectés",
 	  UNIT_PERCENT, MEASURE_GIVEN, MEASURE_ACQUIRED_KNOWN, 0, FROM_ORIGIN,
-	  "Devices of I01 that were given, out of those of which an event says whether they were given or "
-	  "bought (acquired).",
+	  "Donated devices, as a share of the devices of I01 recorded as either donated or bought "
+	  "(field acquired).",
 	  "Appareils d'I01 reçus en don, sur ceux dont un événement dit s'ils ont été donnés ou achetés "
 	  "(acquired)." },
 	{ "I26u", "Left out of I26: not said how acquired", "Hors I26 : mode d'acquisition non précisé",
 	  UNIT_COUNT, MEASURE_ACQUIRED_UNKNOWN, 0, 0, FROM_ORIGIN,
-	  "Devices of I01 of which no event says whether they were given or bought.",
+	  "Devices of I01 for which it is not recorded whether they were donated or bought.",
 	  "Appareils d'I01 dont aucun événement ne dit s'ils ont été donnés ou achetés." },
 	{ "I27", "Returned to after-sales within a year",
 	  "Revenus au service après-vente dans l'année", UNIT_PERCENT,
 	  MEASURE_AFTER_SALES, MEASURE_HANDOVERS, 0, AT_WORKSHOP,
-	  "Hand-overs for good in the period after which the device came back for repair within 365 "
-	  "days.",
+	  "Permanent hand-overs in the period after which the device came back for repair within "
+	  "365 days.",
 	  "Remises définitives de la période après lesquelles l'appareil est revenu en réparation sous "
 	  "365 jours." },
 	{ "I28", "Ready in stock now", "Reconditionnés encore en stock aujourd'hui", UNIT_COUNT,
@@ -313,11 +329,12 @@ const struct figure figures[] = {
 	  "Appareils reconditionnés, stockés ou réservés qui ne sont pas partis, sans données à effacer." },
 	{ "I28a", "Days in stock: median", "Jours en stock : médiane", UNIT_DAYS,
 	  MEASURE_STOCK_MEDIAN, MEASURE_STOCK_BASE, 0, ALONG_WORKSHOP,
-	  "Days since these devices are ready.", "Jours depuis que ces appareils sont reconditionnés." },
+	  "Median number of days for which the devices in stock have been ready.",
+	  "Jours depuis que ces appareils sont reconditionnés." },
 	{ "I29", "Workshops that report", "Ateliers qui déclarent", UNIT_PERCENT,
 	  MEASURE_WORKSHOPS_REPORTING, MEASURE_WORKSHOPS, 0, 0,
-	  "Workshops with at least one event held here, out of the workshops admitted; hubs and the "
-	  "authority are none.",
+	  "Workshops with at least one event on this node, as a share of the admitted workshops. "
+	  "Hubs and the authority are not counted.",
 	  "Ateliers dont au moins un événement est présent ici, sur les ateliers admis ; ni hubs ni "
 	  "autorité." },
 	{ "I30", "Eligible cost (SIEG)", "Coûts éligibles (SIEG)", UNIT_EUROS,

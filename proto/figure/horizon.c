@@ -129,13 +129,13 @@ int horizon_parse(struct span text, struct horizon_text *out, struct fault *f)
 	bool same;
 	*out = (struct horizon_text){ .count = 0 };
 	if (start_parse(&rest, out) < 0 || logs_parse(rest, out) < 0)
-		return fault_set(f, FAULT_INPUT, "it is no horizon, as trac indicators --publish writes "
-				 "one, or was damaged");
+		return fault_set(f, FAULT_INPUT, "the file is damaged, or is not a snapshot "
+				 "(horizon.txt) written by trac indicators --publish");
 	buffer_init(&again, HORIZON_BYTES_MAX);
 	horizon_write(out, &again);
 	same = !again.failed && again.used == text.size && !memcmp(again.data, text.data,
 								   text.size);
 	buffer_clear(&again);
-	return same ? 0 : fault_set(f, FAULT_INPUT, "the horizon was changed after it was written: ask "
-				    "for the file again");
+	return same ? 0 : fault_set(f, FAULT_INPUT, "the snapshot was modified after it was "
+				    "written. Ask for the file again");
 }

@@ -29,20 +29,23 @@ static bool name_is_valid(const char *name)
 static int check(const struct publication *p, struct fault *f)
 {
 	if (!key_name_is_valid(p->origin, strlen(p->origin)))
-		return fault_set(f, FAULT_INPUT, "publication: its origin is not the name of a log");
+		return fault_set(f, FAULT_INPUT, "the publication does not name a valid log");
 	if (!has_form(p->made, "0000-00-00T00:00:00Z") || !has_form(p->from, "0000-00") ||
 	    !has_form(p->to, "0000-00") || strcmp(p->from, p->to) > 0)
-		return fault_set(f, FAULT_INPUT, "publication: its date or its months are malformed");
+		return fault_set(f, FAULT_INPUT, "the date or the months of the publication are "
+				 "malformed");
 	if (p->threshold > PUBLICATION_THRESHOLD_MAX)
-		return fault_set(f, FAULT_INPUT, "publication: the threshold is %u: at most %d",
+		return fault_set(f, FAULT_INPUT, "the threshold of the publication is %u, and the "
+				 "limit is %d",
 				 p->threshold, PUBLICATION_THRESHOLD_MAX);
 	if (p->count == 0 || p->count > PUBLICATION_FILES_MAX)
-		return fault_set(f, FAULT_INPUT, "publication: it names %u files: 1 to %d", p->count,
+		return fault_set(f, FAULT_INPUT, "the publication lists %u files, but must list 1 "
+				 "to %d", p->count,
 				 PUBLICATION_FILES_MAX);
 	for (unsigned i = 0; i < p->count; i++) {
 		if (!name_is_valid(p->file[i].name))
-			return fault_set(f, FAULT_INPUT, "publication: the name of a file holds other "
-					 "characters than letters, digits, '.', '-' and '_'");
+			return fault_set(f, FAULT_INPUT, "a file name in the publication contains "
+					 "characters other than letters, digits, '.', '-' and '_'");
 	}
 	return 0;
 }
@@ -58,7 +61,7 @@ int publication_write(const struct publication *p, struct buffer *out, struct fa
 		hex_write(hex, p->file[i].hash.b, HASH_SIZE);
 		write_format(out, "sha256:%s %s\n", hex, p->file[i].name);
 	}
-	return out->failed ? fault_set(f, FAULT_LIMIT, "publication: no room for its text") : 0;
+	return out->failed ? fault_set(f, FAULT_LIMIT, "the text of the publication is too long") : 0;
 }
 
 /* --- reading --- */
@@ -112,8 +115,8 @@ int publication_claim(struct span note, struct publication *out, struct fault *f
 	same = take_all(n.text, out) == 0 && publication_write(out, &again, f) == 0 &&
 		again.used == n.text.size && !memcmp(again.data, n.text.data, again.used);
 	buffer_clear(&again);
-	return same ? 0 : fault_set(f, FAULT_INPUT, "the text of the note is no publication of version "
-				    "1: it was damaged, or is of a newer version");
+	return same ? 0 : fault_set(f, FAULT_INPUT, "the signed text is not a publication of "
+				    "version 1. It is damaged, or comes from a newer version");
 }
 
 int publication_check(struct span note, const struct verifier *v, struct fault *f)
@@ -122,6 +125,6 @@ int publication_check(struct span note, const struct verifier *v, struct fault *
 	int known = note_parse(&n, note, f) < 0 ? -1 : note_check(&n, v, f);
 	if (known > 0)
 		return 0;
-	return known < 0 ? -1 : fault_set(f, FAULT_UNPROVED, "the publication is not signed by the key "
-					  "of \"%s\": do not trust who handed it over", v->name);
+	return known < 0 ? -1 : fault_set(f, FAULT_UNPROVED, "the publication is not signed by the "
+					  "key of \"%s\". Do not trust the sender", v->name);
 }

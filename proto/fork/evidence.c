@@ -27,19 +27,21 @@ int evidence_judge(const struct fork_evidence *e, struct fault *f)
 {
 	const struct checkpoint *a = &e->small.head, *b = &e->large.head;
 	if (strcmp(a->origin, b->origin))
-		return fault_set(f, FAULT_UNPROVED, "the evidence holds checkpoints of \"%.80s\" and of "
-				 "\"%.80s\": two logs are no fork of one", a->origin, b->origin);
+		return fault_set(f, FAULT_UNPROVED, "the evidence does not show a fork: its "
+				 "checkpoints belong to two different logs, \"%.80s\" and "
+				 "\"%.80s\"", a->origin, b->origin);
 	if (a->size > b->size || e->has_prefix != (a->size < b->size))
-		return fault_set(f, FAULT_UNPROVED, "the evidence against \"%s\" does not have the form "
-				 "that its sizes %" PRIu64 " and %" PRIu64 " ask for", a->origin,
+		return fault_set(f, FAULT_UNPROVED, "the evidence against \"%s\" is malformed for "
+				 "checkpoints of %" PRIu64 " and %" PRIu64 " entries", a->origin,
 				 a->size, b->size);
 	const struct hash *other = e->has_prefix ? &e->prefix : &b->root;
 	if (hash_equal(&a->root, other))
 		return fault_set(f, FAULT_UNPROVED, "the two checkpoints of \"%s\" agree: there is no fork",
 				 a->origin);
 	if (e->has_prefix && consistency_verify(a->size, b->size, &e->prefix, &b->root, &e->proof))
-		return fault_set(f, FAULT_UNPROVED, "the evidence against \"%s\" does not prove which "
-				 "history stands behind size %" PRIu64 ": nobody is accused", a->origin,
+		return fault_set(f, FAULT_UNPROVED, "the evidence against \"%s\" is inconclusive: "
+				 "it does not prove the log's history at %" PRIu64 " entries",
+				 a->origin,
 				 b->size);
 	return judge_common(e, f);
 }
@@ -51,7 +53,8 @@ static int check_branch(const struct evidence_branch *branch, const struct verif
 	if (checkpoint_open(&c, branch->note, v, f))
 		return -1;
 	if (c.size != branch->head.size || !hash_equal(&c.root, &branch->head.root))
-		return fault_set(f, FAULT_UNPROVED, "it is not what it is said to be");
+		return fault_set(f, FAULT_UNPROVED, "its size or root hash differs from what the "
+				 "evidence states");
 	return 0;
 }
 
@@ -90,9 +93,9 @@ int evidence_check_in(const struct fork_evidence *e, const struct registry *r, s
 		return fault_set(f, FAULT_UNPROVED, "the evidence is against \"%.80s\", which is no log "
 				 "of \"%s\"", e->small.head.origin, registry_network(r));
 	if (evidence_is_settled(e, r))
-		return fault_set(f, FAULT_UNPROVED, "the evidence against \"%.80s\" has a checkpoint "
-				 "by a key that guardians have replaced since, which settled the "
-				 "history that goes on: nobody is accused", e->small.head.origin);
+		return fault_set(f, FAULT_UNPROVED, "the evidence against \"%.80s\" no longer "
+				 "applies: the guardians have since replaced the key that signed "
+				 "it, and have chosen the valid history", e->small.head.origin);
 	return evidence_check_by(e, small, large, f);
 }
 
@@ -140,15 +143,15 @@ int evidence_write(const struct fork_evidence *e, struct buffer *out, struct fau
 		write_bytes(out, branch[i]->note.data, branch[i]->note.size);
 	}
 	write_common(e, out);
-	return out->failed ? fault_set(f, FAULT_FULL, "no memory for fork evidence") : 0;
+	return out->failed ? fault_set(f, FAULT_FULL, "not enough memory for fork evidence") : 0;
 }
 
 /* --- reading --- */
 
 static int cut_short(struct fault *f)
 {
-	return fault_set(f, FAULT_INPUT, "the evidence of a fork is cut or damaged: ask for the file "
-			 "again");
+	return fault_set(f, FAULT_INPUT, "the fork evidence is truncated or damaged. Ask for the "
+			 "file again");
 }
 
 static int read_hash(struct span line, struct hash *out)
@@ -233,8 +236,9 @@ int evidence_parse(struct fork_evidence *e, struct span bytes, struct fault *f)
 	memset(e, 0, sizeof *e);
 	if (bytes.size > EVIDENCE_BYTES_MAX || !span_take_line(&bytes, &line)
 	    || !span_take_word(&line, title) || line.size > 0)
-		return fault_set(f, FAULT_INPUT, "it does not begin with \"%s\", or is longer than %d "
-				 "bytes: it is no evidence of a fork", title, EVIDENCE_BYTES_MAX);
+		return fault_set(f, FAULT_INPUT, "the file is not fork evidence: it does not begin "
+				 "with \"%s\", or is longer than %d bytes",
+				 title, EVIDENCE_BYTES_MAX);
 	if (parse_prefix(e, &bytes) || parse_branch(&e->small, &bytes)
 	    || parse_branch(&e->large, &bytes) || parse_common(e, &bytes) || bytes.size > 0)
 		return cut_short(f);

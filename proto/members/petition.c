@@ -35,9 +35,9 @@ static int judge(const struct registry *r, const struct petition *p, int64_t now
 	    registry_check(r, (struct span){ statement->data, statement->used }, f))
 		return -1;
 	if (admitted_lately(r, p->hub, now_ms) >= PETITIONS_A_DAY)
-		return fault_set(f, FAULT_BUSY, "hub \"%s\" has had %d workshops admitted within 24 "
-				 "hours, the most it can by itself: it is asked again later; the "
-				 "authority's operator can admit more by their requests", p->hub,
+		return fault_set(f, FAULT_BUSY, "hub \"%s\" has reached its limit of %d admissions "
+				 "in 24 hours. The hub will retry later, or the authority's "
+				 "administrator can admit the workshop from its request", p->hub,
 				 PETITIONS_A_DAY);
 	return 0;
 }
@@ -50,11 +50,12 @@ int petition_judge(const struct registry *r, const char *from, struct span note,
 	if (petition_open(note, network, p, f))
 		return -1;
 	if (strcmp(network, registry_network(r)))
-		return fault_set(f, FAULT_REFUSED, "the petition is for the network %s, this is %s",
+		return fault_set(f, FAULT_REFUSED, "the hub's admission request is for the network "
+				 "%s, but this network is %s",
 				 network, registry_network(r));
 	if (strcmp(p->hub, from))
-		return fault_set(f, FAULT_REFUSED, "\"%s\" sent a petition of \"%s\": a hub sends its "
-				 "own", from, p->hub);
+		return fault_set(f, FAULT_REFUSED, "\"%s\" sent an admission request signed by "
+				 "\"%s\", but a hub may send only its own", from, p->hub);
 	if (judge(r, p, now_ms, statement, f)) {
 		buffer_reset(statement);
 		return -1;

@@ -99,14 +99,14 @@ static int reserve(struct registry *r, struct fault *f)
 {
 	if (r->count == MEMBERS_MAX || ARRAY_MORE(r->member, r->count, r->room))
 		return 0;
-	return fault_set(f, FAULT_FULL, "no memory for more than %u members: free some", r->count);
+	return fault_set(f, FAULT_FULL, "not enough memory for more than %u members", r->count);
 }
 
 static int reserve_closed(struct registry *r, struct fault *f)
 {
 	if (ARRAY_MORE(r->closed, r->closed_count, r->closed_room))
 		return 0;
-	return fault_set(f, FAULT_FULL, "no memory for more than %u closed logs: free some",
+	return fault_set(f, FAULT_FULL, "not enough memory for more than %u closed logs",
 			 r->closed_count);
 }
 
@@ -115,7 +115,7 @@ static int reserve_past(struct registry *r, struct fault *f)
 {
 	if (ARRAY_MORE(r->past, r->past_count + 1, r->past_room))
 		return 0;
-	return fault_set(f, FAULT_FULL, "no memory for more than %u earlier keys: free some",
+	return fault_set(f, FAULT_FULL, "not enough memory for more than %u earlier keys",
 			 r->past_count);
 }
 
@@ -169,8 +169,9 @@ int registry_apply(struct registry *r, uint64_t index, struct span statement, st
 {
 	struct change c;
 	if (index != r->size)
-		return fault_set(f, FAULT_INPUT, "entry %" PRIu64 " of the member log cannot follow "
-				 "%" PRIu64 " entries: ask for those between", index, r->size);
+		return fault_set(f, FAULT_INPUT, "entry %" PRIu64 " of the member log cannot "
+				 "follow %" PRIu64 " entries: the entries in between are missing",
+				 index, r->size);
 	/* reserve memory first, because the change borrows a member */
 	if (reserve(r, f) || reserve_closed(r, f) || reserve_past(r, f) ||
 	    registry_change(r, statement, &c, f))

@@ -26,18 +26,18 @@ static int check_new(const struct registry *r, const struct member *m, struct fa
 {
 	const struct member *other;
 	if (r->count + r->closed_count >= MEMBERS_MAX)
-		return fault_set(f, FAULT_LIMIT, "the network has %d members, the most it can hold: "
-				 "\"%s\" cannot be admitted", MEMBERS_MAX, m->name);
+		return fault_set(f, FAULT_LIMIT, "the network has %d members, which is the limit, "
+				 "so \"%s\" cannot be admitted", MEMBERS_MAX, m->name);
 	if (registry_find(r, BY_NAME, m->name))
-		return fault_set(f, FAULT_INPUT, "there is a member \"%s\" already: choose another "
-				 "name (member in tracd.conf), or, if it is that member set up anew, "
-				 "bring its keys back with trac restore", m->name);
+		return fault_set(f, FAULT_INPUT, "there is already a member named \"%s\". Choose "
+				 "another name (member in tracd.conf). If you are reinstalling "
+				 "that member, restore its keys with trac restore", m->name);
 	if (check_keys_free(r, m, f))
 		return -1;
 	other = m->cosigns ? find_cosign_key(r, m->cosign_key) : NULL;
 	if (other)
-		return fault_set(f, FAULT_INPUT, "the cosigning key of \"%s\" is that of \"%s\": "
-				 "make a new key", m->name, other->name);
+		return fault_set(f, FAULT_INPUT, "the cosigning key of \"%s\" is already used by "
+				 "\"%s\". Create a new key", m->name, other->name);
 	return 0;
 }
 
@@ -46,20 +46,20 @@ static int from_found(const struct registry *r, const Trac__Statement *s,
 {
 	const Trac__Found *found = s->found;
 	if (r->size > 0)
-		return fault_set(f, FAULT_INPUT, "the network is founded a second time: only entry 0 "
-				 "may do that");
+		return fault_set(f, FAULT_INPUT, "the member log founds the network a second time, "
+				 "which only entry 0 may do");
 	if (!found->network || strcmp(found->network, r->network))
-		return fault_set(f, FAULT_INPUT, "the member log is of network \"%.*s\", not of "
-				 "\"%s\": check the settings", NETWORK_MAX,
+		return fault_set(f, FAULT_INPUT, "the member log belongs to the network \"%.*s\", "
+				 "not \"%s\". Check the settings", NETWORK_MAX,
 				 found->network ? found->network : "", r->network);
 	if (member_from(&c->member, r->network, found->authority, f))
 		return -1;
 	if (c->member.role != TRAC__ROLE__AUTHORITY)
-		return fault_set(f, FAULT_INPUT, "the founder \"%s\" has not the role of authority: "
-				 "write the first statement again", c->member.name);
+		return fault_set(f, FAULT_INPUT, "the founder \"%s\" does not have the role of "
+				 "authority", c->member.name);
 	if (memcmp(c->member.key.key, r->verifier.key, KEY_SIZE))
-		return fault_set(f, FAULT_INPUT, "network \"%s\" was founded with another key than "
-				 "the configured one of its authority: check the settings", r->network);
+		return fault_set(f, FAULT_INPUT, "the network \"%s\" was founded with a different "
+				 "key from the one in authority.vkey. Check that file", r->network);
 	return 0;
 }
 
@@ -69,8 +69,9 @@ static int from_admit(const struct registry *r, const Trac__Statement *s,
 	if (member_from(&c->member, r->network, s->admit->member, f))
 		return -1;
 	if (c->member.role == TRAC__ROLE__AUTHORITY)
-		return fault_set(f, FAULT_INPUT, "\"%s\" asks for the role of authority, which only "
-				 "the founder has: admit a hub or a workshop", c->member.name);
+		return fault_set(f, FAULT_INPUT, "\"%s\" requests the role of authority, which "
+				 "only the founder can have. Admit it as a hub or a workshop",
+				 c->member.name);
 	if (check_new(r, &c->member, f))
 		return -1;
 	return s->admit->by || s->admit->has_signature ? check_petition(r, s->admit, c, f) : 0;
@@ -81,8 +82,8 @@ int change_target(const struct registry *r, const char *name, struct change *c,
 {
 	c->target = name ? registry_find(r, BY_NAME, name) : NULL;
 	if (!c->target)
-		return fault_set(f, FAULT_INPUT, "there is no member \"%.*s\": see the list of "
-				 "members", MEMBER_NAME_MAX, name ? name : "");
+		return fault_set(f, FAULT_INPUT, "there is no member \"%.*s\". Run trac members to "
+				 "list the members", MEMBER_NAME_MAX, name ? name : "");
 	c->member = *c->target;
 	return 0;
 }
@@ -94,15 +95,17 @@ static int from_revoke(const struct registry *r, const Trac__Statement *s,
 	if (change_target(r, revoke->name, c, f))
 		return -1;
 	if (c->target->role == TRAC__ROLE__AUTHORITY)
-		return fault_set(f, FAULT_INPUT, "\"%s\" is the authority, which cannot revoke "
-				 "itself: found a new network", c->target->name);
+		return fault_set(f, FAULT_INPUT, "\"%s\" is the authority and cannot revoke "
+				 "itself. To change the authority, found a new network",
+				 c->target->name);
 	if (!revoke->has_from_index || revoke->from_index == REVOKED_NEVER)
-		return fault_set(f, FAULT_INPUT, "the revocation of \"%s\" does not say from which "
-				 "entry: write it again", c->target->name);
+		return fault_set(f, FAULT_INPUT, "the revocation of \"%s\" does not specify the "
+				 "entry from which it applies", c->target->name);
 	/* a revocation cannot be weakened: only an earlier index is allowed */
 	if (revoke->from_index >= c->target->revoked_from)
-		return fault_set(f, FAULT_INPUT, "\"%s\" is revoked from entry %" PRIu64 " already: "
-				 "only an earlier one can follow", c->target->name,
+		return fault_set(f, FAULT_INPUT, "\"%s\" is already revoked from entry "
+				 "%" PRIu64 ". A new revocation must start at an earlier entry",
+				 c->target->name,
 				 c->target->revoked_from);
 	c->member.revoked_from = revoke->from_index;
 	return 0;
@@ -114,8 +117,8 @@ static int from_move(const struct registry *r, const Trac__Statement *s,
 	if (change_target(r, s->move->name, c, f))
 		return -1;
 	if (!member_may_link(c->target))
-		return fault_set(f, FAULT_INPUT, "\"%s\" is revoked and has no address any more: "
-				 "nothing to move", c->target->name);
+		return fault_set(f, FAULT_INPUT, "\"%s\" is revoked, so its address cannot be "
+				 "changed", c->target->name);
 	return member_addresses(&c->member, s->move->n_address, s->move->address, f);
 }
 
@@ -145,20 +148,21 @@ static int from_epoch(const struct registry *r, const Trac__Statement *s, struct
 	if (change_target(r, epoch->name, c, f))
 		return -1;
 	if (!member_may_link(c->target))
-		return fault_set(f, FAULT_INPUT, "\"%s\" is revoked: its log is not begun anew",
+		return fault_set(f, FAULT_INPUT, "\"%s\" is revoked and cannot start a new epoch",
 				 c->target->name);
 	if (!epoch->has_epoch || epoch->epoch != c->target->epoch + 1)
-		return fault_set(f, FAULT_INPUT, "\"%s\" is in epoch %u of its log: only %u can "
-				 "follow, not %u: have the request written again", c->target->name,
+		return fault_set(f, FAULT_INPUT, "\"%s\" is in epoch %u of its log, so the next "
+				 "epoch must be %u, not %u. Ask for a new request", c->target->name,
 				 c->target->epoch, c->target->epoch + 1, epoch->epoch);
 	if (epoch->epoch > EPOCHS_MAX || r->count + r->closed_count >= MEMBERS_MAX)
-		return fault_set(f, FAULT_LIMIT, "the log of \"%s\" cannot be begun anew: %d epochs a "
-				 "member and %d logs of all are the most there can be: admit it under "
+		return fault_set(f, FAULT_LIMIT, "\"%s\" cannot start a new epoch: the limits are "
+				 "%d epochs per member and %d logs in the network. Admit it under "
 				 "another name", c->target->name, EPOCHS_MAX, MEMBERS_MAX);
 	if (!epoch->has_last_size || !epoch->has_last_root || epoch->last_root.len != HASH_SIZE ||
 	    epoch->last_size > ENTRIES_MAX)
-		return fault_set(f, FAULT_INPUT, "the epoch of \"%s\" does not say at which size and "
-				 "root its log ended: have the request written again",
+		return fault_set(f, FAULT_INPUT, "the new epoch of \"%s\" does not specify the "
+				 "size and root hash at which the previous log ended. Ask for a "
+				 "new request",
 				 c->target->name);
 	return close_log(r, epoch, c, f);
 }
@@ -196,14 +200,14 @@ static int change_of(const struct registry *r, const Trac__Statement *s,
 	memset(c, 0, sizeof *c);
 	c->kind = s->body_case;
 	if (!type)
-		return fault_set(f, FAULT_INPUT, "the statement says nothing that this version "
-				 "knows: update this program");
+		return fault_set(f, FAULT_INPUT, "the member log contains a kind of statement that "
+				 "this version does not know. Update this program");
 	if (!s->has_time_ms || s->time_ms < 0)
-		return fault_set(f, FAULT_INPUT, "the statement %s has no time: write it again",
+		return fault_set(f, FAULT_INPUT, "the statement %s in the member log has no date",
 				 type->name);
 	if (r->size == 0 && s->body_case != TRAC__STATEMENT__BODY_FOUND)
-		return fault_set(f, FAULT_INPUT, "the member log begins with %s, not with Found: "
-				 "ask for it again", type->name);
+		return fault_set(f, FAULT_INPUT, "the member log is invalid: it begins with %s "
+				 "instead of the founding statement", type->name);
 	if (type->change(r, s, c, f))
 		return -1;
 	c->closed.closed_ms = s->time_ms;
@@ -220,8 +224,8 @@ int registry_change(const struct registry *r, struct span statement, struct chan
 	Trac__Statement *s;
 	int rc;
 	if (statement.size > ENTRY_SIZE_MAX)
-		return fault_set(f, FAULT_INPUT, "the statement has %zu bytes, at most %d are taken: "
-				 "write it again", statement.size, ENTRY_SIZE_MAX);
+		return fault_set(f, FAULT_INPUT, "the statement for the member log has %zu bytes, "
+				 "and the limit is %d", statement.size, ENTRY_SIZE_MAX);
 	s = unpack(&trac__statement__descriptor, statement, UNPACK_STRICT, f);
 	if (!s)
 		return -1;

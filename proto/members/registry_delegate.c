@@ -33,15 +33,15 @@ static bool is_code(const char *text, size_t least, size_t most)
 static int take_departments(struct member *m, const Trac__Delegate *d, struct fault *f)
 {
 	if (d->n_department == 0 || d->n_department > DEPARTMENTS_MAX)
-		return fault_set(f, FAULT_INPUT, "region %s is said to have %zu départements, where 1 "
-				 "to %d can be: write it again", d->region, d->n_department,
+		return fault_set(f, FAULT_INPUT, "the delegation of region %s lists %zu "
+				 "départements, but must list 1 to %d", d->region, d->n_department,
 				 DEPARTMENTS_MAX);
 	for (; m->department_count < d->n_department; m->department_count++) {
 		const char *code = d->department[m->department_count];
 
 		if (!is_code(code, 2, DEPARTMENT_SIZE))
-			return fault_set(f, FAULT_INPUT, "a département of region %s is not an INSEE "
-					 "code: write it again", d->region);
+			return fault_set(f, FAULT_INPUT, "the delegation of region %s lists a "
+					 "département that is not an INSEE code", d->region);
 		snprintf(m->department[m->department_count], sizeof m->department[0], "%s", code);
 	}
 	return 0;
@@ -55,16 +55,16 @@ int change_delegate(const struct registry *r, const Trac__Statement *s, struct c
 	if (change_target(r, d->hub, c, f))
 		return -1;
 	if (m->role != TRAC__ROLE__HUB || !member_may_link(m))
-		return fault_set(f, FAULT_INPUT, "\"%s\" is no hub, or is revoked: a region is delegated "
-				 "to a hub", m->name);
+		return fault_set(f, FAULT_INPUT, "a region can be delegated only to a hub, and "
+				 "\"%s\" is not a hub or is revoked", m->name);
 	memset(m->region, 0, sizeof m->region);
 	memset(m->department, 0, sizeof m->department);
 	m->department_count = 0;
 	if (!d->region || !d->region[0])
 		return 0;
 	if (!is_code(d->region, REGION_SIZE, REGION_SIZE))
-		return fault_set(f, FAULT_INPUT, "\"%.8s\" is not the INSEE code of a region, two "
-				 "digits: write it again", d->region);
+		return fault_set(f, FAULT_INPUT, "\"%.8s\" is not the two-digit INSEE code of a "
+				 "region", d->region);
 	snprintf(m->region, sizeof m->region, "%s", d->region);
 	return take_departments(m, d, f);
 }
@@ -75,19 +75,21 @@ int check_petition(const struct registry *r, const Trac__Admit *admit, struct ch
 	const struct member *hub = admit->by ? registry_find(r, BY_NAME, admit->by) : NULL;
 	struct member *m = &c->member;
 	if (!hub)
-		return fault_set(f, FAULT_INPUT, "\"%s\" is to be admitted for a hub that is no member: "
-				 "see the list of members", m->name);
+		return fault_set(f, FAULT_INPUT, "the hub that asks to admit \"%s\" is not a "
+				 "member. Run trac members to list the members", m->name);
 	if (m->role != TRAC__ROLE__WORKSHOP)
-		return fault_set(f, FAULT_REFUSED, "hub \"%s\" asks to admit \"%s\", which is no "
-				 "workshop: that is for the authority alone", hub->name, m->name);
+		return fault_set(f, FAULT_REFUSED, "hub \"%s\" cannot admit \"%s\", which is not a "
+				 "workshop. Only the authority can", hub->name, m->name);
 	if (!member_may_admit(hub, m->commune))
-		return fault_set(f, FAULT_REFUSED, "hub \"%s\" asks to admit \"%s\" of commune %s, which "
-				 "is in no region that was delegated to it: ask the authority",
+		return fault_set(f, FAULT_REFUSED, "hub \"%s\" cannot admit \"%s\": commune %s is "
+				 "outside the regions delegated to that hub. Send the request to "
+				 "the authority",
 				 hub->name, m->name, m->commune[0] ? m->commune : "unknown");
 	if (admit->signature.len != SIGNATURE_SIZE ||
 	    petition_check(r->network, hub, m, admit->signature.data, f))
-		return fault_set(f, FAULT_UNPROVED, "the petition for \"%s\" is not signed by the key of "
-				 "hub \"%s\": have it written again", m->name, hub->name);
+		return fault_set(f, FAULT_UNPROVED, "the admission request for \"%s\" is not "
+				 "signed by the key of hub \"%s\". The hub must send a new request",
+				 m->name, hub->name);
 	snprintf(m->by, sizeof m->by, "%s", hub->name);
 	return 0;
 }

@@ -46,8 +46,8 @@ int registry_check_head(const struct registry *r, const struct log_id *log, cons
 	const struct verifier *key = registry_key(r, log, h->c.size);
 	struct verifier by;
 	if (!key)
-		return fault_set(f, FAULT_UNPROVED, "the checkpoint is of \"%s\", which is no log of "
-				 "\"%s\"", h->c.origin, r->network);
+		return fault_set(f, FAULT_UNPROVED, "the checkpoint belongs to \"%s\", which is "
+				 "not a log of \"%s\"", h->c.origin, r->network);
 	by = *key;
 	if (log_equal(&r->log, log) && key == &r->verifier)
 		succession_follow(h->note.text, r->network, h->c.size, r->size, &r->guardians, &by);
@@ -147,14 +147,14 @@ int check_keys_free(const struct registry *r, const struct member *m, struct fau
 {
 	const struct member *other = owner_of_sign_key(r, m->key.key);
 	if (other)
-		return fault_set(f, FAULT_INPUT, "the signing key of \"%s\" is that of \"%s\": make "
-				 "a new key", m->name, other->name);
+		return fault_set(f, FAULT_INPUT, "the signing key of \"%s\" is already used by "
+				 "\"%s\". Create a new key", m->name, other->name);
 	other = registry_by_link_key(r, m->link_key);
 	/* a member that others dial keeps its link key when its signing key changes */
 	if (other && (strcmp(other->name, m->name) ||
 		      memcmp(other->link_key, m->link_key, LINK_KEY_SIZE)))
-		return fault_set(f, FAULT_INPUT, "the link key of \"%s\" is that of \"%s\": make a "
-				 "new key", m->name, other->name);
+		return fault_set(f, FAULT_INPUT, "the link key of \"%s\" is already used by "
+				 "\"%s\". Create a new key", m->name, other->name);
 	return 0;
 }
 
@@ -193,19 +193,20 @@ static int rekey(const struct registry *r, struct change *c, uint64_t from,
 	const struct member *now = c->target;
 	struct member *m = &c->member;
 	if (now->rotations >= ROTATIONS_MAX || r->past_count + 2 > MEMBERS_MAX)
-		return fault_set(f, FAULT_LIMIT, "the keys of \"%s\" cannot be changed again: %d times "
-				 "a member and %d of all are the most there can be: begin a new epoch "
+		return fault_set(f, FAULT_LIMIT, "the keys of \"%s\" cannot be changed again: the "
+				 "limits are %d changes per member and %d in the network. Admit it "
 				 "under another name", now->name, ROTATIONS_MAX, MEMBERS_MAX);
 	if (from < rotated_at(r, &now->log))
-		return fault_set(f, FAULT_INPUT, "the keys of \"%s\" were changed at %" PRIu64
-				 " entries already: a change at %" PRIu64 " cannot follow", now->name,
+		return fault_set(f, FAULT_INPUT, "the keys of \"%s\" were already changed at "
+				 "%" PRIu64 " entries, so they cannot now be changed at %" PRIu64,
+				 now->name,
 				 rotated_at(r, &now->log), from);
 	if (verifier_init(&m->key, now->origin, KEY_ED25519, sign_key, f))
 		return -1;
 	memcpy(m->link_key, link_key, LINK_KEY_SIZE);
 	if (now->cosigns && !memcmp(now->cosign_key, sign_key, KEY_SIZE))
-		return fault_set(f, FAULT_INPUT, "the new key of \"%s\" is the one that it cosigns "
-				 "with: make a key for each", now->name);
+		return fault_set(f, FAULT_INPUT, "the new key of \"%s\" is the same as its "
+				 "cosigning key. Create a separate key for each use", now->name);
 	if (check_keys_free(r, m, f))
 		return -1;
 	if (memcmp(link_key, now->link_key, LINK_KEY_SIZE))
@@ -222,16 +223,17 @@ int change_rotate(const struct registry *r, const Trac__Statement *s, struct cha
 	if (change_target(r, rotate->name, c, f))
 		return -1;
 	if (!member_may_link(c->target))
-		return fault_set(f, FAULT_INPUT, "\"%s\" is revoked: its keys are not changed any more",
+		return fault_set(f, FAULT_INPUT, "\"%s\" is revoked, so its keys cannot be changed",
 				 c->target->name);
 	if (c->target->role == TRAC__ROLE__AUTHORITY)
-		return fault_set(f, FAULT_INPUT, "\"%s\" is the authority: only its guardians name its "
-				 "next key", c->target->name);
+		return fault_set(f, FAULT_INPUT, "\"%s\" is the authority, whose key only its "
+				 "guardians can replace", c->target->name);
 	if (!rotate->has_from_index || rotate->from_index > ENTRIES_MAX ||
 	    rotate->sign_key.len != KEY_SIZE || rotate->link_key.len != LINK_KEY_SIZE ||
 	    is_zero(&rotate->link_key))
-		return fault_set(f, FAULT_INPUT, "the new keys of \"%s\" are not of %d bytes each, or "
-				 "it is not said from which size on: have the request written again",
+		return fault_set(f, FAULT_INPUT, "the request of \"%s\" lacks new keys of %d "
+				 "bytes, or the log size from which they apply. Ask for a new "
+				 "request",
 				 c->target->name, KEY_SIZE);
 	return rekey(r, c, rotate->from_index, rotate->sign_key.data, rotate->link_key.data, f);
 }
@@ -240,8 +242,9 @@ int change_guardians(const struct registry *r, const Trac__Statement *s, struct 
 		     struct fault *f)
 {
 	if (r->succession_count >= SUCCESSIONS_MAX)
-		return fault_set(f, FAULT_LIMIT, "the authority's key was changed %d times, which is "
-				 "the most: guardians could do nothing", SUCCESSIONS_MAX);
+		return fault_set(f, FAULT_LIMIT, "the authority's key has been replaced %d times, "
+				 "which is the limit, so guardians could not replace it again",
+				 SUCCESSIONS_MAX);
 	c->guards = true;
 	return guardians_from(&c->guardians, s->guardians, r->network, &r->verifier, f);
 }
@@ -260,12 +263,13 @@ int change_succeed(const struct registry *r, const Trac__Statement *s, struct ch
 	if (succession_from(&c->succession, succeed, r->network, &r->guardians, f))
 		return -1;
 	if (c->succession.from != r->size)
-		return fault_set(f, FAULT_INPUT, "the succession was signed for entry %" PRIu64 " of the "
-				 "member log, which has %" PRIu64 ": have it written and signed again",
+		return fault_set(f, FAULT_INPUT, "the succession was signed for entry %" PRIu64 " "
+				 "of the member log, which now has %" PRIu64 " entries. Create the "
+				 "succession again and have it signed",
 				 c->succession.from, r->size);
 	if (is_zero(&succeed->link_key))
-		return fault_set(f, FAULT_INPUT, "the authority's new link key is all zero: have the "
-				 "succession written again");
+		return fault_set(f, FAULT_INPUT, "the authority's new link key consists only of "
+				 "zeros. Create the succession again");
 	c->target = authority_of(r);
 	c->member = *c->target;
 	if (rekey(r, c, c->succession.own, c->succession.sign_key, c->succession.link_key, f))

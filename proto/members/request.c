@@ -52,8 +52,8 @@ static void write_fields(struct buffer *out, const char *network, const struct m
 int request_role(const struct member *m, struct fault *f)
 {
 	if (m->role >= ROLE_COUNT || !request_roles[m->role])
-		return fault_set(f, FAULT_INPUT, "\"%s\" may ask to be a hub or a workshop only: "
-				 "choose one of them", m->name);
+		return fault_set(f, FAULT_INPUT, "\"%s\" can request only the role of hub or "
+				 "workshop", m->name);
 	return 0;
 }
 
@@ -73,7 +73,7 @@ int request_write(struct buffer *out, const char *network, const struct member *
 	write_format(&text, REQUEST_FIRST_LINE "\n");
 	write_fields(&text, network, &full);
 	if (text.failed) {
-		fault_set(f, FAULT_FULL, "no memory for the request of \"%s\": free some", full.name);
+		fault_set(f, FAULT_FULL, "not enough memory for the request of \"%s\"", full.name);
 		goto out;
 	}
 	rc = note_sign(out, (struct span){ text.data, text.used }, s, f);
@@ -218,11 +218,11 @@ static int parse_type(struct draft *d, struct span *text, const struct line_type
 		seen++;
 	}
 	if (taken < 0)
-		return fault_set(f, FAULT_INPUT, "the line \"%s\" of the request is not as it must be: "
-				 "have it written again", type->key);
+		return fault_set(f, FAULT_INPUT, "the line \"%s\" of the request is malformed. Ask "
+				 "for a new request", type->key);
 	if (seen < type->least)
-		return fault_set(f, FAULT_INPUT, "the request has no line \"%s\" where it belongs: "
-				 "have it written again", type->key);
+		return fault_set(f, FAULT_INPUT, "the line \"%s\" of the request is missing or out "
+				 "of place. Ask for a new request", type->key);
 	return 0;
 }
 
@@ -234,8 +234,8 @@ int request_begin(struct note *n, struct span note, const char *line, const char
 	if (note_parse(n, note, f))
 		return -1;
 	if (text->size <= size || memcmp(text->data, line, size) || text->data[size] != '\n')
-		return fault_set(f, FAULT_INPUT, "the first line is not \"%s\": this is %s, or one of "
-				 "a newer version", line, what);
+		return fault_set(f, FAULT_INPUT, "the first line is not \"%s\": this is %s, or it "
+				 "comes from a newer version", line, what);
 	text->data += size + 1;
 	text->size -= size + 1;
 	return 0;
@@ -250,8 +250,8 @@ int request_signed(const struct note *n, const char *name, const uint8_t key[KEY
 		return -1;
 	known = note_check(n, &v, f);
 	if (known == 0)
-		return fault_set(f, FAULT_UNPROVED, "the request of \"%s\" is not signed by %s: "
-				 "have it written again", name, which);
+		return fault_set(f, FAULT_UNPROVED, "the request of \"%s\" is not signed by %s. "
+				 "Ask for a new request", name, which);
 	return known < 0 ? -1 : 0;
 }
 
@@ -262,8 +262,8 @@ static int parse_fields(struct draft *d, struct span text, struct fault *f)
 			return -1;
 	}
 	if (text.size > 0)
-		return fault_set(f, FAULT_INPUT, "the request has a line that is unknown, repeated or "
-				 "out of place: have it written again");
+		return fault_set(f, FAULT_INPUT, "the request has a line that is unknown, repeated "
+				 "or out of place. Ask for a new request");
 	return 0;
 }
 
@@ -274,7 +274,8 @@ int request_open(struct span note, char network[NETWORK_MAX + 1],
 	struct note n;
 	int known;
 	memset(m, 0, sizeof *m);
-	if (request_begin(&n, note, REQUEST_FIRST_LINE, FAULT_WORDS("no request for admission"), f))
+	if (request_begin(&n, note, REQUEST_FIRST_LINE, FAULT_WORDS(
+		"not a request for admission"), f))
 		return -1;
 	if (parse_fields(&d, n.text, f) || note_parse(&n, note, f))
 		return -1;
@@ -284,8 +285,8 @@ int request_open(struct span note, char network[NETWORK_MAX + 1],
 	if (known < 0)
 		return -1;
 	if (known == 0)
-		return fault_set(f, FAULT_UNPROVED, "the request of \"%s\" is not signed by its own "
-				 "key: have it written again", m->origin);
+		return fault_set(f, FAULT_UNPROVED, "the request of \"%s\" is not signed by its "
+				 "own key. Ask for a new request", m->origin);
 	memcpy(network, d.network, sizeof d.network);
 	return 0;
 }
@@ -305,12 +306,12 @@ int petition_write(struct buffer *out, const char *network, const struct member 
 	struct buffer text;
 	int rc;
 	if (m->role != TRAC__ROLE__WORKSHOP || !member_may_admit(hub, m->commune))
-		return fault_set(f, FAULT_REFUSED, "\"%s\" of commune %s is no workshop of a region "
-				 "that was delegated to \"%s\": send the request to the authority",
+		return fault_set(f, FAULT_REFUSED, "\"%s\" (commune %s) is not a workshop in a "
+				 "region delegated to \"%s\". Send the request to the authority",
 				 m->name, m->commune[0] ? m->commune : "unknown", hub->name);
 	buffer_init(&text, NOTE_BYTES_MAX);
 	petition_text(&text, network, hub->name, m);
-	rc = text.failed ? fault_set(f, FAULT_FULL, "no memory for the petition: free some") :
+	rc = text.failed ? fault_set(f, FAULT_FULL, "not enough memory for the admission request") :
 		note_sign(out, (struct span){ text.data, text.used }, s, f);
 	buffer_clear(&text);
 	return rc;
@@ -324,7 +325,8 @@ int petition_open(struct span note, char network[NETWORK_MAX + 1], struct petiti
 	uint8_t bytes[4 + SIGNATURE_SIZE];
 	struct note n;
 	memset(p, 0, sizeof *p);
-	if (request_begin(&n, note, PETITION_FIRST_LINE, FAULT_WORDS("no petition"), f) ||
+	if (request_begin(&n, note, PETITION_FIRST_LINE, FAULT_WORDS(
+		"not an admission request from a hub"), f) ||
 	    request_line(&n.text, "hub", hub, f))
 		return -1;
 	if (!member_name_is_valid(hub))
@@ -335,8 +337,8 @@ int petition_open(struct span note, char network[NETWORK_MAX + 1], struct petiti
 		return -1;
 	if (n.count != 1 || base64_read(bytes, sizeof bytes, (const char *)n.line[0].base64.data,
 					n.line[0].base64.size) != (long)sizeof bytes)
-		return fault_set(f, FAULT_UNPROVED, "the petition has not the one signature of its hub: "
-				 "have it written again");
+		return fault_set(f, FAULT_UNPROVED, "the admission request must have exactly one "
+				 "signature, that of its hub");
 	memcpy(p->signature, bytes + 4, SIGNATURE_SIZE);
 	memcpy(network, d.network, sizeof d.network);
 	return 0;
@@ -349,7 +351,7 @@ int petition_check(const char *network, const struct member *hub, const struct m
 	int rc;
 	buffer_init(&text, NOTE_BYTES_MAX);
 	petition_text(&text, network, hub->name, m);
-	rc = text.failed ? fault_set(f, FAULT_FULL, "no memory for a petition: free some") :
+	rc = text.failed ? fault_set(f, FAULT_FULL, "not enough memory for the admission request") :
 		verifier_check(&hub->key, (struct span){ text.data, text.used }, signature);
 	buffer_clear(&text);
 	return rc;

@@ -22,7 +22,7 @@ int epoch_request_write(struct buffer *out, const struct epoch_request *q, const
 	buffer_init(&text, NOTE_BYTES_MAX);
 	write_format(&text, FIRST_LINE "\nnetwork %s\nname %s\nepoch %u\nsize %" PRIu64 "\nroot %s\n"
 		     "reason %s\n", q->network, q->name, q->epoch, q->size, root, q->reason);
-	rc = text.failed ? fault_set(f, FAULT_FULL, "no memory for the request: free some") :
+	rc = text.failed ? fault_set(f, FAULT_FULL, "not enough memory for the request") :
 		note_sign(out, (struct span){ text.data, text.used }, s, f);
 	buffer_clear(&text);
 	return rc;
@@ -36,12 +36,12 @@ int request_line(struct span *text, const char *key, char value[REQUEST_VALUE_MA
 	size_t size;
 	if (!end || text->size <= head + 1 || memcmp(text->data, key, head) ||
 	    text->data[head] != ' ' || end <= text->data + head + 1)
-		return fault_set(f, FAULT_INPUT, "the request has no line \"%s\" where it belongs: have it "
-				 "written again", key);
+		return fault_set(f, FAULT_INPUT, "the line \"%s\" of the request is missing or out "
+				 "of place. Ask for a new request", key);
 	size = (size_t)(end - text->data) - head - 1;
 	if (size > REQUEST_VALUE_MAX)
-		return fault_set(f, FAULT_INPUT, "the line \"%s\" of the request is too long: have it "
-				 "written again", key);
+		return fault_set(f, FAULT_INPUT, "the line \"%s\" of the request is too long. Ask "
+				 "for a new request", key);
 	memcpy(value, text->data + head + 1, size);
 	value[size] = '\0';
 	text->size -= (size_t)(end + 1 - text->data);
@@ -64,8 +64,8 @@ int request_number(const char *value, uint64_t most, uint64_t *to)
 
 int request_bad(const char *key, struct fault *f)
 {
-	return fault_set(f, FAULT_INPUT, "the line \"%s\" of the request is not as it must be: have it "
-			 "written again", key);
+	return fault_set(f, FAULT_INPUT, "the line \"%s\" of the request is malformed. Ask for a "
+			 "new request", key);
 }
 
 static int parse_log(struct span *text, struct epoch_request *q, struct fault *f)
@@ -112,7 +112,7 @@ int epoch_request_open(struct span note, struct epoch_request *q, struct fault *
 	char value[REQUEST_VALUE_MAX + 1];
 	struct note n;
 	memset(q, 0, sizeof *q);
-	if (request_begin(&n, note, FIRST_LINE, FAULT_WORDS("no request for a new epoch"), f) ||
+	if (request_begin(&n, note, FIRST_LINE, FAULT_WORDS("not a request for a new epoch"), f) ||
 	    request_who(&n.text, q->network, q->name, f) || parse_log(&n.text, q, f) ||
 	    request_line(&n.text, "reason", value, f))
 		return -1;

@@ -41,7 +41,7 @@ int rotation_write(struct buffer *out, const struct rotation *q, const struct si
 		     "\nsign-key %s\nlink-key %s\n", q->network, q->name, q->from, sign_key,
 		     link_key);
 	bytes = (struct span){ text.data, text.used };
-	rc = text.failed ? fault_set(f, FAULT_FULL, "no memory for the request: free some") :
+	rc = text.failed ? fault_set(f, FAULT_FULL, "not enough memory for the request") :
 		note_sign(out, bytes, now, f) || note_add(out, bytes, next, f) ? -1 : 0;
 	buffer_clear(&text);
 	return rc;
@@ -51,7 +51,8 @@ int rotation_open(struct span note, struct rotation *q, struct fault *f)
 {
 	struct note n;
 	memset(q, 0, sizeof *q);
-	if (request_begin(&n, note, ROTATION_FIRST_LINE, FAULT_WORDS("no request for new keys"), f) ||
+	if (request_begin(&n, note, ROTATION_FIRST_LINE, FAULT_WORDS(
+		"not a request for new keys"), f) ||
 	    request_who(&n.text, q->network, q->name, f) ||
 	    take_size(&n.text, "from", &q->from, f) ||
 	    take_key(&n.text, "sign-key", q->sign_key, f) ||
@@ -77,7 +78,7 @@ int succession_open(struct span note, char network[NETWORK_MAX + 1], struct succ
 {
 	struct note n;
 	memset(q, 0, sizeof *q);
-	if (request_begin(&n, note, SUCCESSION_FIRST_LINE, FAULT_WORDS("no succession"), f) ||
+	if (request_begin(&n, note, SUCCESSION_FIRST_LINE, FAULT_WORDS("not a succession"), f) ||
 	    request_who(&n.text, network, NULL, f) || take_size(&n.text, "from", &q->from, f) ||
 	    take_size(&n.text, "own", &q->own, f) ||
 	    take_key(&n.text, "sign-key", q->sign_key, f) ||

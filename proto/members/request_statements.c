@@ -18,7 +18,7 @@ int statement_write(struct buffer *out, Trac__Statement *s, int64_t time_ms, str
 	s->time_ms = time_ms;
 	pack(s, out);
 	if (out->failed)
-		return fault_set(f, FAULT_FULL, "no room for the statement: free some memory");
+		return fault_set(f, FAULT_FULL, "not enough memory for the statement");
 	return 0;
 }
 
@@ -107,11 +107,11 @@ int revoke_write(struct buffer *out, const char *name, uint64_t from_index,
 	Trac__Revoke revoke = TRAC__REVOKE__INIT;
 	Trac__Statement s = TRAC__STATEMENT__INIT;
 	if (!member_name_is_valid(name))
-		return fault_set(f, FAULT_INPUT, "the name to revoke is not that of a member: see the "
-				 "list of members");
+		return fault_set(f, FAULT_INPUT, "the name to revoke is not a member's name. Run "
+				 "trac members to list the members");
 	if (reason > TRAC__REVOKE_REASON__MISBEHAVED)
-		return fault_set(f, FAULT_INPUT, "the reason %u to revoke \"%s\" is unknown: choose "
-				 "one of those listed", reason, name);
+		return fault_set(f, FAULT_INPUT, "unknown reason %u for revoking \"%s\"",
+				 reason, name);
 	revoke.name = (char *)name;
 	revoke.has_from_index = 1;
 	revoke.from_index = from_index;
@@ -125,7 +125,8 @@ int revoke_write(struct buffer *out, const char *name, uint64_t from_index,
 static int check_name(const char *name, struct fault *f)
 {
 	return member_name_is_valid(name) ? 0 :
-		fault_set(f, FAULT_INPUT, "the name is not that of a member: see the list of members");
+		fault_set(f, FAULT_INPUT, "this is not a member's name. Run trac members to list "
+			  "the members");
 }
 
 int move_write(struct buffer *out, const char *name, size_t count, char *const *address,

@@ -41,8 +41,9 @@ static int guardians_form(struct guardians *g, const Trac__Guardians *m, struct 
 	memset(g, 0, sizeof *g);
 	if (!m || m->n_key == 0 || m->n_key > GUARDIANS_MAX || m->needs == 0 ||
 	    m->needs > m->n_key)
-		return fault_set(f, FAULT_INPUT, "guardians are 1 to %d keys, of which 1 to all are "
-				 "needed: name them again", GUARDIANS_MAX);
+		return fault_set(f, FAULT_INPUT, "name 1 to %d guardians, and require the "
+				 "signatures of at least one and at most all of them",
+				 GUARDIANS_MAX);
 	g->needs = m->needs;
 	for (; g->count < m->n_key; g->count++) {
 		const ProtobufCBinaryData *key = &m->key[g->count];
@@ -52,15 +53,16 @@ static int guardians_form(struct guardians *g, const Trac__Guardians *m, struct 
 					 "the guardians again", g->count + 1, KEY_SIZE);
 		for (unsigned i = 0; i < g->count; i++) {
 			if (!memcmp(g->key[i], key->data, KEY_SIZE))
-				return fault_set(f, FAULT_INPUT, "guardians %u and %u have one key, "
-						 "which would count twice: name another", i + 1,
+				return fault_set(f, FAULT_INPUT, "guardians %u and %u have the "
+						 "same key. Each guardian needs a different key",
+						 i + 1,
 						 g->count + 1);
 		}
 		memcpy(g->key[g->count], key->data, KEY_SIZE);
 	}
 	if (!m->has_signature || m->signature.len != SIGNATURE_SIZE)
-		return fault_set(f, FAULT_INPUT, "the guardians are not signed by the authority: name "
-				 "them again");
+		return fault_set(f, FAULT_INPUT, "the list of guardians is not signed by the "
+				 "authority. Name the guardians again");
 	memcpy(g->signature, m->signature.data, SIGNATURE_SIZE);
 	return 0;
 }
@@ -77,8 +79,8 @@ int guardians_from(struct guardians *g, const Trac__Guardians *message, const ch
 	rc = text.failed ? -1 : verifier_check(authority, (struct span){ text.data, text.used },
 					       g->signature);
 	buffer_clear(&text);
-	return rc ? fault_set(f, FAULT_UNPROVED, "the guardians are not signed by the key of the "
-			      "authority: have it name them again") : 0;
+	return rc ? fault_set(f, FAULT_UNPROVED, "the list of guardians is not signed by the "
+			      "authority's key. The authority must name them again") : 0;
 }
 
 static int succession_form(struct succession *s, const Trac__Succeed *m, struct fault *f)
@@ -87,15 +89,15 @@ static int succession_form(struct succession *s, const Trac__Succeed *m, struct 
 	if (!m || !m->has_from_index || !m->has_own_index || m->from_index > ENTRIES_MAX ||
 	    m->own_index > ENTRIES_MAX || m->sign_key.len != KEY_SIZE ||
 	    m->link_key.len != KEY_SIZE)
-		return fault_set(f, FAULT_INPUT, "the succession does not say from which sizes on, and "
-				 "with which keys: have it written again");
+		return fault_set(f, FAULT_INPUT, "the succession does not specify the new keys, or "
+				 "the log sizes from which they apply. Create it again");
 	s->from = m->from_index;
 	s->own = m->own_index;
 	memcpy(s->sign_key, m->sign_key.data, KEY_SIZE);
 	memcpy(s->link_key, m->link_key.data, KEY_SIZE);
 	if (m->n_signature > GUARDIANS_MAX)
-		return fault_set(f, FAULT_INPUT, "the succession has %zu signatures, at most %d are "
-				 "taken: leave some out", m->n_signature, GUARDIANS_MAX);
+		return fault_set(f, FAULT_INPUT, "the succession has %zu signatures, at most %d "
+				 "are accepted: leave some out", m->n_signature, GUARDIANS_MAX);
 	return 0;
 }
 
@@ -136,11 +138,12 @@ int succession_from(struct succession *s, const Trac__Succeed *message, const ch
 	}
 	buffer_clear(&text);
 	if (g->needs == 0)
-		return fault_set(f, FAULT_UNPROVED, "the authority has named no guardians: nobody can "
-				 "name its next key");
+		return fault_set(f, FAULT_UNPROVED, "the authority has named no guardians, so "
+				 "nobody can replace its key");
 	if (s->count < g->needs)
-		return fault_set(f, FAULT_UNPROVED, "%u of the %u guardians that are needed have signed "
-				 "the succession: have more of them sign it", s->count, g->needs);
+		return fault_set(f, FAULT_UNPROVED, "only %u of the %u required guardians have "
+				 "signed the succession. Have more of them sign it",
+				 s->count, g->needs);
 	return 0;
 }
 

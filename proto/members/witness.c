@@ -23,8 +23,9 @@ static int parse_proof(struct span *body, struct proof *p, struct fault *f)
 			return 0;
 		/* "The client MUST NOT send more than 63 consistency proof lines." */
 		if (p->count == WITNESS_HASHES_MAX)
-			return fault_set(f, FAULT_INPUT, "the request has more than %d hashes: a "
-					 "consistency proof never has", WITNESS_HASHES_MAX);
+			return fault_set(f, FAULT_INPUT, "the request has more than %d hashes, "
+					 "which is too many for a consistency proof",
+					 WITNESS_HASHES_MAX);
 		if (base64_read(p->hash[p->count].b, HASH_SIZE, (const char *)line.data,
 				line.size) != HASH_SIZE)
 			return fault_set(f, FAULT_INPUT, "line %u of the request is not base64 of %d "
@@ -32,14 +33,14 @@ static int parse_proof(struct span *body, struct proof *p, struct fault *f)
 		p->count++;
 	}
 	return fault_set(f, FAULT_INPUT, "the request has no empty line before its checkpoint: it "
-			 "was cut");
+			 "is truncated");
 }
 
 int witness_parse(struct witness_request *q, struct span body, struct fault *f)
 {
 	if (body.size > WITNESS_BYTES_MAX)
-		return fault_set(f, FAULT_INPUT, "the request has %zu bytes, at most %d are taken: "
-				 "send a checkpoint with fewer signatures", body.size,
+		return fault_set(f, FAULT_INPUT, "the request has %zu bytes, at most %d are "
+				 "accepted: send a checkpoint with fewer signatures", body.size,
 				 WITNESS_BYTES_MAX);
 	if (parse_old(&body, &q->old, f) || parse_proof(&body, &q->proof, f) ||
 	    note_parse(&q->note, body, f) || checkpoint_read(&q->head, q->note.text, f))
@@ -60,13 +61,13 @@ static unsigned judge_tree(const struct witness_request *q, const struct cosigne
 	 * are also identical. If they don't match, the witness MUST respond with a "409 Conflict"
 	 * HTTP status code." That is v1.0.0; later drafts say 422. */
 	if (q->old == q->head.size && q->proof.count == 0 && !hash_equal(&q->head.root, &from)) {
-		fault_set(f, FAULT_UNPROVED, "the checkpoint of \"%s\" has another root than the tree "
-			  "of the same size %" PRIu64 " that was cosigned", q->head.origin, q->old);
+		fault_set(f, FAULT_UNPROVED, "the checkpoint of \"%s\" has a different root hash "
+			  "from the one already cosigned at size %" PRIu64, q->head.origin, q->old);
 		return 409;
 	}
 	if (consistency_verify(q->old, q->head.size, &from, &q->head.root, &q->proof) == 0)
 		return 200;
-	fault_set(f, FAULT_UNPROVED, "the checkpoint of \"%s\" is not shown to continue the tree of "
+	fault_set(f, FAULT_UNPROVED, "the checkpoint of \"%s\" is not proved to extend the tree of "
 		  "size %" PRIu64 " that was cosigned", q->head.origin, q->old);
 	return 422;
 }
@@ -87,21 +88,21 @@ unsigned witness_judge(const struct witness_request *q, const struct verifier *l
 	 * signature line's key name and ID match a trusted key but the signature
 	 * itself fails to verify" */
 	if (strcmp(log->name, q->head.origin) != 0 || note_check(&q->note, log, f) <= 0) {
-		fault_set(f, FAULT_UNPROVED, "the checkpoint of \"%s\" carries no good signature of "
-			  "the key that is trusted for it", q->head.origin);
+		fault_set(f, FAULT_UNPROVED, "the checkpoint of \"%s\" has no valid signature by "
+			  "the key trusted for that log", q->head.origin);
 		return 403;
 	}
 	/* "The old size MUST be equal to or lower than the checkpoint size" */
 	if (q->old > q->head.size) {
-		fault_set(f, FAULT_INPUT, "the old size %" PRIu64 " is above that of the checkpoint, %"
-			  PRIu64, q->old, q->head.size);
+		fault_set(f, FAULT_INPUT, "the old size %" PRIu64 " is larger than the size of the "
+			  "checkpoint, %" PRIu64, q->old, q->head.size);
 		return 400;
 	}
 	/* "MUST check that the old size matches the size of the latest checkpoint
 	 * it cosigned for the checkpoint's origin" */
 	if (q->old != size) {
-		fault_set(f, FAULT_INPUT, "the old size is %" PRIu64 ", this hub cosigned %" PRIu64
-			  " last", q->old, size);
+		fault_set(f, FAULT_INPUT, "the request gives the old size %" PRIu64 ", but this "
+			  "hub last cosigned size %" PRIu64, q->old, size);
 		return 409;
 	}
 	return judge_tree(q, last, f);

@@ -24,7 +24,8 @@ static int write_answered(const struct answered *a, struct buffer *b, struct fau
 	write_u64(b, a->nonce);
 	write_hash(b, a->question);
 	write_hash(b, a->answer);
-	return b->failed ? fault_set(f, FAULT_FULL, "no memory for the signature of an answer") : 0;
+	return b->failed ? fault_set(f, FAULT_FULL, "not enough memory for the signature of an "
+				     "answer") : 0;
 }
 
 int answer_sign(const struct signer *s, const struct answered *a,
@@ -44,7 +45,8 @@ int answer_check(const struct verifier *v, const struct answered *a,
 	struct buffer b;
 	int rc = write_answered(a, &b, f);
 	if (rc == 0 && verifier_check(v, (struct span){ b.data, b.used }, signature) < 0)
-		rc = fault_set(f, FAULT_UNPROVED, "answer: the key of hub \"%s\" did not sign it",
+		rc = fault_set(f, FAULT_UNPROVED, "the answer is not signed by the key of hub "
+			       "\"%s\"",
 			       a->hub);
 	buffer_clear(&b);
 	return rc;

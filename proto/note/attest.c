@@ -37,15 +37,18 @@ static bool donor_is_valid(const char *donor)
 static int attest_check(const struct attest *a, struct fault *f)
 {
 	if (!key_name_is_valid(a->origin, strlen(a->origin)))
-		return fault_set(f, FAULT_INPUT, "proof: its origin is not the name of a log");
+		return fault_set(f, FAULT_INPUT, "the proof does not name a valid log");
 	if (!donor_is_valid(a->donor))
-		return fault_set(f, FAULT_INPUT, "proof: the donor is empty, longer than %d bytes, "
-				 "or holds control characters: give its SIRET, RNA or name", TEXT_MAX);
+		return fault_set(f, FAULT_INPUT, "the donor is empty, longer than %d bytes, or "
+				 "contains control characters. Give the donor's SIRET, RNA or name",
+				 TEXT_MAX);
 	if (a->year < YEAR_LEAST || a->year > YEAR_MOST)
-		return fault_set(f, FAULT_INPUT, "proof: the year is %u: it must be %d to %d", a->year,
+		return fault_set(f, FAULT_INPUT, "the year of the proof is %u, but must be %d to "
+				 "%d", a->year,
 				 YEAR_LEAST, YEAR_MOST);
 	if (!made_is_valid(a->made))
-		return fault_set(f, FAULT_INPUT, "proof: the date is not of the form %s", MADE_FORM);
+		return fault_set(f, FAULT_INPUT, "the date of the proof is not of the form %s",
+				 MADE_FORM);
 	return 0;
 }
 
@@ -58,7 +61,7 @@ int attest_write(const struct attest *a, struct buffer *out, struct fault *f)
 	hex_write(bundle, a->bundle.b, HASH_SIZE);
 	write_format(out, TITLE "\n%s\ndonor %s\nyear %u\ndocument sha256:%s\nbundle sha256:%s\n"
 		     "made %s\n", a->origin, a->donor, a->year, document, bundle, a->made);
-	return out->failed ? fault_set(f, FAULT_LIMIT, "proof: no room for its text") : 0;
+	return out->failed ? fault_set(f, FAULT_LIMIT, "the text of the proof is too long") : 0;
 }
 
 /* Removes the next line, which must begin with word, and copies the rest of it to to. */
@@ -112,8 +115,8 @@ static int read_note(struct span bytes, struct note *n, struct attest *out, stru
 	if (note_parse(n, bytes, f) < 0)
 		return -1;
 	if (take_all(n->text, out) < 0)
-		return fault_set(f, FAULT_INPUT, "the text of the note is not a proof of reuse of "
-				 "version 1: it was damaged, or is of a newer version");
+		return fault_set(f, FAULT_INPUT, "the signed text is not a proof of reuse of "
+				 "version 1. It is damaged, or comes from a newer version");
 	return attest_check(out, f);
 }
 
@@ -130,11 +133,11 @@ int attest_open(struct span note, const struct verifier *v, struct attest *out,
 	if (read_note(note, &n, out, f) < 0)
 		return -1;
 	if (strcmp(out->origin, v->name))
-		return fault_set(f, FAULT_UNPROVED, "the proof says it is of \"%s\", not of \"%s\": do "
-				 "not trust who handed it over", out->origin, v->name);
+		return fault_set(f, FAULT_UNPROVED, "the proof names \"%s\" as its author, not "
+				 "\"%s\". Do not trust the sender", out->origin, v->name);
 	int known = note_check(&n, v, f);
 	if (known > 0)
 		return 0;
-	return known < 0 ? -1 : fault_set(f, FAULT_UNPROVED, "the proof is not signed by the key of "
-					  "\"%s\": do not trust who handed it over", v->name);
+	return known < 0 ? -1 : fault_set(f, FAULT_UNPROVED, "the proof is not signed by the key "
+					  "of \"%s\". Do not trust the sender", v->name);
 }

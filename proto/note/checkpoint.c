@@ -42,23 +42,23 @@ int checkpoint_read(struct checkpoint *c, struct span text, struct fault *f)
 	struct span origin, size, root;
 	if (!span_take_line(&text, &origin) || !span_take_line(&text, &size) ||
 	    !span_take_line(&text, &root))
-		return fault_set(f, FAULT_INPUT, "the checkpoint has fewer than three lines: it "
-				 "was cut or is something else");
+		return fault_set(f, FAULT_INPUT, "the checkpoint is truncated or invalid: it has "
+				 "fewer than three lines");
 	if (origin.size == 0 || origin.size > ORIGIN_MAX ||
 	    !text_is_clean((const char *)origin.data, origin.size))
-		return fault_set(f, FAULT_INPUT, "the origin of the checkpoint is not 1 to %d bytes "
-				 "of clean text: it was damaged or is something else", ORIGIN_MAX);
+		return fault_set(f, FAULT_INPUT, "the checkpoint is damaged: its log name is not 1 "
+				 "to %d bytes of printable text", ORIGIN_MAX);
 	memset(c, 0, sizeof *c);
 	memcpy(c->origin, origin.data, origin.size);
 	if (checkpoint_size_read(size, &c->size))
 		return fault_set(f, FAULT_INPUT, "the size in the checkpoint of \"%s\" is not a "
-				 "decimal number without leading zeroes: it was damaged", c->origin);
+				 "decimal number without leading zeroes: it is damaged", c->origin);
 	if (base64_read(c->root.b, HASH_SIZE, (const char *)root.data, root.size) != HASH_SIZE)
 		return fault_set(f, FAULT_INPUT, "the root in the checkpoint of \"%s\" is not "
-				 "base64 of 32 bytes: it was damaged", c->origin);
+				 "base64 of 32 bytes: it is damaged", c->origin);
 	if (skip_extensions(&text))
 		return fault_set(f, FAULT_INPUT, "the checkpoint of \"%s\" has an empty extension "
-				 "line: it was damaged", c->origin);
+				 "line: it is damaged", c->origin);
 	return 0;
 }
 
@@ -71,8 +71,8 @@ int checkpoint_parse(struct checkpoint *c, struct span text, struct fault *f)
 	/* RFC 6962 2.1: "The hash of an empty list is the hash of an empty
 	 * string" */
 	if (c->size == 0 && !hash_equal(&c->root, &empty))
-		return fault_set(f, FAULT_INPUT, "the checkpoint of \"%s\" has size 0 and not the "
-				 "root of an empty log: its author is wrong", c->origin);
+		return fault_set(f, FAULT_INPUT, "the checkpoint of \"%s\" is invalid: its size is "
+				 "0, but its root hash is not that of an empty log", c->origin);
 	return 0;
 }
 
@@ -117,7 +117,7 @@ int checkpoint_sign_contact(const struct checkpoint *c, const char *contact,
 	if (*contact)
 		write_format(&text, CONTACT "%s\n", contact);
 	if (text.failed) {
-		fault_set(f, FAULT_FULL, "no memory for a checkpoint of \"%s\": free some",
+		fault_set(f, FAULT_FULL, "not enough memory for a checkpoint of \"%s\"",
 			  c->origin);
 		goto out;
 	}
@@ -137,12 +137,12 @@ int head_check(const struct head *h, const struct verifier *v, struct fault *f)
 {
 	int known;
 	if (strcmp(h->c.origin, v->name))
-		return fault_set(f, FAULT_UNPROVED, "the checkpoint is of \"%s\" where one of \"%s\" "
-				 "was expected: ask for the right log", h->c.origin, v->name);
+		return fault_set(f, FAULT_UNPROVED, "the checkpoint belongs to \"%s\", but one of "
+				 "\"%s\" was expected", h->c.origin, v->name);
 	known = note_check(&h->note, v, f);
 	if (known == 0)
 		return fault_set(f, FAULT_UNPROVED, "the checkpoint of \"%s\" is not signed by its "
-				 "key: do not trust who handed it over", v->name);
+				 "key. Do not trust the sender", v->name);
 	return known < 0 ? -1 : 0;
 }
 

@@ -58,8 +58,8 @@ int fence_parse(struct fence *e, struct span bytes, struct fault *f)
 	memset(e, 0, sizeof *e);
 	if (bytes.size <= FENCE_BYTES_MAX && parse(e, bytes) == 0)
 		return 0;
-	return fault_set(f, FAULT_INPUT, "it is no fence of five lines that begin with \"%s\": it was "
-			 "damaged", title);
+	return fault_set(f, FAULT_INPUT, "the file is damaged: it should have five lines and begin "
+			 "with \"%s\"", title);
 }
 
 enum fence_word fence_judge(const struct fence *e, const struct fence_store *s)
@@ -81,17 +81,19 @@ static const char *const sentence[] = {
 	[FENCE_FRESH] = "",
 	[FENCE_GOOD] = "",
 	[FENCE_MISSING] = FAULT_WORDS(
-		"own log: this store has signed heads, but their fence file is gone: the folder was "
-		"moved or restored; nothing is published until the peers have said what they hold of it"),
+		"this node's high-water mark file is missing: the data directory was moved or "
+		"restored. Nothing is published until its peers have reported how much of its log "
+		"they hold"),
 	[FENCE_BEHIND] = FAULT_WORDS(
-		"own log: this store is older than what was signed: a restored copy; nothing is "
-		"published until what is missing has come back from the peers"),
+		"the database is an old copy: this node has signed more entries than it holds. "
+		"Nothing is published until its peers have sent back the missing entries"),
 	[FENCE_FOREIGN] = FAULT_WORDS(
-		"own log: the fence file is of another store: a copied folder; nothing is published "
-		"until the peers have said what they hold of it"),
+		"the high-water mark belongs to another database: the data directory was copied. "
+		"Nothing is published until this node's peers have reported how much of its log "
+		"they hold"),
 	[FENCE_CONTRADICTS] = FAULT_WORDS(
-		"own log: this store holds another history than the one that was signed; nothing is "
-		"published: see trac recover"),
+		"the database holds a different history from the one that this node signed. "
+		"Nothing is published. Run trac recover"),
 };
 
 const char *fence_sentence(enum fence_word w)

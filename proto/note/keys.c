@@ -66,8 +66,8 @@ int verifier_init(struct verifier *v, const char *name, enum key_type type,
 		return fault_set(f, FAULT_INPUT, "the name of a key is longer than %d bytes: "
 				 "choose a shorter one", ORIGIN_MAX);
 	if (!key_name_is_valid(name, length))
-		return fault_set(f, FAULT_INPUT, "the name of a key is empty or holds a space, a "
-				 "plus sign or a control character: correct it");
+		return fault_set(f, FAULT_INPUT, "the name of a key is empty or contains a space, "
+				 "a plus sign or a control character: correct it");
 	if (type != KEY_ED25519 && type != KEY_COSIGNATURE)
 		return fault_set(f, FAULT_INPUT, "the key of \"%s\" has type 0x%02x, only 0x01 and "
 				 "0x04 are known: use an Ed25519 key", name, (unsigned)type);
@@ -167,8 +167,8 @@ struct signer *signer_create(const char *name, enum key_type type,
 	}
 	s = sodium_malloc(sizeof *s);
 	if (!s) {
-		fault_set(f, FAULT_FULL, "no memory for the key of \"%s\": free some, or raise "
-			  "the limit of locked memory", name);
+		fault_set(f, FAULT_FULL, "not enough memory for the key of \"%s\". Free some "
+			  "memory, or raise the limit on locked memory", name);
 		return NULL;
 	}
 	crypto_sign_seed_keypair(key, s->secret, seed);

@@ -86,14 +86,14 @@ static int parse_lines(struct note *n, const uint8_t *at, const uint8_t *end, st
 	for (; at < end; at = newline + 1) {
 		newline = memchr(at, '\n', (size_t)(end - at));
 		if (!newline)
-			return fault_set(f, FAULT_INPUT, "the last signature line of the note has no "
-					 "end: it was cut");
+			return fault_set(f, FAULT_INPUT, "the signed note is truncated: its last "
+					 "signature line is incomplete");
 		if (n->count == NOTE_SIGNATURES_MAX)
 			return fault_set(f, FAULT_INPUT, "the note has more than %d signatures: ask "
 					 "for one with fewer", NOTE_SIGNATURES_MAX);
 		if (parse_line(&n->line[n->count], span_of(at, newline)))
-			return fault_set(f, FAULT_INPUT, "signature line %u of the note is not a dash, "
-					 "a name and base64: it was damaged", n->count + 1);
+			return fault_set(f, FAULT_INPUT, "signature line %u of the note is not a "
+					 "dash, a name and base64: it is damaged", n->count + 1);
 		n->count++;
 	}
 	return 0;
@@ -105,18 +105,18 @@ int note_parse(struct note *n, struct span bytes, struct fault *f)
 	n->count = 0;
 	if (bytes.size > NOTE_BYTES_MAX)
 		return fault_set(f, FAULT_INPUT, "the signed note has %zu bytes, at most %d are "
-				 "taken: ask for one with fewer signatures", bytes.size,
+				 "accepted: ask for one with fewer signatures", bytes.size,
 				 NOTE_BYTES_MAX);
 	split = bytes.size > 0 ? find_split(bytes) : NULL;
 	if (!split)
-		return fault_set(f, FAULT_INPUT, "the signed note has no empty line before its "
-				 "signatures: it is cut or no note");
+		return fault_set(f, FAULT_INPUT, "the signed note is truncated or invalid: it has "
+				 "no empty line before its signatures");
 	n->text = span_of(bytes.data, split);
 	/* "Signed notes MUST be valid UTF-8 and MUST NOT contain any ASCII
 	 * control characters (those below U+0020) other than newline." */
 	if (!is_clean_text(n->text))
-		return fault_set(f, FAULT_INPUT, "the text of the signed note is not UTF-8 or holds "
-				 "control characters: it was damaged or is no note");
+		return fault_set(f, FAULT_INPUT, "the signed note is damaged: its text is not "
+				 "UTF-8 or contains control characters");
 	if (split + 1 == end)
 		return fault_set(f, FAULT_INPUT, "the note carries no signature: ask for a signed one");
 	return parse_lines(n, split + 1, end, f);
@@ -207,8 +207,9 @@ static int check_lines(const struct note *n, const struct verifier *v, int64_t *
 		/* "If the key name and key ID match a known key, verifiers MUST verify the
 		 * signature." That holds for every such line. */
 		if (check_line(n->text, &n->line[i], v, &time_s))
-			return fault_set(f, FAULT_UNPROVED, "the signature of \"%s\" does not verify: "
-					 "the note was changed or the key is another", v->name);
+			return fault_set(f, FAULT_UNPROVED, "the signature of \"%s\" is not valid: "
+					 "the text was modified, or was signed with another key",
+					 v->name);
 		if (!good || time_s < *earliest_s)
 			*earliest_s = time_s;
 		good = 1;
@@ -237,8 +238,8 @@ static int add_line(struct buffer *out, const struct verifier *v, const uint8_t 
 	base64_write(base64, bytes, size);
 	write_format(out, "%s%s %s\n", dash, v->name, base64);
 	if (out->failed)
-		return fault_set(f, FAULT_LIMIT, "no room for the signature of \"%s\": the note "
-				 "is too long or memory is short", v->name);
+		return fault_set(f, FAULT_LIMIT, "cannot add the signature of \"%s\": the note is "
+				 "too long, or there is not enough memory", v->name);
 	return 0;
 }
 
@@ -266,7 +267,7 @@ int note_cosign(struct buffer *out, struct span text, const struct signer *s, in
 	write_cosigned(&message, text, (uint64_t)time_s);
 	if (message.failed) {
 		buffer_clear(&message);
-		return fault_set(f, FAULT_FULL, "no memory for the cosignature of \"%s\": free some",
+		return fault_set(f, FAULT_FULL, "not enough memory for the cosignature of \"%s\"",
 				 v->name);
 	}
 	memcpy(bytes, v->id, sizeof v->id);
@@ -280,7 +281,7 @@ int note_sign(struct buffer *out, struct span text, const struct signer *s, stru
 {
 	/* refuse to sign what note_parse() would refuse */
 	if (text.size == 0 || !is_clean_text(text))
-		return fault_set(f, FAULT_INPUT, "the text to sign is empty, not UTF-8 or holds "
+		return fault_set(f, FAULT_INPUT, "the text to sign is empty, not UTF-8 or contains "
 				 "control characters: correct it");
 	write_bytes(out, text.data, text.size);
 	write_bytes(out, "\n", 1);

@@ -17,7 +17,7 @@ int seen_sign(const struct seen *e, const struct signer *s, struct buffer *out, 
 	write_format(&text, "by %s\nanswers %016" PRIx64 "\nmade %" PRIu64 "\n",
 		     signer_verifier(s)->name, e->nonce, e->made_s);
 	if (text.failed)
-		rc = fault_set(f, FAULT_FULL, "no memory for a note");
+		rc = fault_set(f, FAULT_FULL, "not enough memory for a note");
 	else
 		rc = note_sign(out, (struct span){ text.data, text.used }, s, f);
 	buffer_clear(&text);
@@ -55,13 +55,14 @@ int seen_claim(struct span note, struct seen *out, struct fault *f)
 	struct note n;
 	*out = (struct seen){ .nonce = 0 };
 	if (note.size > SEEN_BYTES_MAX)
-		return fault_set(f, FAULT_INPUT, "the note of a hub has %zu bytes, limit %d", note.size,
+		return fault_set(f, FAULT_INPUT, "a hub's signed note about a log has %zu bytes, "
+				 "and the limit is %d", note.size,
 				 SEEN_BYTES_MAX);
 	if (note_parse(&n, note, f) < 0)
 		return -1;
 	if (take_text(n.text, out))
 		return 0;
-	return fault_set(f, FAULT_INPUT, "this is no note of a hub about a log");
+	return fault_set(f, FAULT_INPUT, "this is not a hub's signed note about a log");
 }
 
 int seen_check(struct span note, const struct verifier *v, struct fault *f)

@@ -52,18 +52,18 @@ static int parse_path(struct span *bytes, struct proof *path, struct fault *f)
 	path->count = 0;
 	for (;;) {
 		if (!span_take_line(bytes, &line))
-			return fault_set(f, FAULT_INPUT, "the proof has no empty line behind its hashes: it "
-					 "was cut");
+			return fault_set(f, FAULT_INPUT, "the proof is truncated: it has no empty "
+					 "line after its hashes");
 		if (line.size == 0)
 			return 0;
 		/* 63 siblings are enough for the largest tree */
 		if (path->count == 63)
-			return fault_set(f, FAULT_INPUT, "the proof has more than 63 hashes: no tree is so "
-					 "deep, it was damaged");
+			return fault_set(f, FAULT_INPUT, "the proof is damaged: it has more than "
+					 "63 hashes");
 		if (base64_read(path->hash[path->count].b, HASH_SIZE, (const char *)line.data,
 				line.size) != HASH_SIZE)
-			return fault_set(f, FAULT_INPUT, "hash %u of the proof is not base64 of 32 bytes: it "
-					 "was damaged", path->count + 1);
+			return fault_set(f, FAULT_INPUT, "hash %u of the proof is not base64 of 32 "
+					 "bytes: it is damaged", path->count + 1);
 		path->count++;
 	}
 }
@@ -73,17 +73,18 @@ int tlog_proof_parse(struct tlog_proof *p, struct span bytes, struct fault *f)
 	struct span line;
 	memset(p, 0, sizeof *p);
 	if (bytes.size > TLOG_PROOF_BYTES_MAX)
-		return fault_set(f, FAULT_INPUT, "the proof has %zu bytes, at most %d are taken",
+		return fault_set(f, FAULT_INPUT, "the proof has %zu bytes, at most %d are accepted",
 				 bytes.size, TLOG_PROOF_BYTES_MAX);
 	if (!span_take_line(&bytes, &line) || !line_is(line, head))
-		return fault_set(f, FAULT_INPUT, "it does not begin with \"%s\": it is no proof", head);
+		return fault_set(f, FAULT_INPUT, "this is not a proof: it does not begin with "
+				 "\"%s\"", head);
 	if (!span_take_line(&bytes, &line))
-		return fault_set(f, FAULT_INPUT, "the proof ends behind its first line: it was cut");
+		return fault_set(f, FAULT_INPUT, "the proof is truncated after its first line");
 	if (begins(line, "extra ") && !span_take_line(&bytes, &line))
-		return fault_set(f, FAULT_INPUT, "the proof ends behind its extra line: it was cut");
+		return fault_set(f, FAULT_INPUT, "the proof is truncated after its \"extra\" line");
 	if (parse_index(line, &p->index))
-		return fault_set(f, FAULT_INPUT, "the proof has no line \"index N\" where it must be: it "
-				 "was damaged");
+		return fault_set(f, FAULT_INPUT, "the proof is damaged: its line \"index N\" is "
+				 "missing or out of place");
 	if (parse_path(&bytes, &p->path, f))
 		return -1;
 	p->checkpoint = bytes;
@@ -97,13 +98,13 @@ int tlog_proof_check(const struct tlog_proof *p, struct span entry, const struct
 	if (checkpoint_open(out, p->checkpoint, v, f))
 		return -1;
 	if (p->index >= out->size)
-		return fault_set(f, FAULT_UNPROVED, "the proof is of entry %" PRIu64 ", the checkpoint of "
-				 "\"%s\" has %" PRIu64 ": they do not belong together", p->index,
+		return fault_set(f, FAULT_UNPROVED, "the proof is for entry %" PRIu64 ", but the "
+				 "checkpoint of \"%s\" has only %" PRIu64 " entries", p->index,
 				 out->origin, out->size);
 	hash_leaf(entry.data, entry.size, &leaf);
 	if (inclusion_verify(p->index, out->size, &leaf, &p->path, &out->root))
-		return fault_set(f, FAULT_UNPROVED, "these bytes are not entry %" PRIu64 " of the log "
-				 "\"%s\" that its key signed: the file or the proof was changed",
+		return fault_set(f, FAULT_UNPROVED, "the data is not entry %" PRIu64 " of the "
+				 "signed log \"%s\": the file or the proof was modified",
 				 p->index, out->origin);
 	return 0;
 }

@@ -115,8 +115,9 @@ int tile_parse(const char *path, struct tile *out, struct fault *f)
 		if (!strcmp(path, canonical))
 			return 0;
 	}
-	return fault_set(f, FAULT_INPUT, "\"%.80s\" is no tile: tile/<level>/<number>[.p/<width>] or "
-			 "tile/entries/<number>[.p/<width>], numbers in groups as x001/234", path);
+	return fault_set(f, FAULT_INPUT, "\"%.80s\" is not a tile path. Use "
+			 "tile/<level>/<number>[.p/<width>] or tile/entries/<number>[.p/<width>], "
+			 "with numbers grouped as in x001/234", path);
 }
 
 /* --- existence --- */
@@ -185,13 +186,14 @@ int tile_read_entries(const struct tile *t, struct span bytes,
 		uint16_t size = read_u16(&r);
 		struct span entry = { read_bytes(&r, size), size };
 		if (r.failed)
-			return fault_set(f, FAULT_INPUT, "the entry bundle ends in entry %u of %u: it was cut",
+			return fault_set(f, FAULT_INPUT, "the entry bundle ends in entry %u of %u: "
+					 "it is truncated",
 					 i, t->width);
 		if (tell(ctx, t->number * TILE_WIDTH + i, entry))
 			return -1;
 	}
 	if (!reader_done(&r))
-		return fault_set(f, FAULT_INPUT, "the entry bundle has %zu bytes behind its %u entries: "
-				 "it is not the one that was asked for", r.left, t->width);
+		return fault_set(f, FAULT_INPUT, "the entry bundle is not the one requested: it "
+				 "has %zu extra bytes after its %u entries", r.left, t->width);
 	return 0;
 }

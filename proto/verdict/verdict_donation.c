@@ -16,19 +16,21 @@ void judge_public_donation(const struct judged *j, struct verdict *v)
 	origin_find(j, &o);
 	verdict_cite(v, o.type_at);
 	if (!o.type_at) {
-		verdict_say(v, UNDETERMINED, "no event of this cycle says who gave it",
+		verdict_say(v, UNDETERMINED, "its donor has not been recorded since it last "
+			    "arrived",
 			    "aucun événement ne dit qui l'a donné depuis sa dernière arrivée");
 		return;
 	}
 	if (o.conflict) {
 		verdict_cite(v, o.other_at);
-		verdict_say(v, UNDETERMINED, "some events say a public donor, others not",
+		verdict_say(v, UNDETERMINED, "the events disagree on whether its donor is a public "
+			    "body",
 			    "selon des événements le donateur est public, selon d'autres non");
 		return;
 	}
 	if (o.type == TRAC__DONOR_TYPE__REFURBISHER) {
-		verdict_say(v, UNDETERMINED, "it came from a refurbisher: who gave it to him is "
-			    "not known", "il vient d'un reconditionneur : le donateur "
+		verdict_say(v, UNDETERMINED, "it came from a refurbisher, and the original donor "
+			    "is not known", "il vient d'un reconditionneur : le donateur "
 			    "d'origine n'est pas connu");
 		return;
 	}
@@ -92,12 +94,12 @@ static void judge_sale(const struct judged *j, const struct life_input *sale,
 		verdict_say(v, UNDETERMINED, "there is no cap for its type",
 			    "aucun plafond pour ce type d'appareil");
 	else if (!b->has_price_cents)
-		verdict_say(v, UNDETERMINED, "the price is not said", "le prix n'est pas dit");
+		verdict_say(v, UNDETERMINED, "the price is not recorded", "le prix n'est pas dit");
 	else if (cents <= c.cents)
 		say_price(v, TRUE_, cents, c.cents);
 	else if (cents <= c.larger_cents)
-		verdict_say(v, UNDETERMINED, "over the cap of a printer, within that of one that "
-			    "also scans and copies", "au-dessus du plafond d'une imprimante, sous "
+		verdict_say(v, UNDETERMINED, "over the cap for a printer, but within the cap for a "
+			    "multifunction printer", "au-dessus du plafond d'une imprimante, sous "
 			    "celui d'un appareil multifonctions");
 	else
 		say_price(v, FALSE_, cents, c.cents);
@@ -154,7 +156,8 @@ void judge_price_cap(const struct judged *j, const struct verdict *public_donati
 		return;
 	}
 	if (public_donation->truth == FALSE_)
-		verdict_say(v, NOT_APPLICABLE, "caps are for what a public body gave",
+		verdict_say(v, NOT_APPLICABLE, "price caps apply only to devices given by a public "
+			    "body",
 			    "les plafonds portent sur les dons de personnes publiques");
 	else if (public_donation->truth == UNDETERMINED && v->truth == FALSE_)
 		verdict_say(v, UNDETERMINED, "over the cap, but it is not known whether a public "
@@ -201,7 +204,8 @@ void judge_over_ten_years(const struct judged *j, struct verdict *v)
 	verdict_cite(v, o.service_at);
 	verdict_cite(v, o.retired_at);
 	if (!o.service_at || !o.retired_at) {
-		verdict_say(v, UNDETERMINED, "no event says when it was put in service or retired",
+		verdict_say(v, UNDETERMINED, "the date on which it entered service or was retired "
+			    "is not recorded",
 			    "aucun événement ne dit quand il a été mis en service ou réformé");
 		return;
 	}
@@ -264,7 +268,7 @@ void judge_final_fate(const struct judged *j, struct verdict *v)
 	const char *en = life_state_label(c->fate, false), *fr = life_state_label(c->fate, true);
 	if (again >= 0) {
 		v->truth = FALSE_;
-		verdict_reason(v, false, "it was said to be gone (%s) and was seen again", en);
+		verdict_reason(v, false, "it was recorded as gone (%s), but was seen again", en);
 		verdict_reason(v, true, "il était enregistré comme parti (%s), puis a été revu", fr);
 		verdict_cite_line(v, j, c->ended_at);
 		verdict_cite_line(v, j, again);
@@ -339,7 +343,7 @@ void judge_reuse_target(const struct judged *j, const struct verdict done[RULE_C
 	struct origin o;
 	origin_find(j, &o);
 	if (donation->truth == FALSE_) {
-		verdict_say(v, NOT_APPLICABLE, "its donor is no public body",
+		verdict_say(v, NOT_APPLICABLE, "its donor is not a public body",
 			    "son donateur n'est pas une personne publique");
 		verdict_cite(v, o.type_at);
 		return;
@@ -358,8 +362,9 @@ void judge_reuse_target(const struct judged *j, const struct verdict done[RULE_C
 		return;
 	}
 	if (old->truth == TRUE_ || o.sensitivity >= TRAC__SENSITIVITY__RESTRICTED) {
-		verdict_say(v, FALSE_, "left out: more than ten years old, or under obligations of "
-			    "security", "exclu : plus de dix ans, ou sous obligations de sécurité");
+		verdict_say(v, FALSE_, "left out: more than ten years old, or subject to security "
+			    "obligations",
+			    "exclu : plus de dix ans, ou sous obligations de sécurité");
 		verdict_cite(v, old->truth == TRUE_ ? o.service_at : o.sensitivity_at);
 		return;
 	}
@@ -368,7 +373,7 @@ void judge_reuse_target(const struct judged *j, const struct verdict done[RULE_C
 	if (v->truth != TRUE_)
 		return;
 	if (donation->truth != TRUE_)
-		verdict_say(v, UNDETERMINED, "reused, but who gave it is not known for certain",
+		verdict_say(v, UNDETERMINED, "reused, but its donor is not known for certain",
 			    "réemployé, mais son donateur n'est pas certain");
 	else if (covered == UNDETERMINED)
 		verdict_say(v, UNDETERMINED, "reused, but it may not be small IT equipment",

@@ -86,7 +86,8 @@ static void say_short(struct verdict *v, const struct medium_fact *m, const stru
 {
 	bool unverified = m->wipe >= a->level;
 	v->truth = FALSE_;
-	verdict_reason(v, false, "disk %s reached %s%s, %s%s is asked", medium_title(m, false),
+	verdict_reason(v, false, "disk %s reached %s%s, but %s%s is required",
+		       medium_title(m, false),
 		       level_word(m->wipe, false), unverified ? " not verified" : "",
 		       level_word(a->level, false), a->verified ? " verified" : "");
 	verdict_reason(v, true, "le disque %s a atteint %s%s, il faut %s%s",
@@ -105,11 +106,11 @@ static void judge_medium(const struct medium_fact *m, Trac__Sensitivity s, struc
 	if (strict.source)
 		v->source = strict.source;
 	if (m->left_at) {
-		say_medium(v, FALSE_, m, "disk %s left not erased",
+		say_medium(v, FALSE_, m, "disk %s left without being erased",
 			   "le disque %s est parti non effacé");
 		verdict_cite(v, m->left_at);
 	} else if (m->failed_at) {
-		say_medium(v, FALSE_, m, "the last erasure of disk %s failed or left a part",
+		say_medium(v, FALSE_, m, "the last erasure of disk %s failed or was partial",
 			   "le dernier effacement du disque %s a échoué ou est partiel");
 		verdict_cite(v, m->failed_at);
 	} else if (!medium_is_clean(m)) {
@@ -117,8 +118,9 @@ static void judge_medium(const struct medium_fact *m, Trac__Sensitivity s, struc
 	} else if (!is_enough(m, &mild)) {
 		say_short(v, m, &mild);
 	} else if (!is_enough(m, &strict)) {
-		say_medium(v, UNDETERMINED, m, "the type of disk %s is not said: flash asks for "
-			   "a purge", "le type du disque %s n'est pas dit : la mémoire flash "
+		say_medium(v, UNDETERMINED, m, "the type of disk %s is not recorded, and flash "
+			   "memory requires a purge",
+			   "le type du disque %s n'est pas dit : la mémoire flash "
 			   "demande une purge");
 	}
 }
@@ -168,7 +170,7 @@ static void say_enough(struct verdict *v, const struct origin *o, const struct m
 	const char *en = word_label(words, (int)o->sensitivity, false);
 	const char *fr = word_label(words, (int)o->sensitivity, true);
 	v->truth = TRUE_;
-	verdict_reason(v, false, "all media (%u) reached what \"%s\" asks", f->count,
+	verdict_reason(v, false, "all media (%u) reached the level required for \"%s\"", f->count,
 		       en ? en : "any donor");
 	verdict_reason(v, true, "tous les supports (%u) ont atteint ce que demande « %s »", f->count,
 		       fr ? fr : "tout donateur");
@@ -185,7 +187,8 @@ void judge_donor_erasure(const struct judged *j, struct verdict *v)
 	media_find(&donor, &f);
 	const struct life_input *refused = refusal(j);
 	if (refused && o.sensitivity >= TRAC__SENSITIVITY__RESTRICTED) {
-		verdict_say(v, TRUE_, "it was refused at intake, as its data ask",
+		verdict_say(v, TRUE_, "it was refused at intake, as the sensitivity of its data "
+			    "requires",
 			    "il a été refusé à l'entrée, comme ses données le demandent");
 		verdict_cite(v, refused);
 		return;
@@ -259,7 +262,7 @@ void judge_plausible(const struct judged *j, struct verdict *v)
 	}
 	*v = all ? bad : good;
 	if (judged == 0)
-		verdict_say(v, NOT_APPLICABLE, "no erasure is said to have succeeded",
+		verdict_say(v, NOT_APPLICABLE, "no erasure is recorded as successful",
 			    "aucun effacement n'est dit réussi");
 	else if (all == 0)
 		say_plausible(v, judged, unverified);

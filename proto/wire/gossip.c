@@ -10,7 +10,7 @@
 
 static int gossip_refuse(struct fault *f, const char *sentence)
 {
-	return fault_set(f, FAULT_PROTOCOL, "gossip: %s", sentence);
+	return fault_set(f, FAULT_PROTOCOL, "invalid message from a peer: %s", sentence);
 }
 
 /* True if text ends within room characters and is clean. */
@@ -23,31 +23,37 @@ static bool text_is_good(const char *text, size_t room)
 static int check_greeting(const struct gossip *g, struct fault *f)
 {
 	if (!text_is_good(g->greeting.network, sizeof g->greeting.network))
-		return gossip_refuse(f, "greeting: the network's name is not clean text");
+		return gossip_refuse(f, "the network name in its hello message contains invalid "
+				     "characters");
 	if (!text_is_good(g->greeting.member, sizeof g->greeting.member))
-		return gossip_refuse(f, "greeting: the member's name is not clean text");
+		return gossip_refuse(f, "the member name in its hello message contains invalid "
+				     "characters");
 	if (g->greeting.scope > TRAC__SCOPE__ALL)
-		return fault_set(f, FAULT_PROTOCOL, "gossip: greeting: scope %u is unknown, "
-				 "the largest known is %u: update the older side",
+		return fault_set(f, FAULT_PROTOCOL, "a peer's hello message has the unknown scope "
+				 "%u (the highest known is %u). Update the older node",
 				 g->greeting.scope, TRAC__SCOPE__ALL);
 	if (g->greeting.twin > TWIN_AFTER)
-		return gossip_refuse(f, "greeting: what it says of another instance is unknown");
+		return gossip_refuse(f, "its hello message has an unknown value for duplicate "
+				     "connections");
 	return 0;
 }
 
 static int check_summary(const struct gossip *g, struct fault *f)
 {
 	if (g->summary.count > LOGS_MAX)
-		return fault_set(f, FAULT_PROTOCOL, "gossip: summary: %u logs, limit %u",
+		return fault_set(f, FAULT_PROTOCOL, "a peer's summary lists %u logs, and the limit "
+				 "is %u",
 				 g->summary.count, LOGS_MAX);
 	if (g->summary.count > 0 && !g->summary.item)
-		return gossip_refuse(f, "summary: logs are counted but not there");
+		return gossip_refuse(f, "its summary announces logs but lists none");
 	for (uint32_t i = 0; i < g->summary.count; i++) {
 		const struct log_size *s = &g->summary.item[i];
 		if (s->held > s->seen)
-			return gossip_refuse(f, "summary: holds more entries of a log than its head has");
+			return gossip_refuse(f, "its summary claims more entries of a log than the "
+					     "checkpoint has");
 		if (i > 0 && memcmp(s[-1].log.b, s->log.b, LOG_ID_SIZE) >= 0)
-			return gossip_refuse(f, "summary: log ids do not rise strictly");
+			return gossip_refuse(f, "the log ids in its summary are not in ascending "
+					     "order");
 	}
 	return 0;
 }
@@ -56,9 +62,10 @@ static int check_head(const struct gossip *g, struct fault *f)
 {
 	size_t size = g->head.checkpoint.size;
 	if (size == 0 || !g->head.checkpoint.data)
-		return gossip_refuse(f, "head: there is no checkpoint");
+		return gossip_refuse(f, "the checkpoint is missing");
 	if (size > CHECKPOINT_BYTES_MAX)
-		return fault_set(f, FAULT_PROTOCOL, "gossip: head: checkpoint of %zu bytes, limit %u",
+		return fault_set(f, FAULT_PROTOCOL, "a peer's checkpoint has %zu bytes, and the "
+				 "limit is %u",
 				 size, CHECKPOINT_BYTES_MAX);
 	return 0;
 }
@@ -66,7 +73,8 @@ static int check_head(const struct gossip *g, struct fault *f)
 static int check_want(const struct gossip *g, struct fault *f)
 {
 	if (g->want.start >= g->want.end || g->want.end > g->want.tree_size)
-		return gossip_refuse(f, "want: start, end and tree size do not rise");
+		return gossip_refuse(f, "the start, end and log size of its request are not in "
+				     "ascending order");
 	return 0;
 }
 
@@ -74,15 +82,16 @@ static int check_evidence(const struct gossip *g, struct fault *f)
 {
 	size_t size = g->evidence.bytes.size;
 	if (size == 0 || size > EVIDENCE_BYTES_MAX || !g->evidence.bytes.data)
-		return fault_set(f, FAULT_PROTOCOL, "gossip: evidence of %zu bytes, 1 to %u are "
-				 "allowed", size, EVIDENCE_BYTES_MAX);
+		return fault_set(f, FAULT_PROTOCOL, "a peer's fork evidence has %zu bytes, but "
+				 "must have 1 to %u", size, EVIDENCE_BYTES_MAX);
 	return 0;
 }
 
 static int check_prove(const struct gossip *g, struct fault *f)
 {
 	if (g->prove.from == 0 || g->prove.from > g->prove.to)
-		return gossip_refuse(f, "prove: from and to do not rise");
+		return gossip_refuse(f, "the sizes in its request for a proof are not in ascending "
+				     "order");
 	return 0;
 }
 
@@ -90,12 +99,14 @@ static int check_proof(const struct gossip *g, struct fault *f)
 {
 	const struct span *note = &g->proof.checkpoint;
 	if (g->proof.from == 0 || g->proof.from > g->proof.to)
-		return gossip_refuse(f, "proof: from and to do not rise");
+		return gossip_refuse(f, "the sizes in its proof are not in ascending order");
 	if (note->size > CHECKPOINT_BYTES_MAX || (note->size > 0 && !note->data))
-		return fault_set(f, FAULT_PROTOCOL, "gossip: proof: checkpoint of %zu bytes, limit %u",
+		return fault_set(f, FAULT_PROTOCOL, "the checkpoint in a peer's proof has %zu "
+				 "bytes, and the limit is %u",
 				 note->size, CHECKPOINT_BYTES_MAX);
 	if (g->proof.proof_count > PROOF_HASHES_MAX || (g->proof.proof_count && !g->proof.proof))
-		return fault_set(f, FAULT_PROTOCOL, "gossip: proof of %u hashes, limit %u",
+		return fault_set(f, FAULT_PROTOCOL, "a peer's proof has %u hashes, and the limit "
+				 "is %u",
 				 g->proof.proof_count, PROOF_HASHES_MAX);
 	return 0;
 }
@@ -104,24 +115,28 @@ static int check_frame(const struct gossip *g, struct fault *f)
 {
 	uint32_t count = g->frame.count;
 	if (count < 1 || count > FRAME_ENTRIES_MAX || !g->frame.entry)
-		return fault_set(f, FAULT_PROTOCOL, "gossip: frame: %u entries, 1 to %u are allowed",
+		return fault_set(f, FAULT_PROTOCOL, "a peer's message has %u entries, but must "
+				 "have 1 to %u",
 				 count, FRAME_ENTRIES_MAX);
 	if (g->frame.start > g->frame.tree_size || count > g->frame.tree_size - g->frame.start)
-		return gossip_refuse(f, "frame: entries reach past the end of the tree");
+		return gossip_refuse(f, "its entries extend beyond the end of the log");
 
 	size_t total = 0;
 	for (uint32_t i = 0; i < count; i++) {
 		const struct span *entry = &g->frame.entry[i];
 		if (entry->size < 1 || entry->size > ENTRY_SIZE_MAX || !entry->data)
-			return fault_set(f, FAULT_PROTOCOL, "gossip: frame: entry of %zu bytes, 1 to %u are allowed",
+			return fault_set(f, FAULT_PROTOCOL, "an entry from a peer has %zu bytes, "
+					 "but must have 1 to %u",
 					 entry->size, ENTRY_SIZE_MAX);
 		total += entry->size;
 	}
 	if (total > FRAME_BYTES_MAX)
-		return fault_set(f, FAULT_PROTOCOL, "gossip: frame: %zu bytes of entries, limit %u",
+		return fault_set(f, FAULT_PROTOCOL, "a peer's message has %zu bytes of entries, "
+				 "and the limit is %u",
 				 total, FRAME_BYTES_MAX);
 	if (g->frame.proof_count > PROOF_HASHES_MAX || (g->frame.proof_count && !g->frame.proof))
-		return fault_set(f, FAULT_PROTOCOL, "gossip: frame: proof of %u hashes, limit %u",
+		return fault_set(f, FAULT_PROTOCOL, "the proof of a peer's entries has %u hashes, "
+				 "and the limit is %u",
 				 g->frame.proof_count, PROOF_HASHES_MAX);
 	return 0;
 }
@@ -129,7 +144,7 @@ static int check_frame(const struct gossip *g, struct fault *f)
 static int check_bye(const struct gossip *g, struct fault *f)
 {
 	if (!text_is_good(g->bye.text, sizeof g->bye.text))
-		return gossip_refuse(f, "bye: its sentence is not clean text");
+		return gossip_refuse(f, "its reason for closing contains invalid characters");
 	return 0;
 }
 
@@ -143,12 +158,12 @@ static int check_body(const struct gossip *g, struct fault *f)
 	const size_t limit = most[g->letter.kind];
 	const bool is_due = g->letter.kind == LETTER_PART || g->letter.kind == LETTER_PETITION;
 	if (body.size > limit || (is_due && body.size == 0) || (body.size > 0 && !body.data))
-		return fault_set(f, FAULT_PROTOCOL, "gossip: letter: %zu bytes of body: only a part, a "
-				 "petition and an answer have them, this kind at most %zu", body.size,
+		return fault_set(f, FAULT_PROTOCOL, "a relayed message has a body of %zu bytes, "
+				 "and the limit for its kind is %zu", body.size,
 				 limit);
 	if (g->letter.kind == LETTER_ANSWER && body.size > 0 &&
 	    !text_is_clean((const char *)body.data, body.size))
-		return gossip_refuse(f, "letter: the sentence of an answer is not clean text");
+		return gossip_refuse(f, "the text of a relayed answer contains invalid characters");
 	return 0;
 }
 
@@ -156,11 +171,12 @@ static int check_ask(const struct gossip *g, struct fault *f)
 {
 	const struct span body = g->ask.body;
 	if (body.size > ASK_BYTES_MAX || (body.size > 0 && !body.data))
-		return fault_set(f, FAULT_PROTOCOL, "gossip: ask: a question of %zu bytes, limit %u"
+		return fault_set(f, FAULT_PROTOCOL, "a peer's query has %zu bytes, and the limit "
+				 "is %u"
 				 ,
 				 body.size, ASK_BYTES_MAX);
 	if ((body.size > 0) != (g->ask.offset == 0))
-		return gossip_refuse(f, "ask: a question comes first, and only once");
+		return gossip_refuse(f, "a query must be sent once, in the first message");
 	return 0;
 }
 
@@ -169,11 +185,11 @@ static int check_answer(const struct gossip *g, struct fault *f)
 	const uint64_t total = g->answer.total, offset = g->answer.offset;
 	const size_t size = g->answer.body.size;
 	if (total > ANSWER_BYTES_MAX || size > ANSWER_PIECE_MAX)
-		return gossip_refuse(f, "answer: it is larger than any is allowed to be");
+		return gossip_refuse(f, "its answer is larger than the limit");
 	if (offset > total || size > total - offset)
-		return gossip_refuse(f, "answer: a piece reaches past its end");
+		return gossip_refuse(f, "a part of its answer extends beyond the end");
 	if (total > 0 && (size == 0 || !g->answer.body.data))
-		return gossip_refuse(f, "answer: a piece is empty");
+		return gossip_refuse(f, "a part of its answer is empty");
 	return 0;
 }
 
@@ -181,16 +197,17 @@ static int check_letter(const struct gossip *g, struct fault *f)
 {
 	const bool is_part = g->letter.kind == LETTER_PART;
 	if (g->letter.kind < LETTER_REQUEST || g->letter.kind > LETTER_ANSWER)
-		return gossip_refuse(f, "letter: of no known kind: update the older side");
+		return gossip_refuse(f, "unknown kind of relayed message. Update the older node");
 	if (!text_is_good(g->letter.from, sizeof g->letter.from) || !g->letter.from[0] ||
 	    !text_is_good(g->letter.to, sizeof g->letter.to) || !g->letter.to[0])
-		return gossip_refuse(f, "letter: a member's name is missing or not clean text");
+		return gossip_refuse(f, "a member name in a relayed message is missing or invalid");
 	if (check_body(g, f))
 		return -1;
 	if (g->letter.total > ATTACHMENT_BYTES_MAX ||
 	    g->letter.offset > ATTACHMENT_BYTES_MAX ||
 	    (is_part && g->letter.offset >= g->letter.total))
-		return gossip_refuse(f, "letter: offset or total is past the largest attachment");
+		return gossip_refuse(f, "the offset or size in a relayed message exceeds the "
+				     "largest attachment");
 	return 0;
 }
 
@@ -225,7 +242,7 @@ int gossip_check(const struct gossip *g, struct fault *f)
 	case GOSSIP_ANSWER:
 		return check_answer(g, f);
 	}
-	return gossip_refuse(f, "a message of no known kind: update the older side");
+	return gossip_refuse(f, "unknown kind of message. Update the older node");
 }
 
 void gossip_box_clear(struct gossip_box *box)

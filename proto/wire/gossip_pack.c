@@ -55,7 +55,8 @@ static int pack_summary(const struct gossip *g, struct buffer *b, struct fault *
 	uint64_t any = 0, marks = 0, forks = 0;
 	uint64_t *seen = calloc(count + 1, 5 * sizeof *seen + LOG_ID_SIZE);
 	if (!seen)
-		return fault_set(f, FAULT_FULL, "gossip: summary: no memory for %zu logs", count);
+		return fault_set(f, FAULT_FULL, "not enough memory for a summary of %zu logs",
+				 count);
 	uint64_t *held = seen + count, *vouched = held + count;
 	uint64_t *mark = vouched + count, *forked = mark + count;
 	uint8_t *log = (uint8_t *)(forked + count);
@@ -278,7 +279,8 @@ int gossip_pack(const struct gossip *g, struct buffer *b, struct fault *f)
 	if (gossip_check(g, f) || pack_any(g, b, f))
 		return -1;
 	if (b->failed)
-		return fault_set(f, FAULT_FULL, "gossip: %s does not fit into a buffer of %zu bytes",
+		return fault_set(f, FAULT_FULL, "a network message of type %s does not fit into "
+				 "%zu bytes",
 				 gossip_name(g->type), b->max);
 	assert(b->used - before <= GOSSIP_BYTES_MAX);
 	return 0;

@@ -16,7 +16,8 @@ static int take_fixed(void *to, size_t size, ProtobufCBinaryData from,
 		      const char *name, struct fault *f)
 {
 	if (from.len != size)
-		return fault_set(f, FAULT_PROTOCOL, "gossip: %s has %zu bytes, %zu are asked",
+		return fault_set(f, FAULT_PROTOCOL, "invalid message from a peer: %s has %zu bytes "
+				 "instead of %zu",
 				 name, from.len, size);
 	memcpy(to, from.data, size);
 	return 0;
@@ -32,7 +33,8 @@ static int take_text(char *to, size_t room, const char *from,
 {
 	size_t size = from ? strlen(from) : 0;
 	if (size >= room)
-		return fault_set(f, FAULT_PROTOCOL, "gossip: %s has %zu bytes, limit %zu",
+		return fault_set(f, FAULT_PROTOCOL, "invalid message from a peer: %s has %zu "
+				 "bytes, and the limit is %zu",
 				 name, size, room - 1);
 	if (size > 0)
 		memcpy(to, from, size);
@@ -66,20 +68,22 @@ static int take_summary(struct gossip_box *box, const Trac__Summary *m, struct f
 {
 	size_t count = m->log.len / LOG_ID_SIZE;
 	if (count > LOGS_MAX)
-		return fault_set(f, FAULT_PROTOCOL, "gossip: summary: %zu logs, limit %u",
+		return fault_set(f, FAULT_PROTOCOL, "a peer's summary lists %zu logs, and the "
+				 "limit is %u",
 				 count, LOGS_MAX);
 	if (m->log.len % LOG_ID_SIZE || m->n_seen != count || m->n_held != count)
 		return fault_set(f, FAULT_PROTOCOL,
-				 "gossip: summary: log ids, seen and held differ in number");
+				 "a peer's summary has different numbers of log ids and log sizes");
 	if ((m->n_vouched && m->n_vouched != count) || (m->n_mark && m->n_mark != count) ||
 	    (m->n_forked && m->n_forked != count))
-		return fault_set(f, FAULT_PROTOCOL, "gossip: summary: log ids and what is said of each "
-				 "differ in number");
+		return fault_set(f, FAULT_PROTOCOL, "a peer's summary has different numbers of log "
+				 "ids and log details");
 	if (count == 0)
 		return 0;
 	struct log_size *item = calloc(count, sizeof *item);
 	if (!item)
-		return fault_set(f, FAULT_FULL, "gossip: summary: no memory for %zu logs", count);
+		return fault_set(f, FAULT_FULL, "not enough memory for a summary of %zu logs",
+				 count);
 	box->memory = item;
 	for (size_t i = 0; i < count; i++) {
 		memcpy(item[i].log.b, m->log.data + i * LOG_ID_SIZE, LOG_ID_SIZE);
@@ -115,13 +119,14 @@ static int take_frame(struct gossip_box *box, const Trac__Frame *m, struct fault
 	struct gossip *g = &box->msg;
 	if (m->n_entry > FRAME_ENTRIES_MAX || m->n_proof > PROOF_HASHES_MAX)
 		return fault_set(f, FAULT_PROTOCOL,
-				 "gossip: frame: %zu entries and %zu hashes, limits %u and %u",
+				 "a peer's message has %zu entries and %zu hashes, and the limits "
+				 "are %u and %u",
 				 m->n_entry, m->n_proof, FRAME_ENTRIES_MAX, PROOF_HASHES_MAX);
 	/* one block: the spans, then the hashes one after another as the struct needs them */
 	size_t spans = (m->n_entry + 1) * sizeof(struct span);
 	box->memory = calloc(1, spans + m->n_proof * HASH_SIZE);
 	if (!box->memory)
-		return fault_set(f, FAULT_FULL, "gossip: frame: no memory for %zu entries",
+		return fault_set(f, FAULT_FULL, "not enough memory for %zu entries from a peer",
 				 m->n_entry);
 	struct span *entry = box->memory;
 	uint8_t *proof = (uint8_t *)box->memory + spans;
@@ -169,11 +174,13 @@ static int take_proof(struct gossip_box *box, const Trac__Proof *m, struct fault
 {
 	struct gossip *g = &box->msg;
 	if (m->n_proof > PROOF_HASHES_MAX)
-		return fault_set(f, FAULT_PROTOCOL, "gossip: proof of %zu hashes, limit %u",
+		return fault_set(f, FAULT_PROTOCOL, "a peer's proof has %zu hashes, and the limit "
+				 "is %u",
 				 m->n_proof, PROOF_HASHES_MAX);
 	uint8_t *proof = box->memory = calloc(m->n_proof + 1, HASH_SIZE);
 	if (!proof)
-		return fault_set(f, FAULT_FULL, "gossip: proof: no memory for %zu hashes", m->n_proof);
+		return fault_set(f, FAULT_FULL, "not enough memory for a proof of %zu hashes from "
+				 "a peer", m->n_proof);
 	for (size_t i = 0; i < m->n_proof; i++) {
 		if (take_fixed(proof + i * HASH_SIZE, HASH_SIZE, m->proof[i], "a hash of a proof", f))
 			return -1;
@@ -233,7 +240,7 @@ static int take_body(struct gossip_box *box, const Trac__Gossip *m, struct fault
 	case TRAC__GOSSIP__BODY_BYE:
 		g->bye.code = m->bye->code;
 		return take_text(g->bye.text, sizeof g->bye.text, m->bye->text,
-				 "the sentence of a bye", f);
+				 "the reason for closing", f);
 	case TRAC__GOSSIP__BODY_LETTER:
 		return take_letter(g, m->letter, f);
 	case TRAC__GOSSIP__BODY_EVIDENCE:
@@ -252,14 +259,15 @@ static int take_body(struct gossip_box *box, const Trac__Gossip *m, struct fault
 	case _TRAC__GOSSIP__BODY__CASE_IS_INT_SIZE:
 		break;
 	}
-	return fault_set(f, FAULT_PROTOCOL, "gossip: an empty message");
+	return fault_set(f, FAULT_PROTOCOL, "a peer sent an empty message");
 }
 
 int gossip_unpack(struct gossip_box *box, struct span bytes, struct fault *f)
 {
 	*box = (struct gossip_box){ .memory = NULL };
 	if (bytes.size > GOSSIP_BYTES_MAX)
-		return fault_set(f, FAULT_PROTOCOL, "gossip: a message of %zu bytes, limit %u",
+		return fault_set(f, FAULT_PROTOCOL, "a peer's message has %zu bytes, and the limit "
+				 "is %u",
 				 bytes.size, GOSSIP_BYTES_MAX);
 	Trac__Gossip *m = unpack(&trac__gossip__descriptor, bytes, UNPACK_STRICT, f);
 	if (!m) {

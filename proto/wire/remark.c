@@ -110,8 +110,8 @@ int text_unmark(char *text, size_t size, struct fault *f)
 	static const char mark[] = "\ufeff";
 	const size_t taken = strncmp(text, mark, strlen(mark)) ? 0 : strlen(mark);
 	if (memchr(text, '\0', size))
-		return fault_set(f, FAULT_CONFIG, "it is saved as UTF-16, or is no text: save it as "
-				 "plain text in UTF-8");
+		return fault_set(f, FAULT_CONFIG, "the file is in UTF-16, or is not text. Save it "
+				 "as plain text in UTF-8");
 	memmove(text, text + taken, size - taken + 1);
 	return 0;
 }

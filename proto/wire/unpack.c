@@ -51,8 +51,8 @@ static inline void *task_alloc(const struct task *t, const struct frame *w, size
 {
 	void *at = arena_alloc(t->arena, size);
 	if (!at)
-		fault_set(t->f, FAULT_INPUT, "%s: more than %zu bytes of memory are needed for "
-			  "a message of %zu bytes, or there is none", w->type->short_name,
+		fault_set(t->f, FAULT_INPUT, "%s: cannot allocate more than %zu bytes of memory to "
+			  "read a message of %zu bytes", w->type->short_name,
 			  (size_t)UNPACK_BUDGET(t->size), t->size);
 	return at;
 }
@@ -120,7 +120,7 @@ static int store_text(const struct task *t, const struct frame *w,
 {
 	if (!text_is_clean((const char *)from.data, from.size))
 		return fault_set(t->f, FAULT_INPUT,
-				 "%1s.%1s is not clean text: UTF-8 without control characters is asked",
+				 "%1s.%1s must be UTF-8 text without control characters",
 				 w->type->short_name, field->name);
 	char *copy = task_alloc(t, w, from.size + 1);
 	if (!copy)
@@ -147,8 +147,8 @@ static int store_bytes(const struct task *t, const struct frame *w, struct span 
 static int refuse_type(const struct task *t, const struct frame *w,
 		       const ProtobufCFieldDescriptor *field)
 {
-	return fault_set(t->f, FAULT_INPUT, "%1s.%1s is of a wrong type: it is damaged, or from "
-			 "another program", w->type->short_name, field->name);
+	return fault_set(t->f, FAULT_INPUT, "%1s.%1s has the wrong type: the data is damaged, or "
+			 "comes from another program", w->type->short_name, field->name);
 }
 
 __attribute__((always_inline))
@@ -295,8 +295,8 @@ static int unpack_field(const struct task *t, struct frame *w)
 {
 	struct value v;
 	if (!value_read(&w->rest, &v))
-		return fault_set(t->f, FAULT_INPUT, "%1s is not protobuf: it is damaged or cut "
-				 "short", w->type->short_name);
+		return fault_set(t->f, FAULT_INPUT, "%1s cannot be decoded: the data is damaged or "
+				 "truncated", w->type->short_name);
 	const ProtobufCFieldDescriptor *field = frame_find(w, v.number);
 	if (!field) {
 		if (t->flags & UNPACK_KEEP_UNKNOWN)
@@ -338,7 +338,7 @@ void *unpack(const ProtobufCMessageDescriptor *type, struct span bytes,
 	struct task t = { .flags = flags, .size = bytes.size, .f = f };
 	t.arena = arena_create(block, UNPACK_BUDGET(bytes.size));
 	if (!t.arena) {
-		fault_set(f, FAULT_INPUT, "%s of %zu bytes: no memory for it",
+		fault_set(f, FAULT_INPUT, "not enough memory for %s of %zu bytes",
 			  type->short_name, bytes.size);
 		return NULL;
 	}

@@ -65,7 +65,8 @@ static void meta_read(struct meta *m, const uint8_t *page, unsigned number)
 
 static int not_ours(struct pages *p, const char *what, struct fault *f)
 {
-	return fault_set(f, FAULT_UNPROVED, "%s: %s: stop tracd, then run 'trac store repair'",
+	return fault_set(f, FAULT_UNPROVED, "%s is damaged: %s. Stop tracd, then run 'trac store "
+			 "repair'",
 			 p->path, what);
 }
 
@@ -107,7 +108,8 @@ static int metas_read(const struct pages *p, struct meta m[2], struct fault *f)
 		if (alike)
 			return 0;
 	}
-	return fault_set(f, FAULT_BUSY, "%s is being written without a pause: try again", p->path);
+	return fault_set(f, FAULT_BUSY, "cannot check %s, because it is being written "
+			 "continuously. Try again", p->path);
 }
 
 static int rows_of(struct pages *p, const struct meta *m, uint64_t *rows, struct fault *f)
@@ -196,7 +198,8 @@ static int file_map(struct pages *p, struct fault *f)
 	p->size = (uint64_t)st.st_size;
 	void *at = p->size > 0 ? mmap(NULL, p->size, PROT_READ, MAP_SHARED, p->fd, 0) : MAP_FAILED;
 	if (at == MAP_FAILED)
-		return fault_set(f, FAULT_IO, "%s cannot be mapped: is it empty?", p->path);
+		return fault_set(f, FAULT_IO, "cannot map %s into memory. The file may be empty",
+				 p->path);
 	p->data = at;
 	return 0;
 }
@@ -205,8 +208,9 @@ static int file_open(struct pages *p, struct fault *f)
 {
 	p->fd = open(p->path, O_RDONLY | O_CLOEXEC | O_NOFOLLOW);
 	if (p->fd < 0 && errno == ELOOP)
-		return fault_set(f, FAULT_CONFIG, "%s is a link: stop tracd, move the file back, and make its "
-				 "whole folder a link instead", p->path);
+		return fault_set(f, FAULT_CONFIG, "%s is a symbolic link. Stop tracd, move the "
+				 "file back, and make its whole directory a symbolic link instead",
+				 p->path);
 	if (p->fd < 0)
 		return fault_set(f, FAULT_IO, "%s: %s", p->path, strerror(errno));
 	return file_map(p, f);
@@ -217,7 +221,8 @@ static int meta_choose(struct pages *p, enum pages_state state, struct fault *f)
 	struct meta m[2] = { { .sound = false } };
 	p->page_size = find_page_size(p);
 	if (p->size < 2 * (uint64_t)p->page_size)
-		return not_ours(p, FAULT_WORDS("it is shorter than its first pages"), f);
+		return not_ours(p, FAULT_WORDS("the file is too short to hold its header pages"),
+				f);
 	/* a writer may have lengthened the file since it was mapped: these first pages may lead to
 	 * pages behind its former end */
 	if (metas_read(p, m, f) || file_map(p, f))
@@ -226,27 +231,27 @@ static int meta_choose(struct pages *p, enum pages_state state, struct fault *f)
 		return meta_any(p, m, f);
 	if (!m[0].sound || !m[1].sound || m[0].page_size != p->page_size ||
 	    m[1].page_size != p->page_size)
-		return not_ours(p, FAULT_WORDS("one of its first two pages is damaged"), f);
+		return not_ours(p, FAULT_WORDS("one of its two header pages is invalid"), f);
 	if (!metas_follow(m))
-		return not_ours(p, FAULT_WORDS("its first two pages do not follow each other"), f);
+		return not_ours(p, FAULT_WORDS("its two header pages are inconsistent"), f);
 	meta_take(p, &m[m[1].txnid > m[0].txnid]);
 	if (p->last < p->count + UNWRITTEN_MAX / p->page_size && p->last / 2 <= p->count)
 		return 0;   /* the same rule as in db_is_whole() */
-	return not_ours(p, FAULT_WORDS("it is cut short"), f);
+	return not_ours(p, FAULT_WORDS("the file is truncated"), f);
 }
 
 struct pages *pages_open(const char *file, enum pages_state state, struct fault *f)
 {
 	struct pages *p = calloc(1, sizeof *p);
 	if (!p) {
-		fault_set(f, FAULT_LIMIT, "no memory to look at %s", file);
+		fault_set(f, FAULT_LIMIT, "not enough memory to check %s", file);
 		return NULL;
 	}
 	p->fd = -1;
 	p->path = strdup(file);
 	if (!p->path || file_open(p, f) || meta_choose(p, state, f)) {
 		if (!p->path)
-			fault_set(f, FAULT_LIMIT, "no memory to look at %s", file);
+			fault_set(f, FAULT_LIMIT, "not enough memory to check %s", file);
 		pages_close(p);
 		return NULL;
 	}

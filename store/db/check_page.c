@@ -104,14 +104,14 @@ static bool header_is_good(const struct visit *v, uint64_t number, unsigned flag
 	unsigned lower = le16(page + 12), upper = le16(page + 14), size = v->pages->page_size;
 	bool ends = lower >= PAGE_HEADER && lower % 2 == 0 && lower <= size;
 	if (v->sum && (le64(page) != number || le16(page + 10) != flags)) {
-		bad(v, number, FAULT_WORDS("is not the page that it should be"));
+		bad(v, number, FAULT_WORDS("has the wrong page number or type"));
 		return false;
 	}
 	if (v->sum && (lower > upper || upper > size || (flags == IS_BRANCH && lower < 20) ||
 		       lower == PAGE_HEADER))
 		ends = false;
 	if (!ends)
-		bad(v, number, FAULT_WORDS("does not say where its rows are"));
+		bad(v, number, FAULT_WORDS("has invalid row offsets"));
 	return ends;
 }
 
@@ -173,7 +173,7 @@ static bool large_value(struct visit *v, const struct node *n, struct span *valu
 		return false;
 	const uint8_t *at = page_at(v->pages, page);
 	if (v->sum && (le64(at) != page || le16(at + 10) != IS_LARGE || le32(at + 12) != count)) {
-		bad(v, page, FAULT_WORDS("is not the large row that it should be"));
+		bad(v, page, FAULT_WORDS("is not the expected overflow page"));
 		return false;
 	}
 	v->found.large += count;
@@ -186,7 +186,7 @@ static void visit_row(struct visit *v, uint64_t page, const struct node *n)
 	struct span value = { n->value, n->size };
 	unsigned want = v->said == &v->pages->main ? NODE_TREE : 0;
 	if ((n->flags & ~(unsigned)NODE_LARGE) != want) {
-		bad(v, page, FAULT_WORDS("has a row of another kind"));
+		bad(v, page, FAULT_WORDS("has a row of the wrong type"));
 		return;
 	}
 	check_key(v, page, n->key);
@@ -224,7 +224,7 @@ static void visit_page(struct visit *v, uint64_t number, unsigned levels)
 	*(branch ? &v->found.branch : &v->found.leaf) += 1;
 	for (unsigned i = 0, count = node_count(page); i < count && !v->stopped; i++) {
 		if (!node_read(v, number, i, branch, &n)) {
-			bad(v, number, FAULT_WORDS("has a row that is outside of it"));
+			bad(v, number, FAULT_WORDS("has a row that extends beyond the page"));
 			continue;
 		}
 		taken += n.taken;
@@ -234,7 +234,7 @@ static void visit_page(struct visit *v, uint64_t number, unsigned levels)
 			visit_row(v, number, &n);
 	}
 	if (v->sum && taken != v->pages->page_size - (size_t)le16(page + 14))
-		bad(v, number, FAULT_WORDS("has rows that do not fill the place they take"));
+		bad(v, number, FAULT_WORDS("has rows whose sizes do not add up"));
 }
 
 static void visit_tree(struct visit *v)
@@ -246,7 +246,7 @@ static void visit_tree(struct visit *v)
 		return;
 	}
 	if (t->depth == 0 || t->depth > DEPTH_MAX) {
-		bad(v, t->root, FAULT_WORDS("is at no depth"));
+		bad(v, t->root, FAULT_WORDS("has an invalid depth"));
 		return;
 	}
 	visit_page(v, t->root, t->depth);
@@ -263,7 +263,7 @@ static bool check_table(void *ctx, struct span key, struct span value)
 	char name[TABLE_NAME_MAX + 1];
 	struct page_tree tree;
 	if (key.size > TABLE_NAME_MAX || value.size != TREE_SIZE) {
-		bad(main, main->said->root, FAULT_WORDS("names no table"));
+		bad(main, main->said->root, FAULT_WORDS("has an invalid table record"));
 		return true;
 	}
 	memcpy(name, key.data, key.size);
@@ -271,7 +271,7 @@ static bool check_table(void *ctx, struct span key, struct span value)
 	page_tree_read(&tree, value.data);
 	struct visit v = { .pages = main->pages, .name = name, .sum = main->sum, .said = &tree };
 	if (tree.flags != 0)
-		bad(&v, tree.root, FAULT_WORDS("is of a table of another kind"));
+		bad(&v, tree.root, FAULT_WORDS("belongs to a table of the wrong type"));
 	else
 		visit_tree(&v);
 	main->sum->rows += v.found.rows;
@@ -285,14 +285,14 @@ static bool check_free(void *ctx, struct span key, struct span value)
 	uint64_t count = value.size >= 8 ? le64(value.data) : UINT64_MAX;
 	if (key.size != 8 || le64(key.data) == 0 || le64(key.data) > v->pages->txnid ||
 	    count > value.size / 8 - 1) {
-		bad(v, v->said->root, FAULT_WORDS("has a list of free pages that is none"));
+		bad(v, v->said->root, FAULT_WORDS("has an invalid list of free pages"));
 		return true;
 	}
 	for (uint64_t i = 1; i <= count; i++) {
 		uint64_t page = le64(value.data + 8 * i);
 
 		if (page < 2 || page > v->pages->last || is_seen(v->pages, page)) {
-			bad(v, page, FAULT_WORDS("is free and is not"));
+			bad(v, page, FAULT_WORDS("is wrongly listed as free"));
 			continue;
 		}
 		see(v->pages, page);
@@ -305,7 +305,7 @@ static int see_none(struct pages *p, struct fault *f)
 {
 	free(p->seen);
 	p->seen = calloc(p->last / 8 + 1, 1);
-	return p->seen ? 0 : fault_set(f, FAULT_LIMIT, "no memory to look at %s", p->path);
+	return p->seen ? 0 : fault_set(f, FAULT_LIMIT, "not enough memory to check %s", p->path);
 }
 
 static uint64_t seen_count(const struct pages *p)
@@ -372,7 +372,7 @@ int pages_rows(struct pages *p, const char *table, page_row *row, void *ctx, boo
 	v = (struct visit){ .pages = p, .name = table, .row = row, .ctx = ctx, .said = &g.tree };
 	visit_page(&v, g.tree.root, g.tree.depth);
 	*whole = v.found.rows == g.tree.rows && !p->older;
-	return v.stopped ? fault_set(f, FAULT_IO, "%s: table '%s' was not read to its end",
+	return v.stopped ? fault_set(f, FAULT_IO, "%s: table '%s' could not be read completely",
 				     p->path, table) : 0;
 }
 
@@ -388,5 +388,5 @@ int pages_orphans(struct pages *p, page_row *row, void *ctx, struct fault *f)
 		if (!is_seen(p, i) && le64(page) == i && le16(page + 10) == IS_LEAF)
 			visit_page(&v, i, 1);
 	}
-	return v.stopped ? fault_set(f, FAULT_IO, "%s was not read to its end", p->path) : 0;
+	return v.stopped ? fault_set(f, FAULT_IO, "%s could not be read completely", p->path) : 0;
 }

@@ -35,24 +35,27 @@ int db_fault(struct store *s, int rc, const char *what, struct fault *f)
 	const char *dir = s->place.path;
 	if (rc == MDB_MAP_FULL || rc == MDB_TXN_FULL) {
 		s->map_was_full = true;
-		return fault_set(f, FAULT_FULL, "store %s: %s: the map of the database "
-			"is full and grows with the next write: try again", dir, what);
+		return fault_set(f, FAULT_FULL, "database %s, operation \"%s\": the reserved space "
+				 "is full and will grow with the next write. Try again", dir, what);
 	}
 	if (place_is_full(&s->place, rc))
-		return fault_set(f, FAULT_FULL, "store %s: %s: the disk is full, nothing "
-			"was changed: make room, then try again", dir, what);
+		return fault_set(f, FAULT_FULL, "database %s, operation \"%s\": the disk is full, "
+				 "and nothing was changed. Free some space, then try again",
+				 dir, what);
 	if (rc == MDB_READERS_FULL)
-		return fault_set(f, FAULT_LIMIT, "store %s: %s: %d readers are open, "
-			"which is the limit: try again later", dir, what, READERS_MAX);
+		return fault_set(f, FAULT_LIMIT, "database %s, operation \"%s\": the limit of %d "
+				 "readers is reached. Try again later", dir, what, READERS_MAX);
 	if (rc == ENOMEM)
-		return fault_set(f, FAULT_LIMIT, "store %s: %s: no memory", dir, what);
+		return fault_set(f, FAULT_LIMIT, "database %s, operation \"%s\": not enough memory",
+				 dir, what);
 	if (rc == EROFS)
 		return place_read_only(s->place.path, f);
 	if (rc == EACCES || rc == EPERM)
-		return fault_set(f, FAULT_CONFIG, "store %s: %s: %s: run this as the user "
-			"whose store it is", dir, what, strerror(rc));
-	return fault_set(f, FAULT_IO, "store %s: %s: %s: stop, then run "
-		"'trac store check'", dir, what, mdb_strerror(rc));
+		return fault_set(f, FAULT_CONFIG, "database %s, operation \"%s\": %s. Run this "
+				 "command as the user who owns the database",
+				 dir, what, strerror(rc));
+	return fault_set(f, FAULT_IO, "database %s, operation \"%s\": %s. Stop tracd, then run "
+			 "'trac store check'", dir, what, mdb_strerror(rc));
 }
 
 /* --- opening --- */
@@ -83,12 +86,12 @@ static int content_read(struct txn *t, struct fault *f)
 	bool missing = false;
 	int rc = tables_open(t, &missing);
 	if (rc && rc != MDB_NOTFOUND)
-		return db_fault(s, rc, "open its tables", f);
+		return db_fault(s, rc, "open the tables", f);
 	if (!rc && identity_open(t, t->write, dir, &s->identity, f))
 		return -1;
 	if (rc || missing)
-		return fault_set(f, FAULT_INPUT, "%s/data.mdb holds no store: start "
-			"tracd once, or name another folder", dir);
+		return fault_set(f, FAULT_INPUT, "%s/data.mdb contains no tracd database. Start "
+				 "tracd once, or choose another directory", dir);
 	return 0;
 }
 
@@ -127,8 +130,8 @@ static int env_open(struct store *s, bool write, struct fault *f)
 	if (!rc)
 		rc = mdb_reader_check(s->env, NULL);
 	if (rc == MDB_INVALID || rc == MDB_VERSION_MISMATCH)
-		return fault_set(f, FAULT_IO, "%s%s is not a database that LMDB "
-			"reads (%s): stop tracd, then run 'trac store repair'",
+		return fault_set(f, FAULT_IO, "%s%s is not a readable LMDB database (%s). Stop "
+				 "tracd, then run 'trac store repair'",
 			s->place.path, s->place.file ? "" : "/data.mdb", mdb_strerror(rc));
 	return rc ? db_fault(s, rc, "open", f) : 0;
 }
@@ -138,7 +141,7 @@ static struct store *open_here(const char *dir, enum store_open mode, struct fau
 	bool write = mode == STORE_WRITE, doubted = mode >= STORE_DOUBTED;
 	struct store *s = calloc(1, sizeof *s);
 	if (!s)
-		fault_set(f, FAULT_LIMIT, "store %s: no memory", dir);
+		fault_set(f, FAULT_LIMIT, "database %s: not enough memory", dir);
 	else
 		s->locks = -1;
 	if (!s || (mode == STORE_FILE ? place_file(&s->place, dir, f) :
@@ -245,14 +248,15 @@ int store_copy(struct store *s, int fd, bool *compact, struct fault *f)
 	/* LMDB cannot write a compact copy if some pages are neither used nor free */
 	*compact = rc != MDB_INCOMPATIBLE;
 	if (!*compact && (ftruncate(fd, 0) || lseek(fd, 0, SEEK_SET)))
-		return fault_set(f, FAULT_IO, "the copy of store %s cannot be begun anew: %s",
+		return fault_set(f, FAULT_IO, "cannot restart the copy of database %s: %s",
 				 s->place.path, strerror(errno));
 	if (!*compact)
 		rc = mdb_env_copyfd2(s->env, fd, 0);
 	if (rc == 0 && *compact && (mdb_env_stat(s->env, &stat) || pages_clean(fd, stat.ms_psize)))
 		rc = errno;
 	if (rc == ENOSPC || rc == EDQUOT || rc == EFBIG)
-		return fault_set(f, FAULT_FULL, "no room for a copy of store %s", s->place.path);
+		return fault_set(f, FAULT_FULL, "not enough disk space for a copy of database %s",
+				 s->place.path);
 	return rc ? db_fault(s, rc, "copy", f) : 0;
 }
 
@@ -263,9 +267,9 @@ static int renewed_write(struct store *s, const char *path, struct fault *f)
 	bool compact = false;
 	int rc = fd < 0 ? db_fault(s, errno, "copy", f) : store_copy(s, fd, &compact, f);
 	if (rc == 0 && !compact)
-		rc = fault_set(f, FAULT_LIMIT, "store %s has pages that are neither used nor free, "
-			       "and cannot be copied without them: stop tracd, then run 'trac "
-			       "store repair'", s->place.path);
+		rc = fault_set(f, FAULT_LIMIT, "cannot copy database %s: some of its pages are "
+			       "neither used nor free. Stop tracd, then run 'trac store repair'",
+			       s->place.path);
 	if (rc == 0 && fsync(fd))
 		rc = db_fault(s, errno, "copy", f);
 	if (fd >= 0)

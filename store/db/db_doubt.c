@@ -33,7 +33,7 @@ int db_is_whole(const struct store *s, struct fault *f)
 	there = (uint64_t)st.st_size;
 	if (there >= used || (used - there <= UNWRITTEN_MAX && 2 * there >= used))
 		return 0;
-	return fault_set(f, FAULT_IO, "%s is cut short: %llu of %llu bytes are there: stop tracd, "
+	return fault_set(f, FAULT_IO, "%s is truncated: it has %llu of %llu bytes. Stop tracd, "
 			 "then run 'trac store repair', which keeps the old file",
 			 path, (unsigned long long)there, (unsigned long long)used);
 }
@@ -60,7 +60,8 @@ static int pages_doubt(struct store *s, struct pages *p, struct fault *f)
 	if (sum.bad == 0)
 		return 0;
 	*f = sum.first;
-	return fault_prefix(f, "%llu differences, the first one", (unsigned long long)sum.bad);
+	return fault_prefix(f, "%llu problems were found, the first of which is",
+			    (unsigned long long)sum.bad);
 }
 
 /* Checks the newest state once. false: a writer replaced it before the transaction could protect
@@ -89,6 +90,7 @@ int db_content(struct store *s, struct fault *f)
 		if (content_look(s, &rc, f))
 			return rc;
 	}
-	return fault_set(f, FAULT_BUSY, "store %s is being written without a pause: try again",
+	return fault_set(f, FAULT_BUSY, "cannot check database %s, because it is being written "
+			 "continuously. Try again",
 			 s->place.path);
 }

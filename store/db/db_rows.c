@@ -77,8 +77,8 @@ static bool txn_write(struct txn *t, enum table table, MDB_cursor *c, struct spa
 		rc = row_put(t, table, c, &k, value, MDB_NOOVERWRITE);
 	if (rc == MDB_KEYEXIST) {
 		struct fault f;
-		fault_set(&f, FAULT_BUG, "store %s: a row of table '%s' was to be appended "
-			"but is there", t->store->place.path, table_name[table]);
+		fault_set(&f, FAULT_BUG, "database %s: a row to be appended to table '%s' already "
+			  "exists", t->store->place.path, table_name[table]);
 		txn_fail(t, &f);
 		return false;
 	}
@@ -153,7 +153,7 @@ static bool cursor_row(struct txn *t, MDB_cursor *c, MDB_cursor_op op, struct ro
 	int rc = mdb_cursor_get(c, &k, &v, op);
 	*out = (struct row){ .key = { NULL, 0 } };
 	if (rc)
-		return rc != MDB_NOTFOUND && txn_break(t, rc, "look around");
+		return rc != MDB_NOTFOUND && txn_break(t, rc, "scan");
 	*out = (struct row){ span_of(&k), span_of(&v) };
 	return true;
 }
@@ -166,7 +166,7 @@ static void cursor_around(struct txn *t, MDB_cursor *c, struct span key, struct 
 	if (rc == MDB_NOTFOUND) {
 		cursor_row(t, c, MDB_LAST, below);
 	} else if (rc) {
-		txn_break(t, rc, "look around");
+		txn_break(t, rc, "scan");
 	} else if (k.mv_size == key.size && memcmp(k.mv_data, key.data, key.size) == 0) {
 		*below = (struct row){ span_of(&k), span_of(&v) };
 		cursor_row(t, c, MDB_NEXT, above);

@@ -72,10 +72,10 @@ static int identity_create(struct txn *t, const char *path, struct identity *out
 			   struct fault *f)
 {
 	if (has_rows(t))
-		return fault_set(f, FAULT_INPUT, "store %s has rows but no format number: it "
-			"is damaged or not ours", path);
+		return fault_set(f, FAULT_INPUT, "database %s has rows but no format number. It is "
+				 "damaged, or was not created by tracd", path);
 	if (getrandom(out, sizeof *out, 0) != sizeof *out)
-		return fault_set(f, FAULT_IO, "no random bytes for a new store: %s",
+		return fault_set(f, FAULT_IO, "cannot get random bytes for a new database: %s",
 				 strerror(errno));
 	identity_write(t, out);
 	format_write(t, STORE_FORMAT);
@@ -93,17 +93,19 @@ static int format_take(struct txn *t, uint32_t format, bool write, const char *p
 		return 0;
 	}
 	if (format == STORE_FORMAT_DERIVED)
-		return fault_set(f, FAULT_INPUT, "store %s has format %u: start tracd, which "
-			"brings it to format %d and keeps every entry", path, (unsigned)format,
+		return fault_set(f, FAULT_INPUT, "database %s has format %u. Start tracd, which "
+				 "upgrades it to format %d and keeps every entry",
+				 path, (unsigned)format,
 			STORE_FORMAT);
 	if (format > STORE_FORMAT_GAPS)
-		return fault_set(f, FAULT_INPUT, "store %s has format %u and this program "
-			"knows format %d: install a newer version", path, (unsigned)format,
+		return fault_set(f, FAULT_INPUT, "database %s has format %u, but this program "
+				 "reads format %d. Install a newer version", path, (unsigned)format,
 			STORE_FORMAT_GAPS);
 	if (format < STORE_FORMAT)
-		return fault_set(f, FAULT_INPUT, "store %s has format %u, older than the "
-			"first release, and this program knows format %d: set it aside, "
-			"then restore from peers", path, (unsigned)format, STORE_FORMAT);
+		return fault_set(f, FAULT_INPUT, "database %s has format %u, which predates the "
+				 "first release, and this program reads format %d. Move the "
+				 "database away, then restore from peers",
+				 path, (unsigned)format, STORE_FORMAT);
 	return 0;
 }
 
@@ -115,8 +117,8 @@ static int bytes_read(struct txn *t, const char *name, uint8_t *to, size_t size,
 	/* a row without a guard comes from an older store */
 	if (!txn_get(t, TABLE_META, meta_key(name), &v) ||
 	    (v.size != size && v.size != size + GUARD_SIZE))
-		return fault_set(f, FAULT_INPUT, "store %s has no %s: it is damaged: set it "
-			"aside, then restore from peers", path, name);
+		return fault_set(f, FAULT_INPUT, "database %s is damaged: its %s is missing. Move "
+				 "the database away, then restore from peers", path, name);
 	memcpy(to, v.data, size);
 	return 0;
 }
@@ -129,8 +131,8 @@ int identity_open(struct txn *t, bool write, const char *path, struct identity *
 	if (!found && write)
 		return identity_create(t, path, out, f);
 	if (!found || v.size != 4)
-		return fault_set(f, FAULT_INPUT, "store %s has no format number: it is "
-			"damaged or not ours", path);
+		return fault_set(f, FAULT_INPUT, "database %s has no format number. It is damaged, "
+				 "or was not created by tracd", path);
 	if (format_take(t, get_u32(v.data), write, path, f) ||
 	    bytes_read(t, "uuid", out->uuid, STORE_UUID_SIZE, path, f))
 		return -1;

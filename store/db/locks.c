@@ -123,8 +123,8 @@ int locks_prepare(int folder, unsigned readers, int *held, struct fault *f)
 	}
 	if (fd >= 0)
 		close(fd);
-	return fault_set(f, FAULT_FULL, "the disk of the store is full, without room for lock.mdb; the "
-			 "entries are as they were: make room, then try again");
+	return fault_set(f, FAULT_FULL, "cannot create lock.mdb: the disk of the database is full. "
+			 "No entry was changed. Free some space, then try again");
 }
 
 /* --- missing pages --- */
@@ -166,11 +166,11 @@ static bool is_written(uintptr_t at)
 
 /* What the handler says; it cannot translate by itself. */
 static const char *lost = FAULT_WORDS(
-	"the store cannot be read: data.mdb is cut short, or the disk fails: stop tracd, then run "
-	"'trac store repair', which keeps the old file\n");
+	"cannot read the database: data.mdb is truncated, or the disk is failing. Stop tracd, then "
+	"run 'trac store repair', which keeps the old file\n");
 static const char *full = FAULT_WORDS(
-	"the disk of the store is full, without room for lock.mdb; the entries are as they were: make "
-	"room, then try again\n");
+	"cannot create lock.mdb: the disk of the database is full. No entry was changed. Free some "
+	"space, then try again\n");
 
 static void on_lost_page(int number, siginfo_t *info, void *context)
 {

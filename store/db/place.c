@@ -42,13 +42,14 @@ static int folder_check(const struct place *p, struct fault *f)
 {
 	struct statfs fs;
 	if (fstatfs(p->folder_fd, &fs))
-		return fault_set(f, FAULT_IO, "store %s: statfs: %s", p->path,
+		return fault_set(f, FAULT_IO, "cannot examine the file system of database %s: %s",
+				 p->path,
 				 strerror(errno));
 	for (size_t i = 0; i < sizeof remote / sizeof *remote; i++) {
 		if ((unsigned long)(unsigned)fs.f_type == remote[i].magic)
-			return fault_set(f, FAULT_CONFIG, "store %s lies on a network or "
-				"user file system (%s), where the database would be "
-				"damaged: choose a folder on a local disk", p->path,
+			return fault_set(f, FAULT_CONFIG, "database %s is on a network or FUSE "
+					 "file system (%s), which would damage it. Choose a "
+					 "directory on a local disk", p->path,
 				remote[i].name);
 	}
 	return 0;
@@ -57,12 +58,14 @@ static int folder_check(const struct place *p, struct fault *f)
 static int refuse_folder(const char *path, struct fault *f)
 {
 	if (errno == ENOENT)
-		return fault_set(f, FAULT_ABSENT, "store folder %s: %s: create it, owned by the service",
+		return fault_set(f, FAULT_ABSENT, "database directory %s: %s. Create it for the "
+				 "user who runs tracd",
 				 path, strerror(errno));
 	if (errno == EACCES)
-		return fault_set(f, FAULT_CONFIG, "store folder %s: %s: do this as the user whose store it "
-				 "is, or as root", path, strerror(errno));
-	return fault_set(f, FAULT_CONFIG, "store folder %s cannot be opened: %s", path, strerror(errno));
+		return fault_set(f, FAULT_CONFIG, "database directory %s: %s. Run this command as "
+				 "the owner of the database, or as root", path, strerror(errno));
+	return fault_set(f, FAULT_CONFIG, "database directory %s cannot be opened: %s",
+			 path, strerror(errno));
 }
 
 static int folder_open(struct place *p, struct fault *f)
@@ -72,22 +75,23 @@ static int folder_open(struct place *p, struct fault *f)
 	if (p->folder_fd < 0)
 		return refuse_folder(p->path, f);
 	if (fstat(p->folder_fd, &st))
-		return fault_set(f, FAULT_IO, "store folder %s: %s", p->path,
+		return fault_set(f, FAULT_IO, "database directory %s: %s", p->path,
 				 strerror(errno));
 	p->device = st.st_dev;
 	p->inode = st.st_ino;
 	for (const struct place *o = claimed; o; o = o->next) {
 		if (o->device == p->device && o->inode == p->inode)
-			return fault_set(f, FAULT_BUSY, "store %s is open in this process "
-				"already", p->path);
+			return fault_set(f, FAULT_BUSY, "database %s is already open in this "
+					 "process", p->path);
 	}
 	return folder_check(p, f);
 }
 
 int place_read_only(const char *path, struct fault *f)
 {
-	return fault_set(f, FAULT_CONFIG, "store %s: its disk is mounted read-only: mount it for "
-			 "writing; when it became so by itself, dmesg says why", path);
+	return fault_set(f, FAULT_CONFIG, "the disk of database %s is mounted read-only. Mount it "
+			 "for writing. If it became read-only by itself, run dmesg for the reason",
+			 path);
 }
 
 /* The process id in writer.lock is for people. Only the lock counts. */
@@ -106,8 +110,8 @@ int writer_lock(int folder, const char *path, struct fault *f)
 		text[n > 0 ? (size_t)n : 0] = '\0';
 		text[strcspn(text, "\n")] = '\0';
 		close(fd);
-		return fault_set(f, FAULT_BUSY, "store %s is in use by process %s: stop "
-			"it first", path, *text ? text : "(unknown)");
+		return fault_set(f, FAULT_BUSY, "database %s is in use by process %s: stop it "
+				 "first", path, *text ? text : "(unknown)");
 	}
 	int size = snprintf(text, sizeof text, "%ld\n", (long)getpid());
 	/* ignore errors: a full disk must not prevent a start */
@@ -121,11 +125,11 @@ static int data_check(const struct place *p, struct fault *f)
 	struct stat st;
 	if (!p->write && faccessat(p->folder_fd, "data.mdb", R_OK, 0))
 		return fault_set(f, errno == ENOENT ? FAULT_ABSENT : FAULT_CONFIG,
-			"%s/data.mdb: %s: there is no store to read", p->path,
+			"cannot read the database %s/data.mdb: %s", p->path,
 			strerror(errno));
 	if (!p->write && !fstatat(p->folder_fd, "data.mdb", &st, 0) && st.st_size == 0)
-		return fault_set(f, FAULT_ABSENT, "%s/data.mdb is empty: there is no store to "
-			"read", p->path);
+		return fault_set(f, FAULT_ABSENT, "cannot read the database: %s/data.mdb is empty",
+				 p->path);
 	return 0;
 }
 
@@ -133,7 +137,7 @@ int place_claim(struct place *p, const char *path, bool write, struct fault *f)
 {
 	*p = (struct place){ .folder_fd = -1, .lock_fd = -1, .write = write };
 	if (snprintf(p->path, sizeof p->path, "%s", path) >= (int)sizeof p->path)
-		return fault_set(f, FAULT_CONFIG, "the path of the store is too long: %s",
+		return fault_set(f, FAULT_CONFIG, "the path of the database is too long: %s",
 				 path);
 	int rc = folder_open(p, f) || data_check(p, f) ? -1 : 0;
 	if (rc == 0 && write)
@@ -213,7 +217,8 @@ void place_share(const struct place *p)
 int place_sync(const struct place *p, struct fault *f)
 {
 	if (fsync(p->folder_fd))
-		return fault_set(f, FAULT_IO, "store folder %s: fsync: %s", p->path,
+		return fault_set(f, FAULT_IO, "cannot flush the database directory %s to disk: %s",
+				 p->path,
 				 strerror(errno));
 	return 0;
 }

@@ -75,8 +75,9 @@ struct fork {
 
 static int damaged(const struct fork *k, struct fault *f)
 {
-	return fault_set(f, FAULT_UNPROVED, "figures wait: the tree of %s, which is forked, is "
-			 "damaged in the store: stop tracd, then run 'trac store repair'", k->origin);
+	return fault_set(f, FAULT_UNPROVED, "the indicators cannot be updated: the hash tree of "
+			 "the forked log %s is damaged. Stop tracd, then run 'trac store repair'",
+			 k->origin);
 }
 
 /* Lets the entries up to an end count, in the first branch that leads there. early: a branch that
@@ -114,11 +115,11 @@ static int fork_open(struct txn *t, uint32_t log, struct fork *k, struct fault *
 	*k = (struct fork){ .main = { .log = log }, .other = { .log = branch_find(t, log) } };
 	rc = fork_find(t, log, &row, f);
 	if (rc < 0 || (rc > 0 && evidence_parse(&k->evidence, row.bytes, f)))
-		return fault_prefix(f, "figures wait");
+		return fault_prefix(f, "the indicators cannot be updated");
 	if (rc == 0 || !log_origin(t, log, k->origin))
-		return fault_set(f, FAULT_UNPROVED, "figures wait: there is evidence against log %u, "
-				 "which the store does not know: stop tracd, then run 'trac store "
-				 "repair'", (unsigned)log);
+		return fault_set(f, FAULT_UNPROVED, "the indicators cannot be updated: the "
+				 "database has fork evidence against the unknown log %u. Stop "
+				 "tracd, then run 'trac store repair'", (unsigned)log);
 	return 0;
 }
 
@@ -138,7 +139,7 @@ static int add_fork(struct contest *c, struct txn *t, uint32_t log,
 	/* entries that count in the log itself do not count again in its other branch */
 	k.other.from = k.main.to;
 	if (contest_add(c, k.main) || (k.other.to > k.other.from && contest_add(c, k.other)))
-		return fault_set(f, FAULT_LIMIT, "no memory to count devices");
+		return fault_set(f, FAULT_LIMIT, "not enough memory to count devices");
 	return 0;
 }
 

@@ -80,8 +80,8 @@ int coverage_read_hand_overs(struct txn *counters, const char *stated_by, struct
 			     struct fault *f)
 {
 	if (cells_visit(counters, COUNT_COVERAGE, add_cell, &(struct reading){ b, stated_by }) < 0)
-		return fault_set(f, FAULT_IO, "the counters cannot be read");
-	return b->failed ? fault_set(f, FAULT_FULL, "no memory for the figures") : 0;
+		return fault_set(f, FAULT_IO, "cannot read the counters of the indicators");
+	return b->failed ? fault_set(f, FAULT_FULL, "not enough memory for the indicators") : 0;
 }
 
 int coverage_read_silent(struct txn *t, const struct registry *r, const char *self,
@@ -98,7 +98,7 @@ int coverage_read_silent(struct txn *t, const struct registry *r, const char *se
 		backlog_add_workshop(b, m->name, department, coverage_last_recorded(t, m, at),
 				     now_ms);
 	}
-	return b->failed ? fault_set(f, FAULT_FULL, "no memory for the workshops") : 0;
+	return b->failed ? fault_set(f, FAULT_FULL, "not enough memory for the workshops") : 0;
 }
 
 static const char *text_or_null(const char *text)

@@ -94,7 +94,7 @@ static int prepare(struct figures *g, struct fault *f)
 	struct ahead *a = &g->ahead;
 	a->written = index_written(a->written, g->index);
 	if (!a->written)
-		return fault_set(f, FAULT_LIMIT, "no memory to count devices");
+		return fault_set(f, FAULT_LIMIT, "not enough memory to count devices");
 	g->from = a->written;
 	a->txn = count_look(g, f) ? NULL : txn_draft(g->store, f);
 	if (!a->txn)

@@ -102,7 +102,7 @@ void kept_sums_destroy(struct kept_sums *d)
 
 static int no_memory(struct fault *f)
 {
-	return fault_set(f, FAULT_FULL, "no memory to count hand-overs");
+	return fault_set(f, FAULT_FULL, "not enough memory to count hand-overs");
 }
 
 static void append(struct tally *a, const struct change *c)
@@ -142,7 +142,7 @@ int kept_sums_add_block(struct kept_sums *d, struct figures *g, struct txn *t,
 		unpack_free(e);
 	}
 	if (rc == 0 && txn_failed(t))
-		return fault_set(f, FAULT_IO, "the counters cannot be read");
+		return fault_set(f, FAULT_IO, "cannot read the counters of the indicators");
 	return rc == 0 && d->tally.failed ? no_memory(f) : rc;
 }
 
@@ -155,7 +155,9 @@ int kept_sums_read(struct kept_sums *d, struct span bytes, int sign, struct faul
 	    && tally_read(&d->tally, removed, -sign))
 		return 0;
 	return d->tally.failed ? no_memory(f)
-			       : fault_set(f, FAULT_IO, "the counters cannot be read");
+			       : fault_set(f, FAULT_IO,
+					   "cannot read the counters of the "
+					   "indicators");
 }
 
 static int month_of(const struct change *c)

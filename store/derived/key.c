@@ -56,7 +56,7 @@ void candidates_begin_some(struct candidates *c, struct index *x, struct txn *t,
 	c->tail_count = tail_find(index_tail_rows(x), type, prefix, log, tail_most, &c->tail);
 	if (c->tail_count < 0) {
 		struct fault f;
-		fault_set(&f, FAULT_LIMIT, "no memory to look an event up");
+		fault_set(&f, FAULT_LIMIT, "not enough memory to look an event up");
 		txn_fail(t, &f);
 		c->tail_count = 0;
 	}

@@ -53,7 +53,7 @@ static unsigned reference_find(struct txn *t, const char *query, struct position
 
 static int no_memory(struct fault *f)
 {
-	return fault_set(f, FAULT_LIMIT, "no memory for a lookup");
+	return fault_set(f, FAULT_LIMIT, "not enough memory for a lookup");
 }
 
 /* Takes what the closure holds, in the order of positions. */
@@ -117,13 +117,13 @@ int index_lookup(struct index *x, struct txn *t, const char *query, struct found
 	if (reference_find(t, query, &at))
 		rc = lookup_reference(x, t, at, out, f);
 	else if (values == 0)
-		return fault_set(f, FAULT_INPUT, "'%s' holds no letter or digit to look up",
+		return fault_set(f, FAULT_INPUT, "'%s' contains no letter or digit to look up",
 				 query);
 	else
 		rc = lookup_values(x, t, value, values, out, f);
 	if (!rc && txn_failed(t))
-		rc = fault_set(f, FAULT_IO, "the lookup of '%s' met a damaged store: run "
-			"'trac store check'", query);
+		rc = fault_set(f, FAULT_IO, "cannot look up '%s': the database is damaged. Run "
+			       "'trac store check'", query);
 	if (rc) {
 		free(out->at);
 		*out = (struct found){ 0 };

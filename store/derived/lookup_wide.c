@@ -347,10 +347,10 @@ int index_lookup_wide(struct index *x, struct txn *t, const struct wide_query *q
 		devices_find(&w);
 	}
 	if (w.failed)
-		rc = fault_set(f, FAULT_LIMIT, "no memory for a lookup");
+		rc = fault_set(f, FAULT_LIMIT, "not enough memory for a lookup");
 	else if (txn_failed(t))
-		rc = fault_set(f, FAULT_IO, "the lookup of '%.64s' met a damaged store: run "
-			"'trac store check'", q->name);
+		rc = fault_set(f, FAULT_IO, "cannot look up '%.64s': the database is damaged. Run "
+			       "'trac store check'", q->name);
 	if (out->count > 1)
 		qsort(out->at, out->count, sizeof *out->at, position_compare);
 	closure_clear(&w.closure);

@@ -63,7 +63,8 @@ static int search_begin(struct search *s, const struct names_query *q, struct fa
 	ident_query(q->text, s->text);
 	s->prefix_size = name_key(s->prefix, s->text, strlen(s->text));
 	if (s->prefix_size == 0)
-		return fault_set(f, FAULT_INPUT, "'%.64s' holds no letter or digit to search for",
+		return fault_set(f, FAULT_INPUT, "'%.64s' contains no letter or digit to search "
+				 "for",
 				 q->text);
 	/* compare only the look-alike form, with or without its end mark */
 	s->prefix_size -= strlen(s->text) + !q->look_alikes;
@@ -167,14 +168,14 @@ int index_search(struct index *x, struct txn *t, const struct names_query *q,
 		return 0;
 	struct span prefix = { s.prefix, s.prefix_size }, after = { s.after, s.after_size };
 	if (names_find(index_names(x), prefix, q->inside ? s.text : "", &s.tail))
-		return fault_set(f, FAULT_LIMIT, "no memory for a search");
+		return fault_set(f, FAULT_LIMIT, "not enough memory for a search");
 	sorted_begin(&s.walk, index_runs(x), t, prefix, after);
 	row_next(&s);
 	search_run(&s, out);
 	sorted_end(&s.walk);
 	free(s.tail.key);
 	if (txn_failed(t))
-		return fault_set(f, FAULT_IO, "the search for '%.64s' met a damaged store: run "
-				 "'trac store check'", q->text);
+		return fault_set(f, FAULT_IO, "cannot search for '%.64s': the database is damaged. "
+				 "Run 'trac store check'", q->text);
 	return 0;
 }

@@ -42,8 +42,8 @@ static int root_at(struct txn *t, uint32_t log, struct log_end *end, struct faul
 	log_tree(&lt, &tree, t, log);
 	if (tree_root(&tree, end->size, &end->root) == 0)
 		return 0;
-	return fault_set(f, FAULT_UNPROVED, "a tree is damaged in the store: stop tracd, then run "
-			 "'trac store repair'");
+	return fault_set(f, FAULT_UNPROVED, "the hash tree of a log is damaged in the database. "
+			 "Stop tracd, then run 'trac store repair'");
 }
 
 int past_now(struct txn *t, const struct figures_rules *rules, past_visit *visit, void *ctx,
@@ -80,7 +80,7 @@ static struct store *counters_open(const char *dir, struct fault *f)
 	char path[PATH_MAX];
 	struct store *s = NULL;
 	if (mkdir(dir, 0700) < 0 && errno != EEXIST) {
-		fault_set(f, FAULT_IO, "%s: cannot make the folder: %s", dir, strerror(errno));
+		fault_set(f, FAULT_IO, "cannot create the directory %s: %s", dir, strerror(errno));
 		return NULL;
 	}
 	for (unsigned round = 0; round < 2; round++) {
@@ -100,7 +100,7 @@ struct past *past_create(struct store *s, struct index *x, const char *dir, stru
 	struct past *p = calloc(1, sizeof *p);
 	if (!p || closure_init(&p->closure)) {
 		free(p);
-		fault_set(f, FAULT_FULL, "no memory for the figures");
+		fault_set(f, FAULT_FULL, "not enough memory for the indicators");
 		return NULL;
 	}
 	p->store = s;
@@ -160,7 +160,7 @@ static int bound_add(struct past *p, uint32_t log, uint64_t from, uint64_t to, s
 	if (from >= to)
 		return 0;
 	if (!ARRAY_MORE(c->row, c->count, c->room))
-		return fault_set(f, FAULT_FULL, "no memory for the logs of a horizon");
+		return fault_set(f, FAULT_FULL, "not enough memory for the logs of a snapshot");
 	c->row[c->count++] = (struct contested){ log, from, to };
 	p->entries += to - from;
 	return 0;
@@ -171,11 +171,13 @@ static int not_here(struct txn *t, uint32_t log, const char *origin, const struc
 {
 	const uint64_t held = log ? log_size(t, log) : 0;
 	if (held < end->size)
-		return fault_set(f, FAULT_ABSENT, "of the log %s %llu of %llu entries are held here: "
-				 "ask again when they have come, or ask a hub", origin,
+		return fault_set(f, FAULT_ABSENT, "log %s is incomplete on this node (%llu of %llu "
+				 "entries). Try again when the rest has arrived, or run the "
+				 "command on a hub", origin,
 				 (unsigned long long)held, (unsigned long long)end->size);
-	return fault_set(f, FAULT_UNPROVED, "the log %s has another history here than the one that was "
-			 "counted: trac evidence says whether it was signed twice", origin);
+	return fault_set(f, FAULT_UNPROVED, "this node's copy of log %s differs from the history "
+			 "that was counted. Run trac evidence to see whether the log is forked",
+			 origin);
 }
 
 int past_bound(struct past *p, struct txn *t, const char *origin, const struct log_end *end,
@@ -263,7 +265,7 @@ int past_prepare(struct past *p, struct fault *f)
 	p->first = calloc(p->bound.count + 1, sizeof *p->first);
 	p->done = calloc(1, p->entries / 8 + 1);
 	if (!p->first || !p->done)
-		return fault_set(f, FAULT_FULL, "no memory for the figures");
+		return fault_set(f, FAULT_FULL, "not enough memory for the indicators");
 	for (unsigned i = 0; i < p->bound.count; i++) {
 		p->first[i] = bits;
 		bits += p->bound.row[i].to - p->bound.row[i].from;
@@ -331,7 +333,7 @@ static int device_list(struct txn *to, struct position at, const struct tally *a
 	if (row.used)
 		txn_put(to, TABLE_DEVICES, (struct span){ key, sizeof key },
 			(struct span){ row.data, row.used });
-	const int rc = row.failed ? fault_set(f, FAULT_LIMIT, "no memory to count a device") : 0;
+	const int rc = row.failed ? fault_set(f, FAULT_LIMIT, "not enough memory to count a device") : 0;
 	buffer_clear(&row);
 	return rc;
 }
@@ -383,7 +385,7 @@ int64_t past_fold(struct past *p, const struct figures_rules *rules, unsigned ma
 	tally_sort(&tally);
 	tally_apply(&tally, to);
 	if (!rc && tally.failed)
-		rc = fault_set(f, FAULT_FULL, "no memory to count devices");
+		rc = fault_set(f, FAULT_FULL, "not enough memory to count devices");
 	tally_clear(&tally);
 	txn_abort(t);
 	if (rc)

@@ -15,7 +15,7 @@ static int range_add(struct past_pair *p, uint32_t log, uint64_t from, uint64_t 
 	if (from >= to)
 		return 0;
 	if (!ARRAY_MORE(p->range, p->count, p->room))
-		return fault_set(f, FAULT_FULL, "no memory to compare horizons");
+		return fault_set(f, FAULT_FULL, "not enough memory to compare snapshots");
 	p->range[p->count++] = (struct past_range){ log, from, to };
 	p->left += to - from;
 	return 0;
@@ -98,7 +98,7 @@ static int event_add(struct work *w, struct position at, struct fault *f)
 		return 0;
 	if (!ARRAY_MORE(c->event, c->events, w->event_room) ||
 	    hashtable_add(&w->known, position_hash(at)) < 0)
-		return fault_set(f, FAULT_FULL, "no memory to compare a device");
+		return fault_set(f, FAULT_FULL, "not enough memory to compare a device");
 	c->event[c->events++] = (struct past_event){
 		.at = at, .before = contest_counts(&w->pair->a->bound, w->txn, at),
 		.after = contest_counts(&w->pair->b->bound, w->txn, at),
@@ -158,12 +158,12 @@ static int cells_find(struct work *w, struct fault *f)
 		put_u64(value, gone ? -number : number);
 		put_u64(value + 8, gone ? -amount : amount);
 		if (!ARRAY_MORE(c->cell, c->cells, w->cell_room))
-			return fault_set(f, FAULT_FULL, "no memory to compare a device");
+			return fault_set(f, FAULT_FULL, "not enough memory to compare a device");
 		c->cell[c->cells].gone = gone;
 		c->cells += cell_read((struct span){ first->key, first->size },
 				      (struct span){ value, 16 }, &c->cell[c->cells].cell);
 	}
-	return w->tally.failed ? fault_set(f, FAULT_FULL, "no memory to compare a device") : 0;
+	return w->tally.failed ? fault_set(f, FAULT_FULL, "not enough memory to compare a device") : 0;
 }
 
 /* Folds the device of an entry at both horizons, with all that it was joined with at either. */

@@ -144,8 +144,8 @@ static void count_add(struct txn *t, const uint8_t *row, bool more)
 	uint8_t key[WATCH_MEMBER_COUNT_SIZE], value[8];
 	struct fault f;
 	if (!more && was == 0) {
-		fault_set(&f, FAULT_BUG, "fewer than no devices would be under watch: run "
-			  "'trac store check --rebuild'");
+		fault_set(&f, FAULT_BUG, "the number of devices on a watchlist would become "
+			  "negative: run 'trac store check --rebuild'");
 		txn_fail(t, &f);
 		return;
 	}

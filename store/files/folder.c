@@ -23,23 +23,24 @@ int folder_open(const char *home, const char *name, struct fault *f)
 	struct stat st;
 	int fd;
 	if (snprintf(path, sizeof path, "%s/%s", home, name) >= (int)sizeof path)
-		return fault_set(f, FAULT_CONFIG, "%s: the path of the home is too long", home);
+		return fault_set(f, FAULT_CONFIG, "%s: the path of the data directory is too long",
+				 home);
 	if (mkdir(path, 0700) < 0 && errno != EEXIST)
-		return folder_fault(f, path, "cannot be made");
+		return folder_fault(f, path, "cannot be created");
 	fd = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC | O_NOFOLLOW);
 	if (fd < 0)
 		return folder_fault(f, path, "cannot be opened");
 	if (fstat(fd, &st) == 0 && st.st_uid == geteuid() && (st.st_mode & 077) == 0)
 		return fd;
 	close(fd);
-	return fault_set(f, FAULT_CONFIG, "%s: others may read it: it must belong to the user of "
-			 "tracd and have mode 0700", path);
+	return fault_set(f, FAULT_CONFIG, "%s is accessible to other users. It must belong to the "
+			 "user who runs tracd and have mode 0700", path);
 }
 
 int folder_sync(int folder, const char *name, struct fault *f)
 {
 	if (fsync(folder) < 0)
-		return folder_fault(f, name, "the folder cannot be synced");
+		return folder_fault(f, name, "cannot flush the directory to disk");
 	return 0;
 }
 

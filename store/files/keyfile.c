@@ -27,7 +27,8 @@ static int folder_sync(const char *path, struct fault *f)
 	if (fd >= 0)
 		close(fd);
 	if (rc)
-		return fault_set(f, FAULT_IO, "the folder of key file %s cannot be synced: %s",
+		return fault_set(f, FAULT_IO, "cannot flush the directory of key file %s to disk: "
+				 "%s",
 				 path, strerror(saved));
 	return 0;
 }
@@ -71,18 +72,20 @@ static int mode_check(int fd, const char *path, bool any_owner, struct fault *f)
 	if (!S_ISREG(st.st_mode))
 		return fault_set(f, FAULT_CONFIG, "key file %s is not a regular file", path);
 	if (st.st_uid != geteuid() && !any_owner)
-		return fault_set(f, FAULT_CONFIG, "key file %s is owned by user %u, not by "
-			"user %u who runs this: run it as the owner", path, (unsigned)st.st_uid,
+		return fault_set(f, FAULT_CONFIG, "key file %s is owned by user %u, but this "
+				 "program runs as user %u. Run it as the owner",
+				 path, (unsigned)st.st_uid,
 			(unsigned)geteuid());
 	if ((st.st_mode & 07777 & ~0600u) != 0)
-		return fault_set(f, FAULT_CONFIG, "key file %s has mode %04o, so that others "
-			"may use it: chmod 0600 it", path, (unsigned)(st.st_mode & 07777));
+		return fault_set(f, FAULT_CONFIG, "key file %s has mode %04o, so other users can "
+				 "access it. Run chmod 0600 on the file",
+				 path, (unsigned)(st.st_mode & 07777));
 	if (st.st_nlink != 1)
-		return fault_set(f, FAULT_CONFIG, "key file %s has %u names: remove the "
-			"other links", path, (unsigned)st.st_nlink);
+		return fault_set(f, FAULT_CONFIG, "key file %s has %u hard links. Remove all but "
+				 "this one", path, (unsigned)st.st_nlink);
 	if (st.st_size != FILE_SIZE)
-		return fault_set(f, FAULT_CONFIG, "key file %s has %lld bytes instead of %d: "
-			"it is no key file", path, (long long)st.st_size, FILE_SIZE);
+		return fault_set(f, FAULT_CONFIG, "%s is not a key file: it has %lld bytes instead "
+				 "of %d", path, (long long)st.st_size, FILE_SIZE);
 	return 0;
 }
 
@@ -96,8 +99,8 @@ static int content_read(int fd, const char *path, uint8_t key[KEY_BYTES], struct
 	bool ends = text[FILE_SIZE - 1] == '\n';
 	text[FILE_SIZE - 1] = '\0';
 	if (!ends || hex_read(key, KEY_BYTES, text))
-		rc = fault_set(f, FAULT_CONFIG, "key file %s does not hold 64 hexadecimal "
-			"digits and a newline", path);
+		rc = fault_set(f, FAULT_CONFIG, "key file %s does not contain 64 hexadecimal "
+			       "digits and a newline", path);
 	sodium_memzero(text, sizeof text);
 	return rc;
 }
@@ -107,8 +110,8 @@ static int file_read(const char *path, bool any_owner, uint8_t key[KEY_BYTES], s
 	/* O_NONBLOCK: do not wait if the file is a pipe */
 	int fd = open(path, O_RDONLY | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK);
 	if (fd < 0 && errno == ELOOP)
-		return fault_set(f, FAULT_CONFIG, "key file %s is a link: name the file "
-			"itself", path);
+		return fault_set(f, FAULT_CONFIG, "key file %s is a symbolic link. Use the file "
+				 "itself", path);
 	if (fd < 0)
 		return fault_set(f, FAULT_CONFIG, "key file %s cannot be opened: %s", path,
 				 strerror(errno));

@@ -55,5 +55,5 @@ int owner_become(const char *folder, struct fault *f)
 	if (p && setgid(p->pw_gid) == 0 && initgroups(p->pw_name, p->pw_gid) == 0 &&
 	    setuid(p->pw_uid) == 0)
 		return 0;
-	return fault_set(f, FAULT_REFUSED, "%s belongs to no user of this machine", folder);
+	return fault_set(f, FAULT_REFUSED, "the owner of %s is not a user of this machine", folder);
 }

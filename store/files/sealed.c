@@ -32,7 +32,7 @@ static struct sealed *sealed_create(FILE *file, struct fault *f)
 	if (s)
 		s->file = file;
 	else
-		fault_set(f, FAULT_LIMIT, "no memory to seal keys");
+		fault_set(f, FAULT_LIMIT, "not enough memory to seal keys");
 	return s;
 }
 
@@ -42,8 +42,8 @@ static int sealed_key(const char *passphrase, const uint8_t salt[SALT], uint8_t 
 	if (!crypto_pwhash(key, KEY, passphrase, strlen(passphrase), salt, PASSES, MEMORY_BYTES,
 			   crypto_pwhash_ALG_ARGON2ID13))
 		return 0;
-	return fault_set(f, FAULT_LIMIT, "a passphrase takes 256 MiB of memory, which are not free: "
-			 "end other programs, then try again");
+	return fault_set(f, FAULT_LIMIT, "using a passphrase needs 256 MiB of free memory. Close "
+			 "other programs, then try again");
 }
 
 static int sealed_write_fault(struct fault *f)
@@ -76,8 +76,9 @@ static int sealed_push(struct sealed *s, struct span secret, uint8_t tag, struct
 {
 	size_t size = 4 + secret.size + MORE;
 	if (secret.size > SEALED_BYTES_MAX)
-		return fault_set(f, FAULT_LIMIT, "a key file has %zu bytes, and %d at most are sealed: "
-				 "it is none of this node", secret.size, SEALED_BYTES_MAX);
+		return fault_set(f, FAULT_LIMIT, "cannot seal a key file of %zu bytes: the limit "
+				 "is %d, so it is not a key of this node",
+				 secret.size, SEALED_BYTES_MAX);
 	put_u32(s->bytes, (uint32_t)(secret.size + MORE));
 	crypto_secretstream_xchacha20poly1305_push(&s->state, s->bytes + 4, NULL, secret.data,
 						   secret.size, NULL, 0, tag);
@@ -107,12 +108,13 @@ struct sealed *sealed_open(FILE *from, const char *passphrase, struct fault *f)
 	int rc = 0;
 	if (fread(head, sizeof head, 1, from) != 1 ||
 	    memcmp(head, SEALED_HEAD, sizeof SEALED_HEAD - 1) != 0)
-		rc = fault_set(f, FAULT_INPUT, "this is no file of sealed keys that this version "
-			       "knows: trac backup --keys makes one, named keys.sealed");
+		rc = fault_set(f, FAULT_INPUT, "this is not a file of sealed keys that this "
+			       "version can read. Use the file keys.sealed that trac backup --keys "
+			       "creates");
 	if (!rc)
 		rc = sealed_key(passphrase, salt, key, f);
 	if (!rc && crypto_secretstream_xchacha20poly1305_init_pull(&s->state, salt + SALT, key))
-		rc = fault_set(f, FAULT_UNPROVED, "the sealed keys are damaged: take another copy");
+		rc = fault_set(f, FAULT_UNPROVED, "the sealed keys are damaged. Use another copy");
 	sodium_memzero(key, sizeof key);
 	if (!rc)
 		return s;
@@ -123,9 +125,9 @@ struct sealed *sealed_open(FILE *from, const char *passphrase, struct fault *f)
 static int sealed_refused(const struct sealed *s, struct fault *f)
 {
 	if (s->count == 0)
-		return fault_set(f, FAULT_UNPROVED, "the keys were sealed with another passphrase, or "
-				 "the file is damaged: try again, or take another copy");
-	return fault_set(f, FAULT_UNPROVED, "the sealed keys are damaged, or cut short: take another "
+		return fault_set(f, FAULT_UNPROVED, "the passphrase is wrong, or the file of "
+				 "sealed keys is damaged. Try again, or use another copy");
+	return fault_set(f, FAULT_UNPROVED, "the sealed keys are damaged or truncated. Use another "
 			 "copy");
 }
 

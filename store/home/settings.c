@@ -42,13 +42,13 @@ static struct loading *now;
 static int refuse_file(const char *path, struct fault *f)
 {
 	if (errno == ENOENT || errno == ENOTDIR)
-		return fault_set(f, FAULT_CONFIG, "%s: %s: make this node's home with trac init", path,
+		return fault_set(f, FAULT_CONFIG, "%s: %s. Run trac init to create this node", path,
 				 strerror(errno));
 	if (errno == EACCES)
-		return fault_set(f, FAULT_CONFIG, "%s: the user who runs tracd may not read it: run "
-				 "tracd as the owner of its home, or give the file to that user with "
-				 "chown", path);
-	return fault_set(f, FAULT_CONFIG, "%s: it cannot be read: %s", path, strerror(errno));
+		return fault_set(f, FAULT_CONFIG, "%s: the user who runs tracd may not read this "
+				 "file. Run tracd as the owner of the data directory, or change "
+				 "the file's owner with chown", path);
+	return fault_set(f, FAULT_CONFIG, "cannot read %s: %s", path, strerror(errno));
 }
 
 /* Returns the whole file as a string that the caller frees. NULL: failed. */
@@ -62,7 +62,7 @@ static char *read_text_file(const char *path, size_t size_max, struct fault *f)
 		goto out;
 	}
 	if (!S_ISREG(st.st_mode) || (size_t)st.st_size > size_max) {
-		fault_set(f, FAULT_CONFIG, "%s: it must be a file of at most %zu bytes", path,
+		fault_set(f, FAULT_CONFIG, "%s must be a regular file of at most %zu bytes", path,
 			  size_max);
 		goto out;
 	}
@@ -99,14 +99,14 @@ static int load_authority(struct settings *s, struct fault *f)
 	size_t size = strlen(s->authority.name);
 	if (size <= strlen(suffix) || size - strlen(suffix) >= sizeof s->network ||
 	    strcmp(s->authority.name + size - strlen(suffix), suffix) != 0)
-		return fault_set(f, FAULT_CONFIG, "%s: the key is named %s, it must be named "
-				 "NETWORK/members: copy the authority's line as it is",
+		return fault_set(f, FAULT_CONFIG, "%s: the key is named %s, but must be named "
+				 "NETWORK/members. Copy the authority's key unchanged",
 				 path, s->authority.name);
 	memcpy(s->network, s->authority.name, size - strlen(suffix));
 	s->network[size - strlen(suffix)] = '\0';
 	if (!network_name_is_valid(s->network))
-		return fault_set(f, FAULT_CONFIG, "%s: %s is not the name of a network: lower-case "
-				 "labels joined by dots", path, s->network);
+		return fault_set(f, FAULT_CONFIG, "%s: %s is not a network name, which consists of "
+				 "lower-case words joined by dots", path, s->network);
 	return 0;
 }
 
@@ -141,23 +141,24 @@ static void on_error(cfg_t *cfg, const char *fmt, va_list args)
 		name[strcspn(name, "'")] = '\0';
 		refuse_name(line, name);
 	} else {
-		fault_set(now->f, FAULT_CONFIG, "%s: %s: write NAME = \"value\", or "
-			  "NAME = {\"value\", \"value\"} for a list", line, text);
+		fault_set(now->f, FAULT_CONFIG, "%s: %s. Write NAME = \"value\", or NAME = "
+			  "{\"value\", \"value\"} for a list", line, text);
 	}
 }
 
 static int refuse_value(cfg_t *cfg, const struct setting *t, const char *value)
 {
 	now->refused = true;
-	return fault_set(now->f, FAULT_CONFIG, "%s:%d: %s: found \"%.80s\": accepted is %s",
+	return fault_set(now->f, FAULT_CONFIG, "%s:%d: %s cannot be \"%.80s\". Expected: %s",
 			 now->path, cfg->line, t->name, value, t->accepted);
 }
 
 static int refuse_second(cfg_t *cfg, const struct setting *t, const char *value)
 {
 	now->refused = true;
-	return fault_set(now->f, FAULT_CONFIG, "%s:%d: %s: is given twice, the second time \"%.80s\": "
-			 "accepted is %s", now->path, cfg->line, t->name, value, t->accepted);
+	return fault_set(now->f, FAULT_CONFIG, "%s:%d: %s is given twice, the second time as "
+			 "\"%.80s\". Expected once: %s",
+			 now->path, cfg->line, t->name, value, t->accepted);
 }
 
 /* libconfuse calls this for each value while reading, so the line number is known. */
@@ -211,7 +212,7 @@ static int parse(char *text, struct fault *f)
 	if (!cfg) {
 		if (in)
 			fclose(in);
-		return fault_set(f, FAULT_FULL, "%s: no memory to read it", now->path);
+		return fault_set(f, FAULT_FULL, "not enough memory to read %s", now->path);
 	}
 	cfg_set_error_function(cfg, on_error);
 	for (unsigned i = 0; i < settings_count; i++)
@@ -222,7 +223,7 @@ static int parse(char *text, struct fault *f)
 	if (rc == CFG_SUCCESS && !now->refused)
 		return 0;
 	if (!now->refused)
-		fault_set(f, FAULT_CONFIG, "%s: it cannot be read as settings: see tracd.conf(5)",
+		fault_set(f, FAULT_CONFIG, "%s is not a valid settings file. See tracd.conf(5)",
 			  now->path);
 	return -1;
 }
@@ -234,8 +235,8 @@ static int fill_absent(struct fault *f)
 		if (now->given[i] || setting_is_list(t))
 			continue;
 		if (!t->fallback)
-			return fault_set(f, FAULT_CONFIG, "%s: %s is missing: add %s = \"...\": "
-					 "accepted is %s", now->path, t->name, t->name, t->accepted);
+			return fault_set(f, FAULT_CONFIG, "%s: %s is missing. Add %s = \"...\". "
+					 "Expected: %s", now->path, t->name, t->name, t->accepted);
 		bool taken = setting_take(t, now->s, t->fallback);
 		assert(taken);
 		(void)taken;
@@ -248,8 +249,9 @@ int settings_read(struct settings *s, const char *home, struct fault *f)
 	struct loading l = { .s = s, .f = f };
 	memset(s, 0, sizeof *s);
 	if (strlen(home) >= sizeof s->home)
-		return fault_set(f, FAULT_CONFIG, "%.80s...: the home's path has more than %zu bytes: "
-				 "choose a shorter one", home, sizeof s->home - 1);
+		return fault_set(f, FAULT_CONFIG, "%.80s...: the path of the data directory has "
+				 "more than %zu bytes. Choose a shorter path",
+				 home, sizeof s->home - 1);
 	memcpy(s->home, home, strlen(home) + 1);
 	snprintf(l.path, sizeof l.path, "%s/tracd.conf", home);
 
@@ -332,14 +334,14 @@ static void print_row(FILE *out, const struct setting *t)
 	fputc('\n', out);
 	snprintf(line, sizeof line, "%s.", t->sentence);
 	print_folded(out, line);
-	snprintf(line, sizeof line, "Accepted: %s.%s%s%s", t->accepted,
+	snprintf(line, sizeof line, "Accepted values: %s.%s%s%s", t->accepted,
 		 t->type == SETTING_NUMBER ? " Unit: " : "",
 		 t->type == SETTING_NUMBER ? t->unit : "", t->type == SETTING_NUMBER ? "." : "");
 	print_folded(out, line);
 	if (setting_is_list(t))
 		fprintf(out, "#%s = {}\n", t->name);
 	else if (!t->fallback)
-		fprintf(out, "# Must be given.\n%s = \"%s\"\n", t->name, t->example);
+		fprintf(out, "# Required.\n%s = \"%s\"\n", t->name, t->example);
 	else if (t->type == SETTING_NUMBER)
 		fprintf(out, "#%s = %s\n", t->name, t->fallback);
 	else
@@ -348,8 +350,8 @@ static void print_row(FILE *out, const struct setting *t)
 
 void settings_sample(FILE *out)
 {
-	fputs("# tracd.conf: the settings of one node, in its home folder; see tracd.conf(5).\n"
-	      "# A line that starts with # and a name shows the default. Check with: tracd -n\n",
+	fputs("# tracd.conf: the settings of one node, in its data directory. See tracd.conf(5).\n"
+	      "# Commented-out settings show their defaults. Check this file with: tracd -n\n",
 	      out);
 	for (unsigned i = 0; i < settings_count; i++)
 		print_row(out, &settings_table[i]);

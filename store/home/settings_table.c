@@ -157,94 +157,104 @@ static const char *const levels[] = { "bug", "alert", "note", "trace", NULL };
 
 const struct setting settings_table[] = {
 	{ "member", SETTING_TEXT, "bytes", 1, MEMBER_NAME_MAX, NULL, "envie-strasbourg",
-	  "Name of this member in the network; its log is NETWORK/MEMBER",
-	  FAULT_WORDS("1 to 63 of a-z, 0-9 and single inner hyphens"),
+	  "The name of this member in the network. Its log is named NETWORK/MEMBER",
+	  FAULT_WORDS("1 to 63 lower-case letters, digits and single inner hyphens"),
 	  NULL, 0, member_name_is_valid, FIELD(member) },
 	{ "role", SETTING_CHOICE, "", 1, 1, NULL, "workshop",
-	  "What this node is: the authority that admits members, a hub that holds all logs "
-	  "and keeps figures, or a workshop",
+	  "The role of this node. The authority admits members, a hub holds all logs and computes "
+	  "indicators, and a workshop records events",
 	  FAULT_WORDS("authority, hub or workshop"), roles, 1, NULL, FIELD(role) },
 	{ "title", SETTING_TEXT, "bytes", 0, TITLE_MAX, "", NULL,
-	  "The name that people read",
+	  "The full name of this member, as shown to people",
 	  FAULT_WORDS("up to 127 bytes of UTF-8 without control characters"),
 	  NULL, 0, NULL, FIELD(title) },
 	{ "structure", SETTING_TEXT, "bytes", 0, TEXT_MAX, "", NULL,
-	  "SIRET or RNA number of the legal body",
+	  "The SIRET or RNA number of the organisation",
 	  FAULT_WORDS("up to 128 bytes of UTF-8 without control characters"),
 	  NULL, 0, NULL, FIELD(structure) },
 	{ "commune", SETTING_TEXT, "bytes", 0, COMMUNE_SIZE, "", NULL,
-	  "INSEE code of the commune of the seat",
-	  FAULT_WORDS("5 digits, A or B in Corsica, or nothing"),
+	  "The INSEE code of the commune where the organisation is based",
+	  FAULT_WORDS("an INSEE code of 5 characters, such as 31555 or 2A004, or nothing"),
 	  NULL, 0, is_commune, FIELD(commune) },
 	{ "listen", SETTING_TEXT, "bytes", 0, ADDRESS_MAX, "", NULL,
-	  "Where other nodes may connect; nothing: this node only dials out, as behind NAT",
-	  FAULT_WORDS("tcp://host:port, tcp://*:port for every interface, port 0 for any, or nothing"),
+	  "The address on which this node accepts connections from other nodes. If empty, it only "
+	  "makes outgoing connections, which works behind NAT",
+	  FAULT_WORDS("tcp://host:port, tcp://*:port for all interfaces (port 0 picks a free "
+		      "port), or nothing"),
 	  NULL, 0, is_listen, FIELD(listen) },
 	{ "address", SETTING_TEXT, "bytes", 0, ADDRESS_MAX, "", NULL,
-	  "The address under which others reach this node; told to the network at admission",
+	  "The address at which other nodes reach this node. It is published to the network at "
+	  "admission",
 	  FAULT_WORDS("tcp://host:port, or nothing"),
 	  NULL, 0, is_address, FIELD(address) },
 	{ "alert_program", SETTING_TEXT, "bytes", 0, PROGRAM_MAX, "", NULL,
-	  "A program that is run for each alert, and when it ends; see tracd.conf(5)",
-	  FAULT_WORDS("the whole path of a program, /usr/local/bin/..., or nothing"),
+	  "A program to run when an alert is raised and when it is cleared. See tracd.conf(5)",
+	  FAULT_WORDS("the absolute path of a program, or nothing"),
 	  NULL, 0, is_whole_path, FIELD(alert_program) },
 	{ "backup_copy", SETTING_TEXT, "bytes", 0, PROGRAM_MAX, "", NULL,
-	  "A folder on another disk or, by ssh, on another machine, which gets a backup of its own "
-	  "each night; see tracd.conf(5)",
-	  FAULT_WORDS("the whole path of a folder, /media/..., one of another machine, USER@HOST:FOLDER "
-		      "or ssh://USER@HOST:PORT/FOLDER, or nothing"),
+	  "A directory on another disk, or on another machine over SSH, that receives a second "
+	  "backup each night. See tracd.conf(5)",
+	  FAULT_WORDS("the absolute path of a directory, a remote directory as USER@HOST:DIR or "
+		      "ssh://USER@HOST:PORT/DIR, or nothing"),
 	  NULL, 0, is_copy, FIELD(backup_copy) },
 	{ "http", SETTING_TEXT, "bytes", 0, ADDRESS_MAX, "", NULL,
-	  "Where the pages, health, metrics and the logs are served, on this machine only; "
-	  "nothing: not at all",
-	  FAULT_WORDS("127.0.0.1:port, [::1]:port or localhost:port, port 0 for any, or nothing"),
+	  "The loopback address that serves the pages, health checks, metrics and logs over HTTP. "
+	  "If empty, HTTP is disabled",
+	  FAULT_WORDS("127.0.0.1:port, [::1]:port or localhost:port (port 0 picks a free port), or "
+		      "nothing"),
 	  NULL, 0, is_http, FIELD(http) },
 	{ "http_public", SETTING_TEXT, "bytes", 0, ADDRESS_MAX, "", NULL,
-	  "Where a web server on this machine finds the public pages, and nothing else, to show them "
-	  "to the world under the name in public_url; needs http",
-	  FAULT_WORDS("127.0.0.1:port, [::1]:port or localhost:port, port 0 for any, or nothing"),
+	  "The loopback address that serves only the public pages, for a reverse proxy that "
+	  "publishes them at public_url. Requires the setting http",
+	  FAULT_WORDS("127.0.0.1:port, [::1]:port or localhost:port (port 0 picks a free port), or "
+		      "nothing"),
 	  NULL, 0, is_http, FIELD(http_public) },
 	{ "pages", SETTING_TEXT, "bytes", 0, PAGES_MAX, "figures devices verify", NULL,
-	  "The public pages: figures at /, devices at /d/LABEL, verify at /verify",
+	  "The public pages to serve: figures (the indicators) at /, devices at /d/LABEL, verify "
+	  "at /verify",
 	  FAULT_WORDS("some of the words figures, devices and verify, or nothing"),
 	  NULL, 0, is_pages, FIELD(pages) },
 	{ "public_url", SETTING_TEXT, "bytes", 0, PUBLIC_URL_MAX, "", NULL,
-	  "Address of this node's pages on the web, which trac label puts into its codes as "
-	  "ADDRESS/d/LABEL, with a label drawn for each device; nothing: the identifier alone",
+	  "The web address of this node's public pages. trac label encodes it in each code as "
+	  "ADDRESS/d/LABEL, with a random label for each device. If empty, codes contain only the "
+	  "identifier",
 	  FAULT_WORDS("https://HOST or https://HOST/PATH, at most 64 bytes, or nothing"),
 	  NULL, 0, is_public_url, FIELD(public_url) },
 	{ "publisher", SETTING_TEXT, "bytes", 0, NOTICE_MAX, "", NULL,
-	  "Who publishes the public pages, for their legal notice: name, address and telephone number",
+	  "The publisher of the public pages, for their legal notice: name, address and telephone "
+	  "number",
 	  FAULT_WORDS("one line of text, at most 255 bytes, or nothing"),
 	  NULL, 0, NULL, FIELD(publisher) },
 	{ "publishing_director", SETTING_TEXT, "bytes", 0, NOTICE_MAX, "", NULL,
-	  "Who answers for what they say (directeur de la publication)",
+	  "The person responsible for the content of the public pages (directeur de la "
+	  "publication)",
 	  FAULT_WORDS("one line of text, at most 255 bytes, or nothing"),
 	  NULL, 0, NULL, FIELD(publishing_director) },
 	{ "hosting", SETTING_TEXT, "bytes", 0, NOTICE_MAX, "", NULL,
-	  "Who runs the server that shows them: name, address and telephone number",
+	  "The hosting provider of the public pages: name, address and telephone number",
 	  FAULT_WORDS("one line of text, at most 255 bytes, or nothing"),
 	  NULL, 0, NULL, FIELD(hosting) },
 	{ "contact", SETTING_TEXT, "bytes", 0, NOTICE_MAX, "", NULL,
-	  "Whom people ask about a device, a figure or a page: a mail address, a telephone number or both",
+	  "The contact for questions about a device, an indicator or a page: an email address, a "
+	  "telephone number or both",
 	  FAULT_WORDS("one line of text, at most 255 bytes, or nothing"),
 	  NULL, 0, NULL, FIELD(contact) },
 	{ "sql", SETTING_TEXT, "bytes", 0, SQL_MAX, "", NULL,
-	  "The PostgreSQL database that tracd-sql fills with events and figures for analysts; nothing: "
-	  "none. See tracd.conf(5)",
-	  FAULT_WORDS("a connection string of PostgreSQL, as in host=/run/postgresql dbname=tracd, or "
-		      "nothing"),
+	  "The PostgreSQL database to which tracd-sql exports events and indicators for analysts. "
+	  "If empty, nothing is exported. See tracd.conf(5)",
+	  FAULT_WORDS("a PostgreSQL connection string, such as host=/run/postgresql dbname=tracd, "
+		      "or nothing"),
 	  NULL, 0, NULL, FIELD(sql) },
 	{ "api", SETTING_TEXT, "bytes", 0, ADDRESS_MAX, "", NULL,
-	  "The address at which trac api serves programs and benches",
+	  "The address at which trac api serves other programs and wiping benches",
 	  FAULT_WORDS("host:port, *:port for all interfaces, or nothing"),
 	  NULL, 0, is_api, FIELD(api.listen) },
 	{ "api_certificate", SETTING_TEXT, "bytes", 0, PROGRAM_MAX, "", NULL,
-	  "The TLS certificate chain of trac api; nothing: a self-signed certificate",
+	  "The TLS certificate chain of trac api. If empty, a self-signed certificate is used",
 	  FAULT_WORDS("the absolute path of a PEM file, or nothing"),
 	  NULL, 0, is_whole_path, FIELD(api.certificate) },
 	{ "api_key", SETTING_TEXT, "bytes", 0, PROGRAM_MAX, "", NULL,
-	  "The private key of api_certificate; nothing: it is in the same file",
+	  "The private key of api_certificate. If empty, the key is read from the certificate file",
 	  FAULT_WORDS("the absolute path of a PEM file, or nothing"),
 	  NULL, 0, is_whole_path, FIELD(api.key) },
 	{ "api_plain_upload", SETTING_CHOICE, "", 1, 1, "no", NULL,
@@ -254,51 +264,52 @@ const struct setting settings_table[] = {
 	  "How many requests each token may send in a minute",
 	  FAULT_WORDS("a number from 1 to 1000000"), NULL, 0, NULL, FIELD(api.rate) },
 	{ "peers", SETTING_PEERS, "peers", 0, DIALS_MAX, "", NULL,
-	  "Nodes to connect to; the first contact with a network needs one, "
-	  "the member log names the others",
-	  FAULT_WORDS("a list of \"KEY@host:port\", at most 16, KEY being the 64 hex digits of the "
-		      "peer's link key"),
+	  "The nodes to connect to. One is needed for the first contact with a network. After "
+	  "that, the member log provides other addresses",
+	  FAULT_WORDS("a list of at most 16 \"KEY@host:port\", where KEY is the peer's link key in "
+		      "64 hex digits"),
 	  NULL, 0, NULL, FIELD(peer) },
 	{ "fence", SETTING_TEXT, "bytes", 0, 255, "", NULL,
-	  "Folder of the fence, the note of what was last signed, which no backup of the home "
-	  "may hold; nothing: the folder HOME.fence beside the home",
-	  FAULT_WORDS("an absolute path outside of the home, or nothing"),
+	  "The directory of the high-water mark, which records what this node last signed. Never "
+	  "restore it from a backup. If empty, it is the path of the data directory followed by "
+	  ".fence",
+	  FAULT_WORDS("an absolute path outside the data directory, or nothing"),
 	  NULL, 0, is_folder, FIELD(fence) },
 	{ "hubs_to_dial", SETTING_NUMBER, "hubs", 0, DIALS_MAX, "2", NULL,
-	  "How many hubs of the member log to connect to beside the peers named",
+	  "How many hubs from the member log to connect to, in addition to the nodes in peers",
 	  FAULT_WORDS("a number from 0 to 16"), NULL, 0, NULL, FIELD(hubs_to_dial) },
 	{ "scope", SETTING_CHOICE, "", 1, 1, "all", NULL,
-	  "What a workshop keeps: all logs; or its own, the member log and those of the members it works "
-	  "with, and hubs are asked for the rest. Change it with trac scope",
+	  "Which logs a workshop keeps. With all, it keeps every log. With own, it keeps its own "
+	  "log, the member log and the logs of its partners, and queries hubs for the rest. Change "
+	  "it with trac scope",
 	  FAULT_WORDS("all or own"), scopes, 0, NULL, FIELD(scope) },
 	{ "net_memory_mib", SETTING_NUMBER, "MiB", 32, 65536, "256", NULL,
-	  "Memory that tracd-net may take; what it asks for beyond ends it, "
-	  "and it is started again",
+	  "The memory limit of tracd-net, which is restarted if it exceeds the limit",
 	  FAULT_WORDS("a number from 32 to 65536"), NULL, 0, NULL, FIELD(net_memory_mib) },
 	{ "log_level", SETTING_CHOICE, "", 1, 1, "note", NULL,
-	  "The least urgent lines that are logged",
+	  "The least severe level of message that is logged",
 	  FAULT_WORDS("bug, alert, note or trace"), levels, 0, NULL, FIELD(log_level) },
 	{ "witness_policy", SETTING_NUMBER, "hubs", 0, POLICY_MAX, "1", NULL,
-	  "How many hubs must vouch for a log before trac says so without a warning; "
-	  "0 asks for none",
+	  "How many hubs must cosign a log for trac to show it without a warning. 0 disables the "
+	  "warning",
 	  FAULT_WORDS("a number from 0 to 16"), NULL, 0, NULL, FIELD(witness_policy) },
 	{ "witness_log", SETTING_VKEYS, "logs", 0, WITNESS_LOGS_MAX, "", NULL,
-	  "Logs outside of the network that this hub cosigns when it is asked over HTTP at "
-	  "/witness/add-checkpoint; those of the network need no mention",
-	  FAULT_WORDS("a list of C2SP public keys \"NAME+ID+BASE64\" of Ed25519, at most 16, each "
-		      "NAME being the origin of its log"),
+	  "Logs outside the network that this hub cosigns on request, over HTTP at "
+	  "/witness/add-checkpoint. Do not list the network's own logs",
+	  FAULT_WORDS("a list of at most 16 C2SP Ed25519 public keys \"NAME+ID+BASE64\", where "
+		      "NAME is the origin of the log"),
 	  NULL, 0, NULL, FIELD(witness_log) },
 	{ "publish_threshold", SETTING_NUMBER, "devices", 0, 1000, "5", NULL,
-	  "Where fewer low-income households got a device, or fewer others, their number is secret "
-	  "on public pages and in published figures",
+	  "Counts of low-income households, or of other recipients, below this number are hidden "
+	  "on public pages and in published indicators",
 	  FAULT_WORDS("a number from 0 to 1000"), NULL, 0, NULL, FIELD(publish_threshold) },
 	{ "move_hand_overs", SETTING_CHOICE, "", 1, 1, "no", NULL,
-	  "Take the households of earlier hand-overs out of the log, at all nodes and for good. "
-	  "Read tracd.conf(5) first",
+	  "Whether to remove the household data of earlier hand-overs from the log, permanently "
+	  "and on all nodes. Read tracd.conf(5) first",
 	  FAULT_WORDS("no or yes"), no_yes, 0, NULL, FIELD(move_hand_overs) },
 	{ "keep_prices", SETTING_CHOICE, "", 1, 1, "no", NULL,
-	  "Keep at the workshop whether a household was given a device or bought it, and the price. "
-	  "Read tracd.conf(5) first",
+	  "Whether to keep private, at the workshop, the price and whether a household was given a "
+	  "device or bought it. Read tracd.conf(5) first",
 	  FAULT_WORDS("no or yes"), no_yes, 0, NULL, FIELD(keep_prices) },
 };
 const unsigned settings_count = sizeof settings_table / sizeof settings_table[0];

@@ -22,7 +22,7 @@ bool checked_entry(struct txn *t, uint32_t log, uint64_t index, struct span *byt
 	}
 	if (!log_origin(t, log, origin))
 		*origin = '\0';
-	fault_set(f, FAULT_UNPROVED, "%s/%llu is damaged in the store: " REPAIR, origin,
+	fault_set(f, FAULT_UNPROVED, "entry %s/%llu is damaged in the database: " REPAIR, origin,
 		  (unsigned long long)index);
 	return false;
 }
@@ -36,7 +36,7 @@ int checked_log(struct txn *t, uint32_t log, uint64_t first, struct fault *f)
 	struct log_tree lt;
 	struct span bytes;
 	if (!log_frontier(t, log, &said) || !log_origin(t, log, origin))
-		return fault_set(f, FAULT_UNPROVED, "log %u is damaged in the store: " REPAIR,
+		return fault_set(f, FAULT_UNPROVED, "log %u is damaged in the database: " REPAIR,
 				 (unsigned)log);
 	for (uint64_t i = first; i < said.size; i++) {
 		if (!checked_entry(t, log, i, &bytes, f))
@@ -46,6 +46,6 @@ int checked_log(struct txn *t, uint32_t log, uint64_t first, struct fault *f)
 	log_tree(&lt, &reader, t, log);
 	if (tree_root(&reader, said.size, &root) == 0 && hash_equal(&root, &want))
 		return 0;
-	return fault_set(f, FAULT_UNPROVED, "the hashes of %s are damaged in the store: " REPAIR,
+	return fault_set(f, FAULT_UNPROVED, "the hashes of %s are damaged in the database: " REPAIR,
 			 origin);
 }

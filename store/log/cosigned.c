@@ -44,8 +44,8 @@ int cosigned_find(struct txn *t, const struct hash *origin, struct cosigned_row 
 	if (guard_is_good(key, v) && row_read(guard_cut(v), out))
 		return 1;
 	memset(out, 0, sizeof *out);
-	return fault_set(f, FAULT_UNPROVED, "what was cosigned last of a log is damaged in the store: "
-			 "nothing more of it is cosigned; run 'trac store check'");
+	return fault_set(f, FAULT_UNPROVED, "this hub's last cosignature of a log is damaged in "
+			 "the database, so that log is no longer cosigned. Run 'trac store check'");
 }
 
 int cosigned_get(struct txn *t, const char *origin, struct cosigned *out, struct fault *f)
@@ -82,7 +82,8 @@ void cosigned_put(struct txn *t, const struct checkpoint *c, int64_t time_s, str
 	write_bytes(&row, (uint8_t[GUARD_SIZE]){ 0 }, GUARD_SIZE);
 	hash_bytes(c->origin, strlen(c->origin), &key);
 	if (row.failed) {
-		fault_set(&f, FAULT_FULL, "no memory to keep what was cosigned of %s", c->origin);
+		fault_set(&f, FAULT_FULL, "not enough memory to store the cosignature of %s",
+			  c->origin);
 		txn_fail(t, &f);
 	} else {
 		struct span k = { key.b, HASH_SIZE };

@@ -25,7 +25,7 @@ static int damaged(struct txn *t, uint32_t log, struct fault *f)
 	if (!log_origin(t, log, origin))
 		snprintf(origin, sizeof origin, "log %u", (unsigned)log);
 	return fault_set(f, FAULT_UNPROVED, "the evidence that %s is forked is damaged in the "
-			 "store: stop tracd, then run 'trac store repair'", origin);
+			 "database: stop tracd, then run 'trac store repair'", origin);
 }
 
 /* Returns 1: read, 0: no row, -1: damaged. */

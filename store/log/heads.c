@@ -32,8 +32,8 @@ static bool head_read(struct txn *t, uint32_t log, enum head_kind kind,
 	if (!txn_get(t, TABLE_HEADS, head_key(key, log, kind), &v))
 		return false;
 	if (v.size <= HEAD_FIXED) {
-		fault_set(&f, FAULT_IO, "the %s head of log %u in the store is damaged: "
-			"run 'trac store check'", kind_name[kind], (unsigned)log);
+		fault_set(&f, FAULT_IO, "the \"%s\" checkpoint of log %u is damaged in the "
+			  "database. Run 'trac store check'", kind_name[kind], (unsigned)log);
 		txn_fail(t, &f);
 		return false;
 	}
@@ -84,14 +84,15 @@ static int root_at(struct txn *t, uint32_t log, uint64_t size, struct hash *out)
 
 static int head_damaged(uint32_t log, uint64_t size, struct fault *f)
 {
-	return fault_set(f, FAULT_IO, "log %u: the tree of its first %llu entries cannot be "
-		"read: run 'trac store check'", (unsigned)log, (unsigned long long)size);
+	return fault_set(f, FAULT_IO, "log %u: cannot read the hash tree of its first %llu "
+			 "entries. Run 'trac store check'",
+			 (unsigned)log, (unsigned long long)size);
 }
 
 static int fork_found(const struct checkpoint *c, const char *where, struct fault *f)
 {
-	return fault_set(f, FAULT_UNPROVED, "%s is forked: the head of size %llu differs "
-		"from the %s here of the same size", c->origin,
+	return fault_set(f, FAULT_UNPROVED, "%s is forked: its checkpoint of size %llu differs "
+			 "from the %s of the same size on this node", c->origin,
 		(unsigned long long)c->size, where);
 }
 
@@ -105,7 +106,7 @@ static int fork_check(struct txn *t, uint32_t log, const struct checkpoint *c,
 	for (unsigned k = 0; k < HEAD_KINDS; k++) {
 		if (c->size > 0 && held_head[k].size == c->size &&
 		    !hash_equal(&held_head[k].root, &c->root))
-			return fork_found(c, "signed head", f);
+			return fork_found(c, "checkpoint", f);
 	}
 	if (c->size > held)
 		return 0;
@@ -121,8 +122,8 @@ int head_take(struct txn *t, uint32_t log, const struct checkpoint *c, struct sp
 	struct span borrowed;
 	uint64_t held = log_size(t, log);
 	if (note.size == 0 || note.size > CHECKPOINT_BYTES_MAX)
-		return fault_set(f, FAULT_INPUT, "the head of %s has %zu bytes, and up to "
-			"%d are taken", c->origin, note.size, CHECKPOINT_BYTES_MAX);
+		return fault_set(f, FAULT_INPUT, "the checkpoint of %s has %zu bytes, and the "
+				 "limit is %d", c->origin, note.size, CHECKPOINT_BYTES_MAX);
 	for (unsigned k = 0; k < HEAD_KINDS; k++)
 		head_read(t, log, (enum head_kind)k, &now[k], &borrowed);
 	if (fork_check(t, log, c, now, held, f))
@@ -176,8 +177,8 @@ static bool root_is_ours(struct txn *t, uint32_t log, const struct checkpoint *c
 	struct fault f;
 	if (!root_at(t, log, c->size, &root) && hash_equal(&root, &c->root))
 		return true;
-	fault_set(&f, FAULT_BUG, "log %u: the entries held do not make up the head of size "
-		"%llu: run 'trac store check'", (unsigned)log, (unsigned long long)c->size);
+	fault_set(&f, FAULT_BUG, "log %u: the stored entries do not match the checkpoint of size "
+		  "%llu. Run 'trac store check'", (unsigned)log, (unsigned long long)c->size);
 	txn_fail(t, &f);
 	return false;
 }

@@ -8,8 +8,8 @@
 static void damaged(struct txn *t, uint32_t log)
 {
 	struct fault f;
-	fault_set(&f, FAULT_IO, "log %u: its runs in the store are damaged: run "
-		"'trac store check'", (unsigned)log);
+	fault_set(&f, FAULT_IO, "log %u: the locations of its entries are damaged in the database. "
+		  "Run 'trac store check'", (unsigned)log);
 	txn_fail(t, &f);
 }
 

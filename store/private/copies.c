@@ -80,7 +80,7 @@ static int open_directory(const char *home, const char *name, struct fault *f)
 	struct stat parent;
 	const bool is_new = mkdir(path_in(home, name, path), 0700) == 0;
 	if (!is_new && errno != EEXIST)
-		return folder_fault(f, path, "cannot be made");
+		return folder_fault(f, path, "cannot be created");
 	const int fd = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC | O_NOFOLLOW);
 	if (fd < 0)
 		return folder_fault(f, path, "cannot be opened");
@@ -130,7 +130,7 @@ int copies_end_before(const char *home, int directory, int rc, struct fault *f)
 	if (rc == 0)
 		rc = remove_directory(home, COPIES_BEFORE, f);
 	if (rc == 0 && rename(from, path_in(home, COPIES_BEFORE, to)) < 0)
-		rc = folder_fault(f, to, "cannot be made");
+		rc = folder_fault(f, to, "cannot be created");
 	if (rc == 0)
 		return sync_parent(home, f);
 	remove_directory(home, UNFINISHED, &ignored);

@@ -68,7 +68,7 @@ int connection_fault(struct private_db *db, int status, struct fault *f)
 			"try again",
 			db->path);
 	if (kind == SQLITE_NOMEM)
-		return fault_set(f, FAULT_FULL, "no memory");
+		return fault_set(f, FAULT_FULL, "not enough memory");
 	if (kind == SQLITE_READONLY || (is_system && why == EACCES))
 		return fault_set(
 			f, FAULT_REFUSED,
@@ -146,7 +146,7 @@ static struct private_db *connection_open(const char *path, int wait_ms, struct 
 {
 	struct private_db *db = calloc(1, sizeof *db);
 	if (!db) {
-		fault_set(f, FAULT_FULL, "no memory");
+		fault_set(f, FAULT_FULL, "not enough memory");
 		return NULL;
 	}
 	snprintf(db->path, sizeof db->path, "%s", path);
@@ -255,7 +255,7 @@ struct private_db *connection_create(const char *path, mode_t mode, struct fault
 		return NULL;
 	snprintf(directory, sizeof directory, "%.*s", (int)(strrchr(real, '/') - real + 1), real);
 	if (vfs_create_file(real, mode, directory) < 0) {
-		folder_fault(f, path, "cannot be made");
+		folder_fault(f, path, "cannot be created");
 		return NULL;
 	}
 	struct private_db *db = open_with_schema(real, f);
@@ -274,12 +274,12 @@ static int create_directory(const char *home, const char *path, struct fault *f)
 	owner_leave(&was);
 	errno = error;
 	if (error)
-		return error == EEXIST ? 0 : folder_fault(f, path, "cannot be made");
+		return error == EEXIST ? 0 : folder_fault(f, path, "cannot be created");
 	const bool is_shared = stat(home, &parent) == 0 && stat(path, &made) == 0
 			       && (made.st_gid == parent.st_gid
 				   || chown(path, -1, parent.st_gid) == 0);
 	if (chmod(path, is_shared ? 0770 : 0700) < 0)
-		return folder_fault(f, path, "cannot be made");
+		return folder_fault(f, path, "cannot be created");
 	return folder_sync_path(home, f);
 }
 
@@ -303,7 +303,7 @@ static int create_database(const char *home, const char *path, struct fault *f)
 	int rc = renameat2(AT_FDCWD, other, AT_FDCWD, path, RENAME_NOREPLACE);
 	if (rc < 0 && errno == EINVAL)
 		rc = link(other, path);
-	rc = rc < 0 && errno != EEXIST ? folder_fault(f, path, "cannot be made")
+	rc = rc < 0 && errno != EEXIST ? folder_fault(f, path, "cannot be created")
 				       : folder_sync_path(directory, f);
 	unlink(other);
 	return rc;

@@ -21,7 +21,7 @@ int fact_get_text(struct private_db *db, const char *name, struct buffer *out, s
 	}
 	if (sql_finish(&r, f) < 0)
 		return -1;
-	return out->failed ? fault_set(f, FAULT_FULL, "no memory") : found;
+	return out->failed ? fault_set(f, FAULT_FULL, "not enough memory") : found;
 }
 
 static int set_value(struct private_db *db, const char *name, struct sql_value value,

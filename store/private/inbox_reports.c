@@ -90,7 +90,7 @@ int inbox_reports_list(struct private_db *db, struct inbox_reports *out, struct 
 		read_row(&r, &out->at[out->count++]);
 	if (sql_finish(&r, f) < 0)
 		return -1;
-	return has_memory ? 0 : fault_set(f, FAULT_FULL, "no memory");
+	return has_memory ? 0 : fault_set(f, FAULT_FULL, "not enough memory");
 }
 
 int inbox_reports_read(struct private_db *db, int64_t number, struct buffer *out, struct fault *f)
@@ -105,7 +105,7 @@ int inbox_reports_read(struct private_db *db, int64_t number, struct buffer *out
 	}
 	if (sql_finish(&r, f) < 0)
 		return -1;
-	return out->failed ? fault_set(f, FAULT_FULL, "no memory") : found;
+	return out->failed ? fault_set(f, FAULT_FULL, "not enough memory") : found;
 }
 
 int inbox_reports_clear_urgent(struct private_db *db, int64_t number, struct fault *f)

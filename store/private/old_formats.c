@@ -214,7 +214,7 @@ static int import_line(const struct old_format *format, struct old_import *x, st
 	const size_t skipped = zero ? (size_t)(zero + 1 - line.data) : 0;
 	char *text = strndup((const char *)line.data + skipped, line.size - skipped);
 	if (!text)
-		return fault_set(x->fault, FAULT_FULL, "no memory");
+		return fault_set(x->fault, FAULT_FULL, "not enough memory");
 	if (zero)
 		x->tray = 0;
 	const bool is_whole = !zero
@@ -257,7 +257,7 @@ static int import_answer(struct old_import *x, const char *topic, const char *ke
 	char *hash = strndup(key, strcspn(key, "."));
 	char *value = strndup((const char *)content.data, content.size);
 	const int rc = hash && value ? saved_answers_set(x->db, topic, hash, value, x->fault)
-				     : fault_set(x->fault, FAULT_FULL, "no memory");
+				     : fault_set(x->fault, FAULT_FULL, "not enough memory");
 	free(hash);
 	free(value);
 	return rc;

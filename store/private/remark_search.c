@@ -74,7 +74,7 @@ static int search(struct private_db *db, enum mention_source source, const char 
 		out->text[i] = strdup(text);
 		out->is_reservation[out->count++] = source != MENTION_NOTE;
 		if (!out->device[i] || !out->text[i]) {
-			rc = fault_set(f, FAULT_IO, "no memory");
+			rc = fault_set(f, FAULT_IO, "not enough memory");
 			break;
 		}
 	}

@@ -33,7 +33,7 @@ static struct text_row *copy_row(struct texts *t, const struct sql_rows *r)
 	const size_t key_size = strlen(key) + 1, text_size = strlen(text) + 1;
 	struct text_row *row = malloc(sizeof *row + key_size + text_size);
 	if (!row) {
-		fault_set(&t->fault, FAULT_FULL, "no memory");
+		fault_set(&t->fault, FAULT_FULL, "not enough memory");
 		return NULL;
 	}
 	*row = (struct text_row){ .id = sql_column_int(r, 0), .allocated_before = t->allocated };

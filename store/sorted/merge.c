@@ -90,7 +90,7 @@ static void merge_strings(struct merge *m, struct txn *t)
 		buffer_reset(&ahead);
 		read_ahead(m, t, &ahead);
 		if (ahead.failed) {
-			fault_set(&f, FAULT_LIMIT, "no memory to write the index");
+			fault_set(&f, FAULT_LIMIT, "not enough memory to write the index");
 			txn_fail(t, &f);
 			break;
 		}

@@ -43,7 +43,7 @@ int run_begin(struct run_writer *w, struct txn *t, unsigned level, uint64_t keys
 	w->filter = calloc(w->run.filters, FILTER_PAGE);
 	if (w->filter)
 		return 0;
-	fault_set(&f, FAULT_LIMIT, "no memory to write the index");
+	fault_set(&f, FAULT_LIMIT, "not enough memory to write the index");
 	return txn_fail(t, &f);
 }
 

@@ -122,7 +122,7 @@ void runs_read(struct runs *r, struct txn *t)
 			continue;
 		if (!ARRAY_MORE(r->run, r->count, r->room)) {
 			struct fault f;
-			fault_set(&f, FAULT_LIMIT, "no memory for the index");
+			fault_set(&f, FAULT_LIMIT, "not enough memory for the index");
 			txn_fail(t, &f);
 			break;
 		}

@@ -27,7 +27,7 @@ void sorted_begin_over(struct sorted_walk *w, struct run *run, unsigned count,
 			continue;
 		if (!ARRAY_MORE(w->run, w->count, w->room)) {
 			struct fault f;
-			fault_set(&f, FAULT_LIMIT, "no memory to look something up");
+			fault_set(&f, FAULT_LIMIT, "not enough memory to search the index");
 			txn_fail(t, &f);
 			return;
 		}

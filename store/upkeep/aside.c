@@ -119,7 +119,7 @@ static int copy_step(struct store *s, struct index *x, uint32_t from, uint64_t f
 	}
 	if (b.failed) {
 		txn_abort(t);
-		fault_set(f, FAULT_FULL, "no memory to move %u entries", count);
+		fault_set(f, FAULT_FULL, "not enough memory to move %u entries", count);
 	}
 	int rc = b.failed ? -1 : txn_commit(t, f);
 	buffer_clear(&b);

@@ -36,7 +36,8 @@ static int weigh(struct backup *b, struct store *s, bool *known, struct fault *f
 
 static int of_another(const struct backup *b, const char *file, struct fault *f)
 {
-	return fault_set(f, FAULT_REFUSED, "%s is of another node than %s: name another folder",
+	return fault_set(f, FAULT_REFUSED, "%s belongs to a different node from %s. Choose another "
+			 "directory",
 			 file, b->own->name);
 }
 
@@ -49,8 +50,8 @@ static int old_open(struct backup *b, const char *file, struct store **out, stru
 		return 0;
 	*out = store_open(file, STORE_FILE, f);
 	if (!*out) {
-		fault_prefix(f, "the backup that is there cannot be read: remove it, or name "
-			     "another folder");
+		fault_prefix(f, "the existing backup cannot be read. Delete it, or choose another "
+			     "directory");
 		return -1;
 	}
 	if (backup_weigh(*out, b->own, &w, f))
@@ -101,11 +102,11 @@ static int backup_check(struct backup *b, struct store *s, const char *file, enu
 	int rc = store_check(s, &r, f);
 	check_keys_destroy(k.keys);
 	if (!rc && *own == OWN_KEY_OTHERS)
-		return fault_set(f, FAULT_REFUSED, "the key of this node is none that %s was ever "
-				 "signed with: it is of another node", b->own->name);
+		return fault_set(f, FAULT_REFUSED, "the backup belongs to another node: %s was "
+				 "never signed with this node's key", b->own->name);
 	if (!rc && r.bad) {
 		*f = k.first;
-		return fault_prefix(f, "%s is not as it should be (%llu differences)", file,
+		return fault_prefix(f, "%s failed verification (%llu problems)", file,
 				    (unsigned long long)r.bad);
 	}
 	return rc ? rc : weigh(b, s, &known, f);
@@ -159,9 +160,10 @@ static int temporary_open(const char *file, char path[TEMPORARY_MAX], struct fau
 	int fd = open(path, O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600);
 	owner_leave(&was);
 	if (fd < 0)
-		return folder_fault(f, path, "cannot be made");
+		return folder_fault(f, path, "cannot be created");
 	if (!is_ours(fd, path))
-		fault_set(f, FAULT_UNAVAILABLE, "%s: another one is writing it: wait for that", path);
+		fault_set(f, FAULT_UNAVAILABLE, "another process is writing %s. Wait until it has "
+			  "finished", path);
 	else if (ftruncate(fd, 0))
 		folder_fault(f, path, "cannot be emptied");
 	else
@@ -178,7 +180,8 @@ static int refuse_store(const char *file, struct fault *f)
 	const char *slash = strrchr(file, '/');
 	snprintf(lock, sizeof lock, "%.*swriter.lock", slash ? (int)(slash - file) + 1 : 0, file);
 	return access(lock, F_OK) ? 0 :
-		fault_set(f, FAULT_REFUSED, "%s is in the store of a node: name another folder", file);
+		fault_set(f, FAULT_REFUSED, "%s is inside the database directory of a node. Choose "
+			  "another directory", file);
 }
 
 static int sync_folder(const char *file, struct fault *f)
@@ -196,8 +199,9 @@ static int put_in_place(const char *temporary, const char *file, bool replace, s
 	if (renameat2(AT_FDCWD, temporary, AT_FDCWD, file, replace ? 0 : RENAME_NOREPLACE) == 0)
 		return sync_folder(file, f);
 	if (errno == EEXIST)
-		return fault_set(f, FAULT_REFUSED, "%s is there: a store is never overwritten", file);
-	return folder_fault(f, file, "cannot be put in place");
+		return fault_set(f, FAULT_REFUSED, "%s already exists, and a database is never "
+				 "overwritten", file);
+	return folder_fault(f, file, "cannot be moved into place");
 }
 
 /* --- backup --- */
@@ -214,7 +218,7 @@ static int copy_out(struct backup *b, struct store *s, const char *file, struct 
 	if (!rc)
 		rc = store_copy(s, fd, &b->compact, f);
 	if (!rc && fsync(fd))
-		rc = folder_fault(f, temporary, "cannot be synced");
+		rc = folder_fault(f, temporary, "cannot be flushed to disk");
 	if (!rc)
 		rc = check_file(b, temporary, old, file, &own, f);
 	store_close(old);
@@ -304,7 +308,8 @@ static int copy_bytes(int from, int to, const char *path, struct fault *f)
 		if (got < 0)
 			return folder_fault(f, path, "cannot be read");
 		if (got == 0)
-			return fsync(to) ? folder_fault(f, path, "its copy cannot be synced") : 0;
+			return fsync(to) ? folder_fault(f, path,
+				"its copy cannot be flushed to disk") : 0;
 		if (folder_write(to, (struct span){ part, (size_t)got }, at) < 0)
 			return folder_fault(f, path, "its copy cannot be written");
 		at += (size_t)got;
@@ -330,7 +335,8 @@ static int check_own(struct backup *b, const char *file, struct fault *f)
 	store_close(s);
 	if (rc || known)
 		return rc;
-	return fault_set(f, FAULT_REFUSED, "the backup holds no log %s: it is of another node",
+	return fault_set(f, FAULT_REFUSED, "the backup belongs to another node: it does not "
+			 "contain the log %s",
 			 b->own->name);
 }
 
@@ -359,7 +365,8 @@ int store_restore(struct backup *b, const char *file, const char *store, struct 
 	if (snprintf(data, sizeof data, "%s/data.mdb", store) >= (int)sizeof data)
 		return fault_set(f, FAULT_USAGE, "%.100s...: the path is too long", store);
 	if (access(data, F_OK) == 0)
-		return fault_set(f, FAULT_REFUSED, "%s is there: a store is never overwritten", data);
+		return fault_set(f, FAULT_REFUSED, "%s already exists, and a database is never "
+				 "overwritten", data);
 	int fd = temporary_open(data, temporary, f);
 	if (fd < 0)
 		return -1;

@@ -78,7 +78,8 @@ int backup_describe(struct store *s, const struct verifier *own, struct buffer *
 		if (!log_origin(t, log, origin) || !backup_is_steady(own, origin))
 			continue;
 		if (!log_frontier(t, log, &held))
-			rc = fault_set(f, FAULT_UNPROVED, "the tree of %s cannot be read", origin);
+			rc = fault_set(f, FAULT_UNPROVED, "cannot read the hash tree of %s",
+				       origin);
 		frontier_root(&held, &root);
 		if (is_standalone(origin))
 			hash_ids(t, log, held.size, &root);
@@ -87,7 +88,7 @@ int backup_describe(struct store *s, const struct verifier *own, struct buffer *
 	}
 	write_u8(out, 0);
 	txn_abort(t);
-	return rc == 0 && out->failed ? fault_set(f, FAULT_LIMIT, "no memory") : rc;
+	return rc == 0 && out->failed ? fault_set(f, FAULT_LIMIT, "not enough memory") : rc;
 }
 
 /* Takes a line apart: a name, a number, and the rest. */
@@ -128,10 +129,11 @@ static int compare_weights(uint64_t own_there, uint64_t all_there, const struct 
 	if (there <= here)
 		return 0;
 	return fault_set(f, FAULT_REFUSED, all
-			 ? FAULT_WORDS("%s holds %llu entries and the store holds %llu: a larger backup is "
-				       "not replaced: name another folder")
-			 : FAULT_WORDS("%s holds %llu entries of this node and the store holds %llu: a "
-				       "larger backup is not replaced: name another folder"),
+			 ? FAULT_WORDS("%s holds %llu entries, but the database only %llu. A "
+				       "larger backup is never replaced. Choose another directory")
+			 : FAULT_WORDS("%s holds %llu entries of this node, but the database only "
+				       "%llu. A larger backup is never replaced. Choose another "
+				       "directory"),
 			 path, (unsigned long long)there, (unsigned long long)here);
 }
 
@@ -144,7 +146,7 @@ int backup_judge(char *told, struct store *new, const struct verifier *own, cons
 	uint64_t number;
 	if (!line || !split(line, &name, &number, &rest) ||
 	    (strcmp(name, own->name) != 0 && !is_standalone(name)))
-		return fault_set(f, FAULT_REFUSED, "it is a backup of another node");
+		return fault_set(f, FAULT_REFUSED, "the backup belongs to another node");
 	if (backup_weigh(new, own, &is, f) ||
 	    compare_weights(number, strtoull(rest, NULL, 10), &is, path, f))
 		return -1;
@@ -153,9 +155,9 @@ int backup_judge(char *told, struct store *new, const struct verifier *own, cons
 	while (rc == 0 && (line = strtok_r(NULL, "\n", &next))) {
 		if (!split(line, &name, &number, &rest) ||
 		    !continues(t, own, name, number, rest))
-			rc = fault_set(f, FAULT_REFUSED, "%s holds entries of %s that are not "
-				       "in the store, and maybe nowhere else: it is not "
-				       "replaced: name another folder", path, line);
+			rc = fault_set(f, FAULT_REFUSED, "%s was not replaced: it holds entries of "
+				       "%s that are not in the database and may exist nowhere "
+				       "else. Choose another directory", path, line);
 	}
 	txn_abort(t);
 	return rc;

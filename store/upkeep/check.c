@@ -58,7 +58,8 @@ static void check_known(struct checker *c, struct txn *t, uint32_t log)
 		return;
 	}
 	if (log_find(t, origin) != log)
-		check_bad(c, FAULT_WORDS("log %u: %s leads to another log"), (unsigned)log,
+		check_bad(c, FAULT_WORDS("log %u: the name %s points to another log"),
+			  (unsigned)log,
 			  origin);
 	c->indexed[log] = progress_index_is_outdated(t) ? 0
 							: progress_get(t, PROGRESS_INDEXED, log);
@@ -78,13 +79,12 @@ static void check_strays(struct checker *c, struct txn *t, enum table table, con
 	put_u24(from, c->logs + 1);
 	walk_from(&w, t, table, (struct span){ NULL, 0 }, (struct span){ from, sizeof from });
 	if (c->logs < LOG_NUMBER_MAX && walk_next(&w, &key, &value))
-		check_bad(c, FAULT_WORDS("there are rows of table '%s' of a log that is not "
-					 "known"), name);
+		check_bad(c, FAULT_WORDS("table '%s' has rows of an unknown log"), name);
 	walk_end(&w);
 	put_u24(from, 0);
 	walk_begin(&w, t, table, (struct span){ from, sizeof from });
 	if (walk_next(&w, &key, &value))
-		check_bad(c, FAULT_WORDS("there are rows of table '%s' of no log"), name);
+		check_bad(c, FAULT_WORDS("table '%s' has rows that belong to no log"), name);
 	walk_end(&w);
 }
 
@@ -94,7 +94,7 @@ static void check_arrivals(struct checker *c, struct txn *t)
 	c->arrivals = txn_rows(t, TABLE_ENTRIES);
 	if (c->arrivals <= store_bytes(c->store) / ENTRY_ROW_MIN)
 		return;
-	check_bad(c, FAULT_WORDS("table 'entries' claims more rows than the store has room for"));
+	check_bad(c, FAULT_WORDS("table 'entries' claims more rows than the database can hold"));
 	c->arrivals = 0;
 }
 
@@ -113,8 +113,8 @@ static void check_claims(struct checker *c, struct txn *t)
 		if (c->claimed[i / 8] >> i % 8 & 1 || was_cut(t, i))
 			continue;
 		if (told++ == 0)
-			check_bad(c, FAULT_WORDS("row %llu of table 'entries' is missing or of "
-						 "no log"), (unsigned long long)i);
+			check_bad(c, FAULT_WORDS("row %llu of table 'entries' is missing or "
+						 "belongs to no log"), (unsigned long long)i);
 		else
 			c->report->bad++;
 	}
@@ -140,7 +140,7 @@ static int check_tables(struct checker *c, struct fault *f)
 	c->claimed = calloc(c->arrivals / 8 + 1, 1);
 	if (!c->indexed || !c->claimed) {
 		txn_abort(t);
-		return fault_set(f, FAULT_LIMIT, "no memory to check %u logs", c->logs);
+		return fault_set(f, FAULT_LIMIT, "not enough memory to check %u logs", c->logs);
 	}
 	for (uint32_t log = 1; log <= c->logs; log++)
 		check_known(c, t, log);
@@ -170,7 +170,7 @@ int store_check(struct store *s, struct check_report *r, struct fault *f)
 	for (unsigned i = 0; i < 2; i++) {
 		c.part[i].set = key_set_create(s, &c.names);
 		if (!c.part[i].set)
-			rc = fault_set(f, FAULT_LIMIT, "no memory to check the store");
+			rc = fault_set(f, FAULT_LIMIT, "not enough memory to check the database");
 	}
 	if (!rc)
 		rc = check_tables(&c, f);

@@ -36,17 +36,17 @@ int check_cosigned_row(const struct check_report *r, struct txn *t, struct span 
 	struct cosigned_row row;
 	struct hash origin, filed;
 	if (key.size != HASH_SIZE)
-		return fault_set(f, FAULT_UNPROVED, "cosigned: a row is filed under no origin");
+		return fault_set(f, FAULT_UNPROVED, "a stored cosignature has no log name");
 	memcpy(filed.b, key.data, HASH_SIZE);
 	if (!guard_is_good(key, value) || cosigned_find(t, &filed, &row, f) <= 0)
-		return fault_set(f, FAULT_UNPROVED, "cosigned: a row is not what was written");
+		return fault_set(f, FAULT_UNPROVED, "a stored cosignature has a wrong checksum");
 	hash_bytes(row.origin, strlen(row.origin), &origin);
 	if (!hash_equal(&origin, &filed))
-		return fault_set(f, FAULT_UNPROVED, "cosigned: the row of another log is filed as "
-				 "that of %s", row.origin);
+		return fault_set(f, FAULT_UNPROVED, "the cosignature stored for %s belongs to "
+				 "another log", row.origin);
 	if (!says_the_same(&row) || !has_time(&row))
-		return fault_set(f, FAULT_UNPROVED, "cosigned: what was signed of %s is not what "
-				 "its note says", row.origin);
+		return fault_set(f, FAULT_UNPROVED, "the cosignature stored for %s does not match "
+				 "its signed checkpoint", row.origin);
 	if (!r->is_signed || !r->is_signed(r->ctx, row.origin, row.note, f))
 		return 0;
 	fault_prefix(f, "cosigned");

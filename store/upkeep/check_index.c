@@ -21,7 +21,7 @@
 
 static const char lacks_key[] = FAULT_WORDS("the index lacks a key of entry %llu of log %u: run "
 					    "'trac store check --rebuild'");
-static const char false_key[] = FAULT_WORDS("the index has a false key of entry %llu of log %u: "
+static const char false_key[] = FAULT_WORDS("the index has a wrong key for entry %llu of log %u: "
 					    "run 'trac store check --rebuild'");
 
 /* A sum over keys that does not depend on their order. */
@@ -175,8 +175,9 @@ static void sum_string(struct checker *c, struct key_sum *sum, struct txn *t, st
 	if (was_indexed(c, at))
 		sum_add(sum, string.data);
 	else if (at.index >= log_size(t, at.log))
-		check_bad(c, FAULT_WORDS("the index leads to entry %llu of log %u, which is not "
-					 "held"), (unsigned long long)at.index, (unsigned)at.log);
+		check_bad(c, FAULT_WORDS("the index points to entry %llu of log %u, which is not "
+					 "in the database"),
+			  (unsigned long long)at.index, (unsigned)at.log);
 	else if (!is_expected(c, t, at, string.data))
 		check_bad(c, false_key, (unsigned long long)at.index, (unsigned)at.log);
 }
@@ -193,7 +194,7 @@ static int sum_strings(struct checker *c, struct key_sum *sum, struct fault *f)
 			continue;
 		c->report->keys++;
 		if (string.size != INDEX_KEY_SIZE) {
-			check_bad(c, FAULT_WORDS("a row of the index is no key"));
+			check_bad(c, FAULT_WORDS("the index has an invalid row"));
 			continue;
 		}
 		if (!is_checked((enum event_key)string.data[0]))
@@ -204,7 +205,7 @@ static int sum_strings(struct checker *c, struct key_sum *sum, struct fault *f)
 			sum_string(c, sum, scan.txn, string);
 	}
 	if (scan.damaged)
-		check_bad(c, FAULT_WORDS("a row of the index is no key"));
+		check_bad(c, FAULT_WORDS("the index has an invalid row"));
 	return scan_all_end(&scan, f);
 }
 
@@ -293,7 +294,7 @@ int check_index(struct checker *c, struct fault *f)
 	if (!rc)
 		rc = sum_strings(c, &sum, f);
 	if (one->failed || other->failed)
-		return fault_set(f, FAULT_LIMIT, "no memory to check the index");
+		return fault_set(f, FAULT_LIMIT, "not enough memory to check the index");
 	if (rc || sum_equal(&sum, &expected))
 		return rc;
 	for (uint32_t log = 1; !rc && log <= c->logs; log++)

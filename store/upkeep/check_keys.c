@@ -42,7 +42,7 @@ struct check_keys *check_keys_create(struct store *s, const struct verifier *aut
 		k->registry = registry_create(network, authority->key);
 	if (!k || !k->registry) {
 		check_keys_destroy(k);
-		fault_set(f, FAULT_LIMIT, "no memory for the members of '%s'", network);
+		fault_set(f, FAULT_LIMIT, "not enough memory for the members of '%s'", network);
 		return NULL;
 	}
 	k->own = own;

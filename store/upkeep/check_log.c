@@ -45,8 +45,8 @@ static void group_compare(struct log_check *k, unsigned row, uint64_t group)
 	if (held < count) {
 		if (!txn_failed(k->txn))
 			check_bad(k->checker,
-				  FAULT_WORDS("%s: tree hashes of level %u from %llu on are "
-					      "missing"), k->origin, 4 * row,
+				  FAULT_WORDS("%s: the tree hashes of level %u are missing from "
+					      "number %llu onwards"), k->origin, 4 * row,
 				  ull(group * GROUP + held));
 		return;
 	}
@@ -58,14 +58,14 @@ static void group_compare(struct log_check *k, unsigned row, uint64_t group)
 		if (row > 0)
 			check_bad(k->checker,
 				  FAULT_WORDS("%s: the tree hash of level %u, number %llu, does "
-					      "not follow from those below"), k->origin, 4 * row,
+					      "not match the hashes below it"), k->origin, 4 * row,
 				  ull(group * GROUP + i));
 		else if (k->bad_entry)
 			k->checker->report->bad++;
 		else
 			check_bad(k->checker,
-				  FAULT_WORDS("%s/%llu is the first bad entry: its bytes do not "
-					      "have the hash that was stored with them"),
+				  FAULT_WORDS("%s/%llu is the first bad entry: its content does "
+					      "not match its stored hash"),
 				  k->origin, ull(group * GROUP + i));
 		k->bad_entry = k->bad_entry || row == 0;
 	}
@@ -116,7 +116,7 @@ static void claim(struct log_check *k, uint64_t arrival)
 		return;          /* it arrived after the check began */
 	uint8_t *at = &c->claimed[arrival / 8], bit = (uint8_t)(1u << arrival % 8);
 	if (*at & bit)
-		bad_entry(k, FAULT_WORDS("its run overlaps another"));
+		bad_entry(k, FAULT_WORDS("its location overlaps that of other entries"));
 	*at |= bit;
 }
 
@@ -124,8 +124,8 @@ static void names_lack(struct checker *c, const struct log_check *k, unsigned va
 {
 	for (; values > 0; values--) {
 		if (c->names_missing++ < TOLD_MAX)
-			check_bad(c, FAULT_WORDS("the names lack a value of entry %llu of log "
-						 "%u: run 'trac store check --rebuild'"),
+			check_bad(c, FAULT_WORDS("the search index lacks a value of entry %llu of "
+						 "log %u: run 'trac store check --rebuild'"),
 				  ull(next_index(k)), (unsigned)k->log);
 		else
 			c->report->bad++;
@@ -137,7 +137,7 @@ static bool take_entry(struct log_check *k, const struct leaf *leaf)
 	struct checker *c = k->checker;
 	const uint64_t i = next_index(k);
 	if (!leaf->has_run) {
-		bad_entry(k, FAULT_WORDS("no run leads to it"));
+		bad_entry(k, FAULT_WORDS("its location is not recorded"));
 		return false;
 	}
 	if (!leaf->held) {
@@ -146,7 +146,8 @@ static bool take_entry(struct log_check *k, const struct leaf *leaf)
 	}
 	claim(k, leaf->arrival);
 	if (leaf->size == 0 || leaf->size > ENTRY_SIZE_MAX)
-		check_bad(c, FAULT_WORDS("%s/%llu has %zu bytes"), k->origin, ull(i), leaf->size);
+		check_bad(c, FAULT_WORDS("entry %s/%llu has the invalid size of %zu bytes"),
+			  k->origin, ull(i), leaf->size);
 	names_lack(c, k, leaf->nameless);
 	k->group[0][k->count[0]++] = leaf->hash;
 	if (k->count[0] == GROUP)
@@ -167,8 +168,8 @@ static void finish(struct log_check *k)
 		if (k->want.size >> level & 1 &&
 		    !hash_equal(&k->want.node[level], &k->have.node[level])) {
 			check_bad(k->checker,
-				  FAULT_WORDS("%s: the frontier of its %llu entries does not "
-					      "follow from them"), k->origin, ull(k->want.size));
+				  FAULT_WORDS("%s: the stored edge of its hash tree does not match "
+					      "its %llu entries"), k->origin, ull(k->want.size));
 			return;
 		}
 	}
@@ -240,8 +241,8 @@ static void bad_head(struct log_check *k, const char *head, struct fault *why)
 static void check_head(struct log_check *k, enum head_kind kind, uint64_t held)
 {
 	static const char *const name[HEAD_KINDS] = {
-		FAULT_WORDS("its proved head"), FAULT_WORDS("its target head"),
-		FAULT_WORDS("its seen head"), FAULT_WORDS("its vouched head"),
+		FAULT_WORDS("its verified checkpoint"), FAULT_WORDS("its target checkpoint"),
+		FAULT_WORDS("its latest checkpoint"), FAULT_WORDS("its cosigned checkpoint"),
 	};
 	char origin[ORIGIN_MAX + 1];
 	struct checkpoint row, told;
@@ -264,17 +265,19 @@ static void check_head(struct log_check *k, enum head_kind kind, uint64_t held)
 		bad_head(k, name[kind], &f);
 	if (strcmp(told.origin, origin) != 0 || told.size != row.size ||
 	    !hash_equal(&told.root, &row.root))
-		check_bad(k->checker, FAULT_WORDS("%s: %s is filed as another than it is"),
+		check_bad(k->checker, FAULT_WORDS("%s: %s is stored with the wrong size or root "
+						  "hash"),
 			  k->origin, name[kind]);
 	if ((kind == HEAD_PROVED || kind == HEAD_VOUCHED) && row.size > held)
-		check_bad(k->checker, FAULT_WORDS("%s: %s is larger than what is held"),
+		check_bad(k->checker, FAULT_WORDS("%s: %s covers more entries than the database "
+						  "holds"),
 			  k->origin, name[kind]);
 	if (row.size > held)
 		return;
 	log_tree(&lt, &reader, k->txn, k->log);
 	if (tree_root(&reader, row.size, &root) || !hash_equal(&root, &row.root))
-		check_bad(k->checker, FAULT_WORDS("%s: %s of size %llu has another root "
-						  "than its entries"), k->origin, name[kind],
+		check_bad(k->checker, FAULT_WORDS("%s: %s of size %llu does not match its entries"),
+			  k->origin, name[kind],
 			  ull(row.size));
 }
 
@@ -289,7 +292,8 @@ static void check_runs(struct log_check *k, uint64_t held)
 	walk_from(&w, k->txn, TABLE_RUNS, (struct span){ prefix, sizeof prefix },
 		  (struct span){ from, sizeof from });
 	if (walk_next(&w, &key, &value))
-		check_bad(k->checker, FAULT_WORDS("%s: there are runs behind its end, %llu"),
+		check_bad(k->checker, FAULT_WORDS("%s: entries are recorded beyond its size of "
+						  "%llu"),
 			  k->origin, ull(held));
 	walk_end(&w);
 }

@@ -57,8 +57,8 @@ void names_mark(struct name_set *n, uint64_t hash)
 static void name_bad(struct checker *c)
 {
 	if (c->names_bad++ < TOLD_MAX)
-		check_bad(c, FAULT_WORDS("there is a name of no event: run 'trac store check "
-					 "--rebuild'"));
+		check_bad(c, FAULT_WORDS("the search index has a value that belongs to no event: "
+					 "run 'trac store check --rebuild'"));
 	else
 		c->report->bad++;
 }
@@ -95,7 +95,7 @@ int names_collect(struct checker *c, struct fault *f)
 	}
 	if (scan_all_end(&scan, f))
 		return -1;
-	return rc ? fault_set(f, FAULT_LIMIT, "no memory to check the store") : 0;
+	return rc ? fault_set(f, FAULT_LIMIT, "not enough memory to check the database") : 0;
 }
 
 void names_judge(struct checker *c)

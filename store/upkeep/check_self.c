@@ -31,25 +31,25 @@ static void check_reach(struct checker *c, struct txn *t, struct span key, struc
 	uint32_t log = get_u24(key.data + 1);
 	char origin[ORIGIN_MAX + 1];
 	if (log == 0 || log > log_last(t) || !log_origin(t, log, origin))
-		check_bad(c, FAULT_WORDS("there is a row of table 'meta' of a log that is not "
-					 "known: " REPAIR));
+		check_bad(c, FAULT_WORDS("table 'meta' has a row of an unknown log: " REPAIR));
 	else if (key.data[0] == 'q' && !is_whole(key, value, 1))
-		check_bad(c, FAULT_WORDS("%s: it is not sure whether it is in doubt: " REPAIR),
+		check_bad(c, FAULT_WORDS("the quarantine flag of %s is damaged: " REPAIR),
 			  origin);
 	else if (key.data[0] == FOLLOWED_ROW && !is_whole(key, value, 1))
-		check_bad(c, FAULT_WORDS("%s: it is not sure whether it is followed: " REPAIR), origin);
+		check_bad(c, FAULT_WORDS("the replication flag of %s is damaged: " REPAIR), origin);
 	else if (key.data[0] == SEARCHED_ROW && !is_whole(key, value, 8))
-		check_bad(c, FAULT_WORDS("%s: how far it was searched for partners is damaged: " REPAIR),
+		check_bad(c, FAULT_WORDS("the progress of the search for partners in %s is "
+					 "damaged: " REPAIR),
 			  origin);
 	else if (key.data[0] == COPIED_ROW && !is_whole(key, value, 8))
-		check_bad(c, FAULT_WORDS("%s: how much of it two hubs hold is damaged: " REPAIR), origin);
+		check_bad(c, FAULT_WORDS("the record of how much of %s two hubs hold is damaged: " REPAIR), origin);
 	else if (!memchr("qfpt", key.data[0], 4) && !is_whole(key, value, 8))
 		check_bad(c, key.data[0] == PROGRESS_TREE
-			  ? FAULT_WORDS("%s: how far it is indexed is damaged: " REBUILD)
-			  : FAULT_WORDS("%s: how far it is folded is damaged: " REBUILD), origin);
+			  ? FAULT_WORDS("the indexing progress of %s is damaged: " REBUILD)
+			  : FAULT_WORDS("the counting progress of %s is damaged: " REBUILD), origin);
 	else if (key.data[0] == PROGRESS_FOLDED &&
 		 progress_get(t, PROGRESS_FOLDED, log) > log_size(t, log))
-		check_bad(c, FAULT_WORDS("%s is folded beyond its end: " REBUILD), origin);
+		check_bad(c, FAULT_WORDS("the indicators count more entries than %s has: " REBUILD), origin);
 }
 
 static void check_said(struct checker *c, struct txn *t, struct span key, struct span value)
@@ -59,21 +59,23 @@ static void check_said(struct checker *c, struct txn *t, struct span key, struct
 	if (is_named(key, "uuid") || is_named(key, "salt")) {
 		if (!is_whole(key, value, STORE_UUID_SIZE))
 			check_bad(c, key.data[0] == 'u'
-				  ? FAULT_WORDS("the id of the store is not what was written: " REPAIR)
-				  : FAULT_WORDS("the salt of the store is not what was written: " REPAIR));
+				  ? FAULT_WORDS("the id of the database is damaged: " REPAIR)
+				  : FAULT_WORDS("the salt of the database is damaged: " REPAIR));
 	} else if (key.size == 4 && key.data[0] == PROGRESS_CONTEST && get_u24(key.data + 1) <= 1) {
 		if (!is_whole(key, value, 8))
-			check_bad(c, FAULT_WORDS("what the figures rest on is damaged: " REBUILD));
+			check_bad(c, FAULT_WORDS("the state from which the indicators were "
+						 "computed is damaged: " REBUILD));
 	} else if (key.size == 4 && key.data[0] == CLEAN_ROW) {
 		if (!is_whole(key, value, 8))
-			check_bad(c, FAULT_WORDS("it is not sure when the store was cleaned: " REPAIR));
+			check_bad(c, FAULT_WORDS("the record of the last cleanup of the database "
+						 "is damaged: " REPAIR));
 	} else if (key.size == 4 && memchr("igqfpst", key.data[0], 7)) {
 		check_reach(c, t, key, value);
 	} else if (key.size == EMPTIED_KEY_SIZE && key.data[0] == EMPTIED_ROW) {
 		if (!is_whole(key, value, 1))
-			check_bad(c, FAULT_WORDS("it is not sure which entry was emptied: " REPAIR));
+			check_bad(c, FAULT_WORDS("the record of a redacted entry is damaged: " REPAIR));
 	} else {
-		check_bad(c, FAULT_WORDS("there is a row of table 'meta' that is none: " REPAIR));
+		check_bad(c, FAULT_WORDS("table 'meta' has an invalid row: " REPAIR));
 	}
 }
 

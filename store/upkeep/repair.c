@@ -85,7 +85,8 @@ static int folder_make(const struct repair *r, const char *name, char path[PATH_
 {
 	if (!path_of(r, name, path))
 		return fault_set(f, FAULT_CONFIG, "%.100s...: the path is too long", r->store);
-	return mkdir(path, 0700) == 0 || errno == EEXIST ? 0 : folder_fault(f, path, "cannot be made");
+	return mkdir(path, 0700) == 0 || errno == EEXIST ? 0 : folder_fault(f, path,
+		"cannot be created");
 }
 
 /* Keeps daemons out during the repair. */
@@ -129,10 +130,12 @@ static void tell_dropped(struct repairing *p, enum table table, struct fault *wh
 {
 	struct fault next;
 	if (table == TABLE_EVIDENCE)
-		fault_set(&next, FAULT_UNPROVED, "it is dropped: peers show it again");
+		fault_set(&next, FAULT_UNPROVED, "the evidence is dropped, and peers will send it "
+			  "again");
 	else
-		fault_set(&next, FAULT_UNPROVED, "it is dropped: of a log that is not held here this "
-			  "node no longer knows what it vouched for: give it a new cosign.key");
+		fault_set(&next, FAULT_UNPROVED, "the cosignature is dropped. This hub no longer "
+			  "knows what it cosigned for logs that it does not hold, so give it a new "
+			  "cosign.key");
 	check_join(why, &next);
 	p->r->tell(p->r->ctx, why);
 }
@@ -302,8 +305,8 @@ static int build(struct repairing *p)
 		return -1;
 	if (bad == 0)
 		return 0;
-	return fault_set(p->f, FAULT_BUG, "the repaired store has %llu differences: it is not "
-			 "used", (unsigned long long)bad);
+	return fault_set(p->f, FAULT_BUG, "the repaired database still has %llu problems and was "
+			 "not put in place", (unsigned long long)bad);
 }
 
 /* --- source of the repair --- */
@@ -393,10 +396,10 @@ static int weigh(struct repairing *p)
 	if (count_entries(p->from, &r->held, p->f) || count_entries(p->to, &r->holds, p->f))
 		return -1;
 	if (r->holds == 0 && (r->held > 0 || p->salvaged))
-		return fault_set(p->f, FAULT_REFUSED, "nothing of %s/data.mdb can be saved, and it is "
-				 "left as it was: move it to another folder, then put back a backup "
-				 "with trac restore --from, or start tracd without: its peers send "
-				 "what they hold", r->store);
+		return fault_set(p->f, FAULT_REFUSED, "nothing can be recovered from %s/data.mdb, "
+				 "which was left unchanged. Move it to another directory. Then "
+				 "restore a backup with trac restore --from, or start tracd so "
+				 "that its peers send what they hold", r->store);
 	if (r->holds >= r->held || !r->confirmed || !r->may_shrink || r->may_shrink(r->ctx, r))
 		return 0;
 	return fault_set(p->f, FAULT_REFUSED, "not confirmed: nothing was changed");
@@ -417,7 +420,7 @@ static int swap(struct repairing *p)
 	if (p->r->shrink && utimensat(p->aside_fd, p->r->old, NULL, AT_SYMLINK_NOFOLLOW))
 		return folder_fault(p->f, old, "cannot be kept in aside/");
 	if (fsync(p->aside_fd))
-		return folder_fault(p->f, p->r->store, "aside/ cannot be synced");
+		return folder_fault(p->f, p->r->store, "cannot flush aside/ to disk");
 	if (rename(new, old))
 		return folder_fault(p->f, old, "cannot be replaced");
 	/* it belongs to the old file: readers must not get that file's last transaction id */
@@ -441,8 +444,9 @@ static int repair(struct repairing *p)
 	if (rc || (p->r->bad == 0 && !p->r->shrink))
 		return rc;
 	if (p->r->bad > 0 && p->r->shrink)
-		return fault_set(p->f, FAULT_UNPROVED, "%s: it is damaged: see 'trac store check', "
-				 "and repair it first with 'trac store repair'", p->r->store);
+		return fault_set(p->f, FAULT_UNPROVED, "database %s is damaged. Run 'trac store "
+				 "check' for details, and 'trac store repair' to repair it first",
+				 p->r->store);
 	if (p->r->shrink && !has_spare(p))
 		return 0;
 	if (p->r->confirmed && old_name(p))

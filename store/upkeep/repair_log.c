@@ -96,8 +96,8 @@ static bool head_is_good(struct log_repair *k, enum head_kind kind, struct span 
 static void heads_read(struct log_repair *k)
 {
 	static const char *const name[HEAD_KINDS] = {
-		FAULT_WORDS("its proved head"), FAULT_WORDS("its target head"),
-		FAULT_WORDS("its seen head"), FAULT_WORDS("its vouched head"),
+		FAULT_WORDS("its verified checkpoint"), FAULT_WORDS("its target checkpoint"),
+		FAULT_WORDS("its latest checkpoint"), FAULT_WORDS("its cosigned checkpoint"),
 	};
 	for (unsigned i = 0; i < HEAD_KINDS; i++) {
 		struct txn *t = reader(k->p);
@@ -118,16 +118,17 @@ static void heads_read(struct log_repair *k)
 		}
 		k->signed_size = k->held;
 		repair_tell(k->p, k->own
-			    ? FAULT_WORDS("%s: %s is damaged and dropped: it is signed again, or comes "
-					  "back from peers")
-			    : FAULT_WORDS("%s: %s is damaged and dropped: peers tell it again"),
+			    ? FAULT_WORDS("%s: %s is damaged and dropped. It will be signed again, "
+					  "or fetched from peers")
+			    : FAULT_WORDS("%s: %s is damaged and dropped. It will be fetched from "
+					  "peers"),
 			    k->origin, name[i]);
 	}
 }
 
 static void tell_dropped(const struct repairing *p)
 {
-	fault_prefix(p->f, "a head is dropped");
+	fault_prefix(p->f, "a checkpoint is dropped");
 	p->r->tell(p->r->ctx, p->f);
 }
 
@@ -194,7 +195,8 @@ static int copy_step(struct log_repair *k, uint64_t first, unsigned count)
 	struct repairing *p = k->p;
 	for (unsigned i = 0; i < count; i++) {
 		if (!entry_at(k, first + i, &entry[i]))
-			return fault_set(p->f, FAULT_IO, "%s/%llu cannot be read twice",
+			return fault_set(p->f, FAULT_IO, "entry %s/%llu could not be read a second "
+					 "time",
 					 k->origin, (unsigned long long)(first + i));
 		emptied_leaf(p->t, k->log, first + i, entry[i], &leaf[i]);
 	}
@@ -235,10 +237,10 @@ static void keep_bytes(struct log_repair *k, uint64_t index, struct span entry)
 		close(fd);
 	}
 	repair_tell(k->p, kept
-		    ? FAULT_WORDS("%s/%llu was never published and is damaged: nobody has it; its bytes "
-				  "are kept in aside/%s")
-		    : FAULT_WORDS("%s/%llu was never published and is damaged: nobody has it; its bytes "
-				  "would be kept in aside/%s"),
+		    ? FAULT_WORDS("entry %s/%llu is damaged and was never published, so no peer "
+				  "has a copy. Its raw content is kept in aside/%s")
+		    : FAULT_WORDS("entry %s/%llu is damaged and was never published, so no peer "
+				  "has a copy. Its raw content would be kept in aside/%s"),
 		    k->origin, (unsigned long long)index, name);
 }
 
@@ -250,8 +252,8 @@ static void lose(struct log_repair *k, uint64_t index)
 	if (entry_at(k, index, &entry))
 		keep_bytes(k, index, entry);
 	else
-		repair_tell(k->p, FAULT_WORDS("%s/%llu was never published and is not to be "
-					      "found: nobody has it"), k->origin,
+		repair_tell(k->p, FAULT_WORDS("entry %s/%llu is missing and was never published, "
+					      "so no peer has a copy"), k->origin,
 			    (unsigned long long)index);
 }
 
@@ -299,9 +301,10 @@ static void log_say(struct log_repair *k)
 		repair_tell(k->p, FAULT_WORDS("%s: %llu of %llu entries are kept, the others are "
 					      "fetched again from peers"), k->origin, kept, held);
 	else if (k->kept < k->signed_size)
-		repair_tell(k->p, FAULT_WORDS("%s: %llu of %llu entries are kept; what was "
-					      "signed of the others comes back from peers, %llu "
-					      "wait aside until then"), k->origin, kept, held,
+		repair_tell(k->p, FAULT_WORDS("%s: %llu of %llu entries are kept. The other signed "
+					      "entries will be fetched from peers, and %llu "
+					      "unsigned entries are set aside until then"),
+			    k->origin, kept, held,
 			    moved);
 	else
 		repair_tell(k->p, FAULT_WORDS("%s: %llu of %llu entries are kept, %llu that were "
@@ -354,7 +357,7 @@ int repair_log_make(struct repairing *p, uint32_t log)
 		return -1;
 	if (k.to == log)
 		return 0;
-	return fault_set(p->f, FAULT_IO, "log %u and another one are both %s", (unsigned)log,
+	return fault_set(p->f, FAULT_IO, "log %u and another log are both named %s", (unsigned)log,
 			 k.origin);
 }
 

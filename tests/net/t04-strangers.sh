@@ -21,7 +21,7 @@ stock() {
 }
 stock stranger SERIAL0001
 wait_for 30 "the stranger is told that its key is refused" \
-	grep -q 'refuses our key' "$WORK/stranger/tracd.log"
+	grep -q 'refuses this node' "$WORK/stranger/tracd.log"
 field_is stranger links 0 || fail "the stranger has a link"
 
 say "a node that dials the right address with a wrong key"

@@ -40,7 +40,7 @@ stop authority
 say "the old copy is put back, and nobody answers"
 put_back old
 start alpha
-warned 'older than what was signed' || fail "the operator is not told"
+warned 'database is an old copy' || fail "the operator is not told"
 record alpha SERIAL0004
 shows alpha SERIAL0004 || fail "what is recorded in quarantine is not found"
 shows alpha SERIAL0001 || fail "the first is not found"
@@ -51,7 +51,7 @@ stop alpha
 
 say "a restart forgets nothing"
 start alpha
-warned 'older than what was signed' || fail "the operator is not told again"
+warned 'database is an old copy' || fail "the operator is not told again"
 shows alpha SERIAL0005 || fail "what was recorded in quarantine is lost"
 field_is alpha published_size 1 || fail "an old copy published"
 [ "$(field alpha waiting)" = 2 ] || fail "$(field alpha waiting) wait, not 2"
@@ -61,7 +61,7 @@ start authority
 wait_for 30 "all is published" field_is alpha published_size 5
 wait_for 20 "the authority holds it" field_is authority entries 5
 field_is alpha quarantine false || fail "still in quarantine"
-if warned 'own log'; then fail "still warned"; fi
+if warned 'othing is published\|high-water mark'; then fail "still warned"; fi
 for i in 1 2 3 4 5; do
 	shows alpha "SERIAL000$i" || fail "SERIAL000$i is not found at alpha"
 	shows authority "SERIAL000$i" || fail "SERIAL000$i is not found at the authority"
@@ -76,7 +76,7 @@ rm "$WORK/alpha"/store/*
 : >"$WORK/alpha.fence/head"
 stop authority
 start alpha
-warned 'it was damaged' || fail "the operator is not told of the damage"
+warned 'the file is damaged' || fail "the operator is not told of the damage"
 field_is alpha quarantine true || fail "it is taken for a new node"
 start authority
 wait_for 30 "all is back" field_is alpha published_size 6
@@ -95,12 +95,12 @@ if mount -t tmpfs -o size=16k,mode=700 none "$WORK/tight" 2>/dev/null; then
 	start alpha
 	cat /dev/zero >"$WORK/tight/fill" 2>/dev/null || true
 	record alpha SERIAL0007
-	wait_for 20 "the operator is told" warned 'until its fence can be written: see to'
+	wait_for 20 "the operator is told" warned 'cannot write the high-water mark in'
 	shows alpha SERIAL0007 || fail "a full fence keeps from recording"
 	field_is alpha published_size 6 || fail "signed before the fence was written"
 	rm "$WORK/tight/fill"
 	wait_for 20 "it is published" field_is alpha published_size 7
-	if warned 'own log'; then fail "still warned of the fence"; fi
+	if warned 'othing is published\|high-water mark'; then fail "still warned of the fence"; fi
 	stop alpha
 	stop authority
 	cp "$WORK/tight/head" "$WORK/alpha.fence/head"
@@ -113,6 +113,6 @@ say "a fence in the home would be in each copy of it: refused, also by way of a 
 ln -s "$WORK/alpha" "$WORK/link"
 printf 'fence = "%s/fence"\n' "$WORK/link" >>"$WORK/alpha/tracd.conf"
 if timeout 20 "$BIN/tracd" --home "$WORK/alpha" 2>"$WORK/why"; then fail "taken"; fi
-grep -q 'the folder of the fence is in the home' "$WORK/why" || fail "$(cat "$WORK/why")"
+grep -q 'high-water mark, is inside the data directory' "$WORK/why" || fail "$(cat "$WORK/why")"
 rmdir "$WORK/alpha/fence"
 check_all

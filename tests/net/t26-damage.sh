@@ -48,16 +48,16 @@ stop authority
 records alpha TAILA 20
 flip alpha TAILA00010
 start authority
-wait_for 30 "the operator of alpha is told" alerts alpha "alpha/69 is damaged in the store"
+wait_for 30 "the operator of alpha is told" alerts alpha "alpha/69 is damaged in the database"
 records alpha LATER 5
 field_is alpha own_size 85 || fail "recording stopped"
 field_is alpha published_size 60 || fail "a damaged entry was signed over"
-grep "does not prove" "$WORK/authority/tracd.log" && fail "alpha sent what is damaged"
+grep "failed verification" "$WORK/authority/tracd.log" && fail "alpha sent what is damaged"
 
 say "repaired: one entry is named, all others are everywhere"
 stop alpha
 trac alpha store repair --yes >"$WORK/out" || fail "$(cat "$WORK/out")"
-grep -q "alpha/69 was never published and is damaged" "$WORK/out" || fail "$(cat "$WORK/out")"
+grep -q "alpha/69 is damaged and was never published" "$WORK/out" || fail "$(cat "$WORK/out")"
 start alpha
 wait_for 40 "what was whole is published" field_is alpha published_size 84
 wait_for 30 "the authority holds it" field_is authority entries 84
@@ -73,7 +73,7 @@ trac beta store repair --yes >"$WORK/out" || fail "$(cat "$WORK/out")"
 flip authority ALPHA00040
 start beta
 wait_for 30 "the operator of the authority is told" alerts authority "alpha/39 is damaged"
-grep "does not prove" "$WORK/beta/tracd.log" && fail "the authority sent what is damaged"
+grep "failed verification" "$WORK/beta/tracd.log" && fail "the authority sent what is damaged"
 stop authority
 trac authority store repair --yes >"$WORK/out" || fail "$(cat "$WORK/out")"
 start authority

@@ -41,7 +41,7 @@ old_store() {
 	rm -r "$WORK/tight/store"
 	cp -a "$WORK/old" "$WORK/tight/store"
 }
-is_told() { warned 'nothing is recorded until this is done'; }
+is_told() { warned 'nothing is recorded until the quarantine'; }
 
 mkdir "$WORK/tight"
 if ! mount -t tmpfs -o size=64m,mode=700 none "$WORK/tight" 2>/dev/null; then
@@ -71,7 +71,7 @@ fill 600K
 start authority
 wait_for 30 "the operator is told" is_told
 if record SERIAL0003 2>"$WORK/why"; then fail "recorded between two logs"; fi
-grep -q 'make room' "$WORK/why" || fail "it was not said why: $(cat "$WORK/why")"
+grep -q 'Free some space' "$WORK/why" || fail "it was not said why: $(cat "$WORK/why")"
 rm "$WORK/tight/fill"
 wait_for 60 "all is published" field_is tight published_size $((EVENTS + 2))
 if is_told; then fail "still warned"; fi
@@ -98,7 +98,9 @@ wait_for 30 "the operator is told" is_told
 rm "$WORK/tight/fill"
 wait_for 60 "all is published" field_is tight published_size $((2 * EVENTS + 4))
 wait_for 30 "the authority holds it" field_is authority entries $((2 * EVENTS + 4))
-if is_told || warned 'own log'; then fail "still warned"; fi
+if is_told || warned 'othing is published\|high-water mark\|cannot start yet'; then
+	fail "still warned"
+fi
 for serial in SERIAL0001 SERIAL0002 SERIAL0003 SERIAL0004 SN00000001 SN00103000; do
 	shows tight "$serial" || fail "$serial is not found at the workshop"
 	shows authority "$serial" || fail "$serial is not found at the authority"
@@ -123,17 +125,19 @@ start authority
 wait_for 30 "the operator is told" is_told
 trac tight recover --new-epoch --reason full --yes -o "$WORK/epoch" >/dev/null
 trac authority member epoch "$WORK/epoch" >/dev/null
-wait_for 20 "it waits for room" warned 'the new epoch of this log waits'
+wait_for 20 "it waits for room" warned 'log cannot start yet'
 kill -KILL "$(pid_of tight)"
 wait "$(pid_of tight)" 2>/dev/null || true
 start tight
 rm "$WORK/tight/fill"
-begun() { grep "goes on as $NETWORK/tight/2" "$WORK/tight/tracd.log"; }
+begun() { grep "continues as $NETWORK/tight/2" "$WORK/tight/tracd.log"; }
 wait_for 60 "it goes on" begun
 trac tight recover --consent --yes >/dev/null
 wait_for 60 "all is published" field_is tight published_size $((2 * EVENTS))
 wait_for 30 "the authority holds what was recorded meanwhile" shows authority SN00203000
-if is_told || warned 'own log'; then fail "still warned"; fi
+if is_told || warned 'othing is published\|high-water mark\|cannot start yet'; then
+	fail "still warned"
+fi
 stop tight
 stop authority
 
@@ -151,7 +155,7 @@ cat /dev/zero >"$WORK/tight-fence/fill" 2>/dev/null || true
 if trac authority member admit "$WORK/request" >/dev/null 2>"$WORK/why"; then
 	fail "stated without a fence"
 fi
-grep -q 'fence can be written: see to' "$WORK/why" || fail "it was not said why: $(cat "$WORK/why")"
+grep -q 'cannot write the high-water mark in' "$WORK/why" || fail "it was not said why: $(cat "$WORK/why")"
 rm "$WORK/tight-fence/fill"
 trac authority member admit "$WORK/request" >/dev/null || fail "there is room, and still refused"
 if grep 'member log, entry' "$WORK/authority/tracd.log"; then fail "it was stated twice"; fi

@@ -33,7 +33,7 @@ lose_store 1
 start authority
 [ "$(told authority 'founded the network')" = 1 ] || fail "it founds the network again"
 field_is authority quarantine true || fail "it is sure of itself"
-trac authority status | grep 'member log: it was founded' >/dev/null || fail "it does not say why"
+trac authority status | grep 'has lost its member log' >/dev/null || fail "it does not say why"
 if trac authority member admit "$WORK/alpha/request" >/dev/null 2>"$WORK/err"; then
 	fail "it admits a member that it has admitted"
 fi
@@ -67,7 +67,7 @@ start authority
 [ "$(told authority 'founded the network')" = 1 ] || fail "it founds the network again"
 wait_for 30 "the member log is back" level authority
 wait_for 30 "it goes on" field_is authority quarantine false
-if trac authority status | grep 'member log: it was founded' >/dev/null; then
+if trac authority status | grep 'has lost its member log' >/dev/null; then
 	fail "it is told for ever"
 fi
 for node in lille alpha authority; do
@@ -80,7 +80,7 @@ say "one that cannot write its fence founds nothing yet, and is no moved folder 
 trac early init authority --network early.example --name early >/dev/null
 echo "fence = \"$WORK/later/fence\"" >>"$WORK/early/tracd.conf"
 if timeout 20 "$BIN/tracd" --home "$WORK/early" 2>"$WORK/err"; then fail "it needs no fence"; fi
-grep 'folder of the fence' "$WORK/err" >/dev/null || fail "it does not say why: $(cat "$WORK/err")"
+grep 'directory of the high-water mark' "$WORK/err" >/dev/null || fail "it does not say why: $(cat "$WORK/err")"
 mkdir "$WORK/later"
 start early
 field_is early quarantine false || fail "it believes that it was moved: $(trac early status)"

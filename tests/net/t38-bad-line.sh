@@ -98,7 +98,7 @@ wait_for 20 "lyon serves" served_bad
 bad=$(served_bad | grep "^$LINE")
 if grep -qxF -- "$bad" "$WORK/head"; then fail "that line is good"; fi
 start beta
-wait_for 40 "beta refuses it" told beta 'does not verify'
+wait_for 40 "beta refuses it" told beta 'is not valid'
 forked beta || fail "beta has taken the head that was refused"
 stop lyon
 stop beta

@@ -22,20 +22,20 @@ alert_is() { trac authority status --json | grep -F "$1" >/dev/null; }
 broken "tracd-net: libzmq.so.5: cannot open shared object file"
 make_authority
 wait_for 10 "the operator is told why" alert_is "libzmq.so.5: cannot open shared object file"
-alert_is "tracd-net keeps ending" || fail "the alert does not name the process"
+alert_is "tracd-net keeps exiting" || fail "the alert does not name the process"
 
 broken "Assertion failed: check (src/ctx.cpp:1)"
 wait_for 30 "another reason replaces it" alert_is "Assertion failed"
 alert_is "libzmq.so.5" && fail "the first reason is still told"
 
-broken "<3>tracd-net: alert: sandbox: execve was asked of the kernel" 'kill -s SYS $$'
+broken "<3>tracd-net: alert: sandbox: execve is a forbidden system call" 'kill -s SYS $$'
 wait_for 30 "a call that only an intruder makes is named" \
 	alert_is "\"tracd-net: sandbox: execve was asked"
 
 mv "$BIN/good" "$BIN/tracd-net"
 listens() { [ -n "$(field authority listen)" ]; }
 wait_for 60 "tracd-net works" listens
-calm() { ! alert_is "tracd-net keeps ending"; }
+calm() { ! alert_is "tracd-net keeps exiting"; }
 wait_for 180 "the alert ends with its cause" calm
 alert_is "execve" || fail "nobody has read yet that tracd-net may have been broken into"
 trac authority reload >/dev/null

@@ -87,7 +87,7 @@ stop alpha
 say "a wrong year"
 at $((730 * DAY)) start alpha
 wait_for 20 "alpha knows that it is ahead" alert_is alpha "the hubs have signed nothing since"
-refused $((730 * DAY)) 5CG0000002 "set the clock"
+refused $((730 * DAY)) 5CG0000002 "Set the clock"
 at $((730 * DAY)) record alpha 5CG0000002 date=2026-12-01
 wait_for 20 "lille vouches for what has a date of its own" vouched alpha 5CG0000002 2
 stop alpha
@@ -125,12 +125,12 @@ start lille
 
 say "two days behind, then ahead: the hubs know"
 at $((-2 * DAY)) start alpha
-refused $((-2 * DAY)) 5CG0000005 "a hub has signed on"
+refused $((-2 * DAY)) 5CG0000005 "a hub has already signed"
 stop alpha
 at $((2 * DAY)) start alpha
 at $((2 * DAY)) record alpha 5CG0000006
-wait_for 20 "the hub that cosigns it tells the time" alert_is alpha "for the hubs it is"
-refused $((2 * DAY)) 5CG0000007 "for the hubs it is"
+wait_for 20 "the hub that cosigns it tells the time" alert_is alpha "the time at the hubs is"
+refused $((2 * DAY)) 5CG0000007 "the time at the hubs is"
 stop alpha
 start alpha
 [ "$(field alpha own_size)" = 6 ] || fail "alpha recorded $(field alpha own_size) events, not 6"

@@ -30,19 +30,19 @@ admit alpha
 start alpha
 trac lone init workshop --authority "$VKEY" --name lone >/dev/null
 start lone
-wait_for 20 "alpha says why" says alpha '"why": "nothing listens there: is tracd running'
+wait_for 20 "alpha says why" says alpha '"why": "nothing listens at that address. Check the port'
 trac alpha record --quiet --kind stocked serial=SERIAL0001 maker=HP place=shop date=2025-03-05 \
 	commune=31555
 wait_for 20 "what waits is counted" field_is alpha unpublished 1
-trac alpha peers | grep -q 'nothing listens there' || fail "trac peers does not say why"
+trac alpha peers | grep -q 'nothing listens at that address' || fail "trac peers does not say why"
 
 say "a node that is not admitted, then is, then is revoked"
 trac beta init workshop --authority "$VKEY" --name beta --peer "$JOIN" --http 127.0.0.1:0 >/dev/null
 start beta
 wait_for 20 "beta knows what it waits for" \
-	says beta "waits for the authority to admit this node: send it the output of trac member request"
+	says beta "waits for the authority to admit this node. Unless this node joined with an invitation"
 wait_for 20 "beta has HTTP" code_is beta ready 503
-curl -s "$(url beta)/ready" | grep -q 'send it the output' || fail "/ready does not say why"
+curl -s "$(url beta)/ready" | grep -q 'send the authority the output' || fail "/ready does not say why"
 admit beta
 wait_for 60 "beta is admitted" field_is beta admitted true
 wait_for 20 "/ready says so" code_is beta ready 200
@@ -60,7 +60,7 @@ start root
 wait_for 20 "it is ready" code_is root ready 200
 
 say "who knows nobody is told so, and the node itself is well"
-wait_for 20 "lone's operator is told" says lone "no other node is named in the settings"
+wait_for 20 "lone's operator is told" says lone "tracd.conf lists no other node"
 code_is alpha health 200 || fail "/health: $(curl -s "$(url alpha)/health")"
 code_is alpha ready 503 || fail "/ready: $(curl -s "$(url alpha)/ready")"
 start metz

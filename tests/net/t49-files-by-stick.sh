@@ -14,7 +14,7 @@ files_of() { trac "$1" sync "$STICK" --json | sed -n 's/.*"files": \([0-9]*\).*/
 # asks NAME HASH: asks alpha for a file, which no link brings
 asks() {
 	if trac "$1" attach --fetch "$2" alpha --wait 20 2>"$WORK/err"; then fail "$1 has a link to alpha"; fi
-	grep -q 'carry a stick there: trac sync' "$WORK/err" || fail "$(cat "$WORK/err")"
+	grep -q 'use a USB drive (trac sync)' "$WORK/err" || fail "$(cat "$WORK/err")"
 }
 has() { trac "$1" attach --list --json | grep -q "$2"; }
 

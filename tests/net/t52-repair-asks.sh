@@ -45,7 +45,7 @@ size=$(stat -c %s "$DATA")
 truncate -s 0 "$DATA"
 truncate -s "$size" "$DATA"
 if trac authority store repair --yes >"$WORK/out" 2>&1; then fail "an empty store took its place"; fi
-says "left as it was"
+says "left unchanged"
 [ "$(stat -c %s "$DATA")" = "$size" ] || fail "it was changed"
 cp "$WORK/good" "$DATA"
 start authority

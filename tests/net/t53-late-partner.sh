@@ -38,7 +38,7 @@ say "it has asked for its partners by then"
 receive delta 5CG8DELTA1
 wait_for 20 "lille knows it" trac lille show 5CG8DELTA1
 receive alpha 5CG8DELTA1
-wait_for 60 "alpha knows delta" grep -q 'delta is a partner now' "$WORK/alpha/tracd.log"
+wait_for 60 "alpha knows delta" grep -q 'delta is now a partner' "$WORK/alpha/tracd.log"
 alarms 5CG8LATE && fail "there is an alarm already"
 
 say "one gets a computer, and finds that the wipe had failed; another gets a disk alone"

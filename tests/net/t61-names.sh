@@ -65,12 +65,12 @@ credited authority THIRD001 dijon || fail "dijon is not credited"
 
 say "an admitted workshop takes the name of another: its own stays what it is"
 rename third lyon
-warned third 'this node was admitted as' || fail "the operator is not told at the start"
+warned third 'but it was admitted as' || fail "the operator is not told at the start"
 receive third THIRD003
 rename third lyon
 receive third THIRD004
 rename third dijon
-calm third 'the name in the settings' || fail "the alert stays"
+calm third 'recorded but not published' || fail "the alert stays"
 wait_for 20 "what was recorded meanwhile arrives" field_is authority entries 11
 for node in authority lyon second third; do
 	wait_for 20 "$node knows all" field_is $node entries 11
@@ -86,13 +86,13 @@ mv "$WORK/second/keys" "$WORK/keys"
 trac other init workshop --authority "$VKEY" --name other --peer "$JOIN" >/dev/null
 cp -a "$WORK/other/keys" "$WORK/second/"
 start second
-warned second 'is that of another member' || fail "the operator is not told at the start"
+warned second 'belongs to another member' || fail "the operator is not told at the start"
 receive second SECOND04
 stop second
 rm -r "$WORK/second/keys"
 mv "$WORK/keys" "$WORK/second/"
 start second
-calm second 'the name in the settings' || fail "the alert stays"
+calm second 'recorded but not published' || fail "the alert stays"
 wait_for 20 "with its keys it goes on" field_is authority entries 13
 wait_for 20 "in its own log" credited lyon SECOND04 lyon-2
 check_all

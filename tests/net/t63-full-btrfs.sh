@@ -118,4 +118,4 @@ head -c 4M /dev/zero >"$WORK/small/fill" 2>/dev/null || true
 got=0
 trac authority --home "$WORK/small" store check >"$WORK/out" 2>&1 || got=$?
 [ "$got" = 73 ] || fail "exit $got: $(cat "$WORK/out")"
-grep -q "make room" "$WORK/out" || fail "$(cat "$WORK/out")"
+grep -q "Free some space" "$WORK/out" || fail "$(cat "$WORK/out")"

@@ -16,7 +16,7 @@ join() {
 	make_node workshop "$1"
 	start "$1"
 }
-told() { trac "$1" status | tr -s ' \n' ' ' | grep -q "packets over 1,400 bytes seem to vanish"; }
+told() { trac "$1" status | tr -s ' \n' ' ' | grep -q "packets over 1,400 bytes seem to be lost"; }
 
 # the member log tells the address of the narrow line, so that nobody finds a better way
 next_port
@@ -42,5 +42,5 @@ wait_for 120 "the far node has all" field_is far entries 41
 wait_for 120 "the authority has what the far node recorded" field_is authority entries 41
 wait_for 150 "the workshop says that large packets vanish" told narrow
 wait_for 20 "the authority hears why its link ends" \
-	grep -q "narrow closes: line to authority: packets over 1,400" "$WORK/authority/tracd.log"
+	grep -q "narrow closed the connection: connection to authority: packets over 1,400" "$WORK/authority/tracd.log"
 check_all

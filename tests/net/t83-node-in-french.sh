@@ -97,13 +97,13 @@ trac eve init workshop --authority "$VKEY" --name eve --commune 57463 >/dev/null
 trac eve member request -o "$WORK/eve.request" >/dev/null
 tells "eve attend l'autorité : ce nœud n'est relié en ce moment ni à elle ni à un hub" \
 	trac metz member admit "$WORK/eve.request"
-tells "admission de eve : attend l'autorité : ce nœud n'est relié" trac metz status
+tells "admission de eve attend l'autorité : ce nœud n'est relié" trac metz status
 start authority
 wait_for 60 "alpha is linked again" field_is alpha links 1
 trac authority member revoke alpha --reason retired >/dev/null
-is_told() { trac alpha status --json | grep 'closes: link: .*has been revoked' >/dev/null; }
+is_told() { trac alpha status --json | grep 'connection: .*been revoked' >/dev/null; }
 wait_for 60 "alpha is told that it is revoked" is_told
-tells "la ferme : liaison : « alpha » a été révoqué par l'autorité de $NETWORK" trac alpha status
+tells "a fermé la connexion : « alpha » a été révoqué par l'autorité de $NETWORK" trac alpha status
 
 say "a damaged store"
 stop alpha
@@ -113,4 +113,4 @@ grep -abo AB12345678 "$store" | while IFS=: read -r at _; do
 done
 tells "alpha/0 est la première entrée abîmée : son contenu n'a pas l'empreinte" trac alpha store check
 tells 'entrées sur 1 sont gardées' trac alpha store repair
-tells 'is the first bad entry: its bytes' trac alpha store check --json
+tells 'is the first bad entry: its content' trac alpha store check --json

@@ -90,12 +90,12 @@ refused "population" --population "$WORK/rows"
 refused "inhabitants" I23
 
 refused "counts donors" explain I24d
-refused "is of today" explain I28 --month 2026-03
-refused "where devices went" explain I01 --destination 82
-refused "no figure" explain I99
-refused "no figure" I99
-refused "there twice" I03 --by month,month
+refused "today's situation" explain I28 --month 2026-03
+refused "broken down by destination" explain I01 --destination 82
+refused "no indicator" explain I99
+refused "no indicator" I99
+refused "dimension twice" I03 --by month,month
 refused "up to three" I03 --by month,type,origin,member
 refused "one month" I03 --month 2026-03 --from 2026-01
-refused "needs\|one target" I04 --by month
+refused "needs\|single target" I04 --by month
 check_all

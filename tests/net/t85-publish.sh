@@ -147,7 +147,7 @@ echo mine >>"$out/year/README.md"
 refused 77 'README.md was changed' --publish "$out/year" --from "$last-01" --to "$last-12"
 refused 64 'leave out --by' --publish "$out/new" --by month
 sed 's/^rules [0-9]*/rules 999/' "$out/again/horizon.txt" >"$WORK/other"
-refused 2 'counted by rules 999' --at "$WORK/other"
+refused 2 'version 999 of the counting rules' --at "$WORK/other"
 sed 's/^log [0-9]*/log 9999/' "$out/again/horizon.txt" >"$WORK/other"
 refused 1 'held' --at "$WORK/other"
 [ "$(find "$out" -maxdepth 1 | wc -l)" = 4 ] || fail "something is left over: $(ls -A "$out")"

@@ -34,5 +34,5 @@ sees "Recorded without the name"
 silent() { ! grep -rqsia Kowalczyk "$WORK"/{alpha,authority}; }
 wait_for 60 "no file has the name" silent
 page -d "form=$form&name=kowalczyk" "$site/privacy/erase"
-sees "no event of this node says"
+sees "no event of this node contains"
 check_all

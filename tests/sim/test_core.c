@@ -61,10 +61,10 @@ static void wrong_greetings_are_refused(void **state)
 	g = greeting_of(2);
 	expect_refused(b, 4, &g, "is that of \"m3\"");
 	g = greeting_of(1);
-	expect_refused(b, 5, &g, "dials itself");
+	expect_refused(b, 5, &g, "connects to itself");
 	g = greeting_of(3);
 	memset(g.greeting.member, 0, sizeof g.greeting.member);
-	expect_refused(b, 6, &g, "not one of a member");
+	expect_refused(b, 6, &g, "invalid member name");
 	lone_end(b);
 }
 

@@ -150,7 +150,7 @@ static void a_stored_head_is_a_proof(void **state)
 	assert_true(in_quarantine(b));
 	assert_int_equal(1, count(b, FX_TELL));
 	assert_non_null(strstr(effect(b, FX_TELL)->fault.text, "know 9 entries"));
-	assert_non_null(strstr(effect(b, FX_TELL)->fault.text, "has signed 2:"));
+	assert_non_null(strstr(effect(b, FX_TELL)->fault.text, "has signed 2."));
 	assert_int_equal(1, count(b, FX_ASIDE));
 	assert_int_equal(0, count(b, FX_SEND));
 	assert_int_equal(2, core_published(b->core));

@@ -10,13 +10,13 @@
 #include "tests/sim/story.h"
 
 #define TELLS(known, signed) \
-	"a: tells: own log: others know " known " entries of it under our signature, this " \
-	"node has signed " signed ": an old copy of the store is running, or a second node under " \
-	"this name; nothing is published until the log is restored\n"
+	"a: tells: other nodes hold " known " signed entries of this node's log, but this " \
+	"node has signed only " signed ". Its database is an old copy, or a second node uses " \
+	"the same name. Nothing is published until the log is restored\n"
 
 #define FORGED \
-	"link: liar sent what does not prove, and is closed: the signature of \"fne.example/a\" " \
-	"does not verify: the note was changed or the key is another\n"
+	"liar was disconnected because its data failed verification: the signature of " \
+	"\"fne.example/a\" is not valid: the text was modified, or was signed with another key\n"
 
 static const char *const names[] = { "authority", "hub", "a", "liar" };
 
@@ -360,7 +360,7 @@ static void a_forged_own_head_is_its_senders_fault(void **state)
 	       "[ 4110] a: link to liar\n"
 	       "[ 4110] liar: link from a\n"
 	       "[ 4150] a: tells: " FORGED "[ 4150] a: drops liar: " FORGED
-	       "[ 4160] liar: tells: link: a closes: " FORGED
+	       "[ 4160] liar: tells: a closed the connection: " FORGED
 	       "[ 4160] liar: link with a is down\n");
 	story_end(s);
 }

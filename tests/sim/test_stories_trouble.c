@@ -26,12 +26,12 @@ static void a_revoked_member_learns_it_and_is_dropped(void **state)
 	       "[ 3030] hub: members [3, 4) is proved, holds 4 of 4\n"
 	       "[ 3030] hub: knows 3 members\n"
 	       "[ 3040] a: head of members grew 3 -> 4, wants 1\n"
-	       "[ 3050] hub: drops a: link: \"a\" has been revoked by the authority of "
-	         "fne.example: ask it why\n"
+	       "[ 3050] hub: drops a: \"a\" has been revoked by the authority of "
+	         "fne.example. Ask the authority for the reason\n"
 	       "[ 3060] a: members [3, 4) is proved, holds 4 of 4\n"
 	       "[ 3060] a: knows 3 members\n"
-	       "[ 3060] a: tells: link: hub closes: link: \"a\" has been revoked by the "
-	         "authority of fne.example: ask it why\n"
+	       "[ 3060] a: tells: hub closed the connection: \"a\" has been revoked by the "
+	         "authority of fne.example. Ask the authority for the reason\n"
 	       "[ 3060] a: link with hub is down\n");
 	story_end(s);
 }
@@ -60,16 +60,16 @@ static void a_liar_is_dropped_and_good_data_arrives(void **state)
 	       "[ 4010] b: link to liar\n"
 	       "[ 4010] liar: link from b\n"
 	       "[ 4050] b: head of members grew 0 -> 5, wants 5\n"
-	       "[ 4070] b: tells: link: liar sent what does not prove, and is closed: entries "
+	       "[ 4070] b: tells: liar was disconnected because its data failed verification: entries "
 	         "[0, 5) of members do not prove against its head of 5\n"
-	       "[ 4070] b: drops liar: link: liar sent what does not prove, and is closed: "
+	       "[ 4070] b: drops liar: liar was disconnected because its data failed verification: "
 	         "entries [0, 5) of members do not prove against its head of 5\n"
-	       "[ 4080] liar: tells: link: b closes: link: liar sent what does not prove, and "
-	         "is closed: entries [0, 5) of members do not prove against its head of 5\n"
+	       "[ 4080] liar: tells: b closed the connection: liar was disconnected because its data "
+	         "failed verification: entries [0, 5) of members do not prove against its head of 5\n"
 	       "[ 4080] liar: link with b is down\n"
 	       "[ 5090] b: link to liar\n"
 	       "[ 5090] liar: link from b\n"
-	       "[ 5130] b: drops liar: link: liar sent what does not prove, and is closed: "
+	       "[ 5130] b: drops liar: liar was disconnected because its data failed verification: "
 	         "entries [0, 5) of members do not prove against its head of 5\n"
 	       "[ 5140] liar: link with b is down\n");
 	node_dials(s->w, 4, 1);
@@ -112,15 +112,15 @@ static void junk_heads(void **state)
 	       "[ 3630] a: hub [0, 2) is proved, holds 2 of 2\n"
 	       "[ 3630] authority: hub [0, 2) is proved, holds 2 of 2\n"
 	       "[ 3630] liar: hub [0, 2) is proved, holds 2 of 2\n"
-	       "[ 3640] a: tells: link: liar sent what does not prove, and is closed: the "
-	         "signature of \"fne.example/hub\" does not verify: the note was changed or the "
-	         "key is another\n"
-	       "[ 3640] a: drops liar: link: liar sent what does not prove, and is closed: "
-	         "the signature of \"fne.example/hub\" does not verify: the note was changed or "
-	         "the key is another\n"
-	       "[ 3650] liar: tells: link: a closes: link: liar sent what does not prove, and "
-	         "is closed: the signature of \"fne.example/hub\" does not verify: the note was "
-	         "changed or the key is another\n"
+	       "[ 3640] a: tells: liar was disconnected because its data failed verification: the "
+	         "signature of \"fne.example/hub\" is not valid: the text was modified, or was "
+	         "signed with another key\n"
+	       "[ 3640] a: drops liar: liar was disconnected because its data failed verification: "
+	         "the signature of \"fne.example/hub\" is not valid: the text was modified, or was "
+	         "signed with another key\n"
+	       "[ 3650] liar: tells: a closed the connection: liar was disconnected because its data "
+	         "failed verification: the signature of \"fne.example/hub\" is not valid: the text was "
+	         "modified, or was signed with another key\n"
 	       "[ 3650] liar: link with a is down\n");
 	story_expect_equal(s);
 	story_end(s);
@@ -166,8 +166,8 @@ static void who_does_not_send_is_asked_last(void **state)
 	       "[ 6080] b: head of a grew 4 -> 5, wants 1\n"
 	       "[19020] b: link to hub\n"
 	       "[19020] hub: link from b\n"
-	       "[21080] b: tells: link: silent says it holds entries and did not send them "
-	         "within 5 s, 3 times in a row: others are asked first\n"
+	       "[21080] b: tells: silent announced entries but did not send them "
+	         "within 5 s, 3 times in a row. Other peers are now asked first\n"
 	       "[21100] b: a [4, 5) is proved, holds 5 of 5\n");
 	story_expect_equal(s);
 	story_end(s);
@@ -189,8 +189,8 @@ static void a_dead_line_is_noticed(void **state)
 	story_run(s, 60000);
 	story_expect(s, "[ 3000] a: records 1, holds 1\n"
 	       "[ 3000] a: signs 1\n"
-	       "[32060] hub: drops a: link: nothing was heard of a for 30 s: it is closed\n"
-	       "[32070] a: drops hub: link: nothing was heard of hub for 30 s: it is closed\n"
+	       "[32060] hub: drops a: closed the connection to a after 30 s of silence\n"
+	       "[32070] a: drops hub: closed the connection to hub after 30 s of silence\n"
 	       "[32070] a: link with hub is down\n"
 	       "[33080] a: link to hub\n"
 	       "[33080] hub: link from a\n"

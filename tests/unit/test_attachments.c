@@ -102,7 +102,7 @@ static void wrong_bytes_are_no_file(void **state)
 	(void)state;
 	hash_bytes(bytes, 100, &h);
 	h.b[5] ^= 1;
-	refused(add(&h, 100, 0, 100), FAULT_INPUT, "another SHA-256");
+	refused(add(&h, 100, 0, 100), FAULT_INPUT, "does not match its SHA-256");
 	assert_int_equal(files("*"), 1);   /* the folder itself */
 	/* a refused upload does not block the correct file */
 	hash_bytes(bytes, 100, &h);
@@ -115,9 +115,9 @@ static void order_and_bounds_are_held(void **state)
 
 	(void)state;
 	hash_bytes(bytes, sizeof bytes, &h);
-	refused(add(&h, sizeof bytes, 10, 10), FAULT_INPUT, "begin again at 0");
+	refused(add(&h, sizeof bytes, 10, 10), FAULT_INPUT, "again from the start");
 	assert_int_equal(add(&h, sizeof bytes, 0, 100), 0);
-	refused(add(&h, sizeof bytes, 200, 10), FAULT_INPUT, "expected at 100");
+	refused(add(&h, sizeof bytes, 200, 10), FAULT_INPUT, "but offset 100");
 	refused(add(&h, sizeof bytes - 1, 100, 10), FAULT_INPUT, "expected");
 	refused(add(&h, sizeof bytes, 100, 0), FAULT_INPUT, "1 to");
 	refused(add(&h, sizeof bytes, 100, ATTACH_PIECE_MAX + 1), FAULT_INPUT, "1 to");
@@ -128,7 +128,7 @@ static void order_and_bounds_are_held(void **state)
 	h.b[0] ^= 1;
 	refused(add(&h, 0, 0, 1), FAULT_INPUT, "empty");
 	refused(add(&h, ATTACHMENT_BYTES_MAX + 1, 0, 1), FAULT_LIMIT, "at most");
-	refused(add(&h, 10, 0, 11), FAULT_INPUT, "none past the end");
+	refused(add(&h, 10, 0, 11), FAULT_INPUT, "end within the file");
 	assert_int_equal(files("*.part"), 1);
 }
 
@@ -210,7 +210,7 @@ static void readers_are_members_that_were_named(void **state)
 	test_network_admit(&net, &b, "beta", TRAC__ROLE__WORKSHOP, 3);
 	node.registry = net.registry;
 	hash_bytes(bytes, 100, &h);
-	refused(attachments_share(&node, &h, "alpha", false, &fault), FAULT_ABSENT, "not here");
+	refused(attachments_share(&node, &h, "alpha", false, &fault), FAULT_ABSENT, "not on this node");
 	assert_int_equal(add(&h, 100, 0, 100), 0);
 	refused(attachments_share(&node, &h, "gamma", false, &fault), FAULT_ABSENT, "not a member");
 	refused(attachments_share(&node, &h, "../x", false, &fault), FAULT_INPUT, "name");

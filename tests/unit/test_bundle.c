@@ -318,7 +318,7 @@ static void refuses_every_lie(void **state)
 	} lies[] = {
 #define LIE(name, code, why) { #name, name, FAULT_##code, why }
 		LIE(spoil_version, INPUT, "of version 2"),
-		LIE(spoil_network, INPUT, "lower-case labels"),
+		LIE(spoil_network, INPUT, "network name is not valid"),
 		LIE(other_network, UNPROVED, "another network"),
 		LIE(no_members, UNPROVED, "not whole"),
 		LIE(less_members, UNPROVED, "not whole"),
@@ -329,11 +329,11 @@ static void refuses_every_lie(void **state)
 		LIE(members_swapped, UNPROVED, "not those that the authority signed"),
 		LIE(member_with_a_gap, UNPROVED, "entry 3: entry 2 was expected"),
 		LIE(stranger, UNPROVED, "no member of"),
-		LIE(logs_exchanged, UNPROVED, "where one of"),
+		LIE(logs_exchanged, UNPROVED, "but one of"),
 		LIE(log_twice, INPUT, "twice"),
 		LIE(log_unsigned, UNPROVED, "no signed checkpoint"),
-		LIE(checkpoint_of_other, UNPROVED, "where one of"),
-		LIE(checkpoint_changed, UNPROVED, "does not verify"),
+		LIE(checkpoint_of_other, UNPROVED, "but one of"),
+		LIE(checkpoint_changed, UNPROVED, "is not valid"),
 		LIE(entry_changed, UNPROVED, "entry 2: it is not in the log"),
 		LIE(entry_moved, UNPROVED, "entry 5: it is not in the log"),
 		LIE(entry_not_rising, INPUT, "entry 1: it follows entry 1"),
@@ -352,7 +352,7 @@ static void refuses_every_lie(void **state)
 		LIE(pending_below, UNPROVED, "entry 2: it is called pending"),
 		LIE(pending_with_path, UNPROVED, "entry 6: it is called pending"),
 		LIE(not_pending, UNPROVED, "entry 6: it is not in the log"),
-		LIE(branch_without_fork, UNPROVED, "no evidence"),
+		LIE(branch_without_fork, UNPROVED, "without evidence"),
 		LIE(end_of_an_open_log, UNPROVED, "not proved to lead to the end"),
 		LIE(known_without_end, INPUT, "known heads"),
 #undef LIE

@@ -295,7 +295,7 @@ static void made_up_evidence_accuses_nobody(void **state)
 	tell(t, t->b.member.origin, 1);
 	assert_refused(t, "atelier-b");
 	tell(t, NETWORK "/nobody", 1);
-	assert_refused(t, "no log of");
+	assert_refused(t, "not a log of");
 	tell(t, t->a.member.origin, 2);
 	assert_refused(t, "twice");
 	for (size_t i = 0; i < t->evidence.used; i++) {
@@ -428,7 +428,7 @@ static void a_second_history_needs_evidence(void **state)
 
 	accuse(t, 4);
 	tell_both(t, 7, 1, 0);
-	assert_refused(t, "no evidence that it was forked");
+	assert_refused(t, "without evidence of a fork");
 	tell_both(t, 7, 2, 1);
 	assert_refused(t, "twice");
 	/* an unsigned entry belongs to no branch */

@@ -175,7 +175,7 @@ static void refuses_what_is_not_shown(void **state)
 		{ not_smaller, 5, "not shown to be a part" },
 		{ NULL, 6, "covers less than is told" },
 		{ of_the_author_changed, 5, "log \"" NETWORK "/alpha\"" },
-		{ of_the_hub_changed, 5, "does not verify" },
+		{ of_the_hub_changed, 5, "is not valid" },
 		{ proof_short, 5, "not shown to be a part" },
 	};
 	struct net *t = *state;

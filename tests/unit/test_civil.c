@@ -104,7 +104,7 @@ static void doubtful_dates_are_refused(void **state)
 		"12/03-2026", "12 foo 2026", "20260312", "12/03/2026, 13/03/2026",
 	};
 	for (size_t i = 0; i < sizeof bad / sizeof *bad; i++)
-		not_typed(bad[i], "day before the month");
+		not_typed(bad[i], "day/month/year");
 	not_typed("24-03-26", "2024 or 2026");
 	not_typed("46093", "2026-03-12");
 }

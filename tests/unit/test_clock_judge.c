@@ -23,7 +23,7 @@ static const char *judged(struct clock_facts c)
 	if (clock_judge(&c, &f) == 0)
 		return "";
 	assert_int_equal(f.code, FAULT_INPUT);
-	assert_non_null(strstr(f.text, "set the clock"));
+	assert_non_null(strstr(f.text, "Set the clock"));
 	return f.text;
 }
 
@@ -49,7 +49,7 @@ static void hubs_are_heard_of_others(void **state)
 {
 	(void)state;
 	BELIEVED(.now_ms = NOW, .hub_ms = NOW + DAY);
-	REFUSED("a hub has signed on", .now_ms = NOW, .hub_ms = NOW + 2 * DAY);
+	REFUSED("a hub has already signed", .now_ms = NOW, .hub_ms = NOW + 2 * DAY);
 	BELIEVED(.now_ms = NOW + 30 * DAY, .hub_ms = NOW, .linked = true);
 	REFUSED("the hubs have signed nothing since", .now_ms = NOW + 366 * DAY, .hub_ms = NOW,
 		.linked = true);
@@ -62,16 +62,16 @@ static void a_comparison_decides(void **state)
 	BELIEVED(.now_ms = NOW, .compared = true, .ahead_ms = 20 * MINUTE);
 	/* an old event with a wrong year does not make a correct clock suspect */
 	BELIEVED(.now_ms = NOW, .compared = true, .last_ms = NOW + 700 * DAY);
-	REFUSED("for the hubs it is", .now_ms = NOW, .compared = true, .ahead_ms = 60 * MINUTE);
-	REFUSED("for the hubs it is", .now_ms = NOW, .compared = true, .ahead_ms = -60 * MINUTE);
+	REFUSED("the time at the hubs is", .now_ms = NOW, .compared = true, .ahead_ms = 60 * MINUTE);
+	REFUSED("the time at the hubs is", .now_ms = NOW, .compared = true, .ahead_ms = -60 * MINUTE);
 }
 
 static void a_date_is_asked_for_where_it_is_taken(void **state)
 {
 	(void)state;
-	REFUSED("set the clock, or give the date of each event", .now_ms = NOW, .compared = true,
+	REFUSED("Set the clock, or give the date of each event", .now_ms = NOW, .compared = true,
 		.ahead_ms = DAY);
-	REFUSED("set the clock, then record again", .now_ms = NOW, .compared = true,
+	REFUSED("Set the clock, then record again", .now_ms = NOW, .compared = true,
 		.ahead_ms = -DAY);
 }
 

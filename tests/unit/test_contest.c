@@ -391,7 +391,7 @@ static void must_wait(struct hub *h, uint64_t before)
 
 	assert_int_equal(catch_up(h, &f), -1);
 	assert_int_equal(f.code, FAULT_UNPROVED);
-	assert_non_null(strstr(f.text, "figures wait"));
+	assert_non_null(strstr(f.text, "indicators cannot be updated"));
 	assert_non_null(strstr(f.text, "trac store repair"));
 	assert_int_equal(said(h), before);
 }

@@ -374,7 +374,7 @@ static void keys_to_cosign_are_of_one_hub_and_nothing_else(void **state)
 	refuse_admission(w, &t, "only hubs vouch");
 	memset(t.member.cosign_key, 0, KEY_SIZE);
 	t.member.role = TRAC__ROLE__HUB;
-	refuse_admission(w, &t, "all zero");
+	refuse_admission(w, &t, "only of zeros");
 	test_member_clear(&t);
 }
 

@@ -310,8 +310,8 @@ static void other_formats_are_refused(void **state)
 		uint32_t format;
 		const char *says;
 	} other[] = {
-		{ STORE_FORMAT_GAPS + 1, "install a newer version" },
-		{ 1, "format 1, older than the first release" },
+		{ STORE_FORMAT_GAPS + 1, "Install a newer version" },
+		{ 1, "format 1, which predates the first release" },
 	};
 	(void)state;
 

@@ -88,7 +88,7 @@ static void dates_take_the_zone_that_was_given(void **state)
 	assert_true(draft_has_time(d));
 	draft_destroy(d);
 	draft_destroy(NULL);
-	refuse("lost", "date", "yesterday", "write it 2026-03-02");
+	refuse("lost", "date", "yesterday", "write it as 2026-03-02");
 	refuse("lost", "zone", "Paris", "zone");
 	refuse("lost", "zone", "900", "zone");
 }

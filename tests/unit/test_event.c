@@ -194,7 +194,7 @@ static void envelopes_are_whole(void **state)
 	check_packed(&copy, "date is missing");
 	copy = *e;
 	copy.has_recorded_ms = 0;
-	check_packed(&copy, "recorded_ms is missing");
+	check_packed(&copy, "recorded_ms, the time of recording, is missing");
 	copy = *e;
 	copy.has_zone_minutes = 0;
 	check_packed(&copy, "zone_minutes");

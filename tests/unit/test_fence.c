@@ -108,7 +108,7 @@ static void what_is_wrong_is_told_as_of_the_own_log(void **state)
 	(void)state;
 
 	for (unsigned i = 0; i < sizeof wrong / sizeof *wrong; i++)
-		assert_memory_equal(fence_sentence(wrong[i]), "own log: ", 9);
+		assert_non_null(strstr(fence_sentence(wrong[i]), "Nothing is published"));
 	assert_string_equal(fence_sentence(FENCE_GOOD), "");
 	assert_string_equal(fence_sentence(FENCE_FRESH), "");
 }

@@ -310,14 +310,14 @@ static void every_bound_is_checked(void **state)
 	assert_refused(g, "more entries");
 	g = summary(3);
 	g.summary.item = NULL;
-	assert_refused(g, "not there");
+	assert_refused(g, "lists none");
 
-	assert_refused(head(0), "no checkpoint");
+	assert_refused(head(0), "checkpoint is missing");
 	assert_refused(head(CHECKPOINT_BYTES_MAX + 1), "4097");
 	assert_refused(want(6, 6, 6), "want");
 	assert_refused(want(5, 7, 6), "want");
 	assert_refused(evidence(0), "evidence of 0 bytes");
-	assert_refused(evidence(EVIDENCE_BYTES_MAX + 1), "evidence of");
+	assert_refused(evidence(EVIDENCE_BYTES_MAX + 1), "fork evidence has");
 	assert_refused(prove(0, 6), "prove");
 	assert_refused(prove(7, 6), "prove");
 	assert_refused(proof(0, 6, 0, 0), "proof");
@@ -333,17 +333,17 @@ static void every_bound_is_checked(void **state)
 	g = frame(2, 1, 0);
 	g.frame.start = UINT64_MAX;
 	g.frame.tree_size = UINT64_MAX;
-	assert_refused(g, "past the end");
+	assert_refused(g, "beyond the end");
 	g.frame.start = UINT64_MAX - 1;
-	assert_refused(g, "past the end");
+	assert_refused(g, "beyond the end");
 
 	g = bye();
 	g.bye.text[FAULT_TEXT_MAX - 1] = 'x';
-	assert_refused(g, "sentence");
+	assert_refused(g, "reason for closing");
 	g.type = (enum gossip_type)0;
-	assert_refused(g, "no known kind");
+	assert_refused(g, "unknown kind");
 	g.type = (enum gossip_type)9;
-	assert_refused(g, "no known kind");
+	assert_refused(g, "unknown kind");
 }
 
 /* Truncated messages and messages with an extra byte are refused. */

@@ -10,7 +10,8 @@
 
 #include <cmocka.h>
 
-static const char revoked[] = "link: \"%s\" has been revoked by the authority of %s: ask it why";
+static const char revoked[] = "\"%s\" has been revoked by the authority of %s. Ask the authority for "
+			      "the reason";
 
 static const char *in_french(const char *text, const char *said)
 {
@@ -27,10 +28,25 @@ static void a_known_sentence_is_translated(void **state)
 	heard_fault(&f, FAULT_REFUSED, "link: \"atelier-b\" has been revoked by the authority of "
 		    "essai.example: ask it why");
 	assert_int_equal(f.code, FAULT_REFUSED);
-	assert_string_equal(f.text, "link: \"atelier-b\" has been revoked by the authority of "
-			    "essai.example: ask it why");
+	assert_string_equal(f.text, "\"atelier-b\" has been revoked by the authority of "
+			    "essai.example. Ask the authority for the reason");
 	fault_translate(&f, in_french, ": ", out);
 	assert_string_equal(out, "essai.example a exclu atelier-b");
+}
+
+static void a_known_sentence_is_sent_as_released_nodes_expect_it(void **state)
+{
+	char out[FAULT_TEXT_MAX];
+	struct fault f;
+
+	(void)state;
+	fault_set(&f, FAULT_REFUSED, revoked, "atelier-b", "essai.example");
+	heard_text_to_send(&f, out);
+	assert_string_equal(out, "link: \"atelier-b\" has been revoked by the authority of "
+			    "essai.example: ask it why");
+	fault_set(&f, FAULT_REFUSED, "any other reason");
+	heard_text_to_send(&f, out);
+	assert_string_equal(out, "any other reason");
 }
 
 /* Whatever a node sends is told as it is. */
@@ -57,6 +73,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_known_sentence_is_translated),
+		cmocka_unit_test(a_known_sentence_is_sent_as_released_nodes_expect_it),
 		cmocka_unit_test(any_other_stays),
 	};
 

@@ -73,7 +73,7 @@ static void other_paths_and_methods_are_refused(void **state)
 	http_get(fd, "/etc/passwd");
 	const char *heard = http_hear(fd);
 	assert_non_null(strstr(heard, "HTTP/1.1 404 "));
-	assert_non_null(strstr(heard, "ask for /health or /metrics"));
+	assert_non_null(strstr(heard, "paths are /health, /ready, /metrics"));
 	fd = http_dial();
 	snprintf(text, sizeof text, "POST /health HTTP/1.1\r\nHost: localhost:%u\r\n"
 		 "Content-Length: 0\r\nConnection: close\r\n\r\n", http_port);

@@ -193,26 +193,26 @@ static void bounds_are_held(void **state)
 	struct gossip g;
 
 	(void)state;
-	refused(part(LETTER_BYTES_MAX + 1), "at most");
-	refused(part(0), "only a part");
-	refused(petition(PETITION_BYTES_MAX + 1), "at most 4096");
-	refused(petition(0), "only a part");
+	refused(part(LETTER_BYTES_MAX + 1), "the limit");
+	refused(part(0), "has a body of");
+	refused(petition(PETITION_BYTES_MAX + 1), "its kind is 4096");
+	refused(petition(0), "has a body of");
 	g = petition(2);
 	g.letter.kind = LETTER_ANSWER;
 	g.letter.body.data = (const uint8_t *)"a\033";
-	refused(g, "clean text");
+	refused(g, "invalid characters");
 	g = petition(FAULT_TEXT_MAX);
 	g.letter.kind = LETTER_ANSWER;
-	refused(g, "at most 511");
+	refused(g, "its kind is 511");
 	g = request();
 	g.letter.body.size = 1;
-	refused(g, "only a part");
+	refused(g, "has a body of");
 	g = part(5);
 	g.letter.kind = LETTER_ANSWER + 1;
-	refused(g, "no known kind");
+	refused(g, "unknown kind");
 	g = part(5);
 	g.letter.kind = 0;
-	refused(g, "no known kind");
+	refused(g, "unknown kind");
 	g = part(5);
 	g.letter.total++;
 	refused(g, "largest attachment");
@@ -224,13 +224,13 @@ static void bounds_are_held(void **state)
 	refused(g, "largest attachment");
 	g = part(5);
 	g.letter.to[0] = '\0';
-	refused(g, "name is missing");
+	refused(g, "is missing or invalid");
 	g = part(5);
 	memset(g.letter.from, 'a', sizeof g.letter.from);
-	refused(g, "name is missing");
+	refused(g, "is missing or invalid");
 	g = part(5);
 	g.letter.from[0] = '\n';
-	refused(g, "name is missing");
+	refused(g, "is missing or invalid");
 }
 
 #define CASE(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)

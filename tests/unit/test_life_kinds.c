@@ -186,7 +186,7 @@ static void dates_and_counts_agree(void **state)
 	       "retired_on=2026-01-15", "received.in_service_on");
 	accept("donation_announced", "donor_type=state count=3 types=laptop:2,screen:1");
 	refuse("donation_announced", "donor_type=state count=2 types=laptop:2,screen:1",
-	       "donation_announced.types are 3");
+	       "donation_announced.types adds up to 3");
 	accept("identified", LAPTOP "device_type=laptop year=2027");
 	refuse("identified", LAPTOP "device_type=laptop year=2028", "identified.year");
 	refuse("satisfaction_recorded", "score=6 answers=1 grid=g1", "score");

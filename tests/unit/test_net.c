@@ -78,8 +78,8 @@ static void an_unknown_key_is_refused(void **state)
 	node_allow(a, 1, other.public, NULL);
 	node_allow(b, 1, a->keys.public, NULL);
 	node_dial(b, a);
-	UNTIL(strstr(a->notes, "is refused: no member has it") &&
-	      strstr(b->notes, "refuses our key"));
+	UNTIL(strstr(a->notes, "is refused: it belongs to no member") &&
+	      strstr(b->notes, "refuses this node"));
 	assert_int_equal(a->ups + b->ups, 0);
 	/* b keeps trying, and is accepted once admitted */
 	node_allow(a, 1, b->keys.public, NULL);
@@ -91,7 +91,7 @@ static void before_keys_are_allowed_nobody_is(void **state)
 	(void)state;
 	node_allow(b, 1, a->keys.public, NULL);
 	node_dial(b, a);
-	UNTIL(strstr(b->notes, "refuses our key"));
+	UNTIL(strstr(b->notes, "refuses this node"));
 	assert_int_equal(a->ups + b->ups, 0);
 }
 
@@ -112,8 +112,8 @@ static void a_key_taken_from_the_list_loses_its_link_at_once(void **state)
 	link_nodes();
 	node_allow(a, 0, NULL, NULL);
 	UNTIL(a->downs == 1 && b->downs == 1);
-	assert_string_equal(a->why, "its key is no longer a member's");
-	UNTIL(strstr(b->notes, "refuses our key"));
+	assert_string_equal(a->why, "its key no longer belongs to a member");
+	UNTIL(strstr(b->notes, "refuses this node"));
 	assert_int_equal(a->ups, 1);
 	assert_int_equal(b->ups, 1);
 }
@@ -237,7 +237,7 @@ static void a_busy_tracd_holds_its_peers(void **state)
 		sent++;
 	}
 	UNTIL(b->downs == 1);
-	assert_string_equal(b->why, "it does not read what it is sent");
+	assert_string_equal(b->why, "the peer does not read the messages sent to it");
 	print_message("busy: %u frames of 240 kB sent, memory of the reader %zu to %zu MiB\n", sent,
 		      before_mib, node_rss_mib(a));
 	assert_true(node_rss_mib(a) < before_mib + 48);

@@ -95,7 +95,7 @@ static void junk_is_dropped_and_reported(void **state)
 	void *s = stranger_with(&keys);
 	assert_int_equal(zmq_send(s, "\xff\xfe junk", 7, 0), 7);
 	assert_int_equal(zmq_send(s, "", 0, 0), 0);
-	UNTIL(strstr(a->notes, "sends junk"));
+	UNTIL(strstr(a->notes, "sends invalid messages"));
 	assert_int_equal(a->ups, 0);           /* junk does not open a link */
 	/* messages with several frames are invalid, too */
 	zmq_send(s, "a", 1, ZMQ_SNDMORE);
@@ -107,8 +107,8 @@ static void junk_is_dropped_and_reported(void **state)
 	for (int i = 0; i < 200; i++)
 		zmq_send(s, "junk", 4, 0);
 	UNTIL(a->downs == 1);
-	assert_string_equal(a->why, "sends junk");
-	UNTIL(strstr(a->notes, "it flooded or sent junk"));    /* it reconnects and is refused */
+	assert_string_equal(a->why, "sends invalid messages");
+	UNTIL(strstr(a->notes, "after flooding or invalid messages"));    /* it reconnects and is refused */
 	assert_int_equal(a->ups, 1);
 }
 
@@ -150,7 +150,7 @@ static void a_key_that_connects_often_keeps_the_newest_links(void **state)
 	void *third = stranger_with(&keys);
 	zmq_send(third, good, pack_ping(good, sizeof good, 4), 0);
 	UNTIL(a->ups == 3 && a->downs == 1 && a->last.ping.nonce == 4);
-	assert_string_equal(a->why, "its key connected again");
+	assert_string_equal(a->why, "the same key opened a new connection");
 	assert_int_not_equal(a->link, old);
 	zmq_send(second, good, pack_ping(good, sizeof good, 5), 0);
 	UNTIL(a->last.ping.nonce == 5);
@@ -193,7 +193,7 @@ static void a_refused_key_is_told_once(void **state)
 		be_refused(&keys[0]);
 	be_refused(&keys[1]);
 	UNTIL(lines_with(a->notes, "is refused") == 2);
-	assert_non_null(strstr(a->notes, "(and 2 more refusals before)"));
+	assert_non_null(strstr(a->notes, "(2 earlier refusals not shown)"));
 }
 
 /* Silent connections, more than the maximum number of links, must not keep members out. */
@@ -211,7 +211,7 @@ static void the_silent_keep_nobody_out(void **state)
 		turn(0);
 	}
 	link_nodes();
-	assert_non_null(strstr(a->notes, "those that say nothing are cut"));
+	assert_non_null(strstr(a->notes, "Closing the silent ones"));
 	assert_int_equal(b->tried[7], 0);         /* accepted at the first attempt */
 	for (unsigned i = 0; i < count; i++)
 		close(silent[i]);

@@ -46,7 +46,7 @@ static void nobody_listens(void **state)
 	(void)state;
 	node_dial_at(b, 7, address, nobody.public);
 	UNTIL(node_heard(b, WHY_REFUSED));
-	assert_non_null(strstr(b->notes, "cannot be reached: nothing listens there"));
+	assert_non_null(strstr(b->notes, "cannot be reached: nothing listens at that address"));
 	/* b keeps trying, and connects when a node listens there */
 	assert_int_equal(close(fd), 0);
 	node_destroy(a);

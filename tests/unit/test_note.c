@@ -223,7 +223,7 @@ static void signs_only_what_can_be_read(void **state)
 	s = signer_create("a", KEY_ED25519, seed, &f);
 	buffer_init(&b, 64);
 	assert_int_equal(note_sign(&b, text_span(""), s, &f), -1);
-	assert_int_equal(note_sign(&b, text_span("no end"), s, &f), -1);
+	assert_int_equal(note_sign(&b, text_span("is incomplete"), s, &f), -1);
 	assert_int_equal(note_sign(&b, text_span("a\tb\n"), s, &f), -1);
 	/* no room for the signature */
 	assert_int_equal(note_sign(&b, text_span("text\n"), s, &f), -1);

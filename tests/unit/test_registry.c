@@ -160,7 +160,7 @@ static void refuses_revocations(void **state)
 	assert_refused(&t->n, &s, FAULT_INPUT, "cannot revoke itself");
 	revoke.name = "atelier-a";
 	revoke.has_from_index = 0;
-	assert_refused(&t->n, &s, FAULT_INPUT, "from which entry");
+	assert_refused(&t->n, &s, FAULT_INPUT, "the entry from which");
 	test_network_revoke(&t->n, "atelier-a", 4);
 	revoke.has_from_index = 1;
 	revoke.from_index = 4;
@@ -207,7 +207,7 @@ static void says_what_it_does_not_support(void **state)
 	Trac__Statement s = TRAC__STATEMENT__INIT;
 
 	s.has_time_ms = 1;
-	assert_refused(&t->n, &s, FAULT_INPUT, "says nothing");
+	assert_refused(&t->n, &s, FAULT_INPUT, "does not know");
 }
 
 /* A valid Admit statement, for tests that spoil single fields. */
@@ -256,7 +256,7 @@ static void refuses_admissions(void **state)
 	} while (0)
 	memset(long_title, 't', sizeof long_title);
 	long_title[TITLE_MAX + 1] = '\0';
-	REFUSED(a.s.has_time_ms = 0, "no time");
+	REFUSED(a.s.has_time_ms = 0, "no date");
 	REFUSED(a.admit.member = NULL, "no member");
 	REFUSED(a.member.name = NULL, "name");
 	REFUSED(a.member.name = "Atelier", "name");
@@ -269,7 +269,7 @@ static void refuses_admissions(void **state)
 	REFUSED(a.member.has_sign_key = 0, "signing key");
 	REFUSED(a.member.link_key.len = 0, "link key");
 	REFUSED(a.member.has_link_key = 0, "link key");
-	REFUSED(memset(a.link_key, 0, 32), "all zero");
+	REFUSED(memset(a.link_key, 0, 32), "only of zeros");
 	REFUSED(memcpy(a.sign_key, t->a.member.key.key, 32), "\"atelier-a\"");
 	REFUSED(memcpy(a.link_key, t->b.member.link_key, 32), "\"atelier-b\"");
 	REFUSED(a.member.n_address = 5, "5 addresses");
@@ -317,7 +317,7 @@ static void begins_with_found_and_only_once(void **state)
 	test_network_clear(&other);
 	test_network_init(&other, NETWORK, 9);
 	assert_int_equal(registry_apply(r, 0, other.members.entry[0], &f), -1);
-	assert_non_null(strstr(f.text, "another key"));
+	assert_non_null(strstr(f.text, "different key"));
 	test_network_clear(&other);
 	assert_int_equal(registry_apply(r, 0, t->n.members.entry[0], &f), 0);
 	assert_int_equal(registry_apply(r, 1, t->n.members.entry[0], &f), -1);

@@ -108,10 +108,10 @@ static void a_log_goes_on_in_the_next_epoch(void **state)
 		assert_int_equal(registry_closed_count(r), epoch - 1);
 		old = fresh;
 	}
-	assert_refused(t, &(struct epoch_request){ .epoch = 0, .name = "alpha" }, "only 17 can follow");
+	assert_refused(t, &(struct epoch_request){ .epoch = 0, .name = "alpha" }, "must be 17");
 	const struct epoch_request most = request_of("alpha", EPOCHS_MAX + 1, 1);
 
-	assert_refused(t, &most, "admit it under another name");
+	assert_refused(t, &most, "Admit it under another name");
 }
 
 /* Requests and cosignatures use a name that is the same in all epochs. */
@@ -138,13 +138,13 @@ static void what_cannot_follow_is_refused(void **state)
 	struct net *t = *state;
 	struct epoch_request q = request_of("alpha", 3, 5);
 
-	assert_refused(t, &q, "only 2 can follow");
+	assert_refused(t, &q, "must be 2,");
 	q = request_of("alpha", 1, 5);
-	assert_refused(t, &q, "only 2 can follow");
+	assert_refused(t, &q, "must be 2,");
 	q = request_of("gamma", 2, 5);
 	assert_refused(t, &q, "no member");
 	q = request_of("alpha", 2, ENTRIES_MAX + 1);
-	assert_refused(t, &q, "at which size");
+	assert_refused(t, &q, "the size and root hash");
 	test_network_revoke(&t->n, "beta", 3);
 	q = request_of("beta", 2, 5);
 	assert_refused(t, &q, "revoked");
@@ -184,7 +184,7 @@ static void requests_are_signed_by_the_member(void **state)
 /* A value of the greatest length is read, and refused for what it says. */
 static void a_line_has_a_greatest_length(void **state)
 {
-	static const char *const word[] = { "not as it must be", "too long" };
+	static const char *const word[] = { "is malformed", "too long" };
 	struct net *t = *state;
 	struct epoch_request got;
 	struct buffer text, note;

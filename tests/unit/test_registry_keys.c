@@ -154,7 +154,7 @@ static void a_link_key_may_stay(void **state)
 	memset(q.sign_key, 77, KEY_SIZE);
 	memcpy(q.link_key, t->b.member.link_key, LINK_KEY_SIZE);
 	b = rotate(&q);
-	refused(t, &b, "link key of \"alpha\" is that of \"beta\"");
+	refused(t, &b, "link key of \"alpha\" is already used by \"beta\"");
 }
 
 static void rotations_are_refused(void **state)
@@ -172,11 +172,11 @@ static void rotations_are_refused(void **state)
 	refused(t, &b, "is that of \"beta\"");
 	q = rotation_of("alpha", ENTRIES_MAX + 1, &t->next);
 	b = rotate(&q);
-	refused(t, &b, "from which size");
+	refused(t, &b, "size from which");
 	q = rotation_of("alpha", 3, &t->next);
 	memset(q.link_key, 0, sizeof q.link_key);
 	b = rotate(&q);
-	refused(t, &b, "from which size");
+	refused(t, &b, "size from which");
 	q = rotation_of("alpha", 3, &t->next);
 	b = rotate(&q);
 	say(t, &b);
@@ -187,7 +187,7 @@ static void rotations_are_refused(void **state)
 	memset(q.link_key, 78, LINK_KEY_SIZE);
 	q.from = 2;
 	b = rotate(&q);
-	refused(t, &b, "cannot follow");
+	refused(t, &b, "cannot now be changed");
 	q = rotation_of("beta", 3, &t->a);
 	b = rotate(&q);
 	refused(t, &b, "is that of \"alpha\"");
@@ -217,7 +217,7 @@ static void there_is_a_most_of_rotations(void **state)
 	memset(q.link_key, 98, LINK_KEY_SIZE);
 	q.from = 100;
 	b = rotate(&q);
-	refused(t, &b, "the most there can be");
+	refused(t, &b, "the limits are");
 }
 
 static void both_keys_sign_a_rotation(void **state)

@@ -121,7 +121,7 @@ static void a_hub_asks_for_its_region(void **state)
 	b = petition(t, &delta, t->hub.signer);
 	note = delegate("hub-est", "", 0, NULL);
 	say(t, &note);
-	refused(t, &b, "in no region that was delegated");
+	refused(t, &b, "outside the regions delegated");
 	test_member_clear(&gamma);
 	test_member_clear(&delta);
 }
@@ -170,7 +170,7 @@ static void a_petition_is_judged(void **state)
 	say(t, &b);
 	judged(judge(t, "hub-est", &gamma, "other.example", t->hub.signer, 1), FAULT_REFUSED,
 	       "for the network other.example");
-	judged(judge(t, "alpha", &gamma, NET, t->hub.signer, 1), FAULT_REFUSED, "sends its own");
+	judged(judge(t, "alpha", &gamma, NET, t->hub.signer, 1), FAULT_REFUSED, "only its own");
 	judged(judge(t, "hub-est", &gamma, NET, t->a.signer, 1), FAULT_UNPROVED, "not signed");
 	judged(judge(t, "hub-est", &t->a, NET, t->hub.signer, 1), FAULT_INPUT, "already");
 	assert_int_equal(judge(t, "hub-est", &gamma, NET, t->hub.signer, 1), 0);
@@ -209,7 +209,7 @@ static void a_hub_has_so_many_a_day(void **state)
 	}
 	test_member_init(&m, NET, "late", TRAC__ROLE__WORKSHOP, 200);
 	judged(judge(t, "hub-est", &m, NET, t->hub.signer, now_ms + DAY_MS - 1), FAULT_BUSY,
-	       "64 workshops admitted within 24 hours");
+	       "limit of 64 admissions in 24 hours");
 	/* setting the clock back does not reset the daily limit */
 	judged(judge(t, "hub-est", &m, NET, t->hub.signer, now_ms - DAY_MS), FAULT_BUSY, "24");
 	assert_int_equal(judge(t, "hub-est", &m, NET, t->hub.signer, now_ms + DAY_MS), 0);
@@ -223,7 +223,7 @@ static void delegations_are_refused(void **state)
 	char *good[] = { "67" }, *bad[] = { "67;" }, *many[DEPARTMENTS_MAX + 1];
 	struct buffer b = delegate("alpha", "44", 1, good);
 
-	refused(t, &b, "no hub");
+	refused(t, &b, "not a hub");
 	b = delegate("nobody", "44", 1, good);
 	refused(t, &b, "no member");
 	b = delegate("hub-est", "est", 1, good);

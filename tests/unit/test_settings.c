@@ -206,7 +206,7 @@ static void every_bad_value_is_named_and_so_is_what_is_accepted(void **state)
 		if (strncmp(f.text, where, strlen(where)) != 0)
 			fail_msg("%s: %s", b->line, f.text);
 		assert_non_null(strstr(f.text, b->found));
-		assert_non_null(strstr(f.text, ": accepted is "));
+		assert_non_null(strstr(f.text, ". Expected"));
 	}
 }
 
@@ -273,7 +273,7 @@ static void what_editors_do_to_a_file(void **state)
 	assert_int_equal(fwrite(utf16, 1, sizeof utf16 - 1, out), sizeof utf16 - 1);
 	fclose(out);
 	assert_int_equal(settings_load(&s, home, &f), -1);
-	assert_non_null(strstr(f.text, "tracd.conf: it is saved as UTF-16"));
+	assert_non_null(strstr(f.text, "tracd.conf: the file is in UTF-16"));
 }
 
 static void what_must_be_given(void **state)
@@ -282,7 +282,7 @@ static void what_must_be_given(void **state)
 	assert_int_equal(load(""), -1);
 	assert_non_null(strstr(f.text, "member is missing"));
 	assert_int_equal(load("member = x\n"), -1);
-	assert_non_null(strstr(f.text, "role is missing: add role = \"...\": accepted is "
+	assert_non_null(strstr(f.text, "role is missing: add role = \"...\". Expected"
 			       "authority, hub or workshop"));
 }
 

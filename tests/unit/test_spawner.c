@@ -145,7 +145,7 @@ static void what_it_says_is_heard(void **state)
 	ssize_t size = read(net.said, said, sizeof said - 1);
 	assert_true(size > 0);
 	said[size] = '\0';
-	assert_non_null(strstr(said, "tracd-net: bug: tracd sends what cannot be understood"));
+	assert_non_null(strstr(said, "tracd-net: bug: invalid message from tracd"));
 	leave(&net);
 }
 
@@ -222,14 +222,14 @@ static void what_cannot_be_started_is_said(void **state)
 	(void)state;
 	assert_int_equal(spawner_start(&none, "/nonexistent", &f), -1);
 	assert_int_equal(f.code, FAULT_CONFIG);
-	assert_non_null(strstr(f.text, "/nonexistent/tracd-net: cannot be run"));
+	assert_non_null(strstr(f.text, "cannot run /nonexistent/tracd-net"));
 	assert_int_equal(spawner_spawn(&none, SPAWN_NET, &net, &f), -1);
-	assert_non_null(strstr(f.text, "the spawner is gone"));
+	assert_non_null(strstr(f.text, "the process launcher has exited"));
 
 	kill(s.pid, SIGKILL);
 	assert_true(closes(s.fd));
 	assert_int_equal(spawner_spawn(&s, SPAWN_NET, &net, &f), -1);
-	assert_non_null(strstr(f.text, "start tracd again"));
+	assert_non_null(strstr(f.text, "Restart tracd"));
 }
 
 #define SPAWNER_TEST(t) cmocka_unit_test_setup_teardown(t, start, stop)

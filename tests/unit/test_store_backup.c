@@ -109,7 +109,7 @@ static void a_smaller_one_does_not(void **state)
 	(void)state;
 	must_back_up();
 	cut(it.w.log[0], 1);
-	must_refuse(FAULT_REFUSED, "entries of this node and the store holds");
+	must_refuse(FAULT_REFUSED, "entries of this node, but the database only");
 }
 
 static void one_with_less_of_others_does_not(void **state)
@@ -117,7 +117,7 @@ static void one_with_less_of_others_does_not(void **state)
 	(void)state;
 	must_back_up();
 	cut(it.w.log[1], 1);
-	must_refuse(FAULT_REFUSED, "a larger backup is not replaced");
+	must_refuse(FAULT_REFUSED, "A larger backup is never replaced");
 }
 
 /* The last entries of the old backup may exist nowhere else. */
@@ -127,9 +127,9 @@ static void one_of_another_history_does_not(void **state)
 	must_back_up();
 	cut(it.w.log[0], 1);
 	append(it.w.log[0], "instead");
-	must_refuse(FAULT_REFUSED, "holds entries of fne.example/w0 that are not in the store");
+	must_refuse(FAULT_REFUSED, "holds entries of fne.example/w0 that are not in the database");
 	append(it.w.log[0], "and more");
-	must_refuse(FAULT_REFUSED, "holds entries of fne.example/w0 that are not in the store");
+	must_refuse(FAULT_REFUSED, "holds entries of fne.example/w0 that are not in the database");
 }
 
 static void a_full_disk_leaves_the_old_one(void **state)
@@ -191,7 +191,7 @@ static void what_is_damaged_is_not_restored(void **state)
 	assert_int_equal(mkdir(place, 0700), 0);
 	flip_in_backup();
 	assert_int_equal(store_restore(&b, file, place, &f), -1);
-	assert_non_null(strstr(f.text, "not as it should be"));
+	assert_non_null(strstr(f.text, "failed verification"));
 	assert_int_equal(access(data, F_OK), -1);
 	assert_int_equal(store_backup_look(&b, file, &f), -1);
 	flip_in_backup();

@@ -79,7 +79,7 @@ static void an_empty_store_takes_no_place(void **state)
 		r.confirmed = confirmed;
 		assert_int_equal(store_repair(&r, &f), -1);
 		assert_int_equal(f.code, FAULT_REFUSED);
-		assert_non_null(strstr(f.text, "left as it was"));
+		assert_non_null(strstr(f.text, "left unchanged"));
 		assert_false(is_there("repair") || is_there("aside/data-1.mdb"));
 	}
 	unlink(path);

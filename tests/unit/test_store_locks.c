@@ -50,7 +50,7 @@ static void test_lost_page(void **state)
 
 	(void)state;
 	assert_int_equal(end_of(PROT_READ | PROT_WRITE, said), fault_exit(FAULT_FULL));
-	assert_non_null(strstr(said, "make room"));
+	assert_non_null(strstr(said, "Free some space"));
 	assert_int_equal(end_of(PROT_READ, said), fault_exit(FAULT_IO));
 	assert_non_null(strstr(said, "trac store repair"));
 }

@@ -85,7 +85,7 @@ static void test_another_passphrase(void **state)
 	assert_int_equal(unseal(file, "five words for one test", &last, &f), 0);
 	assert_int_equal(last, -1);
 	assert_int_equal(f.code, FAULT_UNPROVED);
-	assert_non_null(strstr(f.text, "another passphrase"));
+	assert_non_null(strstr(f.text, "passphrase is wrong"));
 	fclose(file);
 }
 
@@ -99,7 +99,7 @@ static void test_cut_short(void **state)
 	(void)state;
 	assert_int_equal(unseal(file, WORDS, &last, &f), SECRETS);
 	assert_int_equal(last, -1);
-	assert_non_null(strstr(f.text, "cut short"));
+	assert_non_null(strstr(f.text, "truncated"));
 	fclose(file);
 }
 

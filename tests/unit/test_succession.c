@@ -200,9 +200,9 @@ static void guardians_name_the_next_key(void **state)
 	b = succeed(t, registry_size(t->n.registry), next, 3);
 	refused(t, &b, "has named no guardians");
 	b = name_guardians(t, 2, t->a.signer);
-	refused(t, &b, "not signed by the key of the authority");
+	refused(t, &b, "not signed by the authority's key");
 	b = name_guardians(t, 4, t->n.signer);
-	refused(t, &b, "1 to all are needed");
+	refused(t, &b, "at most all of them");
 	b = name_guardians(t, 2, t->n.signer);
 	say(t, &b);
 	assert_int_equal(registry_guardians(t->n.registry)->needs, 2);
@@ -212,7 +212,7 @@ static void guardians_name_the_next_key(void **state)
 	b = succeed(t, registry_size(t->n.registry), next, 1);
 	refused(t, &b, "1 of the 2 guardians");
 	b = succeed(t, registry_size(t->n.registry) - 1, next, 2);
-	refused(t, &b, "written and signed again");
+	refused(t, &b, "Create the succession again");
 	b = succeed(t, registry_size(t->n.registry), next, 2);
 	say(t, &b);
 	assert_memory_equal(registry_verifier(t->n.registry)->key, signer_verifier(next)->key,
@@ -243,7 +243,7 @@ static void guardians_name_the_next_key(void **state)
 	b = succeed(t, registry_size(t->n.registry), third, 3);
 	refused(t, &b, "has named no guardians");
 	b = name_guardians(t, 2, t->n.signer);
-	refused(t, &b, "not signed by the key of the authority");
+	refused(t, &b, "not signed by the authority's key");
 	b = name_guardians(t, 2, next);
 	say(t, &b);
 	b = succeed(t, registry_size(t->n.registry), third, 2);
@@ -383,7 +383,7 @@ static void a_replaced_key_accuses_nobody(void **state)
 	for (uint64_t size = 1; size <= from; size++) {
 		assert_int_equal(accuses(t, t->n.registry, size, t->n.signer, t->n.signer, &why),
 				 -1);
-		assert_non_null(strstr(why, "nobody is accused"));
+		assert_non_null(strstr(why, "no longer applies"));
 	}
 	assert_int_equal(accuses(t, t->n.registry, from + 1, next, t->n.signer, &why), -1);
 	assert_int_equal(accuses(t, t->n.registry, from + 1, next, next, &why), 0);

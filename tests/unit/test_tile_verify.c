@@ -223,7 +223,7 @@ static void what_is_missing_or_too_much_is_said(void **state)
 	refuses(&s, "tile/0/000 is missing");
 	put_tiles(&s, 600);
 	files_put(path_in(&s, "tile/0/junk"), junk);
-	refuses(&s, "is no tile");
+	refuses(&s, "is not a tile");
 	unlink(path_in(&s, "tile/0/junk"));
 	append(&s.log, 600, 700);
 	put_tiles(&s, 700);

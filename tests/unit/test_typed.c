@@ -242,7 +242,7 @@ static void malformed_numbers_say_why(void **state)
 	(void)state;
 	assert_null(ident_form_refusal(TRAC__IDENTIFIER_KIND__IMEI, "35 209900 176148 1"));
 	assert_non_null(strstr(ident_form_refusal(TRAC__IDENTIFIER_KIND__IMEI, "352099001761482"),
-			       "last digit"));
+			       "check digit"));
 	assert_non_null(strstr(ident_form_refusal(TRAC__IDENTIFIER_KIND__IMEI, "3520"), "15"));
 	assert_non_null(strstr(ident_form_refusal(TRAC__IDENTIFIER_KIND__UUID, "3520"), "32"));
 	assert_non_null(strstr(ident_form_refusal(TRAC__IDENTIFIER_KIND__MAC, "3520"), "12"));

@@ -91,7 +91,7 @@ static void two_readings_are_refused(void **state)
 	no_number("price_cents", "1 500", "cents or euros");
 	no_number("price_cents", "12.345", "cents (1234)");
 	no_number("price_cents", "15 $", "cents (1234)");
-	no_number("weight_grams", "1.234 kg", "1234 and as 1.234");
+	no_number("weight_grams", "1.234 kg", "1234 or 1.234");
 	no_number("count", "1,5", "whole number");
 	no_number("count", "12 kg", "whole number");
 	no_number("count", "1 50", "whole number");

@@ -18,7 +18,7 @@ static void test_refurbished(void **state)
 		{ GOOD DECLARED GIVEN, TRUE_, "décret n° 2022-190", 3 },
 		{ GOOD, TRUE_, "all functions", 3 },
 		/* condition 1: second-hand */
-		{ "received origin=network\n" SEEN OK WIPED TESTED, UNDETERMINED, "who gave it", 0 },
+		{ "received origin=network\n" SEEN OK WIPED TESTED, UNDETERMINED, "donor", 0 },
 		/* condition 2: tested */
 		{ CAME SEEN OK WIPED DECLARED, UNDETERMINED, "its test is not recorded", 0 },
 		{ CAME SEEN OK WIPED TEST RESULTS "\n", UNDETERMINED, "not tested: keyboard", 1 },
@@ -76,10 +76,10 @@ static void test_refurbished_without_data(void **state)
 		{ CAME "identified device_type=laptop\n" OK TESTED, UNDETERMINED,
 		  "its disk is not recorded", 0 },
 		{ CAME SEEN OK TESTED, UNDETERMINED, "no erasure of disk S3Z9NB0K", 1 },
-		{ CAME SEEN OK TESTED GIVEN, FALSE_, "S3Z9NB0K left not erased", 2 },
-		{ CAME SEEN OK TESTED GIVEN WIPED, FALSE_, "left not erased", 0 },
+		{ CAME SEEN OK TESTED GIVEN, FALSE_, "S3Z9NB0K left without being erased", 2 },
+		{ CAME SEEN OK TESTED GIVEN WIPED, FALSE_, "left without being erased", 0 },
 		{ CAME SEEN OK TESTED "transfer_sent recipient=sicoval nature=ownership\n", FALSE_,
-		  "left not erased", 2 },
+		  "left without being erased", 2 },
 		{ CAME SEEN OK TESTED "transfer_sent recipient=sicoval nature=possession\n" WIPED,
 		  TRUE_, NULL, 0 },
 		{ CAME SEEN OK TESTED "made_available " LENT "\n", UNDETERMINED, "no erasure", 0 },
@@ -87,7 +87,7 @@ static void test_refurbished_without_data(void **state)
 		  TESTED, FALSE_, "failed", 2 },
 		{ CAME SEEN OK "data_erased medium=S3Z9NB0K:ssd level=purge technique=overwrite"
 		  " tool=nwipe verification=full result=success hidden_areas=left\n" TESTED, FALSE_,
-		  "left a part", 2 },
+		  "was partial", 2 },
 		/* the worst of two disks decides */
 		{ CAME "identified device_type=laptop medium=S3Z9NB0K:ssd,WDX11A22:hdd\n" OK WIPED
 		  TESTED, UNDETERMINED, "disk WDX11A22", 1 },
@@ -208,7 +208,7 @@ static void test_refurbished_in_france(void **state)
 		{ GOOD "refurbished_declared commune=97411 warranty_months=12\n", TRUE_, NULL, 0 },
 		{ GOOD "refurbished_declared commune=2A004 in_france=yes\n", TRUE_, NULL, 0 },
 		{ GOOD "refurbished_declared in_france=no\n", FALSE_, "not all work", 1 },
-		{ CAME SEEN OK WIPED DECLARED, UNDETERMINED, "not settled", 0 },
+		{ CAME SEEN OK WIPED DECLARED, UNDETERMINED, "not established", 0 },
 		{ CAME SEEN OK TESTED GIVEN, FALSE_, "not be called refurbished", 2 },
 	};
 	(void)state;

@@ -46,9 +46,9 @@ static void test_donor_erasure(void **state)
 		{ OF("classified") SEEN "intake_refused reason=classified sent_back=yes\n", TRUE_,
 		  "refused", 1 },
 		{ OF("standard") SEEN, UNDETERMINED, "no erasure", 0 },
-		{ OF("standard") SEEN OK TESTED GIVEN, FALSE_, "left not erased", 0 },
+		{ OF("standard") SEEN OK TESTED GIVEN, FALSE_, "left without being erased", 0 },
 		{ OF("standard") SEEN OK "weee_handed_over recipient=732829320 weight_grams=2100"
-		  " waste_code=20.01.36\n", FALSE_, "left not erased", 0 },
+		  " waste_code=20.01.36\n", FALSE_, "left without being erased", 0 },
 		{ OF("standard") BARE, TRUE_, "no storage medium", 1 },
 		{ OF("standard") "identified device_type=laptop\n", UNDETERMINED,
 		  "its disk is not recorded", 0 },
@@ -113,9 +113,9 @@ static void test_public_donation(void **state)
 		{ CAME_OF("individual"), FALSE_, NULL, 1 },
 		{ CAME_OF("recycling_centre"), FALSE_, NULL, 1 },
 		{ CAME_OF("refurbisher"), UNDETERMINED, "refurbisher", 1 },
-		{ "received origin=network\n", UNDETERMINED, "who gave it", 0 },
+		{ "received origin=network\n", UNDETERMINED, "donor", 0 },
 		{ "@sicoval donation_announced donor_type=state count=1\n" CAME, UNDETERMINED,
-		  "others not", 2 },
+		  "events disagree", 2 },
 		/* the donor stays the same after a transfer */
 		{ CAME_OF("hospital") OK "transfer_sent recipient=sicoval nature=ownership\n"
 		  "@sicoval received origin=network donor_type=refurbisher\n", TRUE_, NULL, 1 },
@@ -125,7 +125,7 @@ static void test_public_donation(void **state)
 		{ CAME_OF("company") OK TESTED GIVEN "donation_announced donor_type=state count=1\n"
 		  "received origin=external donor_type=hospital\n", TRUE_, NULL, 0 },
 		{ CAME_OF("company") OK TESTED GIVEN "donation_announced donor_type=state count=1\n"
-		  CAME, UNDETERMINED, "others not", 2 },
+		  CAME, UNDETERMINED, "events disagree", 2 },
 		/* other events of the lot count if they are by the member that received the
 		 * device */
 		{ "-donation_announced donor_type=state count=9 lot=palette-7\n"
@@ -135,12 +135,12 @@ static void test_public_donation(void **state)
 		  "collected donor_type=hospital origin_commune=31254 count=1 waste_status=product"
 		  " lot=palette-7\n", TRUE_, "hospital", 0 },
 		{ "-collected donor_type=company origin_commune=31254 count=9 waste_status=product"
-		  " lot=palette-7\n" CAME_IN_LOT, UNDETERMINED, "others not", 2 },
+		  " lot=palette-7\n" CAME_IN_LOT, UNDETERMINED, "events disagree", 2 },
 		/* or by anybody else of the same donor */
 		{ "@sicoval -collected donor_type=company donor=21310555400017 origin_commune=31254"
 		  " count=9 waste_status=product lot=palette-7\n"
 		  "received origin=external donor_type=state donor=21310555400017 lot=palette-7\n",
-		  UNDETERMINED, "others not", 2 },
+		  UNDETERMINED, "events disagree", 2 },
 		{ "@sicoval -collected donor_type=company donor=55208131766522 origin_commune=31254"
 		  " count=9 waste_status=product lot=palette-7\n"
 		  "received origin=external donor_type=state donor=21310555400017 lot=palette-7\n",
@@ -263,7 +263,7 @@ static void test_reuse_target(void **state)
 		{ "received origin=external donor_type=state in_service_on=2018"
 		  " sensitivity=classified\n" OK GIVEN, FALSE_, "left out", 0 },
 		{ CAME_OF("state") OK GIVEN, UNDETERMINED, "age", 0 },
-		{ CAME OK GIVEN, NOT_APPLICABLE, "no public body", 0 },
+		{ CAME OK GIVEN, NOT_APPLICABLE, "not a public body", 0 },
 		{ REUSED("local_authority", "screen"), TRUE_, NULL, 0 },
 		{ REUSED("hospital", "laptop"), NOT_APPLICABLE, "only the State", 0 },
 		{ REUSED("school", "laptop"), NOT_APPLICABLE, "only the State", 0 },
@@ -271,7 +271,7 @@ static void test_reuse_target(void **state)
 		{ REUSED("state", "console"), FALSE_, "left out", 0 },
 		{ REUSED("state", "server"), UNDETERMINED, "small IT equipment", 0 },
 		{ "received origin=network in_service_on=2018 retired_on=2023-12-31\n" OK GIVEN,
-		  UNDETERMINED, "who gave it", 0 },
+		  UNDETERMINED, "donor", 0 },
 		/* the year of the reuse, in its own time zone, decides the target */
 		{ YOUNG OK "made_available date=2024-12-31T23:59:59+01:00 " DONATED "\n", TRUE_,
 		  "2024, for a target of 35 %", 0 },

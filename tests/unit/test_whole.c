@@ -40,7 +40,7 @@ static void figures_stop_at_a_damaged_entry(void **state)
 		while (left > 0);
 		assert_int_equal(left, -1);
 		assert_int_equal(f.code, FAULT_UNPROVED);
-		assert_non_null(strstr(f.text, "is damaged in the store"));
+		assert_non_null(strstr(f.text, "is damaged in the database"));
 	}
 	figures_destroy(g);
 	index_destroy(x);

@@ -20,7 +20,7 @@ make_authority
 seal new mixed
 assert_json '.keys > 0' check new composed
 assert_json '.keys > 0' check new decomposed
-refused 2 'another passphrase' check new plain
+refused 2 'passphrase is wrong' check new plain
 seal bytes latin1
 assert_json '.keys > 0' check bytes latin1
 

@@ -22,7 +22,7 @@ say "a node that connects with that key gets nothing"
 trac spy init workshop --authority "$VKEY" --name alpha --peer "$JOIN" >/dev/null
 client "$line" key >"$WORK/spy/keys/link.key"
 start spy
-wait_for 30 "the spy has had its answer" grep -q "sends junk" "$WORK/spy/tracd.log"
+wait_for 30 "the spy has had its answer" grep -q "sends invalid messages" "$WORK/spy/tracd.log"
 field_is spy members_size 0 || fail "the member log was served"
 field_is authority links 0 || fail "the authority counts a link"
 if shows spy 5CG8123ABC 2>/dev/null; then fail "a device was looked up"; fi
