@@ -37,8 +37,8 @@ static const char *const stand_in[] __attribute__((unused)) = {
 	N_("KEYHEX"), N_("KIND"), N_("LINE"), N_("MEMBER"), N_("MONTHS"), N_("NAME"),
 	N_("NETWORK"), N_("PATH"), N_("REASON"), N_("REFERENCE"), N_("REGION"),
 	N_("ROLE"), N_("SECONDS"),
-	N_("SERIAL"), N_("STAGE"), N_("TEXT"), N_("TOKEN"), N_("VALUE"), N_("VERB"), N_("VKEY"),
-	N_("WORD"), N_("YEAR"), N_("YYYY-MM"), N_("LIST"), N_("CURSOR"),
+	N_("SERIAL"), N_("STAGE"), N_("TEXT"), N_("TOKEN"), N_("VALUE"), N_("COMMAND"), N_("VKEY"),
+	N_("WORD"), N_("YEAR"), N_("YYYY-MM"), N_("LIST"), N_("CURSOR"), N_("KEY"), N_("PLACE"),
 };
 
 const char *usage_text(const char *usage, char out[USAGE_ROOM])
@@ -140,10 +140,11 @@ void help_first(struct context *c)
 	static const struct { const char *command, *what; } row[] = {
 		{ "trac web", N_("do all of this in a browser, without typing commands") },
 		{ "trac scan", N_("receive, wipe, test and hand out devices with a scanner") },
-		{ N_("trac import FOLDER"), N_("take in reports of wipes and tests, and lists") },
-		{ N_("trac show DEVICE"), N_("see the life of a device") },
-		{ "trac proof --donor SIRET", N_("write what a donor gets about its devices") },
-		{ "trac status", N_("see whether this node works and all is sent") },
+		{ N_("trac import DIR"), N_("import wipe reports, test reports and device "
+					       "lists") },
+		{ N_("trac show DEVICE"), N_("show the history of a device") },
+		{ "trac proof --donor SIRET", N_("write the certificate for a donor") },
+		{ "trac status", N_("check that this node works and has sent all its events") },
 	};
 	fprintf(c->out, "%s\n\n", _("What do you want to do?"));
 	for (unsigned i = 0; i < sizeof row / sizeof *row; i++)
@@ -153,8 +154,9 @@ void help_first(struct context *c)
 
 void help_all(struct context *c)
 {
-	fprintf(c->out, "%s\n\n%s\n", _("trac: the life of refurbished devices, proved."),
-		_("usage: trac [OPTIONS] VERB ..."));
+	fprintf(c->out, "%s\n\n%s\n", _("trac records and verifies the history of refurbished "
+					"devices."),
+		_("usage: trac [OPTIONS] COMMAND ..."));
 	const struct verb *v;
 	for (unsigned i = 0; (v = c->verbs[i]); i++) {
 		const char *heading = group_heading(c, i);
@@ -162,18 +164,34 @@ void help_all(struct context *c)
 			fprintf(c->out, "\n%s\n", _(heading));
 		print_verb(c, v);
 	}
-	fprintf(c->out, "\n%s\n", _("Options of every verb:"));
+	fprintf(c->out, "\n%s\n", _("Options of every command:"));
 	print_rows(c, global_options);
 	print_exits(c);
-	fprintf(c->out, "\n%s\n", _("trac help VERB explains one of them."));
+	fprintf(c->out, "\n%s\n", _("For the help of one command, run: trac help COMMAND"));
+}
+
+/* Prints the summary of a command as a sentence. */
+static void print_summary(struct context *c, const char *summary)
+{
+	char first[5];
+	unsigned size;
+	struct buffer text;
+	character_at(summary, &size);
+	snprintf(first, sizeof first, "%.*s", (int)size, summary);
+	buffer_init(&text, strlen(summary) + sizeof ".");
+	text_capitals(&text, first);
+	write_format(&text, "%s.", summary + size);
+	wrap_print(c->out, text_end(&text), 0, 0);
+	buffer_clear(&text);
 }
 
 void help_verb(struct context *c, const struct verb *v)
 {
 	char operands[USAGE_ROOM];
 	fprintf(c->out, _("usage: trac %s"), v->name);
-	fprintf(c->out, "%s%s%s\n\n%s\n", v->option ? " [OPTIONS]" : "", *v->operands ? " " : "",
-		usage_text(v->operands, operands), _(v->summary));
+	fprintf(c->out, "%s%s%s\n\n", v->option ? " [OPTIONS]" : "", *v->operands ? " " : "",
+		usage_text(v->operands, operands));
+	print_summary(c, _(v->summary));
 	if (v->manual) {
 		fputc('\n', c->out);
 		print_lines(c, _(v->manual));
@@ -181,7 +199,7 @@ void help_verb(struct context *c, const struct verb *v)
 	if (v->option)
 		fprintf(c->out, "\n%s\n", _("Options:"));
 	print_rows(c, v->option);
-	fprintf(c->out, "\n%s\n", _("Options of every verb:"));
+	fprintf(c->out, "\n%s\n", _("Options of every command:"));
 	print_rows(c, global_options);
 	if (v->json) {
 		fprintf(c->out, "\n%s\n", _("With --json:"));
@@ -273,7 +291,8 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 		family = true;
 	}
 	if (!v && !family) {
-		return fault_set(f, FAULT_USAGE, "unknown verb \"%s\": trac help lists them",
+		return fault_set(f, FAULT_USAGE, "unknown command \"%s\". Run trac help for the "
+						 "list of commands",
 				 a->operand[0]);
 	}
 	if (v && v->explain)
@@ -284,11 +303,14 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 }
 
 static const struct option_row option[] = {
-	{ "man", 0, NULL, false, N_("write the verbs as the manual page has them") },
+	{ "man", 0, NULL, false, N_("print the help of all commands in the format of the manual "
+				    "page") },
 	{ 0 },
 };
 
 const struct verb verb_help = {
-	.name = "help", .operands = "[VERB]", .summary = N_("explain trac or one of its verbs"),
+	.name = "help", .operands = "[COMMAND]", .summary =
+		N_("list the commands, or explain one of them"),
+	.manual = N_("Example:\n  trac help member admit"),
 	.option = option, .least = 0, .most = 3, .paged = true, .run = run,
 };

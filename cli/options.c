@@ -16,10 +16,11 @@
 enum { ROW_BASE = 256, GLOBAL_BASE = 512 };
 
 static const struct option_row global[] = {
-	{ "home", 0, "DIR", false, N_("the node's folder (or TRAC_HOME; else /var/lib/tracd)") },
-	{ "json", 0, NULL, false, N_("print JSON for programs: English keys, stable shape") },
-	{ "quiet", 'q', NULL, false, N_("print no progress and no advice") },
-	{ "help", 'h', NULL, false, N_("explain, and do nothing") },
+	{ "home", 0, "DIR", false, N_("the node's data directory (default: TRAC_HOME or "
+				      "/var/lib/tracd)") },
+	{ "json", 0, NULL, false, N_("print JSON for programs, with stable English keys") },
+	{ "quiet", 'q', NULL, false, N_("do not print progress or advice") },
+	{ "help", 'h', NULL, false, N_("print this help") },
 	{ NULL, 0, NULL, false, NULL },
 };
 
@@ -101,12 +102,12 @@ static int refuse_option(const struct option_table *t, int got, char **argv, con
 	const char *word = refused_word(argv, letter), *near = got == '?' ? meant(t, word) : NULL;
 	snprintf(help, sizeof help, "trac help%s%s", *verb ? " " : "", verb);
 	if (got == '?' && optopt >= ROW_BASE)
-		return fault_set(f, FAULT_USAGE, "\"%s\": this option takes no value, leave out what "
-				 "follows it", word);
+		return fault_set(f, FAULT_USAGE, "\"%s\": this option does not accept a value. "
+						 "Remove the value", word);
 	if (near)
-		return fault_set(f, FAULT_USAGE, "unknown option \"%s\": did you mean --%s? %s lists the "
-				 "options", word, near, help);
-	return fault_set(f, FAULT_USAGE, "%s \"%s\": %s lists the options",
+		return fault_set(f, FAULT_USAGE, "unknown option \"%s\": did you mean --%s? Run %s "
+						 "for the list of options", word, near, help);
+	return fault_set(f, FAULT_USAGE, "%s \"%s\". Run %s for the list of options",
 			 got == ':' ? FAULT_WORDS("a value is missing after") : FAULT_WORDS("unknown option"),
 			 word, help);
 }
@@ -201,7 +202,8 @@ int given_number(const struct arguments *a, const char *name, unsigned least, un
 		return 0;
 	const unsigned long n = strtoul(text, &end, 10);
 	if (*text < '0' || *text > '9' || *end || n < least || n > most)
-		return fault_set(f, FAULT_USAGE, "--%s is \"%s\": give a number from %u to %u", name, text,
+		return fault_set(f, FAULT_USAGE, "invalid --%s \"%s\": use a number from %u to %u",
+						 name, text,
 				 least, most);
 	*out = (unsigned)n;
 	return 0;

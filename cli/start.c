@@ -38,7 +38,8 @@ int trac_start(int argc, char **argv, const struct verb *const *verbs, bool all)
 		c.home = SERVICE_HOME;
 	c.french = lang_start();
 	if (sodium_init() < 0) {
-		fault_set(&f, FAULT_IO, "libsodium does not start: no random numbers");
+		fault_set(&f, FAULT_IO, "cannot initialise libsodium, so random numbers are not "
+					"available");
 		return start_refuse(&c, &f);
 	}
 	uint8_t seed[KEYED_HASH_SEED_SIZE];
@@ -47,6 +48,7 @@ int trac_start(int argc, char **argv, const struct verb *const *verbs, bool all)
 	int rc = trac_run(&c, argc, argv, &f);
 	/* A failed flush is an error: a script would take truncated output for complete. */
 	if ((fflush(stdout) || ferror(stdout)) && rc == 0)
-		rc = fault_set(&f, FAULT_IO, "standard output: what was printed did not arrive");
+		rc = fault_set(&f, FAULT_IO, "cannot write to standard output: the output is "
+					     "incomplete");
 	return rc < 0 ? start_refuse(&c, &f) : 0;
 }

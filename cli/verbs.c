@@ -64,9 +64,11 @@ static int refuse_word(const struct context *c, const char *word, struct fault *
 	for (unsigned i = 0; c->verbs[i]; i++)
 		near_try(&meant, c->verbs[i]->name);
 	if (meant.best)
-		return fault_set(f, FAULT_USAGE, "unknown verb \"%s\": did you mean trac %s? trac help "
-				 "lists them", word, meant.best);
-	return fault_set(f, FAULT_USAGE, "unknown verb \"%s\": trac help lists them", word);
+		return fault_set(f, FAULT_USAGE, "unknown command \"%s\": did you mean trac %s? "
+						 "Run trac help for the list of commands",
+						 word, meant.best);
+	return fault_set(f, FAULT_USAGE, "unknown command \"%s\". Run trac help for the list of "
+					 "commands", word);
 }
 
 /* For an unknown word: lists the verbs that begin with it, as with "member" alone. */
@@ -82,7 +84,8 @@ static int unknown_verb(const struct context *c, const char *word, struct fault 
 			write_format(&list, "%s%s", list.used ? ", " : "", v->name);
 	}
 	if (list.used > 0)
-		rc = fault_set(f, FAULT_USAGE, "trac %s is one of: %.*s", word, (int)list.used,
+		rc = fault_set(f, FAULT_USAGE, "trac %s needs a subcommand. Choose one of: %.*s",
+					       word, (int)list.used,
 			       (const char *)list.data);
 	else
 		rc = refuse_word(c, word, f);
@@ -103,7 +106,7 @@ static int refuse_few(const struct context *c, const struct verb *v, int count, 
 	for (at = usage; count > 0 && strchr(at, ' '); count--)
 		at = strchr(at, ' ') + 1;
 	snprintf(missing, sizeof missing, "%.*s", (int)strcspn(at, " ."), at);
-	return fault_set(f, FAULT_USAGE, "%s is missing: trac %s %s (trac %s --help explains it)",
+	return fault_set(f, FAULT_USAGE, "%s is missing. Use trac %s %s, or see trac %s --help",
 			 missing, v->name, usage, v->name);
 }
 
@@ -133,8 +136,9 @@ static int run_verb(struct context *c, const struct verb *v, int argc, char **ar
 	if (a.count < v->least)
 		return refuse_few(c, v, a.count, f);
 	if (v->most != OPERANDS_ANY && a.count > v->most)
-		return fault_set(f, FAULT_USAGE, "too many words, from \"%s\" on: put words that belong "
-				 "together between quotes. trac %s --help explains it",
+		return fault_set(f, FAULT_USAGE, "too many arguments, starting at \"%s\". Put "
+						 "quotes around a value that contains spaces, or "
+						 "see trac %s --help",
 				 a.operand[v->most], v->name);
 	if (fills_output(&a))
 		c->out = c->err;               /* the file stands alone there */
@@ -151,10 +155,10 @@ static int become_all(char **argv, struct fault *f)
 	static const char *const place[] = { "trac-all", "../libexec/tracd/trac-all", NULL };
 	char path[PATH_MAX];
 	if (!beside_find(place, path))
-		return fault_set(f, FAULT_CONFIG, "trac-all is missing, which does this for trac: install "
-				 "the package trac-cli again");
+		return fault_set(f, FAULT_CONFIG, "this command needs the program trac-all, which "
+						  "is missing. Reinstall the package trac-cli");
 	execv(path, argv);
-	return fault_set(f, FAULT_IO, "%s does not start: %s", path, strerror(errno));
+	return fault_set(f, FAULT_IO, "cannot start %s: %s", path, strerror(errno));
 }
 
 int trac_run(struct context *c, int argc, char **argv, struct fault *f)
@@ -181,5 +185,6 @@ int trac_run(struct context *c, int argc, char **argv, struct fault *f)
 		help_first(c);
 	else
 		help_all(c);
-	return help ? 0 : fault_set(f, FAULT_USAGE, "no verb was given: trac help lists them all");
+	return help ? 0 : fault_set(f, FAULT_USAGE, "no command was given. Run trac help for the "
+						    "list of commands");
 }

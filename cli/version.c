@@ -14,5 +14,6 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 
 const struct verb verb_version = {
 	.name = "version", .operands = "", .summary = N_("print the version"),
+	.manual = N_("Example:\n  trac version"),
 	.json = "{\"version\": \"" TRAC_VERSION "\"}", .run = run,
 };

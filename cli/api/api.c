@@ -104,7 +104,7 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	service.allows_plain_upload = s.api.plain_upload;
 	service.limits = limits_create(s.api.rate);
 	const int fd = service.limits ? api_address_listen(&address, f)
-				      : fault_set(f, FAULT_IO, "no memory");
+				      : fault_set(f, FAULT_IO, "out of memory");
 	int rc = -1;
 	if (fd >= 0 && open_tls(&service, &s.api, &address, f) == 0
 	    && announce(c, &address, service.tls, f) == 0) {
@@ -119,7 +119,9 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 }
 
 static const struct option_row option[] = {
-	{ "listen", 'l', "HOST:PORT", false, N_("listen there instead of at the setting api") },
+	{ "listen", 'l', "HOST:PORT", false,
+	  N_("listen at this address instead of the one in the "
+	     "setting api") },
 	{ 0 },
 };
 
@@ -130,10 +132,11 @@ const struct verb verb_api = {
 	.manual = N_(
 		"Programs record events, look up devices and follow new events. Benches upload\n"
 		"their reports. Each client needs a token from trac token add. Clients on other\n"
-		"machines must use TLS. /api/v1/openapi.json describes all requests.\n"
-		"\n"
+		"machines must use TLS. /api/v1/openapi.json describes all requests.\n\n"
 		"To run the API as a service, set api in tracd.conf, then:\n"
-		"  sudo systemctl enable --now tracd-api"),
+		"  sudo systemctl enable --now tracd-api\n\n"
+		"Example:\n"
+		"  trac api --listen 127.0.0.1:8440"),
 	.json = "{\"url\", \"fingerprint\": SHA-256 of the certificate, or null}, once it listens",
 	.option = option,
 	.run = run,

@@ -17,7 +17,7 @@ static int reply_to_agent(struct api_call *call, const struct agent_request *req
 				       &reply);
 	const int rc = type ? api_respond(call, 200, type, (struct span){ reply.data, reply.used },
 					  f)
-			    : fault_set(f, FAULT_IO, "no memory");
+			    : fault_set(f, FAULT_IO, "out of memory");
 	buffer_clear(&reply);
 	return rc;
 }

@@ -122,7 +122,7 @@ int api_respond(struct api_call *call, int status, const char *content_type, str
 	call->content_type = content_type;
 	buffer_reset(&call->out);
 	write_bytes(&call->out, bytes.data, bytes.size);
-	return call->out.failed ? fault_set(f, FAULT_IO, "no memory") : 0;
+	return call->out.failed ? fault_set(f, FAULT_IO, "out of memory") : 0;
 }
 
 static int append(const char *text, size_t size, void *out)
@@ -137,7 +137,7 @@ int api_respond_json(struct api_call *call, int status, json_t *json, struct fau
 	const int rc = json ? json_dump_callback(json, append, &call->out, JSON_COMPACT) : -1;
 	json_decref(json);
 	write_u8(&call->out, '\n');
-	return rc < 0 || call->out.failed ? fault_set(f, FAULT_IO, "no memory") : 0;
+	return rc < 0 || call->out.failed ? fault_set(f, FAULT_IO, "out of memory") : 0;
 }
 
 int api_reject(struct api_call *call, int status, const char *field, const char *format, ...)

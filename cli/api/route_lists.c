@@ -42,7 +42,7 @@ static int page_begin(struct page *p, struct api_call *call, size_t rows, struct
 	const char *after = api_text(call, "after");
 	*p = (struct page){ .row = calloc(rows + 1, sizeof *p->row) };
 	if (!p->row) {
-		fault_set(f, FAULT_IO, "no memory");
+		fault_set(f, FAULT_IO, "out of memory");
 		return -1;
 	}
 	if (after && hex_read(p->after, KEY_BYTES, after) < 0)
@@ -109,7 +109,7 @@ static json_t *run_command(const struct api_call *call, const struct verb *v,
 								  : NULL;
 	free(text);
 	if (!document && rc == 0)
-		fault_set(f, FAULT_IO, "no memory");
+		fault_set(f, FAULT_IO, "out of memory");
 	return document;
 }
 
@@ -261,7 +261,7 @@ static json_t *run_indicators(const struct api_call *call, const struct http_fie
 			a.given[a.given_count].name = p->name;
 			a.given[a.given_count++].value = p->value;
 		} else if (!ids && !(ids = strdup(p->value))) {
-			fault_set(f, FAULT_IO, "no memory");
+			fault_set(f, FAULT_IO, "out of memory");
 			return NULL;
 		}
 	}

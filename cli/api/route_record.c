@@ -208,7 +208,7 @@ static int handle(struct api_call *call, struct fault *f)
 {
 	struct recording *r = calloc(1, sizeof *r);
 	if (!r)
-		return fault_set(f, FAULT_IO, "no memory");
+		return fault_set(f, FAULT_IO, "out of memory");
 	r->call = call;
 	r->errors = json_array();
 	r->acknowledged = json_array();

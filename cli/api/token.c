@@ -83,12 +83,15 @@ const struct verb verb_token_add = {
 	.operands = "NAME",
 	.summary = N_("create a token for the HTTP API"),
 	.manual = N_(
-		"Create one token for each program or bench, and name it after that client:\n"
+		"Create one token for each program or bench, and name it after that client.\n"
+		"The scope read allows lookups, lists and the feed. write allows recording "
+		"events.\n"
+		"upload allows sending reports to the inbox. The token is printed once, and only "
+		"its\n"
+		"hash is stored. With --quiet, nothing else is printed.\n\n"
+		"Examples:\n"
 		"  trac token add erp --scope read,write\n"
-		"  trac token add bench-1 --scope upload\n"
-		"read allows lookups, lists and the feed. write allows recording events. upload\n"
-		"allows sending reports to the inbox. The token is printed once, and only its\n"
-		"hash is stored. With --quiet, nothing else is printed."),
+		"  trac token add bench-1 --scope upload"),
 	.json = "{\"name\", \"scopes\": [string], \"token\"}",
 	.option = add_option,
 	.least = 1,
@@ -136,6 +139,7 @@ const struct verb verb_token_list = {
 	.name = "token list",
 	.operands = "",
 	.summary = N_("list the tokens of the HTTP API"),
+	.manual = N_("Example:\n  trac token list"),
 	.json = "{\"tokens\": [{\"name\", \"scopes\": [string], \"created\": time,\n"
 		"  \"last_used\": time of the first request on the last day of use, or null}]}",
 	.run = run_list,
@@ -162,8 +166,10 @@ const struct verb verb_token_revoke = {
 	.name = "token revoke",
 	.operands = "NAME",
 	.summary = N_("revoke a token of the HTTP API"),
-	.manual = N_(
-		"The token stops working at once, also for a request that is waiting for events."),
+	.manual = N_("The token stops working at once, even for a request that is waiting for "
+		     "events.\n\n"
+		     "Example:\n"
+		     "  trac token revoke bench-1"),
 	.json = "{\"revoked\": name}",
 	.least = 1,
 	.most = 1,

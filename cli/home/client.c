@@ -42,12 +42,13 @@ static int reach(struct client *c, struct fault *f)
 	if (snprintf(a.sun_path, sizeof a.sun_path, "%s/tracd.sock", c->home)
 	    >= (int)sizeof a.sun_path) {
 		return fault_set(f, FAULT_CONFIG, "%s: the path of its socket is longer than the "
-				 "%zu bytes that the system takes: choose a shorter home", c->home,
+						  "system's limit of %zu bytes. Move the data "
+						  "directory to a shorter path", c->home,
 				 sizeof a.sun_path - 1);
 	}
 	c->fd = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
 	if (c->fd < 0)
-		return fault_set(f, FAULT_IO, "no socket: %s", strerror(errno));
+		return fault_set(f, FAULT_IO, "cannot create a socket: %s", strerror(errno));
 	if (connect(c->fd, (struct sockaddr *)&a, sizeof a) < 0)
 		return refuse_connect(c, a.sun_path, errno, f);
 	return 0;
@@ -125,11 +126,13 @@ static int receive_all(int fd, uint8_t *to, size_t size, int64_t deadline)
 static int refuse_talk(const struct client *c, struct fault *f)
 {
 	if (errno == ETIMEDOUT) {
-		return fault_set(f, FAULT_UNAVAILABLE, "tracd of %s did not answer within %d "
-				 "seconds: look at its log", c->home, CLIENT_WAIT_MS / 1000);
+		return fault_set(f, FAULT_UNAVAILABLE,
+			"tracd in %s did not answer within %d seconds. Check its messages "
+			"(journalctl -u tracd)", c->home, CLIENT_WAIT_MS / 1000);
 	}
-	return fault_set(f, FAULT_UNAVAILABLE, "tracd of %s ended the connection (%s): look at "
-			 "its log", c->home, strerror(errno));
+	return fault_set(f, FAULT_UNAVAILABLE, "tracd in %s closed the connection (%s). Check its "
+					       "messages (journalctl -u tracd)",
+					       c->home, strerror(errno));
 }
 
 static int send_requests(struct client *c, const Trac__Request *request, unsigned count,
@@ -145,7 +148,7 @@ static int send_requests(struct client *c, const Trac__Request *request, unsigne
 	}
 	int rc = 0;
 	if (message.failed || framed.failed) {
-		rc = fault_set(f, FAULT_LIMIT, "the request is larger than the %d bytes accepted",
+		rc = fault_set(f, FAULT_LIMIT, "the request is larger than the limit of %d bytes",
 			       CONTROL_BYTES_MAX);
 	} else if (send_all(c->fd, &framed, deadline) < 0) {
 		rc = refuse_talk(c, f);
@@ -165,13 +168,13 @@ static Trac__Reply *receive_reply(struct client *c, int64_t deadline, struct fau
 	}
 	size_t size = get_u32(head);
 	if (size > REPLY_BYTES_MAX) {
-		fault_set(f, FAULT_PROTOCOL, "tracd announced an answer of %zu bytes, more than "
-			  "the %d accepted", size, REPLY_BYTES_MAX);
+		fault_set(f, FAULT_PROTOCOL, "the reply of tracd has %zu bytes, more than the "
+					     "limit of %d", size, REPLY_BYTES_MAX);
 		return NULL;
 	}
 	bytes = malloc(size + 1);
 	if (!bytes)
-		fault_set(f, FAULT_IO, "no memory for an answer of %zu bytes", size);
+		fault_set(f, FAULT_IO, "out of memory for a reply of %zu bytes", size);
 	else if (receive_all(c->fd, bytes, size, deadline) < 0)
 		refuse_talk(c, f);
 	else
@@ -210,7 +213,7 @@ Trac__Reply *client_ask(struct client *c, const Trac__Request *request, struct f
 		return reply;
 	const int64_t deadline = clock_steady_ms() + CLIENT_BACK_MS;
 	if (isatty(STDERR_FILENO))   /* clears the line of a progress bar */
-		fprintf(stderr, "\r\033[K%s\n", _("tracd does not answer: waiting for it ..."));
+		fprintf(stderr, "\r\033[K%s\n", _("tracd is not responding: waiting for it ..."));
 	for (int sent = 1; !reply && sent < CLIENT_SENDS_MAX; sent++) {
 		if (f->code != FAULT_UNAVAILABLE || reach_again(c, deadline, f) < 0)
 			break;
@@ -262,8 +265,8 @@ bool reply_refused(const Trac__Reply *r, Trac__Reply__BodyCase wanted, struct fa
 	}
 	if (r->body_case == wanted)
 		return false;
-	fault_set(f, FAULT_PROTOCOL, "tracd answered something else than was asked: are trac and "
-		  "tracd of one version?");
+	fault_set(f, FAULT_PROTOCOL, "tracd sent an unexpected reply. Check that trac and tracd "
+				     "are the same version");
 	return true;
 }
 
@@ -331,7 +334,7 @@ static int lookup_ask(struct client *c, Trac__LookupRequest *lookup, struct buff
 		read_reach(r, reach);
 	unpack_free(r);
 	if (rc == 0 && out->failed)
-		rc = fault_set(f, FAULT_IO, "no memory for the answer");
+		rc = fault_set(f, FAULT_IO, "out of memory");
 	return rc;
 }
 

@@ -102,13 +102,15 @@ int home_entry(const char *home, struct fault *f)
 	/* The user owns the folder but cannot read tracd.conf: an editor run by root replaced
 	 * it. */
 	if (owner && owner->pw_uid == geteuid())
-		return fault_set(f, FAULT_REFUSED, "sudo chown %s %s/tracd.conf", owner->pw_name, home);
+		return fault_set(f, FAULT_REFUSED, "run sudo chown %s %s/tracd.conf",
+						   owner->pw_name, home);
 	if (home_is_service(home) || (owner && !strcmp(owner->pw_name, SERVICE_USER)))
-		return fault_set(f, FAULT_REFUSED, "sudo adduser %s %s, then log in again", name,
+		return fault_set(f, FAULT_REFUSED, "run sudo adduser %s %s, then log in again",
+						   name,
 				 SERVICE_USER);
 	if (!owner)
-		return fault_set(f, FAULT_REFUSED, "run trac as its owner");
-	return fault_set(f, FAULT_REFUSED, "run trac as %s", owner->pw_name);
+		return fault_set(f, FAULT_REFUSED, "run trac as the owner of that directory");
+	return fault_set(f, FAULT_REFUSED, "run trac as the user %s", owner->pw_name);
 }
 
 int home_check_gone(const char *home, struct fault *f)
@@ -120,10 +122,10 @@ int home_check_gone(const char *home, struct fault *f)
 		some = e->d_name[0] != '.';
 	if (d)
 		closedir(d);
-	return !some ? 0 : fault_set(f, FAULT_CONFIG, "%.200s is empty, and a node was there: is "
-				     "its disk mounted (findmnt, /etc/fstab)? When it is lost: "
-				     "trac restore. Only to begin as another node, remove "
-				     SERVICE_HOME ".fence first", home);
+	return !some ? 0 : fault_set(f, FAULT_CONFIG,
+		"%.200s is empty, but used to hold a node. Check that its disk is mounted "
+		"(findmnt, /etc/fstab). If the disk is lost, run trac restore. Only if you want a "
+		"new node instead, remove " SERVICE_HOME ".fence first", home);
 }
 
 int home_refuse(const char *home, enum home_state s, struct fault *f)
@@ -132,22 +134,26 @@ int home_refuse(const char *home, enum home_state s, struct fault *f)
 	if ((s == HOME_ABSENT || s == HOME_EMPTY) && home_check_gone(home, f) < 0)
 		return -1;
 	if (s == HOME_ABSENT)
-		return fault_set(f, FAULT_CONFIG, "%.200s: there is no such folder: make a node with "
-				 "%.220sinit, or name the folder of yours with --home", home,
+		return fault_set(f, FAULT_CONFIG, "the directory %.200s does not exist. Create a "
+						  "node with %.220sinit, or select an existing one "
+						  "with --home", home,
 				 home_trac_command(home, command));
 	if (s == HOME_CLOSED) {
 		home_entry(home, f);
-		return fault_prefix(f, "%.200s: you may not look into this node", home);
+		return fault_prefix(f, "you do not have access to the node in %.200s", home);
 	}
 	if (s == HOME_EMPTY)
-		return fault_set(f, FAULT_CONFIG, "%.200s: no node was made there yet: make it with "
-				 "%.220sinit, or name the folder of yours with --home", home,
+		return fault_set(f, FAULT_CONFIG, "there is no node in %.200s yet. Create one with "
+						  "%.220sinit, or select an existing one with "
+						  "--home", home,
 				 home_trac_command(home, command));
 	if (access(home, W_OK) < 0 && errno == EROFS)
-		return fault_set(f, FAULT_UNAVAILABLE, "%.200s: tracd does not run, and cannot: its disk "
-				 "is mounted read-only: mount it for writing; when it became so by "
-				 "itself, dmesg says why", home);
-	return fault_set(f, FAULT_UNAVAILABLE, "%.200s: tracd does not run: start it with: %.220s", home,
+		return fault_set(f, FAULT_UNAVAILABLE,
+			"%.200s: tracd cannot run, because its disk is mounted read-only. Remount "
+			"it for writing. If it became read-only by itself, run dmesg to see why",
+			home);
+	return fault_set(f, FAULT_UNAVAILABLE, "%.200s: tracd is not running. Start it with: "
+					       "%.220s", home,
 			 home_start_command(home, command));
 }
 
@@ -162,14 +168,15 @@ int authority_parse(const char *text, struct verifier *v, char network[NETWORK_M
 	size_t size = slash ? (size_t)(slash - v->name) : 0;
 	if (!slash || strcmp(slash, "/members") || size > NETWORK_MAX || v->type != KEY_ED25519) {
 		return fault_set(f, FAULT_CONFIG, "the authority's key is named \"%s\", not "
-				 "NETWORK/members: take the line that trac init authority printed",
+						  "NETWORK/members. Use the line that trac init "
+						  "authority printed",
 				 v->name);
 	}
 	memcpy(network, v->name, size);
 	network[size] = '\0';
 	if (!network_name_is_valid(network)) {
-		return fault_set(f, FAULT_CONFIG, "the authority's key names the network \"%s\", "
-				 "which is no network name", network);
+		return fault_set(f, FAULT_CONFIG, "the authority's key contains an invalid network "
+						  "name, \"%s\"", network);
 	}
 	return 0;
 }
@@ -184,7 +191,7 @@ int authority_read(const char *path, struct verifier *v, char network[NETWORK_MA
 	if (rc == 0 && !b.failed && text_unmark((char *)b.data, b.used - 1, f) < 0)
 		rc = fault_prefix(f, "%s", path);
 	if (rc == 0 && b.failed)
-		rc = fault_set(f, FAULT_CONFIG, "%s: is longer than a key", path);
+		rc = fault_set(f, FAULT_CONFIG, "%s is too long to be a key file", path);
 	if (rc == 0) {
 		char *text = (char *)b.data;
 		text[strcspn(text, "\r\n")] = '\0';
@@ -261,8 +268,9 @@ static bool is_peer(const char *text)
 int join_line_check(const char *text, struct fault *f)
 {
 	if (!is_peer(text))
-		return fault_set(f, FAULT_USAGE, "--peer \"%s\" is not KEYHEX@HOST:PORT: take the join "
-				 "line that trac join prints on that node", safe(text));
+		return fault_set(f, FAULT_USAGE, "--peer \"%s\" is not KEYHEX@HOST:PORT. Use the "
+						 "join line that trac join prints on that node",
+						 safe(text));
 	return 0;
 }
 
@@ -410,8 +418,9 @@ int home_read_keyless(const char *home, struct home *h, struct fault *f)
 	settings_standalone(home, h->network, h->standalone);
 	home_member(home, h->self.name);
 	if (!*h->self.name)
-		return fault_set(f, FAULT_CONFIG, "%s/tracd.conf cannot be read: run this as the user "
-				 "whose node it is, or as one of its group", home);
+		return fault_set(f, FAULT_CONFIG, "cannot read %s/tracd.conf. Run this command as "
+						  "the user that owns the node, or as a member of "
+						  "its group", home);
 	snprintf(h->self.key.name, sizeof h->self.key.name, "%s/%s", h->network, h->self.name);
 	return 0;
 }
@@ -450,9 +459,10 @@ int home_confirm(const char *home, bool yes, const char *warning, struct fault *
 	if (home_read(home, &h, f) < 0)
 		return -1;
 	if (!isatty(STDIN_FILENO))
-		return fault_set(f, FAULT_USAGE, "nobody is there to confirm it: say --yes");
+		return fault_set(f, FAULT_USAGE, "this operation needs confirmation. Run the "
+						 "command in a terminal, or add --yes");
 	fprintf(stderr, "%s\n", warning);
-	fprintf(stderr, _("Type the name of this node, %s, to go on: "), h.self.name);
+	fprintf(stderr, _("Type the name of this node, %s, to continue: "), h.self.name);
 	if (person_answer(name, f) < 0 || strcmp(name, h.self.name))
 		return fault_set(f, FAULT_REFUSED, "not confirmed: nothing was changed");
 	return 0;

@@ -16,8 +16,9 @@ static int registry_read(struct held *h, const char *origin, struct txn *t, stru
 	struct span statement;
 	for (uint64_t i = 0; i < size; i++) {
 		if (!log_entry(t, log, i, &statement))
-			return fault_set(f, FAULT_IO, "entry %llu of the member log is not in the "
-					 "store: run trac store check", (unsigned long long)i);
+			return fault_set(f, FAULT_IO,
+				"entry %llu of the member log is missing from the database. Run "
+				"trac store check", (unsigned long long)i);
 		if (registry_apply(h->registry, i, statement, f) < 0)
 			return fault_prefix(f, "entry %llu of the member log",
 					    (unsigned long long)i);
@@ -41,7 +42,7 @@ int held_open(struct held *h, const char *home, struct fault *f)
 		return -1;
 	h->registry = registry_create(h->network, authority.key);
 	if (!h->registry)
-		return fault_set(f, FAULT_FULL, "no memory for the members");
+		return fault_set(f, FAULT_FULL, "out of memory");
 	t = txn_begin(h->store, false, f);
 	int rc = t ? registry_read(h, authority.name, t, f) : -1;
 	txn_abort(t);
@@ -74,7 +75,8 @@ static int head_read(struct held *h, struct txn *t, uint32_t log, struct held_lo
 	if (!head_get(t, log, HEAD_PROVED, &out->head, &note))
 		return 0;
 	if (note.size > sizeof out->note)
-		return fault_set(f, FAULT_IO, "the head of %s is damaged: run trac store check",
+		return fault_set(f, FAULT_IO, "the checkpoint of %s is damaged. Run trac store "
+					      "check",
 				 out->head.origin);
 	out->log = log;
 	out->note_size = note.size;
@@ -108,8 +110,9 @@ int held_find(struct held *h, const char *name, struct held_log *out, struct fau
 	rc = log ? head_read(h, t, log, out, f) : 0;
 	txn_abort(t);
 	if (rc == 0)
-		return fault_set(f, FAULT_ABSENT, "no signed log of \"%.80s\" is held here: see trac "
-				 "members, or ask at a hub", name);
+		return fault_set(f, FAULT_ABSENT, "this node holds no signed log of \"%.80s\". "
+						  "Check the name with trac members, or run the "
+						  "command on a hub", name);
 	return rc < 0 ? -1 : 0;
 }
 

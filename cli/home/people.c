@@ -41,7 +41,7 @@ void people_close(struct people *p)
 
 static int no_memory(struct fault *f)
 {
-	return fault_set(f, FAULT_IO, "no memory");
+	return fault_set(f, FAULT_IO, "out of memory");
 }
 
 /* Reading creates no database, so the first change has to open it again. */
@@ -182,7 +182,8 @@ static int check_name(const char *name, struct fault *f)
 {
 	if (*name && *name != ' ' && strlen(name) <= TEXT_MAX && text_is_clean(name, strlen(name)))
 		return 0;
-	return fault_set(f, FAULT_INPUT, "\"%.40s\" is no name: give one line of 1 to %d bytes", name,
+	return fault_set(f, FAULT_INPUT, "\"%.40s\" is not a valid name. Give one line of 1 to %d "
+					 "bytes", name,
 			 TEXT_MAX);
 }
 
@@ -266,7 +267,8 @@ int people_remove(struct people *p, const char *text, struct fault *f)
 	struct private_db *db = open_database(p, true, f);
 	const int count = db ? person_remove(db, text, f) : -1;
 	if (count == 0)
-		return fault_set(f, FAULT_ABSENT, "nobody in the address book is \"%s\": give the code or the "
-				 "whole name, as trac people lists them", text);
+		return fault_set(f, FAULT_ABSENT, "\"%s\" is not in the address book. Give the "
+						  "code or the whole name, as trac people lists "
+						  "them", text);
 	return count < 0 ? -1 : 0;
 }

@@ -31,7 +31,8 @@ void people_write(struct people *p, const char *text, struct buffer *out)
 
 void people_say_new(const struct people_row *one, FILE *out)
 {
-	fprintf(out, _("\"%s\" stays here: events say %s. If that is nobody's name, but a role or a "
-		       "structure: trac people --role \"%s\"\n"), safe(one->name), safe(one->code),
+	fprintf(out, _("The name \"%s\" stays in this workshop, and events use the code %s. If it "
+		       "is a role or an organisation rather than a person, run: trac people --role "
+		       "\"%s\"\n"), safe(one->name), safe(one->code),
 		safe(one->name));
 }

@@ -28,7 +28,8 @@ static int list(struct context *c, struct people *p, const char *text, struct fa
 		else if (strcmp(one->code, PEOPLE_NOBODY))
 			fprintf(c->out, "%s  %s\n", safe(one->code), safe(one->name));
 		else
-			fprintf(c->out, _("%8s  %s (nobody's name: events have it as it is)\n"), PEOPLE_NOBODY,
+			fprintf(c->out, _("%8s  %s (not a person: recorded in events as "
+					  "written)\n"), PEOPLE_NOBODY,
 				safe(one->name));
 	}
 	if (c->json)
@@ -37,8 +38,9 @@ static int list(struct context *c, struct people *p, const char *text, struct fa
 	if (p->count)
 		return 0;
 	return text ? fault_set(f, FAULT_ABSENT, "nobody in the address book is called \"%s\"", text)
-		: fault_set(f, FAULT_ABSENT, "the address book is empty: who is named in an event joins it, "
-			    "and trac people --add NAME adds others");
+		: fault_set(f, FAULT_ABSENT, "the address book is empty. People named in events "
+					     "are added automatically, and trac people --add NAME "
+					     "adds others");
 }
 
 static int add(struct context *c, struct people *p, const char *name, const char *wanted,
@@ -69,8 +71,9 @@ static int take_out(struct context *c, struct people *p, const char *text, struc
 		fprintf(c->err, _("The damaged files in %s/%s may still contain the name. Delete them "
 				  "when you no longer need them.\n"), safe(c->home), COPIES_DAMAGED);
 	if (!c->quiet && !c->json)
-		fprintf(c->out, "%s\n", _("removed: nobody can tell any more whose code it was. Backups of "
-					  "before have the name: see trac backup --keep-days"));
+		fprintf(c->out, "%s\n", _("The person was removed, and their code can no longer be "
+					  "traced to them. Older backups still contain the name: "
+					  "see trac backup --keep-days"));
 	return c->json ? json_print(c->out, json_pack("{s:s}", "removed", text), f) : 0;
 }
 
@@ -79,8 +82,9 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	const char *name = given(a, "add"), *gone = given(a, "remove"), *role = given(a, "role");
 	struct people p;
 	if ((name != NULL) + (gone != NULL) + (role != NULL) + (a->count > 0) > 1)
-		return fault_set(f, FAULT_USAGE, "--add, --remove, --role, or a name to search: choose one, "
-				 "and put a name of several words in quotes");
+		return fault_set(f, FAULT_USAGE, "use only one of --add, --remove, --role, or a "
+						 "name to search for. Put quotes around a name of "
+						 "several words");
 	if (given(a, "code") && !name)
 		return fault_set(f, FAULT_USAGE, "--code needs --add NAME");
 	people_open(&p, c->home);
@@ -93,23 +97,30 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 }
 
 static const struct option_row option[] = {
-	{ "add", 0, "NAME", false, N_("add somebody, and say the code") },
+	{ "add", 0, "NAME", false, N_("add a person, and print their code") },
 	{ "code", 0, "CODE", false,
 	  N_("with --add: use this code, to correct its name or to enter a lost one again") },
-	{ "remove", 0, "NAME", false, N_("take somebody out for good, by name or code") },
+	{ "remove", 0, "NAME", false, N_("remove a person permanently, by name or code") },
 	{ "role", 0, "TEXT", false,
-	  N_("this is nobody's name, but a role or a structure: events have it as it is") },
+	  N_("declare that TEXT is a role or an organisation, not a person, so that events record "
+	     "it as written") },
 	{ NULL, 0, NULL, false, NULL },
 };
 
 const struct verb verb_people = {
 	.name = "people", .operands = "[NAME]",
-	.summary = N_("who is who in this workshop, by the codes that events have"),
-	.manual = N_("Events name nobody: they have a code of who worked, carried, gave or referred. The\n"
-		     "names stand here, in the home of this node and its backups. Who is named in an event\n"
-		     "joins by itself: trac record ... operator=\"Aline Durand\" records the code. NAME\n"
-		     "may be a part of it, or a code."),
-	.json = "{\"people\": [{\"code\": string, or null for what names nobody, \"name\"}]};\n"
+	.summary = N_("list or edit the address book, which maps people's codes to their names"),
+	.manual = N_("Events contain no personal names. They use a code for each worker, carrier, "
+		     "private donor or\n"
+		     "prescriber. The names are stored only on this node and in its backups. A "
+		     "person named in an\n"
+		     "event is added automatically: trac record ... operator=\"Aline Durand\" "
+		     "records her code.\n"
+		     "To search, give NAME, which may be a part of a name or a code.\n\n"
+		     "Examples:\n"
+		     "  trac people durand\n"
+		     "  trac people --add \"Aline Durand\""),
+	.json = "{\"people\": [{\"code\": string, or null if not a person, \"name\"}]};\n"
 		"--add: {\"code\", \"name\"}; --remove: {\"removed\"}",
 	.option = option, .most = 1, .run = run,
 };

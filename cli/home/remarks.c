@@ -33,7 +33,7 @@ static int take_note(void *ctx, const struct note_row *row, struct fault *f)
 	if (!one.ident || !one.text || !ARRAY_MORE(n->at, n->count, n->room)) {
 		free(one.ident);
 		free(one.text);
-		return fault_set(f, FAULT_IO, "no memory");
+		return fault_set(f, FAULT_IO, "out of memory");
 	}
 	snprintf(one.day, sizeof one.day, "%.10s", row->day);
 	memmove(&n->at[at + 1], &n->at[at], (n->count++ - at) * sizeof *n->at);
@@ -59,7 +59,7 @@ static int check_text(const char *text, struct fault *f)
 		return fault_set(f, FAULT_INPUT, "a note has at most %d characters: shorten it, or write two",
 				 REMARK_MAX);
 	return text_is_clean(text, strlen(text)) ? 0
-		: fault_set(f, FAULT_INPUT, "a note is one line of text");
+		: fault_set(f, FAULT_INPUT, "a note must be a single line of text");
 }
 
 static int add_all(struct private_db *db, const struct remark *more, unsigned count,

@@ -144,10 +144,10 @@ int sealed_keys_make(const char *home, const char *passphrase, struct sealed_key
 	*out = (struct sealed_keys){ 0 };
 	FILE *file = open_memstream(&out->bytes, &out->size);
 	if (!file)
-		return fault_set(f, FAULT_LIMIT, "no memory to seal keys");
+		return fault_set(f, FAULT_LIMIT, "out of memory while encrypting the keys");
 	int rc = seal(file, home, passphrase, &out->count, f);
 	if (fclose(file) != 0 && rc == 0)
-		rc = fault_set(f, FAULT_LIMIT, "no memory to seal keys");
+		rc = fault_set(f, FAULT_LIMIT, "out of memory while encrypting the keys");
 	return rc;
 }
 
@@ -272,23 +272,24 @@ static int from_terminal(bool is_new, char out[PASSPHRASE_MAX + 1], struct fault
 {
 	char again[PASSPHRASE_MAX + 1];
 	if (!isatty(STDIN_FILENO))
-		return fault_set(f, FAULT_USAGE, "--passphrase-file FILE is missing: there is no terminal "
-				 "in which to ask for the passphrase of the keys");
+		return fault_set(f, FAULT_USAGE, "cannot ask for the passphrase of the keys "
+						 "without a terminal. Use --passphrase-file FILE");
 	passphrase_ask(is_new ? _("new passphrase for the keys:") : _("passphrase of the keys:"), out);
 	if (!is_new)
 		return 0;
-	passphrase_ask(_("again:"), again);
+	passphrase_ask(_("repeat the passphrase:"), again);
 	bool same = !strcmp(out, again);
 	explicit_bzero(again, sizeof again);
-	return same ? 0 : fault_set(f, FAULT_INPUT, "these are two passphrases: try again");
+	return same ? 0 : fault_set(f, FAULT_INPUT, "the two passphrases differ. Try again");
 }
 
 int passphrase_get(const char *file, bool is_new, char out[PASSPHRASE_MAX + 1], struct fault *f)
 {
 	int rc = file ? from_file(file, out, f) : from_terminal(is_new, out, f);
 	if (rc == 0 && is_new && strlen(out) < PASSPHRASE_MIN)
-		rc = fault_set(f, FAULT_INPUT, "the passphrase has fewer than %d characters: take a few "
-			       "words, and write them down where the backup is not", PASSPHRASE_MIN);
+		rc = fault_set(f, FAULT_INPUT, "the passphrase has fewer than %d characters. Use "
+					       "several words, write them down, and keep them away "
+					       "from the backup", PASSPHRASE_MIN);
 	if (rc < 0)
 		explicit_bzero(out, PASSPHRASE_MAX + 1);
 	return rc;

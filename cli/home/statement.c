@@ -69,6 +69,7 @@ int statement_deliver(struct context *c, const char *path, const struct buffer *
 	if (!path)
 		fwrite(note->data, 1, note->used, c->out);
 	else if (!c->quiet)
-		fprintf(c->out, _("%s: written; the authority runs: %s %s\n"), path, command, path);
+		fprintf(c->out, _("Wrote %s. Send it to the authority, which runs: %s %s\n"),
+				path, command, path);
 	return 0;
 }

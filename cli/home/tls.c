@@ -151,7 +151,7 @@ struct tls *tls_open_files(const char *certificate, const char *key, struct faul
 	struct tls *t = calloc(1, sizeof *t);
 	if (!t || !(t->ctx = SSL_CTX_new(TLS_server_method()))
 	    || !SSL_CTX_set_min_proto_version(t->ctx, TLS1_2_VERSION))
-		fault_set(f, FAULT_IO, "no memory");
+		fault_set(f, FAULT_IO, "out of memory");
 	else if (load(t->ctx, certificate, key, f) == 0)
 		return t;
 	ERR_clear_error();
@@ -185,7 +185,7 @@ int tls_save_certificate(const struct tls *t, const char *path, struct fault *f)
 	const long size = good ? BIO_get_mem_data(pem, &text) : 0;
 	const int rc = good ? file_write(path, (struct span){ (uint8_t *)text, (size_t)size }, 0644,
 					 FILE_SHARED, f)
-			    : fault_set(f, FAULT_IO, "no memory");
+			    : fault_set(f, FAULT_IO, "out of memory");
 	BIO_free(pem);
 	return rc;
 }

@@ -88,13 +88,16 @@ void typed_say_new(const char *home, unsigned before, FILE *out)
 		if (*text == TEXTS_REDIRECT)
 			continue;
 		if (alias_is(row->key))
-			wrap_format(out, _("\"%s\" stays here: others see %s\n"), safe(text), row->key);
+			wrap_format(out, _("\"%s\" stays in this workshop: other members see the "
+					   "code %s\n"), safe(text), row->key);
 		else
-			wrap_format(out, _("\"%s\" stays here: others see the words that products have\n"),
+			wrap_format(out, _("\"%s\" stays in this workshop: other members see only "
+					   "the words that are known product terms\n"),
 				    safe(text + strcspn(text, "=") + 1));
 	}
 	if (count > TOLD_MAX)
-		wrap_format(out, dngettext("trac", "%u more text stays here\n", "%u more texts stay here\n",
+		wrap_format(out, dngettext("trac", "%u more text stays in this workshop\n",
+			"%u more texts stay in this workshop\n",
 					   count - TOLD_MAX), count - TOLD_MAX);
 	typed_close(t);
 }

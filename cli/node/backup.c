@@ -63,14 +63,15 @@ static int check_folder(const struct saving *k, struct fault *f)
 	char member[MEMBER_NAME_MAX + 1];
 	home_member(k->folder, member);
 	if (*member && !saved_is_of(k->folder, &k->home))
-		return fault_set(f, FAULT_REFUSED, "%s is a backup of another node, %s: name another "
-				 "folder", k->folder, member);
+		return fault_set(f, FAULT_REFUSED, "%s is a backup of another node, %s. Choose "
+						   "another directory", k->folder, member);
 	/* an interrupted backup has no store, and is overwritten */
 	if (access(k->file, F_OK) < 0 ||
 	    private_covers_folder(k->c->home, &k->home.self.key, k->folder, f) == 0)
 		return 0;
 	return f->code != FAULT_REFUSED ? -1
-		: fault_prefix(f, "%.200s is not replaced, so name another folder", k->folder);
+		: fault_prefix(f, "cannot replace the backup in %.200s (choose another directory)",
+				  k->folder);
 }
 
 /* --- the folder --- */
@@ -119,7 +120,7 @@ static void told(void *ctx, const char *folder, const struct fault *why)
 		return;
 	}
 	f = *why;
-	fault_prefix(&f, "%s stays", safe(folder));
+	fault_prefix(&f, "the old backup %s was not removed", safe(folder));
 	json_array_append_new(k->told, json_string(k->c->json ? f.text : lang_fault(&f, text)));
 }
 
@@ -161,7 +162,8 @@ static int finish(struct saving *k, const char *named, struct fault *f)
 static int save(struct saving *k, const char *named, struct fault *f)
 {
 	if (is_home(k->c->home, named))
-		return fault_set(f, FAULT_REFUSED, "%s is the home of this node: name another folder",
+		return fault_set(f, FAULT_REFUSED, "%s is the data directory of this node. Choose "
+						   "another directory for the backup",
 				 named);
 	int lock = made_folder(&k->made, named, f) < 0 ? -1 : made_lock(named, f);
 	int rc = lock < 0 ? -1 : save_locked(k, named, f);
@@ -251,12 +253,13 @@ static void print_text(const struct saving *k)
 	const struct context *c = k->c;
 	const struct backup *b = &k->backup;
 	char n[4][NUMBER_TEXT];
-	fprintf(c->out, _("%s: %s entries in %s logs, %s of them of this node, verified\n"), k->file,
+	fprintf(c->out, _("%s: verified %s entries in %s logs, %s of them from this node\n"),
+			k->file,
 		number_text(b->entries, c->french, n[0]), number_text(b->logs, c->french, n[1]),
 		number_text(b->own_entries, c->french, n[2]));
 	if (!b->compact)
-		fprintf(c->out, "%s\n", _("some pages of the store are of no use, which is harmless: the "
-					  "copy is as large as the store"));
+		fprintf(c->out, "%s\n", _("the database has unused pages, so the backup was not "
+					  "compacted. This is harmless"));
 	beside_print(&k->beside, c);
 	json_t *line;
 	size_t i;
@@ -286,8 +289,8 @@ static int read_passphrase(const struct arguments *a, char room[PASSPHRASE_MAX +
 	*passphrase = given(a, "keys") ? room : NULL;
 	if (*passphrase)
 		return passphrase_get(file, true, room, f);
-	return !file ? 0 : fault_set(f, FAULT_USAGE, "--passphrase-file goes with --keys: a passphrase "
-				     "seals the keys, and nothing else");
+	return !file ? 0 : fault_set(f, FAULT_USAGE,
+		"--passphrase-file needs --keys, because the passphrase encrypts only the keys");
 }
 
 static const char *owner_of(const char *home)
@@ -316,12 +319,15 @@ static int copy_as_owner(const char *home, const char *folder, struct fault *f)
 	char trac[COMMAND_MAX];
 	struct stat s;
 	if (geteuid() != 0 && stat(home, &s) == 0 && s.st_uid != geteuid())
-		return fault_set(f, FAULT_REFUSED, "%s copies there each night, so only %s and root may: %.220sbackup "
-				 "--copy", owner, owner, home_trac_command(home, trac));
+		return fault_set(f, FAULT_REFUSED, "the nightly copy runs as the user %s, so only "
+						   "%s and root may make it. Run: %.220sbackup "
+						   "--copy",
+						   owner, owner, home_trac_command(home, trac));
 	if (owner_become(home, f) < 0)
 		return -1;
 	return access(folder, W_OK | X_OK) == 0 || errno != EACCES ? 0
-		: fault_set(f, FAULT_REFUSED, "%s does not let %s write, who copies there each night: %schown %s %s",
+		: fault_set(f, FAULT_REFUSED, "%s is not writable by the user %s, who makes the "
+					      "nightly copy. Run: %schown %s %s",
 			    folder, owner, sudo, owner, folder);
 }
 
@@ -337,11 +343,13 @@ static int find_copy(const struct context *c, const char **out, struct fault *f)
 	if (!**out || remote_parse(&there, *out))
 		return 0;
 	if (is_missing(c->home, *out))
-		return fault_set(f, FAULT_UNAVAILABLE, "%s is not there, though its disk is: %sinstall -d -o %s "
-				 "%s", *out, home_sudo(), owner_of(c->home), *out);
+		return fault_set(f, FAULT_UNAVAILABLE,
+			"the directory %s does not exist, although its disk is mounted. Create it "
+			"with: %sinstall -d -o %s %s", *out, home_sudo(), owner_of(c->home), *out);
 	if (access(*out, F_OK) < 0 || saved_together(c->home, *out))
-		return fault_set(f, FAULT_UNAVAILABLE, "%s is on no other disk: is it mounted (findmnt)? Else "
-				 "correct the setting backup_copy", *out);
+		return fault_set(f, FAULT_UNAVAILABLE,
+			"%s is not on another disk. Check with findmnt that the disk is mounted, "
+			"or correct the setting backup_copy", *out);
 	return 0;
 }
 
@@ -398,7 +406,8 @@ static int note_copied(const char *home, const char *place, struct fault *f)
 	struct saved last;
 	saved_read(home, "last-backup", &last);
 	if (!last.at_ms)
-		return fault_set(f, FAULT_ABSENT, "no backup was made yet");
+		return fault_set(f, FAULT_ABSENT, "no backup has been made yet. Make one first "
+						  "with trac backup DIR");
 	home_note_saved(home, "last-copy", place);
 	if (home_path(last.folder, SEALED_KEYS, keys) && access(keys, F_OK) == 0)
 		home_note_saved(home, "last-keys", place);
@@ -430,7 +439,8 @@ static int make_copy(struct context *c, const struct arguments *a, struct fault 
 	if (c->json)
 		return json_print(c->out, json_pack("{s:n}", "file"), f);
 	if (!c->quiet)
-		fprintf(c->out, "%s\n", _("the setting backup_copy names no folder: nothing is copied"));
+		fprintf(c->out, "%s\n", _("nothing was copied, because backup_copy is not set in "
+					  "tracd.conf"));
 	return 0;
 }
 
@@ -439,30 +449,40 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	if (given(a, "copied") && !given(a, "copy") && !a->count)
 		return note_copied(c->home, given(a, "copied"), f);
 	if ((given(a, "copy") != NULL) == (a->count > 0))
-		return fault_set(f, FAULT_USAGE, "name a folder, or say --copy");
+		return fault_set(f, FAULT_USAGE, "give either a directory for the backup, or "
+						 "--copy");
 	return a->count ? back_up(c, a, a->operand[0], (struct dated_keep){ 0 }, f)
 		: make_copy(c, a, f);
 }
 
 static const struct option_row option[] = {
-	{ "copy", 0, NULL, false, N_("to the folder of the setting backup_copy, as the service does each "
-				     "night") },
-	{ "copied", 0, "PLACE", false, N_("only note that another program, such as restic or borg, has taken "
-					  "the backups there") },
-	{ "keep", 0, "N", false, N_("make a folder named after the day in DIR, and keep the newest N") },
-	{ "keep-days", 0, "N", false, N_("the same, and keep none that is older than N days, but the newest") },
-	{ "keys", 0, NULL, false, N_("also the keys of the node, sealed with a passphrase") },
-	{ "passphrase-file", 0, "FILE", false, N_("the passphrase is its first line; else it is asked") },
+	{ "copy", 0, NULL, false, N_("back up to the location in the setting backup_copy, as the "
+				     "service does each night") },
+	{ "copied", 0, "PLACE", false, N_("only record that another program, such as restic or "
+					  "borg, has copied the backups to PLACE") },
+	{ "keep", 0, "N", false, N_("back up to a dated subdirectory of DIR, and keep the newest "
+				    "N") },
+	{ "keep-days", 0, "N", false, N_("like --keep, but remove backups older than N days, "
+					 "except the newest") },
+	{ "keys", 0, NULL, false, N_("include the node's keys, encrypted with a passphrase") },
+	{ "passphrase-file", 0, "FILE", false, N_("read the passphrase from the first line of FILE "
+						  "instead of asking") },
 	{ NULL, 0, NULL, false, NULL },
 };
 
 const struct verb verb_backup = {
 	.name = "backup", .operands = "[DIR]",
-	.summary = N_("copy the store, the settings and what lies beside them to a folder, and verify it"),
-	.manual = N_("Saves the events, the private database, the attachments and the other files of the\n"
-		     "home, also while tracd runs. An older backup is not replaced or removed if it holds\n"
-		     "data that this node has lost. --keys adds the keys: keep their passphrase elsewhere.\n"
-		     "Verify a backup with trac restore --check DIR, and restore it with --from DIR."),
+	.summary = N_("back up this node to a directory, and verify the backup"),
+	.manual = N_("Saves the events, the private database, the attachments and the other files "
+		     "of the\n"
+		     "data directory. tracd can keep running. An older backup is not replaced or "
+		     "removed if it\n"
+		     "holds data that this node has lost. --keys adds the keys: keep their "
+		     "passphrase elsewhere.\n"
+		     "Verify a backup with trac restore --check DIR, and restore it with --from "
+		     "DIR.\n\n"
+		     "Example:\n"
+		     "  sudo trac backup --keys /media/usb/tracd"),
 	.json = "{\"file\": string, \"logs\", \"entries\", \"own_entries\", \"bytes\", \"attachments\",\n"
 		" \"review\", \"keys\", \"beneficiaries\": N, \"compact\": bool, \"left_out\": [string],\n"
 		" \"private\": {\"people\", \"recipients\", \"notes\", \"texts\",\n"

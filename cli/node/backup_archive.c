@@ -78,7 +78,7 @@ static int list_files(char *home, const struct stat *target, struct buffer *name
 		}
 	}
 	fts_close(tree);
-	return names->failed ? fault_set(f, FAULT_LIMIT, "no memory") : 0;
+	return names->failed ? fault_set(f, FAULT_LIMIT, "out of memory") : 0;
 }
 
 /* Runs tar on an archive. Exit code 1 only reports that a file changed while it was read. */
@@ -123,10 +123,10 @@ static int write_archive(const char *home, struct span names, const char *path, 
 	const int fd = open(path, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC | O_NOFOLLOW, 0600);
 	owner_leave(&was);
 	if (fd < 0)
-		return folder_fault(f, path, "cannot be made");
+		return folder_fault(f, path, "cannot be created");
 	int rc = run_tar(&tar, path, f);
 	if (rc == 0 && fsync(fd) < 0)
-		rc = folder_fault(f, path, "cannot be synced");
+		rc = folder_fault(f, path, "cannot be flushed to disk");
 	close(fd);
 	return rc < 0 ? -1 : check_file(path, f);
 }

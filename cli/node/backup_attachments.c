@@ -114,7 +114,7 @@ static int write_copy(const struct folders *d, int in, const char *name, const c
 	int out = open(part, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC | O_NOFOLLOW, 0600);
 	owner_leave(&was);
 	if (out < 0)
-		return folder_fault(d->f, part, "cannot be made");
+		return folder_fault(d->f, part, "cannot be created");
 	int rc = read_through(in, out, name, good, size);
 	if (rc == 0 && *good && (fsync(out) < 0 || rename(part, path) < 0))
 		rc = -1;
@@ -155,7 +155,8 @@ static void count(struct carrying *k, const char *name, uint64_t size)
 static void tell_damaged(const struct folders *d, const char *name)
 {
 	struct fault why;
-	fault_set(&why, FAULT_UNPROVED, "%.300s/%s is damaged, or cannot be read: it is left out",
+	fault_set(&why, FAULT_UNPROVED, "the attachment %.300s/%s is damaged or cannot be read, "
+					"and was skipped",
 		  d->from_path, name);
 	d->k->tell(d->k->ctx, &why);
 }
@@ -255,7 +256,8 @@ int attachments_cover_one(const char *name, const char *new, struct fault *f)
 	snprintf(mark, sizeof mark, "%s" DELETED, name);
 	if (home_path(new, mark, path) && access(path, F_OK) == 0)
 		return 0;
-	return fault_set(f, FAULT_REFUSED, "it holds an attachment that the new one lacks, %.16s...",
+	return fault_set(f, FAULT_REFUSED, "it contains an attachment that the new backup lacks "
+					   "(%.16s...)",
 			 name);
 }
 
@@ -275,7 +277,8 @@ int attachments_cover(const char *old, const char *new, struct fault *f)
 static int is_ours(void *ctx, const char *name)
 {
 	const struct folders *d = ctx;
-	return is_hash(name) ? 0 : fault_set(d->f, FAULT_REFUSED, "there are other files in it");
+	return is_hash(name) ? 0 : fault_set(d->f, FAULT_REFUSED,
+		"it contains files that are not part of a backup");
 }
 
 static int remove_one(void *ctx, const char *name)

@@ -32,8 +32,8 @@ static int save_attachments(struct beside *b, struct made *made, struct fault *f
 	    made_path(b->earlier, ATTACHMENTS, earlier, f) < 0)
 		return -1;
 	if (access(from, R_OK | X_OK) < 0 && errno == EACCES) {
-		fault_set(f, FAULT_REFUSED, "the attachments are left out: only the user of tracd may "
-			  "read them");
+		fault_set(f, FAULT_REFUSED, "the attachments were not saved, because only the user "
+					    "that runs tracd may read them");
 		leave_out(b, f);
 		return 0;
 	}
@@ -52,7 +52,7 @@ void beside_save_attachments(struct beside *b)
 		made_keep(&made, &ignored);
 		return;
 	}
-	fault_prefix(&b->lacks, "all but the attachments is saved");
+	fault_prefix(&b->lacks, "everything was saved except the attachments");
 	b->attachments.files = b->attachments.bytes = 0;
 	made_undo(&made);
 }
@@ -87,8 +87,10 @@ static int check_older(const struct beside *b, const char *path, struct fault *f
 	    sealed_keys_read(path, b->passphrase, NULL, NULL, &older, &ignored) < 0 ||
 	    older.beneficiaries == 0)
 		return 0;
-	return fault_set(f, FAULT_REFUSED, "%s holds keys of %u beneficiaries, and this node has none: "
-			 "remove it if they were all forgotten, else name another folder", path,
+	return fault_set(f, FAULT_REFUSED, "%s holds the keys of %u beneficiaries, and this node "
+					   "has none. Delete that file if they were all removed "
+					   "with trac forget. Otherwise choose another directory",
+					   path,
 			 older.beneficiaries);
 }
 
@@ -125,7 +127,8 @@ static int save_keys(struct beside *b, struct fault *f)
 static void leave_out_file(void *ctx, const char *path)
 {
 	struct fault f;
-	fault_set(&f, FAULT_REFUSED, "%s is left out: only the user of tracd may read it", path);
+	fault_set(&f, FAULT_REFUSED, "%s was not saved, because only the user that runs tracd may "
+				     "read it", path);
 	leave_out(ctx, &f);
 }
 
@@ -156,10 +159,10 @@ void beside_print_held(const struct context *c, const struct carrying *attachmen
 		size_text(attachments->bytes, c->french, size));
 	private_print(c, counts);
 	if (sealed && !sealed->beneficiaries)
-		fprintf(c->out, _("keys of the node, sealed: %s\n"),
+		fprintf(c->out, _("encrypted keys of the node: %s\n"),
 			number_text(sealed->keys, c->french, n[2]));
 	else if (sealed)
-		fprintf(c->out, _("keys, sealed: %s of the node, %s of beneficiaries\n"),
+		fprintf(c->out, _("encrypted keys: %s of the node, %s of beneficiaries\n"),
 			number_text(sealed->keys, c->french, n[2]),
 			number_text(sealed->beneficiaries, c->french, n[3]));
 }
@@ -169,12 +172,15 @@ static void print_keys(const struct beside *b, const struct context *c)
 	char sealed[PATH_MAX];
 	const bool older = home_path(b->folder, SEALED_KEYS, sealed) && access(sealed, F_OK) == 0;
 	if (!b->passphrase && older)
-		fprintf(c->out, "%s\n", _("keys, sealed: those of an earlier backup; --keys seals them anew"));
+		fprintf(c->out, "%s\n", _("the encrypted keys come from an earlier backup. Use "
+					  "--keys to save the current ones"));
 	else if (!b->passphrase)
-		fprintf(c->out, "%s\n", _("the keys are not in it: --keys seals them with a passphrase"));
+		fprintf(c->out, "%s\n", _("the backup does not contain the keys. Use --keys to add "
+					  "them, encrypted with a passphrase"));
 	else if (has_beneficiaries(b->home))
-		fprintf(c->out, "%s\n", _("who the beneficiaries are is in no backup, so that trac forget "
-					  "destroys it for good: it is lost with this disk"));
+		fprintf(c->out, "%s\n", _("the keys that identify beneficiaries are never backed "
+					  "up, so that trac forget is final. They are lost if this "
+					  "disk fails"));
 }
 
 void beside_print(const struct beside *b, const struct context *c)

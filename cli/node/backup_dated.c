@@ -85,7 +85,8 @@ static int remove_saved(const char *folder, struct fault *f)
 	int count = scandir(folder, &foreign, is_foreign, NULL);
 	list_free(foreign, count);
 	if (count > 0)
-		return fault_set(f, FAULT_REFUSED, "there are other files in it");
+		return fault_set(f, FAULT_REFUSED, "it contains files that are not part of a "
+						   "backup");
 	if (made_path(folder, ATTACHMENTS, path, f) || attachments_remove(path, f))
 		return -1;
 	for (size_t i = 0; i < SAVED_FILES; i++) {
@@ -96,7 +97,8 @@ static int remove_saved(const char *folder, struct fault *f)
 			return fault_set(f, FAULT_IO, "%s cannot be removed: %s", saved_file[i],
 					 strerror(errno));
 	}
-	return rmdir(folder) ? fault_set(f, FAULT_IO, "it cannot be removed: %s", strerror(errno)) : 0;
+	return rmdir(folder) ? fault_set(f, FAULT_IO,
+		"its directory cannot be removed: %s", strerror(errno)) : 0;
 }
 
 /* --- all backups in a folder --- */
@@ -307,8 +309,9 @@ static bool has_keys(const char *folder)
 int saved_covers_keys(const char *made, struct fault *f)
 {
 	return has_keys(made) ? 0
-		: fault_set(f, FAULT_REFUSED, "it holds the keys, and the new one does not: make "
-			    "one with --keys, or remove it yourself");
+		: fault_set(f, FAULT_REFUSED, "it contains the keys, and the new backup does not. "
+					      "Make a backup with --keys, or remove the old one "
+					      "yourself");
 }
 
 /* Checks that the new backup has everything that the old one has. */

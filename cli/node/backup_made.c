@@ -29,10 +29,10 @@ int made_path(const char *folder, const char *name, char out[PATH_MAX], struct f
 static int remember(struct made *m, const char *path, bool waits, struct fault *f)
 {
 	if (!ARRAY_MORE(m->entry, m->count, m->room))
-		return fault_set(f, FAULT_LIMIT, "no memory to write %s", path);
+		return fault_set(f, FAULT_LIMIT, "out of memory while writing %s", path);
 	char *copy = strdup(path);
 	if (!copy)
-		return fault_set(f, FAULT_LIMIT, "no memory to write %s", path);
+		return fault_set(f, FAULT_LIMIT, "out of memory while writing %s", path);
 	m->entry[m->count++] = (struct made_entry){ copy, waits };
 	return 0;
 }
@@ -77,7 +77,7 @@ int made_keep(struct made *m, struct fault *f)
 		const struct made_entry *e = &m->entry[i];
 		snprintf(path, sizeof path, "%s.new", e->path);
 		if (e->waits && rename(path, e->path) < 0)
-			rc = folder_fault(f, e->path, "cannot be put in place");
+			rc = folder_fault(f, e->path, "cannot be renamed to its final name");
 	}
 	forget(m);
 	return rc;
@@ -93,7 +93,8 @@ int made_folder(struct made *m, const char *path, struct fault *f)
 	owner_leave(&was);
 	if (rc == 0)
 		return made_note(m, path, f);
-	return why == EEXIST ? 0 : fault_set(f, FAULT_IO, "%s: cannot be made: %s", path, strerror(why));
+	return why == EEXIST ? 0 : fault_set(f, FAULT_IO,
+		"%s: cannot be created: %s", path, strerror(why));
 }
 
 /* Leaves an existing file as it is and reports it if its content differs. */
@@ -146,6 +147,7 @@ int made_lock(const char *path, struct fault *f)
 	if (flock(fd, LOCK_EX | LOCK_NB) == 0 || errno != EWOULDBLOCK)
 		return fd;
 	close(fd);
-	return fault_set(f, FAULT_UNAVAILABLE, "%s: another backup is being made there: wait for that",
+	return fault_set(f, FAULT_UNAVAILABLE, "another backup is being written to %s. Wait until "
+					       "it has finished",
 			 path);
 }

@@ -146,7 +146,7 @@ static int make_directory(const char *home, const char *name, struct made *made,
 	if (made_folder(made, path, f) < 0)
 		return -1;
 	if (!strncmp(name, PRIVATE_DIRECTORY, strlen(PRIVATE_DIRECTORY)) && chmod(path, 0770) < 0)
-		return folder_fault(f, path, "cannot be made");
+		return folder_fault(f, path, "cannot be created");
 	return 0;
 }
 
@@ -181,7 +181,7 @@ static int copy_database(const char *folder, const char *home, struct made *made
 	int rc = db ? private_snapshot(db, to, f) : -1;
 	private_close(db);
 	if (rc == 0 && chmod(to, 0660) < 0)
-		rc = folder_fault(f, to, "cannot be made");
+		rc = folder_fault(f, to, "cannot be created");
 	return rc;
 }
 
@@ -194,7 +194,7 @@ static int move_aside(const char *home, struct made *made, char aside[PATH_MAX],
 	    || make_directory(home, COPIES_DAMAGED, made, f) < 0)
 		return -1;
 	if (rename(path[0], aside) < 0)
-		return folder_fault(f, aside, "cannot be made");
+		return folder_fault(f, aside, "cannot be created");
 	snprintf(path[0], sizeof path[0], "%s/" PRIVATE_PATH "-journal", home);
 	snprintf(path[1], sizeof path[1], "%s-journal", aside);
 	rename(path[0], path[1]);
@@ -210,7 +210,7 @@ static int install_database(const char *home, const char *copy, struct made *mad
 		return -1;
 	unlink(journal);
 	if (rename(copy, path) < 0)
-		return folder_fault(f, path, "cannot be put in place");
+		return folder_fault(f, path, "cannot be renamed to its final name");
 	return made_note(made, path, f) < 0 ? -1 : folder_sync_path(directory, f);
 }
 
@@ -351,6 +351,6 @@ void private_print(const struct context *c, const struct private_counts *counts)
 		number_text((uint64_t)counts->notes, c->french, n[2]),
 		number_text((uint64_t)counts->texts, c->french, n[3]),
 		number_text((uint64_t)counts->actions, c->french, n[4]));
-	fprintf(c->out, _("waiting in review: %s\n"),
+	fprintf(c->out, _("items waiting for review: %s\n"),
 		number_text((uint64_t)counts->review, c->french, n[5]));
 }

@@ -44,8 +44,9 @@ int commune_check(const char *code, struct fault *f)
 	/* codes that end in 000, such as 67000, are postal codes: no commune has the number 0 */
 	const char *commune = *department ? code + strlen(department) : "";
 	if (*code && !commune[strspn(commune, "0")])
-		return fault_set(f, FAULT_USAGE, "--commune \"%s\" is no INSEE code of 5 "
-				 "characters (not the postal code)", safe(code));
+		return fault_set(f, FAULT_USAGE, "--commune \"%s\" is not a valid INSEE code. Use "
+						 "the commune's 5-character code, not its postal "
+						 "code", safe(code));
 	return 0;
 }
 

@@ -210,14 +210,16 @@ static void judge_alone(const struct doctor_facts *d, const char *until, const c
 	char number[NUMBER_TEXT];
 	number_text(d->status->own_size - d->status->delivered, d->french, number);
 	if (*until && *said)
-		judge_say(l, FAULT_NONE, _("events that are on this machine only: %s; on %s two hubs "
-					   "held all that was recorded up to %s"), number, said, until);
+		judge_say(l, FAULT_NONE, _("events that are only on this machine: %s. As of %s, "
+					   "two hubs held all events recorded up to %s"),
+					 number, said, until);
 	else if (*until)
-		judge_say(l, FAULT_NONE, _("events that are on this machine only: %s; two hubs hold "
-					   "all that was recorded up to %s"), number, until);
+		judge_say(l, FAULT_NONE, _("events that are only on this machine: %s. Two hubs "
+					   "hold all events recorded up to %s"), number, until);
 	else
-		judge_say(l, FAULT_NONE, _("events that are on this machine only: %s"), number);
-	judge_advise(l, _("they are sent with the next link to a hub: %speers; or by a stick: %ssync DIR"),
+		judge_say(l, FAULT_NONE, _("events that are only on this machine: %s"), number);
+	judge_advise(l, _("they are sent at the next connection to a hub (see %speers), or by USB "
+			  "drive with %ssync DIR"),
 	       d->trac, d->trac);
 }
 
@@ -227,14 +229,14 @@ static void judge_one(const struct doctor_facts *d, const char *until, struct do
 	const Trac__StatusReply *s = d->status;
 	char said[TIME_TEXT];
 	if (s->has_delivered_said_ms)
-		judge_say(l, FAULT_NONE, _("on %s another node held all that was recorded here"),
+		judge_say(l, FAULT_NONE, _("as of %s, another node held all events recorded here"),
 			  time_text(s->delivered_said_ms, d->zone_minutes, d->french, said));
 	else if (*until)
-		judge_say(l, FAULT_NONE, _("another node holds all that was recorded here, two hubs all up "
-					   "to %s"), until);
+		judge_say(l, FAULT_NONE, _("another node holds all events recorded here, and two "
+					   "hubs hold those up to %s"), until);
 	else
-		judge_say(l, FAULT_NONE, _("another node holds all that was recorded here, two "
-					   "hubs not yet"));
+		judge_say(l, FAULT_NONE, _("another node holds all events recorded here, but two "
+					   "hubs do not hold them all yet"));
 }
 
 /* What only this machine has is lost with its disk. */
@@ -243,8 +245,10 @@ static void judge_events(const struct doctor_facts *d, struct doctor_line *l)
 	const Trac__StatusReply *s = d->status;
 	char until[TIME_TEXT] = "", said[TIME_TEXT] = "";
 	if (!s->own_size || !s->has_delivered) {
-		judge_say(l, FAULT_NONE, "%s", s->own_size ? _("whether others hold them shows with the next link")
-			  : _("nothing was recorded here yet"));
+		judge_say(l, FAULT_NONE, "%s", s->own_size ? _("the next connection will show "
+							       "whether other nodes hold the "
+							       "events recorded here")
+			  : _("nothing has been recorded here yet"));
 		return;
 	}
 	if (s->two_hubs_ms)                /* older versions of tracd do not say it */
@@ -256,10 +260,12 @@ static void judge_events(const struct doctor_facts *d, struct doctor_line *l)
 	else if (s->at_two_hubs < s->own_size)
 		judge_one(d, *said ? "" : until, l);
 	else if (*said)
-		judge_say(l, FAULT_NONE, _("on %s two hubs held all that was recorded here"), said);
+		judge_say(l, FAULT_NONE, _("as of %s, two hubs held all events recorded here"),
+					 said);
 	else
-		judge_say(l, FAULT_NONE, *until ? _("two hubs hold all that was recorded here, up to %s")
-			  : _("two hubs hold all that was recorded here"), until);
+		judge_say(l, FAULT_NONE, *until ? _("two hubs hold all events recorded here, up to "
+						    "%s")
+			  : _("two hubs hold all events recorded here"), until);
 }
 
 static void judge_age(const struct doctor_facts *d, const struct saved *s, struct doctor_line *l)
@@ -267,10 +273,10 @@ static void judge_age(const struct doctor_facts *d, const struct saved *s, struc
 	char n[NUMBER_TEXT];
 	const int64_t age = d->now_ms > s->at_ms ? d->now_ms - s->at_ms : 0;
 	if (s->at_ms)
-		judge_say(l, FAULT_NONE, _("days since the last one: %s, in %s"),
+		judge_say(l, FAULT_NONE, _("days since the last backup: %s; it is in %s"),
 			  number_text((uint64_t)(age / DAY_MS), d->french, n), safe(s->folder));
 	else
-		judge_say(l, FAULT_NONE, _("the first one is made tonight"));
+		judge_say(l, FAULT_NONE, _("the first backup is due tonight"));
 }
 
 /* The command makes a new one first, and removes none that has what the new one lacks. Those of the
@@ -283,19 +289,24 @@ static void judge_old(const struct doctor_facts *d, const struct doctor_old *old
 		return;
 	number_text(old->before, d->french, n);
 	if (d->has_unit && old->dated) {
-		judge_say(l, FAULT_NONE, _("personal data were erased, and older backups may have them: %s, in "
-					   "%s. They are removed within 30 days, except any that holds data which "
-					   "this node has lost. To remove them now: %sbackup %s --keep %u"), n,
+		judge_say(l, FAULT_NONE, _("personal data were erased, but older backups may still "
+					   "contain them (%s in %s). These backups are removed "
+					   "within 30 days, except any that holds data which this "
+					   "node has lost. To remove them now, run: %sbackup %s "
+					   "--keep %u"), n,
 			  safe(old->folder), d->trac, safe(old->folder), old->since + 1);
 		return;
 	}
-	judge_say(l, FAULT_ABSENT, _("personal data were erased, and older backups may have them: %s, in %s"), n,
+	judge_say(l, FAULT_ABSENT, _("personal data were erased, but older backups may still "
+				     "contain them (%s in %s)"), n,
 		  safe(old->folder));
 	if (old->dated)
-		judge_advise(l, _("%sbackup %s --keep %u makes a new one, then removes them"), d->trac,
+		judge_advise(l, _("to make a new backup and remove the older ones, run: %sbackup "
+				  "%s --keep %u"), d->trac,
 		       safe(old->folder), old->since + 1);
 	else
-		judge_advise(l, _("%sbackup %s replaces it"), d->trac, safe(old->folder));
+		judge_advise(l, _("to replace that backup, run: %sbackup %s"),
+				d->trac, safe(old->folder));
 }
 
 static void judge_backup(const struct doctor_facts *d, struct doctor_line *l)
@@ -307,10 +318,11 @@ static void judge_backup(const struct doctor_facts *d, struct doctor_line *l)
 static void advise_backup(const struct doctor_facts *d, struct doctor_line *l)
 {
 	if (d->has_unit)
-		judge_advise(l, _("%sbackup DIR, on another disk; why the nightly one fails: %sjournalctl -u "
-			    "tracd-backup -n 20"), d->trac, d->sudo);
+		judge_advise(l, _("run %sbackup DIR, with DIR on another disk. To see why the "
+				  "nightly backup fails, run: %sjournalctl -u tracd-backup -n 20"),
+				d->trac, d->sudo);
 	else
-		judge_advise(l, _("%sbackup DIR, on another disk"), d->trac);
+		judge_advise(l, _("run %sbackup DIR, with DIR on another disk"), d->trac);
 }
 
 /* From one dated copy they go on into the next. */
@@ -323,16 +335,18 @@ static void judge_keys(const struct doctor_facts *d, struct doctor_line *l)
 		 ? (int)(slash - d->keys.folder)
 		 : PATH_MAX - 1, d->keys.folder);
 	if (d->keys_seen)
-		judge_say(l, FAULT_NONE, _("a sealed copy lies in %s"), safe(folder));
+		judge_say(l, FAULT_NONE, _("an encrypted copy of the keys is in %s"), safe(folder));
 	else
-		judge_say(l, FAULT_NONE, _("a sealed copy was written to %s, which cannot be checked now; "
-					   "days since then: %s"), safe(folder),
+		judge_say(l, FAULT_NONE, _("an encrypted copy of the keys was written to %s, which "
+					   "cannot be checked now; days since then: %s"),
+					 safe(folder),
 			  number_text((uint64_t)(age / DAY_MS), d->french, n));
 }
 
 static void advise_keys(const struct doctor_facts *d, struct doctor_line *l)
 {
-	judge_advise(l, _("%sbackup --keys DIR, on another disk; keep the passphrase elsewhere"), d->trac);
+	judge_advise(l, _("run %sbackup --keys DIR, with DIR on another disk. Keep the passphrase "
+			  "elsewhere"), d->trac);
 }
 
 static void judge_copy(const struct doctor_facts *d, struct doctor_line *l)
@@ -346,11 +360,13 @@ static void judge_copy(const struct doctor_facts *d, struct doctor_line *l)
 static void advise_copy(const struct doctor_facts *d, struct doctor_line *l)
 {
 	if (*d->copy_to)
-		judge_advise(l, _("%sbackup --copy makes one, or says why none comes to %s"), d->trac,
+		judge_advise(l, _("run %sbackup --copy to make a copy in %s now, or to see why it "
+				  "fails"), d->trac,
 			     safe(d->copy_to));
 	else
-		judge_advise(l, _("%sbackup DIR, on a disk that is taken away; or name one, or another machine, "
-			    "in the setting backup_copy"), d->trac);
+		judge_advise(l, _("run %sbackup DIR, with DIR on a disk that you keep elsewhere. "
+				  "For a nightly copy, set backup_copy to another disk or machine"),
+				d->trac);
 }
 
 /* --- the node --- */
@@ -361,21 +377,22 @@ static void judge_home(const struct doctor_facts *d, struct doctor_line *l)
 	if (d->state == HOME_GOOD) {
 		judge_say(l, FAULT_NONE, "%s", d->home);
 	} else if (d->state == HOME_CLOSED) {
-		judge_say(l, FAULT_REFUSED, _("you may not look into %s"), d->home);
+		judge_say(l, FAULT_REFUSED, _("you do not have access to %s"), d->home);
 		judge_advise(l, "%s", lang_fault(&d->entry, text));
 	} else if (d->gone.code) {
 		judge_say(l, FAULT_CONFIG, _("the node in %s is missing"), d->home);
 		judge_advise(l, "%s", lang_fault(&d->gone, text));
 	} else {
 		judge_say(l, FAULT_CONFIG, _("there is no node in %s"), d->home);
-		judge_advise(l, _("make one: %sinit; or name the folder of yours: trac --home DIR doctor"),
+		judge_advise(l, _("create a node with %sinit, or check an existing one with trac "
+				  "--home DIR doctor"),
 		       d->trac);
 	}
 }
 
 static void advise_settings(const struct doctor_facts *d, struct doctor_line *l)
 {
-	judge_advise(l, _("correct it, then: %sdoctor"), d->trac);
+	judge_advise(l, _("correct the error, then run: %sdoctor"), d->trac);
 }
 
 /* tracd watches them while it runs. */
@@ -383,7 +400,7 @@ static void judge_settings(const struct doctor_facts *d, struct doctor_line *l)
 {
 	char text[FAULT_TEXT_MAX];
 	if (d->status || d->settings == SEEN_GOOD) {
-		judge_say(l, FAULT_NONE, _("settings and keys are good"));
+		judge_say(l, FAULT_NONE, _("the settings and keys are valid"));
 	} else if (d->settings == SEEN_BAD) {
 		judge_say(l, FAULT_CONFIG, "%s", safe_sentence(lang_fault(&d->settings_why, text)));
 		advise_settings(d, l);
@@ -393,9 +410,11 @@ static void judge_settings(const struct doctor_facts *d, struct doctor_line *l)
 static void judge_owner(const struct doctor_facts *d, struct doctor_line *l)
 {
 	if (d->owner == SEEN_GOOD) {
-		judge_say(l, FAULT_NONE, _("home, keys, store and fence belong to tracd"));
+		judge_say(l, FAULT_NONE, _("the data directory, keys, database and high-water mark "
+					   "belong to the user that runs tracd"));
 	} else if (d->owner == SEEN_BAD) {
-		judge_say(l, FAULT_CONFIG, _("%s is not in the hands of tracd"), d->foreign);
+		judge_say(l, FAULT_CONFIG, _("%s does not belong to the user that runs tracd"),
+					   d->foreign);
 		if (home_is_service(d->home))
 			judge_advise(l, "%schown -R %s:%s %s %s", d->sudo, SERVICE_USER, SERVICE_USER,
 			       d->home, d->fence);
@@ -409,19 +428,22 @@ static void judge_service(const struct doctor_facts *d, struct doctor_line *l)
 {
 	char since[TIME_TEXT];
 	if (!d->status) {
-		judge_say(l, d->silence.code ? d->silence.code : FAULT_UNAVAILABLE, _("tracd does not run"));
+		judge_say(l, d->silence.code ? d->silence.code : FAULT_UNAVAILABLE,
+			_("tracd is not running"));
 		if (d->has_unit)
-			judge_advise(l, _("%s; why it ended: %sjournalctl -u tracd -n 20"), d->start, d->sudo);
+			judge_advise(l, _("start it with %s. To see why it stopped, run: "
+					  "%sjournalctl -u tracd -n 20"), d->start, d->sudo);
 		else
 			judge_advise(l, "%s", d->start);
 		return;
 	}
 	time_text(d->status->started_ms, d->zone_minutes, d->french, since);
 	if (d->has_unit && !d->enabled) {
-		judge_say(l, FAULT_CONFIG, _("tracd runs, but will not start with this machine"));
+		judge_say(l, FAULT_CONFIG, _("tracd is running, but will not start when this "
+					     "machine boots"));
 		judge_advise(l, "%ssystemctl enable tracd", d->sudo);
 	} else {
-		judge_say(l, FAULT_NONE, _("tracd runs since %s"), since);
+		judge_say(l, FAULT_NONE, _("tracd has been running since %s"), since);
 	}
 }
 
@@ -429,15 +451,16 @@ static void judge_version(const struct doctor_facts *d, struct doctor_line *l)
 {
 	const char *running = d->status->version ? d->status->version : "";
 	if (!strcmp(running, TRAC_VERSION)) {
-		judge_say(l, FAULT_NONE, _("trac and tracd are of version %s"), TRAC_VERSION);
+		judge_say(l, FAULT_NONE, _("trac and tracd are both version %s"), TRAC_VERSION);
 		return;
 	}
-	judge_say(l, FAULT_PROTOCOL, _("trac is of version %s, the tracd that runs of %s"), TRAC_VERSION,
+	judge_say(l, FAULT_PROTOCOL, _("trac is version %s, but the running tracd is version %s"),
+				     TRAC_VERSION,
 		  safe(running));
 	if (d->has_unit)
 		judge_advise(l, "%ssystemctl restart tracd", d->sudo);
 	else
-		judge_advise(l, "%s", _("start tracd again"));
+		judge_advise(l, "%s", _("restart tracd"));
 }
 
 static void judge_member(const struct doctor_facts *d, struct doctor_line *l)
@@ -453,9 +476,10 @@ static void judge_member(const struct doctor_facts *d, struct doctor_line *l)
 static void advise_member(const struct doctor_facts *d, struct doctor_line *l)
 {
 	if (d->status->revoked)
-		judge_advise(l, _("ask the authority of %s"), safe(d->status->network));
+		judge_advise(l, _("contact the authority of %s"), safe(d->status->network));
 	else
-		judge_advise(l, _("%smember request -o request.txt; send request.txt to the authority"),
+		judge_advise(l, _("run %smember request -o request.txt, and send request.txt to "
+				  "the authority"),
 			     d->trac);
 }
 
@@ -465,12 +489,14 @@ static void judge_links(const struct doctor_facts *d, struct doctor_line *l)
 	char n[NUMBER_TEXT], why[SAID_ROOM];
 	const Trac__StatusReply *s = d->status;
 	if (s->links) {
-		judge_say(l, FAULT_NONE, _("linked to other nodes: %s"),
+		judge_say(l, FAULT_NONE, _("connected nodes: %s"),
 			  number_text(status_nodes(s), d->french, n));
 		return;
 	}
 	judge_say(l, FAULT_NONE, s->role == TRAC__ROLE__AUTHORITY && !s->n_dial
-		  ? _("no other node has connected yet") : _("no link to any other node now: recording goes on"));
+		  ? _("no other node has connected yet") : _("not connected to any other node at "
+							     "present. You can still record "
+							     "events"));
 	for (size_t i = 0; i < s->n_dial && !*l->todo; i++) {
 		const Trac__Dial *bad = s->dial[i];
 		if (!bad->linked && bad->why && *bad->why)
@@ -485,23 +511,27 @@ static void advise_links(const struct doctor_facts *d, struct doctor_line *l)
 	if (!d->status->members_size && d->status->role == TRAC__ROLE__AUTHORITY)
 		status_regain_members(d->home, l->todo);
 	else if (!d->status->members_size)
-		judge_advise(l, _("ask the authority or a hub for its join line, then: %sjoin LINE"), d->trac);
+		judge_advise(l, _("ask the authority or a hub for its join line, then run: %sjoin "
+				  "LINE"), d->trac);
 	else
-		judge_advise(l, _("%speers says why; ask who runs it. When it is gone for ever, the authority "
-				  "retires it: trac member revoke"), d->trac);
+		judge_advise(l, _("run %speers to see why, and contact the administrator of the "
+				  "unreachable node. If that node is gone permanently, the "
+				  "authority can remove it with trac member revoke"), d->trac);
 }
 
 /* Scripts of released versions may read this line. */
 static void judge_names(const struct doctor_facts *d, struct doctor_line *l)
 {
 	(void)d;
-	judge_say(l, FAULT_NONE, _("tracd looks up those of other nodes; trac peers says which is not found"));
+	judge_say(l, FAULT_NONE, _("tracd resolves the host names of other nodes; trac peers "
+				   "reports any that cannot be resolved"));
 }
 
 static void judge_clock(const struct doctor_facts *d, struct doctor_line *l)
 {
 	judge_say(l, FAULT_NONE, "%s", d->status->has_clock_ahead_ms ? _("the clock agrees with those of the hubs")
-		  : _("it is compared with those of the hubs when the next event is sent"));
+		  : _("the clock will be compared with those of the hubs when the next event is "
+		      "sent"));
 }
 
 static void advise_clock(const struct doctor_facts *d, struct doctor_line *l)
@@ -511,12 +541,13 @@ static void advise_clock(const struct doctor_facts *d, struct doctor_line *l)
 
 static void judge_fence(const struct doctor_facts *d, struct doctor_line *l)
 {
-	judge_say(l, FAULT_NONE, _("what was signed last is noted in %s"), d->fence);
+	judge_say(l, FAULT_NONE, _("the high-water mark (a record of the last signature) is in %s"),
+				 d->fence);
 }
 
 static void advise_fence(const struct doctor_facts *d, struct doctor_line *l)
 {
-	judge_advise(l, _("%srecover says how to go on"), d->trac);
+	judge_advise(l, _("run %srecover to see how to continue"), d->trac);
 }
 
 static void judge_hubs(const struct doctor_facts *d, struct doctor_line *l)
@@ -524,17 +555,20 @@ static void judge_hubs(const struct doctor_facts *d, struct doctor_line *l)
 	char n[NUMBER_TEXT];
 	const Trac__StatusReply *s = d->status;
 	if (s->few_hubs)
-		judge_say(l, FAULT_NONE, _("logs that fewer hubs vouch for than witness_policy asks (%u): %s"),
+		judge_say(l, FAULT_NONE, _("logs cosigned by fewer hubs than witness_policy "
+					   "requires (%u): %s"),
 			  (unsigned)s->witness_policy, number_text(s->few_hubs, d->french, n));
 	else
-		judge_say(l, FAULT_NONE, _("as many hubs vouch for the logs as witness_policy asks: %u"),
+		judge_say(l, FAULT_NONE, _("the logs are cosigned by as many hubs as "
+					   "witness_policy requires (%u)"),
 			  (unsigned)s->witness_policy);
 }
 
 static void advise_hubs(const struct doctor_facts *d, struct doctor_line *l)
 {
 	(void)d;
-	judge_advise(l, _("hubs do so when they are linked: see links; if it lasts, ask the authority"));
+	judge_advise(l, _("hubs cosign logs while they are connected, so check trac peers. If the "
+			  "problem persists, contact the authority"));
 }
 
 static void judge_disk(const struct doctor_facts *d, struct doctor_line *l)
@@ -552,17 +586,19 @@ static void judge_disk(const struct doctor_facts *d, struct doctor_line *l)
 	if (days < 0)
 		judge_say(l, FAULT_NONE, _("%s free"), free);
 	else if (days < 730)
-		judge_say(l, FAULT_NONE, _("%s free, which lasts %s days at the pace so far"), free,
+		judge_say(l, FAULT_NONE, _("%s free, enough for %s days at the current rate"), free,
 			  number_text((uint64_t)days, d->french, n));
 	else
-		judge_say(l, FAULT_NONE, _("%s free, which lasts %s years at the pace so far"), free,
+		judge_say(l, FAULT_NONE, _("%s free, enough for %s years at the current rate"),
+					 free,
 			  number_text((uint64_t)days / 365, d->french, n));
 }
 
 static void advise_program(const struct doctor_facts *d, struct doctor_line *l)
 {
 	(void)d;
-	judge_advise(l, _("does it exist, may %s run it, and does it end with 0? It is tried each minute"),
+	judge_advise(l, _("check that the alert program exists, that the user %s may run it, and "
+			  "that it exits with 0. It is retried every minute"),
 		     SERVICE_USER);
 }
 
@@ -673,8 +709,9 @@ static unsigned judge_forks(const Trac__StatusReply *s, struct doctor_line *line
 	for (; s && count < s->n_fork && count < room; count++) {
 		const char *origin = s->fork[count]->origin;
 		line[count] = (struct doctor_line){ N_("alerts"), .topic = hash_text(origin) };
-		judge_say(&line[count], FAULT_IO, _("%s was signed in two histories: it is frozen; trac "
-						    "evidence tells more"), safe(origin));
+		judge_say(&line[count], FAULT_IO, _("the log %s has forked (two different versions "
+						    "were signed) and is frozen. Run trac evidence "
+						    "for details"), safe(origin));
 	}
 	return count;
 }
@@ -684,11 +721,11 @@ static bool judge_standalone(const struct doctor_facts *d, const char *check, st
 {
 	static const char *const says[][2] = {
 		{ "member", N_("this workshop is standalone") },
-		{ "links", N_("a standalone workshop needs none") },
-		{ "names", N_("a standalone workshop looks up none") },
-		{ "clock", N_("there is no hub to compare it with") },
+		{ "links", N_("a standalone workshop needs no connections") },
+		{ "names", N_("a standalone workshop resolves no host names") },
+		{ "clock", N_("there is no hub to compare the clock with") },
 		{ "hubs", N_("no third party cosigns the events of a standalone workshop") },
-		{ "events", N_("they are only on this machine and in its backups") },
+		{ "events", N_("the events are only on this machine and in its backups") },
 	};
 	if (!d->status || !status_is_standalone(d->status))
 		return false;
@@ -763,7 +800,7 @@ static int doctor_tell(struct context *c, const struct doctor_line *line, unsign
 	}
 	if (!c->json && !c->quiet) {
 		char text[512];
-		size_t used = (size_t)snprintf(text, sizeof text, "%s", _("not seen from here:"));
+		size_t used = (size_t)snprintf(text, sizeof text, "%s", _("could not be checked:"));
 		const size_t none = used;
 		for (unsigned i = 0; i < count && used < sizeof text; i++) {
 			if (!line[i].known)
@@ -777,7 +814,8 @@ static int doctor_tell(struct context *c, const struct doctor_line *line, unsign
 	json_decref(list);
 	if (rc < 0 || !first)
 		return rc;
-	return fault_set(f, first->code, "%u of %u checks ask for something: see the lines marked !!", bad,
+	return fault_set(f, first->code, "%u of %u checks need attention: see the lines marked !!",
+					 bad,
 			 count);
 }
 
@@ -837,11 +875,16 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 
 const struct verb verb_doctor = {
 	.name = "doctor", .operands = "",
-	.summary = N_("check this node, and say what to do about what is not well"),
-	.manual = N_("Checks the home, its settings and owners, the service, links, the clock, hubs\n"
-		     "that vouch, the disk and the last backup. Run it as root: others may not see all.\n"
-		     "It exits with 0 when all is well, else with the code of the first line marked !!.\n"
-		     "With --quiet it prints only those."),
+	.summary = N_("check this node, and explain how to fix each problem"),
+	.manual = N_("Checks the data directory, settings, file owners, service, connections, "
+		     "clock, hub\n"
+		     "cosignatures, disk space and backups. Run it as root, because other users "
+		     "cannot check\n"
+		     "everything. The exit code is 0 if no problem is found, and otherwise that of "
+		     "the first\n"
+		     "line marked !!. With --quiet, only those lines are printed.\n\n"
+		     "Example:\n"
+		     "  sudo trac doctor"),
 	.json = "{\"good\": bool, \"checks\": [{\"check\", \"good\": bool or null, \"exit\": N, \"says\",\n"
 		" \"todo\": string or null}]}",
 	.run = run,

@@ -31,14 +31,17 @@ static Trac__Reply *erase_ask(struct context *c, Trac__EraseRequest *q, struct f
 static int erase_confirm(const struct arguments *a, const Trac__EraseReply *r, struct fault *f)
 {
 	if (r->n_old_hub > 0)
-		return fault_set(f, FAULT_REFUSED, "hub %s is too old to erase anything: update it first",
+		return fault_set(f, FAULT_REFUSED, "the hub %s runs a version that cannot erase "
+						   "names. Ask its administrator to upgrade it "
+						   "first",
 				 r->old_hub[0]);
 	if (given(a, "yes"))
 		return 0;
 	if (!isatty(STDIN_FILENO))
-		return fault_set(f, FAULT_USAGE, "nothing was changed: say --yes to erase it without a "
-				 "question");
-	return person_confirm(stdout, _("Erase it everywhere? There is no way back. yes or no: "), f);
+		return fault_set(f, FAULT_USAGE, "nothing was changed. To erase the name without "
+						 "confirmation, add --yes");
+	return person_confirm(stdout, _("Erase the name everywhere? This cannot be undone. yes or "
+					"no: "), f);
 }
 
 static int erase_status(struct context *c, struct fault *f)
@@ -112,7 +115,8 @@ int erase_which(struct context *c, char name[ANSWER_MAX], struct fault *f)
 	fflush(c->out);
 	if (person_answer(name, f) == 0 && *name)
 		return 0;
-	return fault_set(f, FAULT_USAGE, "which name? Type it here, or give it on standard input");
+	return fault_set(f, FAULT_USAGE, "no name was given. Type it at the prompt, or pass it on "
+					 "standard input");
 }
 
 static int run(struct context *c, const struct arguments *a, struct fault *f)
@@ -137,22 +141,35 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 }
 
 static const struct option_row option[] = {
-	{ "name", 'n', "NAME", false, N_("the name that goes, or a part of it; else it is asked for") },
-	{ "status", 's', NULL, false, N_("what was erased, and who may still have it") },
-	{ "yes", 'y', NULL, false, N_("do not ask") },
+	{ "name", 'n', "NAME", false, N_("the name to erase, or a part of it (default: ask for "
+					 "it)") },
+	{ "status", 's', NULL, false, N_("show what was erased, and which members may still have "
+					 "it") },
+	{ "yes", 'y', NULL, false, N_("do not ask for confirmation") },
 	{ NULL, 0, NULL, false, NULL },
 };
 
 const struct verb verb_erase = {
 	.name = "erase", .operands = "[REFERENCE...]",
-	.summary = N_("take the name of a person out of events that this node recorded"),
-	.manual = N_("Each event is recorded again, with an alias in the place of the name. Once a hub has\n"
-		     "confirmed that nothing else differs, every node drops the old one; all proofs hold.\n"
-		     "Without a REFERENCE it does so for all events of this node that say the name.\n"
-		     "Kept files, notes and what waits for review lose it, too. Backups, and proofs that\n"
-		     "were handed out, keep it. So that the name is not kept in the history of the shell, type\n"
-		     "it when it is asked for, or give it on standard input, with --yes. What is erased as the\n"
-		     "serial of a device or disk goes on to count: no verdict changes, also if it comes back."),
+	.summary = N_("erase a person's name from the events that this node recorded"),
+	.manual = N_("Each event is recorded again, with an alias instead of the name. Once a hub "
+		     "has confirmed\n"
+		     "that nothing else differs, every node deletes the old event. Existing proofs "
+		     "remain valid.\n"
+		     "Without a REFERENCE, all events of this node that contain the name are "
+		     "changed.\n\n"
+		     "The name is also erased from attached files, notes and items waiting for "
+		     "review. It remains\n"
+		     "in backups, and in proofs that were already handed out. If the erased text "
+		     "is the serial\n"
+		     "number of a device or disk, no verdict changes, even if that device or disk "
+		     "comes back.\n\n"
+		     "To keep the name out of the shell history, type it at the prompt, or pass it "
+		     "on standard\n"
+		     "input with --yes.\n\n"
+		     "Examples:\n"
+		     "  trac erase\n"
+		     "  trac erase --status"),
 	.json = "{\"recorded\": bool, \"texts\": [{\"reference\", \"text\", \"alias\"}], \"old\": [MEMBER],\n"
 		" \"also\": [reference], \"gone\": [reference], \"guessable\": N,\n"
 		" \"files\": [{\"sha256\", \"now\": string or null}], \"closed\": N, \"places\": N}\n"

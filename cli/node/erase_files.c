@@ -73,7 +73,7 @@ static int search_file(struct searching *s, const struct hash *h, struct buffer 
 	if (!count)
 		return 0;
 	if (!ARRAY_MORE(e->kept, e->count, e->room))
-		return fault_set(s->f, FAULT_IO, "no memory");
+		return fault_set(s->f, FAULT_IO, "out of memory");
 	if (attach_readers(e->home, h->b, note_reader, &e->readers, s->f) < 0)
 		return -1;
 	e->cut += may_cut;
@@ -108,7 +108,7 @@ static int cut_one(struct client *c, const char *name, struct kept_file *k, stru
 	int rc = attach_read(c, k->hash.b, &b, f);
 	if (rc == 0) {
 		name_cut(name, b.data, b.used, true);
-		rc = attach_bytes(c, "a kept file", (struct span){ b.data, b.used }, k->now.b, f);
+		rc = attach_bytes(c, "an attached file", (struct span){ b.data, b.used }, k->now.b, f);
 	}
 	buffer_clear(&b);
 	return rc < 0 ? -1 : attach_delete(c, k->hash.b, f);
@@ -207,7 +207,7 @@ int erase_files_search(struct erase_files *e, struct fault *f)
 	buffer_init(&e->readers, READERS_BYTES_MAX);
 	if (client_open(&s.client, e->home, f) < 0)
 		return -1;
-	progress_start(&s.progress, _("searching kept files"), e->shows);
+	progress_start(&s.progress, _("searching attached files"), e->shows);
 	if (attach_each(e->home, search_one, &s, f) < 0)
 		s.rc = -1;
 	progress_end(&s.progress);

@@ -35,25 +35,29 @@ void erase_say_plan(struct context *c, const Trac__EraseReply *r, const struct e
 		const unsigned count = count_text(r, i);
 
 		if (count > 0)
-			fprintf(c->out, _("\"%s\" becomes %s, %u times, first in %s\n"),
+			fprintf(c->out, _("\"%s\" will be replaced by %s; occurrences: %u, the "
+					  "first in %s\n"),
 				safe(r->text[i]->text), safe(r->text[i]->alias), count,
 				safe(r->text[i]->reference));
 	}
 	if (e->cut + e->places > 0)
-		wrap_format(c->out, _("It also goes from this workshop: from kept files: %u, from notes, what "
-				      "waits for review and the list of who got a device: %u\n"),
+		wrap_format(c->out, _("The name will also be erased from this workshop's attached "
+				      "files (%u), and from its notes, review items and list of "
+				      "recipients (%u).\n"),
 			    e->cut, e->places);
 	if (erase_copies_has_backup(c->home))
 		wrap_format(c->out, _("This also removes %s/%s, the backup from before the upgrade.\n"),
 			    safe(c->home), COPIES_BEFORE);
 	if (r->n_old_member > 0)
-		fputs(_("These members may run a version that cannot erase. They keep the name, and get "
-			"nothing new of this log until they are updated:"), c->out);
+		fputs(_("These members may run a version that cannot erase names. Until they "
+			"upgrade, they keep the name and receive no new events from this node:"),
+		      c->out);
 	for (size_t i = 0; i < r->n_old_member; i++)
 		fprintf(c->out, " %s%s", safe(r->old_member[i]), i + 1 < r->n_old_member ? "" : "\n");
 	if (r->guessable > 0)
-		wrap_format(c->out, _("Events from before version 0.3.0: %u. Who knows all the rest of such an "
-				      "event can find out the name from its hash, which stays.\n"),
+		wrap_format(c->out, _("Events recorded before version 0.3.0: %u. The hash of such "
+				      "an event remains, so anyone who knows the rest of the event "
+				      "could work out the name.\n"),
 			    r->guessable);
 }
 
@@ -65,17 +69,20 @@ static void say_files(struct context *c, const struct erase_files *e)
 	for (unsigned i = 0; i < e->count; i++) {
 		hex_write(hex, e->kept[i].hash.b, HASH_SIZE);
 		if (!e->kept[i].may_cut)
-			wrap_format(c->out, _("A kept PDF has the name, and goes only as a whole: trac attach "
-					      "--delete %s\n"), hex);
+			wrap_format(c->out, _("An attached PDF contains the name and cannot be "
+					      "edited. To delete it, run: trac attach --delete "
+					      "%s\n"), hex);
 	}
 	if (e->readers.used > 0)
-		wrap_format(c->out, _("Kept files with the name were shared with these members, who may have "
-				      "them: ask them for trac erase, too:%.*s\n"), (int)e->readers.used,
+		wrap_format(c->out, _("Attached files that contain the name were shared with other "
+				      "members. Ask these members to run trac erase too:%.*s\n"),
+				    (int)e->readers.used,
 			    (const char *)e->readers.data);
 	hex_write(hex, e->one_closed.b, HASH_SIZE);
 	if (e->closed > 0)
-		wrap_format(c->out, _("Kept files that cannot be searched, such as pictures: %u. Look whether "
-				      "they have it: trac attach --get %s FILE\n"), e->closed, hex);
+		wrap_format(c->out, _("Attached files that cannot be searched, such as pictures: "
+				      "%u. Check them for the name yourself, starting with: trac "
+				      "attach --get %s FILE\n"), e->closed, hex);
 }
 
 static void say_people(struct context *c, const struct erase_files *e)
@@ -87,8 +94,9 @@ static void say_people(struct context *c, const struct erase_files *e)
 	for (unsigned i = 0; i < p.count; i++) {
 		if (strcmp(p.at[i].code, PEOPLE_NOBODY) &&
 		    name_cut_text(e->name, p.at[i].name, false))
-			wrap_format(c->out, _("The address book of this workshop still has %s: trac people "
-					      "--remove %s\n"), safe(p.at[i].name), p.at[i].code);
+			wrap_format(c->out, _("The address book of this workshop still contains "
+					      "%s. To remove the entry, run: trac people --remove "
+					      "%s\n"), safe(p.at[i].name), p.at[i].code);
 	}
 	people_close(&p);
 }
@@ -101,12 +109,14 @@ static void say_member(struct context *c, const struct erase_files *e)
 	if (settings_load(&set, c->home, &ignored) < 0)
 		return;
 	if (name_cut_text(e->name, set.contact, false))
-		wrap_format(c->out, _("The contact in %s/tracd.conf has it. Change that line, then run trac "
-				      "reload: pages and new proofs have the new one, others get it with the "
-				      "next event of this node.\n"), safe(c->home));
+		wrap_format(c->out, _("The setting contact in %s/tracd.conf contains the name. "
+				      "Change that line, then run trac reload. Pages and new "
+				      "certificates use the new contact at once, and other nodes "
+				      "receive it with this node's next event.\n"), safe(c->home));
 	if (name_cut_text(e->name, set.title, false))
-		wrap_format(c->out, "%s\n", _("The title of this member has it, and keeps it: the list of "
-						"members cannot lose a line, as each proof rests on all of it."));
+		wrap_format(c->out, "%s\n", _("The title of this member contains the name. It "
+					      "cannot be erased from the member log, because every "
+					      "proof depends on that whole log."));
 }
 
 static void print_list(struct context *c, const char *words, const json_t *list)
@@ -129,9 +139,10 @@ void erase_say_left(struct context *c, const struct erase_files *e, const struct
 	if (copies_has_damaged(c->home))
 		wrap_format(c->out, _("The damaged files in %s/%s may still contain the name. Delete them "
 				      "when you no longer need them.\n"), safe(c->home), COPIES_DAMAGED);
-	print_list(c, _("Not done yet: other members have recorded the same name. Ask them to erase it, too, "
-			"as you did:"), a->also);
-	print_list(c, _("These events keep the name, as nobody can add to their logs any more:"), a->gone);
+	print_list(c, _("Other members have recorded the same name, and only they can erase it. "
+			"Ask the authors of these events to run trac erase too:"), a->also);
+	print_list(c, _("The name cannot be erased from these events, because their logs are "
+			"closed:"), a->gone);
 }
 
 void erase_say_done(struct context *c, const Trac__EraseReply *r, const struct erase_files *e,
@@ -141,9 +152,11 @@ void erase_say_done(struct context *c, const Trac__EraseReply *r, const struct e
 		wrap_format(c->out, "%s\n", _("The events no longer contain the name. Older backups still "
 					      "do: trac doctor lists them."));
 	else if (r->recorded)
-		wrap_format(c->out, "%s\n", _("Recorded without the name. All nodes that are linked erase it "
-					      "within seconds, and from their files within a day. "
-					      "Older backups have it still: trac doctor names them tomorrow."));
+		wrap_format(c->out, "%s\n", _("The events were recorded again without the name. "
+					      "Connected nodes erase it within seconds, and remove "
+					      "it from their files within a day. Older backups "
+					      "still contain it: trac doctor will list them "
+					      "tomorrow."));
 	erase_say_left(c, e, a);
 }
 
@@ -204,21 +217,24 @@ static void print_holders(struct context *c, const Trac__EraseReply *r)
 {
 	char day[TIME_TEXT];
 	if (r->waits_for_hub > 0)
-		fprintf(c->out, _("Waiting until a hub confirms it: %u events\n"), r->waits_for_hub);
+		fprintf(c->out, _("Events waiting for a hub to confirm the erasure: %u\n"),
+				r->waits_for_hub);
 	if (r->erased == 0) {
-		fputs(_("No event of this node was emptied.\n"), c->out);
+		fputs(_("No event of this node has been redacted.\n"), c->out);
 		return;
 	}
-	fprintf(c->out, _("Emptied: %u events\n"), r->erased);
+	fprintf(c->out, _("Redacted events: %u\n"), r->erased);
 	if (r->n_holder == 0)
-		fputs(_("All members have said that their files no longer have them.\n"), c->out);
+		fputs(_("All members have confirmed that the erased data are gone from their "
+			"files.\n"), c->out);
 	else
-		fputs(_("These members have not said yet that their files no longer have them:\n"), c->out);
+		fputs(_("These members have not yet confirmed that the erased data are gone from "
+			"their files:\n"), c->out);
 	for (size_t i = 0; i < r->n_holder; i++) {
 		const Trac__Holder *h = r->holder[i];
 
 		if (h->has_last_ms)
-			fprintf(c->out, _("  %s, last heard of on %s\n"), safe(h->member),
+			fprintf(c->out, _("  %s, last seen on %s\n"), safe(h->member),
 				date_text(h->last_ms, 0, c->french, day));
 		else
 			fprintf(c->out, _("  %s, which has recorded nothing yet\n"), safe(h->member));
@@ -241,7 +257,8 @@ int erase_say_status(struct context *c, const Trac__EraseReply *r, struct fault 
 		return json_print(c->out, holders_json(r, also), f);
 	print_holders(c, r);
 	for (size_t i = 0; i < json_array_size(also); i++)
-		fprintf(c->out, _("%s still has a name that was erased here: ask its author for trac erase\n"),
+		fprintf(c->out, _("The event %s still contains a name that was erased here. Ask "
+				  "its author to run trac erase.\n"),
 			safe(json_string_value(json_array_get(also, i))));
 	json_decref(also);
 	return 0;

@@ -48,7 +48,8 @@ static int plan_role(struct plan *p, const char *word, struct fault *f)
 	const int role = p->standalone ? TRAC__ROLE__WORKSHOP
 		: word_value(&trac__role__descriptor, word);
 	if (role <= 0)
-		return fault_set(f, FAULT_USAGE, "\"%s\": a node is standalone, a workshop, a hub or an authority",
+		return fault_set(f, FAULT_USAGE, "unknown type of node \"%s\". Choose standalone, "
+						 "workshop, hub or authority",
 				 safe(word));
 	p->home.self.role = (unsigned)role;
 	return 0;
@@ -57,8 +58,9 @@ static int plan_role(struct plan *p, const char *word, struct fault *f)
 static int take_network(struct plan *p, const char *name, struct fault *f)
 {
 	if (!network_name_is_valid(name))
-		return fault_set(f, FAULT_USAGE, "\"%s\" is no network name: lower-case labels "
-				 "joined by dots, 1 to %d characters", safe(name), NETWORK_MAX);
+		return fault_set(f, FAULT_USAGE, "\"%s\" is not a valid network name. Use "
+						 "lower-case words joined by dots, 1 to %d "
+						 "characters in all", safe(name), NETWORK_MAX);
 	if (is_standalone(name))
 		return fault_set(f, FAULT_USAGE, "a network name that ends in .standalone is reserved "
 				 "for standalone workshops: choose another");
@@ -71,8 +73,9 @@ static int read_authority(struct plan *p, const char *key, struct fault *f)
 	if (access(key, F_OK) == 0)
 		return authority_read(key, &p->authority, p->home.network, f);
 	if (!strchr(key, '+'))      /* a key is NAME+ID+BASE64 */
-		return fault_set(f, FAULT_INPUT, "--authority %.200s: there is no such file, and it is no "
-				 "key: give the authority's whole line, or a file with it", safe(key));
+		return fault_set(f, FAULT_INPUT, "--authority %.200s is neither an existing file "
+						 "nor a key. Give the authority's whole key, or a "
+						 "file that contains it", safe(key));
 	return authority_parse(key, &p->authority, p->home.network, f);
 }
 
@@ -102,8 +105,8 @@ static int take_standalone_name(struct plan *p, const char *name, struct fault *
 	size -= size > 0 && plain[size - 1] == '-';
 	plain[size] = '\0';
 	if (!member_name_is_valid(plain))
-		return fault_set(f, FAULT_USAGE, "\"%s\" gives no short name: use some of the letters "
-				 "a to z, or digits", safe(name));
+		return fault_set(f, FAULT_USAGE, "cannot derive a short name from \"%s\". Include "
+						 "some letters from a to z, or digits", safe(name));
 	memcpy(p->home.self.name, plain, size + 1);
 	snprintf(p->home.network, sizeof p->home.network, "%.*s" STANDALONE_SUFFIX,
 		 (int)STANDALONE_NAME_MAX, plain);
@@ -115,8 +118,10 @@ static int take_name(struct plan *p, const char *name, struct fault *f)
 	if (p->standalone)
 		return take_standalone_name(p, name, f);
 	if (!member_name_is_valid(name))
-		return fault_set(f, FAULT_USAGE, "--name %s: a member name is 1 to %d of a-z 0-9 "
-				 "and single inner hyphens, and not \"members\"", safe(name),
+		return fault_set(f, FAULT_USAGE, "invalid --name %s. A member name has 1 to %d "
+						 "characters: a-z, 0-9, and single hyphens between "
+						 "them. The name \"members\" is reserved",
+						 safe(name),
 				 MEMBER_NAME_MAX);
 	snprintf(p->home.self.name, sizeof p->home.self.name, "%s", name);
 	return 0;
@@ -126,8 +131,8 @@ static int take_text(char *to, size_t most, const char *text, const char *option
 {
 	size_t size = strlen(text);
 	if (size > most || !text_is_clean(text, size))
-		return fault_set(f, FAULT_USAGE, "--%s is longer than %zu bytes or holds control "
-				 "characters", option, most);
+		return fault_set(f, FAULT_USAGE, "--%s is longer than %zu bytes or contains "
+						 "control characters", option, most);
 	memcpy(to, text, size + 1);
 	return 0;
 }
@@ -191,7 +196,7 @@ int plan_peer(struct plan *p, const char *text, struct fault *f)
 	if (join_line_check(line, f) < 0)
 		return -1;
 	if (p->peer_count == DIALS_MAX)
-		return fault_set(f, FAULT_USAGE, "more than %d peers: at most so many are dialled",
+		return fault_set(f, FAULT_USAGE, "too many peers: a node connects to at most %d",
 				 DIALS_MAX);
 	snprintf(p->peer[p->peer_count++], sizeof p->peer[0], "%.*s", JOIN_MAX, line);
 	return 0;
@@ -255,10 +260,12 @@ static int plan_given(struct plan *p, const struct arguments *a, struct fault *f
 	if (m->role && given(a, founds ? "authority" : "network")) {
 		/* what names the network of the other kind of node was given */
 		return founds
-			? fault_set(f, FAULT_USAGE, "an authority founds a network and makes its own key: leave out "
-				    "--authority, and name the network with --network")
-			: fault_set(f, FAULT_USAGE, "the authority's key names the network that a hub or workshop "
-				    "joins: leave out --network, and give the key with --authority");
+			? fault_set(f, FAULT_USAGE, "an authority creates its own network and key. "
+						    "Omit --authority, and name the network with "
+						    "--network")
+			: fault_set(f, FAULT_USAGE, "a hub or workshop gets the name of its "
+						    "network from the authority's key. Omit "
+						    "--network, and give the key with --authority");
 	}
 	for (const struct part *part = plan_part; part->option; part++) {
 		for (unsigned i = 0; (text = given_at(a, part->option, i)); i++) {
@@ -277,21 +284,26 @@ static int plan_is_whole(const struct plan *p, struct fault *f)
 {
 	const struct member *m = &p->home.self;
 	if (!m->role)
-		return fault_set(f, FAULT_USAGE, "usage: trac init standalone|workshop|hub|authority: the word "
-				 "that says what the node is was not given; see trac init --help");
+		return fault_set(f, FAULT_USAGE, "the type of node is missing. Use trac init "
+						 "standalone|workshop|hub|authority, or see trac "
+						 "init --help");
 	if (p->standalone && (!m->name[0] || !m->commune[0]))
 		return fault_set(f, FAULT_USAGE, "a standalone workshop needs its name and its commune: "
 				 "trac init standalone --name NAME --commune INSEE");
 	if (!p->home.network[0]) {
 		return (m->role == TRAC__ROLE__AUTHORITY)
-			? fault_set(f, FAULT_USAGE, "an authority founds a network: give it a "
-				    "name with --network, for example fne.example")
-			: fault_set(f, FAULT_USAGE, "a hub or workshop joins a network: give the "
-				    "authority's public key with --authority");
+			? fault_set(f, FAULT_USAGE, "an authority needs a name for its network. "
+						    "Give it with --network, for example "
+						    "fne.example")
+			: fault_set(f, FAULT_USAGE, "a hub or workshop needs the public key of its "
+						    "network's authority. Give it with "
+						    "--authority");
 	}
 	if (!m->name[0])
-		return fault_set(f, FAULT_USAGE, "--name is missing: a member name is 1 to %d of a-z 0-9 "
-				 "and single inner hyphens, and not \"members\"", MEMBER_NAME_MAX);
+		return fault_set(f, FAULT_USAGE, "--name is missing. A member name has 1 to %d "
+						 "characters: a-z, 0-9, and single hyphens between "
+						 "them. The name \"members\" is reserved",
+						 MEMBER_NAME_MAX);
 	return 0;
 }
 
@@ -389,23 +401,24 @@ static void propose_name(const struct plan *p, char out[ANSWER_MAX])
 }
 
 static const struct question questions[] = {
-	{ NULL, N_("What is this node? standalone, or in a network: workshop, hub or authority"), TO_ALL,
+	{ NULL, N_("Type of node: standalone, or in a network: workshop, hub or authority"), TO_ALL,
 	  true, propose_role },
 	{ "name", N_("The name of your workshop, for example Envie Strasbourg"), TO_STANDALONE, true,
 	  NULL },
 	{ "commune", N_("The INSEE code of its commune (not the postal code)"), TO_STANDALONE, true,
 	  NULL },
-	{ "network", N_("The network that it founds, for example fne.example"), TO(AUTHORITY), true,
+	{ "network", N_("The name of the new network, for example fne.example"),
+		     TO(AUTHORITY), true,
 	  NULL },
-	{ "authority", N_("The authority's key, NETWORK/members+..., or a file with it"),
+	{ "authority", N_("The authority's key (NETWORK/members+...), or a file that contains it"),
 	  TO(HUB) | TO(WORKSHOP), true, NULL },
-	{ "peer", N_("The join line of a node that runs already, KEY@HOST:PORT (Enter: not known yet)"),
+	{ "peer", N_("The join line of a running node, KEY@HOST:PORT (Enter: not known yet)"),
 	  TO(HUB) | TO(WORKSHOP), false, NULL },
-	{ "title", N_("The name that people read, for example Envie Strasbourg"), TO_ALL, false, NULL },
+	{ "title", N_("The display name, for example Envie Strasbourg"), TO_ALL, false, NULL },
 	{ "name", N_("The short name in the network, which never changes"), TO_ALL, true,
 	  propose_name },
 	{ "commune", N_("The INSEE code of its commune (not the postal code)"), TO_ALL, false, NULL },
-	{ "address", N_("Where others reach it, HOST:PORT (Enter: nowhere, it only dials out)"),
+	{ "address", N_("The address where other nodes connect to it, HOST:PORT (Enter: none)"),
 	  TO(AUTHORITY) | TO(HUB), false, NULL },
 };
 
@@ -428,7 +441,9 @@ static int ask_ask(struct plan *p, struct context *c, const struct question *q, 
 		fprintf(c->out, *proposal ? "%s [%s]%s" : "%s%s%s", _(q->text), proposal, _(": "));
 		fflush(c->out);
 		if (person_answer(answer, f) < 0)
-			return fault_set(f, FAULT_USAGE, "the answers ended early: nothing was made");
+			return fault_set(f, FAULT_USAGE,
+				"the input ended before all questions were answered. Nothing was "
+				"created");
 		const char *text = *answer ? answer : proposal;
 		char words[FAULT_TEXT_MAX];
 		if (!*text && !q->needed)
@@ -484,7 +499,7 @@ static void say_commune(const struct context *c, const char *code,
 	if (*named->name)
 		snprintf(text, sizeof text, _("%s is the INSEE code of %s."), code, named->name);
 	else
-		snprintf(text, sizeof text, _("No commune of today has the INSEE code %s."), code);
+		snprintf(text, sizeof text, _("No current commune has the INSEE code %s."), code);
 	said_print(c->out, "", text);
 	if (!*named->postal_code || !strcmp(named->postal_code, code))
 		return;
@@ -509,12 +524,15 @@ static int confirm_commune(struct plan *p, struct context *c, bool asks, struct 
 						     !strcmp(named.postal_code, code));
 		if (!asks || !person_is_there(c->out) || (p->standalone && is_sure))
 			return 0;
-		snprintf(ask, sizeof ask, _("Is the node in %s? yes, or the INSEE code of its commune: "),
+		snprintf(ask, sizeof ask, _("Is the node in %s? Type yes, or the INSEE code of its "
+					    "commune: "),
 			 *named.name ? named.name : code);
 		fputs(ask, c->out);
 		fflush(c->out);
 		if (person_answer(answer, f) < 0)
-			return fault_set(f, FAULT_USAGE, "the answers ended early: nothing was made");
+			return fault_set(f, FAULT_USAGE,
+				"the input ended before all questions were answered. Nothing was "
+				"created");
 		if (value_yes("", answer, &yes, f) == 0 && yes)
 			return 0;
 		/* a no alone is asked for the code */
@@ -581,10 +599,11 @@ static int make_folder(struct making *k, const char *name, struct fault *f)
 	if (mkdir(path, 0700) == 0)
 		k->made_count++;
 	else if (errno == EACCES && home_is_service(k->home) && geteuid() != 0)
-		return fault_set(f, FAULT_REFUSED, "%s: only root makes the service's node: sudo trac "
-				 "init, or name a folder of yours with --home", k->home);
+		return fault_set(f, FAULT_REFUSED, "only root can create a node in %s. Run sudo "
+						   "trac init, or choose a directory of your own "
+						   "with --home", k->home);
 	else if (errno != EEXIST || !k->resumes)
-		return fault_set(f, FAULT_IO, "%s: cannot be made: %s", path, strerror(errno));
+		return fault_set(f, FAULT_IO, "%s: cannot be created: %s", path, strerror(errno));
 	return 0;
 }
 
@@ -597,8 +616,9 @@ static int make_key(struct making *k, const char *name, const uint8_t key[32], s
 			return -1;
 		bool same = !memcmp(there, key, sizeof there);
 		explicit_bzero(there, sizeof there);
-		return same ? 0 : fault_set(f, FAULT_REFUSED, "%s: another key is there already: no key "
-					    "is ever overwritten", path);
+		return same ? 0 : fault_set(f, FAULT_REFUSED,
+			"%s already contains a different key, and keys are never overwritten",
+			path);
 	}
 	if (keyfile_create(path, key, f) < 0)
 		return -1;
@@ -628,9 +648,10 @@ static int refuse_fat(struct making *k, struct fault *f)
 		return 0;
 	const bool kept = lstat(path, &s) == 0 && (s.st_mode & 0777) == 0600;
 	unlink(path);
-	return kept ? 0 : fault_set(f, FAULT_REFUSED, "%s: this file system keeps no sockets or no "
-				    "rights, which a node needs (is it a USB stick in FAT or exFAT?): "
-				    "choose a folder on the disk of this machine", k->home);
+	return kept ? 0 : fault_set(f, FAULT_REFUSED,
+		"the file system of %s does not support sockets or file permissions, which a node "
+		"needs (is it a USB drive in FAT or exFAT?). Choose a directory on this machine's "
+		"own disk", k->home);
 }
 
 /* --- the home --- */
@@ -655,14 +676,15 @@ static int service_folder(const char *path, const struct passwd *user, struct fa
 {
 	struct stat s;
 	if (mkdir(path, 0750) < 0 && errno != EEXIST)
-		return fault_set(f, FAULT_IO, "%s: cannot be made: %s", path, strerror(errno));
+		return fault_set(f, FAULT_IO, "%s: cannot be created: %s", path, strerror(errno));
 	if (lstat(path, &s) < 0 || !S_ISDIR(s.st_mode))
-		return fault_set(f, FAULT_REFUSED, "%s: is no folder", path);
+		return fault_set(f, FAULT_REFUSED, "%s is not a directory", path);
 	if (s.st_uid != 0)
 		return 0;
 	if (lchown(path, user->pw_uid, user->pw_gid) == 0 && chmod(path, 0750) == 0)
 		return 0;
-	return fault_set(f, FAULT_IO, "%s: cannot be given to %s: %s", path, user->pw_name,
+	return fault_set(f, FAULT_IO, "cannot change the owner of %s to %s: %s",
+				      path, user->pw_name,
 			 strerror(errno));
 }
 
@@ -672,9 +694,10 @@ static int service_prepare(const struct making *k, struct fault *f)
 		return 0;
 	const struct passwd *user = getpwnam(SERVICE_USER);
 	if (!user)
-		return fault_set(f, FAULT_CONFIG, "%s belongs to the user " SERVICE_USER " of the installed "
-				 "service, who is missing: install the package tracd, or name another "
-				 "folder with --home", k->home);
+		return fault_set(f, FAULT_CONFIG, "%s must belong to the user " SERVICE_USER ", "
+						  "which does not exist. Install the package "
+						  "tracd, or choose another directory with --home",
+						  k->home);
 	return service_folder(SERVICE_HOME, user, f) < 0 ? -1
 		: service_folder(SERVICE_HOME ".fence", user, f);
 }
@@ -688,11 +711,13 @@ static int refuse_used(struct making *k, bool unfinished, struct fault *f)
 		if (!path || lstat(path, &s) < 0)
 			continue;
 		if (unfinished)
-			return fault_set(f, FAULT_REFUSED, "%s: is there already, from making a home "
-					 "that was interrupted: move %s away, then begin again",
+			return fault_set(f, FAULT_REFUSED,
+				"%s already exists, left by an interrupted trac init. Move %s "
+				"away, then run the command again",
 					 path, k->home);
-		return fault_set(f, FAULT_REFUSED, "%s: is there already: %s is a node's "
-				 "home, and is never overwritten", path, k->home);
+		return fault_set(f, FAULT_REFUSED, "%s already exists: %s is the data directory of "
+						   "a node, and is never overwritten",
+						   path, k->home);
 	}
 	return 0;
 }
@@ -710,16 +735,16 @@ static int home_prepare(struct making *k, struct fault *f)
 	if (lstat(k->home, &s) < 0)
 		return make_folder(k, "", f);
 	if (!S_ISDIR(s.st_mode))
-		return fault_set(f, FAULT_REFUSED, "%s: is no folder", k->home);
+		return fault_set(f, FAULT_REFUSED, "%s is not a directory", k->home);
 	if (s.st_mode & S_IWOTH)
-		return fault_set(f, FAULT_REFUSED, "%s: everybody may write there: chmod 700 %s",
+		return fault_set(f, FAULT_REFUSED, "%s is writable by all users. Run: chmod 700 %s",
 				 k->home, k->home);
 	const bool unfinished = is_unfinished(k);
 	k->resumes = unfinished && k->restores;
 	if (!k->resumes && refuse_used(k, unfinished, f) < 0)
 		return -1;
 	if (geteuid() == 0 && s.st_uid != 0 && (setegid(s.st_gid) < 0 || seteuid(s.st_uid) < 0))
-		return fault_set(f, FAULT_IO, "cannot become the owner of %s: %s", k->home,
+		return fault_set(f, FAULT_IO, "cannot switch to the user that owns %s: %s", k->home,
 				 strerror(errno));
 	return 0;
 }
@@ -749,7 +774,7 @@ static int plan_make(struct plan *p, const char *home, bool restores, struct fau
 	struct buffer vkey, conf;
 	struct making *k = calloc(1, sizeof *k);
 	if (!k)
-		return fault_set(f, FAULT_IO, "no memory");
+		return fault_set(f, FAULT_IO, "out of memory");
 	k->plan = p;
 	k->home = home;
 	k->restores = restores;
@@ -801,17 +826,19 @@ static int seal_to(const struct plan *p, const char *home, const char *folder, c
 	struct owner was;
 	if (!realpath(folder, whole) || !home_path(whole, p->home.self.name, place) ||
 	    !home_path(place, SEALED_KEYS, path))
-		return fault_set(f, FAULT_INPUT, "%s: there is no such folder: is the disk mounted?", safe(folder));
+		return fault_set(f, FAULT_INPUT, "the directory %s does not exist. Check that the "
+						 "disk is mounted", safe(folder));
 	if (saved_together(home, whole))
-		return fault_set(f, FAULT_INPUT, "%s is on the disk of this node, and is lost with it: name a "
-				 "folder of another disk", safe(whole));
+		return fault_set(f, FAULT_INPUT, "%s is on the same disk as this node, and would "
+						 "be lost with it. Choose a directory on another "
+						 "disk", safe(whole));
 	if (passphrase_get(NULL, true, passphrase, f) < 0)
 		return -1;
 	int rc = sealed_keys_make(home, passphrase, &sealed, f);
 	explicit_bzero(passphrase, sizeof passphrase);
 	owner_enter(&was, place);
 	if (rc == 0 && mkdir(place, 0700) < 0 && errno != EEXIST)
-		rc = fault_set(f, FAULT_IO, "%s: cannot be made: %s", place, strerror(errno));
+		rc = fault_set(f, FAULT_IO, "%s: cannot be created: %s", place, strerror(errno));
 	if (rc == 0)
 		rc = file_write(path, (struct span){ (uint8_t *)sealed.bytes, sealed.size }, 0600,
 				FILE_KEEP, f);
@@ -830,10 +857,11 @@ static void offer_seal(struct context *c, const struct plan *p)
 	/* home_prepare() went on as the owner of the home, who may not write to a stick */
 	if (getuid() == 0 && (seteuid(0) < 0 || setegid(0) < 0))
 		return;
-	said_print(c->out, "", _("If the disk of this node is lost, the node can only go on with its keys. Seal "
-				 "them now, with a passphrase, onto a USB stick or another disk."));
+	said_print(c->out, "", _("If its disk is lost, this node can be restored only with its "
+				 "keys. Save a copy of them now, encrypted with a passphrase, on a "
+				 "USB drive or another disk."));
 	for (;;) {
-		fputs(_("Folder of that disk, for example /media/usb (Enter: later): "), c->out);
+		fputs(_("Directory on that disk, for example /media/usb (Enter: later): "), c->out);
 		fflush(c->out);
 		if (person_answer(folder, &f) < 0 || !*folder)
 			return;
@@ -842,7 +870,8 @@ static void offer_seal(struct context *c, const struct plan *p)
 		fprintf(c->out, "  %s\n", lang_fault(&f, text));
 	}
 	home_note_saved(c->home, "last-keys", place);
-	fprintf(c->out, _("sealed in %s; keep the passphrase elsewhere\n"), safe(place));
+	fprintf(c->out, _("The encrypted keys are in %s. Keep the passphrase elsewhere.\n"),
+			safe(place));
 }
 
 /* --- the verb --- */
@@ -856,7 +885,8 @@ static void print_standalone(struct context *c, const struct plan *p, bool start
 	if (c->quiet)
 		return;
 	if (!started)
-		fprintf(c->out, _("next: start it with: %s\n"), home_start_command(c->home, start));
+		fprintf(c->out, _("To start the node, run: %s\n"),
+				home_start_command(c->home, start));
 	if (home_has_unit(c->home))
 		wrap_format(c->out, "%s\n", _("To open the app, choose \"Workshop (trac)\" in the desktop "
 					      "menu, or run: trac web"));
@@ -882,17 +912,18 @@ static int print_made(struct context *c, const struct plan *p, bool restored, bo
 		print_standalone(c, p, started);
 		return 0;
 	}
-	fprintf(c->out, _("network    %s\nmember     %s\nhome       %s\n"), p->home.network,
+	fprintf(c->out, _("network    %s\nmember     %s\ndirectory  %s\n"), p->home.network,
 		m->name, c->home);
 	fprintf(c->out, _("authority  %s\n"), p->vkey);
-	fprintf(c->out, _("join       %s\n"), *join ? join : _("none: this node only dials out"));
+	fprintf(c->out, _("join       %s\n"), *join ? join : _("none: this node accepts no "
+							       "incoming connections"));
 	if (*p->public_url)
 		wrap_format(c->out, _("For the public pages, have a web server forward %s to http://%s (see man "
 				      "tracd).\n"), p->public_url, DEFAULT_HTTP_PUBLIC);
 	if (!c->quiet) {
 		char start[COMMAND_MAX], trac[COMMAND_MAX];
 		if (!started)
-			fprintf(c->out, _("next: start it with: %s\n"),
+			fprintf(c->out, _("To start the node, run: %s\n"),
 				home_start_command(c->home, start));
 		if (!restored) {
 			if (p->home.self.role == TRAC__ROLE__AUTHORITY)
@@ -900,12 +931,14 @@ static int print_made(struct context *c, const struct plan *p, bool restored, bo
 					home_trac_command(c->home, trac));
 			else
 				fprintf(c->out,
-					_("then: %smember request -o request.txt\n"
-					  "and send request.txt to the authority, which runs: trac member admit "
-					  "request.txt\n"),
+					_("To request admission, run: %smember request -o "
+					  "request.txt\n"
+					  "Send request.txt to the authority, which runs: trac "
+					  "member admit request.txt\n"),
 					home_trac_command(c->home, trac));
 			if (p->home.self.role == TRAC__ROLE__WORKSHOP && p->peer_count == 0)
-				fprintf(c->out, _("without a network, a USB stick carries the request: %ssync DIR\n"),
+				fprintf(c->out, _("Without a network connection, send the request "
+						  "by USB drive: %ssync DIR\n"),
 					home_trac_command(c->home, trac));
 		}
 	}
@@ -921,13 +954,14 @@ static struct plan *plan_create(const char *home, bool restores, struct fault *f
 	if (!restores && (s == HOME_ABSENT || s == HOME_EMPTY) && home_check_gone(home, f) < 0)
 		return NULL;
 	if (strlen(home) > most) {
-		fault_set(f, FAULT_USAGE, "%s: a home's path has at most %zu bytes, this one "
-			  "has %zu: choose a shorter one", home, most, strlen(home));
+		fault_set(f, FAULT_USAGE, "%s: the path of a data directory may have at most %zu "
+					  "bytes, and this one has %zu. Choose a shorter one",
+					  home, most, strlen(home));
 		return NULL;
 	}
 	struct plan *p = calloc(1, sizeof *p);
 	if (!p)
-		fault_set(f, FAULT_IO, "no memory");
+		fault_set(f, FAULT_IO, "out of memory");
 	return p;
 }
 
@@ -1008,9 +1042,10 @@ static int join_network(struct plan *p, struct context *c, bool yes, struct faul
 {
 	const struct member *m = &p->home.self;
 	if (m->role != TRAC__ROLE__WORKSHOP || *p->listen || m->address_count)
-		return fault_set(f, FAULT_REFUSED, "%s is the home of a standalone workshop, which can only "
-				 "join a network as a workshop that dials out. Set up a hub or an "
-				 "authority on another machine", c->home);
+		return fault_set(f, FAULT_REFUSED, "%s holds a standalone workshop, which can join "
+						   "a network only as a workshop without incoming "
+						   "connections. Set up a hub or an authority on "
+						   "another machine", c->home);
 	if (plan_from_home(p, c->home, f) < 0 || plan_is_whole(p, f) < 0)
 		return -1;
 	return standalone_join(c, p, yes, f) < 0 ? -1 : update_settings(p, c->home, f);
@@ -1032,8 +1067,9 @@ static int convert_home(struct plan *p, struct context *c, const struct argument
 	if (plan_given(p, a, f) < 0)
 		return -1;
 	if (!p->home.self.role || (p->standalone && state == STANDALONE_ALONE))
-		return fault_set(f, FAULT_REFUSED, "%s is the home of a node already, and is never "
-				 "overwritten. To see its state, run: %.200sstatus", c->home,
+		return fault_set(f, FAULT_REFUSED, "%s already holds a node, and is never "
+						   "overwritten. To see its state, run: "
+						   "%.200sstatus", c->home,
 				 home_trac_command(c->home, trac));
 	if (p->standalone) {
 		*p->home.self.name = '\0';
@@ -1106,26 +1142,38 @@ int init_member_undo(struct context *c, struct fault *f)
 }
 
 static const struct option_row option[] = {
-	{ "network", 0, "NAME", false, N_("authority: the network it founds, fne.example") },
+	{ "network", 0, "NAME", false, N_("for an authority: the name of the new network, such as "
+					  "fne.example") },
 	INIT_OPTIONS,
-	{ "public-url", 0, "URL", false, N_("serve public pages, for this address on the web") },
-	{ "yes", 'y', NULL, false, N_("do not ask") },
+	{ "public-url", 0, "URL", false, N_("serve public pages, which visitors reach at this "
+					    "address") },
+	{ "yes", 'y', NULL, false, N_("do not ask for confirmation") },
 	{ NULL, 0, NULL, false, NULL },
 };
 
 const struct verb verb_init = {
 	.name = "init", .operands = "[standalone|workshop|hub|authority]",
-	.summary = N_("make a node: its folder, keys and settings"),
-	.manual = N_("Makes the folder named by --home with mode 0700: tracd.conf, authority.vkey,\n"
-		     "keys/ and store/. Never overwrites. Secret keys stay in keys/, mode 0600.\n"
-		     "Without --home root makes the node of the installed service, which belongs to the\n"
-		     "user tracd. In a terminal it asks for what the options leave out, and for another disk\n"
-		     "onto which it seals the keys, so that a lost disk does not end the node.\n"
-		     "\n"
-		     "A standalone workshop needs no network, only --name and --commune. For it, and in\n"
-		     "a terminal for any node, root also starts the installed service and gives the user\n"
-		     "of sudo access. In a standalone home, trac init workshop joins a network with the\n"
-		     "whole history. Until the node is admitted, trac init standalone undoes that."),
+	.summary = N_("create a node, with its data directory, keys and settings"),
+	.manual = N_("Creates the data directory given by --home (mode 0700), with tracd.conf, "
+		     "authority.vkey,\n"
+		     "store/, and the secret keys in keys/. An existing node is never overwritten. "
+		     "Without\n"
+		     "--home, root creates the node of the installed service, which belongs to the "
+		     "user tracd.\n"
+		     "In a terminal, the command asks for missing options, and offers to save an "
+		     "encrypted copy\n"
+		     "of the keys on another disk.\n\n"
+		     "A standalone workshop needs no network, only --name and --commune. When root "
+		     "creates one,\n"
+		     "or creates any node in a terminal, the command also starts the installed "
+		     "service and gives\n"
+		     "access to the user who ran sudo. On a standalone node, trac init workshop "
+		     "joins a network\n"
+		     "with the whole history. Until the node is admitted, trac init standalone "
+		     "undoes that.\n\n"
+		     "Examples:\n"
+		     "  sudo trac init\n"
+		     "  sudo trac init standalone --name \"Envie Strasbourg\" --commune 67482"),
 	.json = "{\"home\", \"network\", \"member\", \"authority_vkey\", \"sign_vkey\",\n"
 		" \"join_address\": string or null}",
 	.option = option, .least = 0, .most = 1, .run = init_home,

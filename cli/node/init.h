@@ -62,14 +62,20 @@ int init_member_undo(struct context *c, struct fault *f);
 
 /* Options that say who a node is, also one that comes back. */
 #define INIT_OPTIONS \
-	{ "authority", 0, "VKEY", false, N_("hub, workshop: the authority's key, or a file with it") }, \
-	{ "name", 0, "NAME", false, N_("the member's short name: envie-strasbourg") }, \
-	{ "title", 0, "TEXT", false, N_("the name that people read") }, \
-	{ "structure", 0, "ID", false, N_("SIRET or RNA") }, \
-	{ "commune", 0, "INSEE", false, N_("INSEE code of the seat") }, \
-	{ "listen", 0, "HOST:PORT", false, N_("accept links here; else the node only dials out") }, \
-	{ "address", 0, "HOST:PORT", false, N_("where others reach it, when not as --listen says") }, \
-	{ "http", 0, "HOST:PORT", false, N_("health, metrics and the logs; 127.0.0.1:0 picks a port") }, \
-	{ "peer", 0, "KEYHEX@HOST:PORT", true, N_("dial this node: its join address; repeatable") }
+	{ "authority", 0, "VKEY", false, N_("for a hub or workshop: the authority's key, or a file " \
+					    "that contains it") }, \
+	{ "name", 0, "NAME", false, N_("the member's permanent short name, such as " \
+				       "envie-strasbourg") }, \
+	{ "title", 0, "TEXT", false, N_("the display name, such as \"Envie Strasbourg\"") }, \
+	{ "structure", 0, "ID", false, N_("the SIRET or RNA number of the organisation") }, \
+	{ "commune", 0, "INSEE", false, N_("the INSEE code of the member's commune") }, \
+	{ "listen", 0, "HOST:PORT", false, N_("accept connections at this address (default: " \
+					      "outgoing only)") }, \
+	{ "address", 0, "HOST:PORT", false, N_("the address that other nodes connect to, if it " \
+					       "differs from --listen") }, \
+	{ "http", 0, "HOST:PORT", false, N_("serve health checks, metrics and logs here; port 0 " \
+					    "picks a free port") }, \
+	{ "peer", 0, "KEYHEX@HOST:PORT", true, N_("connect to the node with this join line; may be " \
+						  "repeated") }
 
 #endif

@@ -149,8 +149,8 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 
 static const struct option_row option[] = {
 	{ "hub", 0, NULL, false, N_("invite a hub instead of a workshop (authority only)") },
-	{ "title", 0, "TEXT", false, N_("the name that people read") },
-	{ "commune", 0, "INSEE", false, N_("INSEE code of the seat") },
+	{ "title", 0, "TEXT", false, N_("the display name, such as \"Envie Strasbourg\"") },
+	{ "commune", 0, "INSEE", false, N_("the INSEE code of the member's commune") },
 	{ "list", 'l', NULL, false, N_("list the invitations of this node") },
 	{ "revoke", 0, "NAME", false, N_("revoke the invitations for that name") },
 	{ NULL, 0, NULL, false, NULL },
@@ -165,7 +165,9 @@ const struct verb verb_invite = {
 		"new member's permanent short name, such as envie-strasbourg. The command prints\n"
 		"one line, with which the new member runs: sudo trac join LINE\n"
 		"The line is a secret. It works once, expires after seven days, and is not shown\n"
-		"again. --title and --commune are defaults, which the new member can override."),
+		"again. --title and --commune are defaults, which the new member can override.\n\n"
+		"Example:\n"
+		"  trac invite envie-strasbourg --commune 67482"),
 	.json = "{\"invitation\", \"name\", \"role\", \"expires\": time}; with --revoke: {\"revoked\": NAME};\n"
 		" with --list: {\"invitations\": [{\"name\", \"role\", \"title\", \"commune\", \"created\": time,\n"
 		" \"expires\": time, \"used\": time or null,\n"

@@ -30,7 +30,7 @@ static int ask_link_key(const char *home, uint8_t key[LINK_KEY_SIZE], struct fau
 	const char *hex = r->status->link_key;
 	const int rc = hex && hex_read(key, LINK_KEY_SIZE, hex) == 0
 			       ? 0
-			       : fault_set(f, FAULT_PROTOCOL, "tracd does not tell its link key");
+			       : fault_set(f, FAULT_PROTOCOL, "tracd did not return its link key");
 	unpack_free(r);
 	return rc;
 }
@@ -52,8 +52,8 @@ static int print_join_line(struct context *c, struct fault *f)
 		return -1;
 	if (!m.address_count)
 		return fault_set(f, FAULT_ABSENT,
-				 "this node has no join line: it only dials out; where "
-				 "others reach it is the setting address in %s/tracd.conf",
+				 "this node has no join line, because it has no public address. To "
+				 "give it one, set listen and address in %s/tracd.conf",
 				 c->home);
 	if (home_link_key(c->home, m.link_key, &unread) < 0
 	    && ask_link_key(c->home, m.link_key, f) < 0)
@@ -87,8 +87,8 @@ int join_add_peer(const char *home, const char *line, struct fault *f)
 	}
 	if (set.peer_count >= DIALS_MAX)
 		return fault_set(f, FAULT_LIMIT,
-				 "%s/tracd.conf has %d peers, and "
-				 "no more are dialled: remove one first",
+				 "%s/tracd.conf already has the maximum of %d peers. Remove one "
+				 "first",
 				 home, DIALS_MAX);
 	snprintf(setting, sizeof setting, "peers += {\"%s\"}", line);
 	return conf_add(home, setting, NULL, f) < 0 ? -1 : 1;
@@ -102,7 +102,7 @@ static int add_join_line(struct context *c, const char *line, struct fault *f)
 		return -1;
 	const int added = join_add_peer(c->home, line, f);
 	if (added == 0)
-		fault_set(f, FAULT_ABSENT, "%s/tracd.conf has this join line already", c->home);
+		fault_set(f, FAULT_ABSENT, "%s/tracd.conf already has this join line", c->home);
 	if (added <= 0)
 		return -1;
 	const bool dialled = client_reload(c->home, &ignored) == 0;
@@ -110,9 +110,13 @@ static int add_join_line(struct context *c, const char *line, struct fault *f)
 		return json_print(c->out, json_pack("{s:s, s:b}", "peer", line, "dialled", dialled),
 				  f);
 	if (!c->quiet && dialled)
-		fprintf(c->out, "%s\n", _("added to the settings; tracd connects to it now"));
+		fprintf(c->out, "%s\n",
+			_("The join line was added to the settings, and tracd is "
+			  "connecting to that node."));
 	else if (!c->quiet)
-		fprintf(c->out, _("added to the settings; next: start it with: %s\n"),
+		fprintf(c->out,
+			_("The join line was added to the settings. To start the node, "
+			  "run: %s\n"),
 			home_start_command(c->home, command));
 	return 0;
 }
@@ -201,7 +205,8 @@ static int join_by_text(struct context *c, const struct arguments *a, struct buf
 	if (!strchr(text, '@'))
 		return fault_set(f, FAULT_USAGE,
 				 "this is neither an invitation, which begins with %s, nor a join "
-				 "line: it is not KEYHEX@HOST:PORT. Copy the whole line again",
+				 "line, which has the form KEYHEX@HOST:PORT. Copy the whole line "
+				 "again",
 				 INVITATION_PREFIX);
 	return check_home(c->home, f) < 0 ? -1 : add_join_line(c, trim(text), f);
 }
@@ -223,9 +228,9 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 }
 
 static const struct option_row option[] = {
-	{ "yes", 'y', NULL, false, N_("do not ask") },
-	{ "title", 0, "TEXT", false, N_("the name that people read") },
-	{ "commune", 0, "INSEE", false, N_("INSEE code of the seat") },
+	{ "yes", 'y', NULL, false, N_("do not ask for confirmation") },
+	{ "title", 0, "TEXT", false, N_("the display name, such as \"Envie Strasbourg\"") },
+	{ "commune", 0, "INSEE", false, N_("the INSEE code of the member's commune") },
 	{ "address", 0, "HOST:PORT", false, N_("for a hub: where other nodes connect to it") },
 	{ "authority", 0, NULL, false, N_("print the public key of the network's authority") },
 	{ NULL, 0, NULL, false, NULL },
@@ -240,10 +245,12 @@ const struct verb verb_join = {
 		"creates the node, has it admitted and starts the service. A standalone workshop\n"
 		"keeps its history, and first shows what it will share. Spaces, line breaks and\n"
 		"quotation marks in the line are ignored, and - reads it from standard input.\n"
-		"If the command is interrupted, repeat it.\n"
-		"\n"
-		"Without an operand, prints this node's join line: its public connection key and\n"
-		"its address. LINE is the join line of another node, and is added to the settings."),
+		"If the command is interrupted, repeat it.\n\n"
+		"Without an argument, prints this node's join line: its public link key and its\n"
+		"address. LINE is the join line of another node, and is added to the settings.\n\n"
+		"Examples:\n"
+		"  sudo trac join - <invitation.txt\n"
+		"  trac join"),
 	.json = "{\"join_address\": string}; with LINE: {\"peer\": string, \"dialled\": bool};\n"
 		" with INVITATION: {\"home\", \"network\", \"member\", \"authority_vkey\", \"sign_vkey\",\n"
 		" \"peer\", \"admitted\": bool, \"running\": bool}; with --authority: {\"authority_vkey\"}",

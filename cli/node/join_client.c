@@ -66,12 +66,12 @@ static pid_t start_transport(int *fd, struct fault *f)
 		return fault_set(f, FAULT_CONFIG,
 				 "this machine cannot run a node: install the package tracd");
 	if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, pair) < 0)
-		return fault_set(f, FAULT_IO, "%s does not start: %s", path, strerror(errno));
+		return fault_set(f, FAULT_IO, "cannot start %s: %s", path, strerror(errno));
 	const pid_t pid = fork();
 	if (pid == 0)
 		exec_transport(path, pair[1]);
 	if (pid < 0) {
-		fault_set(f, FAULT_IO, "%s does not start: %s", path, strerror(errno));
+		fault_set(f, FAULT_IO, "cannot start %s: %s", path, strerror(errno));
 		close(pair[0]);
 	} else {
 		setsockopt(pair[0], SOL_SOCKET, SO_RCVTIMEO, &silence, sizeof silence);

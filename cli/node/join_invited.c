@@ -276,7 +276,7 @@ static void print_advice(const struct context *c, const struct home *h, bool is_
 {
 	char command[COMMAND_MAX];
 	if (!is_running)
-		fprintf(c->out, _("next: start it with: %s\n"),
+		fprintf(c->out, _("To start the node, run: %s\n"),
 			home_start_command(c->home, command));
 	home_trac_command(c->home, command);
 	if (h->self.role == TRAC__ROLE__HUB && h->self.address_count == 0)

@@ -58,7 +58,7 @@ static int make_folders(const char *path, size_t from, struct fault *f)
 	for (char *at = strchr(folder + from, '/'); at; at = strchr(at + 1, '/')) {
 		*at = '\0';
 		if (*folder && mkdir(folder, 0755) < 0 && errno != EEXIST)
-			return fault_set(f, FAULT_IO, "%s: cannot be made: %s", folder,
+			return fault_set(f, FAULT_IO, "%s: cannot be created: %s", folder,
 					 strerror(errno));
 		*at = '/';
 	}
@@ -105,8 +105,8 @@ static int fill_tile(struct export *e, const struct tile *t, struct fault *f)
 	int rc = t->entries ? tile_entries(t, &at, held_entry, &source, &e->bytes)
 		: tile_hashes(t, &reader, &e->bytes);
 	txn_abort(source.txn);
-	return rc == 0 ? 0 : fault_set(f, FAULT_IO, "%s: its store does not give all that its head "
-				       "covers: run trac store check", e->log.head.origin);
+	return rc == 0 ? 0 : fault_set(f, FAULT_IO, "the database lacks part of the signed log %s. "
+						    "Run trac store check", e->log.head.origin);
 }
 
 /*
@@ -183,8 +183,8 @@ static int export_tiles(struct export *e, struct fault *f)
 
 static int another(const struct export *e, const char *why, struct fault *f)
 {
-	return fault_set(f, FAULT_INPUT, "%s: holds a log that this one does not continue: %s; give "
-			 "another folder", e->root, why);
+	return fault_set(f, FAULT_INPUT, "%s holds an export that this log does not continue: %s. "
+					 "Choose another directory", e->root, why);
 }
 
 /* Checks that the log exported earlier is a prefix of this one, and sets e->before to its size. */
@@ -214,9 +214,9 @@ static int check_continues(struct export *e, struct fault *f)
 	/* the other branch of a forked log is exported under the name of the log */
 	branch_main(e->log.head.origin, origin);
 	if (strcmp(c.origin, origin) != 0)
-		return another(e, FAULT_WORDS("its origin differs"), f);
+		return another(e, FAULT_WORDS("it is of a different log"), f);
 	if (c.size > e->log.head.size)
-		return another(e, FAULT_WORDS("it is larger"), f);
+		return another(e, FAULT_WORDS("it has more entries"), f);
 	struct txn *t = txn_begin(e->held.store, false, f);
 	if (!t)
 		return -1;
@@ -224,10 +224,11 @@ static int check_continues(struct export *e, struct fault *f)
 	rc = tree_root(&reader, c.size, &root);
 	txn_abort(t);
 	if (rc < 0)
-		return fault_set(f, FAULT_IO, "%s: its tree cannot be read: run trac store check",
+		return fault_set(f, FAULT_IO, "cannot read the Merkle tree of the log %s. Run trac "
+					      "store check",
 				 e->log.head.origin);
 	if (!hash_equal(&root, &c.root))
-		return another(e, FAULT_WORDS("its root differs"), f);
+		return another(e, FAULT_WORDS("its entries differ"), f);
 	e->before = c.size;
 	return 0;
 }
@@ -237,7 +238,8 @@ static int export_head(struct export *e, struct fault *f)
 {
 	char path[PATH_MAX], vkey[VKEY_TEXT_MAX];
 	if (syncfs(e->folder) < 0)
-		return fault_set(f, FAULT_IO, "%s: cannot be synced: %s", e->root, strerror(errno));
+		return fault_set(f, FAULT_IO, "%s: cannot be flushed to disk: %s",
+					      e->root, strerror(errno));
 	if (e->log.has_key) {
 		char line[VKEY_TEXT_MAX + 1];
 		verifier_format(&e->log.key, vkey);
@@ -268,7 +270,7 @@ static void export_tell(struct export *e)
 	}
 	progress_end(&e->progress);
 	if (!e->c->quiet)
-		fprintf(e->c->out, _("%s: %s entries; tiles written: %s, there before: %s\n"),
+		fprintf(e->c->out, _("%s: %s entries; tiles written: %s, already exported: %s\n"),
 			safe(l->head.origin), number_text(l->head.size, e->c->french, n[0]),
 			number_text(e->written, e->c->french, n[1]),
 			number_text(e->kept, e->c->french, n[2]));
@@ -284,7 +286,8 @@ static int folder_lock(struct export *e, struct fault *f)
 	if (flock(e->folder, LOCK_EX | LOCK_NB) == 0)
 		return 0;
 	close(e->folder);
-	return fault_set(f, FAULT_BUSY, "%s: another export writes there: wait for its end", e->root);
+	return fault_set(f, FAULT_BUSY, "another export is writing to %s. Wait until it has "
+					"finished", e->root);
 }
 
 static int export_log(struct export *e, struct fault *f)
@@ -293,7 +296,8 @@ static int export_log(struct export *e, struct fault *f)
 
 	/* an origin must not lead out of dir */
 	if (e->log.head.origin[0] == '/' || strstr(e->log.head.origin, ".."))
-		return fault_set(f, FAULT_INPUT, "the origin \"%s\" cannot be a path",
+		return fault_set(f, FAULT_INPUT, "the log name \"%s\" cannot be used as a "
+						 "directory name",
 				 e->log.head.origin);
 	if (snprintf(e->root, sizeof e->root, "%s/%s", e->dir, e->log.head.origin) >= PATH_MAX)
 		return too_long(e->dir, f);
@@ -324,8 +328,8 @@ static int export_all(struct export *e, struct fault *f)
 		count += rc > 0;
 	}
 	if (count == 0)
-		return fault_set(f, FAULT_ABSENT, "no signed log is held here yet: entries are signed "
-				 "when a peer is about to receive them");
+		return fault_set(f, FAULT_ABSENT, "this node holds no signed log yet. Entries are "
+						  "signed when a peer is about to receive them");
 	return 0;
 }
 
@@ -344,7 +348,7 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	struct export *e = calloc(1, sizeof *e);
 	int rc;
 	if (!e)
-		return fault_set(f, FAULT_FULL, "no memory for an export");
+		return fault_set(f, FAULT_FULL, "out of memory");
 	e->c = c;
 	e->dir = a->operand[0];
 	e->told = c->json ? json_array() : NULL;
@@ -364,17 +368,24 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 }
 
 static const struct option_row option[] = {
-	{ "log", 'l', "MEMBER", true, N_("only the log of this member, of a later epoch MEMBER/2") },
+	{ "log", 'l', "MEMBER", true, N_("export only this member's log; use MEMBER/2 for its "
+					 "second epoch") },
 	{ NULL, 0, NULL, false, NULL },
 };
 
 const struct verb verb_log_export = {
 	.name = "log export", .operands = "DIR",
-	.summary = N_("write logs as static files that anyone can check"),
-	.manual = N_("Writes signed head, tiles and entries of every log held here below DIR, a folder\n"
-		     "an origin, as C2SP tlog-tiles: a web server may hand them out as they are. Done\n"
-		     "again, it adds what is new. Works beside a running tracd. log.vkey is the key that\n"
-		     "the member log gives: who checks compares it with one from elsewhere."),
+	.summary = N_("export the logs as static files that anyone can verify"),
+	.manual = N_("Writes the checkpoint, tiles and entries of each log to its own subdirectory "
+		     "of DIR, in the\n"
+		     "C2SP tlog-tiles format. Any web server can serve these files as they are. "
+		     "Running the command\n"
+		     "again adds what is new. tracd can keep running. The file log.vkey holds the "
+		     "log's public key\n"
+		     "according to the member log. A verifier should compare it with a copy from "
+		     "another source.\n\n"
+		     "Example:\n"
+		     "  trac log export /srv/www/logs"),
 	.json = "{\"logs\": [{\"origin\", \"size\": N, \"written\": N, \"kept\": N,\n"
 		" \"vkey\": string or null}]}",
 	.option = option, .least = 1, .most = 1, .run = run,

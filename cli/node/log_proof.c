@@ -22,8 +22,8 @@ static int reference_read(const char *text, char name[ORIGIN_MAX + 1], uint64_t 
 	size_t digits = slash ? strspn(slash + 1, "0123456789") : 0;
 	if (!slash || slash == text || digits == 0 || digits > 18 || slash[1 + digits] != '\0' ||
 	    slash - text > ORIGIN_MAX)
-		return fault_set(f, FAULT_USAGE, "\"%.80s\" is no reference of an event: write "
-				 "MEMBER/INDEX, as trac show prints it", text);
+		return fault_set(f, FAULT_USAGE, "\"%.80s\" is not an event reference. Use "
+						 "MEMBER/INDEX, as trac show prints it", text);
 	memcpy(name, text, (size_t)(slash - text));
 	name[slash - text] = '\0';
 	*index = strtoull(slash + 1, NULL, 10);
@@ -41,8 +41,10 @@ static int prove(struct held *h, const struct held_log *l, uint64_t index, struc
 	struct txn *t;
 	int rc;
 	if (index >= l->head.size)
-		return fault_set(f, FAULT_ABSENT, "%s has %llu signed entries here, and %llu is not "
-				 "among them: it may be pending, or come later", l->head.origin,
+		return fault_set(f, FAULT_ABSENT, "this node holds the log %s with %llu signed "
+						  "entries, which do not include entry %llu. That "
+						  "entry may not have been signed or received yet",
+						  l->head.origin,
 				 (unsigned long long)l->head.size, (unsigned long long)index);
 	t = txn_begin(h->store, false, f);
 	if (!t)
@@ -54,13 +56,16 @@ static int prove(struct held *h, const struct held_log *l, uint64_t index, struc
 		write_bytes(entry, bytes.data, bytes.size);
 	txn_abort(t);
 	if (copy != index)
-		return fault_set(f, FAULT_ABSENT, "entry %llu of %s was emptied, because it held personal data: "
-				 "entry %llu says the same without", (unsigned long long)index,
+		return fault_set(f, FAULT_ABSENT, "entry %llu of %s was redacted because it "
+						  "contained personal data. Use entry %llu, which "
+						  "is the same event without them",
+						  (unsigned long long)index,
 				 l->head.origin, (unsigned long long)copy);
 	tlog_proof_write(&p, proof);
 	if (rc < 0 || entry->used == 0 || entry->failed || proof->failed)
-		return fault_set(f, FAULT_IO, "entry %llu of %s cannot be proved: run trac store "
-				 "check", (unsigned long long)index, l->head.origin);
+		return fault_set(f, FAULT_IO, "cannot build the proof of entry %llu of %s. Run "
+					      "trac store check",
+					      (unsigned long long)index, l->head.origin);
 	return 0;
 }
 
@@ -91,15 +96,17 @@ static int log_proof_print(const struct context *c, const struct held *h, const 
 			"entry", entry, "vkey", json_text(vkey), "void", (int)is_void), f);
 	if (c->quiet)
 		return 0;
-	fprintf(c->out, _("%s: entry %llu of %s, under its signed size %s\n"), safe(proof),
+	fprintf(c->out, _("%s: proof of entry %llu of %s, against its checkpoint of size %s\n"),
+			safe(proof),
 		(unsigned long long)index, safe(l->head.origin),
 		number_text(l->head.size, c->french, n));
 	fprintf(c->out, _("%s: the bytes of the entry\n"), safe(entry));
 	if (is_void)
-		fputs(_("it is in the log, and counts no more: its author was revoked, or the log closed, "
-			"below it\n"), c->out);
+		fputs(_("The entry is in the log but is void: its author was revoked, or the log "
+			"was closed, at an earlier entry.\n"), c->out);
 	if (l->has_key)
-		fprintf(c->out, _("anyone verifies it with: trac verify --vkey %s --entry %s %s\n"),
+		fprintf(c->out, _("Anyone can verify it with: trac verify --vkey %s --entry %s "
+				  "%s\n"),
 			vkey, safe(entry), safe(proof));
 	return 0;
 }
@@ -132,7 +139,8 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	const char *output = given(a, "output");
 	uint64_t index = 0;
 	if (!output)
-		return fault_set(f, FAULT_USAGE, "say where to write: trac log proof %.80s -o FILE",
+		return fault_set(f, FAULT_USAGE, "the output file is missing. Use: trac log proof "
+						 "%.80s -o FILE",
 				 a->operand[0]);
 	if (reference_read(a->operand[0], name, &index, f) < 0 ||
 	    names(output, proof_path, entry_path, f) < 0)
@@ -161,10 +169,14 @@ static const struct option_row option[] = {
 
 const struct verb verb_log_proof = {
 	.name = "log proof", .operands = "MEMBER/INDEX",
-	.summary = N_("write the proof of one event for the tools of others"),
-	.manual = N_("The proof is a C2SP tlog-proof: which entry, the path to the root, and the signed\n"
-		     "head; beside it the bytes of the entry. Works beside a running tracd. For all\n"
-		     "that is known of a device there is trac show --proof."),
+	.summary = N_("write the proof of one event in a standard format, for other tools"),
+	.manual = N_("Writes two files: the entry itself, and a C2SP tlog-proof with the entry's "
+		     "index, its\n"
+		     "inclusion proof and the log's checkpoint. tracd can keep running. For a "
+		     "proof of a\n"
+		     "device's whole history, use trac show --proof.\n\n"
+		     "Example:\n"
+		     "  trac log proof envie-strasbourg/1042 -o event"),
 	.json = "{\"origin\", \"index\": N, \"size\": N, \"proof\": path, \"entry\": path,\n"
 		" \"vkey\": string or null, \"void\": bool}",
 	.option = option, .least = 1, .most = 1, .run = run,

@@ -60,7 +60,8 @@ static int deliver(struct context *c, const char *path, const struct buffer *not
 	if (!path)
 		fwrite(note->data, 1, note->used, c->out);
 	else if (!c->quiet)
-		fprintf(c->out, _("%s: written; the authority runs: trac member admit %s\n"), path,
+		fprintf(c->out, _("Wrote %s. Send it to the authority, which runs: trac member "
+				  "admit %s\n"), path,
 			path);
 	fflush(c->out);
 	if (!c->quiet)
@@ -87,14 +88,18 @@ static int run_request(struct context *c, const struct arguments *a, struct faul
 }
 
 static const struct option_row request_option[] = {
-	{ "output", 'o', "FILE", false, N_("write it there instead of standard output") },
+	{ "output", 'o', "FILE", false, N_("write to this file instead of standard output") },
 	{ NULL, 0, NULL, false, NULL },
 };
 
 const struct verb verb_member_request = {
 	.name = "member request", .operands = "",
-	.summary = N_("write the request by which this node is admitted"),
-	.manual = N_("Needs no daemon. The note is public: it holds no secret and may be mailed."),
+	.summary = N_("write this node's request for admission to the network"),
+	.manual = N_("tracd does not need to be running. The request contains no secret, so you "
+		     "can send it to\n"
+		     "the authority by e-mail.\n\n"
+		     "Example:\n"
+		     "  sudo trac member request -o request.txt"),
 	.json = "{\"file\": string or null, \"note\": string, \"sign_vkey\"}",
 	.option = request_option, .run = run_request,
 };
@@ -128,14 +133,16 @@ static int request_find(const char *home, const char *name, struct buffer *note,
 			write_bytes(note, one->data, one->len);
 	}
 	unpack_free(r);
-	return found ? 0 : fault_set(f, FAULT_ABSENT, "%s: no such file, and no request of that name came "
-				     "by a stick: see trac members", name);
+	return found ? 0 : fault_set(f, FAULT_ABSENT,
+		"%s is not a file, and no request with that name has arrived by USB drive. Run "
+		"trac members to list the requests", name);
 }
 
 void request_say(const char *name, const char *title, const char *vkey, FILE *out)
 {
-	fprintf(out, _("%s (%s) asks to be admitted, with key %s\nCheck the name and the key with it, then: trac "
-		       "member admit %s\n"), safe(name), safe(title), vkey, safe(name));
+	fprintf(out, _("%s (%s) requests admission with the key %s\n"
+		       "Confirm the name and the key with the sender, then run: trac member admit "
+		       "%s\n"), safe(name), safe(title), vkey, safe(name));
 }
 
 /* The columns of conf/ateliers.csv. */
@@ -146,13 +153,14 @@ enum { LIST_DEPARTMENT, LIST_REGION, LIST_COMMUNE, LIST_POSTCODE, LIST_NAME, LIS
 static int add_path(struct requests *r, const char *path, struct fault *f)
 {
 	if (r->count == REQUESTS_MAX)
-		return fault_set(f, FAULT_LIMIT, "more than %d requests: admit them in parts",
+		return fault_set(f, FAULT_LIMIT, "there are more than %d requests. Admit them in "
+						 "smaller groups",
 				 REQUESTS_MAX);
 	char **more = realloc(r->path, ((size_t)r->count + 1) * sizeof *more);
 	if (more)
 		r->path = more;
 	if (!more || !(more[r->count] = strdup(path)))
-		return fault_set(f, FAULT_IO, "no memory");
+		return fault_set(f, FAULT_IO, "out of memory");
 	r->count++;
 	return 0;
 }
@@ -213,7 +221,8 @@ static int requests_find(const char *home, const struct arguments *a, struct req
 		rc = stat(path, &s) == 0 && S_ISDIR(s.st_mode) ? add_folder(home, out, path, f)
 			: add_path(out, path, f);
 	}
-	return rc == 0 && !out->count ? fault_set(f, FAULT_ABSENT, "there is no request in %s",
+	return rc == 0 && !out->count ? fault_set(f, FAULT_ABSENT,
+		"there is no admission request in %s",
 						  a->operand[0]) : rc;
 }
 
@@ -274,7 +283,8 @@ static int keys_confirm(struct context *c, const struct requests *r, struct faul
 							      c->french), vkey);
 		shown++;
 	}
-	if (!shown || !person_confirm(c->out, _("Compare with the sender. Admit? yes or no: "), f))
+	if (!shown || !person_confirm(c->out, _("Confirm the name and the key with the sender. "
+						"Admit? yes or no: "), f))
 		return 0;
 	return fault_set(f, FAULT_USAGE, "nobody was admitted");
 }
@@ -292,7 +302,8 @@ static int requests_confirm(struct context *c, const struct arguments *a, const 
 	if (!r->has_folder)
 		return keys_confirm(c, r, f);
 	if (c->json || !person_is_there(c->out))
-		return fault_set(f, FAULT_USAGE, "nobody is there to confirm a whole folder: say --yes");
+		return fault_set(f, FAULT_USAGE, "admitting a whole directory needs confirmation. "
+						 "Run the command in a terminal, or add --yes");
 	FILE *list = beside_shared("conf", "ateliers.csv", path) ? fopen(path, "re") : NULL;
 	table_start(&t);
 	table_column(&t, _("Name"), COLUMN_LEFT);
@@ -309,7 +320,7 @@ static int requests_confirm(struct context *c, const struct arguments *a, const 
 		table_cell(&t, "%s", m.name);
 		table_cell(&t, "%s", safe(m.title));
 		table_cell(&t, "%s", m.commune);
-		table_cell(&t, "%s", *listed ? safe(listed) : _("not there"));
+		table_cell(&t, "%s", *listed ? safe(listed) : _("not listed"));
 	}
 	if (list)
 		fclose(list);
@@ -389,11 +400,14 @@ static void hub_tell(struct context *c, const struct member *m, const char *path
 	if (state->admitted)
 		fprintf(c->out, _("admitted: %s (%s) with key %s\n"), m->name, safe(m->title), vkey);
 	else if (state->why.code)
-		fprintf(c->out, _("%s waits for the authority: %s\nIt is asked again until it answers; "
-				  "trac status tells\n"), m->name, safe_sentence(lang_fault(&state->why, why)));
+		fprintf(c->out, _("%s is waiting for the authority: %s\n"
+				  "The request is repeated until the authority answers. Follow it "
+				  "with trac status.\n"),
+				m->name, safe_sentence(lang_fault(&state->why, why)));
 	else
-		fprintf(c->out, _("%s waits for the authority, which has not answered yet: it is asked "
-				  "again until it does; trac status tells\n"), m->name);
+		fprintf(c->out, _("%s is waiting for the authority, which has not answered yet.\n"
+				  "The request is repeated until the authority answers. Follow it "
+				  "with trac status.\n"), m->name);
 }
 
 static int hub_petition(struct context *c, const char *path, const char *network, json_t *admitted,
@@ -409,7 +423,8 @@ static int hub_petition(struct context *c, const char *path, const char *network
 	if (rc == 0)
 		rc = request_open((struct span){ request.data, request.used }, asked, &m, f);
 	if (rc == 0 && strcmp(asked, network))
-		rc = fault_set(f, FAULT_REFUSED, "asks to join the network %s, this is %s", asked, network);
+		rc = fault_set(f, FAULT_REFUSED, "the request is for the network %s, but this node "
+						 "belongs to %s", asked, network);
 	if (rc == 0)
 		rc = statement_names_check(&m, f);
 	if (rc == 0)
@@ -425,7 +440,7 @@ static int hub_admit(struct context *c, const struct requests *r, const char *ne
 		     struct fault *f)
 {
 	json_t *admitted = json_array(), *waiting = json_array();
-	int rc = admitted && waiting ? 0 : fault_set(f, FAULT_IO, "no memory");
+	int rc = admitted && waiting ? 0 : fault_set(f, FAULT_IO, "out of memory");
 	for (int i = 0; rc == 0 && i < r->count; i++)
 		rc = hub_petition(c, r->path[i], network, admitted, waiting, f);
 	if (!c->json) {
@@ -460,7 +475,8 @@ static int request_read(const char *home, const char *path, const char *network,
 			request_open(bytes, asked, &p->member, f)) < 0)
 		rc = fault_prefix(f, "%s: not a request for admission", path);
 	if (rc == 0 && strcmp(asked, network)) {
-		rc = fault_set(f, FAULT_REFUSED, "%s: asks to join the network %s, this is %s",
+		rc = fault_set(f, FAULT_REFUSED, "%s: the request is for the network %s, but this "
+						 "node belongs to %s",
 			       path, asked, network);
 	}
 	if (rc == 0 && statement_names_check(&p->member, f) < 0)
@@ -498,7 +514,7 @@ static int admit_all(struct context *c, const struct requests *all, const char *
 		     struct fault *f)
 {
 	json_t *done = json_array();
-	int rc = done ? 0 : fault_set(f, FAULT_IO, "no memory");
+	int rc = done ? 0 : fault_set(f, FAULT_IO, "out of memory");
 	for (int i = 0; rc == 0 && i < all->count; i++)
 		rc = admit(c, all->path[i], network, done, f);
 	if (!c->json) {
@@ -522,9 +538,11 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	if (home_authority(c->home, &authority, network, f) < 0)
 		return -1;
 	if (name && a->count > 0)
-		return fault_set(f, FAULT_USAGE, "--withdraw takes no requests");
+		return fault_set(f, FAULT_USAGE, "--withdraw cannot be combined with request "
+						 "files");
 	if (!name && a->count == 0)
-		return fault_set(f, FAULT_USAGE, "give the requests to be admitted");
+		return fault_set(f, FAULT_USAGE, "no request was given. Use: trac member admit "
+						 "FILE");
 	if (name) {
 		Trac__PetitionRequest q = TRAC__PETITION_REQUEST__INIT;
 		Trac__Request message = TRAC__REQUEST__INIT;
@@ -538,7 +556,7 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 		if (c->json)
 			return json_print(c->out, json_pack("{s:s}", "withdrawn", name), f);
 		if (!c->quiet)
-			fprintf(c->out, _("%s is not asked for any more\n"), safe(name));
+			fprintf(c->out, _("The request for %s is withdrawn.\n"), safe(name));
 		return 0;
 	}
 	struct requests all;
@@ -554,21 +572,31 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 }
 
 static const struct option_row option[] = {
-	{ "yes", 'y', NULL, false, N_("do not ask") },
-	{ "withdraw", 'w', "NAME", false, N_("ask for that workshop no longer, or turn down what came by a stick") },
+	{ "yes", 'y', NULL, false, N_("do not ask for confirmation") },
+	{ "withdraw", 'w', "NAME", false, N_("withdraw the pending request for this workshop, or "
+					     "reject one that came by USB drive") },
 	{ NULL, 0, NULL, false, NULL },
 };
 
 const struct verb verb_member_admit = {
 	.name = "member admit", .operands = "[FILE...]",
-	.summary = N_("admit members by their requests (authority, and hubs for their regions)"),
-	.manual = N_("Check the name and the key with whoever sent the request before admitting it.\n"
-		     "Instead of a FILE, name a workshop that asked by a stick: trac members lists them.\n"
-		     "A folder of requests is shown beside the national list, and confirmed at once.\n"
-		     "The first request refused ends the command; those before it are admitted.\n"
-		     "At a hub that was delegated a region, tracd asks the authority's node, which "
-		     "admits workshops of that region without asking further. While that is off they "
-		     "wait and are asked for again; trac status says so, until they are withdrawn."),
+	.summary = N_("admit members from their requests (authority, or a hub for its region)"),
+	.manual = N_("Before you admit a member, confirm its name and key with the sender of the "
+		     "request.\n"
+		     "Instead of FILE, you can name a workshop whose request came by USB drive: "
+		     "trac members\n"
+		     "lists these. For a directory, all its requests are shown next to the "
+		     "national list of\n"
+		     "workshops, and you confirm them together. The command stops at the first "
+		     "request that is\n"
+		     "refused. The earlier ones remain admitted.\n\n"
+		     "A hub with a delegated region forwards the request to the authority's node, "
+		     "which admits\n"
+		     "workshops of that region automatically. While that node is unreachable, the "
+		     "hub repeats\n"
+		     "the request until you withdraw it, and trac status shows it as waiting.\n\n"
+		     "Example:\n"
+		     "  trac member admit request.txt"),
 	.json = "{\"admitted\": [{\"name\", \"sign_vkey\", \"file\"}]; at a hub also\n"
 		" \"waiting\": [{\"name\", \"file\", \"why\": string or null}]}; or {\"withdrawn\": NAME}",
 	.option = option, .most = OPERANDS_ANY, .run = run,

@@ -84,11 +84,12 @@ static int confirm(const struct arguments *a, const char *address, struct fault 
 {
 	if (given(a, "yes") || answers(address))
 		return 0;
-	fprintf(stderr, _("Nobody answers at %s from here.\n"
-			  "Is the address right, and is tracd running there?\n"), safe(address));
+	fprintf(stderr, _("Cannot connect to %s from this machine.\n"
+			  "Check that the address is correct and that tracd is running there.\n"),
+			safe(address));
 	if (!isatty(STDIN_FILENO))
 		return 0;
-	return person_confirm(stderr, _("Name it all the same? yes or no: "), f);
+	return person_confirm(stderr, _("Use this address anyway? yes or no: "), f);
 }
 
 /* --- the verb --- */
@@ -99,7 +100,8 @@ static int run_move(struct context *c, const struct arguments *a, struct fault *
 	const size_t count = (size_t)a->count - 1;
 	struct buffer statement;
 	if (count > MEMBER_ADDRESSES_MAX)
-		return fault_set(f, FAULT_USAGE, "%zu addresses: at most %d are kept", count,
+		return fault_set(f, FAULT_USAGE, "%zu addresses were given, but a member can have "
+						 "at most %d", count,
 				 MEMBER_ADDRESSES_MAX);
 	for (size_t i = 0; i < count; i++) {
 		if (address_complete(a->operand[i + 1], address[i]) < 0)
@@ -121,22 +123,28 @@ static int run_move(struct context *c, const struct arguments *a, struct fault *
 		return json_print(c->out, json_pack("{s:s, s:I}", "moved", a->operand[0], "addresses",
 						    (json_int_t)count), f);
 	if (!c->quiet)
-		fprintf(c->out, _("moved: %s; who dials it tries the new address too\n"),
+		fprintf(c->out, _("The addresses of %s are changed. Nodes that connect to it will "
+				  "also try the new address.\n"),
 			safe(a->operand[0]));
 	return 0;
 }
 
 static const struct option_row move_option[] = {
-	{ "yes", 'y', NULL, false, N_("do not ask, and do not try the addresses") },
+	{ "yes", 'y', NULL, false, N_("do not test the addresses or ask for confirmation") },
 	{ NULL, 0, NULL, false, NULL },
 };
 
 const struct verb verb_member_move = {
 	.name = "member move", .operands = "NAME [ADDRESS...]",
 	.summary = N_("change the addresses of a member (authority only)"),
-	.manual = N_("Nodes that were given an earlier address of it dial the first of these, and go on "
-		     "trying that one. Each address is connected to from here: when nobody answers, you "
-		     "are asked first, and a script is warned."),
+	.manual = N_("Nodes that know an earlier address of the member will try the first new "
+		     "address, as well as\n"
+		     "the old one. The command first tests each address from this machine. If one "
+		     "does not answer,\n"
+		     "it asks for confirmation in a terminal, and only prints a warning in a "
+		     "script.\n\n"
+		     "Example:\n"
+		     "  trac member move hub-lille hub.example.org:7501"),
 	.json = "{\"moved\": NAME, \"addresses\": N}",
 	.option = move_option, .least = 1, .most = OPERANDS_ANY, .run = run_move,
 };
@@ -147,7 +155,7 @@ static int reason_parse(const char *word, unsigned *reason, struct fault *f)
 {
 	const int value = word ? word_value(&trac__revoke_reason__descriptor, word) : -1;
 	if (value <= 0)
-		return fault_set(f, FAULT_USAGE, "--reason %s: it must be one of %s",
+		return fault_set(f, FAULT_USAGE, "--reason %s: choose one of %s",
 				 word ? word : FAULT_WORDS("is missing"),
 				 word_choices(&trac__revoke_reason__descriptor).text);
 	*reason = (unsigned)value;
@@ -170,8 +178,8 @@ static int head_size(const char *home, const char *name, uint64_t *size, struct 
 		}
 	}
 	unpack_free(r);
-	return rc < 0 ? fault_set(f, FAULT_ABSENT, "no member is named \"%s\": trac members "
-				  "lists them", name) : 0;
+	return rc < 0 ? fault_set(f, FAULT_ABSENT, "there is no member named \"%s\". Run trac "
+						   "members for the list", name) : 0;
 }
 
 static int from_index(const struct context *c, const struct arguments *a, uint64_t *from,
@@ -184,7 +192,7 @@ static int from_index(const struct context *c, const struct arguments *a, uint64
 	errno = 0;
 	*from = strtoull(text, &end, 10);
 	if (errno || *end || *text < '0' || *text > '9')
-		return fault_set(f, FAULT_USAGE, "--from \"%s\" is no index", text);
+		return fault_set(f, FAULT_USAGE, "--from \"%s\" is not a valid entry number", text);
 	return 0;
 }
 
@@ -208,13 +216,15 @@ static int run_revoke(struct context *c, const struct arguments *a, struct fault
 						    (json_int_t)from), f);
 	}
 	if (!c->quiet)
-		fprintf(c->out, _("revoked: %s; its entries from %" PRIu64 " on count no more\n"),
+		fprintf(c->out, _("%s is revoked. Its entries from number %" PRIu64 " on are "
+				  "void.\n"),
 			name, from);
 	return 0;
 }
 
 static const struct option_row revoke_option[] = {
-	{ "from", 0, "N", false, N_("entries from this index on are void (else: those not seen yet)") },
+	{ "from", 0, "N", false, N_("void its entries from this number on (default: those not yet "
+				    "seen here)") },
 	{ "reason", 0, "REASON", false, N_("retired, key_compromised or misbehaved") },
 	{ NULL, 0, NULL, false, NULL },
 };
@@ -222,7 +232,11 @@ static const struct option_row revoke_option[] = {
 const struct verb verb_member_revoke = {
 	.name = "member revoke", .operands = "NAME",
 	.summary = N_("revoke a member (authority only)"),
-	.manual = N_("Nobody links to it any more. Entries below the index stay proved."),
+	.manual = N_("Other nodes no longer accept connections with the member. Its entries before "
+		     "the number\n"
+		     "given by --from remain valid.\n\n"
+		     "Example:\n"
+		     "  trac member revoke envie-strasbourg --reason retired"),
 	.json = "{\"revoked\": NAME, \"from\": N}",
 	.option = revoke_option, .least = 1, .most = 1, .run = run_revoke,
 };
@@ -248,8 +262,8 @@ static int run_delegate(struct context *c, const struct arguments *a, struct fau
 		}
 	}
 	if (*region && count == 0)
-		return fault_set(f, FAULT_USAGE, "\"%s\" is not the INSEE code of a region (for example "
-				 "44), nor none", region);
+		return fault_set(f, FAULT_USAGE, "\"%s\" is not the INSEE code of a region. Use a "
+						 "code such as 44, or the word none", region);
 	buffer_init(&statement, ENTRY_SIZE_MAX);
 	int rc = delegate_write(&statement, hub, region, count, list, clock_now_ms(), f);
 	if (rc == 0)
@@ -261,18 +275,24 @@ static int run_delegate(struct context *c, const struct arguments *a, struct fau
 		return json_print(c->out, json_pack("{s:s, s:s, s:I}", "hub", hub, "region", region,
 						    "departments", (json_int_t)count), f);
 	if (!c->quiet && *region)
-		fprintf(c->out, _("%s may ask for workshops of region %s (%d départements)\n"), safe(hub),
+		fprintf(c->out, _("%s may now admit workshops in region %s (%d départements)\n"),
+				safe(hub),
 			region, (int)count);
 	else if (!c->quiet)
-		fprintf(c->out, _("%s may ask for no workshops any more\n"), safe(hub));
+		fprintf(c->out, _("%s may no longer admit workshops\n"), safe(hub));
 	return 0;
 }
 
 const struct verb verb_member_delegate = {
 	.name = "member delegate", .operands = "HUB REGION",
-	.summary = N_("let a hub ask for the workshops of a region (authority only)"),
-	.manual = N_("REGION is an INSEE code, or none to end it. The hub then admits workshops there "
-		     "with trac member admit, 64 a day; the authority's node asks no further."),
+	.summary = N_("let a hub admit the workshops of a region (authority only)"),
+	.manual = N_("REGION is the INSEE code of a region, or none to end the delegation. The hub "
+		     "can then admit\n"
+		     "up to 64 workshops of that region a day, with trac invite or trac member "
+		     "admit. The\n"
+		     "authority's node approves them automatically.\n\n"
+		     "Example:\n"
+		     "  trac member delegate hub-lille 32"),
 	.json = "{\"hub\": NAME, \"region\": CODE, \"departments\": N}",
 	.least = 2, .most = 2, .run = run_delegate,
 };
@@ -287,14 +307,16 @@ static int petition(struct context *c, const struct home *h, struct span request
 	if (request_open(request, network, &m, f) < 0)
 		return -1;
 	if (strcmp(network, h->network))
-		return fault_set(f, FAULT_REFUSED, "asks to join the network %s, this is %s", network,
+		return fault_set(f, FAULT_REFUSED, "the request is for the network %s, but this "
+						   "node belongs to %s", network,
 				 h->network);
 	s = home_signer(c->home, h, f);
 	int rc = s ? held_open(&held, c->home, f) : -1;
 	if (rc == 0) {
 		const struct member *hub = registry_by_name(held.registry, h->self.name);
 		rc = hub ? petition_write(note, network, hub, &m, s, f) :
-			fault_set(f, FAULT_REFUSED, "this node is no member yet");
+			fault_set(f, FAULT_REFUSED, "this node has not been admitted to the "
+						    "network yet");
 	}
 	if (s)
 		held_close(&held);
@@ -321,16 +343,21 @@ static int run_petition(struct context *c, const struct arguments *a, struct fau
 }
 
 static const struct option_row petition_option[] = {
-	{ "output", 'o', "FILE", false, N_("write it there instead of standard output") },
+	{ "output", 'o', "FILE", false, N_("write to this file instead of standard output") },
 	{ NULL, 0, NULL, false, NULL },
 };
 
 const struct verb verb_member_petition = {
 	.name = "member petition", .operands = "FILE",
-	.summary = N_("as a hub without a link, write what admits a workshop of its region"),
-	.manual = N_("FILE is the workshop's request. Check its name and key with who sent it: the "
-		     "authority relies on that. Anyone may carry the petition to the authority's "
-		     "node."),
+	.summary = N_("on an offline hub, approve a workshop's request for the authority"),
+	.manual = N_("FILE is the admission request of a workshop in the hub's region. Confirm its "
+		     "name and key\n"
+		     "with the sender first, because the authority relies on your check. The "
+		     "command writes a\n"
+		     "signed petition. Anyone can take it to the authority, which runs trac member "
+		     "admit on it.\n\n"
+		     "Example:\n"
+		     "  sudo trac member petition request.txt -o petition.txt"),
 	.json = "{\"file\": string or null, \"note\": string}",
 	.option = petition_option, .least = 1, .most = 1, .run = run_petition,
 };
@@ -350,7 +377,8 @@ static int epoch_check(const char *home, struct span note, const struct epoch_re
 			key = m->sign_key.data;
 	}
 	int rc = !r ? -1 : key ? epoch_request_check(note, q, key, f) :
-		fault_set(f, FAULT_ABSENT, "no member is named \"%s\": trac members lists them",
+		fault_set(f, FAULT_ABSENT, "there is no member named \"%s\". Run trac members for "
+					   "the list",
 			  q->name);
 	unpack_free(r);
 	return rc;
@@ -373,7 +401,8 @@ static int state(struct context *c, const struct epoch_request *q, struct fault 
 						    "reason", q->reason), f);
 	}
 	if (!c->quiet)
-		fprintf(c->out, _("%s: epoch %u; the one before ends at %llu entries (%s)\n"),
+		fprintf(c->out, _("%s has started epoch %u. Its previous log ends at %llu entries "
+				  "(reason: %s).\n"),
 			q->name, q->epoch, (unsigned long long)q->size, q->reason);
 	return 0;
 }
@@ -390,7 +419,8 @@ static int run_epoch(struct context *c, const struct arguments *a, struct fault 
 	if (rc == 0 && epoch_request_open((struct span){ note.data, note.used }, &q, f) < 0)
 		rc = fault_prefix(f, "%s", a->operand[0]);
 	if (rc == 0 && strcmp(q.network, h.network))
-		rc = fault_set(f, FAULT_REFUSED, "%s: is of the network %s, this is %s",
+		rc = fault_set(f, FAULT_REFUSED, "%s: the request is for the network %s, but this "
+						 "node belongs to %s",
 			       a->operand[0], q.network, h.network);
 	if (rc == 0)
 		rc = epoch_check(c->home, (struct span){ note.data, note.used }, &q, f);
@@ -400,9 +430,14 @@ static int run_epoch(struct context *c, const struct arguments *a, struct fault 
 
 const struct verb verb_member_epoch = {
 	.name = "member epoch", .operands = "FILE",
-	.summary = N_("begin the log of a member anew (authority only)"),
-	.manual = N_("FILE is written by trac recover --new-epoch at that member. Ask its people first: "
-		     "what they signed and you do not hold becomes an orphan."),
+	.summary = N_("let a member start a new log, called an epoch (authority only)"),
+	.manual = N_("FILE is the request that the member wrote with trac recover --new-epoch. "
+		     "Confirm it with\n"
+		     "the member first. Entries that it signed after the end of the old log become "
+		     "orphans: they\n"
+		     "still count, unless a fork puts them in doubt.\n\n"
+		     "Example:\n"
+		     "  sudo trac member epoch epoch.request"),
 	.json = "{\"member\": NAME, \"epoch\", \"ends_at\": N, \"reason\": WORD}",
 	.least = 1, .most = 1, .run = run_epoch,
 };

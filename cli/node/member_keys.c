@@ -68,9 +68,9 @@ static int hold(const char *home, uint64_t *size, struct fault *f)
 	Trac__Reply *r = client_ask_once(home, &request, TRAC__REPLY__BODY_RECOVER, f);
 	if (!r)
 		return -1;
-	int rc = r->recover->quarantine ? fault_set(f, FAULT_REFUSED, "this node is in quarantine: how "
-						    "far its log was signed is not known: see trac "
-						    "recover") : 0;
+	int rc = r->recover->quarantine ? fault_set(f, FAULT_REFUSED,
+		"this node is in quarantine, so it does not know how much of its log was signed. "
+		"Run trac recover first") : 0;
 	*size = r->recover->signed_size;
 	unpack_free(r);
 	return rc;
@@ -115,9 +115,11 @@ static void advise(const struct context *c, const struct rotation *q)
 		return;
 	base64_write(key, q->sign_key, KEY_SIZE);
 	fprintf(stderr,
-		_("Its next signing key: %s\nCopy keys/ now, with the .next files: once they "
-			  "are named, older copies are of no use, and a node that has lost them is "
-			  "revoked and admitted under another name.\n"), key);
+		_("The new signing key is: %s\n"
+		  "Back up keys/ now, including the .next files. Once the authority approves the "
+		  "new keys, older\n"
+		  "copies are useless. A node that loses its keys must be revoked and admitted "
+		  "under another name.\n"), key);
 }
 
 static int rotate_ask(struct context *c, const struct arguments *a, const struct home *h,
@@ -127,8 +129,8 @@ static int rotate_ask(struct context *c, const struct arguments *a, const struct
 	struct next_keys next;
 	struct buffer note;
 	if (h->self.role == TRAC__ROLE__AUTHORITY)
-		return fault_set(f, FAULT_REFUSED, "the authority's next key is named by its guardians: "
-				 "trac member succession");
+		return fault_set(f, FAULT_REFUSED, "the authority's key can be replaced only with "
+						   "its guardians. Run trac member succession");
 	if (home_refuse_standalone(c->home, f) < 0)
 		return -1;
 	struct signer *now = home_signer(c->home, h, f);
@@ -164,7 +166,8 @@ static int rotate_check(const char *home, struct span note, const struct rotatio
 	if (rc == 0)
 		m = registry_by_name(h.registry, q->name);
 	if (rc == 0 && !m)
-		rc = fault_set(f, FAULT_ABSENT, "no member is named \"%s\": trac members lists them", q->name);
+		rc = fault_set(f, FAULT_ABSENT, "there is no member named \"%s\". Run trac members "
+						"for the list", q->name);
 	if (rc == 0)
 		rc = rotation_check(note, q, m->key.key, f);
 	held_close(&h);
@@ -183,7 +186,8 @@ static int state(struct context *c, const char *path, const struct home *h, stru
 	if (rc == 0)
 		rc = rotation_open(bytes, &q, f);
 	if (rc == 0 && strcmp(q.network, h->network))
-		rc = fault_set(f, FAULT_REFUSED, "is of the network %s, this is %s", q.network,
+		rc = fault_set(f, FAULT_REFUSED, "the request is for the network %s, but this node "
+						 "belongs to %s", q.network,
 			       h->network);
 	if (rc == 0)
 		rc = rotate_check(c->home, bytes, &q, f);
@@ -201,7 +205,9 @@ static int state(struct context *c, const char *path, const struct home *h, stru
 		return json_print(c->out, json_pack("{s:s, s:I, s:s}", "rotated", q.name, "from",
 						    (json_int_t)q.from, "sign_key", key), f);
 	if (!c->quiet)
-		fprintf(c->out, _("%s: new keys; beyond %" PRIu64 " entries its log is signed with\n%s\n"),
+		fprintf(c->out, _("%s has new keys. After its first %" PRIu64 " entries, its log "
+				  "is signed with:\n"
+				  "%s\n"),
 			q.name, q.from, key);
 	return 0;
 }
@@ -215,18 +221,26 @@ static int run_rotate(struct context *c, const struct arguments *a, struct fault
 }
 
 static const struct option_row rotate_option[] = {
-	{ "output", 'o', "FILE", false, N_("write it there instead of standard output") },
+	{ "output", 'o', "FILE", false, N_("write to this file instead of standard output") },
 	{ NULL, 0, NULL, false, NULL },
 };
 
 const struct verb verb_member_rotate = {
 	.name = "member rotate", .operands = "[FILE]",
-	.summary = N_("ask for new keys of this node; with FILE, name those of a member"),
-	.manual = N_("At the member: makes keys beside the present ones and writes the request. Until "
-		     "the authority has named them it records on and publishes nothing; then it "
-		     "takes them by itself. What was signed before stays valid. At the authority: make "
-		     "sure by telephone that the key in FILE is the one that the member made; who "
-		     "stole its present keys can write such a request too."),
+	.summary = N_("request new keys for this node; with FILE, approve those of a member"),
+	.manual = N_("On the member's node, the command creates new keys next to the current ones, "
+		     "and writes a\n"
+		     "request. Until the authority approves it, the node records events but does "
+		     "not publish them.\n"
+		     "It then switches to the new keys automatically. Earlier signatures remain "
+		     "valid.\n\n"
+		     "On the authority's node, FILE is that request. Confirm the new key with the "
+		     "member by\n"
+		     "telephone first, because anyone who has stolen the current keys can write "
+		     "such a request.\n\n"
+		     "Examples:\n"
+		     "  sudo trac member rotate -o rotation.txt\n"
+		     "  sudo trac member rotate rotation.txt"),
 	.json = "{\"rotated\": NAME, \"from\": N, \"sign_key\"}, or {\"file\": string or null, \"note\": string}",
 	.option = rotate_option, .least = 0, .most = 1, .run = run_rotate,
 };
@@ -253,7 +267,8 @@ static int run_init(struct context *c, const struct arguments *a, struct fault *
 	uint8_t seed[32];
 	/* check the name first, or the key file would exist already when the user corrects it */
 	if (!network_name_is_valid(a->operand[0]))
-		return fault_set(f, FAULT_USAGE, "\"%s\" is no name of a network", a->operand[0]);
+		return fault_set(f, FAULT_USAGE, "\"%s\" is not a valid network name",
+						 a->operand[0]);
 	random_bytes(seed, sizeof seed);
 	int rc = keyfile_create(a->operand[1], seed, f);
 	explicit_bzero(seed, sizeof seed);
@@ -270,9 +285,13 @@ static int run_init(struct context *c, const struct arguments *a, struct fault *
 
 const struct verb verb_guardian_init = {
 	.name = "guardian init", .operands = "NETWORK KEYFILE",
-	.summary = N_("make the key of a guardian of the authority"),
-	.manual = N_("Prints its public half, for the authority. Keep KEYFILE away from any node: it is "
-		     "used on the day when the authority's key is lost or stolen."),
+	.summary = N_("create the key of a guardian, who can help replace the authority's key"),
+	.manual = N_("Writes the secret key to KEYFILE, and prints the public key, which you send "
+		     "to the authority.\n"
+		     "Do not keep KEYFILE on a node. It is needed only if the authority's key is "
+		     "lost or stolen.\n\n"
+		     "Example:\n"
+		     "  trac guardian init fne.example guardian.key"),
 	.json = "{\"vkey\"}",
 	.least = 2, .most = 2, .run = run_init,
 };
@@ -285,15 +304,18 @@ static int guardians_read(struct guardians *g, const struct arguments *a, const 
 	*g = (struct guardians){ .needs = (unsigned)strtoul(a->operand[0], &end, 10) };
 	if (*end || a->count - 1 > GUARDIANS_MAX || g->needs == 0 ||
 	    (int)g->needs > a->count - 1)
-		return fault_set(f, FAULT_USAGE, "%s of %d guardians: name 1 to %d keys, and how many of "
-				 "them are needed", a->operand[0], a->count - 1, GUARDIANS_MAX);
+		return fault_set(f, FAULT_USAGE, "cannot require \"%s\" of %d guardians. Give the "
+						 "number of signatures required, then 1 to %d "
+						 "guardian keys",
+						 a->operand[0], a->count - 1, GUARDIANS_MAX);
 	snprintf(name, sizeof name, "%s/guardian", network);
 	for (int i = 1; i < a->count; i++) {
 		if (verifier_parse(&v, a->operand[i], f) < 0)
 			return fault_prefix(f, "guardian %d", i);
 		if (strcmp(v.name, name) || v.type != KEY_ED25519)
-			return fault_set(f, FAULT_USAGE, "guardian %d: the key is named \"%s\", not "
-					 "\"%s\": take the line that trac guardian init printed", i,
+			return fault_set(f, FAULT_USAGE,
+				"guardian %d: the key is named \"%s\", not \"%s\". Use the line "
+				"that trac guardian init printed", i,
 					 v.name, name);
 		memcpy(g->key[g->count++], v.key, KEY_SIZE);
 	}
@@ -326,15 +348,21 @@ static int run_name(struct context *c, const struct arguments *a, struct fault *
 		return json_print(c->out, json_pack("{s:i, s:i}", "needs", (int)g.needs, "guardians",
 						    (int)g.count), f);
 	if (!c->quiet)
-		fprintf(c->out, _("any %u of these %u guardians name the next key of the authority\n"),
+		fprintf(c->out, _("Any %u of these %u guardians can now replace the authority's "
+				  "key.\n"),
 			g.needs, g.count);
 	return 0;
 }
 
 const struct verb verb_guardian_name = {
 	.name = "guardian name", .operands = "K VKEY...",
-	.summary = N_("name the guardians, of whom any K replace the authority's key (authority only)"),
-	.manual = N_("Those named before are guardians no more."),
+	.summary = N_("appoint the guardians who can replace the authority's key (authority only)"),
+	.manual = N_("Each VKEY is a public key that trac guardian init printed. K is the number "
+		     "of guardians who\n"
+		     "must sign to replace the authority's key. The new list replaces any earlier "
+		     "one.\n\n"
+		     "Example:\n"
+		     "  sudo trac guardian name 2 $(cat first.vkey second.vkey third.vkey)"),
 	.json = "{\"needs\", \"guardians\": N}",
 	.least = 2, .most = 1 + GUARDIANS_MAX, .run = run_name,
 };
@@ -351,8 +379,9 @@ static int tell_succession(struct context *c, const char *network, const struct 
 						    network, "from", (json_int_t)q->from,
 						    "sign_key", key), f);
 	if (!c->quiet)
-		fprintf(c->out, _("from entry %s of the member log on, the authority of %s signs with "
-				  "the key\n%s\n"), number_text(q->from, c->french, from), network,
+		fprintf(c->out, _("From entry %s of the member log on, the authority of %s will "
+				  "sign with this key:\n"
+				  "%s\n"), number_text(q->from, c->french, from), network,
 			key);
 	return 0;
 }
@@ -388,7 +417,8 @@ static int run_sign(struct context *c, const struct arguments *a, struct fault *
 {
 	struct buffer note;
 	if (!given(a, "key"))
-		return fault_set(f, FAULT_USAGE, "--key KEYFILE is missing: the guardian's key");
+		return fault_set(f, FAULT_USAGE, "--key is missing. Give the guardian's key file "
+						 "with --key KEYFILE");
 	buffer_init(&note, NOTE_BYTES_MAX);
 	int rc = statement_read_note(a->operand[0], &note, f);
 	if (rc == 0)
@@ -398,15 +428,19 @@ static int run_sign(struct context *c, const struct arguments *a, struct fault *
 }
 
 static const struct option_row guardian_option[] = {
-	{ "key", 0, "KEYFILE", false, N_("the key of this guardian") },
+	{ "key", 0, "KEYFILE", false, N_("the file with this guardian's secret key") },
 	{ NULL, 0, NULL, false, NULL },
 };
 
 const struct verb verb_guardian_sign = {
 	.name = "guardian sign", .operands = "FILE",
-	.summary = N_("sign the succession of the authority's key, as a guardian"),
-	.manual = N_("Adds a signature to FILE, which trac member succession wrote. Make sure by another "
-		     "way that the key that is printed is the one that the right people made."),
+	.summary = N_("as a guardian, approve the replacement of the authority's key"),
+	.manual = N_("Adds your signature to FILE, which trac member succession wrote, and prints "
+		     "the new key.\n"
+		     "Before you return FILE, confirm that key with the authority, for example by "
+		     "telephone.\n\n"
+		     "Example:\n"
+		     "  trac guardian sign succession.txt --key guardian.key"),
 	.json = "{\"signed\": FILE, \"network\", \"from\": N, \"sign_key\"}",
 	.option = guardian_option, .least = 1, .most = 1, .run = run_sign,
 };
@@ -416,7 +450,7 @@ const struct verb verb_guardian_sign = {
 static int check_role(const struct home *h, struct fault *f)
 {
 	return h->self.role == TRAC__ROLE__AUTHORITY ? 0 :
-		fault_set(f, FAULT_REFUSED, "only the home of the authority can do that");
+		fault_set(f, FAULT_REFUSED, "this command can be run only on the authority's node");
 }
 
 static int run_succession(struct context *c, const struct arguments *a, struct fault *f)
@@ -450,15 +484,21 @@ static int run_succession(struct context *c, const struct arguments *a, struct f
 }
 
 static const struct option_row succession_option[] = {
-	{ "output", 'o', "FILE", false, N_("write it there instead of standard output") },
+	{ "output", 'o', "FILE", false, N_("write to this file instead of standard output") },
 	{ NULL, 0, NULL, false, NULL },
 };
 
 const struct verb verb_member_succession = {
 	.name = "member succession", .operands = "",
-	.summary = N_("make the next key of the authority, for its guardians to sign (authority only)"),
-	.manual = N_("State nothing more until it is in force (trac member succeed): it is for the next "
-		     "statement alone."),
+	.summary = N_("create a new key for the authority, for its guardians to sign (authority "
+		      "only)"),
+	.manual = N_("Writes a request that the guardians sign with trac guardian sign. Do not "
+		     "admit, revoke or\n"
+		     "change any member until you have run trac member succeed: any new entry in "
+		     "the member log\n"
+		     "makes the request invalid.\n\n"
+		     "Example:\n"
+		     "  sudo trac member succession -o succession.txt"),
 	.json = "{\"file\": string or null, \"note\": string}",
 	.option = succession_option, .run = run_succession,
 };
@@ -471,7 +511,8 @@ static int collect(const char *home, struct span note, struct succession *q, str
 		return -1;
 	int rc = held_open(&h, home, f);
 	if (rc == 0 && strcmp(network, h.network))
-		rc = fault_set(f, FAULT_REFUSED, "is of the network %s, this is %s", network, h.network);
+		rc = fault_set(f, FAULT_REFUSED, "the request is for the network %s, but this node "
+						 "belongs to %s", network, h.network);
 	if (rc == 0)
 		rc = succession_collect(note, network, registry_guardians(h.registry), q, f);
 	held_close(&h);
@@ -502,15 +543,20 @@ static int run_succeed(struct context *c, const struct arguments *a, struct faul
 	if (c->json)
 		return json_print(c->out, json_pack("{s:I}", "from", (json_int_t)q.from), f);
 	if (!c->quiet)
-		fputs(_("the authority has a new key; nodes that know the old one follow by themselves\n"),
+		fputs(_("The authority has a new key. Nodes that know the old key switch to it "
+			"automatically.\n"),
 		      c->out);
 	return 0;
 }
 
 const struct verb verb_member_succeed = {
 	.name = "member succeed", .operands = "FILE",
-	.summary = N_("put the next key of the authority in force (authority only)"),
-	.manual = N_("FILE is signed by as many guardians as are needed (trac guardian sign)."),
+	.summary = N_("activate the authority's new key (authority only)"),
+	.manual = N_("FILE is the request that trac member succession wrote. The required number "
+		     "of guardians\n"
+		     "must have signed it with trac guardian sign.\n\n"
+		     "Example:\n"
+		     "  sudo trac member succeed succession.txt"),
 	.json = "{\"from\": N}",
 	.least = 1, .most = 1, .run = run_succeed,
 };

@@ -37,18 +37,19 @@ static void member_say(struct rows *r, const Trac__MemberRow *row)
 	row_count(r, "held", detail ? _("HELD") : NULL, row->held);
 	row_day(r, "admitted", detail ? _("ADMITTED") : NULL, row->admitted_ms, ZONE_HERE);
 	if (row->heard_ms || r->list)
-		row_day(r, "heard", _("HEARD"), row->heard_ms, ZONE_HERE);
+		row_day(r, "heard", _("LAST SEEN"), row->heard_ms, ZONE_HERE);
 	else
-		row_name(r, NULL, _("HEARD"), _("never"));
+		row_name(r, NULL, _("LAST SEEN"), _("never"));
 	row_json(r, "older", json_boolean(row->older));
 	row_name(r, "by", NULL, row->by);
 	row_name(r, "region", NULL, row->region);
 	row_json(r, "sign_key", json_hex((struct span){ m->sign_key.data, m->sign_key.len }));
 	row_json(r, "link_key", json_hex((struct span){ m->link_key.data, m->link_key.len }));
 	if (row->revoked)
-		snprintf(text, sizeof text, _("revoked from %llu"), (unsigned long long)row->revoked_from);
+		snprintf(text, sizeof text, _("revoked from entry %llu"),
+					    (unsigned long long)row->revoked_from);
 	else if (row->by)
-		snprintf(text, sizeof text, _("member, by %s"), safe(row->by));
+		snprintf(text, sizeof text, _("member, admitted by %s"), safe(row->by));
 	else if (row->region)
 		snprintf(text, sizeof text, _("member, region %s"), safe(row->region));
 	else
@@ -134,7 +135,7 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	" \"requests\": [{\"name\", \"title\", \"commune\", \"sign_vkey\"}]}"
 
 static const struct option_row option[] = {
-	{ "detail", 'd', NULL, false, N_("communes, sizes of logs and dates of admission, too") },
+	{ "detail", 'd', NULL, false, N_("also show communes, log sizes and admission dates") },
 	ROWS_CSV_OPTION,
 	{ NULL, 0, NULL, false, NULL },
 };
@@ -142,14 +143,23 @@ static const struct option_row option[] = {
 const struct verb verb_members = {
 	.name = "members", .operands = "",
 	.summary = N_("list the members of the network"),
-	.manual = N_("HEARD: when it was last linked with this node, or recorded what is held here.\n"
-		     "STATE: also the hub that had it admitted, and the region where a hub does that;\n"
-		     "older version: its last event held here is of one that knows no sums of households.\n"
-		     "With --detail, SIGNED: size of the largest signed head seen. HELD: entries here."),
+	.manual = N_("LAST SEEN is the member's last connection to this node, or its last event "
+		     "held here.\n"
+		     "STATE also shows the hub that admitted the member, or the region delegated "
+		     "to a hub.\n"
+		     "\"older version\" means that the member's last event came from a version of "
+		     "tracd that does\n"
+		     "not support household totals. With --detail, SIGNED is the number of entries "
+		     "in the\n"
+		     "member's latest checkpoint, and HELD is the number stored on this node.\n\n"
+		     "Example:\n"
+		     "  trac members --detail"),
 	.json = MEMBERS_JSON, .option = option, .paged = true, .run = run,
 };
 
 const struct verb verb_member_list = {
-	.name = "member list", .operands = "", .summary = N_("the same as members"),
+	.name = "member list", .operands = "", .summary =
+		N_("list the members of the network, like trac members"),
+	.manual = N_("Example:\n  trac member list"),
 	.json = MEMBERS_JSON, .option = option, .paged = true, .run = run,
 };

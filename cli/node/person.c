@@ -499,13 +499,19 @@ static const struct option_row option[] = {
 const struct verb verb_privacy_person = {
 	.name = "privacy person",
 	.operands = "[NAME]",
-	.summary = N_("what this node has about a person who asks"),
+	.summary = N_("print the data that this node holds about a person, at their request"),
 	.manual = N_(
-		"Prints a page to hand to a worker, volunteer, donor or recipient. NAME is a name, a part\n"
-		"of one, or a code such as p-482193. If you omit it, it is prompted for and stays out of\n"
-		"the shell history. If several people match, give the whole name. Records that may concern\n"
-		"somebody else are left out of the page. The output of --others and --json includes them,\n"
-		"and is for the workshop only. To remove a name, run trac erase."),
+		"Prints a page to hand to a worker, volunteer, donor or recipient. NAME is a name, "
+		"a part\n"
+		"of one, or a code such as p-482193. If you omit it, it is prompted for and stays "
+		"out of\n"
+		"the shell history. If several people match, give the whole name. Records that may "
+		"concern\n"
+		"somebody else are left out of the page. The output of --others and --json "
+		"includes them,\n"
+		"and is for the workshop only. To remove a name, run trac erase.\n\n"
+		"Example:\n"
+		"  trac privacy person p-482193"),
 	.json = "{\"name\", \"code\": string or null, \"matches\": N,\n"
 		" \"gave\": [{\"date\", \"device\"}],\n"
 		" \"events\": [{\"date\", \"kind\", \"device\", \"texts\"}],\n"

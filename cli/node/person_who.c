@@ -152,7 +152,8 @@ int subject_find(struct subject *s, const char *home, const char *typed, struct 
 	*s = (struct subject){ .people = json_array(), .codes = json_array() };
 	if (strlen(typed) > TEXT_MAX || name_length(typed) < NAME_LENGTH_MIN)
 		return fault_set(f, FAULT_USAGE,
-				 "whose data? give a whole name, or a code such as p-482193");
+				 "the name is too short or too long. Give a whole name, or a code "
+				 "such as p-482193");
 	people_open(&book, home);
 	const bool is_code = people_code_size(typed) == strlen(typed);
 	int rc = is_code ? people_get(&book, typed, &one, f) : 0;

@@ -35,38 +35,47 @@ static Trac__Reply *recover_ask(const char *home, bool consent, struct fault *f)
 static const char *when_answered(const Trac__Recovery *r, bool consented)
 {
 	if (consented)
-		return _("One answer is needed, and nobody has answered yet: it ends with the first one. "
-			 "trac peers says why none is linked.\n");
+		return _("The quarantine ends when the first peer answers, and none has answered "
+			 "yet.\n"
+			 "Run trac peers to see why no peer is connected.\n");
 	if (r->answers == 0 && r->answers_due > 0)
-		return _("It ends when two hubs have answered, or all of these addresses. None has yet: "
-			 "trac peers says why; one answer is needed in any case.\n");
-	return _("It ends when two hubs have answered, or all of these addresses; when they never "
-		 "will: trac recover --consent\n");
+		return _("The quarantine ends when two hubs, or all of these addresses, have "
+			 "answered.\n"
+			 "At least one answer is always required. Run trac peers to see why none "
+			 "has answered.\n");
+	return _("The quarantine ends when two hubs, or all of these addresses, have answered.\n"
+		 "If the others will never answer, run: trac recover --consent\n");
 }
 
 static void print_text(struct context *c, const Trac__Recovery *r, bool consented)
 {
 	if (!r->quarantine && r->keys_wait) {
-		fprintf(c->out, _("Nothing is published because of the keys of this node, %" PRIu64
-				  " entries are signed: see trac status\n"), r->signed_size);
+		fprintf(c->out, _("Nothing is published because of this node's keys (signed "
+				  "entries: %" PRIu64 "). Run trac status for details.\n"),
+				r->signed_size);
 		return;
 	}
 	if (!r->quarantine) {
-		fprintf(c->out, _("The own log is well: epoch %u, %" PRIu64 " entries signed.\n"),
+		fprintf(c->out, _("This node's log is healthy: epoch %u, %" PRIu64 " entries "
+				  "signed.\n"),
 			r->epoch, r->signed_size);
 		return;
 	}
-	fprintf(c->out, _("Nothing is published: %" PRIu64 " entries signed here, %" PRIu64
-			  " known to be, %" PRIu64 " events wait.\n"), r->signed_size, r->known,
+	fprintf(c->out, _("This node is in quarantine and publishes nothing.\n"
+			  "Signed entries held here: %" PRIu64 ". Known to have been signed: "
+			  "%" PRIu64 ". Events waiting: %" PRIu64 ".\n"), r->signed_size, r->known,
 		r->waiting);
-	fprintf(c->out, _("%u of %u configured addresses have answered since the start.\n"),
+	fprintf(c->out, _("%u of %u configured addresses have answered since tracd started.\n"),
 		r->answers, r->answers_due);
 	if (r->forked)
-		fputs(_("The log was signed in two histories and cannot be continued. Stop the other "
-			"node that runs with these keys, then: trac recover --new-epoch\n"), c->out);
+		fputs(_("The log has forked (two different versions were signed) and cannot be "
+			"continued.\n"
+			"Stop the other node that uses these keys, then run: trac recover "
+			"--new-epoch\n"), c->out);
 	else if (r->known > r->signed_size)
-		fputs(_("The entries that are missing come back when a peer that holds them is "
-			"linked; when none is left: trac recover --new-epoch\n"), c->out);
+		fputs(_("The missing entries are fetched as soon as a peer that holds them "
+			"connects.\n"
+			"If no such peer is left, run: trac recover --new-epoch\n"), c->out);
 	else
 		fputs(when_answered(r, consented), c->out);
 }
@@ -132,7 +141,8 @@ static int run_clock(struct context *c, const struct arguments *a, struct fault 
 	char text[TIME_TEXT], warning[200];
 	time_text(now, clock_zone(now), c->french, text);
 	snprintf(warning, sizeof warning,
-		 _("This machine shows %s. Events get this time, and are never changed."), text);
+		 _("This machine's clock shows %s. New events get their time from it, "
+		   "permanently."), text);
 	if (home_confirm(c->home, given(a, "yes"), warning, f) < 0)
 		return -1;
 	q.has_clock = q.clock = true;
@@ -149,14 +159,16 @@ static int write_request(struct context *c, const struct arguments *a, const Tra
 	struct buffer note;
 	struct home h;
 	if (r->signed_root.len != HASH_SIZE)
-		return fault_set(f, FAULT_PROTOCOL, "tracd names no root: is it of another version?");
+		return fault_set(f, FAULT_PROTOCOL, "tracd did not return the root hash of the "
+						    "log. Check that trac and tracd are the same "
+						    "version");
 	memcpy(q.root.b, r->signed_root.data, HASH_SIZE);
 	if (home_read(c->home, &h, f) < 0)
 		return -1;
 	snprintf(q.network, sizeof q.network, "%s", h.network);
 	snprintf(q.name, sizeof q.name, "%s", h.self.name);
 	if (strlen(given(a, "reason")) >= sizeof q.reason)
-		return fault_set(f, FAULT_USAGE, "--reason: at most %zu characters",
+		return fault_set(f, FAULT_USAGE, "--reason may have at most %zu characters",
 				 sizeof q.reason - 1);
 	snprintf(q.reason, sizeof q.reason, "%s", given(a, "reason"));
 	struct signer *s = home_signer(c->home, &h, f);
@@ -177,8 +189,9 @@ static int check_ill(const Trac__Recovery *r, struct fault *f)
 {
 	if (r->quarantine || r->forked)
 		return 0;
-	return fault_set(f, FAULT_REFUSED, "the log of this node is well: there is "
-			 "nothing to begin anew; when its keys were stolen: trac member rotate");
+	return fault_set(f, FAULT_REFUSED, "this node's log is healthy, so it does not need a new "
+					   "epoch. If its keys were stolen, run trac member "
+					   "rotate");
 }
 
 /* Checks that the log did not change while the user was asked to confirm. */
@@ -187,9 +200,10 @@ static int check_same(const struct context *c, const Trac__Recovery *before, str
 	Trac__Reply *r = recover_ask(c->home, false, f);
 	int rc = r ? check_ill(r->recover, f) : -1;
 	if (rc == 0 && r->recover->signed_size != before->signed_size)
-		rc = fault_set(f, FAULT_REFUSED, "the log of this node has changed meanwhile, from %"
-			       PRIu64 " to %" PRIu64 " signed entries: nothing was written; look at "
-			       "trac recover, and try again", before->signed_size,
+		rc = fault_set(f, FAULT_REFUSED, "this node's log has changed meanwhile, from "
+						 "%" PRIu64 " to %" PRIu64 " signed entries, so no "
+						 "request was written. Run trac recover to check "
+						 "its state, then try again", before->signed_size,
 			       r->recover->signed_size);
 	unpack_free(r);
 	return rc;
@@ -198,14 +212,15 @@ static int check_same(const struct context *c, const Trac__Recovery *before, str
 static int run_epoch(struct context *c, const struct arguments *a, struct fault *f)
 {
 	if (!given(a, "reason"))
-		return fault_set(f, FAULT_USAGE, "--new-epoch: --reason WORD is missing: why the log cannot "
-				 "be continued, for others to read");
+		return fault_set(f, FAULT_USAGE, "--new-epoch needs --reason WORD, which tells "
+						 "other members why the log cannot be continued");
 	Trac__Reply *r = recover_ask(c->home, false, f);
 	int rc = r ? check_ill(r->recover, f) : -1;
 	if (rc == 0)
-		rc = home_confirm(c->home, given(a, "yes"), _("The log of this node ends at what is signed here and "
-			    "goes on as a new one. Entries that only others hold stay theirs, as orphans "
-			    "of the old one."), f);
+		rc = home_confirm(c->home, given(a, "yes"),
+			_("This node's log will end with the entries signed here, and a new log "
+			  "will begin. Later entries of the old log, which only other nodes hold, "
+			  "stay there as orphans and are not copied to the new log."), f);
 	if (rc == 0)
 		rc = check_same(c, r->recover, f);
 	if (rc == 0)
@@ -217,8 +232,10 @@ static int run_epoch(struct context *c, const struct arguments *a, struct fault 
 static int run(struct context *c, const struct arguments *a, struct fault *f)
 {
 	if (given(a, "consent")) {
-		if (home_confirm(c->home, given(a, "yes"), _("Those peers that have answered are held to be "
-				 "all there are. If another one holds entries of this log, it forks."), f) < 0)
+		if (home_confirm(c->home, given(a, "yes"),
+			_("This node will stop waiting for the peers that have not answered. If "
+			  "one of them holds newer entries of this node's log, the log will fork."),
+			f) < 0)
 			return -1;
 		Trac__Reply *r = recover_ask(c->home, true, f);
 		int rc = r ? recover_print(c, r->recover, true, f) : -1;
@@ -238,21 +255,30 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 }
 
 static const struct option_row option[] = {
-	{ "consent", 0, NULL, false, N_("go on with what the peers that answered hold") },
-	{ "from", 0, "KEY", false, N_("restored authority: get the member log from that workshop") },
-	{ "clock", 0, NULL, false, N_("the clock of this machine was wrong, and is right now") },
-	{ "new-epoch", 0, NULL, false, N_("write the request by which the log is begun anew") },
-	{ "reason", 0, "WORD", false, N_("of a new epoch: why, for others to read") },
-	{ "output", 'o', "FILE", false, N_("write the request there instead of standard output") },
-	{ "yes", 'y', NULL, false, N_("do not ask") },
+	{ "consent", 0, NULL, false, N_("stop waiting for the peers that have not answered") },
+	{ "from", 0, "KEY", false, N_("on a restored authority: fetch the member log from the "
+				      "workshop with this link key") },
+	{ "clock", 0, NULL, false, N_("confirm that this machine's clock is correct again") },
+	{ "new-epoch", 0, NULL, false, N_("write a request to start a new log, for the authority "
+					  "to approve") },
+	{ "reason", 0, "WORD", false, N_("with --new-epoch: the reason, which other members can "
+					 "read") },
+	{ "output", 'o', "FILE", false, N_("write the request to this file instead of standard "
+					   "output") },
+	{ "yes", 'y', NULL, false, N_("do not ask for confirmation") },
 	{ NULL, 0, NULL, false, NULL },
 };
 
 const struct verb verb_recover = {
 	.name = "recover", .operands = "",
-	.summary = N_("say whether the own log may be continued, and consent to it"),
-	.manual = N_("After a restore nothing is published until the peers have said what they hold of "
-		     "this log. Nobody answered is never enough."),
+	.summary = N_("show whether this node is in quarantine, and how to end it"),
+	.manual = N_("After a restore, a node is in quarantine: it records events, but publishes "
+		     "nothing until its\n"
+		     "peers have reported how much of its log they hold. This prevents it from "
+		     "signing two versions\n"
+		     "of the log. At least one peer must answer, even with --consent.\n\n"
+		     "Example:\n"
+		     "  trac recover"),
 	.json = "{\"quarantine\", \"keys_wait\", \"forked\": bool, \"signed_size\", \"known\",\n"
 		" \"waiting\", \"answers\", \"answers_due\", \"epoch\": N};\n"
 		"with --new-epoch: {\"file\", \"note\"}; with --from: {\"peer\"}",

@@ -14,8 +14,9 @@ static void say_late(const struct context *c, const char *names)
 	if (home_has_unit(c->home))
 		snprintf(command, sizeof command, "%ssystemctl restart tracd", home_sudo());
 	else
-		snprintf(command, sizeof command, "%s", _("start tracd again"));
-	fprintf(c->out, _("these wait for the next start: %s: %s\n"), safe(names), command);
+		snprintf(command, sizeof command, "%s", _("restart tracd"));
+	fprintf(c->out, _("These settings take effect only after a restart: %s. To apply them: "
+			  "%s\n"), safe(names), command);
 }
 
 static int reload_tell(struct context *c, Trac__Request__BodyCase what, const char *word,
@@ -42,7 +43,8 @@ static int reload_tell(struct context *c, Trac__Request__BodyCase what, const ch
 static int run_reload(struct context *c, const struct arguments *a, struct fault *f)
 {
 	(void)a;
-	return reload_tell(c, TRAC__REQUEST__BODY_RELOAD, "reload", _("the settings were read again"), f);
+	return reload_tell(c, TRAC__REQUEST__BODY_RELOAD, "reload",
+		_("tracd has reloaded its settings"), f);
 }
 
 static int run_stop(struct context *c, const struct arguments *a, struct fault *f)
@@ -52,12 +54,18 @@ static int run_stop(struct context *c, const struct arguments *a, struct fault *
 }
 
 const struct verb verb_reload = {
-	.name = "reload", .operands = "", .summary = N_("make tracd read its settings again"),
-	.json = "{\"done\": \"reload\", \"late\": the settings that wait for the next start, or null}",
+	.name = "reload", .operands = "", .summary = N_("make tracd reload its settings"),
+	.manual = N_("Run it after you edit tracd.conf. It lists any changed settings that need a restart.\n\n"
+		     "Example:\n"
+		     "  trac reload"),
+	.json = "{\"done\": \"reload\", \"late\": the settings that need a restart, or null}",
 	.run = run_reload,
 };
 
 const struct verb verb_stop = {
 	.name = "stop", .operands = "", .summary = N_("stop tracd cleanly"),
+	.manual = N_("For the installed service, use sudo systemctl stop tracd instead.\n\n"
+		     "Example:\n"
+		     "  trac --home /srv/node stop"),
 	.json = "{\"done\": \"stop\"}", .run = run_stop,
 };

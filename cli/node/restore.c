@@ -70,43 +70,54 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	if (is_sealed)
 		return restore_sealed(c, a, sealed, f);
 	if (a->count == 0)
-		return fault_set(f, FAULT_USAGE, "is the lost node an authority, a hub or a workshop? "
-				 "with a backup, --from names its folder");
+		return fault_set(f, FAULT_USAGE, "nothing to restore from. Use --from DIR for a "
+						 "backup, or --keys with a keys.sealed file. With "
+						 "plain key files, also give the role: authority, "
+						 "hub or workshop");
 	if (!given(a, "keys"))
-		return fault_set(f, FAULT_USAGE, "--keys is missing: the folder that holds the copies of "
-				 "sign.key and link.key of this node");
+		return fault_set(f, FAULT_USAGE, "--keys is missing. Give the directory that holds "
+						 "the copies of this node's sign.key and link.key");
 	if (!given(a, "peer"))
-		return fault_set(f, FAULT_USAGE, "--peer is missing: the log comes back from the nodes that "
-				 "hold it");
+		return fault_set(f, FAULT_USAGE, "--peer is missing. Give the join line of a node "
+						 "from which to fetch this node's log");
 	return init_home(c, a, f);
 }
 
 static const struct option_row option[] = {
-	{ "from", 0, "DIR", false, N_("the folder that trac backup wrote, instead of the peers") },
-	{ "check", 0, "DIR", false, N_("only verify that backup, and say what would be there") },
-	{ "private", 0, "DIR", false, N_("replace only the private data of this stopped node, from that "
-					 "backup") },
-	{ "keys", 0, "DIR", false, N_("what trac backup --keys wrote, a folder or its keys.sealed; or a "
-				      "folder with copies of the keys") },
-	{ "passphrase-file", 0, "FILE", false, N_("of keys.sealed: its first line; else it is asked") },
-	{ "network", 0, "NAME", false, N_("authority: the network that it founded") },
+	{ "from", 0, "DIR", false, N_("restore the backup that trac backup wrote to DIR") },
+	{ "check", 0, "DIR", false, N_("only verify the backup in DIR, and show what it "
+				       "contains") },
+	{ "private", 0, "DIR", false, N_("replace only the private data, from the backup in DIR; "
+					 "stop tracd first") },
+	{ "keys", 0, "DIR", false, N_("a backup made with --keys, a keys.sealed file, or a "
+				      "directory with copies of the key files") },
+	{ "passphrase-file", 0, "FILE", false, N_("read the passphrase from the first line of FILE "
+						  "instead of asking") },
+	{ "network", 0, "NAME", false, N_("for an authority: the name of its network") },
 	INIT_OPTIONS,
 	{ NULL, 0, NULL, false, NULL },
 };
 
 const struct verb verb_restore = {
 	.name = "restore", .operands = "[authority|hub|workshop]",
-	.summary = N_("make the home of a lost node anew from its keys"),
-	.manual = N_("Restores the backup in --from, or the one in the folder --keys. With keys alone, the\n"
-		     "events come back from the peers, but names, notes, recipients and attachments do not.\n"
-		     "Until the peers have answered, the node records and looks up, but publishes nothing.\n"
-		     "Events that neither the backup nor a peer holds are lost."),
+	.summary = N_("restore a lost node from a backup, or from its keys"),
+	.manual = N_("Restores the backup given by --from, or the one in the directory given by "
+		     "--keys. With keys\n"
+		     "alone, the events are fetched from the peers, but names, notes, recipients "
+		     "and attachments are\n"
+		     "not restored. Until the peers have answered, the node can record events and "
+		     "look up devices,\n"
+		     "but publishes nothing. Events that neither the backup nor a peer holds are "
+		     "lost.\n\n"
+		     "Examples:\n"
+		     "  sudo trac restore --check /media/usb/tracd\n"
+		     "  sudo trac restore --from /media/usb/tracd"),
 	.json = "{\"home\", \"network\", \"member\", \"authority_vkey\", \"sign_vkey\",\n"
 		" \"join_address\": string};\n"
 		" from sealed keys alone {\"home\": string, \"keys\": N, \"backup\": string|null};\n"
 		" from a backup {\"home\", \"from\": string, \"logs\", \"entries\", \"own_entries\", \"keys\",\n"
 		" \"attachments\", \"damaged\", \"review\", \"beneficiaries\": N, \"stayed\": [string],\n"
-		" \"private\": as of trac backup};\n"
+		" \"private\": as in trac backup};\n"
 		" with --private {\"home\", \"from\": string, \"replaced\": string|null, \"private\"};\n"
 		" with --check {\"from\", \"member\": string, \"entries\", \"own_entries\", \"attachments\",\n"
 		" \"review\", \"keys\", \"beneficiaries\": N, \"sealed\", \"opened\": bool, \"damaged\": [string],\n"

@@ -73,7 +73,9 @@ static int make_home(struct restoring *k, struct fault *f)
 	if (made_path(k->home, "store/data.mdb", path, f) < 0)
 		return -1;
 	if (access(path, F_OK) == 0)
-		return fault_set(f, FAULT_REFUSED, "%s is there: a store is never overwritten", path);
+		return fault_set(f, FAULT_REFUSED, "%s already exists, and a database is never "
+						   "overwritten. Restore into an empty directory",
+						   path);
 	static const char *const folder[] = { "keys", "store" };
 	if (made_folder(&k->made, k->home, f) < 0)
 		return -1;
@@ -135,13 +137,14 @@ static int restore(struct context *c, struct restoring *k, struct backup *b, str
 static void print_private(const struct context *c, const struct restoring_keys *k)
 {
 	if (!k->unsealed && !k->has_private)
-		fprintf(c->out, "%s\n", _("what concerns beneficiaries did not come with it: put back your "
-					  "copy of private/, if there is one"));
+		fprintf(c->out, "%s\n", _("the keys of beneficiaries were not restored. If you "
+					  "have a copy of private/, put it back"));
 	else if (k->sealed.beneficiaries > 0)
 		fprintf(c->out, "%s\n", k->has_private ?
-			_("private/ stays as it was: the beneficiaries of the backup are not put back "
-			  "into it") :
-			_("forget again who was forgotten after the backup: trac forget TOKEN"));
+			_("private/ was left unchanged: the keys of beneficiaries in the backup "
+			  "were not restored") :
+			_("run trac forget TOKEN again for each beneficiary who was forgotten "
+			  "after this backup was made"));
 }
 
 static void print_beside(const struct context *c, const struct restoring *k)
@@ -152,7 +155,7 @@ static void print_beside(const struct context *c, const struct restoring *k)
 	beside_print_held(c, &k->attachments, &k->counts,
 			  k->keys.unsealed ? &k->keys.sealed : NULL);
 	json_array_foreach(k->made.stayed, i, path)
-		fprintf(c->out, _("%s differs from the backup, and stays as it was\n"),
+		fprintf(c->out, _("%s differs from the backup, and was left unchanged\n"),
 			safe(json_string_value(path)));
 	print_private(c, &k->keys);
 	json_array_foreach(k->others, i, path)
@@ -180,15 +183,15 @@ static int backup_print(struct context *c, const struct restoring *k, const stru
 	if (c->quiet)
 		return 0;
 	if (k->is_newest)
-		fprintf(c->out, _("the newest backup there is %s\n"), safe(k->from));
-	fprintf(c->out, _("%s: %s entries, %s of them of this node, verified and in place\n"),
+		fprintf(c->out, _("the newest backup in that directory is %s\n"), safe(k->from));
+	fprintf(c->out, _("%s: verified and restored %s entries, %s of them from this node\n"),
 		c->home, number_text(b->entries, c->french, n[0]),
 		number_text(b->own_entries, c->french, n[1]));
 	if (b->key_is_new)
-		fprintf(c->out, "%s\n", _("the backup does not know this signing key: nothing is "
-					  "published until the member log names it"));
+		fprintf(c->out, "%s\n", _("the backup does not list this signing key. Nothing is "
+					  "published until the member log lists it"));
 	print_beside(c, k);
-	fprintf(c->out, _("next: start it with: %s\n"), home_start_command(c->home, command));
+	fprintf(c->out, _("To start the node, run: %s\n"), home_start_command(c->home, command));
 	return 0;
 }
 
@@ -246,9 +249,10 @@ static int replace_private(struct restoring *k, char aside[PATH_MAX], struct fau
 	if (home_read_keyless(k->home, &h, f) < 0 || made_path(k->from, "data.mdb", file, f) < 0)
 		return -1;
 	if (access(file, F_OK) < 0)
-		return fault_set(f, FAULT_ABSENT, "%s is missing: there is no backup in this folder", file);
+		return fault_set(f, FAULT_ABSENT, "%s is missing, so this directory does not "
+						  "contain a backup", file);
 	if (!saved_is_of(k->from, &h))
-		return fault_set(f, FAULT_REFUSED, "it is a backup of another node");
+		return fault_set(f, FAULT_REFUSED, "this backup belongs to another node");
 	if (store_backup_weigh(&h.self.key, file, &weight, f) < 0 ||
 	    private_verify(k->from, &k->counts, f) < 0 || archive_check(k->from, f) < 0 ||
 	    copy_attachments(k, f) < 0 ||
@@ -277,7 +281,7 @@ static int print_replaced(struct context *c, const struct restoring *k, const ch
 		fprintf(c->out, _("the previous database is now %s. It contains names: delete it when you "
 				  "no longer need it\n"), safe(aside));
 	fprintf(c->out, "%s\n", _("erase again any person who was erased after this backup was made"));
-	fprintf(c->out, _("next: start it with: %s\n"), home_start_command(c->home, command));
+	fprintf(c->out, _("To start the node, run: %s\n"), home_start_command(c->home, command));
 	return 0;
 }
 

@@ -46,7 +46,8 @@ static int look_store(struct rehearsal *k, struct fault *f)
 	if (made_path(k->from, "data.mdb", file, f) < 0)
 		return -1;
 	if (access(file, F_OK) < 0)
-		return fault_set(f, FAULT_ABSENT, "%s is missing: there is no backup in this folder", file);
+		return fault_set(f, FAULT_ABSENT, "%s is missing, so this directory does not "
+						  "contain a backup", file);
 	if (home_read_keyless(k->from, &k->home, f) < 0)
 		return -1;
 	k->backup = (struct backup){
@@ -101,16 +102,17 @@ static void print_text(const struct rehearsal *k)
 	char n[2][NUMBER_TEXT];
 	json_t *line;
 	size_t i;
-	fprintf(c->out, _("%s, of %s, would bring back:\n"), safe(k->from), k->home.self.name);
-	fprintf(c->out, _("%s entries, %s of them of this node, verified\n"),
+	fprintf(c->out, _("%s is a backup of %s, and contains:\n"),
+			safe(k->from), k->home.self.name);
+	fprintf(c->out, _("%s verified entries, %s of them from this node\n"),
 		number_text(k->backup.entries, c->french, n[0]),
 		number_text(k->backup.own_entries, c->french, n[1]));
 	beside_print_held(c, &k->attachments, &k->counts, k->opened ? &k->sealed : NULL);
 	if (!k->opened)
 		fprintf(c->out, "%s\n", k->has_keys ?
-			_("keys, sealed: not opened, since no passphrase was given") :
-			_("no keys: a restore needs your copies of keys/ and private/; trac backup "
-			  "--keys takes them along"));
+			_("encrypted keys: not verified, because no passphrase was given") :
+			_("no keys: a restore needs your own copies of keys/ and private/. To "
+			  "include the keys, use trac backup --keys"));
 	json_array_foreach(k->damaged, i, line)
 		fprintf(c->out, "%s\n", safe_sentence(json_string_value(line)));
 }
@@ -141,8 +143,9 @@ int restore_check(struct context *c, const struct arguments *a, struct fault *f)
 	if (rc == 0)
 		rc = check_print(&k, f);
 	if (rc == 0 && json_array_size(k.damaged) > 0)
-		rc = fault_set(f, FAULT_UNPROVED, "%s: %zu attachments are damaged: make another backup "
-			       "while the node has them", k.from, json_array_size(k.damaged));
+		rc = fault_set(f, FAULT_UNPROVED, "%s: %zu attachments are damaged. Make a new "
+						  "backup while the node still has the originals",
+						  k.from, json_array_size(k.damaged));
 	json_decref(k.damaged);
 	return rc;
 }

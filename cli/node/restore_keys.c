@@ -33,8 +33,9 @@ static int copy_key(struct restoring_keys *k, const char *name, bool needed, str
 	if (!k->from && !needed)
 		return 0;
 	if (!k->from)
-		return fault_set(f, FAULT_USAGE, "%s is missing, and this backup holds no keys: --keys "
-				 "names the folder with their copies, or a keys.sealed", to);
+		return fault_set(f, FAULT_USAGE, "%s is missing, and this backup contains no keys. "
+						 "Use --keys with a keys.sealed file, or with a "
+						 "directory that holds copies of the keys", to);
 	if (made_path(k->from, name, from, f) < 0)
 		return -1;
 	if (!needed && access(from, F_OK) < 0)

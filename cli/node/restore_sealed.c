@@ -37,7 +37,9 @@ static int refuse_used(const char *home, struct fault *f)
 	char path[PATH_MAX];
 	for (unsigned i = 0; i < sizeof name / sizeof *name; i++) {
 		if (home_path(home, name[i], path) && access(path, F_OK) == 0)
-			return fault_set(f, FAULT_REFUSED, "%s is there: a node is never overwritten", path);
+			return fault_set(f, FAULT_REFUSED,
+				"%s already exists, and a node is never overwritten. Restore into "
+				"an empty directory", path);
 	}
 	return 0;
 }
@@ -105,7 +107,7 @@ static int restored_print(struct context *c, const struct restoring_keys *k, str
 		fprintf(c->out, _("%s is a backup of this node. To restore it too, run this before you start "
 				  "the node: %srestore --from %s\n"), safe(backup),
 			home_trac_command(c->home, command), safe(backup));
-	fprintf(c->out, _("next: start it with: %s\n"), home_start_command(c->home, command));
+	fprintf(c->out, _("To start the node, run: %s\n"), home_start_command(c->home, command));
 	if (is_authority(c->home))
 		wrap_format(c->out, _("The authority will refuse its members until it has their list again. "
 				      "After the start, %s\n"), status_regain_members(c->home, advice));
@@ -129,9 +131,10 @@ int restore_sealed(struct context *c, const struct arguments *a, const char *sea
 	const bool is_whole = rc == 0 && home_path(c->home, "tracd.conf", conf)
 			      && access(conf, F_OK) == 0;
 	if (rc == 0 && !is_whole && !a->count)
-		rc = fault_set(f, FAULT_USAGE, "this file is of an older version, and does not say whose "
-			       "keys it has: add workshop, hub or authority, and the options of trac "
-			       "init");
+		rc = fault_set(f, FAULT_USAGE, "this key file was written by an older version, and "
+					       "does not identify its node. Add the role "
+					       "(workshop, hub or authority) and the options that "
+					       "you gave to trac init");
 	if (rc == 0 && is_whole)
 		rc = restore_mark(&made, c->home, f);
 	if (rc == 0 && is_whole)

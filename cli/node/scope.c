@@ -53,7 +53,8 @@ static int ask_hubs(struct context *c, struct scoping *s, struct fault *f)
 	request.body_case = TRAC__REQUEST__BODY_SPARE;
 	request.spare = &spare;
 	spare.has_begin = spare.begin = true;
-	progress_start(&p, _("asking hubs for what is not needed here"), !c->quiet && !c->json);
+	progress_start(&p, _("checking that two hubs hold the logs to drop"),
+			   !c->quiet && !c->json);
 	while (waits) {
 		Trac__Reply *r = client_ask_once(c->home, &request, TRAC__REPLY__BODY_SPARE, f);
 		if (!r)
@@ -97,10 +98,10 @@ static int shrink(struct context *c, struct scoping *s, struct fault *f)
 	if (home_read_open(c->home, &h, &keyless, f) < 0)
 		return -1;
 	if (keyless)
-		return fault_set(f, FAULT_CONFIG, "%s: only the user whose store it is can make room "
-				 "in it", path);
+		return fault_set(f, FAULT_CONFIG, "only the user that owns the database %s can "
+						  "shrink it", path);
 	store_guard(lang_text);
-	store_told_start(&told, c, _("copying what stays"));
+	store_told_start(&told, c, _("rewriting the database"));
 	s->shrunk = (struct repair){
 		.store = path, .authority = &h.authority, .own = &h.self.key, .confirmed = true,
 		.shrink = true, .now_ms = clock_now_ms(), .tell = store_told_sentence,
@@ -120,14 +121,18 @@ static void print_asked(const struct context *c, const struct scoping *s)
 	number_text(s->shown, c->french, shown);
 	number_text(s->kept, c->french, kept);
 	if (s->later)
-		fprintf(c->out, "%s\n", _("it begins when two hubs are linked: say trac scope own again then, to "
-					  "make room"));
+		fprintf(c->out, "%s\n", _("To free disk space, run trac scope own again when two "
+					  "hubs are connected."));
 	if (s->shown > 0)
-		fprintf(c->out, _("%s events are not needed here, and two hubs have shown that they hold them: to "
-				  "make room, stop tracd within the hour, and say trac scope own again\n"), shown);
+		fprintf(c->out, _("%s events are not needed here, and two hubs have confirmed that "
+				  "they hold them.\n"
+				  "To free the space, stop tracd and run trac scope own again "
+				  "within an hour.\n"), shown);
 	if (s->kept > 0)
-		fprintf(c->out, _("%s events that are not needed here stay: no two hubs have shown that they hold "
-				  "them (asked: %s). See trac peers, and say trac scope own again later\n"), kept,
+		fprintf(c->out, _("%s events are not needed here, but are kept until two hubs "
+				  "confirm that they hold them\n"
+				  "(hubs asked: %s). Check trac peers, and run trac scope own "
+				  "again later.\n"), kept,
 			*s->hubs ? s->hubs : _("none"));
 }
 
@@ -135,21 +140,25 @@ static void print_shrunk(const struct context *c, const struct scoping *s)
 {
 	char left[NUMBER_TEXT], kept[NUMBER_TEXT];
 	if (s->shrunk.spared > 0)
-		fprintf(c->out, _("%s events that two hubs have shown are left out, %s stay; the store as it was "
-				  "lies in store/aside/%s until they have shown them again\n"),
+		fprintf(c->out, _("Dropped %s events that two hubs hold, and kept %s. The previous "
+				  "database remains in\n"
+				  "store/aside/%s until the hubs have confirmed those events "
+				  "again.\n"),
 			number_text(s->shrunk.spared, c->french, left),
 			number_text(s->shrunk.holds, c->french, kept), s->shrunk.old);
 	else
-		fprintf(c->out, "%s\n", _("nothing is left out: two hubs have to show first that they hold it. "
-					  "Start tracd, say trac scope own, then stop it and say it again"));
+		fprintf(c->out, "%s\n", _("Nothing was dropped, because two hubs must first "
+					  "confirm that they hold the events.\n"
+					  "Run trac scope own with tracd running, then stop tracd "
+					  "and run it again."));
 }
 
 /* Prints the scope in effect, and the setting if it differs or is all that is known. */
 static void print_effect(const struct context *c, const struct scoping *s)
 {
 	wrap_format(c->out, "%s\n", (s->running ? s->own_now : s->own)
-		? _("own: this node keeps its own log, the member log and those of its partners; hubs are "
-		    "asked for the rest")
+		? _("own: this node keeps its own log, the member log and the logs of its "
+		    "partners. It queries hubs for the rest")
 		: _("all: this node keeps all logs"));
 	if (s->own && !s->running)
 		wrap_format(c->out, "%s\n", _("This is the setting; tracd is not running. A node keeps all "
@@ -199,9 +208,11 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 		return print_scope(c, &s, false, f);
 	s.own = !strcmp(a->operand[0], "own");
 	if (!s.own && strcmp(a->operand[0], "all"))
-		return fault_set(f, FAULT_USAGE, "\"%s\" is no scope: say own or all", a->operand[0]);
+		return fault_set(f, FAULT_USAGE, "unknown scope \"%s\". Use own or all",
+						 a->operand[0]);
 	if (s.own && set.role != TRAC__ROLE__WORKSHOP)
-		return fault_set(f, FAULT_REFUSED, "hubs and the authority keep all logs: others ask them");
+		return fault_set(f, FAULT_REFUSED, "hubs and the authority must keep all logs, "
+						   "because other nodes query them");
 	if (set.scope != s.own &&
 	    conf_add(c->home, s.own ? "scope = \"own\"" : "scope = \"all\"", "scope", f) < 0)
 		return -1;
@@ -213,12 +224,19 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 
 const struct verb verb_scope = {
 	.name = "scope", .operands = "[own|all]",
-	.summary = N_("say or change which logs this node keeps"),
-	.manual = N_("own: its own log, the member log, and the logs of its partners, the members that\n"
-		     "recorded something about one of its devices. Two hubs are asked for everything\n"
-		     "else. trac scope own also makes room: said while tracd runs, it has two hubs show\n"
-		     "what is not needed here; said again within the hour, while tracd stands still, it\n"
-		     "copies what stays."),
+	.summary = N_("show or change which logs this node keeps"),
+	.manual = N_("With all, the node keeps every log. With own, it keeps its own log, the "
+		     "member log, and the\n"
+		     "logs of its partners (the members that recorded an event about one of its "
+		     "devices). It\n"
+		     "queries two hubs for everything else.\n\n"
+		     "To free disk space, run trac scope own twice. First with tracd running: two "
+		     "hubs confirm\n"
+		     "that they hold the logs to be dropped. Then, within an hour and with tracd "
+		     "stopped: the\n"
+		     "database is rewritten without them.\n\n"
+		     "Example:\n"
+		     "  sudo trac scope own"),
 	.json = "{\"scope\": \"own\" or \"all\", \"in_effect\": \"own\" or \"all\" or null,\n"
 		" \"running\": bool, \"left_out\", \"kept\", \"shown\", \"not_shown\": N}",
 	.most = 1, .run = run,

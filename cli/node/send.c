@@ -54,10 +54,11 @@ static int open_here(struct sending *s, const char *home, struct fault *f)
 	if (owner_become(home, f) < 0 || made_path(home, SENDING, s->here, f) < 0)
 		return -1;
 	if (mkdir(s->here, 0700) < 0 && errno != EEXIST && errno != EACCES)
-		return folder_fault(f, s->here, "cannot be made");
+		return folder_fault(f, s->here, "cannot be created");
 	if (access(s->here, W_OK) < 0)
-		return fault_set(f, FAULT_REFUSED, "only root and the owner of the node may send copies to "
-				 "other machines: %s", s->try);
+		return fault_set(f, FAULT_REFUSED, "only root and the owner of the node may send "
+						   "copies to other machines. As one of them, run: "
+						   "%s", s->try);
 	s->lock = made_lock(s->here, f);
 	if (s->lock >= 0)
 		empty(s->here);
@@ -89,7 +90,7 @@ static int take_name(struct sending *s, const char *line, struct fault *f)
 	if (is_part)
 		return remove_there(s, line, f);
 	if (!ARRAY_MORE(s->there, s->count, s->room))
-		return fault_set(f, FAULT_LIMIT, "no memory");
+		return fault_set(f, FAULT_LIMIT, "out of memory");
 	dated_init(&s->there[s->count++], name);
 	return 0;
 }
@@ -112,7 +113,7 @@ static int enter_there(struct sending *s, struct fault *f)
 static int list_there(struct sending *s, struct fault *f)
 {
 	char *rest, *said = s->sftp.said.data ? strdup((char *)s->sftp.said.data) : NULL;
-	int rc = said ? 0 : fault_set(f, FAULT_LIMIT, "no memory");
+	int rc = said ? 0 : fault_set(f, FAULT_LIMIT, "out of memory");
 	for (char *line = said ? strtok_r(said, "\n", &rest) : NULL; line && rc == 0;
 	     line = strtok_r(NULL, "\n", &rest))
 		rc = take_name(s, line, f);
@@ -154,7 +155,7 @@ int send_begin(struct sending *s, const char *home, const struct home *h, const 
 	if (made_path(s->here, s->name, s->made, f) < 0)
 		return -1;
 	if (mkdir(s->made, 0700) < 0)
-		return folder_fault(f, s->made, "cannot be made");
+		return folder_fault(f, s->made, "cannot be created");
 	return fetch_keys(s, f);
 }
 
@@ -170,8 +171,9 @@ static int compare(const struct sending *s, struct fault *f)
 	buffer_clear(&said);
 	if (code == 0)
 		return 0;
-	return fault_set(f, FAULT_UNPROVED, "%s gives back something else than it got: is its disk "
-			 "damaged? Copy to another machine until it is well", s->sftp.to.host);
+	return fault_set(f, FAULT_UNPROVED, "the copy read back from %s differs from what was "
+					    "sent. Its disk may be damaged: copy to another "
+					    "machine until it is repaired", s->sftp.to.host);
 }
 
 /* Writes beside the new backup what is in it, so that nobody has to fetch it to know. */
@@ -244,7 +246,7 @@ static int covers_files(const struct sending *s, const char *name, struct privat
 	char attachments[PATH_MAX], *rest, *said = strdup((char *)s->sftp.said.data);
 	const size_t size = strlen(name);
 	int rc = said ? made_path(s->made, ATTACHMENTS, attachments, f)
-		: fault_set(f, FAULT_LIMIT, "no memory");
+		: fault_set(f, FAULT_LIMIT, "out of memory");
 	for (char *line = said ? strtok_r(said, "\n", &rest) : NULL; line && rc == 0;
 	     line = strtok_r(NULL, "\n", &rest)) {
 		if (strncmp(line, name, size) || line[size] != '/')
@@ -258,7 +260,8 @@ static int covers_files(const struct sending *s, const char *name, struct privat
 			rc = attachments_cover_one(line + size + 1 + sizeof ATTACHMENTS,
 						   attachments, f);
 		else if (saved_is_foreign(line + size + 1))
-			rc = fault_set(f, FAULT_REFUSED, "there are other files in it");
+			rc = fault_set(f, FAULT_REFUSED,
+				"it contains files that are not part of a backup");
 	}
 	free(said);
 	old->has_old_files |= has_archive && !has_database;
@@ -276,7 +279,7 @@ static int fetch_held(struct sending *s, struct fault *f)
 	if (made_path(s->here, OLDER, path, f) < 0)
 		return -1;
 	if (mkdir(path, 0700) < 0)
-		return folder_fault(f, path, "cannot be made");
+		return folder_fault(f, path, "cannot be created");
 	return sftp_do(&s->sftp, "-get *" HELD " " OLDER "/\n", f);
 }
 
@@ -290,7 +293,7 @@ static int read_held(const struct sending *s, const char *name, struct buffer *o
 	if (file_read(path, out, f) < 0)
 		return -1;
 	write_u8(out, 0);
-	return out->failed ? fault_set(f, FAULT_LIMIT, "no memory") : 1;
+	return out->failed ? fault_set(f, FAULT_LIMIT, "out of memory") : 1;
 }
 
 /* Parses a description, and cuts its line on the private database off. Without that line,
@@ -344,8 +347,10 @@ static int covers_there(struct sending *s, const char *name, struct fault *f)
 	if (rc > 0)
 		rc = store_backup_covers_told(&s->home->self.key, (char *)held.data, name, file, f);
 	else if (rc == 0 && !old.is_of_home)
-		rc = fault_set(f, FAULT_REFUSED, "it is from before this node was restored, and does not say "
-			       "what is in it: remove it there when the node lacks nothing");
+		rc = fault_set(f, FAULT_REFUSED, "it was made before this node was restored, and "
+						 "its contents are unknown. Delete it on that "
+						 "machine once you are sure that the node lacks "
+						 "nothing");
 	buffer_clear(&held);
 	return rc == 0 ? covers_files(s, name, &old, f) : rc;
 }

@@ -48,8 +48,9 @@ static int refuse_key(const struct sftp *s, struct fault *f)
 		 has_key() ? "" : "ssh-keygen -t ed25519 -N \"\" -f ~/.ssh/id_ed25519 && ",
 		 *to->port ? "-p " : "", to->port, *to->port ? " " : "", to->host);
 	as_user(s, command, typed);
-	return fault_set(f, FAULT_REFUSED, "%s accepts no key of this node: type %s, which asks once "
-			 "for the password there", to->host, typed);
+	return fault_set(f, FAULT_REFUSED, "%s does not accept an SSH key of this node. Run %s, "
+					   "which asks once for the password of that machine",
+					   to->host, typed);
 }
 
 /* ssh knows a machine with a port of its own as [HOST]:PORT. */
@@ -63,8 +64,9 @@ static int refuse_machine(const struct sftp *s, struct fault *f)
 		snprintf(command, sizeof command, "ssh-keygen -R \"%s%s%s\"", name,
 			 *s->to.port ? ":" : "", s->to.port);
 	as_user(s, command, typed);
-	return fault_set(f, FAULT_REFUSED, "%s shows another key than before: ask who runs it whether it "
-			 "was set up anew; if so, type %s, then %s", s->to.host, typed, s->try);
+	return fault_set(f, FAULT_REFUSED, "the SSH host key of %s has changed. Ask its "
+					   "administrator whether it was reinstalled. If so, run "
+					   "%s, then %s", s->to.host, typed, s->try);
 }
 
 /* --- why it failed --- */
@@ -87,15 +89,18 @@ static int explain_ssh(const struct sftp *s, const char *said, struct fault *f)
 	if (strstr(said, "IDENTIFICATION HAS CHANGED"))
 		return refuse_machine(s, f);
 	if (strstr(said, "Host key verification failed"))
-		return fault_set(f, FAULT_REFUSED, "the key of %s is not known here: type %s in a terminal, "
-				 "compare the fingerprint that it shows, and answer yes", host, s->try);
+		return fault_set(f, FAULT_REFUSED, "the SSH host key of %s is not known yet. Run "
+						   "%s in a terminal, verify the fingerprint that "
+						   "it shows, and answer yes", host, s->try);
 	if (strstr(said, "Permission denied ("))
 		return refuse_key(s, f);
 	if (strstr(said, "Could not resolve hostname"))
-		return fault_set(f, FAULT_UNAVAILABLE, "the name of %s is not found: is it written right in "
-				 "the setting backup_copy, and is there a network?", host);
+		return fault_set(f, FAULT_UNAVAILABLE,
+			"cannot resolve the host name of %s. Check the setting backup_copy and the "
+			"network connection", host);
 	if (strstr(said, "subsystem request failed"))
-		return fault_set(f, FAULT_UNAVAILABLE, "%s offers no sftp: switch it on there, beside ssh",
+		return fault_set(f, FAULT_UNAVAILABLE,
+			"%s does not offer SFTP. Enable it in the SSH server of that machine",
 				 host);
 	return 0;
 }
@@ -104,15 +109,17 @@ static int explain_files(const struct sftp *s, const char *said, struct fault *f
 {
 	const char *host = s->to.host, *folder = *s->to.folder ? s->to.folder : ".";
 	if (strstr(said, "Permission denied"))
-		return fault_set(f, FAULT_REFUSED, "%s does not let this user write to %s: change the owner "
-				 "of that folder there, or name another in the setting backup_copy", host,
+		return fault_set(f, FAULT_REFUSED, "%s does not let this user write to %s. Change "
+						   "the owner of that directory, or choose another "
+						   "one in the setting backup_copy", host,
 				 folder);
 	if (strstr(said, "stat remote"))
-		return fault_set(f, FAULT_ABSENT, "%s has no folder %s: make it there, or correct the "
-				 "setting backup_copy", host, folder);
+		return fault_set(f, FAULT_ABSENT, "%s has no directory %s. Create it there, or "
+						  "correct the setting backup_copy", host, folder);
 	if (strstr(said, "write remote"))
-		return fault_set(f, FAULT_FULL, "%s cannot write all of it to %s: its disk is full, or what "
-				 "this user may fill: make room there", host, folder);
+		return fault_set(f, FAULT_FULL, "%s cannot store the whole backup in %s: its disk "
+						"is full, or the user's quota is exceeded. Free "
+						"some space there", host, folder);
 	return 0;
 }
 
@@ -123,11 +130,12 @@ static int explain(struct sftp *s, int code, struct fault *f)
 		return fault_set(f, FAULT_UNAVAILABLE, "the program sftp is missing: install the package "
 				 "openssh-client");
 	if (code < 0 || !said)
-		return fault_set(f, FAULT_IO, "the program sftp was ended before it had finished: try again");
+		return fault_set(f, FAULT_IO, "the program sftp was interrupted. Try again");
 	if (explain_ssh(s, said, f) < 0 || explain_files(s, said, f) < 0)
 		return -1;
-	return fault_set(f, FAULT_UNAVAILABLE, "%s cannot be reached, or ends the connection: does it run, "
-			 "with ssh? It said: %.150s", s->to.host, last_line(said));
+	return fault_set(f, FAULT_UNAVAILABLE, "%s is unreachable or closed the connection. Check "
+					       "that it is on and runs an SSH server. sftp "
+					       "reported: %.150s", s->to.host, last_line(said));
 }
 
 int sftp_do(struct sftp *s, const char *commands, struct fault *f)

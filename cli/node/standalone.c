@@ -188,7 +188,7 @@ static int write_peers(const char *home, const struct plan *p, struct fault *f)
 	for (unsigned i = 0; p && i < p->peer_count; i++)
 		write_format(&line, "%s\"%s\"", i ? ", " : "", p->peer[i]);
 	write_bytes(&line, "}", 2);
-	const int rc = line.failed ? fault_set(f, FAULT_IO, "no memory")
+	const int rc = line.failed ? fault_set(f, FAULT_IO, "out of memory")
 				   : conf_add(home, (const char *)line.data, "peers", f);
 	buffer_clear(&line);
 	return rc;
@@ -216,7 +216,7 @@ static int follow(const char *home, const char *network, const char *member, str
 	}
 	return follows ? 0
 		       : fault_set(f, FAULT_UNAVAILABLE,
-				   "the settings were changed, but tracd has not followed: run "
+				   "the settings were changed, but tracd has not applied them. Run "
 				   "trac doctor");
 }
 

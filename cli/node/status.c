@@ -118,9 +118,10 @@ static unsigned need_devices(struct context *c, const Trac__StatusReply *s)
 	const uint64_t alarms = s->role == TRAC__ROLE__WORKSHOP && s->has_own_alarms ? s->own_alarms
 										     : s->alarms;
 	if (alarms)                            /* one device may have several */
-		need(c, dngettext("trac", "%s device left, and it is not recorded that its data were erased: "
-				  "trac alarms says which", "%s alarms of devices that left, and it is not "
-				  "recorded that their data were erased: trac alarms lists them", alarms),
+		need(c, dngettext("trac", "%s device has left with no record that its data were "
+					  "erased: run trac alarms",
+					"%s alarms about devices that have left with no record "
+					"that their data were erased: run trac alarms", alarms),
 		     number_text(alarms, c->french, number));
 	return alarms > 0;
 }
@@ -162,8 +163,8 @@ static unsigned need_review(struct context *c)
 	unsigned count = waiting_open(&r, c->home, false, &ignored) < 0 ? 0 : waiting_count(&r);
 	waiting_close(&r);
 	if (count)
-		need(c, dngettext("trac", "%s thing waits for a decision: trac review shows it",
-				  "%s things wait for a decision: trac review lists them", count),
+		need(c, dngettext("trac", "%s imported item needs a decision: run trac review",
+				  "%s imported items need a decision: run trac review", count),
 		     number_text(count, c->french, number));
 	return count > 0;
 }
@@ -188,8 +189,10 @@ static unsigned need_pages(struct context *c)
 {
 	const unsigned count = scan_kept_count(KEPT_BY_WEB, c->home);
 	if (count)
-		need(c, dngettext("trac", "%u event noted in the browser is not sent yet: trac web goes on with it",
-				  "%u events noted in the browser are not sent yet: trac web goes on with them",
+		need(c, dngettext("trac", "%u event entered in the browser is not recorded yet: "
+					  "run trac web to continue",
+				  "%u events entered in the browser are not recorded yet: run trac "
+				  "web to continue",
 				  count), count);
 	return count > 0;
 }
@@ -199,9 +202,10 @@ static unsigned need_dialogue(struct context *c)
 {
 	const unsigned count = scan_kept_count(KEPT_BY_SCAN, c->home);
 	if (count)
-		need(c, dngettext("trac", "%u event typed into trac scan is not recorded yet: trac scan goes on "
-				  "with it", "%u events typed into trac scan are not recorded yet: trac scan "
-				  "goes on with them", count), count);
+		need(c, dngettext("trac", "%u event typed into trac scan is not recorded yet: run "
+					  "trac scan to continue",
+					  "%u events typed into trac scan are not recorded yet: "
+					     "run trac scan to continue", count), count);
 	return count > 0;
 }
 
@@ -228,7 +232,7 @@ static void say_sent(struct context *c, const Trac__StatusReply *s, bool is_note
 	if (s->has_last_event_ms)
 		time_text(s->last_event_ms, clock_zone(s->last_event_ms), c->french, time);
 	if (status_is_standalone(s) && s->own_size)
-		say_say(c, _("Events recorded here: %s, the last one of %s."),
+		say_say(c, _("Events recorded here: %s, the last one on %s."),
 			number_text(s->own_size, c->french, number), time);
 	else if (left && s->sent >= s->own_size)
 		say_say(c, dngettext("trac", "%s event was sent just now, and no other node has confirmed "
@@ -236,26 +240,31 @@ static void say_sent(struct context *c, const Trac__StatusReply *s, bool is_note
 				     "confirmed them yet.", left),
 			number_text(left, c->french, number));
 	else if (left)
-		say_say(c, dngettext("trac", "%s event waits to be sent.%s",
-				     "%s events wait to be sent.%s", left),
+		say_say(c, dngettext("trac", "%s event is waiting to be sent.%s",
+				     "%s events are waiting to be sent.%s", left),
 		    number_text(left, c->french, number),
-		    s->recovery && s->recovery->quarantine ? _(" trac recover says what for.")
-		    : s->links || !s->admitted ? "" : _(" This happens with the next link."));
+		    s->recovery && s->recovery->quarantine ? _(" Run trac recover to see why.")
+		    : s->links || !s->admitted ? "" : _(" Sending resumes at the next "
+							"connection."));
 	else if (!s->own_size)
-		say_say(c, "%s", _("Nothing was recorded here yet."));
+		say_say(c, "%s", _("Nothing has been recorded here yet."));
 	else if (is_noted)
 		return;
 	else if (!s->has_delivered)
-		say_say(c, "%s", _("Whether all is sent shows with the next link."));
+		say_say(c, "%s", _("The next connection will show whether all events have been "
+				   "sent."));
 	else if (s->has_delivered_said_ms)
-		say_say(c, dngettext("trac", "On %s another node held what was recorded here: %s event.",
-				     "On %s another node held all that was recorded here: %s events.",
+		say_say(c, dngettext("trac", "As of %s, another node held everything recorded "
+					     "here: %s event.",
+				     "As of %s, another node held everything recorded here: %s "
+				     "events.",
 				     s->own_size),
 			time_text(s->delivered_said_ms, clock_zone(s->delivered_said_ms), c->french,
 				  time), number_text(s->own_size, c->french, number));
 	else
-		say_say(c, dngettext("trac", "All is sent: %s event, of %s.",
-				     "All is sent: %s events, the last one of %s.", s->own_size),
+		say_say(c, dngettext("trac", "Everything has been sent: %s event, on %s.",
+				     "Everything has been sent: %s events, the last one on %s.",
+				     s->own_size),
 		    number_text(s->own_size, c->french, number), time);
 }
 
@@ -272,10 +281,11 @@ static unsigned need_sql(struct context *c, const Trac__StatusReply *s)
 	if (!sql_state_read(c->home, &sql) || (sql.since_ms && !*sql.why.text))
 		return 0;
 	const uint64_t behind = sql_behind(s, &sql);
-	need(c, dngettext("trac", "%s event waits for PostgreSQL: %s", "%s events wait for PostgreSQL: %s",
+	need(c, dngettext("trac", "%s event is waiting to be copied to PostgreSQL: %s",
+		"%s events are waiting to be copied to PostgreSQL: %s",
 			  behind), number_text(behind, c->french, number),
 	     *sql.why.text ? lang_fault(&sql.why, why)
-	     : _("tracd-sql never ran: systemctl enable --now tracd-sql starts it"));
+	     : _("tracd-sql has never run. Start it with systemctl enable --now tracd-sql"));
 	return 1;
 }
 
@@ -297,38 +307,44 @@ static void status_say(struct context *c, const Trac__StatusReply *s,
 		fputc('\n', c->out);
 	const unsigned nodes = status_nodes(s);
 	if (status_is_standalone(s))
-		say_say(c, _("%s works standalone: it belongs to no network."), safe(s->member));
+		say_say(c, _("%s is running standalone: it belongs to no network."),
+			   safe(s->member));
 	else if (nodes)
-		say_say(c, dngettext("trac", "%s works and is linked with %u other node.",
-				     "%s works and is linked with %u other nodes.", nodes),
+		say_say(c, dngettext("trac", "%s is running and connected to %u other node.",
+				     "%s is running and connected to %u other nodes.", nodes),
 		    safe(s->member), nodes);
 	else
-		say_say(c, _("%s works, and is linked with no other node now: trac peers says why."),
+		say_say(c, _("%s is running, but is not connected to any other node. Run trac "
+			     "peers to see why."),
 			safe(s->member));
 	say_sent(c, s, noted);
 	if (sql_state_read(c->home, &sql) && sql.since_ms && !*sql.why.text) {
 		const uint64_t behind = sql_behind(s, &sql);
 		if (behind)
-			say_say(c, dngettext("trac", "%s event waits for PostgreSQL, which got the last ones %s.",
-					     "%s events wait for PostgreSQL, which got the last ones %s.", behind),
+			say_say(c, dngettext("trac",
+				"%s event is waiting to be copied to PostgreSQL, last updated on "
+				"%s.",
+					     "%s events are waiting to be copied to PostgreSQL, "
+					     "last updated on %s.", behind),
 				number_text(behind, c->french, number),
 				time_text(sql.since_ms, clock_zone(sql.since_ms), c->french, time));
 		else
 			say_say(c, "%s", _("PostgreSQL has all events."));
 	}
 	if (s->limbo)
-		say_say(c, dngettext("trac", "%s device that was sent has not arrived: trac limbo says "
-				     "which.", "%s devices that were sent have not arrived: trac limbo "
-				     "says which.", s->limbo),
+		say_say(c, dngettext("trac", "%s shipped device has not arrived. Run trac limbo to "
+					     "see which.",
+					     "%s shipped devices have not arrived. Run trac "
+					       "limbo to see which.", s->limbo),
 		    number_text(s->limbo, c->french, number));
 	if (status_is_restored(s) && s->role != TRAC__ROLE__AUTHORITY)
-		say_say(c, "%s", _("It was restored and does not know the members yet: the next member that "
-				   "links with it brings their list."));
+		say_say(c, "%s", _("This node was restored and has no member log yet. It will "
+				   "fetch it from the next member that connects."));
 	else if (status_is_hubless(s))
-		say_say(c, _("No hub was reached since %s: trac peers says why."),
+		say_say(c, _("No hub has been reached since %s. Run trac peers to see why."),
 			time_text(s->no_hub_ms, clock_zone(s->no_hub_ms), c->french, time));
 	else if (!needs)
-		say_say(c, "%s", _("Nothing needs you."));
+		say_say(c, "%s", _("Nothing needs your attention."));
 }
 
 /* --- addresses, keys, links and sizes of logs --- */
@@ -349,10 +365,11 @@ static void print_dial(struct context *c, const Trac__Dial *d)
 	if (d->linked)
 		snprintf(text, sizeof text, _("%s since %s"), where, when);
 	else if (at_ms)
-		snprintf(text, sizeof text, _("%s, tried %s: %s"), where, when, said(d->why, why));
+		snprintf(text, sizeof text, _("%s, last attempt %s: %s"),
+					    where, when, said(d->why, why));
 	else
 		snprintf(text, sizeof text, _("%s: %s"), where, said(d->why, why));
-	said_print(c->out, d->linked ? _("  linked         ") : _("  not linked     "), text);
+	said_print(c->out, d->linked ? _("  connected      ") : _("  not connected  "), text);
 }
 
 /* Addresses, keys, links, sizes of logs: for who looks after the node. */
@@ -364,28 +381,28 @@ static void status_detail(struct context *c, const Trac__StatusReply *s)
 	fprintf(c->out, _("member           %s (%s) of %s\n"), safe(s->member), role ? role : "?",
 		safe(s->network));
 	said_print(c->out, _("admitted         "), s->revoked
-		   ? _("no, the authority has revoked this node: what is recorded here reaches nobody any "
-		       "more. Ask it why")
+		   ? _("no: the authority has revoked this node, so its new events reach no other "
+		       "node. Contact the authority")
 		   : s->admitted ? _("yes")
 		   : _("not yet: send the authority the output of trac member request"));
 	fprintf(c->out, _("running since    %s, version %s\n"),
 		time_text(s->started_ms, clock_zone(s->started_ms), c->french, since),
 		safe(s->version));
 	fprintf(c->out, _("listens on       %s\n"), s->listen && *s->listen ? safe(s->listen)
-		: _("nothing: it dials out"));
+		: _("no address: outgoing connections only"));
 	fprintf(c->out, _("link key         %s\n"), safe(s->link_key));
 	if (s->http_port)
 		fprintf(c->out, _("HTTP port        %u\n"), (unsigned)s->http_port);
-	print_count(c, _("own entries      "), s->own_size);
+	print_count(c, _("local entries    "), s->own_size);
 	print_count(c, _("  published      "), s->published_size);
 	if (status_unpublished(s))
 		print_count(c, _("  to publish     "), status_unpublished(s));
 	if (s->has_last_event_ms)
-		fprintf(c->out, "%s%s\n", _("  the last one   "),
+		fprintf(c->out, "%s%s\n", _("  last event     "),
 			time_text(s->last_event_ms, clock_zone(s->last_event_ms), c->french,
 				  since));
 	if (s->recovery && s->recovery->quarantine)
-		fprintf(c->out, _("  in quarantine  %s events wait: see trac recover\n"),
+		fprintf(c->out, _("  in quarantine  %s events are waiting: see trac recover\n"),
 			number_text(s->recovery->waiting, c->french, size));
 	print_count(c, _("entries held     "), s->entries);
 	print_count(c, _("  not held yet   "), s->missing);
@@ -395,15 +412,15 @@ static void status_detail(struct context *c, const Trac__StatusReply *s)
 	if (s->few_hubs)
 		fprintf(c->out, _("  too few hubs   %s (witness_policy is %u)\n"),
 			number_text(s->few_hubs, c->french, size), (unsigned)s->witness_policy);
-	print_count(c, _("links            "), s->links);
+	print_count(c, _("connections      "), s->links);
 	for (size_t i = 0; i < s->n_dial; i++)
 		print_dial(c, s->dial[i]);
 	print_count(c, _("member log       "), s->members_size);
-	fprintf(c->out, _("store            %s\n"), size_text(s->store_bytes, c->french, size));
+	fprintf(c->out, _("database         %s\n"), size_text(s->store_bytes, c->french, size));
 	if (s->net_restarts)
-		print_count(c, _("tracd-net died   "), s->net_restarts);
+		print_count(c, _("tracd-net exits  "), s->net_restarts);
 	if (s->limbo)
-		print_count(c, _("in limbo         "), s->limbo);
+		print_count(c, _("not arrived      "), s->limbo);
 }
 
 /* --- alerts for a program: those that are new or over; what was told is kept in the home --- */
@@ -465,7 +482,7 @@ static int told_write(const char *path, const struct telling *t, struct fault *f
 	char *text = json_dumps(all, JSON_INDENT(1));
 	json_decref(all);
 	if (!text)
-		return fault_set(f, FAULT_IO, "no memory");
+		return fault_set(f, FAULT_IO, "out of memory");
 	owner_enter(&was, path);
 	int rc = file_write(path, (struct span){ (uint8_t *)text, strlen(text) }, 0640,
 			    FILE_REPLACE, f);
@@ -515,8 +532,10 @@ static int program_run(const char *program, const char *what, const char *text, 
 		;
 	if (pid > 0 && WIFEXITED(status) && WEXITSTATUS(status) == 0)
 		return 0;
-	return fault_set(f, FAULT_IO, "%s did not take \"%s\": it is tried again: does it exist, "
-			 "may %s run it, and does it end with 0?", program, quote_text(text).text, SERVICE_USER);
+	return fault_set(f, FAULT_IO, "the alert program %s failed to send \"%s\", and will be "
+				      "retried. Check that it exists, that the user %s may run it, "
+				      "and that it exits with 0",
+				      program, quote_text(text).text, SERVICE_USER);
 }
 
 /* Tells what is over, or is still there when it is looked at again: a restart wakes nobody. What
@@ -564,7 +583,7 @@ static int alerts_tell(struct context *c, const struct doctor_line *line, unsign
 	const int64_t now = clock_now_ms();
 	int rc = t && home_path(c->home, "told-alerts.json", path) &&
 		 home_path(c->home, PROGRAM_FAILED, failed)
-		? settings_read(&set, c->home, f) : fault_set(f, FAULT_IO, "no memory");
+		? settings_read(&set, c->home, f) : fault_set(f, FAULT_IO, "out of memory");
 	home_fence(c->home, fence);
 	const bool has_link = home_path(fence, ".alert_program", link);
 	if (rc < 0 && has_link)
@@ -603,7 +622,7 @@ static int alerts_tell(struct context *c, const struct doctor_line *line, unsign
 	else
 		unlink(failed);
 	if (symlink(set.alert_program, link) < 0 && rc == 0)
-		rc = fault_set(f, FAULT_IO, "%s cannot be made: %s", link, strerror(errno));
+		rc = fault_set(f, FAULT_IO, "%s cannot be created: %s", link, strerror(errno));
 	if (told_write(path, t, &why) < 0 && rc == 0)
 		rc = fault_take(f, why.code, why.text, why.parts);
 	free(t);
@@ -721,21 +740,28 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	if (!c->json && detail)
 		status_detail(c, s);
 	else if (!c->json && !c->quiet)
-		said_more(c->out, _("Links, addresses, logs: trac status --detail"));
+		said_more(c->out, _("For connections, addresses and logs, run: trac status "
+				    "--detail"));
 	unpack_free(r);
 	return rc;
 }
 
 static const struct option_row option[] = {
-	{ "tell", 0, NULL, false, N_("hand new alerts to the program of the setting alert_program") },
-	{ "detail", 'd', NULL, false, N_("links, addresses, keys, sizes of logs, hubs that vouch") },
+	{ "tell", 0, NULL, false, N_("pass new alerts to the program in the setting "
+				     "alert_program") },
+	{ "detail", 'd', NULL, false, N_("also show connections, addresses, keys, log sizes and "
+					 "cosignatures") },
 	{ NULL, 0, NULL, false, NULL },
 };
 
 const struct verb verb_status = {
-	.name = "status", .operands = "", .summary = N_("say how this node is"),
-	.manual = N_("What needs a person comes first, marked by !. Then: does this node work, and has\n"
-		     "what was recorded here reached another node?"),
+	.name = "status", .operands = "", .summary =
+		N_("show the state of this node, and anything that needs attention"),
+	.manual = N_("Problems come first, marked with !. The following lines show whether this "
+		     "node is running\n"
+		     "and connected, and whether its events have reached another node.\n\n"
+		     "Example:\n"
+		     "  trac status --detail"),
 	.json = "{\"network\", \"member\", \"role\", \"version\", \"admitted\": bool, \"started\": time,\n"
 		" \"own_size\", \"published_size\", \"entries\", \"missing\", \"logs\",\n"
 		" \"links\", \"members_size\", \"store_bytes\", \"index_tail\", \"net_restarts\": N, \"listen\",\n"
@@ -744,7 +770,7 @@ const struct verb verb_status = {
 		" \"forks\": [{\"log\", \"small\", \"large\", \"common\", \"held\": N, \"shown_by\"}],\n"
 		" \"alerts\": [string], \"alerts_since\": [time], \"revoked\": bool, \"unpublished\": N,\n"
 		" \"scope\": \"own\" or \"all\", \"at_two_hubs\": N, \"two_hubs_until\": time or null,\n"
-		" \"delivered_known\", \"at_two_hubs_known\": when that was last known, or null: now,\n"
+		" \"delivered_known\", \"at_two_hubs_known\": time, or null if current,\n"
 		" \"standalone\": bool, \"nodes\": N, \"no_hub_since\": time or null,\n"
 		" \"delivered\": N or null, \"last_event\": time or null, \"clock_ahead_ms\": N or null,\n"
 		" \"sql\": {\"behind\": N, \"since\": time or null, \"why\"} or null,\n"

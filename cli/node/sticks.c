@@ -127,11 +127,12 @@ static int stick_fault(struct fault *f, const char *folder, const char *what)
 {
 	if (errno == EIO || errno == ENODEV || errno == ENXIO || errno == ENOTCONN ||
 	    errno == ECONNABORTED)
-		return fault_set(f, FAULT_IO, "the stick does not answer: was it taken out? Plug it in again, "
-				 "and repeat this");
+		return fault_set(f, FAULT_IO, "the USB drive does not respond, and may have been "
+					      "removed. Plug it in again, then try again");
 	if (errno == EROFS)
-		return fault_set(f, FAULT_IO, "nothing may be written on the stick: take it out, look whether "
-				 "it has a lock, plug it in again, and repeat this");
+		return fault_set(f, FAULT_IO, "the USB drive is read-only. Unplug it, check its "
+					      "write-protect switch, plug it in again, then try "
+					      "again");
 	return folder_fault(f, folder, what);
 }
 
@@ -140,18 +141,19 @@ int sheets_open(const char *dir, struct fault *f)
 	const int top = open(dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 	int folder = -1;
 	if (top < 0)
-		return fault_set(f, FAULT_INPUT, "%s: %s: name the folder where the stick is mounted", dir,
+		return fault_set(f, FAULT_INPUT, "%s: %s. Give the directory where the USB drive "
+						 "is mounted", dir,
 				 strerror(errno));
 	if (mkdirat(top, "tracd", 0777) == 0 || errno == EEXIST)
 		folder = openat(top, "tracd", O_RDONLY | O_DIRECTORY | O_CLOEXEC | O_NOFOLLOW);
 	if (folder < 0)
-		stick_fault(f, dir, "its folder tracd cannot be opened or made");
+		stick_fault(f, dir, "its subdirectory tracd cannot be opened or created");
 	close(top);
 	/* two would write the same new file; where there are no locks, it goes on without */
 	if (folder >= 0 && flock(folder, LOCK_EX | LOCK_NB) < 0 && errno == EWOULDBLOCK) {
 		close(folder);
-		return fault_set(f, FAULT_BUSY, "another trac sync uses the stick now: wait until it has "
-				 "ended, then repeat this");
+		return fault_set(f, FAULT_BUSY, "another trac sync is using the USB drive. Wait "
+						"until it has finished, then try again");
 	}
 	return folder;
 }
@@ -217,10 +219,11 @@ int sheets_list(int folder, const char *own, char name[SHEETS_FILES_MAX][SHEETS_
 	struct listing l = { own, name, 0 };
 	const int rc = folder_each(folder, add_name, &l);
 	if (rc < 0)
-		return folder_fault(f, "tracd", "the folder on the stick cannot be read");
+		return folder_fault(f, "tracd", "the directory on the USB drive cannot be read");
 	if (rc > 0)
-		return fault_set(f, FAULT_LIMIT, "more than %d nodes share this stick: remove the oldest "
-				 "files of its folder tracd, and use another one for some of them",
+		return fault_set(f, FAULT_LIMIT, "more than %d nodes share this USB drive. Delete "
+						 "the oldest files in its directory tracd, and use "
+						 "another drive for some of the nodes",
 				 SHEETS_FILES_MAX);
 	return l.count;
 }
@@ -251,7 +254,7 @@ int sheets_read(int folder, const char *name, int (*each)(void *ctx, struct span
 	long size = -1;
 	int rc = 0;
 	if (!room)
-		rc = fault_set(f, FAULT_FULL, "no memory for a sheet");
+		rc = fault_set(f, FAULT_FULL, "out of memory while reading the USB drive");
 	while (rc == 0 && fd >= 0 && (size = next_sheet(fd, &at, room)) > 0)
 		rc = each(ctx, (struct span){ room, (size_t)size });
 	*cut = rc == 0 && size < 0;
@@ -270,7 +273,7 @@ int sheets_begin(struct sheets *s, int folder, const char *own, struct fault *f)
 	 * fusefat does not cut it off */
 	unlinkat(folder, FRESH, 0);
 	s->fd = openat(folder, FRESH, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC | O_NOFOLLOW, 0666);
-	return s->fd < 0 ? stick_fault(f, "tracd", "the stick cannot be written") : 0;
+	return s->fd < 0 ? stick_fault(f, "tracd", "cannot write to the USB drive") : 0;
 }
 
 int sheets_add(struct sheets *s, struct span sheet, struct fault *f)
@@ -284,7 +287,7 @@ int sheets_add(struct sheets *s, struct span sheet, struct fault *f)
 	}
 	s->full = errno == ENOSPC || errno == EDQUOT || errno == EFBIG;
 	if (!s->full || (s->used > NUMBER_SIZE && ftruncate(s->fd, (off_t)s->used) < 0))
-		return stick_fault(f, "tracd", "the stick cannot be written");
+		return stick_fault(f, "tracd", "cannot write to the USB drive");
 	return 0;
 }
 
@@ -293,14 +296,15 @@ int sheets_keep(struct sheets *s, struct fault *f)
 	char name[SHEETS_NAME_MAX];
 	sheets_name(s->name, name);
 	if (s->used == NUMBER_SIZE)
-		return fault_set(f, FAULT_FULL, "the stick is full: make room on it, then repeat trac sync");
+		return fault_set(f, FAULT_FULL, "the USB drive is full. Free some space on it, "
+						"then run trac sync again");
 	if (!number_write(s->fd, s->number) || renameat(s->folder, FRESH, s->folder, name) < 0)
-		return stick_fault(f, "tracd", "the stick cannot be written");
+		return stick_fault(f, "tracd", "cannot write to the USB drive");
 	close(s->fd);
 	s->fd = -1;
 	/* some file systems of sticks cannot sync a folder alone */
 	if (fsync(s->folder) < 0 && errno != EINVAL)
-		return stick_fault(f, "tracd", "the stick cannot be written");
+		return stick_fault(f, "tracd", "cannot write to the USB drive");
 	return 0;
 }
 

@@ -74,7 +74,7 @@ static void read_keys(struct checking *k, struct store *s)
 	bool whole = home_read_open(c->home, &k->home, &keyless, &f) == 0 && !keyless;
 	if (!whole && home_authority(c->home, &k->home.authority, k->home.network, &f) < 0) {
 		if (!c->quiet)
-			fprintf(c->err, _("signatures are not looked at: %s\n"),
+			fprintf(c->err, _("signatures are not checked: %s\n"),
 				safe_sentence(lang_fault(&f, text)));
 		return;
 	}
@@ -95,17 +95,18 @@ static int print_report(struct checking *k, const struct check_report *r, uint64
 			k->told.sentence), f);
 	}
 	if (!c->quiet)
-		fprintf(c->out, _("examined: %s entries in %s logs, %s hashes, %s heads, %s keys\n"),
+		fprintf(c->out, _("checked: %s entries in %s logs, %s hashes, %s checkpoints, %s "
+				  "index keys\n"),
 			number_text(r->entries, c->french, n[0]),
 			number_text(r->logs, c->french, n[1]),
 			number_text(r->hashes, c->french, n[2]),
 			number_text(r->heads, c->french, n[3]),
 			number_text(r->keys, c->french, n[4]));
 	if (!c->quiet && lost)
-		fprintf(c->out, _("%s pages of the file are of no use, which is harmless\n"),
+		fprintf(c->out, _("%s pages of the database file are unused, which is harmless\n"),
 			number_text(lost, c->french, n[0]));
 	if (!c->quiet && !r->bad)
-		fprintf(c->out, "%s\n", _("the store is as it should be"));
+		fprintf(c->out, "%s\n", _("the database is intact"));
 	return 0;
 }
 
@@ -139,9 +140,11 @@ static int check_check(struct context *c, struct store *s, const char *path, str
 		rc = -1;
 	}
 	if (rc == 0 && r.bad)
-		rc = fault_set(f, FAULT_UNPROVED, "%s: %llu differences: a derived one goes with "
-			       "trac store check --rebuild; for a damaged entry, hash or head stop "
-			       "tracd and run trac store repair", path, (unsigned long long)r.bad);
+		rc = fault_set(f, FAULT_UNPROVED, "%s: problems found: %llu. Stop tracd. For a "
+						  "damaged entry, hash or checkpoint, run trac "
+						  "store repair. For derived data such as the "
+						  "index, run trac store check --rebuild",
+						  path, (unsigned long long)r.bad);
 	json_decref(k.told.sentence);
 	check_keys_destroy(k.keys);
 	return rc;
@@ -165,15 +168,19 @@ static int check_run(struct context *c, const struct arguments *a, struct fault 
 }
 
 static const struct option_row check_option[] = {
-	{ "rebuild", 0, NULL, false, N_("first drop and rebuild what is derived; tracd must not run") },
+	{ "rebuild", 0, NULL, false, N_("first rebuild the index and other derived data; stop "
+					"tracd before") },
 	{ NULL, 0, NULL, false, NULL },
 };
 
 const struct verb verb_store_check = {
 	.name = "store check", .operands = "",
-	.summary = N_("recompute every hash of the store"),
-	.manual = N_("Works beside a running tracd. Names the first bad entry of each log. Exit code 2\n"
-		     "when something is not as it should be."),
+	.summary = N_("verify the database of this node, by recomputing every hash"),
+	.manual = N_("tracd can keep running. The command reports the first damaged entry of each "
+		     "log, and also\n"
+		     "checks the private database. The exit code is 2 if it finds a problem.\n\n"
+		     "Example:\n"
+		     "  sudo trac store check"),
 	.json = "{\"logs\", \"entries\", \"hashes\", \"heads\", \"keys\", \"bad\",\n"
 		" \"lost_pages\": N, \"differences\": [string]}",
 	.option = check_option, .run = check_run,
@@ -206,8 +213,9 @@ static bool may_shrink(void *ctx, const struct repair *r)
 	if (k->c->json || !isatty(STDIN_FILENO) || !isatty(STDERR_FILENO))
 		return true;
 	progress_end(&k->progress);
-	snprintf(question, sizeof question, _("The damaged store holds %s entries, the repaired one %s: %s "
-					      "come back from peers, %s are lost.\nPut it in place? yes or no: "),
+	snprintf(question, sizeof question, _("The damaged database has %s entries, the repaired "
+					      "one %s. Peers can supply %s, and %s are lost.\n"
+					      "Replace the damaged database? yes or no: "),
 		 number_text(r->held, french, n[0]), number_text(r->holds, french, n[1]),
 		 number_text(r->fetched, french, n[2]), number_text(r->lost, french, n[3]));
 	return person_confirm(stderr, question, &refused) == 0;
@@ -268,16 +276,19 @@ static void print_text(const struct store_told *k, const struct repair *r)
 	const struct context *c = k->c;
 	char n[4][NUMBER_TEXT];
 	if (!r->bad) {
-		fprintf(c->out, "%s\n", _("the store is as it should be: nothing to repair"));
+		fprintf(c->out, "%s\n", _("the database is intact: nothing to repair"));
 		return;
 	}
 	fprintf(c->out, r->confirmed
-		? _("%s entries are kept, %s come back from peers, %s wait aside, %s are lost\n")
-		: _("%s entries would be kept, %s come back from peers, %s wait aside, %s be lost\n"),
+		? _("entries kept: %s; to fetch from peers: %s; set aside until then: %s; lost: "
+		    "%s\n")
+		: _("entries that would be kept: %s; fetched from peers: %s; set aside until then: "
+		    "%s; lost: %s\n"),
 		number_text(r->kept, c->french, n[0]), number_text(r->fetched, c->french, n[1]),
 		number_text(r->aside, c->french, n[2]), number_text(r->lost, c->french, n[3]));
 	if (r->confirmed)
-		fprintf(c->out, _("the damaged file is kept as %s/store/aside/%s; start tracd now\n"),
+		fprintf(c->out, _("the damaged file is kept as %s/store/aside/%s. You can start "
+				  "tracd now\n"),
 			c->home, r->old);
 }
 
@@ -293,7 +304,8 @@ static int repair_run(struct context *c, const struct arguments *a, struct fault
 	if (home_read_open(c->home, &h, &keyless, f) < 0)
 		return -1;
 	if (keyless)
-		return fault_set(f, FAULT_CONFIG, "%s: only the user whose store it is can repair it",
+		return fault_set(f, FAULT_CONFIG, "only the user that owns the database %s can "
+						  "repair it",
 				 path);
 	struct repair r = {
 		.store = path, .authority = &h.authority, .own = &h.self.key,
@@ -314,23 +326,28 @@ static int repair_run(struct context *c, const struct arguments *a, struct fault
 	else if (rc == 0 && !c->quiet && (is_store_bad || !private_damage))
 		print_text(&k, &r);
 	if (rc == 0 && r.bad && !r.confirmed)
-		rc = fault_set(f, FAULT_UNPROVED, "%s: nothing was changed yet: say --yes to do it",
+		rc = fault_set(f, FAULT_UNPROVED, "%s: nothing has been changed yet. To repair it, "
+						  "add --yes",
 			       path);
 	json_decref(k.sentence);
 	return rc;
 }
 
 static const struct option_row repair_option[] = {
-	{ "yes", 'y', NULL, false, N_("do it; without it only say what would be done") },
+	{ "yes", 'y', NULL, false, N_("make the repair (default: only show what would be done)") },
 	{ NULL, 0, NULL, false, NULL },
 };
 
 const struct verb verb_store_repair = {
 	.name = "store repair", .operands = "",
-	.summary = N_("set damaged entries aside, and let peers fill the gaps"),
-	.manual = N_("tracd must not run. What is proved is copied into a new store, which takes the\n"
-		     "place of the damaged one; that one is kept in store/aside. Exit code 2 when\n"
-		     "there is something to repair and --yes was not given."),
+	.summary = N_("repair a damaged database, and fetch the missing entries from peers"),
+	.manual = N_("Stop tracd first. The entries that can be verified are copied to a new "
+		     "database, which\n"
+		     "replaces the damaged one. The damaged file is kept in store/aside. The exit "
+		     "code is 2 if\n"
+		     "a repair is needed and --yes was not given.\n\n"
+		     "Example:\n"
+		     "  sudo trac store repair --yes"),
 	.json = "{\"bad\": N, \"done\": bool, \"held\", \"holds\", \"kept\", \"fetched\", \"aside\",\n"
 		" \"lost\": N, \"old_file\": string or null, \"told\": [string]}",
 	.option = repair_option, .run = repair_run,

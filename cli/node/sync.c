@@ -59,58 +59,66 @@ void sync_say(const struct sync_told *t, bool french, FILE *out)
 {
 	char taken[NUMBER_TEXT], given[NUMBER_TEXT];
 	char why[FAULT_TEXT_MAX];
-	fprintf(out, _("Events and statements that came: %s. Left for other nodes: %s.\n"),
+	fprintf(out, _("Events and membership changes received: %s. Written for other nodes: "
+		       "%s.\n"),
 		number_text(t->taken, french, taken), number_text(t->given, french, given));
 	if (t->came > 0)
-		fprintf(out, _("Files that came: %u. trac attach --get HASH FILE writes one.\n"), t->came);
+		fprintf(out, _("Attached files received: %u. To save one, run: trac attach --get "
+			       "HASH FILE\n"), t->came);
 	if (t->quarantine) {
-		fputs(_("This node is in quarantine, see trac recover: what it left on the stick before stays as "
-			"it is.\n"), out);
+		fputs(_("This node is in quarantine, so it wrote nothing new to the USB drive. See "
+			"trac recover.\n"), out);
 		return;
 	}
 	if (t->alone)
-		fputs(_("This hub has met no other node since it started, so it cannot answer workshops on the "
-			"stick. Link it, see trac status, then do this again.\n"), out);
+		fputs(_("This hub has not connected to any other node since it started, so it "
+			"cannot answer workshops by USB drive. Check its connections with trac "
+			"status, then try again.\n"), out);
 	if (t->asked) {
 		if (t->asks)
 			fprintf(out,
-				_("This node asks to be admitted, with key %s\nTake the stick to the authority, or "
-				  "to the hub of its region, do the same there, and bring it back.\n"),
+				_("This node requests admission with the key %s\n"
+				  "Take the USB drive to the authority or to your region's hub, "
+				  "sync it there, and bring it back.\n"),
 				t->vkey);
 		else
-			fputs(_("This node is a member of the network now.\n"), out);
+			fputs(_("This node is now a member of the network.\n"), out);
 	}
 	bool waits = false;
 	for (unsigned i = 0; i < t->count; i++) {
 		const struct sync_asks *a = &t->newcomer[i];
 		waits = waits || !a->why.code;
 		if (a->why.code)
-			fprintf(out, _("%s asks to be admitted, but not here: %s\n"), safe(a->name),
+			fprintf(out, _("%s requests admission, but this node cannot admit it: "
+				       "%s\n"), safe(a->name),
 				safe_sentence(lang_fault(&a->why, why)));
 		else
 			request_say(a->name, a->title, a->vkey, out);
 	}
 	if (waits)
-		fputs(_("Then do this again: the stick brings the answer back.\n"), out);
+		fputs(_("Then sync again, so that the USB drive carries the answer back.\n"), out);
 	if (t->readers == 0 && !t->asks && t->count == 0)
-		fputs(_("No other node has used this stick yet. Take it to a hub, do the same there, and "
-			"bring it back: each node leaves what the others lack.\n"), out);
+		fputs(_("No other node has used this USB drive yet. Take it to a hub, sync it "
+			"there, and bring it back.\n"), out);
 	if (t->waiting > 0 && !t->asks) {
 		char waiting[NUMBER_TEXT];
-		fprintf(out, _("Events that wait here until they are signed: %s.\n"),
+		fprintf(out, _("Events waiting to be signed on this node: %s.\n"),
 			number_text(t->waiting, french, waiting));
 		fputs(t->confirmed
-		      ? _("Take the stick to a hub, do the same there, and bring it back: they are signed "
-			  "then. Or link this node.\n")
-		      : _("They are signed when this node is linked, or by the stick for which somebody last "
-			  "confirmed that no other machine runs this node.\n"), out);
+		      ? _("To have them signed, take the USB drive to a hub, sync it there, and "
+			  "bring it back.\n"
+			  "They are also signed if this node connects to the network.\n")
+		      : _("They are signed when this node connects to the network, or through the "
+			  "USB drive that was last approved for signing.\n"), out);
 	}
 	if (t->unread > 0)
-		fputs(_("Some of what is on the stick is damaged, or not for this node, and was left out.\n"),
+		fputs(_("Some data on the USB drive is damaged or not meant for this node, and was "
+			"skipped.\n"),
 		      out);
 	if (t->full)
-		fputs(_("The stick is full, and has only a part of what others lack. Make room on it and "
-			"repeat this, or go on: the rest follows next time.\n"), out);
+		fputs(_("The USB drive is full, and holds only part of what other nodes need. Free "
+			"some space and sync again, or use the drive as it is: the rest follows "
+			"next time.\n"), out);
 }
 
 bool sync_may_ask(const struct sync_told *t)
@@ -271,7 +279,9 @@ static int sync_first(struct sync *s, struct sheets *to)
 		to->number = got->stick;
 		rc = add_sheet(s, to, got);
 	} else if (!got->name || strlen(got->name) >= sizeof s->own) {
-		rc = fault_set(s->fault, FAULT_PROTOCOL, "tracd names no file: is it of another version?");
+		rc = fault_set(s->fault, FAULT_PROTOCOL,
+			"tracd did not return a file name. Check that trac and tracd are the same "
+			"version");
 	} else {
 		snprintf(s->own, sizeof s->own, "%s", got->name);
 	}
@@ -452,7 +462,7 @@ static int take_all(struct sync *s)
 	} while (s->again && s->result.taken > before && ++pass < PASSES_MAX);
 	if (s->result.taken > 0 && s->cosigns) {
 		struct progress p;
-		progress_start(&p, _("hubs vouch for what came"), s->shown);
+		progress_start(&p, _("waiting for hubs to cosign the new events"), s->shown);
 		for (uint64_t ms = 0; ms < VOUCH_MS; ms += VOUCH_STEP_MS) {
 			progress_update(&p, ms, VOUCH_MS, 0);
 			poll(NULL, 0, VOUCH_STEP_MS);
@@ -469,7 +479,7 @@ static int wait_for_peers(struct sync *s)
 {
 	struct progress p;
 	int rc = 0;
-	progress_start(&p, _("waits for a link"), s->shown && s->result.alone);
+	progress_start(&p, _("waiting for a connection"), s->shown && s->result.alone);
 	for (uint64_t ms = 0; rc == 0 && s->result.alone && ms < MEET_MS; ms += MEET_LOOK_MS) {
 		progress_update(&p, ms, MEET_MS, 0);
 		poll(NULL, 0, MEET_LOOK_MS);
@@ -497,7 +507,7 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 		return -1;
 	struct sync *s = calloc(1, sizeof *s);
 	if (!s)
-		return fault_set(f, FAULT_IO, "no memory");
+		return fault_set(f, FAULT_IO, "out of memory");
 	s->client.fd = -1;
 	s->fault = f;
 	s->sign = sign;
@@ -509,7 +519,8 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	else if (rc == 0 && !c->quiet)
 		sync_say(&s->result, c->french, c->out);
 	if (rc == 0 && !c->json && !c->quiet && sync_may_ask(&s->result))
-		fputs(_("For a workshop that has no network: trac sync --sign DIR\n"), c->out);
+		fputs(_("If this workshop has no network connection, approve this drive with: trac "
+			"sync --sign DIR\n"), c->out);
 	for (int i = 0; i <= SHEETS_FILES_MAX; i++) {
 		free((void *)s->lacks[i].data);
 		free((void *)s->word[i].data);
@@ -522,17 +533,20 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 }
 
 static const struct option_row option[] = {
-	{ "sign", 0, NULL, false, N_("no other machine runs this node: sign for this stick once a hub has "
-				     "answered on it") },
-	{ "yes", 'y', NULL, false, N_("do not ask") },
+	{ "sign", 0, NULL, false, N_("confirm that no other machine runs this node, so that it "
+				     "signs its events whenever this drive returns from a hub") },
+	{ "yes", 'y', NULL, false, N_("do not ask for confirmation") },
 	{ NULL, 0, NULL, false, NULL },
 };
 
 const struct verb verb_sync = {
 	.name = "sync", .operands = "DIR",
-	.summary = N_("exchange logs with other nodes by a USB stick"),
-	.manual = N_("DIR is the folder where the stick is mounted. Say it at each place that the stick "
-		     "comes to. Only members of the network can read what is on it."),
+	.summary = N_("exchange events with other nodes by USB drive"),
+	.manual = N_("DIR is the directory where the USB drive is mounted. Run the command on each "
+		     "node that the\n"
+		     "drive visits. Only members of the network can read the data on the drive.\n\n"
+		     "Example:\n"
+		     "  trac sync /media/usb"),
 	.json = "{\"taken\", \"given\", \"files\", \"nodes\", \"waiting\", \"unread\": N,\n"
 		" \"full\", \"quarantine\", \"alone\", \"confirmed\", \"asked\", \"asks\": bool,\n"
 		" \"sign_vkey\": string or null,\n"

@@ -138,7 +138,7 @@ int body_fields(const Trac__Event *e, struct fields *to, struct fault *f)
 	json_t *body = body_json(e);
 	char *text = json_dumps(body, 0);
 	const int rc = text ? fields_from_json(to, text, strlen(text), f) :
-		fault_set(f, FAULT_IO, "no memory");
+		fault_set(f, FAULT_IO, "out of memory");
 	free(text);
 	json_decref(body);
 	return rc;
@@ -147,13 +147,13 @@ int body_fields(const Trac__Event *e, struct fields *to, struct fault *f)
 const char *kindless_words(const Trac__Event *e)
 {
 	if (e->n_gap > 0)
-		return _("a hub confirms that personal data are erased from events of this log");
+		return _("a hub confirms the erasure of personal data from events of this log");
 	if (e->n_cleared > 0)
-		return _("personal data that were erased are in no file of this member any more");
+		return _("this member confirms that erased personal data are gone from its files");
 	if (e->hand_overs && e->hand_overs->all_read)
-		return _("all hubs read the sums of hand-overs");
+		return _("all hubs can read the hand-over totals");
 	if (e->hand_overs)
-		return _("sums of a month's hand-overs, which hubs can read");
+		return _("monthly hand-over totals, which hubs can read");
 	return _("a kind of event that this version does not know");
 }
 
@@ -176,7 +176,8 @@ void body_words(const Trac__Event *e, bool french, struct buffer *out)
 		field_words(m, d, french, out);
 	}
 	if (e->has_moved)
-		write_format(out, "%s", _("; who got it was taken out of the log, and stays at its workshop"));
+		write_format(out, "%s", _("; the recipient's details were removed from the log, "
+					  "and stay at the workshop"));
 	else if (e->has_erases)
 		write_format(out, "%s", _("; a name was erased from it"));
 	if (!e->n_attachment)

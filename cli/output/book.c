@@ -197,7 +197,8 @@ int book_finish(struct book *b, struct buffer *out, struct fault *f)
 	bool closed = workbook_close(b->file) == LXW_NO_ERROR;
 	b->file = NULL;
 	if (b->failed || !closed || read_back(b->path, out) < 0)
-		return fault_set(f, FAULT_IO, "the workbook could not be made: is /tmp full?");
+		return fault_set(f, FAULT_IO, "cannot create the workbook. Check that /tmp is not "
+					      "full");
 	return out->failed ? fault_set(f, FAULT_LIMIT, "the workbook is larger than %zu bytes",
 				       out->max) : 0;
 }

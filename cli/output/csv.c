@@ -48,18 +48,19 @@ static int end_cell(struct csv *c, unsigned *begin, struct fault *f)
 {
 	const bool fits = c->cells < CSV_COLUMNS_MAX;
 	if (c->used >= CSV_ROW_MAX)
-		return csv_refuse(c, f, "the row is longer than the 65,535 bytes accepted: is a "
-				  "closing quote missing?");
+		return csv_refuse(c, f, "the row is longer than the limit of 65,535 bytes: is a "
+					"closing quote missing?");
 	if (!fits && c->used > *begin)
-		return csv_refuse(c, f, "more columns than the 128 accepted");
+		return csv_refuse(c, f, "the row has more than the limit of 128 columns");
 	if (!fits)
 		return 0;
 	keep(c, '\0');
 	char *text = c->text + *begin;
 	if (strlen(text) != c->used - *begin - 1)
-		return csv_refuse(c, f, "a NUL character");
+		return csv_refuse(c, f, "the cell contains a NUL character");
 	if (!text_is_clean(text, c->used - *begin - 1))
-		return csv_refuse(c, f, "not UTF-8, or a control character");
+		return csv_refuse(c, f, "the cell is not valid UTF-8, or contains a control "
+					"character");
 	c->cell[c->cells++] = text;
 	*begin = c->used;
 	return 0;
@@ -69,8 +70,8 @@ static int end_cell(struct csv *c, unsigned *begin, struct fault *f)
 static int take_quoted(struct csv *c, enum state *state, int got, struct fault *f)
 {
 	if (*state == AFTER_QUOTE && got != '"')
-		return csv_refuse(c, f, "text after a closing quote: quotes inside a cell are "
-				  "written twice");
+		return csv_refuse(c, f, "there is text after a closing quote. A quote inside a "
+					"cell must be doubled");
 	if (*state == QUOTED && got == '"') {
 		*state = AFTER_QUOTE;
 		return 0;
@@ -100,7 +101,7 @@ static int take_plain(struct csv *c, enum state *state, int got, struct fault *f
 		return 0;
 	}
 	if (got == '"')
-		return csv_refuse(c, f, "a quote inside a cell that does not begin with one");
+		return csv_refuse(c, f, "a cell that contains a quote must be enclosed in quotes");
 	*state = PLAIN;
 	keep(c, got == '\t' ? ' ' : got);      /* copied from another table */
 	return 0;
@@ -118,7 +119,7 @@ static int read_row(struct csv *c, struct fault *f)
 		if (got == EOF && c->bytes == c->row_at)
 			return 0;
 		if (got == EOF && state == QUOTED)
-			return csv_refuse(c, f, "the file ends inside quotes");
+			return csv_refuse(c, f, "the file ends before a closing quote");
 		if (got == '\r' && state != QUOTED && (got = take_return(c, f)) < 0)
 			return -1;
 		if (got == EOF || (got == '\n' && state != QUOTED))
@@ -186,7 +187,7 @@ int csv_again(struct csv *c, char separator, struct fault *f)
 int csv_open(struct csv *c, FILE *in, char separator, struct fault *f)
 {
 	*c = (struct csv){ .in = in, .text = malloc(CSV_ROW_MAX + 1) };
-	return c->text ? csv_again(c, separator, f) : fault_set(f, FAULT_IO, "no memory");
+	return c->text ? csv_again(c, separator, f) : fault_set(f, FAULT_IO, "out of memory");
 }
 
 void csv_close(struct csv *c)

@@ -29,16 +29,17 @@ void fields_clear(struct fields *l)
 int fields_add(struct fields *l, const char *name, const char *value, struct fault *f)
 {
 	if (l->count == FIELDS_MAX)
-		return fault_set(f, FAULT_INPUT, "more than %d fields: divide the event",
+		return fault_set(f, FAULT_INPUT, "the event has more than %d fields. Split it into "
+						 "several events",
 				 FIELDS_MAX);
 	if (!ARRAY_MORE(l->at, l->count, l->room))
-		return fault_set(f, FAULT_IO, "no memory");
+		return fault_set(f, FAULT_IO, "out of memory");
 	struct field *at = &l->at[l->count];
 	*at = (struct field){ strdup(name), strdup(value) };
 	if (!at->name || !at->value) {
 		free(at->name);
 		free(at->value);
-		return fault_set(f, FAULT_IO, "no memory");
+		return fault_set(f, FAULT_IO, "out of memory");
 	}
 	l->count++;
 	return 0;
@@ -67,7 +68,7 @@ int fields_set(struct fields *l, const char *name, const char *value, struct fau
 			continue;
 		char *copy = strdup(value);
 		if (!copy)
-			return fault_set(f, FAULT_IO, "no memory");
+			return fault_set(f, FAULT_IO, "out of memory");
 		free(l->at[i].value);
 		l->at[i].value = copy;
 		return 0;
@@ -82,7 +83,7 @@ int fields_add_typed(struct fields *l, const struct kind *k, const char *word, s
 	if (!word[size] || !size)
 		return fault_set(f, FAULT_USAGE, "\"%s\" is not FIELD=VALUE", quote_text(word).text);
 	if (size >= sizeof typed)
-		return fault_set(f, FAULT_USAGE, "no field has a name as long as \"%s\"",
+		return fault_set(f, FAULT_USAGE, "unknown field \"%s\": the name is too long",
 				 quote_text(word).text);
 	snprintf(typed, sizeof typed, "%.*s", (int)size, word);
 	return field_typed(k, typed, name, f) < 0 ? -1 : fields_add(l, name, word + size + 1, f);
@@ -108,8 +109,9 @@ int fields_check_structure(const char *name, const char *value, struct fault *f)
 	if ((strcmp(name, "donor") && strcmp(name, "recipient"))
 	    || value_text(name, name, value, digits, &ignored) != 0 || siret_is_valid(digits))
 		return 0;
-	return fault_set(f, FAULT_INPUT, "%1s is \"%s\": a digit of this SIREN or SIRET is wrong, as the "
-			 "last one does not fit the others: read it again", name, quote_text(value).text);
+	return fault_set(f, FAULT_INPUT, "%1s \"%s\" is not a valid SIREN or SIRET: its check "
+					 "digit does not match. Look for a typing error",
+					 name, quote_text(value).text);
 }
 
 int fields_check_new_serial(const char *name, const char *value, struct fault *f)
@@ -125,8 +127,9 @@ int fields_check_serial(const char *name, const char *value, struct fault *f)
 {
 	if (strcmp(name, "serial") || !ident_is_several(value))
 		return 0;
-	return fault_set(f, FAULT_INPUT, "%1s is \"%s\": these are several devices: give the serial of "
-			 "one, and record each by itself", name, quote_text(value).text);
+	return fault_set(f, FAULT_INPUT, "%1s \"%s\" names several devices. Give the serial of one "
+					 "device, and record each one separately",
+					 name, quote_text(value).text);
 }
 
 int fields_check_typed(const struct fields *l, const struct kind *k, struct fault *f)
@@ -143,8 +146,9 @@ int fields_check_typed(const struct fields *l, const struct kind *k, struct faul
 			continue;
 		for (unsigned j = 0; j < i; j++) {
 			if (field_is_single(k, l->at[j].name, other) && !strcmp(name, other))
-				return fault_set(f, FAULT_INPUT, "%1s is given twice, as \"%s\" and \"%s\": "
-						 "leave one out", name, quote_text(l->at[j].value).text,
+				return fault_set(f, FAULT_INPUT,
+					"%1s is given twice, as \"%s\" and \"%s\". Remove one of "
+					"them", name, quote_text(l->at[j].value).text,
 						 quote_text(l->at[i].value).text);
 		}
 	}
@@ -220,8 +224,9 @@ static int set_date(struct draft *d, const struct fields *l, const struct defaul
 		return 0;
 	}
 	if (!date && by->date_needed)
-		return fault_set(f, FAULT_INPUT, "date is missing: say when it happened, "
-				 "YYYY-MM-DD or with a time, 2026-03-02T10:04:11+01:00");
+		return fault_set(f, FAULT_INPUT, "date is missing. Give the date of the event as "
+						 "YYYY-MM-DD, or with a time, as "
+						 "2026-03-02T10:04:11+01:00");
 	if (!date) {
 		draft_time(d, by->now_ms, zone_at(l, by, by->now_ms));
 		return 0;
@@ -312,8 +317,9 @@ static int check_list(const struct fields *l, const struct kind *k, struct fault
 		serials += !strcmp(l->at[i].name, "serial");
 	if (k->tag != TRAC__EVENT__BODY_DONATION_ANNOUNCED || serials < 2)
 		return 0;
-	return fault_set(f, FAULT_INPUT, "serial names one device, not %u: announced devices go "
-			 "into announced, as serial:NUMBER:MAKER", serials);
+	return fault_set(f, FAULT_INPUT, "serial must name one device, not %u. List announced "
+					 "devices in the field announced, as serial:NUMBER:MAKER",
+					 serials);
 }
 
 int fields_event(const struct fields *l, const struct defaults *by, struct buffer *out,
@@ -321,19 +327,21 @@ int fields_event(const struct fields *l, const struct defaults *by, struct buffe
 {
 	const char *name = fields_value(l, "kind");
 	if (!name)
-		return fault_set(f, FAULT_INPUT, "kind is missing: trac record --help lists them");
+		return fault_set(f, FAULT_INPUT, "kind is missing. Run trac record --help for the "
+						 "kinds of events");
 	const struct kind *k = kind_by_name(name);
 	if (!k)
-		return fault_set(f, FAULT_INPUT, "kind \"%.60s\" is unknown: trac record --help "
-				 "lists them", name);
+		return fault_set(f, FAULT_INPUT, "kind \"%.60s\" is unknown. Run trac record "
+						 "--help for the kinds of events", name);
 	if (check_list(l, k, f) < 0)
 		return -1;
 	if (fields_value(l, "beneficiary"))
-		return fault_set(f, FAULT_INPUT, "%1s is for a single event: record it for each device, "
-				 "with trac record and without --lot", "beneficiary");
+		return fault_set(f, FAULT_INPUT, "%1s applies to a single event. Record each "
+						 "device separately, with trac record and without "
+						 "--lot", "beneficiary");
 	struct draft *d = draft_create(k);
 	if (!d)
-		return fault_set(f, FAULT_IO, "no memory");
+		return fault_set(f, FAULT_IO, "out of memory");
 	size_t start = out->used;
 	int rc = event_id(l, by, id, f);
 	if (rc == 0)
@@ -341,7 +349,7 @@ int fields_event(const struct fields *l, const struct defaults *by, struct buffe
 	if (rc == 0) {
 		draft_write(d, out);
 		if (out->failed)
-			rc = fault_set(f, FAULT_IO, "no memory");
+			rc = fault_set(f, FAULT_IO, "out of memory");
 		else
 			rc = event_check((struct span){ out->data + start, out->used - start },
 					 by->now_ms, f);
@@ -371,10 +379,11 @@ static const char *scalar_text(const json_t *j, char out[VALUE_ROOM])
 static int refuse_value(const char *name, const json_t *j, struct fault *f)
 {
 	if (json_is_real(j))
-		return fault_set(f, FAULT_INPUT, "%1s: write a number with a decimal point between "
-				 "quotes, as \"12.34\"", name);
-	return fault_set(f, FAULT_INPUT, "%1s: a %s does not belong here", name,
-			 json_is_object(j) ? FAULT_WORDS("nested object") : FAULT_WORDS("list in a list"));
+		return fault_set(f, FAULT_INPUT, "%1s: write a decimal number as a string, such as "
+						 "\"12.34\"", name);
+	return fault_set(f, FAULT_INPUT, "%1s: a %s is not allowed here", name,
+			 json_is_object(j) ? FAULT_WORDS("nested object") : FAULT_WORDS(
+				"nested list"));
 }
 
 static int add_scalar(struct fields *l, const char *name, const json_t *j, struct fault *f)
@@ -384,7 +393,7 @@ static int add_scalar(struct fields *l, const char *name, const json_t *j, struc
 	if (!value)
 		return refuse_value(name, j, f);
 	if (strlen(value) != (json_is_string(j) ? json_string_length(j) : strlen(value)))
-		return fault_set(f, FAULT_INPUT, "%1s holds a NUL character", name);
+		return fault_set(f, FAULT_INPUT, "%1s contains a NUL character", name);
 	return fields_add(l, name, value, f);
 }
 
@@ -483,8 +492,9 @@ int fields_from_json(struct fields *l, const char *text, size_t size, struct fau
 		return fault_set(f, FAULT_INPUT, "the JSON is nested deeper than the limit of %d levels",
 				 JSON_PARSER_MAX_DEPTH);
 	if (!line)
-		return fault_set(f, FAULT_INPUT, "not JSON: column %d: a line is one object, {\"kind\": "
-				 "\"received\", ...}, and has each name once", e.column);
+		return fault_set(f, FAULT_INPUT, "invalid JSON at column %d. Each line must be one "
+						 "object, {\"kind\": \"received\", ...}, without "
+						 "duplicate keys", e.column);
 	if (!json_is_object(line)) {
 		json_decref(line);
 		return fault_set(f, FAULT_INPUT, "not a JSON object {\"kind\": ...}");

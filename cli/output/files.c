@@ -47,7 +47,7 @@ int file_read(const char *path, struct buffer *out, struct fault *f)
 	if (rc < 0)
 		return fault_set(f, FAULT_IO, "%s: cannot be read: %s", path, strerror(why));
 	if (rc > 0)
-		return fault_set(f, FAULT_INPUT, "%s: is larger than the %zu bytes accepted",
+		return fault_set(f, FAULT_INPUT, "%s is larger than the limit of %zu bytes",
 				 path, out->max);
 	return 0;
 }
@@ -116,12 +116,13 @@ static int follow_one(char path[PATH_MAX], struct fault *f)
 	if (!is_link)
 		return 0;
 	if (stat(folder, &around) < 0 || !file_link_is_safe(&link, &around, geteuid()))
-		return fault_set(f, FAULT_REFUSED, "%s is a link that another user made, in a folder where "
-				 "others may write: name the file to which it leads", path);
+		return fault_set(f, FAULT_REFUSED, "%s is a symbolic link that another user "
+						   "created in a shared directory. Give the path "
+						   "of its target instead", path);
 	const int used = snprintf(next, sizeof next, "%s%s%.*s", *to == '/' ? "" : folder,
 				  *to == '/' ? "" : "/", (int)size, to);
 	if (size <= 0 || size == sizeof to || used >= PATH_MAX)
-		return fault_set(f, FAULT_IO, "%s: the link there cannot be read", path);
+		return fault_set(f, FAULT_IO, "cannot read the symbolic link %s", path);
 	memcpy(path, next, (size_t)used + 1);
 	return 1;
 }
@@ -133,7 +134,8 @@ int file_follow(const char *path, char out[PATH_MAX], struct fault *f)
 		return fault_set(f, FAULT_USAGE, "%.100s...: the path is too long", path);
 	for (unsigned i = 0; more > 0 && file_descriptor(out) < 0; i++) {
 		if (i == LINKS_MAX)
-			return fault_set(f, FAULT_INPUT, "%s: the links there lead to no end", path);
+			return fault_set(f, FAULT_INPUT,
+				"%s: too many levels of symbolic links", path);
 		more = follow_one(out, f);
 	}
 	return more < 0 ? -1 : 0;
@@ -145,10 +147,12 @@ int file_follow(const char *path, char out[PATH_MAX], struct fault *f)
 static int open_there(const char *path, mode_t kind, struct fault *f)
 {
 	if (S_ISDIR(kind))
-		return fault_set(f, FAULT_INPUT, "%s is a folder: name a file in it", path);
+		return fault_set(f, FAULT_INPUT, "%s is a directory. Give the name of a file in it",
+						 path);
 	if (S_ISBLK(kind))
-		return fault_set(f, FAULT_REFUSED, "%s is a disk, and all that is on it would be lost: name "
-				 "a file in the folder where it is mounted", path);
+		return fault_set(f, FAULT_REFUSED, "%s is a disk, and writing to it would destroy "
+						   "its contents. Give a file in the directory "
+						   "where it is mounted", path);
 	const int fd = open(path, O_WRONLY | O_NOCTTY | O_CLOEXEC);
 	return fd >= 0 ? fd : fault_set(f, FAULT_IO, "%s: cannot be opened: %s", path, strerror(errno));
 }
@@ -197,10 +201,11 @@ int file_begin(struct file_new *n, const char *path, mode_t mode, enum file_mode
 		return fault_set(f, FAULT_USAGE, "%.100s...: the path is too long", path);
 	n->fd = mkostemp(n->temporary, O_CLOEXEC);
 	if (n->fd < 0)
-		return fault_set(f, FAULT_IO, "%s: cannot be made: %s", n->path, strerror(errno));
+		return fault_set(f, FAULT_IO, "%s: cannot be created: %s",
+					      n->path, strerror(errno));
 	if (give(n->fd, n->path, is_there ? &was : NULL, mode, how) == 0)
 		return 0;
-	fault_set(f, FAULT_IO, "%s: cannot be made: %s", n->path, strerror(errno));
+	fault_set(f, FAULT_IO, "%s: cannot be created: %s", n->path, strerror(errno));
 	file_drop(n);
 	return -1;
 }
@@ -220,7 +225,8 @@ static int folder_sync(const char *path, struct fault *f)
 	const int rc = fd < 0 ? -1 : fsync(fd), why = errno;
 	if (fd >= 0)
 		close(fd);
-	return rc == 0 ? 0 : fault_set(f, FAULT_IO, "%s: its folder cannot be synced: %s", path,
+	return rc == 0 ? 0 : fault_set(f, FAULT_IO, "%s: its directory cannot be flushed to disk: "
+						    "%s", path,
 				       strerror(why));
 }
 
@@ -277,7 +283,8 @@ int file_write_unsynced(const char *temporary, const char *path, struct span byt
 {
 	int fd = open(temporary, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC | O_NOFOLLOW, 0600);
 	if (fd < 0)
-		return fault_set(f, FAULT_IO, "%s: cannot be made: %s", temporary, strerror(errno));
+		return fault_set(f, FAULT_IO, "%s: cannot be created: %s",
+					      temporary, strerror(errno));
 	const bool good = write_all(fd, bytes) == 0 && fchmod(fd, mode) == 0 &&
 		rename(temporary, path) == 0;
 	const int why = errno;

@@ -9,11 +9,11 @@
 int json_print(FILE *out, json_t *j, struct fault *f)
 {
 	if (!j)
-		return fault_set(f, FAULT_IO, "no memory for the JSON answer");
+		return fault_set(f, FAULT_IO, "out of memory for the JSON output");
 	int rc = json_dumpf(j, out, JSON_INDENT(2));
 	json_decref(j);
 	if (rc < 0 || fputc('\n', out) == EOF)
-		return fault_set(f, FAULT_IO, "the JSON answer could not be written");
+		return fault_set(f, FAULT_IO, "cannot write the JSON output");
 	return 0;
 }
 

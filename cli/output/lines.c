@@ -10,7 +10,7 @@
 int lines_open(struct lines *l, int fd, struct fault *f)
 {
 	*l = (struct lines){ .fd = fd, .text = malloc(LINE_MAX_BYTES) };
-	return l->text ? 0 : fault_set(f, FAULT_IO, "no memory");
+	return l->text ? 0 : fault_set(f, FAULT_IO, "out of memory");
 }
 
 void lines_close(struct lines *l)
@@ -37,7 +37,7 @@ static int read_more(struct lines *l, struct fault *f)
 	l->end -= l->start;
 	l->start = 0;
 	if (l->end == LINE_MAX_BYTES)
-		return fault_set(f, FAULT_INPUT, "line %u: longer than the %d bytes accepted",
+		return fault_set(f, FAULT_INPUT, "line %u: longer than the limit of %d bytes",
 				 l->number + 1, LINE_MAX_BYTES);
 	ssize_t got;
 	do {

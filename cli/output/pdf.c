@@ -971,9 +971,9 @@ int pdf_take(void *doc, struct buffer *out, struct fault *f)
 		write_bytes(out, bytes, size);
 	free(bytes);
 	if (!whole)
-		return fault_set(f, FAULT_IO, "the PDF could not be made: is memory short?");
-	return out->failed ? fault_set(f, FAULT_LIMIT, "the PDF is larger than %zu bytes: make one "
-				       "for a part of the devices", out->max) : 0;
+		return fault_set(f, FAULT_IO, "cannot create the PDF, probably for lack of memory");
+	return out->failed ? fault_set(f, FAULT_LIMIT,
+		"the PDF is larger than %zu bytes. Create it for fewer devices", out->max) : 0;
 }
 
 void pdf_first_foot(struct pdf *p, const char *foot)

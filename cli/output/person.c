@@ -14,7 +14,7 @@ bool person_is_there(const FILE *out)
 int person_answer(char out[ANSWER_MAX], struct fault *f)
 {
 	if (!fgets(out, ANSWER_MAX, stdin))
-		return fault_set(f, FAULT_USAGE, "no answer: nothing was recorded");
+		return fault_set(f, FAULT_USAGE, "no answer was given, so nothing was recorded");
 	const size_t blanks = strspn(out, " \t");
 	memmove(out, out + blanks, strlen(out + blanks) + 1);
 	size_t size = strlen(out);

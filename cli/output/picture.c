@@ -57,15 +57,17 @@ static int decode(png_image *image, struct picture *p, struct fault *f)
 {
 	const png_color white = { 255, 255, 255 };
 	if ((uint64_t)image->width * image->height > PIXELS_MAX)
-		return fault_set(f, FAULT_LIMIT, "it has %u x %u pixels: save it smaller, %d pixels wide "
-				 "are enough", image->width, image->height, PICTURE_WIDTH_MAX);
+		return fault_set(f, FAULT_LIMIT, "the picture has %u x %u pixels, which is too "
+						 "large. Reduce it: a width of %d pixels is enough",
+						 image->width, image->height, PICTURE_WIDTH_MAX);
 	image->format = PNG_FORMAT_RGB;
 	*p = (struct picture){ image->width, image->height, malloc(PNG_IMAGE_SIZE(*image)) };
 	if (!p->rgb)
-		return fault_set(f, FAULT_IO, "no memory for a picture");
+		return fault_set(f, FAULT_IO, "out of memory while reading the picture");
 	if (!png_image_finish_read(image, &white, p->rgb, 0, NULL))
-		return fault_set(f, FAULT_INPUT, "it is damaged: %s", image->message);
-	return shrink(p) < 0 ? fault_set(f, FAULT_IO, "no memory for a picture") : 0;
+		return fault_set(f, FAULT_INPUT, "the picture is damaged: %s", image->message);
+	return shrink(p) < 0 ? fault_set(f, FAULT_IO,
+		"out of memory while reading the picture") : 0;
 }
 
 int picture_read(struct picture *p, struct span png, struct fault *f)
@@ -73,9 +75,9 @@ int picture_read(struct picture *p, struct span png, struct fault *f)
 	png_image image = { .version = PNG_IMAGE_VERSION };
 	*p = (struct picture){ 0 };
 	if (png.size < 8 || memcmp(png.data, "\x89PNG\r\n\x1a\n", 8))
-		return fault_set(f, FAULT_INPUT, "it is no PNG file: save the picture as PNG");
+		return fault_set(f, FAULT_INPUT, "the picture is not a PNG file. Save it as PNG");
 	if (!png_image_begin_read_from_memory(&image, png.data, png.size))
-		return fault_set(f, FAULT_INPUT, "it is damaged: %s", image.message);
+		return fault_set(f, FAULT_INPUT, "the picture is damaged: %s", image.message);
 	int rc = decode(&image, p, f);
 	png_image_free(&image);
 	if (rc < 0)

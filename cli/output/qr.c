@@ -13,7 +13,8 @@ int qr_make(struct qr *q, const char *text, struct fault *f)
 	if (!code && errno == ERANGE)
 		return fault_set(f, FAULT_INPUT, "\"%.40s...\" is too long for a QR code", text);
 	if (!code)
-		return fault_set(f, FAULT_INPUT, "no QR code of \"%.40s\": %s", text, strerror(errno));
+		return fault_set(f, FAULT_INPUT, "cannot create a QR code for \"%.40s\": %s",
+						 text, strerror(errno));
 	size_t count = (size_t)code->width * (size_t)code->width;
 	q->dark = malloc(count);
 	if (q->dark) {
@@ -22,7 +23,7 @@ int qr_make(struct qr *q, const char *text, struct fault *f)
 			q->dark[i] = code->data[i] & 1;
 	}
 	QRcode_free(code);
-	return q->dark ? 0 : fault_set(f, FAULT_IO, "no memory for a QR code");
+	return q->dark ? 0 : fault_set(f, FAULT_IO, "out of memory while creating a QR code");
 }
 
 void qr_clear(struct qr *q)

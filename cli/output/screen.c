@@ -79,8 +79,8 @@ static const char *prompt(const char *sentence, char out[PROMPT_MAX])
 static void set_less(void)
 {
 	char end[PROMPT_MAX], more[PROMPT_MAX], options[3 * PROMPT_MAX];
-	snprintf(options, sizeof options, "FRXeKPs?e%s:%s.", prompt(_("End; q: leave"), end),
-		 prompt(_("Space: go on; q: leave"), more));
+	snprintf(options, sizeof options, "FRXeKPs?e%s:%s.", prompt(_("End; q: quit"), end),
+		 prompt(_("Space: next page; q: quit"), more));
 	setenv("LESS", options, 0);
 	setenv("LESSCHARSET", "utf-8", 0);
 	/* who types the next command here must not write a file by it */

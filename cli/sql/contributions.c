@@ -142,7 +142,7 @@ int batch_contributions(struct batch *b, struct fault *f)
 {
 	struct comparing w = { .batch = b, .seen = calloc((size_t)PQntuples(b->block) + 1, 1) };
 	if (!w.seen)
-		return fault_set(f, FAULT_FULL, "no memory for the figures");
+		return fault_set(f, FAULT_FULL, "out of memory while computing the indicators");
 	w.failed = blocks_visit(b->txn, b->held->store, compare_block, &w) < 0 || w.failed;
 	/* devices that joined others, or count no more */
 	for (int i = 0; i < PQntuples(b->block); i++) {

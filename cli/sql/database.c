@@ -20,8 +20,9 @@ int copy_open(struct copy *r, const char *folder, struct fault *f)
 		return 0;
 	if (fd >= 0)
 		close(fd);
-	return fault_set(f, FAULT_IO, "no file can be made in %.200s, where rows wait for PostgreSQL: "
-			 "run tracd-sql as the user of tracd, and look for room on the disk", folder);
+	return fault_set(f, FAULT_IO, "cannot create a temporary file in %.200s. Run tracd-sql as "
+				      "the user that runs tracd, and check the free disk space",
+				      folder);
 }
 
 void copy_close(struct copy *r)
@@ -101,8 +102,8 @@ static int copy_bytes(PGconn *to, struct copy *r, struct fault *f)
 	size_t size;
 	if (fflush(r->file) || ferror(r->file) || fseek(r->file, 0, SEEK_SET)) {
 		PQputCopyEnd(to, "rows are missing");
-		return fault_set(f, FAULT_FULL, "the disk has no room for the rows that wait for "
-				 "PostgreSQL in the home of the node: free some");
+		return fault_set(f, FAULT_FULL, "cannot write the temporary file for PostgreSQL in "
+						"the data directory. Free some disk space");
 	}
 	while ((size = fread(part, 1, sizeof part, r->file)) > 0) {
 		if (PQputCopyData(to, part, (int)size) < 0)
@@ -157,9 +158,10 @@ static int check_letters(PGconn *to, struct fault *f)
 	const bool has_all = r && (!strcmp(PQgetvalue(r, 0, 0), "UTF8")
 				   || !strcmp(PQgetvalue(r, 0, 0), "SQL_ASCII"));
 	if (r && !has_all)
-		fault_set(f, FAULT_CONFIG, "the database \"%.60s\" has the letters of %.20s, not all of "
-			  "UTF-8: make another one, and name it in tracd.conf: sudo -u postgres createdb "
-			  "--encoding UTF8 --template template0 --owner %.60s tracd_utf8", PQdb(to),
+		fault_set(f, FAULT_CONFIG, "the database \"%.60s\" uses the encoding %.20s, not "
+					   "UTF-8. Create another one, and name it in tracd.conf: "
+					   "sudo -u postgres createdb --encoding UTF8 --template "
+					   "template0 --owner %.60s tracd_utf8", PQdb(to),
 			  PQgetvalue(r, 0, 0), PQuser(to));
 	PQclear(r);
 	return has_all ? 0 : -1;

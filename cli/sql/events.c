@@ -107,7 +107,8 @@ static int root_text(struct txn *t, uint32_t log, uint64_t size, char out[2 * HA
 	struct hash root;
 	log_tree(&tree, &reader, t, log);
 	if (tree_root(&reader, size, &root) < 0)
-		return fault_set(f, FAULT_IO, "hashes are missing in the store: run trac store check");
+		return fault_set(f, FAULT_IO, "hashes are missing from the node's database. Run "
+					      "trac store check");
 	hex_write(out, root.b, HASH_SIZE);
 	return 0;
 }
@@ -121,9 +122,11 @@ static int position_begin(struct batch *b, uint32_t log, const char *name, uint6
 	char root[2 * HASH_SIZE + 1];
 	*first = row < 0 ? 0 : strtoull(PQgetvalue(b->position, row, 1), NULL, 10);
 	if (*first > log_size(b->txn, log))
-		return fault_set(f, FAULT_BUSY, "the database has %llu events of %s, this node has %llu: "
-				 "it was restored from a backup; nothing is sent until the others have "
-				 "given it the rest", (unsigned long long)*first, name,
+		return fault_set(f, FAULT_BUSY, "PostgreSQL has %llu events of %s, but this node "
+						"has only %llu, as after a restore from a backup. "
+						"Nothing is sent until the node has fetched the "
+						"rest from its peers",
+						(unsigned long long)*first, name,
 				 (unsigned long long)log_size(b->txn, log));
 	if (row < 0)
 		return 0;
@@ -159,8 +162,9 @@ static int write_log(struct batch *b, uint32_t log, const struct counting_range 
 		return -1;
 	for (; at < size && b->events < BATCH_EVENTS; at++) {
 		if (!log_entry(b->txn, log, at, &entry))
-			return fault_set(f, FAULT_IO, "entry %s/%llu is not in the store: run trac store "
-					 "check", name, (unsigned long long)at);
+			return fault_set(f, FAULT_IO,
+				"entry %s/%llu is missing from the node's database. Run trac store "
+				"check", name, (unsigned long long)at);
 		write_entry(b, name, at, entry);
 	}
 	b->more = b->more || at < size;
@@ -204,10 +208,11 @@ static int check_logs(struct batch *b, struct fault *f)
 		const char *const name = PQgetvalue(b->position, i, 0);
 		snprintf(origin, sizeof origin, "%s/%s", b->held->network, name);
 		if (!log_find(b->txn, origin))
-			return fault_set(f, FAULT_BUSY, "the database has events of %s, this node has none: "
-					 "it was restored from a backup, and nothing is sent until the "
-					 "others have given it the rest; or the database is of another "
-					 "network", name);
+			return fault_set(f, FAULT_BUSY,
+				"PostgreSQL has events of %s, but this node has none. Either that "
+				"database belongs to another network, or the node was restored "
+				"from a backup. Nothing is sent until the node has fetched those "
+				"events from its peers", name);
 	}
 	return 0;
 }
@@ -216,7 +221,8 @@ int batch_events(struct batch *b, struct fault *f)
 {
 	const uint32_t last = log_last(b->txn);
 	struct counting_range *counts = calloc((size_t)last + 1, sizeof *counts);
-	int rc = counts ? 0 : fault_set(f, FAULT_FULL, "no memory for the figures");
+	int rc = counts ? 0 : fault_set(f, FAULT_FULL,
+		"out of memory while computing the indicators");
 	if (rc == 0)
 		rc = standing_ranges(b->standing, b->txn, counts, f);
 	if (rc == 0)

@@ -89,11 +89,11 @@ static int write_sum(struct batch *b, const struct grouping *how, unsigned year,
 	struct figure_frame frame;
 	unsigned count = 0;
 	if (!sum)
-		return fault_set(f, FAULT_FULL, "no memory for the figures");
+		return fault_set(f, FAULT_FULL, "out of memory while computing the indicators");
 	standing_frame(b->held->registry, b->txn, b->today, &frame);
 	figure_sum_frame(sum, &frame);
 	if (figures_sum(b->txn, &query, sum) < 0)
-		fault_set(f, FAULT_IO, "the counters cannot be read");
+		fault_set(f, FAULT_IO, "cannot read the counters of the indicators");
 	else
 		group = figure_sum_finish(sum, &count, f);
 	for (unsigned i = 0; group && i < count; i++) {

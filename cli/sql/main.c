@@ -27,10 +27,11 @@
 static const char usage[] =
 	"usage: tracd-sql [--home DIR] [--once]\n"
 	"\n"
-	"  --home DIR   the node's folder (default: $TRAC_HOME, else " SERVICE_HOME ")\n"
-	"  --once       end when the database has all that tracd has counted\n"
+	"  --home DIR   the node's data directory (default: $TRAC_HOME or " SERVICE_HOME ")\n"
+	"  --once       exit when the database is up to date\n"
 	"\n"
-	"Fills the database that the setting sql of tracd.conf names. See tracd.conf(5).\n";
+	"Copies events and indicators to the PostgreSQL database in the setting sql of tracd.conf.\n"
+	"See tracd.conf(5).\n";
 
 struct sending {
 	const char *home, *where;      /* borrowed; the node, and its setting sql */
@@ -74,7 +75,7 @@ static const char await_readers[] =
 	"if not exists (select from pg_stat_activity where datname = current_database() "
 	"and pid <> pg_backend_pid() and age(backend_xmin) > age(horizon)) then return; end if; "
 	"perform pg_sleep(0.1); end loop; "
-	"raise 'an open transaction keeps erased rows: end it (see pg_stat_activity)'; end $$";
+	"raise 'an open transaction prevents the removal of erased rows: end it (see pg_stat_activity)'; end $$";
 
 /* Old text stays in the files of tables until they are written anew: the entry, and a donor that it
  * named, for whom devices count until the figures are those of the copy. So do frequent values, in
@@ -271,7 +272,7 @@ int main(int argc, char **argv)
 		return fault_exit(f.code);
 	}
 	if (!*settings.sql) {
-		fprintf(stderr, "%s/tracd.conf names no database: write sql = \"dbname=tracd\" there\n", home);
+		fprintf(stderr, "%s/tracd.conf names no database. Add the line sql = \"dbname=tracd\"\n", home);
 		return fault_exit(FAULT_CONFIG);
 	}
 	struct sending s = { .home = home, .where = settings.sql };

@@ -1,4 +1,4 @@
-# Completion of trac in bash: verbs, inserted by make, and options, taken from trac's help.
+# Completion of trac in bash: commands, inserted by make, and options, taken from trac's help.
 _trac() {
 	local verbs=(@VERBS@) word=${COMP_WORDS[COMP_CWORD]} said='' verb rest i
 	for ((i = 1; i < COMP_CWORD; i++)); do

@@ -1,4 +1,4 @@
-# Completion of trac in fish: verbs, inserted by make, and options, taken from trac's help.
+# Completion of trac in fish: commands, inserted by make, and options, taken from trac's help.
 function __trac_said
 	string replace -r -- ' --home +[^ ]+' '' (string join -- ' ' (commandline -opc)) |
 		string replace -ra -- '^[^ ]+| -[^ ]+' '' | string trim

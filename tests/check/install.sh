@@ -33,7 +33,7 @@ tests/check/links.py "$manual" || tell Makefile "the manual links to a file that
 # trac finds the program of its rarer verbs, and both find the French texts
 for verb in show proof; do
 	LC_ALL=C.UTF-8 LANGUAGE=fr "$tree"/opt/here/bin/trac $verb --help |
-		grep -q "^afficher\|^écrire" ||
+		grep -q "^Options de toutes les commandes" ||
 		tell Makefile "an installed trac $verb does not speak French"
 done
 # and the tables that are installed with them, such as the list of the workshops of France

@@ -161,7 +161,7 @@ misses_disk() {
 	for words in status "init workshop --name other"; do
 		# shellcheck disable=SC2086
 		if at atelier trac $words 2>"$said.err"; then return 1; fi
-		tee /dev/stderr <"$said.err" | grep -q 'is its disk mounted'
+		tee /dev/stderr <"$said.err" | grep -q 'Check that its disk is mounted'
 	done
 	at atelier sh -ec 'cp -a /srv/new/. /var/lib/tracd/
 		systemctl start tracd'
@@ -212,7 +212,7 @@ loses_disk() {
 	at atelier sh -ec 'systemctl stop tracd
 		find /var/lib/tracd -mindepth 1 -delete
 		trac restore "$@" --passphrase-file /srv/words | tee /srv/said
-		sh -ec "$(sed -n "s/^next: start it with: //p" /srv/said)"' sh "$@"
+		sh -ec "$(sed -n "s/^To start the node, run: //p" /srv/said)"' sh "$@"
 	[ "$(state atelier ActiveState)" = active ]
 	link
 	wait_for "its log is back" at atelier trac show 5CG8123ABC

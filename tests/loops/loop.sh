@@ -73,7 +73,7 @@ wait_for 60 "$hub holds all $total entries" field_is "$hub" entries "$total"
 
 "$BUILD/loops/loop" expect "$file" "$BIN/trac" "$WORK" "$hub" || fail "$file: not as expected"
 if [ "${ERASE:-}" ]; then
-	gone() { trac "$1" erase --status | grep -q 'All members have said'; }
+	gone() { trac "$1" erase --status | grep -q 'All members have confirmed'; }
 	for name in "${offline[@]}" "${closing[@]}"; do kill -0 "$(pid_of "$name")" 2>/dev/null || start "$name"; done
 	for name in "${online[@]}"; do
 		trac "$name" erase --name "$ERASE" --yes --quiet || say "   $name keeps it"

@@ -103,12 +103,12 @@ grep -q "tracd.conf:$(wc -l <"$home/tracd.conf"): .*witness_policy" "$WORK/err" 
 	fail "the line or the name is missing: $(cat "$WORK/err")"
 back
 field_is alpha witness_policy 1 || fail "the old settings do not stay"
-grep -qx "the settings were read again" <(trac alpha reload) || fail "the good settings are refused"
+grep -qx "tracd has reloaded its settings" <(trac alpha reload) || fail "the good settings are refused"
 with 'contact = "we@alpha.example"
 pages = "verify"
 log_level = "trace"'
 trac alpha reload >"$WORK/out"
-grep -q "^these wait for the next start: pages: " "$WORK/out" || fail "$(cat "$WORK/out")"
+grep -q "^These settings take effect only after a restart: pages\. " "$WORK/out" || fail "$(cat "$WORK/out")"
 back
 stop alpha
 

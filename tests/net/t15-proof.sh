@@ -249,7 +249,7 @@ refuse() {
 	[ ! -e "$WORK/no" ] || fail "proof $*: left files"
 }
 refuse 65 --donor $DONOR --year "$last"
-grep -q 'logo.png: it is damaged' "$WORK/said" || fail "$(cat "$WORK/said")"
+grep -q 'logo.png: the picture is damaged' "$WORK/said" || fail "$(cat "$WORK/said")"
 rm "$WORK/alpha/logo.png"
 refuse 1 --donor $DONOR --year 2021
 refuse 1 --lot LOT-8
@@ -257,7 +257,7 @@ echo '14;5CGA999999' >>"$WORK/parc.csv"
 refuse 1 --devices "$WORK/parc.csv"
 refuse 64 --lot LOT-9 --devices "$WORK/parc.csv"
 refuse 1 --donor 12345678901234 --year "$last"
-grep -q 'a digit of this SIREN or SIRET is wrong' "$WORK/said" || fail "$(cat "$WORK/said")"
+grep -q 'is not a valid SIREN or SIRET' "$WORK/said" || fail "$(cat "$WORK/said")"
 refuse 1 --donor 21310395000019 --year "$last"
 grep -q 'no device held here came from 21310395000019' "$WORK/said" || fail "$(cat "$WORK/said")"
 refuse 64 --year "$last"

@@ -109,7 +109,7 @@ truncate -s -1 "$WORK/one.entry"
 if trac alpha log proof alpha/300 -o "$WORK/pending" 2>"$WORK/said"; then
 	fail "a pending entry is proved"
 fi
-grep -q 'it may be pending' "$WORK/said" || fail "of a pending one: $(cat "$WORK/said")"
+grep -q 'may not have been signed' "$WORK/said" || fail "of a pending one: $(cat "$WORK/said")"
 
 say "the export is the log, whole; done again it adds what is new"
 for log in alpha members; do
@@ -208,10 +208,10 @@ if signed; then fail "openssl accepts another size"; fi
 say "the proof of an entry that counts no more says so"
 trac authority member revoke alpha --reason retired --from 65000 >/dev/null
 trac authority log proof alpha/65000 -o "$WORK/void" >"$WORK/said"
-grep -q 'counts no more' "$WORK/said" || fail "of a void entry: $(cat "$WORK/said")"
+grep -q 'is void' "$WORK/said" || fail "of a void entry: $(cat "$WORK/said")"
 away verify -k "$vkey" "$WORK/void.tlog-proof" || fail "it is in the log no more"
 trac authority log proof alpha/64999 -o "$WORK/valid" >"$WORK/said"
-if grep -q 'counts no more' "$WORK/said"; then fail "of a good entry: $(cat "$WORK/said")"; fi
+if grep -q 'is void' "$WORK/said"; then fail "of a good entry: $(cat "$WORK/said")"; fi
 for name in authority alpha; do stop $name; done
 check_all
 

@@ -49,7 +49,7 @@ say "a foreign entry of the authority's store"
 stop authority
 flip "$(data authority)" ALPHA00300
 refused "differences\|damaged" trac authority store check
-refused "say --yes" trac authority store repair
+refused "add --yes" trac authority store repair
 grep -q "alpha: [0-9]* of 600 entries are kept" "$WORK/out" || fail "$(cat "$WORK/out")"
 trac authority store repair --yes >"$WORK/out" || fail "$(cat "$WORK/out")"
 [ -s "$WORK/authority/store/aside/data-1.mdb" ] || fail "the damaged file is not kept"
@@ -62,7 +62,7 @@ wait_for 10 "what was damaged is found" found authority ALPHA00300
 say "an own entry, published: it comes back under the own signature"
 stop alpha
 flip "$(data alpha)" ALPHA00100
-refused "say --yes" trac alpha store repair
+refused "add --yes" trac alpha store repair
 trac alpha store repair --yes >"$WORK/out" || fail "$(cat "$WORK/out")"
 grep -q "comes back from peers" "$WORK/out" || fail "$(cat "$WORK/out")"
 start alpha
@@ -86,7 +86,7 @@ more() { [ "$(field alpha own_size)" -gt 2000 ]; }
 wait_for 30 "the import runs" more
 trac alpha backup "$WORK/saved" >"$WORK/out" || fail "$(cat "$WORK/out")"
 wait "$import" || fail "the import failed"
-held=$(sed -n 's/.* \([0-9]*\) of them of this node.*/\1/p' <(tr -d ',' <"$WORK/out"))
+held=$(sed -n 's/.* \([0-9]*\) of them from this node.*/\1/p' <(tr -d ',' <"$WORK/out"))
 [ "$held" -gt 600 ] || fail "the backup holds $held"
 [ ! -e "$WORK/saved/keys" ] || fail "keys are in the backup"
 cp -a "$WORK/saved" "$WORK/early"
@@ -97,7 +97,7 @@ say "what is larger or of another node is not replaced"
 refused "of another node, alpha" trac beta backup "$WORK/saved"
 refused "is in the store of a node" trac beta backup "$WORK/alpha/store"
 refused "is in the store of a node" trac alpha backup "$WORK/alpha/store"
-refused "is the home of this node" trac alpha backup "$WORK/alpha"
+refused "is the data directory of this node" trac alpha backup "$WORK/alpha"
 printf 'cut off' >"$WORK/saved/data.mdb.new"
 trac alpha backup "$WORK/saved" >/dev/null
 [ ! -e "$WORK/saved/data.mdb.new" ] || fail "what a crash left is there for ever"
@@ -107,7 +107,7 @@ cp -a "$WORK/alpha/keys" "$WORK/keys"
 mv "$WORK/alpha" "$WORK/gone"
 
 say "restored elsewhere"
-refused "holds no keys" trac alpha restore --from "$WORK/early"
+refused "contains no keys" trac alpha restore --from "$WORK/early"
 refused "ever signed with" trac alpha restore --from "$WORK/early" --keys "$WORK/beta/keys"
 [ ! -e "$WORK/alpha" ] || fail "a refused restore leaves something behind"
 cp -a "$WORK/early" "$WORK/bad"

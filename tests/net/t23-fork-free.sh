@@ -38,7 +38,7 @@ cp -p "$WORK/keys/sign.key" "$WORK/alpha/keys"
 cp -p "$WORK/keys/link.key" "$WORK/other/sign.key"
 cp -p "$WORK/keys/link.key" "$WORK/other"
 if restore "$WORK/other" >/dev/null 2>"$WORK/why"; then fail "another key was written over"; fi
-grep -q 'another key' "$WORK/why" || fail "it was not said why: $(cat "$WORK/why")"
+grep -q 'a different key' "$WORK/why" || fail "it was not said why: $(cat "$WORK/why")"
 restore "$WORK/keys" >/dev/null
 if restore "$WORK/keys" >/dev/null 2>&1; then fail "a home was made over another"; fi
 start alpha
@@ -84,7 +84,7 @@ say "a well log is not begun anew"
 if trac alpha recover --new-epoch --reason spite --yes >/dev/null 2>"$WORK/why"; then
 	fail "a healthy log may be given up"
 fi
-grep -q 'is well' "$WORK/why" || fail "it was not said why: $(cat "$WORK/why")"
+grep -q 'is healthy' "$WORK/why" || fail "it was not said why: $(cat "$WORK/why")"
 say "a second one that comes and goes is told, and taken back"
 rm -rf "$WORK/spare" "$WORK/spare.fence"
 cp -a "$WORK/alpha" "$WORK/spare"

@@ -41,7 +41,7 @@ trac alpha member rotate -o "$WORK/rotation" >/dev/null 2>"$WORK/advice"
 key=$(sed -n 's/^sign-key //p' "$WORK/rotation")
 [ "$key" ] || fail "the request names no key"
 grep -F "$key" "$WORK/advice" >/dev/null || fail "the member is not shown its key"
-grep 'Copy keys/ now' "$WORK/advice" >/dev/null || fail "the member is not told of its copies"
+grep 'Back up keys/ now' "$WORK/advice" >/dev/null || fail "the member is not told of its copies"
 receive alpha SERIAL0002
 [ "$(field lille entries)" = 1 ] || fail "published while the next keys wait"
 sed 's/^from 1$/from 0/' "$WORK/rotation" >"$WORK/forged"
@@ -117,7 +117,7 @@ wait_for 20 "it lives on at its peers" proved beta SERIAL0001
 refused delegated trac authority member admit "$WORK/petition"
 
 # --- the guardians replace the authority's key ---
-refused "no name of a network" "$BIN/trac" guardian init "$NETWORK/" "$WORK/guardian1"
+refused "not a valid network name" "$BIN/trac" guardian init "$NETWORK/" "$WORK/guardian1"
 for i in 1 2 3; do
 	"$BIN/trac" guardian init "$NETWORK" "$WORK/guardian$i" >"$WORK/guardian$i.vkey"
 done

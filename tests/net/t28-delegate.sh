@@ -82,10 +82,10 @@ refused "only the authority" trac alpha member admit "$WORK/gamma.request"
 
 # --- the authority is offline: requests wait at the hub, even after kill -9 ---
 stop authority
-says "waits for the authority" trac metz member admit "$WORK/gamma.request"
-says "waits for the authority" trac metz member admit "$WORK/delta.request"
+says "is waiting for the authority" trac metz member admit "$WORK/gamma.request"
+says "is waiting for the authority" trac metz member admit "$WORK/delta.request"
 wait_for 20 "the operator sees it" alerts metz "admission of gamma: waits"
-says "not asked for any more" trac metz member admit --withdraw delta
+says "is withdrawn" trac metz member admit --withdraw delta
 refused "no admission" trac metz member admit --withdraw delta
 kill -9 "$(pid_of metz)"
 wait "$(pid_of metz)" 2>/dev/null || true
@@ -99,7 +99,7 @@ if listed metz delta; then fail "delta was withdrawn"; fi
 
 # --- the delegation ends while a request waits ---
 stop authority
-says "waits for the authority" trac metz member admit "$WORK/delta.request"
+says "is waiting for the authority" trac metz member admit "$WORK/delta.request"
 stop metz
 start authority
 trac authority member delegate metz none >/dev/null
@@ -128,7 +128,7 @@ for i in $(seq 62); do
 	ask_of "w$i" 57463
 	mv "$WORK/w$i.request" "$WORK/many"
 done
-refused "say --yes" trac nancy member admit "$WORK/many"
+refused "add --yes" trac nancy member admit "$WORK/many"
 says "admitted: w62" trac nancy member admit --yes "$WORK/many"
 says "64 workshops admitted within 24 hours" trac nancy member admit "$WORK/eve.request"
 alerts authority "admissions of hub nancy" || fail "the authority's operator is not told"

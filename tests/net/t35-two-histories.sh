@@ -48,7 +48,7 @@ post() {
 }
 answers() { post && [ "$STATUS" = "$1" ]; }
 told() { grep 'than the one that this hub cosigned' <(trac lille status); }
-is_forked() { trac "$1" status | grep "$ORIGIN was signed in two" >/dev/null; }
+is_forked() { trac "$1" status | grep "$ORIGIN has forked" >/dev/null; }
 
 make_authority
 next_port

@@ -88,8 +88,8 @@ for call in "${replaces[@]}" "${keeps[@]}"; do
 		fail "a link was replaced"
 	alike "$WORK/target" "the target of a link"
 
-	refused 'is a folder: name a file in it' "$call" "$WORK/folder"
-	refused 'is a folder: name a file in it' "$call" "$WORK/to-folder"
+	refused 'is a directory. Give the name of a file in it' "$call" "$WORK/folder"
+	refused 'is a directory. Give the name of a file in it' "$call" "$WORK/to-folder"
 done
 
 say "an existing file is replaced whole, and keeps its mode and owner"
@@ -111,7 +111,7 @@ if [ "$(id -u)" = 0 ]; then
 	echo precious >"$WORK/precious"
 	ln -s "$WORK/precious" "$WORK/open/request"
 	chown -h 21002 "$WORK/open/request"
-	refused 'is a link that another user made' "member request -o" "$WORK/open/request"
+	refused 'is a symbolic link that another user created' "member request -o" "$WORK/open/request"
 	grep -q precious "$WORK/precious" || fail "the file of root was replaced"
 fi
 

@@ -25,10 +25,10 @@ for verb in status peers; do
 	tr -s ' \n' ' ' <"$WORK/out" | grep -q 'join LINE' || fail "$verb: $(cat "$WORK/out")"
 done
 trac alpha join "$JOIN" >"$WORK/out"
-grep -q 'tracd connects to it now' "$WORK/out" || fail "$(cat "$WORK/out")"
+grep -q 'tracd is connecting to that node' "$WORK/out" || fail "$(cat "$WORK/out")"
 wait_for 20 "the two link" field_is alpha links 1
 if trac alpha join "$JOIN" 2>"$WORK/err"; then fail "it is there twice"; fi
-grep -q 'has this join line already' "$WORK/err" || fail "$(cat "$WORK/err")"
+grep -q 'already has this join line' "$WORK/err" || fail "$(cat "$WORK/err")"
 cp "$WORK/alpha/tracd.conf" "$WORK/conf"
 sed -i 's/^peers/#&/' "$WORK/alpha/tracd.conf"
 trac alpha join "$JOIN" >/dev/null || fail "a line that somebody put aside is taken for one"
@@ -36,7 +36,7 @@ for port in $(seq 15); do
 	trac alpha join "${JOIN%:*}:$port" >/dev/null || fail "line $((port + 1)) is refused"
 done
 if trac alpha join "${JOIN%:*}:16" 2>"$WORK/err"; then fail "more than tracd takes"; fi
-grep -q 'remove one first' "$WORK/err" || fail "$(cat "$WORK/err")"
+grep -q 'Remove one first' "$WORK/err" || fail "$(cat "$WORK/err")"
 cp "$WORK/conf" "$WORK/alpha/tracd.conf"
 
 say "it stays so"

@@ -52,9 +52,9 @@ tells end 'cannot listen' 1
 say "a tracd that does not answer is an alert, too"
 stop lille
 trac lille status --tell
-tells alert 'tracd does not run' 0            # it may be starting again
+tells alert 'tracd is not running' 0            # it may be starting again
 trac lille status --tell
-tells alert 'tracd does not run' 1
+tells alert 'tracd is not running' 1
 
 say "a program that fails is named where people look, and tried again"
 chmod -x "$WORK/program"

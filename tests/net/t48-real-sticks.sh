@@ -143,7 +143,7 @@ sync_of beta taken >/dev/null
 record_list full
 head -c $(($(stat -f -c '%a * %S' "$STICK") - 1400000)) /dev/zero >"$STICK/film.mp4"
 trac lille sync "$STICK" >"$WORK/out"
-grep -q 'The stick is full' "$WORK/out" || fail "$(cat "$WORK/out")"
+grep -q 'The USB drive is full' "$WORK/out" || fail "$(cat "$WORK/out")"
 rounds 9
 [ "$ROUNDS" -gt 1 ] || fail "it all went at once"
 unplug

@@ -31,7 +31,7 @@ start beta unshare -rn
 receive alpha 5CG7XK2
 wait_for 20 "lille has what alpha recorded" shows lille 5CG7XK2
 trac beta sync "$STICK" >"$WORK/out"
-grep -q 'No other node has used this stick yet' "$WORK/out" || fail "$(cat "$WORK/out")"
+grep -q 'No other node has used this USB drive yet' "$WORK/out" || fail "$(cat "$WORK/out")"
 [ "$(sync_of lille given)" -gt 0 ] || fail "lille leaves nothing for beta"
 if shows beta 5CG7XK2; then fail "beta has it already"; fi
 [ "$(sync_of beta taken)" -gt 0 ] || fail "nothing came"
@@ -51,7 +51,7 @@ say "two at once do not write the same file"
 if flock "$STICK/tracd" "$BIN/trac" --home "$WORK/beta" sync "$STICK" >/dev/null 2>"$WORK/err"; then
 	fail "the second one writes, too"
 fi
-grep -q 'another trac sync uses the stick now' "$WORK/err" || fail "$(cat "$WORK/err")"
+grep -q 'another trac sync is using the USB drive' "$WORK/err" || fail "$(cat "$WORK/err")"
 
 say "who finds it reads nothing"
 if grep -raE 'alpha|beta|lille|5CG7XK|received' "$STICK"; then fail "there is plain text"; fi
@@ -123,9 +123,9 @@ sync_of beta given >/dev/null
 for i in {10..99}; do receive alpha "5CG7XL$i"; done
 wait_for 20 "lille has them" shows lille 5CG7XL99
 small 8k >"$WORK/out" || true
-grep -q 'The stick is full' "$WORK/out" || fail "$(cat "$WORK/out")"
+grep -q 'The USB drive is full' "$WORK/out" || fail "$(cat "$WORK/out")"
 if small 4k >"$WORK/out"; then fail "there is room in none: $(cat "$WORK/out")"; fi
-grep -q 'the stick is full: make room' "$WORK/out" || fail "$(cat "$WORK/out")"
+grep -q 'the USB drive is full. Free some space' "$WORK/out" || fail "$(cat "$WORK/out")"
 
 say "an old copy of a node learns from a stick that it is one, and a link settles it"
 sync_of beta given >/dev/null

@@ -43,13 +43,13 @@ apart alpha 57463
 apart paris 75056
 
 say "the request goes onto the stick, and waits at the hub of its region"
-says 'asks to be admitted, with key' trac alpha sync "$STICK"
+says 'requests admission with the key' trac alpha sync "$STICK"
 key=$(sed -n 's/.* with key //p' "$WORK/out")
-grep -q 'to the hub of its region' "$WORK/out" || fail "$(cat "$WORK/out")"
+grep -q "to your region's hub" "$WORK/out" || fail "$(cat "$WORK/out")"
 wait_for 20 "metz has its region" prints '"region": "44"' trac metz members --json
-says "Atelier alpha) asks to be admitted, with key $key" trac metz sync "$STICK"
+says "Atelier alpha) requests admission with the key $key" trac metz sync "$STICK"
 grep -q 'trac member admit alpha' "$WORK/out" || fail "$(cat "$WORK/out")"
-says "Atelier alpha) asks to be admitted, with key $key" trac metz members
+says "Atelier alpha) requests admission with the key $key" trac metz members
 alerts metz 'asked by a stick to be admitted: 1' || fail "trac status does not tell"
 [ "$(sync_of alpha asks)" = true ] || fail "alpha is admitted already"
 
@@ -58,7 +58,7 @@ says 'admitted: alpha' trac metz member admit alpha
 if alerts metz 'by a stick'; then fail "the alert stays"; fi
 [ "$(sync_of metz given)" -gt 0 ] || fail "metz leaves nothing for alpha"
 if listed alpha alpha; then fail "alpha knows already"; fi
-says 'This node is a member of the network now' trac alpha sync "$STICK"
+says 'This node is now a member of the network' trac alpha sync "$STICK"
 listed alpha alpha || fail "alpha does not know that it is a member"
 listed alpha metz || fail "alpha does not know metz"
 
@@ -74,34 +74,35 @@ done
 shows alpha 5CG7XK2 || fail "alpha does not show what came"
 
 say "whom the hub may not admit is sent on to the authority, which asks its operator"
-says 'asks to be admitted, with key' trac paris sync "$STICK"
-says 'paris asks to be admitted, but not here: "paris" of commune 75056' trac metz sync "$STICK"
+says 'requests admission with the key' trac paris sync "$STICK"
+says 'paris requests admission, but this node cannot admit it: "paris" of commune 75056' trac metz sync "$STICK"
 says 'trac member admit paris' trac authority sync "$STICK"
 alerts authority 'asked by a stick to be admitted: 1' || fail "trac status does not tell"
 stop authority
 start authority
 alerts authority 'asked by a stick to be admitted: 1' || fail "it is forgotten after a restart"
 trac authority member admit --withdraw paris >/dev/null
-refused 'no request of that name' trac authority member admit paris
+refused 'no request with that name' trac authority member admit paris
 says 'trac member admit paris' trac authority sync "$STICK"
 says 'admitted: paris' trac authority member admit paris
 if alerts authority 'by a stick'; then fail "the alert stays"; fi
 [ "$(sync_of authority given)" -gt 0 ] || fail "the authority leaves nothing for paris"
-says 'This node is a member of the network now' trac paris sync "$STICK"
+says 'This node is now a member of the network' trac paris sync "$STICK"
 
 say "a hub without a link has its workshops admitted by the same stick, too"
 stop metz
 start metz unshare -rn
 apart lune 57463
-says 'asks to be admitted, with key' trac lune sync "$STICK"
+says 'requests admission with the key' trac lune sync "$STICK"
 says 'trac member admit lune' trac metz sync "$STICK"
-says 'lune waits for the authority' trac metz member admit lune
-says 'lune asks to be admitted, but not here: the authority is asked for it' trac metz sync "$STICK"
+says 'lune is waiting for the authority' trac metz member admit lune
+says 'lune requests admission, but this node cannot admit it: the authority is asked for it' \
+	trac metz sync "$STICK"
 trac authority sync "$STICK" >"$WORK/out"
 if grep -q 'member admit lune' "$WORK/out"; then fail "its operator is asked all the same"; fi
 listed authority lune || fail "lune is not admitted: $(cat "$WORK/out")"
-says 'This node is a member of the network now' trac lune sync "$STICK"
-says 'Events and statements that came' trac metz sync "$STICK"
+says 'This node is now a member of the network' trac lune sync "$STICK"
+says 'Events and membership changes received' trac metz sync "$STICK"
 asks_no_more() { ! alerts metz 'admission of lune'; }
 wait_for 20 "metz asks no more" asks_no_more
 stop metz

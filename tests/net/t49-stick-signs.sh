@@ -64,11 +64,11 @@ for _ in 1 2; do
 done
 waits beta 1
 if trac beta sync --sign "$STICK" </dev/null 2>"$WORK/err"; then fail "nobody confirmed it"; fi
-grep -q 'say --yes' "$WORK/err" || fail "$(cat "$WORK/err")"
+grep -q 'add --yes' "$WORK/err" || fail "$(cat "$WORK/err")"
 
 say "then it is signed once the stick has been at a hub"
 trac beta sync --sign --yes "$STICK" >"$WORK/out"
-grep -q 'Take the stick to a hub' "$WORK/out" || fail "$(cat "$WORK/out")"
+grep -q 'take the USB drive to a hub' "$WORK/out" || fail "$(cat "$WORK/out")"
 waits beta 1
 waits lille 0
 cp -r "$STICK" "$WORK/old"
@@ -128,7 +128,7 @@ mv "$WORK/pulled" "$STICK"
 start beta unshare -rn
 waits beta 1
 trac beta sync --sign --yes "$STICK" >"$WORK/out"
-grep -q 'Take the stick to a hub' "$WORK/out" || fail "$(cat "$WORK/out")"
+grep -q 'take the USB drive to a hub' "$WORK/out" || fail "$(cat "$WORK/out")"
 waits lille 0
 waits beta 0
 
@@ -156,7 +156,7 @@ sync_full() {
 		head -c 2M /dev/zero >"$1/full/photos"
 		"$2/trac" --home "$1/$3" sync "$1/full"
 		cp -r "$1/full/tracd" "$1/after"' - "$WORK" "$BIN" "$1" >"$WORK/out" 2>&1 || true
-	grep -q 'the stick is full' "$WORK/out" || fail "$(cat "$WORK/out")"
+	grep -q 'the USB drive is full' "$WORK/out" || fail "$(cat "$WORK/out")"
 	rm -r "$STICK/tracd"
 	mv "$WORK/after" "$STICK/tracd"
 }

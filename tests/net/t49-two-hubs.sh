@@ -37,7 +37,7 @@ start beta
 receive beta 5CG7XK1
 
 say "two hubs hold all"
-wait_for 20 "beta knows that two hubs have it" says "two hubs hold all that was recorded here, up to 20"
+wait_for 20 "beta knows that two hubs have it" says "two hubs hold all events recorded here, up to 20"
 wait_for 30 "beta has the lines of both hubs" vouched beta 5CG7XK1
 first=$(until_when)
 stop beta
@@ -45,10 +45,10 @@ cp -a "$WORK/beta/store" "$WORK/copy"
 
 say "without a network it still knows that, and how much is here only"
 start beta unshare -rn
-wait_for 20 "the hubs' lines are there" says "two hubs held all that was recorded here"
+wait_for 20 "the hubs' lines are there" says "two hubs held all events recorded here"
 receive beta 5CG7XK2
-must_say "events that are on this machine only: 1; on 20"
-must_say " two hubs held all that was recorded up to 20"
+must_say "events that are only on this machine: 1. As of 20"
+must_say " two hubs held all events recorded up to 20"
 [ "$(until_when)" = "$first" ] || fail "the day is another one"
 
 say "one hub has the rest by stick, then two"
@@ -56,12 +56,12 @@ stop metz
 trac beta sync --sign --yes --quiet "$STICK"
 carry lille    # it answers, and beta signs
 carry lille    # it has the event, and vouches for it
-must_say "another node held all that was recorded here"
+must_say "another node held all events recorded here"
 start metz
 wait_for 20 "metz has it" trac metz show 5CG7XK2
 wait_for 20 "lille knows that metz vouches for it" vouched lille 5CG7XK2
 carry lille
-must_say "two hubs held all that was recorded here"
+must_say "two hubs held all events recorded here"
 [[ $(until_when) > $first ]] || fail "the day is the same"
 
 say "an old copy goes on, though the authority is off, whose address is the only one in the settings"

@@ -79,7 +79,7 @@ cp -a "$WORK/alpha/keys" "$SAVED/2019-03-03"
 rm -r "$SAVED/2020-01-02" "${SAVED:?}/$today"
 back_up 1
 there 2019-01-01 2019-02-02 2019-03-03 "$today" photos
-grep -q "2019-03-03 stays: there are other files in it" "$WORK/out" || fail "$(cat "$WORK/out")"
+grep -q "2019-03-03 was not removed: it contains files that are not part" "$WORK/out" || fail "$(cat "$WORK/out")"
 rm -r "$SAVED/2019-"* "$SAVED/photos"
 
 say "nor one that holds more: the node has lost what is in it"
@@ -97,7 +97,7 @@ rm -r "$WORK/alpha/store"
 mv "$WORK/old" "$WORK/alpha/store"
 back_up 1
 there 2020-01-02 "$today"
-grep -q "2020-01-02 stays: " "$WORK/out" || fail "$(cat "$WORK/out")"
+grep -q "2020-01-02 was not removed: " "$WORK/out" || fail "$(cat "$WORK/out")"
 
 say "a full disk"
 mkdir "$WORK/tight"
@@ -110,7 +110,7 @@ else
 	say "not possible: a full disk needs root to mount one"
 fi
 refused "a number from 1" trac alpha backup "$SAVED" --keep 0
-refused "is the home of this node" trac alpha backup "$WORK/alpha" --keep 3
+refused "is the data directory of this node" trac alpha backup "$WORK/alpha" --keep 3
 
 say "the newest comes back"
 rm -r "$SAVED/2020-01-02"
@@ -120,7 +120,7 @@ touch -d 2020-01-01 "$SAVED/data.mdb"
 mv "$WORK/alpha/keys" "$WORK/keys"
 rm -r "$WORK/alpha"
 trac alpha restore --from "$SAVED" --keys "$WORK/keys" >"$WORK/out" || fail "$(cat "$WORK/out")"
-grep -q "newest backup there is $SAVED/$today" "$WORK/out" || fail "$(cat "$WORK/out")"
+grep -q "newest backup in that directory is $SAVED/$today" "$WORK/out" || fail "$(cat "$WORK/out")"
 start authority
 start alpha
 wait_for 30 "what it lacked is back" field_is alpha own_size 3
@@ -128,11 +128,11 @@ stop alpha
 stop authority
 say "a copy for another disk goes to no folder of this one"
 copied() { find "$WORK/other" -mindepth 1 -maxdepth 1 | wc -l; }
-grep -q 'names no folder' <(trac alpha backup --copy) || fail "nothing is said"
+grep -q 'backup_copy is not set' <(trac alpha backup --copy) || fail "nothing is said"
 mkdir "$WORK/other"
 echo "backup_copy = \"$WORK/other\"" >>"$WORK/alpha/tracd.conf"
 if trac alpha backup --copy 2>"$WORK/out"; then fail "a disk that is not mounted is written to"; fi
-grep -q 'is it mounted' "$WORK/out" || fail "$(cat "$WORK/out")"
+grep -q 'is not on another disk' "$WORK/out" || fail "$(cat "$WORK/out")"
 if mount -t tmpfs -o size=64m,mode=700 none "$WORK/other" 2>/dev/null; then
 	trap 'umount -l "$WORK/tight" "$WORK/other"; cleanup' EXIT
 	# root made the folder, and the service, which is another user, copies there each night
@@ -141,7 +141,7 @@ if mount -t tmpfs -o size=64m,mode=700 none "$WORK/other" 2>/dev/null; then
 		chown -R nobody "$WORK/alpha"
 		sed -i '/^backup_copy/s|"$|/copy"|' "$WORK/alpha/tracd.conf"
 		advised() { sh -c "$(sed -n 's/.*: \(install\|chown\) /\1 /p' "$WORK/out")"; }
-		refused 'copy is not there, though its disk is' trac alpha backup --copy
+		refused 'copy does not exist, although its disk is mounted' trac alpha backup --copy
 		advised
 		trac alpha backup --copy >/dev/null
 		[ "$(stat -c %U "$WORK/other/copy/"20*)" = nobody ] || fail "the copy belongs to root"

@@ -72,30 +72,30 @@ receive alpha SERIAL0001
 say "each way in which ssh fails is said with what to do"
 place=ssh://$login@127.0.0.1:$AT$OTHER/space/saved
 copies_to "$place"
-refused 'is not known here: type trac .*backup --copy in a terminal'
+refused 'is not known yet. Run trac .*backup --copy in a terminal'
 printf '[127.0.0.1]:%s %s\n' "$AT" "$(cut -d' ' -f1,2 "$SSH/key.pub")" >"$SSH/known"
-refused "shows another key than before.*ssh-keygen -R \"\[127.0.0.1\]:$AT\""
+refused "SSH host key of .* has changed.*ssh-keygen -R \"\[127.0.0.1\]:$AT\""
 sh -c "$(sed -n 's/.*type \(ssh-keygen -R "[^"]*"\),.*/\1/p' "$WORK/out") -f '$SSH/known'" >/dev/null 2>&1
-refused "is not known here"
+refused "is not known yet"
 in_terminal() {
 	{ wait_for 20 "ssh asks" grep -q 'continue connecting' "$WORK/typed"; echo yes; } |
 		script -qefc "'$BIN/trac' --home '$WORK/alpha' backup --copy" "$WORK/typed" >/dev/null
 }
 if in_terminal; then fail "a key that the other machine does not know lets in"; fi
-refused "accepts no key of this node: type .*ssh-copy-id -p $AT $login@127.0.0.1"
+refused "does not accept an SSH key of this node. Run .*ssh-copy-id -p $AT $login@127.0.0.1"
 cp "$SSH/key.pub" "$OTHER/keys"
 copies_to "$place/missing"
-refused "has no folder .*missing: make it there"
+refused "has no directory .*missing. Create it there"
 copies_to "ssh://$login@127.0.0.1:1/x"
 refused "Connection refused$"
 copies_to "$login@nowhere.invalid:x"
-refused "the name of .*nowhere.invalid is not found"
+refused "cannot resolve the host name of .*nowhere.invalid"
 copies_to "$place"
 chmod 500 "$OTHER/space/saved"
 refused "does not let this user write"
 chmod 700 "$OTHER/space/saved"
 touch "$SSH/damage"
-refused "gives back something else than it got"
+refused "differs from what was sent"
 rm "$SSH/damage"
 
 say "a copy is sent, read back, and known to doctor; what was cut off goes"
@@ -128,7 +128,7 @@ say "the oldest go, but none that holds more; the sealed keys are taken along"
 for day in 2020-01-01 2020-01-02; do cp -a "$SAVED/$today" "$SAVED/$day"; done
 rm "$SAVED"/2020-*/{private.db,home.tar.gz}
 copy --keep 3
-grep -q '2020-01-01 stays: it is from before this node' "$WORK/out" || fail "$(cat "$WORK/out")"
+grep -q '2020-01-01 was not removed: it was made before this node' "$WORK/out" || fail "$(cat "$WORK/out")"
 rm -r "$SAVED/$today"-*
 touch -d 2019-12-31 "$WORK/alpha/authority.vkey"
 copy --keep 3 --json
@@ -146,7 +146,7 @@ stop authority
 mv "$WORK/alpha/store" "$WORK/newest"
 mv "$WORK/old" "$WORK/alpha/store"
 copy --keep 1
-grep -q "alpha/$(cut -d' ' -f2 <<<"$more") stays: " "$WORK/out" || fail "$(cat "$WORK/out")"
+grep -q "alpha/$(cut -d' ' -f2 <<<"$more") was not removed: " "$WORK/out" || fail "$(cat "$WORK/out")"
 [ "$(names | wc -w)" = 2 ] || fail "there are $(names)"
 
 say "none is fetched to be removed"
@@ -159,7 +159,7 @@ mv "$SAVED/$today.held" "$SAVED/2020-01-01.held"
 chmod 000 "$SAVED/2020-01-01/data.mdb"
 : >"$SAVED/2020-01-01/attachments/$(sha256sum "$WORK/words" | cut -c1-64)"
 copy --keep 1
-grep -q '2020-01-01 stays: it holds an attachment' "$WORK/out" || fail "$(cat "$WORK/out")"
+grep -q '2020-01-01 was not removed: it contains an attachment' "$WORK/out" || fail "$(cat "$WORK/out")"
 rm -r "$SAVED/2020-01-01/attachments/"* "${SAVED:?}/$today" "${SAVED:?}/$today.held"
 copy --keep 1
 [ "$(names)" = "$today " ] || fail "there are $(names): $(cat "$WORK/out")"
@@ -171,7 +171,7 @@ with_name=$(names)
 mv "$WORK/alpha/bench/private.db" "$WORK/private.db"
 rm "$WORK/alpha/private-created"
 copy --keep 1
-grep -q "${with_name% } stays: the backup holds private data" "$WORK/out" || fail "$(cat "$WORK/out")"
+grep -q "${with_name% } was not removed: the backup holds private data" "$WORK/out" || fail "$(cat "$WORK/out")"
 mv "$WORK/private.db" "$WORK/alpha/bench/private.db"
 
 say "a copy from the future is removed in its turn"

@@ -16,7 +16,7 @@ print(next(m['held'] for m in json.load(sys.stdin)['members'] if m['name'] == '$
 }
 # makes room, as soon as two hubs are there to ask
 own() {
-	trac alpha scope own >"$WORK/out" && ! grep -q 'when two hubs are linked' "$WORK/out"
+	trac alpha scope own >"$WORK/out" && ! grep -q 'again when two hubs are connected' "$WORK/out"
 }
 two_hubs() { [ "$(trac "$1" peers --json | grep -cE '"member": "(lille|metz)"')" -ge 2 ]; }
 
@@ -42,10 +42,10 @@ for i in 2 3 4 5; do receive gamma 5CG000000$i; done
 for node in alpha lille; do wait_for 20 "$node holds all" holds $node gamma 5; done
 wait_for 20 "alpha is linked with both" two_hubs alpha
 wait_for 30 "two hubs answer" own
-grep -q '^5 events that are not needed here stay: no two hubs' "$WORK/out" || fail "$(cat "$WORK/out")"
+grep -q '^5 events are not needed here, but are kept' "$WORK/out" || fail "$(cat "$WORK/out")"
 stop alpha
 wait_for 30 "two hubs answer" own
-grep -q '^nothing is left out' "$WORK/out" || fail "$(cat "$WORK/out")"
+grep -q '^Nothing was dropped' "$WORK/out" || fail "$(cat "$WORK/out")"
 
 say "two hubs show it, and burn down before the hour is over"
 stop metz
@@ -61,7 +61,7 @@ for name in gamma lille metz; do
 	rm -rf "${WORK:?}/$name" "$WORK/$name.fence"
 done
 wait_for 30 "two hubs answer" own
-grep -q '^5 events that two hubs have shown are left out' "$WORK/out" || fail "$(cat "$WORK/out")"
+grep -q '^Dropped 5 events' "$WORK/out" || fail "$(cat "$WORK/out")"
 
 say "eight days later there are new hubs: they get it from what lay aside"
 start authority
@@ -79,7 +79,7 @@ wait_for 30 "two hubs answer" own
 grep -q '^5 events are not needed here, and two hubs' "$WORK/out" || fail "$(cat "$WORK/out")"
 stop alpha
 LATE_S=$((8 * 86400)) LD_PRELOAD=${LATE##*:} "$BIN/trac" --home "$WORK/alpha" scope own >"$WORK/out"
-grep -q '^5 events that two hubs have shown are left out' "$WORK/out" || fail "$(cat "$WORK/out")"
+grep -q '^Dropped 5 events' "$WORK/out" || fail "$(cat "$WORK/out")"
 LATE_S=$((17 * 86400)) LD_PRELOAD=$LATE start alpha
 gone() { [ -z "$(ls "$WORK/alpha/store/aside")" ]; }
 wait_for 60 "nothing lies aside" gone

@@ -41,7 +41,7 @@ mapfile -t first < <(trac alpha peers --json |
 receive alpha 5CG7XK1
 receive "${first[0]}" 5CG7XK2
 wait_for 60 "alpha keeps what the hub recorded" holds alpha "${first[0]}" 1
-wait_for 20 "two hubs hold it" says alpha doctor "two hubs hold all that was recorded here"
+wait_for 20 "two hubs hold it" says alpha doctor "two hubs hold all events recorded here"
 
 say "two hubs burn down, and the third takes their place"
 stop authority
@@ -49,16 +49,16 @@ for hub in "${first[@]}"; do burn "$hub"; done
 receive alpha 5CG7XK3
 wait_for 60 "alpha has found the third hub" field_is alpha nodes 1
 wait_for 20 "its event is there" field_is alpha delivered 2
-must_say alpha status "alpha works and is linked with 1 other node."
-must_say alpha status "All is sent: 2 events"
+must_say alpha status "alpha is running and connected to 1 other node."
+must_say alpha status "Everything has been sent: 2 events"
 
 say "it burns down, too"
 for hub in "${hubs[@]}"; do [[ " ${first[*]} " == *" $hub "* ]] || burn "$hub"; done
 wait_for 20 "alpha has no link" field_is alpha nodes 0
-must_say alpha status "another node held all that was recorded here: 2 events"
-must_say alpha status "Nothing needs you."       # to be without a link for some minutes is normal
+must_say alpha status "another node held everything recorded here: 2 events"
+must_say alpha status "Nothing needs your attention." # to be without a link for some minutes is normal
 if late_clock; then
-	LATE_S=3600 LD_PRELOAD=$LATE must_say alpha status "No hub was reached since 20"
+	LATE_S=3600 LD_PRELOAD=$LATE must_say alpha status "No hub has been reached since 20"
 	LATE_S=3600 LD_PRELOAD=$LATE says alpha status "Nothing needs" && fail "it needs a hub"
 fi
 says alpha doctor "hubs hold" && fail "$(trac alpha doctor)"
@@ -68,7 +68,7 @@ stop alpha
 hub=${first[0]}
 trac "$hub" restore --keys "$WORK/saved-$hub/keys.sealed" --passphrase-file "$WORK/pass" >/dev/null
 start "$hub"
-must_say "$hub" status "It was restored and does not know the members yet"
+must_say "$hub" status "was restored and has no member log yet"
 must_say "$hub" doctor "does not know the members of $NETWORK yet"
 start alpha
 wait_for 60 "the hub knows the members" field_is "$hub" admitted true

@@ -52,7 +52,7 @@ for ((i = 1; i <= KILLS; i++)); do
 	rm -rf "$WORK/alpha/store"       # it had been ready: once more
 	cp -a "$WORK/whole" "$WORK/alpha/store"
 done
-trac alpha scope own | grep -q 'left out, ' || fail "it does not shrink in the end"
+trac alpha scope own | grep -q '^Dropped ' || fail "it does not shrink in the end"
 
 say "$KILLS kills while it grows again"
 trac alpha scope all >/dev/null

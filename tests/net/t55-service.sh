@@ -44,7 +44,7 @@ as() {
 found() { "$BIN/trac" init authority --network "$NETWORK" --name alpha --address 127.0.0.1:7700; }
 
 say "without the package's user nothing is made"
-expect 78 'install the package tracd' found
+expect 78 'Install the package tracd' found
 [ ! -e $home ] || fail "$home was made"
 
 i=64000
@@ -67,7 +67,7 @@ chown tracd:tracd "$WORK/other"
 expect 0 'trac --home .* member request' "$BIN/trac" --home "$WORK/other" init workshop --name beta \
 	--authority "$(cat $home/authority.vkey)"
 expect 0 "$NETWORK/beta" "$BIN/trac" --home "$WORK/other" member request
-expect 69 'tracd does not run: start it with: sudo -u tracd' as alice "$BIN/trac" status
+expect 69 'tracd is not running. Start it with: sudo -u tracd' as alice "$BIN/trac" status
 
 say "what waited before there was a bench is not lost"
 {
@@ -124,7 +124,7 @@ expect 0 'join_address' as bob "$BIN/trac" join --json
 say "a file in the hands of root is found"
 expect 0 'ok  owner' bash -c "'$BIN/trac' doctor || true"
 chown root:root $home/tracd.conf
-expect 78 'tracd.conf is not in the hands of tracd' "$BIN/trac" doctor
+expect 78 'tracd.conf does not belong to the user that runs tracd' "$BIN/trac" doctor
 chown tracd:tracd $home/tracd.conf
 
 say "tracd says what keeps it from its home"
@@ -139,13 +139,13 @@ chown tracd:tracd $home/tracd.conf
 mount --bind $home $home
 mount -o remount,bind,ro $home
 expect 78 'its disk is mounted read-only: mount it for writing' tracd
-expect 69 'its disk is mounted read-only: mount it for writing' "$BIN/trac" status
+expect 69 'its disk is mounted read-only. Remount it for writing' "$BIN/trac" status
 umount $home
 
 say "a file system without sockets, as that of a USB stick"
 mkdir "$WORK/stick"
 if mount -t bpf none "$WORK/stick" 2>/dev/null; then
-	expect 77 'USB stick in FAT' "$BIN/trac" --home "$WORK/stick/node" init authority \
+	expect 77 'USB drive in FAT' "$BIN/trac" --home "$WORK/stick/node" init authority \
 		--network "$NETWORK" --name gamma
 	[ ! -e "$WORK/stick/node" ] || fail "something was made there"
 	umount "$WORK/stick"

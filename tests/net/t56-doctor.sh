@@ -33,12 +33,12 @@ in_terminal() {
 }
 
 say "no node, and one that is off"
-doctor alpha 78 '!!  home  *there is no node' ' *-> make one: trac --home .* init'
+doctor alpha 78 '!!  home  *there is no node' ' *-> create a node with trac --home .* init'
 make_authority
 trac alpha init workshop --authority "$VKEY" --name alpha --commune 31555 --peer "$JOIN" >/dev/null
 # there is no hub to vouch
 echo 'witness_policy = 0' >>"$WORK/alpha/tracd.conf"
-doctor alpha 69 'ok  settings' 'ok  owner' '!!  service  *tracd does not run' ' *-> tracd --home'
+doctor alpha 69 'ok  settings' 'ok  owner' '!!  service  *tracd is not running' ' *-> tracd --home'
 
 say "settings that nobody can read name their line"
 cp "$WORK/alpha/tracd.conf" "$WORK/good"
@@ -77,13 +77,14 @@ seal "$memory"
 rm -r "$memory"
 asks_for_keys
 seal "$ELSEWHERE/alpha"
-doctor alpha 0 "ok  keys  *a sealed copy lies in $ELSEWHERE/alpha" "ok  copy  *days .*$ELSEWHERE/alpha"
+doctor alpha 0 "ok  keys  *an encrypted copy of the keys is in $ELSEWHERE/alpha" "ok  copy  *days .*$ELSEWHERE/alpha"
 grep -q 'Nothing needs you' <(trac alpha status) || fail "$(trac alpha status)"
 
 say "restic has taken the backups elsewhere, with the keys in them"
 rm "$WORK/alpha"/last-{copy,keys}
 trac alpha backup --copied 'restic on the NAS'
-doctor alpha 0 'ok  keys  *a sealed copy .* restic on the NAS' 'ok  copy  *days .*restic on the NAS'
+doctor alpha 0 'ok  keys  *an encrypted copy .* restic on the NAS' \
+	'ok  copy  *days .*restic on the NAS'
 
 say "the first init asks for that disk, and what it writes there brings the node back"
 mkfifo "$WORK/hands"
@@ -98,14 +99,14 @@ answer() {
 	echo "$2" >&"$hands"
 }
 answer 'Enter: later' "$WORK"
-answer 'is on the disk of this node' "$ELSEWHERE"
+answer 'is on the same disk as this node' "$ELSEWHERE"
 answer 'new passphrase' "$(cat "$WORK/words")"
-answer 'again:' "$(cat "$WORK/words")"
+answer 'repeat the passphrase:' "$(cat "$WORK/words")"
 wait "$asking" || fail "$(cat "$WORK/typed")"
 exec {hands}>&-
-grep -q "^sealed in $ELSEWHERE/beta;" "$WORK/typed" || fail "$(cat "$WORK/typed")"
+grep -q "^The encrypted keys are in $ELSEWHERE/beta\. " "$WORK/typed" || fail "$(cat "$WORK/typed")"
 start beta
-doctor beta 77 "ok  keys  *a sealed copy lies in $ELSEWHERE/beta"
+doctor beta 77 "ok  keys  *an encrypted copy of the keys is in $ELSEWHERE/beta"
 stop beta
 mv "$WORK/beta" "$WORK/lost"
 trac beta restore --keys "$ELSEWHERE/beta" --passphrase-file "$WORK/words" >/dev/null
@@ -116,6 +117,6 @@ say "an old backup, then a new one: all is well"
 echo "2020-01-02T03:04:05Z /mnt/save" >"$WORK/alpha/last-backup"
 doctor alpha 1 '!!  backup  *the last backup is [0-9]* days old'
 echo "$(date -u +%FT%TZ) /mnt/save" >"$WORK/alpha/last-backup"
-doctor alpha 0 'ok  backup  *days since the last one: 0, in /mnt/save'
+doctor alpha 0 'ok  backup  *days since the last backup: 0; it is in /mnt/save'
 trac alpha doctor --json >"$WORK/out"
 grep -q '"good": true,$' "$WORK/out" || fail "JSON does not say that all is well"

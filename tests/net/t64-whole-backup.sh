@@ -55,8 +55,8 @@ files=$(find "$WORK/alpha/attachments" -type f | wc -l)
 say "passphrases"
 printf 'short\n' >"$WORK/short"
 refused "fewer than 12" trac alpha backup "$SAVED" --keys --passphrase-file "$WORK/short"
-refused "goes with --keys" trac alpha backup "$SAVED" --passphrase-file "$WORDS"
-refused "no terminal" trac alpha backup "$SAVED" --keys </dev/null
+refused "needs --keys" trac alpha backup "$SAVED" --passphrase-file "$WORDS"
+refused "without a terminal" trac alpha backup "$SAVED" --keys </dev/null
 [ ! -e "$SAVED" ] || fail "a refused backup leaves something behind"
 
 say "a terminal asks twice, and shows nothing"
@@ -77,19 +77,19 @@ exec {hands}>&-
 
 say "all of it is in a backup, an attachment once for all days"
 told "attachments: $files, " trac alpha backup "$SAVED" --keep 9 "${sealed[@]}"
-grep -q "who the beneficiaries are is in no backup" "$WORK/out" || fail "$(cat "$WORK/out")"
+grep -q "the keys that identify beneficiaries are never backed up" "$WORK/out" || fail "$(cat "$WORK/out")"
 first=$(cd "$SAVED" && printf '%s' *)
 told "attachments: $files, " trac alpha backup "$SAVED" --keep 9 "${sealed[@]}"
 [ "$(stat -c %h "$SAVED/$first/attachments/$hash")" = 2 ] || fail "the attachment was copied again"
 if grep -rqs "$(cat "$WORK/alpha/keys/sign.key")" "$SAVED"; then fail "a key is readable"; fi
 
 say "the sealed keys go along from day to day, and one without them replaces none"
-told "those of an earlier backup" trac alpha backup "$SAVED" --keep 1
+told "come from an earlier backup" trac alpha backup "$SAVED" --keep 1
 [ "$(cd "$SAVED" && echo * | wc -w)" = 1 ] || fail "there are $(ls "$SAVED")"
 mv "$SAVED/"20* "$SAVED/2020-01-01"
 trac alpha backup "$SAVED/2020-01-02" >/dev/null
-told "2020-01-01 stays: it holds the keys" trac alpha backup "$SAVED" --keep 1
-grep -q "the keys are not in it" "$WORK/out" || fail "$(cat "$WORK/out")"
+told "2020-01-01 was not removed: it contains the keys" trac alpha backup "$SAVED" --keep 1
+grep -q "does not contain the keys" "$WORK/out" || fail "$(cat "$WORK/out")"
 told "removed: $SAVED/2020-01-01" trac alpha backup "$SAVED" --keep 1 "${sealed[@]}"
 [ "$(cd "$SAVED" && echo * | wc -w)" = 1 ] || fail "there are $(ls "$SAVED")"
 last=$SAVED/$(cd "$SAVED" && echo *)
@@ -97,12 +97,12 @@ last=$SAVED/$(cd "$SAVED" && echo *)
 say "a rehearsal says what would be there, and changes nothing"
 sums "$SAVED" >"$WORK/was"
 told "attachments: $files, " trac alpha restore --check "$SAVED" --passphrase-file "$WORDS"
-grep -q "keys of the node, sealed: 3" "$WORK/out" || fail "$(cat "$WORK/out")"
-grep -q "waiting in review: $waiting" "$WORK/out" || fail "$(cat "$WORK/out")"
-told "keys, sealed" trac elsewhere restore --check "$SAVED" </dev/null
+grep -q "encrypted keys of the node: 3" "$WORK/out" || fail "$(cat "$WORK/out")"
+grep -q "waiting for review: $waiting" "$WORK/out" || fail "$(cat "$WORK/out")"
+told "encrypted keys: not verified" trac elsewhere restore --check "$SAVED" </dev/null
 [ ! -e "$WORK/elsewhere" ] || fail "a rehearsal made a home"
 refused "another passphrase" trac alpha restore --check "$SAVED" --passphrase-file "$WORK/other-words"
-refused "no backup in this folder" trac alpha restore --check "$WORK"
+refused "does not contain a backup" trac alpha restore --check "$WORK"
 sums "$SAVED" | cmp - "$WORK/was" || fail "a rehearsal changed the backup"
 
 say "a damaged attachment is found, and mended by the next backup"
@@ -117,7 +117,7 @@ mkdir "$WORK/tight"
 size=$(cat "$WORK/alpha"/{store/data.mdb,bench/private.db{,}} | wc -c) # and its journal
 if mount -t tmpfs -o size=$((size / 1024 + 100))k,mode=700 none "$WORK/tight" 2>/dev/null; then
 	trap 'umount -l "$WORK/tight"; cleanup' EXIT
-	refused "all but the attachments is saved: .* No space left" trac alpha backup "$WORK/tight/saved"
+	refused "everything was saved except the attachments: .* No space left" trac alpha backup "$WORK/tight/saved"
 	told "attachments: 0" trac alpha restore --check "$WORK/tight/saved"
 else
 	say "not possible: a small disk needs root to mount one"
@@ -128,7 +128,7 @@ stop alpha
 mv "$WORK/alpha" "$WORK/lost"
 refused "another passphrase" trac alpha restore --from "$SAVED" --passphrase-file "$WORK/other-words"
 [ ! -e "$WORK/alpha" ] || fail "a refused restore leaves something behind"
-told "next: start it with: tracd --home" trac alpha restore --from "$SAVED" --passphrase-file "$WORDS"
+told "To start the node, run: tracd --home" trac alpha restore --from "$SAVED" --passphrase-file "$WORDS"
 diff -r "$WORK/lost/keys" "$WORK/alpha/keys" || fail "the keys differ"
 [ -z "$(find "$WORK/alpha"/{keys,attachments} -type f ! -perm 0600)" ] ||
 	fail "others may read: $(find "$WORK/alpha" -type f ! -perm 0600)"
@@ -145,7 +145,7 @@ mkdir "$WORK/only-keys"
 cp "$last/keys.sealed" "$WORK/only-keys"
 for given in "$last/keys.sealed" "$WORK/only-keys"; do
 	rm -r "$WORK/alpha"
-	told "next: start it with: tracd --home" trac alpha restore --keys "$given" \
+	told "To start the node, run: tracd --home" trac alpha restore --keys "$given" \
 		--passphrase-file "$WORDS"
 	diff -r "$WORK/lost/keys" "$WORK/alpha/keys" || fail "the keys differ"
 	diff "$WORK/lost/tracd.conf" "$WORK/alpha/tracd.conf" || fail "the settings differ"
@@ -165,20 +165,20 @@ for trac in "${released[@]/%//trac}"; do
 	"$trac" --home "$WORK/lost" store check --rebuild >/dev/null
 	"$trac" --home "$WORK/lost" backup "$WORK/old" "${sealed[@]}" >/dev/null
 	if "$trac" help restore | grep -q 'have the settings'; then
-		told "next: start it with" trac back restore --keys "$WORK/old" --passphrase-file "$WORDS"
+		told "To start the node, run" trac back restore --keys "$WORK/old" --passphrase-file "$WORDS"
 		diff -r "$WORK/lost/keys" "$WORK/back/keys" || fail "the keys differ"
 		diff "$WORK/lost/tracd.conf" "$WORK/back/tracd.conf" || fail "the settings differ"
 		rm -r "$WORK/back"
 		continue
 	fi
-	refused "if they were all forgotten" trac alpha backup "$WORK/old" "${sealed[@]}"
-	told "forget again who was forgotten after the backup" \
+	refused "if they were all removed with trac forget" trac alpha backup "$WORK/old" "${sealed[@]}"
+	told "run trac forget TOKEN again" \
 		trac back restore --from "$WORK/old" --passphrase-file "$WORDS"
 	diff -r "$WORK/lost/private" "$WORK/back/private" || fail "what concerns beneficiaries differs"
 	rm -r "$WORK/back"
-	refused "does not say whose keys" trac back restore --keys "$WORK/old/keys.sealed" \
+	refused "does not identify its node" trac back restore --keys "$WORK/old/keys.sealed" \
 		--passphrase-file "$WORDS"
-	told "next: start it with" trac back restore workshop --keys "$WORK/old" --name alpha \
+	told "To start the node, run" trac back restore workshop --keys "$WORK/old" --name alpha \
 		--commune 31555 --authority "$VKEY" --peer "$JOIN" --passphrase-file "$WORDS"
 	diff -r "$WORK/lost/keys" "$WORK/back/keys" || fail "the keys differ"
 	rm -r "$WORK/back"
@@ -188,7 +188,7 @@ say "a backup with the files of the released version is one, too"
 rm -r "$last/attachments" "$last/private.db" "$last/home.tar.gz" "$last/keys.sealed"
 rm -r "$WORK/alpha"
 told "no keys: a restore needs" trac alpha restore --check "$SAVED"
-told "did not come with it" trac alpha restore --from "$SAVED" --keys "$WORK/lost/keys"
+told "the keys of beneficiaries were not restored" trac alpha restore --from "$SAVED" --keys "$WORK/lost/keys"
 start alpha
 stop alpha
 stop authority

@@ -37,7 +37,7 @@ talk() {
 # insist COMMAND...: repeats the command while it fails because tracd is not running
 insist() {
 	until "$@" 2>"$WORK/insist.err"; do
-		grep -q 'does not run' "$WORK/insist.err" || return 1
+		grep -q 'is not running' "$WORK/insist.err" || return 1
 	done
 }
 one() {

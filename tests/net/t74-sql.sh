@@ -112,11 +112,11 @@ lives alpha 31555 0 40
 lives beta 97411 0 40
 lives gamma 33063 0 1
 wait_for 60 "the hub holds all" field_is hub entries 243
-trac hub status | grep -q "tracd-sql never ran" || fail "trac status does not say that tracd-sql never ran"
+trac hub status | grep -q "tracd-sql has never run" || fail "trac status does not say that tracd-sql never ran"
 sql_start
 is_told() { trac hub status --json | grep '"why": "PostgreSQL: connection' >/dev/null; }
 wait_for 20 "trac status says that there is no database" is_told
-trac hub status | grep -q "! 243 events wait for PostgreSQL" || fail "nobody is told how many wait"
+trac hub status | grep -q "! 243 events are waiting to be copied to PostgreSQL" || fail "nobody is told how many wait"
 
 say "a database: all is there, once, and equal to the cell"
 chmod 711 "$WORK"

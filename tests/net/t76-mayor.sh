@@ -123,7 +123,7 @@ status=0
 [ "$status" = 78 ] || fail "exit $status: $(cat "$WORK/out")"
 told '--authority KEY'
 told 'ask that authority for it'
-untold 'no such folder'
+untold 'does not exist'
 untold 'trac init'
 
 say "a disk that was taken out first and wiped then is erased"

@@ -39,8 +39,8 @@ field_is alpha alarms 0 || fail "a wiped device is an alarm"
 say "a node that is well"
 wait_for 60 "another node holds all" delivered alpha 8
 seen alpha status
-shows 1 'alpha works and is linked with 1 other node'
-shows 2 'All is sent: 8 events'
+shows 1 'alpha is running and connected to 1 other node'
+shows 2 'Everything has been sent: 8 events'
 shows 3 'Nothing needs you'
 FRENCH=1 seen alpha status
 shows 1 'alpha fonctionne et est relié à 1 autre nœud'

@@ -63,30 +63,30 @@ trac beta backup "$WORK/plain" --quiet
 
 say "the first one erases its own, and is told who has it still"
 erase alpha || fail "refused: $(cat "$WORK/out")"
-told "Not done yet.*beta/"
-told "shared with these members.*: beta$"
+told "have recorded the same name.*beta/"
+told "shared with other members.*: beta$"
 if erase alpha; then fail "a PDF was cut: $(cat "$WORK/out")"; fi
-told "A kept PDF has the name"
-pdf=$(sed -n 's/^A kept PDF .*trac attach --delete //p' "$WORK/out")
+told "An attached PDF contains the name"
+pdf=$(sed -n 's/^An attached PDF .*trac attach --delete //p' "$WORK/out")
 trac alpha attach --delete "$pdf" >/dev/null || fail "no PDF is named: $(cat "$WORK/out")"
 status alpha
-told "beta/. still has a name"
+told "beta/. still contains a name"
 as_before
 [ "$(trac alpha attach --list | wc -l)" = 2 ] || fail "kept files are gone"
 if grep -rqsia "$NAME" "$WORK/alpha"/{attachments,bench}; then fail "kept files have the name"; fi
 
 say "the second one does, too, and then nobody has it"
 erase beta || fail "refused: $(cat "$WORK/out")"
-if grep -q "Not done" "$WORK/out"; then fail "told of others: $(cat "$WORK/out")"; fi
+if grep -q "have recorded the same name" "$WORK/out"; then fail "told of others: $(cat "$WORK/out")"; fi
 for node in authority lille alpha beta; do wait_for 60 "$node has the name in no file" silent "$node"; done
 wait_for 60 "nothing is left to ask for" status alpha
-if grep -q "still has a name" "$WORK/out"; then fail "still: $(cat "$WORK/out")"; fi
+if grep -q "still contains a name" "$WORK/out"; then fail "still: $(cat "$WORK/out")"; fi
 as_before
 
 say "backups of before are named, with a command that removes them and keeps a new one"
 for node in alpha beta; do
 	trac "$node" doctor >"$WORK/out" 2>&1 || true
-	told "erased, and older backups may have them: 1, in"
+	told "erased, but older backups may still contain them (1 in"
 	command=$(grep -A1 "older backups" "$WORK/out" |
 		sed -n 's/ *-> trac --home [^ ]* \(backup .*\) \(makes\|replaces\).*/\1/p')
 	# shellcheck disable=SC2086  # words of the command
@@ -120,7 +120,7 @@ record beta received serial=5CG8SHARE6 maker=HP origin=external donor_type=compa
 wait_for 20 "lille has it" knows 5CG8SHARE6 Okonkwo
 if trac lille erase --name okonkwo --yes >"$WORK/out" 2>&1; then fail "it is erased"; fi
 told "no event of this node says"
-told "Not done yet.*: beta/[0-9]*$"
+told "have recorded the same name.*: beta/[0-9]*$"
 
 say "what a revoked member has recorded keeps the name, and is named"
 NAME=Weissenburger
@@ -135,5 +135,5 @@ record alpha received serial=5CG8SHARE5 maker=HP origin=external donor_type=comp
 revoked() { grep -q '"revoked": true' <(trac lille members --json); }
 wait_for 20 "lille knows that gamma is revoked" revoked
 wait_for 20 "it goes at alpha" erase alpha
-told "nobody can add to their logs any more: gamma/0"
+told "their logs are closed: gamma/0"
 check_all

@@ -32,7 +32,7 @@ refused() {
 	grep -q "$words" "$WORK/out" || fail "$*: $(cat "$WORK/out")"
 }
 genuine() { "$BIN/trac" verify "$1" --authority "$VKEY" | grep -q "genuine"; }
-cleared() { trac alpha erase --status | grep -q "All members have said"; }
+cleared() { trac alpha erase --status | grep -q "All members have confirmed"; }
 
 say "five nodes know a device whose lot and label are a person's name"
 make_authority
@@ -67,7 +67,7 @@ say "nothing goes by halves, or without a question"
 refused "alpha/1 says this name, too" trac alpha erase alpha/0 --name "$NAME" --yes
 refused "does not say" trac alpha erase alpha/2 --name "$NAME" --yes
 refused "no event of this node" trac beta erase alpha/0 --name "$NAME" --yes
-refused "say --yes" trac alpha erase --name "$NAME" </dev/null
+refused "add --yes" trac alpha erase --name "$NAME" </dev/null
 field_is alpha entries 3 || fail "something was recorded"
 
 say "the name goes, while one node is off"
@@ -138,7 +138,7 @@ say "what stays is told: a contact, a title"
 sed -i '/^contact/d; /^title/d; 1i contact = "Nolwenn Garlantezec"\ntitle = "Chez Garlantezec"' \
 	"$WORK/alpha/tracd.conf"
 trac alpha reload >/dev/null
-refused "the list of members cannot lose a line" trac alpha erase --name garlantezec --yes
+refused "cannot be erased from the member log" trac alpha erase --name garlantezec --yes
 refused "Change that line, then run trac reload" trac alpha erase --name garlantezec --yes
 receive alpha 5CG8OTHER3
 contacted() { grep -qa "$1" <(trac lille show 5CG8OTHER3 --proof /dev/stdout); }

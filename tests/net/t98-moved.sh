@@ -66,7 +66,7 @@ for by in "" month destination,public; do
 done
 as_before alpha >"$WORK/differ" || fail "alpha counts otherwise: $(<"$WORK/differ")"
 grep -q ccas-muret <(trac alpha household "$given") || fail "alpha has lost it"
-grep -q 'was taken out of the log' <(trac lille show "$given" --detail | tr -s ' \n' ' ') ||
+grep -q 'were removed from the log' <(trac lille show "$given" --detail | tr -s ' \n' ' ') ||
 	fail "$(trac lille show "$given" --detail)"
 trac alpha household --audit "$WORK/audit" "$given" >/dev/null
 trac lille household --check "$WORK/audit" >/dev/null

@@ -108,12 +108,12 @@ static void test_refused(void **state)
 {
 	(void)state;
 	struct opened o = OPEN("1,x\"y\n\"1\"x,2\n1,\x1b[2J\n1,D\xe9ll\n1,\0\n\"1,2\n3,4\n", ',');
-	refused(&o, 1, "column 2: a quote inside");
+	refused(&o, 1, "column 2: a cell that contains a quote");
 	refused(&o, 2, "after a closing quote");
-	refused(&o, 3, "column 2: not UTF-8, or a control");
-	refused(&o, 4, "column 2: not UTF-8");
+	refused(&o, 3, "column 2: the cell is not valid UTF-8");
+	refused(&o, 4, "column 2: the cell is not valid UTF-8");
 	refused(&o, 5, "NUL");
-	refused(&o, 6, "ends inside quotes");
+	refused(&o, 6, "ends before a closing quote");
 	row(&o, 7, "3", "4", NULL);
 	ends(&o);
 	o = OPEN("a,b\r1,2\r", ',');
@@ -142,7 +142,7 @@ static void test_limits(void **state)
 	o = open_bytes(text, 802, ',');
 	assert_int_equal(csv_next(&o.csv, &o.fault), 1);
 	assert_int_equal(o.csv.cells, CSV_COLUMNS_MAX);
-	refused(&o, 2, "more columns");
+	refused(&o, 2, "128 columns");
 	ends(&o);
 	free(text);
 }

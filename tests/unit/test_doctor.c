@@ -81,8 +81,8 @@ static void only(const char *name, enum fault_code code, const char *says, const
 static void test_well(void **state)
 {
 	(void)state;
-	only("service", FAULT_NONE, "tracd runs since", "");
-	only("disk", FAULT_NONE, "lasts 27 years", "");
+	only("service", FAULT_NONE, "tracd has been running since", "");
+	only("disk", FAULT_NONE, "enough for 27 years", "");
 	status.links = 0;
 	status.role = TRAC__ROLE__AUTHORITY;
 	only("links", FAULT_NONE, "no other node has connected yet", "");
@@ -106,7 +106,7 @@ static void test_service(void **state)
 {
 	(void)state;
 	facts.status = NULL;
-	only("service", FAULT_UNAVAILABLE, "does not run", "start it");
+	only("service", FAULT_UNAVAILABLE, "is not running", "start it");
 	facts.status = &status;
 	facts.has_unit = true;
 	only("service", FAULT_CONFIG, "will not start", "sudo systemctl enable tracd");
@@ -137,10 +137,10 @@ static void test_links(void **state)
 	dial.why = (char *)"its key is another one";
 	status.dial = &list;
 	status.n_dial = 1;
-	only("links", FAULT_NONE, "no link", "hub.example:7700: its key is another one");
+	only("links", FAULT_NONE, "not connected", "hub.example:7700: its key is another one");
 	status.members_size = 9;
 	raise_alert(TOPIC_HUBS, "not reached for a week or longer: est");
-	only("links", FAULT_UNAVAILABLE, "longer: est", "trac peers says why");
+	only("links", FAULT_UNAVAILABLE, "longer: est", "trac peers to see why");
 	/* the list of members has not come back yet */
 	status.members_size = 0;
 	only("links", FAULT_UNAVAILABLE, "longer: est", "trac join LINE");
@@ -165,7 +165,7 @@ static void test_other_alerts(void **state)
 	fork.origin = (char *)"fne.example/est";
 	status.fork = &list;
 	status.n_fork = 1;
-	only("alerts", FAULT_IO, "est was signed in two histories", "");
+	only("alerts", FAULT_IO, "est has forked", "");
 }
 
 static void test_events(void **state)
@@ -174,25 +174,25 @@ static void test_events(void **state)
 	status.own_size = 10;
 	status.has_delivered = true;
 	status.delivered = 4;
-	only("events", FAULT_NONE, "this machine only: 6", "peers");
+	only("events", FAULT_NONE, "only on this machine: 6", "peers");
 	status.delivered = 10;
-	only("events", FAULT_NONE, "two hubs not yet", "");
+	only("events", FAULT_NONE, "two hubs do not hold them all yet", "");
 	status.at_two_hubs = 3;
 	status.two_hubs_ms = INT64_C(1764781200000);
 	only("events", FAULT_NONE, "another node holds all", "");
-	only("events", FAULT_NONE, "two hubs all up to 2025-12-03 17:00", "");
+	only("events", FAULT_NONE, "two hubs hold those up to 2025-12-03 17:00", "");
 	status.delivered = 4;
-	only("events", FAULT_NONE, "6; two hubs hold all that was recorded up to 2025-12-03", "sync");
+	only("events", FAULT_NONE, "6. Two hubs hold all events recorded up to 2025-12-03", "sync");
 	status.at_two_hubs = status.delivered = 10;
-	only("events", FAULT_NONE, "two hubs hold all that was recorded here, up to 2025-12-03", "");
+	only("events", FAULT_NONE, "two hubs hold all events recorded here, up to 2025-12-03", "");
 	/* what was said before, and cannot be asked now */
 	status.has_two_hubs_said_ms = status.has_delivered_said_ms = true;
 	status.two_hubs_said_ms = status.delivered_said_ms = INT64_C(1764867600000);
-	only("events", FAULT_NONE, "on 2025-12-04 17:00 two hubs held all", "");
+	only("events", FAULT_NONE, "as of 2025-12-04 17:00, two hubs held all", "");
 	status.at_two_hubs = 3;
-	only("events", FAULT_NONE, "on 2025-12-04 17:00 another node held all", "");
+	only("events", FAULT_NONE, "as of 2025-12-04 17:00, another node held all", "");
 	status.delivered = 4;
-	only("events", FAULT_NONE, "6; on 2025-12-04 17:00 two hubs held all", "sync");
+	only("events", FAULT_NONE, "6. As of 2025-12-04 17:00, two hubs held all", "sync");
 }
 
 static void test_disk(void **state)
@@ -200,7 +200,7 @@ static void test_disk(void **state)
 	(void)state;
 	facts.disk_free = 1 << 30;
 	facts.disk_size = UINT64_C(8) << 30;
-	only("disk", FAULT_NONE, "lasts 100 days", "");
+	only("disk", FAULT_NONE, "enough for 100 days", "");
 	raise_alert(TOPIC_ROOM, "disk: 1024 MiB are left: make room");
 	only("disk", FAULT_FULL, "make room", "");
 }
@@ -211,12 +211,12 @@ static void test_backups_with_an_erased_name(void **state)
 	(void)state;
 	facts.old = (struct doctor_old){ "/var/saved", true, 5, 2 };
 	facts.old_copy = facts.old;
-	only("backup", FAULT_ABSENT, "5, in /var/saved", "trac backup /var/saved --keep 3 ");
+	only("backup", FAULT_ABSENT, "5 in /var/saved", "run: trac backup /var/saved --keep 3");
 	facts.has_unit = facts.enabled = true;
-	only("backup", FAULT_NONE, "remove them now: trac backup /var/saved --keep 3", "");
+	only("backup", FAULT_NONE, "remove them now, run: trac backup /var/saved --keep 3", "");
 	facts.old = (struct doctor_old){ "/var/saved", false, 0, 1 };
 	facts.old_copy = (struct doctor_old){ "/usb", false, 1, 0 };
-	only("copy", FAULT_ABSENT, "1, in /usb", "trac backup /usb replaces it");
+	only("copy", FAULT_ABSENT, "1 in /usb", "replace that backup, run: trac backup /usb");
 }
 
 /* Without its keys, or on the disk that is lost, a backup brings no node back. */
@@ -235,7 +235,7 @@ static void test_what_a_backup_needs(void **state)
 	raise_alert(TOPIC_COPY, "all backups lie on the disk of the node");
 	only("copy", FAULT_ABSENT, "on the disk of the node", "trac backup DIR");
 	strcpy(facts.copy_to, "me@nas:saved");
-	only("copy", FAULT_ABSENT, "", "backup --copy makes one, or says why none comes to me@nas:saved");
+	only("copy", FAULT_ABSENT, "", "backup --copy to make a copy in me@nas:saved");
 }
 
 int main(void)

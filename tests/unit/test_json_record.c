@@ -152,16 +152,16 @@ static void test_refused(void **state)
 	(void)state;
 	refused("{\"kind\":\"donation_announced\",\"donor_type\":\"state\",\"count\":2,"
 		"\"serial\":[\"5CG1230001\",\"5CG1230002\"]}", "announced");
-	refused("{\"kind\":", "not JSON");
+	refused("{\"kind\":", "invalid JSON");
 	refused("[]", "not a JSON object");
-	refused("{\"kind\":\"stocked\",\"kind\":\"lost\"}", "not JSON");
+	refused("{\"kind\":\"stocked\",\"kind\":\"lost\"}", "invalid JSON");
 	refused("{" ENVELOPE "}", "kind is missing");
 	refused("{\"kind\":\"frobbed\"}", "\"frobbed\" is unknown");
 	refused("{\"kind\":\"stocked\"," ENVELOPE ",\"colour\":\"blue\"}", "colour");
 	refused("{\"kind\":\"stocked\"," ENVELOPE ",\"place\":{\"a\":{}}}", "nested object");
-	refused("{\"kind\":\"stocked\"," ENVELOPE ",\"place\":[[]]}", "list in a list");
-	refused("{\"kind\":\"graded\"," ENVELOPE ",\"grade\":1.5}", "decimal point");
-	refused("{\"kind\":\"stocked\"," ENVELOPE ",\"place\":\"a\\u0000b\"}", "not JSON");
+	refused("{\"kind\":\"stocked\"," ENVELOPE ",\"place\":[[]]}", "nested list");
+	refused("{\"kind\":\"graded\"," ENVELOPE ",\"grade\":1.5}", "decimal number");
+	refused("{\"kind\":\"stocked\"," ENVELOPE ",\"place\":\"a\\u0000b\"}", "invalid JSON");
 	refused("{\"kind\":\"tested\"," ENVELOPE ",\"results\":[{\"funktion\":\"power\"}]}",
 		"unknown field");
 	refused("{\"kind\":\"stocked\"," ENVELOPE ",\"id\":\"xyz\"}", "32 hexadecimal");

@@ -28,7 +28,7 @@ echo 'backup_copy = "/mnt/copies"' >>"$WORK/alpha/tracd.conf"
 doctor_prints 'ok  copy'
 
 say "a failed copy is reported at once, until one succeeds"
-refused 69 'is not there' trac alpha backup --copy
+refused 69 'does not exist' trac alpha backup --copy
 doctor_prints '!!  copy .*failed'
 mkdir /mnt/copies
 trac alpha backup --quiet --copy --keys "${PASSPHRASE[@]}"

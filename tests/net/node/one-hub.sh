@@ -24,7 +24,7 @@ wait_for 60 "the hub has cosigned it" json_matches \
 	trac alpha show 5CG8ONEHUB --json
 assert_json '.delivered == 1 and .at_two_hubs == 0 and .two_hubs_until == null' \
 	trac alpha status --json
-says "another node holds all that was recorded here" doctor
+says "another node holds all events recorded here" doctor
 
 say "the scope own is configured, but all logs are kept"
 assert_json '.scope == "all"' trac alpha status --json
@@ -44,7 +44,7 @@ start alpha
 wait_for 60 "the scope takes effect" json_matches '.scope == "own"' trac alpha status --json
 assert_json '.scope == "own" and .in_effect == "own"' trac alpha scope --json
 says "own: this node keeps its own log" trac alpha scope
-wait_for 60 "two hubs hold the event" prints "two hubs hold all that was recorded here" doctor
+wait_for 60 "two hubs hold the event" prints "two hubs hold all events recorded here" doctor
 
 say "a setting that tracd has not read is not in effect"
 sed -i 's/^scope = .*/scope = "all"/' "$WORK/alpha/tracd.conf"
