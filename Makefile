@@ -179,10 +179,10 @@ $(BUILD)/bin/trac-all: $(call obj,cli/main_all.c) $(CLI_A)
 	@mkdir -p $(@D)
 	$(call tell,LINK,$@)
 	$(Q)$(CC) $(LDFLAGS) -o $@ $^ $(STORE_L) $(CLI_L)
-$(FRENCH): cli/fr.po
+$(FRENCH): cli/fr.po cli/fr-stored.po
 	@mkdir -p $(@D)
 	$(call tell,MSGFMT,$<)
-	$(Q)msgfmt --check -o $@ $<
+	$(Q)cat $^ | msgfmt --check -o $@ -
 VERBS = $(shell sed -n "s/^\t\.name = \"\([a-z ]*\)\".*/'\1'/p" $(cli_SRC))
 $(BUILD)/completion/%: conf/completion/% $(cli_SRC)
 	@mkdir -p $(@D)

@@ -494,6 +494,15 @@ static const char *const system_reason[] __attribute__((unused)) = {
 	N_("Exec format error"),
 };
 
+/* Translates a template that a released version stored and that has been reworded since. The
+ * catalogue has those in the context "stored": see cli/fr-stored.po. */
+static const char *stored_translation(const char *text)
+{
+	char key[FAULT_PARTS_MAX];
+	snprintf(key, sizeof key, "stored\004%s", text);
+	return translation(key, 0);
+}
+
 /* Templates are in the catalogue, what they quote is mostly in tables. */
 static const char *fault_text(const char *text, const char *field)
 {
@@ -505,6 +514,8 @@ static const char *fault_text(const char *text, const char *field)
 	found = translation(text, 0);
 	if (!found)
 		found = words_french(text);
+	if (!found)
+		found = stored_translation(text);
 	return found ? found : text;
 }
 
