@@ -63,7 +63,8 @@ static void alarms_say(struct rows *r, const struct view *v)
 			row_next(r);
 			row_time(r, "time", _("WHEN"), e->time_ms, event_zone(e));
 			row_json(r, "device", l ? life_json_name(l) : json_null());
-			row_name(r, NULL, _("DEVICE"), l ? life_text(l, r->french, name) : _("a disk by itself"));
+			row_name(r, NULL, _("DEVICE"), l ? life_text(l, r->french, name)
+				: _("a loose disk"));
 			row_name(r, "medium", _("DISK"), r->list || a->said ? a->said : _("not known"));
 			row_text(r, "alarm", _("WHAT"), r->list ? alarm_name(a->kind)
 				 : alarm_label(a->kind, r->french));
@@ -84,7 +85,7 @@ static void print_whose(const struct brief *b, const char *member, bool own)
 		if (a->healed || !strcmp(a->at->author, member) != own)
 			continue;
 		if (!titled)
-			brief_heading(b, _("At other workshops, which see to them"));
+			brief_heading(b, _("Alarms that other workshops are responsible for"));
 		titled = true;
 		brief_alarm(b, a, true);
 	}
@@ -101,7 +102,8 @@ static void print_brief(struct context *c, const struct view *v, unsigned count)
 	print_whose(&b, member, true);
 	print_whose(&b, member, false);
 	if (!c->quiet)
-		fputs(_("With references, to correct an event: trac alarms --detail\n"), c->out);
+		fputs(_("To see event references, which corrections need: trac alarms --detail\n"),
+		      c->out);
 }
 
 static int print(struct context *c, const struct arguments *a, const struct view *v,
@@ -118,13 +120,15 @@ static int print(struct context *c, const struct arguments *a, const struct view
 	if (c->json)
 		return json_print(c->out, json_pack("{s:o, s:b}", "alarms", rows_json(&r), "cut", cut), f);
 	if (!count && !csv)
-		fprintf(c->out, "%s\n", _("no data left with a device, as far as is known here"));
+		fprintf(c->out, "%s\n", _("No disk has left a workshop unwiped, as far as this "
+					  "node knows."));
 	else if (!r.detail && !csv)
 		print_brief(c, v, count);
 	if (rows_print(&r, c->out, f) < 0)
 		return -1;
 	if (count && cut)
-		fprintf(csv ? c->err : c->out, "%s\n", _("Not all are shown: the newest are."));
+		fprintf(csv ? c->err : c->out, "%s\n",
+			_("The list is incomplete: only the newest are shown."));
 	return 0;
 }
 
@@ -140,18 +144,24 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 }
 
 static const struct option_row option[] = {
-	{ "detail", 'd', NULL, false, N_("a table with the reference of each event") },
+	{ "detail", 'd', NULL, false, N_("print a table with the reference of each event") },
 	ROWS_CSV_OPTION,
 	{ NULL, 0, NULL, false, NULL },
 };
 
 const struct verb verb_alarms = {
 	.name = "alarms", .operands = "",
-	.summary = N_("list disks that changed hands with data on them"),
-	.manual = N_("A disk is listed when it left, or came into another device, with no valid erasure\n"
-		     "after its last use, and what is to be done now. It goes from the list when an\n"
-		     "erasure or destruction of it is recorded, or the event is corrected. Every node\n"
-		     "finds the same. Every event behind it was proved here."),
+	.summary = N_("list disks that changed hands without a valid wipe"),
+	.manual = N_("Lists each disk that left a workshop, or was moved to another device, "
+		     "without a valid\n"
+		     "wipe after its last use, and tells you what to do about it. The alarm ends "
+		     "when you\n"
+		     "record a wipe or the destruction of the disk, or correct the event that "
+		     "caused it.\n"
+		     "Nodes that have the same events show the same alarms. This node verifies "
+		     "every event.\n"
+		     "Example:\n"
+		     "  trac alarms --detail"),
 	.json = "{\"alarms\": [{\"alarm\": \"left\", \"moved\" or \"reused\",\n"
 		" \"device\": {\"kind\", \"value\", \"scope\"} or null, \"medium\", \"reference\", \"time\",\n"
 		" \"author\"}], \"cut\": bool}",

@@ -66,7 +66,7 @@ int attach_bytes(struct client *c, const char *name, struct span bytes,
 {
 	struct hash h;
 	if (!bytes.size)
-		return fault_set(f, FAULT_INPUT, "%s: is empty: there is nothing to attach", name);
+		return fault_set(f, FAULT_INPUT, "cannot attach %s: the file is empty", name);
 	hash_bytes(bytes.data, bytes.size, &h);
 	unsigned repeated;
 	int rc;
@@ -178,15 +178,15 @@ static int attach_one(struct context *c, struct client *client, const char *path
 
 void attach_say_kept(const struct context *c)
 {
-	wrap_format(c->err, "%s\n", _("Kept as it is. What names people can be removed again: trac "
-				      "attach --delete HASH"));
+	wrap_format(c->err, "%s\n", _("The file is stored unchanged. If it contains personal data, "
+				      "you can delete it with trac attach --delete HASH"));
 }
 
 static int attach_all(struct context *c, const struct arguments *a, struct fault *f)
 {
 	struct client client;
 	if (a->count == 0)
-		return fault_set(f, FAULT_USAGE, "which file? usage: trac attach FILE...");
+		return fault_set(f, FAULT_USAGE, "specify the file to attach: trac attach FILE...");
 	if (client_open(&client, c->home, f) < 0)
 		return -1;
 	client.repeats = true;   /* safe: a file is stored only once */
@@ -223,7 +223,8 @@ static int read_piece(struct client *c, const struct hash *h, struct buffer *out
 	*size = r->read->size_bytes;
 	write_bytes(out, r->read->piece.data, r->read->piece.len);
 	if (out->failed || (r->read->piece.len == 0 && out->used < *size))
-		rc = fault_set(f, FAULT_PROTOCOL, "tracd gave more or less of the file than it announced");
+		rc = fault_set(f, FAULT_PROTOCOL, "the file that tracd sent does not have the size "
+						  "that it announced");
 	unpack_free(r);
 	return rc;
 }
@@ -241,8 +242,8 @@ int attach_read(struct client *c, const uint8_t sha256[ATTACH_HASH_SIZE], struct
 	hash_bytes(out->data, out->used, &got);
 	if (hash_equal(&got, &h))
 		return 0;
-	return fault_set(f, FAULT_UNPROVED, "the file in the folder of tracd has another "
-			 "SHA-256: it was changed there");
+	return fault_set(f, FAULT_UNPROVED, "the stored file no longer matches its SHA-256: it was "
+					    "changed or damaged in the data directory");
 }
 
 static int get(struct context *c, const struct hash *h, const char *path, struct fault *f)
@@ -293,9 +294,10 @@ static int fetch_ask(struct client *c, const struct hash *h, const char *member,
 
 static int refuse_late(const char *member, const struct far *far, long seconds, struct fault *f)
 {
-	return fault_set(f, FAULT_UNAVAILABLE, "%s did not send it within %ld s (%llu of %llu bytes "
-			 "came): it is not linked to a hub that we are linked to, or is off: trac "
-			 "peers; ask again when it is on", member, seconds,
+	return fault_set(f, FAULT_UNAVAILABLE, "%s did not send the file within %ld s (%llu of "
+					       "%llu bytes received). That member may be offline, "
+					       "or may share no hub with this node. Check trac "
+					       "peers, and try again later", member, seconds,
 			 (unsigned long long)far->held, (unsigned long long)far->size);
 }
 
@@ -308,7 +310,7 @@ static int fetch(struct context *c, const struct hash *h, const char *member, co
 	char *end = NULL;
 	long seconds = wait ? strtol(wait, &end, 10) : WAIT_SECONDS;
 	if (wait && (*end || seconds < 1 || seconds > WAIT_SECONDS_MAX))
-		return fault_set(f, FAULT_USAGE, "--wait is a number of seconds, 1 to %d",
+		return fault_set(f, FAULT_USAGE, "--wait must be a number of seconds from 1 to %d",
 				 WAIT_SECONDS_MAX);
 	if (client_open(&client, c->home, f) < 0)
 		return -1;
@@ -328,7 +330,8 @@ static int fetch(struct context *c, const struct hash *h, const char *member, co
 		return json_print(c->out, json_pack("{s:s, s:I}", "from", member, "size",
 						    (json_int_t)far.size), f);
 	if (!c->quiet)
-		fprintf(c->out, _("the file is here: trac attach --get HASH FILE writes it\n"));
+		fprintf(c->out, _("The file is now on this node. To save a copy: trac attach --get "
+				  "HASH FILE\n"));
 	return 0;
 }
 
@@ -364,9 +367,9 @@ static void say_content(const struct context *c, const struct hash *h)
 	first[shown] = '\0';
 	hex_write(hex, h->b, HASH_SIZE);
 	if (shown)
-		wrap_format(c->out, _("It has %s bytes, and begins with \"%s\". Who gets it reads all names that "
-				      "are in it: read it before, with trac attach --get %s FILE, or "
-				      "take it back with --withdraw\n"),
+		wrap_format(c->out, _("The file has %s bytes and begins with \"%s\". The recipient "
+				      "can read any names in it. Check it with trac attach --get "
+				      "%s FILE, or stop sharing it with --withdraw.\n"),
 			    number_text(b.used, c->french, size), first, hex);
 	buffer_clear(&b);
 }
@@ -387,10 +390,10 @@ static int share(struct context *c, const struct hash *h, const char *member, bo
 		if (c->json)
 			json_array_append_new(list, json_text(r->fetch->reader[i]));
 		else if (!c->quiet)
-			fprintf(c->out, _("may ask for it: %s\n"), safe(r->fetch->reader[i]));
+			fprintf(c->out, _("shared with: %s\n"), safe(r->fetch->reader[i]));
 	}
 	if (!c->json && !c->quiet && r->fetch->n_reader == 0)
-		fprintf(c->out, _("nobody may ask for it\n"));
+		fprintf(c->out, _("the file is not shared with any member\n"));
 	if (!c->json && !c->quiet && member && !withdraw)
 		say_content(c, h);
 	unpack_free(r);
@@ -409,8 +412,8 @@ int attach_readers(const char *home, const uint8_t sha256[ATTACH_HASH_SIZE],
 	Trac__Reply *r = ask_share(home, &q, f);
 	int rc = r ? 0 : -1;
 	if (r && !r->fetch->held)
-		rc = fault_set(f, FAULT_ABSENT, "this file is not here: trac attach --list lists "
-			       "those that are");
+		rc = fault_set(f, FAULT_ABSENT, "this node does not have that file. To list its "
+						"files, run trac attach --list");
 	for (size_t i = 0; rc == 0 && i < r->fetch->n_reader; i++)
 		tell(ctx, r->fetch->reader[i]);
 	unpack_free(r);
@@ -428,8 +431,9 @@ int attach_delete(struct client *c, const uint8_t sha256[ATTACH_HASH_SIZE], stru
 	Trac__Reply *r = client_answer(c, &request, TRAC__REPLY__BODY_FETCH, f);
 	int rc = r ? 0 : -1;
 	if (rc == 0 && r->fetch->held)
-		rc = fault_set(f, FAULT_UNAVAILABLE, "the file is still here: tracd is of an earlier "
-			       "version, and deletes nothing until it is started again");
+		rc = fault_set(f, FAULT_UNAVAILABLE,
+			"the file was not deleted, because the running tracd is too old. Restart "
+			"tracd, then try again");
 	unpack_free(r);
 	return rc;
 }
@@ -447,8 +451,9 @@ static int delete_one(struct context *c, const struct hash *h, struct fault *f)
 		return json_print(c->out, json_pack("{s:o}", "deleted", json_hex(
 					(struct span){ h->b, HASH_SIZE })), f);
 	if (!c->quiet)
-		fprintf(c->out, "%s\n", _("deleted. Backups of before still have it: see trac backup "
-					  "--keep-days. Events name its SHA-256 only"));
+		fprintf(c->out, "%s\n", _("The file is deleted; events contain only its SHA-256. "
+					  "Earlier backups still contain the file: see trac backup "
+					  "--keep-days."));
 	return 0;
 }
 
@@ -523,8 +528,8 @@ static int hash_read(const char *text, struct hash *h, struct fault *f)
 		if (hex_read(h->b, HASH_SIZE, hex) == 0)
 			return 0;
 	}
-	return fault_set(f, FAULT_USAGE, "a file is named by its SHA-256, 64 hexadecimal digits, as "
-			 "trac attach printed it");
+	return fault_set(f, FAULT_USAGE, "HASH must be the SHA-256 of the file (64 hexadecimal "
+					 "digits), as printed by trac attach --list");
 }
 
 static int run_named(struct context *c, const struct arguments *a, const char *what,
@@ -536,10 +541,12 @@ static int run_named(struct context *c, const struct arguments *a, const char *w
 	if (hash_read(given(a, what), &h, f) < 0)
 		return -1;
 	if (!strcmp(what, "delete"))
-		return a->count ? fault_set(f, FAULT_USAGE, "--delete HASH takes no other word")
+		return a->count ? fault_set(f, FAULT_USAGE,
+			"--delete HASH accepts no other argument")
 			: delete_one(c, &h, f);
 	if (a->count > 1 || (!operand && !is_share))
-		return fault_set(f, FAULT_USAGE, "--%s HASH takes one word more: %s", what,
+		return fault_set(f, FAULT_USAGE, "--%s HASH needs exactly one more argument: %s",
+						 what,
 				 strcmp(what, "get") ? FAULT_WORDS("the member's name") :
 				 FAULT_WORDS("the file to write"));
 	if (!strcmp(what, "get"))
@@ -557,8 +564,8 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 		if (!given(a, named[i]))
 			continue;
 		if (what)
-			return fault_set(f, FAULT_USAGE, "--%s and --%s are two different things: give "
-					 "one", what, named[i]);
+			return fault_set(f, FAULT_USAGE,
+				"--%s and --%s cannot be used together", what, named[i]);
 		what = named[i];
 	}
 	if (!what)
@@ -569,24 +576,30 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 }
 
 static const struct option_row option[] = {
-	{ "get", 'g', "HASH", false, N_("write a file that is here: trac attach --get HASH FILE") },
-	{ "list", 'l', NULL, false, N_("list the files that are here") },
+	{ "get", 'g', "HASH", false, N_("save a copy of a stored file as FILE") },
+	{ "list", 'l', NULL, false, N_("list the files stored on this node") },
 	{ "share", 's', "HASH", false,
-	  N_("let a member ask for a file; without a member: who may") },
-	{ "withdraw", 0, "HASH", false, N_("let a member ask for it no longer") },
-	{ "delete", 0, "HASH", false, N_("delete a file that is here, for good") },
-	{ "fetch", 0, "HASH", false, N_("ask the member that holds a file for it, and wait") },
-	{ "wait", 0, "SECONDS", false, N_("with --fetch: how long (60)") },
+	  N_("let MEMBER fetch a file; without MEMBER, list who can") },
+	{ "withdraw", 0, "HASH", false, N_("stop sharing a file with MEMBER") },
+	{ "delete", 0, "HASH", false, N_("permanently delete a stored file") },
+	{ "fetch", 0, "HASH", false, N_("request a file from MEMBER, and wait for it") },
+	{ "wait", 0, "SECONDS", false, N_("with --fetch: how long to wait (default: 60)") },
 	{ NULL, 0, NULL, false, NULL },
 };
 
 const struct verb verb_attach = {
 	.name = "attach", .operands = "FILE... | --OPTION HASH [MEMBER | FILE]",
-	.summary = N_("keep files that events cite, and share them"),
-	.manual = N_("Files stay on this node; events only name their SHA-256. What is printed is\n"
-		     "what an event takes: trac record data_erased ... attachment=HASH:SIZE:TYPE, and\n"
-		     "attachment=FILE does both. Only members that you name with --share get a file,\n"
-		     "sealed for them: the hubs that pass it on cannot read it."),
+	.summary = N_("store files that events refer to, and share them"),
+	.manual = N_("Files stay on this node; an event contains only their SHA-256. For each "
+		     "file, the command\n"
+		     "prints HASH:SIZE:TYPE, which you pass to trac record as "
+		     "attachment=HASH:SIZE:TYPE.\n"
+		     "With attachment=FILE, trac record does both steps.\n"
+		     "Only members that you name with --share can fetch a file. It is encrypted "
+		     "for them, so\n"
+		     "the hubs that relay it cannot read it.\n"
+		     "Example:\n"
+		     "  trac attach wipe-report.pdf"),
 	.json = "{\"files\": [{\"file\", \"sha256\", \"size\": N, \"type\"}]}\n"
 		"--list: {\"files\": [{\"sha256\", \"size\": N, \"readers\": N}]}\n"
 		"--delete: {\"deleted\": hash}; --share, --withdraw: {\"readers\": [string]};\n"

@@ -41,7 +41,8 @@ static int who_are_you(struct batch *b, struct fault *f)
 		b->epoch = recovery ? recovery->epoch : 1;
 		rc = 0;
 		if (!member_name_is_valid(member))
-			rc = fault_set(f, FAULT_PROTOCOL, "tracd does not say which member it is");
+			rc = fault_set(f, FAULT_PROTOCOL,
+				"tracd did not report the member name of this node");
 		else
 			take_names(b, r->status);
 	}
@@ -144,7 +145,8 @@ static int read_answer(struct batch *b, const Trac__Reply *r, bool again, unsign
 	if (r->body_case == TRAC__REPLY__BODY_APPEND)
 		accepted = acknowledge(b, r->append, again);
 	if (accepted < 0)
-		return fault_set(f, FAULT_PROTOCOL, "tracd acknowledged more than was sent");
+		return fault_set(f, FAULT_PROTOCOL, "tracd acknowledged more events than were "
+						    "sent");
 	*out = (unsigned)accepted;
 	if (reply_refused(r, TRAC__REPLY__BODY_APPEND, f))
 		return refuse_at(b, (unsigned)accepted, f);

@@ -18,8 +18,9 @@ static int token_read(const char *text, uint8_t token[TOKEN_SIZE], struct fault 
 {
 	if (hex_read(token, TOKEN_SIZE, text) == 0)
 		return 0;
-	return fault_set(f, FAULT_INPUT, "the token of a beneficiary has 32 hexadecimal digits, as "
-			 "trac printed it; or is \"new\" in an event, to draw one");
+	return fault_set(f, FAULT_INPUT, "a beneficiary token must be the 32 hexadecimal digits "
+					 "that trac record printed. To create a token, record an "
+					 "event with beneficiary=new");
 }
 
 /* --- commitment of an event --- */
@@ -48,7 +49,8 @@ static int beneficiary_ask(struct client *c, Trac__CommitRequest *commit, struct
 		hex_write(out->token, a->token.data, TOKEN_SIZE);
 		hex_write(commitment, a->commitment.data, 32);
 	} else {
-		rc = fault_set(f, FAULT_PROTOCOL, "tracd answered no token and commitment");
+		rc = fault_set(f, FAULT_PROTOCOL, "the reply of tracd contains no valid "
+						  "beneficiary token");
 	}
 	unpack_free(r);
 	return rc;
@@ -81,8 +83,8 @@ int beneficiary_fields(struct client *c, struct fields *l, const uint8_t default
 	if (!at)
 		return 0;
 	if (!kind_commits(l))
-		return fault_set(f, FAULT_INPUT, "beneficiary: this kind of event is about no person: "
-				 "made_available and training_given are");
+		return fault_set(f, FAULT_INPUT, "beneficiary: only made_available and "
+						 "training_given events can have this field");
 	out->is_new = says_new(at->value);
 	if (!out->is_new && token_read(at->value, token, f) < 0)
 		return -1;
@@ -144,8 +146,8 @@ static int run_forget(struct context *c, const struct arguments *a, struct fault
 	if (c->json)
 		return json_print(c->out, json_pack("{s:i}", "destroyed", (int)destroyed), f);
 	if (!c->quiet)
-		fprintf(c->out, _("forgotten: %u keys destroyed; no event can be tied to this "
-				  "person any more, and every proof still verifies\n"), destroyed);
+		fprintf(c->out, _("Keys destroyed: %u. No event can be linked to this person any "
+				  "more. All proofs remain valid.\n"), destroyed);
 	return 0;
 }
 
@@ -192,7 +194,8 @@ static int print_tied(struct context *c, const Trac__CommitReply *a, bool detail
 		unpack_free(e);
 	}
 	if (!c->json)
-		fputs(said.used ? text_end(&said) : _("no event is tied to this token\n"), c->out);
+		fputs(said.used ? text_end(&said) : _("no event is linked to this token\n"),
+						    c->out);
 	const int rc = c->json ? json_print(c->out, json_pack("{s:O}", "events", list), f) : 0;
 	json_decref(list);
 	buffer_clear(&said);
@@ -221,24 +224,33 @@ static int run_beneficiary(struct context *c, const struct arguments *a, struct 
 
 const struct verb verb_forget = {
 	.name = "forget", .operands = "TOKEN",
-	.summary = N_("destroy the keys that tie events to a beneficiary"),
-	.manual = N_("The events stay, and prove what they proved; that they are about one person\n"
-		     "can never be told again. There is no way back. Keys are overwritten where they\n"
-		     "lie: on flash disks and in snapshots old copies may last until they are reused."),
+	.summary = N_("destroy the keys that link events to a beneficiary"),
+	.manual = N_("The events and their proofs remain valid, but nobody can tell any more that "
+		     "they concern\n"
+		     "the same person. This cannot be undone. The keys are overwritten in place; "
+		     "old copies may\n"
+		     "remain on flash storage and in file system snapshots until that space is "
+		     "reused.\n"
+		     "Example:\n"
+		     "  trac forget 3f9a1c0e5b7d42869e0a7c1d5f3b8a24"),
 	.json = "{\"destroyed\": N}", .least = 1, .most = 1, .run = run_forget,
 };
 
 static const struct option_row option[] = {
-	{ "detail", 'd', NULL, false, N_("what trac household keeps of each, too") },
+	{ "detail", 'd', NULL, false, N_("also print the household details of each event") },
 	{ NULL, 0, NULL, false, NULL },
 };
 
 const struct verb verb_beneficiary = {
 	.name = "beneficiary", .operands = "TOKEN",
-	.summary = N_("list the events that are about a beneficiary"),
-	.manual = N_("TOKEN: as printed once by trac record made_available ... beneficiary=new. It\n"
-		     "stands for a person in your own papers. Only this node knows its events, and what\n"
-		     "trac household keeps of them."),
+	.summary = N_("list the events that concern a beneficiary"),
+	.manual = N_("TOKEN identifies a person in your own records. It is printed once, when you "
+		     "run\n"
+		     "trac record made_available ... beneficiary=new. Only this node knows which "
+		     "events belong\n"
+		     "to a token, and their household details (see trac household).\n"
+		     "Example:\n"
+		     "  trac beneficiary 3f9a1c0e5b7d42869e0a7c1d5f3b8a24"),
 	.json = "{\"events\": [{\"reference\", \"id\": hex, \"commitment\": hex, \"kept\": {fields} or null}]}",
 	.option = option, .least = 1, .most = 1, .run = run_beneficiary,
 };

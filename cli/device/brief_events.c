@@ -93,7 +93,7 @@ static unsigned write_disks(const struct brief *b, const struct life_line *line,
 		before = disk;
 	}
 	if (named == 1 && !strcmp(before, "?"))
-		write_format(out, "%s", _(" (which disk is not said)"));
+		write_format(out, "%s", _(" (disk not specified)"));
 	else
 		write_format(out, named == 1 ? _(" (disk %s)") : _(" (disks %s)"), text_end(&list));
 	buffer_clear(&list);
@@ -161,19 +161,19 @@ static const char *mark_of(const struct view *v, const struct life_line *line)
 {
 	const struct proved_entry *e = view_entry(v, line);
 	if (e->contested && e->proof != LINE_PENDING)
-		return e->counts ? _("in doubt, but counted: its author signed two histories")
-			: _("IN DOUBT, not counted: its author signed two histories");
+		return e->counts ? _("in doubt, but counted: its author's log has forked")
+			: _("IN DOUBT, not counted: its author's log has forked");
 	if (e->proof == LINE_REVOKED)
 		return _("not counted: its author was revoked");
 	if (e->proof == LINE_ORPHAN)
-		return _("in doubt: of a closed log");
+		return _("in doubt: from a closed log");
 	if (line->notes & NOTE_CORRECTED)
-		return is_taken_back(v, line->input) ? _("taken back since") : _("corrected since");
+		return is_taken_back(v, line->input) ? _("undone later") : _("corrected later");
 	if (line->notes & NOTE_REPEATED)
 		return _("repeated, counted once");
 	if (line->notes & NOTE_OUT_OF_ORDER
 	    && line->input->event->body_case == TRAC__EVENT__BODY_CORRECTED)
-		return _("without effect: only its author corrects an event");
+		return _("no effect: only the author of an event can correct it");
 	if (line->notes & NOTE_IMPLAUSIBLE)
 		return _("doubtful");
 	if (e->proof == LINE_PENDING)

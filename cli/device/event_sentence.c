@@ -58,7 +58,7 @@ static void say_received(const struct telling *t)
 {
 	const Trac__Received *b = t->event->received;
 	if (b->discrepancy == TRAC__DISCREPANCY__MISSING)
-		write_format(t->out, "%s", _("announced, but did not come"));
+		write_format(t->out, "%s", _("announced, but did not arrive"));
 	else if (b->has_donor_type)
 		write_format(t->out, _("received %s"), donor_text(b->donor_type));
 	else
@@ -206,7 +206,7 @@ static void say_arrived(const struct telling *t)
 	if (b->refused)
 		write_format(t->out, "%s", _("refused on arrival, sent back"));
 	else if (b->discrepancy == TRAC__DISCREPANCY__MISSING)
-		write_format(t->out, "%s", _("sent, but did not come"));
+		write_format(t->out, "%s", _("sent, but did not arrive"));
 	else if (!*t->other)
 		write_format(t->out, "%s", _("received"));
 	else if (t->french && is_elided(t->other))
@@ -270,17 +270,17 @@ static void say_satisfaction(const struct telling *t)
 static void say_linked(const struct telling *t)
 {
 	bool split = t->event->identity_linked->direction == TRAC__LINK_DIRECTION__SPLIT;
-	write_format(t->out, "%s", split ? _("two identifiers told apart")
-		     : _("two identifiers are of one device"));
+	write_format(t->out, "%s", split ? _("two identifiers recorded as different devices")
+		     : _("two identifiers recorded as the same device"));
 }
 
 static void say_corrected(const struct telling *t)
 {
 	bool never = t->event->corrected->reason == TRAC__CORRECTION_REASON__DID_NOT_OCCUR;
 	if (*t->other)
-		write_format(t->out, never ? _("taken back: %s") : _("corrected: %s"), t->other);
+		write_format(t->out, never ? _("undone: %s") : _("corrected: %s"), t->other);
 	else
-		write_format(t->out, "%s", never ? _("took back an event that did not take place")
+		write_format(t->out, "%s", never ? _("undid an event that did not take place")
 			     : _("corrected an event"));
 }
 
@@ -323,7 +323,7 @@ static const struct {
 	{ .say = say_repaired }, { .say = say_upgraded }, { .say = say_installed },
 	{ .say = say_tested }, { .say = say_graded }, { .words = N_("declared refurbished") },
 	{ .words = N_("put in stock") }, { .say = say_sent }, { .say = say_arrived },
-	{ .words = N_("device asked for") }, { .say = say_reserved }, { .say = say_available },
+	{ .words = N_("device requested") }, { .say = say_reserved }, { .say = say_available },
 	{ .say = say_returned }, { .words = N_("training given") }, { .say = say_satisfaction },
 	{ .words = N_("dismantled for parts") }, { .words = N_("handed over as waste (WEEE)") },
 	{ .say = say_lost }, { .say = say_linked }, { .say = say_corrected }, { .say = say_cost },

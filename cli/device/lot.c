@@ -84,10 +84,10 @@ int lot_report_ask(struct lot_report *r, const char *home, const struct lot_choi
 	if (r->query.view.count > 0)
 		return report_make(r, f);
 	if (donor)
-		return fault_set(f, FAULT_ABSENT, "no event held here is of the donor \"%s\": check the "
-				 "number, or ask at a hub", donor);
-	return fault_set(f, FAULT_ABSENT, "no event held here is of lot \"%s\": check its name, or ask "
-			 "at a hub", lot);
+		return fault_set(f, FAULT_ABSENT, "this node has no event for the donor \"%s\". "
+						  "Check the number, or ask a hub", donor);
+	return fault_set(f, FAULT_ABSENT, "this node has no event for the lot \"%s\". Check the "
+					  "name, or ask a hub", lot);
 }
 
 void lot_report_clear(struct lot_report *r)
@@ -112,7 +112,7 @@ const char *lot_row_text(const struct lot_row *row)
 	case LOT_ARRIVED:
 		return _("arrived");
 	case LOT_MISSING:
-		return row->said ? _("missing, as its workshop says") : _("missing");
+		return row->said ? _("reported missing by the workshop") : _("missing");
 	case LOT_UNEXPECTED:
 		return _("unexpected");
 	case LOT_MISMATCH:
@@ -148,8 +148,8 @@ bool lot_say_needs(const struct brief *b, const struct lot_report *r)
 	buffer_init(&text, BRIEF_TEXT_MAX);
 	say_missing(b, r);
 	if (n[LOT_UNEXPECTED]) {
-		write_format(&text, dngettext("trac", "%u device came that nobody had announced.",
-					      "%u devices came that nobody had announced.",
+		write_format(&text, dngettext("trac", "%u device arrived without being announced.",
+					      "%u devices arrived without being announced.",
 					      n[LOT_UNEXPECTED]), n[LOT_UNEXPECTED]);
 		brief_say(b, INK_PLAIN, &text);
 	}
@@ -300,7 +300,7 @@ static int print_text(struct context *c, const struct lot_report *r, const struc
 	if (print_types(c, r, f) < 0)
 		return -1;
 	if (r->query.view.bundle.message->cut)
-		fprintf(c->out, "%s\n", _("Not all are shown: the newest are."));
+		fprintf(c->out, "%s\n", _("The list is incomplete: only the newest are shown."));
 	brief_tell_reach(&b);
 	return 0;
 }
@@ -424,7 +424,7 @@ static int print_some(struct context *c, const struct lot_names *l, bool donors,
 static int print_names(struct context *c, const struct lot_names *l, struct fault *f)
 {
 	if (l->count == l->donors)
-		fprintf(c->out, "%s\n", _("No event of this workshop names a lot."));
+		fprintf(c->out, "%s\n", _("This workshop has not recorded any event with a lot."));
 	else if (print_some(c, l, false, f) < 0)
 		return -1;
 	if (l->donors) {
@@ -433,7 +433,7 @@ static int print_names(struct context *c, const struct lot_names *l, struct faul
 			return -1;
 	}
 	if (l->more)
-		fprintf(c->out, "%s\n", _("There are older ones."));
+		fprintf(c->out, "%s\n", _("Older ones are not shown."));
 	return 0;
 }
 
@@ -470,7 +470,8 @@ static int call_lot(struct context *c, char *lot, const char *name, struct fault
 	Trac__LotsRequest q = TRAC__LOTS_REQUEST__INIT;
 	Trac__Request request = TRAC__REQUEST__INIT;
 	if (!lot)
-		return fault_set(f, FAULT_USAGE, "which lot? trac lot CODE --called TEXT");
+		return fault_set(f, FAULT_USAGE, "--called needs the code of a lot: trac lot CODE "
+						 "--called TEXT");
 	q.lot = lot;
 	q.called = (char *)name;
 	request.body_case = TRAC__REQUEST__BODY_LOTS;
@@ -503,20 +504,25 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 }
 
 static const struct option_row option[] = {
-	{ "donor", 0, "SIRET", false, N_("all that this donor has announced or given, in any lot or none") },
-	{ "called", 0, "TEXT", false, N_("give this name here to a lot that others know by a code") },
-	{ "all", 'a', NULL, false, N_("those that arrived as announced, too") },
-	{ "detail", 'd', NULL, false, N_("the events that say so, too") },
+	{ "donor", 0, "SIRET", false, N_("compare all devices of this donor, whatever their lot") },
+	{ "called", 0, "TEXT", false, N_("set a local name for a lot that other members know by a "
+					 "code") },
+	{ "all", 'a', NULL, false, N_("also list the devices that arrived as announced") },
+	{ "detail", 'd', NULL, false, N_("also print the references of the events") },
 	{ NULL, 0, NULL, false, NULL },
 };
 
 const struct verb verb_lot = {
 	.name = "lot", .operands = "[LOT]",
-	.summary = N_("compare what was announced in a lot, or by a donor, with what arrived"),
-	.manual = N_("Missing devices come first, then unexpected ones, then serials that were misread.\n"
-		     "A device is found by any of its identifiers. Every event was proved here. Without\n"
-		     "LOT: the lots that this workshop has recorded events of, and the donors who have\n"
-		     "announced devices, the newest first."),
+	.summary = N_("compare the devices announced for a lot or donor with those that arrived"),
+	.manual = N_("Lists missing devices first, then unexpected ones, then misread serial "
+		     "numbers. Devices\n"
+		     "are matched by any of their identifiers. This node verifies every event.\n"
+		     "Without LOT, lists this workshop's lots and the donors who have announced "
+		     "devices,\n"
+		     "newest first.\n"
+		     "Example:\n"
+		     "  trac lot MAIRIE-7"),
 	.json = "{\"lot\", \"donor\", \"promised\": N, \"arrived\", \"missing\", \"unexpected\", \"mismatch\": N,\n"
 		" \"types\": [{\"type\", \"announced\": N, \"received\": N}],\n"
 		" \"rows\": [{\"match\", \"announced\": IDENT or null, \"received\": IDENT or null,\n"

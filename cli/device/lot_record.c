@@ -112,15 +112,17 @@ static int choose(struct lot_job *j, struct fault *f)
 	const char *text;
 	for (unsigned i = 0; (text = given_at(j->a, "except", i)); i++) {
 		if (!used[i])
-			return fault_set(f, FAULT_INPUT, "--except %s: no device of lot %s bears it: "
-					 "nothing was recorded", text, j->lot);
+			return fault_set(f, FAULT_INPUT,
+				"--except %s matches no device of lot %s. Nothing was recorded",
+				text, j->lot);
 	}
 	if (j->query.view.bundle.message->cut)
-		return fault_set(f, FAULT_LIMIT, "lot %s has more events than one answer holds: "
-				 "nothing was recorded; divide it", j->lot);
+		return fault_set(f, FAULT_LIMIT, "lot %s has too many events to process at once, "
+						 "so nothing was recorded. Split it into smaller "
+						 "lots", j->lot);
 	if (!j->taken && !j->left)
-		return fault_set(f, FAULT_ABSENT, "no device held here is of lot %s: trac lot lists "
-				 "what was announced", j->lot);
+		return fault_set(f, FAULT_ABSENT, "this node knows no device of lot %s. To list "
+						  "the lots, run trac lot", j->lot);
 	return 0;
 }
 
@@ -249,8 +251,9 @@ static int report(struct lot_job *j, bool dry, int rc, struct fault *f)
 					  "lot %s: %u events would be recorded\n", j->taken),
 			safe(j->lot), j->taken);
 	else
-		fprintf(c->out, dngettext("trac", "lot %s: %llu event recorded, %llu were there\n",
-					  "lot %s: %llu events recorded, %llu were there\n",
+		fprintf(c->out, dngettext("trac", "lot %s: %llu event recorded, %llu already "
+						  "recorded\n",
+					  "lot %s: %llu events recorded, %llu already recorded\n",
 					  b->recorded), safe(j->lot),
 			(unsigned long long)b->recorded, (unsigned long long)before);
 	return rc;

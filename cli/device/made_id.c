@@ -36,7 +36,8 @@ static int id_take(const Trac__IdsReply *r, const struct made_id *of, unsigned c
 		if (!of[i].count)
 			continue;
 		if (next == r->n_id || r->id[next].len != EVENT_ID_SIZE)
-			return fault_set(f, FAULT_PROTOCOL, "tracd does not tell the ids of all events");
+			return fault_set(f, FAULT_PROTOCOL,
+				"tracd did not return the ids of all events");
 		memcpy(id[i], r->id[next++].data, EVENT_ID_SIZE);
 	}
 	return 0;

@@ -38,7 +38,7 @@ const char *ident_text(const struct ident *i, bool french, char out[NAME_TEXT])
 const char *member_title(const struct view *v, const char *name)
 {
 	if (!name || !*name)
-		return _("nobody known");
+		return _("unknown member");
 	const struct member *m = registry_by_name(v->bundle.registry, name);
 	return safe(m && *m->title ? m->title : name);
 }

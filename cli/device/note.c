@@ -35,7 +35,7 @@ void device_remarks_print(const struct remarks *n, bool french, FILE *out)
 {
 	char day[TIME_TEXT];
 	if (n->count)
-		fprintf(out, "%s\n", _("Notes of this workshop, which stay here:"));
+		fprintf(out, "%s\n", _("Notes, visible to this workshop only:"));
 	for (unsigned i = 0; i < n->count; i++)
 		wrap_format(out, "  %u  %s  %s\n", i + 1, remark_day(&n->at[i], french, day),
 			    safe(n->at[i].text));
@@ -61,8 +61,9 @@ int device_remark_add(const char *home, const struct view *v, const char *text, 
 		one = v->asked[i] ? &v->lives.life[i] : one;
 	const int at = one && v->asked_count == 1 ? life_ident(one) : -1;
 	if (at < 0)
-		return fault_set(f, FAULT_ABSENT, "\"%s\" is not one device that is known here: "
-				 "give a serial or a label that trac show finds",
+		return fault_set(f, FAULT_ABSENT, "\"%s\" does not identify exactly one known "
+						  "device. Specify a serial number or label that "
+						  "trac show finds",
 				 v->bundle.message->query);
 	civil_format(now_ms, clock_zone(now_ms), day);
 	struct remark note = { .ident = (char *)one->ident[at].value, .text = (char *)text };
@@ -78,8 +79,9 @@ int device_remark_remove(const char *home, const struct view *v, const char *num
 	int rc = device_remarks_read(&own, home, v, f);
 	if (rc == 0)
 		rc = at && at <= own.count ? remarks_remove(home, &own.at[at - 1], f)
-			: fault_set(f, FAULT_USAGE, "there is no note %s: trac note %s lists them with "
-				    "their numbers", number, v->bundle.message->query);
+			: fault_set(f, FAULT_USAGE, "there is no note %s. To list the notes with "
+						    "their numbers, run trac note %s",
+						    number, v->bundle.message->query);
 	remarks_clear(&own);
 	return rc;
 }
@@ -92,7 +94,8 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	char text[REMARK_MAX + 2];
 	struct query k;
 	if (gone && a->count > 1)
-		return fault_set(f, FAULT_USAGE, "--remove takes a note away: give no text with it");
+		return fault_set(f, FAULT_USAGE, "--remove cannot be combined with the text of a "
+						 "note");
 	/* joins the words of a note that was typed without quotes */
 	size_t used = 0;
 	text[0] = '\0';
@@ -116,7 +119,7 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 		else if (own.count)
 			device_remarks_print(&own, c->french, c->out);
 		else if (!c->quiet)
-			fprintf(c->out, "%s\n", _("There is no note on it."));
+			fprintf(c->out, "%s\n", _("This device has no notes."));
 	}
 	remarks_clear(&own);
 	query_clear(&k);
@@ -124,17 +127,22 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 }
 
 static const struct option_row option[] = {
-	{ "remove", 0, "N", false, N_("take note number N away, for good") },
+	{ "remove", 0, "N", false, N_("permanently delete note number N") },
 	{ NULL, 0, NULL, false, NULL },
 };
 
 const struct verb verb_note = {
 	.name = "note", .operands = "IDENT [TEXT...]",
-	.summary = N_("note something on a device, for this workshop only"),
-	.manual = N_("With a text it adds a note, and always lists those of the device. They stand in the\n"
-		     "home of this node and its backups: no event has them, and no other workshop reads\n"
-		     "them. trac show and the page of the device show them; trac import takes them from\n"
-		     "the column Observations of a list."),
+	.summary = N_("add or list private notes about a device"),
+	.manual = N_("Adds TEXT as a note, then lists the notes of the device. Notes are stored "
+		     "only in this\n"
+		     "node's data directory and its backups. They are not part of any event, and "
+		     "other\n"
+		     "workshops cannot read them. They appear in trac show and on the page of the "
+		     "device.\n"
+		     "trac import creates notes from the Observations column of a list.\n"
+		     "Example:\n"
+		     "  trac note 5CD1234XYZ \"charger missing\""),
 	.json = "{\"notes\": [{\"day\", \"text\"}]}",
 	.option = option, .least = 1, .most = OPERANDS_ANY, .run = run,
 };

@@ -28,8 +28,9 @@ static int query_check(const struct query *k, const char *asked, struct fault *f
 	const char *answered = k->view.bundle.message->query;
 	if (answered && !strcmp(answered, asked))
 		return 0;
-	return fault_set(f, FAULT_UNPROVED, "asked for \"%s\", the answer is about \"%s\": nothing "
-			 "is shown; who answered is faulty, or lies", asked,
+	return fault_set(f, FAULT_UNPROVED, "the query was for \"%s\", but the answer is about "
+					    "\"%s\", so it was rejected. The node that answered is "
+					    "faulty or dishonest", asked,
 			 answered ? answered : "");
 }
 
@@ -41,7 +42,8 @@ int query_ask_over(struct query *k, struct client *c, const char *query,
 	struct reach reach = { .need = POLICY_DEFAULT };
 	*k = (struct query){ .bytes = { .max = BUNDLE_WIDE_BYTES_MAX } };
 	if (strlen(query) > TEXT_MAX || !text_is_clean(query, strlen(query)))
-		return fault_set(f, FAULT_USAGE, "what is looked up is text of at most %d bytes",
+		return fault_set(f, FAULT_USAGE, "the identifier must be plain text of at most %d "
+						 "bytes",
 				 TEXT_MAX);
 	if (home_authority(c->home, &authority, network, f) < 0)
 		return -1;
@@ -90,7 +92,8 @@ int query_read(struct query *k, struct span bundle, const uint8_t authority_key[
 	*k = (struct query){ .bytes = { .max = BUNDLE_WIDE_BYTES_MAX } };
 	write_bytes(&k->bytes, bundle.data, bundle.size);
 	if (k->bytes.failed)
-		return fault_set(f, FAULT_INPUT, "the bundle has %zu bytes: at most %d are read",
+		return fault_set(f, FAULT_INPUT, "the bundle has %zu bytes, more than the limit of "
+						 "%d",
 				 bundle.size, BUNDLE_WIDE_BYTES_MAX);
 	bundle = (struct span){ k->bytes.data, k->bytes.used };
 	return view_open(&k->view, bundle, authority_key, typed, f);
@@ -158,18 +161,23 @@ int query_refuse_unknown(const struct query *k, const char *typed, struct fault 
 	const struct view *v = &k->view;
 	const bool is_reference = strchr(typed, '/') != NULL;
 	if (reach_is_here(&v->reach) && v->reach.kept)
-		return fault_set(f, FAULT_ABSENT, "no event held here names \"%s\"; hubs are asked "
-				 "for identifiers only, which have digits", typed);
+		return fault_set(f, FAULT_ABSENT, "no event on this node mentions \"%s\". Hubs are "
+						  "queried only for identifiers, which contain "
+						  "digits", typed);
 	if (!is_reference && !alias_is(typed) && !leaves_as_serial(typed))
-		return fault_set(f, FAULT_ABSENT, "no event held here names \"%s\": it may contain "
-				 "personal data, so a workshop that records it publishes a code "
-				 "instead. Look up the device's label, or the reference of an event, "
-				 "which trac show --detail prints at that workshop", typed);
+		return fault_set(f, FAULT_ABSENT, "no event on this node mentions \"%s\". It may "
+						  "contain personal data, so a workshop that "
+						  "records it publishes a code instead. Look up "
+						  "the device's label, or the reference of an "
+						  "event, which trac show --detail prints at that "
+						  "workshop", typed);
 	if (reach_is_here(&v->reach))
-		return fault_set(f, FAULT_ABSENT, "no event held here names \"%s\", and no hub "
-				 "answers, which would know the others: see trac peers", typed);
-	return fault_set(f, FAULT_ABSENT, "no event held here names \"%s\"%s", typed,
-			 view_missing(v) ? FAULT_WORDS(", but not all that is known is held here")
+		return fault_set(f, FAULT_ABSENT, "no event on this node mentions \"%s\", and no "
+						  "hub can be reached to search other workshops. "
+						  "Check the connections with trac peers", typed);
+	return fault_set(f, FAULT_ABSENT, "no event on this node mentions \"%s\"%s", typed,
+			 view_missing(v) ? FAULT_WORDS(
+				", but this node has not yet received all events of the network")
 			 : FAULT_WORDS(": check the identifier"));
 }
 
@@ -219,8 +227,9 @@ int life_fields(const struct life *l, struct fields *out, struct fault *f)
 {
 	int best = life_ident(l);
 	if (best < 0)
-		return fault_set(f, FAULT_INPUT, "the device has no identifier of its own: record "
-				 "identified with a label first");
+		return fault_set(f, FAULT_INPUT, "the device has no identifier of its own. Give it "
+						 "a label, and record an \"identified\" event with "
+						 "label=... first");
 	if (l->ident[best].strength == STRONG)
 		return add_ident(&l->ident[best], out, f);
 	/* two identifiers of medium strength identify a device as well as a strong one */

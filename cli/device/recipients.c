@@ -55,7 +55,8 @@ static void event_print(struct context *c, const char *words, const Trac__Event 
 static const char *closing_text(bool forget, bool is_logged)
 {
 	if (!forget)
-		return _("What others do not read stays at this workshop until the end of the third year.");
+		return _("The details that other members cannot read are kept at this workshop "
+			 "until the end of the third year.");
 	if (is_logged)
 		return _("The name is deleted, but other members can still read the household details listed "
 			 "above, because the log contains them. trac doctor explains how to redact them.");
@@ -80,7 +81,7 @@ static int print(struct context *c, const Trac__RecipientsReply *r, bool forget,
 		} else if (e) {
 			event_print(c, NULL, e);
 			if (logged)
-				event_print(c, _("Other members read:"), logged);
+				event_print(c, _("Other members can read:"), logged);
 		}
 		unpack_free(logged);
 		unpack_free(e);
@@ -103,8 +104,8 @@ static Trac__Reply *ask_device(struct context *c, char *device, bool forget, str
 	Trac__Reply *r = client_recipients(c->home, &q, f);
 	if (!r || r->recipients->n_event > 0)
 		return r;
-	fault_set(f, FAULT_ABSENT, "this workshop keeps nothing of who got \"%s\": what was recorded "
-		  "before it began to is in the log, see trac show", device);
+	fault_set(f, FAULT_ABSENT, "this workshop has no private record of who received \"%s\". "
+				   "Older hand-overs are in the log: see trac show", device);
 	unpack_free(r);
 	return NULL;
 }
@@ -133,8 +134,9 @@ static int audit_add(struct context *c, char *device, struct buffer *out, struct
 	buffer_clear(&line);
 	unpack_free(reply);
 	if (r && out->used == before)
-		fault_set(f, FAULT_ABSENT, "the log says all of who got \"%s\" but the name: the auditor "
-			  "reads it with trac show", device);
+		fault_set(f, FAULT_ABSENT, "the household details of \"%s\" are in the log, so no "
+					   "audit file is needed. The auditor can read them with "
+					   "trac show", device);
 	return out->used > before ? 0 : -1;
 }
 
@@ -148,15 +150,17 @@ static int audit_write(struct context *c, const struct arguments *a, struct faul
 	for (int i = 0; rc == 0 && i < a->count; i++)
 		rc = audit_add(c, a->operand[i], &b, f);
 	if (rc == 0 && b.failed)
-		rc = fault_set(f, FAULT_LIMIT, "these are too many devices for one file: name fewer");
+		rc = fault_set(f, FAULT_LIMIT, "too many devices for one audit file: specify "
+					       "fewer");
 	if (rc == 0)
 		rc = file_write(path, (struct span){ b.data, b.used }, 0600, FILE_REPLACE, f);
 	buffer_clear(&b);
 	if (rc == 0 && c->json)
 		return json_print(c->out, json_pack("{s:o}", "file", json_path(path)), f);
 	if (rc == 0 && !c->quiet)
-		wrap_format(c->out, _("%s says for whom these devices were, without names. The auditor checks "
-				      "it at any node: trac household --check %s\n"), safe(path), safe(path));
+		wrap_format(c->out, _("Wrote %s with the household details of these devices, "
+				      "without names. The auditor can verify it on any node: trac "
+				      "household --check %s\n"), safe(path), safe(path));
 	return rc;
 }
 
@@ -186,15 +190,17 @@ static int audit_line(struct context *c, const char *hex, json_t *all, struct fa
 	Trac__Event *e = bytes && hex_read(bytes, size, hex) == 0 ?
 		event_of(&(ProtobufCBinaryData){ size, bytes }) : NULL;
 	const int rc = e && event_device(e) ? audit_holds(c, (struct span){ bytes, size }, e, f) :
-		fault_set(f, FAULT_INPUT, "this is no line of trac household --audit: ask for the file again");
+		fault_set(f, FAULT_INPUT, "this line was not written by trac household --audit. "
+					  "Ask the workshop for the file again");
 	if (rc >= 0 && c->json) {
 		json_t *one = event_json(e);
 		json_object_set_new(one, "device", json_text(event_device(e)));
 		json_object_set_new(one, "holds", json_boolean(rc));
 		json_array_append_new(all, one);
 	} else if (rc >= 0) {
-		fprintf(c->out, rc ? _("%s: as its workshop said when it recorded it\n")
-			: _("%s: NOT confirmed: changed or taken back since, or not known at this node\n"),
+		fprintf(c->out, rc ? _("%s: confirmed, matches what the workshop recorded\n")
+			: _("%s: NOT confirmed: changed or undone later, or unknown to this "
+			    "node\n"),
 			safe(event_device(e)));
 		event_print(c, NULL, e);
 	}
@@ -214,7 +220,8 @@ static int audit_check(struct context *c, const char *path, struct fault *f)
 	/* mail may have changed the ends of lines */
 	line = rc < 0 ? NULL : strtok_r((char *)text_end(&b), "\r\n", &rest);
 	if (rc == 0 && (!line || strncmp(line, AUDIT_HEAD, strlen(AUDIT_HEAD) - 1)))
-		rc = fault_set(f, FAULT_INPUT, "%s is no file of trac household --audit", path);
+		rc = fault_set(f, FAULT_INPUT, "%s was not written by trac household --audit",
+					       path);
 	while (rc >= 0 && (line = strtok_r(NULL, "\r\n", &rest))) {
 		rc = audit_line(c, line, all, f);
 		wrong += rc == 0;
@@ -227,7 +234,8 @@ static int audit_check(struct context *c, const char *path, struct fault *f)
 		rc = json_print(c->out, json_pack("{s:O}", "events", all), f);
 	json_decref(all);
 	if (rc >= 0 && (wrong || !count))
-		return fault_set(f, FAULT_UNPROVED, "%u of %u lines hold: ask the workshop about the others",
+		return fault_set(f, FAULT_UNPROVED, "%u of %u lines are confirmed. Ask the "
+						    "workshop about the others",
 				 count - wrong, count);
 	return rc < 0 ? -1 : 0;
 }
@@ -250,7 +258,8 @@ static Trac__Event *last_given(const Trac__RecipientsReply *r, struct fault *f)
 		}
 	}
 	if (!last)
-		fault_set(f, FAULT_ABSENT, "this workshop keeps nothing of who got that device");
+		fault_set(f, FAULT_ABSENT, "this workshop has no private record of who received "
+					   "that device");
 	return last;
 }
 
@@ -331,12 +340,12 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 {
 	const bool forget = given(a, "forget"), audit = given(a, "audit"), check = given(a, "check");
 	if (forget + audit + check > 1 || check == (a->count > 0))
-		return fault_set(f, FAULT_USAGE, "name a device, with --forget, --audit or neither; or give "
-				 "--check FILE alone");
+		return fault_set(f, FAULT_USAGE, "specify a device, optionally with either "
+						 "--forget or --audit, or use --check FILE alone");
 	if (audit || check)
 		return audit ? audit_write(c, a, f) : audit_check(c, given(a, "check"), f);
 	if (forget && a->count > 1)
-		return fault_set(f, FAULT_USAGE, "--forget takes no fields");
+		return fault_set(f, FAULT_USAGE, "--forget cannot be combined with FIELD=VALUE");
 	if (a->count > 1 && correct(c, a, f) < 0)
 		return -1;
 	Trac__Reply *r = ask_device(c, a->operand[0], forget, f);
@@ -346,21 +355,31 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 }
 
 static const struct option_row option[] = {
-	{ "forget", 0, NULL, false, N_("forget it for good; sums that hubs have stay") },
-	{ "audit", 0, "FILE", false, N_("write it for an auditor, of each IDENT that is named, without names") },
-	{ "check", 0, "FILE", false, N_("at any node: whether such a file says what was said on the day") },
+	{ "forget", 0, NULL, false, N_("permanently delete the name and details; totals at the "
+				       "hubs remain") },
+	{ "audit", 0, "FILE", false, N_("write the details of each IDENT to FILE for an auditor, "
+					"without names") },
+	{ "check", 0, "FILE", false, N_("verify an audit file against the log; works on any "
+					"node") },
 	{ NULL, 0, NULL, false, NULL },
 };
 
 const struct verb verb_household = {
 	.name = "household", .operands = "[IDENT [FIELD=VALUE...]]",
-	.summary = N_("what this workshop keeps of who got a device"),
-	.manual = N_("Prints who received a device, their situation, département and prescriber, and the part\n"
-		     "of the event that other members can read. Use it to answer a person who asks.\n"
-		     "FIELD=VALUE corrects a field that stays here, and FIELD= removes it; the totals at the\n"
-		     "hubs follow on the next 3rd. Correct other fields with trac record corrected.\n"
-		     "An auditor picks devices from trac indicators explain I03. The log has a hash of each\n"
-		     "record, so that a later change is detected."),
+	.summary = N_("show, correct or delete the private record of who received a device"),
+	.manual = N_("Prints who received a device, their situation, département and prescriber, "
+		     "and the part\n"
+		     "of the event that other members can read. Use it when a person asks for "
+		     "their data.\n"
+		     "FIELD=VALUE corrects a private field, and FIELD= removes it. The totals at "
+		     "the hubs are\n"
+		     "updated on the next 3rd of a month. Correct other fields with trac record "
+		     "corrected.\n"
+		     "An auditor picks devices from trac indicators explain I03. The log has a "
+		     "hash of each\n"
+		     "record, so that a later change is detected.\n"
+		     "Example:\n"
+		     "  trac household 5CD1234XYZ"),
 	.json = "{\"events\": [{\"id\": hex, \"time\", \"kind\", \"body\": {fields}, \"others_read\": {fields}}],\n"
 		" \"forgotten\", \"details_in_log\": bool};\n"
 		"--audit: {\"file\"}; --check: events with \"device\", \"holds\": bool",

@@ -51,7 +51,8 @@ static void tell(void *ctx, const uint8_t id[EVENT_ID_SIZE], uint64_t index, boo
 				"{s:s, s:o, s:b}", "reference", reference, "id",
 				json_hex((struct span){ id, EVENT_ID_SIZE }), "new", (int)is_new));
 	} else if (!c->quiet) {
-		fprintf(c->out, is_new ? _("recorded: %s\n") : _("was recorded: %s\n"), reference);
+		fprintf(c->out, is_new ? _("recorded: %s\n") : _("already recorded: %s\n"),
+							       reference);
 	}
 }
 
@@ -61,8 +62,8 @@ static void tell_token(struct recording *r, const struct beneficiary *b)
 	if (r->c->json)
 		json_array_append_new(r->tokens, json_text(b->token));
 	else
-		fprintf(r->c->out, _("beneficiary: %s (keep it in your own papers: it is shown only "
-				     "now)\n"), b->token);
+		fprintf(r->c->out, _("beneficiary: %s (write this token down: it is not shown "
+				     "again)\n"), b->token);
 }
 
 /*
@@ -229,11 +230,12 @@ static void say_rest(const struct recording *r, bool stream, unsigned line, cons
 		fprintf(r->c->err, _("recorded up to line %u; for the rest, repeat the command with %s\n"),
 			line - 1, words);
 	else if (stream && *words)
-		fprintf(r->c->err, _("no line is recorded for certain: repeat the command with %s, and "
-				     "each is there once\n"), words);
+		fprintf(r->c->err, _("it is not known whether any line was recorded. Repeat the "
+				     "command with %s, which records no line twice\n"), words);
 	else if (*words)
-		fprintf(r->c->err, _("the event may be recorded all the same: repeat the command with "
-				     "%s, and it is there once\n"), words);
+		fprintf(r->c->err, _("the event may have been recorded despite the error. Repeat "
+				     "the command with %s, which does not record it twice\n"),
+				   words);
 }
 
 /* After a trial: how many events are as they must be. */
@@ -244,8 +246,8 @@ static int say_tried(const struct recording *r, int rc, struct fault *f)
 		return json_print(c->out, json_pack("{s:i, s:i}", "recorded", 0, "would_record",
 						    (int)r->tried), f);
 	if (!c->json && (rc == 0 || r->tried))
-		fprintf(c->out, dngettext("trac", "nothing was recorded: %u event is as it must be\n",
-					  "nothing was recorded: %u events are as they must be\n",
+		fprintf(c->out, dngettext("trac", "nothing was recorded: %u event is valid\n",
+					  "nothing was recorded: %u events are valid\n",
 					  r->tried), r->tried);
 	return rc;
 }
@@ -256,8 +258,9 @@ static void say_doubts(const struct recording *r)
 	if (r->files > 0 && !r->c->quiet)
 		attach_say_kept(r->c);
 	if (*r->alike)
-		wrap_format(r->c->err, _("%s is new here, and looks like %s. If both are one device, say "
-					 "so: trac same %s %s\n"), safe(r->serial), safe(r->alike),
+		wrap_format(r->c->err, _("%s is new here, and looks like %s. If they are the same "
+					 "device, run: trac same %s %s\n"),
+				       safe(r->serial), safe(r->alike),
 			    safe(r->alike), safe(r->serial));
 }
 
@@ -306,8 +309,8 @@ static int take_from(struct recording *r, const char *text, struct fault *f)
 	if (*text >= '1' && *text <= '9' && line < UINT32_MAX
 	    && (r->was_sent ? hex_read(r->id, EVENT_ID_SIZE, end + 1) == 0 : !*end))
 		return 0;
-	return fault_set(f, FAULT_USAGE, "--from %.60s: give the number of a line, or all that trac "
-			 "record said when it stopped", text);
+	return fault_set(f, FAULT_USAGE, "--from %.60s: specify a line number, or the exact value "
+					 "that trac record printed when it stopped", text);
 }
 
 /* Also accepts `record KIND FIELD=VALUE`, without --kind. */
@@ -328,16 +331,18 @@ static int run(struct context *c, const struct arguments *given_arguments, struc
 	if (!kind && !a.count && isatty(STDIN_FILENO))
 		return verb_scan.run(c, &a, f);
 	if (!stream && given(&a, "from"))
-		return fault_set(f, FAULT_USAGE, "--from counts the lines of standard input: trac record "
-				 "--from LINE -");
+		return fault_set(f, FAULT_USAGE, "--from applies only to standard input: trac "
+						 "record --from LINE -");
 	if (kind && given(&a, "lot"))
 		return lot_record(c, kind, &a, f);
 	if (given(&a, "lot") || given(&a, "except"))
-		return fault_set(f, FAULT_USAGE, "--lot and --except choose devices for one kind of event: "
-				 "trac record KIND --lot LOT --except IDENT FIELD=VALUE ...");
+		return fault_set(f, FAULT_USAGE, "--lot needs a kind of event, and --except needs "
+						 "--lot: trac record KIND --lot LOT --except IDENT "
+						 "FIELD=VALUE ...");
 	if (stream == (kind != NULL))
-		return fault_set(f, FAULT_USAGE, "say what happened: trac record --kind KIND "
-				 "FIELD=VALUE ..., or JSON lines on standard input: trac record -");
+		return fault_set(f, FAULT_USAGE, "specify one event with trac record --kind KIND "
+						 "FIELD=VALUE ..., or read JSON lines from "
+						 "standard input with trac record -");
 	struct recording *r = calloc(1, sizeof *r);
 	if (!r)
 		return fault_set(f, FAULT_IO, "no memory");
@@ -364,32 +369,41 @@ static int run(struct context *c, const struct arguments *given_arguments, struc
 }
 
 static const struct option_row option[] = {
-	{ "kind", 'k', "KIND", false, N_("what happened: one of the kinds that --help lists") },
-	{ "lot", 'l', "LOT", false, N_("one event for each device of that lot") },
-	{ "except", 0, "IDENT", true, N_("but not for that one") },
-	{ "from", 0, "LINE", true, N_("with -: go on at that line, as trac said when it stopped") },
+	{ "kind", 'k', "KIND", false, N_("the kind of event; trac record --help lists the kinds") },
+	{ "lot", 'l', "LOT", false, N_("record the event for each device of this lot") },
+	{ "except", 0, "IDENT", true, N_("with --lot: skip this device; repeatable") },
+	{ "from", 0, "LINE", true, N_("with -: resume at this line; trac prints the value when it "
+				      "stops") },
 	{ "no-names", 0, NULL, false,
-	  N_("no text, such as LABEGE, is the name of a person: others may see it") },
-	{ "dry-run", 'n', NULL, false, N_("record nothing, say what would be") },
+	  N_("confirm that no text (such as LABEGE) is a person's name, so that it is published as "
+	     "typed") },
+	{ "dry-run", 'n', NULL, false, N_("validate the events without recording them") },
 	{ NULL, 0, NULL, false, NULL },
 };
 
 const struct verb verb_record = {
 	.name = "record", .operands = "FIELD=VALUE... | -",
 	.summary = N_("record what happened to a device"),
-	.manual = N_("Examples:\n"
+	.manual = N_("The date defaults to now, and the commune to this node's. An event is safely "
+		     "on disk once\n"
+		     "the command reports it as recorded.\n"
+		     "With -, each line of standard input is one event as a JSON object, such as\n"
+		     "{\"kind\": \"audited\", \"serial\": \"5CD1234XYZ\", \"decision\": "
+		     "\"reuse\"}.\n"
+		     "Fields also have French names: fabricant=HP modèle=T480.\n"
+		     "id=TEXT makes a retry safe: the same event is recorded once, and another "
+		     "event with\n"
+		     "that id is refused. A correction may cite the text as its target.\n"
+		     "attachment=FILE stores a file and puts its hash in the event. "
+		     "beneficiary=new creates a\n"
+		     "token for a person, and beneficiary=TOKEN links another event to that "
+		     "person.\n"
+		     "For the fields of one kind, run trac record --help KIND; for all, trac "
+		     "record --help all.\n"
+		     "Examples:\n"
 		     "  trac record --kind received serial=5CD1234XYZ maker=HP origin=external \\\n"
 		     "    donor_type=company\n"
-		     "  trac record - < events.jsonl\n"
-		     "With -, each line of standard input is one JSON object: {\"kind\": \"audited\",\n"
-		     "\"serial\": \"5CD1234XYZ\", \"decision\": \"reuse\"}. The date is now and the commune is\n"
-		     "the node's own unless given. What was acknowledged is on disk.\n"
-		     "Fields may have their French names, too: fabricant=HP modèle=T480.\n"
-		     "id=TEXT makes a retry safe: the same event is recorded once, and another event with\n"
-		     "that id is refused. A correction may cite the text as its target.\n"
-		     "attachment=FILE keeps a file and cites its hash; beneficiary=new draws a token\n"
-		     "for a person, beneficiary=TOKEN ties one more event to it.\n"
-		     "trac record --help KIND explains the fields of a kind, --help all those of all."),
+		     "  trac record - < events.jsonl"),
 	.json = "{\"recorded\": N, \"repeated\": N,\n"
 		" \"events\": [{\"reference\": \"member/index\", \"id\": hex, \"new\": bool}],\n"
 		" \"beneficiaries\": [token that was drawn]}\n"

@@ -42,8 +42,9 @@ static int check_own(const char *own, const char *reference, struct fault *f)
 	const size_t size = strcspn(reference, "/");
 	if (strlen(own) == size && !strncmp(own, reference, size))
 		return 0;
-	return fault_set(f, FAULT_INPUT, "%1s: %.80s was recorded by another member: only its "
-			 "author corrects it; record what you saw instead", "target", reference);
+	return fault_set(f, FAULT_INPUT, "%1s: %.80s was recorded by another member, and only its "
+					 "author can correct it. Record a new event with what you "
+					 "observed instead", "target", reference);
 }
 
 static int resolve(struct client *c, const char *own, const char *field, const char *reference,
@@ -52,8 +53,9 @@ static int resolve(struct client *c, const char *own, const char *field, const c
 	struct query k;
 	int rc = query_ask_over(&k, c, reference, TRAC__LOOKUP_SCOPE__LOOKUP_DEVICE, f);
 	if (rc == 0 && refs_find(&k.view, reference, out) < 0)
-		rc = fault_set(f, FAULT_ABSENT, "%1s: no event held here is %.80s: check it with trac "
-			       "show %.80s, or give the event's id", field, reference, reference);
+		rc = fault_set(f, FAULT_ABSENT, "%1s: this node has no event %.80s. Check the "
+						"reference with trac show %.80s, or specify the "
+						"event's id", field, reference, reference);
 	if (rc == 0 && !strcmp(field, "target"))
 		rc = check_own(own, reference, f);
 	query_clear(&k);

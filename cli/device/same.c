@@ -36,8 +36,9 @@ int same_add(struct batch *b, const struct ident *a, const struct ident *other, 
 	struct defaults d = { .commune = b->commune, .now_ms = clock_now_ms() };
 	struct fields l = { 0 };
 	if (!*b->commune)
-		return fault_set(f, FAULT_CONFIG, "that is recorded with its place: set commune in tracd.conf, "
-				 "the INSEE code of the place");
+		return fault_set(f, FAULT_CONFIG, "this node has no commune, which every event "
+						  "needs. Set commune in tracd.conf to the INSEE "
+						  "code of the workshop");
 	random_event_id(d.now_ms, d.id);
 	int rc = fields_add(&l, "kind", "identity_linked", f) < 0 || add_side(&l, "a", a, f) < 0 ||
 		 add_side(&l, "b", other, f) < 0 ||
@@ -62,8 +63,9 @@ static int same_find(struct client *c, const char *typed, struct named *out, str
 	if (rc < 0)
 		return -1;
 	if (!out->life)
-		return fault_set(f, FAULT_ABSENT, "\"%s\" names no device here, or several: trac show %s tells "
-				 "more", quote_text(typed).text, quote_text(typed).text);
+		return fault_set(f, FAULT_ABSENT, "\"%s\" does not identify exactly one known "
+						  "device. Check it with trac show %s",
+						  quote_text(typed).text, quote_text(typed).text);
 	/* the identifier that was typed, or the best one */
 	int at = life_ident(out->life);
 	for (unsigned i = 0; i < out->life->ident_count; i++) {
@@ -78,9 +80,11 @@ static int same_check(const struct named *a, const struct named *b, bool one, st
 {
 	const bool are_one = life_is_meant(a->life, b->ident.value);
 	if (ident_same(&a->ident, &b->ident))
-		return fault_set(f, FAULT_USAGE, "both are the same identifier: name two");
+		return fault_set(f, FAULT_USAGE, "the two identifiers are the same: specify two "
+						 "different ones");
 	if (one && are_one)
-		return fault_set(f, FAULT_REFUSED, "both are recorded as one device already");
+		return fault_set(f, FAULT_REFUSED, "the two identifiers are already recorded as "
+						   "one device");
 	return 0;
 }
 
@@ -122,23 +126,27 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	ident_text(&s.ident[0], c->french, first);
 	ident_text(&s.ident[1], c->french, other);
 	if (!c->quiet)
-		wrap_format(c->out, s.one ? _("%s and %s are one device now. If that was wrong: trac same "
-					      "--not %s %s\n")
-			    : _("%s and %s are two devices now. If that was wrong: trac same %s %s\n"),
+		wrap_format(c->out, s.one ? _("%s and %s are now one device. To undo this: trac "
+					      "same --not %s %s\n")
+			    : _("%s and %s are now two devices. To undo this: trac same %s %s\n"),
 			    first, other, safe(s.ident[0].value), safe(s.ident[1].value));
 	return 0;
 }
 
 static const struct option_row option[] = {
-	{ "not", 0, NULL, false, N_("they are two devices, although they are recorded as one") },
+	{ "not", 0, NULL, false, N_("separate two devices that are wrongly recorded as one") },
 	{ NULL, 0, NULL, false, NULL },
 };
 
 const struct verb verb_same = {
 	.name = "same", .operands = "IDENT IDENT",
-	.summary = N_("say that two records are of one device"),
-	.manual = N_("One device is recorded twice when a serial was mistyped, or its mainboard was\n"
-		     "replaced. Its events stay as they are, and count as those of one device."),
+	.summary = N_("merge two records of the same device"),
+	.manual = N_("A device can be recorded twice when its serial number was mistyped or its "
+		     "mainboard was\n"
+		     "replaced. After merging, the events are unchanged, but count as those of one "
+		     "device.\n"
+		     "Example:\n"
+		     "  trac same 5CD1234XYZ 5CD1234XY2"),
 	.json = "{\"a\": identifier, \"b\": identifier, \"one\": bool}",
 	.option = option, .least = 2, .most = 2, .run = run,
 };

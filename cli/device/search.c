@@ -255,7 +255,7 @@ static bool propose_inside(struct context *c, const char *query)
 	struct search_inside inside;
 	search_inside(c->home, query, &inside);
 	if (inside.found.n_value > MISTAKES_MAX)
-		print_list(c, _("what has it in it: %s\n"), &inside.found);
+		print_list(c, _("Identifiers that contain this text: %s\n"), &inside.found);
 	for (size_t i = 0; i < inside.found.n_value && inside.found.n_value <= MISTAKES_MAX; i++)
 		propose(c, inside.found.value[i]);
 	return inside.found.n_value > 0;
@@ -269,7 +269,8 @@ static bool propose_words(struct context *c, const char *query)
 	if (words.found.n_value == 1)
 		propose(c, words.found.value[0]);
 	else if (words.found.n_value)
-		print_list(c, _("of that maker, model, donor or lot: %s\n"), &words.found);
+		print_list(c, _("Devices with that maker, model, donor or lot: %s\n"),
+			      &words.found);
 	return words.found.n_value > 0;
 }
 
@@ -290,8 +291,8 @@ bool suggest_print(struct context *c, const char *query)
 			if (s->n_value == 1)
 				propose(c, s->value[0]);
 			else
-				print_list(c, look_alikes ? _("did you mean, which looks alike: %s\n")
-					   : _("what begins so: %s\n"), s);
+				print_list(c, look_alikes ? _("Similar identifiers: %s\n")
+					   : _("Identifiers that begin with this text: %s\n"), s);
 		}
 		any = true;
 		unpack_free(r);
@@ -374,7 +375,8 @@ static void print_text(struct context *c, const Trac__SearchReply *s, const char
 			s->n_value, safe(text));
 	print_values(c, s);
 	if (s->more && !c->quiet)
-		fprintf(c->out, _("there are more: type more of it, or go on with --after %s\n"),
+		fprintf(c->out, _("There are more matches. Type a longer text, or continue with "
+				  "--after %s\n"),
 			safe(s->value[s->n_value - 1]));
 }
 
@@ -388,12 +390,13 @@ static bool print_words(struct context *c, const char *text, bool above)
 	if (above)
 		fputc('\n', c->out);
 	if (!c->quiet)
-		fprintf(c->out, dngettext("trac", "%zu device by maker, model, donor or lot:\n",
-					  "%zu devices by maker, model, donor or lot:\n",
+		fprintf(c->out, dngettext("trac", "%zu device matches by maker, model, donor or "
+						  "lot:\n",
+					  "%zu devices match by maker, model, donor or lot:\n",
 					  s.found.n_value), s.found.n_value);
 	print_values(c, &s.found);
 	if (s.found.more && !c->quiet)
-		fputs(_("there are more: type more of it\n"), c->out);
+		fputs(_("There are more matches. Type a longer text.\n"), c->out);
 	return true;
 }
 
@@ -424,7 +427,7 @@ static bool print_remarks(struct context *c, const char *text, json_t *json)
 			fprintf(c->out, "%s  %s\n", safe(found.device[i]), safe(found.text[i]));
 	}
 	if (count && found.has_more && !json && !c->quiet)
-		fputs(_("there are more: type more of it\n"), c->out);
+		fputs(_("There are more matches. Type a longer text.\n"), c->out);
 	found_remarks_clear(&found);
 	return count > 0;
 }
@@ -437,12 +440,12 @@ static bool print_inside(struct context *c, const char *text)
 	if (!s.found.n_value)
 		return false;
 	if (!c->quiet)
-		fprintf(c->out, dngettext("trac", "%zu identifier has \"%s\" in it:\n",
-					  "%zu identifiers have \"%s\" in them:\n", s.found.n_value),
+		fprintf(c->out, dngettext("trac", "%zu identifier contains \"%s\":\n",
+					  "%zu identifiers contain \"%s\":\n", s.found.n_value),
 			s.found.n_value, safe(text));
 	print_values(c, &s.found);
 	if (s.found.more && !c->quiet)
-		fputs(_("there are more: type more of it\n"), c->out);
+		fputs(_("There are more matches. Type a longer text.\n"), c->out);
 	return true;
 }
 
@@ -480,7 +483,8 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	const char *text = a->operand[0], *after = given(a, "after");
 	bool like = given(a, "like");
 	if (!is_text(text) || !is_text(after))
-		return fault_set(f, FAULT_USAGE, "what is searched is text of at most %d bytes",
+		return fault_set(f, FAULT_USAGE, "the search text must be plain text of at most %d "
+						 "bytes",
 				 TEXT_MAX);
 	Trac__Reply *r = ask(c->home, text, like, after, f);
 	if (!r)
@@ -513,29 +517,38 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 		found |= print_remarks(c, text, NULL);
 	const bool none = rc == 0 && !r->search->n_value && !found;
 	if (none && (c->json || like || after || !print_inside(c, text)))
-		rc = fault_set(f, FAULT_ABSENT, like ? "no identifier held here looks like \"%s\""
-			       : c->json || after ? FAULT_WORDS("no identifier held here begins with \"%s\"")
-			       : FAULT_WORDS("no identifier held here has \"%s\" in it: trac "
-					     "search --like finds what may have been misread"), text);
+		rc = fault_set(f, FAULT_ABSENT, like ? "no identifier on this node looks like "
+						       "\"%s\""
+			       : c->json || after ? FAULT_WORDS(
+				"no identifier on this node begins with \"%s\"")
+			       : FAULT_WORDS("no identifier on this node contains \"%s\". If it "
+					     "may have been misread, try trac search --like"),
+					     text);
 	unpack_free(r);
 	return rc;
 }
 
 static const struct option_row option[] = {
-	{ "like", 'l', NULL, false, N_("what looks like it, not what begins with it") },
-	{ "after", 0, "VALUE", false, N_("only what comes behind this one") },
+	{ "like", 'l', NULL, false, N_("find identifiers that look like TEXT, such as O for 0") },
+	{ "after", 0, "VALUE", false, N_("continue the list after this identifier") },
 	{ NULL, 0, NULL, false, NULL },
 };
 
 const struct verb verb_search = {
 	.name = "search", .operands = "TEXT",
 	.summary = N_("find devices by a part of an identifier, maker, model, donor or lot"),
-	.manual = N_("Prints the identifiers that begin with TEXT, else those that have it anywhere, as\n"
-		     "they are kept, at most 100, in the order in which a tired eye reads them: O is 0,\n"
-		     "I and L are 1, S is 5, B is 8, Z is 2. Up to 20 are shown with the device that has\n"
-		     "them. What looks alike is a suggestion, never the same device.\n"
-		     "Then come devices of that maker or model, from that donor or of that lot, by what is\n"
-		     "held here: such words are asked of no hub."),
+	.manual = N_("Prints up to 100 identifiers that begin with TEXT or, if there are none, "
+		     "that contain it.\n"
+		     "Characters that are easily confused sort together: O and 0; I, L and 1; S "
+		     "and 5; B and 8;\n"
+		     "Z and 2. If there are at most 20 matches, each is shown with its device. A "
+		     "similar\n"
+		     "identifier is only a suggestion, and is never treated as the same device.\n"
+		     "Devices whose maker, model, donor or lot matches TEXT are listed next. That "
+		     "search uses\n"
+		     "only the events on this node, and is not sent to a hub.\n"
+		     "Example:\n"
+		     "  trac search 5CD12"),
 	.json = "{\"values\": [string], \"more\": bool, \"devices\": [string] by maker, model, donor or\n"
 		" lot; absent where only identifiers are looked for,\n"
 		" \"notes\": [string] devices by their notes and reservations; absent if none}",

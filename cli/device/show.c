@@ -46,8 +46,8 @@ static int show_print(struct context *c, const struct query *k, bool detail, con
 	if (rc < 0 || found)
 		return rc;
 	if (some)
-		return fault_set(f, FAULT_ABSENT, "\"%s\" is no whole identifier that is known "
-				 "here: choose one of those above", query);
+		return fault_set(f, FAULT_ABSENT, "\"%s\" is not a complete identifier of a known "
+						  "device. Choose one of those above", query);
 	return query_refuse_unknown(k, query, f);
 }
 
@@ -100,8 +100,9 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 		rc = file_write(file, (struct span){ k.bytes.data, k.bytes.used }, 0644, FILE_KEEP,
 				f);
 	if (rc == 0 && file && !c->json && !c->quiet) {
-		fprintf(c->out, _("\n%s: written; anyone verifies it with: trac verify %s "
-				  "--authority %s\n"), file, file, home_vkey(c->home, vkey));
+		fprintf(c->out, _("\n"
+				  "Wrote %s. Anyone can verify it with: trac verify %s --authority "
+				  "%s\n"), file, file, home_vkey(c->home, vkey));
 		attested_print(&attested, c->french, c->out);
 	}
 	completeness_clear(&attested);
@@ -110,20 +111,26 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 }
 
 static const struct option_row option[] = {
-	{ "detail", 'd', NULL, false, N_("all that stands behind it: proofs, rules, references, "
-					 "hubs") },
-	{ "proof", 'p', "FILE", false, N_("write the bundle that proves it") },
+	{ "detail", 'd', NULL, false, N_("also print proofs, rules, event references and hubs") },
+	{ "proof", 'p', "FILE", false, N_("write a bundle with which anyone can verify the "
+					  "history") },
 	{ NULL, 0, NULL, false, NULL },
 };
 
 const struct verb verb_show = {
 	.name = "show", .operands = "IDENT",
-	.summary = N_("show the life of a device, proved"),
-	.manual = N_("IDENT: a serial, IMEI, label ... as typed or scanned, the serial of a disk, or the\n"
-		     "reference of an event, member/index. Alarms come first, then what the device is,\n"
-		     "where it is, whether data are on it, and what happened, the newest first. Every\n"
-		     "line was checked here against the signed log of its author and the authority's\n"
-		     "key, whoever answered; the last lines say what is not proved."),
+	.summary = N_("show the verified history of a device"),
+	.manual = N_("IDENT is an identifier of a device (serial number, IMEI, label), the serial "
+		     "number of a\n"
+		     "disk, or the reference of an event (member/index).\n"
+		     "Alarms are printed first, then the device's description and location, the "
+		     "state of its\n"
+		     "data, and its events, newest first. This node verifies every event against "
+		     "its author's\n"
+		     "signed log and the authority's key. The last lines report anything that is "
+		     "not verified.\n"
+		     "Example:\n"
+		     "  trac show 5CD1234XYZ"),
 	.json = VIEW_JSON "\n\"notes\": [{\"day\", \"text\"}] of this workshop\n"
 		"When nothing is found: \"look_alikes\", \"begin_so\", \"mistyped\": [string]",
 	.option = option, .least = 1, .most = 1, .paged = true, .run = run,

@@ -154,7 +154,7 @@ int view_fold(struct view *v, struct texts *typed, struct fault *f)
 		v->event[v->count++] = event;
 	}
 	if (devices_fold(v->input, v->count, &v->lives, &v->parts) < 0)
-		return fault_set(f, FAULT_IO, "no memory to fold %u events", v->count);
+		return fault_set(f, FAULT_IO, "not enough memory to process %u events", v->count);
 	return view_ask(v, f);
 }
 
@@ -179,7 +179,7 @@ int view_complete(struct view *v, const ProtobufCBinaryData *whole, size_t count
 	lives_clear(&v->lives);
 	/* they name the same devices, in the same order */
 	return devices_fold(v->input, v->count, &v->lives, &v->parts) < 0 ?
-		fault_set(f, FAULT_IO, "no memory to fold %u events", v->count) : 0;
+		fault_set(f, FAULT_IO, "not enough memory to process %u events", v->count) : 0;
 }
 
 bool view_is_of_event(const struct view *v)

@@ -37,11 +37,13 @@ static const char *when_text(const struct life_input *at, bool french, char out[
 static const char *doubt_text(const struct proved_entry *e)
 {
 	if (e->closed && e->counts)
-		return _("IN DOUBT, but counted: the member log closed this history of its author");
+		return _("IN DOUBT, but counted: in the branch of a forked log that the authority "
+			 "kept");
 	if (e->closed)
-		return _("IN DOUBT, not counted: of a history that the member log did not name");
-	return e->branch ? _("IN DOUBT: of the other history of its author") :
-		_("IN DOUBT: its author forked");
+		return _("IN DOUBT, not counted: in a branch of a forked log that the authority "
+			 "did not keep");
+	return e->branch ? _("IN DOUBT: in the other branch of its author's forked log") :
+		_("IN DOUBT: its author's log has forked");
 }
 
 static void write_proof(const struct proved_entry *e, bool french, struct buffer *out)
@@ -53,7 +55,8 @@ static void write_proof(const struct proved_entry *e, bool french, struct buffer
 	}
 	switch (e->proof) {
 	case LINE_PROVED:
-		write_format(out, _("proved (of %s)"), number_text(e->tree_size, french, size));
+		write_format(out, _("proved (log size %s)"),
+				  number_text(e->tree_size, french, size));
 		break;
 	case LINE_PENDING:
 		write_format(out, "%s", _("pending"));
@@ -62,7 +65,7 @@ static void write_proof(const struct proved_entry *e, bool french, struct buffer
 		write_format(out, "%s", _("author revoked"));
 		break;
 	case LINE_ORPHAN:
-		write_format(out, _("orphan of the closed epoch %u"), e->closed->epoch);
+		write_format(out, _("left over in the closed epoch %u"), e->closed->epoch);
 		break;
 	}
 }
@@ -77,7 +80,7 @@ static void write_notes(unsigned notes, struct buffer *out)
 		{ NOTE_CLOCK_SUSPECT, N_("date doubtful") },
 		{ NOTE_CUSTODY, N_("author did not hold the device") },
 		{ NOTE_IMPLAUSIBLE, N_("erasure doubtful") },
-		{ NOTE_SHIPMENT, N_("no shipment of it to this author") },
+		{ NOTE_SHIPMENT, N_("no matching shipment to this workshop") },
 	};
 	for (unsigned i = 0; i < sizeof row / sizeof *row; i++) {
 		if (notes & row[i].bit)
@@ -205,9 +208,9 @@ static void print_alarms(const struct view *v, int life, bool french, FILE *out)
 		if (a->device != life)
 			continue;
 		fputs(a->healed ? "" : ink(out, INK_ALARM), out);
-		fprintf(out, a->healed ? _("alarm, settled since: %s") : _("ALARM: %s"),
+		fprintf(out, a->healed ? _("alarm, now resolved: %s") : _("ALARM: %s"),
 			alarm_label(a->kind, french));
-		fprintf(out, ", %s, %s (%s)\n", a->said ? safe(a->said) : _("medium not known"),
+		fprintf(out, ", %s, %s (%s)\n", a->said ? safe(a->said) : _("disk not known"),
 			when_text(a->at, french, when),
 			safe(bundle_reference(view_entry_at(v, a->at), reference)));
 		fputs(a->healed ? "" : ink(out, INK_PLAIN), out);
@@ -283,7 +286,7 @@ static void print_verdicts(const struct view *v, unsigned life, bool french, FIL
 	if (!l->cycle_count)
 		return;
 	verdicts_judge(&v->lives, &v->parts, life, l->cycle_count - 1, all);
-	fprintf(out, "\n%s\n", _("Rules, why, and by which events:"));
+	fprintf(out, "\n%s\n", _("Rules, with the reason and the events for each result:"));
 	for (int r = 0; r < RULE_COUNT; r++) {
 		const struct verdict *d = &all[r];
 		struct buffer text;
@@ -329,15 +332,15 @@ static void print_life(const struct view *v, unsigned life, bool french, FILE *o
 	buffer_clear(&text);
 	/* why its identifiers are taken to belong to one device */
 	static const char *const how[] = {
-		[BY_ENTRY] = N_("named together"), [BY_LINK] = N_("linked by hand"),
-		[BY_BARE_SERIAL] = N_("a serial that only one maker has"),
+		[BY_ENTRY] = N_("both appear in one event"), [BY_LINK] = N_("linked manually"),
+		[BY_BARE_SERIAL] = N_("only one maker has this serial number"),
 		[BY_MEDIUM_PAIR] = N_("two weaker identifiers agree"),
 		[BY_ANNOUNCEMENT] = N_("announced, and received in the same lot"),
 	};
 	char name[2][NAME_TEXT];
 	for (unsigned i = 0; i < l->evidence_count; i++) {
 		const struct join_reason *e = &l->evidence[i];
-		fprintf(out, "%s%s = %s%s%s", _("why one device: "),
+		fprintf(out, "%s%s = %s%s%s", _("identifiers linked: "),
 			ident_text(&l->ident[e->a], french, name[0]),
 			ident_text(&l->ident[e->b], french, name[1]), _(": "),
 			_(how[e->how]));
@@ -362,7 +365,7 @@ static void print_vouched(const struct view *v, bool french, FILE *out)
 	const struct opened_bundle *b = &v->bundle;
 	if (b->log_count == 0 || (cosign_marks_all(b->registry) == 0 && v->reach.need == 0))
 		return;
-	fprintf(out, "\n%s\n", _("Hubs that saw one history only of these logs:"));
+	fprintf(out, "\n%s\n", _("Cosignatures by hubs that saw no fork in these logs:"));
 	for (unsigned i = 0; i < b->log_count; i++) {
 		const struct proved_log *l = &b->log[i];
 		struct policy_word w;
@@ -373,19 +376,23 @@ static void print_vouched(const struct view *v, bool french, FILE *out)
 		if (l->size == 0 || l->branch || (w.of == 0 && w.enough && w.count == 0))
 			continue;
 		if (w.count > 0)
-			fprintf(out, dngettext("trac", "  %s: vouched by %u hub since %s (of %u)",
-					       "  %s: vouched by %u hubs since %s (of %u)", w.count),
+			fprintf(out, dngettext("trac", "  %s: cosigned by %u hub since %s (of %u)",
+					       "  %s: cosigned by %u hubs since %s (of %u)",
+					       w.count),
 				safe_log(l->origin), w.count,
 				time_text(since_ms, clock_zone(since_ms), french, when), w.of);
 		else if (w.of > 0)
-			fprintf(out, _("  %s: no hub vouches for it yet (of %u)"), safe_log(l->origin), w.of);
+			fprintf(out, _("  %s: not yet cosigned by any hub (of %u)"),
+				     safe_log(l->origin), w.of);
 		else
-			fprintf(out, _("  %s: there is no hub that can vouch for it"), safe_log(l->origin));
+			fprintf(out, _("  %s: there is no hub that can cosign it"),
+				     safe_log(l->origin));
 		if (w.count > 0 && l->vouched_size < l->size)
-			fprintf(out, _(", at size %s of %s"), number_text(l->vouched_size, french, at),
+			fprintf(out, _(", for the first %s of %s entries"),
+				     number_text(l->vouched_size, french, at),
 				number_text(l->size, french, of));
 		if (!w.enough)
-			fprintf(out, _("; NOT ENOUGH: %u wanted"), w.need);
+			fprintf(out, _("; NOT ENOUGH: %u required"), w.need);
 		fputc('\n', out);
 	}
 }
@@ -396,23 +403,23 @@ static void print_forks(const struct view *v, bool french, FILE *out)
 	const struct opened_bundle *b = &v->bundle;
 	if (!b->fork_count)
 		return;
-	fprintf(out, "\n%s\n", _("FORKED, and proved to be: entries that only one history is known to "
-				 "have are in doubt."));
+	fprintf(out, "\n%s\n", _("FORKED: these logs have two signed branches. Entries found in "
+				 "only one branch are in doubt."));
 	for (unsigned i = 0; i < b->fork_count; i++) {
 		const struct proved_fork *fork = &b->fork[i];
 		const struct fork_evidence *e = &fork->evidence;
 		const struct closed_log *closed = NULL;
 		char small[NUMBER_TEXT], large[NUMBER_TEXT];
 		struct log_id id;
-		fprintf(out, _("  %s: two histories, of %s and of %s entries, both signed"),
+		fprintf(out, _("  %s: two branches, with %s and %s entries, both signed"),
 			safe_log(fork->origin), number_text(e->small.head.size, french, small),
 			number_text(e->large.head.size, french, large));
 		if (e->common)
 			fprintf(out, _("; the first %s are in both"), number_text(e->common, french, small));
 		else
-			fputs(_("; how many are in both nobody could tell yet"), out);
+			fputs(_("; the number of common entries is not known yet"), out);
 		if (*fork->from)
-			fprintf(out, _("; the other one was shown by %s"), safe(fork->from));
+			fprintf(out, _("; the other branch was reported by %s"), safe(fork->from));
 		fputc('\n', out);
 		if (!fork->author)
 			continue;
@@ -420,10 +427,12 @@ static void print_forks(const struct view *v, bool french, FILE *out)
 		log_id_of(fork->origin, &id);
 		registry_author(b->registry, &id, &closed);
 		if (closed)
-			fprintf(out, _("    counted: what both have, and the first %s of the history at whose head "
-				       "the member log closed it\n"), number_text(closed->size, french, small));
+			fprintf(out, _("    counted: the common entries, and the first %s of the "
+				       "branch that the authority kept\n"),
+				     number_text(closed->size, french, small));
 		else
-			fputs(_("    counted: what both have, until the member log closes one of them\n"), out);
+			fputs(_("    counted: only the common entries, until the authority chooses "
+				"a branch\n"), out);
 	}
 }
 
@@ -434,7 +443,7 @@ static int print_detail(const struct view *v, bool french, FILE *out, struct fau
 	struct buffer text;
 	char number[NUMBER_TEXT];
 	if (v->asked_count > 1 && !view_asks_part(v))
-		fprintf(out, _("ambiguous: %u devices answer to it\n\n"), v->asked_count);
+		fprintf(out, _("ambiguous: %u devices have this identifier\n\n"), v->asked_count);
 	print_alarms(v, -1, french, out);
 	if (print_all_stays(v, french, out, f) < 0)
 		return -1;
@@ -447,19 +456,20 @@ static int print_detail(const struct view *v, bool french, FILE *out, struct fau
 		print_life(v, i, french, out);
 	}
 	if (v->lives.other_count) {
-		fprintf(out, "%s%s\n", first ? "" : "\n", _("about a lot or no single device:"));
+		fprintf(out, "%s%s\n", first ? "" : "\n",
+			_("events about a lot, or about no particular device:"));
 		print_events(v, v->lives.other, v->lives.other_count, french, out);
 	}
 	if (v->lives.count > v->asked_count)
 		fprintf(out, _("\nother devices named in these events: %u\n"),
 			v->lives.count - v->asked_count);
 	if (v->unreadable)
-		fprintf(out, _("\nentries that cannot be read, of a newer version: %u\n"),
+		fprintf(out, _("\nunreadable entries, written by a newer version: %u\n"),
 			v->unreadable);
 	buffer_init(&text, BRIEF_TEXT_MAX);
 	reach_write(&v->reach, &text);
 	for (unsigned i = 0; v->reach.hub_count > 1 && i < v->reach.hub_count; i++)
-		write_format(&text, "%s%s", i ? ", " : _("asked besides this node: "),
+		write_format(&text, "%s%s", i ? ", " : _("hubs also queried: "),
 			     safe(v->reach.hub[i]));
 	if (text.used) {
 		fputc('\n', out);
@@ -469,17 +479,17 @@ static int print_detail(const struct view *v, bool french, FILE *out, struct fau
 	print_vouched(v, french, out);
 	print_forks(v, french, out);
 	if (v->bundle.message->cut)
-		fprintf(out, "\n%s\n", _("Not all is shown: there are more events than one answer "
-					 "holds. Ask for a more precise identifier."));
+		fprintf(out, "\n%s\n", _("The result is incomplete, because there are too many "
+					 "events. Use a more specific identifier."));
 	if (!view_missing(v))
 		return 0;
-	fprintf(out, "\n%s\n", _("What may be missing:"));
+	fprintf(out, "\n%s\n", _("Entries that this node has not received yet:"));
 	for (size_t i = 0; i < v->bundle.message->n_known; i++) {
 		const Trac__KnownHead *k = v->bundle.message->known[i];
 		if (k->size <= k->held)
 			continue;
-		fprintf(out, dngettext("trac", "  %s: %s entry known, not held here\n",
-				       "  %s: %s entries known, not held here\n", k->size - k->held),
+		fprintf(out, dngettext("trac", "  %s: %s entry missing\n",
+				       "  %s: %s entries missing\n", k->size - k->held),
 			safe_log(k->origin),
 			number_text(k->size - k->held, french, number));
 	}

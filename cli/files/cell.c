@@ -107,8 +107,9 @@ static int check_identifier(const struct column *c, const char *text, struct fau
 	/* dates of a workbook come as 2020-10-12, whatever was typed */
 	if (ident_is_spoilt(c->in_workbook || kind <= 0 ? TRAC__IDENTIFIER_KIND__SERIAL
 						       : (Trac__IdentifierKind)kind, text))
-		return fault_set(f, FAULT_INPUT, "a spreadsheet turned the %1s into %.40s: format the column "
-				 "as text, and type it again from the label", c->is.field, text);
+		return fault_set(f, FAULT_INPUT, "a spreadsheet turned the %1s into %.40s. Format "
+						 "the column as text, and retype the value from "
+						 "the label", c->is.field, text);
 	if (c->holds != HOLDS_SERIAL)
 		return 0;
 	if (ident_is_several(text))
@@ -198,8 +199,9 @@ static const char *amount(const struct column *c, const char *text, struct fault
 {
 	if (!is_digits(text) || !c->has_cents)
 		return text;
-	fault_set(f, FAULT_INPUT, "%1s is \"%.40s\" in a column that has amounts such as 12,50, too: write "
-		  "%.40s,00 if it is in euros, for all rows", c->is.field, text, text);
+	fault_set(f, FAULT_INPUT, "%1s is \"%.40s\", but other amounts in the column have "
+				  "decimals, such as 12,50. If it is in euros, write %.40s,00, and "
+				  "do the same in every row", c->is.field, text, text);
 	return NULL;
 }
 

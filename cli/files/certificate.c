@@ -60,7 +60,8 @@ static void certificate_doubt(struct report_wipe *e, const char *why, const char
 static void certificate_check_disk(struct report_wipe *e, const struct report_disk *disk)
 {
 	if (!disk->serial[0])
-		certificate_doubt(e, FAULT_WORDS("the disk has no serial: nobody can tell which one it was"),
+		certificate_doubt(e, FAULT_WORDS("the disk has no serial number, so it cannot be "
+						 "identified"),
 				  NULL);
 }
 
@@ -129,8 +130,8 @@ int killdisk_read(json_t *all, struct report *out, struct fault *f)
 	for (; rc == 0 && tree_item(disks, i) && tree_item(results, i); i++)
 		rc = killdisk_pair(out, report, tree_item(disks, i), tree_item(results, i), f);
 	if (rc == 0 && (!i || tree_item(disks, i) || tree_item(results, i)))
-		rc = fault_set(f, FAULT_INPUT, "the certificate of KillDisk does not say of each disk how its erasure "
-			       "ended");
+		rc = fault_set(f, FAULT_INPUT, "the KillDisk certificate does not give a result "
+					       "for every disk");
 	return rc;
 }
 
@@ -178,7 +179,7 @@ static const struct report_disk *sanitized_disk(struct report *out, const json_t
 	const json_t *block = tree_at(j, "device_info.export_data.block");
 	struct fault ignored;
 	if (!block && !smart) {
-		fault_set(f, FAULT_INPUT, "the report does not say which disk was erased");
+		fault_set(f, FAULT_INPUT, "the report does not identify the wiped disk");
 		return NULL;
 	}
 	struct report_disk *m = smart && smartctl_read(smart, out, &ignored) == 0 ? out->disk
@@ -207,9 +208,9 @@ int sanitize_read(json_t *j, struct report *out, struct fault *f)
 	if (tree_yes(j, "result") != 1) {
 		snprintf(e->doubt, sizeof e->doubt, FAULT_WORDS("the report says \"result\": false"));
 	} else if (!ended_well) {
-		snprintf(e->doubt, sizeof e->doubt, FAULT_WORDS("one of its commands failed"));
+		snprintf(e->doubt, sizeof e->doubt, FAULT_WORDS("one of the wipe commands failed"));
 	} else if (tree_yes(j, "validation.result") != 1) {
-		snprintf(e->doubt, sizeof e->doubt, FAULT_WORDS("it was not verified"));
+		snprintf(e->doubt, sizeof e->doubt, FAULT_WORDS("the wipe was not verified"));
 	} else {
 		e->result = e->verified = TRAC__OUTCOME__SUCCESS;
 		e->verification = TRAC__VERIFICATION_TYPE__SAMPLED;
@@ -374,8 +375,8 @@ static int blancco_report(struct report *out, const json_t *data, struct fault *
 
 static int none_told(struct fault *f)
 {
-	return fault_set(f, FAULT_INPUT, "the report of Blancco tells of no erasure: save the one that was made after "
-			 "the wipe");
+	return fault_set(f, FAULT_INPUT, "this Blancco report contains no wipe. Export the report "
+					 "that was created after the wipe");
 }
 
 int blancco_read(json_t *all, struct report *out, struct fault *f)

@@ -73,10 +73,11 @@ int smartctl_read(json_t *j, struct report *out, struct fault *f)
 	const char *serial = tree_text(j, "serial_number");
 	if (*serial)
 		fault_set(f, FAULT_INPUT,
-			  "the serial of the disk is \"%.40s\", which identifies nothing, as docks give "
-			  "it: run smartctl -j without the dock", serial);
+			  "the disk reports the placeholder serial number \"%.40s\", as happens in "
+			  "some docks. Connect it directly, and run smartctl -j again", serial);
 	else
-		fault_set(f, FAULT_INPUT, "no serial of the disk: run smartctl -j as root, on a disk that it can read");
+		fault_set(f, FAULT_INPUT, "the output has no disk serial number. Run smartctl -j "
+					  "as root, on a disk that it can read");
 	return *said ? fault_prefix(f, "smartctl says \"%s\"", said) : -1;
 }
 
@@ -119,8 +120,8 @@ static int hdparm_end(struct hdparm *p, struct fault *f)
 	p->sectors = 0;
 	if (m->serial[0])
 		return 0;
-	fault_set(f, FAULT_INPUT, "\"Serial Number\" is missing or no serial: without it nobody can tell which disk "
-		  "this is");
+	fault_set(f, FAULT_INPUT, "\"Serial Number\" is missing or invalid, so the disk cannot be "
+				  "identified");
 	return *m->name ? fault_prefix(f, "%s", m->name) : -1;
 }
 
@@ -195,8 +196,8 @@ int hdparm_read(struct span bytes, struct report *out, struct fault *f)
 	rc = rc < 0 ? -1 : hdparm_end(&p, f);
 	json_decref(p.keys);
 	if (rc == 0 && !out->disk_count)
-		return fault_set(f, FAULT_INPUT, "no disk is described: run hdparm -I as root, and save its whole "
-				 "output");
+		return fault_set(f, FAULT_INPUT, "the output describes no disk. Run hdparm -I as "
+						 "root, and save its whole output");
 	return rc;
 }
 
@@ -293,7 +294,7 @@ static int read_list(json_t *j, const char *name, struct report *out,
 {
 	json_t *list = tree_at(j, name);
 	if (!json_is_array(list))
-		return fault_set(f, FAULT_INPUT, "\"%s\" is no list of disks", name);
+		return fault_set(f, FAULT_INPUT, "\"%s\" is not a list of disks", name);
 	for (size_t i = 0; i < json_array_size(list); i++) {
 		if (take(out, json_array_get(list, i), f) < 0)
 			return -1;
@@ -302,17 +303,17 @@ static int read_list(json_t *j, const char *name, struct report *out,
 		if (out->disk[i].serial[0] || out->disk[i].wwn[0])
 			return 0;
 	}
-	return fault_set(f, FAULT_INPUT, "\"%s\" holds no disk of the machine that has a serial%s",
+	return fault_set(f, FAULT_INPUT, "\"%s\" lists no internal disk with a serial number%s",
 			 name, advice);
 }
 
 int nvme_list_read(json_t *j, struct report *out, struct fault *f)
 {
-	return read_list(j, "Devices", out, take_nvme, FAULT_WORDS(": run nvme list as root"), f);
+	return read_list(j, "Devices", out, take_nvme, FAULT_WORDS(". Run nvme list as root"), f);
 }
 
 int lsblk_read(json_t *j, struct report *out, struct fault *f)
 {
 	return read_list(j, "blockdevices", out, take_block,
-			 FAULT_WORDS("; sticks do not count: run lsblk -J -O as root"), f);
+			 FAULT_WORDS(". USB drives are ignored. Run lsblk -J -O as root"), f);
 }

@@ -145,7 +145,8 @@ int donor_save(const char *home, const struct donor *d, bool replace, struct fau
 		return 0;
 	if (strlen(d->name) > TEXT_MAX || !text_is_clean(d->name, strlen(d->name)))
 		return fault_set(f, FAULT_INPUT,
-				 "the name of a donor is one line of at most %d bytes: shorten it",
+				 "the name of a donor must be one line of at most %d bytes. "
+				 "Shorten it",
 				 TEXT_MAX);
 	struct private_db *db = private_open(home, PRIVATE_WRITE, f);
 	int rc = db ? private_begin(db, f) : -1;

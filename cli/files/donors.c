@@ -79,7 +79,8 @@ static int refuse_several(const char *name, const struct donor_numbers *all, str
 	buffer_init(&list, sizeof room - 1);
 	for (unsigned k = 0; k < all->count; k++)
 		write_format(&list, "%s%s", k ? ", " : "", all->number[k]);
-	fault_set(f, FAULT_USAGE, "several donors are called \"%s\": say which one with --donor: %s",
+	fault_set(f, FAULT_USAGE, "several donors are called \"%s\". Use --donor with one of these "
+				  "numbers: %s",
 		  quote_text(name).text, text_end(&list));
 	buffer_clear(&list);
 	return -1;

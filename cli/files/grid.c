@@ -57,7 +57,8 @@ static int put_cell(struct grid *g, unsigned column, const char *text, size_t si
 	write_u8(&g->row, '"');
 	if (!g->row.failed)
 		return 0;
-	return fault_set(f, FAULT_INPUT, "row %u is longer than the 65,535 bytes accepted", g->rows + 1);
+	return fault_set(f, FAULT_INPUT, "row %u is longer than the limit of 65,535 bytes",
+					 g->rows + 1);
 }
 
 /* Columns that a row leaves out may be merged with the row above. */
@@ -87,11 +88,11 @@ static int write_row(struct grid *g, struct span row, struct fault *f)
 	g->bytes += row.size + 1;
 	g->rows++;
 	if (g->bytes > GRID_BYTES_MAX || g->rows > GRID_ROWS_MAX)
-		return fault_set(f, FAULT_INPUT, "row %u: the sheet holds more than the 1,048,576 rows of "
-				 "256 bytes accepted: divide the list", g->rows);
+		return fault_set(f, FAULT_INPUT, "row %u: the sheet exceeds the limit of 1,048,576 "
+						 "rows or 256 MiB. Split the list", g->rows);
 	if (fwrite(row.data, 1, row.size, g->out) == row.size && putc('\n', g->out) != EOF)
 		return 0;
-	return fault_set(f, FAULT_IO, "no room for temporary files: %s", strerror(errno));
+	return fault_set(f, FAULT_IO, "cannot write a temporary file: %s", strerror(errno));
 }
 
 int grid_row(struct grid *g, unsigned times, struct fault *f)

@@ -184,15 +184,17 @@ int header_refuse(struct csv *c, char separator, struct fault *f)
 			best = one;
 	}
 	if (best.line)
-		return fault_set(f, FAULT_INPUT, "line %u has no title that is known: %s: write \"N° de "
-				 "série\" or \"serial\" above the serials, or give a file with --map that "
-				 "has a line TITLE -> serial", best.line, best.titles);
+		return fault_set(f, FAULT_INPUT, "line %u has no known column title (%s). Write "
+						 "\"N° de série\" or \"serial\" above the serial "
+						 "numbers, or use --map with a file that has the "
+						 "line TITLE -> serial", best.line, best.titles);
 	if (best.bad.code)
 		return fault_take(f, best.bad.code, best.bad.text, best.bad.parts);
 	if (best.talk > best.wide)
-		return fault_set(f, FAULT_INPUT, "this is text, and no list: its lines have no columns. If "
-				 "a tool wrote it, trac import --help names the outputs that are read");
-	return fault_set(f, FAULT_INPUT, "there is no header row: no row has titles that are known, such "
-			 "as \"N° de série\" or \"serial\", \"Marque\" or \"maker\", "
-			 "\"Date de collecte\" or \"date\"");
+		return fault_set(f, FAULT_INPUT, "this file is neither a list with columns nor the "
+						 "output of a known tool. For the supported "
+						 "formats, run trac import --help");
+	return fault_set(f, FAULT_INPUT, "there is no header row with known column titles, such as "
+					 "\"N° de série\" or \"serial\", \"Marque\" or \"maker\", "
+					 "\"Date de collecte\" or \"date\"");
 }

@@ -131,8 +131,8 @@ int dmidecode_read(struct span bytes, struct report *out, struct fault *f)
 	if (rc >= 0)
 		rc = end_block(&d, f);
 	if (rc >= 0 && !d.seen[0])
-		rc = fault_set(f, FAULT_INPUT, "no block \"System Information\": run dmidecode as root, and save its "
-			       "whole output");
+		rc = fault_set(f, FAULT_INPUT, "the \"System Information\" section is missing. Run "
+					       "dmidecode as root, and save its whole output");
 	out->has_device = d.seen[0];
 	out->device.type = found_type(d.chassis, out->device.model);
 	json_decref(d.block);
@@ -183,7 +183,7 @@ static int lshw_walk(struct report *out, const json_t *node, bool usb, unsigned 
 	const json_t *list = tree_at(node, "children"), *child;
 	int rc = 0;
 	if (depth > REPORT_DEPTH_MAX)
-		return fault_set(f, FAULT_INPUT, "\"children\" is nested deeper than %d",
+		return fault_set(f, FAULT_INPUT, "\"children\" is nested more than %d levels deep",
 				 REPORT_DEPTH_MAX);
 	usb = usb || !strncmp(tree_text(node, "businfo"), "usb@", 4);
 	/* a stick or a card reader; disks in a bay for quick change are removable, too */
@@ -215,8 +215,9 @@ int lshw_read(json_t *j, struct report *out, struct fault *f)
 	struct found_device *d = &out->device;
 	char product[FOUND_TEXT];
 	if (!is_class(root, "system"))
-		return fault_set(f, FAULT_INPUT, "\"class\" is \"%.40s\", not \"system\": the whole output of lshw "
-			       "-json, run as root, is accepted", tree_text(root, "class"));
+		return fault_set(f, FAULT_INPUT, "\"class\" is \"%.40s\", not \"system\". Run lshw "
+						 "-json as root, and save its whole output",
+						 tree_text(root, "class"));
 	out->has_device = true;
 	tree_take(d, root, machine_rows);
 	/* without the part number in brackets: "HP EliteBook 840 G3 (T9X55EA#ABF)" */
@@ -340,7 +341,8 @@ int glpi_json_read(json_t *request, struct report *out, struct fault *f)
 	struct found_device *d = &out->device;
 	json_t *content = tree_at(request, "content"), *modems = tree_at(content, "modems"), *j;
 	if (!json_is_object(content))
-		return fault_set(f, FAULT_INPUT, "\"content\" is missing: an inventory of a GLPI agent is accepted");
+		return fault_set(f, FAULT_INPUT, "\"content\" is missing, so this is not an "
+						 "inventory from a GLPI agent");
 	out->has_device = true;
 	tree_take(d, content, glpi_machine);
 	const char *chassis = tree_text(content, "hardware.chassis_type");
@@ -378,8 +380,8 @@ int glpi_xml_read(json_t *all, struct report *out, struct fault *f)
 {
 	json_t *request = tree_at(all, "request");
 	return json_is_object(request) ? glpi_json_read(request, out, f)
-		: fault_set(f, FAULT_INPUT, "the element REQUEST is missing: an inventory of a GLPI or FusionInventory "
-			    "agent is accepted");
+		: fault_set(f, FAULT_INPUT, "the REQUEST element is missing, so this is not an "
+					    "inventory from a GLPI or FusionInventory agent");
 }
 
 /*
@@ -426,8 +428,9 @@ static int apple_take(struct report *out, const json_t *j, struct fault *f)
 	char *unit;
 	tree_take(d, j, apple_machine);
 	if (!d->serial[0])
-		return fault_set(f, FAULT_INPUT, "no serial of the device: the whole output of ideviceinfo or "
-				 "system_profiler SPHardwareDataType is accepted");
+		return fault_set(f, FAULT_INPUT, "the device's serial number is missing. Save the "
+						 "whole output of ideviceinfo or system_profiler "
+						 "SPHardwareDataType");
 	/* "8 GB", "8 Go", in powers of 1024 */
 	for (size_t i = 0; !d->memory_bytes && i < sizeof memory / sizeof *memory; i++) {
 		const uint64_t size = strtoull(tree_text(j, memory[i]), &unit, 10);
@@ -510,7 +513,7 @@ static int workbench_erasure(struct report *out, json_t *action, const struct re
 	e->verification = TRAC__VERIFICATION_TYPE__NO_VERIFICATION;
 	e->hidden = TRAC__HIDDEN_AREAS__HIDDEN_UNKNOWN;
 	e->passes = (uint32_t)json_array_size(steps);
-	snprintf(e->doubt, sizeof e->doubt, "%s", good ? FAULT_WORDS("it was not verified")
+	snprintf(e->doubt, sizeof e->doubt, "%s", good ? FAULT_WORDS("the wipe was not verified")
 		 : FAULT_WORDS("Workbench says"));
 	if (!good)
 		tree_words(e->said, action, "severity");
@@ -559,7 +562,8 @@ static int workbench_script(json_t *j, struct report *out, struct fault *f)
 	for (size_t i = 0; rc == 0 && (one = tree_item(own ? own : disks, i)); i++) {
 		/* a disk that smartctl could not read costs no other */
 		if (out->disk_count == REPORT_MEDIA_MAX)
-			rc = fault_set(f, FAULT_INPUT, "more than %d disks", REPORT_MEDIA_MAX);
+			rc = fault_set(f, FAULT_INPUT,
+				"the file lists more than the limit of %d disks", REPORT_MEDIA_MAX);
 		else
 			smartctl_read(one, out, &unread);
 	}
@@ -576,7 +580,8 @@ int workbench_read(json_t *j, struct report *out, struct fault *f)
 	if (tree_at(j, "data.dmidecode"))
 		return workbench_script(j, out, f);
 	if (!json_is_object(machine))
-		return fault_set(f, FAULT_INPUT, "\"device\" is missing: a snapshot of eReuse Workbench is accepted");
+		return fault_set(f, FAULT_INPUT, "\"device\" is missing, so this is not an eReuse "
+						 "Workbench snapshot");
 	out->has_device = true;
 	tree_take(d, machine, machine_rows);
 	d->type = found_type(tree_text(machine, "type"), d->model);

@@ -108,10 +108,11 @@ static int convert(FILE *in, iconv_t to, const char *set, bool by_returns, FILE 
 			break;
 	}
 	if (left)
-		return fault_set(f, FAULT_INPUT, "the letters are neither UTF-8 nor %s: save the list "
-				 "as .xlsx, or as \"CSV UTF-8\"", set);
+		return fault_set(f, FAULT_INPUT, "the character encoding is neither UTF-8 nor %s. "
+						 "Save the list as .xlsx or as \"CSV UTF-8\"", set);
 	if (ferror(in) || fflush(out) != 0)
-		return fault_set(f, FAULT_IO, "cannot be converted: %s", strerror(errno));
+		return fault_set(f, FAULT_IO, "cannot convert the file to UTF-8: %s",
+					      strerror(errno));
 	return 0;
 }
 
@@ -120,7 +121,7 @@ static FILE *converted(FILE *in, const char *set, bool by_returns, struct fault 
 	const iconv_t to = iconv_open("UTF-8", set);
 	FILE *out = to == (iconv_t)-1 ? NULL : tmpfile();
 	if (!out)
-		fault_set(f, FAULT_IO, "%s cannot be converted: %s", set, strerror(errno));
+		fault_set(f, FAULT_IO, "cannot convert the file from %s: %s", set, strerror(errno));
 	if (out && convert(in, to, set, by_returns, out, f) < 0) {
 		fclose(out);
 		out = NULL;
@@ -146,8 +147,9 @@ FILE *letters_open(FILE *in, const char **set, struct fault *f)
 		return by_returns ? converted(in, "UTF-8", true, f) : in;
 	/* a text in Windows-1252 holds no letter of UTF-8 but by a rare chance */
 	if (s.has_utf8) {
-		fault_set(f, FAULT_INPUT, "line %u: some letters are UTF-8, and some are not: save the "
-			  "list as .xlsx, or as \"CSV UTF-8\"", s.line);
+		fault_set(f, FAULT_INPUT, "line %u: the file mixes UTF-8 with another character "
+					  "encoding. Save the list as .xlsx or as \"CSV UTF-8\"",
+					  s.line);
 		return NULL;
 	}
 	unsigned best = s.accents[1] > s.accents[0];

@@ -167,8 +167,9 @@ static int add_column(struct list *l, const struct header *h, unsigned cell, str
 {
 	struct column *c = &l->column[l->columns];
 	if (l->columns == CSV_COLUMNS_MAX)
-		return fault_set(f, FAULT_IO, "line %u: the tables of the list have more than the 128 "
-				 "columns accepted: save each as a list of its own", h->line);
+		return fault_set(f, FAULT_IO, "line %u: the tables in this list exceed the limit "
+					      "of 128 columns. Save each table as a separate list",
+					      h->line);
 	const bool known = header_title(h, l->map, cell, &c->is);
 	c->title = strdup(h->title[cell]);
 	if (!c->title)
@@ -246,9 +247,10 @@ static int sheet_with_list(struct list *l, const struct map *map, struct fault *
 		const bool has_list = h.known > 0;
 		header_clear(&h);
 		if (has_list && found >= 0)
-			return fault_set(f, FAULT_INPUT, "the sheets \"%.100s\" and \"%.100s\" both hold a "
-					 "list: save one of them alone, or name it to trac import with "
-					 "--sheet NAME", s->sheet[found].name, s->sheet[i].name);
+			return fault_set(f, FAULT_INPUT,
+				"the sheets \"%.100s\" and \"%.100s\" both contain a list. Choose "
+				"one with trac import --sheet NAME, or save it as a separate file",
+				s->sheet[found].name, s->sheet[i].name);
 		if (has_list)
 			found = (int)i;
 	}
@@ -313,10 +315,10 @@ int list_check_serials(const struct list *l, struct fault *f)
 	for (unsigned i = 0; i < l->columns; i++) {
 		const struct column *c = &l->column[i];
 		if (c->passed == PASSED_TWICE && c->other_line)
-			return fault_set(f, FAULT_INPUT, "line %u has two serials, and \"%.60s\" does not "
-					 "say whose the second is, of the computer or of its screen: leave "
-					 "the title of the one that is meant, and call the other \"N° de "
-					 "série écran\"", c->other_line, c->title);
+			return fault_set(f, FAULT_INPUT,
+				"line %u has two serial numbers, and the title \"%.60s\" does not "
+				"show which is the computer's. Rename the screen's column to \"N° "
+				"de série écran\"", c->other_line, c->title);
 	}
 	return 0;
 }

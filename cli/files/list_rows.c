@@ -129,7 +129,8 @@ static int skip_headline(struct list *l, struct fault *f)
 
 static int refuse_width(const struct list *l, struct fault *f)
 {
-	return fault_set(f, FAULT_INPUT, "has %u cells, the header has %u columns (separator '%c')",
+	return fault_set(f, FAULT_INPUT, "the row has %u cells, but the header has %u columns "
+					 "(separator '%c')",
 			 l->csv.cells, l->width, l->separator);
 }
 
@@ -166,8 +167,9 @@ static int check_width(struct list *l, struct fault *f)
 			return refuse_width(l, f);
 	}
 	if (!l->source.workbook && l->csv.cells < l->width && is_shifted(l))
-		return fault_set(f, FAULT_INPUT, "has fewer cells than the header, and its values seem to be "
-				 "shifted. Remove the title of the missing column, and import the list again");
+		return fault_set(f, FAULT_INPUT, "the row has fewer cells than the header, and its "
+						 "values seem to be shifted. Remove the title of "
+						 "the missing column, and import the list again");
 	return 0;
 }
 
@@ -182,8 +184,8 @@ static int check_swallowed(struct list *l, struct fault *f)
 			continue;
 		if (csv_divide(&l->csv, f) < 0)
 			return -1;
-		return fault_set(f, FAULT_INPUT, "column %u holds a whole row: is a closing quote "
-				 "missing?", i + 1);
+		return fault_set(f, FAULT_INPUT, "column %u contains a whole row. Check for a "
+						 "missing closing quote", i + 1);
 	}
 	return 0;
 }
@@ -223,8 +225,8 @@ static int check_merged(const struct list *l, struct fault *f)
 			snprintf(empty + used, sizeof empty - used, "%s%.60s", used ? ", " : "",
 				 l->column[i].title);
 	}
-	return fault_set(f, FAULT_INPUT, "these cells are empty: %s; of merged cells only the first row has "
-			 "the value: write it into each row", empty);
+	return fault_set(f, FAULT_INPUT, "these cells are empty: %s. If cells are merged, only the "
+					 "first row has the value; copy it into each row", empty);
 }
 
 /* Keeps the first values of a column, to show how it was understood. */
@@ -311,8 +313,9 @@ static int take_row(struct list *l, struct fields *out, struct fault *f)
 	if (out && take_owner(l, out, &why) < 0)
 		return fault_take(f, why.code, why.text, why.parts);
 	if (rc == 0 && l->sheet && sheet_is_struck(l->sheet, l->line))
-		return fault_set(f, FAULT_INPUT, "is struck out in the workbook: accept the row if the device "
-				 "is meant all the same, or leave it out");
+		return fault_set(f, FAULT_INPUT, "the row is struck through in the workbook. "
+						 "Accept it to record the device anyway, or "
+						 "dismiss it");
 	return rc < 0 ? -1 : 1;
 }
 

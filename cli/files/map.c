@@ -44,8 +44,8 @@ static int take_line(struct map *m, char *line, struct fault *f)
 	if (strlen(typed) < sizeof field && field_typed(k, typed, field, f) < 0)
 		return -1;
 	if (!is_field(field) && strcmp(field, "-"))
-		return fault_set(f, FAULT_INPUT, "\"%.60s\" is no field of any event: trac record --help "
-				 "KIND lists them", typed);
+		return fault_set(f, FAULT_INPUT, "\"%.60s\" is not a field of any event. To list "
+						 "the fields, run trac record --help KIND", typed);
 	return fields_add(arrow ? &m->column : &m->fixed, arrow ? line : field,
 			  arrow ? field : value, f);
 }
@@ -111,7 +111,8 @@ int map_keep(const struct list *l, const char *home, struct fault *f)
 		if (strcmp(one->name, "date") && strcmp(one->name, "lot") && strcmp(one->name, "donor"))
 			write_format(&b, "%s=%s\n", one->name, one->value);
 	}
-	const int rc = b.failed ? fault_set(f, FAULT_INPUT, "the titles are too long to be kept")
+	const int rc = b.failed ? fault_set(f, FAULT_INPUT,
+		"cannot save the answers for this list, because its column titles are too long")
 		: answer_save(home, SAVED_MAP, hash_titles(l, key), text_end(&b), f);
 	buffer_clear(&b);
 	return rc;

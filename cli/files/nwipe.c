@@ -141,24 +141,24 @@ static bool is_partial(const struct nwipe_run *r, const struct nwipe_disk *d)
 static const char *doubt_of(const struct nwipe_run *r, const struct nwipe_disk *d)
 {
 	if (is_partial(r, d))
-		return FAULT_WORDS("it is only a part of a disk, whose other parts were not wiped");
+		return FAULT_WORDS("only part of the disk was wiped");
 	if (!d->has_errors && is_since(r, ERROR_TABLE))
-		return FAULT_WORDS("the Error Summary table has no row of it");
+		return FAULT_WORDS("the Error Summary table has no row for this disk");
 	if (d->pass_errors || d->verify_errors || d->sync_errors || d->flagged)
-		return FAULT_WORDS("a table at the end of the log marks it with errors");
+		return FAULT_WORDS("a table at the end of the log reports errors for this disk");
 	if (!is_since(r, ERROR_TABLE) && was_stopped(d))
-		return FAULT_WORDS("no line says that its last round ended");
+		return FAULT_WORDS("the log does not show that the last round finished");
 	if (d->wipe.hidden == TRAC__HIDDEN_AREAS__HIDDEN_LEFT)
-		return FAULT_WORDS("hidden sectors are left");
+		return FAULT_WORDS("hidden sectors were not wiped");
 	if (d->wipe.is_erasure && d->wipe.has_bytes && d->is.capacity_bytes
 	    && d->wipe.erased_bytes < d->is.capacity_bytes)
 		return FAULT_WORDS("fewer bytes were erased than the disk has");
 	if (!was_verified(r, d))
-		return FAULT_WORDS("it was not verified");
+		return FAULT_WORDS("the wipe was not verified");
 	if (!d->is.serial[0])
-		return FAULT_WORDS("the disk has no serial: nobody can tell which one it was");
+		return FAULT_WORDS("the disk has no serial number, so it cannot be identified");
 	if (d->serials_differ)
-		return FAULT_WORDS("the log gives two serials for it");
+		return FAULT_WORDS("the log gives two serial numbers for this disk");
 	return "";
 }
 
@@ -191,9 +191,11 @@ static void nwipe_judge(const struct nwipe_run *r, struct nwipe_disk *d)
 	e->result = TRAC__OUTCOME__FAILURE;
 	e->cut = table ? !d->status[0] : was_stopped(d);
 	if (table && !d->status[0])
-		doubt = FAULT_WORDS("the log ends before its Drive Status table: it was stopped");
+		doubt = FAULT_WORDS("the wipe was interrupted: the log ends before the Drive "
+				    "Status table");
 	else if (!table && !complaint && was_stopped(d))
-		doubt = FAULT_WORDS("the log ends before its last round did: it was stopped");
+		doubt = FAULT_WORDS("the wipe was interrupted: the log ends before the last round "
+				    "finished");
 	else if (table && strcmp(d->status, "Erased"))
 		doubt = FAULT_WORDS("Drive Status says"), said = d->status;
 	else if (complaint)
@@ -237,8 +239,9 @@ static int nwipe_run_end(struct nwipe_run *r, struct fault *f)
 	struct found_time now = r->now;
 	struct hash lines;
 	if (r->overflow)
-		return fault_set(f, FAULT_INPUT, "a table has a row without a disk, or more than the %d disks accepted "
-				 "in one run", NWIPE_DISKS_MAX);
+		return fault_set(f, FAULT_INPUT, "a table in the log has a row without a disk, or "
+						 "exceeds the limit of %d disks per run",
+						 NWIPE_DISKS_MAX);
 	digest_end(&r->lines, &lines);
 	for (unsigned i = 0; i < r->count; i++) {
 		struct nwipe_disk *d = &r->disk[i];
@@ -754,6 +757,6 @@ int nwipe_read(struct span bytes, struct report *out, struct fault *f)
 		return rc;
 	if (span_has(bytes, "devices not found"))
 		return report_no_disk("nwipe", f);
-	return fault_set(f, FAULT_INPUT, "this log of nwipe lists no disk and no wipe. If it was cut, import "
-			 "the whole log");
+	return fault_set(f, FAULT_INPUT, "this nwipe log lists no disk and no wipe. If it is "
+					 "truncated, import the whole log");
 }

@@ -129,8 +129,8 @@ static int on_text(void *ctx, const char *text, size_t size, struct fault *f)
 		write_bytes(&r->cell, text, size);
 	if (!r->cell.failed)
 		return 0;
-	return fault_set(f, FAULT_INPUT, "row %u: a cell of more than 32,767 characters, the most that "
-			 "a spreadsheet has", r->row + 1);
+	return fault_set(f, FAULT_INPUT, "row %u: a cell exceeds the limit of 32,767 characters",
+					 r->row + 1);
 }
 
 /* Zeros in front are wanted as they are shown, 0012, and of a number that is shown shortened,

@@ -125,8 +125,9 @@ static void on_doctype(void *ctx, const XML_Char *name, const XML_Char *system,
 	(void)system;
 	(void)public;
 	(void)internal;
-	package_take(p, fault_set(p->f, FAULT_INPUT, "a document type is not accepted: no spreadsheet program "
-				  "writes one"));
+	package_take(p, fault_set(p->f, FAULT_INPUT,
+		"the workbook contains an XML DOCTYPE, which is not allowed. Save it again with a "
+		"spreadsheet program"));
 }
 
 /* declared: the unpacked size that the archive states. libzip does not enforce it. */
@@ -136,8 +137,8 @@ static int parse(struct parse *p, zip_file_t *in, const char *part, uint64_t dec
 	uint64_t size = 0;
 	zip_int64_t got;
 	if (declared > PART_BYTES_MAX)
-		return fault_set(p->f, FAULT_INPUT, "%.100s unpacks to more than 1 GB, the most "
-				 "that is accepted: divide the list", part);
+		return fault_set(p->f, FAULT_INPUT, "%.100s exceeds the limit of 1 GB when "
+						    "unpacked. Split the list", part);
 	do {
 		got = zip_fread(in, block, sizeof block);
 		if (got < 0 || (uint64_t)got > declared - size)
@@ -146,8 +147,9 @@ static int parse(struct parse *p, zip_file_t *in, const char *part, uint64_t dec
 		size += (uint64_t)got;
 		p->silent += (size_t)got;
 		if (p->silent > PART_TAG_MAX)
-			return fault_set(p->f, FAULT_INPUT, "%.100s has a tag that is longer than a cell can "
-					 "be: save the workbook again", part);
+			return fault_set(p->f, FAULT_INPUT,
+				"%.100s contains an XML tag that is too long. Save the workbook "
+				"again", part);
 		if (XML_Parse(p->parser, block, (int)got, got == 0) != XML_STATUS_OK)
 			return p->refused ? -1
 				: fault_set(p->f, FAULT_INPUT, "%.100s is damaged: save the workbook "
@@ -164,8 +166,9 @@ int package_read(struct package *p, const char *part, const struct part_reader *
 	zip_stat_t entry;
 	int rc;
 	if (!in || zip_stat(p->zip, part, ZIP_FL_NOCASE, &entry) < 0)
-		rc = fault_set(f, FAULT_INPUT, "the workbook has no part %.100s, or a password: save it "
-			       "again, without a password", part);
+		rc = fault_set(f, FAULT_INPUT, "cannot read %.100s in the workbook, which is "
+					       "damaged or has a password. Save it again without a "
+					       "password", part);
 	else if (!x.parser)
 		rc = fault_set(f, FAULT_IO, "no memory");
 	else {

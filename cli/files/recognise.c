@@ -37,14 +37,15 @@ static const struct {
 	[REPORT_LIST] = { .name = N_("list") },
 	[REPORT_JSON_LINES] = { .name = N_("JSON lines") },
 	[REPORT_PDF] = { .name = "PDF", .refusal = FAULT_WORDS(
-		"a certificate is kept, not read: import the log that was written beside it, or say which "
-		"erasure it proves") },
+		"PDF certificates are stored, but not read. Import the log of the same wipe, or "
+		"enter the details of the wipe") },
 	[REPORT_ERASE_TEXT] = { .name = N_("erase command"), .refusal = FAULT_WORDS(
-		"the output of an erasing command names no disk by its serial: record the wipe with trac "
-		"scan, then leave the file out") },
+		"the output of this wipe command has no disk serial number. Record the wipe with "
+		"trac scan, then dismiss the file") },
 	[REPORT_OTHER_TEXT] = { .name = N_("other output") },
 	[REPORT_PHOTO] = { .name = N_("photo"), .refusal = FAULT_WORDS(
-		"a photo is not read: type what it shows, or keep it with trac attach") },
+		"photos cannot be imported. Record what the photo shows with trac scan, or store "
+		"it with trac attach") },
 };
 
 const char *report_name(enum report_format format)
@@ -148,30 +149,34 @@ static bool has_word(const char *text, const char *word)
 /* What to do with the output of a tool that is not read in this form; NULL: it is none. */
 static const char *advice_for(struct span bytes)
 {
-	static const char no_lsblk[] = FAULT_WORDS("this is the text of lsblk: use lsblk -J -O");
-	static const char no_lshw[] = FAULT_WORDS("this is the text of lshw: use lshw -json, as root");
+	static const char no_lsblk[] = FAULT_WORDS("the text output of lsblk cannot be imported. "
+						   "Use lsblk -J -O");
+	static const char no_lshw[] = FAULT_WORDS("the text output of lshw cannot be imported. Run "
+						  "lshw -json as root");
 	static const char no_serial[] = FAULT_WORDS(
-		"this report of Windows is not read: run in PowerShell: Get-CimInstance "
-		"Win32_ComputerSystemProduct | Export-Csv pc.csv, and import pc.csv");
+		"this Windows report cannot be imported. In PowerShell, run Get-CimInstance "
+		"Win32_ComputerSystemProduct | Export-Csv pc.csv, then import pc.csv");
 	static const char no_chromebook[] = FAULT_WORDS(
-		"this is the machine information of a Chromebook, which is not read. Scan its serial "
+		"the machine information of a Chromebook cannot be imported. Scan its serial "
 		"number with trac scan, or import the list of devices from Google Admin");
 	static const struct { const char *words, *other, *advice; } row[] = {
 		{ "=== START OF INFORMATION SECTION ===", "",
-		  FAULT_WORDS("the text of smartctl is not read: run it with -j") },
+		  FAULT_WORDS("the text output of smartctl cannot be imported. Run it with -j") },
 		{ "\n    description: ", "\n    product: ", no_lshw },
 		{ "\n  *-core", "\n       description: ", no_lshw },
 		{ "CrystalDiskInfo ", "Serial Number : ",
-		  FAULT_WORDS("the text of CrystalDiskInfo is not read: run smartctl -j -x for each disk") },
+		  FAULT_WORDS("the output of CrystalDiskInfo cannot be imported. Run smartctl -j "
+			      "-x for each disk") },
 		{ "Machine:", "Drives:",
-		  FAULT_WORDS("inxi leaves serials out: use lshw -json, as root") },
+		  FAULT_WORDS("the output of inxi has no serial numbers. Run lshw -json as root") },
 		{ "NAME ", " SERIAL\n", no_lsblk }, { "NAME=\"", " SERIAL=\"", no_lsblk },
 		/* msinfo32 and systeminfo, whose accents depend on the console */
 		{ "\n[Résumé syst", "", no_serial }, { "\n[System Summary]", "", no_serial },
 		{ "Fabricant du syst", "Type du syst", no_serial },
 		{ "System Manufacturer", "System Boot Time", no_serial },
 		{ "] Linux version ", "",
-		  FAULT_WORDS("this is the kernel's log (dmesg), which is not read. Import the log of the wipe") },
+		  FAULT_WORDS("the kernel log (dmesg) cannot be imported. Import the log of the "
+			      "wipe instead") },
 		{ "serial_number=\"", "rlz_brand_code=\"", no_chromebook },
 		{ "serial_number=\"", "customization_id=\"", no_chromebook },
 		{ "\"serial_number\"=\"", "", no_chromebook },
@@ -179,8 +184,8 @@ static const char *advice_for(struct span bytes)
 		{ "Manufacturer=", "SerialNumber=", no_serial }, { "Vendor=", "IdentifyingNumber=", no_serial },
 	};
 	if (bytes.size > 4 && !memcmp(bytes.data, "ID;P", 4) && span_has(bytes, "\nC;"))
-		return FAULT_WORDS("a sheet in the form SYLK (.slk) is not read: export it as CSV, or save it "
-				   "as .xlsx");
+		return FAULT_WORDS("SYLK spreadsheets (.slk) cannot be imported. Save the sheet as "
+				   "CSV or .xlsx");
 	for (size_t i = 0; i < sizeof row / sizeof *row; i++) {
 		if (span_has(bytes, row[i].words) && span_has(bytes, row[i].other))
 			return row[i].advice;
@@ -361,18 +366,22 @@ static int refuse(enum report_format format, struct span bytes, struct span text
 	/* what plain_open() does not decode */
 	if (bytes.size > 1 && (bytes.size % 2 || bytes.size > PLAIN_MAX)
 	    && (!memcmp(bytes.data, "\xff\xfe", 2) || !memcmp(bytes.data, "\xfe\xff", 2)))
-		return fault_set(f, FAULT_INPUT, "UTF-16: save the file as UTF-8");
+		return fault_set(f, FAULT_INPUT, "this UTF-16 file cannot be decoded. Save it as "
+						 "UTF-8");
 	if (bytes.size > 8 && !memcmp(bytes.data, "\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1", 8))
-		return fault_set(f, FAULT_INPUT, "an Excel workbook of the old kind (.xls), or one with a "
-				 "password: save it as .xlsx without a password");
+		return fault_set(f, FAULT_INPUT, "this Excel workbook is in the old .xls format or "
+						 "has a password. Save it as .xlsx without a "
+						 "password");
 	if (span_has(bytes, "word/document.xml")
 	    || span_has(bytes, "application/vnd.oasis.opendocument.text"))
-		return fault_set(f, FAULT_INPUT, "a letter is not read: when it has a list of devices, "
-				 "copy the table into a spreadsheet");
-	return fault_set(f, FAULT_INPUT, "nobody knows this format: accepted are nwipe logs, "
-			 "smartctl -j, lshw -json, dmidecode, GLPI inventories, hdparm -I, nvme list "
-			 "and lsblk as JSON, ideviceinfo, system_profiler, Workbench, certificates of "
-			 "Blancco and KillDisk, CSV and JSON lines of events");
+		return fault_set(f, FAULT_INPUT, "word processor documents cannot be imported. If "
+						 "this one has a list of devices, copy the table "
+						 "into a spreadsheet");
+	return fault_set(f, FAULT_INPUT, "unknown file format. Supported formats: nwipe logs, "
+					 "smartctl -j, lshw -json, dmidecode, GLPI inventories, "
+					 "hdparm -I, nvme list and lsblk as JSON, ideviceinfo, "
+					 "system_profiler, Workbench, Blancco and KillDisk "
+					 "certificates, CSV, and events as JSON lines");
 }
 
 int report_read(enum report_format format, struct span bytes, struct report *out,

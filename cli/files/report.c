@@ -25,8 +25,8 @@ void report_clear(struct report *f)
 	{ \
 		if (f->name##_count == (most) \
 		    || !ARRAY_MORE(f->name, f->name##_count, f->name##_room)) { \
-			fault_set(fault, FAULT_INPUT, "more than the %u disks, parts or erasures " \
-				  "accepted in one file", most); \
+			fault_set(fault, FAULT_INPUT, \
+				"the file exceeds the limit of %u disks, parts or wipes", most); \
 			return NULL; \
 		} \
 		f->name[f->name##_count] = *one; \

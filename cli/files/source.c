@@ -54,7 +54,8 @@ int source_sheet(struct source *s, unsigned number, struct fault *f)
 {
 	FILE *text = tmpfile();
 	if (!text)
-		return fault_set(f, FAULT_IO, "no temporary file: %s", strerror(errno));
+		return fault_set(f, FAULT_IO, "cannot create a temporary file: %s",
+					      strerror(errno));
 	if (s->in)
 		fclose(s->in);
 	s->in = text;
@@ -62,7 +63,7 @@ int source_sheet(struct source *s, unsigned number, struct fault *f)
 	if (workbook_text(s->workbook, &s->sheet[number], text, f) < 0)
 		return -1;
 	if (fflush(text) != 0)
-		return fault_set(f, FAULT_IO, "no room for temporary files: %s", strerror(errno));
+		return fault_set(f, FAULT_IO, "cannot write a temporary file: %s", strerror(errno));
 	s->size = size_of(text);
 	return 0;
 }
@@ -98,8 +99,9 @@ int source_open(struct source *s, const char *path, struct fault *f)
 	}
 	if (size == 8 && !memcmp(first, "\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1", 8)) {
 		fclose(in);
-		return fault_set(f, FAULT_INPUT, "an Excel workbook of the old kind (.xls), or one with a "
-				 "password: save it as .xlsx without a password");
+		return fault_set(f, FAULT_INPUT, "this Excel workbook is in the old .xls format or "
+						 "has a password. Save it as .xlsx without a "
+						 "password");
 	}
 	if (!size) {
 		fclose(in);
@@ -108,8 +110,8 @@ int source_open(struct source *s, const char *path, struct fault *f)
 	/* a copy that was never written; it may be as large as a disk */
 	if (size && !first[0] && !first[1]) {
 		fclose(in);
-		return fault_set(f, FAULT_INPUT, "begins with bytes of zero: it is no text, or was not "
-				 "copied whole: copy it again");
+		return fault_set(f, FAULT_INPUT, "the file begins with zero bytes, so it is not "
+						 "text or was copied incompletely. Copy it again");
 	}
 	return open_text(s, in, f);
 }

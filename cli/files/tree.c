@@ -287,13 +287,15 @@ static json_t *documents_refuse(const char *text, const char *document, const js
 		fault_set(f, FAULT_LIMIT, "the JSON is nested deeper than the limit of %d levels",
 			  JSON_PARSER_MAX_DEPTH);
 	else if (json_error_code(e) == json_error_premature_end_of_input)
-		fault_set(f, FAULT_INPUT, "the JSON ends too early, in line %d: save the whole output of the tool",
+		fault_set(f, FAULT_INPUT, "the JSON ends too early, on line %d. Save the whole "
+					  "output of the tool",
 			  line);
 	else if (token[0])
-		fault_set(f, FAULT_INPUT, "not JSON: line %d, column %d: %s cannot stand there", line,
+		fault_set(f, FAULT_INPUT, "invalid JSON at line %d, column %d: unexpected %s", line,
 			  e->column, token);
 	else
-		fault_set(f, FAULT_INPUT, "not JSON: line %d, column %d: save the output of the tool again",
+		fault_set(f, FAULT_INPUT, "invalid JSON at line %d, column %d. Save the output of "
+					  "the tool again",
 			  line, e->column);
 	return NULL;
 }
@@ -302,7 +304,8 @@ int documents_open(struct documents *d, struct span bytes, struct fault *f)
 {
 	*d = (struct documents){ .text = NULL };
 	if (bytes.size > REPORT_JSON_MAX)
-		return fault_set(f, FAULT_LIMIT, "JSON of %zu bytes: at most %d are accepted",
+		return fault_set(f, FAULT_LIMIT, "the JSON has %zu bytes, more than the limit of "
+						 "%d",
 				 bytes.size, REPORT_JSON_MAX);
 	d->text = malloc(bytes.size + 1);
 	if (!d->text)
@@ -392,7 +395,7 @@ static void on_doctype(void *ctx, const XML_Char *name, const XML_Char *system,
 	(void)system;
 	(void)public;
 	(void)internal;
-	xml_refuse(ctx, FAULT_WORDS("a document type is not accepted: an inventory has none"));
+	xml_refuse(ctx, FAULT_WORDS("an XML DOCTYPE is not allowed in an inventory"));
 }
 
 static void on_start(void *ctx, const XML_Char *name, const XML_Char **attribute)
@@ -485,7 +488,8 @@ static int check_letters(struct span bytes, struct fault *f)
 		if (!strncasecmp(set, known[i], strlen(known[i])))
 			return 0;
 	}
-	return fault_set(f, FAULT_INPUT, "its letters are %.40s: save it as UTF-8", set);
+	return fault_set(f, FAULT_INPUT, "the character encoding %.40s is not supported. Save the "
+					 "file as UTF-8", set);
 }
 
 /* Writes the text with what is no UTF-8 taken for windows-1252: programs save a file as "ANSI"
@@ -514,7 +518,8 @@ json_t *xml_read(struct span bytes, struct fault *f)
 	struct buffer text;
 	json_t *all = NULL;
 	if (bytes.size > REPORT_JSON_MAX) {
-		fault_set(f, FAULT_LIMIT, "XML of %zu bytes: at most %d are accepted", bytes.size,
+		fault_set(f, FAULT_LIMIT, "the XML has %zu bytes, more than the limit of %d",
+					  bytes.size,
 			  REPORT_JSON_MAX);
 		return NULL;
 	}
@@ -540,8 +545,9 @@ json_t *xml_read(struct span bytes, struct fault *f)
 		if (good && !x->refused)
 			all = json_incref(x->node[0]);
 		else if (!x->refused)
-			fault_set(f, FAULT_INPUT, "not XML: line %lu: the file is damaged or was cut: save the "
-				  "inventory again", line_of(x));
+			fault_set(f, FAULT_INPUT, "invalid XML at line %lu. The file is damaged or "
+						  "truncated. Save the inventory again",
+						  line_of(x));
 	}
 	for (unsigned i = 0; x && i <= REPORT_DEPTH_MAX; i++)
 		json_decref(x->node[i]);

@@ -11,7 +11,8 @@ static bool is_xlsx(struct package *p)
 int sheet_add(struct source *s, const char *name, const char *part, bool hidden, struct fault *f)
 {
 	if (s->sheets == SHEETS_MAX)
-		return fault_set(f, FAULT_INPUT, "more than %d sheets: save the one with the list alone",
+		return fault_set(f, FAULT_INPUT, "the workbook has more than %d sheets. Save the "
+						 "sheet with the list as a separate file",
 				 SHEETS_MAX);
 	struct sheet *new = &s->sheet[s->sheets++];
 	*new = (struct sheet){ .hidden = hidden };
@@ -29,8 +30,8 @@ int workbook_sheets(FILE *file, struct source *s, struct fault *f)
 	else if (p && package_has(p, "content.xml"))
 		rc = ods_sheets(p, s, f);
 	else if (p)
-		rc = fault_set(f, FAULT_INPUT, "a ZIP archive that is no workbook: .xlsx, .ods and CSV "
-			       "are accepted");
+		rc = fault_set(f, FAULT_INPUT, "this ZIP archive is not an .xlsx or .ods workbook. "
+					       "Unpack it, and import its files");
 	if (rc == 0 && !s->sheets)
 		rc = fault_set(f, FAULT_INPUT, "the workbook has no sheet");
 	package_close(p);

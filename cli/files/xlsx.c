@@ -355,8 +355,8 @@ static size_t unescape(char *text, size_t size)
 
 static int refuse_shared(struct fault *f)
 {
-	return fault_set(f, FAULT_INPUT, "the texts of the workbook take more than the 64 MB accepted: "
-			 "divide the list");
+	return fault_set(f, FAULT_INPUT, "the text in the workbook exceeds the limit of 64 MB. "
+					 "Split the list");
 }
 
 static int shared_start(void *ctx, const char *name, const char **attribute, struct fault *f)
@@ -365,8 +365,9 @@ static int shared_start(void *ctx, const char *name, const char **attribute, str
 	(void)attribute;
 	if (!strcmp(name, "si")) {
 		if (s->count == SHARED_MAX)
-			return fault_set(f, FAULT_INPUT, "the workbook has more than 8 million different "
-					 "texts: divide the list");
+			return fault_set(f, FAULT_INPUT,
+				"the workbook has more than 8 million different texts. Split the "
+				"list");
 		if (!ARRAY_MORE(s->start, s->count, s->room))
 			return fault_set(f, FAULT_IO, "no memory");
 		s->start[s->count++].at = s->text.used;
@@ -489,8 +490,8 @@ static int cell_text(void *ctx, const char *text, size_t size, struct fault *f)
 		write_bytes(&r->cell, text, size);
 	if (!r->cell.failed)
 		return 0;
-	return fault_set(f, FAULT_INPUT, "row %u: a cell of more than 32,767 characters, the most that "
-			 "Excel has", r->row);
+	return fault_set(f, FAULT_INPUT, "row %u: a cell exceeds the limit of 32,767 characters",
+					 r->row);
 }
 
 /* Takes the cell that ended into the grid, as a person sees it. */
@@ -551,7 +552,7 @@ static int read_cells(struct package *p, struct sheet *sheet, struct reading *r,
 	grid_close(&r->grid);
 	grid_open(&r->grid, sheet, out);
 	if (fflush(out) != 0 || ftruncate(fileno(out), 0) < 0)
-		return fault_set(f, FAULT_IO, "no room for temporary files: %s", strerror(errno));
+		return fault_set(f, FAULT_IO, "cannot write a temporary file: %s", strerror(errno));
 	rewind(out);
 	return package_read(p, sheet->part, &reader, f);
 }

@@ -15,9 +15,9 @@ static enum other_reading compare_wipes(const struct report_wipe *one,
 					struct fault *f)
 {
 	static const char *const outcome[] = {
-		[TRAC__OUTCOME__SUCCESS] = FAULT_WORDS("is a success"),
+		[TRAC__OUTCOME__SUCCESS] = FAULT_WORDS("succeeded"),
 		[TRAC__OUTCOME__PARTIAL] = FAULT_WORDS("is in doubt"),
-		[TRAC__OUTCOME__FAILURE] = FAULT_WORDS("is a failure"),
+		[TRAC__OUTCOME__FAILURE] = FAULT_WORDS("failed"),
 	};
 	/* two runs of one log may wipe a disk twice */
 	const bool is_same = one->began.known && other->began.known
@@ -29,7 +29,8 @@ static enum other_reading compare_wipes(const struct report_wipe *one,
 			return one->cut ? READING_TOLD : READING_FREE;
 		if (one->result == other->result)
 			return earlier ? READING_TOLD : READING_FREE;
-		fault_set(f, FAULT_INPUT, "two files tell this wipe: for one it %s, for the other it %s",
+		fault_set(f, FAULT_INPUT, "two files disagree about this wipe: in one it %s, in "
+					  "the other it %s",
 			  outcome[one->result ? one->result : TRAC__OUTCOME__FAILURE],
 			  outcome[other->result ? other->result : TRAC__OUTCOME__FAILURE]);
 		return READING_CLASH;
@@ -73,13 +74,15 @@ static int erasure_check(const struct report_wipe *e, const struct report_disk *
 			 unsigned above, struct fault *f)
 {
 	if (e->by_hand)
-		return fault_set(f, FAULT_INPUT, "line %u: the disk %s was erased in another way (%s), and the file "
-				 "does not say enough of it: record that with trac scan, then leave this out",
+		return fault_set(f, FAULT_INPUT, "line %u: the disk %s was wiped by another method "
+						 "(%s), and the file lacks the details. Record the "
+						 "wipe with trac scan, then dismiss this item",
 				 above + e->line, disk->serial[0] ? disk->serial : disk->name,
 				 e->method);
 	if (!e->result)
-		return fault_set(f, FAULT_INPUT, "%1s is \"%s\" by the certificate, which nobody knows here: read it, "
-				 "and say success, partial or failure", "result", e->said);
+		return fault_set(f, FAULT_INPUT, "%1s in the certificate is \"%s\", which is not a "
+						 "known value. Read the certificate, and specify "
+						 "success, partial or failure", "result", e->said);
 	return found_check_age(&e->ended, f);
 }
 
@@ -173,8 +176,9 @@ static int erasure_send(struct import *i, struct import_file *file, const struct
 	struct whose whose;
 	int rc = disk_whose(i, file, h, disk, e, &whose, f);
 	if (rc < 0 && b->client.fd >= 0 && !disk->serial[0])
-		fault_set(f, FAULT_INPUT, "line %u: disk %s has no serial: the wipe cannot be credited to any "
-			  "disk, and is never a success", file->above + e->line, disk->name);
+		fault_set(f, FAULT_INPUT, "line %u: disk %s has no serial number, so the wipe "
+					  "cannot be attributed to a disk and cannot count as "
+					  "successful", file->above + e->line, disk->name);
 	/* what the run itself leaves open is asked first */
 	if (b->client.fd >= 0 && erasure_check(e, disk, file->above, f) < 0)
 		rc = -1;
@@ -219,7 +223,7 @@ static int erasure_wait(struct import *i, struct import_file *file, const struct
 		fault_prefix(&what, "failure");
 	else if (e->result == TRAC__OUTCOME__PARTIAL)
 		fault_prefix(&what, "partial");
-	fault_prefix(&what, "erasure of %.60s (%.40s)", disk->serial[0] ? disk->serial : disk->name,
+	fault_prefix(&what, "wipe of %.60s (%.40s)", disk->serial[0] ? disk->serial : disk->name,
 		     disk->model);
 	if (import_wait(i, file, e->line, &what, f) < 0)
 		return -1;

@@ -49,8 +49,10 @@ int found_check_age(const struct found_time *t, struct fault *f)
 	found_date(t, date);
 	if (civil_to_ms(&t->at) >= EVENT_TIME_MIN_MS)
 		return 0;
-	return fault_set(f, FAULT_INPUT, "it is of %.4s, and nothing before 2020 can be recorded: leave it out, its "
-			 "file is kept here; only if the clock was wrong, accept it with the true date", date);
+	return fault_set(f, FAULT_INPUT, "the report is dated %.4s, and nothing before 2020 can be "
+					 "recorded. If the clock was wrong, accept it with the "
+					 "true date. Otherwise dismiss it; the file remains stored",
+					 date);
 }
 
 int date_field(const struct import *i, const struct found_time *t, const struct import_file *file,
@@ -68,11 +70,13 @@ int date_field(const struct import *i, const struct found_time *t, const struct 
 				 "with its date, or import the file again with --date-order day-first or "
 				 "--date-order month-first", t->unread);
 	else if (is_unread)
-		return fault_set(f, FAULT_INPUT, "its date \"%s\" is not understood: write it 2026-03-25, or accept "
-				 "the wipe with its date", t->unread);
+		return fault_set(f, FAULT_INPUT, "its date \"%s\" is not in a known format. Write "
+						 "it as 2026-03-25, or accept the wipe with its "
+						 "date", t->unread);
 	else if (!i->date)
-		return fault_set(f, FAULT_INPUT, "says no date: import it with --date mtime, the time of the file, or "
-				 "with --date YYYY-MM-DD");
+		return fault_set(f, FAULT_INPUT, "the file contains no date. Import it with --date "
+						 "YYYY-MM-DD, or with --date mtime to use its "
+						 "modification time");
 	else if (!strcmp(i->date, "mtime"))
 		civil_format(file->mtime_ms, clock_zone(file->mtime_ms), date);
 	else

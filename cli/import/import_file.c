@@ -28,7 +28,8 @@ int import_file_bytes(const struct import_file *file, struct buffer *b, struct f
 		return -1;
 	hash_bytes(b->data ? b->data : (const uint8_t *)"", b->used, &now);
 	if (!hash_equal(&now, &file->hash))
-		return fault_set(f, FAULT_INPUT, "%s changed while it was read: import it again", file->path);
+		return fault_set(f, FAULT_INPUT, "%s changed while it was being read. Import it "
+						 "again", file->path);
 	/* what it says of people is not kept */
 	report_cut(file->format, b->data, b->used);
 	return 0;

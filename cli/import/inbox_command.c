@@ -122,7 +122,9 @@ const struct verb verb_inbox = {
 	.manual = N_(
 		"Benches send their wipe logs and inventories over the network. The reports wait\n"
 		"here until you run trac inbox record. A failed wipe does not wait: it is\n"
-		"recorded on arrival. To connect a bench: trac token add NAME --scope upload"),
+		"recorded on arrival. To connect a bench, run trac token add NAME --scope upload.\n"
+		"Example:\n"
+		"  trac inbox"),
 	.json = "{\"benches\": [{\"bench\", \"reports\": N, \"wipes\": N, \"failures\": N, \"last\": time}],\n"
 		" \"reports\": [{\"number\": N, \"bench\", \"received\": time, \"format\", \"device\",\n"
 		"  \"wipes\": N, \"failures\": N, \"name\", \"failures_recorded\": bool}]}",
@@ -186,7 +188,8 @@ static int run_record(struct context *c, const struct arguments *a, struct fault
 static const struct option_row record_option[] = {
 	{ "bench", 'b', "NAME", false, N_("only the reports of that bench") },
 	{ "own-disks", 0, NULL, false,
-	  N_("disks that nobody knows are of the machine that wiped them, by its log or certificate") },
+	  N_("assume that an unknown disk belongs to the machine that wiped it, as named in the "
+	     "report") },
 	{ 0 },
 };
 
@@ -196,8 +199,10 @@ const struct verb verb_inbox_record = {
 	.summary = N_("record the reports in the inbox"),
 	.manual = N_(
 		"Imports all reports, or report N, or a range such as 2-6, as trac import does.\n"
-		"A report without a date gets that of its arrival. If a report leaves a doubt,\n"
-		"a question waits in trac review."),
+		"A report without a date gets the date of its arrival. A report that needs a\n"
+		"decision is kept for trac review.\n"
+		"Example:\n"
+		"  trac inbox record 2-6"),
 	.json = "{\"reports\": N, \"failures\": N, \"recorded\": N, \"known_before\": N,\n"
 		" \"waiting\": N items in trac review}",
 	.option = record_option,
@@ -229,7 +234,7 @@ static int run_discard(struct context *c, const struct arguments *a, struct faul
 		fprintf(c->out, _("Reports discarded: %u.\n"), r.reports);
 	if (!c->quiet && r.failures)
 		wrap_format(c->out,
-			    _("A failure that the import has recorded for this wipe remains valid "
+			    _("If this wipe was recorded as failed, that record remains valid "
 			      "until the disk is wiped again.\n"));
 	return 0;
 }
@@ -243,6 +248,9 @@ const struct verb verb_inbox_discard = {
 	.name = "inbox discard",
 	.operands = "[N]",
 	.summary = N_("delete reports from the inbox without recording them"),
+	.manual = N_("Deletes report N, a range such as 2-6, or all reports of one bench.\n"
+		     "Example:\n"
+		     "  trac inbox discard 2-6"),
 	.json = "{\"reports\": N, \"failures\": N that remain recorded}",
 	.option = discard_option,
 	.most = 1,
@@ -257,7 +265,7 @@ static int run_watch(struct context *c, const struct arguments *a, struct fault 
 }
 
 static const struct option_row watch_option[] = {
-	{ "once", 0, NULL, false, N_("look once, and exit") },
+	{ "once", 0, NULL, false, N_("check the directory once, then exit") },
 	{ 0 },
 };
 
@@ -268,7 +276,9 @@ const struct verb verb_inbox_watch = {
 	.manual = N_(
 		"Each subdirectory of DIR is one bench. A file is copied to the inbox once it is\n"
 		"complete, and is deleted an hour later. The service tracd-inbox runs this\n"
-		"command for /var/spool/tracd."),
+		"command for /var/spool/tracd.\n"
+		"Example:\n"
+		"  trac inbox watch --once /var/spool/tracd"),
 	.option = watch_option,
 	.least = 1,
 	.most = 1,

@@ -269,7 +269,8 @@ static int bad_rows_keep(struct listing *i, struct fault *f)
 		rc = keep(i, r, &i->wait[k], f);
 	if (rc == 0 && i->bad > ROWS_WAIT_MAX) {
 		struct fault all = i->first;
-		fault_prefix(&all, "%u further rows: mend the list and import it again; the first reason",
+		fault_prefix(&all, "%u more rows were rejected. Correct the list and import it "
+				   "again. The first error",
 			     i->bad - ROWS_WAIT_MAX);
 		rc = keep(i, r, &(struct bad_row){ .why = all.text, .why_parts = all.parts }, f);
 		i->waiting += i->bad - ROWS_WAIT_MAX - 1;
@@ -606,7 +607,8 @@ int listing_take_date(struct listing *i, struct fault *f)
 	if (strcmp(date, "mtime"))
 		return fields_add(&i->list.fixed, "date", date, f);
 	if (stat(i->path, &s) < 0)
-		return fault_set(f, FAULT_USAGE, "--date mtime: standard input has no time");
+		return fault_set(f, FAULT_USAGE, "--date mtime cannot be used with standard input. "
+						 "Specify a date instead");
 	const int64_t ms = s.st_mtime * 1000ll;
 	civil_format(ms, clock_zone(ms), text);
 	return fields_add(&i->list.fixed, "date", text, f);
@@ -746,7 +748,7 @@ int listing_file(struct import *import, struct import_file *file, struct fault *
 			: file->known || !i->bad ? FILE_KNOWN : FILE_SETTLED;
 		file->fault = i->first;
 		if (i->bad > 1)
-			fault_prefix(&file->fault, "%u bad lines, the first", i->bad);
+			fault_prefix(&file->fault, "%u invalid lines, the first", i->bad);
 		waiting_done(&import->review, &file->hash, 0);
 		if (i->is_recorded) {
 			file->known += (unsigned)i->before.rows;
@@ -950,11 +952,11 @@ int json_lines_record(struct import *i, struct import_file *file, struct fault *
 	if (rc < 0)
 		file->fault = *f;
 	else if (r.bad > 1)
-		fault_prefix(&file->fault, "%u bad lines, the first", r.bad);
+		fault_prefix(&file->fault, "%u invalid lines, the first", r.bad);
 	if (rc == 0 && !r.bad) {
 		file->state = file->recorded ? FILE_RECORDED : FILE_KNOWN;
 		return 0;
 	}
-	fault_words(&later, FAULT_INPUT, FAULT_WORDS("lines that are no events"));
+	fault_words(&later, FAULT_INPUT, FAULT_WORDS("lines that are not valid events"));
 	return import_wait(i, file, 0, &later, f);
 }

@@ -106,8 +106,8 @@ static int take_event(struct list *l, char *text, struct fault *f)
 	struct fields said = { 0 };
 	const struct kind *k = kind_by_name(name);
 	if (!k)
-		return fault_set(f, FAULT_INPUT, "answer yes or no, or with the name of an event: trac record --help "
-				 "lists them");
+		return fault_set(f, FAULT_INPUT, "answer yes or no, or type a kind of event from "
+						 "trac record --help");
 	int rc = fields_add(&said, "kind", k->name, f);
 	while (rc == 0 && (word = strsep(&rest, " "))) {
 		if (*word)
@@ -138,8 +138,10 @@ static int listing_ask_kind(struct listing *i, struct fault *f)
 	char above[400], answer[ANSWER_MAX], n[NUMBER_TEXT];
 	struct question q = { .above = above, .ask = ": ", .help = _(s.help) };
 	snprintf(above, sizeof above, "\n%s (%s)\n%s\n%s\n", _(s.ask),
-		 number_text(i->rows, i->c->french, n), _("yes; or no, they are only announced"),
-		 _("Or another event than received, with its fields: stocked place=shop"));
+		 number_text(i->rows, i->c->french, n),
+			_("Type yes, or no if they are only announced."),
+		 _("To record another kind of event, type its name and fields, such as: stocked "
+		   "place=shop"));
 	for (;;) {
 		if (question_ask(i->c, &q, answer, f) < 0)
 			return -1;
@@ -189,16 +191,17 @@ static int take_donor(struct listing *i, const char *answer, int proposal, struc
 		/* a reception names the kind of its donor, and nobody shall invent one: that the
 		 * devices are here, and what they are, is known all the same */
 		i->is_unsure = true;
-		said_print(i->c->out, "  ", _("Without a donor they are recorded as identified, not as received. When "
-					      "somebody knows who gave them, import the list again, and answer it "
-					      "then."));
+		said_print(i->c->out, "  ", _("Without a donor, the devices are recorded as "
+					      "identified, not as received. When you know the "
+					      "donor, import the list again."));
 		return fields_set(&i->list.fixed, "kind", "identified", f);
 	}
 	if (may_be_unknown)
-		fault_set(f, FAULT_INPUT, "answer with a number or a word of the list; 0 if nobody knows yet");
+		fault_set(f, FAULT_INPUT, "answer with a number or a word from the list, or 0 if "
+					  "you do not know yet");
 	else
-		fault_set(f, FAULT_INPUT, "answer with a number or a word of the list; if nobody knows yet, quit "
-			  "leaves: the list can wait");
+		fault_set(f, FAULT_INPUT, "answer with a number or a word from the list. If you do "
+					  "not know yet, type quit and import the list later");
 	question_refuse(i->c, f);
 	return 1;
 }
@@ -239,9 +242,10 @@ static int listing_ask_field(struct listing *i, const char *field, struct fault 
 	const struct talk_step any_field = step_of(i, "date"), s = step_of(i, field);
 	struct question q = { .ask = ask, .help = _(any_field.help) };
 	if (s.ask)
-		snprintf(ask, sizeof ask, _("%s 12/03/2026, for all rows: "), _(s.ask));
+		snprintf(ask, sizeof ask, _("%s Type one date for all rows, such as 12/03/2026: "),
+					  _(s.ask));
 	else
-		snprintf(ask, sizeof ask, _("%s of all rows: "), listing_label(field,
+		snprintf(ask, sizeof ask, _("%s, for all rows: "), listing_label(field,
 					    i->c->french));
 	for (;;) {
 		struct column c = any;
@@ -254,7 +258,8 @@ static int listing_ask_field(struct listing *i, const char *field, struct fault 
 		if (value && is_accepted(listing_kind(&i->list), field, value, f))
 			return fields_add(&i->list.fixed, field, value, f);
 		if (!*answer)
-			fault_set(f, FAULT_INPUT, "this needs an answer: ? explains it, quit leaves");
+			fault_set(f, FAULT_INPUT, "this question needs an answer. Type ? for help, "
+						  "or quit to leave");
 		question_refuse(i->c, f);
 	}
 }
@@ -266,8 +271,9 @@ static int listing_ask_siret(struct listing *i, char out[SIRET_SIZE + 1], struct
 	char answer[ANSWER_MAX], ask[400], n[NUMBER_TEXT];
 	struct question q = {
 		.ask = ask,
-		.help = _("The certificate of a donor lists the devices that are recorded with his SIRET. It is on his "
-			  "letters, and can be added later: import the list again."),
+		.help = _("A donor's certificate lists the devices recorded with their SIRET, "
+			  "which is printed on their letters. To add it later, import the list "
+			  "again."),
 	};
 	number_text(i->rows, i->c->french, n);
 	if (c && c->samples)
@@ -285,7 +291,8 @@ static int listing_ask_siret(struct listing *i, char out[SIRET_SIZE + 1], struct
 			return 0;
 		if (*answer)
 			question_refuse(i->c, f);
-		q.ask = _("14 digits; or Enter to go on without it, and without a certificate: ");
+		q.ask = _("Type the 14 digits, or press Enter to continue without a SIRET and a "
+			  "certificate: ");
 	}
 }
 
@@ -327,8 +334,9 @@ int listing_ask_names(struct listing *i, struct fault *f)
 	snprintf(question, sizeof question,
 		 _("\nThe column \"%s\" has words such as %s.\nAre they names of people? yes or no: "),
 		 safe(c->title), safe(c->name.text));
-	if (listing_ask_either(i, question, _("yes: others see a code in the place of each. no: they see them, and "
-					      "find the devices by them."), &names, f) < 0)
+	if (listing_ask_either(i, question, _("yes: other members see a code instead of each word. "
+					      "no: they see the words, and can search for the "
+					      "devices by them."), &names, f) < 0)
 		return -1;
 	i->import->no_names = !names;
 	return 0;
@@ -344,8 +352,9 @@ int donor_typed(const char *home, const char *typed, char out[SIRET_SIZE + 1], s
 	const char *number = known.number;
 	/* by a SIREN the certificate of an establishment does not find them */
 	if (*number != 'W' && strlen(number) != SIRET_SIZE)
-		return fault_set(f, FAULT_INPUT, "\"%s\" is no SIRET, which has 14 digits, nor the RNA of an "
-				 "association, W and 9 digits", quote_text(typed).text);
+		return fault_set(f, FAULT_INPUT, "\"%s\" is neither a SIRET (14 digits) nor an "
+						 "association's RNA (W and 9 digits)",
+						 quote_text(typed).text);
 	if (fields_check_structure("donor", number, f) < 0)
 		return -1;
 	snprintf(out, SIRET_SIZE + 1, "%s", number);
@@ -394,11 +403,14 @@ static enum donors donors_of(const struct list *l)
 static int listing_take_donor(struct listing *i, struct fault *f)
 {
 	static const char *const why[] = {
-		[DONORS_NONE] = FAULT_WORDS("--donor is for devices that a company, a town or another structure gave, "
-					    "and this list says something else"),
-		[DONORS_SAID] = FAULT_WORDS("the list says itself who the donors are: import it without --donor"),
-		[DONORS_SEVERAL] = FAULT_WORDS("the list names several donors: write the SIRET of each row into a "
-					       "column SIRET, and import it without --donor"),
+		[DONORS_NONE] = FAULT_WORDS("--donor applies only to devices donated by an "
+					    "organisation, which is not the case in this list. "
+					    "Import it without --donor"),
+		[DONORS_SAID] = FAULT_WORDS("the list already identifies its donors. Import it "
+					    "without --donor"),
+		[DONORS_SEVERAL] = FAULT_WORDS("the list names several donors. Add a SIRET column "
+					       "with the SIRET of each row, and import it without "
+					       "--donor"),
 	};
 	char number[SIRET_SIZE + 1] = "";
 	const enum donors who = donors_of(&i->list);
@@ -457,9 +469,10 @@ static int listing_ask_sensitivity(struct listing *i, struct fault *f)
 	const ProtobufCEnumDescriptor *e = &trac__sensitivity__descriptor;
 	char answer[ANSWER_MAX], above[300];
 	struct question q = {
-		.above = above, .ask = _("(Enter: the donor did not say): "),
-		.help = _("Personal data are those of clients, pupils, patients or staff: overwriting an SSD is not "
-			  "enough for them. The certificate says whether each erasure is as thorough as it must be."),
+		.above = above, .ask = _("(Enter: not stated by the donor): "),
+		.help = _("Personal data are data about clients, pupils, patients or staff. "
+			  "Overwriting an SSD is not enough for such data. The certificate states "
+			  "whether each wipe meets the required level."),
 	};
 	if (!i->asks || i->import->dry || i->import->sensitivity
 	    || donors_of(&i->list) != DONORS_SAID || listing_has(&i->list, "sensitivity"))
@@ -481,7 +494,8 @@ static int listing_ask_sensitivity(struct listing *i, struct fault *f)
 			i->import->sensitivity = is;
 			return 0;
 		}
-		fault_set(f, FAULT_INPUT, "answer with a number or a word of the list, or press Enter");
+		fault_set(f, FAULT_INPUT, "answer with a number or a word from the list, or press "
+					  "Enter");
 		question_refuse(i->c, f);
 	}
 }
@@ -523,11 +537,14 @@ void listing_tell_donor(const struct listing *i)
 		return;
 	number_text(i->nameless, i->c->french, n);
 	if (donors_of(&i->list) != DONORS_ONE) {
-		wrap_format(i->c->out, _("no certificate finds devices without the SIRET of their donor (%s):\n  write "
-					 "it into each row, in a column SIRET, and import the list again\n"), n);
+		wrap_format(i->c->out, _("devices without a donor's SIRET, which no certificate "
+					 "will list: %s\n"
+					 "  Add a SIRET column to the list, fill in each row, and "
+					 "import it again.\n"), n);
 		return;
 	}
-	wrap_format(i->c->out, _("no certificate finds devices without the SIRET of their donor (%s); this adds it:\n"),
+	wrap_format(i->c->out, _("devices without a donor's SIRET, which no certificate will list: "
+				 "%s. To add the SIRET, run:\n"),
 				 n);
 	/* the same import with the SIRET. The date is the one that was answered: with another one,
 	 * the devices would come a second time */
@@ -581,10 +598,12 @@ int announce_check(const struct listing *i, const struct fields *l, struct fault
 		return 0;
 	for (unsigned k = 0; k < i->list.columns; k++) {
 		if (i->list.column[k].passed == PASSED_SCOPE)
-			return fault_set(f, FAULT_INPUT, "only a number of an inventory names the device, and nobody "
-					 "says whose: import the list again with --donor SIRET");
+			return fault_set(f, FAULT_INPUT,
+				"the device has only an inventory number, and its donor is "
+				"unknown. Import the list again with --donor SIRET");
 	}
-	return fault_set(f, FAULT_INPUT, "no cell names the device: write its serial");
+	return fault_set(f, FAULT_INPUT, "the row does not identify a device. Add its serial "
+					 "number");
 }
 
 /* Adds what follows from the kind of the events. Devices of a donor come from outside of the
@@ -612,18 +631,20 @@ static int need_refuse(const struct listing *i, const char *field, struct fault 
 {
 	const struct list *l = &i->list;
 	if (i->among && strcmp(field, "date"))
-		return fault_set(f, FAULT_INPUT, "a list of devices that does not say what happened to them: import it "
-				 "alone, and trac asks once");
+		return fault_set(f, FAULT_INPUT, "this list does not state what happened to its "
+						 "devices. Import it by itself, and trac will ask "
+						 "you");
 	if (!strcmp(field, "kind"))
-		fault_set(f, FAULT_INPUT, "the list does not say what happened to the devices (kind), nor who "
-			  "gave them: write the lines kind=received and donor_type=company, or others, into a "
-			  "file and give it with --map FILE");
+		fault_set(f, FAULT_INPUT, "the list does not state what happened to the devices "
+					  "(kind) or who donated them. Put lines such as "
+					  "kind=received and donor_type=company in a file, and "
+					  "pass it with --map FILE");
 	else if (!strcmp(field, "date"))
-		fault_set(f, FAULT_INPUT, "the date is missing: give --date, or write a line date=VALUE into a "
-			  "file and give it with --map FILE");
+		fault_set(f, FAULT_INPUT, "the date is missing. Use --date, or put a line "
+					  "date=VALUE in a file and pass it with --map FILE");
 	else
-		fault_set(f, FAULT_INPUT, "%s is missing: write a line %s=VALUE into a file and give it with --map "
-			  "FILE", field, field);
+		fault_set(f, FAULT_INPUT, "%s is missing. Put a line %s=VALUE in a file, and pass "
+					  "it with --map FILE", field, field);
 	for (unsigned k = 0; k < l->columns; k++) {
 		if (l->column[k].passed == PASSED_UNKNOWN)
 			return fault_prefix(f, "the column \"%.100s\" is unknown",
@@ -649,7 +670,8 @@ static int take_answers(struct listing *i, const struct map *before, struct faul
 		rc = fields_add(&i->list.fixed, one->name, one->value, f);
 	}
 	wrap_format(i->c->out, "%s%s%s%s\n", i->among ? safe(i->path) : "", i->among ? _(": ") : "",
-		    _("as answered before for lists with these titles:"), text_end(&answers));
+		    _("using your earlier answers for lists with these columns:"),
+		    text_end(&answers));
 	buffer_clear(&answers);
 	return rc;
 }
@@ -668,8 +690,9 @@ static int complete(struct listing *i, struct fault *f)
 	 * asked: each of its rows would be */
 	field = listing_missing(&i->list);
 	if (rc == 0 && field && !strcmp(field, "kind") && !listing_names_devices(&i->list))
-		rc = fault_set(f, FAULT_INPUT, "no column names the devices: one such as \"N° de série\", \"IMEI\" or "
-			       "\"serial\" is needed");
+		rc = fault_set(f, FAULT_INPUT, "no column identifies the devices. Add one with a "
+					       "title such as \"N° de série\", \"IMEI\" or "
+					       "\"serial\"");
 	if (rc == 0)
 		listing_warn(i);
 	while (rc == 0 && i->asks && (field = listing_missing(&i->list))) {
@@ -702,9 +725,10 @@ static int check_doubts(struct listing *i, struct fault *f)
 		has_lost_zeros |= !c->passed && c->digits_only && !c->keeps_zeros;
 		if (like)
 			titles = fault_set(f, FAULT_INPUT,
-					   "nobody knows the column \"%.60s\": is it \"%.60s\"? Write it "
-					   "so, or give a file with --map that has the line %.60s -> FIELD, or "
-					   "%.60s -> - to pass it over", c->title, like, c->title, c->title);
+					   "unknown column \"%.60s\". If you meant \"%.60s\", "
+					   "rename it. Otherwise use --map with a file that has "
+					   "the line %.60s -> FIELD, or %.60s -> - to ignore the "
+					   "column", c->title, like, c->title, c->title);
 	}
 	if (i->import->dry || i->was_asked)
 		return 0;
@@ -713,9 +737,9 @@ static int check_doubts(struct listing *i, struct fault *f)
 	if (titles < 0)
 		wrap_format(i->c->out, "%s\n", safe_sentence(lang_fault(f, words)));
 	listing_tell(i);
-	return listing_ask_yes(i, _("Record the list as it is shown? yes or no: "),
-			       _("Something above is in doubt. no records nothing: correct the list, and import it "
-				 "again."), f);
+	return listing_ask_yes(i, _("Record the list as shown? yes or no: "),
+			       _("Check the warnings above. If you answer no, nothing is recorded, "
+				 "and you can correct the list and import it again."), f);
 }
 
 int listing_complete(struct listing *i, struct fault *f)

@@ -318,12 +318,12 @@ void listing_tell_known(const struct listing *i)
 		return;
 	if (i->here)
 		wrap_format(i->c->out,
-			    _("here already, since another day, so no other arrival is recorded: %s (if they came once "
-					 "more: --again)\n"),
+			    _("devices already received on another day, and not received again: %s "
+			      "(if they did arrive again, use --again)\n"),
 			    number_text(i->here, i->c->french, n));
 	if (i->back)
-		wrap_format(i->c->out, _("taken back since they were recorded, so not recorded now: %s (if they are "
-					 "right after all: --again)\n"),
+		wrap_format(i->c->out, _("rows skipped because their events were undone: %s (to "
+					 "record them again, use --again)\n"),
 			    number_text(i->back, i->c->french, n));
 }
 
@@ -339,20 +339,27 @@ static int check_row(struct listing *i, const struct fields *l, struct fault *f)
 	const char *other = wrong ? donor_of(wrong) : NULL;
 	if (other && i->asks) {
 		snprintf(question, sizeof question,
-			 _("\nThis list is recorded already, with the donor %s.\nCorrect that to %s? yes or no: "),
+			 _("\n"
+			   "This list is already recorded with the donor %s.\n"
+			   "Change the donor to %s? yes or no: "),
 			 safe(other), safe(fields_value(l, "donor")));
-		rc = listing_ask_yes(i, question, _("yes: each device came once, from the donor whom you named now. "
-						    "no: all stays as it is."), f);
+		rc = listing_ask_yes(i, question, _("yes: each device counts as received once, "
+						    "from the donor that you have just specified. "
+						    "no: nothing changes."), f);
 	} else if (other && !fields_value(l, "serial")) {
 		/* a script that gives serials and --donor has said enough */
 		rc = fault_set(f, FAULT_INPUT,
-			       "these numbers of an inventory are recorded as those of %s: import the list in a "
-			       "terminal, which asks whether to correct that", other);
+			       "these inventory numbers are already recorded for the donor %s. To "
+			       "change the donor, import the list in a terminal and confirm",
+			       other);
 	} else if (!other && i->asks && !i->import->again && is_here(i, l, &v, since)) {
-		snprintf(question, sizeof question, _("\nDevices of this list are here since %s, as is recorded "
-						      "already.\nDid they come once more? yes or no: "), since);
-		rc = listing_ask_yes(i, question, _("yes: they had left meanwhile, and another arrival is recorded. "
-						    "no: nothing is."), f);
+		snprintf(question, sizeof question,
+			_("\n"
+			  "Some devices in this list were already received on %s.\n"
+			  "Did they arrive again? yes or no: "), since);
+		rc = listing_ask_yes(i, question, _("yes: the devices left in the meantime, and a "
+						    "new arrival is recorded. no: nothing is "
+						    "recorded."), f);
 		i->import->again = rc == 0;
 	}
 	i->corrects = other && rc == 0;
@@ -409,8 +416,9 @@ int listing_compare(struct listing *i, const struct fields *l, struct fault *f)
 	const uint32_t at = hashtable_find(&i->serials, hash);
 	const struct row_model *first = at == HASHTABLE_END ? NULL : &i->row_model[at];
 	if (first && model && *first->model && !model_agrees(first->model, model))
-		return fault_set(f, FAULT_INPUT, "line %u has the serial %.60s, too, of a %.48s, and here it is a "
-				 "%.48s: look at both labels",
+		return fault_set(f, FAULT_INPUT, "line %u also has the serial number %.60s, but "
+						 "with the model %.48s instead of %.48s. Check "
+						 "both labels",
 				 first->line, serial, first->model, model);
 	if (first && tag && *first->tag && strncmp(first->tag, tag, sizeof first->tag - 1))
 		return fault_set(f, FAULT_INPUT, listed_twice, first->line, serial);
@@ -443,8 +451,9 @@ int listing_check_device(const struct listing *i, const struct fields *l, struct
 	if (!serial || i->import->dry || i->announces || i->corrects
 	    || !ident_is_disk_like(serial, maker ? maker : "") || value_names_device(c, serial))
 		return 0;
-	return fault_set(f, FAULT_INPUT, "%s looks like a disk, not like a device: disks are recorded with the device "
-			 "that has them; accept the row if it is a device", serial);
+	return fault_set(f, FAULT_INPUT, "%s looks like a disk rather than a device. Disks are "
+					 "recorded with the device that contains them. If it is a "
+					 "device, accept the row", serial);
 }
 
 /* An event that is about to be sent. */
@@ -479,8 +488,9 @@ static void check_one(struct batch *b, const struct named *n, const struct alike
 	if (asked->has_others)
 		device_alike(&b->client, n->serial, alike);
 	if (*alike) {
-		fault_set(&why, FAULT_INPUT, "%s looks like %s, which is known here: read the label again, and accept "
-			  "the row if it is another device", n->serial, alike);
+		fault_set(&why, FAULT_INPUT, "%s looks like the known device %s. Check the label, "
+					     "and accept the row if it is a different device",
+					     n->serial, alike);
 		batch_refuse(b, n->at, &why);
 	}
 	const struct life *l = asked->is_known && *n->tag ? life_meant(known, n->serial) : NULL;
@@ -643,9 +653,11 @@ int listing_was_recorded(struct listing *i, struct fault *f)
 	/* a person may have something new to say of the same devices */
 	if (i->before.rows && i->asks) {
 		listing_tell_before(i);
-		if (listing_ask_either(i, _("Is there something new to record of them, or to correct? yes or no: "),
-				       _("yes asks about the list as for the first time: they may have come once "
-					 "more, or from another donor. no leaves all as it is."), &is_new, f) < 0)
+		if (listing_ask_either(i, _("Is there anything new to record or correct for these "
+					    "devices? yes or no: "),
+				       _("yes: you are asked about the list again, for example to "
+					 "record a new arrival or another donor. no: nothing "
+					 "changes."), &is_new, f) < 0)
 			return -1;
 	}
 	/* earlier answers fill what a list with dates does not say, and programs are told what is
@@ -693,10 +705,12 @@ void listing_tell_before(const struct listing *i)
 	char n[NUMBER_TEXT], day[TIME_TEXT];
 	if (i->c->quiet || i->c->json)
 		return;
-	wrap_format(i->c->out, _("%s: recorded already, on %s (rows: %s); nothing is recorded twice\n"),
+	wrap_format(i->c->out, _("%s: already recorded on %s (rows: %s); nothing is recorded "
+				 "twice\n"),
 		    listing_name(i), date_text(b->at_ms, b->zone_minutes, i->c->french, day),
 		    number_text(b->rows, i->c->french, n));
-	wrap_format(i->c->out, _("the first of them: trac show %s (if they came once more: --again)\n"),
+	wrap_format(i->c->out, _("To see the first one: trac show %s (if the devices arrived "
+				 "again, use --again)\n"),
 		    b->event);
 }
 

@@ -54,14 +54,14 @@ static FILE *told(struct listing *i)
 }
 
 static const char *const passed_text[] = {
-	[PASSED_UNKNOWN] = N_("not recorded: not known"),
+	[PASSED_UNKNOWN] = N_("not recorded: unknown title"),
 	[PASSED_UNTITLED] = N_("not recorded: no title"),
 	[PASSED_REMARK] = N_("not recorded"),
-	[PASSED_NOTE] = N_("a note, which stays here"),
-	[PASSED_TWICE] = N_("not recorded: another column says it"),
+	[PASSED_NOTE] = N_("a private note"),
+	[PASSED_TWICE] = N_("not recorded: duplicates another column"),
 	[PASSED_KIND] = N_("not recorded for this kind of event"),
-	[PASSED_SCOPE] = N_("not recorded: nobody says whose number it is"),
-	[PASSED_MAP] = N_("not recorded, as --map says"),
+	[PASSED_SCOPE] = N_("not recorded: the owner of this number is unknown"),
+	[PASSED_MAP] = N_("not recorded: excluded by --map"),
 };
 
 const char *listing_label(const char *field, bool french)
@@ -77,7 +77,7 @@ static void column_passed(const struct list *l, const struct column *c, struct f
 	const char *like = c->passed == PASSED_UNKNOWN ? title_like(c->title) : NULL;
 	const struct kind *k = listing_kind(l);
 	if (like)
-		fault_set(out, FAULT_INPUT, "not recorded: is it \"%s\"?", like);
+		fault_set(out, FAULT_INPUT, "not recorded: did you mean \"%s\"?", like);
 	/* the number of an inventory is the donor's, as soon as his SIRET is known: see
 	 * list_find_owner() */
 	else if (c->passed == PASSED_SCOPE && !list_column(l, "label")
@@ -154,7 +154,7 @@ static void tell_columns(struct listing *i, enum passed why, const char *label)
 		    || (c->passed == PASSED_KIND) != (why == PASSED_KIND))
 			continue;
 		write_format(&titles, "%s%s", titles.used ? ", " : "",
-			     *c->title ? safe(c->title) : _("one without a title"));
+			     *c->title ? safe(c->title) : _("an untitled column"));
 	}
 	if (titles.used)
 		wrap_format(told(i), "%s%s\n", label, text_end(&titles));
@@ -195,22 +195,25 @@ static void listing_doubts(const struct listing *i, struct doubts *out)
 	}
 	if (titles.used)
 		fault_set(next(out), FAULT_INPUT,
-			  "empty cells in: %s (of merged cells only the first row has the value: "
-			  "write it into each row)", text_end(&titles));
+			  "empty cells in: %s (if cells are merged, only the first row has the "
+			  "value; copy it into each row)", text_end(&titles));
 	buffer_clear(&titles);
 	if (i->list.hidden)
-		fault_set(next(out), FAULT_INPUT, "rows that a filter hides are read, too: %u",
+		fault_set(next(out), FAULT_INPUT, "rows hidden by a filter, which are also "
+						  "imported: %u",
 			  i->list.hidden);
 	for (unsigned k = 0; k < i->list.columns; k++) {
 		const struct column *c = &i->list.column[k];
 		if (!c->passed && c->errors)
-			fault_set(next(out), FAULT_INPUT, "cells where a formula failed, in %s: %u, the first in line "
-				  "%u: nothing is recorded of them; correct them in the spreadsheet",
+			fault_set(next(out), FAULT_INPUT,
+				"formula errors in column %s: %u, the first on line %u. These "
+				"cells are not recorded. Correct them in the spreadsheet",
 				  c->title, c->errors, c->errors_line);
 		if (c->passed || !c->digits_only || c->keeps_zeros)
 			continue;
-		fault_set(next(out), FAULT_INPUT, "serials of digits alone: %u, the first in line %u: a spreadsheet "
-			  "drops zeros in front: compare one with its label",
+		fault_set(next(out), FAULT_INPUT, "serial numbers made only of digits: %u, the "
+						  "first on line %u. Spreadsheets drop leading "
+						  "zeros, so compare one with its label",
 			  c->digits_only, c->digits_line);
 	}
 }
@@ -237,22 +240,24 @@ void listing_tell(struct listing *i)
 		return;
 	i->was_told = true;
 	if (!i->was_shown)
-		tell_columns(i, PASSED_NOT, _("columns of which nothing is recorded: "));
-	tell_columns(i, PASSED_KIND, i->announces ? _("not recorded of announced devices (import the list again when "
-						      "they have come, and answer yes): ")
-		     : _("columns for another event, such as identified (import the list again with that answer): "));
+		tell_columns(i, PASSED_NOT, _("columns not recorded: "));
+	tell_columns(i, PASSED_KIND, i->announces ? _("columns not recorded for announced devices "
+						      "(when they arrive, import the list again "
+						      "and answer yes): ")
+		     : _("columns that belong to another kind of event, such as identified (import "
+			 "the list again with that kind): "));
 	if (l->maker_in)
-		wrap_format(told(i), _("makers: the first words of %s\n"),
+		wrap_format(told(i), _("makers are taken from the first words of the column %s\n"),
 				       safe(l->maker_in->title));
 	if (l->above[0])
-		wrap_format(told(i), _("above the titles: %s\n"), safe(l->above));
+		wrap_format(told(i), _("text above the header row: %s\n"), safe(l->above));
 	if (l->empty || l->totals || l->titles)
-		wrap_format(told(i), _("rows passed over: empty: %s, totals: %s, titles again: %s\n"
+		wrap_format(told(i), _("rows skipped: empty: %s, totals: %s, repeated headers: %s\n"
 				       ),
 			    number_text(l->empty, french, a), number_text(l->totals, french, b),
 			    number_text(l->titles, french, d));
 	if (l->source.letters)
-		wrap_format(told(i), _("read as %s\n"), l->source.letters);
+		wrap_format(told(i), _("character encoding: %s\n"), l->source.letters);
 	listing_warn(i);
 }
 
@@ -292,24 +297,27 @@ static void report_people(const struct listing *i)
 		    number_text(b->recorded - i->mended, french, n[1]),
 		    number_text(b->known_before, french, n[2]));
 	if (b->repeated) {
-		wrap_format(i->c->out, _("equal rows of the file, counted once: %s (give each an id if they are "
-					 "different events)\n"),
+		wrap_format(i->c->out, _("duplicate rows, counted once: %s (if they are different "
+					 "events, give each an id)\n"),
 			    number_text(b->repeated, french, n[3]));
 	}
 	if (i->bad > i->waiting)
-		wrap_format(i->c->out, _("rows about which you decided before: %s (trac review --all lists them)\n"),
+		wrap_format(i->c->out, _("rows already decided in a review: %s (trac review --all "
+					 "lists them)\n"),
 			    number_text(i->bad - i->waiting, french, n[3]));
 	listing_tell_known(i);
 	if (i->mended)
-		wrap_format(i->c->out, _("corrected, as they were recorded with another donor or without one: %s\n"),
+		wrap_format(i->c->out, _("rows corrected because their donor was different or "
+					 "missing: %s\n"),
 					 number_text(i->mended, french, n[3]));
 	if (i->settled)
-		wrap_format(i->c->out, _("rows that waited since an earlier import, and are recorded now: %s\n"),
+		wrap_format(i->c->out, _("rows left over from an earlier import, now recorded: "
+					 "%s\n"),
 			    number_text(i->settled, french, n[3]));
 	if (i->announces && i->good)
 		wrap_format(i->c->out, "%s\n",
-			    _("They are announced. When they have come, scan each one, or import the list of those "
-						 "that came." ));
+			    _("The devices are recorded as announced. When they arrive, scan each "
+			      "one, or import the list of those that arrived." ));
 	listing_tell_donor(i);
 }
 
@@ -330,14 +338,16 @@ int listing_report(struct listing *i, struct fault *f)
 	if (!i->waiting)
 		return 0;
 	if (i->waiting == 1 && !i->c->json)
-		return fault_set(f, FAULT_INPUT, "%s: one row waits for a decision: trac review shows it",
+		return fault_set(f, FAULT_INPUT, "%s: one row needs a decision. Run trac review to "
+						 "see it",
 				 i->path);
 	/* people have read the reasons already */
 	if (!i->c->json)
-		return fault_set(f, FAULT_INPUT, "%s: %u of %lu rows wait for a decision: trac review lists them",
+		return fault_set(f, FAULT_INPUT, "%s: %u of %lu rows need a decision. Run trac "
+						 "review to list them",
 				 i->path, i->waiting, rows);
 	fault_take(f, FAULT_INPUT, i->first.text, i->first.parts);
-	return fault_prefix(f, "%s: %u of %lu rows wait for a decision: trac review lists them",
+	return fault_prefix(f, "%s: %u of %lu rows need a decision. Run trac review to list them",
 			    i->path, i->waiting, rows);
 }
 

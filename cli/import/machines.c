@@ -117,16 +117,18 @@ int medium_clash(const struct report_disk *a, const struct report_disk *b, struc
 		name[i] = m->model[0] ? m->model : m->name[0] ? m->name : "?";
 		size[i] = m->capacity_bytes ? size_text(m->capacity_bytes, false, room[i]) : "?";
 	}
-	return fault_set(f, FAULT_INPUT, "two disks have the serial %s: %.60s (%s) and %.60s (%s); a dock or a "
-			 "controller gives its own: say the serial on the label of the disk",
+	return fault_set(f, FAULT_INPUT, "two disks report the serial number %s: %.60s (%s) and "
+					 "%.60s (%s). A dock or controller may report its own "
+					 "number. Specify the one on the disk's label",
 			 a->serial[0] ? a->serial : a->wwn, name[0], size[0], name[1], size[1]);
 }
 
 int medium_by_usb(const struct report_disk *m, struct fault *f)
 {
-	return fault_set(f, FAULT_INPUT, "the serial %s came by USB, where adapters give their own, and stands for "
-			 "another wipe or another device already: say the one on the label of this disk, "
-			 "medium.serial=...", m->serial);
+	return fault_set(f, FAULT_INPUT, "the serial number %s was read through USB and already "
+					 "belongs to another wipe or device, so it may be the "
+					 "adapter's. Specify the one on the disk's label with "
+					 "medium.serial=...", m->serial);
 }
 
 const struct report_disk *medium_twin(const struct report *machine, unsigned i)
@@ -395,8 +397,9 @@ static void tell_disk(const struct seat *a, const struct seat *b)
 		return;
 	device_words(&b->machine->all.device, other);
 	fault_set(&a->machine->clash, FAULT_INPUT,
-		  "its disk %.60s is in %.90s, too: if it was moved, accept both; else "
-		  "read the serials on the labels", a->disk->serial[0] ? a->disk->serial
+		  "its disk %.60s is also listed in %.90s. If the disk was moved, accept both "
+		  "items. Otherwise check the serial numbers on the labels",
+		  a->disk->serial[0] ? a->disk->serial
 		  : a->disk->wwn, other);
 }
 
@@ -404,8 +407,10 @@ static void tell_serial(struct machine *m, const struct machine *other)
 {
 	const struct found_device *a = &m->all.device, *b = &other->all.device;
 	if (!m->clash.text[0])
-		fault_set(&m->clash, FAULT_INPUT, "two machines give the serial %.60s: %.60s with the UUID %.40s, and "
-			  "%.60s with the UUID %.40s: read their labels, and say serial=... of each, or label=...",
+		fault_set(&m->clash, FAULT_INPUT, "two machines report the serial number %.60s: "
+						  "%.60s with the UUID %.40s, and %.60s with the "
+						  "UUID %.40s. Check their labels, and specify "
+						  "serial=... or label=... for each",
 			  a->serial, a->model, a->uuid, b->model, b->uuid);
 }
 
@@ -486,8 +491,8 @@ static int take_machine_file(struct machines *m, struct files *l, unsigned at)
 	    || file->found.is_wipe_log)
 		return 0;
 	if (!device_is_named(&file->found.device)) {
-		fault_set(f, FAULT_INPUT, "names no serial, UUID, IMEI or board: say which device it is, with trac "
-			  "review");
+		fault_set(f, FAULT_INPUT, "the file contains no serial number, UUID, IMEI or board "
+					  "number. Specify the device with trac review");
 		return 0;
 	}
 	const struct device_key key = key_of(file->folder, &file->found.device);
@@ -499,7 +504,8 @@ static int take_machine_file(struct machines *m, struct files *l, unsigned at)
 		    || !device_same(&m->at[i].all.device, &file->found.device))
 			continue;
 		if (one) {
-			fault_set(f, FAULT_INPUT, "fits several machines of its folder: it names no serial");
+			fault_set(f, FAULT_INPUT, "the file has no serial number, and matches "
+						  "several machines in its directory");
 			return 0;
 		}
 		one = &m->at[i];
@@ -575,8 +581,9 @@ static struct machine *only_machine(const struct machines *m, const struct files
 		return NULL;
 	if (is_alone(l, file, in_file))
 		return found;
-	fault_set(&file->fault, FAULT_INPUT, "beside the disk %.60s stand files of several machines: say which one has "
-		  "it", file->found.disk[0].serial);
+	fault_set(&file->fault, FAULT_INPUT, "the disk %.60s is in a directory with files of "
+					     "several machines. Specify which machine has it",
+					     file->found.disk[0].serial);
 	return NULL;
 }
 
@@ -601,7 +608,9 @@ static const struct machine *disks_machine(const struct machines *m, const struc
 		const struct machine *one = machine_with(m, file->folder, &file->found.disk[i],
 							 &several, NULL);
 		if (several || (found && one && one != found)) {
-			fault_set(&file->fault, FAULT_INPUT, "its disks are of several machines of the folder");
+			fault_set(&file->fault, FAULT_INPUT,
+				"the disks in this file belong to several machines in its "
+				"directory");
 			return NULL;
 		}
 		found = one ? one : found;
@@ -681,6 +690,6 @@ int machines_find(struct files *l, struct machines *out, struct fault *f)
 	machines_compare(out);
 	free(chosen);
 	free(order);
-	return rc < 0 ? fault_set(f, FAULT_LIMIT, "the files of one machine hold more disks or parts than one machine "
-				  "has, or memory is short") : 0;
+	return rc < 0 ? fault_set(f, FAULT_LIMIT, "the files of one machine list too many disks or "
+						  "parts, or there is not enough memory") : 0;
 }

@@ -44,8 +44,9 @@ static int check_alike(struct client *c, const struct found_device *d, struct fa
 			    && l->ident[i].kind != TRAC__IDENTIFIER_KIND__BOARD_SERIAL;
 	query_clear(&k);
 	return !is_typed ? 0 : fault_set(f, FAULT_INPUT,
-			 "%.60s looks like %.60s, which was typed by hand: accept this, and if both are "
-			 "one device, say so: trac same %.60s %.60s", d->serial, alike, alike,
+			 "%.60s looks like %.60s, which was typed by hand. Accept this item. If "
+			 "they are the same device, then run trac same %.60s %.60s",
+			 d->serial, alike, alike,
 			 d->serial);
 }
 
@@ -65,24 +66,29 @@ static int known_machine_check(const struct import *i, const struct found_device
 	struct view v = { 0 };
 	for (size_t k = 0; k < sizeof sign / sizeof *sign; k++) {
 		if (strcasestr(d->maker, sign[k]) || strcasestr(d->model, sign[k]))
-			return fault_set(f, FAULT_INPUT, "%.60s %.60s is a virtual machine, no device: run the tool "
-					 "on the computer itself, and leave this out", d->maker, d->model);
+			return fault_set(f, FAULT_INPUT,
+				"%.60s %.60s is a virtual machine. Run the tool on the physical "
+				"computer, and dismiss this item", d->maker, d->model);
 	}
 	int rc = known_look(c, named, &v, f);
 	const struct life *l = rc == 0 && d->serial[0] ? life_meant(&v.lives, d->serial) : NULL;
 	const bool is_new = !v.lives.count;
 	/* a mainboard that was replaced has another UUID, and another serial of its own */
 	if (l && life_has_other(l, TRAC__IDENTIFIER_KIND__UUID, d->uuid))
-		rc = fault_set(f, FAULT_INPUT, "%.60s is recorded with another UUID: accept this if its mainboard was "
-			       "replaced; else two machines give one serial, so stick a label on this one, and say "
-			       "label=...", d->serial);
+		rc = fault_set(f, FAULT_INPUT, "%.60s is recorded with another UUID. If its "
+					       "mainboard was replaced, accept this item. "
+					       "Otherwise two machines share a serial number: put "
+					       "a label on this one, and specify label=...",
+					       d->serial);
 	for (unsigned k = 0; rc == 0 && !d->serial[0] && k < v.count; k++) {
 		const Trac__Event *e = v.event[k];
 		const char *model = e->body_case == TRAC__EVENT__BODY_IDENTIFIED
 			? e->identified->model : NULL;
 		if (model && !model_agrees(model, d->model) && names(e, d))
-			rc = fault_set(f, FAULT_INPUT, "a %.60s and a %.60s give %.60s, and neither has a serial: "
-				       "stick a label on the machine, and say label=...", model, d->model,
+			rc = fault_set(f, FAULT_INPUT,
+				"the models %.60s and %.60s both report %.60s, and neither has a "
+				"serial number. Put a label on the machine, and specify label=...",
+				model, d->model,
 				       d->uuid[0] ? d->uuid : d->board_serial);
 	}
 	view_clear(&v);
@@ -93,8 +99,8 @@ static int known_machine_check(const struct import *i, const struct found_device
 	    && value_names_device(c, d->chassis_serial))
 		return fault_set(
 			f, FAULT_INPUT,
-			"its chassis has the serial of %.60s: accept this, and if its "
-			"mainboard was replaced, say that both are one device: trac same %.60s %.60s",
+			"its chassis has the serial number of the device %.60s. Accept this item. "
+			"If its mainboard was replaced, then run trac same %.60s %.60s",
 			d->chassis_serial, d->chassis_serial, *d->serial ? d->serial : d->uuid);
 	return d->serial[0] ? check_alike(c, d, f) : 0;
 }
@@ -382,8 +388,8 @@ static int plugged_ask(struct import *i, const struct machine *m, const struct r
 	struct waiting_item *before = plugged_item(i, disk, &like.hash);
 	device_words(d, host);
 	fault_set(&what, FAULT_INPUT, "disk %.60s %.60s", disk->model, disk->serial);
-	fault_set(&why, FAULT_INPUT, "it hung at a USB port of %s, and is probably none of its disks: leave it "
-		  "out, or accept it if it is built in", host);
+	fault_set(&why, FAULT_INPUT, "this disk was connected to %s by USB, so it is probably "
+				     "external. Dismiss it, or accept it if it is built in", host);
 	if (before && (before->state != ITEM_WAITS || waiting_is_back(before)))
 		return 0;
 	if (before && strcmp(before->why, why.text))

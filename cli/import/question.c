@@ -13,7 +13,7 @@ static void tell_ways_out(const struct context *c)
 {
 	static bool is_told;
 	if (!is_told)
-		said_more(c->out, _("quit leaves, and ? explains a question"));
+		said_more(c->out, _("Type ? for help with a question, or quit to leave."));
 	is_told = true;
 }
 
@@ -38,11 +38,12 @@ int question_ask(const struct context *c, struct question *q, char answer[ANSWER
 			return -1;
 		const enum talk_command command = talk_command(answer);
 		if (command == COMMAND_QUIT && q->item)
-			return fault_set(f, FAULT_USAGE, "nothing was recorded of item %u, which still "
-					 "waits: the same command goes on there", q->item);
+			return fault_set(f, FAULT_USAGE,
+				"item %u was not recorded, and still needs a decision. Run the "
+				"same command to resume", q->item);
 		if (command == COMMAND_QUIT)
-			return fault_set(f, FAULT_USAGE, "nothing was recorded: the same command asks "
-					 "again later");
+			return fault_set(f, FAULT_USAGE,
+				"nothing was recorded. Run the same command to start again");
 		if (command != COMMAND_HELP)
 			return 0;
 		said_print(c->out, "  ", q->help);

@@ -107,7 +107,7 @@ static int list_people(struct context *c, const struct waiting *r, bool all, str
 	char file[REVIEW_FILE_SIZE], what[FAULT_TEXT_MAX], why[FAULT_TEXT_MAX];
 	struct table t;
 	if (!waiting_count(r) && !all) {
-		wrap_format(c->out, _("nothing waits\n"));
+		wrap_format(c->out, _("nothing to review\n"));
 		return 0;
 	}
 	table_start(&t);
@@ -142,8 +142,8 @@ static int list_people(struct context *c, const struct waiting *r, bool all, str
 	for (unsigned i = 0; i < r->count; i++)
 		review_tell_list(c, r, &r->item[i]);
 	if (waiting_count(r))
-		wrap_format(c->out, "\n%s\n", _("To record one: trac review --accept N; to leave it out: trac review "
-						"--dismiss N"));
+		wrap_format(c->out, "\n%s\n", _("To record an item: trac review --accept N\n"
+						"To dismiss an item: trac review --dismiss N"));
 	return 0;
 }
 
@@ -183,13 +183,15 @@ struct waiting_item *review_find_number(struct waiting *r, const char *number, s
 	struct waiting_item *i = *end || !*number || n > UINT_MAX ? NULL
 		: waiting_number(r, (unsigned)n);
 	if (!i)
-		fault_set(f, FAULT_ABSENT, "no item %.20s waits: trac review lists what does", number);
+		fault_set(f, FAULT_ABSENT, "there is no item %.20s to review. Run trac review to "
+					   "list the items", number);
 	return i;
 }
 
 int review_decided(const struct waiting_item *i, struct fault *f)
 {
-	return fault_set(f, FAULT_ABSENT, "item %u is decided already", i->number);
+	return fault_set(f, FAULT_ABSENT, "item %u has already been accepted or dismissed",
+					  i->number);
 }
 
 /* The English word for a reason typed in either language; NULL with a fault: it is none. */
@@ -200,7 +202,7 @@ static const char *reason_typed(const char *typed, struct fault *f)
 		if (word_is(typed, r->word) || word_is(typed, r->french))
 			return r->word;
 	}
-	fault_set(f, FAULT_USAGE, "--reason is one of duplicate, not_ours, test, unusable, other");
+	fault_set(f, FAULT_USAGE, "--reason must be duplicate, not_ours, test, unusable or other");
 	return NULL;
 }
 
@@ -245,8 +247,8 @@ static int dismiss(struct context *c, const struct arguments *a, const char *num
 	if (rc == 0 && !c->quiet && !c->json)
 		wrap_format(c->out, _("dismissed: %s\n"), safe(i->file));
 	if (rc == 0 && !c->quiet && !c->json && is_failure)
-		wrap_format(c->out, _("A failure that the import has recorded for this wipe remains valid until "
-				      "the disk is wiped again.\n"));
+		wrap_format(c->out, _("If this wipe was recorded as failed, that record remains "
+				      "valid until the disk is wiped again.\n"));
 	if (rc == 0 && c->json)
 		rc = json_print(c->out, review_json(i), f);
 	waiting_close(&r);
@@ -289,7 +291,9 @@ static int several_check(const char *word, struct fault *f)
 	unsigned long from, to;
 	for (const char *at = word; *at;) {
 		if (!next_range(&at, &from, &to))
-			return fault_set(f, FAULT_USAGE, "\"%.40s\" names no items: write 2-6 or 2,3,5", word);
+			return fault_set(f, FAULT_USAGE,
+				"\"%.40s\" is not a list of item numbers, such as 2-6 or 2,3,5",
+				word);
 	}
 	return 0;
 }
@@ -324,7 +328,7 @@ static int decide_one(struct several *s, unsigned number, struct fault *f)
 		return 0;
 	}
 	if (rc < 0)
-		return fault_prefix(f, "stopped at item %u, after %u that are done", number, s->done);
+		return fault_prefix(f, "stopped at item %u (items completed: %u)", number, s->done);
 	s->done++;
 	return 0;
 }
@@ -369,7 +373,8 @@ static int review_several(struct context *c, const struct arguments *a, const ch
 		rc = fields_add_words(&said, NULL, s.rest.operand, s.rest.count, f);
 	if (rc == 0 && (device_said(&said) || fields_value(&said, "device")
 			|| fields_value(&said, "medium.serial")))
-		rc = fault_set(f, FAULT_USAGE, "a serial is that of one device: accept each item by itself");
+		rc = fault_set(f, FAULT_USAGE, "a serial number applies to only one device. Accept "
+					       "each item separately");
 	fields_clear(&said);
 	if (rc < 0)
 		return -1;
@@ -380,7 +385,8 @@ static int review_several(struct context *c, const struct arguments *a, const ch
 		rc = decide_word(&s, a->operand[k], f);
 	waiting_close(&s.before);
 	if (rc == 0 && s.left)
-		rc = fault_set(f, FAULT_USAGE, "recorded: %u; still waiting, until somebody knows more: %u",
+		rc = fault_set(f, FAULT_USAGE, "items recorded: %u; items that still need an "
+					       "answer: %u",
 			       s.done, s.left);
 	return rc;
 }
@@ -402,7 +408,9 @@ void review_tell_list(const struct context *c, const struct waiting *r,
 		return;
 	review_file(r, i, name);
 	/* the command has a line of its own: it is copied, and must not be wrapped */
-	wrap_format(c->out, _("\nTo record the list %s, type this, and answer its questions:\n"),
+	wrap_format(c->out, _("\n"
+			      "To record the list %s, run this command and answer its "
+			      "questions:\n"),
 		    safe(name));
 	buffer_init(&path, 4 * PATH_MAX);
 	text_word(&path, i->file);
@@ -414,11 +422,12 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 {
 	bool takes = given(a, "accept") != NULL, drops = given(a, "dismiss") != NULL;
 	if (takes && drops)
-		return fault_set(f, FAULT_USAGE, "--accept and --dismiss: choose one");
+		return fault_set(f, FAULT_USAGE, "--accept and --dismiss cannot be used together");
 	const bool says = a->count > (drops ? review_numbers(a) : 0);
 	if ((says || given(a, "date")) && !takes)
-		return fault_set(f, FAULT_USAGE, says ? "FIELD=VALUE belongs to --accept N"
-				 : FAULT_WORDS("--date belongs to --accept N"));
+		return fault_set(f, FAULT_USAGE, says ? "FIELD=VALUE can be used only with "
+							"--accept N"
+				 : FAULT_WORDS("--date can be used only with --accept N"));
 	if (takes)
 		return review_several(c, a, given(a, "accept"), review_accept, f);
 	return drops ? review_several(c, a, given(a, "dismiss"), dismiss, f)
@@ -427,31 +436,35 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 
 static const struct option_row option[] = {
 	{ "accept", 0, "N", false,
-	  N_("record item N, or several, 2-6 or 2,3,5, with what FIELD=VALUE says of each") },
+	  N_("record item N, or several (2-6 or 2,3,5), adding any FIELD=VALUE to each") },
 	{ "dismiss", 0, "N", false,
-	  N_("decide that item N, or several, 2-6 or 2,3,5, are not recorded") },
+	  N_("dismiss item N, or several (2-6 or 2,3,5), without recording") },
 	{ "date", 0, "DATE", false,
-	  N_("when it was, or mtime for the time of the file, if that does not say it") },
+	  N_("date for a file that contains none, or mtime for its modification time") },
 	{ "reason", 0, "WORD", false,
-	  N_("why it is dismissed: duplicate, not_ours, test, unusable or other") },
-	{ "all", 'a', NULL, false, N_("list what was decided, too") },
+	  N_("reason for --dismiss: duplicate, not_ours, test, unusable or other") },
+	{ "all", 'a', NULL, false, N_("also list accepted and dismissed items") },
 	{ NULL, 0, NULL, false, NULL },
 };
 
 const struct verb verb_review = {
 	.name = "review", .operands = "[FIELD=VALUE...]",
-	.summary = N_("list and decide what an import could not"),
-	.manual = N_("Files, and parts of files, that fit no device or leave a doubt wait here; nothing is\n"
-		     "dropped. Examples:\n"
+	.summary = N_("accept or dismiss the items that an import could not record"),
+	.manual = N_("An import keeps every file or row that matches no device, or is in doubt, as "
+		     "a numbered\n"
+		     "item. Without options, this command lists the items.\n"
+		     "--accept records the item. In a terminal, you are asked for any missing "
+		     "values. You can\n"
+		     "also specify them as FIELD=VALUE, which overrides the values in a row of a "
+		     "list.\n"
+		     "device= accepts any identifier of a known device. A wipe is recorded for the "
+		     "device that\n"
+		     "contains the disk, if that device is known.\n"
+		     "Examples:\n"
 		     "  trac review --accept 3 serial=5CD1234XYZ maker=HP\n"
 		     "  trac review --accept 3 device=5CD1234XYZ\n"
 		     "  trac review --accept 4 kind=data_erased serial=5CD1234XYZ maker=HP ...\n"
-		     "  trac review --dismiss 5 --reason duplicate\n"
-		     "In a terminal, what is missing is asked: accepting needs no more than the number.\n"
-		     "Accepting records what the file says, of the device and with the fields that are\n"
-		     "given; an erasure of a disk is of the device that has it, if one is known. The row of a\n"
-		     "list has what the list says; what is given replaces it. device= takes what names a\n"
-		     "device that is known, as it is scanned."),
+		     "  trac review --dismiss 5 --reason duplicate"),
 	.json = "{\"items\": [ITEM], \"waiting\": N, \"inbox\": the benches of trac inbox};\n"
 		"with --accept and --dismiss: ITEM, one after the other for several\n"
 		"ITEM: {\"number\": N, \"state\": \"waits\", \"accepted\" or \"dismissed\", \"file\",\n"

@@ -155,8 +155,8 @@ static int wait(struct waiting *r, const struct waiting_item *item, const char *
 	like.kept = like.hash;
 	snprintf(what, sizeof what, "%.40s %.50s", item->what, serial);
 	if (is_one)
-		fault_set(&why, FAULT_INPUT, "the same cell names this device, too: accept it, or dismiss it if there "
-			  "is no other");
+		fault_set(&why, FAULT_INPUT, "this serial number shared a cell with another one. "
+					     "Accept it if it is a second device, or dismiss it");
 	else
 		fault_set(&why, FAULT_INPUT, cell_several, serial);
 	like.what = what;
@@ -207,10 +207,12 @@ static int check_wipe(const struct acceptance *a, struct fault *f)
 	if (!e)
 		return 0;
 	if (wipe_found_blank(e))
-		return fault_set(f, FAULT_INPUT, "method \"%s\" only reads: dismiss it", e->method);
+		return fault_set(f, FAULT_INPUT, "the method \"%s\" only reads the disk and does "
+						 "not wipe it. Dismiss this item", e->method);
 	if (e->by_hand)
-		return fault_set(f, FAULT_USAGE, "the file does not say enough of this erasure: record it with trac "
-				 "scan, then leave it out: trac review --dismiss %u",
+		return fault_set(f, FAULT_USAGE, "the file lacks details of this wipe. Record the "
+						 "wipe with trac scan, then run trac review "
+						 "--dismiss %u",
 				 a->item->number);
 	/* all values are checked, because the last one counts if a field is given twice */
 	bool says_success = false;
@@ -222,7 +224,7 @@ static int check_wipe(const struct acceptance *a, struct fault *f)
 	if (e->result && e->result != TRAC__OUTCOME__SUCCESS && says_success) {
 		erasure_doubt(e, f);
 		f->code = FAULT_REFUSED;
-		return fault_prefix(f, "the log says no success");
+		return fault_prefix(f, "the log does not report a successful wipe");
 	}
 	return 0;
 }
@@ -277,7 +279,8 @@ static int wipe_fields(const struct acceptance *a, struct fields *l, struct faul
 	if (device_said(&a->said))
 		return 0;
 	if (a->asked.count > 1)
-		return fault_set(f, FAULT_INPUT, "the disk %s is in %u devices: say which one",
+		return fault_set(f, FAULT_INPUT, "the disk %s is recorded in %u devices. Specify "
+						 "which one has it",
 				 medium.serial, a->asked.count);
 	return add_unsaid(l, &a->asked.identity, &a->said, f);
 }
@@ -306,18 +309,20 @@ static int machine_fields(const struct acceptance *a, struct fields *l, struct f
 		return 0;
 	if (a->file.format == REPORT_ERASE_TEXT)
 		return fault_set(f, FAULT_USAGE,
-				 "the file does not say which disk was wiped: record the wipe with trac scan, then "
-				 "leave the file out");
+				 "the file does not identify the wiped disk. Record the wipe with "
+				 "trac scan, then dismiss the file");
 	/* a list that has moved is no unknown file, nor is a report that is damaged */
 	const bool is_empty = !a->file.good || (!found->has_device && !found->disk_count);
 	if (is_empty && !strcmp(a->item->format, report_name(REPORT_UNKNOWN)))
-		return fault_set(f, FAULT_USAGE, "no device can be read in this file: leave it out with trac review "
-				 "--dismiss %u; if it certifies a wipe, trac review --accept %u kind=data_erased asks "
-				 "what it says", a->item->number, a->item->number);
+		return fault_set(f, FAULT_USAGE, "this file describes no device. Dismiss it with "
+						 "trac review --dismiss %u. If it certifies a "
+						 "wipe, run trac review --accept %u "
+						 "kind=data_erased and enter the details",
+						 a->item->number, a->item->number);
 	if (is_empty)
 		return fault_set(f, FAULT_USAGE,
-				 "the file says nothing that could be recorded: say it, kind=... and its "
-				 "fields, or dismiss it");
+				 "the file contains nothing that can be recorded. Specify kind=... "
+				 "and its fields, or dismiss the file");
 	if (!device_said(&a->said) && device_fields(&found->device, l, f) < 0)
 		return -1;
 	return identified_fields(found, l, f);
@@ -332,7 +337,8 @@ static int say_date(struct acceptance *a, const char *date, struct fault *f)
 	if (strcmp(date, "mtime"))
 		return fields_add(&a->said, "date", date, f);
 	if (!a->file.mtime_ms)
-		return fault_set(f, FAULT_INPUT, "%s is gone or changed, and its time with it: say the date",
+		return fault_set(f, FAULT_INPUT, "%s was removed or changed, so its modification "
+						 "time is unknown. Specify the date",
 				 a->item->file);
 	civil_format(a->file.mtime_ms, clock_zone(a->file.mtime_ms), time);
 	return fields_add(&a->said, "date", time, f);
@@ -476,8 +482,8 @@ static int accept_one(struct acceptance *a, struct waiting_item *item, const str
 	const char *date = given(args, "date");
 	if (review_is_list(item)) {
 		review_tell_list(a->i->c, &a->i->review, item);
-		return fault_set(f, FAULT_USAGE, "item %u is a whole list, which trac import records: nothing was "
-				 "recorded", item->number);
+		return fault_set(f, FAULT_USAGE, "nothing was recorded, because item %u is a whole "
+						 "list. Record it with trac import", item->number);
 	}
 	int rc = fields_add_words(&a->said, review_kind(item), args->operand, args->count, f);
 	const char *serial = fields_value(&a->said, "serial");
@@ -489,7 +495,8 @@ static int accept_one(struct acceptance *a, struct waiting_item *item, const str
 		const struct field *one = &a->said.at[k];
 		if (!strcmp(one->name, "serial") && strcmp(one->value, serial))
 			rc = fault_set(f, FAULT_INPUT,
-				       "%1s is given twice, as \"%s\" and \"%s\": leave one out",
+				       "%1s is given twice, as \"%s\" and \"%s\". Remove one of "
+				       "them",
 				       "serial", quote_text(serial).text,
 				       quote_text(one->value).text);
 	}
@@ -536,14 +543,15 @@ static int accept_tell(const struct acceptance *a, struct fault *f)
 	if (a->wipe && device)
 		wrap_format(c->out, _("  in the device %s\n"), safe(device));
 	if (a->i->taken_up)
-		wrap_format(c->out, _("of these, wipes that had waited for this inventory: %s\n"),
+		wrap_format(c->out, _("including wipes that were waiting for this inventory: %s\n"),
 			    number_text(a->i->taken_up, c->french, n));
 	for (unsigned k = 0; k < r->count; k++) {
 		const struct waiting_item *i = &r->item[k];
 		if (i->number > a->last)
-			wrap_format(c->out, _("  the same cell names %s, which still waits. This records it, too, or "
-					      "says that there is no other:\n"
-					      "    trac review --accept %u\n    trac review --dismiss %u\n"),
+			wrap_format(c->out, _("  The same cell also contains %s. Accept it if it "
+					      "is a second device, or dismiss it:\n"
+					      "    trac review --accept %u\n"
+					      "    trac review --dismiss %u\n"),
 				    safe(i->what), i->number, i->number);
 	}
 	return 0;

@@ -115,7 +115,8 @@ bool review_can_ask(const struct context *c)
 static int leave(struct acceptance *a, struct fault *f)
 {
 	a->is_left = true;
-	return fault_set(f, FAULT_USAGE, "nothing was recorded: item %u still waits", a->item->number);
+	return fault_set(f, FAULT_USAGE, "nothing was recorded: item %u still needs a decision",
+					 a->item->number);
 }
 
 /* Names the item above its first question: several are asked about one after the other. */
@@ -145,11 +146,12 @@ static int ask_disk(struct acceptance *a, const struct talk_step *s, struct faul
 	const struct context *c = a->i->c;
 	const struct report_disk *m = a->disk;
 	char above[400], line[300], answer[ANSWER_MAX], size[NUMBER_TEXT];
-	struct question q = question_of(a, s, _("Enter: nobody knows it"), line);
+	struct question q = question_of(a, s, _("Enter: not known"), line);
 	if (m->serial[0] || m->wwn[0] || fields_value(&a->said, "medium.serial"))
 		return 0;
-	snprintf(above, sizeof above, _("The log names no serial for the disk %s (%s, %s): its wipe stays unproved, "
-					"whatever is said now.\n"), safe(m->name),
+	snprintf(above, sizeof above, _("The log has no serial number for the disk %s (%s, %s), so "
+					"its wipe remains unproved whatever you answer.\n"),
+				      safe(m->name),
 		 m->model[0] ? m->model : "?", size_text(m->capacity_bytes, c->french, size));
 	q.above = above;
 	name_item(a);
@@ -212,7 +214,7 @@ static int ask_device(struct acceptance *a, const struct talk_step *s, struct fa
 	if (likely)
 		snprintf(by, sizeof by, _("1: %s, "), safe(likely));
 	snprintf(by + strlen(by), sizeof by - strlen(by), "%s", is_free
-		 ? _("0: none has it, Enter: not known yet") : _("Enter: not known yet"));
+		 ? _("0: loose disk, Enter: not known yet") : _("Enter: not known yet"));
 	struct question q = question_of(a, s, by, line);
 	const struct report *found = &a->file.found;
 	const bool is_known = a->wipe ? a->asked.count == 1 && !is_open
@@ -243,8 +245,8 @@ int review_ask_other(struct acceptance *a, struct fault *f)
 	char answer[ANSWER_MAX];
 	struct question q = {
 		.ask = _("Is it the same device, or another one? 1: the same, 2: another, Enter: not known yet: "),
-		.help = _("Makers give one serial to several screens. Another device is recorded by its inventory "
-			  "number alone."),
+		.help = _("Some makers give the same serial number to several screens. If this is "
+			  "another device, it is recorded under its inventory number only."),
 		.item = a->item->number,
 	};
 	if (!review_may_be_other(a->item) || fields_value(&a->said, "serial") || a->is_other
@@ -257,7 +259,7 @@ int review_ask_other(struct acceptance *a, struct fault *f)
 		a->is_other = !strcmp(answer, "2");
 		if (a->is_other || !strcmp(answer, "1"))
 			return 0;
-		fault_set(f, FAULT_INPUT, "answer with a number of the list, from 1 to %d", 2);
+		fault_set(f, FAULT_INPUT, "answer with a number from 1 to %d", 2);
 		question_refuse(a->i->c, f);
 	}
 	return -1;
@@ -307,8 +309,8 @@ static int ask_date(struct acceptance *a, const struct talk_step *s, struct faul
 	    || fields_value(&a->said, "kind"))
 		return 0;
 	time_text(a->file.mtime_ms, zone, c->french, day);
-	snprintf(by, sizeof by, before ? _("Enter: %.40s, as for the one before")
-		 : a->file.mtime_ms ? _("Enter: %s, the time of the file")
+	snprintf(by, sizeof by, before ? _("Enter: %.40s, as for the previous item")
+		 : a->file.mtime_ms ? _("Enter: %s, the file's modification time")
 		 : _("Enter: not known yet"), before ? safe(before) : day);
 	struct question q = question_of(a, s, by, line);
 	name_item(a);
@@ -473,7 +475,7 @@ bool review_ask_again(struct acceptance *a, const struct kind *k, struct fault *
 		s.ask = field_label(name, c->french);
 	}
 	const char *before = strcmp(name, "date") ? NULL : day_before(a);
-	snprintf(by, sizeof by, before ? _("Enter: %.40s, as for the one before")
+	snprintf(by, sizeof by, before ? _("Enter: %.40s, as for the previous item")
 		 : _("Enter: not known yet"), before ? safe(before) : "");
 	struct question q = question_of(a, &s, by, line);
 	name_item(a);
@@ -496,9 +498,9 @@ const char *review_ask_reason(struct context *c, const struct waiting *r,
 {
 	char name[REVIEW_NAME_SIZE], answer[ANSWER_MAX], above[400] = "";
 	struct question q = {
-		.above = above, .ask = _("Why is it left out? "), .item = i->number,
-		.help = _("It is not recorded, and does not wait any more. The reason is kept, so that it can be "
-			  "counted."),
+		.above = above, .ask = _("Why do you dismiss it? "), .item = i->number,
+		.help = _("A dismissed item is not recorded, and leaves the review list. The "
+			  "reason is kept for statistics."),
 	};
 	for (unsigned k = 0; k < REVIEW_REASONS; k++)
 		snprintf(above + strlen(above), sizeof above - strlen(above), "%u %s\n", k + 1,
@@ -509,7 +511,7 @@ const char *review_ask_reason(struct context *c, const struct waiting *r,
 		const unsigned number = (unsigned)(answer[0] - '1');
 		if (number < REVIEW_REASONS && !answer[1])
 			return review_reason[number].word;
-		fault_set(f, FAULT_INPUT, "answer with a number of the list, from 1 to %d", REVIEW_REASONS);
+		fault_set(f, FAULT_INPUT, "answer with a number from 1 to %d", REVIEW_REASONS);
 		question_refuse(c, f);
 	}
 	return NULL;

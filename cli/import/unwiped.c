@@ -85,7 +85,7 @@ void unwiped_print(const struct import *i)
 		if (device && (!k || strcmp(device, above)))
 			fprintf(i->c->out, _("%s is NOT ERASED:\n"), safe(device));
 		else if (!device && (!k || *above))
-			fprintf(i->c->out, "%s\n", _("NOT ERASED, and in no known device:"));
+			fprintf(i->c->out, "%s\n", _("NOT ERASED, and not in any known device:"));
 		above = device ? device : "";
 		wrap_format(
 			i->c->out,

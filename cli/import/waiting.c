@@ -168,8 +168,8 @@ static int lock_out_others(struct waiting *r, struct fault *f)
 	if (r->lock < 0)
 		return fault_set(f, FAULT_IO, "%s: cannot be opened: %s", folder, strerror(errno));
 	if (flock(r->lock, LOCK_EX | LOCK_NB) < 0)
-		return fault_set(f, FAULT_BUSY, "%s: another import or review is at work: wait for its "
-				 "end", folder);
+		return fault_set(f, FAULT_BUSY, "%s: another import or review is running. Wait "
+						"until it has finished", folder);
 	return 0;
 }
 

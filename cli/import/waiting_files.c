@@ -64,7 +64,8 @@ int waiting_file_open(struct import *i, const struct waiting_item *item, struct 
 		file->attached = true;
 		rc = attach_read(&i->batch.client, item->kept.b, &b, f);
 		if (rc < 0)
-			fault_prefix(f, "%s is gone or changed: import it again from where it is",
+			fault_prefix(f, "%s was removed or changed. Import it again from its "
+					"current location",
 				     item->file);
 	}
 	if (rc == 0) {

@@ -233,8 +233,9 @@ int shared_check(const struct import *i, const struct report_disk *disk, struct 
 	if (known)
 		return medium_clash(&known->one, &known->other, f);
 	return !found_is_volume(disk->model) ? 0
-		: fault_set(f, FAULT_INPUT, "%.60s is what a controller makes of disks, and %s is no serial of theirs: "
-			    "say the serial on the label of each disk", disk->model, disk->serial);
+		: fault_set(f, FAULT_INPUT, "%.60s is a volume of a disk controller, so %s is not "
+					    "the serial number of a disk. Specify the one on the "
+					    "label of each disk", disk->model, disk->serial);
 }
 
 /* --- the answer --- */
@@ -270,7 +271,8 @@ static int whose_find(struct import *i, struct import_file *file, const struct r
 	bool several;
 	const struct machine *m = machine_with(&i->machines, file->folder, disk, &several, &known);
 	if (several)
-		return fault_set(f, FAULT_INPUT, "several machines of the folder have the disk %s",
+		return fault_set(f, FAULT_INPUT, "several machines in this directory list the disk "
+						 "%s",
 				 disk->serial);
 	if (m && m->clash.text[0])
 		return fault_take(f, m->clash.code, m->clash.text, m->clash.parts);
@@ -286,7 +288,8 @@ static int whose_find(struct import *i, struct import_file *file, const struct r
 		return device_fields(&m->all.device, &out->device, f);
 	}
 	if (asked->count > 1)
-		return fault_set(f, FAULT_INPUT, "the disk %s is in %u devices: say which one",
+		return fault_set(f, FAULT_INPUT, "the disk %s is recorded in %u devices. Specify "
+						 "which one has it",
 				 disk->serial, asked->count);
 	if (asked->count && !asked->is_assumed) {
 		out->disk.type = asked->medium_type ? asked->medium_type : disk->type;
@@ -302,8 +305,8 @@ static int whose_find(struct import *i, struct import_file *file, const struct r
 	device_words(own, host);
 	if (!*host)
 		return fault_set(f, FAULT_INPUT,
-				 "nobody knows which device has the disk %s: import an inventory of it, "
-				 "or say it", name);
+				 "the disk %s is not in any known device. Import an inventory of "
+				 "its device, or specify the device", name);
 	if (!disk->by_usb && !disk->removable && has_room(&file->found))
 		memcpy(file->likely, own->serial, sizeof file->likely);
 	return fault_set(f, FAULT_INPUT, wiped_elsewhere, host, name);
@@ -384,8 +387,10 @@ static int add_known(const struct import *i, const char *code, const char *likel
 		rc = life_fields(meant, out, f);
 	else if (rc == 0)
 		rc = fault_set(f, FAULT_ABSENT, count
-			? "several devices are known by %.60s: scan another label of it"
-			: FAULT_WORDS("no device is known by %.60s: receive it first, or say its serial and maker"),
+			? "several devices have the identifier %.60s. Scan another label of the "
+			  "device"
+			: FAULT_WORDS("no known device has the identifier %.60s. Record its "
+				      "reception first, or specify its serial number and maker"),
 			safe(code));
 	query_clear(&k);
 	return rc;

@@ -342,8 +342,9 @@ static bool is_no_disk(const char *home, struct talk *s, const char *disk, struc
 	if (!*other)
 		return false;
 	snprintf(s->doubted, sizeof s->doubted, "%s", disk);
-	write_format(out, _("%s is in %s, by what is recorded: read the number of the disk again. If it "
-			    "was moved, give the same once more.\n"), safe(disk), safe(other));
+	write_format(out, _("Disk %s is recorded in %s. Check the serial number of the disk. If "
+			    "the disk was moved, enter the same number again.\n"),
+			  safe(disk), safe(other));
 	return true;
 }
 
@@ -376,7 +377,8 @@ static bool is_taken(const char *home, const struct talk *s, const char *donor, 
 	}
 	query_clear(&k);
 	if (has)
-		write_format(out, _("%s is on another device already: read the sticker again.\n"), safe(tag));
+		write_format(out, _("%s already belongs to another device. Check the sticker.\n"),
+				  safe(tag));
 	return has;
 }
 
@@ -459,7 +461,8 @@ int act_open(struct act *a, const struct act_by *by, char *const *typed, unsigne
 	*a = (struct act){ .by = *by };
 	buffer_init(&a->said, TALK_TEXT_MAX);
 	if (count > LOOKUP_LIST_MAX)
-		return fault_set(f, FAULT_LIMIT, "at most %d devices are looked at together: do it in parts",
+		return fault_set(f, FAULT_LIMIT, "at most %d devices can be handled at once. Split "
+						 "them into smaller groups",
 				 LOOKUP_LIST_MAX);
 	char **list = calloc(count + 1, sizeof *list);
 	a->device = calloc(count + 1, sizeof *a->device);
@@ -681,7 +684,8 @@ static int make_event(struct act *a, struct talk *s, const struct act_said *said
 		a->said.used = before;
 	fields_clear(&answers);
 	return is_good ? 0
-	       : fault_set(f, FAULT_INPUT, "it is not recorded: an answer is missing, or cannot be");
+	       : fault_set(f, FAULT_INPUT, "nothing was recorded, because an answer is missing or "
+					   "invalid");
 }
 
 /* Whether the events that wait say the same there. */
@@ -910,7 +914,7 @@ static const struct { const char *word, *one, *many; } type[] = {
 	{ "server", ngettext("server", "servers") },
 	{ "network_device", ngettext("network device", "network devices") },
 	{ "console", ngettext("console", "consoles") },
-	{ "disk", ngettext("disk on its own", "disks on their own") },
+	{ "disk", ngettext("loose disk", "loose disks") },
 	{ "", ngettext("other device", "other devices") },
 };
 #define TYPES (sizeof type / sizeof *type)

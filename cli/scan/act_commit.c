@@ -210,7 +210,7 @@ static int ask_indexes(struct client *client, struct span events, struct buffer 
 	unpack_free(r);
 	return has_indexes
 		       ? 0
-		       : fault_set(f, FAULT_PROTOCOL, "tracd does not tell the ids of all events");
+		       : fault_set(f, FAULT_PROTOCOL, "tracd did not return the ids of all events");
 }
 
 int act_commit_recover(const char *home, const struct action_row *row, struct buffer *entries,

@@ -76,7 +76,7 @@ static const struct act_kind row[] = {
 	{ "disk_received", "medium_received", GROUP_ARRIVAL, N_("Receive as a loose disk"),
 	  ngettext("Disk received", "Disks received") },
 	{ "cost", "cost_recorded", GROUP_OTHER, N_("Add a cost"),
-	  ngettext("Cause of a cost", "Cause of a cost") },
+	  ngettext("Cost recorded", "Cost recorded") },
 	{ "locked", "locked", GROUP_WORK, N_("Report a lock"),
 	  ngettext("Found locked", "Found locked") },
 	{ "unlocked", "unlocked", GROUP_WORK, N_("Release the lock"),
@@ -244,7 +244,7 @@ static enum against against_place(const struct talk *s, unsigned tag, struct buf
 		: is_here(s) && !has_left(k->state);
 	if (is_disk || tag == TRAC__EVENT__BODY_RECEIVED
 	    || tag == TRAC__EVENT__BODY_TRANSFER_RECEIVED)
-		return is_again ? say(why, AGAINST_MUCH, _("here already")) : AGAINST_NOTHING;
+		return is_again ? say(why, AGAINST_MUCH, _("already here")) : AGAINST_NOTHING;
 	if (tag == TRAC__EVENT__BODY_RETURNED)
 		return k->state == STATE_DISTRIBUTED ? AGAINST_NOTHING
 		       : say(why, AGAINST_MUCH, _("has not left"));
@@ -252,7 +252,7 @@ static enum against against_place(const struct talk *s, unsigned tag, struct buf
 	    || tag == TRAC__EVENT__BODY_COST_RECORDED)
 		return AGAINST_NOTHING;
 	if (has_left(k->state))
-		return say(why, AGAINST_MUCH, _("has left already"));
+		return say(why, AGAINST_MUCH, _("has already left"));
 	return is_here(s) ? AGAINST_NOTHING : say(why, AGAINST_MUCH, _("not received yet"));
 }
 
@@ -264,18 +264,19 @@ static enum against against_data(const struct talk_known *k, unsigned tag, struc
 			  || tag == TRAC__EVENT__BODY_DISMANTLED;
 	const bool wipes = tag == TRAC__EVENT__BODY_DATA_ERASED, is_doubted = talk_disk_doubts(k);
 	if (tag == TRAC__EVENT__BODY_TRANSFER_SENT && act_holds_data(k))
-		return say(why, AGAINST_LITTLE, _("leaves with its data"));
+		return say(why, AGAINST_LITTLE, _("would leave with its data"));
 	if (ends && act_holds_user_files(k))
-		return say(why, AGAINST_MUCH, _("holds the files of its user: wipe it first"));
+		return say(why, AGAINST_MUCH, _("contains its user's files: wipe it first"));
 	if (wipes && act_holds_user_files(k))
-		return say(why, AGAINST_MUCH, _("holds the files of its user, who expects them back"));
+		return say(why, AGAINST_MUCH, _("contains the files of its user, who expects them "
+						"back"));
 	if (ends && act_holds_data(k))
 		return say(why, AGAINST_MUCH, k->data == DATA_FAILED
-			   ? _("its wipe failed: data are on it") : _("never wiped"));
+			   ? _("wipe failed: data remain on it") : _("never wiped"));
 	if (ends && is_doubted)
 		return say(why, AGAINST_MUCH, _("its wipe is in doubt"));
 	if (wipes && k->data == DATA_ERASED && !is_doubted)
-		return say(why, AGAINST_MUCH, _("wiped already"));
+		return say(why, AGAINST_MUCH, _("already wiped"));
 	if (wipes && (k->data == DATA_NO_MEDIUM || k->data == DATA_DESTROYED))
 		return say(why, AGAINST_MUCH, _("has no disk"));
 	return AGAINST_NOTHING;
@@ -299,7 +300,7 @@ static enum against against_work(const struct talk *s, unsigned tag, struct buff
 		return k->is_ready ? AGAINST_NOTHING
 		       : say(why, AGAINST_LITTLE, _("not declared ready: without warranty"));
 	if (k->is_ready)
-		return say(why, AGAINST_MUCH, _("ready already"));
+		return say(why, AGAINST_MUCH, _("already declared ready"));
 	return talk_lacks(s, reason) || !k->is_tested ? say(why, AGAINST_MUCH, *reason ? reason :
 							    _("not tested"))
 	       : AGAINST_NOTHING;
@@ -312,7 +313,7 @@ static enum against against_reservation(const struct talk_known *known, const st
 		return known->is_reserved ? AGAINST_NOTHING
 		       : say(why, AGAINST_MUCH, _("is not reserved"));
 	if (known->is_reserved)
-		return say(why, AGAINST_MUCH, _("reserved already"));
+		return say(why, AGAINST_MUCH, _("already reserved"));
 	return known->locks ? say(why, AGAINST_MUCH, _("locked: its donor must release it"))
 	       : AGAINST_NOTHING;
 }

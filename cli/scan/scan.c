@@ -223,8 +223,8 @@ static void recall(struct scan *b)
 
 static void say_recorded(struct scan *b, unsigned count)
 {
-	write_format(&b->out, dngettext("trac", "recorded, on disk: %u event\n",
-					"recorded, on disk: %u events\n", count), count);
+	write_format(&b->out, dngettext("trac", "recorded: %u event\n",
+					"recorded: %u events\n", count), count);
 }
 
 /* Takes back what a person chose. */
@@ -237,7 +237,7 @@ static void take_back(struct scan *b)
 		talk_say_fault(&f, &b->out);
 		return;
 	}
-	write_format(&b->out, "%s %s\n", _("Taken back:"), wrong->text);
+	write_format(&b->out, "%s %s\n", _("Undone:"), wrong->text);
 	say_recorded(b, (unsigned)count);
 }
 
@@ -331,11 +331,13 @@ static void open_all(struct scan *b)
 			i++;
 			continue;
 		}
-		write_format(&b->out, _("  stays: %s, %s\n"), safe(s->typed), _("look at it alone"));
+		write_format(&b->out, _("  skipped: %s, %s\n"), safe(s->typed),
+			_("scan it separately"));
 		act_drop(&b->all, i);
 	}
-	write_format(&b->out, dngettext("trac", "What is said now is of %u device.\n",
-					"What is said now is of all %u devices.\n", b->all.count),
+	write_format(&b->out, dngettext("trac", "The next answers apply to %u device.\n",
+					"The next answers apply to all %u devices.\n",
+					b->all.count),
 		     b->all.count);
 	if (!b->all.count)
 		act_close(&b->all);
@@ -354,13 +356,14 @@ static void begin_all(struct scan *b, const struct kind *k, const struct talk_no
 			write_format(&why, "%s", _("is a disk"));
 		else if (act_against(s, act, &why) != AGAINST_MUCH && ++i)
 			continue;
-		write_format(&b->out, _("  stays: %s, %s\n"), safe(s->typed), text_end(&why));
+		write_format(&b->out, _("  skipped: %s, %s\n"), safe(s->typed), text_end(&why));
 		act_drop(&b->all, i);
 	}
 	buffer_clear(&why);
 	struct talk *s = b->all.device;
 	if (!b->all.count) {
-		talk_say_line(&b->out, _("None of them goes along: nothing was noted."));
+		talk_say_line(&b->out, _("This applies to none of the devices, so nothing was "
+					 "recorded."));
 		act_close(&b->all);
 		return;
 	}
@@ -491,7 +494,7 @@ static enum talk_act take_line(struct scan *b, const char *text, size_t size)
 	while (size && strchr(" \t\r", text[size - 1]) && text[size - 1])
 		size--;
 	if (size > TALK_LINE_MAX || !text_is_clean(text, size)) {
-		write_format(&b->out, _("That line is too long or holds control characters.\n"));
+		write_format(&b->out, _("That line is too long or contains control characters.\n"));
 		return TALK_ASK;
 	}
 	snprintf(line, sizeof line, "%.*s", (int)size, text);
@@ -521,7 +524,7 @@ static void open_kept(struct scan *b)
 		scan_kept_read(KEPT_BY_SCAN, b->c->home, &b->talk, b->kept);
 	if (!*b->kept)
 		return;
-	write_format(&b->out, "%s\n", _("Left from the last time, and not recorded yet:"));
+	write_format(&b->out, "%s\n", _("Left over from the last session, and not recorded yet:"));
 	b->talk.want = WANT_RECORD;
 }
 
@@ -543,8 +546,9 @@ static int check_end(const struct scan *b, struct fault *f)
 	const bool is_asked = b->talk.want == WANT_RECORD && !*b->kept;
 	if (b->talk.want != WANT_FIELD && b->talk.want != WANT_MORE && !is_asked)
 		return 0;
-	return fault_set(f, FAULT_USAGE, "the lines ended in the middle of an event of %s: it was "
-			 "not recorded, nor %u that waited", safe(b->talk.typed),
+	return fault_set(f, FAULT_USAGE, "the input ended in the middle of an event for %s. That "
+					 "event was not recorded, nor were the pending events (%u)",
+					 safe(b->talk.typed),
 			 b->talk.pending_count - is_asked);
 }
 
@@ -556,7 +560,8 @@ static void prompt(struct scan *b)
 	else if (*b->person)
 		write_format(&b->out, _("To %s.\n"), safe(b->person));
 	else
-		talk_say_line(&b->out, _("To whom? Type the name before you answer: it stays here."));
+		talk_say_line(&b->out, _("Who receives it? Type the name before you confirm. The "
+					 "name never leaves this workshop."));
 	if (b->all.count && s->want == WANT_RECORD) {
 		write_format(&b->out, "%s ", _("Record:"));
 		act_say_open(&b->all, act_kind_of(s->pending), &b->out);
@@ -638,8 +643,9 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 		rc = talk(b, f);
 	}
 	if (rc == 0 && b->talk.pending_count && !b->talk.is_typed)
-		rc = fault_set(f, FAULT_USAGE, "the lines ended, and %u events that waited were not "
-			       "sent: an empty line sends them", b->talk.pending_count);
+		rc = fault_set(f, FAULT_USAGE, "the input ended, and the pending events (%u) were "
+					       "not recorded. End the input with an empty line to "
+					       "record them", b->talk.pending_count);
 	talk_clear(&b->talk);
 	fields_clear(&b->always);
 	batch_close(&b->batch);
@@ -649,19 +655,28 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 }
 
 static const struct option_row option[] = {
-	{ "lot", 'l', "LOT", false, N_("of all that is recorded") },
-	{ "operator", 'o', "ROLE", false, N_("a role, never a name") },
-	{ "agreement", 0, "CODE", false, N_("the convention it falls under") },
-	{ "commune", 0, "INSEE", false, N_("of the place, when it is not the node's") },
+	{ "lot", 'l', "LOT", false, N_("add this lot to every event") },
+	{ "operator", 'o', "ROLE", false, N_("role of the person who does the work, never their "
+					     "name") },
+	{ "agreement", 0, "CODE", false, N_("the agreement (convention) that the events fall "
+					    "under") },
+	{ "commune", 0, "INSEE", false, N_("INSEE code of the place of work, if it is not this "
+					   "node's commune") },
 	{ NULL, 0, NULL, false, NULL },
 };
 
 const struct verb verb_scan = {
 	.name = "scan", .operands = "",
-	.summary = N_("record at the bench, by keyboard and bar code scanner"),
-	.manual = N_("Asks for an identifier, what happened, and the few fields that it needs; most\n"
-		     "have a default. What is known of the device is shown at once. At the end it says what will\n"
-		     "be recorded, and only yes records it, at once: a scan never does. ? explains the rest.\n"
-		     "It may be fed by a pipe: then events wait, and an empty line sends them."),
+	.summary = N_("record events interactively, with a keyboard or a bar code scanner"),
+	.manual = N_("Asks for the identifier of a device and shows what is known about it. Then "
+		     "asks what\n"
+		     "happened, and a few details, most of which have a default. Nothing is "
+		     "recorded until you\n"
+		     "confirm with yes; a scan alone never records anything. Type ? for help at "
+		     "any question.\n"
+		     "When the input is a pipe, events stay pending until an empty line records "
+		     "them.\n"
+		     "Example:\n"
+		     "  trac scan --lot MAIRIE-7"),
 	.option = option, .run = run,
 };

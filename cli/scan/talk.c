@@ -45,9 +45,9 @@ void talk_clear(struct talk *s)
  * that is known. */
 static void leave_device(struct talk *s, struct buffer *out)
 {
-	write_format(out, s->is_many ? _("Nothing was noted.\n")
-		     : s->known.is_new ? _("Nothing was noted for %s.\n")
-		     : _("Nothing more was noted for %s.\n"), safe(s->typed));
+	write_format(out, s->is_many ? _("Nothing was recorded.\n")
+		     : s->known.is_new ? _("Nothing was recorded for %s.\n")
+		     : _("Nothing more was recorded for %s.\n"), safe(s->typed));
 	s->at_hand[0] = '\0';
 	talk_drop_device(s);
 }
@@ -136,7 +136,8 @@ enum talk_act talk_identifier(struct talk *s, const char *typed, struct buffer *
 	const char *why = is_field ? _("First scan a device.") : NULL;
 	s->named = NULL;
 	if (line != typed)
-		write_format(out, _("The scanner types for another keyboard: this is %s.\n"), safe(line));
+		write_format(out, _("The scanner is set to another keyboard layout. The code was "
+				    "read as %s.\n"), safe(line));
 	s->typed_kind[0] = '\0';
 	if (equals && equals > line && (size_t)(equals - line) < sizeof s->typed_kind) {
 		snprintf(s->typed_kind, sizeof s->typed_kind, "%.*s", (int)(equals - line), line);
@@ -153,11 +154,11 @@ enum talk_act talk_identifier(struct talk *s, const char *typed, struct buffer *
 	if (!why && (label_typed(line, s->typed) == TYPED_WRONG
 		     || (strlen(s->typed) == LABEL_SHOWN_SIZE && s->typed[4] == '-'
 			 && s->typed[9] == '-' && !label_read(s->typed, label))))
-		why = _("The check character does not agree: read it again.");
+		why = _("The check character is wrong. Scan or type the code again.");
 	if (!why) {
 		ident_query(s->typed, s->query);
-		why = !*s->query ? _("That is no identifier.") : s->pending_count == TALK_PENDING_MAX
-			? _("Too many events wait: press Enter to record them.") : NULL;
+		why = !*s->query ? _("That is not an identifier.") : s->pending_count == TALK_PENDING_MAX
+			? _("Too many events are pending. Press Enter to record them.") : NULL;
 	}
 	if (why)
 		talk_say_line(out, why);
@@ -182,8 +183,8 @@ static int check_owner(const struct talk *s, const char *line, struct fault *f)
 		return talk_refuse_number(s->owner, line, f);
 	const bool is_serials = strpbrk(line, "0123456789") && ident_is_several(line);
 	if (letters < 2 || is_serials || value_yes("", line, &yes, &ignored) == 0)
-		return fault_set(f, FAULT_INPUT, "\"%s\" is no maker: type its name, such as HP, or - "
-				 "if you do not know it", line);
+		return fault_set(f, FAULT_INPUT, "\"%s\" is not a maker. Type a name such as HP, "
+						 "or - if you do not know it", line);
 	return 0;
 }
 
@@ -193,7 +194,7 @@ int talk_owner(struct talk *s, const char *line, bool skip, struct fault *f)
 	const char *by = talk_recall(s, s->owner);
 	const bool is_same = talk_command(line) == COMMAND_SAME;
 	if (is_same && !by && s->is_typed)
-		return fault_set(f, FAULT_INPUT, "Nothing was noted before this.");
+		return fault_set(f, FAULT_INPUT, "There is no previous answer to repeat.");
 	if (is_same || (!*line && !talk_is_by_person(s)))
 		line = by ? by : "";
 	else if (read_name(line, name) && !strcmp(name, s->owner))
@@ -305,9 +306,11 @@ static void say_alike(struct talk *s, struct buffer *out)
 {
 	char *alike = s->known.alike;
 	if (*s->known.inside) {
-		write_format(out, *alike ? _("CAREFUL: %s is a part of %s, which is known here.\n")
-			     : _("CAREFUL: %s is a part of several that are known here: %s. If you mean "
-				 "one of them, type all of it.\n"), safe(s->typed), s->known.inside);
+		write_format(out, *alike ? _("CAREFUL: %s is only part of the known identifier "
+					     "%s.\n")
+			     : _("CAREFUL: %s is part of several known identifiers: %s. If you "
+				 "mean one of them, type it in full.\n"),
+			       safe(s->typed), s->known.inside);
 		return;
 	}
 	for (unsigned i = 0; i < s->pending_count && !*alike; i++) {
@@ -315,7 +318,8 @@ static void say_alike(struct talk *s, struct buffer *out)
 		snprintf(alike, sizeof s->known.alike, "%s", found ? found : "");
 	}
 	if (*alike)
-		write_format(out, _("CAREFUL: %s looks the same, and is known here.\n"), safe(alike));
+		write_format(out, _("CAREFUL: a known device has the similar identifier %s.\n"),
+				  safe(alike));
 }
 
 /* Whether the typed text cannot be a serial: "inconnu", or 1,23457E+12 of a spreadsheet. */
@@ -390,11 +394,11 @@ static bool is_by_habit(const struct talk *s)
 void talk_prompt_thing(const struct talk *s, struct buffer *out)
 {
 	write_format(out, "  ");
-	talk_say_choice(1, _("disk by itself"), out);
+	talk_say_choice(1, _("loose disk"), out);
 	talk_say_choice(2, _("computer or other device"), out);
 	write_format(out, "\n%s", _("What is it?"));
 	if (is_by_habit(s))
-		write_format(out, _(" (Enter: %s)"), _("disk by itself"));
+		write_format(out, _(" (Enter: %s)"), _("loose disk"));
 	write_format(out, "%s", is_by_habit(s) ? _(": ") : " ");
 }
 
@@ -430,9 +434,10 @@ void talk_prompt_disk(const struct talk *s, struct buffer *out)
 		talk_say_choice(i + 1, s->french ? k->label_fr : k->label, out);
 	}
 	if (s->known.is_part)
-		talk_say_choice(DISK_KINDS + 1, _("take back a mistake"), out);
+		talk_say_choice(DISK_KINDS + 1, _("undo a mistake"), out);
 	write_format(out, "\n%s", s->last_kind && talk_is_of_disk(s->last_kind)
-		     ? _("What happened to this disk? (Enter: nothing; =: all as for the one before): ")
+		     ? _("What happened to this disk? (Enter: nothing; =: same as the previous "
+			 "disk): ")
 		     : _("What happened to this disk? (Enter: nothing): "));
 }
 
@@ -466,14 +471,16 @@ void talk_looked(struct talk *s, struct talk_known *known, struct buffer *out)
 	*known = (struct talk_known){ 0 };
 	write_format(out, "%s", s->known.summary);
 	if (s->known.candidates > 1) {
-		why = _("More than one device answers to it: give another identifier.");
+		why = _("Several devices have this identifier. Enter another identifier of the "
+			"device.");
 	} else if (s->known.is_loose && talk_is_by_person(s)) {
 		s->want = WANT_DISK;
 		return;
 	} else if (s->known.is_part) {
 		why = *s->known.summary && !s->known.is_loose
 		      ? _("This is a part of the device above: scan the device itself.")
-		      : _("This is a part, such as a disk, and no device is known to have it: scan a device.");
+		      : _("This is a part, such as a disk, that is not in any known device. Scan a "
+			  "device instead.");
 	}
 	if (why) {
 		talk_say_line(out, why);
@@ -483,14 +490,14 @@ void talk_looked(struct talk *s, struct talk_known *known, struct buffer *out)
 	const bool waits = known_from_pending(s);
 	struct fault refusal;
 	if (waits)
-		talk_say_line(out, _("Something about it waits already."));
+		talk_say_line(out, _("An event is already pending for this device."));
 	if (s->known.candidates || waits) {
 		talk_say_broken(s, out);
 		talk_say_doubt(s, out);
 		talk_kind_propose(s);
 	} else if (is_nothing(s)) {
-		write_format(out, _("\"%s\" identifies nothing: give another identifier, or a label of "
-				    "your own.\n"), safe(s->typed));
+		write_format(out, _("\"%s\" is not a usable identifier. Enter another one, or use "
+				    "a label of your own.\n"), safe(s->typed));
 		talk_drop_device(s);
 	} else if (!strcmp(guess_kind(s), "serial")
 		   && (fields_check_new_serial("serial", s->typed, &refusal) < 0
@@ -499,7 +506,8 @@ void talk_looked(struct talk *s, struct talk_known *known, struct buffer *out)
 		talk_drop_device(s);
 	} else {
 		/* a page has a button for a wrong scan */
-		talk_say_line(out, s->is_form ? _("New here.") : _("New here. (< if that was a wrong scan)"));
+		talk_say_line(out, s->is_form ? _("New here.")
+			: _("New here. (Type < if you scanned the wrong code.)"));
 		say_alike(s, out);
 		name_new(s);
 	}
@@ -555,7 +563,7 @@ static bool is_same_device(const struct talk *s, const char *line)
 
 static void say_same_device(struct buffer *out)
 {
-	talk_say_line(out, _("The same device once more: it waits for an answer."));
+	talk_say_line(out, _("This device is already selected. Answer the question first."));
 }
 
 static void step_back(struct talk *s, const struct talk_now *now, struct buffer *out)
@@ -635,12 +643,13 @@ static void line_kind(struct talk *s, const char *line, enum talk_command comman
 	else if (k)
 		talk_kind_begin(s, k, now, out);
 	else if (!*line)
-		talk_say_line(out, _("Nothing is proposed here: say by its number or name what happened, or < "
-				     "if you only looked."));
+		talk_say_line(out, _("There is no default. Type the number or name of what "
+				     "happened, or < to record nothing."));
 	else if (is_same_device(s, line))
 		say_same_device(out);
 	else if (!talk_ask_kind(line, s->french, out))
-		write_format(out, _("\"%s\" is not in the list: give a number or a name, or 0 for more.\n"),
+		write_format(out, _("\"%s\" is not in the list. Type a number or a name, or 0 for "
+				    "more choices.\n"),
 			     safe(line));
 }
 
@@ -653,7 +662,7 @@ static enum talk_act line_device(struct talk *s, const char *line, enum talk_com
 		return s->pending_count ? TALK_SEND : TALK_ASK;
 	if (command == COMMAND_UNDO && s->pending_count) {
 		struct fields *last = &s->pending[--s->pending_count];
-		write_format(out, "%s ", _("Taken back:"));
+		write_format(out, "%s ", _("Undone:"));
 		talk_say_event(last, s->french, out);
 		write_format(out, "\n");
 		fields_clear(last);
@@ -666,8 +675,8 @@ static enum talk_act line_device(struct talk *s, const char *line, enum talk_com
 		if (!s->pending_count)
 			return TALK_QUIT;
 		talk_say_pending(s, out);
-		talk_say_line(out, _("These are not recorded yet: Enter records them, < takes the last one "
-				     "back."));
+		talk_say_line(out, _("These events are not recorded yet. Press Enter to record "
+				     "them, or type < to drop the last one."));
 		return TALK_ASK;
 	}
 	if (command != COMMAND_NONE || (k && !*s->at_hand)) {
@@ -707,8 +716,8 @@ static void line_commune(struct talk *s, const char *line, struct buffer *out)
 void talk_sent(struct talk *s, unsigned count, const char *why, struct buffer *out)
 {
 	assert(count <= s->pending_count);
-	write_format(out, dngettext("trac", "recorded, on disk: %u event\n",
-				    "recorded, on disk: %u events\n", count), count);
+	write_format(out, dngettext("trac", "recorded: %u event\n",
+				    "recorded: %u events\n", count), count);
 	if (s->is_typed && why)
 		s->want = WANT_RECORD;             /* a yes tries again */
 	else if (s->known.ident.count)
@@ -951,13 +960,13 @@ void talk_void_found(struct talk *s, const struct talk_done done[TALK_DONE_MAX],
 		     struct buffer *out)
 {
 	if (!count && *s->about) {
-		write_format(out, _("%s: nothing was recorded about it here in the last days.\n"),
+		write_format(out, _("%s: this workshop has no recent event to undo for it.\n"),
 			     safe(s->about));
 		return;
 	}
 	if (!count) {
-		talk_say_line(out, s->older ? _("Nothing older is known here.")
-			      : _("Nothing was recorded in the last days: what is older is corrected by "
+		talk_say_line(out, s->older ? _("There are no older events to undo.")
+			      : _("There is no recent event to undo. To correct an older one, use "
 				  "trac record corrected."));
 		s->want = WANT_DEVICE;
 		return;
@@ -968,7 +977,7 @@ void talk_void_found(struct talk *s, const struct talk_done done[TALK_DONE_MAX],
 	s->want = WANT_VOID;
 	if (s->wrong)
 		return;
-	talk_say_line(out, _("Recorded last, the newest first:"));
+	talk_say_line(out, _("Recently recorded, newest first:"));
 	for (unsigned i = 0; i < count; i++)
 		write_format(out, "  %u. %s\n", i + 1, s->done[i].text);
 }
@@ -994,7 +1003,7 @@ static enum talk_act line_void(struct talk *s, const char *line, struct buffer *
 	} else if (!*end && number && number <= s->done_count) {
 		s->wrong = &s->done[number - 1];
 	} else {
-		write_format(out, _("Type a number from 1 to %u, or scan the device that it is about.\n"),
+		write_format(out, _("Type a number from 1 to %u, or scan the device concerned.\n"),
 			     s->done_count);
 	}
 	return yes ? TALK_VOID : TALK_ASK;
@@ -1010,7 +1019,8 @@ enum talk_act talk_enter(struct talk *s, const char *typed, const struct talk_no
 	/* no device or name is written as "trac stock", which is for the shell */
 	const unsigned char verb = strncmp(line, "trac ", 5) ? 0 : (unsigned char)line[5];
 	if (islower(verb) || verb >= 0xc0) {
-		write_format(out, _("This is the dialogue of trac scan: type quit to leave it, then %s.\n"),
+		write_format(out, _("You are still in trac scan. Type quit to leave it, then run "
+				    "%s.\n"),
 			     safe(line));
 		return TALK_ASK;
 	}

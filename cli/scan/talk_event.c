@@ -209,11 +209,12 @@ static int take_test(struct talk *s, const char *name, const char *line, bool sk
 	bool is_bad[64] = { false };
 	unsigned n = 0;
 	if (!*line && !skip && s->is_typed)
-		return fault_set(f, FAULT_INPUT, "say what does not work by its number, or 0 if all "
-				 "works");
+		return fault_set(f, FAULT_INPUT, "type the numbers of the functions that do not "
+						 "work, or 0 if everything works");
 	if (!*line && !skip && s->known.broken)
-		return fault_set(f, FAULT_INPUT, "it was found broken and not repaired: say what does "
-				 "not work, or - if all works");
+		return fault_set(f, FAULT_INPUT, "the device was found broken and has not been "
+						 "repaired. Enter what does not work, or - if "
+						 "everything works");
 	if (skip || !strcmp(line, "0"))
 		line = "";
 	if (talk_read_words(s, "results", e, line, failed, sizeof failed, f) < 0)
@@ -232,8 +233,8 @@ static int take_test(struct talk *s, const char *name, const char *line, bool sk
 	}
 	snprintf(count, sizeof count, "%u", n);
 	if (!n)
-		return fault_set(f, FAULT_INPUT, "what this device is is not known: record "
-				 "\"identified\" first");
+		return fault_set(f, FAULT_INPUT, "the type of this device is unknown. Record "
+						 "\"identified\" first");
 	const bool is_whole = fields_add(&s->event, "grid", "standard", f) == 0
 			      && fields_add(&s->event, "grid_version", "1", f) == 0
 			      && fields_add(&s->event, "functions_expected", count, f) == 0
@@ -252,14 +253,14 @@ static int refuse_empty(const struct talk *s, const struct talk_step *step, stru
 	if (strstr(step->field, "_cents"))
 		return fault_set(f, FAULT_INPUT, "type a price, such as 80");
 	if (d && d->type != PROTOBUF_C_TYPE_ENUM)
-		return fault_set(f, FAULT_INPUT, "type an answer: nothing is proposed here");
+		return fault_set(f, FAULT_INPUT, "type an answer: this question has no default");
 	/* on a page, = repeats a whole event */
 	if (s->is_form || !last || !*last || !d)
 		return fault_set(f, FAULT_INPUT, "an answer is needed here");
 	buffer_init(&text, TALK_LINE_MAX);
 	talk_say_value(d, last, s->french, &text);
-	fault_set(f, FAULT_INPUT, _("an answer is needed here: a number or a word of the list, or = for "
-				    "%s, as before"), text_end(&text));
+	fault_set(f, FAULT_INPUT, _("an answer is needed here. Type a number or a word from the "
+				    "list, or = to repeat %s"), text_end(&text));
 	buffer_clear(&text);
 	return -1;
 }
@@ -383,7 +384,8 @@ void talk_finish(struct talk *s, const struct talk_now *now, struct buffer *out)
 		rc = fields_event(l, &d, &tried, d.id, &f);
 	buffer_clear(&tried);
 	if (rc == 0 && !s->is_typed && is_repeated(s, now->ms)) {      /* a person is asked */
-		talk_say_line(out, _("The same was noted a moment ago: not noted twice."));
+		talk_say_line(out, _("The same event was entered a moment ago, so it is not "
+				     "recorded twice."));
 		snprintf(s->at_hand, sizeof s->at_hand, "%s", s->typed);
 		talk_drop_device(s);
 		return;
@@ -406,7 +408,7 @@ void talk_finish(struct talk *s, const struct talk_now *now, struct buffer *out)
 		return;
 	}
 	const struct fields *event = &s->pending[s->pending_count - 1];
-	write_format(out, "%s ", _("Noted:"));
+	write_format(out, "%s ", _("Pending:"));
 	talk_say_event(event, s->french, out);
 	write_format(out, "\n");
 	talk_finished(s, event, out);
@@ -467,18 +469,20 @@ static bool allow_kind(struct talk *s, const struct kind *k, struct buffer *out)
 	const bool is_unsent = k->tag == TRAC__EVENT__BODY_TRANSFER_RECEIVED && !*s->known.shipment;
 	s->kind = k;
 	if (is_unsent && talk_is_elsewhere(s)) {
-		talk_say_line(out, _("Nobody has noted that it was sent to you: this is a reception from "
-				     "another workshop."));
+		talk_say_line(out, _("No shipment to this workshop is recorded, so the device is "
+				     "recorded as received from another workshop."));
 		s->kind = kind_by_tag(TRAC__EVENT__BODY_RECEIVED);
 	} else if (is_unsent) {
-		talk_say_line(out, _("Nobody is known here to have sent it to you. If it came from another "
-				     "workshop all the same, choose \"received\" and \"other workshop\"."));
+		talk_say_line(out, _("No shipment of this device to this workshop is known. If it "
+				     "did come from another workshop, choose \"received\", then "
+				     "\"other workshop\"."));
 		s->kind = talk_kind_at(0);
 		s->want = WANT_KIND;
 		return false;
 	} else if (talk_lacks_type(s, k)) {
-		talk_say_line(out, _("What is tested depends on what it is, which nobody has noted: first "
-				     "\"identified\"."));
+		talk_say_line(out, _("The test depends on the type of device, which is not "
+				     "recorded yet. Answer the questions for \"identified\" "
+				     "first."));
 		s->kind = kind_by_tag(TRAC__EVENT__BODY_IDENTIFIED);
 	}
 	return !talk_kind_warn(s, out);
@@ -507,7 +511,7 @@ void talk_kind_begin(struct talk *s, const struct kind *k, const struct talk_now
 	if (is_whole) {
 		talk_advance(s, now, out);
 	} else {
-		talk_say_line(out, _("No memory left: record what waits."));
+		talk_say_line(out, _("Not enough memory. Record the pending events first."));
 		talk_drop_device(s);
 	}
 }
@@ -544,7 +548,7 @@ void talk_kind_same(struct talk *s, const struct talk_now *now, struct buffer *o
 {
 	const struct kind *k = s->last_kind;
 	if (!k) {
-		talk_say_line(out, _("Nothing was noted before this."));
+		talk_say_line(out, _("There is no previous answer to repeat."));
 		return;
 	}
 	const bool is_later = talk_lacks_type(s, k);

@@ -420,12 +420,14 @@ static const struct kind *find_first(const struct talk *s, struct buffer *out)
 	char why[VERDICT_REASON_MAX] = "";
 	if (is_twice(s)) {
 		write_format(out, "%s\n", tag == TRAC__EVENT__BODY_RECEIVED
-			     ? _("CAREFUL: its arrival is noted already, and it has not left since.")
-			     : _("CAREFUL: it is noted already that it was given, sold or lent."));
+			     ? _("CAREFUL: this device has already been received, and has not left "
+				 "since.")
+			     : _("CAREFUL: this device has already been given, sold or lent."));
 		return next_by_life(k);
 	}
 	if (is_for_use && k->locks && s->is_typed && !is_grave) {
-		write_format(out, "%s\n", _("CAREFUL: it is locked, so nobody else can use it."));
+		write_format(out, "%s\n", _("CAREFUL: this device is locked, so nobody else can "
+					    "use it."));
 		return kind_by_tag(TRAC__EVENT__BODY_UNLOCKED);
 	}
 	const struct kind *first = declares && s->is_typed ? talk_lacks(s, why) : NULL;
@@ -438,12 +440,12 @@ static const struct kind *find_first(const struct talk *s, struct buffer *out)
 		talk_say_broken(s, out);
 	if (has_data)
 		write_format(out, "%s\n", is_left ? _("CAREFUL: its disk is not wiped.")
-			     : _("CAREFUL: nobody has noted that its disk is wiped."));
+			     : _("CAREFUL: no wipe is recorded for its disk."));
 	if (is_doubted)
 		talk_say_doubt(s, out);
 	if (is_untested)
-		write_format(out, "%s\n", _("CAREFUL: no test is noted since it came, or since its last "
-					    "repair."));
+		write_format(out, "%s\n", _("CAREFUL: no test is recorded since its arrival or its "
+					    "last repair."));
 	return !is_grave ? NULL
 	       : kind_by_tag(is_left || is_doubted ? TRAC__EVENT__BODY_DATA_ERASED
 			     : is_broken ? TRAC__EVENT__BODY_REPAIRED : TRAC__EVENT__BODY_TESTED);
@@ -473,10 +475,10 @@ bool talk_kind_warn(struct talk *s, struct buffer *out)
 	if (!first)
 		return false;
 	write_format(out, "%s\n", s->kind->tag == TRAC__EVENT__BODY_REFURBISHED_DECLARED
-		     ? _("It may not be called refurbished. Choose the same again if you declare it all "
-			 "the same.")
-		     : is_twice(s) ? _("Choose the same again if it happened once more.")
-		     : _("Choose the same again if it leaves all the same."));
+		     ? _("The device may not be called refurbished. To declare it anyway, repeat "
+			 "your choice.")
+		     : is_twice(s) ? _("If this did happen again, repeat your choice.")
+		     : _("If the device is leaving anyway, repeat your choice."));
 	s->warned = s->kind->tag;
 	s->kind = first;
 	s->want = WANT_KIND;

@@ -73,11 +73,13 @@ void talk_ask_disk(const struct talk *s, struct buffer *out)
 		write_format(out, "\n");
 	}
 	if (k->disks > 1)
-		write_format(out, "%s", _("Which disk? Its number in this list, or its serial number: "));
+		write_format(out, "%s", _("Which disk? Type its number in this list, or its serial "
+					  "number: "));
 	else
 		write_format(out, "%s\n%s", _("Compare this serial number with the disk, or with the "
-			     "report of the wipe."), _("Is it the same? (Enter: yes; else scan the one "
-			     "that you read): "));
+			     "report of the wipe."),
+				_("Is it the same? (Enter: yes; otherwise scan the correct "
+				  "one): "));
 }
 
 /* --- values --- */
@@ -136,7 +138,7 @@ void talk_say_results(const char *results, bool french, struct buffer *out)
 		*colon = '\0';
 		failed |= UINT32_C(1) << (word_value(&trac__function__descriptor, one) & 31);
 	}
-	write_format(out, ", %s", failed ? _("does not work: ") : _("all works"));
+	write_format(out, ", %s", failed ? _("does not work: ") : _("everything works"));
 	talk_say_functions(failed, french, out);
 }
 
@@ -203,7 +205,7 @@ void talk_say_event(const struct fields *l, bool french, struct buffer *out)
 void talk_say_pending(const struct talk *s, struct buffer *out)
 {
 	if (!s->pending_count)
-		write_format(out, "%s\n", _("Nothing waits."));
+		write_format(out, "%s\n", _("No events are pending."));
 	for (unsigned i = 0; i < s->pending_count; i++) {
 		write_format(out, "  %2u. ", i + 1);
 		talk_say_event(&s->pending[i], s->french, out);
@@ -215,7 +217,7 @@ void talk_say_pending(const struct talk *s, struct buffer *out)
 
 void talk_say_next(const struct talk *s, const struct kind *next, struct buffer *out)
 {
-	write_format(out, _("  next for it: %s\n"), s->french ? next->label_fr : next->label);
+	write_format(out, _("  next step: %s\n"), s->french ? next->label_fr : next->label);
 }
 
 void talk_say_broken(const struct talk *s, struct buffer *out)
@@ -304,16 +306,17 @@ static void prompt_field(const struct talk *s, struct buffer *out)
 	} else if (!strcmp(step.field, "date") && by) {
 		/* what was done here before it came, by the log, would be in doubt for ever */
 		const struct kind *k = kind_by_tag(s->known.early_tag);
-		write_format(out, _("  Noted here on %s: %s.\n"), s->known.early_day,
+		write_format(out, _("  Recorded here on %s: %s.\n"), s->known.early_day,
 			     s->french ? k->label_fr : k->label);
 		say_question(ask, s->known.early_day, out);
 	} else if (tests && s->is_typed) {
-		write_format(out, _("%s (0: all works): "), ask);
+		write_format(out, _("%s (0: everything works): "), ask);
 	} else if (s->is_typed && !by && is_free && last && *last && !is_word) {
-		write_format(out, _("%s (Enter: leave it out; =: %s): "), ask, safe(last));
+		write_format(out, _("%s (Enter: skip; =: %s): "), ask, safe(last));
 	} else {
-		say_question(ask, by ? text_end(&text) : !is_free ? NULL : tests ? _("all works")
-			     : _("leave it out"), out);
+		say_question(ask, by ? text_end(&text) : !is_free ? NULL : tests
+			? _("everything works")
+			     : _("skip"), out);
 	}
 	buffer_clear(&text);
 }
@@ -323,17 +326,19 @@ void talk_prompt(const struct talk *s, struct buffer *out)
 	const char *by;
 	switch (s->want) {
 	case WANT_COMMUNE:
-		write_format(out, "%s", _("In which commune is this workshop? Its INSEE code, such as "
-					  "31555: "));
+		write_format(out, "%s", _("In which commune is this workshop? Type its INSEE code, "
+					  "such as 31555: "));
 		break;
 	case WANT_DEVICE:
 		if (s->pending_count)
-			write_format(out, dngettext("trac", "Next device (Enter records %u event, < takes it "
-						    "back): ", "Next device (Enter records %u events, < takes "
-						    "the last back): ", s->pending_count), s->pending_count);
+			write_format(out, dngettext("trac",
+				"Next device (Enter records %u event, < drops it): ",
+							"Next device (Enter records %u events, < "
+							"drops the last one): ",
+							s->pending_count), s->pending_count);
 		else
-			write_format(out, "%s", _("Scan a device, or type its serial number (? helps, quit "
-						  "leaves): "));
+			write_format(out, "%s", _("Scan a device, or type its serial number (? for "
+						  "help, quit to leave): "));
 		break;
 	case WANT_OWNER:                       /* another maker makes another device */
 		by = talk_recall(s, s->owner);
@@ -355,9 +360,10 @@ void talk_prompt(const struct talk *s, struct buffer *out)
 	case WANT_VOID:
 		if (s->wrong)
 			write_format(out, "  %s\n%s", s->wrong->text,
-				     _("Was this a mistake? yes takes it back (Enter: no): "));
+				     _("Was this a mistake? Type yes to undo it (Enter: no): "));
 		else
-			write_format(out, "%s", _("Which one was a mistake? Its number (Enter: none): "));
+			write_format(out, "%s", _("Which one was a mistake? Type its number "
+						  "(Enter: none): "));
 		break;
 	case WANT_THING:
 		talk_prompt_thing(s, out);
@@ -371,12 +377,12 @@ void talk_prompt(const struct talk *s, struct buffer *out)
 			talk_say_event(s->pending, s->french, out);
 		} else {
 			talk_say_pending(s, out);
-			write_format(out, "%s", _("Record all of it"));
+			write_format(out, "%s", _("Record all these events"));
 		}
 		write_format(out, "%s", _("? (y/n): "));
 		break;
 	case WANT_MORE:
-		write_format(out, "%s", _("Give it as FIELD=VALUE, or < to go back: "));
+		write_format(out, "%s", _("Type FIELD=VALUE, or < to go back: "));
 		break;
 	}
 }
@@ -385,15 +391,15 @@ void talk_prompt(const struct talk *s, struct buffer *out)
 static const struct {
 	const char *kind, *means;
 } meaning[] = {
-	{ "received", N_("it came here, from a donor or from another workshop") },
+	{ "received", N_("the device arrived from a donor or from another workshop") },
 	{ "identified", N_("its type, brand, model and disk") },
-	{ "audited", N_("what becomes of it (reuse, parts, waste)") },
+	{ "audited", N_("the decision to reuse it, keep parts or recycle it") },
 	{ "data_erased", N_("its disk was wiped") },
-	{ "tested", N_("what works, and what does not") },
-	{ "refurbished_declared", N_("it is wiped, tested, without a defect, and ready") },
-	{ "stocked", N_("where it waits for somebody") },
+	{ "tested", N_("which functions work, and which do not") },
+	{ "refurbished_declared", N_("the device is wiped, tested, free of defects and ready") },
+	{ "stocked", N_("where the device is stored until it is handed over") },
 	{ "made_available", N_("given, sold or lent to somebody") },
-	{ "transfer_sent", N_("it leaves for another workshop") },
+	{ "transfer_sent", N_("the device leaves for another workshop") },
 };
 
 void talk_say_help(const struct talk *s, struct buffer *out)
@@ -405,28 +411,38 @@ void talk_say_help(const struct talk *s, struct buffer *out)
 			write_format(out, "  %u. %s%s%s\n", i + 1, s->french ? k->label_fr : k->label,
 				     _(": "), _(meaning[i].means));
 		}
-		talk_say_line(out, _("0 lists the others. < notes nothing."));
+		talk_say_line(out, _("Type 0 for more choices, or < to record nothing."));
 	} else if (s->is_typed && s->want == WANT_FIELD
 		   && talk_step_of(s->kind->name, s->step, &q)) {
 		if (q.help)
 			write_format(out, "%s ", _(q.help));
 		talk_say_line(out, !strcmp(q.field, "failed")
-			      ? _("The numbers of what does not work, or 0.")
-			      : q.optional && !talk_needs_disk(s, q.field) ? _("- leaves it out.")
-			      : talk_default(s, &q) ? _("Enter takes what is proposed.")
-			      : _("It cannot be left out."));
+			      ? _("Type the numbers of the functions that do not work, or 0 for "
+				  "none.")
+			      : q.optional && !talk_needs_disk(s, q.field)
+				? _("Type - to skip this question.")
+			      : talk_default(s, &q) ? _("Press Enter to accept the default.")
+			      : _("This question needs an answer."));
 	} else {
 		talk_say_line(out, _(
-			"Scan a device, then answer the questions by a number or a word. Enter alone takes what\n"
-			"stands behind \"Enter\". At the end you see what will be recorded: only yes records it.\n"
-			"  <      one answer back; before a scan: takes back what was recorded\n"
-			"  =      the same as for the device before\n"
-			"  +      what you say next is of all devices that you have just scanned\n"
-			"  -      leaves an answer out\n"
-			"  quit   ends\n"
-			"FIELD=VALUE adds anything else, such as lot=MAIRIE-7 or date=12/03/2026. Bar codes do the\n"
-			"same: TRAC-UNDO TRAC-SAME TRAC-SKIP TRAC-QUIT, and kinds, such as TRAC-RECEIVED.\n"
-			"trac label --as-is TRAC-UNDO prints one. Lines from a pipe are not asked at the end: their\n"
-			"events wait, list shows them, and an empty line records them."));
+			"Scan a device, then answer each question with a number or a word. Press "
+			"Enter to accept the\n"
+			"default that the question shows. At the end, check the summary and type "
+			"yes to record it.\n"
+			"  <      go back one question; before a scan, undo a recorded event\n"
+			"  =      repeat the answer given for the previous device\n"
+			"  +      apply the next answers to all the devices that you have just "
+			"scanned\n"
+			"  -      skip a question\n"
+			"  quit   leave trac scan\n"
+			"Type FIELD=VALUE to set any other field, such as lot=MAIRIE-7 or "
+			"date=12/03/2026.\n"
+			"You can also scan commands: TRAC-UNDO, TRAC-SAME, TRAC-SKIP, TRAC-QUIT, "
+			"and kinds of event\n"
+			"such as TRAC-RECEIVED. To print such a bar code, run trac label --as-is "
+			"TRAC-UNDO.\n"
+			"When the input is a pipe, no confirmation is asked. Events stay pending "
+			"until an empty line\n"
+			"records them, and the command list shows them."));
 	}
 }

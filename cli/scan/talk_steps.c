@@ -32,12 +32,15 @@ static const char *const kind_name[] = {
 };
 
 /* Why something is asked that a file, a row or a list does not say. */
-#define WHEN N_("The file does not say when it was written, and what happens to a device is told in " \
-		"the order of its days. 12/03/2026, or with the time of the day, 12/03/2026 14:30.")
-#define UNSAID N_("What waits does not say it, or says what cannot be. Enter if nobody knows it: the " \
-		  "item goes on waiting.")
-#define OF_ALL N_("The list does not say it, and the answer is recorded of each of its rows. If they " \
-		  "differ, quit, and write a column for it into the list.")
+#define WHEN \
+	N_("The file has no date, and the date decides the order of a device's events. Enter a " \
+	   "date such as 12/03/2026, or 12/03/2026 14:30.")
+#define UNSAID \
+	N_("This value is missing or invalid. If you do not know it, leave the answer empty, and " \
+	   "the item stays in the review list.")
+#define OF_ALL \
+	N_("The list lacks this value, and your answer applies to every row. If the rows differ, " \
+	   "type quit and add a column to the list.")
 
 /* The rows of a kind are in the order in which they are asked. "failed" is not a field of tested
  * events: the answer fills grid, version, count and results. Nobody is asked for a shipment, which
@@ -45,16 +48,18 @@ static const char *const kind_name[] = {
 static const struct talk_step step[] = {
 	{ "received", "origin", N_("From a donor or from another workshop?"), .value = "external" },
 	{ "received", "donor_type", N_("Who gave it?"), .value = "company", .when = "origin=external",
-	  .help = N_("The rules for its data and its price depend on it."), .is_spoken = true },
+	  .help = N_("The type of donor decides which rules apply to the device's data and price."),
+		  .is_spoken = true },
 	{ "received", "donor", N_("SIRET of the donor, for its certificate, or a short name such as mairie-31"),
 	  .optional = true, .when = "origin=external", .is_spoken = true,
-	  .help = N_("It puts the device on the certificate of its donor.") },
-	{ "received", "asset_tag", N_("Sticker of the donor, such as MUR-0231"), .optional = true, .when = "donor" },
+	  .help = N_("The SIRET is needed to list the device on its donor's certificate.") },
+	{ "received", "asset_tag", N_("Donor's inventory number, such as MUR-0231"),
+				   .optional = true, .when = "donor" },
 	{ "received", "device_type", N_("What is it?"), .value = "laptop", .is_spoken = true },
-	{ "received", "date", N_("When did it come?"), .value = NULL },
-	{ "received", "lot", N_("Name of their lot, such as MAIRIE-7"), .optional = true,
-	  .help = N_("Lists, labels and certificates of all of them are found by it.") },
-	{ "transfer_received", "date", N_("When did it come?"), .value = NULL },
+	{ "received", "date", N_("When did it arrive?"), .value = NULL },
+	{ "received", "lot", N_("Name of the lot, such as MAIRIE-7"), .optional = true,
+	  .help = N_("The lot groups these devices in lists, labels and certificates.") },
+	{ "transfer_received", "date", N_("When did it arrive?"), .value = NULL },
 	{ "identified", "device_type", N_("What is it?"), .value = "laptop", .is_spoken = true },
 	{ "identified", "brand", N_("Brand"), .optional = true, .is_spoken = true },
 	{ "identified", "model", N_("Model"), .optional = true, .is_spoken = true },
@@ -67,13 +72,14 @@ static const struct talk_step step[] = {
 	{ "data_erased", "date", N_("On which day was it wiped?"), .value = NULL },
 	{ "data_erased", "medium.serial", N_("Serial number of its disk"), .optional = true },
 	{ "data_erased", "medium.type", N_("What kind of disk?"), .value = "other",
-	  .help = N_("It stands on the disk. Not seen: unknown type.") },
+	  .help = N_("The type is printed on the disk. If you cannot see it, choose \"unknown "
+		     "type\".") },
 	{ "data_erased", "level", N_("How thoroughly was it wiped?"), .value = "clear",
-	  .help = N_("Purge: not even a laboratory finds anything on it.") },
+	  .help = N_("Purge means that not even a laboratory can recover the data.") },
 	{ "data_erased", "technique", N_("How was it wiped?"), .value = "overwrite", .is_chosen = true },
 	{ "data_erased", "tool", N_("With which tool?"), .value = N_("unknown") },
 	{ "data_erased", "verification", N_("Was the wipe checked afterwards?"),
-	  .help = N_("Full: the tool has read the whole disk again.") },
+	  .help = N_("Full means that the tool read back the whole disk.") },
 	{ "data_erased", "result", N_("Did the wipe succeed?"), .value = NULL },
 	{ "tested", "failed", N_("What does not work? Several: 1,2"), .optional = true },
 	{ "refurbished_declared", "warranty_months", N_("Months of warranty"), .value = "6", .optional = true },
@@ -84,13 +90,17 @@ static const struct talk_step step[] = {
 	{ "made_available", "price_cents", N_("Price in euros"), .when = "mode=solidarity_sale" },
 	{ "made_available", "price_cents", N_("Price in euros"), .when = "mode=market_sale" },
 	{ "made_available", "recipient_type", N_("To whom?"), .value = "final_user",
-	  .help = N_("Intermediary: who gives it to somebody else.") },
-	{ "made_available", "public", N_("For which public?"), .value = "low_income", .is_spoken = true,
-	  .help = N_("For the figures of the network: ask your workshop, do not guess.") },
+	  .help = N_("An intermediary passes the device on to somebody else.") },
+	{ "made_available", "public", N_("For which target group?"),
+				      .value = "low_income", .is_spoken = true,
+	  .help = N_("The network's indicators use this answer. If you are not sure, ask your "
+		     "workshop instead of guessing.") },
 	{ "made_available", "department", N_("In which département?"), .value = NULL },
-	{ "transfer_sent", "recipient", N_("To which workshop? Its short name"), .value = NULL },
-	{ "transfer_sent", "nature", N_("What does it get?"), .value = "ownership",
-	  .help = N_("Ownership: it is theirs now. Possession: still yours.") },
+	{ "transfer_sent", "recipient", N_("To which workshop? Type its short name"),
+					.value = NULL },
+	{ "transfer_sent", "nature", N_("Is ownership transferred, or only possession?"),
+				     .value = "ownership",
+	  .help = N_("Ownership: the device becomes theirs. Possession: it remains yours.") },
 	{ "repaired", "operation", N_("What was done?"), .is_spoken = true },
 	{ "repaired", "result", N_("Did it succeed?"), .value = "success", .is_spoken = true },
 	{ "repaired", "minutes", N_("Time spent, in minutes"), .optional = true },
@@ -113,8 +123,9 @@ static const struct talk_step step[] = {
 	{ "medium_destroyed", "medium.serial", N_("Serial number of its disk"), .optional = true },
 	{ "medium_destroyed", "medium.type", N_("What kind of disk?"), .value = "other" },
 	{ "medium_destroyed", "method", N_("How was it destroyed?"), .value = "shredding" },
-	{ "medium_destroyed", "result", N_("Is it destroyed?"), .value = NULL },
-	{ "reserved", "need", N_("For which request? Its code, such as n-7f3a9c21"), .value = NULL },
+	{ "medium_destroyed", "result", N_("Did the destruction succeed?"), .value = NULL },
+	{ "reserved", "need", N_("For which request? Type its code, such as n-7f3a9c21"),
+			      .value = NULL },
 	{ "returned", "reason", N_("Why did it come back?"), .value = "after_sales", .is_spoken = true },
 	{ "intake_refused", "reason", N_("Why was it refused?"), .value = "too_old", .is_spoken = true },
 	{ "dismantled", "part", N_("Which parts were kept? Several: 1,2"), .value = "ram,disk", .is_spoken = true },
@@ -132,61 +143,66 @@ static const struct talk_step step[] = {
 	{ "medium_received", "medium.serial", N_("Serial number of its disk"), .optional = true },
 	{ "medium_received", "medium.type", N_("What kind of disk?"), .value = "other" },
 	{ "medium_received", "donor_type", N_("Who gave it?"), .value = "company",
-	  .help = N_("The rules for its data depend on it."), .is_spoken = true },
+	  .help = N_("The type of donor decides which rules apply to the disk's data."),
+		  .is_spoken = true },
 	{ "medium_received", "donor",
 	  N_("SIRET of the donor, for its certificate, or a short name such as mairie-31"), .optional = true,
-	  .help = N_("It puts the disk on the certificate of its donor."), .is_spoken = true },
-	{ "medium_received", "lot", N_("Name of their lot, such as MAIRIE-7"), .optional = true,
-	  .help = N_("Lists, labels and certificates of all of them are found by it.") },
+	  .help = N_("The SIRET is needed to list the disk on its donor's certificate."),
+		  .is_spoken = true },
+	{ "medium_received", "lot", N_("Name of the lot, such as MAIRIE-7"), .optional = true,
+	  .help = N_("The lot groups these devices in lists, labels and certificates.") },
 	{ "locked", "lock", N_("Which lock does it have? Several: 1,2"), .is_spoken = true },
 	{ "unlocked", "lock", N_("Which lock was released? Several: 1,2"), .optional = true, .is_spoken = true,
 	  .help = N_("Without an answer, all its locks count as released.") },
 	/* what waits for a person, and lists that do not say enough */
-	{ "wipe", "medium.serial", N_("The serial on its label"), .optional = true,
-	  .help = N_("A wipe counts for the disk whose serial the log names. Here the log names "
-		     "none, as behind some adapters: the serial tells at least which disk it was.") },
+	{ "wipe", "medium.serial", N_("Serial number on the disk's label"), .optional = true,
+	  .help = N_("A wipe counts only for a disk whose serial number is in the log. This log "
+		     "has none, which happens with some adapters. Your answer only identifies the "
+		     "disk.") },
 	{ "wipe", "device", N_("Which device has this disk? Scan its label"),
-	  .help = N_("What names the device: its serial number, or a sticker that this network "
-		     "knows. 0 is for a disk that was wiped outside of any device, and lies in the "
-		     "stock.") },
-	{ "wipe", "date", N_("When was it?"), .optional = true, .help = WHEN },
+	  .help = N_("Enter the device's serial number, or a label that the network knows. Enter 0 "
+		     "for a loose disk that was wiped outside any device and is now in stock.") },
+	{ "wipe", "date", N_("On which date?"), .optional = true, .help = WHEN },
 	{ "certificate", "medium.serial", N_("Serial number of the disk that was wiped"), .optional = true,
-	  .help = N_("It stands on the certificate and on the disk. With it, the wipe counts for "
-		     "this disk, wherever it goes. Without it, for what was in the device on that "
-		     "day.") },
+	  .help = N_("The number is on the certificate and on the disk. With it, the wipe counts "
+		     "for this disk in any device. Without it, the wipe counts for the disk that "
+		     "was in the device on that day.") },
 	{ "certificate", "device", N_("Which device has this disk? Scan its label"), .optional = true,
-	  .help = N_("What names the device: its serial number, or a sticker that this network "
-		     "knows. A disk with a serial can do without one.") },
+	  .help = N_("Enter the device's serial number, or a label that the network knows. This is "
+		     "optional if the disk has a serial number.") },
 	{ "certificate", "date", N_("On which day was it wiped?"), .help = WHEN },
 	{ "certificate", "medium.type", N_("What kind of disk?"),
-	  .help = N_("It stands on the disk. Not seen: unknown type.") },
+	  .help = N_("The type is printed on the disk. If you cannot see it, choose \"unknown "
+		     "type\".") },
 	{ "certificate", "tool", N_("With which tool?"),
 	  .help = N_("The program that wrote the certificate, such as Blancco or KillDisk.") },
 	{ "certificate", "technique", N_("How was it wiped?"),
-	  .help = N_("The certificate names the method. Overwriting is right where it says nothing else.") },
+	  .help = N_("The certificate names the method. If it names no other, choose overwrite.") },
 	{ "certificate", "verification", N_("Was the wipe checked afterwards?"), .value = "no_verification",
-	  .help = N_("Full: the tool has read the whole disk again.") },
+	  .help = N_("Full means that the tool read back the whole disk.") },
 	{ "certificate", "result", N_("Did the wipe succeed?"),
-	  .help = N_("Success only if the certificate says so, without exceptions or errors. Who "
-		     "is not sure quits: the certificate goes on waiting.") },
+	  .help = N_("Choose success only if the certificate reports it without exceptions or "
+		     "errors. If you are not sure, stop here, and the certificate stays in the "
+		     "review list.") },
 	{ "file", "device", N_("Which device is it? Scan its label"),
-	  .help = N_("What names the device: its serial number, or a sticker that this network knows.") },
-	{ "file", "date", N_("When was it?"), .optional = true, .help = WHEN },
+	  .help = N_("Enter the device's serial number, or a label that the network knows.") },
+	{ "file", "date", N_("On which date?"), .optional = true, .help = WHEN },
 	{ "row", "serial", N_("Serial number"), .optional = true, .help = UNSAID },
 	{ "row", "maker", N_("Maker"), .optional = true, .help = UNSAID },
 	{ "row", "model", N_("Model"), .optional = true, .help = UNSAID },
-	{ "row", "date", N_("When was it?"), .optional = true, .help = UNSAID },
+	{ "row", "date", N_("On which date?"), .optional = true, .help = UNSAID },
 	{ "list", "kind", N_("Have these devices arrived at the workshop?"),
-	  .help = N_("yes: they are here, and are recorded as received. no: their donor will give "
-		     "them, and the list is imported again when they have come. Who does not know "
-		     "can quit: nothing is recorded.") },
+	  .help = N_("yes: the devices are here, and are recorded as received. no: they are only "
+		     "announced, and you import the list again when they arrive. If you do not "
+		     "know, type quit, and nothing is recorded.") },
 	{ "list", "donor_type", N_("Who gave these devices?"),
-	  .help = N_("Only the kind of the donor is recorded here, no name: the figures of the "
-		     "network count the devices by it.") },
+	  .help = N_("This records only the type of donor, not a name. The network's indicators "
+		     "count devices by type of donor.") },
 	{ "list", "date", N_("When did they arrive?"), .when = "kind=received", .help = OF_ALL },
 	{ "list", "date", N_("When were they announced?"), .when = "kind=donation_announced", .help = OF_ALL },
 	{ "list", "date", N_("When did it happen?"), .when = "kind", .help = OF_ALL },
-	{ "list", "date", N_("When did they arrive, or were announced?"), .help = OF_ALL },
+	{ "list", "date", N_("When did they arrive, or when were they announced?"),
+			  .help = OF_ALL },
 };
 
 bool talk_step_of(const char *of, unsigned i, struct talk_step *out)
@@ -304,12 +320,13 @@ static int check_single(const struct fields *l, const char *name, const char *va
 {
 	const char *serial = strcmp(name, "serial") ? NULL : fields_value(l, "serial");
 	if (serial && strcmp(serial, value) != 0)
-		return fault_set(f, FAULT_INPUT, "it has the serial %s already: another device is scanned "
-				 "by itself, after this one", quote_text(serial).text);
+		return fault_set(f, FAULT_INPUT, "this device already has the serial number %s. "
+						 "Finish it before you scan another device",
+						 quote_text(serial).text);
 	const bool is_tag = !strcmp(name, "asset_tag") || !strcmp(name, "label");
 	if ((!strcmp(name, "medium.serial") && ident_is_several(value))
 	    || (is_tag && strpbrk(value, ",;")))
-		return fault_set(f, FAULT_INPUT, "\"%s\" holds several numbers: give one of them",
+		return fault_set(f, FAULT_INPUT, "\"%s\" contains several numbers. Enter only one",
 				 quote_text(value).text);
 	return fields_check_serial(name, value, f);
 }
@@ -389,7 +406,7 @@ enum talk_command talk_command(const char *line)
  * as in "Given, sold or lent?". of: an enumeration, or KIND. The French words stand without accents,
  * as word_is() compares them. What may mean two things is asked, not guessed. */
 #define KIND "kind"
-#define UNCLEAR _("\"%s\" may mean \"%s\" or \"%s\": say which of them")
+#define UNCLEAR _("\"%s\" may mean \"%s\" or \"%s\". Type the one that you mean")
 static const struct participle {
 	const char *of, *said[5], *means, *or_else;
 } participle[] = {
@@ -462,10 +479,12 @@ static int refuse_weak_battery(const ProtobufCEnumDescriptor *e, const char *fie
 	if (!found)
 		return 0;
 	if (!strcmp(field, "defect"))
-		return fault_set(f, FAULT_INPUT, "a weak battery is no defect: battery=60 notes how much "
-				 "of its capacity is left, in percent");
-	return fault_set(f, FAULT_INPUT, "a weak battery works: leave it out here. Under \"audited\", "
-			 "battery=60 notes how much of its capacity is left, in percent");
+		return fault_set(f, FAULT_INPUT, "a weak battery is not a defect. To record its "
+						 "remaining capacity in percent, type for example "
+						 "battery=60");
+	return fault_set(f, FAULT_INPUT, "a weak battery still works, so do not list it here. To "
+					 "record its remaining capacity in percent, type for "
+					 "example battery=60 under \"audited\"");
 }
 
 static const char *label_of(const struct talk *s, const char *field)
@@ -502,7 +521,7 @@ static int read_word(const struct talk *s, const char *field, const ProtobufCEnu
 		return fault_set(f, FAULT_INPUT, _("\"%s\" is not in the list"), quote_text(one).text);
 	buffer_init(&words, 1024);
 	talk_say_words(e, s->french, &words);
-	fault_set(f, FAULT_INPUT, _("%s: \"%s\" is none of these: %s"), label_of(s, field),
+	fault_set(f, FAULT_INPUT, _("%s: \"%s\" is not one of: %s"), label_of(s, field),
 		  quote_text(one).text, text_end(&words));
 	buffer_clear(&words);
 	return -1;
@@ -539,8 +558,8 @@ int talk_refuse_number(const char *field, const char *line, struct fault *f)
 	const bool is_number = *line && !line[strspn(line, "0123456789")] && strlen(line) <= 2;
 	if (!is_number || !strcmp(field, "version") || !strcmp(field, "department"))
 		return 0;
-	return fault_set(f, FAULT_INPUT, "there is no list here: type the name, or %1s=%s if it is "
-			 "really called so", field, line);
+	return fault_set(f, FAULT_INPUT, "this question has no numbered list. Type the name, or "
+					 "%1s=%s if that really is the name", field, line);
 }
 
 /* Who is asked whether it succeeded, or was checked, answers yes or no: turns that into a word. */
@@ -555,7 +574,8 @@ static int read_yes(const struct talk *s, const ProtobufCEnumDescriptor *e, cons
 	    || value_yes("", *line, &yes, &ignored) < 0)
 		return 0;
 	if (checks && yes)
-		return fault_set(f, FAULT_INPUT, _("in which way was it checked: %d %s, or %d %s?"),
+		return fault_set(f, FAULT_INPUT, _("how was the wipe checked? Type %d for %s, or "
+						   "%d for %s"),
 				 all, word_label(e, all, s->french), some,
 				 word_label(e, some, s->french));
 	*line = checks ? "no_verification" : yes ? "success" : "failure";
@@ -643,14 +663,16 @@ static int read_member(const struct talk *s, const char *line, char out[TALK_LIN
 	const char *own = fields_value(&s->known.workshops, s->member);
 	const unsigned long number = strtoul(line, &end, 10);
 	if (!strcmp(line, s->member) || (own && word_is(line, own)))
-		return fault_set(f, FAULT_INPUT, _("that is this workshop: say to which other one"));
+		return fault_set(f, FAULT_INPUT, _("that is this workshop. Enter the workshop that "
+						   "receives the device"));
 	const struct field *listed = !*end && number && number <= TALK_MEMBERS_SHOWN
 		? talk_member_at(s, (unsigned)number - 1) : NULL;
 	const char *name = listed ? listed->name : member_called(s, line);
 	const char *near = name || strlen(line) > TEXT_MAX ? NULL : member_near(s, line);
 	if (near)
-		return fault_set(f, FAULT_INPUT, _("no workshop \"%s\" is known here: is it %s? If not, "
-						   "recipient=%s notes it all the same"),
+		return fault_set(f, FAULT_INPUT, _("there is no known workshop \"%s\". Did you "
+						   "mean %s? To record it anyway, type "
+						   "recipient=%s"),
 				 quote_text(line).text, near, line);
 	snprintf(out, TALK_LINE_MAX + 1, "%s", name ? name : line);
 	return 0;
@@ -674,14 +696,14 @@ int talk_refuse_disk(const struct talk *s, struct fault *f)
 {
 	struct buffer list;
 	if (s->known.disks == 1)
-		return fault_set(f, FAULT_INPUT, "then nobody knows which disk it is: look for the serial "
-				 "number on the disk or in the report of the wipe, or type quit to note "
-				 "nothing");
+		return fault_set(f, FAULT_INPUT, "the disk must be identified. Look for its serial "
+						 "number on the disk or in the wipe report, or "
+						 "type quit to record nothing");
 	buffer_init(&list, TALK_LINE_MAX);
 	for (unsigned i = 0; i < s->known.disks && i < TALK_DISKS_MAX; i++)
 		write_format(&list, "%s%s", i ? ", " : "", safe(s->known.disk[i].serial));
-	fault_set(f, FAULT_INPUT, "it has several disks, and without a serial number none of them counts "
-		  "as wiped: say which one, %s", text_end(&list));
+	fault_set(f, FAULT_INPUT, "this device has several disks, and none counts as wiped without "
+				  "its serial number. Enter one of: %s", text_end(&list));
 	buffer_clear(&list);
 	return -1;
 }
@@ -732,15 +754,17 @@ int talk_read(const struct talk *s, const char *field, const char *line,
 		return 0;
 	if (is_amount || is_size)
 		return fault_set(f, FAULT_INPUT, is_amount
-				 ? _("%s: \"%s\" is no amount: give euros, as 15 or 12,50")
-				 : _("%s: \"%s\" is no size, or may be two: give it with its unit, as 256 GB or 1 TB"),
+				 ? _("%s: \"%s\" is not an amount. Enter euros, such as 15 or "
+				     "12,50")
+				 : _("%s: \"%s\" is not a clear size. Enter it with its unit, such "
+				     "as 256 GB or 1 TB"),
 				 label_of(s, field), quote_text(line).text);
 	/* all else stays as it is typed, when it is such */
 	snprintf(out, TALK_LINE_MAX + 1, "%s", line);
 	if (d && d->type == PROTOBUF_C_TYPE_STRING)
 		return talk_refuse_number(field, line, f);
 	if (is_number && value_number(field, line, &v, &ignored) < 0)
-		return fault_set(f, FAULT_INPUT, _("%s: \"%s\" is no whole number"),
+		return fault_set(f, FAULT_INPUT, _("%s: \"%s\" is not a whole number"),
 				 label_of(s, field), quote_text(line).text);
 	if (d && d->type == PROTOBUF_C_TYPE_BOOL && value_yes(field, line, &yes, &ignored) < 0)
 		return fault_set(f, FAULT_INPUT, _("%s: \"%s\" is neither yes nor no"),

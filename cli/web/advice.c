@@ -12,62 +12,64 @@
 
 /* tests/unit/test_advice.c fails if the source no longer has one of these templates. */
 const struct advice advice_table[] = {
-	{ "this is text, and no list: its lines have no columns. If a tool wrote it, trac import "
-	  "--help names the outputs that are read",
+	{ "this file is neither a list with columns nor the output of a known tool. For the "
+	  "supported formats, run trac import --help",
 	  N_("this file is neither a list with columns nor the report of a known tool") },
-	{ "the sheets \"%.100s\" and \"%.100s\" both hold a list: save one of them alone, or name it to"
-	  " trac import with --sheet NAME",
+	{ "the sheets \"%.100s\" and \"%.100s\" both contain a list. Choose one with trac import "
+	  "--sheet NAME, or save it as a separate file",
 	  N_("the sheets \"%.100s\" and \"%.100s\" both contain a list: choose one") },
-	{ "the output of an erasing command names no disk by its serial: record the wipe with trac "
-	  "scan, then leave the file out",
+	{ "the output of this wipe command has no disk serial number. Record the wipe with trac "
+	  "scan, then dismiss the file",
 	  N_("the file does not identify the disk. Record the wipe on the page of the device, then "
 	     "leave the file out") },
-	{ "the file does not say which disk was wiped: record the wipe with trac scan, then leave "
-	  "the file out",
+	{ "the file does not identify the wiped disk. Record the wipe with trac scan, then dismiss "
+	  "the file",
 	  N_("the file does not identify the disk. Record the wipe on the page of the device, then "
 	     "leave the file out") },
-	{ "the file does not say enough of this erasure: record it with trac scan, then leave it "
-	  "out: trac review --dismiss %u",
+	{ "the file lacks details of this wipe. Record the wipe with trac scan, then run trac "
+	  "review --dismiss %u",
 	  N_("the file lacks details of this wipe. Record it on the page of the device, then leave the"
 	     " file out") },
-	{ "line %u: the disk %s was erased in another way (%s), and the file does not say enough of"
-	  " it: record that with trac scan, then leave this out",
+	{ "line %u: the disk %s was wiped by another method (%s), and the file lacks the details. "
+	  "Record the wipe with trac scan, then dismiss this item",
 	  N_("line %u: the disk %s was erased in another way (%s). Record that on the page of the "
 	     "device, then leave this out") },
-	{ "a photo is not read: type what it shows, or keep it with trac attach",
+	{ "photos cannot be imported. Record what the photo shows with trac scan, or store it with "
+	  "trac attach",
 	  N_("a photo cannot be imported. Record what it shows on the page of the device") },
-	{ "this is the machine information of a Chromebook, which is not read. Scan its serial "
-	  "number with trac scan, or import the list of devices from Google Admin",
+	{ "the machine information of a Chromebook cannot be imported. Scan its serial number with "
+	  "trac scan, or import the list of devices from Google Admin",
 	  N_("the machine information of a Chromebook cannot be imported. Scan its serial number, or "
 	     "import the list of devices from Google Admin") },
-	{ "says the same as %s, without a serial: if it is another machine, stick a label on that, "
+	{ "same content as %s, and no serial number. If this is another machine, put a label on it "
 	  "and record it with trac scan",
 	  N_("same content as %s, without a serial number. If it is another machine, label it and scan"
 	     " the label") },
-	{ "names no serial, UUID, IMEI or board: say which device it is, with trac review",
+	{ "the file contains no serial number, UUID, IMEI or board number. Specify the device with "
+	  "trac review",
 	  N_("the file does not identify its device: enter the serial number") },
-	{ "%.60s looks like %.60s, which was typed by hand: accept this, and if both are one "
-	  "device, say so: trac same %.60s %.60s",
+	{ "%.60s looks like %.60s, which was typed by hand. Accept this item. If they are the same "
+	  "device, then run trac same %.60s %.60s",
 	  N_("%.60s looks like %.60s, which was typed by hand. Record this. If both are one device, "
 	     "join them on its page") },
-	{ "its chassis has the serial of %.60s: accept this, and if its mainboard was replaced, say"
-	  " that both are one device: trac same %.60s %.60s",
+	{ "its chassis has the serial number of the device %.60s. Accept this item. If its "
+	  "mainboard was replaced, then run trac same %.60s %.60s",
 	  N_("its chassis has the serial number of %.60s. Record this. If its mainboard was replaced, "
 	     "join both on the page of the device") },
-	{ "no item %.20s waits: trac review lists what does",
+	{ "there is no item %.20s to review. Run trac review to list the items",
 	  N_("this question is already answered: load the page again") },
-	{ "no device can be read in this file: leave it out with trac review --dismiss %u; if it "
-	  "certifies a wipe, trac review --accept %u kind=data_erased asks what it says",
+	{ "this file describes no device. Dismiss it with trac review --dismiss %u. If it "
+	  "certifies a wipe, run trac review --accept %u kind=data_erased and enter the details",
 	  N_("no device can be read in this file. If it certifies a wipe, record that on the page of "
 	     "the device. Then leave the file out") },
-	{ "a list of devices that does not say what happened to them: import it alone, and trac "
-	  "asks once",
+	{ "this list does not state what happened to its devices. Import it by itself, and trac "
+	  "will ask you",
 	  N_("this list does not state what happened to its devices: import it alone, and you are "
 	     "asked") },
-	{ "no event held here names \"%s\", and no hub answers, which would know the others: see trac"
-	  " peers",
+	{ "no event on this node mentions \"%s\", and no hub can be reached to search other "
+	  "workshops. Check the connections with trac peers",
 	  N_("\"%s\" is unknown here, and no hub can be asked at the moment") },
-	{ "\"%s\" names no device here, or several: trac show %s tells more",
+	{ "\"%s\" does not identify exactly one known device. Check it with trac show %s",
 	  N_("\"%s\" identifies no device here, or several: search for it first") },
 	{ "%u of %u entries are not under a signed checkpoint yet, and the donor could not verify "
 	  "them: repeat when a hub has answered (trac status), or give --pending",

@@ -48,17 +48,17 @@ if trac alpha search 6CD >"$WORK/out" 2>&1; then fail "a beginning of nothing wa
 
 say "what is left of a worn label is enough"
 finds D123
-grep -q '^2 identifiers have "D123" in them:$' "$WORK/out" || fail "no total: $(cat "$WORK/out")"
+grep -q '^2 identifiers contain "D123":$' "$WORK/out" || fail "no total: $(cat "$WORK/out")"
 if trac alpha show D123OXYZ >"$WORK/show" 2>&1; then fail "a part was shown"; fi
 grep -q 'Did you mean 5CD123OXYZ?  trac show 5CD123OXYZ' "$WORK/show" || fail "no part: $(cat "$WORK/show")"
 if trac alpha search D123 --json >"$WORK/out" 2>&1; then fail "more than beginnings as JSON"; fi
 
 say "show suggests, and shows nothing that was not asked for"
 if trac alpha show SCD1230XYZ >"$WORK/show" 2>&1; then fail "a look-alike was shown"; fi
-grep -q 'did you mean.*5CD1230XYZ, 5CD123OXYZ' "$WORK/show" || fail "no suggestion: $(cat "$WORK/show")"
+grep -q 'Similar identifiers.*5CD1230XYZ, 5CD123OXYZ' "$WORK/show" || fail "no suggestion: $(cat "$WORK/show")"
 if grep -q 'LAPTOP' "$WORK/show"; then fail "a look-alike was shown as an answer"; fi
 if trac alpha show 5CD12 >"$WORK/show" 2>&1; then fail "a beginning was shown"; fi
-grep -q 'what begins so: 5CD1230XYZ, 5CD123OXYZ' "$WORK/show" || fail "no beginning: $(cat "$WORK/show")"
+grep -q 'begin with this text: 5CD1230XYZ, 5CD123OXYZ' "$WORK/show" || fail "no beginning: $(cat "$WORK/show")"
 [ "$(trac alpha show 5CD1230XYZ --json | grep -c '"kind": "received"')" = 1 ] || fail "look-alikes were merged"
 if trac alpha show SCD1230XYZ --json >"$WORK/show" 2>/dev/null; then fail "found as JSON"; fi
 grep -q '"5CD123OXYZ"' "$WORK/show" || fail "no suggestion as JSON: $(cat "$WORK/show")"
@@ -91,14 +91,14 @@ done
 grep -q 'trac alarms' <(trac beta status) || fail "status says nothing: $(trac beta status)"
 grep -q "$given" <(trac beta alarms --detail) || fail "no reference: $(trac beta alarms --detail)"
 trac beta alarms >"$WORK/out"
-for words in '^2 alarms' 'disk S3Z9NB0K11 left without a proved erasure: given' \
+for words in '^2 alarms' 'disk S3Z9NB0K11 left without a valid wipe: given' \
 	'serial 5CD1230XYZ' '^To do: '; do
 	grep -q "$words" "$WORK/out" || fail "alarms do not say \"$words\": $(cat "$WORK/out")"
 done
 
-grep -q 'At other workshops' "$WORK/out" || fail "beta takes the alarms of alpha for its own: $(cat "$WORK/out")"
+grep -q 'that other workshops' "$WORK/out" || fail "beta takes the alarms of alpha for its own: $(cat "$WORK/out")"
 trac alpha alarms >"$WORK/out"
-sed '/At other workshops/,$d' "$WORK/out" | grep -q S3Z9NB0K11 ||
+sed '/that other workshops/,$d' "$WORK/out" | grep -q S3Z9NB0K11 ||
 	fail "alpha does not see its own first: $(cat "$WORK/out")"
 
 say "also at one that joined later"

@@ -45,7 +45,7 @@ for disk in S444NX0K700001 WX71A5512345 S21HNXAG512345X 5VE0BAD7; do
 	has "$disk"
 done
 hasnt 4C530001234567891234
-plugged=$(waiting 'it hung at a USB port')
+plugged=$(waiting 'by USB, so it is probably external')
 [ -n "$plugged" ] || fail "the stick does not wait: $(trac alpha review)"
 trac alpha review --dismiss "$plugged" --reason not_ours >/dev/null
 has '"device_type": "laptop"'
@@ -128,7 +128,7 @@ for words in result=success "result=failure result=success" result=reussi; do
 		medium.serial=4C530001234567891234 $words 2>"$WORK/err"; then
 		fail "a success was made of an anonymous wipe: $words"
 	fi
-	grep -q "says no success" "$WORK/err" || fail "$words: $(cat "$WORK/err")"
+	grep -q "does not report a successful wipe" "$WORK/err" || fail "$words: $(cat "$WORK/err")"
 done
 trac alpha review --accept "$item" serial=5CG7TEST0V maker=HP \
 	medium.serial=4C530001234567891234 >/dev/null
@@ -220,7 +220,7 @@ grep -q '"sha256"' <(trac alpha attach --json "$odd") || fail "a file is dropped
 imported 65 "$WORK/junk"
 is known_before 1
 is waiting 4
-grep -q 'document type' "$WORK/out" || fail "the entity is not refused: $(cat "$WORK/out")"
+grep -q 'DOCTYPE' "$WORK/out" || fail "the entity is not refused: $(cat "$WORK/out")"
 imported 74 "$WORK/absent.log" "$WORK/junk/z.json"
 
 say "a person can have each question about a list explained, and leave it"
@@ -238,18 +238,18 @@ told() { tr -s ' \r\n' ' ' <"$WORK/out" | grep -qF -- "$1" || fail "no \"$1\" in
 size=$(field alpha own_size)
 asked 1 '?' quit
 told 'and are recorded as received'
-told 'nothing was recorded: the same command asks again later'
+told 'nothing was recorded. Run the same command'
 asked 1 no '' '-' '?' quitter
-told 'if nobody knows yet, quit leaves: the list can wait'
-told 'Only the kind of the donor'
+told 'type quit and import the list later'
+told 'only the type of donor'
 asked 1 yes 3 '' '?' 12/03/2026 '?' q
-told 'this needs an answer'
-told 'The certificate of a donor lists the devices'
+told 'this question needs an answer'
+told 'certificate lists the devices'
 field_is alpha own_size "$size" || fail "something is recorded of a list that was left"
 
 say "devices whose donor nobody knows are recorded without one, and are given one later"
 asked 0 yes 'the neighbour' 'je ne sais pas' 12/03/2026
-told '0 if nobody knows yet'
+told '0 if you do not know yet'
 told 'recorded as identified, not as received'
 shown 5CGASKED01
 hasnt '"kind": "received"'

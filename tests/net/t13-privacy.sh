@@ -58,7 +58,7 @@ trac alpha beneficiary "$token" >"$WORK/tied"
 alpha/2" ] || fail "tied to the token: $(cat "$WORK/tied")"
 trac alpha beneficiary "$token" --json | sed -n 's/.*"commitment": "\(.*\)"/\1/p' >"$WORK/commitments"
 [ "$(sort -u "$WORK/commitments" | wc -l)" = 2 ] || fail "two events share a commitment"
-refused "about no person" trac alpha record "${audited[@]}" beneficiary=new
+refused "only made_available and training_given" trac alpha record "${audited[@]}" beneficiary=new
 refused "not known here" given beneficiary=00112233445566778899aabbccddeeff
 [ "$(find "$WORK/alpha/private" -type f -perm 0600 | wc -l)" = 1 ] || fail "the keys: 0600"
 if grep -rqs "$token" "$WORK"/*/store "$WORK"/*/private "$WORK"/*/tracd.log; then

@@ -80,7 +80,7 @@ said() { grep -q -- "$1" "$WORK/out" || fail "not said: $1; but: $(tail -c 2000 
 
 say "a device is received, identified and wiped by scanning"
 scan 5CG7XK2001 HP received '' '' '' laptop '' || fail "$(cat "$WORK/out")"
-said 'recorded, on disk: 1 event'
+said 'recorded: 1 event'
 field_is alpha own_size 1 || fail "not one event"
 scan TRAC:5CG7XK2001 '' '' HP 'EliteBook 840' WD-0001 nvme 256GB '' quit
 said 'LAPTOP HP, serial 5CG7XK2001'
@@ -99,34 +99,34 @@ say "a label, a double scan, what is taken back"
 typed=$(tr '1234567890aqzwmAQZWM./:-' '!@#$%^&*()qawz;QAWZ:<>.6' <<<"https://trac.example/d/$label")
 scan "$typed" received '' company '' tablet "$label" stocked storeroom \
 	"$label" "$label" '<' "$label" stocked '' TRAC-UNDO '' quit
-said 'Something about it waits already'
-said 'once more'
-said 'not noted twice'
-said 'Taken back'
+said 'An event is already pending'
+said 'already selected'
+said 'not recorded twice'
+said 'Undone'
 trac alpha show --detail "$typed" >"$WORK/out"
 said 'held by: .*alpha'
 trac alpha show --detail "TRAC:$label" >"$WORK/out"
 said 'held by: .*alpha'
 field_is alpha own_size 4 || fail "what was taken back is recorded: $(field alpha own_size)"
 scan "${new%?}$([ "${new: -1}" = 0 ] && echo 1 || echo 0)" quit
-said 'check character does not agree'
+said 'check character is wrong'
 status=0
 scan 5CG7XK2001 stocked shop || status=$?
 [ "$status" = 64 ] || fail "events that were not sent: exit $status"
-said 'not sent'
+said 'pending events (1) were not recorded'
 field_is alpha own_size 4 || fail "what was not sent is recorded"
 
 status=0
 scan 5CG7XK2009 HP received '' '' || status=$?
 [ "$status" = 64 ] || fail "lines that end within an event: exit $status"
-said 'in the middle of an event of 5CG7XK2009'
+said 'in the middle of an event for 5CG7XK2009'
 field_is alpha own_size 4 || fail "half an event is recorded"
 
 say "what was scanned in one breath keeps its order"
 scan 5CGORDER01 HP received '' '' '' laptop 5CGORDER01 audited '' '' 5CGORDER01 stocked '' \
 	5CGORDER01 graded '' 5CGORDER01 transfer_sent beta '' 5CGORDER01 lost '' '' ||
 	fail "$(cat "$WORK/out")"
-said 'recorded, on disk: 6 events'
+said 'recorded: 6 events'
 trac alpha show 5CGORDER01 --json | grep -o '"kind": "[a-z_]*"' | sed 's/.*: //' | tr -d '"' |
 	grep -v serial | xargs >"$WORK/out"
 said 'received audited stocked graded transfer_sent lost$'

@@ -66,7 +66,7 @@ expect alpha PF0S0001 "parts: memory RAMX0001 (8 GB)"
 say "erased out of its device: the alarm is settled everywhere, and the state comes along"
 rec beta data_erased 2025-03-08 "${disk[@]}" "${wipe[@]}"
 wait_for 20 "alpha holds the erasure" field_is alpha entries 6
-expect alpha S3Z9NB0K715 "alarm, settled since: reused without a proved erasure"
+expect alpha S3Z9NB0K715 "alarm, now resolved: reused without a proved erasure"
 expect alpha S3Z9NB0K715 "5CG7XK21"
 expect beta 5CG7XK21 "data: erased"
 trac beta show S3Z9NB0K715 >"$WORK/last"

@@ -139,14 +139,14 @@ json_has lyon SERIAL0004 '"counted":false,"notes":\["invalid"\]' ||
 	fail "lyon counts what it had first"
 json_has lyon SERIAL0004 '"branch":false' || fail "lyon takes its own for the other branch"
 json_has lyon SERIAL0001 '"branch":true' && fail "lyon shows twice what both share"
-trac lyon show --detail SERIAL0003 | grep 'IN DOUBT: of the other history' >/dev/null || fail "show hides it"
+trac lyon show --detail SERIAL0003 | grep 'IN DOUBT: in the other branch' >/dev/null || fail "show hides it"
 say "every node counts what both share, and nothing else of it"
 alike 3 lille lyon authority beta
 json_has lille SERIAL0003 '"contested":true' || fail "the branch of lille is not in doubt"
 json_has lyon SERIAL0004 '"contested":true' || fail "the branch of lyon is not in doubt"
 json_has lille SERIAL0001 '"contested":false' || fail "what both share is in doubt"
 json_has beta SERIAL0009 '"contested":false' || fail "beta is in doubt"
-trac lille show --detail SERIAL0003 | grep 'IN DOUBT: its author forked' >/dev/null || fail "show hides it"
+trac lille show --detail SERIAL0003 | grep 'IN DOUBT: .* log has forked' >/dev/null || fail "show hides it"
 
 say "and after a restart"
 stop lyon

@@ -47,7 +47,7 @@ is 0 "$WORK/first"
 said '^proved: the member log of fne.example, whole, at size 3, signed by the key'
 said '^proved: the log of alpha, at size 1, .* that statement 1 of the member log names; .*: 1$'
 said 'no hub of this network vouches'
-said '^  alpha: there is no hub that can vouch for it; NOT ENOUGH: 1 wanted$'
+said '^  alpha: there is no hub that can cosign it; NOT ENOUGH: 1 required$'
 said 'that what is written is true'
 said 'that the authority revoked nobody since'
 said 'that "5CG7XK2" was asked on 20'
@@ -181,7 +181,7 @@ done
 say "what both histories have is beyond doubt, also for the page /verify"
 trac authority show OTHER0001 --proof "$WORK/common" >/dev/null
 is 0 "$WORK/common"
-said 'FORKED, and proved to be'
+said 'FORKED: these logs have two signed branches'
 if command -v chromium >/dev/null; then
 	/usr/bin/python3 tests/net/browse.py "$BUILD/verify.html" "$VKEY" \
 		"$WORK/common" "$WORK/forked" \

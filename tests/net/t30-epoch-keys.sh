@@ -13,7 +13,7 @@ record() { # NAME SERIAL [OPTION OR FIELD...]
 	trac "$1" record --quiet --kind stocked serial="$2" maker=HP place=shop "${@:3}" \
 		date=2025-03-05T10:00:00Z commune=59350
 }
-vouched() { grep -q 'alpha[/0-9]*: vouched by 1 hub' <(trac alpha show --detail "$1"); }
+vouched() { grep -q 'alpha[/0-9]*: cosigned by 1 hub' <(trac alpha show --detail "$1"); }
 proved() { grep -q '"proved": *1' <(trac lille show "$1" --json); }
 in_epoch() { grep -q "\"epoch\": *$2" <(trac "$1" recover --json); }
 begin_epoch() { # NAME: its fence is lost, and one of its addresses answers no more

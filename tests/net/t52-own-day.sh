@@ -73,7 +73,7 @@ for asked in 5CG0000003 "$wiped"; do
 done
 works trac beta record --quiet corrected target="$wiped" reason=did_not_occur
 works trac beta show 5CG0000003
-says 'taken back'
+says 'undone'
 # only hubs know in which device that disk is
 wipe=(medium.serial=S4EUNX0004 medium.type=ssd level=clear technique=overwrite tool=nwipe
 	verification=full commune=59350)
@@ -94,7 +94,7 @@ wait_for 30 "beta knows what comes" followed
 wait_for 30 "beta keeps the log of alpha" grep -q 'alpha is a partner' "$WORK/beta/tracd.log"
 wait_for 30 "all of it" field_is beta missing 0
 for hub in lille metz authority; do stop $hub; done
-alone() { shows 5CG0000002 'As far as known here'; }
+alone() { shows 5CG0000002 'Results from this node only'; }
 wait_for 60 "beta notices" alone
 says 'ent to beta'
 day 5CG0000002 --here

@@ -39,9 +39,9 @@ rec gamma received 5CG0000002 origin=external donor_type=school device_type=lapt
 wait_for 20 "lille holds it" holds lille gamma 2
 wait_for 20 "metz holds it" holds metz gamma 2
 wait_for 20 "alpha shows it" shown alpha 5CG0000001 gamma
-grep -q 'As far as known here\|one hub' "$WORK/show" && fail "hubs were not asked: $(cat "$WORK/show")"
+grep -q 'Results from this node only\|one hub' "$WORK/show" && fail "hubs were not asked: $(cat "$WORK/show")"
 holds alpha gamma 0 || fail "alpha keeps the log of gamma"
-trac alpha show --detail 5CG0000001 | grep -q 'asked besides this node: .*, ' || fail "who was asked?"
+trac alpha show --detail 5CG0000001 | grep -q 'hubs also queried: .*, ' || fail "who was asked?"
 
 say "so are values, and figures, which are those of a hub"
 trac alpha search 5CG00000 >"$WORK/show"
@@ -62,7 +62,7 @@ grep -q 'peut en savoir plus' "$WORK/page" || fail "the page of a device does no
 say "text that may be a name stays here"
 for text in "Dupont Martin" "Dupont 75011"; do
 	trac alpha show "$text" >"$WORK/show" 2>&1 && fail "a name is found"
-	grep -q 'identifiers only' "$WORK/show" || fail "$text: $(cat "$WORK/show")"
+	grep -q 'only for identifiers' "$WORK/show" || fail "$text: $(cat "$WORK/show")"
 done
 
 say "who sends a device, and who gets it, keep each other's log"
@@ -80,7 +80,7 @@ wait_for 20 "gamma holds the log of beta" holds gamma beta 1
 
 say "with the cable pulled it shows the life of what is here, and says what it does not know"
 for hub in lille metz authority; do stop $hub; done
-alone() { shown beta 5CG0000001 'As far as known here'; }
+alone() { shown beta 5CG0000001 'Results from this node only'; }
 wait_for 60 "beta notices" alone
 grep -q 'gamma' "$WORK/show" || fail "not the whole life: $(cat "$WORK/show")"
 trac alpha show 5CG0000002 >"$WORK/show" 2>&1 && fail "alpha shows what it does not hold"

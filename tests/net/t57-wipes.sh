@@ -73,7 +73,7 @@ wipe "$WORK/monday/log" 09 sdb USB 152D00539000 "-FAILED-"
 wipe "$WORK/tuesday/log" 10 sdb USB 152D00539000 " Erased "
 imported 'to check: 1' "$WORK/monday"
 accept 4 serial=5CG8TSTDO1 maker=HP || fail "$(cat "$WORK/out")"
-imported 'came by USB' "$WORK/tuesday"
+imported 'was read through USB' "$WORK/tuesday"
 ! accept 5 serial=5CG8TSTDO2 maker=HP || fail "one disk is in two laptops"
 accept 5 serial=5CG8TSTDO2 maker=HP medium.serial=W62TST99 || fail "$(cat "$WORK/out")"
 shows 5CG8TSTDO1 "DATA ON IT: its erasure failed"
@@ -84,7 +84,7 @@ mkdir "$WORK/menu"
 printf '[2026/11/15 14:00:00] %s\n' "   info: nwipe 0.43" \
 	" notice: Found /dev/nvme0n1,  NVME, SAMSUNG MZVLB256, 256 GB, S/N=S41GTST04123" \
 	"   info: /dev/nvme0: SANITIZE action 'Crypto Erase' was successful." >"$WORK/menu/log"
-imported 'S41GTST04123 was erased in another way' "$WORK/menu"
+imported 'S41GTST04123 was wiped by another method' "$WORK/menu"
 
 say "a disk that left with its laptop is not empty in another one"
 device() {
@@ -99,7 +99,8 @@ device() {
 record() { trac alpha record --quiet "$@"; }
 device 5CG8TSTM01 0001 S21HNX000001
 device 5CG8TSTM02 0002 S21HNX000001
-imported 'is in HP EliteBook 840 5CG8TSTM0' --date 2026-03-02 "$WORK"/5CG8TSTM0{1,2}.json
+imported 'is also listed in HP EliteBook 840 5CG8TSTM0' \
+	--date 2026-03-02 "$WORK"/5CG8TSTM0{1,2}.json
 imported 'events recorded: 1' --date 2026-03-02 "$WORK/5CG8TSTM01.json"
 record data_erased serial=5CG8TSTM01 maker=HP medium=S21HNX000001:ssd level=clear tool=nwipe \
 	technique=overwrite verification=full result=success date=2026-03-03

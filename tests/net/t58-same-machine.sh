@@ -45,7 +45,7 @@ imported 'is recorded with another UUID' --date 2026-11-20 "$WORK/4"
 say "machines without a serial that write the same are two"
 machine "$WORK/same/a/d" "To be filled by O.E.M." "" "" ASUS X553M
 machine "$WORK/same/b/d" "To be filled by O.E.M." "" "" ASUS X553M
-imported 'if it is another machine' --date 2026-11-20 "$WORK/same"
+imported 'If this is another machine' --date 2026-11-20 "$WORK/same"
 
 say "a virtual machine is none"
 machine "$WORK/vm/d" 0 "${uuid}0009" "" "innotek GmbH" VirtualBox
@@ -78,15 +78,16 @@ say "so do rows of a long list, also by what it has said itself, and the others 
 	printf 'stocked,2026-11-20,shop,%s\n' 5CG9TSTOQQ 5CG7TST2001X
 } >"$WORK/long.csv"
 imported 'recorded: 2,004' "$WORK/long.csv"
-grep -o 'line [0-9]*: .* looks like [^,]*' "$WORK/out" >"$WORK/alike" || true
-printf 'line %s looks like %s\n' '5: 5CG8TSTOT2' 5CG8TST0T2 '2006: 5CG9TSTOQQ' 5CG9TST0QQ |
+grep -o 'line [0-9]*: .* looks like [^.]*' "$WORK/out" >"$WORK/alike" || true
+printf 'line %s looks like the known device %s\n' \
+	'5: 5CG8TSTOT2' 5CG8TST0T2 '2006: 5CG9TSTOQQ' 5CG9TST0QQ |
 	diff - "$WORK/alike" || fail "other rows look alike: $(cat "$WORK/out")"
 
 say "a new mainboard in a chassis with the old serial"
 machine "$WORK/6/d" PF0TSTMB "${uuid}0006" PF0TSTMB LENOVO "ThinkPad T480"
 machine "$WORK/7/d" INVALID "${uuid}0007" PF0TSTMB LENOVO "ThinkPad T480"
 imported 'events recorded: 1' --date 2026-11-01 "$WORK/6"
-imported 'its chassis has the serial of PF0TSTMB' --date 2026-11-21 "$WORK/7"
+imported 'its chassis has the serial number of the device PF0TSTMB' --date 2026-11-21 "$WORK/7"
 
 say "a list of disks is none of devices, and the storage of a telephone is no memory"
 printf '%s\n' 'Model,SerialNumber,Manufacturer' ST500LM021-1KJ152,W62TSTPD3,Seagate \

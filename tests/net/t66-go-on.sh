@@ -98,7 +98,7 @@ done
 for id in "${ids[@]}"; do one ONE2 "$id" >/dev/null; done
 recorded=$((recorded + ${#ids[@]}))
 own_size_is "$recorded"
-one ONE2 "${ids[0]}" | grep -q '^was recorded: alpha/' || fail "it is recorded twice"
+one ONE2 "${ids[0]}" | grep -q '^already recorded: alpha/' || fail "it is recorded twice"
 
 say "a bad line ends a stream, which goes on from there"
 { lines 1 2; echo 'bad'; lines 4 4; } >"$WORK/lines"
@@ -141,12 +141,12 @@ mv "$WORK/old" "$WORK/alpha/store"
 start alpha
 field_is alpha quarantine true || fail "an old copy is not in doubt"
 one ONE3 "$id" | grep -q '^recorded: ' || fail "it is not recorded aside"
-one ONE3 "$id" | grep -q '^was recorded: ' || fail "it is recorded aside twice"
+one ONE3 "$id" | grep -q '^already recorded: ' || fail "it is recorded aside twice"
 one ONE4 >/dev/null
 start authority
 wait_for 30 "all is published" field_is alpha published_size $((size + 2))
 wait_for 20 "the authority holds it" field_is authority entries $((size + 2))
-one ONE3 "$id" | grep -q "^was recorded: alpha/$size\$" || fail "it lost its place"
+one ONE3 "$id" | grep -q "^already recorded: alpha/$size\$" || fail "it lost its place"
 
 say "a full disk in the middle of a stream"
 if mkdir "$WORK/tight" && mount -t tmpfs -o size=8m,mode=700 none "$WORK/tight" 2>/dev/null

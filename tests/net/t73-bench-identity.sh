@@ -75,7 +75,7 @@ wipe 02 sdb 'TOSHIBA MG04ACA4' 201601DOCK51 4000787030016 '-FAILED-' >"$WORK/doc
 wipe 03 sdb 'ST3250318AS' 201601DOCK51 250059350016 ' Erased ' >"$WORK/dock/tuesday/log"
 imported 65 "$WORK/dock"
 is recorded 1
-said 'two disks have the serial 201601DOCK51: .*MG04ACA4 (4 TB).*ST3250318AS (250.1 GB)'
+said 'two disks report the serial number 201601DOCK51: .*MG04ACA4 (4 TB).*ST3250318AS (250.1 GB)'
 LANG=C.UTF-8 LANGUAGE=fr trac alpha review >"$WORK/out"
 said '250,1.Go'
 trac alpha review --accept 1 >/dev/null
@@ -138,7 +138,7 @@ board SH4REDTST 4c4c4544-004b-3110-804c-b8c04f534801 >"$WORK/shared/1/dmi"
 board SH4REDTST 4c4c4544-004b-3110-804c-b8c04f534802 >"$WORK/shared/2/dmi"
 imported 65 --date 2026-03-01 "$WORK/shared"
 is recorded 0
-said 'two machines give the serial SH4REDTST'
+said 'two machines report the serial number SH4REDTST'
 
 say "a stick as it is: photos in one line, and nothing to decide"
 mkdir -p "$WORK/stick/System Volume Information"
@@ -150,7 +150,7 @@ for name in Thumbs.db DESKTOP.INI "~\$list.ods" 'System Volume Information/x'; d
 done
 : >"$WORK/stick/nothing"
 trac alpha import --date 2026-03-01 "$WORK/stick" >"$WORK/out" || fail "$(cat "$WORK/out")"
-said 'passed over.*: 3'
+said 'files skipped.*: 3'
 grep -q 'IMG_1\|Thumbs\|INI\|list' "$WORK/out" && fail "each has a line: $(cat "$WORK/out")"
 
 say "a workshop that is not admitted yet records and reviews all the same"
@@ -163,6 +163,6 @@ wipe 07 sda 'WDC WD1600AAJS' WCAVTEST81 160041885696 ' Erased ' >"$WORK/young.in
 status=0
 trac young import "$WORK/young.in" >"$WORK/out" 2>&1 || status=$?
 [ "$status" = 65 ] || fail "import before the admission: exit $status"
-said 'nobody knows which device has the disk WCAVTEST81'
+said 'the disk WCAVTEST81 is not in any known device'
 
 check_all

@@ -71,7 +71,7 @@ size 4
 
 say "a list that names no device is refused before anything is asked"
 list number.csv 'Marque;Modèle;Quantité' 'HP;EliteBook;12'
-imported 65 'no column names the devices' "$WORK/number.csv"
+imported 65 'no column identifies the devices' "$WORK/number.csv"
 
 say "a script says it with --map; --dry-run records nothing"
 list map 'kind=received' 'donor_type=school' 'Code barre -> serial' 'Salle -> -'
@@ -81,7 +81,7 @@ size 4
 imported 0 'recorded: 1' --map "$WORK/map" "$WORK/ecole.csv"
 has EC0TEST001 school
 list typo.csv 'kind,date,serial,maker,plac' 'stocked,2026-03-12,EC0TEST002,HP,shop'
-imported 65 'is it "place"?' "$WORK/typo.csv"
+imported 65 'you meant "place"' "$WORK/typo.csv"
 size 5
 
 say "the number of an inventory is that of the donor, and names devices for a proof"
@@ -110,8 +110,8 @@ END
 for book in dons.xlsx dons.ods; do
 	/usr/bin/python3 tests/net/workbook.py "$WORK/$book"
 	imported 65 'row 6: a spreadsheet turned the serial into' --map "$WORK/given" "$WORK/$book"
-	for words in 'a filter hides' 'row 8: a spreadsheet turned the serial into 4E+12' \
-		'row 9: is struck out in the workbook'; do
+	for words in 'hidden by a filter' 'row 8: a spreadsheet turned the serial into 4E+12' \
+		'row 9: the row is struck through'; do
 		grep -q "$words" "$WORK/out" || fail "$book: no \"$words\" in: $(cat "$WORK/out")"
 	done
 	size 9
@@ -134,7 +134,7 @@ def book(name, texts, cell):
 book("tag", "", '<c t="' + "n" * 1000000 + '"/>')
 book("texts", "<si/>" * 8400000, "<c/>")
 END
-imported 65 'a tag that is longer than a cell can be' "$WORK/tag.xlsx"
+imported 65 'an XML tag that is too long' "$WORK/tag.xlsx"
 imported 65 'more than 8 million different texts' "$WORK/texts.xlsx"
 printf 'PK\003\004 and nothing more' >"$WORK/broken.xlsx"
 imported 65 'the workbook is damaged' "$WORK/broken.xlsx"
@@ -147,7 +147,7 @@ list bad.csv "$head" 'stocked;2026-03-12;BA0TEST001;HP;shop' \
 	'stocked;2026-03-12;1,23457E+12;HP;shop' 'stocked;2026-03-12;BA0TEST006;HP;shop'
 imported 65 'line 3: place is "moon"' "$WORK/bad.csv"
 for words in 'line 4: two serials in one cell' 'line 5: these cells are empty: kind, date, maker' \
-	'line 6: a spreadsheet turned the serial into 1,23457E+12' '4 of 6 rows wait'; do
+	'line 6: a spreadsheet turned the serial into 1,23457E+12' '4 of 6 rows need'; do
 	grep -qF "$words" "$WORK/out" || fail "\"$words\" is not told: $(cat "$WORK/out")"
 done
 size 11
@@ -159,14 +159,14 @@ has BA0TEST002 storeroom
 item=$(trac alpha review --json | tr -d '\n' | sed 's/}, *{/}\n{/g' | grep 'two serials' |
 	sed -n 's/.*"number": \([0-9]*\),.*/\1/p')
 if trac alpha review --accept "$item" device=BA0TEST999 2>"$WORK/out"; then fail "an unknown device was taken"; fi
-grep -q 'no device is known by BA0TEST999' "$WORK/out" || fail "not explained: $(cat "$WORK/out")"
+grep -q 'no known device has the identifier BA0TEST999' "$WORK/out" || fail "not explained: $(cat "$WORK/out")"
 imported 65 '3 of 6 rows' "$WORK/bad.csv"
 size 12
 for item in $(trac alpha review --json | sed -n 's/.*"number": \([0-9]*\),.*/\1/p'); do
 	trac alpha review --dismiss "$item" --reason other >/dev/null
 done
 imported 0 'recorded before: 2' "$WORK/bad.csv"
-grep -q 'you decided before: 4 ' "$WORK/out" || fail "decisions are not told: $(cat "$WORK/out")"
+grep -q 'already decided in a review: 4 ' "$WORK/out" || fail "decisions are not told: $(cat "$WORK/out")"
 
 say "a row that waited is done when a corrected copy of its list is recorded"
 waiting() {
@@ -176,7 +176,7 @@ waiting() {
 list copied.csv "$head" 'stocked;2026-03-12;CO0TEST001;HP;shop' \
 	'stocked;2026-03-12;CO0TEST002;HP;moon' 'stocked;2026-03-12;1,23457E+12;Dell;shop' \
 	'stocked;;CO0TEST003;HP;shop' 'stocked;2026-03-12;CO0TEST004;HP;mars'
-imported 65 '4 of 5 rows wait' "$WORK/copied.csv"
+imported 65 '4 of 5 rows need' "$WORK/copied.csv"
 waiting 4
 # of the same day and maker in the same line, but another device in another list
 list other.csv "$head" 'stocked;2026-03-12;OT0TEST001;HP;shop' \
@@ -186,7 +186,7 @@ waiting 4
 mkdir "$WORK/mended"
 sed 's/moon/shop/; s/1,23457E+12/1234567890123/; s/;;CO/;2026-03-12;CO/' "$WORK/copied.csv" \
 	>"$WORK/mended/copied.csv"
-imported 65 'one row waits' "$WORK/mended/copied.csv"
+imported 65 'one row needs' "$WORK/mended/copied.csv"
 waiting 1
 sed 's/mars/storeroom/' "$WORK/mended/copied.csv" >"$WORK/mended/last.csv"
 rm "$WORK/mended/copied.csv"
@@ -195,19 +195,19 @@ waiting 0
 # a row that is still refused waits, although another one names the same device and day
 list again.csv "$head" 'stocked;2026-03-12;AG0TEST001;HP;moon' \
 	'stocked;2026-03-12;AG0TEST001;HP;shop'
-imported 65 'one row waits' "$WORK/again.csv"
-imported 65 'one row waits' "$WORK/again.csv"
+imported 65 'one row needs' "$WORK/again.csv"
+imported 65 'one row needs' "$WORK/again.csv"
 waiting 1
 
 say "a row that differs only in its bad cell is another one, and waits"
 pair() { list "$1.csv" "$head" "stocked;2026-04-15;$2, ${2}B;HP;shop"; }
 before=$(trac alpha review --json | sed -n 's/.*"waiting": \([0-9]*\).*/\1/p')
 pair first TW0TEST001
-imported 65 'one row waits' "$WORK/first.csv"
+imported 65 'one row needs' "$WORK/first.csv"
 trac alpha review --dismiss "$(trac alpha review --json |
 	sed -n 's/.*"number": \([0-9]*\),.*/\1/p' | tail -n 1)" --reason other >/dev/null
 pair second TW0TEST002
-imported 65 'one row waits' "$WORK/second.csv"
+imported 65 'one row needs' "$WORK/second.csv"
 waiting $((before + 1))
 cp "$WORK/first.csv" "$WORK/copy.csv"
 imported 0 'recorded: 0' "$WORK/copy.csv"
@@ -227,7 +227,7 @@ pair third TW0TEST003
 imported 0 'recorded: 0' "$WORK/third.csv"
 waiting $((before + 1))
 pair fourth TW0TEST004
-imported 65 'one row waits' "$WORK/fourth.csv"
+imported 65 'one row needs' "$WORK/fourth.csv"
 waiting $((before + 2))
 
 say "the column that is called model has the model, and Désignation the type"
@@ -260,7 +260,7 @@ has PR0TEST002 '0.15\|15'
 say "what a spreadsheet made of a serial, and what nobody sees in it, is no identifier at any door"
 list dates.csv 'N° de série;Marque;Date' '7TSTXY5;Dell;12/03/2026' '12/10/2020;Dell;12/03/2026' \
 	'12-oct-20;Dell;12 mars 2026' '4E+12;Dell;12.03.26' $'5CG8\302\255TSTZW3;HP;12/03/2026'
-imported 65 '3 of 5 rows wait' --map "$WORK/came.map" "$WORK/dates.csv"
+imported 65 '3 of 5 rows need' --map "$WORK/came.map" "$WORK/dates.csv"
 grep -q 'line 3: a spreadsheet turned the serial into 12/10/2020' "$WORK/out" || fail "$(cat "$WORK/out")"
 has 5CG8TSTZW3 '"HP"'
 for typed in 12/10/2020 12-oct-20 2020-10-12 4E+12; do
@@ -276,7 +276,7 @@ list wiped.csv 'Report Date;System Serial;System Manufacturer;Disk Serial;Erasur
 	'25/03/2026 soir;5CG8TSTLS3;HP;S3YJTSTLS3;Successful' \
 	'16/03/2026 10:30;5CG8TSTLS2;HP;S3YJTSTLS2;Successful' \
 	'12/03/2026 10:30;12/10/2020;HP;S3YJTSTLS1;Successful'
-imported 65 '25/03/2026 soir\" is not understood' --json --own-disks --date 2026-03-30 "$WORK/wiped.csv"
+imported 65 '25/03/2026 soir\" is not in a known format' --json --own-disks --date 2026-03-30 "$WORK/wiped.csv"
 has 5CG8TSTLS2 2026-03-16
 hasnt 12/10/2020
 hasnt 5CG8TSTLS3
@@ -290,7 +290,7 @@ has CN0TSTTT3A 2026-11-13
 has CN0TSTTT3A P2419H
 list screens.csv 'Ecran;N° de série;Unité centrale;N° de série;Date de réception' \
 	'Dell P2419H;CN0TSTUC3E;HP EliteDesk 800 G3;CZCTSTUC3;12/11/2026'
-imported 65 'line 2 has two serials' --map "$WORK/came.map" "$WORK/screens.csv"
+imported 65 'line 2 has two serial numbers' --map "$WORK/came.map" "$WORK/screens.csv"
 hasnt CN0TSTUC3E
 sed -i '1s/Ecran;N° de série;/Ecran;N° de série écran;/' "$WORK/screens.csv"
 imported 0 'recorded: 1' --map "$WORK/came.map" "$WORK/screens.csv"
@@ -298,10 +298,10 @@ has CZCTSTUC3 '"received"'
 
 say "what cannot be read says its true cause, and what to do instead, which helps"
 list quoted.csv '"Lot/Numéro de série","Article"' '"5CG8TSTOD1","HP EliteBook 840 G5"'
-imported 65 'has no title that is known: "Lot/Numéro de série", "Article"' "$WORK/quoted.csv"
+imported 65 'has no known column title ("Lot/Numéro de série", "Article"' "$WORK/quoted.csv"
 { cat "$WORK/came.map"; echo 'Lot/Numéro de série -> serial'; echo 'Article -> model'; } >"$WORK/odoo.map"
 imported 0 'recorded: 1' --map "$WORK/odoo.map" --date 2026-03-12 "$WORK/quoted.csv"
-imported 65 'this is text, and no list' "$WORK/mixed/notes.txt"
+imported 65 'neither a list with columns' "$WORK/mixed/notes.txt"
 printf '[Résumé système]\r\nFabricant\tHP\r\nNom\tPC\\lucie.martin\r\n' |
 	sed '1i Rapport des informations' | iconv -t UTF-16 >"$WORK/msinfo.txt"
 imported 65 'Win32_ComputerSystemProduct | Export-Csv' --json "$WORK/msinfo.txt"
@@ -323,9 +323,9 @@ say "a donor who was added later is not said to be missing when the list comes a
 list later.csv 'N° de série;Marque;Date' 'LT0TEST001;HP;12/03/2026' 'LT0TEST002;HP;12/03/2026'
 mkdir "$WORK/stick"
 cp "$WORK/later.csv" "$WORK/stick"
-imported 0 'no certificate finds' --map "$WORK/given" "$WORK/later.csv"
-imported 0 'no certificate finds' --map "$WORK/given" "$WORK/stick"
-imported 0 'without one: 2' --map "$WORK/given" --donor 21310555400017 "$WORK/later.csv"
+imported 0 'no certificate will list' --map "$WORK/given" "$WORK/later.csv"
+imported 0 'no certificate will list' --map "$WORK/given" "$WORK/stick"
+imported 0 'different or missing: 2' --map "$WORK/given" --donor 21310555400017 "$WORK/later.csv"
 for again in later.csv stick; do
 	imported 0 'recorded before: 2' --map "$WORK/given" "$WORK/$again"
 	if grep 'no certificate' "$WORK/out"; then fail "the donor is known: $(cat "$WORK/out")"; fi

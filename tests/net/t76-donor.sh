@@ -103,18 +103,18 @@ say "a wrong SIRET is corrected by the same command, as often as it takes"
 for _ in 1 2; do
 	imported 0 --donor $MURET "$WORK/labege.csv"
 	told 'recorded: 3, recorded before: 0'
-	told 'without one: 3'
+	told 'different or missing: 3'
 	proved $MURET 6
 	unproved $LABEGE
 	imported 0 --donor $LABEGE "$WORK/labege.csv"
-	told 'without one: 3'
+	told 'different or missing: 3'
 	proved $MURET 3
 	proved $LABEGE 3
 done
 imported 0 --donor $LABEGE "$WORK/labege.csv"
 untold 'corrected'
 trac alpha show LA0TEST001 >"$WORK/out"
-[ "$(grep 'alpha  received from' "$WORK/out" | grep -vc 'corrected since')" = 1 ] ||
+[ "$(grep 'alpha  received from' "$WORK/out" | grep -vc 'corrected later')" = 1 ] ||
 	fail "the device came more than once: $(cat "$WORK/out")"
 
 say "of two numbers for one name a person chooses"
@@ -131,7 +131,7 @@ printf 'TW0TEST002;HP;12/03/2026;Mairie de Labège\n' >>"$WORK/two.csv"
 imported 65 --donor $LABEGE "$WORK/two.csv"
 told 'several donors'
 imported 0 "$WORK/two.csv"
-told 'in a column SIRET'
+told 'Add a SIRET column'
 sed -i "s/Mairie de Muret/$MURET/; s/Mairie de Labège/$LABEGE/" "$WORK/two.csv"
 imported 0 "$WORK/two.csv"
 untold 'no certificate'
@@ -280,14 +280,14 @@ say "without a terminal --map says it; a date of collection is not that of the a
 printf 'kind=don_annonce\ndonor_type=local_authority\n' >"$WORK/will.map"
 list planned.csv $BLAGNAC AN0TEST007 AN0TEST007 AN0TEST008
 imported 65 --map "$WORK/will.map" "$WORK/planned.csv"
-told 'give --date'
+told 'Use --date'
 imported 0 --map "$WORK/will.map" --date 2026-03-02 --json "$WORK/planned.csv"
 told '"recorded": 2'
 told '"repeated": 1'
 announced 8 3 AN0TEST004 AN0TEST005 AN0TEST006 AN0TEST007 AN0TEST008
 printf 'N° de série;Marque;SIRET\n;HP;%s\n' $BLAGNAC >"$WORK/blank.csv"
 imported 65 --map "$WORK/will.map" --date 2026-03-02 "$WORK/blank.csv"
-told 'write its serial'
+told 'Add its serial number'
 trac alpha review --accept 1 serial=AN0TEST009 >"$WORK/out" 2>&1 || fail "$(cat "$WORK/out")"
 announced 9 3 AN0TEST004 AN0TEST005 AN0TEST006 AN0TEST007 AN0TEST008 AN0TEST009
 # shellcheck disable=SC2046 # a list of numbers
@@ -315,7 +315,7 @@ mapfile -t serials < <(printf 'NEW%05d\n' {1..300})
 list many.csv 'Mairie de Blagnac' "${serials[@]}" BELOW00001
 imported 0 --map "$WORK/town" --donor $BLAGNAC "$WORK/many.csv"
 told 'recorded: 301, recorded before: 0'
-told 'without one: 1'
+told 'different or missing: 1'
 trac alpha show BELOW00001 >"$WORK/out"
-[ "$(grep 'alpha  received from' "$WORK/out" | grep -vc 'corrected since')" = 1 ] ||
+[ "$(grep 'alpha  received from' "$WORK/out" | grep -vc 'corrected later')" = 1 ] ||
 	fail "the device came more than once: $(cat "$WORK/out")"

@@ -33,14 +33,14 @@ say "a list among other files: imported alone once, then taken with its answers"
 mkdir "$WORK/stick"
 list stick/chromebooks.csv 'serialNumber,status,model,lastSync,orgUnitPath,annotatedUser' \
 	'CB0TEST001,DEPROVISIONED,HP Chromebook 11,2026-03-01T08:00:00Z,/Ecole,x@example.org'
-imported 65 'import it alone' --date 2026-03-12 "$WORK/stick"
+imported 65 'Import it by itself' --date 2026-03-12 "$WORK/stick"
 hasnt CB0TEST001
 [ "$(waiting)" = 1 ] || fail "the list does not wait"
 
 say "the command that records it is printed whole, and works as it is printed"
 mkdir "$WORK/l'école"
 list "l'école/Liste des dons.csv" 'N° de série;Modèle' 'LD0TEST001;HP EliteBook'
-imported 65 'import it alone' "$WORK/l'école"
+imported 65 'Import it by itself' "$WORK/l'école"
 command=$(grep '^trac import ' "$WORK/out") || fail "no command: $(cat "$WORK/out")"
 trac alpha review | grep -qF -- "$command" || fail "trac review does not tell it"
 number=$(trac alpha review | sed -n 's/^ *\([0-9]*\) .*Liste des dons.*/\1/p' | head -n 1)
@@ -175,7 +175,7 @@ has 5CG8TST0AB '"devices"'
 say "words for none, and what a spreadsheet spoilt, are no serials"
 list none.csv "$head" \
 	stocked,2026-03-12,{inconnu,illisible,Néant,'#N/A','à compléter',1.23457E+12},HP,shop
-imported 65 '6 of 6 rows wait' "$WORK/none.csv"
+imported 65 '6 of 6 rows need' "$WORK/none.csv"
 hasnt inconnu
 
 say "a model of a donor's list is kept; merged cells are told"
@@ -187,8 +187,8 @@ has MO0TEST001 'EliteBook 840'
 
 say "one serial of two models: the second one waits"
 sed -i '1!s/MO0TEST00./MO0TEST003/; 3s/EliteBook/ProDesk/' "$WORK/modele.csv"
-imported 65 'line 2 has the serial MO0TEST003, too, of a EliteBook 840' --map "$WORK/map" \
-	"$WORK/modele.csv"
+imported 65 'line 2 also has the serial number MO0TEST003, but with the model EliteBook 840' \
+	--map "$WORK/map" "$WORK/modele.csv"
 
 say "a list of events in UTF-16 among other files"
 mkdir "$WORK/utf16"

@@ -30,7 +30,7 @@ trac alpha import "$WORK/one.pdf" >"$WORK/out" 2>&1 && fail "a PDF was read"
 printf '%s\n' S3YJTSTCE1 5CG8TSTCE1 12/11/2026 disquette 2 Blancco 1 '' 1 |
 	answers 1 || fail "$(cat "$WORK/out")"
 grep -q ', 3.*NVMe, 4' "$WORK/out" || fail "no choices: $(cat "$WORK/out")"
-grep -q '"disquette" is none of these' "$WORK/out" || fail "$(cat "$WORK/out")"
+grep -q '"disquette" is not one of' "$WORK/out" || fail "$(cat "$WORK/out")"
 has 5CG8TSTCE1 '"data": "erased"'
 sha=$(sha256sum "$WORK/one.pdf" | cut -c1-64)
 has S3YJTSTCE1 "$sha"
@@ -43,7 +43,7 @@ printf '%%PDF-1.4 two' >"$WORK/two.pdf"
 trac alpha import "$WORK/two.pdf" >"$WORK/out" 2>&1 && fail "a PDF was read"
 printf '%s\n' S3YJTSTCE2 '' 12/11/2026 2 Blancco 1 '' '' >"$WORK/answers"
 answers 2 <"$WORK/answers" && fail "recorded without a result"
-grep -q 'item 2 still waits' "$WORK/out" || fail "$(cat "$WORK/out")"
+grep -q 'item 2 still needs' "$WORK/out" || fail "$(cat "$WORK/out")"
 
 say "the same without questions, as a page does it"
 trac alpha review --accept 2 medium.serial=S3YJTSTCE2 date=2026-11-12 medium.type=ssd tool=Blancco \
@@ -57,7 +57,7 @@ say "a state that nobody knows waits, and a person says what it means"
 printf '%s\n' 'System Serial,Disk Serial,Erasure State,Report Date' \
 	'5CG8TSTCE1,S3YJTSTCE3,Pending review,2026-11-12 10:00:00' >"$WORK/list.csv"
 trac alpha import "$WORK/list.csv" >"$WORK/out" 2>&1 && fail "an unknown state was read"
-grep -q 'result is "Pending review" by the certificate' "$WORK/out" || fail "$(cat "$WORK/out")"
+grep -q 'result in the certificate is "Pending review"' "$WORK/out" || fail "$(cat "$WORK/out")"
 trac alpha review --accept 3 serial=5CG8TSTCE1 >"$WORK/out" 2>&1 && fail "without a result"
 grep -q 'result is missing' "$WORK/out" || fail "$(cat "$WORK/out")"
 trac alpha review --accept 3 serial=5CG8TSTCE1 result=partial >"$WORK/out"

@@ -55,7 +55,7 @@ for folder in "$cases"/*/; do
 		import 65 .
 		has 5CG8TSTBL1 '"data": "erased"'
 		has 5CG8TSTBL2 '"data": "failed"'
-		says 'Blancco CSV 2 wipes wait'
+		says 'Blancco CSV 2 wipes need review'
 		hasnt 5CG8TSTBL4
 		import 0 --own-disks blancco.csv
 		has 5CG8TSTBL3 '"data": "erased"'
@@ -66,7 +66,7 @@ for folder in "$cases"/*/; do
 	board-replaced)
 		import 0 --date 2026-11-01 1
 		import 65 --date 2026-11-21 2
-		says 'its chassis has the serial of PF0TSTMB'
+		says 'its chassis has the serial number of the device PF0TSTMB'
 		;;
 	disk-list-as-devices)
 		import 65 --date 2026-11-20 --map r.map disques.csv
@@ -77,7 +77,7 @@ for folder in "$cases"/*/; do
 		import 65 1
 		accept lundi serial=5CG8TSTDO1 maker=HP
 		import 65 2
-		says 'came by USB, where adapters give their own'
+		says 'was read through USB'
 		has 5CG8TSTDO1 '"data": "failed"'
 		;;
 	ereuse-of-today)
@@ -94,7 +94,7 @@ for folder in "$cases"/*/; do
 	folder-again-without-date)
 		import 65 --date 2026-11-20 .        # the README waits
 		import 65 .
-		says 'with nothing new in them: 4'
+		says 'with nothing new: 4'
 		says ': trac show 5CG8TSTGR2'
 		;;
 	fwupd-json)
@@ -104,7 +104,7 @@ for folder in "$cases"/*/; do
 		;;
 	hdparm-and-erase)
 		import 65 --date 2026-11-20 .
-		says 'was erased in another way (SECURITY_ERASE)'
+		says 'was wiped by another method (SECURITY_ERASE)'
 		has 5CG8TST0H1 BTLA0TST0002256
 		;;
 	hp-family-as-serial)

@@ -115,10 +115,10 @@ for node in lille alpha; do
 done
 
 say "what no hub may be asked for is of this workshop alone, and says so"
-says 'Only devices that are known' certificate alpha --lot MAIRIE-2026
-says 'Only devices that are known' delivery alpha --lot MAIRIE-2026
-says 'Only devices that are known' trac alpha lot MAIRIE-2026
-says 'Only devices that are known' trac alpha export devices
+says 'Only devices known to this node' certificate alpha --lot MAIRIE-2026
+says 'Only devices known to this node' delivery alpha --lot MAIRIE-2026
+says 'Only devices known to this node' trac alpha lot MAIRIE-2026
+says 'Only devices known to this node' trac alpha export devices
 says 5CG0DON002 trac alpha export events --as csv
 trac alpha export reuse >"$WORK/said" 2>/dev/null && fail "it sums what happens to be here"
 [ ! -s "$WORK/said" ] || fail "a refusal comes with titles: $(cat "$WORK/said")"
@@ -142,12 +142,12 @@ says "$ONE" trac alpha export devices --donor $DONOR
 
 say "from none: what is new here may be known elsewhere"
 stop lille
-unasked() { scan alpha $SERIAL | grep -q 'As far as known here: no hub answers'; }
+unasked() { scan alpha $SERIAL | grep -q 'Results from this node only: no hub answers'; }
 wait_for 60 "none is left" unasked
 says 'New here' scan alpha 5CG0NEW001
-grep -q 'As far as known here: no hub answers' "$WORK/said" || fail "it is new: $(cat "$WORK/said")"
+grep -q 'Results from this node only: no hub answers' "$WORK/said" || fail "it is new: $(cat "$WORK/said")"
 says 'Made without a hub' delivery alpha 5CG0DON001
-says 'As far as known here' trac alpha delivery -o "$WORK/delivery.pdf" 5CG0DON001
-says 'As far as known here' trac alpha export devices --donor $DONOR
+says 'Results from this node only' trac alpha delivery -o "$WORK/delivery.pdf" 5CG0DON001
+says 'Results from this node only' trac alpha export devices --donor $DONOR
 for node in lille metz authority; do start $node; done
 check_all

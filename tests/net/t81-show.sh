@@ -131,7 +131,7 @@ says 'Disk WDLATER1: erased on 2026-03-13'
 rec alpha received 15 "${pc[@]}" origin=external donor_type=company
 plain PF0LATER
 says 'Disk WDLATER1: DATA ON IT, to be erased'
-says 'Its erasure of 2026-03-13 does not count'
+says 'The wipe of 2026-03-13 does not count'
 says 'May be called "refurbished": not yet'
 
 say "no screen or certificate calls a device erased whose erasure is in doubt"
@@ -196,11 +196,11 @@ rec alpha data_erased 13 medium=WDLOOSE1:other "${wipe[@]}"
 wiped=$(sed -n 's/.*"reference": "\([^"]*\)".*/\1/p' "$WORK/out" | head -n 1)
 plain WDLOOSE1
 begins 'DISK WDLOOSE1, unknown type: erased on 2026-03-13 (Atelier Garonne)
-In no device, in stock at Atelier Garonne'
+Loose part, in stock at Atelier Garonne'
 rec alpha corrected 14 "target=$wiped" reason=did_not_occur
 plain WDLOOSE1
-begins 'DISK WDLOOSE1, unknown type: DATA MAY BE ON IT, no erasure of it counts
-All that was recorded of it was taken back'
+begins 'DISK WDLOOSE1, unknown type: MAY CONTAIN DATA, no valid wipe is recorded
+Every event recorded for it was undone'
 
 say "a failed wipe stays when another disk is wiped: on the screen, and for the donor"
 tests=(grid=standard grid_version=1 functions_expected=11 results="${works}keyboard:success")
@@ -259,7 +259,7 @@ on_terminal() { # COLUMNS: the answer on a terminal of that width
 		/dev/null </dev/null | tr -d '\r'
 }
 on_terminal 60 >"$WORK/show"
-begins $'\e[1;31mALARM: disk WDGIVEN1 left without a proved erasure'
+begins $'\e[1;31mALARM: disk WDGIVEN1 left without a valid wipe'
 [ "$(sed 's/\x1b\[[0-9;]*m//g' "$WORK/show" | wc -L)" -le 60 ] ||
 	fail "wider than the terminal: $(cat "$WORK/show")"
 NO_COLOR=1 on_terminal 60 >"$WORK/show"
@@ -276,7 +276,7 @@ rec alpha returned 23 "${own[@]}" reason=after_sales
 rec alpha repaired 24 "${own[@]}" operation=battery result=success
 rec alpha made_available 25 "${own[@]}" "${to[@]}" beneficiary="$code" to_owner=yes
 plain PF0OWN
-says 'Disks: with files of its user, who got it back from a repair'
+says 'Disks: they contain the files of the user, who got the device back'
 ! grep -q ALARM "$WORK/show" || fail "an alarm: $(cat "$WORK/show")"
 
 say "an answer about another device is refused, however well it is proved"

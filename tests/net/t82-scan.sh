@@ -38,7 +38,7 @@ record 5CG8400AA3 identified device_type=laptop medium=S4EU1:ssd
 record 5CG8400AA3 audited decision=reuse
 scan alpha 5CG8400AA3 tested 3,7 '' quit
 said 'tested, does not work: keyboard, battery'
-said 'next for it: repaired'
+said 'next step: repaired'
 scan alpha 5CG8400AA3 refurbished_declared '<' quit
 said 'found broken and not repaired: keyboard, battery'
 said '(Enter: repaired)'
@@ -49,8 +49,8 @@ unsaid 'Noted'
 scan alpha 5CG8400AA3 '' '' '' '' 5CG8400AA3 '' '' '' '' 5CG8400AA3 '' '' 5CG8400AA3 '<' '' quit
 said 'repaired (keyboard, success)'
 said 'repaired (battery, success)'
-said 'tested, all works'
-said 'next for it: data erased'
+said 'tested, everything works'
+said 'next step: data erased'
 scan alpha 5CG8400AA3 '<' quit
 said '(Enter: data erased)'
 
@@ -59,17 +59,17 @@ wait_for 60 "beta holds all" field_is beta entries "$(field alpha entries)"
 scan beta 5CG8400AA3 '' '' '' quit
 said 'at Atelier Garonne'
 said '(Enter: transfer received)'
-said 'Noted: 5CG8400AA3, received (other workshop, laptop)'
+said 'Pending: 5CG8400AA3, received (other workshop, laptop)'
 trac beta show 5CG8400AA3 >"$WORK/out"
 said 'at Atelier Ariège'
 
 say "what is no answer: the same code again, the next device, a misread one"
 scan alpha CZC6TST888 CZC6TST888 CZC6TST889 '' stocked shop '' quit
-said 'once more'
-said 'Nothing was noted for CZC6TST888'
-said 'Noted: CZC6TST889, put in stock'
+said 'already selected'
+said 'Nothing was recorded for CZC6TST888'
+said 'Pending: CZC6TST889, put in stock'
 scan alpha "(CG_'ààQQ\"" '<' quit
-said 'this is 5CG8400AA3'
+said 'was read as 5CG8400AA3'
 said 'LAPTOP HP, serial 5CG8400AA3'
 scan alpha 5CG84OOAA3 '' '<' quit
 said 'Is it 5CG8400AA3?'
@@ -81,7 +81,7 @@ scan alpha CZC6TST889 lost '' '' CZC6TST890 HP stocked shop '' quit
 scan alpha annuler 2 '' annuler 2 yes annuler '' quit     # of another session
 said '1. .*serial CZC6TST890 (HP), put in stock'
 said '2. .*serial CZC6TST889.*, lost'
-said 'Taken back: .*CZC6TST889.*, lost'
+said 'Undone: .*CZC6TST889.*, lost'
 unsaid '[0-9]\. .*did not'                 # a correction is no mistake to choose
 field_is alpha own_size $((size + 3)) || fail "not two events and a correction"
 [ "$(grep -c 'CZC6TST889.*, lost' "$WORK/out")" = 5 ] || fail "offered again: $(cat "$WORK/out")"
@@ -94,7 +94,7 @@ said '1.Atelier.Ariège'
 said 'transfer sent (beta, ownership)'
 scan alpha CZC6TST890 HP transfer_sent 'atelier garonne' arieje 1 '' '<' quit
 said 'that is this workshop'
-said 'is it Atelier Ariège?'
+said 'Did you mean Atelier Ariège?'
 said 'transfer sent (beta, ownership)'
 
 say "no choice is broken at the end of a line"
@@ -117,24 +117,24 @@ size=$(field alpha own_size)
 asked 5CG8300AAA HP '' stocked shop '' 5CG8300AAB HP received donor school '' laptop n quit
 said 'Record: 5CG8300AAA, put in stock (shop)? (y/n)'
 said 'Answer yes or no'
-said 'Nothing was noted for 5CG8300AAA'
-said 'Nothing was noted for 5CG8300AAB'
+said 'Nothing was recorded for 5CG8300AAA'
+said 'Nothing was recorded for 5CG8300AAB'
 asked 5CG8300AAA HP stocked shop ^C || true
 asked quit
 unsaid 'not recorded yet'
 field_is alpha own_size "$size" || fail "recorded without a yes"
 asked 5CG8300AAA HP stocked storeroom '<' shop y ^C || true
-said 'recorded, on disk: 1 event'
+said 'recorded: 1 event'
 field_is alpha own_size $((size + 1)) || fail "not recorded at once"
 
 asked PF0S7700 Lenovo identified laptop Lenovo 5CG8300AAA quit quit     # no model is called so
-said 'Nothing was noted for PF0S7700'
+said 'Nothing was recorded for PF0S7700'
 said 'serial 5CG8300AAA'
 
 say "who gets it is asked for, and stays at the workshop"
 record SCR8300AAA received origin=external donor_type=company device_type=screen
 asked SCR8300AAA made_available 'solidarity sale' 20 '' low_income '' 'Mme Benali' y annuler '' quit
-said 'To whom? Type the name before you answer: it stays here'
+said 'Who receives it? Type the name before you confirm'
 said 'To Mme Benali'
 said '1. .*SCR8300AAA, sold to Mme Benali'
 trac alpha show SCR8300AAA --detail >"$WORK/out"
@@ -160,7 +160,7 @@ size=$(field alpha own_size)
 codes=()
 for i in {100..149}; do codes+=("5CG8777$i"$'\r' 5CG8300AAA$'\r'); done
 asked "${codes[@]}" quit quit
-said 'Nothing was noted for 5CG8777149'
+said 'Nothing was recorded for 5CG8777149'
 [ "$(grep -c 'serial 5CG8300AAA' "$WORK/out")" = 50 ] || fail "not each scan shows its device"
 unsaid 'Record:'
 field_is alpha own_size "$size" || fail "a scan recorded something"
@@ -170,38 +170,38 @@ left_by_scan alpha 5CG8300ALA 5CG8300ALB
 trac alpha status >"$WORK/out" || true
 said '2 events typed into trac scan'
 asked 5CG8300AAA quit
-said 'Left from the last time'
+said 'Left over from the last session'
 said '2. 5CG8300ALB, put in stock'
 said 'Answer yes or no'
 field_is alpha own_size "$size" || fail "recorded without a yes"
 asked y quit
-said 'recorded, on disk: 2 events'
+said 'recorded: 2 events'
 field_is alpha own_size $((size + 2)) || fail "what was left is not recorded"
 left_by_scan alpha 5CG8300ALC
 asked n quit
 asked quit
-unsaid 'Left from'
+unsaid 'Left over'
 field_is alpha own_size $((size + 2)) || fail "what was dropped is recorded"
 
 say "Enter alone says nothing that only a person knows"
 typed 5CG8300AAC HP received '' '' school '' '' laptop 5CG8300AAC tested '' 0 \
 	5CG8300AAD '' received '' '' = '' = 5CG8300AAD tested '' = quit
 said 'an answer is needed here'
-said 'say what does not work by its number, or 0 if all works'
+said 'functions that do not work, or 0 if everything works'
 unsaid 'Enter: company'
 unsaid 'Enter: school'
-said 'or = for school'
+said 'or = to repeat school'
 said 'Record: 5CG8300AAC, received (donor, school, laptop)'
-said 'Record: 5CG8300AAC, tested, all works'
+said 'Record: 5CG8300AAC, tested, everything works'
 said 'Record: 5CG8300AAD, received (donor, school, laptop)'
-said 'Record: 5CG8300AAD, tested, all works'
-[ "$(grep -c 'recorded, on disk: 1 event' "$WORK/out")" = 4 ] || fail "not four: $(cat "$WORK/out")"
+said 'Record: 5CG8300AAD, tested, everything works'
+[ "$(grep -c 'recorded: 1 event' "$WORK/out")" = 4 ] || fail "not four: $(cat "$WORK/out")"
 
 say "how to leave is said, also to who types a command for the shell"
 typed 'trac stock' 5CG8300AAC 'trac étiquette' fin exit
-said 'quit leaves'
-said 'type quit to leave it, then trac stock'
-said 'then trac étiquette'
+said 'quit to leave'
+said 'Type quit to leave it, then run trac stock'
+said 'then run trac étiquette'
 unsaid 'New here'
 typed 5CG8300AAC q fin
 
@@ -213,18 +213,18 @@ trac alpha show WDLOOSE991 >"$WORK/out"
 said 'DISK WDLOOSE991, SSD: erased'
 typed annuler 1 yes annuler '' quit
 said '1. .*, disk WDLOOSE991, data erased'
-said 'Taken back: .*WDLOOSE991'
+said 'Undone: .*WDLOOSE991'
 [ "$(grep -c '[0-9]\. .*WDLOOSE991' "$WORK/out")" = 1 ] || fail "offered again: $(cat "$WORK/out")"
 for name in WDLOOSE991 "$loose"; do
 	trac alpha show "$name" >"$WORK/out"
 	unsaid 'SSD: erased'
-	said 'taken back: "data erased'
-	said 'data erased, verified (taken back since)'
+	said 'undone: "data erased'
+	said 'data erased, verified (undone later)'
 done
 
 say "a number is the name of no maker"
 typed 5CG8300AAE 1 quit quit
-said '"1" is no maker: type its name, such as HP, or - if you do not know it'
+said '"1" is not a maker. Type a name such as HP, or - if you do not know it'
 
 say "a wipe names its disk: one of several by its number, the only one when its serial is read"
 record 5CG8300AAF received origin=external donor_type=company device_type=laptop
@@ -234,7 +234,7 @@ wiped=(clear overwrite nwipe full success)
 typed 5CG8300AAF data_erased '' - 3 2 "${wiped[@]}" 5CG8300AAF 4 1 "${wiped[@]}" quit
 said '1. Samsung MZ7LN256, S4EUNX0M715, 256 GB'
 said '2. WD-WCC6Y4, 1 TB'
-said 'it has several disks'
+said 'this device has several disks'
 said '"3" is not in the list'
 said 'data erased (WD-WCC6Y4, hard disk'
 said '2. WD-WCC6Y4, 1 TB, erased'
@@ -245,7 +245,7 @@ said 'WD-WCC6Y4: erased'
 scan alpha 5CG8400AA3 data_erased no yes '<' '<' quit     # a pipe answers as it did
 typed 5CG8400AA3 data_erased no '' "${wiped[@]}" quit
 said 'Compare this serial number with the disk'
-said 'then nobody knows which disk it is'
+said 'the disk must be identified'
 said 'data erased (S4EU1'
 
 say "Enter does not say which disk was wiped: an inventory that comes later believes it"
@@ -263,25 +263,25 @@ record 5CG8300AAG identified device_type=laptop medium=S4EU7:ssd:256GB
 typed 5CG8300AAG data_erased '' "${wiped[@]}" '' 5CG8300AAG refurbished_declared '<' quit
 said 'no test is noted since it came'
 said 'Choose the same again if you declare it all the same'
-said 'next for it: tested'
+said 'next step: tested'
 typed 5CG8300AAG data_erased '' purge "${wiped[@]:1}" 5CG8300AAG made_available '<' \
 	'' 5CG8300AAG made_available '<' \
 	5CG8300AAG refurbished_declared refurbished_declared '' '' quit
 [ "$(grep -c 'the wipe of its disk is in doubt: ' "$WORK/out")" = 7 ] || fail "$(cat "$WORK/out")"
 said 'Choose the same again if it leaves all the same'
-said 'next for it: data erased'
+said 'next step: data erased'
 said 'Record: 5CG8300AAG, declared refurbished'
 
 say "a wipe that failed is not told as done"
 asked 5CG8300AAG data_erased '' "${wiped[@]:0:3}" oui non non n quit
-said 'in which way was it checked: 3 full, or 2 sampled?'
+said 'how was the wipe checked? Type 3 for full, or 2 for sampled'
 said 'Record: 5CG8300AAG, ERASURE FAILED: data are left (S4EU7'
 say "a failed wipe of one disk stays when another one is wiped"
 record 5CG8300AAH received origin=external donor_type=company device_type=laptop
 scan alpha 5CG8300AAH data_erased '' ssd clear overwrite nwipe full failure \
 	5CG8300AAH data_erased WD-WX1234567 hdd clear overwrite nwipe full success quit
-said 'Noted: 5CG8300AAH, data erased'
-[[ $(grep 'next for it' "$WORK/out" | tail -n 1) = *'data erased' ]] || said 'the wipe that failed'
+said 'Pending: 5CG8300AAH, data erased'
+[[ $(grep 'next step' "$WORK/out" | tail -n 1) = *'data erased' ]] || said 'the wipe that failed'
 say "a disk is known in whatever form its serial is kept, and is no new device"
 trac alpha record --quiet donation_announced donor_type=company count=2 date=2026-01-05 \
 	announced=serial:5CG8300AAI:HP,serial:5CG8300AAK:HP
@@ -308,9 +308,9 @@ typed 'AAA1111, BBB2222' 'AAA1111 BBB2222' 'serial=AAA1111;BBB2222' 'S/N: 5CG 83
 	'AAA1111, BBB2222' HP identified serial=BBB2222 laptop '' '' \
 	'WX1234567, WX1234568' - '' quit
 [ "$(grep -c 'One device at a time' "$WORK/out")" = 3 ] || fail "two in one: $(cat "$WORK/out")"
-said 'is no maker'
-said 'it has the serial .* already'
-said 'holds several numbers'
+said 'is not a maker'
+said 'already has the serial number'
+said 'contains several numbers'
 trac alpha show 5CG8300ABD >"$WORK/out"
 said 'LAPTOP HP, serial 5CG8300ABD'
 typed 1S20L6S0M400PF12ABCD Lenovo identified laptop '' '' - '' quit
@@ -325,13 +325,13 @@ typed 5CG8300ACA HP received 1 school mairie-31 MUR-0231 laptop \
 	5CG8300ACB HP received 1 school mairie-31 MUR-0231 'MUR-0232, MUR-0233' MUR-0232 laptop \
 	MUR-0232 '' 5CG8300ACC HP étiquette=MUR-0234 = laptop \
 	5CG8300ACD HP received 1 school mairie-31 étiquette=MUR-0235 laptop quit
-said 'Sticker of the donor.*(Enter: none)'
-said 'MUR-0231 is on another device already'
-said 'holds several numbers'
+said 'Donor.s inventory number.*(Enter: none)'
+said 'MUR-0231 already belongs to another device'
+said 'contains several numbers'
 said 'Record: 5CG8300ACA, received (donor, school, mairie-31, laptop), sticker MUR-0231'
 said 'sticker MUR-0234'
 typed 5CG8300ACE HP received 1 school mairie-31 MUR-0231 '' laptop MUR-0234 '<' '' quit
-said 'MUR-0231 is on another device already'
+said 'MUR-0231 already belongs to another device'
 said 'LAPTOP HP, serial 5CG8300ACC'
 for i in 1:A 2:B 4:C 5:D; do
 	trac alpha show "MUR-023${i%:*}" >"$WORK/out"
@@ -343,8 +343,8 @@ trac alpha record --quiet data_erased serial=5CG8300ADA maker=HP medium.serial=S
 	medium.type=ssd level=clear technique=overwrite tool=nwipe verification=full \
 	result=success date=2026-01-22
 typed 5CG8300ADA received 1 school '' laptop '' quit
-said 'Noted here on 2026-01-22: data erased'
-said 'When did it come? (Enter: 2026-01-22)'
+said 'Recorded here on 2026-01-22: data erased'
+said 'When did it arrive? (Enter: 2026-01-22)'
 typed 5CG8300ADA '<' quit
 unsaid 'in doubt'
 unsaid 'Enter: data erased'
@@ -357,7 +357,7 @@ trac alpha record --quiet identified serial=5CG8300AWA maker=HP device_type=lapt
 trac alpha record --quiet made_available serial=5CG8300AWA maker=HP mode=donation \
 	recipient_type=final_user public=everyone department=31 date=2026-01-20
 asked 5CG8300AWB HP data_erased 2 S4EUWA1 S4EUWA1 ssd "${wiped[@]}" n quit
-said 'S4EUWA1 is in 5CG8300AWA, by what is recorded'
+said 'S4EUWA1 is recorded in 5CG8300AWA'
 said 'Record: 5CG8300AWB, data erased (S4EUWA1'
 typed 5CG8300AWA data_erased 12/01/2026 S4EUWA1 "${wiped[@]}" quit
 said 'On which day was it wiped?'
@@ -375,12 +375,12 @@ said '1.donor, 2.other.workshop'
 said 'Record: 5CG8300AEA, received (other workshop, laptop)'
 said 'Record: 5CG8300AEB, received (donor, school, laptop)'
 said 'type a price, such as 80'
-said 'next for it: put in stock'              # nobody here knows who gave it
+said 'next step: put in stock'              # nobody here knows who gave it
 
 say "what is called refurbished is what trac show calls so"
 typed 5CG8300AEC HP identified laptop '' '' - 5CG8300AEC data_erased - ssd "${wiped[@]}" \
 	5CG8300AEC tested 0 quit
-said 'next for it: received'
+said 'next step: received'
 trac alpha show 5CG8300AEC >"$WORK/out"
 said 'not yet (who gave it is not recorded)'
 typed 5CG8300AEC refurbished_declared received donor school '' '' \
@@ -392,12 +392,12 @@ said 'May be called "refurbished": yes'
 
 say "a disk by itself is no computer"
 typed WX12A3456789 '' 1 1 hdd "${wiped[@]}" WX12A3456789 '' WX12A3456788 '' = full success quit
-said '1.disk.by.itself, 2.computer'
+said '1.loose.disk, 2.computer'
 said 'Type 1 or 2'
 said 'Record: data erased (WX12A3456789, hard disk'
-said '(Enter: disk by itself)'
+said '(Enter: loose disk)'
 said 'Record: data erased (WX12A3456788, hard disk'
-unsaid 'next for it'
+unsaid 'next step'
 unsaid 'maker'
 trac alpha show WX12A3456789 >"$WORK/out"
 said 'DISK WX12A3456789, hard disk: erased'
@@ -406,14 +406,14 @@ typed 9VPABC12 'Western Digital' 1 medium_destroyed hdd shredding success \
 said 'Record: storage medium destroyed (9VPABC12'
 said 'Record: 9VPABC14, data erased (SSD'
 typed PF0S7701 Lenovo stocked shop quit
-unsaid 'disk by itself'
+unsaid 'loose.disk'
 
 say "a known disk shows its state, and what can be recorded about it"
 typed WX12A3456789 5 4 yes WX12A3456789 '' WX12A3456788 2 shredding success quit
 said '  DISK WX12A3456789, hard disk: erased on'
-said '1.data.erased, 2.storage.medium.destroyed, 3.storage.medium.received, 4.take.back.a.mistake'
+said '1.data.erased, 2.storage.medium.destroyed, 3.storage.medium.received, 4.undo.a.mistake'
 said '"5" is not in the list'
-said 'Taken back: .*WX12A3456789'
+said 'Undone: .*WX12A3456789'
 said 'Record: storage medium destroyed (WX12A3456788, hard disk, shredding'
 trac alpha show WX12A3456788 >"$WORK/out"
 said 'hard disk: destroyed'
@@ -437,15 +437,15 @@ typed 5CG8300ABA HP stocked shop 5CG8300ABB HP stocked shop 5CG8300ABB lost loss
 	stocked shop quit
 typed annuler 5CG8300ABA yes annuler 12 portable PF0S7799 5CG8300ABB 1 yes quit
 said 'Was this a mistake?'
-said 'Taken back: .*5CG8300ABA.*, put in stock'
+said 'Undone: .*5CG8300ABA.*, put in stock'
 said 'Type a number from 1 to'
-said 'PF0S7799: nothing was recorded about it here in the last days'
-said 'Taken back: .*5CG8300ABB.*, lost'
+said 'PF0S7799: this workshop has no recent event to undo'
+said 'Undone: .*5CG8300ABB.*, lost'
 [ "$(grep -c '[0-9]\. .*5CG8300ABC' "$WORK/out")" = 2 ] || fail "not alone: $(cat "$WORK/out")"
 unsaid 'New here'
 
 typed '2UB72EA#ABF' HP stocked shop '' annuler '2ub72ea#abf' yes quit
-said 'Taken back: .*2UB72EA#ABF.*, put in stock'
+said 'Undone: .*2UB72EA#ABF.*, put in stock'
 
 say "a disk tells of itself before the computer that has it"
 record 5CG8300AGA received origin=external donor_type=company device_type=laptop
@@ -466,18 +466,18 @@ typed TST01X '' quit
 said 'Is it S3YJNX0KTST01X?'
 said 'DISK S3YJNX0KTST01X, SSD: erased'
 typed 300AGA '' '<' 300AG 5CG8300AGA '<' quit
-said 'CAREFUL: 300AGA is a part of 5CG8300AGA, which is known here'
-said 'CAREFUL: 300AG is a part of several .*: 5CG8300AGB, 5CG8300AGA'
+said 'CAREFUL: 300AGA is only part of the known identifier 5CG8300AGA'
+said 'CAREFUL: 300AG is part of several .*: 5CG8300AGB, 5CG8300AGA'
 [ "$(grep -c 'LAPTOP HP, serial 5CG8300AGA' "$WORK/out")" = 2 ] || said 'the device, twice'
 
 say "who only looks at a device declares nothing"
 typed 5CG8300AGC HP received donor school '' laptop 5CG8300AGC data_erased - ssd "${wiped[@]}" \
 	5CG8300AGC tested 0 quit
-said 'next for it: declared refurbished'
+said 'next step: declared refurbished'
 typed 5CG8300AGC '' '' '' '<' quit
 unsaid 'Enter: declared refurbished'
 unsaid 'Record:'
-said 'say by its number or name what happened'
+said 'Type the number or name of what happened'
 typed 5CG8300AGC refurbished_declared '' '' quit
 said 'Record: 5CG8300AGC, declared refurbished'
 
@@ -493,14 +493,14 @@ typed tested 5CG8300AHA HP received donor school '' laptop identified '' '' '' '
 said 'First scan a device'
 said 'For 5CG8300AHA:'
 said 'Record: 5CG8300AHA, identified (laptop)'
-said 'Record: 5CG8300AHA, tested, all works'
+said 'Record: 5CG8300AHA, tested, everything works'
 ! trac alpha show tested >"$WORK/out" 2>&1 || fail "a step is a device: $(cat "$WORK/out")"
 
 say "what nobody has identified is identified before its test"
 typed 5CG8300AHB HP stocked shop 5CG8300AHB tested laptop '' '' '' tested 0 quit
-said 'which nobody has noted: first "identified"'
+said 'Answer the questions for "identified" first'
 said 'Record: 5CG8300AHB, identified (laptop)'
-said 'Record: 5CG8300AHB, tested, all works'
+said 'Record: 5CG8300AHB, tested, everything works'
 
 say "an arrival that is noted already is asked about"
 typed 5CG8300AGA received '<' quit
@@ -509,14 +509,14 @@ unsaid 'Record:'
 
 say "of a device that is named, older mistakes are taken back, too"
 scan alpha annuler 5CG8300AAA quit                        # a pipe has the last days, as ever
-said '5CG8300AAA: nothing was recorded about it here in the last days'
+said '5CG8300AAA: this workshop has no recent event to undo'
 typed annuler 5CG8300AAA yes quit
-said 'Taken back: .*5CG8300AAA.*, put in stock'
+said 'Undone: .*5CG8300AAA.*, put in stock'
 
 say "nothing more was noted only where something was"
 typed 5CG8300AGA '<' CZC6TST887 '<' quit
-said 'Nothing more was noted for 5CG8300AGA'
-said 'Nothing was noted for CZC6TST887'
+said 'Nothing more was recorded for 5CG8300AGA'
+said 'Nothing was recorded for CZC6TST887'
 
 say "what happened to all devices that were scanned is said once"
 for i in 1 2 3; do
@@ -527,18 +527,18 @@ record 5CG8300BA3 data_erased medium.serial=S4EUBA3 medium.type=ssd level=clear 
 size=$(field alpha own_size)
 asked 5CG8300BA1 + '<' 5CG8300BA1 5CG8300BA2 5CG8300BA1 5CG8300BA3 tous stocked shop '' y quit
 said 'First scan several devices'
-said 'What is said now is of all 3 devices'
+said 'The next answers apply to all 3 devices'
 said 'Record: 3 laptops, put away, shop? (y/n)'
-said 'recorded, on disk: 3 events'
+said 'recorded: 3 events'
 field_is alpha own_size $((size + 3)) || fail "not one event for each"
 asked 5CG8300BA1 5CG8300BA2 5CG8300BA3 + made_available donation final_user everyone '' n quit
-said 'stays: 5CG8300BA1, never wiped'
+said 'skipped: 5CG8300BA1, never wiped'
 said 'Record: laptop 5CG8300BA3, .*given'
 field_is alpha own_size $((size + 3)) || fail "recorded without a yes"
 asked annuler 1 yes annuler 0 '' quit
 said '1. .*3 laptops, put away, shop'
-said 'Taken back: .*3 laptops'
-said 'recorded, on disk: 3 events'
+said 'Undone: .*3 laptops'
+said 'recorded: 3 events'
 field_is alpha own_size $((size + 6)) || fail "not the whole act"
 [ "$(grep -c '3 laptops' "$WORK/out")" = 3 ] || fail "offered again: $(cat "$WORK/out")"
 asked 5CG8300BA1 5CG8300BA2 + stocked place=external_store y quit

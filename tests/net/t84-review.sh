@@ -60,12 +60,12 @@ mkdir "$WORK/log" "$WORK/machine"
 cp "$bench/erasure/nwipe042-four-zero.log" "$WORK/log"
 cp "$bench"/vm-elitebook/* "$WORK/machine"
 import "$WORK/log"
-said '4 wipes wait, the first: LENOVO ThinkPad X260 PC0TEST7 wiped the disk'
+said '4 wipes need review, the first: LENOVO ThinkPad X260 PC0TEST7 wiped the disk'
 [ "$(trac alpha review | grep -c 'as No. 1')" = 2 ] || fail "$(trac alpha review)"
 rm -r "$WORK/log"
 import "$WORK/machine"
-said 'had waited for this inventory: 3'
-trac alpha review --dismiss "$(item 'hung at a USB port')" --reason not_ours >/dev/null
+said 'were waiting for this inventory: 3'
+trac alpha review --dismiss "$(item 'by USB, so it is probably external')" --reason not_ours >/dev/null
 for disk in S21HNXAG512345X WX71A5512345 S444NX0K700001; do
 	wiped $disk 5CG7TEST0V || fail "the wipe of $disk is not told: $(cat "$WORK/show")"
 	[ -z "$(item $disk)" ] || fail "it still waits: $(trac alpha review)"
@@ -91,25 +91,25 @@ unsure() {
 		--accept "${@:3}" >"$WORK/out" || fail "decided: $(cat "$WORK/out")"
 }
 unsure '' '' "$one"
-said '0: none has it, Enter: not known yet'
-said "item $one still waits"
+said '0: loose disk, Enter: not known yet'
+said "item $one still needs a decision"
 field_is alpha own_size "$size" || fail "Enter alone is recorded: $(cat "$WORK/out")"
 unsure '' 0 "$one" "$two"
-said "item $one still waits"
-said 'recorded: 1; still waiting, until somebody knows more: 1'
+said "item $one still needs a decision"
+said 'items recorded: 1; items that still need an answer: 1'
 person none -- review --accept "$one"
 field_is alpha own_size "$((size + 2))" || fail "not both are recorded"
 
 say "so does who says it in words, also of the day and of a disk without a name"
 loose=$(item 'QEMU HARDDISK') size=$(field alpha own_size)
 unsure 'je ne sais pas' inconnu "$loose"
-said "item $loose still waits"
+said "item $loose still needs a decision"
 touch -d 2026-11-20T10:00:00Z "$WORK/machine/hdparm-I-sda.txt"
 sed 's/WX71A5512345/WX71UNSURE/' "$WORK/machine/hdparm-I-sda.txt" >"$WORK/unsure.txt"
 import "$WORK/unsure.txt"
 unsure PF2LOOSE 'je ne sais pas' "$(item WX71UNSURE)"
-said 'When was it?'
-said "item $(item WX71UNSURE) still waits"
+said 'On which date?'
+said "item $(item WX71UNSURE) still needs a decision"
 field_is alpha own_size "$size" || fail "what nobody knows is recorded: $(cat "$WORK/out")"
 trac alpha review --dismiss "$(item WX71UNSURE)" --reason test >/dev/null
 
@@ -120,11 +120,11 @@ for n in 3 4 5; do
 done
 one=$(item S21HLOOSE3)
 unsure '?' q "$one"
-said 'What names the device: its serial number'
+said 'Enter the device.s serial number'
 unsure 0 quitter "$one-$((one + 2))"
-said "nothing was recorded of item $((one + 1)), which still waits"
+said "item $((one + 1)) was not recorded, and still needs a decision"
 person 0 0 -- review --accept "$one-$((one + 2))"
-said "item $one is decided already"
+said "item $one has already been accepted or dismissed"
 ! timeout 60 tests/net/t82-scan.py '?' 7 q -- "$BIN/trac" --home "$WORK/alpha" review --dismiss 1 \
 	>"$WORK/out" || fail "left out: $(cat "$WORK/out")"
 
@@ -138,8 +138,8 @@ for n in stick/one stick/two stick/then stick/other/last; do
 done
 one=$(item stick/one)
 person 2026-11-02 '' 2026-11-04 '' -- review --accept "$one-$((one + 3))"
-for line in "^No. $one, one.txt: HP EliteBook 840 G3 5CGDAYone" 'Enter: 2026-11-02, as for the one' \
-	"^No. $((one + 1)), two.txt: HP EliteBook" 'Enter: 2026-11-20 10:00, the time of the file'; do
+for line in "^No. $one, one.txt: HP EliteBook 840 G3 5CGDAYone" 'Enter: 2026-11-02, as for the previous' \
+	"^No. $((one + 1)), two.txt: HP EliteBook" 'Enter: 2026-11-20 10:00, the file.s modification time'; do
 	said "$line"
 done
 shown_on() { [[ $(trac alpha show "$1") = *"$2 "* ]] || fail "not of $2: $(trac alpha show "$1")"; }
@@ -158,21 +158,21 @@ trac alpha review >"$WORK/out"
 said ' …/room-1/day/nwipe.log .*S21HROOM1'
 said ' …/room-2/day/nwipe.log .*S21HROOM2'
 unsure q '' "$(item S21HROOM2)"
-said '^No. [0-9]*, …/room-2/day/nwipe.log: erasure of S21HROOM2'
+said '^No. [0-9]*, …/room-2/day/nwipe.log: wipe of S21HROOM2'
 trac alpha review --dismiss "$(item S21HROOM1)" "$(item S21HROOM2)" --reason test >/dev/null
 
 say "a stick that is imported again was read before, and nothing of it is lost"
 import "$WORK/b.log"
-said 'files read before, with nothing new in them: 1 '
+said 'files already imported, with nothing new: 1 '
 said 'trac review --all'
 import "$WORK/machine"
-said 'files read before, with nothing new in them: '
+said 'files already imported, with nothing new: '
 
 say "a disk at a USB port waits until it is decided, also if its report is read again without a day"
 mkdir "$WORK/later"
 sed 's/4C5300/4C5400/' "$bench/vm-elitebook/lshw.json" >"$WORK/later/lshw.json"
 import --date 2026-11-21 "$WORK/later"
-plugged=$(item 'hung at a USB port')
+plugged=$(item 'by USB, so it is probably external')
 import "$WORK/later"
 trac alpha review --accept "$plugged" >/dev/null
 trac alpha record --quiet corrected target="alpha/$(($(field alpha own_size) - 1))" reason=did_not_occur
@@ -197,8 +197,8 @@ say "a terminal asks for the disk and the device, and takes no answer for one"
 item=$(item 'QEMU HARDDISK')
 tests/net/t82-scan.py '' '' -- "$BIN/trac" --home "$WORK/alpha" review --accept "$item" \
 	>"$WORK/out" && fail "recorded without a device: $(cat "$WORK/out")"
-said 'names no serial for the disk sdd'
-said "item $item still waits"
+said 'has no serial number for the disk sdd'
+said "item $item still needs a decision"
 
 say "what was recorded of the wrong device is taken back, and accepted anew"
 person 4C53MISREAD1234 PF2LOOSE -- review --accept "$item"
@@ -206,7 +206,7 @@ said 'The other disks of this log are in the device 5CG7TEST0V'
 said 'in the device PF2LOOSE'
 refused() { ! trac alpha review --accept "$item" "$@" 2>"$WORK/err" || fail "accepted twice"; }
 refused device=5CG7TEST0V medium.serial=4C530001234567891234
-grep -q 'is decided already' "$WORK/err" || fail "$(cat "$WORK/err")"
+grep -q 'has already been accepted or dismissed' "$WORK/err" || fail "$(cat "$WORK/err")"
 trac alpha status >"$WORK/out"
 said '1 thing waits for a decision'
 trac alpha record --quiet corrected target="alpha/$(($(field alpha own_size) - 1))" \
@@ -214,7 +214,7 @@ trac alpha record --quiet corrected target="alpha/$(($(field alpha own_size) - 1
 trac alpha status >"$WORK/out"
 said '2 things wait for a decision'
 import "$bench/erasure/nwipe042-four-zero.log"
-said '2 things wait for a decision'
+said '2 items need a decision'
 trac alpha review >"$WORK/out"
 said "^ *$item .*its event was taken back"
 trac alpha review --accept "$item" device=5CG7TEST0V medium.serial=4C530001234567891234 >/dev/null
@@ -224,7 +224,7 @@ sed 's/WX71A5512345/WX71A5512999/' "$bench/vm-elitebook/hdparm-I-sda.txt" >"$WOR
 touch -d 2026-11-20T10:00:00Z "$WORK/disk.txt"
 import "$WORK/disk.txt"
 person NOTKNOWN1 PF2LOOSE yesterday '' -- review --accept "$(item WX71A5512999)"
-said 'no device is known by NOTKNOWN1'
+said 'no known device has the identifier NOTKNOWN1'
 said 'Enter: 2026-11-20 10:00'
 trac alpha show PF2LOOSE --json >"$WORK/show"
 grep -q WX71A5512999 "$WORK/show" || fail "the disk is not in it: $(cat "$WORK/show")"
@@ -282,11 +282,11 @@ done
 said 'is given twice'
 person '5CG8123ABC, 5CG8123ABD' 5CG8123ABC -- review --accept "$two"
 said 'these are several devices'
-said 'the same cell names HP 5CG8123ABD, which still waits'
+said 'The same cell also contains HP 5CG8123ABD'
 trac alpha show 5CG8123ABC --json >"$WORK/show"
 ! grep -q 5CG8123ABD "$WORK/show" || fail "two became one: $(cat "$WORK/show")"
 import "$WORK/two.csv"
-trac alpha review --accept "$(item 'names this device, too')" >/dev/null
+trac alpha review --accept "$(item 'shared a cell')" >/dev/null
 [[ $(trac alpha show 5CG8123ABD) = *5CG8123ABD* ]] || fail "the second is lost"
 [ -z "$(item 5CG8123ABD)" ] || fail "it still waits: $(trac alpha review)"
 
@@ -328,14 +328,14 @@ sed 's/WX71A5512345/WX71ONE001/' "$bench/vm-elitebook/hdparm-I-sda.txt" >"$WORK/
 sed 's/S21HNXAG512345X/S21HONE002/g; s/WX71A5512345/WX71ONE001/g; s/S444NX0K7/S444ONE03/g' \
 	"$bench/erasure/nwipe042-four-zero.log" >"$WORK/usb/then/nwipe.log"
 import "$WORK/usb"
-said 'says no date'
+said 'contains no date'
 disk=$(trac alpha review --json | tr -d '\n' | sed 's/}, *{/}\n{/g' | grep one/hdparm |
 	sed -n 's/.*"number": \([0-9]*\),.*/\1/p')
 trac alpha review --accept "$disk" --date 2026-11-20 >"$WORK/out" || fail "$(cat "$WORK/out")"
 trac alpha show 5CG7ONE001 | grep -q WX71ONE001 || fail "$(trac alpha show 5CG7ONE001)"
-said 'had waited for this inventory: 1'
+said 'were waiting for this inventory: 1'
 wiped WX71ONE001 5CG7ONE001 || fail "its wipe is not told: $(cat "$WORK/show")"
-[ -z "$(item 'erasure of WX71ONE001')" ] || fail "a stale reason: $(trac alpha review)"
+[ -z "$(item 'wipe of WX71ONE001')" ] || fail "a stale reason: $(trac alpha review)"
 
 say "several items are decided with one command, which stops at the first refusal"
 cp -r "$WORK/usb" "$WORK/many"
@@ -346,20 +346,20 @@ for n in 1 2 3 4; do echo "note $n" >"$WORK/many/$n.txt"; done
 before=$(trac alpha review --all --json | sed -n 's/.*"number": \([0-9]*\),.*/\1/p' | tail -n 1)
 import "$WORK/many"
 said '^…/many/one/hdparm.txt '
-said 'trac review --accept N records one'
+said 'trac review --accept N to record one'
 several() { trac alpha review "$@" >"$WORK/out" 2>&1; }
 loose=$(item 'many/.*QEMU HARDDISK') note=$(item many/1.txt)
 ! several --accept "$((before + 1))-$note" --date 2026-11-20 || fail "a disk without a name"
-said "stopped at item $loose, after $((loose - before - 1)) that are done"
-said 'had waited for this inventory: 1'
+said "stopped at item $loose (items completed: $((loose - before - 1)))"
+said 'were waiting for this inventory: 1'
 wiped WX71MANY01 5CG7MANY01 || fail "its wipe is not told: $(cat "$WORK/show")"
 [ "$(trac alpha review --json | grep -c 'many/')" = 5 ] || fail "$(trac alpha review)"
 ! several --accept "$note" --date 2026-11-20 || fail "a note is accepted"
-said "can be read in this file: leave it out with trac review --dismiss $note"
+said "describes no device. Dismiss it with trac review --dismiss $note"
 ! several --accept "$loose,$note" serial=5CG7MANY02 || fail "one serial for two devices"
-said 'accept each item by itself'
+said 'Accept each item separately'
 ! several --dismiss "$note-" --reason test || fail "a range without an end"
-said 'names no items'
+said 'is not a list of item numbers'
 several --dismiss "$loose,$note" $((note + 1)) "$((note + 2))-$((note + 3))" --reason test ||
 	fail "$(cat "$WORK/out")"
 [ -z "$(item many/)" ] || fail "they still wait: $(trac alpha review)"

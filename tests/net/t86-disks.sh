@@ -46,7 +46,7 @@ say "the log of a bench is matched with them"
 trac alpha import "$log" >"$WORK/out" 2>&1 </dev/null || true
 [ "$(disks)" = WX71A88ZZ999 ] || fail "left: $(disks); $(cat "$WORK/out")"
 trac alpha show WX71A5512345 >"$WORK/out"
-said 'In no device, in stock at Atelier Garonne'
+said 'Loose part, in stock at Atelier Garonne'
 
 say "their donor reads of each"
 trac alpha proof --donor 21310395500018 --year 2026 --out "$WORK/proof" --here --pending --json \

@@ -44,16 +44,16 @@ rec alpha data_erased 13 "${pc[@]}" medium=WDOTHER2:hdd "${wipe[@]}" result=fail
 rec alpha corrected 14 "target=$said" reason=incorrect_data
 voided=$said
 show alpha PF0WRONG
-says '2026-03-12 Atelier Garonne taken back: "data erased, verified (disk WDFIRST1)" of 2026-03-11'
+says '2026-03-12 Atelier Garonne undone: "data erased, verified (disk WDFIRST1)" of 2026-03-11'
 says '2026-03-14 Atelier Garonne corrected: "ERASURE FAILED: data are left (disk WDOTHER2)" of 2026-03-13'
-says 'data erased, verified (disk WDFIRST1) (taken back since)'
-says 'data are left (disk WDOTHER2) (corrected since)'
+says 'data erased, verified (disk WDFIRST1) (undone later)'
+says 'data are left (disk WDOTHER2) (corrected later)'
 
 say "so does that of a correction that was itself taken back"
 rec alpha corrected 15 "target=$voided" reason=did_not_occur
 show alpha PF0WRONG
-says 'taken back: "corrected an event" of 2026-03-14'
-says 'of 2026-03-13 (taken back since)'
+says 'undone: "corrected an event" of 2026-03-14'
+says 'of 2026-03-13 (undone later)'
 
 say "two serials recorded as one device by mistake: taken back, each is a device of its own"
 rec alpha donation_announced 10 count=2 donor_type=company \
@@ -63,14 +63,14 @@ rec alpha received 11 serial=5CG8123ABC serial=5CG8123ABD maker=HP origin=extern
 	donor_type=company
 rec alpha corrected 12 "target=$said" reason=did_not_occur
 show alpha 5CG8123ABD
-begins 'DEVICE HP, serial 5CG8123ABD All that was recorded of it was taken back'
-says 'received from a company (taken back since)'
-says 'What was taken back also named: DEVICE HP, serial 5CG8123ABC Announced from'
+begins 'DEVICE HP, serial 5CG8123ABD Every event recorded for it was undone'
+says 'received from a company (undone later)'
+says 'The undone events also named these devices: DEVICE HP, serial 5CG8123ABC Announced from'
 silent PF0OTHER
-silent 'nobody knows whether data are on it'
+silent 'may still contain data'
 show alpha 5CG8123ABC
 begins 'DEVICE HP, serial 5CG8123ABC Announced from a company'
-says 'received from a company (taken back since)'
+says 'received from a company (undone later)'
 silent 5CG8123ABD
 rec alpha received 13 serial=5CG8123ABD maker=HP origin=external donor_type=company
 show alpha 5CG8123ABD
@@ -117,7 +117,7 @@ retry() { # SERIAL FAILED WIPED: of a device with one disk, which one of both do
 settle() { # SERIAL: does what the screen says, to the letter
 	local line
 	show alpha "$1"
-	says 'or correct this failure if it is the disk that was erased on 2026-03-12:'
+	says 'if it is the disk that was wiped on 2026-03-12, correct this failure:'
 	line=$(sed -n 's/^  trac record //p' "$WORK/show")
 	[[ $line == *"target=$failed "* ]] || fail "not of $failed: $line"
 	# shellcheck disable=SC2086
@@ -140,11 +140,11 @@ came=("${pc[@]}" origin=external donor_type=company device_type=laptop)
 rec alpha data_erased 11 "${pc[@]}" medium=WDENTERED1:hdd "${wipe[@]}" result=success
 rec alpha received 20 "${came[@]}"
 show alpha WDENTERED1
-says 'Its erasure of 2026-03-11 does not count'
-says 'Or, if the device came on 2026-03-11 or before, take back its'
+says 'The wipe of 2026-03-11 does not count'
+says 'Or, if the device arrived on or before 2026-03-11, undo its'
 show alpha PF0ENTERED
-says 'Its erasure of 2026-03-11 does not count'
-says 'type the day on which it came, as date=2026-03-11, and choose "received".'
+says 'The wipe of 2026-03-11 does not count'
+says 'type its arrival date, such as date=2026-03-11, and choose "received".'
 line=$(sed -n 's/^  trac record //p' "$WORK/show")
 # shellcheck disable=SC2086
 trac alpha record --quiet $line || fail "trac record $line"
@@ -164,14 +164,14 @@ arrived() { trac beta show "$sent"; }
 wait_for 20 "beta knows of the device" arrived
 rec beta transfer_received 14 serial=PF0AGAIN3 maker=Lenovo shipment="$sent"
 show beta PF0AGAIN3
-says 'To do: erase it, or let Atelier Garonne correct this failure if it is the disk that was'
+says 'To do: wipe the disk, or ask Atelier Garonne to correct this failure if it is the disk'
 
 say "what another workshop corrects has no effect, and says so"
 trac beta show --json "$failed" >"$WORK/json"
 id=$(sed -n 's/.*"id": "\([0-9a-f]*\)".*/\1/p' "$WORK/json" | head -n 1)
 rec beta corrected 15 "target=$id" reason=did_not_occur
 show beta PF0AGAIN3
-says 'taken back: "ERASURE FAILED: data are left" of 2026-03-11 (without effect: only its author'
+says 'undone: "ERASURE FAILED: data are left" of 2026-03-11 (no effect: only the author'
 says 'no serial): ERASURE FAILED'
 
 say "nothing is offered where both are named, or look different: these are two disks"

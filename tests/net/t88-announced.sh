@@ -18,7 +18,7 @@ untold() { ! grep -qF -- "$1" "$WORK/out" || fail "\"$1\" in: $(cat "$WORK/out")
 # shown NUMBER WORDS...: one device answers to it, and is told in these words
 shown() {
 	trac alpha show "$1" >"$WORK/out" 2>&1 || fail "$1 is not known: $(cat "$WORK/out")"
-	untold 'devices answer to it'
+	untold 'devices have this identifier'
 	for words in "${@:2}"; do told "$words"; done
 }
 # proved DONOR ANNOUNCED ARRIVED MISSING...: the certificate says so; its pages are in $WORK/pages
@@ -52,7 +52,7 @@ END
 printf 'kind=don_annonce\ndonor_type=state\n' >"$WORK/will.map"
 will() { trac alpha import --map "$WORK/will.map" --date 2026-03-01 "$@" >"$WORK/out" 2>&1 </dev/null; }
 if will "$WORK/ministry.csv"; then fail "a number of nobody's inventory is taken"; fi
-told 'import the list again with --donor SIRET'
+told 'Import the list again with --donor SIRET'
 field_is alpha own_size 2 || fail "not only the devices with a serial: $(cat "$WORK/out")"
 will --donor $LABEGE "$WORK/ministry.csv" || fail "$(cat "$WORK/out")"
 shown MIN-0417 'LAPTOP HP EliteBook 840 G5, serial AN0TEST001' 'not here yet'
@@ -65,7 +65,7 @@ line MIN-TEST419 'desktop Dell OptiPlex 7050'
 say "what is not recorded of an announcement is said, with what to do"
 printf 'N° de série;Marque;Prix\nAN0TEST901;HP;12,50\n' >"$WORK/price.csv"
 trac alpha import --dry-run --map "$WORK/will.map" --date 2026-03-01 "$WORK/price.csv" >"$WORK/out"
-told 'not recorded of announced devices (import the list again when they have come'
+told 'not recorded for announced devices (when they arrive'
 
 say "it is the same device when it comes, by sticker or serial, though nobody names its donor"
 AGREES=1 tests/net/t82-scan.py MIN-0417 received '' '' '' '' '' quit -- "$BIN/trac" --home "$WORK/alpha" scan \
@@ -108,11 +108,11 @@ again() {
 again $WRONG no || fail "$(cat "$WORK/out")"
 proved $WRONG 4 0 AN0WRNG001 AN0WRNG002 MIN-WRNG419 MIN-WRNG420
 if again $RIGHT no; then fail "corrected without a yes: $(cat "$WORK/out")"; fi
-told "recorded already, with the donor $WRONG"
+told "already recorded with the donor $WRONG"
 told 'nothing was recorded'
 proved $WRONG 4 0 AN0WRNG001 AN0WRNG002 MIN-WRNG419 MIN-WRNG420
 again $RIGHT yes || fail "$(cat "$WORK/out")"
-told 'without one: 4'
+told 'different or missing: 4'
 proved $RIGHT 4 0 AN0WRNG001 AN0WRNG002 MIN-WRNG419 MIN-WRNG420
 if trac alpha proof --donor $WRONG --year 2026 --pending --out "$WORK/proof" >"$WORK/out" 2>&1
 then fail "still a certificate of the wrong donor: $(cat "$WORK/out")"; fi
@@ -123,13 +123,13 @@ proved $RIGHT 4 1 AN0WRNG002 MIN-WRNG419 MIN-WRNG420
 
 say "a script corrects it with --donor, unless only numbers of an inventory name the devices"
 will --donor $WRONG "$WORK/wrong.csv" || fail "$(cat "$WORK/out")"
-told 'without one: 4'
+told 'different or missing: 4'
 will --donor $RIGHT "$WORK/wrong.csv" || fail "$(cat "$WORK/out")"
 proved $RIGHT 4 1 AN0WRNG002 MIN-WRNG419 MIN-WRNG420
 grep -v WRNG4 "$WORK/wrong.csv" >"$WORK/serials.csv"
 sed -n '1p;/WRNG4/p' "$WORK/wrong.csv" >"$WORK/numbers.csv"
 will --donor $WRONG "$WORK/serials.csv" || fail "$(cat "$WORK/out")"
-told 'without one: 2'
+told 'different or missing: 2'
 if will --donor $WRONG "$WORK/numbers.csv"; then fail "numbers of another donor are his"; fi
 told 'import the list in a terminal'
 proved $WRONG 2 1 AN0WRNG002
@@ -145,13 +145,13 @@ come serial=FO0TEST009 maker=HP donor=$FOLLOWED
 follow '552 081 317 66522'
 told "Donor $FOLLOWED: 3 announced, 2 arrived."
 told '2 announced devices are missing'
-told '1 device came that nobody had announced'
+told '1 device arrived without being announced'
 for missing in FO0TEST002 FO0TEST003; do grep -q "$missing.* missing" "$WORK/out" || fail "$(cat "$WORK/out")"; done
 untold FO0TEST001
 trac alpha lot >"$WORK/out"
 told $FOLLOWED
 if trac alpha lot --donor 35600000000055 >"$WORK/out" 2>&1; then fail "a donor of whom nothing is known"; fi
-told 'no event held here is of the donor'
+told 'this node has no event for the donor'
 
 say "each row of a list has its end, though serials are mistyped in it"
 LISTED=55210055400013

@@ -84,7 +84,7 @@ trac alpha review --dismiss "$numbers" --reason other --quiet
 [ "$(files)" = "$before" ] || fail "the copy of a dismissed file stays"
 if has_row; then fail "the dismissed row stays"; fi
 list || true
-grep -q "nothing waits" <(trac alpha review) || fail "it is asked about again"
+grep -q "nothing to review" <(trac alpha review) || fail "it is asked about again"
 
 say "backups go by their age; the newest stays, however old"
 rm -r "$WORK/saved"

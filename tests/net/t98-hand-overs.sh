@@ -63,7 +63,7 @@ kill -9 "$(pid_of alpha)"
 wait "$(pid_of alpha)" || true
 start alpha
 wait "$recording" || trac alpha record - <"$WORK/events" >/dev/null
-[ "$(trac alpha record - <"$WORK/events" | grep -c '^was recorded')" = "$(wc -l <"$WORK/events")" ] ||
+[ "$(trac alpha record - <"$WORK/events" | grep -c '^already recorded')" = "$(wc -l <"$WORK/events")" ] ||
 	fail "not all is recorded"
 wait_for 60 "the hub holds all" all_at lille
 for i in "${!released[@]}"; do
@@ -147,7 +147,7 @@ say "an auditor checks 12 of the devices at the hub, and finds one that was made
 mapfile -t sample < <(tests/net/hand_overs.py counted "$WORK/events" | head -n 12)
 trac alpha household --audit "$WORK/audit" "${sample[@]}" >/dev/null
 trac lille household --check "$WORK/audit" >"$WORK/checked" || fail "$(<"$WORK/checked")"
-[ "$(grep -c 'as its workshop said' "$WORK/checked")" -ge 12 ] || fail "$(<"$WORK/checked")"
+[ "$(grep -c ': confirmed' "$WORK/checked")" -ge 12 ] || fail "$(<"$WORK/checked")"
 swapped=$(grep '"everyone"' "$WORK/events" | grep -m 1 final_user | grep -o '5CG[0-9]*')
 trac alpha household "$swapped" public=low_income >/dev/null
 trac alpha household --audit "$WORK/audit" "${sample[0]}" "$swapped" >/dev/null

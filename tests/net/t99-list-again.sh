@@ -65,7 +65,7 @@ trac shop-0 import --map "$WORK/map" --date 2026-03-12 "$WORK/stick/dons.csv" >"
 size=$(field shop-0 own_size)
 for again in "$WORK/stick/dons.csv" "$WORK/stick"; do
 	trac shop-0 import "$again" >"$WORK/out" 2>&1 </dev/null || fail "$again: $(cat "$WORK/out")"
-	told "recorded $([ -d "$again" ] || echo 'already, ')on "
+	told "$([ -d "$again" ] || echo 'already ')recorded on "
 	first=$(sed -n 's/.*: trac show \([^ ]*\).*/\1/p' "$WORK/out")
 	trac shop-0 show "$first" | grep -q 5CG8123ADA || fail "$first is not the first of them"
 done
@@ -91,7 +91,7 @@ size=$(field shop-0 own_size)
 wrong() { trac shop-0 import --map "$WORK/map" --date 2026-03-12 "$@" "$WORK/wrong.csv" >"$WORK/out" </dev/null; }
 wrong
 told 'recorded: 0, recorded before: 1'
-told 'so not recorded now: 1'
+told 'their events were undone: 1'
 field_is shop-0 own_size "$size" || fail "what was taken back is recorded again by itself"
 for _ in 1 2; do
 	wrong --again

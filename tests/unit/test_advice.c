@@ -23,7 +23,7 @@ static void arguments_and_prefixes_are_kept(void **state)
 {
 	struct fault f;
 	(void)state;
-	fault_set(&f, FAULT_INPUT, "\"%s\" names no device here, or several: trac show %s tells more",
+	fault_set(&f, FAULT_INPUT, "\"%s\" does not identify exactly one known device. Check it with trac show %s",
 		  "PF0", "PF0");
 	fault_prefix(&f, "line %u", 3);
 	assert_shown(&f, "line 3: \"PF0\" identifies no device here, or several: search for it first");

@@ -109,12 +109,12 @@ static void test_titles(void **state)
 	row(o, 3, "serial", "AB1234");
 	ends(o);
 	untitled("1,HP\n2,HP\n", "no header row");
-	untitled("one,two\n1,2\n", "line 1 has no title that is known: \"one\", \"two\"");
+	untitled("one,two\n1,2\n", "line 1 has no known column title (\"one\", \"two\")");
 	/* with another separator these are no rows at all */
 	untitled("\"Lot/Num\xc3\xa9ro\",\"Article\"\n\"5CG8123ABC\",\"HP \"\"840\"\"\"\n",
 		 "\"Article\"");
 	untitled("\"one\",\"two\n1,2\n", "inside quotes");
-	untitled("nothing that a tool wrote\nand nothing below it\n", "this is text, and no list");
+	untitled("nothing that a tool wrote\nand nothing below it\n", "neither a list with columns");
 	/* serials and their grades, and remarks alone, are no titles */
 	o = OPEN("5CG8123ABC;A\n5CG8123ABD;B\n");
 	assert_true(o->list.is_untitled);
@@ -153,12 +153,12 @@ static void test_rows(void **state)
 	ends(o);
 	/* a cell too few may stand in the wrong column */
 	o = OPEN("serial,maker,date\nAB1234,2026-03-01\nAB1235,HP,2026-03-01,x\n");
-	row(o, 2, "refused", "has 2 cells, the header has 3");
+	row(o, 2, "refused", "has 2 cells, but the header has 3");
 	row(o, 3, "refused", "has 4 cells");
 	ends(o);
 	/* a quote that swallows rows until the next one */
 	o = OPEN("serial;date;notes\nA1;2026-03-01;\"x\nA2;2026-03-01;y\"\nA3;2026-03-01;z\n");
-	row(o, 2, "refused", "closing quote missing");
+	row(o, 2, "refused", "missing closing quote");
 	row(o, 3, "refused", "a quote inside a cell");
 	row(o, 4, "serial", "A3");
 	ends(o);
@@ -193,7 +193,7 @@ static void test_letters(void **state)
 	ends(o);
 	o = OPEN("serial;model\nA1;\xc3\xa9\nA2;\xe9\n");
 	assert_int_equal(o->rc, -1);
-	assert_non_null(strstr(o->fault.text, "line 3: some letters"));
+	assert_non_null(strstr(o->fault.text, "line 3: the file mixes"));
 	done(o);
 }
 
@@ -260,7 +260,7 @@ static void test_two_serials(void **state)
 	(void)state;
 	struct opened *o = OPEN("Écran;N° de série;UC;N° de série\nDell;CN0TST12;HP;CZC1234567\n");
 	assert_int_equal(list_check_serials(&o->list, &o->fault), -1);
-	assert_non_null(strstr(o->fault.text, "line 2 has two serials"));
+	assert_non_null(strstr(o->fault.text, "line 2 has two serial numbers"));
 	done(o);
 	o = OPEN("N° de série écran;N° de série;Service tag;Série\nCN0TST12;CZC1234567;CZC1234567;840\n");
 	assert_int_equal(list_check_serials(&o->list, &o->fault), 0);
@@ -284,7 +284,7 @@ static void test_amounts(void **state)
 {
 	(void)state;
 	struct opened *o = OPEN("serial;price_cents\nA1;15\nA2;12,50\n");
-	row(o, 2, "refused", "price_cents is \"15\" in a column that has amounts such as 12,50");
+	row(o, 2, "refused", "price_cents is \"15\", but other amounts in the column have decimals");
 	row(o, 3, "price_cents", "12,50");
 	ends(o);
 	o = OPEN("serial;price_cents\nA1;1500\n");
@@ -450,7 +450,7 @@ static void test_map(void **state)
 	assert_string_equal(fields_value(&m.fixed, "kind"), "received");
 	put("\nNom -> name\n", 13);
 	assert_int_equal(map_read(&m, path, &f), -1);
-	assert_non_null(strstr(f.text, "line 2: \"name\" is no field"));
+	assert_non_null(strstr(f.text, "line 2: \"name\" is not a field"));
 	map_clear(&m);
 }
 

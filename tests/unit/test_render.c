@@ -122,7 +122,7 @@ static void test_english(void **state)
 	has(text, "may be called refurbished");
 	has(text, "undetermined");
 	has(text, "its test is not recorded");
-	has(text, "proved (of 2)");
+	has(text, "proved (log size 2)");
 	has(text, "pending");
 	assert_null(strstr(text, "missing"));
 	free(text);
@@ -176,7 +176,7 @@ static void test_short(void **state)
 		"2026-02-02  Atelier envie-strasbourg  sent to Atelier emmaus-lyon\n"
 		"2026-02-01  Atelier envie-strasbourg  received from a company\n"
 		"\n"
-		"Signed and verified, BUT NOT: not signed yet (1)\n");
+		"All events are signed and verified, EXCEPT: not signed yet (1)\n");
 	free(text);
 	speak("fr_FR.UTF-8");
 	text = text_of(&v, false, true);
@@ -197,7 +197,7 @@ static void test_short_revoked(void **state)
 	view_of(&w, &v);
 	char *text = text_of(&v, false, false);
 	has(text, "sent to Atelier emmaus-lyon (not counted: its author was");
-	has(text, "of a revoked author (1)");
+	has(text, "from a revoked member (1)");
 	assert_null(strstr(text, "All lines are signed"));
 	free(text);
 	view_clear(&v);
@@ -219,7 +219,7 @@ static void test_short_alarm(void **state)
 	       "medium=WD-777:hdd date=2026-02-05T09:00:00+01:00", 6);
 	view_of(&w, &v);
 	char *text = text_of(&v, false, false);
-	const char *first = "ALARM: disk WD-777 left without a proved erasure: given to a beneficiary "
+	const char *first = "ALARM: disk WD-777 left without a valid wipe: given to a beneficiary "
 		"(Atelier emmaus-lyon,\n  2026-02-06)\nTo do: ";
 	if (strncmp(text, first, strlen(first)))
 		fail_msg("not first: %s", text);
@@ -338,7 +338,7 @@ static void test_ambiguous(void **state)
 	has(text, "ambiguous: 2 devices");
 	free(text);
 	text = text_of(&v, false, false);
-	has(text, "2 devices answer to it");
+	has(text, "2 devices have this identifier");
 	/* one serial names both, so each is asked for by the reference of an event */
 	has(text, "In stock at Atelier envie-strasbourg\n  trac show envie-strasbourg/2\n");
 	free(text);
@@ -374,6 +374,9 @@ static void test_labels(void **state)
 	assert_string_equal(f.text, "weee_handed_over.weight_grams is 0: it must be 1 to 2500000");
 	assert_string_equal(lang_fault(&f, text), "poids vaut 0\u00a0kg\u00a0: il faut une valeur de "
 			    "0,001\u00a0kg à 2\u00a0500\u00a0kg");
+	/* the reason of a review item that version 0.3.0 stored, in its wording */
+	fault_set(&f, FAULT_INPUT, "the disk %s is in %u devices: say which one", "WD1", 2);
+	assert_non_null(strstr(lang_fault(&f, text), "le disque WD1 est dans 2 appareils"));
 	for (unsigned i = 0; i < FAULT_COUNT; i++) {
 		const char *english = fault_meaning((enum fault_code)i);
 		if (_(english) == english)

@@ -194,10 +194,10 @@ static void test_xml_entities(void **state)
 {
 	(void)state;
 	refused(REPORT_GLPI_XML, "<?xml version=\"1.0\"?>\n<!DOCTYPE R [<!ENTITY a \"aa\">]>\n"
-		"<REQUEST>&a;</REQUEST>", "document type");
-	refused(REPORT_GLPI_XML, "<REQUEST><CONTENT>&file;</CONTENT></REQUEST>", "not XML: line 1");
-	refused(REPORT_GLPI_XML, "<REQUEST><CONTENT></REQUEST>", "not XML");
-	refused(REPORT_GLPI_XML, "<OTHER/>", "REQUEST is missing");
+		"<REQUEST>&a;</REQUEST>", "DOCTYPE");
+	refused(REPORT_GLPI_XML, "<REQUEST><CONTENT>&file;</CONTENT></REQUEST>", "invalid XML at line 1");
+	refused(REPORT_GLPI_XML, "<REQUEST><CONTENT></REQUEST>", "invalid XML");
+	refused(REPORT_GLPI_XML, "<OTHER/>", "REQUEST element is missing");
 	char deep[64 * 3 + 1] = "";
 	for (int i = 0; i < 64; i++)
 		memcpy(deep + 3 * i, "<a>", 4);
@@ -207,7 +207,7 @@ static void test_xml_entities(void **state)
 static void test_refusals(void **state)
 {
 	(void)state;
-	refused(REPORT_SMARTCTL, "{\"serial_number\": 1, \"serial_number\": 2}", "not JSON: line 1");
+	refused(REPORT_SMARTCTL, "{\"serial_number\": 1, \"serial_number\": 2}", "invalid JSON at line 1");
 	refused(REPORT_SMARTCTL, "{\"serial_number\": \"0000000000\"}", "\"0000000000\"");
 	refused(REPORT_LSHW, "{\"id\": \"x\", \"class\": \"disk\"}", "\"disk\", not \"system\"");
 	refused(REPORT_GLPI_JSON, "{\"action\": \"inventory\"}", "\"content\" is missing");
@@ -215,7 +215,7 @@ static void test_refusals(void **state)
 	refused(REPORT_HDPARM, "ATA device, with non-removable media\n", "Serial Number");
 	refused(REPORT_EMPTY, " \n", "empty");
 	refused(REPORT_PDF, "%PDF-1.4", "certificate");
-	refused(REPORT_UNKNOWN, "hello", "nobody knows");
+	refused(REPORT_UNKNOWN, "hello", "unknown file format");
 	refused(REPORT_UNKNOWN, "\xff\xfe<", "UTF-16");
 }
 

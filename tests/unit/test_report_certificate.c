@@ -115,7 +115,7 @@ static void test_doubtful_states(void **state)
 	struct report found = found_by(REPORT_BLANCCO, REPORT("A", "", "SATA", STATE("Erased")));
 	assert_int_equal(found.wipe->result, TRAC__OUTCOME__PARTIAL);
 	report_clear(&found);
-	refused(REPORT_BLANCCO, "<root><report><blancco_data/></report></root>", "tells of no erasure");
+	refused(REPORT_BLANCCO, "<root><report><blancco_data/></report></root>", "contains no wipe");
 }
 
 #define HARDWARE(disks) "<report><blancco_data><blancco_hardware_report>" \
@@ -192,7 +192,7 @@ static void test_killdisk(void **state)
 	assert_int_equal(found.wipe[1].verified, TRAC__OUTCOME__OUTCOME_UNSPECIFIED);
 	report_clear(&found);
 	refused(REPORT_KILLDISK, "<report><provider>KillDisk</provider>" DISK("Z2ATSTKA1")
-		DISK("Z2ATSTKA2") RESULT("Erased", "") "</report>", "does not say of each disk");
+		DISK("Z2ATSTKA2") RESULT("Erased", "") "</report>", "a result for every disk");
 }
 
 #define SANITIZE(code, checked, result) \
@@ -239,7 +239,7 @@ static void test_letters(void **state)
 		assert_string_equal(found.device.model, "\u00c9t\u00e9 \u20ac");
 		report_clear(&found);
 	}
-	refused(REPORT_GLPI_XML, PHONE("windows-1251", "\xc9t\xe9"), "its letters are windows-1251");
+	refused(REPORT_GLPI_XML, PHONE("windows-1251", "\xc9t\xe9"), "encoding windows-1251");
 }
 
 int main(void)

@@ -148,13 +148,13 @@ static void test_no_success(void **state)
 	} row[] = {
 		{ "       sdb |          50331648 |         50331648",
 		  "!      sdb |          50331136 |         50331648", TRAC__OUTCOME__PARTIAL,
-		  "marks it" },
+		  "reports errors" },
 		{ "       sdb |          50331648 |         50331648",
 		  "       sdb |          50331136 |         50331648", TRAC__OUTCOME__PARTIAL,
 		  "fewer bytes" },
 		{ "       sdb |           0 |                    0",
 		  "       sdb |           0 |                    2", TRAC__OUTCOME__PARTIAL,
-		  "marks it" },
+		  "reports errors" },
 		/* nothing was counted where this version counts */
 		{ "       sdb |           0 |                    0 |                    0",
 		  "       sdb |           0 |                    0 |                     ",
@@ -172,7 +172,7 @@ static void test_no_success(void **state)
 		  TRAC__OUTCOME__PARTIAL, "hidden sectors" },
 		{ "1R+B+VA", "1R+B+NV", TRAC__OUTCOME__PARTIAL, "not verified" },
 		{ "WDC WD5000LPLX-0/WX71A5512345", "WDC WD5000LPLX-0/WX71A9999999",
-		  TRAC__OUTCOME__PARTIAL, "two serials" },
+		  TRAC__OUTCOME__PARTIAL, "two serial numbers" },
 	};
 	(void)state;
 	for (size_t i = 0; i < sizeof row / sizeof *row; i++) {
@@ -299,7 +299,7 @@ static void test_fewer_tables(void **state)
 		{ WIPED("0.31") ENDED ERRORS("       sdd |           0 |                    0 |")
 		  STATUS(" Erased "), TRAC__OUTCOME__SUCCESS, "", 2 },
 		{ WIPED("0.31") ENDED ERRORS("       sdd |           0 |                    4 |")
-		  STATUS(" Erased "), TRAC__OUTCOME__PARTIAL, "marks it", 2 },
+		  STATUS(" Erased "), TRAC__OUTCOME__PARTIAL, "reports errors", 2 },
 		{ WIPED("0.31") ENDED ERRORS("       sdd |           ? |                    0 |")
 		  STATUS(" Erased "), TRAC__OUTCOME__PARTIAL, "no row", 2 },
 		{ WIPED("0.31") ENDED STATUS(" Erased "), TRAC__OUTCOME__PARTIAL, "no row", 2 },
@@ -449,8 +449,8 @@ static void test_no_tables_yet(void **state)
 		{ OLD_WIPED OLD_ENDED OLD_BLANKED, TRAC__OUTCOME__SUCCESS, "" },
 		{ OLD_WIPED OLD "error: nwipe_static_pass: fdatasync: Remote I/O error\n"
 		  OLD_ENDED OLD_BLANKED, TRAC__OUTCOME__FAILURE, "fdatasync" },
-		{ OLD_WIPED OLD_ENDED, TRAC__OUTCOME__FAILURE, "stopped" },
-		{ OLD_WIPED, TRAC__OUTCOME__FAILURE, "stopped" },
+		{ OLD_WIPED OLD_ENDED, TRAC__OUTCOME__FAILURE, "interrupted" },
+		{ OLD_WIPED, TRAC__OUTCOME__FAILURE, "interrupted" },
 	};
 	(void)state;
 	for (size_t i = 0; i < sizeof row / sizeof *row; i++) {

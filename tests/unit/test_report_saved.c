@@ -69,7 +69,7 @@ static void test_json_as_saved(void **state)
 	assert_int_equal(found.device.memory_bytes, UINT64_C(8) << 30);
 	report_clear(&found);
 	refused(REPORT_SMARTCTL, "{\n\"json_format_version\": [1, 0],\n\"smartctl\": {\n",
-		"ends too early, in line 4");
+		"ends too early, on line 4");
 	refused(REPORT_SMARTCTL, SMART("9VMAPP04") SMART("0000"), "output 2 of the file");
 }
 
@@ -172,7 +172,7 @@ static void test_text_of_other_forms(void **state)
 	refused(REPORT_OTHER_TEXT, "\r\nManufacturer=HP\r\nSerialNumber=5CG8TSTWV1\r\n",
 		"PowerShell");
 	refused(REPORT_OTHER_TEXT, "ID;PGLPI_EXPORT;N;E\nC;N;K\"Nom\"\nE\n", "SYLK");
-	refused(REPORT_UNKNOWN, "\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1 and more", "save it as .xlsx");
+	refused(REPORT_UNKNOWN, "\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1 and more", "Save it as .xlsx");
 }
 
 static void test_apple(void **state)

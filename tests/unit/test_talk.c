@@ -32,7 +32,7 @@ static void a_device_is_received(void **state)
 	expect_prompt(&t, "2 laptop");
 	line(&t, "fixe");          /* the French word */
 	assert_int_equal(t.talk.pending_count, 1);
-	expect_said(&t, "Noted: 5CG7XK2001, received (donor, hospital, desktop)\n  next for it: identified");
+	expect_said(&t, "Pending: 5CG7XK2001, received (donor, hospital, desktop)\n  next step: identified");
 	expect_field(&t, 0, "serial", "5CG7XK2001");
 	expect_field(&t, 0, "maker", "HP");
 	expect_field(&t, 0, "commune", "31555");
@@ -59,7 +59,7 @@ static void questions_follow_from_answers(void **state)
 	lines(&t, "laptop|PF0S0002||made_available|solidarity_sale");
 	expect_prompt(&t, "Price");
 	line(&t, "-1");
-	expect_said(&t, "no amount");
+	expect_said(&t, "not an amount");
 	assert_int_equal(t.talk.want, WANT_FIELD);
 	lines(&t, "120,50|||");
 	assert_int_equal(t.talk.pending_count, 2);
@@ -118,7 +118,7 @@ static void refusals_are_told_at_once(void **state)
 	lines(&t, "PF0S0009||frobbed");
 	expect_said(&t, "not in the list");
 	lines(&t, "<|---");
-	expect_said(&t, "no identifier");
+	expect_said(&t, "not an identifier");
 	stop(&t);
 }
 
@@ -140,7 +140,7 @@ static void answers_are_taken_back(void **state)
 	assert_int_equal(t.talk.want, WANT_DEVICE);
 	/* there it removes the last pending event */
 	lines(&t, "PF0S0003||stocked||TRAC-UNDO");
-	expect_said(&t, "Taken back: PF0S0003");
+	expect_said(&t, "Undone: PF0S0003");
 	assert_int_equal(t.talk.pending_count, 1);
 	line(&t, "annuler");
 	assert_int_equal(t.talk.pending_count, 0);
@@ -154,9 +154,9 @@ static void what_is_taken_back_is_no_habit(void **state)
 	start(&t);
 	t.talk.is_typed = true;
 	lines(&t, "5CG8300AAA|HP|received||school||desktop|<|5CG8300AAA|=");
-	expect_said(&t, "Nothing was noted before this.");
+	expect_said(&t, "There is no previous answer to repeat.");
 	lines(&t, "HP|=");
-	expect_said(&t, "Nothing was noted before this.");
+	expect_said(&t, "There is no previous answer to repeat.");
 	lines(&t, "received||company||laptop|5CG8300AAB|=|received||school||desktop|<");
 	lines(&t, "5CG8300AAB|=|=");                     /* as before the mistake */
 	expect_field(&t, 1, "maker", "HP");
@@ -181,9 +181,9 @@ static void failures_are_told_as_such(void **state)
 	(void)state;
 	start(&t);
 	lines(&t, "PF0S0001|Lenovo|data_erased|-|ssd|clear|overwrite|nwipe|oui");
-	expect_said(&t, "in which way was it checked: 3 full, or 2 sampled?");
+	expect_said(&t, "how was the wipe checked? Type 3 for full, or 2 for sampled");
 	lines(&t, "non|non");
-	expect_said(&t, "Noted: PF0S0001, ERASURE FAILED: data are left (SSD, ");
+	expect_said(&t, "Pending: PF0S0001, ERASURE FAILED: data are left (SSD, ");
 	expect_field(&t, 0, "verification", "no_verification");
 	expect_field(&t, 0, "result", "failure");
 	expect_good(&t, 0);
@@ -199,10 +199,10 @@ static void what_works_is_offered(void **state)
 	start(&t);
 	t.talk.is_typed = true;
 	lines(&t, "PF0S0001|Lenovo|tested");
-	expect_said(&t, "which nobody has noted: first \"identified\"");
+	expect_said(&t, "Answer the questions for \"identified\" first");
 	expect_prompt(&t, "What is it? ");
 	lines(&t, "quit|PF0S0001|Lenovo|received|network|laptop|PF0S0001|tested|3|PF0S0002|");
-	expect_prompt(&t, "  next for it: received\n");
+	expect_prompt(&t, "  next step: received\n");
 	expect_prompt(&t, "What happened? (=: tested, as before): ");
 	line(&t, "=");
 	expect_prompt(&t, "What is it? ");
@@ -218,9 +218,9 @@ static void double_scans_are_told(void **state)
 	start(&t);
 	lines(&t, "PF0S0001|Lenovo|stocked");
 	line(&t, "pf0s-0001");
-	expect_said(&t, "once more");
+	expect_said(&t, "already selected");
 	lines(&t, "shop|PF0S0001|stocked|shop");
-	expect_said(&t, "not noted twice");
+	expect_said(&t, "not recorded twice");
 	assert_int_equal(t.talk.pending_count, 1);
 	/* the same event later, or at another place, is a new one */
 	t.now.ms += TALK_REPEAT_MS;
@@ -237,7 +237,7 @@ static void what_waits_is_known(void **state)
 	(void)state;
 	start(&t);
 	lines(&t, "PF0S0001|Lenovo|identified|laptop||||PF0S0001");
-	expect_said(&t, "waits already");
+	expect_said(&t, "already pending");
 	line(&t, "tested");
 	expect_prompt(&t, "4 pointer");
 	line(&t, "3,battery");
@@ -276,7 +276,7 @@ static void a_known_device_is_shown(void **state)
 	struct talk_known two = { .candidates = 2 };
 	talk_line(&t.talk, "PF0S0001", &t.now, &t.out);
 	talk_looked(&t.talk, &two, &t.out);
-	expect_said(&t, "More than one");
+	expect_said(&t, "Several devices");
 	assert_int_equal(t.talk.want, WANT_DEVICE);
 	stop(&t);
 }
@@ -381,9 +381,9 @@ static void what_identifies_nothing_is_told(void **state)
 	(void)state;
 	start(&t);
 	line(&t, "inconnu");
-	expect_said(&t, "identifies nothing");
+	expect_said(&t, "not a usable identifier");
 	line(&t, "1,23457E+12");
-	expect_said(&t, "identifies nothing");
+	expect_said(&t, "not a usable identifier");
 	assert_int_equal(t.talk.want, WANT_DEVICE);
 	stop(&t);
 }
@@ -394,7 +394,7 @@ static void bar_codes_name_the_device_that_waits(void **state)
 	(void)state;
 	start(&t);
 	lines(&t, "5CD43521HK|HP|stocked||S5CD43521HK");
-	expect_said(&t, "waits already");
+	expect_said(&t, "already pending");
 	stop(&t);
 }
 
@@ -451,7 +451,7 @@ static void the_question_about_a_date_says_what_happened(void **state)
 	assert_true(talk_step_about("list", "date", &known, &s));
 	assert_string_equal(s.ask, "When did they arrive?");
 	assert_true(talk_step_about("list", "date", &none, &s));
-	assert_string_equal(s.ask, "When did they arrive, or were announced?");
+	assert_string_equal(s.ask, "When did they arrive, or when were they announced?");
 	assert_false(talk_step_about("list", "grade", &none, &s));
 }
 

@@ -36,11 +36,11 @@ static void a_scan_is_no_answer(void **state)
 	(void)state;
 	start(&t);
 	enter(&t, "CZC6TST888|CZC6TST888", "");
-	expect_said(&t, "once more");
+	expect_said(&t, "already selected");
 	assert_int_equal(t.talk.want, WANT_OWNER);
 	/* the next device, at the maker, at the kind, at words and at a brand */
 	enter(&t, "CZC6TST889", "");
-	expect_said(&t, "Nothing was noted for CZC6TST888");
+	expect_said(&t, "Nothing was recorded for CZC6TST888");
 	assert_string_equal(t.talk.query, "CZC6TST889");
 	enter(&t, "HP|PF0S0001", "");
 	assert_string_equal(t.talk.query, "PF0S0001");
@@ -90,17 +90,17 @@ static void enter_claims_nothing(void **state)
 	expect_said(&t, "an answer is needed");
 	expect_prompt(&t, "Who gave it? ");
 	enter(&t, "school|lycee-31||laptop|5CG8300AAA|tested|", "");
-	expect_said(&t, "0 if all works");
-	expect_prompt(&t, "(0: all works): ");
+	expect_said(&t, "0 if everything works");
+	expect_prompt(&t, "(0: everything works): ");
 	enter(&t, "0|5CG8300AAB", "");
 	expect_prompt(&t, "Its maker (Enter: not known; =: HP): ");
 	enter(&t, "|stocked|shop|5CG8300AAB|received||", "");
 	assert_null(fields_value(&t.talk.pending[2], "maker"));
-	expect_said(&t, "= for school, as before");
+	expect_said(&t, "= to repeat school");
 	enter(&t, "=", "");
-	expect_prompt(&t, "(Enter: leave it out; =: lycee-31): ");
+	expect_prompt(&t, "(Enter: skip; =: lycee-31): ");
 	enter(&t, "<|company", "");                          /* which has another name */
-	expect_prompt(&t, "(Enter: leave it out): ");
+	expect_prompt(&t, "(Enter: skip): ");
 	enter(&t, "|=|5CG8300AAC|=|=", "");
 	assert_int_equal(t.talk.pending_count, 5);
 	expect_field(&t, 4, "maker", "HP");
@@ -120,22 +120,22 @@ static void only_yes_records(void **state)
 	t.talk.is_typed = true;
 	t.asks = true;
 	enter(&t, "5CG8300AAA|HP|", "");
-	expect_said(&t, "Nothing is proposed here");
+	expect_said(&t, "There is no default");
 	enter(&t, "stocked|shop", "");
 	expect_prompt(&t, "Record: 5CG8300AAA, put in stock (shop)? (y/n): ");
 	enter(&t, "", "");
 	expect_said(&t, "Answer yes or no.");
 	enter(&t, "5CG8300AAA", "");
-	expect_said(&t, "once more");
+	expect_said(&t, "already selected");
 	enter(&t, "<|storeroom", "");
 	expect_prompt(&t, "Record: 5CG8300AAA, put in stock (storeroom)? (y/n): ");
 	enter(&t, "5CG8300AAB", "");                 /* the next device leaves it */
-	expect_said(&t, "Nothing was noted for 5CG8300AAA.");
+	expect_said(&t, "Nothing was recorded for 5CG8300AAA.");
 	assert_int_equal(t.talk.pending_count, 0);
 	enter(&t, "HP|=", "");
-	expect_said(&t, "Nothing was noted before this.");
+	expect_said(&t, "There is no previous answer to repeat.");
 	enter(&t, "stocked|shop|n", "");
-	expect_said(&t, "Nothing was noted for 5CG8300AAB.");
+	expect_said(&t, "Nothing was recorded for 5CG8300AAB.");
 	assert_int_equal(t.talk.want, WANT_DEVICE);
 	enter(&t, "5CG8300AAB|HP|stocked|shop|y", "");
 	assert_int_equal(t.act, TALK_SEND);
@@ -145,7 +145,7 @@ static void only_yes_records(void **state)
 	enter(&t, "oui", "");
 	assert_int_equal(t.act, TALK_SEND);
 	talk_sent(&t.talk, 1, NULL, &t.out);
-	expect_said(&t, "next for it: made available");
+	expect_said(&t, "next step: made available");
 	assert_int_equal(t.talk.want, WANT_DEVICE);
 	assert_int_equal(t.talk.pending_count, 0);
 	stop(&t);
@@ -186,15 +186,15 @@ static void refurbished_is_what_the_verdict_says(void **state)
 	enter(&t, "5CG8300AAA|HP|received|network|laptop", "");
 	enter(&t, "data_erased|-|ssd||overwrite|nwipe|full", "");
 	enter(&t, "success|tested|0", "");
-	expect_said(&t, "next for it: put in stock");
+	expect_said(&t, "next step: put in stock");
 	enter(&t, "refurbished_declared", "");
 	expect_said(&t, "CAREFUL: who gave it is not recorded.\nIt may not be called refurbished.");
-	expect_prompt(&t, "next for it: put in stock");
+	expect_prompt(&t, "next step: put in stock");
 	enter(&t, "refurbished_declared|", "");
 	expect_said(&t, "Record: 5CG8300AAA, declared refurbished");
 	enter(&t, "5CG8300AAB||identified|laptop||||data_erased|-|ssd||overwrite|nwipe|full", "");
 	enter(&t, "success|tested|0", "");
-	expect_said(&t, "next for it: received");
+	expect_said(&t, "next step: received");
 	enter(&t, "received|donor|school||", "");
 	enter(&t, "refurbished_declared|", "");
 	expect_said(&t, "Record: 5CG8300AAB, declared refurbished");
@@ -210,13 +210,13 @@ static void what_is_asked_is_explained(void **state)
 	enter(&t, "?", "");
 	expect_said(&t, "Scan a device, then answer");
 	enter(&t, "5CG8300AAA|HP|?", "");
-	expect_said(&t, "  9. transfer sent: it leaves for another workshop\n0 lists the others.");
+	expect_said(&t, "  9. transfer sent: the device leaves for another workshop\nType 0 for more");
 	for (unsigned i = 0; i < TALK_KINDS_SHOWN; i++)
 		expect_said(&t, talk_kind_at(i)->label);
 	enter(&t, "made_available|donated|?", "");
-	expect_said(&t, "It cannot be left out");
+	expect_said(&t, "This question needs an answer");
 	enter(&t, "<|received||school|?", "");
-	expect_said(&t, "certificate of its donor. - leaves it out.");
+	expect_said(&t, "donor's certificate. Type - to skip");
 	t.talk.is_typed = false;
 	enter(&t, "?", "");
 	expect_said(&t, "Scan a device, then answer");
@@ -237,12 +237,12 @@ static void the_same_wipe_is_of_another_disk(void **state)
 	expect_field(&t, 1, "medium.serial", "S4EU2");
 	enter(&t, "5CG8300AAA|data_erased||purge|overwrite|nwipe|full|success|5CG8300AAB", "");
 	assert_int_equal(t.talk.pending_count, 3);
-	expect_prompt(&t, "  next for it: data erased\n");
+	expect_prompt(&t, "  next step: data erased\n");
 	expect_prompt(&t, "What happened? (=: data erased, as before)");
 	enter(&t, "=", "");
 	expect_prompt(&t, "  S4EU2\nCompare this serial number");
 	enter(&t, "=", "");
-	expect_said(&t, "nobody knows which disk");
+	expect_said(&t, "the disk must be identified");
 	enter(&t, "", "");
 	expect_prompt(&t, "Was the wipe checked");
 	enter(&t, "full", "");
@@ -252,7 +252,7 @@ static void the_same_wipe_is_of_another_disk(void **state)
 	expect_field(&t, 3, "level", "purge");
 	/* a new disk is not the one that was in it */
 	enter(&t, "5CG8300AAB|upgraded|disk|256|512", "");
-	expect_prompt(&t, "(Enter: leave it out)");
+	expect_prompt(&t, "(Enter: skip)");
 	stop(&t);
 }
 
@@ -283,7 +283,7 @@ static void the_wiped_disk_is_said(void **state)
 	expect_said(&t, "an answer is needed");              /* no technique is assumed */
 	enter(&t, "overwrite||full|success", "");
 	expect_field(&t, 1, "tool", "unknown");
-	expect_said(&t, "next for it: identified");          /* what it is, before its test */
+	expect_said(&t, "next step: identified");          /* what it is, before its test */
 	enter(&t, "5CG8300AAB|=", "");
 	expect_prompt(&t, "What kind of disk? ");            /* which is not as before */
 	enter(&t, "=|unknown type", "");
@@ -308,18 +308,18 @@ static void a_number_is_no_name(void **state)
 	(void)state;
 	start(&t);
 	enter(&t, "5CG8300AAA|1", "");
-	expect_said(&t, "\"1\" is no maker");
+	expect_said(&t, "\"1\" is not a maker");
 	enter(&t, "oui|X", "");
-	expect_said(&t, "\"X\" is no maker");
+	expect_said(&t, "\"X\" is not a maker");
 	enter(&t, "TRAC-RECEIVED", "");
 	expect_said(&t, "First answer");
 	assert_int_equal(t.talk.want, WANT_OWNER);
 	enter(&t, "maker=3M|identified|laptop|2", "");
-	expect_said(&t, "there is no list here");
+	expect_said(&t, "has no numbered list");
 	enter(&t, "HP|8", "");
 	expect_said(&t, "model=8");
 	enter(&t, "model=8||asset_tag=INV-17|3", "");
-	expect_said(&t, "there is no list here");
+	expect_said(&t, "has no numbered list");
 	enter(&t, "mairie-31|os_installed|Debian|12|", "");      /* a version is a number */
 	assert_int_equal(t.talk.pending_count, 2);
 	expect_field(&t, 0, "maker", "3M");
@@ -393,7 +393,7 @@ static void what_is_recorded_is_taken_back(void **state)
 	enter(&t, "annuler", "");
 	assert_int_equal(t.act, TALK_RECALL);
 	talk_void_found(&t.talk, done, 0, &t.out);
-	expect_said(&t, "Nothing was recorded in the last days");
+	expect_said(&t, "There is no recent event to undo");
 	assert_int_equal(t.talk.want, WANT_DEVICE);
 	talk_void_found(&t.talk, done, 2, &t.out);
 	expect_said(&t, "  1. PF0S0002, lost\n  2. PF0S0001, lost\n");
@@ -416,7 +416,7 @@ static void what_is_recorded_is_taken_back(void **state)
 	enter(&t, "PF0S0003", "");               /* a scan chooses what is about that device */
 	assert_int_equal(t.act, TALK_RECALL);
 	talk_void_found(&t.talk, done, 0, &t.out);
-	expect_said(&t, "PF0S0003: nothing was recorded about it");
+	expect_said(&t, "PF0S0003: this workshop has no recent event");
 	expect_prompt(&t, "Which one was a mistake?");
 	enter(&t, "PF0S0002", "");
 	talk_void_found(&t.talk, done, 1, &t.out);
@@ -438,7 +438,7 @@ static void a_person_goes_further_back(void **state)
 	assert_int_equal(t.act, TALK_RECALL);
 	assert_int_equal(t.talk.older, TALK_DONE_MAX);
 	talk_void_found(&t.talk, done, 0, &t.out);
-	expect_said(&t, "Nothing older is known here");
+	expect_said(&t, "There are no older events");
 	enter(&t, "PF0S0001|PF0S0002|+", "");
 	assert_int_equal(t.act, TALK_ALL);
 	t.talk.is_typed = false;                 /* to a program it is a text */

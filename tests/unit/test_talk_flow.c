@@ -23,7 +23,7 @@ static void the_next_step_is_proposed(void **state)
 	lines(&t, "|||PF0S0002||||||PF0S0002||||PF0S0002");
 	expect_prompt(&t, "(Enter: put in stock)");
 	line(&t, "transfer_received");          /* nobody is asked for the number of a shipment */
-	expect_said(&t, "Nobody is known here to have sent it");
+	expect_said(&t, "No shipment of this device");
 	expect_prompt(&t, "(Enter: received)");
 	stop(&t);
 }
@@ -138,11 +138,11 @@ static void a_device_is_wiped_when_all_of_it_is(void **state)
 	start(&t);
 	lines(&t, "PF0S0001|Lenovo|identified|laptop|||S4EUNX0M715|ssd|");
 	lines(&t, "PF0S0001|data_erased||||||full|failure");
-	expect_said(&t, "next for it: data erased");
+	expect_said(&t, "next step: data erased");
 	lines(&t, "PF0S0001|data_erased||||||full|success");
-	expect_said(&t, "next for it: tested");
+	expect_said(&t, "next step: tested");
 	lines(&t, "PF0S0001|tested|3");
-	expect_said(&t, "tested, does not work: keyboard\n  next for it: repaired");
+	expect_said(&t, "tested, does not work: keyboard\n  next step: repaired");
 	lines(&t, "PF0S0001|refurbished_declared");
 	expect_said(&t, "may not be called refurbished");
 	expect_prompt(&t, "(Enter: repaired)");

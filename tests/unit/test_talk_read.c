@@ -53,9 +53,9 @@ static void people_answer_in_their_units(void **state)
 	reads("upgraded", "disk", "after_bytes", "256", "256GB");
 	reads("identified", NULL, "medium.capacity_bytes", "1 To", "1TB");
 	reads("repaired", NULL, "minutes", "25", "25");
-	refuses("made_available", "price_cents", "fifteen", "give euros");
+	refuses("made_available", "price_cents", "fifteen", "Enter euros");
 	refuses("identified", "medium.capacity_bytes", "2", "with its unit");
-	refuses("repaired", "minutes", "a while", "no whole number");
+	refuses("repaired", "minutes", "a while", "not a whole number");
 	refuses("cost_recorded", "tax_included", "perhaps", "neither yes nor no");
 }
 
@@ -137,11 +137,11 @@ static void a_weak_battery_is_no_defect(void **state)
 {
 	struct session t;
 	(void)state;
-	refuses("audited", "defect", "batterie faible", "battery=60 notes");
+	refuses("audited", "defect", "batterie faible", "for example battery=60");
 	reads("audited", NULL, "defect", "batterie", "battery");
 	start(&t);
 	lines(&t, "PF0S0001|Lenovo|identified|laptop||||PF0S0001|tested|clavier, batterie 60 %");
-	expect_said(&t, "a weak battery works: leave it out here");
+	expect_said(&t, "a weak battery still works");
 	lines(&t, "-|PF0S0001|audited||batterie=60|");
 	expect_field(&t, 2, "battery_percent", "60");
 	expect_good(&t, 2);

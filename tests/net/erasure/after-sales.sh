@@ -34,7 +34,7 @@ for serial in 5CG0000001 5CG0000002 5CG0000003 5CG0000004; do comes_for_repair $
 
 say "nothing advises to wipe it"
 assert_json '.devices[0] | .in_repair and .data == "to_erase"' t show 5CG0000001 --json
-says 'Do not erase' t show 5CG0000001
+says 'Do not wipe' t show 5CG0000001
 ! grep -i 'wipe its' "$WORK/out" || fail "trac show advises a wipe"
 assert_json '.with_data == 0 and .in_repair == 4 and all(.devices[]; .in_repair)' t stock --json
 enter_web shop

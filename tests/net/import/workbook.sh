@@ -48,6 +48,6 @@ for parts in 'texts.xml xl/texts.xml' '/xl/sharedStrings.xml xl/SharedStrings.xm
 	workbook "${parts% *}" "${parts#* }"
 	exits 65 trac alpha import --dry-run --json --map "$WORK/map" "$WORK/book.xlsx"
 	json_matches '.rows == 3 and [.refused[].line] == [4]
-		and (.doubts[0].text | test("hides.*: 1"))' \
+		and (.doubts[0].text | test("hidden by a filter.*: 1"))' \
 		cat "$WORK/out" || fail "$(cat "$WORK/out")"
 done

@@ -139,7 +139,7 @@ class Scan(Operation):
         os.close(terminal)
         scan.wait()
         self.shop.last_reply = shown.decode()
-        return b'recorded, on disk: 1 event' in shown
+        return b'recorded: 1 event' in shown
 
     count = Sale.count
 
