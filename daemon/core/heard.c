@@ -90,12 +90,20 @@ static bool take_apart(const char *template, const char *reworded, const char *t
 	}
 }
 
+static const char *untranslated(const char *text, const char *field)
+{
+	(void)field;
+	return text;
+}
+
 int heard_fault(struct fault *f, unsigned code, const char *text)
 {
-	char parts[FAULT_PARTS_MAX];
+	char parts[FAULT_PARTS_MAX], shown[FAULT_TEXT_MAX];
 	for (unsigned i = 0; i < sizeof known / sizeof *known; i++) {
-		if (take_apart(known[i].sent, known[i].shown, text, parts))
-			return fault_take(f, code, text, parts);
+		if (!take_apart(known[i].sent, known[i].shown, text, parts))
+			continue;
+		template_fill(parts, untranslated, ": ", shown, sizeof shown);
+		return fault_take(f, code, shown, parts);
 	}
 	return fault_copy(f, code, text);
 }
@@ -103,10 +111,9 @@ int heard_fault(struct fault *f, unsigned code, const char *text)
 void heard_text_to_send(const struct fault *f, char out[FAULT_TEXT_MAX])
 {
 	char parts[FAULT_PARTS_MAX];
-	struct fault sent = *f;
+	snprintf(out, FAULT_TEXT_MAX, "%s", f->text);
 	for (unsigned i = 0; i < sizeof known / sizeof *known; i++) {
 		if (take_apart(known[i].shown, known[i].sent, f->text, parts))
-			fault_take(&sent, f->code, f->text, parts);
+			template_fill(parts, untranslated, ": ", out, FAULT_TEXT_MAX);
 	}
-	snprintf(out, FAULT_TEXT_MAX, "%s", sent.text);
 }
