@@ -92,7 +92,7 @@ static int list_log(struct txn *t, const struct position *at, unsigned count, st
 		return 0;
 	struct attested_log *l = add_log(a, t, at->log);
 	if (!l)
-		return fault_set(f, FAULT_FULL, "no memory");
+		return fault_set(f, FAULT_FULL, "not enough memory");
 	frontier_init(&tree);
 	for (unsigned i = 0; i < count && at[i].index < l->size; i++) {
 		struct span bytes;
@@ -101,7 +101,7 @@ static int list_log(struct txn *t, const struct position *at, unsigned count, st
 			continue;
 		if (!log_entry(t, at->log, at[i].index, &bytes)
 		    || !index_list_add(&l->entries, at[i].index))
-			return fault_set(f, FAULT_FULL, "no memory");
+			return fault_set(f, FAULT_FULL, "not enough memory");
 		hash_leaf(bytes.data, bytes.size, &leaf);
 		frontier_append(&tree, &leaf, NULL, NULL);
 	}
@@ -165,7 +165,7 @@ static int attest(struct node *n, struct txn *t, const Trac__AttestRequest *q, s
 	snprintf(a.hub, sizeof a.hub, "%s/%s", n->settings.network, n->settings.member);
 	if (rc == 0 && txn_failed(t))
 		rc = fault_set(f, FAULT_IO,
-			       "cannot attest from a damaged store: run trac store check");
+			       "cannot attest from a damaged database: run trac store check");
 	if (rc == 0)
 		attestation_sign(&a, n->signer, out);
 	if (rc == 0 && out->failed)

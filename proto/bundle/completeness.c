@@ -192,7 +192,7 @@ int completeness_check(struct completeness *out, const struct opened_bundle *b, 
 		const int64_t days = (claim->made_ms - out->time_ms) / DAY_MS;
 		out->days_old = days < INT_MAX ? (unsigned)days : INT_MAX;
 	}
-	return has_memory ? 0 : fault_set(f, FAULT_FULL, "no memory");
+	return has_memory ? 0 : fault_set(f, FAULT_FULL, "not enough memory");
 }
 
 int completeness_read(struct completeness *out, const struct opened_bundle *b,

@@ -148,7 +148,7 @@ trac alpha store check >"$WORK/out" 2>"$WORK/err" || got=$?
 grep -q 'outside of the file' "$WORK/err" || fail "two thirds of a store: $(cat "$WORK/err")"
 for size in 8192 20000; do
 	head -c "$size" "$WORK/whole" >"$home/store/data.mdb"
-	refused 74 'cut short'
+	refused 74 'truncated'
 	got=0
 	trac alpha store check >"$WORK/out" 2>"$WORK/err" || got=$?
 	[ "$got" = 2 ] || fail "store check of a cut file: exit $got: $(cat "$WORK/err")"

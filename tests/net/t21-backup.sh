@@ -64,7 +64,7 @@ stop alpha
 flip "$(data alpha)" ALPHA00100
 refused "add --yes" trac alpha store repair
 trac alpha store repair --yes >"$WORK/out" || fail "$(cat "$WORK/out")"
-grep -q "comes back from peers" "$WORK/out" || fail "$(cat "$WORK/out")"
+grep -q "fetched from peers" "$WORK/out" || fail "$(cat "$WORK/out")"
 start alpha
 records alpha GAMMA 5
 wait_for 40 "the own log is whole, and goes on" field_is alpha published_size 605
@@ -95,8 +95,8 @@ trac alpha backup "$WORK/saved" >/dev/null
 
 say "what is larger or of another node is not replaced"
 refused "of another node, alpha" trac beta backup "$WORK/saved"
-refused "is in the store of a node" trac beta backup "$WORK/alpha/store"
-refused "is in the store of a node" trac alpha backup "$WORK/alpha/store"
+refused "is inside the database directory of a node" trac beta backup "$WORK/alpha/store"
+refused "is inside the database directory of a node" trac alpha backup "$WORK/alpha/store"
 refused "is the data directory of this node" trac alpha backup "$WORK/alpha"
 printf 'cut off' >"$WORK/saved/data.mdb.new"
 trac alpha backup "$WORK/saved" >/dev/null
@@ -108,7 +108,7 @@ mv "$WORK/alpha" "$WORK/gone"
 
 say "restored elsewhere"
 refused "contains no keys" trac alpha restore --from "$WORK/early"
-refused "ever signed with" trac alpha restore --from "$WORK/early" --keys "$WORK/beta/keys"
+refused "never signed with" trac alpha restore --from "$WORK/early" --keys "$WORK/beta/keys"
 [ ! -e "$WORK/alpha" ] || fail "a refused restore leaves something behind"
 cp -a "$WORK/early" "$WORK/bad"
 flip "$WORK/bad/data.mdb" ALPHA00200
@@ -116,7 +116,7 @@ refused "differences\|damaged" trac alpha restore --from "$WORK/bad" --keys "$WO
 trac alpha restore --from "$WORK/early" --keys "$WORK/keys" >"$WORK/out" ||
 	fail "$(cat "$WORK/out")"
 refused "never overwritten" trac alpha restore --from "$WORK/early" --keys "$WORK/keys"
-refused "is not replaced" trac alpha backup "$WORK/saved"
+refused "never replaced" trac alpha backup "$WORK/saved"
 start alpha
 found alpha ALPHA00600 || fail "an event of the backup is not found"
 wait_for 60 "what the backup lacks comes back" field_is alpha own_size 30605

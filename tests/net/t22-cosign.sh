@@ -99,7 +99,7 @@ printf %s "$byte" | dd of="$WORK/forged" bs=1 seek="$at" conv=notrunc status=non
 if "$BIN/trac" verify "$WORK/forged" --authority "$VKEY" >"$WORK/out" 2>&1; then
 	fail "a forged cosignature is accepted"
 fi
-grep -q 'does not verify' "$WORK/out" || fail "$(cat "$WORK/out")"
+grep -q 'is not valid' "$WORK/out" || fail "$(cat "$WORK/out")"
 
 say "a hub that is killed gives no second cosignature, and none is lost"
 before=$(by lyon alpha)
@@ -202,7 +202,7 @@ expect 409 "$WORK/old" "old size 0 after 3"
 [ "$(cat "$WORK/body")" = 3 ] || fail "409 says $(cat "$WORK/body")"
 expect 422 "$WORK/badproof" "a bad proof"
 expect 409 "$WORK/other" "another root of the same size"
-grep -q 'another root' "$WORK/body" || fail "409 says $(cat "$WORK/body")"
+grep -q 'different root' "$WORK/body" || fail "409 says $(cat "$WORK/body")"
 [ "$TYPE" != text/x.tlog.size ] || fail "who asks again with the size asks for ever"
 expect 400 "$WORK/above" "old above the size"
 expect 200 "$WORK/grown" "the log has grown"

@@ -171,7 +171,7 @@ say "the author learns it, and signs nothing more"
 start alpha
 wait_for 20 "alpha is told" forked alpha 3 4 2
 record alpha SERIAL0006
-trac alpha status | grep 'it cannot be continued, only begun anew' >/dev/null ||
+trac alpha status | grep 'The log cannot continue' >/dev/null ||
 	fail "alpha is not told what to do"
 field_is alpha quarantine true || fail "alpha goes on"
 trac alpha show SERIAL0006 --json | grep '"pending"' >/dev/null || fail "an event is lost"
@@ -234,7 +234,7 @@ grep 'proved: the other history of alpha, at size 3' "$WORK/said" >/dev/null ||
 	fail "not proved against the other head: $(cat "$WORK/said")"
 "$BIN/trac" verify --authority "$VKEY" --known "$WORK/before.bundle" "$WORK/lyon.bundle" >/dev/null ||
 	fail "a good bundle is refused"
-refused 'handed over again' --known "$WORK/lyon.bundle" "$WORK/before.bundle"
+refused 'the bundle is out of date' --known "$WORK/lyon.bundle" "$WORK/before.bundle"
 
 say "both histories are exported, and again"
 for again in 1 2; do
@@ -299,7 +299,7 @@ while read -r at; do
 	printf X | dd of="$WORK/lyon/store/data.mdb" bs=1 seek="$at" conv=notrunc status=none
 done < <(grep -abo 'tracd fork evidence v1' "$WORK/lyon/store/data.mdb" | cut -d: -f1)
 start lyon
-waits() { grep -q 'figures wait: the evidence that .*alpha is forked is damaged' "$@"; }
+waits() { grep -q 'updated: the evidence that .*alpha is forked is damaged' "$@"; }
 wait_for 20 "the operator of lyon is told" waits "$WORK/lyon/tracd.log"
 
 say "until a peer shows it again"

@@ -57,7 +57,7 @@ wait_for 20 "alpha goes on" field_is lille entries 3
 for serial in SERIAL0001 SERIAL0002 SERIAL0003; do
 	wait_for 20 "$serial is proved" proved metz $serial
 done
-refused "is that of" trac authority member rotate "$WORK/rotation"
+refused "is already used by" trac authority member rotate "$WORK/rotation"
 stop alpha
 start alpha
 receive alpha SERIAL0004
@@ -121,7 +121,7 @@ refused "not a valid network name" "$BIN/trac" guardian init "$NETWORK/" "$WORK/
 for i in 1 2 3; do
 	"$BIN/trac" guardian init "$NETWORK" "$WORK/guardian$i" >"$WORK/guardian$i.vkey"
 done
-refused "no succession" trac authority member succeed "$WORK/rotation"
+refused "not a succession" trac authority member succeed "$WORK/rotation"
 # beta goes offline now, when it knows only the first choice of guardians
 trac authority guardian name 1 "$(cat "$WORK/guardian2.vkey")" >/dev/null
 level() { field_is beta members_size "$(field authority members_size)"; }
@@ -160,7 +160,7 @@ rm "$WORK/gamma"/keys/*.next
 trac gamma reload >/dev/null
 receive gamma SERIAL0010
 wait_for 20 "gamma publishes on with its old key" field_is authority entries 10
-refused "no longer be proved" trac authority member rotate "$WORK/stale"
+refused "no longer be verified" trac authority member rotate "$WORK/stale"
 
 # --- kill -9 between the request and the new keys, and while they are put in place ---
 trac gamma member rotate -o "$WORK/rotation" >/dev/null

@@ -102,8 +102,8 @@ said '1 of 3 entries are void'
 short 2 "$WORK/revoked"
 said '^Beware:  *void events of a revoked author: 1'
 is 2 --known "$WORK/revoked" "$WORK/rotated"
-said 'members": the bundle shows its first 4 entries, and 5 are known'
-said 'handed over again'
+said 'members" up to 4 entries, but 5 are already known'
+said 'the bundle is out of date'
 
 say "the guardians replace the authority's key: the first one still verifies"
 for i in 1 2; do "$BIN/trac" guardian init "$NETWORK" "$WORK/guardian$i" >"$WORK/guardian$i.vkey"; done

@@ -63,7 +63,7 @@ delegated() { trac nancy member petition "$WORK/beta.request"; }
 wait_for 20 "nancy has its region" delegated
 says "admitted: beta" trac nancy member admit "$WORK/beta.request"
 wait_for 5 "nancy asks no more" waits_for_nothing nancy
-grep -q "hub nancy asked for" "$WORK/authority/tracd.log" || fail "the authority does not say so"
+grep -q "at the request of hub nancy" "$WORK/authority/tracd.log" || fail "the authority does not say so"
 
 grep -q "by nancy" <(trac authority members) || fail "it is not listed by whom beta was admitted"
 grep -q "region 44" <(trac lille members) || fail "the region of metz is not listed"
@@ -130,8 +130,8 @@ for i in $(seq 62); do
 done
 refused "add --yes" trac nancy member admit "$WORK/many"
 says "admitted: w62" trac nancy member admit --yes "$WORK/many"
-says "64 workshops admitted within 24 hours" trac nancy member admit "$WORK/eve.request"
-alerts authority "admissions of hub nancy" || fail "the authority's operator is not told"
+says "limit of 64 admissions in 24 hours" trac nancy member admit "$WORK/eve.request"
+alerts authority "admission requests from hub nancy" || fail "the authority's operator is not told"
 trac authority member admit "$WORK/eve.request" >/dev/null
 wait_for 20 "it is in, and asked for no more" waits_for_nothing nancy
 check_all

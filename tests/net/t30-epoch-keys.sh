@@ -65,12 +65,12 @@ joined_late() { field_is lille members_size "$(field alpha members_size)"; }
 wait_for 20 "the hub hears of it from the workshop" joined_late
 record alpha SERIAL0003
 wait_for 20 "its second log is known" proved SERIAL0003
-if grep 'not shown' "$WORK/alpha/tracd.log"; then fail "the hub is asked for what nobody has"; fi
+if grep 'claims to know' "$WORK/alpha/tracd.log"; then fail "the hub is asked for what nobody has"; fi
 start authority
 
 say "it changes its keys"
 if trac alpha erase --name Kowalczyk --yes >"$WORK/out" 2>&1; then fail "a closed log changed"; fi
-grep -q "alpha/0 says this name, and cannot change" "$WORK/out" || fail "$(cat "$WORK/out")"
+grep -q "alpha/0 contains this name but can no longer be changed" "$WORK/out" || fail "$(cat "$WORK/out")"
 trac alpha member rotate -o "$WORK/rotation" >/dev/null
 record alpha SERIAL0004
 trac authority member rotate "$WORK/rotation" >/dev/null
@@ -78,7 +78,7 @@ wait_for 20 "what waited is published with the new key" proved SERIAL0004
 start beta
 holds() { grep -q '"proved": *1' <(trac beta show "$1" --json); }
 wait_for 20 "who was away has it too" holds SERIAL0004
-if grep 'does not prove\|do not trust' "$WORK/beta/tracd.log"; then fail "lille is accused"; fi
+if grep 'failed verification\|Do not trust' "$WORK/beta/tracd.log"; then fail "lille is accused"; fi
 for serial in SERIAL0001 SERIAL0002 SERIAL0003; do
 	proved "$serial" || fail "$serial is not proved any more"
 done
@@ -105,8 +105,8 @@ for at in $(grep -zaboP "$NETWORK/alpha\n[0-9]+\n" "$data" | tr '\0' '\n' | grep
 done
 trac alpha store repair --yes >"$WORK/out" || fail "$(cat "$WORK/out")"
 start alpha
-if grep -q 'copied folder' "$WORK/alpha/tracd.log"; then fail "a repair is taken for a copy"; fi
-if grep '[1-9][0-9]* wait aside' "$WORK/alpha/tracd.log"; then fail "it goes aside"; fi
+if grep -q 'data directory was copied' "$WORK/alpha/tracd.log"; then fail "a repair is taken for a copy"; fi
+if grep '[1-9][0-9]* more wait to be added' "$WORK/alpha/tracd.log"; then fail "it goes aside"; fi
 field_is alpha own_size "$size" || fail "$(field alpha own_size) entries of its own, not $size"
 for node in authority lille alpha beta; do stop "$node"; done
 check_all

@@ -42,7 +42,7 @@ cp -a "$WORK/alpha/keys" "$WORK/second"
 say "the signing key is the old one"
 cp "$WORK/first/sign.key" "$WORK/alpha/keys/"
 start alpha
-warned alpha 'sign.key was replaced' || fail "the operator is not told at the start"
+warned alpha 'sign.key is an old key' || fail "the operator is not told at the start"
 receive alpha SERIAL0003
 wait_for 20 "alpha is linked" linked alpha
 wait_for 20 "it is recorded" field_is alpha own_size 3
@@ -88,7 +88,7 @@ say "restored from an old key alone, it learns from its peers that it was replac
 trac alpha restore workshop --keys "$WORK/second" --authority "$VKEY" --name alpha \
 	--peer "$JOIN" >/dev/null 2>"$WORK/err" || fail "$(cat "$WORK/err")"
 start alpha
-wait_for 40 "the operator is told" warned alpha 'sign.key was replaced'
+wait_for 40 "the operator is told" warned alpha 'sign.key is an old key'
 receive alpha SERIAL0007
 wait_for 40 "its log is back, and stays as it was" field_is alpha published_size 6
 field_is authority entries 6 || fail "it signed with the old key"

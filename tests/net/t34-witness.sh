@@ -128,7 +128,7 @@ start alpha
 is_linked() { [ "$(field lille links)" -gt 0 ]; }
 wait_for 20 "a peer has greeted" is_linked
 expect 503 "a key that nobody checks"
-grep -q 'not the key that the member log has' "$WORK/body" || fail "$(cat "$WORK/body")"
+grep -q 'not the key that the member log lists' "$WORK/body" || fail "$(cat "$WORK/body")"
 cp "$WORK/cosign.key" "$WORK/lille/keys/cosign.key"
 stop lille
 up lille
@@ -177,14 +177,14 @@ while read -r at; do
 		status=none
 done < <(grep -abo "$row" "$WORK/lille/store/data.mdb" | cut -d: -f1)
 expect 500 "a row that rotted"
-grep -q 'is damaged in the store' "$WORK/body" || fail "500 says $(cat "$WORK/body")"
+grep -q 'is damaged in the database' "$WORK/body" || fail "500 says $(cat "$WORK/body")"
 curl -s "$URL/witness/$(sha "$NETWORK/members")/checkpoint" | grep 'is damaged' >/dev/null ||
 	fail "a damaged row is shown as none"
 
 say "and stops neither the hub nor what it does of other logs"
 start authority
 make_node workshop gamma
-told() { grep -q 'fne.example/members: what was cosigned last' <(trac lille status); }
+told() { grep -q 'fne.example/members: this hub.s last cosignature' <(trac lille status); }
 wait_for 20 "the operator is told" told
 start alpha
 record alpha SERIAL0011

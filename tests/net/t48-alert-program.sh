@@ -61,7 +61,7 @@ chmod -x "$WORK/program"
 start lille
 if trac lille status --tell 2>"$WORK/err"; then fail "nobody was told that it failed"; fi
 grep -q "$WORK/program cannot be run" "$WORK/err" || fail "$(cat "$WORK/err")"
-failing() { grep -q "alerts reach nobody: $WORK/program fails" <(trac lille "$1"); }
+failing() { grep -q "alerts are not delivered, because the program $WORK/program fails" <(trac lille "$1"); }
 for verb in status doctor; do failing $verb || fail "$verb: $(trac lille $verb 2>&1)"; done
 chmod +x "$WORK/program"
 trac lille status --tell

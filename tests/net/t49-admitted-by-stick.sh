@@ -50,12 +50,12 @@ wait_for 20 "metz has its region" prints '"region": "44"' trac metz members --js
 says "Atelier alpha) requests admission with the key $key" trac metz sync "$STICK"
 grep -q 'trac member admit alpha' "$WORK/out" || fail "$(cat "$WORK/out")"
 says "Atelier alpha) requests admission with the key $key" trac metz members
-alerts metz 'asked by a stick to be admitted: 1' || fail "trac status does not tell"
+alerts metz 'requested admission by USB drive: 1' || fail "trac status does not tell"
 [ "$(sync_of alpha asks)" = true ] || fail "alpha is admitted already"
 
 say "a person admits it, and the member log goes back by the same stick"
 says 'admitted: alpha' trac metz member admit alpha
-if alerts metz 'by a stick'; then fail "the alert stays"; fi
+if alerts metz 'by USB drive'; then fail "the alert stays"; fi
 [ "$(sync_of metz given)" -gt 0 ] || fail "metz leaves nothing for alpha"
 if listed alpha alpha; then fail "alpha knows already"; fi
 says 'This node is now a member of the network' trac alpha sync "$STICK"
@@ -77,15 +77,15 @@ say "whom the hub may not admit is sent on to the authority, which asks its oper
 says 'requests admission with the key' trac paris sync "$STICK"
 says 'paris requests admission, but this node cannot admit it: "paris" of commune 75056' trac metz sync "$STICK"
 says 'trac member admit paris' trac authority sync "$STICK"
-alerts authority 'asked by a stick to be admitted: 1' || fail "trac status does not tell"
+alerts authority 'requested admission by USB drive: 1' || fail "trac status does not tell"
 stop authority
 start authority
-alerts authority 'asked by a stick to be admitted: 1' || fail "it is forgotten after a restart"
+alerts authority 'requested admission by USB drive: 1' || fail "it is forgotten after a restart"
 trac authority member admit --withdraw paris >/dev/null
 refused 'no request with that name' trac authority member admit paris
 says 'trac member admit paris' trac authority sync "$STICK"
 says 'admitted: paris' trac authority member admit paris
-if alerts authority 'by a stick'; then fail "the alert stays"; fi
+if alerts authority 'by USB drive'; then fail "the alert stays"; fi
 [ "$(sync_of authority given)" -gt 0 ] || fail "the authority leaves nothing for paris"
 says 'This node is now a member of the network' trac paris sync "$STICK"
 
@@ -96,7 +96,7 @@ apart lune 57463
 says 'requests admission with the key' trac lune sync "$STICK"
 says 'trac member admit lune' trac metz sync "$STICK"
 says 'lune is waiting for the authority' trac metz member admit lune
-says 'lune requests admission, but this node cannot admit it: the authority is asked for it' \
+says 'lune requests admission, but this node cannot admit it: the request is being forwarded' \
 	trac metz sync "$STICK"
 trac authority sync "$STICK" >"$WORK/out"
 if grep -q 'member admit lune' "$WORK/out"; then fail "its operator is asked all the same"; fi
@@ -129,7 +129,7 @@ leave "$WORK/gamma.request" "$WORK/found" 1
 says 'trac member admit gamma' trac metz sync "$WORK/found"
 request_of gamma thief
 leave "$WORK/thief.request" "$WORK/found" 1
-says 'another one with the name gamma and another key waits already' trac metz sync "$WORK/found"
+says 'gamma, with a different key, is already waiting' trac metz sync "$WORK/found"
 sed 's/^name gamma$/name delta/' "$WORK/gamma.request" >"$WORK/forged"
 leave "$WORK/forged" "$WORK/found" 1
 [ "$(trac metz sync "$WORK/found" --json | grep -c '"name"')" = 0 ] || fail "a forged request is taken"
@@ -141,7 +141,7 @@ for i in {1..64}; do
 	request_of "w$i" "w$i"
 	leave "$WORK/w$i.request" "$WORK/found" "$i"
 done
-says '64 workshops wait here already' trac metz sync "$WORK/found"
+says '64 workshops are already waiting' trac metz sync "$WORK/found"
 [ "$(grep -c 'trac member admit w' "$WORK/out")" = 63 ] || fail "$(cat "$WORK/out")"
-alerts metz 'asked by a stick to be admitted: 64' || fail "trac status does not tell"
+alerts metz 'requested admission by USB drive: 64' || fail "trac status does not tell"
 check_all

@@ -91,7 +91,7 @@ say "with the cable pulled"
 send 5CG0000002
 followed() { shows 5CG0000002 'ent to beta' && ! grep -q 'one hub' "$WORK/out"; }
 wait_for 30 "beta knows what comes" followed
-wait_for 30 "beta keeps the log of alpha" grep -q 'alpha is a partner' "$WORK/beta/tracd.log"
+wait_for 30 "beta keeps the log of alpha" grep -q 'alpha is now a partner' "$WORK/beta/tracd.log"
 wait_for 30 "all of it" field_is beta missing 0
 for hub in lille metz authority; do stop $hub; done
 alone() { shows 5CG0000002 'Results from this node only'; }

@@ -115,7 +115,7 @@ sed -i "s/^[^ ]*/$(date -u -d '3 days ago' +%FT%TZ)/" "$WORK/alpha/last-copy"
 touch -d '3 days ago' "$WORK/alpha/tracd.conf"
 is_missed() {
 	trac alpha reload >/dev/null
-	trac alpha status | grep -q "no copy of the backups has come to $place for 3 days"
+	trac alpha status | grep -q "no backup has been copied to $place for 3 days"
 }
 is_missed || fail "it is not missed"
 copy --keep 1

@@ -72,7 +72,7 @@ for hub in lille metz; do
 done
 LATE_S=$((8 * 86400)) LD_PRELOAD=$LATE start alpha
 for hub in lille metz; do wait_for 60 "$hub holds all again" holds $hub gamma 5; done
-trac alpha status --json | grep -q 'no hub had 5 events any more' || fail "the operator is not told"
+trac alpha status --json | grep -q 'the hubs no longer had 5 events' || fail "the operator is not told"
 
 say "when two hubs show it again, room can be made, and nothing stays aside in the end"
 wait_for 30 "two hubs answer" own

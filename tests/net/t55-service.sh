@@ -133,12 +133,12 @@ tracd() { as tracd "$BIN/tracd" --home $home "$@"; }
 wait "${PIDS[-1]}" || fail "tracd did not stop cleanly"
 chown root:root $home/tracd.conf
 chmod 600 $home/tracd.conf
-expect 78 'tracd.conf: the user who runs tracd may not read it' tracd -n
+expect 78 'tracd.conf: the user who runs tracd may not read this file' tracd -n
 expect 77 "sudo chown tracd $home/tracd.conf" as tracd "$BIN/trac" status
 chown tracd:tracd $home/tracd.conf
 mount --bind $home $home
 mount -o remount,bind,ro $home
-expect 78 'its disk is mounted read-only: mount it for writing' tracd
+expect 78 'is mounted read-only. Mount it for writing' tracd
 expect 69 'its disk is mounted read-only. Remount it for writing' "$BIN/trac" status
 umount $home
 

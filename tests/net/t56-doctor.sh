@@ -49,7 +49,7 @@ cp "$WORK/good" "$WORK/alpha/tracd.conf"
 
 say "not admitted, then a member without a backup"
 start alpha
-doctor alpha 77 'ok  service' '!!  member  *this node is no member yet'
+doctor alpha 77 'ok  service' '!!  member  *this node is not a member yet'
 trac alpha member request -o "$WORK/request" >/dev/null
 trac authority member admit "$WORK/request" >/dev/null
 wait_for 30 "alpha knows that it is admitted" field_is alpha admitted true

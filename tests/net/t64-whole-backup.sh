@@ -101,7 +101,7 @@ grep -q "encrypted keys of the node: 3" "$WORK/out" || fail "$(cat "$WORK/out")"
 grep -q "waiting for review: $waiting" "$WORK/out" || fail "$(cat "$WORK/out")"
 told "encrypted keys: not verified" trac elsewhere restore --check "$SAVED" </dev/null
 [ ! -e "$WORK/elsewhere" ] || fail "a rehearsal made a home"
-refused "another passphrase" trac alpha restore --check "$SAVED" --passphrase-file "$WORK/other-words"
+refused "passphrase is wrong" trac alpha restore --check "$SAVED" --passphrase-file "$WORK/other-words"
 refused "does not contain a backup" trac alpha restore --check "$WORK"
 sums "$SAVED" | cmp - "$WORK/was" || fail "a rehearsal changed the backup"
 
@@ -126,7 +126,7 @@ fi
 say "the disk is lost: all comes back"
 stop alpha
 mv "$WORK/alpha" "$WORK/lost"
-refused "another passphrase" trac alpha restore --from "$SAVED" --passphrase-file "$WORK/other-words"
+refused "passphrase is wrong" trac alpha restore --from "$SAVED" --passphrase-file "$WORK/other-words"
 [ ! -e "$WORK/alpha" ] || fail "a refused restore leaves something behind"
 told "To start the node, run: tracd --home" trac alpha restore --from "$SAVED" --passphrase-file "$WORDS"
 diff -r "$WORK/lost/keys" "$WORK/alpha/keys" || fail "the keys differ"
@@ -135,7 +135,7 @@ diff -r "$WORK/lost/keys" "$WORK/alpha/keys" || fail "the keys differ"
 start alpha
 trac alpha attach --get "$hash" "$WORK/back"
 cmp "$WORK/wipe.pdf" "$WORK/back" || fail "the attachment is another"
-refused "not known here" trac alpha beneficiary "$token"
+refused "token is unknown here" trac alpha beneficiary "$token"
 [ "$(waits)" = "$waiting" ] || fail "$(waits) wait in review, not $waiting"
 
 stop alpha

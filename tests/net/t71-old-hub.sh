@@ -45,10 +45,10 @@ rm -r "$WORK/lille/store"
 cp -a "$WORK/old" "$WORK/lille/store"
 start lille
 field_is lille quarantine true || fail "an old copy is sure of itself"
-warned lille 'older than what this hub cosigned' || fail "the operator is not told"
+warned lille 'this hub has cosigned more since' || fail "the operator is not told"
 start authority
 wait_for 30 "it goes on" field_is lille quarantine false
-if warned lille 'own log'; then fail "it is told for ever"; fi
+if warned lille 'Nothing is published'; then fail "it is told for ever"; fi
 receive alpha SERIAL0003
 wait_for 20 "lille vouches for three" vouched alpha SERIAL0003
 wait_for 20 "it counts on" grown "$after"

@@ -265,7 +265,7 @@ grep -q 'line 3: a spreadsheet turned the serial into 12/10/2020' "$WORK/out" ||
 has 5CG8TSTZW3 '"HP"'
 for typed in 12/10/2020 12-oct-20 2020-10-12 4E+12; do
 	if trac alpha record identified serial="$typed" maker=Dell 2>"$WORK/out"; then fail "$typed is recorded"; fi
-	grep -q 'what a spreadsheet made of an identifier' "$WORK/out" || fail "$typed: $(cat "$WORK/out")"
+	grep -q 'was altered by a spreadsheet' "$WORK/out" || fail "$typed: $(cat "$WORK/out")"
 done
 trac alpha record --quiet identified serial=$'\357\273\2775CG8TSTZW3\342\200\213' maker=HP \
 	device_type=laptop

@@ -29,7 +29,7 @@ said '0 devices are here'
 said '4 disks by themselves with DATA ON THEM, to be erased'
 if trac alpha record medium_received serial=5CG8600001 medium.serial=WD1 medium.type=hdd \
 	donor_type=company >"$WORK/out" 2>&1; then fail "a device came as a disk"; fi
-said 'is of a disk by itself'
+said 'is for a loose disk'
 
 say "a list has them beside computers"
 printf '%s\n' 'kind;Type;Marque;Modèle;N° de série;origin;Type de donateur;Date' \

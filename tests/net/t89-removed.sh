@@ -58,7 +58,7 @@ first=$(cd "$WORK/saved" && echo *)
 trac alpha attach --delete "${hash%%:*}" --quiet
 if grep -rl Deschamps "$WORK/alpha"; then fail "it is still here"; fi
 if trac alpha attach --delete "${hash%%:*}" 2>"$WORK/out"; then fail "deleted twice"; fi
-grep -q "not here" "$WORK/out" || fail "$(cat "$WORK/out")"
+grep -q "does not have that file" "$WORK/out" || fail "$(cat "$WORK/out")"
 trac alpha backup "$WORK/saved" --keep 1 --quiet
 trac alpha backup "$WORK/plain" --quiet
 [ ! -e "$WORK/saved/$first" ] || fail "the backup of before stays"

@@ -119,7 +119,7 @@ record beta received serial=5CG8SHARE6 maker=HP origin=external donor_type=compa
 	device_type=laptop lot="PC Okonkwo"
 wait_for 20 "lille has it" knows 5CG8SHARE6 Okonkwo
 if trac lille erase --name okonkwo --yes >"$WORK/out" 2>&1; then fail "it is erased"; fi
-told "no event of this node says"
+told "no event of this node contains"
 told "have recorded the same name.*: beta/[0-9]*$"
 
 say "what a revoked member has recorded keeps the name, and is named"

@@ -65,8 +65,8 @@ cp -a "$WORK/alpha/keys" "$WORK/kept/keys"
 
 say "nothing goes by halves, or without a question"
 refused "alpha/1 says this name, too" trac alpha erase alpha/0 --name "$NAME" --yes
-refused "does not say" trac alpha erase alpha/2 --name "$NAME" --yes
-refused "no event of this node" trac beta erase alpha/0 --name "$NAME" --yes
+refused "does not contain" trac alpha erase alpha/2 --name "$NAME" --yes
+refused "not an event of this node" trac beta erase alpha/0 --name "$NAME" --yes
 refused "add --yes" trac alpha erase --name "$NAME" </dev/null
 field_is alpha entries 3 || fail "something was recorded"
 
@@ -102,7 +102,7 @@ if grep -rqai "$NAME" "$WORK/site"; then fail "an export has the name"; fi
 "$BIN/trac" verify -k "$site/log.vkey" "$site" >/dev/null || fail "the export does not verify"
 logs=http://127.0.0.1:$(field beta http_port)/logs/alpha
 size=$(sed -n 2p <(curl -s "$logs/checkpoint"))
-curl -s "$logs/tile/entries/000.p/$size" | grep -q "was emptied" || fail "entries are served"
+curl -s "$logs/tile/entries/000.p/$size" | grep -q "was redacted" || fail "entries are served"
 curl -s "$logs/tile/kept/000.p/$size" | cmp - "$site/tile/kept/000.p/$size" ||
 	fail "what is kept differs over HTTP"
 
@@ -132,7 +132,7 @@ grep -q '"x-' <(trac alpha show 5CG8OTHER2 --json) || fail "it names who took it
 for node in authority lille lyon alpha beta; do
 	wait_for 60 "$node has the recipient in no file" silent "$node" kerambrun
 done
-refused "no event of this node says" trac alpha erase --yes <<<beta
+refused "no event of this node contains" trac alpha erase --yes <<<beta
 
 say "what stays is told: a contact, a title"
 sed -i '/^contact/d; /^title/d; 1i contact = "Nolwenn Garlantezec"\ntitle = "Chez Garlantezec"' \

@@ -50,7 +50,7 @@ trac alpha record - <"$WORK/clear" >/dev/null
 grep -q '"public"' <(trac alpha show 5CGCLEAR --json) || fail "nobody could count it"
 
 say "hubs tell it by themselves, an hour after they were updated, to who holds few of their logs"
-wait_for 60 "alpha keeps what concerns it" grep -q 'scope own: hubs answer' "$WORK/alpha/tracd.log"
+wait_for 60 "alpha keeps what concerns it" grep -q 'scope own: from now on' "$WORK/alpha/tracd.log"
 hubs_read_sums authority lille paris
 wait_for 60 "alpha has heard it" trac alpha show lille/1
 

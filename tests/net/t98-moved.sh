@@ -55,7 +55,7 @@ says lille "$given" ccas-muret || fail "it has moved without being asked"
 say "switched on, households leave the log, also after a kill, and the hub counts the same"
 echo 'move_hand_overs = "yes"' >>"$WORK/alpha/tracd.conf"
 trac alpha reload >/dev/null
-wait_for 60 "copies are made" grep -q 'leave the log' "$WORK/alpha/tracd.log"
+wait_for 60 "copies are made" grep -q 'will be removed from the log' "$WORK/alpha/tracd.log"
 kill -9 "$(pid_of alpha)"
 wait "$(pid_of alpha)" || true
 start alpha

@@ -51,7 +51,7 @@ static void wrong_greetings_are_refused(void **state)
 	(void)state;
 	g = greeting_of(3);
 	g.greeting.version = 2;
-	expect_refused(b, 1, &g, "version 2");
+	expect_refused(b, 1, &g, "versions, 2");
 	g = greeting_of(3);
 	snprintf(g.greeting.network, sizeof g.greeting.network, "other.example");
 	expect_refused(b, 2, &g, "other.example");
@@ -59,7 +59,7 @@ static void wrong_greetings_are_refused(void **state)
 	g.greeting.scope = 1;
 	expect_refused(b, 3, &g, "scope 1");
 	g = greeting_of(2);
-	expect_refused(b, 4, &g, "is that of \"m3\"");
+	expect_refused(b, 4, &g, "link key of \"m3\"");
 	g = greeting_of(1);
 	expect_refused(b, 5, &g, "connects to itself");
 	g = greeting_of(3);

@@ -149,8 +149,8 @@ static void a_stored_head_is_a_proof(void **state)
 	log_is(b, 1, 3, 2, 9, 9);
 	assert_true(in_quarantine(b));
 	assert_int_equal(1, count(b, FX_TELL));
-	assert_non_null(strstr(effect(b, FX_TELL)->fault.text, "know 9 entries"));
-	assert_non_null(strstr(effect(b, FX_TELL)->fault.text, "has signed 2."));
+	assert_non_null(strstr(effect(b, FX_TELL)->fault.text, "hold 9 signed entries"));
+	assert_non_null(strstr(effect(b, FX_TELL)->fault.text, "has signed only 2."));
 	assert_int_equal(1, count(b, FX_ASIDE));
 	assert_int_equal(0, count(b, FX_SEND));
 	assert_int_equal(2, core_published(b->core));
@@ -180,7 +180,7 @@ static bool second_is_told(const struct lone *b)
 	for (unsigned i = 0; i < b->fx.count; i++) {
 		const struct core_effect *x = &b->fx.item[i];
 
-		if (x->type == FX_TELL && !strncmp(x->fault.text, "second node: ", 13))
+		if (x->type == FX_TELL && !strncmp(x->fault.text, "a second node", 13))
 			return true;
 	}
 	return false;

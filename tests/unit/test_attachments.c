@@ -210,7 +210,7 @@ static void readers_are_members_that_were_named(void **state)
 	test_network_admit(&net, &b, "beta", TRAC__ROLE__WORKSHOP, 3);
 	node.registry = net.registry;
 	hash_bytes(bytes, 100, &h);
-	refused(attachments_share(&node, &h, "alpha", false, &fault), FAULT_ABSENT, "not on this node");
+	refused(attachments_share(&node, &h, "alpha", false, &fault), FAULT_ABSENT, "does not have");
 	assert_int_equal(add(&h, 100, 0, 100), 0);
 	refused(attachments_share(&node, &h, "gamma", false, &fault), FAULT_ABSENT, "not a member");
 	refused(attachments_share(&node, &h, "../x", false, &fault), FAULT_INPUT, "name");

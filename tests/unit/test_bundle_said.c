@@ -100,7 +100,7 @@ static void an_older_bundle_is_told_apart(void **state)
 	assert_int_equal(bundle_follows(&new, &new, &f), 0);
 	assert_int_equal(bundle_follows(&old, &new, &f), -1);
 	assert_int_equal(f.code, FAULT_UNPROVED);
-	assert_non_null(strstr(f.text, "first 5 entries, and 7 are known"));
+	assert_non_null(strstr(f.text, "up to 5 entries, but 7 are already known"));
 	bundle_clear(&new);
 	/* the member log is compared, too: an older one could hide a revocation */
 	test_network_revoke(&t->n, "atelier-b", 1);
@@ -124,7 +124,7 @@ static void two_histories_are_told_apart(void **state)
 	t->a.log = t->other;
 	open_as(t, 7, 3, &second);
 	assert_int_equal(bundle_follows(&second, &first, &f), -1);
-	assert_non_null(strstr(f.text, "two histories of 7 entries"));
+	assert_non_null(strstr(f.text, "signed histories of 7 entries"));
 	bundle_clear(&second);
 	/* with different sizes the roots cannot be compared, but entry 4 differs */
 	open_as(t, 6, 3, &second);

@@ -366,7 +366,7 @@ static void keys_to_cosign_are_of_one_hub_and_nothing_else(void **state)
 	test_member_init(&t, NETWORK, "metz", TRAC__ROLE__HUB, 60);
 	t.member.cosigns = true;
 	memcpy(t.member.cosign_key, signer_verifier(w->cosigner[1])->key, KEY_SIZE);
-	refuse_admission(w, &t, "is that of \"lyon\"");
+	refuse_admission(w, &t, "is already used by \"lyon\"");
 	memcpy(t.member.cosign_key, t.member.key.key, KEY_SIZE);
 	refuse_admission(w, &t, "the key of its own log");
 	t.member.cosign_key[0] ^= 1;

@@ -120,8 +120,8 @@ static void test_member(void **state)
 	(void)state;
 	only("member", FAULT_NONE, "alpha is a member", "");
 	status.admitted = false;
-	raise_alert(TOPIC_STANDING, "this node is no member yet");
-	only("member", FAULT_REFUSED, "no member yet", "trac member request");
+	raise_alert(TOPIC_STANDING, "this node is not a member yet");
+	only("member", FAULT_REFUSED, "not a member yet", "trac member request");
 	status.revoked = true;
 	only("member", FAULT_REFUSED, "", "fne.example");
 }

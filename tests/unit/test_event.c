@@ -125,7 +125,7 @@ static void identifiers_must_identify(void **state)
 {
 	(void)state;
 	refuse("received", "origin=network serial=System-Serial-Number maker=LENOVO",
-	       "device serial \"System-Serial-Number\" identifies nothing");
+	       "device serial \"System-Serial-Number\" is a manufacturer's placeholder");
 	refuse("received", "origin=network imei=352099081234563", "device imei");
 	accept("received", "origin=network imei=352099001761481");
 	refuse("received", "origin=network serial=PF0S0001 label=None", "device label");

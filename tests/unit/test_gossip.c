@@ -304,7 +304,7 @@ static void every_bound_is_checked(void **state)
 	assert_refused(summary(LOGS_MAX + 1), "limit");
 	g = summary(3);
 	sizes[2].log = sizes[1].log;
-	assert_refused(g, "rise");
+	assert_refused(g, "ascending");
 	g = summary(3);
 	sizes[2].seen = sizes[2].held - 1;
 	assert_refused(g, "more entries");
@@ -314,12 +314,12 @@ static void every_bound_is_checked(void **state)
 
 	assert_refused(head(0), "checkpoint is missing");
 	assert_refused(head(CHECKPOINT_BYTES_MAX + 1), "4097");
-	assert_refused(want(6, 6, 6), "want");
-	assert_refused(want(5, 7, 6), "want");
-	assert_refused(evidence(0), "evidence of 0 bytes");
+	assert_refused(want(6, 6, 6), "of its request");
+	assert_refused(want(5, 7, 6), "of its request");
+	assert_refused(evidence(0), "evidence has 0 bytes");
 	assert_refused(evidence(EVIDENCE_BYTES_MAX + 1), "fork evidence has");
-	assert_refused(prove(0, 6), "prove");
-	assert_refused(prove(7, 6), "prove");
+	assert_refused(prove(0, 6), "request for a proof");
+	assert_refused(prove(7, 6), "request for a proof");
 	assert_refused(proof(0, 6, 0, 0), "proof");
 	assert_refused(proof(7, 6, 0, 0), "proof");
 	assert_refused(proof(1, 6, CHECKPOINT_BYTES_MAX + 1, 0), "4097");
@@ -328,7 +328,7 @@ static void every_bound_is_checked(void **state)
 	assert_refused(frame(0, 1, 0), "0 entries");
 	assert_refused(frame(FRAME_ENTRIES_MAX + 1, 1, 0), "257 entries");
 	assert_refused(frame(1, ENTRY_SIZE_MAX + 1, 0), "65536");
-	assert_refused(frame(FRAME_ENTRIES_MAX, 1025, 0), "limit 262144");
+	assert_refused(frame(FRAME_ENTRIES_MAX, 1025, 0), "limit is 262144");
 	assert_refused(frame(1, 1, PROOF_HASHES_MAX + 1), "129 hashes");
 	g = frame(2, 1, 0);
 	g.frame.start = UINT64_MAX;

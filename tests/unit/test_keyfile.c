@@ -103,7 +103,7 @@ static void links_and_others_are_refused(void **state)
 	refused("link");
 	unlink(path);
 	assert_int_equal(link(other, path), 0);
-	refused("names");
+	refused("hard links");
 	unlink(path);
 	assert_int_equal(mkfifo(path, 0600), 0);
 	refused("regular");

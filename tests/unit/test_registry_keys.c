@@ -169,7 +169,7 @@ static void rotations_are_refused(void **state)
 	refused(t, &b, "only its guardians");
 	q = rotation_of("alpha", 3, &t->b);
 	b = rotate(&q);
-	refused(t, &b, "is that of \"beta\"");
+	refused(t, &b, "is already used by \"beta\"");
 	q = rotation_of("alpha", ENTRIES_MAX + 1, &t->next);
 	b = rotate(&q);
 	refused(t, &b, "size from which");
@@ -182,7 +182,7 @@ static void rotations_are_refused(void **state)
 	say(t, &b);
 	/* the index cannot go back, and an old key cannot be used again */
 	b = rotate(&q);
-	refused(t, &b, "is that of \"alpha\"");
+	refused(t, &b, "is already used by \"alpha\"");
 	memset(q.sign_key, 77, KEY_SIZE);
 	memset(q.link_key, 78, LINK_KEY_SIZE);
 	q.from = 2;
@@ -190,7 +190,7 @@ static void rotations_are_refused(void **state)
 	refused(t, &b, "cannot now be changed");
 	q = rotation_of("beta", 3, &t->a);
 	b = rotate(&q);
-	refused(t, &b, "is that of \"alpha\"");
+	refused(t, &b, "is already used by \"alpha\"");
 	test_network_revoke(&t->n, "beta", 3);
 	memset(q.sign_key, 77, KEY_SIZE);
 	memset(q.link_key, 78, LINK_KEY_SIZE);

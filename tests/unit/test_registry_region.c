@@ -229,13 +229,13 @@ static void delegations_are_refused(void **state)
 	b = delegate("hub-est", "est", 1, good);
 	refused(t, &b, "INSEE code of a region");
 	b = delegate("hub-est", "44", 0, NULL);
-	refused(t, &b, "where 1 to 16 can be");
+	refused(t, &b, "must list 1 to 16");
 	b = delegate("hub-est", "44", 1, bad);
 	refused(t, &b, "not an INSEE code");
 	for (unsigned i = 0; i <= DEPARTMENTS_MAX; i++)
 		many[i] = "67";
 	b = delegate("hub-est", "44", DEPARTMENTS_MAX + 1, many);
-	refused(t, &b, "where 1 to 16 can be");
+	refused(t, &b, "must list 1 to 16");
 }
 
 int main(void)

@@ -335,9 +335,9 @@ static void the_call_that_ends_it_is_named(void **state)
 	char said[512];
 	(void)state;
 	run_and_read(do_exec, said, sizeof said);
-	assert_non_null(strstr(said, "<3>test_sandbox: alert: sandbox: execve was asked"));
+	assert_non_null(strstr(said, "<3>test_sandbox: alert: sandbox: execve is a forbidden"));
 	run_and_read(do_ptrace_in_thread, said, sizeof said);
-	assert_non_null(strstr(said, "alert: sandbox: ptrace was asked"));
+	assert_non_null(strstr(said, "alert: sandbox: ptrace is a forbidden"));
 }
 
 static void threads_start_below_a_filter_of_a_unit(void **state)

@@ -202,7 +202,7 @@ static void every_bad_value_is_named_and_so_is_what_is_accepted(void **state)
 		snprintf(conf, sizeof conf, "member = x\nrole = workshop\n%s\n", b->line);
 		assert_int_equal(load(conf), -1);
 		assert_int_equal(f.code, FAULT_CONFIG);
-		snprintf(where, sizeof where, "%s/tracd.conf:3: %s: ", home, b->name);
+		snprintf(where, sizeof where, "%s/tracd.conf:3: %s ", home, b->name);
 		if (strncmp(f.text, where, strlen(where)) != 0)
 			fail_msg("%s: %s", b->line, f.text);
 		assert_non_null(strstr(f.text, b->found));
@@ -245,7 +245,7 @@ static void remarks_move_no_line(void **state)
 	for (size_t i = 0; i < sizeof text / sizeof *text; i++) {
 		snprintf(conf, sizeof conf, "%s\nhttp = 1 # bad\n", text[i]);
 		assert_int_equal(load(conf), -1);
-		if (!strstr(f.text, "tracd.conf:4: http: "))
+		if (!strstr(f.text, "tracd.conf:4: http "))
 			fail_msg("%s: %s", text[i], f.text);
 	}
 }
@@ -282,7 +282,7 @@ static void what_must_be_given(void **state)
 	assert_int_equal(load(""), -1);
 	assert_non_null(strstr(f.text, "member is missing"));
 	assert_int_equal(load("member = x\n"), -1);
-	assert_non_null(strstr(f.text, "role is missing: add role = \"...\". Expected"
+	assert_non_null(strstr(f.text, "role is missing. Add role = \"...\". Expected: "
 			       "authority, hub or workshop"));
 }
 
@@ -305,7 +305,7 @@ static void a_list_twice_is_refused(void **state)
 	(void)state;
 	assert_int_equal(load("member = x\nrole = hub\npeers = {\"" PEER "@h:1\"}\n"
 			      "peers = {\"" PEER "@h:2\"}\n"), -1);
-	assert_non_null(strstr(f.text, "tracd.conf:4: peers: is given twice"));
+	assert_non_null(strstr(f.text, "tracd.conf:4: peers is given twice"));
 }
 
 static void the_authority_must_be_of_a_network(void **state)

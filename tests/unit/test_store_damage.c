@@ -198,7 +198,7 @@ static void each_damage_is_named(void **state)
 		{ lose_run, 0, "fne.example/w2/0 is the first bad entry: it is missing" },
 		{ cut_run, 0, "the locations of its entries are damaged" },
 		{ drop_run, 0, "is the first bad entry" },
-		{ drop_first_run, 0, "fne.example/w3/0 is the first bad entry: no run" },
+		{ drop_first_run, 0, "fne.example/w3/0 is the first bad entry: its location is not" },
 		{ run_behind, 1, "fne.example/w2: entries are recorded beyond its size" },
 		{ stray_run, 1, "of an unknown log" },
 		{ share_entry, 2, "fne.example/y/0 is the first bad entry: its location overlaps" },

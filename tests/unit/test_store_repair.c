@@ -183,7 +183,7 @@ static void an_unpublished_entry_is_named(void **state)
 	must_repair(&r, true);
 	assert_int_equal(r.lost, 1);
 	assert_int_equal(r.aside + r.fetched, 0);
-	snprintf(text, sizeof text, "fne.example/w0/%llu was never published",
+	snprintf(text, sizeof text, "fne.example/w0/%llu is damaged and was never published",
 		 (unsigned long long)bad);
 	assert_true(was_told(text));
 	snprintf(text, sizeof text, "aside/fne.example_w0-%llu-of-data-1.mdb",

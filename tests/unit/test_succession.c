@@ -210,7 +210,7 @@ static void guardians_name_the_next_key(void **state)
 	assert_int_equal(registry_count(t->n.registry), 4);
 	old = members_head(t, t->n.registry, t->n.signer);
 	b = succeed(t, registry_size(t->n.registry), next, 1);
-	refused(t, &b, "1 of the 2 guardians");
+	refused(t, &b, "1 of the 2 required guardians");
 	b = succeed(t, registry_size(t->n.registry) - 1, next, 2);
 	refused(t, &b, "Create the succession again");
 	b = succeed(t, registry_size(t->n.registry), next, 2);

@@ -55,7 +55,7 @@ static void test_refurbished(void **state)
 		  NULL, 0 },
 		{ GOOD RETEST("camera", "failure") TESTED, FALSE_, "camera", 0 },
 		/* condition 5: no later event against it */
-		{ GOOD "audited decision=parts\n", FALSE_, "condemned", 1 },
+		{ GOOD "audited decision=parts\n", FALSE_, "rejected", 1 },
 		{ GOOD "audited decision=parts\naudited decision=reuse\n", TRUE_, NULL, 0 },
 		{ GOOD DECLARED "weee_handed_over recipient=732829320 weight_grams=2100"
 		  " waste_code=20.01.36\n", FALSE_, "waste", 1 },
@@ -204,7 +204,7 @@ static void test_refurbished_with_other_media(void **state)
 static void test_refurbished_in_france(void **state)
 {
 	static const struct expected row[] = {
-		{ GOOD DECLARED GIVEN, TRUE_, "6 events", 6 },
+		{ GOOD DECLARED GIVEN, TRUE_, "6 operations", 6 },
 		{ GOOD "refurbished_declared commune=97411 warranty_months=12\n", TRUE_, NULL, 0 },
 		{ GOOD "refurbished_declared commune=2A004 in_france=yes\n", TRUE_, NULL, 0 },
 		{ GOOD "refurbished_declared in_france=no\n", FALSE_, "not all work", 1 },

@@ -28,7 +28,7 @@ static void test_donor_erasure(void **state)
 		{ OF("personal_data") SSD("purge", "block_erase", "sampled"), TRUE_,
 		  "personal data", 2 },
 		{ OF("personal_data") SSD("clear", "block_erase", "full"), FALSE_,
-		  "reached clear, purge is asked", 2 },
+		  "reached clear, but purge is required", 2 },
 		/* overwriting flash is only "clear", whatever the event says */
 		{ OF("personal_data") SSD("purge", "overwrite", "full"), FALSE_, "reached clear", 0 },
 		/* without verification it is not "purge" */
@@ -36,12 +36,12 @@ static void test_donor_erasure(void **state)
 		  "reached clear", 0 },
 		{ OF("personal_data") HDD("clear", "overwrite", "full"), TRUE_, NULL, 0 },
 		{ OF("personal_data") HDD("clear", "overwrite", "no_verification"), FALSE_,
-		  "not verified, clear verified is asked", 0 },
+		  "not verified, but clear verified is required", 0 },
 		{ OF("personal_data") "identified device_type=laptop medium=DISK0001:other\n"
 		  ERASE("DISK0001:other", "clear", "overwrite", "full", "success"), UNDETERMINED,
 		  "type of disk", 0 },
 		{ OF("restricted") SSD("purge", "block_erase", "full"), FALSE_,
-		  "destruction is asked", 0 },
+		  "destruction is required", 0 },
 		{ OF("classified") SEEN SHRED, TRUE_, "classified", 0 },
 		{ OF("classified") SEEN "intake_refused reason=classified sent_back=yes\n", TRUE_,
 		  "refused", 1 },
@@ -164,7 +164,7 @@ static void test_price_cap(void **state)
 		{ TYPE("screen") SOLD("solidarity_sale", "30,01"), FALSE_, NULL, 0 },
 		{ TYPE("printer") SOLD("solidarity_sale", "30,00"), TRUE_, NULL, 0 },
 		/* it is unknown whether the printer also scans and copies */
-		{ TYPE("printer") SOLD("solidarity_sale", "170,00"), UNDETERMINED, "copies", 0 },
+		{ TYPE("printer") SOLD("solidarity_sale", "170,00"), UNDETERMINED, "multifunction", 0 },
 		{ TYPE("printer") SOLD("solidarity_sale", "170,01"), FALSE_, NULL, 0 },
 		{ TYPE("server") SOLD("solidarity_sale", "10,00"), UNDETERMINED, "no cap for", 0 },
 		{ CAME_OF("state") SOLD("solidarity_sale", "10,00"), UNDETERMINED, "no cap for", 0 },
@@ -184,7 +184,7 @@ static void test_price_cap(void **state)
 		/* nor does a first sale within the cap say anything of a later one */
 		{ TYPE("printer") "made_available mode=solidarity_sale recipient_type=intermediary"
 		  " public=association department=31 price_cents=30,00\n"
-		  SOLD("solidarity_sale", "170,00"), UNDETERMINED, "copies", 0 },
+		  SOLD("solidarity_sale", "170,00"), UNDETERMINED, "multifunction", 0 },
 		/* the last day before the decree, and its first day */
 		{ "received date=2022-11-01 origin=external donor_type=state device_type=laptop\n"
 		  "made_available date=2022-11-09T23:59:59+01:00 mode=solidarity_sale"
