@@ -314,8 +314,8 @@ static void prompt_field(const struct talk *s, struct buffer *out)
 	} else if (s->is_typed && !by && is_free && last && *last && !is_word) {
 		write_format(out, _("%s (Enter: skip; =: %s): "), ask, safe(last));
 	} else {
-		say_question(ask, by ? text_end(&text) : !is_free ? NULL : tests
-			? _("everything works")
+		say_question(ask, by ? text_end(&text) : !is_free ? NULL
+			     : tests ? _("everything works")
 			     : _("skip"), out);
 	}
 	buffer_clear(&text);

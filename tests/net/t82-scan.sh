@@ -43,7 +43,7 @@ scan alpha 5CG8400AA3 refurbished_declared '<' quit
 said 'found broken and not repaired: keyboard, battery'
 said '(Enter: repaired)'
 said 'its disk is not wiped'
-said 'Choose the same again'
+said 'repeat your choice'
 unsaid 'Noted'
 # both repairs, the test after them, then Enter: its disk comes first
 scan alpha 5CG8400AA3 '' '' '' '' 5CG8400AA3 '' '' '' '' 5CG8400AA3 '' '' 5CG8400AA3 '<' '' quit
@@ -261,14 +261,14 @@ say "what was never tested, or whose wipe is in doubt, is not called refurbished
 record 5CG8300AAG received origin=external donor_type=company device_type=laptop
 record 5CG8300AAG identified device_type=laptop medium=S4EU7:ssd:256GB
 typed 5CG8300AAG data_erased '' "${wiped[@]}" '' 5CG8300AAG refurbished_declared '<' quit
-said 'no test is noted since it came'
-said 'Choose the same again if you declare it all the same'
+said 'no test is recorded since its arrival'
+said 'To declare it anyway, repeat your choice'
 said 'next step: tested'
 typed 5CG8300AAG data_erased '' purge "${wiped[@]:1}" 5CG8300AAG made_available '<' \
 	'' 5CG8300AAG made_available '<' \
 	5CG8300AAG refurbished_declared refurbished_declared '' '' quit
 [ "$(grep -c 'the wipe of its disk is in doubt: ' "$WORK/out")" = 7 ] || fail "$(cat "$WORK/out")"
-said 'Choose the same again if it leaves all the same'
+said 'If the device is leaving anyway, repeat your choice'
 said 'next step: data erased'
 said 'Record: 5CG8300AAG, declared refurbished'
 
@@ -504,7 +504,7 @@ said 'Record: 5CG8300AHB, tested, everything works'
 
 say "an arrival that is noted already is asked about"
 typed 5CG8300AGA received '<' quit
-said 'its arrival is noted already, and it has not left since'
+said 'has already been received, and has not left since'
 unsaid 'Record:'
 
 say "of a device that is named, older mistakes are taken back, too"
