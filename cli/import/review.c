@@ -470,10 +470,10 @@ const struct verb verb_review = {
 		"ITEM: {\"number\": N, \"state\": \"waits\", \"accepted\" or \"dismissed\", \"file\",\n"
 		" \"sha256\", \"format\", \"line\": N, \"what\", \"why\", \"reason\", \"at\": time,\n"
 		" \"what_parts\", \"why_parts\": the templates of the texts, \"row\": its fields,\n"
-		" \"event\": the reference of what it became; if that was taken back, it waits again,\n"
+		" \"event\": the reference of its event (if undone, the item waits again),\n"
 		" \"likely\": the serial of the device that is probably meant,\n"
-		" \"may_be_other\": whether serial=none may be the answer: another device has it,\n"
-		" \"questions\": what is to be said of it, [{\"field\", \"ask\", \"help\", \"value\",\n"
+		" \"may_be_other\": true if another device has its serial, so serial=none is accepted,\n"
+		" \"questions\": the values to ask for, [{\"field\", \"ask\", \"help\", \"value\",\n"
 		" \"needed\", \"choices\": [[word, in English, in French]]}]}",
 	.option = option, .most = OPERANDS_ANY, .run = run,
 };

@@ -914,7 +914,7 @@ static const struct { const char *word, *one, *many; } type[] = {
 	{ "server", ngettext("server", "servers") },
 	{ "network_device", ngettext("network device", "network devices") },
 	{ "console", ngettext("console", "consoles") },
-	{ "disk", ngettext("disk on its own", "disks on their own") },
+	{ "disk", ngettext("loose disk", "loose disks") },
 	{ "", ngettext("other device", "other devices") },
 };
 #define TYPES (sizeof type / sizeof *type)

@@ -394,11 +394,11 @@ static bool is_by_habit(const struct talk *s)
 void talk_prompt_thing(const struct talk *s, struct buffer *out)
 {
 	write_format(out, "  ");
-	talk_say_choice(1, _("loose disk"), out);
+	talk_say_choice(1, _("disk on its own"), out);
 	talk_say_choice(2, _("computer or other device"), out);
 	write_format(out, "\n%s", _("What is it?"));
 	if (is_by_habit(s))
-		write_format(out, _(" (Enter: %s)"), _("loose disk"));
+		write_format(out, _(" (Enter: %s)"), _("disk on its own"));
 	write_format(out, "%s", is_by_habit(s) ? _(": ") : " ");
 }
 

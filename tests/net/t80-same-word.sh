@@ -115,7 +115,7 @@ for node in lille alpha; do
 done
 
 say "what no hub may be asked for is of this workshop alone, and says so"
-says 'Only devices known to this node' certificate alpha --lot MAIRIE-2026
+says 'Only devices that are known' certificate alpha --lot MAIRIE-2026
 says 'Only devices known to this node' delivery alpha --lot MAIRIE-2026
 says 'Only devices known to this node' trac alpha lot MAIRIE-2026
 says 'Only devices known to this node' trac alpha export devices

@@ -382,20 +382,20 @@ typed 5CG8300AEC HP identified laptop '' '' - 5CG8300AEC data_erased - ssd "${wi
 	5CG8300AEC tested 0 quit
 said 'next step: received'
 trac alpha show 5CG8300AEC >"$WORK/out"
-said 'not yet (who gave it is not recorded)'
+said 'not yet (its donor is not recorded)'
 typed 5CG8300AEC refurbished_declared received donor school '' '' \
 	5CG8300AEC refurbished_declared '' '' quit
-said 'CAREFUL: who gave it is not recorded.'
+said 'CAREFUL: its donor is not recorded.'
 said 'Record: 5CG8300AEC, declared refurbished'
 trac alpha show 5CG8300AEC >"$WORK/out"
 said 'May be called "refurbished": yes'
 
 say "a disk by itself is no computer"
 typed WX12A3456789 '' 1 1 hdd "${wiped[@]}" WX12A3456789 '' WX12A3456788 '' = full success quit
-said '1.loose.disk, 2.computer'
+said '1.disk.on.its.own, 2.computer'
 said 'Type 1 or 2'
 said 'Record: data erased (WX12A3456789, hard disk'
-said '(Enter: loose disk)'
+said '(Enter: disk on its own)'
 said 'Record: data erased (WX12A3456788, hard disk'
 unsaid 'next step'
 unsaid 'maker'
@@ -406,7 +406,7 @@ typed 9VPABC12 'Western Digital' 1 medium_destroyed hdd shredding success \
 said 'Record: storage medium destroyed (9VPABC12'
 said 'Record: 9VPABC14, data erased (SSD'
 typed PF0S7701 Lenovo stocked shop quit
-unsaid 'loose.disk'
+unsaid 'disk.on.its.own'
 
 say "a known disk shows its state, and what can be recorded about it"
 typed WX12A3456789 5 4 yes WX12A3456789 '' WX12A3456788 2 shredding success quit
@@ -428,7 +428,7 @@ typed WX12A3456702 3 school '' quit
 trac alpha show WX12A3456702 >"$WORK/out"
 said 'DISK WX12A3456702, hard disk: erased'
 asked WX12A3456703 '<' WX12A3456704 WX12A3456705 + 3 hdd school lycee-31 LOT-9 y quit
-said 'Record: 2 disks on their own, received, school'
+said 'Record: 2 loose disks, received, school'
 trac alpha stock --json >"$WORK/out"
 said '"disk": "WX12A3456704"'
 

@@ -188,7 +188,7 @@ static void refurbished_is_what_the_verdict_says(void **state)
 	enter(&t, "success|tested|0", "");
 	expect_said(&t, "next step: put in stock");
 	enter(&t, "refurbished_declared", "");
-	expect_said(&t, "CAREFUL: who gave it is not recorded.\nThe device may not be called refurbished.");
+	expect_said(&t, "CAREFUL: its donor is not recorded.\nThe device may not be called refurbished.");
 	expect_prompt(&t, "next step: put in stock");
 	enter(&t, "refurbished_declared|", "");
 	expect_said(&t, "Record: 5CG8300AAA, declared refurbished");
