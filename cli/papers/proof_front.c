@@ -333,18 +333,26 @@ void proof_put_verify(struct pdf *pdf, const struct donor_year *p, const struct 
 	char name[ORIGIN_MAX + 1], key[VKEY_TEXT_MAX] = "";
 	struct verifier v;
 	struct fault ignored;
-	struct buffer b;
+	struct buffer b, signers;
 	snprintf(name, sizeof name, "%s/members", by->network);
 	if (verifier_init(&v, name, KEY_ED25519, by->authority, &ignored) == 0)
 		verifier_format(&v, key);
 	buffer_init(&b, 4000);
-	add_signers(p, by, &b);
+	buffer_init(&signers, 4000);
+	add_signers(p, by, &signers);
+	if (signers.used > 0)
+		signers.used--; /* the last line break */
 	add_instructions(by, &b);
-	const char *text = proof_text(&b);
-	pdf_section(pdf, pdf_height(pdf, &plain, PDF_WIDTH, text)
+	const char *who = proof_text(&signers), *text = proof_text(&b);
+	const float gap = 5;
+	pdf_section(pdf, pdf_height(pdf, &plain, PDF_WIDTH, who) + gap
+				 + pdf_height(pdf, &plain, PDF_WIDTH, text)
 				 + pdf_height(pdf, &strong, PDF_WIDTH, key));
 	pdf_column_heading(pdf, PDF_MARGIN, PDF_WIDTH, _("Verify this document"));
+	pdf_write(pdf, &plain, PDF_MARGIN, PDF_WIDTH, who);
+	pdf_move(pdf, pdf_y(pdf) + gap);
 	pdf_write(pdf, &plain, PDF_MARGIN, PDF_WIDTH, text);
 	pdf_write(pdf, &strong, PDF_MARGIN, PDF_WIDTH, key);
+	buffer_clear(&signers);
 	buffer_clear(&b);
 }
