@@ -135,7 +135,7 @@ static void write_hero(const struct dashboard *d)
 		say(p,
 		    "ateliers effacent, réparent et remettent des ordinateurs à celles et ceux qui en ont "
 		    "besoin, et gardent la trace signée de chaque appareil.",
-		    "workshops erase, repair and hand over computers to people who need them, and keep a "
+		    "workshops wipe and repair computers, give them to people who need them, and keep a "
 		    "signed record of each device."));
 	/* a workshop does not know the figures of the whole network */
 	if (!d->facts->own)
@@ -162,7 +162,7 @@ static void write_change(const struct dashboard *d, const struct told *now, cons
 	char percent[NUMBER_ROOM];
 	html_write(p, " <small><b>%s%s%s</b> %s %s (%s)</small>", now->is < past->is ? "−" : "+",
 		   html_number(p, (100 * change + past->is / 2) / past->is, percent),
-		   say(p, "\u00a0%", "%"), say(p, "sur", "on"), year, text);
+		   say(p, "\u00a0%", "%"), say(p, "sur", "from"), year, text);
 }
 
 /* Counts the same months a year earlier. Returns false if there is nothing to compare with. */
@@ -191,7 +191,7 @@ static bool write_figures(const struct dashboard *d)
 	} key[] = {
 		{ FACTS_COLLECTED, "appareils collectés", "devices collected" },
 		{ FACTS_MADE, "déclarés reconditionnés", "declared refurbished" },
-		{ FACTS_OUT, "remis à des bénéficiaires", "given to users" },
+		{ FACTS_OUT, "remis à des bénéficiaires", "given to recipients" },
 		{ FACTS_GIVEN, "à des ménages modestes", "to low-income households" },
 	};
 	const struct page *p = d->page;
@@ -283,7 +283,7 @@ static void write_gaps(const struct dashboard *d)
 			    "Ces chiffres viennent de cet atelier et de ceux avec qui il échange des appareils. "
 			    "Ceux de tout le réseau sont publiés par ses hubs.",
 			    "These numbers come from this workshop and those it exchanges devices with. "
-			    "The hubs of the network publish those of all workshops."),
+			    "The network's hubs publish the numbers of all workshops."),
 			0);
 	if (d->facts->waiting)
 		write_note(
@@ -299,9 +299,9 @@ static void write_gaps(const struct dashboard *d)
 			p,
 			say(p,
 			    "<b>Remises pas encore attribuées\u00a0: %s</b> dans tout le réseau. Les ateliers "
-			    "indiquent leur département et leur public une fois le mois terminé.",
+			    "indiquent le département et le public des bénéficiaires une fois le mois terminé.",
 			    "<b>Hand-overs not yet attributed: %s</b> in the whole network. Workshops report "
-			    "their département and type of household once the month is over."),
+			    "the recipients' département and type of household once the month is over."),
 			unattributed);
 }
 
@@ -348,11 +348,11 @@ static void write_others(const struct dashboard *d)
 		const char *french, *english;
 	} other[] = {
 		{ FACTS_MADE_SURE, "Reconditionnés, avec tests et effacement prouvés",
-		  "Refurbished, with proved tests and erasure" },
+		  "Refurbished, with proof of tests and erasure" },
 		{ FACTS_ERASED, "Remis à des ménages modestes, avec effacement prouvé",
-		  "Given to low-income households, with a proved erasure" },
+		  "Given to low-income households, with proof of erasure" },
 		{ FACTS_SURE, "Remis à des ménages modestes, avec tests et effacement prouvés",
-		  "Given to low-income households, with proved tests and erasure" },
+		  "Given to low-income households, with proof of tests and erasure" },
 		{ FACTS_WASTE, "Remis à la filière des déchets (DEEE)",
 		  "Handed over as waste (WEEE)" },
 	};
@@ -383,25 +383,26 @@ static void write_sources(const struct dashboard *d)
 		p,
 		say(p,
 		    "Ils sont déclarés par les ateliers du réseau\u00a0: %s sur %s ont transmis des données.",
-		    "The workshops of the network declare them: %s of %s have reported."),
+		    "The figures are declared by the network's workshops. %s of %s have reported."),
 		html_number(p, g->reporting, a), html_number(p, g->workshops, b));
 	if (g->newest_ms)
-		html_write(p, " %s %s.", say(p, "Dernières données\u00a0:", "Newest data:"),
+		html_write(p, " %s %s.", say(p, "Dernières données\u00a0:", "Latest data:"),
 			   html_day(p, g->newest_ms, a));
 	html_write(
 		p, "</p>\n<p><small>%s",
 		say(p,
-		    "Les ménages modestes sont publiés le 10 du mois suivant, et par trimestre pour un département.",
-		    "Low-income households are published on the 10th of the next month, "
+		    "Le nombre de ménages modestes est publié le 10 du mois suivant, "
+		    "et par trimestre pour un département.",
+		    "The number of low-income households is published on the 10th of the next month, "
 		    "and by quarter for a département."));
 	if (g->threshold > 1)
 		html_write(
 			p,
 			say(p,
-			    " «\u00a0Secret\u00a0»\u00a0: moins de %u ménages modestes, ou presque tous les "
-			    "bénéficiaires\u00a0; on saurait de qui il s'agit.",
-			    " \"Secret\": fewer than %u low-income households, or nearly all users, "
-			    "so that they could be identified."),
+			    " «\u00a0Secret\u00a0»\u00a0: le nombre est masqué s'il y a moins de %u ménages modestes, "
+			    "ou presque aucun autre bénéficiaire, car on pourrait les reconnaître.",
+			    " \"Secret\": the number is withheld if there are fewer than %u low-income "
+			    "households, or hardly any other recipients, because they could be identified."),
 			g->threshold);
 	html_write(p, "</small></p>\n</section>\n");
 }
@@ -433,7 +434,7 @@ static void write_downloads(const struct dashboard *d)
 	write_download(d, " primary", "months", "csv", say(p, "Par mois (CSV)", "By month (CSV)"));
 	write_download(d, "", "departments", "csv",
 		       say(p, "Par département (CSV)", "By département (CSV)"));
-	write_download(d, "", "figures", "json", say(p, "Tout (JSON)", "All (JSON)"));
+	write_download(d, "", "figures", "json", say(p, "Tout (JSON)", "Everything (JSON)"));
 	html_write(p, "<a class=\"button quiet\" href=\"%sdata/%s\">%s</a>\n</div>\n</section>\n",
 		   p->root, page_lang(p, lang),
 		   say(p, "Définitions et publication signée",
@@ -492,7 +493,7 @@ void page_home(const struct page *p, const struct facts_figures *g, const struct
 	d->choice = *c;
 	count(d);
 	snprintf(title, sizeof title, "%s, %s – %s", territory_name(&d->choice, place), d->period,
-		 say(p, "Chiffres du réemploi informatique", "Figures of computer reuse"));
+		 say(p, "Chiffres du réemploi informatique", "Computer reuse figures"));
 	snprintf(arguments, sizeof arguments, "period=%s&department=%s&", c->period, c->department);
 	page_begin(p, title, TAB_FIGURES);
 	write_content(d);

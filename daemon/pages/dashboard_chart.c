@@ -162,10 +162,11 @@ static void draw_month(const struct chart *c, unsigned month)
 			   "<rect class=\"past\" x=\"%.2f%%\" width=\"%.2f%%\" "
 			   "y=\"%u\" height=\"2\"/>",
 			   x_of(c, month, .11), c->step * .78, y_of(c, past->is) - 1);
-	/* the number moves above the mark of last year if it would cover it */
+	/* the number stays below the mark of last year if it fits, and else moves above it */
 	unsigned y = y_of(c, given->is);
-	if (past && y_of(c, past->is) < y && y - y_of(c, past->is) < 24)
-		y = y_of(c, past->is);
+	const unsigned gap = past && y_of(c, past->is) < y ? y - y_of(c, past->is) : 0;
+	if (gap > 0 && gap < 24)
+		y = gap < 18 ? y - gap : y + 5;
 	if (c->months <= 16)
 		html_write(p, "<text class=\"value halo%s\" x=\"%.1f%%\" y=\"%u\">%s</text>",
 			   c->is_dense ? " wide" : "", x_of(c, month, .5), y - 8,
@@ -216,20 +217,20 @@ static void write_legend(const struct chart *c)
 	bool has_split = false, has_whole = false, has_bound = false;
 	for (unsigned month = c->first; month < c->first + c->months; month++) {
 		const struct told *given = given_in(c, month);
+		has_bound |= given && !is_complete(c, month);
 		if (!given || !given->is)
 			continue;
-		has_bound |= !is_complete(c, month);
 		has_split |= told_has_number(&month_at(c, month)->of[FACTS_GIVEN]);
 		has_whole |= !is_split(c, month);
 	}
 	html_write(p, "<ul class=\"legend\" aria-hidden=\"true\">\n");
 	if (has_split) {
 		write_legend_item(p, "q4", say(p, "Ménages modestes", "Low-income households"));
-		write_legend_item(p, "q2", say(p, "Autres bénéficiaires", "Other users"));
+		write_legend_item(p, "q2", say(p, "Autres bénéficiaires", "Other recipients"));
 	}
 	if (has_whole)
 		write_legend_item(p, c->counts.by_quarter ? "q3" : "other",
-				  say(p, "Tous publics", "All users"));
+				  say(p, "Tous publics", "All recipients"));
 	if (c->has_past)
 		write_legend_item(p, "past", say(p, "Un an plus tôt", "A year earlier"));
 	if (has_bound)

@@ -36,13 +36,16 @@ static void write_files(const struct page *p, const char *folder, const struct f
 static void write_publication(const struct page *p, const struct facts_open *d)
 {
 	static const struct file file[] = {
-		{ "tableur.xlsx", ICON("table"), "Les chiffres, pour un tableur", "The figures, for a spreadsheet" },
-		{ "tableur.csv", ICON("table"), "Les mêmes, avec des points-virgules", "The same, with semicolons" },
-		{ "indicateurs.csv", ICON("braces"), "Les chiffres, pour un programme", "The figures, for a program" },
-		{ "schema.json", ICON("braces"), "Leurs colonnes (Table Schema)", "Their columns (Table Schema)" },
+		{ "tableur.xlsx", ICON("table"), "Les chiffres, en classeur", "The figures as a workbook" },
+		{ "tableur.csv", ICON("table"), "Les chiffres, en CSV pour un tableur",
+		  "The figures as CSV for a spreadsheet" },
+		{ "indicateurs.csv", ICON("braces"), "Les chiffres, en CSV pour un programme",
+		  "The figures as CSV for a program" },
+		{ "schema.json", ICON("braces"), "La description des colonnes (Table Schema)",
+		  "The description of the columns (Table Schema)" },
 		{ "README.md", ICON("file-text"), "Ce qui est compté, et comment", "What is counted, and how" },
-		{ "horizon.txt", ICON("file-text"), "Les journaux comptés, avec leur empreinte",
-		  "The logs that were counted, and their hashes" },
+		{ "horizon.txt", ICON("file-text"), "Les journaux d'ateliers comptés, avec leur empreinte",
+		  "The workshop logs that were counted, with their hashes" },
 		{ "publication.txt", ICON("patch-check"), "La signature, avec l'empreinte de chaque fichier",
 		  "The signature, with the hash of each file" },
 		{ "members.bundle", ICON("patch-check"), "La preuve que le signataire est membre du réseau",
@@ -76,27 +79,34 @@ static void write_live(const struct page *p)
 	static const struct file file[] = {
 		{ "months.csv", ICON("calendar3"), "Par mois", "By month" },
 		{ "departments.csv", ICON("geo-alt"), "Par département", "By département" },
-		{ "figures.json", ICON("braces"), "Tout, pour un programme", "Everything, for a program" },
+		{ "figures.json", ICON("braces"), "Tous les chiffres, en JSON", "All figures as JSON" },
 	};
 	html_card(p, say(p, "Chiffres du jour", "Today's figures"));
 	html_write(p, "<p>%s</p>\n",
-		   say(p, "Ces adresses acceptent <code>period</code> (2026, 2026-T1, 2026-03 ou 2026-03/2026-08) et "
+		   say(p, "Ces adresses acceptent les paramètres <code>period</code> "
+		       "(2026, 2026-T1, 2026-03 ou 2026-03/2026-08) et "
 		       "<code>department</code> (31, ou R76 pour une région).",
-		       "These addresses take <code>period</code> (2026, 2026-T1, 2026-03 or 2026-03/2026-08) and "
+		       "These URLs accept the parameters <code>period</code> "
+		       "(2026, 2026-T1, 2026-03 or 2026-03/2026-08) and "
 		       "<code>department</code> (31, or R76 for a region)."));
 	write_files(p, "", file, sizeof file / sizeof *file);
 }
 
 static void write_licence(const struct page *p, const struct facts_open *d)
 {
+	char day[16];
+	if (*d->made && p->french)
+		snprintf(day, sizeof day, "%.2s/%.2s/%.4s", d->made + 8, d->made + 5, d->made);
+	else
+		snprintf(day, sizeof day, "%.10s", *d->made ? d->made : say(p, "JJ/MM/AAAA", "YYYY-MM-DD"));
 	html_card(p, say(p, "Licence et citation", "Licence and citation"));
 	html_write(p, "<p><a href=\"" LICENCE "\">Licence Ouverte 2.0</a>. %s</p>\n<p class=\"paste\">",
 		   say(p, "Pour citer ces chiffres\u00a0:", "To cite these figures:"));
 	html_text(p, p->site);
-	html_write(p, "%s%.10s</p>\n</section>\n",
+	html_write(p, "%s%s</p>\n</section>\n",
 		   say(p, ", reconditionnement informatique solidaire, chiffres du ",
-		       ", solidarity refurbishing of computers, figures of "),
-		   *d->made ? d->made : say(p, "JJ/MM/AAAA", "DD/MM/YYYY"));
+		       ", non-profit computer refurbishing, figures as of "),
+		   day);
 }
 
 /* The name and the definition of each published indicator, in French and in English. The formulas
@@ -105,8 +115,8 @@ static const struct {
 	const char *name[2], *meaning[2];
 } indicator[PUBLISHED_COUNT] = {
 	[PUBLISHED_COLLECTED] = { { "Appareils collectés", "Devices collected" },
-		{ "Appareils venus de l'extérieur du réseau, comptés là où est l'atelier qui les a pris en premier.",
-		  "Devices that came from outside the network, counted where the first workshop is." } },
+		{ "Appareils venus de l'extérieur du réseau, comptés dans le département du premier atelier.",
+		  "Devices that came from outside the network, counted in the first workshop's département." } },
 	[PUBLISHED_MADE] = { { "Déclarés reconditionnés", "Declared refurbished" },
 		{ "Appareils de tous types, écrans compris, qu'un atelier a déclarés prêts à être remis.",
 		  "Devices of all types, including screens, that a workshop declared ready to be given." } },
@@ -114,7 +124,7 @@ static const struct {
 		{ "Appareils déclarés reconditionnés dont les tests et l'effacement sont prouvés "
 		  "(décret n°\u00a02022-190).",
 		  "Devices declared refurbished whose tests and erasure are proved (décret n° 2022-190)." } },
-	[PUBLISHED_GIVEN] = { { "Remis à des bénéficiaires", "Given to users" },
+	[PUBLISHED_GIVEN] = { { "Remis à des bénéficiaires", "Given to recipients" },
 		{ "Appareils remis à une personne, quels que soient ses revenus, comptés là où elle habite.",
 		  "Devices given to a person, whatever their income, counted where that person lives." } },
 	[PUBLISHED_HOUSEHOLDS] = { { "Remis à des ménages modestes", "Given to low-income households" },
@@ -162,18 +172,20 @@ static void write_statuses(const struct page *p)
 		{ "Exact", "Exact", "Tous les ateliers concernés ont transmis leurs chiffres.",
 		  "All workshops concerned have reported." },
 		{ "Au moins (≥)", "At least (≥)",
-		  "Il manque une partie\u00a0: un atelier sans nouvelles, des remises pas encore attribuées à un "
-		  "département, ou un mois secret.",
-		  "A part is missing: a silent workshop, hand-overs not yet attributed to a département, or a "
-		  "secret month." },
+		  "Le vrai nombre peut être plus élevé\u00a0: un atelier n'a rien transmis, des remises ne sont "
+		  "pas encore attribuées à un département, ou un mois est secret.",
+		  "The true number may be higher: a workshop has not reported, some hand-overs are not yet "
+		  "attributed to a département, or a month is secret." },
 		{ "Pas encore connu (–)", "Not yet known (–)",
-		  "Ce n'est pas zéro. Les ménages modestes sont publiés le 10 du mois suivant\u00a0: par mois pour "
-		  "les régions, par trimestre pour les départements.",
-		  "This is not zero. Low-income households are published on the 10th of the next month: by "
-		  "month for regions, by quarter for départements." },
+		  "Ce n'est pas zéro. Le nombre de ménages modestes est publié le 10 du mois suivant\u00a0: "
+		  "par mois pour les régions, par trimestre pour les départements.",
+		  "This is not zero. The number of low-income households is published on the 10th of the "
+		  "next month: by month for regions, by quarter for départements." },
 		{ "Secret", "Secret",
-		  "Trop peu de ménages modestes, ou presque tous les bénéficiaires\u00a0: on saurait de qui il s'agit.",
-		  "Too few low-income households, or nearly all users: they could be identified." },
+		  "Le nombre est masqué, car on pourrait reconnaître les personnes\u00a0: il y a trop peu de "
+		  "ménages modestes, ou trop peu d'autres bénéficiaires.",
+		  "The number is withheld because people could be identified: there are too few low-income "
+		  "households, or too few other recipients." },
 	};
 	html_card(p, say(p, "Comment lire un chiffre", "How to read a figure"));
 	html_write(p, "<dl class=\"facts terms\">\n");
@@ -189,7 +201,7 @@ void page_data(const struct page *p, const struct facts_open *d)
 	page_begin(p, title, TAB_DATA);
 	html_hero(p, title, say(p, "Les chiffres du réseau, à télécharger et à réutiliser librement. Leurs "
 				"adresses ne changent pas.",
-				"The network's figures, free to download and reuse. Their addresses do not change."));
+				"The network's figures, free to download and reuse. Their URLs do not change."));
 	html_write(p, "<div class=\"cols\">\n");
 	write_publication(p, d);
 	html_write(p, "<div class=\"stack\">\n");

@@ -80,7 +80,7 @@ static const char *headline(const struct page *p, const struct facts_device *d)
 		return say(p, "Cet appareil est déclaré perdu", "This device is reported lost");
 	case STAGE_ENDED:
 		return say(p, "Cet appareil a été refusé, démonté ou mis au rebut",
-			   "This device was taken out of use");
+			   "This device was refused, dismantled or scrapped");
 	case STAGE_MOVING:
 		return d->made_ms - d->moved_ms > FACTS_SILENT_MS ?
 		       say(p, "Cet appareil a quitté un atelier et n'est jamais arrivé",
@@ -184,10 +184,10 @@ static void write_data(const struct page *p, const struct facts_device *d)
 {
 	if (is_erased(d))
 		answer_begin(p, "ok", ICON("shield-fill-check"),
-			     say(p, "Anciennes données effacées", "Earlier data erased"));
+			     say(p, "Anciennes données effacées", "Previous data erased"));
 	else
 		answer_begin(p, "risk", "", say(p, "Il reste peut-être d'anciennes données",
-						"Earlier data may remain"));
+						"Previous data may remain"));
 	for (unsigned i = 0; i < d->disks; i++) {
 		html_write(p, "%s", i ? "<br>\n" : "");
 		write_disk(p, &d->disk[i]);
@@ -195,8 +195,8 @@ static void write_data(const struct page *p, const struct facts_device *d)
 	if (!d->disks)
 		html_write(p, "%s", is_erased(d) ?
 			   say(p, "D'après l'atelier, aucun disque de l'ancien propriétaire ne s'y trouve.",
-			       "According to the workshop, it contains no disk of its earlier owner.") :
-			   say(p, "Aucun effacement n'est prouvé.", "No erasure is proved."));
+			       "According to the workshop, it contains no disk from its previous owner.") :
+			   say(p, "Aucun effacement n'est prouvé.", "There is no proof of erasure."));
 	html_write(p, "</p></section>\n");
 }
 
@@ -210,7 +210,7 @@ static void write_tests(const struct page *p, const struct facts_device *d)
 		return;
 	}
 	snprintf(title, sizeof title, !d->broken ? say(p, "Testé\u00a0: tout marche", "Tested: everything works") :
-		 say(p, "Testé\u00a0: %u en panne", "Tested: %u faulty"), d->broken);
+		 say(p, "Testé, fonctions en panne\u00a0: %u", "Tested, faults found: %u"), d->broken);
 	answer_begin(p, d->broken ? "warn" : "ok", d->broken ? "" : ICON("clipboard-check-fill"),
 		     title);
 	html_write(p, d->tested == 1 ? say(p, "%u fonction testée le %s.", "%u function tested on %s.") :
@@ -244,7 +244,8 @@ static void write_warranty(const struct page *p, const struct facts_device *d)
 		html_write(p, say(p, "L'atelier le garantit %u mois. ", "The workshop guarantees it for %u months. "),
 			   d->warranty_months);
 	else if (d->warranty_months)
-		html_write(p, say(p, "Ses %u mois ont pris fin le %s. ", "Its %u months ended on %s. "),
+		html_write(p, say(p, "La garantie de %u mois a pris fin le %s. ",
+				  "The %u-month warranty ended on %s. "),
 			   d->warranty_months, html_day(p, end_ms, day));
 	html_write(p, is_past(d, legal_ms) ?
 		   say(p, "Si un professionnel vous l'a vendu, la garantie légale a pris fin le %s.",
@@ -262,7 +263,7 @@ static void write_advice(const struct page *p, const struct facts_device *d)
 			   say(p, "Des fichiers de l'ancien propriétaire sont peut-être encore sur un disque. Vos "
 			       "propres fichiers ne risquent rien. N'ouvrez pas ces fichiers, et demandez à "
 			       "l'atelier de les effacer, ou de vous montrer la preuve de l'effacement.",
-			       "Files of the earlier owner may still be on a disk. Your own data are not affected. "
+			       "Files of the previous owner may still be on a disk. Your own data are not affected. "
 			       "Do not open these files, and ask the workshop to erase them, or to show you the "
 			       "proof that it did."));
 }
@@ -283,12 +284,12 @@ static void write_steps(const struct page *p, const struct facts_device *d)
 	int64_t erased_ms = 0;
 	for (unsigned i = 0; i < d->disks; i++)
 		erased_ms = d->disk[i].day_ms > erased_ms ? d->disk[i].day_ms : erased_ms;
-	html_card(p, say(p, "Son parcours", "Its journey"));
+	html_card(p, say(p, "Son parcours", "History"));
 	html_write(p, "<ol class=\"steps\">\n");
 	write_step(p, true, d->collected_ms, say(p, "Collecté", "Collected"), "");
 	write_step(p, is_erased(d), erased_ms, say(p, "Effacé", "Erased"),
-		   say(p, "À effacer", "To erase"));
-	write_step(p, d->tested, d->tested_ms, say(p, "Testé", "Tested"), say(p, "À tester", "To test"));
+		   say(p, "À effacer", "Not erased"));
+	write_step(p, d->tested, d->tested_ms, say(p, "Testé", "Tested"), say(p, "À tester", "Not tested"));
 	write_step(p, d->refurbished_ms, d->refurbished_ms, say(p, "Prêt", "Ready"),
 		   say(p, "Pas prêt", "Not ready"));
 	write_step(p, d->given_ms, d->given_ms, say(p, "Remis", "Given"),
@@ -308,7 +309,7 @@ static void write_parts(const struct page *p, const struct facts_device *d)
 {
 	if (!*d->cpu && !d->memory_bytes && !*d->system && !*d->grade && !d->battery)
 		return;
-	html_card(p, say(p, "Son équipement", "Its equipment"));
+	html_card(p, say(p, "Son équipement", "Specifications"));
 	html_write(p, "<dl class=\"specs\">\n");
 	if (*d->cpu) {
 		spec_begin(p, ICON("cpu"), say(p, "Processeur", "Processor"), d->cpu);
@@ -327,7 +328,7 @@ static void write_parts(const struct page *p, const struct facts_device *d)
 	}
 	if (d->battery) {
 		spec_begin(p, ICON("battery-half"), say(p, "Batterie", "Battery"), "");
-		html_write(p, say(p, "%u\u00a0%% de l'origine" SPEC_END, "%u%% of the original" SPEC_END),
+		html_write(p, say(p, "%u\u00a0%% de l'origine" SPEC_END, "%u%% of original capacity" SPEC_END),
 			   d->battery);
 	}
 	if (*d->system) {
@@ -335,9 +336,10 @@ static void write_parts(const struct page *p, const struct facts_device *d)
 		html_write(p, SPEC_END);
 	}
 	if (*d->grade) {
-		spec_begin(p, ICON("stars"), say(p, "Aspect", "Appearance"), "Grade ");
+		spec_begin(p, ICON("stars"), say(p, "Aspect", "Condition"), "Grade ");
 		html_text(p, d->grade);
-		html_write(p, " <small>%s</small>" SPEC_END, say(p, "de A (comme neuf) à E", "from A (as new) to E"));
+		html_write(p, " <small>%s</small>" SPEC_END,
+			   say(p, "de A (comme neuf) à\u00a0E", "from A (as new) to\u00a0E"));
 	}
 	html_write(p, "</dl>\n</section>\n");
 }
@@ -349,7 +351,8 @@ static void write_contact(const struct page *p, const struct facts_device *d)
 	const bool is_given = d->stage == STAGE_GIVEN;
 	html_write(p, "<section class=\"card next\">\n<header><h2>%s</h2></header>\n<p><strong>",
 		   is_given ? say(p, "Une panne, une question\u00a0?", "A fault or a question?") :
-		   say(p, "Si vous l'avez, prévenez l'atelier", "If you have it, tell the workshop"));
+		   say(p, "Si vous avez cet appareil, prévenez l'atelier",
+		       "If you have this device, contact the workshop"));
 	html_text(p, *d->workshop ? d->workshop : p->site);
 	html_write(p, "</strong><br>\n%s", *d->contact || !*contact || !*d->workshop ? "" :
 		   say(p, "Par l'intermédiaire du réseau\u00a0: ", "Through the network: "));
@@ -399,10 +402,10 @@ static void write_own(const struct page *p, const struct facts_device *d)
 {
 	if (d->own)
 		html_write(p, "<div class=\"note\"" ICON("info-circle") "><p>%s</p></div>\n",
-			   say(p, "Cette page montre ce que cet atelier sait. Le site du réseau peut en savoir "
-			       "plus.",
-			       "This page shows what this workshop knows. The site of the network may know "
-			       "more."));
+			   say(p, "Cette page ne montre que les enregistrements connus de cet atelier. Le site "
+			       "du réseau peut en avoir d'autres.",
+			       "This page shows only the records that this workshop holds. The network's "
+			       "website may have more."));
 }
 
 /* --- the same for programs: JSON-LD with the words of schema.org --- */
@@ -490,10 +493,10 @@ static void write_none(const struct page *p, const char *code, const struct fact
 {
 	if (d->found == FOUND_NONE)
 		write_search(p, say(p, "Aucun appareil n'a ce code", "No device has this code"),
-			     say(p, "Comparez-le avec l'étiquette\u00a0: ce n'est pas le numéro de série. Si "
+			     say(p, "Vérifiez le code sur l'étiquette\u00a0: ce n'est pas le numéro de série. Si "
 				 "l'appareil vient d'être reconditionné, sa fiche peut encore manquer ici\u00a0: "
 				 "réessayez demain.",
-				 "Compare it with the label: it is not the serial number. If the device was "
+				 "Check the code on the label, which is not the serial number. If the device was "
 				 "refurbished just now, its records may not be here yet: try again tomorrow."), code);
 	else
 		write_search(p, say(p, "Plusieurs appareils ont ce code", "Several devices have this code"),
@@ -533,7 +536,7 @@ void page_device(const struct page *p, const char *code, const struct facts_devi
 		       "fonctions ont été testées et ses anciennes données effacées "
 		       "(décret n°\u00a02022-190).",
 		       "“Refurbished” means that this device was used before, that all its functions were "
-		       "tested and that earlier data were erased (décret n° 2022-190)."));
+		       "tested and that previous data were erased (décret n° 2022-190)."));
 	write_product(p, code, name, d);
 	snprintf(arguments, sizeof arguments, "code=%s&", code);
 	page_end(p, arguments);

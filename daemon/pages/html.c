@@ -137,7 +137,7 @@ void html_contact_buttons(const struct page *p, const char *text)
 	html_write(p, "<div class=\"actions\">");
 	if (*address)
 		html_write(p, "<a class=\"button primary\" href=\"mailto:%s\"" ICON("envelope")
-			   ">%s</a>\n", address, say(p, "Écrire", "Write"));
+			   ">%s</a>\n", address, say(p, "Écrire un e-mail", "Send an email"));
 	if (*number)
 		html_write(p, "<a class=\"button%s\" href=\"tel:%s\"" ICON("telephone") ">%s</a>\n",
 			   *address ? "" : " primary", number, say(p, "Appeler", "Call"));
@@ -311,7 +311,7 @@ static void write_footer(const struct page *p)
 {
 	char text[80];
 	html_write(p, "<p>%s</p>\n", say(p, "Ces pages ne déposent aucun cookie et n'appellent aucun autre site.",
-					 "These pages set no cookie and call no other site."));
+					 "These pages set no cookies and contact no other site."));
 	snprintf(text, sizeof text, "%s %s", say(p, "Accessibilité" NO_BREAK ":", "Accessibility:"),
 		 page_conformity(p));
 	write_link(p, "accessibility", false, text);

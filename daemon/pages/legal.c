@@ -17,7 +17,7 @@ extern const struct data_table data_rgaa;
 static void write_who(const struct page *p, const char *what, const char *who)
 {
 	html_write(p, "<div><dt>%s</dt><dd>", what);
-	html_contact(p, *who ? who : say(p, "non renseigné", "not given"));
+	html_contact(p, *who ? who : say(p, "non renseigné", "not provided"));
 	html_write(p, "</dd></div>\n");
 }
 
@@ -47,8 +47,8 @@ void page_legal(const struct page *p)
 		   say(p, "Données personnelles", "Personal data"),
 		   say(p, "Ces pages ne déposent aucun cookie, n'appellent aucun autre site et ne conservent "
 		       "aucune adresse IP. Elles ne montrent ni donateur, ni bénéficiaire, ni prix.",
-		       "These pages set no cookie, call no other site and keep no IP address. They show no "
-		       "donor, no beneficiary and no price."),
+		       "These pages set no cookies, contact no other site and store no IP addresses. They "
+		       "show no donors, recipients or prices."),
 		   say(p, "Les chiffres sont réutilisables sous Licence Ouverte 2.0.",
 		       "The figures may be used under the Open Licence 2.0 (Etalab)."));
 	page_end(p, "");
@@ -124,29 +124,29 @@ static void write_help(const struct page *p)
 	html_write(p, "<h2>%s</h2>\n<p>%s</p>\n",
 		   say(p, "Retour d'information et contact", "Feedback and contact"),
 		   say(p, "Un contenu vous est inaccessible\u00a0? Contactez-nous pour l'obtenir sous une autre "
-		       "forme\u00a0:", "Is something out of your reach? Contact us to get it in another form:"));
+		       "forme\u00a0:", "If you cannot access some content, contact us to get it in another format:"));
 	write_contact(p);
 	html_write(p, "</section>\n<section class=\"card\">\n<h2>%s</h2>\n<p>%s</p>\n"
 		   "<p><a href=\"https://formulaire.defenseurdesdroits.fr/\">%s</a></p>\n"
 		   "<p>%s</p>\n", say(p, "Voies de recours", "Enforcement procedure"),
 		   say(p, "Sans réponse satisfaisante, vous pouvez saisir le Défenseur des droits, par son "
 		       "formulaire, par l'un de ses délégués ou par courrier gratuit.",
-		       "If the answer does not help, you can turn to the Défenseur des droits: by its form, one "
-		       "of its delegates or a letter without a stamp."),
-		   say(p, "Formulaire du Défenseur des droits", "Form of the Défenseur des droits"),
+		       "If you get no satisfactory answer, you can complain to the Défenseur des droits (the French "
+		       "ombudsman) online, through one of its delegates, or by freepost."),
+		   say(p, "Formulaire du Défenseur des droits", "Online complaint form"),
 		   "Défenseur des droits, Libre réponse 71120, 75342 Paris CEDEX 07");
 }
 
 void page_accessibility(const struct page *p)
 {
-	const char *title = say(p, "Déclaration d'accessibilité", "Statement of accessibility");
+	const char *title = say(p, "Déclaration d'accessibilité", "Accessibility statement");
 	page_begin(p, title, TAB_NONE);
 	html_write(p, "<h1>%s</h1>\n<p>", title);
 	html_text(p, *p->imprint->publisher ? p->imprint->publisher : p->site);
 	html_write(p, "%s</p>\n",
 		   say(p, " s'engage à rendre ces pages accessibles, conformément à l'article 47 de la loi "
 		       "n°\u00a02005-102 du 11 février 2005.",
-		       " commits to making these pages accessible, by article 47 of the French law n° 2005-102 of "
+		       " commits to making these pages accessible, under article 47 of French law n° 2005-102 of "
 		       "11 February 2005."));
 	html_write(p, "<div class=\"cols\">\n<div class=\"stack\">\n<section class=\"card\">\n");
 	write_result(p);

@@ -5,12 +5,12 @@
 static const char *title_of(const struct page *p, unsigned status)
 {
 	if (status == 404)
-		return say(p, "Page introuvable", "Nothing here");
+		return say(p, "Page introuvable", "Page not found");
 	if (status == 429)
 		return say(p, "Trop de demandes", "Too many requests");
 	if (status >= 500)
 		return say(p, "Indisponible pour le moment", "Not available right now");
-	return say(p, "Demande non comprise", "Not understood");
+	return say(p, "Demande incorrecte", "Invalid request");
 }
 
 void page_refusal(const struct page *p, unsigned status, const char *french, const char *english)

@@ -159,7 +159,7 @@ wait_for 20 "the page says that it is back" says_so 'Cet appareil est dans un at
 later 02 repaired operation=keyboard result=success
 later 03 made_available to_owner=yes
 wait_for 20 "the page says that its user has it" says_so 'Rendu à son utilisateur après une réparation'
-says "ont pris fin le 2 juillet $year"
+says "mois a pris fin le 2 juillet $year"
 never 'ouvrez pas'
 
 say "two doors: the world gets the pages alone"

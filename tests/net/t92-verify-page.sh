@@ -60,20 +60,20 @@ truncate -s 65M "$WORK/large"
 # a browser takes seconds to start: it is given all at once
 browse "$pdf+${pdf%pdf}bundle" "$pdf" "$pdf+$WORK/first" "$pdf+$WORK/empty" "$WORK/large" \
 	"${copies[@]}"
-answered "$pdf+${pdf%pdf}bundle" partly 'signed by Atelier Été.*again, this page does not'
-answered "$pdf" no 'Give the .*bundle'
+answered "$pdf+${pdf%pdf}bundle" partly 'signed by Atelier Été.*Only the command .* recomputes them'
+answered "$pdf" no 'Choose the PDF and its .*bundle'
 answered "$pdf+$WORK/first" no 'first.*does not belong to this PDF'
 answered "$pdf+$WORK/empty" no 'empty.*not read.*is empty'
-answered "$WORK/large" no 'large.*not read.*has 65 MB.*64 MB at most'
+answered "$WORK/large" no 'large.*not read.*is 65 MB.*64 MB at most'
 [ "$(grep -c "^$WORK/pdf/[^ ]* no " "$WORK/answers")" = ${#copies[@]} ] || fail "the page takes a changed PDF"
 
 say "who has it on paper scans its code, and needs only the other file"
 bundle=${pdf%pdf}bundle
 code=$(sha256sum "$bundle")
 PAGE=$PAGE#sha256:${code%% *} browse "$bundle" "$pdf+$bundle" "$WORK/first"
-answered "$bundle" yes 'is the file which the printed code names'
-answered "$pdf+$bundle" partly 'is the file which the printed code names'
-answered "$WORK/first" partly 'Beware.*is not the file which the printed code names'
+answered "$bundle" yes 'file matches the printed QR code'
+answered "$pdf+$bundle" partly 'file matches the printed QR code'
+answered "$WORK/first" partly 'Warning.*does not match the printed QR code'
 
 say "a copy that was saved from a hub knows the key"
 sed "s|name=\"authority\" content=\"|&$VKEY|" "$PAGE" >"$WORK/saved.html"
@@ -124,8 +124,8 @@ say "damaged copies"
 /usr/bin/python3 tests/net/damage.py "$WORK/first" "$DAMAGED"
 /usr/bin/python3 tests/net/damage.py "$WORK/all" "$DAMAGED"
 browse "$WORK/all" "$WORK/revoked" "$DAMAGED"/*
-answered "$WORK/all" yes 'genuine.*(3, by Atelier Été)'
-answered "$WORK/revoked" partly 'void events of a revoked author: 1'
+answered "$WORK/all" yes 'genuine.*(3) were signed by Atelier Été'
+answered "$WORK/revoked" partly 'void because their author was revoked: 1'
 sed -i "\|^$DAMAGED/|!d" "$WORK/answers"
 grep -q ' yes ' "$WORK/answers" || fail "nothing was accepted"
 grep -q ' no ' "$WORK/answers" || fail "nothing was refused"

@@ -559,7 +559,7 @@ static void who_has_it_knows_what_to_do(void **state)
 {
 	struct facts_device d = good;
 	(void)state;
-	assert_non_null(strstr(device(&d, true), "Ses 6 mois ont pris fin le 27 novembre 2026"));
+	assert_non_null(strstr(device(&d, true), "La garantie de 6 mois a pris fin le 27 novembre 2026"));
 	assert_non_null(strstr((const char *)out.data, "légale court jusqu'au 27 mai 2028"));
 	d.given_ms = 20696 * DAY_MS;         /* 31 August 2026 */
 	assert_non_null(strstr(device(&d, false), "Under warranty until 28\u00a0Feb 2027"));
