@@ -4,9 +4,11 @@
 #include <string.h>
 
 #include "daemon/answer/answers.h"
+#include "daemon/record/hash_key.h"
 #include "daemon/record/private_data.h"
 #include "daemon/record/typed.h"
 #include "proto/event/erases.h"
+#include "proto/event/leaves.h"
 #include "proto/event/name.h"
 #include "proto/ident/ident.h"
 #include "store/derived/names.h"
@@ -40,6 +42,17 @@ static bool add_if_match(void *ctx, const char *code, const char *text)
 	return s->found->count < SEARCH_VALUES_MAX;
 }
 
+/* An import asks for each of its serial numbers, and a query of the private database costs ten
+ * system calls. A plain number has a code only if an older version gave it its own. */
+static bool may_have_code(struct node *n, struct txn *t, const char *text)
+{
+	struct alias own;
+	if (strlen(text) > TEXT_MAX || !leaves_as_number(text))
+		return true;
+	hash_key_alias(n, text, &own);
+	return is_identifier(n, t, own.text);
+}
+
 /* Adds those that were typed here, where events have codes. */
 static void add_typed(struct node *n, struct txn *t, const struct names_query *q,
 		      struct names_found *found)
@@ -50,6 +63,8 @@ static void add_typed(struct node *n, struct txn *t, const struct names_query *q
 	struct fault ignored;                  /* then only codes are found */
 	struct private_db *db = private_data(n, &ignored);
 	if (!db || *q->after || found->count == SEARCH_VALUES_MAX)
+		return;
+	if (q->look_alikes && !may_have_code(n, t, q->text))
 		return;
 	if (typed_code(n, q->text, &code) && is_identifier(n, t, code.text))
 		snprintf(found->value[found->count++], TEXT_MAX + 1, "%s", q->text);
