@@ -9,8 +9,12 @@
 #include "proto/wire/unpack.h"
 
 #define PART_EVENTS 125
-/* If a part takes longer, the disk is slow. More commits would only delay everybody. */
+/* An event with a recipient takes four times as long as another, and its part has more flushes. */
+#define PART_RECIPIENTS 25
+/* If a part takes longer, the disk is slow, and many commits would only delay everybody. The next
+ * part is then larger by a factor. */
 #define SLOW_PART_MS 30
+#define SLOW_FACTOR 4
 
 struct paced {
 	struct node *node;
@@ -18,7 +22,7 @@ struct paced {
 	recorder_done *done;
 	void *ctx;
 	struct event *next; /* a timer, so that the loop reads its sockets first */
-	unsigned part_events;
+	unsigned scale;     /* of the next part */
 	int64_t part_began_ms;
 	struct recorded all; /* of the parts so far */
 	uint64_t index[COMMIT_EVENTS_MAX];
@@ -33,8 +37,7 @@ static void on_part(void *ctx, const struct recorded *part)
 	p->all.count += part->count;
 	p->all.repeated += part->repeated;
 	p->all.refusal = part->refusal;
-	if (clock_mono_ms() - p->part_began_ms > SLOW_PART_MS)
-		p->part_events = COMMIT_EVENTS_MAX;
+	p->scale = clock_mono_ms() - p->part_began_ms > SLOW_PART_MS ? p->scale * SLOW_FACTOR : 1;
 	if (part->refusal || p->all.count == p->request->append->n_event)
 		p->done(p->ctx, &p->all);
 	else
@@ -52,8 +55,12 @@ static void on_next(evutil_socket_t fd, short what, void *ctx)
 		return;
 	}
 	p->part_began_ms = clock_mono_ms();
-	recorder_add(p->node, p->request->append, p->all.count,
-		     left < p->part_events ? left : p->part_events, on_part, p);
+	const struct recorder_part part = {
+		.first = p->all.count,
+		.count = left < p->scale * PART_EVENTS ? left : p->scale * PART_EVENTS,
+		.recipients = p->scale * PART_RECIPIENTS,
+	};
+	recorder_add_part(p->node, p->request->append, part, on_part, p);
 }
 
 struct paced *paced_create(struct node *n, Trac__Request *request, recorder_done *done, void *ctx)
@@ -66,7 +73,7 @@ struct paced *paced_create(struct node *n, Trac__Request *request, recorder_done
 			     .done = done,
 			     .ctx = ctx,
 			     .next = evtimer_new(n->base, on_next, p),
-			     .part_events = PART_EVENTS,
+			     .scale = 1,
 			     .all.index = p->index };
 	if (p->next && evtimer_add(p->next, &at_once) == 0)
 		return p;

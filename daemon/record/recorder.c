@@ -42,6 +42,7 @@ struct recorder {
 	struct item item[COMMIT_EVENTS_MAX];
 	struct hashtable by_id;      /* items by the id of their event */
 	unsigned fresh;              /* number of items that will be appended */
+	unsigned recipients;         /* of those, how many have a private row for their recipient */
 	uint32_t log;                /* where they are appended, from `first` on */
 	uint64_t first;
 	struct buffer keys;          /* of all events, for the index */
@@ -62,9 +63,12 @@ int recorder_create(struct node *n, struct fault *f)
 	return 0;
 }
 
-static void batch_reset(struct recorder *r)
+void recorder_reset(struct node *n)
 {
-	r->count = r->request_count = r->fresh = 0;
+	struct recorder *r = n->recorder;
+	if (r->request_count == 0)
+		return;
+	r->count = r->request_count = r->fresh = r->recipients = 0;
 	r->log = 0;
 	hashtable_cut(&r->by_id, 0);
 	buffer_reset(&r->bytes);
@@ -174,8 +178,10 @@ static int take_out(struct node *n, struct txn *reader, struct item *it, Trac__E
 {
 	struct buffer *b = &n->recorder->bytes;
 	bool changed;
-	if (stays_take(n, reader, e, no_names, &changed, f) < 0)
+	const int recipients = stays_take(n, reader, e, no_names, &changed, f);
+	if (recipients < 0)
 		return -1;
+	n->recorder->recipients += (unsigned)recipients;
 	if (changed) {
 		b->used = it->offset;
 		pack(e, b);
@@ -226,6 +232,12 @@ static int check_and_take(struct node *n, struct txn *reader, struct span bytes,
 void recorder_add(struct node *n, const Trac__AppendRequest *a, unsigned first, unsigned count,
 		  recorder_done *done, void *ctx)
 {
+	recorder_add_part(n, a, (struct recorder_part){ first, count, count }, done, ctx);
+}
+
+void recorder_add_part(struct node *n, const Trac__AppendRequest *a, struct recorder_part part,
+		       recorder_done *done, void *ctx)
+{
 	struct recorder *r = n->recorder;
 	struct moment at = { .no_names = a->no_names, .now_ms = clock_wall_ms() };
 	const uint8_t *given = a->given.len == a->n_event ? a->given.data : NULL;
@@ -233,7 +245,7 @@ void recorder_add(struct node *n, const Trac__AppendRequest *a, unsigned first, 
 	struct request *q;
 	struct txn *reader;
 	struct fault f = { 0 };
-	if (r->request_count == CONTROL_CLIENTS_MAX || r->count + count > COMMIT_EVENTS_MAX ||
+	if (r->request_count == CONTROL_CLIENTS_MAX || r->count + part.count > COMMIT_EVENTS_MAX ||
 	    r->bytes.used > COMMIT_BYTES_MAX)
 		writer_commit(n);
 	ready = !n->unfinished && derive_ready(n);
@@ -252,9 +264,10 @@ void recorder_add(struct node *n, const Trac__AppendRequest *a, unsigned first, 
 	reader = ready ? txn_begin(n->store, false, &f) : NULL;
 	if (!reader)
 		q->refused = true;
-	if (count > 1)
+	if (part.count > 1)
 		private_data_hold(n);
-	for (unsigned i = first; i < first + count && !q->refused; i++) {
+	const unsigned end = part.first + part.count, full = r->recipients + part.recipients;
+	for (unsigned i = part.first; i < end && r->recipients < full && !q->refused; i++) {
 		const struct span event = { a->event[i].data, a->event[i].len };
 
 		q->refused = check_and_take(n, reader, event, given ? given[i] : 0, &at, &f) < 0;
@@ -373,11 +386,8 @@ static void answer(struct node *n, struct request *q, const struct fault *failur
 void recorder_answer(struct node *n, const struct fault *failure)
 {
 	struct recorder *r = n->recorder;
-	if (r->request_count == 0)
-		return;
 	for (unsigned i = 0; i < r->request_count; i++)
 		answer(n, &r->request[i], failure);
-	batch_reset(r);
 }
 
 int recorder_own(struct node *n, const struct span *entry, unsigned count, struct fault *f)

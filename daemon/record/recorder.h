@@ -27,6 +27,12 @@ void recorder_destroy(struct node *n);
  * ends then, and trac repeats the request to the next tracd. */
 void recorder_add(struct node *n, const Trac__AppendRequest *a, unsigned first, unsigned count,
 		  recorder_done *done, void *ctx);
+/* The same for a part that ends early, without a refusal, once it has that many recipients. */
+struct recorder_part {
+	unsigned first, count, recipients;
+};
+void recorder_add_part(struct node *n, const Trac__AppendRequest *a, struct recorder_part part,
+		       recorder_done *done, void *ctx);
 /* Whether a request waits for the next commit. */
 bool recorder_is_waiting(const struct node *n);
 /* Cancels the answer, because the client is gone. Its events are recorded nevertheless. */
@@ -45,12 +51,13 @@ int recorder_pack(struct node *n, Trac__Event *e, struct buffer *b, struct fault
 /* Records events that this node makes itself, salted, in a commit of their own. */
 int recorder_own(struct node *n, const struct span *entry, unsigned count, struct fault *f);
 
-/* The two halves of a commit, called by daemon/record/writer.c. The first appends the waiting
- * events to the open transaction. The second answers the requests after the commit; failure: why it
- * failed, or NULL. */
+/* The steps of a commit, called by daemon/record/writer.c. The first appends the waiting events to
+ * the open transaction. The second answers the requests after the commit; failure: why it failed,
+ * or NULL. The third empties the batch. */
 int recorder_append(struct node *n, struct fault *f);
 void recorder_answer(struct node *n, const struct fault *failure);
-/* Between the two: the keys (event_keys_write()) of the event that was appended to that log at
+void recorder_reset(struct node *n);
+/* Until the reset: the keys (event_keys_write()) of the event that was appended to that log at
  * that index; false: it was not. Borrowed. */
 bool recorder_keys(const struct node *n, uint32_t log, uint64_t index, struct span *keys);
 

@@ -14,5 +14,7 @@ int stays_take(struct node *n, struct txn *reader, Trac__Event *e, unsigned no_n
 	/* first, as the list has what was typed */
 	const int household = recipients_keep(n, reader, e, f);
 	*changed = household > 0 || unscoped;
-	return household < 0 ? -1 : typed_take(n, reader, e, no_names, changed, f);
+	if (household < 0 || typed_take(n, reader, e, no_names, changed, f) < 0)
+		return -1;
+	return household;
 }

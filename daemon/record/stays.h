@@ -16,6 +16,7 @@
  * What it puts into the event is valid until the next call. The same event may come again, after a
  * commit that failed: it gets the same codes, and its new row of recipients replaces
  * the earlier one. no_names: as recorder_add() has it.
+ * Returns 1 if a recipient was taken out, otherwise 0, or -1.
  */
 int stays_take(struct node *n, struct txn *reader, Trac__Event *e, unsigned no_names, bool *changed,
 	       struct fault *f);

@@ -210,12 +210,14 @@ void writer_commit(struct node *n)
 	count = w->change_count;
 	memcpy(change, w->change, count * sizeof *change);
 	w->change_count = 0;
+	/* The clients continue while the index is updated. Their next requests are read later. */
+	recorder_answer(n, rc == 0 ? NULL : &f);
 	for (unsigned i = 0; rc == 0 && i < count; i++) {
 		derive_change(n, &change[i]);
 		follow_size(n, &change[i]);
 		clock_watch_log(n, change[i].number);
 	}
-	recorder_answer(n, rc == 0 ? NULL : &f);
+	recorder_reset(n);
 	/* The own head was fenced before it was signed, and fence_try() has checked the fence of a
 	 * statement. If the disk is full, the rest is reported anyway and fenced after the next
 	 * commit. */

@@ -6,9 +6,9 @@ cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
 
-# events FIRST LAST
+# events FIRST LAST [FIELDS]
 events() {
-	local fields='"kind": "received", "origin": "external", "donor_type": "company"'
+	local fields=${3:-'"kind": "received", "origin": "external", "donor_type": "company"'}
 	seq -f %05g "$1" "$2" | sed "s/.*/{$fields, \"id\": \"row-&\", \"serial\": \"5CG8&X\"}/"
 }
 
@@ -30,4 +30,11 @@ events 5001 7000 | sed '700s/row-05700/row-00001/' >"$WORK/events"
 refused 65 'line 700' trac alpha record -q - <"$WORK/events"
 field_is alpha own_size 5700 || fail "$(field alpha own_size) events"
 shows alpha 5CG805699X || fail "the last accepted event is not found"
+
+say "parts with recipients are shorter, and none is skipped"
+gift='"kind": "made_available", "mode": "donation", "recipient_type": "final_user"'
+events 10001 11000 "$gift"', "public": "low_income", "department": "31"' >"$WORK/events"
+assert_json '.recorded == 1000 and .events[999].reference == "alpha/6699"' \
+	trac alpha record --json - <"$WORK/events"
+[ "$(private_sql alpha 'SELECT count(*) FROM recipients')" = 1000 ] || fail "rows are missing"
 check_all
