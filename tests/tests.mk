@@ -37,6 +37,8 @@ $(BUILD)/sim/all: $(call obj,$(wildcard tests/sim/*.c)) $(BUILD)/obj/tests/main_
 ifeq ($(findstring fuzzer,$(SANITIZE)),)
 $(BUILD)/obj/tests/fuzz/fuzz_%.o: CPPFLAGS += -DLLVMFuzzerTestOneInput=$(basename $(notdir $@))
 $(BUILD)/obj/tests/fuzz/replay.o: CPPFLAGS += $(ALL_TARGETS)
+# a new target changes the directory
+$(BUILD)/obj/tests/fuzz/replay.o: tests/fuzz
 endif
 $(BUILD)/fuzz/all: $(TARGETS:%=$(BUILD)/obj/tests/fuzz/fuzz_%.o) $(BUILD)/obj/tests/fuzz/replay.o \
 		$(CLI_A)

@@ -8,6 +8,8 @@
 #include <unistd.h>
 #include <zip.h>
 
+#include "cli/files/zip_directory.h"
+
 #define BLOCK 65536
 
 struct package {
@@ -25,6 +27,12 @@ struct parse {
 
 struct package *package_open(FILE *file, struct fault *f)
 {
+	if (zip_directory_size(fileno(file)) > ZIP_DIRECTORY_MAX) {
+		fault_set(f, FAULT_INPUT, "the workbook contains too many files: its ZIP directory exceeds "
+			  "the limit of %d MiB. Copy the list into a new workbook",
+			  ZIP_DIRECTORY_MAX >> 20);
+		return NULL;
+	}
 	int why = 0, fd = dup(fileno(file));
 	struct package *p = malloc(sizeof *p);
 	if (fd >= 0 && lseek(fd, 0, SEEK_SET) == 0 && p)

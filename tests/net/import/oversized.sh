@@ -40,6 +40,26 @@ for kind, part in ("xlsx", "xl/sheet.xml"), ("ods", "content.xml"):
     book("deep." + kind, part, "<a>" * 3000000)
     book("bomb." + kind, part, "<a>" + " " * 1000000, 2000000000)
     book("understated." + kind, part, "<a>" + " " * 1000000 + "</a>", 1000)
+
+def crowded(name, count, stated, is_zip64):
+    """An archive whose directory lists count files. stated: the number in its end record."""
+    start = b"PK\3\4" + bytes(26)
+    directory = (b"PK\1\2" + bytes(24) + b"\1" + bytes(17) + b"a") * count
+    end = b""
+    place = len(directory), len(start)
+    if is_zip64:
+        end = struct.pack("<4sQ12x4Q", b"PK\6\6", 44, count, count, *place)
+        end += struct.pack("<4s4xQI", b"PK\6\7", sum(place), 1)
+        place = 0, 0
+    with open(name, "wb") as file:
+        file.writelines((start, directory, end,
+                         struct.pack("<4s4x2H2I2x", b"PK\5\6", stated, stated, *place)))
+
+crowded("crowded64.xlsx", 1 << 21, 0, True)
+crowded("crowded32.xlsx", (1 << 21) + 1, 1, False)
+with zipfile.ZipFile("photos.xlsx", "w") as z:
+    for n in range(20000):
+        z.writestr(f"xl/media/image{n}.jpeg", "")
 for name, text in {
     "deep.json": "[" * 3000000, "deeper.json": "[" * 5000000 + "]" * 5000000,
     "deep.jsonl": '{"kind": "stocked", "a": ' + "[" * 100000 + "\n",
@@ -67,27 +87,30 @@ bounded() {
 
 for file in "$in"/huge.*; do
 	bounded 'limit of 256 MiB' import "$file"
-	bounded 'larger than the 67108864 bytes' verify "$file"
+	bounded 'larger than the limit of 67108864 bytes' verify "$file"
 done
-bounded 'at most 16777216' import "$in/folder"
+bounded 'limit is 16777216' import "$in/folder"
 bounded 'limit of 256 MiB' import - < <(cat "$in/huge.csv")
 bounded 'limit of 256 MiB' proof --devices "$in/huge.csv"
-bounded 'larger than the 67108864 bytes' verify - <"$in/huge.log"
-bounded 'larger than the 16777216 bytes' attach "$in/huge.log"
+bounded 'larger than the limit of 67108864 bytes' verify - <"$in/huge.log"
+bounded 'larger than the limit of 16777216 bytes' attach "$in/huge.log"
 for kind in xlsx ods; do
 	bounded 'limit of 256 levels' import --map "$in/map" "$in/deep.$kind"
-	bounded 'more than 1 GB' import --map "$in/map" "$in/bomb.$kind"
+	bounded 'limit of 1 GB' import --map "$in/map" "$in/bomb.$kind"
 	bounded 'is damaged' import --map "$in/map" "$in/understated.$kind"
 done
+bounded 'limit of 2 MiB' import "$in/crowded64.xlsx"
+bounded 'limit of 2 MiB' import "$in/crowded32.xlsx"
+bounded 'is not an .xlsx' import "$in/photos.xlsx" # within that limit
 bounded 'limit of 2048 levels' import "$in/deep.json"
 bounded 'limit of 2048 levels' import "$in/deep.jsonl"
 bounded 'deeper than 40 levels' import "$in/deep.xml"
 bounded 'deeper than 40 levels' import "$in/inventory.xml"
-bounded 'at most 4194304' import "$in/deeper.json"
-bounded 'at most 4194304' import "$in/deeper.xml"
+bounded 'limit is 4194304' import "$in/deeper.json"
+bounded 'limit is 4194304' import "$in/deeper.xml"
 bounded 'limit of 2048 levels' record - <"$in/deep.jsonl"
-bounded 'longer than the 262144 bytes' record - <"$in/deeper.json"
-bounded 'longer than the 262144 bytes' record - < <(tail -c +100000 "$in/huge.csv")
+bounded 'limit of 262144 bytes' record - <"$in/deeper.json"
+bounded 'limit of 262144 bytes' record - < <(tail -c +100000 "$in/huge.csv")
 
 say "the page refuses an upload at its first piece"
 enter_web alpha
