@@ -84,13 +84,13 @@ refused "only the authority" trac alpha member admit "$WORK/gamma.request"
 stop authority
 says "is waiting for the authority" trac metz member admit "$WORK/gamma.request"
 says "is waiting for the authority" trac metz member admit "$WORK/delta.request"
-wait_for 20 "the operator sees it" alerts metz "admission of gamma: waits"
+wait_for 20 "the operator sees it" alerts metz "admission of gamma waits"
 says "is withdrawn" trac metz member admit --withdraw delta
 refused "no admission" trac metz member admit --withdraw delta
 kill -9 "$(pid_of metz)"
 wait "$(pid_of metz)" 2>/dev/null || true
 start metz
-wait_for 20 "it still waits" alerts metz "admission of gamma: waits"
+wait_for 20 "it still waits" alerts metz "admission of gamma waits"
 start authority
 wait_for 60 "gamma is admitted" listed metz gamma
 wait_for 20 "nothing waits" waits_for_nothing metz
@@ -104,7 +104,7 @@ stop metz
 start authority
 trac authority member delegate metz none >/dev/null
 start metz
-wait_for 40 "it is refused" alerts metz "admission of delta: refused: .*delegated"
+wait_for 40 "it is refused" alerts metz "admission of delta was refused: .*delegated"
 refused delegated trac metz member admit "$WORK/delta.request"
 if listed authority delta; then fail "delta was admitted"; fi
 

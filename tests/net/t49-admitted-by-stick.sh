@@ -75,7 +75,7 @@ shows alpha 5CG7XK2 || fail "alpha does not show what came"
 
 say "whom the hub may not admit is sent on to the authority, which asks its operator"
 says 'requests admission with the key' trac paris sync "$STICK"
-says 'paris requests admission, but this node cannot admit it: "paris" of commune 75056' trac metz sync "$STICK"
+says 'paris requests admission, but this node cannot admit it: "paris" (commune 75056)' trac metz sync "$STICK"
 says 'trac member admit paris' trac authority sync "$STICK"
 alerts authority 'requested admission by USB drive: 1' || fail "trac status does not tell"
 stop authority

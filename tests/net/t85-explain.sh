@@ -87,14 +87,14 @@ E
 printf 'departement,population\n31,12\n31,13\n' >"$WORK/twice.csv"
 refused "line 3: .*twice" --population "$WORK/twice.csv"
 refused "population" --population "$WORK/rows"
-refused "inhabitants" I23
+refused "population" I23
 
 refused "counts donors" explain I24d
 refused "today's situation" explain I28 --month 2026-03
 refused "broken down by destination" explain I01 --destination 82
 refused "no indicator" explain I99
 refused "no indicator" I99
-refused "dimension twice" I03 --by month,month
+refused "there twice" I03 --by month,month
 refused "up to three" I03 --by month,type,origin,member
 refused "one month" I03 --month 2026-03 --from 2026-01
 refused "needs\|single target" I04 --by month
