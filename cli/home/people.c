@@ -120,14 +120,16 @@ static void list_row(void *listing, const char *code, const char *name)
 		l->failed = true;
 }
 
+/* Without a test, finds the names that have all words of the text. */
 static int list_matching(struct people *p, const char *text, mention_test *test, struct fault *f)
 {
 	struct private_db *db = open_database(p, false, f);
 	struct listing l = { p, false };
 	struct mentions found = { 0 };
 	p->count = 0;
-	const int rc = !db ? -1 : text ? mentions_find(db, MENTION_PERSON, text, test, &found, f)
-		: person_each(db, list_row, &l, f);
+	const int rc = !db ? -1 : !text ? person_each(db, list_row, &l, f)
+		: test ? mentions_find(db, MENTION_PERSON, text, test, &found, f)
+		: mentions_find_people(db, text, &found, f);
 	for (unsigned i = 0; rc == 0 && i < found.count; i++)
 		list_row(&l, found.at[i].about, found.at[i].text);
 	mentions_clear(&found);
@@ -173,7 +175,7 @@ int people_search(struct people *p, const char *question, struct fault *f)
 	char words[NAME_FOLDED_SIZE];
 	name_in_question(question, words);
 	p->count = 0;
-	return *words ? list_matching(p, words, name_has_words, f) : 0;
+	return *words ? list_matching(p, words, NULL, f) : 0;
 }
 
 /* --- changes --- */

@@ -113,12 +113,18 @@ static void find_actions(struct visit *v, struct results *r)
 	buffer_reset(&v->out);
 }
 
+/* Returns 1 if the search is left to the page that the visit is redirected to. */
 static int find_all(struct visit *v, struct results *r, struct fault *f)
 {
 	const char *home = v->web->c->home;
 	r->like = search_ask(home, r->typed, true, NULL, f);
 	r->begin = r->like ? search_ask(home, r->typed, false, NULL, f) : NULL;
-	if (!r->begin || remarks_search(home, r->typed, &r->remarks, f) < 0)
+	if (!r->begin)
+		return -1;
+	const bool may_be_device = search_is_number(r->typed) || r->begin->search->n_value == 1;
+	if (!may_be_device && redirect(v, r->typed))
+		return 1;
+	if (remarks_search(home, r->typed, &r->remarks, f) < 0)
 		return -1;
 	const bool has_identifier = r->like->search->n_value + r->begin->search->n_value > 0;
 	if (search_is_words(r->typed))
@@ -233,11 +239,13 @@ int devices_find(struct visit *v, const char *typed, struct fault *f)
 		return rc < 0 ? -1 : 0;
 	buffer_init(&r.donors, WEB_PAGE_MAX);
 	buffer_init(&r.actions, WEB_PAGE_MAX);
-	rc = find_all(v, &r, f) < 0 ? -1 : show_results(v, &r, f);
+	rc = find_all(v, &r, f);
+	if (rc == 0)
+		rc = show_results(v, &r, f);
 	unpack_free(r.like);
 	unpack_free(r.begin);
 	found_remarks_clear(&r.remarks);
 	buffer_clear(&r.donors);
 	buffer_clear(&r.actions);
-	return rc;
+	return rc < 0 ? -1 : 0;
 }

@@ -108,6 +108,10 @@ static void sql_name_words(sqlite3_context *context, int count, sqlite3_value **
 	const int source = count > 0 ? sqlite3_value_int(value[0]) : 0;
 	const bool has_fields = source > 0 && source < MENTION_SOURCES_END
 				&& sources[source].has_fields;
+	/* The parts of "JeanDupont" are indexed for mentions_find_people(). */
+	void (*each_word)(const char *, name_word_visit *, void *) = source == MENTION_PERSON
+									     ? name_each_word
+									     : name_each_whole_word;
 	sqlite3_str *json = sqlite3_str_new(NULL);
 	bool failed = false;
 	sqlite3_str_appendchar(json, 1, '[');
@@ -118,8 +122,7 @@ static void sql_name_words(sqlite3_context *context, int count, sqlite3_value **
 		if (text && has_fields)
 			blank_fields(text);
 		if (text)
-			name_each_whole_word(text, visit_keys,
-					     &(struct keys){ append_key, json, false });
+			each_word(text, visit_keys, &(struct keys){ append_key, json, false });
 		sqlite3_free(text);
 	}
 	sqlite3_str_appendchar(json, 1, ']');
@@ -153,11 +156,16 @@ static const char rows_with_key[] =
 	" FROM words WHERE word IS NOT NULL)"
 	" SELECT row FROM name_word WHERE source = ?1"
 	" AND word IN (SELECT word FROM words WHERE instr(word, ?2)))";
+/* Few words repeat in the address book and in typed texts, so a plain scan is faster there. */
+static const char rows_by_scan[] =
+	" WHERE rowid IN (SELECT row FROM name_word WHERE source = ?1 AND instr(word, ?2))";
+static const char rows_with_word[] =
+	" WHERE rowid IN (SELECT row FROM name_word WHERE source = ?1 AND word = ?2)";
 
 /* Selects rowid, day, about and the texts. A text without a key, such as a telephone number,
  * needs all rows. */
 static void select_candidates(struct sql_rows *r, struct private_db *db, enum mention_source source,
-			      const char *name)
+			      const char *name, const char *where)
 {
 	const struct source *s = &sources[source];
 	char key[NAME_FOLDED_SIZE] = "", sql[SQL_SIZE];
@@ -166,7 +174,7 @@ static void select_candidates(struct sql_rows *r, struct private_db *db, enum me
 	for (const char *const *column = s->column; *column; column++)
 		used += (size_t)snprintf(sql + used, sizeof sql - used, ", %s", *column);
 	snprintf(sql + used, sizeof sql - used, " FROM %s%s ORDER BY rowid", s->table,
-		 *key ? rows_with_key : "");
+		 *key ? where : "");
 	sql_select(r, db, sql, *key ? SQL_ARGS(sql_int(source), sql_text(key)) : NULL);
 }
 
@@ -192,14 +200,14 @@ static bool add_column(const struct sql_rows *r, const struct source *s, int col
 	return m->text && m->day && m->about;
 }
 
-int mentions_find(struct private_db *db, enum mention_source source, const char *name,
-		  mention_test *test, struct mentions *out, struct fault *f)
+static int find_where(struct private_db *db, enum mention_source source, const char *name,
+		      const char *where, mention_test *test, struct mentions *out, struct fault *f)
 {
 	const struct source *s = &sources[source];
 	struct sql_rows r;
 	bool has_memory = true;
 	*out = (struct mentions){ 0 };
-	select_candidates(&r, db, source, name);
+	select_candidates(&r, db, source, name, where);
 	while (has_memory && sql_next(&r)) {
 		for (int i = 0; has_memory && s->column[i]; i++)
 			has_memory = add_column(&r, s, i, name, test, out);
@@ -207,6 +215,19 @@ int mentions_find(struct private_db *db, enum mention_source source, const char 
 	if (sql_finish(&r, f) < 0)
 		return -1;
 	return has_memory ? 0 : fault_set(f, FAULT_FULL, "no memory");
+}
+
+int mentions_find(struct private_db *db, enum mention_source source, const char *name,
+		  mention_test *test, struct mentions *out, struct fault *f)
+{
+	const bool is_varied = source == MENTION_PERSON || source == MENTION_TEXT;
+	return find_where(db, source, name, is_varied ? rows_by_scan : rows_with_key, test, out, f);
+}
+
+int mentions_find_people(struct private_db *db, const char *words, struct mentions *out,
+			 struct fault *f)
+{
+	return find_where(db, MENTION_PERSON, words, rows_with_word, name_has_words, out, f);
 }
 
 void mentions_clear(struct mentions *m)

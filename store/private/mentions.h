@@ -45,6 +45,9 @@ bool mention_is_erasable(const char *text, const char *name);
 /* Finds the texts of one table that pass the test. Call mentions_clear() also after a failure. */
 int mentions_find(struct private_db *db, enum mention_source source, const char *name,
 		  mention_test *test, struct mentions *out, struct fault *f);
+/* Like mentions_find() with name_has_words(), but reads only the matching part of the index. */
+int mentions_find_people(struct private_db *db, const char *words, struct mentions *out,
+			 struct fault *f);
 void mentions_clear(struct mentions *m);
 
 /* Returns the number of rows from which the name can be erased, or -1. With `erase`, also erases
