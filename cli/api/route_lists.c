@@ -16,8 +16,6 @@
 
 #define KEY_BYTES 16
 #define FIGURES_MAX 64
-/* The most devices of which the oldest are selected. */
-#define STOCK_MAX 1000000
 
 #define LIMIT_PARAMETER "limit", API_NUMBER, 1, 1000, 100, "The most rows to return."
 #define AFTER_PARAMETER "after", API_TEXT, .description = "The value of next in the last response."
@@ -36,6 +34,12 @@ struct page {
 	bool has_more;
 };
 
+static int reject_cursor(struct api_call *call)
+{
+	return api_reject(call, 400, "after",
+			  "after must be the value of next in the previous response.");
+}
+
 /* Call free(p->row) also after a failure. */
 static int page_begin(struct page *p, struct api_call *call, size_t rows, struct fault *f)
 {
@@ -46,8 +50,7 @@ static int page_begin(struct page *p, struct api_call *call, size_t rows, struct
 		return -1;
 	}
 	if (after && hex_read(p->after, KEY_BYTES, after) < 0)
-		return api_reject(call, 400, "after",
-				  "after must be the value of next in the previous response.");
+		return reject_cursor(call);
 	return 0;
 }
 
@@ -121,49 +124,46 @@ static const char *text_of(const json_t *row, const char *key)
 
 /* --- devices --- */
 
-static int respond_stock(struct api_call *call, const struct stock *s, struct page *p,
-			 struct fault *f)
+static int respond_stock(struct api_call *call, const struct stock *s, struct fault *f)
 {
-	struct stock one = *s;
 	struct rows rows;
-	for (unsigned i = 0; i < s->count; i++)
-		page_offer(p, i, s->row[i].since_ms, s->row[i].reference);
-	page_cut(p, call);
 	rows_start(&rows, call->context, NULL);
-	one.count = 1;
-	for (size_t i = 0; i < p->count; i++) {
-		one.row = &s->row[p->row[i].index];
-		stock_say(&rows, &one);
-	}
+	stock_say(&rows, s);
 	json_t *devices = rows_json(&rows);
+	json_t *next = s->rest.size ? json_hex((struct span){ s->rest.bytes, s->rest.size })
+				    : json_null();
 	return api_respond_json(call, 200,
 				json_pack("{s:I, s:I, s:o, s:o}", "held", (json_int_t)s->held,
 					  "found", (json_int_t)s->found, "devices", devices, "next",
-					  next_json(p)),
+					  next),
 				f);
 }
 
+/* tracd cuts the pages of this list, and makes its cursors. */
 static int handle_devices(struct api_call *call, struct fault *f)
 {
-	const char *stage = api_text(call, "stage");
-	const struct stock_query q = {
+	const char *stage = api_text(call, "stage"), *after = api_text(call, "after");
+	struct stock_query q = {
 		.stage = stage ? stock_stage(stage, f) : -1,
 		.with_data = api_boolean(call, "with_data"),
 		.older_days = api_number(call, "older"),
 		.lot = api_text(call, "lot"),
-		.most = STOCK_MAX,
+		.most = api_number(call, "limit"),
 		.codes = true,
+		.after.size = after ? strlen(after) / 2 : 0,
 	};
-	struct page p = { 0 };
 	struct stock s;
 	if (stage && q.stage < 0)
 		return api_reject(call, 400, "stage", "%s", f->text);
+	if (after
+	    && (!q.after.size || q.after.size > sizeof q.after.bytes
+		|| hex_read(q.after.bytes, q.after.size, after) < 0))
+		return reject_cursor(call);
 	int rc = stock_ask(&s, call->context->home, &q, f);
 	if (rc == 0)
-		rc = page_begin(&p, call, s.count, f);
-	if (rc == 0)
-		rc = respond_stock(call, &s, &p, f);
-	free(p.row);
+		rc = respond_stock(call, &s, f);
+	else if (after && f->code == FAULT_INPUT)
+		rc = reject_cursor(call);
 	stock_clear(&s);
 	return rc;
 }

@@ -708,6 +708,8 @@ static int print_json(struct context *c, const Trac__StatusReply *s, struct faul
 	json_object_set_new(trouble, "standalone", json_boolean(status_is_standalone(s)));
 	json_object_set_new(trouble, "own_alarms", !s->has_own_alarms ? json_null()
 			    : json_integer((json_int_t)s->own_alarms));
+	json_object_set_new(trouble, "catching_up", !s->has_catching_up ? json_null()
+			    : json_boolean(s->catching_up));
 	json_object_set_new(trouble, "sql", sql_json(c->home, s));
 	if (json_object_update(status, trouble) < 0) {
 		json_decref(status);
@@ -766,6 +768,7 @@ const struct verb verb_status = {
 		" \"own_size\", \"published_size\", \"entries\", \"missing\", \"logs\",\n"
 		" \"links\", \"members_size\", \"store_bytes\", \"index_tail\", \"net_restarts\": N, \"listen\",\n"
 		" \"http_port\": N, \"link_key\": hex, \"alarms\", \"own_alarms\", \"limbo\": N,\n"
+		" \"catching_up\": bool or null, while the index and the indicators are being updated,\n"
 		" \"quarantine\": bool, \"waiting\", \"epoch\", \"witness_policy\", \"few_hubs\": N,\n"
 		" \"forks\": [{\"log\", \"small\", \"large\", \"common\", \"held\": N, \"shown_by\"}],\n"
 		" \"alerts\": [string], \"alerts_since\": [time], \"revoked\": bool, \"unpublished\": N,\n"

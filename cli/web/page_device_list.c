@@ -223,17 +223,15 @@ struct shelves {
 	char name[SHELVES_SHOWN][SHELF_NAME_MAX + 1];
 };
 
-static int add_shelf(void *ctx, const struct placement *p, struct fault *f)
+static void add_shelf(void *ctx, const char *shelf)
 {
 	struct shelves *all = ctx;
-	(void)f;
 	for (unsigned i = 0; i < all->count; i++) {
-		if (strcasecmp(all->name[i], p->shelf) == 0)
-			return 0;
+		if (strcasecmp(all->name[i], shelf) == 0)
+			return;
 	}
-	if (*p->shelf && all->count < SHELVES_SHOWN)
-		memcpy(all->name[all->count++], p->shelf, sizeof p->shelf);
-	return 0;
+	if (all->count < SHELVES_SHOWN)
+		snprintf(all->name[all->count++], sizeof *all->name, "%s", shelf);
 }
 
 static int compare_shelves(const void *a, const void *b)
@@ -245,7 +243,7 @@ static int write_shelves(struct visit *v, const struct filter *filter, struct fa
 {
 	struct shelves all = { 0 };
 	struct private_db *db = private_open(v->web->c->home, PRIVATE_READ, f);
-	const int rc = db ? placements_each(db, add_shelf, &all, f) : -1;
+	const int rc = db ? placements_each_shelf(db, false, add_shelf, &all, f) : -1;
 	private_close(db);
 	qsort(all.name, all.count, sizeof *all.name, compare_shelves);
 	for (unsigned i = 0; i < all.count; i++)

@@ -1,7 +1,7 @@
 /*
- * One page of a list of this workshop's devices. The devices that are here or lent are filtered and
- * sorted from their rows (store/derived/held.h); events are opened only for a text, such as the
- * model or the shelf. Departures are read from the end of the log.
+ * One page of a list of this workshop's devices. Those that are here or lent come from the indexes
+ * of the stock (store/derived/held_index.h), each of which is read only as far as it can contribute
+ * to the page. Departures are read from the end of the log.
  */
 #include <stdlib.h>
 #include <string.h>
@@ -16,14 +16,13 @@
 #include "proto/wire/array.h"
 #include "proto/wire/unpack.h"
 #include "store/derived/catalog.h"
-#include "store/derived/held_list.h"
+#include "store/derived/held_index.h"
 #include "store/derived/named.h"
 #include "store/derived/tail.h"
 #include "store/private/placements.h"
 #include "store/private/texts.h"
 
 #define VIEWS (TRAC__DEVICE_VIEW__VIEW_REPAIR + 1)
-#define SORT_TEXT 48
 #define DEVICES_PAGE_MAX LOOKUP_LIST_MAX
 /* Bounds the memory for sorting to about 100 MB. */
 #define DEVICES_SKIP_MAX 500000
@@ -31,7 +30,7 @@
 struct candidate {
 	bool is_known; /* devices without the sort key come last, in both directions */
 	int64_t number;
-	char text[SORT_TEXT];
+	char text[HELD_SORT_SIZE];
 	int64_t arrived_ms;
 	struct position since, named;
 };
@@ -42,8 +41,11 @@ struct list {
 	const Trac__DevicesRequest *asked;
 	struct private_db *db;
 	char shelf[NAME_FOLDED_SIZE];
-	uint64_t in_view[VIEWS], found;
-	unsigned keep; /* the devices up to the end of the page */
+	uint64_t in_view[VIEWS], total;
+	uint64_t wanted;        /* the devices that pass all filters but the shelf */
+	uint64_t on_shelf;      /* those that also pass that one */
+	const char *shelf_read; /* the shelf whose devices are being taken */
+	unsigned keep;          /* the devices up to the end of the page */
 	unsigned count, room;
 	struct candidate *at; /* owned */
 	bool is_cut;          /* the first `keep` are sorted */
@@ -67,24 +69,39 @@ static void read_device(const struct list *w, const struct candidate *c, char ou
 	}
 }
 
-static void read_model(const struct list *w, const struct candidate *c, char out[TEXT_MAX + 1])
+static struct candidate candidate_of(const struct held *h)
 {
-	Trac__Event *e = c->named.log ? event_stored(w->txn, c->named) : NULL;
-	*out = '\0';
-	if (e)
-		event_model_name(e, out);
-	unpack_free(e);
+	return (struct candidate){ .arrived_ms = h->arrived_ms,
+				   .since = h->since,
+				   .named = h->named };
 }
 
-static struct placement read_placement(struct list *w, const struct candidate *c)
+static void read_serial(const struct list *w, const struct held *h, char out[TEXT_MAX + 1])
 {
-	char device[TEXT_MAX + 1];
-	struct placement p = { 0 };
-	read_device(w, c, device);
+	const struct candidate c = candidate_of(h);
+	char typed[TEXT_MAX + 1];
+	if (!h->has_code) {
+		memcpy(out, h->serial, sizeof h->serial);
+		return;
+	}
+	read_device(w, &c, typed);
+	ident_query(typed, out);
+}
+
+static bool open_database(struct list *w)
+{
 	if (!w->db && !w->fault.code)
 		w->db = private_data(w->node, &w->fault);
-	if (!w->fault.code)
-		placements_get(w->db, device, &p, &w->fault);
+	return !w->fault.code;
+}
+
+static struct placement read_placement(struct list *w, const struct held *h)
+{
+	char serial[TEXT_MAX + 1];
+	struct placement p = { 0 };
+	read_serial(w, h, serial);
+	if (open_database(w))
+		placements_get(w->db, serial, &p, &w->fault);
 	return p;
 }
 
@@ -97,7 +114,7 @@ static unsigned step_of(const struct held *h)
 }
 
 /* Bits by DeviceView. */
-static unsigned views_of(const struct held *h, const struct held_keys *k)
+static unsigned views_of(const struct held *h)
 {
 	static const Trac__DeviceView of_step[STEPS] = {
 		[STEP_WIPE] = TRAC__DEVICE_VIEW__VIEW_WIPE,
@@ -105,7 +122,7 @@ static unsigned views_of(const struct held *h, const struct held_keys *k)
 		[STEP_REPAIR] = TRAC__DEVICE_VIEW__VIEW_REPAIR,
 		[STEP_READY] = TRAC__DEVICE_VIEW__VIEW_READY,
 	};
-	if (k->is_lent)
+	if (h->is_lent)
 		return 1U << TRAC__DEVICE_VIEW__VIEW_LENT;
 	return 1U << TRAC__DEVICE_VIEW__VIEW_HERE | 1U << of_step[step_of(h)]
 	       | (h->state == STATE_RESERVED ? 1U << TRAC__DEVICE_VIEW__VIEW_RESERVED : 0);
@@ -122,77 +139,87 @@ static Trac__DiskFilter disk_class(unsigned type)
 		       : TRAC__DISK_FILTER__DISK_ANY;
 }
 
-static bool passes_filters(struct list *w, const struct held *h, const struct held_keys *k,
-			   const struct candidate *c)
+/* Applies the filters that depend only on the class. */
+static bool is_wanted(const struct list *w, const struct held *h)
 {
 	const Trac__DevicesRequest *q = w->asked;
-	char shelf[NAME_FOLDED_SIZE];
-	if ((q->device_type && q->device_type != h->type) || k->memory_mb < q->memory_mb
-	    || (q->disk && q->disk != disk_class(k->disk_type)))
-		return false;
-	if (!q->shelf)
-		return true;
-	const struct placement p = read_placement(w, c);
-	name_fold(p.shelf, shelf);
-	return *p.shelf && strcmp(shelf, w->shelf) == 0;
+	return h->type != HELD_DISK && views_of(h) >> q->view & 1
+	       && (!q->device_type || q->device_type == h->type) && h->memory_mb >= q->memory_mb
+	       && (!q->disk || q->disk == disk_class(h->disk_type));
+}
+
+static bool is_asked_shelf(const struct list *w, const char *shelf)
+{
+	char folded[NAME_FOLDED_SIZE];
+	name_fold(shelf, folded);
+	return *shelf && strcmp(folded, w->shelf) == 0;
 }
 
 /* --- order --- */
 
-static void set_text_key(struct list *w, struct candidate *c)
+static void set_text(struct candidate *c, const char *text)
 {
-	const Trac__DeviceOrder order = w->asked->order;
-	char text[TEXT_MAX + 1], folded[NAME_FOLDED_SIZE];
-	if (order == TRAC__DEVICE_ORDER__ORDER_MODEL) {
-		read_model(w, c, text);
-	} else if (order == TRAC__DEVICE_ORDER__ORDER_SERIAL) {
-		read_device(w, c, text);
-	} else {
-		const struct placement p = read_placement(w, c);
-		snprintf(text, sizeof text, "%s",
-			 order == TRAC__DEVICE_ORDER__ORDER_DUE ? p.due : p.shelf);
-	}
-	name_fold(text, folded);
-	snprintf(c->text, sizeof c->text, "%.*s", SORT_TEXT - 1, folded);
+	snprintf(c->text, sizeof c->text, "%.*s", HELD_SORT_SIZE - 1, text);
 	c->is_known = *text;
 }
 
-static void set_key(struct list *w, const struct held *h, const struct held_keys *k,
-		    struct candidate *c)
+static void set_folded(struct candidate *c, const char *text)
+{
+	char folded[NAME_FOLDED_SIZE];
+	name_fold(text, folded);
+	set_text(c, folded);
+	c->is_known = *text;
+}
+
+static void set_key(struct list *w, const struct held *h, struct candidate *c)
 {
 	const Trac__DeviceOrder order = w->asked->order;
+	char serial[TEXT_MAX + 1];
 	c->is_known = true;
 	if (order == TRAC__DEVICE_ORDER__ORDER_DATE) {
-		c->number = k->arrived_ms;
+		c->number = h->arrived_ms;
 	} else if (order == TRAC__DEVICE_ORDER__ORDER_STEP) {
 		c->number = h->data == DATA_FAILED ? -1 : (int)(step_of(h) << 8 | h->state);
 	} else if (order == TRAC__DEVICE_ORDER__ORDER_MEMORY) {
-		c->number = k->memory_mb;
-		c->is_known = k->memory_mb;
+		c->number = h->memory_mb;
+		c->is_known = h->memory_mb;
 	} else if (order == TRAC__DEVICE_ORDER__ORDER_DISK) {
-		c->number = k->disk_mb;
-		c->is_known = k->disk_mb || k->disk_type == HELD_NO_DISK;
+		c->number = h->disk_mb;
+		c->is_known = held_knows_disk(h);
+	} else if (order == TRAC__DEVICE_ORDER__ORDER_MODEL) {
+		set_text(c, h->model);
+	} else if (order == TRAC__DEVICE_ORDER__ORDER_SERIAL) {
+		read_serial(w, h, serial);
+		set_text(c, serial);
 	} else {
-		set_text_key(w, c);
+		const struct placement p = read_placement(w, h);
+		set_folded(c, order == TRAC__DEVICE_ORDER__ORDER_DUE ? p.due : p.shelf);
 	}
 }
 
+static int compare_keys(const struct list *w, const struct candidate *a, const struct candidate *b)
+{
+	if (a->is_known != b->is_known)
+		return a->is_known ? -1 : 1;
+	int order = (a->number > b->number) - (a->number < b->number);
+	if (!order)
+		order = w->asked->order == TRAC__DEVICE_ORDER__ORDER_SHELF
+				? strverscmp(a->text, b->text)
+				: strcmp(a->text, b->text);
+	return w->asked->descending ? (order < 0) - (order > 0) : order;
+}
+
+/* Within a class, this is the order of its index. */
 static int compare_candidates(const void *left, const void *right, void *list)
 {
 	const struct candidate *a = left, *b = right;
 	const struct list *w = list;
-	if (a->is_known != b->is_known)
-		return a->is_known ? -1 : 1;
-	int order = (a->number > b->number) - (a->number < b->number);
-	if (!order && *a->text)
-		order = w->asked->order == TRAC__DEVICE_ORDER__ORDER_SHELF
-				? strverscmp(a->text, b->text)
-				: strcmp(a->text, b->text);
-	if (order)
-		return (order < 0) == !w->asked->descending ? -1 : 1;
-	if (a->arrived_ms != b->arrived_ms)
-		return a->arrived_ms < b->arrived_ms ? -1 : 1;
-	return position_compare(&a->since, &b->since);
+	const int by_key = compare_keys(w, a, b);
+	if (by_key)
+		return by_key;
+	const int order = a->arrived_ms != b->arrived_ms ? (a->arrived_ms < b->arrived_ms ? -1 : 1)
+							 : position_compare(&a->since, &b->since);
+	return w->asked->descending ? -order : order;
 }
 
 static void sort_and_cut(struct list *w)
@@ -211,24 +238,156 @@ static void add_candidate(struct list *w, const struct candidate *c)
 		fault_set(&w->fault, FAULT_FULL, "no memory for the list of devices");
 }
 
-static void take_row(void *ctx, const struct held *h, const struct held_keys *k)
+/* Returns false if the device comes after the page. */
+static bool offer(void *ctx, const struct held *h)
 {
 	struct list *w = ctx;
-	if (h->type == HELD_DISK || strcmp(h->holder, w->node->settings.member) != 0)
-		return;
-	const unsigned views = views_of(h, k);
-	for (unsigned i = 0; i < VIEWS; i++)
-		w->in_view[i] += views >> i & 1;
-	struct candidate c = { .arrived_ms = k->arrived_ms, .since = h->since, .named = h->named };
-	if (!(views >> w->asked->view & 1) || !passes_filters(w, h, k, &c))
-		return;
-	w->found++;
-	set_key(w, h, k, &c);
+	struct candidate c = candidate_of(h);
+	set_key(w, h, &c);
 	if (w->is_cut && compare_candidates(&c, &w->at[w->keep - 1], w) > 0)
-		return;
+		return false;
 	add_candidate(w, &c);
 	if (w->count / 2 >= w->keep)
 		sort_and_cut(w);
+	return !w->fault.code;
+}
+
+/* --- choosing the devices --- */
+
+/* Whether the indexes of the classes cannot filter or sort the list. */
+static bool needs_identifier(const Trac__DevicesRequest *q)
+{
+	return q->shelf || q->order == TRAC__DEVICE_ORDER__ORDER_SERIAL
+	       || q->order >= TRAC__DEVICE_ORDER__ORDER_SHELF;
+}
+
+/* Whether to read all wanted devices, rather than to pick them from an index of the whole stock,
+ * where a page has keep * total / wanted rows. Due dates have no index. */
+static bool reads_all(const struct list *w)
+{
+	return w->wanted * w->wanted <= w->keep * w->total
+	       || (w->asked->order > TRAC__DEVICE_ORDER__ORDER_SHELF && !w->asked->shelf);
+}
+
+static void count_class(void *ctx, const struct held *class, uint64_t count)
+{
+	struct list *w = ctx;
+	const unsigned views = class->type == HELD_DISK ? 0 : views_of(class);
+	for (unsigned i = 0; i < VIEWS; i++)
+		w->in_view[i] += views >> i & 1 ? count : 0;
+	w->total += count;
+	w->wanted += is_wanted(w, class) ? count : 0;
+}
+
+static bool take_unsorted(void *ctx, const struct held *h)
+{
+	struct list *w = ctx;
+	const struct placement p = w->asked->shelf ? read_placement(w, h) : (struct placement){ 0 };
+	if (!w->asked->shelf || is_asked_shelf(w, p.shelf)) {
+		w->on_shelf++;
+		offer(w, h);
+	}
+	return !w->fault.code;
+}
+
+static void walk_class(struct list *w, const struct held *class, held_visit *visit)
+{
+	const Trac__DeviceOrder order = w->asked->order;
+	const struct held_range range = {
+		.order = order == TRAC__DEVICE_ORDER__ORDER_MODEL  ? HELD_BY_MODEL
+			 : order == TRAC__DEVICE_ORDER__ORDER_DISK ? HELD_BY_DISK
+								   : HELD_BY_ARRIVAL,
+		.like = class,
+		.is_descending = w->asked->descending,
+	};
+	if (is_wanted(w, class))
+		held_walk(w->txn, &range, visit, w);
+}
+
+/* No index has the identifiers that stay at the workshop, so their classes are read whole. */
+static void take_class(void *ctx, const struct held *class, uint64_t count)
+{
+	struct list *w = ctx;
+	(void)count;
+	if (!needs_identifier(w->asked))
+		walk_class(w, class, offer);
+	else if (class->has_code || reads_all(w))
+		walk_class(w, class, take_unsorted);
+}
+
+static bool take_by_serial(void *ctx, const struct held *h)
+{
+	return h->has_code || !is_wanted(ctx, h) || offer(ctx, h);
+}
+
+static bool take_if_still_there(void *ctx, const struct held *h)
+{
+	struct list *w = ctx;
+	if (h->has_code || !is_wanted(w, h))
+		return true;
+	const struct placement p = read_placement(w, h);
+	if (strcmp(p.shelf, w->shelf_read) == 0) {
+		w->on_shelf++;
+		offer(w, h);
+	}
+	return !w->fault.code;
+}
+
+static void take_placed(void *ctx, const char *device)
+{
+	struct list *w = ctx;
+	held_each_named(w->txn, device, take_if_still_there, w);
+}
+
+/* Whether a device on this shelf, or on none, can be on the page of a list by shelf. */
+static bool may_be_on_page(struct list *w, const char *shelf)
+{
+	struct candidate c = { 0 };
+	set_folded(&c, shelf);
+	return !w->is_cut || compare_keys(w, &c, &w->at[w->keep - 1]) <= 0;
+}
+
+static void take_shelf(void *ctx, const char *shelf)
+{
+	struct list *w = ctx;
+	if (w->fault.code
+	    || !(w->asked->shelf ? is_asked_shelf(w, shelf) : may_be_on_page(w, shelf)))
+		return;
+	w->shelf_read = shelf;
+	placements_each_ever_on(w->db, shelf, take_placed, w, &w->fault);
+	if (w->count >= w->keep)
+		sort_and_cut(w);
+}
+
+static bool take_if_unshelved(void *ctx, const struct held *h)
+{
+	const struct placement p = read_placement(ctx, h);
+	return *p.shelf || offer(ctx, h);
+}
+
+static void take_unshelved(void *ctx, const struct held *class, uint64_t count)
+{
+	(void)count;
+	if (!class->has_code)
+		walk_class(ctx, class, take_if_unshelved);
+}
+
+static void choose_devices(struct list *w)
+{
+	const Trac__DevicesRequest *q = w->asked;
+	const struct held_range by_serial = { HELD_BY_SERIAL, .is_descending = q->descending };
+	held_each_class(w->txn, count_class, w);
+	held_each_class(w->txn, take_class, w);
+	if (!needs_identifier(q) || reads_all(w))
+		return;
+	if (!q->shelf && q->order == TRAC__DEVICE_ORDER__ORDER_SERIAL) {
+		held_walk(w->txn, &by_serial, take_by_serial, w);
+		return;
+	}
+	if (open_database(w))
+		placements_each_shelf(w->db, q->descending, take_shelf, w, &w->fault);
+	if (!q->shelf && may_be_on_page(w, ""))
+		held_each_class(w->txn, take_unshelved, w);
 }
 
 /* --- departures --- */
@@ -301,7 +460,7 @@ static int write_reply(struct list *w, struct position next, struct buffer *b, s
 	reply.in_view = w->in_view;
 	reply.n_in_view = VIEWS;
 	reply.has_found = true;
-	reply.found = w->found;
+	reply.found = w->asked->shelf ? w->on_shelf : w->wanted;
 	reply.has_next_log = reply.has_next_before = next.log > 0;
 	reply.next_log = next.log;
 	reply.next_before = next.index;
@@ -313,7 +472,8 @@ static int write_reply(struct list *w, struct position next, struct buffer *b, s
 static int answer(struct list *w, struct buffer *b, struct fault *f)
 {
 	struct position next = { 0 };
-	if (held_list(w->txn, take_row, w, f) < 0)
+	choose_devices(w);
+	if (held_check_read(w->txn, f) < 0)
 		return -1;
 	sort_and_cut(w);
 	if (w->asked->view == TRAC__DEVICE_VIEW__VIEW_LEFT)

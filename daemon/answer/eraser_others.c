@@ -18,6 +18,7 @@
 #include "proto/event/name.h"
 #include "proto/note/gap.h"
 #include "proto/wire/unpack.h"
+#include "store/derived/catalog.h"
 #include "store/derived/key.h"
 #include "store/derived/named.h"
 #include "store/log/branch.h"
@@ -565,7 +566,34 @@ struct saying {
 	const Trac__SayersRequest *request;
 	unsigned left;                 /* events that may still be read */
 	struct position at;            /* of the first one that has it */
+	/* The longest word of the name and of each code. Texts without them are skipped. */
+	unsigned words;
+	const char *word[1 + SAYERS_CODES_MAX];
+	char folded[1 + SAYERS_CODES_MAX][TEXT_MAX + 1];
 };
+
+static void add_longest_word(struct saying *w, const char *text)
+{
+	char word[NAME_FOLDED_SIZE];
+	name_longest_word(text, word);
+	snprintf(w->folded[w->words], TEXT_MAX + 1, "%.*s", TEXT_MAX, word);
+	w->word[w->words] = w->folded[w->words];
+	w->words++;
+}
+
+/* Moves *index to the next entry that may have the name. false: none is due in this reply. */
+static bool next_candidate(struct saying *w, uint32_t log, uint64_t *index, uint64_t end)
+{
+	while (*index < end && w->left > 0) {
+		const uint64_t skipped = catalog_count_without(
+			w->txn, (struct position){ log, *index }, w->word, w->words);
+		w->left--;
+		if (!skipped)
+			return true;
+		*index += skipped;
+	}
+	return false;
+}
 
 static const char *stays(void *ctx, const char *text)
 {
@@ -585,13 +613,12 @@ static bool says_name(struct saying *w, struct position at)
 static bool read_log(struct saying *w, uint32_t log, uint64_t *index, bool *found)
 {
 	const uint64_t end = log == w->node->own ? 0 : log_size(w->txn, log);
-	for (; *index < end && !*found; ++*index) {
-		if (w->left == 0)
-			return false;
-		w->left--;
+	for (; !*found && next_candidate(w, log, index, end); ++*index) {
 		w->at = (struct position){ log, *index };
 		*found = says_name(w, w->at);
 	}
+	if (!*found && *index < end)
+		return false;
 	*index = 0;
 	return true;
 }
@@ -612,7 +639,7 @@ static void read_own(struct saying *w, uint64_t *index, Trac__SayersReply *body,
 {
 	const uint64_t end = w->node->own_held;
 	size_t bytes = 0;
-	for (; *index < end && w->left > 0 && bytes < OWN_BYTES_MAX; w->left--, ++*index) {
+	for (; bytes < OWN_BYTES_MAX && next_candidate(w, w->node->own, index, end); ++*index) {
 		const struct position at = { w->node->own, *index };
 		Trac__Event *e = event_stored(w->txn, at);
 		struct span entry;
@@ -648,6 +675,9 @@ void answer_sayers(struct node *n, const Trac__Request *request, struct buffer *
 	}
 	uint32_t log = q->log > 0 ? q->log : 1;
 	uint64_t index = q->index;
+	add_longest_word(&w, q->name);
+	for (size_t i = 0; i < q->n_code; i++)
+		add_longest_word(&w, q->code[i]);
 	if (q->own) {
 		ProtobufCBinaryData event[PART_MAX];
 

@@ -17,6 +17,7 @@
 #include "daemon/process/reply.h"
 #include "daemon/process/transport.h"
 #include "daemon/record/clock_watch.h"
+#include "daemon/record/derive.h"
 #include "daemon/standing.h"
 #include "daemon/upkeep/checks.h"
 #include "proto/wire/unpack.h"
@@ -277,6 +278,7 @@ void answer_status(struct node *n, const Trac__Request *request, struct buffer *
 	SET(&s, net_restarts, transport_restarts(n));
 	SET(&s, store_bytes, store_bytes(n->store));
 	SET(&s, index_tail, index_tail(n->index));
+	SET(&s, catching_up, derive_is_due(n));
 	SET(&s, http_port, web_port(n));
 	s.listen = (char *)transport_listens(n);
 	if (transport_public_key(n, key, &f) == 0)

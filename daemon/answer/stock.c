@@ -14,21 +14,18 @@
 #include "proto/wire/array.h"
 #include "proto/wire/unpack.h"
 #include "store/derived/catalog.h"
-#include "store/derived/held.h"
+#include "store/derived/held_index.h"
 #include "store/derived/named.h"
 #include "store/derived/tail.h"
 #include "store/private/texts.h"
 
-/* Rows that one reply looks at, and devices whose events it reads. Each takes about 10 ms. */
-#define PART_ROWS 131072
+/* Devices of a group in one reply. Reading their events takes about 10 ms. */
 #define PART_READ 512
-/* The most devices in a reply, which exceeds PART_READ by the last rows and by groups. */
-#define PART_MAX 4096
+/* A place, and the number of devices that earlier replies have listed. */
+#define NEXT_SIZE (HELD_PLACE_SIZE + 4)
 /* Without by_step, all devices are in the first group. */
 #define GROUP_FAILED STEPS
 #define GROUPS (STEPS + 1)
-/* Events of one lot that are taken from the index. In a larger lot, events are read instead. */
-#define LOT_EVENTS_MAX 4096
 #define STATES (STATE_LOST + 1)
 #define DATAS (DATA_FAILED + 1)
 
@@ -51,64 +48,38 @@ struct taking {
 	struct node *node;
 	const Trac__StockRequest *asked;
 	struct txn *txn;
-	char lot[TEXT_MAX + 1], code[TEXT_MAX + 1];   /* as ident_scope() writes them */
+	unsigned lots;
+	uint64_t lot_hash[2];                  /* of the name, and of its code */
+	const uint8_t *after;                  /* a place, or NULL */
+	unsigned listed;                       /* by earlier replies, which also have the counts */
+	unsigned most;                         /* of each group in this reply */
 	Trac__Stage stage[STATES][DATAS];
-	unsigned lot_count;                    /* above LOT_EVENTS_MAX: not all are known */
-	struct position *lot_event;            /* owned; sorted */
-	unsigned read;                         /* events that were read for their lot */
 	uint64_t unreceived;
 	struct group group[GROUPS];
 	struct told *told;                     /* owned */
 	bool failed;                           /* no memory */
 };
 
-static void stage_count(Trac__Stage *s, const struct held *h)
+static bool note_oldest(void *ctx, const struct held *h)
 {
-	if (!s->has_count || h->since_ms < s->oldest_ms)
+	Trac__Stage *s = ctx;
+	if (!s->has_oldest_ms || h->since_ms < s->oldest_ms)
 		s->oldest_ms = h->since_ms;
-	s->has_state = s->has_data = s->has_count = s->has_oldest_ms = true;
-	s->state = h->state;
-	s->data = h->data;
-	s->count++;
-	s->in_repair += h->in_repair;
+	s->has_oldest_ms = true;
+	return false;
+}
+
+static void stage_count(struct taking *w, const struct held *class, uint64_t count)
+{
+	Trac__Stage *s = &w->stage[class->state][class->data];
+	held_walk(w->txn, &(struct held_range){ .order = HELD_BY_SINCE, .like = class },
+		  note_oldest, s);
+	s->has_state = s->has_data = s->has_count = true;
+	s->state = class->state;
+	s->data = class->data;
+	s->count += count;
+	s->in_repair += class->in_repair ? count : 0;
 	s->has_in_repair = s->in_repair > 0;
-}
-
-static int find_lot_events(struct taking *w, struct fault *f)
-{
-	const char *const name[] = { w->lot, w->code };
-	if (!(w->lot_event = calloc(LOT_EVENTS_MAX, sizeof *w->lot_event)))
-		return fault_set(f, FAULT_FULL, "no memory for the list of devices");
-	if (!*w->lot)                          /* devices without a lot are in no index */
-		w->lot_count = LOT_EVENTS_MAX + 1;
-	for (unsigned i = 0; i < 2 && *name[i] && w->lot_count <= LOT_EVENTS_MAX; i++)
-		w->lot_count += index_find(w->node->index, w->txn, KEY_LOT, name[i],
-					   strlen(name[i]), w->lot_event + w->lot_count,
-					   LOT_EVENTS_MAX - w->lot_count);
-	if (w->lot_count <= LOT_EVENTS_MAX)
-		qsort(w->lot_event, w->lot_count, sizeof *w->lot_event, position_compare);
-	return 0;
-}
-
-static bool is_of_lot(struct taking *w, const struct held *h)
-{
-	char lot[TEXT_MAX + 1] = "";
-	if (w->lot_count <= LOT_EVENTS_MAX)
-		return bsearch(&h->lot, w->lot_event, w->lot_count, sizeof h->lot,
-			       position_compare) != NULL;
-	w->read++;
-	Trac__Event *e = h->lot.log ? event_stored(w->txn, h->lot) : NULL;
-	ident_scope(e && e->lot ? e->lot : "", lot);
-	unpack_free(e);
-	return !strcmp(lot, w->lot) || (*w->code && !strcmp(lot, w->code));
-}
-
-static bool is_asked(struct taking *w, const struct held *h)
-{
-	const Trac__StockRequest *q = w->asked;
-	return (!q->has_state || q->state == h->state)
-	       && (!q->with_data || (data_is_left(h->data) && !h->in_repair))
-	       && (!q->has_before_ms || h->since_ms < q->before_ms) && (!q->lot || is_of_lot(w, h));
 }
 
 static int oldest_first(const void *left, const void *right)
@@ -116,7 +87,8 @@ static int oldest_first(const void *left, const void *right)
 	const struct held *a = left, *b = right;
 	if (a->since_ms != b->since_ms)
 		return a->since_ms < b->since_ms ? -1 : 1;
-	return position_compare(&a->since, &b->since);
+	const int order = position_compare(&a->since, &b->since);
+	return order ? order : (int)a->number - (int)b->number;
 }
 
 static void group_cut(struct group *g, unsigned most)
@@ -125,20 +97,6 @@ static void group_cut(struct group *g, unsigned most)
 		qsort(g->held, g->count, sizeof *g->held, oldest_first);
 	g->is_cut = g->count >= most;
 	g->count = g->is_cut ? most : g->count;
-}
-
-/* Returns false if there is no memory. */
-static bool group_add(struct group *g, const struct held *h, unsigned most)
-{
-	g->found++;
-	if (most == 0 || (g->is_cut && oldest_first(h, &g->held[most - 1]) > 0))
-		return true;
-	if (!ARRAY_MORE(g->held, g->count, g->room))
-		return false;
-	g->held[g->count++] = *h;
-	if (g->count / 2 >= most)
-		group_cut(g, most);
-	return true;
 }
 
 static unsigned group_of(const struct taking *w, const struct held *h)
@@ -150,17 +108,57 @@ static unsigned group_of(const struct taking *w, const struct held *h)
 	return step == STEP_WIPE && h->data == DATA_FAILED ? GROUP_FAILED : step;
 }
 
-static void stock_take(void *ctx, const struct held *h)
+/* Keeps one device more than the reply lists, which shows that the list continues. */
+static bool take_device(void *ctx, const struct held *h)
 {
 	struct taking *w = ctx;
-	if (strcmp(h->holder, w->node->settings.member)
-	    || (h->type == HELD_DISK) != w->asked->disks)
+	struct group *g = &w->group[group_of(w, h)];
+	if ((w->asked->has_before_ms && h->since_ms >= w->asked->before_ms)
+	    || (g->is_cut && oldest_first(h, &g->held[w->most]) > 0))
+		return false;
+	w->failed |= !ARRAY_MORE(g->held, g->count, g->room);
+	if (w->failed)
+		return false;
+	g->held[g->count++] = *h;
+	if (g->count / 2 > w->most)
+		group_cut(g, w->most + 1);
+	return true;
+}
+
+/* count: of the whole class. */
+static void take_range(struct taking *w, const struct held_range *r, uint64_t count)
+{
+	if (w->most > 0)
+		held_walk(w->txn, r, take_device, w);
+	if (w->listed > 0)
 		return;
-	stage_count(&w->stage[h->state][h->data], h);
-	if (!is_asked(w, h))
+	if (r->order == HELD_BY_LOT)
+		count = held_count_from(w->txn, r, INT64_MIN);
+	if (w->asked->has_before_ms)
+		count -= held_count_from(w->txn, r, w->asked->before_ms);
+	w->group[group_of(w, r->like)].found += count;
+	w->unreceived += r->like->unreceived ? count : 0;
+}
+
+static void take_class(void *ctx, const struct held *class, uint64_t count)
+{
+	struct taking *w = ctx;
+	const Trac__StockRequest *q = w->asked;
+	struct held like = *class;
+	const struct held_range range = {
+		.order = q->lot ? HELD_BY_LOT : HELD_BY_SINCE, .like = &like, .after = w->after,
+	};
+	if (class->is_lent || (class->type == HELD_DISK) != q->disks)
 		return;
-	w->unreceived += h->unreceived;
-	w->failed |= !group_add(&w->group[group_of(w, h)], h, w->asked->most);
+	if (w->listed == 0)
+		stage_count(w, class, count);
+	if ((q->has_state && q->state != class->state)
+	    || (q->with_data && (!data_is_left(class->data) || class->in_repair)))
+		return;
+	for (unsigned i = 0; i < w->lots; i++) {
+		like.lot_hash = w->lot_hash[i];
+		take_range(w, &range, count);
+	}
 }
 
 /* The event that is stored there, as it was typed. */
@@ -227,7 +225,6 @@ static void taking_clear(struct taking *w, unsigned told)
 		unpack_free(w->told[i].named);
 	}
 	free(w->told);
-	free(w->lot_event);
 	for (unsigned i = 0; i < GROUPS; i++)
 		free(w->group[i].held);
 }
@@ -240,35 +237,35 @@ static uint64_t count_found(const struct taking *w)
 	return found;
 }
 
-/* A short list usually takes one reply, and a long one a reply for every PART_READ devices. */
-static int take_part(struct taking *w, struct counted_place *place, struct fault *f)
+/* If devices remain after this reply, tells where they begin. */
+static void set_next(const struct taking *w, uint8_t next[NEXT_SIZE], Trac__StockReply *s)
 {
-	const bool is_long = w->asked->most > PART_READ;
-	unsigned rows = 0;
-	if (w->asked->lot && find_lot_events(w, f) < 0)
-		return -1;
-	do {
-		if (held_part(w->txn, PART_READ, place, stock_take, w, f) < 0)
-			return -1;
-		rows += PART_READ;
-	} while (place->size > 0 && rows < PART_ROWS && w->read < 4 * PART_READ &&
-		 !(is_long && count_found(w) >= PART_READ));
-	for (unsigned i = 0; i < GROUPS; i++)
-		group_cut(&w->group[i], w->asked->most);
-	return 0;
+	const unsigned listed = w->listed + w->most;
+	if (w->asked->by_step || w->most == 0 || w->group->count <= w->most)
+		return;
+	held_place(&w->group->held[w->most - 1], next);
+	put_u32(next + HELD_PLACE_SIZE, listed);
+	if (listed < w->asked->most)
+		SET(s, next, ((ProtobufCBinaryData){ NEXT_SIZE, next }));
+	else
+		SET(s, rest, ((ProtobufCBinaryData){ HELD_PLACE_SIZE, next }));
 }
 
-static int answer_part(struct taking *w, struct counted_place *place, struct buffer *b,
-		       struct fault *f)
+static int answer_part(struct taking *w, struct buffer *b, struct fault *f)
 {
 	Trac__StockReply s = TRAC__STOCK_REPLY__INIT;
 	Trac__Stage *stage[STATES * DATAS];
-	Trac__Held *held[PART_MAX];
+	Trac__Held *held[GROUPS * PART_READ];
+	uint8_t next[NEXT_SIZE];
 	uint64_t at_step[STEPS] = { 0 };
 	unsigned told = 0;
-	if (take_part(w, place, f) < 0)
+	held_each_class(w->txn, take_class, w);
+	if (held_check_read(w->txn, f) < 0)
 		return -1;
+	group_cut(w->group, w->most + 1);
+	set_next(w, next, &s);
 	for (unsigned i = 0; i < GROUPS; i++) {
+		group_cut(&w->group[i], w->most);
 		told += w->group[i].count;
 		at_step[i == GROUP_FAILED ? STEP_WIPE : i] += w->group[i].found;
 	}
@@ -283,7 +280,7 @@ static int answer_part(struct taking *w, struct counted_place *place, struct buf
 	s.held = held;
 	private_data_hold(w->node);
 	for (const struct group *g = w->group; g < w->group + GROUPS; g++) {
-		for (unsigned i = 0; i < g->count && s.n_held < PART_MAX; i++, s.n_held++) {
+		for (unsigned i = 0; i < g->count; i++, s.n_held++) {
 			stock_tell(w, &g->held[i], &w->told[s.n_held]);
 			held[s.n_held] = &w->told[s.n_held].row;
 		}
@@ -296,37 +293,39 @@ static int answer_part(struct taking *w, struct counted_place *place, struct buf
 		SET(&s, failed, w->group[GROUP_FAILED].found);
 		SET(&s, unreceived, w->unreceived);
 	}
-	s.has_next = place->size > 0;
-	s.next = (ProtobufCBinaryData){ place->size, place->key };
 	reply_body(TRAC__REPLY__BODY_STOCK, &s, b);
 	taking_clear(w, (unsigned)s.n_held);
 	return 0;
 }
 
+static int read_request(struct taking *w, struct fault *f)
+{
+	const Trac__StockRequest *q = w->asked;
+	struct alias code;
+	if (q->has_after && q->after.len != HELD_PLACE_SIZE && q->after.len != NEXT_SIZE)
+		return fault_set(f, FAULT_INPUT, "stock: this is no place in a list of devices");
+	w->after = q->has_after ? q->after.data : NULL;
+	w->listed = w->after && q->after.len == NEXT_SIZE ? get_u32(w->after + HELD_PLACE_SIZE) : 0;
+	w->most = q->most > w->listed ? q->most - w->listed : 0;
+	w->most = w->most < PART_READ ? w->most : PART_READ;
+	w->lot_hash[w->lots++] = held_hash_lot(q->lot ? q->lot : "");
+	if (q->lot && typed_code(w->node, q->lot, &code)
+	    && (w->lot_hash[1] = held_hash_lot(code.text)) != w->lot_hash[0])
+		w->lots++;
+	return 0;
+}
+
 void answer_stock(struct node *n, const Trac__Request *request, struct buffer *b)
 {
-	const Trac__StockRequest *q = request->stock;
-	struct taking w = { .node = n, .asked = q };
-	struct counted_place place = { 0 };
-	struct alias code;
+	struct taking w = { .node = n, .asked = request->stock };
 	struct fault f = { 0 };
 	int rc = -1;
 	for (unsigned i = 0; i < STATES * DATAS; i++)
 		trac__stage__init(&w.stage[i / DATAS][i % DATAS]);
-	if (q->has_after && q->after.len > sizeof place.key) {
-		fault_set(&f, FAULT_INPUT, "stock: this is no place in a list of devices");
-		goto out;
-	}
-	if (q->has_after) {
-		place.size = q->after.len;
-		memcpy(place.key, q->after.data, q->after.len);
-	}
-	ident_scope(q->lot ? q->lot : "", w.lot);
-	ident_scope(q->lot && typed_code(n, q->lot, &code) ? code.text : "", w.code);
-	if (derive_now(n, &f) == 0 && (w.txn = txn_begin(n->store, false, &f)))
-		rc = answer_part(&w, &place, b, &f);
+	if (read_request(&w, &f) == 0 && derive_now(n, &f) == 0
+	    && (w.txn = txn_begin(n->store, false, &f)))
+		rc = answer_part(&w, b, &f);
 	txn_abort(w.txn);
-out:
 	if (rc < 0) {
 		taking_clear(&w, 0);
 		reply_refusal(&f, b);
@@ -338,6 +337,8 @@ out:
 
 /* Lots, or donors, that one reply tells; the next one goes on behind them. */
 #define LOTS_MAX 256
+/* Events of a lot that are searched for an announcement. A larger lot may have one. */
+#define LOT_EVENTS_MAX 1024
 
 /* Names, each once. */
 struct names {
@@ -386,8 +387,11 @@ static bool names_take(struct names *n, char *name, const Trac__Event *e)
 	return true;
 }
 
-static void lots_take(struct listing *w, Trac__Event *e)
+static void lots_take(struct listing *w, struct position at)
 {
+	Trac__Event *e = event_stored(w->txn, at);
+	if (e && (!w->only_donors || (event_donor(e) && alias_is(event_donor(e)))))
+		texts_return_event(w->node->texts, e);
 	const bool is_promise = e && e->body_case == TRAC__EVENT__BODY_DONATION_ANNOUNCED;
 	bool is_kept = e && !w->only_donors && names_take(&w->lots, e->lot, e);
 	if (is_promise || (e && w->only_donors))
@@ -406,6 +410,22 @@ static bool choose_names(void *ctx, const struct catalog_page *page, bool chosen
 	return page->name_entries.size > 0;
 }
 
+static bool may_be_announced(const struct listing *w, const char *lot)
+{
+	struct position at[LOT_EVENTS_MAX];
+	char scope[TEXT_MAX + 1];
+	ident_scope(lot, scope);
+	const unsigned count = index_find(w->node->index, w->txn, KEY_LOT, scope, strlen(scope), at,
+					  LOT_EVENTS_MAX);
+	bool may = count > LOT_EVENTS_MAX;
+	for (unsigned i = 0; !may && i < count; i++) {
+		Trac__Event *e = event_stored(w->txn, at[i]);
+		may = e && e->body_case == TRAC__EVENT__BODY_DONATION_ANNOUNCED;
+		unpack_free(e);
+	}
+	return may;
+}
+
 /* Returns the position before which the next reply continues; log 0: there is none. */
 static struct position list_names(struct node *n, struct listing *w, const Trac__LotsRequest *q)
 {
@@ -416,11 +436,18 @@ static struct position list_names(struct node *n, struct listing *w, const Trac_
 	};
 	struct position at;
 	const unsigned donors = q->donors && q->donors < LOTS_MAX ? q->donors : LOTS_MAX;
+	const unsigned lots = q->lots && q->lots < LOTS_MAX ? q->lots : LOTS_MAX;
 	w->only_donors = q->donors > 0;
 	private_data_hold(n);
-	while (w->lots.count < LOTS_MAX && w->donors.count < donors &&
+	while (w->lots.count < lots && w->donors.count < donors &&
 	       catalog_previous(&walk, &at))
-		lots_take(w, event_typed(n, w->txn, at));
+		lots_take(w, at);
+	for (unsigned i = 0; q->find_unannounced && i < w->lots.count; i++) {
+		Trac__Lot *lot = &w->lots.row[i];
+		struct alias code;
+		SET(lot, unannounced, !may_be_announced(w, lot->name)
+		    && !(typed_code(n, lot->name, &code) && may_be_announced(w, code.text)));
+	}
 	private_data_unhold(n);
 	return walk.before;
 }

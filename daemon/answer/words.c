@@ -10,6 +10,7 @@
 #include "proto/wire/array.h"
 #include "proto/wire/unpack.h"
 #include "store/derived/catalog.h"
+#include "store/derived/grams.h"
 #include "store/derived/named.h"
 #include "store/derived/tail.h"
 #include "store/private/text_search.h"
@@ -137,6 +138,27 @@ static unsigned words_of_keys(const struct words *w, uint64_t hash)
 
 /* --- selecting events --- */
 
+static bool may_have_key(const struct typed_key *key, struct position first, const uint8_t *filter)
+{
+	if (!key->at.log)
+		return grams_may_have(filter, key->text);
+	return key->at.log == first.log && key->at.index - first.index < CATALOG_VOLUME;
+}
+
+static bool wants_volume(void *ctx, struct position first, const uint8_t *filter)
+{
+	const struct words *w = ctx;
+	unsigned seen = w->common;
+	for (unsigned i = 0; i < w->count; i++)
+		seen |= grams_may_have(filter, w->word[i]) ? 1U << i : 0;
+	for (unsigned i = 0; i < w->key_count; i++) {
+		const struct typed_key *key = &w->key[i];
+		if (!(seen & key->word) && may_have_key(key, first, filter))
+			seen |= key->word;
+	}
+	return seen == all_words(w);
+}
+
 /* The words in the texts of the page's codes that a line contains; line NULL: of all its codes. */
 static unsigned words_of_codes(const struct words *w, const struct catalog_page *page,
 			       const char *line)
@@ -241,6 +263,7 @@ void answer_words(struct node *n, const Trac__Request *request, struct buffer *b
 	struct catalog_walk walk = {
 		.txn = w.txn,
 		.before = { w.count ? log : 0, q->has_before ? q->before : UINT64_MAX },
+		.wants_volume = wants_volume,
 		.choose = choose,
 		.ctx = &w,
 	};

@@ -58,6 +58,11 @@ void derive_flush(struct node *n)
 	index_tried(n, index_flush(n->index, &f), &f);
 }
 
+bool derive_is_due(const struct node *n)
+{
+	return n->derive->flush_due || n->derive->slice_due;
+}
+
 bool derive_early(struct node *n)
 {
 	if (index_tail(n->index) < TAIL_SHORT)

@@ -38,6 +38,8 @@ void derive_figures(struct node *n);
 int derive_now(struct node *n, struct fault *f);
 /* Computes the figures again from the start. A revocation changes which entries count. */
 void derive_drop_figures(struct node *n);
+/* Whether background work on derived data is still due. */
+bool derive_is_due(const struct node *n);
 /* Writes the tail of the index while that is still quick. Returns whether it has. */
 bool derive_early(struct node *n);
 

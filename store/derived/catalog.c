@@ -11,6 +11,7 @@
 #include "store/db/guard.h"
 #include "store/db/progress.h"
 #include "store/db/row.h"
+#include "store/derived/grams.h"
 #include "store/derived/key.h"
 #include "store/derived/named.h"
 
@@ -33,6 +34,18 @@ static struct span page_key(uint8_t to[KEY_SIZE_OF_PAGE], struct position first)
 	return (struct span){ to, KEY_SIZE_OF_PAGE };
 }
 
+static struct span volume_key(uint8_t to[KEY_SIZE_OF_PAGE], struct position first)
+{
+	const struct span key = page_key(to, first);
+	to[0] = 'v';
+	return key;
+}
+
+static struct position volume_of(struct position at)
+{
+	return (struct position){ at.log, at.index - at.index % CATALOG_VOLUME };
+}
+
 static struct position page_of(struct position at)
 {
 	return (struct position){ at.log, at.index - at.index % CATALOG_PAGE };
@@ -50,6 +63,58 @@ void catalog_describe(const Trac__Event *e, catalog_text_visit *visit, void *ctx
 		if (one && strlen(one) <= TEXT_MAX)
 			visit(ctx, one);
 	}
+}
+
+/* --- rows --- */
+
+static struct span read_list(struct reader *r)
+{
+	const struct span list = read_span(r, ROW_MAX);
+	r->failed |= list.size > 0 && list.data[list.size - 1] != 0;
+	return list;
+}
+
+static bool parse_page(struct span row, struct catalog_page *out)
+{
+	struct reader r;
+	reader_init(&r, row.data, row.size);
+	out->line_of = read_bytes(&r, CATALOG_PAGE);
+	out->name_entries = read_span(&r, CATALOG_PAGE);
+	out->lines = read_list(&r);
+	out->codes = read_list(&r);
+	out->values = read_list(&r);
+	out->words = read_list(&r);
+	return !r.failed && r.left == GUARD_SIZE;
+}
+
+bool catalog_is_whole(struct span key, struct span row)
+{
+	struct catalog_page page;
+	return guard_is_good(key, row)
+	       && (key.data[0] == 'v' ? row.size == GRAMS_SIZE + GUARD_SIZE
+				      : parse_page(row, &page));
+}
+
+static bool read_page(struct txn *t, struct position first, struct catalog_page *out)
+{
+	uint8_t key[KEY_SIZE_OF_PAGE];
+	struct span row;
+	out->first = first;
+	if (!txn_get(t, TABLE_DEVICES, page_key(key, first), &row))
+		return false;
+	/* A search waits mostly for memory, so the cache lines are requested together. */
+	for (size_t at = CATALOG_PAGE; at < row.size && at < PREFETCH_MAX; at += CACHE_LINE)
+		__builtin_prefetch(row.data + at);
+	return parse_page(row, out);
+}
+
+/* Returns NULL if the volume is not complete. */
+static const uint8_t *read_filter(struct txn *t, struct position first)
+{
+	uint8_t key[KEY_SIZE_OF_PAGE];
+	struct span row;
+	const bool exists = txn_get(t, TABLE_DEVICES, volume_key(key, first), &row);
+	return exists && row.size == GRAMS_SIZE + GUARD_SIZE ? row.data : NULL;
 }
 
 /* --- writing --- */
@@ -73,7 +138,7 @@ static unsigned list_add(struct list *l, const struct store *s, const void *text
 	return l->by_hash.count - 1;
 }
 
-enum { LINES, CODES, VALUES, LOTS, ANNOUNCERS, DONORS, LISTS };
+enum { LINES, CODES, VALUES, WORDS, TEXTS, LOTS, ANNOUNCERS, DONORS, LISTS };
 
 struct summary {
 	const struct store *store;
@@ -107,8 +172,22 @@ static bool is_new_name(struct summary *s, struct list *l, const char *name)
 	return name && list_add(l, s->store, name, strlen(name)) == count;
 }
 
+static void add_word(void *ctx, const char *word)
+{
+	struct summary *s = ctx;
+	list_add(&s->list[WORDS], s->store, word, strlen(word));
+}
+
+static const char *add_words(void *ctx, const char *text)
+{
+	struct summary *s = ctx;
+	if (is_new_name(s, &s->list[TEXTS], text))
+		name_each_whole_word(text, add_word, s);
+	return NULL;
+}
+
 /* Entries are added from the last to the first. e is NULL for an entry that is no event. */
-static void add_entry(struct summary *s, unsigned offset, const Trac__Event *e)
+static void add_entry(struct summary *s, unsigned offset, Trac__Event *e)
 {
 	const bool announces = e && e->body_case == TRAC__EVENT__BODY_DONATION_ANNOUNCED;
 	buffer_reset(&s->line);
@@ -116,6 +195,7 @@ static void add_entry(struct summary *s, unsigned offset, const Trac__Event *e)
 	if (e) {
 		catalog_describe(e, add_text, s);
 		event_keys(e, add_value, s);
+		erases_texts(e, 0, add_words, s);
 	}
 	s->list[LINES].strings.failed |= s->line.failed;
 	s->line_of[offset] = (uint8_t)list_add(&s->list[LINES], s->store, s->line.data,
@@ -151,8 +231,9 @@ static void write_page(const struct store *store, struct txn *t, struct position
 	write_bytes(&row, s.line_of, CATALOG_PAGE);
 	write_list(&row, &s.name_entries);
 	for (unsigned i = 0; i < LISTS; i++) {
-		if (i <= VALUES)
+		if (i <= WORDS)
 			write_list(&row, &s.list[i].strings);
+		row.failed |= s.list[i].strings.failed;
 		buffer_clear(&s.list[i].strings);
 		hashtable_clear(&s.list[i].by_hash);
 	}
@@ -166,6 +247,26 @@ static void write_page(const struct store *store, struct txn *t, struct position
 	buffer_clear(&s.line);
 	buffer_clear(&s.name_entries);
 	buffer_clear(&row);
+}
+
+/* Writes the filter of a volume, if all its pages have a summary. */
+static void write_volume(struct txn *t, struct position first)
+{
+	uint8_t filter[GRAMS_SIZE + GUARD_SIZE] = { 0 }, room[KEY_SIZE_OF_PAGE];
+	const struct span key = volume_key(room, first);
+	struct catalog_page page;
+	txn_delete(t, TABLE_DEVICES, key);
+	for (uint64_t i = CATALOG_VOLUME; i > 0; i -= CATALOG_PAGE) {
+		const struct position at = { first.log, first.index + i - CATALOG_PAGE };
+		if (!read_page(t, at, &page))
+			return;
+		struct span list[] = { page.lines, page.codes, page.values, page.words };
+		for (size_t k = 0; k < sizeof list / sizeof *list; k++) {
+			for (const char *string; (string = catalog_next_string(&list[k]));)
+				grams_add(filter, string);
+		}
+	}
+	txn_put(t, TABLE_DEVICES, key, guard_put(key, filter, GRAMS_SIZE));
 }
 
 /* The number of entries of a log that have a summary. */
@@ -198,8 +299,11 @@ int catalog_catch_up(struct index *x, unsigned most, struct fault *f)
 	unsigned written = 0;
 	if (!t)
 		return -1;
-	for (; written < most && find_due(t, &first); written++)
+	for (; written < most && find_due(t, &first); written++) {
 		write_page(index_store(x), t, first);
+		if ((first.index + CATALOG_PAGE) % CATALOG_VOLUME == 0)
+			write_volume(t, volume_of(first));
+	}
 	if (written == 0) {
 		txn_abort(t);
 		return 0;
@@ -209,16 +313,20 @@ int catalog_catch_up(struct index *x, unsigned most, struct fault *f)
 
 void catalog_renew(const struct store *s, struct txn *t, struct position at)
 {
-	if (at.index < summarised(t, at.log))
-		write_page(s, t, page_of(at));
+	if (at.index >= summarised(t, at.log))
+		return;
+	write_page(s, t, page_of(at));
+	write_volume(t, volume_of(at));
 }
 
 void catalog_forget(struct txn *t, struct position from)
 {
 	const uint64_t end = summarised(t, from.log);
 	uint8_t key[KEY_SIZE_OF_PAGE];
-	for (from = page_of(from); from.index < end; from.index += CATALOG_PAGE)
+	for (from = page_of(from); from.index < end; from.index += CATALOG_PAGE) {
 		txn_delete(t, TABLE_DEVICES, page_key(key, from));
+		txn_delete(t, TABLE_DEVICES, volume_key(key, volume_of(from)));
+	}
 }
 
 /* --- reading --- */
@@ -254,44 +362,6 @@ const char *catalog_find_text(struct span list, const char *text)
 	return memmem(list.data + at, list.size - at, text, size);
 }
 
-static struct span read_list(struct reader *r)
-{
-	const struct span list = read_span(r, ROW_MAX);
-	r->failed |= list.size > 0 && list.data[list.size - 1] != 0;
-	return list;
-}
-
-static bool parse_page(struct span row, struct catalog_page *out)
-{
-	struct reader r;
-	reader_init(&r, row.data, row.size);
-	out->line_of = read_bytes(&r, CATALOG_PAGE);
-	out->name_entries = read_span(&r, CATALOG_PAGE);
-	out->lines = read_list(&r);
-	out->codes = read_list(&r);
-	out->values = read_list(&r);
-	return !r.failed && r.left == GUARD_SIZE;
-}
-
-bool catalog_is_whole(struct span key, struct span row)
-{
-	struct catalog_page page;
-	return guard_is_good(key, row) && parse_page(row, &page);
-}
-
-static bool read_page(struct txn *t, struct position first, struct catalog_page *out)
-{
-	uint8_t key[KEY_SIZE_OF_PAGE];
-	struct span row;
-	out->first = first;
-	if (!txn_get(t, TABLE_DEVICES, page_key(key, first), &row))
-		return false;
-	/* A search waits mostly for memory, so the cache lines are requested together. */
-	for (size_t at = CATALOG_PAGE; at < row.size && at < PREFETCH_MAX; at += CACHE_LINE)
-		__builtin_prefetch(row.data + at);
-	return parse_page(row, out);
-}
-
 /* Moves to the end of the next wanted log if this one is finished. */
 static bool has_entries(struct catalog_walk *w)
 {
@@ -321,13 +391,25 @@ static bool enter_page(struct catalog_walk *w, struct position first)
 	return !is_summarised || w->choose(w->ctx, &page, w->chosen);
 }
 
+static bool skips_volume(struct catalog_walk *w, struct position first)
+{
+	if (!w->wants_volume || (first.log == w->volume.log && first.index == w->volume.index))
+		return false;
+	const uint8_t *filter = read_filter(w->txn, first);
+	w->volume = first;
+	w->work++;
+	return filter && !w->wants_volume(w->ctx, first, filter);
+}
+
 bool catalog_previous(struct catalog_walk *w, struct position *at)
 {
 	while (has_entries(w) && w->work < WALK_WORK_MAX) {
 		*at = (struct position){ w->before.log, --w->before.index };
 		const struct position first = page_of(*at);
 		const bool is_entered = first.log == w->page.log && first.index == w->page.index;
-		if (!is_entered && !enter_page(w, first)) {
+		if (skips_volume(w, volume_of(first))) {
+			w->before = volume_of(first);
+		} else if (!is_entered && !enter_page(w, first)) {
 			w->before = first;
 		} else if (w->chosen[at->index - first.index]) {
 			w->work += WORK_OF_EVENT;
@@ -335,6 +417,23 @@ bool catalog_previous(struct catalog_walk *w, struct position *at)
 		}
 	}
 	return false;
+}
+
+uint64_t catalog_count_without(struct txn *t, struct position at, const char *const *word,
+			       unsigned count)
+{
+	const uint8_t *filter = at.index % CATALOG_VOLUME == 0 ? read_filter(t, at) : NULL;
+	struct catalog_page page;
+	unsigned i = 0;
+	while (filter && i < count && !grams_may_have(filter, word[i]))
+		i++;
+	if (filter && i == count)
+		return CATALOG_VOLUME;
+	if (at.index % CATALOG_PAGE != 0 || !read_page(t, at, &page))
+		return 0;
+	while (i < count && !catalog_find_text(page.words, word[i]))
+		i++;
+	return i == count ? CATALOG_PAGE : 0;
 }
 
 /* --- identifiers --- */
@@ -376,6 +475,13 @@ static bool search_page(void *ctx, const struct catalog_page *page, bool chosen[
 	return false;
 }
 
+static bool may_have_value(void *ctx, struct position first, const uint8_t *filter)
+{
+	const struct value_search *s = ctx;
+	(void)first;
+	return grams_may_have(filter, s->text);
+}
+
 static bool is_quick_to_search(struct index *x, struct txn *t)
 {
 	uint64_t pages = 0, events = 0;
@@ -392,7 +498,11 @@ bool catalog_find_values(struct index *x, struct txn *t, const char *text,
 {
 	struct value_search s = { text, visit, ctx, false };
 	struct catalog_walk w = {
-		.txn = t, .before = { UINT32_MAX, UINT64_MAX }, .choose = search_page, .ctx = &s
+		.txn = t,
+		.before = { UINT32_MAX, UINT64_MAX },
+		.wants_volume = may_have_value,
+		.choose = search_page,
+		.ctx = &s,
 	};
 	struct position at;
 	if (!is_quick_to_search(x, t))

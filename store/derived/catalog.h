@@ -2,6 +2,9 @@
  * Derived: a summary of each full page of 256 entries of a log, for questions that no index key
  * answers: a word of a model, a part of a serial number, the list of lots.
  *	TABLE_DEVICES	'c' log, first index -> struct catalog_page, guard
+ *			'v' log, first index -> the filter of a volume (grams.h), guard
+ *
+ * A volume is 64 pages. Its filter covers all their lists, so that a search skips most volumes.
  *
  * A summary only saves the work of opening events. Entries that have none yet are read one by one,
  * so answers never depend on how far the catalog is.
@@ -12,6 +15,7 @@
 #include "store/derived/index.h"
 
 #define CATALOG_PAGE 256
+#define CATALOG_VOLUME ((uint64_t)64 * CATALOG_PAGE)
 
 /* Borrowed from the transaction. A list holds distinct strings, each with its zero byte. */
 struct catalog_page {
@@ -21,6 +25,7 @@ struct catalog_page {
 	struct span lines;        /* list: the folded description of an event */
 	struct span codes;        /* list: the codes in these descriptions */
 	struct span values;       /* list: the normalised identifiers */
+	struct span words;        /* list: the folded words of all texts that may contain a name */
 };
 /* Removes the first string from a list. NULL: the list is empty. */
 const char *catalog_next_string(struct span *list);
@@ -41,16 +46,24 @@ struct catalog_walk {
 	struct position before; /* start beyond the end; log 0: all were seen */
 	/* Whether to read a log; NULL: all. */
 	bool (*wants_log)(void *ctx, uint32_t log);
+	/* Whether a volume may have wanted entries; NULL: each may. */
+	bool (*wants_volume)(void *ctx, struct position first, const uint8_t *filter);
 	/* Marks the entries of a page that may be wanted. Returns false if there are none. */
 	bool (*choose)(void *ctx, const struct catalog_page *page, bool chosen[CATALOG_PAGE]);
 	void *ctx;
 	/* The rest starts as zero. */
 	unsigned work;
-	struct position page; /* to which `chosen` belongs */
+	struct position volume; /* the last one that was tested */
+	struct position page;   /* to which `chosen` belongs */
 	bool chosen[CATALOG_PAGE];
 };
 /* Finds the next entry to open. Returns false at the end, and after about 20 ms of work. */
 bool catalog_previous(struct catalog_walk *w, struct position *at);
+
+/* Returns the number of entries from `at` on that can be skipped, because none of their texts that
+ * may contain a name has one of these folded words, even inside a longer word. */
+uint64_t catalog_count_without(struct txn *t, struct position at, const char *const *word,
+			       unsigned count);
 
 /* --- used inside store/ only --- */
 

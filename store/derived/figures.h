@@ -32,6 +32,7 @@ struct figures_rules {
 	bool (*confirmed)(void *ctx, const char *origin, const Trac__Gap *gap);
 	Trac__Event *(*whole)(void *whole_ctx, const Trac__Event *e);
 	void *whole_ctx;
+	const char *self;              /* the member whose stock is kept (held.h), or NULL */
 };
 
 struct figures *figures_create(struct store *s, struct index *x, struct figures_rules rules);

@@ -368,5 +368,6 @@ int count_look(struct figures *g, struct fault *f)
 uint64_t count_mark(const struct figures *g)
 {
 	/* mixed, so that an older version folds anew what this one folded */
-	return g->contest.mark ^ hash_number(FOLD_ROWS);
+	return g->contest.mark ^ hash_number(FOLD_ROWS)
+	       ^ (g->rules.self ? hash_text(g->rules.self) : 0);
 }

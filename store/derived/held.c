@@ -1,15 +1,15 @@
-/* Rows of devices that somebody holds. */
+/* Computes, writes and reads the rows of the stock. */
 #include "store/derived/held.h"
 
-#include <limits.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "proto/device/here.h"
 #include "proto/device/specs.h"
 #include "proto/device/step.h"
-#include "store/db/guard.h"
+#include "proto/event/erases.h"
+#include "proto/event/name.h"
 #include "store/db/row.h"
-#include "store/derived/held_list.h"
 
 static void position_write(struct position at, struct buffer *out)
 {
@@ -24,28 +24,96 @@ static struct position position_read(struct reader *r)
 	return key ? (struct position){ get_u24(key), get_u40(key + 3) } : (struct position){ 0 };
 }
 
-static void held_write(const struct held *h, const struct held_keys *keys, struct buffer *out)
+uint64_t held_hash_lot(const char *lot)
 {
-	const size_t size = strlen(h->holder);
-	write_u8(out, (uint8_t)h->state);
-	write_u8(out, (uint8_t)h->data);
-	write_u8(out, (uint8_t)h->type);
-	write_u8(out, (uint8_t)(h->unreceived | h->in_repair << 1 | h->is_locked << 2
-				| h->is_broken << 3));
+	char scope[TEXT_MAX + 1];
+	struct hash hash;
+	ident_scope(lot, scope);
+	hash_bytes(scope, strlen(scope), &hash);
+	return get_u64(hash.b);
+}
+
+bool held_knows_disk(const struct held *h)
+{
+	return h->disk_mb || h->disk_type == HELD_NO_DISK;
+}
+
+void held_class_write(const struct held *h, uint8_t out[HELD_CLASS_SIZE])
+{
+	out[0] = (uint8_t)h->state;
+	out[1] = (uint8_t)h->data;
+	out[2] = (uint8_t)h->type;
+	out[3] = (uint8_t)(h->unreceived | h->in_repair << 1 | h->is_locked << 2
+			   | h->is_broken << 3 | h->is_lent << 4 | h->has_code << 5);
+	out[4] = (uint8_t)h->disk_type;
+	put_u32(out + 5, h->memory_mb);
+}
+
+bool held_class_read(const uint8_t bytes[HELD_CLASS_SIZE], struct held *out)
+{
+	const unsigned flags = bytes[3];
+	*out = (struct held){
+		.state = bytes[0], .data = bytes[1], .type = bytes[2],
+		.unreceived = flags & 1, .in_repair = flags & 2, .is_locked = flags & 4,
+		.is_broken = flags & 8, .is_lent = flags & 16, .has_code = flags & 32,
+		.disk_type = bytes[4], .memory_mb = get_u32(bytes + 5),
+	};
+	return out->state <= STATE_LOST && out->data <= DATA_FAILED;
+}
+
+static void text_write(const char *text, struct buffer *out)
+{
+	write_u8(out, (uint8_t)strlen(text));
+	write_bytes(out, text, strlen(text));
+}
+
+/* `out` is zeroed. */
+static void text_read(struct reader *r, char *out, size_t room)
+{
+	const size_t size = read_u8(r);
+	const uint8_t *text = read_bytes(r, size);
+	r->failed |= size >= room;
+	if (size > 0 && !r->failed)
+		memcpy(out, text, size);
+}
+
+static void held_write(const struct held *h, struct buffer *out)
+{
+	uint8_t class[HELD_CLASS_SIZE];
+	held_class_write(h, class);
+	write_bytes(out, class, sizeof class);
+	write_u32(out, h->disk_mb);
+	write_u64(out, (uint64_t)h->arrived_ms);
 	write_u64(out, (uint64_t)h->since_ms);
-	write_u8(out, keys->is_lent);
-	write_u8(out, (uint8_t)keys->disk_type);
-	write_u64(out, (uint64_t)keys->memory_mb << 32 | keys->disk_mb);
-	write_u64(out, (uint64_t)keys->arrived_ms);
 	position_write(h->since, out);
 	position_write(h->named, out);
 	position_write(h->lot, out);
-	write_u8(out, (uint8_t)size);
-	write_bytes(out, h->holder, size);
-	if (h->type == HELD_DISK) {
-		write_u8(out, (uint8_t)strlen(h->disk));
-		write_bytes(out, h->disk, strlen(h->disk));
-	}
+	write_u64(out, h->lot_hash);
+	text_write(h->model, out);
+	text_write(h->serial, out);
+	text_write(h->disk, out);
+}
+
+bool held_read(struct span *row, unsigned number, struct held *out)
+{
+	struct reader r;
+	reader_init(&r, row->data, row->size);
+	const uint8_t *class = read_bytes(&r, HELD_CLASS_SIZE);
+	if (!class || !held_class_read(class, out))
+		return false;
+	out->number = number;
+	out->disk_mb = read_u32(&r);
+	out->arrived_ms = (int64_t)read_u64(&r);
+	out->since_ms = (int64_t)read_u64(&r);
+	out->since = position_read(&r);
+	out->named = position_read(&r);
+	out->lot = position_read(&r);
+	out->lot_hash = read_u64(&r);
+	text_read(&r, out->model, sizeof out->model);
+	text_read(&r, out->serial, sizeof out->serial);
+	text_read(&r, out->disk, sizeof out->disk);
+	*row = (struct span){ r.data, r.left };
+	return !r.failed;
 }
 
 /* The failed wipe of a device whose arrival nobody has recorded; else NULL. Whoever tried to wipe
@@ -68,23 +136,35 @@ static uint32_t millions(uint64_t bytes)
 	return bytes / 1000000 < UINT32_MAX ? (uint32_t)(bytes / 1000000) : UINT32_MAX;
 }
 
-static struct held_keys keys_of(const struct lives *l, const struct parts *p, unsigned i,
-				const struct held *h)
+static void set_specs(struct held *h, struct specs specs)
 {
-	const struct specs specs = life_specs(l, p, i);
-	const struct life_input *loan = life_loan(&l->life[i]);
-	const struct life_input *from = loan ? loan : life_arrival(&l->life[i], h->holder);
 	const unsigned type = (unsigned)specs.disk_type;
-	return (struct held_keys){
-		.is_lent = loan != NULL,
-		.memory_mb = millions(specs.memory_bytes),
-		.disk_mb = millions(specs.disk_bytes),
-		.disk_type = specs.has_no_disk ? HELD_NO_DISK : type < HELD_NO_DISK ? type : 0,
-		.arrived_ms = from ? from->event->time_ms : h->since_ms,
-	};
+	h->memory_mb = millions(specs.memory_bytes);
+	h->disk_mb = millions(specs.disk_bytes);
+	h->disk_type = specs.has_no_disk ? HELD_NO_DISK : type < HELD_NO_DISK ? type : 0;
 }
 
-void held_take(const struct lives *l, const struct parts *p,
+/* named: the event at h->named, or NULL. */
+static void set_names(struct held *h, const Trac__Event *named, const Trac__Event *since)
+{
+	char model[TEXT_MAX + 1] = "", folded[NAME_FOLDED_SIZE];
+	const char *device = named && event_device(named) ? event_device(named)
+							  : event_device(since);
+	if (named)
+		event_model_name(named, model);
+	name_fold(model, folded);
+	snprintf(h->model, sizeof h->model, "%.*s", HELD_SORT_SIZE - 1, folded);
+	ident_query(device ? device : "", h->serial);
+	h->has_code = device && alias_is(device);
+}
+
+/* at: the event at h->lot. */
+static void set_lot(struct held *h, const struct life_input *at)
+{
+	h->lot_hash = held_hash_lot(h->lot.log && at->event->lot ? at->event->lot : "");
+}
+
+void held_take(const struct lives *l, const struct parts *p, const char *member,
 	       struct position (*where)(const void *ctx, const struct life_input *input),
 	       const void *ctx, struct buffer *out)
 {
@@ -94,6 +174,9 @@ void held_take(const struct lives *l, const struct parts *p,
 		const struct life_input *since = failure ? failure : life_since(life);
 		const struct life_input *loan = life_loan(life);
 		const char *holder = failure ? failure->author : loan ? loan->author : life->holder;
+		if (!(failure || loan || life_is_here(life)) || strcmp(holder, member))
+			continue;
+		const struct life_input *arrival = life_arrival(life, holder);
 		struct held h = {
 			.state = life->state, .data = life->data,
 			/* foreign events may say any number */
@@ -101,155 +184,35 @@ void held_take(const struct lives *l, const struct parts *p,
 			.since = where(ctx, since),
 			.named = where(ctx, life_identified(life)),
 			.lot = where(ctx, life_lot(life)),
-			.unreceived = failure || !life_arrival(life, holder),
+			.unreceived = failure || !arrival,
+			.is_lent = loan != NULL,
 			.in_repair = life_holds_user_files(life),
 			.is_locked = life_locks(life, life->cycle_count) != 0,
 			.is_broken = life_is_broken(life),
 		};
-		if (!(failure || loan || life_is_here(life)) || h.since.log == 0)
+		if (h.since.log == 0)
 			continue;
 		h.since_ms = since->event->time_ms;
-		memcpy(h.holder, holder, strnlen(holder, MEMBER_NAME_MAX));
-		const struct held_keys keys = keys_of(l, p, i, &h);
-		held_write(&h, &keys, out);
+		h.arrived_ms = (loan ? loan : arrival ? arrival : since)->event->time_ms;
+		set_specs(&h, life_specs(l, p, i));
+		set_names(&h, h.named.log ? life_identified(life)->event : NULL, since->event);
+		set_lot(&h, life_lot(life));
+		held_write(&h, out);
 	}
 	for (unsigned i = 0; i < p->count; i++) {
 		const struct part_life *part = &p->part[i];
 		const bool is_disk = part->component == TRAC__COMPONENT__DISK && part->stay_count;
 		const struct stay *last = is_disk ? &part->stay[part->stay_count - 1] : NULL;
 		struct held h = { .state = STATE_RECEIVED, .type = HELD_DISK };
-		if (!last || last->device >= 0 || !data_is_left(last->data) || !*last->holder)
+		if (!last || last->device >= 0 || !data_is_left(last->data)
+		    || strcmp(last->holder, member))
 			continue;
 		h.since = h.lot = where(ctx, last->from);
 		h.data = last->data;
 		h.since_ms = last->from->event->time_ms;
-		memcpy(h.holder, last->holder, sizeof h.holder);
+		set_lot(&h, last->from);
 		strncpy(h.disk, part->said, TEXT_MAX);
 		if (h.since.log)
-			held_write(&h, &(struct held_keys){ 0 }, out);
+			held_write(&h, out);
 	}
-}
-
-/* Takes the first life off a row. false: it is damaged. */
-static bool held_read(struct span *row, struct held *out, struct held_keys *keys)
-{
-	struct reader r;
-	reader_init(&r, row->data, row->size);
-	*out = (struct held){ .state = read_u8(&r) };
-	out->data = read_u8(&r);
-	out->type = read_u8(&r);
-	const unsigned flags = read_u8(&r);
-	out->unreceived = flags & 1;
-	out->in_repair = flags & 2;
-	out->is_locked = flags & 4;
-	out->is_broken = flags & 8;
-	out->since_ms = (int64_t)read_u64(&r);
-	keys->is_lent = read_u8(&r);
-	keys->disk_type = read_u8(&r);
-	const uint64_t sizes = read_u64(&r);
-	keys->memory_mb = (uint32_t)(sizes >> 32);
-	keys->disk_mb = (uint32_t)sizes;
-	keys->arrived_ms = (int64_t)read_u64(&r);
-	out->since = position_read(&r);
-	out->named = position_read(&r);
-	out->lot = position_read(&r);
-	const size_t size = read_u8(&r);
-	const uint8_t *holder = size < sizeof out->holder ? read_bytes(&r, size) : NULL;
-	if (!holder || r.failed || out->state > STATE_LOST || out->data > DATA_FAILED)
-		return false;
-	memcpy(out->holder, holder, size);
-	const size_t named = out->type == HELD_DISK ? read_u8(&r) : 0;
-	const uint8_t *disk = named < sizeof out->disk ? read_bytes(&r, named) : NULL;
-	if (r.failed || (named && !disk))
-		return false;
-	if (named)
-		memcpy(out->disk, disk, named);
-	*row = (struct span){ r.data, r.left };
-	return true;
-}
-
-void held_put(struct txn *t, struct span key, struct buffer *lives)
-{
-	static const uint8_t guard[GUARD_SIZE];
-	write_bytes(lives, guard, sizeof guard);
-	if (lives->failed)
-		return;
-	txn_put(t, TABLE_DEVICES, key, guard_put(key, lives->data, lives->used - GUARD_SIZE));
-}
-
-bool held_is_whole(struct span key, struct span row)
-{
-	struct held h;
-	struct held_keys keys;
-	if (!guard_is_good(key, row))
-		return false;
-	for (row = guard_cut(row); row.size > 0;) {
-		if (!held_read(&row, &h, &keys))
-			return false;
-	}
-	return true;
-}
-
-/* Returns the number of lives in the row; -1: it is damaged. */
-static int visit_row(struct span row, held_list_visit *visit, void *ctx)
-{
-	struct held h;
-	struct held_keys keys;
-	int count = 0;
-	for (; row.size > 0; count++) {
-		if (!held_read(&row, &h, &keys))
-			return -1;
-		visit(ctx, &h, &keys);
-	}
-	return count;
-}
-
-static int visit_rows(struct txn *t, unsigned most, struct counted_place *from,
-		      held_list_visit *visit, void *ctx, struct fault *f)
-{
-	const struct counted_place start = *from;
-	const struct span held = { (const uint8_t *)"s", 1 }, after = { start.key, start.size };
-	struct span key, row;
-	struct walk walk;
-	unsigned seen = 0;
-	int count = 0;
-	from->size = 0;
-	walk_from(&walk, t, TABLE_DEVICES, held, start.size ? after : held);
-	while (count >= 0 && walk_next(&walk, &key, &row)) {
-		if (seen >= most) {
-			from->size = key.size < sizeof from->key ? key.size : sizeof from->key;
-			memcpy(from->key, key.data, from->size);
-			break;
-		}
-		count = visit_row(guard_cut(row), visit, ctx);
-		seen += 1 + (unsigned)count;
-	}
-	walk_end(&walk);
-	return count >= 0 && !txn_failed(t) ? 0 :
-	       fault_set(f, FAULT_IO, "the list of devices is damaged: run "
-			 "'trac store check --rebuild'");
-}
-
-struct stock_visitor {
-	held_visit *visit;
-	void *ctx;
-};
-
-static void visit_unless_lent(void *ctx, const struct held *h, const struct held_keys *keys)
-{
-	const struct stock_visitor *to = ctx;
-	if (!keys->is_lent)
-		to->visit(to->ctx, h);
-}
-
-int held_part(struct txn *t, unsigned most, struct counted_place *from, held_visit *visit,
-	      void *ctx, struct fault *f)
-{
-	return visit_rows(t, most, from, visit_unless_lent, &(struct stock_visitor){ visit, ctx },
-			  f);
-}
-
-int held_list(struct txn *t, held_list_visit *visit, void *ctx, struct fault *f)
-{
-	return visit_rows(t, UINT_MAX, &(struct counted_place){ 0 }, visit, ctx, f);
 }

@@ -1,20 +1,25 @@
 /*
- * Derived: the devices that members hold now, each at its stage. device.c writes them together with
- * the counters:
- *	TABLE_DEVICES	's' key of a device -> its lives that somebody holds, one after the other
- * What has left, or is on its way, has no row: the list is as long as the shelves are. Disks in no
- * device are among them while data are on them: nobody records where a clean one goes.
+ * Derived: the stock, which is the devices that this node's member holds or has lent. device.c
+ * writes it together with the counters:
+ *	TABLE_DEVICES	's' key of a device -> a struct held for each such history, guard
+ * Loose disks are included while they hold data, because nobody records where a clean one goes.
+ * The rows are read through held_index.h.
  */
 #ifndef TRAC_DERIVED_HELD_H
 #define TRAC_DERIVED_HELD_H
 
 #include "proto/device/part.h"
-#include "store/derived/counted.h"
+#include "store/derived/index.h"
 
 /* A disk by itself. */
 #define HELD_DISK 255
+/* The disk type of a device that has no disk. */
+#define HELD_NO_DISK 255
+/* Texts are sorted by their beginning. The size includes the zero byte. */
+#define HELD_SORT_SIZE 48
 
 struct held {
+	/* The class: */
 	enum life_state state;
 	enum data_state data;
 	unsigned type;                 /* enum DeviceType, or HELD_DISK */
@@ -22,30 +27,40 @@ struct held {
 	bool is_locked;                /* life_locks() */
 	bool is_broken;                /* life_is_broken() */
 	bool unreceived;               /* the holder has recorded no arrival of it */
+	bool is_lent;                  /* it is not here */
+	bool has_code;                 /* `serial` is a code; its text stays at the workshop */
+	unsigned disk_type;            /* enum MediumType, or HELD_NO_DISK */
+	uint32_t memory_mb;            /* in millions of bytes; 0: unknown */
+	/* The device: */
+	unsigned number;               /* in its row */
+	uint32_t disk_mb;
+	int64_t arrived_ms;            /* for a device that is lent, the time of the loan */
 	int64_t since_ms;              /* time of the event that brought it into this state */
 	struct position since;         /* that event */
 	struct position named, lot;    /* events that name its model, and its lot; log 0: none */
-	char holder[MEMBER_NAME_MAX + 1];
+	uint64_t lot_hash;             /* held_hash_lot() */
+	char model[HELD_SORT_SIZE];    /* folded */
+	char serial[TEXT_MAX + 1];     /* normalised; or another identifier */
 	char disk[TEXT_MAX + 1];       /* its serial as first read; "": it is a device */
 };
 
-typedef void held_visit(void *ctx, const struct held *h);
-
-/* Goes through what is held from a place on, and moves it behind them. It stops when `most` devices
- * were seen. They are in no order. -1: the rows are damaged. */
-int held_part(struct txn *t, unsigned most, struct counted_place *from, held_visit *visit,
-	      void *ctx, struct fault *f);
+uint64_t held_hash_lot(const char *lot);
+/* Whether the size of its disk is known, or that it has none. */
+bool held_knows_disk(const struct held *h);
 
 /* --- used inside store/ only --- */
 
-/* Appends the lives and disks that somebody holds. where() returns the position of an event, or log
+/* Appends the lives and disks that `member` holds. where() returns the position of an event, or log
  * 0 if it is of another device, whose row has the life then; the event may be NULL. */
-void held_take(const struct lives *l, const struct parts *p,
+void held_take(const struct lives *l, const struct parts *p, const char *member,
 	       struct position (*where)(const void *ctx, const struct life_input *input),
 	       const void *ctx, struct buffer *out);
-/* Writes the row of a device: these lives, with a guard (guard.h), which is appended to them. */
-void held_put(struct txn *t, struct span key, struct buffer *lives);
-/* Whether the row is as it was written. */
-bool held_is_whole(struct span key, struct span row);
+/* Takes the history with this number off the front of a row. false: it is damaged. */
+bool held_read(struct span *row, unsigned number, struct held *out);
+
+#define HELD_CLASS_SIZE 9
+void held_class_write(const struct held *h, uint8_t out[HELD_CLASS_SIZE]);
+/* Clears the other fields. false: the bytes are damaged. */
+bool held_class_read(const uint8_t bytes[HELD_CLASS_SIZE], struct held *out);
 
 #endif

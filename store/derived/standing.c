@@ -57,6 +57,7 @@ struct figures_rules standing_rules(struct standing *s)
 {
 	return (struct figures_rules){
 		.author = author, .ctx = s, .closed = closed, .confirmed = confirmed,
+		.self = s->self,
 	};
 }
 

@@ -6,7 +6,7 @@
 #include "proto/ident/ident.h"
 #include "store/private/sql.h"
 
-#define SELECT "SELECT device, shelf, due, reserved_for FROM placements p "
+#define SELECT "SELECT device, shelf, due, reserved_for FROM placements "
 
 static void read_row(const struct sql_rows *r, struct placement *out)
 {
@@ -43,20 +43,38 @@ int placements_of_event(struct private_db *db, const uint8_t event[EVENT_ID_SIZE
 	return select_one(db, SELECT "WHERE event = ?", sql_blob(event, EVENT_ID_SIZE), out, f);
 }
 
-int placements_each(struct private_db *db, placement_visit *visit, void *ctx, struct fault *f)
+static int visit_texts(struct private_db *db, const char *sql, const struct sql_value *args,
+		       placement_visit *visit, void *ctx, struct fault *f)
 {
 	struct sql_rows r;
-	struct placement one;
-	int rc = 0;
-	sql_select(&r, db,
-		   SELECT "WHERE shelf || due || reserved_for <> '' AND id = (SELECT max(id) FROM "
-			  "placements WHERE device = p.device AND NOT is_undone) ORDER BY id DESC",
-		   NULL);
-	while (rc == 0 && sql_next(&r)) {
-		read_row(&r, &one);
-		rc = visit(ctx, &one, f);
-	}
-	return sql_finish(&r, f) < 0 ? -1 : rc;
+	sql_select(&r, db, sql, args);
+	while (sql_next(&r))
+		visit(ctx, sql_column_text(&r, 0));
+	return sql_finish(&r, f);
+}
+
+/* Steps through the distinct values of the index. Its condition must be repeated in each query. */
+#define SELECT_SHELVES \
+	"WITH RECURSIVE shelves (name) AS (SELECT '' UNION ALL SELECT (SELECT min(shelf)" \
+	" FROM placements WHERE shelf <> '' AND shelf > name) FROM shelves WHERE name NOT NULL)" \
+	" SELECT name FROM shelves WHERE EXISTS (SELECT 1 FROM placements p" \
+	" WHERE shelf <> '' AND shelf = name AND id =" \
+	" (SELECT max(id) FROM placements WHERE device = p.device AND NOT is_undone))"
+
+int placements_each_shelf(struct private_db *db, bool is_descending, placement_visit *visit,
+			  void *ctx, struct fault *f)
+{
+	return visit_texts(db,
+			   is_descending ? SELECT_SHELVES " ORDER BY name DESC" : SELECT_SHELVES,
+			   NULL, visit, ctx, f);
+}
+
+int placements_each_ever_on(struct private_db *db, const char *shelf, placement_visit *visit,
+			    void *ctx, struct fault *f)
+{
+	return visit_texts(db,
+			   "SELECT DISTINCT device FROM placements WHERE shelf <> '' AND shelf = ?",
+			   SQL_ARGS(sql_text(shelf)), visit, ctx, f);
 }
 
 static int change(struct private_db *db, const char *sql, const struct sql_value *args,

@@ -30,9 +30,13 @@ int placements_get(struct private_db *db, const char *device, struct placement *
 int placements_of_event(struct private_db *db, const uint8_t event[EVENT_ID_SIZE],
 			struct placement *out, struct fault *f);
 
-typedef int placement_visit(void *ctx, const struct placement *p, struct fault *f);
-/* Visits the current placements that are not empty, the newest first. */
-int placements_each(struct private_db *db, placement_visit *visit, void *ctx, struct fault *f);
+typedef void placement_visit(void *ctx, const char *text);
+/* Visits the shelves of the current placements, each once, in the order of their bytes. */
+int placements_each_shelf(struct private_db *db, bool is_descending, placement_visit *visit,
+			  void *ctx, struct fault *f);
+/* Visits each device that was ever put on this shelf, once. */
+int placements_each_ever_on(struct private_db *db, const char *shelf, placement_visit *visit,
+			    void *ctx, struct fault *f);
 
 /* Stores the placement of an event, before the event is sent. */
 int placements_add(struct private_db *db, const uint8_t event[EVENT_ID_SIZE],

@@ -149,6 +149,7 @@ CREATE TABLE placements (
 	correction   BLOB                  -- the id of the event that last changed is_undone
 );
 CREATE INDEX placements_by_device ON placements (device);
+CREATE INDEX placements_by_shelf ON placements (shelf, device) WHERE shelf <> '';
 CREATE INDEX placements_by_correction ON placements (correction) WHERE correction IS NOT NULL;
 
 -- Photos of devices (photos.h). The identifier is hashed, so no row has text that could be a name.

@@ -11,7 +11,7 @@
 #include "store/db/progress.h"
 #include "store/derived/authors.h"
 #include "store/derived/catalog.h"
-#include "store/derived/held.h"
+#include "store/derived/held_index.h"
 #include "store/derived/paths.h"
 #include "store/derived/tally.h"
 
@@ -66,19 +66,20 @@ static void check_device_row(struct checker *c, struct txn *t, struct counter_su
 			     struct span key, struct span value)
 {
 	const char kind = key.size > 0 ? (char)key.data[0] : '\0';
+	if (kind == 'h' || kind == 'o')        /* held_is_whole() checks them */
+		return;
 	if (kind == 'a') {
 		if (!authors_are_whole(key, value))
 			bad(c, s, FAULT_WORDS("who knows a device is damaged"));
 		return;
 	}
-	if (!kind || !strchr("dwsipck", kind) || (kind != 'i' && key.size != DEVICE_KEY))
+	if (!kind || !strchr("dwsipckv", kind) || (kind != 'i' && key.size != DEVICE_KEY))
 		bad(c, s, FAULT_WORDS("there is a row of devices that is none"));
 	else if (strchr("dws", kind) && !is_led_to(t, key))
 		bad(c, s, FAULT_WORDS("no way leads to a device"));
 	else if (kind == 'd')
 		device_add(c, s, value);
-	else if ((kind == 's' && !held_is_whole(key, value))
-		 || (kind == 'c' && !catalog_is_whole(key, value)))
+	else if (strchr("cv", kind) && !catalog_is_whole(key, value))
 		bad(c, s, FAULT_WORDS("the list of devices is damaged"));
 }
 
@@ -100,6 +101,8 @@ int check_counters(struct checker *c, struct fault *f)
 	while (walk_next(&w, &key, &value))
 		check_device_row(c, t, &devices, key, value);
 	walk_end(&w);
+	if (!held_is_whole(t))
+		bad(c, &devices, FAULT_WORDS("the list of devices is damaged"));
 	walk_begin(&w, t, TABLE_COUNTERS, (struct span){ NULL, 0 });
 	while (walk_next(&w, &key, &value)) {
 		if (!cell_read(key, value, &cell))

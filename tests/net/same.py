@@ -23,7 +23,8 @@ search 5cg86|search HP|review|people|note 5CG8600001|record --help audited|label
 export devices|delivery 5CG8600005|store check|help|version
 """.replace("\n", "|")
 # what moves on between two calls: by its key in JSON, by its form in text
-KEYS = {"frames_in", "frames_out", "index_tail", "store_bytes", "clock_ahead_ms", "heard", "tried", "made",
+KEYS = {"catching_up",
+        "frames_in", "frames_out", "index_tail", "store_bytes", "clock_ahead_ms", "heard", "tried", "made",
         "computed", "started"}
 TEXTS = [r"\d\d:\d\d(:\d\d)?", r"(?<=greeted).*", r"(?<=salué).*"]
 

@@ -134,7 +134,7 @@ static bool author(void *ctx, const char *origin, uint64_t index, char *name)
 
 int check_set_up(void **state)
 {
-	static const struct figures_rules rules = { .author = author };
+	static const struct figures_rules rules = { .author = author, .self = "w0" };
 	struct fault f;
 	(void)state;
 

@@ -32,7 +32,7 @@ def check_order_and_filters(shop):
     assert devices('sort=date&down=1')[0] == SERIAL[29]
     assert devices('sort=model')[0] == SERIAL[9]
     assert devices('sort=memory&down=1')[0] == SERIAL[7]
-    assert devices('sort=disk&down=1&page=2') == [SERIAL[4]] + SERIAL[:4]
+    assert devices('sort=disk&down=1&page=2') == SERIAL[4::-1]
     assert devices('memory=16') == [SERIAL[7]]
     assert devices('type=desktop') == [SERIAL[4]]
     assert devices('disk=hdd') == [SERIAL[5]]

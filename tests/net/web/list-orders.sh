@@ -1,0 +1,12 @@
+#!/usr/bin/env bash
+# The indexes of the stock give every list in the order of a plain sort.
+# rooms: cli/web daemon/answer store/derived store/private
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+# shellcheck source=tests/net/lib.sh
+. tests/net/lib.sh
+
+trac alpha init standalone --name alpha --commune 31555 >/dev/null
+start alpha
+PYTHONDONTWRITEBYTECODE=1 tests/net/web/list_orders.py "$BIN" "$WORK/alpha" || fail "see above"
+check_all
