@@ -3,6 +3,7 @@
 import argparse
 import contextlib
 import fcntl
+import html
 import http.cookiejar
 import json
 import os
@@ -25,7 +26,7 @@ import workshop_data as data  # noqa: E402
 FIXED_MS, FIXED_RATIO = 100, 3
 BULK_RATE, BULK_DELAY_MS = 5000, 50
 BYTES_PER_DEVICE = 20000  # generous, because other programs need memory too
-COMMAND_RUNS, PAGE_RUNS = 3, 5
+COMMAND_RUNS, PAGE_RUNS = 3, 10  # the kernel counts the time of pages in ticks of 10 ms
 
 
 class Failed(Exception):
@@ -77,10 +78,8 @@ class Node:
         status = self.status()
         return status['published_size'] == status['own_size']
 
-    def is_idle(self):
-        before = process_ms(self.daemon.pid)
-        time.sleep(1.2)
-        return process_ms(self.daemon.pid) - before < 5
+    def wait_idle(self):
+        wait_for('tracd is idle', lambda: not self.status()['catching_up'], 3600)
 
     @contextlib.contextmanager
     def running(self):
@@ -131,7 +130,7 @@ def record_histories(authority, workshop, size):
                         + 'hubs_to_dial = 0\n')
     shutil.rmtree(workshop.home / 'bench' / 'before-database', ignore_errors=True)
     with workshop.running():
-        wait_for('tracd is idle', workshop.is_idle, 3600)
+        workshop.wait_idle()
 
 
 def fill(programs, directory, size):
@@ -159,13 +158,29 @@ def filled_workshop(programs, directory, size):
             fill(programs, directory, size)
             (directory / 'filled').touch()
         with workshop.running():
-            wait_for('tracd is idle', workshop.is_idle, 3600)
+            workshop.wait_idle()
             yield workshop
 
 
 # --- measuring ---
 
-class Browser:
+class Server:
+    """A trac that starts a process for each request."""
+
+    def cpu_ms(self):
+        """Includes the child process of each page, which is counted in clock ticks at its end."""
+        pid = self.server.pid
+        children = Path('/proc/%d/task/%d/children' % (pid, pid))
+        wait_for('the pages end', lambda: not children.exists() or not children.read_text(), 60)
+        ticks = Path('/proc/%d/stat' % pid).read_text().rsplit(')', 1)[1].split()[13:15]
+        return process_ms(pid) + sum(map(int, ticks)) * 1000 / os.sysconf('SC_CLK_TCK')
+
+    def close(self):
+        self.server.terminate()
+        self.server.wait()
+
+
+class Browser(Server):
     def __init__(self, node, scratch):
         places = {name: scratch for name in ('XDG_RUNTIME_DIR', 'XDG_STATE_HOME', 'XDG_DATA_HOME')}
         self.server = subprocess.Popen(node.command('web', '--no-browser', '--json'),
@@ -195,17 +210,28 @@ class Browser:
         expect(action, self.post('/act', act=act, device=device, id=action, **fields))
         return action
 
-    def cpu_ms(self):
-        """Includes the child process of each page, which is counted in clock ticks at its end."""
-        pid = self.server.pid
-        children = Path('/proc/%d/task/%d/children' % (pid, pid))
-        wait_for('the pages end', lambda: not children.exists() or not children.read_text(), 60)
-        ticks = Path('/proc/%d/stat' % pid).read_text().rsplit(')', 1)[1].split()[13:15]
-        return process_ms(pid) + sum(map(int, ticks)) * 1000 / os.sysconf('SC_CLK_TCK')
+
+class Api(Server):
+    def __init__(self, node):
+        with socket.create_server(('127.0.0.1', 0)) as unused:
+            address = '127.0.0.1:%d' % unused.getsockname()[1]
+        self.node, self.name = node, 'bench-' + os.urandom(4).hex()
+        self.token = node.trac('token', 'add', self.name, '--scope', 'read', '--quiet').strip()
+        self.server = subprocess.Popen(node.command('api', '--listen', address, '--json'),
+                                       stdout=subprocess.PIPE, stderr=subprocess.DEVNULL)
+        self.server.stdout.readline()
+        self.site = 'http://%s/api/v1' % address
+        self.opener = urllib.request.build_opener(urllib.request.ProxyHandler({}))
+
+    def get(self, path):
+        headers = {'Authorization': 'Bearer ' + self.token}
+        with self.opener.open(urllib.request.Request(self.site + path, None, headers),
+                              timeout=600) as reply:
+            return reply.read().decode()
 
     def close(self):
-        self.server.terminate()
-        self.server.wait()
+        super().close()
+        self.node.trac('token', 'revoke', self.name)
 
 
 def expect(text, output):
@@ -218,10 +244,11 @@ class Bench:
 
     def __init__(self, node, size, scratch, seconds):
         self.node, self.size, self.scratch, self.seconds = node, size, scratch, seconds
-        self.browser = Browser(node, scratch)
+        self.browser, self.api = Browser(node, scratch), Api(node)
 
     def close(self):
         self.browser.close()
+        self.api.close()
 
     def run(self, args, expected='', meanwhile=None):
         output = Path(self.scratch, 'output')
@@ -245,19 +272,21 @@ class Bench:
 
     def command(self, args, expected=''):
         """The median of several runs. args may be a function that prepares each of them."""
+        self.node.wait_idle()
         return statistics.median(self.run(args() if callable(args) else args, expected)
                                  for _ in range(COMMAND_RUNS))
 
-    def page(self, visit, expected='', prepare=lambda: None):
-        """The mean of several visits for trac web, and their median for tracd."""
-        daemon_ms = []
+    def page(self, visit, expected='', prepare=lambda: None, server=None):
+        """The mean of several visits for the server, and their median for tracd."""
+        server, daemon_ms = server or self.browser, []
         prepared = [prepare() for _ in range(PAGE_RUNS)]
-        web_before = self.browser.cpu_ms()
+        self.node.wait_idle()
+        server_before = server.cpu_ms()
         for subject in prepared:
             before = process_ms(self.node.daemon.pid)
-            expect(expected, visit(subject) if callable(visit) else self.browser.get(visit))
+            expect(expected, visit(subject) if callable(visit) else server.get(visit))
             daemon_ms.append(process_ms(self.node.daemon.pid) - before)
-        return (self.browser.cpu_ms() - web_before) / PAGE_RUNS + statistics.median(daemon_ms)
+        return (server.cpu_ms() - server_before) / PAGE_RUNS + statistics.median(daemon_ms)
 
     def recording_ms(self):
         time.sleep(0.1)
@@ -286,6 +315,12 @@ class Bench:
                                 public='low_income', recipient_type='final_user', department='31',
                                 price_cents='80')
 
+    def device_in_after_sales(self):
+        serial = self.screen_in_stock()
+        self.sell(serial)
+        self.browser.act(serial, 'returned', reason='after_sales')
+        return serial
+
     def indicators_after_sale(self):
         self.sell(self.screen_in_stock())
         return ['indicators']
@@ -298,6 +333,7 @@ def arrival(serial):
 
 OLD = data.serial(61)  # one of the first devices, in the second lot
 PART = OLD[4:10]
+SERIALS = ' '.join(data.serial(i) for i in range(100, 2100, 100))
 
 
 def command(*args, expected=''):
@@ -306,6 +342,22 @@ def command(*args, expected=''):
 
 def page(path, expected=''):
     return lambda b: b.page(path, expected)
+
+
+def following_page(path, link, expected=''):
+    """The page to which the first page links with that parameter."""
+    def measure(b):
+        address = re.search(r'href="([^"]*[?;]%s=[^"]*)"' % link, b.browser.get(path))[1]
+        return b.page(html.unescape(address), expected)
+    return measure
+
+
+def api(path, expected, cursor=None):
+    """With the name of the response's cursor, measures the second page."""
+    def measure(b):
+        after = '?after=' + json.loads(b.api.get(path))[cursor] if cursor else ''
+        return b.page(path + after, expected, server=b.api)
+    return measure
 
 
 def scan(code, expected=''):
@@ -325,10 +377,18 @@ FIXED = {
     'search: old lot': command('search', data.lot(61), expected=OLD),
     'search: old donor': command('search', data.donor(2000), expected=data.serial(2199)),
     'search: absent word': command('search', 'zzqq', expected='no identifier'),
+    'search: a note': command('search', 'rayure capot', expected='rayure'),
+    'search --like': command('search', '--like', OLD.replace('0', 'O'), expected=OLD),
     'stock': command('stock', expected='devices are here'),
     'stock --lot': command('stock', '--lot', data.lot(61), expected=data.serial(59)),
+    'stock --with-data': command('stock', '--with-data', expected='devices are here'),
+    'stock --older': command('stock', '--older', '30', expected=data.serial(9)),
     'lot NAME': command('lot', data.lot(61), expected='50 arrived'),
     'limbo': command('limbo'),
+    'review': command('review'),
+    'inbox': command('inbox'),
+    'people NAME': command('people', data.surname(70001), expected='p-000101'),
+    'label': command('label', OLD, '-o', 'label.pdf'),
     'indicators': command('indicators', expected='I03'),
     'indicators after a sale': lambda b: b.command(b.indicators_after_sale, 'I03'),
     'export: a month of 2 devices': command('export', 'devices', '--from', data.QUIET_MONTH,
@@ -337,20 +397,41 @@ FIXED = {
     'page /': page('/', 'devices are here'),
     'page /devices': page('/devices', 'At the workshop'),
     'page /devices?step=ready': page('/devices?step=ready', data.serial(9)),
-    'page /devices?step=left': page('/devices?step=left', 'Handed over'),
-    'page /devices?sort=model': page('/devices?sort=model', 'At the workshop'),
+    'page /devices?step=left': page('/devices?step=left', '5CG'),
+    'page /devices?step=left, older': following_page('/devices?step=left', 'before', '5CG'),
+    'page /devices?step=lent': page('/devices?step=lent', 'On loan'),
+    **{'page /devices?' + query: page('/devices?' + query, 'At the workshop')
+       for query in ('sort=model', 'sort=serial&down=1', 'sort=memory', 'sort=step', 'sort=shelf',
+                     'type=laptop&memory=8&disk=ssd', 'page=10', 'sort=model&page=10',
+                     'add=shelf', 'step=left&sort=model')},
+    'page /devices?shelf=A1': page('/devices?shelf=A1', 'At the workshop'),
     'page /donors': page('/donors', 'Last donation'),
+    'page /donors/DONOR': page('/donors/' + data.donor(2000), '200'),
     'page /device': page('/device/' + OLD, OLD),
+    'page /device, after-sales': lambda b: b.page('/device/' + b.device_in_after_sales(), 'Zoe'),
+    'page /lots/LOT': page('/lots/' + urllib.parse.quote(data.lot(61)), '50 arrived'),
     'page /lots': page('/lots', '50 arrived'),
     'page /acts': page('/acts', 'Undo'),
+    'page /acts, older': following_page('/acts', 'before', 'Undo'),
+    'page /inbox': page('/inbox'),
     'page /tray': page('/tray'),
     'page /import': page('/import'),
     'page /print': page('/print'),
     'page /node': page('/node'),
+    'page /tokens': page('/tokens'),
     'page /privacy': page('/privacy'),
     'page: scan a known device': scan(OLD, OLD),
     'page: scan a new device': scan(None),
     'page: look for a buyer': scan(data.surname(61), OLD),
+    'page: look for a model': scan('thinkpad', 'ThinkPad'),
+    'page: look for a note': scan('rayure capot', 'rayure sur'),
+    'page: look for part of a serial': scan(PART, OLD),
+    'page: look for 20 serials': scan(SERIALS, data.serial(2000)),
+    'API /devices': api('/devices', data.serial(9)),
+    'API /devices, next page': api('/devices', '5CG', cursor='next'),
+    'API /devices/SERIAL': api('/devices/' + OLD, OLD),
+    'API /events, next page': api('/events', 'received', cursor='cursor'),
+    'API /indicators': api('/indicators', 'I03'),
     'action: receive (3 pages)': lambda b: b.page(b.receive),
     'action: sell (3 pages)': lambda b: b.page(b.sell, prepare=b.screen_in_stock),
     'action: undo': lambda b: b.page(lambda act: b.browser.post('/undo', act=act, back='/tray'),
@@ -360,6 +441,8 @@ FIXED = {
 GROWING = {
     'lot (up to 1,000 lots)': command('lot', expected='don '),
     'alarms (1 device in 500)': command('alarms', expected='alarm'),
+    'API /alarms': api('/alarms', data.serial(7)),
+    'privacy person': command('privacy', 'person', data.person(61), expected=OLD),
 }
 BULK = {
     'export: all devices': lambda b: b.bulk(['export', 'devices', '-o', 'devices.csv'], b.size),
@@ -393,13 +476,13 @@ def verdict(name, results):
 def print_table(sizes, results):
     """Prints Markdown, and returns the number of missed targets."""
     verdicts = {name: verdict(name, row) for name, row in results.items()}
-    print('| %-28s |%s %-24s | Target |' % (
+    print('| %-44s |%s %-24s | Target |' % (
         'CPU time in ms', ''.join(' %7s |' % format(size, ',') for size in sizes), 'Largest size'))
-    print('| %s |%s %s | ------ |' % ('-' * 28, ' ------: |' * len(sizes), '-' * 24))
+    print('| %s |%s %s | ------ |' % ('-' * 44, ' ------: |' * len(sizes), '-' * 24))
     for name, row in results.items():
         times = [result[0] if isinstance(result, tuple) else result for result in row]
         is_met, remark = verdicts[name]
-        print('| %-28s |%s %-24s | %-6s |' % (
+        print('| %-44s |%s %-24s | %-6s |' % (
             name, ''.join(' %7s |' % ('-' if ms is None else format(ms, ',.0f')) for ms in times),
             remark, {True: 'met', False: 'MISSED', None: 'none'}[is_met]))
     return sum(is_met is False for is_met, _ in verdicts.values())
