@@ -109,8 +109,12 @@ static const char *const in_json[] = {
 	N_("0: not given"), N_(" or "), N_(" and "),
 };
 
+#define JSON_HELP_MAX 16384
+
 static void print_json(struct context *c, const char *text)
 {
+	struct buffer shape;
+	buffer_init(&shape, JSON_HELP_MAX);
 	while (*text) {
 		const char *words = NULL;
 		for (unsigned i = 0; i < sizeof in_json / sizeof *in_json && !words; i++) {
@@ -118,12 +122,13 @@ static void print_json(struct context *c, const char *text)
 				words = in_json[i];
 		}
 		if (words)
-			fputs(_(words), c->out);
+			write_format(&shape, "%s", _(words));
 		else
-			fputc(*text, c->out);
+			write_u8(&shape, (uint8_t)*text);
 		text += words ? strlen(words) : 1;
 	}
-	fputc('\n', c->out);
+	print_lines(c, text_end(&shape));
+	buffer_clear(&shape);
 }
 
 static void print_exits(struct context *c)
@@ -140,8 +145,7 @@ void help_first(struct context *c)
 	static const struct { const char *command, *what; } row[] = {
 		{ "trac web", N_("do all of this in a browser, without typing commands") },
 		{ "trac scan", N_("receive, wipe, test and hand out devices with a scanner") },
-		{ N_("trac import DIR"), N_("import wipe reports, test reports and device "
-					       "lists") },
+		{ N_("trac import DIR"), N_("import wipe reports, test reports and device lists") },
 		{ N_("trac show DEVICE"), N_("show the history of a device") },
 		{ "trac proof --donor SIRET", N_("write the certificate for a donor") },
 		{ "trac status", N_("check that this node works and has sent all its events") },
@@ -309,8 +313,8 @@ static const struct option_row option[] = {
 };
 
 const struct verb verb_help = {
-	.name = "help", .operands = "[COMMAND]", .summary =
-		N_("list the commands, or explain one of them"),
+	.name = "help", .operands = "[COMMAND]",
+	.summary = N_("list the commands, or explain one of them"),
 	.manual = N_("Example:\n  trac help member admit"),
 	.option = option, .least = 0, .most = 3, .paged = true, .run = run,
 };

@@ -270,9 +270,13 @@ static const struct option_row option[] = {
 const struct verb verb_delivery = {
 	.name = "delivery", .operands = "[SERIAL...]",
 	.summary = N_("write the delivery note of some devices"),
-	.manual = N_("A PDF for a buyer or another workshop: what each device is, its serial and label, when\n"
-		     "and how its disks were erased, its warranty, and room for two signatures. Nothing is\n"
-		     "recorded."),
+	.manual = N_("A PDF for a buyer or another workshop: what each device is, its serial and "
+		     "label, when\n"
+		     "and how its disks were erased, its warranty, and room for two signatures. "
+		     "Nothing is\n"
+		     "recorded.\n\n"
+		     "Example:\n"
+		     "  trac delivery 5CD1234XYZ --to \"Mairie de Muret\" --pdf delivery.pdf"),
 	.json = "{\"pdf\", \"devices\": N, \"not_erased\": N,\n " REACH_JSON "}",
 	.option = option, .most = OPERANDS_ANY, .run = run,
 };

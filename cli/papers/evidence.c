@@ -103,11 +103,17 @@ static const struct option_row option[] = {
 const struct verb verb_evidence = {
 	.name = "evidence", .operands = "[MEMBER]",
 	.summary = N_("list the logs that were signed in two histories, and write the proof"),
-	.manual = N_("A log is forked when its key signed two histories: after a restored copy that\n"
-		     "was not noticed, by a cloned machine, or on purpose. Such a log is frozen on\n"
-		     "every node, and its member goes on in a new epoch (trac recover). Each node keeps\n"
-		     "the other branch too: trac show tells what only it has, in doubt. The evidence\n"
-		     "is a small file that anyone checks who knows the key, with trac verify."),
+	.manual = N_("A log is forked when its key signed two histories: after a restored copy "
+		     "that\n"
+		     "was not noticed, by a cloned machine, or on purpose. Such a log is frozen "
+		     "on\n"
+		     "every node, and its member goes on in a new epoch (trac recover). Each node "
+		     "keeps\n"
+		     "the other branch too: trac show tells what only it has, in doubt. The "
+		     "evidence\n"
+		     "is a small file that anyone checks who knows the key, with trac verify.\n\n"
+		     "Example:\n"
+		     "  trac evidence envie-strasbourg -o fork.evidence"),
 	.json = "{\"forks\": [{\"log\", \"small\": N, \"large\": N, \"common\": N, \"held\": N,\n"
 		"   \"branch\": N, \"branch_held\": N, \"shown_by\": string or null,\n"
 		"   \"found\": time, \"evidence\": text}]}",

@@ -298,9 +298,13 @@ static const struct option_row option[] = {
 const struct verb verb_indicators_explain = {
 	.name = "indicators explain", .operands = "FIGURE", .least = 1, .most = 1,
 	.summary = N_("list the devices that a figure counted"),
-	.manual = N_("The newest come first. trac show and a reference tell the life of one. Of a share\n"
-		     "those are listed that make its first number. Figures of costs, trainings and\n"
-		     "answers list the events that say them."),
+	.manual = N_("The newest come first. trac show and a reference tell the life of one. Of a "
+		     "share\n"
+		     "those are listed that make its first number. Figures of costs, trainings "
+		     "and\n"
+		     "answers list the events that say them.\n\n"
+		     "Example:\n"
+		     "  trac indicators explain I03 --month 2026-03"),
 	.json = "{\"id\", \"status\", \"label\", \"unit\", \"value\": string or null, \"numerator\": N,\n"
 		" \"denominator\": N or null, \"found\": N, \"complete\": bool, \"counted\": [{\"reference\",\n"
 		"   \"time\", \"structure\", \"device\": string or null, \"type\": string or null,\n"

@@ -739,11 +739,18 @@ static const struct option_row option[] = {
 const struct verb verb_glpi = {
 	.name = "glpi", .operands = "BUNDLE", .least = 1, .most = 1,
 	.summary = N_("write into a donor's GLPI what became of the devices"),
-	.manual = N_("The donor runs it, and needs no node: only the bundle beside the certificate, which is\n"
-		     "verified first. Devices are found by their inventory number or any of their serials,\n"
-		     "in all entities. Each gets its state, and a line below its comment with the reference\n"
-		     "of the event that says so. A second run changes nothing. What never arrived, was lost or\n"
-		     "may have left with data keeps its state, for a person to decide."),
+	.manual = N_("The donor runs it, and needs no node: only the bundle beside the "
+		     "certificate, which is\n"
+		     "verified first. Devices are found by their inventory number or any of their "
+		     "serials,\n"
+		     "in all entities. Each gets its state, and a line below its comment with the "
+		     "reference\n"
+		     "of the event that says so. A second run changes nothing. What never arrived, "
+		     "was lost or\n"
+		     "may have left with data keeps its state, for a person to decide.\n\n"
+		     "Example:\n"
+		     "  trac glpi proof.bundle -a authority.vkey --url https://glpi.example.org "
+		     "--token-file token"),
 	.json = "{\"changed\", \"before\", \"refused\": N, \"absent\", \"several\", \"unsettled\",\n"
 		" \"never_arrived\": [serial],\n"
 		" \"dry_run\": bool}",

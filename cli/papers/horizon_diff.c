@@ -211,8 +211,12 @@ const struct verb verb_indicators_diff = {
 	.name = "indicators diff", .operands = "BEFORE [AFTER]",
 	.summary = N_("say which devices changed the figures since a publication"),
 	.manual = N_("BEFORE and AFTER are folders that trac indicators --publish wrote, or their\n"
-		     "horizon.txt; without AFTER it is now. For each device that counts for something\n"
-		     "else: the figures, and the entries that did it, with + for those that came."),
+		     "horizon.txt; without AFTER it is now. For each device that counts for "
+		     "something\n"
+		     "else: the figures, and the entries that did it, with + for those that "
+		     "came.\n\n"
+		     "Example:\n"
+		     "  trac indicators diff publication/2026"),
 	.json = "{\"devices\": [{\"device\": string or null,\n"
 		"   \"figures\": [{\"id\", \"month\", \"by\": N}], \"joined\": bool,\n"
 		"   \"entries\": [{\"reference\", \"kind\", \"gone\": bool}]}],\n"

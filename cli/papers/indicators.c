@@ -583,12 +583,20 @@ static const struct option_row option[] = {
 const struct verb verb_indicators = {
 	.name = "indicators", .operands = "[FIGURE...]", .most = OPERANDS_ANY,
 	.summary = N_("print the figures of the network"),
-	.manual = N_("Each device counts once. What workshops declare stands beside what the rules of\n"
-		     "trac show confirm. A party is the donor of what was collected or refurbished, the\n"
-		     "prescriber of what was made available, who took the waste. Costs are as stated,\n"
-		     "taxes are not converted. Computed from the entries held by this node: a hub holds\n"
-		     "all. Two hubs with the same logs print the same figures. A figure that cannot be\n"
-		     "narrowed down as asked is left out. trac indicators explain lists the devices of one."),
+	.manual = N_("Each device counts once. What workshops declare stands beside what the rules "
+		     "of\n"
+		     "trac show confirm. A party is the donor of what was collected or "
+		     "refurbished, the\n"
+		     "prescriber of what was made available, who took the waste. Costs are as "
+		     "stated,\n"
+		     "taxes are not converted. Computed from the entries held by this node: a hub "
+		     "holds\n"
+		     "all. Two hubs with the same logs print the same figures. A figure that "
+		     "cannot be\n"
+		     "narrowed down as asked is left out. trac indicators explain lists the "
+		     "devices of one.\n\n"
+		     "Example:\n"
+		     "  trac indicators --from 2026-01 --to 2026-06 --by month"),
 	.json = "{\"figures\": [{\"id\", \"label\", \"group\": string or null,\n"
 		"   \"groups\": {\"month\": string or null, ...} with --by, \"unit\",\n"
 		"   \"value\": string or null, \"numerator\": N, \"denominator\": N or null,\n"

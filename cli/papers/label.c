@@ -842,13 +842,21 @@ static const struct option_row option[] = {
 const struct verb verb_label = {
 	.name = "label", .operands = "[IDENT... | new]",
 	.summary = N_("print QR codes and short ids for devices"),
-	.manual = N_("IDENT: what the device has already, a serial or IMEI; \"new\" draws a label for one\n"
-		     "that has none: stick it on and scan it, or record with label= and scope= your\n"
-		     "member name. trac scan and trac show take what a scanner makes of the code. The\n"
-		     "character behind the last - or / is a check: trac scan refuses what was mistyped.\n"
-		     "Needs no daemon, unless tracd.conf has a public_url: then the code is the address\n"
-		     "of the device's page, with its drawn label, which is hard to guess; a device that\n"
-		     "has none gets one, and that is recorded."),
+	.manual = N_("IDENT: what the device has already, a serial or IMEI; \"new\" draws a label "
+		     "for one\n"
+		     "that has none: stick it on and scan it, or record with label= and scope= "
+		     "your\n"
+		     "member name. trac scan and trac show take what a scanner makes of the code. "
+		     "The\n"
+		     "character behind the last - or / is a check: trac scan refuses what was "
+		     "mistyped.\n"
+		     "Needs no daemon, unless tracd.conf has a public_url: then the code is the "
+		     "address\n"
+		     "of the device's page, with its drawn label, which is hard to guess; a device "
+		     "that\n"
+		     "has none gets one, and that is recorded.\n\n"
+		     "Example:\n"
+		     "  trac label new --count 24 --sheet 24 --pdf labels.pdf"),
 	.json = "{\"value\", \"shown\", \"code\", \"check\", \"new\": bool,\n"
 		" \"device\": what was asked for, when the label is another one, or null}\n"
 		"Several labels: {\"labels\": [the same]}; with --pdf or --sheet, also of one:\n"

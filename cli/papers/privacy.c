@@ -92,10 +92,17 @@ static const struct option_row option[] = {
 const struct verb verb_privacy = {
 	.name = "privacy", .operands = "[incident|register|agreement]",
 	.summary = N_("write the papers that a data-protection officer asks for"),
-	.manual = N_("incident: what to do when somebody's name got into an event. register: the entry of\n"
-		     "the register of processing (article 30 of the GDPR). agreement: between authority,\n"
-		     "hubs and workshops, with notices for donors and beneficiaries. They are in French, as\n"
-		     "HTML for browsers and word processors; what people have to decide is marked.\n"
-		     "To answer somebody who asks what you hold about them, run trac privacy person."),
+	.manual = N_("incident: what to do when somebody's name got into an event. register: the "
+		     "entry of\n"
+		     "the register of processing (article 30 of the GDPR). agreement: between "
+		     "authority,\n"
+		     "hubs and workshops, with notices for donors and beneficiaries. They are in "
+		     "French, as\n"
+		     "HTML for browsers and word processors; what people have to decide is "
+		     "marked.\n"
+		     "To answer somebody who asks what you hold about them, run trac privacy "
+		     "person.\n\n"
+		     "Example:\n"
+		     "  trac privacy register -o register.html"),
 	.option = option, .most = 1, .run = run,
 };

@@ -627,15 +627,23 @@ static const struct option_row option[] = {
 const struct verb verb_verify = {
 	.name = "verify", .operands = "FILE",
 	.summary = N_("verify a bundle or a donor's proof offline"),
-	.manual = N_("FILE was written by trac show --proof, or by trac proof: then it is a PDF, and its\n"
+	.manual = N_("FILE was written by trac show --proof, or by trac proof: then it is a PDF, "
+		     "and its\n"
 		     "bundle is needed too. Needs no daemon, no network and no trust in\n"
-		     "whoever made the file: only the authority's public key. Exit code 0: every line\n"
-		     "is proved; 2: at least one is not, or is void or in doubt; 65: it is no bundle.\n"
-		     "FILE may also be evidence of a fork, as trac evidence writes it: then the key of\n"
+		     "whoever made the file: only the authority's public key. Exit code 0: every "
+		     "line\n"
+		     "is proved; 2: at least one is not, or is void or in doubt; 65: it is no "
+		     "bundle.\n"
+		     "FILE may also be evidence of a fork, as trac evidence writes it: then the "
+		     "key of\n"
 		     "the log comes from --vkey, or stands in the bundle given with --bundle.\n"
-		     "With --vkey FILE is a C2SP signed note, a checkpoint with its cosignatures, a\n"
-		     "tlog-proof, or a folder of tlog-tiles, of any log of anyone: every key given must\n"
-		     "have signed. A folder is proved whole: every checkpoint, tile and entry."),
+		     "With --vkey FILE is a C2SP signed note, a checkpoint with its cosignatures, "
+		     "a\n"
+		     "tlog-proof, or a folder of tlog-tiles, of any log of anyone: every key given "
+		     "must\n"
+		     "have signed. A folder is proved whole: every checkpoint, tile and entry.\n\n"
+		     "Example:\n"
+		     "  trac verify device.bundle --authority authority.vkey"),
 	.json = VIEW_JSON "\n\"erased\": N events from which personal data were erased since, as this node knows\n"
 		ATTESTED_JSON "\n",
 	.option = option, .least = 1, .most = 1, .paged = true, .run = run,

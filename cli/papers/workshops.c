@@ -312,8 +312,11 @@ static const struct option_row option[] = {
 const struct verb verb_workshops = {
 	.name = "workshops", .operands = "[REGION]", .most = 1,
 	.summary = N_("list the workshops of a region: what they recorded, and what is missing"),
-	.manual = N_("REGION: its name, Occitanie, its number, 76, or all; without it that of this hub.\n"
-		     "trac indicators explain FIGURE --member NAME lists the devices of one."),
+	.manual = N_("REGION: its name, Occitanie, its number, 76, or all; without it that of this "
+		     "hub.\n"
+		     "trac indicators explain FIGURE --member NAME lists the devices of one.\n\n"
+		     "Example:\n"
+		     "  trac workshops Occitanie --from 2026-01"),
 	.json = "{\"workshops\": [{\"name\", \"title\", \"department\", \"region\",\n"
 		" \"collected\": N, \"refurbished\": N, \"given\": N, \"recorded\": time or null,\n"
 		" \"missing\": string, \"ready\": N, \"stock\": {TYPE: N}, \"left_with_data\": N}]}",

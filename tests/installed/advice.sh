@@ -14,7 +14,7 @@ types() { at_terminal su --pty - alice -c "$1"; }
 # advice COMMAND: prints the commands that its answer advises; DIR is a folder on a stick
 advice() {
 	at atelier su - alice -c "$1" 2>&1 | tee /dev/stderr | grep -oE 'sudo [^;,]+' |
-		sed -E 's/ (makes|says|in a terminal).*//; s|DIR$|/media/usb/by-hand|'
+		sed -E 's/(\. | to make | to see | in a terminal).*//; s|DIR$|/media/usb/by-hand|'
 }
 # helps COMMAND: all that its answer advises is typed, and then not advised any more
 helps() {

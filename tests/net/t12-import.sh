@@ -121,7 +121,7 @@ is recorded 1
 say "an anonymous wipe waits, and no word makes a success of it"
 item=$(waiting 'QEMU QEMU HARDDISK')
 [ -n "$item" ] || fail "the wipe without a serial does not wait: $(trac alpha review)"
-grep -q "decision: trac review" <(trac alpha status) || fail "status does not ask for it"
+grep -q "decision: run trac review" <(trac alpha status) || fail "status does not ask for it"
 for words in result=success "result=failure result=success" result=reussi; do
 	# shellcheck disable=SC2086
 	if trac alpha review --accept "$item" serial=5CG7TEST0V maker=HP \

@@ -48,7 +48,7 @@ wait_for 30 "the authority holds all" field_is authority entries 900
 say "a foreign entry of the authority's store"
 stop authority
 flip "$(data authority)" ALPHA00300
-refused "differences\|damaged" trac authority store check
+refused "problems found\|damaged" trac authority store check
 refused "add --yes" trac authority store repair
 grep -q "alpha: [0-9]* of 600 entries are kept" "$WORK/out" || fail "$(cat "$WORK/out")"
 trac authority store repair --yes >"$WORK/out" || fail "$(cat "$WORK/out")"
@@ -112,7 +112,7 @@ refused "never signed with" trac alpha restore --from "$WORK/early" --keys "$WOR
 [ ! -e "$WORK/alpha" ] || fail "a refused restore leaves something behind"
 cp -a "$WORK/early" "$WORK/bad"
 flip "$WORK/bad/data.mdb" ALPHA00200
-refused "differences\|damaged" trac alpha restore --from "$WORK/bad" --keys "$WORK/keys"
+refused "failed verification" trac alpha restore --from "$WORK/bad" --keys "$WORK/keys"
 trac alpha restore --from "$WORK/early" --keys "$WORK/keys" >"$WORK/out" ||
 	fail "$(cat "$WORK/out")"
 refused "never overwritten" trac alpha restore --from "$WORK/early" --keys "$WORK/keys"

@@ -110,7 +110,7 @@ start lille
 start authority
 for node in lille lyon authority beta; do
 	wait_for 60 "$node has the evidence" forked "$node" 3 4 2
-	trac "$node" status | grep 'fne.example/alpha was signed in two histories' >/dev/null ||
+	trac "$node" status | grep 'fne.example/alpha has forked' >/dev/null ||
 		fail "$node does not say so"
 done
 for node in lille lyon authority beta; do

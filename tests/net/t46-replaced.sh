@@ -50,7 +50,8 @@ field_is "$restored" quarantine true || fail "an old backup publishes at once"
 
 say "whose keys alone came back is told to ask for a line of somebody who is there"
 is_told() {
-	advised=$(sed -n 's/^ *-> .*, then: \(trac .* join\) LINE$/\1/p' <(trac "$keyed" doctor))
+	advised=$(sed -n 's/^ *-> .*, then run: \(trac .* join\) LINE$/\1/p' \
+		<(trac "$keyed" doctor))
 	[ "$advised" ]
 }
 wait_for 60 "$keyed is told" is_told

@@ -57,7 +57,7 @@ rm -r "$SAVED/$today"-1*
 record alpha SERIAL0003
 trac alpha backup "$SAVED/$today" >/dev/null
 trac alpha restore --check "$SAVED" >"$WORK/out"
-grep -q "^$SAVED/$today, of alpha" "$WORK/out" || fail "an older one is taken: $(cat "$WORK/out")"
+grep -q "^$SAVED/$today is a backup of alpha" "$WORK/out" || fail "an older one is taken: $(cat "$WORK/out")"
 back_up 2
 if [ -e "$old" ] || [ ! -e "$SAVED/$today" ]; then fail "the newer one was removed: $(names)"; fi
 
@@ -147,7 +147,7 @@ if mount -t tmpfs -o size=64m,mode=700 none "$WORK/other" 2>/dev/null; then
 		[ "$(stat -c %U "$WORK/other/copy/"20*)" = nobody ] || fail "the copy belongs to root"
 		rm -r "$WORK/other/copy"
 		mkdir "$WORK/other/copy"
-		refused 'does not let nobody write' trac alpha backup --copy
+		refused 'is not writable by the user nobody' trac alpha backup --copy
 		advised
 	fi
 	trac alpha backup --copy >/dev/null

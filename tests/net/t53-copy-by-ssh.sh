@@ -75,7 +75,7 @@ copies_to "$place"
 refused 'is not known yet. Run trac .*backup --copy in a terminal'
 printf '[127.0.0.1]:%s %s\n' "$AT" "$(cut -d' ' -f1,2 "$SSH/key.pub")" >"$SSH/known"
 refused "SSH host key of .* has changed.*ssh-keygen -R \"\[127.0.0.1\]:$AT\""
-sh -c "$(sed -n 's/.*type \(ssh-keygen -R "[^"]*"\),.*/\1/p' "$WORK/out") -f '$SSH/known'" >/dev/null 2>&1
+sh -c "$(sed -n 's/.*run \(ssh-keygen -R "[^"]*"\),.*/\1/p' "$WORK/out") -f '$SSH/known'" >/dev/null 2>&1
 refused "is not known yet"
 in_terminal() {
 	{ wait_for 20 "ssh asks" grep -q 'continue connecting' "$WORK/typed"; echo yes; } |

@@ -105,7 +105,7 @@ trac delta scope all >/dev/null
 start delta
 wait_for 20 "delta holds all" holds delta gamma 3
 for hub in lille metz; do
-	wait_for 20 "$hub has greeted it" prints "^$hub .* greeted " trac delta peers --detail
+	wait_for 20 "$hub has greeted it" prints "^$hub .* connected " trac delta peers --detail
 done
 trac delta scope own >"$WORK/out" || fail "the scope is not changed"
 wait_for 20 "delta keeps its own" field_is delta scope own
@@ -113,7 +113,7 @@ grep -q '^4 events are not needed here, and two hubs' "$WORK/out" || fail "$(cat
 rec delta received 5CG0000004 origin=external donor_type=school device_type=laptop
 stop delta
 trac delta scope own >"$WORK/out" || fail "$(cat "$WORK/out")"
-grep -q '^4 events that two hubs have shown are left out, ' "$WORK/out" || fail "$(cat "$WORK/out")"
+grep -q '^Dropped 4 events' "$WORK/out" || fail "$(cat "$WORK/out")"
 ls "$WORK/delta/store/aside"/all-1.mdb >/dev/null
 trac delta store check --quiet
 trac delta scope own >/dev/null

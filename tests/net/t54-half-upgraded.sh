@@ -13,7 +13,7 @@ need_released
 works() {
 	"$@" </dev/null >"$WORK/out" 2>&1 || grep -q 'needs\? a decision' "$WORK/out" ||
 		fail "$shop: $*: $(cat "$WORK/out")"
-	if grep -E 'does not know|unknown to|of one version' "$WORK/out"; then fail "$shop: $*"; fi
+	if grep -E 'does not know|unknown to|are the same version' "$WORK/out"; then fail "$shop: $*"; fi
 }
 # repeat SIZE: what is recorded once, however often it is said
 repeat() {

@@ -69,7 +69,7 @@ asking=$!
 PIDS+=("$asking")
 wait_for 20 "it asks" grep -q "new passphrase" "$WORK/typed"
 cat "$WORDS" >&"$hands"
-wait_for 20 "it asks again" grep -q "again:" "$WORK/typed"
+wait_for 20 "it asks again" grep -q "repeat the passphrase:" "$WORK/typed"
 cat "$WORDS" >&"$hands"
 wait "$asking" || fail "$(cat "$WORK/typed")"
 ! grep -q "four words" "$WORK/typed" || fail "the passphrase is shown"

@@ -39,7 +39,7 @@ status=0
 timeout 30 "$BIN/trac" --home "$WORK/alpha" record --kind stocked serial=ONE0 maker=HP \
 	place=shop 2>"$WORK/err" || status=$?
 [ "$status" = 69 ] || fail "exit $status, not 69"
-says 'does not run' >/dev/null
+says 'is not running' >/dev/null
 
 say "two equal events are two"
 start alpha

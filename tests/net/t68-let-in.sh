@@ -8,7 +8,7 @@ cd "$(dirname "$0")/../.."
 . tests/net/lib.sh
 
 says() { trac hub status --json | grep -F -- "$1" >/dev/null; }
-has_greeted() { trac hub peers --detail | grep -q '^authority .* greeted '; }
+has_greeted() { trac hub peers --detail | grep -q '^authority .* connected '; }
 
 make_authority
 next_port

@@ -49,7 +49,7 @@ say "in a terminal the SIRET is asked once, and checked"
 list muret.csv 'Mairie de Muret' MU0TEST001 MU0TEST002
 typed "yes\n3\n213 103 950 00012\n213 103 950 00019\n" "$WORK/muret.csv"
 told 'SIRET of Mairie de Muret'
-told 'a digit of this SIREN or SIRET is wrong'
+told 'is not a valid SIREN or SIRET'
 untold 'no certificate'
 proved $MURET 2
 
@@ -123,7 +123,7 @@ grep -q "$LABEGE, $MURET" "$WORK/proved" || fail "not listed: $(cat "$WORK/prove
 
 say "--donor is the SIRET of one donor"
 imported 64 --donor 21310555400018 "$WORK/labege.csv"
-told 'a digit of this SIREN or SIRET is wrong'
+told 'is not a valid SIREN or SIRET'
 imported 64 --donor 'Mairie de Nulle-Part' "$WORK/labege.csv"
 told '14 digits'
 list two.csv 'Mairie de Muret' TW0TEST001

@@ -81,7 +81,7 @@ done
 [ "$(trac alpha show --detail 5CG7777XYZ | grep -c 'put in stock')" = 4 ] || fail "one maker became several"
 refused 'identifies nothing' record stocked serial=illisible maker=HP place=shop
 refused 'spreadsheet' record stocked serial=4,57812E+11 maker=HP place=shop
-refused 'these are several devices' record stocked 'serial=5CG8123ABC, 5CG8123ABD' place=shop
+refused 'names several devices' record stocked 'serial=5CG8123ABC, 5CG8123ABD' place=shop
 field_is alpha own_size "$((size + 8))" || fail "a refused identifier is recorded"
 
 say "what is typed twice, or has no effect"
@@ -91,7 +91,7 @@ stock=(stocked serial=PF0T0001 maker=Lenovo place=shop)
 refused 'amount_cents is given twice, as "12" and "13"' record "${cost[@]}" amount=12 amount=13
 refused 'amount_cents is given twice' record "${cost[@]}" amount=12 amount_cents=1300
 refused 'kind is given twice' record "${stock[@]}" genre=audited
-refused 'last one does not fit' record received serial=PF0T0001 maker=Lenovo origin=external \
+refused 'check digit does not match' record received serial=PF0T0001 maker=Lenovo origin=external \
 	donor_type=company donor=21310395500012
 for options in '--except PF0T0001' '--lot L'; do
 	got=0

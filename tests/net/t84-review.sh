@@ -208,11 +208,11 @@ refused() { ! trac alpha review --accept "$item" "$@" 2>"$WORK/err" || fail "acc
 refused device=5CG7TEST0V medium.serial=4C530001234567891234
 grep -q 'has already been accepted or dismissed' "$WORK/err" || fail "$(cat "$WORK/err")"
 trac alpha status >"$WORK/out"
-said '1 thing waits for a decision'
+said '1 imported item needs a decision'
 trac alpha record --quiet corrected target="alpha/$(($(field alpha own_size) - 1))" \
 	reason=did_not_occur
 trac alpha status >"$WORK/out"
-said '2 things wait for a decision'
+said '2 imported items need a decision'
 import "$bench/erasure/nwipe042-four-zero.log"
 said '2 items need a decision'
 trac alpha review >"$WORK/out"
@@ -276,12 +276,12 @@ import "$WORK/two.csv"
 two=$(item 'two serials')
 for typed in 'serial=5CG8123ABC, 5CG8123ABD' 'serial=5CG8123ABC/5CG8123ABD'; do
 	! trac alpha review --accept "$two" "$typed" 2>"$WORK/out" || fail "two became one"
-	said 'these are several devices'
+	said 'names several devices'
 done
 ! trac alpha review --accept "$two" serial=5CG8123ABC serial=5CG8123ABD 2>"$WORK/out" || fail "two are one"
 said 'is given twice'
 person '5CG8123ABC, 5CG8123ABD' 5CG8123ABC -- review --accept "$two"
-said 'these are several devices'
+said 'names several devices'
 said 'The same cell also contains HP 5CG8123ABD'
 trac alpha show 5CG8123ABC --json >"$WORK/show"
 ! grep -q 5CG8123ABD "$WORK/show" || fail "two became one: $(cat "$WORK/show")"

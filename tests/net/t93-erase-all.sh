@@ -88,7 +88,7 @@ for node in alpha beta; do
 	trac "$node" doctor >"$WORK/out" 2>&1 || true
 	told "erased, but older backups may still contain them (1 in"
 	command=$(grep -A1 "older backups" "$WORK/out" |
-		sed -n 's/ *-> trac --home [^ ]* \(backup .*\) \(makes\|replaces\).*/\1/p')
+		sed -n 's/ *-> .*, run: trac --home [^ ]* \(backup .*\)/\1/p')
 	# shellcheck disable=SC2086  # words of the command
 	trac "$node" $command >/dev/null || fail "the command fails: $command"
 	trac "$node" doctor >"$WORK/out" 2>&1 || true

@@ -32,7 +32,7 @@ says 'trac search' search
 says 'HUB' member delegate
 says 'trac member delegate --help' member delegate hub-south
 trac alpha search --json 2>"$WORK/out" && fail "search without a text"
-grep -q 'TEXT is missing: trac search TEXT' "$WORK/out" || fail "$(cat "$WORK/out")"
+grep -q 'TEXT is missing. Use trac search TEXT' "$WORK/out" || fail "$(cat "$WORK/out")"
 trac alpha delivery 5CG8301XYZ --lot L-1 2>"$WORK/out" && fail "a serial and a lot"
 grep -q 'in two ways' "$WORK/out" || fail "$(cat "$WORK/out")"
 

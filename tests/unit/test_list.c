@@ -113,7 +113,7 @@ static void test_titles(void **state)
 	/* with another separator these are no rows at all */
 	untitled("\"Lot/Num\xc3\xa9ro\",\"Article\"\n\"5CG8123ABC\",\"HP \"\"840\"\"\"\n",
 		 "\"Article\"");
-	untitled("\"one\",\"two\n1,2\n", "inside quotes");
+	untitled("\"one\",\"two\n1,2\n", "before a closing quote");
 	untitled("nothing that a tool wrote\nand nothing below it\n", "neither a list with columns");
 	/* serials and their grades, and remarks alone, are no titles */
 	o = OPEN("5CG8123ABC;A\n5CG8123ABD;B\n");
@@ -159,7 +159,7 @@ static void test_rows(void **state)
 	/* a quote that swallows rows until the next one */
 	o = OPEN("serial;date;notes\nA1;2026-03-01;\"x\nA2;2026-03-01;y\"\nA3;2026-03-01;z\n");
 	row(o, 2, "refused", "missing closing quote");
-	row(o, 3, "refused", "a quote inside a cell");
+	row(o, 3, "refused", "a cell that contains a quote");
 	row(o, 4, "serial", "A3");
 	ends(o);
 }
