@@ -71,8 +71,9 @@ static int take_period(struct choice *c, const char *value, struct fault *f)
 	const unsigned more = *end ? read_months(end, strlen(end), &last) : 1;
 	c->to = *end && more ? last + more - 1 : value[size] ? 0 : c->from + months - 1;
 	if (!months || !more || (c->to && c->to < c->from))
-		return fault_set(f, FAULT_INPUT, "period: a year since 2023, a quarter such as 2026-T1, a month "
-				 "such as 2026-03, or the first and the last one: 2026-03/2026-08");
+		return fault_set(f, FAULT_INPUT, "invalid period. Use a year from 2023 on, a "
+						 "quarter (2026-T1), a month (2026-03) or a range "
+						 "of months (2026-03/2026-08)");
 	snprintf(c->period, sizeof c->period, "%.*s", PERIOD_SIZE, value);
 	return 0;
 }
@@ -82,8 +83,9 @@ static int take_department(struct choice *c, const char *value, struct fault *f)
 	if (!*value)
 		return 0;
 	if (!place_exists(value))
-		return fault_set(f, FAULT_INPUT, "department: a code such as 31, 2A or 974, or R76 for the "
-				 "region 76");
+		return fault_set(f, FAULT_INPUT, "invalid department. Use the code of a "
+						 "département (31, 2A, 974), or R and the code of "
+						 "a region (R76)");
 	snprintf(c->department, sizeof c->department, "%.3s", value);
 	return 0;
 }
