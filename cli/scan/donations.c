@@ -186,6 +186,8 @@ static int add_row(struct collection *c, struct donation *row, const struct life
 		row->is_in_year = year_of(first) == d->year;
 	}
 	row->day_ms = civil_ms(first);
+	if (!row->listed_ms)
+		row->listed_ms = row->day_ms;
 	row->source = c->source;
 	if (json_object_get(c->known, arrival_key(row->device, row->day_ms, key)))
 		return 0;
@@ -207,6 +209,8 @@ static const struct life_line *read_origin(const struct life *l, unsigned cycle,
 			continue;
 		if (!first || first->input->event->body_case != TRAC__EVENT__BODY_RECEIVED)
 			first = line;
+		if (e->body_case == TRAC__EVENT__BODY_DONATION_ANNOUNCED)
+			row->listed_ms = civil_ms(line);
 		if (e->lot)
 			snprintf(row->lot, sizeof row->lot, "%s", e->lot);
 		if (!*type && event_donor(e))

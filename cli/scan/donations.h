@@ -12,7 +12,8 @@
 /* A device or a loose disk that was announced or has arrived. */
 struct donation {
 	char device[TEXT_MAX + 1], lot[TEXT_MAX + 1], model[TEXT_MAX + 1];
-	int64_t day_ms; /* civil time of its arrival, or else of its announcement */
+	int64_t day_ms;    /* civil time of its arrival, or else of its announcement */
+	int64_t listed_ms; /* of its announcement, or else of its arrival */
 	enum life_state fate;
 	unsigned trouble; /* enum donor_trouble */
 	unsigned locks;

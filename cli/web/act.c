@@ -17,13 +17,14 @@ static int do_act(struct visit *v, struct act *a, const uint32_t *mark, struct f
 				 .who = visit_who(v) };
 	bool is_other = false;
 	if (!said.kind || hex_read(said.id, EVENT_ID_SIZE, visit_arg(v, "id")) < 0 || !a->count)
-		return fault_set(f, FAULT_INPUT, "this form is not whole: load the page again");
+		return fault_set(f, FAULT_INPUT, "this form is incomplete: reload the page");
 	/* recorded since they were shown, and not by this act itself */
 	for (unsigned i = 0; i < a->count; i++)
 		is_other |= a->device[i].known.mark != mark[i] && !act_is_recorded(a, i, said.id);
 	if (is_other) {
-		write_format(&a->said, "%s\n", _("Somebody has recorded something of it meanwhile: nothing was "
-						 "recorded now. This is how it is."));
+		write_format(&a->said, "%s\n", _("Somebody else has just recorded something about "
+						 "this device, so your action was not recorded. "
+						 "Check the current state below, then try again."));
 	} else {
 		form_take_disk(a->device, answers);
 		if (is_tray && tray_sending(v, f) < 0)
@@ -52,7 +53,7 @@ static int do_preview(struct visit *v, struct act *a, struct fields *answers, st
 				       .answers = answers, .who = "" };
 	struct buffer *text = text_new();
 	if (!said.kind || !a->count)
-		return fault_set(f, FAULT_INPUT, "this form is not whole: load the page again");
+		return fault_set(f, FAULT_INPUT, "this form is incomplete: reload the page");
 	form_take_disk(a->device, answers);
 	buffer_reset(&a->said);
 	struct donor donor;

@@ -114,11 +114,11 @@ void advice_reword(const struct fault *f, struct fault *out)
 /* What fills an option in, as the forms call it. Most fields have the name of their option. */
 static const struct { const char *option, *field; } field_of[] = {
 	{ "--count", N_("New labels") }, { "--from", N_("First free label of the sheet") },
-	{ "--devices", N_("Devices") }, { "--lot", N_("Lot") }, { "--to", N_("Who gets them") },
+	{ "--devices", N_("Devices") }, { "--lot", N_("Lot") }, { "--to", N_("Delivered to") },
 	{ "--warranty", N_("Warranty in months") }, { "--donor", N_("Donor") },
-	{ "--year", N_("Year") }, { "--name", N_("Name as it stands in the document") },
+	{ "--year", N_("Year") }, { "--name", N_("Donor's name to print") },
 	{ "--logo", N_("Logo") }, { "--stock", N_("Retired equipment in stock on 1 January") },
-	{ "--date", N_("Files without a date: take the date of the file") },
+	{ "--date", N_("If a report has no date, use the date of its file") },
 };
 
 const char *form_label(const char *name)

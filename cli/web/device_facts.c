@@ -76,7 +76,8 @@ void device_write_specifications(struct visit *v, const struct device_page *p)
 		  s.memory_bytes ? size_text(s.memory_bytes, v->page.french, size) : "" },
 		{ ICON("calendar"), _("Year"), s.year ? ui_text("%u", s.year) : "" },
 		{ ICON("battery-half"), _("Battery"),
-		  s.battery_percent ? ui_text(_("%u%% of its capacity"), s.battery_percent) : "" },
+		  s.battery_percent ? ui_text(_("%u%% of original capacity"), s.battery_percent)
+				    : "" },
 		{ ICON("window"), _("System"),
 		  s.system ? foreign(ui_text("%s %s", safe(s.system->system),
 					     safe(s.system->version)))
@@ -90,8 +91,7 @@ void device_write_specifications(struct visit *v, const struct device_page *p)
 		if (!is_begun) {
 			ui_card_begin(v, _("Specifications"),
 				      s.at ? ui_text("<small>%s</small>",
-						     ui_text(_("Read on %s"),
-							     device_event_day(s.at)))
+						     ui_text(_("As of %s"), device_event_day(s.at)))
 					   : "");
 			html(v, "<dl class=\"specs\">\n");
 		}
@@ -118,11 +118,11 @@ static const char *disk_badge(const struct device_page *p, const struct disk *d)
 {
 	const bool is_users = p->life && (p->life->in_repair || p->life->handed_back_at >= 0);
 	if (d->data == DATA_FAILED)
-		return ui_badge(UI_RISK UI_LOUD, "", _("Erasure failed"));
+		return ui_badge(UI_RISK UI_LOUD, "", _("Wipe failed"));
 	if (is_users && !d->removed && data_is_left(d->data) && !p->life->has_foreign_data)
 		return ui_badge(UI_OWNED, "", _("Do not wipe"));
 	if (d->data == DATA_DOUBTED || (d->by && d->by->doubts))
-		return ui_badge(UI_RISK, "", _("Erasure in doubt"));
+		return ui_badge(UI_RISK, "", _("Wipe in doubt"));
 	if (d->data == DATA_DESTROYED)
 		return ui_badge(UI_OK, ICON("shield-fill-check"), _("Destroyed"));
 	if (d->data != DATA_ERASED)
@@ -148,7 +148,8 @@ static const char *disk_line(const struct visit *v, const struct device_page *p,
 		return ui_text(
 			p->life && p->life->came_back_at >= 0
 				? _("The donor's data were wiped on %s")
-				: _("The erasure of %s does not count: it is older than the arrival"),
+				: _("The wipe of %s does not count, because it was before the "
+				    "arrival"),
 			device_event_day(d->outdated->input));
 	return "";
 }
@@ -285,6 +286,17 @@ static void write_donor(struct visit *v, const struct life *l)
 	people_close(&book);
 }
 
+static void write_source(struct visit *v, const struct life *l)
+{
+	const struct life_input *lot = life_lot(l);
+	write_donor(v, l);
+	if (lot)
+		write_fact(v, _("Lot"),
+			   ui_text("<a href=\"/lots/%s\">%s</a>", coded(lot->event->lot),
+				   foreign(lot->event->lot)),
+			   "");
+}
+
 static void write_user(struct visit *v, const struct device_page *p)
 {
 	const Trac__MadeAvailable *b =
@@ -369,17 +381,11 @@ static void write_verdict(struct visit *v, const struct device_page *p)
 void device_write_origin(struct visit *v, const struct device_page *p)
 {
 	const struct talk_known *k = &p->talk->known;
-	const struct life_input *lot = life_lot(p->life);
 	const bool is_here = !device_has_left(p->talk);
 	ui_card_begin(v, k->in_repair ? _("Owner and warranty") : _("Origin and destination"), "");
 	html(v, "<dl class=\"facts capitals\">\n");
 	if (!k->in_repair)
-		write_donor(v, p->life);
-	if (lot)
-		write_fact(v, _("Lot"),
-			   ui_text("<a href=\"/lots/%s\">%s</a>", coded(lot->event->lot),
-				   foreign(lot->event->lot)),
-			   "");
+		write_source(v, p->life);
 	if (p->hand_over)
 		write_user(v, p);
 	write_place(v, p);
@@ -391,10 +397,10 @@ void device_write_origin(struct visit *v, const struct device_page *p)
 	if (k->broken && is_here) {
 		struct buffer *broken = text_new();
 		talk_say_functions(k->broken, v->page.french, broken);
-		write_fact(v, _("Out of order"), text_end(broken), "");
+		write_fact(v, _("Defects"), text_end(broken), "");
 	}
 	if (k->in_repair)
-		write_donor(v, p->life);
+		write_source(v, p->life);
 	else if (is_here && k->state != STATE_ANNOUNCED)
 		write_verdict(v, p);
 	html(v, "</dl>\n");

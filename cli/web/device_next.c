@@ -115,7 +115,7 @@ static bool write_again(struct visit *v, const struct act *a)
 			form_hidden(v, name, answer ? answer : "");
 		}
 		form_hidden(v, ANSWER ACT_PERSON, last->person);
-		end_form(v, _("Record like the one before"));
+		end_form(v, _("Record like the previous device"));
 	}
 	acts_clear(&all);
 	return is_offered;
@@ -165,7 +165,7 @@ static void write_gather(struct visit *v)
 	const unsigned seen = rc == 0 ? tray_count(tray_of(&t, visit_who(v)), TRAY_SEEN) : 0;
 	trays_close(&t);
 	if (seen > 1)
-		tray_button(v, "gather", "", ui_text(_("Put these %u together on a tray"), seen));
+		tray_button(v, "gather", "", ui_text(_("Put these %u devices on the tray"), seen));
 }
 
 void device_write_next(struct visit *v, const struct device_page *p)
@@ -201,6 +201,6 @@ void device_write_next(struct visit *v, const struct device_page *p)
 	device_write_actions(v, p->act, path);
 	if (p->life)
 		html(v, "<a class=\"button quiet\" href=\"?same=1\">%s</a>\n",
-		     _("Is it recorded twice?"));
+		     _("Is this device recorded twice?"));
 	html(v, "</details></div>%s</section>\n", records ? "</div>" : "");
 }

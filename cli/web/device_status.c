@@ -76,7 +76,7 @@ static const char *departure_name(enum life_state state)
 		[STATE_REFUSED] = N_("Refused at intake"),
 		[STATE_DISMANTLED] = N_("Dismantled"),
 		[STATE_WEEE] = N_("Recycled"),
-		[STATE_LOST] = N_("Reported lost or stolen"),
+		[STATE_LOST] = N_("Lost or stolen device"),
 	};
 	return _(name[state]);
 }
@@ -118,19 +118,19 @@ const char *device_badges(const struct talk *s, unsigned most)
 	const bool is_doubted = k->data == DATA_DOUBTED || talk_disk_doubts(k);
 	const bool is_clean = is_here && !is_doubted && !k->in_repair;
 	const char *const badge[] = {
-		has_failed ? ui_badge(UI_RISK UI_LOUD, "", _("Erasure failed")) : "",
+		has_failed ? ui_badge(UI_RISK UI_LOUD, "", _("Wipe failed")) : "",
 		k->in_repair ? ui_badge(UI_OWNED, "", _("In after-sales")) : "",
 		k->locks ? ui_badge(UI_WARN, ICON("key"), _("Locked")) : "",
 		must_be_wiped(s) && !has_failed && !is_doubted ? ui_badge(UI_RISK, "", _("To wipe"))
 							       : "",
-		is_doubted && !has_failed ? ui_badge(UI_RISK, "", _("Erasure in doubt")) : "",
+		is_doubted && !has_failed ? ui_badge(UI_RISK, "", _("Wipe in doubt")) : "",
 		k->broken && is_here ? ui_badge(UI_WARN, "", _("To repair")) : "",
 		k->is_reserved && is_here
 			? ui_badge(UI_OWNED, "", lang_plural("Reserved", "Reserved", 1))
 			: "",
 		stage_badge(s),
 		is_clean && k->data == DATA_ERASED
-			? ui_badge(UI_OK, ICON("shield-fill-check"), _("Disk wiped"))
+			? ui_badge(UI_OK, ICON("shield-fill-check"), _("Disk erased"))
 			: "",
 		is_clean && k->data == DATA_DESTROYED
 			? ui_badge(UI_OK, ICON("shield-fill-check"),
@@ -264,7 +264,7 @@ static void write_alarm(struct visit *v, const struct device_page *p)
 		ui_note(v, UI_RISK UI_LOUD, _("Contains a disk that was not wiped"),
 			_("The disk comes from another device. Wipe it, and record that."));
 	else
-		ui_note(v, UI_RISK UI_LOUD, _("Left without a proved erasure"),
+		ui_note(v, UI_RISK UI_LOUD, _("Left without proof of a wipe"),
 			a->after_sales ? _("If it went back to its owner, undo the hand-over and "
 					   "record that it was handed back.")
 				       : _("Get it back and wipe it, or tell the donor. If it was "
@@ -278,7 +278,7 @@ static void write_warnings(struct visit *v, const struct device_page *p)
 	if (p->life)
 		write_alarm(v, p);
 	if (k->data == DATA_FAILED)
-		ui_note(v, UI_RISK UI_LOUD, _("Erasure failed"),
+		ui_note(v, UI_RISK UI_LOUD, _("Wipe failed"),
 			_("Data remain on the disk. Wipe it again, or destroy it."));
 	if (p->life && act_holds_user_files(k)) {
 		if (p->owner)
@@ -288,9 +288,8 @@ static void write_warnings(struct visit *v, const struct device_page *p)
 			write_format(text, "%s",
 				     _("This device belongs to its user, whose files are on it."));
 		if (p->life->has_foreign_data)
-			write_format(
-				text, " %s",
-				_("Erase only the disk that was installed during the repair."));
+			write_format(text, " %s",
+				     _("Wipe only the disk that was installed during the repair."));
 		ui_note(v, UI_OWNED UI_LOUD, _("Do not wipe"), text_end(text));
 	}
 	if (k->locks) {

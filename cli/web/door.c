@@ -81,7 +81,7 @@ static void answer(struct web *w, struct browser *p, struct evhttp_request *r)
 	const struct web_page *page = path ? visit_page(&v, path) : NULL;
 	if (visit_read(&v, r, uri, &f) == 0) {
 		if (!page)
-			fault_set(&f, FAULT_ABSENT, "there is nothing at this address");
+			fault_set(&f, FAULT_ABSENT, "there is no page at this address");
 		else if (page->where != WEB_HERE && answer_apart(r, &v, page, &f) == 0)
 			goto out;              /* the path belongs to the child's copy, too */
 		else if (page->where == WEB_HERE && page->show(&v, &f) == 0)
@@ -99,11 +99,13 @@ static void answer_stranger(struct web *w, struct evhttp_request *r, bool is_min
 	struct browser nobody = { .french = browser_is_french(w, r) };
 	struct fault f = { 0 };
 	if (is_mine)
-		fault_set(&f, FAULT_REFUSED, "this browser is not let in yet, or its address was used "
-			  "before: open \"Workshop (trac)\" from the menu of this computer");
+		fault_set(&f, FAULT_REFUSED, "this browser is not signed in, or the address was "
+					     "already used. Open \"Workshop (trac)\" from the menu "
+					     "of this computer");
 	else
-		fault_set(&f, FAULT_REFUSED, "these pages belong to another user of this computer: open "
-			  "\"Workshop (trac)\" from the menu, which opens yours");
+		fault_set(&f, FAULT_REFUSED, "these pages belong to another user of this computer. "
+					     "Open \"Workshop (trac)\" from the menu to get your "
+					     "own");
 	struct visit v;
 	visit_begin(&v, w, &nobody);
 	answer_send(r, &v, &f);
@@ -208,8 +210,9 @@ int door_open(struct door *d, struct web *w, const char *host, uint16_t *port, s
 	evhttp_set_gencb(d->server, on_request, d);
 	d->guests.bound = evhttp_bind_socket_with_handle(d->server, host, *port);
 	if (!d->guests.bound)
-		return fault_set(f, FAULT_BUSY, "%s:%u cannot be listened on: is the port in use, and is "
-				 "that an address of this machine?", host, *port);
+		return fault_set(f, FAULT_BUSY, "cannot listen on %s:%u. Check that the port is "
+						"free, and that the address belongs to this "
+						"computer", host, *port);
 	getsockname(evhttp_bound_socket_get_fd(d->guests.bound), (struct sockaddr *)&at, &size);
 	*port = ntohs(at.sin_port);
 	return 0;

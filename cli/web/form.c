@@ -121,7 +121,7 @@ static void write_choices(struct visit *v, const struct talk *s, const struct ta
 	html(v, "</div>\n");
 	if (!d || is_release)
 		html(v, "<small>%s</small>\n",
-			d ? _(q->step.help) : _("Nothing ticked means that all works."));
+			d ? _(q->step.help) : _("Leave all boxes empty if everything works."));
 }
 
 /* --- which disk of several: a wipe that names none of them, or the wrong one, leaves data on a
@@ -162,7 +162,7 @@ static void write_disks(struct visit *v, const struct talk *s, const char *value
 	write_disk(v, OTHER, is_other);
 	html(v, "%s</label>\n<input name=\"" ANSWER "other\" autocomplete=\"off\" data-other "
 		"data-scan aria-label=\"%s\" value=\"%s\">\n</div>\n",
-		_("another one, with this serial number:"), _("Serial number of its disk"),
+		_("another disk, with this serial number:"), _("Serial number of its disk"),
 		foreign(is_other ? value : ""));
 }
 

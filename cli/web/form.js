@@ -1,6 +1,7 @@
 // The questions of an act. Typing and choosing only show, hide and rename: what is under a finger
 // stays there.
 {
+	const MARGIN = 12                         // pixels around a form that is scrolled to
 	const parts = () => [...document.querySelectorAll(".act .question")]
 	const text = label => label ? label.textContent.trim() : ""
 
@@ -122,8 +123,12 @@
 			return
 		form.querySelector(".question:not([hidden]) input:not([type=hidden], [type=date])")?.focus({ preventScroll: true })
 		const first = form.elements.tray ? form : form.parentElement      // with the warnings above it
-		if (first.getBoundingClientRect().top > innerHeight / 2)
+		const { top } = first.getBoundingClientRect(), cover = document.querySelector(".top").offsetHeight
+		const hidden = form.getBoundingClientRect().bottom + MARGIN - innerHeight
+		if (top > innerHeight / 2)
 			first.scrollIntoView()
+		else if (hidden > 0)              // shows the button too, as far as the first question stays
+			scrollBy(0, Math.min(hidden, top - cover - MARGIN))
 	}
 
 	// What is missing is asked, not recorded.

@@ -117,7 +117,8 @@ void frame_fault(struct visit *v, const struct fault *f)
 	/* what shows, or records once however often it is sent, is sent again (show.js) */
 	const bool is_again = is_away && (!v->is_post || !strcmp(v->path, "/look")
 					  || !strcmp(v->path, "/act"));
-	const char *ask = _("If this lasts, ask whoever looks after this computer.");
+	const char *ask = _("If the problem continues, contact the administrator of this "
+			    "computer.");
 	char text[FAULT_TEXT_MAX];
 	if (!is_again) {
 		frame_note(v, UI_WARN, visit_fault(v, f));
@@ -128,7 +129,7 @@ void frame_fault(struct visit *v, const struct fault *f)
 	html(v, "<div class=\"card\" data-again>\n");
 	ui_note(v, UI_WARN, f->code == FAULT_BUSY ? _("The workshop's program is busy.")
 		: _("The workshop's program does not answer."),
-		_("This page goes on by itself as soon as it can."));
+		_("This page will continue automatically as soon as possible."));
 	html(v, "<progress aria-label=\"%s\"></progress>\n<p>%s</p>\n", _("Progress"), ask);
 	frame_admin(v, lang_fault(f, text));
 	html(v, "</div>\n");

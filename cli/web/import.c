@@ -138,8 +138,10 @@ static void ask_siret(struct visit *v, const struct drop *d, const json_t *list)
 	const char *name = first_value(list, "donor", &differs);
 	first_value(list, "donor_type", &differs);
 	if (differs) {                         /* each row needs its own */
-		snprintf(words, sizeof words, _("no certificate finds devices without the SIRET of their donor (%s):\n"
-			 "  write it into each row, in a column SIRET, and import the list again\n"), n);
+		snprintf(words, sizeof words, _("Devices without the SIRET of their donor (%s) "
+						"will be in no certificate. Add a column SIRET to "
+						"the list, fill it in for each row, and import the "
+						"list again."), n);
 		frame_note(v, "warn", words);
 		return;
 	}
@@ -155,10 +157,10 @@ static void ask_siret(struct visit *v, const struct drop *d, const json_t *list)
 	donors_offer(v);
 	html(v, "<p id=\"donor-why\"><small>");
 	html(v, dngettext("tracd",
-		"14 digits. Without it, this device is in no certificate. You may leave it empty, and "
-		"add it later.",
-		"14 digits. Without it, these %s devices are in no certificate. You may leave it empty, "
-		"and add it later.", count), n);
+		"14 digits. Without the SIRET, no certificate will include this device. You can "
+		"also add it later.",
+		"14 digits. Without the SIRET, no certificate will include these %s devices. You "
+		"can also add it later.", count), n);
 	html(v, "</small></p>\n");
 }
 
@@ -174,7 +176,7 @@ static void ask_donor_name(struct visit *v, const json_t *list)
 		return;
 	html(v, "<label>%s <small>%s</small><input name=\"donor-name\" maxlength=\"%d\" "
 		"autocomplete=\"off\"></label>\n", _("Name of the donor"),
-		_("It is saved with the SIRET, and stays at the workshop."), TEXT_MAX);
+		_("The name is saved with the SIRET, and stays at the workshop."), TEXT_MAX);
 }
 
 /* Asks once how sensitive the data of the donor are, if the list does not say it. */
@@ -183,7 +185,7 @@ static void ask_sensitivity(struct visit *v, const json_t *list)
 	if (!number_in(list, "without_sensitivity"))
 		return;
 	html(v, "<label>%s <select name=\"sensitivity\">\n<option value=\"\">%s</option>\n",
-		_("How sensitive are the data on these devices?"), _("the donor did not say"));
+		_("How sensitive are the data on these devices?"), _("not stated by the donor"));
 	write_words(v, &trac__sensitivity__descriptor, "");
 }
 
@@ -234,12 +236,12 @@ static void ask_all(struct visit *v, const struct drop *d, const json_t *list)
 			continue;
 		html(v, "<input type=\"hidden\" name=\"t%zu\" value=\"%s\">\n"
 			"<label><span>%s %s</span> <select name=\"c%zu\">\n", k, foreign(title),
-			_("What is in the column"), foreign(title), k);
+			_("Content of the column"), foreign(title), k);
 		write_option(v, like, import_label(v, like), true);
 		write_option(v, "-", _("not recorded"), false);
 		html(v, "</select></label>\n");
 	}
-	form_end(v, "primary", _("Go on"));
+	form_end(v, "primary", _("Continue"));
 }
 
 static void ask_sheet(struct visit *v, const struct drop *d, const json_t *sheets)
@@ -252,7 +254,7 @@ static void ask_sheet(struct visit *v, const struct drop *d, const json_t *sheet
 		html(v, "<option>%s</option>\n",
 			foreign(json_string_value(one) ? json_string_value(one) : ""));
 	html(v, "</select></label>\n");
-	form_end(v, "primary", _("Go on"));
+	form_end(v, "primary", _("Continue"));
 }
 
 /* Asks whether the day or the month comes first, if the dates of a file do not show it. An earlier
@@ -270,7 +272,7 @@ static bool ask_date_order(struct visit *v, const struct drop *d, const json_t *
 	write_option(v, "day-first", _("the day (French order)"), !strcmp(order, "day-first"));
 	write_option(v, "month-first", _("the month (American order)"), !strcmp(order, "month-first"));
 	html(v, "</select></label>\n");
-	form_end(v, *order ? "" : "primary", *order ? _("Change the order") : _("Go on"));
+	form_end(v, *order ? "" : "primary", *order ? _("Change the order") : _("Continue"));
 	return !*order;
 }
 
@@ -313,8 +315,8 @@ static void show_table(struct visit *v, const struct drop *d, const json_t *list
 	const json_t *refused = json_object_get(list, "refused"), *one;
 	size_t k;
 	if (json_array_size(refused)) {
-		table_begin(v, _("Rows that cannot be recorded so"), (const char *const[]){
-			N_("Line"), N_("What"), N_("Why"), NULL });
+		table_begin(v, _("Rows with a problem"), (const char *const[]){
+			N_("Line"), N_("Subject"), N_("Problem"), NULL });
 		json_array_foreach(refused, k, one) {
 			html(v, "<tr><td>%u</td><td>%s</td><td>%s</td></tr>\n",
 				(unsigned)number_in(one, "line"), foreign(text_in(one, "what")),
@@ -323,15 +325,15 @@ static void show_table(struct visit *v, const struct drop *d, const json_t *list
 		table_end(v);
 	}
 	form_begin(v, d->page, " class=\"card\"");
-	html(v, "<header><h2>%s</h2></header>\n", _("How the columns are understood"));
-	ui_table_begin(v, _("How the columns are understood"), (const char *const[]){
+	html(v, "<header><h2>%s</h2></header>\n", _("Column mapping"));
+	ui_table_begin(v, _("Column mapping"), (const char *const[]){
 		N_("Column"), N_("Recorded as"), N_("First values"), NULL });
 	json_array_foreach(json_object_get(list, "columns"), k, one) {
 		if (number_in(one, "filled") && *text_in(one, "column"))
 			show_column(v, k, one);
 	}
 	ui_table_end(v);
-	form_end(v, "", _("Understand the columns so"));
+	form_end(v, "", _("Apply the mapping"));
 }
 
 /* The same list once more: nobody is asked what it does not say, unless the devices came again. */
@@ -340,14 +342,14 @@ static void show_known(struct visit *v, const struct drop *d, const json_t *befo
 	char words[FAULT_TEXT_MAX], n[NUMBER_TEXT];
 	struct civil at;
 	civil_parse(text_in(before, "time"), 0, &at);
-	snprintf(words, sizeof words, _("This list is recorded already, since %s (rows: %s). Nothing is "
-					"recorded twice."),
+	snprintf(words, sizeof words, _("This list was already recorded on %s (rows: %s). Nothing "
+					"is recorded twice."),
 		 ui_day(civil_to_ms(&at), at.zone_minutes),
 		 number_text(number_in(before, "rows"), v->who->french, n));
 	frame_note(v, "good", words);
 	html(v, "<div class=\"card\"><p>%s</p>\n<p><a href=\"%s?again=1\">%s</a></p></div>\n",
 		device_link(text_in(before, "reference"), _("Show the first of its devices")), d->page,
-		_("They came once more, or something is to be corrected"));
+		_("Import anyway, as a new arrival or a correction"));
 }
 
 /* An inventory number may name who had the computer. Only a person can tell, once for the list. */
@@ -361,10 +363,10 @@ static void ask_names(struct visit *v, const json_t *list)
 	if (!number)
 		return;
 	html(v, "<label>");
-	html(v, _("Do numbers such as %s name people?"), foreign(number));
+	html(v, _("Do inventory numbers such as %s contain people's names?"), foreign(number));
 	html(v, " <select name=\"no-names\">\n");
-	write_option(v, "", _("yes, or nobody knows: others see codes"), true);
-	write_option(v, "1", _("no: others see them, and find the devices"), false);
+	write_option(v, "", _("yes, or not sure: other members will see codes instead"), true);
+	write_option(v, "1", _("no: other members can see and search these numbers"), false);
 	html(v, "</select></label>\n");
 }
 
@@ -380,8 +382,8 @@ static void ask_record(struct visit *v, const struct drop *d, const json_t *list
 	if (good)
 		record_begin(v, d->id);
 	import_total(v, bad, dngettext(
-		"tracd", "of them cannot be recorded so: it will wait for your decision",
-		"of them cannot be recorded so: they will wait for your decision", bad));
+		"tracd", "row has a problem, and will wait for your decision",
+		"rows have a problem, and will wait for your decision", bad));
 	if (!good)
 		return;
 	ask_sensitivity(v, list);
@@ -506,7 +508,7 @@ static void write_line(struct visit *v, const struct brief *b, const struct life
 	html(v, "<li>%s<p>%s <small>%s</small></p>", ui_tile(status, *status ? "" : ICON("x-lg")),
 		number ? device_link(number, "") : "", foreign(text_end(words)));
 	if (!line_counts(line))
-		html(v, "%s", ui_badge(UI_PLAIN, "", _("taken back")));
+		html(v, "%s", ui_badge(UI_PLAIN, "", _("undone")));
 	html(v, "</li>\n");
 }
 
@@ -564,7 +566,7 @@ static void tell_devices(struct visit *v, const json_t *done)
 	for (size_t k = 0; run_at(done, k, run); k++)
 		write_format(entries, "%s%s", k ? "," : "", run);
 	html(v, "<details>\n<summary>%s</summary>\n", _("Was this import a mistake?"));
-	undo_button(v, "entries", text_end(entries), _("Take all of it back"));
+	undo_button(v, "entries", text_end(entries), _("Undo the whole import"));
 	html(v, "</details>\n");
 }
 
@@ -604,7 +606,8 @@ static int delete_pdf(struct visit *v, struct fault *f)
 		return visit_go(v, "/import");
 	json_t *done = t ? task_json(t) : NULL;
 	int rc = done ? client_open(&c, v->web->c->home, f)
-		: fault_set(f, FAULT_ABSENT, "this task is no longer remembered");
+		: fault_set(f, FAULT_ABSENT, "the result of this task is no longer available. The "
+					     "history shows what was recorded");
 	if (rc == 0) {
 		rc = kept_pdf(v, done, &c, f);
 		client_close(&c);
@@ -653,25 +656,29 @@ static void show_totals(struct visit *v, const struct task *t, const json_t *j)
 	if (before)
 		show_before(v, j, before);
 	else
-		import_total(v, number_in(j, "known_before"), _("recorded before: nothing is recorded twice"));
+		import_total(v, number_in(j, "known_before"),
+			_("already recorded, and not recorded again"));
 	show_left(v, t, number_in(j, "here_already"),
-		  _("here already, since another day: no other arrival is recorded"), "again",
-		  _("They came once more: record it"));
+		  _("already at the workshop since another day, so no new arrival was recorded"),
+		  "again",
+		  _("Record a new arrival"));
 	show_left(v, t, number_in(j, "taken_back"),
-		  _("taken back since they were recorded: nothing is recorded of them"), "again",
-		  _("They are right after all: record them"));
+		  _("recorded earlier and then undone, so not recorded again"), "again",
+		  _("Record them after all"));
 	import_total(v, number_in(j, "maybe_names"),
-		     _("inventory numbers that may name people: others see codes"));
-	import_total(v, number_in(j, "repeated"), _("equal rows, counted once"));
-	import_total(v, number_in(j, "passed_over"), _("files that say nothing of a device"));
+		     _("inventory numbers may contain names, so other members see codes instead"));
+	import_total(v, number_in(j, "repeated"), _("identical rows, counted once"));
+	import_total(v, number_in(j, "passed_over"), _("files without information about a device"));
 	import_total(v, waiting,
-		     dngettext("tracd", "thing waits for your decision", "things wait for your decision", waiting));
+		     dngettext("tracd", "question needs your decision",
+			"questions need your decision", waiting));
 	if (waiting)
 		html(v, "<form action=\"/import/decide\"><button class=\"primary\" autofocus>%s"
 			"</button></form>\n", _("Decide now"));
 	import_total(v, unproved, dngettext("tracd",
-		"device is in no certificate: the SIRET of its donor is missing",
-		"devices are in no certificate: the SIRET of their donor is missing", unproved));
+		"device will be in no certificate, because the SIRET of its donor is missing",
+		"devices will be in no certificate, because the SIRET of their donor is missing",
+		unproved));
 	if (unproved && *t->again)
 		html(v, "<p>%s</p>\n", ui_link("", "", t->again, _("Add their SIRET")));
 }
@@ -708,11 +715,14 @@ static void show_done(struct visit *v, const struct task *t, const json_t *j)
 	show_totals(v, t, j);
 	const int pdf = kept_pdf(v, j, NULL, &ignored);
 	if (pdf > 0) {
-		import_total(v, (uint64_t)pdf, dngettext("tracd", "PDF is kept here as it is, with the names in it",
-							 "PDF are kept here as they are, with the names in them", pdf));
+		import_total(v, (uint64_t)pdf, dngettext("tracd",
+			"PDF is stored here unchanged, with any names that it contains",
+							 "PDFs are stored here unchanged, with any "
+							 "names that they contain", pdf));
 		form_begin(v, "/import/pdf", "");
 		html(v, "<input type=\"hidden\" name=\"task\" value=\"%u\">\n"
-			"<button data-records>%s</button>\n</form>\n", t->id, _("Delete them here"));
+			"<button data-records>%s</button>\n</form>\n", t->id,
+				_("Delete the stored PDFs"));
 	}
 	ui_card_end(v);
 	json_array_foreach(json_object_get(j, "files"), k, file) {
@@ -743,14 +753,14 @@ static void show_paths(struct visit *v)
 			continue;
 		form_about(v, "/import", "", "path", found.gl_pathv[k]);
 		html(v, "<button" ICON("usb-drive") ">%s %s</button>\n</form>\n",
-			_("Everything on the stick"),
+			_("Everything on the USB drive"),
 			foreign(strrchr(found.gl_pathv[k], '/') + 1));
 	}
 	globfree(&found);
 	form_begin(v, "/import", " class=\"stack\"");
 	html(v, "<label>%s <input name=\"path\" required placeholder=\"/media/usb/logs\"></label>\n",
 		_("Path of a file or folder"));
-	form_end(v, "", _("Look at it"));
+	form_end(v, "", _("Preview"));
 	ui_card_end(v);
 }
 
@@ -759,7 +769,7 @@ static void show_tasks(struct visit *v)
 {
 	static const char *const state[] = {
 		[TASK_RUNS] = N_("is being recorded"), [TASK_DONE] = N_("recorded"),
-		[TASK_REFUSED] = N_("not all of it is recorded"),
+		[TASK_REFUSED] = N_("partly recorded"),
 	};
 	bool any = false;
 	for (unsigned k = 0; k < TASKS_MAX; k++) {
@@ -801,15 +811,16 @@ static int show_first(struct visit *v)
 		ui_link("", ICON("envelope"), "/inbox", _("Reports from benches")));
 	if (waiting) {
 		html(v, "<div class=\"note warn\"><p>");
-		html(v, dngettext("tracd", "%s thing waits for your decision", "%s things wait for your decision",
+		html(v, dngettext("tracd", "%s question needs your decision",
+			"%s questions need your decision",
 				  waiting), number_text(waiting, v->who->french, n));
 		html(v, "</p>%s</div>\n", ui_link("quiet", "", "/import/decide", _("Decide now")));
 	}
 	html(v, "<div class=\"cols\">\n<div class=\"drop\" data-import=\"/import/piece?form=%s\" "
 		"hidden>\n%s<h2>%s</h2>\n<small>%s</small>\n", v->who->form,
 		ui_tile("big", ICON("upload")), _("Drop files or a folder here"),
-		_("Lists of devices (Excel, LibreOffice, CSV), wipe reports, "
-		  "inventories: you see first how they are understood."));
+		_("Lists of devices (Excel, LibreOffice, CSV), wipe reports or inventories. You "
+		  "can check them before anything is recorded."));
 	html(v, "<div class=\"actions\"><label class=\"button primary\">%s"
 		"<input class=\"unseen\" type=\"file\" multiple></label>\n<label class=\"button\">%s"
 		"<input class=\"unseen\" type=\"file\" webkitdirectory></label></div>\n"
@@ -861,22 +872,22 @@ static void show_tools(struct visit *v, const struct drop *d, const json_t *j)
 	const json_t *file;
 	size_t k;
 	char n[NUMBER_TEXT];
-	ui_head(v, _("This is in the files"), "", link_others());
+	ui_head(v, _("Content of the files"), "", link_others());
 	ask_date_order(v, d, j);       /* failed wipes can be recorded without an answer */
 	record_begin(v, d->id);
 	if (failed)
 		html(v, "<p class=\"total risk\"><strong>%s</strong> %s</p>\n",
 			number_text(failed, v->who->french, n),
-			dngettext("tracd", "wipe FAILED: data are on the disk",
-				  "wipes FAILED: data are on the disks", failed));
+			dngettext("tracd", "failed wipe: data remain on the disk",
+				  "failed wipes: data remain on the disks", failed));
 	import_total(v, devices, dngettext("tracd", "device in inventories", "devices in inventories", devices));
 	import_total(v, wipes, dngettext("tracd", "wipe", "wipes", wipes));
-	import_total(v, rows, dngettext("tracd", "row of lists", "rows of lists", rows));
+	import_total(v, rows, dngettext("tracd", "row in lists", "rows in lists", rows));
 	import_total(v, waiting, dngettext("tracd", "file to check: you will be asked about it",
 					   "files to check: you will be asked about them", waiting));
-	form_check(v, "mtime", _("Files without a date: take the date of the file"));
+	form_check(v, "mtime", _("If a report has no date, use the date of its file"));
 	ui_record_begin(v, _("The content of the files listed below."));
-	html(v, "<button class=\"primary\"" ICON("check-lg") ">%s</button>", _("Record it"));
+	html(v, "<button class=\"primary\"" ICON("check-lg") ">%s</button>", _("Record"));
 	ui_record_end(v);
 	html(v, "</form>\n");
 	table_begin(v, _("Files"), (const char *const[]){
@@ -910,7 +921,7 @@ static int show_drop(struct visit *v, const struct drop *d)
 		frame_titled(v, _("The list is being read"));
 		html(v, "<progress aria-label=\"%s\" data-then=\"%s?read=1\">"
 			"</progress>\n<noscript><p><a href=\"%s?read=1\">%s</a></p></noscript>\n",
-			_("Progress"), d->page, d->page, _("Go on"));
+			_("Progress"), d->page, d->page, _("Continue"));
 		frame_end(v);
 		return 0;
 	}
@@ -925,7 +936,7 @@ static int show_drop(struct visit *v, const struct drop *d)
 	frame_begin(v, _("Import"));
 	const json_t *sheets = json_object_get(j, "sheets");
 	if (!j || (sheets && !json_array_size(json_object_get(j, "columns")))) {
-		ui_head(v, _("This cannot be read"), "", link_others());
+		ui_head(v, _("The file cannot be read"), "", link_others());
 		frame_note(v, "warn", visit_fault(v, &why));
 		if (json_array_size(sheets) > 1)
 			ask_sheet(v, d, sheets);
@@ -952,8 +963,8 @@ static int web_import(struct visit *v, struct fault *f)
 		return v->is_post ? take_answers(v, &d, f) : show_drop(v, &d);
 	}
 	if (!v->who->is_here)
-		return fault_set(f, FAULT_REFUSED, "only a browser on the computer of trac web may name "
-				 "its files: choose them here instead");
+		return fault_set(f, FAULT_REFUSED, "a path can be entered only at the workshop's "
+						   "computer. Choose the files here instead");
 	if (drop_make(v->web, &d, f) < 0 || drop_type(&d, visit_arg(v, "path"), f) < 0)
 		return -1;
 	return visit_go(v, "%s", d.page);

@@ -110,16 +110,16 @@ static void write_questions(struct visit *v, json_t *item, bool again, bool firs
 	if (is_row)
 		write_more(v, item, again);
 	html(v, "<div class=\"actions\"><button class=\"primary\" data-records>%s</button>\n",
-		_("Record it"));
+		_("Record"));
 	if (*likely && is_asked(item, "device"))
 		html(v, "<button data-records name=\"device\" value=\"%s\">%s %s</button>\n",
-			foreign(likely), _("It is of"), foreign(likely));
+			foreign(likely), _("It belongs to"), foreign(likely));
 	if (json_is_true(json_object_get(item, "may_be_other")))
 		html(v, "<button data-records name=\"other\" value=\"1\">%s</button>\n",
 			_("It is another device"));
 	if (number_in(item, "line") && !is_row)
 		html(v, "<button data-records name=\"alone\" value=\"1\">%s</button>\n",
-			_("Nobody knows: record the disk alone"));
+			_("Device unknown: record only the disk"));
 	html(v, "</div>\n</form>\n");
 }
 
@@ -139,7 +139,7 @@ static void show_item(struct visit *v, json_t *item, const struct fault *why, bo
 		frame_note(v, "warn", visit_fault(v, why));
 	if (is_list && v->who->is_here) {      /* it is looked at alone */
 		form_about(v, "/import", "", "path", text_in(item, "file"));
-		html(v, "<button>%s</button>\n</form>\n", _("Look at the list"));
+		html(v, "<button>%s</button>\n</form>\n", _("Open the list"));
 	} else if (!is_list && json_array_size(json_object_get(item, "questions"))) {
 		write_questions(v, item, why != NULL, first);
 	}
@@ -163,12 +163,13 @@ static int show_all(struct visit *v, unsigned refused, const struct fault *why, 
 	ui_head(v, _("To decide"), "", ui_link("", ICON("upload"), "/import", _("Import more")));
 	if (!waiting) {
 		html(v, "<div class=\"card\">");
-		ui_empty(v, ICON("check2-all"), _("Nothing waits for a decision"),
+		ui_empty(v, ICON("check2-all"), _("No decision is needed"),
 			 _("Questions appear here when an import cannot record something."));
 		html(v, "</div>\n");
 	}
 	if (waiting > 1)
-		import_total(v, waiting, _("questions; nothing of them is recorded or lost until you answer"));
+		import_total(v, waiting, _("questions. Nothing is recorded or lost until you "
+					   "answer them."));
 	json_array_foreach(json_object_get(j, "items"), k, item) {
 		const bool is_refused = number_in(item, "number") == refused;
 		if (k < SHOWN_MAX)
@@ -217,7 +218,7 @@ static int record(const struct visit *v, const char *number, struct fault *f)
 static const struct {
 	const char *answer, *text;
 } guess[] = {
-	{ "own", N_("Yes: each wiped its own disk (%u)") },
+	{ "own", N_("Yes, each computer wiped its own disk (%u)") },
 	{ "none", N_("These disks are in no device (%u)") },
 };
 #define GUESSES (sizeof guess / sizeof *guess)
@@ -259,11 +260,12 @@ void import_questions_write(struct visit *v, bool with_failures)
 		}
 		if (!count || k < all || !failures == with_failures)
 			continue;
-		todo_begin(v, failures, _("Questions of an import"));
+		todo_begin(v, failures, _("Questions about an import"));
 		if (failures)
 			html(v, dngettext("trac", "%u wipe has failed. ", "%u wipes have failed. ", failures),
 				failures);
-		html(v, dngettext("trac", "%u thing waits for an answer:", "%u things wait for an answer:", count),
+		html(v, dngettext("trac", "%u question needs an answer:",
+			"%u questions need an answer:", count),
 			count);
 		html(v, " %s%s", foreign(slash ? slash + 1 : one->file), count > 1 ? "…" : "");
 		todo_buttons(v);

@@ -122,7 +122,9 @@ static int file_place(const struct drop *d, const char *name, char out[PATH_MAX]
 			continue;
 		}
 		if (++depth > IMPORT_DEPTH_MAX || used + size + 2 > PATH_MAX)
-			return fault_set(f, FAULT_INPUT, "folders are nested deeper than %d",
+			return fault_set(f, FAULT_INPUT,
+				"the folders are nested more than %d levels deep. Choose an inner "
+				"folder",
 					 IMPORT_DEPTH_MAX);
 		if (depth > 1 && mkdir(out, 0700) < 0 && errno != EEXIST)
 			return fault_set(f, FAULT_IO, "%s: %s", out, strerror(errno));
@@ -134,7 +136,8 @@ static int file_place(const struct drop *d, const char *name, char out[PATH_MAX]
 		out[used] = '\0';
 		name += whole;
 	}
-	return depth ? 0 : fault_set(f, FAULT_INPUT, "a file without a name");
+	return depth ? 0 : fault_set(f, FAULT_INPUT,
+		"one of the files has no name. Choose the files again");
 }
 
 int drop_check_size(uint64_t bytes, struct fault *f)
@@ -142,8 +145,9 @@ int drop_check_size(uint64_t bytes, struct fault *f)
 	char limit[NUMBER_TEXT];
 	if (bytes <= DROP_BYTES_MAX)
 		return 0;
-	return fault_set(f, FAULT_LIMIT, "more than %s at once: choose fewer files, or type the "
-			 "path of the folder", size_text(DROP_BYTES_MAX, false, limit));
+	return fault_set(f, FAULT_LIMIT, "cannot upload more than %s at once. Choose fewer files, "
+					 "or type the path of the folder",
+					 size_text(DROP_BYTES_MAX, false, limit));
 }
 
 /* Counts the files and bytes of the drop, so that it stays within its bounds. */
@@ -157,14 +161,15 @@ static int count_piece(const struct drop *d, bool is_new, size_t size, struct fa
 	files += is_new;
 	bytes += size;
 	if (files > IMPORT_FILES_MAX)
-		return fault_set(f, FAULT_LIMIT, "more than %d files in one import: import the folders "
-				 "one after the other", IMPORT_FILES_MAX);
+		return fault_set(f, FAULT_LIMIT, "cannot import more than %d files at once. Import "
+						 "the folders one after the other",
+						 IMPORT_FILES_MAX);
 	if (drop_check_size(bytes, f) < 0)
 		return -1;
 	if (statvfs(d->folder, &disk) == 0 &&
 	    (uint64_t)disk.f_bavail * disk.f_frsize < DROP_LEAVES + size)
-		return fault_set(f, FAULT_FULL, "no room for these files on this computer: type the path "
-				 "of the folder instead");
+		return fault_set(f, FAULT_FULL, "this computer has no space for a copy of these "
+						"files. Type the path of the folder instead");
 	snprintf(text, sizeof text, "%lu %lu\n", files, bytes);
 	return drop_write(d, "count", text, f);
 }
@@ -201,7 +206,7 @@ int drop_add(const struct drop *d, const char *name, uint64_t at, struct span pi
 	if (fd >= 0)
 		close(fd);
 	snprintf(kept, PATH_MAX, "%s", path + strlen(d->folder) + strlen("/files/"));
-	return rc == 0 ? 0 : fault_set(f, FAULT_IO, "%s could not be kept: choose the files again",
+	return rc == 0 ? 0 : fault_set(f, FAULT_IO, "cannot store %s. Choose the files again",
 				       safe(name));
 }
 
@@ -231,8 +236,8 @@ int drop_type(const struct drop *d, const char *path, struct fault *f)
 		free(plain);
 	}
 	if (*text != '/')
-		return fault_set(f, FAULT_INPUT, "\"%s\" is no whole path: write it from the first /, "
-				 "such as /media/usb/logs", safe(text));
+		return fault_set(f, FAULT_INPUT, "\"%s\" is not a full path. Begin with /, as in "
+						 "/media/usb/logs", safe(text));
 	if (access(text, R_OK) < 0)
 		return fault_set(f, FAULT_ABSENT, "%s: cannot be opened: %s", safe(text),
 				 strerror(errno));
@@ -312,7 +317,8 @@ int drop_answer(const struct drop *d, const struct map *said, struct fault *f)
 	for (unsigned k = 0; k < all.fixed.count; k++)
 		write_format(&text, "%s=%s\n", all.fixed.at[k].name, all.fixed.at[k].value);
 	if (rc == 0)
-		rc = text.failed ? fault_set(f, FAULT_LIMIT, "the answers are too long")
+		rc = text.failed ? fault_set(f, FAULT_LIMIT,
+			"the answers are too long. Shorten them")
 			: file_write(path, (struct span){ text.data, text.used }, 0600,
 				     FILE_REPLACE, f);
 	buffer_clear(&text);

@@ -113,7 +113,7 @@ static void write_top(struct visit *v, const char *site)
 	     "<input id=\"code\" name=\"code\" placeholder=\"%s\" autocomplete=\"off\" "
 	     "autocapitalize=\"off\" spellcheck=\"false\" enterkeyhint=\"search\">\n",
 	     _("serial number, model, name…"));
-	html(v, "<button class=\"quiet\" tabindex=\"-1\">%s</button>", _("Look"));
+	html(v, "<button class=\"quiet\" tabindex=\"-1\">%s</button>", _("View"));
 	html(v, "<a class=\"button quiet wide\" href=\"/camera\" tabindex=\"-1\">%s</a>\n</form>\n",
 	     _("Camera"));
 	html(v, "<a id=\"sending\" href=\"/node\"" ICON("cloud") ">%s</a>\n", _("Checking…"));
@@ -127,11 +127,11 @@ static void write_notices(struct visit *v)
 		"<div id=\"%s\" class=\"note warn\" role=\"alert\" hidden><p>%s</p></div>\n";
 	html(v, "<div class=\"notices\">\n");
 	html(v, note, "lost",
-	     _("The beginning of the code is lost, as the page was opening: scan once more."));
+	     _("The beginning of the code was missed while the page was opening. Scan it again."));
 	html(v, note, "away",
-	     _("The program behind these pages does not answer. If it was closed, open \"Workshop "
-	       "(trac)\" from the menu of its computer: this page goes on by itself, and nothing is "
-	       "lost."));
+	     _("The application does not answer. If it was closed, open \"Workshop (trac)\" from "
+	       "the menu of the workshop's computer. This page then continues automatically, and "
+	       "nothing is lost."));
 	act_last_write(v);
 	html(v, "</div>\n");
 }
@@ -208,7 +208,7 @@ static void write_sending(struct visit *v, const Trac__StatusReply *s)
 	else if (!s->has_delivered)
 		write_state(v, UI_PLAIN, ICON("cloud"), _("Sending not confirmed"));
 	else
-		write_state(v, UI_OK, ICON("cloud-check-fill"), _("All is sent"));
+		write_state(v, UI_OK, ICON("cloud-check-fill"), _("Everything is sent"));
 }
 
 static int show_sending(struct visit *v, struct fault *f)
@@ -232,8 +232,8 @@ void who_ask(struct visit *v)
 	html(v,
 	     "<label>%s <small>%s</small><input name=\"name\" maxlength=\"%d\" "
 	     "autocomplete=\"off\" value=\"%s\"></label>\n",
-	     _("First name"), _("It appears in the history, and stays at the workshop."), WHO_MAX,
-	     foreign(v->who->name));
+	     _("First name"), _("Your name appears in the history, and stays at the workshop."),
+	     WHO_MAX, foreign(v->who->name));
 	html(v,
 	     "<div class=\"actions\"><button>%s</button>\n"
 	     "<button class=\"quiet\" name=\"skip\" value=\"1\">%s</button></div>\n</form>\n",
@@ -284,7 +284,7 @@ static int show_help(struct visit *v, struct fault *f)
 	static const struct {
 		const char *icon, *title, *text;
 	} topic[] = {
-		{ ICON("upc-scan"), N_("A scan only shows"),
+		{ ICON("upc-scan"), N_("A scan only displays a device"),
 		  N_("Scan a label on any page, or type a number or a name at the top. Nothing is recorded.") },
 		{ ICON("check-lg"), N_("A button records what it says"),
 		  N_("The page of a device offers its next step. Read the sentence above the button, then press.") },

@@ -56,14 +56,14 @@ static void write_newest(struct visit *v, const struct talk *s, const struct tra
 	     coded(s->typed), device_name(s), foreign(s->typed));
 	if (is_late)
 		ui_note(v, UI_WARN, "",
-			_("Your tray has been idle for a while. Open it to say whether this device "
-			  "belongs with the others."));
+			_("Your tray has been idle for a while. Open it to confirm that this "
+			  "device belongs with the others."));
 	html(v, "<div class=\"actions\">");
 	if (is_on || is_late) {
 		html(v, "<a class=\"button primary\" href=\"/tray\">%s (%u)</a> ",
 		     _("Open the tray"), tray_load(tray));
 		html(v, "<button type=\"button\" data-drop=\"%s\">%s</button>", foreign(s->typed),
-		     _("Take off"));
+		     _("Remove"));
 	} else {
 		html(v, "<a class=\"button primary\" href=\"/device/%s\">%s</a>", coded(s->typed),
 		     _("Open its page"));
@@ -190,7 +190,7 @@ static int show_camera(struct visit *v, struct fault *f)
 	     "<label><input type=\"radio\" name=\"mode\" value=\"look\">%s</label></div>"
 	     "</fieldset>\n"
 	     "<div aria-live=\"polite\">\n",
-	     _("At each scan"), _("Fill the tray"), _("Only look"));
+	     _("At each scan"), _("Fill the tray"), _("Only view"));
 	const int rc = write_seen(v, &seen, *code && !is_device, f);
 	html(v, "</div>\n</div>\n</div>\n");
 	frame_end(v);

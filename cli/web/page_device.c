@@ -68,9 +68,9 @@ static bool write_doubt(struct visit *v, const struct talk *s)
 		write_question(v, words, (const char *const[][2]){
 			{ like, _("Yes, that one") }, { "?new=1", _("No, another one") }, { NULL } });
 	} else if (is_doubtful && device_is_ean(s->typed)) {
-		write_question(v, _("This is the code of the model, the same on each box. Scan the serial "
-				    "number, often behind S/N."), (const char *const[][2]){
-			{ "?new=1", _("It is its serial number all the same") }, { NULL } });
+		write_question(v, _("This bar code identifies the model, not the device. Scan the "
+				    "serial number, often marked S/N."), (const char *const[][2]){
+			{ "?new=1", _("Use it as the serial number anyway") }, { NULL } });
 	} else if (s->want == WANT_THING) {
 		write_question(v, _("What is it?"), (const char *const[][2]){
 			{ "?thing=disk", _("Loose disk") },
@@ -107,7 +107,7 @@ static void write_notes(struct visit *v, const struct device_page *p)
 	struct fault f;
 	struct civil day;
 	ui_card_begin(v, _("Notes and photos"),
-		      ui_text("<small>%s</small>", _("They stay at the workshop")));
+		      ui_text("<small>%s</small>", _("Kept at the workshop")));
 	if (p->life)
 		photos_write(v, p->life, p->talk->typed);
 	if (device_remarks_read(&n, v->web->c->home, p->view, &f) < 0)
@@ -135,7 +135,7 @@ static void write_same(struct visit *v, const struct talk *s)
 {
 	form_about(v, "/same", " class=\"card next stack\"", "device", s->typed);
 	html(v, "<h2>%s</h2>\n<label>%s <input name=\"other\" data-scan autofocus required></label>\n",
-		_("Is it recorded twice?"), _("Scan or type the other number"));
+		_("Is this device recorded twice?"), _("Scan or type the other number"));
 	html(v, "<div class=\"actions\"><button data-records>%s</button>\n"
 		"<button data-records name=\"not\" value=\"1\">%s</button>%s</div></form>\n",
 		_("It is the same device"), _("They are two devices"),

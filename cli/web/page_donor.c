@@ -121,7 +121,7 @@ static void write_head(struct visit *v, const struct donations *d, bool has_year
 	const char *type = word_label(&trac__donor_type__descriptor, donor->type, v->page.french);
 	const bool is_private = donor->type == TRAC__DONOR_TYPE__INDIVIDUAL;
 	frame_begin(v, donor_title(donor));
-	html(v, "<header class=\"head\">%s<div><h1>%s</h1><p>%s",
+	html(v, "<header class=\"head\">%s<div><h1>%s</h1><p><span class=\"capital\">%s</span>",
 	     ui_tile("big", is_private ? ICON("person") : ICON("building")),
 	     foreign(donor_title(donor)), type ? type : "");
 	if (*donor->number)
@@ -161,7 +161,7 @@ static void write_years(struct visit *v, const struct donations *d)
 static void write_figures(struct visit *v, const struct donations *d, const struct sums *s)
 {
 	html(v, "<ul class=\"figures\">\n<li>");
-	html(v, _("Arrived, for %u"), d->year);
+	html(v, _("Arrivals for %u"), d->year);
 	html(v, " <strong>%u</strong> <small>", s->arrived);
 	if (s->announced + d->unlisted)
 		html(v,
@@ -171,7 +171,7 @@ static void write_figures(struct visit *v, const struct donations *d, const stru
 		html(v, "%s%s", s->announced + d->unlisted ? " · " : "",
 		     counted(ngettext("%u loose disk", "%u loose disks"), s->disks));
 	html(v, "</small></li>\n<li>%s <strong>%u</strong> <small>", _("Data erased"), s->clean);
-	html(v, _("of %u that may hold data"), s->with_disk);
+	html(v, _("of %u with storage"), s->with_disk);
 	html(v, "</small></li>\n<li>%s <strong>%u</strong> <small>%s, %s</small></li>\n",
 	     _("Devices reused or ready"), s->share[HANDED_OVER] + s->share[READY],
 	     counted(shares[HANDED_OVER].one, shares[HANDED_OVER].many, s->share[HANDED_OVER]),
@@ -193,16 +193,17 @@ static void write_troubles(struct visit *v, const struct sums *s)
 	}
 	if (written)
 		html(v, ".</p>%s</div>\n",
-		     ui_link("quiet", "", list_address(v, "show", "troubles"), _("See which")));
+		     ui_link("quiet", "", list_address(v, "show", "troubles"),
+			     _("Show the devices")));
 }
 
 /* --- lots --- */
 
-/* Devices without a lot are grouped by their day. */
+/* Devices without a lot are grouped by the day of their announcement or arrival. */
 static bool is_same_lot(const struct donation *a, const struct donation *b)
 {
 	return strcmp(a->lot, b->lot) == 0
-	       && (*a->lot || a->day_ms / INT64_C(86400000) == b->day_ms / INT64_C(86400000));
+	       && (*a->lot || a->listed_ms / INT64_C(86400000) == b->listed_ms / INT64_C(86400000));
 }
 
 static int compare_newest_first(const void *left, const void *right)
@@ -255,8 +256,9 @@ static void write_lot(struct visit *v, const struct donation *newest, const stru
 	char iso[NUMBER_ROOM];
 	html(v, "<tr><th scope=\"row\"><a href=\"%s\">%s</a> <small>",
 	     *newest->lot ? list_address(v, "lot", newest->lot)
-			  : list_address(v, "day", html_iso_day(newest->day_ms, iso)),
-	     *newest->lot ? foreign(newest->lot) : _("Without a lot name"));
+			  : list_address(v, "day", html_iso_day(newest->listed_ms, iso)),
+	     *newest->lot ? foreign(newest->lot)
+			  : ui_text(_("Lot of %s"), ui_day(newest->listed_ms, 0)));
 	html(v, newest->has_arrived ? _("Received on %s") : _("Announced on %s"),
 	     ui_day(newest->day_ms, 0));
 	html(v, "</small></th>");
@@ -385,7 +387,7 @@ static void write_locked(struct visit *v, const struct donations *d)
 		     counted(ngettext("%u device is locked: only the donor can release it.",
 				      "%u devices are locked: only the donor can release them."),
 			     locked),
-		     ui_link("quiet", "", list_address(v, "show", "locks"), _("List to unlock")));
+		     ui_link("quiet", "", list_address(v, "show", "locks"), _("Show the list")));
 }
 
 static void write_record(struct visit *v, const struct donor *d, bool is_incomplete)
@@ -430,7 +432,7 @@ static bool is_selected(const struct visit *v, const struct donation *one)
 		return strcmp(one->lot, visit_arg(v, "lot")) == 0;
 	if (*visit_arg(v, "day"))
 		return !*one->lot
-		       && strcmp(html_iso_day(one->day_ms, day), visit_arg(v, "day")) == 0;
+		       && strcmp(html_iso_day(one->listed_ms, day), visit_arg(v, "day")) == 0;
 	return one->is_in_year && one->trouble;
 }
 

@@ -125,7 +125,9 @@ static void write_entry(struct visit *v, const struct entry *e)
 	     foreign(donor_title(d)));
 	if (!*d->name)
 		html(v, " %s", ui_badge(UI_WARN, "", _("Name missing")));
-	html(v, "</th><td>%s</td><td class=\"wide\">%s</td><td class=\"num\">%s</td></tr>\n",
+	html(v,
+	     "</th><td class=\"capital\">%s</td><td class=\"wide\">%s</td>"
+	     "<td class=\"num\">%s</td></tr>\n",
 	     type ? type : "–",
 	     *d->number   ? donor_number_text(d)
 	     : is_private ? "–"

@@ -96,11 +96,11 @@ static void write_row(struct visit *v, const struct acts *all, struct people *bo
 	html(v, one->undone_by ? "<s>%s</s>" : "<span>%s</span>", sentence(v, all, book, one));
 	html(v, " <small>%s · %s", when, *one->who ? foreign(one->who) : _("command line"));
 	if (one->undone_by)
-		html(v, " · %s", _("taken back"));
+		html(v, " · %s", _("undone"));
 	html(v, "</small></p><div class=\"actions\">");
 	if (device)
 		html(v, "<a class=\"button quiet\" href=\"/device/%s\">%s</a>", coded(device + 1),
-		     _("Look"));
+		     _("View"));
 	write_buttons(v, one);
 	html(v, "</div></li>\n");
 }
@@ -280,8 +280,8 @@ static void ask_undo(struct visit *v, const char *what, const char *back, struct
 {
 	struct buffer *lead = text_new();
 	write_format(lead,
-		     dngettext("trac", "%u later record depends on it.",
-			       "%u later records depend on it.", d->count),
+		     dngettext("trac", "%u later record depends on this action.",
+			       "%u later records depend on this action.", d->count),
 		     d->count);
 	/* The bar would offer a second Undo, of another action. */
 	v->is_handed_out = true;

@@ -155,7 +155,8 @@ static int write_alarms(struct visit *v, struct fault *f)
 		todo_begin(v, true, _("Left with data on it"));
 		html(v, "%s%s%s (%s). %s", device_link(number, ""), _(": "),
 		     foreign(text_end(text)), device_event_day(a->at),
-		     _("Get it back and wipe it, or tell its donor. Was it wiped before? Record that."));
+		     _("Get the device back and wipe it, or inform its donor. If it was wiped "
+		       "before it left, record that wipe."));
 		todo_buttons(v);
 		bundle_reference(k.view.entry[a->at - k.view.input], entry);
 		undo_button(v, "entries", entry, _("It never left"));
@@ -214,7 +215,7 @@ static void write_left(struct visit *v)
 	for (unsigned i = 0; s && i < s->pending_count; i++) {
 		struct buffer *text = text_new();
 		if (!i)
-			todo_begin(v, false, _("Noted before an update, and not recorded"));
+			todo_begin(v, false, _("Entered before an update, but not recorded"));
 		talk_say_event(&s->pending[i], v->page.french, text);
 		html(v, "%s%s", i ? "<br>" : "", foreign(text_end(text)));
 	}
@@ -224,7 +225,7 @@ static void write_left(struct visit *v)
 		html(v,
 		     "<button data-records>%s</button>\n"
 		     "<button data-records name=\"drop\" value=\"1\">%s</button></form>\n",
-		     _("Record all of it"), _("It did not happen: drop it"));
+		     _("Record everything"), _("Discard: it did not happen"));
 		todo_end(v, NULL, NULL);
 		talk_clear(s);
 	}
@@ -341,14 +342,14 @@ static void write_unreceived(struct visit *v, uint64_t count)
 {
 	if (!count)
 		return;
-	todo_begin(v, false, _("Here, and never received"));
+	todo_begin(v, false, _("Arrival not recorded"));
 	html(v, "%s",
 	     with_count(v,
-			dngettext("trac", "Nobody has said who gave %s device.",
-				  "Nobody has said who gave %s devices.", count),
+			dngettext("trac", "%s device is here, but its donor is not recorded.",
+				  "%s devices are here, but their donors are not recorded.", count),
 			count));
 	todo_buttons(v);
-	tray_button(v, "unreceived", "", _("Say it"));
+	tray_button(v, "unreceived", "", _("Receive on the tray"));
 	todo_end(v, NULL, NULL);
 }
 
@@ -417,7 +418,7 @@ static int write_home(struct visit *v, const struct overview *o, struct fault *f
 		who_ask(v);
 	inbox_write_card(v, &o->inbox);
 	stick_offer(v, NULL);
-	ui_card_begin(v, _("Today"), ui_link("quiet", "", "/acts", _("The whole history")));
+	ui_card_begin(v, _("Today"), ui_link("quiet", "", "/acts", _("Full history")));
 	if (!acts_write(v, "", true))
 		html(v, "<p><small>%s</small></p>\n",
 		     _("What you record on these pages today appears here."));

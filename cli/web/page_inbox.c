@@ -56,7 +56,7 @@ void inbox_write_card(struct visit *v, const struct inbox *in)
 		     ui_badge(b->failures ? UI_RISK : UI_PLAIN, "", count_reports(b->count)));
 	html(v, "</ul>\n");
 	record_begin(v, in);
-	html(v, "%s", ui_link("quiet", "", "/inbox", _("Look")));
+	html(v, "%s", ui_link("quiet", "", "/inbox", _("View")));
 	ui_record_end(v);
 	ui_card_end(v);
 }
@@ -68,7 +68,7 @@ static void write_report(struct visit *v, const struct inbox_report *r)
 						       : r->wipes  ? ICON("device-hdd")
 								   : ICON("cpu")),
 	     foreign(*r->device ? r->device : r->name),
-	     r->failures ? ui_badge(UI_RISK UI_LOUD, "", _("Erasure failed")) : "",
+	     r->failures ? ui_badge(UI_RISK UI_LOUD, "", _("Wipe failed")) : "",
 	     foreign(_(r->format)), ui_time(r->received_ms));
 	html(v, "<a class=\"button quiet\" href=\"/inbox?discard=%lld\">%s</a>",
 	     (long long)r->number, _("Discard…"));
@@ -109,7 +109,7 @@ static void write_bench(struct visit *v, const struct inbox *in, const struct in
 static void write_total(struct visit *v, const struct inbox *in)
 {
 	html(v, "<section class=\"card next\">\n<h2>%s</h2>\n<p>%s</p>\n",
-	     _("These reports wait for you"),
+	     _("These reports are waiting to be recorded"),
 	     _("A device counts as wiped only once you have recorded its report. A failed wipe is "
 	       "recorded on arrival."));
 	record_begin(v, in);

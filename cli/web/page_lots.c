@@ -13,10 +13,12 @@
 
 static const char *sum_of(const struct visit *v, const struct lot_report *r)
 {
-	const struct brief b = { .view = &r->query.view, .french = v->page.french, .out = stdout };
-	struct buffer *sum = text_new();
-	lot_say_sum(&b, r, sum);
-	return text_end(sum);
+	char announced[NUMBER_ROOM], arrived[NUMBER_ROOM];
+	html_number(&v->page, lot_report_received(r), arrived);
+	if (!r->lot.promised)
+		return ui_text(_("Arrived: %s"), arrived);
+	return ui_text(_("Announced: %s · Arrived: %s"),
+		       html_number(&v->page, r->lot.promised, announced), arrived);
 }
 
 /* --- one lot --- */
@@ -61,10 +63,10 @@ static int show_lot(struct visit *v, struct fault *f)
 	int rc = lot_report_ask(&r, v->web->c->home, &(struct lot_choice){ .lot = v->rest }, f);
 	if (rc == 0) {
 		frame_begin(v, v->rest);
-		ui_head(v, foreign(sum_of(v, &r)), "", "");
+		ui_head(v, foreign(r.choice.lot), sum_of(v, &r), "");
 		write_needs(v, &r);
 		if (r.query.view.bundle.message->cut)
-			ui_note(v, UI_PLAIN, "", _("Not all are shown: the newest are."));
+			ui_note(v, UI_PLAIN, "", _("Only the newest devices are shown."));
 		if (r.lot.count)
 			rc = write_devices(v, &r.lot, f);
 		frame_end(v);
@@ -81,11 +83,12 @@ static int write_lot(struct visit *v, const struct lot_name *lot, bool is_counte
 	const int rc = !is_counted ? 0
 				   : lot_report_ask(&r, v->web->c->home,
 						    &(struct lot_choice){ .lot = lot->name }, f);
+	const char *sum = is_counted && rc == 0 ? sum_of(v, &r) : "";
 	struct buffer *path = text_new();
 	write_format(path, "/lots/%s", coded(lot->name));
 	ui_row_begin(v, ui_tile(UI_PLAIN, ICON("box-seam")), text_end(path),
-		     foreign(is_counted && rc == 0 ? sum_of(v, &r) : lot->name),
-		     ui_day(lot->time_ms, lot->zone_minutes));
+		     foreign(lot->name),
+		     ui_text("%s%s%s", ui_day(lot->time_ms, lot->zone_minutes), *sum ? " · " : "", sum));
 	ui_row_end(v);
 	lot_report_clear(&r);
 	return rc;

@@ -121,7 +121,8 @@ static int add_photo(struct visit *v, struct fault *f)
 	else if (rc == 0)
 		rc = fault_set(
 			f, FAULT_ABSENT,
-			"\"%s\" is not one known device: record its arrival, then add the photo",
+			"\"%s\" does not identify a known device. Record its arrival, then add the "
+			"photo",
 			device);
 	if (rc == 0 && life)
 		photos_write(v, life, device);
@@ -182,7 +183,7 @@ static int show_usage(struct visit *v, struct private_db *db, struct fault *f)
 		return -1;
 	frame_titled(v, _("Photos"));
 	html(v, "<div class=\"cols\">\n");
-	ui_card_begin(v, _("Space"), "");
+	ui_card_begin(v, _("Disk space"), "");
 	html(v, "<p>%s</p>\n<progress max=\"%d\" value=\"%llu\" aria-hidden=\"true\"></progress>\n",
 	     ui_text(_("Photos: %s. They use %s of %s."),
 		     number_text(u.count, v->page.french, count),
@@ -190,7 +191,8 @@ static int show_usage(struct visit *v, struct private_db *db, struct fault *f)
 		     size_text(PHOTOS_BYTES_MAX, v->page.french, most)),
 	     PHOTOS_BYTES_MAX, (unsigned long long)u.bytes);
 	html(v, "<p>%s</p>\n",
-	     _("Photos stay at the workshop and in its backups. Their place, date and other metadata are removed."));
+	     _("Photos stay at the workshop and in its backups. Their location, date and other "
+	       "metadata are removed."));
 	ui_card_end(v);
 	form_begin(v, "/photos", " class=\"card\"");
 	html(v, "<fieldset><legend><h2>%s</h2></legend>\n", _("Delete old photos"));

@@ -27,7 +27,7 @@ static void erase(struct visit *v, const char *name)
 	if (rc < 0 && !yes && f.code == FAULT_USAGE) {     /* it wants to be told --yes */
 		form_about(v, "/privacy/erase", "", "name", name);
 		html(v, "<button class=\"primary\" data-records name=\"yes\" value=\"1\">%s</button>\n</form>\n",
-			_("Take it out everywhere: there is no way back"));
+			_("Remove the name everywhere (cannot be undone)"));
 	} else if (rc < 0) {
 		frame_fault(v, &f);
 	}
@@ -38,19 +38,19 @@ static int web_erase(struct visit *v, struct fault *f)
 {
 	const char *name = visit_arg(v, "name");
 	if (!v->who->is_here)
-		return fault_set(f, FAULT_REFUSED, "a name is taken out at the computer of trac web only: "
-				 "open this page there");
-	begin_page(v, _("Take a name out"));
+		return fault_set(f, FAULT_REFUSED, "a name can be removed only at the workshop's "
+						   "computer. Open this page there");
+	begin_page(v, _("Remove a name"));
 	if (v->is_post && *name) {
 		erase(v, name);
 	} else {
 		form_begin(v, "/privacy/erase", " class=\"card prose\"");
-		html(v, "<p>%s</p>\n", _("Was somebody's name recorded by mistake? Take it out "
-			"here: it goes from the logs of the whole network, and all proofs still hold. First "
-			"you see what would change."));
+		html(v, "<p>%s</p>\n", _("If a person's name was recorded by mistake, you can "
+					 "remove it from the logs of the whole network. All proofs "
+					 "remain valid. You first see what would change."));
 		html(v, "<label>%s <input name=\"name\" required minlength=\"3\" autofocus "
 			"autocomplete=\"off\"></label>\n<button class=\"primary\">%s</button>\n"
-			"</form>\n", _("The name, or a part of it"), _("Look where it is"));
+			"</form>\n", _("The name, or a part of it"), _("Find the name"));
 	}
 	frame_end(v);
 	return 0;
@@ -103,18 +103,19 @@ static int web_person(struct visit *v, struct fault *f)
 {
 	const char *name = visit_arg(v, "name");
 	if (!v->who->is_here)
-		return fault_set(f, FAULT_REFUSED, "what is kept about people is shown at the computer of trac "
-				 "web only: open this page there");
+		return fault_set(f, FAULT_REFUSED, "personal data is shown only at the workshop's "
+						   "computer. Open this page there");
 	v->is_handed_out = true;
-	begin_page(v, _("What do you have about me?"));
+	begin_page(v, _("What data do you hold about me?"));
 	form_begin(v, "/privacy/person", " class=\"card prose unprinted\"");
-	html(v, "<p>%s %s</p>\n", _("Somebody asks what is kept about them: who works or helps here, gave or got "
-				    "something. Answer within a month. This page can be printed."),
+	html(v, "<p>%s %s</p>\n", _("Staff, volunteers, donors and recipients may ask what data "
+				    "you hold about them. Answer within a month. You can print "
+				    "this page."),
 		_("Before you hand this page over, check the person's identity and read "
 		  "it: namesakes cannot be told apart, and a note can mention other people."));
 	html(v, "<label>%s <input name=\"name\" required minlength=\"2\" autofocus autocomplete=\"off\"></label>\n"
 		"<button class=\"primary\">%s</button>\n</form>\n",
-		_("The name, or a code such as p-482193"), _("Look"));
+		_("The name, or a code such as p-482193"), _("View"));
 	if (v->is_post && *name)
 		answer_person(v, name);
 	frame_end(v);
@@ -130,29 +131,31 @@ static int show_list(struct visit *v)
 	struct exposure e;
 	struct fault why;
 	frame_titled(v, _("Data protection"));
-	if (!*visit_arg(v, "check"))           /* the check reads the whole log */
-		html(v, "<p>%s</p>\n", ui_link("", ICON("shield-check"), "/privacy?check=1",
-					       _("Check the log for data about households")));
-	else if (exposure_ask(v->web->c->home, &e, &why) == 0)
+	const bool is_asked = *visit_arg(v, "check");  /* the check reads the whole log */
+	if (is_asked && exposure_ask(v->web->c->home, &e, &why) == 0)
 		frame_note(v, UI_PLAIN, exposure_text(&e, text));
-	else
+	else if (is_asked)
 		frame_fault(v, &why);
 	html(v, "<div class=\"cols\">\n");
 	ui_card_begin(v, _("Documents"), "");
 	html(v, "<p>%s</p>\n<ul class=\"rows\">\n",
-		_("Papers to fill in and sign. What the node knows stands there already."));
+		_("Documents to complete and sign. The details of this workshop are already filled "
+		  "in."));
 	for (unsigned i = 0; (p = paper_at(i)); i++)
 		html(v, "<li>%s<p><a href=\"/privacy/%s\" lang=\"fr\">%s</a></p></li>\n",
 			ui_tile(UI_PLAIN, ICON("file-earmark-text")), p->name, p->title);
 	html(v, "</ul>\n");
 	ui_card_end(v);
-	ui_card_begin(v, _("Requests of people"), "");
+	ui_card_begin(v, _("Requests and checks"), "");
 	html(v, "<ul class=\"rows\">\n");
 	ui_row_begin(v, ui_tile(UI_PLAIN, ICON("search")), "/privacy/person",
-		     _("What do you have about me?"), _("A printable answer for the person"));
+		     _("What data do you hold about me?"), _("A printable answer for the person"));
 	ui_row_end(v);
-	ui_row_begin(v, ui_tile(UI_PLAIN, ICON("eraser")), "/privacy/erase", _("Take a name out"),
+	ui_row_begin(v, ui_tile(UI_PLAIN, ICON("eraser")), "/privacy/erase", _("Remove a name"),
 		     _("If a name was recorded by mistake"));
+	ui_row_end(v);
+	ui_row_begin(v, ui_tile(UI_PLAIN, ICON("shield-check")), "/privacy?check=1",
+		     _("Check the log for data about households"), "");
 	ui_row_end(v);
 	html(v, "</ul>\n");
 	ui_card_end(v);
@@ -173,7 +176,7 @@ static int show_privacy(struct visit *v, struct fault *f)
 	frame_begin(v, p->title);
 	html(v, "<p><a class=\"button\" download href=\"/privacy/%s?save=1\"" ICON("download") ">%s"
 		"</a></p>\n<article class=\"card prose\" lang=\"fr\">\n", p->name,
-		_("Save, to fill it in with a word processor"));
+		_("Download, to complete it in a word processor"));
 	if (paper_fill(p, v->web->c->home, &v->out, f) < 0)
 		return -1;
 	html(v, "</article>\n");

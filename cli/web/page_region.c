@@ -207,7 +207,7 @@ static void write_concerned(struct visit *v, const struct workshop *one, unsigne
 	if (count == 1)
 		html(v, "%s", foreign(text_in(one->row, "title")));
 	else if (count)
-		html(v, _("%u workshops, listed first by urgency"), count);
+		html(v, _("%u workshops, at the top of the table"), count);
 	html(v, "</small></li>\n");
 }
 
@@ -401,7 +401,7 @@ static void write_stock(struct visit *v, const struct region *r)
 		const int type = word_value(&trac__device_type__descriptor, word);
 		html(v, "<div><dt>%s</dt><dd>", type <= 0 ? _("type not recorded") :
 		     foreign(word_label(&trac__device_type__descriptor, type, v->page.french)));
-		html(v, _("%s ready, without data"), exact_text(v, number_in(all, word)));
+		html(v, _("%s ready and erased"), exact_text(v, number_in(all, word)));
 		html(v, "</dd></div>\n");
 	}
 	html(v, "%s", json_object_size(all) ? "</dl>\n" : "");
@@ -412,7 +412,7 @@ static void write_stock(struct visit *v, const struct region *r)
 static void write_gaps(struct visit *v, const struct region *r)
 {
 	bool has_gaps = false;
-	ui_card_begin(v, _("Missing from the figures"), "");
+	ui_card_begin(v, _("Missing from the indicators"), "");
 	for (const struct workshop *w = r->workshop; w < r->workshop + r->count; w++) {
 		if (!*text_in(w->row, "missing"))
 			continue;
@@ -429,7 +429,7 @@ static void write_gaps(struct visit *v, const struct region *r)
 static void write_months(struct visit *v, const struct region *r)
 {
 	const char *const head[] = {
-		_("Collected"), _("Refurbished"), _("with a proved erasure"), _("Given to users"),
+		_("Collected"), _("Refurbished"), _("with a proved wipe"), _("Given to users"),
 		_("to low-income households"),
 	};
 	char month[NUMBER_ROOM];
@@ -487,7 +487,8 @@ static void write_region(struct visit *v, struct region *r)
 	if (!r->count) {
 		html(v, "<div class=\"card\">");
 		ui_empty(v, ICON("geo-alt"), _("No workshop has joined yet"),
-			 _("Invite the first one: its figures appear here when it records."));
+			 _("Invite the first workshop. Its indicators appear here once it records "
+			   "events."));
 		html(v, "</div>\n");
 		return;
 	}

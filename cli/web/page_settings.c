@@ -22,7 +22,10 @@ static void write_buttons(struct visit *v, char folder[][PATH_MAX], unsigned cou
 	for (unsigned i = 0; i < count; i++) {
 		html(v, "<button" ICON("usb-drive") " name=\"folder\" value=\"%s\">",
 		     foreign(folder[i]));
-		html(v, signs ? _("Sign by the stick \"%s\"") : _("Exchange by the stick \"%s\""),
+		html(v,
+		     signs ? _("Sign through the USB drive \"%s\"")
+			   : _("Exchange through the USB drive "
+			       "\"%s\""),
 		     foreign(strrchr(folder[i], '/') + 1));
 		html(v, "</button>\n");
 	}
@@ -35,15 +38,15 @@ void stick_offer(struct visit *v, const char *none)
 	const unsigned count = sticks_find(folder);
 	if (count || none) {
 		html(v, "<section class=\"card\" data-sticks=\"%u\">\n", sticks_count());
-		html(v, "<h2>%s</h2>\n", _("USB stick"));
+		html(v, "<h2>%s</h2>\n", _("USB drive"));
 	} else {
 		html(v, "<section hidden data-sticks=\"%u\">", sticks_count());
 	}
 	if (count) {
 		form_begin(v, "/stick/exchange", " class=\"stack\"");
 		html(v, "<p>%s</p>\n",
-		     _("A USB stick is plugged in. It carries what was "
-		       "recorded from one node to the next, without a network."));
+		     _("A USB drive is plugged in. It can carry records between workshops and hubs "
+		       "without a network."));
 		write_buttons(v, folder, count, false);
 		html(v, "</form>\n");
 	} else if (none) {
@@ -61,9 +64,11 @@ static void ask_sign(struct visit *v)
 		return;
 	form_begin(v, "/stick/exchange", " class=\"card prose\"");
 	html(v, "<h2>%s</h2>\n<p>%s</p>\n", _("Does this workshop have no network?"),
-	     _("Then a hub answers on the stick, and what waits is signed when it comes back."));
+	     _("A hub can answer through the USB drive. The waiting records are then signed when "
+	       "the drive comes back."));
 	html(v, "<p>%s</p>\n<label>", _(SYNC_QUESTION));
-	html(v, _("Type the name of this node, %s, to go on: "), foreign(v->web->member));
+	html(v, _("To continue, type the identifier of this workshop, %s: "),
+	     foreign(v->web->member));
 	html(v, "<input name=\"node\" required autocomplete=\"off\"></label>\n");
 	write_buttons(v, folder, count, true);
 	html(v, "</form>\n");
@@ -76,12 +81,12 @@ static void write_exchange(struct visit *v, struct sync_told told)
 	size_t size = 0;
 	if (told.quarantine) {
 		ui_note(v, UI_WARN, _("This workshop cannot sign its records at the moment."),
-			_("If this lasts, ask whoever looks after this computer."));
+			_("If the problem continues, contact the administrator of this computer."));
 		return;
 	}
 	if (told.alone)
 		ui_note(v, UI_WARN, _("This hub cannot answer workshops yet."),
-			_("Connect it to the network, then exchange once more."));
+			_("Connect it to the network, then exchange again."));
 	told.alone = false;
 	told.came = 0;
 	FILE *out = open_memstream(&text, &size);
@@ -101,15 +106,15 @@ static void show_done(struct visit *v, const struct task *t, const json_t *done)
 	struct fault f;
 	(void)t;
 	if (sync_read(done, &told) < 0) {
-		fault_set(&f, FAULT_BUG, "trac sync printed no JSON: please report it");
+		fault_set(&f, FAULT_BUG, "trac sync returned no result. Please report this bug");
 		frame_fault(v, &f);
 		return;
 	}
-	frame_note(v, UI_OK, _("All is written: you may take the stick out."));
+	frame_note(v, UI_OK, _("Everything is written. You can unplug the USB drive."));
 	write_exchange(v, told);
 	if (sync_may_ask(&told))
 		ask_sign(v);
-	html(v, "<p>%s</p>\n", ui_link("", "", "/stick", _("Exchange once more")));
+	html(v, "<p>%s</p>\n", ui_link("", "", "/stick", _("Exchange again")));
 }
 
 static int exchange(struct visit *v, struct fault *f)
@@ -126,14 +131,14 @@ static int exchange(struct visit *v, struct fault *f)
 			return visit_go(v, "/task/%u", t->id);
 	}
 	if (!sticks_has(folder))
-		return fault_set(f, FAULT_ABSENT, "the stick is no longer there: plug it in again");
+		return fault_set(f, FAULT_ABSENT, "the USB drive was unplugged. Plug it in again");
 	if (node && !v->who->is_here)
 		return fault_set(f, FAULT_REFUSED,
-				 "this is confirmed at the computer of trac web only: "
-				 "open this page there");
+				 "this can be confirmed only at the workshop's computer. Open this "
+				 "page there");
 	if (node && strcmp(node, v->web->member) != 0)
 		return fault_set(f, FAULT_REFUSED, "not confirmed: nothing was changed");
-	return task_start(v, N_("USB stick"), argv, "", "/stick", show_done, f);
+	return task_start(v, N_("USB drive"), argv, "", "/stick", show_done, f);
 }
 
 /* /stick, and /stick/count for the script. */
@@ -146,7 +151,7 @@ static int show_stick(struct visit *v, struct fault *f)
 		return 0;
 	}
 	frame_titled(v, _("Exchange without a network"));
-	stick_offer(v, _("No USB stick is there: plug one in."));
+	stick_offer(v, _("No USB drive was found. Plug one in."));
 	frame_end(v);
 	return 0;
 }
@@ -184,7 +189,7 @@ static const char *describe_problem(const struct doctor_line *l)
 		{ "clock", N_("The clock of this computer is wrong") },
 		{ "copy", N_("The copy of the backups on another disk needs attention") },
 		{ "disk", N_("The disk of this computer is almost full") },
-		{ "fence", N_("What is recorded here cannot be signed and sent at the moment") },
+		{ "fence", N_("Records cannot be signed or sent at the moment") },
 		{ "hubs", N_("Too few hubs have cosigned the records") },
 		{ "keys", N_("The workshop's keys have no backup") },
 		{ "links", N_("No hub has been reached for a long time") },
@@ -210,10 +215,8 @@ void settings_write_todo(struct visit *v)
 	if (c.failed) {
 		char line[300];
 		snprintf(line, sizeof line,
-			 dngettext("trac",
-				   "%u point to check, for whoever looks after this computer.",
-				   "%u points to check, for whoever looks after this computer.",
-				   c.failed),
+			 dngettext("trac", "%u problem for the administrator of this computer.",
+				   "%u problems for the administrator of this computer.", c.failed),
 			 c.failed);
 		ui_row_begin(v, ui_tile(UI_WARN, ""), "/node", describe_problem(first), line);
 		ui_row_end(v);
@@ -266,7 +269,8 @@ static void write_dial(struct visit *v, const Trac__Dial *d)
 	ui_row_begin(v, ui_tile(UI_PLAIN, ICON("hdd-network")), NULL, foreign(name ? name : ""),
 		     !d->linked && d->why ? foreign(said(d->why, why)) : "");
 	html(v, "%s",
-	     d->linked ? ui_badge(UI_OK, "", _("linked")) : ui_badge(UI_WARN, "", _("not linked")));
+	     d->linked ? ui_badge(UI_OK, "", _("connected"))
+		       : ui_badge(UI_WARN, "", _("not connected")));
 	ui_row_end(v);
 }
 
@@ -285,8 +289,8 @@ static void write_sending(struct visit *v, const Trac__StatusReply *s)
 		const bool is_known = unsent || s->has_delivered || !s->own_size;
 		ui_fact(v, _("To send"),
 			is_known ? html_number(&v->page, unsent, number) : _("not known yet"));
-		write_time(v, _("At two hubs up to"), s->two_hubs_ms);
-		write_time(v, _("No hub since"), status_is_hubless(s) ? s->no_hub_ms : 0);
+		write_time(v, _("Stored by two hubs up to"), s->two_hubs_ms);
+		write_time(v, _("No hub reached since"), status_is_hubless(s) ? s->no_hub_ms : 0);
 	}
 	html(v, "</dl>\n%s", s->n_dial ? "<ul class=\"rows\">\n" : "");
 	for (size_t i = 0; i < s->n_dial; i++)
@@ -310,7 +314,7 @@ static void write_workshop(struct visit *v, const Trac__StatusReply *s)
 		     foreign(visit_who(v)));
 	ui_row_end(v);
 	ui_row_begin(v, ui_tile(UI_PLAIN, ICON("plug")), "/tokens", _("Benches and programs"),
-		     _("Tokens of the API"));
+		     _("API tokens"));
 	ui_row_end(v);
 	ui_row_begin(v, ui_tile(UI_PLAIN, ICON("image")), "/photos", _("Photos"), "");
 	ui_row_end(v);
@@ -331,7 +335,7 @@ static void write_others(struct visit *v)
 		if (p == v->who || !browser_is_here(p))
 			continue;
 		if (!any)
-			html(v, "<p>%s</p>\n<ul>\n", _("Others work here, and go on:"));
+			html(v, "<p>%s</p>\n<ul>\n", _("These people can continue to work:"));
 		any = true;
 		html(v, "<li>%s%s%s</li>\n", foreign(p->name), *p->name ? ", " : "",
 		     p->is_here ? _("another browser of this computer") : _("a tablet"));
@@ -358,8 +362,8 @@ static int show_node(struct visit *v, struct fault *f)
 	tablets_say(v);
 	stick_offer(
 		v,
-		_("Without a network, a USB stick carries what was recorded from node to node: plug "
-		  "one in."));
+		_("Without a network, plug in a USB drive to carry records between workshops and "
+		  "hubs."));
 	html(v, "</div>\n<div class=\"stack\">\n");
 	write_workshop(v, s);
 	form_begin(v, "/end", " class=\"card\"");
@@ -380,7 +384,7 @@ static int show_end(struct visit *v, struct fault *f)
 	*v->who->cookie = '\0'; /* its menu would lead nowhere */
 	frame_begin(v, _("Closed"));
 	html(v, "<h1 data-close>%s</h1>\n<p>%s</p>\n", _("Closed"),
-	     _("You may close this window; tracd goes on."));
+	     _("You can close this window. tracd keeps running."));
 	write_others(v);
 	frame_end(v);
 	return 0;

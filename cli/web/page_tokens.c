@@ -99,15 +99,15 @@ static void ask_revoke(struct visit *v, const char *name)
 	     "</h2>\n<p>%s</p>\n<div class=\"actions\">"
 	     "<button class=\"primary\" data-records>%s</button>"
 	     "%s</div>\n</form>\n",
-	     _("It stops working at once. What was sent with it is kept."), _("Revoke the token"),
-	     ui_link("quiet", "", "/tokens", _("Close")));
+	     _("The token stops working at once. Anything that was sent with it is kept."),
+	     _("Revoke the token"), ui_link("quiet", "", "/tokens", _("Close")));
 }
 
 /* refusal: why no token was created, or NULL. */
 static int write_page(struct visit *v, const char *refusal, struct fault *f)
 {
 	frame_begin(v, _("Benches and programs"));
-	ui_head(v, _("Benches and programs"), _("Tokens of the API"),
+	ui_head(v, _("Benches and programs"), _("API tokens"),
 		ui_link("", ICON("envelope"), "/inbox", _("Reports from benches")));
 	html(v, "<div class=\"cols\">\n");
 	const int rc = write_tokens(v, f);
@@ -146,7 +146,7 @@ static int create(struct visit *v, struct fault *f)
 		return write_page(v, visit_fault(v, f), f);
 	frame_begin(v, _("New token"));
 	ui_head(v, _("New token"), foreign(name),
-		ui_link("", "", "/tokens", _("I have copied it")));
+		ui_link("", "", "/tokens", _("Copy the token now: it is shown only once")));
 	html(v,
 	     "<section class=\"card next\">\n<h2>%s</h2>\n"
 	     "<pre id=\"token\" class=\"paste\">%s</pre>\n"

@@ -34,7 +34,7 @@ struct load {
 	struct row {
 		const struct tray_item *item;
 		enum against how;
-		bool is_promised;      /* only its reservation speaks against it */
+		bool may_include;      /* it is left out unless the user insists */
 		char why[WHY_MAX];     /* what speaks against it */
 		char reserved_for[TEXT_MAX + 1];
 	} *row;                        /* owned; by device */
@@ -83,14 +83,16 @@ static enum against judge(struct load *l, unsigned device, struct buffer *why)
 	const struct talk *s = &l->a.device[device];
 	const struct tray_item *item = l->row[device].item;
 	const bool is_doubtful = s->known.is_new && item->place != TRAY_SURE;
-	const char *against = !act_is_open(s) ? _("not clear which device it is")
-		: is_doubtful && device_is_ean(item->code) ? _("the code of the model, not of the device")
+	const char *against = !act_is_open(s) ? _("this number matches several devices, or none")
+		: is_doubtful && device_is_ean(item->code) ? _("this code identifies the model, "
+							       "not the device")
 		: is_repeat ? _("this action is already recorded")
-		: is_again(&l->a, device) ? _("on the tray already, by another number")
+		: is_again(&l->a, device) ? _("already on the tray under another number")
 		: k && !strcmp(k->name, "disk_received") && !s->known.is_loose ? _("not a loose disk")
-		: k && !talk_kind_fits(s, kind_by_name(k->kind)) ? _("not for a disk by itself")
+		: k && !talk_kind_fits(s, kind_by_name(k->kind)) ? _("this action does not apply "
+								     "to a loose disk")
 		: k && s->known.disks > 1 && strstr("data_erased medium_destroyed medium_removed", k->kind)
-		? _("has several disks: say on its page which one") : NULL;
+		? _("has several disks: choose one on the device's page") : NULL;
 	l->is_repeat |= is_repeat;
 	if (is_doubtful && *s->known.alike)
 		write_format(why, _("to be checked: is it %s?"), s->known.alike);
@@ -106,7 +108,12 @@ static enum against judge(struct load *l, unsigned device, struct buffer *why)
 		const char *name = l->row[device].reserved_for;
 		buffer_reset(why);
 		write_format(why, *name ? _("Reserved for %s") : _("This device is reserved."), name);
-		l->row[device].is_promised = true;
+		l->row[device].may_include = true;
+		return AGAINST_MUCH;
+	}
+	if (how == AGAINST_LITTLE && s->known.broken && act_hands_over(k)
+	    && item->place != TRAY_SURE) {
+		l->row[device].may_include = true;
 		return AGAINST_MUCH;
 	}
 	const struct tray *other = how == AGAINST_NOTHING
@@ -244,7 +251,7 @@ static void write_row(struct visit *v, const struct load *l, unsigned i)
 		tray_button(v, "same", ui_text("%s=%s", code, s->known.alike), _("Yes"));
 		tray_button(v, "sure", code, _("No"));
 	}
-	if (r->is_promised)
+	if (r->may_include)
 		tray_button(v, "sure", code, _("Include it"));
 	const char *label = foreign(ui_text(_("Take %s off the tray"), code));
 	form_about(v, "/tray", FORM_ONE, "code", code);
@@ -373,10 +380,11 @@ static void write_panel(struct visit *v, struct load *l)
 		     "<section class=\"card next\" id=\"act\">%s<p>%s</p>\n<div class=\"actions\">",
 		     text_end(&tabs),
 		     l->a.count
-			     ? _("This action applies to none of these devices. Each has its reason beside it.")
+			     ? _("This action applies to none of these devices. The reason is "
+				 "shown beside each device.")
 			     : _("Scan the devices, one after the other."));
 		if (l->is_repeat)
-			tray_button(v, "again", "", _("Do it once more…"));
+			tray_button(v, "again", "", _("Repeat the action…"));
 		html(v, "%s</div></section>\n", ui_link("", "", "/tray?act=", _("Close")));
 	}
 	buffer_clear(&tabs);
@@ -398,7 +406,8 @@ static void write_due(struct visit *v, const struct load *l)
 	html(v, _("%u of %u"), here, due);
 	html(v, "</strong>");
 	if (l->a.count > here)
-		html(v, is_stock ? _(", and %u that should be elsewhere") : _(", and %u that nobody announced"),
+		html(v, is_stock ? _(", and %u recorded as elsewhere") : _(", and %u not "
+									      "announced"),
 			l->a.count - here);
 	html(v, "</p>\n<progress max=\"%u\" value=\"%u\" aria-hidden=\"true\"></progress>\n", due,
 		here);
@@ -413,7 +422,7 @@ static void write_due(struct visit *v, const struct load *l)
 		}
 		html(v, "</p>\n");
 		if (is_stock && here)
-			tray_button(v, "lacking", "", _("Put those that are missing on a tray of their own"));
+			tray_button(v, "lacking", "", _("Put the missing devices on a new tray"));
 		html(v, "</details>\n");
 	}
 	html(v, "</section>\n");
@@ -433,15 +442,16 @@ void trays_write(struct visit *v, const struct trays *all)
 		while (t->item[i].place > TRAY_SURE)
 			i++;
 		todo_begin(v, false, fields_value(&t->answers, TRAY_PRESSED)
-			   ? _("Pressed while the program was away") : is_mine ? _("Your tray waits")
-			   : is_left ? _("A tray was put aside") : _("A tray waits:"));
+			   ? _("Requested while the program was not answering") : is_mine ? _("Your tray is "
+										   "waiting")
+			   : is_left ? _("A tray was put aside") : _("A tray is waiting:"));
 		if (!is_left && !is_mine)
 			html(v, "%s, ", foreign(t->who));
 		html(v, dngettext("trac", "%u device", "%u devices", load), load);
 		todo_buttons(v);
 		if (!is_mine)
-			tray_button(v, "take", t->item[i].code, _("Take it over"));
-		todo_end(v, is_mine ? "/tray" : NULL, _("Go on"));
+			tray_button(v, "take", t->item[i].code, _("Take over the tray"));
+		todo_end(v, is_mine ? "/tray" : NULL, _("Continue"));
 	}
 }
 
@@ -451,7 +461,7 @@ static void write_sleep(struct visit *v, const struct tray *mine)
 	if (!tray_count(mine, TRAY_LATE))
 		return;
 	html(v, "<div class=\"note warn\"><div class=\"stack\"><p>%s ",
-		_("This tray has not been touched for a while. Scanned since then:"));
+		_("This tray has been idle for a while. These devices were scanned since:"));
 	for (unsigned i = 0; i < mine->count; i++) {
 		if (mine->item[i].place != TRAY_LATE)
 			continue;
@@ -459,8 +469,8 @@ static void write_sleep(struct visit *v, const struct tray *mine)
 		before = ", ";
 	}
 	html(v, "</p>\n<div class=\"actions\">");
-	tray_button(v, "wake", "", _("Add them to those on the tray"));
-	tray_button(v, "apart", "", _("Begin another tray with them"));
+	tray_button(v, "wake", "", _("Add them to this tray"));
+	tray_button(v, "apart", "", _("Start a new tray with them"));
 	html(v, "</div></div></div>\n");
 }
 
@@ -470,13 +480,13 @@ static void write_load(struct visit *v, struct load *l)
 {
 	const unsigned count = l->a.count, stay = count - l->goes;
 	html(v,
-	     "<div class=\"cols tray\">\n<div class=\"stack\">\n"
+	     "<div class=\"even tray\">\n<div class=\"stack\">\n"
 	     "<header class=\"head\"><div><h1>%s</h1>"
 	     "<p>%s</p></div><div class=\"actions\">",
 	     _("Tray"), ui_text(dngettext("trac", "%u device", "%u devices", count), count));
 	if (count)
-		tray_button(v, "aside", "", _("Put it aside"));
-	tray_button(v, "empty", "", _("Empty it"));
+		tray_button(v, "aside", "", _("Set aside"));
+	tray_button(v, "empty", "", _("Empty the tray"));
 	if (count)
 		html(v, "<a class=\"button narrow\" href=\"#act\">%s…</a>",
 			l->kind ? _(l->kind->verb) : _("Choose an action"));
@@ -508,7 +518,7 @@ static void write_first(struct visit *v, const struct trays *all)
 		const struct act_kind *k = act_kind_named(often[i]);
 		html(v, "<a class=\"button\" href=\"/tray?act=%s\">%s…</a>\n", k->name, _(k->verb));
 	}
-	tray_button(v, "stock", "", _("Take stock: scan all that is here"));
+	tray_button(v, "stock", "", _("Take stock: scan every device here"));
 	html(v, "</div></section>\n");
 	const size_t before = v->out.used;
 	html(v, "<section class=\"card\"><ul class=\"rows todo\">\n");

@@ -31,7 +31,7 @@ static int web_asset(struct visit *v, struct fault *f)
 {
 	struct asset a;
 	if (!asset_find(v->path, &a))
-		return fault_set(f, FAULT_ABSENT, "there is nothing at this address");
+		return fault_set(f, FAULT_ABSENT, "there is no page at this address");
 	snprintf(v->type, sizeof v->type, "%s", a.type);
 	v->is_cached = a.is_stable;
 	write_bytes(&v->out, a.body.data, a.body.size);

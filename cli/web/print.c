@@ -130,7 +130,7 @@ static int web_file(struct visit *v, struct fault *f)
 			snprintf(v->file, sizeof v->file, "%s", name + 1);
 		return file_read(path, &v->out, f);
 	}
-	return fault_set(f, FAULT_ABSENT, "this file is no longer kept: print it again");
+	return fault_set(f, FAULT_ABSENT, "this file is no longer available. Create it again");
 }
 
 /* --- labels: new ones, or those of devices --- */
@@ -193,7 +193,7 @@ static void show_labels(struct visit *v, const struct task *t, const json_t *j)
 	result_begin(v, count, dngettext("trac", "label", "labels", count));
 	html(v, "<p>%s</p>\n", *text_in(j, "zpl")
 		? _("Send this file unchanged to the Zebra printer, for example with lp -o raw labels.zpl.")
-		: _("Print it in its real size (100 %), not fitted to the page."));
+		: _("Print at actual size (100 %), not fitted to the page."));
 	if (number_in(j, "next") > 1)
 		html(v, "<p>%s <b>%u</b></p>\n", _("Next free label of the last sheet:"),
 			(unsigned)number_in(j, "next"));
@@ -249,11 +249,11 @@ static void ask_labels(struct visit *v)
 		 label_sheet_begun(v->web->c->home).next);
 	form_part(v, _("Labels"), "/print/labels");
 	ask(v, "count", _("New labels"), " type=\"number\" min=\"1\" max=\"2000\" value=\"24\"");
-	ask_devices(v, _("or of these devices: scan one after the other"));
+	ask_devices(v, _("or scan existing devices"));
 	ask_choice(v, "sheet", _("Paper"), papers);
 	ask_choice(v, "printer", _("Label printer"), printers);
 	ask(v, "from", _("First free label of the sheet"), from);
-	form_finish(v, "primary", _("Make the labels"));
+	form_finish(v, "primary", _("Create the labels"));
 }
 
 /* --- a delivery note, for devices that are scanned or for a lot --- */
@@ -280,9 +280,10 @@ static int make_delivery(struct visit *v, struct fault *f)
 		return visit_go(v, "/print");
 	if (!*visit_arg(v, "act") && has_list == has_lot)
 		return fault_words(f, FAULT_USAGE, has_lot
-			? FAULT_WORDS("devices and a lot were given: empty one of these two fields")
-			: FAULT_WORDS("no device was named: scan one into the field, or write the name "
-				      "of a lot"));
+			? FAULT_WORDS("both devices and a lot were entered. Clear one of the two "
+				      "fields")
+			: FAULT_WORDS("no device was entered. Scan a device into the field, or "
+				      "enter the name of a lot"));
 	if (make_folder(v, folder, list, f) < 0)
 		return -1;
 	snprintf(pdf, sizeof pdf, "%s/delivery.pdf", folder);
@@ -298,11 +299,11 @@ static int make_delivery(struct visit *v, struct fault *f)
 static void ask_delivery(struct visit *v)
 {
 	form_part(v, _("Delivery note"), "/print/delivery");
-	ask_devices(v, _("Devices: scan one after the other"));
+	ask_devices(v, _("Devices (scan each one)"));
 	ask(v, "lot", _("or a lot"), "");
-	ask(v, "to", _("Who gets them"), "");
+	ask(v, "to", _("Delivered to"), "");
 	ask(v, "warranty", _("Warranty in months"), " type=\"number\" min=\"1\" max=\"120\"");
-	form_finish(v, "", _("Make the note"));
+	form_finish(v, "", _("Create the delivery note"));
 }
 
 /* --- the certificate of a donor: the options of trac proof are the form --- */
@@ -316,13 +317,15 @@ static void show_proof(struct visit *v, const struct task *t, const json_t *j)
 		_("of them reused or ready"));
 	if (others)
 		html(v, "<p class=\"note warn\"><a href=\"/lots\">%s</a></p>\n",
-			dngettext("tracd", "A device came under another serial than it was announced: compare them",
-				  "Devices came under other serials than they were announced: compare them",
+			dngettext("tracd", "A device arrived with another serial number than "
+					   "announced. Compare the numbers",
+				  "Devices arrived with other serial numbers than announced. "
+				  "Compare the numbers",
 				  others));
 	html(v, "<div class=\"actions\">");
 	write_link(v, t, j, "document", _("Open the certificate"));
 	html(v, "</div>\n<p>%s</p>\n<div class=\"actions\">",
-		_("Give the donor this file, too: it proves the certificate."));
+		_("Also send the donor this file, which is needed to verify the certificate."));
 	write_link(v, t, j, "bundle", _("Proofs"));
 	write_link(v, t, j, "workbook", _("Workbook"));
 	html(v, "</div>\n");
@@ -350,8 +353,8 @@ static int make_proof(struct visit *v, struct fault *f)
 		return visit_go(v, "/print");
 	if (!*visit_arg(v, "lot") && !*visit_arg(v, "act")
 	    && (!*visit_arg(v, "donor") || !*visit_arg(v, "year")))
-		return fault_set(f, FAULT_USAGE, "whose certificate is it? Write the donor and the year, "
-				 "or the name of a lot");
+		return fault_set(f, FAULT_USAGE, "enter the donor and the year, or the name of a "
+						 "lot");
 	const unsigned n = add_given(v, argv, 3, (const char *const[]){
 		"donor", "lot", "year", "name", "act", "stock", "annex", "xlsx", "pending", NULL });
 	if (make_folder(v, folder, list, f) < 0)
@@ -365,7 +368,7 @@ static int make_proof(struct visit *v, struct fault *f)
 		folder_remove(folder);
 		return -1;
 	}
-	return task_start(v, N_("Certificate of a donor"), argv, folder, "", show_proof, f);
+	return task_start(v, N_("Donor's certificate"), argv, folder, "", show_proof, f);
 }
 
 static void ask_proof(struct visit *v)
@@ -374,13 +377,13 @@ static void ask_proof(struct visit *v)
 	char year[60];
 	snprintf(year, sizeof year, " type=\"number\" min=\"2000\" max=\"2100\" value=\"%d\"",
 		 gmtime(&now)->tm_year + 1900);
-	form_part(v, _("Certificate of a donor"), "/print/proof");
+	form_part(v, _("Donor's certificate"), "/print/proof");
 	ask(v, "donor", _("SIRET, RNA or name of the donor"), " list=\"" DONORS_LIST "\"");
 	html(v, "<div class=\"even\">\n");
 	ask(v, "year", _("Year"), year);
 	ask(v, "lot", _("or a lot"), "");
 	html(v, "</div>\n");
-	ask(v, "name", _("Name as it stands in the document"), "");
+	ask(v, "name", _("Donor's name to print"), "");
 	html(v, "<details><summary>%s</summary>\n<div class=\"stack\">\n", _("More options"));
 	html(v, "<label>%s <input type=\"file\" accept=\"image/*\" data-logo=\"%s\"></label>\n",
 		_("Logo of the workshop"), _("This file is not a picture that the browser can read. "
@@ -389,11 +392,11 @@ static void ask_proof(struct visit *v)
 	ask(v, "stock", _("Retired equipment in stock on 1 January"), " type=\"number\" min=\"1\"");
 	html(v, "<div>\n");
 	form_check(v, "annex", _("Details of each device"));
-	form_check(v, "xlsx", _("Workbook, too"));
-	form_check(v, "pending", _("Also what no hub has confirmed yet"));
+	form_check(v, "xlsx", _("Also as a spreadsheet"));
+	form_check(v, "pending", _("Include records that no hub has confirmed yet"));
 	html(v, "</div>\n</div></details>\n");
 	donors_offer(v);
-	form_finish(v, "", _("Make the certificate"));
+	form_finish(v, "", _("Create the certificate"));
 }
 
 /* --- the page --- */
@@ -403,8 +406,8 @@ static int web_print(struct visit *v, struct fault *f)
 	(void)f;
 	frame_begin(v, _("Print"));
 	ui_head(v, _("Print"), "",
-		ui_link("", ICON("shield-lock"), "/privacy", _("Papers for data protection")));
-	html(v, "<div class=\"cards\">\n");
+		ui_link("", ICON("shield-lock"), "/privacy", _("Data protection documents")));
+	html(v, "<div class=\"cards level\">\n");
 	ask_labels(v);
 	ask_delivery(v);
 	ask_proof(v);
@@ -418,6 +421,6 @@ const struct web_page pages_print[] = {
 	{ "/print/labels", WEB_HERE, make_labels },
 	{ "/print/delivery", WEB_HERE, make_delivery },
 	{ "/print/proof", WEB_HERE, make_proof },
-	{ "/print", WEB_HERE, web_print },
+	{ "/print", WEB_APART, web_print },
 	{ 0 },
 };

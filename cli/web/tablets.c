@@ -127,9 +127,9 @@ static int address_read(const char *typed, char address[INET_ADDRSTRLEN], uint16
 	snprintf(address, INET_ADDRSTRLEN, "%.*s", (int)size, typed);
 	if (size >= INET_ADDRSTRLEN || inet_pton(AF_INET, address, &ignored) != 1 ||
 	    (end && *end) || !n || n > 65535 || !strcmp(address, "0.0.0.0"))
-		return fault_set(f, FAULT_USAGE, "--listen takes the address of this machine in the "
-				 "network of the room, such as 192.168.1.10: ip address shows it, "
-				 "not %s", typed);
+		return fault_set(f, FAULT_USAGE, "--listen needs this computer's address on the "
+						 "local network, such as 192.168.1.10 (see ip "
+						 "address), not %s", typed);
 	*port = (uint16_t)n;
 	return 0;
 }
@@ -139,8 +139,8 @@ static int proxy_at(struct tablets *room, const char *typed, struct fault *f)
 	const char *host = typed + strlen("https://");
 	size_t size = strncmp(typed, "https://", 8) ? 0 : strcspn(host, "/");
 	if (!size || size >= sizeof room->host || host[size + (host[size] == '/')])
-		return fault_set(f, FAULT_USAGE, "--proxy takes the address that browsers use, such as "
-				 "https://atelier.example, not %s", typed);
+		return fault_set(f, FAULT_USAGE, "--proxy needs the address that browsers use, "
+						 "such as https://atelier.example, not %s", typed);
 	snprintf(room->host, sizeof room->host, "%.*s", (int)size, host);
 	return 0;
 }
@@ -161,8 +161,8 @@ int tablets_open(struct web *w, const char *listen, const char *proxy, struct fa
 	if (!listen && !proxy)
 		return 0;
 	if (listen && proxy)
-		return fault_set(f, FAULT_USAGE, "--listen and --proxy exclude each other: behind a "
-				 "proxy, tablets come through it");
+		return fault_set(f, FAULT_USAGE, "use either --listen or --proxy: behind a proxy, "
+						 "phones and tablets connect through the proxy");
 	if (is_open(w->room, listen, proxy))
 		return 0;
 	tablets_close(w);
@@ -270,10 +270,10 @@ static enum guess guess_take(struct tablets *room, const char *address, const ch
 
 static void ask_code(struct visit *v, enum guess guess)
 {
-	frame_titled(v, _("Which code?"));
+	frame_titled(v, _("Enter the code"));
 	if (guess != GUESS_NONE)
 		ui_note(v, UI_WARN, "", guess == GUESS_TOO_MANY
-			? _("Too many wrong codes: wait 10 minutes.") : *visit_arg(v, "join")
+			? _("Too many wrong codes. Wait 10 minutes.") : *visit_arg(v, "join")
 			? _("This QR code has expired or was already used. Scan the one that is shown now.")
 			: _("That is not the code that is shown now."));
 	form_begin(v, "/", " class=\"card\"");
@@ -281,7 +281,8 @@ static void ask_code(struct visit *v, enum guess guess)
 				"type its digits here."));
 	html(v, "<label>%s <input name=\"code\" inputmode=\"numeric\" autocomplete=\"off\" "
 		"maxlength=\"9\" autofocus required></label>\n"
-		"<button class=\"primary\">%s</button>\n</form>\n", _("Code of 6 digits"), _("Go on"));
+		"<button class=\"primary\">%s</button>\n</form>\n", _("6-digit code"),
+			_("Continue"));
 	frame_end(v);
 }
 
@@ -291,7 +292,7 @@ static void ask_join(struct visit *v)
 	frame_titled(v, _("Connect this phone"));
 	form_about(v, "/", " class=\"card\"", "join", visit_arg(v, "join"));
 	html(v, "<p>%s</p>\n<button class=\"primary\">%s</button>\n</form>\n",
-		_("It will scan labels, take photos and show the pages of the workshop."),
+		_("The phone can then scan labels, take photos and show the workshop's pages."),
 		_("Connect this phone"));
 	frame_end(v);
 }
@@ -376,8 +377,8 @@ int tablets_call(const struct web *w, const char *listen, const char *proxy, str
 		return 0;
 	if (*reply.words)
 		return fault_set(f, FAULT_BUSY, "%s", reply.words);
-	return fault_set(f, FAULT_BUSY, "the trac web that runs does not answer: end it, and start it "
-			 "again");
+	return fault_set(f, FAULT_BUSY, "the running trac web does not answer. Stop it, and start "
+					"it again");
 }
 
 void tablets_called(struct web *w, struct evhttp_request *r)
@@ -390,7 +391,8 @@ void tablets_called(struct web *w, struct evhttp_request *r)
 	int rc = evhttp_parse_query_str(query, &all);
 	const char *ticket = rc == 0 ? evhttp_find_header(&all, "call") : NULL;
 	if (!ticket || !ticket_use(w, ticket))
-		rc = fault_set(&f, FAULT_REFUSED, "this call is not by the person of these pages");
+		rc = fault_set(&f, FAULT_REFUSED, "this request does not come from the user who "
+						  "started trac web");
 	else
 		rc = tablets_open(w, evhttp_find_header(&all, "listen"), evhttp_find_header(&all, "proxy"), &f);
 	if (rc < 0 && body)
@@ -408,7 +410,7 @@ static void offer(struct visit *v)
 {
 	struct ifaddrs *all = NULL;
 	char address[INET_ADDRSTRLEN] = "";
-	html(v, "<p>%s</p>\n", _("Only this computer sees these pages."));
+	html(v, "<p>%s</p>\n", _("Only this computer can open these pages."));
 	if (!v->who->is_here)
 		return;
 	getifaddrs(&all);
@@ -420,10 +422,11 @@ static void offer(struct visit *v)
 			continue;
 		inet_ntop(AF_INET, &in->sin_addr, address, sizeof address);
 		html(v, "<button name=\"listen\" value=\"%s\"" ICON("phone") ">%s (%s)</button>\n",
-			address, _("Let phones in"), address);
+			address, _("Allow phones"), address);
 	}
 	if (!*address)
-		html(v, "<p>%s</p>\n", _("To let phones in, connect it to the workshop's network first."));
+		html(v, "<p>%s</p>\n", _("To allow phones, first connect this computer to the "
+					 "workshop's network."));
 	html(v, "</form>\n");
 	freeifaddrs(all);
 }
@@ -457,10 +460,10 @@ static void write_codes(struct visit *v, const struct tablets *room)
 	write_qr(v, room);
 	html(v, "<ol>\n<li>%s</li>\n<li>%s <small>%s</small></li>\n",
 		_("Connect the phone to the workshop's Wi-Fi."), _("Scan this QR code with its camera."),
-		_("It lets one phone in, within 10 minutes."));
+		_("The code works once, within 10 minutes."));
 	if (room->door.cert)
 		html(v, "<li>%s <small>%s</small></li>\n", _("Accept the browser's warning."),
-			_("It appears because this computer made its certificate itself."));
+			_("The warning appears because this computer signed its own certificate."));
 	html(v, "</ol>\n<p>%s <strong>https://%s</strong> <br>%s <strong class=\"big\">%.3s %.3s</strong>"
 		"</p>\n</div>\n", _("Without a camera, open"), foreign(room->host),
 		_("and type this code:"), room->code, room->code + 3);
@@ -480,10 +483,10 @@ void tablets_say(struct visit *v)
 		html(v, "<details><summary>%s</summary>\n<pre class=\"paste\">%s</pre></details>\n",
 			_("Fingerprint of the certificate"), tls_fingerprint(room->door.cert, print));
 	else if (room)
-		html(v, "<p>%s</p>\n", _("The proxy in front encrypts the connection."));
+		html(v, "<p>%s</p>\n", _("The proxy encrypts the connection."));
 	if (room && v->who->is_here) {
 		form_begin(v, "/room", "");
-		html(v, "<button>%s</button>\n</form>\n", _("Let no phones in any more"));
+		html(v, "<button>%s</button>\n</form>\n", _("Stop allowing phones"));
 	}
 	ui_card_end(v);
 }
@@ -497,8 +500,8 @@ int tablets_page(struct visit *v, struct fault *f)
 		return 0;
 	}
 	if (v->is_post && !v->who->is_here)
-		return fault_set(f, FAULT_REFUSED, "only a browser on the computer of these pages lets "
-				 "tablets in");
+		return fault_set(f, FAULT_REFUSED, "phones and tablets can be allowed only at the "
+						   "workshop's computer");
 	if (v->is_post && !*listen)
 		tablets_close(v->web);
 	else if (v->is_post && tablets_open(v->web, listen, NULL, f) < 0)

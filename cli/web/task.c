@@ -95,8 +95,9 @@ static void on_word(evutil_socket_t pipe, short what, void *arg)
 		return;
 	if (size != sizeof word) {
 		word.is_end = true;
-		fault_set(&word.fault, FAULT_BUG, "trac ended in the middle of its work: please report "
-			  "what you did");
+		fault_set(&word.fault, FAULT_BUG, "trac stopped unexpectedly. Check the history to "
+						  "see what was recorded, and please report what "
+						  "you were doing");
 	}
 	if (!word.is_end) {
 		if (watch.told)
@@ -192,7 +193,8 @@ json_t *verb_json(const struct visit *v, const char *const *argv, struct fault *
 	if (verb_run(v, true, argv, open_memstream(&text, &size), f) == 0) {
 		j = json_loadb(text, size, 0, NULL);
 		if (!j)
-			fault_set(f, FAULT_BUG, "trac %s printed no JSON: please report it", argv[0]);
+			fault_set(f, FAULT_BUG, "trac %s returned no result. Please report this "
+						"bug", argv[0]);
 	}
 	free(text);
 	return j;
@@ -304,7 +306,8 @@ int task_start(struct visit *v, const char *title, const char *const *argv, cons
 	if (place)
 		t = calloc(1, sizeof *t);
 	if (!t)
-		return fault_set(f, FAULT_LIMIT, "%u tasks run already: wait until one has ended",
+		return fault_set(f, FAULT_LIMIT, "%u tasks are already running. Wait until one has "
+						 "finished",
 				 TASKS_MAX);
 	*t = (struct task){ .id = w->tasks + 1, .title = title, .show = show };
 	snprintf(t->folder, sizeof t->folder, "%s", folder);
@@ -355,7 +358,8 @@ int web_task(struct visit *v, struct fault *f)
 	const struct task *t = task_find(v->web, v->rest);
 	char number[NUMBER_TEXT];
 	if (!t)
-		return fault_set(f, FAULT_ABSENT, "this task is no longer remembered");
+		return fault_set(f, FAULT_ABSENT, "the result of this task is no longer available. "
+						  "The history shows what was recorded");
 	const bool has_failed = t->state == TASK_REFUSED && !t->out.used;
 	if (has_failed && !*t->again) {
 		*f = t->fault;
@@ -367,19 +371,20 @@ int web_task(struct visit *v, struct fault *f)
 		/* the script asks for this page until the task has ended */
 		html(v, "<div class=\"card\" data-task=\"/task/%u\">\n<p>%s</p>\n"
 			"<progress aria-label=\"%s\"", t->id,
-			_("This is being done. You may go on working."), _("Progress"));
+			_("This is in progress. You can continue to work."), _("Progress"));
 		if (t->total)
 			html(v, " max=\"%llu\" value=\"%llu\"", (unsigned long long)t->total,
 				(unsigned long long)t->done);
 		html(v, "></progress>\n<p class=\"total\"><strong>%s</strong></p>\n"
 			"<noscript><p><a href=\"/task/%u\">%s</a></p></noscript>\n</div>\n",
-			number_text(t->count, v->who->french, number), t->id, _("How far is it?"));
+			number_text(t->count, v->who->french, number), t->id,
+				_("Refresh the progress"));
 	} else if (has_failed) {
 		task_refusal(v, t);
 	} else if (said) {
 		t->show(v, t, said);
 	} else {
-		return fault_set(f, FAULT_BUG, "trac printed no JSON: please report it");
+		return fault_set(f, FAULT_BUG, "trac returned no result. Please report this bug");
 	}
 	json_decref(said);
 	frame_end(v);

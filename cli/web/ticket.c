@@ -29,8 +29,9 @@ static int make_private(const char *path, struct fault *f)
 	if (mkdir(path, 0700) < 0 && errno != EEXIST)
 		return fault_set(f, FAULT_IO, "%s: %s", path, strerror(errno));
 	if (lstat(path, &s) < 0 || !S_ISDIR(s.st_mode) || s.st_uid != getuid() || s.st_mode & 077)
-		return fault_set(f, FAULT_REFUSED, "%s must be a folder of yours that nobody else can "
-				 "read: remove it, and start trac web again", path);
+		return fault_set(f, FAULT_REFUSED, "%s must be a directory that you own and that "
+						   "nobody else can read. Remove it, and start "
+						   "trac web again", path);
 	return 0;
 }
 
@@ -73,8 +74,8 @@ int ticket_serve(struct web *w, struct fault *f)
 	w->lock = port_path(w, path) < 0 ? -1 : open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
 	if (w->lock < 0 || flock(w->lock, LOCK_EX | LOCK_NB) < 0 || ftruncate(w->lock, 0) < 0
 	    || dprintf(w->lock, "%u\n", w->port) < 0)
-		return fault_set(f, FAULT_BUSY, "%s: trac web has just been started twice: start it "
-				 "again", w->folder);
+		return fault_set(f, FAULT_BUSY, "%s: trac web was started twice at the same time. "
+						"Start it again", w->folder);
 	return 0;
 }
 
@@ -118,7 +119,7 @@ int ticket_file(const struct web *w, const char *address, char path[PATH_MAX], s
 	write_way(address, &page);
 	int rc = snprintf(path, PATH_MAX, "%s/open.html", w->folder) < PATH_MAX && !page.failed
 		 ? file_write(path, (struct span){ page.data, page.used }, 0600, FILE_REPLACE, f)
-		 : fault_set(f, FAULT_IO, "%s: no page can be written there", w->folder);
+		 : fault_set(f, FAULT_IO, "cannot write the start page to %s", w->folder);
 	buffer_clear(&page);
 	return rc;
 }

@@ -6,9 +6,8 @@
 #include <string.h>
 
 #include "cli/output/clock.h"
+#include "cli/output/day.h"
 #include "cli/output/text.h"
-
-#define NO_BREAK "\xc2\xa0"
 
 const char *ui_text(const char *format, ...)
 {
@@ -27,14 +26,8 @@ const char *ui_text(const char *format, ...)
 
 const char *ui_day(int64_t ms, int zone_minutes)
 {
-	const char *month = _("Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec");
-	struct civil day, now;
-	civil_from_ms(ms, zone_minutes, &day);
-	civil_from_ms(clock_now_ms(), zone_minutes, &now);
-	for (int i = 1; i < day.month && strchr(month, ' '); i++)
-		month = strchr(month, ' ') + 1;
-	return ui_text(day.year == now.year ? "%d" NO_BREAK "%.*s" : "%d" NO_BREAK "%.*s %d",
-		       day.day, (int)strcspn(month, " "), month, day.year);
+	char day[TIME_TEXT];
+	return ui_text("%s", day_short(ms, zone_minutes, day));
 }
 
 const char *ui_local_day(int64_t ms)

@@ -13,6 +13,7 @@
 
 #include "cli/home/typed.h"
 #include "cli/output/text.h"
+#include "cli/scan/history.h"
 #include "cli/web/ui.h"
 
 /* Points v->page to v, after it has moved or its language has changed. */
@@ -67,9 +68,11 @@ static int args_add(struct visit *v, const char *query, struct fault *f)
 		if (is_clean(a->value))
 			rc = fields_add(&v->args, a->key, a->value, f);
 		else if (label)
-			rc = fault_set(f, FAULT_INPUT, "\"%s\" holds control characters: type it again", label);
+			rc = fault_set(f, FAULT_INPUT,
+				"\"%s\" contains control characters. Type it again", label);
 		else
-			rc = fault_set(f, FAULT_INPUT, "what was typed holds control characters: type it again");
+			rc = fault_set(f, FAULT_INPUT,
+				"the text contains control characters. Type it again");
 	}
 	evhttp_clear_headers(&all);
 	return rc;
@@ -97,8 +100,9 @@ int visit_read(struct visit *v, struct evhttp_request *r, const struct evhttp_ur
 		return -1;
 	const bool has_secret = !strcmp(visit_arg(v, "form"), v->who->form);
 	if (v->is_post && (!has_secret || !origin_is_ours(v->web, r)))
-		return fault_set(f, FAULT_REFUSED, "this form is not of this page: load the page "
-				 "again, and send it from there");
+		return fault_set(f, FAULT_REFUSED, "this form has expired or comes from another "
+						   "site. Reload the page, and send the form "
+						   "again");
 	const char *lang = visit_arg(v, "lang");
 	if (*lang) {
 		v->who->french = !strcmp(lang, "fr");
@@ -143,7 +147,7 @@ static void write_refusal(struct visit *v, const struct fault *f)
 	snprintf(v->type, sizeof v->type, "text/html; charset=utf-8");
 	frame_titled(v, v->status == 503 ? _("Please wait") : _("That did not work"));
 	frame_fault(v, f);
-	html(v, "<p>%s</p>\n", ui_link("", ICON("house"), "/", _("To the first page")));
+	html(v, "<p>%s</p>\n", ui_link("", ICON("house"), "/", _("Back to the home page")));
 	frame_end(v);
 }
 
@@ -167,7 +171,8 @@ void answer_send(struct evhttp_request *r, struct visit *v, const struct fault *
 	struct evbuffer *body = evbuffer_new();
 	if (f->code != FAULT_NONE || v->out.failed) {
 		struct fault large;
-		fault_set(&large, FAULT_LIMIT, "the page is too large: ask for less");
+		fault_set(&large, FAULT_LIMIT, "the page is too large. Narrow your search or "
+					       "selection");
 		write_refusal(v, f->code != FAULT_NONE ? f : &large);
 	}
 	if (*v->go) {
@@ -207,12 +212,14 @@ static int page_work(void *arg, FILE *out, struct fault *f)
 	struct visit *v = &wait->visit;
 	/* All queries of the page share this connection to the private database. */
 	struct texts *typed = typed_open(v->web->c->home);
+	history_set_worker(visit_who(v));
 	const int rc = wait->page->show(v, f);
 	typed_close(typed);
 	if (rc < 0)
 		return -1;
 	if (v->out.failed)
-		return fault_set(f, FAULT_LIMIT, "the page is too large: ask for less");
+		return fault_set(f, FAULT_LIMIT, "the page is too large. Narrow your search or "
+						 "selection");
 	fwrite(v, sizeof *v, 1, out);
 	if (v->out.used)
 		fwrite(v->out.data, 1, v->out.used, out);

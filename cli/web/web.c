@@ -38,7 +38,8 @@ static int address_show(const struct web *w, const struct arguments *a, struct f
 	if (w->c->json)
 		fprintf(w->c->out, "{\"address\": \"%s\"}\n", address);
 	else
-		fprintf(w->c->out, "%s\n  %s\n", _("Your work is in the browser, at"), address);
+		fprintf(w->c->out, "%s\n  %s\n", _("The workshop application is open in your "
+						   "browser, at"), address);
 	fflush(w->c->out);
 	return given(a, "no-browser") ? 0 : browser_open(w, address, f);
 }
@@ -134,7 +135,7 @@ static int serve(struct web *w, const struct arguments *a, struct fault *f)
 	    ticket_serve(w, f) < 0 || address_show(w, a, f) < 0)
 		return -1;
 	if (!w->c->json)
-		fprintf(w->c->out, "%s\n", _("It ends with Ctrl+C."));
+		fprintf(w->c->out, "%s\n", _("Press Ctrl+C to stop it."));
 	fflush(w->c->out);
 	w->ends_alone = !given(a, "no-browser") && !isatty(STDOUT_FILENO);
 	wait_for_end(w);
@@ -171,18 +172,21 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 }
 
 static const struct option_row options[] = {
-	{ "port", 0, "N", false, N_("the port to listen on (else any that is free)") },
-	{ "listen", 0, "ADDRESS", false, N_("let tablets of the room in, encrypted, by a code") },
-	{ "proxy", 0, "ADDRESS", false, N_("the same through a proxy that has this https:// address") },
-	{ "no-browser", 0, NULL, false, N_("print the address only") },
+	{ "port", 0, "N", false, N_("the port to listen on (default: any free port)") },
+	{ "listen", 0, "ADDRESS", false, N_("allow phones and tablets on this local address, with "
+					    "TLS and a code") },
+	{ "proxy", 0, "ADDRESS", false, N_("allow them through a proxy that has this https:// "
+					   "address") },
+	{ "no-browser", 0, NULL, false, N_("print the address instead of opening a browser") },
 	{ 0 },
 };
 
 const struct verb verb_web = {
 	.name = "web", .operands = "",
-	.summary = N_("do the work of the workshop in a browser"),
-	.manual = N_("Opens the browser of this machine with the pages of the workshop: scan, import, "
-		     "find, print.\nThe address works once, for this person. Called again, it opens "
-		     "one more window."),
+	.summary = N_("open the workshop application in a browser"),
+	.manual = N_("Opens the workshop application in this computer's browser: scan, import, "
+		     "search and print.\n"
+		     "The address works once, for the current user. Run the command again to open "
+		     "another window."),
 	.json = "{\"address\"}", .option = options, .run = run,
 };

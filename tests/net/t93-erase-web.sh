@@ -25,7 +25,7 @@ page "$site/privacy/erase"
 form=$(sed -n 's/.*name="form" value="\([^"]*\)".*/\1/p' "$WORK/page" | head -n 1)
 page -d "form=$form&name=kowalczyk" "$site/privacy/erase"
 sees 'Kowalczyk.* becomes x-'
-sees "there is no way back"
+sees "cannot be undone"
 grep -rqsa Kowalczyk "$WORK/alpha/store" || fail "it went without a question"
 
 say "one click takes it out"

@@ -118,11 +118,11 @@ enter
 code=$("${mine[@]}" -s "$SITE/node" | sed -n 's/.*class="big">\([0-9]* [0-9]*\)<.*/\1/p')
 [ "$code" ] || fail "no code is shown"
 from=(other curl -H 'Host: atelier.example' -H 'Accept-Language: en' -H)
-gets 200 "Which code?" "${from[@]}" 'X-Forwarded-For: 10.0.0.7' "$SITE/"
+gets 200 "Enter the code" "${from[@]}" 'X-Forwarded-For: 10.0.0.7' "$SITE/"
 for type in application/json application/x-www-form-urlencoded; do
 	gets 403 "" "${from[@]}" "Content-Type: $type" -d 'report={"type": "Snapshot"}' "$SITE/"
 done
-gets 200 "Which code?" "${from[@]}" 'X-Forwarded-For: 10.0.0.7' "$SITE/?code=${code/ /}"
+gets 200 "Enter the code" "${from[@]}" 'X-Forwarded-For: 10.0.0.7' "$SITE/?code=${code/ /}"
 for _ in 1 2 3 4; do
 	gets 200 "not the code" "${from[@]}" 'X-Forwarded-For: 10.0.0.7' -d "code=000000" "$SITE/"
 done

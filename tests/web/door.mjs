@@ -17,6 +17,6 @@ check((await asked({})).status === 403, "a form without its secret was taken")
 check((await asked({ origin: "http://elsewhere.example" })).status === 403, "a foreign form was taken")
 
 await p.go("/nowhere")
-check((await p.text()).includes("rien à cette adresse"), "a wrong address is not explained")
+check((await p.text()).includes("pas de page à cette adresse"), "a wrong address is not explained")
 await p.look("nowhere")
 await p.close()

@@ -56,6 +56,12 @@ async function main() {
 	await checkOnTop(/1 effacement raté dans les rapports des postes/)
 	await p.look("home")
 
+	// Every page shows the number of priorities, also in a window that has not seen the home page.
+	const priorities = String(await page.locator("#priorities > li").count())
+	await page.evaluate(() => sessionStorage.clear())
+	await p.go("/help")
+	await page.locator("#menu a[href='/'] b").getByText(priorities, { exact: true }).waitFor()
+
 	// Other tests share this workshop.
 	trac("inbox", "discard", "--bench", "banc", "--yes")
 	const item = JSON.parse(trac("review", "--json")).items.find(it => it.file.endsWith("anonymous.log"))

@@ -66,7 +66,7 @@ check(events() === before + 200, `${events() - before} events, not 200`)
 
 // the same once more: it says so before it asks anything, and records nothing twice
 await choose("dons de mars.csv")
-await says("déjà enregistrée, depuis le")
+await says("déjà été enregistrée le")
 await p.look("import-before")
 await page.getByRole("link", { name: "Montrer le premier de ses appareils" }).click()
 await says("WEB0T0000")
@@ -87,7 +87,7 @@ await press("Enregistrer")
 await page.waitForFunction(() => document.querySelectorAll(".item").length === 1)
 await page.getByText("Laisser de côté").click()
 await press("Ce n'est pas à nous")
-await says("Rien n'attend")
+await says("Aucune décision")
 check(events() === before + 201, "the decided row is not recorded")
 
 // a certificate finds devices by the SIRET of their donor, which this list does not say
@@ -244,7 +244,7 @@ wipe("wipe-1.log", "Z2ATWEB01", " Erased ")
 wipe("wipe-2.log", "Z2ATWEB02", "-FAILED-")
 writeFileSync(place("notes.txt"), "nothing that a tool wrote\n")
 await choose("wipe-1.log", "wipe-2.log", "notes.txt")
-await says("1 effacement RATÉ")
+await says("1 effacement raté")
 await p.look("import-tools")
 await press("Enregistrer")
 await done()
@@ -260,7 +260,7 @@ check(trac("show", "WEB0T0001").includes("Z2ATWEB01"), "the wipe is not of the d
 await page.getByLabel("Quel appareil").first().fill("WEB0T-NOBODY")
 await page.keyboard.press("Enter")
 await page.getByRole("alert").getByText("aucun appareil connu").waitFor()
-await press("Personne ne sait")
+await press("Appareil inconnu")
 await page.waitForFunction(() => document.querySelectorAll(".item").length === 1)
 
 // 13 towers do not say whether they wiped their own disk, and one has wiped 6 others: a press for each kind

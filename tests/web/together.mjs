@@ -52,7 +52,7 @@ try {
 	await anne.page.locator(".record button").click()
 	await anne.page.locator("#said").getByText("PF0SLOW01, reçu").waitFor()
 	await louis.page.locator(".record button").click()
-	await louis.sees("Quelqu'un a enregistré autre chose")
+	await louis.sees("vient d'enregistrer autre chose")
 	await louis.look("together-second")
 	const life = JSON.parse(execFileSync(TRAC, ["--home", HOME_DIR, "show", "--json", "PF0SLOW01"])).devices[0]
 	check(life.events.length === 1, "one arrival is recorded twice")

@@ -174,14 +174,14 @@ check(donors.join() === [MAIRIE, COMPANY].join(), `they are from ${donors}`)
 
 record({ kind: "identified", serial: "TRY0LOST1", maker: "HP", device_type: "laptop" })
 await p.go("/")
-await at(".todo li", { hasText: "jamais reçus" }).getByRole("button", { name: "L'indiquer" }).click()
+await at(".todo li", { hasText: "Arrivée non enregistrée" }).getByRole("button", { name: "Recevoir sur le plateau" }).click()
 await at(".load").getByText("TRY0LOST1").waitFor()
 await p.look("tray-unreceived")
 await at(".chips").getByText("entreprise", { exact: true }).click()
 await press("Enregistrer")
 await at("#said").getByText("TRY0LOST1, reçu").waitFor()
 await p.go("/")
-await at(".todo li", { hasText: "jamais reçus" }).waitFor({ state: "detached" })
+await at(".todo li", { hasText: "Arrivée non enregistrée" }).waitFor({ state: "detached" })
 
 // --- taking stock: a device is known by each of its numbers ---
 

@@ -56,7 +56,7 @@ says FAILED trac shop show 5CG0000001
 says '"refurbished": no ' trac shop show 5CG0000001
 says FAILED trac shop scan <<<5CG0000001
 enter_web shop
-prints 'Erasure failed' page /device/5CG0000001 || fail "the page of the device does not show it"
+prints 'Wipe failed' page /device/5CG0000001 || fail "the page of the device does not show it"
 
 say "the page records the reports, and the failure counts once"
 prints 'left (1)' page / || fail "the first page does not show the bench"

@@ -43,7 +43,7 @@ def check_dependents(shop):
     shop.record({'kind': 'stocked', 'serial': '5CG2000BB2', 'maker': 'HP', 'place': 'shop'})
     undo = button(rows(shop)[1])
     question = shop.submit('/undo', undo)
-    expect('1 later record depends on it', question)
+    expect('1 later record depends on this action', question)
     assert '5CG2000BB2' in question and '5CG1000AA1' not in question and held(shop) == 2
     assert shop.post('/undo', dict(undo, sure='1'))
     assert '5CG1000AA1' not in shop.trac('stock')
@@ -51,7 +51,8 @@ def check_dependents(shop):
     assert shop.post('/undo', {'act': shop.offered_undo()})
     assert re.fullmatch(r'Restored at \S+ Import of dons.csv, 2 records Undo', bar(shop))
     assert held(shop) == 2
-    expect('1 later record depends on it', shop.submit('/undo', {'act': shop.offered_undo()}))
+    expect('1 later record depends on this action',
+           shop.submit('/undo', {'act': shop.offered_undo()}))
 
 
 run(check_import, check_dependents)

@@ -18,7 +18,7 @@ old=$(shown)
 wait_for 30 "the code is replaced" has_changed "$old"
 wait_for 30 "the next one is replaced" has_changed "$(shown)"
 says 'has expired' phone / -d "join=$old"
-says 'Which code?' phone /room/codes
+says 'Enter the code' phone /room/codes
 says 'Location: /camera' phone / -d "join=$(shown)"
 
 says 'Too many wrong codes' phone / -d join=0 "$site/" "$site/" "$site/" "$site/"

@@ -105,7 +105,7 @@ async function importList(v, name, serials, kind) {
 	await v.page.locator("select[name=kind]").selectOption(kind)
 	await v.page.locator("select[name=donor_type]").selectOption("local_authority")
 	await v.page.locator("input[name=date]").fill(day(-1))
-	await v.press("Go on")
+	await v.press("Continue")
 	await v.page.locator("input[name=donor]").fill(TOWN.siret)
 	await v.page.locator("input[name=donor-name]").fill(TOWN.name)
 	await v.press("Record %s row")
@@ -127,7 +127,7 @@ const steps = {
 		await v.open("Store")
 		await v.fill("shelf", "A1")
 		await v.record("A1")
-		await v.press("Empty it")
+		await v.press("Empty the tray")
 		await v.sees(v.t("The tray is empty"))
 	},
 
@@ -152,7 +152,7 @@ const steps = {
 			v.file(`stick/${serial}.log`, wipeLog(serial, serial === FAILED ? "-FAILED-" : " Erased ")))
 		await v.menu("Import")
 		await v.page.locator("[data-import]:not([hidden]) input").first().setInputFiles(logs)
-		await v.press("Record it")
+		await v.press("Record")
 		await v.control("Import more", "main").waitFor()
 		check(SCHOOL.every(serial => life(serial).data === "erased"), "the successful wipes do not count")
 
@@ -178,7 +178,7 @@ const steps = {
 		await v.fill("shelf", "B2")
 		await v.fill("day", day(-2))
 		await v.record(/9 .*B2/)
-		await v.press("Empty it")
+		await v.press("Empty the tray")
 		await v.sees(v.t("The tray is empty"))
 	},
 
@@ -195,9 +195,12 @@ const steps = {
 		await v.fill("person", "École des Tilleuls")
 		await v.choose("public_body")
 		await v.page.locator(".record").getByText("École des Tilleuls").waitFor()
-		await v.shot("tray", { ...LAPTOP, height: 880 })
+		await v.shot("tray")
+		if (v.page.viewportSize().width === LAPTOP.width)
+			check(await v.page.locator(".record button").evaluate(it => scrollY + it.getBoundingClientRect().bottom < innerHeight),
+				"the button is below the fold")
 		await v.record("École des Tilleuls")
-		await v.press("Empty it")
+		await v.press("Empty the tray")
 		await v.sees(v.t("The tray is empty"))
 		await v.press("Delivery note", "#said")
 		check(named(await v.read("Open and print"), LAST_WEEK) === SCHOOL.join(), "the note lists other devices")
@@ -264,7 +267,7 @@ const steps = {
 		await v.page.getByRole("heading", { name: TOWN.name }).waitFor()
 		await v.page.locator("main tbody").getByText(/1 (effacement raté|failed wipe)/).waitFor()
 		await v.shot("donor")
-		await v.press("List to unlock")
+		await v.press("Show the list")
 		await v.sees("Autopilot")
 		check(named(await v.text(), VAN) === LOCKED, "other devices are listed as locked")
 		await v.page.locator("main").getByRole("link", { name: TOWN.name }).click()
