@@ -9,6 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "proto/tree/nearby.h"
 #include "proto/wire/unpack.h"
 
 #define BUNDLE_VERSION 1
@@ -169,6 +170,7 @@ struct proving {
 	bool is_signed;
 	struct head head;               /* when is_signed */
 	bool has_end;                   /* of closed: the signed tree begins with what was closed */
+	struct path_cache path;
 };
 
 /*
@@ -191,7 +193,7 @@ static int prove_end(struct proving *p, struct fault *f)
 	return 0;
 }
 
-static int prove_entry(const struct proving *p, const Trac__ProvedEntry *e,
+static int prove_entry(struct proving *p, const Trac__ProvedEntry *e,
 		       struct proved_entry *out, struct fault *f)
 {
 	struct proof proof;
@@ -218,7 +220,8 @@ static int prove_entry(const struct proving *p, const Trac__ProvedEntry *e,
 				 p->log->origin, e->index);
 	hash_leaf(e->bytes.data, e->bytes.len, &leaf);
 	if (bundle_proof(&proof, e->proof, e->n_proof) ||
-	    inclusion_verify(e->index, p->head.c.size, &leaf, &proof, &p->head.c.root))
+	    inclusion_verify_cached(e->index, p->head.c.size, &leaf, &proof, &p->head.c.root,
+				    &p->path))
 		return fault_set(f, FAULT_UNPROVED, "log \"%s\", entry %" PRIu64 ": it is not in the "
 				 "log that its author signed: do not trust who handed it over",
 				 p->log->origin, e->index);

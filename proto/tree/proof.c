@@ -4,6 +4,7 @@
  */
 #include "proto/tree/tree.h"
 
+#include "proto/tree/nearby.h"
 #include "proto/tree/split.h"
 
 /*
@@ -15,9 +16,9 @@ static int subtree_root(const struct tree_reader *t, uint64_t lo, uint64_t hi, s
 	const uint64_t size = hi - lo;
 	struct hash left;
 	bool begun = false;
-	for (unsigned level = 0; level < 64; level++) {
-		if (!(size >> level & 1))
-			continue;
+	for (uint64_t rest = size; rest; rest &= rest - 1) {
+		const unsigned level = (unsigned)__builtin_ctzll(rest);
+
 		hi -= UINT64_C(1) << level;
 		if (t->node(t->ctx, level, hi >> level, begun ? &left : out))
 			return -1;
@@ -67,10 +68,13 @@ int tree_frontier(const struct tree_reader *t, uint64_t size, struct frontier *o
 	return 0;
 }
 
-int tree_inclusion(const struct tree_reader *t, uint64_t index, uint64_t size, struct proof *out)
+int tree_inclusion_after(const struct tree_reader *t, uint64_t previous, uint64_t index,
+			 uint64_t size, struct proof *proof)
 {
 	uint64_t lo = 0, hi = size;
-	out->count = 0;
+	bool is_shared = proof->count > 0;
+	turn_round(proof, 0);
+	proof->count = 0;
 	if (index >= size)
 		return -1;
 	/* RFC 6962 2.1.1: "PATH(m, D[n]) = PATH(m, D[0:k]) : MTH(D[k:n]) for
@@ -78,19 +82,23 @@ int tree_inclusion(const struct tree_reader *t, uint64_t index, uint64_t size, s
 	 * m >= k" */
 	while (hi - lo > 1) {
 		const uint64_t mid = lo + split_of(hi - lo);
+		const bool is_left = index < mid;
 
-		if (index < mid) {
-			if (push_subtree(t, mid, hi, out))
-				return -1;
-			hi = mid;
-		} else {
-			if (push_subtree(t, lo, mid, out))
-				return -1;
-			lo = mid;
-		}
+		is_shared = is_shared && is_left == (previous < mid);
+		if (is_shared)
+			proof->count++;
+		else if (push_subtree(t, is_left ? mid : lo, is_left ? hi : mid, proof))
+			return -1;
+		*(is_left ? &hi : &lo) = mid;
 	}
-	turn_round(out, 0);
+	turn_round(proof, 0);
 	return 0;
+}
+
+int tree_inclusion(const struct tree_reader *t, uint64_t index, uint64_t size, struct proof *out)
+{
+	out->count = 0;
+	return tree_inclusion_after(t, 0, index, size, out);
 }
 
 int tree_consistency(const struct tree_reader *t, uint64_t from, uint64_t to, struct proof *out)

@@ -1,10 +1,33 @@
 /* Verifiers of proofs. Their input is foreign, so it is checked and never asserted. */
 #include "proto/tree/tree.h"
 
+#include "proto/tree/nearby.h"
 #include "proto/tree/split.h"
+
+/* hash_node(), unless c has the same children. c may be NULL. */
+static void hash_node_cached(struct cached_node *c, const struct hash *left,
+			     const struct hash *right, struct hash *out)
+{
+	if (!c) {
+		hash_node(left, right, out);
+		return;
+	}
+	if (!c->is_set || !hash_equal(&c->left, left) || !hash_equal(&c->right, right)) {
+		*c = (struct cached_node){ .is_set = true, .left = *left, .right = *right };
+		hash_node(left, right, &c->hash);
+	}
+	*out = c->hash;
+}
 
 int inclusion_verify(uint64_t index, uint64_t size, const struct hash *leaf,
 		     const struct proof *proof, const struct hash *root)
+{
+	return inclusion_verify_cached(index, size, leaf, proof, root, NULL);
+}
+
+int inclusion_verify_cached(uint64_t index, uint64_t size, const struct hash *leaf,
+			    const struct proof *proof, const struct hash *root,
+			    struct path_cache *cache)
 {
 	uint64_t fn = index, sn = size - 1;
 	struct hash r = *leaf;
@@ -15,19 +38,21 @@ int inclusion_verify(uint64_t index, uint64_t size, const struct hash *leaf,
 	if (index >= size || proof->count > PROOF_HASHES_MAX)
 		return -1;
 	for (unsigned i = 0; i < proof->count; i++) {
+		struct cached_node *node = cache ? &cache->node[proof->count - 1 - i] : NULL;
+
 		/* "If sn is 0, then stop the iteration and fail the proof
 		 * verification" */
 		if (sn == 0)
 			return -1;
 		if ((fn & 1) || fn == sn) {
-			hash_node(&proof->hash[i], &r, &r);
+			hash_node_cached(node, &proof->hash[i], &r, &r);
 			/* "If LSB(fn) is not set, then right-shift both fn
 			 * and sn equally until either LSB(fn) is set or fn
 			 * is 0" */
 			for (; !(fn & 1) && fn != 0; fn >>= 1)
 				sn >>= 1;
 		} else {
-			hash_node(&r, &proof->hash[i], &r);
+			hash_node_cached(node, &r, &proof->hash[i], &r);
 		}
 		fn >>= 1;
 		sn >>= 1;

@@ -9,6 +9,7 @@
 
 #include <cmocka.h>
 
+#include "proto/tree/nearby.h"
 #include "tests/unit/logs.h"
 
 #define SIZES 70
@@ -224,14 +225,40 @@ static void assert_spoiled(const struct proof *good,
 struct inclusion {
 	const struct all *all;
 	uint64_t index, size;
+	struct path_cache *cache;
 };
 
 static int verify_inclusion(void *ctx, const struct proof *p)
 {
 	const struct inclusion *c = ctx;
 
-	return inclusion_verify(c->index, c->size, &c->all->leaf[c->index], p,
-				&c->all->root[c->size]);
+	return inclusion_verify_cached(c->index, c->size, &c->all->leaf[c->index], p,
+				       &c->all->root[c->size], c->cache);
+}
+
+/* The cache has just seen the valid proof of another leaf, and then each spoiled one. */
+static void nearby_leaves_have_the_same_proofs(void **state)
+{
+	struct all *a = *state;
+	struct path_cache cache = { 0 };
+	struct inclusion c = { .all = a, .cache = &cache };
+	struct proof alone, p;
+
+	for (c.size = 1; c.size <= 21; c.size++) {
+		for (uint64_t pair = 0; pair < c.size * c.size; pair++) {
+			const uint64_t previous = c.index = pair / c.size;
+
+			assert_int_equal(tree_inclusion(&a->t, previous, c.size, &p), 0);
+			assert_int_equal(verify_inclusion(&c, &p), 0);
+			c.index = pair % c.size;
+			assert_int_equal(verify_inclusion(&c, &p), c.index == previous ? 0 : -1);
+			assert_false(tree_inclusion_after(&a->t, previous, c.index, c.size, &p));
+			assert_int_equal(tree_inclusion(&a->t, c.index, c.size, &alone), 0);
+			assert_int_equal(p.count, alone.count);
+			assert_memory_equal(p.hash, alone.hash, p.count * sizeof *p.hash);
+			assert_spoiled(&p, verify_inclusion, &c);
+		}
+	}
 }
 
 static void inclusion_holds_for_all(void **state)
@@ -454,6 +481,7 @@ int main(void)
 		cmocka_unit_test(knows_the_tree_of_a_b_c),
 		cmocka_unit_test(roots_are_as_defined),
 		cmocka_unit_test(inclusion_holds_for_all),
+		cmocka_unit_test(nearby_leaves_have_the_same_proofs),
 		cmocka_unit_test(consistency_holds_for_all),
 		cmocka_unit_test(ranges_hold_for_all),
 		cmocka_unit_test(a_range_of_one_is_an_inclusion),
