@@ -10,6 +10,7 @@
 #include "proto/wire/gossip.h"
 
 struct node;
+struct txn;
 
 struct hooks {
 	/* Called by daemon/process/transport.c for links and messages, which are borrowed. */
@@ -26,8 +27,11 @@ struct hooks {
 	/* Called by daemon/gossip/engine.c for a question to this hub, or the answer of one;
 	 * borrowed. Link 0: a stick brought the answer. */
 	void (*asked)(struct node *n, uint32_t link, const struct gossip *g);
-	/* Called by daemon/ask/joined.c: answers a request from what is held here. */
+	/* Called by daemon/upkeep/partners.c: answers a request from what is held here. */
 	void (*answer)(struct node *n, const Trac__Request *q, struct buffer *out);
+	/* Called by daemon/ask/joined.c, also in the worker thread: lookup_write_entries(). */
+	void (*find_entries)(struct node *n, struct txn *t, const Trac__LookupRequest *q,
+			     struct buffer *out);
 	/* Called by daemon/record/writer.c after a commit: members_stored first, if the member log
 	 * was changed; it returns true if the registry has grown. Then log_changed for each changed
 	 * log, and last members_changed if the registry has grown. */

@@ -35,6 +35,7 @@ struct question {
 	struct buffer text;
 	unsigned wanted, answered, tried, rounds;
 	bool goes_on;                  /* a hub was asked in the place of another one */
+	unsigned holds;                /* users of its answers; while any, done() is not called */
 	struct hub_asked hub[HUBS_TRIED_MAX];
 	struct event *due;
 };
@@ -184,10 +185,32 @@ static void wait_on(struct question *q)
 	evtimer_add(q->due, &tv);
 }
 
+static void question_release(struct question *q)
+{
+	if (--q->holds > 0)
+		return;
+	if (q->goes_on)
+		wait_on(q);
+	else
+		question_free(q);
+}
+
+void asker_hold(struct node *n, const void *ctx)
+{
+	question_of(n, ctx)->holds++;
+}
+
+void asker_release(struct node *n, const void *ctx)
+{
+	question_release(question_of(n, ctx));
+}
+
 static void finish(struct question *q)
 {
 	struct told told[HUBS_TRIED_MAX];
 	unsigned count = 0;
+	if (q->holds > 0)
+		return;
 	for (unsigned i = 0; i < q->tried; i++) {
 		if (q->hub[i].told.reply && !q->hub[i].useless)
 			told[count++] = q->hub[i].told;
@@ -195,11 +218,10 @@ static void finish(struct question *q)
 			note_silent(q->node->asker, q->hub[i].link);
 	}
 	q->goes_on = false;
+	q->holds++;
+	evtimer_del(q->due);
 	q->done(q->ctx, told, count);
-	if (q->goes_on)
-		wait_on(q);
-	else
-		question_free(q);
+	question_release(q);
 }
 
 bool asker_replace(struct node *n, const void *ctx, const char *hub)

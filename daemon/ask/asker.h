@@ -33,6 +33,9 @@ void asker_cancel(struct node *n, const void *ctx);
 /* For done(): what that hub said is no answer, so the next one is asked in its place, and done() is
  * called again later, with all others. false: none is left. */
 bool asker_replace(struct node *n, const void *ctx, const char *hub);
+/* For done(): keeps the answers valid, and asker_replace() possible, until asker_release(). */
+void asker_hold(struct node *n, const void *ctx);
+void asker_release(struct node *n, const void *ctx);
 /* A hub has answered. */
 void asker_answer(struct node *n, uint32_t link, const struct gossip *g);
 

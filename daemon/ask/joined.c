@@ -12,6 +12,9 @@
 #include "daemon/host/alerts.h"
 #include "daemon/host/log.h"
 #include "daemon/process/reply.h"
+#include "daemon/process/worker.h"
+#include "daemon/record/private_data.h"
+#include "daemon/record/typed.h"
 #include "proto/bundle/attestation.h"
 #include "proto/bundle/bundle_join.h"
 #include "proto/device/watch.h"
@@ -20,6 +23,18 @@
 
 /* Devices in one question: a hub works for a hundredth of a second, and others do not wait long. */
 #define DEVICES_ASKED 128
+/* Each answer is joined with all that is held, so more devices are asked for in larger parts. */
+#define PARTS_MAX 8
+/* Joining so many entries takes about 5 ms. More are left to the worker thread. */
+#define ENTRIES_HERE_MAX 1000
+
+/* The answer of one hub to a lookup. */
+struct hub_part {
+	struct told told;
+	struct fault fault;            /* why it is not proved */
+	unsigned entries;
+	char left_out[REFERENCE_MAX];  /* an entry that it lacks although the hub knows it; or "" */
+};
 
 struct joining {
 	struct node *node;
@@ -36,6 +51,12 @@ struct joining {
 	unsigned hub_count;            /* that answered each part */
 	unsigned refusals;             /* answers of hubs that were useless */
 	char hub[HUBS_TRIED_MAX][MEMBER_NAME_MAX + 1];
+	struct job job;
+	unsigned part_count;
+	struct hub_part part[HUBS_TRIED_MAX];
+	struct values named;           /* by hubs that lack events of this node */
+	Trac__Reply *joined;           /* owned; held with the parts */
+	struct buffer reply;
 	joined_done *done;
 	void *ctx;
 };
@@ -228,6 +249,9 @@ static void joined_attestations(const struct node *n, const struct told *told, u
 static void joining_free(struct joining *j)
 {
 	values_clear(&j->asked);
+	values_clear(&j->named);
+	unpack_free(j->joined);
+	buffer_clear(&j->reply);
 	if (j->held != j->here)
 		unpack_free(j->held);
 	unpack_free(j->here);
@@ -238,17 +262,17 @@ void joined_cancel(struct joining *j)
 {
 	if (!j)
 		return;
+	worker_cancel(j->node, &j->job);
 	asker_cancel(j->node, j);
 	joining_free(j);
 }
 
-/* --- lookups --- */
+/* --- lookups. A function with a transaction is the work of a job (worker.h) --- */
 
 /* Opens the bundle of a hub, or that of this node. Both come without the member log. */
-static int open_part(const struct joining *j, Trac__Bundle *bundle, struct opened_bundle *out,
-		     struct fault *f)
+static int open_part(const struct joining *j, const struct node *n, Trac__Bundle *bundle,
+		     struct opened_bundle *out, struct fault *f)
 {
-	const struct node *n = j->node;
 	/* reading it once more takes longer than all else, and is due only if it has grown since */
 	const bool is_read = j->members->n_entry == registry_size(n->registry);
 	struct buffer b;
@@ -279,72 +303,98 @@ static void tell_false(struct node *n, const struct told *told, struct fault *f)
 	node_tell(n, f);
 }
 
-static void tell_left_out(struct node *n, const char *hub, const struct proved_entry *e)
+static void tell_left_out(struct node *n, const char *hub, const char *reference)
 {
-	char reference[REFERENCE_MAX];
 	struct fault f;
 	fault_set(&f, FAULT_UNPROVED, "hub %s left out event %s, which it knows, when it was asked "
-		  "for the device: tell the authority", hub, bundle_reference(e, reference));
+		  "for the device: tell the authority", hub, reference);
 	node_tell(n, &f);
 }
 
+/* Lists the identifiers in the answers of hubs that lack events of this node. */
+static void find_named(void *ctx, struct node *n, struct txn *t)
+{
+	struct joining *j = ctx;
+	struct opened_bundle opened;
+	struct fault ignored;                  /* join_parts() finds it again */
+	(void)t;
+	for (const struct hub_part *p = j->part; p < j->part + j->part_count; p++) {
+		if (p->told.reply->your_size >= n->own_held + n->aside_held ||
+		    open_part(j, n, p->told.reply->reply->bundle, &opened, &ignored) < 0)
+			continue;
+		event_values(opened.message, &j->named);
+		bundle_clear(&opened);
+	}
+}
+
+/* Keeps as many values as one lookup takes, each as the events of this node have it. */
+static void encode_named(struct joining *j)
+{
+	struct values coded = { 0 };
+	struct alias code;
+	if (j->named.count == 0)
+		return;
+	private_data_hold(j->node);
+	for (unsigned i = 0; i < j->named.count && i < LOOKUP_LIST_MAX; i++) {
+		const char *value = j->named.value[i];
+
+		values_add(&coded, typed_code(j->node, value, &code) ? code.text : value);
+	}
+	private_data_unhold(j->node);
+	values_clear(&j->named);
+	j->named = coded;
+}
+
 /* Looks here for what hubs named: an event that they do not have yet may be about a disk of which
- * only they know that it is in the device. The result is freed by the caller; NULL: none. */
-static Trac__Reply *look_again(const struct joining *j, const struct values *named)
+ * only they know that it is in the device. false: out was not opened. */
+static bool look_again(const struct joining *j, struct node *n, struct txn *t,
+		       struct opened_bundle *out)
 {
 	Trac__LookupRequest lookup = TRAC__LOOKUP_REQUEST__INIT;
-	Trac__Request request = TRAC__REQUEST__INIT;
-	Trac__Reply *reply = NULL;
 	struct buffer b;
 	struct fault f;
+	if (j->named.count == 0)
+		return false;
 	lookup.has_scope = true;
 	lookup.scope = TRAC__LOOKUP_SCOPE__LOOKUP_LIST;
-	lookup.n_device = named->count < LOOKUP_LIST_MAX ? named->count : LOOKUP_LIST_MAX;
-	lookup.device = named->value;
-	request.body_case = TRAC__REQUEST__BODY_LOOKUP;
-	request.lookup = &lookup;
+	lookup.n_device = j->named.count;
+	lookup.device = j->named.value;
 	buffer_init(&b, BUNDLE_WIDE_BYTES_MAX);
-	if (named->count > 0) {
-		j->node->hooks->answer(j->node, &request, &b);
-		reply = unpack(&trac__reply__descriptor, (struct span){ b.data, b.used },
-			       UNPACK_STRICT, &f);
-	}
+	n->hooks->find_entries(n, t, &lookup, &b);
+	const struct span s = { b.data, b.used };
+	Trac__Bundle *here = s.size ? unpack(&trac__bundle__descriptor, s, UNPACK_STRICT, &f)
+				    : NULL;
 	buffer_clear(&b);
-	return reply;
+	const bool is_open = here && open_part(j, n, here, out, &f) == 0;
+	unpack_free(here);
+	return is_open;
 }
 
 /* Opens what was told and is proved. Returns the number of parts; the first is our own, and perhaps
- * the last. *more: other hubs are asked in the place of those that did not answer the question. */
-static unsigned open_parts(const struct joining *j, const struct told *told, unsigned count,
-			   struct opened_bundle *opened, struct join_part *part, bool *more)
+ * the last. */
+static unsigned open_parts(struct joining *j, struct node *n, struct txn *t,
+			   struct opened_bundle *opened, struct join_part *part)
 {
-	struct values named = { 0 };
 	struct fault f = { 0 };
-	Trac__Reply *here;
 	unsigned parts = 0;
-	if (open_part(j, j->held->bundle, &opened[0], &f) < 0) {
+	if (open_part(j, n, j->held->bundle, &opened[0], &f) < 0) {
 		log_line(LOG_BUG, "own answer: %s", f.text);
 		return 0;
 	}
 	part[parts++] = (struct join_part){ &opened[0], NULL };
-	for (unsigned i = 0; i < count; i++) {
-		if (open_part(j, told[i].reply->reply->bundle, &opened[parts], &f) < 0) {
-			tell_false(j->node, &told[i], &f);
-			*more |= asker_replace(j->node, j, told[i].hub);
+	for (struct hub_part *p = j->part; p < j->part + j->part_count; p++) {
+		if (open_part(j, n, p->told.reply->reply->bundle, &opened[parts], &f) < 0) {
+			p->fault = f;
 			continue;
 		}
-		if (told[i].reply->your_size < j->node->own_held + j->node->aside_held)
-			event_values(opened[parts].message, &named);
-		part[parts] = (struct join_part){ &opened[parts], told[i].hub };
+		p->entries = opened[parts].count;
+		part[parts] = (struct join_part){ &opened[parts], p->told.hub };
 		parts++;
 	}
-	here = look_again(j, &named);
-	if (here && here->bundle && open_part(j, here->bundle, &opened[parts], &f) == 0) {
+	if (look_again(j, n, t, &opened[parts])) {
 		part[parts] = (struct join_part){ &opened[parts], NULL };
 		parts++;
 	}
-	unpack_free(here);
-	values_clear(&named);
 	return parts;
 }
 
@@ -370,19 +420,22 @@ static void follow_authors(struct node *n, const Trac__Bundle *b, bool ours)
 
 /* Remembers who answered; only who answered each part counts. A hub that has nothing where another
  * one has something confirms nothing. */
-static void note_hubs(struct joining *j, const struct join_part *part, unsigned parts)
+static void note_hubs(struct joining *j)
 {
 	char hub[HUBS_TRIED_MAX][MEMBER_NAME_MAX + 1];
+	const struct hub_part *const end = j->part + j->part_count;
 	unsigned count = 0;
 	bool any = false;
-	for (unsigned i = 1; i < parts; i++)
-		any |= part[i].hub && part[i].bundle->count > 0;
-	for (unsigned i = 1; i < parts && part[i].hub; i++) {
-		if (any && part[i].bundle->count == 0)
+	for (const struct hub_part *p = j->part; p < end; p++)
+		any |= p->entries > 0;
+	for (const struct hub_part *p = j->part; p < end; p++) {
+		if (p->fault.code)
+			continue;
+		if (any && p->entries == 0)
 			log_line(LOG_NOTE, "hub %s has nothing of what was asked, and another one "
-				 "has", part[i].hub);
+				 "has", p->told.hub);
 		else
-			snprintf(hub[count++], sizeof *hub, "%s", part[i].hub);
+			memcpy(hub[count++], p->told.hub, sizeof *hub);
 	}
 	if (j->first > 0 && j->hub_count < count)
 		return;
@@ -390,55 +443,84 @@ static void note_hubs(struct joining *j, const struct join_part *part, unsigned 
 	memcpy(j->hub, hub, sizeof hub);
 }
 
-/* Makes the joined bundle what is held, for the next part and for the answer. */
-static void keep_joined(struct joining *j, const struct joined_bundle *joined)
+/* Copies the result of a join, which borrows from its parts. */
+static void copy_joined(struct joining *j, const struct joined_bundle *joined)
 {
-	Trac__Reply reply = *j->held, *next;
+	Trac__Reply reply = *j->held;
 	struct buffer b;
 	struct fault f;
+	unsigned number = 1;                   /* of the part that a proved answer became */
+	for (struct hub_part *p = j->part; p < j->part + j->part_count; p++) {
+		const struct proved_entry *e = p->fault.code ? NULL : joined->left_out[number++];
+
+		if (e)
+			bundle_reference(e, p->left_out);
+	}
 	buffer_init(&b, BUNDLE_WIDE_BYTES_MAX);
 	reply.bundle = (Trac__Bundle *)&joined->bundle;
 	reply_write(&reply, &b);
-	next = unpack(&trac__reply__descriptor, (struct span){ b.data, b.used }, UNPACK_STRICT, &f);
+	j->joined = unpack(&trac__reply__descriptor, (struct span){ b.data, b.used }, UNPACK_STRICT,
+			   &f);
 	buffer_clear(&b);
-	if (!next)
-		return;
-	if (j->held != j->here)
-		unpack_free(j->held);
-	j->held = next;
 }
 
-/* false: more hubs are asked first. */
-static bool join_lookup(struct joining *j, const struct told *told, unsigned count)
+static void join_parts(void *ctx, struct node *n, struct txn *t)
 {
+	struct joining *j = ctx;
 	struct opened_bundle opened[JOIN_PARTS_MAX];
 	struct join_part part[JOIN_PARTS_MAX];
-	bool more = false;
-	const unsigned parts = open_parts(j, told, count, opened, part, &more);
+	const unsigned parts = open_parts(j, n, t, opened, part);
 	const struct join_question q = {
 		.part = part, .count = parts,
 		.value = j->asked.value + j->first, .value_count = j->last - j->first,
 	};
 	struct joined_bundle joined = { .log = NULL };
 	struct fault f = { 0 };
-	if (!more && parts > 0 && bundle_join(&joined, &q, &f) == 0) {
-		note_hubs(j, part, parts);
-		if (!j->of_donor)
-			follow_authors(j->node, &joined.bundle, j->sent_here);
-		for (unsigned i = 1; i < parts; i++) {
-			if (joined.left_out[i])
-				tell_left_out(j->node, part[i].hub, joined.left_out[i]);
-		}
-		keep_joined(j, &joined);
-	}
+	if (parts > 0 && bundle_join(&joined, &q, &f) == 0)
+		copy_joined(j, &joined);
 	joined_clear(&joined);
 	for (unsigned i = 0; i < parts; i++)
 		bundle_clear(&opened[i]);
-	return !more;
 }
 
-static void write_joined(const struct joining *j, struct buffer *b)
+/* Reports answers that are not proved. true: other hubs are asked in their place. */
+static bool replace_false(struct joining *j)
 {
+	bool more = false;
+	for (struct hub_part *p = j->part; p < j->part + j->part_count; p++) {
+		if (!p->fault.code)
+			continue;
+		tell_false(j->node, &p->told, &p->fault);
+		more |= asker_replace(j->node, j, p->told.hub);
+	}
+	return more;
+}
+
+/* Makes the joined bundle what is held, for the next part and for the answer. */
+static void keep_joined(struct joining *j)
+{
+	if (!j->joined) {
+		j->hub_count = 0;
+		return;
+	}
+	if (j->held != j->here)
+		unpack_free(j->held);
+	j->held = j->joined;
+	j->joined = NULL;
+	note_hubs(j);
+	if (!j->of_donor)
+		follow_authors(j->node, j->held->bundle, j->sent_here);
+	for (const struct hub_part *p = j->part; p < j->part + j->part_count; p++) {
+		if (*p->left_out)
+			tell_left_out(j->node, p->told.hub, p->left_out);
+	}
+}
+
+static void write_joined(void *ctx, struct node *n, struct txn *t)
+{
+	struct joining *j = ctx;
+	(void)n;
+	(void)t;
 	Trac__Reply reply = *j->held;
 	Trac__Asked asked = TRAC__ASKED__INIT;
 	reply.bundle->members = j->members;
@@ -448,7 +530,7 @@ static void write_joined(const struct joining *j, struct buffer *b)
 	asked.hub = hub;
 	asked.has_kept = asked.kept = j->only_known;
 	reply.asked = &asked;
-	reply_write(&reply, b);
+	reply_write(&reply, &j->reply);
 }
 
 /* --- questions --- */
@@ -468,8 +550,11 @@ static bool ask_part(struct joining *j)
 {
 	Trac__LookupRequest lookup = TRAC__LOOKUP_REQUEST__INIT;
 	const unsigned left = j->asked.count - j->last;
+	unsigned most = (j->asked.count + PARTS_MAX - 1) / PARTS_MAX;
+	most = most < DEVICES_ASKED ? DEVICES_ASKED : most;
+	most = most > LOOKUP_LIST_MAX ? LOOKUP_LIST_MAX : most;
 	j->first = j->last;
-	j->last += left < DEVICES_ASKED ? left : DEVICES_ASKED;
+	j->last += left < most ? left : most;
 	lookup.has_scope = true;
 	lookup.scope = TRAC__LOOKUP_SCOPE__LOOKUP_LIST;
 	lookup.n_device = j->last - j->first;
@@ -496,8 +581,7 @@ static bool ask_known(struct joining *j, const Trac__LookupRequest *q)
 	const Trac__LookupScope scope = q->has_scope ? q->scope : 0;
 	j->only_known = scope == TRAC__LOOKUP_SCOPE__LOOKUP_LOT ||
 			scope == TRAC__LOOKUP_SCOPE__LOOKUP_DONOR;
-	return lookup_values(q, j->held->bundle, &j->asked) == 0 && j->asked.count > 0 &&
-	       ask_part(j);
+	return !j->asked.failed && j->asked.count > 0 && ask_part(j);
 }
 
 static bool ask_donor(struct joining *j, const Trac__LookupRequest *q)
@@ -540,36 +624,97 @@ static unsigned keep_answers(struct joining *j, const struct told *told, unsigne
 	return answers;
 }
 
+static size_t count_entries(const Trac__Bundle *b)
+{
+	size_t count = 0;
+	for (size_t i = 0; i < b->n_log; i++)
+		count += b->log[i]->n_entry;
+	return count;
+}
+
+static void run_job(struct joining *j, struct job job)
+{
+	size_t entries = count_entries(j->held->bundle);
+	for (unsigned i = 0; i < j->part_count; i++)
+		entries += count_entries(j->part[i].told.reply->reply->bundle);
+	j->job = job;
+	j->job.ctx = j;
+	if (entries > ENTRIES_HERE_MAX)
+		worker_add(j->node, &j->job);
+	else
+		worker_run_here(j->node, &j->job);
+}
+
+static void on_written(void *ctx, const struct fault *failure)
+{
+	struct joining *j = ctx;
+	if (failure)
+		reply_refusal(failure, &j->reply);
+	j->done(j->ctx, &j->reply);
+	joining_free(j);
+}
+
+/* After a failure nothing was joined, so no hub counts as having answered. */
+static void on_parts_joined(void *ctx, const struct fault *failure)
+{
+	struct joining *j = ctx;
+	const bool more = replace_false(j);
+	(void)failure;
+	if (!more)
+		keep_joined(j);
+	unpack_free(j->joined);
+	j->joined = NULL;
+	values_clear(&j->named);
+	j->part_count = 0;
+	asker_release(j->node, j);
+	if (more || ask_known_instead(j))
+		return;
+	const bool has_next = !j->of_donor && j->last < j->asked.count;
+	if (has_next && j->hub_count > 0 && ask_part(j))
+		return;
+	if (has_next)
+		j->hub_count = 0;
+	run_job(j, (struct job){ .work = write_joined, .done = on_written });
+}
+
+static void on_named(void *ctx, const struct fault *failure)
+{
+	struct joining *j = ctx;
+	if (failure) {
+		on_parts_joined(j, failure);
+		return;
+	}
+	encode_named(j);
+	run_job(j, (struct job){ .work = join_parts, .done = on_parts_joined });
+}
+
+static void join_lookup(struct joining *j, const struct told *told, unsigned count)
+{
+	asker_hold(j->node, j);
+	for (j->part_count = 0; j->part_count < count; j->part_count++)
+		j->part[j->part_count] = (struct hub_part){ .told = told[j->part_count] };
+	run_job(j, (struct job){ .work = find_named, .done = on_named });
+}
+
 static void on_told(void *ctx, const struct told *all, unsigned count)
 {
 	struct joining *j = ctx;
 	struct told told[HUBS_TRIED_MAX];
-	struct buffer b;
 	bool more = false;
 	count = keep_answers(j, all, count, told, &more);
 	if (more)
 		return;
-	buffer_init(&b, BUNDLE_WIDE_BYTES_MAX);
-	if (j->held->body_case == TRAC__REPLY__BODY_SEARCH) {
-		joined_search(j->held, told, count, &b);
-	} else if (j->held->body_case == TRAC__REPLY__BODY_ATTEST) {
-		joined_attestations(j->node, told, count, count + j->refusals, &b);
-	} else if (j->held->body_case == TRAC__REPLY__BODY_INDICATORS) {
-		if (!joined_figures(j->node, j->held, told, count, &b))
-			joined_refuse(j->node, &b);
-	} else {
-		if (!join_lookup(j, told, count))
-			return;
-		if (ask_known_instead(j) ||
-		    (j->last < j->asked.count && j->hub_count > 0 && ask_part(j)))
-			return;
-		if (j->last < j->asked.count)
-			j->hub_count = 0;
-		write_joined(j, &b);
+	if (j->held->body_case == TRAC__REPLY__BODY_BUNDLE) {
+		join_lookup(j, told, count);
+		return;
 	}
-	j->done(j->ctx, (struct span){ b.data, b.used });
-	buffer_clear(&b);
-	joining_free(j);
+	if (j->held->body_case == TRAC__REPLY__BODY_SEARCH)
+		joined_search(j->held, told, count, &j->reply);
+	else if (j->held->body_case == TRAC__REPLY__BODY_ATTEST)
+		joined_attestations(j->node, told, count, count + j->refusals, &j->reply);
+	else if (!joined_figures(j->node, j->held, told, count, &j->reply))
+		joined_refuse(j->node, &j->reply);
+	on_written(j, NULL);
 }
 
 static bool ask_hubs(struct joining *j, const Trac__Request *q)
@@ -596,25 +741,52 @@ static bool ask_hubs(struct joining *j, const Trac__Request *q)
 	       asker_ask(j->node, q, 1, on_told, j);
 }
 
-struct joining *joined_ask(struct node *n, const Trac__Request *q, struct span held,
-			   joined_done *done, void *ctx)
+bool joined_is_possible(const struct node *n, const Trac__Request *q)
 {
-	const bool needs_hubs = n->own_scope || q->body_case == TRAC__REQUEST__BODY_ATTEST;
-	struct joining *j = needs_hubs ? calloc(1, sizeof *j) : NULL;
+	uint32_t hub;
+	return (n->own_scope || q->body_case == TRAC__REQUEST__BODY_ATTEST) &&
+	       core_hubs(n->core, &hub, 1) > 0;
+}
+
+struct joining *joined_prepare(struct node *n, const Trac__Request *q, struct span held)
+{
 	struct fault f;
-	if (!j)
+	Trac__Reply *here = unpack(&trac__reply__descriptor, held, UNPACK_STRICT, &f);
+	struct joining *j = here ? calloc(1, sizeof *j) : NULL;
+	if (!j) {
+		unpack_free(here);
 		return NULL;
-	*j = (struct joining){ .node = n, .done = done, .ctx = ctx };
-	j->held = j->here = unpack(&trac__reply__descriptor, held, UNPACK_STRICT, &f);
-	if (j->here && j->here->body_case == TRAC__REPLY__BODY_BUNDLE) {
-		j->members = j->here->bundle->members;
+	}
+	j->node = n;
+	j->held = j->here = here;
+	buffer_init(&j->reply, BUNDLE_WIDE_BYTES_MAX);
+	if (q->body_case == TRAC__REQUEST__BODY_LOOKUP && !here->refusal) {
+		j->members = here->bundle->members;
 		j->head = *j->members;
 		j->head.n_entry = 0;
+		lookup_values(q->lookup, here->bundle, &j->asked);
 	}
-	if (j->here && ask_hubs(j, q))
+	return j;
+}
+
+struct joining *joined_start(struct joining *j, const Trac__Request *q, joined_done *done,
+			     void *ctx)
+{
+	if (!j)
+		return NULL;
+	j->done = done;
+	j->ctx = ctx;
+	if (ask_hubs(j, q))
 		return j;
 	joining_free(j);
 	return NULL;
+}
+
+struct joining *joined_ask(struct node *n, const Trac__Request *q, struct span held,
+			   joined_done *done, void *ctx)
+{
+	return joined_is_possible(n, q) ? joined_start(joined_prepare(n, q, held), q, done, ctx)
+					: NULL;
 }
 
 bool joined_is_missed(const struct node *n, const Trac__Request *q)

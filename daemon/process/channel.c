@@ -209,7 +209,25 @@ static void on_writable(evutil_socket_t fd, short what, void *arg)
 	}
 }
 
-int channel_send(struct channel *c, struct span bytes)
+static void free_sent(const void *data, size_t size, void *memory)
+{
+	(void)data;
+	(void)size;
+	free(memory);
+}
+
+/* Queues a copy of the bytes, or the memory of their owner if there is one. */
+static int queue_bytes(struct channel *c, struct span bytes, struct buffer *owner)
+{
+	if (!owner || bytes.size == 0)
+		return evbuffer_add(c->queue, bytes.data, bytes.size);
+	if (evbuffer_add_reference(c->queue, bytes.data, bytes.size, free_sent, owner->data) < 0)
+		return -1;
+	buffer_init(owner, owner->max);
+	return 0;
+}
+
+static int send_message(struct channel *c, struct span bytes, struct buffer *owner)
 {
 	if (bytes.size > UINT32_MAX)
 		return -1;
@@ -230,12 +248,23 @@ int channel_send(struct channel *c, struct span bytes)
 			return 0;
 	}
 	size_t head = done < HEADER_SIZE ? done : HEADER_SIZE;
+	const struct span rest = { bytes.data + (done - head), bytes.size - (done - head) };
 	if (evbuffer_add(c->queue, header + head, HEADER_SIZE - head) < 0 ||
-	    evbuffer_add(c->queue, bytes.data + (done - head), bytes.size - (done - head)) < 0)
+	    queue_bytes(c, rest, owner) < 0)
 		channel_fail(c, "no memory to send");   /* a part may be queued: unusable */
 	else if (queued == 0)
 		event_add(c->writing, NULL);
 	return 0;
+}
+
+int channel_send(struct channel *c, struct span bytes)
+{
+	return send_message(c, bytes, NULL);
+}
+
+int channel_send_buffer(struct channel *c, struct buffer *b)
+{
+	return send_message(c, (struct span){ b->data, b->used }, b);
 }
 
 size_t channel_queued(const struct channel *c)

@@ -33,6 +33,8 @@ struct channel *channel_create(struct event_base *base, int fd, size_t message_m
 void channel_destroy(struct channel *c);     /* NULL is allowed; queued bytes are lost */
 /* Sends a copy of bytes. -1: the queue is full, nothing was queued. */
 int channel_send(struct channel *c, struct span bytes);
+/* The same without a copy: takes the memory of b if some of it has to be queued. */
+int channel_send_buffer(struct channel *c, struct buffer *b);
 size_t channel_queued(const struct channel *c);
 /* Stops and resumes reading, for back-pressure. */
 void channel_pause(struct channel *c, bool pause);

@@ -7,7 +7,9 @@
 #include "daemon/hooks.h"
 #include "daemon/host/clock.h"
 #include "daemon/host/log.h"
+#include "daemon/process/worker.h"
 #include "daemon/record/derive_state.h"
+#include "daemon/record/hand_overs.h"
 #include "daemon/record/own_counters.h"
 #include "daemon/record/writer.h"
 #include "proto/figure/figure.h"
@@ -167,6 +169,8 @@ void derive_keep_up(struct node *n, bool more_follows)
 
 void derive_pause(struct node *n)
 {
+	worker_wait(n);
+	hand_overs_restart(n);
 	if (n->figures)
 		figures_pause(n->figures);
 }

@@ -2,6 +2,7 @@
 #include "daemon/record/hand_overs.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "daemon/host/clock.h"
@@ -17,6 +18,7 @@
 #include "daemon/standing.h"
 #include "proto/figure/stated.h"
 #include "proto/wire/gossip.h"
+#include "proto/wire/keyed_hash.h"
 #include "proto/wire/unpack.h"
 #include "store/derived/named.h"
 #include "store/log/emptied.h"
@@ -26,8 +28,12 @@
 #define DAY_MS INT64_C(86400000)
 /* Of a sheet, so that its size tells nothing. */
 #define PAD 1024
-/* For so long others wait while months are counted, every 10 seconds. */
-#define TURN_MS 200
+/* For so long others wait while months are counted. */
+#define STEP_MS 8
+/* Rows that are listed at a time, in about a millisecond. */
+#define LIST_ROWS 1024
+/* Lower than sockets (1) and commits (2). */
+#define IDLE_PRIORITY 3
 /* A hub that was updated tells it then: an update that is taken back has told nothing. */
 #define TELL_AFTER_MS 3600000
 /* Lines are kept until the end of the third year: for after-sales and audits. */
@@ -128,13 +134,6 @@ static int check_reader(const struct recipients_reader *reader, int rc, struct f
 	return -1;
 }
 
-static int list_recipients(struct node *n, struct recipient_list *list, struct fault *f)
-{
-	struct private_db *db = private_data(n, f);
-	*list = (struct recipient_list){ .count = 0 };
-	return db ? recipient_list_all(db, list, f) : -1;
-}
-
 /* --- reading what others state --- */
 
 Trac__Event *hand_overs_open(void *node, const Trac__Event *e)
@@ -224,20 +223,58 @@ static bool is_stated(struct node *n, struct txn *t, struct period p)
 struct statement {
 	struct period period;
 	unsigned number;               /* of those before it */
-	bool replaces;                 /* the last of them */
+	struct position last;          /* of them */
+	uint64_t last_events, last_moved;   /* what that one says */
+	bool replaces;                 /* it does not stand beside that one */
 	uint8_t mark[EVENT_ID_SIZE];   /* of that one */
+	bool has_first;                /* lines before first are in statements that stand */
+	struct position first;
 	Trac__HandOvers said;
 	struct stated sums;
 };
 
-/* The lines of a period that were recorded between two places; NULL: no such bound. */
+/* A pass over the lines of a period that were recorded between two places; NULL: no such bound. */
 struct lines {
-	struct recipient_list *list;
-	struct period period;
 	const struct position *after, *before;
-	unsigned next;
+	unsigned next;                 /* in the list */
+	struct hashtable seen;         /* ids, because the list has a replaced row twice */
+	unsigned found;
 	uint64_t moved;                /* the highest Event.moved of them so far */
 };
+
+/* One round over all periods. No transaction stays open between its steps, so each step first adds
+ * the new rows to the list: a statement covers all lines that were recorded before it. */
+struct reporting {
+	struct event *next_step;
+	int64_t step_end_ms;
+	bool only_moved;               /* states only periods whose households have left the log */
+	unsigned last;                 /* month */
+	struct recipient_list list;
+	enum phase {
+		PHASE_LIST,            /* until the list is complete for the first time */
+		PHASE_MOVED,           /* looks for moved lines that are not stated */
+		PHASE_STATED,          /* counts the lines that the last statement covered */
+		PHASE_SUM,
+		PHASE_NEXT,            /* the period is done */
+		PHASE_SWEEP,
+		PHASE_END,
+	} phase;
+	struct statement statement;
+	struct lines lines;
+};
+
+static bool has_time(const struct reporting *r)
+{
+	return clock_mono_ms() < r->step_end_ms;
+}
+
+static void begin_phase(struct reporting *r, enum phase phase, const struct position *after,
+			const struct position *before)
+{
+	hashtable_clear(&r->lines.seen);
+	r->lines = (struct lines){ .after = after, .before = before };
+	r->phase = phase;
+}
 
 /* Own entries are in the order in which they were recorded; only the present log grows. */
 static bool is_before(const struct node *n, struct position a, struct position b)
@@ -245,28 +282,22 @@ static bool is_before(const struct node *n, struct position a, struct position b
 	return a.log == b.log ? a.index < b.index : b.log == n->own;
 }
 
-/* Finds the next line whose household is not in the log. It is compared with the bounds by the
+/* Whether the household of a line is not in the log. The line is compared with the bounds by the
  * first entry that lacked the household: the event itself, or the copy that moved it. */
-static bool lines_next(struct node *n, struct txn *t, struct lines *l, struct position *at)
+static bool is_counted(struct node *n, struct txn *t, struct lines *l, const struct recipient *one,
+		       struct position *at)
 {
-	const unsigned months = l->period.whole_year ? 12 : 1;
-	bool found = false;
-	while (!found && l->next < l->list->count) {
-		const struct recipient *one = &l->list->one[l->next++];
-		if (one->month > l->period.month || one->month + months <= l->period.month ||
-		    !recipients_logged(n, t, one->id, at))
-			continue;
-		Trac__Event *e = event_stored(t, *at);
-		if (e && e->has_kept) {
-			const struct position since = { at->log, e->has_moved ? e->moved :
-							emptied_place(t, at->log, at->index) };
-			found = (!l->after || is_before(n, *l->after, since)) &&
-				(!l->before || is_before(n, since, *l->before));
-			l->moved = e->moved > l->moved ? e->moved : l->moved;
-		}
-		unpack_free(e);
+	Trac__Event *e = recipients_logged(n, t, one->id, at) ? event_stored(t, *at) : NULL;
+	bool is = false;
+	if (e && e->has_kept) {
+		const struct position since = { at->log, e->has_moved ? e->moved :
+						emptied_place(t, at->log, at->index) };
+		is = (!l->after || is_before(n, *l->after, since)) &&
+		     (!l->before || is_before(n, since, *l->before));
+		l->moved = e->moved > l->moved ? e->moved : l->moved;
 	}
-	return found;
+	unpack_free(e);
+	return is;
 }
 
 static void take_difference(void *ctx, const struct contribution *c, int sign)
@@ -274,44 +305,76 @@ static void take_difference(void *ctx, const struct contribution *c, int sign)
 	stated_add(ctx, c, sign);
 }
 
-/* Counts what the period comes to, beside what stands of it. */
-static int count(struct node *n, struct txn *t, struct recipient_list *list, struct statement *s,
-		 struct fault *f)
+/* Continues the pass by at least one line. Returns 1 at its end, 0 if the time is up, or -1. */
+static int continue_pass(struct node *n, struct txn *t, struct reporting *r, struct fault *f)
 {
-	struct lines old = { .list = list, .period = s->period }, all = old;
 	struct recipients_reader reader = { .node = n };
 	const struct figures_rules rules = own_counters_rules(&reader);
-	struct position last, from, at;
-	uint8_t id[EVENT_ID_SIZE];
+	const struct period p = r->statement.period;
+	const unsigned months = p.whole_year ? 12 : 1;
+	struct lines *l = &r->lines;
+	struct position at;
 	int rc = 0;
-	s->number = statements(n, t, s->period, &last);
-	Trac__Event *e = s->number ? event_stored(t, last) : NULL;
+	while (rc == 0 && l->next < r->list.count) {
+		const struct recipient *one = &r->list.one[l->next++];
+		if (one->month > p.month || one->month + months <= p.month)
+			continue;
+		const uint64_t hash = keyed_hash(one->id, EVENT_ID_SIZE);
+		if (hashtable_find(&l->seen, hash) == HASHTABLE_END &&
+		    is_counted(n, t, l, one, &at)) {
+			l->found++;
+			if (hashtable_add(&l->seen, hash) < 0)
+				rc = fault_set(f, FAULT_FULL, "no memory to count hand-overs");
+			else if (r->phase == PHASE_SUM)
+				rc = figures_compare(n->figures, t, &rules, &at, 1, take_difference,
+						     &r->statement.sums, f);
+		}
+		if (!has_time(r))
+			break;
+	}
+	return check_reader(&reader, rc, f) < 0 ? -1 : l->next == r->list.count;
+}
+
+/* Reads what stands of the period, and begins the first pass over it. */
+static void begin_period(struct node *n, struct txn *t, struct reporting *r, struct period p)
+{
+	struct statement *s = &r->statement;
+	uint8_t id[EVENT_ID_SIZE];
+	stated_clear(&s->sums);
+	*s = (struct statement){ .period = p, .said = TRAC__HAND_OVERS__INIT };
+	s->sums.whole_year = p.whole_year;
+	s->number = statements(n, t, p, &s->last);
+	Trac__Event *e = s->number ? event_stored(t, s->last) : NULL;
 	if (e && e->hand_overs) {
 		const Trac__HandOvers *was = e->hand_overs;
-		unsigned there = 0;
+		s->replaces = true;
+		s->last_events = was->events;
+		s->last_moved = was->moved;
 		s->said.standing = was->standing;
 		if (was->mark.len == sizeof s->mark)
 			memcpy(s->mark, was->mark.data, sizeof s->mark);
-		statement_id(n, s->period, was->standing - 1, id);
-		if (was->standing > 0 && recipients_logged(n, t, id, &from))
-			old.after = all.after = &from;
-		for (old.before = &last; lines_next(n, t, &old, &at);)
-			there++;
-		s->replaces = there >= was->events;
+		statement_id(n, p, was->standing - 1, id);
+		s->has_first = was->standing > 0 && recipients_logged(n, t, id, &s->first);
 	}
+	unpack_free(e);
+	if (r->only_moved)
+		begin_phase(r, PHASE_MOVED, NULL, NULL);
+	else
+		begin_phase(r, PHASE_STATED, s->has_first ? &s->first : NULL, &s->last);
+}
+
+/* Begins to count what the period comes to, beside what stands of it. */
+static void begin_sum(struct reporting *r)
+{
+	struct statement *s = &r->statement;
+	s->replaces = s->replaces && r->lines.found >= s->last_events;
 	if (s->number && !s->replaces) {
 		/* lines were lost or forgotten */
 		s->said.standing = s->number;
-		all.after = &last;
+		s->has_first = true;
+		s->first = s->last;
 	}
-	unpack_free(e);
-	while (rc == 0 && lines_next(n, t, &all, &at)) {
-		s->said.events++;
-		rc = figures_compare(n->figures, t, &rules, &at, 1, take_difference, &s->sums, f);
-	}
-	s->said.has_moved = all.moved > 0;
-	s->said.moved = all.moved;
-	return check_reader(&reader, rc, f);
+	begin_phase(r, PHASE_SUM, s->has_first ? &s->first : NULL, NULL);
 }
 
 /* --- stating --- */
@@ -387,24 +450,17 @@ out:
 	return rc;
 }
 
-static int state_period(struct node *n, struct recipient_list *list, struct period p,
-			struct fault *f)
+static int state_period(struct node *n, struct reporting *r, struct fault *f)
 {
-	struct statement s = { .period = p, .said = TRAC__HAND_OVERS__INIT };
-	struct txn *t = txn_begin(n->store, false, f);
-	s.sums.whole_year = p.whole_year;
-	private_data_hold(n);
-	int rc = t ? count(n, t, list, &s, f) : -1;
-	private_data_unhold(n);
-	txn_abort(t);
-	s.said.has_month = s.said.has_events = true;
-	s.said.month = p.month;
-	s.said.has_whole_year = s.said.whole_year = p.whole_year;
-	s.said.has_standing = s.said.standing > 0;
-	if (rc == 0)
-		rc = state(n, &s, f);
-	stated_clear(&s.sums);
-	return rc;
+	struct statement *s = &r->statement;
+	s->said.has_month = s->said.has_events = true;
+	s->said.month = s->period.month;
+	s->said.events = r->lines.found;
+	s->said.has_whole_year = s->said.whole_year = s->period.whole_year;
+	s->said.has_standing = s->said.standing > 0;
+	s->said.has_moved = r->lines.moved > 0;
+	s->said.moved = r->lines.moved;
+	return state(n, s, f);
 }
 
 static unsigned first_month(const struct recipient_list *list, unsigned last)
@@ -419,83 +475,194 @@ static unsigned first_month(const struct recipient_list *list, unsigned last)
 
 /* Deletes the rows that are old or were let go. All months up to the last are
  * stated; one whose event is on its way out of the log has to be counted yet. */
-static int sweep(struct node *n, const struct recipient_list *list, unsigned last, struct fault *f)
+static int sweep(struct node *n, struct txn *t, struct reporting *r, struct fault *f)
 {
-	struct txn *t = txn_begin(n->store, false, f);
 	struct position at;
-	int rc = t ? 0 : -1;
-	for (unsigned i = 0; rc == 0 && i < list->count; i++) {
-		const struct recipient *one = &list->one[i];
-		const bool is_old = one->month / 12u + KEPT_YEARS < (last + 1) / 12;
-		if (!is_old && (!one->is_leaving || one->month > last))
+	int rc = 0;
+	while (rc == 0 && r->lines.next < r->list.count) {
+		const struct recipient *one = &r->list.one[r->lines.next++];
+		const bool is_old = one->month / 12u + KEPT_YEARS < (r->last + 1) / 12;
+		if (!is_old && (!one->is_leaving || one->month > r->last))
 			continue;
 		if (!recipients_logged(n, t, one->id, &at) || !event_is_copied(n->index, t, at))
 			rc = recipients_forget(n, one->id, f);
+		if (!has_time(r))
+			break;
 	}
-	txn_abort(t);
-	return private_data_commit(n, rc, f);
+	rc = private_data_commit(n, rc, f);
+	if (rc == 0 && r->lines.next == r->list.count)
+		r->phase = PHASE_END;
+	return rc;
 }
 
-/* States one month after the other, up to the last one that is due, which is how it is known that
- * the others were. While events say all, there is nothing to state. Then old lines go. */
-static int state_some(struct node *n, unsigned last, struct fault *f)
+/* --- the steps of a round --- */
+
+/* Months are stated in order, up to the last one that is due, which is how it is known that the
+ * others were. A year comes before its December. Then old lines go. */
+static void begin_month(struct node *n, struct txn *t, struct reporting *r, unsigned month)
 {
-	const int64_t end = clock_mono_ms() + TURN_MS;
-	struct recipient_list list;
-	int rc = list_recipients(n, &list, f);
-	const unsigned first = is_reporting(n) ? first_month(&list, last) : last + 1;
+	if (!r->only_moved)
+		n->hand_overs_month = month;
+	if (month <= r->last)
+		begin_period(n, t, r, (struct period){ month, month % 12 == 11 });
+	else
+		begin_phase(r, r->only_moved ? PHASE_END : PHASE_SWEEP, NULL, NULL);
+}
+
+static unsigned first_to_state(const struct node *n, const struct reporting *r)
+{
+	/* While events say all, there is nothing to state. */
+	const unsigned first = r->only_moved || is_reporting(n) ? first_month(&r->list, r->last)
+								: r->last + 1;
 	/* The months that an only member skipped are reported once it has admitted others. */
-	if (n->hand_overs_month < first || n->hand_overs_month > last)
-		n->hand_overs_month = first;
-	while (rc == 0 && n->hand_overs_month <= last && clock_mono_ms() < end && !n->stopping) {
-		const unsigned month = n->hand_overs_month;
-		if (month % 12 == 11)
-			rc = state_period(n, &list, (struct period){ month, true }, f);
-		if (rc == 0)
-			rc = state_period(n, &list, (struct period){ month, false }, f);
-		n->hand_overs_month += rc == 0;
-	}
-	if (rc == 0 && n->hand_overs_month > last)
-		rc = sweep(n, &list, last, f);
-	recipient_list_clear(&list);
-	return rc;
+	return r->only_moved || n->hand_overs_month < first || n->hand_overs_month > r->last
+		? first : n->hand_overs_month;
 }
 
-/* --- hand-overs that have left the log --- */
-
-/* Whether hand-overs of the period have moved that its last statement does not count. */
-static bool has_moved(struct node *n, struct recipient_list *list, struct period p)
+/* Returns 1 if the list is complete, 0 if the time is up, or -1. */
+static int list_new_rows(struct node *n, struct reporting *r, struct fault *f)
 {
-	struct lines all = { .list = list, .period = p };
-	struct position at;
-	struct fault ignored;                  /* stating it will tell */
-	struct txn *t = txn_begin(n->store, false, &ignored);
+	struct private_db *db = private_data(n, f);
+	for (;;) {
+		const int64_t before = r->list.last_number;
+		if (!db || recipient_list_more(db, LIST_ROWS, &r->list, f) < 0)
+			return -1;
+		if (r->list.last_number == before || !has_time(r))
+			return r->list.last_number == before;
+	}
+}
+
+/* Counts until a sum is complete, which returns 1, or for one pass at most. */
+static int count(struct node *n, struct txn *t, struct reporting *r, struct fault *f)
+{
+	const struct statement *s = &r->statement;
+	if (r->phase == PHASE_STATED && !s->replaces)
+		begin_sum(r);
+	private_data_hold(n);
+	const int rc = continue_pass(n, t, r, f);
+	private_data_unhold(n);
+	if (rc <= 0 || r->phase == PHASE_SUM)
+		return rc;
+	if (r->phase == PHASE_STATED)
+		begin_sum(r);
+	else if (r->lines.moved > s->last_moved)
+		begin_phase(r, PHASE_STATED, s->has_first ? &s->first : NULL, &s->last);
+	else
+		r->phase = PHASE_NEXT;
+	return 0;
+}
+
+static int advance(struct node *n, struct reporting *r, struct fault *f)
+{
+	const struct period p = r->statement.period;
+	struct txn *t = txn_begin(n->store, false, f);
+	int rc = 0;
 	if (!t)
-		return true;
-	while (lines_next(n, t, &all, &at))
-		continue;
-	Trac__Event *e = statements(n, t, p, &at) ? event_stored(t, at) : NULL;
-	const bool has = all.moved > (e && e->hand_overs ? e->hand_overs->moved : 0);
-	unpack_free(e);
+		return -1;
+	if (r->phase == PHASE_LIST)
+		begin_month(n, t, r, first_to_state(n, r));
+	else if (r->phase == PHASE_NEXT && p.whole_year)
+		begin_period(n, t, r, (struct period){ p.month, false });
+	else if (r->phase == PHASE_NEXT)
+		begin_month(n, t, r, p.month + 1);
+	else if (r->phase == PHASE_SWEEP)
+		rc = sweep(n, t, r, f);
+	else
+		rc = count(n, t, r, f);
 	txn_abort(t);
-	return has;
+	if (rc <= 0)
+		return rc;
+	r->phase = PHASE_NEXT;
+	return state_period(n, r, f);
 }
 
-/* A hub no longer counts these households once it has emptied their entries, so all their months
- * are stated now, without waiting for a 3rd. */
-static int state_moved(struct node *n, unsigned last, struct fault *f)
+static int step(struct node *n, struct reporting *r, struct fault *f)
 {
-	struct recipient_list list;
-	int rc = list_recipients(n, &list, f);
-	for (unsigned month = first_month(&list, last); rc == 0 && month <= last; month++) {
-		const struct period year = { month, true }, alone = { month, false };
-		if (month % 12 == 11 && has_moved(n, &list, year))
-			rc = state_period(n, &list, year, f);
-		if (rc == 0 && has_moved(n, &list, alone))
-			rc = state_period(n, &list, alone, f);
+	private_data_settle(n);
+	if ((r->only_moved || is_reporting(n)) && derive_now(n, f) < 0)
+		return -1;
+	r->step_end_ms = clock_mono_ms() + STEP_MS;
+	/* Rows that are newer than the statements must not be swept. */
+	const int is_listed = r->phase == PHASE_SWEEP ? 1 : list_new_rows(n, r, f);
+	if (is_listed <= 0)
+		return is_listed;
+	do {
+		if (advance(n, r, f) < 0) {
+			/* a later step repeats the whole month, or the whole sweep */
+			hand_overs_restart(n);
+			r->lines.next = 0;
+			return -1;
+		}
+	} while (r->phase != PHASE_END && has_time(r) && !n->stopping);
+	return 0;
+}
+
+void hand_overs_restart(struct node *n)
+{
+	if (n->reporting && n->reporting->phase < PHASE_SWEEP)
+		n->reporting->phase = PHASE_LIST;
+}
+
+void hand_overs_cancel(struct node *n)
+{
+	struct reporting *r = n->reporting;
+	if (!r)
+		return;
+	n->hand_overs_moved |= r->only_moved && r->phase != PHASE_END;
+	if (r->next_step)
+		event_free(r->next_step);
+	recipient_list_clear(&r->list);
+	hashtable_clear(&r->lines.seen);
+	stated_clear(&r->statement.sums);
+	free(r);
+	n->reporting = NULL;
+}
+
+static void log_failure(const struct fault *f)
+{
+	if (f->code && f->code != FAULT_BUSY)
+		log_line(LOG_NOTE, "hand-overs are not stated yet: %s", f->text);
+}
+
+static void begin_round(struct node *n, bool only_moved);
+
+static void on_step(evutil_socket_t fd, short what, void *ctx)
+{
+	static const struct timeval at_once = { 0, 0 }, later = { 1, 0 };
+	struct node *n = ctx;
+	struct reporting *r = n->reporting;
+	struct fault f = { 0 };
+	(void)fd;
+	(void)what;
+	const bool may_go_on = !n->stopping && !n->aside && step(n, r, &f) == 0;
+	if (may_go_on ? r->phase != PHASE_END : f.code == FAULT_BUSY) {
+		evtimer_add(r->next_step, may_go_on ? &at_once : &later);
+		return;
 	}
-	recipient_list_clear(&list);
-	return rc;
+	hand_overs_cancel(n);
+	if (!may_go_on)
+		log_failure(&f);
+	else if (n->hand_overs_moved)
+		begin_round(n, true);
+}
+
+/* A hub no longer counts households once it has emptied their entries. With only_moved, their
+ * months are therefore stated now, without waiting for a 3rd. */
+static void begin_round(struct node *n, bool only_moved)
+{
+	struct reporting *r = n->reporting = calloc(1, sizeof *r);
+	if (!r)
+		return;
+	r->only_moved = only_moved;
+	n->hand_overs_moved &= !only_moved;
+	r->last = hand_overs_last();
+	r->next_step = evtimer_new(n->base, on_step, n);
+	if (!r->next_step) {
+		hand_overs_cancel(n);
+		return;
+	}
+	event_priority_set(r->next_step, IDLE_PRIORITY);
+	on_step(-1, 0, n);
 }
 
 /* --- when --- */
@@ -536,10 +703,11 @@ void hand_overs_look(struct node *n)
 		return;
 	private_data_settle(n);
 	tell_level(n);
-	if (is_due(n, last, &f) && (!is_reporting(n) || derive_now(n, &f) == 0))
-		state_some(n, last, &f);
-	if (n->hand_overs_moved && derive_now(n, &f) == 0)
-		n->hand_overs_moved = state_moved(n, last, &f) < 0;
-	if (f.code && f.code != FAULT_BUSY)
-		log_line(LOG_NOTE, "hand-overs are not stated yet: %s", f.text);
+	if (n->reporting)
+		return;
+	if (is_due(n, last, &f))
+		begin_round(n, false);
+	else if (n->hand_overs_moved)
+		begin_round(n, true);
+	log_failure(&f);
 }

@@ -27,7 +27,12 @@ Trac__Event *hand_overs_open(void *node, const Trac__Event *e);
 /* The last month that is due to be stated: year * 12 + month - 1. */
 unsigned hand_overs_last(void);
 /* States what is due, and with n->hand_overs_moved at once the months whose households have left
- * the log. A hub tells in its log what it reads. */
+ * the log. This continues in short steps while the loop is idle. A hub tells in its log what it
+ * reads. */
 void hand_overs_look(struct node *n);
+/* Counts the current month of those steps again, because entries may move. */
+void hand_overs_restart(struct node *n);
+/* Ends those steps. */
+void hand_overs_cancel(struct node *n);
 
 #endif

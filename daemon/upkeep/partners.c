@@ -142,11 +142,12 @@ static void partners_done(struct node *n, uint64_t reached)
 }
 
 /* Who answered has told the scope which members are partners (daemon/ask/joined.c). */
-static void on_joined(void *ctx, struct span reply)
+static void on_joined(void *ctx, struct buffer *reply)
 {
 	struct node *n = ctx;
 	struct fault f;
-	Trac__Reply *r = unpack(&trac__reply__descriptor, reply, UNPACK_STRICT, &f);
+	Trac__Reply *r = unpack(&trac__reply__descriptor, (struct span){ reply->data, reply->used },
+				UNPACK_STRICT, &f);
 	const bool answered = r && r->asked && r->asked->n_hub > 0;
 	unpack_free(r);
 	n->partners->joining = NULL;

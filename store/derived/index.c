@@ -451,3 +451,12 @@ struct index *index_written(struct index *was, const struct index *x)
 	}
 	return w;
 }
+
+struct index *index_snapshot(const struct index *x)
+{
+	struct index *copy = index_empty(x->store);
+	if (copy && tail_copy(&copy->tail, &x->tail))
+		return copy;
+	index_destroy(copy);
+	return NULL;
+}

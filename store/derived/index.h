@@ -48,6 +48,9 @@ int index_flush(struct index *x, struct fault *f);
 /* An index that finds only what x has written, for another thread. was: an earlier one, which is
  * brought up to date; or NULL. NULL: no memory, and was is gone. */
 struct index *index_written(struct index *was, const struct index *x);
+/* An index for lookups in another thread. With a transaction that begins now, it finds all that x
+ * finds now, except names. NULL: no memory. */
+struct index *index_snapshot(const struct index *x);
 /* Puts the index in order for some milliseconds. Lookups stay fast if this is done after each
  * index_flush() until nothing is left. Returns 1: there is more, 0: nothing, -1: fault. */
 int index_merge(struct index *x, struct fault *f);

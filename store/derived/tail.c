@@ -37,6 +37,17 @@ bool tail_put(struct tail *q, enum event_key type, uint64_t prefix, struct posit
 	return true;
 }
 
+bool tail_copy(struct tail *to, const struct tail *from)
+{
+	for (const struct tail_row *r = from->row; to->used < from->used; r++) {
+		if (!ARRAY_MORE(to->row, to->used, to->room) ||
+		    hashtable_add(&to->by_key, key_hash(r->type_log, r->prefix)) < 0)
+			return false;
+		to->row[to->used++] = *r;
+	}
+	return true;
+}
+
 void tail_cut(struct tail *q, unsigned used)
 {
 	assert(used <= q->used);

@@ -39,6 +39,8 @@ static inline uint32_t tail_type_log(enum event_key type, uint32_t log)
 }
 
 void tail_clear(struct tail *q);         /* frees, and leaves it empty */
+/* Fills an empty tail with the keys of another. false: no memory. */
+bool tail_copy(struct tail *to, const struct tail *from);
 /* Adds a key. false: the tail is full, or no memory. */
 bool tail_put(struct tail *q, enum event_key type, uint64_t prefix, struct position at);
 /* Removes the rows from number `used` on. */

@@ -9,7 +9,7 @@
 #include "store/private/connection.h"
 #include "store/private/sql.h"
 
-#define SELECT_ROWS "SELECT event, month, is_leaving FROM recipients "
+#define SELECT_ROWS "SELECT event, month, is_leaving, id FROM recipients "
 /* A common key belongs to any one row of a block of consecutive ids, and finds the whole block. It
  * is stored with an offset, which puts it above all other keys. */
 #define BLOCK_SIZE 64
@@ -29,6 +29,7 @@ static int select_rows(struct private_db *db, const char *sql, const struct sql_
 	sql_select(&r, db, sql, args);
 	while (sql_next(&r) && (has_room = ARRAY_MORE(list->one, list->count, list->room))) {
 		const struct span id = sql_column_blob(&r, 0);
+		list->last_number = sql_column_int(&r, 3);
 		if (id.size != EVENT_ID_SIZE)
 			continue;
 		struct recipient *row = &list->one[list->count++];
@@ -44,6 +45,13 @@ static int select_rows(struct private_db *db, const char *sql, const struct sql_
 int recipient_list_all(struct private_db *db, struct recipient_list *list, struct fault *f)
 {
 	return select_rows(db, SELECT_ROWS "ORDER BY id", NULL, list, f);
+}
+
+int recipient_list_more(struct private_db *db, unsigned most, struct recipient_list *list,
+			struct fault *f)
+{
+	return select_rows(db, SELECT_ROWS "WHERE id > ? ORDER BY id LIMIT ?",
+			   SQL_ARGS(sql_int(list->last_number), sql_int(most)), list, f);
 }
 
 int recipient_list_by_key(struct private_db *db, int32_t key, struct recipient_list *list,

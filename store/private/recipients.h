@@ -19,11 +19,15 @@ struct recipient {
 struct recipient_list {
 	unsigned count, room;
 	struct recipient *one;
+	int64_t last_number; /* of the row that was appended last */
 };
 void recipient_list_clear(struct recipient_list *list);
 
 /* These append rows to a list, in the order in which the rows were stored. */
 int recipient_list_all(struct private_db *db, struct recipient_list *list, struct fault *f);
+/* At most `most` rows that follow the last one of the list. A replaced row comes a second time. */
+int recipient_list_more(struct private_db *db, unsigned most, struct recipient_list *list,
+			struct fault *f);
 int recipient_list_by_key(struct private_db *db, int32_t key, struct recipient_list *list,
 			  struct fault *f);
 int recipient_list_by_id(struct private_db *db, const uint8_t id[EVENT_ID_SIZE],
