@@ -11,14 +11,11 @@
 #include "proto/members/policy.h"
 #include "proto/wire/unpack.h"
 
-static int fold(struct query *k, const uint8_t authority_key[KEY_SIZE], const char *home,
-		struct fault *f)
+int query_fold(struct query *k, struct fault *f)
 {
-	struct texts *typed = typed_open(home);
-	const struct span bundle = { k->bytes.data, k->bytes.used };
-	const int rc = view_open(&k->view, bundle, authority_key, typed, f);
+	struct texts *typed = typed_open(k->view.home);
+	const int rc = view_fold(&k->view, typed, f);
 	typed_close(typed);
-	k->view.home = home;
 	return rc;
 }
 
@@ -34,56 +31,61 @@ static int query_check(const struct query *k, const char *asked, struct fault *f
 			 answered ? answered : "");
 }
 
-int query_ask_over(struct query *k, struct client *c, const char *query,
-		    Trac__LookupScope scope, struct fault *f)
+static int fetch_over(struct query *k, struct client *c, const char *query, Trac__LookupScope scope,
+		      char *const *device, unsigned count, struct fault *f)
 {
 	struct verifier authority;
 	char network[NETWORK_MAX + 1];
 	struct reach reach = { .need = POLICY_DEFAULT };
 	*k = (struct query){ .bytes = { .max = BUNDLE_WIDE_BYTES_MAX } };
-	if (strlen(query) > TEXT_MAX || !text_is_clean(query, strlen(query)))
+	if (query && (strlen(query) > TEXT_MAX || !text_is_clean(query, strlen(query))))
 		return fault_set(f, FAULT_USAGE, "the identifier must be plain text of at most %d "
 						 "bytes",
 				 TEXT_MAX);
 	if (home_authority(c->home, &authority, network, f) < 0)
 		return -1;
-	int rc = client_lookup(c, query, scope, &k->bytes, &reach, f);
+	int rc = query ? client_lookup(c, query, scope, &k->bytes, &reach, f)
+		       : client_lookup_list(c, device, count, &k->bytes, &reach, f);
 	if (rc == 0)
-		rc = fold(k, authority.key, c->home, f);
-	if (rc == 0)
+		rc = view_verify(&k->view, (struct span){ k->bytes.data, k->bytes.used },
+				 authority.key, f);
+	if (rc == 0 && query)
 		rc = query_check(k, query, f);
+	k->view.home = c->home;
 	k->view.reach = reach;
 	return rc;
 }
 
-int query_ask(struct query *k, const char *home, const char *query,
-	       Trac__LookupScope scope, struct fault *f)
+int query_fetch(struct query *k, const char *home, const char *query, Trac__LookupScope scope,
+		char *const *device, unsigned count, struct fault *f)
 {
 	struct client c;
 	*k = (struct query){ 0 };
 	if (client_open(&c, home, f) < 0)
 		return -1;
-	int rc = query_ask_over(k, &c, query, scope, f);
+	const int rc = fetch_over(k, &c, query, scope, device, count, f);
 	client_close(&c);
 	return rc;
+}
+
+int query_ask_over(struct query *k, struct client *c, const char *query,
+		    Trac__LookupScope scope, struct fault *f)
+{
+	return fetch_over(k, c, query, scope, NULL, 0, f) < 0 ? -1 : query_fold(k, f);
+}
+
+int query_ask(struct query *k, const char *home, const char *query,
+	       Trac__LookupScope scope, struct fault *f)
+{
+	return query_fetch(k, home, query, scope, NULL, 0, f) < 0 ? -1 : query_fold(k, f);
 }
 
 int query_ask_list(struct query *k, const char *home, char *const *device, unsigned count,
 		   struct fault *f)
 {
-	struct verifier authority;
-	char network[NETWORK_MAX + 1];
-	struct reach reach = { .need = POLICY_DEFAULT };
-	struct client c;
-	*k = (struct query){ .bytes = { .max = BUNDLE_WIDE_BYTES_MAX } };
-	if (home_authority(home, &authority, network, f) < 0 || client_open(&c, home, f) < 0)
+	if (query_fetch(k, home, NULL, TRAC__LOOKUP_SCOPE__LOOKUP_LIST, device, count, f) < 0)
 		return -1;
-	int rc = client_lookup_list(&c, device, count, &k->bytes, &reach, f);
-	client_close(&c);
-	if (rc == 0)
-		rc = fold(k, authority.key, home, f);
-	k->view.reach = reach;
-	return rc;
+	return query_fold(k, f);
 }
 
 int query_read(struct query *k, struct span bundle, const uint8_t authority_key[KEY_SIZE],

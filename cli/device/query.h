@@ -23,6 +23,12 @@ int query_ask_over(struct query *k, struct client *c, const char *query,
 /* Like query_ask(), about a list of devices. */
 int query_ask_list(struct query *k, const char *home, char *const *device, unsigned count,
 		   struct fault *f);
+/* Like query_ask(), or query_ask_list() if query is NULL, for a caller that chooses the typed
+ * texts: the view has no events until view_fold(). */
+int query_fetch(struct query *k, const char *home, const char *query, Trac__LookupScope scope,
+		char *const *device, unsigned count, struct fault *f);
+/* Folds the result of query_fetch() with all typed texts. */
+int query_fold(struct query *k, struct fault *f);
 /* Like query_ask(), from an existing bundle, which is copied; typed: as view_open() has it. */
 int query_read(struct query *k, struct span bundle, const uint8_t authority_key[KEY_SIZE],
 	       struct texts *typed, struct fault *f);

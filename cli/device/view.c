@@ -85,7 +85,7 @@ static int view_ask(struct view *v, struct fault *f)
 		v->asked[i] = life_has(&v->lives.life[i], s.value, s.count);
 		v->asked_count += v->asked[i];
 	}
-	for (unsigned i = 0, none = !v->asked_count; none && i < v->lives.count; i++) {
+	for (unsigned i = 0, none = !v->asked_count && s.count; none && i < v->lives.count; i++) {
 		v->asked[i] = life_tells(&v->lives.life[i], &s);
 		v->asked_count += v->asked[i];
 	}
@@ -113,15 +113,17 @@ static void open_events(const struct opened_bundle *b, struct texts *typed, Trac
 	}
 }
 
+int view_verify(struct view *v, struct span bundle, const uint8_t authority_key[KEY_SIZE],
+		struct fault *f)
+{
+	*v = (struct view){ .reach = { .need = POLICY_DEFAULT } };
+	return bundle_open(&v->bundle, bundle, authority_key, f);
+}
+
 int view_open(struct view *v, struct span bundle, const uint8_t authority_key[KEY_SIZE],
 	      struct texts *typed, struct fault *f)
 {
-	*v = (struct view){ .reach = { .need = POLICY_DEFAULT } };
-	if (bundle_open(&v->bundle, bundle, authority_key, f) < 0) {
-		v->bundle = (struct opened_bundle){ 0 };
-		return -1;
-	}
-	return view_fold(v, typed, f);
+	return view_verify(v, bundle, authority_key, f) < 0 ? -1 : view_fold(v, typed, f);
 }
 
 int view_fold(struct view *v, struct texts *typed, struct fault *f)

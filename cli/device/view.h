@@ -33,6 +33,9 @@ struct view {
  * also after a failure. */
 int view_open(struct view *v, struct span bundle, const uint8_t authority_key[KEY_SIZE],
 	      struct texts *typed, struct fault *f);
+/* Only verifies the bundle. The view has no events until view_fold(). */
+int view_verify(struct view *v, struct span bundle, const uint8_t authority_key[KEY_SIZE],
+		struct fault *f);
 /* Reads and folds the events again with these texts, and no others. The bundle stays open. */
 int view_fold(struct view *v, struct texts *typed, struct fault *f);
 void view_clear(struct view *v);

@@ -19,6 +19,7 @@
 #include "proto/wire/bytes.h"
 #include "proto/wire/limits.h"
 #include "proto/wire/unpack.h"
+#include "proto/wire/value.h"
 
 /* A bundle and its envelope. */
 #define REPLY_BYTES_MAX (BUNDLE_WIDE_BYTES_MAX + 4096)
@@ -158,7 +159,28 @@ static int send_requests(struct client *c, const Trac__Request *request, unsigne
 	return rc;
 }
 
-static Trac__Reply *receive_reply(struct client *c, int64_t deadline, struct fault *f)
+/* Moves the bundle of a packed reply to out, without unpacking it, and leaves an empty one. Returns
+ * the reply that remains. With out NULL, nothing is moved. */
+static struct span take_bundle(uint8_t *reply, size_t size, struct buffer *out)
+{
+	struct reader r;
+	struct value v;
+	reader_init(&r, reply, size);
+	while (out && r.left > 0 && value_read(&r, &v)) {
+		if (v.number != TRAC__REPLY__BODY_BUNDLE || v.wire != WIRE_SIZED)
+			continue;
+		const size_t length_at = (size_t)(v.raw - reply);
+		write_bytes(out, v.bytes.data, v.bytes.size);
+		reply[length_at] = 0;
+		memmove(reply + length_at + 1, r.data, r.left);
+		return (struct span){ reply, length_at + 1 + r.left };
+	}
+	return (struct span){ reply, size };
+}
+
+/* bundle: as for take_bundle(). */
+static Trac__Reply *receive_reply(struct client *c, int64_t deadline, struct buffer *bundle,
+				  struct fault *f)
 {
 	uint8_t head[4], *bytes = NULL;
 	Trac__Reply *reply = NULL;
@@ -178,18 +200,19 @@ static Trac__Reply *receive_reply(struct client *c, int64_t deadline, struct fau
 	else if (receive_all(c->fd, bytes, size, deadline) < 0)
 		refuse_talk(c, f);
 	else
-		reply = unpack(&trac__reply__descriptor, (struct span){ bytes, size },
+		reply = unpack(&trac__reply__descriptor, take_bundle(bytes, size, bundle),
 			       UNPACK_KEEP_UNKNOWN, f);
 	free(bytes);
 	return reply ? typed_reply(c->home, reply) : NULL;
 }
 
-static Trac__Reply *ask_now(struct client *c, const Trac__Request *request, struct fault *f)
+static Trac__Reply *ask_now(struct client *c, const Trac__Request *request, struct buffer *bundle,
+			    struct fault *f)
 {
 	int64_t deadline = clock_steady_ms() + CLIENT_WAIT_MS;
 	Trac__Reply *reply = NULL;
 	if (send_requests(c, request, 1, deadline, f) == 0)
-		reply = receive_reply(c, deadline, f);
+		reply = receive_reply(c, deadline, bundle, f);
 	if (!reply)
 		client_close(c);
 	return reply;
@@ -206,9 +229,10 @@ static int reach_again(struct client *c, int64_t deadline, struct fault *f)
 	return rc;
 }
 
-Trac__Reply *client_ask(struct client *c, const Trac__Request *request, struct fault *f)
+static Trac__Reply *ask_patiently(struct client *c, const Trac__Request *request,
+				  struct buffer *bundle, struct fault *f)
 {
-	Trac__Reply *reply = ask_now(c, request, f);
+	Trac__Reply *reply = ask_now(c, request, bundle, f);
 	if (reply || !c->repeats || f->code != FAULT_UNAVAILABLE)
 		return reply;
 	const int64_t deadline = clock_steady_ms() + CLIENT_BACK_MS;
@@ -218,9 +242,14 @@ Trac__Reply *client_ask(struct client *c, const Trac__Request *request, struct f
 		if (f->code != FAULT_UNAVAILABLE || reach_again(c, deadline, f) < 0)
 			break;
 		c->repeated++;
-		reply = ask_now(c, request, f);
+		reply = ask_now(c, request, bundle, f);
 	}
 	return reply;
+}
+
+Trac__Reply *client_ask(struct client *c, const Trac__Request *request, struct fault *f)
+{
+	return ask_patiently(c, request, NULL, f);
 }
 
 /* Returns how many replies came. If some are missing, the client is closed. */
@@ -232,7 +261,8 @@ static unsigned ask_all_now(struct client *c, const Trac__Request *request, unsi
 	if (send_requests(c, request, count, clock_steady_ms() + CLIENT_WAIT_MS, &ignored) == 0) {
 		Trac__Reply *r;
 		while (done < count
-		       && (r = receive_reply(c, clock_steady_ms() + CLIENT_WAIT_MS, &ignored))) {
+		       && (r = receive_reply(c, clock_steady_ms() + CLIENT_WAIT_MS, NULL,
+					     &ignored))) {
 			take(ctx, done++, r);
 			unpack_free(r);
 		}
@@ -324,12 +354,10 @@ static int lookup_ask(struct client *c, Trac__LookupRequest *lookup, struct buff
 	Trac__Request request = TRAC__REQUEST__INIT;
 	request.body_case = TRAC__REQUEST__BODY_LOOKUP;
 	request.lookup = lookup;
-	Trac__Reply *r = client_ask(c, &request, f);
+	Trac__Reply *r = ask_patiently(c, &request, out, f);
 	if (!r)
 		return -1;
 	int rc = reply_refused(r, TRAC__REPLY__BODY_BUNDLE, f) ? -1 : 0;
-	if (rc == 0)
-		pack(r->bundle, out);
 	if (reach)
 		read_reach(r, reach);
 	unpack_free(r);

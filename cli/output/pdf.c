@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "cli/output/pdf_letters.h"
+#include "proto/wire/arena.h"
 
 #define MM (72.0f / 25.4f)
 #define PAGE_HEIGHT (297 * MM)
@@ -82,6 +83,38 @@ struct wrapped {
 	unsigned count;
 	struct { unsigned from, size; } line[LINES_MAX];
 };
+
+/* --- memory. A page has thousands of small objects, which are freed together when the last open
+ * document ends. libharu passes no context, and its own pool does not align them --- */
+
+static struct arena *objects;
+static unsigned open_documents;
+
+static void *memory_get(HPDF_UINT size)
+{
+	return arena_alloc(objects, size);
+}
+
+static void memory_keep(void *at)
+{
+	(void)at;
+}
+
+static bool memory_open(void)
+{
+	if (!objects)
+		objects = arena_create(1 << 20, SIZE_MAX);
+	open_documents += objects != NULL;
+	return objects != NULL;
+}
+
+static void memory_close(void)
+{
+	if (--open_documents > 0)
+		return;
+	arena_destroy(objects);
+	objects = NULL;
+}
 
 /* --- the content of a page. Formatting it here takes a fraction of the time of libharu --- */
 
@@ -548,7 +581,11 @@ static void pdf_line(struct pdf *p, const struct wrapped *w, unsigned i, const s
 static void page_add(struct pdf *p)
 {
 	const HPDF_MMgr memory = p->doc->mmgr;
+	HPDF_List all = p->doc->xref->entries;
 	flush(p);
+	/* libharu copies this list of all objects whenever it has grown by so many */
+	if (all->items_per_block < all->count)
+		all->items_per_block = all->count;
 	p->page = HPDF_AddPage(p->doc);
 	if (!p->failed) {
 		put_number(p, p->page, "StructParents", (int)p->pages);
@@ -691,8 +728,11 @@ static struct pdf *create(const char *title, bool french, bool unicode, HPDF_UIN
 	p->size = SIZE_TEXT;
 	p->alphabet = unicode ? PDF_UNICODE : PDF_LATIN;
 	buffer_init(&p->operators, PDF_BYTES_MAX);
-	p->doc = HPDF_New(on_error, p);
+	const bool has_memory = memory_open();
+	p->doc = has_memory ? HPDF_NewEx(on_error, memory_get, memory_keep, 0, p) : NULL;
 	if (!p->doc) {
+		if (has_memory)
+			memory_close();
 		free(p);
 		return NULL;
 	}
@@ -725,6 +765,7 @@ void pdf_destroy(struct pdf *p)
 	if (!p)
 		return;
 	HPDF_Free(p->doc);
+	memory_close();
 	buffer_clear(&p->operators);
 	free(p);
 }

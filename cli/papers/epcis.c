@@ -6,6 +6,7 @@
 #include "cli/home/home.h"
 #include "cli/output/clock.h"
 #include "cli/output/json.h"
+#include "cli/output/json_line.h"
 #include "cli/output/text.h"
 #include "proto/device/part.h"
 #include "proto/event/commune.h"
@@ -250,7 +251,7 @@ int epcis_row(void *ctx, const struct export_row *row, struct fault *f)
 		return 0;
 	json_t *event = event_of(e, row, at);
 	fputs(e->count++ ? ",\n" : "", e->out);
-	const int rc = event ? json_dumpf(event, e->out, JSON_COMPACT) : -1;
+	const int rc = json_line_write(event, e->out);
 	json_decref(event);
 	return rc < 0 ? fault_set(f, FAULT_IO, "the events could not be written") : 0;
 }

@@ -10,6 +10,7 @@
 #include "cli/home/home.h"
 #include "cli/output/clock.h"
 #include "cli/output/files.h"
+#include "cli/output/json_line.h"
 #include "cli/output/progress.h"
 #include "cli/output/said.h"
 #include "cli/output/text.h"
@@ -245,6 +246,8 @@ static int lines_row(void *ctx, const struct export_row *row, struct fault *f)
 {
 	const struct exporting *e = ctx;
 	size_t i;
+	if (json_scratch_begin() < 0)
+		return fault_set(f, FAULT_IO, "no memory");
 	json_t *event, *j = row->line ? view_event_json(row->view, row->line)
 		: view_life_json(row->view, (unsigned)(row->life - row->view->lives.life));
 	if (row->line) {
@@ -254,8 +257,8 @@ static int lines_row(void *ctx, const struct export_row *row, struct fault *f)
 	}
 	json_array_foreach(json_object_get(j, "events"), i, event)
 		personal_leave_out(event);
-	const int rc = j ? json_dumpf(j, e->out, JSON_COMPACT) : -1;
-	json_decref(j);
+	const int rc = json_line_write(j, e->out);
+	json_scratch_end();
 	fputc('\n', e->out);
 	return rc < 0 ? fault_set(f, FAULT_IO, "the JSON lines could not be written") : 0;
 }

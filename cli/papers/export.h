@@ -27,7 +27,7 @@ struct export_row {
 	const struct life *life;            /* NULL: an event about none, such as an announcement */
 	const struct life_line *line;       /* NULL: a device */
 	const struct reuse_row *reuse;      /* alone: sums of a quarter (reuse.h) */
-	json_t **json;                      /* where path.c keeps line as JSON; may be NULL */
+	json_t **json;                      /* where path.c keeps the body of line; may be NULL */
 };
 typedef int export_take(void *ctx, const struct export_row *row, struct fault *f);
 

@@ -7,6 +7,7 @@
 #include "cli/device/name.h"
 #include "cli/home/home.h"
 #include "cli/output/json.h"
+#include "cli/output/json_line.h"
 #include "cli/papers/export.h"
 #include "proto/event/recipient.h"
 #include "proto/wire/cursor.h"
@@ -139,7 +140,7 @@ static int check_options(const struct arguments *a, struct fault *f)
 
 static void print_line(FILE *out, const json_t *json)
 {
-	json_dumpf(json, out, JSON_COMPACT);
+	json_line_write(json, out);
 	fputc('\n', out);
 }
 

@@ -12,6 +12,7 @@
 #include "proto/device/here.h"
 #include "proto/device/part.h"
 #include "proto/event/check.h"
+#include "proto/event/commune.h"
 #include "proto/event/event.h"
 #include "proto/event/reflect.h"
 #include "proto/verdict/verdict.h"
@@ -52,6 +53,15 @@ static int take_form(struct path *p, char *text, struct fault *f)
 			 ":dd/mm/yyyy, :month, :fr, /GB, /kg and /EUR", quote_text(text).text);
 }
 
+/* Copies "medium" of "medium.serial". */
+static void first_name(const char *field, char name[FIELD_NAME_SIZE])
+{
+	size_t size = strcspn(field, ".");
+	size = size < FIELD_NAME_SIZE ? size : FIELD_NAME_SIZE - 1;
+	memcpy(name, field, size);
+	name[size] = '\0';
+}
+
 /* The last part of a field of that kind, such as "medium.capacity_bytes"; NULL: it has none. */
 static const ProtobufCFieldDescriptor *path_find(const struct kind *k, const char *field)
 {
@@ -60,7 +70,7 @@ static const ProtobufCFieldDescriptor *path_find(const struct kind *k, const cha
 	char name[FIELD_NAME_SIZE];
 	while (in && *field) {
 		const size_t size = strcspn(field, ".");
-		snprintf(name, sizeof name, "%.*s", (int)size, field);
+		first_name(field, name);
 		found = protobuf_c_message_descriptor_get_field_by_name(in, name);
 		if (!found)
 			return NULL;
@@ -244,13 +254,20 @@ struct cell {
 	bool words;                              /* numbers with their units, for people */
 };
 
-static void write_word(const struct cell *c, const char *text)
+/* text may be NULL. */
+static void write_string(const struct cell *c, const char *text)
 {
+	const enum path_form form = c->path->form;
 	const ProtobufCFieldDescriptor *d = c->field;
 	const char *label = NULL;
-	if (c->path->form == FORM_FRENCH && d && d->type == PROTOBUF_C_TYPE_ENUM)
+	if (!text)
+		return;
+	if (form == FORM_FRENCH && d && d->type == PROTOBUF_C_TYPE_ENUM)
 		label = word_label(d->descriptor, word_value(d->descriptor, text), true);
-	write_format(c->out, "%s", label ? label : text);
+	if (form == FORM_DATE || form == FORM_DAY || form == FORM_MONTH)
+		write_date(text, form, c->out);
+	else
+		write_bytes(c->out, label ? label : text, strlen(label ? label : text));
 }
 
 /* key: the field that says it. */
@@ -258,7 +275,6 @@ static void write_scalar(const struct cell *c, const json_t *j, const char *key)
 {
 	const enum path_form form = c->path->form;
 	const bool fr = form == FORM_FRENCH;
-	const char *text = json_string_value(j);
 	if (c->out->used > c->begin)
 		write_format(c->out, c->words ? " " : " / ");
 	if (json_is_integer(j) && c->words)
@@ -267,10 +283,8 @@ static void write_scalar(const struct cell *c, const json_t *j, const char *key)
 		write_number(json_integer_value(j), form, c->out);
 	else if (json_is_boolean(j))
 		write_format(c->out, "%s", json_is_true(j) ? fr ? "oui" : "yes" : fr ? "non" : "no");
-	else if (text && (form == FORM_DATE || form == FORM_DAY || form == FORM_MONTH))
-		write_date(text, form, c->out);
-	else if (text)
-		write_word(c, text);
+	else
+		write_string(c, json_string_value(j));
 }
 
 /* Writes what j, the value of key, has below that field, "medium.serial"; "": all. */
@@ -281,7 +295,7 @@ static void write_values(const struct cell *c, json_t *j, const char *key, const
 	const char *inner;
 	json_t *one;
 	size_t i;
-	snprintf(name, sizeof name, "%.*s", (int)size, field);
+	first_name(field, name);
 	if (json_is_array(j)) {
 		json_array_foreach(j, i, one)
 			write_values(c, one, key, field);
@@ -313,55 +327,69 @@ static void write_details(const struct path *p, const struct kind *k, json_t *bo
 
 /* --- events --- */
 
-static json_t *event_without_people(const struct export_row *row, const struct life_line *line)
+/* The body without what speaks of people. That of a row's own event is built once. */
+static json_t *body_for(const struct export_row *row, const struct life_line *line,
+			const struct kind *k)
 {
-	json_t *event = view_event_json(row->view, line);
-	personal_leave_out(event);
-	/* a household is not to be found by the day of its device */
-	if (household_has(line->input->event)) {
-		const char *time = json_string_value(json_object_get(event, "time"));
-		json_object_set_new(event, "time", json_stringn(time ? time : "", 7));
-		json_object_set_new(event, "recorded", json_null());
-	}
-	return event;
-}
-
-/* false: the event says nothing of that. */
-/* The event as JSON, with at least what the column needs. The whole is built once for a row. */
-static json_t *event_for(const struct export_row *row, const struct life_line *line,
-			 const struct kind *k, const struct path *p)
-{
-	if (line == row->line && row->json) {
-		if (!*row->json)
-			*row->json = event_without_people(row, line);
+	const bool is_kept = line == row->line && row->json;
+	if (is_kept && *row->json)
 		return json_incref(*row->json);
-	}
-	if (p->envelope)
-		return event_without_people(row, line);
 	json_t *event = json_pack("{s:s, s:o?}", "kind", k->name, "body",
 				  body_json(line->input->event));
 	personal_leave_out(event);
-	return event;
+	json_t *body = json_incref(json_object_get(event, "body"));
+	json_decref(event);
+	if (is_kept)
+		*row->json = json_incref(body);
+	return body;
 }
 
+/* A field of the envelope, as view_event_json() has it; NULL: there is none. */
+static const char *envelope_text(const struct export_row *row, const struct life_line *line,
+				 const char *field, char room[REFERENCE_MAX])
+{
+	const Trac__Event *e = line->input->event;
+	const struct proved_entry *entry = view_entry(row->view, line);
+	const bool is_time = !strcmp(field, "time");
+	if (is_time || !strcmp(field, "recorded")) {
+		civil_format(is_time ? e->time_ms : e->recorded_ms, event_zone(e), room);
+		/* a household is not to be found by the day of its device */
+		if (household_has(e))
+			room[is_time ? MONTH_SIZE - 1 : 0] = '\0';
+		return room;
+	}
+	return !strcmp(field, "lot") ? e->lot
+	       : !strcmp(field, "commune") ? e->commune
+	       : !strcmp(field, "agreement") ? e->agreement
+	       : !strcmp(field, "author") ? entry->author->name
+	       : !strcmp(field, "title") ? entry->author->title
+	       : bundle_reference(entry, room);
+}
+
+/* false: the event says nothing of that. */
 static bool write_event(const struct export_row *row, const struct life_line *line,
 			const struct path *p, struct buffer *out)
 {
 	const struct kind *k = NULL;
 	const size_t before = out->used;
 	event_body(line->input->event, &k);
-	if (!k || (p->kind && p->kind != k) || (!p->envelope && !path_find(k, p->field)))
+	if (!k || (p->kind && p->kind != k))
 		return false;
-	json_t *event = event_for(row, line, k, p), *body = json_object_get(event, "body");
 	const ProtobufCFieldDescriptor *field = p->envelope ? NULL : path_find(k, p->field);
 	const struct cell c = { p, field, out, before, false };
-	if (p->envelope && !strcmp(p->field, "details"))
-		write_details(p, k, body, out);
-	else if (p->envelope && !strcmp(p->field, "kind"))
+	char room[REFERENCE_MAX];
+	json_t *body = NULL;
+	if (field)
+		write_values(&c, body = body_for(row, line, k), p->field, p->field);
+	else if (!p->envelope)
+		return false;
+	else if (!strcmp(p->field, "details"))
+		write_details(p, k, body = body_for(row, line, k), out);
+	else if (!strcmp(p->field, "kind"))
 		write_format(out, "%s", p->form == FORM_FRENCH ? k->label_fr : k->name);
 	else
-		write_values(&c, p->envelope ? event : body, p->field, p->field);
-	json_decref(event);
+		write_string(&c, envelope_text(row, line, p->field, room));
+	json_decref(body);
 	return out->used > before;
 }
 

@@ -209,19 +209,32 @@ static bool is_printed(const Trac__Event *e)
 	       || e->body_case == TRAC__EVENT__BODY_WEEE_HANDED_OVER;
 }
 
+/* Whether the entry, which has a donor, names this one once its texts are restored. */
+static bool is_of_donor(struct span entry, struct texts *all, const char *donor)
+{
+	struct fault ignored;
+	Trac__Event *e = event_open(entry, &ignored);
+	if (e)
+		texts_return_event(all, e);
+	const bool is = e && donor_is(event_donor(e), donor);
+	unpack_free(e);
+	return is;
+}
+
 /* Picks what came with the devices of the donor, the serials of their disks, and who took the
  * waste. How the workshop calls its people, tools and lots is its own. */
 static int pick_event(const struct proof_work *w, unsigned at, struct texts *all,
 		      struct texts **to)
 {
-	const struct view *v = &w->query.view;
+	const struct span entry = w->query.view.bundle.entry[at].bytes;
 	struct fault ignored;
 	struct buffer b;
-	const bool is_his = donor_is(event_donor(v->event[at]), w->choice.choice.donor);
-	Trac__Event *e = is_his || is_printed(v->event[at])
-			 ? event_open(v->entry[at]->bytes, &ignored) : NULL;
-	if (!e)
+	Trac__Event *e = event_open(entry, &ignored);
+	const bool is_his = e && event_donor(e) && is_of_donor(entry, all, w->choice.choice.donor);
+	if (!e || (!is_his && !is_printed(e))) {
+		unpack_free(e);
 		return 0;
+	}
 	e->operator_ = e->agreement = e->lot = NULL;
 	if (!is_his)
 		e->id.len = 0;
@@ -249,7 +262,7 @@ static int pick_events(const struct proof_work *w, unsigned first, struct texts 
 	const bool is_held = private_begin_read(all->db, &ignored) == 0;
 	int rc = 0;
 	const unsigned end = first + EVENTS_PER_LOCK;
-	for (unsigned i = first; rc == 0 && i < end && i < w->query.view.count; i++)
+	for (unsigned i = first; rc == 0 && i < end && i < w->query.view.bundle.count; i++)
 		rc = pick_event(w, i, all, to);
 	if (is_held)
 		private_end(all->db, 0, &ignored);
@@ -264,12 +277,10 @@ static int take_typed(struct proof_work *w, struct fault *f)
 	int rc = all && choice->lot ? typed_pick_text(all, choice->lot, to) : 0;
 	for (unsigned i = 0; all && rc == 0 && i < choice->device_count; i++)
 		rc = typed_pick_text(all, choice->device[i], to);
-	for (unsigned i = 0; all && rc == 0 && i < w->query.view.count; i += EVENTS_PER_LOCK)
+	for (unsigned i = 0; all && rc == 0 && i < w->query.view.bundle.count; i += EVENTS_PER_LOCK)
 		rc = pick_events(w, i, all, to);
-	const bool any = all != NULL;
 	typed_close(all);
-	return rc < 0 ? fault_set(f, FAULT_IO, "no memory")
-		: any ? view_fold(&w->query.view, *to, f) : 0;
+	return rc < 0 ? fault_set(f, FAULT_IO, "no memory") : view_fold(&w->query.view, *to, f);
 }
 
 static int fill_glpi(struct proof_work *w, struct fault *f)
@@ -313,9 +324,10 @@ static int write_glpi(const struct proof_work *w, struct fault *f)
 	return 0;
 }
 
-static int look_up(struct proof_work *w, struct fault *f)
+int proof_look_up(struct proof_work *w, struct fault *f)
 {
-	if (choice_ask(&w->choice, w->c->home, &w->query, f) < 0 || take_typed(w, f) < 0)
+	if (choice_fetch(&w->choice, w->c->home, &w->query, f) < 0 || take_typed(w, f) < 0
+	    || choice_check_found(&w->choice, &w->query.view, f) < 0)
 		return -1;
 	return proof_collect(&w->query, &w->choice.choice, &w->proof, f);
 }
@@ -339,7 +351,7 @@ static int attest(struct proof_work *w, const struct arguments *a, struct fault 
 			return rc;
 		donor_clear(&w->proof);
 		query_clear(&w->query);
-		if (look_up(w, f) < 0)
+		if (proof_look_up(w, f) < 0)
 			return -1;
 	}
 }
@@ -348,7 +360,7 @@ static int make(struct proof_work *w, const struct arguments *a, struct fault *f
 {
 	const char *out = given(a, "out"), *home = w->c->home;
 	if (proof_choice_read(&w->choice, a, home, clock_now_ms(), f) < 0 || read_frame(w, a, f) < 0
-	    || ask_member(w, f) < 0 || look_up(w, f) < 0 || proof_ask_pairs(w, f) < 0
+	    || ask_member(w, f) < 0 || proof_look_up(w, f) < 0 || proof_ask_pairs(w, f) < 0
 	    || attest(w, a, f) < 0 || proof_fill(w, a, f) < 0
 	    || make_paths(w, out ? out : ".", f) < 0 || sign(w, f) < 0)
 		return -1;

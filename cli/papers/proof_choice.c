@@ -292,7 +292,7 @@ void choice_clear(struct proof_choice *p)
 	p->choice.device_count = 0;
 }
 
-static int check_found(const struct proof_choice *p, const struct view *v, struct fault *f)
+int choice_check_found(const struct proof_choice *p, const struct view *v, struct fault *f)
 {
 	const char *first = NULL;
 	unsigned unknown = 0;
@@ -371,12 +371,19 @@ int choice_check_complete(const struct proof_choice *p, const struct donor_year 
 	return rc;
 }
 
-int choice_ask(const struct proof_choice *p, const char *home, struct query *q, struct fault *f)
+int choice_fetch(const struct proof_choice *p, const char *home, struct query *q, struct fault *f)
 {
 	const struct donor_choice *c = &p->choice;
 	if (c->device_count)
-		return query_ask_list(q, home, p->device, c->device_count, f) < 0 ? -1
-			: check_found(p, &q->view, f);
-	return c->lot ? query_ask(q, home, c->lot, TRAC__LOOKUP_SCOPE__LOOKUP_LOT, f)
-		: query_ask(q, home, c->donor, TRAC__LOOKUP_SCOPE__LOOKUP_DONOR, f);
+		return query_fetch(q, home, NULL, TRAC__LOOKUP_SCOPE__LOOKUP_LIST, p->device,
+				   c->device_count, f);
+	return c->lot ? query_fetch(q, home, c->lot, TRAC__LOOKUP_SCOPE__LOOKUP_LOT, NULL, 0, f)
+		: query_fetch(q, home, c->donor, TRAC__LOOKUP_SCOPE__LOOKUP_DONOR, NULL, 0, f);
+}
+
+int choice_ask(const struct proof_choice *p, const char *home, struct query *q, struct fault *f)
+{
+	if (choice_fetch(p, home, q, f) < 0 || query_fold(q, f) < 0)
+		return -1;
+	return choice_check_found(p, &q->view, f);
 }

@@ -32,6 +32,9 @@ int choice_act(struct proof_choice *p, const char *home, const char *id, char na
 int choice_list(struct proof_choice *p, const char *path, struct fault *f);
 /* Looks the devices up, and refuses a list that names an unknown one. */
 int choice_ask(const struct proof_choice *p, const char *home, struct query *q, struct fault *f);
+/* Its steps before and after the fold: query_fetch(), and the refusal of unknown devices. */
+int choice_fetch(const struct proof_choice *p, const char *home, struct query *q, struct fault *f);
+int choice_check_found(const struct proof_choice *p, const struct view *v, struct fault *f);
 /* What stands for the donor of a lot or a list: "lot L-9", "12 devices". "": it has a donor. */
 void choice_label(const struct donor_choice *c, char out[TEXT_MAX + 1]);
 

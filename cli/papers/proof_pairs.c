@@ -76,13 +76,13 @@ static int look_again(struct proof_work *w, struct fault *f)
 	for (unsigned i = 0; i < SIGNED_TRIES; i++) {
 		if (i)
 			usleep(SIGNED_PAUSE_US);
+		donor_clear(&w->proof);
 		query_clear(&w->query);
-		rc = choice_ask(&w->choice, w->c->home, &w->query, f);
+		rc = proof_look_up(w, f);
 		if (rc < 0 || w->query.view.pending <= pending)
 			break;
 	}
-	donor_clear(&w->proof);
-	return rc < 0 ? -1 : proof_collect(&w->query, &w->choice.choice, &w->proof, f);
+	return rc;
 }
 
 int proof_ask_pairs(struct proof_work *w, struct fault *f)

@@ -27,6 +27,8 @@ struct proof_work {
 	unsigned reports, reports_left;
 };
 
+/* Fills the query, with only the typed texts that the donor may read, and the proof. */
+int proof_look_up(struct proof_work *w, struct fault *f);
 /* Asks the person who is there of devices that seem to have come under another serial than they
  * were announced, records the answers, and looks the devices up again. */
 int proof_ask_pairs(struct proof_work *w, struct fault *f);

@@ -467,6 +467,21 @@ static void write_csv_row(struct visit *v, const struct device_table *t, unsigne
 					       titles[t->kind].due ? r->due : NULL, NULL });
 }
 
+static struct device_table part_of(const struct device_table *t, unsigned first, unsigned most)
+{
+	struct device_table part = *t;
+	part.count = t->count - first < most ? t->count - first : most;
+	part.device += first;
+	if (t->reference)
+		part.reference += first;
+	if (t->remark)
+		part.remark += first;
+	return part;
+}
+
+/* Each row is searched among all devices of its lookup, so lookups must be short. */
+#define EXPORT_ROWS 50
+
 int device_table_export(struct visit *v, const struct device_table *t, struct fault *f)
 {
 	const char *due = titles[t->kind].due;
@@ -476,7 +491,15 @@ int device_table_export(struct visit *v, const struct device_table *t, struct fa
 				       _("Model"), _("Serial no."), _("Memory"), _("Main disk"),
 				       _("Stage"), _(titles[t->kind].date),
 				       _(titles[t->kind].place), due ? _(due) : NULL, NULL });
-	return write_rows(v, t, write_csv_row, f) < 0 ? -1 : 0;
+	/* All parts share this connection, so that the schema is read only once. */
+	struct texts *typed = typed_open(v->web->c->home);
+	int rc = 0;
+	for (unsigned first = 0; rc >= 0 && first < t->count; first += EXPORT_ROWS) {
+		const struct device_table part = part_of(t, first, EXPORT_ROWS);
+		rc = write_rows(v, &part, write_csv_row, f);
+	}
+	typed_close(typed);
+	return rc < 0 ? -1 : 0;
 }
 
 /* --- the form around a table --- */
@@ -498,13 +521,7 @@ void device_form_button(struct visit *v)
 int device_card_write(struct visit *v, const struct device_table *t, struct fault *f)
 {
 	const unsigned skipped = list_skipped(v) < t->count ? list_skipped(v) : 0;
-	struct device_table page = *t;
-	page.count = t->count - skipped < LIST_PAGE ? t->count - skipped : LIST_PAGE;
-	page.device += skipped;
-	if (t->reference)
-		page.reference += skipped;
-	if (t->remark)
-		page.remark += skipped;
+	const struct device_table page = part_of(t, skipped, LIST_PAGE);
 	device_form_begin(v);
 	html(v, "<div class=\"picked\"><h2>%s</h2>", t->title);
 	device_form_button(v);

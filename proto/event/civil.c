@@ -6,7 +6,6 @@
 #include "proto/event/event.h"
 
 #include <assert.h>
-#include <stdio.h>
 #include <string.h>
 
 #define DAY_MS 86400000
@@ -167,15 +166,26 @@ int civil_parse(const char *text, int default_zone, struct civil *out)
 	return at && *at == '\0' ? 0 : -1;
 }
 
+/* Writes a number of exactly count digits, and the character after it. Returns the end. */
+static char *put_digits(char *at, int number, int count, char after)
+{
+	for (int i = count; i-- > 0; number /= 10)
+		at[i] = (char)('0' + number % 10);
+	at[count] = after;
+	return at + count + 1;
+}
+
 void civil_format(int64_t ms, int zone_minutes, char out[30])
 {
 	struct civil c;
 	civil_from_ms(ms, zone_minutes, &c);
-	int zone = c.zone_minutes < 0 ? -c.zone_minutes : c.zone_minutes;
-	/* the remainders tell the compiler how wide the numbers are */
-	snprintf(out, 30, "%04u-%02u-%02uT%02u:%02u:%02u%c%02u:%02u",
-		 (unsigned)c.year % 10000, (unsigned)c.month % 100, (unsigned)c.day % 100,
-		 (unsigned)c.hour % 100, (unsigned)c.minute % 100, (unsigned)c.second % 100,
-		 c.zone_minutes < 0 ? '-' : '+', (unsigned)zone / 60 % 100,
-		 (unsigned)zone % 60);
+	const int zone = c.zone_minutes < 0 ? -c.zone_minutes : c.zone_minutes;
+	char *at = put_digits(out, c.year, 4, '-');
+	at = put_digits(at, c.month, 2, '-');
+	at = put_digits(at, c.day, 2, 'T');
+	at = put_digits(at, c.hour, 2, ':');
+	at = put_digits(at, c.minute, 2, ':');
+	at = put_digits(at, c.second, 2, c.zone_minutes < 0 ? '-' : '+');
+	at = put_digits(at, zone / 60, 2, ':');
+	put_digits(at, zone % 60, 2, '\0');
 }

@@ -17,10 +17,14 @@ enum {
 };
 
 /* Index of the enumeration's first row, which is that of value 1. If it has no row, the index is
- * that of another enumeration. */
+ * that of another enumeration. It is remembered by the address of the name, which is constant. */
 static unsigned first_row(const char *enumeration)
 {
+	const struct span no_text = { (const uint8_t *)"", 0 };
 	unsigned low = 0, high = data_words.count;
+	int known;
+	if (known_answer(enumeration, no_text, &known))
+		return (unsigned)known;
 	while (low < high) {
 		unsigned middle = (low + high) / 2;
 		if (strcmp(data_row(&data_words, middle).cell[CELL_ENUMERATION], enumeration) < 0)
@@ -28,6 +32,7 @@ static unsigned first_row(const char *enumeration)
 		else
 			high = middle;
 	}
+	now_known_answer(enumeration, no_text, (int)low);
 	return low;
 }
 

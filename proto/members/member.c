@@ -103,13 +103,29 @@ void epoch_origin(const char *network, const char *name, unsigned epoch,
 		snprintf(out, ORIGIN_MAX + 1, "%s/%s", network, name);
 }
 
+/* Writes "/number" in front of end, and returns where it begins. */
+static char *put_number_before(char *end, uint64_t number)
+{
+	do
+		*--end = (char)('0' + number % 10);
+	while (number /= 10);
+	*--end = '/';
+	return end;
+}
+
+/* Exports write millions of references, so this avoids snprintf(). */
 const char *member_reference(const char *name, unsigned epoch, uint64_t index,
 			     char out[REFERENCE_MAX])
 {
+	char numbers[sizeof "/4294967295/18446744073709551615"];
+	char *const end = numbers + sizeof numbers, *at = put_number_before(end, index);
 	if (epoch > 1)
-		snprintf(out, REFERENCE_MAX, "%s/%u/%" PRIu64, name, epoch, index);
-	else
-		snprintf(out, REFERENCE_MAX, "%s/%" PRIu64, name, index);
+		at = put_number_before(at, epoch);
+	const size_t size = strnlen(name, REFERENCE_MAX - 1), room = REFERENCE_MAX - 1 - size;
+	const size_t more = (size_t)(end - at) < room ? (size_t)(end - at) : room;
+	memcpy(out, name, size);
+	memcpy(out + size, at, more);
+	out[size + more] = '\0';
 	return out;
 }
 
