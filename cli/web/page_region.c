@@ -270,16 +270,18 @@ static void write_head(struct visit *v, const struct region *r, enum column by, 
 		_("Workshop"), _("Situation"), _("Last recorded"), _("Collected in %u"),
 		_("Ready to give"), _("Given in %u"),
 	};
+	/* a phone has no room for the wide columns */
+	static const char *const style[COLUMNS] = { "", "", "wide", "num wide", "num", "num" };
 	html(v, "<thead><tr>");
 	for (unsigned i = 0; i < COLUMNS; i++) {
-		html(v, "<th scope=\"col\"%s aria-sort=\"%s\"><a href=\"?sort=%s%s\">",
-		     i >= BY_COLLECTED ? " class=\"num\"" : "",
+		html(v, "<th scope=\"col\" class=\"%s\" aria-sort=\"%s\"><a href=\"?sort=%s%s\">",
+		     style[i],
 		     i != by ? "none" : (by == BY_NAME) != is_reversed ? "ascending" : "descending",
 		     column_key[i], i == by && !is_reversed ? "&amp;reverse=1" : "");
 		html(v, title[i], r->year);
 		html(v, "</a></th>");
 	}
-	html(v, "<th scope=\"col\">%s</th></tr></thead>\n", _("Given, 12 months"));
+	html(v, "<th scope=\"col\" class=\"wide\">%s</th></tr></thead>\n", _("Given, 12 months"));
 }
 
 static void write_situation(struct visit *v, const struct workshop *w)
@@ -299,7 +301,7 @@ static void write_age(struct visit *v, const struct region *r, const struct work
 {
 	const int64_t zone_ms = clock_zone(r->now_ms) * INT64_C(60000);
 	const int64_t days = (r->now_ms + zone_ms) / DAY_MS - (w->recorded_ms + zone_ms) / DAY_MS;
-	html(v, "<td>");
+	html(v, "<td class=\"wide\">");
 	if (!w->recorded_ms)
 		html(v, "%s", _("never"));
 	else if (days < 2)
@@ -313,7 +315,8 @@ static void write_trend(struct visit *v, const struct region *r, const struct wo
 {
 	const unsigned from = LAST + 1 - TREND, height = 28;
 	uint64_t top = 1;
-	html(v, "<td><svg class=\"spark\" width=\"%u\" height=\"%u\" role=\"img\" aria-label=\"",
+	html(v, "<td class=\"wide\"><svg class=\"spark\" width=\"%u\" height=\"%u\" "
+		"role=\"img\" aria-label=\"",
 	     TREND * 10, height);
 	for (unsigned i = from; i <= LAST; i++) {
 		const struct sum given = w->month[i][GIVEN];
@@ -342,7 +345,7 @@ static void write_row(struct visit *v, const struct region *r, const struct work
 	html(v, *department ? " (%s)</th>" : "%s</th>", foreign(department));
 	write_situation(v, w);
 	write_age(v, r, w);
-	html(v, "<td class=\"num\">%s</td><td class=\"num\">%s</td><td class=\"num\">%s</td>",
+	html(v, "<td class=\"num wide\">%s</td><td class=\"num\">%s</td><td class=\"num\">%s</td>",
 	     sum_text(v, year_sum(r, w, COLLECTED)),
 	     w->is_silent ? NOT_KNOWN : exact_text(v, number_in(w->row, "ready")),
 	     sum_text(v, year_sum(r, w, GIVEN)));
@@ -392,11 +395,8 @@ static void write_stock(struct visit *v, const struct region *r)
 			json_object_set_new(all, word, json_integer(sum));
 		}
 	}
-	ui_card_begin(v, _("What can be promised"), "");
-	html(v, "<p>");
-	html(v, _("Monthly average of the last three months. Refurbished: %s. Given: %s."),
-	     average_text(v, r, MADE), average_text(v, r, GIVEN));
-	html(v, "</p>\n%s", json_object_size(all) ? "<dl class=\"facts\">\n" : "");
+	ui_card_begin(v, _("Available stock"), "");
+	html(v, "%s", json_object_size(all) ? "<dl class=\"specs stock\">\n" : "");
 	json_object_foreach(all, word, count) {
 		const int type = word_value(&trac__device_type__descriptor, word);
 		html(v, "<div><dt>%s</dt><dd>", type <= 0 ? _("type not recorded") :
@@ -404,7 +404,10 @@ static void write_stock(struct visit *v, const struct region *r)
 		html(v, _("%s ready and erased"), exact_text(v, number_in(all, word)));
 		html(v, "</dd></div>\n");
 	}
-	html(v, "%s", json_object_size(all) ? "</dl>\n" : "");
+	html(v, "%s<p>", json_object_size(all) ? "</dl>\n" : "");
+	html(v, _("Monthly average of the last three months. Refurbished: %s. Given: %s."),
+	     average_text(v, r, MADE), average_text(v, r, GIVEN));
+	html(v, "</p>\n");
 	ui_card_end(v);
 	json_decref(all);
 }
@@ -416,25 +419,24 @@ static void write_gaps(struct visit *v, const struct region *r)
 	for (const struct workshop *w = r->workshop; w < r->workshop + r->count; w++) {
 		if (!*text_in(w->row, "missing"))
 			continue;
-		html(v, "%s", has_gaps ? "" : "<ul class=\"rows\">\n");
-		ui_row_begin(v, "", NULL, foreign(text_in(w->row, "title")),
-			     foreign(text_in(w->row, "missing")));
-		ui_row_end(v);
+		html(v, "%s", has_gaps ? "" : "<dl class=\"facts terms\">\n");
+		html(v, "<div><dt><b>%s</b></dt><dd>%s</dd></div>\n",
+		     foreign(text_in(w->row, "title")), foreign(text_in(w->row, "missing")));
 		has_gaps = true;
 	}
-	html(v, has_gaps ? "</ul>\n" : "<p>%s</p>\n", _("Nothing is known to be missing."));
+	html(v, has_gaps ? "</dl>\n" : "<p>%s</p>\n", _("Nothing is known to be missing."));
 	ui_card_end(v);
 }
 
 static void write_months(struct visit *v, const struct region *r)
 {
 	const char *const head[] = {
-		_("Collected"), _("Refurbished"), _("with a proved wipe"), _("Given to users"),
-		_("to low-income households"),
+		_("Collected"), _("Refurbished"), _("Of which erased"), _("Given to recipients"),
+		_("Of which to low-income households"),
 	};
 	char month[NUMBER_ROOM];
-	ui_card_begin(v, _("The last year"), "");
-	table_begin(v, _("The last year"));
+	ui_card_begin(v, _("Month by month"), "");
+	table_begin(v, _("Month by month"));
 	html(v, "<thead><tr><th scope=\"col\">%s</th>", _("Month"));
 	for (unsigned k = 0; k <= HOUSEHOLDS; k++)
 		html(v, "<th scope=\"col\" class=\"num\">%s</th>", head[k]);
@@ -495,11 +497,9 @@ static void write_region(struct visit *v, struct region *r)
 	html_hatch(&v->page);
 	write_figures(v, r);
 	write_workshops(v, r);
-	html(v, "<div class=\"cols\">\n");
-	write_gaps(v, r);
 	write_stock(v, r);
-	html(v, "</div>\n");
 	write_months(v, r);
+	write_gaps(v, r);
 }
 
 static int show_region(struct visit *v, struct fault *f)
