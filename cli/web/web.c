@@ -187,6 +187,9 @@ const struct verb verb_web = {
 	.manual = N_("Opens the workshop application in this computer's browser: scan, import, "
 		     "search and print.\n"
 		     "The address works once, for the current user. Run the command again to open "
-		     "another window."),
+		     "another window.\n\n"
+		     "Examples:\n"
+		     "  trac web\n"
+		     "  trac web --listen 192.168.1.10"),
 	.json = "{\"address\"}", .option = options, .run = run,
 };

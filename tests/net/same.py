@@ -26,7 +26,7 @@ export devices|delivery 5CG8600005|store check|help|version
 KEYS = {"catching_up",
         "frames_in", "frames_out", "index_tail", "store_bytes", "clock_ahead_ms", "heard", "tried", "made",
         "computed", "started"}
-TEXTS = [r"\d\d:\d\d(:\d\d)?", r"(?<=greeted).*", r"(?<=salué).*"]
+TEXTS = [r"\d\d:\d\d(:\d\d)?", r"(?<=greeted).*", r"(?<=  connected  ).*", r"(?<=salué).*"]
 
 
 def calm(value):

@@ -116,7 +116,7 @@ refused "failed verification" trac alpha restore --from "$WORK/bad" --keys "$WOR
 trac alpha restore --from "$WORK/early" --keys "$WORK/keys" >"$WORK/out" ||
 	fail "$(cat "$WORK/out")"
 refused "never overwritten" trac alpha restore --from "$WORK/early" --keys "$WORK/keys"
-refused "never replaced" trac alpha backup "$WORK/saved"
+refused "cannot replace the backup" trac alpha backup "$WORK/saved"
 start alpha
 found alpha ALPHA00600 || fail "an event of the backup is not found"
 wait_for 60 "what the backup lacks comes back" field_is alpha own_size 30605

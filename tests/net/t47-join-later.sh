@@ -15,7 +15,7 @@ trac authority member admit "$WORK/request" >/dev/null
 say "a line that is none changes nothing"
 cp "$WORK/alpha/tracd.conf" "$WORK/conf"
 if trac alpha join nowhere 2>"$WORK/err"; then fail "it is taken"; fi
-grep -q 'is not KEYHEX@HOST:PORT' "$WORK/err" || fail "$(cat "$WORK/err")"
+grep -q 'nor a join line' "$WORK/err" || fail "$(cat "$WORK/err")"
 cmp "$WORK/conf" "$WORK/alpha/tracd.conf"
 
 say "status and peers say what to do, and doing it helps"
