@@ -235,7 +235,7 @@ static void add_candidate(struct list *w, const struct candidate *c)
 	if (ARRAY_MORE(w->at, w->count, w->room))
 		w->at[w->count++] = *c;
 	else
-		fault_set(&w->fault, FAULT_FULL, "no memory for the list of devices");
+		fault_set(&w->fault, FAULT_FULL, "not enough memory for the list of devices");
 }
 
 /* Returns false if the device comes after the page. */
@@ -448,7 +448,7 @@ static int write_reply(struct list *w, struct position next, struct buffer *b, s
 		char device[TEXT_MAX + 1], reference[REFERENCE_MAX];
 	} *text = calloc(w->asked->most, sizeof *text);
 	if (!text)
-		return fault_set(f, FAULT_FULL, "no memory for the list of devices");
+		return fault_set(f, FAULT_FULL, "not enough memory for the list of devices");
 	for (unsigned i = w->asked->skip, n = 0; i < w->count; i++, n++) {
 		read_device(w, &w->at[i], text[n].device);
 		reference_write(w->txn, w->at[i].since, text[n].reference);
@@ -493,7 +493,9 @@ void answer_devices(struct node *n, const Trac__Request *request, struct buffer 
 	name_fold(q->shelf ? q->shelf : "", w.shelf);
 	if ((unsigned)q->view >= VIEWS || !q->most || q->most > DEVICES_PAGE_MAX
 	    || q->skip > DEVICES_SKIP_MAX) {
-		fault_set(&f, FAULT_INPUT, "this list has no such page: return to its first page");
+		fault_set(&f, FAULT_INPUT,
+			  "this page of the list does not exist. Return to the "
+			  "first page");
 	} else if (derive_now(n, &f) == 0 && (w.txn = txn_begin(n->store, false, &f)) != NULL) {
 		private_data_hold(n);
 		rc = answer(&w, b, &f);

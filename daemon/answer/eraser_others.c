@@ -94,7 +94,7 @@ static bool was_looked(struct confirming *w, enum event_key type, const void *ke
 		return true;
 	if (hashtable_add(&w->looked, mark) < 0) {
 		w->refused = true;
-		fault_set(w->f, FAULT_FULL, "no memory to confirm what is erased");
+		fault_set(w->f, FAULT_FULL, "not enough memory to confirm the erasure of a name");
 	}
 	return w->refused;
 }
@@ -107,7 +107,8 @@ static unsigned find_saying(struct confirming *w, enum event_key type, const voi
 	if (count <= ERASE_EVENTS_MAX)
 		return count;
 	w->refused = true;
-	fault_set(w->f, FAULT_LIMIT, "more than %d events say this: they cannot all change at once",
+	fault_set(w->f, FAULT_LIMIT, "more than %d events contain this text, which is too many to "
+		  "change at once",
 		  ERASE_EVENTS_MAX);
 	return 0;
 }
@@ -127,8 +128,9 @@ static void note_sayer(struct confirming *w, struct position at)
 	if (event_is_copied(w->node->index, w->txn, at))
 		return;
 	if (at.log == w->log) {
-		refuse(w, at, FAULT_WORDS("%s says this name, too, and would be taken for another device, lot or "
-		       "donor: all have to change at once"));
+		refuse(w, at, FAULT_WORDS("event %s also contains this name, and would then seem "
+					  "to concern another device, lot or donor. Erase the name "
+					  "from all events at once"));
 		return;
 	}
 	for (unsigned i = 0; i < w->sayers; i++) {
@@ -162,8 +164,8 @@ static void look_at_key(void *ctx, enum event_key type, const void *key, size_t 
 		return;
 	if (type == KEY_DONOR && siret_is_valid(key)) {
 		w->refused = true;
-		fault_set(w->f, FAULT_REFUSED, "%s is the number of a structure, by which it finds what became of "
-			  "its devices: it stays", (const char *)key);
+		fault_set(w->f, FAULT_REFUSED, "%s cannot be erased: it is the number of an "
+			  "organisation, which needs it to trace its devices", (const char *)key);
 		return;
 	}
 	const unsigned count = find_saying(w, type, key, size, at);
@@ -178,8 +180,9 @@ static void look_at_key(void *ctx, enum event_key type, const void *key, size_t 
 			note_sayer(w, at[i]);
 	}
 	if (!w->refused && other.log && !own)
-		refuse(w, other, FAULT_WORDS("%s says who gave this, which decides about prices: ask its author to "
-		       "erase the name there first"));
+		refuse(w, other, FAULT_WORDS("event %s names the same donor, and price caps depend "
+					     "on the donor. Ask the author of that event to erase "
+					     "the name first"));
 }
 
 /* An event and what it may say. */
@@ -271,8 +274,10 @@ static void look_at_others(struct confirming *w, const struct ident *lost)
 	}
 	const bool tied = s.here && s.there && !s.differ && !ident_is_of_part(lost->kind);
 	if (!w->refused && s.any && !tied)
-		refuse(w, s.other, FAULT_WORDS("only this name says that %s is about a device of yours: record the "
-		       "serial of the device beside the name, here and there, then erase the name"));
+		refuse(w, s.other, FAULT_WORDS("this name is the only identifier that links event "
+					       "%s to your device. Record the device's serial "
+					       "number together with the name, in both workshops, "
+					       "then erase the name"));
 }
 
 /* An IMEI, a UUID or the WWN of a disk is no name, and an alias in its place would be none. */
@@ -290,8 +295,8 @@ static void look_at_ident(void *ctx, const Trac__Identifier *was, const Trac__Id
 	if (now.junk ||
 	    (lost.kind == TRAC__IDENTIFIER_KIND__WWN && strspn(lost.value, HEX) >= 16)) {
 		w->refused = true;
-		fault_set(w->f, FAULT_REFUSED, "%s has the form of a number that makers give, and names "
-			  "nobody: it stays", lost.value);
+		fault_set(w->f, FAULT_REFUSED, "%s cannot be erased: it looks like a "
+			  "manufacturer's identifier, not like the name of a person", lost.value);
 		return;
 	}
 	lost = ident_owned(&lost, w->author);
@@ -333,22 +338,24 @@ static int judge_recipient(const struct confirming *w, const char *was, const ch
 	const bool is_number = *was < 'a' || *was > 'z';
 	if (!strcmp(was, is) || (!is_number && !registry_by_name(w->node->registry, was)))
 		return 0;
-	return fault_set(w->f, FAULT_REFUSED, "%s says who has a device or took waste, and is no person: it "
-			 "stays", was);
+	return fault_set(w->f, FAULT_REFUSED, "%s cannot be erased: it identifies the organisation "
+			 "that received a device or waste, not a person", was);
 }
 
 static int judge_pair(struct confirming *w, uint64_t index, const Trac__Event *old,
 		      const Trac__Event *copy)
 {
 	if (!old || !copy)
-		return fault_set(w->f, FAULT_ABSENT, "entry %llu or its copy has not arrived at the hub: "
-				 "try again in a moment", (unsigned long long)index);
+		return fault_set(w->f, FAULT_ABSENT, "entry %llu or its corrected copy has not "
+				 "reached the hub yet. Try again in a moment",
+				 (unsigned long long)index);
 	if (old->n_gap > 0)
-		return fault_set(w->f, FAULT_REFUSED, "entry %llu was emptied before",
+		return fault_set(w->f, FAULT_REFUSED, "entry %llu has already been redacted",
 				 (unsigned long long)index);
 	if (copy->erases != index || !erases_only_texts(old, copy))
-		return fault_set(w->f, FAULT_REFUSED, "the copy of entry %llu does not say the same: "
-				 "nothing but a name may differ", (unsigned long long)index);
+		return fault_set(w->f, FAULT_REFUSED, "the corrected copy of entry %llu differs "
+				 "from the original in more than the name",
+				 (unsigned long long)index);
 	if (judge_recipient(w, event_recipient(old), event_recipient(copy)) < 0)
 		return -1;
 	w->copy = copy;
@@ -444,23 +451,29 @@ static int write_confirmed(const struct confirming *w, struct buffer *b)
 		reply_body(TRAC__REPLY__BODY_CONFIRM, &body, b);
 	free(made);
 	free(gap);
-	return good ? 0 : fault_set(w->f, FAULT_FULL, "no memory to confirm what is erased");
+	return good ? 0 : fault_set(w->f, FAULT_FULL, "not enough memory to confirm the erasure of "
+				    "a name");
 }
 
 static int check_request(const struct node *n, const Trac__ConfirmRequest *q, struct fault *f)
 {
 	if (n->settings.role == TRAC__ROLE__WORKSHOP || n->aside)
-		return fault_set(f, FAULT_REFUSED, "only hubs that are well confirm what is erased");
+		return fault_set(f, FAULT_REFUSED, "only a hub that is not in quarantine can "
+				 "confirm the erasure of a name");
 	if (!q->origin || strlen(q->origin) > ORIGIN_MAX || !strcmp(q->origin, n->origin))
-		return fault_set(f, FAULT_INPUT, "confirm: which log of another member?");
+		return fault_set(f, FAULT_INPUT, "invalid request to confirm an erasure: it must "
+				 "name the log of another member");
 	if (q->n_index == 0 || q->n_index > ERASE_EVENTS_MAX || q->n_text > ERASE_TEXTS_MAX)
-		return fault_set(f, FAULT_LIMIT, "a name is erased from 1 to %d events at once",
+		return fault_set(f, FAULT_LIMIT, "a name can be erased from 1 to %d events at a "
+				 "time",
 				 ERASE_EVENTS_MAX);
 	if (q->n_at != q->n_index && (q->n_at > 0 || !q->name || strlen(q->name) > TEXT_MAX))
-		return fault_set(f, FAULT_INPUT, "confirm: which copies?");
+		return fault_set(f, FAULT_INPUT, "invalid request to confirm an erasure: the "
+				 "corrected copies are not listed");
 	for (size_t i = 1; i < q->n_index; i++) {
 		if (q->index[i] <= q->index[i - 1])
-			return fault_set(f, FAULT_INPUT, "confirm: the entries do not rise");
+			return fault_set(f, FAULT_INPUT, "invalid request to confirm an erasure: "
+					 "the entries are not in ascending order");
 	}
 	return 0;
 }
@@ -472,7 +485,8 @@ void answer_confirm(struct node *n, const Trac__Request *request, struct buffer 
 	w.txn = check_request(n, w.q, &f) < 0 ? NULL : txn_begin(n->store, false, &f);
 	w.log = w.txn ? log_find(w.txn, w.q->origin) : 0;
 	if (w.txn && !w.log)
-		fault_set(&f, FAULT_ABSENT, "the hub does not hold %s yet: try again in a moment",
+		fault_set(&f, FAULT_ABSENT, "the hub has not received %s yet. Try again in a "
+			  "moment",
 			  w.q->origin);
 	const struct member *m = w.log ? member_at(n, w.txn, (struct position){ w.log, 0 }) : NULL;
 	int rc = w.log ? 0 : -1;
@@ -547,7 +561,8 @@ void answer_holders(struct node *n, const Trac__Request *request, struct buffer 
 	struct fault f = { 0 };
 	struct txn *t = NULL;
 	if (!q->origin || strlen(q->origin) > ORIGIN_MAX)
-		fault_set(&f, FAULT_INPUT, "holders: of which log?");
+		fault_set(&f, FAULT_INPUT, "invalid request for the holders of a log: the name of "
+			  "the log is missing or too long");
 	else
 		t = txn_begin(n->store, false, &f);
 	if (t)
@@ -667,7 +682,7 @@ void answer_sayers(struct node *n, const Trac__Request *request, struct buffer *
 	struct fault f = { 0 };
 	bool found = false;
 	if (!q->name || !*q->name || strlen(q->name) > TEXT_MAX || q->n_code > SAYERS_CODES_MAX)
-		fault_set(&f, FAULT_INPUT, "erase: which name?");
+		fault_set(&f, FAULT_INPUT, "the name to erase is missing or too long");
 	w.txn = f.code ? NULL : txn_begin(n->store, false, &f);
 	if (!w.txn) {
 		reply_refusal(&f, b);

@@ -271,7 +271,7 @@ static int answer_part(struct taking *w, struct buffer *b, struct fault *f)
 	}
 	w->told = calloc(told + 1, sizeof *w->told);
 	if (!w->told || w->failed)
-		return fault_set(f, FAULT_FULL, "no memory for the list of devices");
+		return fault_set(f, FAULT_FULL, "not enough memory for the list of devices");
 	s.stage = stage;
 	for (unsigned i = 0; i < STATES * DATAS; i++) {
 		if (w->stage[i / DATAS][i % DATAS].has_count)
@@ -303,7 +303,8 @@ static int read_request(struct taking *w, struct fault *f)
 	const Trac__StockRequest *q = w->asked;
 	struct alias code;
 	if (q->has_after && q->after.len != HELD_PLACE_SIZE && q->after.len != NEXT_SIZE)
-		return fault_set(f, FAULT_INPUT, "stock: this is no place in a list of devices");
+		return fault_set(f, FAULT_INPUT, "the requested position in the stock list is "
+				 "invalid");
 	w->after = q->has_after ? q->after.data : NULL;
 	w->listed = w->after && q->after.len == NEXT_SIZE ? get_u32(w->after + HELD_PLACE_SIZE) : 0;
 	w->most = q->most > w->listed ? q->most - w->listed : 0;
@@ -468,7 +469,7 @@ void answer_lots(struct node *n, const Trac__Request *request, struct buffer *b)
 	if (w)
 		*w = (struct listing){ .node = n, .txn = txn_begin(n->store, false, &f) };
 	else
-		fault_set(&f, FAULT_FULL, "no memory for the list of lots");
+		fault_set(&f, FAULT_FULL, "not enough memory for the list of lots");
 	if (!w || !w->txn) {
 		reply_refusal(&f, b);
 		free(w);

@@ -96,20 +96,20 @@ int derive_open(struct node *n, struct fault *f)
 	if (!n->index)
 		return -1;
 	n->figures = figures_create(n->store, n->index, node_figures_rules(n));
-	return n->figures ? 0 : fault_set(f, FAULT_FULL, "no memory for the figures");
+	return n->figures ? 0 : fault_set(f, FAULT_FULL, "not enough memory for the indicators");
 }
 
 int derive_create(struct node *n, struct fault *f)
 {
 	struct derive *d = calloc(1, sizeof *d);
 	if (!d)
-		return fault_set(f, FAULT_FULL, "no memory for the index");
+		return fault_set(f, FAULT_FULL, "not enough memory for the index");
 	n->derive = d;
 	d->news = true;
 	d->flush = evtimer_new(n->base, on_flush, n);
 	d->slice = event_new(n->base, -1, 0, derive_on_slice, n);
 	if (!d->flush || !d->slice)
-		return fault_set(f, FAULT_FULL, "no memory for the index");
+		return fault_set(f, FAULT_FULL, "not enough memory for the index");
 	event_priority_set(d->slice, IDLE_PRIORITY);
 	derive_ask(n);
 	return 0;

@@ -239,7 +239,7 @@ static void write_page(const struct store *store, struct txn *t, struct position
 	}
 	write_u64(&row, 0);
 	if (row.failed) {
-		fault_set(&f, FAULT_LIMIT, "no memory for the index");
+		fault_set(&f, FAULT_LIMIT, "not enough memory for the index");
 		txn_fail(t, &f);
 	} else {
 		txn_put(t, TABLE_DEVICES, key, guard_put(key, row.data, row.used - GUARD_SIZE));

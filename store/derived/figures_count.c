@@ -105,7 +105,7 @@ static int mark_done(struct figures *g, struct fault *f)
 		const struct tied *d = &g->closure.tied[i];
 		/* a device that was cut may be complete when found from another event */
 		if (!d->shown && !g->closure.cut && done_add(g, d->at))
-			return fault_set(f, FAULT_LIMIT, "no memory to count devices");
+			return fault_set(f, FAULT_LIMIT, "not enough memory to count devices");
 	}
 	return 0;
 }
@@ -177,7 +177,7 @@ static int count_device(struct figures *g, struct txn *t, struct position at, Tr
 	if (count_closure(g, t, f) || mark_done(g, f))
 		return -1;
 	if (neighbours_find(&n, &g->closure))
-		return fault_set(f, FAULT_LIMIT, "no memory to count devices");
+		return fault_set(f, FAULT_LIMIT, "not enough memory to count devices");
 	int rc = neighbours_count(g, t, &n, f);
 	free(n.event);
 	return rc;

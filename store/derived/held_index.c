@@ -163,7 +163,7 @@ void held_remove(struct txn *t, struct span key)
 		return;
 	uint8_t *copy = malloc(row.size + 1);
 	if (!copy) {
-		fault_set(&f, FAULT_LIMIT, "no memory to count a device");
+		fault_set(&f, FAULT_LIMIT, "not enough memory to count a device");
 		txn_fail(t, &f);
 		return;
 	}

@@ -214,7 +214,7 @@ static int find_where(struct private_db *db, enum mention_source source, const c
 	}
 	if (sql_finish(&r, f) < 0)
 		return -1;
-	return has_memory ? 0 : fault_set(f, FAULT_FULL, "no memory");
+	return has_memory ? 0 : fault_set(f, FAULT_FULL, "not enough memory");
 }
 
 int mentions_find(struct private_db *db, enum mention_source source, const char *name,
@@ -253,7 +253,7 @@ static int overwrite(struct private_db *db, const struct source *s, const struct
 {
 	char sql[SQL_SIZE], *cut = strdup(m->text);
 	if (!cut)
-		return fault_set(f, FAULT_FULL, "no memory");
+		return fault_set(f, FAULT_FULL, "not enough memory");
 	if (s->has_fields)
 		blank_fields(cut);
 	name_cut_text(name, cut, true);

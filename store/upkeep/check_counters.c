@@ -45,7 +45,7 @@ static void device_add(struct checker *c, struct counter_sum *s, struct span lis
 {
 	struct tally a = { 0 };
 	if (!tally_is_whole(list) || !tally_read(&a, list, 1) || a.count == 0)
-		bad(c, s, FAULT_WORDS("what a device counts is damaged"));
+		bad(c, s, FAULT_WORDS("the stored counts of a device are damaged"));
 	for (unsigned i = 0; i < a.count; i++)
 		cell_add(s, a.change[i].key, a.change[i].size, a.change[i].number,
 			 a.change[i].amount);
@@ -70,13 +70,14 @@ static void check_device_row(struct checker *c, struct txn *t, struct counter_su
 		return;
 	if (kind == 'a') {
 		if (!authors_are_whole(key, value))
-			bad(c, s, FAULT_WORDS("who knows a device is damaged"));
+			bad(c, s, FAULT_WORDS("the list of members that handled a device is "
+					      "damaged"));
 		return;
 	}
 	if (!kind || !strchr("dwsipckv", kind) || (kind != 'i' && key.size != DEVICE_KEY))
-		bad(c, s, FAULT_WORDS("there is a row of devices that is none"));
+		bad(c, s, FAULT_WORDS("the table of devices has an invalid row"));
 	else if (strchr("dws", kind) && !is_led_to(t, key))
-		bad(c, s, FAULT_WORDS("no way leads to a device"));
+		bad(c, s, FAULT_WORDS("a device is missing from the lookup table"));
 	else if (kind == 'd')
 		device_add(c, s, value);
 	else if (strchr("cv", kind) && !catalog_is_whole(key, value))
@@ -106,13 +107,14 @@ int check_counters(struct checker *c, struct fault *f)
 	walk_begin(&w, t, TABLE_COUNTERS, (struct span){ NULL, 0 });
 	while (walk_next(&w, &key, &value)) {
 		if (!cell_read(key, value, &cell))
-			bad(c, &devices, FAULT_WORDS("a counter is damaged"));
+			bad(c, &devices, FAULT_WORDS("a counter of the indicators is damaged"));
 		else
 			cell_add(&cells, key.data, key.size, cell.number, cell.amount);
 	}
 	walk_end(&w);
 	if (devices.key_sum != cells.key_sum || devices.number != cells.number ||
 	    devices.amount != cells.amount)
-		bad(c, &devices, FAULT_WORDS("the counters are not the sums of what the devices count"));
+		bad(c, &devices, FAULT_WORDS("the counters of the indicators do not match the sum "
+					     "over all devices"));
 	return txn_commit(t, f);
 }

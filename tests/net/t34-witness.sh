@@ -71,7 +71,7 @@ trac alpha verify --detail "$WORK/bundle" >"$WORK/said"
 grep -q 'NOT ENOUGH: 2 required' "$WORK/said" || fail "$(cat "$WORK/said")"
 sed -i 's/^witness_policy = .*/witness_policy = 1x/' "$WORK/alpha/tracd.conf"
 if trac alpha verify "$WORK/bundle" >"$WORK/said" 2>&1; then fail "1x is a number"; fi
-grep -q 'witness_policy: found "1x": accepted is' "$WORK/said" || fail "$(cat "$WORK/said")"
+grep -q 'witness_policy cannot be "1x". Expected' "$WORK/said" || fail "$(cat "$WORK/said")"
 sed -i 's/^witness_policy = .*/witness_policy = 1/' "$WORK/alpha/tracd.conf"
 
 say "no hub can vouch for its own log, and that is said"

@@ -104,7 +104,7 @@ record alpha received "${tag[@]}" origin=external donor_type=company device_type
 record beta data_erased "${tag[@]}" medium.serial=S4XNAME2 "${failed[@]}"
 wait_for 20 "lille has both" knows_all lille alpha beta
 if erase alpha; then fail "a failed wipe was lost"; fi
-told "record the serial of the device beside the name"
+told "serial number together with the name"
 for node in alpha beta; do
 	record "$node" identified "${tag[@]}" serial=5CG8SHARE3 maker=HP device_type=laptop
 done

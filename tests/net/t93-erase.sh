@@ -64,7 +64,7 @@ trac alpha backup "$WORK/kept/saved" >/dev/null
 cp -a "$WORK/alpha/keys" "$WORK/kept/keys"
 
 say "nothing goes by halves, or without a question"
-refused "alpha/1 says this name, too" trac alpha erase alpha/0 --name "$NAME" --yes
+refused "alpha/1 also contains this name" trac alpha erase alpha/0 --name "$NAME" --yes
 refused "does not contain" trac alpha erase alpha/2 --name "$NAME" --yes
 refused "not an event of this node" trac beta erase alpha/0 --name "$NAME" --yes
 refused "add --yes" trac alpha erase --name "$NAME" </dev/null
