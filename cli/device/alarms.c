@@ -159,7 +159,7 @@ const struct verb verb_alarms = {
 		     "record a wipe or the destruction of the disk, or correct the event that "
 		     "caused it.\n"
 		     "Nodes that have the same events show the same alarms. This node verifies "
-		     "every event.\n"
+		     "every event.\n\n"
 		     "Example:\n"
 		     "  trac alarms --detail"),
 	.json = "{\"alarms\": [{\"alarm\": \"left\", \"moved\" or \"reused\",\n"

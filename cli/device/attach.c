@@ -597,7 +597,7 @@ const struct verb verb_attach = {
 		     "With attachment=FILE, trac record does both steps.\n"
 		     "Only members that you name with --share can fetch a file. It is encrypted "
 		     "for them, so\n"
-		     "the hubs that relay it cannot read it.\n"
+		     "the hubs that relay it cannot read it.\n\n"
 		     "Example:\n"
 		     "  trac attach wipe-report.pdf"),
 	.json = "{\"files\": [{\"file\", \"sha256\", \"size\": N, \"type\"}]}\n"

@@ -230,7 +230,7 @@ const struct verb verb_forget = {
 		     "the same person. This cannot be undone. The keys are overwritten in place; "
 		     "old copies may\n"
 		     "remain on flash storage and in file system snapshots until that space is "
-		     "reused.\n"
+		     "reused.\n\n"
 		     "Example:\n"
 		     "  trac forget 3f9a1c0e5b7d42869e0a7c1d5f3b8a24"),
 	.json = "{\"destroyed\": N}", .least = 1, .most = 1, .run = run_forget,
@@ -248,7 +248,7 @@ const struct verb verb_beneficiary = {
 		     "run\n"
 		     "trac record made_available ... beneficiary=new. Only this node knows which "
 		     "events belong\n"
-		     "to a token, and their household details (see trac household).\n"
+		     "to a token, and their household details (see trac household).\n\n"
 		     "Example:\n"
 		     "  trac beneficiary 3f9a1c0e5b7d42869e0a7c1d5f3b8a24"),
 	.json = "{\"events\": [{\"reference\", \"id\": hex, \"commitment\": hex, \"kept\": {fields} or null}]}",

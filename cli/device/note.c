@@ -140,7 +140,7 @@ const struct verb verb_note = {
 		     "other\n"
 		     "workshops cannot read them. They appear in trac show and on the page of the "
 		     "device.\n"
-		     "trac import creates notes from the Observations column of a list.\n"
+		     "trac import creates notes from the Observations column of a list.\n\n"
 		     "Example:\n"
 		     "  trac note 5CD1234XYZ \"charger missing\""),
 	.json = "{\"notes\": [{\"day\", \"text\"}]}",

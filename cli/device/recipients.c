@@ -377,7 +377,7 @@ const struct verb verb_household = {
 		     "corrected.\n"
 		     "An auditor picks devices from trac indicators explain I03. The log has a "
 		     "hash of each\n"
-		     "record, so that a later change is detected.\n"
+		     "record, so that a later change is detected.\n\n"
 		     "Example:\n"
 		     "  trac household 5CD1234XYZ"),
 	.json = "{\"events\": [{\"id\": hex, \"time\", \"kind\", \"body\": {fields}, \"others_read\": {fields}}],\n"

@@ -399,7 +399,7 @@ const struct verb verb_record = {
 		     "token for a person, and beneficiary=TOKEN links another event to that "
 		     "person.\n"
 		     "For the fields of one kind, run trac record --help KIND; for all, trac "
-		     "record --help all.\n"
+		     "record --help all.\n\n"
 		     "Examples:\n"
 		     "  trac record --kind received serial=5CD1234XYZ maker=HP origin=external \\\n"
 		     "    donor_type=company\n"

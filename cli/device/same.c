@@ -144,7 +144,7 @@ const struct verb verb_same = {
 	.manual = N_("A device can be recorded twice when its serial number was mistyped or its "
 		     "mainboard was\n"
 		     "replaced. After merging, the events are unchanged, but count as those of one "
-		     "device.\n"
+		     "device.\n\n"
 		     "Example:\n"
 		     "  trac same 5CD1234XYZ 5CD1234XY2"),
 	.json = "{\"a\": identifier, \"b\": identifier, \"one\": bool}",

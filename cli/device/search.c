@@ -546,7 +546,7 @@ const struct verb verb_search = {
 		     "identifier is only a suggestion, and is never treated as the same device.\n"
 		     "Devices whose maker, model, donor or lot matches TEXT are listed next. That "
 		     "search uses\n"
-		     "only the events on this node, and is not sent to a hub.\n"
+		     "only the events on this node, and is not sent to a hub.\n\n"
 		     "Example:\n"
 		     "  trac search 5CD12"),
 	.json = "{\"values\": [string], \"more\": bool, \"devices\": [string] by maker, model, donor or\n"

@@ -128,7 +128,7 @@ const struct verb verb_show = {
 		     "data, and its events, newest first. This node verifies every event against "
 		     "its author's\n"
 		     "signed log and the authority's key. The last lines report anything that is "
-		     "not verified.\n"
+		     "not verified.\n\n"
 		     "Example:\n"
 		     "  trac show 5CD1234XYZ"),
 	.json = VIEW_JSON "\n\"notes\": [{\"day\", \"text\"}] of this workshop\n"

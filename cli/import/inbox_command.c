@@ -122,7 +122,8 @@ const struct verb verb_inbox = {
 	.manual = N_(
 		"Benches send their wipe logs and inventories over the network. The reports wait\n"
 		"here until you run trac inbox record. A failed wipe does not wait: it is\n"
-		"recorded on arrival. To connect a bench, run trac token add NAME --scope upload.\n"
+		"recorded on arrival. To connect a bench, run trac token add NAME --scope "
+		"upload.\n\n"
 		"Example:\n"
 		"  trac inbox"),
 	.json = "{\"benches\": [{\"bench\", \"reports\": N, \"wipes\": N, \"failures\": N, \"last\": time}],\n"
@@ -200,7 +201,7 @@ const struct verb verb_inbox_record = {
 	.manual = N_(
 		"Imports all reports, or report N, or a range such as 2-6, as trac import does.\n"
 		"A report without a date gets the date of its arrival. A report that needs a\n"
-		"decision is kept for trac review.\n"
+		"decision is kept for trac review.\n\n"
 		"Example:\n"
 		"  trac inbox record 2-6"),
 	.json = "{\"reports\": N, \"failures\": N, \"recorded\": N, \"known_before\": N,\n"
@@ -248,7 +249,7 @@ const struct verb verb_inbox_discard = {
 	.name = "inbox discard",
 	.operands = "[N]",
 	.summary = N_("delete reports from the inbox without recording them"),
-	.manual = N_("Deletes report N, a range such as 2-6, or all reports of one bench.\n"
+	.manual = N_("Deletes report N, a range such as 2-6, or all reports of one bench.\n\n"
 		     "Example:\n"
 		     "  trac inbox discard 2-6"),
 	.json = "{\"reports\": N, \"failures\": N that remain recorded}",
@@ -276,7 +277,7 @@ const struct verb verb_inbox_watch = {
 	.manual = N_(
 		"Each subdirectory of DIR is one bench. A file is copied to the inbox once it is\n"
 		"complete, and is deleted an hour later. The service tracd-inbox runs this\n"
-		"command for /var/spool/tracd.\n"
+		"command for /var/spool/tracd.\n\n"
 		"Example:\n"
 		"  trac inbox watch --once /var/spool/tracd"),
 	.option = watch_option,

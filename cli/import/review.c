@@ -459,7 +459,7 @@ const struct verb verb_review = {
 		     "list.\n"
 		     "device= accepts any identifier of a known device. A wipe is recorded for the "
 		     "device that\n"
-		     "contains the disk, if that device is known.\n"
+		     "contains the disk, if that device is known.\n\n"
 		     "Examples:\n"
 		     "  trac review --accept 3 serial=5CD1234XYZ maker=HP\n"
 		     "  trac review --accept 3 device=5CD1234XYZ\n"

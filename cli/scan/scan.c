@@ -675,7 +675,7 @@ const struct verb verb_scan = {
 		     "confirm with yes; a scan alone never records anything. Type ? for help at "
 		     "any question.\n"
 		     "When the input is a pipe, events stay pending until an empty line records "
-		     "them.\n"
+		     "them.\n\n"
 		     "Example:\n"
 		     "  trac scan --lot MAIRIE-7"),
 	.option = option, .run = run,

@@ -422,7 +422,7 @@ say "a disk that came by itself is received, at once with others, and before its
 typed WX12A3456701 '' 1 3 hdd company '' WX12A3456702 '' 1 hdd "${wiped[@]}" quit
 said 'Record: storage medium received (WX12A3456701, hard disk, company)'
 trac alpha stock >"$WORK/out"
-said '1 disk by itself with DATA ON IT'
+said '1 loose disk with DATA ON IT'
 said 'WX12A3456701'
 typed WX12A3456702 3 school '' quit
 trac alpha show WX12A3456702 >"$WORK/out"

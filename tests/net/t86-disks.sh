@@ -26,7 +26,7 @@ done
 [ "$(disks)" = 'S21HNXAG512345X S444NX0K700001 WX71A5512345 WX71A88ZZ999' ] || fail "$(disks)"
 trac alpha stock >"$WORK/out"
 said '0 devices are here'
-said '4 disks by themselves with DATA ON THEM, to be erased'
+said '4 loose disks with DATA ON THEM, to be erased'
 if trac alpha record medium_received serial=5CG8600001 medium.serial=WD1 medium.type=hdd \
 	donor_type=company >"$WORK/out" 2>&1; then fail "a device came as a disk"; fi
 said 'is for a loose disk'
