@@ -424,16 +424,24 @@ static const struct option_row option[] = {
 const struct verb verb_export = {
 	.name = "export", .operands = "devices|events|reuse", .least = 1, .most = 1,
 	.summary = N_("write many devices or events for the systems of others"),
-	.manual = N_("A template is a table of two lines, CSV or a workbook: the titles of a partner, and\n"
-		     "below each what it means, such as serial, model or graded.grade. A third line\n"
-		     "translates values: reuse=Réemploi|weee=DEEE. Templates lie in the folder export of\n"
-		     "the home. Months and members choose the devices of which something was recorded\n"
-		     "then, or by them. Nothing about people is exported.\n"
-		     "\n"
-		     "reuse adds up a quarter for an éco-organisme. Its columns, flows and usual weights\n"
-		     "are proposals, which each éco-organisme has to agree to: copy eco-organisme.csv and\n"
-		     "usual-weights.csv from /usr/share/tracd/export to the folder export of the home,\n"
-		     "and change them there in a spreadsheet."),
+	.manual = N_("A template is a table of two lines, CSV or a workbook: the titles of a "
+		     "partner, and\n"
+		     "below each what it means, such as serial, model or graded.grade. A third "
+		     "line\n"
+		     "translates values: reuse=Réemploi|weee=DEEE. Templates lie in the folder "
+		     "export of\n"
+		     "the home. Months and members choose the devices of which something was "
+		     "recorded\n"
+		     "then, or by them. Nothing about people is exported.\n\n"
+		     "reuse adds up a quarter for an éco-organisme. Its columns, flows and usual "
+		     "weights\n"
+		     "are proposals, which each éco-organisme has to agree to: copy "
+		     "eco-organisme.csv and\n"
+		     "usual-weights.csv from /usr/share/tracd/export to the folder export of the "
+		     "home,\n"
+		     "and change them there in a spreadsheet.\n\n"
+		     "Example:\n"
+		     "  trac export devices --from 2026-01 -o devices.xlsx"),
 	.json = "A line each: of devices, one of \"devices\" of trac show --json; of events, an EVENT,\n"
 		"with the \"identifiers\" of its device.\n"
 		"With --after: an EVENT a line, as GET /events has it, then {\"cursor\"} for the next call",

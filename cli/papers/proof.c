@@ -440,11 +440,17 @@ static const struct option_row option[] = {
 const struct verb verb_proof = {
 	.name = "proof", .operands = "",
 	.summary = N_("write a donor's signed proof of erasure and reuse"),
-	.manual = N_("Writes proof-DONOR-YEAR.pdf, signed by this member, and proof-DONOR-YEAR.bundle,\n"
+	.manual = N_("Writes proof-DONOR-YEAR.pdf, signed by this member, and "
+		     "proof-DONOR-YEAR.bundle,\n"
 		     "which proves every line of it. The first page says how many devices were\n"
-		     "announced, arrived, erased and reused, the rate of décret n° 2023-266, and what\n"
-		     "went wrong, by serial and inventory number. A line for each device follows. Of a\n"
-		     "device given to a household it shows the month and the mode, such as a donation."),
+		     "announced, arrived, erased and reused, the rate of décret n° 2023-266, and "
+		     "what\n"
+		     "went wrong, by serial and inventory number. A line for each device follows. "
+		     "Of a\n"
+		     "device given to a household it shows the month and the mode, such as a "
+		     "donation.\n\n"
+		     "Example:\n"
+		     "  trac proof --donor \"Mairie de Muret\" --year 2026"),
 	.json = "{\"donor\", \"year\": N, \"devices\": N, \"refurbished\": N, \"distributed\": N,\n"
 		" \"reused\": N (A), \"stock\": N (B; 0: not given), \"public_donor\": bool,\n"
 		" \"document\", \"bundle\", \"document_sha256\", \"bundle_sha256\",\n"

@@ -9,7 +9,7 @@ cd "$(dirname "$0")/../.."
 . tests/net/lib.sh
 
 knows_all() { field_is "$1" members_size "$(field authority members_size)"; }
-linked_at() { trac alpha peers --detail | grep -q "^lille .*:$1 .* connected"; }
+linked_at() { trac alpha peers --detail | grep -q "^lille .*:$1  *connected"; }
 
 make_authority
 next_port
