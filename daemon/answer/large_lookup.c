@@ -73,7 +73,7 @@ struct large_lookup *large_lookup_create(struct node *n, Trac__Request *q, joine
 {
 	struct large_lookup *l = malloc(sizeof *l);
 	if (!l) {
-		fault_set(f, FAULT_FULL, "no memory");
+		fault_set(f, FAULT_FULL, "not enough memory");
 		return NULL;
 	}
 	*l = (struct large_lookup){

@@ -55,7 +55,7 @@ int asker_create(struct node *n, struct fault *f)
 {
 	n->asker = calloc(1, sizeof *n->asker);
 	if (!n->asker)
-		return fault_set(f, FAULT_FULL, "no memory for questions to hubs");
+		return fault_set(f, FAULT_FULL, "not enough memory to query the hubs");
 	return random_fill(&n->asker->nonce, sizeof n->asker->nonce, f);
 }
 
@@ -273,8 +273,8 @@ static int check_new(const struct node *n, const struct hub_asked *a, struct fau
 	if (!member_of(n, a->link, &l) ||
 	    (r->members_size >= l.members_size && r->your_size >= l.own_size))
 		return 0;
-	return fault_set(f, FAULT_UNPROVED, "answer: it is older than what the hub has said "
-			 "before");
+	return fault_set(f, FAULT_UNPROVED, "the hub's answer is older than what the hub reported "
+			 "earlier");
 }
 
 static int read_answer(const struct question *q, struct hub_asked *a, struct fault *f)
@@ -287,7 +287,7 @@ static int read_answer(const struct question *q, struct hub_asked *a, struct fau
 		.answer = { a->got.data, a->got.used },
 	};
 	if (!hub)
-		return fault_set(f, FAULT_ABSENT, "answer: its hub is no member any more");
+		return fault_set(f, FAULT_ABSENT, "the hub that answered is no longer a member");
 	if (answer_check(&hub->key, &is, a->signature, f) < 0)
 		return -1;
 	a->told.reply = unpack(&trac__hub_reply__descriptor, is.answer, UNPACK_KEEP_UNKNOWN, f);
@@ -324,19 +324,19 @@ static void take_piece(struct question *q, struct hub_asked *a, const struct gos
 	if (g->answer.offset != a->got.used || (a->total && g->answer.total != a->total))
 		return;   /* a piece that came twice */
 	if (g->answer.total == 0)
-		fault_set(&f, FAULT_BUSY, "it has no time for questions of this node now");
+		fault_set(&f, FAULT_BUSY, "the hub is too busy to answer this node");
 	a->total = g->answer.total;
 	if (g->answer.offset == 0)
 		memcpy(a->signature, g->answer.signature, sizeof a->signature);
 	write_bytes(&a->got, g->answer.body.data, g->answer.body.size);
 	if (a->got.failed)
-		fault_set(&f, FAULT_FULL, "no memory for its answer");
+		fault_set(&f, FAULT_FULL, "not enough memory for the hub's answer");
 	if (!f.code && a->got.used < a->total) {
 		ask_on(q, a);
 		return;
 	}
 	if (!f.code && read_answer(q, a, &f) < 0 && !f.code)
-		fault_set(&f, FAULT_UNPROVED, "its answer cannot be read");
+		fault_set(&f, FAULT_UNPROVED, "the hub's answer cannot be read");
 	hub_is_done(q, a, &f);
 }
 

@@ -103,8 +103,9 @@ static void compare_hubs(struct node *n, const struct told *a, const struct told
 	struct fault f;
 	if (!x || !y || !same_horizon(x, y) || same_figures(x, y))
 		return;
-	fault_set(&f, FAULT_UNPROVED, "hubs %s and %s count the same events differently: tell "
-		  "both, one of them is faulty or lies", a->hub, b->hub);
+	fault_set(&f, FAULT_UNPROVED, "hubs %s and %s give different counts for the same events, "
+		  "so one of them is faulty or dishonest. Notify the administrators of both",
+		  a->hub, b->hub);
 	node_tell(n, &f);
 }
 
@@ -283,7 +284,7 @@ static int open_part(const struct joining *j, const struct node *n, Trac__Bundle
 	pack(bundle, &b);
 	bytes = (struct span){ b.data, b.used };
 	if (b.failed)
-		rc = fault_set(f, FAULT_FULL, "no memory for the answer of a hub");
+		rc = fault_set(f, FAULT_FULL, "not enough memory for the answer of a hub");
 	else if (is_read)
 		rc = bundle_open_among(out, bytes, n->registry, f);
 	else
@@ -296,18 +297,19 @@ static int open_part(const struct joining *j, const struct node *n, Trac__Bundle
 static void tell_false(struct node *n, const struct told *told, struct fault *f)
 {
 	if (told->reply->members_size > registry_size(n->registry)) {
-		log_line(LOG_NOTE, "hub %s knows newer members: %s", told->hub, f->text);
+		log_line(LOG_NOTE, "hub %s has a newer member log than this node: %s",
+			 told->hub, f->text);
 		return;
 	}
-	fault_prefix(f, "hub %s answered what is not proved, and was not believed", told->hub);
+	fault_prefix(f, "the answer of hub %s failed verification and was ignored", told->hub);
 	node_tell(n, f);
 }
 
 static void tell_left_out(struct node *n, const char *hub, const char *reference)
 {
 	struct fault f;
-	fault_set(&f, FAULT_UNPROVED, "hub %s left out event %s, which it knows, when it was asked "
-		  "for the device: tell the authority", hub, reference);
+	fault_set(&f, FAULT_UNPROVED, "hub %s omitted event %s from its answer about a device, "
+		  "although it holds that event. Report this to the authority", hub, reference);
 	node_tell(n, &f);
 }
 
@@ -378,7 +380,7 @@ static unsigned open_parts(struct joining *j, struct node *n, struct txn *t,
 	struct fault f = { 0 };
 	unsigned parts = 0;
 	if (open_part(j, n, j->held->bundle, &opened[0], &f) < 0) {
-		log_line(LOG_BUG, "own answer: %s", f.text);
+		log_line(LOG_BUG, "cannot verify this node's own answer: %s", f.text);
 		return 0;
 	}
 	part[parts++] = (struct join_part){ &opened[0], NULL };
@@ -432,8 +434,8 @@ static void note_hubs(struct joining *j)
 		if (p->fault.code)
 			continue;
 		if (any && p->entries == 0)
-			log_line(LOG_NOTE, "hub %s has nothing of what was asked, and another one "
-				 "has", p->told.hub);
+			log_line(LOG_NOTE, "hub %s returned no result, but another hub did",
+				 p->told.hub);
 		else
 			memcpy(hub[count++], p->told.hub, sizeof *hub);
 	}
@@ -806,8 +808,9 @@ bool joined_is_missed(const struct node *n, const Trac__Request *q)
 void joined_refuse(const struct node *n, struct buffer *b)
 {
 	struct fault f;
-	fault_set(&f, FAULT_UNAVAILABLE, "this node holds only what concerns it, and no hub tells "
-		  "it this of the others: ask at a hub, or for its own figures with --member %s",
+	fault_set(&f, FAULT_UNAVAILABLE, "this node keeps only the logs that concern it, and no "
+		  "hub supplied these indicators for the other members. Run the command on a hub, "
+		  "or add --member %s for this node's own indicators",
 		  n->settings.member);
 	reply_refusal(&f, b);
 }

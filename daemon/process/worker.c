@@ -40,7 +40,7 @@ static void start_job(struct node *n)
 	if (w->snapshot.index)
 		w->txn = txn_begin(n->store, false, &w->failure);
 	else
-		fault_set(&w->failure, FAULT_FULL, "no memory");
+		fault_set(&w->failure, FAULT_FULL, "not enough memory");
 	if (w->txn && w->queue->prepare)
 		w->queue->prepare(w->queue->ctx, w->txn);
 	if (beside_begin(&w->thread, run_job, w) < 0)
@@ -118,12 +118,14 @@ int worker_create(struct node *n, struct fault *f)
 {
 	struct worker *w = n->worker = calloc(1, sizeof *w);
 	if (!w)
-		return fault_set(f, FAULT_FULL, "no memory");
+		return fault_set(f, FAULT_FULL, "not enough memory");
 	w->ended_fd = eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK);
 	if (w->ended_fd < 0)
 		return fault_set(f, FAULT_IO, "%s: %s", "eventfd", strerror(errno));
 	w->turn = event_new(n->base, w->ended_fd, EV_READ | EV_PERSIST, on_turn, n);
-	return w->turn && event_add(w->turn, NULL) == 0 ? 0 : fault_set(f, FAULT_FULL, "no memory");
+	return w->turn && event_add(w->turn, NULL) == 0
+		       ? 0
+		       : fault_set(f, FAULT_FULL, "not enough memory");
 }
 
 void worker_destroy(struct node *n)

@@ -206,8 +206,8 @@ int derive_now(struct node *n, struct fault *f)
 	if (left == 0)
 		left = figures_catch_up(n->figures, CATCH_UP_MAX, f);
 	if (left > 0)
-		fault_set(f, FAULT_BUSY, "the figures are being computed, %lld entries are left: "
-			  "ask again in a moment", (long long)left);
+		fault_set(f, FAULT_BUSY, "the indicators are being computed (%lld entries left). "
+			  "Try again in a moment", (long long)left);
 	return left == 0 ? 0 : -1;
 }
 
@@ -219,6 +219,6 @@ void derive_drop_figures(struct node *n)
 		return;
 	if (figures_drop(n->figures, &f) < 0)
 		node_die(n, &f);
-	log_line(LOG_NOTE, "figures: dropped, to be computed anew");
+	log_line(LOG_NOTE, "the indicators were discarded and will be recomputed");
 	derive_ask(n);
 }

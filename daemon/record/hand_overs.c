@@ -324,7 +324,8 @@ static int continue_pass(struct node *n, struct txn *t, struct reporting *r, str
 		    is_counted(n, t, l, one, &at)) {
 			l->found++;
 			if (hashtable_add(&l->seen, hash) < 0)
-				rc = fault_set(f, FAULT_FULL, "no memory to count hand-overs");
+				rc = fault_set(f, FAULT_FULL, "not enough memory to count "
+					       "hand-overs");
 			else if (r->phase == PHASE_SUM)
 				rc = figures_compare(n->figures, t, &rules, &at, 1, take_difference,
 						     &r->statement.sums, f);
@@ -428,7 +429,7 @@ static int state(struct node *n, struct statement *s, struct fault *f)
 	write_u32(&body, 0);
 	stated_write(&s->sums, &s->said, &body);
 	if (s->sums.failed || body.failed) {
-		rc = fault_set(f, FAULT_FULL, "no memory to count hand-overs");
+		rc = fault_set(f, FAULT_FULL, "not enough memory to count hand-overs");
 		goto out;
 	}
 	put_u32(body.data, (uint32_t)(body.used - 4));
@@ -621,7 +622,7 @@ void hand_overs_cancel(struct node *n)
 static void log_failure(const struct fault *f)
 {
 	if (f->code && f->code != FAULT_BUSY)
-		log_line(LOG_NOTE, "hand-overs are not stated yet: %s", f->text);
+		log_line(LOG_NOTE, "cannot publish the totals of hand-overs yet: %s", f->text);
 }
 
 static void begin_round(struct node *n, bool only_moved);

@@ -330,9 +330,10 @@ void answer_partners(struct node *n, const Trac__Request *request, struct buffer
 	struct naming *w = asker ? calloc(1, sizeof *w) : NULL;
 	struct fault f = { 0 };
 	if (!asker)
-		fault_set(&f, FAULT_ABSENT, "partners: of which member?");
+		fault_set(&f, FAULT_ABSENT, "invalid request for partners: the member's name is "
+			  "missing");
 	else if (!w)
-		fault_set(&f, FAULT_FULL, "no memory to name partners");
+		fault_set(&f, FAULT_FULL, "not enough memory to list partners");
 	else
 		w->txn = txn_begin(n->store, false, &f);
 	if (!w || !w->txn) {
@@ -444,7 +445,7 @@ int partners_create(struct node *n, struct fault *f)
 	if (n->partners)
 		n->partners->due = evtimer_new(n->base, on_due, n);
 	if (!n->partners || !n->partners->due)
-		return fault_set(f, FAULT_FULL, "no memory to look for partners");
+		return fault_set(f, FAULT_FULL, "not enough memory to look for partners");
 	partners_start(n);
 	return 0;
 }
@@ -504,7 +505,7 @@ static void name_authors(struct node *n, struct txn *t, const Trac__LookupReques
 	struct found found = { 0 };
 	struct fault f;
 	if (finder_find(n, t, q, query, &found, &f) < 0)
-		log_line(LOG_NOTE, "stick: a question is not answered: %s", f.text);
+		log_line(LOG_NOTE, "cannot answer a query from the USB drive: %s", f.text);
 	for (unsigned i = 0; i < found.count; i++) {
 		const bool again = i > 0 && found.at[i].log == found.at[i - 1].log;
 		const struct member *m = again ? NULL : log_author(n->registry, t, found.at[i].log);
@@ -527,7 +528,7 @@ static bool find_partners(struct node *n, const Trac__LookupRequest *asked, bool
 	sent.recipient = asked->recipient;
 	struct txn *t = derive_now(n, &f) < 0 ? NULL : txn_begin(n->store, false, &f);
 	if (!t) {
-		log_line(LOG_NOTE, "stick: a question is not answered: %s", f.text);
+		log_line(LOG_NOTE, "cannot answer a query from the USB drive: %s", f.text);
 		return false;
 	}
 	for (size_t i = 0; i < asked->n_device && i < LOOKUP_LIST_MAX; i++)

@@ -25,15 +25,16 @@ static int check_entry(const Trac__ProvedLog *log, size_t i, struct fault *f)
 {
 	const Trac__ProvedEntry *e = log->entry[i];
 	if (!e->has_index || !e->has_bytes)
-		return fault_set(f, FAULT_INPUT, "an entry of log \"%s\" has no index or no bytes: "
-				 "the bundle is damaged", log->origin);
+		return fault_set(f, FAULT_INPUT, "the bundle is damaged: an entry of log \"%s\" "
+				 "has no index or no content", log->origin);
 	if (e->bytes.len == 0 || e->bytes.len > ENTRY_SIZE_MAX)
-		return fault_set(f, FAULT_INPUT, "log \"%s\", entry %" PRIu64 ": %zu bytes, where 1 to "
-				 "%d are allowed: the bundle is damaged", log->origin, e->index,
+		return fault_set(f, FAULT_INPUT, "the bundle is damaged: in log \"%s\", entry "
+				 "%" PRIu64 " has %zu bytes instead of 1 to %d",
+				 log->origin, e->index,
 				 e->bytes.len, ENTRY_SIZE_MAX);
 	if (i > 0 && e->index <= log->entry[i - 1]->index)
-		return fault_set(f, FAULT_INPUT, "log \"%s\", entry %" PRIu64 ": it follows entry %"
-				 PRIu64 ", but they must rise: the bundle is damaged", log->origin,
+		return fault_set(f, FAULT_INPUT, "the bundle is damaged: in log \"%s\", entry "
+				 "%" PRIu64 " comes after entry %" PRIu64, log->origin,
 				 e->index, log->entry[i - 1]->index);
 	return 0;
 }
@@ -41,8 +42,8 @@ static int check_entry(const Trac__ProvedLog *log, size_t i, struct fault *f)
 static int check_log(const Trac__ProvedLog *log, struct fault *f)
 {
 	if (!log->origin || log->origin[0] == '\0' || strlen(log->origin) > ORIGIN_MAX)
-		return fault_set(f, FAULT_INPUT, "a log of the bundle has no origin of 1 to %d bytes: "
-				 "the bundle is damaged", ORIGIN_MAX);
+		return fault_set(f, FAULT_INPUT, "the bundle is damaged: a log has no name of 1 to "
+				 "%d bytes", ORIGIN_MAX);
 	for (size_t i = 0; i < log->n_entry; i++) {
 		if (check_entry(log, i, f))
 			return -1;
@@ -53,11 +54,11 @@ static int check_log(const Trac__ProvedLog *log, struct fault *f)
 static int check_known(const Trac__KnownHead *known, struct fault *f)
 {
 	if (!known->origin || known->origin[0] == '\0' || strlen(known->origin) > ORIGIN_MAX)
-		return fault_set(f, FAULT_INPUT, "a known head of the bundle has no origin of 1 to %d "
-				 "bytes: the bundle is damaged", ORIGIN_MAX);
+		return fault_set(f, FAULT_INPUT, "the bundle is damaged: a checkpoint has no log "
+				 "name of 1 to %d bytes", ORIGIN_MAX);
 	if (!known->has_size || !known->has_held || known->held > known->size)
-		return fault_set(f, FAULT_INPUT, "the known head of \"%s\" says that %" PRIu64 " of %"
-				 PRIu64 " entries are held: the bundle is damaged", known->origin,
+		return fault_set(f, FAULT_INPUT, "the bundle is damaged: for log \"%s\", it claims "
+				 "that %" PRIu64 " of %" PRIu64 " entries are held", known->origin,
 				 known->held, known->size);
 	return 0;
 }
@@ -67,17 +68,19 @@ static int check_form(const Trac__Bundle *b, struct fault *f)
 {
 	size_t entries = 0;
 	if (!b->has_version || b->version != BUNDLE_VERSION)
-		return fault_set(f, FAULT_INPUT, "the bundle is of version %u, this program reads %d: "
-				 "update it", b->version, BUNDLE_VERSION);
+		return fault_set(f, FAULT_INPUT, "the bundle has format version %u, but this "
+				 "program reads version %d. Update the program",
+				 b->version, BUNDLE_VERSION);
 	if (!b->network || !b->members)
-		return fault_set(f, FAULT_INPUT, "the bundle has no network or no member log: it is "
-				 "damaged or something else");
+		return fault_set(f, FAULT_INPUT, "the file is damaged or is not a bundle: it has "
+				 "no network or no member log");
 	if (b->query && strlen(b->query) > QUERY_MAX)
-		return fault_set(f, FAULT_INPUT, "the question in the bundle is longer than %d bytes: "
-				 "it is damaged", QUERY_MAX);
+		return fault_set(f, FAULT_INPUT, "the bundle is damaged: its query is longer than "
+				 "%d bytes", QUERY_MAX);
 	if (b->n_known > LOGS_MAX || b->n_log > LOGS_MAX)
-		return fault_set(f, FAULT_INPUT, "the bundle has %zu logs and %zu known heads, at most "
-				 "%d are taken: it is damaged", b->n_log, b->n_known, LOGS_MAX);
+		return fault_set(f, FAULT_INPUT, "the bundle is damaged: it has %zu logs and %zu "
+				 "checkpoints, and the limit is %d",
+				 b->n_log, b->n_known, LOGS_MAX);
 	if (check_log(b->members, f))
 		return -1;
 	for (size_t i = 0; i < b->n_log; i++) {
@@ -86,8 +89,8 @@ static int check_form(const Trac__Bundle *b, struct fault *f)
 		entries += b->log[i]->n_entry;
 	}
 	if (entries > LOOKUP_WIDE_EVENTS_MAX)
-		return fault_set(f, FAULT_INPUT, "the bundle has %zu entries, at most %d are taken: "
-				 "ask for fewer", entries, LOOKUP_WIDE_EVENTS_MAX);
+		return fault_set(f, FAULT_INPUT, "the bundle has %zu entries, and the limit is %d. "
+				 "Request fewer devices", entries, LOOKUP_WIDE_EVENTS_MAX);
 	for (size_t i = 0; i < b->n_known; i++) {
 		if (check_known(b->known[i], f))
 			return -1;
@@ -103,33 +106,35 @@ static int prove_members(const struct registry *r, const Trac__ProvedLog *log, s
 	struct head head;
 	struct hash h;
 	if (strcmp(log->origin, registry_verifier(r)->name))
-		return fault_set(f, FAULT_UNPROVED, "the member log of the bundle is \"%s\", not "
-				 "\"%s\": it is of another network", log->origin,
+		return fault_set(f, FAULT_UNPROVED, "the bundle comes from another network: its "
+				 "member log is \"%s\", not \"%s\"", log->origin,
 				 registry_verifier(r)->name);
 	if (!log->has_checkpoint)
-		return fault_set(f, FAULT_UNPROVED, "the member log \"%s\" of the bundle has no "
-				 "checkpoint: nothing in it can be proved", log->origin);
+		return fault_set(f, FAULT_UNPROVED, "nothing in the bundle can be verified: its "
+				 "member log \"%s\" has no checkpoint", log->origin);
 	if (registry_open(r, registry_log(r), span_from(&log->checkpoint), &head, f))
 		return fault_prefix(f, "member log of the bundle");
 	if (head.c.size != log->n_entry)
-		return fault_set(f, FAULT_UNPROVED, "the member log \"%s\" of the bundle has %zu "
-				 "entries, its checkpoint says %" PRIu64 ": it is not whole",
+		return fault_set(f, FAULT_UNPROVED, "the member log \"%s\" in the bundle is "
+				 "incomplete: it has %zu entries, but its checkpoint covers "
+				 "%" PRIu64,
 				 log->origin, log->n_entry, head.c.size);
 	frontier_init(&frontier);
 	for (size_t i = 0; i < log->n_entry; i++) {
 		const Trac__ProvedEntry *e = log->entry[i];
 
 		if (e->index != i || e->n_proof > 0 || e->pending)
-			return fault_set(f, FAULT_UNPROVED, "log \"%s\", entry %" PRIu64 ": entry %zu "
-					 "was expected there, without a proof of its own",
+			return fault_set(f, FAULT_UNPROVED, "log \"%s\": found entry %" PRIu64 " "
+					 "where entry %zu, without a separate proof, was expected",
 					 log->origin, e->index, i);
 		hash_leaf(e->bytes.data, e->bytes.len, &h);
 		frontier_append(&frontier, &h, NULL, NULL);
 	}
 	frontier_root(&frontier, &h);
 	if (!hash_equal(&h, &head.c.root))
-		return fault_set(f, FAULT_UNPROVED, "the entries of the member log \"%s\" are not those "
-				 "that the authority signed: do not trust who handed the bundle over",
+		return fault_set(f, FAULT_UNPROVED, "the entries of the member log \"%s\" are not "
+				 "those that the authority signed. Do not trust the sender of this "
+				 "bundle",
 				 log->origin);
 	return 0;
 }
@@ -187,8 +192,9 @@ static int prove_end(struct proving *p, struct fault *f)
 		bundle_proof(&proof, log->end_proof, log->n_end_proof) == 0 &&
 		consistency_verify(c->size, p->head.c.size, &c->root, &p->head.c.root, &proof) == 0;
 	if (log->n_end_proof > 0 && !p->has_end)
-		return fault_set(f, FAULT_UNPROVED, "log \"%s\": it is not proved to lead to the end at "
-				 "which the member log closed it: do not trust who handed it over",
+		return fault_set(f, FAULT_UNPROVED, "log \"%s\" is not proved to match the final "
+				 "checkpoint at which the member log closed it. Do not trust the "
+				 "sender",
 				 log->origin);
 	return 0;
 }
@@ -206,8 +212,9 @@ static int prove_entry(struct proving *p, const Trac__ProvedEntry *e,
 	if (e->pending) {
 		/* what is pending claims nothing, and must not look as if */
 		if (e->n_proof > 0 || p->log->branch || (p->is_signed && e->index < p->head.c.size))
-			return fault_set(f, FAULT_UNPROVED, "log \"%s\", entry %" PRIu64 ": it is called "
-					 "pending, but has a proof or lies below the signed size",
+			return fault_set(f, FAULT_UNPROVED, "log \"%s\": entry %" PRIu64 " is "
+					 "marked as not yet signed, but it has a proof or is "
+					 "covered by the checkpoint",
 					 p->log->origin, e->index);
 		/* a void entry can never be signed, so it is not pending */
 		out->proof = p->closed || member_entry_valid(p->author, e->index) ?
@@ -215,15 +222,15 @@ static int prove_entry(struct proving *p, const Trac__ProvedEntry *e,
 		return 0;
 	}
 	if (!p->is_signed)
-		return fault_set(f, FAULT_UNPROVED, "log \"%s\", entry %" PRIu64 ": there is no signed "
-				 "checkpoint to prove it against: ask for a new bundle",
+		return fault_set(f, FAULT_UNPROVED, "log \"%s\": entry %" PRIu64 " cannot be "
+				 "verified without a signed checkpoint. Ask for a new bundle",
 				 p->log->origin, e->index);
 	hash_leaf(e->bytes.data, e->bytes.len, &leaf);
 	if (bundle_proof(&proof, e->proof, e->n_proof) ||
 	    inclusion_verify_cached(e->index, p->head.c.size, &leaf, &proof, &p->head.c.root,
 				    &p->path))
-		return fault_set(f, FAULT_UNPROVED, "log \"%s\", entry %" PRIu64 ": it is not in the "
-				 "log that its author signed: do not trust who handed it over",
+		return fault_set(f, FAULT_UNPROVED, "log \"%s\": entry %" PRIu64 " is not in the "
+				 "log that its author signed. Do not trust the sender",
 				 p->log->origin, e->index);
 	out->tree_size = p->head.c.size;
 	if (p->closed)
@@ -258,9 +265,9 @@ static int prove_vouches(struct opened_bundle *b, const struct proving *p, struc
 
 static int vouched_bad(const Trac__ProvedLog *log, struct fault *f)
 {
-	return fault_set(f, FAULT_UNPROVED, "log \"%s\": the smaller checkpoint that hubs vouch for is "
-			 "not shown to be a part of the other one, or covers less than is told: do "
-			 "not trust who handed it over", log->origin);
+	return fault_set(f, FAULT_UNPROVED, "log \"%s\": the checkpoint that hubs cosigned is not "
+			 "proved to be part of the later one, or covers fewer entries than "
+			 "claimed. Do not trust the sender", log->origin);
 }
 
 /* Verifies a smaller checkpoint with more cosignatures. The main checkpoint must continue it. */
@@ -298,8 +305,8 @@ static int prove_log(struct opened_bundle *b, const Trac__ProvedLog *log, struct
 	log_id_of(log->origin, &id);
 	p.author = registry_author(b->registry, &id, &p.closed);
 	if (!p.author || strcmp(p.closed ? p.closed->origin : p.author->origin, log->origin))
-		return fault_set(f, FAULT_UNPROVED, "the author of log \"%s\" is no member of \"%s\": "
-				 "nothing it says can be proved", log->origin,
+		return fault_set(f, FAULT_UNPROVED, "log \"%s\" cannot be verified: its author is "
+				 "not a member of \"%s\"", log->origin,
 				 registry_network(b->registry));
 	if (p.is_signed &&
 	    registry_open(b->registry, &id, span_from(&log->checkpoint), &p.head, f))
@@ -337,7 +344,8 @@ static int check_once(const struct opened_bundle *b, bool *seen, const Trac__Pro
 	if (log->branch)
 		at += logs;
 	if (*at)
-		return fault_set(f, FAULT_INPUT, "log \"%s\" is in the bundle twice: it is damaged",
+		return fault_set(f, FAULT_INPUT, "the bundle is damaged: it contains log \"%s\" "
+				 "twice",
 				 log->origin);
 	*at = true;
 	return 0;
@@ -356,7 +364,7 @@ static int prove_logs(struct opened_bundle *b, struct fault *f)
 	b->entry = calloc(entries + 1, sizeof *b->entry);
 	b->log = calloc(m->n_log + 1, sizeof *b->log);
 	if (!seen || !b->entry || !b->log) {
-		fault_set(f, FAULT_FULL, "no memory for a bundle of %zu entries: free some", entries);
+		fault_set(f, FAULT_FULL, "not enough memory for a bundle of %zu entries", entries);
 		goto out;
 	}
 	if (head_parse(&members.head, span_from(&m->members->checkpoint), f) ||
@@ -376,16 +384,16 @@ static int open_members(struct opened_bundle *b, const uint8_t authority_key[KEY
 			struct fault *f)
 {
 	if (!network_name_is_valid(b->message->network))
-		return fault_set(f, FAULT_INPUT, "the network of the bundle is not named by lower-case "
-				 "labels joined by dots: it is damaged");
+		return fault_set(f, FAULT_INPUT, "the bundle is damaged: its network name is not "
+				 "valid");
 	b->registry = b->folded = registry_create(b->message->network, authority_key);
 	if (!b->folded)
-		return fault_set(f, FAULT_FULL, "no memory for the members of a bundle: free some");
+		return fault_set(f, FAULT_FULL, "not enough memory for the members of a bundle");
 	if (fold_members(b->folded, b->message->members, f))
 		return -1;
 	if (registry_count(b->registry) == 0)
-		return fault_set(f, FAULT_UNPROVED, "the member log of the bundle is empty: there is "
-				 "nobody who could have said anything");
+		return fault_set(f, FAULT_UNPROVED, "nothing in the bundle can be verified: its "
+				 "member log is empty");
 	return 0;
 }
 
@@ -402,11 +410,12 @@ static int open_form(struct opened_bundle *b, struct span bytes, struct fault *f
 {
 	memset(b, 0, sizeof *b);
 	if (bytes.size == 0 || bytes.size > BUNDLE_WIDE_BYTES_MAX)
-		return fault_set(f, FAULT_INPUT, "a bundle of %zu bytes: 1 to %d are taken, so it is "
-				 "cut or something else", bytes.size, BUNDLE_WIDE_BYTES_MAX);
+		return fault_set(f, FAULT_INPUT, "the file is truncated or is not a bundle: it has "
+				 "%zu bytes, and a bundle has 1 to %d",
+				 bytes.size, BUNDLE_WIDE_BYTES_MAX);
 	b->message = unpack(&trac__bundle__descriptor, bytes, UNPACK_STRICT, f);
 	if (!b->message)
-		return fault_prefix(f, "these bytes are no bundle");
+		return fault_prefix(f, "this is not a bundle");
 	return check_form(b->message, f);
 }
 
@@ -426,7 +435,8 @@ int bundle_open_among(struct opened_bundle *b, struct span bytes, const struct r
 	int rc = open_form(b, bytes, f);
 	b->registry = members;
 	if (rc == 0 && strcmp(b->message->network, registry_network(members)))
-		rc = fault_set(f, FAULT_UNPROVED, "the bundle is of another network than \"%s\"",
+		rc = fault_set(f, FAULT_UNPROVED, "the bundle does not come from the network "
+			       "\"%s\"",
 			       registry_network(members));
 	if (rc == 0 && open_logs(b, f) == 0)
 		return 0;

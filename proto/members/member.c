@@ -136,7 +136,7 @@ int member_text(char *to, size_t room, const char *text, const char *what, struc
 		return fault_set(f, FAULT_INPUT, "%s is longer than %zu bytes: shorten it", what,
 				 room - 1);
 	if (length > 0 && !text_is_clean(text, length))
-		return fault_set(f, FAULT_INPUT, "%s is not UTF-8 or holds control characters: "
+		return fault_set(f, FAULT_INPUT, "%s is not UTF-8 or contains control characters: "
 				 "correct it", what);
 	memset(to, 0, room);
 	if (length > 0)
@@ -157,8 +157,8 @@ bool member_is_named(const struct member *m, const char *recipient)
 int member_addresses(struct member *m, size_t count, char *const *address, struct fault *f)
 {
 	if (count > MEMBER_ADDRESSES_MAX)
-		return fault_set(f, FAULT_INPUT, "%zu addresses are given, at most %d are kept: "
-				 "drop some", count, MEMBER_ADDRESSES_MAX);
+		return fault_set(f, FAULT_INPUT, "%zu addresses are given, but at most %d are "
+				 "allowed: remove some", count, MEMBER_ADDRESSES_MAX);
 	for (size_t i = 0; i < count; i++) {
 		if (!address_is_valid(address[i]))
 			return fault_set(f, FAULT_INPUT, "address %zu is not tcp://host:port or "
@@ -183,27 +183,28 @@ static bool is_zero(const uint8_t *bytes, size_t size)
 static int check_fields(const struct member *m, struct fault *f)
 {
 	if (m->role < TRAC__ROLE__AUTHORITY || m->role > TRAC__ROLE__WORKSHOP)
-		return fault_set(f, FAULT_INPUT, "the role of \"%s\" is %u, which is none of "
-				 "authority, hub and workshop: correct it", m->name, m->role);
+		return fault_set(f, FAULT_INPUT, "the role of \"%s\" is %u, which is not "
+				 "authority, hub or workshop", m->name, m->role);
 	if (is_zero(m->link_key, LINK_KEY_SIZE))
-		return fault_set(f, FAULT_INPUT, "the link key of \"%s\" is all zero: give the real "
-				 "one", m->name);
+		return fault_set(f, FAULT_INPUT, "the link key of \"%s\" consists only of zeros: "
+				 "give the real key", m->name);
 	if (m->cosigns && m->role != TRAC__ROLE__HUB)
-		return fault_set(f, FAULT_INPUT, "\"%s\" is no hub and has a cosigning key: only "
-				 "hubs vouch for others; ask without it", m->name);
+		return fault_set(f, FAULT_INPUT, "\"%s\" has a cosigning key, but only hubs "
+				 "cosign. Make the request without that key", m->name);
 	if (m->cosigns && is_zero(m->cosign_key, KEY_SIZE))
-		return fault_set(f, FAULT_INPUT, "the cosigning key of \"%s\" is all zero: give the "
-				 "real one", m->name);
+		return fault_set(f, FAULT_INPUT, "the cosigning key of \"%s\" consists only of "
+				 "zeros: give the real key", m->name);
 	if (m->commune[0] && !is_commune(m->commune))
 		return fault_set(f, FAULT_INPUT, "the commune of \"%s\" is \"%s\", not an INSEE code "
 				 "of five characters: correct it", m->name, m->commune);
 	if (!text_is_clean(m->structure, strlen(m->structure)) ||
 	    !text_is_clean(m->title, strlen(m->title)))
 		return fault_set(f, FAULT_INPUT, "the structure or title of \"%s\" is not UTF-8 or "
-				 "holds control characters: correct it", m->name);
+				 "contains control characters: correct it", m->name);
 	if (m->address_count > MEMBER_ADDRESSES_MAX)
-		return fault_set(f, FAULT_INPUT, "\"%s\" has %u addresses, at most %d are kept: drop "
-				 "some", m->name, m->address_count, MEMBER_ADDRESSES_MAX);
+		return fault_set(f, FAULT_INPUT, "\"%s\" has %u addresses, but at most %d are "
+				 "allowed: remove some",
+				 m->name, m->address_count, MEMBER_ADDRESSES_MAX);
 	for (unsigned i = 0; i < m->address_count; i++) {
 		if (!address_is_valid(m->address[i]))
 			return fault_set(f, FAULT_INPUT, "address %u of \"%s\" is not tcp://host:port "
@@ -217,11 +218,12 @@ int member_complete(struct member *m, const char *network,
 {
 	int length;
 	if (!network_name_is_valid(network))
-		return fault_set(f, FAULT_INPUT, "the name of the network is not lower-case labels "
-				 "joined by dots, at most %d characters: correct it", NETWORK_MAX);
+		return fault_set(f, FAULT_INPUT, "the network name must consist of lower-case "
+				 "words joined by dots, with at most %d characters", NETWORK_MAX);
 	if (!member_name_is_valid(m->name))
-		return fault_set(f, FAULT_INPUT, "the name of the member is not 1 to %d of a-z, 0-9 "
-				 "and single inner hyphens, or is \"members\": choose another",
+		return fault_set(f, FAULT_INPUT, "a member name must have 1 to %d lower-case "
+				 "letters, digits and single inner hyphens, and cannot be "
+				 "\"members\". Choose another name",
 				 MEMBER_NAME_MAX);
 	if (check_fields(m, f))
 		return -1;
@@ -232,8 +234,8 @@ int member_complete(struct member *m, const char *network,
 		return -1;
 	/* C2SP tlog-cosignature requires a separate key for cosigning */
 	if (m->cosigns && memcmp(m->cosign_key, key, KEY_SIZE) == 0)
-		return fault_set(f, FAULT_INPUT, "\"%s\" cosigns with the key of its own log: make a "
-				 "key for that alone", m->name);
+		return fault_set(f, FAULT_INPUT, "\"%s\" uses the same key for its log and for "
+				 "cosigning. Create a separate cosigning key", m->name);
 	log_id_of(m->origin, &m->log);
 	m->epoch = 1;
 	m->revoked_from = REVOKED_NEVER;
@@ -264,7 +266,8 @@ int member_from(struct member *m, const char *network, const Trac__Member *messa
 {
 	memset(m, 0, sizeof *m);
 	if (!message)
-		return fault_set(f, FAULT_INPUT, "the statement names no member: write it again");
+		return fault_set(f, FAULT_INPUT, "the statement for the member log names no "
+				 "member");
 	if (member_text(m->name, sizeof m->name, message->name,
 			FAULT_WORDS("the name of the member"), f) ||
 	    member_text(m->structure, sizeof m->structure, message->structure,

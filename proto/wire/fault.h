@@ -27,16 +27,16 @@
 #define FAULT_CODES(X) \
 	X(NONE, 0, "no fault") \
 	X(ABSENT, 1, "nothing was found") \
-	X(UNPROVED, 2, "what was given does not prove what it claims") \
+	X(UNPROVED, 2, "verification failed") \
 	X(USAGE, 64, "the command line is wrong") \
-	X(INPUT, 65, "a file, event or message is not acceptable") \
+	X(INPUT, 65, "a file, event or message is invalid") \
 	X(UNAVAILABLE, 69, "the daemon or a peer cannot be reached") \
-	X(BUG, 70, "tracd is wrong: please report it") \
-	X(BUSY, 71, "a resource is in use by someone else") \
-	X(FULL, 73, "no room: disk, map or table is full") \
+	X(BUG, 70, "internal error: please report it") \
+	X(BUSY, 71, "a file is in use, or the node is not ready") \
+	X(FULL, 73, "out of disk space or memory") \
 	X(IO, 74, "the disk or the system failed") \
 	X(LIMIT, 75, "a limit of the network or of this node is reached") \
-	X(PROTOCOL, 76, "the other side does not speak as it should") \
+	X(PROTOCOL, 76, "another node sent an invalid message") \
 	X(REFUSED, 77, "not allowed") \
 	X(CONFIG, 78, "the settings or key files are wrong")
 

@@ -46,7 +46,7 @@ for i in $(seq 1 100); do
 done >"$WORK/big"
 trac lille record --quiet - <"$WORK/big"
 trac lille show EF12345678 --json >"$WORK/out" 2>"$WORK/err" ||
-	grep -q 'more than one answer' "$WORK/err" || fail "a large life: $(tail -c 300 "$WORK/err")"
+	grep -q 'too many for one answer' "$WORK/err" || fail "a large life: $(tail -c 300 "$WORK/err")"
 alive lille || fail "lille died of a large answer"
 
 say "the process that starts others is lost: tracd ends, to be started anew"

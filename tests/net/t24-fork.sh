@@ -250,9 +250,9 @@ size=$(stat -c %s "$WORK/lyon.bundle")
 cp "$WORK/lyon.bundle" "$WORK/bad"
 at=$(grep -abo SERIAL0001 "$WORK/bad" | head -n 1 | cut -d : -f 1)
 printf 'X' | dd of="$WORK/bad" bs=1 seek="$at" conv=notrunc status=none
-refused 'it is not in the log that its author signed' "$WORK/bad"
+refused 'is not in the log that its author signed' "$WORK/bad"
 head -c $((size - 20)) "$WORK/lyon.bundle" >"$WORK/bad"
-refused 'no bundle' "$WORK/bad"
+refused 'not a bundle' "$WORK/bad"
 say "a new epoch goes on, accuses nobody, and hides neither history"
 answered() { trac alpha recover --json | grep '"answers": [1-9]' >/dev/null; }
 wait_for 20 "a hub answers alpha" answered

@@ -78,7 +78,7 @@ wait_for 20 "both hubs vouch for it" vouched 5CG8LIEnever
 say "it leaves out what says that an erasure does not hold"
 stop metz
 start_liar less
-for how in device disk never; do lies $how "left out event gamma/${said[$how]}"; done
+for how in device disk never; do lies $how "omitted event gamma/${said[$how]}"; done
 while IFS='|' read -r lie how what words; do
 	say "$what"
 	stop metz
@@ -86,10 +86,10 @@ while IFS='|' read -r lie how what words; do
 	lies "$how" "$words"
 	[ "$lie" != refuse ] || ! grep 'one hub' "$WORK/shown" || fail "no other hub is asked"
 done <<END
-other|device|it answers about another device|left out event gamma/${received[device]}
-empty|disk|it knows nothing|left out event gamma/${received[disk]}
+other|device|it answers about another device|omitted event gamma/${received[device]}
+empty|disk|it knows nothing|omitted event gamma/${received[disk]}
 refuse|disk|it refuses: the next hub is asked|it does not want to
-old|disk|it shows an old state|answer: it is older
+old|disk|it shows an old state|the hub.s answer is older
 END
-trac alpha status --json | grep 'hub metz left out' >/dev/null || fail "the operator is not told"
+trac alpha status --json | grep 'hub metz omitted' >/dev/null || fail "the operator is not told"
 check_all

@@ -317,44 +317,44 @@ static void refuses_every_lie(void **state)
 		const char *why;
 	} lies[] = {
 #define LIE(name, code, why) { #name, name, FAULT_##code, why }
-		LIE(spoil_version, INPUT, "of version 2"),
+		LIE(spoil_version, INPUT, "format version 2"),
 		LIE(spoil_network, INPUT, "network name is not valid"),
-		LIE(other_network, UNPROVED, "another network"),
-		LIE(no_members, UNPROVED, "not whole"),
-		LIE(less_members, UNPROVED, "not whole"),
+		LIE(other_network, UNPROVED, "network"),
+		LIE(no_members, UNPROVED, "is incomplete"),
+		LIE(less_members, UNPROVED, "is incomplete"),
 		LIE(members_unsigned, UNPROVED, "no checkpoint"),
 		LIE(members_renamed, UNPROVED, "another network"),
 		LIE(member_changed, UNPROVED, "not those that the authority signed"),
-		LIE(member_pending, UNPROVED, "entry 2: entry 2 was expected"),
+		LIE(member_pending, UNPROVED, "found entry 2 where entry 2,"),
 		LIE(members_swapped, UNPROVED, "not those that the authority signed"),
-		LIE(member_with_a_gap, UNPROVED, "entry 3: entry 2 was expected"),
-		LIE(stranger, UNPROVED, "no member of"),
+		LIE(member_with_a_gap, UNPROVED, "found entry 3 where entry 2,"),
+		LIE(stranger, UNPROVED, "not a member of"),
 		LIE(logs_exchanged, UNPROVED, "but one of"),
 		LIE(log_twice, INPUT, "twice"),
-		LIE(log_unsigned, UNPROVED, "no signed checkpoint"),
+		LIE(log_unsigned, UNPROVED, "without a signed checkpoint"),
 		LIE(checkpoint_of_other, UNPROVED, "but one of"),
 		LIE(checkpoint_changed, UNPROVED, "is not valid"),
-		LIE(entry_changed, UNPROVED, "entry 2: it is not in the log"),
-		LIE(entry_moved, UNPROVED, "entry 5: it is not in the log"),
-		LIE(entry_not_rising, INPUT, "entry 1: it follows entry 1"),
-		LIE(entry_twice, INPUT, "entry 2: it follows entry 2"),
-		LIE(entries_swapped, INPUT, "entry 1: it follows entry 2"),
-		LIE(entries_renumbered, UNPROVED, "entry 1: it is not in the log"),
-		LIE(proofs_swapped, UNPROVED, "entry 1: it is not in the log"),
-		LIE(entry_of_other, UNPROVED, "entry 2: it is not in the log"),
+		LIE(entry_changed, UNPROVED, "entry 2 is not in the log"),
+		LIE(entry_moved, UNPROVED, "entry 5 is not in the log"),
+		LIE(entry_not_rising, INPUT, "entry 1 comes after entry 1"),
+		LIE(entry_twice, INPUT, "entry 2 comes after entry 2"),
+		LIE(entries_swapped, INPUT, "entry 1 comes after entry 2"),
+		LIE(entries_renumbered, UNPROVED, "entry 1 is not in the log"),
+		LIE(proofs_swapped, UNPROVED, "entry 1 is not in the log"),
+		LIE(entry_of_other, UNPROVED, "entry 2 is not in the log"),
 		LIE(entry_empty, INPUT, "0 bytes"),
-		LIE(entry_missing, INPUT, "no bytes"),
+		LIE(entry_missing, INPUT, "no content"),
 		LIE(index_missing, INPUT, "no index"),
-		LIE(path_cut, UNPROVED, "entry 2: it is not in the log"),
-		LIE(path_gone, UNPROVED, "entry 2: it is not in the log"),
-		LIE(path_short, UNPROVED, "entry 2: it is not in the log"),
-		LIE(path_changed, UNPROVED, "entry 2: it is not in the log"),
-		LIE(pending_below, UNPROVED, "entry 2: it is called pending"),
-		LIE(pending_with_path, UNPROVED, "entry 6: it is called pending"),
-		LIE(not_pending, UNPROVED, "entry 6: it is not in the log"),
+		LIE(path_cut, UNPROVED, "entry 2 is not in the log"),
+		LIE(path_gone, UNPROVED, "entry 2 is not in the log"),
+		LIE(path_short, UNPROVED, "entry 2 is not in the log"),
+		LIE(path_changed, UNPROVED, "entry 2 is not in the log"),
+		LIE(pending_below, UNPROVED, "entry 2 is marked as not yet signed"),
+		LIE(pending_with_path, UNPROVED, "entry 6 is marked as not yet signed"),
+		LIE(not_pending, UNPROVED, "entry 6 is not in the log"),
 		LIE(branch_without_fork, UNPROVED, "without evidence"),
-		LIE(end_of_an_open_log, UNPROVED, "not proved to lead to the end"),
-		LIE(known_without_end, INPUT, "known heads"),
+		LIE(end_of_an_open_log, UNPROVED, "not proved to match the final checkpoint"),
+		LIE(known_without_end, INPUT, "checkpoints, and the limit"),
 #undef LIE
 	};
 	struct net *t = *state;
@@ -394,7 +394,7 @@ static void names_log_and_index(void **state)
 	pack(m, &t->bundle);
 	unpack_free(m);
 	assert_int_equal(bundle_open(&b, SPAN(t->bundle), authority(t), &f), -1);
-	assert_non_null(strstr(f.text, "\"fne.example/atelier-a\", entry 2"));
+	assert_non_null(strstr(f.text, "\"fne.example/atelier-a\": entry 2"));
 }
 
 static void checks_known_heads(void **state)

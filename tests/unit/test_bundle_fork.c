@@ -433,7 +433,7 @@ static void a_second_history_needs_evidence(void **state)
 	assert_refused(t, "twice");
 	/* an unsigned entry belongs to no branch */
 	tell_both(t, 6, 1, 1);
-	assert_refused(t, "pending");
+	assert_refused(t, "not yet signed");
 }
 
 #define NET_TEST(name) cmocka_unit_test_setup_teardown(name, net_setup, net_teardown)

@@ -368,10 +368,10 @@ static void keys_to_cosign_are_of_one_hub_and_nothing_else(void **state)
 	memcpy(t.member.cosign_key, signer_verifier(w->cosigner[1])->key, KEY_SIZE);
 	refuse_admission(w, &t, "is already used by \"lyon\"");
 	memcpy(t.member.cosign_key, t.member.key.key, KEY_SIZE);
-	refuse_admission(w, &t, "the key of its own log");
+	refuse_admission(w, &t, "the same key for its log");
 	t.member.cosign_key[0] ^= 1;
 	t.member.role = TRAC__ROLE__WORKSHOP;
-	refuse_admission(w, &t, "only hubs vouch");
+	refuse_admission(w, &t, "only hubs cosign");
 	memset(t.member.cosign_key, 0, KEY_SIZE);
 	t.member.role = TRAC__ROLE__HUB;
 	refuse_admission(w, &t, "only of zeros");
