@@ -75,7 +75,7 @@ int recipients_of_name(struct node *n, const char *name, struct recipient_list *
 	char word[NAME_FOLDED_SIZE];
 	struct private_db *db = private_data(n, f);
 	name_longest_word(name, word);
-	return db ? recipient_list_by_key(db, search_key_of_word(n, word), out, f) : -1;
+	return db ? recipient_list_by_word(db, search_key_of_word(n, word), out, f) : -1;
 }
 
 static int put_row(const struct node *n, struct private_db *db, Trac__Event e, bool is_leaving,

@@ -102,7 +102,7 @@ static void index_word(void *ctx, const char *word)
 	if (x->rc == 0 && !x->is_in_name && is_common(word))
 		x->rc = recipient_add_common_key(x->db, x->row, key, x->fault);
 	else if (x->rc == 0)
-		x->rc = recipient_add_key(x->db, x->row, key, x->fault);
+		x->rc = recipient_add_word_key(x->db, x->row, key, x->fault);
 }
 
 static const char *index_text(void *ctx, const char *text)

@@ -10,10 +10,18 @@
 #include "store/private/sql.h"
 
 #define SELECT_ROWS "SELECT event, month, is_leaving, id FROM recipients "
-/* A common key belongs to any one row of a block of consecutive ids, and finds the whole block. It
- * is stored with an offset, which puts it above all other keys. */
+/* A common key belongs to any one row of a block of consecutive ids, and finds the whole block. */
 #define BLOCK_SIZE 64
-#define COMMON_OFFSET (INT64_C(1) << 40)
+/* The keys of words are sorted by segments of consecutive ids first. New rows then change a few
+ * adjacent pages instead of one page for each word, and a search looks into every segment. */
+#define SEGMENT_SIZE 1024
+#define SEGMENT_STEP (INT64_C(1) << 33)
+
+/* A word's key as it is stored: above all keys of devices, and odd if it is common. */
+static int64_t word_hash(int64_t row, int32_t key, bool is_common)
+{
+	return (row / SEGMENT_SIZE + 1) * SEGMENT_STEP + (int64_t)(uint32_t)key * 2 + is_common;
+}
 
 void recipient_list_clear(struct recipient_list *list)
 {
@@ -58,13 +66,25 @@ int recipient_list_by_key(struct private_db *db, int32_t key, struct recipient_l
 			  struct fault *f)
 {
 	static const char select[] = SELECT_ROWS
-		"WHERE id IN (SELECT recipient FROM recipient_keys WHERE hash = ?1 UNION ALL "
-		"SELECT r.id FROM (SELECT DISTINCT recipient - recipient % ?3 AS first "
-		"FROM recipient_keys WHERE hash = ?2) CROSS JOIN recipients r "
-		"WHERE r.id >= first AND r.id < first + ?3) ORDER BY id";
-	return select_rows(
-		db, select,
-		SQL_ARGS(sql_int(key), sql_int(key + COMMON_OFFSET), sql_int(BLOCK_SIZE)), list, f);
+		"WHERE id IN (SELECT recipient FROM recipient_keys WHERE hash = ?) ORDER BY id";
+	return select_rows(db, select, SQL_ARGS(sql_int(key)), list, f);
+}
+
+int recipient_list_by_word(struct private_db *db, int32_t key, struct recipient_list *list,
+			   struct fault *f)
+{
+	static const char select[] =
+		"WITH RECURSIVE segment (word) AS (VALUES (?1) UNION ALL SELECT word + ?2 FROM segment "
+		"WHERE word + ?2 <= (SELECT max(hash) FROM recipient_keys)) " SELECT_ROWS
+		"WHERE id IN (SELECT r.id FROM segment CROSS JOIN recipient_keys CROSS JOIN recipients r "
+		"WHERE hash BETWEEN word AND word + 1 "
+		"AND r.id >= iif(hash = word, recipient, recipient - recipient % ?3) "
+		"AND r.id < iif(hash = word, recipient + 1, recipient - recipient % ?3 + ?3)) "
+		"ORDER BY id";
+	return select_rows(db, select,
+			   SQL_ARGS(sql_int(word_hash(0, key, false)), sql_int(SEGMENT_STEP),
+				    sql_int(BLOCK_SIZE)),
+			   list, f);
 }
 
 int recipient_list_by_id(struct private_db *db, const uint8_t id[EVENT_ID_SIZE],
@@ -131,12 +151,17 @@ int recipient_add_key(struct private_db *db, int64_t row, int32_t key, struct fa
 	return insert_key(db, row, key, f);
 }
 
+int recipient_add_word_key(struct private_db *db, int64_t row, int32_t key, struct fault *f)
+{
+	return insert_key(db, row, word_hash(row, key, false), f);
+}
+
 int recipient_add_common_key(struct private_db *db, int64_t row, int32_t key, struct fault *f)
 {
 	struct block_key *known = &db->block_keys[(uint32_t)key % BLOCK_KEYS_MAX];
 	if (known->is_set && known->key == key && known->block == row / BLOCK_SIZE)
 		return 0;
-	if (insert_key(db, row, key + COMMON_OFFSET, f) < 0)
+	if (insert_key(db, row, word_hash(row, key, true), f) < 0)
 		return -1;
 	*known = (struct block_key){ true, key, row / BLOCK_SIZE };
 	return 0;
@@ -149,7 +174,8 @@ int recipient_delete(struct private_db *db, const uint8_t id[EVENT_ID_SIZE], str
 		"UPDATE OR IGNORE recipient_keys SET recipient = (SELECT max(id) FROM recipients "
 		"WHERE id <> recipient AND id >= recipient - recipient % ?2 "
 		"AND id < recipient - recipient % ?2 + ?2) "
-		"WHERE recipient = (SELECT id FROM recipients WHERE event = ?1) AND +hash > ?3";
+		"WHERE recipient = (SELECT id FROM recipients WHERE event = ?1) AND +hash > ?3 "
+		"AND hash % 2 = 1";
 	const struct sql_value event = sql_blob(id, EVENT_ID_SIZE);
 	memset(db->block_keys, 0, sizeof db->block_keys);
 	if (sql_run(db, hand_on, SQL_ARGS(event, sql_int(BLOCK_SIZE), sql_int(INT32_MAX)), f) < 0)

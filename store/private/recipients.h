@@ -30,6 +30,9 @@ int recipient_list_more(struct private_db *db, unsigned most, struct recipient_l
 			struct fault *f);
 int recipient_list_by_key(struct private_db *db, int32_t key, struct recipient_list *list,
 			  struct fault *f);
+/* The rows that recipient_add_word_key() or recipient_add_common_key() gave that key. */
+int recipient_list_by_word(struct private_db *db, int32_t key, struct recipient_list *list,
+			   struct fault *f);
 int recipient_list_by_id(struct private_db *db, const uint8_t id[EVENT_ID_SIZE],
 			 struct recipient_list *list, struct fault *f);
 
@@ -37,12 +40,14 @@ int recipient_list_by_id(struct private_db *db, const uint8_t id[EVENT_ID_SIZE],
 int recipient_get_sealed(struct private_db *db, const uint8_t id[EVENT_ID_SIZE], struct buffer *out,
 			 struct fault *f);
 
-/* These three need an open transaction, and a failed insertion rolls all of it back. */
+/* These need an open transaction, and a failed insertion rolls all of it back. */
 /* Stores a row in place of any row of the same event. Returns its number for the keys, or -1. */
 int64_t recipient_put(struct private_db *db, const struct recipient *row, struct span sealed,
 		      struct fault *f);
+/* Adds the key of a device, for recipient_list_by_key(). */
 int recipient_add_key(struct private_db *db, int64_t row, int32_t key, struct fault *f);
-/* Adds a key that many rows have. A transaction stores it once for a block of neighbouring rows.
+int recipient_add_word_key(struct private_db *db, int64_t row, int32_t key, struct fault *f);
+/* Adds a word that many rows have. A transaction stores it once for a block of neighbouring rows.
  * It finds the whole block and remains while the block has a row, so it must not stand for a
  * name. */
 int recipient_add_common_key(struct private_db *db, int64_t row, int32_t key, struct fault *f);

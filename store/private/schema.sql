@@ -63,6 +63,7 @@ CREATE TABLE recipients (
 );
 
 -- Derived: keyed hashes of the device identifiers and of the words of the names in each row.
+-- Those of words also encode a range of ids (recipients.c).
 CREATE TABLE recipient_keys (
 	hash      INTEGER NOT NULL,
 	recipient INTEGER NOT NULL REFERENCES recipients ON DELETE CASCADE,

@@ -145,21 +145,25 @@ static void emptied_and_newer_files_are_refused(void **state)
 	assert_true(private_is_damage(&f));
 }
 
-enum { COMMON_KEY = -7, ROWS = 200 };
+/* More rows than a segment of word keys has. */
+enum { COMMON_KEY = -7, ROWS = 1100 };
 
-static int put_recipient(struct private_db *db, uint8_t number)
+static int put_recipient(struct private_db *db, unsigned number)
 {
-	const struct recipient one = { .id = { number } };
+	const struct recipient one = { .id = { (uint8_t)number, (uint8_t)(number >> 8) } };
 	const int64_t row = recipient_put(db, &one, (struct span){ one.id, 1 }, &f);
-	if (row < 0 || recipient_add_key(db, row, number, &f) < 0)
+	if (row < 0 || recipient_add_key(db, row, (int32_t)number, &f) < 0
+	    || recipient_add_word_key(db, row, (int32_t)number, &f) < 0)
 		return -1;
 	return recipient_add_common_key(db, row, COMMON_KEY, &f);
 }
 
-static unsigned rows_with(struct private_db *db, int32_t key)
+static unsigned rows_with(struct private_db *db, bool is_word, int32_t key)
 {
 	struct recipient_list list = { 0 };
-	assert_int_equal(recipient_list_by_key(db, key, &list, &f), 0);
+	const int rc = (is_word ? recipient_list_by_word : recipient_list_by_key)(db, key, &list,
+										  &f);
+	assert_int_equal(rc, 0);
 	const unsigned count = list.count;
 	recipient_list_clear(&list);
 	return count;
@@ -175,12 +179,14 @@ static void common_keys_survive_rollbacks_and_deletions(void **state)
 	private_end(db, -1, &f);
 	assert_int_equal(private_begin(db, &f), 0);
 	for (unsigned i = 0; i <= ROWS; i++) /* the last replaces the first */
-		assert_int_equal(put_recipient(db, (uint8_t)(i % ROWS)), 0);
+		assert_int_equal(put_recipient(db, i % ROWS), 0);
 	for (unsigned i = 0; i < ROWS; i++) {
-		assert_int_equal(rows_with(db, COMMON_KEY), ROWS - i);
-		assert_int_equal(rows_with(db, (int32_t)i), 1);
-		assert_int_equal(recipient_delete(db, (uint8_t[EVENT_ID_SIZE]){ (uint8_t)i }, &f),
-				 0);
+		assert_int_equal(rows_with(db, true, COMMON_KEY), ROWS - i);
+		const uint8_t id[EVENT_ID_SIZE] = { (uint8_t)i, (uint8_t)(i >> 8) };
+		assert_int_equal(rows_with(db, false, (int32_t)i), 1);
+		assert_int_equal(rows_with(db, true, (int32_t)i), 1);
+		assert_int_equal(recipient_delete(db, id, &f), 0);
+		assert_int_equal(rows_with(db, true, (int32_t)i), 0);
 	}
 	assert_int_equal(sql_number(db, "SELECT hash FROM recipient_keys", NULL, &keys, &f), 0);
 	assert_int_equal(private_end(db, 0, &f), 0);
@@ -195,7 +201,7 @@ static void a_recipient_is_not_committed_without_its_keys(void **state)
 	assert_int_equal(put_recipient(db, 1), 0);
 	assert_int_equal(recipient_add_key(db, 99, 1, &f), -1); /* there is no such row */
 	assert_int_equal(private_end(db, 0, &f), -1);
-	assert_int_equal(rows_with(db, 1), 0);
+	assert_int_equal(rows_with(db, false, 1), 0);
 	private_close(db);
 }
 
