@@ -21,6 +21,11 @@
 /* While an import goes on, the memory of the tail is kept. It ends with a shorter one. */
 #define TAIL_SHORT (INDEX_TAIL_MAX / 4)
 
+/* A commit of fewer events is followed by a brief step of merging, so that lookups wait less. It
+ * still writes more pages than these events will ever need. */
+#define BRIEF_EVENTS 256
+#define BRIEF_PAGES 24
+
 struct reach {
 	uint64_t told;       /* entries below are in the tail or the store */
 	uint64_t written;    /* entries below are in the store */
@@ -33,6 +38,7 @@ struct index {
 	struct runs runs;    /* as last seen */
 	struct merge *merge;
 	unsigned late;       /* steps of merging that each commit is to do */
+	unsigned added;      /* events since the last of those steps */
 	unsigned events;     /* number of events in the tail */
 	unsigned room;       /* size of reach */
 	struct reach *reach; /* owned; indexed by log number */
@@ -131,6 +137,7 @@ static bool tell_next(struct index *x, struct position at, const struct source *
 	}
 	x->reach[at.log].told++;
 	x->events++;
+	x->added++;
 	x->gaps = x->gaps || (from->event && from->event->n_gap > 0);
 	return true;
 }
@@ -195,7 +202,7 @@ static void tail_write(struct txn *t, struct index *x)
 
 int index_merge(struct index *x, struct fault *f)
 {
-	return merge_step(&x->merge, x->store, f);
+	return merge_step(&x->merge, x->store, MERGE_STEP_PAGES, f);
 }
 
 void index_unmerge(struct index *x)
@@ -216,10 +223,12 @@ static int count_runs(struct index *x, struct fault *f)
 
 int index_merge_late(struct index *x, struct fault *f)
 {
+	const unsigned pages = x->added < BRIEF_EVENTS ? BRIEF_PAGES : MERGE_STEP_PAGES;
+	x->added = 0;
 	if (x->late == 0)
 		return 0;
 	for (unsigned i = 0; i < x->late; i++) {
-		if (index_merge(x, f) < 0)
+		if (merge_step(&x->merge, x->store, pages, f) < 0)
 			return -1;
 	}
 	return count_runs(x, f);

@@ -5,10 +5,8 @@
 #include "store/sorted/run.h"
 
 #define MERGED 8
-/* Pages that a step writes: 5 to 20 ms, during which nobody else is answered. */
-#define STEP_PAGES 128
-/* Rows that a step deletes, which costs as much. */
-#define STEP_ROWS 512
+/* Deleting this many rows takes as long as writing a page. */
+#define ROWS_PER_PAGE 4
 /* Bytes that are read at a time. Each time costs a seek in every run. */
 #define AHEAD 32768
 
@@ -79,9 +77,9 @@ static void read_ahead(struct merge *m, struct txn *t, struct buffer *to)
 
 /* Writes some pages of strings. Reading and writing take turns: a write may move the rows that a
  * walk points into. */
-static void merge_strings(struct merge *m, struct txn *t)
+static void merge_strings(struct merge *m, struct txn *t, unsigned pages)
 {
-	const unsigned until = m->to.pages + STEP_PAGES;
+	const unsigned until = m->to.pages + pages;
 	struct buffer ahead;
 	struct reader r;
 	struct fault f;
@@ -101,12 +99,12 @@ static void merge_strings(struct merge *m, struct txn *t)
 }
 
 /* Returns whether the merge is done. */
-static bool merge_some(struct merge *m, struct txn *t)
+static bool merge_some(struct merge *m, struct txn *t, unsigned pages)
 {
 	m->to.txn = t;
 	if (!m->read)
-		merge_strings(m, t);
-	else if (run_end(&m->to, STEP_PAGES)) {
+		merge_strings(m, t, pages);
+	else if (run_end(&m->to, pages)) {
 		for (unsigned i = 0; i < m->count; i++)
 			run_retire(t, m->from[i].id);
 		return true;
@@ -114,16 +112,16 @@ static bool merge_some(struct merge *m, struct txn *t)
 	return false;
 }
 
-int merge_step(struct merge **m, struct store *s, struct fault *f)
+int merge_step(struct merge **m, struct store *s, unsigned pages, struct fault *f)
 {
 	struct txn *t = txn_begin(s, true, f);
 	bool more = true, done = false;
 	if (!t)
 		return -1;
 	if (*m)
-		done = merge_some(*m, t);
+		done = merge_some(*m, t, pages);
 	else
-		more = run_sweep(t, STEP_ROWS) || (*m = merge_begin(t));
+		more = run_sweep(t, pages * ROWS_PER_PAGE) || (*m = merge_begin(t));
 	if (txn_commit_derived(t, f) < 0) {
 		merge_drop(m);
 		return -1;

@@ -67,9 +67,11 @@ void sorted_remove(struct runs *r, struct txn *t, struct span string);
 /* --- merging --- */
 
 struct merge;
-/* Merges runs for some milliseconds, in a transaction of its own. Returns 1: there is more to do,
- * 0: nothing, -1: fault. *m is NULL at first. */
-int merge_step(struct merge **m, struct store *s, struct fault *f);
+/* The pages of a full step, which takes 5 to 20 ms. */
+#define MERGE_STEP_PAGES 128
+/* Writes about that many pages of a merge, in a transaction of its own. Returns 1: there is more to
+ * do, 0: nothing, -1: fault. *m is NULL at first. */
+int merge_step(struct merge **m, struct store *s, unsigned pages, struct fault *f);
 /* Forgets a merge that has begun; what it has written is removed later. */
 void merge_drop(struct merge **m);
 /* With more runs than these lookups suffer. */

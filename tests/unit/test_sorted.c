@@ -179,7 +179,7 @@ static void merge_all(void)
 	struct fault f;
 	int more;
 	do
-		more = merge_step(&it.merge, it.s, &f);
+		more = merge_step(&it.merge, it.s, MERGE_STEP_PAGES, &f);
 	while (more > 0);
 	assert_int_equal(more, 0);
 }
@@ -192,7 +192,7 @@ static void what_was_written_is_there(void **state)
 	for (unsigned round = 0; round < 140; round++) {
 		write_some();
 		for (unsigned i = dice(4); i > 0; i--)
-			assert_true(merge_step(&it.merge, it.s, &f) >= 0);
+			assert_true(merge_step(&it.merge, it.s, MERGE_STEP_PAGES, &f) >= 0);
 		if (dice(20) == 0)
 			remove_one();          /* it drops the merge, as a kill does */
 		if (round % 5 == 0)
