@@ -23,6 +23,7 @@
 #define READ_ROOM_FIRST 4096
 #define READ_ROOM_KEPT (64 * 1024)    /* an idle channel frees a larger buffer */
 #define WRITE_PIECES 16
+#define SHORT_REPLY_MAX 512
 
 struct channel {
 	struct channel_calls calls;
@@ -227,7 +228,7 @@ static int queue_bytes(struct channel *c, struct span bytes, struct buffer *owne
 	return 0;
 }
 
-static int send_message(struct channel *c, struct span bytes, struct buffer *owner)
+static int send_message(struct channel *c, struct span bytes, struct buffer *owner, bool may_wait)
 {
 	if (bytes.size > UINT32_MAX)
 		return -1;
@@ -240,7 +241,7 @@ static int send_message(struct channel *c, struct span bytes, struct buffer *own
 	put_u32(header, (uint32_t)bytes.size);
 
 	size_t done = 0;
-	if (queued == 0) {
+	if (queued == 0 && !may_wait) {
 		struct iovec piece[2] = { { header, HEADER_SIZE },
 					  { (void *)bytes.data, bytes.size } };
 		done = write_pieces(c, piece, 2);
@@ -259,12 +260,20 @@ static int send_message(struct channel *c, struct span bytes, struct buffer *own
 
 int channel_send(struct channel *c, struct span bytes)
 {
-	return send_message(c, bytes, NULL);
+	return send_message(c, bytes, NULL, false);
 }
 
 int channel_send_buffer(struct channel *c, struct buffer *b)
 {
-	return send_message(c, (struct span){ b->data, b->used }, b);
+	return send_message(c, (struct span){ b->data, b->used }, b, false);
+}
+
+int channel_reply(struct channel *c, struct span bytes)
+{
+	const size_t left = c->used - c->start;
+	const bool has_next = c->in_call && left >= HEADER_SIZE &&
+		left - HEADER_SIZE >= get_u32(c->data + c->start);
+	return send_message(c, bytes, NULL, has_next && bytes.size <= SHORT_REPLY_MAX);
 }
 
 size_t channel_queued(const struct channel *c)

@@ -35,6 +35,9 @@ void channel_destroy(struct channel *c);     /* NULL is allowed; queued bytes ar
 int channel_send(struct channel *c, struct span bytes);
 /* The same without a copy: takes the memory of b if some of it has to be queued. */
 int channel_send_buffer(struct channel *c, struct buffer *b);
+/* channel_send() for a reply. If the next request has already arrived, a short reply is queued, so
+ * that the replies to many requests share one system call. */
+int channel_reply(struct channel *c, struct span bytes);
 size_t channel_queued(const struct channel *c);
 /* Stops and resumes reading, for back-pressure. */
 void channel_pause(struct channel *c, bool pause);
