@@ -246,6 +246,8 @@ int batch_send(struct batch *b, struct fault *f)
 	int rc = b->count && b->check ? b->check(b->ctx, f) : 0;
 	if (rc == 0)
 		rc = take_ids(b, f);
+	if (rc == 0 && b->count && b->stage)
+		b->stage(b->owner);
 	while (rc == 0 && b->count && (rc = send_all(b, &accepted, f)) < 0) {
 		if (!b->refused || f->code != FAULT_INPUT || accepted == b->count)
 			break;

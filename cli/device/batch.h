@@ -67,6 +67,10 @@ struct batch {
 	 * May be NULL. */
 	int (*check)(void *ctx, struct fault *f);
 	void *ctx;
+	/* Called with `owner` before events are sent, once all have their ids. May be NULL. */
+	void (*stage)(void *owner);
+	void *owner;
+	char action[2 * EVENT_ID_SIZE + 1];  /* id of its row in the history; "": none yet */
 };
 
 /* Connects and asks tracd for the node's name and log size. batch_close() is due also after a

@@ -6,6 +6,7 @@
 #include "cli/import/machine_import.h"
 #include "cli/output/clock.h"
 #include "cli/output/files.h"
+#include "cli/scan/history.h"
 
 int import_file_part(struct import_file *one, struct span report, unsigned line, unsigned *erasures)
 {
@@ -103,6 +104,26 @@ int import_attach(struct import *i, struct import_file *file, struct fault *f)
 				  (struct span){ b.data, b.used }, now.b, f);
 	buffer_clear(&b);
 	file->attached = rc == 0;
+	return rc;
+}
+
+const char *import_path(const struct import *i)
+{
+	const char *path = i->files.count ? i->files.at[0].path : i->path;
+	return path ? path : "";
+}
+
+static void stage(void *import)
+{
+	struct import *i = import;
+	history_stage_import(&i->batch, import_path(i), i->files.count > 1);
+}
+
+int import_connect(struct import *i, bool waits, struct fault *f)
+{
+	const int rc = (waits ? batch_open : batch_try)(&i->batch, i->c->home, f);
+	i->batch.stage = stage;
+	i->batch.owner = i;
 	return rc;
 }
 

@@ -18,8 +18,7 @@ static struct import *open_import(struct context *c, bool write, struct fault *f
 	if (!i)
 		return NULL;
 	i->date = "mtime";
-	if (batch_try(&i->batch, c->home, f) == 0
-	    && waiting_open(&i->review, c->home, write, f) == 0)
+	if (import_connect(i, false, f) == 0 && waiting_open(&i->review, c->home, write, f) == 0)
 		return i;
 	import_destroy(i);
 	return NULL;

@@ -673,7 +673,7 @@ static int record(struct listing *i, struct fault *f)
 {
 	struct fault later = { .code = FAULT_NONE };
 	const bool dry = i->import->dry;
-	if (!dry && (batch_open(&i->import->batch, i->c->home, f) < 0
+	if (!dry && (import_connect(i->import, true, f) < 0
 		     || listing_check_recorded(i, f) < 0 || listing_ask_names(i, f) < 0))
 		return -1;
 	i->import->batch.no_names = i->import->no_names;

@@ -181,6 +181,10 @@ int import_add(struct import *i, const struct fields *l, const uint8_t id[EVENT_
  * open: the event was refused; with the client closed: the connection to tracd is lost. */
 int import_send(struct import *i, struct import_file *file, const struct fields *l,
 		const uint8_t id[EVENT_ID_SIZE], struct fault *f);
+/* Opens the batch, whose events then form one action in the history. waits: see batch_try(). */
+int import_connect(struct import *i, bool waits, struct fault *f);
+/* The path by which the history names the import; "" if there is none. */
+const char *import_path(const struct import *i);
 /* Counts an event of the file that tracd has recorded, now or before. */
 void import_told(struct import_file *file, bool is_new);
 /* What it has recorded: [{"first": "alpha/12", "count": 3}]; null: too many events of others lie

@@ -1,12 +1,14 @@
 /* Stages an action before its events are sent, and confirms it afterwards. */
 #include "cli/scan/act_commit.h"
 
+#include <ctype.h>
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "cli/output/clock.h"
 #include "cli/output/text.h"
+#include "cli/scan/acts.h"
 #include "proto/wire/unpack.h"
 #include "store/private/people.h"
 
@@ -213,6 +215,25 @@ static int ask_indexes(struct client *client, struct span events, struct buffer 
 		       : fault_set(f, FAULT_PROTOCOL, "tracd did not return the ids of all events");
 }
 
+/* Keeps only the indexes that an import has added after the entries of its row. */
+static void keep_new(const struct action_row *row, struct buffer *indexes)
+{
+	uint64_t *index = (uint64_t *)indexes->data, least = strtoull(row->answers, NULL, 10);
+	const char *last = row->entries + strlen(row->entries);
+	size_t kept = 0;
+	while (last > row->entries && isdigit((unsigned char)last[-1]))
+		last--;
+	if (*last)
+		least = strtoull(last, NULL, 10) + 1;
+	for (size_t i = 0; i < indexes->used / sizeof *index; i++) {
+		if (index[i] < least)
+			continue;
+		least = index[i] + 1;
+		index[kept++] = index[i];
+	}
+	indexes->used = kept * sizeof *index;
+}
+
 int act_commit_recover(const char *home, const struct action_row *row, struct buffer *entries,
 		       struct fault *f)
 {
@@ -228,10 +249,15 @@ int act_commit_recover(const char *home, const struct action_row *row, struct bu
 		const struct span part = { row->events.data + at, left < step ? left : step };
 		rc = ask_indexes(&b->client, part, &indexes, f);
 	}
-	write_entries(b, &indexes, entries);
 	struct action_row settled = *row;
-	settled.entries = text_end(entries);
 	settled.is_pending = indexes.used / sizeof(uint64_t) < row->events.size / EVENT_ID_SIZE;
+	if (strcmp(row->kind, ACT_IMPORT) == 0) {
+		keep_new(row, &indexes);
+		write_format(entries, "%s%s", row->entries,
+			     *row->entries && indexes.used ? "," : "");
+	}
+	write_entries(b, &indexes, entries);
+	settled.entries = text_end(entries);
 	if (rc == 0 && (indexes.failed || entries->failed))
 		rc = fault_set(f, FAULT_IO, "no memory");
 	const bool has_changed = !settled.is_pending || strcmp(settled.entries, row->entries) != 0;

@@ -9,6 +9,9 @@
  * If the process dies after step 1, the next reader asks tracd which of the ids are recorded, and
  * performs step 3. A row without a recorded event is never shown. Readers do not delete it either,
  * because its events may still be on their way, from a killed trac or from a peer after a restore.
+ *
+ * An import may be large, so its pending row has the entries of its earlier batches, and the ids of
+ * the last one only. Its `answers` are the lowest index of a new event in that batch.
  */
 #ifndef TRAC_SCAN_ACT_COMMIT_H
 #define TRAC_SCAN_ACT_COMMIT_H

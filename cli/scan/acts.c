@@ -153,8 +153,8 @@ static int take_row(void *ctx, const struct action_row *row, struct fault *f)
 /* Completes a pending act. Returns false if tracd has none of its events. */
 static bool recover(struct acts *a, struct act_done *one)
 {
-	const struct action_row row = { .id = one->id, .entries = one->entries,
-					.events = one->events };
+	const struct action_row row = { .id = one->id, .entries = one->entries, .kind = one->kind,
+					.answers = one->answers, .events = one->events };
 	struct buffer entries;
 	struct fault ignored;                  /* then the act stays pending */
 	buffer_init(&entries, ACT_BYTES_MAX);

@@ -44,48 +44,74 @@ static void write_file_name(const char *path, bool has_more, struct buffer *out)
 		write_format(out, "%s%s", name, has_more ? "…" : "");
 }
 
-static int add_batch(const struct batch *b, const char *kind, const char *path, bool has_more,
-		     struct fault *f)
+static void make_id(char out[2 * EVENT_ID_SIZE + 1])
 {
-	static char answers_id[2 * EVENT_ID_SIZE + 1];
-	char import_id[sizeof answers_id] = "";
-	char *id = strcmp(kind, ACT_ANSWER) == 0 ? answers_id : import_id;
 	uint8_t random[EVENT_ID_SIZE];
+	random_event_id(clock_now_ms(), random);
+	hex_write(out, random, EVENT_ID_SIZE);
+}
+
+/* Completes the row with the acknowledged entries of the batch, and stores it. */
+static int store_batch(const struct batch *b, struct action_row row, const char *path,
+		       bool has_more, struct fault *f)
+{
 	struct buffer entries, subject;
-	if (!b->runs)
-		return 0;
 	if (b->runs > BATCH_RUNS_MAX)
 		return fault_set(f, FAULT_LIMIT,
 				 "too many other events were recorded at the same time");
-	random_event_id(clock_now_ms(), random);
-	if (!*id)
-		hex_write(id, random, EVENT_ID_SIZE);
 	buffer_init(&entries, ACT_BYTES_MAX);
 	buffer_init(&subject, TALK_LINE_MAX);
 	write_runs(b, &entries);
 	write_file_name(path, has_more, &subject);
-	const struct action_row row = {
-		.id = id,
-		.ms = clock_now_ms(),
-		.worker = worker,
-		.kind = kind,
-		.subject = text_end(&subject),
-		.entries = text_end(&entries),
-	};
+	row.ms = clock_now_ms();
+	row.worker = worker;
+	row.subject = text_end(&subject);
+	row.entries = text_end(&entries);
 	struct private_db *db = private_open(b->client.home, PRIVATE_WRITE, f);
-	const int rc = db ? actions_add_entries(db, &row, f) : -1;
+	int rc = -1;
+	if (db && !b->runs && !row.is_pending)
+		rc = actions_discard(db, row.id, f);
+	else if (db)
+		rc = (*b->action ? actions_put : actions_add_entries)(db, &row, f);
 	private_close(db);
 	buffer_clear(&entries);
 	buffer_clear(&subject);
 	return rc;
 }
 
+void history_stage_import(struct batch *b, const char *path, bool has_more)
+{
+	char first[NUMBER_TEXT];
+	struct fault ignored; /* history_add_batch() reports an error that lasts */
+	if (!*b->action)
+		make_id(b->action);
+	snprintf(first, sizeof first, "%" PRIu64, b->next);
+	const struct action_row row = {
+		.id = b->action,
+		.kind = ACT_IMPORT,
+		.answers = first,
+		.events = { b->id[0], (size_t)b->count * EVENT_ID_SIZE },
+		.is_pending = true,
+	};
+	if (store_batch(b, row, path, has_more, &ignored) < 0)
+		b->stage = NULL;
+}
+
 void history_add_batch(const struct batch *b, const char *kind, const char *path, bool has_more,
 		       FILE *err)
 {
+	static char answers_id[2 * EVENT_ID_SIZE + 1];
 	char why[FAULT_TEXT_MAX];
 	struct fault f;
-	if (add_batch(b, kind, path, has_more, &f) < 0)
+	/* If tracd did not answer, the staged row is more complete. */
+	if (*b->action ? b->unsure && b->stage : !b->runs)
+		return;
+	if (!*answers_id)
+		make_id(answers_id);
+	const struct action_row row = { .id = *b->action ? b->action : answers_id,
+					.kind = kind,
+					.answers = "" };
+	if (store_batch(b, row, path, has_more, &f) < 0 && b->runs)
 		fprintf(err, _("The events are recorded, but are missing from the history: %s\n"),
 			safe_sentence(lang_fault(&f, why)));
 }

@@ -7,6 +7,9 @@
 
 /* Sets the name under which this process adds imports. It is borrowed, and "" at a terminal. */
 void history_set_worker(const char *name);
+/* Stores the import as a pending action, with the events that the batch is about to send, so that
+ * it is in the history even if this process is killed (act_commit.h). */
+void history_stage_import(struct batch *b, const char *path, bool has_more);
 /* Adds the new entries of the batch, if it has any, as one action. `path` is the first file that
  * was read. All answers of one process form one action. A failure is only printed to `err`, because
  * the events are recorded anyway. */

@@ -83,6 +83,21 @@ int actions_add_entries(struct private_db *db, const struct action_row *row, str
 	return rc < 0 ? -1 : 0;
 }
 
+int actions_put(struct private_db *db, const struct action_row *row, struct fault *f)
+{
+	const int rc = sql_run(
+		db,
+		"INSERT INTO actions (" COLUMNS
+		") VALUES (?1, ?2, ?3, ?4, ?5, '', ?6, '', ?7, ?8, ?9) "
+		"ON CONFLICT (id) DO UPDATE SET time_ms = ?2, subject = ?5, answers = ?6, "
+		"entries = ?7, events = ?8, is_pending = ?9",
+		SQL_ARGS(sql_text(row->id), sql_int(row->ms), sql_text(row->worker),
+			 sql_text(row->kind), sql_text(row->subject), sql_text(row->answers),
+			 sql_text(row->entries), events_value(row), sql_int(row->is_pending)),
+		f);
+	return rc < 0 ? -1 : 0;
+}
+
 int actions_stage(struct private_db *db, const struct action_row *row, struct fault *f)
 {
 	if (private_begin(db, f) < 0)

@@ -40,6 +40,8 @@ int actions_select(struct private_db *db, const struct action_query *q, unsigned
 int actions_add(struct private_db *db, const struct action_row *row, struct fault *f);
 /* Adds a row without events, person and answers. If its id exists, appends the entries to it. */
 int actions_add_entries(struct private_db *db, const struct action_row *row, struct fault *f);
+/* Adds a row without person. If its id exists, replaces its other columns. */
+int actions_put(struct private_db *db, const struct action_row *row, struct fault *f);
 /* Stores a pending row. If the action exists and has entries, only its events are replaced. */
 int actions_stage(struct private_db *db, const struct action_row *row, struct fault *f);
 /* Stores the entries and is_pending of a row, unless other events were staged in the meantime. */

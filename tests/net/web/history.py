@@ -1,6 +1,7 @@
 #!/usr/bin/python3
 """Imports are in the history, and Undo names later events. Usage: history.py PROGRAMS HOME"""
 import re
+import subprocess
 
 from pages import expect, run, text
 
@@ -55,4 +56,28 @@ def check_dependents(shop):
            shop.submit('/undo', {'act': shop.offered_undo()}))
 
 
-run(check_import, check_dependents)
+def check_killed(shop):
+    """The line of a killed import has exactly its new events, wherever the kill lands."""
+    def write_list(name, count):
+        return shop.write(name, LIST.split('\n')[0] + ''.join(
+            '\nreceived,8CC%07dX,HP,school,external,2026-02-01' % (n * 7919) for n in range(count)))
+    shop.trac('import', write_list('few.csv', 5))
+    before = held(shop)
+    size = shop.query('status')['own_size']
+    shop.command = shop.spawn(shop.argv('import', write_list('many.csv', 4000)),
+                              stdout=subprocess.DEVNULL)
+    while shop.query('status')['own_size'] == size:
+        assert shop.command.poll() is None
+    shop.command.kill()
+    shop.command.wait()
+    while True:  # tracd may still be recording the last batch
+        added = held(shop) - before
+        line = text(rows(shop)[0])
+        if held(shop) == before + added:
+            break
+    expect(f'Import of many.csv, {added:,} records', line)
+    assert shop.post('/undo', button(rows(shop)[0]))
+    assert held(shop) == before
+
+
+run(check_import, check_dependents, check_killed)
