@@ -990,7 +990,7 @@ void act_say_answer(const struct act_kind *k, const char *field, const char *val
 	char day[TIME_TEXT];
 	if (!strcmp(field, ACT_DAY) || !strcmp(field, ACT_DUE)) {
 		write_format(out, strcmp(field, ACT_DUE) ? _(", on %s") : _(", due back on %s"),
-			     act_day_text(value, french, day));
+			     act_day_text(value, day));
 	} else if (!strcmp(field, ACT_SHELF)) {
 		write_format(out, _(", shelf %s"), value);
 	} else if (!strcmp(field, ACT_RESERVED_FOR)) {

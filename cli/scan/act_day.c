@@ -6,6 +6,7 @@
 
 #include "cli/device/known.h"
 #include "cli/output/clock.h"
+#include "cli/output/day.h"
 #include "proto/device/fold.h"
 #include "proto/device/here.h"
 #include "proto/event/commune.h"
@@ -34,11 +35,11 @@ int act_day_read(const char *typed, char out[TIME_TEXT], struct fault *f)
 	return 0;
 }
 
-const char *act_day_text(const char *day, bool french, char out[TIME_TEXT])
+const char *act_day_text(const char *day, char out[TIME_TEXT])
 {
 	struct civil noon;
 	if (civil_parse(day, 0, &noon) == 0)
-		return date_text(civil_to_ms(&noon), 0, french, out);
+		return day_short(civil_to_ms(&noon), 0, out);
 	snprintf(out, TIME_TEXT, "%s", day);
 	return out;
 }
@@ -111,7 +112,7 @@ int act_day_apply(struct talk *s, const struct act_kind *k, const char *typed, s
 	if (order > 0 || civil_parse(day, 0, &noon) < 0)
 		return fault_set(f, FAULT_INPUT,
 				 _("%s is in the future. Choose today or an earlier day."),
-				 act_day_text(day, s->french, today));
+				 act_day_text(day, today));
 	/* Without a date, talk_finish() puts today's arrival before today's work. */
 	if (order == 0 && is_arrival(kind) && !*s->known.early_by)
 		return 0;

@@ -15,7 +15,7 @@ const char *act_today(const struct talk *s, char out[TIME_TEXT]);
 /* Reads a day as people type it, and writes it as act_today() does. */
 int act_day_read(const char *typed, char out[TIME_TEXT], struct fault *f);
 /* Formats such a day for people, and returns out. */
-const char *act_day_text(const char *day, bool french, char out[TIME_TEXT]);
+const char *act_day_text(const char *day, char out[TIME_TEXT]);
 
 /* Dates the event that will be made of this device. Refuses a day in the future, and one that
  * contradicts the history of the device. */

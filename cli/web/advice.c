@@ -5,10 +5,9 @@
 #include <string.h>
 
 #include "cli/output/lang.h"
-#include "cli/output/text.h"
-#include "cli/web/web.h"
+#include "cli/web/ui.h"
 
-/* --- messages that name a command --- */
+/* --- messages that name a command or an option --- */
 
 /* tests/unit/test_advice.c fails if the source no longer has one of these templates. */
 const struct advice advice_table[] = {
@@ -74,7 +73,7 @@ const struct advice advice_table[] = {
 	{ "%u of %u entries are not under a signed checkpoint yet, and the donor could not verify "
 	  "them: repeat when a hub has answered (trac status), or give --pending",
 	  N_("%u of %u records are not signed yet, so the donor could not verify them. Try again when "
-	     "all is sent") },
+	     "everything is sent") },
 	{ "%u of the %u devices in the list are unknown here, the first is \"%s\": correct or remove "
 	  "them, see trac search",
 	  N_("%u of the %u devices in the list are unknown here, the first is \"%s\": correct or remove "
@@ -85,102 +84,139 @@ const struct advice advice_table[] = {
 	{ "\"%s\" would be missing from the document, because it is a disk or a part of a device: "
 	  "list that device instead (trac show names it)",
 	  N_("\"%s\" is a disk or a part of a device: list that device instead") },
+	{ "no hub answers, and other workshops may have recorded more about these "
+	  "devices: try again when this node is linked, or say --here",
+	  N_("no hub can be reached, and other workshops may have recorded more about these "
+	     "devices. Try again when the connection is back") },
+	{ "--name is a text of 1 to %d letters (with an accent: two)",
+	  N_("the donor's name is too long. Use at most %d characters; an accented one "
+	     "counts twice") },
+	{ "no device held here came from %s and was retired, received or oriented to "
+	  "reuse in %u: is it that --year, and the SIRET, RNA or name that was recorded "
+	  "as donor=?",
+	  N_("no device came from %s in %u. Check the year, or choose the donor on the page "
+	     "Donors") },
+	{ "%s has been donated again since, so this certificate cannot include it. Choose"
+	  " the devices with --lot or --devices, or the donor by its SIRET",
+	  N_("%s was donated again later, so this certificate cannot include it. Add the "
+	     "donor's SIRET, or create the certificate for a lot") },
+	{ "--to is a text of at most %d bytes",
+	  N_("the recipient's name is too long. Use at most %d characters; an accented one "
+	     "counts twice") },
+	{ "its date \"%s\" can have the day or the month first. Accept it with its date, or"
+	  " import the file again with --date-order day-first or --date-order month-first",
+	  N_("the date \"%s\" can have the day or the month first. Enter the correct date") },
+	{ "the file contains no date. Import it with --date YYYY-MM-DD, or with --date "
+	  "mtime to use its modification time",
+	  N_("the file contains no date. Enter one, or import the file again and choose to "
+	     "use the date of the file") },
+	{ "--donor applies only to devices donated by an organisation, which is not the "
+	  "case in this list. Import it without --donor",
+	  N_("a SIRET applies only to devices that an organisation donated. Import this list"
+	     " without one") },
+	{ "the list already identifies its donors. Import it without --donor",
+	  N_("the list already identifies its donors. Import it without a SIRET") },
+	{ "the list names several donors. Add a SIRET column with the SIRET of each row, "
+	  "and import it without --donor",
+	  N_("the list names several donors. Add a column SIRET, fill it in for each row, "
+	     "and import the list again") },
+	{ "a donor's name needs one SIRET for the whole list: give it with --donor, or "
+	  "import the list without the name",
+	  N_("a donor's name needs a SIRET. Enter both, or leave the name empty") },
+	{ "the device has only an inventory number, and its donor is unknown. Import the "
+	  "list again with --donor SIRET",
+	  N_("the device has only an inventory number, and its donor is unknown. Import the "
+	     "list again with the donor's SIRET") },
+	{ "dates such as %s can have the day or the month first. Import the file with "
+	  "--date-order day-first or --date-order month-first, or write them as "
+	  "2026-03-25",
+	  N_("dates such as %s can have the day or the month first. Choose their order") },
+	{ "not recorded: excluded by --map",
+	  N_("not recorded") },
+	{ "several donors are called \"%s\". Use --donor with one of these numbers: %s",
+	  N_("several donors are called \"%s\". Enter one of these numbers instead: %s") },
+	{ "line %u has no known column title (%s). Write \"N° de série\" or \"serial\" above "
+	  "the serial numbers, or use --map with a file that has the line TITLE -> serial",
+	  N_("line %u has no known column title (%s). Write \"N° de série\" or \"serial\" above "
+	     "the serial numbers") },
+	{ "--%s is \"%s\": give a number from %llu to %llu",
+	  N_("\"%s\" is \"%s\", but must be a number from %llu to %llu") },
+	{ "invalid --%s \"%s\": use a number from %u to %u",
+	  N_("\"%s\" is \"%s\", but must be a number from %u to %u") },
 	{ 0 },
 };
 
-void advice_reword(const struct fault *f, struct fault *out)
+/* --- arguments that name an option or a file --- */
+
+/* The fields of forms that have the name of the option that they fill in. */
+static const struct { const char *name, *label; } fields[] = {
+	{ "count", N_("New labels") }, { "from", N_("First free label of the sheet") },
+	{ "devices", N_("Devices") }, { "lot", N_("Lot") }, { "to", N_("Delivered to") },
+	{ "warranty", N_("Warranty in months") }, { "donor", N_("Donor") },
+	{ "year", N_("Year") }, { "name", N_("Donor's name to print") },
+	{ "logo", N_("Logo") }, { "stock", N_("Retired equipment in stock on 1 January") },
+};
+
+const char *form_label(const char *name)
+{
+	for (unsigned i = 0; i < sizeof fields / sizeof *fields; i++) {
+		if (!strcmp(fields[i].name, name))
+			return _(fields[i].label);
+	}
+	return NULL;
+}
+
+/* What the user calls a file in the folder of trac web: a dropped file has its own name, and a list
+ * that was typed has that of its field. Other texts are returned as they are. */
+static const char *file_name(const char *path, const char *folder)
+{
+	static const char dropped[] = "/files/";
+	const size_t size = strlen(folder);
+	if (!size || strncmp(path, folder, size))
+		return path;
+	const char *inner = path[size] ? strchr(path + size + 1, '/') : NULL;
+	if (!inner)
+		return "trac web";
+	if (!strncmp(inner, dropped, strlen(dropped)))
+		return inner + strlen(dropped);
+	return strcmp(inner + 1, PRINT_LIST) ? inner + 1 : form_label("devices");
+}
+
+/* --- the parts of a fault (template.h) --- */
+
+static const char *wording_of(const char *template)
+{
+	const struct advice *a = advice_table;
+	while (a->template && strcmp(a->template, template))
+		a++;
+	return a->template ? a->wording : NULL;
+}
+
+void advice_reword(const struct fault *f, const char *folder, struct fault *out)
 {
 	static const char separators[] = { TEMPLATE_ARGUMENT, TEMPLATE_NEXT, '\0' };
+	char part[FAULT_PARTS_MAX];
+	bool is_option = false;
 	size_t used = 0;
 	*out = *f;
-	/* An argument may be a sentence, too. */
 	for (const char *at = f->parts; *at && used < sizeof out->parts;) {
 		const size_t size = strcspn(at, separators);
-		const struct advice *a = advice_table;
-		while (a->template
-		       && (strlen(a->template) != size || memcmp(a->template, at, size)))
-			a++;
-		used += (size_t)snprintf(out->parts + used, sizeof out->parts - used, "%.*s%.1s",
-					 a->template ? INT_MAX : (int)size,
-					 a->template ? a->wording : at, at + size);
+		snprintf(part, sizeof part, "%.*s", (int)size, at);
+		/* An argument may be a sentence, too. */
+		const char *shown = is_option ? form_label(part) : wording_of(part);
+		is_option = shown && strstr(part, "--%s");     /* always the first argument */
+		used += (size_t)snprintf(out->parts + used, sizeof out->parts - used, "%s%.1s",
+					 shown ? shown : file_name(part, folder), at + size);
 		at += size + (at[size] != '\0');
 	}
 	if (used >= sizeof out->parts)
 		*out = *f;
 }
 
-/* --- options and paths in refusals --- */
-
-/* What fills an option in, as the forms call it. Most fields have the name of their option. */
-static const struct { const char *option, *field; } field_of[] = {
-	{ "--count", N_("New labels") }, { "--from", N_("First free label of the sheet") },
-	{ "--devices", N_("Devices") }, { "--lot", N_("Lot") }, { "--to", N_("Delivered to") },
-	{ "--warranty", N_("Warranty in months") }, { "--donor", N_("Donor") },
-	{ "--year", N_("Year") }, { "--name", N_("Donor's name to print") },
-	{ "--logo", N_("Logo") }, { "--stock", N_("Retired equipment in stock on 1 January") },
-	{ "--date", N_("If a report has no date, use the date of its file") },
-};
-
-const char *form_label(const char *name)
-{
-	for (unsigned i = 0; i < sizeof field_of / sizeof *field_of; i++) {
-		if (!strcmp(field_of[i].option + 2, name))
-			return _(field_of[i].field);
-	}
-	return NULL;
-}
-
-static void put_field(struct buffer *out, const char *name)
-{
-	write_format(out, _("\"%s\""), _(name));
-}
-
-/* Returns what follows the option that text begins with; NULL: it begins with none. */
-static const char *put_option(struct buffer *out, const char *text)
-{
-	const size_t size = strspn(text, "-abcdefghijklmnopqrstuvwxyz");
-	for (unsigned i = 0; i < sizeof field_of / sizeof *field_of; i++) {
-		if (strlen(field_of[i].option) != size || strncmp(text, field_of[i].option, size))
-			continue;
-		put_field(out, field_of[i].field);
-		return text + size;
-	}
-	return NULL;
-}
-
-/* text: what follows our folder in a path. Files keep the name under which they were dropped, and
- * what was typed into a field is called like it. Returns what is left to be copied. */
-static const char *put_path(struct buffer *out, const char *text)
-{
-	static const char dropped[] = "/files/", typed[] = "/" PRINT_LIST;
-	if (*text != '/') {
-		write_format(out, "trac web");
-		return text;
-	}
-	text += 1 + strcspn(text + 1, "/ ");
-	if (!strncmp(text, dropped, strlen(dropped)))
-		return text + strlen(dropped);
-	if (strncmp(text, typed, strlen(typed)))
-		return text + (*text == '/');
-	put_field(out, N_("Devices"));
-	return text + strlen(typed);
-}
-
 const char *visit_fault(const struct visit *v, const struct fault *f)
 {
-	const char *folder = v->web->folder, *next;
-	char words[FAULT_TEXT_MAX];
-	struct buffer *text = text_new();
+	char text[FAULT_TEXT_MAX];
 	struct fault reworded;
-	advice_reword(f, &reworded);
-	for (const char *at = lang_fault(&reworded, words); *at; at = next) {
-		next = *at == '-' ? put_option(text, at) : NULL;
-		if (*folder && !strncmp(at, folder, strlen(folder)))
-			next = put_path(text, at + strlen(folder));
-		if (next)
-			continue;
-		write_u8(text, (uint8_t)*at);
-		next = at + 1;
-	}
-	return text_end(text);
+	advice_reword(f, v->web->folder, &reworded);
+	return ui_text("%s", lang_fault(&reworded, text));
 }

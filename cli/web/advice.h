@@ -12,7 +12,8 @@ struct advice {
 /* Ends with a NULL template. */
 extern const struct advice advice_table[];
 
-/* Copies a fault, with the wording of the table for each template that it has. */
-void advice_reword(const struct fault *f, struct fault *out);
+/* Copies a fault, with the wording of the table for each template that it has. Among its
+ * arguments, options get the labels of their fields, and paths in `folder` become file names. */
+void advice_reword(const struct fault *f, const char *folder, struct fault *out);
 
 #endif

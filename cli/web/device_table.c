@@ -2,6 +2,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/device/ownership.h"
 #include "cli/device/query.h"
 #include "cli/device/stock.h"
 #include "cli/output/clock.h"
@@ -207,6 +208,7 @@ static int read_row(const struct lookup *k, const struct life *l, const char *de
 	const bool is_here = life_is_here(l) && strcmp(l->holder, k->visit->web->member) == 0;
 	const Trac__Event *given = last_of_kind(l, TRAC__EVENT__BODY_MADE_AVAILABLE);
 	const Trac__Event *reserved = last_of_kind(l, TRAC__EVENT__BODY_RESERVED);
+	const struct life_line *user = ownership_last(l);
 	const enum table_kind kind = k->table->kind;
 	const char *place = NULL;
 	struct placement p;
@@ -219,7 +221,7 @@ static int read_row(const struct lookup *k, const struct life *l, const char *de
 	if (is_here)
 		place = kind == TABLE_RESERVED ? p.reserved_for : p.shelf;
 	else if (kind != TABLE_HERE && l->state == STATE_DISTRIBUTED && given)
-		place = recipient_name(given);
+		place = recipient_name(user ? user->input->event : given);
 	snprintf(r->place, sizeof r->place, "%s", place ? place : "");
 	r->way = way_out(l, given);
 	read_specs(k, l, r);
@@ -403,13 +405,14 @@ static void write_html_row(struct visit *v, const struct device_table *t, unsign
 	     "<tr><td><label><input type=\"checkbox\" name=\"device\" value=\"%s\" aria-label=\"",
 	     name);
 	html(v, _("Select %s"), name);
-	html(v, "\"></label></td><th scope=\"row\">%s", device_link(name_at(t, i), r->model));
+	html(v, "\"></label></td><th scope=\"row\" class=\"capital\">%s",
+	     device_link(name_at(t, i), r->model));
 	html(v, "<small class=\"folded\"><code>%s</code></small>", name);
 	if (t->remark && *t->remark[i])
 		html(v, "<small>%s</small>", foreign(t->remark[i]));
 	html(v,
 	     "</th><td class=\"wide\"><code>%s</code></td><td class=\"num wide\">%s</td>"
-	     "<td class=\"wide\">%s</td><td>%s</td>",
+	     "<td class=\"wide capital\">%s</td><td>%s</td>",
 	     name, cell(r->memory), cell(r->disk), ui_badge(r->status, r->icon, r->step));
 	html(v, "<td class=\"num wide\">%s</td><td>%s</td>", cell(r->date),
 	     cell(t->source ? t->source[i] : r->place));

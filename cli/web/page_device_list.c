@@ -109,7 +109,7 @@ static Trac__Reply *ask_once(const struct visit *v, Trac__DevicesRequest *q, str
 		&& r->devices->n_in_view >= VIEWS))
 		return r;
 	unpack_free(r);
-	fault_set(f, FAULT_PROTOCOL, "tracd returned an incomplete list: restart it");
+	fault_set(f, FAULT_PROTOCOL, "tracd returned an incomplete list. Restart tracd");
 	return NULL;
 }
 
@@ -331,7 +331,8 @@ static int write_list(struct visit *v, const Trac__DevicesRequest *q, const Trac
 	struct buffer *export = text_new();
 	if (r->found)
 		write_format(export,
-			     "<a class=\"button\" href=\"%s\" download" ICON("download") ">%s</a>",
+			     "<a class=\"button wide\" href=\"%s\" download" ICON(
+				     "download") ">%s</a>",
 			     list_address(v, "csv", "1"), _("Export"));
 	ui_head(v, _("Devices"), "", text_end(export));
 	device_form_begin(v);

@@ -147,7 +147,7 @@ static int write_devices(struct visit *v, const char *title, const Trac__SearchR
 	if (!table.count)
 		return 0;
 	if (s->more)
-		ui_note(v, UI_PLAIN, "", _("There are more: type more of it."));
+		ui_note(v, UI_PLAIN, "", _("There are more results. Type more characters."));
 	return device_card_write(v, &table, f);
 }
 
@@ -182,8 +182,9 @@ static int write_results(struct visit *v, struct results *r, struct fault *f)
 	if (!count_exact(r))
 		ui_note(v, UI_PLAIN, "",
 			like->n_value + begin->n_value + r->inside.found.n_value
-				? _("Nothing here has exactly this name.")
-				: _("Nothing here has this name, or one like it. Type only a part of it, or scan it."));
+				? _("There is no exact match.")
+				: _("Nothing matches. Type only a part of the number or name, or "
+				    "scan the label."));
 	struct buffer *reach = text_new();
 	reach_write(&r->reach, reach);
 	if (reach->used && !count_exact(r))
@@ -200,13 +201,13 @@ static int write_results(struct visit *v, struct results *r, struct fault *f)
 	}
 	if (write_remarks(v, &r->remarks, f) < 0
 	    || write_devices(v, _("By maker, model, donor or lot"), &r->words.found, f) < 0
-	    || write_devices(v, _("Did you mean one of these, which look alike?"), like, f) < 0
-	    || write_devices(v, _("Numbers that begin with it"), begin, f) < 0
-	    || write_devices(v, _("Numbers that contain it"), &r->inside.found, f) < 0)
+	    || write_devices(v, _("Did you mean one of these similar numbers?"), like, f) < 0
+	    || write_devices(v, _("Numbers that begin with your text"), begin, f) < 0
+	    || write_devices(v, _("Numbers that contain your text"), &r->inside.found, f) < 0)
 		return -1;
 	if (search_is_number(r->typed))
 		html(v, "<p>%s</p>\n",
-		     device_link(r->typed, _("None of them: it is a new device")));
+		     device_link(r->typed, _("None of these: it is a new device")));
 	frame_end(v);
 	return 0;
 }

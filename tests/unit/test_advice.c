@@ -10,12 +10,13 @@
 #include <cmocka.h>
 
 #include "cli/output/lang.h"
+#include "cli/papers/proof_choice.h"
 
 static void assert_shown(const struct fault *f, const char *expected)
 {
 	char text[FAULT_TEXT_MAX];
 	struct fault reworded;
-	advice_reword(f, &reworded);
+	advice_reword(f, "/run/web", &reworded);
 	assert_string_equal(lang_fault(&reworded, text), expected);
 }
 
@@ -37,6 +38,17 @@ static void other_messages_are_not_cut(void **state)
 	assert_shown(&f, "no backup since 09:41: run trac backup DIR");
 }
 
+static void options_and_paths_are_those_of_the_form(void **state)
+{
+	struct fault f;
+	(void)state;
+	choice_number("warranty", "999", 1, 120, &(uint64_t){ 0 }, &f);
+	fault_prefix(&f, "%s", "/run/web/drop-1/files/year");
+	assert_shown(&f, "year: \"Warranty in months\" is \"999\", but must be a number from 1 to 120");
+	fault_set(&f, FAULT_INPUT, "\"%s\" is unknown", "--year");
+	assert_shown(&f, "\"--year\" is unknown");
+}
+
 /* The catalog has exactly the messages of the source. */
 static void each_template_is_a_message(void **state)
 {
@@ -45,6 +57,7 @@ static void each_template_is_a_message(void **state)
 	for (const struct advice *a = advice_table; a->template; a++) {
 		assert_string_not_equal(lang_text(a->template), a->template);
 		assert_null(strstr(lang_text(a->wording), "trac "));
+		assert_null(strstr(lang_text(a->wording), "--"));
 	}
 	lang_english();
 }
@@ -54,6 +67,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(arguments_and_prefixes_are_kept),
 		cmocka_unit_test(other_messages_are_not_cut),
+		cmocka_unit_test(options_and_paths_are_those_of_the_form),
 		cmocka_unit_test(each_template_is_a_message),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);

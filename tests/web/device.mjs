@@ -15,7 +15,11 @@ const has = async (selector, ...words) => {
 	return text
 }
 const says = async words => check((await a.sentence()).includes(words), `"${words}" is not in: ${await a.sentence()}`)
-const french = offset => day(offset).split("-").reverse().join("/")
+const french = offset => {
+	const [date, today] = [day(offset), day(0)].map(text => new Date(`${text}T12:00`))
+	const year = date.getFullYear() === today.getFullYear() ? undefined : "numeric"
+	return date.toLocaleDateString("fr", { day: "numeric", month: "short", year })
+}
 
 // --- who gave it; nothing is recorded that nobody said ---
 

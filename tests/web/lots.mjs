@@ -20,7 +20,7 @@ check((await p.text()).includes("Atelier Garonne -> atelier-b"), "what was sent 
 await p.look("lots")
 await p.page.getByRole("link", { name: /CONSEIL 12\/B/ }).click()
 const lot = await p.text()
-check(/annoncés.: 4, arrivés.: 2/.test(lot), `the sum: ${lot}`)
+check(/Annoncés.: 4 · Arrivés.: 2/.test(lot), `the sum: ${lot}`)
 const rows = await p.page.locator("tbody tr").allInnerTexts()
 check(rows.length === 4 && rows[0].includes(serial(3)) && rows[1].includes(serial(4)),
 	`the missing ones do not come first: ${rows}`)
@@ -74,7 +74,7 @@ await p.page.setViewportSize({ width: 390, height: 800 })
 await p.go("/?lang=en")
 for (const [name, path] of [["lots-phone", "/lots"], ["lot-phone", "/lots/CONSEIL%2012%2FB"]]) {
 	await p.go(path)
-	check((await p.text()).includes("4 announced, 2 arrived"), `${path} does not have the sum`)
+	check((await p.text()).includes("Announced: 4 · Arrived: 2"), `${path} does not have the sum`)
 	const wide = await p.page.evaluate(() => document.documentElement.scrollWidth - innerWidth)
 	check(wide <= 0, `${path} is ${wide} pixels wider than a phone`)
 	await p.look(name)

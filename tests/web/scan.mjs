@@ -131,7 +131,7 @@ const hidden = await at("form.act").evaluate(form => [...new FormData(form)].fil
 const wipe = [...hidden, ["a.technique", "overwrite"], ["a.verification", "full"], ["a.result", "success"]]
 record({ kind: "stocked", serial: "5CG8123ABC", place: "shop" })
 const send = body => page.evaluate(async body => (await fetch("/act", { method: "POST", body: new URLSearchParams(body) })).text(), body)
-check((await send(wipe)).includes("entre-temps"), "a device that has changed is not told")
+check((await send(wipe)).includes("enregistrer autre chose"), "a device that has changed is not told")
 check(events("5CG8123ABC").length === 2, "something was recorded of a device that had changed")
 await p.go("/device/5CG8123ABC?act=wiped")
 const again = (await at("form.act").evaluate(form => [...new FormData(form)].filter(([name]) => !name.startsWith("a."))))

@@ -106,7 +106,7 @@ for (const device of ["TRY0WIPED1", "TRY0WIPED2"]) {
 	await p.scan(device)
 	await page.waitForURL(`**/device/${device}`)
 }
-await press("Mettre ces 2 ensemble")
+await press("Mettre ces 2 appareils")
 await at(".load li").nth(1).waitFor()
 
 // --- another person has another tray, and sees where a device lies ---
@@ -128,7 +128,7 @@ await open("Tester…")
 await at("form.act").waitFor()
 record({ kind: "stocked", serial: "TRY0WIPED2", maker: "HP", place: "shop" })
 await press("Enregistrer")
-await p.sees("entre-temps")
+await p.sees("vient d'enregistrer")
 check(status().own_size === before + 1, "something was recorded of a device that had changed")
 await press("Enregistrer")
 await at("#said").getByText("testés").waitFor()

@@ -2,6 +2,7 @@
 """Lists of devices are sorted, filtered, paged and searched. Usage: lists.py PROGRAMS HOME"""
 import html
 import re
+import time
 
 from pages import expect, listed, run, text
 
@@ -69,6 +70,47 @@ def check_placements(shop):
     assert listed(shop.main('/devices?step=lent')) == [SERIAL[1]]
 
 
+def check_departures(shop):
+    to = {'recipient_type': 'final_user', 'public': 'everyone'}
+    assert not shop.act(SERIAL[3], 'given', person='Zoe Aubert', **to)
+    assert not shop.act(SERIAL[2], 'sold', person='Ana Roux', price_cents='60', **to)
+
+    def gone(query):
+        return listed(shop.main('/devices?step=left&' + query))
+    assert gone('') == [SERIAL[2], SERIAL[3], SERIAL[1]]
+    assert gone('sort=serial') == SERIAL[1:4]
+    assert gone('sort=shelf&down=1') == [SERIAL[3], SERIAL[1], SERIAL[2]]
+    assert [gone('way=' + way) for way in ('lent', 'sold', 'given')] == [[s] for s in SERIAL[1:4]]
+    assert gone('type=desktop') == [] and len(gone('type=laptop')) == 3
+
+
+def check_stages(shop):
+    def stages():
+        flow = re.search(r'<ol class="figures flow".*?</ol>', shop.main('/'), re.S)[0]
+        return re.findall(r'<strong>(.*?)</strong>', flow)
+    device = {'serial': 'PF1BROKE7', 'maker': 'LENOVO', 'device_type': 'laptop'}
+    shop.record(dict(device, kind='received', origin='external', donor_type='company'),
+                dict(device, kind='identified', model='ThinkPad T480', no_medium='yes'),
+                {'kind': 'donation_announced', 'donor_type': 'company', 'lot': 'L-7', 'count': 1,
+                 'date': time.strftime('%F'), 'announced': 'serial:PF1LATER8:Lenovo'})
+    assert stages() == ['1', '26', '1', '0', '1', '3'], stages()
+    assert listed(shop.main('/devices?step=expected')) == ['PF1LATER8']
+    assert not shop.act(device['serial'], 'tested', failed='keyboard')
+    assert stages()[2:4] == ['0', '1'], stages()
+    page = shop.main('/devices?step=repair')
+    assert listed(page) == ['PF1BROKE7']
+    expect('Lenovo ThinkPad T480', text(page))
+
+    # A tray hands a broken device over only if the user insists.
+    shop.post('/devices/tray', {'device': 'PF1BROKE7'})
+    expect('1 is left out', text(shop.main('/tray?act=given')))
+    shop.post('/tray', {'do': 'sure', 'code': 'PF1BROKE7'})
+    expect('1 is included', text(shop.main('/tray')))
+    shop.post('/tray', {'do': 'empty'})
+    assert not shop.act(device['serial'], 'repaired', operation='keyboard', result='success')
+    assert stages()[2:4] == ['1', '0'], stages()
+
+
 def check_search_and_tray(shop):
     shop.trac('note', SERIAL[20], 'Batterie HS, écran rayé')
     assert listed(shop.search('ecran batt')) == [SERIAL[20]]
@@ -82,4 +124,5 @@ def check_search_and_tray(shop):
     expect('no device is selected', shop.submit('/devices/tray', {}).lower())
 
 
-run(fill, check_order_and_filters, check_placements, check_search_and_tray)
+run(fill, check_order_and_filters, check_placements, check_departures, check_stages,
+    check_search_and_tray)
