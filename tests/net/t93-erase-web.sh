@@ -24,7 +24,7 @@ sees 'href="/privacy/erase"'
 page "$site/privacy/erase"
 form=$(sed -n 's/.*name="form" value="\([^"]*\)".*/\1/p' "$WORK/page" | head -n 1)
 page -d "form=$form&name=kowalczyk" "$site/privacy/erase"
-sees 'Kowalczyk.* becomes x-'
+sees 'Kowalczyk.* will be replaced by x-'
 sees "cannot be undone"
 grep -rqsa Kowalczyk "$WORK/alpha/store" || fail "it went without a question"
 
