@@ -153,7 +153,7 @@ static void on_readable(evutil_socket_t fd, short what, void *arg)
 	if (hand_over(c) < 0 || c->paused)
 		return;
 	if (make_room(c) < 0) {
-		channel_fail(c, "no memory to read");
+		channel_fail(c, "not enough memory to read");
 		return;
 	}
 	ssize_t got = read(fd, c->data + c->used, c->room - c->used);
@@ -252,7 +252,7 @@ static int send_message(struct channel *c, struct span bytes, struct buffer *own
 	const struct span rest = { bytes.data + (done - head), bytes.size - (done - head) };
 	if (evbuffer_add(c->queue, header + head, HEADER_SIZE - head) < 0 ||
 	    queue_bytes(c, rest, owner) < 0)
-		channel_fail(c, "no memory to send");   /* a part may be queued: unusable */
+		channel_fail(c, "not enough memory to send");   /* a part may be queued: unusable */
 	else if (queued == 0)
 		event_add(c->writing, NULL);
 	return 0;

@@ -72,7 +72,7 @@ unsigned index_tail(const struct index *x)
 
 static int no_memory(struct fault *f)
 {
-	return fault_set(f, FAULT_LIMIT, "no memory for the index");
+	return fault_set(f, FAULT_LIMIT, "not enough memory for the index");
 }
 
 static struct reach *reach_of(struct index *x, uint32_t log)
@@ -288,8 +288,8 @@ static int drop_tree(struct store *s, struct fault *f)
 
 static int index_damaged(uint32_t log, struct fault *f)
 {
-	return fault_set(f, FAULT_IO, "the index and the entries of log %u do not fit: run "
-		"'trac store check', then 'trac store check --rebuild'", (unsigned)log);
+	return fault_set(f, FAULT_IO, "the index does not match the entries of log %u. Run 'trac "
+			 "store check', then 'trac store check --rebuild'", (unsigned)log);
 }
 
 static int reach_read(struct index *x, struct fault *f)
@@ -404,8 +404,8 @@ static int index_expects(struct index *x, struct position at, struct fault *f)
 	if (at.index > r->told && catch_up_log(x, at.log, f))
 		return -1;
 	if (at.index > r->told)
-		return fault_set(f, FAULT_BUG, "the index was told of entry %llu of log %u, "
-			"which is not committed", (unsigned long long)at.index,
+		return fault_set(f, FAULT_BUG, "cannot index entry %llu of log %u, which has not "
+				 "been written yet", (unsigned long long)at.index,
 			(unsigned)at.log);
 	return at.index == r->told;
 }
@@ -420,7 +420,7 @@ static int add(struct index *x, struct position at, struct source from, struct f
 	if (index_flush(x, f))
 		return -1;
 	if (!tell_next(x, at, &from))
-		return fault_set(f, FAULT_BUG, "entry %llu of log %u has too many keys",
+		return fault_set(f, FAULT_BUG, "entry %llu of log %u has too many search keys",
 			(unsigned long long)at.index, (unsigned)at.log);
 	return 0;
 }

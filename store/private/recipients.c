@@ -47,7 +47,7 @@ static int select_rows(struct private_db *db, const char *sql, const struct sql_
 	}
 	if (sql_finish(&r, f) < 0)
 		return -1;
-	return has_room ? 0 : fault_set(f, FAULT_FULL, "no memory for recipients");
+	return has_room ? 0 : fault_set(f, FAULT_FULL, "not enough memory for recipients");
 }
 
 int recipient_list_all(struct private_db *db, struct recipient_list *list, struct fault *f)
@@ -107,7 +107,7 @@ int recipient_get_sealed(struct private_db *db, const uint8_t id[EVENT_ID_SIZE],
 	}
 	if (sql_finish(&r, f) < 0)
 		return -1;
-	return out->failed ? fault_set(f, FAULT_FULL, "no memory for recipients") : found;
+	return out->failed ? fault_set(f, FAULT_FULL, "not enough memory for recipients") : found;
 }
 
 /* A row without its keys could not be found or erased. A savepoint would prevent that too, but it

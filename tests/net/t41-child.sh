@@ -30,7 +30,7 @@ alert_is "libzmq.so.5" && fail "the first reason is still told"
 
 broken "<3>tracd-net: alert: sandbox: execve is a forbidden system call" 'kill -s SYS $$'
 wait_for 30 "a call that only an intruder makes is named" \
-	alert_is "\"tracd-net: sandbox: execve was asked"
+	alert_is "\"tracd-net: sandbox: execve is a forbidden"
 
 mv "$BIN/good" "$BIN/tracd-net"
 listens() { [ -n "$(field authority listen)" ]; }

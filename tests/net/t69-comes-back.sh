@@ -59,7 +59,7 @@ i=0
 while : >"$small/filler-$i" 2>/dev/null; do i=$((i + 1)); done
 "$BIN/tracd" --home "$small" 2>>"$WORK/small.log" &
 PIDS+=($!)
-wait_for 20 "/health says why" eval 'health | grep "trac cannot ask this node: .*No space left"'
+wait_for 20 "/health says why" eval 'health | grep "cannot connect to this node: .*No space left"'
 rm "$small"/filler-*
 wait_for 30 "tracd answers" answers small
 wait_for 20 "/health is well" healthy
