@@ -336,6 +336,7 @@ static int add_some(struct lot_names *l, Trac__Lot *const *some, size_t count, b
 		*to = (struct lot_name){ .time_ms = from->time_ms,
 					 .zone_minutes = from->zone_minutes,
 					 .is_donor = is_donor,
+					 .is_unannounced = from->unannounced,
 					 .donor_type = (int)from->donor_type };
 		l->donors += is_donor;
 		memcpy(to->name, from->name, strlen(from->name));
@@ -357,12 +358,9 @@ static int newest_first(const void *left, const void *right)
 	return (a->time_ms < b->time_ms) - (a->time_ms > b->time_ms);
 }
 
-static int ask_names(struct lot_names *l, const char *home, unsigned most, bool only_donors,
-		     struct fault *f)
+static int ask_names(struct lot_names *l, const char *home, unsigned most,
+		     Trac__LotsRequest q, struct fault *f)
 {
-	Trac__LotsRequest q = TRAC__LOTS_REQUEST__INIT;
-	q.has_donors = only_donors;
-	q.donors = most + 1;
 	Trac__Request request = TRAC__REQUEST__INIT;
 	struct client c;
 	int rc = 0;
@@ -390,12 +388,26 @@ static int ask_names(struct lot_names *l, const char *home, unsigned most, bool 
 
 int lot_names_ask(struct lot_names *l, const char *home, unsigned most, struct fault *f)
 {
-	return ask_names(l, home, most, false, f);
+	return ask_names(l, home, most, (Trac__LotsRequest)TRAC__LOTS_REQUEST__INIT, f);
+}
+
+int lot_recent_ask(struct lot_names *l, const char *home, unsigned most, struct fault *f)
+{
+	Trac__LotsRequest q = TRAC__LOTS_REQUEST__INIT;
+	q.has_lots = q.has_find_unannounced = q.find_unannounced = true;
+	q.lots = most + 1;
+	if (ask_names(l, home, most, q, f) == 0)
+		return 0;
+	/* An older tracd refuses these fields. */
+	return f->code == FAULT_INPUT && !l->at ? lot_names_ask(l, home, most, f) : -1;
 }
 
 int lot_donors_ask(struct lot_names *l, const char *home, unsigned most, struct fault *f)
 {
-	return ask_names(l, home, most, true, f);
+	Trac__LotsRequest q = TRAC__LOTS_REQUEST__INIT;
+	q.has_donors = true;
+	q.donors = most + 1;
+	return ask_names(l, home, most, q, f);
 }
 
 /* The lots, or the donors who have announced devices. */

@@ -43,11 +43,14 @@ struct lot_names {
 		int64_t time_ms;       /* of its newest event */
 		int zone_minutes;
 		bool is_donor;
+		bool is_unannounced;   /* from lot_recent_ask(): no device can be missing */
 		int donor_type;
 	} *at;                         /* owned; free() it */
 	bool more;                     /* there are older ones */
 };
 int lot_names_ask(struct lot_names *l, const char *home, unsigned most, struct fault *f);
+/* The same for a few lots, each of which is also searched for an announcement. */
+int lot_recent_ask(struct lot_names *l, const char *home, unsigned most, struct fault *f);
 /* Only the donors, including those that announced nothing. */
 int lot_donors_ask(struct lot_names *l, const char *home, unsigned most, struct fault *f);
 

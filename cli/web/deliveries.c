@@ -44,11 +44,13 @@ int deliveries_find(struct deliveries *all, const char *home, struct fault *f)
 	const int64_t since_ms = clock_now_ms() - RECENT_MS;
 	struct lot_names l;
 	*all = (struct deliveries){ .missing = json_object() };
-	const int rc = lot_names_ask(&l, home, DELIVERIES_MAX, f);
+	const int rc = lot_recent_ask(&l, home, DELIVERIES_MAX, f);
 	for (unsigned i = 0;
 	     rc == 0 && i < l.count && all->count < DELIVERIES_MAX && l.at[i].time_ms > since_ms;
-	     i++)
-		add_delivery(all, home, &l.at[i]);
+	     i++) {
+		if (!l.at[i].is_unannounced)
+			add_delivery(all, home, &l.at[i]);
+	}
 	free(l.at);
 	return rc;
 }

@@ -4,7 +4,7 @@ Usage: list_orders.py PROGRAMS HOME"""
 import datetime
 import random
 
-from pages import listed, run
+from pages import expect, listed, run, text
 
 COUNT = 90
 dice = random.Random(7)
@@ -67,4 +67,17 @@ def check_stock(shop):
     assert stock['found'] == len({d['device'] for d in stock['devices']}) == COUNT + 600
 
 
-run(fill, check_orders, check_stock)
+def check_deliveries(shop):
+    """Only lots with an announcement are compared, whether their name is in the log or a code."""
+    for serial, lot in ('5CG7000001', 'lot 2026-7'), ('5CG7000002', 'don Guivarch'):
+        shop.record({'kind': 'donation_announced', 'serial': serial, 'maker': 'HP', 'lot': lot,
+                     'donor': '21310555400017', 'donor_type': 'school', 'count': '1'})
+    shop.record(*({'kind': 'received', 'serial': '5CG800000%d' % n, 'maker': 'HP',
+                   'origin': 'external', 'donor_type': 'school', 'lot': 'lot 2027-%d' % n}
+                  for n in range(4)))
+    page = text(shop.main('/'))
+    expect('lot 2026-7', page)
+    expect('don Guivarch', page)
+
+
+run(fill, check_orders, check_stock, check_deliveries)
