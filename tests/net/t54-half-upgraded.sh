@@ -11,7 +11,8 @@ need_released
 
 # works COMMAND...: exits with 0, or because something waits for a decision
 works() {
-	"$@" </dev/null >"$WORK/out" 2>&1 || grep -q 'needs\? a decision' "$WORK/out" ||
+	"$@" </dev/null >"$WORK/out" 2>&1 ||
+		grep -qE '(needs?|waits? for) a decision' "$WORK/out" ||
 		fail "$shop: $*: $(cat "$WORK/out")"
 	if grep -E 'does not know|unknown to|are the same version' "$WORK/out"; then fail "$shop: $*"; fi
 }
