@@ -26,7 +26,7 @@ import workshop_data as data  # noqa: E402
 FIXED_MS, FIXED_RATIO = 100, 3
 BULK_RATE, BULK_DELAY_MS = 5000, 50
 BYTES_PER_DEVICE = 20000  # generous, because other programs need memory too
-COMMAND_RUNS, PAGE_RUNS = 3, 10  # the kernel counts the time of pages in ticks of 10 ms
+COMMAND_RUNS, PAGE_RUNS = 5, 10  # the kernel counts the time of pages in ticks of 10 ms
 
 
 class Failed(Exception):
@@ -409,8 +409,8 @@ FIXED = {
     'page /donors/DONOR': page('/donors/' + data.donor(2000), '200'),
     'page /device': page('/device/' + OLD, OLD),
     'page /device, after-sales': lambda b: b.page('/device/' + b.device_in_after_sales(), 'Zoe'),
-    'page /lots/LOT': page('/lots/' + urllib.parse.quote(data.lot(61)), '50 arrived'),
-    'page /lots': page('/lots', '50 arrived'),
+    'page /lots/LOT': page('/lots/' + urllib.parse.quote(data.lot(61)), data.serial(50)),
+    'page /lots': page('/lots', 'href="/lots/don'),
     'page /acts': page('/acts', 'Undo'),
     'page /acts, older': following_page('/acts', 'before', 'Undo'),
     'page /inbox': page('/inbox'),
@@ -498,15 +498,18 @@ def main():
     parser.add_argument('--seconds', type=int, default=120, help='CPU time allowed for an export')
     options = parser.parse_args()
     os.environ['LC_ALL'] = 'C.UTF-8'
-    results = {name: [] for name in FIXED | GROWING | BULK if re.search(options.rows, name)}
-    for size in sorted(options.sizes):
-        with tempfile.TemporaryDirectory(dir='/var/tmp') as scratch, \
-                filled_workshop(options.build.resolve() / 'bin',
-                                Path(options.keep or scratch, 'workshop-%d' % size).resolve(),
-                                size) as node, \
-                contextlib.closing(Bench(node, size, scratch, options.seconds)) as bench:
-            for name, row in results.items():
-                row.append(measure(bench, name))
+    with contextlib.ExitStack() as stack:
+        benches = []
+        for size in sorted(options.sizes):
+            scratch = stack.enter_context(tempfile.TemporaryDirectory(dir='/var/tmp'))
+            node = stack.enter_context(filled_workshop(
+                options.build.resolve() / 'bin',
+                Path(options.keep or scratch, 'workshop-%d' % size).resolve(), size))
+            benches.append(stack.enter_context(
+                contextlib.closing(Bench(node, size, scratch, options.seconds))))
+        # Each row is measured at all sizes in turn, so that a change of load affects them alike.
+        results = {name: [measure(bench, name) for bench in benches]
+                   for name in FIXED | GROWING | BULK if re.search(options.rows, name)}
     print('\nMissed targets: %d' % print_table(sorted(options.sizes), results))
 
 
