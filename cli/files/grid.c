@@ -29,6 +29,8 @@ void grid_merge(struct grid *g, unsigned column, const char *text, size_t size, 
 		free(m->text);
 		m->text = strndup(text, i ? 0 : size);
 		m->last = m->text ? last : 0;
+		if (column + i >= g->merged_end)
+			g->merged_end = column + i + 1;
 	}
 }
 
@@ -64,7 +66,7 @@ static int put_cell(struct grid *g, unsigned column, const char *text, size_t si
 /* Columns that a row leaves out may be merged with the row above. */
 static int fill_to(struct grid *g, unsigned column, struct fault *f)
 {
-	for (; g->next < column && g->next < GRID_MERGED_MAX; g->next++) {
+	for (; g->next < column && g->next < g->merged_end; g->next++) {
 		const char *text = is_covered(g, g->next) ? g->merged[g->next].text : "";
 		if (*text && put_cell(g, g->next, text, strlen(text), f) < 0)
 			return -1;

@@ -34,6 +34,7 @@ struct grid {
 	unsigned columns;      /* of the current row */
 	unsigned next;         /* the column behind the last cell */
 	struct buffer row;     /* the current row as CSV */
+	unsigned merged_end;   /* no column from here on has been merged */
 	struct merged merged[GRID_MERGED_MAX];
 };
 

@@ -169,7 +169,8 @@ int fields_add_words(struct fields *l, const struct kind *k, char *const *word, 
 const char *fields_value(const struct fields *l, const char *name)
 {
 	for (unsigned i = 0; i < l->count; i++) {
-		if (!strcmp(l->at[i].name, name))
+		/* The first letter spares an import most calls of strcmp(). */
+		if (*l->at[i].name == *name && !strcmp(l->at[i].name, name))
 			return l->at[i].value;
 	}
 	return NULL;
