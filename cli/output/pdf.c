@@ -56,6 +56,20 @@ struct face {
 	bool wide_used[PDF_CHARACTER_END];
 };
 
+/* An element of the structure. A table has six for each row, and objects of libharu would take ten
+ * times the memory, so write_element() writes the content of an empty dictionary instead. */
+struct element {
+	HPDF_Dict object, parent;
+	const char *role;
+	HPDF_Page page;                   /* on which it begins; NULL: none */
+	struct kid {
+		struct kid *next;
+		HPDF_Dict object;         /* an element, or the page of a piece */
+		int piece;                /* its number on that page; -1: an element */
+	} *first, **end;
+	HPDF_Dict more;                   /* further keys; NULL: none */
+};
+
 struct pdf {
 	HPDF_Doc doc;
 	struct face face[2];              /* indexed by is_bold */
@@ -71,8 +85,8 @@ struct pdf {
 	bool failed;
 
 	/* what screen readers follow */
-	HPDF_Dict document, part;         /* the outermost element; its part for this page */
-	HPDF_Dict tag[TAGS_MAX];          /* the open elements in it; NULL: not read */
+	struct element *document, *part;  /* the outermost element; its part for this page */
+	struct element *tag[TAGS_MAX];    /* the open elements in it; NULL: not read */
 	unsigned tags;
 	HPDF_Array marks, marks_of;       /* the element of each piece of this page; of all pages */
 };
@@ -202,25 +216,109 @@ static void *name(const struct pdf *p, const char *text)
 	return HPDF_Name_New(p->doc->mmgr, text);
 }
 
-/* Adds an element of this page to another, or to the root of the structure. */
-static HPDF_Dict add(struct pdf *p, HPDF_Dict to, const char *role)
+/* Appends a text, a number that is not negative, and another text. */
+static void put_between(struct buffer *b, const char *before, HPDF_INT32 number, const char *after)
 {
-	HPDF_Dict e = numbered(p, HPDF_Dict_New(p->doc->mmgr));
-	put(p, e, "S", name(p, role));
-	put(p, e, "P", to);
-	if (p->page)
-		put(p, e, "Pg", p->page);
-	put(p, e, "K", HPDF_Array_New(p->doc->mmgr));
-	if (!p->failed)
-		append(p, HPDF_Dict_GetItem(to, "K", HPDF_OCLASS_ARRAY), e);
+	char text[12], *const end = text + sizeof text, *digits = end;
+	do {
+		*--digits = (char)('0' + number % 10);
+	} while (number /= 10);
+	write_bytes(b, before, strlen(before));
+	write_bytes(b, digits, (size_t)(end - digits));
+	write_bytes(b, after, strlen(after));
+}
+
+static HPDF_INT32 number_of(HPDF_Dict object)
+{
+	return (HPDF_INT32)(object->header.obj_id & 0xffffff);
+}
+
+static void put_kid(struct buffer *b, const struct element *e, const struct kid *k)
+{
+	if (k->piece < 0) {
+		put_between(b, "", number_of(k->object), " 0 R ");
+	} else if (k->object == e->page) {
+		put_between(b, "", k->piece, " ");
+	} else {
+		put_between(b, "<<\n/Type /MCR\n/Pg ", number_of(k->object), " 0 R\n");
+		put_between(b, "/MCID ", k->piece, "\n>> ");
+	}
+}
+
+/* After an error, libharu fails the whole document. */
+static HPDF_STATUS write_element(HPDF_Dict object, HPDF_Stream out)
+{
+	const struct element *e = object->attr;
+	struct buffer b = { .max = PDF_BYTES_MAX };
+	write_bytes(&b, "/S /", strlen("/S /"));
+	write_bytes(&b, e->role, strlen(e->role));
+	put_between(&b, "\n/P ", number_of(e->parent), " 0 R\n");
+	if (e->page)
+		put_between(&b, "/Pg ", number_of(e->page), " 0 R\n");
+	write_bytes(&b, "/K [ ", strlen("/K [ "));
+	for (const struct kid *k = e->first; k; k = k->next)
+		put_kid(&b, e, k);
+	write_bytes(&b, "]\n", strlen("]\n"));
+	if (b.failed)
+		HPDF_SetError(out->error, HPDF_INVALID_OBJECT, 0);
+	else
+		HPDF_Stream_Write(out, b.data, (HPDF_UINT)b.used);
+	buffer_clear(&b);
+	for (HPDF_UINT i = 0; e->more && i < e->more->list->count; i++) {
+		const HPDF_DictElement item = HPDF_List_ItemAt(e->more->list, i);
+		HPDF_Stream_WriteEscapeName(out, item->key);
+		HPDF_Stream_WriteStr(out, " ");
+		HPDF_Obj_Write(item->value, out, NULL);
+		HPDF_Stream_WriteStr(out, "\n");
+	}
+	return HPDF_Error_GetCode(out->error);
+}
+
+/* role must be a constant. NULL: the document has failed. */
+static struct element *element_new(struct pdf *p, HPDF_Dict parent, const char *role)
+{
+	HPDF_Dict object = numbered(p, HPDF_Dict_New(p->doc->mmgr));
+	struct element *e = memory_get(sizeof *e);
+	p->failed |= !e;
+	if (p->failed)
+		return NULL;
+	*e = (struct element){ object, parent, role, p->page, .end = &e->first };
+	object->attr = e;
+	object->write_fn = write_element;
 	return e;
+}
+
+static void add_kid(struct pdf *p, struct element *to, HPDF_Dict object, int piece)
+{
+	struct kid *k = *to->end = memory_get(sizeof *k);
+	p->failed |= !k;
+	if (!k)
+		return;
+	*k = (struct kid){ NULL, object, piece };
+	to->end = &k->next;
+}
+
+/* Adds an element of this page to another. */
+static struct element *add(struct pdf *p, struct element *to, const char *role)
+{
+	struct element *e = element_new(p, to->object, role);
+	if (e)
+		add_kid(p, to, e->object, -1);
+	return e;
+}
+
+/* The further keys of the open element; NULL: it is not read. */
+static HPDF_Dict more_keys(struct pdf *p)
+{
+	struct element *e = p->tag[p->tags - 1];
+	return e && !p->failed ? e->more = HPDF_Dict_New(p->doc->mmgr) : NULL;
 }
 
 /* Opens an element, such as "P" or "Table", in the one that is open. NULL: what it has is not read
  * aloud. */
 static void pdf_tag(struct pdf *p, const char *role)
 {
-	HPDF_Dict in = p->tags ? p->tag[p->tags - 1] : p->part;
+	struct element *in = p->tags ? p->tag[p->tags - 1] : p->part;
 	p->tag[p->tags++] = in && role && !p->failed ? add(p, in, role) : NULL;
 }
 
@@ -232,7 +330,7 @@ static void pdf_tag_end(struct pdf *p)
 /* Says that the open cell is the title of its column. */
 static void pdf_tag_titles(struct pdf *p)
 {
-	HPDF_Dict cell = p->tag[p->tags - 1];
+	HPDF_Dict cell = more_keys(p);
 	if (!cell)
 		return;
 	HPDF_Dict titles = HPDF_Dict_New(p->doc->mmgr);
@@ -248,9 +346,9 @@ static void pdf_tag_figure(struct pdf *p, const char *instead, HPDF_Box box)
 	uint16_t letter[TEXT_ROOM];
 	uint8_t utf16[2 * TEXT_ROOM + 2] = { 0xfe, 0xff };
 	pdf_tag(p, "Figure");
-	if (p->failed)
+	HPDF_Dict figure = more_keys(p), place = HPDF_Dict_New(memory);
+	if (!figure)
 		return;
-	HPDF_Dict figure = p->tag[p->tags - 1], place = HPDF_Dict_New(memory);
 	const size_t count = pdf_letters(instead, PDF_UNICODE, letter, TEXT_ROOM);
 	for (size_t i = 0; i < count; i++) {
 		utf16[2 * i + 2] = (uint8_t)(pdf_character(letter[i]) >> 8);
@@ -262,27 +360,11 @@ static void pdf_tag_figure(struct pdf *p, const char *instead, HPDF_Box box)
 	put(p, place, "BBox", HPDF_Box_Array_New(memory, box));
 }
 
-/* Tells an element of its piece on this page, which need not be the one where it began. */
-static void add_mark(struct pdf *p, HPDF_Dict to, HPDF_INT32 number)
-{
-	const HPDF_MMgr memory = p->doc->mmgr;
-	HPDF_Array pieces = HPDF_Dict_GetItem(to, "K", HPDF_OCLASS_ARRAY);
-	if (HPDF_Dict_GetItem(to, "Pg", HPDF_OCLASS_DICT) == p->page) {
-		append(p, pieces, HPDF_Number_New(memory, number));
-		return;
-	}
-	HPDF_Dict piece = HPDF_Dict_New(memory);
-	append(p, pieces, piece);
-	put(p, piece, "Type", name(p, "MCR"));
-	put(p, piece, "Pg", p->page);
-	put(p, piece, "MCID", HPDF_Number_New(memory, number));
-}
-
 /* What is drawn from here to pdf_mark_end() belongs to the open element. If none is, it is not
  * read. */
 static void pdf_mark(struct pdf *p)
 {
-	HPDF_Dict to = p->tags ? p->tag[p->tags - 1] : NULL;
+	struct element *to = p->tags ? p->tag[p->tags - 1] : NULL;
 	if (p->failed)
 		return;
 	if (!to) {
@@ -293,8 +375,8 @@ static void pdf_mark(struct pdf *p)
 	operate(p, "/P <</MCID ");
 	operand(p, (float)number);
 	operate(p, ">> BDC\n");
-	append(p, p->marks, to);
-	add_mark(p, to, (HPDF_INT32)number);
+	append(p, p->marks, to->object);
+	add_kid(p, to, p->page, (int)number);
 }
 
 static void pdf_mark_end(struct pdf *p)
@@ -711,12 +793,14 @@ static void pdf_tags_start(struct pdf *p, bool french)
 	put(p, p->doc->catalog, "ViewerPreferences", view);
 	put(p, view, "DisplayDocTitle", HPDF_Boolean_New(memory, HPDF_TRUE));
 	put(p, root, "Type", name(p, "StructTreeRoot"));
-	put(p, root, "K", HPDF_Array_New(memory));
+	HPDF_Array outermost = HPDF_Array_New(memory);
+	put(p, root, "K", outermost);
 	put(p, root, "ParentTree", pages);
 	p->marks_of = HPDF_Array_New(memory);
 	put(p, pages, "Nums", p->marks_of);
-	if (!p->failed)
-		p->document = add(p, root, "Document");
+	p->document = element_new(p, root, "Document");
+	if (p->document)
+		append(p, outermost, p->document->object);
 }
 
 static struct pdf *create(const char *title, bool french, bool unicode, HPDF_UINT compression)
