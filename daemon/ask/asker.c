@@ -9,22 +9,31 @@
 #include "daemon/host/log.h"
 #include "daemon/host/random.h"
 #include "daemon/process/transport.h"
+#include "daemon/process/worker.h"
 #include "proto/note/answer.h"
 #include "proto/wire/unpack.h"
 
 /* A hub that was silent is asked last for so long: it may be starting, or busy. */
 #define SILENT_MS 30000
 #define SILENT_HUBS 16
+/* Reading so much of an answer takes about 5 ms. A longer one is left to the worker thread. */
+#define READ_HERE_MAX (2 * 1024 * 1024)
 
 /* One hub that was asked. */
 struct hub_asked {
 	bool waits;
 	uint32_t link;
 	uint64_t nonce, total;
+	uint64_t members_size, own_size;   /* what it had announced when it was asked */
 	uint8_t signature[ANSWER_SIGNATURE_SIZE];
 	struct buffer got;
 	struct told told;
 	bool useless;                  /* asker_replace() */
+	/* once the answer is complete: */
+	struct question *question;
+	struct job job;
+	Trac__HubReply *read;          /* owned */
+	struct fault fault;
 };
 
 struct question {
@@ -68,7 +77,9 @@ static void question_free(struct question *q)
 		}
 	}
 	for (unsigned i = 0; i < q->tried; i++) {
+		worker_cancel(q->node, &q->hub[i].job);
 		buffer_clear(&q->hub[i].got);
+		unpack_free(q->hub[i].read);
 		unpack_free((void *)q->hub[i].told.reply);
 	}
 	if (q->due)
@@ -169,6 +180,8 @@ static bool ask_next(struct question *q)
 	q->tried++;
 	a->waits = true;
 	a->link = link;
+	a->members_size = l.members_size;
+	a->own_size = l.own_size;
 	a->nonce = g.ask.nonce = ++n->asker->nonce;
 	snprintf(a->told.hub, sizeof a->told.hub, "%s", m->name);
 	buffer_init(&a->got, ANSWER_BYTES_MAX);
@@ -266,32 +279,32 @@ static bool is_waiting(const struct question *q)
 /* --- answers --- */
 
 /* Whether the answer is as new as what the hub has said: an old one would hide what came later. */
-static int check_new(const struct node *n, const struct hub_asked *a, struct fault *f)
+static int check_new(const struct hub_asked *a, struct fault *f)
 {
 	const Trac__HubReply *r = a->told.reply;
-	struct core_link l;
-	if (!member_of(n, a->link, &l) ||
-	    (r->members_size >= l.members_size && r->your_size >= l.own_size))
+	if (r->members_size >= a->members_size && r->your_size >= a->own_size)
 		return 0;
 	return fault_set(f, FAULT_UNPROVED, "the hub's answer is older than what the hub reported "
 			 "earlier");
 }
 
-static int read_answer(const struct question *q, struct hub_asked *a, struct fault *f)
+/* A job (worker.h) that verifies the hub's signature, and unpacks its answer. */
+static void read_answer(void *ctx, struct node *n, struct txn *t)
 {
-	const struct node *n = q->node;
+	struct hub_asked *a = ctx;
+	const struct question *q = a->question;
 	const struct member *hub = registry_by_name(n->registry, a->told.hub);
 	const struct answered is = {
 		.network = n->settings.network, .hub = a->told.hub, .asker = n->settings.member,
 		.nonce = a->nonce, .question = { q->text.data, q->text.used },
 		.answer = { a->got.data, a->got.used },
 	};
+	(void)t;
 	if (!hub)
-		return fault_set(f, FAULT_ABSENT, "the hub that answered is no longer a member");
-	if (answer_check(&hub->key, &is, a->signature, f) < 0)
-		return -1;
-	a->told.reply = unpack(&trac__hub_reply__descriptor, is.answer, UNPACK_KEEP_UNKNOWN, f);
-	return !a->told.reply ? -1 : check_new(n, a, f);
+		fault_set(&a->fault, FAULT_ABSENT, "the hub that answered is no longer a member");
+	else if (answer_check(&hub->key, &is, a->signature, &a->fault) == 0)
+		a->read = unpack(&trac__hub_reply__descriptor, is.answer, UNPACK_KEEP_UNKNOWN,
+				 &a->fault);
 }
 
 /* The answer of that hub is complete, or there is none. */
@@ -308,6 +321,16 @@ static void hub_is_done(struct question *q, struct hub_asked *a, const struct fa
 	}
 	if (q->answered >= q->wanted || !is_waiting(q))
 		finish(q);
+}
+
+static void on_read(void *ctx, const struct fault *failure)
+{
+	struct hub_asked *a = ctx;
+	a->told.reply = a->read;
+	a->read = NULL;
+	if (a->told.reply)
+		check_new(a, &a->fault);
+	hub_is_done(a->question, a, failure ? failure : &a->fault);
 }
 
 static void ask_on(struct question *q, const struct hub_asked *a)
@@ -335,9 +358,16 @@ static void take_piece(struct question *q, struct hub_asked *a, const struct gos
 		ask_on(q, a);
 		return;
 	}
-	if (!f.code && read_answer(q, a, &f) < 0 && !f.code)
-		fault_set(&f, FAULT_UNPROVED, "the hub's answer cannot be read");
-	hub_is_done(q, a, &f);
+	if (f.code) {
+		hub_is_done(q, a, &f);
+		return;
+	}
+	a->question = q;
+	a->job = (struct job){ .work = read_answer, .done = on_read, .ctx = a };
+	if (a->got.used > READ_HERE_MAX)
+		worker_add(q->node, &a->job);
+	else
+		worker_run_here(q->node, &a->job);
 }
 
 void asker_answer(struct node *n, uint32_t link, const struct gossip *g)
@@ -346,7 +376,8 @@ void asker_answer(struct node *n, uint32_t link, const struct gossip *g)
 		for (unsigned i = 0; i < q->tried; i++) {
 			struct hub_asked *a = &q->hub[i];
 
-			if (a->waits && a->link == link && a->nonce == g->answer.nonce) {
+			if (a->waits && !a->question && a->link == link &&
+			    a->nonce == g->answer.nonce) {
 				take_piece(q, a, g);
 				return;
 			}

@@ -28,8 +28,8 @@ unsigned derive_room(struct node *n);
 bool derive_entry(struct node *n, uint32_t log, uint64_t index, struct span entry);
 /* The same, when its keys (event_keys_write()) are known. */
 bool derive_keys(struct node *n, uint32_t log, uint64_t index, struct span keys);
-/* Ends the second thread. Call it before the registry changes, entries move to another log, or the
- * store gets another file. */
+/* Ends the second thread, waits for the worker thread, and restarts the count of a month. Call it
+ * before the registry changes, entries move to another log, or the store gets another file. */
 void derive_pause(struct node *n);
 /* Call it when the entries that count may have changed without new ones: a fork was found, or a log
  * was closed. */
