@@ -8,8 +8,10 @@
 #include "cli/scan/donations.h"
 #include "cli/web/devices.h"
 #include "cli/web/donor_page.h"
+#include "store/private/certificates.h"
 
 #define LOTS_SHOWN 100
+#define CERTIFICATES_SHOWN 20
 #define COUNT(array) (sizeof(array) / sizeof *(array))
 /* Translators are asked for both forms by the name of this macro. */
 #define ngettext(one, many) one, many
@@ -390,6 +392,31 @@ static void write_locked(struct visit *v, const struct donations *d)
 		     ui_link("quiet", "", list_address(v, "show", "locks"), _("Show the list")));
 }
 
+static void write_past_certificates(struct visit *v, const struct donor *d)
+{
+	struct certificate_row row[CERTIFICATES_SHOWN];
+	struct fault f;
+	struct private_db *db = private_open(v->web->c->home, PRIVATE_READ, &f);
+	const int count = db ? certificates_list(db, d->number, row, CERTIFICATES_SHOWN, &f) : -1;
+	private_close(db);
+	if (count < 0)
+		frame_note(v, UI_WARN, visit_fault(v, &f));
+	if (count <= 0)
+		return;
+	ui_card_begin(v, _("Certificates already created"), "");
+	html(v, "<ul class=\"rows\">\n");
+	for (const struct certificate_row *r = row; r < row + count; r++) {
+		const char *year = ui_text("%u", r->year);
+		const char *devices = counted(ngettext("%u device", "%u devices"), r->devices);
+		ui_row_begin(v, ui_tile(UI_PLAIN, ICON("file-earmark-check")),
+			     list_address(v, "year", year), ui_text("%s %s", _("Year"), year),
+			     ui_text(_("Created on %s · %s"), ui_local_day(r->time_ms), devices));
+		ui_row_end(v);
+	}
+	html(v, "</ul>\n");
+	ui_card_end(v);
+}
+
 static void write_record(struct visit *v, const struct donor *d, bool is_incomplete)
 {
 	if (is_incomplete)
@@ -419,6 +446,7 @@ static int show_overview(struct visit *v, const struct donations *d, struct faul
 	write_troubles(v, &year);
 	write_locked(v, d);
 	const int rc = d->count ? write_lots(v, d, f) : 0;
+	write_past_certificates(v, donor);
 	if (donor->type != TRAC__DONOR_TYPE__INDIVIDUAL)
 		write_record(v, donor, !*donor->name || !*donor->number);
 	frame_end(v);

@@ -5,6 +5,7 @@
 #include <string.h>
 #include <time.h>
 
+#include "cli/files/donor_record.h"
 #include "cli/home/answers.h"
 #include "cli/output/clock.h"
 #include "cli/output/files.h"
@@ -12,6 +13,7 @@
 #include "cli/papers/label.h"
 #include "cli/papers/proof.h"
 #include "cli/web/ui.h"
+#include "store/private/certificates.h"
 
 #define PDF "application/pdf"
 
@@ -308,9 +310,23 @@ static void ask_delivery(struct visit *v)
 
 /* --- the certificate of a donor: the options of trac proof are the form --- */
 
+/* For the page of the donor. The certificate is valid even if this fails. */
+static void note_certificate(const struct visit *v, const char *donor, const json_t *j)
+{
+	const struct certificate_row row = { (unsigned)number_in(j, "year"),
+					     (unsigned)number_in(j, "devices"), clock_now_ms() };
+	struct fault ignored;
+	struct private_db *db = private_open(v->web->c->home, PRIVATE_WRITE, &ignored);
+	if (db)
+		certificates_put(db, donor, &row, &ignored);
+	private_close(db);
+}
+
 static void show_proof(struct visit *v, const struct task *t, const json_t *j)
 {
 	const size_t others = json_array_size(json_object_get(j, "other_serial"));
+	if (*t->about)
+		note_certificate(v, t->about, j);
 	result_begin(v, number_in(j, "devices"), _("devices"));
 	html(v, "<p>%u %s<br>%u %s</p>\n", (unsigned)number_in(j, "erased"),
 		_("of them with data erased"), (unsigned)number_in(j, "used"),
@@ -368,7 +384,13 @@ static int make_proof(struct visit *v, struct fault *f)
 		folder_remove(folder);
 		return -1;
 	}
-	return task_start(v, N_("Donor's certificate"), argv, folder, "", show_proof, f);
+	if (task_start(v, N_("Donor's certificate"), argv, folder, "", show_proof, f) < 0)
+		return -1;
+	struct donor d;
+	if (!*visit_arg(v, "lot") && !*visit_arg(v, "act")
+	    && donor_find(v->web->c->home, visit_arg(v, "donor"), &d, &(struct fault){ 0 }) == 0)
+		task_set_about(v->web, d.number);
+	return 0;
 }
 
 static void ask_proof(struct visit *v)

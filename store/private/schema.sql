@@ -183,6 +183,16 @@ CREATE TABLE donors (
 CREATE INDEX donors_by_number ON donors (number);
 CREATE INDEX donors_by_name ON donors (folded);
 
+-- The last certificate that trac web created for a donor and a year. Its files are not kept.
+CREATE TABLE certificates (
+	id      INTEGER PRIMARY KEY,
+	donor   TEXT NOT NULL, -- SIRET, SIREN or RNA; never a name
+	year    INTEGER NOT NULL,
+	time_ms INTEGER NOT NULL,
+	devices INTEGER NOT NULL,
+	UNIQUE (donor, year)
+);
+
 -- Lists that were imported.
 CREATE TABLE imported_lists (
 	id          INTEGER PRIMARY KEY,

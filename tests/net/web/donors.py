@@ -59,6 +59,12 @@ def check_tray(shop):
     page = text(shop.main('/donors/' + TOWN))
     expect('Mairie de Labège local authority · SIRET 213 103 955 00018', page)
     expect('2 not arrived', page)
+    assert 'already created' not in page
+    assert shop.post('/print/proof', {'donor': 'mairie de labege', 'year': YEAR, 'pending': '1'})
+    while 'data-task' in shop.get('/task/1'):
+        time.sleep(0.05)
+    page = text(shop.main('/donors/' + TOWN))
+    assert re.search(f'already created Year {YEAR} Created on .* · 2 devices', page), page
 
 
 def check_name_and_number(shop):
@@ -79,7 +85,7 @@ def check_name_and_number(shop):
     expect('already the name', shop.submit('/donor', dict(form, name='Mairie de Labège')))
     assert shop.post('/donor', dict(form, name='Collège Jacques-Prévert'))
     assert certified(shop, '--donor', 'Collège Jacques-Prévert') == 5
-    expect(f'Arrived, for {YEAR} 5', text(shop.main('/donors/' + SCHOOL)))
+    expect(f'Arrivals for {YEAR} 5', text(shop.main('/donors/' + SCHOOL)))
     expect('/donors/' + SCHOOL, shop.search('jacques'))
 
     assert not shop.act('PF6600LM6', 'received', person='Odile Vasseur', donor_type='individual',
