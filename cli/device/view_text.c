@@ -36,7 +36,10 @@ static const char *when_text(const struct life_input *at, bool french, char out[
 /* Contested entries do not count while the fork is open; then the member log decides. */
 static const char *doubt_text(const struct proved_entry *e)
 {
-	if (e->closed && e->counts)
+	if (e->counts && !(e->closed && e->proof == LINE_PROVED))
+		return _("IN DOUBT, but counted because it reports a failed wipe: its author's log "
+			 "has forked");
+	if (e->counts)
 		return _("IN DOUBT, but counted: in the branch of a forked log that the authority "
 			 "kept");
 	if (e->closed)

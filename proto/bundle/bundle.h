@@ -33,7 +33,8 @@ struct proved_entry {
 	                                 * have this entry */
 	bool counts;                    /* in states and figures. Void ones do not. Contested ones
 	                                 * do if the member log closed the log after them and
-	                                 * they lead to that end. */
+	                                 * they lead to that end, or if they report a failed
+	                                 * wipe (proto/event/wipe.h). */
 	struct span bytes;              /* borrowed from the bundle */
 };
 

@@ -8,6 +8,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "proto/event/event.h"
+#include "proto/event/wipe.h"
+#include "proto/wire/unpack.h"
+
 /* The member whose log that is, NULL for the member log; false: it is no log of r. */
 static bool find_author(const struct registry *r, const char *origin, const struct member **author)
 {
@@ -65,6 +69,15 @@ static bool is_settled(const struct proved_entry *e)
 	return e->proof == LINE_PENDING || (e->closed && e->proof == LINE_PROVED);
 }
 
+static bool counts_despite_fork(const struct proved_entry *e)
+{
+	struct fault ignored;
+	Trac__Event *event = e->proof == LINE_REVOKED ? NULL : event_open(e->bytes, &ignored);
+	const bool counts = event && event_counts_despite_fork(event);
+	unpack_free(event);
+	return counts;
+}
+
 static void contest_log(struct opened_bundle *b, const struct proved_log *l,
 			const struct fork_evidence *fork)
 {
@@ -74,7 +87,8 @@ static void contest_log(struct opened_bundle *b, const struct proved_log *l,
 		if (e->branch || e->index >= fork->common) {
 			e->contested = true;
 			/* the log itself has the common entries, and they count there */
-			e->counts = e->index >= fork->common && is_settled(e);
+			e->counts = e->index >= fork->common &&
+				(is_settled(e) || counts_despite_fork(e));
 			continue;
 		}
 		/* The log was closed at one of the two heads and this is the other one: the common

@@ -24,15 +24,6 @@ static void tell_part(struct facts *t, enum fact_kind kind, const Trac__Part *p)
 			.kind = kind, .part = p, .event = t->event };
 }
 
-bool erasure_succeeded(const Trac__DataErased *b)
-{
-	if (b->result != TRAC__OUTCOME__SUCCESS)
-		return false;
-	if (b->has_hidden_areas && b->hidden_areas == TRAC__HIDDEN_AREAS__HIDDEN_LEFT)
-		return false;
-	return !b->has_verification_result || b->verification_result == TRAC__OUTCOME__SUCCESS;
-}
-
 bool erasure_is_verified(const Trac__DataErased *b)
 {
 	return b->verification == TRAC__VERIFICATION_TYPE__SAMPLED

@@ -20,6 +20,7 @@
 #define TRAC_DEVICE_PART_H
 
 #include "proto/device/passage.h"
+#include "proto/event/wipe.h"
 
 /* A period in which a part was in one place. */
 struct stay {
@@ -120,9 +121,6 @@ const struct part_life *parts_find(const struct parts *p, const char *typed);
 /* True if devices of this type normally have a medium, and if nobody recorded their type. */
 bool device_has_medium(Trac__DeviceType type);
 
-/* True if an erasure succeeded. Remaining hidden areas or a failed verification mean failure,
- * whatever the tool reports (doc/erasure.md). */
-bool erasure_succeeded(const Trac__DataErased *b);
 /* True if all or a sample of the medium was read back after it. A success that nobody verified is a
  * success all the same. */
 bool erasure_is_verified(const Trac__DataErased *b);

@@ -264,7 +264,7 @@ static void follow_one(struct closure *c, struct txn *t, struct position at, Tra
 
 static bool is_left_out(const struct closure *c, struct txn *t, struct position at)
 {
-	if (c->contest && !contest_counts(c->contest, t, at))
+	if (c->contest && !contest_counts(c->contest, t, at) && !contest_spares(c->contest, t, at))
 		return true;
 	return c->without_repeats && branch_repeats(t, at.log, at.index);
 }

@@ -4,8 +4,11 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "proto/event/wipe.h"
 #include "proto/wire/array.h"
+#include "proto/wire/unpack.h"
 #include "store/db/row.h"
+#include "store/derived/key.h"
 #include "store/log/branch.h"
 #include "store/log/emptied.h"
 #include "store/log/evidence.h"
@@ -147,7 +150,8 @@ static int add_fork(struct contest *c, struct txn *t, uint32_t log,
 static uint64_t mark_of(const struct contest *c)
 {
 	uint8_t text[3 + 8 + 8 + HASH_SIZE];
-	struct hash h = { { 0 } };
+	/* Versions that ignored disputed failures began with 0; what they derived is redone. */
+	struct hash h = { { 1 } };
 	for (unsigned i = 0; i < c->count; i++) {
 		put_u24(text, c->row[i].log);
 		put_u64(text + 3, c->row[i].from);
@@ -191,4 +195,14 @@ bool contest_counts(const struct contest *c, struct txn *t, struct position at)
 	if (row)
 		return index >= row->from && index < row->to;
 	return !c->only && !branch_is(t, at.log);
+}
+
+bool contest_spares(const struct contest *c, struct txn *t, struct position at)
+{
+	if (c->only || (branch_is(t, at.log) && branch_repeats(t, at.log, at.index)))
+		return false;
+	Trac__Event *e = event_at(t, at);
+	const bool counts = e && event_counts_despite_fork(e);
+	unpack_free(e);
+	return counts;
 }

@@ -38,5 +38,8 @@ void contest_sort(struct contest *c);
 const struct contested *contest_row(const struct contest *c, uint32_t log);
 /* True unless the entry is excluded because of a fork. */
 bool contest_counts(const struct contest *c, struct txn *t, struct position at);
+/* True if an excluded entry still counts in the stock and the alarms (proto/event/wipe.h). It stays
+ * out of the indicators, which must be reproducible from a snapshot of log sizes. */
+bool contest_spares(const struct contest *c, struct txn *t, struct position at);
 
 #endif

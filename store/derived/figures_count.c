@@ -222,13 +222,13 @@ static int refuse(struct figures *g, Trac__Event *e)
 }
 
 static int count_entry(struct figures *g, struct txn *t, struct position at, struct span entry,
-		       struct fault *f)
+		       bool is_disputed, struct fault *f)
 {
 	struct fault ignored;
 	Trac__Event *e = event_open(entry, &ignored);
 	if (!e)
 		return 0;
-	if (e->has_id && e->n_gap > 0)
+	if (e->has_id && e->n_gap > 0 && !is_disputed)
 		return g->from == g->index ? count_gaps(g, t, at, e, f) : refuse(g, e);
 	/* announcements count nowhere, and leaving them out prevents them from joining devices */
 	if (e->body_case != TRAC__EVENT__BODY_DONATION_ANNOUNCED)
@@ -319,11 +319,14 @@ static int64_t count_log(struct figures *g, struct txn *t, uint32_t log, unsigne
 	for (; at < end && *budget > 0 && !g->ahead.refused && !txn_failed(t);
 	     at++, spend(g, budget)) {
 		const struct position p = { log, at };
-		if (is_done(g, p) || !contest_counts(&g->contest, t, p))
+		if (is_done(g, p))
+			continue;
+		const bool is_disputed = !contest_counts(&g->contest, t, p);
+		if (is_disputed && !contest_spares(&g->contest, t, p))
 			continue;
 		if (!checked_entry(t, log, at, &entry, f))
 			return -1;
-		if (count_entry(g, t, p, entry, f))
+		if (count_entry(g, t, p, entry, is_disputed, f))
 			return -1;
 		if (g->ahead.refused)
 			break;

@@ -104,6 +104,24 @@ bundle beta 5CG8LAG002 common
 attested '.state == "complete" and .lagging == false' "$WORK/common"
 [[ $(edit listed "$WORK/common") = *beta/0* ]] || fail "$(edit text "$WORK/common")"
 
+say "a disputed failure counts on either branch, so nothing calls the device erased"
+exits 2 verify "$WORK/contested"
+grep -qi '^Data: .*failed' "$WORK/out" || fail "$(<"$WORK/out")"
+for node in lille metz beta; do
+	assert_json '.devices[0].data == "failed"' trac $node show 5CG8LAG003 --json
+done
+assert_json '[.devices[0].events[] | select(.contested) | .counted] == [false, false]' \
+	trac lille show 5CG8LAG004 --json
+says "counted because it reports a failed wipe" trac metz show --detail 5CG8LAG003
+printf '%s\n' 5CG8LAG003 5CG8LAG004 >"$WORK/list"
+assert_json '.devices == 2 and .erased == 1' \
+	trac lille proof --devices "$WORK/list" --out "$WORK/disputed" --json
+start clone
+wait_for 60 "the stock of the other copy has the failure" json_matches \
+	'any(.devices[]; .device == "5CG8LAG003" and .data == "failed")' trac clone stock --json
+stop clone
+for node in lille metz; do exits 0 trac $node indicators --recompute; done
+
 if browse "$WORK"/{behind,split,reused,common} "$certificate".pdf+"$certificate".bundle; then
 	page_says "$WORK/behind" yes "nobody has attested.*had not yet received"
 	page_says "$WORK/split" yes "according to hub metz.*$WARNING"
