@@ -33,7 +33,8 @@ static const char *group_heading(const struct context *c, unsigned i)
 /* What stands for a value in a usage line. */
 static const char *const stand_in[] __attribute__((unused)) = {
 	N_("ADDRESS"), N_("AFTER"), N_("BEFORE"), N_("BUNDLE"), N_("DAYS"), N_("DIR"), N_("FIELD"),
-	N_("FIGURE"), N_("FILE"), N_("GROUP"), N_("HASH"), N_("HOST"), N_("INDEX"), N_("KEYFILE"),
+	N_("FILE"), N_("GROUP"), N_("HASH"), N_("HOST"), N_("INDEX"), N_("INDICATOR"),
+	N_("KEYFILE"),
 	N_("KEYHEX"), N_("KIND"), N_("LINE"), N_("MEMBER"), N_("MONTHS"), N_("NAME"),
 	N_("NETWORK"), N_("PATH"), N_("REASON"), N_("REFERENCE"), N_("REGION"),
 	N_("ROLE"), N_("SECONDS"),

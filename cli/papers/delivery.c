@@ -70,7 +70,7 @@ static int put_devices(struct delivery *d, struct pdf *pdf, struct fault *f)
 	};
 	struct proof_line *line = malloc(sizeof *line);
 	if (!line)
-		return fault_set(f, FAULT_IO, "no memory for a PDF");
+		return fault_set(f, FAULT_IO, "not enough memory for a PDF");
 	pdf_table(pdf, column);
 	for (unsigned k = 0; k < d->all.count; k++) {
 		const struct donor_device *at = &d->all.device[k];
@@ -124,7 +124,7 @@ static int draw(struct delivery *d, struct buffer *out, struct fault *f)
 	char member[MEMBER_NAME_MAX + 1] = "", date[TIME_TEXT], count[NUMBER_TEXT];
 	struct pdf *pdf = pdf_create(_("Delivery note"), d->c->french);
 	if (!pdf)
-		return fault_set(f, FAULT_IO, "no memory for a PDF");
+		return fault_set(f, FAULT_IO, "not enough memory for a PDF");
 	home_member(d->c->home, member);
 	const struct member *m = registry_by_name(d->query.view.bundle.registry, member);
 	struct proof_frame by = { .title = m && *m->title ? m->title : member };
@@ -164,11 +164,11 @@ static int choose(struct delivery *d, const struct arguments *a, struct fault *f
 	const char *list = given(a, "devices"), *months = given(a, "warranty"), *act = given(a, "act");
 	c->lot = typed_lot(d->c->home, given(a, "lot"), d->choice.lot);
 	if (!c->lot && !list && !act && a->count == 0)
-		return fault_set(f, FAULT_USAGE, "say which devices: trac delivery SERIAL..., --lot LOT "
-				 "or --devices FILE");
+		return fault_set(f, FAULT_USAGE, "no devices were specified. Run trac delivery "
+						 "SERIAL..., or use --lot LOT or --devices FILE");
 	if (!!c->lot + !!list + !!act + (a->count > 0) > 1)
-		return fault_set(f, FAULT_USAGE, "devices were named in two ways: give serials, --lot or "
-				 "--devices alone");
+		return fault_set(f, FAULT_USAGE, "the devices were specified in two ways. Use only "
+						 "one of: serial numbers, --lot, --devices");
 	if ((months && choice_number("warranty", months, 1, WARRANTY_MAX, &d->warranty, f) < 0)
 	    || (list && choice_list(&d->choice, list, f) < 0)
 	    || (act && choice_act(&d->choice, d->c->home, act, d->name, f) < 0))
@@ -183,7 +183,8 @@ static int choose(struct delivery *d, const struct arguments *a, struct fault *f
 	c->donor = d->choice.label;
 	d->to = given(a, "to") && *given(a, "to") ? given(a, "to") : d->name;
 	if (strlen(d->to) > TEXT_MAX || !text_is_clean(d->to, strlen(d->to)))
-		return fault_set(f, FAULT_USAGE, "--to is a text of at most %d bytes", TEXT_MAX);
+		return fault_set(f, FAULT_USAGE, "--to must have at most %d bytes, and no control "
+						 "characters", TEXT_MAX);
 	return 0;
 }
 
@@ -193,10 +194,12 @@ static int delivery_find(struct delivery *d, struct fault *f)
 	    || proof_collect(&d->query, &d->choice.choice, &d->all, f) < 0)
 		return -1;
 	if (d->query.view.bundle.message->cut)
-		return fault_set(f, FAULT_LIMIT, "these devices have more events than one answer holds: "
-				 "make a note for each part");
+		return fault_set(f, FAULT_LIMIT, "these devices have too many events for one "
+						 "delivery note. Split them into several notes");
 	if (!d->all.count)
-		return fault_set(f, FAULT_ABSENT, "no device held here came in the %s", d->choice.label);
+		return fault_set(f, FAULT_ABSENT, "this node knows no device for this selection "
+						  "(%s). Check it with trac lot or trac search",
+						  d->choice.label);
 	return choice_check_complete(&d->choice, &d->all, f);
 }
 
@@ -236,7 +239,7 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	struct delivery *d = calloc(1, sizeof *d);
 	struct buffer pdf;
 	if (!d)
-		return fault_set(f, FAULT_IO, "no memory");
+		return fault_set(f, FAULT_IO, "not enough memory");
 	d->c = c;
 	buffer_init(&pdf, PDF_BYTES_MAX);
 	int rc = choose(d, a, f);
@@ -259,22 +262,23 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 static const struct option_row option[] = {
 	{ "lot", 'l', "LOT", false, N_("the devices of this lot") },
 	{ "devices", 'd', "FILE", false,
-	  N_("the devices of this list, a workbook, CSV or one serial a line") },
-	{ "act", 0, "ID", false, N_("the devices of an act that a page has recorded") },
-	{ "to", 't', "TEXT", false, N_("who gets them (else a line to write it on)") },
-	{ "warranty", 'w', "MONTHS", false, N_("for devices without one on record") },
-	{ "pdf", 'o', "FILE", false, N_("the file to write (else delivery.pdf)") },
+	  N_("the devices in this list (a workbook, CSV, or one serial number per line)") },
+	{ "act", 0, "ID", false, N_("the devices of one action recorded in trac web") },
+	{ "to", 't', "TEXT", false, N_("the recipient's name (default: a blank line to fill in)") },
+	{ "warranty", 'w', "MONTHS", false, N_("the warranty of devices for which none is "
+					       "recorded") },
+	{ "pdf", 'o', "FILE", false, N_("the file to write (default: delivery.pdf)") },
 	{ NULL, 0, NULL, false, NULL },
 };
 
 const struct verb verb_delivery = {
 	.name = "delivery", .operands = "[SERIAL...]",
-	.summary = N_("write the delivery note of some devices"),
-	.manual = N_("A PDF for a buyer or another workshop: what each device is, its serial and "
-		     "label, when\n"
-		     "and how its disks were erased, its warranty, and room for two signatures. "
-		     "Nothing is\n"
-		     "recorded.\n\n"
+	.summary = N_("write a delivery note for devices"),
+	.manual = N_("Writes a delivery note as a PDF, for a buyer or another workshop. The note "
+		     "lists each\n"
+		     "device with its serial number, label, warranty, and when and how its disks "
+		     "were wiped.\n"
+		     "It has space for two signatures. This command records no event.\n\n"
 		     "Example:\n"
 		     "  trac delivery 5CD1234XYZ --to \"Mairie de Muret\" --pdf delivery.pdf"),
 	.json = "{\"pdf\", \"devices\": N, \"not_erased\": N,\n " REACH_JSON "}",

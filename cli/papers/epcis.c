@@ -253,7 +253,7 @@ int epcis_row(void *ctx, const struct export_row *row, struct fault *f)
 	fputs(e->count++ ? ",\n" : "", e->out);
 	const int rc = json_line_write(event, e->out);
 	json_decref(event);
-	return rc < 0 ? fault_set(f, FAULT_IO, "the events could not be written") : 0;
+	return rc < 0 ? fault_set(f, FAULT_IO, "cannot write the events") : 0;
 }
 
 void epcis_finish(struct epcis *e)

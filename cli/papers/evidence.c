@@ -26,16 +26,16 @@ static int print(struct context *c, const struct arguments *a, const Trac__Evide
 				 number_text(k->branch_size, r.french, of));
 		row_next(&r);
 		row_name(&r, "log", _("LOG"), k->origin);
-		row_count(&r, "small", _("SIGNED AT"), k->small);
-		row_count(&r, "large", _("AND AT"), k->large);
+		row_count(&r, "small", _("SIZE 1"), k->small);
+		row_count(&r, "large", _("SIZE 2"), k->large);
 		row_count(&r, "common", NULL, k->common);
-		row_name(&r, NULL, _("IN BOTH"),
+		row_name(&r, NULL, _("COMMON"),
 			 k->common ? number_text(k->common, r.french, held) : "?");
 		row_count(&r, "held", _("HELD HERE"), k->held);
 		row_count(&r, "branch", NULL, k->branch_size);
 		row_count(&r, "branch_held", NULL, k->branch_held);
 		row_name(&r, NULL, _("OTHER BRANCH"), branch);
-		row_name(&r, "shown_by", _("SHOWN BY"),
+		row_name(&r, "shown_by", _("OTHER BRANCH"),
 			 r.list || (k->from && *k->from) ? k->from : "?");
 		row_time(&r, "found", _("FOUND"), k->found_ms, ZONE_HERE);
 		row_json(&r, "evidence",
@@ -44,7 +44,7 @@ static int print(struct context *c, const struct arguments *a, const Trac__Evide
 	if (c->json)
 		return json_print(c->out, json_pack("{s:o}", "forks", rows_json(&r)), f);
 	if (!r.count)
-		fputs(_("no log is known to be forked\n"), c->out);
+		fputs(_("This node knows of no forked log.\n"), c->out);
 	return rows_print(&r, c->out, f);
 }
 
@@ -64,18 +64,22 @@ static int write_one(struct context *c, const Trac__EvidenceReply *r, const char
 {
 	const Trac__Fork *k = name ? evidence_find(r, name) : r->n_fork == 1 ? r->fork[0] : NULL;
 	if (!name && r->n_fork > 1)
-		return fault_set(f, FAULT_USAGE, "%zu logs are forked: name the one whose evidence is "
-				 "to be written, see trac evidence", r->n_fork);
+		return fault_set(f, FAULT_USAGE, "%zu logs have forked. Run trac evidence to list "
+						 "them, then specify the log whose evidence you "
+						 "want", r->n_fork);
 	if (!k && !name)
-		return fault_set(f, FAULT_ABSENT, "no evidence is here that any log is forked");
+		return fault_set(f, FAULT_ABSENT, "this node has no evidence of a forked log");
 	if (!k)
-		return fault_set(f, FAULT_ABSENT, "no evidence is here that \"%s\" is forked", name);
+		return fault_set(f, FAULT_ABSENT, "this node has no evidence that the log \"%s\" "
+						  "has forked", name);
 	if (file_write(file, (struct span){ k->evidence.data, k->evidence.len }, 0644, FILE_KEEP,
 		       f) < 0)
 		return -1;
 	if (!c->quiet && !c->json)
-		fprintf(c->out, _("%s: written; anyone verifies it with: trac verify --bundle BUNDLE "
-				  "%s, where BUNDLE is any of trac show --proof\n"), safe(file),
+		fprintf(c->out, _("Wrote %s. Anyone can verify it with: trac verify --bundle "
+				  "BUNDLE %s\n"
+				  "BUNDLE is any file that trac show --proof has written in this "
+				  "network.\n"), safe(file),
 			safe(file));
 	return 0;
 }
@@ -84,7 +88,8 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 {
 	const char *file = given(a, "output"), *name = a->count ? a->operand[0] : NULL;
 	if (name && !file)
-		return fault_set(f, FAULT_USAGE, "say where to write: trac evidence %.80s -o FILE", name);
+		return fault_set(f, FAULT_USAGE, "the output file is missing. Run trac evidence "
+						 "%.80s -o FILE", name);
 	Trac__Reply *r = client_ask_plain(c->home, TRAC__REQUEST__BODY_EVIDENCE,
 					  TRAC__REPLY__BODY_EVIDENCE, f);
 	if (!r)
@@ -96,22 +101,24 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 }
 
 static const struct option_row option[] = {
-	{ "output", 'o', "FILE", false, N_("write the evidence against that log") },
+	{ "output", 'o', "FILE", false, N_("write the evidence of the log's fork to this file") },
 	{ NULL, 0, NULL, false, NULL },
 };
 
 const struct verb verb_evidence = {
 	.name = "evidence", .operands = "[MEMBER]",
-	.summary = N_("list the logs that were signed in two histories, and write the proof"),
-	.manual = N_("A log is forked when its key signed two histories: after a restored copy "
-		     "that\n"
-		     "was not noticed, by a cloned machine, or on purpose. Such a log is frozen "
-		     "on\n"
-		     "every node, and its member goes on in a new epoch (trac recover). Each node "
-		     "keeps\n"
-		     "the other branch too: trac show tells what only it has, in doubt. The "
-		     "evidence\n"
-		     "is a small file that anyone checks who knows the key, with trac verify.\n\n"
+	.summary = N_("list forked logs, or write the evidence of a fork to a file"),
+	.manual = N_("Lists the logs that have forked. A log forks when its key signs two "
+		     "different\n"
+		     "histories: after an old copy was restored, on a cloned machine, or on "
+		     "purpose.\n"
+		     "Every node freezes such a log, and its member continues in a new epoch "
+		     "(trac\n"
+		     "recover). Nodes keep both branches, and trac show marks the events that are "
+		     "in\n"
+		     "only one of them as in doubt. The evidence is a small file. Anyone who has "
+		     "the\n"
+		     "log's public key can check it with trac verify.\n\n"
 		     "Example:\n"
 		     "  trac evidence envie-strasbourg -o fork.evidence"),
 	.json = "{\"forks\": [{\"log\", \"small\": N, \"large\": N, \"common\": N, \"held\": N,\n"

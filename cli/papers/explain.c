@@ -74,7 +74,7 @@ static int explained_add(struct explained *e, const Trac__ExplainReply *r, struc
 			continue;
 		if (!ARRAY_MORE(e->row, e->count, e->room) ||
 		    !listed_fill(&e->row[e->count], r->counted[i]))
-			return fault_set(f, FAULT_IO, "no memory");
+			return fault_set(f, FAULT_IO, "not enough memory");
 		e->count++;
 		e->found++;
 		e->sum += r->counted[i]->value;
@@ -187,15 +187,15 @@ static void print_end(struct context *c, const struct explained *e)
 {
 	char n[2][NUMBER_TEXT];
 	if (e->found > e->count)
-		fprintf(c->out, _("\nthe newest %s of %s; --limit lists more\n"),
+		fprintf(c->out, _("\nShowing the newest %s of %s. Use --limit to list more.\n"),
 			number_text(e->count, c->french, n[0]),
 			number_text(e->found, c->french, n[1]));
 	if (e->moved)
-		fprintf(c->out, "\n%s\n", _("events were counted meanwhile: ask again for a list that "
-					    "is exactly the figure"));
+		fprintf(c->out, "\n%s\n", _("New events arrived, so this list may not match the "
+					    "indicator. Run the command again."));
 	if (e->count > 0) {
 		char where[200];
-		snprintf(where, sizeof where, _("the life of one: trac show %s"),
+		snprintf(where, sizeof where, _("To see the history of a device: trac show %s"),
 			 safe(e->row->reference));
 		said_more(c->out, where);
 	}
@@ -258,7 +258,8 @@ static int explained_print(struct context *c, const struct arguments *a,
 	if (!csv && e->count)
 		print_end(c, e);
 	else if (e->found > e->count)
-		fprintf(c->err, _("the newest %u of %llu; --limit lists more\n"), e->count,
+		fprintf(c->err, _("Showing the newest %u of %llu. Use --limit to list more.\n"),
+				e->count,
 			(unsigned long long)e->found);
 	return 0;
 }
@@ -288,21 +289,23 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 
 static const struct option_row option[] = {
 	ASKED_OPTIONS,
-	{ "at", 0, "HORIZON", false,
-	  N_("as they were for a publication: its folder, or its horizon.txt") },
-	{ "limit", 0, "N", false, N_("list at most so many, the newest ones") },
+	{ "at", 0, "PATH", false,
+	  N_("use the snapshot of a publication: its directory or its horizon.txt") },
+	{ "limit", 0, "N", false, N_("list only the newest N") },
 	{ "csv", 0, NULL, false, N_("print CSV: UTF-8, commas, CRLF, decimal points") },
 	{ NULL, 0, NULL, false, NULL },
 };
 
 const struct verb verb_indicators_explain = {
-	.name = "indicators explain", .operands = "FIGURE", .least = 1, .most = 1,
-	.summary = N_("list the devices that a figure counted"),
-	.manual = N_("The newest come first. trac show and a reference tell the life of one. Of a "
-		     "share\n"
-		     "those are listed that make its first number. Figures of costs, trainings "
-		     "and\n"
-		     "answers list the events that say them.\n\n"
+	.name = "indicators explain", .operands = "INDICATOR", .least = 1, .most = 1,
+	.summary = N_("list the devices that an indicator counts"),
+	.manual = N_("Lists the devices that an indicator counts, newest first. For a ratio, the "
+		     "list\n"
+		     "contains the devices of the numerator. Indicators of costs, training and "
+		     "survey\n"
+		     "answers list events instead. To see a device's history, run trac show with "
+		     "its\n"
+		     "reference.\n\n"
 		     "Example:\n"
 		     "  trac indicators explain I03 --month 2026-03"),
 	.json = "{\"id\", \"status\", \"label\", \"unit\", \"value\": string or null, \"numerator\": N,\n"

@@ -160,7 +160,7 @@ static int take_named(struct asking *a, const struct view *v, const struct donor
 	any_year.year = 0;
 	int rc = donor_collect(&v->lives, &v->parts, &any_year, &of) < 0 || !is_named ? -1 : 0;
 	if (rc < 0)
-		fault_set(f, FAULT_IO, "no memory");
+		fault_set(f, FAULT_IO, "not enough memory");
 	for (unsigned i = 0; rc == 0 && i < of.count + of.absent; i++)
 		is_named[of.device[i].life] = true;
 	for (unsigned i = 0; i < v->lives.count && rc == 0; i++) {
@@ -177,8 +177,8 @@ static int take_answer(struct asking *a, const struct view *v, const struct dono
 		       struct fault *f)
 {
 	if (v->bundle.message->cut)
-		return fault_set(f, FAULT_LIMIT, "there are more events than one answer holds: export the "
-				 "lots one by one, with --lot");
+		return fault_set(f, FAULT_LIMIT, "there are too many events for one export. Export "
+						 "one lot at a time, with --lot");
 	if (take_named(a, v, named, f) < 0)
 		return -1;
 	return a->choice->events
@@ -220,8 +220,9 @@ int export_each(struct context *c, const struct export_choice *choice, bool prog
 	if (rc == 0 && !c->quiet)
 		reach_print(&a.reach, c->err);
 	if (rc == 0 && !a.taken)
-		return fault_set(f, FAULT_ABSENT, "nothing is known here of such devices: see trac lot for "
-				 "the lots, trac members for the members, and the SIRET of the donor");
+		return fault_set(f, FAULT_ABSENT, "this node knows no device that matches. Check "
+						  "the lot (trac lot), the member (trac members) "
+						  "or the donor's SIRET");
 	return rc;
 }
 
@@ -247,7 +248,7 @@ static int lines_row(void *ctx, const struct export_row *row, struct fault *f)
 	const struct exporting *e = ctx;
 	size_t i;
 	if (json_scratch_begin() < 0)
-		return fault_set(f, FAULT_IO, "no memory");
+		return fault_set(f, FAULT_IO, "not enough memory");
 	json_t *event, *j = row->line ? view_event_json(row->view, row->line)
 		: view_life_json(row->view, (unsigned)(row->life - row->view->lives.life));
 	if (row->line) {
@@ -260,7 +261,7 @@ static int lines_row(void *ctx, const struct export_row *row, struct fault *f)
 	const int rc = json_line_write(j, e->out);
 	json_scratch_end();
 	fputc('\n', e->out);
-	return rc < 0 ? fault_set(f, FAULT_IO, "the JSON lines could not be written") : 0;
+	return rc < 0 ? fault_set(f, FAULT_IO, "cannot write the JSON output") : 0;
 }
 
 /* --- tables --- */
@@ -284,8 +285,9 @@ static int write_reuse(struct exporting *e, struct template *t, bool progress, s
 		       ? -1 : reuse_rows(r, template_row, t, f);
 	const char *lacks = rc == 0 ? reuse_without_siret(r) : NULL;
 	if (lacks && !e->c->quiet)
-		fprintf(e->c->err, _("%s has no SIRET in the member log: write it into your copy of "
-				     "eco-organisme.csv, as =73282932000074 below siret\n"), lacks);
+		fprintf(e->c->err, _("%s has no SIRET in the member log. In your copy of "
+				     "eco-organisme.csv, write the number below the title siret, "
+				     "like =73282932000074\n"), lacks);
 	reuse_end(r);
 	return rc;
 }
@@ -295,7 +297,7 @@ static int write_table(struct exporting *e, bool progress, struct fault *f)
 	struct template *t = malloc(sizeof *t);
 	const bool book = !strcmp(e->as, "xlsx") || (e->path && ends_in(e->path, ".xlsx"));
 	if (!t)
-		return fault_set(f, FAULT_IO, "no memory");
+		return fault_set(f, FAULT_IO, "not enough memory");
 	int rc = template_open(t, e->c->home, template_of(e), book, e->out, f);
 	if (rc == 0 && e->choice.reuse)
 		rc = write_reuse(e, t, progress, f);
@@ -314,7 +316,8 @@ static int write_epcis(struct exporting *e, bool progress, struct fault *f)
 {
 	struct epcis document;
 	if (!e->choice.events)
-		return fault_set(f, FAULT_USAGE, "EPCIS has events, no devices: trac export events --as epcis");
+		return fault_set(f, FAULT_USAGE, "EPCIS describes events, not devices. Run trac "
+						 "export events --as epcis");
 	if (epcis_begin(&document, e->out, e->c->home, f) < 0
 	    || export_each(e->c, &e->choice, progress, epcis_row, &document, f) < 0)
 		return -1;
@@ -328,7 +331,8 @@ static int open_out(struct exporting *e, struct fault *f)
 {
 	e->out = e->c->out;
 	if (!e->path && !strcmp(e->as, "xlsx") && isatty(fileno(e->out)))
-		return fault_set(f, FAULT_USAGE, "a workbook is no text: say where with -o FILE.xlsx");
+		return fault_set(f, FAULT_USAGE, "a workbook cannot be printed to the terminal. "
+						 "Specify a file with -o FILE.xlsx");
 	if (!e->path)
 		return 0;
 	const mode_t hidden = umask(022);
@@ -369,10 +373,11 @@ static int read_choice(struct exporting *e, const struct arguments *a, struct fa
 	c->given = a;
 	c->member = given(a, "member");
 	if (!devices && !c->events && !c->reuse)
-		return fault_set(f, FAULT_USAGE, "\"%s\": devices, events or reuse can be exported",
+		return fault_set(f, FAULT_USAGE, "cannot export \"%s\". Choose devices, events or "
+						 "reuse",
 				 quote_text(of).text);
 	if (given(a, "donor") && given(a, "lot"))
-		return fault_set(f, FAULT_USAGE, "give --donor or --lot, not both");
+		return fault_set(f, FAULT_USAGE, "use either --donor or --lot, not both");
 	if ((from && asked_month("from", from, c->from, f) < 0)
 	    || (to && asked_month("to", to, c->to, f) < 0))
 		return -1;
@@ -393,7 +398,8 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	if (e.choice.reuse && !given(a, "as") && !strcmp(e.as, "json"))
 		e.as = "csv";
 	if (e.choice.reuse && (!strcmp(e.as, "json") || !strcmp(e.as, "epcis")))
-		return fault_set(f, FAULT_USAGE, "reuse is a table: --as csv, xlsx or a template");
+		return fault_set(f, FAULT_USAGE, "reuse can only be exported as a table. Use --as "
+						 "csv, --as xlsx or a template");
 	if (open_out(&e, f) < 0)
 		return -1;
 	const bool progress = !c->quiet && !c->json && (e.path || !isatty(fileno(e.out)));
@@ -408,42 +414,46 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 
 static const struct option_row option[] = {
 	{ "as", 'a', "FORMAT", false,
-	  N_("json (a line each), csv, xlsx, epcis, or a template: the table of a partner") },
+	  N_("json (one object per line), csv, xlsx, epcis, or a partner's template") },
 	{ "donor", 'd', "SIRET", false, N_("only devices of this donor: its SIRET, SIREN, RNA or name") },
 	{ "lot", 'l', "LOT", false, N_("only devices of this lot") },
-	{ "from", 0, "YYYY-MM", false, N_("from this month on, included") },
-	{ "to", 0, "YYYY-MM", false, N_("to this month, included") },
+	{ "from", 0, "YYYY-MM", false, N_("the first month to include") },
+	{ "to", 0, "YYYY-MM", false, N_("the last month to include") },
 	{ "member", 0, "NAME", false, N_("only what this member recorded") },
-	{ "output", 'o', "FILE", false, N_("write to this file; its ending may say the format") },
+	{ "output", 'o', "FILE", false, N_("write to this file; its extension sets the default "
+					   "format") },
 	{ "after", 0, "CURSOR", false,
-	  N_("the feed: events stored since this cursor, or since start or now") },
+	  N_("only events stored after this cursor; the first cursor is start or now") },
 	{ "wait", 0, NULL, false, N_("with --after: wait until there is an event") },
 	{ NULL, 0, NULL, false, NULL },
 };
 
 const struct verb verb_export = {
 	.name = "export", .operands = "devices|events|reuse", .least = 1, .most = 1,
-	.summary = N_("write many devices or events for the systems of others"),
-	.manual = N_("A template is a table of two lines, CSV or a workbook: the titles of a "
-		     "partner, and\n"
-		     "below each what it means, such as serial, model or graded.grade. A third "
-		     "line\n"
-		     "translates values: reuse=Réemploi|weee=DEEE. Templates lie in the folder "
-		     "export of\n"
-		     "the home. Months and members choose the devices of which something was "
-		     "recorded\n"
-		     "then, or by them. Nothing about people is exported.\n\n"
-		     "reuse adds up a quarter for an éco-organisme. Its columns, flows and usual "
-		     "weights\n"
-		     "are proposals, which each éco-organisme has to agree to: copy "
-		     "eco-organisme.csv and\n"
-		     "usual-weights.csv from /usr/share/tracd/export to the folder export of the "
-		     "home,\n"
-		     "and change them there in a spreadsheet.\n\n"
+	.summary = N_("export devices or events for other software"),
+	.manual = N_("Exports devices or events as JSON, CSV, a workbook or EPCIS. --from, --to "
+		     "and --member\n"
+		     "select the devices that have an event in those months, or by that member. "
+		     "Personal\n"
+		     "data is never exported.\n\n"
+		     "A template (CSV or a workbook) defines the table that a partner expects. "
+		     "Line 1 has the\n"
+		     "column titles. Line 2 has the field for each column, such as serial, model "
+		     "or\n"
+		     "graded.grade. An optional line 3 translates values: "
+		     "reuse=Réemploi|weee=DEEE. Store\n"
+		     "templates in the subdirectory export of the data directory.\n\n"
+		     "trac export reuse totals a quarter for an éco-organisme. Its columns, flows "
+		     "and default\n"
+		     "weights are proposals that the éco-organisme must accept. To change them, "
+		     "copy\n"
+		     "eco-organisme.csv and usual-weights.csv from /usr/share/tracd/export to "
+		     "that\n"
+		     "subdirectory, and edit the copies in a spreadsheet.\n\n"
 		     "Example:\n"
 		     "  trac export devices --from 2026-01 -o devices.xlsx"),
-	.json = "A line each: of devices, one of \"devices\" of trac show --json; of events, an EVENT,\n"
+	.json = "One object per line: a device as in trac show --json, or an EVENT\n"
 		"with the \"identifiers\" of its device.\n"
-		"With --after: an EVENT a line, as GET /events has it, then {\"cursor\"} for the next call",
+		"With --after: one EVENT per line, as in GET /events, then {\"cursor\"} for the next call",
 	.option = option, .run = run,
 };

@@ -61,7 +61,7 @@ static int mark_exported(struct period *p, const char *reference, struct fault *
 	struct exported_log *log = find_log(p, reference, &index);
 	if (!log) {
 		if (!ARRAY_MORE(p->log, p->log_count, p->log_room))
-			return fault_set(f, FAULT_IO, "no memory");
+			return fault_set(f, FAULT_IO, "not enough memory");
 		log = &p->log[p->log_count++];
 		*log = (struct exported_log){ .size = 0 };
 		memcpy(log->name, reference, (size_t)(strrchr(reference, '/') - reference));
@@ -70,7 +70,7 @@ static int mark_exported(struct period *p, const char *reference, struct fault *
 		const size_t size = 2 * (index / 8 + 1);
 		uint8_t *bits = realloc(log->bits, size);
 		if (!bits)
-			return fault_set(f, FAULT_IO, "no memory");
+			return fault_set(f, FAULT_IO, "not enough memory");
 		memset(bits + log->size, 0, size - log->size);
 		log->bits = bits;
 		log->size = size;
@@ -206,8 +206,8 @@ int export_period(struct context *c, const struct export_choice *choice, export_
 	if (rc == 0 && p.is_cut)
 		wrap_format(
 			c->err,
-			_("Warning: an identifier has more events than one lookup returns, so its "
-			  "devices are incomplete or missing in this export.\n"));
+			_("Warning: this export is incomplete, because an identifier has too many "
+			  "events. Its devices are missing, or lack some events.\n"));
 	for (unsigned i = 0; i < p.log_count; i++)
 		free(p.log[i].bits);
 	free(p.log);

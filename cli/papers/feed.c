@@ -54,13 +54,13 @@ static int add_events(const char *home, const Trac__Bundle *bundle, json_t *even
 	struct view v = { 0 };
 	buffer_init(&bytes, BUNDLE_WIDE_BYTES_MAX);
 	pack(bundle, &bytes);
-	int rc = bytes.failed ? fault_set(f, FAULT_IO, "no memory")
+	int rc = bytes.failed ? fault_set(f, FAULT_IO, "not enough memory")
 			      : home_authority(home, &authority, network, f);
 	if (rc == 0)
 		rc = view_open(&v, (struct span){ bytes.data, bytes.used }, authority.key, NULL, f);
 	for (unsigned i = 0; rc == 0 && i < v.count; i++) {
 		if (!is_bookkeeping(v.event[i]) && json_array_append_new(events, event_json(&v, i)))
-			rc = fault_set(f, FAULT_IO, "no memory");
+			rc = fault_set(f, FAULT_IO, "not enough memory");
 	}
 	view_clear(&v);
 	buffer_clear(&bytes);
@@ -89,7 +89,7 @@ static json_t *read_page(struct client *c, const char *after, unsigned most, str
 				 bundle.cut);
 	bundle.query = "feed"; /* a cursor may be longer than a query */
 	if (!page) {
-		fault_set(f, FAULT_IO, "no memory");
+		fault_set(f, FAULT_IO, "not enough memory");
 	} else if (bundle.n_log
 		   && add_events(c->home, &bundle, json_object_get(page, "events"), f) < 0) {
 		json_decref(page);
@@ -134,7 +134,7 @@ static int check_options(const struct arguments *a, struct fault *f)
 		is_valid &= !strcmp(a->given[i].name, "after") || !strcmp(a->given[i].name, "wait");
 	return is_valid ? 0
 			: fault_set(f, FAULT_USAGE,
-				    "the feed has no other options than these: trac export events "
+				    "--after can only be used like this: trac export events "
 				    "--after CURSOR [--wait]. The first cursor is start or now");
 }
 

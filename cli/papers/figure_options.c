@@ -49,16 +49,19 @@ static int by_read(const char *text, struct asked_room *room, struct fault *f)
 		const size_t size = strcspn(at, ",");
 		const struct dimension *d = dimension_find(at, size);
 		if (!d)
-			return fault_set(f, FAULT_USAGE, "--by \"%.40s\": figures are grouped by month, "
-					 "quarter, year, department, region, structure, type, party, "
-					 "origin, destination, public or donor-type, or by up to three "
-					 "of them: month,department", text);
+			return fault_set(f, FAULT_USAGE,
+				"cannot group by \"%.40s\". Use --by with month, quarter, year, "
+				"department, region, structure, type, party, origin, destination, "
+				"public or donor-type, or with up to three of them, such as "
+				"month,department", text);
 		if (room->dimension_count == FIGURE_DIMENSIONS_MAX)
-			return fault_set(f, FAULT_USAGE, "--by \"%.40s\": figures are grouped by up to "
-					 "three things at once", text);
+			return fault_set(f, FAULT_USAGE,
+				"--by \"%.40s\": indicators can be grouped by at most three "
+				"criteria", text);
 		for (unsigned i = 0; i < room->dimension_count; i++) {
 			if (room->dimension[i]->by == d->by)
-				return fault_set(f, FAULT_USAGE, "--by \"%.40s\": %.*s is there twice",
+				return fault_set(f, FAULT_USAGE,
+					"--by \"%.40s\": %.*s appears twice",
 						 text, (int)size, at);
 		}
 		room->dimension[room->dimension_count++] = d;
@@ -104,7 +107,7 @@ static int months_read(const struct arguments *a, Trac__IndicatorRequest *q,
 {
 	const char *month = given(a, "month"), *from = given(a, "from"), *to = given(a, "to");
 	if (month && (from || to))
-		return fault_set(f, FAULT_USAGE, "--month is one month: leave out --from and --to");
+		return fault_set(f, FAULT_USAGE, "--month cannot be combined with --from or --to");
 	if ((month && asked_month("month", month, room->from, f) < 0) ||
 	    (from && asked_month("from", from, room->from, f) < 0) ||
 	    (to && asked_month("to", to, room->to, f) < 0))

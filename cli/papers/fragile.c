@@ -113,8 +113,9 @@ static int titles_find(struct csv *c, struct columns *out, struct fault *f)
 		if (rc < 0)
 			return -1;
 	}
-	return fault_set(f, FAULT_INPUT, "no column of départements and one of inhabitants or IFN was "
-			 "found: title them departement, population and ifn");
+	return fault_set(f, FAULT_INPUT, "the file needs a column of départements, and a column of "
+					 "inhabitants or of the digital fragility index (IFN). "
+					 "Name these columns departement, population and ifn");
 }
 
 static const char *cell_at(const struct csv *c, int column)
@@ -130,8 +131,8 @@ static int fragility_read(const char *text, unsigned *out, struct fault *f)
 	uint64_t n;
 	snprintf(whole, sizeof whole, "%.30s%s", text, strpbrk(text, ".,") ? "" : ".00");
 	if (value_number("ifn_cents", whole, &n, f) < 0 || n < 100 || n > FRAGILITY_MAX)
-		return fault_set(f, FAULT_INPUT, "'%.30s' is no index of digital fragility: it goes from "
-				 "1 to 10", text);
+		return fault_set(f, FAULT_INPUT, "'%.30s' is not a digital fragility index: "
+						 "expected a number from 1 to 10", text);
 	*out = (unsigned)n;
 	return 0;
 }
@@ -153,11 +154,13 @@ static int row_read(struct territories *t, const struct csv *c, const struct col
 	if (!one)
 		return fault_set(f, FAULT_INPUT, "more than %d départements", TERRITORIES_MAX);
 	if ((*population && one->population) || (*ifn && one->fragility))
-		return fault_set(f, FAULT_INPUT, "département %s is there twice: give one line for each",
+		return fault_set(f, FAULT_INPUT, "département %s appears twice. Keep one line for "
+						 "each département",
 				 code);
 	if (*population && (value_number("population", population, &people, f) < 0 ||
 			    people == 0 || people > POPULATION_MAX))
-		return fault_set(f, FAULT_INPUT, "'%.30s' is no number of inhabitants", population);
+		return fault_set(f, FAULT_INPUT, "'%.30s' is not a number of inhabitants",
+						 population);
 	one->population = people ? people : one->population;
 	return *ifn ? fragility_read(ifn, &one->fragility, f) : 0;
 }
@@ -364,8 +367,9 @@ int indicators_fragile(struct context *c, const struct arguments *a, struct faul
 	struct territories t = { .count = 0 };
 	if (given(a, "by") || given(a, "recompute") || given(a, "budget") || given(a, "target") ||
 	    a->count > 1 || (a->count == 1 && figure_find(a->operand[0]) != figure_find(FIGURE)))
-		return fault_set(f, FAULT_USAGE, "--population is for I23 by département: leave out other "
-				 "figures, --by, --budget, --target and --recompute");
+		return fault_set(f, FAULT_USAGE, "--population only computes the indicator I23 by "
+						 "département. Remove other indicators, --by, "
+						 "--budget, --target and --recompute");
 	for (unsigned i = 0; given_at(a, "population", i); i++) {
 		if (territories_read(&t, given_at(a, "population", i), f) < 0)
 			return -1;

@@ -48,16 +48,17 @@ static const struct { const char *type; Trac__DeviceType device[5]; } item[] = {
 
 /* What a person does about an error of apirest.md. */
 static const struct { const char *error, *advice; } advice[] = {
-	{ "ERROR_GLPI_LOGIN_USER_TOKEN", FAULT_WORDS("the token is not valid: make a new one in GLPI, "
-	  "in your preferences, \"API token\"") },
-	{ "ERROR_APP_TOKEN_PARAMETERS_MISSING", FAULT_WORDS("this GLPI also wants the token of an application: "
-	  "give it with --app-token-file") },
-	{ "ERROR_WRONG_APP_TOKEN_PARAMETER", FAULT_WORDS("the token of the application is not valid: see Setup, "
-	  "General, API in GLPI") },
-	{ "ERROR_NOT_ALLOWED_IP", FAULT_WORDS("GLPI does not let this machine in: allow its address in Setup, "
-	  "General, API") },
-	{ "ERROR_RIGHT_MISSING", FAULT_WORDS("the profile of this token may not do that: give it the right to "
-	  "update the inventory") },
+	{ "ERROR_GLPI_LOGIN_USER_TOKEN", FAULT_WORDS(
+		"the token is not valid. Generate a new \"API token\" in your GLPI preferences") },
+	{ "ERROR_APP_TOKEN_PARAMETERS_MISSING", FAULT_WORDS(
+		"this GLPI also requires an application token. Specify it with --app-token-file") },
+	{ "ERROR_WRONG_APP_TOKEN_PARAMETER", FAULT_WORDS(
+		"the application token is not valid. Check it in GLPI under Setup, General, API") },
+	{ "ERROR_NOT_ALLOWED_IP", FAULT_WORDS("GLPI refuses API requests from this machine. Allow "
+					      "its IP address in GLPI under Setup, General, API") },
+	{ "ERROR_RIGHT_MISSING", FAULT_WORDS("the GLPI profile of this token lacks a permission. "
+					     "Give the profile the right to update the "
+					     "inventory") },
 	{ "ERROR_LOGIN_PARAMETERS_MISSING", FAULT_WORDS("the token was sent, but GLPI did not receive it. "
 	  "Its web server probably drops the Authorization header: for Apache, ask its administrator to "
 	  "add \"CGIPassAuth On\" to the Directory section of GLPI") },
@@ -123,15 +124,19 @@ static int refuse(const struct work *w, const struct answer *a, struct fault *f)
 		return fault_prefix(f, "%s", w->url);
 	}
 	if (a->status >= 500)
-		return fault_set(f, FAULT_UNAVAILABLE, "%s answers %ld: its server has trouble; try again later",
+		return fault_set(f, FAULT_UNAVAILABLE,
+			"%s returned the server error %ld. Try again later",
 				 w->url, a->status);
 	if (a->status >= 300 && a->status < 400)
-		return fault_set(f, FAULT_REFUSED, "%s leads elsewhere: give the address where it leads, "
-				 "with https://", w->url);
+		return fault_set(f, FAULT_REFUSED, "%s redirects to another address. Use that "
+						   "address, with https://, in --url", w->url);
 	if (!a->body)
-		return fault_set(f, FAULT_REFUSED, "%s answers %ld, and not as the interface of GLPI does: is "
-				 "it enabled in Setup, General, API?", w->url, a->status);
-	return fault_set(f, FAULT_REFUSED, "GLPI answers %ld: %s %s", a->status, safe(error),
+		return fault_set(f, FAULT_REFUSED, "%s returned HTTP status %ld, but no GLPI API "
+						   "response. Check --url, and that the API is "
+						   "enabled in GLPI under Setup, General, API",
+						   w->url, a->status);
+	return fault_set(f, FAULT_REFUSED, "GLPI returned HTTP status %ld: %s %s",
+					   a->status, safe(error),
 			 safe(message ? message : ""));
 }
 
@@ -275,7 +280,8 @@ static json_t *ask_rows(struct work *w, const char *path, struct fault *f)
 		if (a.status != 206 || a.total <= (i + 1) * PAGE)
 			return all;
 	}
-	fault_set(f, FAULT_LIMIT, "GLPI finds more than %d rows", PAGES_MAX * PAGE);
+	fault_set(f, FAULT_LIMIT, "the search in GLPI returned more than %d rows, which is the "
+				  "limit", PAGES_MAX * PAGE);
 out:
 	json_decref(all);
 	return NULL;
@@ -306,7 +312,8 @@ static int send_changes(struct work *w, unsigned type, struct fault *f)
 	json_decref(input);
 	json_array_clear(changes);
 	snprintf(path, sizeof path, "%s/", item[type].type);
-	const int rc = body ? ask(w, path, body, &a, f) : fault_set(f, FAULT_IO, "no memory");
+	const int rc = body ? ask(w, path, body, &a, f) : fault_set(f, FAULT_IO,
+		"not enough memory");
 	free(body);
 	if (rc < 0)
 		return -1;
@@ -347,8 +354,10 @@ static int state_number(struct work *w, unsigned *id, struct fault *f)
 		json_decref(rows);
 	}
 	*id = w->state[i];
-	return *id ? 0 : fault_set(f, FAULT_ABSENT, "GLPI has no state \"%s\": add it there, in "
-				   "Setup, Dropdowns, or name yours with --states FILE", safe(wanted));
+	return *id ? 0 : fault_set(f, FAULT_ABSENT, "GLPI has no status \"%s\". Add it in GLPI "
+						    "under Setup, Dropdowns, or specify your own "
+						    "status names with --states FILE",
+						    safe(wanted));
 }
 
 /* Adds to what is there; what has the mark was written by an earlier run. */
@@ -402,8 +411,9 @@ static int find_columns(struct work *w, unsigned type, struct fault *f)
 	}
 	json_decref(a.body);
 	return k->id && k->serial && k->number ? 0
-		: fault_set(f, FAULT_PROTOCOL, "GLPI names no column for the serial of a %s: may this profile "
-			    "see them?", item[type].type);
+		: fault_set(f, FAULT_PROTOCOL, "GLPI offers no serial number field for the item "
+					       "type %s. Check that the token's profile may read "
+					       "these items", item[type].type);
 }
 
 /* What GLPI has under one name: of two items with one serial, the inventory number decides. */
@@ -512,7 +522,7 @@ static unsigned type_of(Trac__DeviceType type)
 static int note(json_t *list, const char *name, struct fault *f)
 {
 	return json_array_append_new(list, json_string(name)) == 0
-		? 0 : fault_set(f, FAULT_IO, "no memory");
+		? 0 : fault_set(f, FAULT_IO, "not enough memory");
 }
 
 /* Looks among items of its type first, then among all others. */
@@ -578,8 +588,8 @@ static int read_token(const char *path, char out[TOKEN_SIZE], struct fault *f)
 	snprintf(out, TOKEN_SIZE, "%.*s", (int)b.used, b.used ? (const char *)b.data : "");
 	buffer_clear(&b);
 	return rc < 0 || is_token(out) ? rc
-		: fault_set(f, FAULT_INPUT, "%s: holds no token: copy it from GLPI, your preferences, \"API "
-			    "token\"", path);
+		: fault_set(f, FAULT_INPUT, "%s contains no token. Copy the \"API token\" from "
+					    "your GLPI preferences into this file", path);
 }
 
 static int read_url(struct work *w, const char *url, struct fault *f)
@@ -590,14 +600,14 @@ static int read_url(struct work *w, const char *url, struct fault *f)
 	const bool is_web = !strncmp(url, "https://", 8) || !strncmp(url, "http://", 7);
 	if (!is_web || size + 20 > sizeof w->url || !text_is_clean(url, size)
 	    || strpbrk(url, " ?#"))
-		return fault_set(f, FAULT_USAGE, "--url \"%s\" is no address of a GLPI: write "
-				 "https://glpi.example.org", safe(url));
+		return fault_set(f, FAULT_USAGE, "--url \"%s\" is not a valid address. Write it "
+						 "like https://glpi.example.org", safe(url));
 	const bool whole = strstr(url, "/apirest.php") || strstr(url, "/api.php");
 	snprintf(w->url, sizeof w->url, "%.*s%s", (int)size, url,
 		 whole ? "" : "/apirest.php");
 	if (!strncmp(url, "http://", 7) && strncmp(url + 7, "127.0.0.1", 9) && !w->c->quiet)
-		fprintf(w->c->err, "%s\n", _("with http:// others on the way can read your token: use "
-					     "https:// if this GLPI has it"));
+		fprintf(w->c->err, "%s\n", _("http:// sends your token unencrypted. Use https:// "
+					     "if this GLPI supports it"));
 	return 0;
 }
 
@@ -623,11 +633,12 @@ static int read_bundle(struct work *w, const struct arguments *a, struct fault *
 	choice.donor = w->view.bundle.message->query;
 	choice.lot = given(a, "lot");
 	if (donor_collect(&w->view.lives, &w->view.parts, &choice, &w->given) < 0)
-		return fault_set(f, FAULT_IO, "no memory");
+		return fault_set(f, FAULT_IO, "not enough memory");
 	if (w->given.count + w->given.absent)
 		return 0;
-	return fault_set(f, FAULT_ABSENT, "%s has no device of the donor \"%s\": take the bundle that trac proof "
-			 "wrote, and --lot if it is of a lot", path, safe(choice.donor));
+	return fault_set(f, FAULT_ABSENT, "%s contains no device of the donor \"%s\". Use the "
+					  "bundle that trac proof wrote, and add --lot if the "
+					  "certificate is for a lot", path, safe(choice.donor));
 }
 
 /* --- what it says --- */
@@ -654,13 +665,17 @@ static int print(struct work *w, struct fault *f)
 			"never_arrived", w->missing, "absent", w->absent, "several", w->several, "dry_run",
 			(int)w->dry), f);
 	if (w->dry)
-		fprintf(c->out, _("would be changed: %u, written before: %u\n"), w->planned, w->before);
+		fprintf(c->out, _("would be changed: %u, already up to date: %u\n"),
+				w->planned, w->before);
 	else
-		fprintf(c->out, _("changed: %u, written before: %u\n"), w->done, w->before);
+		fprintf(c->out, _("changed: %u, already up to date: %u\n"), w->done, w->before);
 	print_serials(c, _("not in GLPI:"), w->absent);
-	print_serials(c, _("several in GLPI have this serial, and were left as they are:"), w->several);
-	print_serials(c, _("announced, and never arrived; only their comment says so:"), w->missing);
-	print_serials(c, _("lost, or perhaps left with data, for a person to decide; only their comment says so:"),
+	print_serials(c, _("not changed, because several items in GLPI have this serial number:"),
+			 w->several);
+	print_serials(c, _("announced, but never arrived (only the comment was updated):"),
+			 w->missing);
+	print_serials(c, _("lost, or may have left with data (only the comment was updated; set "
+			   "the status yourself):"),
 		      w->unsettled);
 	return 0;
 }
@@ -670,13 +685,14 @@ static int write_all(struct work *w, struct fault *f)
 	struct answer a = { 0 };
 	struct fault ignored;
 	w->curl = curl_easy_init();
-	int rc = w->curl ? begin_session(w, f) : fault_set(f, FAULT_IO, "no memory");
+	int rc = w->curl ? begin_session(w, f) : fault_set(f, FAULT_IO, "not enough memory");
 	progress_start(&w->progress, _("compared"), !w->c->quiet && !w->c->json);
 	if (rc == 0)
 		rc = take_devices(w, f);
 	progress_end(&w->progress);
 	if (rc < 0 && w->done)
-		fault_prefix(f, "%u devices are written in GLPI, and the same command goes on with the others",
+		fault_prefix(f, "stopped after updating %u devices in GLPI (run the same command "
+				"again to continue)",
 			     w->done);
 	if (w->curl && *w->session)
 		ask_once(w, "killSession", NULL, &a, &ignored);
@@ -693,11 +709,12 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	const char *url = given(a, "url"), *token = given(a, "token-file");
 	const char *app = given(a, "app-token-file");
 	if (!url || !token)
-		return fault_set(f, FAULT_USAGE, "give --url, the address of GLPI, and --token-file, the file "
-				 "with your token");
+		return fault_set(f, FAULT_USAGE, "--url and --token-file are required: the address "
+						 "of GLPI, and the file that contains your API "
+						 "token");
 	struct work *w = calloc(1, sizeof *w);
 	if (!w)
-		return fault_set(f, FAULT_IO, "no memory");
+		return fault_set(f, FAULT_IO, "not enough memory");
 	w->c = c;
 	w->ca_file = given(a, "ca-file");
 	w->dry = given(a, "dry-run") != NULL;
@@ -724,30 +741,36 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 }
 
 static const struct option_row option[] = {
-	{ "url", 'u', "URL", false, N_("of GLPI, such as https://glpi.example.org") },
-	{ "token-file", 't', "FILE", false, N_("with your token: GLPI, preferences, \"API token\"") },
-	{ "app-token-file", 0, "FILE", false, N_("with the token of an application, if this GLPI wants one") },
+	{ "url", 'u', "URL", false, N_("the address of GLPI, such as https://glpi.example.org") },
+	{ "token-file", 't', "FILE", false, N_("the file with the \"API token\" from your GLPI "
+					       "preferences") },
+	{ "app-token-file", 0, "FILE", false, N_("the file with the application token, if GLPI "
+						 "requires one") },
 	{ "ca-file", 0, "FILE", false, N_("trust this certificate authority (PEM) for https://") },
 	{ "authority", 'a', "VKEY", false,
-	  N_("the authority's public key, or a file with it (else that of the home)") },
-	{ "states", 0, "FILE", false, N_("names of the states in this GLPI: lines such as given=Donné") },
-	{ "lot", 'l', "LOT", false, N_("the bundle is of this lot, not of a donor") },
-	{ "dry-run", 0, NULL, false, N_("say what would change, and change nothing") },
+	  N_("the authority's public key, or its file (default: this node's)") },
+	{ "states", 0, "FILE", false, N_("the status names of this GLPI, in lines such as "
+					 "given=Donné") },
+	{ "lot", 'l', "LOT", false, N_("the lot, if the certificate is for a lot instead of a "
+				       "donor") },
+	{ "dry-run", 0, NULL, false, N_("print what would change, without changing anything") },
 	{ NULL, 0, NULL, false, NULL },
 };
 
 const struct verb verb_glpi = {
 	.name = "glpi", .operands = "BUNDLE", .least = 1, .most = 1,
-	.summary = N_("write into a donor's GLPI what became of the devices"),
-	.manual = N_("The donor runs it, and needs no node: only the bundle beside the "
-		     "certificate, which is\n"
-		     "verified first. Devices are found by their inventory number or any of their "
-		     "serials,\n"
-		     "in all entities. Each gets its state, and a line below its comment with the "
-		     "reference\n"
-		     "of the event that says so. A second run changes nothing. What never arrived, "
-		     "was lost or\n"
-		     "may have left with data keeps its state, for a person to decide.\n\n"
+	.summary = N_("update a donor's GLPI with what became of the devices"),
+	.manual = N_("Updates the donor's GLPI inventory from the bundle that came with a "
+		     "certificate. The\n"
+		     "donor runs this command, and needs no node. The bundle is verified first. "
+		     "Devices are\n"
+		     "matched by inventory number or serial number, in all entities. Each device "
+		     "gets a\n"
+		     "status, and a comment line with the reference of the event. A second run "
+		     "changes\n"
+		     "nothing. Devices that never arrived, were lost or may have left with data "
+		     "keep their\n"
+		     "status, so that you can decide.\n\n"
 		     "Example:\n"
 		     "  trac glpi proof.bundle -a authority.vkey --url https://glpi.example.org "
 		     "--token-file token"),

@@ -31,13 +31,14 @@ static int take_state(struct glpi_states *s, char *line, struct fault *f)
 			continue;
 		if (strlen(name + 1) >= GLPI_STATE_SIZE
 		    || !text_is_clean(name + 1, strlen(name + 1)))
-			return fault_set(f, FAULT_INPUT, "\"%s\" is no name of a state",
+			return fault_set(f, FAULT_INPUT, "\"%s\" is not a valid status name",
 					 quote_text(name + 1).text);
 		snprintf(s->name[i], GLPI_STATE_SIZE, "%s", name + 1);
 		return 0;
 	}
-	return fault_set(f, FAULT_INPUT, "\"%s\": write workshop=, given=, waste= or sent_back=, and the "
-			 "name of the state in GLPI", quote_text(line).text);
+	return fault_set(f, FAULT_INPUT, "\"%s\" is not valid. Write workshop=, given=, waste= or "
+					 "sent_back=, followed by the name of the status in GLPI",
+					 quote_text(line).text);
 }
 
 int glpi_states_read(struct glpi_states *s, const char *home, const char *path, struct fault *f)
@@ -49,8 +50,9 @@ int glpi_states_read(struct glpi_states *s, const char *home, const char *path, 
 	if (!path && home_export(home, "glpi.states", own))
 		path = own;
 	if (!path)
-		return fault_set(f, FAULT_CONFIG, "glpi.states is missing, which names the states of GLPI: "
-				 "install the package trac-cli again");
+		return fault_set(f, FAULT_CONFIG, "the file glpi.states, which lists the GLPI "
+						  "status names, is missing. Reinstall the package "
+						  "trac-cli");
 	buffer_init(&b, STATES_BYTES_MAX);
 	int rc = file_read(path, &b, f);
 	write_u8(&b, 0);

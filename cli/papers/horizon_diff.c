@@ -76,8 +76,8 @@ static void say_device(const struct totals *t, const Trac__ChangedDevice *d)
 	fputc('\n', t->c->out);
 	if (d->joined)
 		fprintf(t->c->out, "   %s\n",
-			_("no new entry: a member was revoked, or another device "
-						"changed it"));
+			_("no new entry; the cause is a revoked member, or an event of another "
+			  "device"));
 	for (size_t i = 0; i < d->n_entry && !d->joined; i++)
 		fprintf(t->c->out, "   %s %s: %s\n", d->entry[i]->gone ? "-" : "+",
 			safe(d->entry[i]->reference), kind_of(d->entry[i], t->c->french));
@@ -106,7 +106,8 @@ static int diff_take(struct totals *t, const Trac__DifferenceReply *r, struct fa
 		const Trac__ChangedDevice *d = r->device[i];
 		for (size_t k = 0; k < d->n_figure; k++) {
 			if (!d->figure[k]->id || !d->figure[k]->month)
-				return fault_set(f, FAULT_PROTOCOL, "tracd names no figure");
+				return fault_set(f, FAULT_PROTOCOL,
+					"the reply from tracd lacks the name of an indicator");
 			total_add(t, d->figure[k]);
 		}
 		t->count++;
@@ -161,11 +162,14 @@ static int say_totals(struct totals *t, struct fault *f)
 	}
 	json_decref(sums);
 	if (t->count == 0) {
-		fprintf(t->c->out, _("no device counts for anything else\n"));
+		fprintf(t->c->out, _("No device has changed the indicators.\n"));
 		return 0;
 	}
-	fprintf(t->c->out, dngettext("trac", "\n%s device changed; in all:\n",
-				     "\n%s devices changed; in all:\n", t->count),
+	fprintf(t->c->out, dngettext("trac", "\n"
+					     "%s device changed. Total effect on the indicators:\n",
+				     "\n"
+				     "%s devices changed. Total effect on the indicators:\n",
+				     t->count),
 		number_text(t->count, t->c->french, number));
 	for (unsigned i = 0; i < t->figures; i++) {
 		const struct figure *g = figures;
@@ -209,12 +213,14 @@ static const struct option_row option[] = {
 
 const struct verb verb_indicators_diff = {
 	.name = "indicators diff", .operands = "BEFORE [AFTER]",
-	.summary = N_("say which devices changed the figures since a publication"),
-	.manual = N_("BEFORE and AFTER are folders that trac indicators --publish wrote, or their\n"
-		     "horizon.txt; without AFTER it is now. For each device that counts for "
-		     "something\n"
-		     "else: the figures, and the entries that did it, with + for those that "
-		     "came.\n\n"
+	.summary = N_("list the devices that changed the indicators since a publication"),
+	.manual = N_("Lists the devices that count differently in two publications. BEFORE and "
+		     "AFTER\n"
+		     "are directories written by trac indicators --publish, or their horizon.txt.\n"
+		     "Without AFTER, the current data is used. Each device is listed with the "
+		     "affected\n"
+		     "indicators and the entries that caused the change (+ added, - no longer "
+		     "counted).\n\n"
 		     "Example:\n"
 		     "  trac indicators diff publication/2026"),
 	.json = "{\"devices\": [{\"device\": string or null,\n"

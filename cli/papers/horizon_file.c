@@ -41,7 +41,8 @@ int horizon_file_read(const char *path, struct buffer *text, struct buffer *note
 	    (int)sizeof file)
 		return fault_set(f, FAULT_USAGE, "--at: the path is too long");
 	if (is_folder(path) && access(file, F_OK) < 0)
-		return fault_set(f, FAULT_ABSENT, "%s is no publication: it holds no " HORIZON_FILE, path);
+		return fault_set(f, FAULT_ABSENT, "%s is not a publication: it contains no %s", path,
+				 HORIZON_FILE);
 	if (file_read(file, text, f) < 0)
 		return -1;
 	rc = horizon_parse((struct span){ text->data, text->used }, &parsed, f);
@@ -108,7 +109,8 @@ int horizon_ask(struct context *c, const struct arguments *a, bool listed,
 	if (!path)
 		return 0;
 	if (given(a, "recompute"))
-		return fault_set(f, FAULT_USAGE, "--recompute is about the figures of now: leave out --at");
+		return fault_set(f, FAULT_USAGE, "--recompute checks the current indicators, and "
+						 "cannot be combined with --at");
 	if (horizon_file_read(path, text, NULL, f) < 0)
 		return -1;
 	r = compute(c, text, NULL, NULL, listed, f);

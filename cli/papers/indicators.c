@@ -45,8 +45,8 @@ static int budget_read(const char *text, uint64_t *cents, struct fault *f)
 	if (snprintf(euros, sizeof euros, "%s%s", text, strpbrk(text, ".,") ? "" : ".00")
 	    >= (int)sizeof euros || value_number("budget_cents", euros, cents, f) < 0 ||
 	    *cents > AMOUNT_COUNTED_MAX)
-		return fault_set(f, FAULT_USAGE, "--budget \"%.40s\" is no amount of euros: write "
-				 "150000 or 150000.50", text);
+		return fault_set(f, FAULT_USAGE, "--budget \"%.40s\" is not an amount in euros. "
+						 "Write it like 150000 or 150000.50", text);
 	return 0;
 }
 
@@ -54,8 +54,8 @@ static int target_read(const char *text, uint64_t *target, struct fault *f)
 {
 	if (value_number("target", text, target, f) < 0 || *target == 0 ||
 	    *target > AMOUNT_COUNTED_MAX)
-		return fault_set(f, FAULT_USAGE, "--target \"%.40s\" is no number of devices: write "
-				 "1000", text);
+		return fault_set(f, FAULT_USAGE, "--target \"%.40s\" is not a number of devices. "
+						 "Write it like 1000", text);
 	return 0;
 }
 
@@ -128,11 +128,13 @@ static int goals_read(const struct arguments *a, struct goals *g, struct fault *
 	*g = (struct goals){ .has_budget = budget != NULL };
 	if (budget || target) {
 		if (given(a, "by"))
-			return fault_set(f, FAULT_USAGE, "--budget and --target are of everything: "
-					 "leave out --by, or ask with --member or --department");
+			return fault_set(f, FAULT_USAGE,
+				"--budget and --target cannot be combined with --by. Remove --by, "
+				"or select one group with --member or --department");
 		if (a->count > 0)
-			return fault_set(f, FAULT_USAGE, "--budget and --target need all figures: name "
-					 "none");
+			return fault_set(f, FAULT_USAGE,
+				"--budget and --target need all indicators. Remove the indicator "
+				"names from the command");
 	}
 	if (budget && budget_read(budget, &g->budget, f) < 0)
 		return -1;
@@ -188,10 +190,12 @@ static void print_horizon(struct context *c, const struct indicators *a)
 		time_text(r->computed_ms, clock_zone(r->computed_ms), c->french, when),
 		number_text(a->entries, c->french, n[0]), number_text(a->logs, c->french, n[1]));
 	if (a->missing)
-		fprintf(c->out, _("not counted, known but not held here: %s\n"),
+		fprintf(c->out, _("entries not counted, because this node has not received them: "
+				  "%s\n"),
 			number_text(a->missing, c->french, n[2]));
 	if (a->unsaid)
-		wrap_format(c->out, _("given, not said to whom, and so in no figure of households: %s\n"),
+		wrap_format(c->out, _("devices handed over without a recipient category, and so in "
+				      "no household indicator: %s\n"),
 			    number_text(a->unsaid, c->french, n[2]));
 	if (r->all_unattributed)
 		wrap_format(c->out, _("hand-overs not yet attributed to a place and a household: %s\n"
@@ -396,7 +400,7 @@ static int indicators_print(struct context *c, const struct arguments *given_arg
 	struct indicators a = { .reply = r, .asked = asked };
 	a.shown = calloc(r->n_figure + MORE_ROWS, sizeof *a.shown);
 	if (!a.shown)
-		return fault_set(f, FAULT_IO, "no memory");
+		return fault_set(f, FAULT_IO, "not enough memory");
 	sum_horizon(&a);
 	for (size_t i = 0; i < r->n_figure; i++) {
 		const bool is_unsaid = r->figure[i]->id && !strcmp(r->figure[i]->id, UNSAID);
@@ -434,7 +438,8 @@ Trac__Reply *figures_ask(struct context *c, const Trac__Request *request,
 
 static void list_figures(struct context *c)
 {
-	fprintf(c->out, "\n%s\n", _("The figures; trac indicators --help I03 explains one:"));
+	fprintf(c->out, "\n%s\n", _("Indicators (for a definition, run trac indicators --help "
+				    "I03):"));
 	for (const struct figure *d = figures; d->id; d++)
 		fprintf(c->out, "  %-5s %s\n", d->id, c->french ? d->label_fr : d->label);
 }
@@ -448,8 +453,8 @@ static int indicators_help(struct context *c, const char *topic, struct fault *f
 		return 0;
 	}
 	if (!d)
-		return fault_set(f, FAULT_USAGE, "there is no figure \"%.40s\": trac indicators --help "
-				 "lists them", topic);
+		return fault_set(f, FAULT_USAGE, "there is no indicator \"%.40s\". Run trac "
+						 "indicators --help to list them", topic);
 	fprintf(c->out, "%s  ", d->id);
 	said_print(c->out, "", c->french ? d->label_fr : d->label);
 	said_print(c->out, "", c->french ? d->formula_fr : d->formula);
@@ -493,10 +498,12 @@ static int say_compared(struct context *c, const Trac__IndicatorReply *was,
 						    (json_int_t)different), f) < 0)
 		return -1;
 	if (different)
-		return fault_set(f, FAULT_UNPROVED, "%zu figures differ from what they were: were "
-				 "events recorded meanwhile? If not, please report it", different);
+		return fault_set(f, FAULT_UNPROVED, "%zu indicators changed when they were "
+						    "recomputed. Unless events arrived in the "
+						    "meantime, this is a bug: please report it",
+						    different);
 	if (!c->json && !c->quiet)
-		fprintf(c->out, _("%zu figures computed anew: all the same\n"), now->n_figure);
+		fprintf(c->out, _("%zu indicators recomputed: no difference\n"), now->n_figure);
 	return 0;
 }
 
@@ -558,51 +565,52 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 static const struct option_row option[] = {
 	ASKED_OPTIONS,
 	{ "by", 0, "GROUP", false,
-	  N_("a row for each month, quarter, year, department, region, structure, type, party, "
-	     "origin, destination, public or donor-type; or for up to three of them: "
-	     "month,department") },
+	  N_("group by month, quarter, year, department, region, structure, type, party, origin, "
+	     "destination, public or donor-type, or by up to three, such as month,department") },
 	{ "budget", 0, "EUROS", false,
-	  N_("agreed for the period: also print the advance (40 %) and the balance") },
+	  N_("the period's budget; also prints the advance (40 %) and the balance") },
 	{ "target", 0, "N", false,
-	  N_("devices for low-income households: also print how far that is reached") },
+	  N_("the target number of devices for low-income households; also prints the progress") },
 	{ "population", 0, "FILE", true,
-	  N_("I23 by department: its inhabitants, its index of digital fragility, or both, CSV or a "
-	     "workbook") },
+	  N_("print I23 by département, from a table (CSV or workbook) of inhabitants, of the "
+	     "digital fragility index, or of both") },
 	{ "recompute", 0, NULL, false,
-	  N_("fold every device anew, and say whether the figures stay the same") },
+	  N_("recompute the indicators from all events, and report any difference") },
 	{ "csv", 0, NULL, false, N_("print CSV: UTF-8, commas, CRLF, decimal points") },
-	{ "at", 0, "HORIZON", false,
-	  N_("as they were for a publication: its folder, or its horizon.txt") },
+	{ "at", 0, "PATH", false,
+	  N_("use the snapshot of a publication: its directory or its horizon.txt") },
 	{ "publish", 0, "DIR", false,
-	  N_("write a folder for an open-data portal: CSV, its schema, a workbook, signed") },
+	  N_("write a signed directory for an open-data portal: CSV, schema and workbook") },
 	{ "threshold", 0, "N", false,
-	  N_("in what is published, hide numbers below this (else that of tracd.conf)") },
+	  N_("with --publish: hide numbers below N (default: from tracd.conf)") },
 	{ NULL, 0, NULL, false, NULL },
 };
 
 const struct verb verb_indicators = {
-	.name = "indicators", .operands = "[FIGURE...]", .most = OPERANDS_ANY,
-	.summary = N_("print the figures of the network"),
-	.manual = N_("Each device counts once. What workshops declare stands beside what the rules "
-		     "of\n"
-		     "trac show confirm. A party is the donor of what was collected or "
-		     "refurbished, the\n"
-		     "prescriber of what was made available, who took the waste. Costs are as "
-		     "stated,\n"
-		     "taxes are not converted. Computed from the entries held by this node: a hub "
-		     "holds\n"
-		     "all. Two hubs with the same logs print the same figures. A figure that "
+	.name = "indicators", .operands = "[INDICATOR...]", .most = OPERANDS_ANY,
+	.summary = N_("print the indicators of the network"),
+	.manual = N_("Prints the indicators, computed from the entries that this node holds. A hub "
+		     "holds all\n"
+		     "entries, and two hubs with the same logs print the same values. Each device "
+		     "counts\n"
+		     "once. What workshops declare is printed next to what the rules of trac show "
+		     "confirm.\n"
+		     "Costs are as recorded, with no tax conversion. An indicator is omitted if it "
 		     "cannot be\n"
-		     "narrowed down as asked is left out. trac indicators explain lists the "
-		     "devices of one.\n\n"
+		     "filtered or grouped as you ask. With --by party, the party is the donor for "
+		     "collected\n"
+		     "or refurbished devices, the prescriber for hand-overs, and the recipient for "
+		     "waste.\n"
+		     "To list the devices that an indicator counts, run trac indicators "
+		     "explain.\n\n"
 		     "Example:\n"
 		     "  trac indicators --from 2026-01 --to 2026-06 --by month"),
 	.json = "{\"figures\": [{\"id\", \"label\", \"group\": string or null,\n"
 		"   \"groups\": {\"month\": string or null, ...} with --by, \"unit\",\n"
 		"   \"value\": string or null, \"numerator\": N, \"denominator\": N or null,\n"
 		"   \"status\": \"exact\", \"at_least\" or \"unknown\", \"unattributed\": N,\n"
-		"   \"percent\": string where it is one}], \"computed\": time, \"entries\": N, \"missing\": N,\n"
-		" \"not_said_to_whom\": N devices that figures of households lack,\n"
+		"   \"percent\": string, for percentages}], \"computed\": time, \"entries\": N, \"missing\": N,\n"
+		" \"not_said_to_whom\": N devices missing from household indicators,\n"
 		" \"unattributed\": N hand-overs that no monthly report covers yet, or null,\n"
 		" \"reporting\": N, \"known\": N, \"horizon\": [{\"log\", \"known\": N, \"held\": N}]}",
 	.option = option, .paged = true, .run = run,

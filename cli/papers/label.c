@@ -62,9 +62,10 @@ struct labels {
 static struct label *label_add(struct labels *l, struct fault *f)
 {
 	if (l->count == LABELS_MAX)
-		fault_set(f, FAULT_LIMIT, "more than %d labels: print them in parts", LABELS_MAX);
+		fault_set(f, FAULT_LIMIT, "cannot print more than %d labels at once. Print them in "
+					  "several batches", LABELS_MAX);
 	else if (!ARRAY_MORE(l->at, l->count, l->room))
-		fault_set(f, FAULT_IO, "no memory for %u labels", l->count + 1);
+		fault_set(f, FAULT_IO, "not enough memory for %u labels", l->count + 1);
 	else
 		return memset(&l->at[l->count++], 0, sizeof *l->at);
 	return NULL;
@@ -95,14 +96,15 @@ static int label_of(struct labels *l, const char *typed, struct fault *f)
 	if (!at)
 		return -1;
 	if (strlen(typed) > TEXT_MAX || !text_is_clean(typed, strlen(typed)))
-		return fault_set(f, FAULT_USAGE, "an identifier is text of at most %d bytes",
+		return fault_set(f, FAULT_USAGE, "an identifier must have at most %d bytes, and no "
+						 "control characters",
 				 TEXT_MAX);
 	if (label_typed(typed, bare) == TYPED_WRONG)
-		return fault_set(f, FAULT_INPUT, "the check character of %s does not agree with it: "
-				 "read it again", typed);
+		return fault_set(f, FAULT_INPUT, "the check character of %s is wrong. Scan or type "
+						 "the identifier again", typed);
 	ident_query(bare, at->value);
 	if (!*at->value)
-		return fault_set(f, FAULT_USAGE, "\"%s\" holds no identifier", typed);
+		return fault_set(f, FAULT_USAGE, "\"%s\" contains no identifier", typed);
 	if (label_read(at->value, label)) {
 		fill_drawn(l, at, label);
 		return 0;
@@ -189,7 +191,7 @@ static int labels_of_list(struct labels *l, const char *path, struct fault *f)
 	struct fault bad;
 	struct list *list = malloc(sizeof *list);
 	if (!list)
-		return fault_set(f, FAULT_IO, "no memory");
+		return fault_set(f, FAULT_IO, "not enough memory");
 	int got = 1, rc = list_open(list, path, NULL, &nothing, f);
 	if (rc < 0 && list->is_untitled) {
 		rc = take_lines(l, &list->csv, &bad);
@@ -264,7 +266,7 @@ static int labels_tie(struct context *c, struct labels *l, struct fault *f)
 		return 0;
 	struct batch *b = calloc(1, sizeof *b);
 	if (!b)
-		return fault_set(f, FAULT_IO, "no memory");
+		return fault_set(f, FAULT_IO, "not enough memory");
 	int rc = batch_open(b, c->home, f);
 	for (; rc == 0 && i < l->count; i++) {
 		struct label *at = &l->at[i];
@@ -313,7 +315,8 @@ static void labels_describe(const struct context *c, struct labels *l)
 	}
 	client_close(&client);
 	if (rc < 0)
-		fputs(_("The labels may lack their models, because tracd does not answer.\n"), c->err);
+		fputs(_("The labels may lack the device model, because tracd does not answer.\n"),
+		      c->err);
 }
 
 /* --- on paper --- */
@@ -527,7 +530,7 @@ static int labels_draw(const struct labels *l, const struct label_paper *paper, 
 	struct print p = { .paper = paper, .doc = HPDF_New(NULL, NULL), .next = first };
 	int rc = 0;
 	if (!p.doc)
-		return fault_set(f, FAULT_IO, "no memory for a PDF");
+		return fault_set(f, FAULT_IO, "not enough memory for a PDF");
 	HPDF_SetCompressionMode(p.doc, HPDF_COMP_ALL);
 	/* readers that shrink a page to the printer's margins would miss the labels */
 	HPDF_SetViewerPreference(p.doc, HPDF_PRINT_SCALING_NONE);
@@ -583,7 +586,7 @@ static int label_print(struct context *c, const struct arguments *a, const struc
 	if (path) {
 		buffer_init(&svg, SVG_BYTES_MAX);
 		qr_svg(&q, SIDE_MM, l->shown, &svg);
-		rc = svg.failed ? fault_set(f, FAULT_IO, "no memory for a label") :
+		rc = svg.failed ? fault_set(f, FAULT_IO, "not enough memory for a label") :
 		     file_write(path, (struct span){ svg.data, svg.used }, 0644, FILE_REPLACE, f);
 		buffer_clear(&svg);
 	} else if (!c->json) {
@@ -636,9 +639,10 @@ static int sheet_tell(struct context *c, const struct labels *l, const char *pat
 		l->count);
 	if (sheet == 1)
 		return 0;
-	fputs(_("Print it in its real size (100 %), not fitted to the page.\n"), c->out);
+	fputs(_("Print the file at actual size (100 %), not fitted to the page.\n"), c->out);
 	if (next > 1)
-		fprintf(c->out, _("The last sheet has room from label %u on: next time --from %u\n"),
+		fprintf(c->out, _("The last sheet is unused from label %u. To use the rest next "
+				  "time, add --from %u\n"),
 			next, next);
 	return 0;
 }
@@ -662,11 +666,11 @@ static int labels_write(struct context *c, const struct arguments *a, const stru
 	unsigned from = 1;
 	struct buffer pdf;
 	if (!paper || (sheet && paper->columns == 1))
-		return fault_set(f, FAULT_USAGE, "--sheet is \"%s\": the sheets have 24 labels (70 x 37 "
-				 "mm) or 65 (38.1 x 21.2 mm)", sheet);
+		return fault_set(f, FAULT_USAGE, "--sheet \"%s\" is not supported. Use 24 (labels "
+						 "of 70 x 37 mm) or 65 (38.1 x 21.2 mm)", sheet);
 	if (given(a, "from") && !sheet)
-		return fault_set(f, FAULT_USAGE, "--from is a label of a sheet: say which, --sheet 24 or "
-				 "--sheet 65");
+		return fault_set(f, FAULT_USAGE, "--from needs the type of sheet. Add --sheet 24 "
+						 "or --sheet 65");
 	if (given_number(a, "from", 1, paper->columns * paper->rows, &from, f) < 0)
 		return -1;
 	path = path ? path : unused_name(name);
@@ -734,8 +738,8 @@ static int collect(const struct arguments *a, struct labels *l, struct fault *f)
 	const char *list = given(a, "devices");
 	unsigned count = 1;
 	if (!a->count && !list)
-		return fault_set(f, FAULT_USAGE, "say of what: trac label IDENT, trac label new, or "
-				 "trac label --devices FILE");
+		return fault_set(f, FAULT_USAGE, "no device was specified. Run trac label IDENT, "
+						 "trac label new, or trac label --devices FILE");
 	if (given_number(a, "count", 1, LABELS_MAX, &count, f) < 0
 	    || (list && labels_of_list(l, list, f) < 0))
 		return -1;
@@ -762,9 +766,10 @@ static int collect(const struct arguments *a, struct labels *l, struct fault *f)
 		}
 	}
 	if (given(a, "count") && !l->drawn)
-		return fault_set(f, FAULT_USAGE, "--count is for new labels: trac label new --count %u",
+		return fault_set(f, FAULT_USAGE, "--count only applies to new labels. Run trac "
+						 "label new --count %u",
 				 count);
-	return l->count || l->nameless ? 0 : fault_set(f, FAULT_INPUT, "%s: it names no device", list);
+	return l->count || l->nameless ? 0 : fault_set(f, FAULT_INPUT, "%s lists no device", list);
 }
 
 static int show(struct context *c, const struct arguments *a, const struct labels *l,
@@ -776,8 +781,8 @@ static int show(struct context *c, const struct arguments *a, const struct label
 	if (given(a, "pdf") || given(a, "sheet") || given(a, "from"))
 		return labels_write(c, a, l, f);
 	if (l->count > 1 && given(a, "svg"))
-		return fault_set(f, FAULT_USAGE, "--svg is a picture of one label, and these are %u: write "
-				 "them with --pdf FILE or --sheet 24", l->count);
+		return fault_set(f, FAULT_USAGE, "--svg writes only one label, but there are %u. "
+						 "Use --pdf FILE or --sheet 24", l->count);
 	if (l->count > 1 && c->json)
 		return json_print(c->out, json_pack("{s:o}", "labels", labels_json(l)), f);
 	for (unsigned i = 0; rc == 0 && i < l->count; i++)
@@ -794,10 +799,13 @@ static void advise(const struct context *c, const struct labels *l)
 	if (c->quiet || c->json)
 		return;
 	if (l->drawn)
-		fputs(l->drawn > 1 ? _("Stick them on, then scan each with trac scan.\n")
-		      : _("A new label: stick it on, then scan it with trac scan.\n"), c->out);
+		fputs(l->drawn > 1 ? _("Stick the labels on the devices, then scan each one with "
+				       "trac scan.\n")
+		      : _("Stick this new label on the device, then scan it with trac scan.\n"),
+			c->out);
 	if (l->tied)
-		fprintf(c->out, _("New labels, recorded for their devices: %u. Stick each on its own.\n"),
+		fprintf(c->out, _("New labels recorded: %u. Stick each label on the device that it "
+				  "was made for.\n"),
 			l->tied);
 }
 
@@ -817,48 +825,52 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	if (rc == 0)
 		advise(c, &l);
 	if (rc == 0 && l.nameless)
-		rc = fault_set(f, FAULT_INPUT, "%s: rows without an identifier: %u, the first is row %u: "
-			       "they have no label", given(a, "devices"), l.nameless, l.nameless_line);
+		rc = fault_set(f, FAULT_INPUT, "%s: no label was made for rows without an "
+					       "identifier (%u in all, the first is row %u)",
+					       given(a, "devices"), l.nameless, l.nameless_line);
 	free(l.at);
 	return rc;
 }
 
 static const struct option_row option[] = {
-	{ "sheet", 0, "24|65", false, N_("write a PDF for A4 sheets with so many labels") },
-	{ "from", 0, "N", false, N_("begin at this label of the sheet, when others are used") },
-	{ "pdf", 'o', "FILE", false, N_("write a PDF, without --sheet with one label a page") },
+	{ "sheet", 0, "24|65", false, N_("write a PDF for A4 sheets of 24 or 65 labels") },
+	{ "from", 0, "N", false, N_("start at this label of a partly used sheet") },
+	{ "pdf", 'o', "FILE", false, N_("write a PDF; without --sheet, one label per page") },
 	{ "roll", 0, "WxH", false, N_("for a label printer: 62x29 (Brother), 89x36 (Dymo), in mm") },
 	{ "zpl", 0, "FILE", false, N_("with --roll: write ZPL for a Zebra printer, not a PDF") },
 	{ "dpi", 0, "203|300", false, N_("the printer's resolution (default: 300, for ZPL 203)") },
-	{ "count", 'n', "N", false, N_("so many new labels") },
-	{ "devices", 'd', "FILE", false, N_("a label for each device of a list, or for each line") },
-	{ "svg", 's', "FILE", false, N_("write it as a picture instead (SVG, 30 mm wide)") },
-	{ "ascii", 0, NULL, false, N_("## instead of blocks, for terminals without UTF-8") },
-	{ "as-is", 0, NULL, false, N_("a code of the word itself: TRAC-UNDO and other commands of "
-				      "trac scan") },
+	{ "count", 'n', "N", false, N_("the number of new labels") },
+	{ "devices", 'd', "FILE", false, N_("print a label for each device in this list") },
+	{ "svg", 's', "FILE", false, N_("write the label as an image (SVG, 30 mm wide)") },
+	{ "ascii", 0, NULL, false, N_("draw with ## instead of blocks, for terminals without "
+				      "UTF-8") },
+	{ "as-is", 0, NULL, false, N_("encode the text as it is, for trac scan commands such as "
+				      "TRAC-UNDO") },
 	{ NULL, 0, NULL, false, NULL },
 };
 
 const struct verb verb_label = {
 	.name = "label", .operands = "[IDENT... | new]",
-	.summary = N_("print QR codes and short ids for devices"),
-	.manual = N_("IDENT: what the device has already, a serial or IMEI; \"new\" draws a label "
-		     "for one\n"
-		     "that has none: stick it on and scan it, or record with label= and scope= "
-		     "your\n"
-		     "member name. trac scan and trac show take what a scanner makes of the code. "
-		     "The\n"
-		     "character behind the last - or / is a check: trac scan refuses what was "
-		     "mistyped.\n"
-		     "Needs no daemon, unless tracd.conf has a public_url: then the code is the "
-		     "address\n"
-		     "of the device's page, with its drawn label, which is hard to guess; a device "
-		     "that\n"
-		     "has none gets one, and that is recorded.\n\n"
+	.summary = N_("print labels with a QR code and a short identifier"),
+	.manual = N_("Prints labels that trac scan and trac show can read. IDENT is the device's "
+		     "serial\n"
+		     "number or IMEI. For a device that has neither, \"new\" generates a random "
+		     "label. Stick\n"
+		     "it on and scan it, or run trac record with label= and with your member name "
+		     "in scope=.\n"
+		     "The character after the last - or / is a check character, by which trac scan "
+		     "detects\n"
+		     "typing errors.\n\n"
+		     "This command does not need tracd, unless public_url is set in tracd.conf. "
+		     "The QR code\n"
+		     "is then the address of the device's page, which contains a random label so "
+		     "that it is\n"
+		     "hard to guess. If the device has no such label yet, one is generated and "
+		     "recorded.\n\n"
 		     "Example:\n"
 		     "  trac label new --count 24 --sheet 24 --pdf labels.pdf"),
 	.json = "{\"value\", \"shown\", \"code\", \"check\", \"new\": bool,\n"
-		" \"device\": what was asked for, when the label is another one, or null}\n"
+		" \"device\": the requested identifier if the label differs, or null}\n"
 		"Several labels: {\"labels\": [the same]}; with --pdf or --sheet, also of one:\n"
 		"{\"labels\": [the same], \"pdf\", \"pages\": N, \"next\": N}\n"
 		"With --roll also \"without_bars\": N labels; with --zpl, \"zpl\" replaces \"pdf\"",

@@ -266,7 +266,7 @@ int label_roll_write(const struct label_roll *roll, const struct label *label, u
 	struct canvas c = { roll, roll->is_zpl ? out : NULL, .pdf = HPDF_New(NULL, NULL) };
 	int rc = 0, without_bars = 0;
 	if (!c.pdf)
-		return fault_set(f, FAULT_IO, "no memory for a PDF");
+		return fault_set(f, FAULT_IO, "not enough memory for a PDF");
 	HPDF_SetCompressionMode(c.pdf, HPDF_COMP_ALL);
 	HPDF_SetViewerPreference(c.pdf, HPDF_PRINT_SCALING_NONE);
 	HPDF_SetInfoAttr(c.pdf, HPDF_INFO_CREATOR, "trac");
@@ -280,7 +280,7 @@ int label_roll_write(const struct label_roll *roll, const struct label *label, u
 	if (rc >= 0 && !c.zpl)
 		rc = pdf_take(c.pdf, out, f);
 	else if (rc >= 0 && out->failed)
-		rc = fault_set(f, FAULT_IO, "no memory for %u labels", count);
+		rc = fault_set(f, FAULT_IO, "not enough memory for %u labels", count);
 	HPDF_Free(c.pdf);
 	return rc < 0 ? -1 : without_bars;
 }

@@ -49,8 +49,8 @@ static int take_form(struct path *p, char *text, struct fault *f)
 			return 0;
 		}
 	}
-	return fault_set(f, FAULT_INPUT, "\"%s\" has an ending that is not known: the endings are :date, "
-			 ":dd/mm/yyyy, :month, :fr, /GB, /kg and /EUR", quote_text(text).text);
+	return fault_set(f, FAULT_INPUT, "\"%s\" has an unknown suffix. Use :date, :dd/mm/yyyy, "
+					 ":month, :fr, /GB, /kg or /EUR", quote_text(text).text);
 }
 
 /* Copies "medium" of "medium.serial". */
@@ -193,7 +193,8 @@ int path_read(struct path *p, const char *text, struct fault *f)
 	*p = (struct path){ .from = PATH_TEXT };
 	text += strspn(text, " ");
 	if (strlen(text) >= sizeof bare)
-		return fault_set(f, FAULT_INPUT, "\"%s\" is too long for a path", quote_text(text).text);
+		return fault_set(f, FAULT_INPUT, "\"%s\" is too long for a field name",
+						 quote_text(text).text);
 	if (!*text || *text == '=') {
 		snprintf(p->field, sizeof p->field, "%s", *text ? text + 1 : "");
 		return 0;
@@ -205,12 +206,13 @@ int path_read(struct path *p, const char *text, struct fault *f)
 		return -1;
 	const char *last = strrchr(bare, '.');
 	if (personal_field(last ? last + 1 : bare))
-		return fault_set(f, FAULT_INPUT, "\"%s\" speaks of people, and is never exported",
+		return fault_set(f, FAULT_INPUT, "the field \"%s\" is personal data, which is "
+						 "never exported",
 				 quote_text(bare).text);
 	if (take_path(p, bare))
 		return 0;
 	path_near(bare, near);
-	return fault_set(f, FAULT_INPUT, "\"%s\" is no path: the nearest is \"%s\"",
+	return fault_set(f, FAULT_INPUT, "there is no field \"%s\". The closest name is \"%s\"",
 			 quote_text(bare).text, near);
 }
 

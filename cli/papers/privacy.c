@@ -48,7 +48,7 @@ int paper_write(const struct paper *p, const char *home, struct buffer *out, str
 	if (paper_fill(p, home, out, f) < 0)
 		return -1;
 	write_format(out, "</body>\n</html>\n");
-	return out->failed ? fault_set(f, FAULT_FULL, "no memory for a paper") : 0;
+	return out->failed ? fault_set(f, FAULT_FULL, "not enough memory for the document") : 0;
 }
 
 static int print_list(struct context *c)
@@ -72,8 +72,8 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	if (!a->count)
 		return print_list(c);
 	if (!p)
-		return fault_set(f, FAULT_USAGE, "\"%s\" is no paper: say incident, register or "
-				 "agreement", a->operand[0]);
+		return fault_set(f, FAULT_USAGE, "there is no document \"%s\". Choose incident, "
+						 "register or agreement", a->operand[0]);
 	buffer_init(&page, PAPER_BYTES_MAX);
 	int rc = paper_write(p, c->home, &page, f);
 	if (rc == 0 && path)
@@ -85,23 +85,25 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 }
 
 static const struct option_row option[] = {
-	{ "out", 'o', "FILE", false, N_("write it there") },
+	{ "out", 'o', "FILE", false, N_("write the document to this file") },
 	{ NULL, 0, NULL, false, NULL },
 };
 
 const struct verb verb_privacy = {
 	.name = "privacy", .operands = "[incident|register|agreement]",
-	.summary = N_("write the papers that a data-protection officer asks for"),
-	.manual = N_("incident: what to do when somebody's name got into an event. register: the "
-		     "entry of\n"
-		     "the register of processing (article 30 of the GDPR). agreement: between "
-		     "authority,\n"
-		     "hubs and workshops, with notices for donors and beneficiaries. They are in "
-		     "French, as\n"
-		     "HTML for browsers and word processors; what people have to decide is "
-		     "marked.\n"
-		     "To answer somebody who asks what you hold about them, run trac privacy "
-		     "person.\n\n"
+	.summary = N_("write the documents that a data protection officer needs"),
+	.manual = N_("Writes one of these data protection documents:\n"
+		     "  incident   what to do when a person's name was recorded in an event\n"
+		     "  register   the entry for the record of processing activities (GDPR, "
+		     "article 30)\n"
+		     "  agreement  the agreement between the authority, hubs and workshops, with "
+		     "notices\n"
+		     "             for donors and beneficiaries\n"
+		     "The documents are in French, as HTML for a browser or a word processor. "
+		     "Passages that\n"
+		     "you must decide on are highlighted. To answer a person who asks what data "
+		     "you hold\n"
+		     "about them, run trac privacy person.\n\n"
 		     "Example:\n"
 		     "  trac privacy register -o register.html"),
 	.option = option, .most = 1, .run = run,

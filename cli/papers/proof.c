@@ -70,7 +70,7 @@ static int make_paths(struct proof_work *w, const char *dir, struct fault *f)
 	if (size < 0 || (size_t)size >= room - 20)
 		return fault_set(f, FAULT_USAGE, "--out: the path is too long");
 	if (mkdir(dir, 0755) < 0 && errno != EEXIST)
-		return fault_set(f, FAULT_IO, "%s: cannot be made: %s", dir, strerror(errno));
+		return fault_set(f, FAULT_IO, "cannot create %s: %s", dir, strerror(errno));
 	return 0;
 }
 
@@ -103,8 +103,9 @@ static int check_reach(struct proof_work *w, const struct arguments *a, struct f
 	proof_take_reach(&w->frame, &w->query.view.reach);
 	if (!w->frame.here || given(a, "here"))
 		return 0;
-	return fault_set(f, FAULT_UNAVAILABLE, "no hub answers, and other workshops may have recorded "
-			 "more about these devices: try again when this node is linked, or say --here");
+	return fault_set(f, FAULT_UNAVAILABLE, "no hub answers, so events that other workshops "
+					       "recorded about these devices may be missing. Try "
+					       "again when this node is connected, or add --here");
 }
 
 static int read_frame(struct proof_work *w, const struct arguments *a, struct fault *f)
@@ -113,8 +114,8 @@ static int read_frame(struct proof_work *w, const struct arguments *a, struct fa
 	const char *name = given(a, "name"), *known = w->choice.name;
 	struct proof_frame *by = &w->frame;
 	if (name && !is_name(name))
-		return fault_set(f, FAULT_USAGE, "--name is a text of 1 to %d letters (with an "
-				 "accent: two)", PROOF_NAME_MAX);
+		return fault_set(f, FAULT_USAGE, "--name must have 1 to %d characters; an accented "
+						 "letter counts as two", PROOF_NAME_MAX);
 	by->name = name ? name : known && is_name(known) ? known : NULL;
 	by->annex = given(a, "annex") != NULL;
 	by->french = w->c->french;
@@ -154,23 +155,26 @@ static int sign(struct proof_work *w, struct fault *f)
 	write_bytes(&w->note, r->sign_proof->note.data, r->sign_proof->note.len);
 	unpack_free(r);
 	proof_note_add(&w->pdf, (struct span){ w->note.data, w->note.used });
-	return w->pdf.failed || w->note.failed ? fault_set(f, FAULT_LIMIT, "no room for the "
-							   "signature of the PDF") : 0;
+	return w->pdf.failed || w->note.failed ? fault_set(f, FAULT_LIMIT,
+		"the PDF is too large to add its signature") : 0;
 }
 
 static int refuse_empty(const struct proof_work *w, struct fault *f)
 {
 	const struct donor_choice *c = &w->choice.choice;
 	if (c->lot || c->device_count)
-		return fault_set(f, FAULT_ABSENT, "no device held here came in the %s", w->proof.donor);
+		return fault_set(f, FAULT_ABSENT, "this node knows no device for this selection "
+						  "(%s). Check it with trac lot or trac search",
+						  w->proof.donor);
 	/* events may have a wrong number: only one that none has is a slip of who typed it */
 	if (!w->query.view.count && fields_check_structure("donor", w->proof.donor, f) < 0) {
 		f->code = FAULT_ABSENT;
 		return -1;
 	}
-	return fault_set(f, FAULT_ABSENT, "no device held here came from %s and was retired, received or "
-			 "oriented to reuse in %u: is it that --year, and the SIRET, RNA or name that was "
-			 "recorded as donor=?", w->proof.donor, w->proof.year);
+	return fault_set(f, FAULT_ABSENT, "this node knows no device from %s that was retired, "
+					  "received or assigned to reuse in %u. Check --year, and "
+					  "use the SIRET, RNA or name that was recorded as donor=",
+					  w->proof.donor, w->proof.year);
 }
 
 /* Refuses a proof that would contain anything the donor cannot verify. */
@@ -178,16 +182,18 @@ static int check_proved(const struct proof_work *w, const struct arguments *a, s
 {
 	const struct view *v = &w->query.view;
 	if (v->bundle.message->cut)
-		return fault_set(f, FAULT_LIMIT, "%s has more events than one answer holds: the "
-				 "proof would not be whole", w->proof.donor);
+		return fault_set(f, FAULT_LIMIT, "%s has too many events for one certificate. Make "
+						 "several, with --lot or --devices",
+						 w->proof.donor);
 	if (!w->proof.count && !w->proof.announced && !w->proof.loose_count)
 		return refuse_empty(w, f);
 	if (choice_check_complete(&w->choice, &w->proof, f) < 0)
 		return -1;
 	if (v->pending && !given(a, "pending"))
-		return fault_set(f, FAULT_UNPROVED, "%u of %u entries are not under a signed checkpoint "
-				 "yet, and the donor could not verify them: repeat when a hub has "
-				 "answered (trac status), or give --pending", v->pending, v->count);
+		return fault_set(f, FAULT_UNPROVED, "%u of %u entries are not signed yet, so the "
+						    "donor could not verify them. Try again when a "
+						    "hub has answered (see trac status), or add "
+						    "--pending", v->pending, v->count);
 	return 0;
 }
 
@@ -195,7 +201,7 @@ int proof_collect(const struct query *query, const struct donor_choice *choice,
 		  struct donor_year *out, struct fault *f)
 {
 	if (donor_collect(&query->view.lives, &query->view.parts, choice, out) < 0)
-		return fault_set(f, FAULT_IO, "no memory for the devices of a proof");
+		return fault_set(f, FAULT_IO, "not enough memory for the devices of a certificate");
 	return 0;
 }
 
@@ -280,7 +286,7 @@ static int take_typed(struct proof_work *w, struct fault *f)
 	for (unsigned i = 0; all && rc == 0 && i < w->query.view.bundle.count; i += EVENTS_PER_LOCK)
 		rc = pick_events(w, i, all, to);
 	typed_close(all);
-	return rc < 0 ? fault_set(f, FAULT_IO, "no memory") : view_fold(&w->query.view, *to, f);
+	return rc < 0 ? fault_set(f, FAULT_IO, "not enough memory") : view_fold(&w->query.view, *to, f);
 }
 
 static int fill_glpi(struct proof_work *w, struct fault *f)
@@ -290,7 +296,7 @@ static int fill_glpi(struct proof_work *w, struct fault *f)
 		return -1;
 	const int rc = glpi_files(&w->query.view, &w->proof, &states, w->frame.french, w->glpi,
 				  &w->glpi_left);
-	return rc < 0 ? fault_set(f, FAULT_IO, "no memory for the file for GLPI") : 0;
+	return rc < 0 ? fault_set(f, FAULT_IO, "not enough memory for the file for GLPI") : 0;
 }
 
 /* Makes the files in memory. */
@@ -387,7 +393,7 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 {
 	struct proof_work *w = calloc(1, sizeof *w);
 	if (!w)
-		return fault_set(f, FAULT_IO, "no memory");
+		return fault_set(f, FAULT_IO, "not enough memory");
 	w->c = c;
 	w->is_this_year = !given(a, "year") && !given(a, "lot") && !given(a, "devices")
 			  && !given(a, "act");
@@ -418,37 +424,46 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 }
 
 static const struct option_row option[] = {
-	{ "donor", 'd', "SIRET", false, N_("of whom the devices are: its SIRET, SIREN, RNA or name") },
-	{ "year", 'y', "YEAR", false, N_("in which they were retired, received or oriented to reuse; else this one") },
-	{ "lot", 'l', "LOT", false, N_("instead of a donor's year: the devices of this lot") },
+	{ "donor", 'd', "SIRET", false, N_("the donor's SIRET, SIREN, RNA or name") },
+	{ "year", 'y', "YEAR", false, N_("the year of retirement, reception or assignment to reuse "
+					 "(default: this year)") },
+	{ "lot", 'l', "LOT", false, N_("select the devices of this lot, instead of a donor and a "
+				       "year") },
 	{ "devices", 0, "FILE", false,
-	  N_("instead: the devices of this list, a workbook, CSV or one serial a line") },
-	{ "act", 0, "ID", false, N_("instead: what came with this act, and from the same person") },
-	{ "name", 'n', "TEXT", false, N_("of the donor, as it stands in the document") },
-	{ "logo", 0, "FILE", false, N_("a PNG for the first page (else logo.png in the home)") },
+	  N_("select the devices in this list (a workbook, CSV, or one serial number per line)") },
+	{ "act", 0, "ID", false, N_("select the devices of one action in trac web, and others from "
+				    "the same donor") },
+	{ "name", 'n', "TEXT", false, N_("the donor's name, as printed on the certificate") },
+	{ "logo", 0, "FILE", false, N_("a PNG logo for page 1 (default: logo.png in the data "
+				       "directory)") },
 	{ "annex", 0, NULL, false, N_("add the details of each device and the logs that prove them") },
-	{ "xlsx", 0, NULL, false, N_("also write the figures and lines as a workbook") },
-	{ "glpi", 0, NULL, false, N_("also write a CSV file that the GLPI of the donor takes back") },
-	{ "reports", 0, NULL, false, N_("also write the reports of erasures that name nobody, into a folder") },
+	{ "xlsx", 0, NULL, false, N_("also write the totals and the devices as a workbook") },
+	{ "glpi", 0, NULL, false, N_("also write CSV files that the donor can import into GLPI") },
+	{ "reports", 0, NULL, false, N_("also write the wipe reports that contain no personal "
+					"names, into a directory") },
 	{ "stock", 0, "B", false, N_("retired equipment in stock on 1 January, for the rate A / B") },
-	{ "out", 'o', "DIR", false, N_("folder for the files (else this one)") },
-	{ "here", 0, NULL, false, N_("also when no hub answers: page 1 says that it may lack something") },
-	{ "pending", 0, NULL, false, N_("also with entries that nobody can verify yet") },
+	{ "out", 'o', "DIR", false, N_("the output directory (default: the current one)") },
+	{ "here", 0, NULL, false, N_("continue if no hub answers; page 1 then warns that events "
+				     "may be missing") },
+	{ "pending", 0, NULL, false, N_("include entries that are not signed yet, and so cannot be "
+					"verified") },
 	{ NULL, 0, NULL, false, NULL },
 };
 
 const struct verb verb_proof = {
 	.name = "proof", .operands = "",
-	.summary = N_("write a donor's signed proof of erasure and reuse"),
-	.manual = N_("Writes proof-DONOR-YEAR.pdf, signed by this member, and "
-		     "proof-DONOR-YEAR.bundle,\n"
-		     "which proves every line of it. The first page says how many devices were\n"
-		     "announced, arrived, erased and reused, the rate of décret n° 2023-266, and "
-		     "what\n"
-		     "went wrong, by serial and inventory number. A line for each device follows. "
-		     "Of a\n"
-		     "device given to a household it shows the month and the mode, such as a "
-		     "donation.\n\n"
+	.summary = N_("write a donor's signed certificate of erasure and reuse"),
+	.manual = N_("Writes a certificate for a donor, proof-DONOR-YEAR.pdf, signed by this "
+		     "member. It also\n"
+		     "writes proof-DONOR-YEAR.bundle, which proves every line. The first page "
+		     "states how many\n"
+		     "devices were announced, arrived, erased and reused, gives the reuse rate of "
+		     "décret\n"
+		     "n° 2023-266, and lists problems by serial and inventory number. A line for "
+		     "each device\n"
+		     "follows. For a device given to a household, the line shows the month and the "
+		     "type of\n"
+		     "hand-over, such as a donation.\n\n"
 		     "Example:\n"
 		     "  trac proof --donor \"Mairie de Muret\" --year 2026"),
 	.json = "{\"donor\", \"year\": N, \"devices\": N, \"refurbished\": N, \"distributed\": N,\n"

@@ -121,7 +121,8 @@ int proof_book(const struct donor_year *p, const struct proof_frame *by, struct 
 	};
 	struct book *b = book_create(_("Proof of erasure and reuse"), by->made_ms);
 	if (!b)
-		return fault_set(f, FAULT_IO, "no memory for a workbook, or no room in /tmp");
+		return fault_set(f, FAULT_IO, "cannot create the workbook: not enough memory, or "
+					      "no free space in /tmp");
 	book_table(b, _("Totals"), totals);
 	put_head(b, p, by);
 	put_figures(b, p, by);
@@ -129,7 +130,7 @@ int proof_book(const struct donor_year *p, const struct proof_frame *by, struct 
 	put_troubles(b, p, by->french);
 	book_table(b, _("Device by device"), lines);
 	int rc = put_lines(b, p, by->french) < 0
-		? fault_set(f, FAULT_IO, "no memory for a workbook") : book_finish(b, out, f);
+		? fault_set(f, FAULT_IO, "not enough memory for a workbook") : book_finish(b, out, f);
 	book_destroy(b);
 	return rc;
 }

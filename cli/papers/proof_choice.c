@@ -22,7 +22,8 @@ int choice_number(const char *name, const char *text, uint64_t least, uint64_t m
 	errno = 0;
 	unsigned long long n = strtoull(text, &end, 10);
 	if (*text < '0' || *text > '9' || *end || errno || n < least || n > most)
-		return fault_set(f, FAULT_USAGE, "--%s is \"%s\": give a number from %llu to %llu", name,
+		return fault_set(f, FAULT_USAGE, "--%s \"%s\" is not valid: expected a number from "
+						 "%llu to %llu", name,
 				 text, (unsigned long long)least, (unsigned long long)most);
 	*out = n;
 	return 0;
@@ -40,14 +41,14 @@ void choice_label(const struct donor_choice *c, char out[TEXT_MAX + 1])
 int choice_add(struct proof_choice *p, const char *text, struct fault *f)
 {
 	if (strlen(text) > TEXT_MAX || !text_is_clean(text, strlen(text)))
-		return fault_set(f, FAULT_INPUT, "a serial has at most %d bytes, and no control "
-				 "characters", TEXT_MAX);
+		return fault_set(f, FAULT_INPUT, "a serial number must have at most %d bytes, and "
+						 "no control characters", TEXT_MAX);
 	if (p->choice.device_count == LOOKUP_LIST_MAX)
-		return fault_set(f, FAULT_LIMIT, "it lists more than %d devices: make a proof for each "
-				 "part", LOOKUP_LIST_MAX);
+		return fault_set(f, FAULT_LIMIT, "the list has more than %d devices. Split it, and "
+						 "make a document for each part", LOOKUP_LIST_MAX);
 	char *copy = strdup(text);
 	if (!copy)
-		return fault_set(f, FAULT_IO, "no memory for a list");
+		return fault_set(f, FAULT_IO, "not enough memory for a list");
 	p->device[p->choice.device_count++] = copy;
 	return 0;
 }
@@ -65,8 +66,8 @@ static int take_row(struct proof_choice *p, const struct fields *row, struct fau
 		if (typed && *typed)
 			return choice_add(p, typed, f);
 	}
-	return fault_set(f, FAULT_INPUT, "it names no device: write its serial there, or remove the "
-			 "line");
+	return fault_set(f, FAULT_INPUT, "this line identifies no device. Add the serial number, "
+					 "or remove the line");
 }
 
 static int take_rows(struct proof_choice *p, struct list *l, struct fault *f)
@@ -91,7 +92,7 @@ static int read_titled(struct proof_choice *p, const char *path, struct fault *f
 	static const struct map nothing;
 	struct list *l = malloc(sizeof *l);
 	if (!l)
-		return fault_set(f, FAULT_IO, "no memory for a list");
+		return fault_set(f, FAULT_IO, "not enough memory for a list");
 	int rc = list_open(l, path, NULL, &nothing, f);
 	if (rc == 0)
 		rc = take_rows(p, l, f);
@@ -159,8 +160,8 @@ int choice_list(struct proof_choice *p, const char *path, struct fault *f)
 	if (rc == 1)
 		rc = read_untitled(p, path, f);
 	if (rc == 0 && !p->choice.device_count)
-		rc = fault_set(f, FAULT_INPUT, "it lists no device: write one serial a line, in the "
-			       "first column");
+		rc = fault_set(f, FAULT_INPUT, "the list contains no device. Write one serial "
+					       "number per line, in the first column");
 	return rc < 0 ? fault_prefix(f, "%s", path) : 0;
 }
 
@@ -176,7 +177,7 @@ int choice_act(struct proof_choice *p, const char *home, const char *id, char na
 	while (rc == 0 && (line = strsep(&at, "\n")) != NULL && *line)
 		rc = choice_add(p, line, f);
 	if (rc == 0 && !p->choice.device_count)
-		rc = fault_set(f, FAULT_ABSENT, "nothing of this act counts any more");
+		rc = fault_set(f, FAULT_ABSENT, "all events of this action have been undone");
 	buffer_clear(&list);
 	return rc;
 }
@@ -196,10 +197,11 @@ static void take_name(const char *path, char out[TEXT_MAX + 1])
 static int check_options(const struct arguments *a, struct fault *f)
 {
 	if (!!given(a, "lot") + !!given(a, "devices") + !!given(a, "act") > 1)
-		return fault_set(f, FAULT_USAGE, "give --lot or --devices, not both");
+		return fault_set(f, FAULT_USAGE, "use either --lot or --devices, not both");
 	if (!given(a, "lot") && !given(a, "devices") && !given(a, "act") && !given(a, "donor"))
-		return fault_set(f, FAULT_USAGE, "say whose proof: trac proof --donor SIRET, with --year "
-				 "YYYY for an earlier year; or name the devices with --lot or --devices");
+		return fault_set(f, FAULT_USAGE, "no donor was specified. Run trac proof --donor "
+						 "SIRET (add --year YYYY for an earlier year), or "
+						 "select the devices with --lot or --devices");
 	return 0;
 }
 
@@ -303,9 +305,10 @@ int choice_check_found(const struct proof_choice *p, const struct view *v, struc
 		first = first ? first : p->device[i];
 		unknown++;
 	}
-	return !unknown ? 0 : fault_set(f, FAULT_ABSENT, "%u of the %u devices in the list are unknown "
-					"here, the first is \"%s\": correct or remove them, see trac "
-					"search", unknown, p->choice.device_count, first);
+	return !unknown ? 0 : fault_set(f, FAULT_ABSENT,
+		"%u of the %u devices in the list are unknown to this node; the first is \"%s\". "
+		"Look them up with trac search, then correct or remove them",
+		unknown, p->choice.device_count, first);
 }
 
 /* Whether the document has this disk, by itself or in one of its devices. */
@@ -364,7 +367,7 @@ int choice_check_complete(const struct proof_choice *p, const struct donor_year 
 			  struct fault *f)
 {
 	bool *listed = calloc(all->lives->count + 1, sizeof *listed);
-	int rc = listed ? 0 : fault_set(f, FAULT_IO, "no memory for a list");
+	int rc = listed ? 0 : fault_set(f, FAULT_IO, "not enough memory for a list");
 	for (unsigned i = 0; listed && rc == 0 && i < p->choice.device_count; i++)
 		rc = check_included(p->device[i], all, listed, f);
 	free(listed);

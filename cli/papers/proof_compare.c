@@ -33,11 +33,13 @@ static int compare_words(struct span said, struct span known, struct fault *f)
 		const bool more = next_words(&said, &page, one);
 		const bool known_more = next_words(&known, &ours, other);
 		if (!more && !known_more)
-			return fault_set(f, FAULT_UNPROVED, "its pages end elsewhere than the events have "
-					 "it");
+			return fault_set(f, FAULT_UNPROVED,
+				"the pages do not end where the signed events require: the "
+				"document does not match them");
 		if (!more || !known_more || strcmp(one, other) || page != ours)
-			return fault_set(f, FAULT_UNPROVED, "page %u says \"%s\", where the signed events "
-					 "say \"%s\": do not trust who handed it over", page,
+			return fault_set(f, FAULT_UNPROVED,
+				"page %u contains \"%s\", but the signed events give \"%s\". Do "
+				"not trust this document or its sender", page,
 					 more ? safe(one) : "", known_more ? safe(other) : "");
 	}
 }
@@ -50,7 +52,7 @@ static int compare_text(struct span document, struct span again, struct fault *f
 	pdf_words(document, &said);
 	pdf_words(again, &known);
 	int rc = said.failed || known.failed
-		? fault_set(f, FAULT_IO, "no memory to compare the pages")
+		? fault_set(f, FAULT_IO, "not enough memory to compare the pages")
 		: compare_words((struct span){ said.data, said.used },
 				(struct span){ known.data, known.used }, f);
 	buffer_clear(&said);

@@ -55,15 +55,17 @@ static void add_erased(const struct donor_year *p, struct buffer *out)
 			unverified), unverified);
 	if (ordinary)
 		add_sentence(out, dngettext("trac",
-			"Of the erased devices, %u is so for ordinary data only: the donor has not said whether its "
-			"data were personal.",
-			"Of the erased devices, %u are so for ordinary data only: the donor has not said whether their "
-			"data were personal.",
+			"Of the erased devices, %u meets the requirement for ordinary data only: "
+			"the donor has not stated whether its data were personal.",
+			"Of the erased devices, %u meet the requirement for ordinary data only: "
+			"the donor has not stated whether their data were personal.",
 			ordinary), ordinary);
 	if (unreported)
 		add_sentence(out, dngettext("trac",
-			"Of the erased devices, %u is so as the workshop says: no report of a program is attached.",
-			"Of the erased devices, %u are so as the workshop says: no report of a program is attached.",
+			"Of the erased devices, %u has only the workshop's declaration: no report "
+			"of a wipe tool is attached.",
+			"Of the erased devices, %u have only the workshop's declaration: no report "
+			"of a wipe tool is attached.",
 			unreported), unreported);
 	else if (p->clean && p->erased)
 		add_sentence(out, "%s", _("Every erasure that is counted has a report."));
@@ -76,8 +78,10 @@ void proof_add_limits(const struct donor_year *p, const struct proof_frame *by, 
 		nothing += by->proved->entry[i].proof == LINE_REVOKED;
 	if (nothing)
 		add_sentence(out, dngettext("trac",
-			"%u event counts for nothing here: the authority has revoked the member that wrote it.",
-			"%u events count for nothing here: the authority has revoked the member that wrote them.",
+			"%u event is not counted, because the authority has revoked the member "
+			"that recorded it.",
+			"%u events are not counted, because the authority has revoked the member "
+			"that recorded them.",
 			nothing), nothing);
 	add_erased(p, out);
 	if (p->again)
@@ -87,10 +91,13 @@ void proof_add_limits(const struct donor_year *p, const struct proof_frame *by, 
 			p->again), p->again);
 	if (p->earlier)
 		add_sentence(out, dngettext("trac",
-			"%u device, given or retired before, stands in the proof of that year, too.",
-			"%u devices, given or retired before, stand in the proofs of their years, too.",
+			"%u device was donated or retired in an earlier year, and also appears in "
+			"that year's certificate.",
+			"%u devices were donated or retired in earlier years, and also appear in "
+			"those years' certificates.",
 			p->earlier), p->earlier);
 	if (!p->announced && !by->choice.device_count)
-		add_sentence(out, "%s", _("What was given was not announced here: compare how many devices "
-				      "arrived with how many you gave."));
+		add_sentence(out, "%s", _("No list of the donated devices was recorded: compare "
+					  "the number that arrived with the number that you "
+					  "gave."));
 }

@@ -43,17 +43,18 @@ int proof_note_find(struct span file, struct span *document, struct buffer *note
 {
 	const uint8_t *at = find_mark(file), *end = file.data + file.size;
 	if (!at)
-		return fault_set(f, FAULT_INPUT, "it carries no signature of tracd at its end: it is "
-				 "another PDF, or was saved again by another program; ask for the file "
-				 "as trac proof wrote it");
+		return fault_set(f, FAULT_INPUT, "the file does not end with a tracd signature. It "
+						 "is not a certificate, or another program has "
+						 "saved it again. Ask for the original file that "
+						 "trac proof wrote");
 	*document = (struct span){ file.data, (size_t)(at - file.data) };
 	while (at < end) {
 		const uint8_t *newline = memchr(at, '\n', (size_t)(end - at));
 		if (!newline || newline - at < 2 || at[0] != '%' || at[1] != ' ')
-			return fault_set(f, FAULT_INPUT, "the lines of its signature are damaged or cut: "
-					 "ask for the file again");
+			return fault_set(f, FAULT_INPUT,
+				"the signature is damaged or truncated. Ask for the file again");
 		write_bytes(note, at + 2, (size_t)(newline + 1 - at) - 2);
 		at = newline + 1;
 	}
-	return note->failed ? fault_set(f, FAULT_INPUT, "its signature is too long") : 0;
+	return note->failed ? fault_set(f, FAULT_INPUT, "the signature is too long") : 0;
 }

@@ -124,7 +124,7 @@ static int put_lines(struct pdf *pdf, const struct donor_year *p, bool fr, struc
 	struct sorted_line *sorted = line ? sort_lines(p) : NULL;
 	if (!sorted) {
 		free(line);
-		return fault_set(f, FAULT_IO, "no memory for a PDF");
+		return fault_set(f, FAULT_IO, "not enough memory for a PDF");
 	}
 	pdf_heading(pdf, _("Device by device"));
 	pdf_table(pdf, column);
@@ -151,7 +151,7 @@ static void put_disks(struct pdf *pdf, const struct donor_year *p, bool fr)
 	const struct pdf_column column[] = {
 		{ _("Disk"), 60 }, { _("Came on"), 30 }, { _("Data"), 80 }, { NULL, 0 },
 	};
-	pdf_heading(pdf, _("Disks that came by themselves"));
+	pdf_heading(pdf, _("Disks that arrived separately"));
 	pdf_table(pdf, column);
 	for (unsigned i = 0; i < p->loose_count; i++) {
 		const struct donor_loose *one = &p->loose[i];
@@ -365,7 +365,7 @@ int proof_page(const struct donor_year *p, const struct proof_frame *by, struct 
 	struct pdf *pdf = pdf_create_readable(_("Proof of erasure and reuse"), by->french,
 					      by->unicode);
 	if (!pdf)
-		return fault_set(f, FAULT_IO, "no memory for a PDF");
+		return fault_set(f, FAULT_IO, "not enough memory for a PDF");
 	int rc = proof_put_head(pdf, p, by, f);
 	proof_put_figures(pdf, p, by);
 	const unsigned left = trouble_put(pdf, p, by);

@@ -42,14 +42,17 @@ static int ask_pair(struct proof_work *w, const struct donor_device *d, struct f
 	const bool has_number = proof_numbers(d, d->announced, number) > 0;
 	struct question q = {
 		.ask = ask,
-		.help = _("The list of the donor may have a mistyped serial: look at the device. yes: the "
-			  "certificate says that it came, under another serial. no: one has not arrived, and the "
-			  "other was not announced. Enter leaves it open, and the certificate says why both may be "
-			  "one."),
+		.help = _("The donor's list may contain a mistyped serial number, so check the "
+			  "device. With yes, the certificate states that the device arrived under "
+			  "another serial number. With no, it lists one device as not arrived and "
+			  "the other as not announced. Enter leaves the question open, and the "
+			  "certificate explains why both may be the same device."),
 	};
 	snprintf(ask, sizeof ask, has_number
-		 ? _("%s came, and %s (%s), which was announced, did not. Are they one device? yes, no or Enter: ")
-		 : _("%s came, and %s%s, which was announced, did not. Are they one device? yes, no or Enter: "),
+		 ? _("%s arrived, but the announced %s (%s) did not. Are they the same device? "
+		     "yes, no or Enter: ")
+		 : _("%s arrived, but the announced %s%s did not. Are they the same device? yes, "
+		     "no or Enter: "),
 		 safe(proof_name(p, d)), safe(proof_listed(p, d)),
 		 has_number ? safe(number[0]) : "");
 	for (;;) {
@@ -104,7 +107,8 @@ int proof_ask_pairs(struct proof_work *w, struct fault *f)
 			continue;
 		if (!b) {
 			b = calloc(1, sizeof *b);
-			rc = b ? batch_open(b, w->c->home, f) : fault_set(f, FAULT_IO, "no memory");
+			rc = b ? batch_open(b, w->c->home, f) : fault_set(f, FAULT_IO,
+				"not enough memory");
 		}
 		if (rc == 0)
 			rc = same_add(b, ident_of_life(d->announced, d->listed),
@@ -163,7 +167,7 @@ void proof_print_pairs(const struct donor_year *p, FILE *out)
 		told++;
 	}
 	if (told)
-		fprintf(out, "    %s\n", _("If they are one, the same without --not says so, and nobody is asked "
-					   "again."));
+		fprintf(out, "    %s\n", _("If they are the same device, run that command without "
+					   "--not. You will not be asked again."));
 	print_swapped(p, out);
 }

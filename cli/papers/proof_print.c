@@ -91,11 +91,15 @@ static const char *subject_of(const struct proof_work *w, char room[2 * TEXT_MAX
 static void print_glpi(const struct proof_work *w)
 {
 	static const char *const what[GLPI_FILES] = {
-		[GLPI_ALL] = N_("what became of each, for GLPI and its plugin for data injection"),
-		[GLPI_NO_NUMBER] = N_("the same of devices without an inventory number: import it, too"),
-		[GLPI_COMMENT] = N_("the same of devices whose state stays: import it, too"),
-		[GLPI_BY_NUMBER] = N_("the same of devices that only inventory numbers tell apart: import it, too"),
-		[GLPI_NUMBER_COMMENT] = N_("the same of those among them whose state stays: import it, too"),
+		[GLPI_ALL] = N_("what became of each device, for the Data Injection plugin of "
+				"GLPI"),
+		[GLPI_NO_NUMBER] = N_("devices without an inventory number; import this file too"),
+		[GLPI_COMMENT] = N_("devices whose GLPI status must not change; import this file "
+				    "too"),
+		[GLPI_BY_NUMBER] = N_("devices that only their inventory number identifies; import "
+				      "this file too"),
+		[GLPI_NUMBER_COMMENT] = N_("devices identified by inventory number whose status "
+					   "must not change; import this file too"),
 	};
 	for (unsigned i = 0; i < GLPI_FILES; i++) {
 		if (w->glpi[i].used)
@@ -103,8 +107,10 @@ static void print_glpi(const struct proof_work *w)
 	}
 	if (w->glpi_left)
 		fprintf(w->c->out, dngettext("trac",
-			"  %u device is in none of them: no serial or inventory number names it\n",
-			"  %u devices are in none of them: no serial or inventory number names them\n",
+			"  %u device is in none of these files, because it has no serial or "
+			"inventory number\n",
+			"  %u devices are in none of these files, because they have no serial or "
+			"inventory number\n",
 			w->glpi_left), w->glpi_left);
 }
 
@@ -130,8 +136,10 @@ static void say_households(const struct context *c, const struct view *v)
 		count += recipient_has_details(v->event[i]);
 	if (count)
 		fprintf(c->out, dngettext("trac",
-			"  %u event in the bundle still says for whom a device was, without a name\n",
-			"  %u events in the bundle still say for whom devices were, without names\n",
+			"  %u event in the bundle still has details about a recipient, but no "
+			"name\n",
+			"  %u events in the bundle still have details about recipients, but no "
+			"names\n",
 			count), count);
 }
 
@@ -151,44 +159,47 @@ int proof_print(const struct proof_work *w, struct fault *f)
 	fprintf(c->out, dngettext("trac", "%s, %u: %s device\n", "%s, %u: %s devices\n", p->count),
 		safe(subject_of(w, subject)), p->year, number_text(p->count, c->french, number));
 	if (p->loose_count)
-		fprintf(c->out, dngettext("trac", "  %u disk by itself, %u without data\n",
-					  "  %u disks by themselves, %u without data\n", p->loose_count),
+		fprintf(c->out, dngettext("trac", "  %u separate disk, %u without data\n",
+					  "  %u separate disks, %u without data\n", p->loose_count),
 			p->loose_count, p->loose_clean);
 	if (w->is_this_year)
-		fprintf(c->out, _("  the year is %u, as --year gives no other\n"), p->year);
+		fprintf(c->out, _("  the year is %u; use --year for another one\n"), p->year);
 	reach_print(&w->query.view.reach, c->out);
 	trouble_print(p, c->french, c->out);
 	proof_print_pairs(p, c->out);
 	print_waiting_rows(w);
 	proof_print_lacking(p, c->french, c->out);
 	if (w->frame.stock && w->frame.stock < p->reused)
-		fprintf(c->out, "  %s\n", _("the stock that you gave is smaller than what was reused: is it "
-					    "right?"));
+		fprintf(c->out, "  %s\n", _("--stock is smaller than the number of reused devices. "
+					    "Check the value"));
 	if (w->frame.stock && p->public_donor)
 		fprintf(c->out, _("reuse rate A / B: %s\n"),
 			percent_text(p->reused, w->frame.stock, 1, c->french, rate));
 	fprintf(c->out, _("%s: the signed document\n%s: the bundle that proves it\n"), w->pdf_path,
 		w->bundle_path);
 	if (w->replaces)
-		said_print(c->out, "  ", _("they replace those made before: hand both over again, as "
-					   "neither can be verified with an older one"));
+		said_print(c->out, "  ", _("these files replace earlier ones. Send both again: a "
+					   "PDF only verifies with its own bundle"));
 	if (w->book.used)
 		fprintf(c->out, _("%s: the same lines as a workbook, not signed\n"), w->book_path);
 	print_glpi(w);
 	if (w->reports)
-		fprintf(c->out, _("%s: the reports of the erasures, named as in the annex\n"), w->reports_path);
+		fprintf(c->out, _("%s: the wipe reports, named as in the annex\n"),
+				w->reports_path);
 	if (w->reports_left)
 		fprintf(c->out, dngettext("trac",
-			"  the report of %u erasure stays here: it is another workshop's, or may name people\n",
-			"  the reports of %u erasures stay here: they are another workshop's, or may name people\n",
+			"  %u wipe report was left out: it belongs to another workshop, or may "
+			"contain personal names\n",
+			"  %u wipe reports were left out: they belong to another workshop, or may "
+			"contain personal names\n",
 			w->reports_left), w->reports_left);
 	say_households(c, &w->query.view);
 	attested_print(&w->frame.attested, c->french, c->out);
 	fprintf(c->out, _("the donor verifies both with: trac verify %s --authority %s\n"),
 		w->pdf_path, home_vkey(c->home, vkey));
 	if (!w->frame.name)
-		fprintf(c->out, "%s\n", _("the document has no name of the donor: --name \"Mairie de ...\" "
-					 "prints it"));
+		fprintf(c->out, "%s\n", _("the certificate does not show the donor's name. To add "
+					  "it, use --name \"Mairie de ...\""));
 	return 0;
 }
 
@@ -199,9 +210,10 @@ void proof_print_waiting(const struct context *c)
 	if (!count)
 		return;
 	snprintf(text, sizeof text, dngettext("trac",
-		"%u event typed into trac scan is not recorded yet, and stands in no document: record it "
-		"with trac scan, and make this one again",
-		"%u events typed into trac scan are not recorded yet, and stand in no document: record "
-		"them with trac scan, and make this one again", count), count);
+		"%u event entered in trac scan is not recorded yet, and appears in no certificate. "
+		"Record it with trac scan, then make the certificate again",
+		"%u events entered in trac scan are not recorded yet, and appear in no "
+		"certificate. Record them with trac scan, then make the certificate again",
+		count), count);
 	said_print(c->err, "", text);
 }

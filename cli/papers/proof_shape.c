@@ -33,7 +33,7 @@
 #define MARK "% tracd shape v1\n"
 /* Which trac wrote a document. Raise the number with every change of a word, here or in cli/fr.po,
  * that a document may have: else trac verify takes an older one for a forgery. */
-#define OURS TRAC_VERSION " words 18"
+#define OURS TRAC_VERSION " words 19"
 /* A list of LOOKUP_LIST_MAX devices with the longest names, and two texts of each. */
 #define SHAPE_BYTES_MAX (LOOKUP_LIST_MAX * 4 * (TEXT_MAX + 32) + 4096)
 
@@ -199,14 +199,14 @@ int proof_shape_read(struct proof_shape *s, struct span document, struct fault *
 	write_bytes(&s->bytes, at, document.size - s->document);
 	write_u8(&s->bytes, 0);
 	if (s->bytes.failed)
-		return fault_set(f, FAULT_IO, "no memory for the options of a proof");
+		return fault_set(f, FAULT_IO, "not enough memory for the options of a certificate");
 	s->frame.choice.device = s->device;
 	char *rest = (char *)s->bytes.data, *line;
 	while ((line = strsep(&rest, "\n")) && *line) {
 		if (strncmp(line, "% ", 2) || !text_is_clean(line, strlen(line))
 		    || read_line(s, line + 2, document) < 0)
-			return fault_set(f, FAULT_INPUT, "the lines behind its last page are damaged: ask for "
-					 "the file again");
+			return fault_set(f, FAULT_INPUT,
+				"the data after the last page is damaged. Ask for the file again");
 	}
 	return 1;
 }

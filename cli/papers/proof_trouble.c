@@ -94,8 +94,8 @@ void trouble_title(const struct donor_year *p, enum donor_trouble t, bool french
 		return;
 	case TROUBLE_LEVEL:
 		write_format(out, dngettext("trac",
-			"%s device was erased less thoroughly than its data ask",
-			"%s devices were erased less thoroughly than their data ask",
+			"%s device was erased less thoroughly than its data require",
+			"%s devices were erased less thoroughly than their data require",
 			count), n);
 		return;
 	case TROUBLE_LOST:
@@ -118,8 +118,8 @@ void trouble_title(const struct donor_year *p, enum donor_trouble t, bool french
 		return;
 	case TROUBLE_BACK:
 		write_format(out, dngettext("trac",
-			"%s device lost a disk that was given back to the donor, with its data",
-			"%s devices lost disks that were given back to the donor, with their data",
+			"%s device had a disk that was returned to the donor, with its data",
+			"%s devices had disks that were returned to the donor, with their data",
 			count), n);
 		return;
 	case TROUBLE_WAITING:
@@ -127,8 +127,8 @@ void trouble_title(const struct donor_year *p, enum donor_trouble t, bool french
 		return;
 	case TROUBLE_SERIAL:
 		write_format(out, dngettext("trac",
-			"%s device came under another serial than it was announced",
-			"%s devices came under other serials than they were announced",
+			"%s device arrived under a serial number other than the announced one",
+			"%s devices arrived under serial numbers other than the announced ones",
 			count), n);
 		return;
 	}
@@ -366,8 +366,9 @@ static void put_notes(struct pdf *pdf, const struct donor_year *p, const struct 
 			     : _("No device left with data on it."));
 	if (p->loose_count) {
 		write_format(&notes, dngettext("trac",
-			"%u disk came by itself: %u of them has no data any more.",
-			"%u disks came by themselves: %u of them have no data any more.", p->loose_count),
+			"%u separate disk arrived, of which %u no longer holds data.",
+			"%u separate disks arrived, of which %u no longer hold data.",
+			p->loose_count),
 			     p->loose_count, p->loose_clean);
 		write_u8(&notes, ' ');
 	}
@@ -421,7 +422,7 @@ void trouble_put_all(struct pdf *pdf, const struct donor_year *p, bool fr)
 {
 	struct buffer ignored;
 	buffer_init(&ignored, NAMES_ROOM);
-	pdf_heading(pdf, _("What went wrong, with all devices"));
+	pdf_heading(pdf, _("What went wrong: full list of devices"));
 	for (unsigned t = 1; t <= SEVERAL_NUMBERS; t <<= 1) {
 		if (put_first_names(p, t, fr, &ignored))
 			put_all_names(pdf, p, t, fr);

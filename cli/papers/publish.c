@@ -58,8 +58,9 @@ static int options_check(const struct arguments *a, struct fault *f)
 					     "budget", "target", "recompute", "csv" };
 	for (size_t i = 0; i < sizeof other / sizeof *other; i++) {
 		if (given(a, other[i]))
-			return fault_set(f, FAULT_USAGE, "--publish writes all départements and months: "
-					 "leave out --%s", other[i]);
+			return fault_set(f, FAULT_USAGE,
+				"--publish writes all départements and months, and cannot be "
+				"combined with --%s", other[i]);
 	}
 	return 0;
 }
@@ -76,7 +77,7 @@ static int path_read(struct folder *w, const char *dir, struct fault *f)
 	char named[PATH_MAX];
 	const char *last;
 	if (snprintf(named, sizeof named, "%s", dir) >= (int)sizeof w->path - 64 || !*named)
-		return fault_set(f, FAULT_USAGE, "--publish: name a folder");
+		return fault_set(f, FAULT_USAGE, "--publish needs the name of a directory");
 	cut_slashes(named);
 	if (file_follow(named, w->path, f) < 0)
 		return -1;
@@ -84,8 +85,8 @@ static int path_read(struct folder *w, const char *dir, struct fault *f)
 	last = strrchr(w->path, '/');
 	last = last ? last + 1 : w->path;
 	if (!*last || !strcmp(last, ".") || !strcmp(last, ".."))
-		return fault_set(f, FAULT_USAGE, "--publish \"%s\": give the folder by its name, such as "
-				 "chiffres-2026", dir);
+		return fault_set(f, FAULT_USAGE, "--publish \"%s\": specify the directory by its "
+						 "name, such as chiffres-2026", dir);
 	return 0;
 }
 
@@ -104,7 +105,8 @@ static int period_read(struct folder *w, const struct arguments *a, struct fault
 	if (!least)
 		return 0;
 	if (value_number("threshold", least, &number, f) < 0 || number > PUBLICATION_THRESHOLD_MAX)
-		return fault_set(f, FAULT_USAGE, "--threshold \"%.40s\" is no number from 0 to %d", least,
+		return fault_set(f, FAULT_USAGE, "--threshold \"%.40s\" is not a number from 0 to "
+						 "%d", least,
 				 PUBLICATION_THRESHOLD_MAX);
 	w->p.threshold = (unsigned)number;
 	return 0;
@@ -119,8 +121,8 @@ static int households_at(struct folder *w, const Trac__HorizonReply *r, struct f
 		return -1;
 	if (r->has_households &&
 	    households_read(kept, households_last(civil_to_ms(&when)), &w->p.households) < 0)
-		return fault_set(f, FAULT_UNPROVED, "what this node keeps of households is damaged. "
-				 "Run trac store check");
+		return fault_set(f, FAULT_UNPROVED, "this node's household totals are damaged. Run "
+						    "trac store check");
 	return 0;
 }
 
@@ -166,7 +168,9 @@ static int files_make(struct folder *w, struct fault *f)
 		return -1;
 	for (unsigned i = 0; i < SIGNED; i++) {
 		if (file[i].bytes.failed)
-			return fault_set(f, FAULT_LIMIT, "%s is too large: give --from", file[i].name);
+			return fault_set(f, FAULT_LIMIT,
+				"%s is too large. Publish a shorter period, with --from",
+				file[i].name);
 	}
 	return 0;
 }
@@ -235,15 +239,19 @@ static int file_differs(const struct folder *w, const struct published_file *was
 		if (hash_equal(&h, &was->hash))
 			return 0;
 		if (i == BOOK)
-			return fault_set(f, FAULT_UNPROVED, "the figures are the same, but %s is not, byte for "
-					 "byte: another version of libxlsxwriter made it", was->name);
-		return fault_set(f, FAULT_UNPROVED, "%s is not what was published, though it was counted "
-				 "from the same logs: entries were emptied since, another version of trac "
-				 "made it, or another hub, which counted households on another day. Compare "
-				 "the figures: leave out --publish; nothing was written", was->name);
+			return fault_set(f, FAULT_UNPROVED,
+				"the indicators are the same, but %s differs from the published "
+				"file, which another version of libxlsxwriter wrote", was->name);
+		return fault_set(f, FAULT_UNPROVED, "%s differs from the published file although "
+						    "the logs are the same, so nothing was "
+						    "written. Entries were redacted since, or the "
+						    "publication came from another version of "
+						    "trac, or from a hub that counted households "
+						    "on another day. To compare the indicators, "
+						    "run the command without --publish", was->name);
 	}
-	return fault_set(f, FAULT_UNPROVED, "%s was published, and this version of trac writes no such "
-			 "file", was->name);
+	return fault_set(f, FAULT_UNPROVED, "the publication contains %s, which this version of "
+					    "trac does not write", was->name);
 }
 
 /* The signature holds for the same bytes, and who signed it is still a member. */
@@ -269,12 +277,15 @@ static int publish_print(struct context *c, const struct folder *w, bool again, 
 			"to", w->p.to, "threshold", (int)w->p.threshold, "again", (int)again), f);
 	if (c->quiet)
 		return 0;
-	fprintf(c->out, _("%s: the figures of %s to %s, for an open-data portal\n"), safe(w->path),
+	fprintf(c->out, _("%s: the indicators from %s to %s, for an open-data portal\n"),
+			safe(w->path),
 		w->p.from, w->p.to);
 	if (again)
-		fprintf(c->out, _("the same bytes as published, from the logs of this node\n"));
+		fprintf(c->out, _("recomputed from this node's logs, and identical to the "
+				  "publication\n"));
 	else
-		fprintf(c->out, _("signed; anyone checks it with: trac verify %s\n"), safe(w->path));
+		fprintf(c->out, _("signed; anyone can verify it with: trac verify %s\n"),
+				safe(w->path));
 	return 0;
 }
 
@@ -297,7 +308,7 @@ int publish(struct context *c, const struct arguments *a, struct fault *f)
 {
 	struct folder *w = calloc(1, sizeof *w);
 	if (!w)
-		return fault_set(f, FAULT_IO, "no memory");
+		return fault_set(f, FAULT_IO, "not enough memory");
 	folder_init(w);
 	int rc = make(c, w, a, f);
 	folder_clear(w);

@@ -210,7 +210,7 @@ int publish_schema(const struct publishing *p, struct buffer *out, struct fault 
 	char *text = j ? json_dumps(j, JSON_INDENT(2)) : NULL;
 	json_decref(j);
 	if (!text)
-		return fault_set(f, FAULT_IO, "no memory for the schema");
+		return fault_set(f, FAULT_IO, "not enough memory for the schema");
 	write_format(out, "%s\n", text);
 	free(text);
 	return 0;
@@ -359,7 +359,8 @@ int publish_book(const struct publishing *p, struct buffer *out, struct fault *f
 		return -1;
 	s = book_create("Reconditionnement solidaire", civil_to_ms(&when));
 	if (!s)
-		return fault_set(f, FAULT_IO, "no memory or no room in /tmp for the workbook");
+		return fault_set(f, FAULT_IO, "cannot create the workbook: not enough memory, or "
+					      "no free space in /tmp");
 	memcpy(column, text_column, sizeof text_column);
 	column[TEXTS] = (struct book_column){ "Ateliers déclarants", 12, BOOK_TEXT };
 	for (unsigned i = 0; i < PUBLISHED_COUNT; i++)

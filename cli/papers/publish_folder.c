@@ -43,16 +43,17 @@ static int check_file(const char *dir, const char *name, const struct publicatio
 	if (!strcmp(name, PUBLICATION_FILE) || !strcmp(name, MEMBERS_FILE))
 		return 0;
 	if (!file)
-		return fault_set(f, FAULT_REFUSED, "%s holds %s, which is no file of a publication: take "
-				 "it away, or name another folder", dir, safe(name));
+		return fault_set(f, FAULT_REFUSED, "%s contains %s, which is not part of a "
+						   "publication. Move that file, or choose another "
+						   "directory", dir, safe(name));
 	snprintf(path, sizeof path, "%s/%s", dir, name);
 	buffer_init(&b, PUBLISH_BYTES_MAX);
 	int rc = file_read(path, &b, f);
 	hash_bytes(b.data, b.used, &h);
 	buffer_clear(&b);
 	if (rc == 0 && !hash_equal(&h, &file->hash))
-		return fault_set(f, FAULT_REFUSED, "%s was changed after it was published: keep it "
-				 "elsewhere, or name another folder", path);
+		return fault_set(f, FAULT_REFUSED, "%s was changed after it was published. Move it "
+						   "elsewhere, or choose another directory", path);
 	return rc;
 }
 
@@ -67,8 +68,8 @@ static int claim(const char *dir, struct publication *p, struct fault *f)
 	if (rc == 0)
 		rc = publication_claim((struct span){ note.data, note.used }, p, f);
 	buffer_clear(&note);
-	return rc < 0 ? fault_set(f, FAULT_REFUSED, "%s is there already, and is no publication of trac: "
-				  "name another folder", dir) : 0;
+	return rc < 0 ? fault_set(f, FAULT_REFUSED, "%s already exists, and is not a publication "
+						    "of trac. Choose another directory", dir) : 0;
 }
 
 /* Calls visit for each file until one is refused. Returns their number. */
@@ -84,7 +85,8 @@ static int each_file(const char *dir, const struct publication *p,
 		if (is_dot(one->d_name))
 			continue;
 		if (++count > FOLDER_FILES_MAX)
-			rc = fault_set(f, FAULT_REFUSED, "%s holds many other files: name another folder",
+			rc = fault_set(f, FAULT_REFUSED,
+				"%s contains many other files. Choose another directory",
 				       dir);
 		else if (visit)
 			rc = visit(dir, one->d_name, p, f);
@@ -100,7 +102,8 @@ int publish_folder_check(const char *dir, const char *from, const char *to, stru
 	if (lstat(dir, &s) < 0 && errno == ENOENT)
 		return 0;
 	if (!S_ISDIR(s.st_mode))
-		return fault_set(f, FAULT_REFUSED, "%s is no folder: name another", dir);
+		return fault_set(f, FAULT_REFUSED, "%s is not a directory. Choose another name",
+						   dir);
 	const int count = each_file(dir, NULL, NULL, f);
 	if (count <= 0)
 		return count;
@@ -108,8 +111,9 @@ int publish_folder_check(const char *dir, const char *from, const char *to, stru
 		return -1;
 	/* each month takes the place of the one before */
 	if (strcmp(p.from, from) < 0 || strcmp(p.to, to) > 0)
-		return fault_set(f, FAULT_REFUSED, "%s holds the figures of %s to %s: name another folder "
-				 "for those of %s to %s", dir, p.from, p.to, from, to);
+		return fault_set(f, FAULT_REFUSED, "%s contains the indicators from %s to %s. "
+						   "Choose another directory for those from %s to "
+						   "%s", dir, p.from, p.to, from, to);
 	return each_file(dir, &p, check_file, f) < 0 ? -1 : 0;
 }
 
@@ -143,7 +147,8 @@ static int put_in_place(const char *fresh, const char *dir, struct fault *f)
 		folder_remove(fresh);
 		return 0;
 	}
-	return fault_set(f, FAULT_IO, "%s: cannot be put in place: %s; what was there is unchanged", dir,
+	return fault_set(f, FAULT_IO, "cannot move the publication to %s: %s. The previous "
+				      "contents are unchanged", dir,
 			 strerror(errno));
 }
 
@@ -155,7 +160,7 @@ int publish_folder_write(const char *dir, const struct publish_file *file, unsig
 	if (snprintf(fresh, sizeof fresh, "%s.XXXXXX", dir) >= (int)sizeof fresh - 64)
 		return fault_set(f, FAULT_USAGE, "--publish: the path is too long");
 	if (!mkdtemp(fresh))
-		return fault_set(f, FAULT_IO, "%s: cannot be made: %s", dir, strerror(errno));
+		return fault_set(f, FAULT_IO, "cannot create %s: %s", dir, strerror(errno));
 	for (unsigned i = 0; rc == 0 && i < count; i++) {
 		snprintf(path, sizeof path, "%s/%s", fresh, file[i].name);
 		rc = file_write(path, (struct span){ file[i].bytes.data, file[i].bytes.used }, 0644,

@@ -179,7 +179,7 @@ static int households_find(struct publishing *p, struct fault *f)
 	households_tell(&p->households, p->told, p->threshold, household_take, p);
 	households_tell_late(&p->households, &now, p->told, household_take, p);
 	households_clear(&now);
-	return p->households.failed ? fault_set(f, FAULT_IO, "no memory") : 0;
+	return p->households.failed ? fault_set(f, FAULT_IO, "not enough memory") : 0;
 }
 
 /* --- the periods --- */
@@ -259,7 +259,8 @@ static int period_find(struct context *c, struct publishing *p, struct fault *f)
 		unpack_free(reply);
 	}
 	if (!*p->from)
-		return fault_set(f, FAULT_ABSENT, "nothing is counted yet: there is nothing to publish");
+		return fault_set(f, FAULT_ABSENT, "there is nothing to publish, because no device "
+						  "has been counted yet");
 	if (!*p->to || strncmp(p->to, p->counted, 7) > 0)
 		snprintf(p->to, sizeof p->to, "%.7s", p->counted);
 	if (strcmp(p->from, p->to) > 0)
@@ -291,11 +292,12 @@ int publish_table(struct context *c, struct publishing *p, struct fault *f)
 	p->first = month_read(p->from) / 12 * 12;
 	p->months = month_read(p->to) / 12 * 12 + 12 - p->first;
 	if (p->months > YEARS_MAX * 12)
-		return fault_set(f, FAULT_LIMIT, "at most 30 years are published at once: give --from");
+		return fault_set(f, FAULT_LIMIT, "cannot publish more than 30 years at once. "
+						 "Choose a later start with --from");
 	p->value = calloc((size_t)PUBLISHED_COUNT * p->months * PUBLISH_PLACES_MAX,
 			  sizeof *p->value);
 	if (!p->value)
-		return fault_set(f, FAULT_IO, "no memory");
+		return fault_set(f, FAULT_IO, "not enough memory");
 	if (numbers_read(c, p, f) < 0 || households_find(p, f) < 0)
 		return -1;
 	w.silent.quiet = true;

@@ -175,13 +175,13 @@ const struct verb verb_reassess = {
 	.operands = "",
 	.summary = N_("list devices that no longer count as erased, with their donors"),
 	.manual = N_(
-		"A device is listed if a successful erasure is recorded, but the device does not "
-		"count\n"
-		"as erased, because of bad news that was recorded later or because earlier "
-		"versions\n"
-		"applied a weaker rule. A certificate that you have sent for it may be wrong. Run "
-		"this\n"
-		"command after an upgrade, and again after trac import --again.\n\n"
+		"Lists devices that have a successful wipe on record, but do not count as erased. "
+		"Either\n"
+		"a failure or another disk was recorded later, or earlier versions applied a "
+		"weaker rule.\n"
+		"A certificate that you have sent for such a device may be wrong. Run this command "
+		"after\n"
+		"an upgrade, and again after trac import --again.\n\n"
 		"Example:\n"
 		"  trac reassess --csv >to-correct.csv"),
 	.json = "{\"devices\": [{\"device\", \"donor\", \"donor_name\", \"donor_type\", \"lot\",\n"

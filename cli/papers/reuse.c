@@ -51,14 +51,16 @@ static int take_row(struct weights *w, const struct csv *c, struct fault *f)
 		return fault_set(f, FAULT_LIMIT, "more than %d weights", WEIGHTS_MAX);
 	if (c->cells < COLUMNS || !*c->cell[COLUMN_SOURCE]
 	    || !text_is_clean(c->cell[COLUMN_SOURCE], strlen(c->cell[COLUMN_SOURCE])))
-		return fault_set(f, FAULT_INPUT, "write a type, its grams, the month since when, and who "
-				 "says so: laptop,1650,2026-01,weighed by us");
+		return fault_set(f, FAULT_INPUT, "expected a device type, its weight in grams, the "
+						 "first month and the source, such as: "
+						 "laptop,1650,2026-01,weighed by us");
 	if (value_word("type", &trac__device_type__descriptor, c->cell[COLUMN_TYPE], &one->type,
 		       f) < 0
 	    || value_number("grams", c->cell[COLUMN_GRAMS], &grams, f) < 0)
 		return -1;
 	if (!grams || grams > GRAMS_MAX)
-		return fault_set(f, FAULT_INPUT, "%s g is no weight of a device", c->cell[COLUMN_GRAMS]);
+		return fault_set(f, FAULT_INPUT, "%s g is not a valid weight for a device",
+						 c->cell[COLUMN_GRAMS]);
 	if (asked_month("from", c->cell[COLUMN_SINCE], month, f) < 0)
 		return fault_set(f, FAULT_INPUT, "\"%s\" is not a month: write it as 2026-03",
 				 quote_text(c->cell[COLUMN_SINCE]).text);
@@ -87,8 +89,8 @@ static int weights_read(struct weights *w, const char *home, struct fault *f)
 	struct csv c = { .in = NULL };
 	w->count = 0;
 	if (!home_export(home, "usual-weights.csv", path))
-		return fault_set(f, FAULT_CONFIG, "usual-weights.csv is missing: install the package trac-cli "
-				 "again");
+		return fault_set(f, FAULT_CONFIG, "usual-weights.csv is missing. Reinstall the "
+						  "package trac-cli");
 	int rc = source_open(&s, path, f);
 	if (rc == 0 && !s.in)
 		rc = source_sheet(&s, 0, f);
@@ -114,7 +116,7 @@ static const struct weight *weights_find(const struct weights *w, int type, uint
 int weights_at(const char *home, uint16_t month, struct weight out[WEIGHED_TYPES], struct fault *f)
 {
 	struct weights *all = malloc(sizeof *all);
-	int rc = all ? weights_read(all, home, f) : fault_set(f, FAULT_IO, "no memory");
+	int rc = all ? weights_read(all, home, f) : fault_set(f, FAULT_IO, "not enough memory");
 	for (int i = 0; rc == 0 && i < WEIGHED_TYPES; i++) {
 		const struct weight *one = weights_find(all, i, month);
 		out[i] = one ? *one : (struct weight){ .type = i };
@@ -231,14 +233,14 @@ int reuse_device(void *ctx, const struct export_row *row, struct fault *f)
 	const struct contribution_sink sink = { .add = add, .ctx = r };
 	r->device = row;
 	lives_contribute(&one, &row->view->parts, &sink);
-	return r->failed ? fault_set(f, FAULT_IO, "no memory") : 0;
+	return r->failed ? fault_set(f, FAULT_IO, "not enough memory") : 0;
 }
 
 struct reuse *reuse_begin(const struct export_choice *choice, const char *home, struct fault *f)
 {
 	struct reuse *r = calloc(1, sizeof *r);
 	if (!r) {
-		fault_set(f, FAULT_IO, "no memory");
+		fault_set(f, FAULT_IO, "not enough memory");
 		return NULL;
 	}
 	r->choice = choice;

@@ -27,9 +27,10 @@ static int find_file(const char *home, const char *name, char out[PATH_MAX], str
 	snprintf(file, sizeof file, "%.200s.csv", name);
 	if (home_export(home, file, out))
 		return 0;
-	return fault_set(f, FAULT_USAGE, "--as \"%s\": there is no such file, and no template of that "
-			 "name; give json, csv, xlsx, epcis, or a table of two lines: a partner's titles, and "
-			 "below them our paths", quote_text(name).text);
+	return fault_set(f, FAULT_USAGE, "--as \"%s\" is not a format, a file or a known template. "
+					 "Use json, csv, xlsx, epcis, or a template: a table with "
+					 "a partner's column titles in line 1 and field names in "
+					 "line 2", quote_text(name).text);
 }
 
 /* The separator that stands most often in the first line. */
@@ -61,7 +62,7 @@ static int take_titles(struct template *t, FILE *in, struct csv *c, struct fault
 	for (; t->columns < c->cells; t->columns++) {
 		t->column[t->columns].title = strdup(c->cell[t->columns]);
 		if (!t->column[t->columns].title)
-			return fault_set(f, FAULT_IO, "no memory");
+			return fault_set(f, FAULT_IO, "not enough memory");
 	}
 	/* a title may have several lines */
 	const long size = ftell(in);
@@ -76,9 +77,9 @@ static int take_paths(struct template *t, struct csv *c, struct fault *f)
 {
 	const int got = csv_next(c, f);
 	if (got <= 0)
-		return got < 0 ? -1 : fault_set(f, FAULT_INPUT, "there is no second line: write below "
-						"each title what it means, such as serial, model or "
-						"graded.grade");
+		return got < 0 ? -1 : fault_set(f, FAULT_INPUT,
+			"the template has no second line. Below each title, write the name of a "
+			"field, such as serial, model or graded.grade");
 	for (unsigned i = 0; i < t->columns; i++) {
 		if (path_read(&t->column[i].path, i < c->cells ? c->cell[i] : "", f) < 0)
 			return fault_prefix(f, "line 2, below \"%s\"", quote_text(t->column[i].title).text);
@@ -92,13 +93,14 @@ static int take_words(struct template *t, struct csv *c, struct fault *f)
 	for (unsigned i = 0; i < t->columns && got >= 0; i++) {
 		const char *words = got && i < c->cells ? c->cell[i] : "";
 		if (*words && !strchr(words, '='))
-			return fault_set(f, FAULT_INPUT, "line 3, below \"%s\": \"%s\" translates nothing: "
-					 "write reuse=Réemploi|weee=DEEE",
+			return fault_set(f, FAULT_INPUT,
+				"line 3, below \"%s\": \"%s\" is not a list of translations. Write "
+				"it like reuse=Réemploi|weee=DEEE",
 					 quote_text(t->column[i].title).text,
 					 quote_text(words).text);
 		t->column[i].words = strdup(words);
 		if (!t->column[i].words)
-			return fault_set(f, FAULT_IO, "no memory");
+			return fault_set(f, FAULT_IO, "not enough memory");
 	}
 	return got < 0 ? -1 : 0;
 }
@@ -128,7 +130,8 @@ static int begin_book(struct template *t, struct fault *f)
 {
 	t->book = book_create("trac export", clock_now_ms());
 	if (!t->book)
-		return fault_set(f, FAULT_IO, "no memory for a workbook, or no room in /tmp");
+		return fault_set(f, FAULT_IO, "cannot create the workbook: not enough memory, or "
+					      "no free space in /tmp");
 	for (unsigned i = 0; i < t->columns; i++) {
 		const size_t width = strlen(t->column[i].title) + 2;
 		t->shown[i] = (struct book_column){
@@ -204,8 +207,10 @@ int template_row(void *ctx, const struct export_row *row, struct fault *f)
 		path_write(row, &column->path, &t->cell[i]);
 		write_u8(&t->cell[i], 0);
 		if (t->cell[i].failed)
-			return fault_set(f, FAULT_LIMIT, "\"%s\" has a cell of more than %d bytes: ask for "
-					 "less in it", quote_text(column->title).text, VALUE_BYTES_MAX);
+			return fault_set(f, FAULT_LIMIT,
+				"the column \"%s\" has a cell of more than %d bytes. Choose a more "
+				"specific field for it",
+				quote_text(column->title).text, VALUE_BYTES_MAX);
 		/* a French Excel takes 1.5 for text, or for the first of May */
 		char *point = !t->book && t->is_french && holds(&column->path) == BOOK_NUMBER
 			? strchr((char *)t->cell[i].data, '.') : NULL;

@@ -29,9 +29,10 @@
 /* Says what who has no node needs: a donor who got a certificate, for instance. */
 static int refuse_keyless(struct fault *f)
 {
-	return fault_set(f, FAULT_CONFIG, "give --authority KEY, the public key of the network: a "
-			 "certificate names the network and its authority at the end of its first page; "
-			 "ask that authority for it");
+	return fault_set(f, FAULT_CONFIG, "the public key of the network is needed: add "
+					  "--authority KEY. Ask the network's authority for the "
+					  "key. A certificate names the authority at the end of "
+					  "its first page");
 }
 
 int verify_authority(struct context *c, const struct arguments *a, struct verifier *v,
@@ -41,7 +42,8 @@ int verify_authority(struct context *c, const struct arguments *a, struct verifi
 	if (!key && home_authority(c->home, v, network, f) < 0) {
 		const enum home_state node = home_state(c->home);
 		return node == HOME_ABSENT || node == HOME_EMPTY ? refuse_keyless(f)
-			: fault_prefix(f, "give the authority's public key with --authority; without");
+			: fault_prefix(f, "--authority KEY is needed, because this node's copy of "
+					  "the key cannot be read");
 	}
 	if (!key)
 		return 0;
@@ -60,8 +62,9 @@ const struct member *verify_author(const struct registry *r, const char *origin,
 			author = registry_member(r, i);
 	}
 	if (!author) {
-		fault_set(f, FAULT_UNPROVED, "the signature says it is of \"%s\", whom the authority of %s has "
-			  "not admitted", safe(origin), registry_network(r));
+		fault_set(f, FAULT_UNPROVED, "the signature claims to be from \"%s\", which the "
+					     "authority of %s has not admitted as a member",
+					     safe(origin), registry_network(r));
 		return NULL;
 	}
 	for (unsigned i = 0; (past = registry_past_key(r, &author->log, i)); i++) {
@@ -97,10 +100,10 @@ static void say_signed_log(const struct context *c, const struct opened_bundle *
 	if (!bundle_key_said(b, l->key->key, &said))
 		return;       /* no memory: the registry has the key from there */
 	fprintf(c->out, l->branch ?
-		_("proved: the other history of %s, at size %s, signed by the key %s that statement %s "
-		  "of the member log names; entries of it here: %u\n") :
-		_("proved: the log of %s, at size %s, signed by the key %s that statement %s "
-		  "of the member log names; entries of it here: %u\n"), safe_log(l->origin),
+		_("proved: the other history of %s, at size %s, signed by the key %s from "
+		  "statement %s of the member log; entries in this file: %u\n") :
+		_("proved: the log of %s, at size %s, signed by the key %s from statement %s of "
+		  "the member log; entries in this file: %u\n"), safe_log(l->origin),
 		number_text(l->size, c->french, size), key_text(l->key, key),
 		number_text(said.index, c->french, index), count);
 }
@@ -123,28 +126,30 @@ static void say_log(const struct context *c, const struct opened_bundle *b,
 	if (in_log)
 		say_signed_log(c, b, l, in_log);
 	if (count[LINE_PENDING])
-		fprintf(c->out, _("NOT proved: entries said to be of %s that it has not signed: %u; anyone "
-				  "could have made them up, and what stands below counts them\n"),
+		fprintf(c->out, _("NOT proved: entries attributed to %s that it has not signed: "
+				  "%u. Anyone could have invented them, but the results below "
+				  "include them\n"),
 			name, count[LINE_PENDING]);
 	if (contested)
-		fprintf(c->out, _("IN DOUBT: entries of %s that only one of its two histories is "
-				  "known to have: %u\n"), name, contested);
+		fprintf(c->out, _("IN DOUBT: entries of %s that are known in only one branch of "
+				  "its forked log: %u\n"), name, contested);
 	if (counted)
-		fprintf(c->out, _("counted all the same: entries of %s that lead to the end at which "
-				  "the member log closed it: %u\n"), name, counted);
+		fprintf(c->out, _("in doubt, but counted: entries of %s that are in the branch "
+				  "that the authority kept, or report a failed wipe: %u\n"),
+				name, counted);
 	if (nowhere)
-		fprintf(c->out, _("counted nowhere: entries of %s in doubt that are not shown to lead to "
-				  "an end that the member log named: %u\n"), name, nowhere);
+		fprintf(c->out, _("in doubt, not counted: entries of %s that are not proved to be "
+				  "in a branch that the authority kept: %u\n"), name, nowhere);
 	if (count[LINE_ORPHAN])
-		fprintf(c->out, _("orphans: entries of %s of a history that is not shown to lead to "
-				  "the end at which the member log closed it: %u\n"), name, count[LINE_ORPHAN]);
+		fprintf(c->out, _("orphans: entries of the closed log %s that are not proved to be "
+				  "in its final history: %u\n"), name, count[LINE_ORPHAN]);
 	if (!l->author || l->author->revoked_from == REVOKED_NEVER ||
 	    strcmp(l->author->origin, l->origin) ||
 	    !bundle_revoked_said(b, l->author->name, &said))
 		return;
 	fprintf(c->out,
-		_("proved: statement %s of the member log, of %s, revoked %s from its entry %s "
-		  "on; entries here that are void: %u\n"),
+		_("proved: statement %s of the member log, dated %s, revoked %s from its entry %s "
+		  "onwards; void entries in this file: %u\n"),
 		number_text(said.index, c->french, index), when(said.time_ms, c->french, day),
 		safe_log(l->origin), number_text(l->author->revoked_from, c->french, from),
 		count[LINE_REVOKED]);
@@ -154,20 +159,24 @@ int verify_doubts(const struct view *v, const char *path, struct fault *f)
 {
 	const unsigned all = v->proved + v->pending + v->revoked + v->orphans;
 	if (bundle_members_forked(&v->bundle))
-		return fault_set(f, FAULT_UNPROVED, "%s: the authority of %s signed two histories of its "
-				 "member log, so who was revoked is in doubt: ask it which is true", path,
+		return fault_set(f, FAULT_UNPROVED, "%s: the member log of %s has forked, so "
+						    "revocations may be missing. Ask the authority "
+						    "which history is valid", path,
 				 registry_network(v->bundle.registry));
 	if (v->contested)
-		return fault_set(f, FAULT_UNPROVED, "%s: %u of %u entries are of a forked log, and only one "
-				 "of its two histories is known to have them: ask their author which is "
-				 "true", path, v->contested, all);
+		return fault_set(f, FAULT_UNPROVED, "%s: %u of %u entries are in only one branch "
+						    "of a forked log. Ask their author which "
+						    "branch is valid", path, v->contested, all);
 	if (v->pending)
-		return fault_set(f, FAULT_UNPROVED, "%s: %u of %u entries are not proved, and %u are void: "
-				 "ask for a new one once their author has published", path, v->pending,
+		return fault_set(f, FAULT_UNPROVED, "%s: %u of %u entries are not proved, and %u "
+						    "are void. Ask for a new file after their "
+						    "author has published its log",
+						    path, v->pending,
 				 all, v->revoked);
 	if (v->revoked)
-		return fault_set(f, FAULT_UNPROVED, "%s: %u of %u entries are void: the authority revoked "
-				 "their author from there on", path, v->revoked, all);
+		return fault_set(f, FAULT_UNPROVED, "%s: %u of %u entries are void, because the "
+						    "authority has revoked their author",
+						    path, v->revoked, all);
 	return 0;
 }
 
@@ -331,29 +340,31 @@ static void verify_say_short(const struct context *c, const struct view *v, cons
 	char more[SAID_ROOM];
 	char day[TIME_TEXT];
 	fprintf(c->out, "%s%s%s\n\n", ink(c->out, sure ? INK_GOOD : INK_ALARM),
-		sure ? _("This file is genuine.") : _("Do NOT rely on all of this file."),
+		sure ? _("This file is genuine.") : _("Do NOT rely on this file: it did not pass "
+						      "every check."),
 		ink(c->out, INK_PLAIN));
 	bool said = false;
 	say_doubt(c, &said, _("events that their author has not signed yet"), v->pending);
 	say_doubt(c, &said, _("void events of a revoked author"), v->revoked);
 	say_doubt(c, &said, _("events of a log with two histories"), v->contested);
-	say_doubt(c, &said, _("events that their author's log did not go on with"), v->orphans);
+	say_doubt(c, &said, _("events of a closed log that may not be in its final history"),
+			    v->orphans);
 	say_doubt(c, &said, _("events of a newer version, not readable here"), v->unreadable);
 	const bool partly = v->bundle.message->cut || view_missing(v) > 0;
 	const char *proved = _("who wrote each event, and that nobody changed it since");
 	if (!sure)
 		proved = _("who wrote the other events, and that nobody changed them since");
 	else if (is_vouched(v))
-		proved = _("who wrote each event, that nobody changed it since, and that everybody is "
-			   "shown the same");
+		proved = _("who wrote each event, that nobody changed it since, and that everybody "
+			   "is shown the same events");
 	said_print(c->out, _("Proved:      "), proved);
 	if (is_standalone(registry_network(v->bundle.registry)))
 		said_print(c->out, _("Cosigned:    "), _("by no third party: the workshop belongs to no network"));
 	attested_print(attested, c->french, c->out);
 	said_print(c->out, _("Not proved:  "), partly
-		   ? _("that what they wrote is true, or that this is all: the node that made this file "
-		       "knew of more, so ask a hub for a new one")
-		   : _("that what they wrote is true, or that this is all: a newer file may say more"));
+		   ? _("that the events are true, or complete: the node that made this file knew "
+		       "of more events, so ask a hub for a new file")
+		   : _("that the events are true, or complete: a newer file may contain more"));
 	fputc('\n', c->out);
 	say_alarms(c, v);
 	say_short_devices(c, v);
@@ -411,8 +422,9 @@ unsigned verify_say_erased(const struct context *c, const struct opened_bundle *
 	if (count > 0 && !c->json) {
 		const int64_t ms = r->gaps->last_ms;
 
-		snprintf(text, sizeof text, _("it has personal data, which were erased on %s: make it "
-					      "anew, or ask for a new one, and delete this file"),
+		snprintf(text, sizeof text, _("this file contains personal data that was erased on "
+					      "%s. Make or request a new file, and delete this "
+					      "one"),
 			 date_text(ms, clock_zone(ms), c->french, day));
 		said_print(c->out, _("To do:       "), text);
 	}
@@ -437,13 +449,13 @@ static int print(struct context *c, const struct view *v, const struct verifier 
 	const struct opened_bundle *b = &v->bundle;
 	const struct proved_log *l = &b->log[0];
 	bundle_last_said(b, &said);
-	fprintf(c->out, _("proved: the member log of %s, whole, at size %s, signed by the key %s of "
-			  "its authority; its last statement is of %s\n"),
+	fprintf(c->out, _("proved: the complete member log of %s, at size %s, signed by the "
+			  "authority's key %s; its last statement is dated %s\n"),
 		safe(registry_network(b->registry)), number_text(l->size, c->french, size),
 		key_text(l->key, key), when(said.time_ms, c->french, last));
 	if (memcmp(l->key->key, authority->key, KEY_SIZE))
-		fprintf(c->out, _("proved: that key follows the key %s that was given: the guardians "
-				  "whom the authority had named signed it\n"),
+		fprintf(c->out, _("proved: that key replaces the key %s that you specified; the "
+				  "authority's guardians signed the change\n"),
 			key_text(authority, given));
 	if (bundle_members_forked(&v->bundle))
 		fputs(_("IN DOUBT: who is a member and who was revoked: the authority signed two "
@@ -452,19 +464,21 @@ static int print(struct context *c, const struct view *v, const struct verifier 
 		say_log(c, &v->bundle, &v->bundle.log[i]);
 	const Trac__Bundle *m = v->bundle.message;
 	if (cosign_marks_all(v->bundle.registry) == 0)
-		fputs(_("not proved: that everybody was shown the same logs: no hub of this network "
-			"vouches for them\n"), c->out);
+		fputs(_("not proved: that everybody was shown the same logs, because no hub of "
+			"this network cosigns them\n"), c->out);
 	fputs(_("not proved: that what is written is true: a signature proves who wrote it, and that "
 		"it was not changed since\n"), c->out);
 	fputs(_("not proved: that the authority revoked nobody since: a newer bundle would show it\n"),
 	      c->out);
 	if (m->query && m->query[0])
-		fprintf(c->out, _("not proved: that \"%s\" was asked on %s, and that this is all there "
-				  "is: a node said so\n"), safe(m->query),
+		fprintf(c->out, _("not proved: that \"%s\" was looked up on %s, and that the "
+				  "result is complete; only the node that made the file states "
+				  "this\n"), safe(m->query),
 			when(m->made_ms, c->french, day));
 	else
-		fprintf(c->out, _("not proved: that it was made on %s, and that this is all there is: a "
-				  "node said so\n"), when(m->made_ms, c->french, day));
+		fprintf(c->out, _("not proved: that the file was made on %s, and is complete; only "
+				  "the node that made it states this\n"),
+				when(m->made_ms, c->french, day));
 	attested_print(attested, c->french, c->out);
 	fputc('\n', c->out);
 	return view_print(v, true, c->french, c->out, f);
@@ -505,11 +519,11 @@ static int check_known(struct context *c, const char *path, const struct view *v
 		return rc;
 	rc = bundle_follows(&v->bundle, &known, f);
 	if (rc == 0 && !c->json)
-		fprintf(c->out, _("proved: no log in it is older than in %s\n"), safe(path));
+		fprintf(c->out, _("proved: no log in this file is older than in %s\n"), safe(path));
 	unsigned count = rc == 0 ? bundle_left_out(&v->bundle, &known, &first) : 0;
 	if (count && !c->json)
-		fprintf(c->out, _("LEFT OUT: entries that %s proves of the same question: %u; the first "
-				  "is %s\n"), safe(path), count,
+		fprintf(c->out, _("LEFT OUT: entries that %s contains for the same query: %u; the "
+				  "first is %s\n"), safe(path), count,
 			safe(bundle_reference(first, reference)));
 	*left_out += count;
 	bundle_clear(&known);
@@ -602,8 +616,9 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	if (rc == 0)
 		rc = verify_doubts(&v, a->operand[0], f);
 	if (rc == 0 && left_out)
-		rc = fault_set(f, FAULT_UNPROVED, "%s: it leaves out %u entries that are known to answer "
-			       "the same question: ask for a new bundle, at a hub", a->operand[0],
+		rc = fault_set(f, FAULT_UNPROVED, "%s leaves out %u entries that a --known bundle "
+						  "contains for the same query. Ask a hub for a "
+						  "new bundle", a->operand[0],
 			       left_out);
 	completeness_clear(&attested);
 	view_clear(&v);
@@ -612,39 +627,43 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 }
 
 static const struct option_row option[] = {
-	{ "detail", 'd', NULL, false, N_("all that stands behind it: every event, rule and signature") },
+	{ "detail", 'd', NULL, false, N_("also print every event, rule and signature") },
 	{ "authority", 'a', "VKEY", false,
-	  N_("the authority's public key, or a file with it (else that of the home)") },
-	{ "bundle", 'b', "FILE", false, N_("of a PDF (else FILE.bundle beside FILE.pdf)") },
+	  N_("the authority's public key, or its file (default: this node's)") },
+	{ "bundle", 'b', "FILE", false, N_("the bundle of a PDF (default: FILE.bundle next to "
+					   "FILE.pdf)") },
 	{ "known", 'n', "FILE", true,
-	  N_("a bundle that was verified before: FILE may not be older, or of another history") },
+	  N_("a bundle verified earlier; fail if the new file is older or contradicts it") },
 	{ "vkey", 'k', "VKEY", true,
-	  N_("instead: FILE is of any log, and this key, or the file with it, must have signed") },
-	{ "entry", 'e', "FILE", false, N_("of a tlog-proof (else FILE.entry beside it)") },
+	  N_("verify a file of any log against this public key, or key file") },
+	{ "entry", 'e', "FILE", false, N_("the entry of a tlog-proof (default: FILE.entry next to "
+					  "it)") },
 	{ NULL, 0, NULL, false, NULL },
 };
 
 const struct verb verb_verify = {
 	.name = "verify", .operands = "FILE",
-	.summary = N_("verify a bundle or a donor's proof offline"),
-	.manual = N_("FILE was written by trac show --proof, or by trac proof: then it is a PDF, "
-		     "and its\n"
-		     "bundle is needed too. Needs no daemon, no network and no trust in\n"
-		     "whoever made the file: only the authority's public key. Exit code 0: every "
-		     "line\n"
-		     "is proved; 2: at least one is not, or is void or in doubt; 65: it is no "
-		     "bundle.\n"
-		     "FILE may also be evidence of a fork, as trac evidence writes it: then the "
-		     "key of\n"
-		     "the log comes from --vkey, or stands in the bundle given with --bundle.\n"
-		     "With --vkey FILE is a C2SP signed note, a checkpoint with its cosignatures, "
+	.summary = N_("verify a bundle or a donor's certificate offline"),
+	.manual = N_("Verifies a bundle from trac show --proof, or a certificate (PDF) from trac "
+		     "proof\n"
+		     "together with its bundle. You need only the authority's public key: no "
+		     "daemon,\n"
+		     "no network, and no trust in the sender. The exit code is 0 if everything is\n"
+		     "proved, 2 if an event is unproved, void or in doubt, and 65 if FILE is not "
 		     "a\n"
-		     "tlog-proof, or a folder of tlog-tiles, of any log of anyone: every key given "
-		     "must\n"
-		     "have signed. A folder is proved whole: every checkpoint, tile and entry.\n\n"
+		     "bundle.\n\n"
+		     "FILE may also be evidence of a fork, from trac evidence. Specify the log's "
+		     "key\n"
+		     "with --vkey, or a bundle of the same network with --bundle.\n\n"
+		     "With --vkey, FILE may come from any transparency log: a C2SP signed note, a\n"
+		     "cosigned checkpoint, a tlog-proof, or a directory of tlog-tiles. Every "
+		     "specified\n"
+		     "key must have signed. In a directory, all checkpoints, tiles and entries "
+		     "are\n"
+		     "verified.\n\n"
 		     "Example:\n"
 		     "  trac verify device.bundle --authority authority.vkey"),
-	.json = VIEW_JSON "\n\"erased\": N events from which personal data were erased since, as this node knows\n"
+	.json = VIEW_JSON "\n\"erased\": N events that this node knows to be redacted since\n"
 		ATTESTED_JSON "\n",
 	.option = option, .least = 1, .most = 1, .paged = true, .run = run,
 };

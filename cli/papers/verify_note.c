@@ -47,7 +47,7 @@ static int vkey_read(const char *given_key, struct verifier *v, struct fault *f)
 		snprintf(text, sizeof text, "%.*s", (int)line.size, (const char *)line.data);
 		rc = verifier_parse(v, text, f);
 	} else if (rc == 0) {
-		rc = fault_set(f, FAULT_INPUT, "its first line is too long for a key");
+		rc = fault_set(f, FAULT_INPUT, "the first line is too long for a key");
 	}
 	buffer_clear(&b);
 	return rc < 0 ? fault_prefix(f, "%s", given_key) : 0;
@@ -60,8 +60,9 @@ static int verify_keys_read(const struct arguments *a, struct vkeys *keys, struc
 	keys->count = 0;
 	while ((text = given_at(a, "vkey", keys->count))) {
 		if (keys->count == VKEYS_MAX)
-			return fault_set(f, FAULT_USAGE, "at most %d keys: a note has no more "
-					 "signatures", VKEYS_MAX);
+			return fault_set(f, FAULT_USAGE,
+				"--vkey can be used at most %d times, because a note cannot have "
+				"more signatures", VKEYS_MAX);
 		if (vkey_read(text, &keys->key[keys->count], f) < 0)
 			return -1;
 		keys->count++;
@@ -92,11 +93,13 @@ int verify_log_key(const struct vkeys *keys, const char *origin, const struct no
 	if (*out && has_line(n, *out))
 		return 0;
 	if (*out)
-		return fault_set(f, FAULT_UNPROVED, "it is not signed by the key given of the log "
-				 "\"%s\": it is another's, or that log has changed its key: then give "
-				 "the other one too", safe(origin));
-	return fault_set(f, FAULT_UNPROVED, "it is of the log \"%s\", and none of the keys given is "
-			 "of that log: give its key with --vkey", safe(origin));
+		return fault_set(f, FAULT_UNPROVED, "the key that you specified for the log \"%s\" "
+						    "did not sign this. If the log has changed its "
+						    "key, add the other key with --vkey",
+						    safe(origin));
+	return fault_set(f, FAULT_UNPROVED, "this belongs to the log \"%s\", but none of the "
+					    "specified keys does. Add that log's key with --vkey",
+					    safe(origin));
 }
 
 /* --- signatures --- */
@@ -114,8 +117,9 @@ static int check_key(struct context *c, const struct note *n, const struct verif
 		v = &other;
 	}
 	if (rc == 0)
-		return fault_set(f, FAULT_UNPROVED, "there is no signature of \"%s\" on it: it is "
-				 "another's, or was cut off", v->name);
+		return fault_set(f, FAULT_UNPROVED, "there is no signature of \"%s\". The file was "
+						    "signed by someone else, or is truncated",
+						    v->name);
 	if (rc < 0)
 		return -1;
 	int64_t ms = 0;
@@ -173,8 +177,8 @@ static int print_note(struct context *c, const struct note *n, const struct chec
 		return 0;
 	if (n->count > keys)
 		fprintf(c->out, dngettext("trac",
-			"not looked at: %u signature by a key that was not given\n",
-			"not looked at: %u signatures by keys that were not given\n",
+			"not checked: %u signature by a key that you did not specify\n",
+			"not checked: %u signatures by keys that you did not specify\n",
 			n->count - keys), n->count - keys);
 	if (!head) {
 		fprintf(c->out, "%s\n", _("a signed note:"));
@@ -251,8 +255,9 @@ static int verify_proof(struct context *c, const char *path, struct span file, c
 		/* FILE.entry next to FILE.tlog-proof */
 		size_t size = strlen(path), end = strlen(SUFFIX);
 		if (size <= end || strcmp(path + size - end, SUFFIX) != 0)
-			return fault_set(f, FAULT_USAGE, "the entry that it proves is not in it: give it "
-					 "with --entry FILE");
+			return fault_set(f, FAULT_USAGE,
+				"a tlog-proof does not contain the entry that it proves. Specify "
+				"the entry with --entry FILE");
 		if (snprintf(found, PATH_MAX, "%.*s.entry", (int)(size - end), path) >= PATH_MAX)
 			return fault_set(f, FAULT_USAGE, "the path is too long");
 		entry = found;
@@ -300,7 +305,7 @@ static int check_vkeys(const struct arguments *a, const struct fork_evidence *e,
 	struct vkeys *keys = malloc(sizeof *keys);
 	int rc = -1;
 	if (!keys)
-		return fault_set(f, FAULT_FULL, "no memory for the keys");
+		return fault_set(f, FAULT_FULL, "not enough memory for the keys");
 	if (verify_keys_read(a, keys, f) < 0)
 		goto out;
 	if (find_key(keys, &e->small, &by->small, f) < 0)
@@ -337,8 +342,9 @@ static int check_member(const char *file, const struct verifier *authority,
 			*by = (struct accusers){ *small, *large };
 			rc = evidence_check_in(e, b.registry, f);
 		} else {
-			rc = fault_set(f, FAULT_UNPROVED, "%s: the evidence is against \"%.*s\", who was "
-				       "no member of %s when that bundle was made", file, ORIGIN_MAX,
+			rc = fault_set(f, FAULT_UNPROVED,
+				"%s: the evidence is against \"%.*s\", which was not a member of "
+				"%s when that bundle was made", file, ORIGIN_MAX,
 				       origin, registry_network(b.registry));
 		}
 		bundle_clear(&b);
@@ -388,7 +394,7 @@ static int evidence_print(struct context *c, const struct fork_evidence *e,
 			number_text(e->common, c->french, one));
 	else
 		fputs(_("not proved: how many entries are the same in both\n"), c->out);
-	fputs(_("not proved: why: a restored copy, a cloned machine and a lie look alike\n"),
+	fputs(_("not proved: the cause, which may be a restored copy, a cloned machine or fraud\n"),
 	      c->out);
 	return 0;
 }
@@ -406,8 +412,9 @@ int verify_evidence(struct context *c, const struct arguments *a, struct span fi
 		if (check_vkeys(a, &e, &by, f) < 0)
 			return fault_prefix(f, "%s", a->operand[0]);
 	} else if (!bundle) {
-		return fault_set(f, FAULT_USAGE, "%s accuses \"%.*s\": give its key with --vkey, or with "
-				 "--bundle any bundle of that network, in which the key stands",
+		return fault_set(f, FAULT_USAGE, "%s is evidence against the log \"%.*s\". Specify "
+						 "the log's key with --vkey, or any bundle of that "
+						 "network with --bundle",
 				 a->operand[0], ORIGIN_MAX, origin);
 	} else if (check_member(bundle, authority, &e, &by, f) < 0) {
 		return fault_prefix(f, "%s", a->operand[0]);
@@ -442,7 +449,7 @@ int verify_note_file(struct context *c, const struct arguments *a, struct fault 
 	struct stat s;
 	int rc;
 	if (!keys)
-		return fault_set(f, FAULT_FULL, "no memory for the keys");
+		return fault_set(f, FAULT_FULL, "not enough memory for the keys");
 	rc = verify_keys_read(a, keys, f);
 	if (rc == 0 && stat(path, &s) == 0 && S_ISDIR(s.st_mode))
 		rc = verify_tiles(c, path, keys, f);

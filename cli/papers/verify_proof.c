@@ -39,8 +39,8 @@ static int check_bundle(const char *path, const char *pdf, struct span bundle,
 	hash_bytes(bundle.data, bundle.size, &h);
 	if (hash_equal(&h, &a->bundle))
 		return 0;
-	return fault_set(f, FAULT_UNPROVED, "%s: is not the bundle that %s names, or was changed: its "
-			 "hash is another", path, pdf);
+	return fault_set(f, FAULT_UNPROVED, "%s is not the bundle of %s, or was changed: its hash "
+					    "does not match", path, pdf);
 }
 
 static int attest_check(struct span note, const struct verifier *key, struct fault *f)
@@ -54,9 +54,10 @@ static int check_author(struct checked *k, struct span note, struct fault *f)
 	k->author = verify_author(k->query.view.bundle.registry, k->attest.origin, note,
 				  attest_check, f);
 	if (k->author && k->author->revoked_from != REVOKED_NEVER)
-		return fault_set(f, FAULT_UNPROVED, "\"%s\" signed it and was revoked by the authority: "
-				 "whether before or after, nobody can say; ask for a proof by another "
-				 "member", k->author->name);
+		return fault_set(f, FAULT_UNPROVED, "the signer \"%s\" was revoked by the "
+						    "authority, possibly before it signed. Ask "
+						    "another member for a certificate",
+						    k->author->name);
 	return k->author ? 0 : -1;
 }
 
@@ -70,12 +71,12 @@ static void say_devices(const struct context *c, const struct donor_year *p)
 	number_text(p->used, c->french, b);
 	number_text(p->reused, c->french, n);
 	snprintf(text, sizeof text,
-		 _("%s; reused or ready for it: %s; counted by the décret in %u: %s"),
+		 _("%s; reused or ready for reuse: %s; counted under the décret in %u: %s"),
 		 a, b, p->year, n);
 	said_print(c->out, _("Devices:     "), text);
 	if (p->loose_count)
-		fprintf(c->out, dngettext("trac", "  %u disk by itself, %u without data\n",
-					  "  %u disks by themselves, %u without data\n", p->loose_count),
+		fprintf(c->out, dngettext("trac", "  %u separate disk, %u without data\n",
+					  "  %u separate disks, %u without data\n", p->loose_count),
 			p->loose_count, p->loose_clean);
 	for (unsigned i = 0; i < TROUBLES; i++) {
 		if (!trouble_count(p, 1u << i))
@@ -137,13 +138,13 @@ static void say_proved(const struct context *c, const struct checked *k)
 		say_cosigned(c, &v->bundle);
 	attested_print(&k->shape.frame.attested, c->french, c->out);
 	said_print(c->out, _("Not proved:  "),
-		   _("that what they wrote is true, or that this is all: a newer file may say more"));
+		   _("that the events are true, or complete: a newer file may contain more"));
 	if (k->shape.frame.name)
 		said_print(c->out, _("             "),
-			   _("the name of the donor, which stands there as given"));
+			   _("the donor's name, which the signer entered"));
 	if (k->shape.frame.stock)
 		said_print(c->out, _("             "),
-			   _("the stock of the donor, which stands there as given"));
+			   _("the donor's stock, which the signer entered"));
 }
 
 /* sure: every event is proved. */
@@ -165,16 +166,18 @@ static int verify_print(const struct context *c, const struct checked *k, bool s
 			(int)verify_say_erased(c, &v->bundle), "attestation",
 			attested_json(&k->shape.frame.attested)), f);
 	}
-	const char *answer = _("This proof is genuine: what its pages say of the devices follows from signed events.");
+	const char *answer = _("This certificate is genuine: its statements about the devices "
+			       "match the signed events.");
 	enum ink colour = INK_GOOD;
 	if (k->match == MATCH_UNKNOWN) {
 		colour = INK_STRONG;
-		answer = _("This proof is genuine, but its pages could not be compared: another version of "
-			   "trac wrote them, or their language is not installed here. Compare them with this:");
+		answer = _("This certificate is genuine, but its pages could not be compared with "
+			   "the events: another version of trac wrote them, or their language is "
+			   "not installed here. Compare them with this summary:");
 	}
 	if (!sure) {
 		colour = INK_ALARM;
-		answer = _("Do NOT rely on all of this file.");
+		answer = _("Do NOT rely on this file: it did not pass every check.");
 	}
 	fputs(ink(c->out, colour), c->out);
 	said_print(c->out, "", answer);
@@ -281,11 +284,12 @@ static int check_signed(struct checked *k, struct pair *p, struct span file,
 		return fault_prefix(f, "%s", p->pdf);
 	hash_bytes(p->document.data, p->document.size, &h);
 	if (!hash_equal(&h, &k->attest.document))
-		return fault_set(f, FAULT_UNPROVED, "%s: the document was changed after it was signed: its "
-				 "hash is not the one that the signature names", p->pdf);
+		return fault_set(f, FAULT_UNPROVED, "%s: the document was changed after it was "
+						    "signed; its hash does not match the signature",
+						    p->pdf);
 	if (file_read(p->bundle, &p->proof, f) < 0)
-		return fault_prefix(f, "%s is as its signature names it, but who signed it is proved by "
-				    "its bundle (give it with --bundle)", p->pdf);
+		return fault_prefix(f, "%s matches its signature, but its bundle is needed to "
+				       "verify the signer (use --bundle)", p->pdf);
 	if (check_bundle(p->bundle, p->pdf, span_of(&p->proof), &k->attest, f) < 0) {
 		/* it may be genuine, and of the same donor and year: then the proof was only made
 		 * again, and the files were mixed */
@@ -295,8 +299,10 @@ static int check_signed(struct checked *k, struct pair *p, struct span file,
 		    || select_devices(k, p->document, &ignored) < 0
 		    || !(k->proof.count + k->proof.announced + k->proof.loose_count))
 			return -1;
-		return fault_set(f, FAULT_UNPROVED, "%s: proves the same donor and year as %s, but they were made "
-				 "at different times: take the two that you received together", p->bundle,
+		return fault_set(f, FAULT_UNPROVED, "%s is for the same donor and year as %s, but "
+						    "they were made at different times. Use the "
+						    "two files that you received together",
+						    p->bundle,
 				 p->pdf);
 	}
 	if (query_read(&k->query, span_of(&p->proof), authority->key, NULL, f) < 0)

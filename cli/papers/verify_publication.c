@@ -71,8 +71,9 @@ static int check_files(const struct checked *k, struct fault *f)
 		if (rc < 0)
 			return -1;
 		if (!hash_equal(&h, &file->hash))
-			return fault_set(f, FAULT_UNPROVED, "%s/%s was changed after it was signed: do not "
-					 "use its figures", safe(k->dir), file->name);
+			return fault_set(f, FAULT_UNPROVED,
+				"%s/%s was changed after it was signed. Do not use its numbers",
+				safe(k->dir), file->name);
 	}
 	return 0;
 }
@@ -86,15 +87,16 @@ static int check_all(struct checked *k, const struct verifier *authority, struct
 	if (publication_claim(signed_note, &k->said, f) < 0)
 		return fault_prefix(f, "%s/" PUBLICATION_FILE, k->dir);
 	if (read_inside(k, MEMBERS_FILE, bundle, f) < 0)
-		return fault_prefix(f, "who signed it is proved by its " MEMBERS_FILE);
+		return fault_prefix(f, "cannot verify the signer without %s", MEMBERS_FILE);
 	if (bundle_open(&k->members, (struct span){ bundle->data, bundle->used }, authority->key,
 			f) < 0)
 		return fault_prefix(f, "%s/" MEMBERS_FILE, k->dir);
 	k->author = verify_author(k->members.registry, k->said.origin, signed_note,
 				  publication_check, f);
 	if (k->author && k->author->revoked_from != REVOKED_NEVER)
-		return fault_set(f, FAULT_UNPROVED, "\"%s\" signed it and was revoked by the authority: "
-				 "whether before or after, nobody can say; ask another hub",
+		return fault_set(f, FAULT_UNPROVED, "the signer \"%s\" was revoked by the "
+						    "authority, possibly before it signed. Ask "
+						    "another hub for a publication",
 				 k->author->name);
 	return k->author ? check_files(k, f) : -1;
 }
@@ -110,7 +112,7 @@ static int publication_print(struct context *c, const struct checked *k, struct 
 			"files", (int)p->count, "network", registry_network(k->members.registry)), f);
 	if (c->quiet)
 		return 0;
-	fprintf(c->out, _("signed: %s (%s) published the figures of %s to %s, on %s\n"),
+	fprintf(c->out, _("signed: %s (%s) published the indicators from %s to %s, on %s\n"),
 		safe(*k->author->title ? k->author->title : k->author->name), safe(p->origin),
 		p->from, p->to, p->made);
 	fprintf(c->out, dngettext("trac", "unchanged: %u file is as it was signed\n",
@@ -118,8 +120,10 @@ static int publication_print(struct context *c, const struct checked *k, struct 
 	fprintf(c->out, _("proved: the member log of %s is signed by its authority, and lists the signer\n"),
 		registry_network(k->members.registry));
 	if (k->author->role == TRAC__ROLE__WORKSHOP)
-		fprintf(c->out, _("the signer is no hub: it may have counted a part of the network\n"));
-	fprintf(c->out, _("whoever holds the logs counts again: trac indicators --at %s\n"),
+		fprintf(c->out, _("the signer is not a hub, so it may have counted only part of "
+				  "the network\n"));
+	fprintf(c->out, _("any node that holds the logs can recompute the indicators: trac "
+			  "indicators --at %s\n"),
 		safe(k->dir));
 	return 0;
 }

@@ -90,8 +90,8 @@ static int read_tile(struct tiled *t, struct tile *tile, struct fault *f)
 		tile_path(tile, kept);
 		rc = tiled_read(t, kept, f);
 	}
-	return rc <= 0 ? rc : fault_set(f, FAULT_UNPROVED, "%s is missing: fetch it where the rest "
-					"is from", name);
+	return rc <= 0 ? rc : fault_set(f, FAULT_UNPROVED,
+		"%s is missing. Get it from the same source as the other files", name);
 }
 
 /* Reads the hashes of a tile of the largest head. *out is valid until the next file is read. */
@@ -104,8 +104,9 @@ static int tiled_hashes(struct tiled *t, const struct tile *tile, struct span *o
 		return -1;
 	tile_path(tile, name);
 	if (t->bytes.used != size)
-		return fault_set(f, FAULT_UNPROVED, "%s has %zu bytes where its %u hashes have %zu: it "
-				 "was changed", name, t->bytes.used, tile->width, size);
+		return fault_set(f, FAULT_UNPROVED, "%s was changed: it has %zu bytes, but its %u "
+						    "hashes need %zu",
+						    name, t->bytes.used, tile->width, size);
 	*out = (struct span){ t->bytes.data, size };
 	return 0;
 }
@@ -143,8 +144,8 @@ static int tiled_check_bundle(struct tiled *t, const struct tile *tile, const ui
 		return 0;
 	}
 	if (f->text[0] == '\0')
-		return fault_set(f, FAULT_UNPROVED, "%s: entry %llu is not the one that the log "
-				 "holds: it was changed", name,
+		return fault_set(f, FAULT_UNPROVED, "%s: entry %llu was changed, and does not "
+						    "match its hash in the log", name,
 				 (unsigned long long)(tile->number * TILE_WIDTH + l.at - 1));
 	f->code = FAULT_UNPROVED;
 	return fault_prefix(f, "%s", name);
@@ -169,8 +170,9 @@ static int check_head(struct tiled *t, const char *name, struct checkpoint *c, s
 	    checkpoint_open(c, bytes, key, f) < 0)
 		return -1;
 	if (t->count > 0 && strcmp(c->origin, t->head[0].checkpoint.origin) != 0)
-		return fault_set(f, FAULT_UNPROVED, "it is of the log \"%s\", the others are of "
-				 "\"%s\"", safe(c->origin), safe(t->head[0].checkpoint.origin));
+		return fault_set(f, FAULT_UNPROVED, "this checkpoint belongs to the log \"%s\", "
+						    "but the others belong to \"%s\"",
+						    safe(c->origin), safe(t->head[0].checkpoint.origin));
 	return strcmp(name, HEAD_NAME) ? 0 : verify_signatures(t->c, &n, t->keys, f);
 }
 
@@ -178,18 +180,19 @@ static int add_head(struct tiled *t, const char *name, struct fault *f)
 {
 	struct tiled_head *more;
 	if (t->count == TILED_HEADS_MAX)
-		return fault_set(f, FAULT_LIMIT, "it has more than %d checkpoints: verify them in "
-				 "parts", TILED_HEADS_MAX);
+		return fault_set(f, FAULT_LIMIT, "the directory has more than %d checkpoints. "
+						 "Verify them in several batches", TILED_HEADS_MAX);
 	if ((t->count & (t->count - 1)) == 0) {
 		more = realloc(t->head, (t->count ? 2 * t->count : 1) * sizeof *more);
 		if (!more)
-			return fault_set(f, FAULT_FULL, "no memory for %u checkpoints", t->count);
+			return fault_set(f, FAULT_FULL,
+				"not enough memory for %u checkpoints", t->count);
 		t->head = more;
 	}
 	struct tiled_head *h = &t->head[t->count];
 	int rc = tiled_read(t, name, f);
 	if (rc > 0)
-		rc = fault_set(f, FAULT_IO, "it went away");
+		rc = fault_set(f, FAULT_IO, "the file disappeared during the verification");
 	if (rc < 0 || check_head(t, name, &h->checkpoint, f) < 0)
 		return fault_prefix(f, "%s", safe(name));
 	snprintf(h->name, sizeof h->name, "%s", name);
@@ -220,21 +223,23 @@ static int tiled_read_heads(struct tiled *t, struct fault *f)
 	if (rc < 0)
 		return -1;
 	if (t->count == 0)
-		return fault_set(f, FAULT_INPUT, "there is no checkpoint in it: it is no log of tiles");
+		return fault_set(f, FAULT_INPUT, "the directory contains no checkpoint, so it is "
+						 "not a tiled log");
 	qsort(t->head, t->count, sizeof *t->head, by_size);
 	t->size = t->head[t->count - 1].checkpoint.size;
 	if (t->size > TILED_SIZE_MAX)
-		return fault_set(f, FAULT_LIMIT, "the log has %llu entries; up to %llu are verified "
-				 "here", (unsigned long long)t->size,
+		return fault_set(f, FAULT_LIMIT, "the log has %llu entries, but trac can verify at "
+						 "most %llu", (unsigned long long)t->size,
 				 (unsigned long long)TILED_SIZE_MAX);
 	/* two checkpoints of the same size with different roots prove a fork without any tile */
 	for (unsigned i = 1; i < t->count; i++) {
 		const struct tiled_head *a = &t->head[i - 1], *b = &t->head[i];
 		if (a->checkpoint.size == b->checkpoint.size &&
 		    !hash_equal(&a->checkpoint.root, &b->checkpoint.root))
-			return fault_set(f, FAULT_UNPROVED, "%s and %s are signed by the log, both of "
-					 "size %llu, and have different roots: the log has FORKED, keep "
-					 "both and tell its authority", safe(a->name), safe(b->name),
+			return fault_set(f, FAULT_UNPROVED,
+				"the log has FORKED: it signed both %s and %s at size %llu, with "
+				"different roots. Keep both files, and notify the log's authority",
+				safe(a->name), safe(b->name),
 					 (unsigned long long)a->checkpoint.size);
 	}
 	return 0;
@@ -292,9 +297,9 @@ static int check_edge(struct tiled *t, struct fault *f)
 	frontier_root(&edge, &root);
 	if (hash_equal(&root, &top->checkpoint.root))
 		return 0;
-	return fault_set(f, FAULT_UNPROVED, "the partial tiles, the last of each level, do not make "
-			 "the root that is signed in %s: one of them was changed, or they are of "
-			 "another log", top->name);
+	return fault_set(f, FAULT_UNPROVED, "the partial tiles (the last of each level) do not "
+					    "match the root signed in %s. One of them was changed, "
+					    "or they belong to another log", top->name);
 }
 
 /* Checks a full tile against its hash in the parent, which is already verified. */
@@ -308,8 +313,8 @@ static int check_full(struct tiled *t, const struct tile *tile, struct span hash
 	if (at + HASH_SIZE <= above->used && !memcmp(above->data + at, root.b, HASH_SIZE))
 		return 0;
 	tile_path(tile, name);
-	return fault_set(f, FAULT_UNPROVED, "%s does not have the hash that the signed root has of "
-			 "it: it was changed", name);
+	return fault_set(f, FAULT_UNPROVED, "%s was changed: its hash does not match the signed "
+					    "root", name);
 }
 
 static int check_entries(struct tiled *t, const struct tile *hashes, struct fault *f)
@@ -333,9 +338,10 @@ static int meet_heads(struct tiled *t, struct fault *f)
 	for (; t->next < t->count && t->head[t->next].checkpoint.size == t->now.size; t->next++) {
 		const struct tiled_head *at = &t->head[t->next];
 		if (!hash_equal(&at->checkpoint.root, &root))
-			return fault_set(f, FAULT_UNPROVED, "%s is signed by the log and has another "
-					 "root than its tiles at size %llu: the log has FORKED, keep "
-					 "both and tell its authority", at->name,
+			return fault_set(f, FAULT_UNPROVED,
+				"the log has FORKED: it signed %s, whose root does not match the "
+				"tiles at size %llu. Keep all files, and notify the log's "
+				"authority", at->name,
 					 (unsigned long long)t->now.size);
 	}
 	return 0;
@@ -377,8 +383,8 @@ static int check_narrow(struct tiled *t, const struct tile *tile, const char *na
 		char a[TILE_PATH_MAX], b[TILE_PATH_MAX];
 		tile_path(tile, a);
 		tile_path(&wide, b);
-		return fault_set(f, FAULT_UNPROVED, "%s is not the beginning of %s, which is proved: it was "
-				 "changed", a, b);
+		return fault_set(f, FAULT_UNPROVED, "%s was changed: it does not match the "
+						    "beginning of the verified file %s", a, b);
 	}
 	t->tiles++;
 	return 0;
@@ -404,7 +410,8 @@ static int walk(struct tiled *t, const char *folder, unsigned depth, struct faul
 	DIR *d;
 	int rc = 0;
 	if (depth > DEPTH_MAX)
-		return fault_set(f, FAULT_INPUT, "%s: folders are nested deeper than tiles are",
+		return fault_set(f, FAULT_INPUT, "%s: the directories are nested too deeply for a "
+						 "tiled log",
 				 safe(folder));
 	if (snprintf(path, sizeof path, "%s/%s", t->dir, folder) >= PATH_MAX ||
 	    !(d = opendir(path)))
@@ -454,7 +461,8 @@ static int check_all(struct tiled *t, struct fault *f)
 				buffer_reset(&t->level[0]);
 			write_bytes(&t->level[level], hash.data, hash.size);
 			if (t->level[level].failed)
-				return fault_set(f, FAULT_FULL, "no memory for the hashes of level %u", level);
+				return fault_set(f, FAULT_FULL,
+					"not enough memory for the hashes of level %u", level);
 			t->tiles++;
 			if (level == 0 && on_leaves(t, &tile, f) < 0)
 				return -1;
@@ -464,7 +472,8 @@ static int check_all(struct tiled *t, struct fault *f)
 
 	/* an empty log has no folder "tile" */
 	if (snprintf(path, sizeof path, "%s/tile", t->dir) >= PATH_MAX || stat(path, &s) < 0)
-		return t->size == 0 ? 0 : fault_set(f, FAULT_UNPROVED, "it has no folder \"tile\"");
+		return t->size == 0 ? 0 : fault_set(f, FAULT_UNPROVED,
+			"the subdirectory \"tile\" is missing");
 	return walk(t, "tile", 0, f);
 }
 
@@ -483,10 +492,10 @@ static int tiles_print(const struct tiled *t, struct fault *f)
 		return 0;
 	fprintf(c->out, _("proved: the log %s, signed at size %s\n"), safe(top->origin),
 		number_text(top->size, c->french, a));
-	fprintf(c->out, _("proved: other checkpoints that are heads of the same history: %s\n"),
+	fprintf(c->out, _("proved: other checkpoints of the same history: %s\n"),
 		number_text(t->others, c->french, a));
-	fprintf(c->out, _("proved: tiles, each by its parent up to the signed root: %s; files of "
-			  "entries: %s\n"), number_text(t->tiles, c->french, a),
+	fprintf(c->out, _("proved: tiles that match the signed root: %s; files of entries: %s\n"),
+			number_text(t->tiles, c->french, a),
 		number_text(t->bundles, c->french, b));
 	return 0;
 }
@@ -495,12 +504,13 @@ static int tiles_print(const struct tiled *t, struct fault *f)
 static int tiles_judge(const struct tiled *t, struct fault *f)
 {
 	if (t->beyond > 0)
-		return fault_set(f, FAULT_UNPROVED, "%llu tiles are beyond the largest checkpoint: "
-				 "nothing proves them yet, fetch a newer checkpoint",
+		return fault_set(f, FAULT_UNPROVED, "%llu tiles are newer than the latest "
+						    "checkpoint, and cannot be verified. Get a "
+						    "newer checkpoint",
 				 (unsigned long long)t->beyond);
 	if (!t->has_entries && t->size > 0)
-		return fault_set(f, FAULT_UNPROVED, "the entries are not here: only the hashes of "
-				 "the log are proved");
+		return fault_set(f, FAULT_UNPROVED, "the directory contains no entries, so only "
+						    "the hashes of the log are proved");
 	return 0;
 }
 
@@ -509,7 +519,7 @@ int verify_tiles(struct context *c, const char *dir, const struct vkeys *keys, s
 	struct tiled *t = calloc(1, sizeof *t);
 	int rc;
 	if (!t)
-		return fault_set(f, FAULT_FULL, "no memory to verify a log");
+		return fault_set(f, FAULT_FULL, "not enough memory to verify a log");
 	t->c = c;
 	t->dir = dir;
 	t->keys = keys;

@@ -53,8 +53,8 @@ static int region_find(const char *typed, const char **region, struct fault *f)
 			return 0;
 		}
 	}
-	return fault_set(f, FAULT_USAGE, "\"%s\" is no region: write its name, Occitanie, or its number, "
-			 "76", typed);
+	return fault_set(f, FAULT_USAGE, "\"%s\" is not a region. Specify a name, such as "
+					 "Occitanie, or a number, such as 76", typed);
 }
 
 /* The region in which this hub may request admissions; "": none. */
@@ -77,7 +77,7 @@ static int workshops_take(struct workshops *w, const Trac__MembersReply *r, cons
 {
 	w->at = calloc(r->n_member + 1, sizeof *w->at);
 	if (!w->at)
-		return fault_set(f, FAULT_IO, "no memory");
+		return fault_set(f, FAULT_IO, "not enough memory");
 	for (size_t i = 0; i < r->n_member; i++) {
 		const Trac__MemberRow *row = r->member[i];
 		const Trac__Member *m = row->member;
@@ -303,8 +303,8 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 }
 
 static const struct option_row option[] = {
-	{ "from", 0, "YYYY-MM", false, N_("from this month on, included") },
-	{ "to", 0, "YYYY-MM", false, N_("to this month, included") },
+	{ "from", 0, "YYYY-MM", false, N_("the first month to include") },
+	{ "to", 0, "YYYY-MM", false, N_("the last month to include") },
 	{ "csv", 0, NULL, false, N_("print CSV: UTF-8, commas, CRLF, decimal points") },
 	{ NULL, 0, NULL, false, NULL },
 };
@@ -312,9 +312,12 @@ static const struct option_row option[] = {
 const struct verb verb_workshops = {
 	.name = "workshops", .operands = "[REGION]", .most = 1,
 	.summary = N_("list the workshops of a region: what they recorded, and what is missing"),
-	.manual = N_("REGION: its name, Occitanie, its number, 76, or all; without it that of this "
-		     "hub.\n"
-		     "trac indicators explain FIGURE --member NAME lists the devices of one.\n\n"
+	.manual = N_("Lists the workshops of a region, with their totals and what their records "
+		     "lack.\n"
+		     "REGION is a name (Occitanie), a number (76), or all. The default is this "
+		     "hub's\n"
+		     "region. To list the devices of one workshop, run trac indicators explain\n"
+		     "INDICATOR --member NAME.\n\n"
 		     "Example:\n"
 		     "  trac workshops Occitanie --from 2026-01"),
 	.json = "{\"workshops\": [{\"name\", \"title\", \"department\", \"region\",\n"
