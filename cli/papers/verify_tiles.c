@@ -172,7 +172,8 @@ static int check_head(struct tiled *t, const char *name, struct checkpoint *c, s
 	if (t->count > 0 && strcmp(c->origin, t->head[0].checkpoint.origin) != 0)
 		return fault_set(f, FAULT_UNPROVED, "this checkpoint belongs to the log \"%s\", "
 						    "but the others belong to \"%s\"",
-						    safe(c->origin), safe(t->head[0].checkpoint.origin));
+						    safe(c->origin),
+						    safe(t->head[0].checkpoint.origin));
 	return strcmp(name, HEAD_NAME) ? 0 : verify_signatures(t->c, &n, t->keys, f);
 }
 

@@ -87,7 +87,7 @@ has 'Objective for [0-9]+: (25|35|50) %'
 has ' 1 ?/ ?2$'
 has '5CGA000001 +laptop HP +WDSECRET1: erased'
 has 'no report'
-has 'Of the erased devices, 1 is so as the workshop says: no report'
+has 'Of the erased devices, 1 has only the workshop.s declaration: no report'
 has '5CGA000003 +laptop HP +disk not noted, erasure unknown'
 has "donation, April $last,"
 has "dept\..82"
@@ -171,18 +171,18 @@ refused() {
 }
 verify "$pdf" || fail "$(cat "$WORK/said")"
 said 'Atelier Été'
-said 'what its pages say of the devices follows'
-said 'Devices: *4; reused or ready for it: 1'
+said 'about the devices match the signed'
+said 'Devices: *4; reused or ready for reuse: 1'
 said 'Beware: *2 devices may still'
 verify "$WORK/annex/proof-$DONOR-$last.pdf" || fail "$(cat "$WORK/said")"
-said 'the name of the donor, which stands there as given'
+said 'name, which the signer entered'
 for made in annex fr; do
 	verify "$WORK/$made/proof-$DONOR-$last.pdf" || fail "$(cat "$WORK/said")"
-	said 'what its pages say of the devices follows'
+	said 'about the devices match the signed'
 done
 cp "$pdf" "$WORK/empty/alone.pdf"
 verify "$WORK/empty/alone.pdf" --bundle "$bundle" || fail "$(cat "$WORK/said")"
-refused 74 'give it with --bundle' "$WORK/empty/alone.pdf"
+refused 74 'use --bundle' "$WORK/empty/alone.pdf"
 
 # flip FILE OFFSET TO: copies the file and flips one bit
 flip() {
@@ -206,7 +206,7 @@ for at in $((note + 30)) $((note + 120)) $((length - 20)); do
 	[ "$status" = 2 ] || [ "$status" = 65 ] || fail "byte $at changed: exit $status"
 done
 { cat "$pdf"; echo more; } >"$WORK/bad.pdf"
-refused 65 'damaged or cut' "$WORK/bad.pdf" --bundle "$bundle"
+refused 65 'damaged or truncated' "$WORK/bad.pdf" --bundle "$bundle"
 head -c "$note" "$pdf" >"$WORK/bad.pdf"
 refused 65 'no signature' "$WORK/bad.pdf" --bundle "$bundle"
 flip "$bundle" $(($(stat -c %s "$bundle") / 2)) "$WORK/bad.bundle"
@@ -226,7 +226,7 @@ for list in plain.txt parc.csv; do
 done
 for made in "$WORK/lot/proof-LOT-9-$now.pdf" "$WORK/list/proof-parc-$now.pdf"; do
 	verify "$made" || fail "$(cat "$WORK/said")"
-	said 'what its pages say of the devices follows'
+	said 'about the devices match the signed'
 done
 
 say "a logo is read, or refused with a reason"
@@ -237,7 +237,7 @@ cp "$WORK/logo.png" "$WORK/alpha/logo.png"
 trac alpha proof --donor $DONOR --year "$last" --out "$WORK/logo" --quiet
 pdfimages -list "$WORK/logo/proof-$DONOR-$last.pdf" | grep -q image || fail "no logo"
 verify "$WORK/logo/proof-$DONOR-$last.pdf" || fail "$(cat "$WORK/said")"
-said 'what its pages say of the devices follows'
+said 'about the devices match the signed'
 head -c 60 "$WORK/logo.png" >"$WORK/alpha/logo.png"
 
 say "what cannot be proved is not handed out"
@@ -259,7 +259,7 @@ refuse 64 --lot LOT-9 --devices "$WORK/parc.csv"
 refuse 1 --donor 12345678901234 --year "$last"
 grep -q 'is not a valid SIREN or SIRET' "$WORK/said" || fail "$(cat "$WORK/said")"
 refuse 1 --donor 21310395000019 --year "$last"
-grep -q 'no device held here came from 21310395000019' "$WORK/said" || fail "$(cat "$WORK/said")"
+grep -q 'knows no device from 21310395000019' "$WORK/said" || fail "$(cat "$WORK/said")"
 refuse 64 --year "$last"
 refuse 64 --donor $DONOR --year "$last" --stock none
 check_all

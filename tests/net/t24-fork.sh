@@ -183,8 +183,8 @@ grep 'the log is FORKED' "$WORK/said" >/dev/null || fail "$(cat "$WORK/said")"
 grep 'first 2 entries are the same' "$WORK/said" >/dev/null || fail "$(cat "$WORK/said")"
 key=$(trac lille log proof alpha/0 -o "$WORK/first" --json | sed -n 's/.*"vkey": "\([^"]*\)".*/\1/p')
 "$BIN/trac" verify --vkey "$key" "$WORK/evidence" >/dev/null || fail "not with the key of alpha: $key"
-refused 'none of the keys given is of that log' --vkey "$VKEY" "$WORK/evidence"
-refused 'give its key' "$WORK/evidence"
+refused 'none of the specified keys does' --vkey "$VKEY" "$WORK/evidence"
+refused 'key with --vkey' "$WORK/evidence"
 # a log that changed its key: a signature by either key is valid, one by another key is not
 unhex() { while read -rn2 byte; do printf '%b' "\\x$byte"; done < <(printf %s "$1"); }
 hex() { od -An -v -tx1 | tr -d ' \n'; }
@@ -219,7 +219,7 @@ head_by new y >"$WORK/note2"
 "$BIN/trac" verify --vkey "$WORK/new.vkey" --vkey "$WORK/old.vkey" "$WORK/two-keys" >"$WORK/said"
 grep "changed its key: one ($(cat "$WORK/old.id")) signed .* the other ($(cat "$WORK/new.id"))" \
 	"$WORK/said" >/dev/null || fail "$(cat "$WORK/said")"
-refused 'checkpoint 2 of the evidence: it is not signed by the key given' \
+refused 'checkpoint 2 of the evidence: the key that you specified .* did not sign' \
 	--vkey "$WORK/old.vkey" "$WORK/two-keys"
 sed 's/^common 2 /common 1 /' "$WORK/evidence" >"$WORK/forged"
 refused 'does not prove that both' --bundle "$WORK/before.bundle" "$WORK/forged"
@@ -289,7 +289,7 @@ for node in lille lyon; do
 	refused 'of a forked log' "$WORK/$node.closed"
 	"$BIN/trac" verify --detail --authority "$VKEY" "$WORK/$node.closed" >"$WORK/said" \
 		2>/dev/null || true
-	grep 'counted all the same: entries of alpha .*: 1$' "$WORK/said" >/dev/null ||
+	grep 'in doubt, but counted: entries of alpha .*: 1$' "$WORK/said" >/dev/null ||
 		fail "the bundle of $node says otherwise: $(cat "$WORK/said")"
 done
 

@@ -44,13 +44,13 @@ bundle authority first
 
 say "who signed, by which statement, and what nobody can prove"
 is 0 "$WORK/first"
-said '^proved: the member log of fne.example, whole, at size 3, signed by the key'
-said '^proved: the log of alpha, at size 1, .* that statement 1 of the member log names; .*: 1$'
-said 'no hub of this network vouches'
+said '^proved: the complete member log of fne.example, at size 3, signed by the authority.s key'
+said '^proved: the log of alpha, at size 1, .* from statement 1 of the member log; .*: 1$'
+said 'no hub of this network cosigns'
 said '^  alpha: there is no hub that can cosign it; NOT ENOUGH: 1 required$'
 said 'that what is written is true'
 said 'that the authority revoked nobody since'
-said 'that "5CG7XK2" was asked on 20'
+said 'that "5CG7XK2" was looked up on 20'
 (cd "$WORK/empty" && env -i LC_ALL=C.UTF-8 LANGUAGE=fr HOME="$WORK/empty" "$BIN/trac" verify \
 	--detail "$WORK/first" --authority "$VKEY") | grep "^prouvé.: le journal alpha, à la taille 1" \
 	>/dev/null || fail "not in French"
@@ -66,14 +66,14 @@ short() {
 short 0 "$WORK/first"
 said '^This file is genuine'
 said '^Device:  *serial 5CG7XK2 (HP)'
-said '^Not proved:  *that what they wrote is true'
+said '^Not proved:  *that the events are true'
 
 say "left out, and replayed"
 record beta 5CG7XK2
 wait_for 60 "the second is published" shows authority '"proved":2'
 bundle authority second
 is 0 --known "$WORK/first" "$WORK/second"
-said 'no log in it is older'
+said 'no log in this file is older'
 is 2 --known "$WORK/second" "$WORK/first"
 said 'LEFT OUT: .*: 1; the first is beta/0'
 said 'leaves out 1 entries'
@@ -82,16 +82,16 @@ trac alpha member rotate -o "$WORK/rotation" >/dev/null
 record alpha 5CG7XK2
 bundle alpha pending
 is 2 "$WORK/pending"
-said 'NOT proved: entries said to be of alpha that it has not signed: 1'
+said 'NOT proved: entries attributed to alpha that it has not signed: 1'
 said '1 of 3 entries are not proved'
 short 2 "$WORK/pending"
-said '^Do NOT rely on all of this file'
+said '^Do NOT rely on this file'
 said '^Beware:  *events that their author has not signed yet: 1'
 trac authority member rotate "$WORK/rotation" >/dev/null
 wait_for 60 "the new key signs" shows authority '"proved":3'
 bundle authority rotated
 is 0 "$WORK/rotated"
-said 'at size 3, signed by the key .* that statement 3 of the member log names; .*: 2$'
+said 'at size 3, signed by the key .* from statement 3 of the member log; .*: 2$'
 
 say "a revocation, and a bundle that hides it"
 trac authority member revoke beta --reason misbehaved --from 0 >/dev/null
@@ -114,7 +114,7 @@ for i in 1 2; do "$BIN/trac" guardian sign "$WORK/succession" --key "$WORK/guard
 trac authority member succeed "$WORK/succession" >/dev/null
 bundle authority succeeded
 is 2 "$WORK/succeeded"
-said 'proved: that key follows the key [0-9a-f]* that was given'
+said 'proved: that key replaces the key [0-9a-f]* that you specified'
 
 say "a log that forked"
 only_peer() { # NODE ADDRESS: and no hub that the member log names
@@ -152,7 +152,7 @@ bundle lille forked
 is 2 "$WORK/forked"
 said 'IN DOUBT: entries of alpha .*: 2$'
 said 'proved: the other history of alpha, at size 4'
-said '3 of 6 entries are of a forked log'
+said '3 of 6 entries are in only one branch of a forked log'
 short 2 "$WORK/forked"
 said 'events of a log with two histories: 3$'
 

@@ -91,7 +91,7 @@ trac alpha indicators I01 --member alpha >/dev/null || fail "the advice does not
 echo 5CG0000001 >"$WORK/list"
 trac beta proof --devices "$WORK/list" --out "$WORK/proof" --pending >"$WORK/show" 2>&1 &&
 	fail "a certificate is written without a hub"
-grep -q -- 'or say --here' "$WORK/show" || fail "$(cat "$WORK/show")"
+grep -q -- 'or add --here' "$WORK/show" || fail "$(cat "$WORK/show")"
 trac beta proof --devices "$WORK/list" --out "$WORK/proof" --pending --here --quiet
 pdftotext -l 1 -layout "$WORK/proof"/*.pdf "$WORK/show"
 grep -q 'Made without a hub' "$WORK/show" || fail "page 1 does not say it: $(cat "$WORK/show")"

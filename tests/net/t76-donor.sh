@@ -75,7 +75,7 @@ trac alpha proof --donor $MURET --year 2026 --pending --out "$WORK/proof" >"$WOR
 told "Mairie de Muret ($MURET), 2026: 3 devices"
 untold '--name'
 unproved 'Mairie de Labège'
-grep -q 'no device held here came from Mairie de Labège' "$WORK/proved" || fail "not explained: $(cat "$WORK/proved")"
+grep -q 'knows no device from Mairie de Labège' "$WORK/proved" || fail "not explained: $(cat "$WORK/proved")"
 
 say "the next list with these titles may be of another donor"
 list labege.csv 'Mairie de Labège' LA0TEST001 LA0TEST002 LA0TEST003
@@ -303,7 +303,7 @@ trac alpha record --quiet received serial=YE0TEST001 maker=HP donor_type=company
 	donor=35600000000048
 trac alpha proof --donor 35600000000048 --pending --out "$WORK/proof" >"$WORK/out"
 told "35600000000048, $now: 1 device"
-told "the year is $now, as --year gives no other"
+told "the year is $now; use --year for another one"
 [ -e "$WORK/proof/proof-35600000000048-$now.pdf" ] || fail "no certificate of $now"
 
 check_all

@@ -72,7 +72,7 @@ came MA0TEST005 2025-03-02 device_type=laptop
 gone MA0TEST005
 certified
 printed '4 of them in 2026'
-printed '1 device, given or retired before, stands in the proof of that year, too.'
+printed "1 device was donated or retired in an earlier year, and also appears in that year's certificate."
 
 say "what is erased in part is not erased, and no other sentence calls it so"
 erased() {
@@ -90,12 +90,12 @@ printed '1 device does not count as erased: one of its disks was, another was no
 unprinted 'Of the erased devices'
 erased MA0TEST006 medium.serial=MADISK0001 medium.type=hdd
 certified
-printed 'Of the erased devices, 1 is so as the workshop says: no report of a program is attached.'
+printed "Of the erased devices, 1 has only the workshop's declaration: no report of a wipe tool is attached."
 unprinted 'does not count as erased'
 
 say "a certificate that is made again says so, and its bundle is not taken for a forgery"
 certified
-told 'they replace those made before'
+told 'these files replace earlier ones'
 cp "$WORK/town/proof-$TOWN-2026.pdf" "$WORK/first.pdf"
 certified
 # refused WORDS BUNDLE: trac verify refuses the first PDF with this bundle
@@ -106,13 +106,13 @@ refused() {
 	[ "$status" = 2 ] || fail "exit $status: $(cat "$WORK/out")"
 	told "$1"
 }
-refused 'made at different times: take the two that you received together' \
+refused 'made at different times. Use the two files that you received together' \
 	"$WORK/town/proof-$TOWN-2026.bundle"
 OTHER=21310555400017
 trac alpha record --quiet received serial=MA0TEST101 maker=HP donor_type=local_authority \
 	donor=$OTHER date=2026-03-02
 trac alpha proof --donor $OTHER --year 2026 --pending --out "$WORK/town" >"$WORK/out"
-untold 'they replace'
+untold 'these files replace'
 refused 'or was changed' "$WORK/town/proof-$OTHER-2026.bundle"
 
 say "who got the certificate learns whose key it takes, and where to get it"
@@ -122,7 +122,7 @@ status=0
 "$BIN/trac" --home "$WORK/none" verify "$WORK/first.pdf" >"$WORK/out" 2>&1 || status=$?
 [ "$status" = 78 ] || fail "exit $status: $(cat "$WORK/out")"
 told '--authority KEY'
-told 'ask that authority for it'
+told 'authority for the key'
 untold 'does not exist'
 untold 'trac init'
 
@@ -149,7 +149,7 @@ certified
 untold 'trac scan'
 left_by_scan alpha MA0TEST007 MA0TEST008
 certified
-[[ $(head -n 1 "$WORK/out") = '2 events typed into trac scan are not recorded yet'* ]] ||
+[[ $(head -n 1 "$WORK/out") = '2 events entered in trac scan are not recorded yet'* ]] ||
 	fail "not told first: $(cat "$WORK/out")"
 timeout 60 tests/net/t82-scan.py yes quit -- "$BIN/trac" --home "$WORK/alpha" scan >"$WORK/scan"
 certified

@@ -94,8 +94,8 @@ refused "today's situation" explain I28 --month 2026-03
 refused "broken down by destination" explain I01 --destination 82
 refused "no indicator" explain I99
 refused "no indicator" I99
-refused "there twice" I03 --by month,month
-refused "up to three" I03 --by month,type,origin,member
-refused "one month" I03 --month 2026-03 --from 2026-01
+refused "appears twice" I03 --by month,month
+refused "at most three" I03 --by month,type,origin,member
+refused "cannot be combined" I03 --month 2026-03 --from 2026-01
 refused "needs\|single target" I04 --by month
 check_all

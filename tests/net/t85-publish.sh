@@ -44,7 +44,7 @@ say "a hub publishes"
 out=$WORK/out
 mkdir "$out"
 trac hub-a indicators --publish "$out/year" --from "$last-01" --to "$last-12" >"$WORK/said"
-grep -q 'anyone checks it' "$WORK/said" || fail "$(cat "$WORK/said")"
+grep -q 'anyone can verify it' "$WORK/said" || fail "$(cat "$WORK/said")"
 tests/net/schema.py "$out/year/schema.json" "$out/year/indicateurs.csv" ||
 	fail "the schema or the file is wrong"
 # line PERIOD CODE: from the number of workshops to that of refurbished devices
@@ -74,7 +74,7 @@ mkdir "$WORK/empty"
 verify() { "$BIN/trac" --home "$WORK/empty" verify --authority "$VKEY" "$@"; }
 verify "$out/year" >"$WORK/said"
 grep -q 'signed: Hub Occitanie' "$WORK/said" || fail "$(cat "$WORK/said")"
-counted=$(sed -n 's/.*counts again: trac \(indicators --at .*\)/\1/p' "$WORK/said")
+counted=$(sed -n 's/.*recompute the indicators: trac \(indicators --at .*\)/\1/p' "$WORK/said")
 verify "$out/year/publication.txt" >/dev/null
 for file in indicateurs.csv publication.txt horizon.txt members.bundle; do
 	rm -rf "$out/bad"
@@ -117,7 +117,7 @@ trac hub-a indicators diff "$out/year" >"$WORK/said"
 grep -q '^13 devices changed' "$WORK/said" || fail "$(cat "$WORK/said")"
 grep -q 'I02 *+13 ' "$WORK/said" || fail "$(cat "$WORK/said")"
 grep -q '+ alpha/2[0-9]*: received' "$WORK/said" || fail "$(cat "$WORK/said")"
-trac hub-b indicators diff "$out/year" "$out/again" | grep -q 'no device counts' ||
+trac hub-b indicators diff "$out/year" "$out/again" | grep -q 'No device has changed' ||
 	fail "the same horizon differs from itself"
 
 say "the same year again takes the place of the old one, also by a link; nothing else does"
@@ -139,13 +139,13 @@ trac hub-a indicators --publish "$out/grows" --from "$last-01" --to "$last-06" >
 trac hub-a indicators --publish "$out/grows" --from "$last-01" --to "$last-07" >/dev/null ||
 	fail "a later month does not take the place of the earlier ones"
 rm -r "$out/grows"
-refused 77 'holds the figures of' --publish "$out/year" --from "$last-02" --to "$last-12"
+refused 77 'contains the indicators from' --publish "$out/year" --from "$last-02" --to "$last-12"
 echo mine >"$out/year/notes.txt"
-refused 77 'holds notes.txt' --publish "$out/year" --from "$last-01" --to "$last-12"
+refused 77 'contains notes.txt' --publish "$out/year" --from "$last-01" --to "$last-12"
 rm "$out/year/notes.txt"
 echo mine >>"$out/year/README.md"
 refused 77 'README.md was changed' --publish "$out/year" --from "$last-01" --to "$last-12"
-refused 64 'leave out --by' --publish "$out/new" --by month
+refused 64 'cannot be combined with --by' --publish "$out/new" --by month
 sed 's/^rules [0-9]*/rules 999/' "$out/again/horizon.txt" >"$WORK/other"
 refused 2 'version 999 of the counting rules' --at "$WORK/other"
 sed 's/^log [0-9]*/log 9999/' "$out/again/horizon.txt" >"$WORK/other"

@@ -69,8 +69,8 @@ is "April" 2 "$(count devices --from 2026-04)"
 is "events of April" 2 "$(count events --from 04/2026 --to 2026-04)"
 is "a member" 3 "$(count devices --member alpha)"
 is "another one" 1 "$(count devices --member beta)"
-refused 'nothing is known here' devices --member beta --lot MAIRIE-1
-refused 'nothing is known here' devices --from 2025-01 --to 2025-02
+refused 'knows no device that matches' devices --member beta --lot MAIRIE-1
+refused 'knows no device that matches' devices --from 2025-01 --to 2025-02
 
 say "the table of a partner: exactly his titles, our values in his words"
 printf '%s\r\n' '"N° de série";Marque;RAM (Go);"Disque
@@ -91,18 +91,18 @@ exported devices --donor $DONOR --as nord | cmp - "$WORK/audit.csv"
 say "what a template asks for exists, or the nearest is named"
 template() { printf 'A,B\nserial,%s\n%s' "$1" "${2-}" >"$WORK/wrong.csv"; }
 template graded.grad
-refused 'the nearest is "graded.grade"' devices --as "$WORK/wrong.csv"
+refused 'closest name is "graded.grade"' devices --as "$WORK/wrong.csv"
 template auditd.decision
-refused 'the nearest is "audited.decision"' devices --as "$WORK/wrong.csv"
+refused 'closest name is "audited.decision"' devices --as "$WORK/wrong.csv"
 template received.operator
-refused 'speaks of people' devices --as "$WORK/wrong.csv"
+refused 'is personal data' devices --as "$WORK/wrong.csv"
 template memory_bytes/TB
-refused 'the endings are' devices --as "$WORK/wrong.csv"
+refused 'unknown suffix' devices --as "$WORK/wrong.csv"
 template audited.decision ',oui'
-refused 'translates nothing' devices --as "$WORK/wrong.csv"
+refused 'not a list of translations' devices --as "$WORK/wrong.csv"
 printf 'A,B\n' >"$WORK/wrong.csv"
-refused 'there is no second line' devices --as "$WORK/wrong.csv"
-refused 'no template of that name' devices --as lacolecte
+refused 'has no second line' devices --as "$WORK/wrong.csv"
+refused 'or a known template' devices --as lacolecte
 [ ! -e "$WORK/alpha/export/wrong.csv.part" ] || fail "a part is left"
 
 say "text stays text: in CSV no formula, in a workbook zeros in front"
@@ -142,7 +142,7 @@ except (ImportError, OSError):
 else:
     jsonschema.Draft7Validator(schema).validate(document)
 PY
-refused 'EPCIS has events' devices --as epcis
+refused 'EPCIS describes events' devices --as epcis
 
 say "a wipe that failed its verification has erased nothing"
 event alpha data_erased 00123453 03-14 medium.serial=S4EUNX0M713 medium.type=ssd level=purge \
@@ -182,7 +182,7 @@ assert [(r["trimestre"], r["flux_a_convenir"], r["poids"], r["reemploi_kg"]) for
     ("2026-T1", "ECR", "estime", "1,650")], rows
 assert "Boavizta" in rows[0]["source_poids"], rows
 PY
-refused 'reuse is a table' reuse --as epcis
+refused 'only be exported as a table' reuse --as epcis
 exported reuse "${quarter[@]}" -o "$WORK/quarter.xlsx" >/dev/null
 unzip -p "$WORK/quarter.xlsx" xl/worksheets/sheet1.xml >"$WORK/sheet"
 for cell in G2 H2 I2 L2; do
@@ -200,7 +200,7 @@ has '"1";"2,050";"estime";"pesés chez nous";"1,900"'
 printf 'type,grams,since,source\ntablet,500,2026-01,us\n' >"$weights"
 has '"1";"0,000";"incomplet";"";"1,900"'
 printf 'type,grams,since,source\nlaptop,2000,2026-01\n' >"$weights"
-refused 'line 2: write a type, its grams' reuse
+refused 'line 2: expected a device type, its weight' reuse
 printf 'type,grams,since,source\nlaptop,heavy,2026-01,us\n' >"$weights"
 refused 'usual-weights.csv: line 2' reuse
 event alpha identified 00123451 03-21 device_type=laptop weight_grams=2140

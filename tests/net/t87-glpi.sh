@@ -78,7 +78,7 @@ if grep -F '""' "$WORK"/proof/*-glpi*.csv; then fail "empty cells"; fi
 [ "$(cut -d ';' -f 1 "$others-comment.csv" | xargs)" = "serial $(serial 2) $(serial 4)" ] ||
 	fail "$(cat "$others-comment.csv")"
 [ -z "$(row 2)" ] || fail "it is in two files: $(row 2)"
-grep -q 'without an inventory number: import it, too' "$WORK/out" || fail "not told: $(cat "$WORK/out")"
+grep -q 'without an inventory number; import this file too' "$WORK/out" || fail "not told: $(cat "$WORK/out")"
 rm "$WORK/alpha/export/glpi.states"
 trac alpha record --quiet identified serial=5CD8399001 maker=HP asset_tag=INV-9001 scope=$DONOR \
 	device_type=laptop
@@ -121,10 +121,10 @@ told '--app-token-file'
 glpi --app-token-file "$WORK/app" --dry-run || fail "$(cat "$WORK/out")"
 told 'would be changed: 58'
 glpi --app-token-file "$WORK/app" || fail "$(cat "$WORK/out")"
-told 'changed: 58, written before: 0'
-told 'for a person to decide; only their comment says so: 5CD8300004'
+told 'changed: 58, already up to date: 0'
+told 'set the status yourself): 5CD8300004'
 told 'not in GLPI: 5CD8300006'
-told 'were left as they are: 5CD8300005'
+told 'have this serial number: 5CD8300005'
 python3 - "$WORK/glpi.json" <<'PY'
 import json, sys
 all = json.load(open(sys.argv[1]))
@@ -141,11 +141,11 @@ PY
 say "a second run changes nothing"
 cp "$WORK/glpi.json" "$WORK/before.json"
 glpi --app-token-file "$WORK/app" || fail "$(cat "$WORK/out")"
-told 'changed: 0, written before: 58'
+told 'changed: 0, already up to date: 58'
 cmp "$WORK/before.json" "$WORK/glpi.json"
 url=$url/api.php/v1
 glpi --app-token-file "$WORK/app" || fail "GLPI 11: $(cat "$WORK/out")"
-told 'changed: 0, written before: 58'
+told 'changed: 0, already up to date: 58'
 url=${url%/api.php/v1}
 
 say "what GLPI refuses is told, and what it lacks"
@@ -155,10 +155,10 @@ told 'the token is not valid'
 printf 's3cret\n' >"$WORK/token"
 url=$url/elsewhere
 if glpi --app-token-file "$WORK/app"; then fail "a wrong address"; fi
-told 'is it enabled in Setup'
+told 'API is enabled in GLPI under Setup'
 url=ftp://127.0.0.1
 if glpi; then fail "ftp"; fi
-told 'is no address of a GLPI'
+told 'is not a valid address'
 
 python3 - "$WORK/glpi.json" <<'PY'
 import json, sys
@@ -177,10 +177,10 @@ another() {
 }
 another second
 if glpi; then fail "a state that is missing"; fi
-told 'GLPI has no state "Donné & effacé"'
+told 'GLPI has no status "Donné & effacé"'
 printf 'given=Parc > DEEE\nwaste=DEEE\n' >"$WORK/states"
 if glpi; then fail "a locked computer"; fi
-told 'changed: 56, written before: 1'
+told 'changed: 56, already up to date: 1'
 told 'GLPI refused to change 1 devices: Locked'
 
 say "when it stops in the middle it says what is written, and the next run does the rest"
@@ -194,10 +194,10 @@ json.dump(all, open(sys.argv[1], "w"))
 PY
 another third
 if glpi; then fail "a server that breaks"; fi
-told '50 devices are written in GLPI, and the same command goes on with the others'
-told 'answers 502: its server has trouble'
+told 'stopped after updating 50 devices in GLPI'
+told 'returned the server error 502'
 glpi || fail "$(cat "$WORK/out")"
-told 'changed: 7, written before: 51'
+told 'changed: 7, already up to date: 51'
 
 say "a GLPI with its own certificate authority needs --ca-file"
 openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=glpi \
@@ -213,7 +213,7 @@ for file in token absent; do
 	told 'cannot be read as a certificate'
 done
 glpi --ca-file "$WORK/ca.pem" || fail "$(cat "$WORK/out")"
-told 'changed: 0, written before: 58'
+told 'changed: 0, already up to date: 58'
 
 say "when the web server drops the token, the advice is about the web server"
 echo '{"drops_authorization": true}' >"$WORK/glpi.json"

@@ -201,9 +201,9 @@ certify() {
 	tr -s ' \r\n' ' ' <"$WORK/out" >"$WORK/asked"
 }
 certify '' yes
-for pair in 'PA0TEST002 came, and PA0TEST0O2 (PA-0002)' \
-	'PA0TEST003 came, and PA0WRONG33 (PA-0003)'; do
-	grep -qF "$pair, which was announced, did not." "$WORK/asked" || fail "not asked: $(cat "$WORK/out")"
+for pair in 'PA0TEST002 arrived, but the announced PA0TEST0O2 (PA-0002)' \
+	'PA0TEST003 arrived, but the announced PA0WRONG33 (PA-0003)'; do
+	grep -qF "$pair did not." "$WORK/asked" || fail "not asked: $(cat "$WORK/out")"
 done
 ends 4 PA0TEST006 PA0TEST0I1
 line PA0TEST002 '(PA-0002, announced as PA0TEST0O2)'

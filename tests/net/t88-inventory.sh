@@ -108,7 +108,7 @@ sed '1,/Device by device/d' "$WORK/page" | grep -o 'INV-[0-9]*' >"$WORK/rows"
 printf 'INV-%04d\n' {1..120} | cmp - "$WORK/rows" || fail "not each row once: $(uniq -c "$WORK/rows")"
 "$BIN/trac" --home "$WORK/none" verify "$WORK/proof/proof-$DONOR-2026.pdf" --authority "$VKEY" >"$WORK/out" ||
 	fail "$(cat "$WORK/out")"
-told 'This proof is genuine: what its pages say of the devices follows from signed events'
+told 'This certificate is genuine: its statements about the devices match the signed events'
 
 say "trac lot says the same"
 trac alpha lot --donor $DONOR --json >"$WORK/lot"
@@ -152,8 +152,8 @@ wait_for 10 "the inventory answers" test -s "$WORK/port"
 printf 's3cret\n' >"$WORK/token"
 "$BIN/trac" --home "$WORK/none" glpi --authority "$VKEY" --url "http://127.0.0.1:$(cat "$WORK/port")" \
 	--token-file "$WORK/token" "$WORK/proof/proof-$DONOR-2026.bundle" >"$WORK/out" 2>&1 || fail "$(cat "$WORK/out")"
-told 'changed: 120, written before: 0'
-told 'announced, and never arrived; only their comment says so: 5CG9300030, 5CG9300031, 5CG9301810'
+told 'changed: 120, already up to date: 0'
+told 'never arrived (only the comment was updated): 5CG9300030, 5CG9300031, 5CG9301810'
 python3 "$WORK/ends.py" "$WORK/rest.json"
 
 say "so it does by the files for GLPI's plugin, imported by the plugin's own classes"

@@ -82,7 +82,7 @@ trac alpha proof --lot "tregarantec mars 2026" --pending --here --out "$WORK/pro
 pdf=$(ls "$WORK/proof"/*.pdf)
 grep -qi "tregarantec mars 2026" <(pdftotext -raw "$pdf" - | tr '\n' ' ') || fail "the paper does not name it"
 trac beta verify "$pdf" >"$WORK/verified" || fail "the paper is not believed: $(cat "$WORK/verified")"
-grep -q "is genuine: what its pages say" "$WORK/verified" || fail "$(cat "$WORK/verified")"
+grep -q "is genuine: its statements about" "$WORK/verified" || fail "$(cat "$WORK/verified")"
 
 say "a donor reads the inventory numbers that he gave, in each file, and no others"
 for given in 732829320:TREGAR-1:5CG8305AB1 830339875:GUIV-2:5CG8305AB2; do

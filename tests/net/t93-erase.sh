@@ -90,7 +90,7 @@ trac beta show 5CG8ERASE1 --proof "$WORK/after" >/dev/null
 genuine "$WORK/before" || fail "a proof of before does not verify"
 genuine "$WORK/after" || fail "a proof of after does not verify"
 grep -qa "$NAME" "$WORK/before" || fail "the old proof is not as it was"
-grep -q "To do: .*were erased on $(date +%F)" <(trac beta verify "$WORK/before") ||
+grep -q "To do: .*was erased on $(date +%F)" <(trac beta verify "$WORK/before") ||
 	fail "nobody says that the old proof has a name: $(trac beta verify "$WORK/before")"
 if grep "was erased on" <(trac beta verify "$WORK/after"); then fail "the new one is called old"; fi
 if grep -qai "$NAME" "$WORK/after"; then fail "a new proof has the name"; fi

@@ -76,8 +76,8 @@ trac lille verify "$WORK/published" >"$WORK/out" || fail "$(<"$WORK/out")"
 if trac lille indicators --at "$WORK/published" --publish "$WORK/again" 2>"$WORK/out"; then
 	fail "households are counted that no log has"
 fi
-grep -q 'entries were emptied since' "$WORK/out" || fail "$(<"$WORK/out")"
-grep -q '^given, not said to whom' <(trac lille indicators --at "$WORK/published") ||
+grep -q 'Entries were redacted since' "$WORK/out" || fail "$(<"$WORK/out")"
+grep -q 'without a recipient' <(trac lille indicators --at "$WORK/published") ||
 	fail "who compares the figures is not told what they lack"
 
 say "so they do at a node that was away"

@@ -227,11 +227,11 @@ static void what_is_missing_or_too_much_is_said(void **state)
 	unlink(path_in(&s, "tile/0/junk"));
 	append(&s.log, 600, 700);
 	put_tiles(&s, 700);
-	refuses(&s, "tiles are beyond the largest checkpoint");
+	refuses(&s, "tiles are newer than the latest checkpoint");
 	put_head(&s, "checkpoint", 700);
 	assert_int_equal(verify_site(&s), 0);
 	files_drop(path_in(&s, "tile/entries"));
-	refuses(&s, "the entries are not here");
+	refuses(&s, "contains no entries");
 	files_drop(s.dir);
 	mkdir(s.dir, 0755);
 	refuses(&s, "no checkpoint");
@@ -251,7 +251,7 @@ static void a_fork_is_called_a_fork(void **state)
 	buffer_reset(&s.b);
 	test_sign(&other, s.signer, 400, &s.b);
 	files_put(path_in(&s, "checkpoint.400"), SPAN(s.b));
-	refuses(&s, "checkpoint.400 is signed by the log");
+	refuses(&s, "it signed checkpoint.400");
 	refuses(&s, "FORKED");
 	files_drop(path_in(&s, "checkpoint.400"));
 	/* the same size as the largest head */
@@ -259,7 +259,7 @@ static void a_fork_is_called_a_fork(void **state)
 	buffer_reset(&s.b);
 	test_sign(&other, s.signer, 600, &s.b);
 	files_put(path_in(&s, "checkpoint.other"), SPAN(s.b));
-	refuses(&s, "checkpoint and checkpoint.other are signed by the log");
+	refuses(&s, "it signed both checkpoint and checkpoint.other");
 	refuses(&s, "FORKED");
 	ram_log_clear(&other);
 	site_clear(&s);

@@ -22,5 +22,5 @@ json_matches '[.events[].reference] == ["authority/1"]' cat "$WORK/out" || fail 
 	fail "the command prints another feed: $(cat "$WORK/lines")"
 
 refused 64 "cursor is invalid" trac authority export events --after "${cursor}A"
-refused 64 "no other options" trac authority export events --wait
-refused 64 "no other options" trac authority export events --after start --lot 7
+refused 64 "can only be used like this" trac authority export events --wait
+refused 64 "can only be used like this" trac authority export events --after start --lot 7

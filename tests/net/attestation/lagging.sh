@@ -112,7 +112,7 @@ for node in lille metz beta; do
 done
 assert_json '[.devices[0].events[] | select(.contested) | .counted] == [false, false]' \
 	trac lille show 5CG8LAG004 --json
-says "counted because it reports a failed wipe" trac metz show --detail 5CG8LAG003
+says "but counted because it reports" trac metz show --detail 5CG8LAG003
 printf '%s\n' 5CG8LAG003 5CG8LAG004 >"$WORK/list"
 assert_json '.devices == 2 and .erased == 1' \
 	trac lille proof --devices "$WORK/list" --out "$WORK/disputed" --json

@@ -37,8 +37,8 @@ exported 2 devices --from 2025-04 --to 2025-06
 exported 2 events --from 2025-05 --to 2025-05 --member alpha
 exported 1 events --from 2025-07
 grep -q '"corrected"' "$WORK/out" || fail "the correction is not exported"
-refused 1 'nothing is known' trac alpha export devices --to 2025-02
-refused 1 'nothing is known' trac alpha export devices --member authority
+refused 1 'knows no device that matches' trac alpha export devices --to 2025-02
+refused 1 'knows no device that matches' trac alpha export devices --member authority
 say "the same from the stored index"
 stop alpha
 exits 0 trac alpha store check --rebuild

@@ -72,7 +72,7 @@ trac authority indicators --publish "$WORK/authority/publication" --quiet
 says indicateurs.csv page /data/
 exits 0 page /data/indicateurs.csv
 says "signed: Server" trac beta verify "$WORK/authority/publication"
-if grep 'a part of the network' "$WORK/out"; then fail "the server holds all logs"; fi
+if grep 'only part of the network' "$WORK/out"; then fail "the server holds all logs"; fi
 
 say "a certificate verifies, and claims no cosignature"
 mkdir "$WORK/proof"

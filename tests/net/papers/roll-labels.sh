@@ -66,4 +66,4 @@ refused 64 'without --sheet' trac alpha label new --roll 62x29 --sheet 24
 
 sed -i /^public_url/d "$WORK/alpha/tracd.conf"
 stop alpha
-refused 0 'lack their models' trac alpha label 5CG8123ABC --roll 62x29 --pdf "$WORK/l.pdf"
+refused 0 'lack the device model' trac alpha label 5CG8123ABC --roll 62x29 --pdf "$WORK/l.pdf"
