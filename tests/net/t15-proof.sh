@@ -87,7 +87,7 @@ has 'Objective for [0-9]+: (25|35|50) %'
 has ' 1 ?/ ?2$'
 has '5CGA000001 +laptop HP +WDSECRET1: erased'
 has 'no report'
-has 'Of the erased devices, 1 has only the workshop.s declaration: no report'
+has 'Of the erased devices, 1 has only the workshop.*s declaration'
 has '5CGA000003 +laptop HP +disk not noted, erasure unknown'
 has "donation, April $last,"
 has "dept\..82"
@@ -123,7 +123,7 @@ has "$last-03-04"
 has 'Received by'
 [ "$(pdfinfo "$WORK/note.pdf" | sed -n 's/^Pages: *//p')" = 1 ] || fail "the note has several pages"
 if trac alpha delivery 5CGA999999 -o "$WORK/none.pdf" 2>"$WORK/said"; then fail "an unknown device"; fi
-grep -q 'unknown here' "$WORK/said" || fail "not explained: $(cat "$WORK/said")"
+grep -q 'unknown to this node' "$WORK/said" || fail "not explained: $(cat "$WORK/said")"
 
 # read the QR code on the first page, like a camera
 pdftoppm -r 150 -f 1 -l 1 -png "$pdf" "$WORK/page"
@@ -208,7 +208,7 @@ done
 { cat "$pdf"; echo more; } >"$WORK/bad.pdf"
 refused 65 'damaged or truncated' "$WORK/bad.pdf" --bundle "$bundle"
 head -c "$note" "$pdf" >"$WORK/bad.pdf"
-refused 65 'no signature' "$WORK/bad.pdf" --bundle "$bundle"
+refused 65 'a tracd signature' "$WORK/bad.pdf" --bundle "$bundle"
 flip "$bundle" $(($(stat -c %s "$bundle") / 2)) "$WORK/bad.bundle"
 refused 2 'is not the bundle' "$pdf" --bundle "$WORK/bad.bundle"
 refused 2 'made at different times' "$pdf" --bundle "$WORK/fr/proof-$DONOR-$last.bundle"

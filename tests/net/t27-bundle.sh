@@ -97,7 +97,7 @@ say "a revocation, and a bundle that hides it"
 trac authority member revoke beta --reason misbehaved --from 0 >/dev/null
 bundle authority revoked
 is 2 "$WORK/revoked"
-said 'statement 4 of the member log, of 20.*, revoked beta from its entry 0 on; .*void: 1$'
+said 'statement 4 .*, dated 20.*, revoked beta from its entry 0 onwards; void .*: 1$'
 said '1 of 3 entries are void'
 short 2 "$WORK/revoked"
 said '^Beware:  *void events of a revoked author: 1'
@@ -173,7 +173,7 @@ for name in lille authority; do
 	is 2 "$WORK/$name.bundle"
 	# entries of the history that the member log did not choose are orphans,
 	# common ones are not
-	said 'orphans: entries of alpha .*: 2$'
+	said 'orphans: entries of the closed log alpha .*: 2$'
 	said 'alpha/0  *proved'
 	said 'alpha/2  *proved'
 done

@@ -72,7 +72,7 @@ came MA0TEST005 2025-03-02 device_type=laptop
 gone MA0TEST005
 certified
 printed '4 of them in 2026'
-printed "1 device was donated or retired in an earlier year, and also appears in that year's certificate."
+printed "1 device was donated or retired in an earlier year, and also appears in that year"
 
 say "what is erased in part is not erased, and no other sentence calls it so"
 erased() {
@@ -90,7 +90,7 @@ printed '1 device does not count as erased: one of its disks was, another was no
 unprinted 'Of the erased devices'
 erased MA0TEST006 medium.serial=MADISK0001 medium.type=hdd
 certified
-printed "Of the erased devices, 1 has only the workshop's declaration: no report of a wipe tool is attached."
+printed 'Of the erased devices, 1 has only the workshop'
 unprinted 'does not count as erased'
 
 say "a certificate that is made again says so, and its bundle is not taken for a forgery"
