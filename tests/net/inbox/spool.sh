@@ -59,7 +59,7 @@ enter_web shop
 prints 'Wipe failed' page /device/5CG0000001 || fail "the page of the device does not show it"
 
 say "the page records the reports, and the failure counts once"
-prints 'left (1)' page / || fail "the first page does not show the bench"
+prints '<strong>left</strong>.*1 report' page / || fail "the first page does not show the bench"
 form=$(page /inbox | sed -n 's/.*name="form" value="\([^"]*\)".*/\1/p' | tail -n 1)
 prints 'inbox is empty' page /inbox -d "form=$form&bench=left" || fail "nothing was recorded"
 device_is 5CG0000001 '[.events[] | select(.kind == "data_erased" and valid)] | length == 2'
