@@ -1,7 +1,8 @@
 # tracd: distributed traceability for refurbishing workshops.
 #
 #   make            build everything below build/
-#   make demo       watch a network of workshops at work (KEEP=1 leaves it running)
+#   make demo       run a regional network; KEEP=1 leaves it running until make demo-stop
+#   make screenshots   replace the pictures and the sample certificate in doc/
 #   make loops      the six loops of the study, with expected and computed figures
 #   make check      every test, also under the sanitizers
 #   make lint       clang-format, clang-tidy, flake8 and eslint; part of make check
@@ -213,9 +214,15 @@ packages-bench:
 	@conf/packages.sh $(BUILD_PACKAGES) $(BENCH_PACKAGES)
 
 demo: packages
-	@conf/packages.sh jq
-	@$(MAKE) $(JOBS) all $(BUILD)/demo/scenario
+	@conf/packages.sh $(DEMO_PACKAGES)
+	@$(MAKE) $(JOBS) --silent --no-print-directory all
 	@tests/demo/run.sh $(BUILD)
+demo-stop:
+	@tests/demo/stop.sh
+screenshots: packages-check
+	@conf/packages.sh $(SCREENSHOT_PACKAGES)
+	@$(MAKE) $(JOBS) --silent --no-print-directory all
+	@BUILD=$(BUILD) tests/web/screenshots.sh
 
 # doc/vocabulary.md, generated from the tables that are used to validate events
 vocabulary: all
@@ -300,4 +307,4 @@ clean:
 	rm -rf $(BUILD)
 
 .PHONY: all packages packages-check packages-deb packages-bench demo vocabulary man
-.PHONY: install uninstall deb repo clean
+.PHONY: demo-stop screenshots install uninstall deb repo clean

@@ -22,6 +22,9 @@ BENCH_TOOL_PACKAGES = busybox lftp libwww-perl libnet-ip-perl libuniversal-requi
 	libproc-daemon-perl libhttp-daemon-perl libyaml-tiny-perl libparse-edid-perl
 # version 19 is the one that both Debian 12 and 13 have
 LINT_PACKAGES = clang-format-19 clang-tidy-19 flake8 eslint
+DEMO_PACKAGES = curl jq python3
+# Debian's Node.js is installed only if the machine has no other
+SCREENSHOT_PACKAGES = pngquant $(if $(shell command -v npm),,npm)
 FUZZ_PACKAGES = clang libclang-rt-dev
 COVERAGE_PACKAGES = gcovr
 # what released versions were built with, and this one is not

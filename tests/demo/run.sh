@@ -1,125 +1,232 @@
 #!/usr/bin/env bash
-# The demonstration: a network of workshops records the life of real devices, two
-# hubs receive the events, and a node that recorded none of them proves them.
-# Fails if a figure differs from that of the study.
-# usage: run.sh BUILD      KEEP=1 leaves the network running
+# The demo: a region's network records two years of work on this machine. It prints a short story,
+# and fails if any statement of that story is not true.
+# usage: run.sh [BUILD]    KEEP=1 leaves the network running until stop.sh
+#                          PERCENT=10 records a tenth of the devices
 set -euo pipefail
 cd "$(dirname "$0")/../.."
-BUILD=${1:-build}
-began=$(date +%s%N)
+BUILD=${1:-${BUILD:-build}} NETWORK=demo.example
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
+unset LANGUAGE
+export COLUMNS=96
+LAPTOP=DEMO8301XYZ hubs=(occitanie bretagne) workshops=()
 
-data=$WORK/data
-mkdir "$data"
-"$BUILD/demo/scenario" . "$data"
-mapfile -t members <"$data/members.tsv"
-shops=() hubs=()
-
-say "== 1. An authority, two regional hubs and $((${#members[@]} - 2)) workshops of the 397, on this machine"
-make_authority
-for line in "${members[@]}"; do
-	IFS=$'\t' read -r name role insee title <<<"$line"
-	options=(--title "$title" --commune "$insee")
-	if [ "$role" = hub ]; then
-		hubs+=("$name")
-		next_port
-		options+=(--listen "127.0.0.1:$PORT" --address "127.0.0.1:$PORT")
-	else
-		shops+=("$name")
+# A kept demo has one directory for each user, which its processes keep locked.
+claim_directory() {
+	local directory=${TMPDIR:-/tmp}/tracd-demo-$UID lock
+	rmdir "$WORK"
+	trap - EXIT
+	if [ -O "$directory" ] && ! flock -n "$directory" true; then
+		[ -e "$directory/addresses" ] ||
+			fail "another demo is starting. Wait for it, or run make demo-stop"
+		say "The demo is already running."
+		cat "$directory/addresses"
+		exit 0
 	fi
-	[ "$name" = rhinocc ] && options+=(--http 127.0.0.1:0)
-	make_node "$role" "$name" "${options[@]}"
-	[ "$role" = hub ] && start "$name"
-done
-for name in "${shops[@]}"; do start "$name"; done
-say "   $(trac authority members --json | grep -o '"name"' | wc -l) members admitted by $NETWORK"
-
-say "== 2. Loops A (Sicoval, full size) and B (Ordi Grand Ouest, 1:10) are recorded"
-for name in "${hubs[@]}" "${shops[@]}"; do
-	[ -s "$data/$name.jsonl" ] && trac "$name" record --quiet - <"$data/$name.jsonl"
-done
-victim=envoi-insertion-et-handicap
-rows=$(($(wc -l <"$data/$victim.csv") - 1))
-head -n $((rows / 2)) "$data/$victim.csv" >"$data/half.csv"
-trac "$victim" import --quiet "$data/half.csv"
-half=$(field "$victim" own_size)
-kill -KILL "$(pid_of "$victim")"
-wait "$(pid_of "$victim")" 2>/dev/null || true
-say "   $victim: killed (SIGKILL) after $half of $rows events"
-start "$victim"
-kept=$(field "$victim" own_size)
-[ "$kept" -ge "$half" ] || fail "$victim lost acknowledged events: $half, then $kept"
-trac "$victim" import --quiet "$data/$victim.csv"
-field_is "$victim" own_size "$rows" || fail "$victim holds $(field "$victim" own_size), not $rows"
-say "   started again: $kept there, imported again: $rows, none twice"
-
-total=$(($(cat "$data"/*.jsonl | wc -l) + rows))
-for name in "${hubs[@]}"; do
-	wait_for 60 "$name holds all $total entries" field_is "$name" entries "$total"
-done
-say "   all $total events are at both hubs, each proved against its author's signed head"
-
-say "== 3. The life of one device that crossed three workshops, asked at sicoval, which recorded none of it"
-device=$(cat "$data/crossing")
-trac sicoval show "$device" --proof "$WORK/proof.trac"
-
-say "== 4. The same, verified offline from the bundle with nothing but the authority's public key"
-"$BIN/trac" --home /nonexistent verify "$WORK/proof.trac" --authority "$VKEY"
-
-say "== 5. The indicators of the hub rhinocc beside the study's figures"
-say "   Household details stay at the workshops, which report monthly totals on the 3rd."
-say "   All nodes are therefore restarted with their clocks five weeks ahead."
-late_clock || exit 1
-wait_for 60 "sicoval has its partners' logs, and so can count its households" json_matches \
-	'.figures[0].numerator == 80' trac sicoval indicators I03 --member sicoval --json
-for name in "${shops[@]}" "${hubs[@]}" authority; do kill "$(pid_of "$name")"; done
-wait
-for name in authority "${hubs[@]}" "${shops[@]}"; do
-	LATE_S=$((35 * 86400)) start "$name" env "LD_PRELOAD=$LATE"
-done
-wait_for 60 "the totals arrive" json_matches '.not_said_to_whom == 0' trac rhinocc indicators --json
-trac rhinocc indicators
-
-wrong=0
-# expect LABEL STUDY COMPUTED
-expect() {
-	local mark=ok
-	[ "$2" = "$3" ] || { mark="NOT WHAT THE STUDY SAYS"; wrong=1; }
-	printf '   %-52s %8s %8s   %s\n' "$1" "$2" "$3" "$mark"
+	tests/demo/stop.sh "$directory"
+	mkdir -m 700 "$directory" || fail "cannot create the demo's directory. Set TMPDIR to another one"
+	WORK=$directory
+	exec {lock}<"$WORK"
+	flock "$lock"
+	say $$ >"$WORK/starting"
 }
-# figure ID [OPTION...]: the numerator of a figure at the hub
-figure() {
-	local id=$1
-	shift
-	trac rhinocc indicators --csv "$@" | awk -F, -v id="$id" '$1 == id { print $3 }'
-}
-west() {
-	local sum=0 d
-	for d in 22 29 35 44 56; do sum=$((sum + $(figure "$1" --department "$d"))); done
-	echo "$sum"
-}
-say
-printf '   %-52s %8s %8s\n' "" study hub
-expect "A Sicoval: refurbished" 80 "$(figure I02 --department 31)"
-expect "A Sicoval: distributed to modest households" 80 "$(figure I03 --department 31)"
-expect "A Sicoval: transfers counted as collections" 0 "$(figure I01 --member sicoval)"
-expect "B Ordi Grand Ouest 1:10: collected" 500 "$(west I01)"
-expect "B Ordi Grand Ouest 1:10: refurbished" 425 "$(west I02)"
-expect "B Ordi Grand Ouest 1:10: not refurbished" 75 "$(($(west I01) - $(west I02)))"
 
-took=$((($(date +%s%N) - began) / 1000000))
-say "== done in $((took / 1000)).$(printf %03d $((took % 1000))) s: ${#members[@]} members, $total events"
-[ "$wrong" -eq 0 ] || fail "a figure is not what the study says"
-check_all
-if [ -n "$KEEP" ]; then
-	for pid in "${PIDS[@]}"; do
-		kill -0 "$pid" 2>/dev/null && echo "$pid"
-	done >"$WORK/pids"
+remove_network() {
+	trap '' INT TERM HUP
+	disown -a
+	tests/demo/stop.sh "$WORK"
+}
+
+# Servers run in sessions of their own, so that they outlive the terminal.
+start_node() { start "$1" setsid "${@:2}" >/dev/null; }
+# start_server NAME PORT COMMAND...
+start_server() {
+	mkdir "$WORK/$1"
+	setsid "${@:3}" &>"$WORK/$1/log" &
+	say $! >"$WORK/$1/pid"
+	wait_for 20 "$1 listens" curl -s --noproxy '*' "http://127.0.0.1:$2/none"
+}
+
+summary() { jq -r "$1" "$WORK/input/summary.json"; }
+grouped() { sed -E ':a; s/([0-9])([0-9]{3})\b/\1,\2/; ta' <<<"$1"; }
+
+admit_members() {
+	local name commune siret title
+	next_port
+	trac authority init authority --network "$NETWORK" --name authority \
+		--title 'Réseau Exemple' --listen "127.0.0.1:$PORT" >/dev/null
+	start_node authority
+	VKEY=$(<"$WORK/authority/authority.vkey") JOIN=$(field authority link_key)@127.0.0.1:$PORT
+	next_port && DASHBOARD=127.0.0.1:$PORT
+	next_port && make_node hub occitanie --title 'Hub Exemple Occitanie' --commune 31555 \
+		--listen "127.0.0.1:$PORT" --http "$DASHBOARD"
+	next_port && make_node hub bretagne --title 'Hub Exemple Bretagne' --commune 35238 \
+		--listen "127.0.0.1:$PORT"
+	while IFS=$'\t' read -r name commune siret title; do
+		make_node workshop "$name" --title "$title" --commune "$commune" --structure "$siret"
+		workshops+=("$name")
+	done <"$WORK/input/workshops.tsv"
+	say 'contact = "atelier@demo.example"' >>"$WORK/exempleville/tracd.conf"
+	cat >>"$WORK/occitanie/tracd.conf" <<-'END'
+		publisher = "Hub Exemple Occitanie, 1 rue Imaginaire, Exempleville"
+		publishing_director = "Camille Exemple"
+		hosting = "Hébergeur Fictif, 2 rue Imaginaire, Exempleville"
+		contact = "hub@demo.example"
+	END
+	assert_json ".members | length == 1 + ${#hubs[@]} + ${#workshops[@]}" \
+		trac authority members --json
+	say "1. An authority admits ${#hubs[@]} regional hubs and ${#workshops[@]} workshops." \
+		"Each runs its own daemon."
+}
+
+# record PERIOD WORKSHOP
+record() {
+	local wipes=$WORK/input/$1/wipes
+	exits 0 trac "$2" record --quiet - <"$WORK/input/$1/$2.jsonl"
+	[[ $2 != exempleville || ! -d $wipes ]] || exits 0 trac "$2" import "$wipes"
+}
+
+# A workshop reports its households on the 3rd of the month after it has recorded them. Its clock is
+# therefore set back to the 2nd while it records the past. Workshops take turns, because without
+# hubs they would fetch each other's logs.
+record_past() {
+	local name events=0
+	local -A acknowledged
+	late_clock >&2 || exit 1
+	export LATE_S=$(($(summary .past_clock) - EPOCHSECONDS))
+	for name in "${workshops[@]}"; do
+		start_node "$name" env "LD_PRELOAD=$LATE"
+		LD_PRELOAD=$LATE record past "$name"
+		acknowledged[$name]=$(field "$name" own_size)
+		events=$((events + acknowledged[$name]))
+		{ kill -KILL -- "-$(pid_of "$name")" && wait "$(pid_of "$name")"; } 2>/dev/null || true
+	done
+	say "2. While the hubs are offline, the workshops record two years of work:" \
+		"$(grouped $events) events."
+	for name in "${hubs[@]}" "${workshops[@]}"; do start_node "$name"; done
+	for name in "${workshops[@]}"; do
+		assert_json ".own_size >= ${acknowledged[$name]}" trac "$name" status --json
+	done
+	say "   Each workshop's daemon is then killed (SIGKILL) and restarted. No event is lost."
+}
+
+record_recent() {
+	local siret name
+	for name in "${workshops[@]:1}" exempleville; do record recent "$name"; done
+	while IFS=$'\t' read -r siret name; do
+		exits 0 trac exempleville import --donor "$siret" --donor-name "$name" \
+			"$WORK/input/lists/$name.csv" </dev/null
+	done < <(tac "$WORK/input/donors.tsv")
+}
+
+# is_complete HUB: true if the hub holds the events of all workshops
+is_complete() {
+	local name events=0
+	for name in "${workshops[@]}"; do events=$((events + $(field "$name" own_size))); done
+	field_is "$1" entries $events
+}
+
+compare_indicators() {
+	local hub
+	local ask=(indicators I01 I02 I03t I03 --to "$(summary .closed)" --json)
+	for hub in "${hubs[@]}"; do
+		wait_for 60 "$hub has the monthly totals" \
+			json_matches '.figures[].status == "exact"' trac "$hub" "${ask[@]}"
+		wait_for 60 "$hub holds all events" is_complete "$hub"
+		assert_json "[.figures[] | {(.id): .numerator}] | add == $(summary .indicators)" \
+			trac "$hub" "${ask[@]}"
+	done
+	say "3. The hubs come online, verify every event, and count the closed months. Both are exact:"
+	grouped "$(summary '.indicators | "   \(.I01) devices collected, \(.I02) refurbished, " +
+		"\(.I03t) handed over, \(.I03) to low-income households."')"
+}
+
+show_laptop() {
+	say "4. A workshop looks up a laptop that it has never seen: trac show $LAPTOP"
+	wait_for 60 "the laptop is found" shows pic-fictif $LAPTOP made_available
+	assert_json '.pending == 0 and .proved == 9 and .devices[0].data == "erased"' \
+		trac pic-fictif show $LAPTOP --json
 	say
-	say "The network is up. Try:"
-	say "  $BIN/trac --home $WORK/rhinocc show $device"
-	say "  $BIN/trac --home $WORK/sicoval members"
-	say "  curl http://127.0.0.1:$(field rhinocc http_port)/metrics"
-	say "and end it with: kill \$(cat $WORK/pids); rm -r $WORK"
+	trac pic-fictif show $LAPTOP | sed '/^$/d; /--detail/d; s/^/   | /'
+	say
+}
+
+write_certificate() {
+	local siret name verify=(trac nobody verify --authority "$VKEY")
+	IFS=$'\t' read -r siret name <"$WORK/input/donors.tsv"
+	wait_for 60 "the hubs attest the certificate" json_matches '.attestation.state == "complete"' \
+		trac exempleville proof --donor "$siret" --year "$(summary .certificate_year)" \
+		--out "$WORK/proof" --json
+	mv "$WORK"/proof/*.pdf "$WORK/certificate.pdf"
+	mv "$WORK"/proof/*.bundle "$WORK/certificate.bundle"
+	assert_json '.attestation.state == "complete"' "${verify[@]}" "$WORK/certificate.pdf" --json
+	say "5. A donor, $name, receives a signed certificate of what became of its devices."
+	LC_ALL=C sed '0,/DEMO/s//FAKE/' "$WORK/certificate.bundle" >"$WORK/proof/forged.bundle"
+	exits 2 "${verify[@]}" "$WORK/certificate.pdf" --bundle "$WORK/proof/forged.bundle"
+	say "   It verifies offline with the authority's public key. An altered proof is rejected."
+}
+
+open_services() {
+	local api launcher token bench report trac=${BIN#"$PWD/"}/trac
+	# Until then, the laptop that the partner has wiped would raise an alarm.
+	wait_for 60 "the workshop has its partner's log" field_is exempleville own_alarms 0
+	exits 0 trac occitanie indicators --publish "$WORK/occitanie/publication"
+	mkdir -m 700 "$WORK/run"
+	export XDG_RUNTIME_DIR=$WORK/run XDG_STATE_HOME=$WORK/run XDG_DATA_HOME=$WORK/run
+	next_port && launcher=http://127.0.0.1:$PORT
+	start_server launcher "$PORT" tests/demo/launcher.py "$BIN/trac" "$WORK" "$PORT" \
+		exempleville occitanie
+	next_port && api=http://127.0.0.1:$PORT/api/v1
+	start_server api "$PORT" "$BIN/trac" --home "$WORK/exempleville" api --listen "127.0.0.1:$PORT"
+	token=$(trac exempleville token add erp --scope read,write --quiet)
+	bench=$(trac exempleville token add bench-1 --scope upload --quiet)
+	for report in "$WORK"/input/inbox/*; do
+		exits 0 curl -fsS --noproxy '*' --oauth2-bearer "$bench" -T "$report" "$api/reports"
+	done
+	cat >"$WORK/addresses.new" <<-END
+
+		Open these as the user $(id -un), on this machine:
+		  Workshop application  $launcher/exempleville
+		  Public dashboard      http://$DASHBOARD/
+		  Hub coordinator       $launcher/occitanie
+		  Certificate           $WORK/certificate.pdf
+		  Verify it             $trac verify $WORK/certificate.pdf \\
+		                          --authority $WORK/authority/authority.vkey
+		  Command line          $trac --home $WORK/exempleville stock
+		  HTTP API              curl --oauth2-bearer $token \\
+		                          $api/devices/$LAPTOP
+
+		To stop the demo and delete its files: make demo-stop
+	END
+	mv "$WORK/addresses.new" "$WORK/addresses"
+}
+
+[ "$KEEP" != 0 ] || KEEP=
+[ -z "$KEEP" ] || claim_directory
+trap remove_network EXIT
+trap 'exit 130' INT TERM HUP
+
+say "A tracd network on this machine. All people and organisations in it are fictitious."
+say
+tests/demo/events.py "$WORK/input" "${PERCENT:-100}"
+admit_members
+record_past
+record_recent
+compare_indicators
+show_laptop
+write_certificate
+! grep 'bug:' "$WORK"/*/tracd.log || fail "a daemon has logged a bug"
+
+if [ "$KEEP" ]; then
+	open_services
+	cat "$WORK/addresses"
+	rm "$WORK/starting"
+	trap - EXIT
+else
+	say
+	say "All of this was checked, in $SECONDS seconds. What to open next:"
+	say "  make demo KEEP=1              this network, with its application, dashboard and API"
+	say "  doc/sample/certificate.pdf    a donor's certificate"
+	say "  doc/tour.md                   a tutorial in which you start a network yourself"
 fi

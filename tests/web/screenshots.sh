@@ -1,11 +1,34 @@
 #!/usr/bin/env bash
-# Replaces the screenshots in doc/images with those of the day that day.mjs plays. Needs pngquant.
+# Replaces the pictures in doc/images and the certificates in doc/sample. The guide's pictures show
+# the day that day.mjs plays, and the rest comes from a demo of its own.
+# usage: screenshots.sh [guide|demo]    only that part
 set -euo pipefail
 cd "$(dirname "$0")/../.."
-taken=$(mktemp -d)
-trap 'rm -rf "$taken"' EXIT
+export BUILD=${BUILD:-build}
+part=${1:-} taken=$(mktemp -d)
+demo=$taken/tracd-demo-$UID
+trap 'tests/demo/stop.sh "$demo"; rm -rf "$taken"' EXIT
 
-KEEP=$taken tests/net/t95-web.sh day
+take_demo() {
+	local siret
+	export NPM
+	NPM=$(realpath "$BUILD")/npm
+	[ -d "$NPM/node_modules/playwright-core" ] || npm install --silent --no-save --no-audit \
+		--no-fund --prefix "$NPM" axe-core@4 playwright-core@1
+	TMPDIR=$taken KEEP=1 tests/demo/run.sh >/dev/null
+
+	install -m 644 "$demo"/certificate.{pdf,bundle} "$demo/authority/authority.vkey" doc/sample
+	read -r siret _ <"$demo/input/donors.tsv"
+	LC_ALL=C.UTF-8 LANGUAGE=fr "$BUILD/bin/trac" --home "$demo/exempleville" proof --donor "$siret" \
+		--year "$(jq .certificate_year "$demo/input/summary.json")" --out "$taken/fr" >/dev/null
+	cp "$taken"/fr/*.pdf doc/sample/justificatif.pdf
+	cp "$taken"/fr/*.bundle doc/sample/justificatif.bundle
+
+	node tests/demo/screenshots.mjs "$demo/addresses" "$taken/guide"
+}
+
+[ "$part" = demo ] || KEEP=$taken tests/net/t95-web.sh day
+[ "$part" = guide ] || take_demo
 for picture in "$taken"/guide/*/*.png; do
 	name=${picture#"$taken"/guide/}
 	pngquant --force --strip --nofs --speed 1 --output "doc/images/${name#en/}" 64 "$picture"
