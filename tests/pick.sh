@@ -78,7 +78,14 @@ part() {
 	done | sort -u | sed "/./!d; s|^|$plain |"
 }
 
-# those that wait for a minute or more come first, so that others use the processors meanwhile
-long='/t(41-|54-|57-reports|60-released|67-|74-|79-answers|9[2358]-)|test_(swarm|net_why)|country'
-if [ -n "$sanitized" ]; then whole; else part; fi | awk -v long="$long" \
-	'$0 ~ long { print; next } { rest = rest $0 "\n" } END { printf "%s", rest }'
+# Long tests start first, so that the short ones fill the processors until the end. The first group
+# mostly waits; the second needs more than about ten seconds of CPU time.
+waiting='/t(24-|28-|33-|41-|46-replaced|49-(adm|stick)|50-month|54-hubs|60-released|67-'
+waiting+='|71-|79-answers|93-erase[.]|98-moved)|hubs-cut-off|test_(net_why|http)$'
+heavy='/t(20-|53-copy|64-|74-|9[0125]-|98-hand)|/(world|no-false-number|instructions|firefox)[.]'
+heavy+='|/passphrase|tests/(demo|bench|country|loops)/|/sim/test_(swarm|fork)'
+if [ -n "$sanitized" ]; then whole; else part; fi | awk -v waiting="$waiting" -v heavy="$heavy" '
+	$0 ~ waiting { print; next }
+	$0 ~ heavy { second = second $0 "\n"; next }
+	{ rest = rest $0 "\n" }
+	END { printf "%s%s", second, rest }'

@@ -3,17 +3,20 @@
 # output of a test is shown if it fails. A test that exceeds the time limit is
 # killed and counts as failed.
 # usage: pick.sh ... | run.sh
-# AT_ONCE: tests at a time; else two for each processor, and up to six while processors are idle, as
-# many tests wait. LIMIT: seconds (900)
-# SLOWEST: how many of them are named (5)
+# AT_ONCE: the number of concurrent tests. The default is two for each processor, and up to six
+#          while processors are idle, because many tests wait.
+# LIMIT:   the time limit of one test, in seconds (900)
+# SLOWEST: the number of tests whose CPU time is listed (5)
+# BEGAN:   when the preceding build and source checks began, in seconds since 1970
 set -u
 cd "$(dirname "$0")/.." || exit 1
 least=${AT_ONCE:-$(($(nproc) * 2))} most=${AT_ONCE:-$(($(nproc) * 6))} LIMIT=${LIMIT:-900}
-count=0 passed=0 failed=0
+count=0 passed=0 failed=()
 exec {silent}<> <(:)   # reading it is a pause
 declare -A name=() began=() log=()   # running tests, by process id
 logs=$(mktemp -d)
 trap 'rm -rf "$logs"' EXIT
+touch "$logs"/{times,skipped}
 # tests run in their own process groups, which do not receive Ctrl-C
 stop() {
 	trap '' INT TERM HUP
@@ -49,8 +52,9 @@ run() {
 		times >"$logs/$count.cpu"
 		exit "$status"
 	) >"$logs/$count" 2>&1 </dev/null &
-	name[$!]="$2 ($1)" began[$!]=$SECONDS log[$!]=$logs/$count
-	[[ $2 != *.sh || $# -eq 2 ]] || name[$!]="${*:2}"
+	name[$!]=${*:2} began[$!]=$SECONDS log[$!]=$logs/$count
+	# the name is also the command that runs the test alone
+	[[ $1 = build || ${*:2} = *"$1"* ]] || name[$!]="BUILD=$1 ${*:2}"
 }
 
 # finish PID: prints the result of a test that has ended
@@ -64,15 +68,41 @@ finish() {
 		printf 'ok      %-44s %3d s\n' "${name[$pid]}" "$took"
 		grep -iE '^(note|missing|not possible):' "${log[$pid]}" | sed 's/^/          /'
 	else
-		failed=$((failed + 1))
+		failed+=("${name[$pid]}")
 		printf 'FAILED  %-44s %3d s\n' "${name[$pid]}" "$took"
 		grep -m 1 -B 3 -A 56 '^FAILED: ' "${log[$pid]}" || tail -n 60 "${log[$pid]}"
-		[ "$took" -lt "$LIMIT" ] || echo "it hung, and was ended"
+		[ "$took" -lt "$LIMIT" ] || echo "The test was stopped at the time limit of $LIMIT s."
 	fi
+	grep -iE '^(missing|not possible):' "${log[$pid]}" | sort -u |
+		awk -v test="${name[$pid]}" '{ print $0 "\t" test }' >>"$logs/skipped"
 	tail -n 1 "${log[$pid]}.cpu" | awk -F '[ms ]+' -v what="$took s  ${name[$pid]}" \
 		'{ printf "%6.1f s of %s\n", $1 * 60 + $2 + $3 * 60 + $4, what }' \
 		>>"$logs/times"
 	unset "name[$pid]"
+}
+
+minutes() { printf '%d min %02d s' $(($1 / 60)) $(($1 % 60)); }
+
+summarize() {
+	local skipping
+	printf '\nTests that used the most CPU time (CPU time of elapsed time):\n'
+	sort -rn "$logs/times" | head -n "${SLOWEST:-5}"
+	skipping=$(cut -f 2 "$logs/skipped" | sort -u | wc -l)
+	if [ "$skipping" -gt 0 ]; then
+		printf '\nTests that skipped some or all of their checks, by reason:\n'
+		sort "$logs/skipped" |
+			awk -F '\t' '$1 != reason { print "  " (reason = $1) } { print "      " $2 }'
+	fi
+	if [ ${#failed[@]} -gt 0 ]; then
+		printf '\nTests that failed (their output is above):\n'
+		printf '  %s\n' "${failed[@]}" | sort
+	fi
+	printf '\n%d passed, %d failed; %d of these tests skipped checks\n' \
+		"$passed" "${#failed[@]}" "$skipping"
+	printf 'The tests took %s, and %s s of CPU time.\n' "$(minutes "$SECONDS")" \
+		"$(awk '{ sum += $1 } END { printf "%.0f", sum }' "$logs/times")"
+	[ -z "${BEGAN:-}" ] || printf 'With the build and the source checks, the run took %s.\n' \
+		"$(minutes $((EPOCHSECONDS - BEGAN)))"
 }
 
 # freed memory is kept back for a while, to find its later use: 256 MB would take twice as long
@@ -84,7 +114,5 @@ for test in "${tests[@]}"; do
 	run $test
 done
 while [ "${#name[@]}" -gt 0 ]; do pause; done
-printf '\nthe slowest, by processor time:\n'
-sort -rn "$logs/times" | head -n "${SLOWEST:-5}"
-printf '\n%d passed, %d failed\n' "$passed" "$failed"
-[ "$failed" -eq 0 ] && [ "$passed" -gt 0 ]
+summarize
+[ ${#failed[@]} -eq 0 ] && [ "$passed" -gt 0 ]

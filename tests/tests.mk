@@ -112,6 +112,9 @@ endif
 # warnings are errors only in our own checks: a newer compiler must not break other builds
 check check-clang: export WERROR = -Werror
 
+# for the elapsed time in the summary
+check: export BEGAN := $(shell date +%s)
+
 # FAST=1 checks what the last change can break.
 ifdef FAST
 check: packages-check

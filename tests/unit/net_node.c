@@ -336,6 +336,8 @@ int find_net_program(void **state)
 	const char *folder = getenv("TRAC_BIN");
 	(void)state;
 	net_is_closed = close_network();
+	if (!net_is_closed)
+		print_message("not possible: this machine gives no network namespaces\n");
 	if (folder) {
 		snprintf(net_program, sizeof net_program, "%s/tracd-net", folder);
 	} else {

@@ -22,7 +22,7 @@ static bool load(const char *path, struct span *out)
 {
 	FILE *file = fopen(path, "rb");
 	if (!file) {
-		print_message("%s is absent: not checked\n", path);
+		print_message("missing: %s: not tested\n", path);
 		return false;
 	}
 	*out = (struct span){ bytes, fread(bytes, 1, sizeof bytes, file) };
@@ -254,7 +254,7 @@ static void test_dmidecode_expected(void **state)
 	json_t *want, *all = json_load_file(THIRD "dmidecode/expected-bios.json", 0, &e);
 	(void)state;
 	if (!all) {
-		print_message(THIRD "dmidecode is absent: not checked\n");
+		print_message("missing: " THIRD "dmidecode: not tested\n");
 		skip();
 	}
 	json_object_foreach(all, machine, want) {
