@@ -16,6 +16,9 @@ PORT=
 exec {SILENT}<> <(:)   # nothing ever comes from it, so reading it is a pause without a process
 export LC_ALL=C.UTF-8
 export ASAN_OPTIONS=${ASAN_OPTIONS:-}
+# The headless shell is Chromium without its user interface, which costs more than most pages.
+export CHROMIUM=/usr/bin/chromium-headless-shell
+[ -x "$CHROMIUM" ] || CHROMIUM=/usr/bin/chromium
 unset TRAC_HOME NOTIFY_SOCKET
 
 say() { printf '%s\n' "$*"; }
@@ -220,6 +223,20 @@ visit() { curl -s --retry 3 --retry-max-time 30 "$@"; }
 installed() {
 	local program
 	for program; do command -v "$program" >/dev/null || return 1; done
+}
+# can_browse: true if Chromium can be driven here. Installs playwright-core and axe-core in $NPM.
+can_browse() {
+	installed chromium node npm ||
+		{ say "missing: chromium, node or npm, so no page was tested"; return 1; }
+	NPM=$(realpath "$BUILD")/npm
+	mkdir -p "$NPM"
+	(
+		flock 9
+		[ -d "$NPM/node_modules/playwright-core" ] ||
+			npm install --silent --no-save --no-audit --no-fund --prefix "$NPM" \
+				axe-core@4 playwright-core@1 >/dev/null 2>&1
+	) 9>"$NPM.lock" ||
+		{ say "missing: playwright-core, which npm installs, so no page was tested"; return 1; }
 }
 # open_programs: copies the programs to where each user of the machine may run them: others may not
 # enter a clone in somebody's home

@@ -14,7 +14,7 @@ const paths = PATHS ? PATHS.split(" ") : ["/", "/?period=2026&department=31", "/
 if (!/^http:\/\/127\.0\.0\.1:\d+$/.test(ADDRESS))
 	throw new Error(`no address of the test: ${ADDRESS}`)
 const browser = await need("playwright-core").chromium.launch({
-	executablePath: "/usr/bin/chromium",
+	executablePath: process.env.CHROMIUM,
 	args: ["--no-sandbox", "--disable-background-networking", "--disable-component-update",
 		"--disable-sync", "--no-first-run", "--disable-gpu",
 		"--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"],

@@ -109,13 +109,11 @@ get 200 "$world/"
 says 'href="./accessibility'
 says 'href="./legal'
 
-NPM=$PWD/$BUILD/npm
-if ! installed chromium node || [ ! -d "$NPM/node_modules/playwright-core" ]; then
-	say "missing: chromium, node or playwright-core, so no page was looked at"
+if ! can_browse; then
 	check_all
 	exit 0
 fi
 say "pages in a browser"
-NPM=$NPM KEEP=$pictures ADDRESS=$world timeout 600 node tests/net/public_body.mjs ||
+NPM=$NPM KEEP=$pictures ADDRESS=$world node tests/net/public_body.mjs ||
 	fail "in the browser"
 check_all

@@ -5,16 +5,12 @@
 # rooms: daemon/pages
 set -euo pipefail
 cd "$(dirname "$0")/../.."
-BUILD=${BUILD:-build}
-command -v chromium >/dev/null || { echo "missing: chromium, so no page was looked at"; exit 0; }
-work=$(mktemp -d "${TMPDIR:-/tmp}/trac-XXXXXX")
-trap 'rm -rf "$work"' EXIT
-
-axe=$BUILD/npm/node_modules/axe-core/axe.min.js
-[ -s "$axe" ] || npm install --silent --no-save --no-audit --no-fund --prefix "$BUILD/npm" \
-	axe-core@4 >/dev/null 2>&1 || true
-[ -s "$axe" ] || { echo "missing: axe-core, which npm installs, so no page was checked"; exit 0; }
-axe=$(realpath "$axe")
+pictures=${KEEP:-}
+KEEP=
+# shellcheck source=tests/net/lib.sh
+. tests/net/lib.sh
+can_browse || exit 0
+work=$WORK axe=$NPM/node_modules/axe-core/axe.min.js
 
 PAGES=$work "$BUILD/unit/test_pages" >"$work/said" 2>&1 || { cat "$work/said"; exit 1; }
 # Chromium looks for updates unless it is told not to.
@@ -22,7 +18,7 @@ alone=(--disable-background-networking --disable-component-update --disable-sync
 	--host-resolver-rules='MAP * ~NOTFOUND')
 [ "$(id -u)" -ne 0 ] || alone+=(--no-sandbox)
 browse() { # FILE OPTION...
-	timeout 60 chromium --headless --disable-gpu --hide-scrollbars "${alone[@]}" \
+	"$CHROMIUM" --headless --disable-gpu --hide-scrollbars "${alone[@]}" \
 		--user-data-dir="$work/profile" --allow-file-access-from-files "${@:2}" "file://$1" \
 		2>/dev/null
 }
@@ -57,11 +53,11 @@ check() {
 		grep -o 'LOOKED [a-z].*' >"$work/said" || true
 	[ "$(grep -c ' [1-9][0-9]* good$' "$work/said")" -eq "$count" ] ||
 		{ echo "FAILED: $1, of $count pages:"; cat "$work/said"; exit 1; }
-	[ "${KEEP:-}" ] || return 0
+	[ "$pictures" ] || return 0
 	for page in "$work"/*[a-z].html; do
 		page=$(basename "$page" .html)
 		[[ $page == *checked || $page == all ]] ||
-			browse "$work/$page.html" "${@:2}" --screenshot="$KEEP/$page-$1.png" \
+			browse "$work/$page.html" "${@:2}" --screenshot="$pictures/$page-$1.png" \
 				>/dev/null
 	done
 }

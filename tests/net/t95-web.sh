@@ -22,19 +22,7 @@ task=$1 pictures=${KEEP:-}
 KEEP=
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
-installed chromium node npm ||
-	{ say "missing: chromium, node or npm, so no page was tried"; exit 0; }
-
-NPM=$(realpath "$BUILD")/npm
-mkdir -p "$NPM"
-(
-	flock 9
-	[ -d "$NPM/node_modules/playwright-core" ] ||
-		npm install --silent --no-save --no-audit --no-fund --prefix "$NPM" \
-			axe-core@4 playwright-core@1 >/dev/null 2>&1 || true
-) 9>"$NPM.lock"
-[ -d "$NPM/node_modules/playwright-core" ] ||
-	{ say "missing: playwright-core, which npm installs, so no page was tried"; exit 0; }
+can_browse || exit 0
 
 # open_web NAME [COMMAND...]: starts trac web on that node, by that command; sets $ADDRESS and $WEB
 open_web() {
