@@ -18,7 +18,7 @@ say "an event in the middle is refused"
 append 0 3000 1000 1599
 answers "the answers do not say what was recorded" <<END
 1000 0 999 0
-599 1000 1598 0 event 600 of 1000: commune is missing: the INSEE code of the place
+599 1000 1598 0 event 600 of 1000: commune is missing: give the INSEE code of the place
 1000 1599 2598 0
 END
 holds 2599 "all but the refused one and those behind it"
@@ -49,17 +49,18 @@ whole() {
 	start alpha
 	[ "$(field alpha own_size)" -ge $((before + answered)) ] ||
 		fail "$1: $answered were answered, and $(($(field alpha own_size) - before)) are kept"
-	append "$first" 60000 1000
-	holds $((before + 60000)) "$1"
+	# at most two requests were sent and not answered
+	append "$first" $((answered + 5000)) 1000
+	holds $((before + answered + 5000)) "$1"
 }
 for how in TERM KILL TERM KILL; do
 	say "tracd gets SIG$how meanwhile"
 	before=$(field alpha own_size)
 	first=$((before + 10000))
 	: >"$WORK/answers"
-	append "$first" 60000 1000 &
+	append "$first" 5000000 1000 &   # so many that the signal always comes first
 	sender=$!
-	wait_for 20 "something is answered" test -s "$WORK/answers"
+	wait_for 20 "five requests are answered" awk 'END { exit NR < 5 }' "$WORK/answers"
 	kill -"$how" "$(pid_of alpha)"
 	wait "$(pid_of alpha)" 2>/dev/null || true
 	! wait "$sender" || fail "all was answered before the signal came"
