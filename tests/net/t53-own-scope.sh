@@ -57,7 +57,7 @@ wait_for 20 "HTTP is up" has_port
 curl -s "http://127.0.0.1:$(field gamma http_port)/" >"$WORK/page"
 grep -q 'publiés par ses hubs' "$WORK/page" || fail "the first page does not say it"
 curl -s "http://127.0.0.1:$(field gamma http_port)/d/K7QX-3M9T-C" >"$WORK/page"
-grep -q 'peut en savoir plus' "$WORK/page" || fail "the page of a device does not say it"
+grep -q 'peut en avoir d.autres' "$WORK/page" || fail "the page of a device does not say it"
 
 say "text that may be a name stays here"
 for text in "Dupont Martin" "Dupont 75011"; do
@@ -84,7 +84,7 @@ alone() { shown beta 5CG0000001 'Results from this node only'; }
 wait_for 60 "beta notices" alone
 grep -q 'gamma' "$WORK/show" || fail "not the whole life: $(cat "$WORK/show")"
 trac alpha show 5CG0000002 >"$WORK/show" 2>&1 && fail "alpha shows what it does not hold"
-grep -q 'no hub answers' "$WORK/show" || fail "$(cat "$WORK/show")"
+grep -q 'no hub can be reached' "$WORK/show" || fail "$(cat "$WORK/show")"
 trac alpha indicators I01 >"$WORK/show" 2>&1 && fail "it sums what happens to be here"
 grep -q -- '--member alpha' "$WORK/show" || fail "$(cat "$WORK/show")"
 trac alpha indicators I01 --member alpha >/dev/null || fail "the advice does not help"

@@ -68,7 +68,7 @@ if trac alpha show 5CG8TSTOTZ | grep -q 'received from'; then fail "they are sti
 trac alpha record stocked serial=5CG8TST0T2 maker=HP place=shop >"$WORK/out" 2>&1
 grep -q 'looks like 5CG8TST' "$WORK/out" || fail "trac record does not tell it: $(cat "$WORK/out")"
 sed -i 's/5CG8TST0TZ/5CG8TSTOT2/' "$WORK/typed.csv"
-imported '5CG8TSTOT2 looks like 5CG8TST' "$WORK/typed.csv"
+imported '5CG8TSTOT2 looks like the known device 5CG8TST' "$WORK/typed.csv"
 
 say "so do rows of a long list, also by what it has said itself, and the others are recorded"
 {

@@ -96,7 +96,7 @@ kill "$pid" 2>/dev/null || true
 got=0
 wait "$pid" || got=$?
 [ "$got" = 73 ] || [ "$got" = 0 ] || fail "tracd: exit $got: $(cat "$WORK/out")"
-! grep "repair\|backup in its place" "$WORK/out" || fail "bad advice for a whole store"
+! grep "repair\|trac restore" "$WORK/out" || fail "bad advice for a whole store"
 
 say "with room again all is there"
 empty

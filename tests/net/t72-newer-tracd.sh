@@ -17,7 +17,7 @@ wait_for 20 "the later tracd answers" test -S "$WORK/later/tracd.sock"
 for verb in status peers members; do
 	trac later "$verb" >"$WORK/$verb" || fail "trac $verb cannot read the answer"
 done
-grep -q '^authority works' "$WORK/status" || fail "status: $(cat "$WORK/status")"
+grep -q '^authority is running' "$WORK/status" || fail "status: $(cat "$WORK/status")"
 grep -q '^authority' "$WORK/members" || fail "members: $(cat "$WORK/members")"
 trac later record --quiet --kind stocked serial=SERIAL0001 maker=HP place=shop date=2025-03-05 \
 	commune=31555

@@ -243,7 +243,7 @@ say "the year's figures of a région, with nothing but psql, are those of trac i
 query=$(grep '^select id, label, value' doc/sql.md)
 psql -h "$PG" -U eve -d tracd -X --csv -t -c "$query" >"$WORK/year"
 trac hub indicators --by year,region --csv >"$WORK/told"
-python3 - "$WORK/year" "$WORK/told" <<'PY'
+/usr/bin/python3 - "$WORK/year" "$WORK/told" <<'PY'
 import csv, sys
 year = {tuple(row) for row in csv.reader(open(sys.argv[1], encoding="utf-8"))}
 told = {(row["id"], row["label"], row["value"])
@@ -261,7 +261,7 @@ rm -r "$WORK/hub/store"
 cp -a "$WORK/hub.store" "$WORK/hub/store"
 start hub
 if once; then fail "an old hub was sent"; fi
-grep -q "restored from a backup" "$WORK/err" || fail "it does not say why: $(cat "$WORK/err")"
+grep -q "restore from a backup" "$WORK/err" || fail "it does not say why: $(cat "$WORK/err")"
 [ "$(sql "select count(*) from tracd_data.event")" = "$before" ] || fail "rows were taken away"
 for name in authority alpha beta gamma; do start "$name"; done
 sql_start

@@ -124,7 +124,7 @@ trac alpha export reuse >"$WORK/said" 2>/dev/null && fail "it sums what happens 
 [ ! -s "$WORK/said" ] || fail "a refusal comes with titles: $(cat "$WORK/said")"
 says alpha trac alpha export reuse --member alpha
 trac alpha indicators explain I01 >"$WORK/said" 2>&1 && fail "it lists what happens to be here"
-grep -q 'no hub has counted' "$WORK/said" && fail "that is not why: $(cat "$WORK/said")"
+grep -q 'add --member alpha' "$WORK/said" || fail "no advice: $(cat "$WORK/said")"
 says 5CG0DON002 trac alpha indicators explain I01 --member alpha
 trac alpha workshops all | grep 'it has recorded nothing' && fail "gamma has recorded 8 events"
 

@@ -44,7 +44,7 @@ said 'found broken and not repaired: keyboard, battery'
 said '(Enter: repaired)'
 said 'its disk is not wiped'
 said 'repeat your choice'
-unsaid 'Noted'
+unsaid 'Pending:'
 # both repairs, the test after them, then Enter: its disk comes first
 scan alpha 5CG8400AA3 '' '' '' '' 5CG8400AA3 '' '' '' '' 5CG8400AA3 '' '' 5CG8400AA3 '<' '' quit
 said 'repaired (keyboard, success)'

@@ -46,7 +46,7 @@ event beta received 5CD9999999 04-02 origin=external donor_type=company device_t
 say "JSON lines have the shapes of trac show"
 trac alpha show --json 00123451 >"$WORK/show"
 exported devices --donor "213 103 955 00018" --as json >"$WORK/lines"
-python3 - "$WORK/show" "$WORK/lines" <<'PY'
+/usr/bin/python3 - "$WORK/show" "$WORK/lines" <<'PY'
 import json, sys
 shown = json.load(open(sys.argv[1]))["devices"][0]
 lines = [json.loads(line) for line in open(sys.argv[2])]
@@ -122,7 +122,8 @@ trac alpha record --quiet corrected serial=00123452 maker=HP target="$id" reason
 event alpha identified 00123451 04-01 device_type=laptop brand=HP model=EliteBook \
 	label=8K3M-2TQX scope=alpha
 exported events --donor $DONOR --as epcis -o "$WORK/life.jsonld" >/dev/null
-python3 - "$WORK/life.jsonld" ../shared/data/third-party/epcis/EPCIS-JSON-Schema.json <<'PY'
+/usr/bin/python3 - "$WORK/life.jsonld" \
+	../shared/data/third-party/epcis/EPCIS-JSON-Schema.json <<'PY'
 import json, os, sys
 document = json.load(open(sys.argv[1]))
 events = document["epcisBody"]["eventList"]
@@ -149,7 +150,7 @@ event alpha data_erased 00123453 03-14 medium.serial=S4EUNX0M713 medium.type=ssd
 	technique=ata_secure_erase tool=nwipe verification=full verification_result=failure \
 	result=success
 exported events --donor $DONOR --as epcis -o "$WORK/failed.jsonld" >/dev/null
-python3 - "$WORK/failed.jsonld" <<'PY'
+/usr/bin/python3 - "$WORK/failed.jsonld" <<'PY'
 import json, sys
 events = json.load(open(sys.argv[1]))["epcisBody"]["eventList"]
 said = {e["eventTime"][:10]: (e["disposition"], e["persistentDisposition"]["set"][0].split("/")[-1])
@@ -169,7 +170,7 @@ exported reuse "${quarter[@]}" -o "$WORK/quarter.csv" >/dev/null
 grep -q 'alpha has no SIRET' "$WORK/err" || fail "nobody is told that the SIRET is missing"
 head -n 1 "$WORK/quarter.csv" | cmp - <(head -n 1 conf/data/export/eco-organisme.csv)
 trac alpha indicators "${quarter[@]}" --json >"$WORK/figures"
-python3 - "$WORK/quarter.csv" "$WORK/figures" <<'PY'
+/usr/bin/python3 - "$WORK/quarter.csv" "$WORK/figures" <<'PY'
 import csv, json, sys
 # as a French Excel opens it: a byte order mark, semicolons, and commas in numbers
 rows = list(csv.DictReader(open(sys.argv[1], encoding="utf-8-sig"), delimiter=";"))

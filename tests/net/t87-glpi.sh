@@ -88,7 +88,7 @@ wait_for 30 "a signed checkpoint" settled
 say "trac glpi, at the donor's, writes state and comment"
 # 60 computers with longer serials come before; number 5 stands there twice, number 6 not at all.
 # Number 7 is there under another serial, number 8 in another entity, number 9 as a telephone
-python3 - "$WORK/glpi.json" <<'PY'
+/usr/bin/python3 - "$WORK/glpi.json" <<'PY'
 import json, sys
 pcs = [{"id": 1000 + n, "serial": "5CD8300001-%d" % n, "comment": ""} for n in range(60)]
 pcs += [{"id": n, "serial": "5CD83%05d" % n, "comment": "2e étage", "states_id": 3}
@@ -102,7 +102,7 @@ states += [{"id": 100 + n, "name": name, "completename": "Parc > " + name}
 assert [pcs[65]["id"], pcs[66]["id"]] == [7, 8]
 json.dump({"Computer": pcs, "Phone": phones, "State": states}, open(sys.argv[1], "w"))
 PY
-python3 tests/net/glpi.py "$WORK/glpi.json" app >"$WORK/port" &
+/usr/bin/python3 tests/net/glpi.py "$WORK/glpi.json" app >"$WORK/port" &
 PIDS+=($!)
 wait_for 10 "the inventory answers" test -s "$WORK/port"
 printf 's3cret\n' >"$WORK/token"
@@ -125,7 +125,7 @@ told 'changed: 58, already up to date: 0'
 told 'set the status yourself): 5CD8300004'
 told 'not in GLPI: 5CD8300006'
 told 'have this serial number: 5CD8300005'
-python3 - "$WORK/glpi.json" <<'PY'
+/usr/bin/python3 - "$WORK/glpi.json" <<'PY'
 import json, sys
 all = json.load(open(sys.argv[1]))
 pc = {c["id"]: c for c in all["Computer"]}
@@ -160,7 +160,7 @@ url=ftp://127.0.0.1
 if glpi; then fail "ftp"; fi
 told 'is not a valid address'
 
-python3 - "$WORK/glpi.json" <<'PY'
+/usr/bin/python3 - "$WORK/glpi.json" <<'PY'
 import json, sys
 all = json.load(open(sys.argv[1]))
 for pc in all["Computer"]:
@@ -170,7 +170,7 @@ json.dump(all, open(sys.argv[1], "w"))
 PY
 # another NAME: begins with the inventory as it is now
 another() {
-	python3 tests/net/glpi.py "$WORK/glpi.json" >"$WORK/$1" &
+	/usr/bin/python3 tests/net/glpi.py "$WORK/glpi.json" >"$WORK/$1" &
 	PIDS+=($!)
 	wait_for 10 "the $1 inventory answers" test -s "$WORK/$1"
 	url=http://127.0.0.1:$(cat "$WORK/$1")
@@ -184,7 +184,7 @@ told 'changed: 56, already up to date: 1'
 told 'GLPI refused to change 1 devices: Locked'
 
 say "when it stops in the middle it says what is written, and the next run does the rest"
-python3 - "$WORK/glpi.json" <<'PY'
+/usr/bin/python3 - "$WORK/glpi.json" <<'PY'
 import json, sys
 all = json.load(open(sys.argv[1]))
 for pc in all["Computer"]:

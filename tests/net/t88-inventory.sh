@@ -19,7 +19,7 @@ start alpha
 told() { grep -qF -- "$1" "$WORK/out" || fail "no \"$1\" in: $(cat "$WORK/out")"; }
 
 say "an export of GLPI: two serials are mistyped, four look alike, one is there twice, two rows have none"
-python3 - "$WORK" <<'PY'
+/usr/bin/python3 - "$WORK" <<'PY'
 import json, sys
 work = sys.argv[1]
 serial = {n: f"5CG93{n:05}" for n in range(1, 121)}
@@ -91,7 +91,7 @@ has '5CG9301810 (INV-0061)'
 has 's lists repeats a device, which counts once'
 has '1 with several inventory numbers 5CG9300019 (INV-0019, INV-0020)'
 has '5CG9300011 (INV-0011, announced as 5CG93OOO11), 5CG9300012 (INV-0012, announced as 5CG9344412)'
-has 'than required 5CG9300012 (INV-0012, disk S4EUNX000012 reached clear, purge is asked)'
+has 'than required 5CG9300012 (INV-0012, disk S4EUNX000012 reached clear, but purge is required)'
 has '5CG9300050 (INV-0050, disk'
 has 'failed erasure 5CG9300051 (INV-0051, disk S4EUNX000051)'
 has 'lost or stolen 5CG9300052 (INV-0052)'
@@ -112,7 +112,7 @@ told 'This certificate is genuine: its statements about the devices match the si
 
 say "trac lot says the same"
 trac alpha lot --donor $DONOR --json >"$WORK/lot"
-python3 - "$WORK/lot" <<'PY' || fail "$(trac alpha lot --donor $DONOR)"
+/usr/bin/python3 - "$WORK/lot" <<'PY' || fail "$(trac alpha lot --donor $DONOR)"
 import json, sys
 lot = json.load(open(sys.argv[1]))
 of = lambda match: sorted(row["announced"]["value"] for row in lot["rows"] if row["match"] == match)
@@ -124,7 +124,7 @@ PY
 
 # ids that begin alike would each be looked at for every device: of 1,800 no certificate was made
 trac alpha export events --donor $DONOR --as json >"$WORK/events.json"
-python3 - "$WORK/events.json" <<'PY'
+/usr/bin/python3 - "$WORK/events.json" <<'PY'
 import json, sys
 ids = [e["id"][:16] for e in map(json.loads, open(sys.argv[1])) if e["kind"] == "made_available"]
 assert len(ids) == 113 and len(set(ids)) > 100, len(set(ids))
@@ -146,7 +146,7 @@ PY
 
 say "by the interface of GLPI each of the 120 rows gets its true end"
 cp "$WORK/glpi.json" "$WORK/rest.json"
-python3 tests/net/glpi.py "$WORK/rest.json" >"$WORK/port" &
+/usr/bin/python3 tests/net/glpi.py "$WORK/rest.json" >"$WORK/port" &
 PIDS+=($!)
 wait_for 10 "the inventory answers" test -s "$WORK/port"
 printf 's3cret\n' >"$WORK/token"
@@ -154,14 +154,14 @@ printf 's3cret\n' >"$WORK/token"
 	--token-file "$WORK/token" "$WORK/proof/proof-$DONOR-2026.bundle" >"$WORK/out" 2>&1 || fail "$(cat "$WORK/out")"
 told 'changed: 120, already up to date: 0'
 told 'never arrived (only the comment was updated): 5CG9300030, 5CG9300031, 5CG9301810'
-python3 "$WORK/ends.py" "$WORK/rest.json"
+/usr/bin/python3 "$WORK/ends.py" "$WORK/rest.json"
 
 say "so it does by the files for GLPI's plugin, imported by the plugin's own classes"
 # GLPI_PLUGIN=DIR: github.com/pluginsGLPI/datainjection, which is no part of this project
 if [ -e "${GLPI_PLUGIN:-}/inc/commoninjectionlib.class.php" ] && installed php; then
 	php tests/net/glpi_plugin.php "$GLPI_PLUGIN" "$WORK/glpi.json" "$WORK"/proof/*-glpi*.csv ||
 		fail "the plugin refuses a file"
-	python3 "$WORK/ends.py" "$WORK/glpi.json"
+	/usr/bin/python3 "$WORK/ends.py" "$WORK/glpi.json"
 else
 	say "missing: GLPI_PLUGIN or php, so that was not tried"
 fi

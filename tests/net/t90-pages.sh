@@ -80,7 +80,7 @@ says '<a href="mailto:sav@garonne.example">sav@garonne.example</a>, <a href="tel
 for secret in 73282932000074 5CG8123ABC S4EUNX0M715 9900 '99,00' low_income modeste Tarn; do
 	never "$secret"
 done
-python3 - "$WORK/page" <<-'END' || fail "programs read something else"
+/usr/bin/python3 - "$WORK/page" <<-'END' || fail "programs read something else"
 	import json, re, sys
 	data = json.loads(re.search(r'ld\+json">(.*?)</script>', open(sys.argv[1]).read(), re.S)[1])
 	told = {p["name"]: p["value"] for p in data["additionalProperty"]}

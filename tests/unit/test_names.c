@@ -302,7 +302,7 @@ static void format_2_is_brought_up(void **state)
 	make_format_2(dir);
 	/* opening it read-only fails with advice and changes nothing */
 	assert_null(store_open(dir, STORE_READ_ONLY, &f));
-	assert_non_null(strstr(f.text, "has format 2: start tracd"));
+	assert_non_null(strstr(f.text, "has format 2. Start tracd"));
 
 	s = w.store = must_open(dir, STORE_WRITE);
 	assert_memory_equal(uuid, store_uuid(s), sizeof uuid);

@@ -9,7 +9,7 @@ await p.sees("Dans les 72 heures")
 await p.look("privacy")
 const [saved] = await Promise.all([
 	p.page.waitForEvent("download"),
-	p.page.getByRole("link", { name: "Enregistrer" }).click(),
+	p.page.getByRole("link", { name: "Télécharger" }).click(),
 ])
 check(saved.suggestedFilename() === "incident.html", saved.suggestedFilename())
 

@@ -1,4 +1,4 @@
-#!/usr/bin/env -S python3 -B
+#!/usr/bin/python3 -B
 """Simulates a workshop whose true state is known, and compares it with what trac reports.
 
 A seed gives a story of two or three computers in which up to three mishaps strike. Three users play

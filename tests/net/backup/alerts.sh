@@ -41,11 +41,11 @@ doctor_prints '!!  copy .*40 days'
 
 say "sealed keys pass from one copy to the next, and are missed when they are removed"
 trac alpha backup --quiet --copy --keep 1
-doctor_prints 'ok  keys .*lies in /mnt/copies'
+doctor_prints 'ok  keys .*is in /mnt/copies'
 rm /mnt/copies/*/keys.sealed
 doctor_prints '!!  keys .*no longer in'
 trac alpha backup --quiet --keys /mnt "${PASSPHRASE[@]}"
-doctor_prints 'ok  keys .*lies in /mnt'
+doctor_prints 'ok  keys .*is in /mnt'
 rm /mnt/keys.sealed
 doctor_prints '!!  keys .*no longer in'
 

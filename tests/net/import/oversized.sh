@@ -18,7 +18,7 @@ cp tests/vectors/bench/erasure/nwipe042-four-zero.log "$in/huge.log"
 printf 'PK\3\4' >"$in/huge.xlsx"
 truncate -s 2G "$in"/huge.{csv,log,xlsx}
 ln "$in/huge.log" "$in/folder/"
-python3 - "$in" <<'PYTHON'
+/usr/bin/python3 - "$in" <<'PYTHON'
 import os, struct, sys, zipfile
 os.chdir(sys.argv[1])
 

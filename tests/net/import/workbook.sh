@@ -39,7 +39,7 @@ workbook() {
 			<row hidden="true"><c t="s"><v>2</v></c></row>
 			<row><c t="s" s="1"><v>3</v></c></row></sheetData></worksheet>
 		XML
-		python3 -m zipfile -c ../book.xlsx xl
+		/usr/bin/python3 -m zipfile -c ../book.xlsx xl
 	)
 }
 

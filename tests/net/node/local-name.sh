@@ -13,7 +13,7 @@ fi
 ip link set lo up multicast on
 
 # answers as Avahi does for a one-shot query: by unicast, with the question repeated
-python3 - "$WORK/listening" <<'END' &
+/usr/bin/python3 - "$WORK/listening" <<'END' &
 import socket, struct, sys
 s = socket.socket(socket.AF_INET, socket.SOCK_DGRAM)
 s.bind(("", 5353))

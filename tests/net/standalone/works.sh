@@ -62,7 +62,7 @@ exits 0 trac lac verify "$WORK/second.pdf"
 
 # a repair loses only the damaged entry, although it was signed
 stop lac
-python3 - "$WORK/lac/store/data.mdb" <<'PY'
+/usr/bin/python3 - "$WORK/lac/store/data.mdb" <<'PY'
 import sys
 with open(sys.argv[1], 'r+b') as f:
     data = f.read().replace(b'\x12\x0a5CG8123ABE', b'\x12\x0a5CG8123ABX')

@@ -31,7 +31,7 @@ PIDS+=($!)
 wait_for 10 "trac web has an address" test -s "$WORK/address"
 wait_for 90 "Firefox listens" grep -q 'Marionette.*Listening' "$WORK/firefox.out"
 
-python3 tests/net/web/firefox_day.py "$(jq -r .address "$WORK/address")" "$WORK" ||
+/usr/bin/python3 tests/net/web/firefox_day.py "$(jq -r .address "$WORK/address")" "$WORK" ||
 	fail "the day did not pass in Firefox"
 assert_json '.devices[0] | .data == "erased" and .state == "distributed"' \
 	trac alpha show --json FOX5490A01

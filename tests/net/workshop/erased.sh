@@ -14,7 +14,7 @@ make_authority
 make_node workshop alpha --commune 31555
 start alpha
 export PYTHONPATH=tests/bench
-python3 -Bc 'import sys, workshop_data as d; d.write_events(130, sys.stdout)' |
+/usr/bin/python3 -Bc 'import sys, workshop_data as d; d.write_events(130, sys.stdout)' |
 	sed '18s/{/{"lot": "Kowalczyk", /' | trac alpha record -q --no-names - &>/dev/null
 wait_for 60 "the catalog has the lot" is_in_catalog
 wait_for 60 "the sums of households are saved" has_saved

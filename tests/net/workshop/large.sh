@@ -6,7 +6,7 @@ set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
-data() { PYTHONPATH=tests/bench python3 -Bc "import sys, workshop_data as d; $1"; }
+data() { PYTHONPATH=tests/bench /usr/bin/python3 -Bc "import sys, workshop_data as d; $1"; }
 serial() { data "print(d.serial($1))"; }
 db=$WORK/alpha/bench/private.db
 
@@ -24,7 +24,7 @@ has_saved() {
 wait_for 60 "the sums of households are saved" has_saved
 
 say "one request searches a log that has more events than a request may read"
-python3 - "$WORK/alpha/tracd.sock" <<'END' || fail "the search reads all events"
+/usr/bin/python3 - "$WORK/alpha/tracd.sock" <<'END' || fail "the search reads all events"
 import socket, sys
 with socket.socket(socket.AF_UNIX) as s:
     s.connect(sys.argv[1])
