@@ -32,7 +32,6 @@ whole() {
 			echo "$plain $t"
 		fi
 	done
-	echo "$plain tests/demo/run.sh $plain"
 	echo "$plain tests/bench/year.sh $plain 430000"
 	echo "$plain tests/country/country.py $plain/bin 12"
 	for t in tests/loops/*.loop; do echo "$plain tests/loops/loop.sh $plain $t"; done

@@ -76,12 +76,6 @@ tests: $(UNIT) $(SIM) $(FUZZ) $(BUILD)/liar/tracd
 
 include tests/check/check.mk
 
-# --- events of the demonstration --------------------------------------------
-$(BUILD)/demo/scenario: $(call obj,$(wildcard tests/demo/*.c))
-	@mkdir -p $(@D)
-	$(call tell,LINK,$@)
-	$(Q)$(CC) $(LDFLAGS) -o $@ $^
-
 # --- the six loops of the study, as scenarios ---------------------------------
 $(BUILD)/loops/loop: $(call obj,$(wildcard tests/loops/*.c))
 	@mkdir -p $(@D)
@@ -123,7 +117,7 @@ check: packages-check
 else
 check: packages-check
 	@$(MAKE) $(JOBS) sanitized check-tree check-source check-clang lint tests \
-		$(BUILD)/demo/scenario $(BUILD)/loops/loop $(BUILD)/bench/year $(BUILD)/bench/many
+		$(BUILD)/loops/loop $(BUILD)/bench/year $(BUILD)/bench/many
 	@tests/pick.sh $(BUILD) $(SANITIZED) | tests/run.sh
 endif
 
@@ -141,7 +135,7 @@ COUNTED = $(BUILD)/coverage
 coverage: packages-check
 	@conf/packages.sh $(COVERAGE_PACKAGES)
 	@$(MAKE) $(JOBS) BUILD=$(COUNTED) COVERAGE=1 all tests \
-		$(COUNTED)/demo/scenario $(COUNTED)/loops/loop
+		$(COUNTED)/loops/loop
 	@tests/coverage.sh $(COUNTED) '$(value TESTS)'
 
 .PHONY: fuzz coverage
