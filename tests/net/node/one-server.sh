@@ -77,7 +77,7 @@ if grep 'only part of the network' "$WORK/out"; then fail "the server holds all 
 say "a certificate verifies, and claims no cosignature"
 mkdir "$WORK/proof"
 trac alpha proof --donor 552081317 --year 2025 -o "$WORK/proof" --quiet
-says "This proof is genuine" trac beta verify "$WORK"/proof/*.pdf
+says "This certificate is genuine" trac beta verify "$WORK"/proof/*.pdf
 grep -q '^Cosigned: *by no third party' "$WORK/out" || fail "$(<"$WORK/out")"
 if installed pdftotext; then says "has no hub that cosigns" pdftotext "$WORK"/proof/*.pdf -; fi
 for old in "${released[@]:2}"; do

@@ -20,7 +20,8 @@ for device in 5CG8OLD001=Nguyễn 5CG8OLD002=Nguyễn 5CG8OLD003=Иванов 5C
 done
 wait_for 20 "the hub has the events" field_is authority entries 4
 
-refused 77 "alpha/1 also contains this name" trac alpha erase alpha/0 --name Nguyen --yes
+# the refusal comes from the released hub, in its wording
+refused 77 "alpha/1 says this name, too" trac alpha erase alpha/0 --name Nguyen --yes
 exits 0 trac alpha erase --name Nguyen --yes
 exits 0 trac alpha erase --name Иванов --yes
 for name in Nguyễn Иванов; do wait_for 60 "$name is in no file" is_erased "$name"; done
