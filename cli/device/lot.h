@@ -49,7 +49,7 @@ struct lot_names {
 	bool more;                     /* there are older ones */
 };
 int lot_names_ask(struct lot_names *l, const char *home, unsigned most, struct fault *f);
-/* The same for a few lots, each of which is also searched for an announcement. */
+/* The newest lots, each of which is searched for an announcement, and older announcements. */
 int lot_recent_ask(struct lot_names *l, const char *home, unsigned most, struct fault *f);
 /* Only the donors, including those that announced nothing. */
 int lot_donors_ask(struct lot_names *l, const char *home, unsigned most, struct fault *f);

@@ -6,6 +6,7 @@
 #include "cli/output/clock.h"
 
 #define RECENT_MS (60 * 86400 * INT64_C(1000))
+#define NEWEST_LOTS 6
 
 /* Returns the number of devices that no other delivery has: a donor and its lot have the same. */
 static unsigned add_missing(struct deliveries *all, const struct lot *l, const char *title)
@@ -44,13 +45,13 @@ int deliveries_find(struct deliveries *all, const char *home, struct fault *f)
 	const int64_t since_ms = clock_now_ms() - RECENT_MS;
 	struct lot_names l;
 	*all = (struct deliveries){ .missing = json_object() };
-	const int rc = lot_recent_ask(&l, home, DELIVERIES_MAX, f);
-	for (unsigned i = 0;
-	     rc == 0 && i < l.count && all->count < DELIVERIES_MAX && l.at[i].time_ms > since_ms;
-	     i++) {
-		if (!l.at[i].is_unannounced)
+	const int rc = lot_recent_ask(&l, home, NEWEST_LOTS, f);
+	unsigned announced = 0;
+	for (unsigned i = 0; rc == 0 && i < l.count && l.at[i].time_ms > since_ms; i++) {
+		if (!l.at[i].is_unannounced && ++announced <= DELIVERIES_MAX)
 			add_delivery(all, home, &l.at[i]);
 	}
+	all->has_more = announced > DELIVERIES_MAX;
 	free(l.at);
 	return rc;
 }

@@ -7,8 +7,8 @@
 #include "cli/device/lot.h"
 #include "cli/files/donors.h"
 
-/* Recent lots and donors that are examined. Each costs a query to tracd. */
-#define DELIVERIES_MAX 6
+/* Announced lots and donors that are examined. Each costs a query to tracd. */
+#define DELIVERIES_MAX 12
 
 struct deliveries {
 	unsigned count;
@@ -18,6 +18,7 @@ struct deliveries {
 		unsigned missing, arrived;   /* of the announced devices */
 		bool has_begun;              /* some of its devices have arrived */
 	} at[DELIVERIES_MAX];
+	bool has_more;   /* some recent announcements were not examined */
 	json_t *missing; /* owned; for each device that has not arrived, its delivery's title */
 };
 

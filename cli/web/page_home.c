@@ -303,9 +303,12 @@ static void write_flow(struct visit *v, const struct overview *o)
 	const struct stock *s = &o->devices;
 	const uint64_t *at = s->at_step, reserved = s->stage[STATE_RESERVED].count;
 	const unsigned deliveries = o->deliveries.count;
+	const size_t awaited = json_object_size(o->deliveries.missing);
 	html(v, "<ol class=\"figures flow\" aria-label=\"%s\">\n", _("Devices by stage"));
 	write_stage(v, "/devices?step=expected", ICON("truck"), _("Awaited"),
-		    with_count(v, "%s", json_object_size(o->deliveries.missing)),
+		    !o->deliveries.has_more ? with_count(v, "%s", awaited)
+		    : awaited               ? with_count(v, "≥\u00a0%s", awaited)
+					    : "–",
 		    if_any(v, dngettext("trac", "%s delivery", "%s deliveries", deliveries),
 			   deliveries));
 	write_stage(v, "/devices?step=wipe", at[STEP_WIPE] ? " class=\"risk\"" : ICON("eraser"),

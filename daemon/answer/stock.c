@@ -340,6 +340,8 @@ void answer_stock(struct node *n, const Trac__Request *request, struct buffer *b
 #define LOTS_MAX 256
 /* Events of a lot that are searched for an announcement. A larger lot may have one. */
 #define LOT_EVENTS_MAX 1024
+/* Entries before the newest lots that are searched for announcements: those of 5,000 devices. */
+#define ANNOUNCEMENTS_SPAN 32768
 
 /* Names, each once. */
 struct names {
@@ -353,6 +355,7 @@ struct listing {
 	struct txn *txn;
 	struct names lots, donors;
 	bool only_donors;                  /* and also those that announced nothing */
+	bool only_announcements;
 	unsigned count;
 	Trac__Event *event[2 * LOTS_MAX];  /* owned; has the texts */
 };
@@ -391,9 +394,13 @@ static bool names_take(struct names *n, char *name, const Trac__Event *e)
 static void lots_take(struct listing *w, struct position at)
 {
 	Trac__Event *e = event_stored(w->txn, at);
+	const bool is_promise = e && e->body_case == TRAC__EVENT__BODY_DONATION_ANNOUNCED;
+	if (w->only_announcements && !is_promise) {
+		unpack_free(e);
+		return;
+	}
 	if (e && (!w->only_donors || (event_donor(e) && alias_is(event_donor(e)))))
 		texts_return_event(w->node->texts, e);
-	const bool is_promise = e && e->body_case == TRAC__EVENT__BODY_DONATION_ANNOUNCED;
 	bool is_kept = e && !w->only_donors && names_take(&w->lots, e->lot, e);
 	if (is_promise || (e && w->only_donors))
 		is_kept |= names_take(&w->donors, (char *)event_donor(e), e);
@@ -427,6 +434,19 @@ static bool may_be_announced(const struct listing *w, const char *lot)
 	return may;
 }
 
+/* Continues the walk for older announcements, which lots without one must not hide. */
+static void add_announcements(struct listing *w, struct catalog_walk *walk)
+{
+	const struct position from = walk->before;
+	struct position at;
+	w->only_announcements = true;
+	while (w->lots.count < LOTS_MAX && w->donors.count < LOTS_MAX &&
+	       catalog_previous(walk, &at) &&
+	       (at.log != from.log || at.index + ANNOUNCEMENTS_SPAN > from.index))
+		lots_take(w, at);
+	walk->before = (struct position){ 0 };
+}
+
 /* Returns the position before which the next reply continues; log 0: there is none. */
 static struct position list_names(struct node *n, struct listing *w, const Trac__LotsRequest *q)
 {
@@ -449,6 +469,8 @@ static struct position list_names(struct node *n, struct listing *w, const Trac_
 		SET(lot, unannounced, !may_be_announced(w, lot->name)
 		    && !(typed_code(n, lot->name, &code) && may_be_announced(w, code.text)));
 	}
+	if (q->find_unannounced && w->lots.count == lots)
+		add_announcements(w, &walk);
 	private_data_unhold(n);
 	return walk.before;
 }

@@ -84,6 +84,17 @@ def check_departures(shop):
     assert gone('type=desktop') == [] and len(gone('type=laptop')) == 3
 
 
+def check_many_deliveries(shop, stages):
+    """Newer lots do not hide an announcement, and a partial count is marked as such."""
+    shop.record(*({'kind': 'stocked', 'serial': 'PF1BROKE7', 'maker': 'LENOVO', 'place': 'shop',
+                   'commune': '31555', 'lot': f'L-{100 + n}'} for n in range(20)))
+    assert stages()[0] == '1', stages()
+    shop.record(*({'kind': 'donation_announced', 'donor_type': 'company', 'lot': f'L-{200 + n}',
+                   'count': 1, 'announced': f'serial:PF2K{n:02}8X:Lenovo'}
+                  for n in range(20)))
+    assert stages()[0] == '≥\u00a012', stages()
+
+
 def check_stages(shop):
     def stages():
         flow = re.search(r'<ol class="figures flow".*?</ol>', shop.main('/'), re.S)[0]
@@ -109,6 +120,7 @@ def check_stages(shop):
     shop.post('/tray', {'do': 'empty'})
     assert not shop.act(device['serial'], 'repaired', operation='keyboard', result='success')
     assert stages()[2:4] == ['1', '0'], stages()
+    check_many_deliveries(shop, stages)
 
 
 def check_search_and_tray(shop):
