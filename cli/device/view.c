@@ -160,6 +160,23 @@ int view_fold(struct view *v, struct texts *typed, struct fault *f)
 	return view_ask(v, f);
 }
 
+/* Replaces an event of the view by its typed form. */
+static int replace_event(struct view *v, unsigned k, Trac__Event *typed, struct fault *f)
+{
+	struct buffer b;
+	buffer_init(&b, SIZE_MAX);
+	recipient_complete(typed, v->event[k]);
+	pack(typed, &b);                       /* it borrows from the event that is freed below */
+	Trac__Event *own = b.failed ? NULL : unpack(&trac__event__descriptor,
+		(struct span){ b.data, b.used }, UNPACK_KEEP_UNKNOWN, f);
+	buffer_clear(&b);
+	if (!own)
+		return fault_set(f, FAULT_IO, "not enough memory to process %u events", v->count);
+	unpack_free(v->event[k]);
+	v->input[k].event = v->event[k] = own;
+	return 0;
+}
+
 int view_complete(struct view *v, const ProtobufCBinaryData *whole, size_t count, struct fault *f)
 {
 	for (size_t i = 0; i < count; i++) {
@@ -169,13 +186,10 @@ int view_complete(struct view *v, const ProtobufCBinaryData *whole, size_t count
 		while (e && k < v->count && (v->event[k]->id.len != e->id.len ||
 					     memcmp(v->event[k]->id.data, e->id.data, e->id.len)))
 			k++;
-		if (e && k < v->count) {
-			recipient_complete(e, v->event[k]);
-			unpack_free(v->event[k]);
-			v->input[k].event = v->event[k] = e;
-		} else {
-			unpack_free(e);
-		}
+		const int rc = e && k < v->count ? replace_event(v, k, e, f) : 0;
+		unpack_free(e);
+		if (rc < 0)
+			return -1;
 	}
 	parts_clear(&v->parts);
 	lives_clear(&v->lives);

@@ -33,7 +33,7 @@ Trac__Recipient *recipients_open(struct node *n, const uint8_t id[EVENT_ID_SIZE]
 /* The event of a row as it was typed, for unpack_free(). */
 Trac__Event *recipients_event(const Trac__Recipient *row, struct fault *f);
 
-/* For struct figures_rules. A result is wrong if `fault` is set afterwards. */
+/* For struct figures_rules. A result borrows from e, and is wrong if `fault` is set afterwards. */
 struct recipients_reader {
 	struct node *node;
 	struct fault fault;

@@ -110,6 +110,11 @@ bool recipient_is_shown(const Trac__Event *logged)
 
 void recipient_complete(Trac__Event *typed, const Trac__Event *logged)
 {
+	if (logged->n_device > 0) {
+		typed->n_device = logged->n_device;
+		typed->device = logged->device;
+	}
+	typed->lot = logged->lot;
 	typed->has_erases = logged->has_erases;
 	typed->erases = logged->erases;
 	typed->has_moved = logged->has_moved;

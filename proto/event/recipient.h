@@ -31,7 +31,8 @@ enum stays recipient_stays(const Trac__Event *logged);
  * be replaced by a copy without the household: nodes of all versions must agree on this. */
 bool recipient_is_shown(const Trac__Event *logged);
 
-/* Gives an event as it was typed the place of that in the log, which may be a copy. */
+/* Prepares an event as it was typed to replace the logged one, which may be a copy, in a history.
+ * It borrows the logged identifiers and lot, because the other events may have codes for them. */
 void recipient_complete(Trac__Event *typed, const Trac__Event *logged);
 
 /* Appends what an auditor is shown of an event as it was typed: its id, day, device, salt and
