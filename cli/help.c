@@ -100,14 +100,15 @@ static void print_rows(struct context *c, const struct option_row *row)
 /* What is said in words between the shapes of JSON, which are the same in every language. */
 static const char *const in_json[] = {
 	N_("with "), N_("With --dry-run: "), N_("With "), N_("Without LOT:"),
-	N_("at a hub also"), N_(" also "),
-	N_("When nothing is found:"), N_("said: its workshop recorded that it is missing."),
-	N_("events: at most the first 1,000. After a refusal \"repeat_with\" says what to add to\n"
-	   "the command, so that the rest is recorded, and nothing twice."),
-	N_("token that was drawn"), N_("Several labels:"), N_("of one:"), N_("the same"),
-	N_("what was asked for, when the label is another one, or null"), N_("of a list alone:"),
-	N_("of files:"), N_("where it is one"), N_("the templates of the texts"), N_("its fields"),
-	N_("0: not given"), N_(" or "), N_(" and "),
+	N_("at a hub also"), N_(" also "), N_("When nothing is found:"),
+	N_("\"said\" is true if the workshop recorded that the device is missing."),
+	N_("\"events\" lists at most the first 1,000 events. If an event is refused, \"repeat_with\"\n"
+	   "gives the argument to add to the command to record the rest without duplicates."),
+	N_("newly generated token"), N_("For several labels:"), N_("even for one label:"),
+	N_("the object above"), N_("the requested identifier if the label differs, or null"),
+	N_("when only a list is imported:"), N_("for report files:"), N_("for lists and reports:"),
+	N_("the templates of \"what\" and \"why\""), N_("the fields of the imported row"),
+	N_("0 if --stock was not given"), N_(" or "), N_(" and "),
 };
 
 #define JSON_HELP_MAX 16384

@@ -74,7 +74,9 @@ static int run_add(struct context *c, const struct arguments *a, struct fault *f
 }
 
 static const struct option_row add_option[] = {
-	{ "scope", 's', "LIST", false, N_("read, write or upload, or several with commas") },
+	{ "scope", 's', "LIST", false,
+	  N_("read, write or upload; separate several scopes with "
+	     "commas") },
 	{ 0 },
 };
 
@@ -83,12 +85,13 @@ const struct verb verb_token_add = {
 	.operands = "NAME",
 	.summary = N_("create a token for the HTTP API"),
 	.manual = N_(
-		"Create one token for each program or bench, and name it after that client.\n"
-		"The scope read allows lookups, lists and the feed. write allows recording "
-		"events.\n"
-		"upload allows sending reports to the inbox. The token is printed once, and only "
-		"its\n"
-		"hash is stored. With --quiet, nothing else is printed.\n\n"
+		"Create one token for each program or test bench, and name it after that client.\n"
+		"The scope \"read\" allows lookups, lists and the event feed. The scope \"write\" "
+		"allows\n"
+		"recording events. The scope \"upload\" allows sending reports to the inbox. The "
+		"token is\n"
+		"printed once, and only its hash is stored. With --quiet, nothing else is "
+		"printed.\n\n"
 		"Examples:\n"
 		"  trac token add erp --scope read,write\n"
 		"  trac token add bench-1 --scope upload"),

@@ -539,7 +539,8 @@ const struct verb verb_lot = {
 		" \"types\": [{\"type\", \"announced\": N, \"received\": N}],\n"
 		" \"rows\": [{\"match\", \"announced\": IDENT or null, \"received\": IDENT or null,\n"
 		"   \"announcement\", \"reception\": reference or null, \"said\": bool}], \"cut\": bool}\n"
-		"IDENT: {\"kind\", \"value\", \"scope\"}. said: its workshop recorded that it is missing.\n"
+		"IDENT: {\"kind\", \"value\", \"scope\"}\n"
+		"\"said\" is true if the workshop recorded that the device is missing.\n"
 		"Without LOT: {\"lots\": [{\"lot\", \"time\"}],\n \"donors\": [{\"donor\", \"time\"}], \"more\": bool}",
 	.option = option, .least = 0, .most = 1, .paged = true, .run = run,
 };

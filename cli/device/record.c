@@ -406,10 +406,11 @@ const struct verb verb_record = {
 		     "  trac record - < events.jsonl"),
 	.json = "{\"recorded\": N, \"repeated\": N,\n"
 		" \"events\": [{\"reference\": \"member/index\", \"id\": hex, \"new\": bool}],\n"
-		" \"beneficiaries\": [token that was drawn]}\n"
-		"events: at most the first 1,000. After a refusal \"repeat_with\" says what to add to\n"
-		"the command, so that the rest is recorded, and nothing twice. \"looks_like\" is a\n"
-		"known device with a serial that looks the same.\n"
+		" \"beneficiaries\": [newly generated token]}\n"
+		"\"events\" lists at most the first 1,000 events. If an event is refused, "
+		"\"repeat_with\"\n"
+		"gives the argument to add to the command to record the rest without duplicates.\n"
+		"\"looks_like\" is a known device with a serial that looks the same.\n"
 		"With --dry-run: {\"recorded\": 0, \"would_record\": N}",
 	.option = option, .most = OPERANDS_ANY, .run = run, .explain = explain_kind,
 };

@@ -201,8 +201,8 @@ static int draw_code(struct private_db *db, char out[CODE_TEXT], struct fault *f
 		if (is_used <= 0)
 			return is_used;
 	}
-	return fault_set(f, FAULT_LIMIT, "the address book has used up its million codes. Record a role "
-			 "instead of a name");
+	return fault_set(f, FAULT_LIMIT, "the address book has used all of its one million codes. "
+					 "Record a role instead of a name");
 }
 
 /* Adds a person, unless another process did meanwhile. */

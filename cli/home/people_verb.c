@@ -99,7 +99,7 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 static const struct option_row option[] = {
 	{ "add", 0, "NAME", false, N_("add a person, and print their code") },
 	{ "code", 0, "CODE", false,
-	  N_("with --add: use this code, to correct its name or to enter a lost one again") },
+	  N_("with --add: reuse this code, to correct a name or to enter a lost name again") },
 	{ "remove", 0, "NAME", false, N_("remove a person permanently, by name or code") },
 	{ "role", 0, "TEXT", false,
 	  N_("declare that TEXT is a role or an organisation, not a person, so that events record "
@@ -112,10 +112,11 @@ const struct verb verb_people = {
 	.summary = N_("list or edit the address book, which maps people's codes to their names"),
 	.manual = N_("Events contain no personal names. They use a code for each worker, carrier, "
 		     "private donor or\n"
-		     "prescriber. The names are stored only on this node and in its backups. A "
-		     "person named in an\n"
-		     "event is added automatically: trac record ... operator=\"Aline Durand\" "
-		     "records her code.\n"
+		     "prescriber (who refers a beneficiary). The names are stored only on this "
+		     "node and in its\n"
+		     "backups. A person named in an event is added to the address book "
+		     "automatically. For example,\n"
+		     "trac record ... operator=\"Aline Durand\" records her code.\n"
 		     "To search, give NAME, which may be a part of a name or a code.\n\n"
 		     "Examples:\n"
 		     "  trac people durand\n"

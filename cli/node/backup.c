@@ -458,8 +458,8 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 static const struct option_row option[] = {
 	{ "copy", 0, NULL, false, N_("back up to the location in the setting backup_copy, as the "
 				     "service does each night") },
-	{ "copied", 0, "PLACE", false, N_("only record that another program, such as restic or "
-					  "borg, has copied the backups to PLACE") },
+	{ "copied", 0, "PLACE", false, N_("make no backup; record that another program, such as "
+					  "restic or borg, has copied the backups to PLACE") },
 	{ "keep", 0, "N", false, N_("back up to a dated subdirectory of DIR, and keep the newest "
 				    "N") },
 	{ "keep-days", 0, "N", false, N_("like --keep, but remove backups older than N days, "
@@ -475,10 +475,11 @@ const struct verb verb_backup = {
 	.summary = N_("back up this node to a directory, and verify the backup"),
 	.manual = N_("Saves the events, the private database, the attachments and the other files "
 		     "of the\n"
-		     "data directory. tracd can keep running. An older backup is not replaced or "
-		     "removed if it\n"
-		     "holds data that this node has lost. --keys adds the keys: keep their "
-		     "passphrase elsewhere.\n"
+		     "data directory. tracd can keep running. If this node has lost data that an "
+		     "older backup\n"
+		     "still holds, that backup is kept. --keys adds the node's keys, encrypted "
+		     "with a\n"
+		     "passphrase. Do not store the passphrase with the backup.\n"
 		     "Verify a backup with trac restore --check DIR, and restore it with --from "
 		     "DIR.\n\n"
 		     "Example:\n"

@@ -88,8 +88,9 @@ static int check_older(const struct beside *b, const char *path, struct fault *f
 	    older.beneficiaries == 0)
 		return 0;
 	return fault_set(f, FAULT_REFUSED, "%s holds the keys of %u beneficiaries, and this node "
-					   "has none. Delete that file if they were all removed "
-					   "with trac forget. Otherwise choose another directory",
+					   "has none. If you removed all these beneficiaries with "
+					   "trac forget, delete that file. Otherwise choose "
+					   "another directory",
 					   path,
 			 older.beneficiaries);
 }
@@ -179,8 +180,8 @@ static void print_keys(const struct beside *b, const struct context *c)
 					  "them, encrypted with a passphrase"));
 	else if (has_beneficiaries(b->home))
 		fprintf(c->out, "%s\n", _("the keys that identify beneficiaries are never backed "
-					  "up, so that trac forget is final. They are lost if this "
-					  "disk fails"));
+					  "up, so that trac forget cannot be undone. If this disk "
+					  "fails, those keys are lost"));
 }
 
 void beside_print(const struct beside *b, const struct context *c)

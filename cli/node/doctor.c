@@ -218,8 +218,8 @@ static void judge_alone(const struct doctor_facts *d, const char *until, const c
 					   "hold all events recorded up to %s"), number, until);
 	else
 		judge_say(l, FAULT_NONE, _("events that are only on this machine: %s"), number);
-	judge_advise(l, _("they are sent at the next connection to a hub (see %speers), or by USB "
-			  "drive with %ssync DIR"),
+	judge_advise(l, _("these events are sent at the next connection to a hub (see %speers), or "
+			  "by USB drive with %ssync DIR"),
 	       d->trac, d->trac);
 }
 
@@ -291,9 +291,9 @@ static void judge_old(const struct doctor_facts *d, const struct doctor_old *old
 	if (d->has_unit && old->dated) {
 		judge_say(l, FAULT_NONE, _("personal data were erased, but older backups may still "
 					   "contain them (%s in %s). These backups are removed "
-					   "within 30 days, except any that holds data which this "
-					   "node has lost. To remove them now, run: %sbackup %s "
-					   "--keep %u"), n,
+					   "within 30 days. A backup is kept longer if it holds "
+					   "data that this node has lost. To remove them now, run: "
+					   "%sbackup %s --keep %u"), n,
 			  safe(old->folder), d->trac, safe(old->folder), old->since + 1);
 		return;
 	}
@@ -338,7 +338,7 @@ static void judge_keys(const struct doctor_facts *d, struct doctor_line *l)
 		judge_say(l, FAULT_NONE, _("an encrypted copy of the keys is in %s"), safe(folder));
 	else
 		judge_say(l, FAULT_NONE, _("an encrypted copy of the keys was written to %s, which "
-					   "cannot be checked now; days since then: %s"),
+					   "cannot be checked now; age of the copy in days: %s"),
 					 safe(folder),
 			  number_text((uint64_t)(age / DAY_MS), d->french, n));
 }
@@ -511,8 +511,8 @@ static void advise_links(const struct doctor_facts *d, struct doctor_line *l)
 	if (!d->status->members_size && d->status->role == TRAC__ROLE__AUTHORITY)
 		status_regain_members(d->home, l->todo);
 	else if (!d->status->members_size)
-		judge_advise(l, _("ask the authority or a hub for its join line, then run: %sjoin "
-				  "LINE"), d->trac);
+		judge_advise(l, _("ask the authority or a hub for its join line (its key and "
+				  "address), then run: %sjoin LINE"), d->trac);
 	else
 		judge_advise(l, _("run %speers to see why, and contact the administrator of the "
 				  "unreachable node. If that node is gone permanently, the "
@@ -880,9 +880,10 @@ const struct verb verb_doctor = {
 		     "clock, hub\n"
 		     "cosignatures, disk space and backups. Run it as root, because other users "
 		     "cannot check\n"
-		     "everything. The exit code is 0 if no problem is found, and otherwise that of "
-		     "the first\n"
-		     "line marked !!. With --quiet, only those lines are printed.\n\n"
+		     "everything. Each problem is marked !!, and --quiet prints only the problems. "
+		     "The exit\n"
+		     "code is 0 if there is no problem. Otherwise, the first problem determines "
+		     "the exit code.\n\n"
 		     "Example:\n"
 		     "  sudo trac doctor"),
 	.json = "{\"good\": bool, \"checks\": [{\"check\", \"good\": bool or null, \"exit\": N, \"says\",\n"

@@ -114,9 +114,10 @@ static void say_member(struct context *c, const struct erase_files *e)
 				      "certificates use the new contact at once, and other nodes "
 				      "receive it with this node's next event.\n"), safe(c->home));
 	if (name_cut_text(e->name, set.title, false))
-		wrap_format(c->out, "%s\n", _("The title of this member contains the name. It "
-					      "cannot be erased from the member log, because every "
-					      "proof depends on that whole log."));
+		wrap_format(c->out, "%s\n", _("The title (display name) of this member contains "
+					      "the name. The title cannot be erased from the "
+					      "network's member log, because every proof depends "
+					      "on that whole log."));
 }
 
 static void print_list(struct context *c, const char *words, const json_t *list)
@@ -153,10 +154,10 @@ void erase_say_done(struct context *c, const Trac__EraseReply *r, const struct e
 					      "do: trac doctor lists them."));
 	else if (r->recorded)
 		wrap_format(c->out, "%s\n", _("The events were recorded again without the name. "
-					      "Connected nodes erase it within seconds, and remove "
-					      "it from their files within a day. Older backups "
-					      "still contain it: trac doctor will list them "
-					      "tomorrow."));
+					      "Connected nodes erase the name within seconds, and "
+					      "remove it from their files within a day. Older "
+					      "backups still contain the name: trac doctor will "
+					      "list them tomorrow."));
 	erase_say_left(c, e, a);
 }
 

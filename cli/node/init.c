@@ -405,7 +405,8 @@ static const struct question questions[] = {
 	  true, propose_role },
 	{ "name", N_("The name of your workshop, for example Envie Strasbourg"), TO_STANDALONE, true,
 	  NULL },
-	{ "commune", N_("The INSEE code of its commune (not the postal code)"), TO_STANDALONE, true,
+	{ "commune", N_("The INSEE code of the node's commune (not the postal code)"),
+		     TO_STANDALONE, true,
 	  NULL },
 	{ "network", N_("The name of the new network, for example fne.example"),
 		     TO(AUTHORITY), true,
@@ -417,8 +418,10 @@ static const struct question questions[] = {
 	{ "title", N_("The display name, for example Envie Strasbourg"), TO_ALL, false, NULL },
 	{ "name", N_("The short name in the network, which never changes"), TO_ALL, true,
 	  propose_name },
-	{ "commune", N_("The INSEE code of its commune (not the postal code)"), TO_ALL, false, NULL },
-	{ "address", N_("The address where other nodes connect to it, HOST:PORT (Enter: none)"),
+	{ "commune", N_("The INSEE code of the node's commune (not the postal code)"),
+		     TO_ALL, false, NULL },
+	{ "address", N_("The address where other nodes connect to this node, HOST:PORT (Enter: "
+			"none)"),
 	  TO(AUTHORITY) | TO(HUB), false, NULL },
 };
 
@@ -857,9 +860,9 @@ static void offer_seal(struct context *c, const struct plan *p)
 	/* home_prepare() went on as the owner of the home, who may not write to a stick */
 	if (getuid() == 0 && (seteuid(0) < 0 || setegid(0) < 0))
 		return;
-	said_print(c->out, "", _("If its disk is lost, this node can be restored only with its "
-				 "keys. Save a copy of them now, encrypted with a passphrase, on a "
-				 "USB drive or another disk."));
+	said_print(c->out, "", _("If this machine's disk fails, the node can be restored only with "
+				 "its keys. Save a copy of them now, encrypted with a passphrase, "
+				 "on a USB drive or another disk."));
 	for (;;) {
 		fputs(_("Directory on that disk, for example /media/usb (Enter: later): "), c->out);
 		fflush(c->out);
@@ -1042,10 +1045,10 @@ static int join_network(struct plan *p, struct context *c, bool yes, struct faul
 {
 	const struct member *m = &p->home.self;
 	if (m->role != TRAC__ROLE__WORKSHOP || *p->listen || m->address_count)
-		return fault_set(f, FAULT_REFUSED, "%s holds a standalone workshop, which can join "
-						   "a network only as a workshop without incoming "
-						   "connections. Set up a hub or an authority on "
-						   "another machine", c->home);
+		return fault_set(f, FAULT_REFUSED, "%s holds a standalone workshop. It can join a "
+						   "network only as a workshop that accepts no "
+						   "incoming connections. Set up a hub or an "
+						   "authority on another machine", c->home);
 	if (plan_from_home(p, c->home, f) < 0 || plan_is_whole(p, f) < 0)
 		return -1;
 	return standalone_join(c, p, yes, f) < 0 ? -1 : update_settings(p, c->home, f);
@@ -1163,14 +1166,14 @@ const struct verb verb_init = {
 		     "In a terminal, the command asks for missing options, and offers to save an "
 		     "encrypted copy\n"
 		     "of the keys on another disk.\n\n"
-		     "A standalone workshop needs no network, only --name and --commune. When root "
-		     "creates one,\n"
-		     "or creates any node in a terminal, the command also starts the installed "
-		     "service and gives\n"
-		     "access to the user who ran sudo. On a standalone node, trac init workshop "
-		     "joins a network\n"
-		     "with the whole history. Until the node is admitted, trac init standalone "
-		     "undoes that.\n\n"
+		     "A standalone workshop needs no network, only --name and --commune. To join a "
+		     "network later\n"
+		     "with its whole history, run trac init workshop on that node. Until the node "
+		     "is admitted,\n"
+		     "trac init standalone makes it standalone again.\n\n"
+		     "When root runs the command in a terminal, or creates a standalone workshop, "
+		     "the command also\n"
+		     "starts the installed service and gives access to the user who ran sudo.\n\n"
 		     "Examples:\n"
 		     "  sudo trac init\n"
 		     "  sudo trac init standalone --name \"Envie Strasbourg\" --commune 67482"),

@@ -66,8 +66,9 @@ static int print_revoked(struct context *c, const char *name, const Trac__Invite
 	if (was_used)
 		wrap_format(
 			c->out, "%s\n",
-			_("It had been used. If the authority has already received the request, "
-			  "the member may still be admitted: check with trac members."));
+			_("The invitation had already been used. If the authority has already "
+			  "received the request, the member may still be admitted: check with trac "
+			  "members."));
 	return 0;
 }
 
@@ -91,15 +92,19 @@ static int print_created(struct context *c, const Trac__InviteReply *reply, stru
 		return 0;
 	fflush(c->out);
 	wrap_format(c->err,
-		    _("\nSend this line privately to %s: anyone who has it can join under that "
-		      "name. It works once, within seven days. They run: sudo trac join LINE\n"),
+		    _("\n"
+		      "Send this line privately to %s: anyone who has it can join under that name. "
+		      "It works once, within seven days. The new member runs: sudo trac join "
+		      "LINE\n"),
 		    in->name);
 	if (in->commune && commune_find(in->commune, &commune) && *commune.name)
-		wrap_format(c->err, _("Their commune is %s (%s).\n"), commune.name, in->commune);
+		wrap_format(c->err, _("The new member's commune is %s (%s).\n"), commune.name,
+			    in->commune);
 	if (!in->commune && reply->default_commune)
 		wrap_format(c->err,
-			    _("If they name no commune, they are registered as %s: an unknown "
-			      "commune in that département. To set it yourself, use --commune.\n"),
+			    _("If the new member names no commune, it is registered as %s: an "
+			      "unknown commune in that département. To set the commune yourself, "
+			      "use --commune.\n"),
 			    reply->default_commune);
 	return 0;
 }
@@ -161,8 +166,9 @@ const struct verb verb_invite = {
 	.operands = "[NAME]",
 	.summary = N_("invite a workshop or a hub; list or revoke invitations"),
 	.manual = N_(
-		"Run it at the authority, or at a hub for a workshop of its region. NAME is the\n"
-		"new member's permanent short name, such as envie-strasbourg. The command prints\n"
+		"Creates an invitation to join the network. Run it at the authority. A hub can\n"
+		"also run it, to invite a workshop of its region. NAME is the new member's\n"
+		"permanent short name, such as envie-strasbourg. The command prints\n"
 		"one line, with which the new member runs: sudo trac join LINE\n"
 		"The line is a secret. It works once, expires after seven days, and is not shown\n"
 		"again. --title and --commune are defaults, which the new member can override.\n\n"

@@ -231,7 +231,9 @@ static const struct option_row option[] = {
 	{ "yes", 'y', NULL, false, N_("do not ask for confirmation") },
 	{ "title", 0, "TEXT", false, N_("the display name, such as \"Envie Strasbourg\"") },
 	{ "commune", 0, "INSEE", false, N_("the INSEE code of the member's commune") },
-	{ "address", 0, "HOST:PORT", false, N_("for a hub: where other nodes connect to it") },
+	{ "address", 0, "HOST:PORT", false,
+	  N_("for a hub: the address where other nodes connect "
+	     "to it") },
 	{ "authority", 0, NULL, false, N_("print the public key of the network's authority") },
 	{ NULL, 0, NULL, false, NULL },
 };

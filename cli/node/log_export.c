@@ -183,8 +183,8 @@ static int export_tiles(struct export *e, struct fault *f)
 
 static int another(const struct export *e, const char *why, struct fault *f)
 {
-	return fault_set(f, FAULT_INPUT, "%s holds an export that this log does not continue: %s. "
-					 "Choose another directory", e->root, why);
+	return fault_set(f, FAULT_INPUT, "%s holds an earlier export that does not match this log: "
+					 "%s. Choose another directory", e->root, why);
 }
 
 /* Checks that the log exported earlier is a prefix of this one, and sets e->before to its size. */
@@ -214,9 +214,9 @@ static int check_continues(struct export *e, struct fault *f)
 	/* the other branch of a forked log is exported under the name of the log */
 	branch_main(e->log.head.origin, origin);
 	if (strcmp(c.origin, origin) != 0)
-		return another(e, FAULT_WORDS("it is of a different log"), f);
+		return another(e, FAULT_WORDS("the export is of a different log"), f);
 	if (c.size > e->log.head.size)
-		return another(e, FAULT_WORDS("it has more entries"), f);
+		return another(e, FAULT_WORDS("the export has more entries"), f);
 	struct txn *t = txn_begin(e->held.store, false, f);
 	if (!t)
 		return -1;
@@ -228,7 +228,7 @@ static int check_continues(struct export *e, struct fault *f)
 					      "store check",
 				 e->log.head.origin);
 	if (!hash_equal(&root, &c.root))
-		return another(e, FAULT_WORDS("its entries differ"), f);
+		return another(e, FAULT_WORDS("the entries differ"), f);
 	e->before = c.size;
 	return 0;
 }
@@ -369,7 +369,7 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 
 static const struct option_row option[] = {
 	{ "log", 'l', "MEMBER", true, N_("export only this member's log; use MEMBER/2 for its "
-					 "second epoch") },
+					 "second log (epoch)") },
 	{ NULL, 0, NULL, false, NULL },
 };
 

@@ -102,8 +102,8 @@ static int log_proof_print(const struct context *c, const struct held *h, const 
 		number_text(l->head.size, c->french, n));
 	fprintf(c->out, _("%s: the bytes of the entry\n"), safe(entry));
 	if (is_void)
-		fputs(_("The entry is in the log but is void: its author was revoked, or the log "
-			"was closed, at an earlier entry.\n"), c->out);
+		fputs(_("The entry is in the log but does not count (it is void). Before this "
+			"entry, its author was revoked or the log was closed.\n"), c->out);
 	if (l->has_key)
 		fprintf(c->out, _("Anyone can verify it with: trac verify --vkey %s --entry %s "
 				  "%s\n"),

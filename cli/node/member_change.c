@@ -223,8 +223,8 @@ static int run_revoke(struct context *c, const struct arguments *a, struct fault
 }
 
 static const struct option_row revoke_option[] = {
-	{ "from", 0, "N", false, N_("void its entries from this number on (default: those not yet "
-				    "seen here)") },
+	{ "from", 0, "N", false, N_("void the member's entries from this number on (default: those "
+				    "not yet seen here)") },
 	{ "reason", 0, "REASON", false, N_("retired, key_compromised or misbehaved") },
 	{ NULL, 0, NULL, false, NULL },
 };
@@ -232,9 +232,9 @@ static const struct option_row revoke_option[] = {
 const struct verb verb_member_revoke = {
 	.name = "member revoke", .operands = "NAME",
 	.summary = N_("revoke a member (authority only)"),
-	.manual = N_("Other nodes no longer accept connections with the member. Its entries before "
-		     "the number\n"
-		     "given by --from remain valid.\n\n"
+	.manual = N_("Removes a member from the network. Other nodes no longer accept connections "
+		     "with it.\n"
+		     "The member's entries before the number given by --from remain valid.\n\n"
 		     "Example:\n"
 		     "  trac member revoke envie-strasbourg --reason retired"),
 	.json = "{\"revoked\": NAME, \"from\": N}",
@@ -431,11 +431,14 @@ static int run_epoch(struct context *c, const struct arguments *a, struct fault 
 const struct verb verb_member_epoch = {
 	.name = "member epoch", .operands = "FILE",
 	.summary = N_("let a member start a new log, called an epoch (authority only)"),
-	.manual = N_("FILE is the request that the member wrote with trac recover --new-epoch. "
-		     "Confirm it with\n"
-		     "the member first. Entries that it signed after the end of the old log become "
-		     "orphans: they\n"
-		     "still count, unless a fork puts them in doubt.\n\n"
+	.manual = N_("Closes a member's log and lets the member start a new one. FILE is the "
+		     "request that the\n"
+		     "member wrote with trac recover --new-epoch. Confirm the request with the "
+		     "member first.\n"
+		     "Entries signed after the end of the old log are called orphans. They still "
+		     "count, unless\n"
+		     "the old log has forked (two versions were signed), which can put them in "
+		     "doubt.\n\n"
 		     "Example:\n"
 		     "  sudo trac member epoch epoch.request"),
 	.json = "{\"member\": NAME, \"epoch\", \"ends_at\": N, \"reason\": WORD}",

@@ -69,8 +69,8 @@ static int hold(const char *home, uint64_t *size, struct fault *f)
 	if (!r)
 		return -1;
 	int rc = r->recover->quarantine ? fault_set(f, FAULT_REFUSED,
-		"this node is in quarantine, so it does not know how much of its log was signed. "
-		"Run trac recover first") : 0;
+		"this node is in quarantine (it publishes nothing), and does not know how much of "
+		"its log was signed. Run trac recover first") : 0;
 	*size = r->recover->signed_size;
 	unpack_free(r);
 	return rc;
@@ -130,7 +130,8 @@ static int rotate_ask(struct context *c, const struct arguments *a, const struct
 	struct buffer note;
 	if (h->self.role == TRAC__ROLE__AUTHORITY)
 		return fault_set(f, FAULT_REFUSED, "the authority's key can be replaced only with "
-						   "its guardians. Run trac member succession");
+						   "the signatures of its guardians. Run trac "
+						   "member succession");
 	if (home_refuse_standalone(c->home, f) < 0)
 		return -1;
 	struct signer *now = home_signer(c->home, h, f);

@@ -145,13 +145,14 @@ const struct verb verb_members = {
 	.summary = N_("list the members of the network"),
 	.manual = N_("LAST SEEN is the member's last connection to this node, or its last event "
 		     "held here.\n"
-		     "STATE also shows the hub that admitted the member, or the region delegated "
-		     "to a hub.\n"
-		     "\"older version\" means that the member's last event came from a version of "
-		     "tracd that does\n"
-		     "not support household totals. With --detail, SIGNED is the number of entries "
-		     "in the\n"
-		     "member's latest checkpoint, and HELD is the number stored on this node.\n\n"
+		     "STATE also shows the hub that admitted the member, or the region in which a "
+		     "hub may admit\n"
+		     "workshops. \"older version\" means that the member's last event came from a "
+		     "version of tracd\n"
+		     "that cannot report monthly totals of the households served. With --detail, "
+		     "SIGNED is the\n"
+		     "number of entries that the member has signed, and HELD is the number stored "
+		     "on this node.\n\n"
 		     "Example:\n"
 		     "  trac members --detail"),
 	.json = MEMBERS_JSON, .option = option, .paged = true, .run = run,

@@ -437,7 +437,8 @@ static int print_answer(struct search *s, bool wants_others, struct fault *f)
 		wrap_format(
 			c->err, "%s\n",
 			_("Before you hand this page over, check the person's identity and read "
-			  "it: namesakes cannot be told apart, and a note can mention other people."));
+			  "the page. People with the same name cannot be told apart, and a note "
+			  "can mention other people."));
 	if (!c->quiet && others > 0)
 		wrap_format(
 			c->err,

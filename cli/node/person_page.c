@@ -59,10 +59,10 @@ static void print_rights(FILE *out, const struct settings *set)
 	wrap_format(
 		out, "\n%s\n",
 		_("We keep these data to trace refurbished devices, and to report totals to those "
-		  "who fund the work. We keep the details of a hand-over until the end of the third "
-		  "year after it, entries in the log permanently, and the rest until we delete it. "
-		  "This page does not cover backups, paper documents, or hand-overs that were "
-		  "recorded without a name."));
+		  "who fund the work. We keep the details of a hand-over until the end of the "
+		  "third year after it. Entries in the log are permanent. We keep the other data "
+		  "until we delete them. This page does not cover backups, paper documents, or "
+		  "hand-overs that were recorded without a name."));
 	wrap_format(
 		out, "\n%s\n",
 		_("You can ask us to correct or erase your data, or to restrict their use, and you "

@@ -39,12 +39,12 @@ static const char *when_answered(const Trac__Recovery *r, bool consented)
 			 "yet.\n"
 			 "Run trac peers to see why no peer is connected.\n");
 	if (r->answers == 0 && r->answers_due > 0)
-		return _("The quarantine ends when two hubs, or all of these addresses, have "
+		return _("The quarantine ends when two hubs, or all configured addresses, have "
 			 "answered.\n"
 			 "At least one answer is always required. Run trac peers to see why none "
 			 "has answered.\n");
-	return _("The quarantine ends when two hubs, or all of these addresses, have answered.\n"
-		 "If the others will never answer, run: trac recover --consent\n");
+	return _("The quarantine ends when two hubs, or all configured addresses, have answered.\n"
+		 "If the remaining nodes will never answer, run: trac recover --consent\n");
 }
 
 static void print_text(struct context *c, const Trac__Recovery *r, bool consented)
@@ -105,8 +105,9 @@ static int recover_print(struct context *c, const Trac__Recovery *r, bool consen
 			(int)r->epoch), f);
 	}
 	if (!c->quiet && r->quarantine && lacks_member_log(c->home))
-		wrap_format(c->out, _("This authority refuses its members, because it has lost the list of "
-				      "them. Next, %s\n"), status_regain_members(c->home, advice));
+		wrap_format(c->out, _("This authority has lost its list of members, so it refuses "
+				      "their connections. Next, %s\n"),
+				    status_regain_members(c->home, advice));
 	else if (!c->quiet)
 		print_text(c, r, consented);
 	return 0;
@@ -219,8 +220,9 @@ static int run_epoch(struct context *c, const struct arguments *a, struct fault 
 	if (rc == 0)
 		rc = home_confirm(c->home, given(a, "yes"),
 			_("This node's log will end with the entries signed here, and a new log "
-			  "will begin. Later entries of the old log, which only other nodes hold, "
-			  "stay there as orphans and are not copied to the new log."), f);
+			  "will begin. Other nodes may hold later entries of the old log. Those "
+			  "entries (orphans) stay in the old log, and are not copied to the new "
+			  "one."), f);
 	if (rc == 0)
 		rc = check_same(c, r->recover, f);
 	if (rc == 0)
@@ -234,7 +236,8 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	if (given(a, "consent")) {
 		if (home_confirm(c->home, given(a, "yes"),
 			_("This node will stop waiting for the peers that have not answered. If "
-			  "one of them holds newer entries of this node's log, the log will fork."),
+			  "one of them holds newer entries of this node's log, the log will fork: "
+			  "two conflicting versions will exist."),
 			f) < 0)
 			return -1;
 		Trac__Reply *r = recover_ask(c->home, true, f);
@@ -271,7 +274,8 @@ static const struct option_row option[] = {
 
 const struct verb verb_recover = {
 	.name = "recover", .operands = "",
-	.summary = N_("show whether this node is in quarantine, and how to end it"),
+	.summary = N_("show whether this node is in quarantine (not publishing), and how to end "
+		      "it"),
 	.manual = N_("After a restore, a node is in quarantine: it records events, but publishes "
 		     "nothing until its\n"
 		     "peers have reported how much of its log they hold. This prevents it from "

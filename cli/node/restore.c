@@ -101,14 +101,15 @@ static const struct option_row option[] = {
 const struct verb verb_restore = {
 	.name = "restore", .operands = "[authority|hub|workshop]",
 	.summary = N_("restore a lost node from a backup, or from its keys"),
-	.manual = N_("Restores the backup given by --from, or the one in the directory given by "
-		     "--keys. With keys\n"
-		     "alone, the events are fetched from the peers, but names, notes, recipients "
-		     "and attachments are\n"
-		     "not restored. Until the peers have answered, the node can record events and "
-		     "look up devices,\n"
-		     "but publishes nothing. Events that neither the backup nor a peer holds are "
-		     "lost.\n\n"
+	.manual = N_("Restores a node from the backup given by --from, or from the backup in the "
+		     "directory given by\n"
+		     "--keys. If you have only the keys, the events are fetched from the peers, "
+		     "but names, notes,\n"
+		     "recipients and attachments are not restored. Until the peers have answered, "
+		     "the node can record\n"
+		     "events and look up devices, but publishes nothing. An event is lost if "
+		     "neither the backup nor a\n"
+		     "peer holds it.\n\n"
 		     "Examples:\n"
 		     "  sudo trac restore --check /media/usb/tracd\n"
 		     "  sudo trac restore --from /media/usb/tracd"),

@@ -96,8 +96,9 @@ static int restored_print(struct context *c, const struct restoring_keys *k, str
 	if (c->quiet)
 		return 0;
 	if (home_is_standalone(c->home))
-		wrap_format(c->out, _("%s has its keys and settings again, but no events: those of a standalone "
-				      "workshop are only in its backups.\n"), c->home);
+		wrap_format(c->out, _("%s has its keys and settings again, but no events. The "
+				      "events of a standalone workshop can be restored only from a "
+				      "backup.\n"), c->home);
 	else
 		fprintf(c->out, _("%s has its keys and settings again, and its events will come back from its "
 				  "peers.\nNames, notes, typed texts, recipients and attachments are only in "
@@ -109,8 +110,9 @@ static int restored_print(struct context *c, const struct restoring_keys *k, str
 			home_trac_command(c->home, command), safe(backup));
 	fprintf(c->out, _("To start the node, run: %s\n"), home_start_command(c->home, command));
 	if (is_authority(c->home))
-		wrap_format(c->out, _("The authority will refuse its members until it has their list again. "
-				      "After the start, %s\n"), status_regain_members(c->home, advice));
+		wrap_format(c->out, _("The authority will refuse connections until it has its list "
+				      "of members again. After the start, %s\n"),
+				    status_regain_members(c->home, advice));
 	return 0;
 }
 

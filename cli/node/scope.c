@@ -161,8 +161,9 @@ static void print_effect(const struct context *c, const struct scoping *s)
 		    "partners. It queries hubs for the rest")
 		: _("all: this node keeps all logs"));
 	if (s->own && !s->running)
-		wrap_format(c->out, "%s\n", _("This is the setting; tracd is not running. A node keeps all "
-					      "logs until it has been connected to two hubs."));
+		wrap_format(c->out, "%s\n", _("tracd is not running, so this is only the "
+					      "configured scope. A node keeps all logs until it "
+					      "has been connected to two hubs."));
 	else if (s->own && !s->own_now)
 		wrap_format(c->out, "%s\n", _("The setting is \"own\". It takes effect when two hubs are "
 					      "connected; the authority does not count as a hub."));

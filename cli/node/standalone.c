@@ -127,10 +127,11 @@ static void print_preview(const struct context *c, const struct plan *p, const s
 		      "donors that are organisations."));
 	wrap_format(c->out, "%s\n",
 		    _("Names of people, notes, attached files and the details of households stay "
-		      "here. Hubs receive only monthly totals of households."));
+		      "here. Hubs receive only monthly totals of the households served."));
 	wrap_format(c->out,
-		    _("Until it is admitted, this node records but cannot show devices or write "
-		      "certificates. To go back before then, run: %sinit standalone\n"),
+		    _("Until it is admitted, this node records events but cannot show devices or "
+		      "write certificates. To become standalone again before the admission, run: "
+		      "%sinit standalone\n"),
 		    home_trac_command(c->home, trac));
 	if (all->events)
 		wrap_format(c->out, _("To read the events first, run: %sexport events\n"),

@@ -64,9 +64,10 @@ const char *status_regain_members(const char *home, char out[SAID_ROOM])
 {
 	char trac[COMMAND_MAX];
 	home_trac_command(home, trac);
-	snprintf(out, SAID_ROOM, _("get the member log from a member. Run trac join on a hub, then here: %sjoin "
-				   "LINE. Without a hub, read the link key in trac status --detail at a "
-				   "workshop, then here: %srecover --from KEY"), trac, trac);
+	snprintf(out, SAID_ROOM, _("get the member log from a member. Run trac join on a hub, then "
+				   "run here: %sjoin LINE. Without a hub, read the link key in "
+				   "trac status --detail at a workshop, then run here: %srecover "
+				   "--from KEY"), trac, trac);
 	return out;
 }
 
@@ -339,7 +340,7 @@ static void status_say(struct context *c, const Trac__StatusReply *s,
 		    number_text(s->limbo, c->french, number));
 	if (status_is_restored(s) && s->role != TRAC__ROLE__AUTHORITY)
 		say_say(c, "%s", _("This node was restored and has no member log yet. It will "
-				   "fetch it from the next member that connects."));
+				   "fetch that log from the next member that connects."));
 	else if (status_is_hubless(s))
 		say_say(c, _("No hub has been reached since %s. Run trac peers to see why."),
 			time_text(s->no_hub_ms, clock_zone(s->no_hub_ms), c->french, time));

@@ -105,11 +105,11 @@ void sync_say(const struct sync_told *t, bool french, FILE *out)
 		fprintf(out, _("Events waiting to be signed on this node: %s.\n"),
 			number_text(t->waiting, french, waiting));
 		fputs(t->confirmed
-		      ? _("To have them signed, take the USB drive to a hub, sync it there, and "
-			  "bring it back.\n"
+		      ? _("To have these events signed, take the USB drive to a hub, sync it "
+			  "there, and bring it back.\n"
 			  "They are also signed if this node connects to the network.\n")
-		      : _("They are signed when this node connects to the network, or through the "
-			  "USB drive that was last approved for signing.\n"), out);
+		      : _("The events are signed when this node connects to the network, or "
+			  "through the USB drive that was last approved for signing.\n"), out);
 	}
 	if (t->unread > 0)
 		fputs(_("Some data on the USB drive is damaged or not meant for this node, and was "
@@ -533,8 +533,9 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 }
 
 static const struct option_row option[] = {
-	{ "sign", 0, NULL, false, N_("confirm that no other machine runs this node, so that it "
-				     "signs its events whenever this drive returns from a hub") },
+	{ "sign", 0, NULL, false, N_("let this node sign its events whenever this drive returns "
+				     "from a hub; you confirm that no other machine runs this "
+				     "node") },
 	{ "yes", 'y', NULL, false, N_("do not ask for confirmation") },
 	{ NULL, 0, NULL, false, NULL },
 };

@@ -89,8 +89,8 @@ static int take_return(struct csv *c, struct fault *f)
 	if (next == '\n' || (next == '\r' && next_character(c) == '\n'))
 		return '\n';
 	/* only old programs of Macintosh write it, and their letters are others, too */
-	return csv_refuse(c, f, "a carriage return without line feed: save the list as .xlsx, or as "
-			  "\"CSV UTF-8\"");
+	return csv_refuse(c, f, "a carriage return is not followed by a line feed: save the list "
+				"as .xlsx, or as \"CSV UTF-8\"");
 }
 
 /* Takes one character outside of quotes. */

@@ -78,8 +78,8 @@ static int write_one(struct context *c, const Trac__EvidenceReply *r, const char
 	if (!c->quiet && !c->json)
 		fprintf(c->out, _("Wrote %s. Anyone can verify it with: trac verify --bundle "
 				  "BUNDLE %s\n"
-				  "BUNDLE is any file that trac show --proof has written in this "
-				  "network.\n"), safe(file),
+				  "BUNDLE is any proof file that trac show --proof has written in "
+				  "this network.\n"), safe(file),
 			safe(file));
 	return 0;
 }
@@ -110,15 +110,14 @@ const struct verb verb_evidence = {
 	.summary = N_("list forked logs, or write the evidence of a fork to a file"),
 	.manual = N_("Lists the logs that have forked. A log forks when its key signs two "
 		     "different\n"
-		     "histories: after an old copy was restored, on a cloned machine, or on "
-		     "purpose.\n"
-		     "Every node freezes such a log, and its member continues in a new epoch "
-		     "(trac\n"
-		     "recover). Nodes keep both branches, and trac show marks the events that are "
-		     "in\n"
-		     "only one of them as in doubt. The evidence is a small file. Anyone who has "
-		     "the\n"
-		     "log's public key can check it with trac verify.\n\n"
+		     "histories. This can happen after a restore from an old copy, on a cloned\n"
+		     "machine, or on purpose. Every node freezes such a log, and its member must "
+		     "start\n"
+		     "a new log with trac recover. Nodes keep both histories. If an event is in "
+		     "only\n"
+		     "one of them, trac show marks it as in doubt. The evidence of a fork is a "
+		     "small\n"
+		     "file. Anyone who has the log's public key can check it with trac verify.\n\n"
 		     "Example:\n"
 		     "  trac evidence envie-strasbourg -o fork.evidence"),
 	.json = "{\"forks\": [{\"log\", \"small\": N, \"large\": N, \"common\": N, \"held\": N,\n"

@@ -290,7 +290,8 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 static const struct option_row option[] = {
 	ASKED_OPTIONS,
 	{ "at", 0, "PATH", false,
-	  N_("use the snapshot of a publication: its directory or its horizon.txt") },
+	  N_("use the same events as an earlier publication; give its directory or its "
+	     "horizon.txt") },
 	{ "limit", 0, "N", false, N_("list only the newest N") },
 	{ "csv", 0, NULL, false, N_("print CSV: UTF-8, commas, CRLF, decimal points") },
 	{ NULL, 0, NULL, false, NULL },

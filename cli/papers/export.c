@@ -423,7 +423,8 @@ static const struct option_row option[] = {
 	{ "output", 'o', "FILE", false, N_("write to this file; its extension sets the default "
 					   "format") },
 	{ "after", 0, "CURSOR", false,
-	  N_("only events stored after this cursor; the first cursor is start or now") },
+	  N_("only events stored after this cursor (a position); begin with \"start\" or "
+	     "\"now\"") },
 	{ "wait", 0, NULL, false, N_("with --after: wait until there is an event") },
 	{ NULL, 0, NULL, false, NULL },
 };

@@ -207,7 +207,8 @@ int export_period(struct context *c, const struct export_choice *choice, export_
 		wrap_format(
 			c->err,
 			_("Warning: this export is incomplete, because an identifier has too many "
-			  "events. Its devices are missing, or lack some events.\n"));
+			  "events. The devices with that identifier are missing, or lack some "
+			  "events.\n"));
 	for (unsigned i = 0; i < p.log_count; i++)
 		free(p.log[i].bits);
 	free(p.log);

@@ -674,8 +674,8 @@ static int print(struct work *w, struct fault *f)
 			 w->several);
 	print_serials(c, _("announced, but never arrived (only the comment was updated):"),
 			 w->missing);
-	print_serials(c, _("lost, or may have left with data (only the comment was updated; set "
-			   "the status yourself):"),
+	print_serials(c, _("lost, or may have left the workshop with data (only the comment was "
+			   "updated; set the status yourself):"),
 		      w->unsettled);
 	return 0;
 }
@@ -760,17 +760,18 @@ static const struct option_row option[] = {
 const struct verb verb_glpi = {
 	.name = "glpi", .operands = "BUNDLE", .least = 1, .most = 1,
 	.summary = N_("update a donor's GLPI with what became of the devices"),
-	.manual = N_("Updates the donor's GLPI inventory from the bundle that came with a "
-		     "certificate. The\n"
-		     "donor runs this command, and needs no node. The bundle is verified first. "
-		     "Devices are\n"
-		     "matched by inventory number or serial number, in all entities. Each device "
-		     "gets a\n"
-		     "status, and a comment line with the reference of the event. A second run "
-		     "changes\n"
-		     "nothing. Devices that never arrived, were lost or may have left with data "
-		     "keep their\n"
-		     "status, so that you can decide.\n\n"
+	.manual = N_("Updates the donor's GLPI inventory from the bundle, the proof file that came "
+		     "with a\n"
+		     "certificate. The donor runs this command, and needs no node. The bundle is "
+		     "verified\n"
+		     "first. Devices are matched by inventory number or serial number, in all GLPI "
+		     "entities.\n"
+		     "Each device gets a status, and a comment line with the reference of the "
+		     "event. Running\n"
+		     "the command again changes nothing. A device keeps its status if it never "
+		     "arrived, was\n"
+		     "lost, or may have left the workshop with data. Set the status of such "
+		     "devices yourself.\n\n"
 		     "Example:\n"
 		     "  trac glpi proof.bundle -a authority.vkey --url https://glpi.example.org "
 		     "--token-file token"),

@@ -194,8 +194,8 @@ static void print_horizon(struct context *c, const struct indicators *a)
 				  "%s\n"),
 			number_text(a->missing, c->french, n[2]));
 	if (a->unsaid)
-		wrap_format(c->out, _("devices handed over without a recipient category, and so in "
-				      "no household indicator: %s\n"),
+		wrap_format(c->out, _("devices handed over without a recipient category (no "
+				      "household indicator counts them): %s\n"),
 			    number_text(a->unsaid, c->french, n[2]));
 	if (r->all_unattributed)
 		wrap_format(c->out, _("hand-overs not yet attributed to a place and a household: %s\n"
@@ -578,7 +578,8 @@ static const struct option_row option[] = {
 	  N_("recompute the indicators from all events, and report any difference") },
 	{ "csv", 0, NULL, false, N_("print CSV: UTF-8, commas, CRLF, decimal points") },
 	{ "at", 0, "PATH", false,
-	  N_("use the snapshot of a publication: its directory or its horizon.txt") },
+	  N_("use the same events as an earlier publication; give its directory or its "
+	     "horizon.txt") },
 	{ "publish", 0, "DIR", false,
 	  N_("write a signed directory for an open-data portal: CSV, schema and workbook") },
 	{ "threshold", 0, "N", false,
@@ -593,14 +594,16 @@ const struct verb verb_indicators = {
 		     "holds all\n"
 		     "entries, and two hubs with the same logs print the same values. Each device "
 		     "counts\n"
-		     "once. What workshops declare is printed next to what the rules of trac show "
-		     "confirm.\n"
-		     "Costs are as recorded, with no tax conversion. An indicator is omitted if it "
-		     "cannot be\n"
-		     "filtered or grouped as you ask. With --by party, the party is the donor for "
-		     "collected\n"
-		     "or refurbished devices, the prescriber for hand-overs, and the recipient for "
-		     "waste.\n"
+		     "once. The numbers that workshops declare are printed next to the numbers "
+		     "that the\n"
+		     "recorded events confirm, by the same rules as trac show. Costs are as "
+		     "recorded, with no\n"
+		     "tax conversion. An indicator is omitted if it cannot be filtered or grouped "
+		     "as you ask.\n\n"
+		     "--by party groups collected or refurbished devices by donor, and waste by "
+		     "recipient. It\n"
+		     "groups hand-overs by prescriber, who referred the beneficiary to the "
+		     "workshop.\n"
 		     "To list the devices that an indicator counts, run trac indicators "
 		     "explain.\n\n"
 		     "Example:\n"

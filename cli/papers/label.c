@@ -794,8 +794,10 @@ static int show(struct context *c, const struct arguments *a, const struct label
 static void advise(const struct context *c, const struct labels *l)
 {
 	if (l->unknown)
-		fprintf(c->err, _("Devices not recorded here: %u. Their codes open no page.\n"
-				  "Record or import them, then print these labels again.\n"), l->unknown);
+		fprintf(c->err, _("Devices not recorded here: %u. Their QR codes will not open a "
+				  "device page.\n"
+				  "Record or import these devices, then print the labels again.\n"),
+				l->unknown);
 	if (c->quiet || c->json)
 		return;
 	if (l->drawn)
@@ -834,9 +836,10 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 
 static const struct option_row option[] = {
 	{ "sheet", 0, "24|65", false, N_("write a PDF for A4 sheets of 24 or 65 labels") },
-	{ "from", 0, "N", false, N_("start at this label of a partly used sheet") },
+	{ "from", 0, "N", false, N_("on a partly used sheet, start at this label position") },
 	{ "pdf", 'o', "FILE", false, N_("write a PDF; without --sheet, one label per page") },
-	{ "roll", 0, "WxH", false, N_("for a label printer: 62x29 (Brother), 89x36 (Dymo), in mm") },
+	{ "roll", 0, "WxH", false, N_("the label size of a label printer, in mm: 62x29 (Brother), "
+				      "89x36 (Dymo)") },
 	{ "zpl", 0, "FILE", false, N_("with --roll: write ZPL for a Zebra printer, not a PDF") },
 	{ "dpi", 0, "203|300", false, N_("the printer's resolution (default: 300, for ZPL 203)") },
 	{ "count", 'n', "N", false, N_("the number of new labels") },
@@ -854,25 +857,28 @@ const struct verb verb_label = {
 	.summary = N_("print labels with a QR code and a short identifier"),
 	.manual = N_("Prints labels that trac scan and trac show can read. IDENT is the device's "
 		     "serial\n"
-		     "number or IMEI. For a device that has neither, \"new\" generates a random "
-		     "label. Stick\n"
-		     "it on and scan it, or run trac record with label= and with your member name "
-		     "in scope=.\n"
-		     "The character after the last - or / is a check character, by which trac scan "
-		     "detects\n"
-		     "typing errors.\n\n"
-		     "This command does not need tracd, unless public_url is set in tracd.conf. "
-		     "The QR code\n"
-		     "is then the address of the device's page, which contains a random label so "
-		     "that it is\n"
-		     "hard to guess. If the device has no such label yet, one is generated and "
-		     "recorded.\n\n"
+		     "number or IMEI. If the device has neither, use \"new\" to generate a random "
+		     "identifier.\n"
+		     "Stick the new label on the device, then scan it with trac scan. To use trac "
+		     "record\n"
+		     "instead, give the identifier in label= and your member name in scope=.\n\n"
+		     "Each printed identifier ends with a check character, after the last - or /. "
+		     "It lets\n"
+		     "trac scan detect typing errors.\n\n"
+		     "If public_url is set in tracd.conf, the QR code holds the address of the "
+		     "device's public\n"
+		     "page. That address contains a random identifier, so that it is hard to "
+		     "guess. If the\n"
+		     "device has no random identifier yet, the command generates and records one. "
+		     "tracd must\n"
+		     "be running for this. Without public_url, the command does not need tracd.\n\n"
 		     "Example:\n"
 		     "  trac label new --count 24 --sheet 24 --pdf labels.pdf"),
 	.json = "{\"value\", \"shown\", \"code\", \"check\", \"new\": bool,\n"
 		" \"device\": the requested identifier if the label differs, or null}\n"
-		"Several labels: {\"labels\": [the same]}; with --pdf or --sheet, also of one:\n"
-		"{\"labels\": [the same], \"pdf\", \"pages\": N, \"next\": N}\n"
+		"For several labels: {\"labels\": [the object above]}\n"
+		"With --pdf or --sheet, even for one label:\n"
+		"{\"labels\": [the object above], \"pdf\", \"pages\": N, \"next\": N}\n"
 		"With --roll also \"without_bars\": N labels; with --zpl, \"zpl\" replaces \"pdf\"",
 	.option = option, .most = OPERANDS_ANY, .run = run,
 };

@@ -431,8 +431,8 @@ static const struct option_row option[] = {
 				       "year") },
 	{ "devices", 0, "FILE", false,
 	  N_("select the devices in this list (a workbook, CSV, or one serial number per line)") },
-	{ "act", 0, "ID", false, N_("select the devices of one action in trac web, and others from "
-				    "the same donor") },
+	{ "act", 0, "ID", false, N_("select the devices of one action in trac web, plus others "
+				    "from the same donor") },
 	{ "name", 'n', "TEXT", false, N_("the donor's name, as printed on the certificate") },
 	{ "logo", 0, "FILE", false, N_("a PNG logo for page 1 (default: logo.png in the data "
 				       "directory)") },
@@ -441,7 +441,8 @@ static const struct option_row option[] = {
 	{ "glpi", 0, NULL, false, N_("also write CSV files that the donor can import into GLPI") },
 	{ "reports", 0, NULL, false, N_("also write the wipe reports that contain no personal "
 					"names, into a directory") },
-	{ "stock", 0, "B", false, N_("retired equipment in stock on 1 January, for the rate A / B") },
+	{ "stock", 0, "B", false, N_("the donor's stock of retired equipment on 1 January, to "
+				     "compute the reuse rate") },
 	{ "out", 'o', "DIR", false, N_("the output directory (default: the current one)") },
 	{ "here", 0, NULL, false, N_("continue if no hub answers; page 1 then warns that events "
 				     "may be missing") },
@@ -455,19 +456,19 @@ const struct verb verb_proof = {
 	.summary = N_("write a donor's signed certificate of erasure and reuse"),
 	.manual = N_("Writes a certificate for a donor, proof-DONOR-YEAR.pdf, signed by this "
 		     "member. It also\n"
-		     "writes proof-DONOR-YEAR.bundle, which proves every line. The first page "
-		     "states how many\n"
-		     "devices were announced, arrived, erased and reused, gives the reuse rate of "
-		     "décret\n"
-		     "n° 2023-266, and lists problems by serial and inventory number. A line for "
-		     "each device\n"
-		     "follows. For a device given to a household, the line shows the month and the "
-		     "type of\n"
-		     "hand-over, such as a donation.\n\n"
+		     "writes proof-DONOR-YEAR.bundle, a file with the signed events that prove "
+		     "every line.\n"
+		     "The first page states how many devices were announced, arrived, erased and "
+		     "reused. It\n"
+		     "gives the reuse rate of décret n° 2023-266, and lists problems by serial and "
+		     "inventory\n"
+		     "number. A line for each device follows. For a device given to a household, "
+		     "the line\n"
+		     "shows the month and the type of hand-over, such as a donation.\n\n"
 		     "Example:\n"
 		     "  trac proof --donor \"Mairie de Muret\" --year 2026"),
 	.json = "{\"donor\", \"year\": N, \"devices\": N, \"refurbished\": N, \"distributed\": N,\n"
-		" \"reused\": N (A), \"stock\": N (B; 0: not given), \"public_donor\": bool,\n"
+		" \"reused\": N (A), \"stock\": N (B; 0 if --stock was not given), \"public_donor\": bool,\n"
 		" \"document\", \"bundle\", \"document_sha256\", \"bundle_sha256\",\n"
 		" \"workbook\", \"glpi\", \"glpi_no_number\", \"glpi_comment\",\n"
 		" \"reports\": {\"folder\", \"written\": N, \"left\": N}, if asked for,\n"

@@ -77,8 +77,9 @@ int proof_compare(const struct donor_year *p, const struct proof_shape *s, struc
 	}
 	const struct span lines = { document.data + s->document, document.size - s->document };
 	if (rc == 0 && !proof_summary_matches(p, s->frame.attested.device_count, lines))
-		rc = fault_set(f, FAULT_UNPROVED, "its summary for the page /verify differs from the signed "
-			       "events: do not trust the member that signed it");
+		rc = fault_set(f, FAULT_UNPROVED, "the certificate's summary for the /verify page "
+						  "differs from the signed events: do not trust "
+						  "the member that signed it");
 	if (rc < 0 && f->code == FAULT_UNPROVED && !proof_shape_is_ours(s)) {
 		*out = MATCH_UNKNOWN;
 		*f = (struct fault){ 0 };

@@ -43,10 +43,10 @@ static int ask_pair(struct proof_work *w, const struct donor_device *d, struct f
 	struct question q = {
 		.ask = ask,
 		.help = _("The donor's list may contain a mistyped serial number, so check the "
-			  "device. With yes, the certificate states that the device arrived under "
-			  "another serial number. With no, it lists one device as not arrived and "
-			  "the other as not announced. Enter leaves the question open, and the "
-			  "certificate explains why both may be the same device."),
+			  "device. If you answer yes, the certificate states that the device "
+			  "arrived under another serial number. If you answer no, it lists one "
+			  "device as not arrived and the other as not announced. If you only press "
+			  "Enter, the certificate explains why both may be the same device."),
 	};
 	snprintf(ask, sizeof ask, has_number
 		 ? _("%s arrived, but the announced %s (%s) did not. Are they the same device? "

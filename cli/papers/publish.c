@@ -241,14 +241,16 @@ static int file_differs(const struct folder *w, const struct published_file *was
 		if (i == BOOK)
 			return fault_set(f, FAULT_UNPROVED,
 				"the indicators are the same, but %s differs from the published "
-				"file, which another version of libxlsxwriter wrote", was->name);
+				"file, because another version of libxlsxwriter wrote that file",
+				was->name);
 		return fault_set(f, FAULT_UNPROVED, "%s differs from the published file although "
 						    "the logs are the same, so nothing was "
-						    "written. Entries were redacted since, or the "
-						    "publication came from another version of "
-						    "trac, or from a hub that counted households "
-						    "on another day. To compare the indicators, "
-						    "run the command without --publish", was->name);
+						    "written. Possible causes: entries were "
+						    "redacted since, another version of trac made "
+						    "the publication, or its hub counted "
+						    "households on another day. To compare the "
+						    "indicators, run the command without --publish",
+						    was->name);
 	}
 	return fault_set(f, FAULT_UNPROVED, "the publication contains %s, which this version of "
 					    "trac does not write", was->name);

@@ -177,11 +177,11 @@ const struct verb verb_reassess = {
 	.manual = N_(
 		"Lists devices that have a successful wipe on record, but do not count as erased. "
 		"Either\n"
-		"a failure or another disk was recorded later, or earlier versions applied a "
-		"weaker rule.\n"
-		"A certificate that you have sent for such a device may be wrong. Run this command "
-		"after\n"
-		"an upgrade, and again after trac import --again.\n\n"
+		"a failed wipe or another disk was recorded later, or an earlier version of tracd "
+		"applied\n"
+		"a weaker rule. If you have sent a certificate for such a device, it may be wrong. "
+		"Run\n"
+		"this command after an upgrade, and again after trac import --again.\n\n"
 		"Example:\n"
 		"  trac reassess --csv >to-correct.csv"),
 	.json = "{\"devices\": [{\"device\", \"donor\", \"donor_name\", \"donor_type\", \"lot\",\n"

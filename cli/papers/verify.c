@@ -351,11 +351,12 @@ static void verify_say_short(const struct context *c, const struct view *v, cons
 			    v->orphans);
 	say_doubt(c, &said, _("events of a newer version, not readable here"), v->unreadable);
 	const bool partly = v->bundle.message->cut || view_missing(v) > 0;
-	const char *proved = _("who wrote each event, and that nobody changed it since");
+	const char *proved = _("the author of each event is known, and no event was changed");
 	if (!sure)
-		proved = _("who wrote the other events, and that nobody changed them since");
+		proved = _("the authors of the remaining events are known, and none of those "
+			   "events was changed");
 	else if (is_vouched(v))
-		proved = _("who wrote each event, that nobody changed it since, and that everybody "
+		proved = _("the author of each event is known, no event was changed, and everybody "
 			   "is shown the same events");
 	said_print(c->out, _("Proved:      "), proved);
 	if (is_standalone(registry_network(v->bundle.registry)))
@@ -466,9 +467,10 @@ static int print(struct context *c, const struct view *v, const struct verifier 
 	if (cosign_marks_all(v->bundle.registry) == 0)
 		fputs(_("not proved: that everybody was shown the same logs, because no hub of "
 			"this network cosigns them\n"), c->out);
-	fputs(_("not proved: that what is written is true: a signature proves who wrote it, and that "
-		"it was not changed since\n"), c->out);
-	fputs(_("not proved: that the authority revoked nobody since: a newer bundle would show it\n"),
+	fputs(_("not proved: that the events are true. A signature only proves who wrote an event, "
+		"and that it was not changed since\n"), c->out);
+	fputs(_("not proved: that all authors are still members. A newer bundle would show any "
+		"later revocation\n"),
 	      c->out);
 	if (m->query && m->query[0])
 		fprintf(c->out, _("not proved: that \"%s\" was looked up on %s, and that the "
@@ -630,10 +632,10 @@ static const struct option_row option[] = {
 	{ "detail", 'd', NULL, false, N_("also print every event, rule and signature") },
 	{ "authority", 'a', "VKEY", false,
 	  N_("the authority's public key, or its file (default: this node's)") },
-	{ "bundle", 'b', "FILE", false, N_("the bundle of a PDF (default: FILE.bundle next to "
-					   "FILE.pdf)") },
+	{ "bundle", 'b', "FILE", false, N_("the proof file that came with a PDF (default: "
+					   "FILE.bundle next to FILE.pdf)") },
 	{ "known", 'n', "FILE", true,
-	  N_("a bundle verified earlier; fail if the new file is older or contradicts it") },
+	  N_("a proof file that you verified earlier; fail if FILE is older or contradicts it") },
 	{ "vkey", 'k', "VKEY", true,
 	  N_("verify a file of any log against this public key, or key file") },
 	{ "entry", 'e', "FILE", false, N_("the entry of a tlog-proof (default: FILE.entry next to "
@@ -643,7 +645,7 @@ static const struct option_row option[] = {
 
 const struct verb verb_verify = {
 	.name = "verify", .operands = "FILE",
-	.summary = N_("verify a bundle or a donor's certificate offline"),
+	.summary = N_("verify a proof file (bundle) or a donor's certificate offline"),
 	.manual = N_("Verifies a bundle from trac show --proof, or a certificate (PDF) from trac "
 		     "proof\n"
 		     "together with its bundle. You need only the authority's public key: no "

@@ -94,11 +94,13 @@ int verify_log_key(const struct vkeys *keys, const char *origin, const struct no
 		return 0;
 	if (*out)
 		return fault_set(f, FAULT_UNPROVED, "the key that you specified for the log \"%s\" "
-						    "did not sign this. If the log has changed its "
-						    "key, add the other key with --vkey",
+						    "did not sign this file. If the log has "
+						    "changed its key, add the other key with "
+						    "--vkey",
 						    safe(origin));
-	return fault_set(f, FAULT_UNPROVED, "this belongs to the log \"%s\", but none of the "
-					    "specified keys does. Add that log's key with --vkey",
+	return fault_set(f, FAULT_UNPROVED, "this file belongs to the log \"%s\", but you "
+					    "specified no key of that log. Add that log's key with "
+					    "--vkey",
 					    safe(origin));
 }
 
@@ -388,7 +390,8 @@ static int evidence_print(struct context *c, const struct fork_evidence *e,
 			(json_int_t)e->common, "keys", key_json(&by->small),
 			key_json(&by->large)), f);
 	print_keys(c, e, by);
-	fprintf(c->out, _("proved: they cannot both be true: the log is FORKED\n"));
+	fprintf(c->out, _("proved: the two checkpoints contradict each other: the log is "
+			  "FORKED\n"));
 	if (e->common)
 		fprintf(c->out, _("proved: the first %s entries are the same in both\n"),
 			number_text(e->common, c->french, one));

@@ -207,15 +207,16 @@ static void lacks_write(const struct workshop *w, bool french, struct buffer *ou
 	}
 	lack(out, head > held ? head - held : 0, _("%s entries have not arrived here"), french);
 	if (w->row->recorded_ms && quiet_ms >= BACKLOG_SILENT_MS)
-		lack(out, (uint64_t)(quiet_ms / DAY_MS), _("nothing for %s days"), french);
+		lack(out, (uint64_t)(quiet_ms / DAY_MS), _("nothing recorded for %s days"), french);
 	lack(out, n[MADE] - n[ERASED], _("%s refurbished without a proved erasure"), french);
 	lack(out, n[MADE] - n[TESTED], _("%s refurbished without complete tests"), french);
-	lack(out, n[OUT_DATA] + n[OUT_FAILED], _("%s declared refurbished that do not count"), french);
+	lack(out, n[OUT_DATA] + n[OUT_FAILED], _("%s declared refurbished but not counted"),
+					       french);
 	lack(out, n[LEFT], _("%s given with data on a disk"), french);
-	lack(out, n[TO_WHOM], _("%s given, not said to whom"), french);
+	lack(out, n[TO_WHOM], _("%s given without a recipient category"), french);
 	/* devices came back since it stated them, or it says what is not true */
 	lack(out, n[IN_NEED] + n[TO_WHOM] > n[GIVEN] ? n[IN_NEED] + n[TO_WHOM] - n[GIVEN] : 0,
-	     _("%s more households stated than devices given"), french);
+	     _("%s more households reported than devices given"), french);
 }
 
 /* The same as a text, which stays until the next call; "" if there is no memory. */

@@ -148,7 +148,7 @@ cp -r "$WORK/site/fne.example/members/." "$WORK/site/fne.example/alpha"
 if trac alpha log export "$WORK/site" --log alpha 2>"$WORK/said"; then
 	fail "an export into another log"
 fi
-grep -q 'does not continue' "$WORK/said" || fail "of another log: $(cat "$WORK/said")"
+grep -q 'does not match this log' "$WORK/said" || fail "of another log: $(cat "$WORK/said")"
 
 if ! command -v go >/dev/null || [ ! -d /usr/share/gocode/src/golang.org/x/mod ]; then
 	fail "no judge: install golang-go and golang-golang-x-mod-dev (make packages-check)"

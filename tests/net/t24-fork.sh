@@ -183,7 +183,7 @@ grep 'the log is FORKED' "$WORK/said" >/dev/null || fail "$(cat "$WORK/said")"
 grep 'first 2 entries are the same' "$WORK/said" >/dev/null || fail "$(cat "$WORK/said")"
 key=$(trac lille log proof alpha/0 -o "$WORK/first" --json | sed -n 's/.*"vkey": "\([^"]*\)".*/\1/p')
 "$BIN/trac" verify --vkey "$key" "$WORK/evidence" >/dev/null || fail "not with the key of alpha: $key"
-refused 'none of the specified keys does' --vkey "$VKEY" "$WORK/evidence"
+refused 'you specified no key of that log' --vkey "$VKEY" "$WORK/evidence"
 refused 'key with --vkey' "$WORK/evidence"
 # a log that changed its key: a signature by either key is valid, one by another key is not
 unhex() { while read -rn2 byte; do printf '%b' "\\x$byte"; done < <(printf %s "$1"); }

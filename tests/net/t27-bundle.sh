@@ -48,8 +48,8 @@ said '^proved: the complete member log of fne.example, at size 3, signed by the 
 said '^proved: the log of alpha, at size 1, .* from statement 1 of the member log; .*: 1$'
 said 'no hub of this network cosigns'
 said '^  alpha: there is no hub that can cosign it; NOT ENOUGH: 1 required$'
-said 'that what is written is true'
-said 'that the authority revoked nobody since'
+said 'that the events are true. A signature'
+said 'that all authors are still members'
 said 'that "5CG7XK2" was looked up on 20'
 (cd "$WORK/empty" && env -i LC_ALL=C.UTF-8 LANGUAGE=fr HOME="$WORK/empty" "$BIN/trac" verify \
 	--detail "$WORK/first" --authority "$VKEY") | grep "^prouvé.: le journal alpha, à la taille 1" \

@@ -66,8 +66,8 @@ stop authority
 start alpha
 tells "avant que les autres nœuds aient dit ce qu'ils ont de ce journal (depuis" \
 	trac alpha status
-tells 'Aucune ne l'"'"'a encore fait : trac peers dit pourquoi' trac alpha recover
-tells "Il faut une réponse, et personne n'a encore répondu" trac alpha recover --consent --yes
+tells 'Il faut au moins une réponse. Lancez trac peers' trac alpha recover
+tells "dès qu'un autre nœud répond, et aucun n'a encore répondu" trac alpha recover --consent --yes
 start authority
 
 say "reasons from other nodes"

@@ -138,7 +138,7 @@ say "what stays is told: a contact, a title"
 sed -i '/^contact/d; /^title/d; 1i contact = "Nolwenn Garlantezec"\ntitle = "Chez Garlantezec"' \
 	"$WORK/alpha/tracd.conf"
 trac alpha reload >/dev/null
-refused "cannot be erased from the member log" trac alpha erase --name garlantezec --yes
+refused "cannot be erased from the network's member log" trac alpha erase --name garlantezec --yes
 refused "Change that line, then run trac reload" trac alpha erase --name garlantezec --yes
 receive alpha 5CG8OTHER3
 contacted() { grep -qa "$1" <(trac lille show 5CG8OTHER3 --proof /dev/stdout); }

@@ -35,12 +35,12 @@ start beta
 say "a restored authority says that it refuses its members, and how to end that"
 stop authority
 rm -r "$WORK/authority" "$WORK/authority.fence"
-says 'will refuse its members' \
+says 'will refuse connections until it has its list of members' \
 	trac authority restore --keys "$WORK/stick/keys.sealed" --passphrase-file "$WORK/words"
 start authority
 wait_for 30 "the alert" json_matches "$(check links '.says | test("refuses")')" doctor authority
 assert_json "$(check links '.todo | test("--from KEY")')" doctor authority
-says 'refuses its members' trac authority recover
+says 'has lost its list of members' trac authority recover
 exits 0 trac authority status
 if grep -q 'next member' "$WORK/out"; then fail "status promises that a member will connect"; fi
 refused 64 'link key' trac authority recover --from 1234
