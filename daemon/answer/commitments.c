@@ -113,8 +113,9 @@ static bool is_half_erased(const struct keys *k)
 
 static int unknown_token(struct fault *f)
 {
-	return fault_set(f, FAULT_ABSENT, "this beneficiary token is unknown here, or was "
-			 "forgotten. Use beneficiary=new to create a new one");
+	return fault_set(f, FAULT_ABSENT, "this beneficiary token is unknown here, or was removed "
+					  "with trac forget. Use beneficiary=new to create a new "
+					  "token");
 }
 
 /* Opens the file of a token. A record cut by a crash is ignored, because its commitment was never
@@ -173,7 +174,7 @@ static int check_room(struct commitments *c, struct fault *f)
 		long count = 0;
 
 		if (folder_each(c->folder, count_file, &count) < 0)
-			return folder_fault(f, FOLDER, "cannot be read");
+			return folder_fault(f, FOLDER, "cannot read this directory");
 		c->tokens = count;
 	}
 	if (c->tokens < TOKENS_MAX)
@@ -272,8 +273,8 @@ static int read_token(bool given, const ProtobufCBinaryData *bytes, uint8_t toke
 		      struct fault *f)
 {
 	if (!given || bytes->len != TOKEN_SIZE)
-		return fault_set(f, FAULT_INPUT, "a beneficiary's token has 32 hexadecimal digits, as "
-				 "trac printed it");
+		return fault_set(f, FAULT_INPUT, "invalid beneficiary token: give all 32 "
+						 "hexadecimal digits, as trac printed them");
 	memcpy(token, bytes->data, TOKEN_SIZE);
 	return 0;
 }

@@ -50,8 +50,9 @@ static int hub_word_ask(struct hub_word *w, struct node *n, const Trac__Request 
 {
 	*w = (struct hub_word){ .node = n };
 	w->asking = asker_ask(n, q, 1, on_hub_told, w);
-	return w->asking ? 0 : fault_set(f, FAULT_UNAVAILABLE, "a hub must confirm this, but none "
-					 "is connected. Check trac peers, then try again");
+	return w->asking ? 0 : fault_set(f, FAULT_UNAVAILABLE,
+		"a hub must confirm the erasure of a name, but no hub is connected. Check trac "
+		"peers, then try again");
 }
 
 /* Writes to b why there is no answer of this kind. false: there is one. */
@@ -432,7 +433,8 @@ static int eraser_begin(struct node *n, const Trac__EraseRequest *q, struct faul
 		return fault_set(f, FAULT_INPUT, "\"%s\" is too short and would match other words. "
 				 "Give at least %d letters of the name", q->name, NAME_LENGTH_MIN);
 	if (n->aside)
-		return fault_set(f, FAULT_BUSY, "this node is in quarantine: see trac status");
+		return fault_set(f, FAULT_BUSY, "this node is in quarantine and publishes nothing: "
+						"see trac status");
 	memcpy(e->name, q->name, strlen(q->name) + 1);
 	t = txn_begin(n->store, false, f);
 	if (!t)

@@ -180,9 +180,9 @@ static void look_at_key(void *ctx, enum event_key type, const void *key, size_t 
 			note_sayer(w, at[i]);
 	}
 	if (!w->refused && other.log && !own)
-		refuse(w, other, FAULT_WORDS("event %s names the same donor, and price caps depend "
-					     "on the donor. Ask the author of that event to erase "
-					     "the name first"));
+		refuse(w, other, FAULT_WORDS("event %s names the same donor, and the limit on a "
+					     "device's sale price depends on its donor. Ask the "
+					     "author of that event to erase the name first"));
 }
 
 /* An event and what it may say. */
@@ -350,7 +350,8 @@ static int judge_pair(struct confirming *w, uint64_t index, const Trac__Event *o
 				 "reached the hub yet. Try again in a moment",
 				 (unsigned long long)index);
 	if (old->n_gap > 0)
-		return fault_set(w->f, FAULT_REFUSED, "entry %llu has already been redacted",
+		return fault_set(w->f, FAULT_REFUSED,
+			"the content of entry %llu has already been removed from the log",
 				 (unsigned long long)index);
 	if (copy->erases != index || !erases_only_texts(old, copy))
 		return fault_set(w->f, FAULT_REFUSED, "the corrected copy of entry %llu differs "
@@ -458,8 +459,8 @@ static int write_confirmed(const struct confirming *w, struct buffer *b)
 static int check_request(const struct node *n, const Trac__ConfirmRequest *q, struct fault *f)
 {
 	if (n->settings.role == TRAC__ROLE__WORKSHOP || n->aside)
-		return fault_set(f, FAULT_REFUSED, "only a hub that is not in quarantine can "
-				 "confirm the erasure of a name");
+		return fault_set(f, FAULT_REFUSED, "only a hub can confirm the erasure of a name, "
+						   "and that hub must not be in quarantine");
 	if (!q->origin || strlen(q->origin) > ORIGIN_MAX || !strcmp(q->origin, n->origin))
 		return fault_set(f, FAULT_INPUT, "invalid request to confirm an erasure: it must "
 				 "name the log of another member");

@@ -97,7 +97,9 @@ static int add_log(struct page *p, uint32_t log, struct fault *f)
 	hash_bytes(origin, strlen(origin), &tag);
 	struct cursor_position *seen = cursor_find(&p->cursor, tag.b);
 	if (!seen)
-		return fault_set(f, FAULT_LIMIT, "the cursor has too many logs");
+		return fault_set(f, FAULT_LIMIT,
+				 "the cursor (the position in the event feed) "
+				 "lists too many logs");
 	if (has_diverged(p, log, size, seen))
 		seen->size = 0;
 	if (seen->size >= size || add_entries(p, log, size, seen) == 0)

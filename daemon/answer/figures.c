@@ -139,10 +139,12 @@ static int check_along(const struct asked *a, const struct figure *g, struct fau
 				 g->id);
 	if (missing & ALONG_ORIGIN)
 		return fault_set(f, FAULT_INPUT, "%s cannot be broken down by origin or type of "
-				 "donor. Request it without those", g->id);
+						 "donor. Request the indicator without these "
+						 "groupings", g->id);
 	if (missing & ALONG_DESTINATION)
 		return fault_set(f, FAULT_INPUT, "%s cannot be broken down by destination or type "
-				 "of recipient. Request it without those", g->id);
+						 "of recipient. Request the indicator without "
+						 "these groupings", g->id);
 	if (g->target && a->by_count > 0)
 		return fault_set(f, FAULT_INPUT, "%s has a single target for the whole programme. "
 				 "Request it without --by, or request I03", g->id);

@@ -193,8 +193,8 @@ static int make_way(const struct node *n, struct fault *f)
 {
 	if (!n->hindsight || clock_mono_ms() - n->hindsight->asked_ms > KEEP_MS)
 		return 0;
-	return fault_set(f, FAULT_BUSY, "tracd is busy with the indicators of another snapshot. "
-			 "Try again in a moment");
+	return fault_set(f, FAULT_BUSY, "tracd is busy computing indicators for another snapshot "
+					"of the logs. Try again in a moment");
 }
 
 /* Whether the present horizon is that one, and has what is asked for. */
@@ -262,9 +262,9 @@ static int make_now(struct node *n, struct fault *f)
 	struct hindsight *h = NULL;
 	struct buffer text;
 	if (!node_is_admitted(n) || n->doubt || n->aside_held)
-		return fault_set(f, FAULT_REFUSED, "cannot take a snapshot that other nodes could "
-				 "verify: this node is not admitted, was revoked, or is in "
-				 "quarantine");
+		return fault_set(f, FAULT_REFUSED, "other nodes could not verify a snapshot of "
+						   "this node's logs, because this node is not "
+						   "admitted, was revoked, or is in quarantine");
 	if (make_way(n, f) < 0 || derive_now(n, f) < 0)
 		return -1;
 	buffer_init(&text, HORIZON_BYTES_MAX);

@@ -116,10 +116,10 @@ static unsigned write_ready(struct node *n, struct buffer *b)
 	struct core_counts c;
 	core_counts(n->core, &c);
 	if (c.links == 0 && dials_alone(n, &why)) {
-		write_format(b, "no link: %s\n", why.text);
+		write_format(b, "no connection: %s\n", why.text);
 		return 503;
 	}
-	write_format(b, c.links ? "ok\n" : "ok: no link yet, others connect to this node\n");
+	write_format(b, c.links ? "ok\n" : "ok: no connection yet, others connect to this node\n");
 	return 200;
 }
 

@@ -67,7 +67,8 @@ void witness_get(struct node *n, const char *path, struct web_answer *out)
 	} else if (rc < 0) {
 		witness_refuse(out, 500, &f);
 	} else {
-		fault_set(&f, FAULT_ABSENT, "no checkpoint of that log has been cosigned here");
+		fault_set(&f, FAULT_ABSENT, "this hub has not cosigned any checkpoint of the "
+					    "requested log");
 		witness_refuse(out, 404, &f);
 	}
 	txn_abort(t);

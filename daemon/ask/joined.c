@@ -309,7 +309,8 @@ static void tell_left_out(struct node *n, const char *hub, const char *reference
 {
 	struct fault f;
 	fault_set(&f, FAULT_UNPROVED, "hub %s omitted event %s from its answer about a device, "
-		  "although it holds that event. Report this to the authority", hub, reference);
+				      "although the hub holds that event. Report this to the "
+				      "authority", hub, reference);
 	node_tell(n, &f);
 }
 
@@ -808,9 +809,10 @@ bool joined_is_missed(const struct node *n, const Trac__Request *q)
 void joined_refuse(const struct node *n, struct buffer *b)
 {
 	struct fault f;
-	fault_set(&f, FAULT_UNAVAILABLE, "this node keeps only the logs that concern it, and no "
-		  "hub supplied these indicators for the other members. Run the command on a hub, "
-		  "or add --member %s for this node's own indicators",
+	fault_set(&f, FAULT_UNAVAILABLE, "this node keeps only the logs that concern its own work, "
+					 "and no hub supplied the indicators of the other members. "
+					 "Run the command on a hub, or add --member %s for this "
+					 "node's own indicators",
 		  n->settings.member);
 	reply_refusal(&f, b);
 }

@@ -82,15 +82,15 @@ static int store(const struct node *n, const struct hash *name, const struct rea
 		size += (size_t)snprintf(text + size, sizeof text - size, "%s\n", r->name[i]);
 	file_name(name, ".readers", file);
 	if (folder_put(attachments_folder(n), file, (struct span){ (uint8_t *)text, size }) < 0)
-		return folder_fault(f, FOLDER, "cannot be written");
+		return folder_fault(f, FOLDER, "cannot write to this directory");
 	return 0;
 }
 
 static int check_member(const struct node *n, const char *member, bool withdraw, struct fault *f)
 {
 	if (!member_name_is_valid(member))
-		return fault_set(f, FAULT_INPUT, "this is not the name of a member. Run trac "
-				 "members to list the members");
+		return fault_set(f, FAULT_INPUT, "no member has the name that you gave. Run trac "
+						 "members to list the members");
 	if (!withdraw && !registry_by_name(n->registry, member))
 		return fault_set(f, FAULT_ABSENT, "\"%s\" is not a member of this network. Run "
 				 "trac members to list the members", member);
@@ -156,6 +156,6 @@ int attachments_list(const struct node *n, const struct hash *after, struct hash
 {
 	struct page p = { after, out, 0, room };
 	if (folder_each(attachments_folder(n), page_add, &p) < 0)
-		return folder_fault(f, FOLDER, "cannot be read");
+		return folder_fault(f, FOLDER, "cannot read this directory");
 	return (int)p.count;
 }

@@ -84,7 +84,7 @@ int attachments_create(struct node *n, struct fault *f)
 	if (a->folder < 0)
 		return -1;
 	if (folder_each(a->folder, take_stock, a) < 0)
-		return folder_fault(f, FOLDER, "cannot be read");
+		return folder_fault(f, FOLDER, "cannot read from this directory");
 	return 0;
 }
 
@@ -163,7 +163,7 @@ long attachments_read(const struct node *n, const struct hash *name, uint64_t of
 				 file);
 	got = offset > ATTACHMENT_BYTES_MAX ? 0 : folder_read(fd, to, room, (size_t)offset);
 	if (got < 0)
-		folder_fault(f, FOLDER, "cannot be read");
+		folder_fault(f, FOLDER, "cannot read from this directory");
 	close(fd);
 	return got;
 }
@@ -183,7 +183,7 @@ static int delete_file(struct node *n, const struct hash *name, struct fault *f)
 	file_name(name, ".deleted", mark);
 	const int fd = openat(a->folder, mark, O_WRONLY | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600);
 	if (fd < 0 || close(fd) < 0 || unlinkat(a->folder, file, 0) < 0)
-		return folder_fault(f, FOLDER, "cannot be written");
+		return folder_fault(f, FOLDER, "cannot write to this directory");
 	unlinkat(a->folder, readers, 0);
 	a->used_bytes -= on_disk((uint64_t)size);
 	return folder_sync(a->folder, FOLDER, f);
@@ -311,7 +311,7 @@ static struct upload *attachments_begin(struct attachments *a, const struct hash
 	file_name(name, ".part", part);
 	fd = openat(a->folder, part, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC | O_NOFOLLOW, 0600);
 	if (fd < 0) {
-		folder_fault(f, FOLDER, "cannot be written");
+		folder_fault(f, FOLDER, "cannot write to this directory");
 		return NULL;
 	}
 	*u = (struct upload){ .used = true, .name = *name, .fd = fd, .size = size };
@@ -328,7 +328,7 @@ static int name_file(struct attachments *a, struct upload *u, struct fault *f)
 	file_name(&u->name, ".part", part);
 	file_name(&u->name, "", file);
 	if (fsync(u->fd) < 0 || renameat(a->folder, part, a->folder, file) < 0)
-		rc = folder_fault(f, FOLDER, "cannot be written");
+		rc = folder_fault(f, FOLDER, "cannot write to this directory");
 	upload_end(a, u, rc == 0);
 	return rc;
 }
@@ -404,7 +404,7 @@ int attachments_add(struct node *n, const struct hash *name, uint64_t size, uint
 		return -1;
 	}
 	if (folder_write(u->fd, piece, (size_t)offset) < 0) {
-		folder_fault(f, FOLDER, "cannot be written");
+		folder_fault(f, FOLDER, "cannot write to this directory");
 		upload_end(a, u, false);
 		return -1;
 	}

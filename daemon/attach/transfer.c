@@ -238,7 +238,7 @@ static struct fetch *transfer_begin(struct node *n, const struct hash *name, con
 	}
 	if (!strcmp(member, n->settings.member)) {
 		fault_set(f, FAULT_ABSENT, "this node does not have the file, and cannot fetch it "
-			  "from itself (%s)", member);
+					   "from %s, which is this node itself", member);
 		return NULL;
 	}
 	if (!free_slot) {

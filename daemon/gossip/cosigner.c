@@ -283,8 +283,9 @@ static int sign(struct node *n, struct txn *t, uint32_t log, const struct log_id
 		return 0;
 	case COSIGN_FORKED:
 		accuse(n, t, log, id, c.origin);
-		return fault_set(f, FAULT_REFUSED, "this hub no longer cosigns %s: the copy here "
-				 "differs from the history that the hub cosigned at %llu entries",
+		return fault_set(f, FAULT_REFUSED, "this hub no longer cosigns %s: its copy of "
+						   "that log differs from the version that it "
+						   "cosigned at %llu entries",
 				 c.origin, (unsigned long long)last.size);
 	case COSIGN_SAME:
 		return keep(n, t, log, &c, v, last.time_s, note, f);

@@ -208,8 +208,8 @@ static void recover(struct node *n, const struct core_effect *fx)
 	}
 	n->unfinished = rc < 0;
 	if (rc < 0) {
-		fault_prefix(&f, "nothing is recorded until the quarantine's changes to the log "
-			     "can be written");
+		fault_prefix(&f, "nothing is recorded until tracd can move this node's unpublished "
+				 "events into or out of quarantine");
 		node_alert(n, TOPIC_UNFINISHED, &f);
 		push_undone(n, fx);
 	} else {

@@ -92,8 +92,8 @@ static void drop_links(struct node *n)
 {
 	struct core_link l;
 	struct fault f;
-	fault_set(&f, FAULT_UNAVAILABLE, "reconnecting, because this node starts epoch %u of its "
-		  "log",
+	fault_set(&f, FAULT_UNAVAILABLE, "reconnecting, because this node starts a new log (epoch "
+					 "%u)",
 		  registry_by_name(n->registry, n->settings.member)->epoch);
 	while (!n->stopping && core_link(n->core, 0, &l))
 		transport_drop(n, l.link, &f);
@@ -133,7 +133,7 @@ static void soon(struct node *n, long seconds)
 static void wait_for_room(struct node *n, struct fault *f)
 {
 	n->unfinished = true;
-	fault_prefix(f, "the new epoch of this node's log cannot start yet");
+	fault_prefix(f, "this node cannot start its new log (epoch) yet");
 	node_alert(n, TOPIC_OWN_LOG, f);
 	soon(n, ROOM_S);
 }

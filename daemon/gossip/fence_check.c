@@ -71,9 +71,9 @@ static void judge_cosigned(struct node *n, struct txn *t)
 	if (!e->known[FENCE_COSIGNED] || cosigned_sum(t) >= e->last[FENCE_COSIGNED].size)
 		return;
 	n->doubt = true;
-	node_alert_text(n, TOPIC_OWN_LOG, "the database is an old copy: this hub has cosigned more "
-			"since. Nothing is published or cosigned until its peers have reported "
-			"what they hold");
+	node_alert_text(n, TOPIC_OWN_LOG, "the database is an old copy: it lacks this hub's latest "
+					  "cosignatures. Nothing is published or cosigned until "
+					  "the hub's peers have reported what they hold");
 }
 
 /* The size below which quarantine must not end. The fence of another log does not count. Neither
@@ -104,10 +104,11 @@ static void tell_alone(struct node *n)
 {
 	if (n->doubt && n->member_signer && registry_count(n->registry) == 1 &&
 	    n->settings.peer_count == 0)
-		node_alert_text(n, TOPIC_OWN_LOG, "the member log here lists only this node. If "
-				"other members were admitted since, add a hub to the setting peers "
-				"to get the log back. If none ever was, run trac recover "
-				"--consent");
+		node_alert_text(n, TOPIC_OWN_LOG, "this node's copy of the member log lists no "
+						  "other member. If other members have been "
+						  "admitted, add a hub to the setting peers to get "
+						  "the full log back. If no other member was ever "
+						  "admitted, run trac recover --consent");
 }
 
 int fence_check_store(struct node *n, struct fault *f)
@@ -119,8 +120,8 @@ int fence_check_store(struct node *n, struct fault *f)
 	n->doubt |= aside_doubt(t, n->own) || n->restored;
 	if (n->restored)
 		node_alert_text(n, TOPIC_OWN_LOG, "this node was restored from its keys. Nothing "
-				"is published until its peers have reported how much of its log "
-				"they hold");
+						  "is published until its peers have reported how "
+						  "much of this node's log they hold");
 	/* the log of that name belongs to another member */
 	if (rekey_is_misnamed(n))
 		n->doubt = true;

@@ -66,8 +66,8 @@ static int letters_check(const struct node *n, uint32_t link, const struct gossi
 		return letter_check(&from->key, n->settings.network, g, f);
 	if (is_of_peer(n, link, from->name))
 		return 0;
-	return fault_set(f, FAULT_UNPROVED, "received an unsigned message in the name of %s from a "
-			 "different peer",
+	return fault_set(f, FAULT_UNPROVED, "a peer sent an unsigned message in the name of "
+					    "another member, %s",
 			 from->name);
 }
 

@@ -140,13 +140,13 @@ static void weigh_keys(struct node *n)
 	tell_key(n, TOPIC_SIGN_KEY, !is_other_key(n) ? NULL : was_replaced(n) ?
 		 FAULT_WORDS("keys/sign.key is an old key of this node. Events are recorded but "
 			     "not published. Restore the newest copy of keys/ and restart tracd") :
-		 FAULT_WORDS("keys/sign.key is not the key that the member log here lists for this "
-			     "node. Events are recorded but not published. Unless the keys were "
-			     "just changed, restore the correct copy of keys/ and restart tracd"));
+		 FAULT_WORDS("keys/sign.key does not match this node's key in the member log. "
+			     "Events are recorded but not published. Unless the keys were just "
+			     "changed, restore the correct copy of keys/ and restart tracd"));
 	tell_key(n, TOPIC_LINK_KEY, !is_other_link_key(n) ? NULL :
-		 FAULT_WORDS("keys/link.key is not the key that the member log here lists for this "
-			     "node, so other nodes refuse its connections. Restore the newest copy "
-			     "of keys/ and restart tracd"));
+		 FAULT_WORDS("keys/link.key does not match this node's key in the member log, so "
+			     "other nodes refuse its connections. Restore the newest copy of keys/ "
+			     "and restart tracd"));
 }
 
 static int sync_keys(const struct node *n, struct fault *f)
@@ -230,8 +230,9 @@ void rekey_look(struct node *n)
 		node_alert_clear(n, TOPIC_NEXT_KEYS);
 	else
 		node_alert_text(n, TOPIC_NEXT_KEYS, "the new keys in keys/ await the authority's "
-				"approval (trac member rotate writes the request). Until then, "
-				"events are recorded but not published");
+						    "approval (trac member rotate writes the "
+						    "request). Until the keys are approved, events "
+						    "are recorded but not published");
 	weigh_keys(n);
 }
 

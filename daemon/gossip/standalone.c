@@ -61,7 +61,10 @@ static int remove_fences(const struct node *n, struct fault *f)
 	int rc = folder < 0 ? -1 : 0;
 	for (unsigned i = FENCE_OWN; rc == 0 && i <= FENCE_MEMBERS; i++) {
 		if (unlinkat(folder, fence_name[i], 0) < 0 && errno != ENOENT)
-			rc = folder_fault(f, fence_name[i], "cannot write the high-water mark");
+			rc = folder_fault(
+				f, fence_name[i],
+				"cannot write the high-water mark (the file that records what this "
+				"node has signed)");
 	}
 	if (rc == 0)
 		rc = folder_sync(folder, "fence", f);
@@ -124,7 +127,7 @@ void standalone_rename_references(struct node *n)
 	struct private_db *db = private_data(n, &f);
 	if (!db || references_rename(db, n->settings.member, &f) == 0)
 		return;
-	fault_prefix(&f, "earlier operations may not be undone until tracd is restarted");
+	fault_prefix(&f, "undoing earlier operations may fail until tracd is restarted");
 	node_tell(n, &f);
 }
 

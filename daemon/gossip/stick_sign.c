@@ -88,9 +88,9 @@ static enum fence_word signed_last(struct node *n, struct checkpoint *c, struct 
 int stick_confirm(struct node *n, uint64_t *stick, struct fault *f)
 {
 	if (!is_sound(n))
-		return fault_set(f, FAULT_REFUSED, "--sign works only at a workshop that is not in "
-				 "quarantine. Run trac recover to see the state of this node's "
-				 "log");
+		return fault_set(f, FAULT_REFUSED, "--sign works only at a workshop, and not while "
+						   "its node is in quarantine. Run trac recover to "
+						   "see the state of this node's log");
 	return *stick && *stick == number_read(n) ? 0 : number_renew(n, stick, f);
 }
 

@@ -139,7 +139,7 @@ int invitations_open(struct node *n, struct fault *f)
 	if (all->folder < 0)
 		return -1;
 	if (folder_each(all->folder, load_record, all) < 0)
-		return folder_fault(f, FOLDER, "cannot be read");
+		return folder_fault(f, FOLDER, "cannot read this directory");
 	all->hourly = event_new(n->base, -1, EV_PERSIST, delete_old_records, n);
 	if (!all->hourly || event_add(all->hourly, &hour) < 0)
 		return fault_set(f, FAULT_FULL, "not enough memory");
@@ -243,11 +243,13 @@ static int check_inviter(const struct node *n, const Trac__Invitation *in, struc
 				 name);
 	if (in->role != TRAC__ROLE__WORKSHOP)
 		return fault_set(f, FAULT_REFUSED,
-				 "a hub can only invite workshops. Invite a hub at the authority");
+				 "a hub can invite only workshops. To invite a hub, run this "
+				 "command on the authority's node");
 	if (self->department_count == 0)
 		return fault_set(f, FAULT_REFUSED,
-				 "no region is delegated to the hub %s. "
-				 "The authority must first run: trac member delegate %s REGION",
+				 "no region is delegated to the hub %s, so the hub cannot admit "
+				 "workshops. The authority must first run: trac member delegate %s "
+				 "REGION",
 				 name, name);
 	if (in->commune && !member_may_admit(self, in->commune))
 		return fault_set(
@@ -311,8 +313,8 @@ static int find_address(const struct node *n, char out[ADDRESS_MAX + 1], struct 
 		address = self->address[0];
 	if (!*n->settings.listen || strncmp(address, "tcp://", 6) != 0)
 		return fault_set(f, FAULT_CONFIG,
-				 "an invited node could not connect to this one. "
-				 "Set listen and address in %s/tracd.conf, then restart tracd",
+				 "an invited node would be unable to connect to this node. Set "
+				 "listen and address in %s/tracd.conf, then restart tracd",
 				 n->settings.home);
 	snprintf(out, ADDRESS_MAX + 1, "%s", address);
 	return 0;
@@ -457,8 +459,8 @@ static int open_request(const struct node *n, const Trac__Invitation *in, struct
 	if (strcmp(network, n->settings.network) != 0 || strcmp(m->name, in->name) != 0
 	    || m->role != (unsigned)in->role)
 		return fault_set(f, FAULT_REFUSED,
-				 "the invitation is for another name, role or network than this "
-				 "node has. Ask %s for a new one",
+				 "the invitation does not match this node's name, role or network. "
+				 "Ask %s for a new invitation",
 				 n->settings.member);
 	return 0;
 }

@@ -47,10 +47,11 @@ static int take_own(struct node *n, struct txn *t, struct span note, struct faul
 		return 0;
 	if (f->code != FAULT_UNPROVED)
 		return -1;
-	return fault_set(f, FAULT_REFUSED, "the authority's key has signed a different member log "
-			 "of %llu entries elsewhere, so this node makes no more changes to the "
-			 "members. If the key was stolen, have its guardians replace it (see trac "
-			 "member succession)",
+	return fault_set(f, FAULT_REFUSED, "the authority's key was used elsewhere to sign a "
+					   "different member log of %llu entries, so this node "
+					   "makes no more changes to the members. If the key was "
+					   "stolen, have its guardians replace it (see trac member "
+					   "succession)",
 			 (unsigned long long)h.c.size);
 }
 
@@ -227,8 +228,9 @@ static int append_succession(struct node *n, struct span statement, struct fault
 	derive_pause(n);
 	rc = registry_apply(r, registry_size(r), statement, f);
 	if (rc == 0 && memcmp(registry_verifier(r)->key, signer_verifier(next)->key, KEY_SIZE))
-		rc = fault_set(f, FAULT_IO, "the succession names a different key from "
-			       "keys/sign.key.next");
+		rc = fault_set(f, FAULT_IO, "the succession (the document that replaces the "
+					    "authority's key) names a key other than "
+					    "keys/sign.key.next");
 	if (rc == 0 && append_statement(n, statement, next, f) < 0)
 		rc = fault_copy(f, FAULT_IO, f->text);
 	signer_destroy(next);
@@ -269,9 +271,11 @@ static int check_rotation(struct node *n, const Trac__Rotate *rotate, struct fau
 	if (known <= rotate->from_index)
 		return 0;
 	return fault_set(f, FAULT_REFUSED, "\"%s\" requests new keys from entry %llu, but its "
-			 "current key has already signed %llu entries, and those in between could "
-			 "no longer be verified. Ask for a new request. If the member did not "
-			 "record those entries, it must first start a new epoch (trac recover)",
+					   "current key has already signed %llu entries. The "
+					   "entries in between could no longer be verified. Ask "
+					   "for a new request. If the member did not record those "
+					   "entries, it must first start a new epoch (a new log) "
+					   "with trac recover",
 			 m->name,
 			 (unsigned long long)rotate->from_index,
 			 (unsigned long long)known);
@@ -298,8 +302,10 @@ int membership_state(struct node *n, struct span statement, struct fault *f)
 {
 	struct fault late = { 0 };
 	if (node_is_standalone(n))
-		return fault_set(f, FAULT_REFUSED, "a standalone workshop has no members. To found a "
-				 "network, run trac init authority on another machine, then join it from here");
+		return fault_set(f, FAULT_REFUSED, "a standalone workshop has no members. To found "
+						   "a network, run trac init authority on another "
+						   "machine, then join that network from this "
+						   "node");
 	if (!n->member_signer)
 		return fault_set(f, FAULT_REFUSED, "only the authority can change the members of "
 				 "%s. Run this command on the authority's node",

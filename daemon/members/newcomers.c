@@ -169,8 +169,9 @@ int newcomers_open(struct node *n, struct fault *f)
 static int newcomers_judge(const struct node *n, const struct member *m, struct fault *f)
 {
 	if (n->petitions->newcomers < 0)
-		return fault_set(f, FAULT_REFUSED, "take the USB drive to the authority, or to the "
-				 "hub of the workshop's region");
+		return fault_set(f, FAULT_REFUSED, "this node cannot admit the workshop: take the "
+						   "USB drive to the authority, or to the hub of "
+						   "the workshop's region");
 	if (m->role != TRAC__ROLE__WORKSHOP)
 		return fault_set(f, FAULT_REFUSED, "only workshops can request admission by USB "
 				 "drive");
@@ -191,9 +192,10 @@ static int newcomers_keep(struct node *n, const struct member *m, struct span re
 		request_open((struct span){ note.data, note.used }, network, &known, &unread) == 0;
 	buffer_clear(&note);
 	if (is_there && memcmp(known.key.key, m->key.key, KEY_SIZE) != 0)
-		return fault_set(f, FAULT_REFUSED, "a request from another node named %s, with a "
-				 "different key, is already waiting. To reject that request, run: "
-				 "trac member admit --withdraw %s", m->name,
+		return fault_set(f, FAULT_REFUSED, "another node named %s, with a different key, "
+						   "is already waiting for admission. To reject "
+						   "that node's request, run: trac member admit "
+						   "--withdraw %s", m->name,
 				 m->name);
 	if (!is_there && newcomers_walk(n, NULL, NULL) >= NEWCOMERS_MAX)
 		return fault_set(f, FAULT_LIMIT, "%d workshops are already waiting for admission "

@@ -290,7 +290,8 @@ static int petitions_begin(struct node *n, const struct member *m, struct span r
 	int rc;
 	if (n->petitions->folder < 0)
 		return fault_set(f, FAULT_REFUSED, "this node is not a hub. Only the authority "
-				 "admits members, or a hub for its own regions");
+						   "admits members, although a hub can admit the "
+						   "workshops of its own regions");
 	if (request.size > PETITION_BYTES_MAX)
 		return fault_set(f, FAULT_INPUT, "the request has %zu bytes, at most %d are "
 				 "accepted",

@@ -46,7 +46,7 @@ static int load(struct node *n, const char *name, struct asked *a, struct fault 
 	if (request_open((struct span){ a->request, a->size }, network, &a->member, f))
 		return -1;
 	if (strcmp(a->member.name, name) || strcmp(network, n->settings.network))
-		return fault_set(f, FAULT_INPUT, "the request belongs to %s/%s",
+		return fault_set(f, FAULT_INPUT, "the saved request belongs to another node, %s/%s",
 				 network, a->member.name);
 	return 0;
 }
@@ -80,6 +80,6 @@ int petitions_open(struct node *n, struct fault *f)
 	if (p->folder < 0)
 		return -1;
 	if (folder_each(p->folder, load_next, n) < 0)
-		return folder_fault(f, FOLDER, "cannot be read");
+		return folder_fault(f, FOLDER, "cannot read this directory");
 	return 0;
 }

@@ -172,8 +172,9 @@ bool dials_alone(const struct node *n, struct fault *why)
 		fault_prefix(why, "%s", d->address);
 	} else {
 		fault_set(why, FAULT_UNAVAILABLE, "this node has no address to listen on or to "
-			  "connect to. Ask the authority or a hub for its join line, then run: "
-			  "trac join LINE");
+						  "connect to. Ask the administrator of the "
+						  "authority or of a hub for its join line (its "
+						  "address and key), then run: trac join LINE");
 	}
 	return d || !transport_listens(n)[0];
 }

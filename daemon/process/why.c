@@ -13,31 +13,32 @@ static const char *const text[] = {
 	[WHY_NO_WAY] = "no route to that address. Check this machine's network connection",
 	[WHY_NO_NAME] = "no machine has that name. Check its spelling",
 	[WHY_NO_NAMES] = "cannot resolve the host name. Check this machine's Internet connection",
-	[WHY_KEY_REFUSED] = "waits for the authority to admit this node. Unless this node joined "
-			    "with an invitation, send the authority the output of trac member "
-			    "request",
+	[WHY_KEY_REFUSED] = "tracd waits for the authority to admit this node. Unless this node "
+			    "joined with an invitation, send the authority the output of trac "
+			    "member request",
 	[WHY_OTHER_KEY] = "the node at that address has a different key. Ask its administrator for "
 			  "the current address and key",
 	[WHY_OTHER_PROGRAM] = "the program at that address is not tracd. Check the port, and "
 			      "whether this network requires a login in a browser",
-	[WHY_UNLISTED] = "not tried, because no member has the key given for this address. Ask "
-			 "that node's administrator for its key",
+	[WHY_UNLISTED] = "not tried, because no member has the key that is configured for this "
+			 "address. Ask the administrator of that node for the correct key",
 	[WHY_TWIN] = "not needed: the same node is connected at another address",
 	[WHY_LOST] = "the connection was closed, and tracd is reconnecting",
 	[WHY_BANNED] = "that node sent invalid data. tracd reconnects after 30 s",
 	[WHY_NO_ROOM] = "this machine lacks the resources for another connection. See journalctl "
 			"-u tracd",
 	[WHY_SELF] = "this address is the node's own. Remove it from the setting peers",
-	[WHY_UNHEARD] = "the peer refuses this node: either it has not learned of this node's "
-			"admission yet, or this node has been revoked since. Ask the authority",
+	[WHY_UNHEARD] = "the peer refuses this node: either the peer has not learned of this "
+			"node's admission yet, or this node has been revoked. Ask the authority",
 	[WHY_REVOKED] = "the peer refuses this node, which the authority has revoked. Ask the "
 			"authority for the reason",
 	[WHY_LINKED] = "not needed: that node has connected to this one",
-	[WHY_SLOW] = "the connection is slow, and that node closed it. An older tracd waits only 3 "
-		     "s. If that node is up to date, ask its administrator for its address and key",
-	[WHY_NO_LOCAL_NAME] = "no machine of the local network answers to this .local name. Check that it "
-		"is on, that it runs avahi-daemon and that no firewall blocks multicast DNS, or use its "
-		"IP address",
+	[WHY_SLOW] = "the connection is slow, and the peer closed it. An older tracd waits only 3 "
+		     "s. If the peer is up to date, ask its administrator for its current address "
+		     "and key",
+	[WHY_NO_LOCAL_NAME] = "no machine of the local network answers to this .local name. Check "
+			      "that the machine is on, that it runs avahi-daemon and that no "
+			      "firewall blocks multicast DNS, or use its IP address",
 };
 
 const char *why_text(enum why why)

@@ -27,11 +27,15 @@ static int read_one(struct node *n, enum fence_log which, struct fault *f)
 	if (fd < 0 && errno == ENOENT)
 		return 0;
 	if (fd < 0)
-		return folder_fault(f, fence_name[which], "cannot read the high-water mark");
+		return folder_fault(f, fence_name[which],
+			"cannot read the high-water mark (the file that records what this node has "
+			"signed)");
 	size = folder_read(fd, bytes, sizeof bytes, 0);
 	close(fd);
 	if (size < 0)
-		return folder_fault(f, fence_name[which], "cannot read the high-water mark");
+		return folder_fault(f, fence_name[which],
+			"cannot read the high-water mark (the file that records what this node has "
+			"signed)");
 	if (fence_parse(&e->last[which], (struct span){ (uint8_t *)bytes, (size_t)size }, f)) {
 		/* It had a content, so only peers can tell how much was signed, even if the store
 		 * is empty. */
@@ -102,7 +106,9 @@ static int write_file(int folder, enum fence_log which, const struct fence *now,
 	if (b.failed)
 		rc = fault_set(f, FAULT_FULL, "not enough memory for the high-water mark");
 	else if (folder_put(folder, fence_name[which], (struct span){ b.data, b.used }) < 0)
-		rc = folder_fault(f, fence_name[which], "cannot write the high-water mark");
+		rc = folder_fault(f, fence_name[which],
+			"cannot write the high-water mark (the file that records what this node "
+			"has signed)");
 	buffer_clear(&b);
 	return rc;
 }
@@ -200,9 +206,10 @@ static int tell_forgotten(struct node *n, struct fault *f)
 		return -1;
 	if (cosigned_sum(t) < e->last[FENCE_COSIGNED].size)
 		node_tell_text(n, "this hub was restored from an old copy and has lost its latest "
-			       "cosignatures of the logs in witness_log, so it could cosign a "
-			       "conflicting history. Remove those logs from tracd.conf, or have "
-			       "the hub admitted again with new keys");
+				  "cosignatures of the logs listed in the setting witness_log. The "
+				  "hub could therefore cosign a conflicting history. Remove those "
+				  "logs from tracd.conf, or have the hub admitted again with new "
+				  "keys");
 	txn_abort(t);
 	return 0;
 }
@@ -216,7 +223,7 @@ int fence_renew(struct node *n, struct fault *f)
 		return -1;
 	restored_path(n, path, sizeof path);
 	if (n->restored && unlink(path) < 0 && errno != ENOENT)
-		return folder_fault(f, path, "cannot be removed");
+		return folder_fault(f, path, "cannot remove this file");
 	n->restored = false;
 	return 0;
 }

@@ -66,8 +66,9 @@ int fence_folder_open(const struct settings *s, struct fault *f)
 		return folder;
 	close(folder);
 	return fault_set(f, FAULT_CONFIG, "%s, the directory of the high-water mark, is inside the "
-			 "data directory and would be copied with it. Choose a directory outside "
-			 "it with the setting fence", path);
+					  "data directory, so tracd could not detect a restored "
+					  "copy of its data. Choose a directory outside the data "
+					  "directory with the setting fence", path);
 }
 
 bool fence_may_know(const struct settings *s, const char *name, const char *origin)

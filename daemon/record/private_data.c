@@ -51,7 +51,7 @@ static int save_store(void *node, int directory, struct fault *f)
 	}
 	const int fd = openat(directory, "data.mdb", O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
 	if (fd < 0)
-		return folder_fault(f, COPIES_BEFORE, "cannot be written");
+		return folder_fault(f, COPIES_BEFORE, "cannot write to this directory");
 	if (store_copy(n->store, fd, &compact, &why) < 0 || fsync(fd) < 0) {
 		log_line(LOG_NOTE, "the database could not be copied to " COPIES_BEFORE);
 		unlinkat(directory, "data.mdb", 0);
@@ -104,8 +104,9 @@ static struct private_db *open_or_create(struct node *n, struct fault *f)
 	struct private_db *db = private_open(n->settings.home, PRIVATE_DAEMON, f);
 	if (db && is_lost) {
 		fault_set(&lost, FAULT_IO,
-			  "%.300s was missing, and an empty one was created. To get names, notes "
-			  "and recipients back, stop tracd and run trac restore --private BACKUP",
+			  "%.300s was missing, and an empty database was created. To get names, "
+			  "notes and recipients back, stop tracd and run trac restore --private "
+			  "BACKUP",
 			  path);
 		node_tell(n, &lost);
 	}

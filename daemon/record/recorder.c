@@ -252,8 +252,9 @@ void recorder_add_part(struct node *n, const Trac__AppendRequest *a, struct reco
 	if (n->stopping)
 		return;   /* no answer: trac repeats the request to the next tracd */
 	if (n->unfinished)
-		fault_set(&f, FAULT_FULL, "nothing is recorded, because the quarantine's changes "
-			  "to this node's log cannot be written. Free some space on the disk of %s",
+		fault_set(&f, FAULT_FULL, "nothing is recorded, because tracd cannot move this "
+					  "node's unpublished events into or out of quarantine. "
+					  "Free some space on the disk of %s",
 			  n->settings.home);
 	else if (!ready)
 		fault_set(&f, FAULT_FULL, "nothing is recorded, because the index cannot be "

@@ -74,7 +74,8 @@ static void rescue(struct node *n)
 		return;
 	}
 	fault_set(&f, FAULT_REFUSED, "do not stop tracd: the database was replaced, and its former "
-		  "contents would be lost. They cannot be saved in %s: %s", path, why.text);
+				     "contents would be lost. These contents cannot be saved in "
+				     "%s: %s", path, why.text);
 	node_alert(n, TOPIC_RESCUE, &f);
 }
 

@@ -63,9 +63,10 @@ static void room_tell(struct node *n, const struct room_facts *r)
 			 (long long)days);
 	if (aside > 0)
 		fault_set(&f, FAULT_FULL, "disk: %llu MiB are left for %s%s. Nothing is recorded "
-			  "on a full disk. Free some space, or move the directory to a larger "
-			  "disk. store/aside holds %llu MiB of logs dropped by trac scope own, "
-			  "until two hubs confirm that they have them",
+					  "on a full disk. Free some space, or move the directory "
+					  "to a larger disk. store/aside holds %llu MiB of logs "
+					  "that trac scope own dropped. Those logs are kept until "
+					  "two hubs confirm that they have a copy",
 			  (unsigned long long)(r->left_bytes / MIB), n->settings.home, lasts,
 			  (unsigned long long)aside);
 	else

@@ -93,7 +93,8 @@ static int check_hubs(struct node *n, struct fault *f)
 		if (now_ms - later(heard_ms, hub[i]->admitted_ms) > AWAY_DAYS * DAY_MS)
 			snprintf(gone + used, sizeof gone - used, "%s%s", used ? ", " : "", hub[i]->name);
 	}
-	return !*gone ? 0 : fault_set(f, FAULT_UNAVAILABLE, "not reached for a week or longer: %s", gone);
+	return !*gone ? 0 : fault_set(f, FAULT_UNAVAILABLE,
+		"these hubs were not reached for a week or longer: %s", gone);
 }
 
 /* Hubs vouch within seconds once they are linked. */
@@ -109,8 +110,8 @@ static int check_vouched(struct node *n, struct fault *f)
 		n->few_since_ms = now_ms;
 	if (!few || now_ms - n->few_since_ms < HOUR_MS)
 		return 0;
-	return fault_set(f, FAULT_UNPROVED, "logs cosigned by fewer hubs than witness_policy "
-			 "requires (%u): %u",
+	return fault_set(f, FAULT_UNPROVED, "some logs are cosigned by fewer hubs than "
+					    "witness_policy requires (%u). Logs affected: %u",
 			 n->settings.witness_policy, few);
 }
 
@@ -145,11 +146,13 @@ static int check_keys(struct node *n, struct fault *f)
 	if (are == KEYS_SEALED || are == KEYS_AWAY)
 		return 0;
 	if (are == KEYS_REMOVED)
-		return fault_set(f, FAULT_ABSENT, "the sealed keys of this node are no longer in %.300s",
+		return fault_set(f, FAULT_ABSENT, "the sealed keys of this node (their "
+						  "passphrase-protected copy) are no longer in "
+						  "%.300s",
 				 last.folder);
 	return are == KEYS_CHANGED
 		? fault_set(f, FAULT_ABSENT, "the keys of this node have changed since their "
-			    "sealed copy was made")
+					     "sealed (passphrase-protected) copy was made")
 		: fault_set(f, FAULT_ABSENT, "no sealed copy of the keys of this node is known on "
 			    "another disk. If this disk fails, the node cannot be restored");
 }

@@ -629,7 +629,8 @@ static int return_some(struct left_out *l, struct txn *was, const struct shown_l
 	const uint64_t first = log_size(k.txn, k.number);
 	if (!head_get(was, log->number, HEAD_PROVED, &head, &note) ||
 	    !continues(was, log, k.txn, k.number))
-		return fault_set(f, FAULT_UNPROVED, "this node holds a different history of %s",
+		return fault_set(f, FAULT_UNPROVED, "this node holds a different version of the "
+						    "log %s",
 				 log->origin);
 	if (head_take(k.txn, k.number, &head, note, f) < 0)
 		return -1;
@@ -644,7 +645,7 @@ static int return_some(struct left_out *l, struct txn *was, const struct shown_l
 	if (whole && head_take(k.txn, k.number, &head, note, f) < 0)
 		return -1;
 	if (!whole && count == 0)
-		return fault_set(f, FAULT_IO, "%s cannot be read", log->origin);
+		return fault_set(f, FAULT_IO, "the log %s cannot be read", log->origin);
 	writer_changed(l->node, &id, k.number, first, count, bytes);
 	return whole;
 }
@@ -674,8 +675,8 @@ static void return_next(struct left_out *l)
 	const int rc = was ? return_some(l, was, &l->log[l->at], &f) : -1;
 	txn_abort(was);
 	if (rc < 0) {
-		fault_prefix(&f, "do not delete store/aside/%s: it holds events that the hubs "
-			     "lack, and they could not be put back into the database",
+		fault_prefix(&f, "do not delete store/aside/%s: the hubs lack some of its events, "
+				 "and these events could not be put back into the database",
 			     l->name);
 		node_tell(l->node, &f);
 	}

@@ -25,16 +25,18 @@ static int check_entry(const Trac__ProvedLog *log, size_t i, struct fault *f)
 {
 	const Trac__ProvedEntry *e = log->entry[i];
 	if (!e->has_index || !e->has_bytes)
-		return fault_set(f, FAULT_INPUT, "the bundle is damaged: an entry of log \"%s\" "
-				 "has no index or no content", log->origin);
+		return fault_set(f, FAULT_INPUT, "the proof bundle is damaged: an entry of log "
+						 "\"%s\" has no index or no content", log->origin);
 	if (e->bytes.len == 0 || e->bytes.len > ENTRY_SIZE_MAX)
-		return fault_set(f, FAULT_INPUT, "the bundle is damaged: in log \"%s\", entry "
-				 "%" PRIu64 " has %zu bytes instead of 1 to %d",
+		return fault_set(f, FAULT_INPUT, "the proof bundle is damaged: in log \"%s\", "
+						 "entry %" PRIu64 " has %zu bytes instead of 1 to "
+						 "%d",
 				 log->origin, e->index,
 				 e->bytes.len, ENTRY_SIZE_MAX);
 	if (i > 0 && e->index <= log->entry[i - 1]->index)
-		return fault_set(f, FAULT_INPUT, "the bundle is damaged: in log \"%s\", entry "
-				 "%" PRIu64 " comes after entry %" PRIu64, log->origin,
+		return fault_set(f, FAULT_INPUT, "the proof bundle is damaged: in log \"%s\", "
+						 "entry %" PRIu64 " comes after entry %" PRIu64,
+						 log->origin,
 				 e->index, log->entry[i - 1]->index);
 	return 0;
 }
@@ -42,8 +44,8 @@ static int check_entry(const Trac__ProvedLog *log, size_t i, struct fault *f)
 static int check_log(const Trac__ProvedLog *log, struct fault *f)
 {
 	if (!log->origin || log->origin[0] == '\0' || strlen(log->origin) > ORIGIN_MAX)
-		return fault_set(f, FAULT_INPUT, "the bundle is damaged: a log has no name of 1 to "
-				 "%d bytes", ORIGIN_MAX);
+		return fault_set(f, FAULT_INPUT, "the proof bundle is damaged: the name of a log "
+						 "is missing or longer than %d bytes", ORIGIN_MAX);
 	for (size_t i = 0; i < log->n_entry; i++) {
 		if (check_entry(log, i, f))
 			return -1;
@@ -54,11 +56,13 @@ static int check_log(const Trac__ProvedLog *log, struct fault *f)
 static int check_known(const Trac__KnownHead *known, struct fault *f)
 {
 	if (!known->origin || known->origin[0] == '\0' || strlen(known->origin) > ORIGIN_MAX)
-		return fault_set(f, FAULT_INPUT, "the bundle is damaged: a checkpoint has no log "
-				 "name of 1 to %d bytes", ORIGIN_MAX);
+		return fault_set(f, FAULT_INPUT, "the proof bundle is damaged: the log name in a "
+						 "checkpoint is missing or longer than %d bytes",
+						 ORIGIN_MAX);
 	if (!known->has_size || !known->has_held || known->held > known->size)
-		return fault_set(f, FAULT_INPUT, "the bundle is damaged: for log \"%s\", it claims "
-				 "that %" PRIu64 " of %" PRIu64 " entries are held", known->origin,
+		return fault_set(f, FAULT_INPUT, "the proof bundle is damaged: for log \"%s\", it "
+						 "claims to know %" PRIu64 " entries out of only "
+						 "%" PRIu64, known->origin,
 				 known->held, known->size);
 	return 0;
 }
@@ -68,18 +72,18 @@ static int check_form(const Trac__Bundle *b, struct fault *f)
 {
 	size_t entries = 0;
 	if (!b->has_version || b->version != BUNDLE_VERSION)
-		return fault_set(f, FAULT_INPUT, "the bundle has format version %u, but this "
-				 "program reads version %d. Update the program",
+		return fault_set(f, FAULT_INPUT, "the proof bundle has format version %u, but this "
+						 "program reads version %d. Update the program",
 				 b->version, BUNDLE_VERSION);
 	if (!b->network || !b->members)
-		return fault_set(f, FAULT_INPUT, "the file is damaged or is not a bundle: it has "
-				 "no network or no member log");
+		return fault_set(f, FAULT_INPUT, "the file is damaged or is not a proof bundle: it "
+						 "has no network name or no member log");
 	if (b->query && strlen(b->query) > QUERY_MAX)
-		return fault_set(f, FAULT_INPUT, "the bundle is damaged: its query is longer than "
-				 "%d bytes", QUERY_MAX);
+		return fault_set(f, FAULT_INPUT, "the proof bundle is damaged: its query is longer "
+						 "than %d bytes", QUERY_MAX);
 	if (b->n_known > LOGS_MAX || b->n_log > LOGS_MAX)
-		return fault_set(f, FAULT_INPUT, "the bundle is damaged: it has %zu logs and %zu "
-				 "checkpoints, and the limit is %d",
+		return fault_set(f, FAULT_INPUT, "the proof bundle is damaged: it has %zu logs and "
+						 "%zu checkpoints, and the limit is %d",
 				 b->n_log, b->n_known, LOGS_MAX);
 	if (check_log(b->members, f))
 		return -1;
@@ -89,8 +93,9 @@ static int check_form(const Trac__Bundle *b, struct fault *f)
 		entries += b->log[i]->n_entry;
 	}
 	if (entries > LOOKUP_WIDE_EVENTS_MAX)
-		return fault_set(f, FAULT_INPUT, "the bundle has %zu entries, and the limit is %d. "
-				 "Request fewer devices", entries, LOOKUP_WIDE_EVENTS_MAX);
+		return fault_set(f, FAULT_INPUT, "the proof bundle has %zu entries, and the limit "
+						 "is %d. Request fewer devices",
+						 entries, LOOKUP_WIDE_EVENTS_MAX);
 	for (size_t i = 0; i < b->n_known; i++) {
 		if (check_known(b->known[i], f))
 			return -1;
@@ -106,26 +111,29 @@ static int prove_members(const struct registry *r, const Trac__ProvedLog *log, s
 	struct head head;
 	struct hash h;
 	if (strcmp(log->origin, registry_verifier(r)->name))
-		return fault_set(f, FAULT_UNPROVED, "the bundle comes from another network: its "
-				 "member log is \"%s\", not \"%s\"", log->origin,
+		return fault_set(f, FAULT_UNPROVED, "the proof bundle comes from another network: "
+						    "its member log is \"%s\", not \"%s\"",
+						    log->origin,
 				 registry_verifier(r)->name);
 	if (!log->has_checkpoint)
-		return fault_set(f, FAULT_UNPROVED, "nothing in the bundle can be verified: its "
-				 "member log \"%s\" has no checkpoint", log->origin);
+		return fault_set(f, FAULT_UNPROVED, "nothing in the proof bundle can be verified: "
+						    "its member log \"%s\" has no checkpoint",
+						    log->origin);
 	if (registry_open(r, registry_log(r), span_from(&log->checkpoint), &head, f))
-		return fault_prefix(f, "member log of the bundle");
+		return fault_prefix(f, "member log of the proof bundle");
 	if (head.c.size != log->n_entry)
-		return fault_set(f, FAULT_UNPROVED, "the member log \"%s\" in the bundle is "
-				 "incomplete: it has %zu entries, but its checkpoint covers "
-				 "%" PRIu64,
+		return fault_set(f, FAULT_UNPROVED, "the member log \"%s\" in the proof bundle is "
+						    "incomplete: it has %zu entries, but its "
+						    "checkpoint covers %" PRIu64,
 				 log->origin, log->n_entry, head.c.size);
 	frontier_init(&frontier);
 	for (size_t i = 0; i < log->n_entry; i++) {
 		const Trac__ProvedEntry *e = log->entry[i];
 
 		if (e->index != i || e->n_proof > 0 || e->pending)
-			return fault_set(f, FAULT_UNPROVED, "log \"%s\": found entry %" PRIu64 " "
-					 "where entry %zu, without a separate proof, was expected",
+			return fault_set(f, FAULT_UNPROVED,
+				"log \"%s\": found entry %" PRIu64 ", but expected entry %zu with "
+				"no proof of its own",
 					 log->origin, e->index, i);
 		hash_leaf(e->bytes.data, e->bytes.len, &h);
 		frontier_append(&frontier, &h, NULL, NULL);
@@ -150,7 +158,7 @@ static int fold_members(struct registry *r, const Trac__ProvedLog *log, struct f
 	}
 	/* a key that was taken from a succession line must also be in the log */
 	if (checkpoint_open(&c, span_from(&log->checkpoint), registry_verifier(r), f))
-		return fault_prefix(f, "member log of the bundle");
+		return fault_prefix(f, "member log of the proof bundle");
 	return 0;
 }
 
@@ -192,9 +200,9 @@ static int prove_end(struct proving *p, struct fault *f)
 		bundle_proof(&proof, log->end_proof, log->n_end_proof) == 0 &&
 		consistency_verify(c->size, p->head.c.size, &c->root, &p->head.c.root, &proof) == 0;
 	if (log->n_end_proof > 0 && !p->has_end)
-		return fault_set(f, FAULT_UNPROVED, "log \"%s\" is not proved to match the final "
-				 "checkpoint at which the member log closed it. Do not trust the "
-				 "sender",
+		return fault_set(f, FAULT_UNPROVED, "log \"%s\" was closed, and nothing proves "
+						    "that this copy matches the final checkpoint "
+						    "in the member log. Do not trust the sender",
 				 log->origin);
 	return 0;
 }
@@ -223,7 +231,8 @@ static int prove_entry(struct proving *p, const Trac__ProvedEntry *e,
 	}
 	if (!p->is_signed)
 		return fault_set(f, FAULT_UNPROVED, "log \"%s\": entry %" PRIu64 " cannot be "
-				 "verified without a signed checkpoint. Ask for a new bundle",
+						    "verified without a signed checkpoint. Ask for "
+						    "a new proof bundle",
 				 p->log->origin, e->index);
 	hash_leaf(e->bytes.data, e->bytes.len, &leaf);
 	if (bundle_proof(&proof, e->proof, e->n_proof) ||
@@ -265,9 +274,10 @@ static int prove_vouches(struct opened_bundle *b, const struct proving *p, struc
 
 static int vouched_bad(const Trac__ProvedLog *log, struct fault *f)
 {
-	return fault_set(f, FAULT_UNPROVED, "log \"%s\": the checkpoint that hubs cosigned is not "
-			 "proved to be part of the later one, or covers fewer entries than "
-			 "claimed. Do not trust the sender", log->origin);
+	return fault_set(f, FAULT_UNPROVED, "log \"%s\": the checkpoint that hubs cosigned covers "
+					    "fewer entries than claimed, or is not proved to be "
+					    "consistent with the later checkpoint. Do not trust "
+					    "the sender", log->origin);
 }
 
 /* Verifies a smaller checkpoint with more cosignatures. The main checkpoint must continue it. */
@@ -344,8 +354,8 @@ static int check_once(const struct opened_bundle *b, bool *seen, const Trac__Pro
 	if (log->branch)
 		at += logs;
 	if (*at)
-		return fault_set(f, FAULT_INPUT, "the bundle is damaged: it contains log \"%s\" "
-				 "twice",
+		return fault_set(f, FAULT_INPUT, "the proof bundle is damaged: it contains log "
+						 "\"%s\" twice",
 				 log->origin);
 	*at = true;
 	return 0;
@@ -364,7 +374,8 @@ static int prove_logs(struct opened_bundle *b, struct fault *f)
 	b->entry = calloc(entries + 1, sizeof *b->entry);
 	b->log = calloc(m->n_log + 1, sizeof *b->log);
 	if (!seen || !b->entry || !b->log) {
-		fault_set(f, FAULT_FULL, "not enough memory for a bundle of %zu entries", entries);
+		fault_set(f, FAULT_FULL, "not enough memory for a proof bundle of %zu entries",
+					 entries);
 		goto out;
 	}
 	if (head_parse(&members.head, span_from(&m->members->checkpoint), f) ||
@@ -384,16 +395,17 @@ static int open_members(struct opened_bundle *b, const uint8_t authority_key[KEY
 			struct fault *f)
 {
 	if (!network_name_is_valid(b->message->network))
-		return fault_set(f, FAULT_INPUT, "the bundle is damaged: its network name is not "
-				 "valid");
+		return fault_set(f, FAULT_INPUT, "the proof bundle is damaged: its network name is "
+						 "not valid");
 	b->registry = b->folded = registry_create(b->message->network, authority_key);
 	if (!b->folded)
-		return fault_set(f, FAULT_FULL, "not enough memory for the members of a bundle");
+		return fault_set(f, FAULT_FULL, "not enough memory for the members of a proof "
+						"bundle");
 	if (fold_members(b->folded, b->message->members, f))
 		return -1;
 	if (registry_count(b->registry) == 0)
-		return fault_set(f, FAULT_UNPROVED, "nothing in the bundle can be verified: its "
-				 "member log is empty");
+		return fault_set(f, FAULT_UNPROVED, "nothing in the proof bundle can be verified: "
+						    "its member log is empty");
 	return 0;
 }
 
@@ -410,12 +422,12 @@ static int open_form(struct opened_bundle *b, struct span bytes, struct fault *f
 {
 	memset(b, 0, sizeof *b);
 	if (bytes.size == 0 || bytes.size > BUNDLE_WIDE_BYTES_MAX)
-		return fault_set(f, FAULT_INPUT, "the file is truncated or is not a bundle: it has "
-				 "%zu bytes, and a bundle has 1 to %d",
+		return fault_set(f, FAULT_INPUT, "the file is truncated or is not a proof bundle: "
+						 "it has %zu bytes, and a bundle has 1 to %d",
 				 bytes.size, BUNDLE_WIDE_BYTES_MAX);
 	b->message = unpack(&trac__bundle__descriptor, bytes, UNPACK_STRICT, f);
 	if (!b->message)
-		return fault_prefix(f, "this is not a bundle");
+		return fault_prefix(f, "this is not a bundle of proofs");
 	return check_form(b->message, f);
 }
 
@@ -435,8 +447,8 @@ int bundle_open_among(struct opened_bundle *b, struct span bytes, const struct r
 	int rc = open_form(b, bytes, f);
 	b->registry = members;
 	if (rc == 0 && strcmp(b->message->network, registry_network(members)))
-		rc = fault_set(f, FAULT_UNPROVED, "the bundle does not come from the network "
-			       "\"%s\"",
+		rc = fault_set(f, FAULT_UNPROVED, "the proof bundle does not come from the network "
+						  "\"%s\"",
 			       registry_network(members));
 	if (rc == 0 && open_logs(b, f) == 0)
 		return 0;

@@ -29,24 +29,27 @@ static int prove_fork(const struct opened_bundle *b, const Trac__KnownFork *m,
 		      struct proved_fork *out, struct fault *f)
 {
 	if (!m->origin || !m->has_evidence || strlen(m->origin) > ORIGIN_MAX)
-		return fault_set(f, FAULT_INPUT, "the bundle is damaged: it reports a fork without "
-				 "a log name or without evidence");
+		return fault_set(f, FAULT_INPUT, "the proof bundle is damaged: it reports a fork "
+						 "without a log name or without evidence");
 	if (!find_author(b->registry, m->origin, &out->author))
-		return fault_set(f, FAULT_UNPROVED, "the bundle reports a fork of \"%s\", which is "
-				 "not a log of \"%s\"", m->origin, registry_network(b->registry));
+		return fault_set(f, FAULT_UNPROVED, "the proof bundle reports a fork of \"%s\", "
+						    "which is not a log of \"%s\"",
+						    m->origin, registry_network(b->registry));
 	if (evidence_parse(&out->evidence, (struct span){ m->evidence.data, m->evidence.len }, f))
 		return fault_prefix(f, "log \"%s\"", m->origin);
 	if (strcmp(out->evidence.small.head.origin, m->origin))
-		return fault_set(f, FAULT_UNPROVED, "the bundle reports a fork of \"%s\", but its "
-				 "evidence concerns another log", m->origin);
+		return fault_set(f, FAULT_UNPROVED, "the proof bundle reports a fork of \"%s\", "
+						    "but its evidence concerns another log",
+						    m->origin);
 	if (evidence_check_in(&out->evidence, b->registry, f))
 		return fault_prefix(f, "log \"%s\"", m->origin);
 	out->origin = m->origin;
 	out->from = m->from ? m->from : "";
 	for (unsigned i = 0; i < b->fork_count; i++) {
 		if (!strcmp(b->fork[i].origin, out->origin))
-			return fault_set(f, FAULT_INPUT, "the bundle is damaged: it reports the "
-					 "fork of \"%s\" twice", out->origin);
+			return fault_set(f, FAULT_INPUT,
+				"the proof bundle is damaged: it reports the fork of \"%s\" twice",
+				out->origin);
 	}
 	return 0;
 }
@@ -117,8 +120,9 @@ static int check_branches(const struct opened_bundle *b, struct fault *f)
 		while (k < b->fork_count && strcmp(b->fork[k].origin, b->log[i].origin))
 			k++;
 		if (b->log[i].branch && k == b->fork_count)
-			return fault_set(f, FAULT_UNPROVED, "the bundle is damaged: it contains a "
-					 "second history of \"%s\" without evidence of a fork",
+			return fault_set(f, FAULT_UNPROVED,
+				"the proof bundle is damaged: it contains a second history of "
+				"\"%s\" without evidence of a fork",
 					 b->log[i].origin);
 	}
 	return 0;
@@ -128,8 +132,8 @@ int bundle_forks(struct opened_bundle *b, struct fault *f)
 {
 	const Trac__Bundle *m = b->message;
 	if (m->n_fork > LOGS_MAX)
-		return fault_set(f, FAULT_INPUT, "the bundle is damaged: it has %zu forked logs, "
-				 "and the limit is %d", m->n_fork, LOGS_MAX);
+		return fault_set(f, FAULT_INPUT, "the proof bundle is damaged: it has %zu forked "
+						 "logs, and the limit is %d", m->n_fork, LOGS_MAX);
 	b->fork = m->n_fork > 0 ? calloc(m->n_fork, sizeof *b->fork) : NULL;
 	if (m->n_fork > 0 && !b->fork)
 		return fault_set(f, FAULT_FULL, "not enough memory for %zu forks", m->n_fork);

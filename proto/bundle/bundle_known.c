@@ -28,13 +28,17 @@ static bool is_forked(const struct opened_bundle *b, const char *origin)
 static int follows(const struct proved_log *is, const struct proved_log *was, struct fault *f)
 {
 	if (is->size < was->size)
-		return fault_set(f, FAULT_UNPROVED, "the bundle is out of date: it covers log "
-				 "\"%s\" up to %" PRIu64 " entries, but %" PRIu64 " are already "
-				 "known. Ask for a new bundle", was->origin, is->size, was->size);
+		return fault_set(f, FAULT_UNPROVED, "the bundle is out of date: its proofs cover "
+						    "log \"%s\" up to %" PRIu64 " entries, but "
+						    "%" PRIu64 " entries are already known. Ask "
+						    "for a new proof bundle",
+						    was->origin, is->size, was->size);
 	if (is->size == was->size && !hash_equal(&is->root, &was->root))
-		return fault_set(f, FAULT_UNPROVED, "log \"%s\" was forked by its author: the "
-				 "bundle and the known file contain two different signed histories "
-				 "of %" PRIu64 " entries. Keep both files as evidence",
+		return fault_set(f, FAULT_UNPROVED, "log \"%s\" was forked by its author: this "
+						    "proof bundle and the file that you already "
+						    "had contain two different signed histories of "
+						    "%" PRIu64 " entries. Keep both files as "
+						    "evidence",
 				 was->origin, is->size);
 	return 0;
 }
@@ -65,10 +69,10 @@ static int same_entries(const struct opened_bundle *b, const struct proved_log *
 		const struct proved_entry *now = entry_at(&at, end, e->index);
 
 		if (now && is_other(now, e))
-			return fault_set(f, FAULT_UNPROVED, "log \"%s\" was forked by its author: "
-					 "the bundle and the known file prove two different "
-					 "versions of entry %" PRIu64 ". Keep both files as "
-					 "evidence", was->origin, e->index);
+			return fault_set(f, FAULT_UNPROVED,
+				"log \"%s\" was forked by its author: this proof bundle and the "
+				"file that you already had prove two different versions of entry "
+				"%" PRIu64 ". Keep both files as evidence", was->origin, e->index);
 	}
 	return 0;
 }

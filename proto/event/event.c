@@ -43,7 +43,7 @@ static int check_moment(const char *name, int64_t ms, int64_t now_ms, int zone, 
 static int check_times(const Trac__Event *e, int64_t now_ms, struct fault *f)
 {
 	if (!e->has_time_ms)
-		return fault_set(f, FAULT_INPUT, "date is missing: say when it happened");
+		return fault_set(f, FAULT_INPUT, "date is missing: give the date of the event");
 	if (!e->has_recorded_ms)
 		return fault_set(f, FAULT_INPUT, "recorded_ms, the time of recording, is missing");
 	if (!e->has_zone_minutes || e->zone_minutes < -ZONE_MAX || e->zone_minutes > ZONE_MAX)
@@ -67,9 +67,10 @@ static int check_envelope(const Trac__Event *e, struct fault *f)
 		{ "agreement", e->agreement },
 	};
 	if (e->has_salt)
-		return fault_set(f, FAULT_INPUT, "salt is added by tracd: leave it out");
+		return fault_set(f, FAULT_INPUT, "the field salt is added by tracd: leave it out");
 	if (e->hand_overs || e->has_kept || e->has_moved)
-		return fault_set(f, FAULT_INPUT, "hand_overs is stated by tracd: leave it out");
+		return fault_set(f, FAULT_INPUT, "the field hand_overs is added by tracd: leave it "
+						 "out");
 	if (e->has_erases || e->n_gap || e->n_cleared)
 		return fault_set(f, FAULT_INPUT, "this kind of event is recorded only by tracd. To "
 				 "erase a name, run trac erase");
@@ -115,8 +116,9 @@ static int check_identifier(const Trac__Identifier *i, const char *where, struct
 				 "or is malformed, so it identifies nothing. Give another "
 				 "identifier, such as a label of your own", where, word,
 				 quote_text(i->value).text);
-	return fault_set(f, FAULT_INPUT, "%1s %1s \"%s\" needs %1s: the donor whose inventory "
-			 "number it is", where, word, quote_text(i->value).text, "scope");
+	return fault_set(f, FAULT_INPUT, "%1s %1s \"%s\" needs %1s, which names the donor that "
+					 "assigned this inventory number",
+					 where, word, quote_text(i->value).text, "scope");
 }
 
 static int check_device(const Trac__Event *e, const struct kind *k, struct fault *f)

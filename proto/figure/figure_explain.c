@@ -38,14 +38,17 @@ int figure_listed(const struct figure *g, struct fault *f)
 		return fault_set(f, FAULT_INPUT, "%s counts donors, not devices. To list them, run "
 				 "trac indicators I01 --by party", g->id);
 	if (m == MEASURE_PRESCRIBERS)
-		return fault_set(f, FAULT_INPUT, "%s counts prescribers, not devices. To list "
-				 "them, run trac indicators I03t --by party", g->id);
+		return fault_set(f, FAULT_INPUT, "%s counts prescribers (organisations that refer "
+						 "beneficiaries), not devices. To list them, run "
+						 "trac indicators I03t --by party", g->id);
 	if (m == MEASURE_STRUCTURES_LOCAL)
-		return fault_set(f, FAULT_INPUT, "%s counts structures, not devices. To list them, "
-				 "run trac indicators I09d --by structure", g->id);
+		return fault_set(f, FAULT_INPUT, "%s counts organisations, not devices. To list "
+						 "them, run trac indicators I09d --by structure",
+						 g->id);
 	if (m == MEASURE_SOLIDARITY_MEDIAN)
-		return fault_set(f, FAULT_INPUT, "%s is computed over structures, not devices. To "
-				 "list them, run trac indicators I05 --by structure", g->id);
+		return fault_set(f, FAULT_INPUT, "%s is computed over organisations, not devices. "
+						 "To list them, run trac indicators I05 --by "
+						 "structure", g->id);
 	if (m == MEASURE_WORKSHOPS_REPORTING)
 		return fault_set(f, FAULT_INPUT, "%s counts workshops, not devices. To list them, "
 				 "run trac members", g->id);

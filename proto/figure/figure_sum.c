@@ -244,8 +244,9 @@ static void failed_say(const struct figure_sum *s, struct fault *f)
 			  FIGURE_GROUPS_MAX,
 			  less);
 	else if (s->failed == SUM_POINTS)
-		fault_set(f, FAULT_LIMIT, "the indicators cover more than %d donors, prescribers "
-			  "and delays: %s", FIGURE_POINTS_MAX, less);
+		fault_set(f, FAULT_LIMIT, "the indicators cover more than %d donors, referring "
+					  "organisations and durations: %s",
+					  FIGURE_POINTS_MAX, less);
 	else
 		fault_set(f, FAULT_LIMIT, "not enough memory to add up the indicators: %s", less);
 }

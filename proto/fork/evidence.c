@@ -40,7 +40,8 @@ int evidence_judge(const struct fork_evidence *e, struct fault *f)
 				 a->origin);
 	if (e->has_prefix && consistency_verify(a->size, b->size, &e->prefix, &b->root, &e->proof))
 		return fault_set(f, FAULT_UNPROVED, "the evidence against \"%s\" is inconclusive: "
-				 "it does not prove the log's history at %" PRIu64 " entries",
+						    "it does not prove what the log's first "
+						    "%" PRIu64 " entries were",
 				 a->origin,
 				 b->size);
 	return judge_common(e, f);
@@ -53,8 +54,8 @@ static int check_branch(const struct evidence_branch *branch, const struct verif
 	if (checkpoint_open(&c, branch->note, v, f))
 		return -1;
 	if (c.size != branch->head.size || !hash_equal(&c.root, &branch->head.root))
-		return fault_set(f, FAULT_UNPROVED, "its size or root hash differs from what the "
-				 "evidence states");
+		return fault_set(f, FAULT_UNPROVED, "the checkpoint's size or root hash differs "
+						    "from what the evidence states");
 	return 0;
 }
 
@@ -90,12 +91,14 @@ int evidence_check_in(const struct fork_evidence *e, const struct registry *r, s
 	small = registry_key(r, &id, e->small.head.size);
 	large = registry_key(r, &id, e->large.head.size);
 	if (!small || !large)
-		return fault_set(f, FAULT_UNPROVED, "the evidence is against \"%.80s\", which is no log "
-				 "of \"%s\"", e->small.head.origin, registry_network(r));
+		return fault_set(f, FAULT_UNPROVED, "the evidence is against \"%.80s\", which is "
+						    "not a log of the network \"%s\"",
+						    e->small.head.origin, registry_network(r));
 	if (evidence_is_settled(e, r))
 		return fault_set(f, FAULT_UNPROVED, "the evidence against \"%.80s\" no longer "
-				 "applies: the guardians have since replaced the key that signed "
-				 "it, and have chosen the valid history", e->small.head.origin);
+						    "applies: the guardians of the authority's key "
+						    "have replaced that key, and have chosen the "
+						    "valid history", e->small.head.origin);
 	return evidence_check_by(e, small, large, f);
 }
 

@@ -46,8 +46,9 @@ static int from_found(const struct registry *r, const Trac__Statement *s,
 {
 	const Trac__Found *found = s->found;
 	if (r->size > 0)
-		return fault_set(f, FAULT_INPUT, "the member log founds the network a second time, "
-				 "which only entry 0 may do");
+		return fault_set(f, FAULT_INPUT, "the member log contains a second statement that "
+						 "founds the network. Only entry 0 may found the "
+						 "network");
 	if (!found->network || strcmp(found->network, r->network))
 		return fault_set(f, FAULT_INPUT, "the member log belongs to the network \"%.*s\", "
 				 "not \"%s\". Check the settings", NETWORK_MAX,
@@ -148,16 +149,18 @@ static int from_epoch(const struct registry *r, const Trac__Statement *s, struct
 	if (change_target(r, epoch->name, c, f))
 		return -1;
 	if (!member_may_link(c->target))
-		return fault_set(f, FAULT_INPUT, "\"%s\" is revoked and cannot start a new epoch",
+		return fault_set(f, FAULT_INPUT, "\"%s\" is revoked and cannot start a new epoch "
+						 "(a new log)",
 				 c->target->name);
 	if (!epoch->has_epoch || epoch->epoch != c->target->epoch + 1)
 		return fault_set(f, FAULT_INPUT, "\"%s\" is in epoch %u of its log, so the next "
 				 "epoch must be %u, not %u. Ask for a new request", c->target->name,
 				 c->target->epoch, c->target->epoch + 1, epoch->epoch);
 	if (epoch->epoch > EPOCHS_MAX || r->count + r->closed_count >= MEMBERS_MAX)
-		return fault_set(f, FAULT_LIMIT, "\"%s\" cannot start a new epoch: the limits are "
-				 "%d epochs per member and %d logs in the network. Admit it under "
-				 "another name", c->target->name, EPOCHS_MAX, MEMBERS_MAX);
+		return fault_set(f, FAULT_LIMIT, "\"%s\" cannot start a new epoch (a new log): the "
+						 "limits are %d epochs per member and %d logs in "
+						 "the network. Admit the member under another name",
+						 c->target->name, EPOCHS_MAX, MEMBERS_MAX);
 	if (!epoch->has_last_size || !epoch->has_last_root || epoch->last_root.len != HASH_SIZE ||
 	    epoch->last_size > ENTRIES_MAX)
 		return fault_set(f, FAULT_INPUT, "the new epoch of \"%s\" does not specify the "

@@ -194,11 +194,13 @@ static int rekey(const struct registry *r, struct change *c, uint64_t from,
 	struct member *m = &c->member;
 	if (now->rotations >= ROTATIONS_MAX || r->past_count + 2 > MEMBERS_MAX)
 		return fault_set(f, FAULT_LIMIT, "the keys of \"%s\" cannot be changed again: the "
-				 "limits are %d changes per member and %d in the network. Admit it "
-				 "under another name", now->name, ROTATIONS_MAX, MEMBERS_MAX);
+						 "limits are %d changes per member and %d in the "
+						 "network. Admit the member under another name",
+						 now->name, ROTATIONS_MAX, MEMBERS_MAX);
 	if (from < rotated_at(r, &now->log))
-		return fault_set(f, FAULT_INPUT, "the keys of \"%s\" were already changed at "
-				 "%" PRIu64 " entries, so they cannot now be changed at %" PRIu64,
+		return fault_set(f, FAULT_INPUT, "the keys of \"%s\" were already changed at entry "
+						 "%" PRIu64 " of its log, so they cannot now be "
+						 "changed at entry %" PRIu64,
 				 now->name,
 				 rotated_at(r, &now->log), from);
 	if (verifier_init(&m->key, now->origin, KEY_ED25519, sign_key, f))
@@ -226,8 +228,9 @@ int change_rotate(const struct registry *r, const Trac__Statement *s, struct cha
 		return fault_set(f, FAULT_INPUT, "\"%s\" is revoked, so its keys cannot be changed",
 				 c->target->name);
 	if (c->target->role == TRAC__ROLE__AUTHORITY)
-		return fault_set(f, FAULT_INPUT, "\"%s\" is the authority, whose key only its "
-				 "guardians can replace", c->target->name);
+		return fault_set(f, FAULT_INPUT, "\"%s\" is the authority. Only the guardians that "
+						 "it has named can replace its key",
+						 c->target->name);
 	if (!rotate->has_from_index || rotate->from_index > ENTRIES_MAX ||
 	    rotate->sign_key.len != KEY_SIZE || rotate->link_key.len != LINK_KEY_SIZE ||
 	    is_zero(&rotate->link_key))
@@ -263,9 +266,11 @@ int change_succeed(const struct registry *r, const Trac__Statement *s, struct ch
 	if (succession_from(&c->succession, succeed, r->network, &r->guardians, f))
 		return -1;
 	if (c->succession.from != r->size)
-		return fault_set(f, FAULT_INPUT, "the succession was signed for entry %" PRIu64 " "
-				 "of the member log, which now has %" PRIu64 " entries. Create the "
-				 "succession again and have it signed",
+		return fault_set(f, FAULT_INPUT, "the succession (the document that replaces the "
+						 "authority's key) was signed for entry "
+						 "%" PRIu64 " of the member log, which now has "
+						 "%" PRIu64 " entries. Create the succession again "
+						 "and have it signed",
 				 c->succession.from, r->size);
 	if (is_zero(&succeed->link_key))
 		return fault_set(f, FAULT_INPUT, "the authority's new link key consists only of "

@@ -234,8 +234,8 @@ int request_begin(struct note *n, struct span note, const char *line, const char
 	if (note_parse(n, note, f))
 		return -1;
 	if (text->size <= size || memcmp(text->data, line, size) || text->data[size] != '\n')
-		return fault_set(f, FAULT_INPUT, "the first line is not \"%s\": this is %s, or it "
-				 "comes from a newer version", line, what);
+		return fault_set(f, FAULT_INPUT, "the first line is not \"%s\": the text is %s, or "
+						 "comes from a newer version", line, what);
 	text->data += size + 1;
 	text->size -= size + 1;
 	return 0;
@@ -307,7 +307,8 @@ int petition_write(struct buffer *out, const char *network, const struct member 
 	int rc;
 	if (m->role != TRAC__ROLE__WORKSHOP || !member_may_admit(hub, m->commune))
 		return fault_set(f, FAULT_REFUSED, "\"%s\" (commune %s) is not a workshop in a "
-				 "region delegated to \"%s\". Send the request to the authority",
+						   "region for which hub \"%s\" may admit members. "
+						   "Send the request to the authority",
 				 m->name, m->commune[0] ? m->commune : "unknown", hub->name);
 	buffer_init(&text, NOTE_BYTES_MAX);
 	petition_text(&text, network, hub->name, m);

@@ -125,8 +125,8 @@ int revoke_write(struct buffer *out, const char *name, uint64_t from_index,
 static int check_name(const char *name, struct fault *f)
 {
 	return member_name_is_valid(name) ? 0 :
-		fault_set(f, FAULT_INPUT, "this is not a member's name. Run trac members to list "
-			  "the members");
+		fault_set(f, FAULT_INPUT, "no member has the name that you gave. Run trac members "
+					  "to list the members");
 }
 
 int move_write(struct buffer *out, const char *name, size_t count, char *const *address,

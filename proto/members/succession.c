@@ -41,8 +41,9 @@ static int guardians_form(struct guardians *g, const Trac__Guardians *m, struct 
 	memset(g, 0, sizeof *g);
 	if (!m || m->n_key == 0 || m->n_key > GUARDIANS_MAX || m->needs == 0 ||
 	    m->needs > m->n_key)
-		return fault_set(f, FAULT_INPUT, "name 1 to %d guardians, and require the "
-				 "signatures of at least one and at most all of them",
+		return fault_set(f, FAULT_INPUT, "name 1 to %d guardians. The number of required "
+						 "signatures must be between 1 and the number of "
+						 "guardians",
 				 GUARDIANS_MAX);
 	g->needs = m->needs;
 	for (; g->count < m->n_key; g->count++) {
@@ -89,15 +90,19 @@ static int succession_form(struct succession *s, const Trac__Succeed *m, struct 
 	if (!m || !m->has_from_index || !m->has_own_index || m->from_index > ENTRIES_MAX ||
 	    m->own_index > ENTRIES_MAX || m->sign_key.len != KEY_SIZE ||
 	    m->link_key.len != KEY_SIZE)
-		return fault_set(f, FAULT_INPUT, "the succession does not specify the new keys, or "
-				 "the log sizes from which they apply. Create it again");
+		return fault_set(f, FAULT_INPUT, "the succession (the document that replaces the "
+						 "authority's key) does not specify the new keys, "
+						 "or the log sizes from which they apply. Create "
+						 "the succession again");
 	s->from = m->from_index;
 	s->own = m->own_index;
 	memcpy(s->sign_key, m->sign_key.data, KEY_SIZE);
 	memcpy(s->link_key, m->link_key.data, KEY_SIZE);
 	if (m->n_signature > GUARDIANS_MAX)
-		return fault_set(f, FAULT_INPUT, "the succession has %zu signatures, at most %d "
-				 "are accepted: leave some out", m->n_signature, GUARDIANS_MAX);
+		return fault_set(f, FAULT_INPUT, "the succession (the document that replaces the "
+						 "authority's key) has %zu signatures, but at most "
+						 "%d are accepted: leave some out",
+						 m->n_signature, GUARDIANS_MAX);
 	return 0;
 }
 
@@ -142,7 +147,8 @@ int succession_from(struct succession *s, const Trac__Succeed *message, const ch
 				 "nobody can replace its key");
 	if (s->count < g->needs)
 		return fault_set(f, FAULT_UNPROVED, "only %u of the %u required guardians have "
-				 "signed the succession. Have more of them sign it",
+						    "signed the succession, which replaces the "
+						    "authority's key. Ask more guardians to sign",
 				 s->count, g->needs);
 	return 0;
 }

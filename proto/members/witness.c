@@ -80,7 +80,7 @@ unsigned witness_judge(const struct witness_request *q, const struct verifier *l
 	/* "If the checkpoint origin is unknown, the witness MUST respond with a
 	 * "404 Not Found" HTTP status code." */
 	if (!log) {
-		fault_set(f, FAULT_ABSENT, "the log \"%s\" is not one that this hub witnesses",
+		fault_set(f, FAULT_ABSENT, "this hub is not configured to cosign the log \"%s\"",
 			  q->head.origin);
 		return 404;
 	}
@@ -94,8 +94,9 @@ unsigned witness_judge(const struct witness_request *q, const struct verifier *l
 	}
 	/* "The old size MUST be equal to or lower than the checkpoint size" */
 	if (q->old > q->head.size) {
-		fault_set(f, FAULT_INPUT, "the old size %" PRIu64 " is larger than the size of the "
-			  "checkpoint, %" PRIu64, q->old, q->head.size);
+		fault_set(f, FAULT_INPUT, "the previous log size in the request, %" PRIu64 ", is "
+					  "larger than the size of the checkpoint, %" PRIu64,
+					  q->old, q->head.size);
 		return 400;
 	}
 	/* "MUST check that the old size matches the size of the latest checkpoint

@@ -137,8 +137,9 @@ int head_check(const struct head *h, const struct verifier *v, struct fault *f)
 {
 	int known;
 	if (strcmp(h->c.origin, v->name))
-		return fault_set(f, FAULT_UNPROVED, "the checkpoint belongs to \"%s\", but one of "
-				 "\"%s\" was expected", h->c.origin, v->name);
+		return fault_set(f, FAULT_UNPROVED, "the checkpoint belongs to \"%s\", but a "
+						    "checkpoint of \"%s\" was expected",
+						    h->c.origin, v->name);
 	known = note_check(&h->note, v, f);
 	if (known == 0)
 		return fault_set(f, FAULT_UNPROVED, "the checkpoint of \"%s\" is not signed by its "

@@ -82,15 +82,15 @@ static const char *const sentence[] = {
 	[FENCE_GOOD] = "",
 	[FENCE_MISSING] = FAULT_WORDS(
 		"this node's high-water mark file is missing: the data directory was moved or "
-		"restored. Nothing is published until its peers have reported how much of its log "
-		"they hold"),
+		"restored. Nothing is published until its peers have reported how much of this "
+		"node's log they hold"),
 	[FENCE_BEHIND] = FAULT_WORDS(
-		"the database is an old copy: this node has signed more entries than it holds. "
-		"Nothing is published until its peers have sent back the missing entries"),
+		"the database is an old copy: this node has signed more entries than the database "
+		"holds. Nothing is published until its peers have sent back the missing entries"),
 	[FENCE_FOREIGN] = FAULT_WORDS(
 		"the high-water mark belongs to another database: the data directory was copied. "
-		"Nothing is published until this node's peers have reported how much of its log "
-		"they hold"),
+		"Nothing is published until this node's peers have reported how much of this "
+		"node's log they hold"),
 	[FENCE_CONTRADICTS] = FAULT_WORDS(
 		"the database holds a different history from the one that this node signed. "
 		"Nothing is published. Run trac recover"),

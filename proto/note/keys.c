@@ -87,8 +87,8 @@ int verifier_parse(struct verifier *v, const char *vkey, struct fault *f)
 	uint8_t key[TYPED_KEY_SIZE], id[sizeof v->id];
 	char name[ORIGIN_MAX + 1], hex[2 * sizeof id + 1];
 	if (!second)
-		return fault_set(f, FAULT_INPUT, "the public key is not name+id+base64: copy the "
-				 "whole line");
+		return fault_set(f, FAULT_INPUT, "the public key is not of the form "
+						 "name+id+base64: copy the whole line");
 	if (first - vkey > ORIGIN_MAX)
 		return fault_set(f, FAULT_INPUT, "the name in the public key is longer than %d "
 				 "bytes: copy it again", ORIGIN_MAX);
@@ -103,8 +103,9 @@ int verifier_parse(struct verifier *v, const char *vkey, struct fault *f)
 		return fault_set(f, FAULT_INPUT, "the id in the public key is not hexadecimal: "
 				 "copy it again");
 	if (base64_read(key, sizeof key, second + 1, strlen(second + 1)) != sizeof key)
-		return fault_set(f, FAULT_INPUT, "the public key does not end in base64 of a type "
-				 "and 32 bytes: copy it again, whole");
+		return fault_set(f, FAULT_INPUT, "the last part of the public key is not a key "
+						 "type and 32 bytes in base64: copy the whole key "
+						 "again");
 	if (verifier_init(v, name, key[0], key + 1, f))
 		return -1;
 	if (memcmp(id, v->id, sizeof id))

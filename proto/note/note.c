@@ -89,8 +89,9 @@ static int parse_lines(struct note *n, const uint8_t *at, const uint8_t *end, st
 			return fault_set(f, FAULT_INPUT, "the signed note is truncated: its last "
 					 "signature line is incomplete");
 		if (n->count == NOTE_SIGNATURES_MAX)
-			return fault_set(f, FAULT_INPUT, "the note has more than %d signatures: ask "
-					 "for one with fewer", NOTE_SIGNATURES_MAX);
+			return fault_set(f, FAULT_INPUT,
+				"the signed text has more than %d signatures: ask for a copy with "
+				"fewer signatures", NOTE_SIGNATURES_MAX);
 		if (parse_line(&n->line[n->count], span_of(at, newline)))
 			return fault_set(f, FAULT_INPUT, "signature line %u of the note is not a "
 					 "dash, a name and base64: it is damaged", n->count + 1);
@@ -118,7 +119,8 @@ int note_parse(struct note *n, struct span bytes, struct fault *f)
 		return fault_set(f, FAULT_INPUT, "the signed note is damaged: its text is not "
 				 "UTF-8 or contains control characters");
 	if (split + 1 == end)
-		return fault_set(f, FAULT_INPUT, "the note carries no signature: ask for a signed one");
+		return fault_set(f, FAULT_INPUT, "the text carries no signature: ask for a signed "
+						 "copy");
 	return parse_lines(n, split + 1, end, f);
 }
 

@@ -94,7 +94,7 @@ int cursor_parse(struct cursor *c, const char *text, struct fault *f)
 			: fault_set(
 				  f, FAULT_USAGE,
 				  "the cursor is invalid or incomplete. Use the whole cursor of an "
-				  "earlier answer, or start, or now");
+				  "earlier answer, or the word start or now");
 }
 
 void cursor_write(const struct cursor *c, struct buffer *out)

@@ -73,7 +73,7 @@ static bool take_pages(const struct visit *v, uint64_t page, uint64_t count)
 	struct pages *p = v->pages;
 	if (page < 2 || page > p->last || count > p->count || page + count > p->count ||
 	    page + count - 1 > p->last) {
-		bad(v, page, FAULT_WORDS("is outside of the file"));
+		bad(v, page, FAULT_WORDS("is located outside of the file"));
 		return false;
 	}
 	for (uint64_t i = page; i < page + count; i++) {
@@ -205,7 +205,7 @@ static void visit_child(struct visit *v, uint64_t page, const struct node *n, bo
 	/* the first node has no key of its own */
 	if (!first && v->sum) {
 		if (v->before.data && key_compare(v, n->key, v->before) <= 0)
-			bad(v, page, FAULT_WORDS("leads to rows that are not in order"));
+			bad(v, page, FAULT_WORDS("points to rows that are not in order"));
 		v->low = n->key;
 	}
 	visit_page(v, n->child, levels - 1);
@@ -242,7 +242,7 @@ static void visit_tree(struct visit *v)
 	const struct page_tree *t = v->said;
 	if (t->root == TREE_NONE) {
 		if (t->rows || t->depth || t->branch || t->leaf || t->large)
-			bad(v, 0, FAULT_WORDS("is missing, and so are its rows"));
+			bad(v, 0, FAULT_WORDS("is missing, together with the table's rows"));
 		return;
 	}
 	if (t->depth == 0 || t->depth > DEPTH_MAX) {

@@ -103,8 +103,9 @@ static int format_take(struct txn *t, uint32_t format, bool write, const char *p
 			STORE_FORMAT_GAPS);
 	if (format < STORE_FORMAT)
 		return fault_set(f, FAULT_INPUT, "database %s has format %u, which predates the "
-				 "first release, and this program reads format %d. Move the "
-				 "database away, then restore from peers",
+						 "first release, and this program reads format %d. "
+						 "Move the database to another directory, then "
+						 "restore from peers",
 				 path, (unsigned)format, STORE_FORMAT);
 	return 0;
 }
@@ -118,7 +119,8 @@ static int bytes_read(struct txn *t, const char *name, uint8_t *to, size_t size,
 	if (!txn_get(t, TABLE_META, meta_key(name), &v) ||
 	    (v.size != size && v.size != size + GUARD_SIZE))
 		return fault_set(f, FAULT_INPUT, "database %s is damaged: its %s is missing. Move "
-				 "the database away, then restore from peers", path, name);
+						 "the database to another directory, then restore "
+						 "from peers", path, name);
 	memcpy(to, v.data, size);
 	return 0;
 }

@@ -47,9 +47,9 @@ static int folder_check(const struct place *p, struct fault *f)
 				 strerror(errno));
 	for (size_t i = 0; i < sizeof remote / sizeof *remote; i++) {
 		if ((unsigned long)(unsigned)fs.f_type == remote[i].magic)
-			return fault_set(f, FAULT_CONFIG, "database %s is on a network or FUSE "
-					 "file system (%s), which would damage it. Choose a "
-					 "directory on a local disk", p->path,
+			return fault_set(f, FAULT_CONFIG,
+				"database %s is on a network or FUSE file system (%s), which would "
+				"damage the database. Choose a directory on a local disk", p->path,
 				remote[i].name);
 	}
 	return 0;
@@ -89,8 +89,9 @@ static int folder_open(struct place *p, struct fault *f)
 
 int place_read_only(const char *path, struct fault *f)
 {
-	return fault_set(f, FAULT_CONFIG, "the disk of database %s is mounted read-only. Mount it "
-			 "for writing. If it became read-only by itself, run dmesg for the reason",
+	return fault_set(f, FAULT_CONFIG, "the disk of database %s is mounted read-only. Mount the "
+					  "disk for writing. If the disk became read-only by "
+					  "itself, run dmesg for the reason",
 			 path);
 }
 
@@ -110,8 +111,8 @@ int writer_lock(int folder, const char *path, struct fault *f)
 		text[n > 0 ? (size_t)n : 0] = '\0';
 		text[strcspn(text, "\n")] = '\0';
 		close(fd);
-		return fault_set(f, FAULT_BUSY, "database %s is in use by process %s: stop it "
-				 "first", path, *text ? text : "(unknown)");
+		return fault_set(f, FAULT_BUSY, "database %s is in use by process %s: stop that "
+						"process first", path, *text ? text : "(unknown)");
 	}
 	int size = snprintf(text, sizeof text, "%ld\n", (long)getpid());
 	/* ignore errors: a full disk must not prevent a start */

@@ -361,7 +361,7 @@ int count_look(struct figures *g, struct fault *f)
 	if (txn_failed(t)) {
 		txn_commit(t, f);   /* to get the fault */
 		f->code = FAULT_UNPROVED;
-		return fault_prefix(f, "figures wait");
+		return fault_prefix(f, "the indicators cannot be updated");
 	}
 	txn_abort(t);
 	g->contest_known = rc == 0;

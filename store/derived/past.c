@@ -175,8 +175,9 @@ static int not_here(struct txn *t, uint32_t log, const char *origin, const struc
 				 "entries). Try again when the rest has arrived, or run the "
 				 "command on a hub", origin,
 				 (unsigned long long)held, (unsigned long long)end->size);
-	return fault_set(f, FAULT_UNPROVED, "this node's copy of log %s differs from the history "
-			 "that was counted. Run trac evidence to see whether the log is forked",
+	return fault_set(f, FAULT_UNPROVED, "this node's copy of log %s differs from the version "
+					    "used to compute the indicators. Run trac evidence to "
+					    "see whether the log is forked",
 			 origin);
 }
 

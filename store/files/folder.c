@@ -26,10 +26,10 @@ int folder_open(const char *home, const char *name, struct fault *f)
 		return fault_set(f, FAULT_CONFIG, "%s: the path of the data directory is too long",
 				 home);
 	if (mkdir(path, 0700) < 0 && errno != EEXIST)
-		return folder_fault(f, path, "cannot be created");
+		return folder_fault(f, path, "cannot create this directory");
 	fd = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC | O_NOFOLLOW);
 	if (fd < 0)
-		return folder_fault(f, path, "cannot be opened");
+		return folder_fault(f, path, "cannot open this directory");
 	if (fstat(fd, &st) == 0 && st.st_uid == geteuid() && (st.st_mode & 077) == 0)
 		return fd;
 	close(fd);
@@ -48,7 +48,7 @@ int folder_sync_path(const char *path, struct fault *f)
 {
 	int fd = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC), rc;
 	if (fd < 0)
-		return folder_fault(f, path, "cannot be opened");
+		return folder_fault(f, path, "cannot open this directory");
 	rc = folder_sync(fd, path, f);
 	close(fd);
 	return rc;

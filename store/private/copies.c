@@ -80,10 +80,10 @@ static int open_directory(const char *home, const char *name, struct fault *f)
 	struct stat parent;
 	const bool is_new = mkdir(path_in(home, name, path), 0700) == 0;
 	if (!is_new && errno != EEXIST)
-		return folder_fault(f, path, "cannot be created");
+		return folder_fault(f, path, "cannot create this directory");
 	const int fd = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC | O_NOFOLLOW);
 	if (fd < 0)
-		return folder_fault(f, path, "cannot be opened");
+		return folder_fault(f, path, "cannot open this directory");
 	if (is_new && stat(path_in(home, PRIVATE_DIRECTORY, parent_path), &parent) == 0)
 		vfs_share(fd, 0770, &parent);
 	return fd;
@@ -107,9 +107,9 @@ static int remove_directory(const char *home, const char *name, struct fault *f)
 	char path[PATH_MAX];
 	int fd = open(path_in(home, name, path), O_RDONLY | O_DIRECTORY | O_CLOEXEC | O_NOFOLLOW);
 	if (fd < 0)
-		return errno == ENOENT ? 0 : folder_fault(f, path, "cannot be removed");
+		return errno == ENOENT ? 0 : folder_fault(f, path, "cannot remove this directory");
 	const int rc = folder_each(fd, remove_entry, &fd) < 0 || rmdir(path) < 0
-			       ? folder_fault(f, path, "cannot be removed")
+			       ? folder_fault(f, path, "cannot remove this directory")
 			       : sync_parent(home, f);
 	close(fd);
 	return rc;
@@ -130,7 +130,7 @@ int copies_end_before(const char *home, int directory, int rc, struct fault *f)
 	if (rc == 0)
 		rc = remove_directory(home, COPIES_BEFORE, f);
 	if (rc == 0 && rename(from, path_in(home, COPIES_BEFORE, to)) < 0)
-		rc = folder_fault(f, to, "cannot be created");
+		rc = folder_fault(f, to, "cannot create this directory");
 	if (rc == 0)
 		return sync_parent(home, f);
 	remove_directory(home, UNFINISHED, &ignored);
@@ -161,7 +161,7 @@ int copies_set_aside(const char *home, const char *path, struct fault *f)
 	struct span content;
 	struct hash h;
 	if (copies_map(path, &content) < 0)
-		return folder_fault(f, path, "cannot be read");
+		return folder_fault(f, path, "cannot read this file");
 	hash_bytes(content.data, content.size, &h);
 	hex_write(digits, h.b, 4);
 	snprintf(name, sizeof name, "%.200s.%s", slash ? slash + 1 : path, digits);
@@ -170,7 +170,7 @@ int copies_set_aside(const char *home, const char *path, struct fault *f)
 	if (rc == 0) {
 		unlinkat(directory, name, 0); /* an earlier attempt */
 		if (copies_write(directory, name, content) < 0 || fsync(directory) < 0)
-			rc = folder_fault(f, path, "its copy cannot be written");
+			rc = folder_fault(f, path, "cannot write a copy of this file");
 		close(directory);
 	}
 	copies_unmap(content);

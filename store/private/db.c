@@ -59,7 +59,7 @@ int connection_fault(struct private_db *db, int status, struct fault *f)
 	if (kind == SQLITE_BUSY)
 		return fault_set(f, FAULT_BUSY,
 				 "%.300s is locked by another process. Resume or end any suspended "
-				 "trac, then try again",
+				 "trac command, then try again",
 				 db->path);
 	if (kind == SQLITE_FULL || (is_system && (why == ENOSPC || why == EDQUOT)))
 		return fault_set(
@@ -182,7 +182,7 @@ static int resolve_path(const char *path, char out[PATH_MAX], struct fault *f)
 	const char *slash = strrchr(path, '/');
 	snprintf(directory, sizeof directory, "%.*s.", slash ? (int)(slash - path + 1) : 0, path);
 	if (!realpath(directory, real))
-		return folder_fault(f, path, "cannot be opened");
+		return folder_fault(f, path, "cannot open the directory of this file");
 	if (snprintf(out, PATH_MAX, "%s/%s", real, slash ? slash + 1 : path) >= PATH_MAX)
 		return fault_set(f, FAULT_USAGE, "%.100s...: the path is too long", path);
 	return 0;
@@ -255,7 +255,7 @@ struct private_db *connection_create(const char *path, mode_t mode, struct fault
 		return NULL;
 	snprintf(directory, sizeof directory, "%.*s", (int)(strrchr(real, '/') - real + 1), real);
 	if (vfs_create_file(real, mode, directory) < 0) {
-		folder_fault(f, path, "cannot be created");
+		folder_fault(f, path, "cannot create this file or directory");
 		return NULL;
 	}
 	struct private_db *db = open_with_schema(real, f);
@@ -274,12 +274,14 @@ static int create_directory(const char *home, const char *path, struct fault *f)
 	owner_leave(&was);
 	errno = error;
 	if (error)
-		return error == EEXIST ? 0 : folder_fault(f, path, "cannot be created");
+		return error == EEXIST
+			       ? 0
+			       : folder_fault(f, path, "cannot create this file or directory");
 	const bool is_shared = stat(home, &parent) == 0 && stat(path, &made) == 0
 			       && (made.st_gid == parent.st_gid
 				   || chown(path, -1, parent.st_gid) == 0);
 	if (chmod(path, is_shared ? 0770 : 0700) < 0)
-		return folder_fault(f, path, "cannot be created");
+		return folder_fault(f, path, "cannot create this file or directory");
 	return folder_sync_path(home, f);
 }
 
@@ -303,8 +305,9 @@ static int create_database(const char *home, const char *path, struct fault *f)
 	int rc = renameat2(AT_FDCWD, other, AT_FDCWD, path, RENAME_NOREPLACE);
 	if (rc < 0 && errno == EINVAL)
 		rc = link(other, path);
-	rc = rc < 0 && errno != EEXIST ? folder_fault(f, path, "cannot be created")
-				       : folder_sync_path(directory, f);
+	rc = rc < 0 && errno != EEXIST
+		     ? folder_fault(f, path, "cannot create this file or directory")
+		     : folder_sync_path(directory, f);
 	unlink(other);
 	return rc;
 }

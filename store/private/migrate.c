@@ -71,7 +71,7 @@ static int visit_file(struct walk *w, struct old_file *file)
 		return rc;
 	}
 	if (errno != EACCES && errno != ELOOP && errno != EINVAL)
-		return folder_fault(w->fault, file->path, "cannot be read");
+		return folder_fault(w->fault, file->path, "cannot read this file");
 	if (w->migration)
 		fault_set(&w->migration->skipped, FAULT_REFUSED,
 			  "%.300s was not moved into the private database. Make it a regular file "
@@ -89,7 +89,7 @@ static int walk_directory(struct walk *w, const char *name)
 	if (!d)
 		return errno == ENOENT || errno == EACCES || errno == ENOTDIR || !w->visit
 			       ? 0
-			       : folder_fault(w->fault, path, "cannot be opened");
+			       : folder_fault(w->fault, path, "cannot open this directory");
 	for (const struct dirent *e; rc == 0 && (e = readdir(d));) {
 		struct old_file file = { format_of(w, name, e->d_name), path, e->d_name,
 					 .path = "" };
@@ -147,7 +147,7 @@ static int save_file(struct walk *w, const struct old_file *file)
 	if (copies_write(w->backup, name, file->content) == 0
 	    || (errno == EEXIST && copies_write(w->backup, second, file->content) == 0))
 		return 0;
-	return folder_fault(w->fault, file->path, "its copy cannot be written");
+	return folder_fault(w->fault, file->path, "cannot write a copy of this file");
 }
 
 static int save_setting(struct walk *w, const char *name)
@@ -156,9 +156,9 @@ static int save_setting(struct walk *w, const char *name)
 	struct span content;
 	snprintf(path, sizeof path, "%s/%s", w->root, name);
 	if (!realpath(path, real) || copies_map(real, &content) < 0)
-		return folder_fault(w->fault, path, "cannot be read");
+		return folder_fault(w->fault, path, "cannot read this file");
 	const int rc = copies_write(w->backup, name, content) < 0
-			       ? folder_fault(w->fault, path, "its copy cannot be written")
+			       ? folder_fault(w->fault, path, "cannot write a copy of this file")
 			       : 0;
 	copies_unmap(content);
 	return rc;
@@ -246,7 +246,7 @@ static int remove_file(struct walk *w, const struct old_file *file)
 	if (known <= 0)
 		return known;
 	if (unlink(file->path) < 0)
-		return folder_fault(w->fault, file->path, "cannot be removed");
+		return folder_fault(w->fault, file->path, "cannot remove this file");
 	return folder_sync_path(file->directory, w->fault);
 }
 

@@ -158,14 +158,14 @@ static int write_working_copy(const char *path, const char *copy, struct private
 {
 	struct span file;
 	if (copies_map(path, &file) < 0)
-		return folder_fault(f, path, "cannot be read");
+		return folder_fault(f, path, "cannot read this file");
 	const size_t size = file.size - file.size % VFS_PAGE_SIZE;
 	int rc = size > 0 ? mprotect((void *)file.data, size, PROT_READ | PROT_WRITE) : 0;
 	if (rc == 0 && size > 0)
 		restore_schema(file_of(empty), (uint8_t *)file.data, size);
 	const int fd = rc < 0 ? -1 : open(copy, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
 	if (fd < 0 || folder_write(fd, (struct span){ file.data, size }, 0) < 0)
-		rc = folder_fault(f, path, "its copy cannot be written");
+		rc = folder_fault(f, path, "cannot write a copy of this file");
 	if (fd >= 0)
 		close(fd);
 	copies_unmap(file);
@@ -209,7 +209,7 @@ int salvage_home(const char *home, struct salvage *out, struct fault *f)
 	if (rc == 0)
 		unlink(journal);
 	if (rc == 0 && rename(fresh, path) < 0)
-		rc = folder_fault(f, path, "cannot be written");
+		rc = folder_fault(f, path, "cannot replace this file");
 	if (rc < 0)
 		unlink(fresh);
 	return rc < 0 ? -1 : folder_sync_path(directory, f);

@@ -36,8 +36,8 @@ static int weigh(struct backup *b, struct store *s, bool *known, struct fault *f
 
 static int of_another(const struct backup *b, const char *file, struct fault *f)
 {
-	return fault_set(f, FAULT_REFUSED, "%s belongs to a different node from %s. Choose another "
-			 "directory",
+	return fault_set(f, FAULT_REFUSED, "%s and %s belong to different nodes. Choose another "
+					   "directory",
 			 file, b->own->name);
 }
 
@@ -160,12 +160,12 @@ static int temporary_open(const char *file, char path[TEMPORARY_MAX], struct fau
 	int fd = open(path, O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600);
 	owner_leave(&was);
 	if (fd < 0)
-		return folder_fault(f, path, "cannot be created");
+		return folder_fault(f, path, "cannot create this file");
 	if (!is_ours(fd, path))
 		fault_set(f, FAULT_UNAVAILABLE, "another process is writing %s. Wait until it has "
 			  "finished", path);
 	else if (ftruncate(fd, 0))
-		folder_fault(f, path, "cannot be emptied");
+		folder_fault(f, path, "cannot empty this file");
 	else
 		return fd;
 	close(fd);
@@ -201,7 +201,7 @@ static int put_in_place(const char *temporary, const char *file, bool replace, s
 	if (errno == EEXIST)
 		return fault_set(f, FAULT_REFUSED, "%s already exists, and a database is never "
 				 "overwritten", file);
-	return folder_fault(f, file, "cannot be moved into place");
+	return folder_fault(f, file, "cannot move the new file into place");
 }
 
 /* --- backup --- */
@@ -218,7 +218,7 @@ static int copy_out(struct backup *b, struct store *s, const char *file, struct 
 	if (!rc)
 		rc = store_copy(s, fd, &b->compact, f);
 	if (!rc && fsync(fd))
-		rc = folder_fault(f, temporary, "cannot be flushed to disk");
+		rc = folder_fault(f, temporary, "cannot flush this file to disk");
 	if (!rc)
 		rc = check_file(b, temporary, old, file, &own, f);
 	store_close(old);
@@ -306,12 +306,12 @@ static int copy_bytes(int from, int to, const char *path, struct fault *f)
 		if (got < 0 && errno == EINTR)
 			continue;
 		if (got < 0)
-			return folder_fault(f, path, "cannot be read");
+			return folder_fault(f, path, "cannot read this file");
 		if (got == 0)
 			return fsync(to) ? folder_fault(f, path,
-				"its copy cannot be flushed to disk") : 0;
+				"cannot flush the copy of this file to disk") : 0;
 		if (folder_write(to, (struct span){ part, (size_t)got }, at) < 0)
-			return folder_fault(f, path, "its copy cannot be written");
+			return folder_fault(f, path, "cannot write a copy of this file");
 		at += (size_t)got;
 	}
 }
@@ -320,7 +320,7 @@ static int copy_in(const char *file, int to, struct fault *f)
 {
 	int from = open(file, O_RDONLY | O_CLOEXEC);
 	if (from < 0)
-		return folder_fault(f, file, "cannot be opened");
+		return folder_fault(f, file, "cannot open this file");
 	int rc = copy_bytes(from, to, file, f);
 	close(from);
 	return rc;
@@ -354,8 +354,9 @@ static int check_key(struct backup *b, enum own_key own, struct fault *f)
 	b->key_is_new = own == OWN_KEY_UNKNOWN;
 	if (own != OWN_KEY_REPLACED || b->has_next)
 		return 0;
-	return fault_set(f, FAULT_REFUSED, "the keys of %s were replaced by later ones before this "
-			 "backup was made: restore it with the newest copy of keys/", b->own->name);
+	return fault_set(f, FAULT_REFUSED, "the keys of %s were replaced before this backup was "
+					   "made. Restore the backup with the newest copy of keys/",
+					   b->own->name);
 }
 
 int store_restore(struct backup *b, const char *file, const char *store, struct fault *f)

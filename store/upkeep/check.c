@@ -54,7 +54,8 @@ static void check_known(struct checker *c, struct txn *t, uint32_t log)
 	char origin[ORIGIN_MAX + 1];
 	if (!log_origin(t, log, origin)) {
 		if (!txn_failed(t))
-			check_bad(c, FAULT_WORDS("log %u: its row is missing"), (unsigned)log);
+			check_bad(c, FAULT_WORDS("log %u: the log's record is missing from the "
+						 "database"), (unsigned)log);
 		return;
 	}
 	if (log_find(t, origin) != log)
@@ -64,7 +65,8 @@ static void check_known(struct checker *c, struct txn *t, uint32_t log)
 	c->indexed[log] = progress_index_is_outdated(t) ? 0
 							: progress_get(t, PROGRESS_INDEXED, log);
 	if (c->indexed[log] > log_size(t, log)) {
-		check_bad(c, FAULT_WORDS("log %u: %s is indexed beyond its end"), (unsigned)log,
+		check_bad(c, FAULT_WORDS("log %u: the index lists more entries than %s has"),
+					 (unsigned)log,
 			  origin);
 		c->indexed[log] = log_size(t, log);
 	}

@@ -15,7 +15,7 @@ static int check_branch(const struct check_report *r, const char *origin,
 			const struct evidence_branch *b, struct fault *f)
 {
 	if (strcmp(b->head.origin, origin) != 0)
-		return no_row(f, FAULT_WORDS("it concerns another log"));
+		return no_row(f, FAULT_WORDS("the evidence concerns another log"));
 	return r->is_signed ? r->is_signed(r->ctx, origin, b->note, f) : 0;
 }
 
@@ -26,13 +26,14 @@ int check_evidence_row(const struct check_report *r, struct txn *t, struct span 
 	struct fork_evidence e;
 	struct fork_row row;
 	if (key.size != 3 || !log_origin(t, get_u24(key.data), origin))
-		return no_row(f, FAULT_WORDS("it concerns an unknown log"));
+		return no_row(f, FAULT_WORDS("the evidence concerns an unknown log"));
 	if (!guard_is_good(key, value) || !fork_get(t, get_u24(key.data), &row))
-		return no_row(f, FAULT_WORDS("its checksum is wrong"));
+		return no_row(f, FAULT_WORDS("the checksum is wrong"));
 	if (evidence_parse(&e, row.bytes, f) || evidence_judge(&e, f))
 		return -1;
 	if (fork_level(t, get_u24(key.data)) != e.common + 1)
-		return no_row(f, FAULT_WORDS("it is stored under the wrong key"));
+		return no_row(f, FAULT_WORDS("the evidence is stored under the wrong database "
+					     "key"));
 	return check_branch(r, origin, &e.small, f) || check_branch(r, origin, &e.large, f) ?
 		-1 : 0;
 }

@@ -116,7 +116,7 @@ static void claim(struct log_check *k, uint64_t arrival)
 		return;          /* it arrived after the check began */
 	uint8_t *at = &c->claimed[arrival / 8], bit = (uint8_t)(1u << arrival % 8);
 	if (*at & bit)
-		bad_entry(k, FAULT_WORDS("its location overlaps that of other entries"));
+		bad_entry(k, FAULT_WORDS("the entry's location overlaps that of other entries"));
 	*at |= bit;
 }
 
@@ -137,11 +137,11 @@ static bool take_entry(struct log_check *k, const struct leaf *leaf)
 	struct checker *c = k->checker;
 	const uint64_t i = next_index(k);
 	if (!leaf->has_run) {
-		bad_entry(k, FAULT_WORDS("its location is not recorded"));
+		bad_entry(k, FAULT_WORDS("the entry's location is not recorded"));
 		return false;
 	}
 	if (!leaf->held) {
-		bad_entry(k, FAULT_WORDS("it is missing"));
+		bad_entry(k, FAULT_WORDS("the entry is missing"));
 		return false;
 	}
 	claim(k, leaf->arrival);
@@ -168,8 +168,9 @@ static void finish(struct log_check *k)
 		if (k->want.size >> level & 1 &&
 		    !hash_equal(&k->want.node[level], &k->have.node[level])) {
 			check_bad(k->checker,
-				  FAULT_WORDS("%s: the stored edge of its hash tree does not match "
-					      "its %llu entries"), k->origin, ull(k->want.size));
+				  FAULT_WORDS("%s: the stored summary of the log's hash tree does "
+					      "not match the log's %llu entries"),
+					      k->origin, ull(k->want.size));
 			return;
 		}
 	}
@@ -241,8 +242,10 @@ static void bad_head(struct log_check *k, const char *head, struct fault *why)
 static void check_head(struct log_check *k, enum head_kind kind, uint64_t held)
 {
 	static const char *const name[HEAD_KINDS] = {
-		FAULT_WORDS("its verified checkpoint"), FAULT_WORDS("its target checkpoint"),
-		FAULT_WORDS("its latest checkpoint"), FAULT_WORDS("its cosigned checkpoint"),
+		FAULT_WORDS("the log's verified checkpoint"),
+			    FAULT_WORDS("the log's target checkpoint"),
+		FAULT_WORDS("the log's latest checkpoint"),
+			    FAULT_WORDS("the log's cosigned checkpoint"),
 	};
 	char origin[ORIGIN_MAX + 1];
 	struct checkpoint row, told;
@@ -276,7 +279,8 @@ static void check_head(struct log_check *k, enum head_kind kind, uint64_t held)
 		return;
 	log_tree(&lt, &reader, k->txn, k->log);
 	if (tree_root(&reader, row.size, &root) || !hash_equal(&root, &row.root))
-		check_bad(k->checker, FAULT_WORDS("%s: %s of size %llu does not match its entries"),
+		check_bad(k->checker, FAULT_WORDS("%s: %s of size %llu does not match the stored "
+						  "entries"),
 			  k->origin, name[kind],
 			  ull(row.size));
 }
@@ -292,8 +296,8 @@ static void check_runs(struct log_check *k, uint64_t held)
 	walk_from(&w, k->txn, TABLE_RUNS, (struct span){ prefix, sizeof prefix },
 		  (struct span){ from, sizeof from });
 	if (walk_next(&w, &key, &value))
-		check_bad(k->checker, FAULT_WORDS("%s: entries are recorded beyond its size of "
-						  "%llu"),
+		check_bad(k->checker, FAULT_WORDS("%s: the database lists entries beyond the end "
+						  "of this log, which has %llu entries"),
 			  k->origin, ull(held));
 	walk_end(&w);
 }

@@ -86,7 +86,7 @@ static int folder_make(const struct repair *r, const char *name, char path[PATH_
 	if (!path_of(r, name, path))
 		return fault_set(f, FAULT_CONFIG, "%.100s...: the path is too long", r->store);
 	return mkdir(path, 0700) == 0 || errno == EEXIST ? 0 : folder_fault(f, path,
-		"cannot be created");
+		"cannot create this directory");
 }
 
 /* Keeps daemons out during the repair. */
@@ -94,7 +94,7 @@ static int lock_store(const struct repair *r, struct fault *f)
 {
 	const int folder = open(r->store, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 	if (folder < 0)
-		return folder_fault(f, r->store, "cannot be opened");
+		return folder_fault(f, r->store, "cannot open this directory");
 	const int fd = writer_lock(folder, r->store, f);
 	close(folder);
 	return fd;
@@ -108,14 +108,15 @@ static int old_name(struct repairing *p)
 		return -1;
 	p->aside_fd = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC | O_NOFOLLOW);
 	if (p->aside_fd < 0)
-		return folder_fault(p->f, path, "cannot be opened");
+		return folder_fault(p->f, path, "cannot open this directory");
 	for (unsigned i = 1; i < OLD_MAX; i++) {
 		snprintf(p->r->old, sizeof p->r->old, p->r->shrink ? SHRUNK_PREFIX "%u.mdb"
 			 : "data-%u.mdb", i);
 		if (faccessat(p->aside_fd, p->r->old, F_OK, AT_SYMLINK_NOFOLLOW))
 			return 0;
 	}
-	return fault_set(p->f, FAULT_FULL, "%s holds %d files: remove old ones", path, OLD_MAX);
+	return fault_set(p->f, FAULT_FULL, "%s holds %d files, which is the limit: remove old "
+					   "files", path, OLD_MAX);
 }
 
 /* --- rows that are copied unchanged --- */
@@ -130,12 +131,13 @@ static void tell_dropped(struct repairing *p, enum table table, struct fault *wh
 {
 	struct fault next;
 	if (table == TABLE_EVIDENCE)
-		fault_set(&next, FAULT_UNPROVED, "the evidence is dropped, and peers will send it "
-			  "again");
+		fault_set(&next, FAULT_UNPROVED, "the damaged evidence of a fork is dropped, and "
+						 "peers will send it again");
 	else
-		fault_set(&next, FAULT_UNPROVED, "the cosignature is dropped. This hub no longer "
-			  "knows what it cosigned for logs that it does not hold, so give it a new "
-			  "cosign.key");
+		fault_set(&next, FAULT_UNPROVED, "the damaged cosignature is dropped. This hub no "
+						 "longer knows what it cosigned for logs that are "
+						 "stored elsewhere, so give the hub a new "
+						 "cosign.key");
 	check_join(why, &next);
 	p->r->tell(p->r->ctx, why);
 }
@@ -396,10 +398,11 @@ static int weigh(struct repairing *p)
 	if (count_entries(p->from, &r->held, p->f) || count_entries(p->to, &r->holds, p->f))
 		return -1;
 	if (r->holds == 0 && (r->held > 0 || p->salvaged))
-		return fault_set(p->f, FAULT_REFUSED, "nothing can be recovered from %s/data.mdb, "
-				 "which was left unchanged. Move it to another directory. Then "
-				 "restore a backup with trac restore --from, or start tracd so "
-				 "that its peers send what they hold", r->store);
+		return fault_set(p->f, FAULT_REFUSED,
+			"nothing can be recovered from %s/data.mdb, which was left unchanged. Move "
+			"that file to another directory. Then restore a backup with trac restore "
+			"--from, or start tracd so that its peers send their copies of the logs",
+			r->store);
 	if (r->holds >= r->held || !r->confirmed || !r->may_shrink || r->may_shrink(r->ctx, r))
 		return 0;
 	return fault_set(p->f, FAULT_REFUSED, "not confirmed: nothing was changed");
@@ -416,13 +419,13 @@ static int swap(struct repairing *p)
 	    !path_of(p->r, "lock.mdb", lock))
 		return fault_set(p->f, FAULT_CONFIG, "%.100s...: the path is too long", p->r->store);
 	if (linkat(AT_FDCWD, old, p->aside_fd, p->r->old, 0))
-		return folder_fault(p->f, old, "cannot be kept in aside/");
+		return folder_fault(p->f, old, "cannot keep a copy of this file in aside/");
 	if (p->r->shrink && utimensat(p->aside_fd, p->r->old, NULL, AT_SYMLINK_NOFOLLOW))
-		return folder_fault(p->f, old, "cannot be kept in aside/");
+		return folder_fault(p->f, old, "cannot keep a copy of this file in aside/");
 	if (fsync(p->aside_fd))
 		return folder_fault(p->f, p->r->store, "cannot flush aside/ to disk");
 	if (rename(new, old))
-		return folder_fault(p->f, old, "cannot be replaced");
+		return folder_fault(p->f, old, "cannot replace this file");
 	/* it belongs to the old file: readers must not get that file's last transaction id */
 	unlink(lock);
 	return folder_sync_path(p->r->store, p->f);

@@ -96,8 +96,10 @@ static bool head_is_good(struct log_repair *k, enum head_kind kind, struct span 
 static void heads_read(struct log_repair *k)
 {
 	static const char *const name[HEAD_KINDS] = {
-		FAULT_WORDS("its verified checkpoint"), FAULT_WORDS("its target checkpoint"),
-		FAULT_WORDS("its latest checkpoint"), FAULT_WORDS("its cosigned checkpoint"),
+		FAULT_WORDS("the log's verified checkpoint"),
+			    FAULT_WORDS("the log's target checkpoint"),
+		FAULT_WORDS("the log's latest checkpoint"),
+			    FAULT_WORDS("the log's cosigned checkpoint"),
 	};
 	for (unsigned i = 0; i < HEAD_KINDS; i++) {
 		struct txn *t = reader(k->p);
@@ -303,12 +305,13 @@ static void log_say(struct log_repair *k)
 	else if (k->kept < k->signed_size)
 		repair_tell(k->p, FAULT_WORDS("%s: %llu of %llu entries are kept. The other signed "
 					      "entries will be fetched from peers, and %llu "
-					      "unsigned entries are set aside until then"),
+					      "unsigned entries are set aside until the signed "
+					      "entries arrive"),
 			    k->origin, kept, held,
 			    moved);
 	else
-		repair_tell(k->p, FAULT_WORDS("%s: %llu of %llu entries are kept, %llu that were "
-					      "never published are lost"), k->origin,
+		repair_tell(k->p, FAULT_WORDS("%s: %llu of %llu entries are kept, and %llu entries "
+					      "that were never published are lost"), k->origin,
 			    kept + moved, held, lost);
 }
 

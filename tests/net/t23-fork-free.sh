@@ -57,8 +57,8 @@ say "a copy of the folder is started beside it"
 cp -a "$WORK/alpha" "$WORK/spare"
 rm "$WORK/spare/tracd.sock"
 start spare
-wait_for 20 "the second is told" warned spare 'connected twice: .* an earlier connection'
-wait_for 20 "the first is told" warned alpha 'connected twice: .* a later connection'
+wait_for 20 "the second is told" warned spare 'connected twice: .* already has a connection'
+wait_for 20 "the first is told" warned alpha 'connected twice: .* a newer connection'
 record spare SERIAL0005
 record alpha SERIAL0006
 wait_for 20 "the first goes on" field_is authority entries 5
@@ -73,8 +73,8 @@ shows authority SERIAL0005 || fail "what the copy recorded is lost"
 say "the first comes back, older than what was signed under its name"
 start alpha
 record alpha SERIAL0007
-wait_for 20 "it is the second now" warned alpha 'connected twice: .* an earlier connection'
-wait_for 20 "the other is told" warned spare 'connected twice: .* a later connection'
+wait_for 20 "it is the second now" warned alpha 'connected twice: .* already has a connection'
+wait_for 20 "the other is told" warned spare 'connected twice: .* a newer connection'
 stop spare
 wait_for 60 "it takes over again" field_is authority entries 7
 shows alpha SERIAL0005 || fail "the first does not hold what the copy signed"
@@ -90,7 +90,7 @@ rm -rf "$WORK/spare" "$WORK/spare.fence"
 cp -a "$WORK/alpha" "$WORK/spare"
 rm "$WORK/spare/tracd.sock"
 start spare
-wait_for 20 "the first is told again" warned alpha 'connected twice: .* a later connection'
+wait_for 20 "the first is told again" warned alpha 'connected twice: .* a newer connection'
 stop spare
 wait_for 20 "the warning is taken back" alone
 if told authority 'fork:'; then fail "somebody forked"; fi
@@ -111,7 +111,7 @@ if trac authority member epoch "$WORK/forged" >/dev/null 2>&1; then fail "a forg
 trac authority member epoch "$WORK/epoch" >/dev/null
 wait_for 60 "it goes on in epoch 2" field_is authority entries 8
 field_is alpha quarantine false || fail "still in quarantine"
-if warned authority 'starts epoch'; then fail "a new epoch is told as somebody's fault"; fi
+if warned authority 'starts a new log'; then fail "a new epoch is told as somebody's fault"; fi
 field_is alpha epoch 2 || fail "epoch $(field alpha epoch)"
 field_is alpha published_size 1 || fail "the new log has $(field alpha published_size) entries"
 for i in 1 2 3 4 5 6 7 8; do

@@ -60,7 +60,7 @@ stop alpha
 cp -a "$WORK/alpha/keys" "$WORK/third"
 keys "$WORK/first"
 start alpha
-warned alpha 'link.key is not the key' || fail "the operator is not told of the link key"
+warned alpha 'link.key does not match' || fail "the operator is not told of the link key"
 receive alpha SERIAL0005
 field_is alpha published_size 4 || fail "it signed with the old key"
 stop alpha
@@ -72,7 +72,7 @@ stop alpha
 mv "$WORK/alpha" "$WORK/gone"
 
 say "restore"
-refused 'were replaced by later ones' trac alpha restore --from "$WORK/late" --keys "$WORK/second"
+refused 'were replaced before this backup' trac alpha restore --from "$WORK/late" --keys "$WORK/second"
 [ ! -e "$WORK/alpha" ] || fail "a refused restore leaves something behind"
 trac alpha restore --from "$WORK/early" --keys "$WORK/third" >"$WORK/out" ||
 	fail "the newest keys do not go with an older backup: $(cat "$WORK/out")"

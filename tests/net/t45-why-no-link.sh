@@ -70,7 +70,7 @@ saved alpha
 
 if late_clock; then
 	say "the hub is off: nobody is woken, and after a week everybody is told"
-	gone="not reached for a week or longer: metz"
+	gone="these hubs were not reached for a week or longer: metz"
 	everywhere() {
 		says alpha "$gone" && grep -q "^! $gone" <(trac alpha status) &&
 			grep -q "^!!  links  *$gone" <(trac alpha doctor) &&

@@ -138,7 +138,7 @@ expect 77 "sudo chown tracd $home/tracd.conf" as tracd "$BIN/trac" status
 chown tracd:tracd $home/tracd.conf
 mount --bind $home $home
 mount -o remount,bind,ro $home
-expect 78 'is mounted read-only. Mount it for writing' tracd
+expect 78 'is mounted read-only. Mount the disk for writing' tracd
 expect 69 'its disk is mounted read-only. Remount it for writing' "$BIN/trac" status
 umount $home
 

@@ -321,7 +321,7 @@ static void begins_with_found_and_only_once(void **state)
 	test_network_clear(&other);
 	assert_int_equal(registry_apply(r, 0, t->n.members.entry[0], &f), 0);
 	assert_int_equal(registry_apply(r, 1, t->n.members.entry[0], &f), -1);
-	assert_non_null(strstr(f.text, "second time"));
+	assert_non_null(strstr(f.text, "second statement that founds"));
 	assert_int_equal(registry_apply(r, 1, (struct span){ (const uint8_t *)"\xff", 1 }, &f), -1);
 	assert_int_equal(registry_apply(r, 1, (struct span){ NULL, 0 }, &f), -1);
 	assert_true(registry_size(r) == 1);

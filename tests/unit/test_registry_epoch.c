@@ -111,7 +111,7 @@ static void a_log_goes_on_in_the_next_epoch(void **state)
 	assert_refused(t, &(struct epoch_request){ .epoch = 0, .name = "alpha" }, "must be 17");
 	const struct epoch_request most = request_of("alpha", EPOCHS_MAX + 1, 1);
 
-	assert_refused(t, &most, "Admit it under another name");
+	assert_refused(t, &most, "Admit the member under another name");
 }
 
 /* Requests and cosignatures use a name that is the same in all epochs. */
@@ -271,7 +271,7 @@ static void what_does_not_lead_to_the_end_is_an_orphan(void **state)
 		if (row[i].refused) {
 			assert_true(bundle_open(&opened, SPAN(b),
 						t->n.authority.member.key.key, &f) < 0);
-			assert_non_null(strstr(f.text, "not proved to match the final checkpoint"));
+			assert_non_null(strstr(f.text, "this copy matches the final checkpoint"));
 		} else {
 			if (bundle_open(&opened, SPAN(b), t->n.authority.member.key.key, &f))
 				fail_msg("%s", f.text);

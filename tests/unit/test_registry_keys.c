@@ -166,7 +166,7 @@ static void rotations_are_refused(void **state)
 	refused(t, &b, "no member");
 	q = rotation_of("authority", 3, &t->next);
 	b = rotate(&q);
-	refused(t, &b, "only its guardians");
+	refused(t, &b, "Only the guardians");
 	q = rotation_of("alpha", 3, &t->b);
 	b = rotate(&q);
 	refused(t, &b, "is already used by \"beta\"");

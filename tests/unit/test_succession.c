@@ -202,7 +202,7 @@ static void guardians_name_the_next_key(void **state)
 	b = name_guardians(t, 2, t->a.signer);
 	refused(t, &b, "not signed by the authority's key");
 	b = name_guardians(t, 4, t->n.signer);
-	refused(t, &b, "at most all of them");
+	refused(t, &b, "between 1 and the number of guardians");
 	b = name_guardians(t, 2, t->n.signer);
 	say(t, &b);
 	assert_int_equal(registry_guardians(t->n.registry)->needs, 2);

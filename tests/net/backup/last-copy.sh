@@ -70,7 +70,7 @@ is_kept
 says "$last holds private data" trac other restore --from "$WORK/days" --keys "$WORK/alpha/keys"
 
 say "the advice brings the private data back, and the backups rotate again"
-refused 71 'stop it first' trac alpha restore --private "$WORK/stick"
+refused 71 'stop that process first' trac alpha restore --private "$WORK/stick"
 stop alpha
 assert_json '.private.notes == 2' trac alpha restore --private "$WORK/stick" --json
 grep -q Benali "$(jq -r .replaced "$WORK/out")" || fail "the replaced database is not kept"

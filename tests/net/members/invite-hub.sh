@@ -20,7 +20,7 @@ joined toulouse
 refused 77 "trac member delegate toulouse" trac toulouse invite alpha
 trac authority member delegate toulouse 76 >/dev/null
 joined toulouse
-refused 77 "only invite workshops" trac toulouse invite lille --hub
+refused 77 "invite only workshops" trac toulouse invite lille --hub
 refused 77 "outside region 76" trac toulouse invite alpha --commune 59350
 
 say "a refused request leaves the invitation open, and the machine as it was"

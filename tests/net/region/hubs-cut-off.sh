@@ -90,7 +90,7 @@ publishes east 1 12 exact
 say "the hubs meet"
 on_day 2 11 authority east west alpha beta
 wait_for 60 "west reports the difference" json_matches \
-	"any(.alerts[]; tostring | contains(\"households of $(month 1) separately\"))" trac west status --json
+	"any(.alerts[]; tostring | contains(\"households served in $(month 1)\"))" trac west status --json
 has_reports 0 1 west
 publishes west 1 10 at_least
 exits 0 curl -sf "${site[west]}/health"
