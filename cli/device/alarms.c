@@ -128,7 +128,7 @@ static int print(struct context *c, const struct arguments *a, const struct view
 		return -1;
 	if (count && cut)
 		fprintf(csv ? c->err : c->out, "%s\n",
-			_("The list is incomplete: only the newest are shown."));
+			_("The list is incomplete: only the newest alarms are shown."));
 	return 0;
 }
 

@@ -139,7 +139,7 @@ int attested_refuse(const struct completeness *c, const char *path, struct fault
 	if (!completeness_is_refuted(c))
 		return 0;
 	return fault_set(f, FAULT_UNPROVED,
-			 "%s: it lacks events that a hub has attested. Ask a hub for the same "
-			 "document, and inform the network's authority",
+			 "%s: the file lacks events that a hub has attested. Ask a hub for the "
+			 "same document, and inform the network's authority",
 			 path);
 }

@@ -35,19 +35,22 @@ const char *exposure_text(const struct exposure *e, char out[SAID_ROOM])
 	const int used = snprintf(
 		out, SAID_ROOM, "%s ",
 		e->stays
-			? _("Household details (situation, département, prescriber) of new hand-overs stay here.")
-			: _("Other members can read the household details (situation, département, prescriber) of "
-			    "new hand-overs."));
+			? _("For new hand-overs, household details (situation, département, "
+			    "referring organisation) stay on this node.")
+			: _("Other members can read the household details (situation, département, "
+			    "referring organisation) of new hand-overs."));
 	if (e->readable == 0)
 		snprintf(out + used, SAID_ROOM - used, "%s",
-			 _("No recorded event contains such details."));
+			 _("No recorded event contains household details."));
 	else
 		snprintf(
 			out + used, SAID_ROOM - used,
 			dngettext(
 				"trac",
-				"%u recorded event contains such details, which other members can still read.",
-				"%u recorded events contain such details, which other members can still read.",
+				"%u recorded event contains household details, which other members "
+				"can still read.",
+				"%u recorded events contain household details, which other members "
+				"can still read.",
 				e->readable),
 			e->readable);
 	return out;
@@ -57,11 +60,12 @@ const char *exposure_advice(const struct exposure *e)
 {
 	if (!e->stays)
 		return _(
-			"An older version founded this network. Details stay here once every hub and the "
-			"authority have been upgraded and have run for an hour.");
+			"This network was founded with an older version. Household details will "
+			"stay on this node once every hub and the authority have been upgraded and "
+			"have run for an hour.");
 	if (e->readable > 0)
-		return _(
-			"The setting move_hand_overs redacts them once their month is over, unless the "
-			"recipient was an intermediary or a public body. See man tracd.conf.");
+		return _("The setting move_hand_overs removes household details from the log after "
+			 "the month of the hand-over has ended. Hand-overs to an intermediary or a "
+			 "public body are not changed. See man tracd.conf.");
 	return "";
 }

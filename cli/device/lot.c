@@ -300,7 +300,8 @@ static int print_text(struct context *c, const struct lot_report *r, const struc
 	if (print_types(c, r, f) < 0)
 		return -1;
 	if (r->query.view.bundle.message->cut)
-		fprintf(c->out, "%s\n", _("The list is incomplete: only the newest are shown."));
+		fprintf(c->out, "%s\n", _("The list is incomplete: only the newest devices are "
+					  "shown."));
 	brief_tell_reach(&b);
 	return 0;
 }
@@ -445,7 +446,7 @@ static int print_names(struct context *c, const struct lot_names *l, struct faul
 			return -1;
 	}
 	if (l->more)
-		fprintf(c->out, "%s\n", _("Older ones are not shown."));
+		fprintf(c->out, "%s\n", _("Older lots and donors are not shown."));
 	return 0;
 }
 
@@ -517,8 +518,8 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 
 static const struct option_row option[] = {
 	{ "donor", 0, "SIRET", false, N_("compare all devices of this donor, whatever their lot") },
-	{ "called", 0, "TEXT", false, N_("set a local name for a lot that other members know by a "
-					 "code") },
+	{ "called", 0, "TEXT", false, N_("give the lot a name on this node; other members see only "
+					 "its code") },
 	{ "all", 'a', NULL, false, N_("also list the devices that arrived as announced") },
 	{ "detail", 'd', NULL, false, N_("also print the references of the events") },
 	{ NULL, 0, NULL, false, NULL },
@@ -527,12 +528,13 @@ static const struct option_row option[] = {
 const struct verb verb_lot = {
 	.name = "lot", .operands = "[LOT]",
 	.summary = N_("compare the devices announced for a lot or donor with those that arrived"),
-	.manual = N_("Lists missing devices first, then unexpected ones, then misread serial "
-		     "numbers. Devices\n"
-		     "are matched by any of their identifiers. This node verifies every event.\n"
+	.manual = N_("Lists missing devices first, then unexpected devices, then misread serial "
+		     "numbers.\n"
+		     "Devices are matched by any of their identifiers. This node verifies every "
+		     "event.\n"
 		     "Without LOT, lists this workshop's lots and the donors who have announced "
 		     "devices,\n"
-		     "newest first.\n"
+		     "newest first.\n\n"
 		     "Example:\n"
 		     "  trac lot MAIRIE-7"),
 	.json = "{\"lot\", \"donor\", \"promised\": N, \"arrived\", \"missing\", \"unexpected\", \"mismatch\": N,\n"

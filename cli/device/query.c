@@ -167,11 +167,11 @@ int query_refuse_unknown(const struct query *k, const char *typed, struct fault 
 						  "queried only for identifiers, which contain "
 						  "digits", typed);
 	if (!is_reference && !alias_is(typed) && !leaves_as_serial(typed))
-		return fault_set(f, FAULT_ABSENT, "no event on this node mentions \"%s\". It may "
-						  "contain personal data, so a workshop that "
-						  "records it publishes a code instead. Look up "
-						  "the device's label, or the reference of an "
-						  "event, which trac show --detail prints at that "
+		return fault_set(f, FAULT_ABSENT, "no event on this node mentions \"%s\". Such a "
+						  "text may contain personal data, so workshops "
+						  "publish a code in its place. Look up the "
+						  "device's label instead, or an event reference, "
+						  "which trac show --detail prints at the device's "
 						  "workshop", typed);
 	if (reach_is_here(&v->reach))
 		return fault_set(f, FAULT_ABSENT, "no event on this node mentions \"%s\", and no "

@@ -55,14 +55,15 @@ static void event_print(struct context *c, const char *words, const Trac__Event 
 static const char *closing_text(bool forget, bool is_logged)
 {
 	if (!forget)
-		return _("The details that other members cannot read are kept at this workshop "
-			 "until the end of the third year.");
+		return _("This workshop keeps the private details until the end of the third year "
+			 "after the year of the hand-over. Other members cannot read them.");
 	if (is_logged)
 		return _("The name is deleted, but other members can still read the household details listed "
 			 "above, because the log contains them. trac doctor explains how to redact them.");
-	return _("The name is deleted, and the household details are no longer shown. They are deleted once "
-		 "their month has been reported to the hubs, on the 3rd of the next one. Other members can "
-		 "still read the rest of the event, as listed above.");
+	return _("The name is deleted, and the household details are no longer shown. The details "
+		 "are deleted on the 3rd of the month after the hand-over, when the monthly totals "
+		 "are sent to the hubs. Other members can still read the rest of the event, as "
+		 "listed above.");
 }
 
 static int print(struct context *c, const Trac__RecipientsReply *r, bool forget, struct fault *f)
@@ -235,7 +236,7 @@ static int audit_check(struct context *c, const char *path, struct fault *f)
 	json_decref(all);
 	if (rc >= 0 && (wrong || !count))
 		return fault_set(f, FAULT_UNPROVED, "%u of %u lines are confirmed. Ask the "
-						    "workshop about the others",
+						    "workshop about the other lines",
 				 count - wrong, count);
 	return rc < 0 ? -1 : 0;
 }
@@ -367,17 +368,18 @@ static const struct option_row option[] = {
 const struct verb verb_household = {
 	.name = "household", .operands = "[IDENT [FIELD=VALUE...]]",
 	.summary = N_("show, correct or delete the private record of who received a device"),
-	.manual = N_("Prints who received a device, their situation, département and prescriber, "
-		     "and the part\n"
-		     "of the event that other members can read. Use it when a person asks for "
-		     "their data.\n"
-		     "FIELD=VALUE corrects a private field, and FIELD= removes it. The totals at "
-		     "the hubs are\n"
-		     "updated on the next 3rd of a month. Correct other fields with trac record "
+	.manual = N_("Prints who received a device, with their situation, département and "
+		     "prescriber (the\n"
+		     "organisation that referred them). Also prints the part of the event that "
+		     "other members\n"
+		     "can read. Use this command when a person asks for their data.\n"
+		     "FIELD=VALUE corrects a private field, and FIELD= removes it. The hubs "
+		     "receive corrected\n"
+		     "totals on the 3rd of each month. Correct other fields with trac record "
 		     "corrected.\n"
-		     "An auditor picks devices from trac indicators explain I03. The log has a "
-		     "hash of each\n"
-		     "record, so that a later change is detected.\n\n"
+		     "For an audit, the auditor picks devices from trac indicators explain I03. "
+		     "The log has a\n"
+		     "hash of each private record, so the auditor can detect a later change.\n\n"
 		     "Example:\n"
 		     "  trac household 5CD1234XYZ"),
 	.json = "{\"events\": [{\"id\": hex, \"time\", \"kind\", \"body\": {fields}, \"others_read\": {fields}}],\n"

@@ -372,11 +372,11 @@ static const struct option_row option[] = {
 	{ "kind", 'k', "KIND", false, N_("the kind of event; trac record --help lists the kinds") },
 	{ "lot", 'l', "LOT", false, N_("record the event for each device of this lot") },
 	{ "except", 0, "IDENT", true, N_("with --lot: skip this device; repeatable") },
-	{ "from", 0, "LINE", true, N_("with -: resume at this line; trac prints the value when it "
-				      "stops") },
+	{ "from", 0, "LINE", true, N_("with - (standard input): resume at this line, as printed "
+				      "when trac stopped") },
 	{ "no-names", 0, NULL, false,
-	  N_("confirm that no text (such as LABEGE) is a person's name, so that it is published as "
-	     "typed") },
+	  N_("confirm that no value (such as LABEGE) is a person's name; values are then published "
+	     "as typed") },
 	{ "dry-run", 'n', NULL, false, N_("validate the events without recording them") },
 	{ NULL, 0, NULL, false, NULL },
 };

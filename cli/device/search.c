@@ -375,8 +375,8 @@ static void print_text(struct context *c, const Trac__SearchReply *s, const char
 			s->n_value, safe(text));
 	print_values(c, s);
 	if (s->more && !c->quiet)
-		fprintf(c->out, _("Not all are shown: there are more. Type a longer text, or add "
-				  "--after %s\n"),
+		fprintf(c->out, _("There are more matches than are shown. Type a longer text, or "
+				  "add --after %s\n"),
 			safe(s->value[s->n_value - 1]));
 }
 
@@ -396,7 +396,7 @@ static bool print_words(struct context *c, const char *text, bool above)
 					  s.found.n_value), s.found.n_value);
 	print_values(c, &s.found);
 	if (s.found.more && !c->quiet)
-		fputs(_("Not all are shown: there are more. Type a longer text.\n"), c->out);
+		fputs(_("There are more matches than are shown. Type a longer text.\n"), c->out);
 	return true;
 }
 
@@ -427,7 +427,7 @@ static bool print_remarks(struct context *c, const char *text, json_t *json)
 			fprintf(c->out, "%s  %s\n", safe(found.device[i]), safe(found.text[i]));
 	}
 	if (count && found.has_more && !json && !c->quiet)
-		fputs(_("Not all are shown: there are more. Type a longer text.\n"), c->out);
+		fputs(_("There are more matches than are shown. Type a longer text.\n"), c->out);
 	found_remarks_clear(&found);
 	return count > 0;
 }
@@ -445,7 +445,7 @@ static bool print_inside(struct context *c, const char *text)
 			s.found.n_value, safe(text));
 	print_values(c, &s.found);
 	if (s.found.more && !c->quiet)
-		fputs(_("Not all are shown: there are more. Type a longer text.\n"), c->out);
+		fputs(_("There are more matches than are shown. Type a longer text.\n"), c->out);
 	return true;
 }
 

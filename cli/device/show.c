@@ -47,7 +47,8 @@ static int show_print(struct context *c, const struct query *k, bool detail, con
 		return rc;
 	if (some)
 		return fault_set(f, FAULT_ABSENT, "\"%s\" is not a complete identifier of a known "
-						  "device. Choose one of those above", query);
+						  "device. Choose one of the identifiers above",
+						  query);
 	return query_refuse_unknown(k, query, f);
 }
 
@@ -112,8 +113,8 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 
 static const struct option_row option[] = {
 	{ "detail", 'd', NULL, false, N_("also print proofs, rules, event references and hubs") },
-	{ "proof", 'p', "FILE", false, N_("write a bundle with which anyone can verify the "
-					  "history") },
+	{ "proof", 'p', "FILE", false, N_("write a proof file (bundle) with which anyone can "
+					  "verify the history") },
 	{ NULL, 0, NULL, false, NULL },
 };
 

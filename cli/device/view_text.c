@@ -40,11 +40,11 @@ static const char *doubt_text(const struct proved_entry *e)
 		return _("IN DOUBT, but counted because it reports a failed wipe: its author's log "
 			 "has forked");
 	if (e->counts)
-		return _("IN DOUBT, but counted: in the branch of a forked log that the authority "
-			 "kept");
+		return _("IN DOUBT, but counted: its author's log has forked, and the authority "
+			 "kept this branch");
 	if (e->closed)
-		return _("IN DOUBT, not counted: in a branch of a forked log that the authority "
-			 "did not keep");
+		return _("IN DOUBT, not counted: its author's log has forked, and the authority "
+			 "kept another branch");
 	return e->branch ? _("IN DOUBT: in the other branch of its author's forked log") :
 		_("IN DOUBT: its author's log has forked");
 }

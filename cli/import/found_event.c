@@ -50,8 +50,9 @@ int found_check_age(const struct found_time *t, struct fault *f)
 	if (civil_to_ms(&t->at) >= EVENT_TIME_MIN_MS)
 		return 0;
 	return fault_set(f, FAULT_INPUT, "the report is dated %.4s, and nothing before 2020 can be "
-					 "recorded. If the clock was wrong, accept it with the "
-					 "true date. Otherwise dismiss it; the file remains stored",
+					 "recorded. If the clock was wrong, accept the report with "
+					 "the true date. Otherwise dismiss it; the file remains "
+					 "stored",
 					 date);
 }
 

@@ -48,10 +48,9 @@ static void print_advice(struct context *c, const struct inbox *in)
 	for (unsigned k = 0; k < in->bench_count; k++)
 		urgent += in->bench[k].urgent;
 	if (urgent)
-		wrap_format(
-			c->out, "\n%s\n",
-			_("A failed wipe could not be recorded on arrival, so its device does not "
-			  "show it yet."));
+		wrap_format(c->out, "\n%s\n",
+			    _("A report of a failed wipe arrived but could not be recorded, so the "
+			      "device does not show the failure yet."));
 	if (!c->quiet)
 		fputs(_("\nTo record these reports: trac inbox record\n"), c->out);
 }
@@ -118,7 +117,7 @@ static int run_list(struct context *c, const struct arguments *a, struct fault *
 const struct verb verb_inbox = {
 	.name = "inbox",
 	.operands = "",
-	.summary = N_("list the reports that benches have delivered"),
+	.summary = N_("list the reports that wipe stations (benches) have delivered"),
 	.manual = N_(
 		"Benches send their wipe logs and inventories over the network. The reports wait\n"
 		"here until you run trac inbox record. A failed wipe does not wait: it is\n"
@@ -187,10 +186,9 @@ static int run_record(struct context *c, const struct arguments *a, struct fault
 }
 
 static const struct option_row record_option[] = {
-	{ "bench", 'b', "NAME", false, N_("only the reports of that bench") },
+	{ "bench", 'b', "NAME", false, N_("only the reports of this bench (wipe station)") },
 	{ "own-disks", 0, NULL, false,
-	  N_("assume that an unknown disk belongs to the machine that wiped it, as named in the "
-	     "report") },
+	  N_("assume that each unknown disk belongs to the computer on which the wipe ran") },
 	{ 0 },
 };
 
@@ -241,7 +239,7 @@ static int run_discard(struct context *c, const struct arguments *a, struct faul
 }
 
 static const struct option_row discard_option[] = {
-	{ "bench", 'b', "NAME", false, N_("only the reports of that bench") },
+	{ "bench", 'b', "NAME", false, N_("only the reports of this bench (wipe station)") },
 	{ 0 },
 };
 

@@ -748,7 +748,7 @@ int listing_file(struct import *import, struct import_file *file, struct fault *
 			: file->known || !i->bad ? FILE_KNOWN : FILE_SETTLED;
 		file->fault = i->first;
 		if (i->bad > 1)
-			fault_prefix(&file->fault, "%u invalid lines, the first", i->bad);
+			fault_prefix(&file->fault, "%u invalid lines. The first error", i->bad);
 		waiting_done(&import->review, &file->hash, 0);
 		if (i->is_recorded) {
 			file->known += (unsigned)i->before.rows;
@@ -952,7 +952,7 @@ int json_lines_record(struct import *i, struct import_file *file, struct fault *
 	if (rc < 0)
 		file->fault = *f;
 	else if (r.bad > 1)
-		fault_prefix(&file->fault, "%u invalid lines, the first", r.bad);
+		fault_prefix(&file->fault, "%u invalid lines. The first error", r.bad);
 	if (rc == 0 && !r.bad) {
 		file->state = file->recorded ? FILE_RECORDED : FILE_KNOWN;
 		return 0;

@@ -139,7 +139,7 @@ static int listing_ask_kind(struct listing *i, struct fault *f)
 	struct question q = { .above = above, .ask = ": ", .help = _(s.help) };
 	snprintf(above, sizeof above, "\n%s (%s)\n%s\n%s\n", _(s.ask),
 		 number_text(i->rows, i->c->french, n),
-			_("Type yes, or no if they are only announced."),
+			_("Type yes, or no if the devices are only announced."),
 		 _("To record another kind of event, type its name and fields, such as: stocked "
 		   "place=shop"));
 	for (;;) {
@@ -271,9 +271,9 @@ static int listing_ask_siret(struct listing *i, char out[SIRET_SIZE + 1], struct
 	char answer[ANSWER_MAX], ask[400], n[NUMBER_TEXT];
 	struct question q = {
 		.ask = ask,
-		.help = _("A donor's certificate lists the devices recorded with their SIRET, "
-			  "which is printed on their letters. To add it later, import the list "
-			  "again."),
+		.help = _("A donor's certificate lists only the devices that are recorded with the "
+			  "donor's SIRET. You can find the SIRET on the donor's letters. To add it "
+			  "later, import the list again."),
 	};
 	number_text(i->rows, i->c->french, n);
 	if (c && c->samples)
@@ -335,8 +335,8 @@ int listing_ask_names(struct listing *i, struct fault *f)
 		 _("\nThe column \"%s\" has words such as %s.\nAre they names of people? yes or no: "),
 		 safe(c->title), safe(c->name.text));
 	if (listing_ask_either(i, question, _("yes: other members see a code instead of each word. "
-					      "no: they see the words, and can search for the "
-					      "devices by them."), &names, f) < 0)
+					      "no: other members see the words, and can use them "
+					      "to search for the devices."), &names, f) < 0)
 		return -1;
 	i->import->no_names = !names;
 	return 0;

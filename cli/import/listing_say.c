@@ -60,7 +60,7 @@ static const char *const passed_text[] = {
 	[PASSED_NOTE] = N_("a private note"),
 	[PASSED_TWICE] = N_("not recorded: duplicates another column"),
 	[PASSED_KIND] = N_("not recorded for this kind of event"),
-	[PASSED_SCOPE] = N_("not recorded: the owner of this number is unknown"),
+	[PASSED_SCOPE] = N_("not recorded: the donor who assigned this number is unknown"),
 	[PASSED_MAP] = N_("not recorded: excluded by --map"),
 };
 

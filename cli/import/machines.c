@@ -119,7 +119,7 @@ int medium_clash(const struct report_disk *a, const struct report_disk *b, struc
 	}
 	return fault_set(f, FAULT_INPUT, "two disks report the serial number %s: %.60s (%s) and "
 					 "%.60s (%s). A dock or controller may report its own "
-					 "number. Specify the one on the disk's label",
+					 "number. Specify the serial number on the disk's label",
 			 a->serial[0] ? a->serial : a->wwn, name[0], size[0], name[1], size[1]);
 }
 
@@ -127,7 +127,7 @@ int medium_by_usb(const struct report_disk *m, struct fault *f)
 {
 	return fault_set(f, FAULT_INPUT, "the serial number %s was read through USB and already "
 					 "belongs to another wipe or device, so it may be the "
-					 "adapter's. Specify the one on the disk's label with "
+					 "adapter's. Specify the number on the disk's label with "
 					 "medium.serial=...", m->serial);
 }
 
@@ -397,7 +397,7 @@ static void tell_disk(const struct seat *a, const struct seat *b)
 		return;
 	device_words(&b->machine->all.device, other);
 	fault_set(&a->machine->clash, FAULT_INPUT,
-		  "its disk %.60s is also listed in %.90s. If the disk was moved, accept both "
+		  "the disk %.60s is also listed in %.90s. If the disk was moved, accept both "
 		  "items. Otherwise check the serial numbers on the labels",
 		  a->disk->serial[0] ? a->disk->serial
 		  : a->disk->wwn, other);

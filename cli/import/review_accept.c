@@ -155,8 +155,9 @@ static int wait(struct waiting *r, const struct waiting_item *item, const char *
 	like.kept = like.hash;
 	snprintf(what, sizeof what, "%.40s %.50s", item->what, serial);
 	if (is_one)
-		fault_set(&why, FAULT_INPUT, "this serial number shared a cell with another one. "
-					     "Accept it if it is a second device, or dismiss it");
+		fault_set(&why, FAULT_INPUT, "this serial number was in the same cell as another "
+					     "serial number. Accept this item if it is a second "
+					     "device, or dismiss it");
 	else
 		fault_set(&why, FAULT_INPUT, cell_several, serial);
 	like.what = what;
@@ -543,7 +544,8 @@ static int accept_tell(const struct acceptance *a, struct fault *f)
 	if (a->wipe && device)
 		wrap_format(c->out, _("  in the device %s\n"), safe(device));
 	if (a->i->taken_up)
-		wrap_format(c->out, _("including wipes that were waiting for this inventory: %s\n"),
+		wrap_format(c->out, _("including earlier wipes that this inventory matched to a "
+				      "device: %s\n"),
 			    number_text(a->i->taken_up, c->french, n));
 	for (unsigned k = 0; k < r->count; k++) {
 		const struct waiting_item *i = &r->item[k];

@@ -499,8 +499,8 @@ const char *review_ask_reason(struct context *c, const struct waiting *r,
 	char name[REVIEW_NAME_SIZE], answer[ANSWER_MAX], above[400] = "";
 	struct question q = {
 		.above = above, .ask = _("Why do you dismiss it? "), .item = i->number,
-		.help = _("A dismissed item is not recorded, and leaves the review list. The "
-			  "reason is kept for statistics."),
+		.help = _("A dismissed item is not recorded, and is removed from the review list. "
+			  "The reason is kept for statistics."),
 	};
 	for (unsigned k = 0; k < REVIEW_REASONS; k++)
 		snprintf(above + strlen(above), sizeof above - strlen(above), "%u %s\n", k + 1,

@@ -234,8 +234,9 @@ int shared_check(const struct import *i, const struct report_disk *disk, struct 
 		return medium_clash(&known->one, &known->other, f);
 	return !found_is_volume(disk->model) ? 0
 		: fault_set(f, FAULT_INPUT, "%.60s is a volume of a disk controller, so %s is not "
-					    "the serial number of a disk. Specify the one on the "
-					    "label of each disk", disk->model, disk->serial);
+					    "the serial number of a disk. Specify the serial "
+					    "number on the label of each disk",
+					    disk->model, disk->serial);
 }
 
 /* --- the answer --- */
@@ -355,9 +356,11 @@ int disk_whose(struct import *i, struct import_file *file, const struct host *h,
 		rc = medium_by_usb(disk, f);
 	if (rc == 0 && disk->is_eui_open && wipe && wipe->result == TRAC__OUTCOME__SUCCESS
 	    && !asked.is_recorded)
-		rc = fault_set(f, FAULT_INPUT, "the disk %s may be one that a Windows inventory names only by its EUI "
-			       "(see trac show %s). Accept the wipe with medium.wwn=EUI, or as it is if this is "
-			       "another disk", disk->serial, file->found.device.serial);
+		rc = fault_set(f, FAULT_INPUT, "the disk %s may already be recorded under its EUI, "
+					       "the identifier that Windows reports (see trac show "
+					       "%s). If so, accept the wipe with medium.wwn=EUI. "
+					       "Otherwise accept it unchanged",
+					       disk->serial, file->found.device.serial);
 	if (rc == 0)
 		rc = whose_find(i, file, disk, &asked, out, f);
 	if (rc == 0 && wipe && !asked.is_recorded)

@@ -85,8 +85,9 @@ static int place(const struct talk *s, const struct kind *k, int64_t *ms, struct
 		if (e->time_ms >= end && must_follow(k, recorded))
 			return fault_set(
 				f, FAULT_INPUT,
-				_("%s: \"%s\" is recorded on %s, which is later. Choose that "
-				  "day or a later one, or undo it and record it with its true date."),
+				_("%s: \"%s\" is already recorded on %s, after the day that you "
+				  "chose. Choose that date or a later one. Or undo that event, and "
+				  "record it again with its true date."),
 				s->typed, s->french ? recorded->label_fr : recorded->label,
 				date_text(e->time_ms, event_zone(e), s->french, day));
 		const bool follows = !is_arrival(k) || is_departure(recorded);

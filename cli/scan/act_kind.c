@@ -298,7 +298,7 @@ static enum against against_work(const struct talk *s, unsigned tag, struct buff
 	}
 	if (!is_ready)
 		return k->is_ready ? AGAINST_NOTHING
-		       : say(why, AGAINST_LITTLE, _("not declared ready: without warranty"));
+		       : say(why, AGAINST_LITTLE, _("not declared ready, so it has no warranty"));
 	if (k->is_ready)
 		return say(why, AGAINST_MUCH, _("already declared ready"));
 	return talk_lacks(s, reason) || !k->is_tested ? say(why, AGAINST_MUCH, *reason ? reason :

@@ -74,7 +74,7 @@ static int take_due(const struct talk *s, const char *typed, const char *lent_on
 	if (strcmp(due, from) < 0)
 		return fault_set(
 			f, FAULT_INPUT,
-			_("The due date is before the day of the loan. Choose a later one."));
+			_("The due date is before the day of the loan. Choose a later date."));
 	return take_text(due, out->due, sizeof out->due, f);
 }
 

@@ -362,8 +362,8 @@ static void begin_all(struct scan *b, const struct kind *k, const struct talk_no
 	buffer_clear(&why);
 	struct talk *s = b->all.device;
 	if (!b->all.count) {
-		talk_say_line(&b->out, _("This applies to none of the devices, so nothing was "
-					 "recorded."));
+		talk_say_line(&b->out, _("This action applies to none of the devices, so nothing "
+					 "was recorded."));
 		act_close(&b->all);
 		return;
 	}

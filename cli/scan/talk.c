@@ -169,7 +169,8 @@ enum talk_act talk_identifier(struct talk *s, const char *typed, struct buffer *
 
 const char *talk_owner_ask(const struct talk *s)
 {
-	return *s->owner == 'm' ? N_("Its maker") : N_("Whose inventory number is it?");
+	return *s->owner == 'm' ? N_("Its maker") : N_("Which donor assigned this inventory "
+						       "number?");
 }
 
 static int check_owner(const struct talk *s, const char *line, struct fault *f)
@@ -960,7 +961,8 @@ void talk_void_found(struct talk *s, const struct talk_done done[TALK_DONE_MAX],
 		     struct buffer *out)
 {
 	if (!count && *s->about) {
-		write_format(out, _("%s: this workshop has no recent event to undo for it.\n"),
+		write_format(out, _("%s: this workshop has no recent event to undo for this "
+				    "device.\n"),
 			     safe(s->about));
 		return;
 	}

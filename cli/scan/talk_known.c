@@ -477,7 +477,8 @@ bool talk_kind_warn(struct talk *s, struct buffer *out)
 	write_format(out, "%s\n", s->kind->tag == TRAC__EVENT__BODY_REFURBISHED_DECLARED
 		     ? _("The device may not be called refurbished. To declare it anyway, repeat "
 			 "your choice.")
-		     : is_twice(s) ? _("If this did happen again, repeat your choice.")
+		     : is_twice(s) ? _("If this event really happened again, repeat your choice to "
+				       "record it.")
 		     : _("If the device is leaving anyway, repeat your choice."));
 	s->warned = s->kind->tag;
 	s->kind = first;

@@ -354,7 +354,7 @@ void talk_prompt(const struct talk *s, struct buffer *out)
 		prompt_field(s, out);
 		break;
 	case WANT_ALIKE:
-		write_format(out, _("Is it %s? (Enter: yes, -: no, another one): "),
+		write_format(out, _("Is it %s? (Enter: yes; -: no, it is another device): "),
 			     safe(s->known.alike));
 		break;
 	case WANT_VOID:

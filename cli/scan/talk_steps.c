@@ -67,7 +67,7 @@ static const struct talk_step step[] = {
 	{ "identified", "medium.type", N_("What kind of disk?"), .value = "other", .when = "medium.serial" },
 	{ "identified", "medium.capacity_bytes", N_("Size of the disk, such as 256 GB"), .optional = true,
 	  .when = "medium.serial" },
-	{ "audited", "decision", N_("What is to become of it?"), .value = "reuse" },
+	{ "audited", "decision", N_("What should be done with the device?"), .value = "reuse" },
 	{ "audited", "defect", N_("What is wrong with it? Several: 3,7"), .optional = true },
 	{ "data_erased", "date", N_("On which day was it wiped?"), .value = NULL },
 	{ "data_erased", "medium.serial", N_("Serial number of its disk"), .optional = true },
@@ -100,7 +100,8 @@ static const struct talk_step step[] = {
 					.value = NULL },
 	{ "transfer_sent", "nature", N_("Is ownership transferred, or only possession?"),
 				     .value = "ownership",
-	  .help = N_("Ownership: the device becomes theirs. Possession: it remains yours.") },
+	  .help = N_("Ownership: the other workshop becomes the owner. Possession: your workshop "
+		     "remains the owner.") },
 	{ "repaired", "operation", N_("What was done?"), .is_spoken = true },
 	{ "repaired", "result", N_("Did it succeed?"), .value = "success", .is_spoken = true },
 	{ "repaired", "minutes", N_("Time spent, in minutes"), .optional = true },
@@ -153,20 +154,20 @@ static const struct talk_step step[] = {
 	  .help = N_("The lot groups these devices in lists, labels and certificates.") },
 	{ "locked", "lock", N_("Which lock does it have? Several: 1,2"), .is_spoken = true },
 	{ "unlocked", "lock", N_("Which lock was released? Several: 1,2"), .optional = true, .is_spoken = true,
-	  .help = N_("Without an answer, all its locks count as released.") },
+	  .help = N_("If you give no answer, all locks of the device count as released.") },
 	/* what waits for a person, and lists that do not say enough */
 	{ "wipe", "medium.serial", N_("Serial number on the disk's label"), .optional = true,
-	  .help = N_("A wipe counts only for a disk whose serial number is in the log. This log "
-		     "has none, which happens with some adapters. Your answer only identifies the "
-		     "disk.") },
+	  .help = N_("A wipe counts only if the wipe log contains the disk's serial number. This "
+		     "log has no serial number, which happens with some adapters. Your answer "
+		     "identifies the disk, but does not make the wipe count.") },
 	{ "wipe", "device", N_("Which device has this disk? Scan its label"),
 	  .help = N_("Enter the device's serial number, or a label that the network knows. Enter 0 "
 		     "for a loose disk that was wiped outside any device and is now in stock.") },
 	{ "wipe", "date", N_("On which date?"), .optional = true, .help = WHEN },
 	{ "certificate", "medium.serial", N_("Serial number of the disk that was wiped"), .optional = true,
-	  .help = N_("The number is on the certificate and on the disk. With it, the wipe counts "
-		     "for this disk in any device. Without it, the wipe counts for the disk that "
-		     "was in the device on that day.") },
+	  .help = N_("The serial number is on the certificate and on the disk. If you enter it, "
+		     "the wipe counts for this disk in any device. Otherwise the wipe counts for "
+		     "the disk that was in the device on that day.") },
 	{ "certificate", "device", N_("Which device has this disk? Scan its label"), .optional = true,
 	  .help = N_("Enter the device's serial number, or a label that the network knows. This is "
 		     "optional if the disk has a serial number.") },
@@ -177,7 +178,8 @@ static const struct talk_step step[] = {
 	{ "certificate", "tool", N_("With which tool?"),
 	  .help = N_("The program that wrote the certificate, such as Blancco or KillDisk.") },
 	{ "certificate", "technique", N_("How was it wiped?"),
-	  .help = N_("The certificate names the method. If it names no other, choose overwrite.") },
+	  .help = N_("Choose the wipe method that the certificate names. If it names none of the "
+		     "other methods, choose overwrite.") },
 	{ "certificate", "verification", N_("Was the wipe checked afterwards?"), .value = "no_verification",
 	  .help = N_("Full means that the tool read back the whole disk.") },
 	{ "certificate", "result", N_("Did the wipe succeed?"),
@@ -558,8 +560,9 @@ int talk_refuse_number(const char *field, const char *line, struct fault *f)
 	const bool is_number = *line && !line[strspn(line, "0123456789")] && strlen(line) <= 2;
 	if (!is_number || !strcmp(field, "version") || !strcmp(field, "department"))
 		return 0;
-	return fault_set(f, FAULT_INPUT, "this question has no numbered list. Type the name, or "
-					 "%1s=%s if that really is the name", field, line);
+	return fault_set(f, FAULT_INPUT, "this question has no numbered list. Type a name instead. "
+					 "If the name really is a number, type %1s=%s",
+					 field, line);
 }
 
 /* Who is asked whether it succeeded, or was checked, answers yes or no: turns that into a word. */

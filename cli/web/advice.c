@@ -27,12 +27,12 @@ const struct advice advice_table[] = {
 	     "leave the file out") },
 	{ "the file lacks details of this wipe. Record the wipe with trac scan, then run trac "
 	  "review --dismiss %u",
-	  N_("the file lacks details of this wipe. Record it on the page of the device, then leave the"
-	     " file out") },
+	  N_("the file lacks details of this wipe. Record the wipe on the page of the device, then "
+	     "leave the file out") },
 	{ "line %u: the disk %s was wiped by another method (%s), and the file lacks the details. "
 	  "Record the wipe with trac scan, then dismiss this item",
-	  N_("line %u: the disk %s was erased in another way (%s). Record that on the page of the "
-	     "device, then leave this out") },
+	  N_("line %u: the disk %s was wiped by another method (%s). Record the wipe on the page "
+	     "of the device, then leave this item out") },
 	{ "photos cannot be imported. Record what the photo shows with trac scan, or store it with "
 	  "trac attach",
 	  N_("a photo cannot be imported. Record what it shows on the page of the device") },
@@ -49,22 +49,22 @@ const struct advice advice_table[] = {
 	  N_("the file does not identify its device: enter the serial number") },
 	{ "%.60s looks like %.60s, which was typed by hand. Accept this item. If they are the same "
 	  "device, then run trac same %.60s %.60s",
-	  N_("%.60s looks like %.60s, which was typed by hand. Record this. If both are one device, "
-	     "join them on its page") },
+	  N_("%.60s looks like %.60s, which was typed by hand. Record this item. If both are the "
+	     "same device, merge them on the page of the device") },
 	{ "its chassis has the serial number of the device %.60s. Accept this item. If its "
 	  "mainboard was replaced, then run trac same %.60s %.60s",
-	  N_("its chassis has the serial number of %.60s. Record this. If its mainboard was replaced, "
-	     "join both on the page of the device") },
+	  N_("the chassis has the serial number of %.60s. Record this item. If the mainboard was "
+	     "replaced, merge the two records on the page of the device") },
 	{ "there is no item %.20s to review. Run trac review to list the items",
 	  N_("this question is already answered: load the page again") },
 	{ "this file describes no device. Dismiss it with trac review --dismiss %u. If it "
 	  "certifies a wipe, run trac review --accept %u kind=data_erased and enter the details",
-	  N_("no device can be read in this file. If it certifies a wipe, record that on the page of "
-	     "the device. Then leave the file out") },
+	  N_("this file describes no device. If it certifies a wipe, record the wipe on the page "
+	     "of the device. Then leave the file out") },
 	{ "this list does not state what happened to its devices. Import it by itself, and trac "
 	  "will ask you",
-	  N_("this list does not state what happened to its devices: import it alone, and you are "
-	     "asked") },
+	  N_("this list does not state what happened to its devices. Import the list by itself, "
+	     "and you will be asked") },
 	{ "no event on this node mentions \"%s\", and no hub can be reached to search other "
 	  "workshops. Check the connections with trac peers",
 	  N_("\"%s\" is unknown here, and no hub can be asked at the moment") },

@@ -85,10 +85,9 @@ json_t *barcodes_find(struct span grey, unsigned long width, unsigned long heigh
 		return NULL;
 	}
 	if (!load_zbar()) {
-		fault_set(
-			f, FAULT_ABSENT,
-			"this browser cannot read bar codes, and the workshop's computer lacks the "
-			"library that does it instead: install the package libzbar0 there");
+		fault_set(f, FAULT_ABSENT,
+			  "this browser cannot read bar codes by itself. Install the package "
+			  "libzbar0 on the workshop's computer, which will then read them");
 		return NULL;
 	}
 	void *scanner = zbar.image_scanner_create(), *image = zbar.image_create();

@@ -148,8 +148,8 @@ static const char *disk_line(const struct visit *v, const struct device_page *p,
 		return ui_text(
 			p->life && p->life->came_back_at >= 0
 				? _("The donor's data were wiped on %s")
-				: _("The wipe of %s does not count, because it was before the "
-				    "arrival"),
+				: _("The wipe on %s does not count, because it is dated before the "
+				    "device arrived"),
 			device_event_day(d->outdated->input));
 	return "";
 }

@@ -262,13 +262,15 @@ static void write_alarm(struct visit *v, const struct device_page *p)
 		return;
 	if (a->kind == ALARM_REUSED)
 		ui_note(v, UI_RISK UI_LOUD, _("Contains a disk that was not wiped"),
-			_("The disk comes from another device. Wipe it, and record that."));
+			_("The disk comes from another device. Wipe the disk, and record the "
+			  "wipe."));
 	else
 		ui_note(v, UI_RISK UI_LOUD, _("Left without proof of a wipe"),
-			a->after_sales ? _("If it went back to its owner, undo the hand-over and "
-					   "record that it was handed back.")
-				       : _("Get it back and wipe it, or tell the donor. If it was "
-					   "wiped before it left, record that with its date."));
+			a->after_sales ? _("If the device went back to its owner, undo the "
+					   "hand-over and record that it was handed back.")
+				       : _("Get the device back and wipe it, or inform the donor. "
+					   "If it was wiped before it left, record that wipe with "
+					   "its date."));
 }
 
 static void write_warnings(struct visit *v, const struct device_page *p)

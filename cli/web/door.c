@@ -105,7 +105,7 @@ static void answer_stranger(struct web *w, struct evhttp_request *r, bool is_min
 	else
 		fault_set(&f, FAULT_REFUSED, "these pages belong to another user of this computer. "
 					     "Open \"Workshop (trac)\" from the menu to get your "
-					     "own");
+					     "own pages");
 	struct visit v;
 	visit_begin(&v, w, &nobody);
 	answer_send(r, &v, &f);

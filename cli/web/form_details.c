@@ -39,7 +39,8 @@ static void write_day(struct visit *v, const struct act_form *f)
 	for (unsigned i = 0; i < f->act->count; i++) {
 		if (!strcmp(f->act->device[i].known.early_by, v->web->member)
 		    && strstr(f->kind->kind, "received"))
-			hint = _("Leave empty to use the day of its first recorded work.");
+			hint = _("Leave empty to use the day of the first recorded work on the "
+				 "device.");
 	}
 	if (!typed || (written && !strcmp(typed, written) && !is_needed && !*hint))
 		typed = is_needed || *hint ? "" : today;

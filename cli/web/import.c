@@ -659,7 +659,7 @@ static void show_totals(struct visit *v, const struct task *t, const json_t *j)
 		import_total(v, number_in(j, "known_before"),
 			_("already recorded, and not recorded again"));
 	show_left(v, t, number_in(j, "here_already"),
-		  _("already at the workshop since another day, so no new arrival was recorded"),
+		  _("already received on another day, so no new arrival was recorded"),
 		  "again",
 		  _("Record a new arrival"));
 	show_left(v, t, number_in(j, "taken_back"),

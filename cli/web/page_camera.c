@@ -56,8 +56,8 @@ static void write_newest(struct visit *v, const struct talk *s, const struct tra
 	     coded(s->typed), device_name(s), foreign(s->typed));
 	if (is_late)
 		ui_note(v, UI_WARN, "",
-			_("Your tray has been idle for a while. Open it to confirm that this "
-			  "device belongs with the others."));
+			_("Your tray (list of scanned devices) has been idle for a while. Open it "
+			  "to confirm that this device belongs with the others."));
 	html(v, "<div class=\"actions\">");
 	if (is_on || is_late) {
 		html(v, "<a class=\"button primary\" href=\"/tray\">%s (%u)</a> ",
@@ -121,8 +121,8 @@ static void write_viewfinder(struct visit *v)
 {
 	static const char *const problem[][2] = {
 		{ "NotAllowedError",
-		  N_("The browser may not use the camera. Allow it in the settings of this site, next "
-		     "to its address, and try again.") },
+		  N_("The browser is not allowed to use the camera. Allow the camera in the site "
+		     "settings, next to the address bar, and try again.") },
 		{ "NotFoundError",
 		  N_("This device has no camera that the browser can use. Type the number in the "
 		     "field at the top.") },

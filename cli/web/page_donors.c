@@ -164,7 +164,7 @@ int donors_show(struct visit *v, struct fault *f)
 		return donor_show(v, f);
 	if (pages > PAGES_MAX)
 		return fault_set(f, FAULT_LIMIT,
-				 "the list ends here: search for the donor by name");
+				 "the list cannot show more pages. Search for the donor by name");
 	struct roster r = { .home = v->web->c->home,
 			    .seen = json_object(),
 			    .index = json_object() };

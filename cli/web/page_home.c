@@ -337,7 +337,7 @@ static void write_after_sales(struct visit *v, uint64_t count)
 				dngettext("trac", "%s device is waiting in after-sales",
 					  "%s devices are waiting in after-sales", count),
 				count),
-		     _("Repair and hand back, but do not wipe."));
+		     _("Repair these devices and hand them back, but do not wipe them."));
 	ui_row_end(v);
 }
 

@@ -80,8 +80,8 @@ static void write_bench(struct visit *v, const struct inbox *in, const struct in
 	ui_card_begin(v, foreign(b->name), ui_badge(UI_PLAIN, "", count_reports(b->count)));
 	if (b->urgent)
 		ui_note(v, UI_RISK, "",
-			_("A failed wipe could not be recorded on arrival, so its device does not "
-			  "show it yet."));
+			_("A report of a failed wipe arrived but could not be recorded, so the "
+			  "device does not show the failure yet."));
 	html(v, "<ul class=\"rows\">\n");
 	unsigned shown = 0;
 	for (int failed = 1; failed >= 0; failed--) {
@@ -130,7 +130,8 @@ static bool ask_discard(struct visit *v, const struct inbox *in, const char *num
 	html(v, "<h2>%s</h2>\n<p><code>%s</code> <small>%s · %s</small></p>\n<p>%s</p>\n",
 	     _("Discard this report?"), foreign(r[k].device), foreign(r[k].bench),
 	     foreign(r[k].name),
-	     _("It is deleted without being recorded. A failed wipe in it remains recorded."));
+	     _("The report is deleted without being recorded. If it contains a failed wipe, that "
+	       "failure remains recorded."));
 	html(v,
 	     "<div class=\"actions\"><button class=\"primary\" data-records>%s</button>%s</div>\n"
 	     "</form>\n",
@@ -188,9 +189,9 @@ static int web_inbox(struct visit *v, struct fault *f)
 	write_result(v);
 	if (!in.bench_count) {
 		html(v, "<div class=\"card\">");
-		ui_empty(
-			v, ICON("envelope"), _("The inbox is empty."),
-			_("Benches that are connected send their wipe logs and inventories here."));
+		ui_empty(v, ICON("envelope"), _("The inbox is empty."),
+			 _("Connected benches (wipe stations) send their wipe logs and inventories "
+			   "here."));
 		html(v, "</div>\n");
 	} else if (!ask_discard(v, &in, visit_arg(v, "discard"))) {
 		write_total(v, &in);

@@ -78,7 +78,9 @@ void photos_write(struct visit *v, const struct life *life, const char *typed)
 		write_inputs(v);
 	html(v, "</div>\n");
 	if (count >= PHOTOS_PER_DEVICE)
-		html(v, "<small>%s</small>\n", _("To add another photo, open one and delete it."));
+		html(v, "<small>%s</small>\n",
+		     _("To add another photo, first open an existing "
+		       "photo and delete it."));
 	html(v, "<p role=\"status\" hidden>%s</p>\n", _("Sending the photo…"));
 	html(v,
 	     "<div class=\"note warn\" role=\"alert\" data-unreadable=\"%s\" hidden>"

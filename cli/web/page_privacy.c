@@ -111,8 +111,9 @@ static int web_person(struct visit *v, struct fault *f)
 	html(v, "<p>%s %s</p>\n", _("Staff, volunteers, donors and recipients may ask what data "
 				    "you hold about them. Answer within a month. You can print "
 				    "this page."),
-		_("Before you hand this page over, check the person's identity and read "
-		  "it: namesakes cannot be told apart, and a note can mention other people."));
+		_("Before you hand this page over, check the person's identity and read the page. "
+		  "It may include other people with the same name, and a note can mention other "
+		  "people."));
 	html(v, "<label>%s <input name=\"name\" required minlength=\"2\" autofocus autocomplete=\"off\"></label>\n"
 		"<button class=\"primary\">%s</button>\n</form>\n",
 		_("The name, or a code such as p-482193"), _("View"));

@@ -552,8 +552,8 @@ static int show_invite(struct visit *v, struct fault *f)
 		ui_card_begin(v, _("Send this line to the workshop"), "");
 		html(v, "<p>%s</p>\n<p class=\"paste\"><code>%s</code></p>\n"
 			"<div class=\"actions\">%s</div>\n",
-		     _("The workshop needs it to join. It is a secret, works once, expires after seven days, "
-		       "and is not shown again."),
+		     _("The workshop needs this invitation to join. The invitation is secret, "
+		       "works once, expires after seven days, and is not shown again."),
 		     foreign(text_in(j, "invitation")), link_back());
 		ui_card_end(v);
 	} else {

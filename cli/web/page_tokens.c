@@ -59,7 +59,8 @@ static int write_tokens(struct visit *v, struct fault *f)
 	} else {
 		v->out.used = start;
 		ui_empty(v, ICON("key"), _("No bench or program has access"),
-			 _("Each one needs a token of its own, which you can revoke at any time."));
+			 _("Each bench (wipe station) or program needs its own access token, which "
+			   "you can revoke at any time."));
 	}
 	ui_card_end(v);
 	return rc;

@@ -461,7 +461,8 @@ static void write_sleep(struct visit *v, const struct tray *mine)
 	if (!tray_count(mine, TRAY_LATE))
 		return;
 	html(v, "<div class=\"note warn\"><div class=\"stack\"><p>%s ",
-		_("This tray has been idle for a while. These devices were scanned since:"));
+		_("This tray has been idle for a while. These devices were scanned in the "
+		  "meantime:"));
 	for (unsigned i = 0; i < mine->count; i++) {
 		if (mine->item[i].place != TRAY_LATE)
 			continue;

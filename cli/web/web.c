@@ -175,8 +175,8 @@ static const struct option_row options[] = {
 	{ "port", 0, "N", false, N_("the port to listen on (default: any free port)") },
 	{ "listen", 0, "ADDRESS", false, N_("allow phones and tablets on this local address, with "
 					    "TLS and a code") },
-	{ "proxy", 0, "ADDRESS", false, N_("allow them through a proxy that has this https:// "
-					   "address") },
+	{ "proxy", 0, "ADDRESS", false, N_("allow phones and tablets through a proxy at this "
+					   "https:// address") },
 	{ "no-browser", 0, NULL, false, N_("print the address instead of opening a browser") },
 	{ 0 },
 };

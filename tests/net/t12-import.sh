@@ -244,7 +244,7 @@ told 'type quit and import the list later'
 told 'only the type of donor'
 asked 1 yes 3 '' '?' 12/03/2026 '?' q
 told 'this question needs an answer'
-told 'certificate lists the devices'
+told 'certificate lists only the devices'
 field_is alpha own_size "$size" || fail "something is recorded of a list that was left"
 
 say "devices whose donor nobody knows are recorded without one, and are given one later"

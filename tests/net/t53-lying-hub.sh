@@ -42,7 +42,7 @@ vouched() {
 # tells_truth SERIAL: alpha shows that there are data on it
 tells_truth() { trac alpha show "$1" >"$WORK/show" 2>&1 && grep 'DATA ON IT' "$WORK/show"; }
 # compares SERIAL: alpha shows it, and does not say that it had only the word of metz
-compares() { tells_truth "$1" || ! grep 'From one hub alone, metz' "$WORK/show"; }
+compares() { tells_truth "$1" || ! grep 'Results from hub metz alone' "$WORK/show"; }
 # names_metz SERIAL WORDS: alpha asks once more, and says that of metz
 names_metz() { tells_truth "$1" && grep "hub metz:* $2" "$WORK/alpha/tracd.log"; }
 # lies HOW WORDS: metz lies about the device of which this was said, and alpha says so of metz

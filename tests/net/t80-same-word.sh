@@ -131,9 +131,9 @@ trac alpha workshops all | grep 'it has recorded nothing' && fail "gamma has rec
 say "from one hub alone: each says so"
 stop metz
 stop authority
-alone() { trac alpha show $SERIAL | grep -q 'From one hub alone, lille'; }
+alone() { trac alpha show $SERIAL | grep -q 'Results from hub lille alone'; }
 wait_for 60 "one hub is left" alone
-ONE='From one hub alone, lille'
+ONE='Results from hub lille alone'
 says "$ONE" scan alpha $SERIAL
 says "$ONE" certificate alpha --devices "$WORK/list"
 says "$ONE" cat "$WORK/told"

@@ -131,7 +131,7 @@ says 'Disk WDLATER1: erased on 2026-03-13'
 rec alpha received 15 "${pc[@]}" origin=external donor_type=company
 plain PF0LATER
 says 'Disk WDLATER1: DATA ON IT, to be erased'
-says 'The wipe of 2026-03-13 does not count'
+says 'The wipe on 2026-03-13 does not count'
 says 'May be called "refurbished": not yet'
 
 say "no screen or certificate calls a device erased whose erasure is in doubt"

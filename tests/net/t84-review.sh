@@ -60,11 +60,11 @@ mkdir "$WORK/log" "$WORK/machine"
 cp "$bench/erasure/nwipe042-four-zero.log" "$WORK/log"
 cp "$bench"/vm-elitebook/* "$WORK/machine"
 import "$WORK/log"
-said '4 wipes need review, the first: LENOVO ThinkPad X260 PC0TEST7 wiped the disk'
+said '4 wipes need review. The first problem: LENOVO ThinkPad X260 PC0TEST7 wiped the disk'
 [ "$(trac alpha review | grep -c 'as No. 1')" = 2 ] || fail "$(trac alpha review)"
 rm -r "$WORK/log"
 import "$WORK/machine"
-said 'were waiting for this inventory: 3'
+said 'this inventory matched to a device: 3'
 trac alpha review --dismiss "$(item 'by USB, so it is probably external')" --reason not_ours >/dev/null
 for disk in S21HNXAG512345X WX71A5512345 S444NX0K700001; do
 	wiped $disk 5CG7TEST0V || fail "the wipe of $disk is not told: $(cat "$WORK/show")"
@@ -286,7 +286,7 @@ said 'The same cell also contains HP 5CG8123ABD'
 trac alpha show 5CG8123ABC --json >"$WORK/show"
 ! grep -q 5CG8123ABD "$WORK/show" || fail "two became one: $(cat "$WORK/show")"
 import "$WORK/two.csv"
-trac alpha review --accept "$(item 'shared a cell')" >/dev/null
+trac alpha review --accept "$(item 'in the same cell')" >/dev/null
 [[ $(trac alpha show 5CG8123ABD) = *5CG8123ABD* ]] || fail "the second is lost"
 [ -z "$(item 5CG8123ABD)" ] || fail "it still waits: $(trac alpha review)"
 
@@ -333,7 +333,7 @@ disk=$(trac alpha review --json | tr -d '\n' | sed 's/}, *{/}\n{/g' | grep one/h
 	sed -n 's/.*"number": \([0-9]*\),.*/\1/p')
 trac alpha review --accept "$disk" --date 2026-11-20 >"$WORK/out" || fail "$(cat "$WORK/out")"
 trac alpha show 5CG7ONE001 | grep -q WX71ONE001 || fail "$(trac alpha show 5CG7ONE001)"
-said 'were waiting for this inventory: 1'
+said 'this inventory matched to a device: 1'
 wiped WX71ONE001 5CG7ONE001 || fail "its wipe is not told: $(cat "$WORK/show")"
 [ -z "$(item 'wipe of WX71ONE001')" ] || fail "a stale reason: $(trac alpha review)"
 
@@ -351,7 +351,7 @@ several() { trac alpha review "$@" >"$WORK/out" 2>&1; }
 loose=$(item 'many/.*QEMU HARDDISK') note=$(item many/1.txt)
 ! several --accept "$((before + 1))-$note" --date 2026-11-20 || fail "a disk without a name"
 said "stopped at item $loose (items completed: $((loose - before - 1)))"
-said 'were waiting for this inventory: 1'
+said 'this inventory matched to a device: 1'
 wiped WX71MANY01 5CG7MANY01 || fail "its wipe is not told: $(cat "$WORK/show")"
 [ "$(trac alpha review --json | grep -c 'many/')" = 5 ] || fail "$(trac alpha review)"
 ! several --accept "$note" --date 2026-11-20 || fail "a note is accepted"

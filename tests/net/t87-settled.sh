@@ -140,10 +140,10 @@ came=("${pc[@]}" origin=external donor_type=company device_type=laptop)
 rec alpha data_erased 11 "${pc[@]}" medium=WDENTERED1:hdd "${wipe[@]}" result=success
 rec alpha received 20 "${came[@]}"
 show alpha WDENTERED1
-says 'The wipe of 2026-03-11 does not count'
+says 'The wipe on 2026-03-11 does not count'
 says 'Or, if the device arrived on or before 2026-03-11, undo its'
 show alpha PF0ENTERED
-says 'The wipe of 2026-03-11 does not count'
+says 'The wipe on 2026-03-11 does not count'
 says 'type its arrival date, such as date=2026-03-11, and choose "received".'
 line=$(sed -n 's/^  trac record //p' "$WORK/show")
 # shellcheck disable=SC2086

@@ -25,7 +25,7 @@ say "until the authority is known to read totals, details leave"
 says "Other members can read the household details" unwrapped privacy
 give 5CG7OLDER1 final_user
 is_readable 5CG7OLDER1 || fail "an older hub could not count this household"
-says "1 recorded event contains such details" unwrapped doctor
+says "1 recorded event contains household details" unwrapped doctor
 says "Other members can read the household details" unwrapped doctor
 says "tous ces champs" unwrapped privacy register
 says "il reçoit aussi votre situation" unwrapped privacy agreement
@@ -44,8 +44,8 @@ LATE_X=400 start authority env "LD_PRELOAD=$LATE"
 wait_for 60 "the authority has recorded its level" has_recorded authority 1
 stop authority
 start authority
-wait_for 60 "new details stay" prints "of new hand-overs stay here" unwrapped privacy
-says "1 recorded event contains such details" unwrapped privacy
+wait_for 60 "new details stay" prints "referring organisation) stay on this node" unwrapped privacy
+says "1 recorded event contains household details" unwrapped privacy
 says "move_hand_overs" unwrapped doctor
 says "encore les lire&nbsp;: 1." unwrapped privacy register
 

@@ -42,8 +42,8 @@ says MAMADOU-4471 trac alpha search dou-447
 exits 1 trac alpha search 'dell guivarch'
 assert_json '.devices | length == 60' trac alpha search 'clavier x270' --json
 assert_json '.devices | length == 50' trac alpha search "$(data 'print(d.lot(100))')" --json
-says 'there are more' trac alpha search thinkpad
-says 'there are more' trac alpha search CG0
+says 'There are more matches' trac alpha search thinkpad
+says 'There are more matches' trac alpha search CG0
 assert_json '.lots | length == 13' trac alpha lot --json
 
 say "short lists have the oldest devices, and count all"
