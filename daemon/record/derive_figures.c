@@ -21,7 +21,7 @@
 #define SLICE_HUB 512
 #define SLICE_BENCH 128
 /* Pages of the catalog in a slice, which take about 1 ms each. */
-#define SLICE_PAGES 16
+#define SLICE_PAGES 8
 /* With more entries than this to be counted, a second thread does it, so many devices at a time:
  * some 0.4 s. The loop writes their rows in 30 ms. */
 #define MANY 4096

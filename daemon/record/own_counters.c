@@ -27,7 +27,7 @@
 /* A question that finds more changed blocks saves some first, for this long. */
 #define ASKED_UNSAVED_MAX 8
 #define ASKED_MS 40
-#define SLICE_MS 20
+#define SLICE_MS 8
 /* Events with one id: an event and its copies, in the logs of several epochs. */
 #define COPIES_MAX 32
 
