@@ -103,12 +103,16 @@ static unsigned drop_same_position(struct entry *e, unsigned count)
 struct by_id {
 	const struct entry *entry;   /* borrowed, in canonical order */
 	uint32_t at;
+	/* A copy of an id of the right size, so that sorting rarely reads the events. */
+	bool has_id;
+	uint8_t id[EVENT_ID_SIZE];
 };
 
 /* Compares id and author, which are equal for repeated events. */
 static int compare_origin(const struct by_id *a, const struct by_id *b)
 {
-	int c = compare_ids(a->entry->input->event, b->entry->input->event);
+	int c = a->has_id && b->has_id ? memcmp(a->id, b->id, EVENT_ID_SIZE)
+		: compare_ids(a->entry->input->event, b->entry->input->event);
 	return c ? c : strcmp(a->entry->input->author, b->entry->input->author);
 }
 
@@ -235,8 +239,12 @@ static int mark_entries(struct entry *e, unsigned count)
 	struct by_id *ids = calloc(count, sizeof *ids);
 	if (!ids)
 		return -1;
-	for (unsigned i = 0; i < count; i++)
-		ids[i] = (struct by_id){ &e[i], i };
+	for (unsigned i = 0; i < count; i++) {
+		const Trac__Event *event = e[i].input->event;
+		ids[i] = (struct by_id){ .entry = &e[i], .at = i, .has_id = has_good_id(event) };
+		if (ids[i].has_id)
+			memcpy(ids[i].id, event->id.data, EVENT_ID_SIZE);
+	}
 	qsort(ids, count, sizeof *ids, compare_by_id);
 	mark_repeated(e, ids, count);
 	for (unsigned i = 0; i < count; i++) {

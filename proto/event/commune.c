@@ -83,6 +83,8 @@ static int zone_of_paris(int64_t ms)
 	const int64_t hour_ms = 3600 * 1000;
 	struct civil now;
 	civil_from_ms(ms, 0, &now);
+	if (now.month != 3 && now.month != 10)
+		return now.month > 3 && now.month < 10 ? 120 : 60;
 	bool summer = ms >= last_sunday(now.year, 3) + hour_ms &&
 		      ms < last_sunday(now.year, 10) + hour_ms;
 	return summer ? 120 : 60;
@@ -100,11 +102,13 @@ int commune_zone(const char *commune, int64_t ms, int otherwise)
 	};
 	char department[4];
 	commune_department(commune, department);
+	if (strlen(department) == 2)
+		return zone_of_paris(ms);
 	for (unsigned i = 0; i < sizeof overseas / sizeof *overseas; i++) {
 		if (!strcmp(overseas[i].department, department))
 			return overseas[i].minutes;
 	}
-	return strlen(department) == 2 ? zone_of_paris(ms) : otherwise;
+	return otherwise;
 }
 
 int event_zone(const Trac__Event *e)

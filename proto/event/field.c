@@ -8,6 +8,7 @@
 #include "proto/event/reflect.h"
 #include "proto/event/value.h"
 #include "proto/ident/data.h"
+#include "proto/wire/known_good.h"
 #include "proto/wire/near.h"
 
 enum { CELL_NAME, CELL_LABEL, CELL_LABEL_FRENCH };
@@ -31,12 +32,19 @@ struct search {
 
 const char *field_label(const char *name, bool fr)
 {
-	for (unsigned i = 0; i < data_fields.count; i++) {
-		const struct data_row row = data_row(&data_fields, i);
-		if (!strcmp(row.cell[CELL_NAME], name))
-			return row.cell[fr ? CELL_LABEL_FRENCH : CELL_LABEL];
+	const struct span key = { (const uint8_t *)name, strlen(name) };
+	const int count = (int)data_fields.count;
+	int at;
+	if (!known_answer(&data_fields, key, &at)) {
+		for (at = 0; at < count; at++) {
+			if (!strcmp(data_row(&data_fields, (unsigned)at).cell[CELL_NAME], name))
+				break;
+		}
+		now_known_answer(&data_fields, key, at);
 	}
-	return name;
+	if (at == count)
+		return name;
+	return data_row(&data_fields, (unsigned)at).cell[fr ? CELL_LABEL_FRENCH : CELL_LABEL];
 }
 
 /* A label as it is typed for a name, without blanks. */

@@ -256,14 +256,39 @@ void write_text(struct buffer *b, const char *text)
 	write_span(b, (struct span){ (const uint8_t *)text, strlen(text) });
 }
 
+/* Formats several times faster than vsnprintf(), if each conversion is a plain %s and the result
+ * fits. Returns its size, or -1. It does not append a NUL. */
+static int join_texts(char *out, size_t room, const char *fmt, va_list args)
+{
+	size_t used = 0;
+	while (*fmt) {
+		const bool is_text = fmt[0] == '%' && fmt[1] == 's';
+		const char *part = is_text ? va_arg(args, const char *) : fmt;
+		if (!part || (*fmt == '%' && !is_text))
+			return -1;
+		const size_t size = is_text ? strlen(part) : strcspn(part, "%");
+		if (size >= room - used)
+			return -1;
+		memcpy(out + used, part, size);
+		used += size;
+		fmt += is_text ? strlen("%s") : size;
+	}
+	return (int)used;
+}
+
 void write_format(struct buffer *b, const char *fmt, ...)
 {
 	char small[256];
 	char *text = small;
 	va_list args;
 	va_start(args, fmt);
-	int size = vsnprintf(small, sizeof small, fmt, args);
+	int size = join_texts(small, sizeof small, fmt, args);
 	va_end(args);
+	if (size < 0) {
+		va_start(args, fmt);
+		size = vsnprintf(small, sizeof small, fmt, args);
+		va_end(args);
+	}
 	if (size >= (int)sizeof small) {
 		va_start(args, fmt);
 		size = vasprintf(&text, fmt, args);
