@@ -1084,18 +1084,19 @@ void pdf_table_end(struct pdf *p)
 
 /* --- the end --- */
 
+static HPDF_STATUS append_output(HPDF_Stream stream, const HPDF_BYTE *bytes, HPDF_UINT size)
+{
+	write_bytes(stream->attr, bytes, size);
+	return HPDF_OK;                        /* pdf_take() reports a full buffer */
+}
+
 int pdf_take(void *doc, struct buffer *out, struct fault *f)
 {
-	const bool made = doc && HPDF_SaveToStream(doc) == HPDF_OK;
-	const uint32_t size = made ? HPDF_GetStreamSize(doc) : 0;
-	uint8_t *bytes = malloc(size + 1);
-	HPDF_UINT32 got = size;
-	const bool whole = bytes && size > 0 && HPDF_ReadFromStream(doc, bytes, &got) == HPDF_OK
-			   && got == size;
-	if (whole)
-		write_bytes(out, bytes, size);
-	free(bytes);
-	if (!whole)
+	const HPDF_Doc d = doc;
+	/* libharu saves to this stream, and frees it. Its own would hold a copy of the file. */
+	if (d)
+		d->stream = HPDF_CallbackWriter_New(d->mmgr, append_output, out);
+	if (!d || !d->stream || HPDF_SaveToStream(d) != HPDF_OK)
 		return fault_set(f, FAULT_IO, "cannot create the PDF, probably for lack of memory");
 	return out->failed ? fault_set(f, FAULT_LIMIT,
 		"the PDF is larger than %zu bytes. Create it for fewer devices", out->max) : 0;
