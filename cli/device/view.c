@@ -101,6 +101,8 @@ static void open_events(const struct opened_bundle *b, struct texts *typed, Trac
 {
 	enum { EVENTS_PER_LOCK = 512 };
 	struct fault ignored;                  /* typed->fault has any error that matters */
+	if (typed)
+		texts_load(typed, b->count);
 	for (unsigned first = 0; first < b->count; first += EVENTS_PER_LOCK) {
 		const bool is_held = typed && typed->db &&
 			private_begin_read(typed->db, &ignored) == 0;
@@ -111,6 +113,8 @@ static void open_events(const struct opened_bundle *b, struct texts *typed, Trac
 		if (is_held)
 			private_end(typed->db, 0, &ignored);
 	}
+	if (typed)
+		texts_unload(typed);
 }
 
 int view_verify(struct view *v, struct span bundle, const uint8_t authority_key[KEY_SIZE],

@@ -158,7 +158,8 @@ int typed_pick(struct texts *from, struct span entry, const Trac__Event *e,
 			continue;
 		memcpy(code, entry.data + i, ALIAS_SIZE);
 		one = alias_is(code) ? texts_find(from, code) : NULL;
-		if (one)
+		const struct text_row *picked = one && *to ? texts_find(*to, code) : NULL;
+		if (one && (!picked || strcmp(picked->text, one->text)))
 			rc = typed_add(to, code, one->text);
 	}
 	return rc;

@@ -280,6 +280,8 @@ static int take_typed(struct proof_work *w, struct fault *f)
 {
 	const struct donor_choice *choice = &w->choice.choice;
 	struct texts *all = typed_open(w->c->home), **to = &w->frame.typed;
+	if (all)
+		texts_load(all, w->query.view.bundle.count);
 	int rc = all && choice->lot ? typed_pick_text(all, choice->lot, to) : 0;
 	for (unsigned i = 0; all && rc == 0 && i < choice->device_count; i++)
 		rc = typed_pick_text(all, choice->device[i], to);

@@ -12,8 +12,20 @@
 
 #define SELECT_ROWS "SELECT k.id, k.key, t.text FROM text_keys k JOIN texts t ON t.id = k.text "
 
+/* The limits of texts_load(). Writers wait while it reads the rows. */
+#define LOAD_LOOKUPS_MIN 256
+#define LOAD_ROWS_MAX 8192
+
+void texts_unload(struct texts *t)
+{
+	free(t->loaded);
+	t->loaded = NULL;
+	t->loaded_count = 0;
+}
+
 void texts_release(struct texts *t)
 {
+	texts_unload(t);
 	while (t->allocated) {
 		struct text_row *row = t->allocated;
 		t->allocated = row->allocated_before;
@@ -43,8 +55,7 @@ static struct text_row *copy_row(struct texts *t, const struct sql_rows *r)
 	return row;
 }
 
-static const struct text_row *select_rows(struct texts *t, const char *sql,
-					  const struct sql_value *args)
+static struct text_row *select_rows(struct texts *t, const char *sql, const struct sql_value *args)
 {
 	struct text_row *first = NULL, **end = &first;
 	struct sql_rows r;
@@ -56,8 +67,41 @@ static const struct text_row *select_rows(struct texts *t, const char *sql,
 	return sql_finish(&r, &t->fault) < 0 ? NULL : first;
 }
 
+void texts_load(struct texts *t, unsigned lookups)
+{
+	size_t count = 0;
+	texts_unload(t);
+	if (lookups < LOAD_LOOKUPS_MIN)
+		return;
+	const int64_t most_rows = texts_last_id(t);
+	if (most_rows > lookups || most_rows > LOAD_ROWS_MAX)
+		return;
+	struct text_row *row = select_rows(t, SELECT_ROWS "ORDER BY k.key, k.id DESC", NULL);
+	for (const struct text_row *r = row; r; r = r->next)
+		count++;
+	t->loaded = count ? calloc(count, sizeof *t->loaded) : NULL;
+	while (t->loaded && row) {
+		t->loaded[t->loaded_count++] = row;
+		while (row->next && !strcmp(row->next->key, row->key))
+			row = row->next;
+		struct text_row *last = row;
+		row = last->next;
+		last->next = NULL;
+	}
+}
+
+static int compare_key(const void *key, const void *row)
+{
+	return strcmp(key, (*(const struct text_row *const *)row)->key);
+}
+
 const struct text_row *texts_find(struct texts *t, const char *key)
 {
+	if (t->loaded && key) {
+		const struct text_row *const *found = bsearch(key, t->loaded, t->loaded_count,
+							      sizeof *t->loaded, compare_key);
+		return found ? *found : NULL;
+	}
 	return select_rows(t, SELECT_ROWS "WHERE k.key = ? ORDER BY k.id DESC",
 			   SQL_ARGS(sql_text(key)));
 }

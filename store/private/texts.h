@@ -28,11 +28,18 @@ struct text_row {
 struct texts {
 	struct private_db *db; /* borrowed; NULL: there are no texts */
 	struct text_row *allocated;
+	const struct text_row **loaded; /* owned; the newest row of each key, sorted; or NULL */
+	size_t loaded_count;
 	struct fault fault; /* the first error since texts_release() */
 };
 
 /* Frees all rows that were returned, and clears the error. The reader remains usable. */
 void texts_release(struct texts *t);
+
+/* Reads all texts at once if that is faster than `lookups` queries. Until texts_unload() or
+ * texts_release(), texts_find() then answers from memory, and does not see later changes. */
+void texts_load(struct texts *t, unsigned lookups);
+void texts_unload(struct texts *t);
 
 /* These return a list of rows, or NULL. */
 /* The texts of a key, the newest first. For a code, only the newest is current. */
