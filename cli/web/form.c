@@ -282,8 +282,11 @@ static void write_aside(struct visit *v, const struct act_form *f,
 		const char *field = q->step.field, *dot = strchr(field, '.');
 		if (!is_aside(f, &opened[i]) || is_said(f, field))
 			continue;
-		write_format(text, "%s%s", text->used ? ", " : "",
-			     field_label(dot ? dot + 1 : field, v->page.french));
+		const char *label = field_label(dot ? dot + 1 : field, v->page.french);
+		if (!strcmp(field, "asset_tag"))
+			label = word_label(&trac__identifier_kind__descriptor,
+					   TRAC__IDENTIFIER_KIND__ASSET_TAG, v->page.french);
+		write_format(text, "%s%s", text->used ? ", " : "", label);
 		if (!q->is_asked || !*q->value || !strcmp(field, "recipient_type"))
 			continue;
 		write_format(text, " (");
