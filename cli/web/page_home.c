@@ -294,7 +294,7 @@ static void write_handed_over(struct visit *v, int64_t now_ms)
 	write_stage(v, "/devices?step=left", ICON("house-heart"),
 		    ui_text(_("Gone in %s"), html_month_short(&v->page, month)),
 		    is_known ? with_count(v, "%s", r->indicators->figure[0]->numerator) : "–",
-		    _("to final users"));
+		    _("final users only"));
 	unpack_free(r);
 }
 

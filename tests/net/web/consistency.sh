@@ -1,0 +1,12 @@
+#!/usr/bin/env bash
+# What a page says agrees with the rest of that page, and with the pages that it links to.
+# rooms: cli/web cli/scan
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+# shellcheck source=tests/net/lib.sh
+. tests/net/lib.sh
+
+trac alpha init standalone --name alpha --commune 31555 >/dev/null
+start alpha
+PYTHONDONTWRITEBYTECODE=1 tests/net/web/consistency.py "$BIN" "$WORK/alpha" || fail "see above"
+check_all
