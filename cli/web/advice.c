@@ -70,12 +70,12 @@ const struct advice advice_table[] = {
 	  N_("\"%s\" is unknown here, and no hub can be asked at the moment") },
 	{ "\"%s\" does not identify exactly one known device. Check it with trac show %s",
 	  N_("\"%s\" identifies no device here, or several: search for it first") },
-	{ "%u of %u entries are not under a signed checkpoint yet, and the donor could not verify "
-	  "them: repeat when a hub has answered (trac status), or give --pending",
+	{ "%u of %u entries are not signed yet, so the donor could not verify them. Try again when "
+	  "a hub has answered (see trac status), or add --pending",
 	  N_("%u of %u records are not signed yet, so the donor could not verify them. Try again when "
 	     "everything is sent") },
-	{ "%u of the %u devices in the list are unknown here, the first is \"%s\": correct or remove "
-	  "them, see trac search",
+	{ "%u of the %u devices in the list are unknown to this node; the first is \"%s\". Look "
+	  "them up with trac search, then correct or remove them",
 	  N_("%u of the %u devices in the list are unknown here, the first is \"%s\": correct or remove "
 	     "them") },
 	{ "\"%s\" would be missing from the document, because no valid event describes it: check it "
@@ -84,23 +84,22 @@ const struct advice advice_table[] = {
 	{ "\"%s\" would be missing from the document, because it is a disk or a part of a device: "
 	  "list that device instead (trac show names it)",
 	  N_("\"%s\" is a disk or a part of a device: list that device instead") },
-	{ "no hub answers, and other workshops may have recorded more about these "
-	  "devices: try again when this node is linked, or say --here",
+	{ "no hub answers, so events that other workshops recorded about these devices may be "
+	  "missing. Try again when this node is connected, or add --here",
 	  N_("no hub can be reached, and other workshops may have recorded more about these "
 	     "devices. Try again when the connection is back") },
-	{ "--name is a text of 1 to %d letters (with an accent: two)",
+	{ "--name must have 1 to %d characters; an accented letter counts as two",
 	  N_("the donor's name is too long. Use at most %d characters; an accented one "
 	     "counts twice") },
-	{ "no device held here came from %s and was retired, received or oriented to "
-	  "reuse in %u: is it that --year, and the SIRET, RNA or name that was recorded "
-	  "as donor=?",
+	{ "this node knows no device from %s that was retired, received or assigned to reuse in "
+	  "%u. Check --year, and use the SIRET, RNA or name that was recorded as donor=",
 	  N_("no device came from %s in %u. Check the year, or choose the donor on the page "
 	     "Donors") },
 	{ "%s has been donated again since, so this certificate cannot include it. Choose"
 	  " the devices with --lot or --devices, or the donor by its SIRET",
 	  N_("%s was donated again later, so this certificate cannot include it. Add the "
 	     "donor's SIRET, or create the certificate for a lot") },
-	{ "--to is a text of at most %d bytes",
+	{ "--to must have at most %d bytes, and no control characters",
 	  N_("the recipient's name is too long. Use at most %d characters; an accented one "
 	     "counts twice") },
 	{ "its date \"%s\" can have the day or the month first. Accept it with its date, or"
@@ -139,7 +138,7 @@ const struct advice advice_table[] = {
 	  "the serial numbers, or use --map with a file that has the line TITLE -> serial",
 	  N_("line %u has no known column title (%s). Write \"N° de série\" or \"serial\" above "
 	     "the serial numbers") },
-	{ "--%s is \"%s\": give a number from %llu to %llu",
+	{ "--%s \"%s\" is not valid: expected a number from %llu to %llu",
 	  N_("\"%s\" is \"%s\", but must be a number from %llu to %llu") },
 	{ "invalid --%s \"%s\": use a number from %u to %u",
 	  N_("\"%s\" is \"%s\", but must be a number from %u to %u") },
