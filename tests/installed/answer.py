@@ -2,10 +2,11 @@
 usage: answer.py COMMAND..."""
 import os
 import pty
+import signal
 import sys
 
 ANSWERS = {b"(yes/no": b"yes\n", b"assword:": b"four-words\n", b"passphrase for the keys:": b"four words for one test\n",
-           b"again:": b"four words for one test\n", b"lines 1-": b"q"}
+           b"repeat the passphrase:": b"four words for one test\n", b"lines 1-": b"q"}
 shown = b""
 
 
@@ -20,4 +21,5 @@ def read(terminal):
     return data
 
 
+signal.alarm(300)  # an unknown question must fail the test, not hang it
 sys.exit(os.waitstatus_to_exitcode(pty.spawn(sys.argv[1:], read)))

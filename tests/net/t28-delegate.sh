@@ -45,7 +45,7 @@ start nancy
 for name in alpha beta gamma delta eve; do ask_of $name 57463; done
 ask_of paris 75056
 for hub in metz nancy; do
-	refused delegated trac $hub member admit "$WORK/alpha.request"
+	refused "may admit members" trac $hub member admit "$WORK/alpha.request"
 	trac authority member delegate $hub 44 >/dev/null
 done
 heard() { grep -q admitted <(trac "$1" member admit "$WORK/alpha.request"); }
@@ -69,7 +69,7 @@ grep -q "by nancy" <(trac authority members) || fail "it is not listed by whom b
 grep -q "region 44" <(trac lille members) || fail "the region of metz is not listed"
 
 # --- requests that a hub may not make ---
-refused delegated trac metz member admit "$WORK/paris.request"
+refused "may admit members" trac metz member admit "$WORK/paris.request"
 sed 's/^name gamma$/name other/' "$WORK/gamma.request" >"$WORK/forged"
 refused "not signed" trac metz member admit "$WORK/forged"
 sed 's/^network .*/network other.example/' "$WORK/gamma.request" >"$WORK/forged"
@@ -104,8 +104,8 @@ stop metz
 start authority
 trac authority member delegate metz none >/dev/null
 start metz
-wait_for 40 "it is refused" alerts metz "admission of delta was refused: .*delegated"
-refused delegated trac metz member admit "$WORK/delta.request"
+wait_for 40 "it is refused" alerts metz "admission of delta was refused: .*may admit members"
+refused "may admit members" trac metz member admit "$WORK/delta.request"
 if listed authority delta; then fail "delta was admitted"; fi
 
 # --- during a succession the authority admits nobody: the hub must wait ---
