@@ -47,9 +47,13 @@ int deliveries_find(struct deliveries *all, const char *home, struct fault *f)
 	*all = (struct deliveries){ .missing = json_object() };
 	const int rc = lot_recent_ask(&l, home, NEWEST_LOTS, f);
 	unsigned announced = 0;
-	for (unsigned i = 0; rc == 0 && i < l.count && l.at[i].time_ms > since_ms; i++) {
-		if (!l.at[i].is_unannounced && ++announced <= DELIVERIES_MAX)
-			add_delivery(all, home, &l.at[i]);
+	/* Lots come first, so that a device is listed under its lot and not under its donor. */
+	for (int donors = 0; rc == 0 && donors <= 1; donors++) {
+		for (unsigned i = 0; i < l.count && l.at[i].time_ms > since_ms; i++) {
+			if (l.at[i].is_donor == donors && !l.at[i].is_unannounced
+			    && ++announced <= DELIVERIES_MAX)
+				add_delivery(all, home, &l.at[i]);
+		}
 	}
 	all->has_more = announced > DELIVERIES_MAX;
 	free(l.at);
