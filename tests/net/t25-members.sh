@@ -80,11 +80,11 @@ trac beta init workshop --authority "$VKEY" --name beta --peer "$JOIN" --commune
 trac beta member request -o "$WORK/beta.request" >/dev/null
 trac gamma init workshop --authority "$VKEY" --name gamma --peer "$JOIN" --commune 75056 >/dev/null
 trac gamma member request -o "$WORK/gamma.request" >/dev/null
-refused "delegated" trac metz member petition "$WORK/beta.request"
+refused "may admit members" trac metz member petition "$WORK/beta.request"
 trac authority member delegate metz 44 >/dev/null
 delegated() { trac metz member petition "$WORK/beta.request" -o "$WORK/petition"; }
 wait_for 20 "metz has its region" delegated
-refused "delegated" trac metz member petition "$WORK/gamma.request"
+refused "may admit members" trac metz member petition "$WORK/gamma.request"
 sed 's/^name beta$/name delta/' "$WORK/petition" >"$WORK/forged"
 refused "not signed by the key of hub" trac authority member admit "$WORK/forged"
 trac authority member admit "$WORK/petition" >/dev/null
@@ -114,7 +114,7 @@ told() { grep -q "has been revoked" <(trac alpha status --json); }
 wait_for 5 "alpha's operator learns why" told
 proved lille SERIAL0005 || fail "an entry of a retired workshop is no longer proved"
 wait_for 20 "it lives on at its peers" proved beta SERIAL0001
-refused delegated trac authority member admit "$WORK/petition"
+refused "outside the regions" trac authority member admit "$WORK/petition"
 
 # --- the guardians replace the authority's key ---
 refused "not a valid network name" "$BIN/trac" guardian init "$NETWORK/" "$WORK/guardian1"

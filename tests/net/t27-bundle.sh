@@ -102,7 +102,7 @@ said '1 of 3 entries are void'
 short 2 "$WORK/revoked"
 said '^Beware:  *void events of a revoked author: 1'
 is 2 --known "$WORK/revoked" "$WORK/rotated"
-said 'members" up to 4 entries, but 5 are already known'
+said 'members" up to 4 entries, but 5 entries are already known'
 said 'the bundle is out of date'
 
 say "the guardians replace the authority's key: the first one still verifies"

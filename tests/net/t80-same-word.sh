@@ -135,7 +135,7 @@ alone() { trac alpha show $SERIAL | grep -q 'Results from hub lille alone'; }
 wait_for 60 "one hub is left" alone
 ONE='Results from hub lille alone'
 says "$ONE" scan alpha $SERIAL
-says "$ONE" certificate alpha --devices "$WORK/list"
+says 'From one hub alone, lille' certificate alpha --devices "$WORK/list"
 says "$ONE" cat "$WORK/told"
 says "$ONE" delivery alpha $SERIAL
 says "$ONE" trac alpha export devices --donor $DONOR

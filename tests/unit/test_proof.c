@@ -208,7 +208,7 @@ static void pages_are_compared_with_the_events(void **state)
 	replace(&pdf, "left with data on a disk", "came with data on a disk");
 	assert_int_equal(compare(&w, SPAN(pdf), &match, &f), -1);
 	assert_int_equal(f.code, FAULT_UNPROVED);
-	assert_non_null(strstr(f.text, "page 1 says \"came with"));
+	assert_non_null(strstr(f.text, "page 1 contains \"came with"));
 	/* another version may say it in other words, also one between two releases */
 	replace(&pdf, " words ", " lines ");
 	assert_int_equal(compare(&w, SPAN(pdf), &match, &f), 0);

@@ -45,7 +45,7 @@ assert_json '.admitted == false' trac gamma join "$line" --yes --json
 says "authority has not answered" trac delta join "$withdrawn" --yes
 refused 77 "already used" trac thief join "$line" --yes
 refused 77 "already waiting" trac thief join "$other" --yes
-says "had been used" trac toulouse invite --revoke delta
+says "had already been used" trac toulouse invite --revoke delta
 refused 77 "was revoked" trac delta join "$withdrawn" --yes
 start gamma
 receive gamma 5CG8456DEF
