@@ -340,6 +340,28 @@ int proof_look_up(struct proof_work *w, struct fault *f)
 	return proof_collect(&w->query, &w->choice.choice, &w->proof, f);
 }
 
+static int look_up_again(struct proof_work *w, struct fault *f)
+{
+	donor_clear(&w->proof);
+	query_clear(&w->query);
+	return proof_look_up(w, f);
+}
+
+/* tracd signs an event a moment after it has acknowledged it, and a script may be faster. */
+static int await_signature(struct proof_work *w, const struct arguments *a, struct fault *f)
+{
+	struct fault ignored;                  /* attest() reports it */
+	for (unsigned pause_ms = 100; pause_ms <= 400; pause_ms *= 2) {
+		if (!w->query.view.pending || given(a, "pending")
+		    || check_reach(w, a, &ignored) < 0)
+			break;
+		usleep(pause_ms * 1000);
+		if (look_up_again(w, f) < 0)
+			return -1;
+	}
+	return 0;
+}
+
 /* Checks the result of the lookup, and adds the attestations of hubs to its bundle. */
 static int attest(struct proof_work *w, const struct arguments *a, struct fault *f)
 {
@@ -357,9 +379,7 @@ static int attest(struct proof_work *w, const struct arguments *a, struct fault 
 		free(claim.device);
 		if (rc <= 0)
 			return rc;
-		donor_clear(&w->proof);
-		query_clear(&w->query);
-		if (proof_look_up(w, f) < 0)
+		if (look_up_again(w, f) < 0)
 			return -1;
 	}
 }
@@ -368,8 +388,8 @@ static int make(struct proof_work *w, const struct arguments *a, struct fault *f
 {
 	const char *out = given(a, "out"), *home = w->c->home;
 	if (proof_choice_read(&w->choice, a, home, clock_now_ms(), f) < 0 || read_frame(w, a, f) < 0
-	    || ask_member(w, f) < 0 || proof_look_up(w, f) < 0 || proof_ask_pairs(w, f) < 0
-	    || attest(w, a, f) < 0 || proof_fill(w, a, f) < 0
+	    || ask_member(w, f) < 0 || proof_look_up(w, f) < 0 || await_signature(w, a, f) < 0
+	    || proof_ask_pairs(w, f) < 0 || attest(w, a, f) < 0 || proof_fill(w, a, f) < 0
 	    || make_paths(w, out ? out : ".", f) < 0 || sign(w, f) < 0)
 		return -1;
 	w->replaces = access(w->pdf_path, F_OK) == 0 || access(w->bundle_path, F_OK) == 0;
