@@ -36,6 +36,8 @@ static void add_delivery(struct deliveries *all, const char *home, const struct 
 		d->arrived = r.lot.number[LOT_ARRIVED] + r.lot.number[LOT_MISMATCH];
 		d->has_begun = name->is_donor ? d->arrived > 0 : lot_report_received(&r) > 0;
 		all->count += d->missing > 0;
+	} else {
+		all->has_more = true;
 	}
 	lot_report_clear(&r);
 }
@@ -55,7 +57,7 @@ int deliveries_find(struct deliveries *all, const char *home, struct fault *f)
 				add_delivery(all, home, &l.at[i]);
 		}
 	}
-	all->has_more = announced > DELIVERIES_MAX;
+	all->has_more |= announced > DELIVERIES_MAX;
 	free(l.at);
 	return rc;
 }

@@ -18,7 +18,7 @@ struct deliveries {
 		unsigned missing, arrived;   /* of the announced devices */
 		bool has_begun;              /* some of its devices have arrived */
 	} at[DELIVERIES_MAX];
-	bool has_more;   /* some recent announcements were not examined */
+	bool has_more;   /* some recent announcements were not examined, or could not be read */
 	json_t *missing; /* owned; for each device that has not arrived, its delivery's title */
 };
 
