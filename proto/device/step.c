@@ -29,7 +29,7 @@ static uint32_t bit(int function)
 	return function > 0 && function < 32 ? UINT32_C(1) << function : 0;
 }
 
-static int function_of(Trac__Component c)
+int component_function(Trac__Component c)
 {
 	if (c == TRAC__COMPONENT__RAM)
 		return TRAC__FUNCTION__MEMORY;
@@ -43,7 +43,7 @@ uint32_t defects_after(uint32_t before, const Trac__Event *e)
 	const Trac__Event__BodyCase kind = e->body_case;
 	uint32_t found = 0;
 	if (kind == TRAC__EVENT__BODY_UPGRADED)
-		return before & ~bit(function_of(e->upgraded->component));
+		return before & ~bit(component_function(e->upgraded->component));
 	if (kind == TRAC__EVENT__BODY_REPAIRED && e->repaired->result == TRAC__OUTCOME__SUCCESS)
 		return before & ~bit((int)e->repaired->operation);
 	for (size_t i = 0; kind == TRAC__EVENT__BODY_TESTED && i < e->tested->n_results; i++) {

@@ -13,6 +13,8 @@ enum device_step step_awaited(enum life_state stage, enum data_state data, Trac_
 /* The same for a device whose history is at hand. */
 enum device_step life_step(const struct life *l);
 
+/* The function that a new component restores, as an enum Function; 0 if there is none. */
+int component_function(Trac__Component c);
 /* The functions that do not work after an event, as bits by enum Function. */
 uint32_t defects_after(uint32_t before, const Trac__Event *e);
 /* Whether a defect that was found since the device's last donation is not repaired. */
