@@ -151,7 +151,7 @@ int typed_pick(struct texts *from, struct span entry, const Trac__Event *e,
 	int rc = 0;
 	if (e->id.len == EVENT_ID_SIZE)
 		hex_write(id, e->id.data, EVENT_ID_SIZE);
-	for (one = texts_find(from, id); rc == 0 && one; one = one->next)
+	for (one = *id ? texts_find(from, id) : NULL; rc == 0 && one; one = one->next)
 		rc = typed_add(to, id, one->text);
 	for (size_t i = 0; rc == 0 && i + ALIAS_SIZE <= entry.size; i++) {
 		if (entry.data[i] != 'x' || entry.data[i + 1] != '-')

@@ -276,10 +276,13 @@ static bool is_reason_public(enum rule r)
 	return r != RULE_FINAL_FATE && r != RULE_REUSE_TARGET && r != RULE_PUBLIC_DONATION;
 }
 
-static void put_verdicts(struct pdf *pdf, const struct donor_device *d, bool fr)
+static void put_verdicts(struct pdf *pdf, const struct donor_year *p, const struct donor_device *d,
+			 bool fr)
 {
+	struct verdict verdict[RULE_COUNT];
+	donor_verdicts(p, d, verdict);
 	for (unsigned i = 0; i < RULE_COUNT; i++) {
-		const struct verdict *v = &d->verdict[i];
+		const struct verdict *v = &verdict[i];
 		if (v->rule == RULE_PRICE_CAP || v->truth == NOT_APPLICABLE)
 			continue;
 		/* if the reason may not be printed, print its legal source */
@@ -308,7 +311,7 @@ static void put_device(struct pdf *pdf, const struct donor_year *p, unsigned i, 
 	pdf_text(pdf, _("Fate: %s"), proof_text(&fate));
 	buffer_clear(&name);
 	buffer_clear(&fate);
-	put_verdicts(pdf, d, fr);
+	put_verdicts(pdf, p, d, fr);
 	put_erasures(pdf, l, d->cycle, fr);
 }
 

@@ -195,11 +195,20 @@ static void put_failed(const struct donor_year *p, const struct donor_device *d,
 		write_format(out, _(" and %zu more"), (size_t)count - DISKS_NAMED);
 }
 
+static void put_level_reason(const struct donor_year *p, const struct donor_device *d, bool fr,
+			     struct buffer *out)
+{
+	struct verdict verdict[RULE_COUNT];
+	const struct verdict *level = &verdict[RULE_DONOR_ERASURE];
+	donor_verdicts(p, d, verdict);
+	write_format(out, ", %.*s", fr ? level->size_fr : level->size,
+		     fr ? level->reason_fr : level->reason);
+}
+
 /* "5CG8123ABC (INV-0431, disk S4EUNX0M715)" */
 static void put_name(const struct donor_year *p, const struct donor_device *d, unsigned t, bool fr,
 		     struct buffer *out)
 {
-	const struct verdict *level = &d->verdict[RULE_DONOR_ERASURE];
 	const char *name = proof_name(p, d), *number[NUMBERS_MAX];
 	const unsigned numbers = proof_numbers(d, &p->lives->life[d->life], number);
 	struct buffer details;             /* each begins with ", " */
@@ -210,9 +219,8 @@ static void put_name(const struct donor_year *p, const struct donor_device *d, u
 	}
 	if (t == TROUBLE_SERIAL)
 		write_format(&details, _(", announced as %s"), proof_listed(p, d));
-	if (t == TROUBLE_LEVEL && level->truth == FALSE_)
-		write_format(&details, ", %.*s", fr ? level->size_fr : level->size,
-			     fr ? level->reason_fr : level->reason);
+	if (t == TROUBLE_LEVEL && d->truth[RULE_DONOR_ERASURE] == FALSE_)
+		put_level_reason(p, d, fr, &details);
 	if (t == TROUBLE_FAILED)
 		put_failed(p, d, &details);
 	write_format(out, "%s", name);

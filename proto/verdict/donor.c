@@ -48,29 +48,44 @@ static bool is_unproved(const struct donor_device *d)
 
 bool donor_counts(const struct donor_device *d)
 {
-	return d->oriented && d->verdict[RULE_REUSE_TARGET].truth == TRUE_;
+	return d->oriented && d->truth[RULE_REUSE_TARGET] == TRUE_;
 }
 
 static bool lacks_year(const struct judged *j, const struct donor_device *d)
 {
 	struct origin o;
-	if (!d->oriented || d->verdict[RULE_REUSE_TARGET].truth != UNDETERMINED
-	    || d->verdict[RULE_PUBLIC_DONATION].truth != TRUE_
+	if (!d->oriented || d->truth[RULE_REUSE_TARGET] != UNDETERMINED
+	    || d->truth[RULE_PUBLIC_DONATION] != TRUE_
 	    || reuse_covers_type(j->life->type) != TRUE_)
 		return false;
 	origin_find(j, &o);
 	return !o.service_at;
 }
 
-/* Evaluates the rules. Called again once the device is paired with a row of the donor's list. */
-static void judge_device(const struct donor_year *p, struct donor_device *d)
+static struct judged judged_device(const struct donor_year *p, const struct donor_device *d)
 {
 	const struct life *l = &p->lives->life[d->life];
-	const struct judged j = {
+	return (struct judged){
 		.lives = p->lives, .parts = p->parts, .life = l, .cycle = d->cycle,
 		.listed = d->announced != l ? d->announced : NULL,
 	};
-	judge_all(&j, d->verdict);
+}
+
+void donor_verdicts(const struct donor_year *p, const struct donor_device *d,
+		    struct verdict out[RULE_COUNT])
+{
+	const struct judged j = judged_device(p, d);
+	judge_all(&j, false, out);
+}
+
+/* Evaluates the rules. Called again once the device is paired with a row of the donor's list. */
+static void judge_device(const struct donor_year *p, struct donor_device *d)
+{
+	const struct judged j = judged_device(p, d);
+	struct verdict verdict[RULE_COUNT];
+	judge_all(&j, true, verdict);
+	for (unsigned r = 0; r < RULE_COUNT; r++)
+		d->truth[r] = verdict[r].truth;
 	d->lacks_year = lacks_year(&j, d);
 	donor_judge_disks(p, d);
 }
@@ -83,8 +98,8 @@ static void tally(struct donor_year *p, const struct donor_device *d)
 	p->reused += counts;
 	p->lack_year += d->lacks_year;
 	p->reused_unproved += counts && is_unproved(d);
-	p->public_donor |= d->verdict[RULE_REUSE_TARGET].truth != NOT_APPLICABLE
-			   && d->verdict[RULE_PUBLIC_DONATION].truth == TRUE_;
+	p->public_donor |= d->truth[RULE_REUSE_TARGET] != NOT_APPLICABLE
+			   && d->truth[RULE_PUBLIC_DONATION] == TRUE_;
 	p->distributed += c->distributed;
 	p->refurbished += c->refurbished;
 	p->by_state[c->fate]++;

@@ -45,7 +45,7 @@ enum donor_trouble {
 struct donor_device {
 	unsigned life, cycle;              /* indexes in lives */
 	const char *name;                  /* its serial, normalised, else another one; borrowed */
-	struct verdict verdict[RULE_COUNT];
+	enum truth truth[RULE_COUNT];      /* donor_verdicts() gives the reasons */
 	const struct life_line *oriented;  /* event that proves reuse in the year; NULL: none */
 	unsigned trouble;                  /* bits of enum donor_trouble */
 	/* clean: its disks were erased as the data ask, and without doubt, or have none */
@@ -113,6 +113,10 @@ struct donor_year {
 int donor_collect(const struct lives *lives, const struct parts *parts,
 		  const struct donor_choice *choice, struct donor_year *out);
 void donor_clear(struct donor_year *d);
+/* Evaluates the rules for a device, with their reasons. The reasons are not stored, because they
+ * take several kilobytes for each device and few are printed. */
+void donor_verdicts(const struct donor_year *p, const struct donor_device *d,
+		    struct verdict out[RULE_COUNT]);
 /* Whether the device counts in the reuse rate of the year. */
 bool donor_counts(const struct donor_device *d);
 /* Finds the devices that a line of a list names. Sets those in listed, which may be NULL, and
