@@ -120,19 +120,19 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 
 static const struct option_row option[] = {
 	{ "listen", 'l', "HOST:PORT", false,
-	  N_("listen at this address instead of the one in the "
-	     "setting api") },
+	  N_("listen at this address, and ignore the setting \"api\" in tracd.conf") },
 	{ 0 },
 };
 
 const struct verb verb_api = {
 	.name = "api",
 	.operands = "",
-	.summary = N_("serve the HTTP API for programs and benches"),
+	.summary = N_("serve the HTTP API for programs and wipe stations"),
 	.manual = N_(
-		"Programs record events, look up devices and follow new events. Benches upload\n"
-		"their reports. Each client needs a token from trac token add. Clients on other\n"
-		"machines must use TLS. /api/v1/openapi.json describes all requests.\n\n"
+		"Through the API, programs record events, look up devices and follow new events.\n"
+		"Benches (wipe or test stations) upload their reports. Each client needs a token\n"
+		"from trac token add. Clients on other machines must use TLS.\n"
+		"/api/v1/openapi.json describes all requests.\n\n"
 		"To run the API as a service, set api in tracd.conf, then:\n"
 		"  sudo systemctl enable --now tracd-api\n\n"
 		"Example:\n"

@@ -50,7 +50,7 @@ static int run_add(struct context *c, const struct arguments *a, struct fault *f
 	if (!scope)
 		return fault_set(f, FAULT_USAGE,
 				 "--scope is missing. Use --scope read,write for a program, or "
-				 "--scope upload for a bench");
+				 "--scope upload for a bench (wipe or test station)");
 	if (token_scopes_parse(scope, &scopes, f) < 0)
 		return -1;
 	random_bytes(random, sizeof random);
@@ -68,15 +68,14 @@ static int run_add(struct context *c, const struct arguments *a, struct fault *f
 		fprintf(c->out, "%s\n", secret);
 		return 0;
 	}
-	fprintf(c->out, _("The token of %s is shown only this once:\n\n  %s\n"), name, secret);
+	fprintf(c->out, _("The API token of %s is shown only this once:\n\n  %s\n"), name, secret);
 	token_usage_each(c->home, secret, scopes, print_usage, c->out);
 	return 0;
 }
 
 static const struct option_row add_option[] = {
 	{ "scope", 's', "LIST", false,
-	  N_("read, write or upload; separate several scopes with "
-	     "commas") },
+	  N_("the token's permissions, separated by commas: read, write, upload") },
 	{ 0 },
 };
 

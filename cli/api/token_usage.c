@@ -54,28 +54,32 @@ static void give_benches(const struct usage *u, const struct api_settings *setti
 	char plain_url[API_URL_SIZE];
 	if (u->address.is_loopback)
 		u->visit(u->ctx,
-			 _("Other machines cannot reach this address. For benches, set api = "
-			   "\"*:8440\" in tracd.conf, and use the address of this machine."),
+			 _("Other machines cannot reach the API at its current address. To let "
+			   "benches (wipe stations) connect, set api = \"*:8440\" in tracd.conf, "
+			   "and give them the network address of this machine."),
 			 NULL);
 	if (*u->certificate)
-		give(u, _("Copy this certificate to the bench:"), "%s", u->certificate);
+		give(u, _("Copy this TLS certificate to the bench (wipe or test station):"), "%s",
+		     u->certificate);
 	give_agent(u, "FusionInventory", "fusioninventory-agent", " --ca-cert-file " CERTIFICATE);
 	give_agent(u, "GLPI Agent", "glpi-agent", " --ca-cert-file " CERTIFICATE);
 	give_agent(u, "OCS Inventory", "ocsinventory-agent", " --ca " CERTIFICATE);
 	give(u, _("eReuse Workbench, in settings.ini:"),
 	     "url = %s/reports\ntoken = %s\ndisable_qr = True", u->url, u->secret);
 	if (*u->certificate)
-		give(u, _("Start it with"), "SSL_CERT_FILE=" CERTIFICATE);
+		give(u, _("Start Workbench with this variable:"), "SSL_CERT_FILE=" CERTIFICATE);
 	/* ShredOS runs the commands of lftp= after the wipe, so a node that is off cannot prevent
 	 * it. The option shredos_post_wipe would: it downloads its script first. */
 	api_address_url(&u->address, false, plain_url);
-	give(u, _("ShredOS, at the end of the line \"linux\" in both grub.cfg files:"),
+	give(u,
+	     _("For ShredOS, add this text to the end of the \"linux\" line in both grub.cfg "
+	       "files:"),
 	     "lftp=\"!wget -O /tmp/send.sh %s/shredos.sh && sh /tmp/send.sh %s %s\"", plain_url,
 	     plain_url, u->secret);
 	if (!settings->plain_upload && !u->address.is_loopback)
 		u->visit(u->ctx,
-			 _("ShredOS has no TLS. For that line to work, set api_plain_upload = "
-			   "\"yes\" in tracd.conf and restart the API."),
+			 _("ShredOS has no TLS. To accept its reports unencrypted, set "
+			   "api_plain_upload = \"yes\" in tracd.conf and restart the API."),
 			 NULL);
 }
 
@@ -105,7 +109,8 @@ void token_usage_each(const char *home, const char *secret, unsigned scopes,
 	if (scopes & TOKEN_READ)
 		give_curl(&u, _("List the devices:"), "", "/devices");
 	if (scopes & TOKEN_WRITE)
-		give_curl(&u, _("Record the events of a file:"), "--json @events.json ", "/events");
+		give_curl(&u, _("To record the events that a file contains:"),
+			  "--json @events.json ", "/events");
 	if (scopes & TOKEN_UPLOAD)
 		give_curl(&u, _("Send a wipe log or an inventory:"), "--data-binary @nwipe.log ",
 			  "/reports");

@@ -16,23 +16,25 @@ const struct advice advice_table[] = {
 	  N_("this file is neither a list with columns nor the report of a known tool") },
 	{ "the sheets \"%.100s\" and \"%.100s\" both contain a list. Choose one with trac import "
 	  "--sheet NAME, or save it as a separate file",
-	  N_("the sheets \"%.100s\" and \"%.100s\" both contain a list: choose one") },
+	  N_("the sheets \"%.100s\" and \"%.100s\" both contain a list: choose the sheet to "
+	     "import") },
 	{ "the output of this wipe command has no disk serial number. Record the wipe with trac "
 	  "scan, then dismiss the file",
-	  N_("the file does not identify the disk. Record the wipe on the page of the device, then "
-	     "leave the file out") },
+	  N_("the file does not identify the wiped disk. Record the wipe on the page of the "
+	     "device, then press \"Leave it out\" to skip the file") },
 	{ "the file does not identify the wiped disk. Record the wipe with trac scan, then dismiss "
 	  "the file",
-	  N_("the file does not identify the disk. Record the wipe on the page of the device, then "
-	     "leave the file out") },
+	  N_("the file does not identify the wiped disk. Record the wipe on the page of the "
+	     "device, then press \"Leave it out\" to skip the file") },
 	{ "the file lacks details of this wipe. Record the wipe with trac scan, then run trac "
 	  "review --dismiss %u",
 	  N_("the file lacks details of this wipe. Record the wipe on the page of the device, then "
-	     "leave the file out") },
+	     "press \"Leave it out\" to skip the file") },
 	{ "line %u: the disk %s was wiped by another method (%s), and the file lacks the details. "
 	  "Record the wipe with trac scan, then dismiss this item",
-	  N_("line %u: the disk %s was wiped by another method (%s). Record the wipe on the page "
-	     "of the device, then leave this item out") },
+	  N_("line %u: the disk %s was wiped by a method (%s) that the file does not describe "
+	     "fully. Record the wipe on the page of the device, then press \"Leave it out\" to "
+	     "skip this line") },
 	{ "photos cannot be imported. Record what the photo shows with trac scan, or store it with "
 	  "trac attach",
 	  N_("a photo cannot be imported. Record what it shows on the page of the device") },
@@ -42,48 +44,52 @@ const struct advice advice_table[] = {
 	     "import the list of devices from Google Admin") },
 	{ "same content as %s, and no serial number. If this is another machine, put a label on it "
 	  "and record it with trac scan",
-	  N_("same content as %s, without a serial number. If it is another machine, label it and scan"
-	     " the label") },
+	  N_("this file has the same content as %s, and no serial number. If the file describes a "
+	     "different machine, put a label on that machine and scan the label") },
 	{ "the file contains no serial number, UUID, IMEI or board number. Specify the device with "
 	  "trac review",
 	  N_("the file does not identify its device: enter the serial number") },
 	{ "%.60s looks like %.60s, which was typed by hand. Accept this item. If they are the same "
 	  "device, then run trac same %.60s %.60s",
-	  N_("%.60s looks like %.60s, which was typed by hand. Record this item. If both are the "
-	     "same device, merge them on the page of the device") },
+	  N_("the number %.60s looks like %.60s, which was typed by hand. Record this imported "
+	     "item. If both numbers belong to the same device, merge them on the page of the "
+	     "device") },
 	{ "its chassis has the serial number of the device %.60s. Accept this item. If its "
 	  "mainboard was replaced, then run trac same %.60s %.60s",
-	  N_("the chassis has the serial number of %.60s. Record this item. If the mainboard was "
-	     "replaced, merge the two records on the page of the device") },
+	  N_("the imported device has the same chassis serial number as the known device %.60s. "
+	     "Record the imported device. If it is the known device with a new mainboard, merge "
+	     "the two on the page of the device") },
 	{ "there is no item %.20s to review. Run trac review to list the items",
 	  N_("this question is already answered: load the page again") },
 	{ "this file describes no device. Dismiss it with trac review --dismiss %u. If it "
 	  "certifies a wipe, run trac review --accept %u kind=data_erased and enter the details",
 	  N_("this file describes no device. If it certifies a wipe, record the wipe on the page "
-	     "of the device. Then leave the file out") },
+	     "of the device. Then press \"Leave it out\" to skip the file") },
 	{ "this list does not state what happened to its devices. Import it by itself, and trac "
 	  "will ask you",
-	  N_("this list does not state what happened to its devices. Import the list by itself, "
-	     "and you will be asked") },
+	  N_("this list does not state what happened to its devices. Import the list without other "
+	     "files, and the page will ask you what happened") },
 	{ "no event on this node mentions \"%s\", and no hub can be reached to search other "
 	  "workshops. Check the connections with trac peers",
 	  N_("\"%s\" is unknown here, and no hub can be asked at the moment") },
 	{ "\"%s\" does not identify exactly one known device. Check it with trac show %s",
-	  N_("\"%s\" identifies no device here, or several: search for it first") },
+	  N_("\"%s\" matches either no device here or several devices. Use the search to find the "
+	     "exact number") },
 	{ "%u of %u entries are not signed yet, so the donor could not verify them. Try again when "
 	  "a hub has answered (see trac status), or add --pending",
-	  N_("%u of %u records are not signed yet, so the donor could not verify them. Try again when "
-	     "everything is sent") },
+	  N_("%u of %u records are not signed yet, so the donor could not verify them. Try again "
+	     "when this workshop has sent all its records to a hub") },
 	{ "%u of the %u devices in the list are unknown to this node; the first is \"%s\". Look "
 	  "them up with trac search, then correct or remove them",
 	  N_("%u of the %u devices in the list are unknown here, the first is \"%s\": correct or remove "
 	     "them") },
 	{ "\"%s\" would be missing from the document, because no valid event describes it: check it "
 	  "with trac show, or remove it from the list",
-	  N_("nothing valid is recorded about \"%s\": check its page, or remove it from the list") },
+	  N_("no valid event is recorded for the device \"%s\": check its page, or remove it from "
+	     "the list") },
 	{ "\"%s\" would be missing from the document, because it is a disk or a part of a device: "
 	  "list that device instead (trac show names it)",
-	  N_("\"%s\" is a disk or a part of a device: list that device instead") },
+	  N_("\"%s\" is a disk or a part of a device: list the device that contains it instead") },
 	{ "no hub answers, so events that other workshops recorded about these devices may be "
 	  "missing. Try again when this node is connected, or add --here",
 	  N_("no hub can be reached, and other workshops may have recorded more about these "
@@ -93,32 +99,34 @@ const struct advice advice_table[] = {
 	     "counts twice") },
 	{ "this node knows no device from %s that was retired, received or assigned to reuse in "
 	  "%u. Check --year, and use the SIRET, RNA or name that was recorded as donor=",
-	  N_("no device came from %s in %u. Check the year, or choose the donor on the page "
-	     "Donors") },
+	  N_("no device came from the donor %s in %u. Check the year, or choose the donor on the "
+	     "Donors page") },
 	{ "%s has been donated again since, so this certificate cannot include it. Choose"
 	  " the devices with --lot or --devices, or the donor by its SIRET",
-	  N_("%s was donated again later, so this certificate cannot include it. Add the "
-	     "donor's SIRET, or create the certificate for a lot") },
+	  N_("the device %s was donated again later, so this certificate for the earlier donation "
+	     "cannot include it. Enter the donor's SIRET, or create the certificate for a lot of "
+	     "devices") },
 	{ "--to must have at most %d bytes, and no control characters",
 	  N_("the recipient's name is too long. Use at most %d characters; an accented one "
 	     "counts twice") },
 	{ "its date \"%s\" can have the day or the month first. Accept it with its date, or"
 	  " import the file again with --date-order day-first or --date-order month-first",
-	  N_("the date \"%s\" can have the day or the month first. Enter the correct date") },
+	  N_("the date \"%s\" is ambiguous: either the day or the month could come first. Enter "
+	     "the correct date") },
 	{ "the file contains no date. Import it with --date YYYY-MM-DD, or with --date "
 	  "mtime to use its modification time",
 	  N_("the file contains no date. Enter one, or import the file again and choose to "
 	     "use the date of the file") },
 	{ "--donor applies only to devices donated by an organisation, which is not the "
 	  "case in this list. Import it without --donor",
-	  N_("a SIRET applies only to devices that an organisation donated. Import this list"
-	     " without one") },
+	  N_("a SIRET applies only to devices that an organisation donated. Import this list "
+	     "without a SIRET") },
 	{ "the list already identifies its donors. Import it without --donor",
 	  N_("the list already identifies its donors. Import it without a SIRET") },
 	{ "the list names several donors. Add a SIRET column with the SIRET of each row, "
 	  "and import it without --donor",
-	  N_("the list names several donors. Add a column SIRET, fill it in for each row, "
-	     "and import the list again") },
+	  N_("the list names several donors. Add a column titled SIRET, enter the donor's SIRET in "
+	     "each row, and import the list again") },
 	{ "a donor's name needs one SIRET for the whole list: give it with --donor, or "
 	  "import the list without the name",
 	  N_("a donor's name needs a SIRET. Enter both, or leave the name empty") },
@@ -129,7 +137,7 @@ const struct advice advice_table[] = {
 	{ "dates such as %s can have the day or the month first. Import the file with "
 	  "--date-order day-first or --date-order month-first, or write them as "
 	  "2026-03-25",
-	  N_("dates such as %s can have the day or the month first. Choose their order") },
+	  N_("dates such as %s are ambiguous. Choose whether the day or the month comes first") },
 	{ "not recorded: excluded by --map",
 	  N_("not recorded") },
 	{ "several donors are called \"%s\". Use --donor with one of these numbers: %s",
@@ -139,9 +147,9 @@ const struct advice advice_table[] = {
 	  N_("line %u has no known column title (%s). Write \"N° de série\" or \"serial\" above "
 	     "the serial numbers") },
 	{ "--%s \"%s\" is not valid: expected a number from %llu to %llu",
-	  N_("\"%s\" is \"%s\", but must be a number from %llu to %llu") },
+	  N_("the field \"%s\" contains \"%s\", but must contain a number from %llu to %llu") },
 	{ "invalid --%s \"%s\": use a number from %u to %u",
-	  N_("\"%s\" is \"%s\", but must be a number from %u to %u") },
+	  N_("the field \"%s\" contains \"%s\", but must contain a number from %u to %u") },
 	{ 0 },
 };
 
@@ -149,11 +157,13 @@ const struct advice advice_table[] = {
 
 /* The fields of forms that have the name of the option that they fill in. */
 static const struct { const char *name, *label; } fields[] = {
-	{ "count", N_("New labels") }, { "from", N_("First free label of the sheet") },
+	{ "count", N_("New labels") }, { "from", N_("Position of the first unused label on the "
+						    "sheet") },
 	{ "devices", N_("Devices") }, { "lot", N_("Lot") }, { "to", N_("Delivered to") },
 	{ "warranty", N_("Warranty in months") }, { "donor", N_("Donor") },
 	{ "year", N_("Year") }, { "name", N_("Donor's name to print") },
-	{ "logo", N_("Logo") }, { "stock", N_("Retired equipment in stock on 1 January") },
+	{ "logo", N_("Logo") }, { "stock", N_("Number of retired devices that the donor had in "
+					      "stock on 1 January") },
 };
 
 const char *form_label(const char *name)

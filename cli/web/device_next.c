@@ -165,7 +165,8 @@ static void write_gather(struct visit *v)
 	const unsigned seen = rc == 0 ? tray_count(tray_of(&t, visit_who(v)), TRAY_SEEN) : 0;
 	trays_close(&t);
 	if (seen > 1)
-		tray_button(v, "gather", "", ui_text(_("Put these %u devices on the tray"), seen));
+		tray_button(v, "gather", "",
+			    ui_text(_("Put these %u devices on the tray (batch list)"), seen));
 }
 
 void device_write_next(struct visit *v, const struct device_page *p)

@@ -11,8 +11,9 @@ void device_write_replace(struct visit *v, const struct device_page *p)
 {
 	html(v, "<form class=\"card next stack\" action=\"/device/%s\">\n<h2>%s</h2>\n<p>%s</p>\n",
 	     coded(p->talk->typed), _("Replace it with another device"),
-	     _("The user gets the other device on the same terms. This device then belongs to the "
-	       "workshop and must be wiped, so let the user save their files first."));
+	     _("The user receives a replacement device on the same terms as this one. This device "
+	       "returns to the workshop and must be wiped, so let the user save their files "
+	       "first."));
 	html(v,
 	     "<label>%s <input name=\"with\" data-scan autofocus required autocomplete=\"off\"></label>\n",
 	     _("Scan or type the number of the other device"));

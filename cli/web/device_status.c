@@ -265,9 +265,10 @@ static void write_alarm(struct visit *v, const struct device_page *p)
 			_("The disk comes from another device. Wipe the disk, and record the "
 			  "wipe."));
 	else
-		ui_note(v, UI_RISK UI_LOUD, _("Left without proof of a wipe"),
-			a->after_sales ? _("If the device went back to its owner, undo the "
-					   "hand-over and record that it was handed back.")
+		ui_note(v, UI_RISK UI_LOUD, _("Left the workshop without proof of a wipe"),
+			a->after_sales ? _("If the device went back to its owner after a repair, "
+					   "undo the recorded hand-over. Then record the device as "
+					   "handed back to its owner.")
 				       : _("Get the device back and wipe it, or inform the donor. "
 					   "If it was wiped before it left, record that wipe with "
 					   "its date."));
@@ -298,7 +299,7 @@ static void write_warnings(struct visit *v, const struct device_page *p)
 		locks_write(k->locks, v->page.french, locks);
 		buffer_reset(text);
 		write_format(text,
-			     _("%s. Nobody else can use it until its donor releases the lock."),
+			     _("%s. The device cannot be reused until its donor removes the lock."),
 			     text_end(locks));
 		ui_note(v, UI_WARN, _("Locked:"), text_end(text));
 	}

@@ -102,7 +102,7 @@ static void read_step_away(const struct lookup *k, const struct life *l, const T
 	if (l->data == DATA_FAILED)
 		set_step(r, UI_RISK UI_LOUD, "", _("Wipe failed"));
 	else if (has_alarm(&k->query.view, l))
-		set_step(r, UI_RISK UI_LOUD, "", _("Left with data on it"));
+		set_step(r, UI_RISK UI_LOUD, "", _("Departed with data"));
 	else if (l->state == STATE_ANNOUNCED)
 		set_step(r, UI_PLAIN, ICON("truck"), _("Expected"));
 	else if (l->state == STATE_UNKNOWN)
@@ -547,7 +547,8 @@ int devices_put_on_tray(struct visit *v, char *const *device, unsigned count, st
 	const enum tray_place place = mine && tray_sleeps(mine, now_ms) ? TRAY_LATE : TRAY_ON;
 	if (mine && tray_load(mine) + count > LOOKUP_LIST_MAX)
 		rc = fault_set(f, FAULT_LIMIT,
-			       "a tray holds at most %d devices: record or empty it first",
+			       "a tray (list of scanned devices) holds at most %d devices: finish "
+			       "with the devices on the tray, then empty it",
 			       LOOKUP_LIST_MAX);
 	for (unsigned i = 0; rc == 0 && i < count; i++)
 		rc = tray_put(mine, device[i], place, now_ms, f);

@@ -99,9 +99,9 @@ static void answer_stranger(struct web *w, struct evhttp_request *r, bool is_min
 	struct browser nobody = { .french = browser_is_french(w, r) };
 	struct fault f = { 0 };
 	if (is_mine)
-		fault_set(&f, FAULT_REFUSED, "this browser is not signed in, or the address was "
-					     "already used. Open \"Workshop (trac)\" from the menu "
-					     "of this computer");
+		fault_set(&f, FAULT_REFUSED, "this browser is not signed in, or its single-use "
+					     "sign-in address was already used. Open \"Workshop "
+					     "(trac)\" from the menu of this computer");
 	else
 		fault_set(&f, FAULT_REFUSED, "these pages belong to another user of this computer. "
 					     "Open \"Workshop (trac)\" from the menu to get your "

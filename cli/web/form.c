@@ -121,7 +121,7 @@ static void write_choices(struct visit *v, const struct talk *s, const struct ta
 	html(v, "</div>\n");
 	if (!d || is_release)
 		html(v, "<small>%s</small>\n",
-			d ? _(q->step.help) : _("Leave all boxes empty if everything works."));
+			d ? _(q->step.help) : _("Tick no box if the device has no defect."));
 }
 
 /* --- which disk of several: a wipe that names none of them, or the wrong one, leaves data on a
@@ -342,7 +342,7 @@ static void write_person(struct visit *v, const struct act_form *f)
 	html(v, "<div class=\"question\"><label><span>%s</span> <small>%s</small>"
 		"<input name=\"" ANSWER ACT_PERSON "\" list=\"names\" autocomplete=\"off\" value=\"%s\">"
 		"</label></div>\n<datalist id=\"names\">\n", gives ? _("From whom?") : _("To whom?"),
-		_("This name stays at the workshop."), foreign(typed ? typed : ""));
+		_("This name is not shared outside the workshop."), foreign(typed ? typed : ""));
 	people_open(&book, v->web->c->home);
 	for (unsigned i = 0; (k = act_kind_at(i)); i++) {
 		if (!strcmp(k->kind, f->kind->kind))
@@ -392,8 +392,9 @@ static void write_record(struct visit *v, const struct act_form *f)
 		foreign(text_end(head)));
 	if (f->left_out)
 		html(v, " <small>%s</small>",
-			ui_text(dngettext("trac", "%u other device is not included.",
-					  "The %u other devices are not included.", f->left_out),
+			ui_text(dngettext("trac", "The action does not apply to %u other device.",
+					  "The action does not apply to the %u other devices.",
+					  f->left_out),
 				f->left_out));
 	html(v,
 	     "</p>\n<div class=\"actions\"><button class=\"primary\"" ICON(
@@ -419,7 +420,8 @@ void form_write(struct visit *v, const struct act_form *f)
 	if (!*f->s->commune)
 		html(v, "<div class=\"question\" data-needed><label><span>%s</span><input name=\""
 			ANSWER "commune\" autocomplete=\"on\"></label></div>\n",
-			_("In which commune is this workshop? Its INSEE code, such as 31555: "));
+			_("In which commune is this workshop? Enter its INSEE code, such as "
+			  "31555: "));
 	form_write_details(v, f);
 	write_aside(v, f, opened);
 	html(v, "</div>\n");

@@ -39,8 +39,8 @@ static void write_day(struct visit *v, const struct act_form *f)
 	for (unsigned i = 0; i < f->act->count; i++) {
 		if (!strcmp(f->act->device[i].known.early_by, v->web->member)
 		    && strstr(f->kind->kind, "received"))
-			hint = _("Leave empty to use the day of the first recorded work on the "
-				 "device.");
+			hint = _("If you leave this date empty, the arrival is dated on the first "
+				 "day that work on the device was recorded.");
 	}
 	if (!typed || (written && !strcmp(typed, written) && !is_needed && !*hint))
 		typed = is_needed || *hint ? "" : today;
@@ -81,7 +81,7 @@ void form_write_details(struct visit *v, const struct act_form *f)
 	if (act_takes_placement(k, ACT_RESERVED_FOR))
 		write_input(v,
 			    ui_text("<span>%s</span> <small>%s</small>", _("For whom?"),
-				    _("This name stays at the workshop.")),
+				    _("This name is not shared outside the workshop.")),
 			    ACT_RESERVED_FOR, "autocomplete=\"off\" maxlength=\"100\"",
 			    answer(f, ACT_RESERVED_FOR, ""), true);
 	html(v, "<div class=\"even\">\n");

@@ -138,10 +138,10 @@ static void ask_siret(struct visit *v, const struct drop *d, const json_t *list)
 	const char *name = first_value(list, "donor", &differs);
 	first_value(list, "donor_type", &differs);
 	if (differs) {                         /* each row needs its own */
-		snprintf(words, sizeof words, _("Devices without the SIRET of their donor (%s) "
-						"will be in no certificate. Add a column SIRET to "
-						"the list, fill it in for each row, and import the "
-						"list again."), n);
+		snprintf(words, sizeof words, _("Devices that lack their donor's SIRET (%s in this "
+						"list) cannot appear on a certificate. Add a "
+						"column titled SIRET to the list, fill it in for "
+						"each row, and import the list again."), n);
 		frame_note(v, "warn", words);
 		return;
 	}
@@ -157,10 +157,10 @@ static void ask_siret(struct visit *v, const struct drop *d, const json_t *list)
 	donors_offer(v);
 	html(v, "<p id=\"donor-why\"><small>");
 	html(v, dngettext("tracd",
-		"14 digits. Without the SIRET, no certificate will include this device. You can "
-		"also add it later.",
-		"14 digits. Without the SIRET, no certificate will include these %s devices. You "
-		"can also add it later.", count), n);
+		"A SIRET has 14 digits. Without it, this device cannot appear on the donor's "
+		"certificate. You can also add the SIRET later.",
+		"A SIRET has 14 digits. Without it, these %s devices cannot appear on the donor's "
+		"certificate. You can also add the SIRET later.", count), n);
 	html(v, "</small></p>\n");
 }
 
@@ -176,7 +176,8 @@ static void ask_donor_name(struct visit *v, const json_t *list)
 		return;
 	html(v, "<label>%s <small>%s</small><input name=\"donor-name\" maxlength=\"%d\" "
 		"autocomplete=\"off\"></label>\n", _("Name of the donor"),
-		_("The name is saved with the SIRET, and stays at the workshop."), TEXT_MAX);
+		_("The donor's name is saved with the SIRET, and is not shared with the network."),
+		TEXT_MAX);
 }
 
 /* Asks once how sensitive the data of the donor are, if the list does not say it. */
@@ -348,8 +349,9 @@ static void show_known(struct visit *v, const struct drop *d, const json_t *befo
 		 number_text(number_in(before, "rows"), v->who->french, n));
 	frame_note(v, "good", words);
 	html(v, "<div class=\"card\"><p>%s</p>\n<p><a href=\"%s?again=1\">%s</a></p></div>\n",
-		device_link(text_in(before, "reference"), _("Show the first of its devices")), d->page,
-		_("Import anyway, as a new arrival or a correction"));
+		device_link(text_in(before, "reference"),
+			_("Show the first device of this list")), d->page,
+		_("Import the list anyway, as a new arrival or a correction"));
 }
 
 /* An inventory number may name who had the computer. Only a person can tell, once for the list. */
@@ -365,8 +367,10 @@ static void ask_names(struct visit *v, const json_t *list)
 	html(v, "<label>");
 	html(v, _("Do inventory numbers such as %s contain people's names?"), foreign(number));
 	html(v, " <select name=\"no-names\">\n");
-	write_option(v, "", _("yes, or not sure: other members will see codes instead"), true);
-	write_option(v, "1", _("no: other members can see and search these numbers"), false);
+	write_option(v, "", _("yes, or not sure: other members of the network will see codes "
+			      "instead of the inventory numbers"), true);
+	write_option(v, "1", _("no: other members of the network can see and search the inventory "
+			       "numbers"), false);
 	html(v, "</select></label>\n");
 }
 
@@ -382,15 +386,16 @@ static void ask_record(struct visit *v, const struct drop *d, const json_t *list
 	if (good)
 		record_begin(v, d->id);
 	import_total(v, bad, dngettext(
-		"tracd", "row has a problem, and will wait for your decision",
-		"rows have a problem, and will wait for your decision", bad));
+		"tracd", "row has a problem, and will not be recorded until you review it",
+		"rows have a problem, and will not be recorded until you review them", bad));
 	if (!good)
 		return;
 	ask_sensitivity(v, list);
 	ask_names(v, list);
 	ask_siret(v, d, list);
 	ask_donor_name(v, list);
-	ui_record_begin(v, _("The rows of this list, with the columns shown below."));
+	ui_record_begin(v, _("The rows of this list will be imported with the column mapping shown "
+			     "below."));
 	html(v, "<button class=\"primary\"" ICON("check-lg") ">");
 	html(v, dngettext("tracd", "Record %s row", "Record %s rows", good),
 		number_text(good, v->who->french, n));
@@ -652,21 +657,26 @@ static void show_totals(struct visit *v, const struct task *t, const json_t *j)
 {
 	const uint64_t recorded = number_in(j, "recorded"), waiting = number_in(j, "waiting"),
 		before = number_in(j, "files_before"), unproved = number_in(j, "without_donor");
+	const uint64_t known = number_in(j, "known_before"), here = number_in(j, "here_already"),
+		undone = number_in(j, "taken_back");
 	frame_count(v, recorded, dngettext("tracd", "event recorded", "events recorded", recorded));
 	if (before)
 		show_before(v, j, before);
 	else
-		import_total(v, number_in(j, "known_before"),
-			_("already recorded, and not recorded again"));
-	show_left(v, t, number_in(j, "here_already"),
-		  _("already received on another day, so no new arrival was recorded"),
-		  "again",
-		  _("Record a new arrival"));
-	show_left(v, t, number_in(j, "taken_back"),
-		  _("recorded earlier and then undone, so not recorded again"), "again",
-		  _("Record them after all"));
+		import_total(v, known, dngettext("tracd",
+			"event was already recorded, and is not recorded again",
+			"events were already recorded, and are not recorded again", known));
+	show_left(v, t, here, dngettext("tracd",
+		  "device was already received on another day, so no new arrival was recorded",
+		  "devices were already received on another day, so no new arrival was recorded",
+		  here), "again", _("Record a new arrival"));
+	show_left(v, t, undone, dngettext("tracd",
+		  "row was skipped, because its event was recorded earlier and then undone",
+		  "rows were skipped, because their events were recorded earlier and then undone",
+		  undone), "again", _("Record them after all"));
 	import_total(v, number_in(j, "maybe_names"),
-		     _("inventory numbers may contain names, so other members see codes instead"));
+		     _("inventory numbers may contain people's names, so other members of the "
+		       "network see codes instead"));
 	import_total(v, number_in(j, "repeated"), _("identical rows, counted once"));
 	import_total(v, number_in(j, "passed_over"), _("files without information about a device"));
 	import_total(v, waiting,
@@ -676,8 +686,10 @@ static void show_totals(struct visit *v, const struct task *t, const json_t *j)
 		html(v, "<form action=\"/import/decide\"><button class=\"primary\" autofocus>%s"
 			"</button></form>\n", _("Decide now"));
 	import_total(v, unproved, dngettext("tracd",
-		"device will be in no certificate, because the SIRET of its donor is missing",
-		"devices will be in no certificate, because the SIRET of their donor is missing",
+		"device cannot appear on a donor's certificate, because the SIRET of its donor is "
+		"missing",
+		"devices cannot appear on a donor's certificate, because the SIRET of their donor "
+		"is missing",
 		unproved));
 	if (unproved && *t->again)
 		html(v, "<p>%s</p>\n", ui_link("", "", t->again, _("Add their SIRET")));
@@ -716,9 +728,11 @@ static void show_done(struct visit *v, const struct task *t, const json_t *j)
 	const int pdf = kept_pdf(v, j, NULL, &ignored);
 	if (pdf > 0) {
 		import_total(v, (uint64_t)pdf, dngettext("tracd",
-			"PDF is stored here unchanged, with any names that it contains",
-							 "PDFs are stored here unchanged, with any "
-							 "names that they contain", pdf));
+			"PDF file is stored at this workshop unchanged, including any personal "
+			"names in it",
+							 "PDF files are stored at this workshop "
+							 "unchanged, including any personal names "
+							 "in them", pdf));
 		form_begin(v, "/import/pdf", "");
 		html(v, "<input type=\"hidden\" name=\"task\" value=\"%u\">\n"
 			"<button data-records>%s</button>\n</form>\n", t->id,
@@ -883,10 +897,13 @@ static void show_tools(struct visit *v, const struct drop *d, const json_t *j)
 	import_total(v, devices, dngettext("tracd", "device in inventories", "devices in inventories", devices));
 	import_total(v, wipes, dngettext("tracd", "wipe", "wipes", wipes));
 	import_total(v, rows, dngettext("tracd", "row in lists", "rows in lists", rows));
-	import_total(v, waiting, dngettext("tracd", "file to check: you will be asked about it",
-					   "files to check: you will be asked about them", waiting));
-	form_check(v, "mtime", _("If a report has no date, use the date of its file"));
-	ui_record_begin(v, _("The content of the files listed below."));
+	import_total(v, waiting, dngettext("tracd", "file needs checking: you will be asked about "
+						    "it after the import",
+					   "files need checking: you will be asked about them "
+					   "after the import", waiting));
+	form_check(v, "mtime", _("If a report contains no date, use the modification date of its "
+				 "file"));
+	ui_record_begin(v, _("The content of the files listed below will be imported."));
 	html(v, "<button class=\"primary\"" ICON("check-lg") ">%s</button>", _("Record"));
 	ui_record_end(v);
 	html(v, "</form>\n");
@@ -963,8 +980,9 @@ static int web_import(struct visit *v, struct fault *f)
 		return v->is_post ? take_answers(v, &d, f) : show_drop(v, &d);
 	}
 	if (!v->who->is_here)
-		return fault_set(f, FAULT_REFUSED, "a path can be entered only at the workshop's "
-						   "computer. Choose the files here instead");
+		return fault_set(f, FAULT_REFUSED, "a file path can be typed only at the "
+						   "workshop's computer. In this browser, press "
+						   "\"Choose files\" instead");
 	if (drop_make(v->web, &d, f) < 0 || drop_type(&d, visit_arg(v, "path"), f) < 0)
 		return -1;
 	return visit_go(v, "%s", d.page);

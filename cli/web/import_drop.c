@@ -72,7 +72,8 @@ int drop_find(const struct web *w, const char *id, struct drop *d, struct fault 
 		if (drop_place(w, d, f) == 0 && access(d->folder, F_OK) == 0)
 			return 0;
 	}
-	return fault_set(f, FAULT_ABSENT, "these files are no longer here: choose them again");
+	return fault_set(f, FAULT_ABSENT, "the uploaded files are no longer available: choose them "
+					  "again");
 }
 
 /* --- small texts --- */
@@ -318,7 +319,7 @@ int drop_answer(const struct drop *d, const struct map *said, struct fault *f)
 		write_format(&text, "%s=%s\n", all.fixed.at[k].name, all.fixed.at[k].value);
 	if (rc == 0)
 		rc = text.failed ? fault_set(f, FAULT_LIMIT,
-			"the answers are too long. Shorten them")
+			"the answers in the import form are too long. Shorten them")
 			: file_write(path, (struct span){ text.data, text.used }, 0600,
 				     FILE_REPLACE, f);
 	buffer_clear(&text);

@@ -127,7 +127,8 @@ static void write_notices(struct visit *v)
 		"<div id=\"%s\" class=\"note warn\" role=\"alert\" hidden><p>%s</p></div>\n";
 	html(v, "<div class=\"notices\">\n");
 	html(v, note, "lost",
-	     _("The beginning of the code was missed while the page was opening. Scan it again."));
+	     _("The first characters of the scanned code were lost because the page was still "
+	       "loading. Scan it again."));
 	html(v, note, "away",
 	     _("The application does not answer. If it was closed, open \"Workshop (trac)\" from "
 	       "the menu of the workshop's computer. This page then continues automatically, and "
@@ -232,7 +233,9 @@ void who_ask(struct visit *v)
 	html(v,
 	     "<label>%s <small>%s</small><input name=\"name\" maxlength=\"%d\" "
 	     "autocomplete=\"off\" value=\"%s\"></label>\n",
-	     _("First name"), _("Your name appears in the history, and stays at the workshop."),
+	     _("First name"),
+	     _("Your name appears in the history, and is not shared outside the "
+	       "workshop."),
 	     WHO_MAX, foreign(v->who->name));
 	html(v,
 	     "<div class=\"actions\"><button>%s</button>\n"
@@ -284,16 +287,20 @@ static int show_help(struct visit *v, struct fault *f)
 	static const struct {
 		const char *icon, *title, *text;
 	} topic[] = {
-		{ ICON("upc-scan"), N_("A scan only displays a device"),
+		{ ICON("upc-scan"), N_("Scanning a device only displays it"),
 		  N_("Scan a label on any page, or type a number or a name at the top. Nothing is recorded.") },
-		{ ICON("check-lg"), N_("A button records what it says"),
-		  N_("The page of a device offers its next step. Read the sentence above the button, then press.") },
-		{ ICON("inbox"), N_("The tray is for many devices"),
-		  N_("Open the tray, scan the devices, then record once what happened to all of them.") },
-		{ ICON("upload"), N_("Reports and lists are imported"),
-		  N_("Drop wipe reports or a donor's list on the Import page. You see their content first.") },
+		{ ICON("check-lg"), N_("The page shows what a button will record"),
+		  N_("The page of a device suggests the next step. The sentence above the button "
+		     "states what will be recorded. Read it, then press the button.") },
+		{ ICON("inbox"), N_("The tray is a list for acting on several devices at once"),
+		  N_("Open the Tray page and scan the devices to list them. Then record one action "
+		     "for all of them.") },
+		{ ICON("upload"), N_("You can import wipe reports and lists of devices"),
+		  N_("Drop wipe reports or a donor's list on the Import page. You can check their "
+		     "content before anything is recorded.") },
 		{ ICON("arrow-counterclockwise"), N_("A mistake can be undone"),
-		  N_("Press Undo in the green bar, or later in the history.") },
+		  N_("Press Undo in the green bar that confirms an action, or later on the History "
+		     "page.") },
 		{ ICON("cloud-slash"), N_("You can work offline"),
 		  N_("Everything is recorded on this computer, and is sent when the connection returns.") },
 	};

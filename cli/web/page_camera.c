@@ -56,8 +56,8 @@ static void write_newest(struct visit *v, const struct talk *s, const struct tra
 	     coded(s->typed), device_name(s), foreign(s->typed));
 	if (is_late)
 		ui_note(v, UI_WARN, "",
-			_("Your tray (list of scanned devices) has been idle for a while. Open it "
-			  "to confirm that this device belongs with the others."));
+			_("Your tray (list of scanned devices) has been idle for a while. Open the "
+			  "tray to choose whether to add this device or to start a new tray."));
 	html(v, "<div class=\"actions\">");
 	if (is_on || is_late) {
 		html(v, "<a class=\"button primary\" href=\"/tray\">%s (%u)</a> ",
@@ -124,8 +124,8 @@ static void write_viewfinder(struct visit *v)
 		  N_("The browser is not allowed to use the camera. Allow the camera in the site "
 		     "settings, next to the address bar, and try again.") },
 		{ "NotFoundError",
-		  N_("This device has no camera that the browser can use. Type the number in the "
-		     "field at the top.") },
+		  N_("The browser cannot find a camera. Type the serial number in the field at the "
+		     "top of the page.") },
 		{ "other",
 		  N_("The camera does not start. Close the other applications that use it, "
 		     "and try again.") },

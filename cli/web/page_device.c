@@ -64,13 +64,14 @@ static bool write_doubt(struct visit *v, const struct talk *s)
 	char like[3 * TEXT_MAX + 40], words[2 * TEXT_MAX + 100];
 	if (is_doubtful && *s->known.alike) {
 		snprintf(like, sizeof like, "/device/%s", coded(s->known.alike));
-		snprintf(words, sizeof words, _("%s was scanned. Is it %s?"), s->typed, s->known.alike);
+		snprintf(words, sizeof words, _("You scanned %s. Did you mean the known device "
+						"%s?"), s->typed, s->known.alike);
 		write_question(v, words, (const char *const[][2]){
 			{ like, _("Yes, that one") }, { "?new=1", _("No, another one") }, { NULL } });
 	} else if (is_doubtful && device_is_ean(s->typed)) {
 		write_question(v, _("This bar code identifies the model, not the device. Scan the "
 				    "serial number, often marked S/N."), (const char *const[][2]){
-			{ "?new=1", _("Use it as the serial number anyway") }, { NULL } });
+			{ "?new=1", _("Use this code as the serial number anyway") }, { NULL } });
 	} else if (s->want == WANT_THING) {
 		write_question(v, _("What is it?"), (const char *const[][2]){
 			{ "?thing=disk", _("Loose disk") },
@@ -135,10 +136,11 @@ static void write_same(struct visit *v, const struct talk *s)
 {
 	form_about(v, "/same", " class=\"card next stack\"", "device", s->typed);
 	html(v, "<h2>%s</h2>\n<label>%s <input name=\"other\" data-scan autofocus required></label>\n",
-		_("Is this device recorded twice?"), _("Scan or type the other number"));
+		_("Is this device recorded twice?"),
+			_("Scan or type the number of the duplicate record"));
 	html(v, "<div class=\"actions\"><button data-records>%s</button>\n"
 		"<button data-records name=\"not\" value=\"1\">%s</button>%s</div></form>\n",
-		_("It is the same device"), _("They are two devices"),
+		_("Both are the same device"), _("They are different devices"),
 		ui_link("quiet", "", ui_text("/device/%s", coded(s->typed)), _("Close")));
 }
 

@@ -250,7 +250,8 @@ static int write_shelves(struct visit *v, const struct filter *filter, struct fa
 		write_choice(v, filter, all.name[i]);
 	if (!all.count)
 		html(v, "<small>%s</small>",
-		     _("No shelf is known yet. Enter one when you put a device away."));
+		     _("No shelf is recorded yet. Enter a shelf when you record that a device is "
+		       "stored."));
 	return rc;
 }
 
@@ -377,7 +378,8 @@ static int write_expected(struct visit *v, const Trac__DevicesReply *r, struct f
 	device_form_begin(v);
 	write_tabs(v, r);
 	html(v, "<div class=\"picked\"><p>%s</p>",
-	     _("Recent deliveries. The page of a donor also shows its older ones."));
+	     _("Only recent deliveries are listed here. For older deliveries, open the page of the "
+	       "donor."));
 	if (table.count)
 		device_form_button(v);
 	html(v, "</div>\n");
@@ -457,8 +459,8 @@ int devices_show(struct visit *v, struct fault *f)
 		*f = (struct fault){ 0 };
 		return show_selection(
 			v,
-			_("The update of this computer is not finished. "
-			  "Until tracd is restarted, this list cannot be filtered or sorted."),
+			_("The software update on this computer is not finished. This list cannot "
+			  "be filtered or sorted until tracd is restarted."),
 			f);
 	}
 	if (!r)

@@ -34,7 +34,7 @@ static const struct {
 	const char *status, *one, *many;
 } troubles[] = {
 	{ TROUBLE_LEFT | TROUBLE_UNKNOWN, UI_RISK UI_LOUD,
-	  ngettext("%u left without a wipe", "%u left without a wipe") },
+	  ngettext("%u device departed without a wipe", "%u devices departed without a wipe") },
 	{ TROUBLE_FAILED, UI_RISK UI_LOUD, ngettext("%u failed wipe", "%u failed wipes") },
 	{ TROUBLE_DOUBT | TROUBLE_LEVEL, UI_RISK,
 	  ngettext("%u doubtful or weak wipe", "%u doubtful or weak wipes") },
@@ -358,7 +358,8 @@ static void show_locks(struct visit *v, const struct donations *d)
 	frame_begin(v, _("Devices to unlock"));
 	ui_head(v, _("Devices to unlock"), text_end(line), text_end(actions));
 	html(v, "<div class=\"card\"><p>%s</p>\n",
-	     _("Only the donor can release these locks. Until then, these devices cannot be reused."));
+	     _("These devices cannot be reused until they are unlocked. Only the donor can release "
+	       "the locks."));
 	list_table_begin(v, _("Devices to unlock"));
 	html(v,
 	     "<th scope=\"col\">%s</th><th scope=\"col\">%s</th><th scope=\"col\">%s</th></tr>"
@@ -440,7 +441,8 @@ static int show_overview(struct visit *v, const struct donations *d, struct faul
 	write_head(v, d, year.arrived + year.announced + d->unlisted > 0);
 	if (d->is_cut)
 		ui_note(v, UI_WARN, "",
-			_("This donor has too many devices: the oldest are not counted."));
+			_("This donor has more devices than this page can count, so the totals "
+			  "omit the oldest devices."));
 	write_years(v, d);
 	write_figures(v, d, &year);
 	write_troubles(v, &year);
@@ -475,7 +477,7 @@ static int show_selection(struct visit *v, const struct donations *d, struct fau
 			device[table.count++] = d->at[i].device;
 	}
 	snprintf(title, sizeof title, "%s",
-		 *visit_arg(v, "show")  ? _("What the certificate will report")
+		 *visit_arg(v, "show")  ? _("Problems that the certificate will report")
 		 : *visit_arg(v, "lot") ? foreign(visit_arg(v, "lot"))
 					: _("Without a lot name"));
 	frame_begin(v, donor_title(&d->donor));

@@ -217,7 +217,8 @@ void donor_form_write(struct visit *v, const struct donor *d)
 	html(v,
 	     "</select></label>\n<small>%s</small>\n<div class=\"actions\">"
 	     "<button data-records>%s</button></div></form>\n",
-	     _("The name stays at the workshop and on certificates. Earlier records do not change."),
+	     _("The donor's name is printed on certificates, but is not shared with the network. "
+	       "Saving this form does not change earlier records."),
 	     _("Save the donor"));
 }
 
@@ -235,7 +236,8 @@ static int check_name(const char *home, const char *name, const char *number, st
 		return 0;
 	return fault_set(
 		f, FAULT_INPUT,
-		"\"%s\" is already the name of the donor %s. Add a word that tells them apart",
+		"\"%s\" is already the name of the donor %s. Add a word to the name, so that the "
+		"two donors can be told apart",
 		name, known.number[0]);
 }
 
@@ -254,8 +256,8 @@ int donors_save_form(struct visit *v, struct fault *f)
 	if (!*after.number || !*name || type <= 0 || type == TRAC__DONOR_TYPE__INDIVIDUAL)
 		return fault_set(
 			f, FAULT_INPUT,
-			"a donor needs a name, a type, and a SIRET of 14 digits or an RNA. "
-			"Go back and complete the form");
+			"a donor needs a name, a type, and either a SIRET of 14 digits or an RNA "
+			"(association number). Go back and complete the form");
 	if ((!*before.number && fields_check_structure("donor", after.number, f) < 0)
 	    || check_name(home, name, after.number, f) < 0)
 		return -1;

@@ -288,7 +288,8 @@ static void ask_undo(struct visit *v, const char *what, const char *back, struct
 	frame_begin(v, _("Undo this action?"));
 	write_subject(v, what);
 	ui_note(v, UI_WARN, text_end(lead),
-		_("Nothing is undone yet. Later records stay valid: if they are wrong too, undo them first."));
+		_("Nothing is undone yet. If you undo this action, the records made after it stay "
+		  "valid. If those records are wrong too, undo them first."));
 	form_about(v, "/undo", " class=\"card\"", "act", what);
 	form_hidden(v, "back", back);
 	form_hidden(v, "sure", "1");
@@ -299,7 +300,8 @@ static void ask_undo(struct visit *v, const char *what, const char *back, struct
 		html(v, "</p></li>\n");
 	}
 	html(v, "</ul>\n");
-	ui_record_begin(v, _("The action no longer counts. You can restore it from the history."));
+	ui_record_begin(v, _("The action will be marked as undone. You can restore it from the "
+			     "History page."));
 	html(v, "%s<button>%s</button>",
 	     ui_link("primary", "", foreign(back), _("Keep the action")), _("Undo it anyway"));
 	ui_record_end(v);

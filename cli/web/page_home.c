@@ -76,7 +76,7 @@ static void write_failed(struct visit *v, const struct stock *s)
 		write_format(title, " <code>%s</code>", foreign(r->device));
 		write_format(path, "/device/%s", coded(*r->device ? r->device : r->reference));
 		ui_row_begin(v, ui_tile(UI_RISK, ""), text_end(path), text_end(title),
-			     _("Data remain. Try again, or destroy the disk."));
+			     _("Data remain on the disk. Wipe it again, or destroy it."));
 		ui_row_end(v);
 		shown++;
 	}
@@ -112,7 +112,7 @@ static void write_disks(struct visit *v, const struct stock *s, bool have_failed
 			     device_link(*r->device ? r->device : r->reference, ""));
 	}
 	html(v, "%s %s", shown < count ? "…" : ".",
-	     have_failed ? _("Data remain. Try again, or destroy the disk.") : "");
+	     have_failed ? _("Data remain on the disk. Wipe it again, or destroy it.") : "");
 	todo_buttons(v);
 	todo_end(v, NULL, NULL);
 }
@@ -127,8 +127,12 @@ static void write_inbox_failures(struct visit *v, const struct inbox *in)
 		return;
 	ui_row_begin(v, ui_tile(UI_RISK, ""), "/inbox",
 		     with_count(v,
-				dngettext("trac", "%s failed wipe in the reports from benches",
-					  "%s failed wipes in the reports from benches", count),
+				dngettext("trac",
+					  "Reports from benches (wipe stations) contain %s "
+					  "failed wipe",
+					  "Reports from benches (wipe stations) contain %s failed "
+					  "wipes",
+					  count),
 				count),
 		     "");
 	ui_row_end(v);
@@ -152,7 +156,7 @@ static int write_alarms(struct visit *v, struct fault *f)
 			continue;
 		shown++;
 		brief_event(&b, a->at, text);
-		todo_begin(v, true, _("Left with data on it"));
+		todo_begin(v, true, _("A device left the workshop with data on it"));
 		html(v, "%s%s%s (%s). %s", device_link(number, ""), _(": "),
 		     foreign(text_end(text)), device_event_day(a->at),
 		     _("Get the device back and wipe it, or inform its donor. If it was wiped "
@@ -215,7 +219,9 @@ static void write_left(struct visit *v)
 	for (unsigned i = 0; s && i < s->pending_count; i++) {
 		struct buffer *text = text_new();
 		if (!i)
-			todo_begin(v, false, _("Entered before an update, but not recorded"));
+			todo_begin(v, false,
+				   _("These actions were entered before a software "
+				     "update, but not recorded"));
 		talk_say_event(&s->pending[i], v->page.french, text);
 		html(v, "%s%s", i ? "<br>" : "", foreign(text_end(text)));
 	}
@@ -225,7 +231,7 @@ static void write_left(struct visit *v)
 		html(v,
 		     "<button data-records>%s</button>\n"
 		     "<button data-records name=\"drop\" value=\"1\">%s</button></form>\n",
-		     _("Record everything"), _("Discard: it did not happen"));
+		     _("Record everything"), _("Discard these actions: they did not happen"));
 		todo_end(v, NULL, NULL);
 		talk_clear(s);
 	}
@@ -334,10 +340,12 @@ static void write_after_sales(struct visit *v, uint64_t count)
 		return;
 	ui_row_begin(v, ui_tile(UI_OWNED, ""), "/devices?step=repair",
 		     with_count(v,
-				dngettext("trac", "%s device is waiting in after-sales",
-					  "%s devices are waiting in after-sales", count),
+				dngettext("trac", "%s device is waiting for an after-sales repair",
+					  "%s devices are waiting for an after-sales repair",
+					  count),
 				count),
-		     _("Repair these devices and hand them back, but do not wipe them."));
+		     _("Repair these devices and hand them back to their users, but do not wipe "
+		       "them."));
 	ui_row_end(v);
 }
 

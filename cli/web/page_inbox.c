@@ -81,7 +81,7 @@ static void write_bench(struct visit *v, const struct inbox *in, const struct in
 	if (b->urgent)
 		ui_note(v, UI_RISK, "",
 			_("A report of a failed wipe arrived but could not be recorded, so the "
-			  "device does not show the failure yet."));
+			  "page of the device does not show the failure yet."));
 	html(v, "<ul class=\"rows\">\n");
 	unsigned shown = 0;
 	for (int failed = 1; failed >= 0; failed--) {
@@ -100,7 +100,7 @@ static void write_bench(struct visit *v, const struct inbox *in, const struct in
 	}
 	if (in->bench_count > 1) {
 		html(v, "<div class=\"actions\">");
-		write_button(v, in, b->name, _("Record the reports of this bench"));
+		write_button(v, in, b->name, _("Record the reports of this bench (wipe station)"));
 		html(v, "</div>\n");
 	}
 	ui_card_end(v);
@@ -110,8 +110,8 @@ static void write_total(struct visit *v, const struct inbox *in)
 {
 	html(v, "<section class=\"card next\">\n<h2>%s</h2>\n<p>%s</p>\n",
 	     _("These reports are waiting to be recorded"),
-	     _("A device counts as wiped only once you have recorded its report. A failed wipe is "
-	       "recorded on arrival."));
+	     _("A device counts as erased only after you have recorded its wipe report. A report "
+	       "of a failed wipe is recorded automatically when it arrives."));
 	record_begin(v, in);
 	ui_record_end(v);
 	ui_card_end(v);
@@ -130,8 +130,8 @@ static bool ask_discard(struct visit *v, const struct inbox *in, const char *num
 	html(v, "<h2>%s</h2>\n<p><code>%s</code> <small>%s · %s</small></p>\n<p>%s</p>\n",
 	     _("Discard this report?"), foreign(r[k].device), foreign(r[k].bench),
 	     foreign(r[k].name),
-	     _("The report is deleted without being recorded. If it contains a failed wipe, that "
-	       "failure remains recorded."));
+	     _("The report will be deleted without being recorded. A failed wipe that was recorded "
+	       "automatically when the report arrived remains recorded."));
 	html(v,
 	     "<div class=\"actions\"><button class=\"primary\" data-records>%s</button>%s</div>\n"
 	     "</form>\n",

@@ -187,14 +187,14 @@ static int show_usage(struct visit *v, struct private_db *db, struct fault *f)
 	html(v, "<div class=\"cols\">\n");
 	ui_card_begin(v, _("Disk space"), "");
 	html(v, "<p>%s</p>\n<progress max=\"%d\" value=\"%llu\" aria-hidden=\"true\"></progress>\n",
-	     ui_text(_("Photos: %s. They use %s of %s."),
+	     ui_text(_("Photos: %s. Disk space used: %s of the %s allowed."),
 		     number_text(u.count, v->page.french, count),
 		     size_text(u.bytes, v->page.french, used),
 		     size_text(PHOTOS_BYTES_MAX, v->page.french, most)),
 	     PHOTOS_BYTES_MAX, (unsigned long long)u.bytes);
 	html(v, "<p>%s</p>\n",
-	     _("Photos stay at the workshop and in its backups. Their location, date and other "
-	       "metadata are removed."));
+	     _("Photos are kept only at the workshop and in its backups. The GPS position, date "
+	       "and other metadata are removed from each photo."));
 	ui_card_end(v);
 	form_begin(v, "/photos", " class=\"card\"");
 	html(v, "<fieldset><legend><h2>%s</h2></legend>\n", _("Delete old photos"));

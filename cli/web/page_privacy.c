@@ -50,7 +50,7 @@ static int web_erase(struct visit *v, struct fault *f)
 					 "remain valid. You first see what would change."));
 		html(v, "<label>%s <input name=\"name\" required minlength=\"3\" autofocus "
 			"autocomplete=\"off\"></label>\n<button class=\"primary\">%s</button>\n"
-			"</form>\n", _("The name, or a part of it"), _("Find the name"));
+			"</form>\n", _("The name to remove, or a part of it"), _("Find the name"));
 	}
 	frame_end(v);
 	return 0;
@@ -95,7 +95,7 @@ static void answer_person(struct visit *v, const char *name)
 		return;
 	form_about(v, "/privacy/person", "", "name", name);
 	html(v, "<button name=\"others\" value=\"1\">%s</button>\n</form>\n",
-		_("For the workshop only: show similar records"));
+		_("Show similar records that this answer omits (for workshop staff only)"));
 }
 
 /* The instructions are part of the form, so that they are not printed. */
@@ -111,12 +111,12 @@ static int web_person(struct visit *v, struct fault *f)
 	html(v, "<p>%s %s</p>\n", _("Staff, volunteers, donors and recipients may ask what data "
 				    "you hold about them. Answer within a month. You can print "
 				    "this page."),
-		_("Before you hand this page over, check the person's identity and read the page. "
-		  "It may include other people with the same name, and a note can mention other "
-		  "people."));
+		_("Before you give this page to the person who asked for their data, check their "
+		  "identity and read the page. The page may include other people with the same "
+		  "name, and a note can mention other people."));
 	html(v, "<label>%s <input name=\"name\" required minlength=\"2\" autofocus autocomplete=\"off\"></label>\n"
 		"<button class=\"primary\">%s</button>\n</form>\n",
-		_("The name, or a code such as p-482193"), _("View"));
+		_("The person's name, or their code, such as p-482193"), _("View"));
 	if (v->is_post && *name)
 		answer_person(v, name);
 	frame_end(v);
@@ -150,13 +150,14 @@ static int show_list(struct visit *v)
 	ui_card_begin(v, _("Requests and checks"), "");
 	html(v, "<ul class=\"rows\">\n");
 	ui_row_begin(v, ui_tile(UI_PLAIN, ICON("search")), "/privacy/person",
-		     _("What data do you hold about me?"), _("A printable answer for the person"));
+		     _("What data do you hold about me?"),
+			_("A printable answer for a person who asks about their data"));
 	ui_row_end(v);
 	ui_row_begin(v, ui_tile(UI_PLAIN, ICON("eraser")), "/privacy/erase", _("Remove a name"),
 		     _("If a name was recorded by mistake"));
 	ui_row_end(v);
 	ui_row_begin(v, ui_tile(UI_PLAIN, ICON("shield-check")), "/privacy?check=1",
-		     _("Check the log for data about households"), "");
+		     _("Check the shared log for data about households that received devices"), "");
 	ui_row_end(v);
 	html(v, "</ul>\n");
 	ui_card_end(v);

@@ -207,7 +207,7 @@ static void write_concerned(struct visit *v, const struct workshop *one, unsigne
 	if (count == 1)
 		html(v, "%s", foreign(text_in(one->row, "title")));
 	else if (count)
-		html(v, _("%u workshops, at the top of the table"), count);
+		html(v, _("%u workshops, listed first in the table below"), count);
 	html(v, "</small></li>\n");
 }
 
@@ -226,14 +226,16 @@ static void write_figures(struct visit *v, const struct region *r)
 	}
 	html(v, "<ul class=\"figures\">\n<li>%s <strong>%s</strong> <small>", _("Ready to be given"),
 	     r->silent < r->count ? exact_text(v, ready) : NOT_KNOWN);
-	html(v, dngettext("trac", "at %u workshop that is up to date", "at %u workshops that are up to date",
+	html(v, dngettext("trac", "at the %u workshop whose data is up to date",
+		"at the %u workshops whose data is up to date",
 			  r->count - r->silent), r->count - r->silent);
 	html(v, "</small></li>\n<li>");
 	html(v, _("Given in %s"), html_month_name(&v->page, r->first + LAST));
 	html(v, " <strong>%s</strong> <small>", month_text(v, r, LAST, GIVEN));
 	html(v, _("%s in %s"), month_text(v, r, 0, GIVEN), html_month(&v->page, r->first, month));
 	html(v, "</small></li>\n<li><span class=\"%s\">%s</span> <strong>%s</strong> ",
-	     left ? UI_RISK : "", _("Given with data on a disk"), exact_text(v, left));
+	     left ? UI_RISK : "", _("Devices that departed with data on a disk"),
+				  exact_text(v, left));
 	write_concerned(v, leaking, leaks);
 	html(v, "<li><span class=\"%s\">%s</span> <strong>%u</strong> ", r->silent ? UI_WARN : "",
 	     _("Silent workshops"), r->silent);
@@ -370,7 +372,8 @@ static void write_workshops(struct visit *v, struct region *r)
 		r->workshop[i].key = sort_key(r, &r->workshop[i], by);
 	qsort(r->workshop, r->count, sizeof *r->workshop, compare_workshops);
 	write_format(legend, "<small>%s</small>",
-		     _("\"–\": not known. \"≥\": at least. Each chart has its own scale."));
+		     _("\"–\" means not known, and \"≥\" means at least. "
+		       "Each chart has its own scale."));
 	ui_card_begin(v, by == BY_URGENCY && !is_reversed && r->count > 1 ? _("The most urgent first") :
 		      _("Situation"), text_end(legend));
 	table_begin(v, _("Workshops"));
@@ -405,7 +408,8 @@ static void write_stock(struct visit *v, const struct region *r)
 		html(v, "</dd></div>\n");
 	}
 	html(v, "%s<p>", json_object_size(all) ? "</dl>\n" : "");
-	html(v, _("Monthly average of the last three months. Refurbished: %s. Given: %s."),
+	html(v, _("Monthly average over the last three months: %s devices refurbished, %s given "
+		  "away."),
 	     average_text(v, r, MADE), average_text(v, r, GIVEN));
 	html(v, "</p>\n");
 	ui_card_end(v);
@@ -432,7 +436,7 @@ static void write_months(struct visit *v, const struct region *r)
 {
 	const char *const head[] = {
 		_("Collected"), _("Refurbished"), _("Of which erased"), _("Given to recipients"),
-		_("Of which to low-income households"),
+		_("Given to low-income households"),
 	};
 	char month[NUMBER_ROOM];
 	ui_card_begin(v, _("Month by month"), "");
@@ -528,8 +532,9 @@ static void write_invite_form(struct visit *v)
 		const char *name, *label, *hint;
 	} field[] = {
 		{ "title", _("Name of the workshop"), "" },
-		{ "name", _("Short name"), _("permanent; lowercase letters, digits and hyphens") },
-		{ "commune", _("Commune"), _("its INSEE code, such as 31555") },
+		{ "name", _("Short name"), _("lowercase letters, digits and hyphens; this name "
+					     "cannot be changed later") },
+		{ "commune", _("Commune"), _("the INSEE code of the commune, such as 31555") },
 	};
 	form_begin(v, "/invite", " class=\"card\"");
 	for (unsigned i = 0; i < sizeof field / sizeof *field; i++)
@@ -549,7 +554,7 @@ static int show_invite(struct visit *v, struct fault *f)
 	(void)f;
 	frame_titled(v, _("Invite a workshop"));
 	if (j) {
-		ui_card_begin(v, _("Send this line to the workshop"), "");
+		ui_card_begin(v, _("Send this invitation to the workshop"), "");
 		html(v, "<p>%s</p>\n<p class=\"paste\"><code>%s</code></p>\n"
 			"<div class=\"actions\">%s</div>\n",
 		     _("The workshop needs this invitation to join. The invitation is secret, "

@@ -166,7 +166,9 @@ static int write_remarks(struct visit *v, struct found_remarks *found, struct fa
 		found->text[i] = text;
 	}
 	if (found->has_more)
-		ui_note(v, UI_PLAIN, "", _("Not all notes were searched: type more words."));
+		ui_note(v, UI_PLAIN, "",
+			_("The search did not cover all notes: type more words to "
+			  "narrow it."));
 	return table.count ? device_card_write(v, &table, f) : 0;
 }
 
@@ -207,7 +209,7 @@ static int write_results(struct visit *v, struct results *r, struct fault *f)
 		return -1;
 	if (search_is_number(r->typed))
 		html(v, "<p>%s</p>\n",
-		     device_link(r->typed, _("None of these: it is a new device")));
+		     device_link(r->typed, _("None of these results: it is a new device")));
 	frame_end(v);
 	return 0;
 }

@@ -23,9 +23,8 @@ static void write_buttons(struct visit *v, char folder[][PATH_MAX], unsigned cou
 		html(v, "<button" ICON("usb-drive") " name=\"folder\" value=\"%s\">",
 		     foreign(folder[i]));
 		html(v,
-		     signs ? _("Sign through the USB drive \"%s\"")
-			   : _("Exchange through the USB drive "
-			       "\"%s\""),
+		     signs ? _("Use the USB drive \"%s\" to get the records signed")
+			   : _("Exchange records through the USB drive \"%s\""),
 		     foreign(strrchr(folder[i], '/') + 1));
 		html(v, "</button>\n");
 	}
@@ -64,8 +63,8 @@ static void ask_sign(struct visit *v)
 		return;
 	form_begin(v, "/stick/exchange", " class=\"card prose\"");
 	html(v, "<h2>%s</h2>\n<p>%s</p>\n", _("Does this workshop have no network?"),
-	     _("A hub can answer through the USB drive. The waiting records are then signed when "
-	       "the drive comes back."));
+	     _("This workshop cannot sign its waiting records until it hears from a hub. Carry the "
+	       "USB drive to a hub and back, and the records are then signed."));
 	html(v, "<p>%s</p>\n<label>", _(SYNC_QUESTION));
 	html(v, _("To continue, type the identifier of this workshop, %s: "),
 	     foreign(v->web->member));
@@ -86,7 +85,8 @@ static void write_exchange(struct visit *v, struct sync_told told)
 	}
 	if (told.alone)
 		ui_note(v, UI_WARN, _("This hub cannot answer workshops yet."),
-			_("Connect it to the network, then exchange again."));
+			_("Connect this hub to the network, then repeat the exchange with the USB "
+			  "drive."));
 	told.alone = false;
 	told.came = 0;
 	FILE *out = open_memstream(&text, &size);
@@ -134,8 +134,8 @@ static int exchange(struct visit *v, struct fault *f)
 		return fault_set(f, FAULT_ABSENT, "the USB drive was unplugged. Plug it in again");
 	if (node && !v->who->is_here)
 		return fault_set(f, FAULT_REFUSED,
-				 "this can be confirmed only at the workshop's computer. Open this "
-				 "page there");
+				 "signing through a USB drive can be confirmed only at the "
+				 "workshop's computer. Open this page there");
 	if (node && strcmp(node, v->web->member) != 0)
 		return fault_set(f, FAULT_REFUSED, "not confirmed: nothing was changed");
 	return task_start(v, N_("USB drive"), argv, "", "/stick", show_done, f);
@@ -190,13 +190,13 @@ static const char *describe_problem(const struct doctor_line *l)
 		{ "copy", N_("The copy of the backups on another disk needs attention") },
 		{ "disk", N_("The disk of this computer is almost full") },
 		{ "fence", N_("Records cannot be signed or sent at the moment") },
-		{ "hubs", N_("Too few hubs have cosigned the records") },
+		{ "hubs", N_("Too few hubs have cosigned (confirmed) this workshop's records") },
 		{ "keys", N_("The workshop's keys have no backup") },
 		{ "links", N_("No hub has been reached for a long time") },
 		{ "member", N_("This workshop is not a member of the network") },
 		{ "private", N_("The workshop's private data are damaged or unreadable") },
 		{ "settings", N_("The settings contain an error") },
-		{ "version", N_("An update is not finished") },
+		{ "version", N_("A software update is not finished") },
 	};
 	for (size_t i = 0; i < sizeof problem / sizeof *problem; i++) {
 		if (!strcmp(problem[i].check, l->name))
@@ -215,8 +215,12 @@ void settings_write_todo(struct visit *v)
 	if (c.failed) {
 		char line[300];
 		snprintf(line, sizeof line,
-			 dngettext("trac", "%u problem for the administrator of this computer.",
-				   "%u problems for the administrator of this computer.", c.failed),
+			 dngettext("trac",
+				   "%u problem needs the attention of this computer's "
+				   "administrator.",
+				   "%u problems need the attention of this computer's "
+				   "administrator.",
+				   c.failed),
 			 c.failed);
 		ui_row_begin(v, ui_tile(UI_WARN, ""), "/node", describe_problem(first), line);
 		ui_row_end(v);
@@ -289,7 +293,7 @@ static void write_sending(struct visit *v, const Trac__StatusReply *s)
 		const bool is_known = unsent || s->has_delivered || !s->own_size;
 		ui_fact(v, _("To send"),
 			is_known ? html_number(&v->page, unsent, number) : _("not known yet"));
-		write_time(v, _("Stored by two hubs up to"), s->two_hubs_ms);
+		write_time(v, _("Two hubs hold all records up to"), s->two_hubs_ms);
 		write_time(v, _("No hub reached since"), status_is_hubless(s) ? s->no_hub_ms : 0);
 	}
 	html(v, "</dl>\n%s", s->n_dial ? "<ul class=\"rows\">\n" : "");
@@ -335,7 +339,8 @@ static void write_others(struct visit *v)
 		if (p == v->who || !browser_is_here(p))
 			continue;
 		if (!any)
-			html(v, "<p>%s</p>\n<ul>\n", _("These people can continue to work:"));
+			html(v, "<p>%s</p>\n<ul>\n",
+			     _("Closing these pages does not affect the other users:"));
 		any = true;
 		html(v, "<li>%s%s%s</li>\n", foreign(p->name), *p->name ? ", " : "",
 		     p->is_here ? _("another browser of this computer") : _("a tablet"));
@@ -343,7 +348,7 @@ static void write_others(struct visit *v)
 	if (any)
 		html(v, "</ul>\n");
 	else
-		html(v, "<p>%s</p>\n", _("Nobody else works here now."));
+		html(v, "<p>%s</p>\n", _("Nobody else is using the application now."));
 }
 
 static int show_node(struct visit *v, struct fault *f)

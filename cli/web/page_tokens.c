@@ -13,7 +13,7 @@
 static const struct {
 	const char *scopes, *text;
 } clients[] = {
-	{ "upload", N_("A bench that sends its reports") },
+	{ "upload", N_("A bench (wipe or test station) that sends its reports") },
 	{ "read", N_("A program that only reads") },
 	{ "read,write", N_("A program that reads and records") },
 };
@@ -58,7 +58,9 @@ static int write_tokens(struct visit *v, struct fault *f)
 		html(v, "</ul>\n");
 	} else {
 		v->out.used = start;
-		ui_empty(v, ICON("key"), _("No bench or program has access"),
+		ui_empty(v, ICON("key"),
+			 _("No bench (wipe station) or program has access to the "
+			   "API"),
 			 _("Each bench (wipe station) or program needs its own access token, which "
 			   "you can revoke at any time."));
 	}
@@ -147,13 +149,14 @@ static int create(struct visit *v, struct fault *f)
 		return write_page(v, visit_fault(v, f), f);
 	frame_begin(v, _("New token"));
 	ui_head(v, _("New token"), foreign(name),
-		ui_link("", "", "/tokens", _("Copy the token now: it is shown only once")));
+		ui_link("", "", "/tokens", _("I have copied the token")));
 	html(v,
 	     "<section class=\"card next\">\n<h2>%s</h2>\n"
 	     "<pre id=\"token\" class=\"paste\">%s</pre>\n"
 	     "<p>%s</p>\n</section>\n",
-	     _("Copy it now: it is shown only this once"), text_in(made, "token"),
-	     _("Keep it as secret as a password. If you lose it, revoke it and create another."));
+	     _("Copy the token now: it is shown only this once"), text_in(made, "token"),
+	     _("Keep the token as secret as a password. If you lose it, revoke it and create "
+	       "another."));
 	ui_card_begin(v, _("Lines to paste"), "");
 	token_usage_each(v->web->c->home, text_in(made, "token"), scopes, write_usage, v);
 	ui_card_end(v);

@@ -87,15 +87,17 @@ static enum against judge(struct load *l, unsigned device, struct buffer *why)
 		: is_doubtful && device_is_ean(item->code) ? _("this code identifies the model, "
 							       "not the device")
 		: is_repeat ? _("this action is already recorded")
-		: is_again(&l->a, device) ? _("already on the tray under another number")
+		: is_again(&l->a, device) ? _("this device is already on the tray (list of scanned "
+					      "devices) under another number")
 		: k && !strcmp(k->name, "disk_received") && !s->known.is_loose ? _("not a loose disk")
 		: k && !talk_kind_fits(s, kind_by_name(k->kind)) ? _("this action does not apply "
-								     "to a loose disk")
+								     "to a loose disk (a disk "
+								     "outside any device)")
 		: k && s->known.disks > 1 && strstr("data_erased medium_destroyed medium_removed", k->kind)
-		? _("has several disks: choose one on the device's page") : NULL;
+		? _("this device has several disks: choose one on the device's page") : NULL;
 	l->is_repeat |= is_repeat;
 	if (is_doubtful && *s->known.alike)
-		write_format(why, _("to be checked: is it %s?"), s->known.alike);
+		write_format(why, _("check this number: did you mean %s?"), s->known.alike);
 	else if (against)
 		write_format(why, "%s", against);
 	if (why->used)
@@ -120,7 +122,7 @@ static enum against judge(struct load *l, unsigned device, struct buffer *why)
 		? tray_with(&l->all, item->code, l->mine->who) : NULL;
 	if (!other || !*other->who)
 		return how;
-	write_format(why, _("also on the tray of %s"), other->who);
+	write_format(why, _("%s has also scanned this device onto their tray"), other->who);
 	return AGAINST_LITTLE;
 }
 
@@ -309,7 +311,8 @@ static void write_choice(struct visit *v, const struct load *l)
 	const struct act_kind *likely[LIKELY_MAX];
 	const unsigned count = find_likely(l, likely);
 	html(v, "<section class=\"card next\"><h2 id=\"act\">%s</h2>\n<div class=\"actions\">\n",
-		l->a.count > 1 ? _("What happened to all of them?") : _("What happened to it?"));
+		l->a.count > 1 ? _("What happened to all these devices?")
+			       : _("What happened to it?"));
 	for (unsigned i = 0; i < count; i++)
 		html(v, "<a class=\"button%s\" href=\"/tray?act=%s\">%s…</a>\n", i ? "" : " primary",
 			likely[i]->name, _(likely[i]->verb));
@@ -422,7 +425,8 @@ static void write_due(struct visit *v, const struct load *l)
 		}
 		html(v, "</p>\n");
 		if (is_stock && here)
-			tray_button(v, "lacking", "", _("Put the missing devices on a new tray"));
+			tray_button(v, "lacking", "",
+				_("Start a new tray (list) with the missing devices"));
 		html(v, "</details>\n");
 	}
 	html(v, "</section>\n");
@@ -442,9 +446,10 @@ void trays_write(struct visit *v, const struct trays *all)
 		while (t->item[i].place > TRAY_SURE)
 			i++;
 		todo_begin(v, false, fields_value(&t->answers, TRAY_PRESSED)
-			   ? _("Requested while the program was not answering") : is_mine ? _("Your tray is "
-										   "waiting")
-			   : is_left ? _("A tray was put aside") : _("A tray is waiting:"));
+			   ? _("An action was requested while tracd was not answering")
+			   : is_mine ? _("Your tray is waiting")
+			   : is_left ? _("A tray of scanned devices was put aside")
+			   : _("A tray is waiting:"));
 		if (!is_left && !is_mine)
 			html(v, "%s, ", foreign(t->who));
 		html(v, dngettext("trac", "%u device", "%u devices", load), load);
@@ -461,8 +466,8 @@ static void write_sleep(struct visit *v, const struct tray *mine)
 	if (!tray_count(mine, TRAY_LATE))
 		return;
 	html(v, "<div class=\"note warn\"><div class=\"stack\"><p>%s ",
-		_("This tray has been idle for a while. These devices were scanned in the "
-		  "meantime:"));
+		_("This tray (list of scanned devices) was idle for a while. The following devices "
+		  "were scanned after the pause, and are not on the tray yet:"));
 	for (unsigned i = 0; i < mine->count; i++) {
 		if (mine->item[i].place != TRAY_LATE)
 			continue;
@@ -470,8 +475,8 @@ static void write_sleep(struct visit *v, const struct tray *mine)
 		before = ", ";
 	}
 	html(v, "</p>\n<div class=\"actions\">");
-	tray_button(v, "wake", "", _("Add them to this tray"));
-	tray_button(v, "apart", "", _("Start a new tray with them"));
+	tray_button(v, "wake", "", _("Add these devices to the current tray"));
+	tray_button(v, "apart", "", _("Start a new tray with these devices"));
 	html(v, "</div></div></div>\n");
 }
 
@@ -512,8 +517,8 @@ static void write_first(struct visit *v, const struct trays *all)
 	ui_head(v, _("Tray"), "", "");
 	html(v, "<section class=\"card next\">");
 	ui_empty(v, ICON("inbox"), _("The tray is empty"),
-		 _("Scan several devices, then record one action for all of them. They stay on the "
-		   "tray for the next action."));
+		 _("Scan several devices to list them on this tray, then record one action for all "
+		   "of them. The devices stay in the list for the next action."));
 	html(v, "<div class=\"actions centred\">\n");
 	for (unsigned i = 0; i < sizeof often / sizeof *often; i++) {
 		const struct act_kind *k = act_kind_named(often[i]);

@@ -197,11 +197,12 @@ static void show_labels(struct visit *v, const struct task *t, const json_t *j)
 		? _("Send this file unchanged to the Zebra printer, for example with lp -o raw labels.zpl.")
 		: _("Print at actual size (100 %), not fitted to the page."));
 	if (number_in(j, "next") > 1)
-		html(v, "<p>%s <b>%u</b></p>\n", _("Next free label of the last sheet:"),
+		html(v, "<p>%s <b>%u</b></p>\n", _("Position of the next unused label on the last "
+						   "printed sheet:"),
 			(unsigned)number_in(j, "next"));
 	if (number_in(j, "without_bars"))
-		ui_note(v, UI_WARN, "", _("A label has only a QR code if its identifier does not fit "
-					  "into a bar code."));
+		ui_note(v, UI_WARN, "", _("Some labels have only a QR code, because their "
+					  "identifier does not fit into a bar code."));
 	if (t->state == TASK_REFUSED)
 		task_refusal(v, t);
 	html(v, "<div class=\"actions\">");
@@ -254,7 +255,7 @@ static void ask_labels(struct visit *v)
 	ask_devices(v, _("or scan existing devices"));
 	ask_choice(v, "sheet", _("Paper"), papers);
 	ask_choice(v, "printer", _("Label printer"), printers);
-	ask(v, "from", _("First free label of the sheet"), from);
+	ask(v, "from", _("Position of the first unused label on the sheet"), from);
 	form_finish(v, "primary", _("Create the labels"));
 }
 
@@ -264,7 +265,8 @@ static void show_delivery(struct visit *v, const struct task *t, const json_t *j
 {
 	const uint64_t count = number_in(j, "devices"), left = number_in(j, "not_erased");
 	char words[DELIVERY_WARNING];
-	result_begin(v, count, dngettext("tracd", "device on the note", "devices on the note", count));
+	result_begin(v, count, dngettext("tracd", "device on the delivery note",
+		"devices on the delivery note", count));
 	if (left)
 		frame_note(v, "warn", delivery_warning(left, v->who->french, words));
 	html(v, "<div class=\"actions\">");
@@ -329,14 +331,14 @@ static void show_proof(struct visit *v, const struct task *t, const json_t *j)
 		note_certificate(v, t->about, j);
 	result_begin(v, number_in(j, "devices"), _("devices"));
 	html(v, "<p>%u %s<br>%u %s</p>\n", (unsigned)number_in(j, "erased"),
-		_("of them with data erased"), (unsigned)number_in(j, "used"),
-		_("of them reused or ready"));
+		_("of these devices had their data erased"), (unsigned)number_in(j, "used"),
+		_("of these devices reused, or ready for reuse"));
 	if (others)
 		html(v, "<p class=\"note warn\"><a href=\"/lots\">%s</a></p>\n",
-			dngettext("tracd", "A device arrived with another serial number than "
-					   "announced. Compare the numbers",
-				  "Devices arrived with other serial numbers than announced. "
-				  "Compare the numbers",
+			dngettext("tracd", "A device arrived with a serial number that differs "
+					   "from the announced one. Compare the numbers",
+				  "Devices arrived with serial numbers that differ from the "
+				  "announced ones. Compare the numbers",
 				  others));
 	html(v, "<div class=\"actions\">");
 	write_link(v, t, j, "document", _("Open the certificate"));
@@ -411,7 +413,8 @@ static void ask_proof(struct visit *v)
 		_("Logo of the workshop"), _("This file is not a picture that the browser can read. "
 					     "Choose a JPEG or PNG file."));
 	form_hidden(v, "logo", "");
-	ask(v, "stock", _("Retired equipment in stock on 1 January"), " type=\"number\" min=\"1\"");
+	ask(v, "stock", _("Number of retired devices that the donor had in stock on 1 January"),
+			" type=\"number\" min=\"1\"");
 	html(v, "<div>\n");
 	form_check(v, "annex", _("Details of each device"));
 	form_check(v, "xlsx", _("Also as a spreadsheet"));

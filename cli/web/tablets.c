@@ -274,8 +274,9 @@ static void ask_code(struct visit *v, enum guess guess)
 	if (guess != GUESS_NONE)
 		ui_note(v, UI_WARN, "", guess == GUESS_TOO_MANY
 			? _("Too many wrong codes. Wait 10 minutes.") : *visit_arg(v, "join")
-			? _("This QR code has expired or was already used. Scan the one that is shown now.")
-			: _("That is not the code that is shown now."));
+			? _("This QR code has expired or was already used. Scan the QR code that "
+			    "the workshop's computer shows now.")
+			: _("Wrong code. Type the code that the workshop's computer shows now."));
 	form_begin(v, "/", " class=\"card\"");
 	html(v, "<p>%s</p>\n", _("On the workshop's computer, open Settings. Scan the QR code there, or "
 				"type its digits here."));
@@ -292,7 +293,8 @@ static void ask_join(struct visit *v)
 	frame_titled(v, _("Connect this phone"));
 	form_about(v, "/", " class=\"card\"", "join", visit_arg(v, "join"));
 	html(v, "<p>%s</p>\n<button class=\"primary\">%s</button>\n</form>\n",
-		_("The phone can then scan labels, take photos and show the workshop's pages."),
+		_("Once connected, the phone can scan labels, take photos and show the workshop's "
+		  "pages."),
 		_("Connect this phone"));
 	frame_end(v);
 }
@@ -377,8 +379,8 @@ int tablets_call(const struct web *w, const char *listen, const char *proxy, str
 		return 0;
 	if (*reply.words)
 		return fault_set(f, FAULT_BUSY, "%s", reply.words);
-	return fault_set(f, FAULT_BUSY, "the running trac web does not answer. Stop it, and start "
-					"it again");
+	return fault_set(f, FAULT_BUSY, "trac web is already running, but does not answer. Stop "
+					"it, and start it again");
 }
 
 void tablets_called(struct web *w, struct evhttp_request *r)
@@ -459,11 +461,13 @@ static void write_codes(struct visit *v, const struct tablets *room)
 	html(v, "<div class=\"join\" data-join=\"%s\">\n", room->shown.secret);
 	write_qr(v, room);
 	html(v, "<ol>\n<li>%s</li>\n<li>%s <small>%s</small></li>\n",
-		_("Connect the phone to the workshop's Wi-Fi."), _("Scan this QR code with its camera."),
+		_("Connect the phone to the workshop's Wi-Fi."),
+			_("Scan this QR code with the phone's camera."),
 		_("The code works once, within 10 minutes."));
 	if (room->door.cert)
 		html(v, "<li>%s <small>%s</small></li>\n", _("Accept the browser's warning."),
-			_("The warning appears because this computer signed its own certificate."));
+			_("The browser warns you because this computer uses a self-signed TLS "
+			  "certificate."));
 	html(v, "</ol>\n<p>%s <strong>https://%s</strong> <br>%s <strong class=\"big\">%.3s %.3s</strong>"
 		"</p>\n</div>\n", _("Without a camera, open"), foreign(room->host),
 		_("and type this code:"), room->code, room->code + 3);

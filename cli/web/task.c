@@ -379,7 +379,7 @@ int web_task(struct visit *v, struct fault *f)
 		/* the script asks for this page until the task has ended */
 		html(v, "<div class=\"card\" data-task=\"/task/%u\">\n<p>%s</p>\n"
 			"<progress aria-label=\"%s\"", t->id,
-			_("This is in progress. You can continue to work."), _("Progress"));
+			_("This task is in progress. You can continue to work."), _("Progress"));
 		if (t->total)
 			html(v, " max=\"%llu\" value=\"%llu\"", (unsigned long long)t->total,
 				(unsigned long long)t->done);

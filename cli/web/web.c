@@ -39,7 +39,7 @@ static int address_show(const struct web *w, const struct arguments *a, struct f
 		fprintf(w->c->out, "{\"address\": \"%s\"}\n", address);
 	else
 		fprintf(w->c->out, "%s\n  %s\n", _("The workshop application is open in your "
-						   "browser, at"), address);
+						   "browser, at this address:"), address);
 	fflush(w->c->out);
 	return given(a, "no-browser") ? 0 : browser_open(w, address, f);
 }
@@ -135,7 +135,7 @@ static int serve(struct web *w, const struct arguments *a, struct fault *f)
 	    ticket_serve(w, f) < 0 || address_show(w, a, f) < 0)
 		return -1;
 	if (!w->c->json)
-		fprintf(w->c->out, "%s\n", _("Press Ctrl+C to stop it."));
+		fprintf(w->c->out, "%s\n", _("Press Ctrl+C to stop the application."));
 	fflush(w->c->out);
 	w->ends_alone = !given(a, "no-browser") && !isatty(STDOUT_FILENO);
 	wait_for_end(w);
@@ -173,8 +173,8 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 
 static const struct option_row options[] = {
 	{ "port", 0, "N", false, N_("the port to listen on (default: any free port)") },
-	{ "listen", 0, "ADDRESS", false, N_("allow phones and tablets on this local address, with "
-					    "TLS and a code") },
+	{ "listen", 0, "ADDRESS", false, N_("accept phones and tablets at this local address (TLS, "
+					    "pairing code)") },
 	{ "proxy", 0, "ADDRESS", false, N_("allow phones and tablets through a proxy at this "
 					   "https:// address") },
 	{ "no-browser", 0, NULL, false, N_("print the address instead of opening a browser") },
@@ -186,8 +186,9 @@ const struct verb verb_web = {
 	.summary = N_("open the workshop application in a browser"),
 	.manual = N_("Opens the workshop application in this computer's browser: scan, import, "
 		     "search and print.\n"
-		     "The address works once, for the current user. Run the command again to open "
-		     "another window.\n\n"
+		     "The sign-in address that trac web prints works only once, and only for the "
+		     "current user.\n"
+		     "Run the command again to open another window.\n\n"
 		     "Examples:\n"
 		     "  trac web\n"
 		     "  trac web --listen 192.168.1.10"),
