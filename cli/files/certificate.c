@@ -258,8 +258,8 @@ static void blancco_check_extent(struct report_wipe *e, const json_t *j,
 	const uint64_t size = tree_number(j, "target.capacity");
 	const uint64_t cleaned = tree_number(j, "cleaned_sectors");
 	if (strcasecmp(type, "disk") && strcasecmp(type, "drive") && strcasecmp(type, "device"))
-		certificate_doubt(e, FAULT_WORDS("the wipe did not cover a whole disk; the type of "
-						 "its target is"), type);
+		certificate_doubt(e, FAULT_WORDS("the wipe did not cover a whole disk; the report "
+						 "gives the type of the wiped target as"), type);
 	/* the margin allows for sizes that were rounded */
 	if ((size && size < disk->capacity_bytes - disk->capacity_bytes / 50)
 	    || (cleaned && cleaned < tree_number(j, "target.sectors")))

@@ -294,7 +294,8 @@ static int read_list(json_t *j, const char *name, struct report *out,
 {
 	json_t *list = tree_at(j, name);
 	if (!json_is_array(list))
-		return fault_set(f, FAULT_INPUT, "\"%s\" is not a list of disks", name);
+		return fault_set(f, FAULT_INPUT, "the JSON field \"%s\" is not a list of disks",
+						 name);
 	for (size_t i = 0; i < json_array_size(list); i++) {
 		if (take(out, json_array_get(list, i), f) < 0)
 			return -1;
@@ -303,7 +304,8 @@ static int read_list(json_t *j, const char *name, struct report *out,
 		if (out->disk[i].serial[0] || out->disk[i].wwn[0])
 			return 0;
 	}
-	return fault_set(f, FAULT_INPUT, "\"%s\" lists no internal disk with a serial number%s",
+	return fault_set(f, FAULT_INPUT, "the JSON field \"%s\" lists no internal disk with a "
+					 "serial number%s",
 			 name, advice);
 }
 

@@ -93,13 +93,13 @@ int donor_find_both(const char *home, const char *name, const char *number, stru
 		return 0;
 	if (known.count)
 		return fault_set(f, FAULT_INPUT,
-				 "\"%s\" has the number %s, not %s. Correct the number, or use "
-				 "another name if this is another donor",
+				 "the donor \"%s\" has the number %s, not %s. Correct the number, "
+				 "or use another name if this is another donor",
 				 name, known.number[0], out->number);
 	if (*out->name)
 		return fault_set(f, FAULT_INPUT,
-				 "%s is the number of \"%s\", not of \"%s\". Use that name, or "
-				 "correct the number",
+				 "%s is the number of the donor \"%s\", not of \"%s\". Use the "
+				 "first name, or correct the number",
 				 out->number, out->name, name);
 	snprintf(out->name, sizeof out->name, "%s", name);
 	return 0;

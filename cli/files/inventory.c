@@ -183,7 +183,8 @@ static int lshw_walk(struct report *out, const json_t *node, bool usb, unsigned 
 	const json_t *list = tree_at(node, "children"), *child;
 	int rc = 0;
 	if (depth > REPORT_DEPTH_MAX)
-		return fault_set(f, FAULT_INPUT, "\"children\" is nested more than %d levels deep",
+		return fault_set(f, FAULT_INPUT, "the JSON field \"children\" is nested more than "
+						 "%d levels deep",
 				 REPORT_DEPTH_MAX);
 	usb = usb || !strncmp(tree_text(node, "businfo"), "usb@", 4);
 	/* a stick or a card reader; disks in a bay for quick change are removable, too */
@@ -215,8 +216,9 @@ int lshw_read(json_t *j, struct report *out, struct fault *f)
 	struct found_device *d = &out->device;
 	char product[FOUND_TEXT];
 	if (!is_class(root, "system"))
-		return fault_set(f, FAULT_INPUT, "\"class\" is \"%.40s\", not \"system\". Run lshw "
-						 "-json as root, and save its whole output",
+		return fault_set(f, FAULT_INPUT, "the JSON field \"class\" is \"%.40s\", not "
+						 "\"system\". Run lshw -json as root, and save its "
+						 "whole output",
 						 tree_text(root, "class"));
 	out->has_device = true;
 	tree_take(d, root, machine_rows);
@@ -341,8 +343,8 @@ int glpi_json_read(json_t *request, struct report *out, struct fault *f)
 	struct found_device *d = &out->device;
 	json_t *content = tree_at(request, "content"), *modems = tree_at(content, "modems"), *j;
 	if (!json_is_object(content))
-		return fault_set(f, FAULT_INPUT, "\"content\" is missing, so this is not an "
-						 "inventory from a GLPI agent");
+		return fault_set(f, FAULT_INPUT, "the JSON field \"content\" is missing, so this "
+						 "file is not an inventory from a GLPI agent");
 	out->has_device = true;
 	tree_take(d, content, glpi_machine);
 	const char *chassis = tree_text(content, "hardware.chassis_type");
@@ -580,8 +582,8 @@ int workbench_read(json_t *j, struct report *out, struct fault *f)
 	if (tree_at(j, "data.dmidecode"))
 		return workbench_script(j, out, f);
 	if (!json_is_object(machine))
-		return fault_set(f, FAULT_INPUT, "\"device\" is missing, so this is not an eReuse "
-						 "Workbench snapshot");
+		return fault_set(f, FAULT_INPUT, "the JSON field \"device\" is missing, so this "
+						 "file is not an eReuse Workbench snapshot");
 	out->has_device = true;
 	tree_take(d, machine, machine_rows);
 	d->type = found_type(tree_text(machine, "type"), d->model);

@@ -73,7 +73,8 @@ int jpeg_strip(struct span jpeg, unsigned side_max, struct buffer *out, struct f
 	}
 	return fault_set(
 		f, FAULT_INPUT,
-		"the photo must be a complete JPEG file with at most %u pixels on each side. Add "
-		"it on the page of the device, which converts it",
+		"the photo must be a complete JPEG file with at most %u pixels on each side. To "
+		"convert the photo automatically, add it on the device's page in the web "
+		"application",
 		side_max);
 }

@@ -316,9 +316,10 @@ int list_check_serials(const struct list *l, struct fault *f)
 		const struct column *c = &l->column[i];
 		if (c->passed == PASSED_TWICE && c->other_line)
 			return fault_set(f, FAULT_INPUT,
-				"line %u has two serial numbers, and the title \"%.60s\" does not "
-				"show which is the computer's. Rename the screen's column to \"N° "
-				"de série écran\"", c->other_line, c->title);
+				"line %u has two serial numbers, and the column title \"%.60s\" "
+				"does not show which is the computer's. If one belongs to a "
+				"monitor, rename its column to \"N° de série écran\"",
+				c->other_line, c->title);
 	}
 	return 0;
 }

@@ -168,8 +168,9 @@ static int check_width(struct list *l, struct fault *f)
 	}
 	if (!l->source.workbook && l->csv.cells < l->width && is_shifted(l))
 		return fault_set(f, FAULT_INPUT, "the row has fewer cells than the header, and its "
-						 "values seem to be shifted. Remove the title of "
-						 "the missing column, and import the list again");
+						 "values seem to be in the wrong columns. If the "
+						 "rows lack a column, remove its title from the "
+						 "header, and import the list again");
 	return 0;
 }
 
@@ -184,8 +185,8 @@ static int check_swallowed(struct list *l, struct fault *f)
 			continue;
 		if (csv_divide(&l->csv, f) < 0)
 			return -1;
-		return fault_set(f, FAULT_INPUT, "column %u contains a whole row. Check for a "
-						 "missing closing quote", i + 1);
+		return fault_set(f, FAULT_INPUT, "the cell in column %u seems to contain a whole "
+						 "row. Check for a missing closing quote", i + 1);
 	}
 	return 0;
 }
@@ -225,8 +226,9 @@ static int check_merged(const struct list *l, struct fault *f)
 			snprintf(empty + used, sizeof empty - used, "%s%.60s", used ? ", " : "",
 				 l->column[i].title);
 	}
-	return fault_set(f, FAULT_INPUT, "these cells are empty: %s. If cells are merged, only the "
-					 "first row has the value; copy it into each row", empty);
+	return fault_set(f, FAULT_INPUT, "this row has no value in these columns: %s. If the cells "
+					 "are merged, only their first row has the value; copy the "
+					 "value into each row", empty);
 }
 
 /* Keeps the first values of a column, to show how it was understood. */
@@ -314,8 +316,8 @@ static int take_row(struct list *l, struct fields *out, struct fault *f)
 		return fault_take(f, why.code, why.text, why.parts);
 	if (rc == 0 && l->sheet && sheet_is_struck(l->sheet, l->line))
 		return fault_set(f, FAULT_INPUT, "the row is struck through in the workbook. "
-						 "Accept it to record the device anyway, or "
-						 "dismiss it");
+						 "Accept the row to record the device anyway, or "
+						 "dismiss the row");
 	return rc < 0 ? -1 : 1;
 }
 

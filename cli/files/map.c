@@ -112,7 +112,8 @@ int map_keep(const struct list *l, const char *home, struct fault *f)
 			write_format(&b, "%s=%s\n", one->name, one->value);
 	}
 	const int rc = b.failed ? fault_set(f, FAULT_INPUT,
-		"cannot save the answers for this list, because its column titles are too long")
+		"cannot remember your answers for the next import of such a list, because its "
+		"column titles are too long")
 		: answer_save(home, SAVED_MAP, hash_titles(l, key), text_end(&b), f);
 	buffer_clear(&b);
 	return rc;

@@ -239,8 +239,8 @@ static int nwipe_run_end(struct nwipe_run *r, struct fault *f)
 	struct found_time now = r->now;
 	struct hash lines;
 	if (r->overflow)
-		return fault_set(f, FAULT_INPUT, "a table in the log has a row without a disk, or "
-						 "exceeds the limit of %d disks per run",
+		return fault_set(f, FAULT_INPUT, "a table in the nwipe log has a row without a "
+						 "disk, or lists more than the limit of %d disks",
 						 NWIPE_DISKS_MAX);
 	digest_end(&r->lines, &lines);
 	for (unsigned i = 0; i < r->count; i++) {

@@ -145,8 +145,9 @@ static int parse(struct parse *p, zip_file_t *in, const char *part, uint64_t dec
 	uint64_t size = 0;
 	zip_int64_t got;
 	if (declared > PART_BYTES_MAX)
-		return fault_set(p->f, FAULT_INPUT, "%.100s exceeds the limit of 1 GB when "
-						    "unpacked. Split the list", part);
+		return fault_set(p->f, FAULT_INPUT, "the part %.100s of the workbook exceeds the "
+						    "limit of 1 GB when unpacked. Split the list",
+						    part);
 	do {
 		got = zip_fread(in, block, sizeof block);
 		if (got < 0 || (uint64_t)got > declared - size)
@@ -156,8 +157,8 @@ static int parse(struct parse *p, zip_file_t *in, const char *part, uint64_t dec
 		p->silent += (size_t)got;
 		if (p->silent > PART_TAG_MAX)
 			return fault_set(p->f, FAULT_INPUT,
-				"%.100s contains an XML tag that is too long. Save the workbook "
-				"again", part);
+				"the part %.100s of the workbook contains an XML tag that is too "
+				"long. Save the workbook again", part);
 		if (XML_Parse(p->parser, block, (int)got, got == 0) != XML_STATUS_OK)
 			return p->refused ? -1
 				: fault_set(p->f, FAULT_INPUT, "%.100s is damaged: save the workbook "

@@ -37,8 +37,8 @@ static const struct {
 	[REPORT_LIST] = { .name = N_("list") },
 	[REPORT_JSON_LINES] = { .name = N_("JSON lines") },
 	[REPORT_PDF] = { .name = "PDF", .refusal = FAULT_WORDS(
-		"PDF certificates are stored, but not read. Import the log of the same wipe, or "
-		"enter the details of the wipe") },
+		"PDF certificates are stored, but their content is not read. Import the wipe "
+		"tool's log file instead, or enter the details of the wipe") },
 	[REPORT_ERASE_TEXT] = { .name = N_("erase command"), .refusal = FAULT_WORDS(
 		"the output of this wipe command has no disk serial number. Record the wipe with "
 		"trac scan, then dismiss the file") },
@@ -175,8 +175,8 @@ static const char *advice_for(struct span bytes)
 		{ "Fabricant du syst", "Type du syst", no_serial },
 		{ "System Manufacturer", "System Boot Time", no_serial },
 		{ "] Linux version ", "",
-		  FAULT_WORDS("the kernel log (dmesg) cannot be imported. Import the log of the "
-			      "wipe instead") },
+		  FAULT_WORDS("the kernel log (dmesg) cannot be imported. Import the log file of "
+			      "the wipe tool instead") },
 		{ "serial_number=\"", "rlz_brand_code=\"", no_chromebook },
 		{ "serial_number=\"", "customization_id=\"", no_chromebook },
 		{ "\"serial_number\"=\"", "", no_chromebook },

@@ -110,7 +110,7 @@ int source_open(struct source *s, const char *path, struct fault *f)
 	/* a copy that was never written; it may be as large as a disk */
 	if (size && !first[0] && !first[1]) {
 		fclose(in);
-		return fault_set(f, FAULT_INPUT, "the file begins with zero bytes, so it is not "
+		return fault_set(f, FAULT_INPUT, "the file begins with null bytes, so it is not "
 						 "text or was copied incompletely. Copy it again");
 	}
 	return open_text(s, in, f);

@@ -197,8 +197,9 @@ static int delivery_find(struct delivery *d, struct fault *f)
 		return fault_set(f, FAULT_LIMIT, "these devices have too many events for one "
 						 "delivery note. Split them into several notes");
 	if (!d->all.count)
-		return fault_set(f, FAULT_ABSENT, "this node knows no device for this selection "
-						  "(%s). Check it with trac lot or trac search",
+		return fault_set(f, FAULT_ABSENT, "this node knows no device that matches your "
+						  "selection (%s). Check the selection with trac "
+						  "lot or trac search",
 						  d->choice.label);
 	return choice_check_complete(&d->choice, &d->all, f);
 }
@@ -263,7 +264,8 @@ static const struct option_row option[] = {
 	{ "lot", 'l', "LOT", false, N_("the devices of this lot") },
 	{ "devices", 'd', "FILE", false,
 	  N_("the devices in this list (a workbook, CSV, or one serial number per line)") },
-	{ "act", 0, "ID", false, N_("the devices of one action recorded in trac web") },
+	{ "act", 0, "ID", false, N_("the devices of the operation with this ID, recorded in the "
+				    "web application") },
 	{ "to", 't', "TEXT", false, N_("the recipient's name (default: a blank line to fill in)") },
 	{ "warranty", 'w', "MONTHS", false, N_("the warranty to print for devices that have no "
 					       "recorded warranty") },

@@ -44,7 +44,8 @@ static int print(struct context *c, const struct arguments *a, const Trac__Evide
 	if (c->json)
 		return json_print(c->out, json_pack("{s:o}", "forks", rows_json(&r)), f);
 	if (!r.count)
-		fputs(_("This node knows of no forked log.\n"), c->out);
+		fputs(_("This node knows of no forked log (a log with two conflicting "
+			"histories).\n"), c->out);
 	return rows_print(&r, c->out, f);
 }
 
@@ -64,14 +65,16 @@ static int write_one(struct context *c, const Trac__EvidenceReply *r, const char
 {
 	const Trac__Fork *k = name ? evidence_find(r, name) : r->n_fork == 1 ? r->fork[0] : NULL;
 	if (!name && r->n_fork > 1)
-		return fault_set(f, FAULT_USAGE, "%zu logs have forked. Run trac evidence to list "
-						 "them, then specify the log whose evidence you "
-						 "want", r->n_fork);
+		return fault_set(f, FAULT_USAGE, "%zu logs have forked into conflicting histories. "
+						 "Run trac evidence to list them, then specify the "
+						 "log whose evidence you want", r->n_fork);
 	if (!k && !name)
-		return fault_set(f, FAULT_ABSENT, "this node has no evidence of a forked log");
+		return fault_set(f, FAULT_ABSENT, "this node has no evidence of a forked log (a "
+						  "log with two conflicting histories)");
 	if (!k)
 		return fault_set(f, FAULT_ABSENT, "this node has no evidence that the log \"%s\" "
-						  "has forked", name);
+						  "has forked into two conflicting histories",
+						  name);
 	if (file_write(file, (struct span){ k->evidence.data, k->evidence.len }, 0644, FILE_KEEP,
 		       f) < 0)
 		return -1;
@@ -101,13 +104,14 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 }
 
 static const struct option_row option[] = {
-	{ "output", 'o', "FILE", false, N_("write the evidence of the log's fork to this file") },
+	{ "output", 'o', "FILE", false, N_("write the evidence that the log has two conflicting "
+					   "histories to this file") },
 	{ NULL, 0, NULL, false, NULL },
 };
 
 const struct verb verb_evidence = {
 	.name = "evidence", .operands = "[MEMBER]",
-	.summary = N_("list forked logs, or write the evidence of a fork to a file"),
+	.summary = N_("list logs with two conflicting histories (forks), or export the evidence"),
 	.manual = N_("Lists the logs that have forked. A log forks when its key signs two "
 		     "different\n"
 		     "histories. This can happen after a restore from an old copy, on a cloned\n"

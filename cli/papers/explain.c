@@ -191,8 +191,9 @@ static void print_end(struct context *c, const struct explained *e)
 			number_text(e->count, c->french, n[0]),
 			number_text(e->found, c->french, n[1]));
 	if (e->moved)
-		fprintf(c->out, "\n%s\n", _("New events arrived, so this list may not match the "
-					    "indicator. Run the command again."));
+		fprintf(c->out, "\n%s\n", _("New events arrived while this list was being made, so "
+					    "it may not match the indicator's value. Run the "
+					    "command again."));
 	if (e->count > 0) {
 		char where[200];
 		snprintf(where, sizeof where, _("To see the history of a device: trac show %s"),
@@ -290,9 +291,9 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 static const struct option_row option[] = {
 	ASKED_OPTIONS,
 	{ "at", 0, "PATH", false,
-	  N_("use the same events as an earlier publication; give its directory or its "
-	     "horizon.txt") },
-	{ "limit", 0, "N", false, N_("list only the newest N") },
+	  N_("count only the events that an earlier --publish counted; PATH is its output "
+	     "directory or its horizon.txt") },
+	{ "limit", 0, "N", false, N_("list only the newest N devices or events") },
 	{ "csv", 0, NULL, false, N_("print CSV: UTF-8, commas, CRLF, decimal points") },
 	{ NULL, 0, NULL, false, NULL },
 };

@@ -285,9 +285,9 @@ static int write_reuse(struct exporting *e, struct template *t, bool progress, s
 		       ? -1 : reuse_rows(r, template_row, t, f);
 	const char *lacks = rc == 0 ? reuse_without_siret(r) : NULL;
 	if (lacks && !e->c->quiet)
-		fprintf(e->c->err, _("%s has no SIRET in the member log. In your copy of "
-				     "eco-organisme.csv, write the number below the title siret, "
-				     "like =73282932000074\n"), lacks);
+		fprintf(e->c->err, _("the workshop %s has no SIRET in the member log. Enter it in "
+				     "your copy of the template eco-organisme.csv, below the "
+				     "column title siret, like =73282932000074\n"), lacks);
 	reuse_end(r);
 	return rc;
 }
@@ -398,8 +398,8 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	if (e.choice.reuse && !given(a, "as") && !strcmp(e.as, "json"))
 		e.as = "csv";
 	if (e.choice.reuse && (!strcmp(e.as, "json") || !strcmp(e.as, "epcis")))
-		return fault_set(f, FAULT_USAGE, "reuse can only be exported as a table. Use --as "
-						 "csv, --as xlsx or a template");
+		return fault_set(f, FAULT_USAGE, "trac export reuse can only write a table. Use "
+						 "--as csv, --as xlsx or a template");
 	if (open_out(&e, f) < 0)
 		return -1;
 	const bool progress = !c->quiet && !c->json && (e.path || !isatty(fileno(e.out)));
@@ -419,12 +419,12 @@ static const struct option_row option[] = {
 	{ "lot", 'l', "LOT", false, N_("only devices of this lot") },
 	{ "from", 0, "YYYY-MM", false, N_("the first month to include") },
 	{ "to", 0, "YYYY-MM", false, N_("the last month to include") },
-	{ "member", 0, "NAME", false, N_("only what this member recorded") },
+	{ "member", 0, "NAME", false, N_("only the devices or events that this member recorded") },
 	{ "output", 'o', "FILE", false, N_("write to this file; its extension sets the default "
 					   "format") },
 	{ "after", 0, "CURSOR", false,
-	  N_("only events stored after this cursor (a position); begin with \"start\" or "
-	     "\"now\"") },
+	  N_("export only events stored after this cursor, which the previous export printed; the "
+	     "first time, use \"start\" or \"now\"") },
 	{ "wait", 0, NULL, false, N_("with --after: wait until there is an event") },
 	{ NULL, 0, NULL, false, NULL },
 };

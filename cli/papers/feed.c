@@ -135,7 +135,9 @@ static int check_options(const struct arguments *a, struct fault *f)
 	return is_valid ? 0
 			: fault_set(f, FAULT_USAGE,
 				    "--after can only be used like this: trac export events "
-				    "--after CURSOR [--wait]. The first cursor is start or now");
+				    "--after CURSOR [--wait]. CURSOR is the position that the "
+				    "previous export printed; the first time, use \"start\" or "
+				    "\"now\"");
 }
 
 static void print_line(FILE *out, const json_t *json)

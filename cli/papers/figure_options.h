@@ -11,13 +11,14 @@
 
 /* The rows of the options that narrow figures down, for the table of a verb. */
 #define ASKED_OPTIONS \
-	{ "month", 0, "YYYY-MM", false, N_("of this month only") }, \
-	{ "from", 0, "YYYY-MM", false, N_("from this month on, included") }, \
-	{ "to", 0, "YYYY-MM", false, N_("to this month, included") }, \
-	{ "department", 0, "D", false, N_("of workshops in this department only: 31, 2A, 974") }, \
-	{ "origin", 0, "D", false, N_("of devices that came from this department only") }, \
-	{ "destination", 0, "D", false, N_("of devices that went to this department only") }, \
-	{ "member", 0, "NAME", false, N_("what is attributed to this member only") }
+	{ "month", 0, "YYYY-MM", false, N_("count only this month") }, \
+	{ "from", 0, "YYYY-MM", false, N_("the first month to include") }, \
+	{ "to", 0, "YYYY-MM", false, N_("the last month to include") }, \
+	{ "department", 0, "D", false, N_("count only workshops in this département, such as 31, " \
+					  "2A or 974") }, \
+	{ "origin", 0, "D", false, N_("count only devices that came from this département") }, \
+	{ "destination", 0, "D", false, N_("count only devices that went to this département") }, \
+	{ "member", 0, "NAME", false, N_("count only the activity of this member") }
 
 /* A way to group figures. */
 struct dimension {

@@ -152,7 +152,8 @@ static int row_read(struct territories *t, const struct csv *c, const struct col
 		return -1;
 	struct territory *one = territory_of(t, code);
 	if (!one)
-		return fault_set(f, FAULT_INPUT, "more than %d départements", TERRITORIES_MAX);
+		return fault_set(f, FAULT_INPUT, "the file lists more than the limit of %d "
+						 "départements", TERRITORIES_MAX);
 	if ((*population && one->population) || (*ifn && one->fragility))
 		return fault_set(f, FAULT_INPUT, "département %s appears twice. Keep one line for "
 						 "each département",
@@ -224,7 +225,9 @@ static int given_ask(struct context *c, const struct arguments *a, struct territ
 		struct territory *at = one->group ? territory_of(t, one->group) : NULL;
 		const struct shown row = shown_row(r->indicators, i);
 		if (!at) {
-			rc = fault_set(f, FAULT_INPUT, "more than %d départements", TERRITORIES_MAX);
+			rc = fault_set(f, FAULT_INPUT,
+				"the file lists more than the limit of %d départements",
+				TERRITORIES_MAX);
 			break;
 		}
 		at->given = row.numerator - row.withdrawn;
@@ -368,7 +371,8 @@ int indicators_fragile(struct context *c, const struct arguments *a, struct faul
 	if (given(a, "by") || given(a, "recompute") || given(a, "budget") || given(a, "target") ||
 	    a->count > 1 || (a->count == 1 && figure_find(a->operand[0]) != figure_find(FIGURE)))
 		return fault_set(f, FAULT_USAGE, "--population only computes the indicator I23 by "
-						 "département. Remove other indicators, --by, "
+						 "département. Remove any other indicator name "
+						 "from the command, and the options --by, "
 						 "--budget, --target and --recompute");
 	for (unsigned i = 0; given_at(a, "population", i); i++) {
 		if (territories_read(&t, given_at(a, "population", i), f) < 0)

@@ -637,8 +637,9 @@ static int read_bundle(struct work *w, const struct arguments *a, struct fault *
 	if (w->given.count + w->given.absent)
 		return 0;
 	return fault_set(f, FAULT_ABSENT, "%s contains no device of the donor \"%s\". Use the "
-					  "bundle that trac proof wrote, and add --lot if the "
-					  "certificate is for a lot", path, safe(choice.donor));
+					  ".bundle file that came with the certificate, and add "
+					  "--lot if the certificate is for a lot",
+					  path, safe(choice.donor));
 }
 
 /* --- what it says --- */
@@ -665,17 +666,20 @@ static int print(struct work *w, struct fault *f)
 			"never_arrived", w->missing, "absent", w->absent, "several", w->several, "dry_run",
 			(int)w->dry), f);
 	if (w->dry)
-		fprintf(c->out, _("would be changed: %u, already up to date: %u\n"),
+		fprintf(c->out, _("devices that would be changed: %u, already up to date: %u\n"),
 				w->planned, w->before);
 	else
-		fprintf(c->out, _("changed: %u, already up to date: %u\n"), w->done, w->before);
+		fprintf(c->out, _("devices changed: %u, already up to date: %u\n"),
+				w->done, w->before);
 	print_serials(c, _("not in GLPI:"), w->absent);
-	print_serials(c, _("not changed, because several items in GLPI have this serial number:"),
+	print_serials(c, _("devices not changed, because several items in GLPI have the same "
+			   "serial number:"),
 			 w->several);
-	print_serials(c, _("announced, but never arrived (only the comment was updated):"),
+	print_serials(c, _("devices that the donor announced, but that never arrived (only their "
+			   "comment in GLPI was updated):"),
 			 w->missing);
-	print_serials(c, _("lost, or may have left the workshop with data (only the comment was "
-			   "updated; set the status yourself):"),
+	print_serials(c, _("devices that were lost, or may have left the workshop with data (only "
+			   "their comment in GLPI was updated; set their status yourself):"),
 		      w->unsettled);
 	return 0;
 }
@@ -749,8 +753,8 @@ static const struct option_row option[] = {
 	{ "ca-file", 0, "FILE", false, N_("trust this certificate authority (PEM) for https://") },
 	{ "authority", 'a', "VKEY", false,
 	  N_("the authority's public key, or its file (default: this node's)") },
-	{ "states", 0, "FILE", false, N_("the status names of this GLPI, in lines such as "
-					 "given=Donné") },
+	{ "states", 0, "FILE", false, N_("a file with the status names that your GLPI uses, in "
+					 "lines such as given=Donné") },
 	{ "lot", 'l', "LOT", false, N_("the lot, if the certificate is for a lot instead of a "
 				       "donor") },
 	{ "dry-run", 0, NULL, false, N_("print what would change, without changing anything") },

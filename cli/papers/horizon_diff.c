@@ -76,8 +76,8 @@ static void say_device(const struct totals *t, const Trac__ChangedDevice *d)
 	fputc('\n', t->c->out);
 	if (d->joined)
 		fprintf(t->c->out, "   %s\n",
-			_("no new entry; the cause is a revoked member, or an event of another "
-			  "device"));
+			_("this device has no new event; its count changed because a member was "
+			  "revoked, or because of an event of another device"));
 	for (size_t i = 0; i < d->n_entry && !d->joined; i++)
 		fprintf(t->c->out, "   %s %s: %s\n", d->entry[i]->gone ? "-" : "+",
 			safe(d->entry[i]->reference), kind_of(d->entry[i], t->c->french));
@@ -162,7 +162,8 @@ static int say_totals(struct totals *t, struct fault *f)
 	}
 	json_decref(sums);
 	if (t->count == 0) {
-		fprintf(t->c->out, _("No device has changed the indicators.\n"));
+		fprintf(t->c->out, _("No device has changed the indicators since the earlier "
+				     "publication.\n"));
 		return 0;
 	}
 	fprintf(t->c->out, dngettext("trac", "\n"
@@ -213,7 +214,8 @@ static const struct option_row option[] = {
 
 const struct verb verb_indicators_diff = {
 	.name = "indicators diff", .operands = "BEFORE [AFTER]",
-	.summary = N_("list the devices that changed the indicators since a publication"),
+	.summary = N_("list the devices that are counted differently since indicators were "
+		      "published"),
 	.manual = N_("Lists the devices that count differently in two publications. BEFORE and "
 		     "AFTER\n"
 		     "are directories written by trac indicators --publish, or their horizon.txt.\n"

@@ -41,7 +41,8 @@ int horizon_file_read(const char *path, struct buffer *text, struct buffer *note
 	    (int)sizeof file)
 		return fault_set(f, FAULT_USAGE, "--at: the path is too long");
 	if (is_folder(path) && access(file, F_OK) < 0)
-		return fault_set(f, FAULT_ABSENT, "%s is not a publication: it contains no %s", path,
+		return fault_set(f, FAULT_ABSENT, "%s is not a publication of trac indicators "
+						  "--publish: it contains no file %s", path,
 				 HORIZON_FILE);
 	if (file_read(file, text, f) < 0)
 		return -1;

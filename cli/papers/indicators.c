@@ -186,7 +186,7 @@ static void print_horizon(struct context *c, const struct indicators *a)
 {
 	const Trac__IndicatorReply *r = a->reply;
 	char n[3][NUMBER_TEXT], when[TIME_TEXT];
-	fprintf(c->out, _("\ncomputed %s; entries: %s; logs: %s\n"),
+	fprintf(c->out, _("\ncomputed on %s; log entries: %s; logs: %s\n"),
 		time_text(r->computed_ms, clock_zone(r->computed_ms), c->french, when),
 		number_text(a->entries, c->french, n[0]), number_text(a->logs, c->french, n[1]));
 	if (a->missing)
@@ -194,12 +194,14 @@ static void print_horizon(struct context *c, const struct indicators *a)
 				  "%s\n"),
 			number_text(a->missing, c->french, n[2]));
 	if (a->unsaid)
-		wrap_format(c->out, _("devices handed over without a recipient category (no "
-				      "household indicator counts them): %s\n"),
+		wrap_format(c->out, _("devices handed over without a recipient category (missing "
+				      "from the indicators about households): %s\n"),
 			    number_text(a->unsaid, c->french, n[2]));
 	if (r->all_unattributed)
-		wrap_format(c->out, _("hand-overs not yet attributed to a place and a household: %s\n"
-				      "  (workshops report these to hubs only, on the 3rd of the next month)\n"),
+		wrap_format(c->out, _("hand-overs whose département and recipient category are not "
+				      "yet known: %s\n"
+				      "  (workshops report these details to hubs only, on the 3rd "
+				      "of the next month)\n"),
 			    number_text(r->all_unattributed, c->french, n[2]));
 	if (r->any_silent)
 		wrap_format(c->out, _("a workshop has recorded nothing for over 31 days, so sums may be "
@@ -568,22 +570,23 @@ static const struct option_row option[] = {
 	  N_("group by month, quarter, year, department, region, structure, type, party, origin, "
 	     "destination, public or donor-type, or by up to three, such as month,department") },
 	{ "budget", 0, "EUROS", false,
-	  N_("the period's budget; also prints the advance (40 %) and the balance") },
+	  N_("the period's budget in euros; also prints the advance payment (40 %) and the "
+	     "balance") },
 	{ "target", 0, "N", false,
 	  N_("the target number of devices for low-income households; also prints the progress") },
 	{ "population", 0, "FILE", true,
-	  N_("print I23 by département, from a table (CSV or workbook) of inhabitants, of the "
-	     "digital fragility index, or of both") },
+	  N_("print the indicator I23 by département; FILE (CSV or workbook) gives each "
+	     "département's population, digital fragility index, or both") },
 	{ "recompute", 0, NULL, false,
 	  N_("recompute the indicators from all events, and report any difference") },
 	{ "csv", 0, NULL, false, N_("print CSV: UTF-8, commas, CRLF, decimal points") },
 	{ "at", 0, "PATH", false,
-	  N_("use the same events as an earlier publication; give its directory or its "
-	     "horizon.txt") },
+	  N_("count only the events that an earlier --publish counted; PATH is its output "
+	     "directory or its horizon.txt") },
 	{ "publish", 0, "DIR", false,
 	  N_("write a signed directory for an open-data portal: CSV, schema and workbook") },
 	{ "threshold", 0, "N", false,
-	  N_("with --publish: hide numbers below N (default: from tracd.conf)") },
+	  N_("with --publish: hide counts below N, for privacy (default: from tracd.conf)") },
 	{ NULL, 0, NULL, false, NULL },
 };
 
@@ -602,8 +605,8 @@ const struct verb verb_indicators = {
 		     "as you ask.\n\n"
 		     "--by party groups collected or refurbished devices by donor, and waste by "
 		     "recipient. It\n"
-		     "groups hand-overs by prescriber, who referred the beneficiary to the "
-		     "workshop.\n"
+		     "groups hand-overs by prescriber (the body that referred the beneficiary to "
+		     "the workshop).\n"
 		     "To list the devices that an indicator counts, run trac indicators "
 		     "explain.\n\n"
 		     "Example:\n"

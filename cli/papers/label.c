@@ -641,8 +641,8 @@ static int sheet_tell(struct context *c, const struct labels *l, const char *pat
 		return 0;
 	fputs(_("Print the file at actual size (100 %), not fitted to the page.\n"), c->out);
 	if (next > 1)
-		fprintf(c->out, _("The last sheet is unused from label %u. To use the rest next "
-				  "time, add --from %u\n"),
+		fprintf(c->out, _("The last sheet is blank from label position %u on. To use the "
+				  "rest next time, add --from %u\n"),
 			next, next);
 	return 0;
 }
@@ -794,8 +794,8 @@ static int show(struct context *c, const struct arguments *a, const struct label
 static void advise(const struct context *c, const struct labels *l)
 {
 	if (l->unknown)
-		fprintf(c->err, _("Devices not recorded here: %u. Their QR codes will not open a "
-				  "device page.\n"
+		fprintf(c->err, _("Devices not recorded on this node: %u. Their QR codes will not "
+				  "open a device page.\n"
 				  "Record or import these devices, then print the labels again.\n"),
 				l->unknown);
 	if (c->quiet || c->json)
@@ -841,14 +841,15 @@ static const struct option_row option[] = {
 	{ "roll", 0, "WxH", false, N_("the label size of a label printer, in mm: 62x29 (Brother), "
 				      "89x36 (Dymo)") },
 	{ "zpl", 0, "FILE", false, N_("with --roll: write ZPL for a Zebra printer, not a PDF") },
-	{ "dpi", 0, "203|300", false, N_("the printer's resolution (default: 300, for ZPL 203)") },
+	{ "dpi", 0, "203|300", false, N_("the printer's resolution in dpi (default: 300, or 203 "
+					 "with --zpl)") },
 	{ "count", 'n', "N", false, N_("the number of new labels") },
 	{ "devices", 'd', "FILE", false, N_("print a label for each device in this list") },
 	{ "svg", 's', "FILE", false, N_("write the label as an image (SVG, 30 mm wide)") },
-	{ "ascii", 0, NULL, false, N_("draw with ## instead of blocks, for terminals without "
-				      "UTF-8") },
-	{ "as-is", 0, NULL, false, N_("encode the text as it is, for trac scan commands such as "
-				      "TRAC-UNDO") },
+	{ "ascii", 0, NULL, false, N_("draw the QR code with ## instead of blocks, for terminals "
+				      "without UTF-8") },
+	{ "as-is", 0, NULL, false, N_("encode the text unchanged, to make a command label for trac "
+				      "scan, such as TRAC-UNDO") },
 	{ NULL, 0, NULL, false, NULL },
 };
 

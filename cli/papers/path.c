@@ -49,8 +49,9 @@ static int take_form(struct path *p, char *text, struct fault *f)
 			return 0;
 		}
 	}
-	return fault_set(f, FAULT_INPUT, "\"%s\" has an unknown suffix. Use :date, :dd/mm/yyyy, "
-					 ":month, :fr, /GB, /kg or /EUR", quote_text(text).text);
+	return fault_set(f, FAULT_INPUT, "the field \"%s\" has an unknown suffix. Use :date, "
+					 ":dd/mm/yyyy, :month, :fr, /GB, /kg or /EUR",
+					 quote_text(text).text);
 }
 
 /* Copies "medium" of "medium.serial". */

@@ -163,8 +163,9 @@ static int refuse_empty(const struct proof_work *w, struct fault *f)
 {
 	const struct donor_choice *c = &w->choice.choice;
 	if (c->lot || c->device_count)
-		return fault_set(f, FAULT_ABSENT, "this node knows no device for this selection "
-						  "(%s). Check it with trac lot or trac search",
+		return fault_set(f, FAULT_ABSENT, "this node knows no device that matches your "
+						  "selection (%s). Check the selection with trac "
+						  "lot or trac search",
 						  w->proof.donor);
 	/* events may have a wrong number: only one that none has is a slip of who typed it */
 	if (!w->query.view.count && fields_check_structure("donor", w->proof.donor, f) < 0) {
@@ -182,8 +183,9 @@ static int check_proved(const struct proof_work *w, const struct arguments *a, s
 {
 	const struct view *v = &w->query.view;
 	if (v->bundle.message->cut)
-		return fault_set(f, FAULT_LIMIT, "%s has too many events for one certificate. Make "
-						 "several, with --lot or --devices",
+		return fault_set(f, FAULT_LIMIT, "the donor %s has too many events for one "
+						 "certificate. Make several certificates, with "
+						 "--lot or --devices",
 						 w->proof.donor);
 	if (!w->proof.count && !w->proof.announced && !w->proof.loose_count)
 		return refuse_empty(w, f);
@@ -447,27 +449,28 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 
 static const struct option_row option[] = {
 	{ "donor", 'd', "SIRET", false, N_("the donor's SIRET, SIREN, RNA or name") },
-	{ "year", 'y', "YEAR", false, N_("the year of retirement, reception or assignment to reuse "
-					 "(default: this year)") },
+	{ "year", 'y', "YEAR", false, N_("the year in which the devices were retired, received or "
+					 "assigned to reuse (default: this year)") },
 	{ "lot", 'l', "LOT", false, N_("select the devices of this lot, instead of a donor and a "
 				       "year") },
 	{ "devices", 0, "FILE", false,
 	  N_("select the devices in this list (a workbook, CSV, or one serial number per line)") },
-	{ "act", 0, "ID", false, N_("select the devices of one action in trac web, plus others "
-				    "from the same donor") },
+	{ "act", 0, "ID", false, N_("select the devices of one operation recorded in the web "
+				    "application, and other devices of the same donor") },
 	{ "name", 'n', "TEXT", false, N_("the donor's name, as printed on the certificate") },
 	{ "logo", 0, "FILE", false, N_("a PNG logo for page 1 (default: logo.png in the data "
 				       "directory)") },
-	{ "annex", 0, NULL, false, N_("add the details of each device and the logs that prove them") },
+	{ "annex", 0, NULL, false, N_("add an annex with the wipes of each device, and the list of "
+				      "signed logs used") },
 	{ "xlsx", 0, NULL, false, N_("also write the totals and the devices as a workbook") },
 	{ "glpi", 0, NULL, false, N_("also write CSV files that the donor can import into GLPI") },
 	{ "reports", 0, NULL, false, N_("also write the wipe reports that contain no personal "
 					"names, into a directory") },
-	{ "stock", 0, "B", false, N_("the donor's stock of retired equipment on 1 January, to "
-				     "compute the reuse rate") },
+	{ "stock", 0, "B", false, N_("the number of retired devices that the donor had in stock on "
+				     "1 January, to compute the reuse rate") },
 	{ "out", 'o', "DIR", false, N_("the output directory (default: the current one)") },
-	{ "here", 0, NULL, false, N_("continue if no hub answers; page 1 then warns that events "
-				     "may be missing") },
+	{ "here", 0, NULL, false, N_("continue if no hub answers; the certificate then warns that "
+				     "events may be missing") },
 	{ "pending", 0, NULL, false, N_("include entries that are not signed yet, and so cannot be "
 					"verified") },
 	{ NULL, 0, NULL, false, NULL },

@@ -177,7 +177,8 @@ int choice_act(struct proof_choice *p, const char *home, const char *id, char na
 	while (rc == 0 && (line = strsep(&at, "\n")) != NULL && *line)
 		rc = choice_add(p, line, f);
 	if (rc == 0 && !p->choice.device_count)
-		rc = fault_set(f, FAULT_ABSENT, "all events of this action have been undone");
+		rc = fault_set(f, FAULT_ABSENT, "all events of the selected operation have been "
+						"undone");
 	buffer_clear(&list);
 	return rc;
 }

@@ -116,8 +116,9 @@ static void describe_impact(const struct donor_year *p, const struct proof_frame
 		     number_text(all.with_factor, fr, n), all.source);
 	if (all.without_factor)
 		write_format(&out->rest, dngettext("trac",
-			" %s other is not counted: its type has no factor.",
-			" %s others are not counted: their types have no factor.", all.without_factor),
+			" %s other device is omitted: no CO2e data for its type.",
+			" %s other devices are omitted: no CO2e data for their types.",
+			all.without_factor),
 			     number_text(all.without_factor, fr, n));
 }
 
@@ -182,8 +183,9 @@ static void describe_arrived(const struct donor_year *p, const struct proof_fram
 		number_text(expected, by->french, came);
 		number_text(p->announced, by->french, of);
 		if (p->extra)
-			write_format(&note, dngettext("trac", "%s of %s announced, and %s other",
-				     "%s of %s announced, and %s others", p->extra), came, of,
+			write_format(&note, dngettext("trac",
+				"%s of %s announced, plus %s unannounced",
+				     "%s of %s announced, plus %s unannounced", p->extra), came, of,
 				     number_text(p->extra, by->french, others));
 		else if (expected != p->arrived)
 			write_format(&note, _("%s of %s announced"), came, of);
@@ -223,7 +225,7 @@ static void describe_used(const struct donor_year *p, bool fr, struct key_figure
 	out->label = dngettext("trac", "reused or ready", "reused or ready", p->used);
 	out->is_warning = p->used_unproved > 0;
 	if (p->used_unproved)
-		snprintf(out->note, WORDS_MAX, _("but %s without a proved erasure"),
+		snprintf(out->note, WORDS_MAX, _("including %s not proved to be erased"),
 			 number_text(p->used_unproved, fr, n));
 	else if (p->used)
 		snprintf(out->note, WORDS_MAX, "%s", all_have_disks
@@ -286,10 +288,12 @@ static void describe_counted(const struct donor_year *p, uint64_t stock, bool fr
 	char a[NUMBER_TEXT], b[NUMBER_TEXT], rate[NUMBER_TEXT];
 	number_text(p->reused, fr, a);
 	if (p->reused)
-		snprintf(out->lead, sizeof out->lead, dngettext("trac", "%s device counts for %u.",
-			 "%s devices count for %u.", p->reused), a, p->year);
+		snprintf(out->lead, sizeof out->lead, dngettext("trac",
+			"%s device counts as reused in %u.",
+			 "%s devices count as reused in %u.", p->reused), a, p->year);
 	else
-		snprintf(out->lead, sizeof out->lead, _("No device counts in %u."), p->year);
+		snprintf(out->lead, sizeof out->lead,
+			_("No device counts as reused in %u."), p->year);
 	if (stock)
 		write_format(&out->rest, _("Your rate: %s, of the %s retired devices that you declared in "
 					   "stock on 1 January.\n"),
@@ -299,7 +303,7 @@ static void describe_counted(const struct donor_year *p, uint64_t stock, bool fr
 		write_format(&out->rest, _("Your rate: %s ÷ the number of retired devices that you had in "
 					   "stock on 1 January.\n"), a);
 	if (p->reused_unproved)
-		write_format(&out->rest, _("Counted without a proved erasure: %s.\n"),
+		write_format(&out->rest, _("Devices counted, but not proved erased: %s.\n"),
 			     number_text(p->reused_unproved, fr, a));
 }
 
@@ -316,19 +320,21 @@ static void describe_rate(const struct donor_year *p, const struct proof_frame *
 	if (p->reused || !p->lack_year)
 		describe_counted(p, by->stock, by->french, out);
 	else
-		snprintf(out->lead, sizeof out->lead, "%s", _("No device counts yet."));
+		snprintf(out->lead, sizeof out->lead, "%s", _("No device counts as reused yet."));
 	if (p->lack_year)
 		write_format(&out->rest, dngettext("trac",
-			"%s reused device could count once you give the workshop the year in which it was "
-			"put in service.\n",
-			"%s reused devices could count once you give the workshop the year in which they "
-			"were put in service.\n", p->lack_year), number_text(p->lack_year, by->french, n));
+			"%s reused device could count in your rate: tell the workshop the year it "
+			"was put in service.\n",
+			"%s reused devices could count in your rate: tell the workshop the year "
+			"they were put in service.\n",
+			p->lack_year), number_text(p->lack_year, by->french, n));
 	if (target >= 0)
 		write_format(&out->rest, _("Objective for %u: %lld %% (%s)."), p->year,
 			     (long long)target, source);
 	if (p->used > p->reused + p->lack_year)
-		write_format(&out->rest, "\n%s", _("Not counted: devices reused in another year, older than "
-						   "ten years, or outside the scope of the décret."));
+		write_format(&out->rest, "\n%s", _("Not counted: devices reused in another year, "
+						   "over ten years old, or not covered by the "
+						   "décret."));
 }
 
 void proof_put_rate(struct pdf *pdf, const struct donor_year *p, const struct proof_frame *by)

@@ -86,10 +86,10 @@ static int put_code(struct pdf *pdf, const struct donor_year *p, const struct pr
 	if (rc < 0)
 		return -1;
 	pdf_move(pdf, HEAD_TOP + 2);
-	pdf_qr(pdf, &q, QR_X, QR_SIDE, _("QR code with the hash of the file that proves this"));
+	pdf_qr(pdf, &q, QR_X, QR_SIDE, _("QR code with the hash of this certificate's proof file"));
 	qr_clear(&q);
 	pdf_move(pdf, pdf_y(pdf) + 6);
-	pdf_write(pdf, &caption, QR_X - QR_SIDE, 2 * QR_SIDE, _("Hash of the bundle"));
+	pdf_write(pdf, &caption, QR_X - QR_SIDE, 2 * QR_SIDE, _("Hash of the proof file"));
 	return 0;
 }
 
@@ -306,12 +306,13 @@ static void add_instructions(const struct proof_frame *by, struct buffer *out)
 {
 	const struct member *authority = registry_member(by->proved->registry, 0);
 	write_format(out, "%s\n",
-		     _("The signature is in the PDF file, not on paper: keep the file with the "
-		       "bundle that came with it."));
+		     _("Only the PDF file is signed, not a printout. Keep the PDF with the .bundle "
+		       "file that came with it."));
 	if (by->pages)
 		write_format(
 			out,
-			_("Drop both on %s/verify. Offline: trac verify FILE.pdf --authority KEY."),
+			_("Drop both files on the page %s/verify. Offline: trac verify FILE.pdf "
+			  "--authority KEY."),
 			by->pages);
 	else if (cosign_marks_all(by->proved->registry) != 0)
 		write_format(out, "%s",
@@ -322,7 +323,8 @@ static void add_instructions(const struct proof_frame *by, struct buffer *out)
 	write_u8(out, '\n');
 	write_format(
 		out,
-		_("Ask %s for the key, and compare it with this one, which proves nothing by itself:"),
+		_("Ask %s for the network's key and compare it with this copy, which alone is no "
+		  "proof:"),
 		*authority->title ? authority->title : authority->name);
 }
 

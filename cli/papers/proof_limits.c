@@ -45,30 +45,30 @@ static void add_erased(const struct donor_year *p, struct buffer *out)
 	}
 	if (partly)
 		add_sentence(out, dngettext("trac",
-			"%u device does not count as erased: one of its disks was, another was not.",
-			"%u devices do not count as erased: one of their disks was, another was not.",
+			"%u device does not count as erased: only some of its disks were erased.",
+			"%u devices do not count as erased: only some of their disks were erased.",
 			partly), partly);
 	if (unverified)
 		add_sentence(out, dngettext("trac",
-			"Of the erased devices, %u was not checked afterwards.",
-			"Of the erased devices, %u were not checked afterwards.",
+			"For %u erased device, the result of the wipe was not verified.",
+			"For %u erased devices, the result of the wipe was not verified.",
 			unverified), unverified);
 	if (ordinary)
 		add_sentence(out, dngettext("trac",
-			"Of the erased devices, %u meets the requirement for ordinary data only: "
-			"the donor has not stated whether its data were personal.",
-			"Of the erased devices, %u meet the requirement for ordinary data only: "
-			"the donor has not stated whether their data were personal.",
+			"For %u erased device, the wipe is sufficient for non-personal data only. "
+			"The donor has not stated whether the device held personal data.",
+			"For %u erased devices, the wipe is sufficient for non-personal data only. "
+			"The donor has not stated whether they held personal data.",
 			ordinary), ordinary);
 	if (unreported)
 		add_sentence(out, dngettext("trac",
-			"Of the erased devices, %u has only the workshop's declaration: no report "
-			"of a wipe tool is attached.",
-			"Of the erased devices, %u have only the workshop's declaration: no report "
-			"of a wipe tool is attached.",
+			"For %u erased device, the workshop declared the wipe but attached no "
+			"report of a wipe tool.",
+			"For %u erased devices, the workshop declared the wipe but attached no "
+			"report of a wipe tool.",
 			unreported), unreported);
 	else if (p->clean && p->erased)
-		add_sentence(out, "%s", _("Every erasure that is counted has a report."));
+		add_sentence(out, "%s", _("Every counted wipe has a tool's report."));
 }
 
 void proof_add_limits(const struct donor_year *p, const struct proof_frame *by, struct buffer *out)
@@ -86,8 +86,8 @@ void proof_add_limits(const struct donor_year *p, const struct proof_frame *by, 
 	add_erased(p, out);
 	if (p->again)
 		add_sentence(out, dngettext("trac",
-			"%u row of the donor's lists repeats a device, which counts once.",
-			"%u rows of the donor's lists repeat a device, which counts once.",
+			"%u row of the donor's lists is a duplicate; each device counts once.",
+			"%u rows of the donor's lists are duplicates; each device counts once.",
 			p->again), p->again);
 	if (p->earlier)
 		add_sentence(out, dngettext("trac",

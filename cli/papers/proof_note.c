@@ -43,10 +43,10 @@ int proof_note_find(struct span file, struct span *document, struct buffer *note
 {
 	const uint8_t *at = find_mark(file), *end = file.data + file.size;
 	if (!at)
-		return fault_set(f, FAULT_INPUT, "the file does not end with a tracd signature. It "
-						 "is not a certificate, or another program has "
-						 "saved it again. Ask for the original file that "
-						 "trac proof wrote");
+		return fault_set(f, FAULT_INPUT, "the file does not end with a tracd signature. "
+						 "Either it is not a certificate, or another "
+						 "program removed the signature when saving it. "
+						 "Ask for the original file that trac proof wrote");
 	*document = (struct span){ file.data, (size_t)(at - file.data) };
 	while (at < end) {
 		const uint8_t *newline = memchr(at, '\n', (size_t)(end - at));

@@ -59,12 +59,14 @@ void proof_take_reach(struct proof_frame *by, const struct reach *r)
 void proof_put_reach(struct pdf *pdf, const struct proof_frame *by)
 {
 	if (by->here)
-		pdf_text(pdf, _("Made without a hub: what other workshops recorded may be missing."));
+		pdf_text(pdf, _("No hub was consulted, so events recorded by other workshops may "
+				"be missing."));
 	if (by->known)
-		pdf_text(pdf, _("Only devices that are known to %s: other workshops may have received more "
-				"of them."), by->title);
+		pdf_text(pdf, _("This document covers only devices known to %s. Other workshops "
+				"may have received more."), by->title);
 	if (by->hub)
-		pdf_text(pdf, _("From one hub alone, %s: no second one was there to compare."), by->hub);
+		pdf_text(pdf, _("The data comes from one hub alone, %s: no second hub was "
+				"available for comparison."), by->hub);
 }
 
 static void put_signatures(struct pdf *pdf, const struct donor_year *p,

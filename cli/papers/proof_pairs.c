@@ -46,13 +46,14 @@ static int ask_pair(struct proof_work *w, const struct donor_device *d, struct f
 			  "device. If you answer yes, the certificate states that the device "
 			  "arrived under another serial number. If you answer no, it lists one "
 			  "device as not arrived and the other as not announced. If you only press "
-			  "Enter, the certificate explains why both may be the same device."),
+			  "Enter, the certificate explains why both serial numbers may belong to "
+			  "the same device."),
 	};
 	snprintf(ask, sizeof ask, has_number
-		 ? _("%s arrived, but the announced %s (%s) did not. Are they the same device? "
-		     "yes, no or Enter: ")
-		 : _("%s arrived, but the announced %s%s did not. Are they the same device? yes, "
-		     "no or Enter: "),
+		 ? _("The device %s arrived, but %s (%s) from the donor's list did not. Are they "
+		     "the same device? yes, no or Enter: ")
+		 : _("The device %s arrived, but %s%s from the donor's list did not. Are they the "
+		     "same device? yes, no or Enter: "),
 		 safe(proof_name(p, d)), safe(proof_listed(p, d)),
 		 has_number ? safe(number[0]) : "");
 	for (;;) {
@@ -146,8 +147,10 @@ static void print_swapped(const struct donor_year *p, FILE *out)
 		for (unsigned k = 0; k < p->absent && told < PAIRS_TOLD; k++) {
 			if (!is_swapped(came->name, absent[k].name))
 				continue;
-			fprintf(out, _("    two characters may be swapped in the list. If these are one device: "
-				       "trac same %s %s\n"), safe(proof_name(p, came)),
+			fprintf(out, _("    a serial number in the donor's list may have two "
+				       "characters swapped.\n"
+				       "    If both numbers belong to one device, run: trac same "
+				       "%s %s\n"), safe(proof_name(p, came)),
 				safe(proof_name(p, &absent[k])));
 			told++;
 		}
@@ -162,12 +165,13 @@ void proof_print_pairs(const struct donor_year *p, FILE *out)
 		if (!is_guess(p, d))
 			continue;
 		const char *came = safe(proof_name(p, d)), *said = safe(proof_listed(p, d));
-		fprintf(out, _("    %s was announced as %s. If they are two devices: trac same --not "
-			       "%s %s\n"), came, said, came, said);
+		fprintf(out, _("    the device %s was announced as %s in the donor's list.\n"
+			       "    If they are two devices, run: trac same --not %s %s\n"),
+			     came, said, came, said);
 		told++;
 	}
 	if (told)
-		fprintf(out, "    %s\n", _("If they are the same device, run that command without "
-					   "--not. You will not be asked again."));
+		fprintf(out, "    %s\n", _("To confirm that both serial numbers belong to one "
+					   "device, run trac same without --not."));
 	print_swapped(p, out);
 }

@@ -93,13 +93,15 @@ static void print_glpi(const struct proof_work *w)
 	static const char *const what[GLPI_FILES] = {
 		[GLPI_ALL] = N_("what became of each device, for the Data Injection plugin of "
 				"GLPI"),
-		[GLPI_NO_NUMBER] = N_("devices without an inventory number; import this file too"),
+		[GLPI_NO_NUMBER] = N_("devices without an inventory number; import this file into "
+				      "GLPI too"),
 		[GLPI_COMMENT] = N_("devices whose GLPI status must not change; import this file "
-				    "too"),
-		[GLPI_BY_NUMBER] = N_("devices that only their inventory number identifies; import "
-				      "this file too"),
-		[GLPI_NUMBER_COMMENT] = N_("devices identified by inventory number whose status "
-					   "must not change; import this file too"),
+				    "into GLPI too"),
+		[GLPI_BY_NUMBER] = N_("devices identified only by their inventory number; import "
+				      "this file into GLPI too"),
+		[GLPI_NUMBER_COMMENT] = N_("devices identified only by their inventory number, and "
+					   "whose status must not change; import this file into "
+					   "GLPI too"),
 	};
 	for (unsigned i = 0; i < GLPI_FILES; i++) {
 		if (w->glpi[i].used)
@@ -107,10 +109,10 @@ static void print_glpi(const struct proof_work *w)
 	}
 	if (w->glpi_left)
 		fprintf(w->c->out, dngettext("trac",
-			"  %u device is in none of these files, because it has no serial or "
+			"  %u device is in none of the files for GLPI, because it has no serial or "
 			"inventory number\n",
-			"  %u devices are in none of these files, because they have no serial or "
-			"inventory number\n",
+			"  %u devices are in none of the files for GLPI, because they have no "
+			"serial or inventory number\n",
 			w->glpi_left), w->glpi_left);
 }
 
@@ -136,10 +138,10 @@ static void say_households(const struct context *c, const struct view *v)
 		count += recipient_has_details(v->event[i]);
 	if (count)
 		fprintf(c->out, dngettext("trac",
-			"  %u event in the bundle still has details about a recipient, but no "
-			"name\n",
-			"  %u events in the bundle still have details about recipients, but no "
-			"names\n",
+			"  note: %u event in the proof file contains details about a device's "
+			"recipient, but no name\n",
+			"  note: %u events in the proof file contain details about recipients of "
+			"devices, but no names\n",
 			count), count);
 }
 
@@ -159,11 +161,14 @@ int proof_print(const struct proof_work *w, struct fault *f)
 	fprintf(c->out, dngettext("trac", "%s, %u: %s device\n", "%s, %u: %s devices\n", p->count),
 		safe(subject_of(w, subject)), p->year, number_text(p->count, c->french, number));
 	if (p->loose_count)
-		fprintf(c->out, dngettext("trac", "  %u separate disk, %u without data\n",
-					  "  %u separate disks, %u without data\n", p->loose_count),
+		fprintf(c->out, dngettext("trac", "  %u disk arrived without a computer; free of "
+						  "data: %u\n",
+					  "  %u disks arrived without a computer; free of data: "
+					  "%u\n", p->loose_count),
 			p->loose_count, p->loose_clean);
 	if (w->is_this_year)
-		fprintf(c->out, _("  the year is %u; use --year for another one\n"), p->year);
+		fprintf(c->out, _("  the certificate covers the year %u; use --year for another "
+				  "one\n"), p->year);
 	reach_print(&w->query.view.reach, c->out);
 	trouble_print(p, c->french, c->out);
 	proof_print_pairs(p, c->out);
@@ -173,18 +178,22 @@ int proof_print(const struct proof_work *w, struct fault *f)
 		fprintf(c->out, "  %s\n", _("--stock is smaller than the number of reused devices. "
 					    "Check the value"));
 	if (w->frame.stock && p->public_donor)
-		fprintf(c->out, _("reuse rate A / B: %s\n"),
+		fprintf(c->out, _("reuse rate (devices reused / retired devices in stock): %s\n"),
 			percent_text(p->reused, w->frame.stock, 1, c->french, rate));
-	fprintf(c->out, _("%s: the signed document\n%s: the bundle that proves it\n"), w->pdf_path,
+	fprintf(c->out, _("%s: the signed certificate\n"
+			  "%s: its proof file, to send with it\n"), w->pdf_path,
 		w->bundle_path);
 	if (w->replaces)
-		said_print(c->out, "  ", _("these files replace earlier ones. Send both again: a "
-					   "PDF only verifies with its own bundle"));
+		said_print(c->out, "  ", _("the new PDF and its proof file replace earlier ones. "
+					   "Send both to the donor again: a PDF can only be "
+					   "verified with its own proof file"));
 	if (w->book.used)
-		fprintf(c->out, _("%s: the same lines as a workbook, not signed\n"), w->book_path);
+		fprintf(c->out, _("%s: the certificate's totals and devices as a workbook, not "
+				  "signed\n"), w->book_path);
 	print_glpi(w);
 	if (w->reports)
-		fprintf(c->out, _("%s: the wipe reports, named as in the annex\n"),
+		fprintf(c->out, _("%s: the wipe reports, under the names that the certificate's "
+				  "annex gives\n"),
 				w->reports_path);
 	if (w->reports_left)
 		fprintf(c->out, dngettext("trac",
@@ -195,7 +204,8 @@ int proof_print(const struct proof_work *w, struct fault *f)
 			w->reports_left), w->reports_left);
 	say_households(c, &w->query.view);
 	attested_print(&w->frame.attested, c->french, c->out);
-	fprintf(c->out, _("the donor verifies both with: trac verify %s --authority %s\n"),
+	fprintf(c->out, _("the donor verifies the certificate with: trac verify %s --authority "
+			  "%s\n"),
 		w->pdf_path, home_vkey(c->home, vkey));
 	if (!w->frame.name)
 		fprintf(c->out, "%s\n", _("the certificate does not show the donor's name. To add "

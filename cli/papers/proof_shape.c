@@ -206,7 +206,8 @@ int proof_shape_read(struct proof_shape *s, struct span document, struct fault *
 		if (strncmp(line, "% ", 2) || !text_is_clean(line, strlen(line))
 		    || read_line(s, line + 2, document) < 0)
 			return fault_set(f, FAULT_INPUT,
-				"the data after the last page is damaged. Ask for the file again");
+				"the data stored after the last page of the PDF is damaged. Ask "
+				"the sender for the file again");
 	}
 	return 1;
 }

@@ -139,10 +139,11 @@ static const char *trouble_label(const struct donor_year *p, unsigned t, unsigne
 {
 	switch (t) {
 	case TROUBLE_LEFT:
-		return dngettext("trac", "left with data on a disk", "left with data on a disk", n);
+		return dngettext("trac", "left the workshop with data on a disk",
+			"left the workshop with data on a disk", n);
 	case TROUBLE_UNKNOWN:
-		return dngettext("trac", "left without a recorded erasure",
-				 "left without a recorded erasure", n);
+		return dngettext("trac", "left the workshop with no wipe on record",
+				 "left the workshop with no wipe on record", n);
 	case TROUBLE_FAILED:
 		return dngettext("trac", "with a failed erasure", "with a failed erasure", n);
 	case TROUBLE_DOUBT:
@@ -330,8 +331,8 @@ static unsigned put_trouble(struct pdf *pdf, const struct donor_year *p, unsigne
 					       " and %s others (see the full list)", left),
 			     number_text(left, fr, n));
 	if (t == TROUBLE_ABSENT && p->absent_more)
-		write_format(&names, dngettext("trac", "%s%s without a known serial",
-					       "%s%s without a known serial", p->absent_more),
+		write_format(&names, dngettext("trac", "%s%s with no known serial number",
+					       "%s%s with no known serial number", p->absent_more),
 			     names.used ? _("; ") : "", number_text(p->absent_more, fr, n));
 	put_row(pdf, count, trouble_label(p, t, count), proof_text(&names), fr);
 	buffer_clear(&names);
@@ -370,12 +371,12 @@ static void put_notes(struct pdf *pdf, const struct donor_year *p, const struct 
 	buffer_init(&notes, 4000);
 	if (p->arrived && !count_devices(p, exposed))
 		write_format(&notes, "%s ", all_came
-			     ? _("Every device arrived, and none left with data on it.")
-			     : _("No device left with data on it."));
+			     ? _("Every device arrived, and none left the workshop with data.")
+			     : _("No device left the workshop with data."));
 	if (p->loose_count) {
 		write_format(&notes, dngettext("trac",
-			"%u separate disk arrived, of which %u no longer holds data.",
-			"%u separate disks arrived, of which %u no longer hold data.",
+			"%u disk arrived without a computer; free of data: %u.",
+			"%u disks arrived without a computer; free of data: %u.",
 			p->loose_count),
 			     p->loose_count, p->loose_clean);
 		write_u8(&notes, ' ');

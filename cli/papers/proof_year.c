@@ -122,13 +122,13 @@ void proof_print_lacking(const struct donor_year *p, bool fr, FILE *out)
 		"not recorded: %s", p->lack_year), number_text(p->lack_year, fr, n),
 		 proof_text(&names));
 	said_print(out, "  ", text);
-	said_print(out, "  ", _("Ask the donor for the year, record it for each device as follows, "
-				"and make the certificate again:"));
+	said_print(out, "  ", _("Ask the donor in which year each device was put in service, "
+				"record the year as follows, and make the certificate again:"));
 	print_command(p, first, fr, out);
 	if (p->lack_year > 1)
-		said_print(out, "  ", _("To do this for all devices at once, import a list with "
-					"the columns serial, type and year. When asked, choose the "
-					"event \"identified\" and the day on which the devices "
-					"arrived."));
+		said_print(out, "  ", _("To record the year for all devices at once, import a list "
+					"with the columns serial, type and year. When trac import "
+					"asks, choose the event \"identified\" and the day on "
+					"which the devices arrived."));
 	buffer_clear(&names);
 }

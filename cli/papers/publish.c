@@ -121,8 +121,8 @@ static int households_at(struct folder *w, const Trac__HorizonReply *r, struct f
 		return -1;
 	if (r->has_households &&
 	    households_read(kept, households_last(civil_to_ms(&when)), &w->p.households) < 0)
-		return fault_set(f, FAULT_UNPROVED, "this node's household totals are damaged. Run "
-						    "trac store check");
+		return fault_set(f, FAULT_UNPROVED, "this node's stored counts of devices given to "
+						    "households are damaged. Run trac store check");
 	return 0;
 }
 
@@ -243,13 +243,14 @@ static int file_differs(const struct folder *w, const struct published_file *was
 				"the indicators are the same, but %s differs from the published "
 				"file, because another version of libxlsxwriter wrote that file",
 				was->name);
-		return fault_set(f, FAULT_UNPROVED, "%s differs from the published file although "
-						    "the logs are the same, so nothing was "
-						    "written. Possible causes: entries were "
-						    "redacted since, another version of trac made "
-						    "the publication, or its hub counted "
-						    "households on another day. To compare the "
-						    "indicators, run the command without --publish",
+		return fault_set(f, FAULT_UNPROVED, "nothing was written, because the recomputed "
+						    "%s differs from the published file. Possible "
+						    "causes: entries were redacted after the "
+						    "publication, another version of trac made it, "
+						    "or the publishing hub counted the devices "
+						    "given to households on another day. To "
+						    "compare the indicators, run the command "
+						    "without --publish",
 						    was->name);
 	}
 	return fault_set(f, FAULT_UNPROVED, "the publication contains %s, which this version of "
@@ -283,10 +284,11 @@ static int publish_print(struct context *c, const struct folder *w, bool again, 
 			safe(w->path),
 		w->p.from, w->p.to);
 	if (again)
-		fprintf(c->out, _("recomputed from this node's logs, and identical to the "
-				  "publication\n"));
+		fprintf(c->out, _("the files were recomputed from this node's logs, and are "
+				  "identical to the published ones\n"));
 	else
-		fprintf(c->out, _("signed; anyone can verify it with: trac verify %s\n"),
+		fprintf(c->out, _("the publication is signed; anyone can verify it with: trac "
+				  "verify %s\n"),
 				safe(w->path));
 	return 0;
 }

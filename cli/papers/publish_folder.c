@@ -43,9 +43,9 @@ static int check_file(const char *dir, const char *name, const struct publicatio
 	if (!strcmp(name, PUBLICATION_FILE) || !strcmp(name, MEMBERS_FILE))
 		return 0;
 	if (!file)
-		return fault_set(f, FAULT_REFUSED, "%s contains %s, which is not part of a "
-						   "publication. Move that file, or choose another "
-						   "directory", dir, safe(name));
+		return fault_set(f, FAULT_REFUSED, "the directory %s contains %s, which is not a "
+						   "file of published indicators. Move that file, "
+						   "or choose another directory", dir, safe(name));
 	snprintf(path, sizeof path, "%s/%s", dir, name);
 	buffer_init(&b, PUBLISH_BYTES_MAX);
 	int rc = file_read(path, &b, f);
@@ -86,7 +86,8 @@ static int each_file(const char *dir, const struct publication *p,
 			continue;
 		if (++count > FOLDER_FILES_MAX)
 			rc = fault_set(f, FAULT_REFUSED,
-				"%s contains many other files. Choose another directory",
+				"the directory %s contains many files that trac did not publish. "
+				"Choose another directory",
 				       dir);
 		else if (visit)
 			rc = visit(dir, one->d_name, p, f);

@@ -91,7 +91,9 @@ static int numbers_take(struct publishing *p, const Trac__IndicatorReply *r, str
 			continue;
 		int place = place_find(p, code);
 		if (place < 0 && p->places == PUBLISH_PLACES_MAX)
-			return fault_set(f, FAULT_LIMIT, "there are more than %d départements",
+			return fault_set(f, FAULT_LIMIT,
+				"cannot publish: the indicators cover more than the limit of %d "
+				"départements",
 					 PUBLISH_PLACES_MAX);
 		if (place < 0) {
 			place = (int)p->places++;
@@ -264,7 +266,8 @@ static int period_find(struct context *c, struct publishing *p, struct fault *f)
 	if (!*p->to || strncmp(p->to, p->counted, 7) > 0)
 		snprintf(p->to, sizeof p->to, "%.7s", p->counted);
 	if (strcmp(p->from, p->to) > 0)
-		return fault_set(f, FAULT_USAGE, "--from %s is after %s, the last month counted", p->from,
+		return fault_set(f, FAULT_USAGE, "--from %s is after %s, the last month that has "
+						 "indicators", p->from,
 				 p->to);
 	return 0;
 }

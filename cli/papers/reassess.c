@@ -120,10 +120,12 @@ static int print_text(struct context *c, struct listing *list, struct fault *f)
 	if (count)
 		fputs(_("\nTo see what to do about a device: trac show DEVICE\n"), c->out);
 	if (list->certificates)
-		fputs(_("If you have sent these donors a certificate, send them a new one: trac proof\n"),
+		fputs(_("If a listed donor has already received a certificate, make a new one with "
+			"trac proof.\n"),
 		      c->out);
-	fputs(_("Earlier versions did not record every disk and every failure that a report shows.\n"
-		"To add them from the reports that are kept: trac import --again\n"),
+	fputs(_("Earlier versions of tracd did not record every disk and every failure in a wipe "
+		"report.\n"
+		"To add the missing ones from the stored reports, run: trac import --again\n"),
 	      c->out);
 	return 0;
 }

@@ -48,12 +48,14 @@ static int take_row(struct weights *w, const struct csv *c, struct fault *f)
 	if (c->cells == 1 && !*c->cell[0])
 		return 0;
 	if (w->count == WEIGHTS_MAX)
-		return fault_set(f, FAULT_LIMIT, "more than %d weights", WEIGHTS_MAX);
+		return fault_set(f, FAULT_LIMIT, "the file lists more than the limit of %d device "
+						 "weights", WEIGHTS_MAX);
 	if (c->cells < COLUMNS || !*c->cell[COLUMN_SOURCE]
 	    || !text_is_clean(c->cell[COLUMN_SOURCE], strlen(c->cell[COLUMN_SOURCE])))
 		return fault_set(f, FAULT_INPUT, "expected a device type, its weight in grams, the "
-						 "first month and the source, such as: "
-						 "laptop,1650,2026-01,weighed by us");
+						 "month from which the weight applies, and its "
+						 "source, such as: laptop,1650,2026-01,weighed by "
+						 "us");
 	if (value_word("type", &trac__device_type__descriptor, c->cell[COLUMN_TYPE], &one->type,
 		       f) < 0
 	    || value_number("grams", c->cell[COLUMN_GRAMS], &grams, f) < 0)

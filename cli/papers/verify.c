@@ -43,7 +43,7 @@ int verify_authority(struct context *c, const struct arguments *a, struct verifi
 		const enum home_state node = home_state(c->home);
 		return node == HOME_ABSENT || node == HOME_EMPTY ? refuse_keyless(f)
 			: fault_prefix(f, "--authority KEY is needed, because this node's copy of "
-					  "the key cannot be read");
+					  "the authority's public key cannot be read");
 	}
 	if (!key)
 		return 0;
@@ -100,10 +100,12 @@ static void say_signed_log(const struct context *c, const struct opened_bundle *
 	if (!bundle_key_said(b, l->key->key, &said))
 		return;       /* no memory: the registry has the key from there */
 	fprintf(c->out, l->branch ?
-		_("proved: the other history of %s, at size %s, signed by the key %s from "
-		  "statement %s of the member log; entries in this file: %u\n") :
-		_("proved: the log of %s, at size %s, signed by the key %s from statement %s of "
-		  "the member log; entries in this file: %u\n"), safe_log(l->origin),
+		_("proved: a second, conflicting history of the log of %s, with %s entries, is "
+		  "signed by the key %s (registered in statement %s of the member log); entries in "
+		  "this file: %u\n") :
+		_("proved: the log of %s, at size %s, is signed by the key %s (registered in "
+		  "statement %s of the member log); entries in this file: %u\n"),
+		safe_log(l->origin),
 		number_text(l->size, c->french, size), key_text(l->key, key),
 		number_text(said.index, c->french, index), count);
 }
@@ -126,30 +128,32 @@ static void say_log(const struct context *c, const struct opened_bundle *b,
 	if (in_log)
 		say_signed_log(c, b, l, in_log);
 	if (count[LINE_PENDING])
-		fprintf(c->out, _("NOT proved: entries attributed to %s that it has not signed: "
-				  "%u. Anyone could have invented them, but the results below "
-				  "include them\n"),
+		fprintf(c->out, _("NOT proved: entries attributed to %s, but not signed by that "
+				  "member: %u. Anyone could have invented these entries, but the "
+				  "results below include them\n"),
 			name, count[LINE_PENDING]);
 	if (contested)
-		fprintf(c->out, _("IN DOUBT: entries of %s that are known in only one branch of "
-				  "its forked log: %u\n"), name, contested);
+		fprintf(c->out, _("IN DOUBT: the log of %s has two conflicting histories; entries "
+				  "found in only one of them: %u\n"), name, contested);
 	if (counted)
-		fprintf(c->out, _("in doubt, but counted: entries of %s that are in the branch "
-				  "that the authority kept, or report a failed wipe: %u\n"),
+		fprintf(c->out, _("in doubt, but counted: entries of %s that report a failed wipe, "
+				  "or that are in the history which the authority chose to keep: "
+				  "%u\n"),
 				name, counted);
 	if (nowhere)
-		fprintf(c->out, _("in doubt, not counted: entries of %s that are not proved to be "
-				  "in a branch that the authority kept: %u\n"), name, nowhere);
+		fprintf(c->out, _("in doubt, not counted: the log of %s has conflicting histories; "
+				  "entries not proved to be in a history that the authority chose "
+				  "to keep: %u\n"), name, nowhere);
 	if (count[LINE_ORPHAN])
-		fprintf(c->out, _("orphans: entries of the closed log %s that are not proved to be "
-				  "in its final history: %u\n"), name, count[LINE_ORPHAN]);
+		fprintf(c->out, _("orphans: the log %s was closed; entries that are not proved to "
+				  "be in its final version: %u\n"), name, count[LINE_ORPHAN]);
 	if (!l->author || l->author->revoked_from == REVOKED_NEVER ||
 	    strcmp(l->author->origin, l->origin) ||
 	    !bundle_revoked_said(b, l->author->name, &said))
 		return;
 	fprintf(c->out,
 		_("proved: statement %s of the member log, dated %s, revoked %s from its entry %s "
-		  "onwards; void entries in this file: %u\n"),
+		  "onwards; entries in this file that are therefore void: %u\n"),
 		number_text(said.index, c->french, index), when(said.time_ms, c->french, day),
 		safe_log(l->origin), number_text(l->author->revoked_from, c->french, from),
 		count[LINE_REVOKED]);
@@ -159,18 +163,21 @@ int verify_doubts(const struct view *v, const char *path, struct fault *f)
 {
 	const unsigned all = v->proved + v->pending + v->revoked + v->orphans;
 	if (bundle_members_forked(&v->bundle))
-		return fault_set(f, FAULT_UNPROVED, "%s: the member log of %s has forked, so "
-						    "revocations may be missing. Ask the authority "
-						    "which history is valid", path,
+		return fault_set(f, FAULT_UNPROVED, "%s: the member log of %s has forked into two "
+						    "conflicting histories, so revocations may be "
+						    "missing. Ask the authority which history is "
+						    "valid", path,
 				 registry_network(v->bundle.registry));
 	if (v->contested)
-		return fault_set(f, FAULT_UNPROVED, "%s: %u of %u entries are in only one branch "
-						    "of a forked log. Ask their author which "
-						    "branch is valid", path, v->contested, all);
+		return fault_set(f, FAULT_UNPROVED, "%s: %u of %u entries are in only one of the "
+						    "two conflicting histories of a forked log. "
+						    "Ask the member that wrote them which history "
+						    "is valid", path, v->contested, all);
 	if (v->pending)
-		return fault_set(f, FAULT_UNPROVED, "%s: %u of %u entries are not proved, and %u "
-						    "are void. Ask for a new file after their "
-						    "author has published its log",
+		return fault_set(f, FAULT_UNPROVED, "%s: %u of %u entries are not proved, because "
+						    "their author has not signed them yet (void "
+						    "entries of revoked authors: %u). Ask for a "
+						    "new file once the entries are signed",
 						    path, v->pending,
 				 all, v->revoked);
 	if (v->revoked)
@@ -345,27 +352,32 @@ static void verify_say_short(const struct context *c, const struct view *v, cons
 		ink(c->out, INK_PLAIN));
 	bool said = false;
 	say_doubt(c, &said, _("events that their author has not signed yet"), v->pending);
-	say_doubt(c, &said, _("void events of a revoked author"), v->revoked);
-	say_doubt(c, &said, _("events of a log with two histories"), v->contested);
-	say_doubt(c, &said, _("events of a closed log that may not be in its final history"),
+	say_doubt(c, &said, _("events that are void because their author was revoked"), v->revoked);
+	say_doubt(c, &said, _("events from a log with two conflicting histories"), v->contested);
+	say_doubt(c, &said, _("events that may have been dropped when their author's log was "
+			      "closed"),
 			    v->orphans);
-	say_doubt(c, &said, _("events of a newer version, not readable here"), v->unreadable);
+	say_doubt(c, &said, _("events written by a newer version of tracd, which this version "
+			      "cannot read"), v->unreadable);
 	const bool partly = v->bundle.message->cut || view_missing(v) > 0;
 	const char *proved = _("the author of each event is known, and no event was changed");
 	if (!sure)
-		proved = _("the authors of the remaining events are known, and none of those "
-			   "events was changed");
+		proved = _("apart from the events listed above, the author of each event is known, "
+			   "and no event was changed");
 	else if (is_vouched(v))
 		proved = _("the author of each event is known, no event was changed, and everybody "
 			   "is shown the same events");
 	said_print(c->out, _("Proved:      "), proved);
 	if (is_standalone(registry_network(v->bundle.registry)))
-		said_print(c->out, _("Cosigned:    "), _("by no third party: the workshop belongs to no network"));
+		said_print(c->out, _("Cosigned:    "),
+			_("no third party has cosigned, because the workshop belongs to no "
+			  "network"));
 	attested_print(attested, c->french, c->out);
 	said_print(c->out, _("Not proved:  "), partly
-		   ? _("that the events are true, or complete: the node that made this file knew "
-		       "of more events, so ask a hub for a new file")
-		   : _("that the events are true, or complete: a newer file may contain more"));
+		   ? _("whether the events are true and complete. The node that made this file "
+		       "knew of more events, so ask a hub for a new file")
+		   : _("whether the events are true and complete: a newer file may contain more "
+		       "events"));
 	fputc('\n', c->out);
 	say_alarms(c, v);
 	say_short_devices(c, v);
@@ -376,7 +388,8 @@ static void verify_say_short(const struct context *c, const struct view *v, cons
 	if (m->query && m->query[0])
 		short_add(&l, _(", about \"%s\""), safe(m->query));
 	said_print(c->out, _("File made:   "), l.text);
-	snprintf(more, sizeof more, _("Every event and every signature: trac verify --detail %s"),
+	snprintf(more, sizeof more, _("To list every event and signature, run: trac verify "
+				      "--detail %s"),
 		 safe(path));
 	said_more(c->out, more);
 }
@@ -423,9 +436,9 @@ unsigned verify_say_erased(const struct context *c, const struct opened_bundle *
 	if (count > 0 && !c->json) {
 		const int64_t ms = r->gaps->last_ms;
 
-		snprintf(text, sizeof text, _("this file contains personal data that was erased on "
-					      "%s. Make or request a new file, and delete this "
-					      "one"),
+		snprintf(text, sizeof text, _("this file still contains personal data that was "
+					      "erased from the network on %s. Make or request a "
+					      "new file, and delete this one"),
 			 date_text(ms, clock_zone(ms), c->french, day));
 		said_print(c->out, _("To do:       "), text);
 	}
@@ -450,17 +463,18 @@ static int print(struct context *c, const struct view *v, const struct verifier 
 	const struct opened_bundle *b = &v->bundle;
 	const struct proved_log *l = &b->log[0];
 	bundle_last_said(b, &said);
-	fprintf(c->out, _("proved: the complete member log of %s, at size %s, signed by the "
+	fprintf(c->out, _("proved: the complete member log of %s, at size %s, is signed by the "
 			  "authority's key %s; its last statement is dated %s\n"),
 		safe(registry_network(b->registry)), number_text(l->size, c->french, size),
 		key_text(l->key, key), when(said.time_ms, c->french, last));
 	if (memcmp(l->key->key, authority->key, KEY_SIZE))
-		fprintf(c->out, _("proved: that key replaces the key %s that you specified; the "
-				  "authority's guardians signed the change\n"),
+		fprintf(c->out, _("proved: the authority has replaced the key %s that you "
+				  "specified; its guardians (the people appointed to approve a new "
+				  "key) signed the change\n"),
 			key_text(authority, given));
 	if (bundle_members_forked(&v->bundle))
-		fputs(_("IN DOUBT: who is a member and who was revoked: the authority signed two "
-			"histories of its member log\n"), c->out);
+		fputs(_("IN DOUBT: the authority signed two conflicting histories of its member "
+			"log, so the lists of members and revocations are uncertain\n"), c->out);
 	for (unsigned i = 1; i < v->bundle.log_count; i++)
 		say_log(c, &v->bundle, &v->bundle.log[i]);
 	const Trac__Bundle *m = v->bundle.message;
@@ -473,8 +487,8 @@ static int print(struct context *c, const struct view *v, const struct verifier 
 		"later revocation\n"),
 	      c->out);
 	if (m->query && m->query[0])
-		fprintf(c->out, _("not proved: that \"%s\" was looked up on %s, and that the "
-				  "result is complete; only the node that made the file states "
+		fprintf(c->out, _("not proved: that this file is the complete result of a search "
+				  "for \"%s\" on %s; only the node that made the file states "
 				  "this\n"), safe(m->query),
 			when(m->made_ms, c->french, day));
 	else
@@ -521,11 +535,12 @@ static int check_known(struct context *c, const char *path, const struct view *v
 		return rc;
 	rc = bundle_follows(&v->bundle, &known, f);
 	if (rc == 0 && !c->json)
-		fprintf(c->out, _("proved: no log in this file is older than in %s\n"), safe(path));
+		fprintf(c->out, _("proved: every log in this file is at least as recent as in the "
+				  "file %s\n"), safe(path));
 	unsigned count = rc == 0 ? bundle_left_out(&v->bundle, &known, &first) : 0;
 	if (count && !c->json)
-		fprintf(c->out, _("LEFT OUT: entries that %s contains for the same query: %u; the "
-				  "first is %s\n"), safe(path), count,
+		fprintf(c->out, _("LEFT OUT: this file lacks entries that %s contains for the same "
+				  "query: %u in all; the first is %s\n"), safe(path), count,
 			safe(bundle_reference(first, reference)));
 	*left_out += count;
 	bundle_clear(&known);
@@ -618,9 +633,9 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	if (rc == 0)
 		rc = verify_doubts(&v, a->operand[0], f);
 	if (rc == 0 && left_out)
-		rc = fault_set(f, FAULT_UNPROVED, "%s leaves out %u entries that a --known bundle "
-						  "contains for the same query. Ask a hub for a "
-						  "new bundle", a->operand[0],
+		rc = fault_set(f, FAULT_UNPROVED, "%s leaves out %u entries that the proof file "
+						  "given with --known contains for the same query. "
+						  "Ask a hub for a new proof file", a->operand[0],
 			       left_out);
 	completeness_clear(&attested);
 	view_clear(&v);
@@ -637,9 +652,9 @@ static const struct option_row option[] = {
 	{ "known", 'n', "FILE", true,
 	  N_("a proof file that you verified earlier; fail if FILE is older or contradicts it") },
 	{ "vkey", 'k', "VKEY", true,
-	  N_("verify a file of any log against this public key, or key file") },
-	{ "entry", 'e', "FILE", false, N_("the entry of a tlog-proof (default: FILE.entry next to "
-					  "it)") },
+	  N_("verify a file from any transparency log against this public key, or key file") },
+	{ "entry", 'e', "FILE", false, N_("the file with the log entry that a tlog-proof proves "
+					  "(default: FILE.entry next to the proof)") },
 	{ NULL, 0, NULL, false, NULL },
 };
 

@@ -61,8 +61,8 @@ static int verify_keys_read(const struct arguments *a, struct vkeys *keys, struc
 	while ((text = given_at(a, "vkey", keys->count))) {
 		if (keys->count == VKEYS_MAX)
 			return fault_set(f, FAULT_USAGE,
-				"--vkey can be used at most %d times, because a note cannot have "
-				"more signatures", VKEYS_MAX);
+				"--vkey can be used at most %d times, which is the maximum number "
+				"of signatures in a signed note", VKEYS_MAX);
 		if (vkey_read(text, &keys->key[keys->count], f) < 0)
 			return -1;
 		keys->count++;
@@ -119,7 +119,7 @@ static int check_key(struct context *c, const struct note *n, const struct verif
 		v = &other;
 	}
 	if (rc == 0)
-		return fault_set(f, FAULT_UNPROVED, "there is no signature of \"%s\". The file was "
+		return fault_set(f, FAULT_UNPROVED, "the file has no signature of \"%s\". It was "
 						    "signed by someone else, or is truncated",
 						    v->name);
 	if (rc < 0)
@@ -258,8 +258,8 @@ static int verify_proof(struct context *c, const char *path, struct span file, c
 		size_t size = strlen(path), end = strlen(SUFFIX);
 		if (size <= end || strcmp(path + size - end, SUFFIX) != 0)
 			return fault_set(f, FAULT_USAGE,
-				"a tlog-proof does not contain the entry that it proves. Specify "
-				"the entry with --entry FILE");
+				"a tlog-proof file does not contain the log entry that it proves. "
+				"Specify the entry with --entry FILE");
 		if (snprintf(found, PATH_MAX, "%.*s.entry", (int)(size - end), path) >= PATH_MAX)
 			return fault_set(f, FAULT_USAGE, "the path is too long");
 		entry = found;
@@ -311,9 +311,9 @@ static int check_vkeys(const struct arguments *a, const struct fork_evidence *e,
 	if (verify_keys_read(a, keys, f) < 0)
 		goto out;
 	if (find_key(keys, &e->small, &by->small, f) < 0)
-		fault_prefix(f, "checkpoint 1 of the evidence");
+		fault_prefix(f, "the first checkpoint in the evidence file");
 	else if (find_key(keys, &e->large, &by->large, f) < 0)
-		fault_prefix(f, "checkpoint 2 of the evidence");
+		fault_prefix(f, "the second checkpoint in the evidence file");
 	else
 		rc = evidence_check_by(e, &by->small, &by->large, f);
 out:
@@ -345,8 +345,9 @@ static int check_member(const char *file, const struct verifier *authority,
 			rc = evidence_check_in(e, b.registry, f);
 		} else {
 			rc = fault_set(f, FAULT_UNPROVED,
-				"%s: the evidence is against \"%.*s\", which was not a member of "
-				"%s when that bundle was made", file, ORIGIN_MAX,
+				"%s: the evidence concerns the log \"%.*s\", but the network %s "
+				"had no such member when the file given with --bundle was made",
+				file, ORIGIN_MAX,
 				       origin, registry_network(b.registry));
 		}
 		bundle_clear(&b);
@@ -373,8 +374,9 @@ static void print_keys(const struct context *c, const struct fork_evidence *e,
 				  "%s and of %s entries\n"), safe(a->origin), x[0], x[1], x[2], x[3],
 			one, two);
 	else
-		fprintf(c->out, _("proved: %s changed its key: one (%02x%02x%02x%02x) signed the "
-				  "checkpoint of %s entries, the other (%02x%02x%02x%02x) that of %s\n"),
+		fprintf(c->out, _("proved: %s changed its key: one key (%02x%02x%02x%02x) signed "
+				  "the checkpoint of %s entries, and the other key "
+				  "(%02x%02x%02x%02x) signed the checkpoint of %s entries\n"),
 			safe(a->origin), x[0], x[1], x[2], x[3], one, y[0], y[1], y[2], y[3], two);
 }
 
@@ -393,11 +395,14 @@ static int evidence_print(struct context *c, const struct fork_evidence *e,
 	fprintf(c->out, _("proved: the two checkpoints contradict each other: the log is "
 			  "FORKED\n"));
 	if (e->common)
-		fprintf(c->out, _("proved: the first %s entries are the same in both\n"),
+		fprintf(c->out, _("proved: the first %s entries are the same in both histories of "
+				  "the log\n"),
 			number_text(e->common, c->french, one));
 	else
-		fputs(_("not proved: how many entries are the same in both\n"), c->out);
-	fputs(_("not proved: the cause, which may be a restored copy, a cloned machine or fraud\n"),
+		fputs(_("not proved: how many entries are the same in both histories of the log\n"),
+		      c->out);
+	fputs(_("not proved: why the log has two histories. The cause may be a restored backup, a "
+		"cloned machine or fraud\n"),
 	      c->out);
 	return 0;
 }
@@ -415,8 +420,9 @@ int verify_evidence(struct context *c, const struct arguments *a, struct span fi
 		if (check_vkeys(a, &e, &by, f) < 0)
 			return fault_prefix(f, "%s", a->operand[0]);
 	} else if (!bundle) {
-		return fault_set(f, FAULT_USAGE, "%s is evidence against the log \"%.*s\". Specify "
-						 "the log's key with --vkey, or any bundle of that "
+		return fault_set(f, FAULT_USAGE, "%s is evidence that the log \"%.*s\" has two "
+						 "conflicting histories. To verify it, specify the "
+						 "log's key with --vkey, or any proof file of that "
 						 "network with --bundle",
 				 a->operand[0], ORIGIN_MAX, origin);
 	} else if (check_member(bundle, authority, &e, &by, f) < 0) {

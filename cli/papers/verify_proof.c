@@ -39,8 +39,8 @@ static int check_bundle(const char *path, const char *pdf, struct span bundle,
 	hash_bytes(bundle.data, bundle.size, &h);
 	if (hash_equal(&h, &a->bundle))
 		return 0;
-	return fault_set(f, FAULT_UNPROVED, "%s is not the bundle of %s, or was changed: its hash "
-					    "does not match", path, pdf);
+	return fault_set(f, FAULT_UNPROVED, "%s is not the bundle (proof file) of %s, or was "
+					    "changed: its hash does not match", path, pdf);
 }
 
 static int attest_check(struct span note, const struct verifier *key, struct fault *f)
@@ -71,12 +71,15 @@ static void say_devices(const struct context *c, const struct donor_year *p)
 	number_text(p->used, c->french, b);
 	number_text(p->reused, c->french, n);
 	snprintf(text, sizeof text,
-		 _("%s; reused or ready for reuse: %s; counted under the décret in %u: %s"),
+		 _("%s in all; reused or ready for reuse: %s; counted in the legal reuse rate for "
+		   "%u: %s"),
 		 a, b, p->year, n);
 	said_print(c->out, _("Devices:     "), text);
 	if (p->loose_count)
-		fprintf(c->out, dngettext("trac", "  %u separate disk, %u without data\n",
-					  "  %u separate disks, %u without data\n", p->loose_count),
+		fprintf(c->out, dngettext("trac", "  %u disk arrived without a computer; free of "
+						  "data: %u\n",
+					  "  %u disks arrived without a computer; free of data: "
+					  "%u\n", p->loose_count),
 			p->loose_count, p->loose_clean);
 	for (unsigned i = 0; i < TROUBLES; i++) {
 		if (!trouble_count(p, 1u << i))
@@ -119,7 +122,8 @@ static void say_cosigned(const struct context *c, const struct opened_bundle *b)
 		write_format(&names, lacks ? _("%s (some of the logs)") : "%s", hub->name);
 	}
 	said_print(c->out, _("Cosigned:    "), names.used ? proof_text(&names)
-		   : _("by no third party, so it is not proved that everybody is shown the same events"));
+		   : _("no third party has cosigned, so it is not proved that everybody is shown "
+		       "the same events"));
 	buffer_clear(&names);
 }
 
@@ -128,23 +132,30 @@ static void say_proved(const struct context *c, const struct checked *k)
 	const struct view *v = &k->query.view;
 	char text[SAID_ROOM], n[NUMBER_TEXT];
 	snprintf(text, sizeof text, dngettext("trac",
-		"%s event, in the signed log of its author; neither the document nor its bundle was changed",
-		"%s events, each in the signed log of its author; neither the document nor its bundle was changed",
+		"%s event is in the signed log of its author; neither the certificate nor its "
+		"proof file was changed",
+		"%s events are each in the signed log of their author; neither the certificate nor "
+		"its proof file was changed",
 		v->proved), number_text(v->proved, c->french, n));
 	said_print(c->out, _("Proved:      "), text);
 	if (is_standalone(registry_network(v->bundle.registry)))
-		said_print(c->out, _("Cosigned:    "), _("by no third party: the workshop belongs to no network"));
+		said_print(c->out, _("Cosigned:    "),
+			_("no third party has cosigned, because the workshop belongs to no "
+			  "network"));
 	else
 		say_cosigned(c, &v->bundle);
 	attested_print(&k->shape.frame.attested, c->french, c->out);
 	said_print(c->out, _("Not proved:  "),
-		   _("that the events are true, or complete: a newer file may contain more"));
+		   _("whether the events are true and complete: a newer file may contain more "
+		     "events"));
 	if (k->shape.frame.name)
 		said_print(c->out, _("             "),
-			   _("the donor's name, which the signer entered"));
+			   _("the donor's name, which was typed by the member that signed the "
+			     "certificate"));
 	if (k->shape.frame.stock)
 		said_print(c->out, _("             "),
-			   _("the donor's stock, which the signer entered"));
+			   _("the donor's stock of retired devices, which was typed by the member "
+			     "that signed the certificate"));
 }
 
 /* sure: every event is proved. */
@@ -172,8 +183,8 @@ static int verify_print(const struct context *c, const struct checked *k, bool s
 	if (k->match == MATCH_UNKNOWN) {
 		colour = INK_STRONG;
 		answer = _("This certificate is genuine, but its pages could not be compared with "
-			   "the events: another version of trac wrote them, or their language is "
-			   "not installed here. Compare them with this summary:");
+			   "the signed events. Another version of trac wrote it, or its language "
+			   "is not installed here. Compare the pages with this summary yourself:");
 	}
 	if (!sure) {
 		colour = INK_ALARM;
@@ -288,7 +299,7 @@ static int check_signed(struct checked *k, struct pair *p, struct span file,
 						    "signed; its hash does not match the signature",
 						    p->pdf);
 	if (file_read(p->bundle, &p->proof, f) < 0)
-		return fault_prefix(f, "%s matches its signature, but its bundle is needed to "
+		return fault_prefix(f, "%s matches its signature, but its proof file is needed to "
 				       "verify the signer (use --bundle)", p->pdf);
 	if (check_bundle(p->bundle, p->pdf, span_of(&p->proof), &k->attest, f) < 0) {
 		/* it may be genuine, and of the same donor and year: then the proof was only made

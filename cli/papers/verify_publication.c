@@ -87,7 +87,8 @@ static int check_all(struct checked *k, const struct verifier *authority, struct
 	if (publication_claim(signed_note, &k->said, f) < 0)
 		return fault_prefix(f, "%s/" PUBLICATION_FILE, k->dir);
 	if (read_inside(k, MEMBERS_FILE, bundle, f) < 0)
-		return fault_prefix(f, "cannot verify the signer without %s", MEMBERS_FILE);
+		return fault_prefix(f, "cannot verify who signed the publication without the file "
+				       "%s", MEMBERS_FILE);
 	if (bundle_open(&k->members, (struct span){ bundle->data, bundle->used }, authority->key,
 			f) < 0)
 		return fault_prefix(f, "%s/" MEMBERS_FILE, k->dir);
@@ -115,8 +116,10 @@ static int publication_print(struct context *c, const struct checked *k, struct 
 	fprintf(c->out, _("signed: %s (%s) published the indicators from %s to %s, on %s\n"),
 		safe(*k->author->title ? k->author->title : k->author->name), safe(p->origin),
 		p->from, p->to, p->made);
-	fprintf(c->out, dngettext("trac", "unchanged: %u file is as it was signed\n",
-				  "unchanged: %u files are as they were signed\n", p->count), p->count);
+	fprintf(c->out, dngettext("trac", "unchanged: %u file has not been modified since it was "
+					  "signed\n",
+				  "unchanged: %u files have not been modified since they were "
+				  "signed\n", p->count), p->count);
 	fprintf(c->out, _("proved: the member log of %s is signed by its authority, and lists the signer\n"),
 		registry_network(k->members.registry));
 	if (k->author->role == TRAC__ROLE__WORKSHOP)

@@ -238,8 +238,9 @@ static int tiled_read_heads(struct tiled *t, struct fault *f)
 		if (a->checkpoint.size == b->checkpoint.size &&
 		    !hash_equal(&a->checkpoint.root, &b->checkpoint.root))
 			return fault_set(f, FAULT_UNPROVED,
-				"the log has FORKED: it signed both %s and %s at size %llu, with "
-				"different roots. Keep both files, and notify the log's authority",
+				"the log has FORKED into two histories: its checkpoints %s and %s "
+				"are both signed at size %llu, with different root hashes. Keep "
+				"both files, and notify the log's authority",
 				safe(a->name), safe(b->name),
 					 (unsigned long long)a->checkpoint.size);
 	}
@@ -298,9 +299,10 @@ static int check_edge(struct tiled *t, struct fault *f)
 	frontier_root(&edge, &root);
 	if (hash_equal(&root, &top->checkpoint.root))
 		return 0;
-	return fault_set(f, FAULT_UNPROVED, "the partial tiles (the last of each level) do not "
-					    "match the root signed in %s. One of them was changed, "
-					    "or they belong to another log", top->name);
+	return fault_set(f, FAULT_UNPROVED, "the partial tiles (the last hash file of each tree "
+					    "level) do not match the root hash signed in %s. A "
+					    "tile was changed, or the tiles belong to another log",
+					    top->name);
 }
 
 /* Checks a full tile against its hash in the parent, which is already verified. */
@@ -340,9 +342,9 @@ static int meet_heads(struct tiled *t, struct fault *f)
 		const struct tiled_head *at = &t->head[t->next];
 		if (!hash_equal(&at->checkpoint.root, &root))
 			return fault_set(f, FAULT_UNPROVED,
-				"the log has FORKED: it signed %s, whose root does not match the "
-				"tiles at size %llu. Keep all files, and notify the log's "
-				"authority", at->name,
+				"the log has FORKED into two histories: the root hash in its "
+				"signed checkpoint %s does not match the tiles at size %llu. Keep "
+				"all files, and notify the log's authority", at->name,
 					 (unsigned long long)t->now.size);
 	}
 	return 0;
@@ -493,9 +495,11 @@ static int tiles_print(const struct tiled *t, struct fault *f)
 		return 0;
 	fprintf(c->out, _("proved: the log %s, signed at size %s\n"), safe(top->origin),
 		number_text(top->size, c->french, a));
-	fprintf(c->out, _("proved: other checkpoints of the same history: %s\n"),
+	fprintf(c->out, _("proved: other checkpoints that are consistent with the latest one: "
+			  "%s\n"),
 		number_text(t->others, c->french, a));
-	fprintf(c->out, _("proved: tiles that match the signed root: %s; files of entries: %s\n"),
+	fprintf(c->out, _("proved: tiles (hash files) that match the signed root hash: %s; files "
+			  "of log entries that match: %s\n"),
 			number_text(t->tiles, c->french, a),
 		number_text(t->bundles, c->french, b));
 	return 0;

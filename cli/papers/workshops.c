@@ -312,7 +312,8 @@ static const struct option_row option[] = {
 
 const struct verb verb_workshops = {
 	.name = "workshops", .operands = "[REGION]", .most = 1,
-	.summary = N_("list the workshops of a region: what they recorded, and what is missing"),
+	.summary = N_("list the workshops of a region, with their totals and what their records "
+		      "lack"),
 	.manual = N_("Lists the workshops of a region, with their totals and what their records "
 		     "lack.\n"
 		     "REGION is a name (Occitanie), a number (76), or all. The default is this "
