@@ -436,9 +436,9 @@ unsigned verify_say_erased(const struct context *c, const struct opened_bundle *
 	if (count > 0 && !c->json) {
 		const int64_t ms = r->gaps->last_ms;
 
-		snprintf(text, sizeof text, _("this file still contains personal data that was "
-					      "erased from the network on %s. Make or request a "
-					      "new file, and delete this one"),
+		snprintf(text, sizeof text, _("this file contains personal data that was erased on "
+					      "%s from the network's logs. Make or request a new "
+					      "file, and delete this one"),
 			 date_text(ms, clock_zone(ms), c->french, day));
 		said_print(c->out, _("To do:       "), text);
 	}
