@@ -107,8 +107,10 @@ static int refuse_option(const struct option_table *t, int got, char **argv, con
 	if (near)
 		return fault_set(f, FAULT_USAGE, "unknown option \"%s\": did you mean --%s? Run %s "
 						 "for the list of options", word, near, help);
-	return fault_set(f, FAULT_USAGE, "%s \"%s\". Run %s for the list of options",
-			 got == ':' ? FAULT_WORDS("a value is missing after") : FAULT_WORDS("unknown option"),
+	if (got == ':')
+		return fault_set(f, FAULT_USAGE, "a value is missing after \"%s\". Run %s for the "
+						 "list of options", word, help);
+	return fault_set(f, FAULT_USAGE, "unknown option \"%s\". Run %s for the list of options",
 			 word, help);
 }
 

@@ -42,9 +42,10 @@ static int reach(struct client *c, struct fault *f)
 	struct sockaddr_un a = { .sun_family = AF_UNIX };
 	if (snprintf(a.sun_path, sizeof a.sun_path, "%s/tracd.sock", c->home)
 	    >= (int)sizeof a.sun_path) {
-		return fault_set(f, FAULT_CONFIG, "%s: the path of its socket is longer than the "
-						  "system's limit of %zu bytes. Move the data "
-						  "directory to a shorter path", c->home,
+		return fault_set(f, FAULT_CONFIG, "%s: the path of the socket in this data "
+						  "directory is longer than the system's limit of "
+						  "%zu bytes. Move the data directory to a shorter "
+						  "path", c->home,
 				 sizeof a.sun_path - 1);
 	}
 	c->fd = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);

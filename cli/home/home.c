@@ -102,14 +102,16 @@ int home_entry(const char *home, struct fault *f)
 	/* The user owns the folder but cannot read tracd.conf: an editor run by root replaced
 	 * it. */
 	if (owner && owner->pw_uid == geteuid())
-		return fault_set(f, FAULT_REFUSED, "run sudo chown %s %s/tracd.conf",
+		return fault_set(f, FAULT_REFUSED, "to get access, run sudo chown %s %s/tracd.conf",
 						   owner->pw_name, home);
 	if (home_is_service(home) || (owner && !strcmp(owner->pw_name, SERVICE_USER)))
-		return fault_set(f, FAULT_REFUSED, "run sudo adduser %s %s, then log in again",
+		return fault_set(f, FAULT_REFUSED, "to get access, run sudo adduser %s %s, then "
+						   "log in again",
 						   name,
 				 SERVICE_USER);
 	if (!owner)
-		return fault_set(f, FAULT_REFUSED, "run trac as the owner of that directory");
+		return fault_set(f, FAULT_REFUSED, "run trac as the owner of the node's data "
+						   "directory");
 	return fault_set(f, FAULT_REFUSED, "run trac as the user %s", owner->pw_name);
 }
 
@@ -124,8 +126,9 @@ int home_check_gone(const char *home, struct fault *f)
 		closedir(d);
 	return !some ? 0 : fault_set(f, FAULT_CONFIG,
 		"%.200s is empty, but used to hold a node. Check that its disk is mounted "
-		"(findmnt, /etc/fstab). If the disk is lost, run trac restore. Only if you want a "
-		"new node instead, remove " SERVICE_HOME ".fence first", home);
+		"(findmnt, /etc/fstab). If the disk is lost, run trac restore. To create a new "
+		"node instead, first remove " SERVICE_HOME ".fence, which records the old node's "
+		"last signature", home);
 }
 
 int home_refuse(const char *home, enum home_state s, struct fault *f)
@@ -228,8 +231,10 @@ int home_refuse_standalone(const char *home, struct fault *f)
 	char trac[COMMAND_MAX];
 	if (!home_is_standalone(home))
 		return 0;
-	return fault_set(f, FAULT_REFUSED, "this node is standalone. To join a network, run trac join "
-			 "with an invitation, or: %.200sinit workshop --authority KEY --peer LINE",
+	return fault_set(f, FAULT_REFUSED, "this node is standalone. To join a network, run trac "
+					   "join with an invitation. If you have the authority's "
+					   "key and another node's join line instead, run: "
+					   "%.200sinit workshop --authority KEY --peer LINE",
 			 home_trac_command(home, trac));
 }
 

@@ -201,8 +201,9 @@ static int draw_code(struct private_db *db, char out[CODE_TEXT], struct fault *f
 		if (is_used <= 0)
 			return is_used;
 	}
-	return fault_set(f, FAULT_LIMIT, "the address book has used all of its one million codes. "
-					 "Record a role instead of a name");
+	return fault_set(f, FAULT_LIMIT, "the address book has used all of its one million codes, "
+					 "so no person can be added. Enter a role, such as "
+					 "\"technician\", instead of the person's name");
 }
 
 /* Adds a person, unless another process did meanwhile. */
@@ -251,7 +252,8 @@ int people_set_name(struct people *p, const char *code, const char *name, struct
 {
 	const struct people_row *one;
 	if (!*code || people_code_size(code) != strlen(code))
-		return fault_set(f, FAULT_INPUT, "\"%.40s\" is not a code such as p-482193", code);
+		return fault_set(f, FAULT_INPUT, "\"%.40s\" is not a code of a person, such as "
+						 "p-482193", code);
 	struct private_db *db = check_name(name, f) < 0 ? NULL : open_database(p, true, f);
 	if (!db || private_begin(db, f) < 0)
 		return -1;

@@ -28,8 +28,8 @@ static int list(struct context *c, struct people *p, const char *text, struct fa
 		else if (strcmp(one->code, PEOPLE_NOBODY))
 			fprintf(c->out, "%s  %s\n", safe(one->code), safe(one->name));
 		else
-			fprintf(c->out, _("%8s  %s (not a person: recorded in events as "
-					  "written)\n"), PEOPLE_NOBODY,
+			fprintf(c->out, _("%8s  %s (not a person, so events record this text "
+					  "instead of a code)\n"), PEOPLE_NOBODY,
 				safe(one->name));
 	}
 	if (c->json)
@@ -99,7 +99,8 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 static const struct option_row option[] = {
 	{ "add", 0, "NAME", false, N_("add a person, and print their code") },
 	{ "code", 0, "CODE", false,
-	  N_("with --add: reuse this code, to correct a name or to enter a lost name again") },
+	  N_("with --add: give the name this existing code, to correct a person's name or to enter "
+	     "a lost name again") },
 	{ "remove", 0, "NAME", false, N_("remove a person permanently, by name or code") },
 	{ "role", 0, "TEXT", false,
 	  N_("declare that TEXT is a role or an organisation, not a person, so that events record "
@@ -110,12 +111,13 @@ static const struct option_row option[] = {
 const struct verb verb_people = {
 	.name = "people", .operands = "[NAME]",
 	.summary = N_("list or edit the address book, which maps people's codes to their names"),
-	.manual = N_("Events contain no personal names. They use a code for each worker, carrier, "
-		     "private donor or\n"
-		     "prescriber (who refers a beneficiary). The names are stored only on this "
-		     "node and in its\n"
-		     "backups. A person named in an event is added to the address book "
-		     "automatically. For example,\n"
+	.manual = N_("Events contain no personal names. Instead, they use a code for each worker, "
+		     "carrier, private\n"
+		     "donor or prescriber (the person who refers a beneficiary to the workshop). "
+		     "The address book\n"
+		     "maps these codes to names, and is stored only on this node and in its "
+		     "backups. A person named\n"
+		     "in an event is added to the address book automatically. For example,\n"
 		     "trac record ... operator=\"Aline Durand\" records her code.\n"
 		     "To search, give NAME, which may be a part of a name or a code.\n\n"
 		     "Examples:\n"

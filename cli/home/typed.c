@@ -89,15 +89,18 @@ void typed_say_new(const char *home, unsigned before, FILE *out)
 			continue;
 		if (alias_is(row->key))
 			wrap_format(out, _("\"%s\" stays in this workshop: other members see the "
-					   "code %s\n"), safe(text), row->key);
+					   "code %s instead of this text\n"), safe(text), row->key);
 		else
 			wrap_format(out, _("\"%s\" stays in this workshop: other members see only "
-					   "the words that are known product terms\n"),
+					   "those words of it that tracd recognises as product "
+					   "terms\n"),
 				    safe(text + strcspn(text, "=") + 1));
 	}
 	if (count > TOLD_MAX)
-		wrap_format(out, dngettext("trac", "%u more text stays in this workshop\n",
-			"%u more texts stay in this workshop\n",
+		wrap_format(out, dngettext("trac", "%u more text that you entered stays in this "
+						   "workshop, and is not shared in full\n",
+			"%u more texts that you entered stay in this workshop, and are not shared "
+			"in full\n",
 					   count - TOLD_MAX), count - TOLD_MAX);
 	typed_close(t);
 }

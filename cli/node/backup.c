@@ -183,7 +183,7 @@ static void say_sending(const struct saving *k, uint64_t bytes)
 	char size[NUMBER_TEXT];
 	if (k->c->quiet || k->c->json)
 		return;
-	fprintf(k->c->out, _("sending %s to %s, and reading it back\n"),
+	fprintf(k->c->out, _("sending the backup %s to %s, and reading it back to verify it\n"),
 		size_text(bytes, k->c->french, size), safe(k->sending.place));
 	fflush(k->c->out);
 }
@@ -253,10 +253,14 @@ static void print_text(const struct saving *k)
 	const struct context *c = k->c;
 	const struct backup *b = &k->backup;
 	char n[4][NUMBER_TEXT];
-	fprintf(c->out, _("%s: verified %s entries in %s logs, %s of them from this node\n"),
-			k->file,
-		number_text(b->entries, c->french, n[0]), number_text(b->logs, c->french, n[1]),
-		number_text(b->own_entries, c->french, n[2]));
+	fprintf(c->out,
+		dngettext("trac", "%s: verified %s log entry, including %s from this node "
+				  "(logs: %s)\n",
+			  "%s: verified %s log entries, %s of them from this node (logs: %s)\n",
+			  b->entries),
+		k->file, number_text(b->entries, c->french, n[0]),
+		number_text(b->own_entries, c->french, n[1]),
+		number_text(b->logs, c->french, n[2]));
 	if (!b->compact)
 		fprintf(c->out, "%s\n", _("the database has unused pages, so the backup was not "
 					  "compacted. This is harmless"));
@@ -319,15 +323,15 @@ static int copy_as_owner(const char *home, const char *folder, struct fault *f)
 	char trac[COMMAND_MAX];
 	struct stat s;
 	if (geteuid() != 0 && stat(home, &s) == 0 && s.st_uid != geteuid())
-		return fault_set(f, FAULT_REFUSED, "the nightly copy runs as the user %s, so only "
-						   "%s and root may make it. Run: %.220sbackup "
-						   "--copy",
+		return fault_set(f, FAULT_REFUSED, "the nightly backup copy runs as the user %s, "
+						   "so only %s and root may start it by hand. Run: "
+						   "%.220sbackup --copy",
 						   owner, owner, home_trac_command(home, trac));
 	if (owner_become(home, f) < 0)
 		return -1;
 	return access(folder, W_OK | X_OK) == 0 || errno != EACCES ? 0
 		: fault_set(f, FAULT_REFUSED, "%s is not writable by the user %s, who makes the "
-					      "nightly copy. Run: %schown %s %s",
+					      "nightly backup copy. Run: %schown %s %s",
 			    folder, owner, sudo, owner, folder);
 }
 
@@ -348,8 +352,8 @@ static int find_copy(const struct context *c, const char **out, struct fault *f)
 			"with: %sinstall -d -o %s %s", *out, home_sudo(), owner_of(c->home), *out);
 	if (access(*out, F_OK) < 0 || saved_together(c->home, *out))
 		return fault_set(f, FAULT_UNAVAILABLE,
-			"%s is not on another disk. Check with findmnt that the disk is mounted, "
-			"or correct the setting backup_copy", *out);
+			"the backup location %s is not on another disk. Check with findmnt that "
+			"the disk is mounted, or correct the setting backup_copy", *out);
 	return 0;
 }
 

@@ -256,8 +256,8 @@ int attachments_cover_one(const char *name, const char *new, struct fault *f)
 	snprintf(mark, sizeof mark, "%s" DELETED, name);
 	if (home_path(new, mark, path) && access(path, F_OK) == 0)
 		return 0;
-	return fault_set(f, FAULT_REFUSED, "it contains an attachment that the new backup lacks "
-					   "(%.16s...)",
+	return fault_set(f, FAULT_REFUSED, "the old backup contains an attachment that the new "
+					   "backup lacks (hash %.16s...)",
 			 name);
 }
 
@@ -278,7 +278,7 @@ static int is_ours(void *ctx, const char *name)
 {
 	const struct folders *d = ctx;
 	return is_hash(name) ? 0 : fault_set(d->f, FAULT_REFUSED,
-		"it contains files that are not part of a backup");
+		"the directory contains files that are not part of a backup");
 }
 
 static int remove_one(void *ctx, const char *name)

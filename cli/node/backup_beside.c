@@ -87,10 +87,11 @@ static int check_older(const struct beside *b, const char *path, struct fault *f
 	    sealed_keys_read(path, b->passphrase, NULL, NULL, &older, &ignored) < 0 ||
 	    older.beneficiaries == 0)
 		return 0;
-	return fault_set(f, FAULT_REFUSED, "%s holds the keys of %u beneficiaries, and this node "
-					   "has none. If you removed all these beneficiaries with "
-					   "trac forget, delete that file. Otherwise choose "
-					   "another directory",
+	return fault_set(f, FAULT_REFUSED, "%s holds the keys that identify %u beneficiaries, and "
+					   "would be overwritten, but this node has no such keys. "
+					   "If you removed all these beneficiaries with trac "
+					   "forget, delete that file. Otherwise back up to another "
+					   "directory",
 					   path,
 			 older.beneficiaries);
 }
@@ -163,7 +164,8 @@ void beside_print_held(const struct context *c, const struct carrying *attachmen
 		fprintf(c->out, _("encrypted keys of the node: %s\n"),
 			number_text(sealed->keys, c->french, n[2]));
 	else if (sealed)
-		fprintf(c->out, _("encrypted keys: %s of the node, %s of beneficiaries\n"),
+		fprintf(c->out, _("encrypted keys of the node: %s; encrypted keys that identify "
+				  "beneficiaries: %s\n"),
 			number_text(sealed->keys, c->french, n[2]),
 			number_text(sealed->beneficiaries, c->french, n[3]));
 }
@@ -173,15 +175,17 @@ static void print_keys(const struct beside *b, const struct context *c)
 	char sealed[PATH_MAX];
 	const bool older = home_path(b->folder, SEALED_KEYS, sealed) && access(sealed, F_OK) == 0;
 	if (!b->passphrase && older)
-		fprintf(c->out, "%s\n", _("the encrypted keys come from an earlier backup. Use "
-					  "--keys to save the current ones"));
+		fprintf(c->out, "%s\n", _("the encrypted keys in this directory come from an "
+					  "earlier backup. Use --keys to save the node's current "
+					  "keys"));
 	else if (!b->passphrase)
 		fprintf(c->out, "%s\n", _("the backup does not contain the keys. Use --keys to add "
 					  "them, encrypted with a passphrase"));
 	else if (has_beneficiaries(b->home))
 		fprintf(c->out, "%s\n", _("the keys that identify beneficiaries are never backed "
-					  "up, so that trac forget cannot be undone. If this disk "
-					  "fails, those keys are lost"));
+					  "up, so that a beneficiary removed with trac forget "
+					  "cannot be restored. If this node's disk fails, those "
+					  "keys are lost"));
 }
 
 void beside_print(const struct beside *b, const struct context *c)

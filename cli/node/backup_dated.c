@@ -85,8 +85,8 @@ static int remove_saved(const char *folder, struct fault *f)
 	int count = scandir(folder, &foreign, is_foreign, NULL);
 	list_free(foreign, count);
 	if (count > 0)
-		return fault_set(f, FAULT_REFUSED, "it contains files that are not part of a "
-						   "backup");
+		return fault_set(f, FAULT_REFUSED, "the directory contains files that are not part "
+						   "of a backup");
 	if (made_path(folder, ATTACHMENTS, path, f) || attachments_remove(path, f))
 		return -1;
 	for (size_t i = 0; i < SAVED_FILES; i++) {
@@ -98,7 +98,7 @@ static int remove_saved(const char *folder, struct fault *f)
 					 strerror(errno));
 	}
 	return rmdir(folder) ? fault_set(f, FAULT_IO,
-		"its directory cannot be removed: %s", strerror(errno)) : 0;
+		"the backup directory cannot be removed: %s", strerror(errno)) : 0;
 }
 
 /* --- all backups in a folder --- */
@@ -309,9 +309,9 @@ static bool has_keys(const char *folder)
 int saved_covers_keys(const char *made, struct fault *f)
 {
 	return has_keys(made) ? 0
-		: fault_set(f, FAULT_REFUSED, "it contains the keys, and the new backup does not. "
-					      "Make a backup with --keys, or remove the old one "
-					      "yourself");
+		: fault_set(f, FAULT_REFUSED, "the old backup contains the keys, and the new "
+					      "backup does not. Make a backup with --keys, or "
+					      "remove the old one yourself");
 }
 
 /* Checks that the new backup has everything that the old one has. */
@@ -320,7 +320,7 @@ static int covers(const struct pruning *p, const char *folder, struct fault *f)
 	char old[2][PATH_MAX], new[2][PATH_MAX];
 	if (!home_path(folder, "data.mdb", old[0]) || !home_path(p->made, "data.mdb", new[0]) ||
 	    !home_path(folder, ATTACHMENTS, old[1]) || !home_path(p->made, ATTACHMENTS, new[1]))
-		return fault_set(f, FAULT_USAGE, "its path is too long");
+		return fault_set(f, FAULT_USAGE, "the backup's path is too long");
 	if (store_backup_covers(&p->home->self.key, old[0], new[0], f) ||
 	    (has_store(folder) &&
 	     private_covers_folder(p->home_path, &p->home->self.key, folder, f)) ||

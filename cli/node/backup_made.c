@@ -77,7 +77,8 @@ int made_keep(struct made *m, struct fault *f)
 		const struct made_entry *e = &m->entry[i];
 		snprintf(path, sizeof path, "%s.new", e->path);
 		if (e->waits && rename(path, e->path) < 0)
-			rc = folder_fault(f, e->path, "cannot be renamed to its final name");
+			rc = folder_fault(f, e->path,
+				"the temporary file cannot be renamed to this final name");
 	}
 	forget(m);
 	return rc;

@@ -68,7 +68,8 @@ static int explain_damage(const char *path, struct fault *f)
 	if (!private_is_damage(f))
 		return -1;
 	return fault_set(f, FAULT_UNPROVED,
-			 "%.300s is damaged. Use another backup, or make one in another folder",
+			 "%.300s is damaged. Use another backup, or make a new backup in another "
+			 "directory",
 			 path);
 }
 
@@ -210,7 +211,9 @@ static int install_database(const char *home, const char *copy, struct made *mad
 		return -1;
 	unlink(journal);
 	if (rename(copy, path) < 0)
-		return folder_fault(f, path, "cannot be renamed to its final name");
+		return folder_fault(f, path,
+				    "the temporary file cannot be renamed to this final "
+				    "name");
 	return made_note(made, path, f) < 0 ? -1 : folder_sync_path(directory, f);
 }
 
@@ -308,8 +311,8 @@ int private_covers(const char *home, const struct private_held *old, struct faul
 	if (rc == 0)
 		fault_set(
 			f, FAULT_REFUSED,
-			"the backup holds private data that this node never had or has lost, such "
-			"as names and notes. Restore it with trac restore --private DIR, or "
+			"the backup holds private data (such as names and notes) that are missing "
+			"from this node. Restore these data with trac restore --private DIR, or "
 			"delete the backup if you no longer need it");
 	return rc > 0 ? 0 : -1;
 }
@@ -345,7 +348,9 @@ json_t *private_json(const struct private_counts *counts)
 void private_print(const struct context *c, const struct private_counts *counts)
 {
 	char n[6][NUMBER_TEXT];
-	fprintf(c->out, _("people: %s; recipients: %s; notes: %s; typed texts: %s; actions: %s\n"),
+	fprintf(c->out,
+		_("private database: people: %s; recipients: %s; notes: %s; typed texts: "
+		  "%s; actions: %s\n"),
 		number_text((uint64_t)counts->people, c->french, n[0]),
 		number_text((uint64_t)counts->recipients, c->french, n[1]),
 		number_text((uint64_t)counts->notes, c->french, n[2]),

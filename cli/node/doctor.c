@@ -218,8 +218,8 @@ static void judge_alone(const struct doctor_facts *d, const char *until, const c
 					   "hold all events recorded up to %s"), number, until);
 	else
 		judge_say(l, FAULT_NONE, _("events that are only on this machine: %s"), number);
-	judge_advise(l, _("these events are sent at the next connection to a hub (see %speers), or "
-			  "by USB drive with %ssync DIR"),
+	judge_advise(l, _("unsent events go out at the next connection to a hub (see %speers). To "
+			  "send them by USB drive, run: %ssync DIR"),
 	       d->trac, d->trac);
 }
 
@@ -233,10 +233,10 @@ static void judge_one(const struct doctor_facts *d, const char *until, struct do
 			  time_text(s->delivered_said_ms, d->zone_minutes, d->french, said));
 	else if (*until)
 		judge_say(l, FAULT_NONE, _("another node holds all events recorded here, and two "
-					   "hubs hold those up to %s"), until);
+					   "hubs hold the events recorded up to %s"), until);
 	else
-		judge_say(l, FAULT_NONE, _("another node holds all events recorded here, but two "
-					   "hubs do not hold them all yet"));
+		judge_say(l, FAULT_NONE, _("another node holds all events recorded here, but some "
+					   "of these events have not reached two hubs yet"));
 }
 
 /* What only this machine has is lost with its disk. */
@@ -273,7 +273,7 @@ static void judge_age(const struct doctor_facts *d, const struct saved *s, struc
 	char n[NUMBER_TEXT];
 	const int64_t age = d->now_ms > s->at_ms ? d->now_ms - s->at_ms : 0;
 	if (s->at_ms)
-		judge_say(l, FAULT_NONE, _("days since the last backup: %s; it is in %s"),
+		judge_say(l, FAULT_NONE, _("days since the last backup: %s; that backup is in %s"),
 			  number_text((uint64_t)(age / DAY_MS), d->french, n), safe(s->folder));
 	else
 		judge_say(l, FAULT_NONE, _("the first backup is due tonight"));
@@ -290,22 +290,22 @@ static void judge_old(const struct doctor_facts *d, const struct doctor_old *old
 	number_text(old->before, d->french, n);
 	if (d->has_unit && old->dated) {
 		judge_say(l, FAULT_NONE, _("personal data were erased, but older backups may still "
-					   "contain them (%s in %s). These backups are removed "
-					   "within 30 days. A backup is kept longer if it holds "
+					   "contain them (number of backups: %s in %s). These "
+					   "backups are removed within 30 days, unless they hold "
 					   "data that this node has lost. To remove them now, run: "
 					   "%sbackup %s --keep %u"), n,
 			  safe(old->folder), d->trac, safe(old->folder), old->since + 1);
 		return;
 	}
 	judge_say(l, FAULT_ABSENT, _("personal data were erased, but older backups may still "
-				     "contain them (%s in %s)"), n,
+				     "contain them (number of backups: %s in %s)"), n,
 		  safe(old->folder));
 	if (old->dated)
 		judge_advise(l, _("to make a new backup and remove the older ones, run: %sbackup "
 				  "%s --keep %u"), d->trac,
 		       safe(old->folder), old->since + 1);
 	else
-		judge_advise(l, _("to replace that backup, run: %sbackup %s"),
+		judge_advise(l, _("to replace the old backup with a new one, run: %sbackup %s"),
 				d->trac, safe(old->folder));
 }
 
@@ -337,8 +337,9 @@ static void judge_keys(const struct doctor_facts *d, struct doctor_line *l)
 	if (d->keys_seen)
 		judge_say(l, FAULT_NONE, _("an encrypted copy of the keys is in %s"), safe(folder));
 	else
-		judge_say(l, FAULT_NONE, _("an encrypted copy of the keys was written to %s, which "
-					   "cannot be checked now; age of the copy in days: %s"),
+		judge_say(l, FAULT_NONE, _("an encrypted copy of the keys was written to %s, but "
+					   "that location cannot be checked now. Days since the "
+					   "copy was made: %s"),
 					 safe(folder),
 			  number_text((uint64_t)(age / DAY_MS), d->french, n));
 }
@@ -360,8 +361,8 @@ static void judge_copy(const struct doctor_facts *d, struct doctor_line *l)
 static void advise_copy(const struct doctor_facts *d, struct doctor_line *l)
 {
 	if (*d->copy_to)
-		judge_advise(l, _("run %sbackup --copy to make a copy in %s now, or to see why it "
-				  "fails"), d->trac,
+		judge_advise(l, _("run %sbackup --copy to make a backup copy in %s now, or to see "
+				  "why the copy fails"), d->trac,
 			     safe(d->copy_to));
 	else
 		judge_advise(l, _("run %sbackup DIR, with DIR on a disk that you keep elsewhere. "
@@ -411,7 +412,8 @@ static void judge_owner(const struct doctor_facts *d, struct doctor_line *l)
 {
 	if (d->owner == SEEN_GOOD) {
 		judge_say(l, FAULT_NONE, _("the data directory, keys, database and high-water mark "
-					   "belong to the user that runs tracd"));
+					   "file (the record of the last signature) belong to the "
+					   "user that runs tracd"));
 	} else if (d->owner == SEEN_BAD) {
 		judge_say(l, FAULT_CONFIG, _("%s does not belong to the user that runs tracd"),
 					   d->foreign);
@@ -431,7 +433,7 @@ static void judge_service(const struct doctor_facts *d, struct doctor_line *l)
 		judge_say(l, d->silence.code ? d->silence.code : FAULT_UNAVAILABLE,
 			_("tracd is not running"));
 		if (d->has_unit)
-			judge_advise(l, _("start it with %s. To see why it stopped, run: "
+			judge_advise(l, _("start tracd with %s. To see why it stopped, run: "
 					  "%sjournalctl -u tracd -n 20"), d->start, d->sudo);
 		else
 			judge_advise(l, "%s", d->start);
@@ -467,7 +469,8 @@ static void judge_member(const struct doctor_facts *d, struct doctor_line *l)
 {
 	const Trac__StatusReply *s = d->status;
 	if (status_is_restored(s))
-		judge_say(l, FAULT_NONE, _("%s was restored and does not know the members of %s yet"),
+		judge_say(l, FAULT_NONE, _("%s was restored and does not know the members of the "
+					   "network %s yet"),
 			  safe(s->member), safe(s->network));
 	else if (s->admitted)
 		judge_say(l, FAULT_NONE, _("%s is a member of %s"), safe(s->member), safe(s->network));
@@ -514,9 +517,10 @@ static void advise_links(const struct doctor_facts *d, struct doctor_line *l)
 		judge_advise(l, _("ask the authority or a hub for its join line (its key and "
 				  "address), then run: %sjoin LINE"), d->trac);
 	else
-		judge_advise(l, _("run %speers to see why, and contact the administrator of the "
-				  "unreachable node. If that node is gone permanently, the "
-				  "authority can remove it with trac member revoke"), d->trac);
+		judge_advise(l, _("run %speers to see why a connection fails, and contact the "
+				  "administrator of the unreachable node. If that node is gone "
+				  "permanently, the authority can remove it with trac member "
+				  "revoke"), d->trac);
 }
 
 /* Scripts of released versions may read this line. */
@@ -529,9 +533,11 @@ static void judge_names(const struct doctor_facts *d, struct doctor_line *l)
 
 static void judge_clock(const struct doctor_facts *d, struct doctor_line *l)
 {
-	judge_say(l, FAULT_NONE, "%s", d->status->has_clock_ahead_ms ? _("the clock agrees with those of the hubs")
-		  : _("the clock will be compared with those of the hubs when the next event is "
-		      "sent"));
+	judge_say(l, FAULT_NONE, "%s", d->status->has_clock_ahead_ms ? _("this machine's clock "
+									 "agrees with the clocks "
+									 "of the hubs")
+		  : _("this machine's clock will be compared with the clocks of the hubs when the "
+		      "next event is sent"));
 }
 
 static void advise_clock(const struct doctor_facts *d, struct doctor_line *l)
@@ -547,7 +553,8 @@ static void judge_fence(const struct doctor_facts *d, struct doctor_line *l)
 
 static void advise_fence(const struct doctor_facts *d, struct doctor_line *l)
 {
-	judge_advise(l, _("run %srecover to see how to continue"), d->trac);
+	judge_advise(l, _("run %srecover to see how this node can resume publishing its events"),
+			d->trac);
 }
 
 static void judge_hubs(const struct doctor_facts *d, struct doctor_line *l)
@@ -555,11 +562,12 @@ static void judge_hubs(const struct doctor_facts *d, struct doctor_line *l)
 	char n[NUMBER_TEXT];
 	const Trac__StatusReply *s = d->status;
 	if (s->few_hubs)
-		judge_say(l, FAULT_NONE, _("logs cosigned by fewer hubs than witness_policy "
-					   "requires (%u): %s"),
+		judge_say(l, FAULT_NONE, _("the setting witness_policy requires a minimum number "
+					   "of cosigning hubs (%u). Logs cosigned by fewer hubs: "
+					   "%s"),
 			  (unsigned)s->witness_policy, number_text(s->few_hubs, d->french, n));
 	else
-		judge_say(l, FAULT_NONE, _("the logs are cosigned by as many hubs as "
+		judge_say(l, FAULT_NONE, _("the logs are cosigned by as many hubs as the setting "
 					   "witness_policy requires (%u)"),
 			  (unsigned)s->witness_policy);
 }
@@ -567,8 +575,9 @@ static void judge_hubs(const struct doctor_facts *d, struct doctor_line *l)
 static void advise_hubs(const struct doctor_facts *d, struct doctor_line *l)
 {
 	(void)d;
-	judge_advise(l, _("hubs cosign logs while they are connected, so check trac peers. If the "
-			  "problem persists, contact the authority"));
+	judge_advise(l, _("a hub can cosign logs only while it is connected, so check the "
+			  "connections with trac peers. If the problem persists, contact the "
+			  "network's authority"));
 }
 
 static void judge_disk(const struct doctor_facts *d, struct doctor_line *l)
@@ -598,7 +607,7 @@ static void advise_program(const struct doctor_facts *d, struct doctor_line *l)
 {
 	(void)d;
 	judge_advise(l, _("check that the alert program exists, that the user %s may run it, and "
-			  "that it exits with 0. It is retried every minute"),
+			  "that it exits with 0. The alert is retried every minute"),
 		     SERVICE_USER);
 }
 
@@ -722,7 +731,7 @@ static bool judge_standalone(const struct doctor_facts *d, const char *check, st
 	static const char *const says[][2] = {
 		{ "member", N_("this workshop is standalone") },
 		{ "links", N_("a standalone workshop needs no connections") },
-		{ "names", N_("a standalone workshop resolves no host names") },
+		{ "names", N_("a standalone workshop does not need to resolve host names") },
 		{ "clock", N_("there is no hub to compare the clock with") },
 		{ "hubs", N_("no third party cosigns the events of a standalone workshop") },
 		{ "events", N_("the events are only on this machine and in its backups") },

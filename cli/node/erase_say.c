@@ -36,28 +36,31 @@ void erase_say_plan(struct context *c, const Trac__EraseReply *r, const struct e
 
 		if (count > 0)
 			fprintf(c->out, _("\"%s\" will be replaced by %s; occurrences: %u, the "
-					  "first in %s\n"),
+					  "first in the event %s\n"),
 				safe(r->text[i]->text), safe(r->text[i]->alias), count,
 				safe(r->text[i]->reference));
 	}
 	if (e->cut + e->places > 0)
 		wrap_format(c->out, _("The name will also be erased from this workshop's attached "
-				      "files (%u), and from its notes, review items and list of "
-				      "recipients (%u).\n"),
+				      "files (files: %u), and from its notes, imported items "
+				      "waiting for review and list of recipients (occurrences: "
+				      "%u).\n"),
 			    e->cut, e->places);
 	if (erase_copies_has_backup(c->home))
-		wrap_format(c->out, _("This also removes %s/%s, the backup from before the upgrade.\n"),
+		wrap_format(c->out, _("Erasing the name also removes %s/%s, the backup from before "
+				      "the upgrade of tracd.\n"),
 			    safe(c->home), COPIES_BEFORE);
 	if (r->n_old_member > 0)
-		fputs(_("These members may run a version that cannot erase names. Until they "
-			"upgrade, they keep the name and receive no new events from this node:"),
+		fputs(_("The following members may run a version of tracd that cannot erase names. "
+			"Until they upgrade, they keep the name and receive no new events from "
+			"this node:"),
 		      c->out);
 	for (size_t i = 0; i < r->n_old_member; i++)
 		fprintf(c->out, " %s%s", safe(r->old_member[i]), i + 1 < r->n_old_member ? "" : "\n");
 	if (r->guessable > 0)
 		wrap_format(c->out, _("Events recorded before version 0.3.0: %u. The hash of such "
-				      "an event remains, so anyone who knows the rest of the event "
-				      "could work out the name.\n"),
+				      "an event remains in the log, so anyone who knows the rest "
+				      "of the event could work out the erased name.\n"),
 			    r->guessable);
 }
 
@@ -109,15 +112,16 @@ static void say_member(struct context *c, const struct erase_files *e)
 	if (settings_load(&set, c->home, &ignored) < 0)
 		return;
 	if (name_cut_text(e->name, set.contact, false))
-		wrap_format(c->out, _("The setting contact in %s/tracd.conf contains the name. "
-				      "Change that line, then run trac reload. Pages and new "
-				      "certificates use the new contact at once, and other nodes "
-				      "receive it with this node's next event.\n"), safe(c->home));
+		wrap_format(c->out, _("The name also appears in the setting \"contact\" in "
+				      "%s/tracd.conf. Change that line, then run trac reload. "
+				      "Pages and new certificates use the new contact at once, and "
+				      "other nodes receive it with this node's next event.\n"),
+				    safe(c->home));
 	if (name_cut_text(e->name, set.title, false))
-		wrap_format(c->out, "%s\n", _("The title (display name) of this member contains "
-					      "the name. The title cannot be erased from the "
-					      "network's member log, because every proof depends "
-					      "on that whole log."));
+		wrap_format(c->out, "%s\n", _("The person's name also appears in the title "
+					      "(display name) of this member. The title cannot be "
+					      "erased from the network's member log, because every "
+					      "proof depends on that whole log."));
 }
 
 static void print_list(struct context *c, const char *words, const json_t *list)
@@ -142,8 +146,8 @@ void erase_say_left(struct context *c, const struct erase_files *e, const struct
 				      "when you no longer need them.\n"), safe(c->home), COPIES_DAMAGED);
 	print_list(c, _("Other members have recorded the same name, and only they can erase it. "
 			"Ask the authors of these events to run trac erase too:"), a->also);
-	print_list(c, _("The name cannot be erased from these events, because their logs are "
-			"closed:"), a->gone);
+	print_list(c, _("The name cannot be erased from the following events, because their logs "
+			"are closed and accept no new entries:"), a->gone);
 }
 
 void erase_say_done(struct context *c, const Trac__EraseReply *r, const struct erase_files *e,
@@ -218,7 +222,8 @@ static void print_holders(struct context *c, const Trac__EraseReply *r)
 {
 	char day[TIME_TEXT];
 	if (r->waits_for_hub > 0)
-		fprintf(c->out, _("Events waiting for a hub to confirm the erasure: %u\n"),
+		fprintf(c->out, _("Events waiting for a hub to confirm the erasure of personal "
+				  "data: %u\n"),
 				r->waits_for_hub);
 	if (r->erased == 0) {
 		fputs(_("No event of this node has been redacted.\n"), c->out);
@@ -235,10 +240,12 @@ static void print_holders(struct context *c, const Trac__EraseReply *r)
 		const Trac__Holder *h = r->holder[i];
 
 		if (h->has_last_ms)
-			fprintf(c->out, _("  %s, last seen on %s\n"), safe(h->member),
+			fprintf(c->out, _("  %s (this member was last seen on %s)\n"),
+					safe(h->member),
 				date_text(h->last_ms, 0, c->french, day));
 		else
-			fprintf(c->out, _("  %s, which has recorded nothing yet\n"), safe(h->member));
+			fprintf(c->out, _("  %s (this member has recorded nothing yet)\n"),
+					safe(h->member));
 	}
 }
 

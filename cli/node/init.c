@@ -506,7 +506,8 @@ static void say_commune(const struct context *c, const char *code,
 	said_print(c->out, "", text);
 	if (!*named->postal_code || !strcmp(named->postal_code, code))
 		return;
-	snprintf(text, sizeof text, _("It is also the postal code of %s, whose INSEE code is %s."),
+	snprintf(text, sizeof text, _("The code that you gave is also the postal code of %s, whose "
+				      "INSEE code is %s."),
 		 named->postal_name, named->postal_code);
 	said_print(c->out, "", text);
 }
@@ -527,8 +528,8 @@ static int confirm_commune(struct plan *p, struct context *c, bool asks, struct 
 						     !strcmp(named.postal_code, code));
 		if (!asks || !person_is_there(c->out) || (p->standalone && is_sure))
 			return 0;
-		snprintf(ask, sizeof ask, _("Is the node in %s? Type yes, or the INSEE code of its "
-					    "commune: "),
+		snprintf(ask, sizeof ask, _("Is the node in the commune of %s? Type yes, or the "
+					    "INSEE code of its commune: "),
 			 *named.name ? named.name : code);
 		fputs(ask, c->out);
 		fflush(c->out);
@@ -864,7 +865,8 @@ static void offer_seal(struct context *c, const struct plan *p)
 				 "its keys. Save a copy of them now, encrypted with a passphrase, "
 				 "on a USB drive or another disk."));
 	for (;;) {
-		fputs(_("Directory on that disk, for example /media/usb (Enter: later): "), c->out);
+		fputs(_("Directory for the copy of the keys, for example /media/usb (Enter: "
+			"later): "), c->out);
 		fflush(c->out);
 		if (person_answer(folder, &f) < 0 || !*folder)
 			return;
@@ -884,7 +886,8 @@ static void print_standalone(struct context *c, const struct plan *p, bool start
 	char start[COMMAND_MAX], trac[COMMAND_MAX];
 	wrap_format(c->out, _("%s is a standalone workshop. Its data is in %s.\n"),
 		    p->home.self.name, c->home);
-	fprintf(c->out, _("Donors verify its certificates with this key:\n  %s\n"), p->vkey);
+	fprintf(c->out, _("Donors verify this workshop's certificates with this key:\n"
+			  "  %s\n"), p->vkey);
 	if (c->quiet)
 		return;
 	if (!started)
@@ -895,8 +898,9 @@ static void print_standalone(struct context *c, const struct plan *p, bool start
 					      "menu, or run: trac web"));
 	else
 		wrap_format(c->out, _("To open the app, run: %sweb\n"), home_trac_command(c->home, trac));
-	wrap_format(c->out, _("No other machine has a copy. Back up to a USB drive with: %sbackup --keys "
-			      "DIR\n"), home_trac_command(c->home, trac));
+	wrap_format(c->out, _("No other machine has a copy of this workshop's data. Back up to a "
+			      "USB drive with: %sbackup --keys DIR\n"),
+			    home_trac_command(c->home, trac));
 }
 
 static int print_made(struct context *c, const struct plan *p, bool restored, bool started,
@@ -1148,8 +1152,8 @@ static const struct option_row option[] = {
 	{ "network", 0, "NAME", false, N_("for an authority: the name of the new network, such as "
 					  "fne.example") },
 	INIT_OPTIONS,
-	{ "public-url", 0, "URL", false, N_("serve public pages, which visitors reach at this "
-					    "address") },
+	{ "public-url", 0, "URL", false, N_("serve the public web pages; give the URL at which "
+					    "visitors will reach them") },
 	{ "yes", 'y', NULL, false, N_("do not ask for confirmation") },
 	{ NULL, 0, NULL, false, NULL },
 };

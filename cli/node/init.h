@@ -73,9 +73,9 @@ int init_member_undo(struct context *c, struct fault *f);
 					      "outgoing only)") }, \
 	{ "address", 0, "HOST:PORT", false, N_("the address that other nodes connect to, if it " \
 					       "differs from --listen") }, \
-	{ "http", 0, "HOST:PORT", false, N_("serve health checks, metrics and logs here; port 0 " \
-					    "picks a free port") }, \
-	{ "peer", 0, "KEYHEX@HOST:PORT", true, N_("connect to the node with this join line; may be " \
-						  "repeated") }
+	{ "http", 0, "HOST:PORT", false, N_("serve health checks, metrics and logs over HTTP at " \
+					    "this address; port 0 picks a free port") }, \
+	{ "peer", 0, "KEYHEX@HOST:PORT", true, N_("connect to the node with this join line (its " \
+						  "key and address); may be repeated") }
 
 #endif

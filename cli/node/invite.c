@@ -102,9 +102,9 @@ static int print_created(struct context *c, const Trac__InviteReply *reply, stru
 			    in->commune);
 	if (!in->commune && reply->default_commune)
 		wrap_format(c->err,
-			    _("If the new member names no commune, it is registered as %s: an "
-			      "unknown commune in that département. To set the commune yourself, "
-			      "use --commune.\n"),
+			    _("If the new member gives no commune when it joins, it gets the code "
+			      "%s, which stands for an unknown commune of the département. To set "
+			      "the commune yourself, use --commune.\n"),
 			    reply->default_commune);
 	return 0;
 }
@@ -157,7 +157,7 @@ static const struct option_row option[] = {
 	{ "title", 0, "TEXT", false, N_("the display name, such as \"Envie Strasbourg\"") },
 	{ "commune", 0, "INSEE", false, N_("the INSEE code of the member's commune") },
 	{ "list", 'l', NULL, false, N_("list the invitations of this node") },
-	{ "revoke", 0, "NAME", false, N_("revoke the invitations for that name") },
+	{ "revoke", 0, "NAME", false, N_("revoke the invitations made for the member NAME") },
 	{ NULL, 0, NULL, false, NULL },
 };
 

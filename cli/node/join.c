@@ -28,9 +28,12 @@ static int ask_link_key(const char *home, uint8_t key[LINK_KEY_SIZE], struct fau
 	if (!r)
 		return -1;
 	const char *hex = r->status->link_key;
-	const int rc = hex && hex_read(key, LINK_KEY_SIZE, hex) == 0
-			       ? 0
-			       : fault_set(f, FAULT_PROTOCOL, "tracd did not return its link key");
+	const int rc =
+		hex && hex_read(key, LINK_KEY_SIZE, hex) == 0
+			? 0
+			: fault_set(f, FAULT_PROTOCOL,
+				    "tracd did not return its link key (the public key for its "
+				    "connections)");
 	unpack_free(r);
 	return rc;
 }
@@ -52,8 +55,9 @@ static int print_join_line(struct context *c, struct fault *f)
 		return -1;
 	if (!m.address_count)
 		return fault_set(f, FAULT_ABSENT,
-				 "this node has no join line, because it has no public address. To "
-				 "give it one, set listen and address in %s/tracd.conf",
+				 "this node has no join line (the key and address that other nodes "
+				 "connect to), because it has no public address. To give it one, "
+				 "set listen and address in %s/tracd.conf",
 				 c->home);
 	if (home_link_key(c->home, m.link_key, &unread) < 0
 	    && ask_link_key(c->home, m.link_key, f) < 0)

@@ -139,17 +139,18 @@ static int refuse_connection(const struct exchange *x, enum why why, struct faul
 	if (why == WHY_KEY_REFUSED)
 		return fault_set(
 			f, FAULT_REFUSED,
-			"the node at %s does not know this invitation: it expired more than "
-			"30 days ago, or that node was restored since. Ask for a new one",
+			"the node at %s does not know this invitation. Either the invitation "
+			"expired more than 30 days ago, or that node was restored after creating "
+			"it. Ask for a new invitation",
 			address);
 	if (why == WHY_REFUSED)
 		fault_set(f, FAULT_UNAVAILABLE,
-			  "the connection was refused. Check that tracd runs there, then repeat "
-			  "this command");
+			  "the connection was refused. Check that tracd runs on the remote "
+			  "machine, then repeat this command");
 	else if (why == WHY_SILENT || why == WHY_LOST)
 		fault_set(f, FAULT_UNAVAILABLE,
-			  "no answer came. Check that the machine is on and that no firewall "
-			  "blocks the port, then repeat this command");
+			  "no answer came from the remote machine. Check that it is on and that no "
+			  "firewall blocks the port, then repeat this command");
 	else
 		fault_words(f, FAULT_UNAVAILABLE, why_text(why));
 	return fault_prefix(f, "cannot reach the inviting node at %s", address);

@@ -184,8 +184,8 @@ static int refuse_other_node(const struct context *c, const struct join *j, cons
 				 "Use the invitation on another machine",
 				 c->home, h->self.name, h->network);
 	return fault_set(f, FAULT_REFUSED,
-			 "%s already holds the node %s, and the invitation is for %s. "
-			 "Use it on another machine, or ask for an invitation for %s",
+			 "%s already holds the node %s, and the invitation is for a node named %s. "
+			 "Use the invitation on another machine, or ask for an invitation for %s",
 			 c->home, h->self.name, j->reply->invitation->name, h->self.name);
 }
 
@@ -245,7 +245,8 @@ static int request_admission(const char *home, struct join *j, struct fault *f)
 	}
 	buffer_clear(&note);
 	if (rc < 0 && j->was_sent)
-		return fault_prefix(f, "this node may or may not have been admitted");
+		return fault_prefix(f, "it is not known whether this node has been admitted to the "
+				       "network");
 	if (rc == 0 && check_reply(j->reply, f) == 0)
 		return 0;
 	j->was_sent = false;

@@ -214,9 +214,10 @@ static int check_continues(struct export *e, struct fault *f)
 	/* the other branch of a forked log is exported under the name of the log */
 	branch_main(e->log.head.origin, origin);
 	if (strcmp(c.origin, origin) != 0)
-		return another(e, FAULT_WORDS("the export is of a different log"), f);
+		return another(e, FAULT_WORDS("the earlier export is of a different log"), f);
 	if (c.size > e->log.head.size)
-		return another(e, FAULT_WORDS("the export has more entries"), f);
+		return another(e, FAULT_WORDS("the earlier export has more entries than this "
+					      "node's copy of the log"), f);
 	struct txn *t = txn_begin(e->held.store, false, f);
 	if (!t)
 		return -1;
@@ -270,7 +271,8 @@ static void export_tell(struct export *e)
 	}
 	progress_end(&e->progress);
 	if (!e->c->quiet)
-		fprintf(e->c->out, _("%s: %s entries; tiles written: %s, already exported: %s\n"),
+		fprintf(e->c->out, _("log %s: entries: %s; tiles (export files) written: %s, "
+				     "already exported: %s\n"),
 			safe(l->head.origin), number_text(l->head.size, e->c->french, n[0]),
 			number_text(e->written, e->c->french, n[1]),
 			number_text(e->kept, e->c->french, n[2]));
@@ -368,8 +370,8 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 }
 
 static const struct option_row option[] = {
-	{ "log", 'l', "MEMBER", true, N_("export only this member's log; use MEMBER/2 for its "
-					 "second log (epoch)") },
+	{ "log", 'l', "MEMBER", true, N_("export only this member's log; if the member has started "
+					 "a second log, MEMBER/2 selects it") },
 	{ NULL, 0, NULL, false, NULL },
 };
 

@@ -96,17 +96,19 @@ static int log_proof_print(const struct context *c, const struct held *h, const 
 			"entry", entry, "vkey", json_text(vkey), "void", (int)is_void), f);
 	if (c->quiet)
 		return 0;
-	fprintf(c->out, _("%s: proof of entry %llu of %s, against its checkpoint of size %s\n"),
+	fprintf(c->out, _("wrote %s: the proof that entry %llu is in the log %s, whose signed "
+			  "checkpoint covers %s entries\n"),
 			safe(proof),
 		(unsigned long long)index, safe(l->head.origin),
 		number_text(l->head.size, c->french, n));
-	fprintf(c->out, _("%s: the bytes of the entry\n"), safe(entry));
+	fprintf(c->out, _("wrote %s: the raw bytes of the log entry\n"), safe(entry));
 	if (is_void)
-		fputs(_("The entry is in the log but does not count (it is void). Before this "
-			"entry, its author was revoked or the log was closed.\n"), c->out);
+		fputs(_("The entry is in the log but is void (it does not count), because it comes "
+			"after the point where its author was revoked or the log was closed.\n"),
+		      c->out);
 	if (l->has_key)
-		fprintf(c->out, _("Anyone can verify it with: trac verify --vkey %s --entry %s "
-				  "%s\n"),
+		fprintf(c->out, _("Anyone can verify the proof with: trac verify --vkey %s --entry "
+				  "%s %s\n"),
 			vkey, safe(entry), safe(proof));
 	return 0;
 }

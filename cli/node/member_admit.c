@@ -65,7 +65,9 @@ static int deliver(struct context *c, const char *path, const struct buffer *not
 			path);
 	fflush(c->out);
 	if (!c->quiet)
-		fprintf(path ? c->out : c->err, _("The authority should see this key:\n  %s\n"), vkey);
+		fprintf(path ? c->out : c->err, _("When the authority admits this node, it should "
+						  "see this key in the request:\n"
+						  "  %s\n"), vkey);
 	return 0;
 }
 
@@ -326,7 +328,8 @@ static int requests_confirm(struct context *c, const struct arguments *a, const 
 		fclose(list);
 	if (table_print(&t, c->out, f) < 0)
 		return -1;
-	snprintf(question, sizeof question, _("Admit all of them (%d)? yes or no: "), r->count);
+	snprintf(question, sizeof question, _("Admit all the members listed above (%d)? yes or "
+					      "no: "), r->count);
 	return person_confirm(c->out, question, f) == 0 ? 0
 		: fault_set(f, FAULT_USAGE, "nobody was admitted");
 }
@@ -400,7 +403,8 @@ static void hub_tell(struct context *c, const struct member *m, const char *path
 	if (state->admitted)
 		fprintf(c->out, _("admitted: %s (%s) with key %s\n"), m->name, safe(m->title), vkey);
 	else if (state->why.code)
-		fprintf(c->out, _("%s is waiting for the authority: %s\n"
+		fprintf(c->out, _("%s is waiting for the authority to admit it. The last attempt "
+				  "failed: %s\n"
 				  "The request is repeated until the authority answers. Follow it "
 				  "with trac status.\n"),
 				m->name, safe_sentence(lang_fault(&state->why, why)));
@@ -573,28 +577,32 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 
 static const struct option_row option[] = {
 	{ "yes", 'y', NULL, false, N_("do not ask for confirmation") },
-	{ "withdraw", 'w', "NAME", false, N_("withdraw the pending request for this workshop, or "
-					     "reject one that came by USB drive") },
+	{ "withdraw", 'w', "NAME", false, N_("withdraw the pending admission request of the "
+					     "workshop NAME, or reject its request if it came by "
+					     "USB drive") },
 	{ NULL, 0, NULL, false, NULL },
 };
 
 const struct verb verb_member_admit = {
 	.name = "member admit", .operands = "[FILE...]",
-	.summary = N_("admit members from their requests (authority, or a hub for its region)"),
+	.summary = N_("admit new members (run on the authority, or on a hub for its region)"),
 	.manual = N_("Before you admit a member, confirm its name and key with the sender of the "
 		     "request.\n"
-		     "Instead of FILE, you can name a workshop whose request came by USB drive: "
-		     "trac members\n"
-		     "lists these. For a directory, all its requests are shown next to the "
-		     "national list of\n"
-		     "workshops, and you confirm them together. The command stops at the first "
-		     "request that is\n"
-		     "refused. The earlier ones remain admitted.\n\n"
-		     "A hub with a delegated region forwards the request to the authority's node, "
-		     "which admits\n"
-		     "workshops of that region automatically. While that node is unreachable, the "
-		     "hub repeats\n"
-		     "the request until you withdraw it, and trac status shows it as waiting.\n\n"
+		     "FILE is an admission request. You can also give the name of a workshop whose "
+		     "request came\n"
+		     "by USB drive (trac members lists them), or a directory of requests. The "
+		     "requests in a\n"
+		     "directory are shown next to the national list of workshops, and you confirm "
+		     "them together.\n"
+		     "The command stops at the first refused request. Members admitted before it "
+		     "remain admitted.\n\n"
+		     "The authority can let a hub admit the workshops of its region (trac member "
+		     "delegate). Such\n"
+		     "a hub forwards each request to the authority's node, which approves it "
+		     "automatically. While\n"
+		     "that node is unreachable, the hub repeats the request until you withdraw it, "
+		     "and trac status\n"
+		     "shows the request as waiting.\n\n"
 		     "Example:\n"
 		     "  trac member admit request.txt"),
 	.json = "{\"admitted\": [{\"name\", \"sign_vkey\", \"file\"}]; at a hub also\n"

@@ -137,11 +137,13 @@ static const struct option_row move_option[] = {
 const struct verb verb_member_move = {
 	.name = "member move", .operands = "NAME [ADDRESS...]",
 	.summary = N_("change the addresses of a member (authority only)"),
-	.manual = N_("Nodes that know an earlier address of the member will try the first new "
-		     "address, as well as\n"
-		     "the old one. The command first tests each address from this machine. If one "
-		     "does not answer,\n"
-		     "it asks for confirmation in a terminal, and only prints a warning in a "
+	.manual = N_("Sets the addresses at which other nodes connect to a member. A node that "
+		     "knows an earlier\n"
+		     "address of the member will try both that address and the first new one. "
+		     "Before the change,\n"
+		     "the command tests each new address from this machine. If an address does not "
+		     "answer, the\n"
+		     "command asks for confirmation in a terminal, and only prints a warning in a "
 		     "script.\n\n"
 		     "Example:\n"
 		     "  trac member move hub-lille hub.example.org:7501"),
@@ -216,15 +218,16 @@ static int run_revoke(struct context *c, const struct arguments *a, struct fault
 						    (json_int_t)from), f);
 	}
 	if (!c->quiet)
-		fprintf(c->out, _("%s is revoked. Its entries from number %" PRIu64 " on are "
-				  "void.\n"),
+		fprintf(c->out, _("%s is revoked. Its entries from number %" PRIu64 " on are void: "
+				  "they no longer count.\n"),
 			name, from);
 	return 0;
 }
 
 static const struct option_row revoke_option[] = {
-	{ "from", 0, "N", false, N_("void the member's entries from this number on (default: those "
-				    "not yet seen here)") },
+	{ "from", 0, "N", false, N_("the member's log entries no longer count from this entry "
+				    "number on (default: the first entry that this node has not "
+				    "seen)") },
 	{ "reason", 0, "REASON", false, N_("retired, key_compromised or misbehaved") },
 	{ NULL, 0, NULL, false, NULL },
 };
@@ -349,13 +352,14 @@ static const struct option_row petition_option[] = {
 
 const struct verb verb_member_petition = {
 	.name = "member petition", .operands = "FILE",
-	.summary = N_("on an offline hub, approve a workshop's request for the authority"),
-	.manual = N_("FILE is the admission request of a workshop in the hub's region. Confirm its "
-		     "name and key\n"
-		     "with the sender first, because the authority relies on your check. The "
-		     "command writes a\n"
-		     "signed petition. Anyone can take it to the authority, which runs trac member "
-		     "admit on it.\n\n"
+	.summary = N_("on an offline hub, sign a workshop's admission request for the authority"),
+	.manual = N_("FILE is the admission request of a workshop in the hub's region. First "
+		     "confirm the\n"
+		     "workshop's name and key with the sender, because the authority relies on "
+		     "your check. The\n"
+		     "command writes a petition, which is the request signed by this hub. Anyone "
+		     "can take the\n"
+		     "petition to the authority, which runs trac member admit on it.\n\n"
 		     "Example:\n"
 		     "  sudo trac member petition request.txt -o petition.txt"),
 	.json = "{\"file\": string or null, \"note\": string}",
@@ -401,8 +405,8 @@ static int state(struct context *c, const struct epoch_request *q, struct fault 
 						    "reason", q->reason), f);
 	}
 	if (!c->quiet)
-		fprintf(c->out, _("%s has started epoch %u. Its previous log ends at %llu entries "
-				  "(reason: %s).\n"),
+		fprintf(c->out, _("%s has started epoch %u (a new log). Its previous log ends at "
+				  "%llu entries (reason: %s).\n"),
 			q->name, q->epoch, (unsigned long long)q->size, q->reason);
 	return 0;
 }
@@ -435,10 +439,11 @@ const struct verb verb_member_epoch = {
 		     "request that the\n"
 		     "member wrote with trac recover --new-epoch. Confirm the request with the "
 		     "member first.\n"
-		     "Entries signed after the end of the old log are called orphans. They still "
-		     "count, unless\n"
-		     "the old log has forked (two versions were signed), which can put them in "
-		     "doubt.\n\n"
+		     "The member may have signed entries beyond the point where the old log is "
+		     "closed. These\n"
+		     "entries, called orphans, still count. They can be in doubt if the member "
+		     "signed two\n"
+		     "different versions of the old log (a fork).\n\n"
 		     "Example:\n"
 		     "  sudo trac member epoch epoch.request"),
 	.json = "{\"member\": NAME, \"epoch\", \"ends_at\": N, \"reason\": WORD}",

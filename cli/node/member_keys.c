@@ -116,10 +116,11 @@ static void advise(const struct context *c, const struct rotation *q)
 	base64_write(key, q->sign_key, KEY_SIZE);
 	fprintf(stderr,
 		_("The new signing key is: %s\n"
-		  "Back up keys/ now, including the .next files. Once the authority approves the "
-		  "new keys, older\n"
-		  "copies are useless. A node that loses its keys must be revoked and admitted "
-		  "under another name.\n"), key);
+		  "Back up keys/ now, including the .next files, which hold the new keys. Once the "
+		  "authority\n"
+		  "approves the new keys, older copies of keys/ are useless. A node that loses its "
+		  "keys must be\n"
+		  "revoked and admitted under another name.\n"), key);
 }
 
 static int rotate_ask(struct context *c, const struct arguments *a, const struct home *h,
@@ -130,7 +131,8 @@ static int rotate_ask(struct context *c, const struct arguments *a, const struct
 	struct buffer note;
 	if (h->self.role == TRAC__ROLE__AUTHORITY)
 		return fault_set(f, FAULT_REFUSED, "the authority's key can be replaced only with "
-						   "the signatures of its guardians. Run trac "
+						   "the signatures of its guardians (the people "
+						   "appointed to approve a new key). Run trac "
 						   "member succession");
 	if (home_refuse_standalone(c->home, f) < 0)
 		return -1;
@@ -228,15 +230,16 @@ static const struct option_row rotate_option[] = {
 
 const struct verb verb_member_rotate = {
 	.name = "member rotate", .operands = "[FILE]",
-	.summary = N_("request new keys for this node; with FILE, approve those of a member"),
-	.manual = N_("On the member's node, the command creates new keys next to the current ones, "
+	.summary = N_("request new keys for this node; with FILE, approve a member's new keys"),
+	.manual = N_("On a member's node, the command creates new keys next to the current ones, "
 		     "and writes a\n"
-		     "request. Until the authority approves it, the node records events but does "
-		     "not publish them.\n"
-		     "It then switches to the new keys automatically. Earlier signatures remain "
-		     "valid.\n\n"
-		     "On the authority's node, FILE is that request. Confirm the new key with the "
-		     "member by\n"
+		     "request for the authority. Until the authority approves the request, the "
+		     "node records events\n"
+		     "but does not publish them. After the approval, the node switches to the new "
+		     "keys\n"
+		     "automatically. Earlier signatures remain valid.\n\n"
+		     "On the authority's node, FILE is the member's request. Confirm the new key "
+		     "with the member by\n"
 		     "telephone first, because anyone who has stolen the current keys can write "
 		     "such a request.\n\n"
 		     "Examples:\n"
@@ -287,10 +290,11 @@ static int run_init(struct context *c, const struct arguments *a, struct fault *
 const struct verb verb_guardian_init = {
 	.name = "guardian init", .operands = "NETWORK KEYFILE",
 	.summary = N_("create the key of a guardian, who can help replace the authority's key"),
-	.manual = N_("Writes the secret key to KEYFILE, and prints the public key, which you send "
-		     "to the authority.\n"
-		     "Do not keep KEYFILE on a node. It is needed only if the authority's key is "
-		     "lost or stolen.\n\n"
+	.manual = N_("A guardian is a person who can help replace the authority's key if it is "
+		     "lost or stolen.\n"
+		     "The command writes the guardian's secret key to KEYFILE, and prints the "
+		     "public key, which you\n"
+		     "send to the authority. Do not keep KEYFILE on a node.\n\n"
 		     "Example:\n"
 		     "  trac guardian init fne.example guardian.key"),
 	.json = "{\"vkey\"}",
@@ -305,9 +309,10 @@ static int guardians_read(struct guardians *g, const struct arguments *a, const 
 	*g = (struct guardians){ .needs = (unsigned)strtoul(a->operand[0], &end, 10) };
 	if (*end || a->count - 1 > GUARDIANS_MAX || g->needs == 0 ||
 	    (int)g->needs > a->count - 1)
-		return fault_set(f, FAULT_USAGE, "cannot require \"%s\" of %d guardians. Give the "
-						 "number of signatures required, then 1 to %d "
-						 "guardian keys",
+		return fault_set(f, FAULT_USAGE, "cannot require \"%s\" signatures from %d "
+						 "guardians. Give the number of guardians who must "
+						 "sign to replace the authority's key, then 1 to "
+						 "%d guardian keys",
 						 a->operand[0], a->count - 1, GUARDIANS_MAX);
 	snprintf(name, sizeof name, "%s/guardian", network);
 	for (int i = 1; i < a->count; i++) {
@@ -436,9 +441,11 @@ static const struct option_row guardian_option[] = {
 const struct verb verb_guardian_sign = {
 	.name = "guardian sign", .operands = "FILE",
 	.summary = N_("as a guardian, approve the replacement of the authority's key"),
-	.manual = N_("Adds your signature to FILE, which trac member succession wrote, and prints "
-		     "the new key.\n"
-		     "Before you return FILE, confirm that key with the authority, for example by "
+	.manual = N_("FILE is a request to replace the authority's key, written by trac member "
+		     "succession. The\n"
+		     "command adds your guardian signature to FILE, and prints the authority's new "
+		     "key. Before you\n"
+		     "return FILE, confirm that key with the authority, for example by "
 		     "telephone.\n\n"
 		     "Example:\n"
 		     "  trac guardian sign succession.txt --key guardian.key"),
@@ -493,11 +500,13 @@ const struct verb verb_member_succession = {
 	.name = "member succession", .operands = "",
 	.summary = N_("create a new key for the authority, for its guardians to sign (authority "
 		      "only)"),
-	.manual = N_("Writes a request that the guardians sign with trac guardian sign. Do not "
-		     "admit, revoke or\n"
-		     "change any member until you have run trac member succeed: any new entry in "
-		     "the member log\n"
-		     "makes the request invalid.\n\n"
+	.manual = N_("Writes a request to replace the authority's key. The guardians (the people "
+		     "appointed to\n"
+		     "approve a new key) sign the request with trac guardian sign. You then "
+		     "activate the key with\n"
+		     "trac member succeed. Between these steps, do not admit, revoke or change any "
+		     "member: any new\n"
+		     "entry in the member log makes the request invalid.\n\n"
 		     "Example:\n"
 		     "  sudo trac member succession -o succession.txt"),
 	.json = "{\"file\": string or null, \"note\": string}",
@@ -553,9 +562,11 @@ static int run_succeed(struct context *c, const struct arguments *a, struct faul
 const struct verb verb_member_succeed = {
 	.name = "member succeed", .operands = "FILE",
 	.summary = N_("activate the authority's new key (authority only)"),
-	.manual = N_("FILE is the request that trac member succession wrote. The required number "
-		     "of guardians\n"
-		     "must have signed it with trac guardian sign.\n\n"
+	.manual = N_("FILE is the request to replace the authority's key, written by trac member "
+		     "succession. The\n"
+		     "required number of guardians (the people appointed to approve a new key) "
+		     "must have signed it\n"
+		     "with trac guardian sign.\n\n"
 		     "Example:\n"
 		     "  sudo trac member succeed succession.txt"),
 	.json = "{\"from\": N}",

@@ -143,16 +143,17 @@ static const struct option_row option[] = {
 const struct verb verb_members = {
 	.name = "members", .operands = "",
 	.summary = N_("list the members of the network"),
-	.manual = N_("LAST SEEN is the member's last connection to this node, or its last event "
-		     "held here.\n"
-		     "STATE also shows the hub that admitted the member, or the region in which a "
-		     "hub may admit\n"
-		     "workshops. \"older version\" means that the member's last event came from a "
-		     "version of tracd\n"
-		     "that cannot report monthly totals of the households served. With --detail, "
-		     "SIGNED is the\n"
-		     "number of entries that the member has signed, and HELD is the number stored "
-		     "on this node.\n\n"
+	.manual = N_("The column LAST SEEN is the time of the member's last connection to this "
+		     "node, or of its\n"
+		     "last event stored here. The column STATE also shows the hub that admitted "
+		     "the member, or the\n"
+		     "region in which a hub may admit workshops. In that column, \"older version\" "
+		     "means that the\n"
+		     "member's tracd was too old, at its last event, to report monthly totals of "
+		     "the households\n"
+		     "that received devices. With --detail, SIGNED is the number of log entries "
+		     "that the member has\n"
+		     "signed, and HELD is the number of those entries stored on this node.\n\n"
 		     "Example:\n"
 		     "  trac members --detail"),
 	.json = MEMBERS_JSON, .option = option, .paged = true, .run = run,

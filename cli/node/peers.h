@@ -12,8 +12,8 @@
 
 /* What a node lacks that was made without one. */
 #define NO_ADDRESS \
-	N_("the settings list no other node. Ask the authority or a hub for its join line, then " \
-	   "run: trac join LINE")
+	N_("the settings list no other node. Ask the authority or a hub for its join line (its " \
+	   "key and address), then run: trac join LINE")
 
 void join_line_of(const uint8_t link_key[LINK_KEY_SIZE], const char *host, char out[JOIN_MAX + 1]);
 /* Builds the line from the link key and the first address; "" if the node has no address. */

@@ -442,8 +442,8 @@ static int print_answer(struct search *s, bool wants_others, struct fault *f)
 	if (!c->quiet && others > 0)
 		wrap_format(
 			c->err,
-			_("Records with a similar name that were left out: %zu. Add --others to list "
-			  "them.\n"),
+			_("Records with a similar name that were left out of the page: %zu. Add "
+			  "--others to list them.\n"),
 			others);
 	return person_print_page(c, &s->who, &s->own, others > 0, s->unsearched, f);
 }
@@ -483,8 +483,8 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	int rc = subject_find(&s.who, c->home, a->count ? a->operand[0] : typed, f);
 	if (rc == 0 && s.who.is_ambiguous && !c->json && !wants_others)
 		rc = fault_set(f, FAULT_INPUT,
-			       "%u people match \"%s\", and a page must concern only one. Enter "
-			       "the whole name, or the person's code",
+			       "%u people match \"%s\", but a personal data page must concern only "
+			       "one person. Enter the whole name, or the person's code",
 			       s.who.matches, s.who.name);
 	if (rc == 0)
 		rc = find_all(&s, f) < 0 ? -1 : print_answer(&s, wants_others, f);
@@ -493,7 +493,9 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 }
 
 static const struct option_row option[] = {
-	{ "others", 0, NULL, false, N_("list the similar records that the page leaves out") },
+	{ "others", 0, NULL, false,
+	  N_("list the records with a similar name, which are left out "
+	     "of the person's page") },
 	{ NULL, 0, NULL, false, NULL },
 };
 
@@ -502,15 +504,17 @@ const struct verb verb_privacy_person = {
 	.operands = "[NAME]",
 	.summary = N_("print the data that this node holds about a person, at their request"),
 	.manual = N_(
-		"Prints a page to hand to a worker, volunteer, donor or recipient. NAME is a name, "
-		"a part\n"
-		"of one, or a code such as p-482193. If you omit it, it is prompted for and stays "
-		"out of\n"
-		"the shell history. If several people match, give the whole name. Records that may "
-		"concern\n"
-		"somebody else are left out of the page. The output of --others and --json "
-		"includes them,\n"
-		"and is for the workshop only. To remove a name, run trac erase.\n\n"
+		"Prints a page of the personal data held about a worker, volunteer, donor or "
+		"recipient, to\n"
+		"hand to that person. NAME is a name, a part of one, or a code such as p-482193. "
+		"If you omit\n"
+		"NAME, the command asks for it, which keeps it out of the shell history. If "
+		"several people\n"
+		"match, give the whole name. Records that may concern somebody else are left out "
+		"of the page.\n"
+		"The output of --others and --json includes those records, so do not hand that "
+		"output over.\n"
+		"To remove a name, run trac erase.\n\n"
 		"Example:\n"
 		"  trac privacy person p-482193"),
 	.json = "{\"name\", \"code\": string or null, \"matches\": N,\n"

@@ -12,12 +12,15 @@ static const struct {
 	const char *for_person, *for_workshop;
 } heading[SECTION_COUNT] = {
 	[SECTION_BOOK] = { N_("Your name in our address book, and the code that replaces it:"),
-			   N_("Similar names in the address book or in hand-overs:") },
+			   N_("Similar names in the address book or among the recipients of "
+			      "devices:") },
 	[SECTION_GAVE] = { N_("Devices that you gave:"), N_("Devices given:") },
-	[SECTION_RECEIVED] = { N_("Devices that you received, and other hand-overs that mention you:"),
+	[SECTION_RECEIVED] = { N_("Devices that you received, and other hand-overs of devices that "
+				  "mention you:"),
 			       N_("Hand-overs:") },
-	[SECTION_EVENTS] = { N_("Entries in our log that mention you. Other members of the network can read them, "
-				"with your code or with the text shown:"),
+	[SECTION_EVENTS] = { N_("Entries in our log that mention you. Other members of the network "
+				"can read these entries, in which you appear under your code or as "
+				"the text shown below:"),
 			     N_("Events:") },
 	[SECTION_TYPED] = { N_("Texts that only this workshop can read:"), N_("Typed texts:") },
 	[SECTION_NOTES] = { N_("Notes on devices, which only this workshop can read:"),
@@ -106,6 +109,7 @@ void person_print_others(struct context *c, const struct person_lines *others)
 	wrap_format(c->out, "%s\n",
 		    person_line_count(others)
 			    ? _("For the workshop only. These records may concern other people.")
-			    : _("No record was left out of the page."));
+			    : _("No record with a similar name was left out of the person's "
+				"page."));
 	print_sections(c->out, others, false);
 }

@@ -37,35 +37,41 @@ static const char *when_answered(const Trac__Recovery *r, bool consented)
 	if (consented)
 		return _("The quarantine ends when the first peer answers, and none has answered "
 			 "yet.\n"
-			 "Run trac peers to see why no peer is connected.\n");
+			 "This node then publishes its events again. Run trac peers to see why no "
+			 "peer is connected.\n");
 	if (r->answers == 0 && r->answers_due > 0)
-		return _("The quarantine ends when two hubs, or all configured addresses, have "
+		return _("The quarantine ends when two hubs, or all configured peers, have "
 			 "answered.\n"
-			 "At least one answer is always required. Run trac peers to see why none "
-			 "has answered.\n");
-	return _("The quarantine ends when two hubs, or all configured addresses, have answered.\n"
-		 "If the remaining nodes will never answer, run: trac recover --consent\n");
+			 "This node then publishes its events again.\n"
+			 "At least one answer is always required, and there is none yet. Run trac "
+			 "peers to see why.\n");
+	return _("The quarantine ends when two hubs, or all configured peers, have answered.\n"
+		 "This node then publishes its events again.\n"
+		 "If the remaining peers will never answer, run: trac recover --consent\n");
 }
 
 static void print_text(struct context *c, const Trac__Recovery *r, bool consented)
 {
 	if (!r->quarantine && r->keys_wait) {
-		fprintf(c->out, _("Nothing is published because of this node's keys (signed "
-				  "entries: %" PRIu64 "). Run trac status for details.\n"),
+		fprintf(c->out, _("Nothing is published, because this node's keys are not yet "
+				  "allowed to sign its log (entries signed so far: %" PRIu64 ").\n"
+				  "Run trac status for details.\n"),
 				r->signed_size);
 		return;
 	}
 	if (!r->quarantine) {
-		fprintf(c->out, _("This node's log is healthy: epoch %u, %" PRIu64 " entries "
-				  "signed.\n"),
+		fprintf(c->out, _("This node's log is healthy: epoch %u (the number of the log), "
+				  "%" PRIu64 " entries signed.\n"),
 			r->epoch, r->signed_size);
 		return;
 	}
 	fprintf(c->out, _("This node is in quarantine and publishes nothing.\n"
-			  "Signed entries held here: %" PRIu64 ". Known to have been signed: "
-			  "%" PRIu64 ". Events waiting: %" PRIu64 ".\n"), r->signed_size, r->known,
+			  "Signed entries of its log held here: %" PRIu64 ". Entries that it is "
+			  "known to have signed: %" PRIu64 ".\n"
+			  "Events waiting to be published: %" PRIu64 ".\n"),
+			r->signed_size, r->known,
 		r->waiting);
-	fprintf(c->out, _("%u of %u configured addresses have answered since tracd started.\n"),
+	fprintf(c->out, _("%u of %u configured peers have answered since tracd started.\n"),
 		r->answers, r->answers_due);
 	if (r->forked)
 		fputs(_("The log has forked (two different versions were signed) and cannot be "
@@ -73,9 +79,10 @@ static void print_text(struct context *c, const Trac__Recovery *r, bool consente
 			"Stop the other node that uses these keys, then run: trac recover "
 			"--new-epoch\n"), c->out);
 	else if (r->known > r->signed_size)
-		fputs(_("The missing entries are fetched as soon as a peer that holds them "
-			"connects.\n"
-			"If no such peer is left, run: trac recover --new-epoch\n"), c->out);
+		fputs(_("The missing entries of this node's log are fetched as soon as a peer that "
+			"holds them connects.\n"
+			"If no peer holds them any more, request a new log with: trac recover "
+			"--new-epoch\n"), c->out);
 	else
 		fputs(when_answered(r, consented), c->out);
 }
@@ -106,7 +113,7 @@ static int recover_print(struct context *c, const Trac__Recovery *r, bool consen
 	}
 	if (!c->quiet && r->quarantine && lacks_member_log(c->home))
 		wrap_format(c->out, _("This authority has lost its list of members, so it refuses "
-				      "their connections. Next, %s\n"),
+				      "their connections. What to do: %s\n"),
 				    status_regain_members(c->home, advice));
 	else if (!c->quiet)
 		print_text(c, r, consented);
@@ -119,19 +126,24 @@ static int run_from(struct context *c, const char *key, struct fault *f)
 	char setting[2 * LINK_KEY_SIZE + 32];
 	uint8_t bytes[LINK_KEY_SIZE];
 	if (hex_read(bytes, sizeof bytes, key) < 0)
-		return fault_set(f, FAULT_USAGE, "--from needs a link key of 64 hexadecimal digits. Run trac "
-				 "status --detail at a workshop to see it");
+		return fault_set(f, FAULT_USAGE, "--from needs a link key of 64 hexadecimal "
+						 "digits, which identifies a workshop's "
+						 "connections. To see the key, run trac status "
+						 "--detail at that workshop");
 	if (!lacks_member_log(c->home))
-		return fault_set(f, FAULT_REFUSED, "--from is only for a running authority that has lost the "
-				 "member log. Run trac status");
+		return fault_set(f, FAULT_REFUSED, "--from can be used only on the authority's "
+						   "node, while tracd is running and has lost the "
+						   "member log. To see this node's state, run trac "
+						   "status");
 	snprintf(setting, sizeof setting, "peers += {\"%s\"}", key);
 	if (conf_add(c->home, setting, NULL, f) < 0 || client_reload(c->home, f) < 0)
 		return -1;
 	if (c->json)
 		return json_print(c->out, json_pack("{s:s}", "peer", key), f);
 	if (!c->quiet)
-		wrap_format(c->out, "%s\n", _("That workshop may now connect, and will bring the member log "
-					      "within a minute. Check the result with trac members."));
+		wrap_format(c->out, "%s\n", _("The workshop with that key may now connect, and "
+					      "will send the member log to this node within a "
+					      "minute. Check the result with trac members."));
 	return 0;
 }
 
@@ -142,8 +154,8 @@ static int run_clock(struct context *c, const struct arguments *a, struct fault 
 	char text[TIME_TEXT], warning[200];
 	time_text(now, clock_zone(now), c->french, text);
 	snprintf(warning, sizeof warning,
-		 _("This machine's clock shows %s. New events get their time from it, "
-		   "permanently."), text);
+		 _("This machine's clock shows %s. New events are dated by this clock, and their "
+		   "dates can never be changed."), text);
 	if (home_confirm(c->home, given(a, "yes"), warning, f) < 0)
 		return -1;
 	q.has_clock = q.clock = true;
@@ -190,9 +202,9 @@ static int check_ill(const Trac__Recovery *r, struct fault *f)
 {
 	if (r->quarantine || r->forked)
 		return 0;
-	return fault_set(f, FAULT_REFUSED, "this node's log is healthy, so it does not need a new "
-					   "epoch. If its keys were stolen, run trac member "
-					   "rotate");
+	return fault_set(f, FAULT_REFUSED, "this node's log is healthy, so there is no need to "
+					   "start a new log (epoch). If the node's keys were "
+					   "stolen, run trac member rotate");
 }
 
 /* Checks that the log did not change while the user was asked to confirm. */
@@ -202,9 +214,10 @@ static int check_same(const struct context *c, const Trac__Recovery *before, str
 	int rc = r ? check_ill(r->recover, f) : -1;
 	if (rc == 0 && r->recover->signed_size != before->signed_size)
 		rc = fault_set(f, FAULT_REFUSED, "this node's log has changed meanwhile, from "
-						 "%" PRIu64 " to %" PRIu64 " signed entries, so no "
-						 "request was written. Run trac recover to check "
-						 "its state, then try again", before->signed_size,
+						 "%" PRIu64 " to %" PRIu64 " signed entries, so "
+						 "the request for a new log was not written. Run "
+						 "trac recover to check the log's state, then try "
+						 "again", before->signed_size,
 			       r->recover->signed_size);
 	unpack_free(r);
 	return rc;
@@ -219,10 +232,10 @@ static int run_epoch(struct context *c, const struct arguments *a, struct fault 
 	int rc = r ? check_ill(r->recover, f) : -1;
 	if (rc == 0)
 		rc = home_confirm(c->home, given(a, "yes"),
-			_("This node's log will end with the entries signed here, and a new log "
-			  "will begin. Other nodes may hold later entries of the old log. Those "
-			  "entries (orphans) stay in the old log, and are not copied to the new "
-			  "one."), f);
+			_("This node's log will end with the signed entries that this node holds, "
+			  "and a new log will begin. Other nodes may hold later entries of the old "
+			  "log. Those entries (orphans) stay in the old log, and are not copied to "
+			  "the new one."), f);
 	if (rc == 0)
 		rc = check_same(c, r->recover, f);
 	if (rc == 0)
@@ -259,13 +272,14 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 
 static const struct option_row option[] = {
 	{ "consent", 0, NULL, false, N_("stop waiting for the peers that have not answered") },
-	{ "from", 0, "KEY", false, N_("on a restored authority: fetch the member log from the "
-				      "workshop with this link key") },
+	{ "from", 0, "KEY", false, N_("on a restored authority: fetch the member log from a "
+				      "workshop; KEY is the link key that trac status --detail "
+				      "shows there") },
 	{ "clock", 0, NULL, false, N_("confirm that this machine's clock is correct again") },
 	{ "new-epoch", 0, NULL, false, N_("write a request to start a new log, for the authority "
 					  "to approve") },
-	{ "reason", 0, "WORD", false, N_("with --new-epoch: the reason, which other members can "
-					 "read") },
+	{ "reason", 0, "WORD", false, N_("with --new-epoch: the reason for starting a new log, "
+					 "which other members can read") },
 	{ "output", 'o', "FILE", false, N_("write the request to this file instead of standard "
 					   "output") },
 	{ "yes", 'y', NULL, false, N_("do not ask for confirmation") },

@@ -55,7 +55,9 @@ static int run_stop(struct context *c, const struct arguments *a, struct fault *
 
 const struct verb verb_reload = {
 	.name = "reload", .operands = "", .summary = N_("make tracd reload its settings"),
-	.manual = N_("Run it after you edit tracd.conf. It lists any changed settings that need a restart.\n\n"
+	.manual = N_("Run this command after you edit tracd.conf. It lists any changed settings "
+		     "that take effect\n"
+		     "only after a restart.\n\n"
 		     "Example:\n"
 		     "  trac reload"),
 	.json = "{\"done\": \"reload\", \"late\": the settings that need a restart, or null}",

@@ -71,15 +71,17 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 		return restore_sealed(c, a, sealed, f);
 	if (a->count == 0)
 		return fault_set(f, FAULT_USAGE, "nothing to restore from. Use --from DIR for a "
-						 "backup, or --keys with a keys.sealed file. With "
-						 "plain key files, also give the role: authority, "
-						 "hub or workshop");
+						 "backup, or --keys with an encrypted key file "
+						 "(keys.sealed). If you have only unencrypted key "
+						 "files, use --keys and also give the node's role: "
+						 "authority, hub or workshop");
 	if (!given(a, "keys"))
 		return fault_set(f, FAULT_USAGE, "--keys is missing. Give the directory that holds "
 						 "the copies of this node's sign.key and link.key");
 	if (!given(a, "peer"))
-		return fault_set(f, FAULT_USAGE, "--peer is missing. Give the join line of a node "
-						 "from which to fetch this node's log");
+		return fault_set(f, FAULT_USAGE, "--peer is missing. Give the join line (key and "
+						 "address) of a node from which to fetch this "
+						 "node's log");
 	return init_home(c, a, f);
 }
 
@@ -89,8 +91,9 @@ static const struct option_row option[] = {
 				       "contains") },
 	{ "private", 0, "DIR", false, N_("replace only the private data, from the backup in DIR; "
 					 "stop tracd first") },
-	{ "keys", 0, "DIR", false, N_("a backup made with --keys, a keys.sealed file, or a "
-				      "directory with copies of the key files") },
+	{ "keys", 0, "DIR", false, N_("where the keys are: a backup made with --keys, a "
+				      "keys.sealed file, or a directory with copies of the key "
+				      "files") },
 	{ "passphrase-file", 0, "FILE", false, N_("read the passphrase from the first line of FILE "
 						  "instead of asking") },
 	{ "network", 0, "NAME", false, N_("for an authority: the name of its network") },

@@ -137,14 +137,15 @@ static int restore(struct context *c, struct restoring *k, struct backup *b, str
 static void print_private(const struct context *c, const struct restoring_keys *k)
 {
 	if (!k->unsealed && !k->has_private)
-		fprintf(c->out, "%s\n", _("the keys of beneficiaries were not restored. If you "
-					  "have a copy of private/, put it back"));
+		fprintf(c->out, "%s\n", _("the keys that identify beneficiaries were not restored. "
+					  "If you have a copy of the directory private/, put it "
+					  "back in the data directory"));
 	else if (k->sealed.beneficiaries > 0)
 		fprintf(c->out, "%s\n", k->has_private ?
-			_("private/ was left unchanged: the keys of beneficiaries in the backup "
-			  "were not restored") :
-			_("run trac forget TOKEN again for each beneficiary who was forgotten "
-			  "after this backup was made"));
+			_("the existing directory private/ was left unchanged, so the backup's "
+			  "keys that identify beneficiaries were not restored") :
+			_("the backup may have restored beneficiaries who were removed after it "
+			  "was made. Remove each of them again with trac forget TOKEN"));
 }
 
 static void print_beside(const struct context *c, const struct restoring *k)
@@ -159,8 +160,9 @@ static void print_beside(const struct context *c, const struct restoring *k)
 			safe(json_string_value(path)));
 	print_private(c, &k->keys);
 	json_array_foreach(k->others, i, path)
-		fprintf(c->out, _("%s holds private data that this backup lacks. To use it instead, run: "
-				  "%srestore --private %s\n"), safe(json_string_value(path)),
+		fprintf(c->out, _("the backup %s holds private data that the restored backup "
+				  "lacks. To use those data instead, run: %srestore --private "
+				  "%s\n"), safe(json_string_value(path)),
 			home_trac_command(c->home, command), safe(json_string_value(path)));
 }
 
@@ -184,12 +186,17 @@ static int backup_print(struct context *c, const struct restoring *k, const stru
 		return 0;
 	if (k->is_newest)
 		fprintf(c->out, _("the newest backup in that directory is %s\n"), safe(k->from));
-	fprintf(c->out, _("%s: verified and restored %s entries, %s of them from this node\n"),
+	fprintf(c->out,
+		dngettext("trac", "%s: verified and restored %s entry, including %s from this "
+				  "node\n",
+			  "%s: verified and restored %s entries, %s of them from this node\n",
+			  b->entries),
 		c->home, number_text(b->entries, c->french, n[0]),
 		number_text(b->own_entries, c->french, n[1]));
 	if (b->key_is_new)
-		fprintf(c->out, "%s\n", _("the backup does not list this signing key. Nothing is "
-					  "published until the member log lists it"));
+		fprintf(c->out, "%s\n", _("the member log in the backup does not list this node's "
+					  "signing key. The node publishes nothing until it "
+					  "receives a member log that lists the key"));
 	print_beside(c, k);
 	fprintf(c->out, _("To start the node, run: %s\n"), home_start_command(c->home, command));
 	return 0;
@@ -275,12 +282,13 @@ static int print_replaced(struct context *c, const struct restoring *k, const ch
 			"replaced", *aside ? json_path(aside) : json_null()), f);
 	if (c->quiet)
 		return 0;
-	fprintf(c->out, _("restored the private data of %s\n"), safe(k->from));
+	fprintf(c->out, _("restored the private data from the backup %s\n"), safe(k->from));
 	beside_print_held(c, &k->attachments, &k->counts, NULL);
 	if (*aside)
 		fprintf(c->out, _("the previous database is now %s. It contains names: delete it when you "
 				  "no longer need it\n"), safe(aside));
-	fprintf(c->out, "%s\n", _("erase again any person who was erased after this backup was made"));
+	fprintf(c->out, "%s\n", _("the backup may have restored names that were erased after it "
+				  "was made. Erase those names again"));
 	fprintf(c->out, _("To start the node, run: %s\n"), home_start_command(c->home, command));
 	return 0;
 }

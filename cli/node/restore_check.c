@@ -104,15 +104,18 @@ static void print_text(const struct rehearsal *k)
 	size_t i;
 	fprintf(c->out, _("%s is a backup of %s, and contains:\n"),
 			safe(k->from), k->home.self.name);
-	fprintf(c->out, _("%s verified entries, %s of them from this node\n"),
+	fprintf(c->out,
+		dngettext("trac", "%s verified entry, including %s from this node\n",
+			  "%s verified entries, %s of them from this node\n", k->backup.entries),
 		number_text(k->backup.entries, c->french, n[0]),
 		number_text(k->backup.own_entries, c->french, n[1]));
 	beside_print_held(c, &k->attachments, &k->counts, k->opened ? &k->sealed : NULL);
 	if (!k->opened)
 		fprintf(c->out, "%s\n", k->has_keys ?
 			_("encrypted keys: not verified, because no passphrase was given") :
-			_("no keys: a restore needs your own copies of keys/ and private/. To "
-			  "include the keys, use trac backup --keys"));
+			_("no keys are in this backup, so a restore needs your own copies of the "
+			  "directories keys/ and private/. To include the keys, use trac backup "
+			  "--keys"));
 	json_array_foreach(k->damaged, i, line)
 		fprintf(c->out, "%s\n", safe_sentence(json_string_value(line)));
 }

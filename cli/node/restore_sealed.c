@@ -100,10 +100,12 @@ static int restored_print(struct context *c, const struct restoring_keys *k, str
 				      "events of a standalone workshop can be restored only from a "
 				      "backup.\n"), c->home);
 	else
-		fprintf(c->out, _("%s has its keys and settings again, and its events will come back from its "
-				  "peers.\nNames, notes, typed texts, recipients and attachments are only in "
-				  "backups, and were not restored.\nOnce the events are back, trac status reports "
-				  "how many of them are affected.\n"), c->home);
+		fprintf(c->out, _("The node in %s has its keys and settings again, and its events "
+				  "will come back from its peers.\n"
+				  "Names, notes, typed texts, recipients and attachments are only "
+				  "in backups, and were not restored.\n"
+				  "Once the events are back, trac status reports how many events "
+				  "refer to these missing data.\n"), c->home);
 	if (has_backup)
 		fprintf(c->out, _("%s is a backup of this node. To restore it too, run this before you start "
 				  "the node: %srestore --from %s\n"), safe(backup),
@@ -111,7 +113,8 @@ static int restored_print(struct context *c, const struct restoring_keys *k, str
 	fprintf(c->out, _("To start the node, run: %s\n"), home_start_command(c->home, command));
 	if (is_authority(c->home))
 		wrap_format(c->out, _("The authority will refuse connections until it has its list "
-				      "of members again. After the start, %s\n"),
+				      "of members again. What to do once the node has started: "
+				      "%s\n"),
 				    status_regain_members(c->home, advice));
 	return 0;
 }

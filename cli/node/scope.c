@@ -53,7 +53,7 @@ static int ask_hubs(struct context *c, struct scoping *s, struct fault *f)
 	request.body_case = TRAC__REQUEST__BODY_SPARE;
 	request.spare = &spare;
 	spare.has_begin = spare.begin = true;
-	progress_start(&p, _("checking that two hubs hold the logs to drop"),
+	progress_start(&p, _("checking that two hubs hold the logs that this node will drop"),
 			   !c->quiet && !c->json);
 	while (waits) {
 		Trac__Reply *r = client_ask_once(c->home, &request, TRAC__REPLY__BODY_SPARE, f);
@@ -140,36 +140,39 @@ static void print_shrunk(const struct context *c, const struct scoping *s)
 {
 	char left[NUMBER_TEXT], kept[NUMBER_TEXT];
 	if (s->shrunk.spared > 0)
-		fprintf(c->out, _("Dropped %s events that two hubs hold, and kept %s. The previous "
-				  "database remains in\n"
-				  "store/aside/%s until the hubs have confirmed those events "
-				  "again.\n"),
+		fprintf(c->out, _("Dropped %s events that two hubs hold, and kept %s events. The "
+				  "previous database remains in\n"
+				  "store/aside/%s until the hubs confirm once more that they hold "
+				  "the dropped events.\n"),
 			number_text(s->shrunk.spared, c->french, left),
 			number_text(s->shrunk.holds, c->french, kept), s->shrunk.old);
 	else
-		fprintf(c->out, "%s\n", _("Nothing was dropped, because two hubs must first "
-					  "confirm that they hold the events.\n"
-					  "Run trac scope own with tracd running, then stop tracd "
-					  "and run it again."));
+		fprintf(c->out, "%s\n", _("Nothing was dropped from the database, because two hubs "
+					  "must first confirm that they hold the\n"
+					  "events. Run trac scope own with tracd running, then "
+					  "stop tracd and run the command again."));
 }
 
 /* Prints the scope in effect, and the setting if it differs or is all that is known. */
 static void print_effect(const struct context *c, const struct scoping *s)
 {
 	wrap_format(c->out, "%s\n", (s->running ? s->own_now : s->own)
-		? _("own: this node keeps its own log, the member log and the logs of its "
-		    "partners. It queries hubs for the rest")
+		? _("own: this node keeps its own log, the member log, and the logs of the members "
+		    "that recorded events about its devices. It queries hubs for the rest")
 		: _("all: this node keeps all logs"));
 	if (s->own && !s->running)
-		wrap_format(c->out, "%s\n", _("tracd is not running, so this is only the "
-					      "configured scope. A node keeps all logs until it "
+		wrap_format(c->out, "%s\n", _("tracd is not running, so the scope shown (which "
+					      "logs this node keeps) is only the setting, and may "
+					      "not be in effect. A node keeps all logs until it "
 					      "has been connected to two hubs."));
 	else if (s->own && !s->own_now)
-		wrap_format(c->out, "%s\n", _("The setting is \"own\". It takes effect when two hubs are "
-					      "connected; the authority does not count as a hub."));
+		wrap_format(c->out, "%s\n", _("The setting is \"own\" (keep only the logs that "
+					      "concern this node). It takes effect when two hubs "
+					      "are connected; the authority does not count as a "
+					      "hub."));
 	else if (!s->own && s->own_now)
-		wrap_format(c->out, "%s\n", _("The setting is \"all\", but tracd has not applied it: run "
-					      "trac scope all."));
+		wrap_format(c->out, "%s\n", _("The setting is \"all\" (keep every log), but tracd "
+					      "has not applied it: run trac scope all."));
 }
 
 static int print_scope(struct context *c, struct scoping *s, bool said, struct fault *f)
@@ -209,7 +212,9 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 		return print_scope(c, &s, false, f);
 	s.own = !strcmp(a->operand[0], "own");
 	if (!s.own && strcmp(a->operand[0], "all"))
-		return fault_set(f, FAULT_USAGE, "unknown scope \"%s\". Use own or all",
+		return fault_set(f, FAULT_USAGE, "unknown scope \"%s\". Use own (keep only the "
+						 "logs that concern this node) or all (keep every "
+						 "log)",
 						 a->operand[0]);
 	if (s.own && set.role != TRAC__ROLE__WORKSHOP)
 		return fault_set(f, FAULT_REFUSED, "hubs and the authority must keep all logs, "
@@ -226,11 +231,12 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 const struct verb verb_scope = {
 	.name = "scope", .operands = "[own|all]",
 	.summary = N_("show or change which logs this node keeps"),
-	.manual = N_("With all, the node keeps every log. With own, it keeps its own log, the "
-		     "member log, and the\n"
-		     "logs of its partners (the members that recorded an event about one of its "
-		     "devices). It\n"
-		     "queries two hubs for everything else.\n\n"
+	.manual = N_("The scope decides which logs this node keeps. With \"all\", the node keeps "
+		     "every log. With\n"
+		     "\"own\", it keeps its own log, the member log, and the logs of its partners "
+		     "(the members that\n"
+		     "recorded an event about one of its devices). It queries two hubs for "
+		     "everything else.\n\n"
 		     "To free disk space, run trac scope own twice. First with tracd running: two "
 		     "hubs confirm\n"
 		     "that they hold the logs to be dropped. Then, within an hour and with tracd "

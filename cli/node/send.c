@@ -57,8 +57,8 @@ static int open_here(struct sending *s, const char *home, struct fault *f)
 		return folder_fault(f, s->here, "cannot be created");
 	if (access(s->here, W_OK) < 0)
 		return fault_set(f, FAULT_REFUSED, "only root and the owner of the node may send "
-						   "copies to other machines. As one of them, run: "
-						   "%s", s->try);
+						   "copies of backups to other machines. As one of "
+						   "these users, run: %s", s->try);
 	s->lock = made_lock(s->here, f);
 	if (s->lock >= 0)
 		empty(s->here);
@@ -171,9 +171,10 @@ static int compare(const struct sending *s, struct fault *f)
 	buffer_clear(&said);
 	if (code == 0)
 		return 0;
-	return fault_set(f, FAULT_UNPROVED, "the copy read back from %s differs from what was "
-					    "sent. Its disk may be damaged: copy to another "
-					    "machine until it is repaired", s->sftp.to.host);
+	return fault_set(f, FAULT_UNPROVED, "the copy read back from %s differs from the backup "
+					    "that was sent. That machine's disk may be damaged: "
+					    "copy to another machine until it is repaired",
+					    s->sftp.to.host);
 }
 
 /* Writes beside the new backup what is in it, so that nobody has to fetch it to know. */
@@ -261,13 +262,15 @@ static int covers_files(const struct sending *s, const char *name, struct privat
 						   attachments, f);
 		else if (saved_is_foreign(line + size + 1))
 			rc = fault_set(f, FAULT_REFUSED,
-				"it contains files that are not part of a backup");
+				"the directory contains files that are not part of a backup");
 	}
 	free(said);
 	old->has_old_files |= has_archive && !has_database;
 	if (rc == 0 && has_database && old->state.changes < 0)
-		return fault_set(f, FAULT_REFUSED, "its description %s" HELD " is missing or incomplete. "
-				 "Delete the backup if you no longer need it", name);
+		return fault_set(f, FAULT_REFUSED, "the file %s" HELD ", which describes the "
+						   "backup's contents, is missing or incomplete. "
+						   "Delete the backup if you no longer need it",
+						   name);
 	old->state.changes = has_database ? old->state.changes : 0;
 	return rc < 0 ? -1 : private_covers(s->home_path, old, f);
 }
@@ -347,10 +350,10 @@ static int covers_there(struct sending *s, const char *name, struct fault *f)
 	if (rc > 0)
 		rc = store_backup_covers_told(&s->home->self.key, (char *)held.data, name, file, f);
 	else if (rc == 0 && !old.is_of_home)
-		rc = fault_set(f, FAULT_REFUSED, "it was made before this node was restored, and "
-						 "its contents are unknown. Delete it on that "
-						 "machine once you are sure that the node lacks "
-						 "nothing");
+		rc = fault_set(f, FAULT_REFUSED, "the backup was made before this node was "
+						 "restored, and its contents are unknown. Delete "
+						 "the backup on the remote machine once you are "
+						 "sure that this node lacks no data");
 	buffer_clear(&held);
 	return rc == 0 ? covers_files(s, name, &old, f) : rc;
 }

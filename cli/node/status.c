@@ -64,9 +64,10 @@ const char *status_regain_members(const char *home, char out[SAID_ROOM])
 {
 	char trac[COMMAND_MAX];
 	home_trac_command(home, trac);
-	snprintf(out, SAID_ROOM, _("get the member log from a member. Run trac join on a hub, then "
-				   "run here: %sjoin LINE. Without a hub, read the link key in "
-				   "trac status --detail at a workshop, then run here: %srecover "
+	snprintf(out, SAID_ROOM, _("get the member log (the list of members) from another node. "
+				   "Run trac join on a hub to print its join line, then run here: "
+				   "%sjoin LINE. If there is no hub, run trac status --detail at a "
+				   "workshop to print its link key, then run here: %srecover "
 				   "--from KEY"), trac, trac);
 	return out;
 }
@@ -119,10 +120,11 @@ static unsigned need_devices(struct context *c, const Trac__StatusReply *s)
 	const uint64_t alarms = s->role == TRAC__ROLE__WORKSHOP && s->has_own_alarms ? s->own_alarms
 										     : s->alarms;
 	if (alarms)                            /* one device may have several */
-		need(c, dngettext("trac", "%s device has left with no record that its data were "
-					  "erased: run trac alarms",
-					"%s alarms about devices that have left with no record "
-					"that their data were erased: run trac alarms", alarms),
+		need(c, dngettext("trac", "%s device has left its workshop with no record that its "
+					  "data were erased: run trac alarms",
+					"%s alarms about devices that have left their workshop "
+					"with no record that their data were erased: run trac "
+					"alarms", alarms),
 		     number_text(alarms, c->french, number));
 	return alarms > 0;
 }
@@ -179,8 +181,10 @@ static unsigned need_inbox(struct context *c)
 		inbox_reports_usage(db, NULL, &waiting, &ignored);
 	private_close(db);
 	if (waiting.reports)
-		need(c, dngettext("trac", "%u report from a bench is not recorded yet: run trac inbox",
-				  "%u reports from benches are not recorded yet: run trac inbox",
+		need(c, dngettext("trac", "%u report sent by a wipe or test bench is not recorded "
+					  "yet: run trac inbox",
+				  "%u reports sent by wipe or test benches are not recorded yet: "
+				  "run trac inbox",
 				  waiting.reports), (unsigned)waiting.reports);
 	return waiting.reports > 0;
 }
@@ -244,9 +248,10 @@ static void say_sent(struct context *c, const Trac__StatusReply *s, bool is_note
 		say_say(c, dngettext("trac", "%s event is waiting to be sent.%s",
 				     "%s events are waiting to be sent.%s", left),
 		    number_text(left, c->french, number),
-		    s->recovery && s->recovery->quarantine ? _(" Run trac recover to see why.")
-		    : s->links || !s->admitted ? "" : _(" Sending resumes at the next "
-							"connection."));
+		    s->recovery && s->recovery->quarantine ? _(" Run trac recover to see why this "
+							       "node is not sending its events.")
+		    : s->links || !s->admitted ? "" : _(" Sending resumes at the next connection "
+							"to another node."));
 	else if (!s->own_size)
 		say_say(c, "%s", _("Nothing has been recorded here yet."));
 	else if (is_noted)
@@ -382,10 +387,11 @@ static void status_detail(struct context *c, const Trac__StatusReply *s)
 	fprintf(c->out, _("member           %s (%s) of %s\n"), safe(s->member), role ? role : "?",
 		safe(s->network));
 	said_print(c->out, _("admitted         "), s->revoked
-		   ? _("no: the authority has revoked this node, so its new events reach no other "
-		       "node. Contact the authority")
+		   ? _("no, because the authority has revoked this node. Its new events reach no "
+		       "other node. Contact the authority")
 		   : s->admitted ? _("yes")
-		   : _("not yet: send the authority the output of trac member request"));
+		   : _("not yet. To be admitted, send the authority the output of trac member "
+		       "request"));
 	fprintf(c->out, _("running since    %s, version %s\n"),
 		time_text(s->started_ms, clock_zone(s->started_ms), c->french, since),
 		safe(s->version));
@@ -403,7 +409,8 @@ static void status_detail(struct context *c, const Trac__StatusReply *s)
 			time_text(s->last_event_ms, clock_zone(s->last_event_ms), c->french,
 				  since));
 	if (s->recovery && s->recovery->quarantine)
-		fprintf(c->out, _("  in quarantine  %s events are waiting: see trac recover\n"),
+		fprintf(c->out, _("  in quarantine  %s events are waiting to be published: see "
+				  "trac recover\n"),
 			number_text(s->recovery->waiting, c->french, size));
 	print_count(c, _("entries held     "), s->entries);
 	print_count(c, _("  not held yet   "), s->missing);
@@ -411,7 +418,8 @@ static void status_detail(struct context *c, const Trac__StatusReply *s)
 		print_count(c, _("  to be indexed  "), s->index_tail);
 	print_count(c, _("logs             "), s->logs);
 	if (s->few_hubs)
-		fprintf(c->out, _("  too few hubs   %s (witness_policy is %u)\n"),
+		fprintf(c->out, _("  too few hubs   %s (logs with fewer hub cosignatures than "
+				  "witness_policy, which is %u)\n"),
 			number_text(s->few_hubs, c->french, size), (unsigned)s->witness_policy);
 	print_count(c, _("connections      "), s->links);
 	for (size_t i = 0; i < s->n_dial; i++)
@@ -514,9 +522,11 @@ static void see_alarms(struct telling *t, const Trac__StatusReply *s)
 	if (!s || !s->own_alarms)
 		return;
 	snprintf(text, sizeof text,
-		 dngettext("trac", "%llu alarm: a device that this workshop handled has left with data on it. "
-			   "Run trac alarms", "%llu alarms: devices that this workshop handled have left with "
-			   "data on them. Run trac alarms", s->own_alarms), (unsigned long long)s->own_alarms);
+		 dngettext("trac", "%llu alarm: a device that this workshop handled has left with "
+				   "data on it. Run trac alarms",
+				   "%llu alarms: devices that this workshop handled have left with "
+				   "data on them. Run trac alarms",
+					      s->own_alarms), (unsigned long long)s->own_alarms);
 	told_see(t, TOPIC_ALARMS, text);
 }
 
@@ -750,7 +760,7 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 }
 
 static const struct option_row option[] = {
-	{ "tell", 0, NULL, false, N_("pass new alerts to the program in the setting "
+	{ "tell", 0, NULL, false, N_("send new alerts to the program named by the setting "
 				     "alert_program") },
 	{ "detail", 'd', NULL, false, N_("also show connections, addresses, keys, log sizes and "
 					 "cosignatures") },

@@ -147,7 +147,8 @@ int sheets_open(const char *dir, struct fault *f)
 	if (mkdirat(top, "tracd", 0777) == 0 || errno == EEXIST)
 		folder = openat(top, "tracd", O_RDONLY | O_DIRECTORY | O_CLOEXEC | O_NOFOLLOW);
 	if (folder < 0)
-		stick_fault(f, dir, "its subdirectory tracd cannot be opened or created");
+		stick_fault(f, dir, "the subdirectory tracd on the USB drive cannot be opened or "
+				    "created");
 	close(top);
 	/* two would write the same new file; where there are no locks, it goes on without */
 	if (folder >= 0 && flock(folder, LOCK_EX | LOCK_NB) < 0 && errno == EWOULDBLOCK) {

@@ -95,8 +95,8 @@ static int print_report(struct checking *k, const struct check_report *r, uint64
 			k->told.sentence), f);
 	}
 	if (!c->quiet)
-		fprintf(c->out, _("checked: %s entries in %s logs, %s hashes, %s checkpoints, %s "
-				  "index keys\n"),
+		fprintf(c->out, _("checked: entries: %s; logs: %s; hashes: %s; checkpoints: %s; "
+				  "index keys: %s\n"),
 			number_text(r->entries, c->french, n[0]),
 			number_text(r->logs, c->french, n[1]),
 			number_text(r->hashes, c->french, n[2]),
@@ -168,8 +168,8 @@ static int check_run(struct context *c, const struct arguments *a, struct fault 
 }
 
 static const struct option_row check_option[] = {
-	{ "rebuild", 0, NULL, false, N_("first rebuild the index and other derived data; stop "
-					"tracd before") },
+	{ "rebuild", 0, NULL, false, N_("rebuild the index and other derived data before the "
+					"check; tracd must be stopped") },
 	{ NULL, 0, NULL, false, NULL },
 };
 
@@ -213,8 +213,9 @@ static bool may_shrink(void *ctx, const struct repair *r)
 	if (k->c->json || !isatty(STDIN_FILENO) || !isatty(STDERR_FILENO))
 		return true;
 	progress_end(&k->progress);
-	snprintf(question, sizeof question, _("The damaged database has %s entries, the repaired "
-					      "one %s. Peers can supply %s, and %s are lost.\n"
+	snprintf(question, sizeof question, _("The damaged database has %s entries, and the "
+					      "repaired one has %s. Of the other entries,\n"
+					      "%s can be fetched from peers, and %s are lost.\n"
 					      "Replace the damaged database? yes or no: "),
 		 number_text(r->held, french, n[0]), number_text(r->holds, french, n[1]),
 		 number_text(r->fetched, french, n[2]), number_text(r->lost, french, n[3]));
@@ -280,10 +281,10 @@ static void print_text(const struct store_told *k, const struct repair *r)
 		return;
 	}
 	fprintf(c->out, r->confirmed
-		? _("entries kept: %s; to fetch from peers: %s; set aside until then: %s; lost: "
-		    "%s\n")
-		: _("entries that would be kept: %s; fetched from peers: %s; set aside until then: "
-		    "%s; lost: %s\n"),
+		? _("entries kept: %s; to fetch from peers: %s; set aside until the fetch is "
+		    "complete: %s; lost: %s\n")
+		: _("entries that would be kept: %s; fetched from peers: %s; set aside until the "
+		    "fetch is complete: %s; lost: %s\n"),
 		number_text(r->kept, c->french, n[0]), number_text(r->fetched, c->french, n[1]),
 		number_text(r->aside, c->french, n[2]), number_text(r->lost, c->french, n[3]));
 	if (r->confirmed)
@@ -326,8 +327,8 @@ static int repair_run(struct context *c, const struct arguments *a, struct fault
 	else if (rc == 0 && !c->quiet && (is_store_bad || !private_damage))
 		print_text(&k, &r);
 	if (rc == 0 && r.bad && !r.confirmed)
-		rc = fault_set(f, FAULT_UNPROVED, "%s: nothing has been changed yet. To repair it, "
-						  "add --yes",
+		rc = fault_set(f, FAULT_UNPROVED, "%s: nothing has been changed yet. To repair the "
+						  "database, add --yes",
 			       path);
 	json_decref(k.sentence);
 	return rc;

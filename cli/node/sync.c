@@ -59,21 +59,21 @@ void sync_say(const struct sync_told *t, bool french, FILE *out)
 {
 	char taken[NUMBER_TEXT], given[NUMBER_TEXT];
 	char why[FAULT_TEXT_MAX];
-	fprintf(out, _("Events and membership changes received: %s. Written for other nodes: "
-		       "%s.\n"),
+	fprintf(out, _("Events and membership changes received: %s. Written to the USB drive for "
+		       "other nodes: %s.\n"),
 		number_text(t->taken, french, taken), number_text(t->given, french, given));
 	if (t->came > 0)
 		fprintf(out, _("Attached files received: %u. To save one, run: trac attach --get "
 			       "HASH FILE\n"), t->came);
 	if (t->quarantine) {
-		fputs(_("This node is in quarantine, so it wrote nothing new to the USB drive. See "
-			"trac recover.\n"), out);
+		fputs(_("This node is in quarantine (it publishes nothing), so it wrote nothing "
+			"new to the USB drive. See trac recover.\n"), out);
 		return;
 	}
 	if (t->alone)
 		fputs(_("This hub has not connected to any other node since it started, so it "
-			"cannot answer workshops by USB drive. Check its connections with trac "
-			"status, then try again.\n"), out);
+			"cannot yet write its replies to workshops on the USB drive. Check its "
+			"connections with trac status, then try again.\n"), out);
 	if (t->asked) {
 		if (t->asks)
 			fprintf(out,
@@ -96,7 +96,8 @@ void sync_say(const struct sync_told *t, bool french, FILE *out)
 			request_say(a->name, a->title, a->vkey, out);
 	}
 	if (waits)
-		fputs(_("Then sync again, so that the USB drive carries the answer back.\n"), out);
+		fputs(_("After you admit a member, sync again, so that the USB drive carries the "
+			"answer back to it.\n"), out);
 	if (t->readers == 0 && !t->asks && t->count == 0)
 		fputs(_("No other node has used this USB drive yet. Take it to a hub, sync it "
 			"there, and bring it back.\n"), out);
@@ -105,11 +106,13 @@ void sync_say(const struct sync_told *t, bool french, FILE *out)
 		fprintf(out, _("Events waiting to be signed on this node: %s.\n"),
 			number_text(t->waiting, french, waiting));
 		fputs(t->confirmed
-		      ? _("To have these events signed, take the USB drive to a hub, sync it "
-			  "there, and bring it back.\n"
-			  "They are also signed if this node connects to the network.\n")
-		      : _("The events are signed when this node connects to the network, or "
-			  "through the USB drive that was last approved for signing.\n"), out);
+		      ? _("This node needs a reply from a hub before it signs its waiting events.\n"
+			  "To get the reply, take the USB drive to a hub, sync it there, and bring "
+			  "it back.\n"
+			  "The events are also signed if this node connects to the network.\n")
+		      : _("This node signs its waiting events when it connects to the network, or "
+			  "when the USB drive that was last approved for signing comes back from a "
+			  "hub.\n"), out);
 	}
 	if (t->unread > 0)
 		fputs(_("Some data on the USB drive is damaged or not meant for this node, and was "
@@ -117,8 +120,8 @@ void sync_say(const struct sync_told *t, bool french, FILE *out)
 		      out);
 	if (t->full)
 		fputs(_("The USB drive is full, and holds only part of what other nodes need. Free "
-			"some space and sync again, or use the drive as it is: the rest follows "
-			"next time.\n"), out);
+			"some space and sync again, or use the drive as it is: the remaining data "
+			"are written at a later sync.\n"), out);
 }
 
 bool sync_may_ask(const struct sync_told *t)
@@ -519,8 +522,8 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	else if (rc == 0 && !c->quiet)
 		sync_say(&s->result, c->french, c->out);
 	if (rc == 0 && !c->json && !c->quiet && sync_may_ask(&s->result))
-		fputs(_("If this workshop has no network connection, approve this drive with: trac "
-			"sync --sign DIR\n"), c->out);
+		fputs(_("If this workshop has no network connection, let it sign its events each "
+			"time this USB drive returns from a hub: trac sync --sign DIR\n"), c->out);
 	for (int i = 0; i <= SHEETS_FILES_MAX; i++) {
 		free((void *)s->lacks[i].data);
 		free((void *)s->word[i].data);
@@ -533,9 +536,9 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 }
 
 static const struct option_row option[] = {
-	{ "sign", 0, NULL, false, N_("let this node sign its events whenever this drive returns "
-				     "from a hub; you confirm that no other machine runs this "
-				     "node") },
+	{ "sign", 0, NULL, false, N_("for an offline node: sign the waiting events each time this "
+				     "USB drive returns from a hub. Use it only if no other "
+				     "machine runs this node") },
 	{ "yes", 'y', NULL, false, N_("do not ask for confirmation") },
 	{ NULL, 0, NULL, false, NULL },
 };

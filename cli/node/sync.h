@@ -88,8 +88,9 @@ struct sync_told {
 
 /* What somebody has to confirm before this node signs for a stick. */
 #define SYNC_QUESTION \
-	N_("Is this the only machine that runs this node? If another machine or an old copy also " \
-	   "signs, this node's log forks and cannot be continued.")
+	N_("Is this the only machine that runs this node? If another machine or an old copy of " \
+	   "the node also signs events, this node's log splits into two conflicting versions " \
+	   "and cannot be continued.")
 
 /* One sentence or more on each line. */
 void sync_say(const struct sync_told *t, bool french, FILE *out);

@@ -151,9 +151,10 @@ const char *kindless_words(const Trac__Event *e)
 	if (e->n_cleared > 0)
 		return _("this member confirms that erased personal data are gone from its files");
 	if (e->hand_overs && e->hand_overs->all_read)
-		return _("all hubs can read the hand-over totals");
+		return _("all hubs can read this workshop's monthly totals of devices handed over");
 	if (e->hand_overs)
-		return _("monthly hand-over totals, which hubs can read");
+		return _("monthly totals of the devices handed over to recipients, which hubs can "
+			 "read");
 	return _("a kind of event that this version does not know");
 }
 
@@ -176,10 +177,10 @@ void body_words(const Trac__Event *e, bool french, struct buffer *out)
 		field_words(m, d, french, out);
 	}
 	if (e->has_moved)
-		write_format(out, "%s", _("; the recipient's details were removed from the log, "
-					  "and stay at the workshop"));
+		write_format(out, "%s", _(" (the recipient's details were removed from the log, "
+					  "and are kept only at the workshop)"));
 	else if (e->has_erases)
-		write_format(out, "%s", _("; a name was erased from it"));
+		write_format(out, "%s", _(" (a name was erased from this event)"));
 	if (!e->n_attachment)
 		return;
 	write_format(out, ", ");

@@ -225,7 +225,7 @@ static int set_date(struct draft *d, const struct fields *l, const struct defaul
 		return 0;
 	}
 	if (!date && by->date_needed)
-		return fault_set(f, FAULT_INPUT, "date is missing. Give the date of the event as "
+		return fault_set(f, FAULT_INPUT, "the event's date is missing. Give it as "
 						 "YYYY-MM-DD, or with a time, as "
 						 "2026-03-02T10:04:11+01:00");
 	if (!date) {
@@ -318,8 +318,9 @@ static int check_list(const struct fields *l, const struct kind *k, struct fault
 		serials += !strcmp(l->at[i].name, "serial");
 	if (k->tag != TRAC__EVENT__BODY_DONATION_ANNOUNCED || serials < 2)
 		return 0;
-	return fault_set(f, FAULT_INPUT, "serial must name one device, not %u. List announced "
-					 "devices in the field announced, as serial:NUMBER:MAKER",
+	return fault_set(f, FAULT_INPUT, "the field \"serial\" must name one device, not %u. To "
+					 "announce several devices, list each one in the field "
+					 "\"announced\", as serial:NUMBER:MAKER",
 					 serials);
 }
 
@@ -328,8 +329,9 @@ int fields_event(const struct fields *l, const struct defaults *by, struct buffe
 {
 	const char *name = fields_value(l, "kind");
 	if (!name)
-		return fault_set(f, FAULT_INPUT, "kind is missing. Run trac record --help for the "
-						 "kinds of events");
+		return fault_set(f, FAULT_INPUT, "the event's kind is missing: add the field "
+						 "\"kind\". Run trac record --help for the kinds "
+						 "of events");
 	const struct kind *k = kind_by_name(name);
 	if (!k)
 		return fault_set(f, FAULT_INPUT, "kind \"%.60s\" is unknown. Run trac record "
@@ -337,9 +339,9 @@ int fields_event(const struct fields *l, const struct defaults *by, struct buffe
 	if (check_list(l, k, f) < 0)
 		return -1;
 	if (fields_value(l, "beneficiary"))
-		return fault_set(f, FAULT_INPUT, "%1s applies to a single event. Record each "
-						 "device separately, with trac record and without "
-						 "--lot", "beneficiary");
+		return fault_set(f, FAULT_INPUT, "the field %1s applies to a single event, not to "
+						 "a whole lot. Record each device separately, with "
+						 "trac record and without --lot", "beneficiary");
 	struct draft *d = draft_create(k);
 	if (!d)
 		return fault_set(f, FAULT_IO, "out of memory");
@@ -382,7 +384,8 @@ static int refuse_value(const char *name, const json_t *j, struct fault *f)
 	if (json_is_real(j))
 		return fault_set(f, FAULT_INPUT, "%1s: write a decimal number as a string, such as "
 						 "\"12.34\"", name);
-	return fault_set(f, FAULT_INPUT, "%1s: a %s is not allowed here", name,
+	return fault_set(f, FAULT_INPUT, "%1s: a %s is not allowed as the value of this field",
+					 name,
 			 json_is_object(j) ? FAULT_WORDS("nested object") : FAULT_WORDS(
 				"nested list"));
 }
@@ -456,7 +459,8 @@ static int add_element(struct fields *l, const char *name, const json_t *object,
 	for (unsigned i = 0; i < type->n_fields; i++)
 		known += json_object_get(object, type->fields[i].name) != NULL;
 	if (known != json_object_size(object))
-		return fault_set(f, FAULT_INPUT, "%1s: an element has an unknown field", name);
+		return fault_set(f, FAULT_INPUT, "%1s: a JSON object in this value has an unknown "
+						 "field", name);
 	if (join(object, type, joined))
 		return fields_add(l, name, joined, f);
 	for (unsigned i = 0; i < type->n_fields; i++) {
@@ -498,7 +502,8 @@ int fields_from_json(struct fields *l, const char *text, size_t size, struct fau
 						 "duplicate keys", e.column);
 	if (!json_is_object(line)) {
 		json_decref(line);
-		return fault_set(f, FAULT_INPUT, "not a JSON object {\"kind\": ...}");
+		return fault_set(f, FAULT_INPUT, "the line is not a JSON object such as {\"kind\": "
+						 "...}");
 	}
 	const char *kind_name = json_string_value(json_object_get(line, "kind"));
 	const struct kind *k = kind_name ? kind_by_name(kind_name) : NULL;

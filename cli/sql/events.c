@@ -122,10 +122,11 @@ static int position_begin(struct batch *b, uint32_t log, const char *name, uint6
 	char root[2 * HASH_SIZE + 1];
 	*first = row < 0 ? 0 : strtoull(PQgetvalue(b->position, row, 1), NULL, 10);
 	if (*first > log_size(b->txn, log))
-		return fault_set(f, FAULT_BUSY, "PostgreSQL has %llu events of %s, but this node "
-						"has only %llu, as after a restore from a backup. "
-						"Nothing is sent until the node has fetched the "
-						"rest from its peers",
+		return fault_set(f, FAULT_BUSY, "PostgreSQL has %llu events of the log %s, but "
+						"this node has only %llu, perhaps because it was "
+						"restored from a backup. Nothing is sent to "
+						"PostgreSQL until the node has fetched the rest "
+						"from its peers",
 						(unsigned long long)*first, name,
 				 (unsigned long long)log_size(b->txn, log));
 	if (row < 0)
