@@ -102,7 +102,8 @@ static void print_brief(struct context *c, const struct view *v, unsigned count)
 	print_whose(&b, member, true);
 	print_whose(&b, member, false);
 	if (!c->quiet)
-		fputs(_("To see event references, which corrections need: trac alarms --detail\n"),
+		fputs(_("To correct an event, you need its reference. To see the references: trac "
+			"alarms --detail\n"),
 		      c->out);
 }
 

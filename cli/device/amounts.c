@@ -33,8 +33,9 @@ static int amounts_refuse(const struct amount_column *c, const struct amount_see
 {
 	uint64_t cents;
 	value_digits(whole->text, &cents);
-	return fault_set(f, FAULT_INPUT, "%1s is %s here, but %s on line %u, so it could be in "
-					 "cents or in euros. Write %s,00 or %llu,%02llu",
+	return fault_set(f, FAULT_INPUT, "%1s is %s here, but %s on line %u, so the amount without "
+					 "decimals could be in cents or in euros. Write %s,00 or "
+					 "%llu,%02llu",
 					 c->name, whole->text, c->decimal.text,
 			 c->decimal.line, whole->text, (unsigned long long)(cents / 100),
 			 (unsigned long long)(cents % 100));

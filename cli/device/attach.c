@@ -368,8 +368,9 @@ static void say_content(const struct context *c, const struct hash *h)
 	hex_write(hex, h->b, HASH_SIZE);
 	if (shown)
 		wrap_format(c->out, _("The file has %s bytes and begins with \"%s\". The recipient "
-				      "can read any names in it. Check it with trac attach --get "
-				      "%s FILE, or stop sharing it with --withdraw.\n"),
+				      "can read any personal names in the file. Check its content "
+				      "with trac attach --get %s FILE, or stop sharing it with "
+				      "--withdraw.\n"),
 			    number_text(b.used, c->french, size), first, hex);
 	buffer_clear(&b);
 }
@@ -473,7 +474,7 @@ static void list_file(void *ctx, const Trac__HeldFile *file)
 						      (json_int_t)file->size_bytes, "readers",
 						      (int)file->readers));
 	else
-		fprintf(c->out, _("%s  %10s bytes  shared with %u\n"), hex,
+		fprintf(c->out, _("%s  %10s bytes  shared with %u member(s)\n"), hex,
 			number_text(file->size_bytes, c->french, size), file->readers);
 }
 
@@ -579,7 +580,7 @@ static const struct option_row option[] = {
 	{ "get", 'g', "HASH", false, N_("save a copy of a stored file as FILE") },
 	{ "list", 'l', NULL, false, N_("list the files stored on this node") },
 	{ "share", 's', "HASH", false,
-	  N_("let MEMBER fetch a file; without MEMBER, list who can") },
+	  N_("let MEMBER download a stored file; without MEMBER, list who can download it") },
 	{ "withdraw", 0, "HASH", false, N_("stop sharing a file with MEMBER") },
 	{ "delete", 0, "HASH", false, N_("permanently delete a stored file") },
 	{ "fetch", 0, "HASH", false, N_("request a file from MEMBER, and wait for it") },

@@ -121,9 +121,10 @@ int attested_fetch(struct completeness *out, struct query *k, const struct claim
 		rc = 1;
 	} else if (rc == 0 && c.objector) {
 		wrap_format(err,
-			    _("Hub %s does not attest that this file is complete, because the hub "
-			      "has events about these devices that this node lacks. Create the "
-			      "file again when trac status shows that this node is up to date.\n"),
+			    _("Hub %s does not attest that this file is complete: the hub has "
+			      "events about the devices in the file, and this node has not "
+			      "received those events yet. Create the file again when trac status "
+			      "shows that this node is up to date.\n"),
 			    safe(c.objector->name));
 	}
 	if (rc == 0) {

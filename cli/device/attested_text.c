@@ -29,32 +29,41 @@ static const char *hubs_text(const struct completeness *c, char out[HUBS_TEXT])
 
 static void write_attested(const struct completeness *c, bool french, struct buffer *out)
 {
-	char time[TIME_TEXT], hubs[HUBS_TEXT];
-	write_format(out, _("complete as of %s UTC, according to %s"),
-		     time_text(c->time_ms, 0, french, time), hubs_text(c, hubs));
+	char time_room[TIME_TEXT], hubs_room[HUBS_TEXT];
+	const char *time = time_text(c->time_ms, 0, french, time_room);
+	const char *hubs = hubs_text(c, hubs_room);
 	if (*c->donor)
-		write_format(out, _(", for all devices recorded under donor %s"), c->donor);
+		write_format(out,
+			     _("complete as of %s UTC, according to %s, for all devices recorded "
+			       "under donor %s"),
+			     time, hubs, c->donor);
 	else if (c->covered < c->device_count)
-		write_format(out, _(", for only %u of the %u devices in this file"), c->covered,
-			     c->device_count);
+		write_format(out,
+			     _("complete as of %s UTC, according to %s, for only %u of the %u "
+			       "devices in this file"),
+			     time, hubs, c->covered, c->device_count);
 	else if (c->covered == 1)
-		write_format(out, "%s", _(", for this device only"));
+		write_format(out, _("complete as of %s UTC, according to %s, for this device only"),
+			     time, hubs);
 	else
-		write_format(out, _(", for these %u devices only"), c->covered);
-	if (c->days_old > 0)
-		write_format(
-			out,
-			dngettext(
-				"trac",
-				". That was %u day before this file was made, so later events may be missing",
-				". That was %u days before this file was made, so later events may be missing",
-				c->days_old),
-			c->days_old);
+		write_format(out,
+			     _("complete as of %s UTC, according to %s, for these %u devices only"),
+			     time, hubs, c->covered);
+	if (c->days_old > 0) {
+		write_format(out, ". ");
+		write_format(out,
+			     dngettext("trac",
+				       "The attestation dates from %u day before this file was "
+				       "made, so later events may be missing",
+				       "The attestation dates from %u days before this file was "
+				       "made, so later events may be missing",
+				       c->days_old),
+			     c->days_old);
+	}
 	if (c->is_lagging)
-		write_format(
-			out, "%s",
-			_(". No attesting hub was up to date with the network at that time, so "
-			  "events may be missing"));
+		write_format(out, ". %s",
+			     _("No attesting hub was up to date with the network when it signed, "
+			       "so events may be missing"));
 }
 
 static const char *unattested_text(enum attestation_flaw flaw)

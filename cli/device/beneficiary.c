@@ -194,7 +194,8 @@ static int print_tied(struct context *c, const Trac__CommitReply *a, bool detail
 		unpack_free(e);
 	}
 	if (!c->json)
-		fputs(said.used ? text_end(&said) : _("no event is linked to this token\n"),
+		fputs(said.used ? text_end(&said) : _("no event is linked to this beneficiary "
+						      "token\n"),
 						    c->out);
 	const int rc = c->json ? json_print(c->out, json_pack("{s:O}", "events", list), f) : 0;
 	json_decref(list);
@@ -225,8 +226,10 @@ static int run_beneficiary(struct context *c, const struct arguments *a, struct 
 const struct verb verb_forget = {
 	.name = "forget", .operands = "TOKEN",
 	.summary = N_("destroy the keys that link events to a beneficiary"),
-	.manual = N_("The events and their proofs remain valid, but nobody can tell any more that "
-		     "they concern\n"
+	.manual = N_("Destroys the keys that link events to the beneficiary whom TOKEN identifies. "
+		     "The events\n"
+		     "and their proofs remain valid, but nobody can tell any more that the events "
+		     "concern\n"
 		     "the same person. This cannot be undone. The keys are overwritten in place; "
 		     "old copies may\n"
 		     "remain on flash storage and in file system snapshots until that space is "
@@ -237,18 +240,20 @@ const struct verb verb_forget = {
 };
 
 static const struct option_row option[] = {
-	{ "detail", 'd', NULL, false, N_("also print the household details of each event") },
+	{ "detail", 'd', NULL, false, N_("also print what each event records about the "
+					 "beneficiary's household") },
 	{ NULL, 0, NULL, false, NULL },
 };
 
 const struct verb verb_beneficiary = {
 	.name = "beneficiary", .operands = "TOKEN",
 	.summary = N_("list the events that concern a beneficiary"),
-	.manual = N_("TOKEN identifies a person in your own records. It is printed once, when you "
-		     "run\n"
+	.manual = N_("TOKEN identifies a person in your own records. The token is printed once, "
+		     "when you run\n"
 		     "trac record made_available ... beneficiary=new. Only this node knows which "
 		     "events belong\n"
-		     "to a token, and their household details (see trac household).\n\n"
+		     "to a token, and the details of that person's household (see trac "
+		     "household).\n\n"
 		     "Example:\n"
 		     "  trac beneficiary 3f9a1c0e5b7d42869e0a7c1d5f3b8a24"),
 	.json = "{\"events\": [{\"reference\", \"id\": hex, \"commitment\": hex, \"kept\": {fields} or null}]}",

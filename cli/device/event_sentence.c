@@ -93,7 +93,7 @@ static void say_erased(const struct telling *t)
 {
 	const Trac__DataErased *b = t->event->data_erased;
 	if (!erasure_succeeded(b))
-		write_format(t->out, "%s", _("ERASURE FAILED: data are left"));
+		write_format(t->out, "%s", _("ERASURE FAILED: data remain on the disk"));
 	else if (erasure_is_verified(b))
 		write_format(t->out, "%s", _("data erased, verified"));
 	else
@@ -122,7 +122,7 @@ static void say_destroyed(const struct telling *t)
 {
 	bool done = t->event->medium_destroyed->result == TRAC__OUTCOME__SUCCESS;
 	write_format(t->out, "%s", done ? _("disk destroyed")
-		     : _("DESTRUCTION OF THE DISK FAILED: data are left"));
+		     : _("DESTRUCTION OF THE DISK FAILED: data remain on it"));
 }
 
 /* --- work --- */

@@ -77,7 +77,7 @@ static const char *text_accepted(const char *field)
 		{ "in_service_on", N_("year or date: YYYY, YYYY-MM-DD") },
 		{ "donor", N_("SIRET, SIREN, RNA or name") }, { "scope", N_("SIRET, SIREN, RNA or name") },
 		{ "recipient", N_("SIRET, SIREN, RNA or name") },
-		{ "person", N_("name; never leaves this workshop") },
+		{ "person", N_("a name, which is kept private in this workshop") },
 		{ "prescriber", N_("SIRET, SIREN, RNA or name") },
 		{ "serial", N_("number as printed on the item") }, { "wwn",
 			N_("number as printed on the item") },
@@ -175,8 +175,8 @@ static void print_title(struct context *c, const struct kind *k)
 	else
 		fprintf(c->out, "%s (%s): %s\n", k->name, k->name_fr, k->label);
 	fprintf(c->out, "%s\n\n", k->needs_device
-		? _("Requires a device: specify serial and maker, imei, uuid, label or another "
-		    "identifier.")
+		? _("This event requires a device: specify serial and maker, imei, uuid, label or "
+		    "another identifier.")
 		: _("The device is optional: specify serial and maker, imei, uuid, label or "
 		    "another identifier."));
 }
@@ -208,8 +208,8 @@ static int print_kind(struct context *c, const struct kind *k, struct fault *f)
 	if (example_of(k))
 		fprintf(c->out, "\n%s\n", _("Example:"));
 	print_example(c->out, k, c->french, "  ");
-	fprintf(c->out, "\n%s\n", _("Every event also accepts: date, commune, lot, operator (a "
-				    "role, never a name), agreement, id."));
+	fprintf(c->out, "\n%s\n", _("Every event also accepts these fields: date, commune, lot, "
+				    "operator (a role, never a name), agreement, id."));
 	return 0;
 }
 

@@ -35,13 +35,15 @@ const char *exposure_text(const struct exposure *e, char out[SAID_ROOM])
 	const int used = snprintf(
 		out, SAID_ROOM, "%s ",
 		e->stays
-			? _("For new hand-overs, household details (situation, département, "
-			    "referring organisation) stay on this node.")
+			? _("For new hand-overs of devices, the details of the recipient's "
+			    "household (situation, département, referring organisation) stay on "
+			    "this node.")
 			: _("Other members can read the household details (situation, département, "
-			    "referring organisation) of new hand-overs."));
+			    "referring organisation) of people who receive a device from now on."));
 	if (e->readable == 0)
 		snprintf(out + used, SAID_ROOM - used, "%s",
-			 _("No recorded event contains household details."));
+			 _("No recorded event contains household details about the recipient of a "
+			   "device."));
 	else
 		snprintf(
 			out + used, SAID_ROOM - used,
@@ -60,12 +62,14 @@ const char *exposure_advice(const struct exposure *e)
 {
 	if (!e->stays)
 		return _(
-			"This network was founded with an older version. Household details will "
-			"stay on this node once every hub and the authority have been upgraded and "
-			"have run for an hour.");
+			"This network was founded with an older version of tracd. Details of "
+			"recipients' households will be kept private on this node only after every "
+			"hub and the network's authority have been upgraded and have run for an "
+			"hour.");
 	if (e->readable > 0)
-		return _("The setting move_hand_overs removes household details from the log after "
-			 "the month of the hand-over has ended. Hand-overs to an intermediary or a "
-			 "public body are not changed. See man tracd.conf.");
+		return _("The setting move_hand_overs removes the details of a recipient's "
+			 "household from the shared log, after the end of the month in which the "
+			 "device was handed over. Hand-overs to an intermediary or a public body "
+			 "are not changed. See man tracd.conf.");
 	return "";
 }

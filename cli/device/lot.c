@@ -116,7 +116,7 @@ const char *lot_row_text(const struct lot_row *row)
 	case LOT_UNEXPECTED:
 		return _("unexpected");
 	case LOT_MISMATCH:
-		return _("misread: arrived under another serial");
+		return _("misread: the device arrived under another serial number than announced");
 	}
 	return "?";
 }
@@ -130,7 +130,7 @@ static void say_missing(const struct brief *b, const struct lot_report *r)
 	buffer_init(&text, BRIEF_TEXT_MAX);
 	/* announced by number, without serials */
 	if (!missing && received < r->lot.promised)
-		write_format(&text, _("! %s fewer arrived than were announced."),
+		write_format(&text, _("! %s fewer devices arrived than were announced."),
 			     number_text(r->lot.promised - received, b->french, number));
 	if (missing)
 		write_format(&text, dngettext("trac", "! %u announced device is missing.",
@@ -517,9 +517,10 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 }
 
 static const struct option_row option[] = {
-	{ "donor", 0, "SIRET", false, N_("compare all devices of this donor, whatever their lot") },
+	{ "donor", 0, "SIRET", false, N_("compare this donor's announced devices with those that "
+					 "arrived, in all lots") },
 	{ "called", 0, "TEXT", false, N_("give the lot a name on this node; other members see only "
-					 "its code") },
+					 "the lot's code") },
 	{ "all", 'a', NULL, false, N_("also list the devices that arrived as announced") },
 	{ "detail", 'd', NULL, false, N_("also print the references of the events") },
 	{ NULL, 0, NULL, false, NULL },

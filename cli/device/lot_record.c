@@ -270,8 +270,9 @@ static int check_typed(const struct lot_job *j, struct fault *f)
 		rc = fields_check_typed(&typed, NULL, f);
 	if (rc == 0 && fields_value(&typed, "id"))
 		rc = fault_set(f, FAULT_USAGE, "an id names one event, but --lot records an event "
-					       "for each device. Omit the id. If you repeat the "
-					       "command today, nothing is recorded twice");
+					       "for each device. Omit the id. Even without an id, "
+					       "repeating the command on the same day records "
+					       "nothing twice");
 	fields_clear(&typed);
 	return rc;
 }

@@ -94,8 +94,8 @@ int query_read(struct query *k, struct span bundle, const uint8_t authority_key[
 	*k = (struct query){ .bytes = { .max = BUNDLE_WIDE_BYTES_MAX } };
 	write_bytes(&k->bytes, bundle.data, bundle.size);
 	if (k->bytes.failed)
-		return fault_set(f, FAULT_INPUT, "the bundle has %zu bytes, more than the limit of "
-						 "%d",
+		return fault_set(f, FAULT_INPUT, "the proof file (bundle) has %zu bytes, more than "
+						 "the limit of %d",
 				 bundle.size, BUNDLE_WIDE_BYTES_MAX);
 	bundle = (struct span){ k->bytes.data, k->bytes.used };
 	return view_open(&k->view, bundle, authority_key, typed, f);
@@ -165,22 +165,26 @@ int query_refuse_unknown(const struct query *k, const char *typed, struct fault 
 	if (reach_is_here(&v->reach) && v->reach.kept)
 		return fault_set(f, FAULT_ABSENT, "no event on this node mentions \"%s\". Hubs are "
 						  "queried only for identifiers, which contain "
-						  "digits", typed);
+						  "digits, so no hub was searched for this text",
+						  typed);
 	if (!is_reference && !alias_is(typed) && !leaves_as_serial(typed))
 		return fault_set(f, FAULT_ABSENT, "no event on this node mentions \"%s\". Such a "
 						  "text may contain personal data, so workshops "
-						  "publish a code in its place. Look up the "
-						  "device's label instead, or an event reference, "
-						  "which trac show --detail prints at the device's "
-						  "workshop", typed);
+						  "publish a code in its place. Search for the "
+						  "device's label instead, or for an event "
+						  "reference. The workshop that has the device can "
+						  "print the references with trac show --detail",
+						  typed);
 	if (reach_is_here(&v->reach))
 		return fault_set(f, FAULT_ABSENT, "no event on this node mentions \"%s\", and no "
 						  "hub can be reached to search other workshops. "
 						  "Check the connections with trac peers", typed);
-	return fault_set(f, FAULT_ABSENT, "no event on this node mentions \"%s\"%s", typed,
-			 view_missing(v) ? FAULT_WORDS(
-				", but this node has not yet received all events of the network")
-			 : FAULT_WORDS(": check the identifier"));
+	if (view_missing(v))
+		return fault_set(f, FAULT_ABSENT, "no event on this node mentions \"%s\", but this "
+						  "node has not yet received all events of the "
+						  "network", typed);
+	return fault_set(f, FAULT_ABSENT, "no event on this node mentions \"%s\": check the "
+					  "identifier", typed);
 }
 
 void query_clear(struct query *k)

@@ -55,15 +55,17 @@ static void event_print(struct context *c, const char *words, const Trac__Event 
 static const char *closing_text(bool forget, bool is_logged)
 {
 	if (!forget)
-		return _("This workshop keeps the private details until the end of the third year "
-			 "after the year of the hand-over. Other members cannot read them.");
+		return _("This workshop keeps the recipient's private details for the rest of the "
+			 "year of the hand-over, and for three more years. Other members cannot "
+			 "read these details.");
 	if (is_logged)
-		return _("The name is deleted, but other members can still read the household details listed "
-			 "above, because the log contains them. trac doctor explains how to redact them.");
-	return _("The name is deleted, and the household details are no longer shown. The details "
-		 "are deleted on the 3rd of the month after the hand-over, when the monthly totals "
-		 "are sent to the hubs. Other members can still read the rest of the event, as "
-		 "listed above.");
+		return _("The recipient's name is deleted. Other members can still read the "
+			 "household details listed above, because the shared log contains those "
+			 "details. trac doctor explains how to redact them.");
+	return _("The recipient's name is deleted, and the household details are no longer shown. "
+		 "The details are deleted on the 3rd of the month after the hand-over of the "
+		 "device, when the monthly totals are sent to the hubs. Other members can still "
+		 "read the rest of the event, as listed above.");
 }
 
 static int print(struct context *c, const Trac__RecipientsReply *r, bool forget, struct fault *f)
@@ -106,7 +108,8 @@ static Trac__Reply *ask_device(struct context *c, char *device, bool forget, str
 	if (!r || r->recipients->n_event > 0)
 		return r;
 	fault_set(f, FAULT_ABSENT, "this workshop has no private record of who received \"%s\". "
-				   "Older hand-overs are in the log: see trac show", device);
+				   "Older hand-overs of devices are recorded in the shared log: "
+				   "see trac show", device);
 	unpack_free(r);
 	return NULL;
 }
@@ -135,9 +138,9 @@ static int audit_add(struct context *c, char *device, struct buffer *out, struct
 	buffer_clear(&line);
 	unpack_free(reply);
 	if (r && out->used == before)
-		fault_set(f, FAULT_ABSENT, "the household details of \"%s\" are in the log, so no "
-					   "audit file is needed. The auditor can read them with "
-					   "trac show", device);
+		fault_set(f, FAULT_ABSENT, "the household details of the recipient of \"%s\" are "
+					   "in the log, so no audit file is needed. The auditor "
+					   "can read them with trac show", device);
 	return out->used > before ? 0 : -1;
 }
 
@@ -199,9 +202,10 @@ static int audit_line(struct context *c, const char *hex, json_t *all, struct fa
 		json_object_set_new(one, "holds", json_boolean(rc));
 		json_array_append_new(all, one);
 	} else if (rc >= 0) {
-		fprintf(c->out, rc ? _("%s: confirmed, matches what the workshop recorded\n")
-			: _("%s: NOT confirmed: changed or undone later, or unknown to this "
-			    "node\n"),
+		fprintf(c->out, rc ? _("%s: confirmed, the audit file matches what the workshop "
+				       "recorded\n")
+			: _("%s: NOT confirmed: the record was changed or undone later, or is "
+			    "unknown to this node\n"),
 			safe(event_device(e)));
 		event_print(c, NULL, e);
 	}
@@ -235,8 +239,8 @@ static int audit_check(struct context *c, const char *path, struct fault *f)
 		rc = json_print(c->out, json_pack("{s:O}", "events", all), f);
 	json_decref(all);
 	if (rc >= 0 && (wrong || !count))
-		return fault_set(f, FAULT_UNPROVED, "%u of %u lines are confirmed. Ask the "
-						    "workshop about the other lines",
+		return fault_set(f, FAULT_UNPROVED, "%u of %u lines are confirmed in the audit "
+						    "file. Ask the workshop about the other lines",
 				 count - wrong, count);
 	return rc < 0 ? -1 : 0;
 }
@@ -356,10 +360,10 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 }
 
 static const struct option_row option[] = {
-	{ "forget", 0, NULL, false, N_("permanently delete the name and details; totals at the "
-				       "hubs remain") },
-	{ "audit", 0, "FILE", false, N_("write the details of each IDENT to FILE for an auditor, "
-					"without names") },
+	{ "forget", 0, NULL, false, N_("permanently delete the recipient's name and details; hubs "
+				       "keep their totals") },
+	{ "audit", 0, "FILE", false, N_("write each device's household details to FILE for an "
+					"auditor, without names") },
 	{ "check", 0, "FILE", false, N_("verify an audit file against the log; works on any "
 					"node") },
 	{ NULL, 0, NULL, false, NULL },
@@ -370,16 +374,18 @@ const struct verb verb_household = {
 	.summary = N_("show, correct or delete the private record of who received a device"),
 	.manual = N_("Prints who received a device, with their situation, département and "
 		     "prescriber (the\n"
-		     "organisation that referred them). Also prints the part of the event that "
-		     "other members\n"
-		     "can read. Use this command when a person asks for their data.\n"
+		     "organisation that referred them). Also prints the part of the hand-over "
+		     "event that other\n"
+		     "members can read. Use this command when a person asks for their data.\n"
 		     "FIELD=VALUE corrects a private field, and FIELD= removes it. The hubs "
 		     "receive corrected\n"
-		     "totals on the 3rd of each month. Correct other fields with trac record "
-		     "corrected.\n"
-		     "For an audit, the auditor picks devices from trac indicators explain I03. "
-		     "The log has a\n"
-		     "hash of each private record, so the auditor can detect a later change.\n\n"
+		     "monthly totals on the 3rd of each month. To correct a field that is not "
+		     "private, use\n"
+		     "trac record corrected.\n"
+		     "For an audit, the auditor picks devices from the output of trac indicators "
+		     "explain I03.\n"
+		     "The log has a hash of each private record, so the auditor can detect a later "
+		     "change.\n\n"
 		     "Example:\n"
 		     "  trac household 5CD1234XYZ"),
 	.json = "{\"events\": [{\"id\": hex, \"time\", \"kind\", \"body\": {fields}, \"others_read\": {fields}}],\n"

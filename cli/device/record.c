@@ -227,11 +227,12 @@ static void repeat_words(const struct recording *r, bool stream, unsigned line, 
 static void say_rest(const struct recording *r, bool stream, unsigned line, const char *words)
 {
 	if (stream && *words && line > 1)
-		fprintf(r->c->err, _("recorded up to line %u; for the rest, repeat the command with %s\n"),
+		fprintf(r->c->err, _("the input was recorded up to line %u; for the rest, repeat "
+				     "the command with %s\n"),
 			line - 1, words);
 	else if (stream && *words)
-		fprintf(r->c->err, _("it is not known whether any line was recorded. Repeat the "
-				     "command with %s, which records no line twice\n"), words);
+		fprintf(r->c->err, _("it is not known whether any input line was recorded. Repeat "
+				     "the command with %s, which records no line twice\n"), words);
 	else if (*words)
 		fprintf(r->c->err, _("the event may have been recorded despite the error. Repeat "
 				     "the command with %s, which does not record it twice\n"),
@@ -246,8 +247,10 @@ static int say_tried(const struct recording *r, int rc, struct fault *f)
 		return json_print(c->out, json_pack("{s:i, s:i}", "recorded", 0, "would_record",
 						    (int)r->tried), f);
 	if (!c->json && (rc == 0 || r->tried))
-		fprintf(c->out, dngettext("trac", "nothing was recorded: %u event is valid\n",
-					  "nothing was recorded: %u events are valid\n",
+		fprintf(c->out, dngettext("trac", "nothing was recorded in this dry run: %u event "
+						  "is valid\n",
+					  "nothing was recorded in this dry run: %u events are "
+					  "valid\n",
 					  r->tried), r->tried);
 	return rc;
 }
@@ -258,8 +261,8 @@ static void say_doubts(const struct recording *r)
 	if (r->files > 0 && !r->c->quiet)
 		attach_say_kept(r->c);
 	if (*r->alike)
-		wrap_format(r->c->err, _("%s is new here, and looks like %s. If they are the same "
-					 "device, run: trac same %s %s\n"),
+		wrap_format(r->c->err, _("%s is new here, and looks like %s, a known identifier. "
+					 "If they are the same device, run: trac same %s %s\n"),
 				       safe(r->serial), safe(r->alike),
 			    safe(r->alike), safe(r->serial));
 }
@@ -372,11 +375,11 @@ static const struct option_row option[] = {
 	{ "kind", 'k', "KIND", false, N_("the kind of event; trac record --help lists the kinds") },
 	{ "lot", 'l', "LOT", false, N_("record the event for each device of this lot") },
 	{ "except", 0, "IDENT", true, N_("with --lot: skip this device; repeatable") },
-	{ "from", 0, "LINE", true, N_("with - (standard input): resume at this line, as printed "
-				      "when trac stopped") },
+	{ "from", 0, "LINE", true, N_("when reading standard input: resume at the line that an "
+				      "interrupted run printed") },
 	{ "no-names", 0, NULL, false,
-	  N_("confirm that no value (such as LABEGE) is a person's name; values are then published "
-	     "as typed") },
+	  N_("confirm that values such as LABEGE are not people's names, so that they are "
+	     "published as typed") },
 	{ "dry-run", 'n', NULL, false, N_("validate the events without recording them") },
 	{ NULL, 0, NULL, false, NULL },
 };
@@ -384,16 +387,18 @@ static const struct option_row option[] = {
 const struct verb verb_record = {
 	.name = "record", .operands = "FIELD=VALUE... | -",
 	.summary = N_("record what happened to a device"),
-	.manual = N_("The date defaults to now, and the commune to this node's. An event is safely "
-		     "on disk once\n"
-		     "the command reports it as recorded.\n"
-		     "With -, each line of standard input is one event as a JSON object, such as\n"
+	.manual = N_("By default, an event gets the current time and this node's commune. An event "
+		     "is safely on\n"
+		     "disk once the command reports it as recorded.\n"
+		     "With the argument -, each line of standard input is one event as a JSON "
+		     "object, such as\n"
 		     "{\"kind\": \"audited\", \"serial\": \"5CD1234XYZ\", \"decision\": "
 		     "\"reuse\"}.\n"
 		     "Fields also have French names: fabricant=HP modèle=T480.\n"
 		     "id=TEXT makes a retry safe: the same event is recorded once, and another "
 		     "event with\n"
-		     "that id is refused. A correction may cite the text as its target.\n"
+		     "that id is refused. To correct the event later, you can refer to it as "
+		     "target=TEXT.\n"
 		     "attachment=FILE stores a file and puts its hash in the event. "
 		     "beneficiary=new creates a\n"
 		     "token for a person, and beneficiary=TOKEN links another event to that "

@@ -88,7 +88,7 @@ static int resolve_list(struct client *c, const char *own, struct field *at, str
 	write_u8(&out, '\0');
 	char *value = rc == 0 && !out.failed ? strdup((char *)out.data) : NULL;
 	if (rc == 0 && !value)
-		rc = fault_set(f, FAULT_LIMIT, "%1s: too many events are cited", at->name);
+		rc = fault_set(f, FAULT_LIMIT, "the field %1s refers to too many events", at->name);
 	if (value) {
 		free(at->value);
 		at->value = value;

@@ -36,9 +36,10 @@ int same_add(struct batch *b, const struct ident *a, const struct ident *other, 
 	struct defaults d = { .commune = b->commune, .now_ms = clock_now_ms() };
 	struct fields l = { 0 };
 	if (!*b->commune)
-		return fault_set(f, FAULT_CONFIG, "this node has no commune, which every event "
-						  "needs. Set commune in tracd.conf to the INSEE "
-						  "code of the workshop");
+		return fault_set(f, FAULT_CONFIG, "this node has no commune (municipality), which "
+						  "every event needs. In tracd.conf, set commune "
+						  "to the INSEE code of the workshop's "
+						  "municipality");
 	random_event_id(d.now_ms, d.id);
 	int rc = fields_add(&l, "kind", "identity_linked", f) < 0 || add_side(&l, "a", a, f) < 0 ||
 		 add_side(&l, "b", other, f) < 0 ||
@@ -143,8 +144,9 @@ const struct verb verb_same = {
 	.summary = N_("merge two records of the same device"),
 	.manual = N_("A device can be recorded twice when its serial number was mistyped or its "
 		     "mainboard was\n"
-		     "replaced. After merging, the events are unchanged, but count as those of one "
-		     "device.\n\n"
+		     "replaced. This command merges the two records. The events are unchanged, but "
+		     "count as\n"
+		     "the events of one device.\n\n"
 		     "Example:\n"
 		     "  trac same 5CD1234XYZ 5CD1234XY2"),
 	.json = "{\"a\": identifier, \"b\": identifier, \"one\": bool}",

@@ -269,7 +269,7 @@ static bool propose_words(struct context *c, const char *query)
 	if (words.found.n_value == 1)
 		propose(c, words.found.value[0]);
 	else if (words.found.n_value)
-		print_list(c, _("Devices with that maker, model, donor or lot: %s\n"),
+		print_list(c, _("Devices whose maker, model, donor or lot matches this text: %s\n"),
 			      &words.found);
 	return words.found.n_value > 0;
 }
@@ -521,15 +521,17 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 						       "\"%s\""
 			       : c->json || after ? FAULT_WORDS(
 				"no identifier on this node begins with \"%s\"")
-			       : FAULT_WORDS("no identifier on this node contains \"%s\". If it "
-					     "may have been misread, try trac search --like"),
+			       : FAULT_WORDS("no identifier on this node contains \"%s\". If a "
+					     "character may have been misread, try trac search "
+					     "--like"),
 					     text);
 	unpack_free(r);
 	return rc;
 }
 
 static const struct option_row option[] = {
-	{ "like", 'l', NULL, false, N_("find identifiers that look like TEXT, such as O for 0") },
+	{ "like", 'l', NULL, false, N_("find identifiers that look like TEXT, such as with the "
+				       "letter O for the digit 0") },
 	{ "after", 0, "VALUE", false, N_("continue the list after this identifier") },
 	{ NULL, 0, NULL, false, NULL },
 };

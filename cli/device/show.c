@@ -112,7 +112,8 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 }
 
 static const struct option_row option[] = {
-	{ "detail", 'd', NULL, false, N_("also print proofs, rules, event references and hubs") },
+	{ "detail", 'd', NULL, false, N_("also print the proofs, rule checks, event references and "
+					 "hubs' cosignatures") },
 	{ "proof", 'p', "FILE", false, N_("write a proof file (bundle) with which anyone can "
 					  "verify the history") },
 	{ NULL, 0, NULL, false, NULL },

@@ -37,16 +37,17 @@ static const char *when_text(const struct life_input *at, bool french, char out[
 static const char *doubt_text(const struct proved_entry *e)
 {
 	if (e->counts && !(e->closed && e->proof == LINE_PROVED))
-		return _("IN DOUBT, but counted because it reports a failed wipe: its author's log "
-			 "has forked");
+		return _("IN DOUBT: the log of this event's author has forked into two versions. "
+			 "The event is counted anyway, because it reports a failed wipe");
 	if (e->counts)
-		return _("IN DOUBT, but counted: its author's log has forked, and the authority "
-			 "kept this branch");
+		return _("IN DOUBT, but counted: the log of this event's author has forked into "
+			 "two versions, and the authority kept the version with this event");
 	if (e->closed)
-		return _("IN DOUBT, not counted: its author's log has forked, and the authority "
-			 "kept another branch");
-	return e->branch ? _("IN DOUBT: in the other branch of its author's forked log") :
-		_("IN DOUBT: its author's log has forked");
+		return _("IN DOUBT, not counted: the log of this event's author has forked into "
+			 "two versions, and the authority kept the version without this event");
+	return e->branch ? _("IN DOUBT: its author's log has forked into two versions, and this "
+			     "event is in the other version") :
+		_("IN DOUBT: the log of this event's author has forked into two versions");
 }
 
 static void write_proof(const struct proved_entry *e, bool french, struct buffer *out)
@@ -68,7 +69,8 @@ static void write_proof(const struct proved_entry *e, bool french, struct buffer
 		write_format(out, "%s", _("author revoked"));
 		break;
 	case LINE_ORPHAN:
-		write_format(out, _("left over in the closed epoch %u"), e->closed->epoch);
+		write_format(out, _("recorded in a closed log (epoch %u), but not proved to be in "
+				    "the final version of that log"), e->closed->epoch);
 		break;
 	}
 }
@@ -81,9 +83,9 @@ static void write_notes(unsigned notes, struct buffer *out)
 		{ NOTE_REPEATED, N_("repeated, counted once") },
 		{ NOTE_INVALID, N_("not valid") },
 		{ NOTE_CLOCK_SUSPECT, N_("date doubtful") },
-		{ NOTE_CUSTODY, N_("author did not hold the device") },
+		{ NOTE_CUSTODY, N_("the event's author did not hold the device") },
 		{ NOTE_IMPLAUSIBLE, N_("erasure doubtful") },
-		{ NOTE_SHIPMENT, N_("no matching shipment to this workshop") },
+		{ NOTE_SHIPMENT, N_("no matching shipment to this workshop is recorded") },
 	};
 	for (unsigned i = 0; i < sizeof row / sizeof *row; i++) {
 		if (notes & row[i].bit)
@@ -238,7 +240,7 @@ static int print_stays(const struct view *v, const struct part_life *p, bool fre
 	struct buffer text;
 	buffer_init(&text, BRIEF_TEXT_MAX);
 	write_part(p, french, &text);
-	fprintf(out, "%s%s\n", text_end(&text), _(": where it has been"));
+	fprintf(out, "%s%s\n", text_end(&text), _(": location history"));
 	buffer_clear(&text);
 	table_start(&t);
 	table_column(&t, _("DEVICE"), COLUMN_LEFT);
@@ -289,7 +291,8 @@ static void print_verdicts(const struct view *v, unsigned life, bool french, FIL
 	if (!l->cycle_count)
 		return;
 	verdicts_judge(&v->lives, &v->parts, life, l->cycle_count - 1, all);
-	fprintf(out, "\n%s\n", _("Rules, with the reason and the events for each result:"));
+	fprintf(out, "\n%s\n", _("Rule checks, each with its result, its reason and the events "
+				 "that it is based on:"));
 	for (int r = 0; r < RULE_COUNT; r++) {
 		const struct verdict *d = &all[r];
 		struct buffer text;
@@ -335,10 +338,11 @@ static void print_life(const struct view *v, unsigned life, bool french, FILE *o
 	buffer_clear(&text);
 	/* why its identifiers are taken to belong to one device */
 	static const char *const how[] = {
-		[BY_ENTRY] = N_("both appear in one event"), [BY_LINK] = N_("linked manually"),
+		[BY_ENTRY] = N_("both identifiers appear in one event"),
+			     [BY_LINK] = N_("linked manually"),
 		[BY_BARE_SERIAL] = N_("only one maker has this serial number"),
 		[BY_MEDIUM_PAIR] = N_("two weaker identifiers agree"),
-		[BY_ANNOUNCEMENT] = N_("announced, and received in the same lot"),
+		[BY_ANNOUNCEMENT] = N_("the device was announced and received in the same lot"),
 	};
 	char name[2][NAME_TEXT];
 	for (unsigned i = 0; i < l->evidence_count; i++) {
@@ -368,7 +372,8 @@ static void print_vouched(const struct view *v, bool french, FILE *out)
 	const struct opened_bundle *b = &v->bundle;
 	if (b->log_count == 0 || (cosign_marks_all(b->registry) == 0 && v->reach.need == 0))
 		return;
-	fprintf(out, "\n%s\n", _("Cosignatures by hubs that saw no fork in these logs:"));
+	fprintf(out, "\n%s\n", _("Cosignatures by hubs, which confirm that they saw only one "
+				 "version of each log:"));
 	for (unsigned i = 0; i < b->log_count; i++) {
 		const struct proved_log *l = &b->log[i];
 		struct policy_word w;
@@ -379,23 +384,27 @@ static void print_vouched(const struct view *v, bool french, FILE *out)
 		if (l->size == 0 || l->branch || (w.of == 0 && w.enough && w.count == 0))
 			continue;
 		if (w.count > 0)
-			fprintf(out, dngettext("trac", "  %s: cosigned by %u hub since %s (of %u)",
-					       "  %s: cosigned by %u hubs since %s (of %u)",
-					       w.count),
+			fprintf(out, dngettext("trac",
+				"  %s: cosigned by %u hub since %s (eligible hubs: %u)",
+				"  %s: cosigned by %u hubs since %s (eligible hubs: %u)", w.count),
 				safe_log(l->origin), w.count,
 				time_text(since_ms, clock_zone(since_ms), french, when), w.of);
 		else if (w.of > 0)
-			fprintf(out, _("  %s: not yet cosigned by any hub (of %u)"),
+			fprintf(out, _("  %s: not yet cosigned by any hub (eligible hubs: %u)"),
 				     safe_log(l->origin), w.of);
 		else
-			fprintf(out, _("  %s: there is no hub that can cosign it"),
+			fprintf(out, _("  %s: there is no hub that can cosign this log"),
 				     safe_log(l->origin));
-		if (w.count > 0 && l->vouched_size < l->size)
-			fprintf(out, _(", for the first %s of %s entries"),
-				     number_text(l->vouched_size, french, at),
+		if (w.count > 0 && l->vouched_size < l->size) {
+			fputs(_("; "), out);
+			fprintf(out, _("the cosignatures cover the first %s of %s entries"),
+				number_text(l->vouched_size, french, at),
 				number_text(l->size, french, of));
-		if (!w.enough)
-			fprintf(out, _("; NOT ENOUGH: %u required"), w.need);
+		}
+		if (!w.enough) {
+			fputs(_("; "), out);
+			fprintf(out, _("NOT ENOUGH cosignatures: %u required"), w.need);
+		}
 		fputc('\n', out);
 	}
 }
@@ -406,23 +415,29 @@ static void print_forks(const struct view *v, bool french, FILE *out)
 	const struct opened_bundle *b = &v->bundle;
 	if (!b->fork_count)
 		return;
-	fprintf(out, "\n%s\n", _("FORKED: these logs have two signed branches. Entries found in "
-				 "only one branch are in doubt."));
+	fprintf(out, "\n%s\n", _("FORKED: these logs have two signed branches, which conflict. "
+				 "Entries found in only one branch are in doubt."));
 	for (unsigned i = 0; i < b->fork_count; i++) {
 		const struct proved_fork *fork = &b->fork[i];
 		const struct fork_evidence *e = &fork->evidence;
 		const struct closed_log *closed = NULL;
 		char small[NUMBER_TEXT], large[NUMBER_TEXT];
 		struct log_id id;
-		fprintf(out, _("  %s: two branches, with %s and %s entries, both signed"),
+		fprintf(out, _("  the log %s has two signed branches, with %s and %s entries"),
 			safe_log(fork->origin), number_text(e->small.head.size, french, small),
 			number_text(e->large.head.size, french, large));
+		fputs(_("; "), out);
 		if (e->common)
-			fprintf(out, _("; the first %s are in both"), number_text(e->common, french, small));
+			fprintf(out, _("the first %s entries are in both branches of the log"),
+				     number_text(e->common, french, small));
 		else
-			fputs(_("; the number of common entries is not known yet"), out);
-		if (*fork->from)
-			fprintf(out, _("; the other branch was reported by %s"), safe(fork->from));
+			fputs(_("the number of entries common to both branches of the log is not "
+				"known yet"), out);
+		if (*fork->from) {
+			fputs(_("; "), out);
+			fprintf(out, _("the other branch of the log was reported by %s"),
+				safe(fork->from));
+		}
 		fputc('\n', out);
 		if (!fork->author)
 			continue;
@@ -430,12 +445,13 @@ static void print_forks(const struct view *v, bool french, FILE *out)
 		log_id_of(fork->origin, &id);
 		registry_author(b->registry, &id, &closed);
 		if (closed)
-			fprintf(out, _("    counted: the common entries, and the first %s of the "
-				       "branch that the authority kept\n"),
+			fprintf(out, _("    The authority kept one branch of the forked log. The "
+				       "entries common to both branches count,\n"
+				       "    and so do the first %s entries of the kept branch.\n"),
 				     number_text(closed->size, french, small));
 		else
-			fputs(_("    counted: only the common entries, until the authority chooses "
-				"a branch\n"), out);
+			fputs(_("    Until the authority chooses a branch of the forked log, only "
+				"entries in both branches count.\n"), out);
 	}
 }
 
@@ -467,7 +483,7 @@ static int print_detail(const struct view *v, bool french, FILE *out, struct fau
 		fprintf(out, _("\nother devices named in these events: %u\n"),
 			v->lives.count - v->asked_count);
 	if (v->unreadable)
-		fprintf(out, _("\nunreadable entries, written by a newer version: %u\n"),
+		fprintf(out, _("\nunreadable entries, written by a newer version of tracd: %u\n"),
 			v->unreadable);
 	buffer_init(&text, BRIEF_TEXT_MAX);
 	reach_write(&v->reach, &text);

@@ -80,9 +80,10 @@ static int erasure_check(const struct report_wipe *e, const struct report_disk *
 				 above + e->line, disk->serial[0] ? disk->serial : disk->name,
 				 e->method);
 	if (!e->result)
-		return fault_set(f, FAULT_INPUT, "%1s in the certificate is \"%s\", which is not a "
-						 "known value. Read the certificate, and specify "
-						 "success, partial or failure", "result", e->said);
+		return fault_set(f, FAULT_INPUT, "the %1s in the wipe certificate is \"%s\", which "
+						 "is not a known value. Read the certificate, and "
+						 "specify success, partial or failure",
+						 "result", e->said);
 	return found_check_age(&e->ended, f);
 }
 

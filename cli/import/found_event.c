@@ -67,13 +67,15 @@ int date_field(const struct import *i, const struct found_time *t, const struct 
 	if (t->known)
 		found_date(t, date);
 	else if (is_unread && t->is_ambiguous)
-		return fault_set(f, FAULT_INPUT, "its date \"%s\" can have the day or the month first. Accept it "
-				 "with its date, or import the file again with --date-order day-first or "
-				 "--date-order month-first", t->unread);
+		return fault_set(f, FAULT_INPUT, "the report's date \"%s\" can have the day or the "
+						 "month first. Accept it with its date, or import "
+						 "the file again with --date-order day-first or "
+						 "--date-order month-first", t->unread);
 	else if (is_unread)
-		return fault_set(f, FAULT_INPUT, "its date \"%s\" is not in a known format. Write "
-						 "it as 2026-03-25, or accept the wipe with its "
-						 "date", t->unread);
+		return fault_set(f, FAULT_INPUT, "the report's date \"%s\" is not in a known "
+						 "format. Write it as 2026-03-25, or accept the "
+						 "wipe in trac review and enter its date",
+						 t->unread);
 	else if (!i->date)
 		return fault_set(f, FAULT_INPUT, "the file contains no date. Import it with --date "
 						 "YYYY-MM-DD, or with --date mtime to use its "

@@ -134,8 +134,8 @@ static int check_space(struct private_db *db, const char *bench, struct fault *f
 	    && all.parts <= INBOX_PARTS_MAX && all.bytes <= INBOX_BYTES_MAX)
 		return 0;
 	return fault_set(f, FAULT_FULL,
-			 "the inbox has no space for this report from %s. Run trac inbox record at "
-			 "the node, then send the report again",
+			 "the inbox has no space for this report from %s. Run trac inbox record on "
+			 "the workshop's node, then send the report again",
 			 bench);
 }
 

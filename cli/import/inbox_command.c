@@ -60,7 +60,7 @@ int inbox_print_benches(struct context *c, const struct inbox *in, struct fault 
 	struct rows r;
 	if (!in->bench_count)
 		return 0;
-	fputs(_("Reports that benches have delivered (trac inbox lists them):\n"), c->out);
+	fputs(_("Reports that wipe stations have delivered (trac inbox lists them):\n"), c->out);
 	rows_start(&r, c, NULL);
 	add_bench_rows(&r, in);
 	if (rows_print(&r, c->out, f) < 0)
@@ -119,10 +119,10 @@ const struct verb verb_inbox = {
 	.operands = "",
 	.summary = N_("list the reports that wipe stations (benches) have delivered"),
 	.manual = N_(
-		"Benches send their wipe logs and inventories over the network. The reports wait\n"
-		"here until you run trac inbox record. A failed wipe does not wait: it is\n"
-		"recorded on arrival. To connect a bench, run trac token add NAME --scope "
-		"upload.\n\n"
+		"Wipe stations (benches) send their wipe logs and inventories over the network.\n"
+		"The reports wait in the inbox until you run trac inbox record. Only a failed\n"
+		"wipe is recorded as soon as its report arrives.\n"
+		"To connect a bench, run trac token add NAME --scope upload.\n\n"
 		"Example:\n"
 		"  trac inbox"),
 	.json = "{\"benches\": [{\"bench\", \"reports\": N, \"wipes\": N, \"failures\": N, \"last\": time}],\n"
@@ -147,7 +147,7 @@ static int parse_selection(const struct arguments *a, struct inbox_selection *ou
 		return fault_set(
 			f, FAULT_USAGE,
 			"\"%.40s\" is not the number of a report, or a range such as 2-6. To "
-			"select a bench, use --bench",
+			"select the reports of one wipe station, use --bench",
 			a->operand[0]);
 	return 0;
 }
@@ -197,9 +197,9 @@ const struct verb verb_inbox_record = {
 	.operands = "[N]",
 	.summary = N_("record the reports in the inbox"),
 	.manual = N_(
-		"Imports all reports, or report N, or a range such as 2-6, as trac import does.\n"
-		"A report without a date gets the date of its arrival. A report that needs a\n"
-		"decision is kept for trac review.\n\n"
+		"Imports the reports in the inbox, as trac import does: all reports, report N,\n"
+		"or a range such as 2-6. A report without a date gets the date of its arrival.\n"
+		"A report that needs a decision is kept for trac review.\n\n"
 		"Example:\n"
 		"  trac inbox record 2-6"),
 	.json = "{\"reports\": N, \"failures\": N, \"recorded\": N, \"known_before\": N,\n"
@@ -233,8 +233,8 @@ static int run_discard(struct context *c, const struct arguments *a, struct faul
 		fprintf(c->out, _("Reports discarded: %u.\n"), r.reports);
 	if (!c->quiet && r.failures)
 		wrap_format(c->out,
-			    _("If this wipe was recorded as failed, that record remains valid "
-			      "until the disk is wiped again.\n"));
+			    _("If the import recorded this wipe as failed, the failure remains "
+			      "valid until the disk is wiped again.\n"));
 	return 0;
 }
 
@@ -247,7 +247,8 @@ const struct verb verb_inbox_discard = {
 	.name = "inbox discard",
 	.operands = "[N]",
 	.summary = N_("delete reports from the inbox without recording them"),
-	.manual = N_("Deletes report N, a range such as 2-6, or all reports of one bench.\n\n"
+	.manual = N_("Deletes report N, a range such as 2-6, or all reports of one wipe "
+		     "station.\n\n"
 		     "Example:\n"
 		     "  trac inbox discard 2-6"),
 	.json = "{\"reports\": N, \"failures\": N that remain recorded}",
@@ -271,11 +272,11 @@ static const struct option_row watch_option[] = {
 const struct verb verb_inbox_watch = {
 	.name = "inbox watch",
 	.operands = "DIR",
-	.summary = N_("move the files that benches upload by SFTP into the inbox"),
+	.summary = N_("move the files that wipe stations upload by SFTP into the inbox"),
 	.manual = N_(
-		"Each subdirectory of DIR is one bench. A file is copied to the inbox once it is\n"
-		"complete, and is deleted an hour later. The service tracd-inbox runs this\n"
-		"command for /var/spool/tracd.\n\n"
+		"Each subdirectory of DIR receives the uploads of one wipe station. A file is\n"
+		"copied to the inbox once it is complete, and is deleted from DIR an hour later.\n"
+		"The service tracd-inbox runs this command for /var/spool/tracd.\n\n"
 		"Example:\n"
 		"  trac inbox watch --once /var/spool/tracd"),
 	.option = watch_option,

@@ -270,7 +270,7 @@ static int bad_rows_keep(struct listing *i, struct fault *f)
 	if (rc == 0 && i->bad > ROWS_WAIT_MAX) {
 		struct fault all = i->first;
 		fault_prefix(&all, "%u more rows were rejected. Correct the list and import it "
-				   "again. The first error",
+				   "again. The first error is",
 			     i->bad - ROWS_WAIT_MAX);
 		rc = keep(i, r, &(struct bad_row){ .why = all.text, .why_parts = all.parts }, f);
 		i->waiting += i->bad - ROWS_WAIT_MAX - 1;
@@ -748,7 +748,8 @@ int listing_file(struct import *import, struct import_file *file, struct fault *
 			: file->known || !i->bad ? FILE_KNOWN : FILE_SETTLED;
 		file->fault = i->first;
 		if (i->bad > 1)
-			fault_prefix(&file->fault, "%u invalid lines. The first error", i->bad);
+			fault_prefix(&file->fault, "the file has %u invalid lines. The first error "
+						   "is", i->bad);
 		waiting_done(&import->review, &file->hash, 0);
 		if (i->is_recorded) {
 			file->known += (unsigned)i->before.rows;
@@ -952,11 +953,13 @@ int json_lines_record(struct import *i, struct import_file *file, struct fault *
 	if (rc < 0)
 		file->fault = *f;
 	else if (r.bad > 1)
-		fault_prefix(&file->fault, "%u invalid lines. The first error", r.bad);
+		fault_prefix(&file->fault, "the file has %u invalid lines. The first error is",
+					   r.bad);
 	if (rc == 0 && !r.bad) {
 		file->state = file->recorded ? FILE_RECORDED : FILE_KNOWN;
 		return 0;
 	}
-	fault_words(&later, FAULT_INPUT, FAULT_WORDS("lines that are not valid events"));
+	fault_words(&later, FAULT_INPUT, FAULT_WORDS(
+		"the file has lines that are not valid events"));
 	return import_wait(i, file, 0, &later, f);
 }

@@ -139,7 +139,8 @@ static int listing_ask_kind(struct listing *i, struct fault *f)
 	struct question q = { .above = above, .ask = ": ", .help = _(s.help) };
 	snprintf(above, sizeof above, "\n%s (%s)\n%s\n%s\n", _(s.ask),
 		 number_text(i->rows, i->c->french, n),
-			_("Type yes, or no if the devices are only announced."),
+			_("Type yes if the devices have arrived, or no if the donor has only "
+			  "announced them."),
 		 _("To record another kind of event, type its name and fields, such as: stocked "
 		   "place=shop"));
 	for (;;) {
@@ -192,8 +193,8 @@ static int take_donor(struct listing *i, const char *answer, int proposal, struc
 		 * devices are here, and what they are, is known all the same */
 		i->is_unsure = true;
 		said_print(i->c->out, "  ", _("Without a donor, the devices are recorded as "
-					      "identified, not as received. When you know the "
-					      "donor, import the list again."));
+					      "\"identified\" (described), not as \"received\". "
+					      "When you know the donor, import the list again."));
 		return fields_set(&i->list.fixed, "kind", "identified", f);
 	}
 	if (may_be_unknown)
@@ -277,10 +278,12 @@ static int listing_ask_siret(struct listing *i, char out[SIRET_SIZE + 1], struct
 	};
 	number_text(i->rows, i->c->french, n);
 	if (c && c->samples)
-		snprintf(ask, sizeof ask, _("SIRET of %s, who gave these devices (%s), for the certificate: "),
+		snprintf(ask, sizeof ask, _("SIRET of %s, who gave these devices (%s in all), for "
+					    "the certificate: "),
 			 safe(c->sample[0].text), n);
 	else
-		snprintf(ask, sizeof ask, _("SIRET of the donor of these devices (%s), for the certificate: "), n);
+		snprintf(ask, sizeof ask, _("SIRET of the donor of these devices (%s in all), for "
+					    "the certificate: "), n);
 	for (bool warned = false;; warned = true) {
 		/* the end of the input is no answer, either: the list says enough to be recorded */
 		if (question_ask(i->c, &q, answer, f) < 0)
@@ -291,8 +294,8 @@ static int listing_ask_siret(struct listing *i, char out[SIRET_SIZE + 1], struct
 			return 0;
 		if (*answer)
 			question_refuse(i->c, f);
-		q.ask = _("Type the 14 digits, or press Enter to continue without a SIRET and a "
-			  "certificate: ");
+		q.ask = _("Type the 14 digits of the SIRET, or press Enter to continue without it "
+			  "(no donor certificate): ");
 	}
 }
 
@@ -334,9 +337,11 @@ int listing_ask_names(struct listing *i, struct fault *f)
 	snprintf(question, sizeof question,
 		 _("\nThe column \"%s\" has words such as %s.\nAre they names of people? yes or no: "),
 		 safe(c->title), safe(c->name.text));
-	if (listing_ask_either(i, question, _("yes: other members see a code instead of each word. "
-					      "no: other members see the words, and can use them "
-					      "to search for the devices."), &names, f) < 0)
+	if (listing_ask_either(i, question, _("Answer yes if the words are people's names: other "
+					      "members then see a code instead of each word. If "
+					      "you answer no, other members see the words, and can "
+					      "use them to search for the devices."),
+					    &names, f) < 0)
 		return -1;
 	i->import->no_names = !names;
 	return 0;
@@ -469,10 +474,10 @@ static int listing_ask_sensitivity(struct listing *i, struct fault *f)
 	const ProtobufCEnumDescriptor *e = &trac__sensitivity__descriptor;
 	char answer[ANSWER_MAX], above[300];
 	struct question q = {
-		.above = above, .ask = _("(Enter: not stated by the donor): "),
+		.above = above, .ask = _("(Press Enter if the donor did not say): "),
 		.help = _("Personal data are data about clients, pupils, patients or staff. "
-			  "Overwriting an SSD is not enough for such data. The certificate states "
-			  "whether each wipe meets the required level."),
+			  "Overwriting an SSD is not enough for such data. The donor's certificate "
+			  "states whether each wipe meets the level that the data require."),
 	};
 	if (!i->asks || i->import->dry || i->import->sensitivity
 	    || donors_of(&i->list) != DONORS_SAID || listing_has(&i->list, "sensitivity"))
@@ -726,9 +731,10 @@ static int check_doubts(struct listing *i, struct fault *f)
 		if (like)
 			titles = fault_set(f, FAULT_INPUT,
 					   "unknown column \"%.60s\". If you meant \"%.60s\", "
-					   "rename it. Otherwise use --map with a file that has "
-					   "the line %.60s -> FIELD, or %.60s -> - to ignore the "
-					   "column", c->title, like, c->title, c->title);
+					   "rename the column. Otherwise pass a file to --map. In "
+					   "that file, write %.60s -> FIELD to map the column to a "
+					   "field, or %.60s -> - to ignore the column",
+					   c->title, like, c->title, c->title);
 	}
 	if (i->import->dry || i->was_asked)
 		return 0;

@@ -56,12 +56,17 @@ static enum date_order ask_person(const struct context *c, const char *file, con
 	struct fault f;
 	struct question q = {
 		.above = above,
-		.ask = _("1 the day (French order), 2 the month (American order): "),
+		.ask = _("Type 1 if the day comes first (French order), 2 if the month does "
+			 "(American order): "),
 		.help = _(
-			"Every date in this file is valid in both orders. Your answer also applies to "
-			"later files of this kind. To change it, import with --date-order."),
+			"Every date in this file is valid with either the day or the month first. "
+			"Your answer also applies to later files of this kind. To change the "
+			"answer, import with --date-order."),
 	};
-	snprintf(above, sizeof above, _("\n%s has dates such as %s. Which comes first?\n"),
+	snprintf(above, sizeof above,
+		 _("\n"
+		   "%s has dates such as %s. Which comes first, the day or "
+		   "the month?\n"),
 		 safe(file), safe(example));
 	while (question_ask(c, &q, answer, &f) == 0 && !answer_is_unknown(answer)) {
 		if (strcmp(answer, "1") == 0 || strcmp(answer, "2") == 0)

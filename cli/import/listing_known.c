@@ -318,8 +318,8 @@ void listing_tell_known(const struct listing *i)
 		return;
 	if (i->here)
 		wrap_format(i->c->out,
-			    _("devices already received on another day, and not received again: %s "
-			      "(if they did arrive again, use --again)\n"),
+			    _("devices already received on another day, so no new arrival is "
+			      "recorded: %s (if they did arrive again, use --again)\n"),
 			    number_text(i->here, i->c->french, n));
 	if (i->back)
 		wrap_format(i->c->out, _("rows skipped because their events were undone: %s (to "
@@ -343,9 +343,10 @@ static int check_row(struct listing *i, const struct fields *l, struct fault *f)
 			   "This list is already recorded with the donor %s.\n"
 			   "Change the donor to %s? yes or no: "),
 			 safe(other), safe(fields_value(l, "donor")));
-		rc = listing_ask_yes(i, question, _("yes: each device counts as received once, "
-						    "from the donor that you have just specified. "
-						    "no: nothing changes."), f);
+		rc = listing_ask_yes(i, question, _("Answer yes to replace the recorded donor with "
+						    "the donor that you have just specified. Each "
+						    "device still counts as received once. If you "
+						    "answer no, nothing changes."), f);
 	} else if (other && !fields_value(l, "serial")) {
 		/* a script that gives serials and --donor has said enough */
 		rc = fault_set(f, FAULT_INPUT,
@@ -357,8 +358,9 @@ static int check_row(struct listing *i, const struct fields *l, struct fault *f)
 			_("\n"
 			  "Some devices in this list were already received on %s.\n"
 			  "Did they arrive again? yes or no: "), since);
-		rc = listing_ask_yes(i, question, _("yes: the devices left in the meantime, and a "
-						    "new arrival is recorded. no: nothing is "
+		rc = listing_ask_yes(i, question, _("Answer yes if the devices left the workshop "
+						    "and came back: a new arrival is then "
+						    "recorded. If you answer no, nothing is "
 						    "recorded."), f);
 		i->import->again = rc == 0;
 	}
@@ -417,8 +419,8 @@ int listing_compare(struct listing *i, const struct fields *l, struct fault *f)
 	const struct row_model *first = at == HASHTABLE_END ? NULL : &i->row_model[at];
 	if (first && model && *first->model && !model_agrees(first->model, model))
 		return fault_set(f, FAULT_INPUT, "line %u also has the serial number %.60s, but "
-						 "with the model %.48s instead of %.48s. Check "
-						 "both labels",
+						 "with the model %.48s instead of %.48s. Check the "
+						 "labels on both devices",
 				 first->line, serial, first->model, model);
 	if (first && tag && *first->tag && strncmp(first->tag, tag, sizeof first->tag - 1))
 		return fault_set(f, FAULT_INPUT, listed_twice, first->line, serial);
@@ -655,9 +657,10 @@ int listing_was_recorded(struct listing *i, struct fault *f)
 		listing_tell_before(i);
 		if (listing_ask_either(i, _("Is there anything new to record or correct for these "
 					    "devices? yes or no: "),
-				       _("yes: you are asked about the list again, for example to "
-					 "record a new arrival or another donor. no: nothing "
-					 "changes."), &is_new, f) < 0)
+				       _("Answer yes to go through the questions about the list "
+					 "again, for example to record a new arrival or another "
+					 "donor. If you answer no, nothing changes."),
+				       &is_new, f) < 0)
 			return -1;
 	}
 	/* earlier answers fill what a list with dates does not say, and programs are told what is
@@ -709,8 +712,8 @@ void listing_tell_before(const struct listing *i)
 				 "twice\n"),
 		    listing_name(i), date_text(b->at_ms, b->zone_minutes, i->c->french, day),
 		    number_text(b->rows, i->c->french, n));
-	wrap_format(i->c->out, _("To see the first one: trac show %s (if the devices arrived "
-				 "again, use --again)\n"),
+	wrap_format(i->c->out, _("To see the first event of this list: trac show %s (if the "
+				 "devices arrived again, use --again)\n"),
 		    b->event);
 }
 

@@ -58,9 +58,10 @@ static const char *const passed_text[] = {
 	[PASSED_UNTITLED] = N_("not recorded: no title"),
 	[PASSED_REMARK] = N_("not recorded"),
 	[PASSED_NOTE] = N_("a private note"),
-	[PASSED_TWICE] = N_("not recorded: duplicates another column"),
-	[PASSED_KIND] = N_("not recorded for this kind of event"),
-	[PASSED_SCOPE] = N_("not recorded: the donor who assigned this number is unknown"),
+	[PASSED_TWICE] = N_("not recorded: this column duplicates another column"),
+	[PASSED_KIND] = N_("this column is not recorded for this kind of event"),
+	[PASSED_SCOPE] = N_("not recorded: the donor who assigned these inventory numbers is "
+			    "unknown"),
 	[PASSED_MAP] = N_("not recorded: excluded by --map"),
 };
 
@@ -77,12 +78,14 @@ static void column_passed(const struct list *l, const struct column *c, struct f
 	const char *like = c->passed == PASSED_UNKNOWN ? title_like(c->title) : NULL;
 	const struct kind *k = listing_kind(l);
 	if (like)
-		fault_set(out, FAULT_INPUT, "not recorded: did you mean \"%s\"?", like);
+		fault_set(out, FAULT_INPUT, "not recorded: did you mean \"%s\" as the column "
+					    "title?", like);
 	/* the number of an inventory is the donor's, as soon as his SIRET is known: see
 	 * list_find_owner() */
 	else if (c->passed == PASSED_SCOPE && !list_column(l, "label")
 		 && (k ? k->tag == TRAC__EVENT__BODY_RECEIVED : !list_column(l, "kind")))
-		fault_set(out, FAULT_INPUT, "recorded if the SIRET of the donor is given");
+		fault_set(out, FAULT_INPUT, "this column is recorded if the SIRET of the donor is "
+					    "given");
 	else
 		fault_words(out, FAULT_INPUT, passed_text[c->passed]);
 }
@@ -127,7 +130,8 @@ int listing_show(struct listing *i, struct fault *f)
 		table_line(&t);
 		table_cell(&t, "%s", safe(c->title));
 		if (!c->passed && c->is.how == HOW_NUMBER)
-			table_cell(&t, _("%s, if it is a SIRET: names are not recorded"), safe(field));
+			table_cell(&t, _("%s, if the value is a SIRET: donors' names are not "
+					 "recorded"), safe(field));
 		else
 			table_cell(&t, "%s", safe(c->passed ? lang_fault(&why, words) : field));
 		buffer_reset(&values);
@@ -195,12 +199,12 @@ static void listing_doubts(const struct listing *i, struct doubts *out)
 	}
 	if (titles.used)
 		fault_set(next(out), FAULT_INPUT,
-			  "empty cells in: %s (if cells are merged, only the first row has the "
-			  "value; copy it into each row)", text_end(&titles));
+			  "empty cells in these columns: %s (if cells are merged, only the first "
+			  "row has the value; copy it into each row)", text_end(&titles));
 	buffer_clear(&titles);
 	if (i->list.hidden)
-		fault_set(next(out), FAULT_INPUT, "rows hidden by a filter, which are also "
-						  "imported: %u",
+		fault_set(next(out), FAULT_INPUT, "rows hidden by a filter in the spreadsheet, "
+						  "which are also imported: %u",
 			  i->list.hidden);
 	for (unsigned k = 0; k < i->list.columns; k++) {
 		const struct column *c = &i->list.column[k];
@@ -213,7 +217,8 @@ static void listing_doubts(const struct listing *i, struct doubts *out)
 			continue;
 		fault_set(next(out), FAULT_INPUT, "serial numbers made only of digits: %u, the "
 						  "first on line %u. Spreadsheets drop leading "
-						  "zeros, so compare one with its label",
+						  "zeros, so compare one of these numbers with the "
+						  "label on the device",
 			  c->digits_only, c->digits_line);
 	}
 }
@@ -242,12 +247,13 @@ void listing_tell(struct listing *i)
 	if (!i->was_shown)
 		tell_columns(i, PASSED_NOT, _("columns not recorded: "));
 	tell_columns(i, PASSED_KIND, i->announces ? _("columns not recorded for announced devices "
-						      "(when they arrive, import the list again "
-						      "and answer yes): ")
-		     : _("columns that belong to another kind of event, such as identified (import "
-			 "the list again with that kind): "));
+						      "(when the devices arrive, import the list "
+						      "again and confirm their arrival): ")
+		     : _("columns that belong to another kind of event, such as \"identified\" (to "
+			 "record them, import the list again and choose that kind): "));
 	if (l->maker_in)
-		wrap_format(told(i), _("makers are taken from the first words of the column %s\n"),
+		wrap_format(told(i), _("makers are taken from the first words of each cell in the "
+				       "column %s\n"),
 				       safe(l->maker_in->title));
 	if (l->above[0])
 		wrap_format(told(i), _("text above the header row: %s\n"), safe(l->above));
@@ -298,7 +304,8 @@ static void report_people(const struct listing *i)
 		    number_text(b->known_before, french, n[2]));
 	if (b->repeated) {
 		wrap_format(i->c->out, _("duplicate rows, counted once: %s (if they are different "
-					 "events, give each an id)\n"),
+					 "events, give each row its own value in a column "
+					 "\"id\")\n"),
 			    number_text(b->repeated, french, n[3]));
 	}
 	if (i->bad > i->waiting)
@@ -311,8 +318,8 @@ static void report_people(const struct listing *i)
 					 "missing: %s\n"),
 					 number_text(i->mended, french, n[3]));
 	if (i->settled)
-		wrap_format(i->c->out, _("rows left over from an earlier import, now recorded: "
-					 "%s\n"),
+		wrap_format(i->c->out, _("rows that an earlier import had kept for review, and "
+					 "that are now recorded: %s\n"),
 			    number_text(i->settled, french, n[3]));
 	if (i->announces && i->good)
 		wrap_format(i->c->out, "%s\n",

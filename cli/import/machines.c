@@ -127,8 +127,8 @@ int medium_by_usb(const struct report_disk *m, struct fault *f)
 {
 	return fault_set(f, FAULT_INPUT, "the serial number %s was read through USB and already "
 					 "belongs to another wipe or device, so it may be the "
-					 "adapter's. Specify the number on the disk's label with "
-					 "medium.serial=...", m->serial);
+					 "number of the USB adapter. Specify the number on the "
+					 "disk's label with medium.serial=...", m->serial);
 }
 
 const struct report_disk *medium_twin(const struct report *machine, unsigned i)
@@ -397,8 +397,8 @@ static void tell_disk(const struct seat *a, const struct seat *b)
 		return;
 	device_words(&b->machine->all.device, other);
 	fault_set(&a->machine->clash, FAULT_INPUT,
-		  "the disk %.60s is also listed in %.90s. If the disk was moved, accept both "
-		  "items. Otherwise check the serial numbers on the labels",
+		  "the disk %.60s is also listed in the inventory of %.90s. If the disk was moved, "
+		  "accept both inventories. Otherwise check the serial numbers on the labels",
 		  a->disk->serial[0] ? a->disk->serial
 		  : a->disk->wwn, other);
 }
@@ -505,7 +505,8 @@ static int take_machine_file(struct machines *m, struct files *l, unsigned at)
 			continue;
 		if (one) {
 			fault_set(f, FAULT_INPUT, "the file has no serial number, and matches "
-						  "several machines in its directory");
+						  "several machines that other files in its "
+						  "directory describe");
 			return 0;
 		}
 		one = &m->at[i];
@@ -581,8 +582,9 @@ static struct machine *only_machine(const struct machines *m, const struct files
 		return NULL;
 	if (is_alone(l, file, in_file))
 		return found;
-	fault_set(&file->fault, FAULT_INPUT, "the disk %.60s is in a directory with files of "
-					     "several machines. Specify which machine has it",
+	fault_set(&file->fault, FAULT_INPUT, "the report of the disk %.60s is in a directory with "
+					     "files of several machines. Specify which machine "
+					     "contains the disk",
 					     file->found.disk[0].serial);
 	return NULL;
 }
@@ -609,8 +611,8 @@ static const struct machine *disks_machine(const struct machines *m, const struc
 							 &several, NULL);
 		if (several || (found && one && one != found)) {
 			fault_set(&file->fault, FAULT_INPUT,
-				"the disks in this file belong to several machines in its "
-				"directory");
+				"the disks in this file belong to several machines that other "
+				"files in its directory describe");
 			return NULL;
 		}
 		found = one ? one : found;

@@ -67,18 +67,19 @@ static int known_machine_check(const struct import *i, const struct found_device
 	for (size_t k = 0; k < sizeof sign / sizeof *sign; k++) {
 		if (strcasestr(d->maker, sign[k]) || strcasestr(d->model, sign[k]))
 			return fault_set(f, FAULT_INPUT,
-				"%.60s %.60s is a virtual machine. Run the tool on the physical "
-				"computer, and dismiss this item", d->maker, d->model);
+				"%.60s %.60s is a virtual machine. Run the inventory tool on the "
+				"physical computer, and dismiss this item", d->maker, d->model);
 	}
 	int rc = known_look(c, named, &v, f);
 	const struct life *l = rc == 0 && d->serial[0] ? life_meant(&v.lives, d->serial) : NULL;
 	const bool is_new = !v.lives.count;
 	/* a mainboard that was replaced has another UUID, and another serial of its own */
 	if (l && life_has_other(l, TRAC__IDENTIFIER_KIND__UUID, d->uuid))
-		rc = fault_set(f, FAULT_INPUT, "%.60s is recorded with another UUID. If its "
-					       "mainboard was replaced, accept this item. "
-					       "Otherwise two machines share a serial number: put "
-					       "a label on this one, and specify label=...",
+		rc = fault_set(f, FAULT_INPUT, "the serial number %.60s is recorded with another "
+					       "UUID. If the machine's mainboard was replaced, "
+					       "accept this item. Otherwise two machines share a "
+					       "serial number: put a label on this one, and "
+					       "specify label=...",
 					       d->serial);
 	for (unsigned k = 0; rc == 0 && !d->serial[0] && k < v.count; k++) {
 		const Trac__Event *e = v.event[k];
@@ -86,8 +87,9 @@ static int known_machine_check(const struct import *i, const struct found_device
 			? e->identified->model : NULL;
 		if (model && !model_agrees(model, d->model) && names(e, d))
 			rc = fault_set(f, FAULT_INPUT,
-				"the models %.60s and %.60s both report %.60s, and neither has a "
-				"serial number. Put a label on the machine, and specify label=...",
+				"two machines, of the models %.60s and %.60s, both report the "
+				"identifier %.60s, and neither has a serial number. Put a label on "
+				"this machine, and specify label=...",
 				model, d->model,
 				       d->uuid[0] ? d->uuid : d->board_serial);
 	}
@@ -99,8 +101,8 @@ static int known_machine_check(const struct import *i, const struct found_device
 	    && value_names_device(c, d->chassis_serial))
 		return fault_set(
 			f, FAULT_INPUT,
-			"its chassis has the serial number of the device %.60s. Accept this item. "
-			"If its mainboard was replaced, then run trac same %.60s %.60s",
+			"this machine's chassis has the serial number of the device %.60s. Accept "
+			"this item. If its mainboard was replaced, then run trac same %.60s %.60s",
 			d->chassis_serial, d->chassis_serial, *d->serial ? d->serial : d->uuid);
 	return d->serial[0] ? check_alike(c, d, f) : 0;
 }
@@ -389,7 +391,8 @@ static int plugged_ask(struct import *i, const struct machine *m, const struct r
 	device_words(d, host);
 	fault_set(&what, FAULT_INPUT, "disk %.60s %.60s", disk->model, disk->serial);
 	fault_set(&why, FAULT_INPUT, "this disk was connected to %s by USB, so it is probably "
-				     "external. Dismiss it, or accept it if it is built in", host);
+				     "external. Dismiss this item, or accept it if the disk is "
+				     "built in", host);
 	if (before && (before->state != ITEM_WAITS || waiting_is_back(before)))
 		return 0;
 	if (before && strcmp(before->why, why.text))

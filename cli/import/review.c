@@ -247,8 +247,8 @@ static int dismiss(struct context *c, const struct arguments *a, const char *num
 	if (rc == 0 && !c->quiet && !c->json)
 		wrap_format(c->out, _("dismissed: %s\n"), safe(i->file));
 	if (rc == 0 && !c->quiet && !c->json && is_failure)
-		wrap_format(c->out, _("If this wipe was recorded as failed, that record remains "
-				      "valid until the disk is wiped again.\n"));
+		wrap_format(c->out, _("If the import recorded this wipe as failed, the failure "
+				      "remains valid until the disk is wiped again.\n"));
 	if (rc == 0 && c->json)
 		rc = json_print(c->out, review_json(i), f);
 	waiting_close(&r);
@@ -436,11 +436,11 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 
 static const struct option_row option[] = {
 	{ "accept", 0, "N", false,
-	  N_("record item N, or several (2-6 or 2,3,5), adding any FIELD=VALUE to each") },
+	  N_("record item N, or several items (2-6 or 2,3,5); FIELD=VALUE applies to each item") },
 	{ "dismiss", 0, "N", false,
-	  N_("dismiss item N, or several (2-6 or 2,3,5), without recording") },
+	  N_("dismiss item N, or several items (2-6 or 2,3,5), without recording them") },
 	{ "date", 0, "DATE", false,
-	  N_("date for a file that contains none, or mtime for its modification time") },
+	  N_("date to use for a file without a date; mtime uses the file's modification time") },
 	{ "reason", 0, "WORD", false,
 	  N_("reason for --dismiss: duplicate, not_ours, test, unusable or other") },
 	{ "all", 'a', NULL, false, N_("also list accepted and dismissed items") },

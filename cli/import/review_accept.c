@@ -225,7 +225,7 @@ static int check_wipe(const struct acceptance *a, struct fault *f)
 	if (e->result && e->result != TRAC__OUTCOME__SUCCESS && says_success) {
 		erasure_doubt(e, f);
 		f->code = FAULT_REFUSED;
-		return fault_prefix(f, "the log does not report a successful wipe");
+		return fault_prefix(f, "the wipe log does not report a successful wipe");
 	}
 	return 0;
 }
@@ -544,14 +544,15 @@ static int accept_tell(const struct acceptance *a, struct fault *f)
 	if (a->wipe && device)
 		wrap_format(c->out, _("  in the device %s\n"), safe(device));
 	if (a->i->taken_up)
-		wrap_format(c->out, _("including earlier wipes that this inventory matched to a "
-				      "device: %s\n"),
+		wrap_format(c->out, _("earlier wipes that waited for this inventory to identify "
+				      "their device, and are now recorded: %s\n"),
 			    number_text(a->i->taken_up, c->french, n));
 	for (unsigned k = 0; k < r->count; k++) {
 		const struct waiting_item *i = &r->item[k];
 		if (i->number > a->last)
-			wrap_format(c->out, _("  The same cell also contains %s. Accept it if it "
-					      "is a second device, or dismiss it:\n"
+			wrap_format(c->out, _("  The same cell also contains %s. Accept that "
+					      "serial number if it is a second device, or dismiss "
+					      "it:\n"
 					      "    trac review --accept %u\n"
 					      "    trac review --dismiss %u\n"),
 				    safe(i->what), i->number, i->number);

@@ -149,8 +149,8 @@ static int ask_disk(struct acceptance *a, const struct talk_step *s, struct faul
 	struct question q = question_of(a, s, _("Enter: not known"), line);
 	if (m->serial[0] || m->wwn[0] || fields_value(&a->said, "medium.serial"))
 		return 0;
-	snprintf(above, sizeof above, _("The log has no serial number for the disk %s (%s, %s), so "
-					"its wipe remains unproved whatever you answer.\n"),
+	snprintf(above, sizeof above, _("The wipe log has no serial number for the disk %s (%s, "
+					"%s), so its wipe remains unproved whatever you answer.\n"),
 				      safe(m->name),
 		 m->model[0] ? m->model : "?", size_text(m->capacity_bytes, c->french, size));
 	q.above = above;
@@ -199,7 +199,8 @@ static void say_neighbours(const struct acceptance *a)
 		fields_clear(&other.identity);
 	}
 	if (*one && !several)
-		fprintf(a->i->c->out, _("The other disks of this log are in the device %s.\n"), safe(one));
+		fprintf(a->i->c->out, _("The other disks of this wipe log are in the device %s.\n"),
+				      safe(one));
 }
 
 static int ask_device(struct acceptance *a, const struct talk_step *s, struct fault *f)
@@ -214,7 +215,7 @@ static int ask_device(struct acceptance *a, const struct talk_step *s, struct fa
 	if (likely)
 		snprintf(by, sizeof by, _("1: %s, "), safe(likely));
 	snprintf(by + strlen(by), sizeof by - strlen(by), "%s", is_free
-		 ? _("0: loose disk, Enter: not known yet") : _("Enter: not known yet"));
+		 ? _("0: loose disk (in no device), Enter: not known yet") : _("Enter: not known yet"));
 	struct question q = question_of(a, s, by, line);
 	const struct report *found = &a->file.found;
 	const bool is_known = a->wipe ? a->asked.count == 1 && !is_open
@@ -245,8 +246,9 @@ int review_ask_other(struct acceptance *a, struct fault *f)
 	char answer[ANSWER_MAX];
 	struct question q = {
 		.ask = _("Is it the same device, or another one? 1: the same, 2: another, Enter: not known yet: "),
-		.help = _("Some makers give the same serial number to several screens. If this is "
-			  "another device, it is recorded under its inventory number only."),
+		.help = _("Some makers give the same serial number to several screens. If you "
+			  "answer that this is another device, the device is recorded under its "
+			  "inventory number only."),
 		.item = a->item->number,
 	};
 	if (!review_may_be_other(a->item) || fields_value(&a->said, "serial") || a->is_other
@@ -498,7 +500,7 @@ const char *review_ask_reason(struct context *c, const struct waiting *r,
 {
 	char name[REVIEW_NAME_SIZE], answer[ANSWER_MAX], above[400] = "";
 	struct question q = {
-		.above = above, .ask = _("Why do you dismiss it? "), .item = i->number,
+		.above = above, .ask = _("Why do you dismiss this item? "), .item = i->number,
 		.help = _("A dismissed item is not recorded, and is removed from the review list. "
 			  "The reason is kept for statistics."),
 	};

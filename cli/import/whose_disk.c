@@ -233,9 +233,9 @@ int shared_check(const struct import *i, const struct report_disk *disk, struct 
 	if (known)
 		return medium_clash(&known->one, &known->other, f);
 	return !found_is_volume(disk->model) ? 0
-		: fault_set(f, FAULT_INPUT, "%.60s is a volume of a disk controller, so %s is not "
-					    "the serial number of a disk. Specify the serial "
-					    "number on the label of each disk",
+		: fault_set(f, FAULT_INPUT, "%.60s is a logical volume of a disk controller, so %s "
+					    "is not the serial number of a disk. Specify the "
+					    "serial number on the label of each disk",
 					    disk->model, disk->serial);
 }
 
@@ -272,8 +272,8 @@ static int whose_find(struct import *i, struct import_file *file, const struct r
 	bool several;
 	const struct machine *m = machine_with(&i->machines, file->folder, disk, &several, &known);
 	if (several)
-		return fault_set(f, FAULT_INPUT, "several machines in this directory list the disk "
-						 "%s",
+		return fault_set(f, FAULT_INPUT, "the inventories of several machines in this "
+						 "directory list the disk %s",
 				 disk->serial);
 	if (m && m->clash.text[0])
 		return fault_take(f, m->clash.code, m->clash.text, m->clash.parts);
@@ -333,8 +333,9 @@ static int whose_check(const struct report *log, const struct host *h,
 	/* A bench keeps its own disks. If one is missing, disks may have been swapped. */
 	if (holder && (disk_is_own(log, disk) || (h->life && !is_success)
 		       || (h->is_received && host_misses_disk(h, log))))
-		return fault_set(f, FAULT_INPUT, "the report shows the disk %s in %.60s, but it is recorded in "
-				 "%.60s. Specify which device has it", disk->serial,
+		return fault_set(f, FAULT_INPUT, "the report shows the disk %s in device %.60s, "
+						 "but the disk is recorded in device %.60s. "
+						 "Specify which device has it", disk->serial,
 				 device_said(&h->identity), holder);
 	return 0;
 }
@@ -357,9 +358,10 @@ int disk_whose(struct import *i, struct import_file *file, const struct host *h,
 	if (rc == 0 && disk->is_eui_open && wipe && wipe->result == TRAC__OUTCOME__SUCCESS
 	    && !asked.is_recorded)
 		rc = fault_set(f, FAULT_INPUT, "the disk %s may already be recorded under its EUI, "
-					       "the identifier that Windows reports (see trac show "
-					       "%s). If so, accept the wipe with medium.wwn=EUI. "
-					       "Otherwise accept it unchanged",
+					       "the disk identifier that Windows reports. Check "
+					       "with trac show %s. If it is the same disk, accept "
+					       "the wipe with medium.wwn=EUI. Otherwise accept the "
+					       "wipe unchanged",
 					       disk->serial, file->found.device.serial);
 	if (rc == 0)
 		rc = whose_find(i, file, disk, &asked, out, f);

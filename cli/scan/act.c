@@ -342,8 +342,8 @@ static bool is_no_disk(const char *home, struct talk *s, const char *disk, struc
 	if (!*other)
 		return false;
 	snprintf(s->doubted, sizeof s->doubted, "%s", disk);
-	write_format(out, _("Disk %s is recorded in %s. Check the serial number of the disk. If "
-			    "the disk was moved, enter the same number again.\n"),
+	write_format(out, _("Disk %s is recorded in device %s. Check the serial number of the "
+			    "disk. If the disk was moved, enter the same number again.\n"),
 			  safe(disk), safe(other));
 	return true;
 }
@@ -800,8 +800,10 @@ static int prepare_replaced(struct act *a, const struct act_said *said, struct a
 	const struct talk_known *known = &old->device->known;
 	if (a->count > 1 || known->mark == a->device->known.mark
 	    || (!known->in_repair && !act_is_recorded(old, 0, said->id)))
-		return fault_set(f, FAULT_INPUT, _("Only a device in after-sales can be replaced, by one other "
-						   "device. Open its page again."));
+		return fault_set(f, FAULT_INPUT, _("Only a device that came back for after-sales "
+						   "repair can be replaced, and only by one other "
+						   "device. Open the page of the returned device "
+						   "again."));
 	other.kind = act_kind_named("replaced");
 	other.answers = &answers;
 	int rc = fields_add(&answers, ACT_DAY, day ? day : "", f);

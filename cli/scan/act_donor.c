@@ -126,11 +126,10 @@ int act_donor_complete(const struct act *a, struct fields *answers, struct donor
 	for (unsigned i = 0; a->count > 1 && i < a->count; i++) {
 		const struct talk *s = &a->device[i];
 		if (*s->known.donor && !donor_matches(a->by.home, out, s->known.donor))
-			return fault_set(
-				f, FAULT_INPUT,
-				"%s was announced by another donor, so nothing was recorded. "
-				"Receive the devices of one donor at a time",
-				s->typed);
+			return fault_set(f, FAULT_INPUT,
+					 "device %s was announced by another donor, so nothing was "
+					 "recorded. Receive the devices of one donor at a time",
+					 s->typed);
 	}
 	/* The user may have typed the donor's name into the field for its number. */
 	if (*out->number)

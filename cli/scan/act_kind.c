@@ -72,7 +72,7 @@ static const struct act_kind row[] = {
 	{ "refused", "intake_refused", GROUP_ARRIVAL, N_("Refuse"),
 	  ngettext("Refused", "Refused") },
 	{ "taught", "training_given", GROUP_OTHER, N_("Train its user"),
-	  ngettext("Explained to its user", "Explained to their users") },
+	  ngettext("Training given to its user", "Training given to their users") },
 	{ "disk_received", "medium_received", GROUP_ARRIVAL, N_("Receive as a loose disk"),
 	  ngettext("Disk received", "Disks received") },
 	{ "cost", "cost_recorded", GROUP_OTHER, N_("Add a cost"),
@@ -264,17 +264,19 @@ static enum against against_data(const struct talk_known *k, unsigned tag, struc
 			  || tag == TRAC__EVENT__BODY_DISMANTLED;
 	const bool wipes = tag == TRAC__EVENT__BODY_DATA_ERASED, is_doubted = talk_disk_doubts(k);
 	if (tag == TRAC__EVENT__BODY_TRANSFER_SENT && act_holds_data(k))
-		return say(why, AGAINST_LITTLE, _("would leave with its data"));
+		return say(why, AGAINST_LITTLE, _("the device would leave with its data still on "
+						  "it"));
 	if (ends && act_holds_user_files(k))
-		return say(why, AGAINST_MUCH, _("contains its user's files: wipe it first"));
+		return say(why, AGAINST_MUCH, _("the device contains its user's files: wipe it "
+						"first"));
 	if (wipes && act_holds_user_files(k))
-		return say(why, AGAINST_MUCH, _("contains the files of its user, who expects them "
-						"back"));
+		return say(why, AGAINST_MUCH, _("the device contains the files of its user, who "
+						"expects them back"));
 	if (ends && act_holds_data(k))
 		return say(why, AGAINST_MUCH, k->data == DATA_FAILED
-			   ? _("wipe failed: data remain on it") : _("never wiped"));
+			   ? _("wipe failed: data remain on the device") : _("never wiped"));
 	if (ends && is_doubted)
-		return say(why, AGAINST_MUCH, _("its wipe is in doubt"));
+		return say(why, AGAINST_MUCH, _("the device's wipe is in doubt"));
 	if (wipes && k->data == DATA_ERASED && !is_doubted)
 		return say(why, AGAINST_MUCH, _("already wiped"));
 	if (wipes && (k->data == DATA_NO_MEDIUM || k->data == DATA_DESTROYED))
@@ -290,7 +292,7 @@ static enum against against_work(const struct talk *s, unsigned tag, struct buff
 	if (!is_ready && tag != TRAC__EVENT__BODY_MADE_AVAILABLE)
 		return AGAINST_NOTHING;
 	if (k->locks)
-		return say(why, AGAINST_MUCH, _("locked: its donor must release it"));
+		return say(why, AGAINST_MUCH, _("locked: the donor must unlock the device"));
 	if (k->broken) {
 		write_format(why, "%s ", _("does not work:"));
 		talk_say_functions(k->broken, s->french, why);
@@ -298,7 +300,8 @@ static enum against against_work(const struct talk *s, unsigned tag, struct buff
 	}
 	if (!is_ready)
 		return k->is_ready ? AGAINST_NOTHING
-		       : say(why, AGAINST_LITTLE, _("not declared ready, so it has no warranty"));
+		       : say(why, AGAINST_LITTLE, _("the device is not declared ready, so it has "
+						    "no warranty"));
 	if (k->is_ready)
 		return say(why, AGAINST_MUCH, _("already declared ready"));
 	return talk_lacks(s, reason) || !k->is_tested ? say(why, AGAINST_MUCH, *reason ? reason :
@@ -314,7 +317,7 @@ static enum against against_reservation(const struct talk_known *known, const st
 		       : say(why, AGAINST_MUCH, _("is not reserved"));
 	if (known->is_reserved)
 		return say(why, AGAINST_MUCH, _("already reserved"));
-	return known->locks ? say(why, AGAINST_MUCH, _("locked: its donor must release it"))
+	return known->locks ? say(why, AGAINST_MUCH, _("locked: the donor must unlock the device"))
 	       : AGAINST_NOTHING;
 }
 
@@ -327,7 +330,8 @@ enum against act_against(const struct talk *s, const struct act_kind *k, struct 
 	if (how == AGAINST_NOTHING && tag == TRAC__EVENT__BODY_RESERVED)
 		return against_reservation(&s->known, k, why);
 	if (how == AGAINST_NOTHING && act_hands_back(k))
-		return s->known.in_repair ? how : say(why, AGAINST_MUCH, _("did not come for a repair"));
+		return s->known.in_repair ? how : say(why, AGAINST_MUCH,
+			_("the device did not come for a repair"));
 	if (how == AGAINST_NOTHING)
 		how = against_data(&s->known, tag, why);
 	return how == AGAINST_NOTHING ? against_work(s, tag, why) : how;

@@ -112,7 +112,9 @@ void history_add_batch(const struct batch *b, const char *kind, const char *path
 					.kind = kind,
 					.answers = "" };
 	if (store_batch(b, row, path, has_more, &f) < 0 && b->runs)
-		fprintf(err, _("The events are recorded, but are missing from the history: %s\n"),
+		fprintf(err,
+			_("The events are recorded, but could not be added to the history of "
+			  "recent actions: %s\n"),
 			safe_sentence(lang_fault(&f, why)));
 }
 
@@ -177,7 +179,8 @@ static void say_import(const struct act_done *one, bool french, struct buffer *o
 	char number[NUMBER_TEXT];
 	if (*one->what)
 		write_format(out,
-			     is_answer ? _("Answer about the import of %s") : _("Import of %s"),
+			     is_answer ? _("Answer to a question about the import of %s")
+				       : _("Import of %s"),
 			     one->what);
 	else
 		write_format(out, "%s", is_answer ? _("Answer about an import") : _("Import"));

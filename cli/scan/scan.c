@@ -524,7 +524,8 @@ static void open_kept(struct scan *b)
 		scan_kept_read(KEPT_BY_SCAN, b->c->home, &b->talk, b->kept);
 	if (!*b->kept)
 		return;
-	write_format(&b->out, "%s\n", _("Left over from the last session, and not recorded yet:"));
+	write_format(&b->out, "%s\n", _("These events were entered in the last session, and are "
+					"not recorded yet:"));
 	b->talk.want = WANT_RECORD;
 }
 
@@ -546,8 +547,9 @@ static int check_end(const struct scan *b, struct fault *f)
 	const bool is_asked = b->talk.want == WANT_RECORD && !*b->kept;
 	if (b->talk.want != WANT_FIELD && b->talk.want != WANT_MORE && !is_asked)
 		return 0;
-	return fault_set(f, FAULT_USAGE, "the input ended in the middle of an event for %s. That "
-					 "event was not recorded, nor were the pending events (%u)",
+	return fault_set(f, FAULT_USAGE, "the input ended in the middle of an event for device %s. "
+					 "That event was not recorded, nor were the pending events "
+					 "(%u)",
 					 safe(b->talk.typed),
 			 b->talk.pending_count - is_asked);
 }
@@ -560,8 +562,8 @@ static void prompt(struct scan *b)
 	else if (*b->person)
 		write_format(&b->out, _("To %s.\n"), safe(b->person));
 	else
-		talk_say_line(&b->out, _("Who receives it? Type the name before you confirm. The "
-					 "name never leaves this workshop."));
+		talk_say_line(&b->out, _("Who receives the device? Type the name before you "
+					 "confirm. The name never leaves this workshop."));
 	if (b->all.count && s->want == WANT_RECORD) {
 		write_format(&b->out, "%s ", _("Record:"));
 		act_say_open(&b->all, act_kind_of(s->pending), &b->out);
@@ -658,8 +660,8 @@ static const struct option_row option[] = {
 	{ "lot", 'l', "LOT", false, N_("add this lot to every event") },
 	{ "operator", 'o', "ROLE", false, N_("role of the person who does the work, never their "
 					     "name") },
-	{ "agreement", 0, "CODE", false, N_("the agreement (convention) that the events fall "
-					    "under") },
+	{ "agreement", 0, "CODE", false, N_("the agreement (convention) with a partner that covers "
+					    "the events") },
 	{ "commune", 0, "INSEE", false, N_("INSEE code of the place of work, if it is not this "
 					   "node's commune") },
 	{ NULL, 0, NULL, false, NULL },
@@ -668,12 +670,12 @@ static const struct option_row option[] = {
 const struct verb verb_scan = {
 	.name = "scan", .operands = "",
 	.summary = N_("record events interactively, with a keyboard or a bar code scanner"),
-	.manual = N_("Asks for the identifier of a device and shows what is known about it. Then "
-		     "asks what\n"
-		     "happened, and a few details, most of which have a default. Nothing is "
-		     "recorded until you\n"
-		     "confirm with yes; a scan alone never records anything. Type ? for help at "
-		     "any question.\n"
+	.manual = N_("Asks for the identifier of a device and shows what is known about the "
+		     "device. Then asks\n"
+		     "what happened, and a few details, most of which have a default. Nothing is "
+		     "recorded until\n"
+		     "you confirm with yes; a scan alone never records anything. Type ? for help "
+		     "at any question.\n"
 		     "When the input is a pipe, events stay pending until an empty line records "
 		     "them.\n\n"
 		     "Example:\n"

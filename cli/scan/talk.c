@@ -154,7 +154,8 @@ enum talk_act talk_identifier(struct talk *s, const char *typed, struct buffer *
 	if (!why && (label_typed(line, s->typed) == TYPED_WRONG
 		     || (strlen(s->typed) == LABEL_SHOWN_SIZE && s->typed[4] == '-'
 			 && s->typed[9] == '-' && !label_read(s->typed, label))))
-		why = _("The check character is wrong. Scan or type the code again.");
+		why = _("The code was misread: its check character is wrong. Scan or type the code "
+			"again.");
 	if (!why) {
 		ident_query(s->typed, s->query);
 		why = !*s->query ? _("That is not an identifier.") : s->pending_count == TALK_PENDING_MAX
@@ -479,9 +480,9 @@ void talk_looked(struct talk *s, struct talk_known *known, struct buffer *out)
 		return;
 	} else if (s->known.is_part) {
 		why = *s->known.summary && !s->known.is_loose
-		      ? _("This is a part of the device above: scan the device itself.")
-		      : _("This is a part, such as a disk, that is not in any known device. Scan a "
-			  "device instead.");
+		      ? _("You scanned a part of the device above: scan the device itself.")
+		      : _("You scanned a part, such as a disk, that is not in any known device. "
+			  "Scan a device instead.");
 	}
 	if (why) {
 		talk_say_line(out, why);
@@ -497,8 +498,9 @@ void talk_looked(struct talk *s, struct talk_known *known, struct buffer *out)
 		talk_say_doubt(s, out);
 		talk_kind_propose(s);
 	} else if (is_nothing(s)) {
-		write_format(out, _("\"%s\" is not a usable identifier. Enter another one, or use "
-				    "a label of your own.\n"), safe(s->typed));
+		write_format(out, _("\"%s\" is not a usable identifier. Enter another one, or put "
+				    "your workshop's label on the device and scan that.\n"),
+				  safe(s->typed));
 		talk_drop_device(s);
 	} else if (!strcmp(guess_kind(s), "serial")
 		   && (fields_check_new_serial("serial", s->typed, &refusal) < 0
@@ -508,7 +510,8 @@ void talk_looked(struct talk *s, struct talk_known *known, struct buffer *out)
 	} else {
 		/* a page has a button for a wrong scan */
 		talk_say_line(out, s->is_form ? _("New here.")
-			: _("New here. (Type < if you scanned the wrong code.)"));
+			: _("New here: this device is unknown. (Type < if you scanned the wrong "
+			    "code.)"));
 		say_alike(s, out);
 		name_new(s);
 	}
@@ -644,8 +647,8 @@ static void line_kind(struct talk *s, const char *line, enum talk_command comman
 	else if (k)
 		talk_kind_begin(s, k, now, out);
 	else if (!*line)
-		talk_say_line(out, _("There is no default. Type the number or name of what "
-				     "happened, or < to record nothing."));
+		talk_say_line(out, _("There is no default. Choose what happened by its number or "
+				     "name in the list, or type < to record nothing."));
 	else if (is_same_device(s, line))
 		say_same_device(out);
 	else if (!talk_ask_kind(line, s->french, out))

@@ -439,13 +439,13 @@ static const struct kind *find_first(const struct talk *s, struct buffer *out)
 	if (is_broken)
 		talk_say_broken(s, out);
 	if (has_data)
-		write_format(out, "%s\n", is_left ? _("CAREFUL: its disk is not wiped.")
-			     : _("CAREFUL: no wipe is recorded for its disk."));
+		write_format(out, "%s\n", is_left ? _("CAREFUL: the device's disk is not wiped.")
+			     : _("CAREFUL: no wipe is recorded for the device's disk."));
 	if (is_doubted)
 		talk_say_doubt(s, out);
 	if (is_untested)
-		write_format(out, "%s\n", _("CAREFUL: no test is recorded since its arrival or its "
-					    "last repair."));
+		write_format(out, "%s\n", _("CAREFUL: no test is recorded since the device's "
+					    "arrival or its last repair."));
 	return !is_grave ? NULL
 	       : kind_by_tag(is_left || is_doubted ? TRAC__EVENT__BODY_DATA_ERASED
 			     : is_broken ? TRAC__EVENT__BODY_REPAIRED : TRAC__EVENT__BODY_TESTED);
@@ -475,11 +475,11 @@ bool talk_kind_warn(struct talk *s, struct buffer *out)
 	if (!first)
 		return false;
 	write_format(out, "%s\n", s->kind->tag == TRAC__EVENT__BODY_REFURBISHED_DECLARED
-		     ? _("The device may not be called refurbished. To declare it anyway, repeat "
-			 "your choice.")
+		     ? _("The device may not be called refurbished. To declare it refurbished "
+			 "anyway, repeat your choice.")
 		     : is_twice(s) ? _("If this event really happened again, repeat your choice to "
 				       "record it.")
-		     : _("If the device is leaving anyway, repeat your choice."));
+		     : _("If the device is leaving anyway, repeat your choice to confirm."));
 	s->warned = s->kind->tag;
 	s->kind = first;
 	s->want = WANT_KIND;

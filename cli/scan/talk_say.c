@@ -78,8 +78,8 @@ void talk_ask_disk(const struct talk *s, struct buffer *out)
 	else
 		write_format(out, "%s\n%s", _("Compare this serial number with the disk, or with the "
 			     "report of the wipe."),
-				_("Is it the same? (Enter: yes; otherwise scan the correct "
-				  "one): "));
+				_("Is it the same serial number? (Enter: yes; otherwise scan the "
+				  "correct one): "));
 }
 
 /* --- values --- */
@@ -224,7 +224,7 @@ void talk_say_broken(const struct talk *s, struct buffer *out)
 {
 	if (!s->known.broken)
 		return;
-	write_format(out, "%s ", _("CAREFUL: found broken and not repaired:"));
+	write_format(out, "%s ", _("CAREFUL: this device was found broken and not repaired:"));
 	talk_say_functions(s->known.broken, s->french, out);
 	write_format(out, "\n");
 }
@@ -233,7 +233,7 @@ void talk_say_doubt(const struct talk *s, struct buffer *out)
 {
 	const unsigned doubts = talk_disk_doubts(&s->known);
 	if (doubts)                                /* the lowest bit is the gravest */
-		write_format(out, _("CAREFUL: the wipe of its disk is in doubt: %s.\n"),
+		write_format(out, _("CAREFUL: the wipe of the device's disk is in doubt: %s.\n"),
 			     doubt_label((enum doubt)(doubts & -doubts), s->french));
 }
 
@@ -354,7 +354,7 @@ void talk_prompt(const struct talk *s, struct buffer *out)
 		prompt_field(s, out);
 		break;
 	case WANT_ALIKE:
-		write_format(out, _("Is it %s? (Enter: yes; -: no, it is another device): "),
+		write_format(out, _("Is it %s? (Enter: yes; type - if it is another device): "),
 			     safe(s->known.alike));
 		break;
 	case WANT_VOID:
@@ -362,7 +362,7 @@ void talk_prompt(const struct talk *s, struct buffer *out)
 			write_format(out, "  %s\n%s", s->wrong->text,
 				     _("Was this a mistake? Type yes to undo it (Enter: no): "));
 		else
-			write_format(out, "%s", _("Which one was a mistake? Type its number "
+			write_format(out, "%s", _("Which event was a mistake? Type its number "
 						  "(Enter: none): "));
 		break;
 	case WANT_THING:
@@ -392,13 +392,13 @@ static const struct {
 	const char *kind, *means;
 } meaning[] = {
 	{ "received", N_("the device arrived from a donor or from another workshop") },
-	{ "identified", N_("its type, brand, model and disk") },
-	{ "audited", N_("the decision to reuse it, keep parts or recycle it") },
+	{ "identified", N_("the device's type, brand, model and disk") },
+	{ "audited", N_("the decision to reuse the device, keep its parts or recycle it") },
 	{ "data_erased", N_("its disk was wiped") },
-	{ "tested", N_("which functions work, and which do not") },
+	{ "tested", N_("which functions of the device work, and which do not") },
 	{ "refurbished_declared", N_("the device is wiped, tested, free of defects and ready") },
 	{ "stocked", N_("where the device is stored until it is handed over") },
-	{ "made_available", N_("given, sold or lent to somebody") },
+	{ "made_available", N_("the device was given, sold or lent to somebody") },
 	{ "transfer_sent", N_("the device leaves for another workshop") },
 };
 

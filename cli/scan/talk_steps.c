@@ -39,8 +39,8 @@ static const char *const kind_name[] = {
 	N_("This value is missing or invalid. If you do not know it, leave the answer empty, and " \
 	   "the item stays in the review list.")
 #define OF_ALL \
-	N_("The list lacks this value, and your answer applies to every row. If the rows differ, " \
-	   "type quit and add a column to the list.")
+	N_("The imported list lacks this value, and your answer applies to every row. If the value " \
+	   "differs between rows, type quit and add a column to the list.")
 
 /* The rows of a kind are in the order in which they are asked. "failed" is not a field of tested
  * events: the answer fills grid, version, count and results. Nobody is asked for a shipment, which
@@ -50,7 +50,8 @@ static const struct talk_step step[] = {
 	{ "received", "donor_type", N_("Who gave it?"), .value = "company", .when = "origin=external",
 	  .help = N_("The type of donor decides which rules apply to the device's data and price."),
 		  .is_spoken = true },
-	{ "received", "donor", N_("SIRET of the donor, for its certificate, or a short name such as mairie-31"),
+	{ "received", "donor", N_("SIRET of the donor (needed for its certificate), or a short "
+				  "name such as mairie-31"),
 	  .optional = true, .when = "origin=external", .is_spoken = true,
 	  .help = N_("The SIRET is needed to list the device on its donor's certificate.") },
 	{ "received", "asset_tag", N_("Donor's inventory number, such as MUR-0231"),
@@ -68,24 +69,29 @@ static const struct talk_step step[] = {
 	{ "identified", "medium.capacity_bytes", N_("Size of the disk, such as 256 GB"), .optional = true,
 	  .when = "medium.serial" },
 	{ "audited", "decision", N_("What should be done with the device?"), .value = "reuse" },
-	{ "audited", "defect", N_("What is wrong with it? Several: 3,7"), .optional = true },
+	{ "audited", "defect", N_("What is wrong with the device? List numbers, such as 3,7"),
+			       .optional = true },
 	{ "data_erased", "date", N_("On which day was it wiped?"), .value = NULL },
 	{ "data_erased", "medium.serial", N_("Serial number of its disk"), .optional = true },
 	{ "data_erased", "medium.type", N_("What kind of disk?"), .value = "other",
-	  .help = N_("The type is printed on the disk. If you cannot see it, choose \"unknown "
-		     "type\".") },
+	  .help = N_("The type of disk is printed on the disk. If you cannot see it, choose "
+		     "\"unknown type\".") },
 	{ "data_erased", "level", N_("How thoroughly was it wiped?"), .value = "clear",
-	  .help = N_("Purge means that not even a laboratory can recover the data.") },
+	  .help = N_("The wipe level \"purge\" means that not even a laboratory can recover the "
+		     "data.") },
 	{ "data_erased", "technique", N_("How was it wiped?"), .value = "overwrite", .is_chosen = true },
 	{ "data_erased", "tool", N_("With which tool?"), .value = N_("unknown") },
 	{ "data_erased", "verification", N_("Was the wipe checked afterwards?"),
-	  .help = N_("Full means that the tool read back the whole disk.") },
+	  .help = N_("Full verification means that the wipe tool read back the whole disk.") },
 	{ "data_erased", "result", N_("Did the wipe succeed?"), .value = NULL },
-	{ "tested", "failed", N_("What does not work? Several: 1,2"), .optional = true },
+	{ "tested", "failed", N_("What does not work? List numbers, such as 1,2"),
+			      .optional = true },
 	{ "refurbished_declared", "warranty_months", N_("Months of warranty"), .value = "6", .optional = true },
 	{ "stocked", "place", N_("Where is it now?"), .value = "storeroom" },
-	{ "made_available", "to_owner", N_("Does it go back to the user who brought it? yes or no"),
-	  .help = N_("Only that user may get the device with the files that are on it.") },
+	{ "made_available", "to_owner", N_("Does the device go back to the user who brought it? "
+					   "yes or no"),
+	  .help = N_("Only the user who brought the device for repair may get it back with the "
+		     "files that are on it.") },
 	{ "made_available", "mode", N_("Given, sold or lent?"), .value = "donation", .is_spoken = true },
 	{ "made_available", "price_cents", N_("Price in euros"), .when = "mode=solidarity_sale" },
 	{ "made_available", "price_cents", N_("Price in euros"), .when = "mode=market_sale" },
@@ -125,12 +131,15 @@ static const struct talk_step step[] = {
 	{ "medium_destroyed", "medium.type", N_("What kind of disk?"), .value = "other" },
 	{ "medium_destroyed", "method", N_("How was it destroyed?"), .value = "shredding" },
 	{ "medium_destroyed", "result", N_("Did the destruction succeed?"), .value = NULL },
-	{ "reserved", "need", N_("For which request? Type its code, such as n-7f3a9c21"),
+	{ "reserved", "need", N_("For which request is the device reserved? Type its code, such as "
+				 "n-7f3a9c21"),
 			      .value = NULL },
 	{ "returned", "reason", N_("Why did it come back?"), .value = "after_sales", .is_spoken = true },
 	{ "intake_refused", "reason", N_("Why was it refused?"), .value = "too_old", .is_spoken = true },
-	{ "dismantled", "part", N_("Which parts were kept? Several: 1,2"), .value = "ram,disk", .is_spoken = true },
-	{ "weee_handed_over", "recipient", N_("Who took it away? Short name, such as ecologic"), .value = NULL },
+	{ "dismantled", "part", N_("Which parts were kept? List numbers, such as 1,2"),
+				.value = "ram,disk", .is_spoken = true },
+	{ "weee_handed_over", "recipient", N_("Who took the waste away? Type a short name, such as "
+					      "ecologic"), .value = NULL },
 	{ "weee_handed_over", "waste_code", N_("Waste code"), .value = "16 02 14" },
 	{ "weee_handed_over", "weight_grams", N_("Weight, such as 2,1 kg"), .value = NULL },
 	{ "lost", "nature", N_("Lost or stolen?"), .value = "loss", .is_spoken = true },
@@ -147,13 +156,16 @@ static const struct talk_step step[] = {
 	  .help = N_("The type of donor decides which rules apply to the disk's data."),
 		  .is_spoken = true },
 	{ "medium_received", "donor",
-	  N_("SIRET of the donor, for its certificate, or a short name such as mairie-31"), .optional = true,
+	  N_("SIRET of the donor (needed for its certificate), or a short name such as mairie-31"),
+	  .optional = true,
 	  .help = N_("The SIRET is needed to list the disk on its donor's certificate."),
 		  .is_spoken = true },
 	{ "medium_received", "lot", N_("Name of the lot, such as MAIRIE-7"), .optional = true,
 	  .help = N_("The lot groups these devices in lists, labels and certificates.") },
-	{ "locked", "lock", N_("Which lock does it have? Several: 1,2"), .is_spoken = true },
-	{ "unlocked", "lock", N_("Which lock was released? Several: 1,2"), .optional = true, .is_spoken = true,
+	{ "locked", "lock", N_("Which locks does the device have? List numbers, such as 1,2"),
+			    .is_spoken = true },
+	{ "unlocked", "lock", N_("Which lock was released? List numbers, such as 1,2"),
+			      .optional = true, .is_spoken = true,
 	  .help = N_("If you give no answer, all locks of the device count as released.") },
 	/* what waits for a person, and lists that do not say enough */
 	{ "wipe", "medium.serial", N_("Serial number on the disk's label"), .optional = true,
@@ -165,27 +177,29 @@ static const struct talk_step step[] = {
 		     "for a loose disk that was wiped outside any device and is now in stock.") },
 	{ "wipe", "date", N_("On which date?"), .optional = true, .help = WHEN },
 	{ "certificate", "medium.serial", N_("Serial number of the disk that was wiped"), .optional = true,
-	  .help = N_("The serial number is on the certificate and on the disk. If you enter it, "
-		     "the wipe counts for this disk in any device. Otherwise the wipe counts for "
-		     "the disk that was in the device on that day.") },
+	  .help = N_("The disk's serial number is on the wipe certificate and on the disk. If you "
+		     "enter the number, the wipe counts for this disk, whichever device it is in. "
+		     "Otherwise the wipe counts for the disk that was in the device on the day of "
+		     "the wipe.") },
 	{ "certificate", "device", N_("Which device has this disk? Scan its label"), .optional = true,
 	  .help = N_("Enter the device's serial number, or a label that the network knows. This is "
 		     "optional if the disk has a serial number.") },
 	{ "certificate", "date", N_("On which day was it wiped?"), .help = WHEN },
 	{ "certificate", "medium.type", N_("What kind of disk?"),
-	  .help = N_("The type is printed on the disk. If you cannot see it, choose \"unknown "
-		     "type\".") },
+	  .help = N_("The type of disk is printed on the disk. If you cannot see it, choose "
+		     "\"unknown type\".") },
 	{ "certificate", "tool", N_("With which tool?"),
-	  .help = N_("The program that wrote the certificate, such as Blancco or KillDisk.") },
+	  .help = N_("Enter the name of the program that wrote the wipe certificate, such as "
+		     "Blancco or KillDisk.") },
 	{ "certificate", "technique", N_("How was it wiped?"),
-	  .help = N_("Choose the wipe method that the certificate names. If it names none of the "
-		     "other methods, choose overwrite.") },
+	  .help = N_("Choose the wipe method that the certificate names. If the certificate names "
+		     "no method from this list, choose overwrite.") },
 	{ "certificate", "verification", N_("Was the wipe checked afterwards?"), .value = "no_verification",
-	  .help = N_("Full means that the tool read back the whole disk.") },
+	  .help = N_("Full verification means that the wipe tool read back the whole disk.") },
 	{ "certificate", "result", N_("Did the wipe succeed?"),
-	  .help = N_("Choose success only if the certificate reports it without exceptions or "
-		     "errors. If you are not sure, stop here, and the certificate stays in the "
-		     "review list.") },
+	  .help = N_("Choose success only if the certificate reports a successful wipe without "
+		     "exceptions or errors. If you are not sure, stop here, and the certificate "
+		     "stays in the review list.") },
 	{ "file", "device", N_("Which device is it? Scan its label"),
 	  .help = N_("Enter the device's serial number, or a label that the network knows.") },
 	{ "file", "date", N_("On which date?"), .optional = true, .help = WHEN },
@@ -194,16 +208,17 @@ static const struct talk_step step[] = {
 	{ "row", "model", N_("Model"), .optional = true, .help = UNSAID },
 	{ "row", "date", N_("On which date?"), .optional = true, .help = UNSAID },
 	{ "list", "kind", N_("Have these devices arrived at the workshop?"),
-	  .help = N_("yes: the devices are here, and are recorded as received. no: they are only "
-		     "announced, and you import the list again when they arrive. If you do not "
-		     "know, type quit, and nothing is recorded.") },
+	  .help = N_("yes: the devices are here, and are recorded as received. no: the donor has "
+		     "only announced the devices, and you import the list again when they arrive. "
+		     "If you do not know, type quit, and nothing is recorded.") },
 	{ "list", "donor_type", N_("Who gave these devices?"),
-	  .help = N_("This records only the type of donor, not a name. The network's indicators "
-		     "count devices by type of donor.") },
+	  .help = N_("Your answer records only the type of donor, not a name. The network's "
+		     "indicators count devices by type of donor.") },
 	{ "list", "date", N_("When did they arrive?"), .when = "kind=received", .help = OF_ALL },
-	{ "list", "date", N_("When were they announced?"), .when = "kind=donation_announced", .help = OF_ALL },
+	{ "list", "date", N_("When were the devices announced?"),
+			  .when = "kind=donation_announced", .help = OF_ALL },
 	{ "list", "date", N_("When did it happen?"), .when = "kind", .help = OF_ALL },
-	{ "list", "date", N_("When did they arrive, or when were they announced?"),
+	{ "list", "date", N_("When did the devices arrive, or when were they announced?"),
 			  .help = OF_ALL },
 };
 
@@ -323,7 +338,8 @@ static int check_single(const struct fields *l, const char *name, const char *va
 	const char *serial = strcmp(name, "serial") ? NULL : fields_value(l, "serial");
 	if (serial && strcmp(serial, value) != 0)
 		return fault_set(f, FAULT_INPUT, "this device already has the serial number %s. "
-						 "Finish it before you scan another device",
+						 "Finish the questions about this device before "
+						 "you scan another device",
 						 quote_text(serial).text);
 	const bool is_tag = !strcmp(name, "asset_tag") || !strcmp(name, "label");
 	if ((!strcmp(name, "medium.serial") && ident_is_several(value))
@@ -484,9 +500,10 @@ static int refuse_weak_battery(const ProtobufCEnumDescriptor *e, const char *fie
 		return fault_set(f, FAULT_INPUT, "a weak battery is not a defect. To record its "
 						 "remaining capacity in percent, type for example "
 						 "battery=60");
-	return fault_set(f, FAULT_INPUT, "a weak battery still works, so do not list it here. To "
-					 "record its remaining capacity in percent, type for "
-					 "example battery=60 under \"audited\"");
+	return fault_set(f, FAULT_INPUT, "a weak battery still works, so do not list it as a "
+					 "failed function. To record its remaining capacity in "
+					 "percent, type for example battery=60 when you record the "
+					 "\"audited\" event");
 }
 
 static const char *label_of(const struct talk *s, const char *field)
@@ -666,16 +683,16 @@ static int read_member(const struct talk *s, const char *line, char out[TALK_LIN
 	const char *own = fields_value(&s->known.workshops, s->member);
 	const unsigned long number = strtoul(line, &end, 10);
 	if (!strcmp(line, s->member) || (own && word_is(line, own)))
-		return fault_set(f, FAULT_INPUT, _("that is this workshop. Enter the workshop that "
-						   "receives the device"));
+		return fault_set(f, FAULT_INPUT, _("you entered this workshop itself. Enter the "
+						   "workshop that receives the device"));
 	const struct field *listed = !*end && number && number <= TALK_MEMBERS_SHOWN
 		? talk_member_at(s, (unsigned)number - 1) : NULL;
 	const char *name = listed ? listed->name : member_called(s, line);
 	const char *near = name || strlen(line) > TEXT_MAX ? NULL : member_near(s, line);
 	if (near)
 		return fault_set(f, FAULT_INPUT, _("there is no known workshop \"%s\". Did you "
-						   "mean %s? To record it anyway, type "
-						   "recipient=%s"),
+						   "mean %s? To keep the name that you entered, "
+						   "type recipient=%s"),
 				 quote_text(line).text, near, line);
 	snprintf(out, TALK_LINE_MAX + 1, "%s", name ? name : line);
 	return 0;
@@ -705,8 +722,9 @@ int talk_refuse_disk(const struct talk *s, struct fault *f)
 	buffer_init(&list, TALK_LINE_MAX);
 	for (unsigned i = 0; i < s->known.disks && i < TALK_DISKS_MAX; i++)
 		write_format(&list, "%s%s", i ? ", " : "", safe(s->known.disk[i].serial));
-	fault_set(f, FAULT_INPUT, "this device has several disks, and none counts as wiped without "
-				  "its serial number. Enter one of: %s", text_end(&list));
+	fault_set(f, FAULT_INPUT, "this device has several disks, and a disk counts as wiped only "
+				  "if you give its serial number. Enter one of: %s",
+				  text_end(&list));
 	buffer_clear(&list);
 	return -1;
 }

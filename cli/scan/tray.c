@@ -35,7 +35,8 @@ static int tray_add(struct tray *t, const char *code, enum tray_place place, int
 		    struct fault *f)
 {
 	if (t->count >= TRAY_ITEMS_MAX || !ARRAY_MORE(t->item, t->count, t->room))
-		return fault_set(f, FAULT_LIMIT, "the tray can list at most %d expected devices",
+		return fault_set(f, FAULT_LIMIT, "the tray (the group of devices being scanned) "
+						 "can list at most %d expected devices",
 						 TRAY_ITEMS_MAX);
 	struct tray_item *i = &t->item[t->count++];
 	*i = (struct tray_item){ .place = place, .ms = ms };
@@ -247,8 +248,9 @@ int tray_put(struct tray *t, const char *code, enum tray_place place, int64_t ms
 	if (before)
 		take_out(t, before);
 	else if (place <= TRAY_SURE && tray_load(t) >= LOOKUP_LIST_MAX)
-		return fault_set(f, FAULT_LIMIT, "the tray is full (%d devices). Record these "
-						 "devices first", LOOKUP_LIST_MAX);
+		return fault_set(f, FAULT_LIMIT, "the tray is full: you can scan at most %d "
+						 "devices as one group. Record these devices first",
+						 LOOKUP_LIST_MAX);
 	return tray_add(t, code, place, ms, f);
 }
 
