@@ -510,7 +510,7 @@ void talk_looked(struct talk *s, struct talk_known *known, struct buffer *out)
 	} else {
 		/* a page has a button for a wrong scan */
 		talk_say_line(out, s->is_form ? _("New here.")
-			: _("New here: this device is unknown. (Type < if you scanned the wrong "
+			: _("New here. This device is unknown. (Type < if you scanned the wrong "
 			    "code.)"));
 		say_alike(s, out);
 		name_new(s);

@@ -39,8 +39,8 @@ static const char *const kind_name[] = {
 	N_("This value is missing or invalid. If you do not know it, leave the answer empty, and " \
 	   "the item stays in the review list.")
 #define OF_ALL \
-	N_("The imported list lacks this value, and your answer applies to every row. If the value " \
-	   "differs between rows, type quit and add a column to the list.")
+	N_("The imported list lacks this value, and your answer applies to every row. If the " \
+	   "value differs between rows, type quit and add a column to the list.")
 
 /* The rows of a kind are in the order in which they are asked. "failed" is not a field of tested
  * events: the answer fills grid, version, count and results. Nobody is asked for a shipment, which
