@@ -37,8 +37,8 @@ static const char *when_text(const struct life_input *at, bool french, char out[
 static const char *doubt_text(const struct proved_entry *e)
 {
 	if (e->counts && !(e->closed && e->proof == LINE_PROVED))
-		return _("IN DOUBT: the log of this event's author has forked into two versions. "
-			 "The event is counted anyway, because it reports a failed wipe");
+		return _("IN DOUBT, but counted because it reports a failed wipe: the log of this "
+			 "event's author has forked into two versions");
 	if (e->counts)
 		return _("IN DOUBT, but counted: the log of this event's author has forked into "
 			 "two versions, and the authority kept the version with this event");
