@@ -168,7 +168,8 @@ static int attest(struct node *n, struct txn *t, const Trac__AttestRequest *q, s
 	snprintf(a.hub, sizeof a.hub, "%s/%s", n->settings.network, n->settings.member);
 	if (rc == 0 && txn_failed(t))
 		rc = fault_set(f, FAULT_IO,
-			       "cannot attest from a damaged database: run trac store check");
+			       "cannot sign an attestation about these devices, because the "
+			       "database is damaged: run trac store check");
 	if (rc == 0)
 		attestation_sign(&a, n->signer, out);
 	if (rc == 0 && out->failed)

@@ -51,8 +51,8 @@ static int hub_word_ask(struct hub_word *w, struct node *n, const Trac__Request 
 	*w = (struct hub_word){ .node = n };
 	w->asking = asker_ask(n, q, 1, on_hub_told, w);
 	return w->asking ? 0 : fault_set(f, FAULT_UNAVAILABLE,
-		"a hub must confirm the erasure of a name, but no hub is connected. Check trac "
-		"peers, then try again");
+		"removing a person's name from the log needs the confirmation of a hub, but no hub "
+		"is connected. Check trac peers, then try again");
 }
 
 /* Writes to b why there is no answer of this kind. false: there is one. */
@@ -406,8 +406,10 @@ static int ask_hub(struct eraser *e, struct fault *f)
 		index[i] = e->copy[i].index;
 	body.n_text = list_texts(e, row, text);
 	if (body.n_text > ERASE_TEXTS_MAX)
-		return fault_set(f, FAULT_LIMIT, "\"%s\" occurs in more than %d different texts. "
-				 "Give more of the name", e->name, ERASE_TEXTS_MAX);
+		return fault_set(f, FAULT_LIMIT, "\"%s\" occurs in more than %d different texts, "
+						 "too many to erase at once. Give more of the "
+						 "name, so that fewer texts match",
+						 e->name, ERASE_TEXTS_MAX);
 	body.origin = e->node->origin;
 	/* Released hubs replace the listed texts that contain this name, by their own rules of
 	 * matching. Every text contains the empty name. */
@@ -433,8 +435,9 @@ static int eraser_begin(struct node *n, const Trac__EraseRequest *q, struct faul
 		return fault_set(f, FAULT_INPUT, "\"%s\" is too short and would match other words. "
 				 "Give at least %d letters of the name", q->name, NAME_LENGTH_MIN);
 	if (n->aside)
-		return fault_set(f, FAULT_BUSY, "this node is in quarantine and publishes nothing: "
-						"see trac status");
+		return fault_set(f, FAULT_BUSY, "this node is in quarantine: it publishes nothing "
+						"while its own log is in doubt. Run trac status "
+						"for the reason");
 	memcpy(e->name, q->name, strlen(q->name) + 1);
 	t = txn_begin(n->store, false, f);
 	if (!t)

@@ -128,9 +128,10 @@ static void note_sayer(struct confirming *w, struct position at)
 	if (event_is_copied(w->node->index, w->txn, at))
 		return;
 	if (at.log == w->log) {
-		refuse(w, at, FAULT_WORDS("event %s also contains this name, and would then seem "
-					  "to concern another device, lot or donor. Erase the name "
-					  "from all events at once"));
+		refuse(w, at, FAULT_WORDS("event %s also contains this name. If the name stayed in "
+					  "that event only, the event would seem to concern "
+					  "another device, lot or donor. Erase the name from all "
+					  "events at once"));
 		return;
 	}
 	for (unsigned i = 0; i < w->sayers; i++) {
@@ -165,7 +166,8 @@ static void look_at_key(void *ctx, enum event_key type, const void *key, size_t 
 	if (type == KEY_DONOR && siret_is_valid(key)) {
 		w->refused = true;
 		fault_set(w->f, FAULT_REFUSED, "%s cannot be erased: it is the number of an "
-			  "organisation, which needs it to trace its devices", (const char *)key);
+					       "organisation (a SIRET), and that donor needs the "
+					       "number to trace its devices", (const char *)key);
 		return;
 	}
 	const unsigned count = find_saying(w, type, key, size, at);
@@ -180,9 +182,10 @@ static void look_at_key(void *ctx, enum event_key type, const void *key, size_t 
 			note_sayer(w, at[i]);
 	}
 	if (!w->refused && other.log && !own)
-		refuse(w, other, FAULT_WORDS("event %s names the same donor, and the limit on a "
-					     "device's sale price depends on its donor. Ask the "
-					     "author of that event to erase the name first"));
+		refuse(w, other, FAULT_WORDS("the donor's name cannot be erased yet: event %s of "
+					     "another member names the same donor, and the price "
+					     "limit of a device depends on its donor. Ask that "
+					     "member to erase the name first"));
 }
 
 /* An event and what it may say. */
@@ -274,10 +277,11 @@ static void look_at_others(struct confirming *w, const struct ident *lost)
 	}
 	const bool tied = s.here && s.there && !s.differ && !ident_is_of_part(lost->kind);
 	if (!w->refused && s.any && !tied)
-		refuse(w, s.other, FAULT_WORDS("this name is the only identifier that links event "
-					       "%s to your device. Record the device's serial "
-					       "number together with the name, in both workshops, "
-					       "then erase the name"));
+		refuse(w, s.other, FAULT_WORDS("the name cannot be erased yet: it is the only "
+					       "identifier that links event %s of another workshop "
+					       "to your device. In both workshops, record an event "
+					       "that gives both this name and the device's serial "
+					       "number. Then erase the name"));
 }
 
 /* An IMEI, a UUID or the WWN of a disk is no name, and an alias in its place would be none. */
@@ -346,16 +350,18 @@ static int judge_pair(struct confirming *w, uint64_t index, const Trac__Event *o
 		      const Trac__Event *copy)
 {
 	if (!old || !copy)
-		return fault_set(w->f, FAULT_ABSENT, "entry %llu or its corrected copy has not "
-				 "reached the hub yet. Try again in a moment",
+		return fault_set(w->f, FAULT_ABSENT,
+			"the hub cannot confirm the erasure of the name yet: log entry %llu, or "
+			"its copy without the name, has not reached the hub. Try again in a moment",
 				 (unsigned long long)index);
 	if (old->n_gap > 0)
 		return fault_set(w->f, FAULT_REFUSED,
 			"the content of entry %llu has already been removed from the log",
 				 (unsigned long long)index);
 	if (copy->erases != index || !erases_only_texts(old, copy))
-		return fault_set(w->f, FAULT_REFUSED, "the corrected copy of entry %llu differs "
-				 "from the original in more than the name",
+		return fault_set(w->f, FAULT_REFUSED,
+			"cannot erase the name from log entry %llu: the corrected copy differs "
+			"from the original in more than the name",
 				 (unsigned long long)index);
 	if (judge_recipient(w, event_recipient(old), event_recipient(copy)) < 0)
 		return -1;
@@ -462,19 +468,22 @@ static int check_request(const struct node *n, const Trac__ConfirmRequest *q, st
 		return fault_set(f, FAULT_REFUSED, "only a hub can confirm the erasure of a name, "
 						   "and that hub must not be in quarantine");
 	if (!q->origin || strlen(q->origin) > ORIGIN_MAX || !strcmp(q->origin, n->origin))
-		return fault_set(f, FAULT_INPUT, "invalid request to confirm an erasure: it must "
-				 "name the log of another member");
+		return fault_set(f, FAULT_INPUT, "invalid request to confirm the erasure of a "
+						 "name: the request must specify the log of a "
+						 "member other than this hub");
 	if (q->n_index == 0 || q->n_index > ERASE_EVENTS_MAX || q->n_text > ERASE_TEXTS_MAX)
 		return fault_set(f, FAULT_LIMIT, "a name can be erased from 1 to %d events at a "
 				 "time",
 				 ERASE_EVENTS_MAX);
 	if (q->n_at != q->n_index && (q->n_at > 0 || !q->name || strlen(q->name) > TEXT_MAX))
-		return fault_set(f, FAULT_INPUT, "invalid request to confirm an erasure: the "
-				 "corrected copies are not listed");
+		return fault_set(f, FAULT_INPUT, "invalid request to confirm the erasure of a "
+						 "name: the request does not list the corrected "
+						 "copies of the events");
 	for (size_t i = 1; i < q->n_index; i++) {
 		if (q->index[i] <= q->index[i - 1])
-			return fault_set(f, FAULT_INPUT, "invalid request to confirm an erasure: "
-					 "the entries are not in ascending order");
+			return fault_set(f, FAULT_INPUT,
+				"invalid request to confirm the erasure of a name: the log entries "
+				"are not in ascending order");
 	}
 	return 0;
 }
@@ -486,8 +495,8 @@ void answer_confirm(struct node *n, const Trac__Request *request, struct buffer 
 	w.txn = check_request(n, w.q, &f) < 0 ? NULL : txn_begin(n->store, false, &f);
 	w.log = w.txn ? log_find(w.txn, w.q->origin) : 0;
 	if (w.txn && !w.log)
-		fault_set(&f, FAULT_ABSENT, "the hub has not received %s yet. Try again in a "
-			  "moment",
+		fault_set(&f, FAULT_ABSENT, "the hub has not received the log %s yet. Try again in "
+					    "a moment",
 			  w.q->origin);
 	const struct member *m = w.log ? member_at(n, w.txn, (struct position){ w.log, 0 }) : NULL;
 	int rc = w.log ? 0 : -1;
@@ -562,8 +571,8 @@ void answer_holders(struct node *n, const Trac__Request *request, struct buffer 
 	struct fault f = { 0 };
 	struct txn *t = NULL;
 	if (!q->origin || strlen(q->origin) > ORIGIN_MAX)
-		fault_set(&f, FAULT_INPUT, "invalid request for the holders of a log: the name of "
-			  "the log is missing or too long");
+		fault_set(&f, FAULT_INPUT, "invalid request to list the nodes that hold a log: the "
+					   "name of the log is missing or too long");
 	else
 		t = txn_begin(n->store, false, &f);
 	if (t)

@@ -128,14 +128,17 @@ static int check_along(const struct asked *a, const struct figure *g, struct fau
 {
 	const unsigned missing = a->along & ~g->narrowed;
 	if (g->narrowed & NEEDS_PEOPLE)
-		return fault_set(f, FAULT_INPUT, "%s needs the population of each département. "
-				 "Provide it with trac indicators --population FILE", g->id);
+		return fault_set(f, FAULT_INPUT, "indicator %s needs the population of each "
+						 "département. Provide it with trac indicators "
+						 "--population FILE", g->id);
 	if (missing & ALONG_WORKSHOP)
-		return fault_set(f, FAULT_INPUT, "%s applies to the whole network. Request it "
-				 "without --department, --member or --by", g->id);
+		return fault_set(f, FAULT_INPUT, "indicator %s applies to the whole network. "
+						 "Request it without --department, --member or "
+						 "--by", g->id);
 	if (missing & ALONG_TIME)
-		return fault_set(f, FAULT_INPUT, "%s describes today's situation. Request it "
-				 "without a period, and do not group it by month, quarter or year",
+		return fault_set(f, FAULT_INPUT, "indicator %s describes today's situation. "
+						 "Request it without a period, and do not group it "
+						 "by month, quarter or year",
 				 g->id);
 	if (missing & ALONG_ORIGIN)
 		return fault_set(f, FAULT_INPUT, "%s cannot be broken down by origin or type of "
@@ -146,8 +149,10 @@ static int check_along(const struct asked *a, const struct figure *g, struct fau
 						 "of recipient. Request the indicator without "
 						 "these groupings", g->id);
 	if (g->target && a->by_count > 0)
-		return fault_set(f, FAULT_INPUT, "%s has a single target for the whole programme. "
-				 "Request it without --by, or request I03", g->id);
+		return fault_set(f, FAULT_INPUT, "indicator %s has a single target for the whole "
+						 "programme, so it cannot be grouped. Request it "
+						 "without --by, or group indicator I03 instead",
+						 g->id);
 	return 0;
 }
 

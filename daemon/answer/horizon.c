@@ -85,18 +85,24 @@ static int check_rules(const struct node *n, const struct hindsight *h, struct f
 	struct hash tables;
 	horizon_tables(&tables);
 	if (strcmp(h->text.network, n->settings.network) != 0)
-		return fault_set(f, FAULT_INPUT, "the snapshot belongs to the network %s, but this "
-				 "node belongs to %s",
+		return fault_set(f, FAULT_INPUT, "the snapshot of the logs (horizon.txt) belongs "
+						 "to the network %s, but this node belongs to the "
+						 "network %s",
 				 h->text.network, n->settings.network);
 	if (h->text.rules != figures_version())
-		return fault_set(f, FAULT_UNPROVED, "the indicators were computed with version %u "
-				 "of the counting rules on %s. This tracd uses version %u and may "
-				 "get other results. Use a node that runs the tracd of that date",
+		return fault_set(f, FAULT_UNPROVED, "the indicators of this snapshot were computed "
+						    "with version %u of the counting rules, on %s. "
+						    "This tracd uses version %u and may get other "
+						    "results. Use a node that runs the version of "
+						    "tracd that was in use on that date",
 				 h->text.rules, h->text.counted, figures_version());
 	if (!hash_equal(&tables, &h->text.tables))
-		return fault_set(f, FAULT_UNPROVED, "the tables of legal limits, tests or "
-				 "placeholder serial numbers have changed since %s, which changes "
-				 "the indicators. Use a node that runs the tracd of that date",
+		return fault_set(f, FAULT_UNPROVED, "the indicators computed on %s cannot be "
+						    "reproduced here, because tracd's reference "
+						    "tables (legal limits, tests or placeholder "
+						    "serial numbers) have changed since. Use a "
+						    "node that runs the version of tracd that was "
+						    "in use on that date",
 				 h->text.counted);
 	return 0;
 }
@@ -109,10 +115,13 @@ static int members_read(struct node *n, struct hindsight *h, struct txn *t, stru
 	struct span bytes;
 	h->registry = registry_create(n->settings.network, n->settings.authority.key);
 	if (!h->registry)
-		return fault_set(f, FAULT_FULL, "not enough memory for the members of a snapshot");
+		return fault_set(f, FAULT_FULL, "not enough memory to read the list of members at "
+						"the date of the snapshot");
 	if (!to || log_size(t, n->members) < to->size)
-		return fault_set(f, FAULT_ABSENT, "this node's member log is older than the "
-				 "snapshot. Try again after this node has synchronised with a hub");
+		return fault_set(f, FAULT_ABSENT, "this node's list of members (the member log) is "
+						  "older than the requested snapshot of the logs. "
+						  "Try again after this node has synchronised with "
+						  "a hub");
 	for (uint64_t i = 0; i < to->size && log_entry(t, n->members, i, &bytes); i++) {
 		/* a newer statement ends it, as in daemon/members/membership.c */
 		if (registry_apply(h->registry, i, bytes, &newer) < 0)
@@ -262,9 +271,10 @@ static int make_now(struct node *n, struct fault *f)
 	struct hindsight *h = NULL;
 	struct buffer text;
 	if (!node_is_admitted(n) || n->doubt || n->aside_held)
-		return fault_set(f, FAULT_REFUSED, "other nodes could not verify a snapshot of "
-						   "this node's logs, because this node is not "
-						   "admitted, was revoked, or is in quarantine");
+		return fault_set(f, FAULT_REFUSED, "cannot make a snapshot of the logs: this node "
+						   "is not admitted, was revoked, or is in "
+						   "quarantine, so other nodes could not verify "
+						   "the snapshot");
 	if (make_way(n, f) < 0 || derive_now(n, f) < 0)
 		return -1;
 	buffer_init(&text, HORIZON_BYTES_MAX);
@@ -287,8 +297,9 @@ struct hindsight *hindsight_find(struct node *n, struct span text, bool listed, 
 		return NULL;
 	if (n->hindsight->left == 0)
 		return n->hindsight;
-	fault_set(f, FAULT_BUSY, "the indicators of that snapshot are being computed (%lld entries "
-		  "left). Try again in a moment", (long long)n->hindsight->left);
+	fault_set(f, FAULT_BUSY, "the indicators for the requested snapshot of the logs are being "
+				 "computed (%lld entries remain). Try again in a moment",
+				 (long long)n->hindsight->left);
 	return NULL;
 }
 
@@ -427,12 +438,14 @@ static int reporting_read(struct reporting *r, struct past *p, const struct regi
 	uint16_t first, last;
 	r->registry = members;
 	if (!month_read(from, &first) || !month_read(to, &last))
-		return fault_set(f, FAULT_INPUT, "the months of a snapshot must be written as "
-				 "2026-03");
+		return fault_set(f, FAULT_INPUT, "the first and last month in a snapshot of the "
+						 "logs must be written as YYYY-MM, for example "
+						 "2026-03");
 	if (past_places(p, first, last, reporting_add, r, f) < 0)
 		return -1;
 	if (r->failed || rows_fill(r) < 0)
-		return fault_set(f, FAULT_FULL, "not enough memory for the workshops of a period");
+		return fault_set(f, FAULT_FULL, "not enough memory to list the workshops that "
+						"reported during the period");
 	return 0;
 }
 

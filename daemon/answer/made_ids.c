@@ -38,8 +38,9 @@ static int ids_check(const Trac__IdsRequest *q, struct fault *f)
 		const size_t size = q->made[i].len;
 
 		if (size == 0 || size % EVENT_ID_SIZE || size > ID_WAYS_MAX * EVENT_ID_SIZE)
-			return fault_set(f, FAULT_INPUT, "invalid request for event ids: each "
-					 "event needs 1 to %d hashes of %d bytes",
+			return fault_set(f, FAULT_INPUT,
+				"invalid request to generate event ids: the request must give 1 to "
+				"%d hashes of %d bytes for each event",
 					 ID_WAYS_MAX, EVENT_ID_SIZE);
 	}
 	return 0;

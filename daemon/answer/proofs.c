@@ -44,7 +44,8 @@ static int take_hash(const char *name, bool is_there, const ProtobufCBinaryData 
 		     struct hash *out, struct fault *f)
 {
 	if (!is_there || b->len != HASH_SIZE)
-		return fault_set(f, FAULT_INPUT, "%s has %zu bytes, but a SHA-256 has %d", name,
+		return fault_set(f, FAULT_INPUT, "the field %s has %zu bytes, but must be a "
+						 "SHA-256 hash of %d bytes", name,
 				 is_there ? b->len : 0, HASH_SIZE);
 	memcpy(out->b, b->data, HASH_SIZE);
 	return 0;
@@ -86,12 +87,14 @@ static int add_file(struct publication *p, const Trac__PublishedFile *from, stru
 {
 	struct published_file *to = &p->file[p->count];
 	if (p->count == PUBLICATION_FILES_MAX)
-		return fault_set(f, FAULT_INPUT, "a publication can have at most %d files",
+		return fault_set(f, FAULT_INPUT, "a publication of indicators can have at most %d "
+						 "files",
 				 PUBLICATION_FILES_MAX);
 	if (!from->name || strlen(from->name) > PUBLICATION_NAME_MAX || !from->has_sha256 ||
 	    from->sha256.len != HASH_SIZE)
-		return fault_set(f, FAULT_INPUT, "each file of a publication needs a name of at "
-				 "most %d bytes and a SHA-256", PUBLICATION_NAME_MAX);
+		return fault_set(f, FAULT_INPUT, "each file in a publication of indicators needs a "
+						 "name of at most %d bytes and a SHA-256 hash",
+						 PUBLICATION_NAME_MAX);
 	snprintf(to->name, sizeof to->name, "%s", from->name);
 	memcpy(to->hash.b, from->sha256.data, HASH_SIZE);
 	p->count++;

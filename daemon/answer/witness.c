@@ -198,7 +198,9 @@ static unsigned judge(struct node *n, struct txn *t, const struct witness_reques
 		return status;
 	if (parted || !is_borne_out(t, &q->head)) {
 		fault_set(f, FAULT_UNPROVED, "the checkpoint of \"%s\" does not match the entries "
-			  "that this hub holds: the author has forked the log", q->head.origin);
+					     "that this hub holds: the author has forked the log "
+					     "(signed two conflicting versions of it)",
+					     q->head.origin);
 		return 422;
 	}
 	status = is_sure(n, f);

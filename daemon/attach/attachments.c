@@ -370,9 +370,10 @@ static int check_piece(const struct upload *u, uint64_t size, uint64_t offset, s
 		       struct fault *f)
 {
 	if (!u || offset != u->held || size != u->size)
-		return fault_set(f, FAULT_INPUT, "part of an attachment arrived at offset %llu of "
-				 "%llu, but offset %llu of %llu was expected. Send the file again "
-				 "from the start", (unsigned long long)offset,
+		return fault_set(f, FAULT_INPUT, "a part of an attachment arrived out of order: it "
+						 "starts at byte %llu of %llu, but byte %llu of "
+						 "%llu was expected. Send the file again from the "
+						 "start", (unsigned long long)offset,
 				 (unsigned long long)size, u ? (unsigned long long)u->held : 0,
 				 u ? (unsigned long long)u->size : size);
 	if (piece.size == 0 || piece.size > ATTACH_PIECE_MAX || piece.size > size - offset)

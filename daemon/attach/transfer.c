@@ -155,7 +155,9 @@ int transfer_store(struct node *n, const struct gossip *g, struct fault *f)
 	memcpy(name.b, g->letter.sha256, HASH_SIZE);
 	if (size == 0 || transport_unseal(n, sealed, piece) < 0)
 		return fault_set(f, FAULT_PROTOCOL, "%s sent data that this node cannot decrypt "
-				 "with its link key. The key may have been changed recently",
+						    "with its link key (the key that secures its "
+						    "connections). The key may have been changed "
+						    "recently",
 				 g->letter.from);
 	return attachments_add(n, &name, g->letter.total, g->letter.offset,
 			       (struct span){ piece, size }, f);
@@ -182,8 +184,9 @@ int transfer_refused(const struct node *n, const struct gossip *g, struct fault 
 {
 	const char *owner = g->letter.from;
 	if (g->letter.code == LETTER_NOT_SHARED)
-		return fault_set(f, FAULT_REFUSED, "%s does not share this file with %s. Ask that "
-				 "member to run: trac attach --share HASH %s",
+		return fault_set(f, FAULT_REFUSED, "the member %s does not share this file with "
+						   "this node (%s). Ask that member to run: trac "
+						   "attach --share HASH %s",
 				 owner, n->settings.member,
 				 n->settings.member);
 	if (g->letter.code == LETTER_ABSENT)

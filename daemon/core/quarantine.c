@@ -106,7 +106,8 @@ static void tell_second(struct core *c, uint32_t link)
 {
 	struct fault f;
 	fault_set(&f, FAULT_REFUSED, "a second node uses this node's keys and has signed entries "
-		  "of its log. Find that node and stop it, or the log will fork");
+				     "of this node's log. Find that node and stop it, or the log "
+				     "will fork into two conflicting versions");
 	core_tell(c, link, &f);
 }
 
@@ -120,9 +121,10 @@ static void learn(struct core *c, uint32_t link, uint64_t size)
 		return;   /* the operator was informed */
 	enter(c);
 	fault_set(&f, FAULT_REFUSED, "other nodes hold %" PRIu64 " signed entries of this node's "
-		  "log, but this node has signed only %" PRIu64 ". Its database is an old copy, or "
-		  "a second node uses the same name. Nothing is published until the log is "
-		  "restored", size, c->logs.row[ROW_OWN].proved);
+				     "log, but this node has signed only %" PRIu64 ". This node's "
+				     "database is an old copy, or a second node uses the same "
+				     "name. Nothing is published until the log is restored",
+				     size, c->logs.row[ROW_OWN].proved);
 	core_alert(c, link, TOPIC_OWN_LOG, &f);
 	if (c->signed_once)
 		tell_second(c, link);

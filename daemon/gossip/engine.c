@@ -208,8 +208,9 @@ static void recover(struct node *n, const struct core_effect *fx)
 	}
 	n->unfinished = rc < 0;
 	if (rc < 0) {
-		fault_prefix(&f, "nothing is recorded until tracd can move this node's unpublished "
-				 "events into or out of quarantine");
+		fault_prefix(&f, "nothing is recorded at the moment. Entering or leaving "
+				 "quarantine requires moving this node's unpublished events within "
+				 "the database, and that move failed");
 		node_alert(n, TOPIC_UNFINISHED, &f);
 		push_undone(n, fx);
 	} else {

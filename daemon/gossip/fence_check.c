@@ -105,10 +105,11 @@ static void tell_alone(struct node *n)
 	if (n->doubt && n->member_signer && registry_count(n->registry) == 1 &&
 	    n->settings.peer_count == 0)
 		node_alert_text(n, TOPIC_OWN_LOG, "this node's copy of the member log lists no "
-						  "other member. If other members have been "
-						  "admitted, add a hub to the setting peers to get "
-						  "the full log back. If no other member was ever "
-						  "admitted, run trac recover --consent");
+						  "other member, and may be incomplete. If other "
+						  "members have been admitted, add a hub to the "
+						  "setting peers to get the full log back. If no "
+						  "other member was ever admitted, confirm that "
+						  "with trac recover --consent");
 }
 
 int fence_check_store(struct node *n, struct fault *f)

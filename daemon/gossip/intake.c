@@ -117,8 +117,8 @@ static enum intake_result prove_frame(struct node *n, struct txn *t, uint32_t lo
 	    g->frame.start != log_size(t, log))
 		return INTAKE_STALE;
 	if (g->frame.start + g->frame.count > c.size || !log_frontier(t, log, &before)) {
-		fault_set(f, FAULT_UNPROVED, "received entries %llu to %llu, but the log has only "
-			  "%llu",
+		fault_set(f, FAULT_UNPROVED, "a peer sent entries %llu to %llu of a log, but the "
+					     "log has only %llu entries",
 			  (unsigned long long)g->frame.start,
 			  (unsigned long long)(g->frame.start + g->frame.count),
 			  (unsigned long long)c.size);
@@ -195,7 +195,8 @@ static bool may_sign(const struct node *n, uint64_t size, struct fault *f)
 	if (!v || !memcmp(v->key, signer_verifier(n->signer)->key, KEY_SIZE))
 		return true;
 	fault_set(f, FAULT_REFUSED, "nothing is signed: keys/sign.key is not the key that the "
-		  "member log lists for this node at %llu entries", (unsigned long long)size);
+				    "member log lists for this node at its current log size (%llu "
+				    "entries)", (unsigned long long)size);
 	return false;
 }
 

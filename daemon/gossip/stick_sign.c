@@ -43,7 +43,8 @@ static int number_renew(struct node *n, uint64_t *number, struct fault *f)
 	put_u64(bytes, *number);
 	if (folder_put(n->fences->folder, FILE_NAME, (struct span){ bytes, sizeof bytes }) < 0)
 		return folder_fault(f, FILE_NAME, "cannot write this file in the directory of the "
-				    "high-water mark");
+						  "high-water mark (the record of what this node "
+						  "has signed)");
 	return 0;
 }
 
@@ -88,9 +89,9 @@ static enum fence_word signed_last(struct node *n, struct checkpoint *c, struct 
 int stick_confirm(struct node *n, uint64_t *stick, struct fault *f)
 {
 	if (!is_sound(n))
-		return fault_set(f, FAULT_REFUSED, "--sign works only at a workshop, and not while "
-						   "its node is in quarantine. Run trac recover to "
-						   "see the state of this node's log");
+		return fault_set(f, FAULT_REFUSED, "trac sync --sign works only on a workshop's "
+						   "node that is not in quarantine. Run trac "
+						   "recover to see the state of this node's log");
 	return *stick && *stick == number_read(n) ? 0 : number_renew(n, stick, f);
 }
 

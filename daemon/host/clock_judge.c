@@ -40,29 +40,33 @@ static int refuse_last(const struct clock_facts *c, struct fault *f)
 
 /* If the clock is behind, the user must set it: event_check() refuses the right date, because it
  * seems to be in the future. */
-static int judge_refuse(const struct clock_facts *c, const char *why, int64_t than_ms,
+static int judge_refuse(const struct clock_facts *c, const char *format, int64_t than_ms,
 			struct fault *f)
 {
 	char now[30], than[30];
 	civil_format(c->now_ms, 0, now);
 	civil_format(than_ms, 0, than);
-	return fault_set(f, FAULT_INPUT, "clock: this machine shows %s, but %s %s. Set the clock%s",
-			 now, why, than, than_ms > c->now_ms ? ", then record again" :
-			 ", or give the date of each event (date=)");
+	return fault_set(f, FAULT_INPUT, format, now, than,
+			 than_ms > c->now_ms ? "Set the clock, then record again" :
+			 "Set the clock, or give the date of each event (date=)");
 }
 
 int clock_judge(const struct clock_facts *c, struct fault *f)
 {
 	if (c->compared)
 		return llabs(c->ahead_ms) <= OFF_MS ? 0 :
-			judge_refuse(c, "the time at the hubs is", c->now_ms - c->ahead_ms, f);
+			judge_refuse(c, "clock: this machine shows %s, but the time at the hubs is "
+				     "%s. %s", c->now_ms - c->ahead_ms, f);
 	if (c->now_ms < CLOCK_RELEASED_MS)
-		return judge_refuse(c, "this program was released on", CLOCK_RELEASED_MS, f);
+		return judge_refuse(c, "clock: this machine shows %s, but this program was "
+				    "released on %s. %s", CLOCK_RELEASED_MS, f);
 	if (c->hub_ms - c->now_ms > HEARD_OFF_MS)
-		return judge_refuse(c, "a hub has already signed a checkpoint on", c->hub_ms, f);
+		return judge_refuse(c, "clock: this machine shows %s, but a hub has already "
+				    "signed a checkpoint on %s. %s", c->hub_ms, f);
 	if (c->last_ms - c->now_ms > OFF_MS)
 		return refuse_last(c, f);
 	if (c->linked && c->hub_ms > 0 && c->now_ms - c->hub_ms > SILENCE_MS)
-		return judge_refuse(c, "the hubs have signed nothing since", c->hub_ms, f);
+		return judge_refuse(c, "clock: this machine shows %s, but the hubs have signed "
+				    "nothing since %s. %s", c->hub_ms, f);
 	return 0;
 }

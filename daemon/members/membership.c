@@ -50,8 +50,9 @@ static int take_own(struct node *n, struct txn *t, struct span note, struct faul
 	return fault_set(f, FAULT_REFUSED, "the authority's key was used elsewhere to sign a "
 					   "different member log of %llu entries, so this node "
 					   "makes no more changes to the members. If the key was "
-					   "stolen, have its guardians replace it (see trac member "
-					   "succession)",
+					   "stolen, ask the guardians (the people named in advance "
+					   "for this purpose) to replace the key: see trac member "
+					   "succession",
 			 (unsigned long long)h.c.size);
 }
 
@@ -148,9 +149,11 @@ static void await(struct node *n)
 	struct fault f;
 	n->doubt = true;
 	fault_set(&f, FAULT_UNPROVED, "this authority has lost its member log and cannot change "
-		  "the members until a peer sends the log back. Add a peer to the setting peers. "
-		  "If you are founding a new network, remove the high-water mark directory that "
-		  "the earlier node left (setting fence)");
+				      "the members until a peer sends the log back. Add a peer to "
+				      "the setting peers. If you are founding a new network "
+				      "instead, remove the directory named by the setting fence: "
+				      "it holds the high-water mark (the record of what was "
+				      "signed) of an earlier node");
 	node_alert(n, TOPIC_MEMBERS, &f);
 }
 
@@ -228,8 +231,8 @@ static int append_succession(struct node *n, struct span statement, struct fault
 	derive_pause(n);
 	rc = registry_apply(r, registry_size(r), statement, f);
 	if (rc == 0 && memcmp(registry_verifier(r)->key, signer_verifier(next)->key, KEY_SIZE))
-		rc = fault_set(f, FAULT_IO, "the succession (the document that replaces the "
-					    "authority's key) names a key other than "
+		rc = fault_set(f, FAULT_IO, "the new key in the succession (the document that "
+					    "replaces the authority's key) is not the key in "
 					    "keys/sign.key.next");
 	if (rc == 0 && append_statement(n, statement, next, f) < 0)
 		rc = fault_copy(f, FAULT_IO, f->text);
@@ -270,12 +273,12 @@ static int check_rotation(struct node *n, const Trac__Rotate *rotate, struct fau
 	txn_abort(t);
 	if (known <= rotate->from_index)
 		return 0;
-	return fault_set(f, FAULT_REFUSED, "\"%s\" requests new keys from entry %llu, but its "
-					   "current key has already signed %llu entries. The "
-					   "entries in between could no longer be verified. Ask "
-					   "for a new request. If the member did not record those "
-					   "entries, it must first start a new epoch (a new log) "
-					   "with trac recover",
+	return fault_set(f, FAULT_REFUSED, "the request of \"%s\" asks to use new keys from entry "
+					   "%llu of its log, but its current key has already "
+					   "signed %llu entries. The entries in between could no "
+					   "longer be verified. Ask the member for a new request. "
+					   "If someone else signed those entries, the member must "
+					   "first start a new epoch (a new log) with trac recover",
 			 m->name,
 			 (unsigned long long)rotate->from_index,
 			 (unsigned long long)known);

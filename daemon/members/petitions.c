@@ -276,9 +276,10 @@ static struct asked *place(struct node *n, const char *name, struct fault *f)
 			best = &n->petitions->asked[i];
 	}
 	if (!best)
-		fault_set(f, FAULT_BUSY, "%d workshops are already waiting for the authority, "
-			  "which is the limit (see trac status). Withdraw a request, or try again "
-			  "when the authority has answered", PETITIONS_MAX);
+		fault_set(f, FAULT_BUSY, "the admission requests of %d workshops are already "
+					 "waiting for the authority, which is the limit (see trac "
+					 "status). Withdraw a request, or try again when the "
+					 "authority has answered", PETITIONS_MAX);
 	return best;
 }
 

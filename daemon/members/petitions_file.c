@@ -25,8 +25,8 @@ void petition_drop(struct node *n, struct asked *a)
 	node_alert_clear(n, topic_of(TOPIC_ADMISSION, a->member.name));
 	a->used = false;
 	if (unlinkat(n->petitions->folder, a->member.name, 0) < 0 && errno != ENOENT) {
-		folder_fault(&f, FOLDER, "cannot delete a completed request, which will be sent "
-			     "again after a restart");
+		folder_fault(&f, FOLDER, "cannot delete the file of a completed admission request, "
+					 "so the request will be sent again after a restart");
 		log_line(LOG_NOTE, "%s", f.text);
 	}
 }
@@ -46,7 +46,8 @@ static int load(struct node *n, const char *name, struct asked *a, struct fault 
 	if (request_open((struct span){ a->request, a->size }, network, &a->member, f))
 		return -1;
 	if (strcmp(a->member.name, name) || strcmp(network, n->settings.network))
-		return fault_set(f, FAULT_INPUT, "the saved request belongs to another node, %s/%s",
+		return fault_set(f, FAULT_INPUT, "the saved admission request belongs to another "
+						 "node, %s/%s",
 				 network, a->member.name);
 	return 0;
 }

@@ -252,13 +252,16 @@ static int bind_router(struct net *n, struct fault *f)
 	}
 	if (zmq_bind(socket, n->listen) < 0) {
 		const int why = zmq_errno();
-		fault_set(f, FAULT_BUSY, "cannot listen on %s: %s. Retrying every %d s%s",
-			  n->listen,
-			  zmq_strerror(why), BIND_AGAIN_S, why != EACCES ? "" :
-			  FAULT_WORDS(". Ports below 1024 are reserved for root. To allow ports "
-				      "from 443 until the next reboot, run sysctl -w "
-				      "net.ipv4.ip_unprivileged_port_start=443. To make that "
-				      "permanent, add the setting to a file in /etc/sysctl.d"));
+		if (why == EACCES)
+			fault_set(f, FAULT_BUSY, "cannot listen on %s: %s. Retrying every %d s. "
+				  "Ports below 1024 are reserved for root. To allow ports from 443 "
+				  "until the next reboot, run sysctl -w "
+				  "net.ipv4.ip_unprivileged_port_start=443. To make that "
+				  "permanent, add the setting to a file in /etc/sysctl.d",
+				  n->listen, zmq_strerror(why), BIND_AGAIN_S);
+		else
+			fault_set(f, FAULT_BUSY, "cannot listen on %s: %s. Retrying every %d s",
+				  n->listen, zmq_strerror(why), BIND_AGAIN_S);
 		monitor_close(&n->router_monitor, socket);
 		zmq_close(socket);
 		return -1;

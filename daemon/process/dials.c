@@ -173,8 +173,9 @@ bool dials_alone(const struct node *n, struct fault *why)
 	} else {
 		fault_set(why, FAULT_UNAVAILABLE, "this node has no address to listen on or to "
 						  "connect to. Ask the administrator of the "
-						  "authority or of a hub for its join line (its "
-						  "address and key), then run: trac join LINE");
+						  "authority or of a hub for the join line of "
+						  "their node (a line with its address and key), "
+						  "then run: trac join LINE");
 	}
 	return d || !transport_listens(n)[0];
 }

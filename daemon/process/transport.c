@@ -352,7 +352,9 @@ void transport_destroy(struct node *n)
 int transport_public_key(const struct node *n, uint8_t key[LINK_KEY_SIZE], struct fault *f)
 {
 	if (!n->transport)
-		return fault_set(f, FAULT_BUG, "the link key was requested before it was loaded");
+		return fault_set(f, FAULT_BUG, "internal error: this node's link key (the key that "
+					       "secures its connections) was needed before it was "
+					       "loaded");
 	memcpy(key, n->transport->public, LINK_KEY_SIZE);
 	return 0;
 }

@@ -20,9 +20,10 @@ static const char *const text[] = {
 			  "the current address and key",
 	[WHY_OTHER_PROGRAM] = "the program at that address is not tracd. Check the port, and "
 			      "whether this network requires a login in a browser",
-	[WHY_UNLISTED] = "not tried, because no member has the key that is configured for this "
-			 "address. Ask the administrator of that node for the correct key",
-	[WHY_TWIN] = "not needed: the same node is connected at another address",
+	[WHY_UNLISTED] = "tracd does not connect to this address, because the key that is "
+			 "configured for it belongs to no member. Ask the administrator of that "
+			 "node for the correct key",
+	[WHY_TWIN] = "this connection is not needed: the same node is connected at another address",
 	[WHY_LOST] = "the connection was closed, and tracd is reconnecting",
 	[WHY_BANNED] = "that node sent invalid data. tracd reconnects after 30 s",
 	[WHY_NO_ROOM] = "this machine lacks the resources for another connection. See journalctl "
@@ -32,10 +33,11 @@ static const char *const text[] = {
 			"node's admission yet, or this node has been revoked. Ask the authority",
 	[WHY_REVOKED] = "the peer refuses this node, which the authority has revoked. Ask the "
 			"authority for the reason",
-	[WHY_LINKED] = "not needed: that node has connected to this one",
-	[WHY_SLOW] = "the connection is slow, and the peer closed it. An older tracd waits only 3 "
-		     "s. If the peer is up to date, ask its administrator for its current address "
-		     "and key",
+	[WHY_LINKED] = "an outgoing connection is not needed: the peer has already connected to "
+		       "this node",
+	[WHY_SLOW] = "the connection is slow, and the peer closed it during the handshake. An "
+		     "older tracd waits only 3 s, so the peer may need an update. If the peer is "
+		     "up to date, ask its administrator for its current address and key",
 	[WHY_NO_LOCAL_NAME] = "no machine of the local network answers to this .local name. Check "
 			      "that the machine is on, that it runs avahi-daemon and that no "
 			      "firewall blocks multicast DNS, or use its IP address",
@@ -43,7 +45,7 @@ static const char *const text[] = {
 
 const char *why_text(enum why why)
 {
-	_Static_assert(sizeof text / sizeof *text == WHY_COUNT, "each reason has its sentence");
+	_Static_assert(sizeof text / sizeof *text == WHY_COUNT, "one text per reason");
 	assert((unsigned)why < WHY_COUNT);
 	return text[why];
 }

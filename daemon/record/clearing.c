@@ -72,7 +72,8 @@ static void renew(struct node *n)
 		return;
 	}
 	if (rc < 0) {
-		fault_prefix(&f, "erased names are still in the database file");
+		fault_prefix(&f, "names that were erased from the logs are still in the database "
+				 "file");
 		n->clear_again_ms = clock_mono_ms() + AGAIN_MS;
 	}
 	node_tried(n, TOPIC_CLEAR, rc < 0 ? &f : NULL);

@@ -206,8 +206,8 @@ int derive_now(struct node *n, struct fault *f)
 	if (left == 0)
 		left = figures_catch_up(n->figures, CATCH_UP_MAX, f);
 	if (left > 0)
-		fault_set(f, FAULT_BUSY, "the indicators are being computed (%lld entries left). "
-			  "Try again in a moment", (long long)left);
+		fault_set(f, FAULT_BUSY, "the indicators are being computed (%lld entries remain). "
+					 "Try again in a moment", (long long)left);
 	return left == 0 ? 0 : -1;
 }
 

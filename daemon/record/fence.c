@@ -91,8 +91,9 @@ static int told(struct node *n, struct fault *f)
 	char path[sizeof n->settings.home + 16];
 	n->fences->failed = true;
 	fence_folder(path, sizeof path, n->settings.home, n->settings.fence);
-	fault_prefix(f, "cannot write the high-water mark in %s. Events are still recorded, but "
-		     "not published. Check the directory's permissions and free space",
+	fault_prefix(f, "cannot write the high-water mark (the file that records what this node "
+			"has signed) in %s. Events are still recorded, but not published. Check "
+			"the directory's permissions and free space",
 		     path);
 	return -1;
 }
@@ -104,7 +105,8 @@ static int write_file(int folder, enum fence_log which, const struct fence *now,
 	buffer_init(&b, FENCE_BYTES_MAX);
 	fence_write(now, &b);
 	if (b.failed)
-		rc = fault_set(f, FAULT_FULL, "not enough memory for the high-water mark");
+		rc = fault_set(f, FAULT_FULL, "not enough memory to write the high-water mark (the "
+					      "file that records what this node has signed)");
 	else if (folder_put(folder, fence_name[which], (struct span){ b.data, b.used }) < 0)
 		rc = folder_fault(f, fence_name[which],
 			"cannot write the high-water mark (the file that records what this node "
@@ -271,7 +273,9 @@ int fence_open(struct node *n, struct fault *f)
 {
 	struct fences *e = calloc(1, sizeof *e);
 	if (!e)
-		return fault_set(f, FAULT_FULL, "not enough memory for the high-water mark");
+		return fault_set(f, FAULT_FULL, "not enough memory to write the high-water mark "
+						"(the file that records what this node has "
+						"signed)");
 	n->fences = e;
 	e->cosigned = UINT64_MAX;   /* not counted yet */
 	e->folder = fence_folder_open(&n->settings, f);

@@ -60,15 +60,19 @@ int fence_folder_open(const struct settings *s, struct fault *f)
 	folder = make(path);
 	if (folder < 0)
 		return fault_set(f, FAULT_CONFIG, "cannot create %s, the directory of the "
-				 "high-water mark: %s. Create it for the user who runs tracd, or "
-				 "choose another with the setting fence", path, strerror(errno));
+						  "high-water mark (the record of what this node "
+						  "has signed): %s. Create the directory for the "
+						  "user who runs tracd, or choose another with the "
+						  "setting fence", path, strerror(errno));
 	if (!is_in_home(folder, s->home))
 		return folder;
 	close(folder);
-	return fault_set(f, FAULT_CONFIG, "%s, the directory of the high-water mark, is inside the "
-					  "data directory, so tracd could not detect a restored "
-					  "copy of its data. Choose a directory outside the data "
-					  "directory with the setting fence", path);
+	return fault_set(f, FAULT_CONFIG, "%s, the directory of the high-water mark (the record of "
+					  "what this node has signed), is inside the data "
+					  "directory. tracd could then not detect that its data "
+					  "was restored from an old copy. Choose a directory "
+					  "outside the data directory with the setting fence",
+					  path);
 }
 
 bool fence_may_know(const struct settings *s, const char *name, const char *origin)

@@ -352,7 +352,8 @@ struct txn *own_counters_begin(struct node *n, const struct figures_query *q, st
 		counting_end(&c);
 		if (save_if_many(n, 0, ASKED_MS, &ignored) > ASKED_UNSAVED_MAX) {
 			fault_set(f, FAULT_BUSY,
-				  "the hand-overs are still being counted. Try again in a moment");
+				  "the hand-overs of devices to recipients are still being "
+				  "counted. Try again in a moment");
 			return NULL;
 		}
 		rc = counting_begin(&c, n, f);

@@ -154,7 +154,8 @@ int recorder_salt(size_t size, struct buffer *b, struct fault *f)
 {
 	uint8_t salt[2 + SALT_SIZE] = { SALT_TAG, SALT_SIZE, GREETING_LEVEL };
 	if (size + sizeof salt > ENTRY_SIZE_MAX)
-		return fault_set(f, FAULT_INPUT, "event has %zu bytes: at most %zu fit into an entry",
+		return fault_set(f, FAULT_INPUT, "the event has %zu bytes: at most %zu fit into an "
+						 "entry of the log",
 				 size, ENTRY_SIZE_MAX - sizeof salt);
 	if (random_salt(salt + 3, SALT_SIZE - 1, f) < 0)
 		return -1;
@@ -252,9 +253,10 @@ void recorder_add_part(struct node *n, const Trac__AppendRequest *a, struct reco
 	if (n->stopping)
 		return;   /* no answer: trac repeats the request to the next tracd */
 	if (n->unfinished)
-		fault_set(&f, FAULT_FULL, "nothing is recorded, because tracd cannot move this "
-					  "node's unpublished events into or out of quarantine. "
-					  "Free some space on the disk of %s",
+		fault_set(&f, FAULT_FULL, "nothing is recorded at the moment. Entering or leaving "
+					  "quarantine requires moving this node's unpublished "
+					  "events within the database, and that move failed. Free "
+					  "some space on the disk of %s",
 			  n->settings.home);
 	else if (!ready)
 		fault_set(&f, FAULT_FULL, "nothing is recorded, because the index cannot be "

@@ -52,10 +52,11 @@ static int copy(struct node *n, const char *path, struct fault *f)
 static void tell_waiting(struct node *n, const char *path)
 {
 	struct fault f;
-	fault_set(&f, FAULT_REFUSED, "the database was replaced while tracd was running. Its "
-		  "former contents were saved in %s. Stop tracd. Move that file to "
-		  "%s/store/data.mdb, or delete it if the new database is the right one. Then "
-		  "start tracd", path, n->settings.home);
+	fault_set(&f, FAULT_REFUSED, "the database was replaced while tracd was running. The "
+				     "former database was saved as the file %s. Stop tracd. To "
+				     "return to the former database, move that file to "
+				     "%s/store/data.mdb. To keep the new database, delete that "
+				     "file. Then start tracd", path, n->settings.home);
 	node_alert(n, TOPIC_RESCUE, &f);
 }
 
@@ -64,8 +65,8 @@ static void rescue(struct node *n)
 	char path[PATH_MAX];
 	struct fault f, why;
 	if (!rescue_find(n, false, path))
-		fault_set(&why, FAULT_LIMIT, "%u saved copies already exist. Delete those that you "
-			  "no longer need",
+		fault_set(&why, FAULT_LIMIT, "%u saved copies of the database already exist. "
+					     "Delete those that you no longer need",
 			  FILES_MAX);
 	else
 		n->rescued = copy(n, path, &why) == 0;
@@ -73,8 +74,9 @@ static void rescue(struct node *n)
 		node_alert_clear(n, TOPIC_RESCUE);     /* that it could not be kept */
 		return;
 	}
-	fault_set(&f, FAULT_REFUSED, "do not stop tracd: the database was replaced, and its former "
-				     "contents would be lost. These contents cannot be saved in "
+	fault_set(&f, FAULT_REFUSED, "do not stop tracd: the database was replaced while in use, "
+				     "and stopping would lose the former database, which only "
+				     "tracd still has open. The former database cannot be saved in "
 				     "%s: %s", path, why.text);
 	node_alert(n, TOPIC_RESCUE, &f);
 }

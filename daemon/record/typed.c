@@ -234,7 +234,9 @@ int typed_call_lot(struct node *n, const char *lot, const char *name, struct fau
 	struct alias code, other;
 	if (why)
 		return fault_set(f, FAULT_INPUT, "\"%.40s\" is not a valid name for a lot. Give "
-				 "one line of 1 to %d bytes that does not look like a lot code",
+						 "one line of 1 to %d bytes that does not look "
+						 "like one of the codes that tracd generates for "
+						 "lots",
 				 name, TEXT_MAX);
 	struct txn *t = txn_begin(n->store, false, f);
 	if (!t)
@@ -249,8 +251,9 @@ int typed_call_lot(struct node *n, const char *lot, const char *name, struct fau
 		return -1;
 	if (!is_known)
 		return fault_set(f, FAULT_ABSENT, "no event on this node has a code for the lot "
-				 "\"%.128s\". Give the code shown by trac show or on the delivery "
-				 "note", lot);
+						  "\"%.128s\". Identify the lot by the code that "
+						  "trac show prints, or that appears on the "
+						  "delivery note", lot);
 	if (is_other)
 		return fault_set(f, FAULT_REFUSED, "the name \"%s\" is already used for something "
 				 "else on this node. Choose another name", name);

@@ -110,7 +110,7 @@ static int check_vouched(struct node *n, struct fault *f)
 		n->few_since_ms = now_ms;
 	if (!few || now_ms - n->few_since_ms < HOUR_MS)
 		return 0;
-	return fault_set(f, FAULT_UNPROVED, "some logs are cosigned by fewer hubs than "
+	return fault_set(f, FAULT_UNPROVED, "some logs are cosigned by fewer hubs than the setting "
 					    "witness_policy requires (%u). Logs affected: %u",
 			 n->settings.witness_policy, few);
 }
@@ -224,8 +224,9 @@ static int check_reassessed(struct node *n, struct fault *f)
 	}
 	if (!written_ms(n, REASSESS_DUE))
 		return 0;
-	return fault_set(f, FAULT_UNPROVED, "this version has a stricter rule for \"erased\", so a certificate "
-			 "that you have sent may be wrong: run trac reassess");
+	return fault_set(f, FAULT_UNPROVED, "this version of tracd has a stricter rule for "
+					    "counting a device as \"erased\", so a certificate "
+					    "that you have sent may be wrong: run trac reassess");
 }
 
 void checks_look(struct node *n)

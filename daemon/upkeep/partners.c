@@ -330,8 +330,8 @@ void answer_partners(struct node *n, const Trac__Request *request, struct buffer
 	struct naming *w = asker ? calloc(1, sizeof *w) : NULL;
 	struct fault f = { 0 };
 	if (!asker)
-		fault_set(&f, FAULT_ABSENT, "invalid request for partners: the member's name is "
-			  "missing");
+		fault_set(&f, FAULT_ABSENT, "invalid request for the list of a member's partners: "
+					    "the member's name is missing");
 	else if (!w)
 		fault_set(&f, FAULT_FULL, "not enough memory to list partners");
 	else

@@ -143,8 +143,9 @@ void answer_show(struct node *n, const Trac__Request *request, struct buffer *b)
 	if (!a)
 		fault_set(&f, FAULT_FULL, "not enough memory to send the requested entries");
 	else if (!is_sound(q))
-		fault_set(&f, FAULT_INPUT, "invalid request for entries: it needs a key and can "
-			  "name at most %d entries of %d logs", SHOW_ENTRIES_MAX, SHOW_RANGES_MAX);
+		fault_set(&f, FAULT_INPUT, "invalid request for log entries: the request must "
+					   "include a key, and can ask for at most %d entries from "
+					   "at most %d logs", SHOW_ENTRIES_MAX, SHOW_RANGES_MAX);
 	else
 		t = txn_begin(n->store, false, &f);
 	if (t) {
@@ -658,9 +659,10 @@ static void return_next(struct left_out *l)
 		l->at++;
 	if (l->at == l->count) {
 		if (l->back > 0) {
-			fault_set(&f, FAULT_REFUSED, "the hubs no longer had %llu events that were "
-				  "kept in store/aside/%s. These events are back in the database, "
-				  "and the hubs will fetch them from this node",
+			fault_set(&f, FAULT_REFUSED,
+				"the hubs no longer had %llu events that this node had set aside "
+				"in store/aside/%s. These events are back in the database, and the "
+				"hubs will fetch them from this node",
 				  (unsigned long long)l->back, l->name);
 			node_tell(l->node, &f);
 		}
@@ -815,7 +817,8 @@ static void take_file(struct left_out *l)
 		compare(l);
 		return;
 	}
-	fault_prefix(&l->fault, "cannot read the logs that trac scope own set aside");
+	fault_prefix(&l->fault, "cannot read the logs that the command trac scope own moved out of "
+				"the database");
 	node_tell(l->node, &l->fault);
 	note_look(l);
 	end_look(l);

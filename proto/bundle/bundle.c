@@ -60,9 +60,10 @@ static int check_known(const Trac__KnownHead *known, struct fault *f)
 						 "checkpoint is missing or longer than %d bytes",
 						 ORIGIN_MAX);
 	if (!known->has_size || !known->has_held || known->held > known->size)
-		return fault_set(f, FAULT_INPUT, "the proof bundle is damaged: for log \"%s\", it "
-						 "claims to know %" PRIu64 " entries out of only "
-						 "%" PRIu64, known->origin,
+		return fault_set(f, FAULT_INPUT, "the proof bundle is damaged: it states that the "
+						 "sender holds more entries of log \"%s\" "
+						 "(%" PRIu64 ") than the log has (%" PRIu64 ")",
+						 known->origin,
 				 known->held, known->size);
 	return 0;
 }
@@ -79,8 +80,9 @@ static int check_form(const Trac__Bundle *b, struct fault *f)
 		return fault_set(f, FAULT_INPUT, "the file is damaged or is not a proof bundle: it "
 						 "has no network name or no member log");
 	if (b->query && strlen(b->query) > QUERY_MAX)
-		return fault_set(f, FAULT_INPUT, "the proof bundle is damaged: its query is longer "
-						 "than %d bytes", QUERY_MAX);
+		return fault_set(f, FAULT_INPUT, "the proof bundle is damaged: the search text "
+						 "recorded in it is longer than %d bytes",
+						 QUERY_MAX);
 	if (b->n_known > LOGS_MAX || b->n_log > LOGS_MAX)
 		return fault_set(f, FAULT_INPUT, "the proof bundle is damaged: it has %zu logs and "
 						 "%zu checkpoints, and the limit is %d",
@@ -132,8 +134,9 @@ static int prove_members(const struct registry *r, const Trac__ProvedLog *log, s
 
 		if (e->index != i || e->n_proof > 0 || e->pending)
 			return fault_set(f, FAULT_UNPROVED,
-				"log \"%s\": found entry %" PRIu64 ", but expected entry %zu with "
-				"no proof of its own",
+				"the member log \"%s\" in the proof bundle is malformed: entry "
+				"%" PRIu64 " is at position %zu. Its entries must be in order and "
+				"signed, and must not carry individual proofs",
 					 log->origin, e->index, i);
 		hash_leaf(e->bytes.data, e->bytes.len, &h);
 		frontier_append(&frontier, &h, NULL, NULL);
@@ -200,9 +203,10 @@ static int prove_end(struct proving *p, struct fault *f)
 		bundle_proof(&proof, log->end_proof, log->n_end_proof) == 0 &&
 		consistency_verify(c->size, p->head.c.size, &c->root, &p->head.c.root, &proof) == 0;
 	if (log->n_end_proof > 0 && !p->has_end)
-		return fault_set(f, FAULT_UNPROVED, "log \"%s\" was closed, and nothing proves "
-						    "that this copy matches the final checkpoint "
-						    "in the member log. Do not trust the sender",
+		return fault_set(f, FAULT_UNPROVED, "log \"%s\" was closed, and the member log "
+						    "records its final checkpoint. Nothing proves "
+						    "that the copy in the proof bundle matches "
+						    "that checkpoint. Do not trust the sender",
 				 log->origin);
 	return 0;
 }
@@ -220,9 +224,10 @@ static int prove_entry(struct proving *p, const Trac__ProvedEntry *e,
 	if (e->pending) {
 		/* what is pending claims nothing, and must not look as if */
 		if (e->n_proof > 0 || p->log->branch || (p->is_signed && e->index < p->head.c.size))
-			return fault_set(f, FAULT_UNPROVED, "log \"%s\": entry %" PRIu64 " is "
-					 "marked as not yet signed, but it has a proof or is "
-					 "covered by the checkpoint",
+			return fault_set(f, FAULT_UNPROVED,
+				"the proof bundle contradicts itself about log \"%s\": entry "
+				"%" PRIu64 " is marked as not yet signed, but the entry has a "
+				"proof or is covered by the signed checkpoint",
 					 p->log->origin, e->index);
 		/* a void entry can never be signed, so it is not pending */
 		out->proof = p->closed || member_entry_valid(p->author, e->index) ?
@@ -274,10 +279,11 @@ static int prove_vouches(struct opened_bundle *b, const struct proving *p, struc
 
 static int vouched_bad(const Trac__ProvedLog *log, struct fault *f)
 {
-	return fault_set(f, FAULT_UNPROVED, "log \"%s\": the checkpoint that hubs cosigned covers "
-					    "fewer entries than claimed, or is not proved to be "
-					    "consistent with the later checkpoint. Do not trust "
-					    "the sender", log->origin);
+	return fault_set(f, FAULT_UNPROVED, "log \"%s\": the proof bundle does not prove that hubs "
+					    "cosigned the entries that it claims. The cosigned "
+					    "checkpoint covers too few entries, or is not proved "
+					    "to match the later checkpoint. Do not trust the "
+					    "sender", log->origin);
 }
 
 /* Verifies a smaller checkpoint with more cosignatures. The main checkpoint must continue it. */

@@ -30,16 +30,19 @@ static int prove_fork(const struct opened_bundle *b, const Trac__KnownFork *m,
 {
 	if (!m->origin || !m->has_evidence || strlen(m->origin) > ORIGIN_MAX)
 		return fault_set(f, FAULT_INPUT, "the proof bundle is damaged: it reports a fork "
-						 "without a log name or without evidence");
+						 "(a log signed in two conflicting versions), but "
+						 "the log name or the evidence is missing");
 	if (!find_author(b->registry, m->origin, &out->author))
-		return fault_set(f, FAULT_UNPROVED, "the proof bundle reports a fork of \"%s\", "
-						    "which is not a log of \"%s\"",
+		return fault_set(f, FAULT_UNPROVED, "the proof bundle reports a fork (two "
+						    "conflicting versions) of \"%s\", which is not "
+						    "a log of the network \"%s\"",
 						    m->origin, registry_network(b->registry));
 	if (evidence_parse(&out->evidence, (struct span){ m->evidence.data, m->evidence.len }, f))
 		return fault_prefix(f, "log \"%s\"", m->origin);
 	if (strcmp(out->evidence.small.head.origin, m->origin))
-		return fault_set(f, FAULT_UNPROVED, "the proof bundle reports a fork of \"%s\", "
-						    "but its evidence concerns another log",
+		return fault_set(f, FAULT_UNPROVED, "the proof bundle reports a fork (two "
+						    "conflicting versions) of the log \"%s\", but "
+						    "its evidence concerns another log",
 						    m->origin);
 	if (evidence_check_in(&out->evidence, b->registry, f))
 		return fault_prefix(f, "log \"%s\"", m->origin);
@@ -121,8 +124,9 @@ static int check_branches(const struct opened_bundle *b, struct fault *f)
 			k++;
 		if (b->log[i].branch && k == b->fork_count)
 			return fault_set(f, FAULT_UNPROVED,
-				"the proof bundle is damaged: it contains a second history of "
-				"\"%s\" without evidence of a fork",
+				"the proof bundle is damaged: it contains a second history of the "
+				"log \"%s\", but no evidence that the author signed two versions "
+				"(a fork)",
 					 b->log[i].origin);
 	}
 	return 0;

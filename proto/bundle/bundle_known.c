@@ -28,10 +28,10 @@ static bool is_forked(const struct opened_bundle *b, const char *origin)
 static int follows(const struct proved_log *is, const struct proved_log *was, struct fault *f)
 {
 	if (is->size < was->size)
-		return fault_set(f, FAULT_UNPROVED, "the bundle is out of date: its proofs cover "
-						    "log \"%s\" up to %" PRIu64 " entries, but "
-						    "%" PRIu64 " entries are already known. Ask "
-						    "for a new proof bundle",
+		return fault_set(f, FAULT_UNPROVED, "the bundle is out of date: it covers log "
+						    "\"%s\" only up to %" PRIu64 " entries, but a "
+						    "file that you already had covers %" PRIu64 " "
+						    "entries. Ask for a new proof bundle",
 						    was->origin, is->size, was->size);
 	if (is->size == was->size && !hash_equal(&is->root, &was->root))
 		return fault_set(f, FAULT_UNPROVED, "log \"%s\" was forked by its author: this "

@@ -78,7 +78,7 @@ static int check_text(const struct place *p, const char *text, struct fault *f)
 	const char *why = text_refusal(p->field->name, text);
 	if (!why)
 		return 0;
-	return fault_set(f, FAULT_INPUT, "%1s \"%s\" %s", path_of(p).text,
+	return fault_set(f, FAULT_INPUT, "%1s \"%s\": %s", path_of(p).text,
 			 quote_text(text).text, why);
 }
 

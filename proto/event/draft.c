@@ -30,7 +30,8 @@ void *draft_alloc(struct draft *d, size_t size, struct fault *f)
 	if (size <= DRAFT_BYTES_MAX - d->used)
 		c = calloc(1, sizeof *c + size);
 	if (!c) {
-		fault_set(f, FAULT_LIMIT, "event is too long: an entry holds %d bytes",
+		fault_set(f, FAULT_LIMIT, "the event is too long: an entry of the log holds at "
+					  "most %d bytes",
 			  ENTRY_SIZE_MAX);
 		return NULL;
 	}
@@ -119,10 +120,11 @@ static ProtobufCMessage *nested_message(struct draft *d, const ProtobufCFieldDes
 static int set_named(struct draft *d, const char *name, const char *value, struct fault *f);
 
 const char draft_mistyped_field[] =
-	FAULT_WORDS("%1s has no field \"%s\": did you mean %1s? trac record --help %1s lists them");
+	FAULT_WORDS("the event %1s has no field \"%s\": did you mean %1s? To list the fields, run "
+		    "trac record --help %1s");
 const char draft_unknown_field[] =
-	FAULT_WORDS("%1s has no field \"%s\": it has date, commune, serial, maker, imei, uuid, label, "
-		    "lot, operator,%1s");
+	FAULT_WORDS("the event %1s has no field \"%s\". Its fields are date, commune, serial, "
+		    "maker, imei, uuid, label, lot, operator,%1s");
 
 static int refuse_field(const struct draft *d, const char *name, struct fault *f)
 {
@@ -243,7 +245,7 @@ static int check_written(const char *name, const char *value, struct fault *f)
 	const char *why = text_refusal("value", value);
 	if (!why)
 		return 0;
-	return fault_set(f, FAULT_INPUT, "%1s \"%s\" %s", name, quote_text(value).text, why);
+	return fault_set(f, FAULT_INPUT, "%1s \"%s\": %s", name, quote_text(value).text, why);
 }
 
 /* Adds one identifier to the device. name is the one that was typed. */

@@ -70,7 +70,7 @@ static int make_text(struct draft *d, const struct target *t, const char *text, 
 	if (rc == 0)
 		text = clean;
 	if (!text_is_clean(text, strlen(text)))
-		return fault_set(f, FAULT_INPUT, "%1s \"%s\" %s", t->name, quote_text(text).text,
+		return fault_set(f, FAULT_INPUT, "%1s \"%s\": %s", t->name, quote_text(text).text,
 				 text_refusal(t->field->name, text));
 	copy = draft_text(d, text, strlen(text), f);
 	*(char **)t->to = copy;

@@ -18,7 +18,8 @@ const char event_needs_device[] = FAULT_WORDS("%1s needs a device: give its seri
 Trac__Event *event_open(struct span bytes, struct fault *f)
 {
 	if (bytes.size > ENTRY_SIZE_MAX) {
-		fault_set(f, FAULT_INPUT, "event has %zu bytes: at most %d fit into an entry",
+		fault_set(f, FAULT_INPUT, "the event has %zu bytes: at most %d fit into an entry "
+					  "of the log",
 			  bytes.size, ENTRY_SIZE_MAX);
 		return NULL;
 	}
@@ -47,8 +48,9 @@ static int check_times(const Trac__Event *e, int64_t now_ms, struct fault *f)
 	if (!e->has_recorded_ms)
 		return fault_set(f, FAULT_INPUT, "recorded_ms, the time of recording, is missing");
 	if (!e->has_zone_minutes || e->zone_minutes < -ZONE_MAX || e->zone_minutes > ZONE_MAX)
-		return fault_set(f, FAULT_INPUT, "zone_minutes is %d: it is required, and must be "
-				 "-%d to %d (local time minus UTC)",
+		return fault_set(f, FAULT_INPUT, "the field zone_minutes (local time minus UTC, in "
+						 "minutes) is %d or is missing: it must be -%d to "
+						 "%d",
 				 e->zone_minutes, ZONE_MAX, ZONE_MAX);
 	if (check_moment("date", e->time_ms, now_ms, e->zone_minutes, f) < 0)
 		return -1;
@@ -67,7 +69,8 @@ static int check_envelope(const Trac__Event *e, struct fault *f)
 		{ "agreement", e->agreement },
 	};
 	if (e->has_salt)
-		return fault_set(f, FAULT_INPUT, "the field salt is added by tracd: leave it out");
+		return fault_set(f, FAULT_INPUT, "the field salt is added by tracd: leave it out "
+						 "of the event");
 	if (e->hand_overs || e->has_kept || e->has_moved)
 		return fault_set(f, FAULT_INPUT, "the field hand_overs is added by tracd: leave it "
 						 "out");
@@ -82,11 +85,12 @@ static int check_envelope(const Trac__Event *e, struct fault *f)
 			continue;
 		const char *why = text_refusal(texts[i].name, texts[i].text);
 		if (why)
-			return fault_set(f, FAULT_INPUT, "%1s \"%s\" %s", texts[i].name,
+			return fault_set(f, FAULT_INPUT, "%1s \"%s\": %s", texts[i].name,
 					 quote_text(texts[i].text).text, why);
 	}
 	if (e->n_attachment > EVENT_ATTACHMENTS_MAX)
-		return fault_set(f, FAULT_INPUT, "attachment lists %zu files: at most %d fit",
+		return fault_set(f, FAULT_INPUT, "the event has %zu attachments: at most %d fit "
+						 "into one event",
 				 e->n_attachment, EVENT_ATTACHMENTS_MAX);
 	for (size_t i = 0; i < e->n_attachment; i++) {
 		const ProtobufCMessage *m = &e->attachment[i]->base;
@@ -109,15 +113,15 @@ static int check_identifier(const Trac__Identifier *i, const char *where, struct
 	const char *word = word_of(&trac__identifier_kind__descriptor, i->kind, false);
 	const char *why = id.junk ? ident_form_refusal(i->kind, i->value) : NULL;
 	if (why)
-		return fault_set(f, FAULT_INPUT, "%1s %1s \"%s\" %s", where, word,
+		return fault_set(f, FAULT_INPUT, "%1s %1s \"%s\": %s", where, word,
 				 quote_text(i->value).text, why);
 	if (id.junk)
 		return fault_set(f, FAULT_INPUT, "%1s %1s \"%s\" is a manufacturer's placeholder "
 				 "or is malformed, so it identifies nothing. Give another "
 				 "identifier, such as a label of your own", where, word,
 				 quote_text(i->value).text);
-	return fault_set(f, FAULT_INPUT, "%1s %1s \"%s\" needs %1s, which names the donor that "
-					 "assigned this inventory number",
+	return fault_set(f, FAULT_INPUT, "%1s %1s \"%s\" needs the field %1s, which names the "
+					 "donor that assigned this inventory number",
 					 where, word, quote_text(i->value).text, "scope");
 }
 
@@ -126,7 +130,8 @@ static int check_device(const Trac__Event *e, const struct kind *k, struct fault
 	if (k->needs_device && e->n_device == 0)
 		return fault_set(f, FAULT_INPUT, event_needs_device, k->name);
 	if (e->n_device > EVENT_IDENTIFIERS_MAX)
-		return fault_set(f, FAULT_INPUT, "device has %zu identifiers: at most %d fit",
+		return fault_set(f, FAULT_INPUT, "the device has %zu identifiers: at most %d fit "
+						 "into one event",
 				 e->n_device, EVENT_IDENTIFIERS_MAX);
 	for (size_t i = 0; i < e->n_device; i++) {
 		if (check_identifier(e->device[i], "device", f) < 0)
@@ -142,7 +147,7 @@ static int check_device(const Trac__Event *e, const struct kind *k, struct fault
 static int check_opened(const Trac__Event *e, int64_t now_ms, struct fault *f)
 {
 	if (!e->has_id || e->id.len != EVENT_ID_SIZE)
-		return fault_set(f, FAULT_INPUT, "id has %zu bytes: it must have %d",
+		return fault_set(f, FAULT_INPUT, "the event id has %zu bytes: it must have %d",
 				 e->has_id ? e->id.len : 0, EVENT_ID_SIZE);
 	const struct kind *k;
 	const ProtobufCMessage *body = event_body(e, &k);
@@ -159,7 +164,8 @@ static int check_opened(const Trac__Event *e, int64_t now_ms, struct fault *f)
 Trac__Event *event_checked(struct span bytes, int64_t now_ms, struct fault *f)
 {
 	if (bytes.size > ENTRY_SIZE_MAX) {
-		fault_set(f, FAULT_INPUT, "event has %zu bytes: at most %d fit into an entry",
+		fault_set(f, FAULT_INPUT, "the event has %zu bytes: at most %d fit into an entry "
+					  "of the log",
 			  bytes.size, ENTRY_SIZE_MAX);
 		return NULL;
 	}

@@ -166,7 +166,8 @@ static int read_part(const struct kind *k, const char *outer, bool more,
 		snprintf(part, FIELD_NAME_SIZE, "%s", s.found[0]);
 		return 0;
 	}
-	return fault_set(f, FAULT_INPUT, "\"%s\" may be %1s or %1s: type one of them",
+	return fault_set(f, FAULT_INPUT, "the field name \"%s\" is ambiguous: it may be %1s or "
+					 "%1s. Type one of these two names",
 			 quote_text(part).text, s.found[0], s.found[1]);
 }
 

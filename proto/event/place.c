@@ -50,10 +50,12 @@ static int refuse_postal(const char *name, const char *code, const char *row, si
 		return fault_set(f, FAULT_INPUT, "%1s is %s, a postal code: the INSEE code of %.*s is "
 				 "%.5s", name, code, (int)size - 6, row + 6, row);
 	const char *more = memchr(row, '+', size);
-	const size_t shown = more ? (size_t)(more - row) - 1 : size;
-	const char *others = more ? FAULT_WORDS(", or another commune with that postal code") : "";
-	return fault_set(f, FAULT_INPUT, "%1s is %s, a postal code: give the INSEE code of the commune: "
-			 "%.*s%s", name, code, (int)shown, row, others);
+	if (more)
+		return fault_set(f, FAULT_INPUT, "%1s is %s, a postal code: give the INSEE code of "
+				 "the commune: %.*s, or another commune with that postal code",
+				 name, code, (int)(more - row) - 1, row);
+	return fault_set(f, FAULT_INPUT, "%1s is %s, a postal code: give the INSEE code of the "
+			 "commune: %.*s", name, code, (int)size, row);
 }
 
 int value_commune(const char *name, const char *text, char out[VALUE_TEXT_SIZE], struct fault *f)

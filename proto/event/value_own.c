@@ -100,8 +100,9 @@ static int own_size(const char *name, const char *field, const char *text,
 		binary = "i";
 	if (known && *q.unit == '\0' && q.places == 0) {
 		if (q.whole < r->least || q.whole > r->most)
-			return fault_set(f, FAULT_INPUT, "%1s is \"%s\": is that GB or %1s? Write "
-					 "%lluGB or %llu%1s", name, quote_text(text).text,
+			return fault_set(f, FAULT_INPUT,
+				"%1s is \"%s\", without a unit: is that GB or %1s? Write %lluGB or "
+				"%llu%1s", name, quote_text(text).text,
 					 q.whole > r->most ? r->above : r->below,
 					 (unsigned long long)q.whole, (unsigned long long)q.whole,
 					 q.whole > r->most ? r->above : r->below);

@@ -49,7 +49,7 @@ int value_identifier(const char *name, int kind, const char *text, char out[VALU
 	const char *why = ident_typed((Trac__IdentifierKind)kind, text, out);
 	if (!why)
 		return 0;
-	return fault_set(f, FAULT_INPUT, "%1s \"%s\" %s", name, quote_text(text).text, why);
+	return fault_set(f, FAULT_INPUT, "%1s \"%s\": %s", name, quote_text(text).text, why);
 }
 
 int value_text(const char *name, const char *field, const char *text, char out[VALUE_TEXT_SIZE],

@@ -35,22 +35,25 @@ int figure_listed(const struct figure *g, struct fault *f)
 {
 	const enum measure m = g->numerator;
 	if (m == MEASURE_DONORS || m == MEASURE_DONOR_TYPES)
-		return fault_set(f, FAULT_INPUT, "%s counts donors, not devices. To list them, run "
-				 "trac indicators I01 --by party", g->id);
+		return fault_set(f, FAULT_INPUT, "indicator %s counts donors, not devices. To list "
+						 "the donors, run trac indicators I01 --by party",
+						 g->id);
 	if (m == MEASURE_PRESCRIBERS)
-		return fault_set(f, FAULT_INPUT, "%s counts prescribers (organisations that refer "
-						 "beneficiaries), not devices. To list them, run "
-						 "trac indicators I03t --by party", g->id);
+		return fault_set(f, FAULT_INPUT, "indicator %s counts prescribers (organisations "
+						 "that refer beneficiaries), not devices. To list "
+						 "the prescribers, run trac indicators I03t --by "
+						 "party", g->id);
 	if (m == MEASURE_STRUCTURES_LOCAL)
-		return fault_set(f, FAULT_INPUT, "%s counts organisations, not devices. To list "
-						 "them, run trac indicators I09d --by structure",
+		return fault_set(f, FAULT_INPUT, "indicator %s counts organisations, not devices. "
+						 "To list the organisations, run trac indicators "
+						 "I09d --by structure",
 						 g->id);
 	if (m == MEASURE_SOLIDARITY_MEDIAN)
-		return fault_set(f, FAULT_INPUT, "%s is computed over organisations, not devices. "
-						 "To list them, run trac indicators I05 --by "
-						 "structure", g->id);
+		return fault_set(f, FAULT_INPUT, "indicator %s is a rate of organisations, not of "
+						 "devices. To list the organisations, run trac "
+						 "indicators I05 --by structure", g->id);
 	if (m == MEASURE_WORKSHOPS_REPORTING)
-		return fault_set(f, FAULT_INPUT, "%s counts workshops, not devices. To list them, "
-				 "run trac members", g->id);
+		return fault_set(f, FAULT_INPUT, "indicator %s counts workshops, not devices. To "
+						 "list the workshops, run trac members", g->id);
 	return 0;
 }

@@ -240,12 +240,14 @@ static void failed_say(const struct figure_sum *s, struct fault *f)
 	static const char less[] = "request one indicator, or narrow the request with --from, "
 				   "--to, --department or --member";
 	if (s->failed == SUM_GROUPS)
-		fault_set(f, FAULT_LIMIT, "the indicators have more than %d groups: %s",
+		fault_set(f, FAULT_LIMIT, "the requested indicators have more than %d groups, "
+					  "which is the limit: %s",
 			  FIGURE_GROUPS_MAX,
 			  less);
 	else if (s->failed == SUM_POINTS)
-		fault_set(f, FAULT_LIMIT, "the indicators cover more than %d donors, referring "
-					  "organisations and durations: %s",
+		fault_set(f, FAULT_LIMIT, "the requested indicators involve too many different "
+					  "donors, referring organisations and durations (more "
+					  "than %d in total): %s",
 					  FIGURE_POINTS_MAX, less);
 	else
 		fault_set(f, FAULT_LIMIT, "not enough memory to add up the indicators: %s", less);

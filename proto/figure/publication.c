@@ -29,14 +29,15 @@ static bool name_is_valid(const char *name)
 static int check(const struct publication *p, struct fault *f)
 {
 	if (!key_name_is_valid(p->origin, strlen(p->origin)))
-		return fault_set(f, FAULT_INPUT, "the publication does not name a valid log");
+		return fault_set(f, FAULT_INPUT, "the publication of indicators does not name a "
+						 "valid log as its author");
 	if (!has_form(p->made, "0000-00-00T00:00:00Z") || !has_form(p->from, "0000-00") ||
 	    !has_form(p->to, "0000-00") || strcmp(p->from, p->to) > 0)
-		return fault_set(f, FAULT_INPUT, "the date or the months of the publication are "
-				 "malformed");
+		return fault_set(f, FAULT_INPUT, "the date or the months of the publication of "
+						 "indicators are malformed");
 	if (p->threshold > PUBLICATION_THRESHOLD_MAX)
-		return fault_set(f, FAULT_INPUT, "the threshold of the publication is %u, and the "
-				 "limit is %d",
+		return fault_set(f, FAULT_INPUT, "the threshold below which the publication hides "
+						 "small counts is %u, but must be at most %d",
 				 p->threshold, PUBLICATION_THRESHOLD_MAX);
 	if (p->count == 0 || p->count > PUBLICATION_FILES_MAX)
 		return fault_set(f, FAULT_INPUT, "the publication lists %u files, but must list 1 "
@@ -116,7 +117,9 @@ int publication_claim(struct span note, struct publication *out, struct fault *f
 		again.used == n.text.size && !memcmp(again.data, n.text.data, again.used);
 	buffer_clear(&again);
 	return same ? 0 : fault_set(f, FAULT_INPUT, "the signed text is not a publication of "
-				    "version 1. It is damaged, or comes from a newer version");
+						    "indicators in format version 1. The text is "
+						    "damaged, or comes from a newer version of "
+						    "tracd");
 }
 
 int publication_check(struct span note, const struct verifier *v, struct fault *f)

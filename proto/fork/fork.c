@@ -139,8 +139,9 @@ enum fork_word fork_judge_refutation(const struct fork_view *v, const struct evi
 {
 	const struct evidence_branch *ours;
 	if (!proves(p, &head->head)) {
-		fault_set(f, FAULT_UNPROVED, "the consistency proof for %s, from %" PRIu64 " to "
-			  "%" PRIu64 " entries, does not match its signed checkpoint",
+		fault_set(f, FAULT_UNPROVED, "the proof that the log %s only grew, from "
+					     "%" PRIu64 " to %" PRIu64 " entries, does not match "
+					     "the log's signed checkpoint",
 			  head->head.origin,
 			  p->from, p->to);
 		return FORK_UNPROVED;

@@ -66,10 +66,11 @@ const char *ident_serial_refusal(const char *typed)
 		return NULL;
 	if (has_greek_or_cyrillic(serial))
 		return FAULT_WORDS(
-			"contains a Cyrillic or Greek letter, which may look like a Latin "
-			"one. Type the serial number again from the label");
+			"the serial number contains a Cyrillic or Greek letter, which may look "
+			"like a Latin one. Type the serial number again from the label");
 	if (is_phrase(serial))
-		return FAULT_WORDS("is a phrase, not a serial number. If the label cannot be read, "
-				   "identify the device by a label of your own");
+		return FAULT_WORDS("this text is a phrase, not a serial number. If the "
+				   "manufacturer's label cannot be read, identify the device by a "
+				   "label of your own");
 	return NULL;
 }

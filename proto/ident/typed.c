@@ -262,16 +262,16 @@ const char *ident_form_refusal(Trac__IdentifierKind kind, const char *typed)
 	form_squeeze(typed, value);
 	if (kind == TRAC__IDENTIFIER_KIND__IMEI && !form_imei(value))
 		return form_is_digits(value, 15)
-			? FAULT_WORDS("is not a valid IMEI: its check digit is wrong. Dial *#06# "
-				      "on the device and copy the number again")
-			: FAULT_WORDS("is not an IMEI, which has 15 digits. Dial *#06# on the "
-				      "device and copy the number");
+			? FAULT_WORDS("this number is not a valid IMEI: its check digit is wrong. "
+				      "Dial *#06# on the device and copy the number again")
+			: FAULT_WORDS("this value is not an IMEI, which has 15 digits. Dial *#06# "
+				      "on the device and copy the number");
 	if (kind == TRAC__IDENTIFIER_KIND__UUID && !form_is_hex(value, 32))
-		return FAULT_WORDS("is not a UUID, which has 32 characters of 0-9 and A-F: copy it "
-				   "again");
+		return FAULT_WORDS("this value is not a UUID, which has 32 characters of 0-9 and "
+				   "A-F: copy it again");
 	if (kind == TRAC__IDENTIFIER_KIND__MAC && !form_mac(value))
-		return FAULT_WORDS("is not a MAC address, which has 12 characters of 0-9 and A-F: "
-				   "copy it again");
+		return FAULT_WORDS("this value is not a MAC address, which has 12 characters of "
+				   "0-9 and A-F: copy it again");
 	return NULL;
 }
 
@@ -289,8 +289,9 @@ const char *ident_typed(Trac__IdentifierKind kind, const char *typed, char out[T
 		typed = code_serial(typed, room);
 	memcpy(out, typed, strlen(typed) + 1);
 	if (ident_is_spoilt(kind, typed))
-		return FAULT_WORDS("was altered by a spreadsheet. Type the identifier as it "
-				   "appears on the label, and format its column as text");
+		return FAULT_WORDS("this identifier was altered by a spreadsheet. Type the "
+				   "identifier as it appears on the label, and format its column "
+				   "as text");
 	if (!serial)
 		return NULL;
 	const char *bare = form_unlabelled(skip_spaces(typed));
@@ -300,7 +301,8 @@ const char *ident_typed(Trac__IdentifierKind kind, const char *typed, char out[T
 	memcpy(out, bare, size);
 	out[size] = '\0';
 	return cut_remark(out) ? NULL
-		: FAULT_WORDS("contains a remark in brackets: give the number alone");
+		: FAULT_WORDS("the serial number contains a remark in brackets: give the number "
+			      "alone");
 }
 
 /* The number of parts that could each be a serial: at least 6 letters and digits, with a digit. */

@@ -186,8 +186,9 @@ static int check_fields(const struct member *m, struct fault *f)
 		return fault_set(f, FAULT_INPUT, "the role of \"%s\" is %u, which is not "
 				 "authority, hub or workshop", m->name, m->role);
 	if (is_zero(m->link_key, LINK_KEY_SIZE))
-		return fault_set(f, FAULT_INPUT, "the link key of \"%s\" consists only of zeros: "
-				 "give the real key", m->name);
+		return fault_set(f, FAULT_INPUT, "the link key (the key for connections) of \"%s\" "
+						 "consists only of zeros: give the real key",
+						 m->name);
 	if (m->cosigns && m->role != TRAC__ROLE__HUB)
 		return fault_set(f, FAULT_INPUT, "\"%s\" has a cosigning key, but only hubs "
 				 "cosign. Make the request without that key", m->name);
@@ -199,8 +200,9 @@ static int check_fields(const struct member *m, struct fault *f)
 				 "of five characters: correct it", m->name, m->commune);
 	if (!text_is_clean(m->structure, strlen(m->structure)) ||
 	    !text_is_clean(m->title, strlen(m->title)))
-		return fault_set(f, FAULT_INPUT, "the structure or title of \"%s\" is not UTF-8 or "
-				 "contains control characters: correct it", m->name);
+		return fault_set(f, FAULT_INPUT, "the setting structure or title of member \"%s\" "
+						 "is not UTF-8 or contains control characters: "
+						 "correct it", m->name);
 	if (m->address_count > MEMBER_ADDRESSES_MAX)
 		return fault_set(f, FAULT_INPUT, "\"%s\" has %u addresses, but at most %d are "
 				 "allowed: remove some",
@@ -266,12 +268,12 @@ int member_from(struct member *m, const char *network, const Trac__Member *messa
 {
 	memset(m, 0, sizeof *m);
 	if (!message)
-		return fault_set(f, FAULT_INPUT, "the statement for the member log names no "
-				 "member");
+		return fault_set(f, FAULT_INPUT, "a statement to be added to the member log does "
+						 "not name the member that it concerns");
 	if (member_text(m->name, sizeof m->name, message->name,
 			FAULT_WORDS("the name of the member"), f) ||
 	    member_text(m->structure, sizeof m->structure, message->structure,
-			FAULT_WORDS("the structure of the member"), f) ||
+			FAULT_WORDS("the member's organisation (setting structure)"), f) ||
 	    member_text(m->commune, sizeof m->commune, message->commune,
 			FAULT_WORDS("the commune of the member"), f) ||
 	    member_text(m->title, sizeof m->title, message->title,

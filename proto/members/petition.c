@@ -54,8 +54,9 @@ int petition_judge(const struct registry *r, const char *from, struct span note,
 				 "%s, but this network is %s",
 				 network, registry_network(r));
 	if (strcmp(p->hub, from))
-		return fault_set(f, FAULT_REFUSED, "\"%s\" sent an admission request signed by "
-				 "\"%s\", but a hub may send only its own", from, p->hub);
+		return fault_set(f, FAULT_REFUSED, "hub \"%s\" sent an admission request signed by "
+						   "\"%s\", but a hub may send only the requests "
+						   "that it has signed itself", from, p->hub);
 	if (judge(r, p, now_ms, statement, f)) {
 		buffer_reset(statement);
 		return -1;

@@ -100,12 +100,14 @@ static int from_revoke(const struct registry *r, const Trac__Statement *s,
 				 "itself. To change the authority, found a new network",
 				 c->target->name);
 	if (!revoke->has_from_index || revoke->from_index == REVOKED_NEVER)
-		return fault_set(f, FAULT_INPUT, "the revocation of \"%s\" does not specify the "
-				 "entry from which it applies", c->target->name);
+		return fault_set(f, FAULT_INPUT, "the revocation of \"%s\" does not specify from "
+						 "which entry of that member's log it applies",
+						 c->target->name);
 	/* a revocation cannot be weakened: only an earlier index is allowed */
 	if (revoke->from_index >= c->target->revoked_from)
-		return fault_set(f, FAULT_INPUT, "\"%s\" is already revoked from entry "
-				 "%" PRIu64 ". A new revocation must start at an earlier entry",
+		return fault_set(f, FAULT_INPUT, "\"%s\" is already revoked from entry %" PRIu64 " "
+						 "of its log onwards. A new revocation must start "
+						 "at an earlier entry",
 				 c->target->name,
 				 c->target->revoked_from);
 	c->member.revoked_from = revoke->from_index;
@@ -153,8 +155,10 @@ static int from_epoch(const struct registry *r, const Trac__Statement *s, struct
 						 "(a new log)",
 				 c->target->name);
 	if (!epoch->has_epoch || epoch->epoch != c->target->epoch + 1)
-		return fault_set(f, FAULT_INPUT, "\"%s\" is in epoch %u of its log, so the next "
-				 "epoch must be %u, not %u. Ask for a new request", c->target->name,
+		return fault_set(f, FAULT_INPUT, "\"%s\" is in epoch %u (each new log of a member "
+						 "is a numbered epoch), so the next epoch must be "
+						 "%u, not %u. Ask the member for a new request",
+						 c->target->name,
 				 c->target->epoch, c->target->epoch + 1, epoch->epoch);
 	if (epoch->epoch > EPOCHS_MAX || r->count + r->closed_count >= MEMBERS_MAX)
 		return fault_set(f, FAULT_LIMIT, "\"%s\" cannot start a new epoch (a new log): the "
@@ -163,9 +167,10 @@ static int from_epoch(const struct registry *r, const Trac__Statement *s, struct
 						 c->target->name, EPOCHS_MAX, MEMBERS_MAX);
 	if (!epoch->has_last_size || !epoch->has_last_root || epoch->last_root.len != HASH_SIZE ||
 	    epoch->last_size > ENTRIES_MAX)
-		return fault_set(f, FAULT_INPUT, "the new epoch of \"%s\" does not specify the "
-				 "size and root hash at which the previous log ended. Ask for a "
-				 "new request",
+		return fault_set(f, FAULT_INPUT, "the request of \"%s\" for a new epoch (a new "
+						 "log) does not specify the size and root hash at "
+						 "which the previous log ended. Ask the member for "
+						 "a new request",
 				 c->target->name);
 	return close_log(r, epoch, c, f);
 }
@@ -206,11 +211,13 @@ static int change_of(const struct registry *r, const Trac__Statement *s,
 		return fault_set(f, FAULT_INPUT, "the member log contains a kind of statement that "
 				 "this version does not know. Update this program");
 	if (!s->has_time_ms || s->time_ms < 0)
-		return fault_set(f, FAULT_INPUT, "the statement %s in the member log has no date",
+		return fault_set(f, FAULT_INPUT, "a statement of type %s in the member log has no "
+						 "date",
 				 type->name);
 	if (r->size == 0 && s->body_case != TRAC__STATEMENT__BODY_FOUND)
-		return fault_set(f, FAULT_INPUT, "the member log is invalid: it begins with %s "
-				 "instead of the founding statement", type->name);
+		return fault_set(f, FAULT_INPUT, "the member log is invalid: it begins with a "
+						 "statement of type %s instead of the statement "
+						 "that founds the network", type->name);
 	if (type->change(r, s, c, f))
 		return -1;
 	c->closed.closed_ms = s->time_ms;

@@ -33,15 +33,18 @@ static bool is_code(const char *text, size_t least, size_t most)
 static int take_departments(struct member *m, const Trac__Delegate *d, struct fault *f)
 {
 	if (d->n_department == 0 || d->n_department > DEPARTMENTS_MAX)
-		return fault_set(f, FAULT_INPUT, "the delegation of region %s lists %zu "
-				 "départements, but must list 1 to %d", d->region, d->n_department,
+		return fault_set(f, FAULT_INPUT, "the statement that lets a hub admit the "
+						 "workshops of region %s lists %zu départements, "
+						 "but must list 1 to %d",
+						 d->region, d->n_department,
 				 DEPARTMENTS_MAX);
 	for (; m->department_count < d->n_department; m->department_count++) {
 		const char *code = d->department[m->department_count];
 
 		if (!is_code(code, 2, DEPARTMENT_SIZE))
-			return fault_set(f, FAULT_INPUT, "the delegation of region %s lists a "
-					 "département that is not an INSEE code", d->region);
+			return fault_set(f, FAULT_INPUT,
+				"the statement that lets a hub admit the workshops of region %s "
+				"lists a département that is not an INSEE code", d->region);
 		snprintf(m->department[m->department_count], sizeof m->department[0], "%s", code);
 	}
 	return 0;
@@ -55,8 +58,9 @@ int change_delegate(const struct registry *r, const Trac__Statement *s, struct c
 	if (change_target(r, d->hub, c, f))
 		return -1;
 	if (m->role != TRAC__ROLE__HUB || !member_may_link(m))
-		return fault_set(f, FAULT_INPUT, "a region can be delegated only to a hub, and "
-				 "\"%s\" is not a hub or is revoked", m->name);
+		return fault_set(f, FAULT_INPUT, "the admission of a region's workshops can be "
+						 "delegated only to a hub, and \"%s\" is not a hub "
+						 "or is revoked", m->name);
 	memset(m->region, 0, sizeof m->region);
 	memset(m->department, 0, sizeof m->department);
 	m->department_count = 0;

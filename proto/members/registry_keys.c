@@ -47,7 +47,8 @@ int registry_check_head(const struct registry *r, const struct log_id *log, cons
 	struct verifier by;
 	if (!key)
 		return fault_set(f, FAULT_UNPROVED, "the checkpoint belongs to \"%s\", which is "
-				 "not a log of \"%s\"", h->c.origin, r->network);
+						    "not a log of the network \"%s\"",
+						    h->c.origin, r->network);
 	by = *key;
 	if (log_equal(&r->log, log) && key == &r->verifier)
 		succession_follow(h->note.text, r->network, h->c.size, r->size, &r->guardians, &by);
@@ -153,8 +154,9 @@ int check_keys_free(const struct registry *r, const struct member *m, struct fau
 	/* a member that others dial keeps its link key when its signing key changes */
 	if (other && (strcmp(other->name, m->name) ||
 		      memcmp(other->link_key, m->link_key, LINK_KEY_SIZE)))
-		return fault_set(f, FAULT_INPUT, "the link key of \"%s\" is already used by "
-				 "\"%s\". Create a new key", m->name, other->name);
+		return fault_set(f, FAULT_INPUT, "the link key (the key for connections) of \"%s\" "
+						 "is already used by \"%s\". Create a new key",
+						 m->name, other->name);
 	return 0;
 }
 
@@ -228,15 +230,17 @@ int change_rotate(const struct registry *r, const Trac__Statement *s, struct cha
 		return fault_set(f, FAULT_INPUT, "\"%s\" is revoked, so its keys cannot be changed",
 				 c->target->name);
 	if (c->target->role == TRAC__ROLE__AUTHORITY)
-		return fault_set(f, FAULT_INPUT, "\"%s\" is the authority. Only the guardians that "
-						 "it has named can replace its key",
+		return fault_set(f, FAULT_INPUT, "\"%s\" is the authority. Only its guardians (the "
+						 "people that it named for this purpose) can "
+						 "replace its key",
 						 c->target->name);
 	if (!rotate->has_from_index || rotate->from_index > ENTRIES_MAX ||
 	    rotate->sign_key.len != KEY_SIZE || rotate->link_key.len != LINK_KEY_SIZE ||
 	    is_zero(&rotate->link_key))
-		return fault_set(f, FAULT_INPUT, "the request of \"%s\" lacks new keys of %d "
-				 "bytes, or the log size from which they apply. Ask for a new "
-				 "request",
+		return fault_set(f, FAULT_INPUT, "the request of \"%s\" for new keys is "
+						 "incomplete: it must contain keys of %d bytes, "
+						 "and the log entry from which they apply. Ask the "
+						 "member for a new request",
 				 c->target->name, KEY_SIZE);
 	return rekey(r, c, rotate->from_index, rotate->sign_key.data, rotate->link_key.data, f);
 }
@@ -245,8 +249,10 @@ int change_guardians(const struct registry *r, const Trac__Statement *s, struct 
 		     struct fault *f)
 {
 	if (r->succession_count >= SUCCESSIONS_MAX)
-		return fault_set(f, FAULT_LIMIT, "the authority's key has been replaced %d times, "
-				 "which is the limit, so guardians could not replace it again",
+		return fault_set(f, FAULT_LIMIT, "cannot name guardians (the people who may "
+						 "replace the authority's key): that key has "
+						 "already been replaced %d times, which is the "
+						 "limit",
 				 SUCCESSIONS_MAX);
 	c->guards = true;
 	return guardians_from(&c->guardians, s->guardians, r->network, &r->verifier, f);
@@ -267,14 +273,15 @@ int change_succeed(const struct registry *r, const Trac__Statement *s, struct ch
 		return -1;
 	if (c->succession.from != r->size)
 		return fault_set(f, FAULT_INPUT, "the succession (the document that replaces the "
-						 "authority's key) was signed for entry "
-						 "%" PRIu64 " of the member log, which now has "
-						 "%" PRIu64 " entries. Create the succession again "
-						 "and have it signed",
+						 "authority's key) is out of date: it was signed "
+						 "for entry %" PRIu64 " of the member log, which "
+						 "now has %" PRIu64 " entries. Create the "
+						 "succession again and have it signed",
 				 c->succession.from, r->size);
 	if (is_zero(&succeed->link_key))
 		return fault_set(f, FAULT_INPUT, "the authority's new link key consists only of "
-				 "zeros. Create the succession again");
+						 "zeros. Create the succession (the document that "
+						 "replaces the authority's key) again");
 	c->target = authority_of(r);
 	c->member = *c->target;
 	if (rekey(r, c, c->succession.own, c->succession.sign_key, c->succession.link_key, f))

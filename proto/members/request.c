@@ -66,8 +66,10 @@ int request_write(struct buffer *out, const char *network, const struct member *
 	if (member_complete(&full, network, signer_verifier(s)->key, f) || request_role(&full, f))
 		return -1;
 	if (strcmp(full.origin, signer_verifier(s)->name))
-		return fault_set(f, FAULT_INPUT, "the request of \"%s\" would be signed under the name "
-				 "\"%s\": use the key of that member", full.origin,
+		return fault_set(f, FAULT_INPUT, "the admission request of \"%s\" cannot be signed "
+						 "with a key that belongs to \"%s\": use the key "
+						 "of the member that makes the request",
+						 full.origin,
 				 signer_verifier(s)->name);
 	buffer_init(&text, NOTE_BYTES_MAX);
 	write_format(&text, REQUEST_FIRST_LINE "\n");
@@ -234,8 +236,8 @@ int request_begin(struct note *n, struct span note, const char *line, const char
 	if (note_parse(n, note, f))
 		return -1;
 	if (text->size <= size || memcmp(text->data, line, size) || text->data[size] != '\n')
-		return fault_set(f, FAULT_INPUT, "the first line is not \"%s\": the text is %s, or "
-						 "comes from a newer version", line, what);
+		return fault_set(f, FAULT_INPUT, "the first line is not \"%s\": %s, or the text "
+						 "comes from a newer version of tracd", line, what);
 	text->data += size + 1;
 	text->size -= size + 1;
 	return 0;
@@ -275,7 +277,7 @@ int request_open(struct span note, char network[NETWORK_MAX + 1],
 	int known;
 	memset(m, 0, sizeof *m);
 	if (request_begin(&n, note, REQUEST_FIRST_LINE, FAULT_WORDS(
-		"not a request for admission"), f))
+		"the text is not a request for admission"), f))
 		return -1;
 	if (parse_fields(&d, n.text, f) || note_parse(&n, note, f))
 		return -1;
@@ -327,7 +329,7 @@ int petition_open(struct span note, char network[NETWORK_MAX + 1], struct petiti
 	struct note n;
 	memset(p, 0, sizeof *p);
 	if (request_begin(&n, note, PETITION_FIRST_LINE, FAULT_WORDS(
-		"not an admission request from a hub"), f) ||
+		"the text is not an admission request from a hub"), f) ||
 	    request_line(&n.text, "hub", hub, f))
 		return -1;
 	if (!member_name_is_valid(hub))

@@ -52,7 +52,7 @@ int rotation_open(struct span note, struct rotation *q, struct fault *f)
 	struct note n;
 	memset(q, 0, sizeof *q);
 	if (request_begin(&n, note, ROTATION_FIRST_LINE, FAULT_WORDS(
-		"not a request for new keys"), f) ||
+		"the text is not a request for new keys"), f) ||
 	    request_who(&n.text, q->network, q->name, f) ||
 	    take_size(&n.text, "from", &q->from, f) ||
 	    take_key(&n.text, "sign-key", q->sign_key, f) ||
@@ -78,7 +78,9 @@ int succession_open(struct span note, char network[NETWORK_MAX + 1], struct succ
 {
 	struct note n;
 	memset(q, 0, sizeof *q);
-	if (request_begin(&n, note, SUCCESSION_FIRST_LINE, FAULT_WORDS("not a succession"), f) ||
+	if (request_begin(&n, note, SUCCESSION_FIRST_LINE, FAULT_WORDS(
+		"the text is not a succession (the document that replaces the authority's key)"),
+		f) ||
 	    request_who(&n.text, network, NULL, f) || take_size(&n.text, "from", &q->from, f) ||
 	    take_size(&n.text, "own", &q->own, f) ||
 	    take_key(&n.text, "sign-key", q->sign_key, f) ||

@@ -18,7 +18,8 @@ int statement_write(struct buffer *out, Trac__Statement *s, int64_t time_ms, str
 	s->time_ms = time_ms;
 	pack(s, out);
 	if (out->failed)
-		return fault_set(f, FAULT_FULL, "not enough memory for the statement");
+		return fault_set(f, FAULT_FULL, "not enough memory to write a statement for the "
+						"member log");
 	return 0;
 }
 

@@ -41,17 +41,20 @@ static int guardians_form(struct guardians *g, const Trac__Guardians *m, struct 
 	memset(g, 0, sizeof *g);
 	if (!m || m->n_key == 0 || m->n_key > GUARDIANS_MAX || m->needs == 0 ||
 	    m->needs > m->n_key)
-		return fault_set(f, FAULT_INPUT, "name 1 to %d guardians. The number of required "
-						 "signatures must be between 1 and the number of "
-						 "guardians",
+		return fault_set(f, FAULT_INPUT, "name 1 to %d guardians (the people who may "
+						 "together replace the authority's key). The "
+						 "number of required signatures must be between 1 "
+						 "and the number of guardians",
 				 GUARDIANS_MAX);
 	g->needs = m->needs;
 	for (; g->count < m->n_key; g->count++) {
 		const ProtobufCBinaryData *key = &m->key[g->count];
 
 		if (key->len != KEY_SIZE)
-			return fault_set(f, FAULT_INPUT, "the key of guardian %u is not %d bytes: name "
-					 "the guardians again", g->count + 1, KEY_SIZE);
+			return fault_set(f, FAULT_INPUT,
+				"the key of guardian %u (a person who may replace the authority's "
+				"key) is not %d bytes long: name the guardians again",
+				g->count + 1, KEY_SIZE);
 		for (unsigned i = 0; i < g->count; i++) {
 			if (!memcmp(g->key[i], key->data, KEY_SIZE))
 				return fault_set(f, FAULT_INPUT, "guardians %u and %u have the "
@@ -62,8 +65,9 @@ static int guardians_form(struct guardians *g, const Trac__Guardians *m, struct 
 		memcpy(g->key[g->count], key->data, KEY_SIZE);
 	}
 	if (!m->has_signature || m->signature.len != SIGNATURE_SIZE)
-		return fault_set(f, FAULT_INPUT, "the list of guardians is not signed by the "
-				 "authority. Name the guardians again");
+		return fault_set(f, FAULT_INPUT, "the list of guardians (the people who may "
+						 "replace the authority's key) is not signed by "
+						 "the authority. Name the guardians again");
 	memcpy(g->signature, m->signature.data, SIGNATURE_SIZE);
 	return 0;
 }
@@ -80,8 +84,10 @@ int guardians_from(struct guardians *g, const Trac__Guardians *message, const ch
 	rc = text.failed ? -1 : verifier_check(authority, (struct span){ text.data, text.used },
 					       g->signature);
 	buffer_clear(&text);
-	return rc ? fault_set(f, FAULT_UNPROVED, "the list of guardians is not signed by the "
-			      "authority's key. The authority must name them again") : 0;
+	return rc ? fault_set(f, FAULT_UNPROVED, "the list of guardians (the people who may "
+						 "replace the authority's key) is not signed by "
+						 "the authority's key. The authority must name the "
+						 "guardians again") : 0;
 }
 
 static int succession_form(struct succession *s, const Trac__Succeed *m, struct fault *f)

@@ -9,8 +9,9 @@ static int parse_old(struct span *body, uint64_t *old, struct fault *f)
 	struct span line;
 	if (!span_take_line(body, &line) || !span_take_word(&line, "old ") ||
 	    checkpoint_size_read(line, old))
-		return fault_set(f, FAULT_INPUT, "the first line of the request is not \"old\" and a "
-				 "decimal size without leading zeroes: correct it");
+		return fault_set(f, FAULT_INPUT, "the first line of the cosigning request must be "
+						 "the word \"old\" followed by the previous log "
+						 "size, in decimal without leading zeroes");
 	return 0;
 }
 
@@ -62,13 +63,16 @@ static unsigned judge_tree(const struct witness_request *q, const struct cosigne
 	 * HTTP status code." That is v1.0.0; later drafts say 422. */
 	if (q->old == q->head.size && q->proof.count == 0 && !hash_equal(&q->head.root, &from)) {
 		fault_set(f, FAULT_UNPROVED, "the checkpoint of \"%s\" has a different root hash "
-			  "from the one already cosigned at size %" PRIu64, q->head.origin, q->old);
+					     "from the checkpoint of the same size (%" PRIu64 " "
+					     "entries) that this hub has already cosigned",
+					     q->head.origin, q->old);
 		return 409;
 	}
 	if (consistency_verify(q->old, q->head.size, &from, &q->head.root, &q->proof) == 0)
 		return 200;
-	fault_set(f, FAULT_UNPROVED, "the checkpoint of \"%s\" is not proved to extend the tree of "
-		  "size %" PRIu64 " that was cosigned", q->head.origin, q->old);
+	fault_set(f, FAULT_UNPROVED, "the checkpoint of \"%s\" is not proved to extend the version "
+				     "of that log, with %" PRIu64 " entries, that this hub has "
+				     "already cosigned", q->head.origin, q->old);
 	return 422;
 }
 
@@ -102,8 +106,9 @@ unsigned witness_judge(const struct witness_request *q, const struct verifier *l
 	/* "MUST check that the old size matches the size of the latest checkpoint
 	 * it cosigned for the checkpoint's origin" */
 	if (q->old != size) {
-		fault_set(f, FAULT_INPUT, "the request gives the old size %" PRIu64 ", but this "
-			  "hub last cosigned size %" PRIu64, q->old, size);
+		fault_set(f, FAULT_INPUT, "the cosigning request gives %" PRIu64 " entries as the "
+					  "previous size of the log, but this hub last cosigned "
+					  "the log at %" PRIu64 " entries", q->old, size);
 		return 409;
 	}
 	return judge_tree(q, last, f);

@@ -37,14 +37,15 @@ static bool donor_is_valid(const char *donor)
 static int attest_check(const struct attest *a, struct fault *f)
 {
 	if (!key_name_is_valid(a->origin, strlen(a->origin)))
-		return fault_set(f, FAULT_INPUT, "the proof does not name a valid log");
+		return fault_set(f, FAULT_INPUT, "the proof of reuse (the donor's certificate) "
+						 "does not name a valid log as its author");
 	if (!donor_is_valid(a->donor))
 		return fault_set(f, FAULT_INPUT, "the donor is empty, longer than %d bytes, or "
 				 "contains control characters. Give the donor's SIRET, RNA or name",
 				 TEXT_MAX);
 	if (a->year < YEAR_LEAST || a->year > YEAR_MOST)
-		return fault_set(f, FAULT_INPUT, "the year of the proof is %u, but must be %d to "
-				 "%d", a->year,
+		return fault_set(f, FAULT_INPUT, "the year of the proof of reuse is %u, but must "
+						 "be %d to %d", a->year,
 				 YEAR_LEAST, YEAR_MOST);
 	if (!made_is_valid(a->made))
 		return fault_set(f, FAULT_INPUT, "the date of the proof is not of the form %s",
@@ -115,8 +116,10 @@ static int read_note(struct span bytes, struct note *n, struct attest *out, stru
 	if (note_parse(n, bytes, f) < 0)
 		return -1;
 	if (take_all(n->text, out) < 0)
-		return fault_set(f, FAULT_INPUT, "the signed text is not a proof of reuse of "
-				 "version 1. It is damaged, or comes from a newer version");
+		return fault_set(f, FAULT_INPUT, "the signed text is not a proof of reuse (a "
+						 "donor's certificate) in format version 1. The "
+						 "text is damaged, or comes from a newer version "
+						 "of tracd");
 	return attest_check(out, f);
 }
 

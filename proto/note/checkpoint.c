@@ -57,8 +57,8 @@ int checkpoint_read(struct checkpoint *c, struct span text, struct fault *f)
 		return fault_set(f, FAULT_INPUT, "the root in the checkpoint of \"%s\" is not "
 				 "base64 of 32 bytes: it is damaged", c->origin);
 	if (skip_extensions(&text))
-		return fault_set(f, FAULT_INPUT, "the checkpoint of \"%s\" has an empty extension "
-				 "line: it is damaged", c->origin);
+		return fault_set(f, FAULT_INPUT, "the checkpoint of \"%s\" is damaged: it has an "
+						 "empty line after its root hash", c->origin);
 	return 0;
 }
 

@@ -58,8 +58,9 @@ int fence_parse(struct fence *e, struct span bytes, struct fault *f)
 	memset(e, 0, sizeof *e);
 	if (bytes.size <= FENCE_BYTES_MAX && parse(e, bytes) == 0)
 		return 0;
-	return fault_set(f, FAULT_INPUT, "the file is damaged: it should have five lines and begin "
-			 "with \"%s\"", title);
+	return fault_set(f, FAULT_INPUT, "the high-water mark file (the record of what this node "
+					 "has signed) is damaged: it should have five lines and "
+					 "begin with \"%s\"", title);
 }
 
 enum fence_word fence_judge(const struct fence *e, const struct fence_store *s)
@@ -81,16 +82,16 @@ static const char *const sentence[] = {
 	[FENCE_FRESH] = "",
 	[FENCE_GOOD] = "",
 	[FENCE_MISSING] = FAULT_WORDS(
-		"this node's high-water mark file is missing: the data directory was moved or "
-		"restored. Nothing is published until its peers have reported how much of this "
-		"node's log they hold"),
+		"this node's high-water mark file (the record of what it has signed) is missing: "
+		"the data directory was moved or restored. Nothing is published until this node's "
+		"peers have reported how much of its log they hold"),
 	[FENCE_BEHIND] = FAULT_WORDS(
 		"the database is an old copy: this node has signed more entries than the database "
 		"holds. Nothing is published until its peers have sent back the missing entries"),
 	[FENCE_FOREIGN] = FAULT_WORDS(
-		"the high-water mark belongs to another database: the data directory was copied. "
-		"Nothing is published until this node's peers have reported how much of this "
-		"node's log they hold"),
+		"the high-water mark (the record of what this node has signed) belongs to another "
+		"database: the data directory was copied. Nothing is published until this node's "
+		"peers have reported how much of its log they hold"),
 	[FENCE_CONTRADICTS] = FAULT_WORDS(
 		"the database holds a different history from the one that this node signed. "
 		"Nothing is published. Run trac recover"),

@@ -109,8 +109,9 @@ int verifier_parse(struct verifier *v, const char *vkey, struct fault *f)
 	if (verifier_init(v, name, key[0], key + 1, f))
 		return -1;
 	if (memcmp(id, v->id, sizeof id))
-		return fault_set(f, FAULT_INPUT, "the id in the public key of \"%s\" does not match "
-				 "its name and bytes: copy it again", name);
+		return fault_set(f, FAULT_INPUT, "the id in the public key of \"%s\" does not "
+						 "match the rest of the key, which was probably "
+						 "mistyped: copy the key again", name);
 	return 0;
 }
 

@@ -93,8 +93,9 @@ static int parse_lines(struct note *n, const uint8_t *at, const uint8_t *end, st
 				"the signed text has more than %d signatures: ask for a copy with "
 				"fewer signatures", NOTE_SIGNATURES_MAX);
 		if (parse_line(&n->line[n->count], span_of(at, newline)))
-			return fault_set(f, FAULT_INPUT, "signature line %u of the note is not a "
-					 "dash, a name and base64: it is damaged", n->count + 1);
+			return fault_set(f, FAULT_INPUT,
+				"the signed text is damaged: its signature line %u should consist "
+				"of a dash, a name and a base64 signature", n->count + 1);
 		n->count++;
 	}
 	return 0;

@@ -17,7 +17,8 @@ int seen_sign(const struct seen *e, const struct signer *s, struct buffer *out, 
 	write_format(&text, "by %s\nanswers %016" PRIx64 "\nmade %" PRIu64 "\n",
 		     signer_verifier(s)->name, e->nonce, e->made_s);
 	if (text.failed)
-		rc = fault_set(f, FAULT_FULL, "not enough memory for a note");
+		rc = fault_set(f, FAULT_FULL, "not enough memory to sign a statement about the "
+					      "state of a log");
 	else
 		rc = note_sign(out, (struct span){ text.data, text.used }, s, f);
 	buffer_clear(&text);
@@ -55,14 +56,16 @@ int seen_claim(struct span note, struct seen *out, struct fault *f)
 	struct note n;
 	*out = (struct seen){ .nonce = 0 };
 	if (note.size > SEEN_BYTES_MAX)
-		return fault_set(f, FAULT_INPUT, "a hub's signed note about a log has %zu bytes, "
-				 "and the limit is %d", note.size,
+		return fault_set(f, FAULT_INPUT, "a hub's signed statement about the state of a "
+						 "log has %zu bytes, and the limit is %d",
+						 note.size,
 				 SEEN_BYTES_MAX);
 	if (note_parse(&n, note, f) < 0)
 		return -1;
 	if (take_text(n.text, out))
 		return 0;
-	return fault_set(f, FAULT_INPUT, "this is not a hub's signed note about a log");
+	return fault_set(f, FAULT_INPUT, "this text is not a hub's signed statement about the "
+					 "state of a log");
 }
 
 int seen_check(struct span note, const struct verifier *v, struct fault *f)
@@ -73,5 +76,6 @@ int seen_check(struct span note, const struct verifier *v, struct fault *f)
 		return -1;
 	if (strcmp(e.by, v->name) == 0 && note_check(&n, v, f) > 0)
 		return 0;
-	return fault_set(f, FAULT_UNPROVED, "the note is not signed by the hub that it names");
+	return fault_set(f, FAULT_UNPROVED, "the statement about the state of a log is not signed "
+					    "by the hub that it names");
 }

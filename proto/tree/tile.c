@@ -186,14 +186,16 @@ int tile_read_entries(const struct tile *t, struct span bytes,
 		uint16_t size = read_u16(&r);
 		struct span entry = { read_bytes(&r, size), size };
 		if (r.failed)
-			return fault_set(f, FAULT_INPUT, "the entry bundle ends in entry %u of %u: "
-					 "it is truncated",
+			return fault_set(f, FAULT_INPUT,
+				"the file of log entries (an entry bundle) is truncated: it ends "
+				"within entry %u of %u",
 					 i, t->width);
 		if (tell(ctx, t->number * TILE_WIDTH + i, entry))
 			return -1;
 	}
 	if (!reader_done(&r))
-		return fault_set(f, FAULT_INPUT, "the entry bundle is not the one requested: it "
-				 "has %zu extra bytes after its %u entries", r.left, t->width);
+		return fault_set(f, FAULT_INPUT, "the file of log entries (an entry bundle) is not "
+						 "the one requested: it has %zu extra bytes after "
+						 "its %u entries", r.left, t->width);
 	return 0;
 }

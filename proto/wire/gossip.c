@@ -29,8 +29,10 @@ static int check_greeting(const struct gossip *g, struct fault *f)
 		return gossip_refuse(f, "the member name in its hello message contains invalid "
 				     "characters");
 	if (g->greeting.scope > TRAC__SCOPE__ALL)
-		return fault_set(f, FAULT_PROTOCOL, "a peer's hello message has the unknown scope "
-				 "%u (the highest known is %u). Update the older node",
+		return fault_set(f, FAULT_PROTOCOL, "a peer's hello message announces the unknown "
+						    "scope %u (the scope says which logs a node "
+						    "replicates; the highest known value is %u). "
+						    "Update the older node",
 				 g->greeting.scope, TRAC__SCOPE__ALL);
 	if (g->greeting.twin > TWIN_AFTER)
 		return gossip_refuse(f, "its hello message has an unknown value for duplicate "

@@ -221,7 +221,8 @@ static int meta_choose(struct pages *p, enum pages_state state, struct fault *f)
 	struct meta m[2] = { { .sound = false } };
 	p->page_size = find_page_size(p);
 	if (p->size < 2 * (uint64_t)p->page_size)
-		return not_ours(p, FAULT_WORDS("the file is too short to hold its header pages"),
+		return not_ours(p, FAULT_WORDS("the database file is too short to hold its header "
+					       "pages"),
 				f);
 	/* a writer may have lengthened the file since it was mapped: these first pages may lead to
 	 * pages behind its former end */
@@ -231,9 +232,11 @@ static int meta_choose(struct pages *p, enum pages_state state, struct fault *f)
 		return meta_any(p, m, f);
 	if (!m[0].sound || !m[1].sound || m[0].page_size != p->page_size ||
 	    m[1].page_size != p->page_size)
-		return not_ours(p, FAULT_WORDS("one of its two header pages is invalid"), f);
+		return not_ours(p, FAULT_WORDS("one of the two header pages of the database file "
+					       "is invalid"), f);
 	if (!metas_follow(m))
-		return not_ours(p, FAULT_WORDS("its two header pages are inconsistent"), f);
+		return not_ours(p, FAULT_WORDS("the two header pages of the database file are "
+					       "inconsistent"), f);
 	meta_take(p, &m[m[1].txnid > m[0].txnid]);
 	if (p->last < p->count + UNWRITTEN_MAX / p->page_size && p->last / 2 <= p->count)
 		return 0;   /* the same rule as in db_is_whole() */

@@ -42,16 +42,17 @@ static void bad(const struct visit *v, uint64_t page, const char *what)
 {
 	struct pages_sum *s = v->sum;
 	if (s && s->bad++ == 0)
-		fault_set(&s->first, FAULT_UNPROVED, "%s: page %llu of table '%s' %s" REPAIR,
-			  v->pages->path, (unsigned long long)page, v->name, what);
+		fault_set(&s->first, FAULT_UNPROVED, "%s is damaged at page %llu of table '%s': %s"
+			  REPAIR, v->pages->path, (unsigned long long)page, v->name, what);
 }
 
 static void bad_rows(const struct visit *v)
 {
 	struct pages_sum *s = v->sum;
 	if (s && s->bad++ == 0)
-		fault_set(&s->first, FAULT_UNPROVED, "%s: page %llu of table '%s' leads to %llu rows, and "
-			  "%llu should be there" REPAIR, v->pages->path,
+		fault_set(&s->first, FAULT_UNPROVED, "%s is damaged at page %llu of table '%s': "
+			  "the table has %llu rows and should have %llu, or its count of pages is "
+			  "wrong" REPAIR, v->pages->path,
 			  (unsigned long long)v->said->root, v->name,
 			  (unsigned long long)v->found.rows, (unsigned long long)v->said->rows);
 }
@@ -73,12 +74,12 @@ static bool take_pages(const struct visit *v, uint64_t page, uint64_t count)
 	struct pages *p = v->pages;
 	if (page < 2 || page > p->last || count > p->count || page + count > p->count ||
 	    page + count - 1 > p->last) {
-		bad(v, page, FAULT_WORDS("is located outside of the file"));
+		bad(v, page, FAULT_WORDS("a database page is located outside of the file"));
 		return false;
 	}
 	for (uint64_t i = page; i < page + count; i++) {
 		if (is_seen(p, i)) {
-			bad(v, i, FAULT_WORDS("is used twice"));
+			bad(v, i, FAULT_WORDS("a database page is used twice"));
 			return false;
 		}
 	}
@@ -104,14 +105,15 @@ static bool header_is_good(const struct visit *v, uint64_t number, unsigned flag
 	unsigned lower = le16(page + 12), upper = le16(page + 14), size = v->pages->page_size;
 	bool ends = lower >= PAGE_HEADER && lower % 2 == 0 && lower <= size;
 	if (v->sum && (le64(page) != number || le16(page + 10) != flags)) {
-		bad(v, number, FAULT_WORDS("has the wrong page number or type"));
+		bad(v, number, FAULT_WORDS("the header of a database page has the wrong page "
+					   "number or type"));
 		return false;
 	}
 	if (v->sum && (lower > upper || upper > size || (flags == IS_BRANCH && lower < 20) ||
 		       lower == PAGE_HEADER))
 		ends = false;
 	if (!ends)
-		bad(v, number, FAULT_WORDS("has invalid row offsets"));
+		bad(v, number, FAULT_WORDS("a database page has invalid row offsets"));
 	return ends;
 }
 
@@ -159,7 +161,7 @@ static void check_key(struct visit *v, uint64_t page, struct span key)
 		return;
 	if (!sized || (v->before.data && key_compare(v, key, v->before) <= 0) ||
 	    (v->low.data && key_compare(v, key, v->low) < 0))
-		bad(v, page, FAULT_WORDS("has rows that are not in order"));
+		bad(v, page, FAULT_WORDS("a database page has rows that are not in order"));
 	v->before = key;
 	v->low = (struct span){ NULL, 0 };
 }
@@ -173,7 +175,8 @@ static bool large_value(struct visit *v, const struct node *n, struct span *valu
 		return false;
 	const uint8_t *at = page_at(v->pages, page);
 	if (v->sum && (le64(at) != page || le16(at + 10) != IS_LARGE || le32(at + 12) != count)) {
-		bad(v, page, FAULT_WORDS("is not the expected overflow page"));
+		bad(v, page, FAULT_WORDS("a database page that should hold a large value (an "
+					 "overflow page) has a wrong header"));
 		return false;
 	}
 	v->found.large += count;
@@ -186,7 +189,7 @@ static void visit_row(struct visit *v, uint64_t page, const struct node *n)
 	struct span value = { n->value, n->size };
 	unsigned want = v->said == &v->pages->main ? NODE_TREE : 0;
 	if ((n->flags & ~(unsigned)NODE_LARGE) != want) {
-		bad(v, page, FAULT_WORDS("has a row of the wrong type"));
+		bad(v, page, FAULT_WORDS("a database page has a row of the wrong type"));
 		return;
 	}
 	check_key(v, page, n->key);
@@ -205,7 +208,8 @@ static void visit_child(struct visit *v, uint64_t page, const struct node *n, bo
 	/* the first node has no key of its own */
 	if (!first && v->sum) {
 		if (v->before.data && key_compare(v, n->key, v->before) <= 0)
-			bad(v, page, FAULT_WORDS("points to rows that are not in order"));
+			bad(v, page, FAULT_WORDS("a database page points to rows that are not in "
+						 "order"));
 		v->low = n->key;
 	}
 	visit_page(v, n->child, levels - 1);
@@ -224,7 +228,8 @@ static void visit_page(struct visit *v, uint64_t number, unsigned levels)
 	*(branch ? &v->found.branch : &v->found.leaf) += 1;
 	for (unsigned i = 0, count = node_count(page); i < count && !v->stopped; i++) {
 		if (!node_read(v, number, i, branch, &n)) {
-			bad(v, number, FAULT_WORDS("has a row that extends beyond the page"));
+			bad(v, number, FAULT_WORDS("a database page has a row that extends beyond "
+						   "the page"));
 			continue;
 		}
 		taken += n.taken;
@@ -234,7 +239,8 @@ static void visit_page(struct visit *v, uint64_t number, unsigned levels)
 			visit_row(v, number, &n);
 	}
 	if (v->sum && taken != v->pages->page_size - (size_t)le16(page + 14))
-		bad(v, number, FAULT_WORDS("has rows whose sizes do not add up"));
+		bad(v, number, FAULT_WORDS("the sizes of the rows in a database page do not add up "
+					   "to the space that the page uses"));
 }
 
 static void visit_tree(struct visit *v)
@@ -242,11 +248,13 @@ static void visit_tree(struct visit *v)
 	const struct page_tree *t = v->said;
 	if (t->root == TREE_NONE) {
 		if (t->rows || t->depth || t->branch || t->leaf || t->large)
-			bad(v, 0, FAULT_WORDS("is missing, together with the table's rows"));
+			bad(v, 0, FAULT_WORDS("the root page of a database table is missing, "
+					      "together with the table's rows"));
 		return;
 	}
 	if (t->depth == 0 || t->depth > DEPTH_MAX) {
-		bad(v, t->root, FAULT_WORDS("has an invalid depth"));
+		bad(v, t->root, FAULT_WORDS("the tree of pages of a database table has an invalid "
+					    "depth"));
 		return;
 	}
 	visit_page(v, t->root, t->depth);
@@ -263,7 +271,8 @@ static bool check_table(void *ctx, struct span key, struct span value)
 	char name[TABLE_NAME_MAX + 1];
 	struct page_tree tree;
 	if (key.size > TABLE_NAME_MAX || value.size != TREE_SIZE) {
-		bad(main, main->said->root, FAULT_WORDS("has an invalid table record"));
+		bad(main, main->said->root, FAULT_WORDS(
+			"the database's list of tables has an invalid record"));
 		return true;
 	}
 	memcpy(name, key.data, key.size);
@@ -271,7 +280,7 @@ static bool check_table(void *ctx, struct span key, struct span value)
 	page_tree_read(&tree, value.data);
 	struct visit v = { .pages = main->pages, .name = name, .sum = main->sum, .said = &tree };
 	if (tree.flags != 0)
-		bad(&v, tree.root, FAULT_WORDS("belongs to a table of the wrong type"));
+		bad(&v, tree.root, FAULT_WORDS("a database table has the wrong type"));
 	else
 		visit_tree(&v);
 	main->sum->rows += v.found.rows;
@@ -285,14 +294,15 @@ static bool check_free(void *ctx, struct span key, struct span value)
 	uint64_t count = value.size >= 8 ? le64(value.data) : UINT64_MAX;
 	if (key.size != 8 || le64(key.data) == 0 || le64(key.data) > v->pages->txnid ||
 	    count > value.size / 8 - 1) {
-		bad(v, v->said->root, FAULT_WORDS("has an invalid list of free pages"));
+		bad(v, v->said->root, FAULT_WORDS("the database has an invalid list of free "
+						  "pages"));
 		return true;
 	}
 	for (uint64_t i = 1; i <= count; i++) {
 		uint64_t page = le64(value.data + 8 * i);
 
 		if (page < 2 || page > v->pages->last || is_seen(v->pages, page)) {
-			bad(v, page, FAULT_WORDS("is wrongly listed as free"));
+			bad(v, page, FAULT_WORDS("a database page is wrongly listed as free"));
 			continue;
 		}
 		see(v->pages, page);

@@ -35,8 +35,9 @@ int db_fault(struct store *s, int rc, const char *what, struct fault *f)
 	const char *dir = s->place.path;
 	if (rc == MDB_MAP_FULL || rc == MDB_TXN_FULL) {
 		s->map_was_full = true;
-		return fault_set(f, FAULT_FULL, "database %s, operation \"%s\": the reserved space "
-				 "is full and will grow with the next write. Try again", dir, what);
+		return fault_set(f, FAULT_FULL, "database %s, operation \"%s\": the space reserved "
+						"for the database is full. tracd enlarges it at "
+						"the next write. Try again", dir, what);
 	}
 	if (place_is_full(&s->place, rc))
 		return fault_set(f, FAULT_FULL, "database %s, operation \"%s\": the disk is full, "
@@ -268,7 +269,8 @@ static int renewed_write(struct store *s, const char *path, struct fault *f)
 	int rc = fd < 0 ? db_fault(s, errno, "copy", f) : store_copy(s, fd, &compact, f);
 	if (rc == 0 && !compact)
 		rc = fault_set(f, FAULT_LIMIT, "cannot copy database %s: some of its pages are "
-			       "neither used nor free. Stop tracd, then run 'trac store repair'",
+					       "lost (neither used nor free). Stop tracd, then run "
+					       "'trac store repair'",
 			       s->place.path);
 	if (rc == 0 && fsync(fd))
 		rc = db_fault(s, errno, "copy", f);

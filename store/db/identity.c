@@ -118,9 +118,9 @@ static int bytes_read(struct txn *t, const char *name, uint8_t *to, size_t size,
 	/* a row without a guard comes from an older store */
 	if (!txn_get(t, TABLE_META, meta_key(name), &v) ||
 	    (v.size != size && v.size != size + GUARD_SIZE))
-		return fault_set(f, FAULT_INPUT, "database %s is damaged: its %s is missing. Move "
-						 "the database to another directory, then restore "
-						 "from peers", path, name);
+		return fault_set(f, FAULT_INPUT, "database %s is damaged: its record '%s' is "
+						 "missing. Move the database to another directory, "
+						 "then restore from peers", path, name);
 	memcpy(to, v.data, size);
 	return 0;
 }

@@ -79,7 +79,9 @@ struct fork {
 static int damaged(const struct fork *k, struct fault *f)
 {
 	return fault_set(f, FAULT_UNPROVED, "the indicators cannot be updated: the hash tree of "
-			 "the forked log %s is damaged. Stop tracd, then run 'trac store repair'",
+					    "the log %s, which is forked (signed in two "
+					    "conflicting versions), is damaged. Stop tracd, then "
+					    "run 'trac store repair'",
 			 k->origin);
 }
 
@@ -121,8 +123,10 @@ static int fork_open(struct txn *t, uint32_t log, struct fork *k, struct fault *
 		return fault_prefix(f, "the indicators cannot be updated");
 	if (rc == 0 || !log_origin(t, log, k->origin))
 		return fault_set(f, FAULT_UNPROVED, "the indicators cannot be updated: the "
-				 "database has fork evidence against the unknown log %u. Stop "
-				 "tracd, then run 'trac store repair'", (unsigned)log);
+						    "database holds evidence of a fork (two "
+						    "conflicting versions) for log number %u, but "
+						    "has no such log. Stop tracd, then run 'trac "
+						    "store repair'", (unsigned)log);
 	return 0;
 }
 

@@ -177,7 +177,8 @@ static int not_here(struct txn *t, uint32_t log, const char *origin, const struc
 				 (unsigned long long)held, (unsigned long long)end->size);
 	return fault_set(f, FAULT_UNPROVED, "this node's copy of log %s differs from the version "
 					    "used to compute the indicators. Run trac evidence to "
-					    "see whether the log is forked",
+					    "see whether the log is forked (signed in two "
+					    "conflicting versions)",
 			 origin);
 }
 

@@ -260,8 +260,8 @@ static void cell_add(struct txn *t, const struct change *c, const struct delta *
 	}
 	if (!sum_add(&number, d->number_up, d->number_down, is_signed(c)) ||
 	    !sum_add(&amount, d->amount_up, d->amount_down, false)) {
-		fault_set(&f, FAULT_BUG, "a counter of the indicators would become negative: run "
-			  "'trac store check --rebuild'");
+		fault_set(&f, FAULT_BUG, "a stored counter of the indicators is wrong, and would "
+					 "become negative: run 'trac store check --rebuild'");
 		txn_fail(t, &f);
 		return;
 	}

@@ -32,7 +32,8 @@ static struct sealed *sealed_create(FILE *file, struct fault *f)
 	if (s)
 		s->file = file;
 	else
-		fault_set(f, FAULT_LIMIT, "not enough memory to seal keys");
+		fault_set(f, FAULT_LIMIT, "not enough memory to encrypt the keys with a "
+					  "passphrase");
 	return s;
 }
 
@@ -49,7 +50,8 @@ static int sealed_key(const char *passphrase, const uint8_t salt[SALT], uint8_t 
 static int sealed_write_fault(struct fault *f)
 {
 	return fault_set(f, errno == ENOSPC || errno == EDQUOT ? FAULT_FULL : FAULT_IO,
-			 "the sealed keys cannot be written: %s", strerror(errno));
+			 "the sealed (passphrase-protected) keys cannot be written: %s",
+			 strerror(errno));
 }
 
 struct sealed *sealed_begin(FILE *to, const char *passphrase, const uint8_t salt[SALT],
@@ -114,7 +116,8 @@ struct sealed *sealed_open(FILE *from, const char *passphrase, struct fault *f)
 	if (!rc)
 		rc = sealed_key(passphrase, salt, key, f);
 	if (!rc && crypto_secretstream_xchacha20poly1305_init_pull(&s->state, salt + SALT, key))
-		rc = fault_set(f, FAULT_UNPROVED, "the sealed keys are damaged. Use another copy");
+		rc = fault_set(f, FAULT_UNPROVED, "the sealed keys are damaged. Use another copy "
+						  "of the file keys.sealed");
 	sodium_memzero(key, sizeof key);
 	if (!rc)
 		return s;
@@ -128,7 +131,7 @@ static int sealed_refused(const struct sealed *s, struct fault *f)
 		return fault_set(f, FAULT_UNPROVED, "the passphrase is wrong, or the file of "
 				 "sealed keys is damaged. Try again, or use another copy");
 	return fault_set(f, FAULT_UNPROVED, "the sealed keys are damaged or truncated. Use another "
-			 "copy");
+					    "copy of the file keys.sealed");
 }
 
 int sealed_next(struct sealed *s, uint8_t out[SEALED_BYTES_MAX], size_t *size, struct fault *f)

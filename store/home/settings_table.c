@@ -212,7 +212,8 @@ const struct setting settings_table[] = {
 	{ "pages", SETTING_TEXT, "bytes", 0, PAGES_MAX, "figures devices verify", NULL,
 	  "The public pages to serve: figures (the indicators) at /, devices at /d/LABEL, verify "
 	  "at /verify",
-	  FAULT_WORDS("some of the words figures, devices and verify, or nothing"),
+	  FAULT_WORDS("one or more of the page names \"figures\", \"devices\" and \"verify\", or "
+		      "nothing"),
 	  NULL, 0, is_pages, FIELD(pages) },
 	{ "public_url", SETTING_TEXT, "bytes", 0, PUBLIC_URL_MAX, "", NULL,
 	  "The web address of this node's public pages. trac label encodes it in each code as "
@@ -296,8 +297,8 @@ const struct setting settings_table[] = {
 	{ "witness_log", SETTING_VKEYS, "logs", 0, WITNESS_LOGS_MAX, "", NULL,
 	  "Logs outside the network that this hub cosigns on request, over HTTP at "
 	  "/witness/add-checkpoint. Do not list the network's own logs",
-	  FAULT_WORDS("a list of at most 16 C2SP Ed25519 public keys \"NAME+ID+BASE64\", where "
-		      "NAME is the origin of the log"),
+	  FAULT_WORDS("a list of at most 16 Ed25519 public keys in the C2SP form "
+		      "\"NAME+ID+BASE64\", where NAME is the name of the log to cosign"),
 	  NULL, 0, NULL, FIELD(witness_log) },
 	{ "publish_threshold", SETTING_NUMBER, "devices", 0, 1000, "5", NULL,
 	  "Counts of low-income households, or of other recipients, below this number are hidden "

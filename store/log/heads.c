@@ -91,8 +91,9 @@ static int head_damaged(uint32_t log, uint64_t size, struct fault *f)
 
 static int fork_found(const struct checkpoint *c, const char *where, struct fault *f)
 {
-	return fault_set(f, FAULT_UNPROVED, "%s is forked: its checkpoint of size %llu differs "
-			 "from the %s of the same size on this node", c->origin,
+	return fault_set(f, FAULT_UNPROVED, "the log %s is forked (signed in two conflicting "
+					    "versions): its checkpoint of size %llu differs from "
+					    "the %s of the same size on this node", c->origin,
 		(unsigned long long)c->size, where);
 }
 

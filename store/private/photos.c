@@ -21,7 +21,8 @@ static int insert(struct private_db *db, const char *device, int64_t now_ms, str
 		return -1;
 	if (all.bytes + jpeg.size > PHOTOS_BYTES_MAX)
 		return fault_set(f, FAULT_LIMIT,
-				 "the %d MB for photos are full: delete old photos in the settings",
+				 "the %d MB reserved for photos are full: delete old photos in the "
+				 "settings of the web application",
 				 PHOTOS_BYTES_MAX / 1000 / 1000);
 	return sql_run(
 		db,

@@ -102,8 +102,9 @@ static int backup_check(struct backup *b, struct store *s, const char *file, enu
 	int rc = store_check(s, &r, f);
 	check_keys_destroy(k.keys);
 	if (!rc && *own == OWN_KEY_OTHERS)
-		return fault_set(f, FAULT_REFUSED, "the backup belongs to another node: %s was "
-				 "never signed with this node's key", b->own->name);
+		return fault_set(f, FAULT_REFUSED, "the backup belongs to another node: its log %s "
+						   "was never signed with this node's key",
+						   b->own->name);
 	if (!rc && r.bad) {
 		*f = k.first;
 		return fault_prefix(f, "%s failed verification (%llu problems)", file,

@@ -129,11 +129,12 @@ static int compare_weights(uint64_t own_there, uint64_t all_there, const struct 
 	if (there <= here)
 		return 0;
 	return fault_set(f, FAULT_REFUSED, all
-			 ? FAULT_WORDS("%s holds %llu entries, but the database only %llu. A "
-				       "larger backup is never replaced. Choose another directory")
-			 : FAULT_WORDS("%s holds %llu entries of this node, but the database only "
-				       "%llu. A larger backup is never replaced. Choose another "
-				       "directory"),
+			 ? FAULT_WORDS("the existing backup %s holds %llu entries, but the "
+				       "database only %llu. A larger backup is never replaced. "
+				       "Choose another directory")
+			 : FAULT_WORDS("the existing backup %s holds %llu entries of this node, "
+				       "but the database only %llu. A larger backup is never "
+				       "replaced. Choose another directory"),
 			 path, (unsigned long long)there, (unsigned long long)here);
 }
 
@@ -155,9 +156,10 @@ int backup_judge(char *told, struct store *new, const struct verifier *own, cons
 	while (rc == 0 && (line = strtok_r(NULL, "\n", &next))) {
 		if (!split(line, &name, &number, &rest) ||
 		    !continues(t, own, name, number, rest))
-			rc = fault_set(f, FAULT_REFUSED, "%s was not replaced: it holds entries of "
-				       "%s that are not in the database and may exist nowhere "
-				       "else. Choose another directory", path, line);
+			rc = fault_set(f, FAULT_REFUSED,
+				"the backup %s was not replaced: it holds entries of the log %s "
+				"that are not in the database and may exist nowhere else. Choose "
+				"another directory", path, line);
 	}
 	txn_abort(t);
 	return rc;

@@ -59,13 +59,15 @@ static void check_known(struct checker *c, struct txn *t, uint32_t log)
 		return;
 	}
 	if (log_find(t, origin) != log)
-		check_bad(c, FAULT_WORDS("log %u: the name %s points to another log"),
+		check_bad(c, FAULT_WORDS("log %u: in the database, this log's name %s points to "
+					 "another log"),
 			  (unsigned)log,
 			  origin);
 	c->indexed[log] = progress_index_is_outdated(t) ? 0
 							: progress_get(t, PROGRESS_INDEXED, log);
 	if (c->indexed[log] > log_size(t, log)) {
-		check_bad(c, FAULT_WORDS("log %u: the index lists more entries than %s has"),
+		check_bad(c, FAULT_WORDS("log %u: the index lists more entries than this log (%s) "
+					 "has"),
 					 (unsigned)log,
 			  origin);
 		c->indexed[log] = log_size(t, log);

@@ -45,7 +45,8 @@ static void device_add(struct checker *c, struct counter_sum *s, struct span lis
 {
 	struct tally a = { 0 };
 	if (!tally_is_whole(list) || !tally_read(&a, list, 1) || a.count == 0)
-		bad(c, s, FAULT_WORDS("the stored counts of a device are damaged"));
+		bad(c, s, FAULT_WORDS("the stored counts of a device are damaged, so its "
+				      "contribution to the indicators is unknown"));
 	for (unsigned i = 0; i < a.count; i++)
 		cell_add(s, a.change[i].key, a.change[i].size, a.change[i].number,
 			 a.change[i].amount);

@@ -216,8 +216,8 @@ static int check_filters(struct checker *c, struct fault *f)
 	if (!t)
 		return -1;
 	if (!progress_index_is_outdated(t) && !runs_are_whole(t))
-		check_bad(c, FAULT_WORDS("a lookup filter of the index is damaged: run 'trac store "
-					 "check --rebuild'"));
+		check_bad(c, FAULT_WORDS("a Bloom filter, which speeds up lookups in the index, is "
+					 "damaged: run 'trac store check --rebuild'"));
 	return txn_commit(t, f);
 }
 

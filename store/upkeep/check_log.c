@@ -116,7 +116,8 @@ static void claim(struct log_check *k, uint64_t arrival)
 		return;          /* it arrived after the check began */
 	uint8_t *at = &c->claimed[arrival / 8], bit = (uint8_t)(1u << arrival % 8);
 	if (*at & bit)
-		bad_entry(k, FAULT_WORDS("the entry's location overlaps that of other entries"));
+		bad_entry(k, FAULT_WORDS("the entry's location in the database overlaps that of "
+					 "other entries"));
 	*at |= bit;
 }
 
@@ -137,7 +138,7 @@ static bool take_entry(struct log_check *k, const struct leaf *leaf)
 	struct checker *c = k->checker;
 	const uint64_t i = next_index(k);
 	if (!leaf->has_run) {
-		bad_entry(k, FAULT_WORDS("the entry's location is not recorded"));
+		bad_entry(k, FAULT_WORDS("the entry's location in the database is not recorded"));
 		return false;
 	}
 	if (!leaf->held) {
@@ -268,19 +269,19 @@ static void check_head(struct log_check *k, enum head_kind kind, uint64_t held)
 		bad_head(k, name[kind], &f);
 	if (strcmp(told.origin, origin) != 0 || told.size != row.size ||
 	    !hash_equal(&told.root, &row.root))
-		check_bad(k->checker, FAULT_WORDS("%s: %s is stored with the wrong size or root "
-						  "hash"),
+		check_bad(k->checker, FAULT_WORDS("log %s: %s is stored with the wrong size or "
+						  "root hash"),
 			  k->origin, name[kind]);
 	if ((kind == HEAD_PROVED || kind == HEAD_VOUCHED) && row.size > held)
-		check_bad(k->checker, FAULT_WORDS("%s: %s covers more entries than the database "
-						  "holds"),
+		check_bad(k->checker, FAULT_WORDS("log %s: %s covers more entries than the "
+						  "database holds"),
 			  k->origin, name[kind]);
 	if (row.size > held)
 		return;
 	log_tree(&lt, &reader, k->txn, k->log);
 	if (tree_root(&reader, row.size, &root) || !hash_equal(&root, &row.root))
-		check_bad(k->checker, FAULT_WORDS("%s: %s of size %llu does not match the stored "
-						  "entries"),
+		check_bad(k->checker, FAULT_WORDS("log %s: %s of size %llu does not match the "
+						  "stored entries"),
 			  k->origin, name[kind],
 			  ull(row.size));
 }

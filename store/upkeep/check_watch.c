@@ -31,12 +31,15 @@ static void check_devices(struct checker *c, struct txn *t, struct watch_sum *s)
 	walk_begin(&w, t, TABLE_DEVICES, (struct span){ &prefix, 1 });
 	while (walk_next(&w, &key, &value)) {
 		if (value.size == 0 || value.size % WATCH_KEY_SIZE != 0)
-			bad(c, s, FAULT_WORDS("the watchlist row of a device is damaged"));
+			bad(c, s, FAULT_WORDS("a device's row in a watchlist (a list of devices "
+					      "that need attention) is damaged"));
 		for (size_t at = 0; at + WATCH_KEY_SIZE <= value.size; at += WATCH_KEY_SIZE) {
 			struct span row = { value.data + at, WATCH_KEY_SIZE };
 			s->of_devices++;
 			if (!txn_get(t, TABLE_WATCH, row, &v))
-				bad(c, s, FAULT_WORDS("a device is missing from a watchlist"));
+				bad(c, s, FAULT_WORDS(
+					"a device is missing from a watchlist (a list of devices "
+					"that need attention)"));
 		}
 	}
 	walk_end(&w);
@@ -59,8 +62,8 @@ static void check_rows(struct checker *c, struct txn *t, struct watch_sum *s)
 			s->member_rows++;
 		else if (value.size > 0 || !watch_read(key, &kind, &seed) ||
 		    seed.at.index >= log_size(t, seed.at.log))
-			bad(c, s, FAULT_WORDS("a watchlist refers to an event that is not in the "
-					      "database"));
+			bad(c, s, FAULT_WORDS("a watchlist (a list of devices that need attention) "
+					      "refers to an event that is not in the database"));
 		else
 			s->rows[kind]++;
 	}
@@ -79,11 +82,14 @@ int check_watches(struct checker *c, struct fault *f)
 	for (int k = 1; k < WATCH_KINDS; k++) {
 		rows += s.rows[k];
 		if (s.rows[k] != watch_count(t, (enum watch_kind)k))
-			bad(c, &s, FAULT_WORDS("the count of a watchlist does not match its rows"));
+			bad(c, &s, FAULT_WORDS("the stored count of a watchlist (a list of devices "
+					       "that need attention) does not match its rows"));
 	}
 	if (s.member_rows != s.member_counts)
-		bad(c, &s, FAULT_WORDS("the count of a watchlist does not match its rows"));
+		bad(c, &s, FAULT_WORDS("the stored count of a watchlist (a list of devices that "
+				       "need attention) does not match its rows"));
 	if (s.of_devices != rows + s.member_rows)
-		bad(c, &s, FAULT_WORDS("a watchlist refers to an unknown device"));
+		bad(c, &s, FAULT_WORDS("a watchlist (a list of devices that need attention) refers "
+				       "to an unknown device"));
 	return txn_commit(t, f);
 }

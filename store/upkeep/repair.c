@@ -131,13 +131,15 @@ static void tell_dropped(struct repairing *p, enum table table, struct fault *wh
 {
 	struct fault next;
 	if (table == TABLE_EVIDENCE)
-		fault_set(&next, FAULT_UNPROVED, "the damaged evidence of a fork is dropped, and "
-						 "peers will send it again");
+		fault_set(&next, FAULT_UNPROVED, "the damaged evidence of a fork (a log signed in "
+						 "two conflicting versions) is dropped, and peers "
+						 "will send it again");
 	else
 		fault_set(&next, FAULT_UNPROVED, "the damaged cosignature is dropped. This hub no "
-						 "longer knows what it cosigned for logs that are "
-						 "stored elsewhere, so give the hub a new "
-						 "cosign.key");
+						 "longer knows what it cosigned for logs of which "
+						 "it has no copy, and could cosign a conflicting "
+						 "version. Give the hub a new cosigning key "
+						 "(cosign.key)");
 	check_join(why, &next);
 	p->r->tell(p->r->ctx, why);
 }

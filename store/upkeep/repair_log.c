@@ -120,10 +120,10 @@ static void heads_read(struct log_repair *k)
 		}
 		k->signed_size = k->held;
 		repair_tell(k->p, k->own
-			    ? FAULT_WORDS("%s: %s is damaged and dropped. It will be signed again, "
-					  "or fetched from peers")
-			    : FAULT_WORDS("%s: %s is damaged and dropped. It will be fetched from "
-					  "peers"),
+			    ? FAULT_WORDS("log %s: %s is damaged and dropped. That checkpoint will "
+					  "be signed again, or fetched from peers")
+			    : FAULT_WORDS("log %s: %s is damaged and dropped. That checkpoint will "
+					  "be fetched from peers"),
 			    k->origin, name[i]);
 	}
 }
