@@ -184,8 +184,8 @@ int transfer_refused(const struct node *n, const struct gossip *g, struct fault 
 {
 	const char *owner = g->letter.from;
 	if (g->letter.code == LETTER_NOT_SHARED)
-		return fault_set(f, FAULT_REFUSED, "the member %s does not share this file with "
-						   "this node (%s). Ask that member to run: trac "
+		return fault_set(f, FAULT_REFUSED, "the member %s does not share this file with %s "
+						   "(this node). Ask that member to run: trac "
 						   "attach --share HASH %s",
 				 owner, n->settings.member,
 				 n->settings.member);

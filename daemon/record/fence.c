@@ -91,9 +91,9 @@ static int told(struct node *n, struct fault *f)
 	char path[sizeof n->settings.home + 16];
 	n->fences->failed = true;
 	fence_folder(path, sizeof path, n->settings.home, n->settings.fence);
-	fault_prefix(f, "cannot write the high-water mark (the file that records what this node "
-			"has signed) in %s. Events are still recorded, but not published. Check "
-			"the directory's permissions and free space",
+	fault_prefix(f, "cannot write the high-water mark in %s. That file records what this node "
+			"has signed. Events are still recorded, but not published. Check the "
+			"directory's permissions and free space",
 		     path);
 	return -1;
 }

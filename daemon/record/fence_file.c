@@ -67,11 +67,11 @@ int fence_folder_open(const struct settings *s, struct fault *f)
 	if (!is_in_home(folder, s->home))
 		return folder;
 	close(folder);
-	return fault_set(f, FAULT_CONFIG, "%s, the directory of the high-water mark (the record of "
-					  "what this node has signed), is inside the data "
-					  "directory. tracd could then not detect that its data "
-					  "was restored from an old copy. Choose a directory "
-					  "outside the data directory with the setting fence",
+	return fault_set(f, FAULT_CONFIG, "%s, the directory of the high-water mark, is inside the "
+					  "data directory. The mark records what this node has "
+					  "signed, and must be kept apart so that tracd can detect "
+					  "a restored copy of its data. Choose a directory outside "
+					  "the data directory with the setting fence",
 					  path);
 }
 

@@ -70,9 +70,9 @@ static void report_migration(struct node *n, const struct migration *m)
 	if (!*m->damaged)
 		return;
 	fault_set(&f, FAULT_IO,
-		  "some files of private data were damaged, and only their readable parts were "
-		  "moved into the private database: %s. The originals are in %s/%s. Keep your "
-		  "older backups, which may contain the rest",
+		  "these files were damaged, and only their readable parts were moved into the "
+		  "private database: %s. The originals are in %s/%s. Keep your older backups, "
+		  "which may contain the rest",
 		  m->damaged, n->settings.home, COPIES_DAMAGED);
 	node_tell(n, &f);
 }

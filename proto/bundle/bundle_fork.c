@@ -125,8 +125,8 @@ static int check_branches(const struct opened_bundle *b, struct fault *f)
 		if (b->log[i].branch && k == b->fork_count)
 			return fault_set(f, FAULT_UNPROVED,
 				"the proof bundle is damaged: it contains a second history of the "
-				"log \"%s\", but no evidence that the author signed two versions "
-				"(a fork)",
+				"log \"%s\" without evidence of a fork (proof that the author "
+				"signed two versions)",
 					 b->log[i].origin);
 	}
 	return 0;

@@ -48,9 +48,9 @@ static int check_times(const Trac__Event *e, int64_t now_ms, struct fault *f)
 	if (!e->has_recorded_ms)
 		return fault_set(f, FAULT_INPUT, "recorded_ms, the time of recording, is missing");
 	if (!e->has_zone_minutes || e->zone_minutes < -ZONE_MAX || e->zone_minutes > ZONE_MAX)
-		return fault_set(f, FAULT_INPUT, "the field zone_minutes (local time minus UTC, in "
-						 "minutes) is %d or is missing: it must be -%d to "
-						 "%d",
+		return fault_set(f, FAULT_INPUT, "the field zone_minutes is %d or is missing: it "
+						 "must be -%d to %d (local time minus UTC, in "
+						 "minutes)",
 				 e->zone_minutes, ZONE_MAX, ZONE_MAX);
 	if (check_moment("date", e->time_ms, now_ms, e->zone_minutes, f) < 0)
 		return -1;

@@ -4,5 +4,5 @@
 #include "proto/wire/fault.h"
 
 const char event_id_reused[] = FAULT_WORDS(
-	"this %1s already belongs to event %s, which differs in the field %1s. Give each event its "
-	"own id. To change a recorded event, record a correction");
+	"this %1s already belongs to event %s, which differs in %1s. Give each event its own id. "
+	"To change a recorded event, record a correction");

@@ -268,8 +268,8 @@ int member_from(struct member *m, const char *network, const Trac__Member *messa
 {
 	memset(m, 0, sizeof *m);
 	if (!message)
-		return fault_set(f, FAULT_INPUT, "a statement to be added to the member log does "
-						 "not name the member that it concerns");
+		return fault_set(f, FAULT_INPUT, "a statement to be added to the member log names "
+						 "no member");
 	if (member_text(m->name, sizeof m->name, message->name,
 			FAULT_WORDS("the name of the member"), f) ||
 	    member_text(m->structure, sizeof m->structure, message->structure,

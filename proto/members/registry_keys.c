@@ -154,8 +154,9 @@ int check_keys_free(const struct registry *r, const struct member *m, struct fau
 	/* a member that others dial keeps its link key when its signing key changes */
 	if (other && (strcmp(other->name, m->name) ||
 		      memcmp(other->link_key, m->link_key, LINK_KEY_SIZE)))
-		return fault_set(f, FAULT_INPUT, "the link key (the key for connections) of \"%s\" "
-						 "is already used by \"%s\". Create a new key",
+		return fault_set(f, FAULT_INPUT, "the link key of \"%s\" is already used by "
+						 "\"%s\". Each member needs its own key for "
+						 "connections: create a new key",
 						 m->name, other->name);
 	return 0;
 }
@@ -230,7 +231,7 @@ int change_rotate(const struct registry *r, const Trac__Statement *s, struct cha
 		return fault_set(f, FAULT_INPUT, "\"%s\" is revoked, so its keys cannot be changed",
 				 c->target->name);
 	if (c->target->role == TRAC__ROLE__AUTHORITY)
-		return fault_set(f, FAULT_INPUT, "\"%s\" is the authority. Only its guardians (the "
+		return fault_set(f, FAULT_INPUT, "\"%s\" is the authority. Only the guardians (the "
 						 "people that it named for this purpose) can "
 						 "replace its key",
 						 c->target->name);
@@ -280,8 +281,9 @@ int change_succeed(const struct registry *r, const Trac__Statement *s, struct ch
 				 c->succession.from, r->size);
 	if (is_zero(&succeed->link_key))
 		return fault_set(f, FAULT_INPUT, "the authority's new link key consists only of "
-						 "zeros. Create the succession (the document that "
-						 "replaces the authority's key) again");
+						 "zeros in the succession (the document that "
+						 "replaces the authority's key). Create the "
+						 "succession again");
 	c->target = authority_of(r);
 	c->member = *c->target;
 	if (rekey(r, c, c->succession.own, c->succession.sign_key, c->succession.link_key, f))

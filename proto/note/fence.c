@@ -58,8 +58,8 @@ int fence_parse(struct fence *e, struct span bytes, struct fault *f)
 	memset(e, 0, sizeof *e);
 	if (bytes.size <= FENCE_BYTES_MAX && parse(e, bytes) == 0)
 		return 0;
-	return fault_set(f, FAULT_INPUT, "the high-water mark file (the record of what this node "
-					 "has signed) is damaged: it should have five lines and "
+	return fault_set(f, FAULT_INPUT, "the file is damaged: a high-water mark file (the record "
+					 "of what this node has signed) should have five lines and "
 					 "begin with \"%s\"", title);
 }
 
