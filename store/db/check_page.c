@@ -42,8 +42,8 @@ static void bad(const struct visit *v, uint64_t page, const char *what)
 {
 	struct pages_sum *s = v->sum;
 	if (s && s->bad++ == 0)
-		fault_set(&s->first, FAULT_UNPROVED, "%s is damaged at page %llu of table '%s': %s"
-			  REPAIR, v->pages->path, (unsigned long long)page, v->name, what);
+		fault_set(&s->first, FAULT_UNPROVED, "%s is damaged at page %llu of table '%s': "
+			  "%s" REPAIR, v->pages->path, (unsigned long long)page, v->name, what);
 }
 
 static void bad_rows(const struct visit *v)
