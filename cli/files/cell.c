@@ -117,7 +117,7 @@ static int check_identifier(const struct column *c, const char *text, struct fau
 	const char *why = ident_serial_refusal(text);
 	if (!why)
 		return 0;
-	return fault_set(f, FAULT_INPUT, "%1s \"%s\" %s", c->is.field, quote_text(text).text, why);
+	return fault_set(f, FAULT_INPUT, "%1s \"%s\": %s", c->is.field, quote_text(text).text, why);
 }
 
 /* --- other forms --- */

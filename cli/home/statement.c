@@ -49,10 +49,11 @@ int statement_names_check(const struct member *m, struct fault *f)
 {
 	const char *why = m->title[0] ? text_refusal("title", m->title) : NULL;
 	if (why)
-		return fault_set(f, FAULT_INPUT, "title \"%s\" %s", quote_text(m->title).text, why);
+		return fault_set(f, FAULT_INPUT, "title \"%s\": %s", quote_text(m->title).text,
+				 why);
 	why = m->structure[0] ? text_refusal("structure", m->structure) : NULL;
 	if (why)
-		return fault_set(f, FAULT_INPUT, "structure \"%s\" %s",
+		return fault_set(f, FAULT_INPUT, "structure \"%s\": %s",
 				 quote_text(m->structure).text, why);
 	return 0;
 }

@@ -120,7 +120,7 @@ int fields_check_new_serial(const char *name, const char *value, struct fault *f
 		? ident_serial_refusal(value) : NULL;
 	if (!why)
 		return 0;
-	return fault_set(f, FAULT_INPUT, "%1s \"%s\" %s", name, quote_text(value).text, why);
+	return fault_set(f, FAULT_INPUT, "%1s \"%s\": %s", name, quote_text(value).text, why);
 }
 
 int fields_check_serial(const char *name, const char *value, struct fault *f)

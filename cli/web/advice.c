@@ -42,7 +42,7 @@ const struct advice advice_table[] = {
 	  "trac scan, or import the list of devices from Google Admin",
 	  N_("the machine information of a Chromebook cannot be imported. Scan its serial number, or "
 	     "import the list of devices from Google Admin") },
-	{ "same content as %s, and no serial number. If this is another machine, put a label on it "
+	{ "this file has the same content as %s, and no serial number. If this is another machine, put a label on it "
 	  "and record it with trac scan",
 	  N_("this file has the same content as %s, and no serial number. If the file describes a "
 	     "different machine, put a label on that machine and scan the label") },
@@ -54,7 +54,7 @@ const struct advice advice_table[] = {
 	  N_("the number %.60s looks like %.60s, which was typed by hand. Record this imported "
 	     "item. If both numbers belong to the same device, merge them on the page of the "
 	     "device") },
-	{ "its chassis has the serial number of the device %.60s. Accept this item. If its "
+	{ "this machine's chassis has the serial number of the device %.60s. Accept this item. If its "
 	  "mainboard was replaced, then run trac same %.60s %.60s",
 	  N_("the imported device has the same chassis serial number as the known device %.60s. "
 	     "Record the imported device. If it is the known device with a new mainboard, merge "
@@ -109,7 +109,7 @@ const struct advice advice_table[] = {
 	{ "--to must have at most %d bytes, and no control characters",
 	  N_("the recipient's name is too long. Use at most %d characters; an accented one "
 	     "counts twice") },
-	{ "its date \"%s\" can have the day or the month first. Accept it with its date, or"
+	{ "the report's date \"%s\" can have the day or the month first. Accept it with its date, or"
 	  " import the file again with --date-order day-first or --date-order month-first",
 	  N_("the date \"%s\" is ambiguous: either the day or the month could come first. Enter "
 	     "the correct date") },

@@ -25,7 +25,7 @@ refused() {
 }
 
 say "a trial records nothing, and refuses what would be refused"
-[ "$(trac alpha record --dry-run "${good[@]}")" = "nothing was recorded: 1 event is valid" ] ||
+[ "$(trac alpha record --dry-run "${good[@]}")" = "nothing was recorded in this dry run: 1 event is valid" ] ||
 	fail "a trial of one event"
 printf '{"kind":"stocked","serial":"AB1234567%d","maker":"HP","place":"shop"}\n' 1 2 |
 	trac alpha --json record -n - | grep -q '"would_record": 2' || fail "a trial of a stream"

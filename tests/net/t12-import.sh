@@ -250,7 +250,7 @@ field_is alpha own_size "$size" || fail "something is recorded of a list that wa
 say "devices whose donor nobody knows are recorded without one, and are given one later"
 asked 0 yes 'the neighbour' 'je ne sais pas' 12/03/2026
 told '0 if you do not know yet'
-told 'recorded as identified, not as received'
+told 'recorded as "identified" (described), not as "received"'
 shown 5CGASKED01
 hasnt '"kind": "received"'
 asked 0 yes 3 12/03/2026 21310555400017 2
@@ -266,7 +266,7 @@ printf '%s\n' "$head" '5CGNARROW1;HP;Mairie de Muret;x;x;x' >"$WORK/narrow.csv"
 # shellcheck disable=SC2016 # for the shell on the terminal
 timeout 60 tests/net/t82-scan.py yes 3 20/11/2026 nothing '' -- sh -c 'stty cols 60; exec "$@"' sh \
 	"$BIN/trac" --home "$WORK/alpha" import "$WORK/narrow.csv" | tr -d '\r' >"$WORK/out"
-told 'SIRET of Mairie de Muret, who gave these devices (1), for the certificate: '
+told 'SIRET of Mairie de Muret, who gave these devices (1 in all), for the certificate: '
 grep -q '^  trac import --donor SIRET \\$' "$WORK/out" || fail "no command by itself: $(cat "$WORK/out")"
 if sed 's/.*\x1b\[K//' "$WORK/out" | grep -E '^.{61}'; then fail "cut: $(cat "$WORK/out")"; fi
 

@@ -60,7 +60,7 @@ trac alpha label --devices "$WORK/list.csv" --sheet 65 --pdf "$WORK/65.pdf" --js
 grep -q 'the first is row 3' "$WORK/err" || fail "not told: $(cat "$WORK/err")"
 cmp <(codes "$WORK/65.pdf" 2 1 47 107 406 381 212) <(listed) || fail "a code of 65 is not read"
 listed | grep -qx TRAC:5CG7XK2001 || fail "an unknown serial has another code"
-grep -q 'not recorded here: 2' "$WORK/err" || fail "not told: $(cat "$WORK/err")"
+grep -q 'not recorded on this node: 2' "$WORK/err" || fail "not told: $(cat "$WORK/err")"
 trac alpha label nouveau --count 24 --sheet 65 --pdf "$WORK/65.pdf" --json >"$WORK/out"
 cmp <(codes "$WORK/65.pdf" 5 4 47 107 406 381 212 | head -n 20) <(listed | head -n 20) ||
 	fail "an address on 65 is not read"
@@ -119,7 +119,7 @@ field_is alpha own_size 4 || fail "what was not sent is recorded"
 status=0
 scan 5CG7XK2009 HP received '' '' || status=$?
 [ "$status" = 64 ] || fail "lines that end within an event: exit $status"
-said 'in the middle of an event for 5CG7XK2009'
+said 'in the middle of an event for device 5CG7XK2009'
 field_is alpha own_size 4 || fail "half an event is recorded"
 
 say "what was scanned in one breath keeps its order"

@@ -74,25 +74,25 @@ has 'SIRET 213 105 554 00017'
 has 'Atelier Été & Réemploi'
 has '^ *1 +4 +1 +1$'
 has 'device announced +devices arrived +device erased +reused or ready'
-has '1 of 1 announced, and 3'
+has '1 of 1 announced, plus 3'
 has 'of 3 that can hold data'
 has 'Handed over for a new use +1$'
 has 'In progress at the workshop +2$'
 has 'Handed over as waste .WEEE. +1$'
 has '2 +not yet erased, kept at the workshop +5CGA000003, 5CGA000004'
 has 'décret n° 2023-266'
-has '1 device counts for'
+has '1 device counts as reused in'
 has 'Your rate: 50.0%'
 has 'Objective for [0-9]+: (25|35|50) %'
 has ' 1 ?/ ?2$'
 has '5CGA000001 +laptop HP +WDSECRET1: erased'
 has 'no report'
-has 'Of the erased devices, 1 has only the workshop.*s declaration'
+has 'For 1 erased device, the workshop'
 has '5CGA000003 +laptop HP +disk not noted, erasure unknown'
 has "donation, April $last,"
 has "dept\..82"
-has 'Hash of the bundle'
-has 'The signature is in the PDF file, not on paper'
+has 'Hash of the proof file'
+has 'Only the PDF file is signed, not a printout'
 has_not 5CGB000009
 has_not "$last-04-17"
 has_not 'ccas'
@@ -172,10 +172,10 @@ refused() {
 verify "$pdf" || fail "$(cat "$WORK/said")"
 said 'Atelier Été'
 said 'about the devices match the signed'
-said 'Devices: *4; reused or ready for reuse: 1'
+said 'Devices: *4 in all; reused or ready for reuse: 1'
 said 'Beware: *2 devices may still'
 verify "$WORK/annex/proof-$DONOR-$last.pdf" || fail "$(cat "$WORK/said")"
-said 'name, which the signer entered'
+said 'name, which was typed by the member'
 for made in annex fr; do
 	verify "$WORK/$made/proof-$DONOR-$last.pdf" || fail "$(cat "$WORK/said")"
 	said 'about the devices match the signed'

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # A disk moves from a device at one workshop to a device at another. Every node
-# shows where it has been, who had it and whether it was erased before each move.
+# shows location history, who had it and whether it was erased before each move.
 # Data that left with a device raises an alarm at every node until it is erased.
 # rooms: store/derived proto/device
 set -euo pipefail
@@ -44,12 +44,12 @@ wait_for 20 "alpha holds beta's events" field_is alpha entries 5
 for node in alpha beta authority; do
 	[ "$node" = authority ] && wait_for 20 "all at the authority" field_is authority entries 5
 	expect "$node" S3Z9NB0K715 "ALARM: reused without a proved erasure"
-	expect "$node" S3Z9NB0K715 "where it has been"
+	expect "$node" S3Z9NB0K715 "location history"
 	grep -q ambiguous "$WORK/show" && fail "a disk that was in two devices is ambiguous"
 done
 
 say "where it lived, in order, in both languages and as JSON"
-sed -n '/where it has been/,$p' "$WORK/show" >"$WORK/stays"
+sed -n '/location history/,$p' "$WORK/show" >"$WORK/stays"
 grep -q "PF0S0001 *2025-03-04 10:00 *2025-03-05 10:00 .*to be erased" "$WORK/stays" ||
 	fail "the first stay: $(cat "$WORK/stays")"
 grep -q "in stock *2025-03-05 10:00 *2025-03-07 10:00" "$WORK/stays" ||

@@ -54,7 +54,7 @@ vouched_is() { [ "$(vouched "$1" "$2")" = "$3" ]; }
 wait_for 20 "alpha sees that two hubs vouch for it" vouched_is alpha alpha "1 2 2 2 true"
 wait_for 20 "and so does the authority" vouched_is authority alpha "1 2 2 1 true"
 trac alpha show --detail 5CG7XK2 >"$WORK/show"
-grep -q 'alpha: cosigned by 2 hubs since 20.* (of 2)' "$WORK/show" || fail "$(cat "$WORK/show")"
+grep -q 'alpha: cosigned by 2 hubs since 20.* (eligible hubs: 2)' "$WORK/show" || fail "$(cat "$WORK/show")"
 wait_for 20 "the member log is vouched for too" vouched_is alpha members "4 2 2 2 true"
 
 say "the log grows while its hubs are away: they vouch for what they saw"
@@ -66,18 +66,23 @@ for name in alpha authority; do
 	wait_for 20 "$name holds what is signed" vouched_is "$name" alpha \
 		"2 2 2 $([ "$name" = alpha ] && echo 2 || echo 1) true"
 	trac "$name" show --detail 5CG7XK2 --proof "$WORK/grown-$name" >"$WORK/show"
-	grep -q 'alpha: cosigned by 2 hubs .* (of 2), for the first 1 of 2 entries$' "$WORK/show" ||
+	grep -q 'alpha: cosigned by 2 hubs .* (eligible hubs: 2); .* first 1 of 2 entries$' \
+		"$WORK/show" ||
 		fail "$name: $(cat "$WORK/show")"
 	"$BIN/trac" verify --detail "$WORK/grown-$name" --authority "$VKEY" >"$WORK/verified"
-	grep -q 'by 2 hubs since 20.* (of 2), for the first 1 of 2 entries' "$WORK/verified" ||
+	grep -q 'by 2 hubs since 20.* (eligible hubs: 2); .* first 1 of 2 entries' \
+		"$WORK/verified" ||
 		fail "$name: $(cat "$WORK/verified")"
 done
 trac alpha show --detail 5CG7XK3 >"$WORK/show"
-grep -q 'alpha: not yet cosigned by any hub (of 2); NOT ENOUGH: 2 required' "$WORK/show" ||
+grep -q 'not yet cosigned by any hub (eligible hubs: 2); NOT ENOUGH cosignatures: 2 required' \
+	"$WORK/show" ||
 	fail "$(cat "$WORK/show")"
 start lille
 start lyon
-is_caught_up() { trac "$1" show --detail 5CG7XK3 | grep 'alpha: cosigned by 2 hubs .* (of 2)$'; }
+is_caught_up() {
+	trac "$1" show --detail 5CG7XK3 | grep 'alpha: cosigned by 2 hubs .* (eligible hubs: 2)$'
+}
 wait_for 20 "the hubs are back and vouch for all" is_caught_up alpha
 wait_for 20 "each has the word of the other" is_caught_up lyon
 

@@ -139,14 +139,14 @@ json_has lyon SERIAL0004 '"counted":false,"notes":\["invalid"\]' ||
 	fail "lyon counts what it had first"
 json_has lyon SERIAL0004 '"branch":false' || fail "lyon takes its own for the other branch"
 json_has lyon SERIAL0001 '"branch":true' && fail "lyon shows twice what both share"
-trac lyon show --detail SERIAL0003 | grep 'IN DOUBT: in the other branch' >/dev/null || fail "show hides it"
+trac lyon show --detail SERIAL0003 | grep 'IN DOUBT: its author.s log has forked' >/dev/null || fail "show hides it"
 say "every node counts what both share, and nothing else of it"
 alike 3 lille lyon authority beta
 json_has lille SERIAL0003 '"contested":true' || fail "the branch of lille is not in doubt"
 json_has lyon SERIAL0004 '"contested":true' || fail "the branch of lyon is not in doubt"
 json_has lille SERIAL0001 '"contested":false' || fail "what both share is in doubt"
 json_has beta SERIAL0009 '"contested":false' || fail "beta is in doubt"
-trac lille show --detail SERIAL0003 | grep 'IN DOUBT: .* log has forked' >/dev/null || fail "show hides it"
+trac lille show --detail SERIAL0003 | grep 'IN DOUBT: the log of this' >/dev/null || fail "show hides it"
 
 say "and after a restart"
 stop lyon
@@ -217,9 +217,9 @@ head_by new y >"$WORK/note2"
 	done
 } >"$WORK/two-keys"
 "$BIN/trac" verify --vkey "$WORK/new.vkey" --vkey "$WORK/old.vkey" "$WORK/two-keys" >"$WORK/said"
-grep "changed its key: one ($(cat "$WORK/old.id")) signed .* the other ($(cat "$WORK/new.id"))" \
+grep "changed its key: one key ($(cat "$WORK/old.id")) signed .* the other key ($(cat "$WORK/new.id"))" \
 	"$WORK/said" >/dev/null || fail "$(cat "$WORK/said")"
-refused 'checkpoint 2 of the evidence: the key that you specified .* did not sign' \
+refused 'the second checkpoint in the evidence file: the key that you specified .* did not sign' \
 	--vkey "$WORK/old.vkey" "$WORK/two-keys"
 sed 's/^common 2 /common 1 /' "$WORK/evidence" >"$WORK/forged"
 refused 'does not prove that both' --bundle "$WORK/before.bundle" "$WORK/forged"
@@ -230,7 +230,8 @@ refused 'of a forked log' "$WORK/fork.bundle"
 trac lyon show SERIAL0003 --proof "$WORK/branch.bundle" >/dev/null
 refused 'of a forked log' "$WORK/branch.bundle"
 "$BIN/trac" verify --detail --authority "$VKEY" "$WORK/branch.bundle" >"$WORK/said" 2>/dev/null || true
-grep 'proved: the other history of alpha, at size 3' "$WORK/said" >/dev/null ||
+grep 'proved: a second, conflicting history of the log of alpha, with 3 entries' \
+	"$WORK/said" >/dev/null ||
 	fail "not proved against the other head: $(cat "$WORK/said")"
 "$BIN/trac" verify --authority "$VKEY" --known "$WORK/before.bundle" "$WORK/lyon.bundle" >/dev/null ||
 	fail "a good bundle is refused"

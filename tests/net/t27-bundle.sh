@@ -44,13 +44,13 @@ bundle authority first
 
 say "who signed, by which statement, and what nobody can prove"
 is 0 "$WORK/first"
-said '^proved: the complete member log of fne.example, at size 3, signed by the authority.s key'
-said '^proved: the log of alpha, at size 1, .* from statement 1 of the member log; .*: 1$'
+said '^proved: the complete member log of fne.example, at size 3, is signed by the authority.s key'
+said '^proved: the log of alpha, at size 1, .*registered in statement 1 of the member log); .*: 1$'
 said 'no hub of this network cosigns'
-said '^  alpha: there is no hub that can cosign it; NOT ENOUGH: 1 required$'
+said '^  alpha: there is no hub that can cosign this log; NOT ENOUGH cosignatures: 1 required$'
 said 'that the events are true. A signature'
 said 'that all authors are still members'
-said 'that "5CG7XK2" was looked up on 20'
+said 'result of a search for "5CG7XK2" on 20'
 (cd "$WORK/empty" && env -i LC_ALL=C.UTF-8 LANGUAGE=fr HOME="$WORK/empty" "$BIN/trac" verify \
 	--detail "$WORK/first" --authority "$VKEY") | grep "^prouvé.: le journal alpha, à la taille 1" \
 	>/dev/null || fail "not in French"
@@ -66,23 +66,23 @@ short() {
 short 0 "$WORK/first"
 said '^This file is genuine'
 said '^Device:  *serial 5CG7XK2 (HP)'
-said '^Not proved:  *that the events are true'
+said '^Not proved:  *whether the events are true'
 
 say "left out, and replayed"
 record beta 5CG7XK2
 wait_for 60 "the second is published" shows authority '"proved":2'
 bundle authority second
 is 0 --known "$WORK/first" "$WORK/second"
-said 'no log in this file is older'
+said 'every log in this file is at least as recent'
 is 2 --known "$WORK/second" "$WORK/first"
-said 'LEFT OUT: .*: 1; the first is beta/0'
+said 'LEFT OUT: .*: 1 in all; the first is beta/0'
 said 'leaves out 1 entries'
 record alpha OTHER0001
 trac alpha member rotate -o "$WORK/rotation" >/dev/null
 record alpha 5CG7XK2
 bundle alpha pending
 is 2 "$WORK/pending"
-said 'NOT proved: entries attributed to alpha that it has not signed: 1'
+said 'NOT proved: entries attributed to alpha, but not signed by that member: 1'
 said '1 of 3 entries are not proved'
 short 2 "$WORK/pending"
 said '^Do NOT rely on this file'
@@ -91,18 +91,18 @@ trac authority member rotate "$WORK/rotation" >/dev/null
 wait_for 60 "the new key signs" shows authority '"proved":3'
 bundle authority rotated
 is 0 "$WORK/rotated"
-said 'at size 3, signed by the key .* from statement 3 of the member log; .*: 2$'
+said 'at size 3, is signed by the key .*registered in statement 3 of the member log); .*: 2$'
 
 say "a revocation, and a bundle that hides it"
 trac authority member revoke beta --reason misbehaved --from 0 >/dev/null
 bundle authority revoked
 is 2 "$WORK/revoked"
-said 'statement 4 .*, dated 20.*, revoked beta from its entry 0 onwards; void .*: 1$'
+said 'statement 4 .*, dated 20.*, revoked beta from its entry 0 onwards; .* void: 1$'
 said '1 of 3 entries are void'
 short 2 "$WORK/revoked"
-said '^Beware:  *void events of a revoked author: 1'
+said '^Beware:  *events that are void because their author was revoked: 1'
 is 2 --known "$WORK/revoked" "$WORK/rotated"
-said 'members" up to 4 entries, but 5 entries are already known'
+said 'members" only up to 4 entries, but a file that you already had covers 5'
 said 'the bundle is out of date'
 
 say "the guardians replace the authority's key: the first one still verifies"
@@ -114,7 +114,7 @@ for i in 1 2; do "$BIN/trac" guardian sign "$WORK/succession" --key "$WORK/guard
 trac authority member succeed "$WORK/succession" >/dev/null
 bundle authority succeeded
 is 2 "$WORK/succeeded"
-said 'proved: that key replaces the key [0-9a-f]* that you specified'
+said 'proved: the authority has replaced the key [0-9a-f]* that you specified'
 
 say "a log that forked"
 only_peer() { # NODE ADDRESS: and no hub that the member log names
@@ -150,11 +150,11 @@ wait_for 60 "the authority has the evidence" forked authority
 wait_for 60 "lille has the evidence" forked lille
 bundle lille forked
 is 2 "$WORK/forked"
-said 'IN DOUBT: entries of alpha .*: 2$'
-said 'proved: the other history of alpha, at size 4'
-said '3 of 6 entries are in only one branch of a forked log'
+said 'IN DOUBT: the log of alpha .*: 2$'
+said 'proved: a second, conflicting history of the log of alpha, with 4 entries'
+said '3 of 6 entries are in only one of the two conflicting histories'
 short 2 "$WORK/forked"
-said 'events of a log with two histories: 3$'
+said 'events from a log with two conflicting histories: 3$'
 
 say "and goes on in another epoch: what both histories have is proved by either"
 start alpha
@@ -173,7 +173,7 @@ for name in lille authority; do
 	is 2 "$WORK/$name.bundle"
 	# entries of the history that the member log did not choose are orphans,
 	# common ones are not
-	said 'orphans: entries of the closed log alpha .*: 2$'
+	said 'orphans: the log alpha was closed.*: 2$'
 	said 'alpha/0  *proved'
 	said 'alpha/2  *proved'
 done
@@ -188,7 +188,7 @@ if command -v chromium >/dev/null; then
 		"$WORK/authority.bundle" >"$WORK/said"
 	[ "$(cut -d' ' -f2 "$WORK/said" | paste -sd' ')" = 'yes partly partly' ] ||
 		fail "the page: $(cat "$WORK/said")"
-	said 'events of a log with two histories: 3'
+	said 'events from a log with two conflicting histories: 3'
 else
 	say "missing: chromium, so the page /verify is not tested"
 fi

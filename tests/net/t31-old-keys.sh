@@ -47,7 +47,7 @@ receive alpha SERIAL0003
 wait_for 20 "alpha is linked" linked alpha
 wait_for 20 "it is recorded" field_is alpha own_size 3
 field_is alpha published_size 2 || fail "it signed with the old key"
-trac alpha recover | grep "because of this node's keys" >/dev/null || fail "recover says it is well"
+trac alpha recover | grep "keys are not yet allowed to sign" >/dev/null || fail "recover says it is well"
 stop alpha
 keys "$WORK/second"
 start alpha
@@ -76,7 +76,7 @@ refused 'were replaced before this backup' trac alpha restore --from "$WORK/late
 [ ! -e "$WORK/alpha" ] || fail "a refused restore leaves something behind"
 trac alpha restore --from "$WORK/early" --keys "$WORK/third" >"$WORK/out" ||
 	fail "the newest keys do not go with an older backup: $(cat "$WORK/out")"
-grep 'does not list this signing key' "$WORK/out" >/dev/null || fail "restore does not say so"
+grep "does not list this node's signing key" "$WORK/out" >/dev/null || fail "restore does not say so"
 start alpha
 receive alpha SERIAL0006
 wait_for 40 "all is back, and goes on" field_is authority entries 6

@@ -41,7 +41,7 @@ old_store() {
 	rm -r "$WORK/tight/store"
 	cp -a "$WORK/old" "$WORK/tight/store"
 }
-is_told() { warned 'nothing is recorded until tracd can move'; }
+is_told() { warned 'nothing is recorded at the moment'; }
 
 mkdir "$WORK/tight"
 if ! mount -t tmpfs -o size=64m,mode=700 none "$WORK/tight" 2>/dev/null; then

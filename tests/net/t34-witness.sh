@@ -56,19 +56,20 @@ say "what an operator is told of hubs that vouch"
 enough() { field_is alpha few_hubs "$1"; }
 wait_for 20 "one hub is enough for all logs" enough 0
 sed -i 's/^witness_policy = .*/witness_policy = 2/' "$WORK/alpha/tracd.conf"
-wanted() { trac alpha show --detail SERIAL0001 | grep "NOT ENOUGH: $1 required" >/dev/null; }
+wanted() { trac alpha show --detail SERIAL0001 | grep "NOT ENOUGH cosignatures: $1 required" >/dev/null; }
 if wanted 2; then fail "trac and tracd do not agree"; fi
 trac alpha reload >/dev/null
 wanted 2 || fail "tracd has 2, trac does not: $(trac alpha show --detail SERIAL0001)"
 wait_for 20 "two logs have too few hubs" enough 2
-trac alpha status --detail | grep '^  too few hubs   2 (witness_policy is 2)$' >/dev/null ||
+trac alpha status --detail |
+	grep '^  too few hubs   2 (logs .* witness_policy, which is 2)$' >/dev/null ||
 	fail "$(trac alpha status)"
 wait_for 20 "one is enough for lille" metric_is tracd_few_hubs_logs 0
 
 say "offline the settings are read, as tracd reads them"
 trac alpha show SERIAL0001 --proof "$WORK/bundle" >/dev/null
 trac alpha verify --detail "$WORK/bundle" >"$WORK/said"
-grep -q 'NOT ENOUGH: 2 required' "$WORK/said" || fail "$(cat "$WORK/said")"
+grep -q 'NOT ENOUGH cosignatures: 2 required' "$WORK/said" || fail "$(cat "$WORK/said")"
 sed -i 's/^witness_policy = .*/witness_policy = 1x/' "$WORK/alpha/tracd.conf"
 if trac alpha verify "$WORK/bundle" >"$WORK/said" 2>&1; then fail "1x is a number"; fi
 grep -q 'witness_policy cannot be "1x". Expected' "$WORK/said" || fail "$(cat "$WORK/said")"
@@ -78,7 +79,7 @@ say "no hub can vouch for its own log, and that is said"
 record lille SERIAL0009
 proved() { grep -q '"proved": *1' <(trac lille show "$1" --json); }
 wait_for 20 "lille has signed" proved SERIAL0009
-grep -q 'lille: there is no hub that can cosign it; NOT ENOUGH: 1' \
+grep -q 'lille: there is no hub that can cosign this log; NOT ENOUGH cosignatures: 1' \
 	<(trac lille show --detail SERIAL0009) || fail "$(trac lille show --detail SERIAL0009)"
 wait_for 20 "one log has too few hubs" metric_is tracd_few_hubs_logs 1
 

@@ -79,7 +79,7 @@ cp -a "$WORK/alpha/keys" "$SAVED/2019-03-03"
 rm -r "$SAVED/2020-01-02" "${SAVED:?}/$today"
 back_up 1
 there 2019-01-01 2019-02-02 2019-03-03 "$today" photos
-grep -q "2019-03-03 was not removed: it contains files that are not part" "$WORK/out" || fail "$(cat "$WORK/out")"
+grep -q "2019-03-03 was not removed: the directory contains files" "$WORK/out" || fail "$(cat "$WORK/out")"
 rm -r "$SAVED/2019-"* "$SAVED/photos"
 
 say "nor one that holds more: the node has lost what is in it"

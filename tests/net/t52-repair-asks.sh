@@ -31,7 +31,7 @@ grep -abo "SERIAL0002..HP" "$DATA" | cut -d: -f1 | while read -r at; do
 done
 cp "$DATA" "$WORK/rotten"
 if answer n; then fail "a no is taken for a yes"; fi
-says "has 4 entries, the repaired one 3"
+says "has 4 entries, and the repaired one has 3"
 says "nothing was changed"
 cmp "$DATA" "$WORK/rotten" || fail "it was changed"
 answer y || fail "$(cat "$WORK/out")"

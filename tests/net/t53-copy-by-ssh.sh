@@ -95,7 +95,7 @@ chmod 500 "$OTHER/space/saved"
 refused "does not let this user write"
 chmod 700 "$OTHER/space/saved"
 touch "$SSH/damage"
-refused "differs from what was sent"
+refused "differs from the backup that was sent"
 rm "$SSH/damage"
 
 say "a copy is sent, read back, and known to doctor; what was cut off goes"
@@ -128,7 +128,7 @@ say "the oldest go, but none that holds more; the sealed keys are taken along"
 for day in 2020-01-01 2020-01-02; do cp -a "$SAVED/$today" "$SAVED/$day"; done
 rm "$SAVED"/2020-*/{private.db,home.tar.gz}
 copy --keep 3
-grep -q '2020-01-01 was not removed: it was made before this node' "$WORK/out" || fail "$(cat "$WORK/out")"
+grep -q '2020-01-01 was not removed: the backup was made before' "$WORK/out" || fail "$(cat "$WORK/out")"
 rm -r "$SAVED/$today"-*
 touch -d 2019-12-31 "$WORK/alpha/authority.vkey"
 copy --keep 3 --json
@@ -159,7 +159,7 @@ mv "$SAVED/$today.held" "$SAVED/2020-01-01.held"
 chmod 000 "$SAVED/2020-01-01/data.mdb"
 : >"$SAVED/2020-01-01/attachments/$(sha256sum "$WORK/words" | cut -c1-64)"
 copy --keep 1
-grep -q '2020-01-01 was not removed: it contains an attachment' "$WORK/out" || fail "$(cat "$WORK/out")"
+grep -q '2020-01-01 was not removed: the old backup contains an attachment' "$WORK/out" || fail "$(cat "$WORK/out")"
 rm -r "$SAVED/2020-01-01/attachments/"* "${SAVED:?}/$today" "${SAVED:?}/$today.held"
 copy --keep 1
 [ "$(names)" = "$today " ] || fail "there are $(names): $(cat "$WORK/out")"

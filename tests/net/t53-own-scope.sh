@@ -94,7 +94,7 @@ trac beta proof --devices "$WORK/list" --out "$WORK/proof" --pending >"$WORK/sho
 grep -q -- 'or add --here' "$WORK/show" || fail "$(cat "$WORK/show")"
 trac beta proof --devices "$WORK/list" --out "$WORK/proof" --pending --here --quiet
 pdftotext -l 1 -layout "$WORK/proof"/*.pdf "$WORK/show"
-grep -q 'Made without a hub' "$WORK/show" || fail "page 1 does not say it: $(cat "$WORK/show")"
+grep -q 'No hub was consulted' "$WORK/show" || fail "page 1 does not say it: $(cat "$WORK/show")"
 trac beta verify "$WORK/proof"/*.pdf >"$WORK/show" || fail "it is not verified: $(cat "$WORK/show")"
 for hub in lille metz authority; do start $hub; done
 wait_for 60 "hubs are asked again" shown alpha 5CG0000002 gamma

@@ -117,6 +117,6 @@ say "an old backup, then a new one: all is well"
 echo "2020-01-02T03:04:05Z /mnt/save" >"$WORK/alpha/last-backup"
 doctor alpha 1 '!!  backup  *the last backup is [0-9]* days old'
 echo "$(date -u +%FT%TZ) /mnt/save" >"$WORK/alpha/last-backup"
-doctor alpha 0 'ok  backup  *days since the last backup: 0; it is in /mnt/save'
+doctor alpha 0 'ok  backup  *days since the last backup: 0; that backup is in /mnt/save'
 trac alpha doctor --json >"$WORK/out"
 grep -q '"good": true,$' "$WORK/out" || fail "JSON does not say that all is well"

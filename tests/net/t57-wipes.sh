@@ -65,7 +65,7 @@ for log in good dead part; do
 	accept $n "serial=5CG8TSTD0$n" maker=HP || fail "$(cat "$WORK/out")"
 done
 shows 5CG8TSTD01 "W62TST01: erased on 2026-11-10"
-shows 5CG8TSTD02 "DATA ON IT: its erasure failed"
+shows 5CG8TSTD02 "DATA ON IT: the wipe failed"
 shows 5CG8TSTD03 "DATA ON IT"
 
 say "another disk in the same dock does not make the first one empty"
@@ -76,7 +76,7 @@ accept 4 serial=5CG8TSTDO1 maker=HP || fail "$(cat "$WORK/out")"
 imported 'was read through USB' "$WORK/tuesday"
 ! accept 5 serial=5CG8TSTDO2 maker=HP || fail "one disk is in two laptops"
 accept 5 serial=5CG8TSTDO2 maker=HP medium.serial=W62TST99 || fail "$(cat "$WORK/out")"
-shows 5CG8TSTDO1 "DATA ON IT: its erasure failed"
+shows 5CG8TSTDO1 "DATA ON IT: the wipe failed"
 shows 5CG8TSTDO2 "W62TST99: erased on"
 
 say "an erasure in other words is told, and recorded by a person"
@@ -99,7 +99,7 @@ device() {
 record() { trac alpha record --quiet "$@"; }
 device 5CG8TSTM01 0001 S21HNX000001
 device 5CG8TSTM02 0002 S21HNX000001
-imported 'is also listed in HP EliteBook 840 5CG8TSTM0' \
+imported 'is also listed in the inventory of HP EliteBook 840 5CG8TSTM0' \
 	--date 2026-03-02 "$WORK"/5CG8TSTM0{1,2}.json
 imported 'events recorded: 1' --date 2026-03-02 "$WORK/5CG8TSTM01.json"
 record data_erased serial=5CG8TSTM01 maker=HP medium=S21HNX000001:ssd level=clear tool=nwipe \

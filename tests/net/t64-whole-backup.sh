@@ -88,7 +88,7 @@ told "come from an earlier backup" trac alpha backup "$SAVED" --keep 1
 [ "$(cd "$SAVED" && echo * | wc -w)" = 1 ] || fail "there are $(ls "$SAVED")"
 mv "$SAVED/"20* "$SAVED/2020-01-01"
 trac alpha backup "$SAVED/2020-01-02" >/dev/null
-told "2020-01-01 was not removed: it contains the keys" trac alpha backup "$SAVED" --keep 1
+told "2020-01-01 was not removed: the old backup contains the keys" trac alpha backup "$SAVED" --keep 1
 grep -q "does not contain the keys" "$WORK/out" || fail "$(cat "$WORK/out")"
 told "removed: $SAVED/2020-01-01" trac alpha backup "$SAVED" --keep 1 "${sealed[@]}"
 [ "$(cd "$SAVED" && echo * | wc -w)" = 1 ] || fail "there are $(ls "$SAVED")"
@@ -172,7 +172,7 @@ for trac in "${released[@]/%//trac}"; do
 		continue
 	fi
 	refused "If you removed all these beneficiaries with trac forget" trac alpha backup "$WORK/old" "${sealed[@]}"
-	told "run trac forget TOKEN again" \
+	told "again with trac forget TOKEN" \
 		trac back restore --from "$WORK/old" --passphrase-file "$WORDS"
 	diff -r "$WORK/lost/private" "$WORK/back/private" || fail "what concerns beneficiaries differs"
 	rm -r "$WORK/back"
@@ -187,8 +187,8 @@ done
 say "a backup with the files of the released version is one, too"
 rm -r "$last/attachments" "$last/private.db" "$last/home.tar.gz" "$last/keys.sealed"
 rm -r "$WORK/alpha"
-told "no keys: a restore needs" trac alpha restore --check "$SAVED"
-told "the keys of beneficiaries were not restored" trac alpha restore --from "$SAVED" --keys "$WORK/lost/keys"
+told "no keys are in this backup" trac alpha restore --check "$SAVED"
+told "beneficiaries were not restored. If you" trac alpha restore --from "$SAVED" --keys "$WORK/lost/keys"
 start alpha
 stop alpha
 stop authority

@@ -31,6 +31,6 @@ says "waits for the authority" && fail "the alert stays: $(trac hub status)"
 trac hub peers --detail >"$WORK/peers"
 grep -q 'refuses' "$WORK/peers" && fail "it is still said to be refused: $(cat "$WORK/peers")"
 # the member log has the address of the authority, which the hub may have dialled by now
-grep -Eq "^tcp://127.0.0.1:$door .* not needed: (that node has connected|the same node is connected)" \
+grep -Eq "^tcp://127.0.0.1:$door .* not needed: (the peer has already|the same node is connected)" \
 	"$WORK/peers" || fail "trac peers: $(cat "$WORK/peers")"
 check_all

@@ -9,7 +9,7 @@ cd "$(dirname "$0")/../.."
 . tests/net/lib.sh
 
 # vouched NAME SERIAL: whether that node shows that the hub vouches for alpha's whole log
-vouched() { trac "$1" show --detail "$2" | grep 'alpha: cosigned by 1 hub .* (of 1)$' >/dev/null; }
+vouched() { trac "$1" show --detail "$2" | grep 'alpha: cosigned by 1 hub .* (eligible hubs: 1)$' >/dev/null; }
 warned() { trac "$1" status | grep -F -- "$2" >/dev/null; }
 counted() { sed -n 3p "$WORK/lille.fence/cosigned"; }
 grown() { [ "$(counted)" -gt "$1" ]; }

@@ -130,7 +130,7 @@ say "a UUID that another model has, too, waits"
 mkdir "$WORK/series"
 board None "$uuid" | sed 's/OptiPlex 5040/Wyse 3040/' >"$WORK/series/dmi"
 imported 65 --date 2026-03-01 "$WORK/series"
-said 'the models OptiPlex 5040 and Wyse 3040 both report'
+said 'the models OptiPlex 5040 and Wyse 3040, both report'
 
 say "machines that give one serial and are not one wait"
 mkdir -p "$WORK/shared/"{1,2}

@@ -261,7 +261,7 @@ rm -r "$WORK/hub/store"
 cp -a "$WORK/hub.store" "$WORK/hub/store"
 start hub
 if once; then fail "an old hub was sent"; fi
-grep -q "restore from a backup" "$WORK/err" || fail "it does not say why: $(cat "$WORK/err")"
+grep -q "restored from a backup" "$WORK/err" || fail "it does not say why: $(cat "$WORK/err")"
 [ "$(sql "select count(*) from tracd_data.event")" = "$before" ] || fail "rows were taken away"
 for name in authority alpha beta gamma; do start "$name"; done
 sql_start

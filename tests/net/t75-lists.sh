@@ -146,7 +146,8 @@ list bad.csv "$head" 'stocked;2026-03-12;BA0TEST001;HP;shop' \
 	'stocked;2026-03-12;BA0TEST003, BA0TEST004;HP;shop' ';;BA0TEST005;;' \
 	'stocked;2026-03-12;1,23457E+12;HP;shop' 'stocked;2026-03-12;BA0TEST006;HP;shop'
 imported 65 'line 3: place is "moon"' "$WORK/bad.csv"
-for words in 'line 4: two serials in one cell' 'line 5: these cells are empty: kind, date, maker' \
+for words in 'line 4: two serials in one cell' \
+	'line 5: this row has no value in these columns: kind, date, maker' \
 	'line 6: a spreadsheet turned the serial into 1,23457E+12' '4 of 6 rows need'; do
 	grep -qF "$words" "$WORK/out" || fail "\"$words\" is not told: $(cat "$WORK/out")"
 done

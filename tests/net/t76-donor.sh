@@ -193,7 +193,7 @@ unprinted() { ! grep -qF -- "$1" "$WORK/page" || fail "\"$1\" in: $(cat "$WORK/t
 gone AG0TEST001
 gone AG0TEST002
 certified
-printed 'No device counts yet. 2 reused devices could count once you give the workshop the year'
+printed 'No device counts as reused yet. 2 reused devices could count in your rate: tell'
 unprinted '0 devices'
 told 'not recorded: AG0TEST001, AG0TEST002'
 for serial in AG0TEST001 AG0TEST002; do
@@ -203,7 +203,7 @@ for serial in AG0TEST001 AG0TEST002; do
 	trac alpha record --quiet $command
 	certified
 done
-printed '2 devices count for 2026. Your rate: 2 ÷ the number of retired devices that you had'
+printed '2 devices count as reused in 2026. Your rate: 2 ÷ the number of retired devices'
 unprinted 'put in service'
 printed 'AG0TEST001 laptop HP'
 untold 'put in service'
@@ -215,7 +215,7 @@ trac alpha record --quiet received serial=AG0TEST003 maker=HP donor_type=local_a
 trac alpha record --quiet data_erased serial=AG0TEST003 maker=HP medium.type=ssd level=clear \
 	technique=overwrite tool=nwipe verification=no_verification result=success date=2026-03-03
 certified
-printed 'What went wrong No device left with data on it. Of the erased devices, 1 was not checked'
+printed 'What went wrong No device left the workshop with data. For 1 erased device, the result of'
 printed 'no report, not verified'
 
 say "a later event that names no maker does not take the maker away"
@@ -238,7 +238,7 @@ serials() {
 }
 serials will.csv AN0TEST001 AN0TEST002 AN0TEST003 AN0TEST004
 typed "\nno\n3\n01/03/2026\n$BLAGNAC\n" "$WORK/will.csv"
-told 'When were they announced?'
+told 'When were the devices announced?'
 told 'recorded: 4'
 # announced COUNT ARRIVED MISSING...: the certificate says so of Blagnac
 announced() {
@@ -303,7 +303,7 @@ trac alpha record --quiet received serial=YE0TEST001 maker=HP donor_type=company
 	donor=35600000000048
 trac alpha proof --donor 35600000000048 --pending --out "$WORK/proof" >"$WORK/out"
 told "35600000000048, $now: 1 device"
-told "the year is $now; use --year for another one"
+told "covers the year $now; use --year for another one"
 [ -e "$WORK/proof/proof-35600000000048-$now.pdf" ] || fail "no certificate of $now"
 
 check_all

@@ -52,7 +52,7 @@ say "what left is never told as kept at the workshop, whatever its type, nor is 
 came MA0TEST003 2026-03-02
 gone MA0TEST003
 certified
-printed '3 left without a recorded erasure'
+printed '3 left the workshop with no wipe on record'
 printed 'MA0TEST001, MA0TEST002, MA0TEST003'
 printed 'LEFT, ERASURE UNKNOWN'
 unprinted 'kept at the workshop'
@@ -86,16 +86,16 @@ trac alpha record --quiet identified serial=MA0TEST006 maker=HP device_type=lapt
 erased MA0TEST006 medium.type=ssd
 certified
 printed ' 0 '
-printed '1 device does not count as erased: one of its disks was, another was not.'
-unprinted 'Of the erased devices'
+printed '1 device does not count as erased: only some of its disks were erased.'
+unprinted 'For 1 erased device'
 erased MA0TEST006 medium.serial=MADISK0001 medium.type=hdd
 certified
-printed 'Of the erased devices, 1 has only the workshop'
+printed 'For 1 erased device, the workshop declared the wipe'
 unprinted 'does not count as erased'
 
 say "a certificate that is made again says so, and its bundle is not taken for a forgery"
 certified
-told 'these files replace earlier ones'
+told 'its proof file replace earlier ones'
 cp "$WORK/town/proof-$TOWN-2026.pdf" "$WORK/first.pdf"
 certified
 # refused WORDS BUNDLE: trac verify refuses the first PDF with this bundle
@@ -112,11 +112,11 @@ OTHER=21310555400017
 trac alpha record --quiet received serial=MA0TEST101 maker=HP donor_type=local_authority \
 	donor=$OTHER date=2026-03-02
 trac alpha proof --donor $OTHER --year 2026 --pending --out "$WORK/town" >"$WORK/out"
-untold 'these files replace'
+untold 'its proof file replace'
 refused 'or was changed' "$WORK/town/proof-$OTHER-2026.bundle"
 
 say "who got the certificate learns whose key it takes, and where to get it"
-printed "Ask Authority for the key, and compare it with this one"
+printed "Ask Authority for the network"
 printed "$VKEY"
 status=0
 "$BIN/trac" --home "$WORK/none" verify "$WORK/first.pdf" >"$WORK/out" 2>&1 || status=$?

@@ -43,7 +43,7 @@ shows 1 'alpha is running and connected to 1 other node'
 shows 2 'Everything has been sent: 8 events'
 shows 3 'Nothing needs you'
 FRENCH=1 seen alpha status
-shows 1 'alpha fonctionne et est relié à 1 autre nœud'
+shows 1 'alpha fonctionne et est connecté à 1 autre nœud'
 shows 2 'Tout est envoyé.: 8 événements'
 FRENCH=1 seen alpha 'status --detail'
 shows 9 'clé de liaison'
@@ -80,8 +80,8 @@ stop authority
 wait_for 20 "the link is down" field_is alpha links 0
 receive alpha 5CG8123ABF
 FRENCH=1 seen alpha status
-shows 4 "n'est relié à aucun autre nœud"
-shows 6 "1 événement attend d'être envoyé. L'envoi se fera à la prochaine liaison"
+shows 4 "n'est connecté à aucun autre nœud"
+shows 6 "1 événement attend d'être envoyé. L'envoi se fera à la prochaine connexion"
 # the next attempt finds nobody
 nobody_there() { FRENCH=1 seen alpha peers && grep -q "rien n'y écoute" "$WORK/seen"; }
 wait_for 30 "alpha tried again" nobody_there

@@ -182,7 +182,7 @@ say "a model of a donor's list is kept; merged cells are told"
 list modele.csv 'N° de série;Marque;Modèle;Date de collecte;Donateur' \
 	'MO0TEST001;HP;EliteBook 840;12/03/2026;213 103 956 00011' \
 	'MO0TEST002;HP;EliteBook 840;12/03/2026;'
-imported 0 'empty cells in: Donateur' --map "$WORK/map" "$WORK/modele.csv"
+imported 0 'empty cells in these columns: Donateur' --map "$WORK/map" "$WORK/modele.csv"
 has MO0TEST001 'EliteBook 840'
 
 say "one serial of two models: the second one waits"

@@ -57,7 +57,7 @@ say "a state that nobody knows waits, and a person says what it means"
 printf '%s\n' 'System Serial,Disk Serial,Erasure State,Report Date' \
 	'5CG8TSTCE1,S3YJTSTCE3,Pending review,2026-11-12 10:00:00' >"$WORK/list.csv"
 trac alpha import "$WORK/list.csv" >"$WORK/out" 2>&1 && fail "an unknown state was read"
-grep -q 'result in the certificate is "Pending review"' "$WORK/out" || fail "$(cat "$WORK/out")"
+grep -q 'result in the wipe certificate is "Pending review"' "$WORK/out" || fail "$(cat "$WORK/out")"
 trac alpha review --accept 3 serial=5CG8TSTCE1 >"$WORK/out" 2>&1 && fail "without a result"
 grep -q 'result is missing' "$WORK/out" || fail "$(cat "$WORK/out")"
 trac alpha review --accept 3 serial=5CG8TSTCE1 result=partial >"$WORK/out"

@@ -74,7 +74,7 @@ event gamma data_erased 15 "${WIPE[@]}" result=failure
 echo $SERIAL >"$WORK/list"
 for hub in lille metz; do wait_for 20 "$hub holds it" holds $hub gamma 5; done
 for node in gamma lille alpha; do
-	says 'DATA ON IT: its erasure failed' trac $node show $SERIAL
+	says 'DATA ON IT: the wipe failed' trac $node show $SERIAL
 	[ $node = lille ] || says 'erasure failed' scan $node $SERIAL
 	says 'ERASURE FAILED' certificate $node --devices "$WORK/list"
 	says 'ERASURE FAILED' delivery $node $SERIAL
@@ -115,7 +115,7 @@ for node in lille alpha; do
 done
 
 say "what no hub may be asked for is of this workshop alone, and says so"
-says 'Only devices that are known' certificate alpha --lot MAIRIE-2026
+says 'covers only devices known' certificate alpha --lot MAIRIE-2026
 says 'Only devices known to this node' delivery alpha --lot MAIRIE-2026
 says 'Only devices known to this node' trac alpha lot MAIRIE-2026
 says 'Only devices known to this node' trac alpha export devices
@@ -135,7 +135,7 @@ alone() { trac alpha show $SERIAL | grep -q 'Results from hub lille alone'; }
 wait_for 60 "one hub is left" alone
 ONE='Results from hub lille alone'
 says "$ONE" scan alpha $SERIAL
-says 'From one hub alone, lille' certificate alpha --devices "$WORK/list"
+says 'from one hub alone, lille' certificate alpha --devices "$WORK/list"
 says "$ONE" cat "$WORK/told"
 says "$ONE" delivery alpha $SERIAL
 says "$ONE" trac alpha export devices --donor $DONOR
@@ -146,7 +146,7 @@ unasked() { scan alpha $SERIAL | grep -q 'Results from this node only: no hub an
 wait_for 60 "none is left" unasked
 says 'New here' scan alpha 5CG0NEW001
 grep -q 'Results from this node only: no hub answers' "$WORK/said" || fail "it is new: $(cat "$WORK/said")"
-says 'Made without a hub' delivery alpha 5CG0DON001
+says 'No hub was consulted' delivery alpha 5CG0DON001
 says 'Results from this node only' trac alpha delivery -o "$WORK/delivery.pdf" 5CG0DON001
 says 'Results from this node only' trac alpha export devices --donor $DONOR
 for node in lille metz authority; do start $node; done

@@ -113,7 +113,7 @@ rec alpha tested 23 "${pc[@]}" grid=standard grid_version=1 functions_expected=1
 	results="${works}keyboard:success"
 plain PF0PLAIN
 says 'Disk WDPLAIN1: erased on 2026-03-23, not verified'
-says 'May be called "refurbished": yes, though an erasure was not verified'
+says 'May be called "refurbished": yes, though a disk wipe was not verified'
 says 'data erased, NOT verified'
 ! grep -qi doubt "$WORK/show" || fail "a wipe without verification is a doubt: $(cat "$WORK/show")"
 plain WDPLAIN1
@@ -141,7 +141,7 @@ trac alpha show --detail PF0LATER >"$WORK/show"
 says 'data: ERASURE IN DOUBT'
 trac alpha stock >"$WORK/show"
 grep -q 'ERASURE IN DOUBT.*PF0LATER' "$WORK/show" || fail "the stock: $(cat "$WORK/show")"
-says '1 whose ERASURE IS IN DOUBT'
+says 'the WIPE IS IN DOUBT for 1 device'
 certify PF0LATER
 says 'What went wrong: 1 device'
 says 'with an erasure in doubt'
@@ -200,7 +200,7 @@ Loose part, in stock at Atelier Garonne'
 rec alpha corrected 14 "target=$wiped" reason=did_not_occur
 plain WDLOOSE1
 begins 'DISK WDLOOSE1, unknown type: MAY CONTAIN DATA, no valid wipe is recorded
-Every event recorded for it was undone'
+Every event recorded for this item was undone'
 
 say "a failed wipe stays when another disk is wiped: on the screen, and for the donor"
 tests=(grid=standard grid_version=1 functions_expected=11 results="${works}keyboard:success")
@@ -276,7 +276,7 @@ rec alpha returned 23 "${own[@]}" reason=after_sales
 rec alpha repaired 24 "${own[@]}" operation=battery result=success
 rec alpha made_available 25 "${own[@]}" "${to[@]}" beneficiary="$code" to_owner=yes
 plain PF0OWN
-says 'Disks: they contain the files of the user, who got the device back'
+says 'The disks contain the files of the user, who got the device back'
 ! grep -q ALARM "$WORK/show" || fail "an alarm: $(cat "$WORK/show")"
 
 say "an answer about another device is refused, however well it is proved"

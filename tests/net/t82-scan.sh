@@ -42,7 +42,7 @@ said 'next step: repaired'
 scan alpha 5CG8400AA3 refurbished_declared '<' quit
 said 'found broken and not repaired: keyboard, battery'
 said '(Enter: repaired)'
-said 'its disk is not wiped'
+said "the device's disk is not wiped"
 said 'repeat your choice'
 unsaid 'Pending:'
 # both repairs, the test after them, then Enter: its disk comes first
@@ -93,7 +93,7 @@ scan alpha CZC6TST889 transfer_sent 'atelier ariege' '' '' quit
 said '1.Atelier.Ariège'
 said 'transfer sent (beta, ownership)'
 scan alpha CZC6TST890 HP transfer_sent 'atelier garonne' arieje 1 '' '<' quit
-said 'that is this workshop'
+said 'you entered this workshop itself'
 said 'Did you mean Atelier Ariège?'
 said 'transfer sent (beta, ownership)'
 
@@ -134,7 +134,7 @@ said 'serial 5CG8300AAA'
 say "who gets it is asked for, and stays at the workshop"
 record SCR8300AAA received origin=external donor_type=company device_type=screen
 asked SCR8300AAA made_available 'solidarity sale' 20 '' low_income '' 'Mme Benali' y annuler '' quit
-said 'Who receives it? Type the name before you confirm'
+said 'Who receives the device? Type the name before you confirm'
 said 'To Mme Benali'
 said '1. .*SCR8300AAA, sold to Mme Benali'
 trac alpha show SCR8300AAA --detail >"$WORK/out"
@@ -170,7 +170,7 @@ left_by_scan alpha 5CG8300ALA 5CG8300ALB
 trac alpha status >"$WORK/out" || true
 said '2 events typed into trac scan'
 asked 5CG8300AAA quit
-said 'Left over from the last session'
+said 'were entered in the last session'
 said '2. 5CG8300ALB, put in stock'
 said 'Answer yes or no'
 field_is alpha own_size "$size" || fail "recorded without a yes"
@@ -180,7 +180,7 @@ field_is alpha own_size $((size + 2)) || fail "what was left is not recorded"
 left_by_scan alpha 5CG8300ALC
 asked n quit
 asked quit
-unsaid 'Left over'
+unsaid 'in the last session'
 field_is alpha own_size $((size + 2)) || fail "what was dropped is recorded"
 
 say "Enter alone says nothing that only a person knows"
@@ -261,13 +261,13 @@ say "what was never tested, or whose wipe is in doubt, is not called refurbished
 record 5CG8300AAG received origin=external donor_type=company device_type=laptop
 record 5CG8300AAG identified device_type=laptop medium=S4EU7:ssd:256GB
 typed 5CG8300AAG data_erased '' "${wiped[@]}" '' 5CG8300AAG refurbished_declared '<' quit
-said 'no test is recorded since its arrival'
-said 'To declare it anyway, repeat your choice'
+said "no test is recorded since the device's arrival"
+said 'To declare it refurbished anyway, repeat your choice'
 said 'next step: tested'
 typed 5CG8300AAG data_erased '' purge "${wiped[@]:1}" 5CG8300AAG made_available '<' \
 	'' 5CG8300AAG made_available '<' \
 	5CG8300AAG refurbished_declared refurbished_declared '' '' quit
-[ "$(grep -c 'the wipe of its disk is in doubt: ' "$WORK/out")" = 7 ] || fail "$(cat "$WORK/out")"
+[ "$(grep -c 'the wipe of the device.s disk is in doubt: ' "$WORK/out")" = 7 ] || fail "$(cat "$WORK/out")"
 said 'If the device is leaving anyway, repeat your choice'
 said 'next step: data erased'
 said 'Record: 5CG8300AAG, declared refurbished'
@@ -275,7 +275,7 @@ said 'Record: 5CG8300AAG, declared refurbished'
 say "a wipe that failed is not told as done"
 asked 5CG8300AAG data_erased '' "${wiped[@]:0:3}" oui non non n quit
 said 'how was the wipe checked? Type 3 for full, or 2 for sampled'
-said 'Record: 5CG8300AAG, ERASURE FAILED: data are left (S4EU7'
+said 'Record: 5CG8300AAG, ERASURE FAILED: data remain on the disk (S4EU7'
 say "a failed wipe of one disk stays when another one is wiped"
 record 5CG8300AAH received origin=external donor_type=company device_type=laptop
 scan alpha 5CG8300AAH data_erased '' ssd clear overwrite nwipe full failure \
@@ -357,7 +357,7 @@ trac alpha record --quiet identified serial=5CG8300AWA maker=HP device_type=lapt
 trac alpha record --quiet made_available serial=5CG8300AWA maker=HP mode=donation \
 	recipient_type=final_user public=everyone department=31 date=2026-01-20
 asked 5CG8300AWB HP data_erased 2 S4EUWA1 S4EUWA1 ssd "${wiped[@]}" n quit
-said 'S4EUWA1 is recorded in 5CG8300AWA'
+said 'S4EUWA1 is recorded in device 5CG8300AWA'
 said 'Record: 5CG8300AWB, data erased (S4EUWA1'
 typed 5CG8300AWA data_erased 12/01/2026 S4EUWA1 "${wiped[@]}" quit
 said 'On which day was it wiped?'
@@ -477,7 +477,7 @@ said 'next step: declared refurbished'
 typed 5CG8300AGC '' '' '' '<' quit
 unsaid 'Enter: declared refurbished'
 unsaid 'Record:'
-said 'Type the number or name of what happened'
+said 'Choose what happened by its number or name'
 typed 5CG8300AGC refurbished_declared '' '' quit
 said 'Record: 5CG8300AGC, declared refurbished'
 

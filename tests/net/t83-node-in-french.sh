@@ -38,7 +38,7 @@ fi
 
 if [ "$(id -u)" = 0 ]; then
 	chmod 755 "$home"
-	tells "faites-le avec l'utilisateur à qui est le stockage" \
+	tells "sous le compte propriétaire de la base" \
 		setpriv --reuid=21003 --regid=21003 --clear-groups \
 		"$BIN/trac" --home "$home" store check
 	chmod 700 "$home"
@@ -64,7 +64,7 @@ stop alpha
 rm -r "$home.fence"
 stop authority
 start alpha
-tells "avant que les autres nœuds aient dit ce qu'ils ont de ce journal (depuis" \
+tells "avant que les autres nœuds aient indiqué ce qu'ils ont de son journal (depuis" \
 	trac alpha status
 tells 'Il faut au moins une réponse. Lancez trac peers' trac alpha recover
 tells "dès qu'un autre nœud répond, et aucun n'a encore répondu" trac alpha recover --consent --yes
@@ -95,9 +95,9 @@ stop authority
 wait_for 60 "metz has no link" field_is metz links 0
 trac eve init workshop --authority "$VKEY" --name eve --commune 57463 >/dev/null
 trac eve member request -o "$WORK/eve.request" >/dev/null
-tells "eve attend l'autorité : ce nœud n'est relié en ce moment ni à elle ni à un hub" \
+tells "eve attend l'autorité : ce nœud n'est connecté en ce moment ni à l'autorité ni à un hub" \
 	trac metz member admit "$WORK/eve.request"
-tells "admission de eve attend l'autorité : ce nœud n'est relié" trac metz status
+tells "admission de eve attend l'autorité : ce nœud n'est connecté" trac metz status
 start authority
 wait_for 60 "alpha is linked again" field_is alpha links 1
 trac authority member revoke alpha --reason retired >/dev/null

@@ -49,7 +49,7 @@ expect alpha '5CG8600002:identified' --with-data
 expect alpha '5CG8600003:received' --limit 1
 expect alpha '' --older 36500
 trac alpha stock >"$WORK/text"
-grep -q '^4 devices are here, 1 with DATA' "$WORK/text" || fail "the answer: $(cat "$WORK/text")"
+grep -q '^4 devices are here; 1 device has DATA' "$WORK/text" || fail "the answer: $(cat "$WORK/text")"
 grep -q 'TO BE ERASED 5CG8600002 laptop HP EliteBook 840' "$WORK/text" ||
 	fail "a device: $(cat "$WORK/text")"
 grep -q 'in stock *1 *0 *1 *2025-03-12$' "$WORK/text" || fail "its stage: $(cat "$WORK/text")"

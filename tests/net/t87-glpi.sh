@@ -78,7 +78,7 @@ if grep -F '""' "$WORK"/proof/*-glpi*.csv; then fail "empty cells"; fi
 [ "$(cut -d ';' -f 1 "$others-comment.csv" | xargs)" = "serial $(serial 2) $(serial 4)" ] ||
 	fail "$(cat "$others-comment.csv")"
 [ -z "$(row 2)" ] || fail "it is in two files: $(row 2)"
-grep -q 'without an inventory number; import this file too' "$WORK/out" || fail "not told: $(cat "$WORK/out")"
+grep -q 'without an inventory number; import this file into GLPI too' "$WORK/out" || fail "not told: $(cat "$WORK/out")"
 rm "$WORK/alpha/export/glpi.states"
 trac alpha record --quiet identified serial=5CD8399001 maker=HP asset_tag=INV-9001 scope=$DONOR \
 	device_type=laptop
@@ -122,9 +122,9 @@ glpi --app-token-file "$WORK/app" --dry-run || fail "$(cat "$WORK/out")"
 told 'would be changed: 58'
 glpi --app-token-file "$WORK/app" || fail "$(cat "$WORK/out")"
 told 'changed: 58, already up to date: 0'
-told 'set the status yourself): 5CD8300004'
+told 'set their status yourself): 5CD8300004'
 told 'not in GLPI: 5CD8300006'
-told 'have this serial number: 5CD8300005'
+told 'have the same serial number: 5CD8300005'
 /usr/bin/python3 - "$WORK/glpi.json" <<'PY'
 import json, sys
 all = json.load(open(sys.argv[1]))

@@ -45,9 +45,9 @@ rec alpha corrected 14 "target=$said" reason=incorrect_data
 voided=$said
 show alpha PF0WRONG
 says '2026-03-12 Atelier Garonne undone: "data erased, verified (disk WDFIRST1)" of 2026-03-11'
-says '2026-03-14 Atelier Garonne corrected: "ERASURE FAILED: data are left (disk WDOTHER2)" of 2026-03-13'
+says '2026-03-14 Atelier Garonne corrected: "ERASURE FAILED: data remain on the disk (disk WDOTHER2)" of 2026-03-13'
 says 'data erased, verified (disk WDFIRST1) (undone later)'
-says 'data are left (disk WDOTHER2) (corrected later)'
+says 'data remain on the disk (disk WDOTHER2) (corrected later)'
 
 say "so does that of a correction that was itself taken back"
 rec alpha corrected 15 "target=$voided" reason=did_not_occur
@@ -63,7 +63,7 @@ rec alpha received 11 serial=5CG8123ABC serial=5CG8123ABD maker=HP origin=extern
 	donor_type=company
 rec alpha corrected 12 "target=$said" reason=did_not_occur
 show alpha 5CG8123ABD
-begins 'DEVICE HP, serial 5CG8123ABD Every event recorded for it was undone'
+begins 'DEVICE HP, serial 5CG8123ABD Every event recorded for this item was undone'
 says 'received from a company (undone later)'
 says 'The undone events also named these devices: DEVICE HP, serial 5CG8123ABC Announced from'
 silent PF0OTHER
@@ -117,14 +117,14 @@ retry() { # SERIAL FAILED WIPED: of a device with one disk, which one of both do
 settle() { # SERIAL: does what the screen says, to the letter
 	local line
 	show alpha "$1"
-	says 'if it is the disk that was wiped on 2026-03-12, correct this failure:'
+	says 'if the successful wipe on 2026-03-12 was of this same disk, correct the record'
 	line=$(sed -n 's/^  trac record //p' "$WORK/show")
 	[[ $line == *"target=$failed "* ]] || fail "not of $failed: $line"
 	# shellcheck disable=SC2086
 	trac alpha record --quiet $line || fail "trac record $line"
 	show alpha "$1"
 	silent 'To do'
-	silent 'its erasure failed'
+	silent 'the wipe failed'
 	silent 'no serial): ERASURE FAILED'
 	trac alpha show --json "$1" >"$WORK/flat"
 	says '"data": "erased"'
@@ -164,14 +164,14 @@ arrived() { trac beta show "$sent"; }
 wait_for 20 "beta knows of the device" arrived
 rec beta transfer_received 14 serial=PF0AGAIN3 maker=Lenovo shipment="$sent"
 show beta PF0AGAIN3
-says 'To do: wipe the disk, or ask Atelier Garonne to correct this failure if it is the disk'
+says 'To do: wipe the disk. Or ask Atelier Garonne to correct the record of the failed wipe'
 
 say "what another workshop corrects has no effect, and says so"
 trac beta show --json "$failed" >"$WORK/json"
 id=$(sed -n 's/.*"id": "\([0-9a-f]*\)".*/\1/p' "$WORK/json" | head -n 1)
 rec beta corrected 15 "target=$id" reason=did_not_occur
 show beta PF0AGAIN3
-says 'undone: "ERASURE FAILED: data are left" of 2026-03-11 (no effect: only the author'
+says 'undone: "ERASURE FAILED: data remain on the disk" of 2026-03-11 (no effect: only the author'
 says 'no serial): ERASURE FAILED'
 
 say "nothing is offered where both are named, or look different: these are two disks"

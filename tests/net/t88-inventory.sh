@@ -88,7 +88,7 @@ has '116 devices arrived of 119 announced'
 has 'at the level "personal data"'
 has '3 announced, but not arrived 5CG9300030 (INV-0030), 5CG9300031 (INV-0031),'
 has '5CG9301810 (INV-0061)'
-has 's lists repeats a device, which counts once'
+has 's lists is a duplicate; each device counts once'
 has '1 with several inventory numbers 5CG9300019 (INV-0019, INV-0020)'
 has '5CG9300011 (INV-0011, announced as 5CG93OOO11), 5CG9300012 (INV-0012, announced as 5CG9344412)'
 has 'than required 5CG9300012 (INV-0012, disk S4EUNX000012 reached clear, but purge is required)'
@@ -99,7 +99,7 @@ has 'Atelier Garonne SIRET 732 829 320 00074'
 cp "$WORK/all" "$WORK/page"
 has '1.9 kg as waste. Devices weighed: 1; estimated: 113'
 has 'CO2e avoided: 6,204 kg, estimated for 113 devices handed over (DINUM, MiNumEco 2023)'
-has 'Drop both on https://hub.example/verify'
+has 'Drop both files on the page https://hub.example/verify'
 has 'INV-0012 5CG9300012 laptop HP EliteBook 840'
 has 'INV-0019, INV-0020 5CG9300019 laptop HP EliteBook 840'
 has 'Estimated weights: laptop 1.65 kg (médiane de 407 modèles, Boavizta 2023-02)'
@@ -153,7 +153,7 @@ printf 's3cret\n' >"$WORK/token"
 "$BIN/trac" --home "$WORK/none" glpi --authority "$VKEY" --url "http://127.0.0.1:$(cat "$WORK/port")" \
 	--token-file "$WORK/token" "$WORK/proof/proof-$DONOR-2026.bundle" >"$WORK/out" 2>&1 || fail "$(cat "$WORK/out")"
 told 'changed: 120, already up to date: 0'
-told 'never arrived (only the comment was updated): 5CG9300030, 5CG9300031, 5CG9301810'
+told 'never arrived (only their comment in GLPI was updated): 5CG9300030, 5CG9300031, 5CG9301810'
 /usr/bin/python3 "$WORK/ends.py" "$WORK/rest.json"
 
 say "so it does by the files for GLPI's plugin, imported by the plugin's own classes"

@@ -123,11 +123,11 @@ done < <(grep -v '^#' tests/vectors/innocent.tsv)
 say "a PDF is kept as it is, which is said once, with the choice"
 cp tests/vectors/named.pdf "$WORK/certificate.pdf"
 upload "$WORK/certificate.pdf" >"$WORK/said"
-grep -q "PDF is stored here unchanged" "$WORK/said" || fail "nothing is said: $(cat "$WORK/said")"
+grep -q "PDF file is stored at this workshop unchanged" "$WORK/said" || fail "nothing is said: $(cat "$WORK/said")"
 kept_pdf=$WORK/alpha/attachments/$(sha256sum "$WORK/certificate.pdf" | cut -d ' ' -f 1)
 [ -e "$kept_pdf" ] || fail "it is not kept"
 task=$(sed -n '/import.pdf/,$s/.*name="task" value="\([0-9]*\)".*/\1/p' "$WORK/said" | head -n 1)
 post /import/pdf -d "task=$task" >"$WORK/said"
 [ ! -e "$kept_pdf" ] || fail "it is not deleted"
-if grep "PDF is stored here" "$WORK/said"; then fail "it is still offered"; fi
+if grep "PDF file is stored at this workshop" "$WORK/said"; then fail "it is still offered"; fi
 check_all

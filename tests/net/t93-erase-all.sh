@@ -86,7 +86,7 @@ as_before
 say "backups of before are named, with a command that removes them and keeps a new one"
 for node in alpha beta; do
 	trac "$node" doctor >"$WORK/out" 2>&1 || true
-	told "erased, but older backups may still contain them (1 in"
+	told "erased, but older backups may still contain them (number of backups: 1 in"
 	command=$(grep -A1 "older backups" "$WORK/out" |
 		sed -n 's/ *-> .*, run: trac --home [^ ]* \(backup .*\)/\1/p')
 	# shellcheck disable=SC2086  # words of the command
@@ -104,7 +104,7 @@ record alpha received "${tag[@]}" origin=external donor_type=company device_type
 record beta data_erased "${tag[@]}" medium.serial=S4XNAME2 "${failed[@]}"
 wait_for 20 "lille has both" knows_all lille alpha beta
 if erase alpha; then fail "a failed wipe was lost"; fi
-told "serial number together with the name"
+told "gives both this name and"
 for node in alpha beta; do
 	record "$node" identified "${tag[@]}" serial=5CG8SHARE3 maker=HP device_type=laptop
 done

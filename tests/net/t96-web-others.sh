@@ -124,7 +124,7 @@ for type in application/json application/x-www-form-urlencoded; do
 done
 gets 200 "Enter the code" "${from[@]}" 'X-Forwarded-For: 10.0.0.7' "$SITE/?code=${code/ /}"
 for _ in 1 2 3 4; do
-	gets 200 "not the code" "${from[@]}" 'X-Forwarded-For: 10.0.0.7' -d "code=000000" "$SITE/"
+	gets 200 "Wrong code" "${from[@]}" 'X-Forwarded-For: 10.0.0.7' -d "code=000000" "$SITE/"
 done
 gets 200 "Too many wrong codes" "${from[@]}" 'X-Forwarded-For: 10.0.0.7' -d "code=000000" "$SITE/"
 gets 200 "Too many wrong codes" "${from[@]}" 'X-Forwarded-For: 10.0.0.7' -d "code=$code" "$SITE/"

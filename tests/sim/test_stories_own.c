@@ -11,8 +11,8 @@
 
 #define TELLS(known, signed) \
 	"a: tells: other nodes hold " known " signed entries of this node's log, but this " \
-	"node has signed only " signed ". Its database is an old copy, or a second node uses " \
-	"the same name. Nothing is published until the log is restored\n"
+	"node has signed only " signed ". This node's database is an old copy, or a second " \
+	"node uses the same name. Nothing is published until the log is restored\n"
 
 #define FORGED \
 	"liar was disconnected because its data failed verification: the signature of " \

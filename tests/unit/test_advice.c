@@ -27,7 +27,8 @@ static void arguments_and_prefixes_are_kept(void **state)
 	fault_set(&f, FAULT_INPUT, "\"%s\" does not identify exactly one known device. Check it with trac show %s",
 		  "PF0", "PF0");
 	fault_prefix(&f, "line %u", 3);
-	assert_shown(&f, "line 3: \"PF0\" identifies no device here, or several: search for it first");
+	assert_shown(&f, "line 3: \"PF0\" matches either no device here or several devices. "
+			 "Use the search to find the exact number");
 }
 
 static void other_messages_are_not_cut(void **state)
@@ -44,7 +45,8 @@ static void options_and_paths_are_those_of_the_form(void **state)
 	(void)state;
 	choice_number("warranty", "999", 1, 120, &(uint64_t){ 0 }, &f);
 	fault_prefix(&f, "%s", "/run/web/drop-1/files/year");
-	assert_shown(&f, "year: \"Warranty in months\" is \"999\", but must be a number from 1 to 120");
+	assert_shown(&f, "year: the field \"Warranty in months\" contains \"999\", "
+			 "but must contain a number from 1 to 120");
 	fault_set(&f, FAULT_INPUT, "\"%s\" is unknown", "--year");
 	assert_shown(&f, "\"--year\" is unknown");
 }

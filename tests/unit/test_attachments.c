@@ -117,7 +117,7 @@ static void order_and_bounds_are_held(void **state)
 	hash_bytes(bytes, sizeof bytes, &h);
 	refused(add(&h, sizeof bytes, 10, 10), FAULT_INPUT, "again from the start");
 	assert_int_equal(add(&h, sizeof bytes, 0, 100), 0);
-	refused(add(&h, sizeof bytes, 200, 10), FAULT_INPUT, "but offset 100");
+	refused(add(&h, sizeof bytes, 200, 10), FAULT_INPUT, "but byte 100");
 	refused(add(&h, sizeof bytes - 1, 100, 10), FAULT_INPUT, "expected");
 	refused(add(&h, sizeof bytes, 100, 0), FAULT_INPUT, "1 to");
 	refused(add(&h, sizeof bytes, 100, ATTACH_PIECE_MAX + 1), FAULT_INPUT, "1 to");

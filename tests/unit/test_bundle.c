@@ -325,9 +325,9 @@ static void refuses_every_lie(void **state)
 		LIE(members_unsigned, UNPROVED, "no checkpoint"),
 		LIE(members_renamed, UNPROVED, "another network"),
 		LIE(member_changed, UNPROVED, "not those that the authority signed"),
-		LIE(member_pending, UNPROVED, "found entry 2, but expected entry 2 "),
+		LIE(member_pending, UNPROVED, "entry 2 is at position 2."),
 		LIE(members_swapped, UNPROVED, "not those that the authority signed"),
-		LIE(member_with_a_gap, UNPROVED, "found entry 3, but expected entry 2 "),
+		LIE(member_with_a_gap, UNPROVED, "entry 3 is at position 2."),
 		LIE(stranger, UNPROVED, "not a member of"),
 		LIE(logs_exchanged, UNPROVED, "but a checkpoint of"),
 		LIE(log_twice, INPUT, "twice"),
@@ -353,7 +353,7 @@ static void refuses_every_lie(void **state)
 		LIE(pending_with_path, UNPROVED, "entry 6 is marked as not yet signed"),
 		LIE(not_pending, UNPROVED, "entry 6 is not in the log"),
 		LIE(branch_without_fork, UNPROVED, "without evidence"),
-		LIE(end_of_an_open_log, UNPROVED, "this copy matches the final checkpoint"),
+		LIE(end_of_an_open_log, UNPROVED, "bundle matches that checkpoint"),
 		LIE(known_without_end, INPUT, "checkpoints, and the limit"),
 #undef LIE
 	};

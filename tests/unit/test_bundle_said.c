@@ -100,7 +100,7 @@ static void an_older_bundle_is_told_apart(void **state)
 	assert_int_equal(bundle_follows(&new, &new, &f), 0);
 	assert_int_equal(bundle_follows(&old, &new, &f), -1);
 	assert_int_equal(f.code, FAULT_UNPROVED);
-	assert_non_null(strstr(f.text, "up to 5 entries, but 7 entries are already known"));
+	assert_non_null(strstr(f.text, "5 entries, but a file that you already had covers 7"));
 	bundle_clear(&new);
 	/* the member log is compared, too: an older one could hide a revocation */
 	test_network_revoke(&t->n, "atelier-b", 1);

@@ -167,16 +167,16 @@ static void refuses_what_is_not_shown(void **state)
 		unsigned entries;
 		const char *why;
 	} lies[] = {
-		{ no_proof, 5, "not proved to be consistent" },
-		{ proof_cut, 5, "not proved to be consistent" },
-		{ proof_swapped, 5, "not proved to be consistent" },
-		{ proof_alone, 5, "not proved to be consistent" },
-		{ no_checkpoint, 5, "not proved to be consistent" },
-		{ not_smaller, 5, "not proved to be consistent" },
-		{ NULL, 6, "covers fewer entries" },
+		{ no_proof, 5, "not proved to match" },
+		{ proof_cut, 5, "not proved to match" },
+		{ proof_swapped, 5, "not proved to match" },
+		{ proof_alone, 5, "not proved to match" },
+		{ no_checkpoint, 5, "not proved to match" },
+		{ not_smaller, 5, "not proved to match" },
+		{ NULL, 6, "covers too few entries" },
 		{ of_the_author_changed, 5, "log \"" NETWORK "/alpha\"" },
 		{ of_the_hub_changed, 5, "is not valid" },
-		{ proof_short, 5, "not proved to be consistent" },
+		{ proof_short, 5, "not proved to match" },
 	};
 	struct net *t = *state;
 	struct opened_bundle b;

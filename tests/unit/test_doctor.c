@@ -176,11 +176,11 @@ static void test_events(void **state)
 	status.delivered = 4;
 	only("events", FAULT_NONE, "only on this machine: 6", "peers");
 	status.delivered = 10;
-	only("events", FAULT_NONE, "two hubs do not hold them all yet", "");
+	only("events", FAULT_NONE, "have not reached two hubs yet", "");
 	status.at_two_hubs = 3;
 	status.two_hubs_ms = INT64_C(1764781200000);
 	only("events", FAULT_NONE, "another node holds all", "");
-	only("events", FAULT_NONE, "two hubs hold those up to 2025-12-03 17:00", "");
+	only("events", FAULT_NONE, "hold the events recorded up to 2025-12-03 17:00", "");
 	status.delivered = 4;
 	only("events", FAULT_NONE, "6. Two hubs hold all events recorded up to 2025-12-03", "sync");
 	status.at_two_hubs = status.delivered = 10;
@@ -216,7 +216,7 @@ static void test_backups_with_an_erased_name(void **state)
 	only("backup", FAULT_NONE, "remove them now, run: trac backup /var/saved --keep 3", "");
 	facts.old = (struct doctor_old){ "/var/saved", false, 0, 1 };
 	facts.old_copy = (struct doctor_old){ "/usb", false, 1, 0 };
-	only("copy", FAULT_ABSENT, "1 in /usb", "replace that backup, run: trac backup /usb");
+	only("copy", FAULT_ABSENT, "1 in /usb", "with a new one, run: trac backup /usb");
 }
 
 /* Without its keys, or on the disk that is lost, a backup brings no node back. */
@@ -235,7 +235,7 @@ static void test_what_a_backup_needs(void **state)
 	raise_alert(TOPIC_COPY, "all backups lie on the disk of the node");
 	only("copy", FAULT_ABSENT, "on the disk of the node", "trac backup DIR");
 	strcpy(facts.copy_to, "me@nas:saved");
-	only("copy", FAULT_ABSENT, "", "backup --copy to make a copy in me@nas:saved");
+	only("copy", FAULT_ABSENT, "", "backup --copy to make a backup copy in me@nas:saved");
 }
 
 int main(void)

@@ -40,7 +40,7 @@ static void texts_have_their_form(void **state)
 	accept("collected", COLLECTED "commune=2A004");
 	accept("collected", COLLECTED "commune=97411");
 	accept("collected", COLLECTED "commune=98818");
-	refuse("collected", COLLECTED "commune=3155", "commune \"3155\" must be the INSEE code");
+	refuse("collected", COLLECTED "commune=3155", "commune \"3155\": the value must be the");
 	refuse("collected", COLLECTED "commune=20213", "commune");
 	refuse("collected", COLLECTED "commune=2C004", "commune");
 	refuse("collected", COLLECTED "commune=99100", "commune");
@@ -75,7 +75,7 @@ static void texts_are_bounded(void **state)
 	accept("collected", pairs);
 	pairs[start + TEXT_MAX] = 'x';
 	refuse("collected", pairs, "lot");
-	refuse("collected", COLLECTED "lot=", "lot \"\" is empty");
+	refuse("collected", COLLECTED "lot=", "lot \"\": the field is empty");
 	refuse("collected", COLLECTED "lot=a\x01", "lot");
 	refuse("collected", COLLECTED "lot=a\xff", "lot");
 }
@@ -129,7 +129,7 @@ static void identifiers_must_identify(void **state)
 	refuse("received", "origin=network imei=352099081234563", "device imei");
 	accept("received", "origin=network imei=352099001761481");
 	refuse("received", "origin=network serial=PF0S0001 label=None", "device label");
-	refuse("received", "origin=network asset_tag=PC-12", "needs scope");
+	refuse("received", "origin=network asset_tag=PC-12", "needs the field scope");
 	accept("received", "origin=network asset_tag=PC-12 scope=dgfip-06");
 	refuse("identity_linked", "a=serial:0000000:HP b=label:A12 direction=link",
 	       "identity_linked.a serial");

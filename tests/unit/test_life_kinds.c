@@ -196,7 +196,7 @@ static void dates_and_counts_agree(void **state)
 	refuse("corrected", "target=00112233445566778899aabbccddeeff reason=incorrect_data "
 	       "replacement=00112233445566778899aabbccddeeff", "corrected.replacement");
 	refuse("corrected", "id=00112233445566778899aabbccddeeff reason=did_not_occur "
-	       "target=00112233445566778899aabbccddeeff", "this event itself");
+	       "target=00112233445566778899aabbccddeeff", "cannot correct itself");
 }
 
 int main(void)

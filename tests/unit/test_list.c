@@ -146,7 +146,7 @@ static void test_rows(void **state)
 	assert_string_equal(o->list.above, "Dons de mars, liste");
 	row(o, 5, "serial", "AB1234");
 	row(o, 7, "serial", "AB1235");
-	row(o, 9, "refused", "these cells are empty: serial, date");
+	row(o, 9, "refused", "no value in these columns: serial, date");
 	assert_int_equal(o->list.empty, 1);
 	assert_int_equal(o->list.titles, 1);
 	assert_int_equal(o->list.totals, 1);
@@ -249,7 +249,7 @@ static void test_tables(void **state)
 	ends(o);
 	/* a word alone is no headline when devices follow */
 	o = OPEN("N° de série;Marque;Modèle\nABCDEFG;;\nAB1234;HP;840\n");
-	row(o, 2, "refused", "these cells are empty: Marque");
+	row(o, 2, "refused", "no value in these columns: Marque");
 	row(o, 3, "serial", "AB1234");
 	ends(o);
 }
@@ -374,10 +374,10 @@ static void test_shifted_rows(void **state)
 {
 	(void)state;
 	struct opened *o = OPEN("Machine;Modèle;N° de série;Utilisateur;\nLatitude;7TSTC11;jdupont2;\n");
-	row(o, 2, "refused", "shifted");
+	row(o, 2, "refused", "in the wrong columns");
 	ends(o);
 	o = OPEN("Machine,Modèle,N° de série,Utilisateur\nLatitude,7TSTC11,jdupont\n");
-	row(o, 2, "refused", "shifted");
+	row(o, 2, "refused", "in the wrong columns");
 	ends(o);
 	/* Excel and people leave out empty cells at the end */
 	o = OPEN("N° de série;Marque;Remarques;\nAB1234;HP;;x\nAB1235;HP;\nJXKWPQR;Dell\n");

@@ -205,10 +205,10 @@ static void pages_are_compared_with_the_events(void **state)
 	assert_int_equal(compare(&w, SPAN(pdf), &match, &f), 0);
 	assert_int_equal(match, MATCH_TEXT);
 	/* a lie */
-	replace(&pdf, "left with data on a disk", "came with data on a disk");
+	replace(&pdf, "left the workshop with data", "kept the workshop with data");
 	assert_int_equal(compare(&w, SPAN(pdf), &match, &f), -1);
 	assert_int_equal(f.code, FAULT_UNPROVED);
-	assert_non_null(strstr(f.text, "page 1 contains \"came with"));
+	assert_non_null(strstr(f.text, "page 1 contains \"kept the"));
 	/* another version may say it in other words, also one between two releases */
 	replace(&pdf, " words ", " lines ");
 	assert_int_equal(compare(&w, SPAN(pdf), &match, &f), 0);

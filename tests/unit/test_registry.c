@@ -160,7 +160,7 @@ static void refuses_revocations(void **state)
 	assert_refused(&t->n, &s, FAULT_INPUT, "cannot revoke itself");
 	revoke.name = "atelier-a";
 	revoke.has_from_index = 0;
-	assert_refused(&t->n, &s, FAULT_INPUT, "the entry from which");
+	assert_refused(&t->n, &s, FAULT_INPUT, "from which entry");
 	test_network_revoke(&t->n, "atelier-a", 4);
 	revoke.has_from_index = 1;
 	revoke.from_index = 4;
@@ -309,7 +309,7 @@ static void begins_with_found_and_only_once(void **state)
 
 	/* wrong order, wrong network, wrong key, applied twice */
 	assert_int_equal(registry_apply(r, 0, t->n.members.entry[1], &f), -1);
-	assert_non_null(strstr(f.text, "begins with Admit"));
+	assert_non_null(strstr(f.text, "begins with a statement of type Admit"));
 	assert_int_equal(registry_apply(r, 1, t->n.members.entry[0], &f), -1);
 	test_network_init(&other, "other.example", 1);
 	assert_int_equal(registry_apply(r, 0, other.members.entry[0], &f), -1);

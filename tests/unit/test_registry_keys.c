@@ -172,11 +172,11 @@ static void rotations_are_refused(void **state)
 	refused(t, &b, "is already used by \"beta\"");
 	q = rotation_of("alpha", ENTRIES_MAX + 1, &t->next);
 	b = rotate(&q);
-	refused(t, &b, "size from which");
+	refused(t, &b, "entry from which");
 	q = rotation_of("alpha", 3, &t->next);
 	memset(q.link_key, 0, sizeof q.link_key);
 	b = rotate(&q);
-	refused(t, &b, "size from which");
+	refused(t, &b, "entry from which");
 	q = rotation_of("alpha", 3, &t->next);
 	b = rotate(&q);
 	say(t, &b);

@@ -170,7 +170,7 @@ static void a_petition_is_judged(void **state)
 	say(t, &b);
 	judged(judge(t, "hub-est", &gamma, "other.example", t->hub.signer, 1), FAULT_REFUSED,
 	       "for the network other.example");
-	judged(judge(t, "alpha", &gamma, NET, t->hub.signer, 1), FAULT_REFUSED, "only its own");
+	judged(judge(t, "alpha", &gamma, NET, t->hub.signer, 1), FAULT_REFUSED, "signed itself");
 	judged(judge(t, "hub-est", &gamma, NET, t->a.signer, 1), FAULT_UNPROVED, "not signed");
 	judged(judge(t, "hub-est", &t->a, NET, t->hub.signer, 1), FAULT_INPUT, "already");
 	assert_int_equal(judge(t, "hub-est", &gamma, NET, t->hub.signer, 1), 0);

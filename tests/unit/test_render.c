@@ -169,7 +169,7 @@ static void test_short(void **state)
 		"recorded)\n"
 		"Disk WD-12345: erased on 2026-02-03\n"
 		"May be called \"refurbished\": not yet (its test is not recorded)\n"
-		"Next: test it. Then scan it and choose \"tested\".\n"
+		"Next: test it. Then scan the device and choose \"tested\".\n"
 		"\n"
 		"2026-02-04  Atelier emmaus-lyon       put in stock (not signed yet)\n"
 		"2026-02-03  Atelier emmaus-lyon       data erased, verified\n"
@@ -196,7 +196,7 @@ static void test_short_revoked(void **state)
 	test_network_revoke(&w.network, "envie-strasbourg", 1);
 	view_of(&w, &v);
 	char *text = text_of(&v, false, false);
-	has(text, "sent to Atelier emmaus-lyon (not counted: its author was");
+	has(text, "sent to Atelier emmaus-lyon (not counted: this event's");
 	has(text, "from a revoked member (1)");
 	assert_null(strstr(text, "All lines are signed"));
 	free(text);
@@ -244,7 +244,7 @@ static void test_short_disks(void **state)
 	view_of(&w, &v);
 	char *text = text_of(&v, false, false);
 	has(text, "Disk WD-77003: DATA ON IT, to be erased\n"
-	    "More disks: 3, of which 2 WITH DATA OR IN DOUBT\n");
+	    "More disks: 3, of which 2 WITH DATA OR A DOUBTFUL WIPE\n");
 	free(text);
 	view_clear(&v);
 	world_clear(&w);

@@ -94,7 +94,7 @@ static void erasures_say_what_is_left(void **state)
 		WIPE "verification=full result=success hidden_areas=left",
 	};
 	for (unsigned i = 0; i < sizeof failed / sizeof *failed; i++)
-		says("data_erased", failed[i], "", "ERASURE FAILED: data are left",
+		says("data_erased", failed[i], "", "ERASURE FAILED: data remain on the disk",
 		     "EFFACEMENT RATÉ\u00a0: il reste des données");
 }
 

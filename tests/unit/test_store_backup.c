@@ -127,9 +127,9 @@ static void one_of_another_history_does_not(void **state)
 	must_back_up();
 	cut(it.w.log[0], 1);
 	append(it.w.log[0], "instead");
-	must_refuse(FAULT_REFUSED, "holds entries of fne.example/w0 that are not in the database");
+	must_refuse(FAULT_REFUSED, "the log fne.example/w0 that are not in the database");
 	append(it.w.log[0], "and more");
-	must_refuse(FAULT_REFUSED, "holds entries of fne.example/w0 that are not in the database");
+	must_refuse(FAULT_REFUSED, "the log fne.example/w0 that are not in the database");
 }
 
 static void a_full_disk_leaves_the_old_one(void **state)

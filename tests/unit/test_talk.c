@@ -183,7 +183,7 @@ static void failures_are_told_as_such(void **state)
 	lines(&t, "PF0S0001|Lenovo|data_erased|-|ssd|clear|overwrite|nwipe|oui");
 	expect_said(&t, "how was the wipe checked? Type 3 for full, or 2 for sampled");
 	lines(&t, "non|non");
-	expect_said(&t, "Pending: PF0S0001, ERASURE FAILED: data are left (SSD, ");
+	expect_said(&t, "Pending: PF0S0001, ERASURE FAILED: data remain on the disk (SSD, ");
 	expect_field(&t, 0, "verification", "no_verification");
 	expect_field(&t, 0, "result", "failure");
 	expect_good(&t, 0);
@@ -451,7 +451,7 @@ static void the_question_about_a_date_says_what_happened(void **state)
 	assert_true(talk_step_about("list", "date", &known, &s));
 	assert_string_equal(s.ask, "When did they arrive?");
 	assert_true(talk_step_about("list", "date", &none, &s));
-	assert_string_equal(s.ask, "When did they arrive, or when were they announced?");
+	assert_string_equal(s.ask, "When did the devices arrive, or when were they announced?");
 	assert_false(talk_step_about("list", "grade", &none, &s));
 }
 

@@ -417,7 +417,7 @@ static void what_is_recorded_is_taken_back(void **state)
 	assert_int_equal(t.act, TALK_RECALL);
 	talk_void_found(&t.talk, done, 0, &t.out);
 	expect_said(&t, "PF0S0003: this workshop has no recent event");
-	expect_prompt(&t, "Which one was a mistake?");
+	expect_prompt(&t, "Which event was a mistake?");
 	enter(&t, "PF0S0002", "");
 	talk_void_found(&t.talk, done, 1, &t.out);
 	expect_prompt(&t, "PF0S0002, lost\nWas this a mistake?");

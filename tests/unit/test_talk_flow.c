@@ -35,7 +35,7 @@ static void data_do_not_leave_by_habit(void **state)
 	(void)state;
 	start(&t);
 	lines(&t, "PF0S0001|Lenovo|identified|laptop|||S4EUNX0M715|ssd||PF0S0001|made_available");
-	expect_said(&t, "its disk is not wiped");
+	expect_said(&t, "the device's disk is not wiped");
 	expect_prompt(&t, "(Enter: data erased)");
 	lines(&t, "made_available|<");
 	expect_prompt(&t, "(Enter: audited)");

@@ -259,7 +259,7 @@ static void a_fork_is_called_a_fork(void **state)
 	buffer_reset(&s.b);
 	test_sign(&other, s.signer, 600, &s.b);
 	files_put(path_in(&s, "checkpoint.other"), SPAN(s.b));
-	refuses(&s, "it signed both checkpoint and checkpoint.other");
+	refuses(&s, "checkpoint and checkpoint.other are both signed");
 	refuses(&s, "FORKED");
 	ram_log_clear(&other);
 	site_clear(&s);

@@ -68,7 +68,7 @@ check(events() === before + 200, `${events() - before} events, not 200`)
 await choose("dons de mars.csv")
 await says("déjà été enregistrée le")
 await p.look("import-before")
-await page.getByRole("link", { name: "Montrer le premier de ses appareils" }).click()
+await page.getByRole("link", { name: "Voir le premier appareil de cette liste" }).click()
 await says("WEB0T0000")
 await page.goBack()
 await page.getByRole("link", { name: "Importer quand même : nouvelle arrivée ou correction" }).click()
@@ -232,10 +232,10 @@ for (const again of [false, true]) {
 	await page.locator(".told li", { hasText: "WEB0BACK02" }).getByText("annulé").waitFor()
 	await page.locator("#said").getByText(/Annulé à.*Import de/).waitFor()
 }
-await says("annulés depuis leur enregistrement")
+await says(", puis annulé")
 await p.look("import-back")
 await press("Ils étaient corrects")
-await page.waitForFunction(() => document.body && !document.body.innerText.includes("annulés depuis"))
+await page.waitForFunction(() => document.body && !document.body.innerText.includes("Ils étaient corrects"))
 await done()
 check(JSON.parse(trac("show", "WEB0BACK02", "--json")).devices[0].state === "received", "it is not here again")
 
@@ -279,7 +279,7 @@ const asked = page.locator(".todo li", { hasText: /Questions sur un import.*TWR0
 await p.go("/")
 await asked.getByText("2 effacements ratés. 19 questions attendent").waitFor()
 await p.look("import-own")
-await asked.getByRole("button", { name: "Oui : chacun a effacé son propre disque (13)" }).click()
+await asked.getByRole("button", { name: "Oui, chaque disque appartient à l'ordinateur qui l'a effacé (13)" }).click()
 await asked.getByText("6 questions attendent").waitFor()
 // the answer to a failed wipe also retracts the provisional failure
 check(events() === size + 14, `${events() - size} events, not 14`)
@@ -343,10 +343,10 @@ for (const [name, day] of [["arrivee.csv", "2026-03-02"], ["arrivee2.csv", "2026
 	await done()
 }
 check(events() === hereBefore + 1, "one device came twice")
-await says("déjà là, depuis un autre jour")
+await says("un autre jour")
 await p.look("import-here")
 await press("Enregistrer une nouvelle arrivée")
-await page.waitForFunction(() => document.body && !document.body.innerText.includes("déjà là"))
+await page.waitForFunction(() => document.body && !document.body.innerText.includes("un autre jour"))
 await done()
 check(events() === hereBefore + 2, "it cannot come once more")
 

@@ -33,7 +33,7 @@ try {
 	await tablet.isAt("Code à 6 chiffres")
 	await tablet.look("code")
 	await tablet.scan("000 000")
-	await tablet.sees("Ce n'est pas le code")
+	await tablet.sees("Code incorrect")
 	await tablet.scan(said.match(/\b(\d{3} \d{3})\b/)[1])
 	await tablet.sees("À faire")
 	await tablet.look("tablet")

@@ -69,7 +69,7 @@ for file in page glpi; do
 done
 
 say "a mistyped row keeps its year of service, and swapped characters are pointed out"
-has page '1 device counts for 2026'
+has page '1 device counts as reused in 2026'
 has page 'Objective for 2026: 50'
 lacks out 'put in service'
 has out 'trac same 5CG8MMP63C 5CG8MMP6C3'

@@ -52,10 +52,10 @@ for _ in first second; do
 	sign_in "$(printed 'Workshop application')"
 	says "Failed wipe" page '/?lang=en'
 done
-for text in "waiting in after-sales" "is reserved" "bench-1" "Exemple Assurances"; do
+for text in "waiting for an after-sales repair" "is reserved" "bench-1" "Exemple Assurances"; do
 	says "$text" page /
 done
-! grep "Left with data" "$WORK/out" || fail "the application shows a false alarm"
+! grep "left the workshop with data" "$WORK/out" || fail "the application shows a false alarm"
 sign_in "$(printed 'Hub coordinator')"
 says "Recyclerie de Fictiville" page /region
 says "Haute-Garonne" visit --fail "$(printed 'Public dashboard')"

@@ -29,7 +29,7 @@ says "1 recorded event contains household details" unwrapped doctor
 says "Other members can read the household details" unwrapped doctor
 says "tous ces champs" unwrapped privacy register
 says "il reçoit aussi votre situation" unwrapped privacy agreement
-says "other members can still read the household details" unwrapped household 5CG7OLDER1 --forget
+says "Other members can still read the household details" unwrapped household 5CG7OLDER1 --forget
 
 say "those of an intermediary stay all the same"
 give 5CG7OLDER2 intermediary

@@ -32,7 +32,7 @@ is_not_erased 5CG0000001
 assert_json '[.inbox[] | [.bench, .reports, .wipes]] == [["left", 1, 1], ["right", 2, 1]]' \
 	trac shop review --json
 says "trac inbox record" trac shop review
-prints "3 reports from benches" trac shop status || fail "trac status does not mention them"
+prints "3 reports sent by wipe or test benches" trac shop status || fail "trac status does not mention them"
 assert_json '.reports == 1' trac shop inbox record --bench left --json
 is_erased 5CG0000001
 is_not_erased 5CG0000002

@@ -51,7 +51,7 @@ for ((at = 1; ; at++)); do
 		kill "$tracer"
 		break
 	fi
-	grep -q "may or may not have been admitted" "$WORK/out" || fail "$(cat "$WORK/out")"
+	grep -q "not known whether this node has been admitted" "$WORK/out" || fail "$(cat "$WORK/out")"
 	wait "$pid" 2>/dev/null || true
 	start authority
 	state=$(trac authority invite --list --json | jq -r '.invitations[-1].state')

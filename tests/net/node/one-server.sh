@@ -78,7 +78,7 @@ say "a certificate verifies, and claims no cosignature"
 mkdir "$WORK/proof"
 trac alpha proof --donor 552081317 --year 2025 -o "$WORK/proof" --quiet
 says "This certificate is genuine" trac beta verify "$WORK"/proof/*.pdf
-grep -q '^Cosigned: *by no third party' "$WORK/out" || fail "$(<"$WORK/out")"
+grep -q '^Cosigned: *no third party has cosigned' "$WORK/out" || fail "$(<"$WORK/out")"
 if installed pdftotext; then says "has no hub that cosigns" pdftotext "$WORK"/proof/*.pdf -; fi
 for old in "${released[@]:2}"; do
 	exits 0 "$old/trac" verify "$WORK"/proof/*.pdf --authority "$VKEY"

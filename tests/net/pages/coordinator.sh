@@ -74,7 +74,7 @@ invite() {
 	curl -sf -b "$WORK/jar" -H "Origin: $site" "$site/invite" -d "form=$form&title=Delta&$1"
 }
 says 'value="--list"' invite 'name=--list&commune=46042'
-says 'Send this line' invite 'name=delta&commune=46042'
+says 'Send this invitation' invite 'name=delta&commune=46042'
 assert_json '[.invitations[] | [.name, .commune]] == [["delta", "46042"]]' \
 	trac authority invite --list --json
 

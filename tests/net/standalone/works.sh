@@ -15,9 +15,9 @@ assert_json '.member == "atelier-du-lac" and .admitted' trac lac status --json
 refurbish lac 5CG8123ABC
 certify lac first
 says 'no third party has cosigned' sh -c "pdftotext '$WORK/first.pdf' - | tr '\n' ' '"
-says 'by no third party' trac donor verify "$WORK/first.pdf" \
+says 'no third party has cosigned' trac donor verify "$WORK/first.pdf" \
 	--authority "$WORK/lac/authority.vkey"
-says 'by no third party' trac lac verify "$WORK/first.bundle"
+says 'no third party has cosigned' trac lac verify "$WORK/first.bundle"
 says 'nobody has attested' trac lac verify "$WORK/first.pdf"
 indicator_is lac I01 1 || fail "I01 is $(indicator lac I01)"
 indicator_is lac I03 1 || fail "I03 is $(indicator lac I03)"

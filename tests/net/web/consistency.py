@@ -44,7 +44,7 @@ def check_alarm(shop):
                       public='low_income', department='31'))
     expect(' 1 final users only', stage(shop, 'left'))
     priorities = text(shop.get('/priorities'))
-    expect(f'Left with data on it {GONE}', priorities)
+    expect(f'A device left the workshop with data on it {GONE}', priorities)
     assert not re.search(r'To do|trac alarms|Nothing', priorities), priorities
 
 

@@ -35,7 +35,7 @@ def check_import(shop):
     expect('Import of dons.csv, 2 records', text(rows(shop)[0]))
     shop.post('/import/decide', {'which': '1', 'date': '2026-02-02'})
     assert held(shop) == 3
-    expect('Answer about the import of dons.csv, 1 record', bar(shop))
+    expect('Answer to a question about the import of dons.csv, 1 record', bar(shop))
     assert shop.post('/undo', button(rows(shop)[0]))
     assert held(shop) == 2
 
