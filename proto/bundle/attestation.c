@@ -86,7 +86,8 @@ void attestation_write(const struct attestation *a, struct buffer *out)
 		write_format(out, "lagging\n");
 	if (*a->donor)
 		write_format(out, "donor %s\n", a->donor);
-	for (const struct attested_log *l = a->log; l != a->log + a->log_count; l++) {
+	for (unsigned i = 0; i < a->log_count; i++) {
+		const struct attested_log *l = &a->log[i];
 		base64_write(root, l->root.b, HASH_SIZE);
 		write_format(out, "log %s %" PRIu64 " %s\n", l->origin, l->size, root);
 		write_indexes("devices", &l->devices, out);
