@@ -1,22 +1,21 @@
 /*
  * For tests, preloaded: the clock is LATE_S seconds ahead, and runs LATE_X times as fast.
  */
-#include <dlfcn.h>
 #include <stdlib.h>
+#include <sys/syscall.h>
 #include <time.h>
+#include <unistd.h>
 
 int clock_gettime(clockid_t id, struct timespec *t)
 {
-	static int (*real)(clockid_t, struct timespec *);
 	static struct timespec first[2];
 	const char *late = getenv("LATE_S"), *fast = getenv("LATE_X");
 	const long times = fast ? atol(fast) : 1;
 	long long ns;
 	int rc;
 
-	if (!real)
-		*(void **)&real = dlsym(RTLD_NEXT, "clock_gettime");
-	rc = real(id, t);
+	/* not through dlsym(), which allocates: the allocator of ASan reads the clock */
+	rc = (int)syscall(SYS_clock_gettime, id, t);
 	if (rc || (id != CLOCK_REALTIME && id != CLOCK_MONOTONIC))
 		return rc;
 	struct timespec *from = &first[id == CLOCK_MONOTONIC];
