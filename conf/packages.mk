@@ -13,7 +13,7 @@ CHECK_PACKAGES = libcmocka-dev libglpk-dev ccache clang shellcheck systemd curl 
 	golang-go golang-golang-x-mod-dev chromium chromium-headless-shell python3 postgresql \
 	python3-jsonschema iproute2 firefox-esr \
 	python3-markdown-it jq sqlite3 dosfstools fusefat exfatprogs exfat-fuse fuse3 valgrind \
-	$(BENCH_TOOL_PACKAGES) $(LINT_PACKAGES) $(RELEASED_PACKAGES)
+	$(NPM_PACKAGE) $(BENCH_TOOL_PACKAGES) $(LINT_PACKAGES) $(RELEASED_PACKAGES)
 # openssh-server and postgresql also start the machine's own servers, where systemd runs:
 # systemctl disable --now ssh postgresql
 # tests/net/inbox/tools.sh unpacks Debian's two inventory agents, which need these Perl modules
@@ -23,8 +23,9 @@ BENCH_TOOL_PACKAGES = busybox lftp libwww-perl libnet-ip-perl libuniversal-requi
 # version 19 is the one that both Debian 12 and 13 have
 LINT_PACKAGES = clang-format-19 clang-tidy-19 flake8 eslint
 DEMO_PACKAGES = curl jq python3
-# Debian's Node.js is installed only if the machine has no other
-SCREENSHOT_PACKAGES = pngquant $(if $(shell command -v npm),,npm)
+# for the browser tests; Debian's Node.js is installed only if the machine has no other
+NPM_PACKAGE = $(if $(shell command -v npm),,npm)
+SCREENSHOT_PACKAGES = pngquant
 FUZZ_PACKAGES = clang libclang-rt-dev
 COVERAGE_PACKAGES = gcovr
 # what released versions were built with, and this one is not
