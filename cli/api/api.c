@@ -62,7 +62,10 @@ static int announce(struct context *c, const struct api_address *a, const struct
 	else
 		fprintf(c->out, _("The API is at %s\n"), url);
 	if (tls && !c->json)
-		fprintf(c->out, _("SHA-256 fingerprint of its certificate:\n  %s\n"), fingerprint);
+		fprintf(c->out,
+			_("SHA-256 fingerprint of the API's certificate:\n"
+			  "  %s\n"),
+			fingerprint);
 	fflush(c->out);
 	return rc;
 }

@@ -168,8 +168,8 @@ const struct verb verb_token_revoke = {
 	.name = "token revoke",
 	.operands = "NAME",
 	.summary = N_("revoke a token of the HTTP API"),
-	.manual = N_("The token stops working at once, even for a request that is waiting for "
-		     "events.\n\n"
+	.manual = N_("The token stops working at once, even for an open request that is waiting "
+		     "for new events.\n\n"
 		     "Example:\n"
 		     "  trac token revoke bench-1"),
 	.json = "{\"revoked\": name}",

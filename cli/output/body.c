@@ -147,9 +147,10 @@ int body_fields(const Trac__Event *e, struct fields *to, struct fault *f)
 const char *kindless_words(const Trac__Event *e)
 {
 	if (e->n_gap > 0)
-		return _("a hub confirms the erasure of personal data from events of this log");
+		return _("a hub confirms that personal data were removed from earlier events");
 	if (e->n_cleared > 0)
-		return _("this member confirms that erased personal data are gone from its files");
+		return _("this member confirms that its files keep no copy of personal data that "
+			 "were removed from a log");
 	if (e->hand_overs && e->hand_overs->all_read)
 		return _("all hubs can read this workshop's monthly totals of devices handed over");
 	if (e->hand_overs)

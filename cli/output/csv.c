@@ -143,7 +143,7 @@ static int read_row(struct csv *c, struct fault *f)
 int csv_back(struct csv *c, uint64_t row_at, unsigned row_line, struct fault *f)
 {
 	if (fseeko(c->in, (off_t)row_at, SEEK_SET) < 0)
-		return fault_set(f, FAULT_IO, "cannot be read again");
+		return fault_set(f, FAULT_IO, "cannot read the file a second time");
 	c->bytes = row_at;
 	c->line = row_line - 1;
 	return 0;
@@ -181,7 +181,7 @@ int csv_again(struct csv *c, char separator, struct fault *f)
 	c->separator = separator;
 	if (fseeko(c->in, (off_t)c->bytes, SEEK_SET) == 0)
 		return 0;
-	return fault_set(f, FAULT_IO, "cannot be read from its start");
+	return fault_set(f, FAULT_IO, "cannot go back to the start of the file to read it");
 }
 
 int csv_open(struct csv *c, FILE *in, char separator, struct fault *f)

@@ -339,9 +339,10 @@ int fields_event(const struct fields *l, const struct defaults *by, struct buffe
 	if (check_list(l, k, f) < 0)
 		return -1;
 	if (fields_value(l, "beneficiary"))
-		return fault_set(f, FAULT_INPUT, "the field %1s applies to a single event, not to "
-						 "a whole lot. Record each device separately, with "
-						 "trac record and without --lot", "beneficiary");
+		return fault_set(f, FAULT_INPUT, "the field %1s cannot have one value for a whole "
+						 "lot of devices. Record each device separately, "
+						 "with trac record and without --lot",
+						 "beneficiary");
 	struct draft *d = draft_create(k);
 	if (!d)
 		return fault_set(f, FAULT_IO, "out of memory");
@@ -443,7 +444,8 @@ static int add_object(struct fields *l, const char *name, json_t *object, struct
 	json_object_foreach(object, key, j) {
 		char full[NAME_ROOM];
 		if (snprintf(full, sizeof full, "%s.%s", name, key) >= (int)sizeof full)
-			return fault_set(f, FAULT_INPUT, "%.40s...: the name is too long", name);
+			return fault_set(f, FAULT_INPUT,
+				"the field name that begins with \"%.40s\" is too long", name);
 		if (!json_is_null(j) && add_scalar(l, full, j, f) < 0)
 			return -1;
 	}
@@ -459,8 +461,8 @@ static int add_element(struct fields *l, const char *name, const json_t *object,
 	for (unsigned i = 0; i < type->n_fields; i++)
 		known += json_object_get(object, type->fields[i].name) != NULL;
 	if (known != json_object_size(object))
-		return fault_set(f, FAULT_INPUT, "%1s: a JSON object in this value has an unknown "
-						 "field", name);
+		return fault_set(f, FAULT_INPUT, "the field %1s contains a JSON object with an "
+						 "unknown key", name);
 	if (join(object, type, joined))
 		return fields_add(l, name, joined, f);
 	for (unsigned i = 0; i < type->n_fields; i++) {

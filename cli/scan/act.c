@@ -377,7 +377,8 @@ static bool is_taken(const char *home, const struct talk *s, const char *donor, 
 	}
 	query_clear(&k);
 	if (has)
-		write_format(out, _("%s already belongs to another device. Check the sticker.\n"),
+		write_format(out, _("The number %s already belongs to another device. Check the "
+				    "sticker.\n"),
 				  safe(tag));
 	return has;
 }
@@ -800,10 +801,11 @@ static int prepare_replaced(struct act *a, const struct act_said *said, struct a
 	const struct talk_known *known = &old->device->known;
 	if (a->count > 1 || known->mark == a->device->known.mark
 	    || (!known->in_repair && !act_is_recorded(old, 0, said->id)))
-		return fault_set(f, FAULT_INPUT, _("Only a device that came back for after-sales "
-						   "repair can be replaced, and only by one other "
-						   "device. Open the page of the returned device "
-						   "again."));
+		return fault_set(f, FAULT_INPUT, _("Cannot record this replacement. The device to "
+						   "replace must be here for an after-sales "
+						   "repair, and its replacement must be one "
+						   "different device. Start again from the page of "
+						   "the device to replace."));
 	other.kind = act_kind_named("replaced");
 	other.answers = &answers;
 	int rc = fields_add(&answers, ACT_DAY, day ? day : "", f);

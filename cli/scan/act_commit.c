@@ -210,9 +210,9 @@ static int ask_indexes(struct client *client, struct span events, struct buffer 
 			write_bytes(indexes, &r->ids->index[i], sizeof(uint64_t));
 	}
 	unpack_free(r);
-	return has_indexes
-		       ? 0
-		       : fault_set(f, FAULT_PROTOCOL, "tracd did not return the ids of all events");
+	return has_indexes ? 0
+			   : fault_set(f, FAULT_PROTOCOL,
+				       "tracd's reply lacks the ids of some submitted events");
 }
 
 /* Keeps only the indexes that an import has added after the entries of its row. */

@@ -85,9 +85,10 @@ static int place(const struct talk *s, const struct kind *k, int64_t *ms, struct
 		if (e->time_ms >= end && must_follow(k, recorded))
 			return fault_set(
 				f, FAULT_INPUT,
-				_("%s: \"%s\" is already recorded on %s, after the day that you "
-				  "chose. Choose the date of that event or a later date. If that "
-				  "event has the wrong date, undo it and record it again."),
+				_("%s: the event \"%s\" is already recorded on %s, and your new "
+				  "event cannot come before it. Choose that date or a later one. "
+				  "If the recorded event has the wrong date, undo it and record it "
+				  "again."),
 				s->typed, s->french ? recorded->label_fr : recorded->label,
 				date_text(e->time_ms, event_zone(e), s->french, day));
 		const bool follows = !is_arrival(k) || is_departure(recorded);

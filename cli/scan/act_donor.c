@@ -79,7 +79,7 @@ bool act_donor_excludes(const struct act *a, unsigned device, const struct donor
 	if (!*announcer || donor_matches(a->by.home, d, announcer))
 		return false;
 	donor_find(a->by.home, announcer, &other, &ignored);
-	write_format(why, _("announced by another donor: %s"), donor_title(&other));
+	write_format(why, _("this device was announced by another donor: %s"), donor_title(&other));
 	return true;
 }
 

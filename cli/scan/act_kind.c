@@ -270,13 +270,14 @@ static enum against against_data(const struct talk_known *k, unsigned tag, struc
 		return say(why, AGAINST_MUCH, _("the device contains its user's files: wipe it "
 						"first"));
 	if (wipes && act_holds_user_files(k))
-		return say(why, AGAINST_MUCH, _("the device contains the files of its user, who "
-						"expects them back"));
+		return say(why, AGAINST_MUCH, _("the device contains files that its user expects "
+						"to get back"));
 	if (ends && act_holds_data(k))
 		return say(why, AGAINST_MUCH, k->data == DATA_FAILED
 			   ? _("wipe failed: data remain on the device") : _("never wiped"));
 	if (ends && is_doubted)
-		return say(why, AGAINST_MUCH, _("the device's wipe is in doubt"));
+		return say(why, AGAINST_MUCH, _("the device's wipe is in doubt, so data may "
+						"remain"));
 	if (wipes && k->data == DATA_ERASED && !is_doubted)
 		return say(why, AGAINST_MUCH, _("already wiped"));
 	if (wipes && (k->data == DATA_NO_MEDIUM || k->data == DATA_DESTROYED))
@@ -300,8 +301,8 @@ static enum against against_work(const struct talk *s, unsigned tag, struct buff
 	}
 	if (!is_ready)
 		return k->is_ready ? AGAINST_NOTHING
-		       : say(why, AGAINST_LITTLE, _("the device is not declared ready, so it has "
-						    "no warranty"));
+		       : say(why, AGAINST_LITTLE, _("the device is not declared refurbished, so it "
+						    "has no warranty"));
 	if (k->is_ready)
 		return say(why, AGAINST_MUCH, _("already declared ready"));
 	return talk_lacks(s, reason) || !k->is_tested ? say(why, AGAINST_MUCH, *reason ? reason :
@@ -331,7 +332,7 @@ enum against act_against(const struct talk *s, const struct act_kind *k, struct 
 		return against_reservation(&s->known, k, why);
 	if (how == AGAINST_NOTHING && act_hands_back(k))
 		return s->known.in_repair ? how : say(why, AGAINST_MUCH,
-			_("the device did not come for a repair"));
+			_("the device is not here for an after-sales repair"));
 	if (how == AGAINST_NOTHING)
 		how = against_data(&s->known, tag, why);
 	return how == AGAINST_NOTHING ? against_work(s, tag, why) : how;

@@ -547,9 +547,9 @@ static int check_end(const struct scan *b, struct fault *f)
 	const bool is_asked = b->talk.want == WANT_RECORD && !*b->kept;
 	if (b->talk.want != WANT_FIELD && b->talk.want != WANT_MORE && !is_asked)
 		return 0;
-	return fault_set(f, FAULT_USAGE, "the input ended in the middle of an event for device %s. "
-					 "That event was not recorded, nor were the pending events "
-					 "(%u)",
+	return fault_set(f, FAULT_USAGE, "the input ended in the middle of an event for device %s, "
+					 "so that event was not recorded. Earlier events that were "
+					 "pending and were not recorded either: %u",
 					 safe(b->talk.typed),
 			 b->talk.pending_count - is_asked);
 }
@@ -660,10 +660,10 @@ static const struct option_row option[] = {
 	{ "lot", 'l', "LOT", false, N_("add this lot to every event") },
 	{ "operator", 'o', "ROLE", false, N_("role of the person who does the work, never their "
 					     "name") },
-	{ "agreement", 0, "CODE", false, N_("the agreement (convention) with a partner that covers "
-					    "the events") },
-	{ "commune", 0, "INSEE", false, N_("INSEE code of the place of work, if it is not this "
-					   "node's commune") },
+	{ "agreement", 0, "CODE", false, N_("code of the partnership agreement under which the "
+					    "work is done") },
+	{ "commune", 0, "INSEE", false, N_("INSEE code of the town where the work is done, if not "
+					   "this node's town") },
 	{ NULL, 0, NULL, false, NULL },
 };
 

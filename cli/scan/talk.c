@@ -480,7 +480,8 @@ void talk_looked(struct talk *s, struct talk_known *known, struct buffer *out)
 		return;
 	} else if (s->known.is_part) {
 		why = *s->known.summary && !s->known.is_loose
-		      ? _("You scanned a part of the device above: scan the device itself.")
+		      ? _("You scanned a part, such as a disk, of the device shown above. Scan the "
+			  "device itself.")
 		      : _("You scanned a part, such as a disk, that is not in any known device. "
 			  "Scan a device instead.");
 	}
@@ -510,8 +511,8 @@ void talk_looked(struct talk *s, struct talk_known *known, struct buffer *out)
 	} else {
 		/* a page has a button for a wrong scan */
 		talk_say_line(out, s->is_form ? _("New here.")
-			: _("New here. This device is unknown. (Type < if you scanned the wrong "
-			    "code.)"));
+			: _("New here. This workshop does not know this device. (Type < if you "
+			    "scanned the wrong code.)"));
 		say_alike(s, out);
 		name_new(s);
 	}
@@ -567,7 +568,8 @@ static bool is_same_device(const struct talk *s, const char *line)
 
 static void say_same_device(struct buffer *out)
 {
-	talk_say_line(out, _("This device is already selected. Answer the question first."));
+	talk_say_line(out, _("This device is already selected, so you need not scan it again. "
+			     "Answer the current question."));
 }
 
 static void step_back(struct talk *s, const struct talk_now *now, struct buffer *out)
@@ -616,8 +618,8 @@ static void line_field(struct talk *s, const char *line, bool skip, const struct
 		return;
 	}
 	if (s->is_typed && !strcmp(step.field, "donor") && s->event.count == before)
-		talk_say_line(out, _("Note: without the SIRET of its donor, no certificate will count this "
-				     "device."));
+		talk_say_line(out, _("Note: without the SIRET of its donor, this device cannot "
+				     "appear on the donor's certificate."));
 	s->answer[s->answers++] = (struct talk_answer){ s->step++, before };
 	talk_advance(s, now, out);
 	if (s->repeats)
@@ -647,8 +649,8 @@ static void line_kind(struct talk *s, const char *line, enum talk_command comman
 	else if (k)
 		talk_kind_begin(s, k, now, out);
 	else if (!*line)
-		talk_say_line(out, _("There is no default. Choose what happened by its number or "
-				     "name in the list, or type < to record nothing."));
+		talk_say_line(out, _("There is no default answer. Type the number or name of an "
+				     "event from the list, or type < to record nothing."));
 	else if (is_same_device(s, line))
 		say_same_device(out);
 	else if (!talk_ask_kind(line, s->french, out))

@@ -233,8 +233,8 @@ static int take_test(struct talk *s, const char *name, const char *line, bool sk
 	}
 	snprintf(count, sizeof count, "%u", n);
 	if (!n)
-		return fault_set(f, FAULT_INPUT, "the type of this device is unknown. Record "
-						 "\"identified\" first");
+		return fault_set(f, FAULT_INPUT, "the type of this device is unknown. First record "
+						 "the event \"identified\", which sets the type");
 	const bool is_whole = fields_add(&s->event, "grid", "standard", f) == 0
 			      && fields_add(&s->event, "grid_version", "1", f) == 0
 			      && fields_add(&s->event, "functions_expected", count, f) == 0
@@ -260,7 +260,8 @@ static int refuse_empty(const struct talk *s, const struct talk_step *step, stru
 	buffer_init(&text, TALK_LINE_MAX);
 	talk_say_value(d, last, s->french, &text);
 	fault_set(f, FAULT_INPUT, _("an answer is needed here. Type a number or a word from the "
-				    "list, or = to repeat %s"), text_end(&text));
+				    "list, or = to repeat your previous answer (%s)"),
+				  text_end(&text));
 	buffer_clear(&text);
 	return -1;
 }
@@ -469,8 +470,9 @@ static bool allow_kind(struct talk *s, const struct kind *k, struct buffer *out)
 	const bool is_unsent = k->tag == TRAC__EVENT__BODY_TRANSFER_RECEIVED && !*s->known.shipment;
 	s->kind = k;
 	if (is_unsent && talk_is_elsewhere(s)) {
-		talk_say_line(out, _("No shipment to this workshop is recorded, so the device is "
-				     "recorded as received from another workshop."));
+		talk_say_line(out, _("The sending workshop recorded no shipment, so the device is "
+				     "recorded as \"received\" from another workshop, and not as a "
+				     "transfer."));
 		s->kind = kind_by_tag(TRAC__EVENT__BODY_RECEIVED);
 	} else if (is_unsent) {
 		talk_say_line(out, _("No shipment of this device to this workshop is known. If it "
@@ -481,8 +483,8 @@ static bool allow_kind(struct talk *s, const struct kind *k, struct buffer *out)
 		return false;
 	} else if (talk_lacks_type(s, k)) {
 		talk_say_line(out, _("The test depends on the type of device, which is not "
-				     "recorded yet. Answer the questions for \"identified\" "
-				     "first."));
+				     "recorded yet. First answer the next questions, which "
+				     "describe the device."));
 		s->kind = kind_by_tag(TRAC__EVENT__BODY_IDENTIFIED);
 	}
 	return !talk_kind_warn(s, out);

@@ -257,7 +257,7 @@ static void prompt_kind(const struct talk *s, struct buffer *out)
 	talk_say_kinds(false, s->french, out);
 	/* the habit of one event after the other: = saves its questions */
 	if (last)
-		write_format(out, _("What happened? (=: %s, as before): "),
+		write_format(out, _("What happened? (type = for \"%s\", as before): "),
 			     s->french ? last->label_fr : last->label);
 	else
 		say_question(_("What happened?"), s->is_typed ? NULL : s->french ? s->kind->label_fr
@@ -312,7 +312,7 @@ static void prompt_field(const struct talk *s, struct buffer *out)
 	} else if (tests && s->is_typed) {
 		write_format(out, _("%s (0: everything works): "), ask);
 	} else if (s->is_typed && !by && is_free && last && *last && !is_word) {
-		write_format(out, _("%s (Enter: skip; =: %s): "), ask, safe(last));
+		write_format(out, _("%s (Enter: skip; type = to repeat %s): "), ask, safe(last));
 	} else {
 		say_question(ask, by ? text_end(&text) : !is_free ? NULL
 			     : tests ? _("everything works")
@@ -343,7 +343,8 @@ void talk_prompt(const struct talk *s, struct buffer *out)
 	case WANT_OWNER:                       /* another maker makes another device */
 		by = talk_recall(s, s->owner);
 		if (s->is_typed && by)         /* Enter claims none */
-			write_format(out, _("%s (Enter: not known; =: %s): "), _(talk_owner_ask(s)), safe(by));
+			write_format(out, _("%s (Enter: not known; type = to repeat %s): "),
+					  _(talk_owner_ask(s)), safe(by));
 		else
 			say_question(_(talk_owner_ask(s)), by ? by : _("not known"), out);
 		break;
@@ -354,7 +355,7 @@ void talk_prompt(const struct talk *s, struct buffer *out)
 		prompt_field(s, out);
 		break;
 	case WANT_ALIKE:
-		write_format(out, _("Is it %s? (Enter: yes; type - if it is another device): "),
+		write_format(out, _("Did you mean device %s? (Enter: yes; type - for no): "),
 			     safe(s->known.alike));
 		break;
 	case WANT_VOID:

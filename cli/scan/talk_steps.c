@@ -36,8 +36,8 @@ static const char *const kind_name[] = {
 	N_("The file has no date, and the date decides the order of a device's events. Enter a " \
 	   "date such as 12/03/2026, or 12/03/2026 14:30.")
 #define UNSAID \
-	N_("This value is missing or invalid. If you do not know it, leave the answer empty, and " \
-	   "the item stays in the review list.")
+	N_("The imported file has no valid value for this field. If you do not know the value, " \
+	   "leave the answer empty, and the item stays in the review list.")
 #define OF_ALL \
 	N_("The imported list lacks this value, and your answer applies to every row. If the " \
 	   "value differs between rows, type quit and add a column to the list.")
@@ -131,8 +131,8 @@ static const struct talk_step step[] = {
 	{ "medium_destroyed", "medium.type", N_("What kind of disk?"), .value = "other" },
 	{ "medium_destroyed", "method", N_("How was it destroyed?"), .value = "shredding" },
 	{ "medium_destroyed", "result", N_("Did the destruction succeed?"), .value = NULL },
-	{ "reserved", "need", N_("For which request is the device reserved? Type its code, such as "
-				 "n-7f3a9c21"),
+	{ "reserved", "need", N_("For which request for equipment is the device reserved? Type the "
+				 "request's code, such as n-7f3a9c21"),
 			      .value = NULL },
 	{ "returned", "reason", N_("Why did it come back?"), .value = "after_sales", .is_spoken = true },
 	{ "intake_refused", "reason", N_("Why was it refused?"), .value = "too_old", .is_spoken = true },
@@ -169,21 +169,21 @@ static const struct talk_step step[] = {
 	  .help = N_("If you give no answer, all locks of the device count as released.") },
 	/* what waits for a person, and lists that do not say enough */
 	{ "wipe", "medium.serial", N_("Serial number on the disk's label"), .optional = true,
-	  .help = N_("A wipe counts only if the wipe log contains the disk's serial number. This "
-		     "log has no serial number, which happens with some adapters. Your answer "
-		     "identifies the disk, but does not make the wipe count.") },
+	  .help = N_("This wipe report has no disk serial number, which happens with some "
+		     "adapters. The report therefore cannot prove the wipe. Your answer identifies "
+		     "the disk, but the disk will still not count as erased.") },
 	{ "wipe", "device", N_("Which device has this disk? Scan its label"),
 	  .help = N_("Enter the device's serial number, or a label that the network knows. Enter 0 "
 		     "for a loose disk that was wiped outside any device and is now in stock.") },
 	{ "wipe", "date", N_("On which date?"), .optional = true, .help = WHEN },
 	{ "certificate", "medium.serial", N_("Serial number of the disk that was wiped"), .optional = true,
 	  .help = N_("The disk's serial number is on the wipe certificate and on the disk. If you "
-		     "enter the number, the wipe counts for this disk, whichever device it is in. "
-		     "Otherwise the wipe counts for the disk that was in the device on the day of "
-		     "the wipe.") },
+		     "enter the number, that disk is recorded as wiped. If you do not, the wipe "
+		     "applies to whichever disk the device contained on the day of the wipe.") },
 	{ "certificate", "device", N_("Which device has this disk? Scan its label"), .optional = true,
-	  .help = N_("Enter the device's serial number, or a label that the network knows. This is "
-		     "optional if the disk has a serial number.") },
+	  .help = N_("Enter the device's serial number, or a label that the network knows. You can "
+		     "skip this question if the wiped disk is identified by its own serial "
+		     "number.") },
 	{ "certificate", "date", N_("On which day was it wiped?"), .help = WHEN },
 	{ "certificate", "medium.type", N_("What kind of disk?"),
 	  .help = N_("The type of disk is printed on the disk. If you cannot see it, choose "
@@ -577,8 +577,8 @@ int talk_refuse_number(const char *field, const char *line, struct fault *f)
 	const bool is_number = *line && !line[strspn(line, "0123456789")] && strlen(line) <= 2;
 	if (!is_number || !strcmp(field, "version") || !strcmp(field, "department"))
 		return 0;
-	return fault_set(f, FAULT_INPUT, "this question has no numbered list. Type a name instead. "
-					 "If the name really is a number, type %1s=%s",
+	return fault_set(f, FAULT_INPUT, "this question has no numbered list, so type a name. If "
+					 "the name really is a number, type %1s=%s",
 					 field, line);
 }
 

@@ -51,9 +51,9 @@ const struct advice advice_table[] = {
 	  N_("the file does not identify its device: enter the serial number") },
 	{ "%.60s looks like %.60s, which was typed by hand. Accept this item. If they are the same "
 	  "device, then run trac same %.60s %.60s",
-	  N_("the number %.60s looks like %.60s, which was typed by hand. Record this imported "
-	     "item. If both numbers belong to the same device, merge them on the page of the "
-	     "device") },
+	  N_("the imported number %.60s looks like the known number %.60s, which was typed by "
+	     "hand. Record the imported device. If both numbers belong to the same device, then "
+	     "merge them on the page of the device") },
 	{ "this machine's chassis has the serial number of the device %.60s. Accept this item. If its "
 	  "mainboard was replaced, then run trac same %.60s %.60s",
 	  N_("the imported device has the same chassis serial number as the known device %.60s. "
@@ -71,7 +71,7 @@ const struct advice advice_table[] = {
 	     "files, and the page will ask you what happened") },
 	{ "no event on this node mentions \"%s\", and no hub can be reached to search other "
 	  "workshops. Check the connections with trac peers",
-	  N_("\"%s\" is unknown here, and no hub can be asked at the moment") },
+	  N_("\"%s\" is unknown here, and no hub can be reached to search other workshops") },
 	{ "\"%s\" does not identify exactly one known device. Check it with trac show %s",
 	  N_("\"%s\" matches either no device here or several devices. Use the search to find the "
 	     "exact number") },
@@ -81,8 +81,8 @@ const struct advice advice_table[] = {
 	     "when this workshop has sent all its records to a hub") },
 	{ "%u of the %u devices in the list are unknown to this node; the first is \"%s\". Look "
 	  "them up with trac search, then correct or remove them",
-	  N_("%u of the %u devices in the list are unknown here, the first is \"%s\": correct or remove "
-	     "them") },
+	  N_("%u of the %u devices in the list are unknown here (the first is \"%s\"). Correct or "
+	     "remove them") },
 	{ "\"%s\" would be missing from the document, because no valid event describes it: check it "
 	  "with trac show, or remove it from the list",
 	  N_("no valid event is recorded for the device \"%s\": check its page, or remove it from "
@@ -104,8 +104,8 @@ const struct advice advice_table[] = {
 	{ "%s has been donated again since, so this certificate cannot include it. Choose"
 	  " the devices with --lot or --devices, or the donor by its SIRET",
 	  N_("the device %s was donated again later, so this certificate for the earlier donation "
-	     "cannot include it. Enter the donor's SIRET, or create the certificate for a lot of "
-	     "devices") },
+	     "cannot include it. Select the devices by the donor's SIRET or by the name of their "
+	     "lot instead") },
 	{ "--to must have at most %d bytes, and no control characters",
 	  N_("the recipient's name is too long. Use at most %d characters; an accented one "
 	     "counts twice") },

@@ -115,7 +115,7 @@ static bool write_again(struct visit *v, const struct act *a)
 			form_hidden(v, name, answer ? answer : "");
 		}
 		form_hidden(v, ANSWER ACT_PERSON, last->person);
-		end_form(v, _("Record like the previous device"));
+		end_form(v, _("Record the same as for the previous device"));
 	}
 	acts_clear(&all);
 	return is_offered;
@@ -166,7 +166,8 @@ static void write_gather(struct visit *v)
 	trays_close(&t);
 	if (seen > 1)
 		tray_button(v, "gather", "",
-			    ui_text(_("Put these %u devices on the tray (batch list)"), seen));
+			    ui_text(_("Put these %u devices on the tray, to handle them together"),
+				    seen));
 }
 
 void device_write_next(struct visit *v, const struct device_page *p)

@@ -103,9 +103,9 @@ static void answer_stranger(struct web *w, struct evhttp_request *r, bool is_min
 					     "sign-in address was already used. Open \"Workshop "
 					     "(trac)\" from the menu of this computer");
 	else
-		fault_set(&f, FAULT_REFUSED, "these pages belong to another user of this computer. "
-					     "Open \"Workshop (trac)\" from the menu to get your "
-					     "own pages");
+		fault_set(&f, FAULT_REFUSED, "another user of this computer started this "
+					     "application. To start your own, open \"Workshop "
+					     "(trac)\" from the computer's menu");
 	struct visit v;
 	visit_begin(&v, w, &nobody);
 	answer_send(r, &v, &f);

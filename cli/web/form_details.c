@@ -39,8 +39,8 @@ static void write_day(struct visit *v, const struct act_form *f)
 	for (unsigned i = 0; i < f->act->count; i++) {
 		if (!strcmp(f->act->device[i].known.early_by, v->web->member)
 		    && strstr(f->kind->kind, "received"))
-			hint = _("If you leave this date empty, the arrival is dated on the first "
-				 "day that work on the device was recorded.");
+			hint = _("If you leave this date empty, the arrival gets the date of the "
+				 "earliest work recorded on the device.");
 	}
 	if (!typed || (written && !strcmp(typed, written) && !is_needed && !*hint))
 		typed = is_needed || *hint ? "" : today;

@@ -67,11 +67,18 @@ void frame_columns(struct visit *v, const char *const *title)
 	html(v, "</tr></thead>\n<tbody>\n");
 }
 
+void frame_count_text(struct visit *v, uint64_t count, const char *text)
+{
+	char n[NUMBER_TEXT], bold[NUMBER_TEXT + sizeof "<strong></strong>"];
+	snprintf(bold, sizeof bold, "<strong>%s</strong>", number_text(count, v->who->french, n));
+	html(v, text, bold);
+}
+
 void frame_count(struct visit *v, uint64_t count, const char *text)
 {
-	char n[NUMBER_TEXT];
-	html(v, "<p class=\"total\"><strong>%s</strong> %s</p>\n",
-		number_text(count, v->who->french, n), text);
+	html(v, "<p class=\"total\">");
+	frame_count_text(v, count, text);
+	html(v, "</p>\n");
 }
 
 void form_begin(struct visit *v, const char *path, const char *more)

@@ -386,8 +386,8 @@ static void ask_record(struct visit *v, const struct drop *d, const json_t *list
 	if (good)
 		record_begin(v, d->id);
 	import_total(v, bad, dngettext(
-		"tracd", "row has a problem, and will not be recorded until you review it",
-		"rows have a problem, and will not be recorded until you review them", bad));
+		"tracd", "%s row has a problem, and will not be recorded until you review it",
+		"%s rows have a problem, and will not be recorded until you review them", bad));
 	if (!good)
 		return;
 	ask_sensitivity(v, list);
@@ -639,8 +639,10 @@ static void show_before(struct visit *v, const json_t *j, uint64_t count)
 {
 	const json_t *one;
 	size_t k;
-	import_total(v, count, dngettext("tracd", "file was recorded already: nothing is recorded twice",
-					 "files were recorded already: nothing is recorded twice", count));
+	import_total(v, count, dngettext("tracd", "%s file was recorded already: nothing is "
+						  "recorded twice",
+					 "%s files were recorded already: nothing is recorded "
+					 "twice", count));
 	html(v, "<ul>\n");
 	json_array_foreach(json_object_get(j, "before"), k, one) {
 		struct civil at;
@@ -659,37 +661,40 @@ static void show_totals(struct visit *v, const struct task *t, const json_t *j)
 		before = number_in(j, "files_before"), unproved = number_in(j, "without_donor");
 	const uint64_t known = number_in(j, "known_before"), here = number_in(j, "here_already"),
 		undone = number_in(j, "taken_back");
-	frame_count(v, recorded, dngettext("tracd", "event recorded", "events recorded", recorded));
+	frame_count(v, recorded, dngettext("tracd", "%s event recorded",
+		"%s events recorded", recorded));
 	if (before)
 		show_before(v, j, before);
 	else
 		import_total(v, known, dngettext("tracd",
-			"event was already recorded, and is not recorded again",
-			"events were already recorded, and are not recorded again", known));
+			"%s event was already recorded, and is not recorded again",
+			"%s events were already recorded, and are not recorded again", known));
 	show_left(v, t, here, dngettext("tracd",
-		  "device was already received on another day, so no new arrival was recorded",
-		  "devices were already received on another day, so no new arrival was recorded",
+		  "%s device was already received on another day, so no new arrival was recorded",
+		  "%s devices were already received on another day, so no new arrival was recorded",
 		  here), "again", _("Record a new arrival"));
 	show_left(v, t, undone, dngettext("tracd",
-		  "row was skipped, because its event was recorded earlier and then undone",
-		  "rows were skipped, because their events were recorded earlier and then undone",
+		  "%s row was skipped, because its event was recorded earlier and then undone",
+		  "%s rows were skipped, because their events were recorded earlier and then "
+		  "undone",
 		  undone), "again", _("Record them after all"));
 	import_total(v, number_in(j, "maybe_names"),
-		     _("inventory numbers may contain people's names, so other members of the "
+		     _("%s inventory numbers may contain people's names, so other members of the "
 		       "network see codes instead"));
-	import_total(v, number_in(j, "repeated"), _("identical rows, counted once"));
-	import_total(v, number_in(j, "passed_over"), _("files without information about a device"));
+	import_total(v, number_in(j, "repeated"), _("%s identical rows were counted once"));
+	import_total(v, number_in(j, "passed_over"),
+		_("%s files contain no information about a device"));
 	import_total(v, waiting,
-		     dngettext("tracd", "question needs your decision",
-			"questions need your decision", waiting));
+		     dngettext("tracd", "%s question needs your decision",
+			"%s questions need your decision", waiting));
 	if (waiting)
 		html(v, "<form action=\"/import/decide\"><button class=\"primary\" autofocus>%s"
 			"</button></form>\n", _("Decide now"));
 	import_total(v, unproved, dngettext("tracd",
-		"device cannot appear on a donor's certificate, because the SIRET of its donor is "
-		"missing",
-		"devices cannot appear on a donor's certificate, because the SIRET of their donor "
+		"%s device cannot appear on a donor's certificate, because the SIRET of its donor "
 		"is missing",
+		"%s devices cannot appear on a donor's certificate, because the SIRET of their "
+		"donor is missing",
 		unproved));
 	if (unproved && *t->again)
 		html(v, "<p>%s</p>\n", ui_link("", "", t->again, _("Add their SIRET")));
@@ -728,9 +733,9 @@ static void show_done(struct visit *v, const struct task *t, const json_t *j)
 	const int pdf = kept_pdf(v, j, NULL, &ignored);
 	if (pdf > 0) {
 		import_total(v, (uint64_t)pdf, dngettext("tracd",
-			"PDF file is stored at this workshop unchanged, including any personal "
+			"%s PDF file is stored at this workshop unchanged, including any personal "
 			"names in it",
-							 "PDF files are stored at this workshop "
+							 "%s PDF files are stored at this workshop "
 							 "unchanged, including any personal names "
 							 "in them", pdf));
 		form_begin(v, "/import/pdf", "");
@@ -889,17 +894,20 @@ static void show_tools(struct visit *v, const struct drop *d, const json_t *j)
 	ui_head(v, _("Content of the files"), "", link_others());
 	ask_date_order(v, d, j);       /* failed wipes can be recorded without an answer */
 	record_begin(v, d->id);
-	if (failed)
-		html(v, "<p class=\"total risk\"><strong>%s</strong> %s</p>\n",
-			number_text(failed, v->who->french, n),
-			dngettext("tracd", "failed wipe: data remain on the disk",
-				  "failed wipes: data remain on the disks", failed));
-	import_total(v, devices, dngettext("tracd", "device in inventories", "devices in inventories", devices));
-	import_total(v, wipes, dngettext("tracd", "wipe", "wipes", wipes));
-	import_total(v, rows, dngettext("tracd", "row in lists", "rows in lists", rows));
-	import_total(v, waiting, dngettext("tracd", "file needs checking: you will be asked about "
-						    "it after the import",
-					   "files need checking: you will be asked about them "
+	if (failed) {
+		html(v, "<p class=\"total risk\">");
+		frame_count_text(v, failed,
+				 dngettext("tracd", "%s failed wipe: data remain on the disk",
+					   "%s failed wipes: data remain on the disks", failed));
+		html(v, "</p>\n");
+	}
+	import_total(v, devices, dngettext("tracd", "%s device in inventories",
+		"%s devices in inventories", devices));
+	import_total(v, wipes, dngettext("tracd", "%s wipe", "%s wipes", wipes));
+	import_total(v, rows, dngettext("tracd", "%s row in lists", "%s rows in lists", rows));
+	import_total(v, waiting, dngettext("tracd", "%s file needs checking: you will be asked "
+						    "about it after the import",
+					   "%s files need checking: you will be asked about them "
 					   "after the import", waiting));
 	form_check(v, "mtime", _("If a report contains no date, use the modification date of its "
 				 "file"));

@@ -168,8 +168,8 @@ static int show_all(struct visit *v, unsigned refused, const struct fault *why, 
 		html(v, "</div>\n");
 	}
 	if (waiting > 1)
-		import_total(v, waiting, _("questions about imported items are waiting. Each item "
-					   "is kept, but not recorded, until you answer."));
+		import_total(v, waiting, _("%s questions about imported items are waiting. Each "
+					   "item is kept, but not recorded, until you answer."));
 	json_array_foreach(json_object_get(j, "items"), k, item) {
 		const bool is_refused = number_in(item, "number") == refused;
 		if (k < SHOWN_MAX)
@@ -218,7 +218,7 @@ static int record(const struct visit *v, const char *number, struct fault *f)
 static const struct {
 	const char *answer, *text;
 } guess[] = {
-	{ "own", N_("Yes, each disk belongs to the computer that wiped it (%u)") },
+	{ "own", N_("Yes, each disk belongs to the computer that wiped it (disks: %u)") },
 	{ "none", N_("These disks do not belong to any device (%u)") },
 };
 #define GUESSES (sizeof guess / sizeof *guess)

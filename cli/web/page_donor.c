@@ -37,7 +37,7 @@ static const struct {
 	  ngettext("%u device departed without a wipe", "%u devices departed without a wipe") },
 	{ TROUBLE_FAILED, UI_RISK UI_LOUD, ngettext("%u failed wipe", "%u failed wipes") },
 	{ TROUBLE_DOUBT | TROUBLE_LEVEL, UI_RISK,
-	  ngettext("%u doubtful or weak wipe", "%u doubtful or weak wipes") },
+	  ngettext("%u doubtful or insufficient wipe", "%u doubtful or insufficient wipes") },
 	{ TROUBLE_LOST, UI_WARN, ngettext("%u lost or stolen", "%u lost or stolen") },
 	{ TROUBLE_WAITING, UI_RISK, ngettext("%u to wipe", "%u to wipe") },
 	{ TROUBLE_ABSENT, UI_WARN, ngettext("%u not arrived", "%u not arrived") },

@@ -95,7 +95,8 @@ static void answer_person(struct visit *v, const char *name)
 		return;
 	form_about(v, "/privacy/person", "", "name", name);
 	html(v, "<button name=\"others\" value=\"1\">%s</button>\n</form>\n",
-		_("Show similar records that this answer omits (for workshop staff only)"));
+		_("Show records with a similar name, which this page omits (for workshop staff "
+		  "only)"));
 }
 
 /* The instructions are part of the form, so that they are not printed. */
@@ -157,7 +158,8 @@ static int show_list(struct visit *v)
 		     _("If a name was recorded by mistake"));
 	ui_row_end(v);
 	ui_row_begin(v, ui_tile(UI_PLAIN, ICON("shield-check")), "/privacy?check=1",
-		     _("Check the shared log for data about households that received devices"), "");
+		     _("Check whether the shared log contains personal data about recipient "
+		       "households"), "");
 	ui_row_end(v);
 	html(v, "</ul>\n");
 	ui_card_end(v);

@@ -207,7 +207,8 @@ static void write_concerned(struct visit *v, const struct workshop *one, unsigne
 	if (count == 1)
 		html(v, "%s", foreign(text_in(one->row, "title")));
 	else if (count)
-		html(v, _("%u workshops, listed first in the table below"), count);
+		html(v, _("%u workshops are affected, and are listed first in the table below"),
+			count);
 	html(v, "</small></li>\n");
 }
 
@@ -226,8 +227,8 @@ static void write_figures(struct visit *v, const struct region *r)
 	}
 	html(v, "<ul class=\"figures\">\n<li>%s <strong>%s</strong> <small>", _("Ready to be given"),
 	     r->silent < r->count ? exact_text(v, ready) : NOT_KNOWN);
-	html(v, dngettext("trac", "at the %u workshop whose data is up to date",
-		"at the %u workshops whose data is up to date",
+	html(v, dngettext("trac", "counting only the %u workshop whose data is up to date",
+		"counting only the %u workshops whose data is up to date",
 			  r->count - r->silent), r->count - r->silent);
 	html(v, "</small></li>\n<li>");
 	html(v, _("Given in %s"), html_month_name(&v->page, r->first + LAST));

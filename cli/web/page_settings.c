@@ -23,7 +23,7 @@ static void write_buttons(struct visit *v, char folder[][PATH_MAX], unsigned cou
 		html(v, "<button" ICON("usb-drive") " name=\"folder\" value=\"%s\">",
 		     foreign(folder[i]));
 		html(v,
-		     signs ? _("Use the USB drive \"%s\" to get the records signed")
+		     signs ? _("Contact a hub through the USB drive \"%s\" to resume signing")
 			   : _("Exchange records through the USB drive \"%s\""),
 		     foreign(strrchr(folder[i], '/') + 1));
 		html(v, "</button>\n");
@@ -63,8 +63,8 @@ static void ask_sign(struct visit *v)
 		return;
 	form_begin(v, "/stick/exchange", " class=\"card prose\"");
 	html(v, "<h2>%s</h2>\n<p>%s</p>\n", _("Does this workshop have no network?"),
-	     _("This workshop cannot sign its waiting records until it hears from a hub. Carry the "
-	       "USB drive to a hub and back, and the records are then signed."));
+	     _("This workshop needs an answer from a hub before it can sign its new records. Carry "
+	       "the USB drive to a hub and back, and the workshop then signs them."));
 	html(v, "<p>%s</p>\n<label>", _(SYNC_QUESTION));
 	html(v, _("To continue, type the identifier of this workshop, %s: "),
 	     foreign(v->web->member));
@@ -134,8 +134,8 @@ static int exchange(struct visit *v, struct fault *f)
 		return fault_set(f, FAULT_ABSENT, "the USB drive was unplugged. Plug it in again");
 	if (node && !v->who->is_here)
 		return fault_set(f, FAULT_REFUSED,
-				 "signing through a USB drive can be confirmed only at the "
-				 "workshop's computer. Open this page there");
+				 "using a USB drive to resume the signing of records must be "
+				 "confirmed at the workshop's computer. Open this page there");
 	if (node && strcmp(node, v->web->member) != 0)
 		return fault_set(f, FAULT_REFUSED, "not confirmed: nothing was changed");
 	return task_start(v, N_("USB drive"), argv, "", "/stick", show_done, f);
@@ -293,7 +293,7 @@ static void write_sending(struct visit *v, const Trac__StatusReply *s)
 		const bool is_known = unsent || s->has_delivered || !s->own_size;
 		ui_fact(v, _("To send"),
 			is_known ? html_number(&v->page, unsent, number) : _("not known yet"));
-		write_time(v, _("Two hubs hold all records up to"), s->two_hubs_ms);
+		write_time(v, _("Two hubs hold all records made until"), s->two_hubs_ms);
 		write_time(v, _("No hub reached since"), status_is_hubless(s) ? s->no_hub_ms : 0);
 	}
 	html(v, "</dl>\n%s", s->n_dial ? "<ul class=\"rows\">\n" : "");

@@ -87,8 +87,8 @@ static enum against judge(struct load *l, unsigned device, struct buffer *why)
 		: is_doubtful && device_is_ean(item->code) ? _("this code identifies the model, "
 							       "not the device")
 		: is_repeat ? _("this action is already recorded")
-		: is_again(&l->a, device) ? _("this device is already on the tray (list of scanned "
-					      "devices) under another number")
+		: is_again(&l->a, device) ? _("this device was already scanned, under another of "
+					      "its identifiers")
 		: k && !strcmp(k->name, "disk_received") && !s->known.is_loose ? _("not a loose disk")
 		: k && !talk_kind_fits(s, kind_by_name(k->kind)) ? _("this action does not apply "
 								     "to a loose disk (a disk "
@@ -409,8 +409,8 @@ static void write_due(struct visit *v, const struct load *l)
 	html(v, _("%u of %u"), here, due);
 	html(v, "</strong>");
 	if (l->a.count > here)
-		html(v, is_stock ? _(", and %u recorded as elsewhere") : _(", and %u not "
-									      "announced"),
+		html(v, is_stock ? _(", plus %u scanned here but recorded as elsewhere")
+				 : _(", plus %u scanned but not announced"),
 			l->a.count - here);
 	html(v, "</p>\n<progress max=\"%u\" value=\"%u\" aria-hidden=\"true\"></progress>\n", due,
 		here);
@@ -426,7 +426,7 @@ static void write_due(struct visit *v, const struct load *l)
 		html(v, "</p>\n");
 		if (is_stock && here)
 			tray_button(v, "lacking", "",
-				_("Start a new tray (list) with the missing devices"));
+				_("Put the devices that were not found on a new tray (list)"));
 		html(v, "</details>\n");
 	}
 	html(v, "</section>\n");
@@ -446,7 +446,8 @@ void trays_write(struct visit *v, const struct trays *all)
 		while (t->item[i].place > TRAY_SURE)
 			i++;
 		todo_begin(v, false, fields_value(&t->answers, TRAY_PRESSED)
-			   ? _("An action was requested while tracd was not answering")
+			   ? _("Check this action, which was requested while tracd was not "
+			       "answering")
 			   : is_mine ? _("Your tray is waiting")
 			   : is_left ? _("A tray of scanned devices was put aside")
 			   : _("A tray is waiting:"));
@@ -466,8 +467,8 @@ static void write_sleep(struct visit *v, const struct tray *mine)
 	if (!tray_count(mine, TRAY_LATE))
 		return;
 	html(v, "<div class=\"note warn\"><div class=\"stack\"><p>%s ",
-		_("This tray (list of scanned devices) was idle for a while. The following devices "
-		  "were scanned after the pause, and are not on the tray yet:"));
+		_("The tray (list of scanned devices) had not been used for a while, so these "
+		  "newly scanned devices have not been added to it yet:"));
 	for (unsigned i = 0; i < mine->count; i++) {
 		if (mine->item[i].place != TRAY_LATE)
 			continue;

@@ -330,15 +330,18 @@ static void show_proof(struct visit *v, const struct task *t, const json_t *j)
 	if (*t->about)
 		note_certificate(v, t->about, j);
 	result_begin(v, number_in(j, "devices"), _("devices"));
-	html(v, "<p>%u %s<br>%u %s</p>\n", (unsigned)number_in(j, "erased"),
-		_("of these devices had their data erased"), (unsigned)number_in(j, "used"),
-		_("of these devices reused, or ready for reuse"));
+	html(v, "<p>");
+	html(v, _("%u of these devices had their data erased"), (unsigned)number_in(j, "erased"));
+	html(v, "<br>");
+	html(v, _("%u of these devices are reused, or ready for reuse"),
+	     (unsigned)number_in(j, "used"));
+	html(v, "</p>\n");
 	if (others)
 		html(v, "<p class=\"note warn\"><a href=\"/lots\">%s</a></p>\n",
-			dngettext("tracd", "A device arrived with a serial number that differs "
-					   "from the announced one. Compare the numbers",
-				  "Devices arrived with serial numbers that differ from the "
-				  "announced ones. Compare the numbers",
+			dngettext("tracd", "A device arrived with a serial number other than the "
+					   "one that its donor announced. Compare the numbers",
+				  "Devices arrived with serial numbers other than those that their "
+				  "donor announced. Compare the numbers",
 				  others));
 	html(v, "<div class=\"actions\">");
 	write_link(v, t, j, "document", _("Open the certificate"));

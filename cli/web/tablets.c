@@ -393,8 +393,8 @@ void tablets_called(struct web *w, struct evhttp_request *r)
 	int rc = evhttp_parse_query_str(query, &all);
 	const char *ticket = rc == 0 ? evhttp_find_header(&all, "call") : NULL;
 	if (!ticket || !ticket_use(w, ticket))
-		rc = fault_set(&f, FAULT_REFUSED, "this request does not come from the user who "
-						  "started trac web");
+		rc = fault_set(&f, FAULT_REFUSED, "request refused: only the user who started trac "
+						  "web can allow phones and tablets");
 	else
 		rc = tablets_open(w, evhttp_find_header(&all, "listen"), evhttp_find_header(&all, "proxy"), &f);
 	if (rc < 0 && body)
