@@ -78,7 +78,7 @@ int made_keep(struct made *m, struct fault *f)
 		snprintf(path, sizeof path, "%s.new", e->path);
 		if (e->waits && rename(path, e->path) < 0)
 			rc = folder_fault(f, e->path,
-				"the temporary file cannot be renamed to this final name");
+				"cannot rename the backup's temporary file to this path");
 	}
 	forget(m);
 	return rc;

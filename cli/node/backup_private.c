@@ -212,8 +212,7 @@ static int install_database(const char *home, const char *copy, struct made *mad
 	unlink(journal);
 	if (rename(copy, path) < 0)
 		return folder_fault(f, path,
-				    "the temporary file cannot be renamed to this final "
-				    "name");
+				    "cannot rename the backup's temporary file to this path");
 	return made_note(made, path, f) < 0 ? -1 : folder_sync_path(directory, f);
 }
 

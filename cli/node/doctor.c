@@ -411,9 +411,9 @@ static void judge_settings(const struct doctor_facts *d, struct doctor_line *l)
 static void judge_owner(const struct doctor_facts *d, struct doctor_line *l)
 {
 	if (d->owner == SEEN_GOOD) {
-		judge_say(l, FAULT_NONE, _("the data directory, keys, database and high-water mark "
-					   "file (the record of the last signature) belong to the "
-					   "user that runs tracd"));
+		judge_say(l, FAULT_NONE, _("the data directory, the keys, the database and the "
+					   "file that records this node's last signature belong to "
+					   "the user that runs tracd"));
 	} else if (d->owner == SEEN_BAD) {
 		judge_say(l, FAULT_CONFIG, _("%s does not belong to the user that runs tracd"),
 					   d->foreign);
@@ -547,7 +547,8 @@ static void advise_clock(const struct doctor_facts *d, struct doctor_line *l)
 
 static void judge_fence(const struct doctor_facts *d, struct doctor_line *l)
 {
-	judge_say(l, FAULT_NONE, _("the high-water mark (a record of the last signature) is in %s"),
+	judge_say(l, FAULT_NONE, _("the high-water mark, which records how far this node has "
+				   "signed its log, is in %s"),
 				 d->fence);
 }
 
@@ -619,8 +620,10 @@ static void judge_private(const struct doctor_facts *d, struct doctor_line *l)
 	if (d->private_data == SEEN_BAD)
 		judge_say(l, d->private_why.code, "%s", lang_fault(&d->private_why, text));
 	else if (d->private_data == SEEN_GOOD && d->has_damaged_copies)
-		judge_say(l, FAULT_NONE, _("the private database is intact. %s/%s contains damaged files "
-					   "with personal data: delete them when you no longer need them"),
+		judge_say(l, FAULT_NONE, _("the private database is intact. %s/%s contains damaged "
+					   "files that were set aside earlier. These files hold "
+					   "personal data, so delete them when you no longer need "
+					   "them"),
 			  d->home, COPIES_DAMAGED);
 	else if (d->private_data == SEEN_GOOD)
 		judge_say(l, FAULT_NONE, _("the private database is intact"));
@@ -719,8 +722,8 @@ static unsigned judge_forks(const Trac__StatusReply *s, struct doctor_line *line
 		const char *origin = s->fork[count]->origin;
 		line[count] = (struct doctor_line){ N_("alerts"), .topic = hash_text(origin) };
 		judge_say(&line[count], FAULT_IO, _("the log %s has forked (two different versions "
-						    "were signed) and is frozen. Run trac evidence "
-						    "for details"), safe(origin));
+						    "were signed), so its new entries are refused. "
+						    "Run trac evidence for details"), safe(origin));
 	}
 	return count;
 }

@@ -146,8 +146,9 @@ void erase_say_left(struct context *c, const struct erase_files *e, const struct
 				      "when you no longer need them.\n"), safe(c->home), COPIES_DAMAGED);
 	print_list(c, _("Other members have recorded the same name, and only they can erase it. "
 			"Ask the authors of these events to run trac erase too:"), a->also);
-	print_list(c, _("The name cannot be erased from the following events, because their logs "
-			"are closed and accept no new entries:"), a->gone);
+	print_list(c, _("The name cannot be erased from the following events. Erasing adds an "
+			"entry to an event's log, and the logs of these events are closed and "
+			"accept no new entries:"), a->gone);
 }
 
 void erase_say_done(struct context *c, const Trac__EraseReply *r, const struct erase_files *e,
@@ -226,7 +227,7 @@ static void print_holders(struct context *c, const Trac__EraseReply *r)
 				  "data: %u\n"),
 				r->waits_for_hub);
 	if (r->erased == 0) {
-		fputs(_("No event of this node has been redacted.\n"), c->out);
+		fputs(_("No name has been erased from this node's events.\n"), c->out);
 		return;
 	}
 	fprintf(c->out, _("Redacted events: %u\n"), r->erased);

@@ -413,7 +413,8 @@ static const struct question questions[] = {
 	  NULL },
 	{ "authority", N_("The authority's key (NETWORK/members+...), or a file that contains it"),
 	  TO(HUB) | TO(WORKSHOP), true, NULL },
-	{ "peer", N_("The join line of a running node, KEY@HOST:PORT (Enter: not known yet)"),
+	{ "peer", N_("The join line of a running node (trac join prints it there), KEY@HOST:PORT "
+		     "(Enter: skip)"),
 	  TO(HUB) | TO(WORKSHOP), false, NULL },
 	{ "title", N_("The display name, for example Envie Strasbourg"), TO_ALL, false, NULL },
 	{ "name", N_("The short name in the network, which never changes"), TO_ALL, true,
@@ -716,8 +717,8 @@ static int refuse_used(struct making *k, bool unfinished, struct fault *f)
 			continue;
 		if (unfinished)
 			return fault_set(f, FAULT_REFUSED,
-				"%s already exists, left by an interrupted trac init. Move %s "
-				"away, then run the command again",
+				"%s already exists, because an earlier trac init was interrupted. "
+				"Move the directory %s away, then run the command again",
 					 path, k->home);
 		return fault_set(f, FAULT_REFUSED, "%s already exists: %s is the data directory of "
 						   "a node, and is never overwritten",
@@ -1049,9 +1050,10 @@ static int join_network(struct plan *p, struct context *c, bool yes, struct faul
 {
 	const struct member *m = &p->home.self;
 	if (m->role != TRAC__ROLE__WORKSHOP || *p->listen || m->address_count)
-		return fault_set(f, FAULT_REFUSED, "%s holds a standalone workshop. It can join a "
-						   "network only as a workshop that accepts no "
-						   "incoming connections. Set up a hub or an "
+		return fault_set(f, FAULT_REFUSED, "%s holds a standalone workshop, which cannot "
+						   "become a hub or an authority, or accept "
+						   "incoming connections. It can join a network "
+						   "only as a workshop. Set up a hub or an "
 						   "authority on another machine", c->home);
 	if (plan_from_home(p, c->home, f) < 0 || plan_is_whole(p, f) < 0)
 		return -1;

@@ -66,9 +66,9 @@ static int print_revoked(struct context *c, const char *name, const Trac__Invite
 	if (was_used)
 		wrap_format(
 			c->out, "%s\n",
-			_("The invitation had already been used. If the authority has already "
-			  "received the request, the member may still be admitted: check with trac "
-			  "members."));
+			_("The invitation had already been used before you revoked it. The invited "
+			  "member may still be admitted, if its admission request has already "
+			  "reached the authority. Check with trac members."));
 	return 0;
 }
 

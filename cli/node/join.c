@@ -249,11 +249,12 @@ const struct verb verb_join = {
 	.manual = N_(
 		"INVITATION is the line that trac invite prints. On a new machine, the command\n"
 		"creates the node, has it admitted and starts the service. A standalone workshop\n"
-		"keeps its history, and first shows what it will share. Spaces, line breaks and\n"
-		"quotation marks in the line are ignored, and - reads it from standard input.\n"
-		"If the command is interrupted, repeat it.\n\n"
-		"Without an argument, prints this node's join line: its public link key and its\n"
-		"address. LINE is the join line of another node, and is added to the settings.\n\n"
+		"keeps its history, and the command first shows what will be shared. Spaces, line\n"
+		"breaks and quotation marks in the invitation are ignored. Give - to read it from\n"
+		"standard input. If the command is interrupted, repeat it.\n\n"
+		"A join line holds the public key and the address needed to connect to a node.\n"
+		"Without an argument, the command prints this node's join line. With LINE, it\n"
+		"adds the join line of another node to the settings.\n\n"
 		"Examples:\n"
 		"  sudo trac join - <invitation.txt\n"
 		"  trac join"),

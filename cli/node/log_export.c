@@ -330,8 +330,10 @@ static int export_all(struct export *e, struct fault *f)
 		count += rc > 0;
 	}
 	if (count == 0)
-		return fault_set(f, FAULT_ABSENT, "this node holds no signed log yet. Entries are "
-						  "signed when a peer is about to receive them");
+		return fault_set(f, FAULT_ABSENT, "there is nothing to export, because this node "
+						  "holds no signed log yet. A node signs its "
+						  "entries only when it is about to send them to "
+						  "another node");
 	return 0;
 }
 

@@ -219,15 +219,14 @@ static int run_revoke(struct context *c, const struct arguments *a, struct fault
 	}
 	if (!c->quiet)
 		fprintf(c->out, _("%s is revoked. Its entries from number %" PRIu64 " on are void: "
-				  "they no longer count.\n"),
+				  "they no longer count in device histories or indicators.\n"),
 			name, from);
 	return 0;
 }
 
 static const struct option_row revoke_option[] = {
-	{ "from", 0, "N", false, N_("the member's log entries no longer count from this entry "
-				    "number on (default: the first entry that this node has not "
-				    "seen)") },
+	{ "from", 0, "N", false, N_("ignore the member's log entries from this entry number on "
+				    "(default: the first entry that this node has not seen)") },
 	{ "reason", 0, "REASON", false, N_("retired, key_compromised or misbehaved") },
 	{ NULL, 0, NULL, false, NULL },
 };
@@ -435,15 +434,15 @@ static int run_epoch(struct context *c, const struct arguments *a, struct fault 
 const struct verb verb_member_epoch = {
 	.name = "member epoch", .operands = "FILE",
 	.summary = N_("let a member start a new log, called an epoch (authority only)"),
-	.manual = N_("Closes a member's log and lets the member start a new one. FILE is the "
-		     "request that the\n"
-		     "member wrote with trac recover --new-epoch. Confirm the request with the "
-		     "member first.\n"
-		     "The member may have signed entries beyond the point where the old log is "
-		     "closed. These\n"
-		     "entries, called orphans, still count. They can be in doubt if the member "
-		     "signed two\n"
-		     "different versions of the old log (a fork).\n\n"
+	.manual = N_("Ends a member's log and lets the member start a new one, for example after "
+		     "the member has\n"
+		     "lost part of the log. FILE is the request that the member wrote with\n"
+		     "trac recover --new-epoch. Confirm the request with the member first.\n\n"
+		     "Other nodes may hold entries of the old log that come after its declared "
+		     "end. These entries,\n"
+		     "called orphans, are still included in device histories and indicators, "
+		     "unless they are\n"
+		     "disputed because the member signed two different versions of the old log.\n\n"
 		     "Example:\n"
 		     "  sudo trac member epoch epoch.request"),
 	.json = "{\"member\": NAME, \"epoch\", \"ends_at\": N, \"reason\": WORD}",

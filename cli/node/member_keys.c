@@ -69,8 +69,8 @@ static int hold(const char *home, uint64_t *size, struct fault *f)
 	if (!r)
 		return -1;
 	int rc = r->recover->quarantine ? fault_set(f, FAULT_REFUSED,
-		"this node is in quarantine (it publishes nothing), and does not know how much of "
-		"its log was signed. Run trac recover first") : 0;
+		"cannot replace the keys while this node is in quarantine (it publishes nothing "
+		"until it is sure that its own log is complete). Run trac recover first") : 0;
 	*size = r->recover->signed_size;
 	unpack_free(r);
 	return rc;

@@ -35,18 +35,19 @@ static Trac__Reply *recover_ask(const char *home, bool consent, struct fault *f)
 static const char *when_answered(const Trac__Recovery *r, bool consented)
 {
 	if (consented)
-		return _("The quarantine ends when the first peer answers, and none has answered "
-			 "yet.\n"
-			 "This node then publishes its events again. Run trac peers to see why no "
-			 "peer is connected.\n");
+		return _("This node will publish its events again when the first peer answers, and "
+			 "none has answered yet.\n"
+			 "Run trac peers to see why no peer is connected.\n");
 	if (r->answers == 0 && r->answers_due > 0)
-		return _("The quarantine ends when two hubs, or all configured peers, have "
+		return _("This node publishes nothing until it knows how much of its log the other "
+			 "nodes hold.\n"
+			 "The quarantine ends when two hubs, or all configured peers, have "
 			 "answered.\n"
-			 "This node then publishes its events again.\n"
 			 "At least one answer is always required, and there is none yet. Run trac "
 			 "peers to see why.\n");
-	return _("The quarantine ends when two hubs, or all configured peers, have answered.\n"
-		 "This node then publishes its events again.\n"
+	return _("This node publishes nothing until it knows how much of its log the other nodes "
+		 "hold.\n"
+		 "The quarantine ends when two hubs, or all configured peers, have answered.\n"
 		 "If the remaining peers will never answer, run: trac recover --consent\n");
 }
 
@@ -54,20 +55,23 @@ static void print_text(struct context *c, const Trac__Recovery *r, bool consente
 {
 	if (!r->quarantine && r->keys_wait) {
 		fprintf(c->out, _("Nothing is published, because this node's keys are not yet "
-				  "allowed to sign its log (entries signed so far: %" PRIu64 ").\n"
-				  "Run trac status for details.\n"),
+				  "allowed to sign its log.\n"
+				  "Either its new keys await the authority's approval, or the "
+				  "network knows it under other keys.\n"
+				  "Entries signed so far: %" PRIu64 ". Run trac status for "
+				  "details.\n"),
 				r->signed_size);
 		return;
 	}
 	if (!r->quarantine) {
-		fprintf(c->out, _("This node's log is healthy: epoch %u (the number of the log), "
-				  "%" PRIu64 " entries signed.\n"),
+		fprintf(c->out, _("This node's log is healthy: epoch %u (1 is the node's first "
+				  "log), %" PRIu64 " entries signed.\n"),
 			r->epoch, r->signed_size);
 		return;
 	}
 	fprintf(c->out, _("This node is in quarantine and publishes nothing.\n"
-			  "Signed entries of its log held here: %" PRIu64 ". Entries that it is "
-			  "known to have signed: %" PRIu64 ".\n"
+			  "It holds %" PRIu64 " signed entries of its own log, and is known to "
+			  "have signed %" PRIu64 " entries.\n"
 			  "Events waiting to be published: %" PRIu64 ".\n"),
 			r->signed_size, r->known,
 		r->waiting);
@@ -132,9 +136,9 @@ static int run_from(struct context *c, const char *key, struct fault *f)
 						 "--detail at that workshop");
 	if (!lacks_member_log(c->home))
 		return fault_set(f, FAULT_REFUSED, "--from can be used only on the authority's "
-						   "node, while tracd is running and has lost the "
-						   "member log. To see this node's state, run trac "
-						   "status");
+						   "node, after that node has lost the member log "
+						   "(the list of members). tracd must be running. "
+						   "To see this node's state, run trac status");
 	snprintf(setting, sizeof setting, "peers += {\"%s\"}", key);
 	if (conf_add(c->home, setting, NULL, f) < 0 || client_reload(c->home, f) < 0)
 		return -1;

@@ -102,8 +102,8 @@ static int restored_print(struct context *c, const struct restoring_keys *k, str
 	else
 		fprintf(c->out, _("The node in %s has its keys and settings again, and its events "
 				  "will come back from its peers.\n"
-				  "Names, notes, typed texts, recipients and attachments are only "
-				  "in backups, and were not restored.\n"
+				  "Private data (names, notes, recipients) and attachments are "
+				  "only in backups, and were not restored.\n"
 				  "Once the events are back, trac status reports how many events "
 				  "refer to these missing data.\n"), c->home);
 	if (has_backup)

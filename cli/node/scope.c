@@ -161,10 +161,10 @@ static void print_effect(const struct context *c, const struct scoping *s)
 		    "that recorded events about its devices. It queries hubs for the rest")
 		: _("all: this node keeps all logs"));
 	if (s->own && !s->running)
-		wrap_format(c->out, "%s\n", _("tracd is not running, so the scope shown (which "
-					      "logs this node keeps) is only the setting, and may "
-					      "not be in effect. A node keeps all logs until it "
-					      "has been connected to two hubs."));
+		wrap_format(c->out, "%s\n", _("tracd is not running, so this command shows only "
+					      "the setting, which may not be in effect yet. "
+					      "Whatever the setting, a node keeps all logs until "
+					      "it has been connected to two hubs."));
 	else if (s->own && !s->own_now)
 		wrap_format(c->out, "%s\n", _("The setting is \"own\" (keep only the logs that "
 					      "concern this node). It takes effect when two hubs "

@@ -100,8 +100,10 @@ static void print_history(const struct context *c, const struct history *all)
 	date_text(all->first_ms, clock_zone(all->first_ms), c->french, first);
 	date_text(all->last_ms, clock_zone(all->last_ms), c->french, last);
 	wrap_format(c->out,
-		    dngettext("trac", "%s event, dated from %s to %s, will leave the workshop:\n",
-			      "%s events, dated from %s to %s, will leave the workshop:\n",
+		    dngettext("trac",
+			      "%s event, dated from %s to %s, will be shared with the "
+			      "network:\n",
+			      "%s events, dated from %s to %s, will be shared with the network:\n",
 			      all->events),
 		    number_text(all->events, c->french, number), first, last);
 	for (unsigned tag = 0; tag < TAGS_MAX; tag++) {

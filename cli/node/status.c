@@ -65,10 +65,10 @@ const char *status_regain_members(const char *home, char out[SAID_ROOM])
 	char trac[COMMAND_MAX];
 	home_trac_command(home, trac);
 	snprintf(out, SAID_ROOM, _("get the member log (the list of members) from another node. "
-				   "Run trac join on a hub to print its join line, then run here: "
+				   "Run trac join on a hub, which prints LINE, then run here: "
 				   "%sjoin LINE. If there is no hub, run trac status --detail at a "
-				   "workshop to print its link key, then run here: %srecover "
-				   "--from KEY"), trac, trac);
+				   "workshop, which prints KEY as \"link key\", then run here: "
+				   "%srecover --from KEY"), trac, trac);
 	return out;
 }
 

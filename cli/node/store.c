@@ -214,8 +214,9 @@ static bool may_shrink(void *ctx, const struct repair *r)
 		return true;
 	progress_end(&k->progress);
 	snprintf(question, sizeof question, _("The damaged database has %s entries, and the "
-					      "repaired one has %s. Of the other entries,\n"
-					      "%s can be fetched from peers, and %s are lost.\n"
+					      "repaired one has %s.\n"
+					      "Missing entries that can be fetched from peers: %s. "
+					      "Entries that are lost: %s.\n"
 					      "Replace the damaged database? yes or no: "),
 		 number_text(r->held, french, n[0]), number_text(r->holds, french, n[1]),
 		 number_text(r->fetched, french, n[2]), number_text(r->lost, french, n[3]));

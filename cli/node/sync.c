@@ -110,9 +110,9 @@ void sync_say(const struct sync_told *t, bool french, FILE *out)
 			  "To get the reply, take the USB drive to a hub, sync it there, and bring "
 			  "it back.\n"
 			  "The events are also signed if this node connects to the network.\n")
-		      : _("This node signs its waiting events when it connects to the network, or "
-			  "when the USB drive that was last approved for signing comes back from a "
-			  "hub.\n"), out);
+		      : _("This node signs its waiting events when it connects to the network. It "
+			  "also signs them when the USB drive that you chose with trac sync --sign "
+			  "comes back from a hub.\n"), out);
 	}
 	if (t->unread > 0)
 		fputs(_("Some data on the USB drive is damaged or not meant for this node, and was "
@@ -522,8 +522,9 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	else if (rc == 0 && !c->quiet)
 		sync_say(&s->result, c->french, c->out);
 	if (rc == 0 && !c->json && !c->quiet && sync_may_ask(&s->result))
-		fputs(_("If this workshop has no network connection, let it sign its events each "
-			"time this USB drive returns from a hub: trac sync --sign DIR\n"), c->out);
+		fputs(_("Events must be signed before they are shared. If this workshop has no "
+			"network connection, let it sign its events each time this USB drive "
+			"returns from a hub: trac sync --sign DIR\n"), c->out);
 	for (int i = 0; i <= SHEETS_FILES_MAX; i++) {
 		free((void *)s->lacks[i].data);
 		free((void *)s->word[i].data);

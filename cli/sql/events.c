@@ -210,10 +210,10 @@ static int check_logs(struct batch *b, struct fault *f)
 		snprintf(origin, sizeof origin, "%s/%s", b->held->network, name);
 		if (!log_find(b->txn, origin))
 			return fault_set(f, FAULT_BUSY,
-				"PostgreSQL has events of %s, but this node has none. Either that "
-				"database belongs to another network, or the node was restored "
-				"from a backup. Nothing is sent until the node has fetched those "
-				"events from its peers", name);
+				"PostgreSQL has events of %s, but this node has none. Either the "
+				"PostgreSQL database belongs to another network, or the node was "
+				"restored from a backup. Nothing is sent to PostgreSQL until the "
+				"node has fetched those events from its peers", name);
 	}
 	return 0;
 }
