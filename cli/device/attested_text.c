@@ -34,20 +34,23 @@ static void write_attested(const struct completeness *c, bool french, struct buf
 	const char *hubs = hubs_text(c, hubs_room);
 	if (*c->donor)
 		write_format(out,
-			     _("complete as of %s UTC, according to %s, for all devices recorded "
-			       "under donor %s"),
+			     _("this file is complete as of %s UTC, according to %s, for all "
+			       "devices recorded under donor %s"),
 			     time, hubs, c->donor);
 	else if (c->covered < c->device_count)
 		write_format(out,
-			     _("complete as of %s UTC, according to %s, for only %u of the %u "
-			       "devices in this file"),
+			     _("this file is complete as of %s UTC, according to %s, for only %u "
+			       "of its %u devices"),
 			     time, hubs, c->covered, c->device_count);
 	else if (c->covered == 1)
-		write_format(out, _("complete as of %s UTC, according to %s, for this device only"),
+		write_format(out,
+			     _("this file is complete as of %s UTC, according to %s, for this "
+			       "device only"),
 			     time, hubs);
 	else
 		write_format(out,
-			     _("complete as of %s UTC, according to %s, for these %u devices only"),
+			     _("this file is complete as of %s UTC, according to %s, for these %u "
+			       "devices only"),
 			     time, hubs, c->covered);
 	if (c->days_old > 0) {
 		write_format(out, ". ");
@@ -73,12 +76,13 @@ static const char *unattested_text(enum attestation_flaw flaw)
 		[FLAW_INVALID] = N_("nobody has attested that this file is complete: its "
 				    "attestation is damaged, or not signed by a hub"),
 		[FLAW_QUESTION] = N_("nobody has attested that this file is complete: its "
-				     "attestation is about another donor or fewer devices"),
+				     "attestation is for another donor, or covers fewer devices "
+				     "than the file"),
 		[FLAW_BEHIND] = N_(
 			"nobody has attested that this file is complete: its "
 			"attestation is from a hub that had not yet received all events"),
 		[FLAW_FORKED] = N_("nobody has attested that this file is complete: some of its "
-				   "events are from a log with two histories"),
+				   "events are from a log that exists in two conflicting versions"),
 	};
 	return _(text[flaw]);
 }
@@ -89,13 +93,17 @@ const char *attested_sentence(const struct completeness *c, bool french, char ou
 	buffer_init(&text, ATTESTED_TEXT);
 	if (c->missing_count > 0)
 		write_format(&text,
-			     dngettext("trac", "INCOMPLETE: %u event that a hub lists is missing",
-				       "INCOMPLETE: %u events that a hub lists are missing",
+			     dngettext("trac",
+				       "INCOMPLETE: this file lacks %u event that a hub "
+				       "has attested",
+				       "INCOMPLETE: this file lacks %u events that a hub has "
+				       "attested",
 				       c->missing_count),
 			     c->missing_count);
 	else if (c->differs)
 		write_format(&text, "%s",
-			     _("CONTRADICTED: a hub holds other events under the same references"));
+			     _("CONTRADICTED: some events in this file differ from the versions "
+			       "that a hub has attested"));
 	else if (c->hub_count > 0)
 		write_attested(c, french, &text);
 	else

@@ -161,14 +161,15 @@ static const char *mark_of(const struct view *v, const struct life_line *line)
 {
 	const struct proved_entry *e = view_entry(v, line);
 	if (e->contested && e->proof != LINE_PENDING)
-		return e->counts ? _("in doubt, but counted: the log of this event's author has "
-				     "forked into two versions")
-			: _("IN DOUBT, not counted: the log of this event's author has forked into "
-			    "two versions");
+		return e->counts ? _("in doubt, but taken into account: this event comes from a "
+				     "log that exists in two conflicting versions")
+			: _("IN DOUBT, not counted: this event comes from a log that exists in two "
+			    "conflicting versions");
 	if (e->proof == LINE_REVOKED)
 		return _("not counted: this event's author was revoked from the network");
 	if (e->proof == LINE_ORPHAN)
-		return _("in doubt: this event was recorded in a log that has been closed");
+		return _("in doubt: this event comes from an old log that its author has since "
+			 "replaced");
 	if (line->notes & NOTE_CORRECTED)
 		return is_taken_back(v, line->input) ? _("undone later") : _("corrected later");
 	if (line->notes & NOTE_REPEATED)

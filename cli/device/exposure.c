@@ -67,9 +67,10 @@ const char *exposure_advice(const struct exposure *e)
 			"hub and the network's authority have been upgraded and have run for an "
 			"hour.");
 	if (e->readable > 0)
-		return _("The setting move_hand_overs removes the details of a recipient's "
-			 "household from the shared log, after the end of the month in which the "
-			 "device was handed over. Hand-overs to an intermediary or a public body "
-			 "are not changed. See man tracd.conf.");
+		return _("To remove the details of recipients' households from the shared log, use "
+			 "the setting move_hand_overs. The details are then removed once the month "
+			 "in which the device was handed over has ended. The setting does not "
+			 "apply to devices given to an intermediary or a public body. See man "
+			 "tracd.conf.");
 	return "";
 }

@@ -169,8 +169,9 @@ void lot_say_sum(const struct brief *b, const struct lot_report *r, struct buffe
 	const char *donor = r->choice.donor;
 	if (donor && b->view->home && donors_name(b->view->home, donor, known))
 		donor = known;
-	write_format(out, donor ? _("Donor %s: %s announced, %s arrived.")
-		     : _("Lot %s: %s announced, %s arrived."), safe(donor ? donor : r->choice.lot),
+	write_format(out, donor ? _("Devices from donor %s: %s announced, %s arrived.")
+		     : _("Devices of lot %s: %s announced, %s arrived."),
+		       safe(donor ? donor : r->choice.lot),
 		     number_text(r->lot.promised, b->french, number[0]),
 		     number_text(lot_report_received(r), b->french, number[1]));
 }

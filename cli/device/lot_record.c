@@ -78,17 +78,18 @@ static const char *reason(const struct lot_job *j, const struct life *l, bool *u
 	if (is_excepted(j, l, used))
 		return N_("excepted");
 	if (life_ident(l) < 0)
-		return N_("has no identifier of its own");
+		return N_("the device has no identifier of its own");
 	if (l->state == STATE_ANNOUNCED || l->state == STATE_UNKNOWN)
-		return N_("has not arrived");
+		return N_("the device has not arrived");
 	if (is_gone(l->state) && !is_for_gone(j->kind))
-		return N_("has left, or has ended");
+		return N_("the device was handed over, refused, dismantled, sent to waste or lost");
 	if (is_reception(j->kind))
-		return life_limbo(l, &refused) ? NULL : N_("was not sent by anybody");
+		return life_limbo(l, &refused) ? NULL : N_("no shipment of the device is waiting "
+							   "to be received");
 	if (l->state == STATE_IN_TRANSFER)
-		return N_("is on its way");
+		return N_("the device is on its way between workshops");
 	if (*l->holder && strcmp(l->holder, j->batch.member) && !is_for_gone(j->kind))
-		return N_("is at another workshop");
+		return N_("the device is at another workshop");
 	return NULL;
 }
 

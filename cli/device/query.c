@@ -168,12 +168,13 @@ int query_refuse_unknown(const struct query *k, const char *typed, struct fault 
 						  "digits, so no hub was searched for this text",
 						  typed);
 	if (!is_reference && !alias_is(typed) && !leaves_as_serial(typed))
-		return fault_set(f, FAULT_ABSENT, "no event on this node mentions \"%s\". Such a "
-						  "text may contain personal data, so workshops "
-						  "publish a code in its place. Search for the "
-						  "device's label instead, or for an event "
-						  "reference. The workshop that has the device can "
-						  "print the references with trac show --detail",
+		return fault_set(f, FAULT_ABSENT, "no event on this node mentions \"%s\". This "
+						  "text does not look like a serial number and "
+						  "could be personal data, so workshops publish a "
+						  "code in its place. Search for the device's "
+						  "label instead, or for an event reference. The "
+						  "workshop that has the device can print the "
+						  "references with trac show --detail",
 						  typed);
 	if (reach_is_here(&v->reach))
 		return fault_set(f, FAULT_ABSENT, "no event on this node mentions \"%s\", and no "

@@ -62,10 +62,10 @@ static const char *closing_text(bool forget, bool is_logged)
 		return _("The recipient's name is deleted. Other members can still read the "
 			 "household details listed above, because the shared log contains those "
 			 "details. trac doctor explains how to redact them.");
-	return _("The recipient's name is deleted, and the household details are no longer shown. "
-		 "The details are deleted on the 3rd of the month after the hand-over of the "
-		 "device, when the monthly totals are sent to the hubs. Other members can still "
-		 "read the rest of the event, as listed above.");
+	return _("The recipient's name is deleted. The household details are hidden now, and will "
+		 "be deleted on the 3rd of the month after the device was handed over, once the "
+		 "hubs have been sent that month's totals. Other members can still read the rest "
+		 "of the event, as listed above.");
 }
 
 static int print(struct context *c, const Trac__RecipientsReply *r, bool forget, struct fault *f)
@@ -107,9 +107,9 @@ static Trac__Reply *ask_device(struct context *c, char *device, bool forget, str
 	Trac__Reply *r = client_recipients(c->home, &q, f);
 	if (!r || r->recipients->n_event > 0)
 		return r;
-	fault_set(f, FAULT_ABSENT, "this workshop has no private record of who received \"%s\". "
-				   "Older hand-overs of devices are recorded in the shared log: "
-				   "see trac show", device);
+	fault_set(f, FAULT_ABSENT, "this workshop has no private record of who received \"%s\". If "
+				   "an older version of tracd recorded the hand-over, the details "
+				   "are in the shared log: see trac show", device);
 	unpack_free(r);
 	return NULL;
 }
@@ -204,8 +204,8 @@ static int audit_line(struct context *c, const char *hex, json_t *all, struct fa
 	} else if (rc >= 0) {
 		fprintf(c->out, rc ? _("%s: confirmed, the audit file matches what the workshop "
 				       "recorded\n")
-			: _("%s: NOT confirmed: the record was changed or undone later, or is "
-			    "unknown to this node\n"),
+			: _("%s: NOT confirmed: the event in the audit file was later changed or "
+			    "undone, or is unknown to this node\n"),
 			safe(event_device(e)));
 		event_print(c, NULL, e);
 	}
@@ -239,8 +239,9 @@ static int audit_check(struct context *c, const char *path, struct fault *f)
 		rc = json_print(c->out, json_pack("{s:O}", "events", all), f);
 	json_decref(all);
 	if (rc >= 0 && (wrong || !count))
-		return fault_set(f, FAULT_UNPROVED, "%u of %u lines are confirmed in the audit "
-						    "file. Ask the workshop about the other lines",
+		return fault_set(f, FAULT_UNPROVED, "%u of %u lines of the audit file match what "
+						    "the workshop recorded. Ask the workshop about "
+						    "the other lines",
 				 count - wrong, count);
 	return rc < 0 ? -1 : 0;
 }
@@ -345,8 +346,8 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 {
 	const bool forget = given(a, "forget"), audit = given(a, "audit"), check = given(a, "check");
 	if (forget + audit + check > 1 || check == (a->count > 0))
-		return fault_set(f, FAULT_USAGE, "specify a device, optionally with either "
-						 "--forget or --audit, or use --check FILE alone");
+		return fault_set(f, FAULT_USAGE, "specify a device, a device with --forget, "
+						 "devices with --audit FILE, or only --check FILE");
 	if (audit || check)
 		return audit ? audit_write(c, a, f) : audit_check(c, given(a, "check"), f);
 	if (forget && a->count > 1)

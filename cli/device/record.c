@@ -378,7 +378,7 @@ static const struct option_row option[] = {
 	{ "from", 0, "LINE", true, N_("when reading standard input: resume at the line that an "
 				      "interrupted run printed") },
 	{ "no-names", 0, NULL, false,
-	  N_("confirm that values such as LABEGE are not people's names, so that they are "
+	  N_("confirm that no value is a person's name; values that look like names are then "
 	     "published as typed") },
 	{ "dry-run", 'n', NULL, false, N_("validate the events without recording them") },
 	{ NULL, 0, NULL, false, NULL },

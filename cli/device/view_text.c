@@ -37,17 +37,20 @@ static const char *when_text(const struct life_input *at, bool french, char out[
 static const char *doubt_text(const struct proved_entry *e)
 {
 	if (e->counts && !(e->closed && e->proof == LINE_PROVED))
-		return _("IN DOUBT, but counted because it reports a failed wipe: the log of this "
-			 "event's author has forked into two versions");
+		return _("IN DOUBT: this event comes from a log that exists in two conflicting "
+			 "versions. As a precaution, the failed wipe that it reports is taken into "
+			 "account");
 	if (e->counts)
-		return _("IN DOUBT, but counted: the log of this event's author has forked into "
-			 "two versions, and the authority kept the version with this event");
+		return _("IN DOUBT, but counted: this event comes from a log that exists in two "
+			 "conflicting versions. The network's authority chose the version with "
+			 "this event");
 	if (e->closed)
-		return _("IN DOUBT, not counted: the log of this event's author has forked into "
-			 "two versions, and the authority kept the version without this event");
-	return e->branch ? _("IN DOUBT: its author's log has forked into two versions, and this "
-			     "event is in the other version") :
-		_("IN DOUBT: the log of this event's author has forked into two versions");
+		return _("IN DOUBT, not counted: this event comes from a log that exists in two "
+			 "conflicting versions. The network's authority chose the version without "
+			 "this event");
+	return e->branch ? _("IN DOUBT: this event is only in the second of two conflicting "
+			     "versions of its author's log") :
+		_("IN DOUBT: this event comes from a log that exists in two conflicting versions");
 }
 
 static void write_proof(const struct proved_entry *e, bool french, struct buffer *out)
@@ -69,8 +72,9 @@ static void write_proof(const struct proved_entry *e, bool french, struct buffer
 		write_format(out, "%s", _("author revoked"));
 		break;
 	case LINE_ORPHAN:
-		write_format(out, _("recorded in a closed log (epoch %u), but not proved to be in "
-				    "the final version of that log"), e->closed->epoch);
+		write_format(out, _("this event comes from an old log (epoch %u) that its author "
+				    "has since replaced. Nothing proves that the event is in the "
+				    "final version of the old log"), e->closed->epoch);
 		break;
 	}
 }
@@ -340,8 +344,10 @@ static void print_life(const struct view *v, unsigned life, bool french, FILE *o
 	static const char *const how[] = {
 		[BY_ENTRY] = N_("both identifiers appear in one event"),
 			     [BY_LINK] = N_("linked manually"),
-		[BY_BARE_SERIAL] = N_("only one maker has this serial number"),
-		[BY_MEDIUM_PAIR] = N_("two weaker identifiers agree"),
+		[BY_BARE_SERIAL] = N_("the serial number was recorded without a maker, and is "
+				      "known for only one maker"),
+		[BY_MEDIUM_PAIR] = N_("two identifiers match, though neither would be enough "
+				      "alone"),
 		[BY_ANNOUNCEMENT] = N_("the device was announced and received in the same lot"),
 	};
 	char name[2][NAME_TEXT];
@@ -415,7 +421,8 @@ static void print_forks(const struct view *v, bool french, FILE *out)
 	const struct opened_bundle *b = &v->bundle;
 	if (!b->fork_count)
 		return;
-	fprintf(out, "\n%s\n", _("FORKED: these logs have two signed branches, which conflict. "
+	fprintf(out, "\n%s\n", _("FORKED: each of these logs exists in two conflicting signed "
+				 "versions (branches).\n"
 				 "Entries found in only one branch are in doubt."));
 	for (unsigned i = 0; i < b->fork_count; i++) {
 		const struct proved_fork *fork = &b->fork[i];
@@ -445,13 +452,15 @@ static void print_forks(const struct view *v, bool french, FILE *out)
 		log_id_of(fork->origin, &id);
 		registry_author(b->registry, &id, &closed);
 		if (closed)
-			fprintf(out, _("    The authority kept one branch of the forked log. The "
-				       "entries common to both branches count,\n"
-				       "    and so do the first %s entries of the kept branch.\n"),
+			fprintf(out, _("    The log exists in two conflicting versions, and the "
+				       "network's authority chose one.\n"
+				       "    The first %s entries of that version are used, as are "
+				       "the entries common to both.\n"),
 				     number_text(closed->size, french, small));
 		else
-			fputs(_("    Until the authority chooses a branch of the forked log, only "
-				"entries in both branches count.\n"), out);
+			fputs(_("    The log exists in two conflicting versions. Until the "
+				"network's authority chooses one,\n"
+				"    only the entries common to both versions are used.\n"), out);
 	}
 }
 

@@ -208,8 +208,11 @@ static int file_open(struct pages *p, struct fault *f)
 {
 	p->fd = open(p->path, O_RDONLY | O_CLOEXEC | O_NOFOLLOW);
 	if (p->fd < 0 && errno == ELOOP)
-		return fault_set(f, FAULT_CONFIG, "%s is a symbolic link. Stop tracd, move the "
-				 "file back, and make its whole directory a symbolic link instead",
+		return fault_set(f, FAULT_CONFIG, "%s is a symbolic link, which the database file "
+						  "must not be. Stop tracd, and replace the link "
+						  "with the real file. To keep the database "
+						  "elsewhere, make its whole directory a symbolic "
+						  "link",
 				 p->path);
 	if (p->fd < 0)
 		return fault_set(f, FAULT_IO, "%s: %s", p->path, strerror(errno));

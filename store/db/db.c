@@ -249,7 +249,8 @@ int store_copy(struct store *s, int fd, bool *compact, struct fault *f)
 	/* LMDB cannot write a compact copy if some pages are neither used nor free */
 	*compact = rc != MDB_INCOMPATIBLE;
 	if (!*compact && (ftruncate(fd, 0) || lseek(fd, 0, SEEK_SET)))
-		return fault_set(f, FAULT_IO, "cannot restart the copy of database %s: %s",
+		return fault_set(f, FAULT_IO, "cannot empty the output file for a second attempt "
+					      "to copy database %s: %s",
 				 s->place.path, strerror(errno));
 	if (!*compact)
 		rc = mdb_env_copyfd2(s->env, fd, 0);

@@ -78,10 +78,9 @@ struct fork {
 
 static int damaged(const struct fork *k, struct fault *f)
 {
-	return fault_set(f, FAULT_UNPROVED, "the indicators cannot be updated: the hash tree of "
-					    "the log %s, which is forked (signed in two "
-					    "conflicting versions), is damaged. Stop tracd, then "
-					    "run 'trac store repair'",
+	return fault_set(f, FAULT_UNPROVED, "the indicators cannot be updated, because the hash "
+					    "tree of the forked log %s is damaged in the database. "
+					    "Stop tracd, then run 'trac store repair'",
 			 k->origin);
 }
 
@@ -123,10 +122,9 @@ static int fork_open(struct txn *t, uint32_t log, struct fork *k, struct fault *
 		return fault_prefix(f, "the indicators cannot be updated");
 	if (rc == 0 || !log_origin(t, log, k->origin))
 		return fault_set(f, FAULT_UNPROVED, "the indicators cannot be updated: the "
-						    "database holds evidence of a fork (two "
-						    "conflicting versions) for log number %u, but "
-						    "has no such log. Stop tracd, then run 'trac "
-						    "store repair'", (unsigned)log);
+						    "database records a fork of log number %u, but "
+						    "does not contain that log. Stop tracd, then "
+						    "run 'trac store repair'", (unsigned)log);
 	return 0;
 }
 

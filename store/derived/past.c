@@ -160,7 +160,8 @@ static int bound_add(struct past *p, uint32_t log, uint64_t from, uint64_t to, s
 	if (from >= to)
 		return 0;
 	if (!ARRAY_MORE(c->row, c->count, c->room))
-		return fault_set(f, FAULT_FULL, "not enough memory for the logs of a snapshot");
+		return fault_set(f, FAULT_FULL, "not enough memory to compute the indicators of an "
+						"earlier snapshot");
 	c->row[c->count++] = (struct contested){ log, from, to };
 	p->entries += to - from;
 	return 0;

@@ -144,9 +144,9 @@ static void count_add(struct txn *t, const uint8_t *row, bool more)
 	uint8_t key[WATCH_MEMBER_COUNT_SIZE], value[8];
 	struct fault f;
 	if (!more && was == 0) {
-		fault_set(&f, FAULT_BUG, "the stored number of devices on a watchlist (devices "
-					 "that need attention) is wrong, and would become "
-					 "negative: run 'trac store check --rebuild'");
+		fault_set(&f, FAULT_BUG, "the database has a wrong count of the devices that need "
+					 "attention (the count would become negative): run 'trac "
+					 "store check --rebuild'");
 		txn_fail(t, &f);
 		return;
 	}

@@ -78,8 +78,8 @@ static int sealed_push(struct sealed *s, struct span secret, uint8_t tag, struct
 {
 	size_t size = 4 + secret.size + MORE;
 	if (secret.size > SEALED_BYTES_MAX)
-		return fault_set(f, FAULT_LIMIT, "cannot encrypt a key file of %zu bytes: a key "
-						 "file of this node has at most %d bytes",
+		return fault_set(f, FAULT_LIMIT, "cannot encrypt a key file of %zu bytes, because "
+						 "the limit for a key file is %d bytes",
 				 secret.size, SEALED_BYTES_MAX);
 	put_u32(s->bytes, (uint32_t)(secret.size + MORE));
 	crypto_secretstream_xchacha20poly1305_push(&s->state, s->bytes + 4, NULL, secret.data,

@@ -158,7 +158,8 @@ static const char *const levels[] = { "bug", "alert", "note", "trace", NULL };
 const struct setting settings_table[] = {
 	{ "member", SETTING_TEXT, "bytes", 1, MEMBER_NAME_MAX, NULL, "envie-strasbourg",
 	  "The name of this member in the network. Its log is named NETWORK/MEMBER",
-	  FAULT_WORDS("1 to 63 lower-case letters, digits and single inner hyphens"),
+	  FAULT_WORDS("1 to 63 lower-case letters, digits and hyphens, with no hyphen first, last "
+		      "or doubled"),
 	  NULL, 0, member_name_is_valid, FIELD(member) },
 	{ "role", SETTING_CHOICE, "", 1, 1, NULL, "workshop",
 	  "The role of this node. The authority admits members, a hub holds all logs and computes "

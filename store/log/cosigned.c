@@ -44,8 +44,9 @@ int cosigned_find(struct txn *t, const struct hash *origin, struct cosigned_row 
 	if (guard_is_good(key, v) && row_read(guard_cut(v), out))
 		return 1;
 	memset(out, 0, sizeof *out);
-	return fault_set(f, FAULT_UNPROVED, "this hub's last cosignature of a log is damaged in "
-			 "the database, so that log is no longer cosigned. Run 'trac store check'");
+	return fault_set(f, FAULT_UNPROVED, "this hub has stopped cosigning a log, because the "
+					    "database record of its last cosignature for that log "
+					    "is damaged. Run 'trac store check'");
 }
 
 int cosigned_get(struct txn *t, const char *origin, struct cosigned *out, struct fault *f)

@@ -92,8 +92,9 @@ static int head_damaged(uint32_t log, uint64_t size, struct fault *f)
 static int fork_found(const struct checkpoint *c, const char *where, struct fault *f)
 {
 	return fault_set(f, FAULT_UNPROVED, "the log %s is forked (signed in two conflicting "
-					    "versions): its checkpoint of size %llu differs from "
-					    "the %s of the same size on this node", c->origin,
+					    "versions): a checkpoint for its first %llu entries "
+					    "contradicts the %s that this node has stored for the "
+					    "same entries", c->origin,
 		(unsigned long long)c->size, where);
 }
 

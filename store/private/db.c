@@ -339,8 +339,9 @@ static int check_not_lost(const char *home, const char *path, struct fault *f)
 	if (access(marker, F_OK) < 0 || migrate_is_due(home))
 		return 0;
 	return fault_set(f, FAULT_IO,
-			 "%.300s is missing. Stop tracd and run trac restore --private BACKUP, or "
-			 "restart tracd to continue without names, notes and recipients",
+			 "the private database %.300s is missing. Stop tracd and run trac restore "
+			 "--private BACKUP. Or restart tracd to continue without the private data "
+			 "(names, notes and recipients of devices)",
 			 path);
 }
 

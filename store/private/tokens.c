@@ -59,8 +59,9 @@ int tokens_add(struct private_db *db, const char *name, unsigned scopes, int64_t
 	if (!is_name(name))
 		return fault_set(
 			f, FAULT_USAGE,
-			"invalid token name \"%.70s\". Name the program or the bench with up "
-			"to 63 letters, digits and hyphens, such as erp or bench-1",
+			"invalid token name \"%.70s\". Name the token after the program or "
+			"workbench that will use it, such as erp or bench-1. Use up to 63 letters, "
+			"digits and hyphens",
 			name);
 	snprintf(secret, TOKEN_SECRET_SIZE, TOKEN_PREFIX);
 	hex_write(secret + strlen(TOKEN_PREFIX), random, TOKEN_RANDOM_SIZE);

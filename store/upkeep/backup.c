@@ -356,7 +356,9 @@ static int check_key(struct backup *b, enum own_key own, struct fault *f)
 	if (own != OWN_KEY_REPLACED || b->has_next)
 		return 0;
 	return fault_set(f, FAULT_REFUSED, "the keys of %s were replaced before this backup was "
-					   "made. Restore the backup with the newest copy of keys/",
+					   "made, and the directory keys/ still holds the old "
+					   "keys. Put the newest copy of keys/ in the data "
+					   "directory, then restore again",
 					   b->own->name);
 }
 

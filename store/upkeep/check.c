@@ -59,15 +59,15 @@ static void check_known(struct checker *c, struct txn *t, uint32_t log)
 		return;
 	}
 	if (log_find(t, origin) != log)
-		check_bad(c, FAULT_WORDS("log %u: in the database, this log's name %s points to "
-					 "another log"),
+		check_bad(c, FAULT_WORDS("log %u is named %s, but a search for that name in the "
+					 "database finds another log"),
 			  (unsigned)log,
 			  origin);
 	c->indexed[log] = progress_index_is_outdated(t) ? 0
 							: progress_get(t, PROGRESS_INDEXED, log);
 	if (c->indexed[log] > log_size(t, log)) {
-		check_bad(c, FAULT_WORDS("log %u: the index lists more entries than this log (%s) "
-					 "has"),
+		check_bad(c, FAULT_WORDS("log %u (%s): the index lists more entries than the log "
+					 "contains"),
 					 (unsigned)log,
 			  origin);
 		c->indexed[log] = log_size(t, log);

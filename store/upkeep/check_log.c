@@ -45,8 +45,9 @@ static void group_compare(struct log_check *k, unsigned row, uint64_t group)
 	if (held < count) {
 		if (!txn_failed(k->txn))
 			check_bad(k->checker,
-				  FAULT_WORDS("%s: the tree hashes of level %u are missing from "
-					      "number %llu onwards"), k->origin, 4 * row,
+				  FAULT_WORDS("%s: level %u of the log's hash tree is incomplete; "
+					      "hash number %llu and later hashes are missing"),
+					      k->origin, 4 * row,
 				  ull(group * GROUP + held));
 		return;
 	}
@@ -57,8 +58,9 @@ static void group_compare(struct log_check *k, unsigned row, uint64_t group)
 		memcpy(h->b, stored + (size_t)i * HASH_SIZE, HASH_SIZE);
 		if (row > 0)
 			check_bad(k->checker,
-				  FAULT_WORDS("%s: the tree hash of level %u, number %llu, does "
-					      "not match the hashes below it"), k->origin, 4 * row,
+				  FAULT_WORDS("%s: in level %u of the log's hash tree, hash number "
+					      "%llu does not match the hashes that it is computed "
+					      "from"), k->origin, 4 * row,
 				  ull(group * GROUP + i));
 		else if (k->bad_entry)
 			k->checker->report->bad++;
@@ -169,8 +171,8 @@ static void finish(struct log_check *k)
 		if (k->want.size >> level & 1 &&
 		    !hash_equal(&k->want.node[level], &k->have.node[level])) {
 			check_bad(k->checker,
-				  FAULT_WORDS("%s: the stored summary of the log's hash tree does "
-					      "not match the log's %llu entries"),
+				  FAULT_WORDS("%s: the top hashes stored for the log's hash tree "
+					      "do not match the log's %llu entries"),
 					      k->origin, ull(k->want.size));
 			return;
 		}
@@ -244,7 +246,7 @@ static void check_head(struct log_check *k, enum head_kind kind, uint64_t held)
 {
 	static const char *const name[HEAD_KINDS] = {
 		FAULT_WORDS("the log's verified checkpoint"),
-			    FAULT_WORDS("the log's target checkpoint"),
+			    FAULT_WORDS("the checkpoint up to which the log is being downloaded"),
 		FAULT_WORDS("the log's latest checkpoint"),
 			    FAULT_WORDS("the log's cosigned checkpoint"),
 	};

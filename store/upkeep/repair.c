@@ -135,11 +135,11 @@ static void tell_dropped(struct repairing *p, enum table table, struct fault *wh
 						 "two conflicting versions) is dropped, and peers "
 						 "will send it again");
 	else
-		fault_set(&next, FAULT_UNPROVED, "the damaged cosignature is dropped. This hub no "
-						 "longer knows what it cosigned for logs of which "
-						 "it has no copy, and could cosign a conflicting "
-						 "version. Give the hub a new cosigning key "
-						 "(cosign.key)");
+		fault_set(&next, FAULT_UNPROVED, "the damaged cosignature is dropped. This hub has "
+						 "therefore lost its record of which version of a "
+						 "log it cosigned. If the hub has no copy of that "
+						 "log, it could cosign a conflicting version. Give "
+						 "the hub a new cosigning key (cosign.key)");
 	check_join(why, &next);
 	p->r->tell(p->r->ctx, why);
 }
@@ -407,7 +407,8 @@ static int weigh(struct repairing *p)
 			r->store);
 	if (r->holds >= r->held || !r->confirmed || !r->may_shrink || r->may_shrink(r->ctx, r))
 		return 0;
-	return fault_set(p->f, FAULT_REFUSED, "not confirmed: nothing was changed");
+	return fault_set(p->f, FAULT_REFUSED, "the repair was not confirmed, so nothing was "
+					      "changed");
 }
 
 /* --- replacing the store --- */

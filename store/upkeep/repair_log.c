@@ -97,7 +97,7 @@ static void heads_read(struct log_repair *k)
 {
 	static const char *const name[HEAD_KINDS] = {
 		FAULT_WORDS("the log's verified checkpoint"),
-			    FAULT_WORDS("the log's target checkpoint"),
+			    FAULT_WORDS("the checkpoint up to which the log is being downloaded"),
 		FAULT_WORDS("the log's latest checkpoint"),
 			    FAULT_WORDS("the log's cosigned checkpoint"),
 	};
@@ -303,10 +303,10 @@ static void log_say(struct log_repair *k)
 		repair_tell(k->p, FAULT_WORDS("%s: %llu of %llu entries are kept, the others are "
 					      "fetched again from peers"), k->origin, kept, held);
 	else if (k->kept < k->signed_size)
-		repair_tell(k->p, FAULT_WORDS("%s: %llu of %llu entries are kept. The other signed "
-					      "entries will be fetched from peers, and %llu "
-					      "unsigned entries are set aside until the signed "
-					      "entries arrive"),
+		repair_tell(k->p, FAULT_WORDS("%s: %llu of %llu entries are kept. The missing "
+					      "entries that were already signed will be fetched "
+					      "from peers. Until these arrive, %llu later entries "
+					      "that were not yet signed are set aside"),
 			    k->origin, kept, held,
 			    moved);
 	else

@@ -160,52 +160,52 @@ function attestersText([first, second]) {
 
 function scopeText(donor, devices) {
 	if (donor)
-		return [`, pour tous les appareils enregistrés au nom du donateur ${donor}`,
-			`, for all devices recorded under donor ${donor}`];
+		return [`tous les appareils enregistrés au nom du donateur ${donor}`,
+			`all devices recorded under donor ${donor}`];
 	if (!devices)
-		return [", pour les seuls appareils indiqués par l'auteur du fichier",
-			", only for the devices that the file's author named"];
-	return devices === 1 ? [", pour cet appareil seulement", ", for this device only"] :
-		[`, pour ces ${devices} appareils seulement`, `, for these ${devices} devices only`];
+		return ["les seuls appareils indiqués par l'auteur du fichier",
+			"only the devices that the file's author named"];
+	return devices === 1 ? ["cet appareil seulement", "this device only"] :
+		[`ces ${devices} appareils seulement`, `these ${devices} devices only`];
 }
 
-function attestedParts({ hubs, time, donor, devices, listed, all, daysOld, isLagging }) {
+function attestedSentences({ hubs, time, donor, devices, listed, all, daysOld, isLagging }) {
 	const [, y, m, d, hour] = new Date(time).toISOString().match(/(\d+)-(\d+)-(\d+)T(\d+:\d+)/);
-	const who = attestersText(hubs);
+	const who = attestersText(hubs), scope = scopeText(donor, devices), s = daysOld > 1 ? "s" : "";
+	const share = listed < all ? [` (${listed} des ${all} événements de ce fichier)`,
+		` (${listed} of the ${all} events in this file)`] : ["", ""];
 	return [
-		[`complet au ${d}/${m}/${y} ${hour} UTC, selon ${who[0]}`,
-			`complete as of ${y}-${m}-${d} ${hour} UTC, according to ${who[1]}`],
-		scopeText(donor, devices),
-		listed < all && [` (${listed} des ${all} événements de ce fichier)`,
-			` (${listed} of the ${all} events in this file)`],
-		daysOld > 0 && [`. C'était ${daysOld} jour${daysOld > 1 ? "s" : ""} avant la création de ce fichier : des événements plus récents peuvent manquer`,
-			`. That was ${daysOld} day${daysOld > 1 ? "s" : ""} before this file was made, so later events may be missing`],
-		isLagging && [". Aucun hub signataire n'était alors à jour avec le réseau\u00a0: des événements peuvent manquer",
-			". No attesting hub was up to date with the network at that time, so events may be missing"],
-	];
+		[`ce fichier est complet au ${d}/${m}/${y} ${hour} UTC, selon ${who[0]}, pour ${scope[0]}${share[0]}`,
+			`this file is complete as of ${y}-${m}-${d} ${hour} UTC, according to ${who[1]}, for ${scope[1]}${share[1]}`],
+		daysOld > 0 && [`L'attestation date de ${daysOld} jour${s} avant la création de ce fichier\u00a0: des événements plus récents peuvent manquer`,
+			`The attestation dates from ${daysOld} day${s} before this file was made, so later events may be missing`],
+		isLagging && ["Aucun hub signataire n'était alors à jour avec le réseau\u00a0: des événements peuvent manquer",
+			"No attesting hub was up to date with the network when it signed, so events may be missing"],
+	].filter(Boolean);
 }
 
 const attestationFlaws = {
-	invalid: ["\u00a0: son attestation est abîmée, ou n'est pas signée par un hub",
-		": its attestation is damaged, or not signed by a hub"],
-	question: ["\u00a0: son attestation porte sur un autre donateur ou sur moins d'appareils",
-		": its attestation is about another donor or fewer devices"],
-	forked: ["\u00a0: certains de ses événements viennent d'un journal en deux versions",
-		": some of its events are from a log with two histories"],
-	behind: ["\u00a0: son attestation vient d'un hub qui n'avait pas encore reçu tous les événements",
-		": its attestation is from a hub that had not yet received all events"],
+	invalid: ["son attestation est abîmée, ou n'est pas signée par un hub",
+		"its attestation is damaged, or not signed by a hub"],
+	question: ["son attestation porte sur un autre donateur, ou sur moins d'appareils que le fichier",
+		"its attestation is for another donor, or covers fewer devices than the file"],
+	forked: ["certains de ses événements viennent d'un journal en deux versions contradictoires",
+		"some of its events are from a log that exists in two conflicting versions"],
+	behind: ["son attestation vient d'un hub qui n'avait pas encore reçu tous les événements",
+		"its attestation is from a hub that had not yet received all events"],
 };
 
 function attestationText(result) {
 	const missing = [...result.missing].join(" ");
 	if (missing)
 		return [`INCOMPLET\u00a0: il manque des événements qu'un hub atteste\u00a0: ${missing}`,
-			`INCOMPLETE: events that a hub lists are missing: ${missing}`];
+			`INCOMPLETE: events that a hub has attested are missing: ${missing}`];
 	if (result.differs)
-		return ["CONTREDIT\u00a0: un hub détient d'autres événements sous les mêmes références",
-			"CONTRADICTED: a hub holds other events under the same references"];
-	const parts = result.hubs.length ? attestedParts(result) : [
-		["personne n'a attesté que ce fichier est complet", "nobody has attested that this file is complete"],
-		attestationFlaws[result.flaw]];
-	return [0, 1].map((language) => parts.filter(Boolean).map((part) => part[language]).join(""));
+		return ["CONTREDIT\u00a0: des événements de ce fichier diffèrent de ceux qu'un hub atteste",
+			"CONTRADICTED: some events in this file differ from the versions that a hub has attested"];
+	if (result.hubs.length)
+		return [0, 1].map((language) => attestedSentences(result).map((one) => one[language]).join(". "));
+	const nobody = ["personne n'a attesté que ce fichier est complet", "nobody has attested that this file is complete"];
+	const flaw = attestationFlaws[result.flaw];
+	return flaw ? [`${nobody[0]}\u00a0: ${flaw[0]}`, `${nobody[1]}: ${flaw[1]}`] : nobody;
 }
