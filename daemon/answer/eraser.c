@@ -435,9 +435,10 @@ static int eraser_begin(struct node *n, const Trac__EraseRequest *q, struct faul
 		return fault_set(f, FAULT_INPUT, "\"%s\" is too short and would match other words. "
 				 "Give at least %d letters of the name", q->name, NAME_LENGTH_MIN);
 	if (n->aside)
-		return fault_set(f, FAULT_BUSY, "this node is in quarantine: it publishes nothing "
-						"while its own log is in doubt. Run trac status "
-						"for the reason");
+		return fault_set(f, FAULT_BUSY, "this node is in quarantine: it publishes nothing, "
+						"because its own log may be incomplete or may "
+						"conflict with the copies on other nodes. Run trac "
+						"status for the reason");
 	memcpy(e->name, q->name, strlen(q->name) + 1);
 	t = txn_begin(n->store, false, f);
 	if (!t)

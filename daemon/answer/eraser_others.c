@@ -128,10 +128,10 @@ static void note_sayer(struct confirming *w, struct position at)
 	if (event_is_copied(w->node->index, w->txn, at))
 		return;
 	if (at.log == w->log) {
-		refuse(w, at, FAULT_WORDS("event %s also contains this name. If the name stayed in "
-					  "that event only, the event would seem to concern "
-					  "another device, lot or donor. Erase the name from all "
-					  "events at once"));
+		refuse(w, at, FAULT_WORDS("event %s also contains this name, and must be changed "
+					  "together with the other events. Otherwise it would seem "
+					  "to concern another device, lot or donor. Erase the name "
+					  "from all events at once"));
 		return;
 	}
 	for (unsigned i = 0; i < w->sayers; i++) {
@@ -183,9 +183,10 @@ static void look_at_key(void *ctx, enum event_key type, const void *key, size_t 
 	}
 	if (!w->refused && other.log && !own)
 		refuse(w, other, FAULT_WORDS("the donor's name cannot be erased yet: event %s of "
-					     "another member names the same donor, and the price "
-					     "limit of a device depends on its donor. Ask that "
-					     "member to erase the name first"));
+					     "another member names the same donor. Both members "
+					     "must identify the donor in the same way, because the "
+					     "maximum sale price of a device depends on its donor. "
+					     "Ask that member to erase the name first"));
 }
 
 /* An event and what it may say. */
@@ -351,8 +352,9 @@ static int judge_pair(struct confirming *w, uint64_t index, const Trac__Event *o
 {
 	if (!old || !copy)
 		return fault_set(w->f, FAULT_ABSENT,
-			"the hub cannot confirm the erasure of the name yet: log entry %llu, or "
-			"its copy without the name, has not reached the hub. Try again in a moment",
+			"the hub cannot confirm the erasure of the name yet. The hub needs both "
+			"the original of log entry %llu and a corrected copy without the name, and "
+			"one of the two has not reached the hub. Try again in a moment",
 				 (unsigned long long)index);
 	if (old->n_gap > 0)
 		return fault_set(w->f, FAULT_REFUSED,
@@ -465,8 +467,9 @@ static int write_confirmed(const struct confirming *w, struct buffer *b)
 static int check_request(const struct node *n, const Trac__ConfirmRequest *q, struct fault *f)
 {
 	if (n->settings.role == TRAC__ROLE__WORKSHOP || n->aside)
-		return fault_set(f, FAULT_REFUSED, "only a hub can confirm the erasure of a name, "
-						   "and that hub must not be in quarantine");
+		return fault_set(f, FAULT_REFUSED, "only a hub can confirm the erasure of a name. "
+						   "This node is not a hub, or has stopped "
+						   "publishing because it is in quarantine");
 	if (!q->origin || strlen(q->origin) > ORIGIN_MAX || !strcmp(q->origin, n->origin))
 		return fault_set(f, FAULT_INPUT, "invalid request to confirm the erasure of a "
 						 "name: the request must specify the log of a "

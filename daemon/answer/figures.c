@@ -141,13 +141,13 @@ static int check_along(const struct asked *a, const struct figure *g, struct fau
 						 "by month, quarter or year",
 				 g->id);
 	if (missing & ALONG_ORIGIN)
-		return fault_set(f, FAULT_INPUT, "%s cannot be broken down by origin or type of "
-						 "donor. Request the indicator without these "
-						 "groupings", g->id);
-	if (missing & ALONG_DESTINATION)
-		return fault_set(f, FAULT_INPUT, "%s cannot be broken down by destination or type "
-						 "of recipient. Request the indicator without "
+		return fault_set(f, FAULT_INPUT, "indicator %s cannot be broken down by origin or "
+						 "type of donor. Request the indicator without "
 						 "these groupings", g->id);
+	if (missing & ALONG_DESTINATION)
+		return fault_set(f, FAULT_INPUT, "indicator %s cannot be broken down by "
+						 "destination or type of recipient. Request the "
+						 "indicator without these groupings", g->id);
 	if (g->target && a->by_count > 0)
 		return fault_set(f, FAULT_INPUT, "indicator %s has a single target for the whole "
 						 "programme, so it cannot be grouped. Request it "

@@ -271,10 +271,11 @@ static int make_now(struct node *n, struct fault *f)
 	struct hindsight *h = NULL;
 	struct buffer text;
 	if (!node_is_admitted(n) || n->doubt || n->aside_held)
-		return fault_set(f, FAULT_REFUSED, "cannot make a snapshot of the logs: this node "
-						   "is not admitted, was revoked, or is in "
-						   "quarantine, so other nodes could not verify "
-						   "the snapshot");
+		return fault_set(f, FAULT_REFUSED, "cannot make a snapshot of the logs (the list "
+						   "of their current sizes), because other nodes "
+						   "could not verify it. This node is not "
+						   "admitted, was revoked, or is in quarantine. "
+						   "Run trac status to find out which");
 	if (make_way(n, f) < 0 || derive_now(n, f) < 0)
 		return -1;
 	buffer_init(&text, HORIZON_BYTES_MAX);

@@ -176,7 +176,7 @@ static unsigned is_sure(const struct node *n, struct fault *f)
 	if (!n->doubt && core_may_cosign(n->core, clock_mono_ms()))
 		return 200;
 	fault_set(f, FAULT_UNAVAILABLE, "this hub cosigns nothing until a peer has confirmed that "
-		  "its data is up to date. Try again later");
+					"the hub's own data is up to date. Try again later");
 	return 503;
 }
 

@@ -284,8 +284,9 @@ static int check_new(const struct hub_asked *a, struct fault *f)
 	const Trac__HubReply *r = a->told.reply;
 	if (r->members_size >= a->members_size && r->your_size >= a->own_size)
 		return 0;
-	return fault_set(f, FAULT_UNPROVED, "the hub's answer is older than the data that the hub "
-					    "had already announced, and was rejected");
+	return fault_set(f, FAULT_UNPROVED, "the hub's answer was rejected as out of date: it is "
+					    "based on fewer log entries than the hub had already "
+					    "announced");
 }
 
 /* A job (worker.h) that verifies the hub's signature, and unpacks its answer. */

@@ -62,9 +62,9 @@ static void remember(struct node *n, struct txn *t, const struct head *h, const 
 	case COSIGN_SMALLER:
 		return;
 	case COSIGN_FORKED:
-		node_tell_text(n, "this hub's key has cosigned two histories of one log. The key "
-			       "is used elsewhere, or an old copy of this hub was started. Ask the "
-			       "authority to revoke this hub");
+		node_tell_text(n, "this hub's key has cosigned two conflicting versions of one "
+				  "log. Either another machine uses the key, or an old copy of "
+				  "this hub was started. Ask the authority to revoke this hub");
 		return;
 	case COSIGN_NEW:
 		break;

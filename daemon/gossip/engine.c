@@ -208,9 +208,10 @@ static void recover(struct node *n, const struct core_effect *fx)
 	}
 	n->unfinished = rc < 0;
 	if (rc < 0) {
-		fault_prefix(&f, "nothing is recorded at the moment. Entering or leaving "
-				 "quarantine requires moving this node's unpublished events within "
-				 "the database, and that move failed");
+		fault_prefix(&f, "nothing is recorded at the moment, because tracd could not move "
+				 "this node's unpublished events within the database. That move is "
+				 "needed whenever the node stops or resumes publishing (enters or "
+				 "leaves quarantine)");
 		node_alert(n, TOPIC_UNFINISHED, &f);
 		push_undone(n, fx);
 	} else {

@@ -135,8 +135,9 @@ static enum intake_result prove_frame(struct node *n, struct txn *t, uint32_t lo
 		 * sender knows a hub that is new */
 		if (fork_level(t, log) || branch_is(t, log) || !confirmed)
 			return INTAKE_STALE;
-		fault_set(f, FAULT_UNPROVED, "entries %llu to %llu of %s do not match its signed "
-			  "checkpoint of %llu entries",
+		fault_set(f, FAULT_UNPROVED, "a peer sent entries %llu to %llu of the log %s, but "
+					     "they do not match that log's signed checkpoint of "
+					     "%llu entries",
 			  (unsigned long long)g->frame.start,
 			  (unsigned long long)(g->frame.start + g->frame.count), c.origin,
 			  (unsigned long long)c.size);
@@ -195,8 +196,8 @@ static bool may_sign(const struct node *n, uint64_t size, struct fault *f)
 	if (!v || !memcmp(v->key, signer_verifier(n->signer)->key, KEY_SIZE))
 		return true;
 	fault_set(f, FAULT_REFUSED, "nothing is signed: keys/sign.key is not the key that the "
-				    "member log lists for this node at its current log size (%llu "
-				    "entries)", (unsigned long long)size);
+				    "member log currently lists for this node. This node's log has "
+				    "%llu entries", (unsigned long long)size);
 	return false;
 }
 
@@ -316,8 +317,9 @@ bool intake_make_frame(struct node *n, const struct known_log *l, uint32_t log,
 	log_tree(&tree, &reader, l->txn, log);
 	if (tree_range(&reader, fx->start, fx->start + g->frame.count, fx->tree_size,
 		       &out->proof) < 0) {
-		fault_set(&f, FAULT_UNPROVED, "the hashes of %s are damaged in the database: stop "
-			  "tracd, then run 'trac store repair'", l->origin);
+		fault_set(&f, FAULT_UNPROVED, "the hashes of the log %s are damaged in the "
+					      "database: stop tracd, then run 'trac store repair'",
+					      l->origin);
 		node_alert(n, TOPIC_DAMAGE, &f);
 		return false;
 	}

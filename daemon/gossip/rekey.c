@@ -139,7 +139,8 @@ static void weigh_keys(struct node *n)
 	node_alert_clear(n, TOPIC_NAME);
 	tell_key(n, TOPIC_SIGN_KEY, !is_other_key(n) ? NULL : was_replaced(n) ?
 		 FAULT_WORDS("keys/sign.key is an old key of this node. Events are recorded but "
-			     "not published. Restore the newest copy of keys/ and restart tracd") :
+			     "not published. Replace the directory keys/ with its most recent "
+			     "backup, then restart tracd") :
 		 FAULT_WORDS("keys/sign.key does not match this node's key in the member log. "
 			     "Events are recorded but not published. Unless the keys were just "
 			     "changed, restore the correct copy of keys/ and restart tracd"));

@@ -127,8 +127,8 @@ void standalone_rename_references(struct node *n)
 	struct private_db *db = private_data(n, &f);
 	if (!db || references_rename(db, n->settings.member, &f) == 0)
 		return;
-	fault_prefix(&f, "until tracd is restarted, you may be unable to undo the operations that "
-			 "were recorded earlier");
+	fault_prefix(&f, "until tracd is restarted, you may be unable to undo what was recorded "
+			 "under this node's former name");
 	node_tell(n, &f);
 }
 

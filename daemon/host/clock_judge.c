@@ -61,12 +61,13 @@ int clock_judge(const struct clock_facts *c, struct fault *f)
 		return judge_refuse(c, "clock: this machine shows %s, but this program was "
 				    "released on %s. %s", CLOCK_RELEASED_MS, f);
 	if (c->hub_ms - c->now_ms > HEARD_OFF_MS)
-		return judge_refuse(c, "clock: this machine shows %s, but a hub has already "
-				    "signed a checkpoint on %s. %s", c->hub_ms, f);
+		return judge_refuse(c, "clock: this machine shows %s, but a hub has already signed "
+				       "a checkpoint with the later date %s. %s", c->hub_ms, f);
 	if (c->last_ms - c->now_ms > OFF_MS)
 		return refuse_last(c, f);
 	if (c->linked && c->hub_ms > 0 && c->now_ms - c->hub_ms > SILENCE_MS)
-		return judge_refuse(c, "clock: this machine shows %s, but the hubs have signed "
-				    "nothing since %s. %s", c->hub_ms, f);
+		return judge_refuse(c, "clock: this machine shows %s, which may be too far ahead, "
+				       "because the hubs have signed nothing since %s. %s",
+				       c->hub_ms, f);
 	return 0;
 }

@@ -59,7 +59,9 @@ static Trac__Invitation *parse_record(struct span bytes, struct fault *f)
 	    && (!in->has_used_by || in->used_by.len == KEY_SIZE))
 		return in;
 	unpack_free(in);
-	fault_set(f, FAULT_INPUT, "the invitation cannot be stored in this form");
+	fault_set(f, FAULT_INPUT,
+		  "the record of the invitation is incomplete or has an invalid "
+		  "date or key");
 	return NULL;
 }
 

@@ -151,9 +151,9 @@ static void await(struct node *n)
 	fault_set(&f, FAULT_UNPROVED, "this authority has lost its member log and cannot change "
 				      "the members until a peer sends the log back. Add a peer to "
 				      "the setting peers. If you are founding a new network "
-				      "instead, remove the directory named by the setting fence: "
-				      "it holds the high-water mark (the record of what was "
-				      "signed) of an earlier node");
+				      "instead, tracd has found the signing record of an earlier "
+				      "node on this machine. In that case, remove the directory "
+				      "named by the setting fence");
 	node_alert(n, TOPIC_MEMBERS, &f);
 }
 
@@ -231,9 +231,9 @@ static int append_succession(struct node *n, struct span statement, struct fault
 	derive_pause(n);
 	rc = registry_apply(r, registry_size(r), statement, f);
 	if (rc == 0 && memcmp(registry_verifier(r)->key, signer_verifier(next)->key, KEY_SIZE))
-		rc = fault_set(f, FAULT_IO, "the new key in the succession (the document that "
-					    "replaces the authority's key) is not the key in "
-					    "keys/sign.key.next");
+		rc = fault_set(f, FAULT_IO, "keys/sign.key.next is not the new key named in the "
+					    "succession (the document that replaces the "
+					    "authority's key)");
 	if (rc == 0 && append_statement(n, statement, next, f) < 0)
 		rc = fault_copy(f, FAULT_IO, f->text);
 	signer_destroy(next);
@@ -273,12 +273,12 @@ static int check_rotation(struct node *n, const Trac__Rotate *rotate, struct fau
 	txn_abort(t);
 	if (known <= rotate->from_index)
 		return 0;
-	return fault_set(f, FAULT_REFUSED, "the request of \"%s\" asks to use new keys from entry "
-					   "%llu of its log, but its current key has already "
-					   "signed %llu entries. The entries in between could no "
-					   "longer be verified. Ask the member for a new request. "
-					   "If someone else signed those entries, the member must "
-					   "first start a new epoch (a new log) with trac recover",
+	return fault_set(f, FAULT_REFUSED, "the request of \"%s\" for new keys is out of date. The "
+					   "new keys would apply from entry %llu of that member's "
+					   "log, but its current key has already signed %llu "
+					   "entries. Ask the member for a new request. If the "
+					   "member did not sign the extra entries itself, it must "
+					   "first start a new log with trac recover",
 			 m->name,
 			 (unsigned long long)rotate->from_index,
 			 (unsigned long long)known);
@@ -315,8 +315,10 @@ int membership_state(struct node *n, struct span statement, struct fault *f)
 				 n->settings.network);
 	if (n->doubt)
 		return fault_set(f, FAULT_REFUSED, "cannot change the members while this node is "
-				 "in quarantine: its member log may be incomplete, and a change "
-				 "could fork it. Run trac recover");
+						   "in quarantine. This node's copy of the member "
+						   "log may be incomplete, so a change could "
+						   "conflict with one that was already published. "
+						   "Run trac recover");
 	writer_settle(n);
 	if (append(n, statement, f) < 0) {
 		if (f->code == FAULT_IO)

@@ -290,9 +290,9 @@ static int petitions_begin(struct node *n, const struct member *m, struct span r
 	struct asked *a;
 	int rc;
 	if (n->petitions->folder < 0)
-		return fault_set(f, FAULT_REFUSED, "this node is not a hub. Only the authority "
-						   "admits members, although a hub can admit the "
-						   "workshops of its own regions");
+		return fault_set(f, FAULT_REFUSED, "this node is not a hub, so it cannot admit "
+						   "members. Use the authority's node, or the hub "
+						   "of the workshop's region");
 	if (request.size > PETITION_BYTES_MAX)
 		return fault_set(f, FAULT_INPUT, "the request has %zu bytes, at most %d are "
 				 "accepted",

@@ -37,12 +37,13 @@ int petition_texts(const struct member *m, struct fault *f)
 {
 	const char *why = m->title[0] ? text_refusal("title", m->title) : NULL;
 	if (why)
-		return fault_set(f, FAULT_REFUSED, "invalid title (full name) of member \"%s\": %s",
+		return fault_set(f, FAULT_REFUSED, "the full name (setting title) of member \"%s\" "
+						   "is invalid: %s",
 						   m->name, why);
 	why = m->structure[0] ? text_refusal("structure", m->structure) : NULL;
 	if (why)
-		return fault_set(f, FAULT_REFUSED, "invalid structure (organisation number) of "
-						   "member \"%s\": %s", m->name, why);
+		return fault_set(f, FAULT_REFUSED, "the organisation (setting structure) of member "
+						   "\"%s\" is invalid: %s", m->name, why);
 	return 0;
 }
 

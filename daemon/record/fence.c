@@ -40,7 +40,8 @@ static int read_one(struct node *n, enum fence_log which, struct fault *f)
 		/* It had a content, so only peers can tell how much was signed, even if the store
 		 * is empty. */
 		n->doubt = true;
-		fault_prefix(f, "cannot use the high-water mark file '%s'", fence_name[which]);
+		fault_prefix(f, "cannot use the high-water mark file '%s', which records what this "
+				"node has signed", fence_name[which]);
 		node_alert(n, TOPIC_OWN_LOG, f);
 		return 0;
 	}
@@ -209,9 +210,9 @@ static int tell_forgotten(struct node *n, struct fault *f)
 	if (cosigned_sum(t) < e->last[FENCE_COSIGNED].size)
 		node_tell_text(n, "this hub was restored from an old copy and has lost its latest "
 				  "cosignatures of the logs listed in the setting witness_log. The "
-				  "hub could therefore cosign a conflicting history. Remove those "
-				  "logs from tracd.conf, or have the hub admitted again with new "
-				  "keys");
+				  "hub might now cosign a version of such a log that contradicts a "
+				  "version it cosigned before. Remove those logs from tracd.conf, "
+				  "or have the hub admitted again with new keys");
 	txn_abort(t);
 	return 0;
 }

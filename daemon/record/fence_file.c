@@ -59,11 +59,11 @@ int fence_folder_open(const struct settings *s, struct fault *f)
 	fence_folder(path, sizeof path, s->home, s->fence);
 	folder = make(path);
 	if (folder < 0)
-		return fault_set(f, FAULT_CONFIG, "cannot create %s, the directory of the "
-						  "high-water mark (the record of what this node "
-						  "has signed): %s. Create the directory for the "
-						  "user who runs tracd, or choose another with the "
-						  "setting fence", path, strerror(errno));
+		return fault_set(f, FAULT_CONFIG, "cannot create the directory %s: %s. tracd needs "
+						  "it for the high-water mark, a file that records "
+						  "what this node has signed. Create the directory "
+						  "for the user who runs tracd, or choose another "
+						  "with the setting fence", path, strerror(errno));
 	if (!is_in_home(folder, s->home))
 		return folder;
 	close(folder);

@@ -253,10 +253,11 @@ void recorder_add_part(struct node *n, const Trac__AppendRequest *a, struct reco
 	if (n->stopping)
 		return;   /* no answer: trac repeats the request to the next tracd */
 	if (n->unfinished)
-		fault_set(&f, FAULT_FULL, "nothing is recorded at the moment. Entering or leaving "
-					  "quarantine requires moving this node's unpublished "
-					  "events within the database, and that move failed. Free "
-					  "some space on the disk of %s",
+		fault_set(&f, FAULT_FULL, "nothing is recorded at the moment, because tracd could "
+					  "not move this node's unpublished events within the "
+					  "database. That move is needed whenever the node stops "
+					  "or resumes publishing (enters or leaves quarantine). "
+					  "Free some space on the disk of %s",
 			  n->settings.home);
 	else if (!ready)
 		fault_set(&f, FAULT_FULL, "nothing is recorded, because the index cannot be "

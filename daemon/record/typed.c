@@ -250,10 +250,9 @@ int typed_call_lot(struct node *n, const char *lot, const char *name, struct fau
 	if (!private_data(n, f) || check_lookups(n, f) < 0)
 		return -1;
 	if (!is_known)
-		return fault_set(f, FAULT_ABSENT, "no event on this node has a code for the lot "
-						  "\"%.128s\". Identify the lot by the code that "
-						  "trac show prints, or that appears on the "
-						  "delivery note", lot);
+		return fault_set(f, FAULT_ABSENT, "this node knows no lot \"%.128s\". Identify the "
+						  "lot by the code that trac show prints, or that "
+						  "appears on the delivery note", lot);
 	if (is_other)
 		return fault_set(f, FAULT_REFUSED, "the name \"%s\" is already used for something "
 				 "else on this node. Choose another name", name);

@@ -129,9 +129,9 @@ void losses_report(struct node *n)
 	fault_set(
 		&f, FAULT_ABSENT,
 		"private data is missing since this node was restored. Events without their "
-		"recipient or household: %llu; without a person's name: %llu; without a typed "
-		"text: %llu. The notes and attachments of these events are missing too. If a newer "
-		"backup exists, stop tracd and run trac restore --private DIR",
+		"recipient or household: %llu; without a person's name: %llu; without other text "
+		"that a user entered: %llu. The notes and attachments of these events are missing "
+		"too. If a newer backup exists, stop tracd and run trac restore --private DIR",
 		lost.recipients, lost.names, lost.texts);
 	node_tell(n, &f);
 }

@@ -660,9 +660,9 @@ static void return_next(struct left_out *l)
 	if (l->at == l->count) {
 		if (l->back > 0) {
 			fault_set(&f, FAULT_REFUSED,
-				"the hubs no longer had %llu events that this node had set aside "
-				"in store/aside/%s. These events are back in the database, and the "
-				"hubs will fetch them from this node",
+				"the hubs no longer had %llu events that this node had moved out "
+				"of its database into store/aside/%s. These events are back in the "
+				"database, and the hubs will fetch them from this node",
 				  (unsigned long long)l->back, l->name);
 			node_tell(l->node, &f);
 		}

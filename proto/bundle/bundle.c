@@ -60,9 +60,10 @@ static int check_known(const Trac__KnownHead *known, struct fault *f)
 						 "checkpoint is missing or longer than %d bytes",
 						 ORIGIN_MAX);
 	if (!known->has_size || !known->has_held || known->held > known->size)
-		return fault_set(f, FAULT_INPUT, "the proof bundle is damaged: it states that the "
-						 "sender holds more entries of log \"%s\" "
-						 "(%" PRIu64 ") than the log has (%" PRIu64 ")",
+		return fault_set(f, FAULT_INPUT, "the proof bundle is damaged: it states that its "
+						 "sender holds a part of log \"%s\" with "
+						 "%" PRIu64 " entries, but that the whole log has "
+						 "only %" PRIu64 " entries",
 						 known->origin,
 				 known->held, known->size);
 	return 0;
@@ -203,10 +204,11 @@ static int prove_end(struct proving *p, struct fault *f)
 		bundle_proof(&proof, log->end_proof, log->n_end_proof) == 0 &&
 		consistency_verify(c->size, p->head.c.size, &c->root, &p->head.c.root, &proof) == 0;
 	if (log->n_end_proof > 0 && !p->has_end)
-		return fault_set(f, FAULT_UNPROVED, "log \"%s\" was closed, and the member log "
-						    "records its final checkpoint. Nothing proves "
-						    "that the copy in the proof bundle matches "
-						    "that checkpoint. Do not trust the sender",
+		return fault_set(f, FAULT_UNPROVED, "the author of log \"%s\" has ended that log "
+						    "and started a new one. The proof bundle fails "
+						    "to prove that its copy of the old log matches "
+						    "the final version recorded by the authority. "
+						    "Do not trust the sender",
 				 log->origin);
 	return 0;
 }
@@ -226,8 +228,8 @@ static int prove_entry(struct proving *p, const Trac__ProvedEntry *e,
 		if (e->n_proof > 0 || p->log->branch || (p->is_signed && e->index < p->head.c.size))
 			return fault_set(f, FAULT_UNPROVED,
 				"the proof bundle contradicts itself about log \"%s\": entry "
-				"%" PRIu64 " is marked as not yet signed, but the entry has a "
-				"proof or is covered by the signed checkpoint",
+				"%" PRIu64 " is marked as not yet signed, but the bundle also "
+				"presents that entry as signed",
 					 p->log->origin, e->index);
 		/* a void entry can never be signed, so it is not pending */
 		out->proof = p->closed || member_entry_valid(p->author, e->index) ?
@@ -279,11 +281,10 @@ static int prove_vouches(struct opened_bundle *b, const struct proving *p, struc
 
 static int vouched_bad(const Trac__ProvedLog *log, struct fault *f)
 {
-	return fault_set(f, FAULT_UNPROVED, "log \"%s\": the proof bundle does not prove that hubs "
-					    "cosigned the entries that it claims. The cosigned "
-					    "checkpoint covers too few entries, or is not proved "
-					    "to match the later checkpoint. Do not trust the "
-					    "sender", log->origin);
+	return fault_set(f, FAULT_UNPROVED, "log \"%s\": the proof bundle claims that hubs "
+					    "cosigned entries of this log, but the cosigned "
+					    "checkpoint in the bundle does not prove that claim. "
+					    "Do not trust the sender", log->origin);
 }
 
 /* Verifies a smaller checkpoint with more cosignatures. The main checkpoint must continue it. */

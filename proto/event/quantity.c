@@ -167,9 +167,9 @@ static int refuse_doubtful(const char *name, const char *text, const struct quan
 			   struct fault *f)
 {
 	return fault_set(f, FAULT_INPUT, "%1s is \"%s\", which could mean %llu%03llu or "
-					 "%llu.%03llu. Write a whole number without a separator, "
-					 "or a decimal number with more or fewer than three "
-					 "decimals",
+					 "%llu.%03llu. For the first meaning, remove the "
+					 "separator. For the second, add a zero after the last "
+					 "decimal",
 			 name, quote_text(text).text, (unsigned long long)q->whole,
 			 (unsigned long long)q->part, (unsigned long long)q->whole,
 			 (unsigned long long)q->part);

@@ -17,10 +17,10 @@ static int judge_common(const struct fork_evidence *e, struct fault *f)
 	if (e->common >= a->size ||
 	    consistency_verify(e->common, a->size, &e->common_root, &a->root, &e->common_small) ||
 	    consistency_verify(e->common, b->size, &e->common_root, &b->root, &e->common_large))
-		return fault_set(f, FAULT_UNPROVED, "the evidence of a fork (two conflicting "
-						    "histories) in the log \"%s\" does not prove "
-						    "that both histories begin with the same "
-						    "%" PRIu64 " entries", a->origin,
+		return fault_set(f, FAULT_UNPROVED, "the evidence that the log \"%s\" was signed "
+						    "in two conflicting versions is invalid: it "
+						    "does not prove that both histories begin with "
+						    "the same %" PRIu64 " entries", a->origin,
 				 e->common);
 	return 0;
 }
@@ -33,19 +33,21 @@ int evidence_judge(const struct fork_evidence *e, struct fault *f)
 				 "checkpoints belong to two different logs, \"%.80s\" and "
 				 "\"%.80s\"", a->origin, b->origin);
 	if (a->size > b->size || e->has_prefix != (a->size < b->size))
-		return fault_set(f, FAULT_UNPROVED, "the evidence of a fork in the log \"%s\" is "
-						    "malformed: its contents do not fit the sizes "
-						    "of its two checkpoints (%" PRIu64 " and "
-						    "%" PRIu64 " entries)", a->origin,
+		return fault_set(f, FAULT_UNPROVED, "the evidence that the log \"%s\" was signed "
+						    "in two conflicting versions is malformed: its "
+						    "contents do not fit the sizes of those "
+						    "versions (%" PRIu64 " and %" PRIu64 " "
+						    "entries)", a->origin,
 				 a->size, b->size);
 	const struct hash *other = e->has_prefix ? &e->prefix : &b->root;
 	if (hash_equal(&a->root, other))
 		return fault_set(f, FAULT_UNPROVED, "the two checkpoints of \"%s\" agree: there is no fork",
 				 a->origin);
 	if (e->has_prefix && consistency_verify(a->size, b->size, &e->prefix, &b->root, &e->proof))
-		return fault_set(f, FAULT_UNPROVED, "the evidence of a fork in the log \"%s\" is "
-						    "inconclusive: it does not prove what the "
-						    "log's first %" PRIu64 " entries were",
+		return fault_set(f, FAULT_UNPROVED, "the evidence that the log \"%s\" was signed "
+						    "in two conflicting versions is inconclusive: "
+						    "its hashes do not match the longer version, "
+						    "which has %" PRIu64 " entries",
 				 a->origin,
 				 b->size);
 	return judge_common(e, f);
@@ -58,8 +60,10 @@ static int check_branch(const struct evidence_branch *branch, const struct verif
 	if (checkpoint_open(&c, branch->note, v, f))
 		return -1;
 	if (c.size != branch->head.size || !hash_equal(&c.root, &branch->head.root))
-		return fault_set(f, FAULT_UNPROVED, "the checkpoint's size or root hash differs "
-						    "from what the evidence of the fork states");
+		return fault_set(f, FAULT_UNPROVED, "the evidence of a fork (a log signed in two "
+						    "conflicting versions) is invalid: it states a "
+						    "size or root hash that differs from the "
+						    "signed checkpoint");
 	return 0;
 }
 
@@ -95,15 +99,16 @@ int evidence_check_in(const struct fork_evidence *e, const struct registry *r, s
 	small = registry_key(r, &id, e->small.head.size);
 	large = registry_key(r, &id, e->large.head.size);
 	if (!small || !large)
-		return fault_set(f, FAULT_UNPROVED, "the evidence of a fork is against \"%.80s\", "
+		return fault_set(f, FAULT_UNPROVED, "the evidence of a fork (a log signed in two "
+						    "conflicting versions) concerns \"%.80s\", "
 						    "which is not a log of the network \"%s\"",
 						    e->small.head.origin, registry_network(r));
 	if (evidence_is_settled(e, r))
-		return fault_set(f, FAULT_UNPROVED, "the evidence of a fork in the log \"%.80s\" "
-						    "no longer applies: the authority's key has "
-						    "since been replaced by its guardians (the "
-						    "people named for this purpose), who chose "
-						    "which version of the log is valid",
+		return fault_set(f, FAULT_UNPROVED, "the evidence that the log \"%.80s\" was "
+						    "signed in two conflicting versions no longer "
+						    "applies. The authority's key has since been "
+						    "replaced, and that replacement settled which "
+						    "version is valid",
 						    e->small.head.origin);
 	return evidence_check_by(e, small, large, f);
 }

@@ -139,9 +139,10 @@ enum fork_word fork_judge_refutation(const struct fork_view *v, const struct evi
 {
 	const struct evidence_branch *ours;
 	if (!proves(p, &head->head)) {
-		fault_set(f, FAULT_UNPROVED, "the proof that the log %s only grew, from "
-					     "%" PRIu64 " to %" PRIu64 " entries, does not match "
-					     "the log's signed checkpoint",
+		fault_set(f, FAULT_UNPROVED, "a peer sent an invalid proof for the log %s: the "
+					     "proof should show that the log grew from %" PRIu64 " "
+					     "to %" PRIu64 " entries without being rewritten, but "
+					     "does not match the signed checkpoint",
 			  head->head.origin,
 			  p->from, p->to);
 		return FORK_UNPROVED;

@@ -169,8 +169,9 @@ int registry_apply(struct registry *r, uint64_t index, struct span statement, st
 {
 	struct change c;
 	if (index != r->size)
-		return fault_set(f, FAULT_INPUT, "entry %" PRIu64 " of the member log cannot "
-				 "follow %" PRIu64 " entries: the entries in between are missing",
+		return fault_set(f, FAULT_INPUT, "cannot apply entry %" PRIu64 " of the member "
+						 "log: entries must be applied in order, and the "
+						 "next one is entry %" PRIu64,
 				 index, r->size);
 	/* reserve memory first, because the change borrows a member */
 	if (reserve(r, f) || reserve_closed(r, f) || reserve_past(r, f) ||

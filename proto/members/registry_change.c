@@ -100,14 +100,16 @@ static int from_revoke(const struct registry *r, const Trac__Statement *s,
 				 "itself. To change the authority, found a new network",
 				 c->target->name);
 	if (!revoke->has_from_index || revoke->from_index == REVOKED_NEVER)
-		return fault_set(f, FAULT_INPUT, "the revocation of \"%s\" does not specify from "
-						 "which entry of that member's log it applies",
+		return fault_set(f, FAULT_INPUT, "the revocation of \"%s\" is incomplete: it must "
+						 "specify the first entry of that member's log "
+						 "that is no longer valid",
 						 c->target->name);
 	/* a revocation cannot be weakened: only an earlier index is allowed */
 	if (revoke->from_index >= c->target->revoked_from)
-		return fault_set(f, FAULT_INPUT, "\"%s\" is already revoked from entry %" PRIu64 " "
-						 "of its log onwards. A new revocation must start "
-						 "at an earlier entry",
+		return fault_set(f, FAULT_INPUT, "\"%s\" is already revoked, and its log is "
+						 "invalid from entry %" PRIu64 " onwards. A second "
+						 "revocation is possible only if it starts at an "
+						 "earlier entry",
 				 c->target->name,
 				 c->target->revoked_from);
 	c->member.revoked_from = revoke->from_index;
@@ -155,15 +157,15 @@ static int from_epoch(const struct registry *r, const Trac__Statement *s, struct
 						 "(a new log)",
 				 c->target->name);
 	if (!epoch->has_epoch || epoch->epoch != c->target->epoch + 1)
-		return fault_set(f, FAULT_INPUT, "\"%s\" is in epoch %u (each new log of a member "
-						 "is a numbered epoch), so the next epoch must be "
-						 "%u, not %u. Ask the member for a new request",
+		return fault_set(f, FAULT_INPUT, "the current log of \"%s\" is number %u (its "
+						 "epoch), so the new log must be number %u, not "
+						 "%u. Ask the member for a new request",
 						 c->target->name,
 				 c->target->epoch, c->target->epoch + 1, epoch->epoch);
 	if (epoch->epoch > EPOCHS_MAX || r->count + r->closed_count >= MEMBERS_MAX)
-		return fault_set(f, FAULT_LIMIT, "\"%s\" cannot start a new epoch (a new log): the "
-						 "limits are %d epochs per member and %d logs in "
-						 "the network. Admit the member under another name",
+		return fault_set(f, FAULT_LIMIT, "\"%s\" cannot start a new log (epoch): the "
+						 "limits are %d logs per member and %d logs in the "
+						 "network. Admit the member under another name",
 						 c->target->name, EPOCHS_MAX, MEMBERS_MAX);
 	if (!epoch->has_last_size || !epoch->has_last_root || epoch->last_root.len != HASH_SIZE ||
 	    epoch->last_size > ENTRIES_MAX)

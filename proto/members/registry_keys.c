@@ -202,8 +202,8 @@ static int rekey(const struct registry *r, struct change *c, uint64_t from,
 						 now->name, ROTATIONS_MAX, MEMBERS_MAX);
 	if (from < rotated_at(r, &now->log))
 		return fault_set(f, FAULT_INPUT, "the keys of \"%s\" were already changed at entry "
-						 "%" PRIu64 " of its log, so they cannot now be "
-						 "changed at entry %" PRIu64,
+						 "%" PRIu64 " of its log, so a new change cannot "
+						 "apply from the earlier entry %" PRIu64,
 				 now->name,
 				 rotated_at(r, &now->log), from);
 	if (verifier_init(&m->key, now->origin, KEY_ED25519, sign_key, f))
@@ -273,16 +273,16 @@ int change_succeed(const struct registry *r, const Trac__Statement *s, struct ch
 	if (succession_from(&c->succession, succeed, r->network, &r->guardians, f))
 		return -1;
 	if (c->succession.from != r->size)
-		return fault_set(f, FAULT_INPUT, "the succession (the document that replaces the "
-						 "authority's key) is out of date: it was signed "
-						 "for entry %" PRIu64 " of the member log, which "
-						 "now has %" PRIu64 " entries. Create the "
+		return fault_set(f, FAULT_INPUT, "the document that replaces the authority's key "
+						 "(the succession) is out of date. It was signed "
+						 "when the member log had %" PRIu64 " entries, and "
+						 "that log now has %" PRIu64 " entries. Create the "
 						 "succession again and have it signed",
 				 c->succession.from, r->size);
 	if (is_zero(&succeed->link_key))
-		return fault_set(f, FAULT_INPUT, "the authority's new link key consists only of "
-						 "zeros in the succession (the document that "
-						 "replaces the authority's key). Create the "
+		return fault_set(f, FAULT_INPUT, "the document that replaces the authority's key "
+						 "(the succession) is invalid: its new key for "
+						 "connections consists only of zeros. Create the "
 						 "succession again");
 	c->target = authority_of(r);
 	c->member = *c->target;

@@ -236,8 +236,9 @@ int request_begin(struct note *n, struct span note, const char *line, const char
 	if (note_parse(n, note, f))
 		return -1;
 	if (text->size <= size || memcmp(text->data, line, size) || text->data[size] != '\n')
-		return fault_set(f, FAULT_INPUT, "the first line is not \"%s\": %s, or the text "
-						 "comes from a newer version of tracd", line, what);
+		return fault_set(f, FAULT_INPUT, "the first line is not \"%s\". Either %s, or the "
+						 "text comes from a newer version of tracd",
+						 line, what);
 	text->data += size + 1;
 	text->size -= size + 1;
 	return 0;

@@ -52,13 +52,16 @@ static int guardians_form(struct guardians *g, const Trac__Guardians *m, struct 
 
 		if (key->len != KEY_SIZE)
 			return fault_set(f, FAULT_INPUT,
-				"the key of guardian %u (a person who may replace the authority's "
-				"key) is not %d bytes long: name the guardians again",
+				"the key of guardian %u is not %d bytes long. Guardians are the "
+				"people who may replace the authority's key: name the guardians "
+				"again",
 				g->count + 1, KEY_SIZE);
 		for (unsigned i = 0; i < g->count; i++) {
 			if (!memcmp(g->key[i], key->data, KEY_SIZE))
-				return fault_set(f, FAULT_INPUT, "guardians %u and %u have the "
-						 "same key. Each guardian needs a different key",
+				return fault_set(f, FAULT_INPUT,
+					"guardians %u and %u have the same key. Guardians are the "
+					"people who may replace the authority's key, and each "
+					"needs a different key",
 						 i + 1,
 						 g->count + 1);
 		}

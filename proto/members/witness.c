@@ -70,9 +70,9 @@ static unsigned judge_tree(const struct witness_request *q, const struct cosigne
 	}
 	if (consistency_verify(q->old, q->head.size, &from, &q->head.root, &q->proof) == 0)
 		return 200;
-	fault_set(f, FAULT_UNPROVED, "the checkpoint of \"%s\" is not proved to extend the version "
-				     "of that log, with %" PRIu64 " entries, that this hub has "
-				     "already cosigned", q->head.origin, q->old);
+	fault_set(f, FAULT_UNPROVED, "the request does not prove that the new checkpoint of \"%s\" "
+				     "continues the log that this hub has already cosigned at "
+				     "%" PRIu64 " entries", q->head.origin, q->old);
 	return 422;
 }
 

@@ -37,8 +37,9 @@ static bool donor_is_valid(const char *donor)
 static int attest_check(const struct attest *a, struct fault *f)
 {
 	if (!key_name_is_valid(a->origin, strlen(a->origin)))
-		return fault_set(f, FAULT_INPUT, "the proof of reuse (the donor's certificate) "
-						 "does not name a valid log as its author");
+		return fault_set(f, FAULT_INPUT, "the donor's certificate (proof of reuse) is "
+						 "invalid: the name of the member that issues it "
+						 "is empty or malformed");
 	if (!donor_is_valid(a->donor))
 		return fault_set(f, FAULT_INPUT, "the donor is empty, longer than %d bytes, or "
 				 "contains control characters. Give the donor's SIRET, RNA or name",

@@ -89,12 +89,12 @@ static const char *const sentence[] = {
 		"the database is an old copy: this node has signed more entries than the database "
 		"holds. Nothing is published until its peers have sent back the missing entries"),
 	[FENCE_FOREIGN] = FAULT_WORDS(
-		"the high-water mark (the record of what this node has signed) belongs to another "
-		"database: the data directory was copied. Nothing is published until this node's "
+		"the data directory was copied: the high-water mark (the record of what this node "
+		"has signed) belongs to another database. Nothing is published until this node's "
 		"peers have reported how much of its log they hold"),
 	[FENCE_CONTRADICTS] = FAULT_WORDS(
-		"the database holds a different history from the one that this node signed. "
-		"Nothing is published. Run trac recover"),
+		"the database holds a different version of this node's log from the one that this "
+		"node signed. Nothing is published. Run trac recover"),
 };
 
 const char *fence_sentence(enum fence_word w)

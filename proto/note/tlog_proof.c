@@ -103,8 +103,9 @@ int tlog_proof_check(const struct tlog_proof *p, struct span entry, const struct
 				 out->origin, out->size);
 	hash_leaf(entry.data, entry.size, &leaf);
 	if (inclusion_verify(p->index, out->size, &leaf, &p->path, &out->root))
-		return fault_set(f, FAULT_UNPROVED, "the data is not entry %" PRIu64 " of the "
-				 "signed log \"%s\": the file or the proof was modified",
+		return fault_set(f, FAULT_UNPROVED, "the proof does not show that this file is "
+						    "entry %" PRIu64 " of the signed log \"%s\": "
+						    "the file or the proof was modified",
 				 p->index, out->origin);
 	return 0;
 }

@@ -29,10 +29,10 @@ static int check_greeting(const struct gossip *g, struct fault *f)
 		return gossip_refuse(f, "the member name in its hello message contains invalid "
 				     "characters");
 	if (g->greeting.scope > TRAC__SCOPE__ALL)
-		return fault_set(f, FAULT_PROTOCOL, "a peer's hello message announces the unknown "
-						    "scope %u (the scope says which logs a node "
-						    "replicates; the highest known value is %u). "
-						    "Update the older node",
+		return fault_set(f, FAULT_PROTOCOL, "a peer's hello message asks to replicate a "
+						    "set of logs that this version does not know "
+						    "(unknown scope %u; the highest known value is "
+						    "%u). Update the older node",
 				 g->greeting.scope, TRAC__SCOPE__ALL);
 	if (g->greeting.twin > TWIN_AFTER)
 		return gossip_refuse(f, "its hello message has an unknown value for duplicate "
@@ -43,8 +43,8 @@ static int check_greeting(const struct gossip *g, struct fault *f)
 static int check_summary(const struct gossip *g, struct fault *f)
 {
 	if (g->summary.count > LOGS_MAX)
-		return fault_set(f, FAULT_PROTOCOL, "a peer's summary lists %u logs, and the limit "
-				 "is %u",
+		return fault_set(f, FAULT_PROTOCOL, "a peer's summary of the logs that it holds "
+						    "lists %u logs, and the limit is %u",
 				 g->summary.count, LOGS_MAX);
 	if (g->summary.count > 0 && !g->summary.item)
 		return gossip_refuse(f, "its summary announces logs but lists none");
@@ -84,8 +84,10 @@ static int check_evidence(const struct gossip *g, struct fault *f)
 {
 	size_t size = g->evidence.bytes.size;
 	if (size == 0 || size > EVIDENCE_BYTES_MAX || !g->evidence.bytes.data)
-		return fault_set(f, FAULT_PROTOCOL, "a peer's fork evidence has %zu bytes, but "
-				 "must have 1 to %u", size, EVIDENCE_BYTES_MAX);
+		return fault_set(f, FAULT_PROTOCOL, "a peer sent evidence of a fork (a log signed "
+						    "in two conflicting versions) that has %zu "
+						    "bytes, but must have 1 to %u",
+						    size, EVIDENCE_BYTES_MAX);
 	return 0;
 }
 

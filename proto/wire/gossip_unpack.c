@@ -16,8 +16,8 @@ static int take_fixed(void *to, size_t size, ProtobufCBinaryData from,
 		      const char *name, struct fault *f)
 {
 	if (from.len != size)
-		return fault_set(f, FAULT_PROTOCOL, "invalid message from a peer: the field %s has "
-						    "%zu bytes instead of %zu",
+		return fault_set(f, FAULT_PROTOCOL, "invalid message from a peer: %s has %zu bytes "
+						    "instead of %zu",
 				 name, from.len, size);
 	memcpy(to, from.data, size);
 	return 0;
@@ -68,18 +68,18 @@ static int take_summary(struct gossip_box *box, const Trac__Summary *m, struct f
 {
 	size_t count = m->log.len / LOG_ID_SIZE;
 	if (count > LOGS_MAX)
-		return fault_set(f, FAULT_PROTOCOL, "a peer's summary lists %zu logs, and the "
-				 "limit is %u",
+		return fault_set(f, FAULT_PROTOCOL, "a peer's summary of the logs that it holds "
+						    "lists %zu logs, and the limit is %u",
 				 count, LOGS_MAX);
 	if (m->log.len % LOG_ID_SIZE || m->n_seen != count || m->n_held != count)
 		return fault_set(f, FAULT_PROTOCOL,
-				 "a peer's summary of its logs is malformed: it does not give one "
-				 "size for each log");
+				 "a peer sent a malformed summary of its logs: the number of sizes "
+				 "differs from the number of logs");
 	if ((m->n_vouched && m->n_vouched != count) || (m->n_mark && m->n_mark != count) ||
 	    (m->n_forked && m->n_forked != count))
-		return fault_set(f, FAULT_PROTOCOL, "a peer's summary of its logs is malformed: it "
-						    "does not give one set of details for each "
-						    "log");
+		return fault_set(f, FAULT_PROTOCOL, "a peer sent a malformed summary of its logs: "
+						    "a list of per-log values (such as cosigned "
+						    "sizes) does not have one value for each log");
 	if (count == 0)
 		return 0;
 	struct log_size *item = calloc(count, sizeof *item);
