@@ -278,7 +278,7 @@ static int check_rotation(struct node *n, const Trac__Rotate *rotate, struct fau
 					   "log, but its current key has already signed %llu "
 					   "entries. Ask the member for a new request. If the "
 					   "member did not sign the extra entries itself, it must "
-					   "first start a new log with trac recover",
+					   "first start a new log (a new epoch) with trac recover",
 			 m->name,
 			 (unsigned long long)rotate->from_index,
 			 (unsigned long long)known);

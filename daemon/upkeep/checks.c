@@ -153,9 +153,10 @@ static int check_keys(struct node *n, struct fault *f)
 	return are == KEYS_CHANGED
 		? fault_set(f, FAULT_ABSENT, "the keys of this node have changed since their "
 					     "sealed (passphrase-protected) copy was made")
-		: fault_set(f, FAULT_ABSENT, "tracd knows of no sealed (passphrase-protected) copy "
-					     "of this node's keys on another disk. If this disk "
-					     "fails, the node cannot be restored");
+		: fault_set(f, FAULT_ABSENT, "no sealed copy of the keys is known to exist on "
+					     "another disk. Without that passphrase-protected "
+					     "copy, this node cannot be restored if its disk "
+					     "fails");
 }
 
 static int check_copy(struct node *n, struct fault *f)

@@ -7,9 +7,9 @@
 #include "proto/ident/ident.h"
 #include "proto/wire/unpack.h"
 
-const char event_too_old[] = FAULT_WORDS("%1s is %s, and nothing before 2020 can be recorded. If "
-					 "the date is right, do not record this event. Otherwise "
-					 "correct the year, or the clock of this machine");
+const char event_too_old[] = FAULT_WORDS("%1s is %s, and nothing before 2020 can be recorded: leave it out "
+					 "if that is true, else correct the year, or the clock of "
+					 "this machine");
 const char event_needs_device[] = FAULT_WORDS("%1s needs a device: give its serial, imei, uuid, label or "
 					      "another identifier");
 

@@ -303,8 +303,7 @@ static int unpack_field(const struct task *t, struct frame *w)
 		if (t->flags & UNPACK_KEEP_UNKNOWN)
 			return keep_unknown(t, w, &v);
 		return fault_set(t->f, FAULT_INPUT,
-				 "%1s has a field (number %u) that this version does not know: "
-				 "update tracd",
+				 "%1s has a field %u that this version does not know: update tracd",
 				 w->type->short_name, v.number);
 	}
 	if (field->label == PROTOBUF_C_LABEL_REPEATED)
