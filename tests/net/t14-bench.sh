@@ -166,7 +166,7 @@ field_is alpha own_size "$size" || fail "a refusal records"
 trac alpha record stocked --lot mairie-7 --except PF0L0002 place=shop >"$WORK/out"
 added=$(($(field alpha own_size) - size))
 said "$added event"
-said 'left out: PF0L0005: is on its way'
+said 'left out: PF0L0005: the device is on its way'
 [ "$added" = 3 ] || fail "$added events for the lot"
 trac alpha record stocked --lot mairie-7 --except PF0L0002 place=shop >"$WORK/out"
 field_is alpha own_size $((size + added)) || fail "the repeated command recorded again"
@@ -175,7 +175,7 @@ grep -q 'put in stock' <(trac alpha show --detail PF0L0001) || fail "PF0L0001 is
 
 say "a whole lot is received"
 trac alpha record transfer_received --lot mairie-7 >"$WORK/out"
-said 'left out: PF0L0001: was not sent by anybody'
+said 'left out: PF0L0001: no shipment of the device'
 said '1 event recorded'
 grep -q 'transfer received' <(trac alpha show --detail PF0L0005) || fail "PF0L0005 was not received"
 check_all

@@ -139,14 +139,14 @@ json_has lyon SERIAL0004 '"counted":false,"notes":\["invalid"\]' ||
 	fail "lyon counts what it had first"
 json_has lyon SERIAL0004 '"branch":false' || fail "lyon takes its own for the other branch"
 json_has lyon SERIAL0001 '"branch":true' && fail "lyon shows twice what both share"
-trac lyon show --detail SERIAL0003 | grep 'IN DOUBT: its author.s log has forked' >/dev/null || fail "show hides it"
+trac lyon show --detail SERIAL0003 | grep 'IN DOUBT: this event is only in the' >/dev/null || fail "show hides it"
 say "every node counts what both share, and nothing else of it"
 alike 3 lille lyon authority beta
 json_has lille SERIAL0003 '"contested":true' || fail "the branch of lille is not in doubt"
 json_has lyon SERIAL0004 '"contested":true' || fail "the branch of lyon is not in doubt"
 json_has lille SERIAL0001 '"contested":false' || fail "what both share is in doubt"
 json_has beta SERIAL0009 '"contested":false' || fail "beta is in doubt"
-trac lille show --detail SERIAL0003 | grep 'IN DOUBT: the log of this' >/dev/null || fail "show hides it"
+trac lille show --detail SERIAL0003 | grep 'IN DOUBT: this event comes' >/dev/null || fail "show hides it"
 
 say "and after a restart"
 stop lyon
@@ -300,7 +300,7 @@ while read -r at; do
 	printf X | dd of="$WORK/lyon/store/data.mdb" bs=1 seek="$at" conv=notrunc status=none
 done < <(grep -abo 'tracd fork evidence v1' "$WORK/lyon/store/data.mdb" | cut -d: -f1)
 start lyon
-waits() { grep -q 'updated: the evidence that .*alpha is forked is damaged' "$@"; }
+waits() { grep -q 'updated: the stored evidence that .*alpha exists in two' "$@"; }
 wait_for 20 "the operator of lyon is told" waits "$WORK/lyon/tracd.log"
 
 say "until a peer shows it again"

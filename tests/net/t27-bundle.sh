@@ -181,7 +181,7 @@ done
 say "what both histories have is beyond doubt, also for the page /verify"
 trac authority show OTHER0001 --proof "$WORK/common" >/dev/null
 is 0 "$WORK/common"
-said 'FORKED: these logs have two signed branches'
+said 'FORKED: each of these logs exists in two'
 if command -v chromium >/dev/null; then
 	/usr/bin/python3 tests/net/browse.py "$BUILD/verify.html" "$VKEY" \
 		"$WORK/common" "$WORK/forked" \

@@ -99,7 +99,7 @@ wait_for 20 "lille is well" well lille
 
 say "who holds the statement of the thief is told, and begins anew"
 start delta
-stuck() { trac delta status --json | grep 'new key does not confirm' >/dev/null; }
+stuck() { trac delta status --json | grep 'only the former key signed' >/dev/null; }
 wait_for 40 "delta is told" stuck
 stop delta
 mv "$WORK/delta" "$WORK/old"

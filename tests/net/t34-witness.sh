@@ -185,7 +185,7 @@ curl -s "$URL/witness/$(sha "$NETWORK/members")/checkpoint" | grep 'is damaged' 
 say "and stops neither the hub nor what it does of other logs"
 start authority
 make_node workshop gamma
-told() { grep -q 'fne.example/members: this hub.s last cosignature' <(trac lille status); }
+told() { grep -q 'fne.example/members: this hub has stopped cosign' <(trac lille status); }
 wait_for 20 "the operator is told" told
 start alpha
 record alpha SERIAL0011

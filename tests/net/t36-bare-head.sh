@@ -16,7 +16,7 @@ seen() {
 	LC_ALL=C grep -a -A 1 "$NETWORK/members\$" "$WORK/$1/store/data.mdb" |
 		LC_ALL=C grep -a -x "$2"
 }
-accused() { trac "$1" status --json | grep 'new key does not confirm' >/dev/null; }
+accused() { trac "$1" status --json | grep 'only the former key signed' >/dev/null; }
 
 make_authority
 next_port

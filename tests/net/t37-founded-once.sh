@@ -72,7 +72,7 @@ if trac authority status | grep 'has lost its member log' >/dev/null; then
 fi
 for node in lille alpha authority; do
 	well "$node" || fail "$node has evidence"
-	[ "$(told "$node" 'two histories')" = 0 ] || fail "$node tells of a fork"
+	[ "$(told "$node" 'two histories\|cosigned two')" = 0 ] || fail "$node tells of a fork"
 done
 for node in lille alpha authority; do stop "$node"; done
 
@@ -80,7 +80,7 @@ say "one that cannot write its fence founds nothing yet, and is no moved folder 
 trac early init authority --network early.example --name early >/dev/null
 echo "fence = \"$WORK/later/fence\"" >>"$WORK/early/tracd.conf"
 if timeout 20 "$BIN/tracd" --home "$WORK/early" 2>"$WORK/err"; then fail "it needs no fence"; fi
-grep 'directory of the high-water mark' "$WORK/err" >/dev/null || fail "it does not say why: $(cat "$WORK/err")"
+grep 'for the high-water mark' "$WORK/err" >/dev/null || fail "it does not say why: $(cat "$WORK/err")"
 mkdir "$WORK/later"
 start early
 field_is early quarantine false || fail "it believes that it was moved: $(trac early status)"

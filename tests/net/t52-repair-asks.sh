@@ -35,7 +35,7 @@ says "has 4 entries, and the repaired one has 3"
 says "nothing was changed"
 cmp "$DATA" "$WORK/rotten" || fail "it was changed"
 answer y || fail "$(cat "$WORK/out")"
-says "1 are lost"
+says "that are lost: 1"
 cp "$WORK/rotten" "$DATA"
 trac authority store repair --yes --json </dev/null >"$WORK/out" || fail "$(cat "$WORK/out")"
 says '"holds": 3'

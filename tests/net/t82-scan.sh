@@ -72,7 +72,7 @@ scan alpha "(CG_'ààQQ\"" '<' quit
 said 'was read as 5CG8400AA3'
 said 'LAPTOP HP, serial 5CG8400AA3'
 scan alpha 5CG84OOAA3 '' '<' quit
-said 'Is it 5CG8400AA3?'
+said 'Did you mean device 5CG8400AA3?'
 said 'LAPTOP HP, serial 5CG8400AA3'
 
 say "what was recorded by mistake is taken back"
@@ -190,7 +190,7 @@ said 'an answer is needed here'
 said 'functions that do not work, or 0 if everything works'
 unsaid 'Enter: company'
 unsaid 'Enter: school'
-said 'or = to repeat school'
+said 'or = to repeat your previous answer .school'
 said 'Record: 5CG8300AAC, received (donor, school, laptop)'
 said 'Record: 5CG8300AAC, tested, everything works'
 said 'Record: 5CG8300AAD, received (donor, school, laptop)'
@@ -268,7 +268,7 @@ typed 5CG8300AAG data_erased '' purge "${wiped[@]:1}" 5CG8300AAG made_available 
 	'' 5CG8300AAG made_available '<' \
 	5CG8300AAG refurbished_declared refurbished_declared '' '' quit
 [ "$(grep -c 'the wipe of the device.s disk is in doubt: ' "$WORK/out")" = 7 ] || fail "$(cat "$WORK/out")"
-said 'If the device is leaving anyway, repeat your choice'
+said 'despite this warning, repeat your choice'
 said 'next step: data erased'
 said 'Record: 5CG8300AAG, declared refurbished'
 
@@ -463,7 +463,7 @@ said 'Record: 5CG8300AGB, received (donor, .*, laptop)'
 
 say "a part of a known serial may be what is left of its label"
 typed TST01X '' quit
-said 'Is it S3YJNX0KTST01X?'
+said 'Did you mean device S3YJNX0KTST01X?'
 said 'DISK S3YJNX0KTST01X, SSD: erased'
 typed 300AGA '' '<' 300AG 5CG8300AGA '<' quit
 said 'CAREFUL: 300AGA is only part of the known identifier 5CG8300AGA'
@@ -477,14 +477,14 @@ said 'next step: declared refurbished'
 typed 5CG8300AGC '' '' '' '<' quit
 unsaid 'Enter: declared refurbished'
 unsaid 'Record:'
-said 'Choose what happened by its number or name'
+said 'Type the number or name of an event'
 typed 5CG8300AGC refurbished_declared '' '' quit
 said 'Record: 5CG8300AGC, declared refurbished'
 
 say "who leaves out the SIRET of a donor is told what that costs"
 typed 5CG8300AGD HP received donor local_authority '' laptop \
 	5CG8300AGE HP received donor local_authority mairie-31 '' laptop quit
-[ "$(grep -c 'without the SIRET of its donor, no certificate' "$WORK/out")" = 1 ] ||
+[ "$(grep -c 'without the SIRET of its donor, this device' "$WORK/out")" = 1 ] ||
 	said 'once that no certificate counts it'
 
 say "the next step of a device is typed as it is proposed"
@@ -498,7 +498,7 @@ said 'Record: 5CG8300AHA, tested, everything works'
 
 say "what nobody has identified is identified before its test"
 typed 5CG8300AHB HP stocked shop 5CG8300AHB tested laptop '' '' '' tested 0 quit
-said 'Answer the questions for "identified" first'
+said 'First answer the next questions'
 said 'Record: 5CG8300AHB, identified (laptop)'
 said 'Record: 5CG8300AHB, tested, everything works'
 

@@ -117,7 +117,7 @@ retry() { # SERIAL FAILED WIPED: of a device with one disk, which one of both do
 settle() { # SERIAL: does what the screen says, to the letter
 	local line
 	show alpha "$1"
-	says 'if the successful wipe on 2026-03-12 was of this same disk, correct the record'
+	says 'if this same disk was successfully wiped on 2026-03-12, correct the record'
 	line=$(sed -n 's/^  trac record //p' "$WORK/show")
 	[[ $line == *"target=$failed "* ]] || fail "not of $failed: $line"
 	# shellcheck disable=SC2086

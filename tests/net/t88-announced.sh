@@ -143,7 +143,7 @@ will --donor $FOLLOWED "$WORK/follow.csv" || fail "$(cat "$WORK/out")"
 come serial=FO0TEST001 maker=HP
 come serial=FO0TEST009 maker=HP donor=$FOLLOWED
 follow '552 081 317 66522'
-told "Donor $FOLLOWED: 3 announced, 2 arrived."
+told "Devices from donor $FOLLOWED: 3 announced, 2 arrived."
 told '2 announced devices are missing'
 told '1 device arrived without being announced'
 for missing in FO0TEST002 FO0TEST003; do grep -q "$missing.* missing" "$WORK/out" || fail "$(cat "$WORK/out")"; done
@@ -173,7 +173,7 @@ come serial=PA0TEST005 maker=HP
 ends() {
 	proved $LISTED 6 "$@"
 	follow $LISTED
-	told "Donor $LISTED: 6 announced, $1 arrived."
+	told "Devices from donor $LISTED: 6 announced, $1 arrived."
 	for missing in "${@:2}"; do grep -q "$missing.* missing" "$WORK/out" || fail "$(cat "$WORK/out")"; done
 	told "$(($# - 1)) announced devices are missing"
 }

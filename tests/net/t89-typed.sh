@@ -65,12 +65,12 @@ trac alpha delivery --lot "tri guivarch" --pdf "$WORK/note.pdf" >/dev/null
 other=$(pdftotext "$WORK/note.pdf" - | sed -n 's/^Lot: tri guivarch (.* \(x-[a-z]*\))$/\1/p')
 wait_for 20 "beta finds it by the code on the note" trac beta lot "$other"
 for name in "palette Morvan" "lot 12" "palette Morvan"; do
-	grep -q "^Lot $name: 0 announced, 1 arrived" <(trac beta lot "$other" --called "$name") ||
+	grep -q "of lot $name: 0 announced, 1 arrived" <(trac beta lot "$other" --called "$name") ||
 		fail "it is not called $name: $(trac beta lot "$other")"
 done
 trac beta record --quiet received serial=5CG8307AB2 maker=HP origin=external donor_type=company \
 	lot="lot 12"
-grep -q '^Lot palette Morvan: 0 announced, 2 arrived' <(trac beta lot "lot 12") || fail "it is two lots"
+grep -q 'lot palette Morvan: 0 announced, 2 arrived' <(trac beta lot "lot 12") || fail "it is two lots"
 wait_for 20 "alpha has one lot, too" shown alpha 5CG8307AB2 "tri Guivarch"
 if trac beta lot "$other" --called "don Tregarantec" 2>/dev/null; then fail "two lots have one name"; fi
 if trac beta lot x-bcdfghjkmnpq --called "autre" 2>/dev/null; then fail "no event has that lot"; fi

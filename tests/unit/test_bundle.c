@@ -353,7 +353,7 @@ static void refuses_every_lie(void **state)
 		LIE(pending_with_path, UNPROVED, "entry 6 is marked as not yet signed"),
 		LIE(not_pending, UNPROVED, "entry 6 is not in the log"),
 		LIE(branch_without_fork, UNPROVED, "without evidence"),
-		LIE(end_of_an_open_log, UNPROVED, "bundle matches that checkpoint"),
+		LIE(end_of_an_open_log, UNPROVED, "matches the final version"),
 		LIE(known_without_end, INPUT, "checkpoints, and the limit"),
 #undef LIE
 	};

@@ -167,16 +167,16 @@ static void refuses_what_is_not_shown(void **state)
 		unsigned entries;
 		const char *why;
 	} lies[] = {
-		{ no_proof, 5, "not proved to match" },
-		{ proof_cut, 5, "not proved to match" },
-		{ proof_swapped, 5, "not proved to match" },
-		{ proof_alone, 5, "not proved to match" },
-		{ no_checkpoint, 5, "not proved to match" },
-		{ not_smaller, 5, "not proved to match" },
-		{ NULL, 6, "covers too few entries" },
+		{ no_proof, 5, "does not prove that claim" },
+		{ proof_cut, 5, "does not prove that claim" },
+		{ proof_swapped, 5, "does not prove that claim" },
+		{ proof_alone, 5, "does not prove that claim" },
+		{ no_checkpoint, 5, "does not prove that claim" },
+		{ not_smaller, 5, "does not prove that claim" },
+		{ NULL, 6, "does not prove that claim" },
 		{ of_the_author_changed, 5, "log \"" NETWORK "/alpha\"" },
 		{ of_the_hub_changed, 5, "is not valid" },
-		{ proof_short, 5, "not proved to match" },
+		{ proof_short, 5, "does not prove that claim" },
 	};
 	struct net *t = *state;
 	struct opened_bundle b;

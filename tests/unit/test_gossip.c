@@ -316,8 +316,8 @@ static void every_bound_is_checked(void **state)
 	assert_refused(head(CHECKPOINT_BYTES_MAX + 1), "4097");
 	assert_refused(want(6, 6, 6), "of its request");
 	assert_refused(want(5, 7, 6), "of its request");
-	assert_refused(evidence(0), "evidence has 0 bytes");
-	assert_refused(evidence(EVIDENCE_BYTES_MAX + 1), "fork evidence has");
+	assert_refused(evidence(0), "versions) that has 0 bytes");
+	assert_refused(evidence(EVIDENCE_BYTES_MAX + 1), "evidence of a fork");
 	assert_refused(prove(0, 6), "request for a proof");
 	assert_refused(prove(7, 6), "request for a proof");
 	assert_refused(proof(0, 6, 0, 0), "proof");

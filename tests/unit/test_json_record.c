@@ -163,7 +163,7 @@ static void test_refused(void **state)
 	refused("{\"kind\":\"graded\"," ENVELOPE ",\"grade\":1.5}", "decimal number");
 	refused("{\"kind\":\"stocked\"," ENVELOPE ",\"place\":\"a\\u0000b\"}", "invalid JSON");
 	refused("{\"kind\":\"tested\"," ENVELOPE ",\"results\":[{\"funktion\":\"power\"}]}",
-		"unknown field");
+		"unknown key");
 	refused("{\"kind\":\"stocked\"," ENVELOPE ",\"id\":\"xyz\"}", "32 hexadecimal");
 }
 

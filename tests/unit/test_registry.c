@@ -160,7 +160,7 @@ static void refuses_revocations(void **state)
 	assert_refused(&t->n, &s, FAULT_INPUT, "cannot revoke itself");
 	revoke.name = "atelier-a";
 	revoke.has_from_index = 0;
-	assert_refused(&t->n, &s, FAULT_INPUT, "from which entry");
+	assert_refused(&t->n, &s, FAULT_INPUT, "must specify the first entry");
 	test_network_revoke(&t->n, "atelier-a", 4);
 	revoke.has_from_index = 1;
 	revoke.from_index = 4;

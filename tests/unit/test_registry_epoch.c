@@ -271,7 +271,7 @@ static void what_does_not_lead_to_the_end_is_an_orphan(void **state)
 		if (row[i].refused) {
 			assert_true(bundle_open(&opened, SPAN(b),
 						t->n.authority.member.key.key, &f) < 0);
-			assert_non_null(strstr(f.text, "bundle matches that checkpoint"));
+			assert_non_null(strstr(f.text, "matches the final version"));
 		} else {
 			if (bundle_open(&opened, SPAN(b), t->n.authority.member.key.key, &f))
 				fail_msg("%s", f.text);

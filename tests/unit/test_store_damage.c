@@ -205,9 +205,9 @@ static void each_damage_is_named(void **state)
 		{ share_entry, 2, "fne.example/y/0 is the first bad entry: "
 		  "the entry's location in the database overlaps" },
 		{ flip_leaf, 0, "fne.example/w3/35" },
-		{ flip_node, 0, "fne.example/w3: the tree hash of level 4, number 2" },
-		{ drop_row, 0, "fne.example/w3: the tree hashes of level 0 are missing from number 16" },
-		{ flip_frontier, 0, "summary of the log's hash tree" },
+		{ flip_node, 0, "fne.example/w3: in level 4 of the log's hash tree, hash number 2" },
+		{ drop_row, 0, "w3: level 0 of the log's hash tree is incomplete; hash number 16" },
+		{ flip_frontier, 0, "top hashes stored for the log's hash tree" },
 		{ flip_head, 0, "verified checkpoint" },
 		{ flip_note, 0, "latest checkpoint" },
 		{ drop_key, 1, "the index lacks a key of entry" },

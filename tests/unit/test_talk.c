@@ -199,11 +199,11 @@ static void what_works_is_offered(void **state)
 	start(&t);
 	t.talk.is_typed = true;
 	lines(&t, "PF0S0001|Lenovo|tested");
-	expect_said(&t, "Answer the questions for \"identified\" first");
+	expect_said(&t, "First answer the next questions");
 	expect_prompt(&t, "What is it? ");
 	lines(&t, "quit|PF0S0001|Lenovo|received|network|laptop|PF0S0001|tested|3|PF0S0002|");
 	expect_prompt(&t, "  next step: received\n");
-	expect_prompt(&t, "What happened? (=: tested, as before): ");
+	expect_prompt(&t, "What happened? (type = for \"tested\", as before): ");
 	line(&t, "=");
 	expect_prompt(&t, "What is it? ");
 	lines(&t, "laptop||||");

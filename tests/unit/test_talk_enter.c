@@ -93,12 +93,12 @@ static void enter_claims_nothing(void **state)
 	expect_said(&t, "0 if everything works");
 	expect_prompt(&t, "(0: everything works): ");
 	enter(&t, "0|5CG8300AAB", "");
-	expect_prompt(&t, "Its maker (Enter: not known; =: HP): ");
+	expect_prompt(&t, "Its maker (Enter: not known; type = to repeat HP): ");
 	enter(&t, "|stocked|shop|5CG8300AAB|received||", "");
 	assert_null(fields_value(&t.talk.pending[2], "maker"));
-	expect_said(&t, "= to repeat school");
+	expect_said(&t, "= to repeat your previous answer (school");
 	enter(&t, "=", "");
-	expect_prompt(&t, "(Enter: skip; =: lycee-31): ");
+	expect_prompt(&t, "(Enter: skip; type = to repeat lycee-31): ");
 	enter(&t, "<|company", "");                          /* which has another name */
 	expect_prompt(&t, "(Enter: skip): ");
 	enter(&t, "|=|5CG8300AAC|=|=", "");
@@ -188,7 +188,7 @@ static void refurbished_is_what_the_verdict_says(void **state)
 	enter(&t, "success|tested|0", "");
 	expect_said(&t, "next step: put in stock");
 	enter(&t, "refurbished_declared", "");
-	expect_said(&t, "CAREFUL: its donor is not recorded.\nThe device may not be called refurbished.");
+	expect_said(&t, "CAREFUL: its donor is not recorded.\nThe device may not be called refurbished,");
 	expect_prompt(&t, "next step: put in stock");
 	enter(&t, "refurbished_declared|", "");
 	expect_said(&t, "Record: 5CG8300AAA, declared refurbished");
@@ -238,7 +238,7 @@ static void the_same_wipe_is_of_another_disk(void **state)
 	enter(&t, "5CG8300AAA|data_erased||purge|overwrite|nwipe|full|success|5CG8300AAB", "");
 	assert_int_equal(t.talk.pending_count, 3);
 	expect_prompt(&t, "  next step: data erased\n");
-	expect_prompt(&t, "What happened? (=: data erased, as before)");
+	expect_prompt(&t, "What happened? (type = for \"data erased\", as before)");
 	enter(&t, "=", "");
 	expect_prompt(&t, "  S4EU2\nCompare this serial number");
 	enter(&t, "=", "");
@@ -366,7 +366,7 @@ static void what_looks_the_same_is_asked_for(void **state)
 	(void)state;
 	start(&t);
 	enter(&t, "5CG83OOAAA", "5CG8300AAA");
-	expect_prompt(&t, "Is it 5CG8300AAA?");
+	expect_prompt(&t, "Did you mean device 5CG8300AAA?");
 	enter(&t, "", "");
 	assert_string_equal(t.talk.query, "5CG8300AAA");
 	enter(&t, "quit|5CG83OOAAA|-", "5CG8300AAA");
@@ -377,7 +377,7 @@ static void what_looks_the_same_is_asked_for(void **state)
 	assert_string_equal(t.talk.query, "PF0S0002");
 	/* also when the other one waits */
 	enter(&t, "-|Lenovo|stocked|shop|PFOS0002", "");
-	expect_prompt(&t, "Is it PF0S0002?");
+	expect_prompt(&t, "Did you mean device PF0S0002?");
 	stop(&t);
 }
 

@@ -81,12 +81,12 @@ sign bare
 says "nobody has attested" verify "$WORK/bare.pdf"
 edit attest "$WORK/device.bundle" "$WORK/narrow.bundle" "$WORK/lot.bundle"
 sign narrow
-says "about another donor or fewer devices" verify "$WORK/narrow.pdf"
+says "for another donor, or covers fewer devices" verify "$WORK/narrow.pdf"
 attested '.state == "none"' "$WORK/narrow.pdf"
 exits 0 trac alpha show 5CG8ATT001 --proof "$WORK/one"
 edit attest "$WORK/lot.bundle" "$WORK/fewer.bundle" "$WORK/one"
 edit sign "$WORK/alpha" "$WORK/lot.pdf" "$WORK/fewer.bundle" 0
-says "about another donor or fewer devices" verify "$WORK/fewer.pdf"
+says "for another donor, or covers fewer devices" verify "$WORK/fewer.pdf"
 cp "$WORK/whole.bundle" "$WORK/late.bundle"
 sign late 30
 says "days before this file was made" verify "$WORK/late.pdf"

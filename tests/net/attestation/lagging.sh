@@ -99,7 +99,7 @@ exits 2 verify "$WORK/contested" --json
 json_matches '.attestation.state == "none"' cat "$WORK/out" || fail "$(<"$WORK/out")"
 edit attest "$WORK/contested" "$WORK/reused" "$WORK/split"
 exits 2 verify "$WORK/reused"
-grep -q "nobody has attested.*two histories" "$WORK/out" || fail "$(<"$WORK/out")"
+grep -q "nobody has attested.*two conflicting" "$WORK/out" || fail "$(<"$WORK/out")"
 bundle beta 5CG8LAG002 common
 attested '.state == "complete" and .lagging == false' "$WORK/common"
 [[ $(edit listed "$WORK/common") = *beta/0* ]] || fail "$(edit text "$WORK/common")"
@@ -112,7 +112,7 @@ for node in lille metz beta; do
 done
 assert_json '[.devices[0].events[] | select(.contested) | .counted] == [false, false]' \
 	trac lille show 5CG8LAG004 --json
-says "but counted because it reports" trac metz show --detail 5CG8LAG003
+says "precaution" trac metz show --detail 5CG8LAG003
 printf '%s\n' 5CG8LAG003 5CG8LAG004 >"$WORK/list"
 assert_json '.devices == 2 and .erased == 1' \
 	trac lille proof --devices "$WORK/list" --out "$WORK/disputed" --json

@@ -62,7 +62,7 @@ done
 assert_json '.private.notes == 2' \
 	trac advised restore --from "$WORK/stick" "${PASSPHRASE[@]}" --json
 recover 2
-loss="household: 1; without a person's name: 1; without a typed text: 1"
+loss="household: 1; without a person's name: 1; without other text that a user entered: 1"
 trac alpha reload >/dev/null # runs the checks now
 grep -q "$loss" "$WORK/alpha/tracd.log" || fail "the loss is not reported"
 lend 5CG9000002 "Karim Benali" "Odile Petit"

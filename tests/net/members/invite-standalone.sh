@@ -48,7 +48,7 @@ say "it joins after confirmation, under the name and with its own commune"
 line=$(invite authority alpha-toulouse --commune 59350)
 refused 64 "--yes" trac alpha join "$line"
 state_is authority alpha-toulouse open || fail "the invitation was used without confirmation"
-says "will leave the workshop" trac alpha join "$line" --yes
+says "will be shared with the network" trac alpha join "$line" --yes
 member_is alpha-toulouse '.commune == "31555" and .title == "Atelier Alpha"' || fail "not admitted"
 wait_for 30 "the hub has the history" shows lille "5CG8123AB$count" received
 assert_json '.devices[0].events | length == 4 and (tostring | contains("2026-03-05"))' \

@@ -45,7 +45,7 @@ grep -q "$size events, dated from" "$WORK/out" || fail "no preview: $(cat "$WORK
 field_is lac network mon-atelier.standalone || fail "the node has switched"
 
 # without admission, the workshop can go back and certify again
-says 'will leave the workshop' trac lac "${join[@]}" --yes
+says 'will be shared with the network' trac lac "${join[@]}" --yes
 assert_json ".network == \"$NETWORK\" and .own_size == $size" trac lac status --json
 refused 2 'trac init standalone' trac lac show 5CG8123ABC
 trac lac init standalone >/dev/null
