@@ -199,9 +199,9 @@ static const char *amount(const struct column *c, const char *text, struct fault
 {
 	if (!is_digits(text) || !c->has_cents)
 		return text;
-	fault_set(f, FAULT_INPUT, "%1s is \"%.40s\", but other amounts in the column have "
-				  "decimals, such as 12,50. If this amount is in euros, write "
-				  "%.40s,00, and use decimals in every row",
+	fault_set(f, FAULT_INPUT, "%1s is \"%.40s\", which could mean euros or cents, because "
+				  "other amounts in the column have decimals, such as 12,50. For "
+				  "euros, write %.40s,00, and use decimals in every row",
 				  c->is.field, text, text);
 	return NULL;
 }

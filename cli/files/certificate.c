@@ -259,7 +259,7 @@ static void blancco_check_extent(struct report_wipe *e, const json_t *j,
 	const uint64_t cleaned = tree_number(j, "cleaned_sectors");
 	if (strcasecmp(type, "disk") && strcasecmp(type, "drive") && strcasecmp(type, "device"))
 		certificate_doubt(e, FAULT_WORDS("the wipe did not cover a whole disk; the report "
-						 "gives the type of the wiped target as"), type);
+						 "says that its target was of the type"), type);
 	/* the margin allows for sizes that were rounded */
 	if ((size && size < disk->capacity_bytes - disk->capacity_bytes / 50)
 	    || (cleaned && cleaned < tree_number(j, "target.sectors")))

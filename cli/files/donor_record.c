@@ -99,7 +99,7 @@ int donor_find_both(const char *home, const char *name, const char *number, stru
 	if (*out->name)
 		return fault_set(f, FAULT_INPUT,
 				 "%s is the number of the donor \"%s\", not of \"%s\". Use the "
-				 "first name, or correct the number",
+				 "name that belongs to this number, or correct the number",
 				 out->number, out->name, name);
 	snprintf(out->name, sizeof out->name, "%s", name);
 	return 0;

@@ -169,8 +169,8 @@ static int check_width(struct list *l, struct fault *f)
 	if (!l->source.workbook && l->csv.cells < l->width && is_shifted(l))
 		return fault_set(f, FAULT_INPUT, "the row has fewer cells than the header, and its "
 						 "values seem to be in the wrong columns. If the "
-						 "rows lack a column, remove its title from the "
-						 "header, and import the list again");
+						 "header names a column that the rows do not have, "
+						 "remove that title, and import the list again");
 	return 0;
 }
 

@@ -143,11 +143,13 @@ static const char *doubt_of(const struct nwipe_run *r, const struct nwipe_disk *
 	if (is_partial(r, d))
 		return FAULT_WORDS("only part of the disk was wiped");
 	if (!d->has_errors && is_since(r, ERROR_TABLE))
-		return FAULT_WORDS("the Error Summary table has no row for this disk");
+		return FAULT_WORDS("the Error Summary table of the nwipe log has no row for this "
+				   "disk");
 	if (d->pass_errors || d->verify_errors || d->sync_errors || d->flagged)
 		return FAULT_WORDS("a table at the end of the log reports errors for this disk");
 	if (!is_since(r, ERROR_TABLE) && was_stopped(d))
-		return FAULT_WORDS("the log does not show that the last round finished");
+		return FAULT_WORDS("the log does not show that the last round of the wipe "
+				   "finished");
 	if (d->wipe.hidden == TRAC__HIDDEN_AREAS__HIDDEN_LEFT)
 		return FAULT_WORDS("hidden sectors were not wiped");
 	if (d->wipe.is_erasure && d->wipe.has_bytes && d->is.capacity_bytes

@@ -29,8 +29,8 @@ static enum other_reading compare_wipes(const struct report_wipe *one,
 			return one->cut ? READING_TOLD : READING_FREE;
 		if (one->result == other->result)
 			return earlier ? READING_TOLD : READING_FREE;
-		fault_set(f, FAULT_INPUT, "two files disagree about this wipe: in one it %s, in "
-					  "the other it %s",
+		fault_set(f, FAULT_INPUT, "two files disagree about this wipe: one says that it "
+					  "%s, the other says that it %s",
 			  outcome[one->result ? one->result : TRAC__OUTCOME__FAILURE],
 			  outcome[other->result ? other->result : TRAC__OUTCOME__FAILURE]);
 		return READING_CLASH;

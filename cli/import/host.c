@@ -208,9 +208,9 @@ int wipe_check_date(const struct import *i, const struct fields *event, struct f
 	if (rc == 0 && is_success && left_and_returned_on(life, ms))
 		rc = fault_set(f, FAULT_INPUT,
 			       "the wipe's %1s is %.10s, the day on which the device left and came "
-			       "back. If the device was wiped after its return, accept the wipe "
-			       "and enter its date. Otherwise dismiss this item and wipe the "
-			       "device again",
+			       "back to the workshop, so the wipe may predate its return. If the "
+			       "device was wiped after its return, accept the wipe and enter its "
+			       "date. Otherwise dismiss this item and wipe the device again",
 			       "date", date);
 	else if (rc == 0 && !is_success && !time_is_possible(life, ms))
 		rc = fault_set(f, FAULT_INPUT,

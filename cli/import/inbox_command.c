@@ -233,8 +233,9 @@ static int run_discard(struct context *c, const struct arguments *a, struct faul
 		fprintf(c->out, _("Reports discarded: %u.\n"), r.reports);
 	if (!c->quiet && r.failures)
 		wrap_format(c->out,
-			    _("If the import recorded this wipe as failed, the failure remains "
-			      "valid until the disk is wiped again.\n"));
+			    _("Any failed wipe that was already recorded from a report stays on "
+			      "record. That disk does not count as erased until it is wiped "
+			      "again.\n"));
 	return 0;
 }
 

@@ -409,8 +409,8 @@ static int listing_take_donor(struct listing *i, struct fault *f)
 {
 	static const char *const why[] = {
 		[DONORS_NONE] = FAULT_WORDS("--donor applies only to devices donated by an "
-					    "organisation, which is not the case in this list. "
-					    "Import it without --donor"),
+					    "organisation, and the devices in this list were not. "
+					    "Import the list without --donor"),
 		[DONORS_SAID] = FAULT_WORDS("the list already identifies its donors. Import it "
 					    "without --donor"),
 		[DONORS_SEVERAL] = FAULT_WORDS("the list names several donors. Add a SIRET column "
@@ -454,8 +454,10 @@ static int listing_save_donor(struct listing *i, struct fault *f)
 	struct donor d;
 	number = number ? number : said_by_all(&i->list, "donor");
 	if (donor_find(i->c->home, number ? number : "", &d, f) < 0 || !*d.number)
-		return !given ? 0 : fault_set(f, FAULT_INPUT, "a donor's name needs one SIRET for the whole list: "
-					      "give it with --donor, or import the list without the name");
+		return !given ? 0 : fault_set(f, FAULT_INPUT,
+			"a donor's name can only be saved with a SIRET that applies to the whole "
+			"list. Specify the SIRET with --donor, or import the list without the "
+			"donor's name");
 	if (given && donor_find_both(i->c->home, given, number, &d, f) < 0)
 		return -1;
 	if (!*d.name && strlen(listed_name(&i->list)) <= TEXT_MAX)

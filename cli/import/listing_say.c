@@ -130,8 +130,8 @@ int listing_show(struct listing *i, struct fault *f)
 		table_line(&t);
 		table_cell(&t, "%s", safe(c->title));
 		if (!c->passed && c->is.how == HOW_NUMBER)
-			table_cell(&t, _("%s, if the value is a SIRET: donors' names are not "
-					 "recorded"), safe(field));
+			table_cell(&t, _("%s, only if the cell holds a SIRET (donors' names are "
+					 "not recorded)"), safe(field));
 		else
 			table_cell(&t, "%s", safe(c->passed ? lang_fault(&why, words) : field));
 		buffer_reset(&values);
@@ -249,11 +249,12 @@ void listing_tell(struct listing *i)
 	tell_columns(i, PASSED_KIND, i->announces ? _("columns not recorded for announced devices "
 						      "(when the devices arrive, import the list "
 						      "again and confirm their arrival): ")
-		     : _("columns that belong to another kind of event, such as \"identified\" (to "
-			 "record them, import the list again and choose that kind): "));
+		     : _("columns not recorded, because they belong to another kind of event, such "
+			 "as \"identified\" (to record them, import the list again and choose that "
+			 "kind): "));
 	if (l->maker_in)
-		wrap_format(told(i), _("makers are taken from the first words of each cell in the "
-				       "column %s\n"),
+		wrap_format(told(i), _("each device's maker is taken from the first words of its "
+				       "cell in the column %s\n"),
 				       safe(l->maker_in->title));
 	if (l->above[0])
 		wrap_format(told(i), _("text above the header row: %s\n"), safe(l->above));
@@ -314,8 +315,8 @@ static void report_people(const struct listing *i)
 			    number_text(i->bad - i->waiting, french, n[3]));
 	listing_tell_known(i);
 	if (i->mended)
-		wrap_format(i->c->out, _("rows corrected because their donor was different or "
-					 "missing: %s\n"),
+		wrap_format(i->c->out, _("rows corrected, because they had been recorded earlier "
+					 "with another donor or with no donor: %s\n"),
 					 number_text(i->mended, french, n[3]));
 	if (i->settled)
 		wrap_format(i->c->out, _("rows that an earlier import had kept for review, and "

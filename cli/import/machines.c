@@ -125,10 +125,10 @@ int medium_clash(const struct report_disk *a, const struct report_disk *b, struc
 
 int medium_by_usb(const struct report_disk *m, struct fault *f)
 {
-	return fault_set(f, FAULT_INPUT, "the serial number %s was read through USB and already "
-					 "belongs to another wipe or device, so it may be the "
-					 "number of the USB adapter. Specify the number on the "
-					 "disk's label with medium.serial=...", m->serial);
+	return fault_set(f, FAULT_INPUT, "the serial number %s was read through USB, and was "
+					 "already seen in another wipe or device. It may therefore "
+					 "be the number of the USB adapter. Specify the number on "
+					 "the disk's label with medium.serial=...", m->serial);
 }
 
 const struct report_disk *medium_twin(const struct report *machine, unsigned i)
@@ -504,9 +504,9 @@ static int take_machine_file(struct machines *m, struct files *l, unsigned at)
 		    || !device_same(&m->at[i].all.device, &file->found.device))
 			continue;
 		if (one) {
-			fault_set(f, FAULT_INPUT, "the file has no serial number, and matches "
-						  "several machines that other files in its "
-						  "directory describe");
+			fault_set(f, FAULT_INPUT, "cannot tell which machine this file describes: "
+						  "it has no serial number, and matches several "
+						  "machines in other files of the same directory");
 			return 0;
 		}
 		one = &m->at[i];
@@ -611,8 +611,9 @@ static const struct machine *disks_machine(const struct machines *m, const struc
 							 &several, NULL);
 		if (several || (found && one && one != found)) {
 			fault_set(&file->fault, FAULT_INPUT,
-				"the disks in this file belong to several machines that other "
-				"files in its directory describe");
+				"cannot tell which machine this file describes: according to other "
+				"files in the same directory, its disks belong to several "
+				"machines");
 			return NULL;
 		}
 		found = one ? one : found;

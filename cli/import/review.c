@@ -247,8 +247,9 @@ static int dismiss(struct context *c, const struct arguments *a, const char *num
 	if (rc == 0 && !c->quiet && !c->json)
 		wrap_format(c->out, _("dismissed: %s\n"), safe(i->file));
 	if (rc == 0 && !c->quiet && !c->json && is_failure)
-		wrap_format(c->out, _("If the import recorded this wipe as failed, the failure "
-				      "remains valid until the disk is wiped again.\n"));
+		wrap_format(c->out, _("Any failed wipe that was already recorded from a report "
+				      "stays on record. That disk does not count as erased until "
+				      "it is wiped again.\n"));
 	if (rc == 0 && c->json)
 		rc = json_print(c->out, review_json(i), f);
 	waiting_close(&r);

@@ -544,8 +544,8 @@ static int accept_tell(const struct acceptance *a, struct fault *f)
 	if (a->wipe && device)
 		wrap_format(c->out, _("  in the device %s\n"), safe(device));
 	if (a->i->taken_up)
-		wrap_format(c->out, _("earlier wipes that waited for this inventory to identify "
-				      "their device, and are now recorded: %s\n"),
+		wrap_format(c->out, _("wipes imported earlier, and recorded now because this "
+				      "inventory identifies their device: %s\n"),
 			    number_text(a->i->taken_up, c->french, n));
 	for (unsigned k = 0; k < r->count; k++) {
 		const struct waiting_item *i = &r->item[k];

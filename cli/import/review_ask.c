@@ -247,7 +247,7 @@ int review_ask_other(struct acceptance *a, struct fault *f)
 	char answer[ANSWER_MAX];
 	struct question q = {
 		.ask = _("Is it the same device, or another one? 1: the same, 2: another, Enter: not known yet: "),
-		.help = _("Some makers give the same serial number to several screens. If you "
+		.help = _("Some makers give the same serial number to several monitors. If you "
 			  "answer that this is another device, the device is recorded under its "
 			  "inventory number only."),
 		.item = a->item->number,

@@ -357,11 +357,12 @@ int disk_whose(struct import *i, struct import_file *file, const struct host *h,
 		rc = medium_by_usb(disk, f);
 	if (rc == 0 && disk->is_eui_open && wipe && wipe->result == TRAC__OUTCOME__SUCCESS
 	    && !asked.is_recorded)
-		rc = fault_set(f, FAULT_INPUT, "the disk %s may already be recorded under its EUI, "
-					       "the disk identifier that Windows reports. Check "
-					       "with trac show %s. If it is the same disk, accept "
-					       "the wipe with medium.wwn=EUI. Otherwise accept the "
-					       "wipe unchanged",
+		rc = fault_set(f, FAULT_INPUT, "the disk %s may already be recorded under its EUI "
+					       "(an identifier that Windows reports instead of the "
+					       "serial number). Run trac show %s to see the "
+					       "recorded disks. If one of them is this disk, "
+					       "accept the wipe with medium.wwn= followed by that "
+					       "EUI. Otherwise accept the wipe unchanged",
 					       disk->serial, file->found.device.serial);
 	if (rc == 0)
 		rc = whose_find(i, file, disk, &asked, out, f);

@@ -570,8 +570,8 @@ static const struct option_row option[] = {
 	  N_("group by month, quarter, year, department, region, structure, type, party, origin, "
 	     "destination, public or donor-type, or by up to three, such as month,department") },
 	{ "budget", 0, "EUROS", false,
-	  N_("the period's budget in euros; also prints the advance payment (40 %) and the "
-	     "balance") },
+	  N_("the period's budget in euros; also prints how it splits into an advance payment (40 "
+	     "%) and the balance") },
 	{ "target", 0, "N", false,
 	  N_("the target number of devices for low-income households; also prints the progress") },
 	{ "population", 0, "FILE", true,

@@ -177,8 +177,8 @@ int choice_act(struct proof_choice *p, const char *home, const char *id, char na
 	while (rc == 0 && (line = strsep(&at, "\n")) != NULL && *line)
 		rc = choice_add(p, line, f);
 	if (rc == 0 && !p->choice.device_count)
-		rc = fault_set(f, FAULT_ABSENT, "all events of the selected operation have been "
-						"undone");
+		rc = fault_set(f, FAULT_ABSENT, "no device is selected, because all events of the "
+						"selected action have been undone");
 	buffer_clear(&list);
 	return rc;
 }
@@ -212,9 +212,10 @@ static int list_donations(struct proof_choice *p, const struct donations *all, s
 		if (!one->is_in_year || !one->has_arrived)
 			continue;
 		if (!one->is_current)
-			return fault_set(f, FAULT_INPUT, "%s has been donated again since, so this certificate cannot "
-					 "include it. Choose the devices with --lot or --devices, or the donor by its "
-					 "SIRET", one->device);
+			return fault_set(f, FAULT_INPUT,
+				"the device %s has been donated again after this donation, so this "
+				"certificate cannot include it. Select the devices with --lot or "
+				"--devices, or specify the donor by its SIRET", one->device);
 		if (choice_add(p, one->device, f) < 0)
 			return -1;
 	}

@@ -34,8 +34,8 @@ static int compare_words(struct span said, struct span known, struct fault *f)
 		const bool known_more = next_words(&known, &ours, other);
 		if (!more && !known_more)
 			return fault_set(f, FAULT_UNPROVED,
-				"the document does not match the signed events: its text is not "
-				"divided into the expected pages");
+				"the document does not match the signed events: its pages differ "
+				"from those that trac generates from the events");
 		if (!more || !known_more || strcmp(one, other) || page != ours)
 			return fault_set(f, FAULT_UNPROVED,
 				"page %u contains \"%s\", but the signed events give \"%s\". Do "
@@ -77,10 +77,10 @@ int proof_compare(const struct donor_year *p, const struct proof_shape *s, struc
 	}
 	const struct span lines = { document.data + s->document, document.size - s->document };
 	if (rc == 0 && !proof_summary_matches(p, s->frame.attested.device_count, lines))
-		rc = fault_set(f, FAULT_UNPROVED, "the summary that the certificate contains for "
-						  "the /verify web page differs from the signed "
-						  "events: do not trust the member that signed the "
-						  "certificate");
+		rc = fault_set(f, FAULT_UNPROVED, "the certificate contains a summary for display "
+						  "on the /verify web page, and this summary "
+						  "differs from the signed events: do not trust "
+						  "the member that signed the certificate");
 	if (rc < 0 && f->code == FAULT_UNPROVED && !proof_shape_is_ours(s)) {
 		*out = MATCH_UNKNOWN;
 		*f = (struct fault){ 0 };

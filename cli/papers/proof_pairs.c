@@ -46,8 +46,8 @@ static int ask_pair(struct proof_work *w, const struct donor_device *d, struct f
 			  "device. If you answer yes, the certificate states that the device "
 			  "arrived under another serial number. If you answer no, it lists one "
 			  "device as not arrived and the other as not announced. If you only press "
-			  "Enter, the certificate explains why both serial numbers may belong to "
-			  "the same device."),
+			  "Enter, the question stays open, and the certificate notes that both "
+			  "serial numbers may belong to the same device."),
 	};
 	snprintf(ask, sizeof ask, has_number
 		 ? _("The device %s arrived, but %s (%s) from the donor's list did not. Are they "

@@ -175,8 +175,9 @@ int proof_print(const struct proof_work *w, struct fault *f)
 	print_waiting_rows(w);
 	proof_print_lacking(p, c->french, c->out);
 	if (w->frame.stock && w->frame.stock < p->reused)
-		fprintf(c->out, "  %s\n", _("--stock is smaller than the number of reused devices. "
-					    "Check the value"));
+		fprintf(c->out, "  %s\n", _("the number of retired devices given with --stock is "
+					    "smaller than the number of reused devices. Check "
+					    "--stock"));
 	if (w->frame.stock && p->public_donor)
 		fprintf(c->out, _("reuse rate (devices reused / retired devices in stock): %s\n"),
 			percent_text(p->reused, w->frame.stock, 1, c->french, rate));
@@ -192,8 +193,8 @@ int proof_print(const struct proof_work *w, struct fault *f)
 				  "signed\n"), w->book_path);
 	print_glpi(w);
 	if (w->reports)
-		fprintf(c->out, _("%s: the wipe reports, under the names that the certificate's "
-				  "annex gives\n"),
+		fprintf(c->out, _("%s: the wipe reports; each file has the name by which the "
+				  "certificate's annex cites it\n"),
 				w->reports_path);
 	if (w->reports_left)
 		fprintf(c->out, dngettext("trac",

@@ -245,12 +245,13 @@ static int file_differs(const struct folder *w, const struct published_file *was
 				was->name);
 		return fault_set(f, FAULT_UNPROVED, "nothing was written, because the recomputed "
 						    "%s differs from the published file. Possible "
-						    "causes: entries were redacted after the "
-						    "publication, another version of trac made it, "
-						    "or the publishing hub counted the devices "
-						    "given to households on another day. To "
-						    "compare the indicators, run the command "
-						    "without --publish",
+						    "causes: personal data was removed from log "
+						    "entries after the publication; another "
+						    "version of trac made the publication; or the "
+						    "workshops' counts of devices given to "
+						    "households differed on the day of "
+						    "publication. To compare the indicators, run "
+						    "the command without --publish",
 						    was->name);
 	}
 	return fault_set(f, FAULT_UNPROVED, "the publication contains %s, which this version of "

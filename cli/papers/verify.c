@@ -136,24 +136,28 @@ static void say_log(const struct context *c, const struct opened_bundle *b,
 		fprintf(c->out, _("IN DOUBT: the log of %s has two conflicting histories; entries "
 				  "found in only one of them: %u\n"), name, contested);
 	if (counted)
-		fprintf(c->out, _("in doubt, but counted: entries of %s that report a failed wipe, "
-				  "or that are in the history which the authority chose to keep: "
-				  "%u\n"),
+		fprintf(c->out, _("in doubt, but counted: the log of %s has conflicting histories, "
+				  "but some entries are used anyway, because they report a failed "
+				  "wipe or are in the history that the authority chose; such "
+				  "entries: %u\n"),
 				name, counted);
 	if (nowhere)
-		fprintf(c->out, _("in doubt, not counted: the log of %s has conflicting histories; "
-				  "entries not proved to be in a history that the authority chose "
-				  "to keep: %u\n"), name, nowhere);
+		fprintf(c->out, _("in doubt, not counted: the log of %s has conflicting histories, "
+				  "and some entries are ignored, because nothing proves that the "
+				  "authority chose their history; such entries: %u\n"),
+				name, nowhere);
 	if (count[LINE_ORPHAN])
-		fprintf(c->out, _("orphans: the log %s was closed; entries that are not proved to "
-				  "be in its final version: %u\n"), name, count[LINE_ORPHAN]);
+		fprintf(c->out, _("orphans: the log %s was closed and replaced by a new log. Some "
+				  "entries in this file are signed, but not proved to be part of "
+				  "the log as it was when closed; such entries: %u\n"),
+				name, count[LINE_ORPHAN]);
 	if (!l->author || l->author->revoked_from == REVOKED_NEVER ||
 	    strcmp(l->author->origin, l->origin) ||
 	    !bundle_revoked_said(b, l->author->name, &said))
 		return;
 	fprintf(c->out,
-		_("proved: statement %s of the member log, dated %s, revoked %s from its entry %s "
-		  "onwards; entries in this file that are therefore void: %u\n"),
+		_("proved: the authority (in statement %s of the member log, dated %s) revoked %s "
+		  "from its entry %s onwards; entries in this file that are therefore void: %u\n"),
 		number_text(said.index, c->french, index), when(said.time_ms, c->french, day),
 		safe_log(l->origin), number_text(l->author->revoked_from, c->french, from),
 		count[LINE_REVOKED]);
@@ -175,9 +179,9 @@ int verify_doubts(const struct view *v, const char *path, struct fault *f)
 						    "is valid", path, v->contested, all);
 	if (v->pending)
 		return fault_set(f, FAULT_UNPROVED, "%s: %u of %u entries are not proved, because "
-						    "their author has not signed them yet (void "
-						    "entries of revoked authors: %u). Ask for a "
-						    "new file once the entries are signed",
+						    "their author has not signed them yet. Ask for "
+						    "a new file once they are signed. Entries that "
+						    "are void because their author was revoked: %u",
 						    path, v->pending,
 				 all, v->revoked);
 	if (v->revoked)
@@ -354,8 +358,8 @@ static void verify_say_short(const struct context *c, const struct view *v, cons
 	say_doubt(c, &said, _("events that their author has not signed yet"), v->pending);
 	say_doubt(c, &said, _("events that are void because their author was revoked"), v->revoked);
 	say_doubt(c, &said, _("events from a log with two conflicting histories"), v->contested);
-	say_doubt(c, &said, _("events that may have been dropped when their author's log was "
-			      "closed"),
+	say_doubt(c, &said, _("events signed in a log that was later replaced, and possibly "
+			      "missing from its final version"),
 			    v->orphans);
 	say_doubt(c, &said, _("events written by a newer version of tracd, which this version "
 			      "cannot read"), v->unreadable);
@@ -375,7 +379,7 @@ static void verify_say_short(const struct context *c, const struct view *v, cons
 	attested_print(attested, c->french, c->out);
 	said_print(c->out, _("Not proved:  "), partly
 		   ? _("whether the events are true and complete. The node that made this file "
-		       "knew of more events, so ask a hub for a new file")
+		       "knew that it was missing some events, so ask a hub for a new file")
 		   : _("whether the events are true and complete: a newer file may contain more "
 		       "events"));
 	fputc('\n', c->out);
@@ -483,8 +487,8 @@ static int print(struct context *c, const struct view *v, const struct verifier 
 			"this network cosigns them\n"), c->out);
 	fputs(_("not proved: that the events are true. A signature only proves who wrote an event, "
 		"and that it was not changed since\n"), c->out);
-	fputs(_("not proved: that all authors are still members. A newer bundle would show any "
-		"later revocation\n"),
+	fputs(_("not proved: that all authors are still members. A newer proof file would show "
+		"whether the authority has revoked any of them since\n"),
 	      c->out);
 	if (m->query && m->query[0])
 		fprintf(c->out, _("not proved: that this file is the complete result of a search "
@@ -539,8 +543,9 @@ static int check_known(struct context *c, const char *path, const struct view *v
 				  "file %s\n"), safe(path));
 	unsigned count = rc == 0 ? bundle_left_out(&v->bundle, &known, &first) : 0;
 	if (count && !c->json)
-		fprintf(c->out, _("LEFT OUT: this file lacks entries that %s contains for the same "
-				  "query: %u in all; the first is %s\n"), safe(path), count,
+		fprintf(c->out, _("LEFT OUT: the earlier proof file %s answers the same query, but "
+				  "has entries that this file lacks: %u in all; the first is %s\n"),
+				safe(path), count,
 			safe(bundle_reference(first, reference)));
 	*left_out += count;
 	bundle_clear(&known);

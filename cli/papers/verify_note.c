@@ -238,7 +238,8 @@ static int verify_proof_print(const struct context *c, const struct tlog_proof *
 			"{s:s, s:I, s:I}", "origin", head->origin, "index", (json_int_t)p->index,
 			"size", (json_int_t)head->size), f);
 	if (!c->quiet)
-		fprintf(c->out, _("proved: %s is entry %llu of the log %s, signed at size %s\n"),
+		fprintf(c->out, _("proved: the file %s is entry %llu of the log %s, which was "
+				  "signed when it had %s entries\n"),
 			safe(entry), (unsigned long long)p->index, safe(head->origin),
 			number_text(head->size, c->french, size));
 	return 0;
@@ -345,8 +346,9 @@ static int check_member(const char *file, const struct verifier *authority,
 			rc = evidence_check_in(e, b.registry, f);
 		} else {
 			rc = fault_set(f, FAULT_UNPROVED,
-				"%s: the evidence concerns the log \"%.*s\", but the network %s "
-				"had no such member when the file given with --bundle was made",
+				"%s: the evidence concerns the log \"%.*s\", but the proof file "
+				"given with --bundle lists no key for that log in the network %s. "
+				"Use a newer proof file, or specify the log's key with --vkey",
 				file, ORIGIN_MAX,
 				       origin, registry_network(b.registry));
 		}
@@ -370,13 +372,14 @@ static void print_keys(const struct context *c, const struct fork_evidence *e,
 	number_text(a->size, c->french, one);
 	number_text(b->size, c->french, two);
 	if (!memcmp(x, y, sizeof by->small.id))
-		fprintf(c->out, _("proved: the key of %s (%02x%02x%02x%02x) signed both checkpoints, of "
-				  "%s and of %s entries\n"), safe(a->origin), x[0], x[1], x[2], x[3],
+		fprintf(c->out, _("proved: the key of %s (%02x%02x%02x%02x) signed both "
+				  "checkpoints, one for %s entries and one for %s entries\n"),
+				safe(a->origin), x[0], x[1], x[2], x[3],
 			one, two);
 	else
-		fprintf(c->out, _("proved: %s changed its key: one key (%02x%02x%02x%02x) signed "
-				  "the checkpoint of %s entries, and the other key "
-				  "(%02x%02x%02x%02x) signed the checkpoint of %s entries\n"),
+		fprintf(c->out, _("proved: the log %s signed both checkpoints, with different "
+				  "keys: key %02x%02x%02x%02x for the checkpoint of %s entries, "
+				  "and key %02x%02x%02x%02x for the checkpoint of %s entries\n"),
 			safe(a->origin), x[0], x[1], x[2], x[3], one, y[0], y[1], y[2], y[3], two);
 }
 
@@ -392,8 +395,8 @@ static int evidence_print(struct context *c, const struct fork_evidence *e,
 			(json_int_t)e->common, "keys", key_json(&by->small),
 			key_json(&by->large)), f);
 	print_keys(c, e, by);
-	fprintf(c->out, _("proved: the two checkpoints contradict each other: the log is "
-			  "FORKED\n"));
+	fprintf(c->out, _("proved: the two checkpoints contradict each other: the log is FORKED "
+			  "(its key has signed two conflicting histories)\n"));
 	if (e->common)
 		fprintf(c->out, _("proved: the first %s entries are the same in both histories of "
 				  "the log\n"),

@@ -225,7 +225,7 @@ static int tiled_read_heads(struct tiled *t, struct fault *f)
 		return -1;
 	if (t->count == 0)
 		return fault_set(f, FAULT_INPUT, "the directory contains no checkpoint, so it is "
-						 "not a tiled log");
+						 "not a log in the tlog-tiles format");
 	qsort(t->head, t->count, sizeof *t->head, by_size);
 	t->size = t->head[t->count - 1].checkpoint.size;
 	if (t->size > TILED_SIZE_MAX)
@@ -299,9 +299,9 @@ static int check_edge(struct tiled *t, struct fault *f)
 	frontier_root(&edge, &root);
 	if (hash_equal(&root, &top->checkpoint.root))
 		return 0;
-	return fault_set(f, FAULT_UNPROVED, "the partial tiles (the last hash file of each tree "
-					    "level) do not match the root hash signed in %s. A "
-					    "tile was changed, or the tiles belong to another log",
+	return fault_set(f, FAULT_UNPROVED, "the newest hash files of the log (its partial tiles) "
+					    "do not match the root hash signed in %s. One of these "
+					    "files was changed, or they belong to another log",
 					    top->name);
 }
 
@@ -342,9 +342,10 @@ static int meet_heads(struct tiled *t, struct fault *f)
 		const struct tiled_head *at = &t->head[t->next];
 		if (!hash_equal(&at->checkpoint.root, &root))
 			return fault_set(f, FAULT_UNPROVED,
-				"the log has FORKED into two histories: the root hash in its "
-				"signed checkpoint %s does not match the tiles at size %llu. Keep "
-				"all files, and notify the log's authority", at->name,
+				"the log has FORKED into two histories: its checkpoint %s is "
+				"validly signed, but contradicts the first %llu entries in the "
+				"log's hash files (tiles). Keep all files, and notify the log's "
+				"authority", at->name,
 					 (unsigned long long)t->now.size);
 	}
 	return 0;
@@ -510,8 +511,8 @@ static int tiles_judge(const struct tiled *t, struct fault *f)
 {
 	if (t->beyond > 0)
 		return fault_set(f, FAULT_UNPROVED, "%llu tiles are newer than the latest "
-						    "checkpoint, and cannot be verified. Get a "
-						    "newer checkpoint",
+						    "checkpoint, so the hashes in these files "
+						    "cannot be verified. Get a newer checkpoint",
 				 (unsigned long long)t->beyond);
 	if (!t->has_entries && t->size > 0)
 		return fault_set(f, FAULT_UNPROVED, "the directory contains no entries, so only "

@@ -205,15 +205,17 @@ static void lacks_write(const struct workshop *w, bool french, struct buffer *ou
 		write_format(out, "%s", _("it has recorded nothing"));
 		return;
 	}
-	lack(out, head > held ? head - held : 0, _("%s entries have not arrived here"), french);
+	lack(out, head > held ? head - held : 0, _("%s of the workshop's entries have not reached "
+						   "this node"), french);
 	if (w->row->recorded_ms && quiet_ms >= BACKLOG_SILENT_MS)
 		lack(out, (uint64_t)(quiet_ms / DAY_MS), _("nothing recorded for %s days"), french);
-	lack(out, n[MADE] - n[ERASED], _("%s refurbished without a proved erasure"), french);
-	lack(out, n[MADE] - n[TESTED], _("%s refurbished without complete tests"), french);
-	lack(out, n[OUT_DATA] + n[OUT_FAILED], _("%s declared refurbished but not counted"),
+	lack(out, n[MADE] - n[ERASED], _("%s devices refurbished without a proved erasure"),
+				       french);
+	lack(out, n[MADE] - n[TESTED], _("%s devices refurbished without complete tests"), french);
+	lack(out, n[OUT_DATA] + n[OUT_FAILED], _("%s devices declared refurbished but not counted"),
 					       french);
-	lack(out, n[LEFT], _("%s given with data on a disk"), french);
-	lack(out, n[TO_WHOM], _("%s given without a recipient category"), french);
+	lack(out, n[LEFT], _("%s devices given with data on a disk"), french);
+	lack(out, n[TO_WHOM], _("%s devices given without a recipient category"), french);
 	/* devices came back since it stated them, or it says what is not true */
 	lack(out, n[IN_NEED] + n[TO_WHOM] > n[GIVEN] ? n[IN_NEED] + n[TO_WHOM] - n[GIVEN] : 0,
 	     _("%s more households reported than devices given"), french);
