@@ -49,13 +49,13 @@ const struct advice advice_table[] = {
 	{ "the file contains no serial number, UUID, IMEI or board number. Specify the device with "
 	  "trac review",
 	  N_("the file does not identify its device: enter the serial number") },
-	{ "%.60s looks like %.60s, which was typed by hand. Accept this item. If they are the same "
-	  "device, then run trac same %.60s %.60s",
+	{ "the serial number %.60s looks like %.60s, which was typed by hand earlier. Accept this "
+	  "item. If both numbers belong to the same device, then run trac same %.60s %.60s",
 	  N_("the imported number %.60s looks like the known number %.60s, which was typed by "
 	     "hand. Record the imported device. If both numbers belong to the same device, then "
 	     "merge them on the page of the device") },
-	{ "this machine's chassis has the serial number of the device %.60s. Accept this item. If its "
-	  "mainboard was replaced, then run trac same %.60s %.60s",
+	{ "this machine's chassis has the serial number of the known device %.60s. Accept this "
+	  "item. If this machine is that device with a new mainboard, then run trac same %.60s %.60s",
 	  N_("the imported device has the same chassis serial number as the known device %.60s. "
 	     "Record the imported device. If it is the known device with a new mainboard, merge "
 	     "the two on the page of the device") },
@@ -101,8 +101,8 @@ const struct advice advice_table[] = {
 	  "%u. Check --year, and use the SIRET, RNA or name that was recorded as donor=",
 	  N_("no device came from the donor %s in %u. Check the year, or choose the donor on the "
 	     "Donors page") },
-	{ "%s has been donated again since, so this certificate cannot include it. Choose"
-	  " the devices with --lot or --devices, or the donor by its SIRET",
+	{ "the device %s has been donated again after this donation, so this certificate cannot "
+	  "include it. Select the devices with --lot or --devices, or specify the donor by its SIRET",
 	  N_("the device %s was donated again later, so this certificate for the earlier donation "
 	     "cannot include it. Select the devices by the donor's SIRET or by the name of their "
 	     "lot instead") },
@@ -117,8 +117,8 @@ const struct advice advice_table[] = {
 	  "mtime to use its modification time",
 	  N_("the file contains no date. Enter one, or import the file again and choose to "
 	     "use the date of the file") },
-	{ "--donor applies only to devices donated by an organisation, which is not the "
-	  "case in this list. Import it without --donor",
+	{ "--donor applies only to devices donated by an organisation, and the devices in "
+	  "this list were not. Import the list without --donor",
 	  N_("a SIRET applies only to devices that an organisation donated. Import this list "
 	     "without a SIRET") },
 	{ "the list already identifies its donors. Import it without --donor",
@@ -127,8 +127,8 @@ const struct advice advice_table[] = {
 	  "and import it without --donor",
 	  N_("the list names several donors. Add a column titled SIRET, enter the donor's SIRET in "
 	     "each row, and import the list again") },
-	{ "a donor's name needs one SIRET for the whole list: give it with --donor, or "
-	  "import the list without the name",
+	{ "a donor's name can only be saved with a SIRET that applies to the whole list. Specify "
+	  "the SIRET with --donor, or import the list without the donor's name",
 	  N_("a donor's name needs a SIRET. Enter both, or leave the name empty") },
 	{ "the device has only an inventory number, and its donor is unknown. Import the "
 	  "list again with --donor SIRET",

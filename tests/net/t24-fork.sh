@@ -217,7 +217,7 @@ head_by new y >"$WORK/note2"
 	done
 } >"$WORK/two-keys"
 "$BIN/trac" verify --vkey "$WORK/new.vkey" --vkey "$WORK/old.vkey" "$WORK/two-keys" >"$WORK/said"
-grep "changed its key: one key ($(cat "$WORK/old.id")) signed .* the other key ($(cat "$WORK/new.id"))" \
+grep "different keys: key $(cat "$WORK/old.id") for .* and key $(cat "$WORK/new.id") for" \
 	"$WORK/said" >/dev/null || fail "$(cat "$WORK/said")"
 refused 'the second checkpoint in the evidence file: the key that you specified .* did not sign' \
 	--vkey "$WORK/old.vkey" "$WORK/two-keys"
@@ -290,7 +290,7 @@ for node in lille lyon; do
 	refused 'of a forked log' "$WORK/$node.closed"
 	"$BIN/trac" verify --detail --authority "$VKEY" "$WORK/$node.closed" >"$WORK/said" \
 		2>/dev/null || true
-	grep 'in doubt, but counted: entries of alpha .*: 1$' "$WORK/said" >/dev/null ||
+	grep 'in doubt, but counted: the log of alpha .*: 1$' "$WORK/said" >/dev/null ||
 		fail "the bundle of $node says otherwise: $(cat "$WORK/said")"
 done
 

@@ -87,7 +87,7 @@ say "a new mainboard in a chassis with the old serial"
 machine "$WORK/6/d" PF0TSTMB "${uuid}0006" PF0TSTMB LENOVO "ThinkPad T480"
 machine "$WORK/7/d" INVALID "${uuid}0007" PF0TSTMB LENOVO "ThinkPad T480"
 imported 'events recorded: 1' --date 2026-11-01 "$WORK/6"
-imported 'chassis has the serial number of the device PF0TSTMB' --date 2026-11-21 "$WORK/7"
+imported 'serial number of the known device PF0TSTMB' --date 2026-11-21 "$WORK/7"
 
 say "a list of disks is none of devices, and the storage of a telephone is no memory"
 printf '%s\n' 'Model,SerialNumber,Manufacturer' ST500LM021-1KJ152,W62TSTPD3,Seagate \

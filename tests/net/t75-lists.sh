@@ -326,7 +326,7 @@ mkdir "$WORK/stick"
 cp "$WORK/later.csv" "$WORK/stick"
 imported 0 'no certificate will list' --map "$WORK/given" "$WORK/later.csv"
 imported 0 'no certificate will list' --map "$WORK/given" "$WORK/stick"
-imported 0 'different or missing: 2' --map "$WORK/given" --donor 21310555400017 "$WORK/later.csv"
+imported 0 'or with no donor: 2' --map "$WORK/given" --donor 21310555400017 "$WORK/later.csv"
 for again in later.csv stick; do
 	imported 0 'recorded before: 2' --map "$WORK/given" "$WORK/$again"
 	if grep 'no certificate' "$WORK/out"; then fail "the donor is known: $(cat "$WORK/out")"; fi

@@ -103,11 +103,11 @@ say "a wrong SIRET is corrected by the same command, as often as it takes"
 for _ in 1 2; do
 	imported 0 --donor $MURET "$WORK/labege.csv"
 	told 'recorded: 3, recorded before: 0'
-	told 'different or missing: 3'
+	told 'or with no donor: 3'
 	proved $MURET 6
 	unproved $LABEGE
 	imported 0 --donor $LABEGE "$WORK/labege.csv"
-	told 'different or missing: 3'
+	told 'or with no donor: 3'
 	proved $MURET 3
 	proved $LABEGE 3
 done
@@ -315,7 +315,7 @@ mapfile -t serials < <(printf 'NEW%05d\n' {1..300})
 list many.csv 'Mairie de Blagnac' "${serials[@]}" BELOW00001
 imported 0 --map "$WORK/town" --donor $BLAGNAC "$WORK/many.csv"
 told 'recorded: 301, recorded before: 0'
-told 'different or missing: 1'
+told 'or with no donor: 1'
 trac alpha show BELOW00001 >"$WORK/out"
 [ "$(grep 'alpha  received from' "$WORK/out" | grep -vc 'corrected later')" = 1 ] ||
 	fail "the device came more than once: $(cat "$WORK/out")"

@@ -60,10 +60,10 @@ head=kind,date,serial,maker,mode,recipient_type,public,department,price_cents
 row=made_available,2026-02-14
 end=HP,solidarity_sale,final_user,everyone,31
 list "$head" "$row,PF0M0001,$end,30" "$row,PF0M0002,$end,45" "$row,PF0M0003,$end,\"22,50\""
-refused 'line 2: price_cents is "30", but other amounts in the column have decimals' import "$WORK/list.csv"
+refused 'line 2: price_cents is "30", which could mean euros or cents' import "$WORK/list.csv"
 field_is alpha own_size "$((size + 1))" || fail "a doubtful price is recorded, or a clear one is not"
 list "$head" "$row,PF0M0003,$end,\"22,50\"" "$row,PF0M0002,$end,45"
-refused 'line 3: price_cents is "45", but other amounts' import "$WORK/list.csv"
+refused 'line 3: price_cents is "45", which could mean' import "$WORK/list.csv"
 field_is alpha own_size "$((size + 1))" || fail "a doubtful price is recorded"
 list "$head" "$row,PF0M0004,$end,3000" "$row,PF0M0005,$end,0"
 trac alpha import --quiet "$WORK/list.csv"

@@ -66,7 +66,7 @@ for folder in "$cases"/*/; do
 	board-replaced)
 		import 0 --date 2026-11-01 1
 		import 65 --date 2026-11-21 2
-		says 'chassis has the serial number of the device PF0TSTMB'
+		says 'serial number of the known device PF0TSTMB'
 		;;
 	disk-list-as-devices)
 		import 65 --date 2026-11-20 --map r.map disques.csv

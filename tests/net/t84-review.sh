@@ -64,7 +64,7 @@ said '4 wipes need review. The first problem is: LENOVO ThinkPad X260 PC0TEST7 w
 [ "$(trac alpha review | grep -c 'as No. 1')" = 2 ] || fail "$(trac alpha review)"
 rm -r "$WORK/log"
 import "$WORK/machine"
-said 'their device, and are now recorded: 3'
+said 'inventory identifies their device: 3'
 trac alpha review --dismiss "$(item 'by USB, so it is probably external')" --reason not_ours >/dev/null
 for disk in S21HNXAG512345X WX71A5512345 S444NX0K700001; do
 	wiped $disk 5CG7TEST0V || fail "the wipe of $disk is not told: $(cat "$WORK/show")"
@@ -333,7 +333,7 @@ disk=$(trac alpha review --json | tr -d '\n' | sed 's/}, *{/}\n{/g' | grep one/h
 	sed -n 's/.*"number": \([0-9]*\),.*/\1/p')
 trac alpha review --accept "$disk" --date 2026-11-20 >"$WORK/out" || fail "$(cat "$WORK/out")"
 trac alpha show 5CG7ONE001 | grep -q WX71ONE001 || fail "$(trac alpha show 5CG7ONE001)"
-said 'their device, and are now recorded: 1'
+said 'inventory identifies their device: 1'
 wiped WX71ONE001 5CG7ONE001 || fail "its wipe is not told: $(cat "$WORK/show")"
 [ -z "$(item 'wipe of WX71ONE001')" ] || fail "a stale reason: $(trac alpha review)"
 
@@ -351,7 +351,7 @@ several() { trac alpha review "$@" >"$WORK/out" 2>&1; }
 loose=$(item 'many/.*QEMU HARDDISK') note=$(item many/1.txt)
 ! several --accept "$((before + 1))-$note" --date 2026-11-20 || fail "a disk without a name"
 said "stopped at item $loose (items completed: $((loose - before - 1)))"
-said 'their device, and are now recorded: 1'
+said 'inventory identifies their device: 1'
 wiped WX71MANY01 5CG7MANY01 || fail "its wipe is not told: $(cat "$WORK/show")"
 [ "$(trac alpha review --json | grep -c 'many/')" = 5 ] || fail "$(trac alpha review)"
 ! several --accept "$note" --date 2026-11-20 || fail "a note is accepted"

@@ -117,7 +117,7 @@ trac hub-a indicators diff "$out/year" >"$WORK/said"
 grep -q '^13 devices changed' "$WORK/said" || fail "$(cat "$WORK/said")"
 grep -q 'I02 *+13 ' "$WORK/said" || fail "$(cat "$WORK/said")"
 grep -q '+ alpha/2[0-9]*: received' "$WORK/said" || fail "$(cat "$WORK/said")"
-trac hub-b indicators diff "$out/year" "$out/again" | grep -q 'No device has changed' ||
+trac hub-b indicators diff "$out/year" "$out/again" | grep -q 'No device is counted' ||
 	fail "the same horizon differs from itself"
 
 say "the same year again takes the place of the old one, also by a link; nothing else does"

@@ -112,7 +112,7 @@ told "already recorded with the donor $WRONG"
 told 'nothing was recorded'
 proved $WRONG 4 0 AN0WRNG001 AN0WRNG002 MIN-WRNG419 MIN-WRNG420
 again $RIGHT yes || fail "$(cat "$WORK/out")"
-told 'different or missing: 4'
+told 'or with no donor: 4'
 proved $RIGHT 4 0 AN0WRNG001 AN0WRNG002 MIN-WRNG419 MIN-WRNG420
 if trac alpha proof --donor $WRONG --year 2026 --pending --out "$WORK/proof" >"$WORK/out" 2>&1
 then fail "still a certificate of the wrong donor: $(cat "$WORK/out")"; fi
@@ -123,13 +123,13 @@ proved $RIGHT 4 1 AN0WRNG002 MIN-WRNG419 MIN-WRNG420
 
 say "a script corrects it with --donor, unless only numbers of an inventory name the devices"
 will --donor $WRONG "$WORK/wrong.csv" || fail "$(cat "$WORK/out")"
-told 'different or missing: 4'
+told 'or with no donor: 4'
 will --donor $RIGHT "$WORK/wrong.csv" || fail "$(cat "$WORK/out")"
 proved $RIGHT 4 1 AN0WRNG002 MIN-WRNG419 MIN-WRNG420
 grep -v WRNG4 "$WORK/wrong.csv" >"$WORK/serials.csv"
 sed -n '1p;/WRNG4/p' "$WORK/wrong.csv" >"$WORK/numbers.csv"
 will --donor $WRONG "$WORK/serials.csv" || fail "$(cat "$WORK/out")"
-told 'different or missing: 2'
+told 'or with no donor: 2'
 if will --donor $WRONG "$WORK/numbers.csv"; then fail "numbers of another donor are his"; fi
 told 'import the list in a terminal'
 proved $WRONG 2 1 AN0WRNG002

@@ -251,7 +251,7 @@ static void a_fork_is_called_a_fork(void **state)
 	buffer_reset(&s.b);
 	test_sign(&other, s.signer, 400, &s.b);
 	files_put(path_in(&s, "checkpoint.400"), SPAN(s.b));
-	refuses(&s, "it signed checkpoint.400");
+	refuses(&s, "checkpoint.400 is validly signed");
 	refuses(&s, "FORKED");
 	files_drop(path_in(&s, "checkpoint.400"));
 	/* the same size as the largest head */

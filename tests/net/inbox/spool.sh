@@ -74,7 +74,7 @@ start shop
 collect 5
 is_not_erased 5CG0000002
 refused 64 "specify the reports" trac shop inbox discard
-says "remains valid" trac shop inbox discard --bench right
+says "stays on record" trac shop inbox discard --bench right
 is_not_erased 5CG0000002
 
 say "a half-written file waits, counts as a failure if it stays so, and gives way to the whole"
