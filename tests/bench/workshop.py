@@ -78,6 +78,12 @@ class Node:
         status = self.status()
         return status['published_size'] == status['own_size']
 
+    def is_resting(self):
+        """After its start, tracd also does work that `trac status` does not report."""
+        before = process_ms(self.daemon.pid)
+        time.sleep(1)
+        return process_ms(self.daemon.pid) - before < 5
+
     def wait_idle(self):
         wait_for('tracd is idle', lambda: not self.status()['catching_up'], 3600)
 
@@ -296,6 +302,7 @@ class Bench:
 
     def bulk(self, args, devices):
         """Also returns the devices a second, and the longest delay of a recording meanwhile."""
+        wait_for('tracd has no background work', self.node.is_resting, 3600)
         usual_ms = statistics.median(self.recording_ms() for _ in range(COMMAND_RUNS))
         waits = [usual_ms]
         cpu_ms = self.run(args, meanwhile=lambda: waits.append(self.recording_ms()))
