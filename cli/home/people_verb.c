@@ -28,8 +28,8 @@ static int list(struct context *c, struct people *p, const char *text, struct fa
 		else if (strcmp(one->code, PEOPLE_NOBODY))
 			fprintf(c->out, "%s  %s\n", safe(one->code), safe(one->name));
 		else
-			fprintf(c->out, _("%8s  %s (not a person, so events record this text "
-					  "instead of a code)\n"), PEOPLE_NOBODY,
+			fprintf(c->out, _("%8s  %s (marked as not being a person's name, so "
+					  "events show it as typed)\n"), PEOPLE_NOBODY,
 				safe(one->name));
 	}
 	if (c->json)
