@@ -199,9 +199,10 @@ bool http_credential(const struct http_request *r, char out[HTTP_CREDENTIAL_MAX]
 		if (size < 0 || memchr(pair, '\0', (size_t)size))
 			return false;
 		pair[size] = '\0';
-		value = strchr(pair, ':');
-		if (!value++)
+		const char *colon = strchr(pair, ':');
+		if (!colon)
 			return false;
+		value = colon + 1;
 	} else if (strncasecmp(scheme, "Bearer ", 7)) {
 		return false;
 	}
