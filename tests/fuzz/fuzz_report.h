@@ -16,10 +16,10 @@ static inline void fuzz_erasure(const struct report *f, const struct report_wipe
 {
 	REQUIRE(e->result <= TRAC__OUTCOME__FAILURE);
 	/* a person reads what no word is known for */
-	REQUIRE(e->result >= TRAC__OUTCOME__SUCCESS || is_certificate);
+	REQUIRE(e->result >= TRAC__OUTCOME__SUCCESS || is_certificate || e->by_hand);
 	/* a success has no doubt, an identified disk and a full verification, of which certificates
 	 * may say nothing */
-	REQUIRE((e->result == TRAC__OUTCOME__SUCCESS) == !e->doubt[0]);
+	REQUIRE((e->result == TRAC__OUTCOME__SUCCESS) == (!e->doubt[0] && !e->by_hand));
 	if (e->result == TRAC__OUTCOME__SUCCESS) {
 		REQUIRE(wiped_disk(f, e)->serial[0]);
 		REQUIRE(is_certificate || e->verification == TRAC__VERIFICATION_TYPE__FULL);
