@@ -229,13 +229,7 @@ can_browse() {
 	installed chromium node npm ||
 		{ say "missing: chromium, node or npm, so no page was tested"; return 1; }
 	NPM=$(realpath "$BUILD")/npm
-	mkdir -p "$NPM"
-	(
-		flock 9
-		[ -d "$NPM/node_modules/playwright-core" ] ||
-			npm install --silent --no-save --no-audit --no-fund --prefix "$NPM" \
-				axe-core@4 playwright-core@1 >/dev/null 2>&1
-	) 9>"$NPM.lock" ||
+	tests/web/install.sh "$NPM" >/dev/null 2>&1 ||
 		{ say "missing: playwright-core, which npm installs, so no page was tested"; return 1; }
 }
 # open_programs: copies the programs to where each user of the machine may run them: others may not

@@ -13,8 +13,7 @@ take_demo() {
 	local siret
 	export NPM
 	NPM=$(realpath "$BUILD")/npm
-	[ -d "$NPM/node_modules/playwright-core" ] || npm install --silent --no-save --no-audit \
-		--no-fund --prefix "$NPM" axe-core@4 playwright-core@1
+	tests/web/install.sh "$NPM"
 	TMPDIR=$taken KEEP=1 tests/demo/run.sh >/dev/null
 
 	install -m 644 "$demo"/certificate.{pdf,bundle} "$demo/authority/authority.vkey" doc/sample
