@@ -97,7 +97,7 @@ say "a revocation, and a bundle that hides it"
 trac authority member revoke beta --reason misbehaved --from 0 >/dev/null
 bundle authority revoked
 is 2 "$WORK/revoked"
-said 'statement 4 .*, dated 20.*, revoked beta from its entry 0 onwards; .* void: 1$'
+said 'statement 4 .*, dated 20.*) revoked beta from its entry 0 onwards; .* void: 1$'
 said '1 of 3 entries are void'
 short 2 "$WORK/revoked"
 said '^Beware:  *events that are void because their author was revoked: 1'

@@ -69,7 +69,7 @@ hub=${first[0]}
 trac "$hub" restore --keys "$WORK/saved-$hub/keys.sealed" --passphrase-file "$WORK/pass" >/dev/null
 start "$hub"
 must_say "$hub" status "was restored and has no member log yet"
-must_say "$hub" doctor "does not know the members of $NETWORK yet"
+must_say "$hub" doctor "does not know the members of the network $NETWORK yet"
 start alpha
 wait_for 60 "the hub knows the members" field_is "$hub" admitted true
 wait_for 20 "it has the events of alpha" holds "$hub" alpha 2

@@ -107,7 +107,7 @@ function showFindings(summary, isReliable) {
 	const notes = summary.findings.map((one) => findingNote(one.wording[0], findingSentence(one)));
 	if (!notes.length && isReliable)
 		notes.push(findingNote("ok", ["Aucun appareil n'est parti avec des données.",
-			"No device left with data."]));
+			"No device left the workshop with data."]));
 	return [title, element("p", say([
 		`Appareils reçus\u00a0: ${devices}. Réemployés ou prêts à l'être\u00a0: ${reused}.`,
 		`Devices received: ${devices}. Reused or ready for reuse: ${reused}.`])), ...notes];

@@ -36,7 +36,7 @@ done
 /usr/bin/python3 tests/net/browse.py "$BUILD/verify.html" "$VKEY" "${files[@]}" >"$WORK/answers"
 exits 0 grep "$LEAKED.*Devices received: 2.*1 device left with data.*heard:.*1 device left" \
 	"$WORK/answers"
-exits 0 grep "$CLEAN.*Devices received: 1.*No device left with data" "$WORK/answers"
+exits 0 grep "$CLEAN.*Devices received: 1.*No device left the workshop with data" "$WORK/answers"
 
 if [ "$kept" ]; then
 	cp "$WORK/proofs/proof-$LEAKED-2025".{pdf,bundle} "$kept"
