@@ -6,6 +6,8 @@ set -euo pipefail
 cd "$(dirname "$0")/../.."
 # mounts stay in a namespace of this test
 if [ -z "${OWN_MOUNTS:-}" ] && [ "$(id -u)" = 0 ]; then
+	unshare -m true 2>/dev/null ||
+		{ echo "not possible: this machine gives no mount namespaces"; exit 0; }
 	OWN_MOUNTS=1 exec unshare -m bash "tests/net/$(basename "$0")"
 fi
 # shellcheck source=tests/net/lib.sh

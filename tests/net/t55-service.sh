@@ -10,6 +10,8 @@ if [ "$(id -u)" != 0 ]; then
 fi
 # runs in its own namespaces, with its own users, /var/lib and network
 if [ -z "${OWN_WORLD:-}" ]; then
+	unshare --mount --net true 2>/dev/null ||
+		{ echo "not possible: this machine gives no mount namespaces"; exit 0; }
 	OWN_WORLD=1 exec unshare --mount --net bash "tests/net/$(basename "$0")"
 fi
 # shellcheck source=tests/net/lib.sh

@@ -8,6 +8,8 @@ cd "$(dirname "$0")/../.."
 if [ -z "${OWN_WORLD:-}" ]; then
 	own=(--mount)
 	[ "$(id -u)" = 0 ] || own+=(--user --map-root-user)
+	unshare "${own[@]}" true 2>/dev/null ||
+		{ echo "not possible: this machine gives no mount namespaces"; exit 0; }
 	OWN_WORLD=1 exec unshare "${own[@]}" bash "tests/net/$(basename "$0")"
 fi
 # shellcheck source=tests/net/lib.sh
