@@ -58,7 +58,7 @@ is "$(line "$last-03" 31)" 1,7,7
 is "$(line "$last-T1" R76)" ,9,9
 is "$(line "$last-03" FR)" 2,9,9
 is "$(line "$last-05" 82)" 0,0,0
-file "$out/year/tableur.xlsx" | grep -q Excel || fail "no workbook"
+unzip -tq "$out/year/tableur.xlsx" xl/workbook.xml >/dev/null || fail "no workbook"
 grep -q "^mars $last;01/03/$last;31/03/$last;31;Haute-Garonne (31);.*;tracd, réseau fne.example, .*;Licence" \
 	"$out/year/tableur.csv" || fail "the French table does not say where it is from"
 grep -q "^$last-03,.*,76,[a-z]" "$out/year/indicateurs.csv" || fail "no code of the region"
