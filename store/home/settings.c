@@ -156,8 +156,8 @@ static int refuse_value(cfg_t *cfg, const struct setting *t, const char *value)
 static int refuse_second(cfg_t *cfg, const struct setting *t, const char *value)
 {
 	now->refused = true;
-	return fault_set(now->f, FAULT_CONFIG, "%s:%d: the setting %s is given twice, the second "
-					       "time as \"%.80s\". Give it only once. Expected: %s",
+	return fault_set(now->f, FAULT_CONFIG, "%s:%d: %s is given twice, the second time as "
+			 "\"%.80s\". Give this setting only once. Expected: %s",
 			 now->path, cfg->line, t->name, value, t->accepted);
 }
 

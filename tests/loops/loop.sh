@@ -79,7 +79,7 @@ if [ "${ERASE:-}" ]; then
 		trac "$name" erase --name "$ERASE" --yes --quiet || say "   $name keeps it"
 	done
 	for name in "${online[@]}"; do
-		trac "$name" erase --status | grep -q 'No event' ||
+		trac "$name" erase --status | grep -q 'No name has been erased' ||
 			wait_for 120 "all have erased what $name said" gone "$name"
 	done
 	"$BUILD/loops/loop" expect "$file" "$BIN/trac" "$WORK" "$hub" >"$WORK/again" ||

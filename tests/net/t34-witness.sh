@@ -178,7 +178,7 @@ while read -r at; do
 		status=none
 done < <(grep -abo "$row" "$WORK/lille/store/data.mdb" | cut -d: -f1)
 expect 500 "a row that rotted"
-grep -q 'is damaged in the database' "$WORK/body" || fail "500 says $(cat "$WORK/body")"
+grep -q 'last cosignature for that log is damaged' "$WORK/body" || fail "500 says $(cat "$WORK/body")"
 curl -s "$URL/witness/$(sha "$NETWORK/members")/checkpoint" | grep 'is damaged' >/dev/null ||
 	fail "a damaged row is shown as none"
 

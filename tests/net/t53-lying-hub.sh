@@ -89,7 +89,7 @@ done <<END
 other|device|it answers about another device|omitted event gamma/${received[device]}
 empty|disk|it knows nothing|omitted event gamma/${received[disk]}
 refuse|disk|it refuses: the next hub is asked|it does not want to
-old|disk|it shows an old state|answer was rejected as out of date
+old|disk|it shows an old state|the hub's answer was rejected as out of date
 END
 trac alpha status --json | grep 'hub metz omitted' >/dev/null || fail "the operator is not told"
 check_all

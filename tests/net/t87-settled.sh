@@ -45,7 +45,7 @@ rec alpha corrected 14 "target=$said" reason=incorrect_data
 voided=$said
 show alpha PF0WRONG
 says '2026-03-12 Atelier Garonne undone: "data erased, verified (disk WDFIRST1)" of 2026-03-11'
-says '2026-03-14 Atelier Garonne corrected: "ERASURE FAILED: data remain on the disk (disk WDOTHER2)" of 2026-03-13'
+says '2026-03-14 Atelier Garonne corrected: "ERASURE FAILED (disk WDOTHER2)" of 2026-03-13'
 says 'data erased, verified (disk WDFIRST1) (undone later)'
 says 'data remain on the disk (disk WDOTHER2) (corrected later)'
 

@@ -135,5 +135,5 @@ record alpha received serial=5CG8SHARE5 maker=HP origin=external donor_type=comp
 revoked() { grep -q '"revoked": true' <(trac lille members --json); }
 wait_for 20 "lille knows that gamma is revoked" revoked
 wait_for 20 "it goes at alpha" erase alpha
-told "their logs are closed: gamma/0"
+told "accept no new entries: gamma/0"
 check_all

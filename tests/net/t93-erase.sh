@@ -76,7 +76,7 @@ trac alpha erase --yes <<<"$NAME" >/dev/null
 for node in authority lille lyon alpha; do
 	wait_for 60 "$node has the name in no file" silent "$node"
 done
-holders_are() { [ "$(trac alpha erase --status | sed -n 's/^  \([a-z]*\), .*/\1/p' | xargs)" = "$1" ]; }
+holders_are() { [ "$(trac alpha erase --status | sed -n 's/^  \([a-z]*\) (.*/\1/p' | xargs)" = "$1" ]; }
 wait_for 30 "all but one have said so" holders_are beta
 start beta
 wait_for 60 "beta has the name in no file" silent beta

@@ -64,7 +64,7 @@ for i, w in enumerate(sorted(json.load(sys.stdin)["workshops"], key=lambda w: in
 enter_web occitanie
 curl -sL -b "$WORK/jar" "$site/region?lang=en" >"$WORK/out/page"
 ready=$(tr -d '{}" ' <"$WORK/seed/truth.json" | tr , '\n' | awk -F: '/^ready/ { n += $2 } END { print n }')
-says "Ready to be given $ready at $shops workshops"
+says "Ready to be given $ready counting only the $shops workshops"
 
 say "the data officer: a quarter of each département"
 fetch "departments.csv?department=R76&period=$quarter" places

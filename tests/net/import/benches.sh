@@ -143,7 +143,7 @@ case_blancco_phone() {
 case_ocs_list_shifted() {
 	import --map r.map --date 2026-12-01 export.csv
 	imported '.recorded == 0 and .waiting == 2'
-	waiting 'all(.why | test("shifted"))'
+	waiting 'all(.why | test("wrong columns"))'
 }
 case_ocs_windows_disk_model() {
 	import pc.xml

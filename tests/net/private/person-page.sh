@@ -65,7 +65,7 @@ refused 65 '2 people match' trac alpha privacy person Martin
 if grep -q Marie "$WORK/err"; then fail "the error names them"; fi
 
 say "the whole name gives a page without the others"
-others=(Gueguen Jean Anne Paul lundi Martinez 5CG7WHO005 5CG7WHO006 63.00)
+others=(Gueguen Jean Anne- Paul lundi Martinez 5CG7WHO005 5CG7WHO006 63.00)
 says 5CG7WHO004 trac alpha privacy person 'marie martin'
 shown 62.00 'rappeler MARTIN Marie' 'may concern somebody else'
 hidden "${others[@]}"

@@ -32,7 +32,7 @@ def check_tray(shop):
     done = announce(shop, 'local_authority', town, '--donor', TOWN,
                     '--donor-name', 'Mairie de Labège')
     assert done.returncode == 0, done
-    expect('is the number of "Mairie de Labège"',
+    expect('is the number of the donor "Mairie de Labège"',
            announce(shop, 'company', firm, '--donor', TOWN, '--donor-name', 'Acme').stderr)
     assert announce(shop, 'company', firm, '--donor', FIRM).returncode == 0
     shop.post('/tray', {'do': 'donor', 'code': TOWN})
