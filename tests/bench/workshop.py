@@ -165,6 +165,7 @@ def filled_workshop(programs, directory, size):
             (directory / 'filled').touch()
         with workshop.running():
             workshop.wait_idle()
+            wait_for('tracd has no background work', workshop.is_resting, 3600)
             yield workshop
 
 
@@ -300,12 +301,13 @@ class Bench:
         self.node.trac(*arrival(new_serial()))
         return (time.monotonic() - start) * 1000
 
-    def bulk(self, args, devices):
+    def bulk(self, args, devices, runs=1):
         """Also returns the devices a second, and the longest delay of a recording meanwhile."""
-        wait_for('tracd has no background work', self.node.is_resting, 3600)
         usual_ms = statistics.median(self.recording_ms() for _ in range(COMMAND_RUNS))
         waits = [usual_ms]
-        cpu_ms = self.run(args, meanwhile=lambda: waits.append(self.recording_ms()))
+        cpu_ms = statistics.median(
+            self.run(args, meanwhile=lambda: waits.append(self.recording_ms()))
+            for _ in range(runs))
         return cpu_ms, devices * 1000 / cpu_ms, max(waits) - usual_ms
 
     def receive(self, _=None):
@@ -455,7 +457,7 @@ BULK = {
     'export: all devices': lambda b: b.bulk(['export', 'devices', '-o', 'devices.csv'], b.size),
     'proof: 2,000 devices': lambda b: b.bulk(
         ['proof', '--donor', data.LARGE_DONOR, '--here', '--pending', '--quiet'],
-        data.LARGE_DONATION),
+        data.LARGE_DONATION, COMMAND_RUNS),
 }
 
 
