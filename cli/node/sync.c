@@ -111,7 +111,7 @@ void sync_say(const struct sync_told *t, bool french, FILE *out)
 			  "it back.\n"
 			  "The events are also signed if this node connects to the network.\n")
 		      : _("This node signs its waiting events when it connects to the network. It "
-			  "also signs them when the USB drive that you chose with trac sync --sign "
+			  "also signs them when the USB drive that was approved for signing "
 			  "comes back from a hub.\n"), out);
 	}
 	if (t->unread > 0)
