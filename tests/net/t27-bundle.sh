@@ -188,7 +188,7 @@ if command -v chromium >/dev/null; then
 		"$WORK/authority.bundle" >"$WORK/said"
 	[ "$(cut -d' ' -f2 "$WORK/said" | paste -sd' ')" = 'yes partly partly' ] ||
 		fail "the page: $(cat "$WORK/said")"
-	said 'events from a log with two conflicting histories: 3'
+	said 'events of a log with two histories: 3'
 else
 	say "missing: chromium, so the page /verify is not tested"
 fi

@@ -65,11 +65,11 @@ rec alpha corrected 12 "target=$said" reason=did_not_occur
 show alpha 5CG8123ABD
 begins 'DEVICE HP, serial 5CG8123ABD Every event recorded for this item was undone'
 says 'received from a company (undone later)'
-says 'The undone events also named these devices: DEVICE HP, serial 5CG8123ABC Announced from'
+says 'The undone events also named these devices: DEVICE HP, serial 5CG8123ABC Announced as'
 silent PF0OTHER
 silent 'may still contain data'
 show alpha 5CG8123ABC
-begins 'DEVICE HP, serial 5CG8123ABC Announced from a company'
+begins 'DEVICE HP, serial 5CG8123ABC Announced as a donation from a company'
 says 'received from a company (undone later)'
 silent 5CG8123ABD
 rec alpha received 13 serial=5CG8123ABD maker=HP origin=external donor_type=company
@@ -102,7 +102,7 @@ show alpha PF0NOTYET
 says 'Announced by Mairie de Labège, not here yet'
 announce PF0NODONOR announced.maker=Lenovo donor_type=company
 show alpha PF0NODONOR
-says 'Announced from a company, not here yet'
+says 'Announced as a donation from a company, not here yet'
 
 say "a failed erasure and its retry that are named differently: the screen has the way out"
 retry() { # SERIAL FAILED WIPED: of a device with one disk, which one of both does not name
@@ -171,7 +171,7 @@ trac beta show --json "$failed" >"$WORK/json"
 id=$(sed -n 's/.*"id": "\([0-9a-f]*\)".*/\1/p' "$WORK/json" | head -n 1)
 rec beta corrected 15 "target=$id" reason=did_not_occur
 show beta PF0AGAIN3
-says 'undone: "ERASURE FAILED: data remain on the disk" of 2026-03-11 (no effect: only the author'
+says 'undone: "ERASURE FAILED" of 2026-03-11 (no effect: only the author'
 says 'no serial): ERASURE FAILED'
 
 say "nothing is offered where both are named, or look different: these are two disks"
