@@ -305,7 +305,7 @@ static void a_list_twice_is_refused(void **state)
 	(void)state;
 	assert_int_equal(load("member = x\nrole = hub\npeers = {\"" PEER "@h:1\"}\n"
 			      "peers = {\"" PEER "@h:2\"}\n"), -1);
-	assert_non_null(strstr(f.text, "tracd.conf:4: the setting peers is given twice"));
+	assert_non_null(strstr(f.text, "tracd.conf:4: peers is given twice"));
 }
 
 static void the_authority_must_be_of_a_network(void **state)
