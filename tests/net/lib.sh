@@ -260,7 +260,7 @@ start_hubs() {
 # late_clock: builds late.c, and sets $LATE, which is preloaded to set clocks ahead; false: it
 # cannot
 late_clock() {
-	if ! "${CC:-cc}" -D_GNU_SOURCE -shared -fPIC -O1 -o "$WORK/late.so" tests/net/late.c -ldl; then
+	if ! "${CC:-cc}" -D_GNU_SOURCE -shared -fPIC -O1 -o "$WORK/late.so" tests/net/late.c; then
 		say "not possible: no compiler to build the clock with"
 		return 1
 	fi
