@@ -33,10 +33,10 @@ static int amounts_refuse(const struct amount_column *c, const struct amount_see
 {
 	uint64_t cents;
 	value_digits(whole->text, &cents);
-	return fault_set(f, FAULT_INPUT, "%1s is %s here (without decimals), but %s on line %u. "
-					 "The amount here could therefore be in euros or in cents. "
-					 "Write %s,00 if it is in euros, or %llu,%02llu if it is "
-					 "in cents",
+	return fault_set(f, FAULT_INPUT, "%1s is %s, which could mean euros or cents, because the "
+					 "list also has an amount with decimals (%s on line %u). "
+					 "Write %s,00 if you mean euros, or %llu,%02llu if you "
+					 "mean cents",
 					 c->name, whole->text, c->decimal.text,
 			 c->decimal.line, whole->text, (unsigned long long)(cents / 100),
 			 (unsigned long long)(cents % 100));

@@ -39,13 +39,13 @@ static void write_attested(const struct completeness *c, bool french, struct buf
 			     time, hubs, c->donor);
 	else if (c->covered < c->device_count)
 		write_format(out,
-			     _("this file is complete as of %s UTC, according to %s, for only %u "
-			       "of its %u devices"),
+			     _("as of %s UTC, according to %s, this file has the complete history "
+			       "of only %u of its %u devices"),
 			     time, hubs, c->covered, c->device_count);
 	else if (c->covered == 1)
 		write_format(out,
-			     _("this file is complete as of %s UTC, according to %s, for this "
-			       "device only"),
+			     _("as of %s UTC, %s confirmed that this file lacks no event about "
+			       "this device. Other devices are not covered"),
 			     time, hubs);
 	else
 		write_format(out,
@@ -65,8 +65,8 @@ static void write_attested(const struct completeness *c, bool french, struct buf
 	}
 	if (c->is_lagging)
 		write_format(out, ". %s",
-			     _("No attesting hub was up to date with the network when it signed, "
-			       "so events may be missing"));
+			     _("Each hub that declared this file complete was out of sync with the "
+			       "network at the time, so events may be missing"));
 }
 
 static const char *unattested_text(enum attestation_flaw flaw)
@@ -79,8 +79,8 @@ static const char *unattested_text(enum attestation_flaw flaw)
 				     "attestation is for another donor, or covers fewer devices "
 				     "than the file"),
 		[FLAW_BEHIND] = N_(
-			"nobody has attested that this file is complete: its "
-			"attestation is from a hub that had not yet received all events"),
+			"this file is not known to be complete: the hub that attested it had not "
+			"yet received all events"),
 		[FLAW_FORKED] = N_("nobody has attested that this file is complete: some of its "
 				   "events are from a log that exists in two conflicting versions"),
 	};
@@ -156,7 +156,8 @@ int attested_refuse(const struct completeness *c, const char *path, struct fault
 	if (!completeness_is_refuted(c))
 		return 0;
 	return fault_set(f, FAULT_UNPROVED,
-			 "%s: the file lacks events that a hub has attested. Ask a hub for the "
-			 "same document, and inform the network's authority",
+			 "%s is incomplete: it omits events that exist according to a hub's signed "
+			 "statement. Ask a hub for its version of this file, and inform the "
+			 "network's authority",
 			 path);
 }

@@ -80,7 +80,7 @@ static void say_audited(const struct telling *t)
 		[TRAC__AUDIT_DECISION__REUSE] = N_("audited: to be reused"),
 		[TRAC__AUDIT_DECISION__PARTS] = N_("audited: good for parts only"),
 		[TRAC__AUDIT_DECISION__WEEE] = N_("audited: to be recycled"),
-		[TRAC__AUDIT_DECISION__WAIT] = N_("audited: to be decided later"),
+		[TRAC__AUDIT_DECISION__WAIT] = N_("audited: no decision yet on reuse"),
 	};
 	Trac__AuditDecision d = t->event->audited->decision;
 	bool known = d > 0 && (size_t)d < sizeof what / sizeof *what;

@@ -177,8 +177,8 @@ static void print_title(struct context *c, const struct kind *k)
 	fprintf(c->out, "%s\n\n", k->needs_device
 		? _("This event requires a device: specify serial and maker, imei, uuid, label or "
 		    "another identifier.")
-		: _("The device is optional: specify serial and maker, imei, uuid, label or "
-		    "another identifier."));
+		: _("This event does not require a device. To name one, specify serial and maker, "
+		    "imei, uuid, label or another identifier."));
 }
 
 /* The names of the session's language come first. */

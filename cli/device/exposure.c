@@ -67,10 +67,9 @@ const char *exposure_advice(const struct exposure *e)
 			"hub and the network's authority have been upgraded and have run for an "
 			"hour.");
 	if (e->readable > 0)
-		return _("To remove the details of recipients' households from the shared log, use "
-			 "the setting move_hand_overs. The details are then removed once the month "
-			 "in which the device was handed over has ended. The setting does not "
-			 "apply to devices given to an intermediary or a public body. See man "
-			 "tracd.conf.");
+		return _("To remove household details from the shared log, enable the setting "
+			 "move_hand_overs. If a device was handed over in March, for example, the "
+			 "details are removed after March ends. The setting does not apply to "
+			 "devices given to an intermediary or a public body. See man tracd.conf.");
 	return "";
 }

@@ -85,9 +85,9 @@ int hand_back_complete(struct client *c, const char *device, struct fields *even
 		rc = hand_back_fill(l, event, f);
 	else if (rc == 0)
 		rc = fault_set(f, FAULT_INPUT,
-			       "cannot hand back \"%s\": the device is not recorded as brought in "
-			       "for repair. If a user did bring it in, first record it as "
-			       "returned, with reason=after_sales",
+			       "cannot hand \"%s\" back to its user: the device is not recorded as "
+			       "brought in for repair. If it was brought in, first record a "
+			       "\"returned\" event with reason=after_sales",
 			       device);
 	query_clear(&k);
 	return rc;

@@ -116,7 +116,7 @@ const char *lot_row_text(const struct lot_row *row)
 	case LOT_UNEXPECTED:
 		return _("unexpected");
 	case LOT_MISMATCH:
-		return _("misread: the device arrived under another serial number than announced");
+		return _("arrived, but its serial number differs from the announced one");
 	}
 	return "?";
 }
@@ -484,7 +484,7 @@ static int call_lot(struct context *c, char *lot, const char *name, struct fault
 	Trac__LotsRequest q = TRAC__LOTS_REQUEST__INIT;
 	Trac__Request request = TRAC__REQUEST__INIT;
 	if (!lot)
-		return fault_set(f, FAULT_USAGE, "--called needs the code of a lot: trac lot CODE "
+		return fault_set(f, FAULT_USAGE, "specify which lot to name: trac lot CODE "
 						 "--called TEXT");
 	q.lot = lot;
 	q.called = (char *)name;

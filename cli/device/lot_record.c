@@ -270,10 +270,10 @@ static int check_typed(const struct lot_job *j, struct fault *f)
 	if (rc == 0)
 		rc = fields_check_typed(&typed, NULL, f);
 	if (rc == 0 && fields_value(&typed, "id"))
-		rc = fault_set(f, FAULT_USAGE, "an id names one event, but --lot records an event "
-					       "for each device. Omit the id. Even without an id, "
-					       "repeating the command on the same day records "
-					       "nothing twice");
+		rc = fault_set(f, FAULT_USAGE, "the field id cannot be used with --lot, because "
+					       "each device gets its own event. Omit the id. "
+					       "Repeating the command on the same day will not "
+					       "create duplicates");
 	fields_clear(&typed);
 	return rc;
 }

@@ -62,10 +62,10 @@ static const char *closing_text(bool forget, bool is_logged)
 		return _("The recipient's name is deleted. Other members can still read the "
 			 "household details listed above, because the shared log contains those "
 			 "details. trac doctor explains how to redact them.");
-	return _("The recipient's name is deleted. The household details are hidden now, and will "
-		 "be deleted on the 3rd of the month after the device was handed over, once the "
-		 "hubs have been sent that month's totals. Other members can still read the rest "
-		 "of the event, as listed above.");
+	return _("The recipient's name is deleted, and the household details are hidden. Those "
+		 "details are deleted once the hubs have been sent the totals for the month of the "
+		 "hand-over, on the 3rd of the following month. Other members can still read the "
+		 "rest of the event, as listed above.");
 }
 
 static int print(struct context *c, const Trac__RecipientsReply *r, bool forget, struct fault *f)
@@ -138,9 +138,9 @@ static int audit_add(struct context *c, char *device, struct buffer *out, struct
 	buffer_clear(&line);
 	unpack_free(reply);
 	if (r && out->used == before)
-		fault_set(f, FAULT_ABSENT, "the household details of the recipient of \"%s\" are "
-					   "in the log, so no audit file is needed. The auditor "
-					   "can read them with trac show", device);
+		fault_set(f, FAULT_ABSENT, "no audit file is needed for \"%s\": its recipient's "
+					   "household details are already in the shared log, where "
+					   "the auditor can read them with trac show", device);
 	return out->used > before ? 0 : -1;
 }
 
@@ -346,8 +346,10 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 {
 	const bool forget = given(a, "forget"), audit = given(a, "audit"), check = given(a, "check");
 	if (forget + audit + check > 1 || check == (a->count > 0))
-		return fault_set(f, FAULT_USAGE, "specify a device, a device with --forget, "
-						 "devices with --audit FILE, or only --check FILE");
+		return fault_set(f, FAULT_USAGE, "use one of: trac household DEVICE, trac "
+						 "household DEVICE --forget, trac household "
+						 "DEVICE... --audit FILE, trac household --check "
+						 "FILE");
 	if (audit || check)
 		return audit ? audit_write(c, a, f) : audit_check(c, given(a, "check"), f);
 	if (forget && a->count > 1)

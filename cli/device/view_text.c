@@ -73,8 +73,9 @@ static void write_proof(const struct proved_entry *e, bool french, struct buffer
 		break;
 	case LINE_ORPHAN:
 		write_format(out, _("this event comes from an old log (epoch %u) that its author "
-				    "has since replaced. Nothing proves that the event is in the "
-				    "final version of the old log"), e->closed->epoch);
+				    "has closed and replaced. The event is signed, but nothing "
+				    "proves that it was in that log when the log was "
+				    "closed"), e->closed->epoch);
 		break;
 	}
 }
@@ -83,7 +84,8 @@ static void write_notes(unsigned notes, struct buffer *out)
 {
 	static const struct { unsigned bit; const char *text; } row[] = {
 		{ NOTE_CORRECTED, N_("corrected") },
-		{ NOTE_OUT_OF_ORDER, N_("unexpected at this stage of the device's history") },
+		{ NOTE_OUT_OF_ORDER, N_("event not expected at this stage of the device's "
+					"history") },
 		{ NOTE_REPEATED, N_("repeated, counted once") },
 		{ NOTE_INVALID, N_("not valid") },
 		{ NOTE_CLOCK_SUSPECT, N_("date doubtful") },
@@ -342,12 +344,12 @@ static void print_life(const struct view *v, unsigned life, bool french, FILE *o
 	buffer_clear(&text);
 	/* why its identifiers are taken to belong to one device */
 	static const char *const how[] = {
-		[BY_ENTRY] = N_("both identifiers appear in one event"),
+		[BY_ENTRY] = N_("one event gives both identifiers for the same device"),
 			     [BY_LINK] = N_("linked manually"),
-		[BY_BARE_SERIAL] = N_("the serial number was recorded without a maker, and is "
-				      "known for only one maker"),
-		[BY_MEDIUM_PAIR] = N_("two identifiers match, though neither would be enough "
-				      "alone"),
+		[BY_BARE_SERIAL] = N_("both have the same serial number; one lacks the maker, but "
+				      "only one maker is known to use that number"),
+		[BY_MEDIUM_PAIR] = N_("the records share two identifiers; one alone would not "
+				      "prove that it is the same device"),
 		[BY_ANNOUNCEMENT] = N_("the device was announced and received in the same lot"),
 	};
 	char name[2][NAME_TEXT];
@@ -454,8 +456,8 @@ static void print_forks(const struct view *v, bool french, FILE *out)
 		if (closed)
 			fprintf(out, _("    The log exists in two conflicting versions, and the "
 				       "network's authority chose one.\n"
-				       "    The first %s entries of that version are used, as are "
-				       "the entries common to both.\n"),
+				       "    An entry counts if it is in both versions, or among "
+				       "the first %s of the chosen one.\n"),
 				     number_text(closed->size, french, small));
 		else
 			fputs(_("    The log exists in two conflicting versions. Until the "

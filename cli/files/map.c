@@ -32,7 +32,9 @@ static int take_line(struct map *m, char *line, struct fault *f)
 		return 0;
 	char *mark = arrow ? arrow : equals;
 	if (!mark)
-		return fault_set(f, FAULT_INPUT, "\"%.60s\" is neither TITLE -> FIELD nor FIELD=VALUE",
+		return fault_set(f, FAULT_INPUT, "\"%.60s\" is not a valid mapping. Write TITLE -> "
+			"FIELD to map a column title to a field, or FIELD=VALUE to set a field for "
+			"all rows",
 				 line);
 	char *value = trim(mark + (arrow ? 2 : 1));
 	*mark = '\0';

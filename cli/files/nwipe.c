@@ -146,7 +146,7 @@ static const char *doubt_of(const struct nwipe_run *r, const struct nwipe_disk *
 		return FAULT_WORDS("the Error Summary table of the nwipe log has no row for this "
 				   "disk");
 	if (d->pass_errors || d->verify_errors || d->sync_errors || d->flagged)
-		return FAULT_WORDS("a table at the end of the log reports errors for this disk");
+		return FAULT_WORDS("a summary table in the nwipe log reports errors for this disk");
 	if (!is_since(r, ERROR_TABLE) && was_stopped(d))
 		return FAULT_WORDS("the log does not show that the last round of the wipe "
 				   "finished");

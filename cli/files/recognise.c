@@ -329,7 +329,7 @@ static int read_tree(enum report_format format, struct span text, struct report 
 		if (d.count == 1 || format_of(j) == format)
 			rc = formats[format].tree(j, out, f);
 		if (rc < 0 && d.count > 1)
-			fault_prefix(f, "output %u of the file", d.count);
+			fault_prefix(f, "report number %u in the file", d.count);
 		json_decref(j);
 	}
 	documents_close(&d);

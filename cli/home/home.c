@@ -170,9 +170,9 @@ int authority_parse(const char *text, struct verifier *v, char network[NETWORK_M
 	const char *slash = strchr(v->name, '/');
 	size_t size = slash ? (size_t)(slash - v->name) : 0;
 	if (!slash || strcmp(slash, "/members") || size > NETWORK_MAX || v->type != KEY_ED25519) {
-		return fault_set(f, FAULT_CONFIG, "the authority's key is named \"%s\", not "
-						  "NETWORK/members. Use the line that trac init "
-						  "authority printed",
+		return fault_set(f, FAULT_CONFIG, "the key \"%s\" is not an authority's key, whose "
+						  "name has the form NETWORK/members. Use the key "
+						  "that 'trac init authority' printed",
 				 v->name);
 	}
 	memcpy(network, v->name, size);

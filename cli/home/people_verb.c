@@ -99,8 +99,7 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 static const struct option_row option[] = {
 	{ "add", 0, "NAME", false, N_("add a person, and print their code") },
 	{ "code", 0, "CODE", false,
-	  N_("with --add: attach NAME to this existing person code, to correct the person's name "
-	     "or to enter a lost name again") },
+	  N_("with --add: correct or restore the name of the person with this code") },
 	{ "remove", 0, "NAME", false, N_("remove a person permanently, by name or code") },
 	{ "role", 0, "TEXT", false,
 	  N_("declare that TEXT is a role or an organisation, not a person, so that events record "

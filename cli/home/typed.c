@@ -91,16 +91,17 @@ void typed_say_new(const char *home, unsigned before, FILE *out)
 			wrap_format(out, _("\"%s\" stays in this workshop: other members see the "
 					   "code %s instead of this text\n"), safe(text), row->key);
 		else
-			wrap_format(out, _("\"%s\" stays in this workshop, in case it contains a "
-					   "person's name: other members see only the words that "
-					   "are on tracd's list of brands and models\n"),
+			wrap_format(out, _("The text \"%s\" may contain a person's name, so it is "
+					   "not shared in full. Other members see only the words "
+					   "that tracd recognises as brands or models\n"),
 				    safe(text + strcspn(text, "=") + 1));
 	}
 	if (count > TOLD_MAX)
-		wrap_format(out, dngettext("trac", "%u more text that you entered stays in this "
-						   "workshop, in case it contains a name\n",
-			"%u more texts that you entered stay in this workshop, in case they "
-			"contain names\n",
+		wrap_format(out, dngettext("trac", "%u more value that you typed is hidden from "
+						   "other members, in case it contains a person's "
+						   "name\n",
+			"%u more values that you typed are hidden from other members, in case they "
+			"contain people's names\n",
 					   count - TOLD_MAX), count - TOLD_MAX);
 	typed_close(t);
 }

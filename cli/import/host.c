@@ -207,16 +207,16 @@ int wipe_check_date(const struct import *i, const struct fields *event, struct f
 	int rc = look_up(i, event, &v, &life, f);
 	if (rc == 0 && is_success && left_and_returned_on(life, ms))
 		rc = fault_set(f, FAULT_INPUT,
-			       "the wipe's %1s is %.10s, the day on which the device left and came "
-			       "back to the workshop, so the wipe may predate its return. If the "
-			       "device was wiped after its return, accept the wipe and enter its "
-			       "date. Otherwise dismiss this item and wipe the device again",
+			       "the wipe's %1s is %.10s. The device left the workshop and came "
+			       "back that day. If it was wiped after it came back, accept the wipe "
+			       "and enter its date. Otherwise dismiss this item and wipe the "
+			       "device again",
 			       "date", date);
 	else if (rc == 0 && !is_success && !time_is_possible(life, ms))
 		rc = fault_set(f, FAULT_INPUT,
-			       "the wipe's %1s is %.10s, when the device was not in the workshop. "
-			       "The clock of the computer may be wrong: accept the wipe with its "
-			       "true date",
+			       "the wipe's %1s is %.10s, but the device was not in the workshop on "
+			       "that day. The computer's clock may have been wrong. Accept this "
+			       "item and enter the true date of the wipe",
 			       "date", date);
 	view_clear(&v);
 	return rc;

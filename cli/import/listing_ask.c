@@ -223,7 +223,7 @@ static int listing_ask_donor(struct listing *i, const struct map *before, struct
 	for (int type = 1; word_of(e, type, false); type++)
 		write_format(&above, " %d %s%s", type, word_label(e, type, i->c->french),
 			     !word_of(e, type + 1, false) ? "" : type == 5 ? ",\n " : ",");
-	write_format(&above, "%s\n", may_be_unknown ? _(", 0 not known yet") : "");
+	write_format(&above, "%s\n", may_be_unknown ? _(", 0 donor not known yet") : "");
 	if (proposal)
 		snprintf(ask, sizeof ask, _("(Enter: %d %s): "), proposal, word_label(e, proposal,
 					    i->c->french));

@@ -712,8 +712,9 @@ void listing_tell_before(const struct listing *i)
 				 "twice\n"),
 		    listing_name(i), date_text(b->at_ms, b->zone_minutes, i->c->french, day),
 		    number_text(b->rows, i->c->french, n));
-	wrap_format(i->c->out, _("To see the first event of this list: trac show %s (if the "
-				 "devices arrived again, use --again)\n"),
+	wrap_format(i->c->out, _("To see the first event recorded from this list: trac show %s\n"
+				 "If the devices have arrived again, repeat the import with "
+				 "--again.\n"),
 		    b->event);
 }
 

@@ -84,8 +84,8 @@ static void column_passed(const struct list *l, const struct column *c, struct f
 	 * list_find_owner() */
 	else if (c->passed == PASSED_SCOPE && !list_column(l, "label")
 		 && (k ? k->tag == TRAC__EVENT__BODY_RECEIVED : !list_column(l, "kind")))
-		fault_set(out, FAULT_INPUT, "this column is recorded if the SIRET of the donor is "
-					    "given");
+		fault_set(out, FAULT_INPUT, "these inventory numbers are recorded only if you give "
+					    "the donor's SIRET");
 	else
 		fault_words(out, FAULT_INPUT, passed_text[c->passed]);
 }
@@ -130,8 +130,8 @@ int listing_show(struct listing *i, struct fault *f)
 		table_line(&t);
 		table_cell(&t, "%s", safe(c->title));
 		if (!c->passed && c->is.how == HOW_NUMBER)
-			table_cell(&t, _("%s, only if the cell holds a SIRET (donors' names are "
-					 "not recorded)"), safe(field));
+			table_cell(&t, _("%s: a cell is imported only if it holds a SIRET, not a "
+					 "donor's name"), safe(field));
 		else
 			table_cell(&t, "%s", safe(c->passed ? lang_fault(&why, words) : field));
 		buffer_reset(&values);
@@ -249,9 +249,9 @@ void listing_tell(struct listing *i)
 	tell_columns(i, PASSED_KIND, i->announces ? _("columns not recorded for announced devices "
 						      "(when the devices arrive, import the list "
 						      "again and confirm their arrival): ")
-		     : _("columns not recorded, because they belong to another kind of event, such "
-			 "as \"identified\" (to record them, import the list again and choose that "
-			 "kind): "));
+		     : _("some columns belong to another kind of event, such as a device's "
+			 "identification. To record them, import the list again and choose that "
+			 "kind. Columns not recorded: "));
 	if (l->maker_in)
 		wrap_format(told(i), _("each device's maker is taken from the first words of its "
 				       "cell in the column %s\n"),

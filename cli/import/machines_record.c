@@ -44,9 +44,9 @@ static int check_alike(struct client *c, const struct found_device *d, struct fa
 			    && l->ident[i].kind != TRAC__IDENTIFIER_KIND__BOARD_SERIAL;
 	query_clear(&k);
 	return !is_typed ? 0 : fault_set(f, FAULT_INPUT,
-			 "the serial number %.60s looks like %.60s, which was typed by hand "
-			 "earlier. Accept this item. If both numbers belong to the same device, "
-			 "then run trac same %.60s %.60s",
+			 "the imported serial number %.60s resembles %.60s, which was typed by "
+			 "hand earlier. Accept the import in trac review. Then, if both numbers "
+			 "belong to one device, run trac same %.60s %.60s",
 			 d->serial, alike, alike,
 			 d->serial);
 }
@@ -102,9 +102,9 @@ static int known_machine_check(const struct import *i, const struct found_device
 	    && value_names_device(c, d->chassis_serial))
 		return fault_set(
 			f, FAULT_INPUT,
-			"this machine's chassis has the serial number of the known device %.60s. "
-			"Accept this item. If this machine is that device with a new mainboard, "
-			"then run trac same %.60s %.60s",
+			"this machine may be the known device %.60s with a new mainboard: the "
+			"chassis serial number matches. Accept this item in any case. If it is the "
+			"same device, then run trac same %.60s %.60s",
 			d->chassis_serial, d->chassis_serial, *d->serial ? d->serial : d->uuid);
 	return d->serial[0] ? check_alike(c, d, f) : 0;
 }

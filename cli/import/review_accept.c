@@ -322,8 +322,9 @@ static int machine_fields(const struct acceptance *a, struct fields *l, struct f
 						 a->item->number, a->item->number);
 	if (is_empty)
 		return fault_set(f, FAULT_USAGE,
-				 "the file contains nothing that can be recorded. Specify kind=... "
-				 "and its fields, or dismiss the file");
+				 "the file contains nothing that can be recorded. Enter the event "
+				 "yourself (its type as kind=..., then its fields), or dismiss the "
+				 "file");
 	if (!device_said(&a->said) && device_fields(&found->device, l, f) < 0)
 		return -1;
 	return identified_fields(found, l, f);

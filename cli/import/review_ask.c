@@ -199,7 +199,8 @@ static void say_neighbours(const struct acceptance *a)
 		fields_clear(&other.identity);
 	}
 	if (*one && !several)
-		fprintf(a->i->c->out, _("The other disks of this wipe log are in the device %s.\n"),
+		fprintf(a->i->c->out, _("This wipe report also lists other disks, which are in the "
+					"device %s.\n"),
 				      safe(one));
 }
 
@@ -313,7 +314,7 @@ static int ask_date(struct acceptance *a, const struct talk_step *s, struct faul
 		return 0;
 	time_text(a->file.mtime_ms, zone, c->french, day);
 	snprintf(by, sizeof by, before ? _("Enter: %.40s, as for the previous item")
-		 : a->file.mtime_ms ? _("Enter: %s, the file's modification time")
+		 : a->file.mtime_ms ? _("press Enter to use %s, the file's modification time")
 		 : _("Enter: not known yet"), before ? safe(before) : day);
 	struct question q = question_of(a, s, by, line);
 	name_item(a);

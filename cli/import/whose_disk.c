@@ -259,8 +259,9 @@ bool disk_is_own(const struct report *log, const struct report_disk *disk)
 	       && device_is_named(&log->device);
 }
 
-const char wiped_elsewhere[] = FAULT_WORDS("%s wiped the disk %s, and may have done so for another device: say which "
-					   "one has it");
+const char wiped_elsewhere[] = FAULT_WORDS("the computer %s wiped the disk %s, but the disk may "
+					   "belong to another device. Specify which device it "
+					   "belongs to");
 
 /* The machines of this import have the first word, then tracd, then the log itself. */
 static int whose_find(struct import *i, struct import_file *file, const struct report_disk *disk,
@@ -359,10 +360,10 @@ int disk_whose(struct import *i, struct import_file *file, const struct host *h,
 	    && !asked.is_recorded)
 		rc = fault_set(f, FAULT_INPUT, "the disk %s may already be recorded under its EUI "
 					       "(an identifier that Windows reports instead of the "
-					       "serial number). Run trac show %s to see the "
-					       "recorded disks. If one of them is this disk, "
-					       "accept the wipe with medium.wwn= followed by that "
-					       "EUI. Otherwise accept the wipe unchanged",
+					       "serial number). Run trac show %s. If this disk is "
+					       "listed, copy its EUI and accept the wipe with the "
+					       "extra argument medium.wwn=EUI. Otherwise accept "
+					       "the wipe unchanged",
 					       disk->serial, file->found.device.serial);
 	if (rc == 0)
 		rc = whose_find(i, file, disk, &asked, out, f);

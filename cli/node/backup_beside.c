@@ -129,8 +129,8 @@ static int save_keys(struct beside *b, struct fault *f)
 static void leave_out_file(void *ctx, const char *path)
 {
 	struct fault f;
-	fault_set(&f, FAULT_REFUSED, "%s was not saved, because only the user that runs tracd may "
-				     "read it", path);
+	fault_set(&f, FAULT_REFUSED, "%s is not in the backup, because you cannot read it. Only "
+				     "the user that runs tracd can", path);
 	leave_out(ctx, &f);
 }
 
@@ -183,9 +183,9 @@ static void print_keys(const struct beside *b, const struct context *c)
 					  "them, encrypted with a passphrase"));
 	else if (has_beneficiaries(b->home))
 		fprintf(c->out, "%s\n", _("the keys that identify beneficiaries are never backed "
-					  "up, so that a beneficiary removed with trac forget "
-					  "cannot be restored. If this node's disk fails, those "
-					  "keys are lost"));
+					  "up, and will be lost if this node's disk fails. This is "
+					  "deliberate: a backup must not bring back a beneficiary "
+					  "removed with trac forget"));
 }
 
 void beside_print(const struct beside *b, const struct context *c)

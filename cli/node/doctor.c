@@ -210,12 +210,14 @@ static void judge_alone(const struct doctor_facts *d, const char *until, const c
 	char number[NUMBER_TEXT];
 	number_text(d->status->own_size - d->status->delivered, d->french, number);
 	if (*until && *said)
-		judge_say(l, FAULT_NONE, _("events that are only on this machine: %s. As of %s, "
-					   "two hubs held all events recorded up to %s"),
+		judge_say(l, FAULT_NONE, _("events that are only on this machine: %s. When last "
+					   "confirmed (%s), two hubs had copies of all events "
+					   "recorded up to %s"),
 					 number, said, until);
 	else if (*until)
-		judge_say(l, FAULT_NONE, _("events that are only on this machine: %s. Two hubs "
-					   "hold all events recorded up to %s"), number, until);
+		judge_say(l, FAULT_NONE, _("events that are only on this machine: %s. All events "
+					   "recorded until %s are also stored on two "
+					   "hubs"), number, until);
 	else
 		judge_say(l, FAULT_NONE, _("events that are only on this machine: %s"), number);
 	judge_advise(l, _("unsent events go out at the next connection to a hub (see %speers). To "
@@ -289,11 +291,10 @@ static void judge_old(const struct doctor_facts *d, const struct doctor_old *old
 		return;
 	number_text(old->before, d->french, n);
 	if (d->has_unit && old->dated) {
-		judge_say(l, FAULT_NONE, _("personal data were erased, but older backups may still "
-					   "contain them (number of backups: %s in %s). These "
-					   "backups are removed within 30 days, unless they hold "
-					   "data that this node has lost. To remove them now, run: "
-					   "%sbackup %s --keep %u"), n,
+		judge_say(l, FAULT_NONE, _("erased personal data may remain in older backups (%s "
+					   "found in %s). These backups are removed within 30 "
+					   "days, unless they hold data that this node has lost. "
+					   "To remove them now, run: %sbackup %s --keep %u"), n,
 			  safe(old->folder), d->trac, safe(old->folder), old->since + 1);
 		return;
 	}
@@ -411,9 +412,9 @@ static void judge_settings(const struct doctor_facts *d, struct doctor_line *l)
 static void judge_owner(const struct doctor_facts *d, struct doctor_line *l)
 {
 	if (d->owner == SEEN_GOOD) {
-		judge_say(l, FAULT_NONE, _("the data directory, the keys, the database and the "
-					   "file that records this node's last signature belong to "
-					   "the user that runs tracd"));
+		judge_say(l, FAULT_NONE, _("file ownership is correct: the user that runs tracd "
+					   "owns the data directory, the keys, the database and "
+					   "the record of this node's last signature"));
 	} else if (d->owner == SEEN_BAD) {
 		judge_say(l, FAULT_CONFIG, _("%s does not belong to the user that runs tracd"),
 					   d->foreign);

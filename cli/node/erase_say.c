@@ -58,9 +58,10 @@ void erase_say_plan(struct context *c, const Trac__EraseReply *r, const struct e
 	for (size_t i = 0; i < r->n_old_member; i++)
 		fprintf(c->out, " %s%s", safe(r->old_member[i]), i + 1 < r->n_old_member ? "" : "\n");
 	if (r->guessable > 0)
-		wrap_format(c->out, _("Events recorded before version 0.3.0: %u. The hash of such "
-				      "an event remains in the log, so anyone who knows the rest "
-				      "of the event could work out the erased name.\n"),
+		wrap_format(c->out, _("The erased name could still be guessed from events recorded "
+				      "before version 0.3.0 (%u affected). Their hashes remain in "
+				      "the log, so anyone who knows the rest of such an event can "
+				      "test guesses.\n"),
 			    r->guessable);
 }
 

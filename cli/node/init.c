@@ -413,8 +413,8 @@ static const struct question questions[] = {
 	  NULL },
 	{ "authority", N_("The authority's key (NETWORK/members+...), or a file that contains it"),
 	  TO(HUB) | TO(WORKSHOP), true, NULL },
-	{ "peer", N_("The join line of a running node (trac join prints it there), KEY@HOST:PORT "
-		     "(Enter: skip)"),
+	{ "peer", N_("Another node's KEY@HOST:PORT, as trac join prints it on that node (press "
+		     "Enter to skip)"),
 	  TO(HUB) | TO(WORKSHOP), false, NULL },
 	{ "title", N_("The display name, for example Envie Strasbourg"), TO_ALL, false, NULL },
 	{ "name", N_("The short name in the network, which never changes"), TO_ALL, true,

@@ -119,8 +119,8 @@ static int add_join_line(struct context *c, const char *line, struct fault *f)
 			  "connecting to that node."));
 	else if (!c->quiet)
 		fprintf(c->out,
-			_("The join line was added to the settings. To start the node, "
-			  "run: %s\n"),
+			_("The other node was added to the peers in tracd.conf. To start this "
+			  "node, run: %s\n"),
 			home_start_command(c->home, command));
 	return 0;
 }
@@ -247,14 +247,15 @@ const struct verb verb_join = {
 	.operands = "[INVITATION|LINE]",
 	.summary = N_("join a network with an invitation; print or add a join line"),
 	.manual = N_(
-		"INVITATION is the line that trac invite prints. On a new machine, the command\n"
-		"creates the node, has it admitted and starts the service. A standalone workshop\n"
-		"keeps its history, and the command first shows what will be shared. Spaces, line\n"
-		"breaks and quotation marks in the invitation are ignored. Give - to read it from\n"
-		"standard input. If the command is interrupted, repeat it.\n\n"
-		"A join line holds the public key and the address needed to connect to a node.\n"
-		"Without an argument, the command prints this node's join line. With LINE, it\n"
-		"adds the join line of another node to the settings.\n\n"
+		"With INVITATION (the text that trac invite prints), this machine joins a\n"
+		"network. On a new machine, the command creates the node, has it admitted and\n"
+		"starts the service. A standalone workshop keeps its history, and first sees\n"
+		"what will be shared. Spaces, line breaks and quotation marks in the invitation\n"
+		"are ignored. Give - to read it from standard input. If the command is\n"
+		"interrupted, repeat it.\n\n"
+		"Without an argument, the command only prints this node's join line: the public\n"
+		"key and the address that other nodes need to connect to it.\n\n"
+		"With LINE (another node's join line), it adds that node to the settings.\n\n"
 		"Examples:\n"
 		"  sudo trac join - <invitation.txt\n"
 		"  trac join"),

@@ -103,9 +103,9 @@ static int log_proof_print(const struct context *c, const struct held *h, const 
 		number_text(l->head.size, c->french, n));
 	fprintf(c->out, _("wrote %s: the raw bytes of the log entry\n"), safe(entry));
 	if (is_void)
-		fputs(_("The entry is in the log but is void: it comes after the point at which "
-			"the network's authority revoked the log's author, or replaced this log "
-			"with a new one.\n"),
+		fputs(_("The entry is in the log but does not count. The network's authority has "
+			"revoked the log's author or replaced the log, and only accepts the log up "
+			"to an earlier entry.\n"),
 		      c->out);
 	if (l->has_key)
 		fprintf(c->out, _("Anyone can verify the proof with: trac verify --vkey %s --entry "

@@ -577,9 +577,8 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 
 static const struct option_row option[] = {
 	{ "yes", 'y', NULL, false, N_("do not ask for confirmation") },
-	{ "withdraw", 'w', "NAME", false, N_("cancel the pending admission of the workshop NAME: "
-					     "withdraw the request that this hub forwards, or "
-					     "reject one that came by USB drive") },
+	{ "withdraw", 'w', "NAME", false, N_("cancel or reject the pending admission request of "
+					     "the workshop NAME") },
 	{ NULL, 0, NULL, false, NULL },
 };
 

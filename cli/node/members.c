@@ -143,17 +143,19 @@ static const struct option_row option[] = {
 const struct verb verb_members = {
 	.name = "members", .operands = "",
 	.summary = N_("list the members of the network"),
-	.manual = N_("The column LAST SEEN is the time of the member's last connection to this "
-		     "node, or of its\n"
-		     "last event stored here. The column STATE also shows the hub that admitted "
-		     "the member, or the\n"
-		     "region in which a hub may admit workshops. \"older version\" there means "
-		     "that the member\n"
-		     "recorded its last event with an old tracd, which cannot report how many "
-		     "households receive\n"
-		     "devices each month. With --detail, SIGNED is the number of log entries that "
-		     "the member has\n"
-		     "signed, and HELD is the number of those entries stored on this node.\n\n"
+	.manual = N_("LAST SEEN is the time of the member's last connection to this node, or of "
+		     "its\n"
+		     "last event stored here.\n\n"
+		     "Besides the member's state, the column STATE can show:\n"
+		     "  - the hub that admitted the member;\n"
+		     "  - for a hub, the region in which it may admit workshops;\n"
+		     "  - \"older version\", if the member recorded its last event with an old "
+		     "tracd.\n"
+		     "    That version cannot report monthly totals of households given devices.\n"
+		     "\n"
+		     "With --detail, SIGNED is the number of log entries that the member has "
+		     "signed,\n"
+		     "and HELD is how many of them this node stores.\n\n"
 		     "Example:\n"
 		     "  trac members --detail"),
 	.json = MEMBERS_JSON, .option = option, .paged = true, .run = run,

@@ -15,8 +15,8 @@ static const struct {
 			   N_("Similar names in the address book or among the recipients of "
 			      "devices:") },
 	[SECTION_GAVE] = { N_("Devices that you gave:"), N_("Devices given:") },
-	[SECTION_RECEIVED] = { N_("Devices that you received, and other hand-overs of devices that "
-				  "mention you:"),
+	[SECTION_RECEIVED] = { N_("Devices that you received, and other hand-over records in which "
+				  "you are mentioned:"),
 			       N_("Hand-overs:") },
 	[SECTION_EVENTS] = { N_("Entries in our log that mention you. Other members of the network "
 				"can read these entries, in which you appear under your code or as "
@@ -26,7 +26,8 @@ static const struct {
 	[SECTION_NOTES] = { N_("Notes on devices, which only this workshop can read:"),
 			    N_("Notes:") },
 	[SECTION_ROWS] = { N_("Rows of imported lists:"), N_("Rows of imported lists:") },
-	[SECTION_OTHER] = { N_("Other mentions, such as in the history of our operations:"),
+	[SECTION_OTHER] = { N_("Other places where your name appears, such as this workshop's "
+			       "activity history:"),
 			    N_("Other mentions:") },
 	[SECTION_FILES] = { N_("Attached files that contain your name. You can ask us for a copy:"),
 			    N_("Attached files:") },
@@ -109,7 +110,7 @@ void person_print_others(struct context *c, const struct person_lines *others)
 	wrap_format(c->out, "%s\n",
 		    person_line_count(others)
 			    ? _("For the workshop only. These records may concern other people.")
-			    : _("No record with a similar name was left out of the person's "
-				"page."));
+			    : _("The search found no records with a name that only resembles this "
+				"person's."));
 	print_sections(c->out, others, false);
 }

@@ -70,8 +70,8 @@ static void print_text(struct context *c, const Trac__Recovery *r, bool consente
 		return;
 	}
 	fprintf(c->out, _("This node is in quarantine and publishes nothing.\n"
-			  "It holds %" PRIu64 " signed entries of its own log, and is known to "
-			  "have signed %" PRIu64 " entries.\n"
+			  "Signed entries of its log that are stored here: %" PRIu64 ".\n"
+			  "Entries that it is known to have signed in total: %" PRIu64 ".\n"
 			  "Events waiting to be published: %" PRIu64 ".\n"),
 			r->signed_size, r->known,
 		r->waiting);
@@ -135,10 +135,10 @@ static int run_from(struct context *c, const char *key, struct fault *f)
 						 "connections. To see the key, run trac status "
 						 "--detail at that workshop");
 	if (!lacks_member_log(c->home))
-		return fault_set(f, FAULT_REFUSED, "--from can be used only on the authority's "
-						   "node, after that node has lost the member log "
-						   "(the list of members). tracd must be running. "
-						   "To see this node's state, run trac status");
+		return fault_set(f, FAULT_REFUSED, "--from is only for an authority that must "
+						   "recover its lost list of members, and tracd "
+						   "must be running. To see this node's state, run "
+						   "trac status");
 	snprintf(setting, sizeof setting, "peers += {\"%s\"}", key);
 	if (conf_add(c->home, setting, NULL, f) < 0 || client_reload(c->home, f) < 0)
 		return -1;
@@ -217,11 +217,11 @@ static int check_same(const struct context *c, const Trac__Recovery *before, str
 	Trac__Reply *r = recover_ask(c->home, false, f);
 	int rc = r ? check_ill(r->recover, f) : -1;
 	if (rc == 0 && r->recover->signed_size != before->signed_size)
-		rc = fault_set(f, FAULT_REFUSED, "this node's log has changed meanwhile, from "
-						 "%" PRIu64 " to %" PRIu64 " signed entries, so "
-						 "the request for a new log was not written. Run "
-						 "trac recover to check the log's state, then try "
-						 "again", before->signed_size,
+		rc = fault_set(f, FAULT_REFUSED, "the request to start a new log was not written, "
+						 "because this node's log changed from %" PRIu64 " "
+						 "to %" PRIu64 " signed entries while you were "
+						 "confirming. Check the log with trac recover, "
+						 "then try again", before->signed_size,
 			       r->recover->signed_size);
 	unpack_free(r);
 	return rc;
@@ -276,9 +276,9 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 
 static const struct option_row option[] = {
 	{ "consent", 0, NULL, false, N_("stop waiting for the peers that have not answered") },
-	{ "from", 0, "KEY", false, N_("on a restored authority: fetch the member log from a "
-				      "workshop; KEY is the link key that trac status --detail "
-				      "shows there") },
+	{ "from", 0, "KEY", false, N_("after restoring the authority: fetch the list of members "
+				      "from the workshop that shows KEY as its link key in trac "
+				      "status --detail") },
 	{ "clock", 0, NULL, false, N_("confirm that this machine's clock is correct again") },
 	{ "new-epoch", 0, NULL, false, N_("write a request to start a new log, for the authority "
 					  "to approve") },

@@ -160,8 +160,9 @@ static void print_beside(const struct context *c, const struct restoring *k)
 			safe(json_string_value(path)));
 	print_private(c, &k->keys);
 	json_array_foreach(k->others, i, path)
-		fprintf(c->out, _("the backup %s holds private data that the restored backup "
-				  "lacks. To use those data instead, run: %srestore --private "
+		fprintf(c->out, _("some private data is missing from the restored backup, but is "
+				  "in another backup, %s. To restore the private data from that "
+				  "one instead, run: %srestore --private "
 				  "%s\n"), safe(json_string_value(path)),
 			home_trac_command(c->home, command), safe(json_string_value(path)));
 }

@@ -137,9 +137,9 @@ int restore_sealed(struct context *c, const struct arguments *a, const char *sea
 			      && access(conf, F_OK) == 0;
 	if (rc == 0 && !is_whole && !a->count)
 		rc = fault_set(f, FAULT_USAGE, "this key file was written by an older version, and "
-					       "does not identify its node. Add the role "
-					       "(workshop, hub or authority) and the options that "
-					       "you gave to trac init");
+					       "does not identify its node. Repeat the command "
+					       "with the node's role (workshop, hub or authority) "
+					       "and the options that you gave to trac init");
 	if (rc == 0 && is_whole)
 		rc = restore_mark(&made, c->home, f);
 	if (rc == 0 && is_whole)

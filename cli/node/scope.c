@@ -53,7 +53,7 @@ static int ask_hubs(struct context *c, struct scoping *s, struct fault *f)
 	request.body_case = TRAC__REQUEST__BODY_SPARE;
 	request.spare = &spare;
 	spare.has_begin = spare.begin = true;
-	progress_start(&p, _("checking that two hubs hold the logs that this node will drop"),
+	progress_start(&p, _("checking that two hubs have copies of the logs to be removed here"),
 			   !c->quiet && !c->json);
 	while (waits) {
 		Trac__Reply *r = client_ask_once(c->home, &request, TRAC__REPLY__BODY_SPARE, f);
@@ -121,8 +121,9 @@ static void print_asked(const struct context *c, const struct scoping *s)
 	number_text(s->shown, c->french, shown);
 	number_text(s->kept, c->french, kept);
 	if (s->later)
-		fprintf(c->out, "%s\n", _("To free disk space, run trac scope own again when two "
-					  "hubs are connected."));
+		fprintf(c->out, "%s\n", _("To free disk space, two hubs must confirm that they "
+					  "hold the logs that this node will drop. Run \"trac "
+					  "scope own\" again when two hubs are connected."));
 	if (s->shown > 0)
 		fprintf(c->out, _("%s events are not needed here, and two hubs have confirmed that "
 				  "they hold them.\n"
@@ -140,17 +141,20 @@ static void print_shrunk(const struct context *c, const struct scoping *s)
 {
 	char left[NUMBER_TEXT], kept[NUMBER_TEXT];
 	if (s->shrunk.spared > 0)
-		fprintf(c->out, _("Dropped %s events that two hubs hold, and kept %s events. The "
-				  "previous database remains in\n"
-				  "store/aside/%s until the hubs confirm once more that they hold "
-				  "the dropped events.\n"),
+		fprintf(c->out, _("Removed %s events from this node, because two hubs have copies. "
+				  "%s events remain.\n"
+				  "The previous database is kept in store/aside/%s\n"
+				  "until the hubs confirm again that they have the removed "
+				  "events.\n"),
 			number_text(s->shrunk.spared, c->french, left),
 			number_text(s->shrunk.holds, c->french, kept), s->shrunk.old);
 	else
-		fprintf(c->out, "%s\n", _("Nothing was dropped from the database, because two hubs "
-					  "must first confirm that they hold the\n"
-					  "events. Run trac scope own with tracd running, then "
-					  "stop tracd and run the command again."));
+		fprintf(c->out, "%s\n", _("Nothing was dropped from the database: two hubs must "
+					  "first confirm that they\n"
+					  "hold the events. To ask them, run trac scope own while "
+					  "tracd is running.\n"
+					  "Then stop tracd, and run trac scope own again to drop "
+					  "the events."));
 }
 
 /* Prints the scope in effect, and the setting if it differs or is all that is known. */
@@ -166,10 +170,10 @@ static void print_effect(const struct context *c, const struct scoping *s)
 					      "Whatever the setting, a node keeps all logs until "
 					      "it has been connected to two hubs."));
 	else if (s->own && !s->own_now)
-		wrap_format(c->out, "%s\n", _("The setting is \"own\" (keep only the logs that "
-					      "concern this node). It takes effect when two hubs "
-					      "are connected; the authority does not count as a "
-					      "hub."));
+		wrap_format(c->out, "%s\n", _("The scope is set to \"own\" (keep only the logs "
+					      "that concern this node), but the node keeps all "
+					      "logs until it is connected to two hubs. The "
+					      "authority does not count as a hub."));
 	else if (!s->own && s->own_now)
 		wrap_format(c->out, "%s\n", _("The setting is \"all\" (keep every log), but tracd "
 					      "has not applied it: run trac scope all."));

@@ -64,11 +64,11 @@ const char *status_regain_members(const char *home, char out[SAID_ROOM])
 {
 	char trac[COMMAND_MAX];
 	home_trac_command(home, trac);
-	snprintf(out, SAID_ROOM, _("get the member log (the list of members) from another node. "
-				   "Run trac join on a hub, which prints LINE, then run here: "
-				   "%sjoin LINE. If there is no hub, run trac status --detail at a "
-				   "workshop, which prints KEY as \"link key\", then run here: "
-				   "%srecover --from KEY"), trac, trac);
+	snprintf(out, SAID_ROOM, _("get the list of members from another node. Run trac join on a "
+				   "hub, copy the line that it prints, and run here: %sjoin LINE. "
+				   "If there is no hub, run trac status --detail at a workshop, "
+				   "copy its \"link key\", and run here: %srecover --from "
+				   "KEY"), trac, trac);
 	return out;
 }
 
@@ -260,10 +260,10 @@ static void say_sent(struct context *c, const Trac__StatusReply *s, bool is_note
 		say_say(c, "%s", _("The next connection will show whether all events have been "
 				   "sent."));
 	else if (s->has_delivered_said_ms)
-		say_say(c, dngettext("trac", "As of %s, another node held everything recorded "
-					     "here: %s event.",
-				     "As of %s, another node held everything recorded here: %s "
-				     "events.",
+		say_say(c, dngettext("trac", "As of %s, another node had a copy of the %s event "
+					     "recorded here.",
+				     "As of %s, another node had a copy of all %s events recorded "
+				     "here.",
 				     s->own_size),
 			time_text(s->delivered_said_ms, clock_zone(s->delivered_said_ms), c->french,
 				  time), number_text(s->own_size, c->french, number));

@@ -222,9 +222,10 @@ int sheets_list(int folder, const char *own, char name[SHEETS_FILES_MAX][SHEETS_
 	if (rc < 0)
 		return folder_fault(f, "tracd", "the directory on the USB drive cannot be read");
 	if (rc > 0)
-		return fault_set(f, FAULT_LIMIT, "more than %d nodes share this USB drive. Delete "
-						 "the oldest files in its directory tracd, and use "
-						 "another drive for some of the nodes",
+		return fault_set(f, FAULT_LIMIT, "more than %d nodes share this USB drive. Open "
+						 "the directory tracd/ on the drive and delete its "
+						 "oldest files. Then use another drive for some of "
+						 "the nodes",
 				 SHEETS_FILES_MAX);
 	return l.count;
 }

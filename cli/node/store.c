@@ -235,8 +235,9 @@ static int repair_private(struct store_told *k, const char *store, bool confirme
 	if (!private_is_damage(f))
 		return -1;
 	if (!confirmed) {
-		fault_set(&said, FAULT_IO, "the private database is damaged. A repair keeps its readable "
-			  "rows. If you have a recent backup, trac restore --private DIR may lose less");
+		fault_set(&said, FAULT_IO, "the private database is damaged. A repair keeps only "
+			  "the readable rows. You may lose less data by restoring a recent backup "
+			  "instead: trac restore --private DIR");
 		store_told_sentence(k, &said);
 		return 1;
 	}
@@ -282,8 +283,8 @@ static void print_text(const struct store_told *k, const struct repair *r)
 		return;
 	}
 	fprintf(c->out, r->confirmed
-		? _("entries kept: %s; to fetch from peers: %s; set aside until the fetch is "
-		    "complete: %s; lost: %s\n")
+		? _("entries kept: %s; to fetch from peers: %s; unsigned, to be put back in the "
+		    "log after that fetch: %s; lost: %s\n")
 		: _("entries that would be kept: %s; fetched from peers: %s; set aside until the "
 		    "fetch is complete: %s; lost: %s\n"),
 		number_text(r->kept, c->french, n[0]), number_text(r->fetched, c->french, n[1]),

@@ -76,9 +76,9 @@ static void say_device(const struct totals *t, const Trac__ChangedDevice *d)
 	fputc('\n', t->c->out);
 	if (d->joined)
 		fprintf(t->c->out, "   %s\n",
-			_("this device has no new event, but the indicators count it differently. "
-			  "The cause is a revoked member, or an event recorded for another "
-			  "device"));
+			_("this device's events are the same, but its share of the indicators "
+			  "changed: a member was revoked, or another device's event changed which "
+			  "records belong to this device"));
 	for (size_t i = 0; i < d->n_entry && !d->joined; i++)
 		fprintf(t->c->out, "   %s %s: %s\n", d->entry[i]->gone ? "-" : "+",
 			safe(d->entry[i]->reference), kind_of(d->entry[i], t->c->french));
@@ -163,8 +163,8 @@ static int say_totals(struct totals *t, struct fault *f)
 	}
 	json_decref(sums);
 	if (t->count == 0) {
-		fprintf(t->c->out, _("No device is counted differently in the indicators since the "
-				     "earlier publication.\n"));
+		fprintf(t->c->out, _("Since the earlier publication, no device's contribution to "
+				     "the indicators has changed.\n"));
 		return 0;
 	}
 	fprintf(t->c->out, dngettext("trac", "\n"

@@ -575,14 +575,15 @@ static const struct option_row option[] = {
 	{ "target", 0, "N", false,
 	  N_("the target number of devices for low-income households; also prints the progress") },
 	{ "population", 0, "FILE", true,
-	  N_("print the indicator I23 by département; FILE (CSV or workbook) gives each "
-	     "département's population, digital fragility index, or both") },
+	  N_("print devices given to low-income households per 10,000 inhabitants, by département "
+	     "(indicator I23). FILE (CSV or workbook) gives each département's population, digital "
+	     "fragility index, or both") },
 	{ "recompute", 0, NULL, false,
 	  N_("recompute the indicators from all events, and report any difference") },
 	{ "csv", 0, NULL, false, N_("print CSV: UTF-8, commas, CRLF, decimal points") },
 	{ "at", 0, "PATH", false,
-	  N_("count only the events that an earlier --publish counted; PATH is its output "
-	     "directory or its horizon.txt") },
+	  N_("count only the events behind an earlier publication; PATH is the directory that "
+	     "--publish wrote, or the file horizon.txt in it") },
 	{ "publish", 0, "DIR", false,
 	  N_("write a signed directory for an open-data portal: CSV, schema and workbook") },
 	{ "threshold", 0, "N", false,

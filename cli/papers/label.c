@@ -848,8 +848,8 @@ static const struct option_row option[] = {
 	{ "svg", 's', "FILE", false, N_("write the label as an image (SVG, 30 mm wide)") },
 	{ "ascii", 0, NULL, false, N_("draw the QR code with ## instead of blocks, for terminals "
 				      "without UTF-8") },
-	{ "as-is", 0, NULL, false, N_("encode the text unchanged; use this to print a label that "
-				      "gives trac scan a command, such as TRAC-UNDO") },
+	{ "as-is", 0, NULL, false, N_("put the exact text in the code, e.g. the trac scan command "
+				      "TRAC-UNDO") },
 	{ NULL, 0, NULL, false, NULL },
 };
 

@@ -50,7 +50,8 @@ static void put_rate(struct book *b, const struct donor_year *p, const struct pr
 	if (p->public_donor)
 		book_figure(b, _("devices reused, as décret n° 2023-266 counts them (A)"), p->reused);
 	if (by->stock)
-		book_figure(b, _("retired equipment in stock on 1 January, as the donor says (B)"),
+		book_figure(b, _("retired devices in stock on 1 January, declared by the donor (B "
+				 "in the reuse rate A/B)"),
 			    by->stock);
 }
 

@@ -213,9 +213,10 @@ static int list_donations(struct proof_choice *p, const struct donations *all, s
 			continue;
 		if (!one->is_current)
 			return fault_set(f, FAULT_INPUT,
-				"the device %s has been donated again after this donation, so this "
-				"certificate cannot include it. Select the devices with --lot or "
-				"--devices, or specify the donor by its SIRET", one->device);
+				"the device %s was donated more than once, so this certificate for "
+				"an earlier donation cannot include it. Select the devices another "
+				"way: with --lot, with --devices, or by the donor's "
+				"SIRET", one->device);
 		if (choice_add(p, one->device, f) < 0)
 			return -1;
 	}

@@ -195,7 +195,8 @@ static void describe_arrived(const struct donor_year *p, const struct proof_fram
 		write_u8(&note, '\n');
 	}
 	if (then != p->arrived)
-		write_format(&note, _("%s of them in %u"), number_text(then, by->french, came), p->year);
+		write_format(&note, _("including %s in the year "
+				      "%u"), number_text(then, by->french, came), p->year);
 	out->number = p->arrived;
 	out->label = dngettext("trac", "device arrived", "devices arrived", p->arrived);
 	snprintf(out->note, WORDS_MAX, "%s", proof_text(&note));
@@ -323,10 +324,10 @@ static void describe_rate(const struct donor_year *p, const struct proof_frame *
 		snprintf(out->lead, sizeof out->lead, "%s", _("No device counts as reused yet."));
 	if (p->lack_year)
 		write_format(&out->rest, dngettext("trac",
-			"%s reused device could count in your rate: tell the workshop the year it "
-			"was put in service.\n",
-			"%s reused devices could count in your rate: tell the workshop the year "
-			"they were put in service.\n",
+			"%s reused device cannot count in your reuse rate without the year it was "
+			"put in service. Give that year to the workshop.\n",
+			"%s reused devices cannot count in your reuse rate without the year they "
+			"were put in service. Give those years to the workshop.\n",
 			p->lack_year), number_text(p->lack_year, by->french, n));
 	if (target >= 0)
 		write_format(&out->rest, _("Objective for %u: %lld %% (%s)."), p->year,

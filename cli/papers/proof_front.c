@@ -323,8 +323,8 @@ static void add_instructions(const struct proof_frame *by, struct buffer *out)
 	write_u8(out, '\n');
 	write_format(
 		out,
-		_("Ask %s for the network's key and compare it with this copy, which alone is no "
-		  "proof:"),
+		_("Do not rely on the key printed here. Ask %s for the network's key, and check "
+		  "that the two match:"),
 		*authority->title ? authority->title : authority->name);
 }
 

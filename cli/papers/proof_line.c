@@ -276,7 +276,7 @@ static void put_disks(const struct donor_year *p, const struct donor_device *d, 
 	else if (!disks.count && disks.none)
 		write_format(out, "%s", _("no disk"));
 	else if (!disks.count)
-		write_format(out, "%s", d->has_disk ? _("disk not noted, erasure unknown") : "-");
+		write_format(out, "%s", d->has_disk ? _("no disk recorded, erasure unknown") : "-");
 }
 
 /* --- the line --- */

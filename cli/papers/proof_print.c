@@ -95,13 +95,13 @@ static void print_glpi(const struct proof_work *w)
 				"GLPI"),
 		[GLPI_NO_NUMBER] = N_("devices without an inventory number; import this file into "
 				      "GLPI too"),
-		[GLPI_COMMENT] = N_("devices whose GLPI status must not change; import this file "
-				    "into GLPI too"),
+		[GLPI_COMMENT] = N_("devices that get a comment but keep their status; import this "
+				    "file into GLPI too"),
 		[GLPI_BY_NUMBER] = N_("devices identified only by their inventory number; import "
 				      "this file into GLPI too"),
-		[GLPI_NUMBER_COMMENT] = N_("devices identified only by their inventory number, and "
-					   "whose status must not change; import this file into "
-					   "GLPI too"),
+		[GLPI_NUMBER_COMMENT] = N_("devices that only an inventory number identifies; "
+					   "import this file into GLPI too (it leaves their GLPI "
+					   "status unchanged)"),
 	};
 	for (unsigned i = 0; i < GLPI_FILES; i++) {
 		if (w->glpi[i].used)

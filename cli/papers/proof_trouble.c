@@ -49,10 +49,10 @@ static void put_waiting(const struct donor_year *p, unsigned count, const char *
 {
 	if (waits_on_way(p))
 		write_format(out, dngettext("trac",
-			"%s device may still have data on a disk that a workshop keeps or that is on "
-			"its way to one",
-			"%s devices may still have data on disks that a workshop keeps or that are on "
-			"their way to one",
+			"%s device may still have data on a disk that is kept at a workshop or is "
+			"in transit to a workshop",
+			"%s devices may still have data on disks that are kept at a workshop or "
+			"are in transit to a workshop",
 			count), n);
 	else
 		write_format(out, dngettext("trac",
@@ -76,8 +76,9 @@ void trouble_title(const struct donor_year *p, enum donor_trouble t, bool french
 		return;
 	case TROUBLE_UNKNOWN:
 		write_format(out, dngettext("trac",
-			"%s device left although no erasure of its disks is on record",
-			"%s devices left although no erasure of their disks is on record",
+			"%s device has left the workshop with no record that its disks were erased",
+			"%s devices have left the workshop with no record that their disks were "
+			"erased",
 			count), n);
 		return;
 	case TROUBLE_FAILED:
@@ -88,8 +89,10 @@ void trouble_title(const struct donor_year *p, enum donor_trouble t, bool french
 		return;
 	case TROUBLE_DOUBT:
 		write_format(out, dngettext("trac",
-			"%s device has an erasure in doubt: its record contradicts itself",
-			"%s devices have an erasure in doubt: its record contradicts itself",
+			"%s device has a doubtful erasure: the recorded details of the erasure are "
+			"contradictory",
+			"%s devices have a doubtful erasure: the recorded details of the erasure "
+			"are contradictory",
 			count), n);
 		return;
 	case TROUBLE_LEVEL:
@@ -159,8 +162,8 @@ static const char *trouble_label(const struct donor_year *p, unsigned t, unsigne
 		return dngettext("trac", "sent to another workshop, not arrived",
 				 "sent to another workshop, not arrived", n);
 	case TROUBLE_BACK:
-		return dngettext("trac", "with a disk returned to the donor, not erased",
-				 "with a disk returned to the donor, not erased", n);
+		return dngettext("trac", "with an unerased disk returned to the donor",
+				 "with an unerased disk returned to the donor", n);
 	case TROUBLE_WAITING:
 		return waits_on_way(p)
 			? dngettext("trac", "not yet erased, at a workshop or on the way to one",
@@ -261,7 +264,7 @@ const char *trouble_mark(enum donor_trouble t)
 	case TROUBLE_LEFT: return _("LEFT WITH DATA");
 	case TROUBLE_UNKNOWN: return _("LEFT, ERASURE UNKNOWN");
 	case TROUBLE_DOUBT: return _("ERASURE IN DOUBT");
-	case TROUBLE_LEVEL: return _("NOT ERASED AS ITS DATA ASK");
+	case TROUBLE_LEVEL: return _("ERASURE TOO WEAK FOR ITS DATA");
 	case TROUBLE_ABSENT: return _("NOT ARRIVED");
 	/* its disk or its fate says it */
 	case TROUBLE_FAILED:

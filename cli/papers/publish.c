@@ -254,8 +254,9 @@ static int file_differs(const struct folder *w, const struct published_file *was
 						    "the command without --publish",
 						    was->name);
 	}
-	return fault_set(f, FAULT_UNPROVED, "the publication contains %s, which this version of "
-					    "trac does not write", was->name);
+	return fault_set(f, FAULT_UNPROVED, "cannot reproduce the published indicators: they "
+					    "include the file %s, which this version of trac does "
+					    "not generate", was->name);
 }
 
 /* The signature holds for the same bytes, and who signed it is still a member. */

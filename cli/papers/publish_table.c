@@ -112,8 +112,9 @@ static int backlog_take(struct publishing *p, const Trac__IndicatorReply *r, str
 	backlog_read(&in, &p->backlog);
 	if (reader_done(&in))
 		return 0;
-	return fault_set(f, FAULT_UNAVAILABLE, "cannot publish: the running tracd is older than trac and "
-			 "does not report which numbers are complete. Restart tracd");
+	return fault_set(f, FAULT_UNAVAILABLE, "cannot publish: the running tracd is older than "
+			 "trac and does not report which indicator values are still incomplete. "
+			 "Restart tracd");
 }
 
 /* Asks for a year, by the places of households or of workshops. */

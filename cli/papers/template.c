@@ -27,10 +27,10 @@ static int find_file(const char *home, const char *name, char out[PATH_MAX], str
 	snprintf(file, sizeof file, "%.200s.csv", name);
 	if (home_export(home, file, out))
 		return 0;
-	return fault_set(f, FAULT_USAGE, "--as \"%s\" is not a format, a file or a known template. "
-					 "Use json, csv, xlsx, epcis, or a template: a table with "
-					 "a partner's column titles in line 1 and field names in "
-					 "line 2", quote_text(name).text);
+	return fault_set(f, FAULT_USAGE, "--as \"%s\": no such format or template. The formats are "
+					 "json, csv, xlsx and epcis. A template is a file with a "
+					 "partner's column titles in line 1 and the matching field "
+					 "names in line 2", quote_text(name).text);
 }
 
 /* The separator that stands most often in the first line. */

@@ -100,9 +100,9 @@ static void say_signed_log(const struct context *c, const struct opened_bundle *
 	if (!bundle_key_said(b, l->key->key, &said))
 		return;       /* no memory: the registry has the key from there */
 	fprintf(c->out, l->branch ?
-		_("proved: a second, conflicting history of the log of %s, with %s entries, is "
-		  "signed by the key %s (registered in statement %s of the member log); entries in "
-		  "this file: %u\n") :
+		_("proved: the log of %s has a second, conflicting version, with %s entries. That "
+		  "version is signed by the key %s (registered in statement %s of the member log); "
+		  "its entries in this file: %u\n") :
 		_("proved: the log of %s, at size %s, is signed by the key %s (registered in "
 		  "statement %s of the member log); entries in this file: %u\n"),
 		safe_log(l->origin),
@@ -136,28 +136,28 @@ static void say_log(const struct context *c, const struct opened_bundle *b,
 		fprintf(c->out, _("IN DOUBT: the log of %s has two conflicting histories; entries "
 				  "found in only one of them: %u\n"), name, contested);
 	if (counted)
-		fprintf(c->out, _("in doubt, but counted: the log of %s has conflicting histories, "
-				  "but some entries are used anyway, because they report a failed "
-				  "wipe or are in the history that the authority chose; such "
-				  "entries: %u\n"),
+		fprintf(c->out, _("in doubt, but counted: the log of %s has conflicting histories. "
+				  "Disputed entries that still count: %u. Each of them reports a "
+				  "failed wipe, or is in the history that the authority chose\n"),
 				name, counted);
 	if (nowhere)
-		fprintf(c->out, _("in doubt, not counted: the log of %s has conflicting histories, "
-				  "and some entries are ignored, because nothing proves that the "
-				  "authority chose their history; such entries: %u\n"),
+		fprintf(c->out, _("in doubt, not counted: the log of %s has conflicting histories. "
+				  "Ignored entries (not proved to be in the history that the "
+				  "authority chose): %u\n"),
 				name, nowhere);
 	if (count[LINE_ORPHAN])
-		fprintf(c->out, _("orphans: the log %s was closed and replaced by a new log. Some "
-				  "entries in this file are signed, but not proved to be part of "
-				  "the log as it was when closed; such entries: %u\n"),
+		fprintf(c->out, _("orphan entries: the log %s was closed and replaced by a new "
+				  "log. This file has signed entries of the old log (%u in all), "
+				  "with no proof that they were in that log when it was closed\n"),
 				name, count[LINE_ORPHAN]);
 	if (!l->author || l->author->revoked_from == REVOKED_NEVER ||
 	    strcmp(l->author->origin, l->origin) ||
 	    !bundle_revoked_said(b, l->author->name, &said))
 		return;
 	fprintf(c->out,
-		_("proved: the authority (in statement %s of the member log, dated %s) revoked %s "
-		  "from its entry %s onwards; entries in this file that are therefore void: %u\n"),
+		_("proved: statement %s of the member log, dated %s, is a revocation by the "
+		  "authority. The log %s is void from entry %s onwards; void entries in this file: "
+		  "%u\n"),
 		number_text(said.index, c->french, index), when(said.time_ms, c->french, day),
 		safe_log(l->origin), number_text(l->author->revoked_from, c->french, from),
 		count[LINE_REVOKED]);
@@ -180,8 +180,8 @@ int verify_doubts(const struct view *v, const char *path, struct fault *f)
 	if (v->pending)
 		return fault_set(f, FAULT_UNPROVED, "%s: %u of %u entries are not proved, because "
 						    "their author has not signed them yet. Ask for "
-						    "a new file once they are signed. Entries that "
-						    "are void because their author was revoked: %u",
+						    "a new file once they are signed. Other "
+						    "entries that are void (author revoked): %u",
 						    path, v->pending,
 				 all, v->revoked);
 	if (v->revoked)
@@ -358,8 +358,8 @@ static void verify_say_short(const struct context *c, const struct view *v, cons
 	say_doubt(c, &said, _("events that their author has not signed yet"), v->pending);
 	say_doubt(c, &said, _("events that are void because their author was revoked"), v->revoked);
 	say_doubt(c, &said, _("events from a log with two conflicting histories"), v->contested);
-	say_doubt(c, &said, _("events signed in a log that was later replaced, and possibly "
-			      "missing from its final version"),
+	say_doubt(c, &said, _("signed events from a log that is now closed, with no proof that "
+			      "they are in its final version"),
 			    v->orphans);
 	say_doubt(c, &said, _("events written by a newer version of tracd, which this version "
 			      "cannot read"), v->unreadable);
@@ -378,7 +378,7 @@ static void verify_say_short(const struct context *c, const struct view *v, cons
 			  "network"));
 	attested_print(attested, c->french, c->out);
 	said_print(c->out, _("Not proved:  "), partly
-		   ? _("whether the events are true and complete. The node that made this file "
+		   ? _("the truth and completeness of the events. The node that made this file "
 		       "knew that it was missing some events, so ask a hub for a new file")
 		   : _("whether the events are true and complete: a newer file may contain more "
 		       "events"));
@@ -483,21 +483,21 @@ static int print(struct context *c, const struct view *v, const struct verifier 
 		say_log(c, &v->bundle, &v->bundle.log[i]);
 	const Trac__Bundle *m = v->bundle.message;
 	if (cosign_marks_all(v->bundle.registry) == 0)
-		fputs(_("not proved: that everybody was shown the same logs, because no hub of "
-			"this network cosigns them\n"), c->out);
+		fputs(_("not proved: that everybody was shown the same logs. This proof needs a "
+			"hub to cosign the logs, and no hub of this network does\n"), c->out);
 	fputs(_("not proved: that the events are true. A signature only proves who wrote an event, "
 		"and that it was not changed since\n"), c->out);
-	fputs(_("not proved: that all authors are still members. A newer proof file would show "
-		"whether the authority has revoked any of them since\n"),
+	fputs(_("not proved: that the events' authors are still members. The authority may have "
+		"revoked one after this proof file was made; a newer file would show this\n"),
 	      c->out);
 	if (m->query && m->query[0])
-		fprintf(c->out, _("not proved: that this file is the complete result of a search "
-				  "for \"%s\" on %s; only the node that made the file states "
-				  "this\n"), safe(m->query),
+		fprintf(c->out, _("not proved: that this file contains every result of the search "
+				  "for \"%s\" made on %s. You have only the word of the node that "
+				  "made the file\n"), safe(m->query),
 			when(m->made_ms, c->french, day));
 	else
-		fprintf(c->out, _("not proved: that the file was made on %s, and is complete; only "
-				  "the node that made it states this\n"),
+		fprintf(c->out, _("not proved: that the file is complete and was made on %s. The "
+				  "only source for this is the node that made the file\n"),
 				when(m->made_ms, c->french, day));
 	attested_print(attested, c->french, c->out);
 	fputc('\n', c->out);
@@ -543,8 +543,9 @@ static int check_known(struct context *c, const char *path, const struct view *v
 				  "file %s\n"), safe(path));
 	unsigned count = rc == 0 ? bundle_left_out(&v->bundle, &known, &first) : 0;
 	if (count && !c->json)
-		fprintf(c->out, _("LEFT OUT: the earlier proof file %s answers the same query, but "
-				  "has entries that this file lacks: %u in all; the first is %s\n"),
+		fprintf(c->out, _("LEFT OUT: this file lacks entries that are in %s, an earlier "
+				  "proof file for the same query. Missing entries: %u; the first "
+				  "is %s\n"),
 				safe(path), count,
 			safe(bundle_reference(first, reference)));
 	*left_out += count;
@@ -638,9 +639,10 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	if (rc == 0)
 		rc = verify_doubts(&v, a->operand[0], f);
 	if (rc == 0 && left_out)
-		rc = fault_set(f, FAULT_UNPROVED, "%s leaves out %u entries that the proof file "
-						  "given with --known contains for the same query. "
-						  "Ask a hub for a new proof file", a->operand[0],
+		rc = fault_set(f, FAULT_UNPROVED, "%s is incomplete: it lacks %u entries that "
+						  "match its query. Those entries appear in the "
+						  "file given with --known. Ask a hub for a new "
+						  "proof file", a->operand[0],
 			       left_out);
 	completeness_clear(&attested);
 	view_clear(&v);
@@ -658,8 +660,8 @@ static const struct option_row option[] = {
 	  N_("a proof file that you verified earlier; fail if FILE is older or contradicts it") },
 	{ "vkey", 'k', "VKEY", true,
 	  N_("verify a file from any transparency log against this public key, or key file") },
-	{ "entry", 'e', "FILE", false, N_("the file with the log entry that a tlog-proof proves "
-					  "(default: FILE.entry next to the proof)") },
+	{ "entry", 'e', "FILE", false, N_("log entry to verify, if FILE is a tlog-proof (default: "
+					  "FILE.entry)") },
 	{ NULL, 0, NULL, false, NULL },
 };
 

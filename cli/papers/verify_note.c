@@ -402,10 +402,11 @@ static int evidence_print(struct context *c, const struct fork_evidence *e,
 				  "the log\n"),
 			number_text(e->common, c->french, one));
 	else
-		fputs(_("not proved: how many entries are the same in both histories of the log\n"),
+		fputs(_("not proved: the point at which the log's two conflicting histories "
+			"diverge\n"),
 		      c->out);
-	fputs(_("not proved: why the log has two histories. The cause may be a restored backup, a "
-		"cloned machine or fraud\n"),
+	fputs(_("not proved: the cause of the log's two histories, which may be a restored backup, "
+		"a cloned machine or fraud\n"),
 	      c->out);
 	return 0;
 }

@@ -104,8 +104,8 @@ static int tiled_hashes(struct tiled *t, const struct tile *tile, struct span *o
 		return -1;
 	tile_path(tile, name);
 	if (t->bytes.used != size)
-		return fault_set(f, FAULT_UNPROVED, "%s was changed: it has %zu bytes, but its %u "
-						    "hashes need %zu",
+		return fault_set(f, FAULT_UNPROVED, "the file %s was changed: it has %zu bytes, "
+						    "but should hold %u hashes (%zu bytes)",
 						    name, t->bytes.used, tile->width, size);
 	*out = (struct span){ t->bytes.data, size };
 	return 0;
@@ -316,8 +316,8 @@ static int check_full(struct tiled *t, const struct tile *tile, struct span hash
 	if (at + HASH_SIZE <= above->used && !memcmp(above->data + at, root.b, HASH_SIZE))
 		return 0;
 	tile_path(tile, name);
-	return fault_set(f, FAULT_UNPROVED, "%s was changed: its hash does not match the signed "
-					    "root", name);
+	return fault_set(f, FAULT_UNPROVED, "the file %s was changed: its hash does not match the "
+					    "log's signed checkpoint", name);
 }
 
 static int check_entries(struct tiled *t, const struct tile *hashes, struct fault *f)
@@ -466,7 +466,8 @@ static int check_all(struct tiled *t, struct fault *f)
 			write_bytes(&t->level[level], hash.data, hash.size);
 			if (t->level[level].failed)
 				return fault_set(f, FAULT_FULL,
-					"not enough memory for the hashes of level %u", level);
+					"not enough memory for the hashes at level %u of the log's "
+					"Merkle tree", level);
 			t->tiles++;
 			if (level == 0 && on_leaves(t, &tile, f) < 0)
 				return -1;
@@ -496,11 +497,11 @@ static int tiles_print(const struct tiled *t, struct fault *f)
 		return 0;
 	fprintf(c->out, _("proved: the log %s, signed at size %s\n"), safe(top->origin),
 		number_text(top->size, c->french, a));
-	fprintf(c->out, _("proved: other checkpoints that are consistent with the latest one: "
-			  "%s\n"),
+	fprintf(c->out, _("proved: the latest checkpoint is consistent with %s other "
+			  "checkpoint(s)\n"),
 		number_text(t->others, c->french, a));
-	fprintf(c->out, _("proved: tiles (hash files) that match the signed root hash: %s; files "
-			  "of log entries that match: %s\n"),
+	fprintf(c->out, _("proved: the signed root hash matches %s file(s) of hashes (tiles) and "
+			  "%s file(s) of log entries\n"),
 			number_text(t->tiles, c->french, a),
 		number_text(t->bundles, c->french, b));
 	return 0;
@@ -510,13 +511,13 @@ static int tiles_print(const struct tiled *t, struct fault *f)
 static int tiles_judge(const struct tiled *t, struct fault *f)
 {
 	if (t->beyond > 0)
-		return fault_set(f, FAULT_UNPROVED, "%llu tiles are newer than the latest "
-						    "checkpoint, so the hashes in these files "
-						    "cannot be verified. Get a newer checkpoint",
+		return fault_set(f, FAULT_UNPROVED, "%llu tiles (hash files) cannot be verified, "
+						    "because they are newer than the log's latest "
+						    "checkpoint. Get a newer checkpoint",
 				 (unsigned long long)t->beyond);
 	if (!t->has_entries && t->size > 0)
-		return fault_set(f, FAULT_UNPROVED, "the directory contains no entries, so only "
-						    "the hashes of the log are proved");
+		return fault_set(f, FAULT_UNPROVED, "the directory holds the log's hashes but not "
+						    "its entries, so only the hashes are proved");
 	return 0;
 }
 

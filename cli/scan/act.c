@@ -1000,7 +1000,7 @@ void act_say_answer(const struct act_kind *k, const char *field, const char *val
 	} else if (!strcmp(field, ACT_RESERVED_FOR)) {
 		write_format(out, _(" for %s"), value);
 	} else if (!strcmp(field, ACT_REPLACES)) {
-		write_format(out, _(", in place of %s"), value);
+		write_format(out, _(", as a replacement for device %s"), value);
 	} else if (!strcmp(field, "results")) {
 		talk_say_results(value, french, out);
 	} else if (!strcmp(field, "warranty_months")) {

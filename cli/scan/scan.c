@@ -548,8 +548,8 @@ static int check_end(const struct scan *b, struct fault *f)
 	if (b->talk.want != WANT_FIELD && b->talk.want != WANT_MORE && !is_asked)
 		return 0;
 	return fault_set(f, FAULT_USAGE, "the input ended in the middle of an event for device %s, "
-					 "so that event was not recorded. Earlier events that were "
-					 "pending and were not recorded either: %u",
+					 "so that event was not recorded. Number of earlier events "
+					 "also left unrecorded: %u",
 					 safe(b->talk.typed),
 			 b->talk.pending_count - is_asked);
 }

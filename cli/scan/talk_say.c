@@ -332,9 +332,9 @@ void talk_prompt(const struct talk *s, struct buffer *out)
 	case WANT_DEVICE:
 		if (s->pending_count)
 			write_format(out, dngettext("trac",
-				"Next device (Enter records %u event, < drops it): ",
-							"Next device (Enter records %u events, < "
-							"drops the last one): ",
+				"Next device (Enter records %u event, \"<\" drops that event): ",
+							"Next device (Enter records %u events, "
+							"\"<\" drops the last event): ",
 							s->pending_count), s->pending_count);
 		else
 			write_format(out, "%s", _("Scan a device, or type its serial number (? for "
@@ -427,23 +427,24 @@ void talk_say_help(const struct talk *s, struct buffer *out)
 	} else {
 		talk_say_line(out, _(
 			"Scan a device, then answer each question with a number or a word. Press "
-			"Enter to accept the\n"
-			"default that the question shows. At the end, check the summary and type "
-			"yes to record it.\n"
+			"Enter\n"
+			"to accept the default that the question shows. At the end, check the "
+			"summary\n"
+			"and type yes to record it.\n"
 			"  <      go back one question; before a scan, undo a recorded event\n"
 			"  =      repeat the answer given for the previous device\n"
 			"  +      apply the next answers to all the devices that you have just "
 			"scanned\n"
 			"  -      skip a question\n"
 			"  quit   leave trac scan\n"
-			"Type FIELD=VALUE to set any other field, such as lot=MAIRIE-7 or "
+			"Type FIELD=VALUE to set any other field, such as lot=MAIRIE-7 or\n"
 			"date=12/03/2026.\n"
 			"You can also scan commands: TRAC-UNDO, TRAC-SAME, TRAC-SKIP, TRAC-QUIT, "
-			"and kinds of event\n"
-			"such as TRAC-RECEIVED. To print such a bar code, run trac label --as-is "
-			"TRAC-UNDO.\n"
-			"When the input is a pipe, no confirmation is asked. Events stay pending "
-			"until an empty line\n"
-			"records them, and the command list shows them."));
+			"and\n"
+			"kinds of event such as TRAC-RECEIVED. To print such a bar code, run\n"
+			"trac label --as-is TRAC-UNDO.\n"
+			"When the input is a pipe, no confirmation is asked. Send an empty line "
+			"to\n"
+			"record the pending events, or the word \"list\" to show them."));
 	}
 }

@@ -170,8 +170,8 @@ static const struct talk_step step[] = {
 	/* what waits for a person, and lists that do not say enough */
 	{ "wipe", "medium.serial", N_("Serial number on the disk's label"), .optional = true,
 	  .help = N_("This wipe report has no disk serial number, which happens with some "
-		     "adapters. The report therefore cannot prove the wipe. Your answer identifies "
-		     "the disk, but the disk will still not count as erased.") },
+		     "adapters, so it cannot prove the wipe. You can enter the number from the "
+		     "disk's label, but the disk will still not count as erased.") },
 	{ "wipe", "device", N_("Which device has this disk? Scan its label"),
 	  .help = N_("Enter the device's serial number, or a label that the network knows. Enter 0 "
 		     "for a loose disk that was wiped outside any device and is now in stock.") },
@@ -577,8 +577,9 @@ int talk_refuse_number(const char *field, const char *line, struct fault *f)
 	const bool is_number = *line && !line[strspn(line, "0123456789")] && strlen(line) <= 2;
 	if (!is_number || !strcmp(field, "version") || !strcmp(field, "department"))
 		return 0;
-	return fault_set(f, FAULT_INPUT, "this question has no numbered list, so type a name. If "
-					 "the name really is a number, type %1s=%s",
+	return fault_set(f, FAULT_INPUT, "you typed a number, but there is no list to choose from. "
+					 "Type a name instead. If this number is the name, type "
+					 "%1s=%s",
 					 field, line);
 }
 

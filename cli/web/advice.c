@@ -49,13 +49,15 @@ const struct advice advice_table[] = {
 	{ "the file contains no serial number, UUID, IMEI or board number. Specify the device with "
 	  "trac review",
 	  N_("the file does not identify its device: enter the serial number") },
-	{ "the serial number %.60s looks like %.60s, which was typed by hand earlier. Accept this "
-	  "item. If both numbers belong to the same device, then run trac same %.60s %.60s",
-	  N_("the imported number %.60s looks like the known number %.60s, which was typed by "
-	     "hand. Record the imported device. If both numbers belong to the same device, then "
-	     "merge them on the page of the device") },
-	{ "this machine's chassis has the serial number of the known device %.60s. Accept this "
-	  "item. If this machine is that device with a new mainboard, then run trac same %.60s %.60s",
+	{ "the imported serial number %.60s resembles %.60s, which was typed by hand earlier. "
+	  "Accept the import in trac review. Then, if both numbers belong to one device, run trac "
+	  "same %.60s %.60s",
+	  N_("the imported serial number %.60s resembles %.60s, which was typed by hand earlier. "
+	     "First record the imported device. If the two are the same device, merge them "
+	     "afterwards on the device's page") },
+	{ "this machine may be the known device %.60s with a new mainboard: the chassis serial "
+	  "number matches. Accept this item in any case. If it is the same device, then run trac "
+	  "same %.60s %.60s",
 	  N_("the imported device has the same chassis serial number as the known device %.60s. "
 	     "Record the imported device. If it is the known device with a new mainboard, merge "
 	     "the two on the page of the device") },
@@ -101,8 +103,9 @@ const struct advice advice_table[] = {
 	  "%u. Check --year, and use the SIRET, RNA or name that was recorded as donor=",
 	  N_("no device came from the donor %s in %u. Check the year, or choose the donor on the "
 	     "Donors page") },
-	{ "the device %s has been donated again after this donation, so this certificate cannot "
-	  "include it. Select the devices with --lot or --devices, or specify the donor by its SIRET",
+	{ "the device %s was donated more than once, so this certificate for an earlier donation "
+	  "cannot include it. Select the devices another way: with --lot, with --devices, or by "
+	  "the donor's SIRET",
 	  N_("the device %s was donated again later, so this certificate for the earlier donation "
 	     "cannot include it. Select the devices by the donor's SIRET or by the name of their "
 	     "lot instead") },

@@ -23,7 +23,7 @@ static void write_buttons(struct visit *v, char folder[][PATH_MAX], unsigned cou
 		html(v, "<button" ICON("usb-drive") " name=\"folder\" value=\"%s\">",
 		     foreign(folder[i]));
 		html(v,
-		     signs ? _("Contact a hub through the USB drive \"%s\" to resume signing")
+		     signs ? _("Prepare the USB drive \"%s\" to be carried to a hub")
 			   : _("Exchange records through the USB drive \"%s\""),
 		     foreign(strrchr(folder[i], '/') + 1));
 		html(v, "</button>\n");
@@ -134,8 +134,9 @@ static int exchange(struct visit *v, struct fault *f)
 		return fault_set(f, FAULT_ABSENT, "the USB drive was unplugged. Plug it in again");
 	if (node && !v->who->is_here)
 		return fault_set(f, FAULT_REFUSED,
-				 "using a USB drive to resume the signing of records must be "
-				 "confirmed at the workshop's computer. Open this page there");
+				 "you can confirm this USB drive exchange only at the workshop's "
+				 "computer, because it lets the workshop sign its records again. "
+				 "Open this page on that computer");
 	if (node && strcmp(node, v->web->member) != 0)
 		return fault_set(f, FAULT_REFUSED, "not confirmed: nothing was changed");
 	return task_start(v, N_("USB drive"), argv, "", "/stick", show_done, f);
@@ -293,7 +294,7 @@ static void write_sending(struct visit *v, const Trac__StatusReply *s)
 		const bool is_known = unsent || s->has_delivered || !s->own_size;
 		ui_fact(v, _("To send"),
 			is_known ? html_number(&v->page, unsent, number) : _("not known yet"));
-		write_time(v, _("Two hubs hold all records made until"), s->two_hubs_ms);
+		write_time(v, _("Records copied to two hubs up to"), s->two_hubs_ms);
 		write_time(v, _("No hub reached since"), status_is_hubless(s) ? s->no_hub_ms : 0);
 	}
 	html(v, "</dl>\n%s", s->n_dial ? "<ul class=\"rows\">\n" : "");

@@ -14,8 +14,8 @@ static const struct {
 	const char *scopes, *text;
 } clients[] = {
 	{ "upload", N_("A bench (wipe or test station) that sends its reports") },
-	{ "read", N_("A program that only reads") },
-	{ "read,write", N_("A program that reads and records") },
+	{ "read", N_("A program that reads data but records nothing") },
+	{ "read,write", N_("A program that reads data and records events") },
 };
 
 static const char *scopes_text(unsigned scopes)

@@ -255,7 +255,7 @@ static void write_row(struct visit *v, const struct load *l, unsigned i)
 	}
 	if (r->may_include)
 		tray_button(v, "sure", code, _("Include it"));
-	const char *label = foreign(ui_text(_("Take %s off the tray"), code));
+	const char *label = foreign(ui_text(_("Remove %s from this list (the tray)"), code));
 	form_about(v, "/tray", FORM_ONE, "code", code);
 	html(v,
 	     "<button class=\"quiet\" name=\"do\" value=\"drop\"" ICON(
@@ -409,7 +409,7 @@ static void write_due(struct visit *v, const struct load *l)
 	html(v, _("%u of %u"), here, due);
 	html(v, "</strong>");
 	if (l->a.count > here)
-		html(v, is_stock ? _(", plus %u scanned here but recorded as elsewhere")
+		html(v, is_stock ? _(", plus %u scanned that the records show in another place")
 				 : _(", plus %u scanned but not announced"),
 			l->a.count - here);
 	html(v, "</p>\n<progress max=\"%u\" value=\"%u\" aria-hidden=\"true\"></progress>\n", due,
@@ -426,7 +426,7 @@ static void write_due(struct visit *v, const struct load *l)
 		html(v, "</p>\n");
 		if (is_stock && here)
 			tray_button(v, "lacking", "",
-				_("Put the devices that were not found on a new tray (list)"));
+				_("Start a new tray that lists only the missing devices"));
 		html(v, "</details>\n");
 	}
 	html(v, "</section>\n");
@@ -446,8 +446,8 @@ void trays_write(struct visit *v, const struct trays *all)
 		while (t->item[i].place > TRAY_SURE)
 			i++;
 		todo_begin(v, false, fields_value(&t->answers, TRAY_PRESSED)
-			   ? _("Check this action, which was requested while tracd was not "
-			       "answering")
+			   ? _("Check whether this action was recorded (tracd was not answering at "
+			       "the time)")
 			   : is_mine ? _("Your tray is waiting")
 			   : is_left ? _("A tray of scanned devices was put aside")
 			   : _("A tray is waiting:"));

@@ -93,7 +93,8 @@ static int keys_erase(const struct node *n, const char *name, struct keys *k, st
 	if (fstat(k->fd, &st) < 0 || st.st_size > (off_t)sizeof k->record ||
 	    folder_write(k->fd, (struct span){ k->record, (size_t)st.st_size }, 0) < 0 ||
 	    fsync(k->fd) < 0 || unlinkat(n->commitments->folder, name, 0) < 0)
-		return folder_fault(f, FOLDER, "cannot destroy the keys of a beneficiary's token");
+		return folder_fault(f, FOLDER, "cannot erase the key file that links a beneficiary "
+			"to their events");
 	if (n->commitments->tokens > 0)
 		n->commitments->tokens--;
 	return folder_sync(n->commitments->folder, FOLDER, f);
@@ -194,7 +195,8 @@ int commitments_draw(struct node *n, uint8_t token[TOKEN_SIZE], struct fault *f)
 	file_name(token, name);
 	fd = openat(c->folder, name, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC | O_NOFOLLOW, 0600);
 	if (fd < 0)
-		return folder_fault(f, FOLDER, "cannot write a beneficiary's token");
+		return folder_fault(f, FOLDER, "cannot create the file for a new beneficiary token "
+			"(a person's pseudonym)");
 	close(fd);
 	c->tokens++;
 	return folder_sync(c->folder, FOLDER, f);
@@ -215,7 +217,8 @@ static int append_key(struct keys *k, const uint8_t event[EVENT_ID_SIZE], struct
 		return -1;
 	memcpy(at + EVENT_ID_SIZE, marking, sizeof marking);
 	if (folder_write(k->fd, (struct span){ at, RECORD_SIZE }, offset) < 0 || fsync(k->fd) < 0)
-		return folder_fault(f, FOLDER, "cannot write a key of a beneficiary's token");
+		return folder_fault(f, FOLDER, "cannot write the key file for a beneficiary's "
+			"pseudonym");
 	k->count++;
 	return 0;
 }

@@ -182,11 +182,11 @@ static void look_at_key(void *ctx, enum event_key type, const void *key, size_t 
 			note_sayer(w, at[i]);
 	}
 	if (!w->refused && other.log && !own)
-		refuse(w, other, FAULT_WORDS("the donor's name cannot be erased yet: event %s of "
-					     "another member names the same donor. Both members "
-					     "must identify the donor in the same way, because the "
-					     "maximum sale price of a device depends on its donor. "
-					     "Ask that member to erase the name first"));
+		refuse(w, other, FAULT_WORDS("the donor's name cannot be erased yet: another "
+					     "member's event %s also uses it. Erasing it only here "
+					     "would unlink the devices from their donor, which "
+					     "determines their maximum sale price. Ask that member "
+					     "to erase it first"));
 }
 
 /* An event and what it may say. */
@@ -278,11 +278,11 @@ static void look_at_others(struct confirming *w, const struct ident *lost)
 	}
 	const bool tied = s.here && s.there && !s.differ && !ident_is_of_part(lost->kind);
 	if (!w->refused && s.any && !tied)
-		refuse(w, s.other, FAULT_WORDS("the name cannot be erased yet: it is the only "
-					       "identifier that links event %s of another workshop "
-					       "to your device. In both workshops, record an event "
-					       "that gives both this name and the device's serial "
-					       "number. Then erase the name"));
+		refuse(w, s.other, FAULT_WORDS("the name cannot be erased yet: another workshop's "
+					       "event %s identifies your device only by this name. "
+					       "Each of the two workshops must first record an "
+					       "event with both the name and the device's serial "
+					       "number. Then try again"));
 }
 
 /* An IMEI, a UUID or the WWN of a disk is no name, and an alias in its place would be none. */
@@ -352,9 +352,9 @@ static int judge_pair(struct confirming *w, uint64_t index, const Trac__Event *o
 {
 	if (!old || !copy)
 		return fault_set(w->f, FAULT_ABSENT,
-			"the hub cannot confirm the erasure of the name yet. The hub needs both "
-			"the original of log entry %llu and a corrected copy without the name, and "
-			"one of the two has not reached the hub. Try again in a moment",
+			"the hub cannot confirm the erasure of the name yet. It must compare log "
+			"entry %llu with the corrected copy that omits the name, but has not "
+			"received both yet. Try again in a moment",
 				 (unsigned long long)index);
 	if (old->n_gap > 0)
 		return fault_set(w->f, FAULT_REFUSED,
@@ -362,8 +362,8 @@ static int judge_pair(struct confirming *w, uint64_t index, const Trac__Event *o
 				 (unsigned long long)index);
 	if (copy->erases != index || !erases_only_texts(old, copy))
 		return fault_set(w->f, FAULT_REFUSED,
-			"cannot erase the name from log entry %llu: the corrected copy differs "
-			"from the original in more than the name",
+			"cannot erase the name from log entry %llu: the copy that should replace "
+			"this entry changes more than just the name",
 				 (unsigned long long)index);
 	if (judge_recipient(w, event_recipient(old), event_recipient(copy)) < 0)
 		return -1;
@@ -471,17 +471,17 @@ static int check_request(const struct node *n, const Trac__ConfirmRequest *q, st
 						   "This node is not a hub, or has stopped "
 						   "publishing because it is in quarantine");
 	if (!q->origin || strlen(q->origin) > ORIGIN_MAX || !strcmp(q->origin, n->origin))
-		return fault_set(f, FAULT_INPUT, "invalid request to confirm the erasure of a "
-						 "name: the request must specify the log of a "
-						 "member other than this hub");
+		return fault_set(f, FAULT_INPUT, "invalid request: a hub can confirm the erasure "
+						 "of a name only in another member's log, and the "
+						 "request does not specify such a log");
 	if (q->n_index == 0 || q->n_index > ERASE_EVENTS_MAX || q->n_text > ERASE_TEXTS_MAX)
 		return fault_set(f, FAULT_LIMIT, "a name can be erased from 1 to %d events at a "
 				 "time",
 				 ERASE_EVENTS_MAX);
 	if (q->n_at != q->n_index && (q->n_at > 0 || !q->name || strlen(q->name) > TEXT_MAX))
-		return fault_set(f, FAULT_INPUT, "invalid request to confirm the erasure of a "
-						 "name: the request does not list the corrected "
-						 "copies of the events");
+		return fault_set(f, FAULT_INPUT, "the hub cannot confirm the erasure of a name: "
+						 "for each event, the request must specify the "
+						 "copy that replaces it without the name");
 	for (size_t i = 1; i < q->n_index; i++) {
 		if (q->index[i] <= q->index[i - 1])
 			return fault_set(f, FAULT_INPUT,

@@ -439,9 +439,8 @@ static int reporting_read(struct reporting *r, struct past *p, const struct regi
 	uint16_t first, last;
 	r->registry = members;
 	if (!month_read(from, &first) || !month_read(to, &last))
-		return fault_set(f, FAULT_INPUT, "the first and last month in a snapshot of the "
-						 "logs must be written as YYYY-MM, for example "
-						 "2026-03");
+		return fault_set(f, FAULT_INPUT, "the first and last month of the requested period "
+						 "must be written as YYYY-MM, for example 2026-03");
 	if (past_places(p, first, last, reporting_add, r, f) < 0)
 		return -1;
 	if (r->failed || rows_fill(r) < 0)

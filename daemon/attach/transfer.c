@@ -240,8 +240,8 @@ static struct fetch *transfer_begin(struct node *n, const struct hash *name, con
 		return NULL;
 	}
 	if (!strcmp(member, n->settings.member)) {
-		fault_set(f, FAULT_ABSENT, "this node does not have the file, and cannot fetch it: "
-					   "the member to ask, %s, is this node itself", member);
+		fault_set(f, FAULT_ABSENT, "this node does not have the file, and cannot fetch it "
+					   "from %s, because that is this node's own name", member);
 		return NULL;
 	}
 	if (!free_slot) {

@@ -106,10 +106,11 @@ static int check_greeting(const struct core *c, const struct link *l, const stru
 				 "\"%s\" and \"%s\". Check their settings",
 				 g->greeting.network, c->network);
 	if (g->greeting.scope != c->scope)
-		return fault_set(f, FAULT_PROTOCOL, "the two nodes disagree on which logs to "
-						    "replicate: the peer announces scope %u, but "
-						    "this version supports only scope %u (all "
-						    "logs). Update the older node",
+		return fault_set(f, FAULT_PROTOCOL, "the peer asks for a replication mode (scope "
+						    "%u) that this version of tracd does not "
+						    "support. This version only replicates all "
+						    "logs (scope %u). Compare the two nodes' "
+						    "versions, and update the older one",
 						    g->greeting.scope,
 				 c->scope);
 	if (check_name(c, l, g->greeting.member, f))

@@ -166,10 +166,10 @@ static void end_of_log(struct core *c, uint32_t link)
 {
 	struct fault f;
 	c->forked = true;
-	fault_set(&f, FAULT_REFUSED, "this node's log was signed in two histories that diverge "
-				     "before entry %" PRIu64 ", because a second node used the "
-				     "same name. The log cannot continue. Start a new log with "
-				     "trac recover --new-epoch",
+	fault_set(&f, FAULT_REFUSED, "this node's log has two conflicting histories, because a "
+				     "second node signed under the same name. They diverge before "
+				     "entry %" PRIu64 ". The log cannot continue. Start a new log "
+				     "with trac recover --new-epoch",
 		  c->logs.row[ROW_OWN].held + 1);
 	core_alert(c, link, TOPIC_OWN_LOG, &f);
 }

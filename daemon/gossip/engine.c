@@ -208,10 +208,10 @@ static void recover(struct node *n, const struct core_effect *fx)
 	}
 	n->unfinished = rc < 0;
 	if (rc < 0) {
-		fault_prefix(&f, "nothing is recorded at the moment, because tracd could not move "
-				 "this node's unpublished events within the database. That move is "
-				 "needed whenever the node stops or resumes publishing (enters or "
-				 "leaves quarantine)");
+		fault_prefix(&f, "this node cannot record events at the moment. When it enters or "
+				 "leaves quarantine (a pause in publishing), tracd must first "
+				 "update how its unpublished events are stored, and that update "
+				 "failed");
 		node_alert(n, TOPIC_UNFINISHED, &f);
 		push_undone(n, fx);
 	} else {

@@ -195,9 +195,9 @@ static bool may_sign(const struct node *n, uint64_t size, struct fault *f)
 	const struct verifier *v = registry_key(n->registry, &n->log, size);
 	if (!v || !memcmp(v->key, signer_verifier(n->signer)->key, KEY_SIZE))
 		return true;
-	fault_set(f, FAULT_REFUSED, "nothing is signed: keys/sign.key is not the key that the "
-				    "member log currently lists for this node. This node's log has "
-				    "%llu entries", (unsigned long long)size);
+	fault_set(f, FAULT_REFUSED, "cannot sign this node's log (%llu entries): keys/sign.key is "
+				    "not the key that the member log currently lists for this "
+				    "node", (unsigned long long)size);
 	return false;
 }
 

@@ -122,8 +122,8 @@ static void bring_home(struct node *n, uint32_t log)
 		node_die(n, &f);
 		return;
 	}
-	fault_prefix(&f, "events recorded under this node's former name cannot be moved to its log "
-		     "yet");
+	fault_prefix(&f, "this node was renamed, and cannot yet move its earlier events to its new "
+		     "log");
 	node_alert(n, TOPIC_STRAYS, &f);
 }
 

@@ -240,8 +240,9 @@ static int check_inviter(const struct node *n, const Trac__Invitation *in, struc
 		return 0;
 	if (!self || !member_may_link(self))
 		return fault_set(f, FAULT_BUSY,
-				 "the hub %s cannot admit workshops, because its member log does "
-				 "not list it as a current member. Run trac status at that hub",
+				 "the hub %s cannot admit workshops: according to its copy of the "
+				 "member list, the hub is not a current member of the network. Run "
+				 "trac status at that hub",
 				 name);
 	if (in->role != TRAC__ROLE__WORKSHOP)
 		return fault_set(f, FAULT_REFUSED,

@@ -47,12 +47,11 @@ static int take_own(struct node *n, struct txn *t, struct span note, struct faul
 		return 0;
 	if (f->code != FAULT_UNPROVED)
 		return -1;
-	return fault_set(f, FAULT_REFUSED, "the authority's key was used elsewhere to sign a "
-					   "different member log of %llu entries, so this node "
-					   "makes no more changes to the members. If the key was "
-					   "stolen, ask the guardians (the people named in advance "
-					   "for this purpose) to replace the key: see trac member "
-					   "succession",
+	return fault_set(f, FAULT_REFUSED, "this node can no longer change the list of members: "
+					   "the authority's key was used elsewhere to sign a "
+					   "conflicting list (%llu entries). If the key was "
+					   "stolen, ask its guardians to replace it: see trac "
+					   "member succession",
 			 (unsigned long long)h.c.size);
 }
 
@@ -149,11 +148,10 @@ static void await(struct node *n)
 	struct fault f;
 	n->doubt = true;
 	fault_set(&f, FAULT_UNPROVED, "this authority has lost its member log and cannot change "
-				      "the members until a peer sends the log back. Add a peer to "
-				      "the setting peers. If you are founding a new network "
-				      "instead, tracd has found the signing record of an earlier "
-				      "node on this machine. In that case, remove the directory "
-				      "named by the setting fence");
+				      "members. Add a node that has the log to the setting "
+				      "\"peers\". To found a new network instead, remove the "
+				      "directory in the setting \"fence\", left by an earlier "
+				      "node");
 	node_alert(n, TOPIC_MEMBERS, &f);
 }
 
@@ -273,12 +271,11 @@ static int check_rotation(struct node *n, const Trac__Rotate *rotate, struct fau
 	txn_abort(t);
 	if (known <= rotate->from_index)
 		return 0;
-	return fault_set(f, FAULT_REFUSED, "the request of \"%s\" for new keys is out of date. The "
-					   "new keys would apply from entry %llu of that member's "
-					   "log, but its current key has already signed %llu "
-					   "entries. Ask the member for a new request. If the "
-					   "member did not sign the extra entries itself, it must "
-					   "first start a new log (a new epoch) with trac recover",
+	return fault_set(f, FAULT_REFUSED, "the request of \"%s\" is outdated: it changes keys at "
+					   "entry %llu, but the old key has signed %llu entries. "
+					   "Ask for a new request. If someone else signed the "
+					   "extra entries, the member must first start a new log "
+					   "with trac recover",
 			 m->name,
 			 (unsigned long long)rotate->from_index,
 			 (unsigned long long)known);

@@ -74,10 +74,10 @@ static void rescue(struct node *n)
 		node_alert_clear(n, TOPIC_RESCUE);     /* that it could not be kept */
 		return;
 	}
-	fault_set(&f, FAULT_REFUSED, "do not stop tracd: the database was replaced while in use, "
-				     "and stopping would lose the former database, which only "
-				     "tracd still has open. The former database cannot be saved in "
-				     "%s: %s", path, why.text);
+	fault_set(&f, FAULT_REFUSED, "do not stop tracd, or the old database will be lost. Its "
+				     "file was replaced while in use, and only the running tracd "
+				     "can still read it. An attempt to save a copy in %s failed: "
+				     "%s", path, why.text);
 	node_alert(n, TOPIC_RESCUE, &f);
 }
 

@@ -128,10 +128,10 @@ void losses_report(struct node *n)
 		return;
 	fault_set(
 		&f, FAULT_ABSENT,
-		"private data is missing since this node was restored. Events without their "
-		"recipient or household: %llu; without a person's name: %llu; without other text "
-		"that a user entered: %llu. The notes and attachments of these events are missing "
-		"too. If a newer backup exists, stop tracd and run trac restore --private DIR",
+		"private data is missing since this node was restored. Events that lost their "
+		"recipient or household: %llu. Events that lost a person's name: %llu. Events that "
+		"lost other typed text: %llu. Their notes and attachments are missing too. If a "
+		"newer backup exists, stop tracd and run trac restore --private DIR",
 		lost.recipients, lost.names, lost.texts);
 	node_tell(n, &f);
 }

@@ -660,9 +660,9 @@ static void return_next(struct left_out *l)
 	if (l->at == l->count) {
 		if (l->back > 0) {
 			fault_set(&f, FAULT_REFUSED,
-				"the hubs no longer had %llu events that this node had moved out "
-				"of its database into store/aside/%s. These events are back in the "
-				"database, and the hubs will fetch them from this node",
+				"%llu events were missing from the hubs, so this node restored "
+				"them to its database from store/aside/%s, where it had set them "
+				"aside. The hubs will fetch them from this node",
 				  (unsigned long long)l->back, l->name);
 			node_tell(l->node, &f);
 		}
@@ -817,8 +817,8 @@ static void take_file(struct left_out *l)
 		compare(l);
 		return;
 	}
-	fault_prefix(&l->fault, "cannot read the logs that the command trac scope own moved out of "
-				"the database");
+	fault_prefix(&l->fault, "cannot read the logs that were moved out of the database by the "
+				"command \"trac scope own\"");
 	node_tell(l->node, &l->fault);
 	note_look(l);
 	end_look(l);

@@ -123,7 +123,7 @@ static int prove_members(const struct registry *r, const Trac__ProvedLog *log, s
 						    "its member log \"%s\" has no checkpoint",
 						    log->origin);
 	if (registry_open(r, registry_log(r), span_from(&log->checkpoint), &head, f))
-		return fault_prefix(f, "member log of the proof bundle");
+		return fault_prefix(f, "cannot verify the list of members in the proof bundle");
 	if (head.c.size != log->n_entry)
 		return fault_set(f, FAULT_UNPROVED, "the member log \"%s\" in the proof bundle is "
 						    "incomplete: it has %zu entries, but its "
@@ -162,7 +162,7 @@ static int fold_members(struct registry *r, const Trac__ProvedLog *log, struct f
 	}
 	/* a key that was taken from a succession line must also be in the log */
 	if (checkpoint_open(&c, span_from(&log->checkpoint), registry_verifier(r), f))
-		return fault_prefix(f, "member log of the proof bundle");
+		return fault_prefix(f, "cannot verify the list of members in the proof bundle");
 	return 0;
 }
 
@@ -204,11 +204,11 @@ static int prove_end(struct proving *p, struct fault *f)
 		bundle_proof(&proof, log->end_proof, log->n_end_proof) == 0 &&
 		consistency_verify(c->size, p->head.c.size, &c->root, &p->head.c.root, &proof) == 0;
 	if (log->n_end_proof > 0 && !p->has_end)
-		return fault_set(f, FAULT_UNPROVED, "the author of log \"%s\" has ended that log "
-						    "and started a new one. The proof bundle fails "
-						    "to prove that its copy of the old log matches "
-						    "the final version recorded by the authority. "
-						    "Do not trust the sender",
+		return fault_set(f, FAULT_UNPROVED, "the log \"%s\" was closed, and the authority "
+						    "recorded its final version. This proof bundle "
+						    "contains a copy of that log, but fails to "
+						    "prove that the copy matches the final "
+						    "version. Do not trust the sender",
 				 log->origin);
 	return 0;
 }

@@ -124,9 +124,9 @@ static int check_branches(const struct opened_bundle *b, struct fault *f)
 			k++;
 		if (b->log[i].branch && k == b->fork_count)
 			return fault_set(f, FAULT_UNPROVED,
-				"the proof bundle is damaged: it contains a second history of the "
-				"log \"%s\" without evidence of a fork (proof that the author "
-				"signed two versions)",
+				"the proof bundle is damaged: it claims that the log \"%s\" has "
+				"two conflicting versions (a fork), but does not prove that the "
+				"author signed both",
 					 b->log[i].origin);
 	}
 	return 0;

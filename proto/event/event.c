@@ -7,9 +7,9 @@
 #include "proto/ident/ident.h"
 #include "proto/wire/unpack.h"
 
-const char event_too_old[] = FAULT_WORDS("%1s is %s, and nothing before 2020 can be recorded: leave it out "
-					 "if that is true, else correct the year, or the clock of "
-					 "this machine");
+const char event_too_old[] = FAULT_WORDS("%1s is %s, but events before 2020 cannot be recorded. If "
+					 "the date is right, skip this event. Otherwise, correct "
+					 "the year or this machine's clock");
 const char event_needs_device[] = FAULT_WORDS("%1s needs a device: give its serial, imei, uuid, label or "
 					      "another identifier");
 
@@ -48,9 +48,9 @@ static int check_times(const Trac__Event *e, int64_t now_ms, struct fault *f)
 	if (!e->has_recorded_ms)
 		return fault_set(f, FAULT_INPUT, "recorded_ms, the time of recording, is missing");
 	if (!e->has_zone_minutes || e->zone_minutes < -ZONE_MAX || e->zone_minutes > ZONE_MAX)
-		return fault_set(f, FAULT_INPUT, "the field zone_minutes is %d or is missing: it "
-						 "must be -%d to %d (local time minus UTC, in "
-						 "minutes)",
+		return fault_set(f, FAULT_INPUT, "the field zone_minutes is missing or out of "
+						 "range (read as %d). Give local time minus UTC, "
+						 "in minutes, between -%d and %d",
 				 e->zone_minutes, ZONE_MAX, ZONE_MAX);
 	if (check_moment("date", e->time_ms, now_ms, e->zone_minutes, f) < 0)
 		return -1;
@@ -120,8 +120,8 @@ static int check_identifier(const Trac__Identifier *i, const char *where, struct
 				 "or is malformed, so it identifies nothing. Give another "
 				 "identifier, such as a label of your own", where, word,
 				 quote_text(i->value).text);
-	return fault_set(f, FAULT_INPUT, "%1s %1s \"%s\" needs the field %1s, which names the "
-					 "donor that assigned this inventory number",
+	return fault_set(f, FAULT_INPUT, "%1s %1s \"%s\" is an inventory number, so it needs the "
+					 "field %1s to identify the donor that assigned the number",
 					 where, word, quote_text(i->value).text, "scope");
 }
 

@@ -51,8 +51,9 @@ static int refuse_postal(const char *name, const char *code, const char *row, si
 				 "%.5s", name, code, (int)size - 6, row + 6, row);
 	const char *more = memchr(row, '+', size);
 	if (more)
-		return fault_set(f, FAULT_INPUT, "%1s is %s, a postal code: give the INSEE code of "
-				 "the commune: %.*s, or another commune with that postal code",
+		return fault_set(f, FAULT_INPUT, "%1s is %s, a postal code shared by several "
+				 "communes. Give the commune's INSEE code instead (for example "
+				 "%.*s)",
 				 name, code, (int)(more - row) - 1, row);
 	return fault_set(f, FAULT_INPUT, "%1s is %s, a postal code: give the INSEE code of the "
 			 "commune: %.*s", name, code, (int)size, row);

@@ -34,8 +34,8 @@ static int check(const struct publication *p, struct fault *f)
 						 "malformed");
 	if (!has_form(p->made, "0000-00-00T00:00:00Z") || !has_form(p->from, "0000-00") ||
 	    !has_form(p->to, "0000-00") || strcmp(p->from, p->to) > 0)
-		return fault_set(f, FAULT_INPUT, "the date or the months of the publication of "
-						 "indicators are malformed");
+		return fault_set(f, FAULT_INPUT, "the publication of indicators is invalid: its "
+						 "date or its range of months is malformed");
 	if (p->threshold > PUBLICATION_THRESHOLD_MAX)
 		return fault_set(f, FAULT_INPUT, "the threshold below which the publication hides "
 						 "small counts is %u, but must be at most %d",

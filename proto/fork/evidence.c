@@ -17,10 +17,11 @@ static int judge_common(const struct fork_evidence *e, struct fault *f)
 	if (e->common >= a->size ||
 	    consistency_verify(e->common, a->size, &e->common_root, &a->root, &e->common_small) ||
 	    consistency_verify(e->common, b->size, &e->common_root, &b->root, &e->common_large))
-		return fault_set(f, FAULT_UNPROVED, "the evidence that the log \"%s\" was signed "
-						    "in two conflicting versions is invalid: it "
-						    "does not prove that both histories begin with "
-						    "the same %" PRIu64 " entries", a->origin,
+		return fault_set(f, FAULT_UNPROVED, "the evidence of a fork is invalid: it claims "
+						    "that two versions of the log \"%s\" diverge "
+						    "after %" PRIu64 " shared entries, but does "
+						    "not prove that those entries are "
+						    "shared", a->origin,
 				 e->common);
 	return 0;
 }
@@ -44,10 +45,11 @@ int evidence_judge(const struct fork_evidence *e, struct fault *f)
 		return fault_set(f, FAULT_UNPROVED, "the two checkpoints of \"%s\" agree: there is no fork",
 				 a->origin);
 	if (e->has_prefix && consistency_verify(a->size, b->size, &e->prefix, &b->root, &e->proof))
-		return fault_set(f, FAULT_UNPROVED, "the evidence that the log \"%s\" was signed "
-						    "in two conflicting versions is inconclusive: "
-						    "its hashes do not match the longer version, "
-						    "which has %" PRIu64 " entries",
+		return fault_set(f, FAULT_UNPROVED, "the evidence does not prove that the log "
+						    "\"%s\" was signed in two conflicting "
+						    "versions: the hashes in the evidence do not "
+						    "match the longer of the two versions "
+						    "(%" PRIu64 " entries)",
 				 a->origin,
 				 b->size);
 	return judge_common(e, f);
@@ -71,7 +73,7 @@ int evidence_check_by(const struct fork_evidence *e, const struct verifier *smal
 		      const struct verifier *large, struct fault *f)
 {
 	if (check_branch(&e->small, small, f))
-		return fault_prefix(f, "checkpoint 1 of the evidence");
+		return fault_prefix(f, "the first of the two checkpoints in the fork evidence");
 	if (check_branch(&e->large, large, f))
 		return fault_prefix(f, "checkpoint 2 of the evidence");
 	return evidence_judge(e, f);
@@ -104,11 +106,10 @@ int evidence_check_in(const struct fork_evidence *e, const struct registry *r, s
 						    "which is not a log of the network \"%s\"",
 						    e->small.head.origin, registry_network(r));
 	if (evidence_is_settled(e, r))
-		return fault_set(f, FAULT_UNPROVED, "the evidence that the log \"%.80s\" was "
-						    "signed in two conflicting versions no longer "
-						    "applies. The authority's key has since been "
-						    "replaced, and that replacement settled which "
-						    "version is valid",
+		return fault_set(f, FAULT_UNPROVED, "this evidence of a fork is out of date. It "
+						    "concerns two conflicting versions of the log "
+						    "\"%.80s\", but the authority chose the valid "
+						    "version when it later replaced its key",
 						    e->small.head.origin);
 	return evidence_check_by(e, small, large, f);
 }

@@ -163,9 +163,10 @@ static int from_epoch(const struct registry *r, const Trac__Statement *s, struct
 						 c->target->name,
 				 c->target->epoch, c->target->epoch + 1, epoch->epoch);
 	if (epoch->epoch > EPOCHS_MAX || r->count + r->closed_count >= MEMBERS_MAX)
-		return fault_set(f, FAULT_LIMIT, "\"%s\" cannot start a new log (epoch): the "
-						 "limits are %d logs per member and %d logs in the "
-						 "network. Admit the member under another name",
+		return fault_set(f, FAULT_LIMIT, "the member \"%s\" cannot start a new log, "
+						 "because a limit is reached (%d logs per member, "
+						 "or %d in the network). Admit the member again "
+						 "under another name",
 						 c->target->name, EPOCHS_MAX, MEMBERS_MAX);
 	if (!epoch->has_last_size || !epoch->has_last_root || epoch->last_root.len != HASH_SIZE ||
 	    epoch->last_size > ENTRIES_MAX)

@@ -113,7 +113,7 @@ int epoch_request_open(struct span note, struct epoch_request *q, struct fault *
 	struct note n;
 	memset(q, 0, sizeof *q);
 	if (request_begin(&n, note, FIRST_LINE, FAULT_WORDS(
-		"the text is not a request for a new epoch (a new log)"), f) ||
+		"this is not a member's request to start a new log"), f) ||
 	    request_who(&n.text, q->network, q->name, f) || parse_log(&n.text, q, f) ||
 	    request_line(&n.text, "reason", value, f))
 		return -1;

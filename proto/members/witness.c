@@ -70,9 +70,9 @@ static unsigned judge_tree(const struct witness_request *q, const struct cosigne
 	}
 	if (consistency_verify(q->old, q->head.size, &from, &q->head.root, &q->proof) == 0)
 		return 200;
-	fault_set(f, FAULT_UNPROVED, "the request does not prove that the new checkpoint of \"%s\" "
-				     "continues the log that this hub has already cosigned at "
-				     "%" PRIu64 " entries", q->head.origin, q->old);
+	fault_set(f, FAULT_UNPROVED, "the request does not prove that the log \"%s\" still begins "
+				     "with the %" PRIu64 " entries that this hub has already "
+				     "cosigned", q->head.origin, q->old);
 	return 422;
 }
 
@@ -98,8 +98,9 @@ unsigned witness_judge(const struct witness_request *q, const struct verifier *l
 	}
 	/* "The old size MUST be equal to or lower than the checkpoint size" */
 	if (q->old > q->head.size) {
-		fault_set(f, FAULT_INPUT, "the previous log size in the request, %" PRIu64 ", is "
-					  "larger than the size of the checkpoint, %" PRIu64,
+		fault_set(f, FAULT_INPUT, "the request to cosign a checkpoint states that the log "
+					  "previously had %" PRIu64 " entries, but the new "
+					  "checkpoint has only %" PRIu64,
 					  q->old, q->head.size);
 		return 400;
 	}

@@ -89,9 +89,9 @@ static const char *const sentence[] = {
 		"the database is an old copy: this node has signed more entries than the database "
 		"holds. Nothing is published until its peers have sent back the missing entries"),
 	[FENCE_FOREIGN] = FAULT_WORDS(
-		"the data directory was copied: the high-water mark (the record of what this node "
-		"has signed) belongs to another database. Nothing is published until this node's "
-		"peers have reported how much of its log they hold"),
+		"the data directory was copied, so this node cannot be sure what it last signed "
+		"(its high-water mark file belongs to another database). Nothing is published "
+		"until its peers have reported how much of its log they hold"),
 	[FENCE_CONTRADICTS] = FAULT_WORDS(
 		"the database holds a different version of this node's log from the one that this "
 		"node signed. Nothing is published. Run trac recover"),

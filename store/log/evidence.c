@@ -24,9 +24,9 @@ static int damaged(struct txn *t, uint32_t log, struct fault *f)
 	char origin[ORIGIN_MAX + 1];
 	if (!log_origin(t, log, origin))
 		snprintf(origin, sizeof origin, "log %u", (unsigned)log);
-	return fault_set(f, FAULT_UNPROVED, "the stored evidence that %s exists in two conflicting "
-					    "versions is damaged: stop tracd, then run 'trac store "
-					    "repair'", origin);
+	return fault_set(f, FAULT_UNPROVED, "%s has two conflicting versions, but the stored "
+					    "evidence of this conflict is damaged: stop tracd, "
+					    "then run 'trac store repair'", origin);
 }
 
 /* Returns 1: read, 0: no row, -1: damaged. */

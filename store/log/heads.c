@@ -92,9 +92,9 @@ static int head_damaged(uint32_t log, uint64_t size, struct fault *f)
 static int fork_found(const struct checkpoint *c, const char *where, struct fault *f)
 {
 	return fault_set(f, FAULT_UNPROVED, "the log %s is forked (signed in two conflicting "
-					    "versions): a checkpoint for its first %llu entries "
-					    "contradicts the %s that this node has stored for the "
-					    "same entries", c->origin,
+					    "versions): its first %llu entries have one hash in "
+					    "the checkpoint received, and a different hash in the "
+					    "%s stored on this node", c->origin,
 		(unsigned long long)c->size, where);
 }
 

@@ -78,7 +78,7 @@ static void check_device_row(struct checker *c, struct txn *t, struct counter_su
 	if (!kind || !strchr("dwsipckv", kind) || (kind != 'i' && key.size != DEVICE_KEY))
 		bad(c, s, FAULT_WORDS("the table of devices has an invalid row"));
 	else if (strchr("dws", kind) && !is_led_to(t, key))
-		bad(c, s, FAULT_WORDS("a device is missing from the lookup table"));
+		bad(c, s, FAULT_WORDS("a device is missing from the database's index of devices"));
 	else if (kind == 'd')
 		device_add(c, s, value);
 	else if (strchr("cv", kind) && !catalog_is_whole(key, value))

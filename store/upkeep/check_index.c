@@ -302,7 +302,7 @@ int check_index(struct checker *c, struct fault *f)
 	if (!rc)
 		rc = name_extra(c, &told, f);
 	if (!rc && told == 0)
-		check_bad(c, FAULT_WORDS("the index and the entries differ: run 'trac store "
-					 "check --rebuild'"));
+		check_bad(c, FAULT_WORDS("the database's index does not match the log entries: run "
+					 "'trac store check --rebuild'"));
 	return rc;
 }

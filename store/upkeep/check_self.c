@@ -42,14 +42,17 @@ static void check_reach(struct checker *c, struct txn *t, struct span key, struc
 					 "damaged: " REPAIR),
 			  origin);
 	else if (key.data[0] == COPIED_ROW && !is_whole(key, value, 8))
-		check_bad(c, FAULT_WORDS("the record of how much of %s two hubs hold is damaged: " REPAIR), origin);
+		check_bad(c, FAULT_WORDS("log %s has a damaged counter (the number of entries "
+					 "cosigned by two hubs): " REPAIR), origin);
 	else if (!memchr("qfpt", key.data[0], 4) && !is_whole(key, value, 8))
 		check_bad(c, key.data[0] == PROGRESS_TREE
 			  ? FAULT_WORDS("the indexing progress of %s is damaged: " REBUILD)
-			  : FAULT_WORDS("the counting progress of %s is damaged: " REBUILD), origin);
+			  : FAULT_WORDS("the record of how much of %s is counted in the indicators "
+					"is damaged: " REBUILD), origin);
 	else if (key.data[0] == PROGRESS_FOLDED &&
 		 progress_get(t, PROGRESS_FOLDED, log) > log_size(t, log))
-		check_bad(c, FAULT_WORDS("the indicators count more entries than %s has: " REBUILD), origin);
+		check_bad(c, FAULT_WORDS("the log %s has fewer entries than the database says were "
+					 "processed for the indicators: " REBUILD), origin);
 }
 
 static void check_said(struct checker *c, struct txn *t, struct span key, struct span value)

@@ -135,11 +135,11 @@ static void tell_dropped(struct repairing *p, enum table table, struct fault *wh
 						 "two conflicting versions) is dropped, and peers "
 						 "will send it again");
 	else
-		fault_set(&next, FAULT_UNPROVED, "the damaged cosignature is dropped. This hub has "
-						 "therefore lost its record of which version of a "
-						 "log it cosigned. If the hub has no copy of that "
-						 "log, it could cosign a conflicting version. Give "
-						 "the hub a new cosigning key (cosign.key)");
+		fault_set(&next, FAULT_UNPROVED, "the repair drops the damaged cosignature. Give "
+						 "this hub a new cosigning key (cosign.key): "
+						 "unless the hub has a copy of the log, it no "
+						 "longer knows which version it cosigned, and "
+						 "could cosign a conflicting one");
 	check_join(why, &next);
 	p->r->tell(p->r->ctx, why);
 }
@@ -426,7 +426,7 @@ static int swap(struct repairing *p)
 	if (p->r->shrink && utimensat(p->aside_fd, p->r->old, NULL, AT_SYMLINK_NOFOLLOW))
 		return folder_fault(p->f, old, "cannot keep a copy of this file in aside/");
 	if (fsync(p->aside_fd))
-		return folder_fault(p->f, p->r->store, "cannot flush aside/ to disk");
+		return folder_fault(p->f, p->r->store, "cannot flush the directory aside/ to disk");
 	if (rename(new, old))
 		return folder_fault(p->f, old, "cannot replace this file");
 	/* it belongs to the old file: readers must not get that file's last transaction id */

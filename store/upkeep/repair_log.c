@@ -120,10 +120,11 @@ static void heads_read(struct log_repair *k)
 		}
 		k->signed_size = k->held;
 		repair_tell(k->p, k->own
-			    ? FAULT_WORDS("log %s: %s is damaged and dropped. That checkpoint will "
-					  "be signed again, or fetched from peers")
-			    : FAULT_WORDS("log %s: %s is damaged and dropped. That checkpoint will "
-					  "be fetched from peers"),
+			    ? FAULT_WORDS("log %s: %s is damaged, so the repair discards it. This "
+					  "node will sign a new checkpoint, or fetch a copy from "
+					  "its peers")
+			    : FAULT_WORDS("log %s: %s was damaged and has been discarded. The node "
+					  "will fetch it again from its peers"),
 			    k->origin, name[i]);
 	}
 }
@@ -242,7 +243,7 @@ static void keep_bytes(struct log_repair *k, uint64_t index, struct span entry)
 		    ? FAULT_WORDS("entry %s/%llu is damaged and was never published, so no peer "
 				  "has a copy. Its raw content is kept in aside/%s")
 		    : FAULT_WORDS("entry %s/%llu is damaged and was never published, so no peer "
-				  "has a copy. Its raw content would be kept in aside/%s"),
+				  "has a copy. A repair would save its raw content in aside/%s"),
 		    k->origin, (unsigned long long)index, name);
 }
 
