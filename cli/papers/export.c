@@ -82,7 +82,7 @@ struct asking {
 	export_take *take;
 	void *ctx;
 	struct progress progress;
-	uint64_t taken;
+	uint64_t listed, taken;
 	struct reach reach;            /* of the last answer */
 };
 
@@ -202,9 +202,15 @@ static int ask_named(struct asking *a, struct fault *f)
 
 /* --- of all --- */
 
+#define DEVICES_PER_WRITEBACK 1000
+
 static int take_listed(void *ctx, const struct view *v, const struct life *l, struct fault *f)
 {
 	struct asking *a = ctx;
+	/* Start writing to disk early. If a large file were flushed all at once at the end, tracd's
+	 * commits would wait for the disk meanwhile. */
+	if (a->choice->out && ++a->listed % DEVICES_PER_WRITEBACK == 0)
+		sync_file_range(fileno(a->choice->out), 0, 0, SYNC_FILE_RANGE_WRITE);
 	progress_update(&a->progress, 0, 0, a->taken);
 	return take_life(a, v, l, f);
 }
@@ -403,6 +409,7 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 						 "--as csv, --as xlsx or a template");
 	if (open_out(&e, f) < 0)
 		return -1;
+	e.choice.out = e.out;
 	const bool progress = !c->quiet && !c->json && (e.path || !isatty(fileno(e.out)));
 	int rc = !strcmp(e.as, "json") ? export_each(c, &e.choice, progress, lines_row, &e, f)
 		: !strcmp(e.as, "epcis") ? write_epcis(&e, progress, f)

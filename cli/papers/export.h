@@ -19,6 +19,7 @@ struct export_choice {
 	const struct arguments *given;      /* --donor, --lot */
 	char from[MONTH_SIZE], to[MONTH_SIZE];   /* "": no bound */
 	const char *member;                 /* NULL: any */
+	FILE *out;                          /* where the rows are written; NULL: not to a file */
 };
 
 /* One device, or one of its events. Borrowed. */
