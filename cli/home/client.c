@@ -160,31 +160,39 @@ static int send_requests(struct client *c, const Trac__Request *request, unsigne
 	return rc;
 }
 
-/* Moves the bundle of a packed reply to out, without unpacking it, and leaves an empty one. Returns
- * the reply that remains. With out NULL, nothing is moved. */
-static struct span take_bundle(uint8_t *reply, size_t size, struct buffer *out)
+/* Unpacks a reply, and takes ownership of its bytes. If out is not NULL, the reply gets an empty
+ * bundle, and out receives the packed one. The bundle can be large, so out reuses the bytes. */
+static Trac__Reply *unpack_reply(uint8_t *bytes, size_t size, struct buffer *out, struct fault *f)
 {
 	struct reader r;
 	struct value v;
-	reader_init(&r, reply, size);
-	while (out && r.left > 0 && value_read(&r, &v)) {
-		if (v.number != TRAC__REPLY__BODY_BUNDLE || v.wire != WIRE_SIZED)
-			continue;
-		const size_t length_at = (size_t)(v.raw - reply);
-		write_bytes(out, v.bytes.data, v.bytes.size);
-		reply[length_at] = 0;
-		memmove(reply + length_at + 1, r.data, r.left);
-		return (struct span){ reply, length_at + 1 + r.left };
+	bool has_bundle = false;
+	reader_init(&r, bytes, size);
+	while (out && !has_bundle && r.left > 0 && value_read(&r, &v))
+		has_bundle = v.number == TRAC__REPLY__BODY_BUNDLE && v.wire == WIRE_SIZED;
+	if (!has_bundle) {
+		Trac__Reply *reply = unpack(&trac__reply__descriptor, (struct span){ bytes, size },
+					    UNPACK_KEEP_UNKNOWN, f);
+		free(bytes);
+		return reply;
 	}
-	return (struct span){ reply, size };
+	struct buffer rest;
+	buffer_init(&rest, size);
+	write_bytes(&rest, bytes, (size_t)(v.raw - bytes));
+	write_u8(&rest, 0);
+	write_bytes(&rest, r.data, r.left);
+	buffer_clear(out);
+	out->data = memmove(bytes, v.bytes.data, v.bytes.size);
+	out->failed = rest.failed || v.bytes.size > out->max;
+	out->used = out->room = out->failed ? 0 : v.bytes.size;
+	return unpack_reply(rest.data, rest.used, NULL, f);
 }
 
-/* bundle: as for take_bundle(). */
+/* bundle: as for unpack_reply(). */
 static Trac__Reply *receive_reply(struct client *c, int64_t deadline, struct buffer *bundle,
 				  struct fault *f)
 {
-	uint8_t head[4], *bytes = NULL;
-	Trac__Reply *reply = NULL;
+	uint8_t head[4];
 	if (receive_all(c->fd, head, sizeof head, deadline) < 0) {
 		refuse_talk(c, f);
 		return NULL;
@@ -195,15 +203,17 @@ static Trac__Reply *receive_reply(struct client *c, int64_t deadline, struct buf
 					     "limit of %d", size, REPLY_BYTES_MAX);
 		return NULL;
 	}
-	bytes = malloc(size + 1);
-	if (!bytes)
+	uint8_t *bytes = malloc(size + 1);
+	if (!bytes) {
 		fault_set(f, FAULT_IO, "out of memory for a reply of %zu bytes", size);
-	else if (receive_all(c->fd, bytes, size, deadline) < 0)
+		return NULL;
+	}
+	if (receive_all(c->fd, bytes, size, deadline) < 0) {
 		refuse_talk(c, f);
-	else
-		reply = unpack(&trac__reply__descriptor, take_bundle(bytes, size, bundle),
-			       UNPACK_KEEP_UNKNOWN, f);
-	free(bytes);
+		free(bytes);
+		return NULL;
+	}
+	Trac__Reply *reply = unpack_reply(bytes, size, bundle, f);
 	return reply ? typed_reply(c->home, reply) : NULL;
 }
 

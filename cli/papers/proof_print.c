@@ -35,8 +35,12 @@ static const char *const glpi_key[GLPI_FILES] = {
 	"glpi", "glpi_no_number", "glpi_comment", "glpi_by_number", "glpi_by_number_comment",
 };
 
-static int print_json(const struct proof_work *w, const char *document, struct fault *f)
+static int print_json(const struct proof_work *w, struct fault *f)
 {
+	char document[2 * HASH_SIZE + 1];
+	struct hash pdf_hash;
+	hash_bytes(w->pdf.data, w->pdf.used, &pdf_hash);
+	hex_write(document, pdf_hash.b, HASH_SIZE);
 	const struct donor_year *p = &w->proof;
 	json_t *all = json_pack(
 		"{s:s, s:i, s:i, s:i, s:i, s:i, s:I, s:b, s:s, s:s, s:s, s:o}", "donor", p->donor,
@@ -148,14 +152,11 @@ static void say_households(const struct context *c, const struct view *v)
 int proof_print(const struct proof_work *w, struct fault *f)
 {
 	struct context *c = w->c;
-	char document[2 * HASH_SIZE + 1], number[NUMBER_TEXT], rate[NUMBER_TEXT];
+	char number[NUMBER_TEXT], rate[NUMBER_TEXT];
 	char vkey[VKEY_TEXT_MAX], subject[2 * TEXT_MAX];
-	struct hash h;
-	hash_bytes(w->pdf.data, w->pdf.used, &h);
-	hex_write(document, h.b, HASH_SIZE);
 	const struct donor_year *p = &w->proof;
 	if (c->json)
-		return print_json(w, document, f);
+		return print_json(w, f);
 	if (c->quiet)
 		return 0;
 	fprintf(c->out, dngettext("trac", "%s, %u: %s device\n", "%s, %u: %s devices\n", p->count),

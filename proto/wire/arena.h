@@ -1,6 +1,6 @@
 /*
- * The memory of one unpacked message. The first block is large enough for any honest message;
- * hostile ones get further blocks up to a budget. Used by unpack.c alone.
+ * The memory of one message, which is freed in one call. When the first block is full, further
+ * blocks are allocated up to a budget.
  */
 #ifndef TRAC_WIRE_ARENA_H
 #define TRAC_WIRE_ARENA_H

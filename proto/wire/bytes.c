@@ -170,8 +170,7 @@ void buffer_reset(struct buffer *b)
 	b->failed = false;
 }
 
-/* Makes room for size more bytes. Returns where they go, or NULL. */
-static uint8_t *buffer_grow(struct buffer *b, size_t size)
+uint8_t *buffer_grow(struct buffer *b, size_t size)
 {
 	assert(b->used <= b->room && b->room <= b->max);
 	if (b->failed || size > b->max - b->used) {

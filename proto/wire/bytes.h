@@ -64,6 +64,8 @@ bool reader_done(const struct reader *r);
 void buffer_init(struct buffer *b, size_t max);
 void buffer_clear(struct buffer *b);    /* frees the memory, keeps max */
 void buffer_reset(struct buffer *b);    /* empties the buffer, keeps the memory */
+/* Appends size bytes that the caller must fill. Returns their address, or NULL on failure. */
+uint8_t *buffer_grow(struct buffer *b, size_t size);
 void write_u8(struct buffer *b, uint8_t v);
 void write_u16(struct buffer *b, uint16_t v);
 void write_u32(struct buffer *b, uint32_t v);

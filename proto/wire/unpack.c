@@ -359,18 +359,9 @@ void unpack_free(void *message)
 		arena_destroy((struct arena *)message - 1);
 }
 
-struct sink {
-	ProtobufCBuffer base;
-	struct buffer *to;
-};
-
-static void sink_append(ProtobufCBuffer *base, size_t size, const uint8_t *data)
-{
-	write_bytes(((struct sink *)base)->to, data, size);
-}
-
 void pack(const void *message, struct buffer *b)
 {
-	struct sink sink = { { sink_append }, b };
-	protobuf_c_message_pack_to_buffer(message, &sink.base);
+	uint8_t *to = buffer_grow(b, protobuf_c_message_get_packed_size(message));
+	if (to)
+		protobuf_c_message_pack(message, to);
 }
