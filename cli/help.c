@@ -101,16 +101,14 @@ static void print_rows(struct context *c, const struct option_row *row)
 static const char *const in_json[] = {
 	N_("with "), N_("With --dry-run: "), N_("With "), N_("Without LOT:"),
 	N_("at a hub also"), N_(" also "), N_("When nothing is found:"),
-	N_("\"said\": true if the workshop itself reported the device missing, else false."),
-	N_("The field \"events\" lists at most the first 1,000 events. If an event is\n"
-	   "refused, repeat the command, adding the argument in the field \"repeat_with\".\n"
-	   "This records the remaining events without duplicates."),
+	N_("\"said\" is true if the workshop recorded that the device is missing."),
+	N_("\"events\" lists at most the first 1,000 events. If an event is refused, \"repeat_with\"\n"
+	   "gives the argument to add to the command to record the rest without duplicates."),
 	N_("newly generated token"), N_("For several labels:"), N_("even for one label:"),
-	N_("the object above"), N_("the identifier you gave, or null if the label shows it "
-				   "unchanged"),
-	N_("when a device list is imported by itself:"), N_("for report files:"), N_("for lists and reports:"),
-	N_("format string and arguments of each message"), N_("the fields of the imported row"),
-	N_("the stock is 0 if --stock was not given"), N_(" or "), N_(" and "),
+	N_("the object above"), N_("the requested identifier if the label differs, or null"),
+	N_("when only a list is imported:"), N_("for report files:"), N_("for lists and reports:"),
+	N_("the templates of \"what\" and \"why\""), N_("the fields of the imported row"),
+	N_("0 if --stock was not given"), N_(" or "), N_(" and "),
 };
 
 #define JSON_HELP_MAX 16384

@@ -44,22 +44,22 @@ static void write_attested(const struct completeness *c, bool french, struct buf
 			     time, hubs, c->covered, c->device_count);
 	else if (c->covered == 1)
 		write_format(out,
-			     _("as of %s UTC, %s confirmed that this file lacks no event about "
-			       "this device. Other devices are not covered"),
+			     _("as of %s UTC, according to %s, this file has the complete history "
+			       "of this device. Other devices are not covered"),
 			     time, hubs);
 	else
 		write_format(out,
-			     _("this file is complete as of %s UTC, according to %s, for these %u "
-			       "devices only"),
+			     _("as of %s UTC, %s confirmed that this file lacks no event about "
+			       "these %u devices. Other devices are not covered"),
 			     time, hubs, c->covered);
 	if (c->days_old > 0) {
 		write_format(out, ". ");
 		write_format(out,
 			     dngettext("trac",
-				       "The attestation dates from %u day before this file was "
-				       "made, so later events may be missing",
-				       "The attestation dates from %u days before this file was "
-				       "made, so later events may be missing",
+				       "This confirmation is %u day older than the file, so the "
+				       "latest events may be missing",
+				       "This confirmation is %u days older than the file, so the "
+				       "latest events may be missing",
 				       c->days_old),
 			     c->days_old);
 	}
@@ -75,14 +75,15 @@ static const char *unattested_text(enum attestation_flaw flaw)
 		[FLAW_NONE] = N_("nobody has attested that this file is complete"),
 		[FLAW_INVALID] = N_("nobody has attested that this file is complete: its "
 				    "attestation is damaged, or not signed by a hub"),
-		[FLAW_QUESTION] = N_("nobody has attested that this file is complete: its "
-				     "attestation is for another donor, or covers fewer devices "
-				     "than the file"),
+		[FLAW_QUESTION] = N_("this file is not known to be complete: its attestation is "
+				     "for another donor, or covers fewer devices than the file "
+				     "lists"),
 		[FLAW_BEHIND] = N_(
-			"this file is not known to be complete: the hub that attested it had not "
-			"yet received all events"),
-		[FLAW_FORKED] = N_("nobody has attested that this file is complete: some of its "
-				   "events are from a log that exists in two conflicting versions"),
+			"this file may be incomplete: the hub that checked it had not yet received "
+			"all events"),
+		[FLAW_FORKED] = N_("this file is not known to be complete, because some of its "
+				   "events come from a log that exists in two conflicting "
+				   "versions"),
 	};
 	return _(text[flaw]);
 }

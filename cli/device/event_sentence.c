@@ -270,7 +270,8 @@ static void say_satisfaction(const struct telling *t)
 static void say_linked(const struct telling *t)
 {
 	bool split = t->event->identity_linked->direction == TRAC__LINK_DIRECTION__SPLIT;
-	write_format(t->out, "%s", split ? _("two identifiers recorded as different devices")
+	write_format(t->out, "%s", split ? _("two identifiers declared to belong to different "
+		"devices")
 		     : _("two identifiers recorded as the same device"));
 }
 
@@ -280,7 +281,7 @@ static void say_corrected(const struct telling *t)
 	if (*t->other)
 		write_format(t->out, never ? _("undone: %s") : _("corrected: %s"), t->other);
 	else
-		write_format(t->out, "%s", never ? _("undid an event that did not take place")
+		write_format(t->out, "%s", never ? _("undid an event that was recorded by mistake")
 			     : _("corrected an event"));
 }
 

@@ -250,7 +250,10 @@ static const char page_head[] = N_(
 static void page_title(const struct context *c, const struct kind *k)
 {
 	if (c->french)
-		fprintf(c->out, _("\n## %s\n\n*%s*, in English *%s*.%s\n\n"), k->label_fr, k->name_fr,
+		fprintf(c->out, _("\n"
+				  "## %s\n\n"
+				  "This event is named *%s* in French and *%s* in English.%s\n"
+				  "\n"), k->label_fr, k->name_fr,
 			k->name, k->needs_device ? "" : _(" The device is optional."));
 	else
 		fprintf(c->out, "\n## %s\n\n*%s*: %s, en français %s.%s\n\n", k->name, k->name_fr,

@@ -34,12 +34,12 @@ const char *exposure_text(const struct exposure *e, char out[SAID_ROOM])
 {
 	const int used = snprintf(
 		out, SAID_ROOM, "%s ",
-		e->stays
-			? _("For new hand-overs of devices, the details of the recipient's "
-			    "household (situation, département, referring organisation) stay on "
-			    "this node.")
-			: _("Other members can read the household details (situation, département, "
-			    "referring organisation) of people who receive a device from now on."));
+		e->stays ? _("For new hand-overs of devices, the details of the recipient's "
+			     "household (situation, département, referring organisation) stay on "
+			     "this node.")
+			 : _("For new hand-overs of devices, other members can read the details of "
+			     "the recipient's household (situation, département, referring "
+			     "organisation)."));
 	if (e->readable == 0)
 		snprintf(out + used, SAID_ROOM - used, "%s",
 			 _("No recorded event contains household details about the recipient of a "
@@ -61,11 +61,9 @@ const char *exposure_text(const struct exposure *e, char out[SAID_ROOM])
 const char *exposure_advice(const struct exposure *e)
 {
 	if (!e->stays)
-		return _(
-			"This network was founded with an older version of tracd. Details of "
-			"recipients' households will be kept private on this node only after every "
-			"hub and the network's authority have been upgraded and have run for an "
-			"hour.");
+		return _("This network was founded with an older version of tracd. To keep the "
+			 "household details of future recipients private, all hubs and the "
+			 "network's authority must be upgraded, and then run for an hour.");
 	if (e->readable > 0)
 		return _("To remove household details from the shared log, enable the setting "
 			 "move_hand_overs. If a device was handed over in March, for example, the "

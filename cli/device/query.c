@@ -163,18 +163,17 @@ int query_refuse_unknown(const struct query *k, const char *typed, struct fault 
 	const struct view *v = &k->view;
 	const bool is_reference = strchr(typed, '/') != NULL;
 	if (reach_is_here(&v->reach) && v->reach.kept)
-		return fault_set(f, FAULT_ABSENT, "no event on this node mentions \"%s\". Hubs are "
-						  "queried only for identifiers, which contain "
-						  "digits, so no hub was searched for this text",
+		return fault_set(f, FAULT_ABSENT, "no event on this node mentions \"%s\". The hubs "
+						  "were not searched, because they are searched "
+						  "only for identifiers with digits, such as a "
+						  "serial number",
 						  typed);
 	if (!is_reference && !alias_is(typed) && !leaves_as_serial(typed))
-		return fault_set(f, FAULT_ABSENT, "no event on this node mentions \"%s\". This "
-						  "text does not look like a serial number and "
-						  "could be personal data, so workshops publish a "
-						  "code in its place. Search for the device's "
-						  "label instead, or for an event reference. The "
-						  "workshop that has the device can print the "
-						  "references with trac show --detail",
+		return fault_set(f, FAULT_ABSENT, "no event on this node mentions \"%s\". For "
+						  "privacy, text that does not look like a serial "
+						  "number is replaced by a code in events. Search "
+						  "for the device's label or an event reference "
+						  "(trac show --detail, at the device's workshop)",
 						  typed);
 	if (reach_is_here(&v->reach))
 		return fault_set(f, FAULT_ABSENT, "no event on this node mentions \"%s\", and no "

@@ -62,10 +62,10 @@ static const char *closing_text(bool forget, bool is_logged)
 		return _("The recipient's name is deleted. Other members can still read the "
 			 "household details listed above, because the shared log contains those "
 			 "details. trac doctor explains how to redact them.");
-	return _("The recipient's name is deleted, and the household details are hidden. Those "
-		 "details are deleted once the hubs have been sent the totals for the month of the "
-		 "hand-over, on the 3rd of the following month. Other members can still read the "
-		 "rest of the event, as listed above.");
+	return _("The recipient's name is deleted. The household details are hidden for now. They "
+		 "will be deleted after this workshop sends its monthly totals to the hubs, on the "
+		 "3rd of the month after the hand-over. Other members can still read the rest of "
+		 "the event, as listed above.");
 }
 
 static int print(struct context *c, const Trac__RecipientsReply *r, bool forget, struct fault *f)
@@ -138,9 +138,9 @@ static int audit_add(struct context *c, char *device, struct buffer *out, struct
 	buffer_clear(&line);
 	unpack_free(reply);
 	if (r && out->used == before)
-		fault_set(f, FAULT_ABSENT, "no audit file is needed for \"%s\": its recipient's "
-					   "household details are already in the shared log, where "
-					   "the auditor can read them with trac show", device);
+		fault_set(f, FAULT_ABSENT, "no audit file is needed for the device \"%s\". The "
+					   "auditor can already read the recipient's household "
+					   "details in the shared log, with trac show", device);
 	return out->used > before ? 0 : -1;
 }
 

@@ -72,10 +72,9 @@ static void write_proof(const struct proved_entry *e, bool french, struct buffer
 		write_format(out, "%s", _("author revoked"));
 		break;
 	case LINE_ORPHAN:
-		write_format(out, _("this event comes from an old log (epoch %u) that its author "
-				    "has closed and replaced. The event is signed, but nothing "
-				    "proves that it was in that log when the log was "
-				    "closed"), e->closed->epoch);
+		write_format(out, _("this event is signed, but there is no proof that it is in the "
+				    "final version of its author's old log (epoch %u). The author "
+				    "has since started a new log"), e->closed->epoch);
 		break;
 	}
 }
@@ -346,11 +345,12 @@ static void print_life(const struct view *v, unsigned life, bool french, FILE *o
 	static const char *const how[] = {
 		[BY_ENTRY] = N_("one event gives both identifiers for the same device"),
 			     [BY_LINK] = N_("linked manually"),
-		[BY_BARE_SERIAL] = N_("both have the same serial number; one lacks the maker, but "
-				      "only one maker is known to use that number"),
+		[BY_BARE_SERIAL] = N_("the serial numbers match. One record names no maker, but no "
+				      "second maker is known to use this number"),
 		[BY_MEDIUM_PAIR] = N_("the records share two identifiers; one alone would not "
 				      "prove that it is the same device"),
-		[BY_ANNOUNCEMENT] = N_("the device was announced and received in the same lot"),
+		[BY_ANNOUNCEMENT] = N_("the serial number announced for a lot matches a device "
+				       "received in that lot"),
 	};
 	char name[2][NAME_TEXT];
 	for (unsigned i = 0; i < l->evidence_count; i++) {
@@ -440,11 +440,11 @@ static void print_forks(const struct view *v, bool french, FILE *out)
 			fprintf(out, _("the first %s entries are in both branches of the log"),
 				     number_text(e->common, french, small));
 		else
-			fputs(_("the number of entries common to both branches of the log is not "
-				"known yet"), out);
+			fputs(_("it is not yet known how many entries the log's two conflicting "
+				"branches share"), out);
 		if (*fork->from) {
 			fputs(_("; "), out);
-			fprintf(out, _("the other branch of the log was reported by %s"),
+			fprintf(out, _("the conflicting version of this log was reported by %s"),
 				safe(fork->from));
 		}
 		fputc('\n', out);
@@ -456,8 +456,8 @@ static void print_forks(const struct view *v, bool french, FILE *out)
 		if (closed)
 			fprintf(out, _("    The log exists in two conflicting versions, and the "
 				       "network's authority chose one.\n"
-				       "    An entry counts if it is in both versions, or among "
-				       "the first %s of the chosen one.\n"),
+				       "    The first %s entries of that version are valid, as are "
+				       "entries common to both versions.\n"),
 				     number_text(closed->size, french, small));
 		else
 			fputs(_("    The log exists in two conflicting versions. Until the "

@@ -311,7 +311,8 @@ static int read_list(json_t *j, const char *name, struct report *out,
 
 int nvme_list_read(json_t *j, struct report *out, struct fault *f)
 {
-	return read_list(j, "Devices", out, take_nvme, FAULT_WORDS(". Run nvme list as root"), f);
+	return read_list(j, "Devices", out, take_nvme, FAULT_WORDS(". To list the disks again, run "
+		"nvme list as root"), f);
 }
 
 int lsblk_read(json_t *j, struct report *out, struct fault *f)

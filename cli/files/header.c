@@ -186,8 +186,9 @@ int header_refuse(struct csv *c, char separator, struct fault *f)
 	if (best.line)
 		return fault_set(f, FAULT_INPUT, "line %u has no known column title (%s). Write "
 						 "\"N° de série\" or \"serial\" above the serial "
-						 "numbers, or use --map with a file that has the "
-						 "line TITLE -> serial", best.line, best.titles);
+						 "numbers, or keep your title and give --map a "
+						 "file with a line such as \"My title -> "
+						 "serial\"", best.line, best.titles);
 	if (best.bad.code)
 		return fault_take(f, best.bad.code, best.bad.text, best.bad.parts);
 	if (best.talk > best.wide)

@@ -207,9 +207,9 @@ int wipe_check_date(const struct import *i, const struct fields *event, struct f
 	int rc = look_up(i, event, &v, &life, f);
 	if (rc == 0 && is_success && left_and_returned_on(life, ms))
 		rc = fault_set(f, FAULT_INPUT,
-			       "the wipe's %1s is %.10s. The device left the workshop and came "
-			       "back that day. If it was wiped after it came back, accept the wipe "
-			       "and enter its date. Otherwise dismiss this item and wipe the "
+			       "the device left the workshop and came back on the %1s of this "
+			       "wipe, %.10s. If it was wiped after its return, accept the wipe and "
+			       "enter its date and time. Otherwise dismiss this item and wipe the "
 			       "device again",
 			       "date", date);
 	else if (rc == 0 && !is_success && !time_is_possible(life, ms))

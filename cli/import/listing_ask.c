@@ -223,7 +223,8 @@ static int listing_ask_donor(struct listing *i, const struct map *before, struct
 	for (int type = 1; word_of(e, type, false); type++)
 		write_format(&above, " %d %s%s", type, word_label(e, type, i->c->french),
 			     !word_of(e, type + 1, false) ? "" : type == 5 ? ",\n " : ",");
-	write_format(&above, "%s\n", may_be_unknown ? _(", 0 donor not known yet") : "");
+	write_format(&above, "%s\n", may_be_unknown
+		     ? _(", or 0 if you do not know the donor yet") : "");
 	if (proposal)
 		snprintf(ask, sizeof ask, _("(Enter: %d %s): "), proposal, word_label(e, proposal,
 					    i->c->french));
@@ -278,8 +279,8 @@ static int listing_ask_siret(struct listing *i, char out[SIRET_SIZE + 1], struct
 	};
 	number_text(i->rows, i->c->french, n);
 	if (c && c->samples)
-		snprintf(ask, sizeof ask, _("SIRET of %s, who gave these devices (%s in all), for "
-					    "the certificate: "),
+		snprintf(ask, sizeof ask, _("The certificate needs the SIRET of the donor %s "
+					    "(devices in this list: %s). SIRET: "),
 			 safe(c->sample[0].text), n);
 	else
 		snprintf(ask, sizeof ask, _("SIRET of the donor of these devices (%s in all), for "

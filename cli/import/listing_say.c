@@ -324,8 +324,9 @@ static void report_people(const struct listing *i)
 			    number_text(i->settled, french, n[3]));
 	if (i->announces && i->good)
 		wrap_format(i->c->out, "%s\n",
-			    _("The devices are recorded as announced. When they arrive, scan each "
-			      "one, or import the list of those that arrived." ));
+			    _("The devices are recorded as announced: they are not here yet. When "
+			      "they arrive, scan each one, or import the list of those that "
+			      "arrived." ));
 	listing_tell_donor(i);
 }
 

@@ -313,7 +313,7 @@ static int ask_date(struct acceptance *a, const struct talk_step *s, struct faul
 	    || fields_value(&a->said, "kind"))
 		return 0;
 	time_text(a->file.mtime_ms, zone, c->french, day);
-	snprintf(by, sizeof by, before ? _("Enter: %.40s, as for the previous item")
+	snprintf(by, sizeof by, before ? _("press Enter to use %.40s, as for the previous item")
 		 : a->file.mtime_ms ? _("press Enter to use %s, the file's modification time")
 		 : _("Enter: not known yet"), before ? safe(before) : day);
 	struct question q = question_of(a, s, by, line);
@@ -479,7 +479,7 @@ bool review_ask_again(struct acceptance *a, const struct kind *k, struct fault *
 		s.ask = field_label(name, c->french);
 	}
 	const char *before = strcmp(name, "date") ? NULL : day_before(a);
-	snprintf(by, sizeof by, before ? _("Enter: %.40s, as for the previous item")
+	snprintf(by, sizeof by, before ? _("press Enter to use %.40s, as for the previous item")
 		 : _("Enter: not known yet"), before ? safe(before) : "");
 	struct question q = question_of(a, &s, by, line);
 	name_item(a);

@@ -262,8 +262,9 @@ static void print_text(const struct saving *k)
 		number_text(b->own_entries, c->french, n[1]),
 		number_text(b->logs, c->french, n[2]));
 	if (!b->compact)
-		fprintf(c->out, "%s\n", _("the database has unused pages, so the backup was not "
-					  "compacted. This is harmless"));
+		fprintf(c->out, "%s\n", _("the backup could not be compacted, because some "
+					  "database pages are neither in use nor marked as free. "
+					  "This is harmless"));
 	beside_print(&k->beside, c);
 	json_t *line;
 	size_t i;

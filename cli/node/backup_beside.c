@@ -87,11 +87,11 @@ static int check_older(const struct beside *b, const char *path, struct fault *f
 	    sealed_keys_read(path, b->passphrase, NULL, NULL, &older, &ignored) < 0 ||
 	    older.beneficiaries == 0)
 		return 0;
-	return fault_set(f, FAULT_REFUSED, "the backup would overwrite %s, which holds the keys "
-					   "that link %u beneficiaries to their devices. This node "
-					   "no longer has those keys. If you removed all these "
-					   "beneficiaries with trac forget, delete that file. "
-					   "Otherwise back up to another directory",
+	return fault_set(f, FAULT_REFUSED, "the backup would overwrite %s, which may be the last "
+					   "copy of the keys linking %u beneficiaries to their "
+					   "devices. Back up to another directory. If you removed "
+					   "all these people with trac forget, delete that file "
+					   "instead",
 					   path,
 			 older.beneficiaries);
 }

@@ -210,9 +210,9 @@ static void judge_alone(const struct doctor_facts *d, const char *until, const c
 	char number[NUMBER_TEXT];
 	number_text(d->status->own_size - d->status->delivered, d->french, number);
 	if (*until && *said)
-		judge_say(l, FAULT_NONE, _("events that are only on this machine: %s. When last "
-					   "confirmed (%s), two hubs had copies of all events "
-					   "recorded up to %s"),
+		judge_say(l, FAULT_NONE, _("events that are only on this machine: %s. Two hubs "
+					   "have confirmed (most recently: %s) that they store all "
+					   "events recorded up to %s"),
 					 number, said, until);
 	else if (*until)
 		judge_say(l, FAULT_NONE, _("events that are only on this machine: %s. All events "
@@ -237,8 +237,9 @@ static void judge_one(const struct doctor_facts *d, const char *until, struct do
 		judge_say(l, FAULT_NONE, _("another node holds all events recorded here, and two "
 					   "hubs hold the events recorded up to %s"), until);
 	else
-		judge_say(l, FAULT_NONE, _("another node holds all events recorded here, but some "
-					   "of these events have not reached two hubs yet"));
+		judge_say(l, FAULT_NONE, _("all events recorded here are copied to another node, "
+					   "but some are not yet copied to two hubs for extra "
+					   "safety"));
 }
 
 /* What only this machine has is lost with its disk. */
@@ -247,9 +248,10 @@ static void judge_events(const struct doctor_facts *d, struct doctor_line *l)
 	const Trac__StatusReply *s = d->status;
 	char until[TIME_TEXT] = "", said[TIME_TEXT] = "";
 	if (!s->own_size || !s->has_delivered) {
-		judge_say(l, FAULT_NONE, "%s", s->own_size ? _("the next connection will show "
-							       "whether other nodes hold the "
-							       "events recorded here")
+		judge_say(l, FAULT_NONE, "%s", s->own_size ? _("it is not known whether other "
+							       "nodes have copies of this node's "
+							       "events, until this node connects "
+							       "to one of them")
 			  : _("nothing has been recorded here yet"));
 		return;
 	}
@@ -298,8 +300,8 @@ static void judge_old(const struct doctor_facts *d, const struct doctor_old *old
 			  safe(old->folder), d->trac, safe(old->folder), old->since + 1);
 		return;
 	}
-	judge_say(l, FAULT_ABSENT, _("personal data were erased, but older backups may still "
-				     "contain them (number of backups: %s in %s)"), n,
+	judge_say(l, FAULT_ABSENT, _("personal data were erased, but may remain in %s older "
+				     "backup(s) in the directory %s"), n,
 		  safe(old->folder));
 	if (old->dated)
 		judge_advise(l, _("to make a new backup and remove the older ones, run: %sbackup "

@@ -59,9 +59,9 @@ void erase_say_plan(struct context *c, const Trac__EraseReply *r, const struct e
 		fprintf(c->out, " %s%s", safe(r->old_member[i]), i + 1 < r->n_old_member ? "" : "\n");
 	if (r->guessable > 0)
 		wrap_format(c->out, _("The erased name could still be guessed from events recorded "
-				      "before version 0.3.0 (%u affected). Their hashes remain in "
-				      "the log, so anyone who knows the rest of such an event can "
-				      "test guesses.\n"),
+				      "before version 0.3.0 (number of events: %u). The log keeps "
+				      "the hash of each event. Anyone who knows an event's other "
+				      "fields can try names until the hash matches.\n"),
 			    r->guessable);
 }
 
@@ -147,9 +147,8 @@ void erase_say_left(struct context *c, const struct erase_files *e, const struct
 				      "when you no longer need them.\n"), safe(c->home), COPIES_DAMAGED);
 	print_list(c, _("Other members have recorded the same name, and only they can erase it. "
 			"Ask the authors of these events to run trac erase too:"), a->also);
-	print_list(c, _("The name cannot be erased from the following events. Erasing adds an "
-			"entry to an event's log, and the logs of these events are closed and "
-			"accept no new entries:"), a->gone);
+	print_list(c, _("The name cannot be erased from the following events, because their logs "
+			"are closed and can no longer record an erasure:"), a->gone);
 }
 
 void erase_say_done(struct context *c, const Trac__EraseReply *r, const struct erase_files *e,

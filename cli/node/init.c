@@ -84,8 +84,9 @@ static int take_authority(struct plan *p, const char *key, struct fault *f)
 	if (read_authority(p, key, f) < 0)
 		return -1;
 	return !is_standalone(p->home.network) ? 0
-		: fault_set(f, FAULT_INPUT, "this is the key of a standalone workshop, which admits no "
-			    "members: ask for the key of a network's authority");
+		: fault_set(f, FAULT_INPUT, "you cannot join a network with this key, because it "
+			    "belongs to a standalone workshop. Ask the network's authority for its "
+			    "key");
 }
 
 static int take_title(struct plan *p, const char *text, struct fault *f);

@@ -41,9 +41,9 @@ static int prove(struct held *h, const struct held_log *l, uint64_t index, struc
 	struct txn *t;
 	int rc;
 	if (index >= l->head.size)
-		return fault_set(f, FAULT_ABSENT, "this node holds the log %s with %llu signed "
-						  "entries, which do not include entry %llu. That "
-						  "entry may not have been signed or received yet",
+		return fault_set(f, FAULT_ABSENT, "this node's copy of the log %s has only %llu "
+						  "signed entries. Entry %llu may not have been "
+						  "signed or received yet",
 						  l->head.origin,
 				 (unsigned long long)l->head.size, (unsigned long long)index);
 	t = txn_begin(h->store, false, f);
@@ -58,7 +58,7 @@ static int prove(struct held *h, const struct held_log *l, uint64_t index, struc
 	if (copy != index)
 		return fault_set(f, FAULT_ABSENT, "entry %llu of %s was redacted because it "
 						  "contained personal data. Use entry %llu, which "
-						  "is the same event without them",
+						  "is the same event without the personal data",
 						  (unsigned long long)index,
 				 l->head.origin, (unsigned long long)copy);
 	tlog_proof_write(&p, proof);
@@ -103,9 +103,9 @@ static int log_proof_print(const struct context *c, const struct held *h, const 
 		number_text(l->head.size, c->french, n));
 	fprintf(c->out, _("wrote %s: the raw bytes of the log entry\n"), safe(entry));
 	if (is_void)
-		fputs(_("The entry is in the log but does not count. The network's authority has "
-			"revoked the log's author or replaced the log, and only accepts the log up "
-			"to an earlier entry.\n"),
+		fputs(_("The entry is in the log but does not count: it comes after the last entry "
+			"that the network's authority accepts. The authority set this limit when "
+			"it revoked the log's author or replaced the log.\n"),
 		      c->out);
 	if (l->has_key)
 		fprintf(c->out, _("Anyone can verify the proof with: trac verify --vkey %s --entry "

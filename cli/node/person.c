@@ -494,8 +494,7 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 
 static const struct option_row option[] = {
 	{ "others", 0, NULL, false,
-	  N_("list the records with a similar name, which are left out "
-	     "of the person's page") },
+	  N_("list records left out of the answer because the name is only similar") },
 	{ NULL, 0, NULL, false, NULL },
 };
 

@@ -11,16 +11,17 @@
 static const struct {
 	const char *for_person, *for_workshop;
 } heading[SECTION_COUNT] = {
-	[SECTION_BOOK] = { N_("Your name in our address book, and the code that replaces it:"),
+	[SECTION_BOOK] = { N_("Your name in our address book, and the code that we use for you in "
+			      "our log:"),
 			   N_("Similar names in the address book or among the recipients of "
 			      "devices:") },
 	[SECTION_GAVE] = { N_("Devices that you gave:"), N_("Devices given:") },
 	[SECTION_RECEIVED] = { N_("Devices that you received, and other hand-over records in which "
 				  "you are mentioned:"),
 			       N_("Hand-overs:") },
-	[SECTION_EVENTS] = { N_("Entries in our log that mention you. Other members of the network "
-				"can read these entries, in which you appear under your code or as "
-				"the text shown below:"),
+	[SECTION_EVENTS] = { N_("Entries in our log that mention you, either by the code that "
+				"replaces your name or by the text shown below. Other members of "
+				"the network can read these entries:"),
 			     N_("Events:") },
 	[SECTION_TYPED] = { N_("Texts that only this workshop can read:"), N_("Typed texts:") },
 	[SECTION_NOTES] = { N_("Notes on devices, which only this workshop can read:"),
@@ -110,7 +111,6 @@ void person_print_others(struct context *c, const struct person_lines *others)
 	wrap_format(c->out, "%s\n",
 		    person_line_count(others)
 			    ? _("For the workshop only. These records may concern other people.")
-			    : _("The search found no records with a name that only resembles this "
-				"person's."));
+			    : _("The search found no other records with a similar name."));
 	print_sections(c->out, others, false);
 }

@@ -41,10 +41,8 @@ static const char *when_answered(const Trac__Recovery *r, bool consented)
 	if (r->answers == 0 && r->answers_due > 0)
 		return _("This node publishes nothing until it knows how much of its log the other "
 			 "nodes hold.\n"
-			 "The quarantine ends when two hubs, or all configured peers, have "
-			 "answered.\n"
-			 "At least one answer is always required, and there is none yet. Run trac "
-			 "peers to see why.\n");
+			 "It is waiting for answers from two hubs, or from all configured peers.\n"
+			 "No peer has answered yet. Run trac peers to see why.\n");
 	return _("This node publishes nothing until it knows how much of its log the other nodes "
 		 "hold.\n"
 		 "The quarantine ends when two hubs, or all configured peers, have answered.\n"
@@ -135,10 +133,10 @@ static int run_from(struct context *c, const char *key, struct fault *f)
 						 "connections. To see the key, run trac status "
 						 "--detail at that workshop");
 	if (!lacks_member_log(c->home))
-		return fault_set(f, FAULT_REFUSED, "--from is only for an authority that must "
-						   "recover its lost list of members, and tracd "
-						   "must be running. To see this node's state, run "
-						   "trac status");
+		return fault_set(f, FAULT_REFUSED, "either tracd is not running, or this node does "
+						   "not need --from. The option is only for an "
+						   "authority that has lost its list of members. "
+						   "To check, run trac status");
 	snprintf(setting, sizeof setting, "peers += {\"%s\"}", key);
 	if (conf_add(c->home, setting, NULL, f) < 0 || client_reload(c->home, f) < 0)
 		return -1;
@@ -236,10 +234,10 @@ static int run_epoch(struct context *c, const struct arguments *a, struct fault 
 	int rc = r ? check_ill(r->recover, f) : -1;
 	if (rc == 0)
 		rc = home_confirm(c->home, given(a, "yes"),
-			_("This node's log will end with the signed entries that this node holds, "
-			  "and a new log will begin. Other nodes may hold later entries of the old "
-			  "log. Those entries (orphans) stay in the old log, and are not copied to "
-			  "the new one."), f);
+			_("This node will close its log after the last signed entry that it holds, "
+			  "and start a new log. If other nodes hold later entries of the closed "
+			  "log, those entries (orphans) stay there and are not copied to the new "
+			  "log."), f);
 	if (rc == 0)
 		rc = check_same(c, r->recover, f);
 	if (rc == 0)
@@ -276,9 +274,8 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 
 static const struct option_row option[] = {
 	{ "consent", 0, NULL, false, N_("stop waiting for the peers that have not answered") },
-	{ "from", 0, "KEY", false, N_("after restoring the authority: fetch the list of members "
-				      "from the workshop that shows KEY as its link key in trac "
-				      "status --detail") },
+	{ "from", 0, "KEY", false, N_("restored authority only: link key of a workshop to fetch "
+				      "members from") },
 	{ "clock", 0, NULL, false, N_("confirm that this machine's clock is correct again") },
 	{ "new-epoch", 0, NULL, false, N_("write a request to start a new log, for the authority "
 					  "to approve") },

@@ -53,7 +53,7 @@ static int ask_hubs(struct context *c, struct scoping *s, struct fault *f)
 	request.body_case = TRAC__REQUEST__BODY_SPARE;
 	request.spare = &spare;
 	spare.has_begin = spare.begin = true;
-	progress_start(&p, _("checking that two hubs have copies of the logs to be removed here"),
+	progress_start(&p, _("before this node removes logs, checking that two hubs hold them"),
 			   !c->quiet && !c->json);
 	while (waits) {
 		Trac__Reply *r = client_ask_once(c->home, &request, TRAC__REPLY__BODY_SPARE, f);
@@ -125,10 +125,12 @@ static void print_asked(const struct context *c, const struct scoping *s)
 					  "hold the logs that this node will drop. Run \"trac "
 					  "scope own\" again when two hubs are connected."));
 	if (s->shown > 0)
-		fprintf(c->out, _("%s events are not needed here, and two hubs have confirmed that "
-				  "they hold them.\n"
-				  "To free the space, stop tracd and run trac scope own again "
-				  "within an hour.\n"), shown);
+		fprintf(c->out, _("This node stores %s events that it does not need. Two hubs have "
+				  "confirmed\n"
+				  "that they hold copies, and their confirmation is valid for an "
+				  "hour.\n"
+				  "To free the space, stop tracd and run trac scope own "
+				  "again.\n"), shown);
 	if (s->kept > 0)
 		fprintf(c->out, _("%s events are not needed here, but are kept until two hubs "
 				  "confirm that they hold them\n"
@@ -161,22 +163,23 @@ static void print_shrunk(const struct context *c, const struct scoping *s)
 static void print_effect(const struct context *c, const struct scoping *s)
 {
 	wrap_format(c->out, "%s\n", (s->running ? s->own_now : s->own)
-		? _("own: this node keeps its own log, the member log, and the logs of the members "
-		    "that recorded events about its devices. It queries hubs for the rest")
+		? _("own: this node keeps only its own log, the list of members, and the logs of "
+		    "members that recorded events about its devices. It queries hubs for the rest")
 		: _("all: this node keeps all logs"));
 	if (s->own && !s->running)
-		wrap_format(c->out, "%s\n", _("tracd is not running, so this command shows only "
-					      "the setting, which may not be in effect yet. "
-					      "Whatever the setting, a node keeps all logs until "
-					      "it has been connected to two hubs."));
+		wrap_format(c->out, "%s\n", _("tracd is not running, so the scope shown above is "
+					      "the configured one, and may not be in effect yet. A "
+					      "node keeps all logs until it has been connected to "
+					      "two hubs."));
 	else if (s->own && !s->own_now)
 		wrap_format(c->out, "%s\n", _("The scope is set to \"own\" (keep only the logs "
 					      "that concern this node), but the node keeps all "
 					      "logs until it is connected to two hubs. The "
 					      "authority does not count as a hub."));
 	else if (!s->own && s->own_now)
-		wrap_format(c->out, "%s\n", _("The setting is \"all\" (keep every log), but tracd "
-					      "has not applied it: run trac scope all."));
+		wrap_format(c->out, "%s\n", _("The scope is set to \"all\" (keep every log), but "
+					      "tracd has not applied this setting yet. Run trac "
+					      "scope all."));
 }
 
 static int print_scope(struct context *c, struct scoping *s, bool said, struct fault *f)

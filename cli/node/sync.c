@@ -110,10 +110,11 @@ void sync_say(const struct sync_told *t, bool french, FILE *out)
 			  "To get the reply, take the USB drive to a hub, sync it there, and bring "
 			  "it back.\n"
 			  "The events are also signed if this node connects to the network.\n")
-		      : _("This node will sign its unsigned events when it connects to the "
+		      : _("This node will sign the waiting events when it connects to the "
 			  "network.\n"
-			  "Offline, it signs them when the USB drive that you set up with\n"
-			  "trac sync --sign comes back from a hub.\n"), out);
+			  "To sign them offline, run trac sync --sign with a USB drive. Then sync "
+			  "the\n"
+			  "drive at a hub, and bring it back.\n"), out);
 	}
 	if (t->unread > 0)
 		fputs(_("Some data on the USB drive is damaged or not meant for this node, and was "
@@ -523,10 +524,11 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	else if (rc == 0 && !c->quiet)
 		sync_say(&s->result, c->french, c->out);
 	if (rc == 0 && !c->json && !c->quiet && sync_may_ask(&s->result))
-		fputs(_("Events must be signed before they are shared. If this workshop has no "
-			"network connection, run: trac sync --sign DIR\n"
-			"The workshop will then sign its new events each time this USB drive "
-			"returns from a hub.\n"), c->out);
+		fputs(_("Events must be signed before they are shared, and signing normally needs "
+			"the network. If this workshop has no connection, run: trac sync --sign "
+			"DIR\n"
+			"The workshop will then sign its new events each time you bring this USB "
+			"drive back from a hub.\n"), c->out);
 	for (int i = 0; i <= SHEETS_FILES_MAX; i++) {
 		free((void *)s->lacks[i].data);
 		free((void *)s->word[i].data);
@@ -539,9 +541,10 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 }
 
 static const struct option_row option[] = {
-	{ "sign", 0, NULL, false, N_("let an offline node sign its new events whenever this USB "
-				     "drive brings back a hub's reply. Use this option only if no "
-				     "copy of this node runs on another machine") },
+	{ "sign", 0, NULL, false, N_("let this offline node sign its new events each time this USB "
+				     "drive returns from a hub, which confirms that the node is "
+				     "not an outdated copy. Do not use this option if a copy of "
+				     "this node runs on another machine") },
 	{ "yes", 'y', NULL, false, N_("do not ask for confirmation") },
 	{ NULL, 0, NULL, false, NULL },
 };

@@ -149,8 +149,8 @@ const char *kindless_words(const Trac__Event *e)
 	if (e->n_gap > 0)
 		return _("a hub confirms that personal data were removed from earlier events");
 	if (e->n_cleared > 0)
-		return _("personal data were removed from a log, and this event's author confirms "
-			 "that it has no copy left in its files");
+		return _("a member confirms that it has kept no copy of the personal data that "
+			 "were removed from a log");
 	if (e->hand_overs && e->hand_overs->all_read)
 		return _("all hubs can read this workshop's monthly totals of devices handed over");
 	if (e->hand_overs)

@@ -81,8 +81,9 @@ static int write_one(struct context *c, const Trac__EvidenceReply *r, const char
 	if (!c->quiet && !c->json)
 		fprintf(c->out, _("Wrote %s. Anyone can verify it with: trac verify --bundle "
 				  "BUNDLE %s\n"
-				  "BUNDLE is any proof file that trac show --proof has written in "
-				  "this network.\n"), safe(file),
+				  "BUNDLE supplies the members' keys. Use the proof file of any "
+				  "device in this\n"
+				  "network (trac show --proof writes one).\n"), safe(file),
 			safe(file));
 	return 0;
 }

@@ -291,9 +291,10 @@ static int write_reuse(struct exporting *e, struct template *t, bool progress, s
 		       ? -1 : reuse_rows(r, template_row, t, f);
 	const char *lacks = rc == 0 ? reuse_without_siret(r) : NULL;
 	if (lacks && !e->c->quiet)
-		fprintf(e->c->err, _("the workshop %s has no SIRET in the member log. Enter the "
-				     "SIRET in your copy of the template eco-organisme.csv, below "
-				     "the column title \"siret\". Start with an equals sign, as in "
+		fprintf(e->c->err, _("the workshop %s has no SIRET in the member log. To add it to "
+				     "the export, edit a copy of the template eco-organisme.csv "
+				     "(see man trac). Below the column title \"siret\", type = "
+				     "(for a fixed value) and the SIRET, as in "
 				     "=73282932000074\n"), lacks);
 	reuse_end(r);
 	return rc;

@@ -36,8 +36,9 @@ static int take_state(struct glpi_states *s, char *line, struct fault *f)
 		snprintf(s->name[i], GLPI_STATE_SIZE, "%s", name + 1);
 		return 0;
 	}
-	return fault_set(f, FAULT_INPUT, "\"%s\" is not valid. Write workshop=, given=, waste= or "
-					 "sent_back=, followed by the name of the status in GLPI",
+	return fault_set(f, FAULT_INPUT, "\"%s\" is not valid. Write OUTCOME=STATUS, where OUTCOME "
+					 "is workshop, given, waste or sent_back, and STATUS is "
+					 "the GLPI status for such devices",
 					 quote_text(line).text);
 }
 

@@ -76,9 +76,9 @@ static void say_device(const struct totals *t, const Trac__ChangedDevice *d)
 	fputc('\n', t->c->out);
 	if (d->joined)
 		fprintf(t->c->out, "   %s\n",
-			_("this device's events are the same, but its share of the indicators "
-			  "changed: a member was revoked, or another device's event changed which "
-			  "records belong to this device"));
+			_("this device has no new or removed event, but is now counted "
+			  "differently. Either a member was revoked, or an event about another "
+			  "device changed which records belong to this one"));
 	for (size_t i = 0; i < d->n_entry && !d->joined; i++)
 		fprintf(t->c->out, "   %s %s: %s\n", d->entry[i]->gone ? "-" : "+",
 			safe(d->entry[i]->reference), kind_of(d->entry[i], t->c->french));
@@ -215,8 +215,7 @@ static const struct option_row option[] = {
 
 const struct verb verb_indicators_diff = {
 	.name = "indicators diff", .operands = "BEFORE [AFTER]",
-	.summary = N_("list the devices that are counted differently since indicators were "
-		      "published"),
+	.summary = N_("list the devices that changed the indicators after a publication"),
 	.manual = N_("Lists the devices that count differently in two publications. BEFORE and "
 		     "AFTER\n"
 		     "are directories written by trac indicators --publish, or their horizon.txt.\n"

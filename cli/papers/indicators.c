@@ -198,10 +198,10 @@ static void print_horizon(struct context *c, const struct indicators *a)
 				      "from the indicators about households): %s\n"),
 			    number_text(a->unsaid, c->french, n[2]));
 	if (r->all_unattributed)
-		wrap_format(c->out, _("hand-overs whose département and recipient category are not "
-				      "yet known: %s\n"
-				      "  (workshops report these details to hubs only, on the 3rd "
-				      "of the next month)\n"),
+		wrap_format(c->out, _("devices handed over, with département and recipient "
+				      "category still unknown: %s\n"
+				      "  (only hubs get these details, on the 3rd of the month "
+				      "after the hand-over)\n"),
 			    number_text(r->all_unattributed, c->french, n[2]));
 	if (r->any_silent)
 		wrap_format(c->out, _("a workshop has recorded nothing for over 31 days, so sums may be "
@@ -567,8 +567,9 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 static const struct option_row option[] = {
 	ASKED_OPTIONS,
 	{ "by", 0, "GROUP", false,
-	  N_("group by month, quarter, year, department, region, structure, type, party, origin, "
-	     "destination, public or donor-type, or by up to three, such as month,department") },
+	  N_("group the results by month, quarter, year, department, region, structure (workshop), "
+	     "type, party (such as the donor), origin, destination, public (recipient category) or "
+	     "donor-type. You can combine up to three: month,department") },
 	{ "budget", 0, "EUROS", false,
 	  N_("the period's budget in euros; also prints how it splits into an advance payment (40 "
 	     "%) and the balance") },
@@ -582,8 +583,8 @@ static const struct option_row option[] = {
 	  N_("recompute the indicators from all events, and report any difference") },
 	{ "csv", 0, NULL, false, N_("print CSV: UTF-8, commas, CRLF, decimal points") },
 	{ "at", 0, "PATH", false,
-	  N_("count only the events behind an earlier publication; PATH is the directory that "
-	     "--publish wrote, or the file horizon.txt in it") },
+	  N_("count only the events that were counted for previously published indicators; PATH is "
+	     "the directory that --publish wrote, or its file horizon.txt") },
 	{ "publish", 0, "DIR", false,
 	  N_("write a signed directory for an open-data portal: CSV, schema and workbook") },
 	{ "threshold", 0, "N", false,
@@ -594,22 +595,22 @@ static const struct option_row option[] = {
 const struct verb verb_indicators = {
 	.name = "indicators", .operands = "[INDICATOR...]", .most = OPERANDS_ANY,
 	.summary = N_("print the indicators of the network"),
-	.manual = N_("Prints the indicators, computed from the entries that this node holds. A hub "
-		     "holds all\n"
-		     "entries, and two hubs with the same logs print the same values. Each device "
-		     "counts\n"
-		     "once. The numbers that workshops declare are printed next to the numbers "
-		     "that the\n"
-		     "recorded events confirm, by the same rules as trac show. Costs are as "
-		     "recorded, with no\n"
-		     "tax conversion. An indicator is omitted if it cannot be filtered or grouped "
-		     "as you ask.\n\n"
-		     "--by party groups collected or refurbished devices by donor, and waste by "
-		     "recipient. It\n"
-		     "groups hand-overs by prescriber (the body that referred the beneficiary to "
-		     "the workshop).\n"
-		     "To list the devices that an indicator counts, run trac indicators "
-		     "explain.\n\n"
+	.manual = N_("Prints the indicators, computed from the log entries on this node. A hub "
+		     "holds\n"
+		     "all entries, and two hubs with the same logs print the same values. Each\n"
+		     "device counts once. Costs are as recorded, with no tax conversion.\n\n"
+		     "The output compares what workshops declare (for example, that a device is\n"
+		     "refurbished) with what the recorded events confirm. It applies the same "
+		     "rules\n"
+		     "as trac show. An indicator is omitted if it cannot be filtered or grouped "
+		     "as\n"
+		     "you ask.\n\n"
+		     "--by party groups:\n"
+		     "  collected or refurbished devices by donor\n"
+		     "  waste by recipient\n"
+		     "  hand-overs by prescriber (the body that referred the beneficiary)\n\n"
+		     "To list the devices that an indicator counts, run trac indicators explain.\n"
+		     "\n"
 		     "Example:\n"
 		     "  trac indicators --from 2026-01 --to 2026-06 --by month"),
 	.json = "{\"figures\": [{\"id\", \"label\", \"group\": string or null,\n"

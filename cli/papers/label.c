@@ -848,8 +848,8 @@ static const struct option_row option[] = {
 	{ "svg", 's', "FILE", false, N_("write the label as an image (SVG, 30 mm wide)") },
 	{ "ascii", 0, NULL, false, N_("draw the QR code with ## instead of blocks, for terminals "
 				      "without UTF-8") },
-	{ "as-is", 0, NULL, false, N_("put the exact text in the code, e.g. the trac scan command "
-				      "TRAC-UNDO") },
+	{ "as-is", 0, NULL, false, N_("make a QR code of the text as typed (for commands such as "
+				      "TRAC-UNDO)") },
 	{ NULL, 0, NULL, false, NULL },
 };
 

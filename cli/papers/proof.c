@@ -455,9 +455,9 @@ static const struct option_row option[] = {
 				       "year") },
 	{ "devices", 0, "FILE", false,
 	  N_("select the devices in this list (a workbook, CSV, or one serial number per line)") },
-	{ "act", 0, "ID", false, N_("select the devices of one action (such as a hand-over) "
-				    "recorded in the web application; for a donation, also select "
-				    "the donor's other devices") },
+	{ "act", 0, "ID", false, N_("select the devices of this action in the web application, "
+				    "such as a hand-over. If the action is a donation, select all "
+				    "devices from that donor") },
 	{ "name", 'n', "TEXT", false, N_("the donor's name, as printed on the certificate") },
 	{ "logo", 0, "FILE", false, N_("a PNG logo for page 1 (default: logo.png in the data "
 				       "directory)") },

@@ -39,7 +39,7 @@ static void put_figures(struct book *b, const struct donor_year *p, const struct
 	if (proof_came(p, by) != p->arrived)
 		book_figure(b, _("devices that arrived in this year"), proof_came(p, by));
 	book_figure(b, _("devices with a disk"), p->with_disk);
-	book_figure(b, _("devices with a disk, and erased"), p->clean);
+	book_figure(b, _("devices whose disks were erased"), p->clean);
 	book_figure(b, _("devices reused"), p->used);
 	if (p->used_unproved)
 		book_figure(b, _("devices reused without a proved erasure"), p->used_unproved);
@@ -48,10 +48,11 @@ static void put_figures(struct book *b, const struct donor_year *p, const struct
 static void put_rate(struct book *b, const struct donor_year *p, const struct proof_frame *by)
 {
 	if (p->public_donor)
-		book_figure(b, _("devices reused, as décret n° 2023-266 counts them (A)"), p->reused);
+		book_figure(b, _("devices reused according to décret n° 2023-266 (A in the reuse "
+				 "rate A/B)"), p->reused);
 	if (by->stock)
-		book_figure(b, _("retired devices in stock on 1 January, declared by the donor (B "
-				 "in the reuse rate A/B)"),
+		book_figure(b, _("retired devices that the donor declares it had in stock on 1 "
+				 "January (B: the reuse rate is A divided by B)"),
 			    by->stock);
 }
 

@@ -177,8 +177,8 @@ int choice_act(struct proof_choice *p, const char *home, const char *id, char na
 	while (rc == 0 && (line = strsep(&at, "\n")) != NULL && *line)
 		rc = choice_add(p, line, f);
 	if (rc == 0 && !p->choice.device_count)
-		rc = fault_set(f, FAULT_ABSENT, "no device is selected, because all events of the "
-						"selected action have been undone");
+		rc = fault_set(f, FAULT_ABSENT, "the action that you specified was completely "
+						"undone, so it no longer covers any device");
 	buffer_clear(&list);
 	return rc;
 }
@@ -213,9 +213,9 @@ static int list_donations(struct proof_choice *p, const struct donations *all, s
 			continue;
 		if (!one->is_current)
 			return fault_set(f, FAULT_INPUT,
-				"the device %s was donated more than once, so this certificate for "
-				"an earlier donation cannot include it. Select the devices another "
-				"way: with --lot, with --devices, or by the donor's "
+				"the device %s was donated again later, so selecting by the "
+				"donor's name cannot certify its earlier donation. Select the "
+				"devices with --lot, with --devices, or by the donor's "
 				"SIRET", one->device);
 		if (choice_add(p, one->device, f) < 0)
 			return -1;

@@ -117,7 +117,8 @@ static void put_waste(const Trac__WeeeHandedOver *b, bool fr, struct buffer *out
 	const size_t digits = to[strspn(to, "0123456789")] ? 0 : strlen(to);
 	/* only the workshop that recorded a code knows the name */
 	if (alias_is(to))
-		write_format(out, "%s", _(", recipient known to the workshop that handed it over"));
+		write_format(out, "%s", _(", to a recipient whose name only the sending workshop "
+					  "knows"));
 	else if (*to)
 		write_format(out, digits == 9 ? _(", to SIREN %s") : digits == 14 ? _(", to SIRET %s")
 			     : _(", recipient: %s"), to);
@@ -152,7 +153,8 @@ void proof_fate(const struct donor_year *p, const struct donor_device *d, bool f
 	const char *mode = word_label(&trac__mode__descriptor, (int)b->mode, fr);
 	write_format(out, "%s, %s %u", mode ? mode : _("made available"), proof_month(month), year);
 	if (b->recipient_type == TRAC__RECIPIENT_TYPE__INTERMEDIARY)
-		write_format(out, "%s", _(", to an association or body that passes it on"));
+		write_format(out, "%s", _(", to an organisation that passes the device on to a "
+					  "user"));
 	if (b->department)
 		write_format(out, _(", dept. %s"), b->department);
 }

@@ -195,7 +195,7 @@ static void describe_arrived(const struct donor_year *p, const struct proof_fram
 		write_u8(&note, '\n');
 	}
 	if (then != p->arrived)
-		write_format(&note, _("including %s in the year "
+		write_format(&note, _("of which %s arrived in "
 				      "%u"), number_text(then, by->french, came), p->year);
 	out->number = p->arrived;
 	out->label = dngettext("trac", "device arrived", "devices arrived", p->arrived);
@@ -211,9 +211,10 @@ static void describe_erased(const struct donor_year *p, bool fr, struct key_figu
 	out->label = dngettext("trac", "device erased", "devices erased", p->clean);
 	const int size = snprintf(out->note, WORDS_MAX, p->with_disk == p->arrived
 		? dngettext("trac", "of %s that arrived", "of %s that arrived", p->with_disk)
-		: _("of %s that can hold data"), number_text(p->with_disk, fr, n));
+		: _("out of %s with data storage"), number_text(p->with_disk, fr, n));
 	if (data && size < WORDS_MAX)
-		snprintf(out->note + size, WORDS_MAX - (size_t)size, _(", at the level \"%s\""), data);
+		snprintf(out->note + size, WORDS_MAX - (size_t)size, _(", as required for the "
+			"sensitivity level \"%s\""), data);
 }
 
 static void describe_used(const struct donor_year *p, bool fr, struct key_figure *out)
@@ -296,8 +297,8 @@ static void describe_counted(const struct donor_year *p, uint64_t stock, bool fr
 		snprintf(out->lead, sizeof out->lead,
 			_("No device counts as reused in %u."), p->year);
 	if (stock)
-		write_format(&out->rest, _("Your rate: %s, of the %s retired devices that you declared in "
-					   "stock on 1 January.\n"),
+		write_format(&out->rest, _("Your reuse rate is %s of the %s retired devices that "
+					   "you declared in stock on 1 January.\n"),
 			     percent_text(p->reused, stock, 1, fr, rate),
 			     number_text(stock, fr, b));
 	else if (p->reused)
@@ -330,12 +331,13 @@ static void describe_rate(const struct donor_year *p, const struct proof_frame *
 			"were put in service. Give those years to the workshop.\n",
 			p->lack_year), number_text(p->lack_year, by->french, n));
 	if (target >= 0)
-		write_format(&out->rest, _("Objective for %u: %lld %% (%s)."), p->year,
+		write_format(&out->rest, _("Target reuse rate for the year %u: %lld %% "
+					   "(%s)."), p->year,
 			     (long long)target, source);
 	if (p->used > p->reused + p->lack_year)
-		write_format(&out->rest, "\n%s", _("Not counted: devices reused in another year, "
-						   "over ten years old, or not covered by the "
-						   "décret."));
+		write_format(&out->rest, "\n%s", _("Not counted: devices reused outside the "
+						   "reporting year, over ten years old, or not "
+						   "covered by décret n° 2023-266."));
 }
 
 void proof_put_rate(struct pdf *pdf, const struct donor_year *p, const struct proof_frame *by)

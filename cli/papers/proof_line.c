@@ -189,8 +189,9 @@ static void say_how(const struct donor_disk *d, unsigned count, bool fr, char ou
 		how = word(&trac__destruction_method__descriptor, e->medium_destroyed->method, fr);
 	if (d->data == DATA_ERASED && !d->reported && d->verified)
 		snprintf(out, HOW_ROOM, dngettext("trac",
-			"erased on %s (%s), verified by the workshop's word, no report",
-			"all erased on %s (%s), verified by the workshop's word, no report",
+			"erased on %s (%s), verified according to the workshop, no report attached",
+			"all erased on %s (%s), verified according to the workshop, no report "
+			"attached",
 			count), day, how);
 	else if (d->data == DATA_ERASED && !d->reported)
 		snprintf(out, HOW_ROOM, dngettext("trac", "erased on %s (%s), no report",
@@ -272,7 +273,7 @@ static void put_disks(const struct donor_year *p, const struct donor_device *d, 
 			put_group(&disks, i, told, fr, out);
 	}
 	if (disks.more)
-		write_format(out, "\n%s", _("MORE DISKS THAN CAN BE CHECKED"));
+		write_format(out, "\n%s", _("THIS DEVICE HAS TOO MANY DISKS TO CHECK THEM ALL"));
 	else if (!disks.count && disks.none)
 		write_format(out, "%s", _("no disk"));
 	else if (!disks.count)

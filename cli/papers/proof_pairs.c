@@ -52,8 +52,8 @@ static int ask_pair(struct proof_work *w, const struct donor_device *d, struct f
 	snprintf(ask, sizeof ask, has_number
 		 ? _("The device %s arrived, but %s (%s) from the donor's list did not. Are they "
 		     "the same device? yes, no or Enter: ")
-		 : _("The device %s arrived, but %s%s from the donor's list did not. Are they the "
-		     "same device? yes, no or Enter: "),
+		 : _("The device %s arrived, but the device %s%s on the donor's list did not. Are "
+		     "they the same device? Type yes or no (Enter: decide later): "),
 		 safe(proof_name(p, d)), safe(proof_listed(p, d)),
 		 has_number ? safe(number[0]) : "");
 	for (;;) {
@@ -165,8 +165,8 @@ void proof_print_pairs(const struct donor_year *p, FILE *out)
 		if (!is_guess(p, d))
 			continue;
 		const char *came = safe(proof_name(p, d)), *said = safe(proof_listed(p, d));
-		fprintf(out, _("    the device %s was announced as %s in the donor's list.\n"
-			       "    If they are two devices, run: trac same --not %s %s\n"),
+		fprintf(out, _("    the device %s is assumed to be %s in the donor's list.\n"
+			       "    If they are different devices, run: trac same --not %s %s\n"),
 			     came, said, came, said);
 		told++;
 	}

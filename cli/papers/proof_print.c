@@ -97,15 +97,15 @@ static void print_glpi(const struct proof_work *w)
 	static const char *const what[GLPI_FILES] = {
 		[GLPI_ALL] = N_("what became of each device, for the Data Injection plugin of "
 				"GLPI"),
-		[GLPI_NO_NUMBER] = N_("devices without an inventory number; import this file into "
-				      "GLPI too"),
-		[GLPI_COMMENT] = N_("devices that get a comment but keep their status; import this "
-				    "file into GLPI too"),
+		[GLPI_NO_NUMBER] = N_("this file lists the devices without an inventory number; "
+				      "import it into GLPI too"),
+		[GLPI_COMMENT] = N_("comments for devices whose GLPI status does not change; "
+				    "import this file into GLPI too"),
 		[GLPI_BY_NUMBER] = N_("devices identified only by their inventory number; import "
 				      "this file into GLPI too"),
-		[GLPI_NUMBER_COMMENT] = N_("devices that only an inventory number identifies; "
-					   "import this file into GLPI too (it leaves their GLPI "
-					   "status unchanged)"),
+		[GLPI_NUMBER_COMMENT] = N_("devices identified only by their inventory number, "
+					   "whose GLPI status stays unchanged; import this file "
+					   "into GLPI too"),
 	};
 	for (unsigned i = 0; i < GLPI_FILES; i++) {
 		if (w->glpi[i].used)
@@ -176,11 +176,12 @@ int proof_print(const struct proof_work *w, struct fault *f)
 	print_waiting_rows(w);
 	proof_print_lacking(p, c->french, c->out);
 	if (w->frame.stock && w->frame.stock < p->reused)
-		fprintf(c->out, "  %s\n", _("the number of retired devices given with --stock is "
-					    "smaller than the number of reused devices. Check "
-					    "--stock"));
+		fprintf(c->out, "  %s\n", _("--stock is too small: the number of retired devices "
+					    "cannot be less than the number of those that were "
+					    "reused"));
 	if (w->frame.stock && p->public_donor)
-		fprintf(c->out, _("reuse rate (devices reused / retired devices in stock): %s\n"),
+		fprintf(c->out, _("reuse rate (devices reused in the year / donor's stock of "
+				  "retired devices on 1 January): %s\n"),
 			percent_text(p->reused, w->frame.stock, 1, c->french, rate));
 	fprintf(c->out, _("%s: the signed certificate\n"
 			  "%s: its proof file, to send with it\n"), w->pdf_path,

@@ -70,15 +70,14 @@ void trouble_title(const struct donor_year *p, enum donor_trouble t, bool french
 	switch (t) {
 	case TROUBLE_LEFT:
 		write_format(out, dngettext("trac",
-			"%s device left with data on a disk",
-			"%s devices left with data on a disk",
+			"%s device has left the workshop with data on a disk",
+			"%s devices have left the workshop with data on a disk",
 			count), n);
 		return;
 	case TROUBLE_UNKNOWN:
 		write_format(out, dngettext("trac",
 			"%s device has left the workshop with no record that its disks were erased",
-			"%s devices have left the workshop with no record that their disks were "
-			"erased",
+			"%s devices have left the workshop with no record that their disks were erased",
 			count), n);
 		return;
 	case TROUBLE_FAILED:
@@ -264,7 +263,7 @@ const char *trouble_mark(enum donor_trouble t)
 	case TROUBLE_LEFT: return _("LEFT WITH DATA");
 	case TROUBLE_UNKNOWN: return _("LEFT, ERASURE UNKNOWN");
 	case TROUBLE_DOUBT: return _("ERASURE IN DOUBT");
-	case TROUBLE_LEVEL: return _("ERASURE TOO WEAK FOR ITS DATA");
+	case TROUBLE_LEVEL: return _("ERASURE BELOW REQUIRED LEVEL");
 	case TROUBLE_ABSENT: return _("NOT ARRIVED");
 	/* its disk or its fate says it */
 	case TROUBLE_FAILED:
@@ -378,8 +377,8 @@ static void put_notes(struct pdf *pdf, const struct donor_year *p, const struct 
 			     : _("No device left the workshop with data."));
 	if (p->loose_count) {
 		write_format(&notes, dngettext("trac",
-			"%u disk arrived without a computer; free of data: %u.",
-			"%u disks arrived without a computer; free of data: %u.",
+			"%u disk arrived without a computer (%u erased or destroyed).",
+			"%u disks arrived without a computer (%u of them erased or destroyed).",
 			p->loose_count),
 			     p->loose_count, p->loose_clean);
 		write_u8(&notes, ' ');
@@ -397,7 +396,8 @@ unsigned trouble_put(struct pdf *pdf, const struct donor_year *p, const struct p
 	char heading[160], n[NUMBER_TEXT];
 	unsigned left = 0;
 	snprintf(heading, sizeof heading, devices
-		 ? dngettext("trac", "What went wrong: %s device", "What went wrong: %s devices", devices)
+		 ? dngettext("trac", "What went wrong with %s device",
+			     "What went wrong with %s devices", devices)
 		 : _("What went wrong"), number_text(devices, by->french, n));
 	pdf_heading(pdf, heading);
 	for (unsigned t = 1; t <= SEVERAL_NUMBERS; t <<= 1)
@@ -434,7 +434,7 @@ void trouble_put_all(struct pdf *pdf, const struct donor_year *p, bool fr)
 {
 	struct buffer ignored;
 	buffer_init(&ignored, NAMES_ROOM);
-	pdf_heading(pdf, _("What went wrong: full list of devices"));
+	pdf_heading(pdf, _("Full list of devices for which something went wrong"));
 	for (unsigned t = 1; t <= SEVERAL_NUMBERS; t <<= 1) {
 		if (put_first_names(p, t, fr, &ignored))
 			put_all_names(pdf, p, t, fr);

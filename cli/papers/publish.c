@@ -243,15 +243,13 @@ static int file_differs(const struct folder *w, const struct published_file *was
 				"the indicators are the same, but %s differs from the published "
 				"file, because another version of libxlsxwriter wrote that file",
 				was->name);
-		return fault_set(f, FAULT_UNPROVED, "nothing was written, because the recomputed "
-						    "%s differs from the published file. Possible "
-						    "causes: personal data was removed from log "
-						    "entries after the publication; another "
-						    "version of trac made the publication; or the "
-						    "workshops' counts of devices given to "
-						    "households differed on the day of "
-						    "publication. To compare the indicators, run "
-						    "the command without --publish",
+		return fault_set(f, FAULT_UNPROVED, "nothing was written: the recomputed %s "
+						    "differs from the published file. Since the "
+						    "publication, personal data may have been "
+						    "removed from the logs, or the version of trac "
+						    "or the workshops' counts of devices given to "
+						    "households may have changed. To compare the "
+						    "indicators, run the command without --publish",
 						    was->name);
 	}
 	return fault_set(f, FAULT_UNPROVED, "cannot reproduce the published indicators: they "

@@ -20,8 +20,8 @@ static const struct {
 } causes[] = {
 	[LOST_SEEN_AGAIN] = { "seen_again", N_("seen again after it left the workshop") },
 	[LOST_DISK_MOVED] = { "disk_moved", N_("a disk is not accounted for") },
-	[LOST_ORIGIN_UNKNOWN] = { "origin_unknown", N_("a disk was installed, and not recorded as "
-		"new") },
+	[LOST_ORIGIN_UNKNOWN] = { "origin_unknown", N_("a disk that may not be new was "
+						       "installed") },
 	[LOST_BEFORE_ARRIVAL] = { "before_arrival",
 				  N_("erased before it arrived at the workshop") },
 	[LOST_OTHER_DISK] = { "other_disk", N_("another disk was not erased") },

@@ -208,8 +208,8 @@ int template_row(void *ctx, const struct export_row *row, struct fault *f)
 		write_u8(&t->cell[i], 0);
 		if (t->cell[i].failed)
 			return fault_set(f, FAULT_LIMIT,
-				"the column \"%s\" would have a cell of more than %d bytes. In the "
-				"template, choose a more specific field for this column",
+				"a cell in the column \"%s\" would exceed the limit of %d bytes. "
+				"Edit the template so that this column uses a field with less data",
 				quote_text(column->title).text, VALUE_BYTES_MAX);
 		/* a French Excel takes 1.5 for text, or for the first of May */
 		char *point = !t->book && t->is_french && holds(&column->path) == BOOK_NUMBER

@@ -101,10 +101,10 @@ static void say_signed_log(const struct context *c, const struct opened_bundle *
 		return;       /* no memory: the registry has the key from there */
 	fprintf(c->out, l->branch ?
 		_("proved: the log of %s has a second, conflicting version, with %s entries. That "
-		  "version is signed by the key %s (registered in statement %s of the member log); "
-		  "its entries in this file: %u\n") :
-		_("proved: the log of %s, at size %s, is signed by the key %s (registered in "
-		  "statement %s of the member log); entries in this file: %u\n"),
+		  "version is signed by the key %s (registered in statement %s of the member log). "
+		  "This file contains %u of those entries\n") :
+		_("proved: the log of %s (entries: %s) is signed by the key %s. Statement %s of "
+		  "the member log registers that key. Entries included in this file: %u\n"),
 		safe_log(l->origin),
 		number_text(l->size, c->french, size), key_text(l->key, key),
 		number_text(said.index, c->french, index), count);
@@ -137,27 +137,28 @@ static void say_log(const struct context *c, const struct opened_bundle *b,
 				  "found in only one of them: %u\n"), name, contested);
 	if (counted)
 		fprintf(c->out, _("in doubt, but counted: the log of %s has conflicting histories. "
-				  "Disputed entries that still count: %u. Each of them reports a "
-				  "failed wipe, or is in the history that the authority chose\n"),
+				  "The results include %u of the disputed entries, because each "
+				  "reports a failed wipe or belongs to the history that the "
+				  "authority chose\n"),
 				name, counted);
 	if (nowhere)
-		fprintf(c->out, _("in doubt, not counted: the log of %s has conflicting histories. "
-				  "Ignored entries (not proved to be in the history that the "
-				  "authority chose): %u\n"),
+		fprintf(c->out, _("entries in doubt, not counted: the log of %s has conflicting "
+				  "histories, and the authority chose one. Entries not proved to "
+				  "be in that history: %u\n"),
 				name, nowhere);
 	if (count[LINE_ORPHAN])
-		fprintf(c->out, _("orphan entries: the log %s was closed and replaced by a new "
-				  "log. This file has signed entries of the old log (%u in all), "
-				  "with no proof that they were in that log when it was closed\n"),
+		fprintf(c->out, _("orphan entries: the log %s has been closed and replaced. Signed "
+				  "entries in this file that claim to belong to the closed log, "
+				  "but are not proved to be part of it: %u\n"),
 				name, count[LINE_ORPHAN]);
 	if (!l->author || l->author->revoked_from == REVOKED_NEVER ||
 	    strcmp(l->author->origin, l->origin) ||
 	    !bundle_revoked_said(b, l->author->name, &said))
 		return;
 	fprintf(c->out,
-		_("proved: statement %s of the member log, dated %s, is a revocation by the "
-		  "authority. The log %s is void from entry %s onwards; void entries in this file: "
-		  "%u\n"),
+		_("proved: the authority revoked a member (statement %s of the member log, dated "
+		  "%s). That member's log %s is void from entry %s onwards. Void entries in this "
+		  "file: %u\n"),
 		number_text(said.index, c->french, index), when(said.time_ms, c->french, day),
 		safe_log(l->origin), number_text(l->author->revoked_from, c->french, from),
 		count[LINE_REVOKED]);
@@ -358,8 +359,8 @@ static void verify_say_short(const struct context *c, const struct view *v, cons
 	say_doubt(c, &said, _("events that their author has not signed yet"), v->pending);
 	say_doubt(c, &said, _("events that are void because their author was revoked"), v->revoked);
 	say_doubt(c, &said, _("events from a log with two conflicting histories"), v->contested);
-	say_doubt(c, &said, _("signed events from a log that is now closed, with no proof that "
-			      "they are in its final version"),
+	say_doubt(c, &said, _("signed events that are not proved to be in their author's old log, "
+			      "which has been replaced by a new one"),
 			    v->orphans);
 	say_doubt(c, &said, _("events written by a newer version of tracd, which this version "
 			      "cannot read"), v->unreadable);
@@ -378,8 +379,8 @@ static void verify_say_short(const struct context *c, const struct view *v, cons
 			  "network"));
 	attested_print(attested, c->french, c->out);
 	said_print(c->out, _("Not proved:  "), partly
-		   ? _("the truth and completeness of the events. The node that made this file "
-		       "knew that it was missing some events, so ask a hub for a new file")
+		   ? _("whether the events are true and complete. The node that made this file "
+		       "knew that some events were missing, so ask a hub for a new file")
 		   : _("whether the events are true and complete: a newer file may contain more "
 		       "events"));
 	fputc('\n', c->out);
@@ -483,8 +484,9 @@ static int print(struct context *c, const struct view *v, const struct verifier 
 		say_log(c, &v->bundle, &v->bundle.log[i]);
 	const Trac__Bundle *m = v->bundle.message;
 	if (cosign_marks_all(v->bundle.registry) == 0)
-		fputs(_("not proved: that everybody was shown the same logs. This proof needs a "
-			"hub to cosign the logs, and no hub of this network does\n"), c->out);
+		fputs(_("not proved: that everybody sees the same version of the logs. Only a "
+			"hub's cosignature can prove that, and no hub in this network cosigns "
+			"logs\n"), c->out);
 	fputs(_("not proved: that the events are true. A signature only proves who wrote an event, "
 		"and that it was not changed since\n"), c->out);
 	fputs(_("not proved: that the events' authors are still members. The authority may have "
@@ -539,13 +541,13 @@ static int check_known(struct context *c, const char *path, const struct view *v
 		return rc;
 	rc = bundle_follows(&v->bundle, &known, f);
 	if (rc == 0 && !c->json)
-		fprintf(c->out, _("proved: every log in this file is at least as recent as in the "
-				  "file %s\n"), safe(path));
+		fprintf(c->out, _("proved: no log in this file is older than its copy in "
+				  "%s\n"), safe(path));
 	unsigned count = rc == 0 ? bundle_left_out(&v->bundle, &known, &first) : 0;
 	if (count && !c->json)
-		fprintf(c->out, _("LEFT OUT: this file lacks entries that are in %s, an earlier "
-				  "proof file for the same query. Missing entries: %u; the first "
-				  "is %s\n"),
+		fprintf(c->out, _("MISSING ENTRIES: the earlier proof file %s answers the same "
+				  "query, but has entries that this file omits. Entries omitted: "
+				  "%u; the first is %s\n"),
 				safe(path), count,
 			safe(bundle_reference(first, reference)));
 	*left_out += count;
@@ -639,10 +641,10 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	if (rc == 0)
 		rc = verify_doubts(&v, a->operand[0], f);
 	if (rc == 0 && left_out)
-		rc = fault_set(f, FAULT_UNPROVED, "%s is incomplete: it lacks %u entries that "
-						  "match its query. Those entries appear in the "
-						  "file given with --known. Ask a hub for a new "
-						  "proof file", a->operand[0],
+		rc = fault_set(f, FAULT_UNPROVED, "%s is incomplete: it lacks %u entries that are "
+						  "in the --known file, although both files answer "
+						  "the same query. Ask a hub for a new proof "
+						  "file", a->operand[0],
 			       left_out);
 	completeness_clear(&attested);
 	view_clear(&v);

@@ -71,8 +71,8 @@ static void say_devices(const struct context *c, const struct donor_year *p)
 	number_text(p->used, c->french, b);
 	number_text(p->reused, c->french, n);
 	snprintf(text, sizeof text,
-		 _("%s in total; reused or ready for reuse: %s; devices that count towards the "
-		   "legal reuse rate for the year %u: %s"),
+		 _("%s in total; devices reused or ready for reuse: %s; devices counted in the "
+		   "legal reuse rate for %u: %s"),
 		 a, b, p->year, n);
 	said_print(c->out, _("Devices:     "), text);
 	if (p->loose_count)
@@ -119,8 +119,8 @@ static void say_cosigned(const struct context *c, const struct opened_bundle *b)
 		if (has == 0)
 			continue;
 		write_format(&names, "%s", names.used ? ", " : "");
-		write_format(&names, lacks ? _("%s (cosigned only some of the "
-			"logs)") : "%s", hub->name);
+		write_format(&names, lacks ? _("%s (cosigned only some of the logs)") : "%s",
+			     hub->name);
 	}
 	said_print(c->out, _("Cosigned:    "), names.used ? proof_text(&names)
 		   : _("no third party has cosigned, so it is not proved that everybody is shown "
@@ -155,8 +155,8 @@ static void say_proved(const struct context *c, const struct checked *k)
 			     "certificate"));
 	if (k->shape.frame.stock)
 		said_print(c->out, _("             "),
-			   _("the number of retired devices in the donor's stock, as entered by "
-			     "the member that signed the certificate"));
+			   _("the number of retired devices that the donor had in stock, which was "
+			     "typed by the member that signed the certificate"));
 }
 
 /* sure: every event is proved. */

@@ -95,9 +95,10 @@ static int check_all(struct checked *k, const struct verifier *authority, struct
 	k->author = verify_author(k->members.registry, k->said.origin, signed_note,
 				  publication_check, f);
 	if (k->author && k->author->revoked_from != REVOKED_NEVER)
-		return fault_set(f, FAULT_UNPROVED, "the signer \"%s\" was revoked by the "
-						    "authority, possibly before it signed. Ask "
-						    "another hub for a publication",
+		return fault_set(f, FAULT_UNPROVED, "the authority has revoked the signer \"%s\", "
+						    "and these indicators may have been signed "
+						    "after the revocation. Ask another hub for its "
+						    "published indicators",
 				 k->author->name);
 	return k->author ? check_files(k, f) : -1;
 }
@@ -113,14 +114,16 @@ static int publication_print(struct context *c, const struct checked *k, struct 
 			"files", (int)p->count, "network", registry_network(k->members.registry)), f);
 	if (c->quiet)
 		return 0;
-	fprintf(c->out, _("signed: %s (%s) published the indicators from %s to %s, on %s\n"),
+	fprintf(c->out, _("signed: %s (%s) published the indicators for the period %s to %s "
+			  "(publication date: %s)\n"),
 		safe(*k->author->title ? k->author->title : k->author->name), safe(p->origin),
 		p->from, p->to, p->made);
 	fprintf(c->out, dngettext("trac", "unchanged: %u file has not been modified since it was "
 					  "signed\n",
 				  "unchanged: %u files have not been modified since they were "
 				  "signed\n", p->count), p->count);
-	fprintf(c->out, _("proved: the member log of %s is signed by its authority, and lists the signer\n"),
+	fprintf(c->out, _("proved: the publisher is a member of the network %s, according to the "
+			  "list of members signed by its authority\n"),
 		registry_network(k->members.registry));
 	if (k->author->role == TRAC__ROLE__WORKSHOP)
 		fprintf(c->out, _("the signer is not a hub, so it may have counted only part of "

@@ -495,7 +495,8 @@ static int tiles_print(const struct tiled *t, struct fault *f)
 			(int)t->has_entries, "beyond", (json_int_t)t->beyond), f);
 	if (c->quiet)
 		return 0;
-	fprintf(c->out, _("proved: the log %s, signed at size %s\n"), safe(top->origin),
+	fprintf(c->out, _("proved: the log %s has a valid signature, which covers %s "
+			  "entries\n"), safe(top->origin),
 		number_text(top->size, c->french, a));
 	fprintf(c->out, _("proved: the latest checkpoint is consistent with %s other "
 			  "checkpoint(s)\n"),

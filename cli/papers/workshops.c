@@ -212,8 +212,8 @@ static void lacks_write(const struct workshop *w, bool french, struct buffer *ou
 	lack(out, n[MADE] - n[ERASED], _("%s devices refurbished without a proved erasure"),
 				       french);
 	lack(out, n[MADE] - n[TESTED], _("%s devices refurbished without complete tests"), french);
-	lack(out, n[OUT_DATA] + n[OUT_FAILED], _("%s refurbished devices left out of the total "
-		"(data on a disk, or a later failure)"),
+	lack(out, n[OUT_DATA] + n[OUT_FAILED], _("%s devices declared refurbished but not counted "
+		"(a disk still held data, or they later failed a test or audit)"),
 					       french);
 	lack(out, n[LEFT], _("%s devices given with data on a disk"), french);
 	lack(out, n[TO_WHOM], _("%s devices given without a recipient category"), french);

@@ -342,8 +342,9 @@ static bool is_no_disk(const char *home, struct talk *s, const char *disk, struc
 	if (!*other)
 		return false;
 	snprintf(s->doubted, sizeof s->doubted, "%s", disk);
-	write_format(out, _("Disk %s is recorded in device %s. Check the serial number of the "
-			    "disk. If the disk was moved, enter the same number again.\n"),
+	write_format(out, _("Disk %s is recorded in another device, %s. Check the disk's serial "
+			    "number. If the disk was moved to this device, enter the number again "
+			    "to confirm.\n"),
 			  safe(disk), safe(other));
 	return true;
 }

@@ -257,7 +257,7 @@ static void prompt_kind(const struct talk *s, struct buffer *out)
 	talk_say_kinds(false, s->french, out);
 	/* the habit of one event after the other: = saves its questions */
 	if (last)
-		write_format(out, _("What happened? (type = for \"%s\", as before): "),
+		write_format(out, _("What happened? (type \"=\" to repeat \"%s\"): "),
 			     s->french ? last->label_fr : last->label);
 	else
 		say_question(_("What happened?"), s->is_typed ? NULL : s->french ? s->kind->label_fr
@@ -312,7 +312,7 @@ static void prompt_field(const struct talk *s, struct buffer *out)
 	} else if (tests && s->is_typed) {
 		write_format(out, _("%s (0: everything works): "), ask);
 	} else if (s->is_typed && !by && is_free && last && *last && !is_word) {
-		write_format(out, _("%s (Enter: skip; type = to repeat %s): "), ask, safe(last));
+		write_format(out, _("%s (Enter: skip; \"=\": repeat %s): "), ask, safe(last));
 	} else {
 		say_question(ask, by ? text_end(&text) : !is_free ? NULL
 			     : tests ? _("everything works")
@@ -332,9 +332,10 @@ void talk_prompt(const struct talk *s, struct buffer *out)
 	case WANT_DEVICE:
 		if (s->pending_count)
 			write_format(out, dngettext("trac",
-				"Next device (Enter records %u event, \"<\" drops that event): ",
-							"Next device (Enter records %u events, "
-							"\"<\" drops the last event): ",
+				"Next device (press Enter to record %u pending event, \"<\" to "
+				"drop it): ",
+							"Next device (press Enter to record %u "
+							"pending events, \"<\" to drop the last): ",
 							s->pending_count), s->pending_count);
 		else
 			write_format(out, "%s", _("Scan a device, or type its serial number (? for "

@@ -114,8 +114,10 @@ static const struct talk_step step[] = {
 	{ "upgraded", "component", N_("What was changed?"), .value = "ram" },
 	{ "upgraded", "before_bytes", N_("Size before, such as 4 GB"), .when = "component=ram" },
 	{ "upgraded", "before_bytes", N_("Size before, such as 4 GB"), .when = "component=disk" },
-	{ "upgraded", "after_bytes", N_("Size now, such as 8 GB"), .when = "component=ram" },
-	{ "upgraded", "after_bytes", N_("Size now, such as 8 GB"), .when = "component=disk" },
+	{ "upgraded", "after_bytes", N_("Size after the upgrade, such as 8 GB"),
+	  .when = "component=ram" },
+	{ "upgraded", "after_bytes", N_("Size after the upgrade, such as 8 GB"),
+	  .when = "component=disk" },
 	{ "upgraded", "medium.serial", N_("Serial number of its disk"), .optional = true, .when = "component=disk" },
 	{ "upgraded", "medium.type", N_("What kind of disk?"), .value = "other", .when = "medium.serial" },
 	{ "upgraded", "part", N_("Is the disk new, or was it used before?"), .when = "component=disk",
@@ -166,7 +168,8 @@ static const struct talk_step step[] = {
 			    .is_spoken = true },
 	{ "unlocked", "lock", N_("Which lock was released? List numbers, such as 1,2"),
 			      .optional = true, .is_spoken = true,
-	  .help = N_("If you give no answer, all locks of the device count as released.") },
+	  .help = N_("If you choose no lock, all of the device's locks (such as a BIOS password) "
+		     "are recorded as released.") },
 	/* what waits for a person, and lists that do not say enough */
 	{ "wipe", "medium.serial", N_("Serial number on the disk's label"), .optional = true,
 	  .help = N_("This wipe report has no disk serial number, which happens with some "
@@ -577,9 +580,8 @@ int talk_refuse_number(const char *field, const char *line, struct fault *f)
 	const bool is_number = *line && !line[strspn(line, "0123456789")] && strlen(line) <= 2;
 	if (!is_number || !strcmp(field, "version") || !strcmp(field, "department"))
 		return 0;
-	return fault_set(f, FAULT_INPUT, "you typed a number, but there is no list to choose from. "
-					 "Type a name instead. If this number is the name, type "
-					 "%1s=%s",
+	return fault_set(f, FAULT_INPUT, "this question has no numbered choices, so type a name. "
+					 "If the name really is a number, type %1s=%s",
 					 field, line);
 }
 

@@ -35,8 +35,8 @@ static int tray_add(struct tray *t, const char *code, enum tray_place place, int
 		    struct fault *f)
 {
 	if (t->count >= TRAY_ITEMS_MAX || !ARRAY_MORE(t->item, t->count, t->room))
-		return fault_set(f, FAULT_LIMIT, "too many devices are expected: a list of devices "
-						 "to scan can hold at most %d",
+		return fault_set(f, FAULT_LIMIT, "the list of devices to scan is too long: the "
+						 "limit is %d devices",
 						 TRAY_ITEMS_MAX);
 	struct tray_item *i = &t->item[t->count++];
 	*i = (struct tray_item){ .place = place, .ms = ms };

@@ -103,12 +103,12 @@ const struct advice advice_table[] = {
 	  "%u. Check --year, and use the SIRET, RNA or name that was recorded as donor=",
 	  N_("no device came from the donor %s in %u. Check the year, or choose the donor on the "
 	     "Donors page") },
-	{ "the device %s was donated more than once, so this certificate for an earlier donation "
-	  "cannot include it. Select the devices another way: with --lot, with --devices, or by "
-	  "the donor's SIRET",
-	  N_("the device %s was donated again later, so this certificate for the earlier donation "
-	     "cannot include it. Select the devices by the donor's SIRET or by the name of their "
-	     "lot instead") },
+	{ "the device %s was donated again later, so selecting by the donor's name cannot certify "
+	  "its earlier donation. Select the devices with --lot, with --devices, or by the donor's "
+	  "SIRET",
+	  N_("the device %s was donated more than once, and this certificate is not for its latest "
+	     "donation. To include the device, create the certificate from the donor's SIRET or "
+	     "from the name of the lot") },
 	{ "--to must have at most %d bytes, and no control characters",
 	  N_("the recipient's name is too long. Use at most %d characters; an accented one "
 	     "counts twice") },
@@ -145,8 +145,9 @@ const struct advice advice_table[] = {
 	  N_("not recorded") },
 	{ "several donors are called \"%s\". Use --donor with one of these numbers: %s",
 	  N_("several donors are called \"%s\". Enter one of these numbers instead: %s") },
-	{ "line %u has no known column title (%s). Write \"N° de série\" or \"serial\" above "
-	  "the serial numbers, or use --map with a file that has the line TITLE -> serial",
+	{ "line %u has no known column title (%s). Write \"N° de série\" or \"serial\" above the "
+	  "serial numbers, or keep your title and give --map a file with a line such as \"My title "
+	  "-> serial\"",
 	  N_("line %u has no known column title (%s). Write \"N° de série\" or \"serial\" above "
 	     "the serial numbers") },
 	{ "--%s \"%s\" is not valid: expected a number from %llu to %llu",

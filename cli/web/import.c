@@ -367,8 +367,8 @@ static void ask_names(struct visit *v, const json_t *list)
 	html(v, "<label>");
 	html(v, _("Do inventory numbers such as %s contain people's names?"), foreign(number));
 	html(v, " <select name=\"no-names\">\n");
-	write_option(v, "", _("yes (or I am not sure): replace the inventory numbers with codes "
-			      "for other members of the network"), true);
+	write_option(v, "", _("yes (or I am not sure): other members of the network see codes "
+			      "instead of the inventory numbers"), true);
 	write_option(v, "1", _("no: other members of the network can see and search the inventory "
 			       "numbers"), false);
 	html(v, "</select></label>\n");

@@ -169,8 +169,9 @@ static int count_piece(const struct drop *d, bool is_new, size_t size, struct fa
 		return -1;
 	if (statvfs(d->folder, &disk) == 0 &&
 	    (uint64_t)disk.f_bavail * disk.f_frsize < DROP_LEAVES + size)
-		return fault_set(f, FAULT_FULL, "this computer has no space for a copy of these "
-						"files. Type the path of the folder instead");
+		return fault_set(f, FAULT_FULL, "this computer has too little disk space to upload "
+						"these files. Type the path of their folder to "
+						"import them from where they are");
 	snprintf(text, sizeof text, "%lu %lu\n", files, bytes);
 	return drop_write(d, "count", text, f);
 }

@@ -289,7 +289,7 @@ static int show_help(struct visit *v, struct fault *f)
 	} topic[] = {
 		{ ICON("upc-scan"), N_("Scanning a device only displays it"),
 		  N_("Scan a label on any page, or type a number or a name at the top. Nothing is recorded.") },
-		{ ICON("check-lg"), N_("The page shows what a button will record"),
+		{ ICON("check-lg"), N_("Before you press a button, read what it will record"),
 		  N_("The page of a device suggests the next step. The sentence above the button "
 		     "states what will be recorded. Read it, then press the button.") },
 		{ ICON("inbox"), N_("The tray is a list for acting on several devices at once"),

@@ -316,8 +316,9 @@ static void write_older_link(struct visit *v, const Trac__DevicesReply *r, unsig
 	html(v, dngettext("trac", "%u device", "%u devices", shown), shown);
 	html(v, "</b>");
 	if (is_arranged(v) && (r->has_next_log || !is_first))
-		html(v, _(" found (this page searches only %u of the devices that left the "
-			  "workshop)"),
+		html(v,
+		     _(" found (of the devices that left the workshop, only %u are searched per "
+		       "page)"),
 		     (unsigned)r->n_device);
 	html(v, "</p>");
 	if (!is_first)

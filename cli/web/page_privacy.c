@@ -95,8 +95,7 @@ static void answer_person(struct visit *v, const char *name)
 		return;
 	form_about(v, "/privacy/person", "", "name", name);
 	html(v, "<button name=\"others\" value=\"1\">%s</button>\n</form>\n",
-		_("Show records with a similar name, which this page omits (for workshop staff "
-		  "only)"));
+		_("Show omitted records that mention a similar name (for workshop staff only)"));
 }
 
 /* The instructions are part of the form, so that they are not printed. */

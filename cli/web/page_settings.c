@@ -62,7 +62,7 @@ static void ask_sign(struct visit *v)
 	if (!count || !v->who->is_here)
 		return;
 	form_begin(v, "/stick/exchange", " class=\"card prose\"");
-	html(v, "<h2>%s</h2>\n<p>%s</p>\n", _("Does this workshop have no network?"),
+	html(v, "<h2>%s</h2>\n<p>%s</p>\n", _("Is this workshop offline?"),
 	     _("This workshop needs an answer from a hub before it can sign its new records. Carry "
 	       "the USB drive to a hub and back, and the workshop then signs them."));
 	html(v, "<p>%s</p>\n<label>", _(SYNC_QUESTION));
@@ -134,9 +134,8 @@ static int exchange(struct visit *v, struct fault *f)
 		return fault_set(f, FAULT_ABSENT, "the USB drive was unplugged. Plug it in again");
 	if (node && !v->who->is_here)
 		return fault_set(f, FAULT_REFUSED,
-				 "you can confirm this USB drive exchange only at the workshop's "
-				 "computer, because it lets the workshop sign its records again. "
-				 "Open this page on that computer");
+				 "for security, signing records by USB drive can be enabled only "
+				 "at the workshop's computer. Open this page on that computer");
 	if (node && strcmp(node, v->web->member) != 0)
 		return fault_set(f, FAULT_REFUSED, "not confirmed: nothing was changed");
 	return task_start(v, N_("USB drive"), argv, "", "/stick", show_done, f);
@@ -294,7 +293,7 @@ static void write_sending(struct visit *v, const Trac__StatusReply *s)
 		const bool is_known = unsent || s->has_delivered || !s->own_size;
 		ui_fact(v, _("To send"),
 			is_known ? html_number(&v->page, unsent, number) : _("not known yet"));
-		write_time(v, _("Records copied to two hubs up to"), s->two_hubs_ms);
+		write_time(v, _("Date of the latest record held by two hubs"), s->two_hubs_ms);
 		write_time(v, _("No hub reached since"), status_is_hubless(s) ? s->no_hub_ms : 0);
 	}
 	html(v, "</dl>\n%s", s->n_dial ? "<ul class=\"rows\">\n" : "");
@@ -341,7 +340,8 @@ static void write_others(struct visit *v)
 			continue;
 		if (!any)
 			html(v, "<p>%s</p>\n<ul>\n",
-			     _("Closing these pages does not affect the other users:"));
+			     _("These other users can keep working after you close the "
+			       "application:"));
 		any = true;
 		html(v, "<li>%s%s%s</li>\n", foreign(p->name), *p->name ? ", " : "",
 		     p->is_here ? _("another browser of this computer") : _("a tablet"));

@@ -409,7 +409,7 @@ static void write_due(struct visit *v, const struct load *l)
 	html(v, _("%u of %u"), here, due);
 	html(v, "</strong>");
 	if (l->a.count > here)
-		html(v, is_stock ? _(", plus %u scanned that the records show in another place")
+		html(v, is_stock ? _(", plus %u scanned here but recorded as being elsewhere")
 				 : _(", plus %u scanned but not announced"),
 			l->a.count - here);
 	html(v, "</p>\n<progress max=\"%u\" value=\"%u\" aria-hidden=\"true\"></progress>\n", due,
@@ -467,8 +467,8 @@ static void write_sleep(struct visit *v, const struct tray *mine)
 	if (!tray_count(mine, TRAY_LATE))
 		return;
 	html(v, "<div class=\"note warn\"><div class=\"stack\"><p>%s ",
-		_("The tray (list of scanned devices) had not been used for a while, so these "
-		  "newly scanned devices have not been added to it yet:"));
+		_("Your tray (list of scanned devices) still holds devices from a while ago. "
+		  "Choose whether to add these new scans to it or to start a new tray:"));
 	for (unsigned i = 0; i < mine->count; i++) {
 		if (mine->item[i].place != TRAY_LATE)
 			continue;

@@ -284,8 +284,8 @@ static int make_delivery(struct visit *v, struct fault *f)
 		return visit_go(v, "/print");
 	if (!*visit_arg(v, "act") && has_list == has_lot)
 		return fault_words(f, FAULT_USAGE, has_lot
-			? FAULT_WORDS("both devices and a lot were entered. Clear one of the two "
-				      "fields")
+			? FAULT_WORDS("enter either a list of devices or a lot name, not both. "
+				      "Clear one of the two fields")
 			: FAULT_WORDS("no device was entered. Scan a device into the field, or "
 				      "enter the name of a lot"));
 	if (make_folder(v, folder, list, f) < 0)

@@ -133,7 +133,8 @@ static int keys_open(const struct node *n, const uint8_t token[TOKEN_SIZE], stru
 		return unknown_token(f);
 	got = k->fd < 0 ? -1 : folder_read(k->fd, k->record, sizeof k->record, 0);
 	if (got < 0) {
-		folder_fault(f, FOLDER, "cannot read the keys of a beneficiary's token");
+		folder_fault(f, FOLDER, "cannot read the key file that links a beneficiary to "
+					"their events");
 		keys_close(k);
 		return -1;
 	}

@@ -128,10 +128,9 @@ static void note_sayer(struct confirming *w, struct position at)
 	if (event_is_copied(w->node->index, w->txn, at))
 		return;
 	if (at.log == w->log) {
-		refuse(w, at, FAULT_WORDS("event %s also contains this name, and must be changed "
-					  "together with the other events. Otherwise it would seem "
-					  "to concern another device, lot or donor. Erase the name "
-					  "from all events at once"));
+		refuse(w, at, FAULT_WORDS("event %s also contains this name, but is missing from "
+					  "the request. The name links the events of one device, "
+					  "lot or donor, so erase it from all events at once"));
 		return;
 	}
 	for (unsigned i = 0; i < w->sayers; i++) {
@@ -183,10 +182,10 @@ static void look_at_key(void *ctx, enum event_key type, const void *key, size_t 
 	}
 	if (!w->refused && other.log && !own)
 		refuse(w, other, FAULT_WORDS("the donor's name cannot be erased yet: another "
-					     "member's event %s also uses it. Erasing it only here "
-					     "would unlink the devices from their donor, which "
-					     "determines their maximum sale price. Ask that member "
-					     "to erase it first"));
+					     "member's event %s also uses it. Ask that member to "
+					     "erase the name first. Otherwise the devices lose "
+					     "their link to the donor, which is needed to know "
+					     "their maximum sale price"));
 }
 
 /* An event and what it may say. */
@@ -278,11 +277,11 @@ static void look_at_others(struct confirming *w, const struct ident *lost)
 	}
 	const bool tied = s.here && s.there && !s.differ && !ident_is_of_part(lost->kind);
 	if (!w->refused && s.any && !tied)
-		refuse(w, s.other, FAULT_WORDS("the name cannot be erased yet: another workshop's "
-					       "event %s identifies your device only by this name. "
-					       "Each of the two workshops must first record an "
-					       "event with both the name and the device's serial "
-					       "number. Then try again"));
+		refuse(w, s.other, FAULT_WORDS("cannot erase the name yet: another workshop's "
+					       "event %s uses it as your device's only identifier. "
+					       "To keep the device's history together, both "
+					       "workshops must each record an event with the name "
+					       "and the serial number. Then try again"));
 }
 
 /* An IMEI, a UUID or the WWN of a disk is no name, and an alias in its place would be none. */
@@ -471,17 +470,17 @@ static int check_request(const struct node *n, const Trac__ConfirmRequest *q, st
 						   "This node is not a hub, or has stopped "
 						   "publishing because it is in quarantine");
 	if (!q->origin || strlen(q->origin) > ORIGIN_MAX || !strcmp(q->origin, n->origin))
-		return fault_set(f, FAULT_INPUT, "invalid request: a hub can confirm the erasure "
-						 "of a name only in another member's log, and the "
-						 "request does not specify such a log");
+		return fault_set(f, FAULT_INPUT, "invalid request: it must specify another "
+						 "member's log. A hub cannot confirm the erasure "
+						 "of a name in its own log");
 	if (q->n_index == 0 || q->n_index > ERASE_EVENTS_MAX || q->n_text > ERASE_TEXTS_MAX)
-		return fault_set(f, FAULT_LIMIT, "a name can be erased from 1 to %d events at a "
-				 "time",
+		return fault_set(f, FAULT_LIMIT, "a request to erase a name must list between 1 "
+				 "and %d events",
 				 ERASE_EVENTS_MAX);
 	if (q->n_at != q->n_index && (q->n_at > 0 || !q->name || strlen(q->name) > TEXT_MAX))
 		return fault_set(f, FAULT_INPUT, "the hub cannot confirm the erasure of a name: "
-						 "for each event, the request must specify the "
-						 "copy that replaces it without the name");
+						 "the request must specify a redacted copy of each "
+						 "event that contains the name");
 	for (size_t i = 1; i < q->n_index; i++) {
 		if (q->index[i] <= q->index[i - 1])
 			return fault_set(f, FAULT_INPUT,

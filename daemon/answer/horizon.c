@@ -118,10 +118,9 @@ static int members_read(struct node *n, struct hindsight *h, struct txn *t, stru
 		return fault_set(f, FAULT_FULL, "not enough memory to read the list of members at "
 						"the date of the snapshot");
 	if (!to || log_size(t, n->members) < to->size)
-		return fault_set(f, FAULT_ABSENT, "this node's list of members (the member log) is "
-						  "older than the snapshot of the logs that you "
-						  "requested. Try again after this node has "
-						  "synchronised with a hub");
+		return fault_set(f, FAULT_ABSENT, "the requested snapshot needs a newer list of "
+						  "members than this node has. Try again after "
+						  "this node has synchronised with a hub");
 	for (uint64_t i = 0; i < to->size && log_entry(t, n->members, i, &bytes); i++) {
 		/* a newer statement ends it, as in daemon/members/membership.c */
 		if (registry_apply(h->registry, i, bytes, &newer) < 0)

@@ -283,10 +283,10 @@ static int sign(struct node *n, struct txn *t, uint32_t log, const struct log_id
 		return 0;
 	case COSIGN_FORKED:
 		accuse(n, t, log, id, c.origin);
-		return fault_set(f, FAULT_REFUSED, "this hub no longer cosigns the log %s: the "
-						   "hub's copy of that log conflicts with the "
-						   "version that the hub cosigned when the log had "
-						   "%llu entries",
+		return fault_set(f, FAULT_REFUSED, "this hub has stopped cosigning the log %s, "
+						   "because its current copy conflicts with the "
+						   "version that it cosigned earlier (%llu "
+						   "entries)",
 				 c.origin, (unsigned long long)last.size);
 	case COSIGN_SAME:
 		return keep(n, t, log, &c, v, last.time_s, note, f);

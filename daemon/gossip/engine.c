@@ -208,10 +208,9 @@ static void recover(struct node *n, const struct core_effect *fx)
 	}
 	n->unfinished = rc < 0;
 	if (rc < 0) {
-		fault_prefix(&f, "this node cannot record events at the moment. When it enters or "
-				 "leaves quarantine (a pause in publishing), tracd must first "
-				 "update how its unpublished events are stored, and that update "
-				 "failed");
+		fault_prefix(&f, "this node cannot record events at the moment, because tracd "
+				 "could not finish starting or ending a quarantine (a pause in "
+				 "publishing)");
 		node_alert(n, TOPIC_UNFINISHED, &f);
 		push_undone(n, fx);
 	} else {

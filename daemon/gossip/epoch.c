@@ -133,7 +133,7 @@ static void soon(struct node *n, long seconds)
 static void wait_for_room(struct node *n, struct fault *f)
 {
 	n->unfinished = true;
-	fault_prefix(f, "this node cannot start its new log (epoch) yet");
+	fault_prefix(f, "this node cannot yet switch from its closed log to a new log");
 	node_alert(n, TOPIC_OWN_LOG, f);
 	soon(n, ROOM_S);
 }

@@ -104,12 +104,11 @@ static void tell_alone(struct node *n)
 {
 	if (n->doubt && n->member_signer && registry_count(n->registry) == 1 &&
 	    n->settings.peer_count == 0)
-		node_alert_text(n, TOPIC_OWN_LOG, "this node's copy of the member log lists no "
-						  "other member, and may be incomplete. If other "
-						  "members have been admitted, add a hub to the "
-						  "setting peers to get the full log back. If no "
-						  "other member was ever admitted, confirm that "
-						  "with trac recover --consent");
+		node_alert_text(n, TOPIC_OWN_LOG, "this node's member list shows no other member, "
+						  "and may be incomplete. If the network has other "
+						  "members, add a hub to the \"peers\" setting to "
+						  "fetch the full list. If it never had any, run "
+						  "trac recover --consent");
 }
 
 int fence_check_store(struct node *n, struct fault *f)

@@ -209,10 +209,11 @@ static enum intake_result prove_evidence(const struct node *n, const struct log_
 	struct log_id id;
 	log_id_of(e->small.head.origin, &id);
 	if (memcmp(&id, log, sizeof id)) {
-		fault_set(f, FAULT_UNPROVED, "a peer sent evidence that the log \"%.80s\" is "
-					     "forked (signed in two conflicting versions), but "
-					     "labelled the message as being about a different log. "
-					     "Update tracd on that peer", e->small.head.origin);
+		fault_set(f, FAULT_UNPROVED, "a peer sent an inconsistent message: it contains "
+					     "evidence that the log \"%.80s\" is forked (has two "
+					     "conflicting versions), but its header names another "
+					     "log. Update tracd on that "
+					     "peer", e->small.head.origin);
 		return INTAKE_REJECTED;
 	}
 	if ((registry_key(n->registry, log, 0) ? evidence_check_in(e, n->registry, f) :

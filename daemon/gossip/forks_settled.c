@@ -67,9 +67,9 @@ bool forks_has_replaced_key(struct node *n, struct txn *t, uint32_t log, const s
 	    (s.held <= s.head[HEAD_PROVED] ||
 	     !registry_past_key(n->registry, registry_log(n->registry), 0)))
 		return false;
-	node_alert_text(n, TOPIC_DAMAGE, "the authority's key has been replaced, and this node's "
-					 "copy of the member log contains changes that only the "
-					 "former key signed. Those changes are not valid. Recreate "
+	node_alert_text(n, TOPIC_DAMAGE, "this node's copy of the member log contains invalid "
+					 "changes: they were signed with the authority's former "
+					 "key, and the new key does not confirm them. Recreate "
 					 "this node from its keys with trac restore");
 	return true;
 }

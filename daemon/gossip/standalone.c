@@ -48,8 +48,9 @@ static int needs_rename(struct node *n, char was[ORIGIN_MAX + 1], struct fault *
 	txn_abort(t);
 	if (is_final && node_is_standalone(n))
 		return fault_set(f, FAULT_CONFIG,
-				 "this node has joined a network as %s, and cannot be standalone "
-				 "again: put that network's key back into %s/authority.vkey",
+				 "this node joined a network under the name %s and cannot become "
+				 "standalone again. It needs that network's public key: put the "
+				 "key back into %s/authority.vkey",
 				 was, n->settings.home);
 	return differs && !is_final;
 }
@@ -127,8 +128,8 @@ void standalone_rename_references(struct node *n)
 	struct private_db *db = private_data(n, &f);
 	if (!db || references_rename(db, n->settings.member, &f) == 0)
 		return;
-	fault_prefix(&f, "until tracd is restarted, you may be unable to undo what was recorded "
-			 "under this node's former name");
+	fault_prefix(&f, "undo may fail for events recorded before this node was renamed. Restart "
+			 "tracd to fix this");
 	node_tell(n, &f);
 }
 

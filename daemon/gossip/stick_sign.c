@@ -42,9 +42,9 @@ static int number_renew(struct node *n, uint64_t *number, struct fault *f)
 	} while (*number == 0);
 	put_u64(bytes, *number);
 	if (folder_put(n->fences->folder, FILE_NAME, (struct span){ bytes, sizeof bytes }) < 0)
-		return folder_fault(f, FILE_NAME, "cannot write this file in the directory where "
-						  "tracd records what this node has signed (the "
-						  "setting fence)");
+		return folder_fault(f, FILE_NAME, "cannot write this file in the directory named "
+						  "by the setting \"fence\", where tracd records "
+						  "what this node has signed");
 	return 0;
 }
 

@@ -66,8 +66,9 @@ int clock_judge(const struct clock_facts *c, struct fault *f)
 	if (c->last_ms - c->now_ms > OFF_MS)
 		return refuse_last(c, f);
 	if (c->linked && c->hub_ms > 0 && c->now_ms - c->hub_ms > SILENCE_MS)
-		return judge_refuse(c, "clock: this machine shows %s, which may be too far ahead, "
-				       "because the hubs have signed nothing since %s. %s",
+		return judge_refuse(c, "clock: this machine shows %s and may be ahead, because the "
+				       "latest signature received from a hub is much older (%s). "
+				       "%s",
 				       c->hub_ms, f);
 	return 0;
 }

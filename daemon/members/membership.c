@@ -149,9 +149,9 @@ static void await(struct node *n)
 	n->doubt = true;
 	fault_set(&f, FAULT_UNPROVED, "this authority has lost its member log and cannot change "
 				      "members. Add a node that has the log to the setting "
-				      "\"peers\". To found a new network instead, remove the "
-				      "directory in the setting \"fence\", left by an earlier "
-				      "node");
+				      "\"peers\". To found a new network instead, remove the old "
+				      "node's signing records: the directory that \"fence\" is set "
+				      "to");
 	node_alert(n, TOPIC_MEMBERS, &f);
 }
 
@@ -271,11 +271,11 @@ static int check_rotation(struct node *n, const Trac__Rotate *rotate, struct fau
 	txn_abort(t);
 	if (known <= rotate->from_index)
 		return 0;
-	return fault_set(f, FAULT_REFUSED, "the request of \"%s\" is outdated: it changes keys at "
-					   "entry %llu, but the old key has signed %llu entries. "
-					   "Ask for a new request. If someone else signed the "
-					   "extra entries, the member must first start a new log "
-					   "with trac recover",
+	return fault_set(f, FAULT_REFUSED, "the request of \"%s\" is outdated: it says the old key "
+					   "signed %llu entries, but the total is now %llu. Ask "
+					   "for a new request. If someone else signed the extra "
+					   "ones, the member must first start a new log with trac "
+					   "recover",
 			 m->name,
 			 (unsigned long long)rotate->from_index,
 			 (unsigned long long)known);

@@ -20,9 +20,9 @@ static const char *const text[] = {
 			  "the current address and key",
 	[WHY_OTHER_PROGRAM] = "the program at that address is not tracd. Check the port, and "
 			      "whether this network requires a login in a browser",
-	[WHY_UNLISTED] = "tracd does not connect to this address, because the key that is "
-			 "configured for it belongs to no member. Ask the administrator of that "
-			 "node for the correct key",
+	[WHY_UNLISTED] = "tracd does not connect to this peer, because the peer's key in the "
+			 "configuration is not a member's key. Ask the peer's administrator for "
+			 "the correct key",
 	[WHY_TWIN] = "this connection is not needed: the same node is connected at another address",
 	[WHY_LOST] = "the connection was closed, and tracd is reconnecting",
 	[WHY_BANNED] = "that node sent invalid data. tracd reconnects after 30 s",

@@ -208,11 +208,11 @@ static int tell_forgotten(struct node *n, struct fault *f)
 	if (!t)
 		return -1;
 	if (cosigned_sum(t) < e->last[FENCE_COSIGNED].size)
-		node_tell_text(n, "this hub was restored from an old copy and has lost its latest "
-				  "cosignatures of the logs listed in the setting witness_log. The "
-				  "hub might now cosign a version of such a log that contradicts a "
-				  "version it cosigned before. Remove those logs from tracd.conf, "
-				  "or have the hub admitted again with new keys");
+		node_tell_text(n, "this hub was restored from an old copy, so it no longer knows "
+				  "what it last cosigned for the logs in the setting witness_log. "
+				  "It could now cosign two conflicting versions of the same log. "
+				  "Remove those logs from tracd.conf, or have the hub admitted "
+				  "again with new keys");
 	txn_abort(t);
 	return 0;
 }

@@ -122,10 +122,9 @@ int hash_key_check(const struct node *n, const Trac__Event *e, struct fault *f)
 		if (!memcmp(mark, own->data + COMMITMENT_HALF, sizeof mark))
 			return 0;
 	}
-	return fault_set(f, FAULT_INPUT, "the field %1s has a value that this node did not "
-					 "generate, which could reveal a name. Remove that field "
-					 "and use the field beneficiary instead: beneficiary=new "
-					 "for a new person, or beneficiary=TOKEN for a person who "
-					 "has a token",
+	return fault_set(f, FAULT_INPUT, "the field %1s could reveal a person's name, because this "
+					 "node did not generate its value. Replace the field with "
+					 "beneficiary=new for a new person, or with "
+					 "beneficiary=TOKEN for a person who already has a token",
 			 "commitment");
 }

@@ -64,10 +64,10 @@ static void room_tell(struct node *n, const struct room_facts *r)
 	if (aside > 0)
 		fault_set(&f, FAULT_FULL, "disk: %llu MiB are left for %s%s. Nothing is recorded "
 					  "on a full disk. Free some space, or move the directory "
-					  "to a larger disk. Another %llu MiB will be freed "
-					  "automatically after two hubs confirm that they have a "
-					  "copy of the other members' logs that this node dropped "
-					  "(kept in store/aside)",
+					  "to a larger disk. store/aside holds %llu MiB of old "
+					  "copies of other members' logs. That space is freed "
+					  "automatically after two hubs confirm that they have "
+					  "those logs",
 			  (unsigned long long)(r->left_bytes / MIB), n->settings.home, lasts,
 			  (unsigned long long)aside);
 	else

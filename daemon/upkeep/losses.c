@@ -128,10 +128,10 @@ void losses_report(struct node *n)
 		return;
 	fault_set(
 		&f, FAULT_ABSENT,
-		"private data is missing since this node was restored. Events that lost their "
-		"recipient or household: %llu. Events that lost a person's name: %llu. Events that "
-		"lost other typed text: %llu. Their notes and attachments are missing too. If a "
-		"newer backup exists, stop tracd and run trac restore --private DIR",
+		"this node was restored without some private data. Events are missing their "
+		"recipient or household details (%llu), a person's name (%llu) or other typed text "
+		"(%llu), and also their notes and attachments. If a newer backup exists, stop "
+		"tracd and run trac restore --private DIR",
 		lost.recipients, lost.names, lost.texts);
 	node_tell(n, &f);
 }

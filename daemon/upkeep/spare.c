@@ -660,9 +660,9 @@ static void return_next(struct left_out *l)
 	if (l->at == l->count) {
 		if (l->back > 0) {
 			fault_set(&f, FAULT_REFUSED,
-				"%llu events were missing from the hubs, so this node restored "
-				"them to its database from store/aside/%s, where it had set them "
-				"aside. The hubs will fetch them from this node",
+				"the hubs are missing %llu events that this node had removed from "
+				"its database. This node has restored them from its copy in "
+				"store/aside/%s, and the hubs will now fetch them",
 				  (unsigned long long)l->back, l->name);
 			node_tell(l->node, &f);
 		}
@@ -677,8 +677,9 @@ static void return_next(struct left_out *l)
 	const int rc = was ? return_some(l, was, &l->log[l->at], &f) : -1;
 	txn_abort(was);
 	if (rc < 0) {
-		fault_prefix(&f, "do not delete store/aside/%s: the hubs lack some of its events, "
-				 "and these events could not be put back into the database",
+		fault_prefix(&f, "do not delete store/aside/%s: it may hold the only copy of some "
+				 "events. The hubs do not have them, and tracd could not restore "
+				 "them to the database",
 			     l->name);
 		node_tell(l->node, &f);
 	}

@@ -140,7 +140,8 @@ static int check_field(const ProtobufCMessage *m, const struct place *p, struct 
 				 word_choices(p->field->descriptor).text);
 	}
 	if (list && count > EVENT_LIST_MAX)
-		return fault_set(f, FAULT_INPUT, "%1s lists %zu values: at most %d fit", path_of(p).text,
+		return fault_set(f, FAULT_INPUT, "the field %1s has %zu values, but at most %d are "
+			"allowed", path_of(p).text,
 				 count, EVENT_LIST_MAX);
 	if (count == 0)
 		return 0;

@@ -120,8 +120,8 @@ static int check_identifier(const Trac__Identifier *i, const char *where, struct
 				 "or is malformed, so it identifies nothing. Give another "
 				 "identifier, such as a label of your own", where, word,
 				 quote_text(i->value).text);
-	return fault_set(f, FAULT_INPUT, "%1s %1s \"%s\" is an inventory number, so it needs the "
-					 "field %1s to identify the donor that assigned the number",
+	return fault_set(f, FAULT_INPUT, "%1s %1s \"%s\" is an inventory number. Add the field %1s "
+					 "to specify which donor assigned this number",
 					 where, word, quote_text(i->value).text, "scope");
 }
 

@@ -166,10 +166,10 @@ bool value_digits(const char *text, uint64_t *out)
 static int refuse_doubtful(const char *name, const char *text, const struct quantity *q,
 			   struct fault *f)
 {
-	return fault_set(f, FAULT_INPUT, "%1s is \"%s\", which could mean %llu%03llu or "
-					 "%llu.%03llu. For the first meaning, remove the "
-					 "separator. For the second, add a zero after the last "
-					 "decimal",
+	return fault_set(f, FAULT_INPUT, "%1s \"%s\" is ambiguous. If you mean the whole number "
+					 "%llu%03llu, remove the separator. If you mean the "
+					 "decimal number %llu.%03llu, add a zero after the last "
+					 "digit",
 			 name, quote_text(text).text, (unsigned long long)q->whole,
 			 (unsigned long long)q->part, (unsigned long long)q->whole,
 			 (unsigned long long)q->part);

@@ -245,9 +245,9 @@ static void failed_say(const struct figure_sum *s, struct fault *f)
 			  FIGURE_GROUPS_MAX,
 			  less);
 	else if (s->failed == SUM_POINTS)
-		fault_set(f, FAULT_LIMIT, "the requested indicators need too much data (over %d "
-					  "values for donors, referring organisations and "
-					  "durations): %s",
+		fault_set(f, FAULT_LIMIT, "the requested indicators cover too many donors, "
+					  "referring organisations and durations (over %d in "
+					  "total): %s",
 					  FIGURE_POINTS_MAX, less);
 	else
 		fault_set(f, FAULT_LIMIT, "not enough memory to add up the indicators: %s", less);

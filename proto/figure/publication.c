@@ -29,9 +29,8 @@ static bool name_is_valid(const char *name)
 static int check(const struct publication *p, struct fault *f)
 {
 	if (!key_name_is_valid(p->origin, strlen(p->origin)))
-		return fault_set(f, FAULT_INPUT, "the publication of indicators is invalid: the "
-						 "name of the member that issues it is empty or "
-						 "malformed");
+		return fault_set(f, FAULT_INPUT, "the signed indicator report is invalid: the "
+						 "publisher's member name is empty or malformed");
 	if (!has_form(p->made, "0000-00-00T00:00:00Z") || !has_form(p->from, "0000-00") ||
 	    !has_form(p->to, "0000-00") || strcmp(p->from, p->to) > 0)
 		return fault_set(f, FAULT_INPUT, "the publication of indicators is invalid: its "

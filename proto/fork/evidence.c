@@ -34,22 +34,21 @@ int evidence_judge(const struct fork_evidence *e, struct fault *f)
 				 "checkpoints belong to two different logs, \"%.80s\" and "
 				 "\"%.80s\"", a->origin, b->origin);
 	if (a->size > b->size || e->has_prefix != (a->size < b->size))
-		return fault_set(f, FAULT_UNPROVED, "the evidence that the log \"%s\" was signed "
-						    "in two conflicting versions is malformed: its "
-						    "contents do not fit the sizes of those "
-						    "versions (%" PRIu64 " and %" PRIu64 " "
-						    "entries)", a->origin,
+		return fault_set(f, FAULT_UNPROVED, "malformed evidence of a fork in the log "
+						    "\"%s\": its two checkpoints (%" PRIu64 " and "
+						    "%" PRIu64 " entries) are in the wrong order, "
+						    "or a hash for comparing them is missing or "
+						    "unexpected", a->origin,
 				 a->size, b->size);
 	const struct hash *other = e->has_prefix ? &e->prefix : &b->root;
 	if (hash_equal(&a->root, other))
 		return fault_set(f, FAULT_UNPROVED, "the two checkpoints of \"%s\" agree: there is no fork",
 				 a->origin);
 	if (e->has_prefix && consistency_verify(a->size, b->size, &e->prefix, &b->root, &e->proof))
-		return fault_set(f, FAULT_UNPROVED, "the evidence does not prove that the log "
-						    "\"%s\" was signed in two conflicting "
-						    "versions: the hashes in the evidence do not "
-						    "match the longer of the two versions "
-						    "(%" PRIu64 " entries)",
+		return fault_set(f, FAULT_UNPROVED, "the evidence of a fork in the log \"%s\" is "
+						    "invalid: its hashes do not match the longer "
+						    "of the log's two signed versions (%" PRIu64 " "
+						    "entries)",
 				 a->origin,
 				 b->size);
 	return judge_common(e, f);
@@ -75,7 +74,7 @@ int evidence_check_by(const struct fork_evidence *e, const struct verifier *smal
 	if (check_branch(&e->small, small, f))
 		return fault_prefix(f, "the first of the two checkpoints in the fork evidence");
 	if (check_branch(&e->large, large, f))
-		return fault_prefix(f, "checkpoint 2 of the evidence");
+		return fault_prefix(f, "the second of the two checkpoints in the fork evidence");
 	return evidence_judge(e, f);
 }
 

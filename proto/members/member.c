@@ -200,9 +200,10 @@ static int check_fields(const struct member *m, struct fault *f)
 				 "of five characters: correct it", m->name, m->commune);
 	if (!text_is_clean(m->structure, strlen(m->structure)) ||
 	    !text_is_clean(m->title, strlen(m->title)))
-		return fault_set(f, FAULT_INPUT, "the organisation or full name of member \"%s\" "
-						 "(settings structure and title) is not UTF-8 or "
-						 "contains control characters: correct it",
+		return fault_set(f, FAULT_INPUT, "member \"%s\": the setting \"structure\" "
+						 "(organisation) or \"title\" (full name) is not "
+						 "UTF-8 or contains control characters. Correct "
+						 "that setting",
 						 m->name);
 	if (m->address_count > MEMBER_ADDRESSES_MAX)
 		return fault_set(f, FAULT_INPUT, "\"%s\" has %u addresses, but at most %d are "

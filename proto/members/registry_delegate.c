@@ -43,8 +43,8 @@ static int take_departments(struct member *m, const Trac__Delegate *d, struct fa
 
 		if (!is_code(code, 2, DEPARTMENT_SIZE))
 			return fault_set(f, FAULT_INPUT,
-				"cannot delegate admissions in region %s to a hub: one of the "
-				"départements listed is not a valid INSEE code", d->region);
+				"cannot authorise a hub to admit the workshops of region %s: the "
+				"list of départements contains an invalid INSEE code", d->region);
 		snprintf(m->department[m->department_count], sizeof m->department[0], "%s", code);
 	}
 	return 0;

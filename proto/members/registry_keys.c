@@ -201,9 +201,10 @@ static int rekey(const struct registry *r, struct change *c, uint64_t from,
 						 "network. Admit the member under another name",
 						 now->name, ROTATIONS_MAX, MEMBERS_MAX);
 	if (from < rotated_at(r, &now->log))
-		return fault_set(f, FAULT_INPUT, "the keys of \"%s\" were already changed at entry "
-						 "%" PRIu64 " of its log, so a new change cannot "
-						 "apply from the earlier entry %" PRIu64,
+		return fault_set(f, FAULT_INPUT, "the new key change of \"%s\" starts too early: "
+						 "the previous change took effect at entry "
+						 "%" PRIu64 " of its log, and the new one would "
+						 "start before that, at entry %" PRIu64,
 				 now->name,
 				 rotated_at(r, &now->log), from);
 	if (verifier_init(&m->key, now->origin, KEY_ED25519, sign_key, f))

@@ -62,9 +62,9 @@ static unsigned judge_tree(const struct witness_request *q, const struct cosigne
 	 * are also identical. If they don't match, the witness MUST respond with a "409 Conflict"
 	 * HTTP status code." That is v1.0.0; later drafts say 422. */
 	if (q->old == q->head.size && q->proof.count == 0 && !hash_equal(&q->head.root, &from)) {
-		fault_set(f, FAULT_UNPROVED, "the checkpoint of \"%s\" has a different root hash "
-					     "from the checkpoint of the same size (%" PRIu64 " "
-					     "entries) that this hub has already cosigned",
+		fault_set(f, FAULT_UNPROVED, "the checkpoint of \"%s\" conflicts with one that "
+					     "this hub has already cosigned: both cover "
+					     "%" PRIu64 " entries, but their root hashes differ",
 					     q->head.origin, q->old);
 		return 409;
 	}

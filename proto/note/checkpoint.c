@@ -54,8 +54,8 @@ int checkpoint_read(struct checkpoint *c, struct span text, struct fault *f)
 		return fault_set(f, FAULT_INPUT, "the size in the checkpoint of \"%s\" is not a "
 				 "decimal number without leading zeroes: it is damaged", c->origin);
 	if (base64_read(c->root.b, HASH_SIZE, (const char *)root.data, root.size) != HASH_SIZE)
-		return fault_set(f, FAULT_INPUT, "the root in the checkpoint of \"%s\" is not "
-				 "base64 of 32 bytes: it is damaged", c->origin);
+		return fault_set(f, FAULT_INPUT, "the checkpoint of \"%s\" is damaged: its root "
+				 "hash is not a 32-byte value in base64", c->origin);
 	if (skip_extensions(&text))
 		return fault_set(f, FAULT_INPUT, "the checkpoint of \"%s\" is damaged: it has an "
 						 "empty line after its root hash", c->origin);

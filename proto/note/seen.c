@@ -76,6 +76,6 @@ int seen_check(struct span note, const struct verifier *v, struct fault *f)
 		return -1;
 	if (strcmp(e.by, v->name) == 0 && note_check(&n, v, f) > 0)
 		return 0;
-	return fault_set(f, FAULT_UNPROVED, "the statement about the state of a log is not signed "
-					    "by the hub that it names");
+	return fault_set(f, FAULT_UNPROVED, "a hub's statement of the latest checkpoint of a log "
+					    "has no valid signature from that hub");
 }

@@ -78,8 +78,8 @@ static int take_summary(struct gossip_box *box, const Trac__Summary *m, struct f
 	if ((m->n_vouched && m->n_vouched != count) || (m->n_mark && m->n_mark != count) ||
 	    (m->n_forked && m->n_forked != count))
 		return fault_set(f, FAULT_PROTOCOL, "a peer sent a malformed summary of its logs: "
-						    "a list of per-log values (such as cosigned "
-						    "sizes) does not have one value for each log");
+						    "a field that needs one value per log has too "
+						    "many or too few values");
 	if (count == 0)
 		return 0;
 	struct log_size *item = calloc(count, sizeof *item);

@@ -51,7 +51,7 @@ static void bad_rows(const struct visit *v)
 	struct pages_sum *s = v->sum;
 	if (s && s->bad++ == 0)
 		fault_set(&s->first, FAULT_UNPROVED, "%s is damaged at page %llu of table '%s': "
-			  "the table has %llu rows and should have %llu, or its count of pages is "
+			  "the table's row count (%llu found, %llu expected) or page count is "
 			  "wrong" REPAIR, v->pages->path,
 			  (unsigned long long)v->said->root, v->name,
 			  (unsigned long long)v->found.rows, (unsigned long long)v->said->rows);

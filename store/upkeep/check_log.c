@@ -171,8 +171,8 @@ static void finish(struct log_check *k)
 		if (k->want.size >> level & 1 &&
 		    !hash_equal(&k->want.node[level], &k->have.node[level])) {
 			check_bad(k->checker,
-				  FAULT_WORDS("%s: the top hashes stored for the log's hash tree "
-					      "do not match the log's %llu entries"),
+				  FAULT_WORDS("%s: the top of the stored Merkle tree differs from "
+					      "the hashes recomputed from the log's %llu entries"),
 					      k->origin, ull(k->want.size));
 			return;
 		}

@@ -38,8 +38,8 @@ static void check_reach(struct checker *c, struct txn *t, struct span key, struc
 	else if (key.data[0] == FOLLOWED_ROW && !is_whole(key, value, 1))
 		check_bad(c, FAULT_WORDS("the replication flag of %s is damaged: " REPAIR), origin);
 	else if (key.data[0] == SEARCHED_ROW && !is_whole(key, value, 8))
-		check_bad(c, FAULT_WORDS("the progress of the search for partners in %s is "
-					 "damaged: " REPAIR),
+		check_bad(c, FAULT_WORDS("log %s has a damaged counter (the number of entries "
+					 "searched for partner workshops): " REPAIR),
 			  origin);
 	else if (key.data[0] == COPIED_ROW && !is_whole(key, value, 8))
 		check_bad(c, FAULT_WORDS("log %s has a damaged counter (the number of entries "

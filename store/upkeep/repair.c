@@ -131,15 +131,15 @@ static void tell_dropped(struct repairing *p, enum table table, struct fault *wh
 {
 	struct fault next;
 	if (table == TABLE_EVIDENCE)
-		fault_set(&next, FAULT_UNPROVED, "the damaged evidence of a fork (a log signed in "
-						 "two conflicting versions) is dropped, and peers "
-						 "will send it again");
+		fault_set(&next, FAULT_UNPROVED, "the repair drops this damaged proof that a log "
+						 "has forked (has two conflicting versions). Peers "
+						 "will send the proof again");
 	else
-		fault_set(&next, FAULT_UNPROVED, "the repair drops the damaged cosignature. Give "
-						 "this hub a new cosigning key (cosign.key): "
-						 "unless the hub has a copy of the log, it no "
-						 "longer knows which version it cosigned, and "
-						 "could cosign a conflicting one");
+		fault_set(&next, FAULT_UNPROVED, "the repair drops the damaged cosignature, so "
+						 "this hub forgets which version of the log it "
+						 "cosigned. Without a copy of that log, it could "
+						 "cosign a conflicting version. Give the hub a new "
+						 "cosigning key (cosign.key)");
 	check_join(why, &next);
 	p->r->tell(p->r->ctx, why);
 }

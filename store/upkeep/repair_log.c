@@ -304,10 +304,10 @@ static void log_say(struct log_repair *k)
 		repair_tell(k->p, FAULT_WORDS("%s: %llu of %llu entries are kept, the others are "
 					      "fetched again from peers"), k->origin, kept, held);
 	else if (k->kept < k->signed_size)
-		repair_tell(k->p, FAULT_WORDS("%s: %llu of %llu entries are kept. The missing "
-					      "entries that were already signed will be fetched "
-					      "from peers. Until these arrive, %llu later entries "
-					      "that were not yet signed are set aside"),
+		repair_tell(k->p, FAULT_WORDS("%s: the first %llu of %llu entries are kept. The "
+					      "remaining signed entries will be fetched from "
+					      "peers. Until then, %llu intact entries that follow "
+					      "the damage are stored outside the log"),
 			    k->origin, kept, held,
 			    moved);
 	else
