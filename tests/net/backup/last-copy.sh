@@ -62,12 +62,13 @@ done
 assert_json '.private.notes == 2' \
 	trac advised restore --from "$WORK/stick" "${PASSPHRASE[@]}" --json
 recover 2
-loss="household: 1; without a person's name: 1; without other text that a user entered: 1"
+loss="household details (1), a person's name (1) or other typed text (1)"
 trac alpha reload >/dev/null # runs the checks now
 grep -q "$loss" "$WORK/alpha/tracd.log" || fail "the loss is not reported"
 lend 5CG9000002 "Karim Benali" "Odile Petit"
 is_kept
-says "$last holds private data" trac other restore --from "$WORK/days" --keys "$WORK/alpha/keys"
+says "is in another backup, $last." \
+	trac other restore --from "$WORK/days" --keys "$WORK/alpha/keys"
 
 say "the advice brings the private data back, and the backups rotate again"
 refused 71 'stop that process first' trac alpha restore --private "$WORK/stick"

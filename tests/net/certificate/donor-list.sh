@@ -70,7 +70,7 @@ done
 
 say "a mistyped row keeps its year of service, and swapped characters are pointed out"
 has page '1 device counts as reused in 2026'
-has page 'Objective for 2026: 50'
+has page 'Target reuse rate for the year 2026: 50'
 lacks out 'put in service'
 has out 'trac same 5CG8MMP63C 5CG8MMP6C3'
 
@@ -78,7 +78,7 @@ say "a hospital gets no target, and no row of another donor"
 wait_for 30 "a signed checkpoint" certify $HOSPITAL --json
 has out '"public_donor": false'
 has out '"waiting_rows": 0'
-lacks page 'Objective\|décret\|LA-2'
+lacks page 'Target\|décret\|LA-2'
 
 say "after the advised commands, the certificate accounts for every row"
 trac alpha review --accept 1 >/dev/null

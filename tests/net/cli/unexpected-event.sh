@@ -16,5 +16,5 @@ trac alpha record --quiet returned serial=5CG8ORDER1 maker=HP reason=after_sales
 	date=2025-03-06T10:00:00Z
 show=(trac alpha show 5CG8ORDER1 --detail)
 assert_json '.devices[0].events[1].notes == ["out_of_order"]' "${show[@]}" --json
-says "! unexpected at this stage of the device's history" "${show[@]}"
-LANGUAGE=fr says "! inattendu à cette étape de l'historique de l'appareil" "${show[@]}"
+says "! event not expected at this stage of the device's history" "${show[@]}"
+LANGUAGE=fr says "! événement inattendu à cette étape de l'historique de l'appareil" "${show[@]}"

@@ -24,13 +24,13 @@ wait_for 60 "the hub has cosigned it" json_matches \
 	trac alpha show 5CG8ONEHUB --json
 assert_json '.delivered == 1 and .at_two_hubs == 0 and .two_hubs_until == null' \
 	trac alpha status --json
-says "another node holds all events recorded here" doctor
+says "copied to another node, but some are not yet copied to two hubs" doctor
 
 say "the scope own is configured, but all logs are kept"
 assert_json '.scope == "all"' trac alpha status --json
 assert_json '.scope == "own" and .in_effect == "all" and .running' trac alpha scope --json
 says "all: this node keeps all logs" trac alpha scope
-says "takes effect when two hubs are connected" trac alpha scope
+says "keeps all logs until it is connected to two hubs" trac alpha scope
 says "all: this node keeps all logs" trac alpha scope own
 
 say "without tracd, only the setting is known"
@@ -43,12 +43,12 @@ start_hubs metz
 start alpha
 wait_for 60 "the scope takes effect" json_matches '.scope == "own"' trac alpha status --json
 assert_json '.scope == "own" and .in_effect == "own"' trac alpha scope --json
-says "own: this node keeps its own log" trac alpha scope
+says "own: this node keeps only its own log" trac alpha scope
 wait_for 60 "two hubs hold the event" prints "two hubs hold all events recorded here" doctor
 
 say "a setting that tracd has not read is not in effect"
 sed -i 's/^scope = .*/scope = "all"/' "$WORK/alpha/tracd.conf"
 assert_json '.scope == "all" and .in_effect == "own"' trac alpha scope --json
-says "run trac scope all" trac alpha scope
+says "Run trac scope all" trac alpha scope
 assert_json '.scope == "all" and .in_effect == "all"' trac alpha scope all --json
 check_all

@@ -44,7 +44,7 @@ says 'has lost its list of members' trac authority recover
 exits 0 trac authority status
 if grep -q 'next member' "$WORK/out"; then fail "status promises that a member will connect"; fi
 refused 64 'link key' trac authority recover --from 1234
-refused 77 'can be used only on' trac alpha recover --from "$(field alpha link_key)"
+refused 77 'does not need --from' trac alpha recover --from "$(field alpha link_key)"
 
 exits 0 trac authority recover --from "$(field alpha link_key)"
 wait_for 60 "the events are back" shows authority 5CG8123ABC received

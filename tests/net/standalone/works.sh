@@ -30,7 +30,7 @@ refused 77 'this node is standalone' trac lac member rotate
 refused 77 'this node is standalone' trac lac join "$(printf '%064d' 1)@127.0.0.1:1"
 refused 77 'this node is standalone' trac lac sync "$WORK"
 refused 77 'never overwritten' trac lac init standalone --name lac --commune 31555
-refused 65 'admits no members' trac other init workshop --name other \
+refused 65 'belongs to a standalone workshop' trac other init workshop --name other \
 	--authority "$WORK/lac/authority.vkey"
 
 # a name leaves the log without a hub, and older backups can still be replaced
