@@ -215,7 +215,7 @@ def look_afar(c, figures, count=100):
         began = time.monotonic()
         done = node.trac("show", random.choice(c.serials), check=False)
         took.append(time.monotonic() - began)
-        if done.returncode or "this node only" in done.stdout or "one hub" in done.stdout:
+        if done.returncode or "this node only" in done.stdout or "no second hub" in done.stdout:
             raise RuntimeError("%s: %s%s" % (node.name, done.stdout, done.stderr))
     figures["trac show of a device elsewhere, p50"] = "%.0f ms" % (1000 * statistics.median(took))
     say("%d devices were shown elsewhere", count)

@@ -59,7 +59,7 @@ try {
 		await page.locator(".record button").click()
 		await p.sees("continuera d'elle-même")
 	}
-	const waits = who => who.page.locator(".todo li", { hasText: "Action demandée pendant que le programme" })
+	const waits = who => who.page.locator(".todo li", { hasText: "Vérifiez si cette action" })
 	await press("PF0AWAY02")
 	await startTracd()
 	await page.locator("#said").getByText("PF0AWAY02, reçu").waitFor()

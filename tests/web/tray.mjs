@@ -88,7 +88,7 @@ try {
 	slow.kill()
 }
 await p.scan("TRY0WIPED2")
-await p.sees("scannés après la pause")
+await p.sees("scannés il y a un moment")
 await p.look("tray-asleep")
 await press("Commencer un autre plateau")
 await at(".load").getByText("TRY0WIPED2").waitFor()
