@@ -352,7 +352,7 @@ static void refuses_every_lie(void **state)
 		LIE(pending_below, UNPROVED, "entry 2 is marked as not yet signed"),
 		LIE(pending_with_path, UNPROVED, "entry 6 is marked as not yet signed"),
 		LIE(not_pending, UNPROVED, "entry 6 is not in the log"),
-		LIE(branch_without_fork, UNPROVED, "without evidence"),
+		LIE(branch_without_fork, UNPROVED, "does not prove that the author signed both"),
 		LIE(end_of_an_open_log, UNPROVED, "matches the final version"),
 		LIE(known_without_end, INPUT, "checkpoints, and the limit"),
 #undef LIE

@@ -428,7 +428,7 @@ static void a_second_history_needs_evidence(void **state)
 
 	accuse(t, 4);
 	tell_both(t, 7, 1, 0);
-	assert_refused(t, "without evidence of a fork");
+	assert_refused(t, "does not prove that the author signed both");
 	tell_both(t, 7, 2, 1);
 	assert_refused(t, "twice");
 	/* an unsigned entry belongs to no branch */

@@ -167,16 +167,16 @@ static void refuses_what_is_not_shown(void **state)
 		unsigned entries;
 		const char *why;
 	} lies[] = {
-		{ no_proof, 5, "does not prove that claim" },
-		{ proof_cut, 5, "does not prove that claim" },
-		{ proof_swapped, 5, "does not prove that claim" },
-		{ proof_alone, 5, "does not prove that claim" },
-		{ no_checkpoint, 5, "does not prove that claim" },
-		{ not_smaller, 5, "does not prove that claim" },
-		{ NULL, 6, "does not prove that claim" },
+		{ no_proof, 5, "proof of this is not valid" },
+		{ proof_cut, 5, "proof of this is not valid" },
+		{ proof_swapped, 5, "proof of this is not valid" },
+		{ proof_alone, 5, "proof of this is not valid" },
+		{ no_checkpoint, 5, "proof of this is not valid" },
+		{ not_smaller, 5, "proof of this is not valid" },
+		{ NULL, 6, "proof of this is not valid" },
 		{ of_the_author_changed, 5, "log \"" NETWORK "/alpha\"" },
 		{ of_the_hub_changed, 5, "is not valid" },
-		{ proof_short, 5, "does not prove that claim" },
+		{ proof_short, 5, "proof of this is not valid" },
 	};
 	struct net *t = *state;
 	struct opened_bundle b;

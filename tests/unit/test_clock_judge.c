@@ -51,7 +51,7 @@ static void hubs_are_heard_of_others(void **state)
 	BELIEVED(.now_ms = NOW, .hub_ms = NOW + DAY);
 	REFUSED("a hub has already signed", .now_ms = NOW, .hub_ms = NOW + 2 * DAY);
 	BELIEVED(.now_ms = NOW + 30 * DAY, .hub_ms = NOW, .linked = true);
-	REFUSED("the hubs have signed nothing since", .now_ms = NOW + 366 * DAY, .hub_ms = NOW,
+	REFUSED("from a hub is much older", .now_ms = NOW + 366 * DAY, .hub_ms = NOW,
 		.linked = true);
 	BELIEVED(.now_ms = NOW + 366 * DAY, .linked = true);        /* hubs have never signed */
 }

@@ -176,13 +176,15 @@ static void test_events(void **state)
 	status.delivered = 4;
 	only("events", FAULT_NONE, "only on this machine: 6", "peers");
 	status.delivered = 10;
-	only("events", FAULT_NONE, "have not reached two hubs yet", "");
+	only("events", FAULT_NONE, "not yet copied to two hubs", "");
 	status.at_two_hubs = 3;
 	status.two_hubs_ms = INT64_C(1764781200000);
 	only("events", FAULT_NONE, "another node holds all", "");
 	only("events", FAULT_NONE, "hold the events recorded up to 2025-12-03 17:00", "");
 	status.delivered = 4;
-	only("events", FAULT_NONE, "6. Two hubs hold all events recorded up to 2025-12-03", "sync");
+	only("events", FAULT_NONE,
+	     "6. All events recorded until 2025-12-03 17:00 are also stored on two hubs",
+	     "sync");
 	status.at_two_hubs = status.delivered = 10;
 	only("events", FAULT_NONE, "two hubs hold all events recorded here, up to 2025-12-03", "");
 	/* what was said before, and cannot be asked now */
@@ -192,7 +194,8 @@ static void test_events(void **state)
 	status.at_two_hubs = 3;
 	only("events", FAULT_NONE, "as of 2025-12-04 17:00, another node held all", "");
 	status.delivered = 4;
-	only("events", FAULT_NONE, "6. As of 2025-12-04 17:00, two hubs held all", "sync");
+	only("events", FAULT_NONE, "6. Two hubs have confirmed (most recently: 2025-12-04 17:00)",
+	     "sync");
 }
 
 static void test_disk(void **state)
@@ -211,12 +214,14 @@ static void test_backups_with_an_erased_name(void **state)
 	(void)state;
 	facts.old = (struct doctor_old){ "/var/saved", true, 5, 2 };
 	facts.old_copy = facts.old;
-	only("backup", FAULT_ABSENT, "5 in /var/saved", "run: trac backup /var/saved --keep 3");
+	only("backup", FAULT_ABSENT, "5 older backup(s) in the directory /var/saved",
+	     "run: trac backup /var/saved --keep 3");
 	facts.has_unit = facts.enabled = true;
 	only("backup", FAULT_NONE, "remove them now, run: trac backup /var/saved --keep 3", "");
 	facts.old = (struct doctor_old){ "/var/saved", false, 0, 1 };
 	facts.old_copy = (struct doctor_old){ "/usb", false, 1, 0 };
-	only("copy", FAULT_ABSENT, "1 in /usb", "with a new one, run: trac backup /usb");
+	only("copy", FAULT_ABSENT, "1 older backup(s) in the directory /usb",
+	     "with a new one, run: trac backup /usb");
 }
 
 /* Without its keys, or on the disk that is lost, a backup brings no node back. */

@@ -379,7 +379,7 @@ static void each_inventory_number_is_told(void **state)
 	collect(&w, SIRET, 2025, &p);
 	assert_int_equal(p.announced, 1);
 	assert_int_equal(p.arrived, 1);
-	assert_line(&p, "DUP-0001, DUP-0002", "5CG9301B10", "in work at the workshop");
+	assert_line(&p, "DUP-0001, DUP-0002", "5CG9301B10", "in progress at the workshop");
 	donor_clear(&p);
 	stop(&w);
 }

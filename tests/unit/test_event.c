@@ -129,7 +129,7 @@ static void identifiers_must_identify(void **state)
 	refuse("received", "origin=network imei=352099081234563", "device imei");
 	accept("received", "origin=network imei=352099001761481");
 	refuse("received", "origin=network serial=PF0S0001 label=None", "device label");
-	refuse("received", "origin=network asset_tag=PC-12", "needs the field scope");
+	refuse("received", "origin=network asset_tag=PC-12", "Add the field scope");
 	accept("received", "origin=network asset_tag=PC-12 scope=dgfip-06");
 	refuse("identity_linked", "a=serial:0000000:HP b=label:A12 direction=link",
 	       "identity_linked.a serial");
@@ -200,7 +200,7 @@ static void envelopes_are_whole(void **state)
 	check_packed(&copy, "zone_minutes");
 	copy = *e;
 	copy.zone_minutes = 841;
-	check_packed(&copy, "zone_minutes is 841");
+	check_packed(&copy, "zone_minutes is missing or out of range (read as 841)");
 	copy = *e;
 	copy.time_ms = INT64_MIN;
 	check_packed(&copy, "date is");
@@ -241,7 +241,7 @@ static void lists_are_bounded(void **state)
 		many[i] = TRAC__FUNCTION__SOUND;
 	e->audited->defect = many;
 	e->audited->n_defect = EVENT_LIST_MAX + 1;
-	check_packed(e, "audited.defect lists 513 values: at most 512 fit");
+	check_packed(e, "audited.defect has 513 values, but at most 512");
 	e->audited->defect = before;
 	e->audited->n_defect = 1;
 	unpack_free(e);

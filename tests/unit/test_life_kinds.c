@@ -138,7 +138,7 @@ static void reservations_end_later(void **state)
 	(void)state;
 	/* the sample event is dated 2 March 2026, 9:00 */
 	accept("reserved", LAPTOP "need=n-7f3a expires_on=2026-03-02");
-	refuse("reserved", LAPTOP "need=n-7f3a expires_on=2026-03-01", "before the event");
+	refuse("reserved", LAPTOP "need=n-7f3a expires_on=2026-03-01", "earlier than the event");
 }
 
 static void waste_has_a_code_and_a_note(void **state)

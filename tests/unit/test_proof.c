@@ -35,11 +35,11 @@ static void an_erasure_without_a_report_is_told_apart(void **state)
 	(void)state;
 	start(&w);
 	record(&w, "received", "serial=AAAA0001" FROM "device_type=laptop donor=" SIRET TIMES);
-	assert_disks(&w, false, "disk not noted, erasure unknown");
+	assert_disks(&w, false, "no disk recorded, erasure unknown");
 	record(&w, "data_erased", "serial=AAAA0001 maker=HP medium.type=ssd level=clear "
 	       "technique=overwrite tool=nwipe verification=full result=success" TIMES);
-	assert_disks(&w, true, "SSD: erased on 2025-01-04 (overwrite), verified by the "
-		     "workshop's word, no report");
+	assert_disks(&w, true, "SSD: erased on 2025-01-04 (overwrite), verified according to "
+		     "the workshop, no report attached");
 	stop(&w);
 }
 

@@ -111,7 +111,7 @@ static void a_log_goes_on_in_the_next_epoch(void **state)
 	assert_refused(t, &(struct epoch_request){ .epoch = 0, .name = "alpha" }, "must be 17");
 	const struct epoch_request most = request_of("alpha", EPOCHS_MAX + 1, 1);
 
-	assert_refused(t, &most, "Admit the member under another name");
+	assert_refused(t, &most, "Admit the member again under another name");
 }
 
 /* Requests and cosignatures use a name that is the same in all epochs. */

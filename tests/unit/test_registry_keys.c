@@ -187,7 +187,7 @@ static void rotations_are_refused(void **state)
 	memset(q.link_key, 78, LINK_KEY_SIZE);
 	q.from = 2;
 	b = rotate(&q);
-	refused(t, &b, "cannot apply from the earlier entry");
+	refused(t, &b, "starts too early");
 	q = rotation_of("beta", 3, &t->a);
 	b = rotate(&q);
 	refused(t, &b, "is already used by \"alpha\"");

@@ -231,7 +231,7 @@ static void delegations_are_refused(void **state)
 	b = delegate("hub-est", "44", 0, NULL);
 	refused(t, &b, "must list 1 to 16");
 	b = delegate("hub-est", "44", 1, bad);
-	refused(t, &b, "not an INSEE code");
+	refused(t, &b, "an invalid INSEE code");
 	for (unsigned i = 0; i <= DEPARTMENTS_MAX; i++)
 		many[i] = "67";
 	b = delegate("hub-est", "44", DEPARTMENTS_MAX + 1, many);

@@ -165,8 +165,8 @@ static void test_short(void **state)
 	char *text = text_of(&v, false, false);
 	assert_string_equal(text,
 		"LAPTOP LENOVO, serial PF2ABCDE\n"
-		"In stock at Atelier emmaus-lyon (no reception from Atelier envie-strasbourg is "
-		"recorded)\n"
+		"In stock at Atelier emmaus-lyon (its arrival from Atelier envie-strasbourg was "
+		"not recorded)\n"
 		"Disk WD-12345: erased on 2026-02-03\n"
 		"May be called \"refurbished\": not yet (its test is not recorded)\n"
 		"Next: test it. Then scan the device and choose \"tested\".\n"

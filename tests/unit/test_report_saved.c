@@ -70,7 +70,7 @@ static void test_json_as_saved(void **state)
 	report_clear(&found);
 	refused(REPORT_SMARTCTL, "{\n\"json_format_version\": [1, 0],\n\"smartctl\": {\n",
 		"ends too early, on line 4");
-	refused(REPORT_SMARTCTL, SMART("9VMAPP04") SMART("0000"), "output 2 of the file");
+	refused(REPORT_SMARTCTL, SMART("9VMAPP04") SMART("0000"), "number 2 in the file");
 }
 
 #define BOARD(serial) \

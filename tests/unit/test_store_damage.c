@@ -207,7 +207,7 @@ static void each_damage_is_named(void **state)
 		{ flip_leaf, 0, "fne.example/w3/35" },
 		{ flip_node, 0, "fne.example/w3: in level 4 of the log's hash tree, hash number 2" },
 		{ drop_row, 0, "w3: level 0 of the log's hash tree is incomplete; hash number 16" },
-		{ flip_frontier, 0, "top hashes stored for the log's hash tree" },
+		{ flip_frontier, 0, "top of the stored Merkle tree" },
 		{ flip_head, 0, "verified checkpoint" },
 		{ flip_note, 0, "latest checkpoint" },
 		{ drop_key, 1, "the index lacks a key of entry" },

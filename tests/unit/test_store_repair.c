@@ -247,7 +247,8 @@ static void what_stands_alone_and_is_damaged_is_dropped(void **state)
 	store_close(it.s);
 	must_repair(&r, true);
 	assert_true(r.bad == 2 && r.fetched == 0 && r.lost == 0);
-	assert_true(was_told("Give the hub a new cosigning") && was_told("peers will send it again"));
+	assert_true(was_told("new cosigning key"));
+	assert_true(was_told("Peers will send the proof again"));
 	it.s = must_open(it.dir, STORE_WRITE);
 	all_is_good(it.s);
 }

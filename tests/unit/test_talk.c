@@ -37,7 +37,7 @@ static void a_device_is_received(void **state)
 	expect_field(&t, 0, "maker", "HP");
 	expect_field(&t, 0, "commune", "31555");
 	expect_good(&t, 0);
-	expect_prompt(&t, "Enter records 1 event");
+	expect_prompt(&t, "Enter to record 1 pending event");
 	line(&t, "");
 	assert_int_equal(t.act, TALK_SEND);
 	talk_sent(&t.talk, 1, NULL, &t.out);
@@ -203,7 +203,7 @@ static void what_works_is_offered(void **state)
 	expect_prompt(&t, "What is it? ");
 	lines(&t, "quit|PF0S0001|Lenovo|received|network|laptop|PF0S0001|tested|3|PF0S0002|");
 	expect_prompt(&t, "  next step: received\n");
-	expect_prompt(&t, "What happened? (type = for \"tested\", as before): ");
+	expect_prompt(&t, "What happened? (type \"=\" to repeat \"tested\"): ");
 	line(&t, "=");
 	expect_prompt(&t, "What is it? ");
 	lines(&t, "laptop||||");

@@ -98,7 +98,7 @@ static void enter_claims_nothing(void **state)
 	assert_null(fields_value(&t.talk.pending[2], "maker"));
 	expect_said(&t, "= to repeat your previous answer (school");
 	enter(&t, "=", "");
-	expect_prompt(&t, "(Enter: skip; type = to repeat lycee-31): ");
+	expect_prompt(&t, "(Enter: skip; \"=\": repeat lycee-31): ");
 	enter(&t, "<|company", "");                          /* which has another name */
 	expect_prompt(&t, "(Enter: skip): ");
 	enter(&t, "|=|5CG8300AAC|=|=", "");
@@ -188,7 +188,7 @@ static void refurbished_is_what_the_verdict_says(void **state)
 	enter(&t, "success|tested|0", "");
 	expect_said(&t, "next step: put in stock");
 	enter(&t, "refurbished_declared", "");
-	expect_said(&t, "CAREFUL: its donor is not recorded.\nThe device may not be called refurbished,");
+	expect_said(&t, "CAREFUL: its donor is not recorded.\nThe device does not meet all");
 	expect_prompt(&t, "next step: put in stock");
 	enter(&t, "refurbished_declared|", "");
 	expect_said(&t, "Record: 5CG8300AAA, declared refurbished");
@@ -238,7 +238,7 @@ static void the_same_wipe_is_of_another_disk(void **state)
 	enter(&t, "5CG8300AAA|data_erased||purge|overwrite|nwipe|full|success|5CG8300AAB", "");
 	assert_int_equal(t.talk.pending_count, 3);
 	expect_prompt(&t, "  next step: data erased\n");
-	expect_prompt(&t, "What happened? (type = for \"data erased\", as before)");
+	expect_prompt(&t, "What happened? (type \"=\" to repeat \"data erased\")");
 	enter(&t, "=", "");
 	expect_prompt(&t, "  S4EU2\nCompare this serial number");
 	enter(&t, "=", "");
@@ -315,11 +315,11 @@ static void a_number_is_no_name(void **state)
 	expect_said(&t, "First answer");
 	assert_int_equal(t.talk.want, WANT_OWNER);
 	enter(&t, "maker=3M|identified|laptop|2", "");
-	expect_said(&t, "has no numbered list");
+	expect_said(&t, "has no numbered choices");
 	enter(&t, "HP|8", "");
 	expect_said(&t, "model=8");
 	enter(&t, "model=8||asset_tag=INV-17|3", "");
-	expect_said(&t, "has no numbered list");
+	expect_said(&t, "has no numbered choices");
 	enter(&t, "mairie-31|os_installed|Debian|12|", "");      /* a version is a number */
 	assert_int_equal(t.talk.pending_count, 2);
 	expect_field(&t, 0, "maker", "3M");

@@ -144,7 +144,7 @@ static void a_device_is_wiped_when_all_of_it_is(void **state)
 	lines(&t, "PF0S0001|tested|3");
 	expect_said(&t, "tested, does not work: keyboard\n  next step: repaired");
 	lines(&t, "PF0S0001|refurbished_declared");
-	expect_said(&t, "may not be called refurbished");
+	expect_said(&t, "does not meet all the conditions");
 	expect_prompt(&t, "(Enter: repaired)");
 	stop(&t);
 }

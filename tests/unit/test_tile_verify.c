@@ -227,11 +227,11 @@ static void what_is_missing_or_too_much_is_said(void **state)
 	unlink(path_in(&s, "tile/0/junk"));
 	append(&s.log, 600, 700);
 	put_tiles(&s, 700);
-	refuses(&s, "tiles are newer than the latest checkpoint");
+	refuses(&s, "newer than the log's latest checkpoint");
 	put_head(&s, "checkpoint", 700);
 	assert_int_equal(verify_site(&s), 0);
 	files_drop(path_in(&s, "tile/entries"));
-	refuses(&s, "contains no entries");
+	refuses(&s, "hashes but not its entries");
 	files_drop(s.dir);
 	mkdir(s.dir, 0755);
 	refuses(&s, "no checkpoint");

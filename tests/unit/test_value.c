@@ -91,7 +91,8 @@ static void two_readings_are_refused(void **state)
 	no_number("price_cents", "1 500", "cents or euros");
 	no_number("price_cents", "12.345", "cents (1234)");
 	no_number("price_cents", "15 $", "cents (1234)");
-	no_number("weight_grams", "1.234 kg", "1234 or 1.234");
+	no_number("weight_grams", "1.234 kg", "whole number 1234,");
+	no_number("weight_grams", "1.234 kg", "decimal number 1.234,");
 	no_number("count", "1,5", "whole number");
 	no_number("count", "12 kg", "whole number");
 	no_number("count", "1 50", "whole number");
@@ -180,7 +181,7 @@ static void postal_codes_are_told(void **state)
 	no_commune("75000", "the INSEE code of Paris is 75056");
 	no_commune("75011", "75056");
 	no_commune("97400", "97411");
-	no_commune("31600", "31395 Muret, 31547 Seysses, 31165 Eaunes, or another");
+	no_commune("31600", "for example 31395 Muret, 31547 Seysses, 31165 Eaunes");
 	text("commune", "31555", "31555");
 	text("commune", "75056", "75056");
 	text("commune", "31120", "31120");       /* both a commune and the postal code of another */
