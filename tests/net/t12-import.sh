@@ -266,7 +266,7 @@ printf '%s\n' "$head" '5CGNARROW1;HP;Mairie de Muret;x;x;x' >"$WORK/narrow.csv"
 # shellcheck disable=SC2016 # for the shell on the terminal
 timeout 60 tests/net/t82-scan.py yes 3 20/11/2026 nothing '' -- sh -c 'stty cols 60; exec "$@"' sh \
 	"$BIN/trac" --home "$WORK/alpha" import "$WORK/narrow.csv" | tr -d '\r' >"$WORK/out"
-told 'SIRET of Mairie de Muret, who gave these devices (1 in all), for the certificate: '
+told 'SIRET of the donor Mairie de Muret (devices in this list: 1). SIRET: '
 grep -q '^  trac import --donor SIRET \\$' "$WORK/out" || fail "no command by itself: $(cat "$WORK/out")"
 if sed 's/.*\x1b\[K//' "$WORK/out" | grep -E '^.{61}'; then fail "cut: $(cat "$WORK/out")"; fi
 

@@ -57,7 +57,7 @@ say "a copy of the folder is started beside it"
 cp -a "$WORK/alpha" "$WORK/spare"
 rm "$WORK/spare/tracd.sock"
 start spare
-wait_for 20 "the second is told" warned spare 'connected twice: .* already has a connection'
+wait_for 20 "the second is told" warned spare 'paused: .* sees this node connected twice'
 wait_for 20 "the first is told" warned alpha 'connected twice: .* a newer connection'
 record spare SERIAL0005
 record alpha SERIAL0006
@@ -73,7 +73,7 @@ shows authority SERIAL0005 || fail "what the copy recorded is lost"
 say "the first comes back, older than what was signed under its name"
 start alpha
 record alpha SERIAL0007
-wait_for 20 "it is the second now" warned alpha 'connected twice: .* already has a connection'
+wait_for 20 "it is the second now" warned alpha 'paused: .* sees this node connected twice'
 wait_for 20 "the other is told" warned spare 'connected twice: .* a newer connection'
 stop spare
 wait_for 60 "it takes over again" field_is authority entries 7

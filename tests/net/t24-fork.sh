@@ -217,12 +217,12 @@ head_by new y >"$WORK/note2"
 	done
 } >"$WORK/two-keys"
 "$BIN/trac" verify --vkey "$WORK/new.vkey" --vkey "$WORK/old.vkey" "$WORK/two-keys" >"$WORK/said"
-grep "different keys: key $(cat "$WORK/old.id") for .* and key $(cat "$WORK/new.id") for" \
+grep "different key .*: key $(cat "$WORK/old.id") signed .* and key $(cat "$WORK/new.id") signed" \
 	"$WORK/said" >/dev/null || fail "$(cat "$WORK/said")"
 refused 'the second checkpoint in the evidence file: the key that you specified .* did not sign' \
 	--vkey "$WORK/old.vkey" "$WORK/two-keys"
 sed 's/^common 2 /common 1 /' "$WORK/evidence" >"$WORK/forged"
-refused 'does not prove that both' --bundle "$WORK/before.bundle" "$WORK/forged"
+refused 'does not prove that those entries' --bundle "$WORK/before.bundle" "$WORK/forged"
 
 say "a bundle from there is in doubt, and hides nothing"
 trac lille show SERIAL0003 --proof "$WORK/fork.bundle" >/dev/null
@@ -230,7 +230,7 @@ refused 'of a forked log' "$WORK/fork.bundle"
 trac lyon show SERIAL0003 --proof "$WORK/branch.bundle" >/dev/null
 refused 'of a forked log' "$WORK/branch.bundle"
 "$BIN/trac" verify --detail --authority "$VKEY" "$WORK/branch.bundle" >"$WORK/said" 2>/dev/null || true
-grep 'proved: a second, conflicting history of the log of alpha, with 3 entries' \
+grep 'proved: the log of alpha has a second, conflicting version, with 3 entries' \
 	"$WORK/said" >/dev/null ||
 	fail "not proved against the other head: $(cat "$WORK/said")"
 "$BIN/trac" verify --authority "$VKEY" --known "$WORK/before.bundle" "$WORK/lyon.bundle" >/dev/null ||
@@ -300,7 +300,7 @@ while read -r at; do
 	printf X | dd of="$WORK/lyon/store/data.mdb" bs=1 seek="$at" conv=notrunc status=none
 done < <(grep -abo 'tracd fork evidence v1' "$WORK/lyon/store/data.mdb" | cut -d: -f1)
 start lyon
-waits() { grep -q 'updated: the stored evidence that .*alpha exists in two' "$@"; }
+waits() { grep -q 'updated: .*alpha has two conflicting versions, but the stored evidence' "$@"; }
 wait_for 20 "the operator of lyon is told" waits "$WORK/lyon/tracd.log"
 
 say "until a peer shows it again"

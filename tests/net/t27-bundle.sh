@@ -45,15 +45,15 @@ bundle authority first
 say "who signed, by which statement, and what nobody can prove"
 is 0 "$WORK/first"
 said '^proved: the complete member log of fne.example, at size 3, is signed by the authority.s key'
-said '^proved: the log of alpha, at size 1, .*registered in statement 1 of the member log); .*: 1$'
-said 'no hub of this network cosigns'
+said '^proved: the log of alpha (entries: 1) .*Statement 1 of the member log registers .*: 1$'
+said 'no hub in this network cosigns'
 said '^  alpha: there is no hub that can cosign this log; NOT ENOUGH cosignatures: 1 required$'
 said 'that the events are true. A signature'
-said 'that all authors are still members'
-said 'result of a search for "5CG7XK2" on 20'
+said 'that the events. authors are still members'
+said 'result of the search for "5CG7XK2" made on 20'
 (cd "$WORK/empty" && env -i LC_ALL=C.UTF-8 LANGUAGE=fr HOME="$WORK/empty" "$BIN/trac" verify \
-	--detail "$WORK/first" --authority "$VKEY") | grep "^prouvé.: le journal alpha, à la taille 1" \
-	>/dev/null || fail "not in French"
+	--detail "$WORK/first" --authority "$VKEY") |
+	grep "^prouvé.: le journal de alpha (entrées.: 1)" >/dev/null || fail "not in French"
 
 say "the short answer is for those who know nothing of logs"
 # short CODE BUNDLE: verified without --detail, in at most 20 lines of 100 columns
@@ -73,10 +73,10 @@ record beta 5CG7XK2
 wait_for 60 "the second is published" shows authority '"proved":2'
 bundle authority second
 is 0 --known "$WORK/first" "$WORK/second"
-said 'every log in this file is at least as recent'
+said 'no log in this file is older'
 is 2 --known "$WORK/second" "$WORK/first"
-said 'LEFT OUT: .*: 1 in all; the first is beta/0'
-said 'leaves out 1 entries'
+said 'MISSING ENTRIES: .*: 1; the first is beta/0'
+said 'it lacks 1 entries'
 record alpha OTHER0001
 trac alpha member rotate -o "$WORK/rotation" >/dev/null
 record alpha 5CG7XK2
@@ -91,13 +91,13 @@ trac authority member rotate "$WORK/rotation" >/dev/null
 wait_for 60 "the new key signs" shows authority '"proved":3'
 bundle authority rotated
 is 0 "$WORK/rotated"
-said 'at size 3, is signed by the key .*registered in statement 3 of the member log); .*: 2$'
+said '(entries: 3) is signed by the key .*Statement 3 of the member log registers .*: 2$'
 
 say "a revocation, and a bundle that hides it"
 trac authority member revoke beta --reason misbehaved --from 0 >/dev/null
 bundle authority revoked
 is 2 "$WORK/revoked"
-said 'statement 4 .*, dated 20.*) revoked beta from its entry 0 onwards; .* void: 1$'
+said 'statement 4 .*, dated 20.*).* log beta is void from entry 0 onwards. Void .*: 1$'
 said '1 of 3 entries are void'
 short 2 "$WORK/revoked"
 said '^Beware:  *events that are void because their author was revoked: 1'
@@ -151,7 +151,7 @@ wait_for 60 "lille has the evidence" forked lille
 bundle lille forked
 is 2 "$WORK/forked"
 said 'IN DOUBT: the log of alpha .*: 2$'
-said 'proved: a second, conflicting history of the log of alpha, with 4 entries'
+said 'proved: the log of alpha has a second, conflicting version, with 4 entries'
 said '3 of 6 entries are in only one of the two conflicting histories'
 short 2 "$WORK/forked"
 said 'events from a log with two conflicting histories: 3$'
@@ -173,7 +173,7 @@ for name in lille authority; do
 	is 2 "$WORK/$name.bundle"
 	# entries of the history that the member log did not choose are orphans,
 	# common ones are not
-	said 'orphans: the log alpha was closed.*: 2$'
+	said 'orphan entries: the log alpha has been closed.*: 2$'
 	said 'alpha/0  *proved'
 	said 'alpha/2  *proved'
 done

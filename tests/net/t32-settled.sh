@@ -88,7 +88,7 @@ wait_for 20 "alpha is well" well alpha
 rm "$WORK/bundle"
 trac alpha show SERIAL0001 --proof "$WORK/bundle" >/dev/null
 if verify >/dev/null 2>"$WORK/err"; then fail "the old evidence still accuses"; fi
-grep 'no longer applies' "$WORK/err" >/dev/null || fail "verify says: $(cat "$WORK/err")"
+grep 'fork is out of date' "$WORK/err" >/dev/null || fail "verify says: $(cat "$WORK/err")"
 told alpha 'the fork of the member log is resolved' || fail "alpha's operator is not told"
 make_node workshop beta
 wait_for 20 "who is admitted is known" lists alpha '"beta"'
@@ -99,7 +99,7 @@ wait_for 20 "lille is well" well lille
 
 say "who holds the statement of the thief is told, and begins anew"
 start delta
-stuck() { trac delta status --json | grep 'only the former key signed' >/dev/null; }
+stuck() { trac delta status --json | grep 'new key does not confirm' >/dev/null; }
 wait_for 40 "delta is told" stuck
 stop delta
 mv "$WORK/delta" "$WORK/old"

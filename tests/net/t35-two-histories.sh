@@ -47,7 +47,7 @@ post() {
 		"$URL/witness/add-checkpoint")
 }
 answers() { post && [ "$STATUS" = "$1" ]; }
-told() { grep 'with the version that the hub cosigned' <(trac lille status); }
+told() { grep 'with the version that it cosigned' <(trac lille status); }
 is_forked() { trac "$1" status | grep "$ORIGIN has forked" >/dev/null; }
 
 make_authority

@@ -16,7 +16,7 @@ seen() {
 	LC_ALL=C grep -a -A 1 "$NETWORK/members\$" "$WORK/$1/store/data.mdb" |
 		LC_ALL=C grep -a -x "$2"
 }
-accused() { trac "$1" status --json | grep 'only the former key signed' >/dev/null; }
+accused() { trac "$1" status --json | grep 'new key does not confirm' >/dev/null; }
 
 make_authority
 next_port
@@ -88,7 +88,7 @@ wait_for 40 "lille has seen the large one" seen lille $((SIZE + 7))
 stop lille
 
 if trac authority member move lille 127.0.0.1:10 2>"$WORK/err"; then fail "it is stated"; fi
-grep -q 'ask the guardians' "$WORK/err" || fail "trac says: $(cat "$WORK/err")"
+grep -q 'ask its guardians' "$WORK/err" || fail "trac says: $(cat "$WORK/err")"
 
 say "the guardians replace the key"
 trac authority member succession -o "$WORK/succession" >/dev/null

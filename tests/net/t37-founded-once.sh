@@ -72,7 +72,8 @@ if trac authority status | grep 'has lost its member log' >/dev/null; then
 fi
 for node in lille alpha authority; do
 	well "$node" || fail "$node has evidence"
-	[ "$(told "$node" 'two histories\|cosigned two')" = 0 ] || fail "$node tells of a fork"
+	[ "$(told "$node" 'two \(conflicting \)\?histories\|cosigned two')" = 0 ] ||
+		fail "$node tells of a fork"
 done
 for node in lille alpha authority; do stop "$node"; done
 

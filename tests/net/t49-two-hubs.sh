@@ -47,8 +47,8 @@ say "without a network it still knows that, and how much is here only"
 start beta unshare -rn
 wait_for 20 "the hubs' lines are there" says "two hubs held all events recorded here"
 receive beta 5CG7XK2
-must_say "events that are only on this machine: 1. As of 20"
-must_say " two hubs held all events recorded up to 20"
+must_say "events that are only on this machine: 1. Two hubs have confirmed (most recently: 20"
+must_say " that they store all events recorded up to 20"
 [ "$(until_when)" = "$first" ] || fail "the day is another one"
 
 say "one hub has the rest by stick, then two"

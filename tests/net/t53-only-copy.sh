@@ -54,14 +54,14 @@ wait_for 20 "metz holds all" holds metz gamma 5
 start alpha
 wait_for 20 "alpha is linked with both" two_hubs alpha
 wait_for 30 "two hubs answer" own
-grep -q '^5 events are not needed here, and two hubs' "$WORK/out" || fail "$(cat "$WORK/out")"
+grep -q 'stores 5 events that it does not need. Two hubs' "$WORK/out" || fail "$(cat "$WORK/out")"
 stop alpha
 for name in gamma lille metz; do
 	stop $name
 	rm -rf "${WORK:?}/$name" "$WORK/$name.fence"
 done
 wait_for 30 "two hubs answer" own
-grep -q '^Dropped 5 events' "$WORK/out" || fail "$(cat "$WORK/out")"
+grep -q '^Removed 5 events' "$WORK/out" || fail "$(cat "$WORK/out")"
 
 say "eight days later there are new hubs: they get it from what lay aside"
 start authority
@@ -72,14 +72,14 @@ for hub in lille metz; do
 done
 LATE_S=$((8 * 86400)) LD_PRELOAD=$LATE start alpha
 for hub in lille metz; do wait_for 60 "$hub holds all again" holds $hub gamma 5; done
-trac alpha status --json | grep -q 'the hubs no longer had 5 events' || fail "the operator is not told"
+trac alpha status --json | grep -q 'hubs are missing 5 events' || fail "the operator is not told"
 
 say "when two hubs show it again, room can be made, and nothing stays aside in the end"
 wait_for 30 "two hubs answer" own
-grep -q '^5 events are not needed here, and two hubs' "$WORK/out" || fail "$(cat "$WORK/out")"
+grep -q 'stores 5 events that it does not need. Two hubs' "$WORK/out" || fail "$(cat "$WORK/out")"
 stop alpha
 LATE_S=$((8 * 86400)) LD_PRELOAD=${LATE##*:} "$BIN/trac" --home "$WORK/alpha" scope own >"$WORK/out"
-grep -q '^Dropped 5 events' "$WORK/out" || fail "$(cat "$WORK/out")"
+grep -q '^Removed 5 events' "$WORK/out" || fail "$(cat "$WORK/out")"
 LATE_S=$((17 * 86400)) LD_PRELOAD=$LATE start alpha
 gone() { [ -z "$(ls "$WORK/alpha/store/aside")" ]; }
 wait_for 60 "nothing lies aside" gone

@@ -109,11 +109,11 @@ for hub in lille metz; do
 done
 trac delta scope own >"$WORK/out" || fail "the scope is not changed"
 wait_for 20 "delta keeps its own" field_is delta scope own
-grep -q '^4 events are not needed here, and two hubs' "$WORK/out" || fail "$(cat "$WORK/out")"
+grep -q 'stores 4 events that it does not need. Two hubs' "$WORK/out" || fail "$(cat "$WORK/out")"
 rec delta received 5CG0000004 origin=external donor_type=school device_type=laptop
 stop delta
 trac delta scope own >"$WORK/out" || fail "$(cat "$WORK/out")"
-grep -q '^Dropped 4 events' "$WORK/out" || fail "$(cat "$WORK/out")"
+grep -q '^Removed 4 events' "$WORK/out" || fail "$(cat "$WORK/out")"
 ls "$WORK/delta/store/aside"/all-1.mdb >/dev/null
 trac delta store check --quiet
 trac delta scope own >/dev/null

@@ -33,7 +33,7 @@ head -n 101 "$WORK/many.csv" | sed 's/SN/OWN/' >"$WORK/few.csv"
 trac alpha import --quiet "$WORK/few.csv"
 wait_for 90 "alpha holds all" field_is alpha entries $((EVENTS + 100))
 for hub in lille metz; do wait_for 60 "$hub holds all" field_is $hub entries $((EVENTS + 100)); done
-shown() { trac alpha scope own | grep ' events are not needed here, and two hubs'; }
+shown() { trac alpha scope own | grep ' events that it does not need. Two hubs'; }
 wait_for 60 "two hubs show the rest" shown
 stop alpha
 cp -a "$WORK/alpha/store" "$WORK/whole"
@@ -52,7 +52,7 @@ for ((i = 1; i <= KILLS; i++)); do
 	rm -rf "$WORK/alpha/store"       # it had been ready: once more
 	cp -a "$WORK/whole" "$WORK/alpha/store"
 done
-trac alpha scope own | grep -q '^Dropped ' || fail "it does not shrink in the end"
+trac alpha scope own | grep -q '^Removed ' || fail "it does not shrink in the end"
 
 say "$KILLS kills while it grows again"
 trac alpha scope all >/dev/null

@@ -61,7 +61,7 @@ wipe "$WORK/part/log" 10 sda1 ATA W62TST03 " Erased "
 n=0
 for log in good dead part; do
 	n=$((n + 1))
-	imported 'to check: 1' "$WORK/$log"
+	imported ', 1 needing your attention' "$WORK/$log"
 	accept $n "serial=5CG8TSTD0$n" maker=HP || fail "$(cat "$WORK/out")"
 done
 shows 5CG8TSTD01 "W62TST01: erased on 2026-11-10"
@@ -71,7 +71,7 @@ shows 5CG8TSTD03 "DATA ON IT"
 say "another disk in the same dock does not make the first one empty"
 wipe "$WORK/monday/log" 09 sdb USB 152D00539000 "-FAILED-"
 wipe "$WORK/tuesday/log" 10 sdb USB 152D00539000 " Erased "
-imported 'to check: 1' "$WORK/monday"
+imported ', 1 needing your attention' "$WORK/monday"
 accept 4 serial=5CG8TSTDO1 maker=HP || fail "$(cat "$WORK/out")"
 imported 'was read through USB' "$WORK/tuesday"
 ! accept 5 serial=5CG8TSTDO2 maker=HP || fail "one disk is in two laptops"
@@ -101,12 +101,12 @@ device 5CG8TSTM01 0001 S21HNX000001
 device 5CG8TSTM02 0002 S21HNX000001
 imported 'is also listed in the inventory of HP EliteBook 840 5CG8TSTM0' \
 	--date 2026-03-02 "$WORK"/5CG8TSTM0{1,2}.json
-imported 'events recorded: 1' --date 2026-03-02 "$WORK/5CG8TSTM01.json"
+imported 'events: 1 newly recorded' --date 2026-03-02 "$WORK/5CG8TSTM01.json"
 record data_erased serial=5CG8TSTM01 maker=HP medium=S21HNX000001:ssd level=clear tool=nwipe \
 	technique=overwrite verification=full result=success date=2026-03-03
 shows 5CG8TSTM01 "S21HNX000001: erased on"
 record made_available serial=5CG8TSTM01 maker=HP mode=donation recipient_type=final_user \
 	public=low_income department=31 date=2026-03-05
-imported 'events recorded: 1' --date 2026-06-02 "$WORK/5CG8TSTM02.json"
+imported 'events: 1 newly recorded' --date 2026-06-02 "$WORK/5CG8TSTM02.json"
 shows 5CG8TSTM02 "S21HNX000001: DATA ON IT"
 check_all

@@ -35,11 +35,11 @@ uuid=a1b2c3d4-1111-11e7-9c43-bc0000e6
 say "a family mark is no serial, and another UUID contradicts one, also on another day"
 machine "$WORK/1/d" 103C_5336AN "${uuid}0001" "" HP "ProDesk 600"
 machine "$WORK/2/d" 103C_5336AN "${uuid}0002" "" HP "ProDesk 600"
-imported 'events recorded: 1' --date 2026-11-01 "$WORK/1"
-imported 'events recorded: 1' --date 2026-11-20 "$WORK/2"
+imported 'events: 1 newly recorded' --date 2026-11-01 "$WORK/1"
+imported 'events: 1 newly recorded' --date 2026-11-20 "$WORK/2"
 machine "$WORK/3/d" 5CG8TST001 "${uuid}0003" "" HP "EliteBook 840"
 machine "$WORK/4/d" 5CG8TST001 "${uuid}0004" "" HP "EliteBook 840"
-imported 'events recorded: 1' --date 2026-11-01 "$WORK/3"
+imported 'events: 1 newly recorded' --date 2026-11-01 "$WORK/3"
 imported 'is recorded with another UUID' --date 2026-11-20 "$WORK/4"
 
 say "machines without a serial that write the same are two"
@@ -57,7 +57,7 @@ printf '%s\n' kind,date,serial,maker,origin,donor_type,device_type \
 imported 'recorded: 1' "$WORK/typed.csv"
 machine "$WORK/5/d" 5CG8TSTOTZ "${uuid}0005" "" HP "EliteBook 840"
 imported 'trac same 5CG8TST0TZ 5CG8TSTOTZ' --date 2026-11-14 "$WORK/5"
-number=$(trac alpha review | sed -n 's/^ *\([0-9]*\) .*5CG8TSTOTZ looks.*/\1/p')
+number=$(trac alpha review | sed -n 's/^ *\([0-9]*\) .*5CG8TSTOTZ resembles.*/\1/p')
 trac alpha review --accept "$number" --date 2026-11-14 >/dev/null
 trac alpha same 5CG8TST0TZ 5CG8TSTOTZ >/dev/null
 [ "$(trac alpha show --json 5CG8TST0TZ | grep -c '"why_one"')" = 1 ] || fail "they are two"
@@ -86,8 +86,8 @@ printf 'line %s looks like the known device %s\n' \
 say "a new mainboard in a chassis with the old serial"
 machine "$WORK/6/d" PF0TSTMB "${uuid}0006" PF0TSTMB LENOVO "ThinkPad T480"
 machine "$WORK/7/d" INVALID "${uuid}0007" PF0TSTMB LENOVO "ThinkPad T480"
-imported 'events recorded: 1' --date 2026-11-01 "$WORK/6"
-imported 'serial number of the known device PF0TSTMB' --date 2026-11-21 "$WORK/7"
+imported 'events: 1 newly recorded' --date 2026-11-01 "$WORK/6"
+imported 'may be the known device PF0TSTMB' --date 2026-11-21 "$WORK/7"
 
 say "a list of disks is none of devices, and the storage of a telephone is no memory"
 printf '%s\n' 'Model,SerialNumber,Manufacturer' ST500LM021-1KJ152,W62TSTPD3,Seagate \

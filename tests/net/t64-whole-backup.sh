@@ -171,7 +171,8 @@ for trac in "${released[@]/%//trac}"; do
 		rm -r "$WORK/back"
 		continue
 	fi
-	refused "If you removed all these beneficiaries with trac forget" trac alpha backup "$WORK/old" "${sealed[@]}"
+	refused "If you removed all these people with trac forget" \
+		trac alpha backup "$WORK/old" "${sealed[@]}"
 	told "again with trac forget TOKEN" \
 		trac back restore --from "$WORK/old" --passphrase-file "$WORDS"
 	diff -r "$WORK/lost/private" "$WORK/back/private" || fail "what concerns beneficiaries differs"

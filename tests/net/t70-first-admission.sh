@@ -13,7 +13,7 @@ level() { field_is "$1" members_size "$(field lille members_size)"; }
 well() { ! trac "$1" evidence --json | grep '"small"' >/dev/null; }
 waits() { # WHAT: it states nothing, and says what it waits for
 	field_is authority quarantine true || fail "$1: it is sure of itself"
-	warned authority 'lists no other member' || fail "$1: it does not say what it waits for"
+	warned authority 'shows no other member' || fail "$1: it does not say what it waits for"
 	if trac authority member admit "$WORK/request" >/dev/null 2>"$WORK/err"; then
 		fail "$1: it admits"
 	fi

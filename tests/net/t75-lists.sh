@@ -191,7 +191,7 @@ imported 65 'one row needs' "$WORK/mended/copied.csv"
 waiting 1
 sed 's/mars/storeroom/' "$WORK/mended/copied.csv" >"$WORK/mended/last.csv"
 rm "$WORK/mended/copied.csv"
-imported 0 'recorded: 1' "$WORK/mended"
+imported 0 'events: 1 newly recorded' "$WORK/mended"
 waiting 0
 # a row that is still refused waits, although another one names the same device and day
 list again.csv "$head" 'stocked;2026-03-12;AG0TEST001;HP;moon' \
@@ -317,7 +317,7 @@ has 5CG8TSTPS1 1A1F2D3C
 say "JSON lines with a byte order mark"
 json='{"kind":"stocked","date":"2026-03-12","serial":"JS0TEST001","maker":"HP","place":"shop"}'
 printf '\357\273\277%s\n' "$json" >"$WORK/lines.jsonl"
-imported 0 'events recorded: 1' "$WORK/lines.jsonl"
+imported 0 'events: 1 newly recorded' "$WORK/lines.jsonl"
 has JS0TEST001 shop
 
 say "a donor who was added later is not said to be missing when the list comes again"
@@ -328,7 +328,9 @@ imported 0 'no certificate will list' --map "$WORK/given" "$WORK/later.csv"
 imported 0 'no certificate will list' --map "$WORK/given" "$WORK/stick"
 imported 0 'or with no donor: 2' --map "$WORK/given" --donor 21310555400017 "$WORK/later.csv"
 for again in later.csv stick; do
-	imported 0 'recorded before: 2' --map "$WORK/given" "$WORK/$again"
+	words='recorded before: 2'
+	[ $again = later.csv ] || words=', 2 already recorded'
+	imported 0 "$words" --map "$WORK/given" "$WORK/$again"
 	if grep 'no certificate' "$WORK/out"; then fail "the donor is known: $(cat "$WORK/out")"; fi
 done
 

@@ -48,7 +48,7 @@ unproved() {
 say "in a terminal the SIRET is asked once, and checked"
 list muret.csv 'Mairie de Muret' MU0TEST001 MU0TEST002
 typed "yes\n3\n213 103 950 00012\n213 103 950 00019\n" "$WORK/muret.csv"
-told 'SIRET of Mairie de Muret'
+told 'SIRET of the donor Mairie de Muret'
 told 'is not a valid SIREN or SIRET'
 untold 'no certificate'
 proved $MURET 2
@@ -193,7 +193,7 @@ unprinted() { ! grep -qF -- "$1" "$WORK/page" || fail "\"$1\" in: $(cat "$WORK/t
 gone AG0TEST001
 gone AG0TEST002
 certified
-printed 'No device counts as reused yet. 2 reused devices could count in your rate: tell'
+printed 'No device counts as reused yet. 2 reused devices cannot count in your reuse rate'
 unprinted '0 devices'
 told 'not recorded: AG0TEST001, AG0TEST002'
 for serial in AG0TEST001 AG0TEST002; do
@@ -255,7 +255,7 @@ told 'recorded: 0, recorded before: 4'
 serials came.csv AN0TEST001 AN0TEST002
 typed "yes\n3\n10/03/2026\n$BLAGNAC\n" "$WORK/came.csv"
 told 'When did they arrive?'
-told 'recorded if the SIRET of the donor is given'
+told "recorded only if you give the donor's SIRET"
 trac alpha show --json AN0TEST001 >"$WORK/out"
 told '"asset_tag"'
 trac alpha record --quiet received serial=AN0TEST003 maker=HP date=11/03/2026 \

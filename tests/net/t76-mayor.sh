@@ -57,6 +57,7 @@ printed 'MA0TEST001, MA0TEST002, MA0TEST003'
 printed 'LEFT, ERASURE UNKNOWN'
 unprinted 'kept at the workshop'
 untold 'workshop keeps'
+untold 'kept at a workshop'
 came MA0TEST004 2026-03-02
 certified
 printed '1 not yet erased, kept at the workshop MA0TEST004'
@@ -66,12 +67,12 @@ certified
 printed '1 not yet erased, at a workshop or on the way'
 
 say "the first figure says how many came in that year, where others are in the certificate too"
-unprinted 'of them in 2026'
+unprinted 'arrived in 2026'
 printed ' devices arrived '
 came MA0TEST005 2025-03-02 device_type=laptop
 gone MA0TEST005
 certified
-printed '4 of them in 2026'
+printed 'of which 4 arrived in 2026'
 printed "1 device was donated or retired in an earlier year, and also appears in that year"
 
 say "what is erased in part is not erased, and no other sentence calls it so"
@@ -141,6 +142,7 @@ pdftotext -layout "$WORK/other/proof-$OTHER-2026.pdf" "$WORK/text"
 tr -s ' \n' ' ' <"$WORK/text" >"$WORK/page"
 printed 'WXA1A22334455: erased on'
 unprinted 'NOT ERASED'
+unprinted 'ERASURE BELOW'
 unprinted 'not yet erased'
 
 say "what an earlier trac scan left unrecorded is told before a certificate lacks it"

@@ -54,7 +54,7 @@ imported 0 'recorded: 1' --map "$WORK/map" --date 2026-03-12 "$WORK/stick/chrome
 [ "$(waiting)" = 0 ] || fail "the list waits although it was imported: $(trac alpha review)"
 list stick/chromebooks.csv 'serialNumber,status,model,lastSync,orgUnitPath,annotatedUser' \
 	'CB0TEST002,DEPROVISIONED,HP Chromebook 11,2026-03-01T08:00:00Z,/Ecole,x@example.org'
-imported 0 'events recorded: 1' --map "$WORK/map" --date 2026-03-12 "$WORK/stick"
+imported 0 'events: 1 newly recorded' --map "$WORK/map" --date 2026-03-12 "$WORK/stick"
 has CB0TEST002 '"HP"'
 
 say "answers that a person gave hold for lists of a folder, too"
@@ -92,7 +92,7 @@ list late/lines.jsonl "$event,\"date\":\"2026-03-12\",\"serial\":\"LT0TEST004\"}
 	"$event,\"date\":\"$later\",\"serial\":\"LT0TEST005\"}" \
 	"$event,\"date\":\"2026-03-12\",\"serial\":\"LT0TEST006\"}"
 ASAN_OPTIONS=$ASAN_OPTIONS:verify_asan_link_order=0 LD_PRELOAD=$WORK/clock.so \
-	imported 65 'events recorded: 4' "$WORK/late"
+	imported 65 'events: 4 newly recorded' "$WORK/late"
 for name in list.csv lines.jsonl; do
 	grep -q "$name.*line [23]: date is" "$WORK/out" || fail "not told: $(cat "$WORK/out")"
 done
@@ -106,7 +106,7 @@ say "JSON lines in UTF-16, as PowerShell writes them"
 mkdir "$WORK/wide"
 printf '\357\273\277%s\n' "$event,\"date\":\"2026-03-12\",\"serial\":\"WI0TEST001\"}" |
 	iconv -f UTF-8 -t UTF-16LE >"$WORK/wide/lines.jsonl"
-imported 0 'events recorded: 1' "$WORK/wide"
+imported 0 'events: 1 newly recorded' "$WORK/wide"
 has WI0TEST001 shop
 
 say "a snapshot of Workbench: its erasures are told, and none is a success"
@@ -117,10 +117,10 @@ cat >"$WORK/snapshot/one.json" <<-'END'
 	"components": [{"type": "HardDrive", "serialNumber": "wx1wbtest", "size": 238475,
 	"events": [{"type": "EraseBasic", "severity": "Info"}]}]}
 END
-imported 0 'events recorded: 2' "$WORK/snapshot"
+imported 0 'events: 2 newly recorded' "$WORK/snapshot"
 has NXWBTEST1 '"result": "partial"'
 has NXWBTEST1 '"data": "failed"'
-imported 0 'recorded before: 2' "$WORK/snapshot"
+imported 0 ', 2 already recorded' "$WORK/snapshot"
 
 say "telephones by cfgutil: each is a device, and the names that people gave them are kept nowhere"
 cat >"$WORK/phones.json" <<-'END'
@@ -128,7 +128,7 @@ cat >"$WORK/phones.json" <<-'END'
 	"name":"iPhone de Camille","IMEI":"356938035643809"},"0x1C2":{"serialNumber":"F4GTSTCF2XX",
 	"deviceType":"iPhone12,1","name":"iPhone de Paul"}},"Devices":["0x1C1","0x1C2"]}
 END
-imported 0 'events recorded: 2' --date 2026-03-12 "$WORK/phones.json"
+imported 0 'events: 2 newly recorded' --date 2026-03-12 "$WORK/phones.json"
 has F4GTSTCF1XX 356938035643809
 has F4GTSTCF2XX smartphone
 if grep -rqa 'de Camille' "$WORK/alpha"; then fail "the name of a telephone is kept"; fi
@@ -193,7 +193,7 @@ imported 65 'line 2 also has the serial number MO0TEST003, but with the model El
 say "a list of events in UTF-16 among other files"
 mkdir "$WORK/utf16"
 printf '%s\r\n' "$head" stocked,2026-03-12,UT0TEST001,HP,shop | iconv -t UTF-16 >"$WORK/utf16/a.csv"
-imported 0 'events recorded: 1' "$WORK/utf16"
+imported 0 'events: 1 newly recorded' "$WORK/utf16"
 has UT0TEST001 shop
 
 check_all

@@ -66,7 +66,7 @@ for folder in "$cases"/*/; do
 	board-replaced)
 		import 0 --date 2026-11-01 1
 		import 65 --date 2026-11-21 2
-		says 'serial number of the known device PF0TSTMB'
+		says 'may be the known device PF0TSTMB'
 		;;
 	disk-list-as-devices)
 		import 65 --date 2026-11-20 --map r.map disques.csv
@@ -124,11 +124,11 @@ for folder in "$cases"/*/; do
 	typed-then-inventory)
 		import 0 --map r.map typed.csv
 		import 65 --date 2026-11-14 dmidecode.txt
-		says 'looks like 5CG8TST0TZ, which was typed by hand'
+		says 'resembles 5CG8TST0TZ, which was typed by hand'
 		;;
 	xml-ansi)
 		import 65 --date 2026-11-20 .        # the README waits
-		says 'events recorded: 1'
+		says 'events: 1 newly recorded'
 		has 5CG6TSTVX 'HP EliteBook 850 G3 Foë Mäsä-Guçfâsî'
 		;;
 	*) fail "nobody has said here what is right for $folder" ;;

@@ -143,7 +143,7 @@ trac alpha stock >"$WORK/show"
 grep -q 'ERASURE IN DOUBT.*PF0LATER' "$WORK/show" || fail "the stock: $(cat "$WORK/show")"
 says 'the WIPE IS IN DOUBT for 1 device'
 certify PF0LATER
-says 'What went wrong: 1 device'
+says 'What went wrong with 1 device'
 says 'with an erasure in doubt'
 trac alpha proof --devices "$WORK/list" --name Mairie --out "$WORK/again" --pending --json \
 	>"$WORK/show"

@@ -262,7 +262,7 @@ record 5CG8300AAG received origin=external donor_type=company device_type=laptop
 record 5CG8300AAG identified device_type=laptop medium=S4EU7:ssd:256GB
 typed 5CG8300AAG data_erased '' "${wiped[@]}" '' 5CG8300AAG refurbished_declared '<' quit
 said "no test is recorded since the device's arrival"
-said 'To declare it refurbished anyway, repeat your choice'
+said 'To declare it refurbished anyway, choose the same action again'
 said 'next step: tested'
 typed 5CG8300AAG data_erased '' purge "${wiped[@]:1}" 5CG8300AAG made_available '<' \
 	'' 5CG8300AAG made_available '<' \
@@ -357,7 +357,7 @@ trac alpha record --quiet identified serial=5CG8300AWA maker=HP device_type=lapt
 trac alpha record --quiet made_available serial=5CG8300AWA maker=HP mode=donation \
 	recipient_type=final_user public=everyone department=31 date=2026-01-20
 asked 5CG8300AWB HP data_erased 2 S4EUWA1 S4EUWA1 ssd "${wiped[@]}" n quit
-said 'S4EUWA1 is recorded in device 5CG8300AWA'
+said 'S4EUWA1 is recorded in another device, 5CG8300AWA'
 said 'Record: 5CG8300AWB, data erased (S4EUWA1'
 typed 5CG8300AWA data_erased 12/01/2026 S4EUWA1 "${wiped[@]}" quit
 said 'On which day was it wiped?'

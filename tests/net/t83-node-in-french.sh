@@ -66,7 +66,7 @@ stop authority
 start alpha
 tells "avant que les autres nœuds aient indiqué ce qu'ils ont de son journal (depuis" \
 	trac alpha status
-tells 'Il faut au moins une réponse. Lancez trac peers' trac alpha recover
+tells 'a encore répondu. Lancez trac peers' trac alpha recover
 tells "dès qu'un autre nœud répond, et aucun n'a encore répondu" trac alpha recover --consent --yes
 start authority
 

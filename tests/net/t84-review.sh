@@ -60,7 +60,7 @@ mkdir "$WORK/log" "$WORK/machine"
 cp "$bench/erasure/nwipe042-four-zero.log" "$WORK/log"
 cp "$bench"/vm-elitebook/* "$WORK/machine"
 import "$WORK/log"
-said '4 wipes need review. The first problem is: LENOVO ThinkPad X260 PC0TEST7 wiped the disk'
+said '4 wipes need review. The first problem is: the computer LENOVO ThinkPad X260 PC0TEST7 wiped'
 [ "$(trac alpha review | grep -c 'as No. 1')" = 2 ] || fail "$(trac alpha review)"
 rm -r "$WORK/log"
 import "$WORK/machine"
@@ -138,8 +138,10 @@ for n in stick/one stick/two stick/then stick/other/last; do
 done
 one=$(item stick/one)
 person 2026-11-02 '' 2026-11-04 '' -- review --accept "$one-$((one + 3))"
-for line in "^No. $one, one.txt: HP EliteBook 840 G3 5CGDAYone" 'Enter: 2026-11-02, as for the previous' \
-	"^No. $((one + 1)), two.txt: HP EliteBook" 'Enter: 2026-11-20 10:00, the file.s modification time'; do
+for line in "^No. $one, one.txt: HP EliteBook 840 G3 5CGDAYone" \
+	'Enter to use 2026-11-02, as for the previous' \
+	"^No. $((one + 1)), two.txt: HP EliteBook" \
+	'Enter to use 2026-11-20 10:00, the file.s modification time'; do
 	said "$line"
 done
 shown_on() { [[ $(trac alpha show "$1") = *"$2 "* ]] || fail "not of $2: $(trac alpha show "$1")"; }
@@ -202,7 +204,7 @@ said "item $item still needs a decision"
 
 say "what was recorded of the wrong device is taken back, and accepted anew"
 person 4C53MISREAD1234 PF2LOOSE -- review --accept "$item"
-said 'The other disks of this wipe log are in the device 5CG7TEST0V'
+said 'other disks, which are in the device 5CG7TEST0V'
 said 'in the device PF2LOOSE'
 refused() { ! trac alpha review --accept "$item" "$@" 2>"$WORK/err" || fail "accepted twice"; }
 refused device=5CG7TEST0V medium.serial=4C530001234567891234
@@ -225,7 +227,7 @@ touch -d 2026-11-20T10:00:00Z "$WORK/disk.txt"
 import "$WORK/disk.txt"
 person NOTKNOWN1 PF2LOOSE yesterday '' -- review --accept "$(item WX71A5512999)"
 said 'no known device has the identifier NOTKNOWN1'
-said 'Enter: 2026-11-20 10:00'
+said 'Enter to use 2026-11-20 10:00'
 trac alpha show PF2LOOSE --json >"$WORK/show"
 grep -q WX71A5512999 "$WORK/show" || fail "the disk is not in it: $(cat "$WORK/show")"
 [ "$(trac alpha show PF2LOOSE | head -n 1 | cut -d' ' -f1)" = LAPTOP ] ||
@@ -302,7 +304,7 @@ printf 'kind;date;serial;maker;place\nstocked;2019-03-12;5CGOLD2019;HP;shop\n' >
 import "$WORK/old.csv"
 ! tests/net/t82-scan.py 2026-01-01 -- "$BIN/trac" --home "$WORK/alpha" review \
 	--accept "$(item 5CGOLD2019)" >"$WORK/out" || fail "a false date is recorded: $(cat "$WORK/out")"
-said 'nothing before 2020 can be'
+said 'events before 2020 cannot be'
 ! trac alpha show 5CGOLD2019 >/dev/null 2>&1 || fail "it is recorded"
 
 say "--date says when, and why something is left out is asked"

@@ -117,7 +117,7 @@ trac hub-a indicators diff "$out/year" >"$WORK/said"
 grep -q '^13 devices changed' "$WORK/said" || fail "$(cat "$WORK/said")"
 grep -q 'I02 *+13 ' "$WORK/said" || fail "$(cat "$WORK/said")"
 grep -q '+ alpha/2[0-9]*: received' "$WORK/said" || fail "$(cat "$WORK/said")"
-trac hub-b indicators diff "$out/year" "$out/again" | grep -q 'No device is counted' ||
+trac hub-b indicators diff "$out/year" "$out/again" | grep -q 'no device.s contribution' ||
 	fail "the same horizon differs from itself"
 
 say "the same year again takes the place of the old one, also by a link; nothing else does"
@@ -149,6 +149,6 @@ refused 64 'cannot be combined with --by' --publish "$out/new" --by month
 sed 's/^rules [0-9]*/rules 999/' "$out/again/horizon.txt" >"$WORK/other"
 refused 2 'version 999 of the counting rules' --at "$WORK/other"
 sed 's/^log [0-9]*/log 9999/' "$out/again/horizon.txt" >"$WORK/other"
-refused 1 'the snapshot' --at "$WORK/other"
+refused 1 'requested snapshot' --at "$WORK/other"
 [ "$(find "$out" -maxdepth 1 | wc -l)" = 4 ] || fail "something is left over: $(ls -A "$out")"
 check_all

@@ -54,7 +54,7 @@ trac alpha proof --donor 21310395500018 --year 2026 --out "$WORK/proof" --here -
 said '"disks": 4'
 said '"disks_erased": 3'
 pdftotext -layout "$WORK/proof/proof-21310395500018-2026.pdf" "$WORK/out"
-said '4 disks arrived without a computer; free of data: 3.'
+said '4 disks arrived without a computer (3 of them erased or destroyed).'
 said 'separate disk that may still hold data'
 grep -q 'WX71A88ZZ999.*to be erased' "$WORK/out" || fail "not told: $(cat "$WORK/out")"
 grep -q 'WX71A5512345.*erased, 2026-11-22' "$WORK/out" || fail "not told: $(cat "$WORK/out")"

@@ -102,7 +102,7 @@ template audited.decision ',oui'
 refused 'not a list of translations' devices --as "$WORK/wrong.csv"
 printf 'A,B\n' >"$WORK/wrong.csv"
 refused 'has no second line' devices --as "$WORK/wrong.csv"
-refused 'or a known template' devices --as lacolecte
+refused 'no such format or template' devices --as lacolecte
 [ ! -e "$WORK/alpha/export/wrong.csv.part" ] || fail "a part is left"
 
 say "text stays text: in CSV no formula, in a workbook zeros in front"

@@ -78,7 +78,8 @@ if grep -F '""' "$WORK"/proof/*-glpi*.csv; then fail "empty cells"; fi
 [ "$(cut -d ';' -f 1 "$others-comment.csv" | xargs)" = "serial $(serial 2) $(serial 4)" ] ||
 	fail "$(cat "$others-comment.csv")"
 [ -z "$(row 2)" ] || fail "it is in two files: $(row 2)"
-grep -q 'without an inventory number; import this file into GLPI too' "$WORK/out" || fail "not told: $(cat "$WORK/out")"
+grep -q 'without an inventory number; import it into GLPI too' "$WORK/out" ||
+	fail "not told: $(cat "$WORK/out")"
 rm "$WORK/alpha/export/glpi.states"
 trac alpha record --quiet identified serial=5CD8399001 maker=HP asset_tag=INV-9001 scope=$DONOR \
 	device_type=laptop

@@ -92,7 +92,7 @@ announce() { # SERIAL FIELD...
 town=21310555400017
 announce PF0NOTYET announced.maker=Lenovo donor_type=local_authority donor=$town
 show alpha PF0NOTYET
-says "Announced by SIRET $town, not here yet, on 2026-03-10"
+says "Donation announced by SIRET $town, not received yet, on 2026-03-10"
 printf 'N° de série;Marque;Date de collecte;Donateur\nLA0TEST001;HP;12/03/2026;Mairie de Labège\n' \
 	>"$WORK/list.csv"
 printf 'kind=received\ndonor_type=local_authority\n' >"$WORK/town"
@@ -117,7 +117,7 @@ retry() { # SERIAL FAILED WIPED: of a device with one disk, which one of both do
 settle() { # SERIAL: does what the screen says, to the letter
 	local line
 	show alpha "$1"
-	says 'if this same disk was successfully wiped on 2026-03-12, correct the record'
+	says 'wiped successfully on 2026-03-12 is this one, correct the record'
 	line=$(sed -n 's/^  trac record //p' "$WORK/show")
 	[[ $line == *"target=$failed "* ]] || fail "not of $failed: $line"
 	# shellcheck disable=SC2086
@@ -141,7 +141,7 @@ rec alpha data_erased 11 "${pc[@]}" medium=WDENTERED1:hdd "${wipe[@]}" result=su
 rec alpha received 20 "${came[@]}"
 show alpha WDENTERED1
 says 'The wipe on 2026-03-11 does not count'
-says 'Or, if the device arrived on or before 2026-03-11, undo its'
+says 'really arrived on or before 2026-03-11. To correct the date, first undo'
 show alpha PF0ENTERED
 says 'The wipe on 2026-03-11 does not count'
 says 'type its arrival date, such as date=2026-03-11, and choose "received".'
@@ -164,7 +164,8 @@ arrived() { trac beta show "$sent"; }
 wait_for 20 "beta knows of the device" arrived
 rec beta transfer_received 14 serial=PF0AGAIN3 maker=Lenovo shipment="$sent"
 show beta PF0AGAIN3
-says 'To do: wipe the disk. Or ask Atelier Garonne to correct the record of the failed wipe'
+says 'To do: wipe the disk, because Atelier Garonne recorded a failed wipe'
+says 'ask that member to correct the record'
 
 say "what another workshop corrects has no effect, and says so"
 trac beta show --json "$failed" >"$WORK/json"

@@ -55,9 +55,9 @@ if will "$WORK/ministry.csv"; then fail "a number of nobody's inventory is taken
 told 'Import the list again with --donor SIRET'
 field_is alpha own_size 2 || fail "not only the devices with a serial: $(cat "$WORK/out")"
 will --donor $LABEGE "$WORK/ministry.csv" || fail "$(cat "$WORK/out")"
-shown MIN-0417 'LAPTOP HP EliteBook 840 G5, serial AN0TEST001' 'not here yet'
-shown AN0TEST001 'LAPTOP HP EliteBook 840 G5' 'not here yet'
-shown MIN-TEST419 'DESKTOP Dell OptiPlex 7050' 'not here yet'
+shown MIN-0417 'LAPTOP HP EliteBook 840 G5, serial AN0TEST001' 'not received yet'
+shown AN0TEST001 'LAPTOP HP EliteBook 840 G5' 'not received yet'
+shown MIN-TEST419 'DESKTOP Dell OptiPlex 7050' 'not received yet'
 proved $LABEGE 4 0 AN0TEST001 AN0TEST002 MIN-TEST419 MIN-TEST420
 line MIN-0417 'laptop HP EliteBook 840 G5' AN0TEST001
 line MIN-TEST419 'desktop Dell OptiPlex 7050'
@@ -116,7 +116,7 @@ told 'or with no donor: 4'
 proved $RIGHT 4 0 AN0WRNG001 AN0WRNG002 MIN-WRNG419 MIN-WRNG420
 if trac alpha proof --donor $WRONG --year 2026 --pending --out "$WORK/proof" >"$WORK/out" 2>&1
 then fail "still a certificate of the wrong donor: $(cat "$WORK/out")"; fi
-for number in WRO-0417 AN0WRNG002 MIN-WRNG419; do shown $number 'not here yet'; done
+for number in WRO-0417 AN0WRNG002 MIN-WRNG419; do shown $number 'not received yet'; done
 
 come serial=AN0WRNG001 maker=HP
 proved $RIGHT 4 1 AN0WRNG002 MIN-WRNG419 MIN-WRNG420
@@ -180,10 +180,10 @@ ends() {
 ends 4 PA0TEST006 PA0TEST0I1
 line PA0TEST002 '(PA-0002, announced as PA0TEST0O2)'
 line PA0TEST003 '(PA-0003, announced as PA0WRONG33)'
-line PA-0002 PA0TEST002 'in work'
-line PA-0003 PA0TEST003 'in work'
+line PA-0002 PA0TEST002 'in progress'
+line PA-0003 PA0TEST003 'in progress'
 line PA-0004 PA0TEST0I1 'NOT ARRIVED'
-line PA-0005 PA0TEST005 'in work'
+line PA-0005 PA0TEST005 'in progress'
 line PA-0006 PA0TEST006 'NOT ARRIVED'
 
 say "the GLPI of the donor finds them by the serials of his list"

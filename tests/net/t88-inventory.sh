@@ -85,7 +85,7 @@ pdftotext -raw "$WORK/proof/proof-$DONOR-2026.pdf" - | sed 's/\xc2\xa0/ /g' >"$W
 sed '/\f/,$d' "$WORK/all" >"$WORK/page"
 has() { grep -qF -- "$1" <(tr -s ' \n' ' ' <"$WORK/page") || fail "no \"$1\" in: $(head -n 90 "$WORK/page")"; }
 has '116 devices arrived of 119 announced'
-has 'at the level "personal data"'
+has 'sensitivity level "personal data"'
 has '3 announced, but not arrived 5CG9300030 (INV-0030), 5CG9300031 (INV-0031),'
 has '5CG9301810 (INV-0061)'
 has 's lists is a duplicate; each device counts once'
@@ -141,7 +141,7 @@ for n, pc in pcs.items():
     assert pc["states_id"] == (3 if n in kept else 11 if n == 53 else 10), pc
     assert pc["comment"].startswith("bureau\ntracd alpha/") and end in pc["comment"], pc
     assert pc["serial"] and pc["otherserial"] == f"INV-{n:04}" or n == 40, pc
-assert all("NOT ERASED AS ITS DATA ASK" in pcs[n]["comment"] for n in (12, 50)), pcs[12]
+assert all("ERASURE BELOW REQUIRED LEVEL" in pcs[n]["comment"] for n in (12, 50)), pcs[12]
 PY
 
 say "by the interface of GLPI each of the 120 rows gets its true end"

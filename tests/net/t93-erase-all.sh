@@ -86,13 +86,13 @@ as_before
 say "backups of before are named, with a command that removes them and keeps a new one"
 for node in alpha beta; do
 	trac "$node" doctor >"$WORK/out" 2>&1 || true
-	told "erased, but older backups may still contain them (number of backups: 1 in"
-	command=$(grep -A1 "older backups" "$WORK/out" |
+	told "erased, but may remain in 1 older backup"
+	command=$(grep -A1 "older backup" "$WORK/out" |
 		sed -n 's/ *-> .*, run: trac --home [^ ]* \(backup .*\)/\1/p')
 	# shellcheck disable=SC2086  # words of the command
 	trac "$node" $command >/dev/null || fail "the command fails: $command"
 	trac "$node" doctor >"$WORK/out" 2>&1 || true
-	if grep "older backups" "$WORK/out"; then fail "they are still there"; fi
+	if grep "older backup" "$WORK/out"; then fail "they are still there"; fi
 done
 if grep -rqsia "$NAME" "$WORK"/{saved,plain}; then fail "a backup has the name"; fi
 [ -s "$WORK/plain/data.mdb" ] || fail "the newest backup is gone"
@@ -104,7 +104,7 @@ record alpha received "${tag[@]}" origin=external donor_type=company device_type
 record beta data_erased "${tag[@]}" medium.serial=S4XNAME2 "${failed[@]}"
 wait_for 20 "lille has both" knows_all lille alpha beta
 if erase alpha; then fail "a failed wipe was lost"; fi
-told "gives both this name and"
+told "with the name and the serial number"
 for node in alpha beta; do
 	record "$node" identified "${tag[@]}" serial=5CG8SHARE3 maker=HP device_type=laptop
 done
@@ -135,5 +135,5 @@ record alpha received serial=5CG8SHARE5 maker=HP origin=external donor_type=comp
 revoked() { grep -q '"revoked": true' <(trac lille members --json); }
 wait_for 20 "lille knows that gamma is revoked" revoked
 wait_for 20 "it goes at alpha" erase alpha
-told "accept no new entries: gamma/0"
+told "no longer record an erasure: gamma/0"
 check_all

@@ -76,7 +76,7 @@ trac lille verify "$WORK/published" >"$WORK/out" || fail "$(<"$WORK/out")"
 if trac lille indicators --at "$WORK/published" --publish "$WORK/again" 2>"$WORK/out"; then
 	fail "households are counted that no log has"
 fi
-grep -q 'personal data was removed' "$WORK/out" || fail "$(<"$WORK/out")"
+grep -q 'personal data may have been removed' "$WORK/out" || fail "$(<"$WORK/out")"
 grep -q 'without a recipient' <(trac lille indicators --at "$WORK/published") ||
 	fail "who compares the figures is not told what they lack"
 
