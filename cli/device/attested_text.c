@@ -39,34 +39,34 @@ static void write_attested(const struct completeness *c, bool french, struct buf
 			     time, hubs, c->donor);
 	else if (c->covered < c->device_count)
 		write_format(out,
-			     _("as of %s UTC, according to %s, this file has the complete history "
-			       "of only %u of its %u devices"),
+			     _("this file is complete as of %s UTC, according to %s, for only %u "
+			       "of its %u devices"),
 			     time, hubs, c->covered, c->device_count);
 	else if (c->covered == 1)
 		write_format(out,
-			     _("as of %s UTC, according to %s, this file has the complete history "
-			       "of this device. Other devices are not covered"),
+			     _("this file is complete as of %s UTC, according to %s, for this "
+			       "device only"),
 			     time, hubs);
 	else
 		write_format(out,
-			     _("as of %s UTC, %s confirmed that this file lacks no event about "
-			       "these %u devices. Other devices are not covered"),
+			     _("this file is complete as of %s UTC, according to %s, for these %u "
+			       "devices only"),
 			     time, hubs, c->covered);
 	if (c->days_old > 0) {
 		write_format(out, ". ");
 		write_format(out,
 			     dngettext("trac",
-				       "This confirmation is %u day older than the file, so the "
-				       "latest events may be missing",
-				       "This confirmation is %u days older than the file, so the "
-				       "latest events may be missing",
+				       "The attestation dates from %u day before this file was "
+				       "made, so later events may be missing",
+				       "The attestation dates from %u days before this file was "
+				       "made, so later events may be missing",
 				       c->days_old),
 			     c->days_old);
 	}
 	if (c->is_lagging)
 		write_format(out, ". %s",
-			     _("Each hub that declared this file complete was out of sync with the "
-			       "network at the time, so events may be missing"));
+			     _("No attesting hub was up to date with the network when it signed, "
+			       "so events may be missing"));
 }
 
 static const char *unattested_text(enum attestation_flaw flaw)
@@ -75,15 +75,14 @@ static const char *unattested_text(enum attestation_flaw flaw)
 		[FLAW_NONE] = N_("nobody has attested that this file is complete"),
 		[FLAW_INVALID] = N_("nobody has attested that this file is complete: its "
 				    "attestation is damaged, or not signed by a hub"),
-		[FLAW_QUESTION] = N_("this file is not known to be complete: its attestation is "
-				     "for another donor, or covers fewer devices than the file "
-				     "lists"),
+		[FLAW_QUESTION] = N_("nobody has attested that this file is complete: its "
+				     "attestation is for another donor, or covers fewer devices "
+				     "than the file"),
 		[FLAW_BEHIND] = N_(
-			"this file may be incomplete: the hub that checked it had not yet received "
-			"all events"),
-		[FLAW_FORKED] = N_("this file is not known to be complete, because some of its "
-				   "events come from a log that exists in two conflicting "
-				   "versions"),
+			"nobody has attested that this file is complete: its "
+			"attestation is from a hub that had not yet received all events"),
+		[FLAW_FORKED] = N_("nobody has attested that this file is complete: some of its "
+				   "events are from a log that exists in two conflicting versions"),
 	};
 	return _(text[flaw]);
 }
@@ -157,8 +156,7 @@ int attested_refuse(const struct completeness *c, const char *path, struct fault
 	if (!completeness_is_refuted(c))
 		return 0;
 	return fault_set(f, FAULT_UNPROVED,
-			 "%s is incomplete: it omits events that exist according to a hub's signed "
-			 "statement. Ask a hub for its version of this file, and inform the "
-			 "network's authority",
+			 "%s: the file lacks events that a hub has attested. Ask a hub for the "
+			 "same document, and inform the network's authority",
 			 path);
 }

@@ -112,9 +112,8 @@ void sync_say(const struct sync_told *t, bool french, FILE *out)
 			  "The events are also signed if this node connects to the network.\n")
 		      : _("This node will sign the waiting events when it connects to the "
 			  "network.\n"
-			  "To sign them offline, run trac sync --sign with a USB drive. Then sync "
-			  "the\n"
-			  "drive at a hub, and bring it back.\n"), out);
+			  "If offline signing is set up, it also signs them when the USB drive "
+			  "comes back from a hub.\n"), out);
 	}
 	if (t->unread > 0)
 		fputs(_("Some data on the USB drive is damaged or not meant for this node, and was "

@@ -23,7 +23,7 @@ static void write_buttons(struct visit *v, char folder[][PATH_MAX], unsigned cou
 		html(v, "<button" ICON("usb-drive") " name=\"folder\" value=\"%s\">",
 		     foreign(folder[i]));
 		html(v,
-		     signs ? _("Prepare the USB drive \"%s\" to be carried to a hub")
+		     signs ? _("Allow signing through the USB drive \"%s\"")
 			   : _("Exchange records through the USB drive \"%s\""),
 		     foreign(strrchr(folder[i], '/') + 1));
 		html(v, "</button>\n");

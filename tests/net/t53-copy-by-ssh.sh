@@ -23,6 +23,8 @@ cat >"$OTHER/config" <<END
 ListenAddress 127.0.0.1:$AT
 HostKey $OTHER/host
 PidFile none
+# the default, a post-quantum key exchange, needs much more CPU time
+KexAlgorithms curve25519-sha256
 AuthorizedKeysFile $OTHER/keys
 StrictModes no
 UsePAM yes

@@ -39,7 +39,7 @@ check(!/trac |--sign/.test(said), `it names a command: ${said}`)
 await p.look("stick-first")
 
 // who signs without a network confirms it
-const sign = "Préparer la clé « CLE ILE »"
+const sign = "Autoriser la signature par la clé « CLE ILE »"
 await page.getByLabel("tapez l'identifiant de cet atelier, ile").fill("alpha")
 await button(sign).click()
 await p.sees("rien n'a été changé")

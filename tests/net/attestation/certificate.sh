@@ -72,8 +72,7 @@ lacks "$WORK/device.pdf" beta/0 beta/1
 
 say "a lot is attested for its devices only, without another workshop's lot of that name"
 certify lot --lot L-9
-says "hubs lille and metz confirmed that this file lacks no event about these 2 devices. Other" \
-	verify "$WORK/lot.pdf"
+says "according to hubs lille and metz, for these 2 devices only" verify "$WORK/lot.pdf"
 reveals_nothing lot
 
 say "the attestation is dropped, narrower than the certificate, or old"
@@ -90,7 +89,7 @@ edit sign "$WORK/alpha" "$WORK/lot.pdf" "$WORK/fewer.bundle" 0
 says "for another donor, or covers fewer devices" verify "$WORK/fewer.pdf"
 cp "$WORK/whole.bundle" "$WORK/late.bundle"
 sign late 30
-says "days older than the file" verify "$WORK/late.pdf"
+says "days before this file was made" verify "$WORK/late.pdf"
 
 say "a hub does not attest its own certificate"
 wait_for 30 "lille is connected to metz" prints metz trac lille peers

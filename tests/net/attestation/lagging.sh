@@ -17,8 +17,7 @@ only_peer() {
 	sed -i '/^peers/d; /^hubs_to_dial/d' "$WORK/$1/tracd.conf"
 	printf 'peers = {"%s"}\nhubs_to_dial = 0\n' "${address[$2]}" >>"$WORK/$1/tracd.conf"
 }
-WARNING="was out of sync with the network"
-PAGE_WARNING="No attesting hub was up to date"   # the page /verify has its own texts
+WARNING="No attesting hub was up to date"
 
 make_authority
 declare -A address
@@ -100,7 +99,7 @@ exits 2 verify "$WORK/contested" --json
 json_matches '.attestation.state == "none"' cat "$WORK/out" || fail "$(<"$WORK/out")"
 edit attest "$WORK/contested" "$WORK/reused" "$WORK/split"
 exits 2 verify "$WORK/reused"
-grep -q "not known to be complete.*two conflicting" "$WORK/out" || fail "$(<"$WORK/out")"
+grep -q "nobody has attested.*two conflicting" "$WORK/out" || fail "$(<"$WORK/out")"
 bundle beta 5CG8LAG002 common
 attested '.state == "complete" and .lagging == false' "$WORK/common"
 [[ $(edit listed "$WORK/common") = *beta/0* ]] || fail "$(edit text "$WORK/common")"
@@ -125,9 +124,9 @@ for node in lille metz; do exits 0 trac $node indicators --recompute; done
 
 if browse "$WORK"/{behind,split,reused,common} "$certificate".pdf+"$certificate".bundle; then
 	page_says "$WORK/behind" yes "nobody has attested.*had not yet received"
-	page_says "$WORK/split" yes "according to hub metz.*$PAGE_WARNING"
+	page_says "$WORK/split" yes "according to hub metz.*$WARNING"
 	page_says "$WORK/reused" partly "nobody has attested[^.]*: some of its events are from a log"
 	page_says "$WORK/common" yes "complete as of [^.]* Not proved"
-	page_says "$certificate.bundle" partly "according to hub lille.*$PAGE_WARNING"
+	page_says "$certificate.bundle" partly "according to hub lille.*$WARNING"
 fi
 check_all

@@ -23,7 +23,7 @@ give alpha 5CG8ATT002 $DONOR
 wipe alpha 5CG8ATT001 success
 wait_for 30 "alpha has signed" is_signed
 bundle alpha early
-grep -q "according to the network's authority, .* history of this device\. Other" "$WORK/out" ||
+grep -q "according to the network's authority, for this device only" "$WORK/out" ||
 	fail "$(<"$WORK/out")"
 attested '.state == "complete" and .hubs == ["authority"] and .devices_covered == 1' "$WORK/early"
 [ "$(edit listed "$WORK/early")" = "alpha/0 alpha/2" ] || fail "$(edit text "$WORK/early")"
