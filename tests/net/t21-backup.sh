@@ -50,7 +50,7 @@ stop authority
 flip "$(data authority)" ALPHA00300
 refused "problems found\|damaged" trac authority store check
 refused "add --yes" trac authority store repair
-grep -q "alpha: the first [0-9]* of 600 entries are kept" "$WORK/out" || fail "$(cat "$WORK/out")"
+grep -q "alpha: [0-9]* of 600 entries are kept" "$WORK/out" || fail "$(cat "$WORK/out")"
 trac authority store repair --yes >"$WORK/out" || fail "$(cat "$WORK/out")"
 [ -s "$WORK/authority/store/aside/data-1.mdb" ] || fail "the damaged file is not kept"
 is_clean authority || fail "the repaired store is not clean"

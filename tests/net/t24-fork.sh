@@ -123,7 +123,7 @@ done
 if trac authority member rotate "$WORK/rotation" >/dev/null 2>"$WORK/refusal"; then
 	fail "new keys leave a head of the evidence without a key"
 fi
-grep 'new epoch' "$WORK/refusal" >/dev/null || fail "rotate says: $(cat "$WORK/refusal")"
+grep 'start a new log' "$WORK/refusal" >/dev/null || fail "rotate says: $(cat "$WORK/refusal")"
 logs=http://127.0.0.1:$(field lyon http_port)/logs
 for log in alpha alpha/branch; do
 	curl -s "$logs/$log/checkpoint" | sed -n 2p
@@ -290,7 +290,7 @@ for node in lille lyon; do
 	refused 'of a forked log' "$WORK/$node.closed"
 	"$BIN/trac" verify --detail --authority "$VKEY" "$WORK/$node.closed" >"$WORK/said" \
 		2>/dev/null || true
-	grep 'in doubt, but counted: the log of alpha .*: 1$' "$WORK/said" >/dev/null ||
+	grep 'in doubt, but counted: the log of alpha .* include 1 of the' "$WORK/said" >/dev/null ||
 		fail "the bundle of $node says otherwise: $(cat "$WORK/said")"
 done
 

@@ -43,7 +43,7 @@ scan alpha 5CG8400AA3 refurbished_declared '<' quit
 said 'found broken and not repaired: keyboard, battery'
 said '(Enter: repaired)'
 said "the device's disk is not wiped"
-said 'repeat your choice'
+said 'choose the same action again'
 unsaid 'Pending:'
 # both repairs, the test after them, then Enter: its disk comes first
 scan alpha 5CG8400AA3 '' '' '' '' 5CG8400AA3 '' '' '' '' 5CG8400AA3 '' '' 5CG8400AA3 '<' '' quit
