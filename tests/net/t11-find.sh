@@ -133,7 +133,8 @@ wait_for 20 "gamma knows the lot" sh -c \
 trac gamma lot dgfip-06 >"$WORK/lot"
 grep -q '3 announced, 3 arrived' "$WORK/lot" ||
 	fail "the lot: $(cat "$WORK/lot")"
-grep -q 'CZC000O2.*CZC00002.*number differs' "$WORK/lot" || fail "the misread one: $(cat "$WORK/lot")"
+grep -q 'CZC000O2.*CZC00002.*number differs' "$WORK/lot" ||
+	fail "the misread one: $(cat "$WORK/lot")"
 grep -q 'CZC0003A.*missing' "$WORK/lot" || fail "the missing one: $(cat "$WORK/lot")"
 grep -q 'laptop *3 *3' "$WORK/lot" || fail "by type: $(cat "$WORK/lot")"
 for name in authority alpha beta gamma; do stop $name; done

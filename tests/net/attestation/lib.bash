@@ -9,7 +9,7 @@ verify() { trac nowhere verify "$@" --authority "$VKEY"; }
 attested() { assert_json ".attestation | $1" verify "$2" --json; }
 # lacks FILE REFERENCE...: trac verify rejects the file, and names exactly these entries
 lacks() {
-	refused 2 "is incomplete: it omits events" verify "$1"
+	refused 2 "lacks events that a hub has attested" verify "$1"
 	grep -qx " *${*:2}" "$WORK/out" || fail "${*:2} is not named: $(<"$WORK/out")"
 	grep -q "Do NOT rely" "$WORK/out" || fail "no warning: $(<"$WORK/out")"
 	json_matches ".attestation | .state == \"incomplete\" and (.missing | join(\" \")) == \"${*:2}\"" \
