@@ -162,7 +162,7 @@ case_mac_since_m2() {
 	assert_json '.notes == []' trac alpha show --json HXJTST02QY
 }
 case_mac_activation_lock() {
-	says 'events recorded: 2' trac alpha import --date 2026-12-01 "$IN/mac.txt"
+	says 'events: 2 newly recorded' trac alpha import --date 2026-12-01 "$IN/mac.txt"
 	grep -q 'Activation lock' "$WORK/err" || fail "the import does not warn of the lock"
 	device FVFTST01Q6L4 '.locks == ["activation_lock"]'
 	exits 0 trac alpha record unlocked serial=FVFTST01Q6L4 maker=Apple date=2026-12-02
