@@ -476,8 +476,8 @@ bool talk_kind_warn(struct talk *s, struct buffer *out)
 		return false;
 	write_format(out, "%s\n", s->kind->tag == TRAC__EVENT__BODY_REFURBISHED_DECLARED
 		     ? _("The device does not meet all the conditions for being called "
-			 "refurbished. To declare it refurbished anyway, choose the same action "
-			 "again.")
+			 "refurbished (decree 2022-190). If the missing steps were done but not "
+			 "recorded, choose the same action again.")
 		     : is_twice(s) ? _("If this event really happened again, repeat your choice to "
 				       "record it.")
 		     : _("If the device is leaving the workshop despite this warning, repeat your "

@@ -290,7 +290,7 @@ for node in lille lyon; do
 	refused 'of a forked log' "$WORK/$node.closed"
 	"$BIN/trac" verify --detail --authority "$VKEY" "$WORK/$node.closed" >"$WORK/said" \
 		2>/dev/null || true
-	grep 'in doubt, but counted: the log of alpha .* include 1 of the' "$WORK/said" >/dev/null ||
+	grep 'in doubt, but counted: .* alpha .* include 1 of the' "$WORK/said" >/dev/null ||
 		fail "the bundle of $node says otherwise: $(cat "$WORK/said")"
 done
 

@@ -262,7 +262,7 @@ record 5CG8300AAG received origin=external donor_type=company device_type=laptop
 record 5CG8300AAG identified device_type=laptop medium=S4EU7:ssd:256GB
 typed 5CG8300AAG data_erased '' "${wiped[@]}" '' 5CG8300AAG refurbished_declared '<' quit
 said "no test is recorded since the device's arrival"
-said 'To declare it refurbished anyway, choose the same action again'
+said 'done but not recorded, choose the same action again'
 said 'next step: tested'
 typed 5CG8300AAG data_erased '' purge "${wiped[@]:1}" 5CG8300AAG made_available '<' \
 	'' 5CG8300AAG made_available '<' \
