@@ -170,7 +170,10 @@ write_certificate() {
 open_services() {
 	local api launcher token bench report trac=${BIN#"$PWD/"}/trac
 	# Until then, the laptop that the partner has wiped would raise an alarm.
-	wait_for 60 "the workshop has its partner's log" field_is exempleville own_alarms 0
+	# trac alarms first processes all events, whereas trac status may count too few.
+	wait_for 60 "the workshop has its partner's log" json_matches \
+		"all(.alarms[]; .device.value != \"$LAPTOP\")" trac exempleville alarms --json
+	wait_for 60 "the workshop has no alarm" field_is exempleville own_alarms 0
 	exits 0 trac occitanie indicators --publish "$WORK/occitanie/publication"
 	mkdir -m 700 "$WORK/run"
 	export XDG_RUNTIME_DIR=$WORK/run XDG_STATE_HOME=$WORK/run XDG_DATA_HOME=$WORK/run
