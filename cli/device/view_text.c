@@ -344,7 +344,7 @@ static void print_life(const struct view *v, unsigned life, bool french, FILE *o
 	/* why its identifiers are taken to belong to one device */
 	static const char *const how[] = {
 		[BY_ENTRY] = N_("one event gives both identifiers for the same device"),
-			     [BY_LINK] = N_("linked manually"),
+		[BY_LINK] = N_("linked manually"),
 		[BY_BARE_SERIAL] = N_("the serial numbers match. One record names no maker, but no "
 				      "second maker is known to use this number"),
 		[BY_MEDIUM_PAIR] = N_("the records share two identifiers; one alone would not "

@@ -208,7 +208,7 @@ static int take_listed(void *ctx, const struct view *v, const struct life *l, st
 {
 	struct asking *a = ctx;
 	/* Start writing to disk early. If a large file were flushed all at once at the end, tracd's
-	 * commits would wait for the disk meanwhile. */
+	 * commits could wait for the disk meanwhile. */
 	if (a->choice->out && ++a->listed % DEVICES_PER_WRITEBACK == 0)
 		sync_file_range(fileno(a->choice->out), 0, 0, SYNC_FILE_RANGE_WRITE);
 	progress_update(&a->progress, 0, 0, a->taken);

@@ -1,4 +1,4 @@
-/* Memory of one unpacked message, freed in one call. */
+/* Memory of one message, freed in one call. */
 #include "proto/wire/arena.h"
 
 #include <stdlib.h>
