@@ -100,7 +100,6 @@ class Country:
         with open(a.home + "/authority.vkey", encoding="utf-8") as file:
             vkey = file.read().strip()
         a.start()
-        wait_for("the authority answers", 20, a.status)
         link_key = a.trac("status", "--json").stdout.split('"link_key": "')[1].split('"')[0]
         join = "%s@%s:%d" % (link_key, a.place.address, PORT + 1)
         for hub in self.hubs:
@@ -119,7 +118,7 @@ class Country:
 
     def start(self):
         for node in [*self.hubs, *self.workshops]:
-            node.start()
+            node.launch()
         say("all are started")
         self.settle("all know all members", nodes.MEMBERS, self.authority.status()[nodes.MEMBERS])
         self.settle("workshops keep their own", nodes.OWN_SCOPE, 1, self.workshops)
@@ -227,7 +226,6 @@ def trouble(c):
         node.kill()
     for node in third:
         node.start()
-        wait_for(node.name + " is back", 30, node.status)
         c.record(node)
     c.know_all()
     say("a third was killed, and records again")
@@ -245,7 +243,7 @@ def trouble(c):
     hub.kill(signal.SIGTERM)
     for node in c.workshops[1::10]:
         c.record(node)
-    hub.start()
+    hub.launch()
     asking = [subprocess.Popen([n.programs + "/trac", "--home", n.home, "show", c.serials[0]],
                                stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
               for n in c.workshops]
@@ -278,7 +276,6 @@ def journey(c):
             conf.writelines(kept)
         path[2].programs = released.stdout.split()[-1]
         path[2].start()
-        wait_for("the released node answers", 60, path[2].status)
     serial = c.record(path[0])
     for giver, taker in zip(path, path[1:]):
         giver.trac("record", "--quiet", "transfer_sent", "serial=" + serial, "maker=HP", "commune=31555",

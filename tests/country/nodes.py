@@ -71,10 +71,15 @@ class Node:
             raise RuntimeError("%s: trac %s: %s" % (self.name, " ".join(words), done.stderr))
         return done
 
-    def start(self):
+    def launch(self):
+        """Starts tracd without waiting for it."""
         with open(self.home + "/log", "a", encoding="utf-8") as log:
             self.process = subprocess.Popen([*self.place.enter, self.programs + "/tracd", "--home",
                                              self.home], stderr=log, stdout=log)
+
+    def start(self):
+        self.launch()
+        wait_for(self.name + " answers", 90, self.status)
 
     def kill(self, how=signal.SIGKILL):
         self.process.send_signal(how)
