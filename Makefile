@@ -85,7 +85,7 @@ ALL_A = $(BUILD)/libdaemon.a $(BUILD)/libcore.a $(STORE_A)
 PROTO_L = -lsodium -lnettle -lprotobuf-c -lutf8proc
 STORE_L = -llmdb -lsqlite3 $(PROTO_L)
 CLI_L = -ljansson -lconfuse -lqrencode -lzint -lhpdf -lpng -lxlsxwriter -lexpat -lzip -lz \
-	-lcurl -levent_core -levent_extra -levent_openssl -lssl -lcrypto -lm
+	-levent_core -levent_extra -levent_openssl -lssl -lcrypto -lm
 # tracd-sql needs libpq, and nothing else does: where its header is missing, the rest is built
 PQ = /usr/include/postgresql
 SQL := $(if $(wildcard $(PQ)/libpq-fe.h),tracd-sql)

@@ -10,14 +10,13 @@
 #include <string.h>
 #include <strings.h>
 
-#include <curl/curl.h>
-
 #include "cli/output/files.h"
 #include "cli/output/json.h"
 #include "cli/output/lang.h"
 #include "cli/output/progress.h"
 #include "cli/output/text.h"
 #include "cli/papers/glpi_line.h"
+#include "cli/papers/libcurl.h"
 #include "cli/papers/verify.h"
 #include "cli/verb.h"
 #include "proto/ident/ident.h"
@@ -151,7 +150,7 @@ static struct curl_slist *header_add(struct curl_slist *all, const char *name, c
 {
 	char line[TOKEN_SIZE + 40];
 	snprintf(line, sizeof line, "%s%s", name, value);
-	return *value ? curl_slist_append(all, line) : all;
+	return *value ? libcurl.slist_append(all, line) : all;
 }
 
 static int fail_transfer(const struct work *w, CURLcode code, const char *detail, struct fault *f)
@@ -164,7 +163,7 @@ static int fail_transfer(const struct work *w, CURLcode code, const char *detail
 				 "organisation has its own certificate authority, give that authority's "
 				 "certificate with --ca-file FILE", w->url, safe(detail));
 	return fault_set(f, FAULT_UNAVAILABLE, "%s does not answer: %s", w->url,
-			 curl_easy_strerror(code));
+			 libcurl.easy_strerror(code));
 }
 
 /* One request. body NULL: GET, which must have none; else PUT, or POST for what changes no item. */
@@ -185,30 +184,30 @@ static int ask_once(struct work *w, const char *path, const char *body, struct a
 	buffer_init(&answer, GLPI_BYTES_MAX);
 	write_format(&url, "%s/%s", w->url, path);
 	write_u8(&url, 0);
-	curl_easy_reset(w->curl);
-	curl_easy_setopt(w->curl, CURLOPT_URL, url.data);
-	curl_easy_setopt(w->curl, CURLOPT_PROTOCOLS_STR, "http,https");
-	curl_easy_setopt(w->curl, CURLOPT_HTTPHEADER, headers);
-	curl_easy_setopt(w->curl, CURLOPT_CONNECTTIMEOUT, (long)CONNECT_SECONDS);
-	curl_easy_setopt(w->curl, CURLOPT_TIMEOUT, (long)ANSWER_SECONDS);
-	curl_easy_setopt(w->curl, CURLOPT_NOSIGNAL, 1L);
-	curl_easy_setopt(w->curl, CURLOPT_WRITEFUNCTION, take_bytes);
-	curl_easy_setopt(w->curl, CURLOPT_WRITEDATA, &answer);
-	curl_easy_setopt(w->curl, CURLOPT_ERRORBUFFER, detail);
+	libcurl.easy_reset(w->curl);
+	libcurl.easy_setopt(w->curl, CURLOPT_URL, url.data);
+	libcurl.easy_setopt(w->curl, CURLOPT_PROTOCOLS_STR, "http,https");
+	libcurl.easy_setopt(w->curl, CURLOPT_HTTPHEADER, headers);
+	libcurl.easy_setopt(w->curl, CURLOPT_CONNECTTIMEOUT, (long)CONNECT_SECONDS);
+	libcurl.easy_setopt(w->curl, CURLOPT_TIMEOUT, (long)ANSWER_SECONDS);
+	libcurl.easy_setopt(w->curl, CURLOPT_NOSIGNAL, 1L);
+	libcurl.easy_setopt(w->curl, CURLOPT_WRITEFUNCTION, take_bytes);
+	libcurl.easy_setopt(w->curl, CURLOPT_WRITEDATA, &answer);
+	libcurl.easy_setopt(w->curl, CURLOPT_ERRORBUFFER, detail);
 	if (w->ca_file)
-		curl_easy_setopt(w->curl, CURLOPT_CAINFO, w->ca_file);
+		libcurl.easy_setopt(w->curl, CURLOPT_CAINFO, w->ca_file);
 	if (body) {
-		curl_easy_setopt(w->curl, CURLOPT_CUSTOMREQUEST, is_item ? "PUT" : "POST");
-		curl_easy_setopt(w->curl, CURLOPT_POSTFIELDS, body);
+		libcurl.easy_setopt(w->curl, CURLOPT_CUSTOMREQUEST, is_item ? "PUT" : "POST");
+		libcurl.easy_setopt(w->curl, CURLOPT_POSTFIELDS, body);
 	}
-	const CURLcode code = url.failed ? CURLE_URL_MALFORMAT : curl_easy_perform(w->curl);
-	curl_easy_setopt(w->curl, CURLOPT_ERRORBUFFER, NULL);
-	curl_easy_getinfo(w->curl, CURLINFO_RESPONSE_CODE, &out->status);
-	const bool is_part = curl_easy_header(w->curl, "Content-Range", 0, CURLH_HEADER, -1, &range)
-			     == CURLHE_OK && strchr(range->value, '/');
+	const CURLcode code = url.failed ? CURLE_URL_MALFORMAT : libcurl.easy_perform(w->curl);
+	libcurl.easy_setopt(w->curl, CURLOPT_ERRORBUFFER, NULL);
+	libcurl.easy_getinfo(w->curl, CURLINFO_RESPONSE_CODE, &out->status);
+	const bool is_part = libcurl.easy_header(w->curl, "Content-Range", 0, CURLH_HEADER, -1,
+						 &range) == CURLHE_OK && strchr(range->value, '/');
 	out->total = is_part ? strtoul(strchr(range->value, '/') + 1, NULL, 10) : 0;
 	out->body = json_loadb((const char *)answer.data, answer.used, JSON_DECODE_ANY, NULL);
-	curl_slist_free_all(headers);
+	libcurl.slist_free_all(headers);
 	buffer_clear(&url);
 	buffer_clear(&answer);
 	return code == CURLE_OK ? 0 : fail_transfer(w, code, detail, f);
@@ -688,7 +687,9 @@ static int write_all(struct work *w, struct fault *f)
 {
 	struct answer a = { 0 };
 	struct fault ignored;
-	w->curl = curl_easy_init();
+	if (libcurl_load(f) < 0)
+		return -1;
+	w->curl = libcurl.easy_init();
 	int rc = w->curl ? begin_session(w, f) : fault_set(f, FAULT_IO, "not enough memory");
 	progress_start(&w->progress, _("compared"), !w->c->quiet && !w->c->json);
 	if (rc == 0)
@@ -701,7 +702,7 @@ static int write_all(struct work *w, struct fault *f)
 	if (w->curl && *w->session)
 		ask_once(w, "killSession", NULL, &a, &ignored);
 	json_decref(a.body);
-	curl_easy_cleanup(w->curl);
+	libcurl.easy_cleanup(w->curl);
 	if (rc == 0)
 		rc = print(w, f);
 	return rc == 0 && w->refused ? fault_set(f, FAULT_REFUSED, "GLPI refused to change %u devices: %s",
