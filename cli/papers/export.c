@@ -23,6 +23,7 @@
 #include "proto/event/check.h"
 #include "proto/event/commune.h"
 #include "proto/event/event.h"
+#include "store/files/huge_pages.h"
 
 /* --- what speaks of people, and is left out, even as a code --- */
 
@@ -398,6 +399,7 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	struct exporting e = { .c = c, .as = given(a, "as"), .path = given(a, "output") };
 	if (given(a, "after") || given(a, "wait"))
 		return feed_export(c, a, f);
+	huge_pages_for_heap();
 	if (!e.as)
 		e.as = e.path && ends_in(e.path, ".xlsx") ? "xlsx"
 			: e.path && ends_in(e.path, ".csv") ? "csv" : "json";

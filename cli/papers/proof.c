@@ -19,6 +19,7 @@
 #include "proto/event/keys.h"
 #include "proto/note/note.h"
 #include "proto/wire/unpack.h"
+#include "store/files/huge_pages.h"
 #include "store/private/texts.h"
 
 #define STOCK_MAX 100000000
@@ -415,6 +416,7 @@ static void learn_name(const struct proof_work *w, const struct arguments *a)
 
 static int run(struct context *c, const struct arguments *a, struct fault *f)
 {
+	huge_pages_for_heap();
 	struct proof_work *w = calloc(1, sizeof *w);
 	if (!w)
 		return fault_set(f, FAULT_IO, "not enough memory");
