@@ -33,10 +33,10 @@ static int amounts_refuse(const struct amount_column *c, const struct amount_see
 {
 	uint64_t cents;
 	value_digits(whole->text, &cents);
-	return fault_set(f, FAULT_INPUT, "%1s is %s, which could mean euros or cents, because the "
-					 "list also has an amount with decimals (%s on line %u). "
-					 "Write %s,00 if you mean euros, or %llu,%02llu if you "
-					 "mean cents",
+	return fault_set(f, FAULT_INPUT, "%1s is %s, which could be euros or cents. The list mixes "
+					 "amounts with and without decimals (see %s on line %u). "
+					 "Use decimals everywhere: write %s,00 if you meant euros, "
+					 "or %llu,%02llu if you meant cents",
 					 c->name, whole->text, c->decimal.text,
 			 c->decimal.line, whole->text, (unsigned long long)(cents / 100),
 			 (unsigned long long)(cents % 100));

@@ -121,10 +121,10 @@ int attested_fetch(struct completeness *out, struct query *k, const struct claim
 		rc = 1;
 	} else if (rc == 0 && c.objector) {
 		wrap_format(err,
-			    _("Hub %s does not attest that this file is complete: the hub has "
-			      "events about the devices in the file, and this node has not "
-			      "received those events yet. Create the file again when trac status "
-			      "shows that this node is up to date.\n"),
+			    _("The file lacks some events about its devices, because this node has "
+			      "not received them yet. Hub %s has those events, so it refused to "
+			      "confirm that the file is complete. Create the file again when trac "
+			      "status shows that this node is up to date.\n"),
 			    safe(c.objector->name));
 	}
 	if (rc == 0) {

@@ -49,8 +49,8 @@ static int beneficiary_ask(struct client *c, Trac__CommitRequest *commit, struct
 		hex_write(out->token, a->token.data, TOKEN_SIZE);
 		hex_write(commitment, a->commitment.data, 32);
 	} else {
-		rc = fault_set(f, FAULT_PROTOCOL, "the reply of tracd contains no valid "
-						  "beneficiary token");
+		rc = fault_set(f, FAULT_PROTOCOL, "the reply from tracd has no valid token (the "
+						  "random code that stands for a beneficiary)");
 	}
 	unpack_free(r);
 	return rc;
@@ -194,8 +194,9 @@ static int print_tied(struct context *c, const Trac__CommitReply *a, bool detail
 		unpack_free(e);
 	}
 	if (!c->json)
-		fputs(said.used ? text_end(&said) : _("no event is linked to this beneficiary "
-						      "token\n"),
+		fputs(said.used ? text_end(&said) : _("no event is linked to this token (the "
+						      "random code that stands for a "
+						      "beneficiary)\n"),
 						    c->out);
 	const int rc = c->json ? json_print(c->out, json_pack("{s:O}", "events", list), f) : 0;
 	json_decref(list);

@@ -161,8 +161,8 @@ static const char *mark_of(const struct view *v, const struct life_line *line)
 {
 	const struct proved_entry *e = view_entry(v, line);
 	if (e->contested && e->proof != LINE_PENDING)
-		return e->counts ? _("in doubt, but taken into account: this event comes from a "
-				     "log that exists in two conflicting versions")
+		return e->counts ? _("in doubt, because the author's log exists in two conflicting "
+				     "versions; this event still counts in the device's history")
 			: _("IN DOUBT, not counted: this event comes from a log that exists in two "
 			    "conflicting versions");
 	if (e->proof == LINE_REVOKED)
@@ -176,7 +176,8 @@ static const char *mark_of(const struct view *v, const struct life_line *line)
 		return _("repeated, counted once");
 	if (line->notes & NOTE_OUT_OF_ORDER
 	    && line->input->event->body_case == TRAC__EVENT__BODY_CORRECTED)
-		return _("no effect: only the author of an event can correct it");
+		return _("this correction has no effect: only the author of an event can correct "
+			 "it");
 	if (line->notes & NOTE_IMPLAUSIBLE)
 		return _("doubtful");
 	if (e->proof == LINE_PENDING)

@@ -171,7 +171,8 @@ static void print_example(FILE *out, const struct kind *k, bool french, const ch
 static void print_title(struct context *c, const struct kind *k)
 {
 	if (c->french)
-		fprintf(c->out, _("%s (%s, in English %s)\n"), k->label_fr, k->name_fr, k->name);
+		fprintf(c->out, _("%s (event name in French: %s, in English: "
+				  "%s)\n"), k->label_fr, k->name_fr, k->name);
 	else
 		fprintf(c->out, "%s (%s): %s\n", k->name, k->name_fr, k->label);
 	fprintf(c->out, "%s\n\n", k->needs_device

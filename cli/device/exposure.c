@@ -37,9 +37,9 @@ const char *exposure_text(const struct exposure *e, char out[SAID_ROOM])
 		e->stays ? _("For new hand-overs of devices, the details of the recipient's "
 			     "household (situation, département, referring organisation) stay on "
 			     "this node.")
-			 : _("For new hand-overs of devices, other members can read the details of "
-			     "the recipient's household (situation, département, referring "
-			     "organisation)."));
+			 : _("Each new hand-over of a device shares the household's details. Other "
+			     "members can read the recipient's social situation, département and "
+			     "referring organisation."));
 	if (e->readable == 0)
 		snprintf(out + used, SAID_ROOM - used, "%s",
 			 _("No recorded event contains household details about the recipient of a "
@@ -61,13 +61,15 @@ const char *exposure_text(const struct exposure *e, char out[SAID_ROOM])
 const char *exposure_advice(const struct exposure *e)
 {
 	if (!e->stays)
-		return _("This network was founded with an older version of tracd. To keep the "
-			 "household details of future recipients private, all hubs and the "
-			 "network's authority must be upgraded, and then run for an hour.");
+		return _("Other members can read household details because this network was "
+			 "founded with an older version of tracd. To keep the details of future "
+			 "recipients private, all hubs and the network's authority must be "
+			 "upgraded. The change takes effect once they have run for an hour.");
 	if (e->readable > 0)
-		return _("To remove household details from the shared log, enable the setting "
-			 "move_hand_overs. If a device was handed over in March, for example, the "
-			 "details are removed after March ends. The setting does not apply to "
-			 "devices given to an intermediary or a public body. See man tracd.conf.");
+		return _("To move household details out of the shared log, enable the setting "
+			 "move_hand_overs. Only this workshop then keeps them. The details of a "
+			 "hand-over are moved once its month has ended. Hand-overs to an "
+			 "intermediary organisation or a public body are not changed. See man "
+			 "tracd.conf.");
 	return "";
 }

@@ -20,9 +20,9 @@ static int load_secret(struct batch *b, struct fault *f)
 		return -1;
 	if (memcmp(b->id_secret, made.way[0], EVENT_ID_SIZE) == 0)
 		return fault_set(f, FAULT_UNAVAILABLE,
-				 "the event's id field is not a hexadecimal id, and the running "
-				 "tracd is too old to accept any other form. Restart tracd to "
-				 "complete the upgrade");
+				 "this event's id is free text, but the running tracd is an old "
+				 "version that accepts only hexadecimal ids. Restart tracd so that "
+				 "the upgraded version runs");
 	b->has_id_secret = true;
 	return 0;
 }

@@ -291,8 +291,10 @@ static int work(struct lot_job *j, struct fault *f)
 			    f) < 0 || choose(j, f) < 0)
 		return -1;
 	if (!j->c->json && !j->c->quiet)
-		fprintf(j->c->out, dngettext("trac", "lot %s: %u device, %u left out\n",
-					     "lot %s: %u devices, %u left out\n", j->taken + j->left),
+		fprintf(j->c->out, dngettext("trac", "lot %s: %u device, of which %u will not get "
+			"the new event\n",
+					     "lot %s: %u devices, of which %u will not get the new "
+					     "event\n", j->taken + j->left),
 			safe(j->lot), j->taken + j->left, j->left);
 	int rc = each(j, false, f);
 	if (rc == 0 && !dry)

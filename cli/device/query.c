@@ -169,11 +169,12 @@ int query_refuse_unknown(const struct query *k, const char *typed, struct fault 
 						  "serial number",
 						  typed);
 	if (!is_reference && !alias_is(typed) && !leaves_as_serial(typed))
-		return fault_set(f, FAULT_ABSENT, "no event on this node mentions \"%s\". For "
-						  "privacy, text that does not look like a serial "
-						  "number is replaced by a code in events. Search "
-						  "for the device's label or an event reference "
-						  "(trac show --detail, at the device's workshop)",
+		return fault_set(f, FAULT_ABSENT, "no event on this node mentions \"%s\". A search "
+						  "cannot find text that does not look like a "
+						  "serial number: for privacy, events store a code "
+						  "in its place. Search by the device's label or "
+						  "by an event reference. The device's workshop "
+						  "can get these with trac show --detail",
 						  typed);
 	if (reach_is_here(&v->reach))
 		return fault_set(f, FAULT_ABSENT, "no event on this node mentions \"%s\", and no "

@@ -62,10 +62,10 @@ static const char *closing_text(bool forget, bool is_logged)
 		return _("The recipient's name is deleted. Other members can still read the "
 			 "household details listed above, because the shared log contains those "
 			 "details. trac doctor explains how to redact them.");
-	return _("The recipient's name is deleted. The household details are hidden for now. They "
-		 "will be deleted after this workshop sends its monthly totals to the hubs, on the "
-		 "3rd of the month after the hand-over. Other members can still read the rest of "
-		 "the event, as listed above.");
+	return _("The recipient's name is deleted. The household details are no longer shown, but "
+		 "this workshop still needs them for its monthly totals. They will be deleted once "
+		 "the totals are sent to the hubs, on the 3rd of the month after the hand-over. "
+		 "Other members can still read the rest of the event, as listed above.");
 }
 
 static int print(struct context *c, const Trac__RecipientsReply *r, bool forget, struct fault *f)
@@ -138,9 +138,11 @@ static int audit_add(struct context *c, char *device, struct buffer *out, struct
 	buffer_clear(&line);
 	unpack_free(reply);
 	if (r && out->used == before)
-		fault_set(f, FAULT_ABSENT, "no audit file is needed for the device \"%s\". The "
-					   "auditor can already read the recipient's household "
-					   "details in the shared log, with trac show", device);
+		fault_set(f, FAULT_ABSENT, "the auditor needs no file for the device \"%s\". An "
+					   "audit file holds household details that only this "
+					   "workshop has. For this device, the details are in the "
+					   "shared log, where the auditor can read them with trac "
+					   "show", device);
 	return out->used > before ? 0 : -1;
 }
 
@@ -204,8 +206,9 @@ static int audit_line(struct context *c, const char *hex, json_t *all, struct fa
 	} else if (rc >= 0) {
 		fprintf(c->out, rc ? _("%s: confirmed, the audit file matches what the workshop "
 				       "recorded\n")
-			: _("%s: NOT confirmed: the event in the audit file was later changed or "
-			    "undone, or is unknown to this node\n"),
+			: _("%s: NOT confirmed: the hand-over in the audit file does not match "
+			    "this node's records. It was changed or undone later, or this node "
+			    "does not have it\n"),
 			safe(event_device(e)));
 		event_print(c, NULL, e);
 	}
@@ -375,20 +378,22 @@ static const struct option_row option[] = {
 const struct verb verb_household = {
 	.name = "household", .operands = "[IDENT [FIELD=VALUE...]]",
 	.summary = N_("show, correct or delete the private record of who received a device"),
-	.manual = N_("Prints who received a device, with their situation, département and "
-		     "prescriber (the\n"
-		     "organisation that referred them). Also prints the part of the hand-over "
-		     "event that other\n"
-		     "members can read. Use this command when a person asks for their data.\n"
-		     "FIELD=VALUE corrects a private field, and FIELD= removes it. The hubs "
-		     "receive corrected\n"
-		     "monthly totals on the 3rd of each month. To correct a field that is not "
-		     "private, use\n"
-		     "trac record corrected.\n"
-		     "For an audit, the auditor picks devices from the output of trac indicators "
-		     "explain I03.\n"
-		     "The log has a hash of each private record, so the auditor can detect a later "
-		     "change.\n\n"
+	.manual = N_("Prints what this workshop knows about the person who received a device: "
+		     "name,\n"
+		     "social situation, département and referring organisation (prescriber). It "
+		     "also\n"
+		     "shows what other members can read. Use it when a person asks for their "
+		     "data.\n\n"
+		     "To correct a private field, add FIELD=VALUE. To remove one, add FIELD= with "
+		     "no\n"
+		     "value. The hubs receive monthly totals about the recipients, and get the\n"
+		     "corrected totals on the 3rd of each month. To correct a field that is not\n"
+		     "private, use trac record corrected instead.\n\n"
+		     "With --audit, the command exports these private records for an auditor. The\n"
+		     "auditor picks the devices from trac indicators explain I03, which lists "
+		     "those\n"
+		     "given to low-income households. The log has a hash of each record, so the\n"
+		     "auditor can detect a later change.\n\n"
 		     "Example:\n"
 		     "  trac household 5CD1234XYZ"),
 	.json = "{\"events\": [{\"id\": hex, \"time\", \"kind\", \"body\": {fields}, \"others_read\": {fields}}],\n"

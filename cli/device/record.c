@@ -231,8 +231,9 @@ static void say_rest(const struct recording *r, bool stream, unsigned line, cons
 				     "the command with %s\n"),
 			line - 1, words);
 	else if (stream && *words)
-		fprintf(r->c->err, _("it is not known whether any input line was recorded. Repeat "
-				     "the command with %s, which records no line twice\n"), words);
+		fprintf(r->c->err, _("some input lines may have been recorded despite the error. "
+				     "Run the command again with the option %s. No line will be "
+				     "recorded twice\n"), words);
 	else if (*words)
 		fprintf(r->c->err, _("the event may have been recorded despite the error. Repeat "
 				     "the command with %s, which does not record it twice\n"),
@@ -312,8 +313,9 @@ static int take_from(struct recording *r, const char *text, struct fault *f)
 	if (*text >= '1' && *text <= '9' && line < UINT32_MAX
 	    && (r->was_sent ? hex_read(r->id, EVENT_ID_SIZE, end + 1) == 0 : !*end))
 		return 0;
-	return fault_set(f, FAULT_USAGE, "--from %.60s: specify a line number, or the exact value "
-					 "that trac record printed when it stopped", text);
+	return fault_set(f, FAULT_USAGE, "--from %.60s is not valid. Specify a line number, or "
+					 "copy the whole --from option that trac record suggested "
+					 "when it stopped", text);
 }
 
 /* Also accepts `record KIND FIELD=VALUE`, without --kind. */

@@ -41,9 +41,9 @@ static const char *doubt_text(const struct proved_entry *e)
 			 "versions. As a precaution, the failed wipe that it reports is taken into "
 			 "account");
 	if (e->counts)
-		return _("IN DOUBT, but counted: this event comes from a log that exists in two "
-			 "conflicting versions. The network's authority chose the version with "
-			 "this event");
+		return _("IN DOUBT: the author's log exists in two conflicting versions. This "
+			 "event still counts in the device's history, because it is in the version "
+			 "that the network's authority chose");
 	if (e->closed)
 		return _("IN DOUBT, not counted: this event comes from a log that exists in two "
 			 "conflicting versions. The network's authority chose the version without "
@@ -72,9 +72,10 @@ static void write_proof(const struct proved_entry *e, bool french, struct buffer
 		write_format(out, "%s", _("author revoked"));
 		break;
 	case LINE_ORPHAN:
-		write_format(out, _("this event is signed, but there is no proof that it is in the "
-				    "final version of its author's old log (epoch %u). The author "
-				    "has since started a new log"), e->closed->epoch);
+		write_format(out, _("this event is signed, but in doubt. Its author has since "
+				    "replaced the log (epoch %u) with a new one. Nothing proves "
+				    "that the final version of the old log includes this "
+				    "event"), e->closed->epoch);
 		break;
 	}
 }
@@ -343,14 +344,17 @@ static void print_life(const struct view *v, unsigned life, bool french, FILE *o
 	buffer_clear(&text);
 	/* why its identifiers are taken to belong to one device */
 	static const char *const how[] = {
-		[BY_ENTRY] = N_("one event gives both identifiers for the same device"),
+		[BY_ENTRY] = N_("treated as one device, because a single event lists the two "
+				"identifiers together"),
 		[BY_LINK] = N_("linked manually"),
-		[BY_BARE_SERIAL] = N_("the serial numbers match. One record names no maker, but no "
-				      "second maker is known to use this number"),
-		[BY_MEDIUM_PAIR] = N_("the records share two identifiers; one alone would not "
-				      "prove that it is the same device"),
-		[BY_ANNOUNCEMENT] = N_("the serial number announced for a lot matches a device "
-				       "received in that lot"),
+		[BY_BARE_SERIAL] = N_("treated as one device, because the serial numbers match. "
+				      "One record omits the maker, but only one maker is known to "
+				      "use this number"),
+		[BY_MEDIUM_PAIR] = N_("treated as one device, because the records have two "
+				      "identifiers in common (one would not be enough)"),
+		[BY_ANNOUNCEMENT] = N_("treated as one device, because the donor listed this "
+				       "serial number for a lot, and a matching device arrived in "
+				       "that lot"),
 	};
 	char name[2][NAME_TEXT];
 	for (unsigned i = 0; i < l->evidence_count; i++) {

@@ -318,6 +318,6 @@ int nvme_list_read(json_t *j, struct report *out, struct fault *f)
 int lsblk_read(json_t *j, struct report *out, struct fault *f)
 {
 	return read_list(j, "blockdevices", out, take_block,
-			 FAULT_WORDS(". USB drives do not count. To list the disks again, run "
-				     "lsblk -J -O as root"), f);
+			 FAULT_WORDS(". USB drives are ignored. To create a new list of the disks, "
+				     "run lsblk -J -O as root"), f);
 }

@@ -184,11 +184,11 @@ int header_refuse(struct csv *c, char separator, struct fault *f)
 			best = one;
 	}
 	if (best.line)
-		return fault_set(f, FAULT_INPUT, "line %u has no known column title (%s). Write "
-						 "\"N° de série\" or \"serial\" above the serial "
-						 "numbers, or keep your title and give --map a "
-						 "file with a line such as \"My title -> "
-						 "serial\"", best.line, best.titles);
+		return fault_set(f, FAULT_INPUT, "line %u has no known column title (%s). Rename "
+						 "the column of serial numbers to \"N° de série\" "
+						 "or \"serial\". To keep your own title instead, "
+						 "write \"My title -> serial\" in a text file, and "
+						 "import with --map FILE", best.line, best.titles);
 	if (best.bad.code)
 		return fault_take(f, best.bad.code, best.bad.text, best.bad.parts);
 	if (best.talk > best.wide)

@@ -40,8 +40,8 @@ static const struct {
 		"PDF certificates are stored, but their content is not read. Import the wipe "
 		"tool's log file instead, or enter the details of the wipe") },
 	[REPORT_ERASE_TEXT] = { .name = N_("erase command"), .refusal = FAULT_WORDS(
-		"the output of this wipe command has no disk serial number. Record the wipe with "
-		"trac scan, then dismiss the file") },
+		"this file is the output of a wipe command, but contains no disk serial number. "
+		"Record the wipe with trac scan. Then dismiss the file in trac review") },
 	[REPORT_OTHER_TEXT] = { .name = N_("other output") },
 	[REPORT_PHOTO] = { .name = N_("photo"), .refusal = FAULT_WORDS(
 		"photos cannot be imported. Record what the photo shows with trac scan, or store "

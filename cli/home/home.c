@@ -231,10 +231,11 @@ int home_refuse_standalone(const char *home, struct fault *f)
 	char trac[COMMAND_MAX];
 	if (!home_is_standalone(home))
 		return 0;
-	return fault_set(f, FAULT_REFUSED, "this node is standalone. To join a network, run trac "
-					   "join with an invitation. If you have the authority's "
-					   "key and another node's join line instead, run: "
-					   "%.200sinit workshop --authority KEY --peer LINE",
+	return fault_set(f, FAULT_REFUSED, "this node is standalone (not in a network). To join a "
+					   "network, run trac join with an invitation. Without an "
+					   "invitation, get the authority's key and another node's "
+					   "join line, then run: %.200sinit workshop --authority "
+					   "KEY --peer LINE",
 			 home_trac_command(home, trac));
 }
 

@@ -31,8 +31,9 @@ void people_write(struct people *p, const char *text, struct buffer *out)
 
 void people_say_new(const struct people_row *one, FILE *out)
 {
-	fprintf(out, _("The name \"%s\" stays in this workshop, and events use the code %s. If it "
-		       "is a role or an organisation rather than a person, run: trac people --role "
+	fprintf(out, _("For privacy, other members do not see the name \"%s\": events show the "
+		       "code %s instead. If this is not a person but a role or an organisation, "
+		       "future events can show the name. For that, run: trac people --role "
 		       "\"%s\"\n"), safe(one->name), safe(one->code),
 		safe(one->name));
 }

@@ -108,8 +108,9 @@ struct tls *tls_open_own(const struct tls_own *own, struct fault *f)
 	/* Clients trust the existing certificate, so one of another user is not replaced. */
 	if (access(own->path, R_OK) < 0 && errno == EACCES) {
 		fault_set(f, FAULT_CONFIG,
-			  "%s belongs to another user. Run the command as that user, or delete the "
-			  "file to get a new certificate",
+			  "the TLS certificate file %s belongs to another user. Run the command as "
+			  "that user. Or delete the file, and the command will create a new "
+			  "certificate",
 			  own->path);
 		return NULL;
 	}

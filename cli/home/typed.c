@@ -97,11 +97,11 @@ void typed_say_new(const char *home, unsigned before, FILE *out)
 				    safe(text + strcspn(text, "=") + 1));
 	}
 	if (count > TOLD_MAX)
-		wrap_format(out, dngettext("trac", "%u more value that you typed is hidden from "
-						   "other members, in case it contains a person's "
-						   "name\n",
-			"%u more values that you typed are hidden from other members, in case they "
-			"contain people's names\n",
+		wrap_format(out, dngettext("trac", "%u other value that you typed is also hidden "
+						   "from other members, because it might contain a "
+						   "person's name\n",
+			"%u other values that you typed are also hidden from other members, "
+			"because they might contain people's names\n",
 					   count - TOLD_MAX), count - TOLD_MAX);
 	typed_close(t);
 }

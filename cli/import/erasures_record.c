@@ -74,9 +74,10 @@ static int erasure_check(const struct report_wipe *e, const struct report_disk *
 			 unsigned above, struct fault *f)
 {
 	if (e->by_hand)
-		return fault_set(f, FAULT_INPUT, "line %u: the disk %s was wiped by another method "
-						 "(%s), and the file lacks the details. Record the "
-						 "wipe with trac scan, then dismiss this item",
+		return fault_set(f, FAULT_INPUT, "line %u: the file mentions a wipe of the disk %s "
+						 "(method: %s), but gives too few details to "
+						 "record it. Record the wipe with trac scan, then "
+						 "dismiss this item",
 				 above + e->line, disk->serial[0] ? disk->serial : disk->name,
 				 e->method);
 	if (!e->result)

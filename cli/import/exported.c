@@ -145,8 +145,9 @@ json_t *exported_events(const json_t *line, const struct registry *members, cons
 	const char *author = text_of(line, "author"), *kind = text_of(line, "kind");
 	if (strcmp(author, self) != 0 && registry_by_name(members, author)) {
 		fault_set(f, FAULT_INPUT,
-			  "the member %s of this network recorded this event: importing it would "
-			  "record it twice. Export only your own events, with --member",
+			  "this event cannot be imported, because the member %s already recorded "
+			  "it in this network. Create the file again with only your own events "
+			  "(trac export events --member NAME), and import that file",
 			  author);
 		return NULL;
 	}

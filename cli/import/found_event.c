@@ -67,9 +67,10 @@ int date_field(const struct import *i, const struct found_time *t, const struct 
 	if (t->known)
 		found_date(t, date);
 	else if (is_unread && t->is_ambiguous)
-		return fault_set(f, FAULT_INPUT, "the report's date \"%s\" can have the day or the "
-						 "month first. Accept it with its date, or import "
-						 "the file again with --date-order day-first or "
+		return fault_set(f, FAULT_INPUT, "the report's date \"%s\" is ambiguous: the day "
+						 "or the month could come first. Enter the correct "
+						 "date when you accept the report, or import the "
+						 "file again with --date-order day-first or "
 						 "--date-order month-first", t->unread);
 	else if (is_unread)
 		return fault_set(f, FAULT_INPUT, "the report's date \"%s\" is not in a known "

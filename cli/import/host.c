@@ -207,16 +207,16 @@ int wipe_check_date(const struct import *i, const struct fields *event, struct f
 	int rc = look_up(i, event, &v, &life, f);
 	if (rc == 0 && is_success && left_and_returned_on(life, ms))
 		rc = fault_set(f, FAULT_INPUT,
-			       "the device left the workshop and came back on the %1s of this "
-			       "wipe, %.10s. If it was wiped after its return, accept the wipe and "
-			       "enter its date and time. Otherwise dismiss this item and wipe the "
-			       "device again",
+			       "the device left the workshop and came back on the day of this wipe "
+			       "(%1s: %.10s). If the wipe was done after the return, accept it and "
+			       "enter its date and time. If not, dismiss it and wipe the device "
+			       "again",
 			       "date", date);
 	else if (rc == 0 && !is_success && !time_is_possible(life, ms))
 		rc = fault_set(f, FAULT_INPUT,
-			       "the wipe's %1s is %.10s, but the device was not in the workshop on "
-			       "that day. The computer's clock may have been wrong. Accept this "
-			       "item and enter the true date of the wipe",
+			       "the wipe's %1s (%.10s) looks wrong, because the device was not in "
+			       "the workshop that day. The computer's clock may have been set "
+			       "incorrectly. Enter the true date when you accept this item",
 			       "date", date);
 	view_clear(&v);
 	return rc;

@@ -285,8 +285,8 @@ int import_rest(struct import *i, struct import_file *file, struct fault *f)
 	else if (found->disk_count == 1)
 		fault_set(&what, FAULT_INPUT, "disk %.60s %.60s", m->model, m->serial);
 	else
-		fault_set(&what, FAULT_INPUT, "%u disks, including the disk %.60s "
-			"%.60s", found->disk_count,
+		fault_set(&what, FAULT_INPUT, "%u disks (model and serial number of the first: "
+			"%.60s %.60s)", found->disk_count,
 			  m->model, m->serial);
 	return import_wait(i, file, 0, &what, f);
 }

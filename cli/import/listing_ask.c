@@ -224,7 +224,7 @@ static int listing_ask_donor(struct listing *i, const struct map *before, struct
 		write_format(&above, " %d %s%s", type, word_label(e, type, i->c->french),
 			     !word_of(e, type + 1, false) ? "" : type == 5 ? ",\n " : ",");
 	write_format(&above, "%s\n", may_be_unknown
-		     ? _(", or 0 if you do not know the donor yet") : "");
+		     ? _(", or type 0 if you do not know the donor yet") : "");
 	if (proposal)
 		snprintf(ask, sizeof ask, _("(Enter: %d %s): "), proposal, word_label(e, proposal,
 					    i->c->french));
@@ -338,10 +338,11 @@ int listing_ask_names(struct listing *i, struct fault *f)
 	snprintf(question, sizeof question,
 		 _("\nThe column \"%s\" has words such as %s.\nAre they names of people? yes or no: "),
 		 safe(c->title), safe(c->name.text));
-	if (listing_ask_either(i, question, _("Answer yes if the words are people's names: other "
-					      "members then see a code instead of each word. If "
-					      "you answer no, other members see the words, and can "
-					      "use them to search for the devices."),
+	if (listing_ask_either(i, question, _("Answer yes if this column contains people's names. "
+					      "Other members will then see a code instead of each "
+					      "name. If you answer no, they will see the values as "
+					      "written, and can use them to search for the "
+					      "devices."),
 					    &names, f) < 0)
 		return -1;
 	i->import->no_names = !names;
@@ -643,13 +644,15 @@ static int need_refuse(const struct listing *i, const char *field, struct fault 
 						 "devices. Import it by itself, and trac will ask "
 						 "you");
 	if (!strcmp(field, "kind"))
-		fault_set(f, FAULT_INPUT, "the list does not state what happened to the devices "
-					  "(kind) or who donated them. Put lines such as "
-					  "kind=received and donor_type=company in a file, and "
-					  "pass it with --map FILE");
+		fault_set(f, FAULT_INPUT, "the list does not state what happened to the devices, "
+					  "or what type of donor gave them. Write both in a text "
+					  "file, one per line, for example kind=received and "
+					  "donor_type=company. Then import the list again with "
+					  "--map FILE");
 	else if (!strcmp(field, "date"))
-		fault_set(f, FAULT_INPUT, "the date is missing. Use --date, or put a line "
-					  "date=VALUE in a file and pass it with --map FILE");
+		fault_set(f, FAULT_INPUT, "the date is missing. Specify it with --date YYYY-MM-DD. "
+					  "If you use a --map file, you can add the line "
+					  "date=YYYY-MM-DD to that file instead");
 	else
 		fault_set(f, FAULT_INPUT, "%s is missing. Put a line %s=VALUE in a file, and pass "
 					  "it with --map FILE", field, field);

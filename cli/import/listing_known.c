@@ -712,9 +712,10 @@ void listing_tell_before(const struct listing *i)
 				 "twice\n"),
 		    listing_name(i), date_text(b->at_ms, b->zone_minutes, i->c->french, day),
 		    number_text(b->rows, i->c->french, n));
-	wrap_format(i->c->out, _("To see the first event recorded from this list: trac show %s\n"
-				 "If the devices have arrived again, repeat the import with "
-				 "--again.\n"),
+	wrap_format(i->c->out, _("To see the first event from the earlier import of this list: "
+				 "trac show %s\n"
+				 "If the same devices have arrived a second time, import the list "
+				 "with --again.\n"),
 		    b->event);
 }
 

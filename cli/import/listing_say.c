@@ -59,10 +59,10 @@ static const char *const passed_text[] = {
 	[PASSED_REMARK] = N_("not recorded"),
 	[PASSED_NOTE] = N_("a private note"),
 	[PASSED_TWICE] = N_("not recorded: this column duplicates another column"),
-	[PASSED_KIND] = N_("this column is not recorded for this kind of event"),
+	[PASSED_KIND] = N_("not recorded: this column does not apply to this kind of event"),
 	[PASSED_SCOPE] = N_("not recorded: the donor who assigned these inventory numbers is "
 			    "unknown"),
-	[PASSED_MAP] = N_("not recorded: excluded by --map"),
+	[PASSED_MAP] = N_("not recorded: your --map file marks this column as ignored"),
 };
 
 const char *listing_label(const char *field, bool french)
@@ -84,8 +84,8 @@ static void column_passed(const struct list *l, const struct column *c, struct f
 	 * list_find_owner() */
 	else if (c->passed == PASSED_SCOPE && !list_column(l, "label")
 		 && (k ? k->tag == TRAC__EVENT__BODY_RECEIVED : !list_column(l, "kind")))
-		fault_set(out, FAULT_INPUT, "these inventory numbers are recorded only if you give "
-					    "the donor's SIRET");
+		fault_set(out, FAULT_INPUT, "not recorded unless you give the SIRET of the donor "
+					    "who assigned these inventory numbers");
 	else
 		fault_words(out, FAULT_INPUT, passed_text[c->passed]);
 }
@@ -130,8 +130,8 @@ int listing_show(struct listing *i, struct fault *f)
 		table_line(&t);
 		table_cell(&t, "%s", safe(c->title));
 		if (!c->passed && c->is.how == HOW_NUMBER)
-			table_cell(&t, _("%s: a cell is imported only if it holds a SIRET, not a "
-					 "donor's name"), safe(field));
+			table_cell(&t, _("%s: only SIRET numbers are imported from this column, "
+					 "not donors' names"), safe(field));
 		else
 			table_cell(&t, "%s", safe(c->passed ? lang_fault(&why, words) : field));
 		buffer_reset(&values);
@@ -246,12 +246,13 @@ void listing_tell(struct listing *i)
 	i->was_told = true;
 	if (!i->was_shown)
 		tell_columns(i, PASSED_NOT, _("columns not recorded: "));
-	tell_columns(i, PASSED_KIND, i->announces ? _("columns not recorded for announced devices "
-						      "(when the devices arrive, import the list "
-						      "again and confirm their arrival): ")
-		     : _("some columns belong to another kind of event, such as a device's "
-			 "identification. To record them, import the list again and choose that "
-			 "kind. Columns not recorded: "));
+	tell_columns(i, PASSED_KIND, i->announces ? _("some columns are not recorded, because the "
+						      "devices have not arrived yet. When they "
+						      "arrive, import the list again and confirm "
+						      "their arrival. Columns not recorded: ")
+		     : _("some columns do not apply to the kind of event that you are importing. "
+			 "To record them, import the list again and choose the kind that they "
+			 "belong to, such as a device's identification. Columns not recorded: "));
 	if (l->maker_in)
 		wrap_format(told(i), _("each device's maker is taken from the first words of its "
 				       "cell in the column %s\n"),

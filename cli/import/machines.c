@@ -491,8 +491,10 @@ static int take_machine_file(struct machines *m, struct files *l, unsigned at)
 	    || file->found.is_wipe_log)
 		return 0;
 	if (!device_is_named(&file->found.device)) {
-		fault_set(f, FAULT_INPUT, "the file contains no serial number, UUID, IMEI or board "
-					  "number. Specify the device with trac review");
+		fault_set(f, FAULT_INPUT, "the file does not identify its device: it has no serial "
+					  "number, UUID, IMEI or motherboard serial. Accept the "
+					  "file in trac review, and enter the device's serial "
+					  "number");
 		return 0;
 	}
 	const struct device_key key = key_of(file->folder, &file->found.device);
@@ -611,9 +613,9 @@ static const struct machine *disks_machine(const struct machines *m, const struc
 							 &several, NULL);
 		if (several || (found && one && one != found)) {
 			fault_set(&file->fault, FAULT_INPUT,
-				"cannot tell which machine this file describes: according to other "
-				"files in the same directory, its disks belong to several "
-				"machines");
+				"cannot tell which machine this file describes. Other reports in "
+				"the same directory place its disks in several machines. Specify "
+				"the machine when you accept the file");
 			return NULL;
 		}
 		found = one ? one : found;

@@ -45,8 +45,9 @@ static int check_alike(struct client *c, const struct found_device *d, struct fa
 	query_clear(&k);
 	return !is_typed ? 0 : fault_set(f, FAULT_INPUT,
 			 "the imported serial number %.60s resembles %.60s, which was typed by "
-			 "hand earlier. Accept the import in trac review. Then, if both numbers "
-			 "belong to one device, run trac same %.60s %.60s",
+			 "hand earlier. Whether or not they are the same device, first accept this "
+			 "item in trac review. If they are the same, then merge them: trac same "
+			 "%.60s %.60s",
 			 d->serial, alike, alike,
 			 d->serial);
 }
@@ -76,11 +77,11 @@ static int known_machine_check(const struct import *i, const struct found_device
 	const bool is_new = !v.lives.count;
 	/* a mainboard that was replaced has another UUID, and another serial of its own */
 	if (l && life_has_other(l, TRAC__IDENTIFIER_KIND__UUID, d->uuid))
-		rc = fault_set(f, FAULT_INPUT, "the serial number %.60s is recorded with another "
-					       "UUID. If the machine's mainboard was replaced, "
-					       "accept this item. Otherwise two machines share a "
-					       "serial number: put a label on this one, and "
-					       "specify label=...",
+		rc = fault_set(f, FAULT_INPUT, "the serial number %.60s is already recorded with a "
+					       "different hardware UUID. If the mainboard was "
+					       "replaced, accept this import. If this is a second "
+					       "machine with the same serial number, label it and "
+					       "accept with label=...",
 					       d->serial);
 	for (unsigned k = 0; rc == 0 && !d->serial[0] && k < v.count; k++) {
 		const Trac__Event *e = v.event[k];
@@ -102,9 +103,10 @@ static int known_machine_check(const struct import *i, const struct found_device
 	    && value_names_device(c, d->chassis_serial))
 		return fault_set(
 			f, FAULT_INPUT,
-			"this machine may be the known device %.60s with a new mainboard: the "
-			"chassis serial number matches. Accept this item in any case. If it is the "
-			"same device, then run trac same %.60s %.60s",
+			"the imported machine has the same chassis serial number as the known "
+			"device %.60s. It may be that device with a new mainboard. First accept "
+			"the import. Then, if the two are one device, merge them: trac same %.60s "
+			"%.60s",
 			d->chassis_serial, d->chassis_serial, *d->serial ? d->serial : d->uuid);
 	return d->serial[0] ? check_alike(c, d, f) : 0;
 }

@@ -484,8 +484,9 @@ static int accept_one(struct acceptance *a, struct waiting_item *item, const str
 	const char *date = given(args, "date");
 	if (review_is_list(item)) {
 		review_tell_list(a->i->c, &a->i->review, item);
-		return fault_set(f, FAULT_USAGE, "nothing was recorded, because item %u is a whole "
-						 "list. Record it with trac import", item->number);
+		return fault_set(f, FAULT_USAGE, "nothing was recorded, because review item %u is "
+						 "a whole file of devices, not a single row. "
+						 "Import that file with trac import", item->number);
 	}
 	int rc = fields_add_words(&a->said, review_kind(item), args->operand, args->count, f);
 	const char *serial = fields_value(&a->said, "serial");
@@ -545,15 +546,16 @@ static int accept_tell(const struct acceptance *a, struct fault *f)
 	if (a->wipe && device)
 		wrap_format(c->out, _("  in the device %s\n"), safe(device));
 	if (a->i->taken_up)
-		wrap_format(c->out, _("wipes imported earlier, and recorded now because this "
-				      "inventory identifies their device: %s\n"),
+		wrap_format(c->out, _("some wipes imported earlier could not be recorded, because "
+				      "their devices were unknown. Those devices are now "
+				      "identified. Wipes now recorded: %s\n"),
 			    number_text(a->i->taken_up, c->french, n));
 	for (unsigned k = 0; k < r->count; k++) {
 		const struct waiting_item *i = &r->item[k];
 		if (i->number > a->last)
-			wrap_format(c->out, _("  The same cell also contains %s. Accept that "
-					      "serial number if it is a second device, or dismiss "
-					      "it:\n"
+			wrap_format(c->out, _("  The same cell of the list has another serial "
+					      "number: %s. If this number belongs to a second "
+					      "device, accept it. Otherwise, dismiss it:\n"
 					      "    trac review --accept %u\n"
 					      "    trac review --dismiss %u\n"),
 				    safe(i->what), i->number, i->number);

@@ -216,7 +216,7 @@ static int ask_device(struct acceptance *a, const struct talk_step *s, struct fa
 	if (likely)
 		snprintf(by, sizeof by, _("1: %s, "), safe(likely));
 	snprintf(by + strlen(by), sizeof by - strlen(by), "%s", is_free
-		 ? _("0: loose disk (in no device), Enter: not known yet")
+		 ? _("0: the disk is not in a device, Enter: not known yet")
 		 : _("Enter: not known yet"));
 	struct question q = question_of(a, s, by, line);
 	const struct report *found = &a->file.found;

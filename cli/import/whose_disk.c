@@ -358,11 +358,12 @@ int disk_whose(struct import *i, struct import_file *file, const struct host *h,
 		rc = medium_by_usb(disk, f);
 	if (rc == 0 && disk->is_eui_open && wipe && wipe->result == TRAC__OUTCOME__SUCCESS
 	    && !asked.is_recorded)
-		rc = fault_set(f, FAULT_INPUT, "the disk %s may already be recorded under its EUI, "
-					       "the id that Windows reports instead of a serial. "
-					       "Run trac show %s. If it lists this disk, add "
-					       "medium.wwn=EUI when you accept this wipe. If not, "
-					       "accept it unchanged",
+		rc = fault_set(f, FAULT_INPUT, "the disk %s may already be recorded without its "
+					       "serial number, because Windows reports another ID, "
+					       "the EUI. To see the disks of its device, run trac "
+					       "show %s. If this disk is listed, copy its EUI, and "
+					       "add medium.wwn=EUI when you accept this wipe. If "
+					       "not, accept the wipe unchanged",
 					       disk->serial, file->found.device.serial);
 	if (rc == 0)
 		rc = whose_find(i, file, disk, &asked, out, f);

@@ -324,9 +324,9 @@ static int copy_as_owner(const char *home, const char *folder, struct fault *f)
 	char trac[COMMAND_MAX];
 	struct stat s;
 	if (geteuid() != 0 && stat(home, &s) == 0 && s.st_uid != geteuid())
-		return fault_set(f, FAULT_REFUSED, "the nightly backup copy runs as the user %s, "
-						   "so only %s and root may start it by hand. Run: "
-						   "%.220sbackup --copy",
+		return fault_set(f, FAULT_REFUSED, "the user %s normally copies the backup each "
+						   "night. To copy it now, you must be %s or root. "
+						   "Run: %.220sbackup --copy",
 						   owner, owner, home_trac_command(home, trac));
 	if (owner_become(home, f) < 0)
 		return -1;
@@ -478,15 +478,15 @@ static const struct option_row option[] = {
 const struct verb verb_backup = {
 	.name = "backup", .operands = "[DIR]",
 	.summary = N_("back up this node to a directory, and verify the backup"),
-	.manual = N_("Saves the events, the private database, the attachments and the other files "
-		     "of the\n"
-		     "data directory. tracd can keep running. If this node has lost data that an "
-		     "older backup\n"
-		     "still holds, that backup is kept. --keys adds the node's keys, encrypted "
-		     "with a\n"
-		     "passphrase. Do not store the passphrase with the backup.\n"
-		     "Verify a backup with trac restore --check DIR, and restore it with --from "
-		     "DIR.\n\n"
+	.manual = N_("Backs up the events, the private database, the attachments and the other "
+		     "files\n"
+		     "of the data directory. tracd can keep running.\n\n"
+		     "--keys adds the node's keys, encrypted with a passphrase. Do not store the\n"
+		     "passphrase with the backup.\n\n"
+		     "Before it replaces or removes an older backup, the command compares it with\n"
+		     "the node. A backup that holds data that the node has lost is always kept.\n\n"
+		     "To verify a backup, run trac restore --check DIR.\n"
+		     "To restore it, run trac restore --from DIR.\n\n"
 		     "Example:\n"
 		     "  sudo trac backup --keys /media/usb/tracd"),
 	.json = "{\"file\": string, \"logs\", \"entries\", \"own_entries\", \"bytes\", \"attachments\",\n"

@@ -88,10 +88,10 @@ static int check_older(const struct beside *b, const char *path, struct fault *f
 	    older.beneficiaries == 0)
 		return 0;
 	return fault_set(f, FAULT_REFUSED, "the backup would overwrite %s, which may be the last "
-					   "copy of the keys linking %u beneficiaries to their "
-					   "devices. Back up to another directory. If you removed "
-					   "all these people with trac forget, delete that file "
-					   "instead",
+					   "copy of the secret keys that link %u beneficiaries to "
+					   "their devices. Back up to another directory. If you "
+					   "have removed all these people with trac forget, you "
+					   "can delete that file instead",
 					   path,
 			 older.beneficiaries);
 }
@@ -164,8 +164,8 @@ void beside_print_held(const struct context *c, const struct carrying *attachmen
 		fprintf(c->out, _("encrypted keys of the node: %s\n"),
 			number_text(sealed->keys, c->french, n[2]));
 	else if (sealed)
-		fprintf(c->out, _("encrypted keys of the node: %s; encrypted keys that identify "
-				  "beneficiaries: %s\n"),
+		fprintf(c->out, _("number of encrypted keys: %s for this node, %s for "
+				  "beneficiaries\n"),
 			number_text(sealed->keys, c->french, n[2]),
 			number_text(sealed->beneficiaries, c->french, n[3]));
 }
@@ -182,10 +182,11 @@ static void print_keys(const struct beside *b, const struct context *c)
 		fprintf(c->out, "%s\n", _("the backup does not contain the keys. Use --keys to add "
 					  "them, encrypted with a passphrase"));
 	else if (has_beneficiaries(b->home))
-		fprintf(c->out, "%s\n", _("the keys that identify beneficiaries are never backed "
-					  "up, and will be lost if this node's disk fails. This is "
-					  "deliberate: a backup must not bring back a beneficiary "
-					  "removed with trac forget"));
+		fprintf(c->out, "%s\n", _("backups never include the secret keys that link "
+					  "beneficiaries to their devices. Otherwise, a restore "
+					  "could bring back a person whom you removed with trac "
+					  "forget. If this node's disk fails, these keys are "
+					  "lost"));
 }
 
 void beside_print(const struct beside *b, const struct context *c)

@@ -348,8 +348,8 @@ void private_print(const struct context *c, const struct private_counts *counts)
 {
 	char n[6][NUMBER_TEXT];
 	fprintf(c->out,
-		_("private database: people: %s; recipients: %s; notes: %s; typed texts: "
-		  "%s; actions: %s\n"),
+		_("private database: people: %s; recipients: %s; notes: %s; lot names and other "
+		  "free text: %s; operations on devices: %s\n"),
 		number_text((uint64_t)counts->people, c->french, n[0]),
 		number_text((uint64_t)counts->recipients, c->french, n[1]),
 		number_text((uint64_t)counts->notes, c->french, n[2]),

@@ -211,8 +211,8 @@ static void judge_alone(const struct doctor_facts *d, const char *until, const c
 	number_text(d->status->own_size - d->status->delivered, d->french, number);
 	if (*until && *said)
 		judge_say(l, FAULT_NONE, _("events that are only on this machine: %s. Two hubs "
-					   "have confirmed (most recently: %s) that they store all "
-					   "events recorded up to %s"),
+					   "last confirmed their copies on %s. These copies "
+					   "include all events recorded up to %s"),
 					 number, said, until);
 	else if (*until)
 		judge_say(l, FAULT_NONE, _("events that are only on this machine: %s. All events "
@@ -234,8 +234,9 @@ static void judge_one(const struct doctor_facts *d, const char *until, struct do
 		judge_say(l, FAULT_NONE, _("as of %s, another node held all events recorded here"),
 			  time_text(s->delivered_said_ms, d->zone_minutes, d->french, said));
 	else if (*until)
-		judge_say(l, FAULT_NONE, _("another node holds all events recorded here, and two "
-					   "hubs hold the events recorded up to %s"), until);
+		judge_say(l, FAULT_NONE, _("all events recorded here are copied to at least one "
+					   "other node. The events recorded up to %s are on two "
+					   "hubs"), until);
 	else
 		judge_say(l, FAULT_NONE, _("all events recorded here are copied to another node, "
 					   "but some are not yet copied to two hubs for extra "
@@ -248,10 +249,9 @@ static void judge_events(const struct doctor_facts *d, struct doctor_line *l)
 	const Trac__StatusReply *s = d->status;
 	char until[TIME_TEXT] = "", said[TIME_TEXT] = "";
 	if (!s->own_size || !s->has_delivered) {
-		judge_say(l, FAULT_NONE, "%s", s->own_size ? _("it is not known whether other "
-							       "nodes have copies of this node's "
-							       "events, until this node connects "
-							       "to one of them")
+		judge_say(l, FAULT_NONE, "%s", s->own_size ? _("this node must connect to another "
+							       "node to find out whether its "
+							       "events have been copied")
 			  : _("nothing has been recorded here yet"));
 		return;
 	}
@@ -267,8 +267,8 @@ static void judge_events(const struct doctor_facts *d, struct doctor_line *l)
 		judge_say(l, FAULT_NONE, _("as of %s, two hubs held all events recorded here"),
 					 said);
 	else
-		judge_say(l, FAULT_NONE, *until ? _("two hubs hold all events recorded here, up to "
-						    "%s")
+		judge_say(l, FAULT_NONE, *until ? _("two hubs hold all events recorded here; the "
+						    "latest event was recorded on %s")
 			  : _("two hubs hold all events recorded here"), until);
 }
 

@@ -41,14 +41,15 @@ void erase_say_plan(struct context *c, const Trac__EraseReply *r, const struct e
 				safe(r->text[i]->reference));
 	}
 	if (e->cut + e->places > 0)
-		wrap_format(c->out, _("The name will also be erased from this workshop's attached "
-				      "files (files: %u), and from its notes, imported items "
-				      "waiting for review and list of recipients (occurrences: "
-				      "%u).\n"),
+		wrap_format(c->out, _("The name will also be erased from this workshop's other "
+				      "data.\n"
+				      "  Attached files that contain it: %u\n"
+				      "  Occurrences in notes, pending imports and the list of "
+				      "recipients: %u\n"),
 			    e->cut, e->places);
 	if (erase_copies_has_backup(c->home))
-		wrap_format(c->out, _("Erasing the name also removes %s/%s, the backup from before "
-				      "the upgrade of tracd.\n"),
+		wrap_format(c->out, _("The backup %s/%s, made before tracd was upgraded, will be "
+				      "deleted because it may contain the name.\n"),
 			    safe(c->home), COPIES_BEFORE);
 	if (r->n_old_member > 0)
 		fputs(_("The following members may run a version of tracd that cannot erase names. "
@@ -58,10 +59,11 @@ void erase_say_plan(struct context *c, const Trac__EraseReply *r, const struct e
 	for (size_t i = 0; i < r->n_old_member; i++)
 		fprintf(c->out, " %s%s", safe(r->old_member[i]), i + 1 < r->n_old_member ? "" : "\n");
 	if (r->guessable > 0)
-		wrap_format(c->out, _("The erased name could still be guessed from events recorded "
-				      "before version 0.3.0 (number of events: %u). The log keeps "
-				      "the hash of each event. Anyone who knows an event's other "
-				      "fields can try names until the hash matches.\n"),
+		wrap_format(c->out, _("Someone could still find the erased name by trial and "
+				      "error, in events recorded before version 0.3.0 (%u in "
+				      "total). The log keeps the hash of each original event. "
+				      "Anyone who knows the rest of the event can try names until "
+				      "one gives that hash.\n"),
 			    r->guessable);
 }
 
@@ -119,10 +121,10 @@ static void say_member(struct context *c, const struct erase_files *e)
 				      "other nodes receive it with this node's next event.\n"),
 				    safe(c->home));
 	if (name_cut_text(e->name, set.title, false))
-		wrap_format(c->out, "%s\n", _("The person's name also appears in the title "
-					      "(display name) of this member. The title cannot be "
-					      "erased from the network's member log, because every "
-					      "proof depends on that whole log."));
+		wrap_format(c->out, "%s\n", _("The person's name is also part of this node's "
+					      "display name in the network's list of members. It "
+					      "cannot be erased there, because every proof depends "
+					      "on the full history of that list."));
 }
 
 static void print_list(struct context *c, const char *words, const json_t *list)
@@ -147,8 +149,9 @@ void erase_say_left(struct context *c, const struct erase_files *e, const struct
 				      "when you no longer need them.\n"), safe(c->home), COPIES_DAMAGED);
 	print_list(c, _("Other members have recorded the same name, and only they can erase it. "
 			"Ask the authors of these events to run trac erase too:"), a->also);
-	print_list(c, _("The name cannot be erased from the following events, because their logs "
-			"are closed and can no longer record an erasure:"), a->gone);
+	print_list(c, _("The name cannot be erased from the following events. They are in logs "
+			"that are now read-only, because the log was closed or its author was "
+			"revoked:"), a->gone);
 }
 
 void erase_say_done(struct context *c, const Trac__EraseReply *r, const struct erase_files *e,
@@ -158,11 +161,11 @@ void erase_say_done(struct context *c, const Trac__EraseReply *r, const struct e
 		wrap_format(c->out, "%s\n", _("The events no longer contain the name. Older backups still "
 					      "do: trac doctor lists them."));
 	else if (r->recorded)
-		wrap_format(c->out, "%s\n", _("The events were recorded again without the name. "
-					      "Connected nodes erase the name within seconds, and "
-					      "remove it from their files within a day. Older "
-					      "backups still contain the name: trac doctor will "
-					      "list them tomorrow."));
+		wrap_format(c->out, "%s\n", _("The name has been erased from the events. Connected "
+					      "nodes stop showing it within seconds, and delete it "
+					      "from their disks within a day. Older backups still "
+					      "contain the name. To list them, run trac doctor "
+					      "tomorrow, when this cleanup is done."));
 	erase_say_left(c, e, a);
 }
 

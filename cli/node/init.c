@@ -84,9 +84,9 @@ static int take_authority(struct plan *p, const char *key, struct fault *f)
 	if (read_authority(p, key, f) < 0)
 		return -1;
 	return !is_standalone(p->home.network) ? 0
-		: fault_set(f, FAULT_INPUT, "you cannot join a network with this key, because it "
-			    "belongs to a standalone workshop. Ask the network's authority for its "
-			    "key");
+		: fault_set(f, FAULT_INPUT, "the key that you gave belongs to a standalone "
+			    "workshop, not to a network. To join a network, ask its operator for "
+			    "the authority's public key");
 }
 
 static int take_title(struct plan *p, const char *text, struct fault *f);
@@ -1164,23 +1164,23 @@ static const struct option_row option[] = {
 const struct verb verb_init = {
 	.name = "init", .operands = "[standalone|workshop|hub|authority]",
 	.summary = N_("create a node, with its data directory, keys and settings"),
-	.manual = N_("Creates the data directory given by --home (mode 0700), with tracd.conf, "
-		     "authority.vkey,\n"
-		     "store/, and the secret keys in keys/. An existing node is never overwritten. "
-		     "Without\n"
-		     "--home, root creates the node of the installed service, which belongs to the "
-		     "user tracd.\n"
-		     "In a terminal, the command asks for missing options, and offers to save an "
-		     "encrypted copy\n"
-		     "of the keys on another disk.\n\n"
-		     "A standalone workshop needs no network, only --name and --commune. To join a "
-		     "network later\n"
-		     "with its whole history, run trac init workshop on that node. Until the node "
-		     "is admitted,\n"
-		     "trac init standalone makes it standalone again.\n\n"
-		     "When root runs the command in a terminal, or creates a standalone workshop, "
-		     "the command also\n"
-		     "starts the installed service and gives access to the user who ran sudo.\n\n"
+	.manual = N_("Creates a node in the data directory given by --home (mode 0700). It "
+		     "contains\n"
+		     "tracd.conf, authority.vkey, store/, and the secret keys in keys/. An "
+		     "existing\n"
+		     "node is never overwritten. In a terminal, the command asks for missing\n"
+		     "options, and offers to save an encrypted copy of the keys on another disk.\n"
+		     "\n"
+		     "To set up the installed tracd service, run the command with sudo and "
+		     "without\n"
+		     "--home. The node then belongs to the user tracd. In a terminal, the command\n"
+		     "also starts the service and gives your account access to it. In a script, "
+		     "it\n"
+		     "does so only for a standalone workshop.\n\n"
+		     "A standalone workshop works without a network, and needs only --name and\n"
+		     "--commune. It can join a network later and keep its whole history: run\n"
+		     "trac init workshop on the same node. If you change your mind before the\n"
+		     "network admits the node, run trac init standalone.\n\n"
 		     "Examples:\n"
 		     "  sudo trac init\n"
 		     "  sudo trac init standalone --name \"Envie Strasbourg\" --commune 67482"),

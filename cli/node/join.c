@@ -245,7 +245,7 @@ static const struct option_row option[] = {
 const struct verb verb_join = {
 	.name = "join",
 	.operands = "[INVITATION|LINE]",
-	.summary = N_("join a network with an invitation; print or add a join line"),
+	.summary = N_("join a network, add a peer, or print this node's key and address"),
 	.manual = N_(
 		"With INVITATION (the text that trac invite prints), this machine joins a\n"
 		"network. On a new machine, the command creates the node, has it admitted and\n"

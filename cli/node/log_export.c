@@ -271,8 +271,8 @@ static void export_tell(struct export *e)
 	}
 	progress_end(&e->progress);
 	if (!e->c->quiet)
-		fprintf(e->c->out, _("log %s: entries: %s; tiles (export files) written: %s, "
-				     "already exported: %s\n"),
+		fprintf(e->c->out, _("exported the log %s (entries: %s). Data files written: %s. "
+				     "Data files kept from an earlier export: %s\n"),
 			safe(l->head.origin), number_text(l->head.size, e->c->french, n[0]),
 			number_text(e->written, e->c->french, n[1]),
 			number_text(e->kept, e->c->french, n[2]));

@@ -103,8 +103,9 @@ static int log_proof_print(const struct context *c, const struct held *h, const 
 		number_text(l->head.size, c->french, n));
 	fprintf(c->out, _("wrote %s: the raw bytes of the log entry\n"), safe(entry));
 	if (is_void)
-		fputs(_("The entry is in the log, but after the point at which the network's "
-			"authority revoked the log's author or closed the log.\n"),
+		fputs(_("The entry is in the log, but comes after the log's official end. The "
+			"network's\n"
+			"authority set that end when it closed the log or revoked its author.\n"),
 		      c->out);
 	if (l->has_key)
 		fprintf(c->out, _("Anyone can verify the proof with: trac verify --vkey %s --entry "

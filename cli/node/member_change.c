@@ -434,15 +434,19 @@ static int run_epoch(struct context *c, const struct arguments *a, struct fault 
 const struct verb verb_member_epoch = {
 	.name = "member epoch", .operands = "FILE",
 	.summary = N_("let a member start a new log, called an epoch (authority only)"),
-	.manual = N_("Ends a member's log and lets the member start a new one, for example after "
-		     "the member has\n"
-		     "lost part of the log. FILE is the request that the member wrote with\n"
-		     "trac recover --new-epoch. Confirm the request with the member first.\n\n"
-		     "Other nodes may hold entries of the old log that come after its declared "
-		     "end. These entries,\n"
-		     "called orphans, are still included in device histories and indicators, "
-		     "unless they are\n"
-		     "disputed because the member signed two different versions of the old log.\n\n"
+	.manual = N_("Closes a member's log and lets the member start a new one. Use it, for\n"
+		     "example, when a member has lost part of its log. FILE is the request that "
+		     "the\n"
+		     "member wrote with trac recover --new-epoch. Confirm the request with the\n"
+		     "member first.\n\n"
+		     "The old log is closed at the last signed entry that the member still has.\n"
+		     "Other nodes may hold entries that the member has lost, called orphans. "
+		     "Orphans\n"
+		     "are kept, and normally still count in device histories and indicators. If "
+		     "the\n"
+		     "member signed two conflicting versions of the old log, an orphan counts "
+		     "only\n"
+		     "if it is in both versions.\n\n"
 		     "Example:\n"
 		     "  sudo trac member epoch epoch.request"),
 	.json = "{\"member\": NAME, \"epoch\", \"ends_at\": N, \"reason\": WORD}",

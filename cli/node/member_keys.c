@@ -310,9 +310,11 @@ static int guardians_read(struct guardians *g, const struct arguments *a, const 
 	if (*end || a->count - 1 > GUARDIANS_MAX || g->needs == 0 ||
 	    (int)g->needs > a->count - 1)
 		return fault_set(f, FAULT_USAGE, "cannot require \"%s\" signatures from %d "
-						 "guardians. Give the number of guardians who must "
-						 "sign to replace the authority's key, then 1 to "
-						 "%d guardian keys",
+						 "guardians. The first argument is how many "
+						 "guardians must sign to replace the authority's "
+						 "key. It must be between 1 and the number of "
+						 "guardians. The other arguments are the "
+						 "guardians' public keys (at most %d)",
 						 a->operand[0], a->count - 1, GUARDIANS_MAX);
 	snprintf(name, sizeof name, "%s/guardian", network);
 	for (int i = 1; i < a->count; i++) {

@@ -494,7 +494,7 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 
 static const struct option_row option[] = {
 	{ "others", 0, NULL, false,
-	  N_("list records left out of the answer because the name is only similar") },
+	  N_("list the records with a similar name, which the answer leaves out") },
 	{ NULL, 0, NULL, false, NULL },
 };
 

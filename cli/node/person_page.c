@@ -16,12 +16,12 @@ static const struct {
 			   N_("Similar names in the address book or among the recipients of "
 			      "devices:") },
 	[SECTION_GAVE] = { N_("Devices that you gave:"), N_("Devices given:") },
-	[SECTION_RECEIVED] = { N_("Devices that you received, and other hand-over records in which "
-				  "you are mentioned:"),
+	[SECTION_RECEIVED] = { N_("Devices that you received, or whose hand-over record mentions "
+				  "you:"),
 			       N_("Hand-overs:") },
-	[SECTION_EVENTS] = { N_("Entries in our log that mention you, either by the code that "
-				"replaces your name or by the text shown below. Other members of "
-				"the network can read these entries:"),
+	[SECTION_EVENTS] = { N_("Our log mentions you in the entries below, which other members of "
+				"the network can read. Each entry contains either the text shown, "
+				"or a code that we use instead of your name:"),
 			     N_("Events:") },
 	[SECTION_TYPED] = { N_("Texts that only this workshop can read:"), N_("Typed texts:") },
 	[SECTION_NOTES] = { N_("Notes on devices, which only this workshop can read:"),

@@ -52,10 +52,11 @@ static const char *when_answered(const Trac__Recovery *r, bool consented)
 static void print_text(struct context *c, const Trac__Recovery *r, bool consented)
 {
 	if (!r->quarantine && r->keys_wait) {
-		fprintf(c->out, _("Nothing is published, because this node's keys are not yet "
-				  "allowed to sign its log.\n"
-				  "Either its new keys await the authority's approval, or the "
-				  "network knows it under other keys.\n"
+		fprintf(c->out, _("This node publishes nothing, because the network does not "
+				  "accept its keys yet.\n"
+				  "If the keys are new, the authority may still have to approve "
+				  "them. Otherwise,\n"
+				  "the list of members has different keys for this node.\n"
 				  "Entries signed so far: %" PRIu64 ". Run trac status for "
 				  "details.\n"),
 				r->signed_size);
@@ -128,24 +129,25 @@ static int run_from(struct context *c, const char *key, struct fault *f)
 	char setting[2 * LINK_KEY_SIZE + 32];
 	uint8_t bytes[LINK_KEY_SIZE];
 	if (hex_read(bytes, sizeof bytes, key) < 0)
-		return fault_set(f, FAULT_USAGE, "--from needs a link key of 64 hexadecimal "
-						 "digits, which identifies a workshop's "
-						 "connections. To see the key, run trac status "
-						 "--detail at that workshop");
+		return fault_set(f, FAULT_USAGE, "--from needs a workshop's key (64 hexadecimal "
+						 "digits). Choose a workshop of this network, run "
+						 "trac status --detail there, and copy the value "
+						 "shown as \"link key\"");
 	if (!lacks_member_log(c->home))
-		return fault_set(f, FAULT_REFUSED, "either tracd is not running, or this node does "
-						   "not need --from. The option is only for an "
-						   "authority that has lost its list of members. "
-						   "To check, run trac status");
+		return fault_set(f, FAULT_REFUSED, "cannot use --from. This option works only on "
+						   "an authority that has lost its list of "
+						   "members, and only while tracd is running. Run "
+						   "trac status to check both conditions");
 	snprintf(setting, sizeof setting, "peers += {\"%s\"}", key);
 	if (conf_add(c->home, setting, NULL, f) < 0 || client_reload(c->home, f) < 0)
 		return -1;
 	if (c->json)
 		return json_print(c->out, json_pack("{s:s}", "peer", key), f);
 	if (!c->quiet)
-		wrap_format(c->out, "%s\n", _("The workshop with that key may now connect, and "
-					      "will send the member log to this node within a "
-					      "minute. Check the result with trac members."));
+		wrap_format(c->out, "%s\n", _("The workshop that you specified may now connect. "
+					      "Within a minute, this node will get its lost list "
+					      "of members back from that workshop. Check the "
+					      "result with trac members."));
 	return 0;
 }
 
@@ -234,9 +236,9 @@ static int run_epoch(struct context *c, const struct arguments *a, struct fault 
 	int rc = r ? check_ill(r->recover, f) : -1;
 	if (rc == 0)
 		rc = home_confirm(c->home, given(a, "yes"),
-			_("This node will close its log after the last signed entry that it holds, "
-			  "and start a new log. If other nodes hold later entries of the closed "
-			  "log, those entries (orphans) stay there and are not copied to the new "
+			_("This node will close its log and start a new one. The old log will end "
+			  "at the last signed entry stored here. If other nodes hold later entries "
+			  "of the old log, they keep them. Those entries are not copied to the new "
 			  "log."), f);
 	if (rc == 0)
 		rc = check_same(c, r->recover, f);
@@ -274,8 +276,8 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 
 static const struct option_row option[] = {
 	{ "consent", 0, NULL, false, N_("stop waiting for the peers that have not answered") },
-	{ "from", 0, "KEY", false, N_("restored authority only: link key of a workshop to fetch "
-				      "members from") },
+	{ "from", 0, "KEY", false, N_("on a restored authority: get the list of members back from "
+				      "a workshop. KEY is that workshop's link key") },
 	{ "clock", 0, NULL, false, N_("confirm that this machine's clock is correct again") },
 	{ "new-epoch", 0, NULL, false, N_("write a request to start a new log, for the authority "
 					  "to approve") },
@@ -291,11 +293,12 @@ const struct verb verb_recover = {
 	.name = "recover", .operands = "",
 	.summary = N_("show whether this node is in quarantine (not publishing), and how to end "
 		      "it"),
-	.manual = N_("After a restore, a node is in quarantine: it records events, but publishes "
-		     "nothing until its\n"
-		     "peers have reported how much of its log they hold. This prevents it from "
-		     "signing two versions\n"
-		     "of the log. At least one peer must answer, even with --consent.\n\n"
+	.manual = N_("After a restore, a node is in quarantine: it records events, but does not\n"
+		     "publish them. It first waits for its peers to report how much of its log "
+		     "they\n"
+		     "hold. Otherwise it could sign two conflicting versions of the log.\n\n"
+		     "If some peers will never answer, use --consent to stop waiting for them.\n"
+		     "At least one peer must have answered.\n\n"
 		     "Example:\n"
 		     "  trac recover"),
 	.json = "{\"quarantine\", \"keys_wait\", \"forked\": bool, \"signed_size\", \"known\",\n"

@@ -70,10 +70,10 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	if (is_sealed)
 		return restore_sealed(c, a, sealed, f);
 	if (a->count == 0)
-		return fault_set(f, FAULT_USAGE, "nothing to restore from. Use --from DIR for a "
-						 "backup, or --keys with an encrypted key file "
-						 "(keys.sealed). If you have only unencrypted key "
-						 "files, use --keys and also give the node's role: "
+		return fault_set(f, FAULT_USAGE, "nothing to restore from. For a backup, use "
+						 "--from DIR. For encrypted keys, use --keys "
+						 "keys.sealed. For unencrypted keys, use --keys "
+						 "DIR, and give the node's role as an argument: "
 						 "authority, hub or workshop");
 	if (!given(a, "keys"))
 		return fault_set(f, FAULT_USAGE, "--keys is missing. Give the directory that holds "
@@ -104,15 +104,16 @@ static const struct option_row option[] = {
 const struct verb verb_restore = {
 	.name = "restore", .operands = "[authority|hub|workshop]",
 	.summary = N_("restore a lost node from a backup, or from its keys"),
-	.manual = N_("Restores a node from the backup given by --from, or from the backup in the "
-		     "directory given by\n"
-		     "--keys. If you have only the keys, the events are fetched from the peers, "
-		     "but names, notes,\n"
-		     "recipients and attachments are not restored. Until the peers have answered, "
-		     "the node can record\n"
-		     "events and look up devices, but publishes nothing. An event is lost if "
-		     "neither the backup nor a\n"
-		     "peer holds it.\n\n"
+	.manual = N_("Restores a node from the backup given by --from. Use --keys to say where "
+		     "the\n"
+		     "node's keys are. If that directory also holds a backup, you can omit "
+		     "--from.\n\n"
+		     "Without a backup, the keys are enough to fetch the events from the node's\n"
+		     "peers. Names, notes, recipients and attachments are then not restored. An\n"
+		     "event is lost if neither a backup nor a peer holds it.\n\n"
+		     "The restored node can record events and look up devices at once. It "
+		     "publishes\n"
+		     "nothing until its peers have answered.\n\n"
 		     "Examples:\n"
 		     "  sudo trac restore --check /media/usb/tracd\n"
 		     "  sudo trac restore --from /media/usb/tracd"),

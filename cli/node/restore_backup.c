@@ -142,8 +142,9 @@ static void print_private(const struct context *c, const struct restoring_keys *
 					  "back in the data directory"));
 	else if (k->sealed.beneficiaries > 0)
 		fprintf(c->out, "%s\n", k->has_private ?
-			_("the existing directory private/ was left unchanged, so the backup's "
-			  "keys that identify beneficiaries were not restored") :
+			_("the beneficiaries' secret keys were not restored from the backup. They "
+			  "belong in the directory private/, which already exists and was not "
+			  "overwritten") :
 			_("the backup may have restored beneficiaries who were removed after it "
 			  "was made. Remove each of them again with trac forget TOKEN"));
 }
@@ -188,9 +189,10 @@ static int backup_print(struct context *c, const struct restoring *k, const stru
 	if (k->is_newest)
 		fprintf(c->out, _("the newest backup in that directory is %s\n"), safe(k->from));
 	fprintf(c->out,
-		dngettext("trac", "%s: verified and restored %s entry, including %s from this "
-				  "node\n",
-			  "%s: verified and restored %s entries, %s of them from this node\n",
+		dngettext("trac", "%s: verified and restored %s log entry (entries that this node "
+				  "recorded itself: %s)\n",
+			  "%s: verified and restored %s log entries (entries that this node "
+			  "recorded itself: %s)\n",
 			  b->entries),
 		c->home, number_text(b->entries, c->french, n[0]),
 		number_text(b->own_entries, c->french, n[1]));

@@ -112,8 +112,9 @@ static int restored_print(struct context *c, const struct restoring_keys *k, str
 			home_trac_command(c->home, command), safe(backup));
 	fprintf(c->out, _("To start the node, run: %s\n"), home_start_command(c->home, command));
 	if (is_authority(c->home))
-		wrap_format(c->out, _("The authority will refuse connections until it has its list "
-				      "of members again. What to do once the node has started: "
+		wrap_format(c->out, _("This node is the network's authority, but its list of "
+				      "members was not restored. It will refuse connections until "
+				      "it has that list. Start the node, then follow these steps: "
 				      "%s\n"),
 				    status_regain_members(c->home, advice));
 	return 0;
@@ -136,10 +137,11 @@ int restore_sealed(struct context *c, const struct arguments *a, const char *sea
 	const bool is_whole = rc == 0 && home_path(c->home, "tracd.conf", conf)
 			      && access(conf, F_OK) == 0;
 	if (rc == 0 && !is_whole && !a->count)
-		rc = fault_set(f, FAULT_USAGE, "this key file was written by an older version, and "
+		rc = fault_set(f, FAULT_USAGE, "this key file comes from an older version, and "
 					       "does not identify its node. Repeat the command "
-					       "with the node's role (workshop, hub or authority) "
-					       "and the options that you gave to trac init");
+					       "with workshop, hub or authority as its argument "
+					       "(as in trac restore hub), and add the options that "
+					       "you gave to trac init");
 	if (rc == 0 && is_whole)
 		rc = restore_mark(&made, c->home, f);
 	if (rc == 0 && is_whole)

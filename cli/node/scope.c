@@ -125,17 +125,18 @@ static void print_asked(const struct context *c, const struct scoping *s)
 					  "hold the logs that this node will drop. Run \"trac "
 					  "scope own\" again when two hubs are connected."));
 	if (s->shown > 0)
-		fprintf(c->out, _("This node stores %s events that it does not need. Two hubs have "
-				  "confirmed\n"
-				  "that they hold copies, and their confirmation is valid for an "
-				  "hour.\n"
-				  "To free the space, stop tracd and run trac scope own "
-				  "again.\n"), shown);
+		fprintf(c->out, _("%s unneeded events can now be removed from this node, because "
+				  "two hubs have\n"
+				  "confirmed that they hold copies. To remove them and free the "
+				  "space, stop tracd\n"
+				  "and repeat the command \"trac scope own\" within an "
+				  "hour.\n"), shown);
 	if (s->kept > 0)
-		fprintf(c->out, _("%s events are not needed here, but are kept until two hubs "
-				  "confirm that they hold them\n"
-				  "(hubs asked: %s). Check trac peers, and run trac scope own "
-				  "again later.\n"), kept,
+		fprintf(c->out, _("%s events cannot be removed from this node yet. Two hubs must "
+				  "first confirm\n"
+				  "that they hold copies (hubs asked: %s).\n"
+				  "Check the connections with \"trac peers\", then repeat this "
+				  "command later.\n"), kept,
 			*s->hubs ? s->hubs : _("none"));
 }
 
@@ -143,20 +144,24 @@ static void print_shrunk(const struct context *c, const struct scoping *s)
 {
 	char left[NUMBER_TEXT], kept[NUMBER_TEXT];
 	if (s->shrunk.spared > 0)
-		fprintf(c->out, _("Removed %s events from this node, because two hubs have copies. "
-				  "%s events remain.\n"
-				  "The previous database is kept in store/aside/%s\n"
-				  "until the hubs confirm again that they have the removed "
-				  "events.\n"),
+		fprintf(c->out, _("Removed %s events from this node, because two hubs have "
+				  "copies.\n"
+				  "%s events remain. As a precaution, the previous database is "
+				  "kept for at least\n"
+				  "a week, in store/aside/%s. It is then deleted if the hubs still "
+				  "have\n"
+				  "their copies.\n"),
 			number_text(s->shrunk.spared, c->french, left),
 			number_text(s->shrunk.holds, c->french, kept), s->shrunk.old);
 	else
-		fprintf(c->out, "%s\n", _("Nothing was dropped from the database: two hubs must "
-					  "first confirm that they\n"
-					  "hold the events. To ask them, run trac scope own while "
-					  "tracd is running.\n"
-					  "Then stop tracd, and run trac scope own again to drop "
-					  "the events."));
+		fprintf(c->out, "%s\n", _("No space was freed. This node drops other members' logs "
+					  "only after two hubs\n"
+					  "have confirmed that they hold copies. This takes two "
+					  "steps:\n"
+					  "  1. To ask the hubs, start tracd and run \"trac scope "
+					  "own\".\n"
+					  "  2. To drop the logs, stop tracd and repeat that "
+					  "command within an hour."));
 }
 
 /* Prints the scope in effect, and the setting if it differs or is all that is known. */
@@ -167,10 +172,10 @@ static void print_effect(const struct context *c, const struct scoping *s)
 		    "members that recorded events about its devices. It queries hubs for the rest")
 		: _("all: this node keeps all logs"));
 	if (s->own && !s->running)
-		wrap_format(c->out, "%s\n", _("tracd is not running, so the scope shown above is "
-					      "the configured one, and may not be in effect yet. A "
-					      "node keeps all logs until it has been connected to "
-					      "two hubs."));
+		wrap_format(c->out, "%s\n", _("tracd is not running, so the line above shows only "
+					      "what is configured. This node may in fact still "
+					      "keep all logs, because the setting takes effect "
+					      "only after the node has connected to two hubs."));
 	else if (s->own && !s->own_now)
 		wrap_format(c->out, "%s\n", _("The scope is set to \"own\" (keep only the logs "
 					      "that concern this node), but the node keeps all "
@@ -238,17 +243,18 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 const struct verb verb_scope = {
 	.name = "scope", .operands = "[own|all]",
 	.summary = N_("show or change which logs this node keeps"),
-	.manual = N_("The scope decides which logs this node keeps. With \"all\", the node keeps "
-		     "every log. With\n"
-		     "\"own\", it keeps its own log, the member log, and the logs of its partners "
-		     "(the members that\n"
-		     "recorded an event about one of its devices). It queries two hubs for "
-		     "everything else.\n\n"
-		     "To free disk space, run trac scope own twice. First with tracd running: two "
-		     "hubs confirm\n"
-		     "that they hold the logs to be dropped. Then, within an hour and with tracd "
-		     "stopped: the\n"
-		     "database is rewritten without them.\n\n"
+	.manual = N_("The scope decides which logs this node keeps. With \"all\", it keeps every "
+		     "log.\n"
+		     "With \"own\", it keeps only its own log, the list of members, and the logs "
+		     "of\n"
+		     "members that recorded an event about one of its devices. It queries two "
+		     "hubs\n"
+		     "for everything else.\n\n"
+		     "To free the disk space that the other logs use, follow two steps:\n"
+		     "  1. While tracd is running, run \"trac scope own\". This asks two hubs to\n"
+		     "     confirm that they hold copies of those logs.\n"
+		     "  2. Within an hour, stop tracd and repeat the command. This rewrites the\n"
+		     "     database without those logs.\n\n"
 		     "Example:\n"
 		     "  sudo trac scope own"),
 	.json = "{\"scope\": \"own\" or \"all\", \"in_effect\": \"own\" or \"all\" or null,\n"

@@ -350,10 +350,10 @@ static int covers_there(struct sending *s, const char *name, struct fault *f)
 	if (rc > 0)
 		rc = store_backup_covers_told(&s->home->self.key, (char *)held.data, name, file, f);
 	else if (rc == 0 && !old.is_of_home)
-		rc = fault_set(f, FAULT_REFUSED, "this backup was made before the node was "
-						 "restored, so it may hold data that the restore "
-						 "did not bring back. If you are sure that no data "
-						 "was lost, delete the backup on the remote "
+		rc = fault_set(f, FAULT_REFUSED, "this backup dates from before the node was "
+						 "restored, so it may hold data that the node no "
+						 "longer has. If you are sure that nothing is "
+						 "missing, delete the backup by hand on the remote "
 						 "machine");
 	buffer_clear(&held);
 	return rc == 0 ? covers_files(s, name, &old, f) : rc;

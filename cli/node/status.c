@@ -64,10 +64,11 @@ const char *status_regain_members(const char *home, char out[SAID_ROOM])
 {
 	char trac[COMMAND_MAX];
 	home_trac_command(home, trac);
-	snprintf(out, SAID_ROOM, _("get the list of members from another node. Run trac join on a "
-				   "hub, copy the line that it prints, and run here: %sjoin LINE. "
-				   "If there is no hub, run trac status --detail at a workshop, "
-				   "copy its \"link key\", and run here: %srecover --from "
+	snprintf(out, SAID_ROOM, _("get the list of members back from a hub. On the hub, run trac "
+				   "join to print its key and address on one line. Copy that line, "
+				   "and run on this machine: %sjoin LINE. If the network has no "
+				   "hub, run trac status --detail at a workshop. Copy its \"link "
+				   "key\", and run on this machine: %srecover --from "
 				   "KEY"), trac, trac);
 	return out;
 }
@@ -257,19 +258,21 @@ static void say_sent(struct context *c, const Trac__StatusReply *s, bool is_note
 	else if (is_noted)
 		return;
 	else if (!s->has_delivered)
-		say_say(c, "%s", _("The next connection will show whether all events have been "
-				   "sent."));
+		say_say(c, "%s", _("This node does not know yet whether other nodes have all its "
+				   "events. It will find out when it next connects to one."));
 	else if (s->has_delivered_said_ms)
-		say_say(c, dngettext("trac", "As of %s, another node had a copy of the %s event "
-					     "recorded here.",
-				     "As of %s, another node had a copy of all %s events recorded "
-				     "here.",
+		say_say(c, dngettext("trac", "As of %s, another node had a copy of everything "
+					     "recorded here (%s event in total).",
+				     "As of %s, another node had a copy of everything recorded "
+				     "here (%s events in total).",
 				     s->own_size),
 			time_text(s->delivered_said_ms, clock_zone(s->delivered_said_ms), c->french,
 				  time), number_text(s->own_size, c->french, number));
 	else
-		say_say(c, dngettext("trac", "Everything has been sent: %s event, on %s.",
-				     "Everything has been sent: %s events, the last one on %s.",
+		say_say(c, dngettext("trac", "Everything has been sent: %s event in total, "
+			"recorded on %s.",
+				     "Everything has been sent: %s events in total, the last one "
+				     "recorded on %s.",
 				     s->own_size),
 		    number_text(s->own_size, c->french, number), time);
 }
@@ -328,10 +331,10 @@ static void status_say(struct context *c, const Trac__StatusReply *s,
 		const uint64_t behind = sql_behind(s, &sql);
 		if (behind)
 			say_say(c, dngettext("trac",
-				"%s event is waiting to be copied to PostgreSQL, last updated on "
-				"%s.",
-					     "%s events are waiting to be copied to PostgreSQL, "
-					     "last updated on %s.", behind),
+				"%s event is waiting to be copied to PostgreSQL. PostgreSQL last "
+				"received events on %s.",
+					     "%s events are waiting to be copied to PostgreSQL. "
+					     "PostgreSQL last received events on %s.", behind),
 				number_text(behind, c->french, number),
 				time_text(sql.since_ms, clock_zone(sql.since_ms), c->french, time));
 		else
@@ -418,8 +421,8 @@ static void status_detail(struct context *c, const Trac__StatusReply *s)
 		print_count(c, _("  to be indexed  "), s->index_tail);
 	print_count(c, _("logs             "), s->logs);
 	if (s->few_hubs)
-		fprintf(c->out, _("  too few hubs   %s (logs with fewer hub cosignatures than "
-				  "witness_policy, which is %u)\n"),
+		fprintf(c->out, _("  too few hubs   %s (logs not cosigned by enough hubs; the "
+				  "setting witness_policy requires %u)\n"),
 			number_text(s->few_hubs, c->french, size), (unsigned)s->witness_policy);
 	print_count(c, _("connections      "), s->links);
 	for (size_t i = 0; i < s->n_dial; i++)

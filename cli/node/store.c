@@ -284,11 +284,14 @@ static void print_text(const struct store_told *k, const struct repair *r)
 	}
 	fprintf(c->out, r->confirmed
 		? _("entries kept: %s\n"
-		    "entries to fetch from peers: %s\n"
-		    "unsigned entries, set aside until that fetch is complete: %s\n"
+		    "entries to download again from peers: %s\n"
+		    "unsigned entries saved, to be added back after the download: %s\n"
 		    "entries lost: %s\n")
-		: _("entries that a repair would keep: %s; fetch again from peers: %s; put back in "
-		    "the log after that fetch: %s; lose: %s\n"),
+		: _("expected result of a repair:\n"
+		    "  entries kept: %s\n"
+		    "  entries to download again from peers: %s\n"
+		    "  unsigned entries saved, to be added back after the download: %s\n"
+		    "  entries lost: %s\n"),
 		number_text(r->kept, c->french, n[0]), number_text(r->fetched, c->french, n[1]),
 		number_text(r->aside, c->french, n[2]), number_text(r->lost, c->french, n[3]));
 	if (r->confirmed)

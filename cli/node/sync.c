@@ -106,10 +106,11 @@ void sync_say(const struct sync_told *t, bool french, FILE *out)
 		fprintf(out, _("Events waiting to be signed on this node: %s.\n"),
 			number_text(t->waiting, french, waiting));
 		fputs(t->confirmed
-		      ? _("This node needs a reply from a hub before it signs its waiting events.\n"
-			  "To get the reply, take the USB drive to a hub, sync it there, and bring "
-			  "it back.\n"
-			  "The events are also signed if this node connects to the network.\n")
+		      ? _("Before this node signs its waiting events, a hub must confirm that the "
+			  "node's\n"
+			  "log is up to date. Either connect this node to the network, or take the "
+			  "USB\n"
+			  "drive to a hub, sync it there, and bring it back.\n")
 		      : _("This node will sign the waiting events when it connects to the "
 			  "network.\n"
 			  "If offline signing is set up, it also signs them when the USB drive "
@@ -523,11 +524,17 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	else if (rc == 0 && !c->quiet)
 		sync_say(&s->result, c->french, c->out);
 	if (rc == 0 && !c->json && !c->quiet && sync_may_ask(&s->result))
-		fputs(_("Events must be signed before they are shared, and signing normally needs "
-			"the network. If this workshop has no connection, run: trac sync --sign "
-			"DIR\n"
-			"The workshop will then sign its new events each time you bring this USB "
-			"drive back from a hub.\n"), c->out);
+		fputs(_("Events must be signed before they are shared. Before it signs, a "
+			"workshop\n"
+			"needs confirmation that its log is up to date, which normally comes over "
+			"the\n"
+			"network. If this workshop has no connection, the USB drive can carry "
+			"that\n"
+			"confirmation. New events are then signed each time you bring the drive "
+			"back\n"
+			"from a hub.\n"
+			"To allow this, run trac sync --sign followed by the path of the USB "
+			"drive.\n"), c->out);
 	for (int i = 0; i <= SHEETS_FILES_MAX; i++) {
 		free((void *)s->lacks[i].data);
 		free((void *)s->word[i].data);
@@ -540,10 +547,12 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 }
 
 static const struct option_row option[] = {
-	{ "sign", 0, NULL, false, N_("let this offline node sign its new events each time this USB "
-				     "drive returns from a hub, which confirms that the node is "
-				     "not an outdated copy. Do not use this option if a copy of "
-				     "this node runs on another machine") },
+	{ "sign", 0, NULL, false, N_("let this node sign its events while offline. Before it "
+				     "signs, a hub must confirm that the node is not an outdated "
+				     "copy. With this option, the USB drive brings that "
+				     "confirmation each time it returns from a hub. Do not use "
+				     "this option if a copy of this node runs on another "
+				     "machine") },
 	{ "yes", 'y', NULL, false, N_("do not ask for confirmation") },
 	{ NULL, 0, NULL, false, NULL },
 };

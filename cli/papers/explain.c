@@ -291,8 +291,8 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 static const struct option_row option[] = {
 	ASKED_OPTIONS,
 	{ "at", 0, "PATH", false,
-	  N_("count only the events that were counted for previously published indicators; PATH is "
-	     "the directory that --publish wrote, or its file horizon.txt") },
+	  N_("use the data as it was when indicators were published earlier. PATH is the directory "
+	     "that --publish wrote at that time, or the file horizon.txt in it") },
 	{ "limit", 0, "N", false, N_("list only the newest N devices or events") },
 	{ "csv", 0, NULL, false, N_("print CSV: UTF-8, commas, CRLF, decimal points") },
 	{ NULL, 0, NULL, false, NULL },

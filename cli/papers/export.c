@@ -292,11 +292,11 @@ static int write_reuse(struct exporting *e, struct template *t, bool progress, s
 		       ? -1 : reuse_rows(r, template_row, t, f);
 	const char *lacks = rc == 0 ? reuse_without_siret(r) : NULL;
 	if (lacks && !e->c->quiet)
-		fprintf(e->c->err, _("the workshop %s has no SIRET in the member log. To add it to "
-				     "the export, edit a copy of the template eco-organisme.csv "
-				     "(see man trac). Below the column title \"siret\", type = "
-				     "(for a fixed value) and the SIRET, as in "
-				     "=73282932000074\n"), lacks);
+		fprintf(e->c->err, _("the workshop %s has no SIRET in the member log. To add the "
+				     "number to the export, edit a copy of the template "
+				     "eco-organisme.csv (see man trac). In the cell below the "
+				     "title \"siret\", write an equals sign (which marks a fixed "
+				     "value) and the number, as in =73282932000074\n"), lacks);
 	reuse_end(r);
 	return rc;
 }
@@ -408,8 +408,9 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	if (e.choice.reuse && !given(a, "as") && !strcmp(e.as, "json"))
 		e.as = "csv";
 	if (e.choice.reuse && (!strcmp(e.as, "json") || !strcmp(e.as, "epcis")))
-		return fault_set(f, FAULT_USAGE, "trac export reuse can only write a table. Use "
-						 "--as csv, --as xlsx or a template");
+		return fault_set(f, FAULT_USAGE, "trac export reuse cannot write JSON or EPCIS. "
+						 "Set --as to csv, xlsx, or the name of a table "
+						 "template");
 	if (open_out(&e, f) < 0)
 		return -1;
 	e.choice.out = e.out;
@@ -443,25 +444,25 @@ static const struct option_row option[] = {
 const struct verb verb_export = {
 	.name = "export", .operands = "devices|events|reuse", .least = 1, .most = 1,
 	.summary = N_("export devices or events for other software"),
-	.manual = N_("Exports devices or events as JSON, CSV, a workbook or EPCIS. --from, --to "
-		     "and --member\n"
-		     "select the devices that have an event in those months, or by that member. "
-		     "Personal\n"
-		     "data is never exported.\n\n"
-		     "A template (CSV or a workbook) defines the table that a partner expects. "
-		     "Line 1 has the\n"
-		     "column titles. Line 2 has the field for each column, such as serial, model "
-		     "or\n"
-		     "graded.grade. An optional line 3 translates values: "
-		     "reuse=Réemploi|weee=DEEE. Store\n"
-		     "templates in the subdirectory export of the data directory.\n\n"
-		     "trac export reuse totals a quarter for an éco-organisme. Its columns, flows "
-		     "and default\n"
-		     "weights are proposals that the éco-organisme must accept. To change them, "
-		     "copy\n"
-		     "eco-organisme.csv and usual-weights.csv from /usr/share/tracd/export to "
-		     "that\n"
-		     "subdirectory, and edit the copies in a spreadsheet.\n\n"
+	.manual = N_("Exports devices or events as JSON, CSV, a workbook or EPCIS. Personal data "
+		     "is\n"
+		     "never exported.\n\n"
+		     "--from and --to give a range of months, and select the devices that have an\n"
+		     "event in it. --member selects those with an event recorded by that member.\n"
+		     "\n"
+		     "A template (CSV or a workbook) defines the table that a partner expects.\n"
+		     "Line 1 has the column titles. Line 2 has the field for each column, such as\n"
+		     "serial, model or graded.grade. An optional line 3 translates values:\n"
+		     "reuse=Réemploi|weee=DEEE. Store templates in the subdirectory export of the\n"
+		     "data directory.\n\n"
+		     "\"trac export reuse\" writes the quarterly report for an éco-organisme (a "
+		     "French\n"
+		     "body that organises reuse and recycling). The report's columns, equipment\n"
+		     "categories and default weights are only proposals, which that body must\n"
+		     "accept. To change them, copy eco-organisme.csv and usual-weights.csv from\n"
+		     "/usr/share/tracd/export to your export subdirectory, and edit the copies in "
+		     "a\n"
+		     "spreadsheet.\n\n"
 		     "Example:\n"
 		     "  trac export devices --from 2026-01 -o devices.xlsx"),
 	.json = "One object per line: a device as in trac show --json, or an EVENT\n"

@@ -206,9 +206,9 @@ int export_period(struct context *c, const struct export_choice *choice, export_
 	if (rc == 0 && p.is_cut)
 		wrap_format(
 			c->err,
-			_("Warning: this export is incomplete, because one device identifier has "
-			  "more events than a query can return. The devices with that identifier "
-			  "are missing, or lack some events.\n"));
+			_("Warning: this export is incomplete. A serial number or other identifier "
+			  "appears in more events than one query can return. Any device that has "
+			  "this identifier is missing from the export, or lacks some events.\n"));
 	for (unsigned i = 0; i < p.log_count; i++)
 		free(p.log[i].bits);
 	free(p.log);

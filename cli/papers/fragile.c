@@ -131,8 +131,10 @@ static int fragility_read(const char *text, unsigned *out, struct fault *f)
 	uint64_t n;
 	snprintf(whole, sizeof whole, "%.30s%s", text, strpbrk(text, ".,") ? "" : ".00");
 	if (value_number("ifn_cents", whole, &n, f) < 0 || n < 100 || n > FRAGILITY_MAX)
-		return fault_set(f, FAULT_INPUT, "'%.30s' is not a digital fragility index: "
-						 "expected a number from 1 to 10", text);
+		return fault_set(f, FAULT_INPUT, "'%.30s' is not a valid score for the digital "
+						 "fragility index (IFN, a measure of digital "
+						 "exclusion): expected a number from 1 to "
+						 "10", text);
 	*out = (unsigned)n;
 	return 0;
 }
@@ -370,10 +372,10 @@ int indicators_fragile(struct context *c, const struct arguments *a, struct faul
 	struct territories t = { .count = 0 };
 	if (given(a, "by") || given(a, "recompute") || given(a, "budget") || given(a, "target") ||
 	    a->count > 1 || (a->count == 1 && figure_find(a->operand[0]) != figure_find(FIGURE)))
-		return fault_set(f, FAULT_USAGE, "--population only computes the indicator I23 by "
-						 "département. Remove any other indicator name "
-						 "from the command, and the options --by, "
-						 "--budget, --target and --recompute");
+		return fault_set(f, FAULT_USAGE, "--population always computes the indicator I23 "
+						 "by département. You cannot combine it with "
+						 "another indicator, or with --by, --budget, "
+						 "--target or --recompute");
 	for (unsigned i = 0; given_at(a, "population", i); i++) {
 		if (territories_read(&t, given_at(a, "population", i), f) < 0)
 			return -1;

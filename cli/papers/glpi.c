@@ -677,8 +677,9 @@ static int print(struct work *w, struct fault *f)
 	print_serials(c, _("devices that the donor announced, but that never arrived (only their "
 			   "comment in GLPI was updated):"),
 			 w->missing);
-	print_serials(c, _("devices that were lost, or may have left the workshop with data (only "
-			   "their comment in GLPI was updated; set their status yourself):"),
+	print_serials(c, _("these devices were lost, or may have left the workshop with data. "
+			   "Their comment in GLPI was updated, but you must choose their status "
+			   "yourself:"),
 		      w->unsettled);
 	return 0;
 }

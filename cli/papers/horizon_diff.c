@@ -76,9 +76,9 @@ static void say_device(const struct totals *t, const Trac__ChangedDevice *d)
 	fputc('\n', t->c->out);
 	if (d->joined)
 		fprintf(t->c->out, "   %s\n",
-			_("this device has no new or removed event, but is now counted "
-			  "differently. Either a member was revoked, or an event about another "
-			  "device changed which records belong to this one"));
+			_("the indicators changed for this device, although no event was added or "
+			  "removed. Either a member was revoked, or another device's event "
+			  "affected this one (for example, by merging the two devices)"));
 	for (size_t i = 0; i < d->n_entry && !d->joined; i++)
 		fprintf(t->c->out, "   %s %s: %s\n", d->entry[i]->gone ? "-" : "+",
 			safe(d->entry[i]->reference), kind_of(d->entry[i], t->c->french));
@@ -215,14 +215,17 @@ static const struct option_row option[] = {
 
 const struct verb verb_indicators_diff = {
 	.name = "indicators diff", .operands = "BEFORE [AFTER]",
-	.summary = N_("list the devices that changed the indicators after a publication"),
-	.manual = N_("Lists the devices that count differently in two publications. BEFORE and "
-		     "AFTER\n"
-		     "are directories written by trac indicators --publish, or their horizon.txt.\n"
-		     "Without AFTER, the current data is used. Each device is listed with the "
-		     "affected\n"
-		     "indicators and the entries that caused the change (+ added, - no longer "
-		     "counted).\n\n"
+	.summary = N_("show, device by device, why indicators differ from published values"),
+	.manual = N_("Explains why the indicators differ between two published reports. BEFORE "
+		     "and\n"
+		     "AFTER are directories that trac indicators --publish wrote. You can also "
+		     "give\n"
+		     "the file horizon.txt from each directory. Without AFTER, the command "
+		     "compares\n"
+		     "BEFORE with the current data.\n\n"
+		     "The output lists each device that accounts for a difference. It shows which\n"
+		     "indicators changed, and the log entries that caused the change (+ added,\n"
+		     "- no longer counted).\n\n"
 		     "Example:\n"
 		     "  trac indicators diff publication/2026"),
 	.json = "{\"devices\": [{\"device\": string or null,\n"

@@ -198,10 +198,10 @@ static void print_horizon(struct context *c, const struct indicators *a)
 				      "from the indicators about households): %s\n"),
 			    number_text(a->unsaid, c->french, n[2]));
 	if (r->all_unattributed)
-		wrap_format(c->out, _("devices handed over, with département and recipient "
-				      "category still unknown: %s\n"
-				      "  (only hubs get these details, on the 3rd of the month "
-				      "after the hand-over)\n"),
+		wrap_format(c->out, _("hand-overs for which this node lacks the recipient's "
+				      "département and category: %s\n"
+				      "  (workshops send these details only to hubs, on the 3rd of "
+				      "the month after the hand-over)\n"),
 			    number_text(r->all_unattributed, c->french, n[2]));
 	if (r->any_silent)
 		wrap_format(c->out, _("a workshop has recorded nothing for over 31 days, so sums may be "
@@ -484,7 +484,8 @@ static size_t differences(struct context *c, const Trac__IndicatorReply *was,
 			continue;
 		count++;
 		if (!c->json)
-			fprintf(c->out, _("%s: %llu before, %llu now\n"), safe(a ? a->id : b->id),
+			fprintf(c->out, _("indicator %s: %llu before recomputing, %llu "
+					  "after\n"), safe(a ? a->id : b->id),
 				(unsigned long long)(a ? a->numerator : 0),
 				(unsigned long long)(b ? b->numerator : 0));
 	}
@@ -567,24 +568,27 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 static const struct option_row option[] = {
 	ASKED_OPTIONS,
 	{ "by", 0, "GROUP", false,
-	  N_("group the results by month, quarter, year, department, region, structure (workshop), "
-	     "type, party (such as the donor), origin, destination, public (recipient category) or "
-	     "donor-type. You can combine up to three: month,department") },
+	  N_("group the results. For periods, use month, quarter or year. For places, use "
+	     "department or region. For workshops, use structure. For devices, use type, origin or "
+	     "destination. For donors and other partners, use party. For kinds of donor, use "
+	     "donor-type. For categories of recipient, use public. You can combine up to three, as "
+	     "in month,department") },
 	{ "budget", 0, "EUROS", false,
 	  N_("the period's budget in euros; also prints how it splits into an advance payment (40 "
 	     "%) and the balance") },
 	{ "target", 0, "N", false,
 	  N_("the target number of devices for low-income households; also prints the progress") },
 	{ "population", 0, "FILE", true,
-	  N_("print devices given to low-income households per 10,000 inhabitants, by département "
-	     "(indicator I23). FILE (CSV or workbook) gives each département's population, digital "
-	     "fragility index, or both") },
+	  N_("print indicator I23 for each département: the number of devices given to low-income "
+	     "households, per 10,000 inhabitants. FILE (CSV or workbook) supplies the populations. "
+	     "To show the digital fragility index (IFN) too, add it as a column of FILE, or repeat "
+	     "--population with a second file") },
 	{ "recompute", 0, NULL, false,
 	  N_("recompute the indicators from all events, and report any difference") },
 	{ "csv", 0, NULL, false, N_("print CSV: UTF-8, commas, CRLF, decimal points") },
 	{ "at", 0, "PATH", false,
-	  N_("count only the events that were counted for previously published indicators; PATH is "
-	     "the directory that --publish wrote, or its file horizon.txt") },
+	  N_("use the data as it was when indicators were published earlier. PATH is the directory "
+	     "that --publish wrote at that time, or the file horizon.txt in it") },
 	{ "publish", 0, "DIR", false,
 	  N_("write a signed directory for an open-data portal: CSV, schema and workbook") },
 	{ "threshold", 0, "N", false,
@@ -605,10 +609,10 @@ const struct verb verb_indicators = {
 		     "as trac show. An indicator is omitted if it cannot be filtered or grouped "
 		     "as\n"
 		     "you ask.\n\n"
-		     "--by party groups:\n"
-		     "  collected or refurbished devices by donor\n"
-		     "  waste by recipient\n"
-		     "  hand-overs by prescriber (the body that referred the beneficiary)\n\n"
+		     "With \"--by party\", the grouping depends on what the indicator counts:\n"
+		     "  - collected or refurbished devices are grouped by donor;\n"
+		     "  - waste is grouped by the organisation that received it;\n"
+		     "  - hand-overs are grouped by prescriber (who referred the beneficiary).\n\n"
 		     "To list the devices that an indicator counts, run trac indicators explain.\n"
 		     "\n"
 		     "Example:\n"

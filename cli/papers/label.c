@@ -669,8 +669,10 @@ static int labels_write(struct context *c, const struct arguments *a, const stru
 		return fault_set(f, FAULT_USAGE, "--sheet \"%s\" is not supported. Use 24 (labels "
 						 "of 70 x 37 mm) or 65 (38.1 x 21.2 mm)", sheet);
 	if (given(a, "from") && !sheet)
-		return fault_set(f, FAULT_USAGE, "--from needs the type of sheet. Add --sheet 24 "
-						 "or --sheet 65");
+		return fault_set(f, FAULT_USAGE, "--from sets the first position to print on a "
+						 "sheet of labels, so it needs --sheet. Add "
+						 "--sheet 24 or --sheet 65 (the number of labels "
+						 "per sheet)");
 	if (given_number(a, "from", 1, paper->columns * paper->rows, &from, f) < 0)
 		return -1;
 	path = path ? path : unused_name(name);
@@ -856,23 +858,22 @@ static const struct option_row option[] = {
 const struct verb verb_label = {
 	.name = "label", .operands = "[IDENT... | new]",
 	.summary = N_("print labels with a QR code and a short identifier"),
-	.manual = N_("Prints labels that trac scan and trac show can read. IDENT is the device's "
-		     "serial\n"
-		     "number or IMEI. If the device has neither, use \"new\" to generate a random "
-		     "identifier.\n"
-		     "Stick the new label on the device, then scan it with trac scan. To use trac "
-		     "record\n"
-		     "instead, give the identifier in label= and your member name in scope=.\n\n"
-		     "Each printed identifier ends with a check character, after the last - or /. "
-		     "It lets\n"
-		     "trac scan detect typing errors.\n\n"
-		     "If public_url is set in tracd.conf, the QR code holds the address of the "
-		     "device's public\n"
-		     "page. That address contains a random identifier, so that it is hard to "
-		     "guess. If the\n"
-		     "device has no random identifier yet, the command generates and records one. "
-		     "tracd must\n"
-		     "be running for this. Without public_url, the command does not need tracd.\n\n"
+	.manual = N_("Prints labels that trac scan and trac show can read. IDENT is the device's\n"
+		     "serial number or IMEI.\n\n"
+		     "If the device has neither, use \"new\" to generate a random identifier. "
+		     "Stick\n"
+		     "the label on the device, then register it by scanning it with trac scan. "
+		     "You\n"
+		     "can also use trac record, with label=IDENTIFIER and scope=MEMBER. The scope\n"
+		     "says whose label it is: give your workshop's member name.\n\n"
+		     "Each printed identifier ends with a check character, after the last - or /.\n"
+		     "It lets trac scan detect typing errors.\n\n"
+		     "If public_url is set in tracd.conf, the QR code holds the address of the\n"
+		     "device's public page. The address contains a random code, so that it is "
+		     "hard\n"
+		     "to guess. If the device has no such code yet, the command creates and "
+		     "records\n"
+		     "one, so tracd must be running. Without public_url, tracd is not needed.\n\n"
 		     "Example:\n"
 		     "  trac label new --count 24 --sheet 24 --pdf labels.pdf"),
 	.json = "{\"value\", \"shown\", \"code\", \"check\", \"new\": bool,\n"

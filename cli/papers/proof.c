@@ -173,9 +173,10 @@ static int refuse_empty(const struct proof_work *w, struct fault *f)
 		f->code = FAULT_ABSENT;
 		return -1;
 	}
-	return fault_set(f, FAULT_ABSENT, "this node knows no device from %s that was retired, "
-					  "received or assigned to reuse in %u. Check --year, and "
-					  "use the SIRET, RNA or name that was recorded as donor=",
+	return fault_set(f, FAULT_ABSENT, "this node knows no device from the donor %s that was "
+					  "retired, received or assigned to reuse in %u. Check "
+					  "--year. Also check that you gave the donor's SIRET, RNA "
+					  "or name as it was recorded with the devices",
 					  w->proof.donor, w->proof.year);
 }
 
@@ -451,15 +452,18 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 
 static const struct option_row option[] = {
 	{ "donor", 'd', "SIRET", false, N_("the donor's SIRET, SIREN, RNA or name") },
-	{ "year", 'y', "YEAR", false, N_("the year in which the devices were retired, received or "
-					 "assigned to reuse (default: this year)") },
+	{ "year", 'y', "YEAR", false, N_("the year to certify (default: this year). The "
+					 "certificate covers the devices that were retired or "
+					 "assigned to reuse in that year. If a device has no "
+					 "retirement date, its arrival date is used") },
 	{ "lot", 'l', "LOT", false, N_("select the devices of this lot, instead of a donor and a "
 				       "year") },
 	{ "devices", 0, "FILE", false,
 	  N_("select the devices in this list (a workbook, CSV, or one serial number per line)") },
-	{ "act", 0, "ID", false, N_("select the devices of this action in the web application, "
-				    "such as a hand-over. If the action is a donation, select all "
-				    "devices from that donor") },
+	{ "act", 0, "ID", false, N_("select the devices of one action, such as a hand-over. ID is "
+				    "the action's identifier in the web application. If the action "
+				    "is a donation, the donor's other donations are included "
+				    "too") },
 	{ "name", 'n', "TEXT", false, N_("the donor's name, as printed on the certificate") },
 	{ "logo", 0, "FILE", false, N_("a PNG logo for page 1 (default: logo.png in the data "
 				       "directory)") },

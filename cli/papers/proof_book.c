@@ -51,8 +51,8 @@ static void put_rate(struct book *b, const struct donor_year *p, const struct pr
 		book_figure(b, _("devices reused according to décret n° 2023-266 (A in the reuse "
 				 "rate A/B)"), p->reused);
 	if (by->stock)
-		book_figure(b, _("retired devices that the donor declares it had in stock on 1 "
-				 "January (B: the reuse rate is A divided by B)"),
+		book_figure(b, _("retired devices in stock on 1 January, as declared by the donor "
+				 "(the denominator B in the reuse rate A/B)"),
 			    by->stock);
 }
 

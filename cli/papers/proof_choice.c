@@ -177,8 +177,9 @@ int choice_act(struct proof_choice *p, const char *home, const char *id, char na
 	while (rc == 0 && (line = strsep(&at, "\n")) != NULL && *line)
 		rc = choice_add(p, line, f);
 	if (rc == 0 && !p->choice.device_count)
-		rc = fault_set(f, FAULT_ABSENT, "the action that you specified was completely "
-						"undone, so it no longer covers any device");
+		rc = fault_set(f, FAULT_ABSENT, "there are no devices to put in the document, "
+						"because the action that you selected has been "
+						"completely undone");
 	buffer_clear(&list);
 	return rc;
 }
@@ -213,9 +214,9 @@ static int list_donations(struct proof_choice *p, const struct donations *all, s
 			continue;
 		if (!one->is_current)
 			return fault_set(f, FAULT_INPUT,
-				"the device %s was donated again later, so selecting by the "
-				"donor's name cannot certify its earlier donation. Select the "
-				"devices with --lot, with --devices, or by the donor's "
+				"the device %s was donated more than once, and this certificate is "
+				"for an earlier donation. The donor's name is not enough to select "
+				"that donation. Use --lot or --devices, or give the donor's "
 				"SIRET", one->device);
 		if (choice_add(p, one->device, f) < 0)
 			return -1;
@@ -362,8 +363,9 @@ static int check_included(const char *typed, const struct donor_year *all, bool 
 				 "list", typed);
 	if (has_disk(all, part))
 		return 0;
-	return fault_set(f, FAULT_ABSENT, "\"%s\" would be missing from the document, because it is a "
-			 "disk or a part of a device: list that device instead (trac show names it)", typed);
+	return fault_set(f, FAULT_ABSENT, "\"%s\" is a disk or another component, so the document "
+			 "would omit it. List the device that contains it instead (trac show "
+			 "displays that device)", typed);
 }
 
 int choice_check_complete(const struct proof_choice *p, const struct donor_year *all,

@@ -77,10 +77,10 @@ int proof_compare(const struct donor_year *p, const struct proof_shape *s, struc
 	}
 	const struct span lines = { document.data + s->document, document.size - s->document };
 	if (rc == 0 && !proof_summary_matches(p, s->frame.attested.device_count, lines))
-		rc = fault_set(f, FAULT_UNPROVED, "the certificate contains a summary for display "
-						  "on the /verify web page, and this summary "
-						  "differs from the signed events: do not trust "
-						  "the member that signed the certificate");
+		rc = fault_set(f, FAULT_UNPROVED, "this donor's certificate contains a false "
+						  "summary: the /verify web page would show "
+						  "results that differ from the signed events. Do "
+						  "not trust the member that issued it");
 	if (rc < 0 && f->code == FAULT_UNPROVED && !proof_shape_is_ours(s)) {
 		*out = MATCH_UNKNOWN;
 		*f = (struct fault){ 0 };

@@ -50,8 +50,8 @@ static int ask_pair(struct proof_work *w, const struct donor_device *d, struct f
 			  "serial numbers may belong to the same device."),
 	};
 	snprintf(ask, sizeof ask, has_number
-		 ? _("The device %s arrived, but %s (%s) from the donor's list did not. Are they "
-		     "the same device? yes, no or Enter: ")
+		 ? _("The device %s arrived. The donor listed %s (%s), which did not arrive. Are "
+		     "they the same device? Type yes or no (Enter: decide later): ")
 		 : _("The device %s arrived, but the device %s%s on the donor's list did not. Are "
 		     "they the same device? Type yes or no (Enter: decide later): "),
 		 safe(proof_name(p, d)), safe(proof_listed(p, d)),
@@ -165,7 +165,8 @@ void proof_print_pairs(const struct donor_year *p, FILE *out)
 		if (!is_guess(p, d))
 			continue;
 		const char *came = safe(proof_name(p, d)), *said = safe(proof_listed(p, d));
-		fprintf(out, _("    the device %s is assumed to be %s in the donor's list.\n"
+		fprintf(out, _("    the device %s is assumed to be the one that the donor listed "
+			       "as %s.\n"
 			       "    If they are different devices, run: trac same --not %s %s\n"),
 			     came, said, came, said);
 		told++;

@@ -99,13 +99,13 @@ static void print_glpi(const struct proof_work *w)
 				"GLPI"),
 		[GLPI_NO_NUMBER] = N_("this file lists the devices without an inventory number; "
 				      "import it into GLPI too"),
-		[GLPI_COMMENT] = N_("comments for devices whose GLPI status does not change; "
-				    "import this file into GLPI too"),
-		[GLPI_BY_NUMBER] = N_("devices identified only by their inventory number; import "
-				      "this file into GLPI too"),
-		[GLPI_NUMBER_COMMENT] = N_("devices identified only by their inventory number, "
-					   "whose GLPI status stays unchanged; import this file "
-					   "into GLPI too"),
+		[GLPI_COMMENT] = N_("an additional file to import into GLPI; it updates the "
+				    "comments of devices that keep their current status"),
+		[GLPI_BY_NUMBER] = N_("an additional file to import into GLPI; it updates the "
+				      "devices that must be looked up by inventory number"),
+		[GLPI_NUMBER_COMMENT] = N_("an additional file to import into GLPI; it looks up "
+					   "devices by inventory number and updates only their "
+					   "comments"),
 	};
 	for (unsigned i = 0; i < GLPI_FILES; i++) {
 		if (w->glpi[i].used)
@@ -162,10 +162,10 @@ int proof_print(const struct proof_work *w, struct fault *f)
 	fprintf(c->out, dngettext("trac", "%s, %u: %s device\n", "%s, %u: %s devices\n", p->count),
 		safe(subject_of(w, subject)), p->year, number_text(p->count, c->french, number));
 	if (p->loose_count)
-		fprintf(c->out, dngettext("trac", "  %u disk arrived without a computer; free of "
-						  "data: %u\n",
-					  "  %u disks arrived without a computer; free of data: "
-					  "%u\n", p->loose_count),
+		fprintf(c->out, dngettext("trac", "  %u disk arrived without a computer (%u erased "
+						  "or destroyed)\n",
+					  "  %u disks arrived without a computer (%u of them "
+					  "erased or destroyed)\n", p->loose_count),
 			p->loose_count, p->loose_clean);
 	if (w->is_this_year)
 		fprintf(c->out, _("  the certificate covers the year %u; use --year for another "
@@ -176,9 +176,10 @@ int proof_print(const struct proof_work *w, struct fault *f)
 	print_waiting_rows(w);
 	proof_print_lacking(p, c->french, c->out);
 	if (w->frame.stock && w->frame.stock < p->reused)
-		fprintf(c->out, "  %s\n", _("--stock is too small: the number of retired devices "
-					    "cannot be less than the number of those that were "
-					    "reused"));
+		fprintf(c->out, "  %s\n", _("--stock is too small: it cannot be less than the "
+					    "number of devices reused in the year. Specify how "
+					    "many retired devices the donor had in stock on 1 "
+					    "January"));
 	if (w->frame.stock && p->public_donor)
 		fprintf(c->out, _("reuse rate (devices reused in the year / donor's stock of "
 				  "retired devices on 1 January): %s\n"),

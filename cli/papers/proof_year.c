@@ -128,8 +128,8 @@ void proof_print_lacking(const struct donor_year *p, bool fr, FILE *out)
 	if (p->lack_year > 1)
 		said_print(out, "  ", _("To record the year for all devices at once, import a list "
 					"with the columns serial, type and year. When trac import "
-					"asks what happened to the devices, answer \"identified\". "
-					"When it asks for a date, enter the day on which they "
-					"arrived."));
+					"asks what happened to the devices, answer \"identified\": "
+					"this event only describes a device. When it asks for a "
+					"date, enter the day on which the devices arrived."));
 	buffer_clear(&names);
 }

@@ -243,13 +243,14 @@ static int file_differs(const struct folder *w, const struct published_file *was
 				"the indicators are the same, but %s differs from the published "
 				"file, because another version of libxlsxwriter wrote that file",
 				was->name);
-		return fault_set(f, FAULT_UNPROVED, "nothing was written: the recomputed %s "
-						    "differs from the published file. Since the "
-						    "publication, personal data may have been "
-						    "removed from the logs, or the version of trac "
-						    "or the workshops' counts of devices given to "
-						    "households may have changed. To compare the "
-						    "indicators, run the command without --publish",
+		return fault_set(f, FAULT_UNPROVED, "nothing was written, because recomputing %s "
+						    "gives a different result from the published "
+						    "file. Since the publication, personal data "
+						    "may have been removed from the logs. The "
+						    "version of trac, or the workshops' counts of "
+						    "devices given to households, may also have "
+						    "changed. To compare the indicators, omit "
+						    "--publish",
 						    was->name);
 	}
 	return fault_set(f, FAULT_UNPROVED, "cannot reproduce the published indicators: they "

@@ -68,8 +68,9 @@ static int claim(const char *dir, struct publication *p, struct fault *f)
 	if (rc == 0)
 		rc = publication_claim((struct span){ note.data, note.used }, p, f);
 	buffer_clear(&note);
-	return rc < 0 ? fault_set(f, FAULT_REFUSED, "%s already exists, and is not a publication "
-						    "of trac. Choose another directory", dir) : 0;
+	return rc < 0 ? fault_set(f, FAULT_REFUSED, "%s already exists, and is not a directory of "
+						    "indicators published with trac. Choose "
+						    "another directory", dir) : 0;
 }
 
 /* Calls visit for each file until one is refused. Returns their number. */

@@ -20,11 +20,11 @@ static const struct {
 } causes[] = {
 	[LOST_SEEN_AGAIN] = { "seen_again", N_("seen again after it left the workshop") },
 	[LOST_DISK_MOVED] = { "disk_moved", N_("a disk is not accounted for") },
-	[LOST_ORIGIN_UNKNOWN] = { "origin_unknown", N_("a disk that may not be new was "
+	[LOST_ORIGIN_UNKNOWN] = { "origin_unknown", N_("a disk that may hold old data was "
 						       "installed") },
 	[LOST_BEFORE_ARRIVAL] = { "before_arrival",
 				  N_("erased before it arrived at the workshop") },
-	[LOST_OTHER_DISK] = { "other_disk", N_("another disk was not erased") },
+	[LOST_OTHER_DISK] = { "other_disk", N_("an unerased disk was later found in the device") },
 	[LOST_FAILED] = { "failed", N_("an erasure failed") },
 };
 
@@ -114,7 +114,7 @@ static int print_text(struct context *c, struct listing *list, struct fault *f)
 				  "%u devices no longer count as erased:\n\n", count),
 			count);
 	else
-		fputs(_("No device has lost the state \"erased\".\n"), c->out);
+		fputs(_("All devices that previously counted as erased still do.\n"), c->out);
 	if (rows_print(&list->rows, c->out, f) < 0)
 		return -1;
 	if (c->quiet)

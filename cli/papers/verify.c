@@ -100,9 +100,9 @@ static void say_signed_log(const struct context *c, const struct opened_bundle *
 	if (!bundle_key_said(b, l->key->key, &said))
 		return;       /* no memory: the registry has the key from there */
 	fprintf(c->out, l->branch ?
-		_("proved: the log of %s has a second, conflicting version, with %s entries. That "
-		  "version is signed by the key %s (registered in statement %s of the member log). "
-		  "This file contains %u of those entries\n") :
+		_("proved: the log of %s has a second, conflicting version, with %s entries. It is "
+		  "signed by the key %s, which is in the network's list of members (statement %s). "
+		  "This file contains %u entries from the second version\n") :
 		_("proved: the log of %s (entries: %s) is signed by the key %s. Statement %s of "
 		  "the member log registers that key. Entries included in this file: %u\n"),
 		safe_log(l->origin),
@@ -136,29 +136,32 @@ static void say_log(const struct context *c, const struct opened_bundle *b,
 		fprintf(c->out, _("IN DOUBT: the log of %s has two conflicting histories; entries "
 				  "found in only one of them: %u\n"), name, contested);
 	if (counted)
-		fprintf(c->out, _("in doubt, but counted: the log of %s has conflicting histories. "
-				  "The results include %u of the disputed entries, because each "
-				  "reports a failed wipe or belongs to the history that the "
-				  "authority chose\n"),
+		fprintf(c->out, _("entries in doubt, but counted: the log of %s has two "
+				  "conflicting histories. The results include %u of the disputed "
+				  "entries. Each of these is in the history that the authority "
+				  "chose, or reports a failed wipe, which would be unsafe to "
+				  "ignore\n"),
 				name, counted);
 	if (nowhere)
-		fprintf(c->out, _("entries in doubt, not counted: the log of %s has conflicting "
-				  "histories, and the authority chose one. Entries not proved to "
-				  "be in that history: %u\n"),
+		fprintf(c->out, _("entries in doubt, not counted: the log of %s has two "
+				  "conflicting histories. The authority decides which one is "
+				  "valid. The results omit %u of the disputed entries, because "
+				  "nothing proves that they are in the valid history\n"),
 				name, nowhere);
 	if (count[LINE_ORPHAN])
-		fprintf(c->out, _("orphan entries: the log %s has been closed and replaced. Signed "
-				  "entries in this file that claim to belong to the closed log, "
-				  "but are not proved to be part of it: %u\n"),
+		fprintf(c->out, _("orphan entries: the log %s has been closed and replaced by a "
+				  "new log. This file has signed entries from the old log (%u), "
+				  "with no proof that they were kept when it was closed. They "
+				  "still count in the results, unless they are also in doubt\n"),
 				name, count[LINE_ORPHAN]);
 	if (!l->author || l->author->revoked_from == REVOKED_NEVER ||
 	    strcmp(l->author->origin, l->origin) ||
 	    !bundle_revoked_said(b, l->author->name, &said))
 		return;
 	fprintf(c->out,
-		_("proved: the authority revoked a member (statement %s of the member log, dated "
-		  "%s). That member's log %s is void from entry %s onwards. Void entries in this "
-		  "file: %u\n"),
+		_("proved: the authority revoked a member (see statement %s of the member log, "
+		  "dated %s). In that member's log %s, entry %s and all later entries are "
+		  "therefore void. This file contains %u of the void entries\n"),
 		number_text(said.index, c->french, index), when(said.time_ms, c->french, day),
 		safe_log(l->origin), number_text(l->author->revoked_from, c->french, from),
 		count[LINE_REVOKED]);
@@ -359,16 +362,16 @@ static void verify_say_short(const struct context *c, const struct view *v, cons
 	say_doubt(c, &said, _("events that their author has not signed yet"), v->pending);
 	say_doubt(c, &said, _("events that are void because their author was revoked"), v->revoked);
 	say_doubt(c, &said, _("events from a log with two conflicting histories"), v->contested);
-	say_doubt(c, &said, _("signed events that are not proved to be in their author's old log, "
-			      "which has been replaced by a new one"),
+	say_doubt(c, &said, _("signed events from a log that was later closed and replaced, with "
+			      "no proof that the log kept them"),
 			    v->orphans);
 	say_doubt(c, &said, _("events written by a newer version of tracd, which this version "
 			      "cannot read"), v->unreadable);
 	const bool partly = v->bundle.message->cut || view_missing(v) > 0;
 	const char *proved = _("the author of each event is known, and no event was changed");
 	if (!sure)
-		proved = _("apart from the events listed above, the author of each event is known, "
-			   "and no event was changed");
+		proved = _("every event that is not listed above is unchanged and has a known "
+			   "author");
 	else if (is_vouched(v))
 		proved = _("the author of each event is known, no event was changed, and everybody "
 			   "is shown the same events");
@@ -379,10 +382,11 @@ static void verify_say_short(const struct context *c, const struct view *v, cons
 			  "network"));
 	attested_print(attested, c->french, c->out);
 	said_print(c->out, _("Not proved:  "), partly
-		   ? _("whether the events are true and complete. The node that made this file "
-		       "knew that some events were missing, so ask a hub for a new file")
-		   : _("whether the events are true and complete: a newer file may contain more "
-		       "events"));
+		   ? _("this file does not prove that the events are true or complete. The node "
+		       "that made it knew that some events were missing, so ask a hub for a new "
+		       "file")
+		   : _("this file does not prove that the events are true or complete. A newer "
+		       "file may contain more events"));
 	fputc('\n', c->out);
 	say_alarms(c, v);
 	say_short_devices(c, v);
@@ -498,8 +502,8 @@ static int print(struct context *c, const struct view *v, const struct verifier 
 				  "made the file\n"), safe(m->query),
 			when(m->made_ms, c->french, day));
 	else
-		fprintf(c->out, _("not proved: that the file is complete and was made on %s. The "
-				  "only source for this is the node that made the file\n"),
+		fprintf(c->out, _("not proved: the file's completeness and its creation date (%s). "
+				  "Both are only claims by the node that made the file\n"),
 				when(m->made_ms, c->french, day));
 	attested_print(attested, c->french, c->out);
 	fputc('\n', c->out);
@@ -642,9 +646,9 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 		rc = verify_doubts(&v, a->operand[0], f);
 	if (rc == 0 && left_out)
 		rc = fault_set(f, FAULT_UNPROVED, "%s is incomplete: it lacks %u entries that are "
-						  "in the --known file, although both files answer "
-						  "the same query. Ask a hub for a new proof "
-						  "file", a->operand[0],
+						  "in the earlier proof file (--known), although "
+						  "both files were made for the same search. Ask a "
+						  "hub for a new proof file", a->operand[0],
 			       left_out);
 	completeness_clear(&attested);
 	view_clear(&v);
@@ -659,9 +663,10 @@ static const struct option_row option[] = {
 	{ "bundle", 'b', "FILE", false, N_("the proof file that came with a PDF (default: "
 					   "FILE.bundle next to FILE.pdf)") },
 	{ "known", 'n', "FILE", true,
-	  N_("a proof file that you verified earlier; fail if FILE is older or contradicts it") },
+	  N_("a proof file that you verified earlier; fail if the new file is older than it or "
+	     "contradicts it") },
 	{ "vkey", 'k', "VKEY", true,
-	  N_("verify a file from any transparency log against this public key, or key file") },
+	  N_("verify against this public key (or key file); works with any transparency log") },
 	{ "entry", 'e', "FILE", false, N_("log entry to verify, if FILE is a tlog-proof (default: "
 					  "FILE.entry)") },
 	{ NULL, 0, NULL, false, NULL },
@@ -670,23 +675,24 @@ static const struct option_row option[] = {
 const struct verb verb_verify = {
 	.name = "verify", .operands = "FILE",
 	.summary = N_("verify a proof file (bundle) or a donor's certificate offline"),
-	.manual = N_("Verifies a bundle from trac show --proof, or a certificate (PDF) from trac "
-		     "proof\n"
-		     "together with its bundle. You need only the authority's public key: no "
-		     "daemon,\n"
-		     "no network, and no trust in the sender. The exit code is 0 if everything is\n"
-		     "proved, 2 if an event is unproved, void or in doubt, and 65 if FILE is not "
+	.manual = N_("Verifies a proof file (bundle) made by trac show --proof. It also verifies "
 		     "a\n"
-		     "bundle.\n\n"
-		     "FILE may also be evidence of a fork, from trac evidence. Specify the log's "
-		     "key\n"
-		     "with --vkey, or a bundle of the same network with --bundle.\n\n"
-		     "With --vkey, FILE may come from any transparency log: a C2SP signed note, a\n"
-		     "cosigned checkpoint, a tlog-proof, or a directory of tlog-tiles. Every "
-		     "specified\n"
-		     "key must have signed. In a directory, all checkpoints, tiles and entries "
-		     "are\n"
-		     "verified.\n\n"
+		     "donor's certificate (PDF) made by trac proof, together with its proof file.\n"
+		     "You need only the authority's public key. You need no daemon and no "
+		     "network,\n"
+		     "and you do not have to trust the sender.\n\n"
+		     "The exit code is 0 if everything is proved, and 65 if FILE is not a proof\n"
+		     "file. It is 2 if an event is unproved, in doubt, or void (its author was\n"
+		     "revoked).\n\n"
+		     "FILE may also be the output of trac evidence, which shows that a log was\n"
+		     "signed in two conflicting versions. Specify the log's key with --vkey, or a\n"
+		     "proof file from the same network with --bundle.\n\n"
+		     "With --vkey, you can also verify files from other transparency logs. FILE\n"
+		     "must be in one of the standard formats of c2sp.org: a signed note, a "
+		     "cosigned\n"
+		     "checkpoint, an inclusion proof (tlog-proof), or a whole log in a directory\n"
+		     "(tlog-tiles). Every key that you specify must have signed. In a directory,\n"
+		     "all checkpoints, hash files and entries are verified.\n\n"
 		     "Example:\n"
 		     "  trac verify device.bundle --authority authority.vkey"),
 	.json = VIEW_JSON "\n\"erased\": N events that this node knows to be redacted since\n"

@@ -377,9 +377,10 @@ static void print_keys(const struct context *c, const struct fork_evidence *e,
 				safe(a->origin), x[0], x[1], x[2], x[3],
 			one, two);
 	else
-		fprintf(c->out, _("proved: each checkpoint is signed with a different key of the "
-				  "log %s: key %02x%02x%02x%02x signed the one for %s entries, and "
-				  "key %02x%02x%02x%02x signed the one for %s entries\n"),
+		fprintf(c->out, _("proved: both checkpoints are signed with keys that belong to "
+				  "the log %s. Key %02x%02x%02x%02x signed one checkpoint (%s "
+				  "entries), and key %02x%02x%02x%02x signed the other (%s "
+				  "entries)\n"),
 			safe(a->origin), x[0], x[1], x[2], x[3], one, y[0], y[1], y[2], y[3], two);
 }
 
@@ -402,11 +403,10 @@ static int evidence_print(struct context *c, const struct fork_evidence *e,
 				  "the log\n"),
 			number_text(e->common, c->french, one));
 	else
-		fputs(_("not proved: which entry is the first to differ between the log's two "
-			"histories\n"),
+		fputs(_("not proved: the point at which the log's two histories diverge\n"),
 		      c->out);
-	fputs(_("not proved: why the log has two histories. The cause may be a restored backup, a "
-		"cloned machine or fraud\n"),
+	fputs(_("not proved: the cause of the log's two conflicting histories. It may be a "
+		"restored backup, a cloned machine or fraud\n"),
 	      c->out);
 	return 0;
 }

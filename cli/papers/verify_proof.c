@@ -54,9 +54,11 @@ static int check_author(struct checked *k, struct span note, struct fault *f)
 	k->author = verify_author(k->query.view.bundle.registry, k->attest.origin, note,
 				  attest_check, f);
 	if (k->author && k->author->revoked_from != REVOKED_NEVER)
-		return fault_set(f, FAULT_UNPROVED, "the signer \"%s\" was revoked by the "
-						    "authority, possibly before it signed. Ask "
-						    "another member for a certificate",
+		return fault_set(f, FAULT_UNPROVED, "this certificate cannot be trusted: the "
+						    "authority revoked its signer \"%s\", and it "
+						    "may have been signed after that. Ask another "
+						    "member of the network to issue a new "
+						    "certificate",
 						    k->author->name);
 	return k->author ? 0 : -1;
 }
@@ -71,15 +73,15 @@ static void say_devices(const struct context *c, const struct donor_year *p)
 	number_text(p->used, c->french, b);
 	number_text(p->reused, c->french, n);
 	snprintf(text, sizeof text,
-		 _("%s in total; devices reused or ready for reuse: %s; devices counted in the "
-		   "legal reuse rate for %u: %s"),
+		 _("number of devices on this certificate: %s. Reused or ready for reuse: %s. "
+		   "Counted in the donor's legal reuse rate for %u: %s"),
 		 a, b, p->year, n);
 	said_print(c->out, _("Devices:     "), text);
 	if (p->loose_count)
-		fprintf(c->out, dngettext("trac", "  %u disk arrived without a computer; free of "
-						  "data: %u\n",
-					  "  %u disks arrived without a computer; free of data: "
-					  "%u\n", p->loose_count),
+		fprintf(c->out, dngettext("trac", "  %u disk arrived without a computer (%u erased "
+						  "or destroyed)\n",
+					  "  %u disks arrived without a computer (%u of them "
+					  "erased or destroyed)\n", p->loose_count),
 			p->loose_count, p->loose_clean);
 	for (unsigned i = 0; i < TROUBLES; i++) {
 		if (!trouble_count(p, 1u << i))
@@ -123,8 +125,8 @@ static void say_cosigned(const struct context *c, const struct opened_bundle *b)
 			     hub->name);
 	}
 	said_print(c->out, _("Cosigned:    "), names.used ? proof_text(&names)
-		   : _("no third party has cosigned, so it is not proved that everybody is shown "
-		       "the same events"));
+		   : _("no third party has cosigned the logs, so their authors could be showing "
+		       "different events to different people"));
 	buffer_clear(&names);
 }
 
@@ -133,10 +135,10 @@ static void say_proved(const struct context *c, const struct checked *k)
 	const struct view *v = &k->query.view;
 	char text[SAID_ROOM], n[NUMBER_TEXT];
 	snprintf(text, sizeof text, dngettext("trac",
-		"%s event is in the signed log of its author; neither the certificate nor its "
-		"proof file was changed",
-		"%s events are each in the signed log of their author; neither the certificate nor "
-		"its proof file was changed",
+		"the certificate and its proof file are unchanged. Number of events found in their "
+		"author's signed log: %s",
+		"the certificate and its proof file are unchanged. Number of events found in their "
+		"authors' signed logs: %s",
 		v->proved), number_text(v->proved, c->french, n));
 	said_print(c->out, _("Proved:      "), text);
 	if (is_standalone(registry_network(v->bundle.registry)))
@@ -147,16 +149,16 @@ static void say_proved(const struct context *c, const struct checked *k)
 		say_cosigned(c, &v->bundle);
 	attested_print(&k->shape.frame.attested, c->french, c->out);
 	said_print(c->out, _("Not proved:  "),
-		   _("whether the events are true and complete: a newer file may contain more "
-		     "events"));
+		   _("this file does not prove that the events are true or complete. A newer file "
+		     "may contain more events"));
 	if (k->shape.frame.name)
 		said_print(c->out, _("             "),
 			   _("the donor's name, which was typed by the member that signed the "
 			     "certificate"));
 	if (k->shape.frame.stock)
 		said_print(c->out, _("             "),
-			   _("the number of retired devices that the donor had in stock, which was "
-			     "typed by the member that signed the certificate"));
+			   _("the size of the donor's stock of retired devices. The member that "
+			     "signed the certificate entered this number by hand"));
 }
 
 /* sure: every event is proved. */

@@ -126,8 +126,8 @@ static int publication_print(struct context *c, const struct checked *k, struct 
 			  "list of members signed by its authority\n"),
 		registry_network(k->members.registry));
 	if (k->author->role == TRAC__ROLE__WORKSHOP)
-		fprintf(c->out, _("the signer is not a hub, so it may have counted only part of "
-				  "the network\n"));
+		fprintf(c->out, _("these indicators were published by a workshop, not a hub, so "
+				  "they may cover only part of the network\n"));
 	fprintf(c->out, _("any node that holds the logs can recompute the indicators: trac "
 			  "indicators --at %s\n"),
 		safe(k->dir));

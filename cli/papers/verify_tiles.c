@@ -299,9 +299,10 @@ static int check_edge(struct tiled *t, struct fault *f)
 	frontier_root(&edge, &root);
 	if (hash_equal(&root, &top->checkpoint.root))
 		return 0;
-	return fault_set(f, FAULT_UNPROVED, "the newest hash files of the log (its partial tiles) "
-					    "do not match the root hash signed in %s. One of these "
-					    "files was changed, or they belong to another log",
+	return fault_set(f, FAULT_UNPROVED, "the log's newest hash files (partial tiles) do not "
+					    "match the signed root hash in the checkpoint %s. "
+					    "Either a hash file was modified, or the hash files "
+					    "come from another log",
 					    top->name);
 }
 
@@ -512,9 +513,10 @@ static int tiles_print(const struct tiled *t, struct fault *f)
 static int tiles_judge(const struct tiled *t, struct fault *f)
 {
 	if (t->beyond > 0)
-		return fault_set(f, FAULT_UNPROVED, "%llu tiles (hash files) cannot be verified, "
-						    "because they are newer than the log's latest "
-						    "checkpoint. Get a newer checkpoint",
+		return fault_set(f, FAULT_UNPROVED, "%llu hash files (tiles) cannot be verified, "
+						    "because no signed checkpoint in this "
+						    "directory covers them. Get a newer checkpoint "
+						    "from the log's publisher",
 				 (unsigned long long)t->beyond);
 	if (!t->has_entries && t->size > 0)
 		return fault_set(f, FAULT_UNPROVED, "the directory holds the log's hashes but not "

@@ -215,11 +215,13 @@ static void lacks_write(const struct workshop *w, bool french, struct buffer *ou
 	lack(out, n[OUT_DATA] + n[OUT_FAILED], _("%s devices declared refurbished but not counted "
 		"(a disk still held data, or they later failed a test or audit)"),
 					       french);
-	lack(out, n[LEFT], _("%s devices given with data on a disk"), french);
-	lack(out, n[TO_WHOM], _("%s devices given without a recipient category"), french);
+	lack(out, n[LEFT], _("%s devices handed over to users with data still on a disk"), french);
+	lack(out, n[TO_WHOM], _("%s devices handed over with no record of the type of "
+				"recipient"), french);
 	/* devices came back since it stated them, or it says what is not true */
 	lack(out, n[IN_NEED] + n[TO_WHOM] > n[GIVEN] ? n[IN_NEED] + n[TO_WHOM] - n[GIVEN] : 0,
-	     _("%s more households reported than devices given"), french);
+	     _("the reported number of recipient households is %s higher than the number of "
+	       "devices handed over"), french);
 }
 
 /* The same as a text, which stays until the next call; "" if there is no memory. */

@@ -802,11 +802,11 @@ static int prepare_replaced(struct act *a, const struct act_said *said, struct a
 	const struct talk_known *known = &old->device->known;
 	if (a->count > 1 || known->mark == a->device->known.mark
 	    || (!known->in_repair && !act_is_recorded(old, 0, said->id)))
-		return fault_set(f, FAULT_INPUT, _("Cannot record this replacement. The device to "
-						   "replace must be here for an after-sales "
-						   "repair, and its replacement must be one "
-						   "different device. Start again from the page of "
-						   "the device to replace."));
+		return fault_set(f, FAULT_INPUT, _("Cannot record this replacement. The old device "
+						   "must be in the workshop for an after-sales "
+						   "repair. You must select exactly one other "
+						   "device to replace it. Start again from the old "
+						   "device's page."));
 	other.kind = act_kind_named("replaced");
 	other.answers = &answers;
 	int rc = fields_add(&answers, ACT_DAY, day ? day : "", f);

@@ -72,7 +72,7 @@ static const struct act_kind row[] = {
 	{ "refused", "intake_refused", GROUP_ARRIVAL, N_("Refuse"),
 	  ngettext("Refused", "Refused") },
 	{ "taught", "training_given", GROUP_OTHER, N_("Train its user"),
-	  ngettext("Training given to its user", "Training given to their users") },
+	  ngettext("Training given to the device's user", "Training given to the devices' users") },
 	{ "disk_received", "medium_received", GROUP_ARRIVAL, N_("Receive as a loose disk"),
 	  ngettext("Disk received", "Disks received") },
 	{ "cost", "cost_recorded", GROUP_OTHER, N_("Add a cost"),
@@ -270,8 +270,8 @@ static enum against against_data(const struct talk_known *k, unsigned tag, struc
 		return say(why, AGAINST_MUCH, _("the device contains its user's files: wipe it "
 						"first"));
 	if (wipes && act_holds_user_files(k))
-		return say(why, AGAINST_MUCH, _("the device contains files that its user expects "
-						"to get back"));
+		return say(why, AGAINST_MUCH, _("a wipe would delete files that the device's user "
+						"expects to keep"));
 	if (ends && act_holds_data(k))
 		return say(why, AGAINST_MUCH, k->data == DATA_FAILED
 			   ? _("wipe failed: data remain on the device") : _("never wiped"));

@@ -127,8 +127,9 @@ int act_devices(const char *home, const char *id, struct buffer *out, char name[
 	snprintf(name, TEXT_MAX + 1, "%s", person ? person : "");
 	if (rc == 0 && !one)
 		rc = fault_set(f, FAULT_ABSENT,
-			       "the selected action is too old to be in the history of recent "
-			       "actions. Specify its devices instead");
+			       "the hand-over or other action that you selected is too old, so the "
+			       "list of its devices is no longer available. Specify the devices "
+			       "yourself");
 	else if (rc == 0 && person && is_gift(one))
 		rc = write_gifts(home, one, person, out, f);
 	else if (rc == 0 && !one->undone_by)

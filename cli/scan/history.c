@@ -58,8 +58,8 @@ static int store_batch(const struct batch *b, struct action_row row, const char 
 	struct buffer entries, subject;
 	if (b->runs > BATCH_RUNS_MAX)
 		return fault_set(f, FAULT_LIMIT,
-				 "too many events from other users or programs were recorded at "
-				 "the same time");
+				 "other users or programs recorded too many events while yours "
+				 "were being recorded");
 	buffer_init(&entries, ACT_BYTES_MAX);
 	buffer_init(&subject, TALK_LINE_MAX);
 	write_runs(b, &entries);

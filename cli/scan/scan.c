@@ -549,7 +549,8 @@ static int check_end(const struct scan *b, struct fault *f)
 		return 0;
 	return fault_set(f, FAULT_USAGE, "the input ended in the middle of an event for device %s, "
 					 "so that event was not recorded. Number of earlier events "
-					 "also left unrecorded: %u",
+					 "that were waiting to be recorded, and were not recorded "
+					 "either: %u",
 					 safe(b->talk.typed),
 			 b->talk.pending_count - is_asked);
 }

@@ -493,7 +493,8 @@ void talk_looked(struct talk *s, struct talk_known *known, struct buffer *out)
 	const bool waits = known_from_pending(s);
 	struct fault refusal;
 	if (waits)
-		talk_say_line(out, _("An event is already pending for this device."));
+		talk_say_line(out, _("An earlier event for this device is still waiting to be "
+				     "recorded."));
 	if (s->known.candidates || waits) {
 		talk_say_broken(s, out);
 		talk_say_doubt(s, out);

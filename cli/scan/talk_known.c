@@ -475,11 +475,11 @@ bool talk_kind_warn(struct talk *s, struct buffer *out)
 	if (!first)
 		return false;
 	write_format(out, "%s\n", s->kind->tag == TRAC__EVENT__BODY_REFURBISHED_DECLARED
-		     ? _("The device does not meet all the conditions for being called "
-			 "refurbished (decree 2022-190). If the missing steps were done but not "
-			 "recorded, choose the same action again.")
-		     : is_twice(s) ? _("If this event really happened again, repeat your choice to "
-				       "record it.")
+		     ? _("The device does not meet all the conditions for being called refurbished "
+			 "(decree 2022-190). If the missing steps were done but not recorded, "
+			 "repeat your choice to override this warning.")
+		     : is_twice(s) ? _("If this event is not a duplicate, select the same type of "
+				       "event again to record it anyway.")
 		     : _("If the device is leaving the workshop despite this warning, repeat your "
 			 "choice to confirm."));
 	s->warned = s->kind->tag;

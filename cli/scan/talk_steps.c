@@ -104,7 +104,8 @@ static const struct talk_step step[] = {
 	{ "made_available", "department", N_("In which département?"), .value = NULL },
 	{ "transfer_sent", "recipient", N_("To which workshop? Type its short name"),
 					.value = NULL },
-	{ "transfer_sent", "nature", N_("Is ownership transferred, or only possession?"),
+	{ "transfer_sent", "nature", N_("Does the other workshop get ownership, or only possession "
+					"(as in a loan)?"),
 				     .value = "ownership",
 	  .help = N_("Ownership: the other workshop becomes the owner. Possession: your workshop "
 		     "remains the owner.") },
@@ -168,7 +169,7 @@ static const struct talk_step step[] = {
 			    .is_spoken = true },
 	{ "unlocked", "lock", N_("Which lock was released? List numbers, such as 1,2"),
 			      .optional = true, .is_spoken = true,
-	  .help = N_("If you choose no lock, all of the device's locks (such as a BIOS password) "
+	  .help = N_("If you leave this blank, all of the device's locks (such as a BIOS password) "
 		     "are recorded as released.") },
 	/* what waits for a person, and lists that do not say enough */
 	{ "wipe", "medium.serial", N_("Serial number on the disk's label"), .optional = true,
@@ -580,8 +581,9 @@ int talk_refuse_number(const char *field, const char *line, struct fault *f)
 	const bool is_number = *line && !line[strspn(line, "0123456789")] && strlen(line) <= 2;
 	if (!is_number || !strcmp(field, "version") || !strcmp(field, "department"))
 		return 0;
-	return fault_set(f, FAULT_INPUT, "this question has no numbered choices, so type a name. "
-					 "If the name really is a number, type %1s=%s",
+	return fault_set(f, FAULT_INPUT, "this question expects a name, not the number of a menu "
+					 "item. If the name really is this number, put the field's "
+					 "name before it: type %1s=%s",
 					 field, line);
 }
 

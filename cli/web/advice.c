@@ -18,8 +18,8 @@ const struct advice advice_table[] = {
 	  "--sheet NAME, or save it as a separate file",
 	  N_("the sheets \"%.100s\" and \"%.100s\" both contain a list: choose the sheet to "
 	     "import") },
-	{ "the output of this wipe command has no disk serial number. Record the wipe with trac "
-	  "scan, then dismiss the file",
+	{ "this file is the output of a wipe command, but contains no disk serial number. Record "
+	  "the wipe with trac scan. Then dismiss the file in trac review",
 	  N_("the file does not identify the wiped disk. Record the wipe on the page of the "
 	     "device, then press \"Leave it out\" to skip the file") },
 	{ "the file does not identify the wiped disk. Record the wipe with trac scan, then dismiss "
@@ -30,8 +30,8 @@ const struct advice advice_table[] = {
 	  "review --dismiss %u",
 	  N_("the file lacks details of this wipe. Record the wipe on the page of the device, then "
 	     "press \"Leave it out\" to skip the file") },
-	{ "line %u: the disk %s was wiped by another method (%s), and the file lacks the details. "
-	  "Record the wipe with trac scan, then dismiss this item",
+	{ "line %u: the file mentions a wipe of the disk %s (method: %s), but gives too few "
+	  "details to record it. Record the wipe with trac scan, then dismiss this item",
 	  N_("line %u: the disk %s was wiped by a method (%s) that the file does not describe "
 	     "fully. Record the wipe on the page of the device, then press \"Leave it out\" to "
 	     "skip this line") },
@@ -42,25 +42,26 @@ const struct advice advice_table[] = {
 	  "trac scan, or import the list of devices from Google Admin",
 	  N_("the machine information of a Chromebook cannot be imported. Scan its serial number, or "
 	     "import the list of devices from Google Admin") },
-	{ "this file has the same content as %s, and no serial number. If this is another machine, put a label on it "
-	  "and record it with trac scan",
+	{ "this file is identical to %s and has no serial number, so it may be a copy. If it "
+	  "describes a second machine, put a label on that machine and record it with trac scan",
 	  N_("this file has the same content as %s, and no serial number. If the file describes a "
 	     "different machine, put a label on that machine and scan the label") },
-	{ "the file contains no serial number, UUID, IMEI or board number. Specify the device with "
-	  "trac review",
+	{ "the file does not identify its device: it has no serial number, UUID, IMEI or "
+	  "motherboard serial. Accept the file in trac review, and enter the device's serial "
+	  "number",
 	  N_("the file does not identify its device: enter the serial number") },
 	{ "the imported serial number %.60s resembles %.60s, which was typed by hand earlier. "
-	  "Accept the import in trac review. Then, if both numbers belong to one device, run trac "
-	  "same %.60s %.60s",
+	  "Whether or not they are the same device, first accept this item in trac review. If they "
+	  "are the same, then merge them: trac same %.60s %.60s",
 	  N_("the imported serial number %.60s resembles %.60s, which was typed by hand earlier. "
 	     "First record the imported device. If the two are the same device, merge them "
 	     "afterwards on the device's page") },
-	{ "this machine may be the known device %.60s with a new mainboard: the chassis serial "
-	  "number matches. Accept this item in any case. If it is the same device, then run trac "
-	  "same %.60s %.60s",
-	  N_("the imported device has the same chassis serial number as the known device %.60s. "
-	     "Record the imported device. If it is the known device with a new mainboard, merge "
-	     "the two on the page of the device") },
+	{ "the imported machine has the same chassis serial number as the known device %.60s. It "
+	  "may be that device with a new mainboard. First accept the import. Then, if the two are "
+	  "one device, merge them: trac same %.60s %.60s",
+	  N_("this may be the known device %.60s with a new mainboard, because the chassis serial "
+	     "number is the same. First record it as a separate device. If it is the same machine, "
+	     "you can then merge the two on the device's page") },
 	{ "there is no item %.20s to review. Run trac review to list the items",
 	  N_("this question is already answered: load the page again") },
 	{ "this file describes no device. Dismiss it with trac review --dismiss %u. If it "
@@ -69,8 +70,9 @@ const struct advice advice_table[] = {
 	     "of the device. Then press \"Leave it out\" to skip the file") },
 	{ "this list does not state what happened to its devices. Import it by itself, and trac "
 	  "will ask you",
-	  N_("this list does not state what happened to its devices. Import the list without other "
-	     "files, and the page will ask you what happened") },
+	  N_("this list does not state which event to record for its devices, such as "
+	     "\"received\". You can choose the event only when you import a single file, so import "
+	     "this list by itself") },
 	{ "no event on this node mentions \"%s\", and no hub can be reached to search other "
 	  "workshops. Check the connections with trac peers",
 	  N_("\"%s\" is unknown here, and no hub can be reached to search other workshops") },
@@ -89,8 +91,8 @@ const struct advice advice_table[] = {
 	  "with trac show, or remove it from the list",
 	  N_("no valid event is recorded for the device \"%s\": check its page, or remove it from "
 	     "the list") },
-	{ "\"%s\" would be missing from the document, because it is a disk or a part of a device: "
-	  "list that device instead (trac show names it)",
+	{ "\"%s\" is a disk or another component, so the document would omit it. List the device "
+	  "that contains it instead (trac show displays that device)",
 	  N_("\"%s\" is a disk or a part of a device: list the device that contains it instead") },
 	{ "no hub answers, so events that other workshops recorded about these devices may be "
 	  "missing. Try again when this node is connected, or add --here",
@@ -99,27 +101,29 @@ const struct advice advice_table[] = {
 	{ "--name must have 1 to %d characters; an accented letter counts as two",
 	  N_("the donor's name is too long. Use at most %d characters; an accented one "
 	     "counts twice") },
-	{ "this node knows no device from %s that was retired, received or assigned to reuse in "
-	  "%u. Check --year, and use the SIRET, RNA or name that was recorded as donor=",
+	{ "this node knows no device from the donor %s that was retired, received or assigned to "
+	  "reuse in %u. Check --year. Also check that you gave the donor's SIRET, RNA or name as "
+	  "it was recorded with the devices",
 	  N_("no device came from the donor %s in %u. Check the year, or choose the donor on the "
 	     "Donors page") },
-	{ "the device %s was donated again later, so selecting by the donor's name cannot certify "
-	  "its earlier donation. Select the devices with --lot, with --devices, or by the donor's "
-	  "SIRET",
-	  N_("the device %s was donated more than once, and this certificate is not for its latest "
-	     "donation. To include the device, create the certificate from the donor's SIRET or "
-	     "from the name of the lot") },
+	{ "the device %s was donated more than once, and this certificate is for an earlier "
+	  "donation. The donor's name is not enough to select that donation. Use --lot or "
+	  "--devices, or give the donor's SIRET",
+	  N_("the device %s was donated again later, and selecting by the donor's name works only "
+	     "for a device's latest donation. To certify the earlier donation, select by the "
+	     "donor's SIRET or by lot instead") },
 	{ "--to must have at most %d bytes, and no control characters",
 	  N_("the recipient's name is too long. Use at most %d characters; an accented one "
 	     "counts twice") },
-	{ "the report's date \"%s\" can have the day or the month first. Accept it with its date, or"
-	  " import the file again with --date-order day-first or --date-order month-first",
+	{ "the report's date \"%s\" is ambiguous: the day or the month could come first. Enter the "
+	  "correct date when you accept the report, or import the file again with --date-order "
+	  "day-first or --date-order month-first",
 	  N_("the date \"%s\" is ambiguous: either the day or the month could come first. Enter "
 	     "the correct date") },
 	{ "the file contains no date. Import it with --date YYYY-MM-DD, or with --date "
 	  "mtime to use its modification time",
-	  N_("the file contains no date. Enter one, or import the file again and choose to "
-	     "use the date of the file") },
+	  N_("the report contains no date. Enter one, or import the report again and choose to use "
+	     "the file's modification date") },
 	{ "--donor applies only to devices donated by an organisation, and the devices in "
 	  "this list were not. Import the list without --donor",
 	  N_("a SIRET applies only to devices that an organisation donated. Import this list "
@@ -141,13 +145,13 @@ const struct advice advice_table[] = {
 	  "--date-order day-first or --date-order month-first, or write them as "
 	  "2026-03-25",
 	  N_("dates such as %s are ambiguous. Choose whether the day or the month comes first") },
-	{ "not recorded: excluded by --map",
+	{ "not recorded: your --map file marks this column as ignored",
 	  N_("not recorded") },
 	{ "several donors are called \"%s\". Use --donor with one of these numbers: %s",
 	  N_("several donors are called \"%s\". Enter one of these numbers instead: %s") },
-	{ "line %u has no known column title (%s). Write \"N° de série\" or \"serial\" above the "
-	  "serial numbers, or keep your title and give --map a file with a line such as \"My title "
-	  "-> serial\"",
+	{ "line %u has no known column title (%s). Rename the column of serial numbers to \"N° de "
+	  "série\" or \"serial\". To keep your own title instead, write \"My title -> serial\" in "
+	  "a text file, and import with --map FILE",
 	  N_("line %u has no known column title (%s). Write \"N° de série\" or \"serial\" above "
 	     "the serial numbers") },
 	{ "--%s \"%s\" is not valid: expected a number from %llu to %llu",

@@ -266,9 +266,9 @@ static void write_alarm(struct visit *v, const struct device_page *p)
 			  "wipe."));
 	else
 		ui_note(v, UI_RISK UI_LOUD, _("Left the workshop without proof of a wipe"),
-			a->after_sales ? _("If the device only went back to its owner after a "
-					   "repair, undo the event that records its departure. "
-					   "Then record the device as handed back to its owner.")
+			a->after_sales ? _("This device was here for a repair. If it went back to "
+					   "its owner, the wrong type of event was recorded when "
+					   "it left. Undo that event, then choose \"Hand back\".")
 				       : _("Get the device back and wipe it, or inform the donor. "
 					   "If it was wiped before it left, record that wipe with "
 					   "its date."));

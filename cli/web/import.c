@@ -679,8 +679,8 @@ static void show_totals(struct visit *v, const struct task *t, const json_t *j)
 		  "undone",
 		  undone), "again", _("Record them after all"));
 	import_total(v, number_in(j, "maybe_names"),
-		     _("%s inventory numbers may contain people's names, so other members of the "
-		       "network see codes instead"));
+		     _("%s of the inventory numbers may contain people's names, so they are "
+		       "hidden: other members of the network see codes instead"));
 	import_total(v, number_in(j, "repeated"), _("%s identical rows were counted once"));
 	import_total(v, number_in(j, "passed_over"),
 		_("%s files contain no information about a device"));

@@ -218,7 +218,7 @@ static int record(const struct visit *v, const char *number, struct fault *f)
 static const struct {
 	const char *answer, *text;
 } guess[] = {
-	{ "own", N_("Yes, each disk belongs to the computer that wiped it (disks: %u)") },
+	{ "own", N_("Record each disk as part of the computer in which it was wiped (disks: %u)") },
 	{ "none", N_("These disks do not belong to any device (%u)") },
 };
 #define GUESSES (sizeof guess / sizeof *guess)

@@ -287,8 +287,9 @@ static int show_help(struct visit *v, struct fault *f)
 	static const struct {
 		const char *icon, *title, *text;
 	} topic[] = {
-		{ ICON("upc-scan"), N_("Scanning a device only displays it"),
-		  N_("Scan a label on any page, or type a number or a name at the top. Nothing is recorded.") },
+		{ ICON("upc-scan"), N_("Scan a device to look it up"),
+		  N_("To look up a device, scan its label on any page, or type a number or a name "
+		     "at the top. A lookup never records anything.") },
 		{ ICON("check-lg"), N_("Before you press a button, read what it will record"),
 		  N_("The page of a device suggests the next step. The sentence above the button "
 		     "states what will be recorded. Read it, then press the button.") },

@@ -56,9 +56,9 @@ static void write_newest(struct visit *v, const struct talk *s, const struct tra
 	     coded(s->typed), device_name(s), foreign(s->typed));
 	if (is_late)
 		ui_note(v, UI_WARN, "",
-			_("You have not used your tray (list of scanned devices) for a while. Open "
-			  "the tray, and choose whether this device joins that list or starts a "
-			  "new one."));
+			_("Your tray still holds devices that you scanned a while ago. Open the "
+			  "tray, and choose whether to add this device to it or to start a new "
+			  "tray."));
 	html(v, "<div class=\"actions\">");
 	if (is_on || is_late) {
 		html(v, "<a class=\"button primary\" href=\"/tray\">%s (%u)</a> ",

@@ -317,8 +317,8 @@ static void write_older_link(struct visit *v, const Trac__DevicesReply *r, unsig
 	html(v, "</b>");
 	if (is_arranged(v) && (r->has_next_log || !is_first))
 		html(v,
-		     _(" found (of the devices that left the workshop, only %u are searched per "
-		       "page)"),
+		     _(" found (this page covers only %u of the devices that left the workshop, so "
+		       "other pages may have more matches)"),
 		     (unsigned)r->n_device);
 	html(v, "</p>");
 	if (!is_first)

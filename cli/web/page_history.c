@@ -280,8 +280,12 @@ static void ask_undo(struct visit *v, const char *what, const char *back, struct
 {
 	struct buffer *lead = text_new();
 	write_format(lead,
-		     dngettext("trac", "%u later record depends on this action.",
-			       "%u later records depend on this action.", d->count),
+		     dngettext("trac",
+			       "Check before you undo this action: %u later record relies "
+			       "on it.",
+			       "Check before you undo this action: %u later records rely on "
+			       "it.",
+			       d->count),
 		     d->count);
 	/* The bar would offer a second Undo, of another action. */
 	v->is_handed_out = true;

@@ -101,8 +101,12 @@ static void write_disks(struct visit *v, const struct stock *s, bool have_failed
 		return;
 	todo_begin(v, true,
 		   with_count(v,
-			      have_failed ? dngettext("trac", "Failed wipe: %s loose disk",
-						      "Failed wipe: %s loose disks", count)
+			      have_failed ? dngettext("trac",
+						      "The wipe failed on %s disk that is "
+						      "not in a device",
+						      "The wipe failed on %s disks that are not in "
+						      "a device",
+						      count)
 					  : dngettext("trac", "%s loose disk to wipe",
 						      "%s loose disks to wipe", count),
 			      count));
@@ -220,8 +224,8 @@ static void write_left(struct visit *v)
 		struct buffer *text = text_new();
 		if (!i)
 			todo_begin(v, false,
-				   _("These actions were entered before a software "
-				     "update, but not recorded"));
+				   _("These actions were still unconfirmed when the software was "
+				     "updated. Record or discard them"));
 		talk_say_event(&s->pending[i], v->page.french, text);
 		html(v, "%s%s", i ? "<br>" : "", foreign(text_end(text)));
 	}

@@ -179,7 +179,7 @@ static int show_privacy(struct visit *v, struct fault *f)
 	frame_begin(v, p->title);
 	html(v, "<p><a class=\"button\" download href=\"/privacy/%s?save=1\"" ICON("download") ">%s"
 		"</a></p>\n<article class=\"card prose\" lang=\"fr\">\n", p->name,
-		_("Download, to complete it in a word processor"));
+		_("Download this document to fill it in with a word processor"));
 	if (paper_fill(p, v->web->c->home, &v->out, f) < 0)
 		return -1;
 	html(v, "</article>\n");

@@ -23,7 +23,8 @@ static void write_buttons(struct visit *v, char folder[][PATH_MAX], unsigned cou
 		html(v, "<button" ICON("usb-drive") " name=\"folder\" value=\"%s\">",
 		     foreign(folder[i]));
 		html(v,
-		     signs ? _("Allow signing through the USB drive \"%s\"")
+		     signs ? _("Allow signing after the USB drive \"%s\" brings back a hub's "
+			       "answer")
 			   : _("Exchange records through the USB drive \"%s\""),
 		     foreign(strrchr(folder[i], '/') + 1));
 		html(v, "</button>\n");
@@ -293,7 +294,10 @@ static void write_sending(struct visit *v, const Trac__StatusReply *s)
 		const bool is_known = unsent || s->has_delivered || !s->own_size;
 		ui_fact(v, _("To send"),
 			is_known ? html_number(&v->page, unsent, number) : _("not known yet"));
-		write_time(v, _("Date of the latest record held by two hubs"), s->two_hubs_ms);
+		write_time(v,
+			   _("Date up to which your records have been copied to two "
+			     "hubs"),
+			   s->two_hubs_ms);
 		write_time(v, _("No hub reached since"), status_is_hubless(s) ? s->no_hub_ms : 0);
 	}
 	html(v, "</dl>\n%s", s->n_dial ? "<ul class=\"rows\">\n" : "");
@@ -344,7 +348,7 @@ static void write_others(struct visit *v)
 			       "application:"));
 		any = true;
 		html(v, "<li>%s%s%s</li>\n", foreign(p->name), *p->name ? ", " : "",
-		     p->is_here ? _("another browser of this computer") : _("a tablet"));
+		     p->is_here ? _("another web browser on this computer") : _("a tablet"));
 	}
 	if (any)
 		html(v, "</ul>\n");

@@ -83,7 +83,8 @@ static enum against judge(struct load *l, unsigned device, struct buffer *why)
 	const struct talk *s = &l->a.device[device];
 	const struct tray_item *item = l->row[device].item;
 	const bool is_doubtful = s->known.is_new && item->place != TRAY_SURE;
-	const char *against = !act_is_open(s) ? _("this number matches several devices, or none")
+	const char *against = !act_is_open(s) ? _("this number does not identify one specific "
+		"device: use another identifier")
 		: is_doubtful && device_is_ean(item->code) ? _("this code identifies the model, "
 							       "not the device")
 		: is_repeat ? _("this action is already recorded")
@@ -410,7 +411,7 @@ static void write_due(struct visit *v, const struct load *l)
 	html(v, "</strong>");
 	if (l->a.count > here)
 		html(v, is_stock ? _(", plus %u scanned here but recorded as being elsewhere")
-				 : _(", plus %u scanned but not announced"),
+				 : _(", plus %u scanned but not on the list of expected devices"),
 			l->a.count - here);
 	html(v, "</p>\n<progress max=\"%u\" value=\"%u\" aria-hidden=\"true\"></progress>\n", due,
 		here);

@@ -504,7 +504,8 @@ int tablets_page(struct visit *v, struct fault *f)
 		return 0;
 	}
 	if (v->is_post && !v->who->is_here)
-		return fault_set(f, FAULT_REFUSED, "phones and tablets can be allowed only at the "
+		return fault_set(f, FAULT_REFUSED, "access to this application from phones and "
+						   "tablets can be turned on or off only on the "
 						   "workshop's computer");
 	if (v->is_post && !*listen)
 		tablets_close(v->web);

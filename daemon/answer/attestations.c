@@ -87,8 +87,9 @@ static int list_log(struct txn *t, const struct position *at, unsigned count, st
 	struct frontier tree;
 	if (branch_is(t, at->log))
 		return fault_set(f, FAULT_REFUSED,
-				 "cannot attest these devices: some of their events are in a "
-				 "forked log (a log signed in two conflicting versions)");
+				 "cannot attest that the history of these devices is complete: "
+				 "some of their events are in a log that was signed in two "
+				 "conflicting versions");
 	if (at->index >= signed_size(t, at->log))
 		return 0;
 	struct attested_log *l = add_log(a, t, at->log);
@@ -123,8 +124,8 @@ static int list_entries(struct node *n, struct txn *t, const struct found *seeds
 	int rc = index_lookup_wide(n->index, t, &q, &found, f);
 	if (rc == 0 && found.cut)
 		rc = fault_set(f, FAULT_LIMIT,
-			       "cannot attest these devices: their events do not "
-			       "fit into one answer. Request fewer devices");
+			       "cannot attest that the history of these devices is complete: they "
+			       "have too many events for a single request. Select fewer devices");
 	for (unsigned first = 0, end = 0; rc == 0 && first < found.count; first = end) {
 		while (end < found.count && found.at[end].log == found.at[first].log)
 			end++;
@@ -174,8 +175,8 @@ static int attest(struct node *n, struct txn *t, const Trac__AttestRequest *q, s
 		attestation_sign(&a, n->signer, out);
 	if (rc == 0 && out->failed)
 		rc = fault_set(f, FAULT_LIMIT,
-			       "cannot attest these devices: their events do not "
-			       "fit into one answer. Request fewer devices");
+			       "cannot attest that the history of these devices is complete: they "
+			       "have too many events for a single request. Select fewer devices");
 	attestation_clear(&a);
 	free(seeds.at);
 	return rc;

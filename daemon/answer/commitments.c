@@ -114,9 +114,10 @@ static bool is_half_erased(const struct keys *k)
 
 static int unknown_token(struct fault *f)
 {
-	return fault_set(f, FAULT_ABSENT, "this beneficiary token is unknown here, or was removed "
-					  "with trac forget. Use beneficiary=new to create a new "
-					  "token");
+	return fault_set(f, FAULT_ABSENT, "this beneficiary token (the code that stands for a "
+					  "person who receives devices) is unknown here, or was "
+					  "deleted with trac forget. To create a token, use "
+					  "beneficiary=new");
 }
 
 /* Opens the file of a token. A record cut by a crash is ignored, because its commitment was never

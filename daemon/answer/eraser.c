@@ -338,9 +338,9 @@ static int refuse_closed(struct eraser *e, struct txn *t, struct fault *f)
 			if (!says)
 				continue;
 			reference_write(t, (struct position){ log, k }, e->now);
-			return fault_set(f, FAULT_ABSENT, "event %s contains this name but can no "
-					 "longer be changed, because this node has started a new "
-					 "log since then", e->now);
+			return fault_set(f, FAULT_ABSENT, "the name cannot be removed from event "
+					 "%s. That event is in an earlier log of this node, which "
+					 "is closed and can no longer be changed", e->now);
 		}
 	}
 	return fault_set(f, FAULT_ABSENT, "no event of this node contains \"%s\"", e->name);

@@ -128,9 +128,10 @@ static void note_sayer(struct confirming *w, struct position at)
 	if (event_is_copied(w->node->index, w->txn, at))
 		return;
 	if (at.log == w->log) {
-		refuse(w, at, FAULT_WORDS("event %s also contains this name, but is missing from "
-					  "the request. The name links the events of one device, "
-					  "lot or donor, so erase it from all events at once"));
+		refuse(w, at, FAULT_WORDS("cannot remove the name from only some events: event %s "
+					  "also contains it, but is not in the request. The name "
+					  "links the events of one device, lot or donor. Remove it "
+					  "from all events at once"));
 		return;
 	}
 	for (unsigned i = 0; i < w->sayers; i++) {
@@ -164,9 +165,10 @@ static void look_at_key(void *ctx, enum event_key type, const void *key, size_t 
 		return;
 	if (type == KEY_DONOR && siret_is_valid(key)) {
 		w->refused = true;
-		fault_set(w->f, FAULT_REFUSED, "%s cannot be erased: it is the number of an "
-					       "organisation (a SIRET), and that donor needs the "
-					       "number to trace its devices", (const char *)key);
+		fault_set(w->f, FAULT_REFUSED, "%s cannot be removed from the log: it is a donor's "
+					       "SIRET (organisation number), not a person's name. "
+					       "The donor needs this number to trace its "
+					       "devices", (const char *)key);
 		return;
 	}
 	const unsigned count = find_saying(w, type, key, size, at);
@@ -181,11 +183,12 @@ static void look_at_key(void *ctx, enum event_key type, const void *key, size_t 
 			note_sayer(w, at[i]);
 	}
 	if (!w->refused && other.log && !own)
-		refuse(w, other, FAULT_WORDS("the donor's name cannot be erased yet: another "
-					     "member's event %s also uses it. Ask that member to "
-					     "erase the name first. Otherwise the devices lose "
-					     "their link to the donor, which is needed to know "
-					     "their maximum sale price"));
+		refuse(w, other, FAULT_WORDS("the donor's name cannot be removed yet: another "
+					     "member recorded the donation under this name (event "
+					     "%s). Ask that member to remove the name first. "
+					     "Otherwise the devices would lose their link to the "
+					     "donor. Their maximum sale price depends on who gave "
+					     "them"));
 }
 
 /* An event and what it may say. */
@@ -277,11 +280,12 @@ static void look_at_others(struct confirming *w, const struct ident *lost)
 	}
 	const bool tied = s.here && s.there && !s.differ && !ident_is_of_part(lost->kind);
 	if (!w->refused && s.any && !tied)
-		refuse(w, s.other, FAULT_WORDS("cannot erase the name yet: another workshop's "
-					       "event %s uses it as your device's only identifier. "
-					       "To keep the device's history together, both "
-					       "workshops must each record an event with the name "
-					       "and the serial number. Then try again"));
+		refuse(w, s.other, FAULT_WORDS("cannot remove the name yet: it was entered as a "
+					       "device's identifier, and another workshop relies "
+					       "on it (event %s). Removing it would split the "
+					       "device's history. Both workshops must first link "
+					       "the name to the serial number, each in an event of "
+					       "its own. Then try again"));
 }
 
 /* An IMEI, a UUID or the WWN of a disk is no name, and an alias in its place would be none. */
@@ -478,9 +482,10 @@ static int check_request(const struct node *n, const Trac__ConfirmRequest *q, st
 				 "and %d events",
 				 ERASE_EVENTS_MAX);
 	if (q->n_at != q->n_index && (q->n_at > 0 || !q->name || strlen(q->name) > TEXT_MAX))
-		return fault_set(f, FAULT_INPUT, "the hub cannot confirm the erasure of a name: "
-						 "the request must specify a redacted copy of each "
-						 "event that contains the name");
+		return fault_set(f, FAULT_INPUT, "the hub received an incomplete request to remove "
+						 "a name from a log. For each event that contains "
+						 "the name, the sender must specify a replacement "
+						 "event without the name");
 	for (size_t i = 1; i < q->n_index; i++) {
 		if (q->index[i] <= q->index[i - 1])
 			return fault_set(f, FAULT_INPUT,

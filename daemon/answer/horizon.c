@@ -115,12 +115,12 @@ static int members_read(struct node *n, struct hindsight *h, struct txn *t, stru
 	struct span bytes;
 	h->registry = registry_create(n->settings.network, n->settings.authority.key);
 	if (!h->registry)
-		return fault_set(f, FAULT_FULL, "not enough memory to read the list of members at "
-						"the date of the snapshot");
+		return fault_set(f, FAULT_FULL, "not enough memory to load the list of members "
+						"needed to compute the indicators");
 	if (!to || log_size(t, n->members) < to->size)
-		return fault_set(f, FAULT_ABSENT, "the requested snapshot needs a newer list of "
-						  "members than this node has. Try again after "
-						  "this node has synchronised with a hub");
+		return fault_set(f, FAULT_ABSENT, "the requested indicators are based on a newer "
+						  "list of members than this node has. Try again "
+						  "after this node has synchronised with a hub");
 	for (uint64_t i = 0; i < to->size && log_entry(t, n->members, i, &bytes); i++) {
 		/* a newer statement ends it, as in daemon/members/membership.c */
 		if (registry_apply(h->registry, i, bytes, &newer) < 0)
@@ -261,7 +261,8 @@ static int write_now(struct node *n, struct buffer *text, struct fault *f)
 	if (rc == 0)
 		horizon_write(&now, text);
 	horizon_clear(&now);
-	return rc == 0 && text->failed ? fault_set(f, FAULT_LIMIT, "the snapshot lists too many "
+	return rc == 0 && text->failed ? fault_set(f, FAULT_LIMIT, "cannot list the logs that the "
+						   "indicators are based on: there are too many "
 						   "logs") : rc;
 }
 
@@ -297,8 +298,8 @@ struct hindsight *hindsight_find(struct node *n, struct span text, bool listed, 
 		return NULL;
 	if (n->hindsight->left == 0)
 		return n->hindsight;
-	fault_set(f, FAULT_BUSY, "the indicators for the requested snapshot of the logs are being "
-				 "computed (%lld entries remain). Try again in a moment",
+	fault_set(f, FAULT_BUSY, "the requested indicators are still being computed (%lld log "
+				 "entries left to process). Try again in a moment",
 				 (long long)n->hindsight->left);
 	return NULL;
 }

@@ -175,8 +175,9 @@ static unsigned is_sure(const struct node *n, struct fault *f)
 		return 503;
 	if (!n->doubt && core_may_cosign(n->core, clock_mono_ms()))
 		return 200;
-	fault_set(f, FAULT_UNAVAILABLE, "this hub cosigns nothing until a peer has confirmed that "
-					"the hub's own data is up to date. Try again later");
+	fault_set(f, FAULT_UNAVAILABLE, "this hub cannot add its signature to other logs yet. Its "
+					"own data may be out of date, so it must first check with "
+					"another node. Try again later");
 	return 503;
 }
 

@@ -809,10 +809,10 @@ bool joined_is_missed(const struct node *n, const Trac__Request *q)
 void joined_refuse(const struct node *n, struct buffer *b)
 {
 	struct fault f;
-	fault_set(&f, FAULT_UNAVAILABLE, "this node keeps only the logs that concern its own work, "
-					 "and no hub supplied the indicators of the other members. "
-					 "Run the command on a hub, or add --member %s for this "
-					 "node's own indicators",
+	fault_set(&f, FAULT_UNAVAILABLE, "the indicators of other members are not available: this "
+					 "node does not store all logs, and no hub supplied the "
+					 "results. Run the command on a hub, or add --member %s to "
+					 "see only this node's indicators",
 		  n->settings.member);
 	reply_refusal(&f, b);
 }

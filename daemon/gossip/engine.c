@@ -208,9 +208,9 @@ static void recover(struct node *n, const struct core_effect *fx)
 	}
 	n->unfinished = rc < 0;
 	if (rc < 0) {
-		fault_prefix(&f, "this node cannot record events at the moment, because tracd "
-				 "could not finish starting or ending a quarantine (a pause in "
-				 "publishing)");
+		fault_prefix(&f, "this node cannot record events for now. A quarantine (a pause in "
+				 "publishing) starts and ends with a database update, which tracd "
+				 "could not finish. It will keep trying. The last attempt failed");
 		node_alert(n, TOPIC_UNFINISHED, &f);
 		push_undone(n, fx);
 	} else {

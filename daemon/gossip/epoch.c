@@ -133,7 +133,8 @@ static void soon(struct node *n, long seconds)
 static void wait_for_room(struct node *n, struct fault *f)
 {
 	n->unfinished = true;
-	fault_prefix(f, "this node cannot yet switch from its closed log to a new log");
+	fault_prefix(f, "this node must start a new log, but is short of disk space or memory. It "
+			"will keep trying. The last attempt failed");
 	node_alert(n, TOPIC_OWN_LOG, f);
 	soon(n, ROOM_S);
 }

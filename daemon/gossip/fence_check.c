@@ -71,9 +71,10 @@ static void judge_cosigned(struct node *n, struct txn *t)
 	if (!e->known[FENCE_COSIGNED] || cosigned_sum(t) >= e->last[FENCE_COSIGNED].size)
 		return;
 	n->doubt = true;
-	node_alert_text(n, TOPIC_OWN_LOG, "the database is an old copy: it lacks this hub's latest "
-					  "cosignatures. Nothing is published or cosigned until "
-					  "the hub's peers have reported what they hold");
+	node_alert_text(n, TOPIC_OWN_LOG, "the database is an old copy: it lacks the latest "
+					  "signatures that this hub added to other logs. Nothing "
+					  "is published or cosigned until the hub has compared its "
+					  "data with that of its peers");
 }
 
 /* The size below which quarantine must not end. The fence of another log does not count. Neither
@@ -104,11 +105,12 @@ static void tell_alone(struct node *n)
 {
 	if (n->doubt && n->member_signer && registry_count(n->registry) == 1 &&
 	    n->settings.peer_count == 0)
-		node_alert_text(n, TOPIC_OWN_LOG, "this node's member list shows no other member, "
-						  "and may be incomplete. If the network has other "
-						  "members, add a hub to the \"peers\" setting to "
-						  "fetch the full list. If it never had any, run "
-						  "trac recover --consent");
+		node_alert_text(n, TOPIC_OWN_LOG, "this node is alone in its member list, which "
+						  "may be incomplete. If other members exist, add "
+						  "a hub to the \"peers\" setting to fetch the "
+						  "full list. If this node has always been the "
+						  "only member, confirm it with trac recover "
+						  "--consent");
 }
 
 int fence_check_store(struct node *n, struct fault *f)

@@ -141,9 +141,10 @@ static void weigh_keys(struct node *n)
 		 FAULT_WORDS("keys/sign.key is an old key of this node. Events are recorded but "
 			     "not published. Replace the directory keys/ with its most recent "
 			     "backup, then restart tracd") :
-		 FAULT_WORDS("keys/sign.key does not match this node's key in the member log. "
-			     "Events are recorded but not published. Unless the keys were just "
-			     "changed, restore the correct copy of keys/ and restart tracd"));
+		 FAULT_WORDS("keys/sign.key is not the key that the member log lists for this "
+			     "node. Events are recorded but not published. If you just changed the "
+			     "keys, wait for the member log to update. If not, restore the correct "
+			     "keys/ and restart tracd"));
 	tell_key(n, TOPIC_LINK_KEY, !is_other_link_key(n) ? NULL :
 		 FAULT_WORDS("keys/link.key does not match this node's key in the member log, so "
 			     "other nodes refuse its connections. Restore the newest copy of keys/ "

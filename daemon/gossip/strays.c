@@ -122,8 +122,8 @@ static void bring_home(struct node *n, uint32_t log)
 		node_die(n, &f);
 		return;
 	}
-	fault_prefix(&f, "this node was renamed, and cannot yet move its earlier events to its new "
-		     "log");
+	fault_prefix(&f, "this node was renamed, and a new name means a new log. The node needs "
+		     "more disk space or memory to move its earlier events to that log");
 	node_alert(n, TOPIC_STRAYS, &f);
 }
 

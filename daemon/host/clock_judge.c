@@ -58,17 +58,18 @@ int clock_judge(const struct clock_facts *c, struct fault *f)
 			judge_refuse(c, "clock: this machine shows %s, but the time at the hubs is "
 				     "%s. %s", c->now_ms - c->ahead_ms, f);
 	if (c->now_ms < CLOCK_RELEASED_MS)
-		return judge_refuse(c, "clock: this machine shows %s, but this program was "
-				    "released on %s. %s", CLOCK_RELEASED_MS, f);
+		return judge_refuse(c, "clock: this machine shows %s, which must be wrong, because "
+				    "this program was not released until %s. "
+				    "%s", CLOCK_RELEASED_MS, f);
 	if (c->hub_ms - c->now_ms > HEARD_OFF_MS)
 		return judge_refuse(c, "clock: this machine shows %s, but a hub has already signed "
 				       "a checkpoint with the later date %s. %s", c->hub_ms, f);
 	if (c->last_ms - c->now_ms > OFF_MS)
 		return refuse_last(c, f);
 	if (c->linked && c->hub_ms > 0 && c->now_ms - c->hub_ms > SILENCE_MS)
-		return judge_refuse(c, "clock: this machine shows %s and may be ahead, because the "
-				       "latest signature received from a hub is much older (%s). "
-				       "%s",
+		return judge_refuse(c, "clock: this machine shows %s, but the latest signature "
+				       "received from a hub is months older (%s). This machine's "
+				       "clock may be ahead. %s",
 				       c->hub_ms, f);
 	return 0;
 }

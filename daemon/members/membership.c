@@ -147,11 +147,11 @@ static void await(struct node *n)
 {
 	struct fault f;
 	n->doubt = true;
-	fault_set(&f, FAULT_UNPROVED, "this authority has lost its member log and cannot change "
-				      "members. Add a node that has the log to the setting "
-				      "\"peers\". To found a new network instead, remove the old "
-				      "node's signing records: the directory that \"fence\" is set "
-				      "to");
+	fault_set(&f, FAULT_UNPROVED, "this authority has lost its member log and cannot make "
+				      "membership changes. To get the log back, add a node that "
+				      "has it to the \"peers\" setting. To start a new network "
+				      "instead, delete the directory where the old node recorded "
+				      "what it signed (see the \"fence\" setting)");
 	node_alert(n, TOPIC_MEMBERS, &f);
 }
 
@@ -271,11 +271,11 @@ static int check_rotation(struct node *n, const Trac__Rotate *rotate, struct fau
 	txn_abort(t);
 	if (known <= rotate->from_index)
 		return 0;
-	return fault_set(f, FAULT_REFUSED, "the request of \"%s\" is outdated: it says the old key "
-					   "signed %llu entries, but the total is now %llu. Ask "
-					   "for a new request. If someone else signed the extra "
-					   "ones, the member must first start a new log with trac "
-					   "recover",
+	return fault_set(f, FAULT_REFUSED, "the key change request of \"%s\" is outdated: it says "
+					   "that the old key signed %llu entries, but that key has "
+					   "now signed %llu. Ask for a new request. If someone "
+					   "else used the key to sign the extra entries, the "
+					   "member must first start a new log with trac recover",
 			 m->name,
 			 (unsigned long long)rotate->from_index,
 			 (unsigned long long)known);

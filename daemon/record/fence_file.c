@@ -67,11 +67,10 @@ int fence_folder_open(const struct settings *s, struct fault *f)
 	if (!is_in_home(folder, s->home))
 		return folder;
 	close(folder);
-	return fault_set(f, FAULT_CONFIG, "%s, the directory of the high-water mark, is inside the "
-					  "data directory. The mark records what this node has "
-					  "signed, and must be kept apart so that tracd can detect "
-					  "a restored copy of its data. Choose a directory outside "
-					  "the data directory with the setting fence",
+	return fault_set(f, FAULT_CONFIG, "the directory %s must be outside the data directory. "
+					  "tracd records there what this node has signed, in order "
+					  "to detect when the data is restored from an old copy. "
+					  "Set \"fence\" in tracd.conf to another directory",
 					  path);
 }
 

@@ -253,9 +253,9 @@ void recorder_add_part(struct node *n, const Trac__AppendRequest *a, struct reco
 	if (n->stopping)
 		return;   /* no answer: trac repeats the request to the next tracd */
 	if (n->unfinished)
-		fault_set(&f, FAULT_FULL, "no events can be recorded for now: tracd could not "
-					  "finish updating its database after the node stopped or "
-					  "resumed publishing. Free some space on the disk of %s",
+		fault_set(&f, FAULT_FULL, "no events can be recorded for now, because tracd could "
+					  "not finish a database update. Free some space on the "
+					  "disk of %s",
 			  n->settings.home);
 	else if (!ready)
 		fault_set(&f, FAULT_FULL, "nothing is recorded, because the index cannot be "

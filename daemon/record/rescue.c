@@ -74,10 +74,10 @@ static void rescue(struct node *n)
 		node_alert_clear(n, TOPIC_RESCUE);     /* that it could not be kept */
 		return;
 	}
-	fault_set(&f, FAULT_REFUSED, "do not stop tracd, or the old database will be lost. Its "
-				     "file was replaced while in use, and only the running tracd "
-				     "can still read it. An attempt to save a copy in %s failed: "
-				     "%s", path, why.text);
+	fault_set(&f, FAULT_REFUSED, "do not stop tracd, or the original database will be lost. "
+				     "Another file replaced it while it was in use, and only the "
+				     "running tracd can still read the original. tracd could not "
+				     "save the original in %s. Fix this error: %s", path, why.text);
 	node_alert(n, TOPIC_RESCUE, &f);
 }
 

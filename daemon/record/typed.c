@@ -184,8 +184,9 @@ static int name_recipient(const struct node *n, Trac__TransferSent *sent, struct
 			titled[titled[0] != NULL] = m;
 	}
 	if (titled[1])
-		return fault_set(f, FAULT_INPUT, "the members %s and %s both have the title \"%s\": give the "
-				 "recipient's short name, as trac members lists it", titled[0]->name,
+		return fault_set(f, FAULT_INPUT, "the recipient is ambiguous: the members %s and "
+				 "%s are both called \"%s\". Give the short name of the one you "
+				 "mean, as listed by trac members", titled[0]->name,
 				 titled[1]->name, sent->recipient);
 	if (titled[0])
 		sent->recipient = (char *)titled[0]->name;

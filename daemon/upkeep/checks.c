@@ -72,8 +72,10 @@ static int check_hubs(struct node *n, struct fault *f)
 	core_counts(n->core, &c);
 	const bool is_new = now_ms - n->started_ms < SETTLED_MS;
 	if (n->member_signer && registry_count(n->registry) == 0)
-		return fault_set(f, FAULT_UNAVAILABLE, "this authority has lost the member log, so it refuses "
-				 "the connections of its members");
+		return fault_set(f, FAULT_UNAVAILABLE, "this node is the network's authority but "
+				 "has lost the member log. It no longer recognises the members, so "
+				 "it refuses their connections. To get the log back, add a hub to "
+				 "the \"peers\" setting");
 	/* nobody is known but those in the settings */
 	if (c.links == 0 && registry_count(n->registry) == 0 && !transport_listens(n)[0]) {
 		if (n->settings.peer_count == 0)

@@ -108,8 +108,8 @@ int renamed_add(struct node *n, struct txn *t, const char *value, const char *sc
 	if (same)
 		return 0;
 	if (!ARRAY_MORE(r->at, r->count, r->room))
-		return fault_set(f, FAULT_FULL, "not enough memory to keep a device's history "
-						"linked after a name is redacted");
+		return fault_set(f, FAULT_FULL, "not enough memory to update a device's history "
+						"after a person's name was removed from it");
 	struct renamed_link *l = &r->at[r->count++];
 	*l = (struct renamed_link){ .kind = lost->kind, .alias = alias };
 	memcpy(l->value, value, strlen(value) + 1);

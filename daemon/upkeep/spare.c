@@ -660,9 +660,10 @@ static void return_next(struct left_out *l)
 	if (l->at == l->count) {
 		if (l->back > 0) {
 			fault_set(&f, FAULT_REFUSED,
-				"the hubs are missing %llu events that this node had removed from "
-				"its database. This node has restored them from its copy in "
-				"store/aside/%s, and the hubs will now fetch them",
+				"this node had removed %llu events from its database to save "
+				"space, but the hubs turned out to be missing them. It has "
+				"restored them from its copy in store/aside/%s, so that the hubs "
+				"can fetch them",
 				  (unsigned long long)l->back, l->name);
 			node_tell(l->node, &f);
 		}

@@ -281,9 +281,9 @@ static int prove_vouches(struct opened_bundle *b, const struct proving *p, struc
 
 static int vouched_bad(const Trac__ProvedLog *log, struct fault *f)
 {
-	return fault_set(f, FAULT_UNPROVED, "log \"%s\": the proof bundle presents entries of this "
-					    "log as cosigned by hubs, but its proof of this is not "
-					    "valid. Do not trust the sender", log->origin);
+	return fault_set(f, FAULT_UNPROVED, "log \"%s\": the proof bundle claims that hubs "
+					    "cosigned entries of this log, but the claim fails "
+					    "verification. Do not trust the sender", log->origin);
 }
 
 /* Verifies a smaller checkpoint with more cosignatures. The main checkpoint must continue it. */

@@ -70,9 +70,10 @@ static int same_entries(const struct opened_bundle *b, const struct proved_log *
 
 		if (now && is_other(now, e))
 			return fault_set(f, FAULT_UNPROVED,
-				"log \"%s\" was forked by its author: this proof bundle and the "
-				"file that you already had prove two different versions of entry "
-				"%" PRIu64 ". Keep both files as evidence", was->origin, e->index);
+				"the author of the log \"%s\" signed two conflicting versions of "
+				"it (a fork). This proof bundle and the one given with --known "
+				"differ at entry %" PRIu64 ". Keep both files as "
+				"evidence", was->origin, e->index);
 	}
 	return 0;
 }

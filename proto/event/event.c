@@ -37,8 +37,8 @@ static int check_moment(const char *name, int64_t ms, int64_t now_ms, int zone, 
 	civil_format(now_ms, zone, now);
 	if (early)
 		return fault_set(f, FAULT_INPUT, event_too_old, name, text);
-	return fault_set(f, FAULT_INPUT, "%1s is %s, in the future (here it is %s): "
-			 "give the date on which it happened", name, text, now);
+	return fault_set(f, FAULT_INPUT, "%1s is %s, which is in the future (the clock here shows "
+			 "%s): give the date on which it happened", name, text, now);
 }
 
 static int check_times(const Trac__Event *e, int64_t now_ms, struct fault *f)
@@ -72,11 +72,11 @@ static int check_envelope(const Trac__Event *e, struct fault *f)
 		return fault_set(f, FAULT_INPUT, "the field salt is added by tracd: leave it out "
 						 "of the event");
 	if (e->hand_overs || e->has_kept || e->has_moved)
-		return fault_set(f, FAULT_INPUT, "the field hand_overs is added by tracd: leave it "
-						 "out");
+		return fault_set(f, FAULT_INPUT, "remove the field hand_overs from the event: only "
+						 "tracd may set this field");
 	if (e->has_erases || e->n_gap || e->n_cleared)
-		return fault_set(f, FAULT_INPUT, "this kind of event is recorded only by tracd. To "
-				 "erase a name, run trac erase");
+		return fault_set(f, FAULT_INPUT, "you cannot directly record an event that removes "
+				 "a name from the log. Run trac erase instead");
 	if (!e->commune)
 		return fault_set(f, FAULT_INPUT, "commune is missing: give the INSEE code of the "
 				 "place");

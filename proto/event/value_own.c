@@ -135,7 +135,8 @@ static int own_unit(const char *name, const char *field, const char *unit, const
 	    && snprintf(with_unit, sizeof with_unit, "%s %s", text, unit) < (int)sizeof with_unit)
 		whole = with_unit;
 	if (value_number(field, whole, &v, f) < 0)
-		return fault_set(f, FAULT_INPUT, "%1s is \"%s\": give a number in %s, as 12 or 1,5",
+		return fault_set(f, FAULT_INPUT, "%1s is \"%s\", but must be a number (unit: %s). "
+			"For example, write 12 or 1.5",
 				 name, quote_text(text).text, unit);
 	snprintf(out, VALUE_OWN_SIZE, "%llu", (unsigned long long)v);
 	return 0;

@@ -49,9 +49,10 @@ int figure_listed(const struct figure *g, struct fault *f)
 						 "I09d --by structure",
 						 g->id);
 	if (m == MEASURE_SOLIDARITY_MEDIAN)
-		return fault_set(f, FAULT_INPUT, "indicator %s is the median of the organisations' "
-						 "rates, so it has no list of devices. To list the "
-						 "organisations, run trac indicators I05 --by "
+		return fault_set(f, FAULT_INPUT, "indicator %s has no list of devices, because it "
+						 "is the median of the organisations' solidarity "
+						 "rates (indicator I05). To see the rate of each "
+						 "organisation, run trac indicators I05 --by "
 						 "structure", g->id);
 	if (m == MEASURE_WORKSHOPS_REPORTING)
 		return fault_set(f, FAULT_INPUT, "indicator %s counts workshops, not devices. To "

@@ -36,8 +36,9 @@ static int check(const struct publication *p, struct fault *f)
 		return fault_set(f, FAULT_INPUT, "the publication of indicators is invalid: its "
 						 "date or its range of months is malformed");
 	if (p->threshold > PUBLICATION_THRESHOLD_MAX)
-		return fault_set(f, FAULT_INPUT, "the threshold below which the publication hides "
-						 "small counts is %u, but must be at most %d",
+		return fault_set(f, FAULT_INPUT, "the publication's privacy threshold is %u, but "
+						 "must be at most %d. Counts below the threshold "
+						 "are hidden",
 				 p->threshold, PUBLICATION_THRESHOLD_MAX);
 	if (p->count == 0 || p->count > PUBLICATION_FILES_MAX)
 		return fault_set(f, FAULT_INPUT, "the publication lists %u files, but must list 1 "

@@ -105,10 +105,11 @@ int evidence_check_in(const struct fork_evidence *e, const struct registry *r, s
 						    "which is not a log of the network \"%s\"",
 						    e->small.head.origin, registry_network(r));
 	if (evidence_is_settled(e, r))
-		return fault_set(f, FAULT_UNPROVED, "this evidence of a fork is out of date. It "
-						    "concerns two conflicting versions of the log "
-						    "\"%.80s\", but the authority chose the valid "
-						    "version when it later replaced its key",
+		return fault_set(f, FAULT_UNPROVED, "this evidence is out of date: the fork in the "
+						    "log \"%.80s\" has been resolved. The "
+						    "authority has since switched to a new key, "
+						    "and only the version of the log signed with "
+						    "that key is valid",
 						    e->small.head.origin);
 	return evidence_check_by(e, small, large, f);
 }

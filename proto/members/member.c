@@ -286,8 +286,9 @@ int member_from(struct member *m, const char *network, const Trac__Member *messa
 		return fault_set(f, FAULT_INPUT, "the signing key of \"%s\" is not %d bytes: ask for "
 				 "a new request", m->name, KEY_SIZE);
 	if (!message->has_link_key || message->link_key.len != LINK_KEY_SIZE)
-		return fault_set(f, FAULT_INPUT, "the link key of \"%s\" is not %d bytes: ask for a "
-				 "new request", m->name, LINK_KEY_SIZE);
+		return fault_set(f, FAULT_INPUT, "the connection key (link.key) of \"%s\" has the "
+				 "wrong length: it must be %d bytes. Ask for a new admission "
+				 "request", m->name, LINK_KEY_SIZE);
 	memcpy(m->link_key, message->link_key.data, LINK_KEY_SIZE);
 	m->cosigns = message->has_cosign_key;
 	if (m->cosigns && message->cosign_key.len != KEY_SIZE)

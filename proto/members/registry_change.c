@@ -157,9 +157,10 @@ static int from_epoch(const struct registry *r, const Trac__Statement *s, struct
 						 "(a new log)",
 				 c->target->name);
 	if (!epoch->has_epoch || epoch->epoch != c->target->epoch + 1)
-		return fault_set(f, FAULT_INPUT, "the current log of \"%s\" has the number (epoch) "
-						 "%u, so the number of its new log must be %u, not "
-						 "%u. Ask the member for a new request",
+		return fault_set(f, FAULT_INPUT, "\"%s\" is currently on log number %u, so its "
+						 "next log must be number %u. Its request has the "
+						 "wrong number (%u). Ask the member for a new "
+						 "request",
 						 c->target->name,
 				 c->target->epoch, c->target->epoch + 1, epoch->epoch);
 	if (epoch->epoch > EPOCHS_MAX || r->count + r->closed_count >= MEMBERS_MAX)

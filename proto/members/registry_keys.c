@@ -201,10 +201,10 @@ static int rekey(const struct registry *r, struct change *c, uint64_t from,
 						 "network. Admit the member under another name",
 						 now->name, ROTATIONS_MAX, MEMBERS_MAX);
 	if (from < rotated_at(r, &now->log))
-		return fault_set(f, FAULT_INPUT, "the new key change of \"%s\" starts too early: "
-						 "the previous change took effect at entry "
-						 "%" PRIu64 " of its log, and the new one would "
-						 "start before that, at entry %" PRIu64,
+		return fault_set(f, FAULT_INPUT, "the keys of \"%s\" were last changed at entry "
+						 "%" PRIu64 " of its log. New keys cannot take "
+						 "effect from an earlier entry (%" PRIu64 " was "
+						 "requested)",
 				 now->name,
 				 rotated_at(r, &now->log), from);
 	if (verifier_init(&m->key, now->origin, KEY_ED25519, sign_key, f))
@@ -251,10 +251,10 @@ int change_guardians(const struct registry *r, const Trac__Statement *s, struct 
 		     struct fault *f)
 {
 	if (r->succession_count >= SUCCESSIONS_MAX)
-		return fault_set(f, FAULT_LIMIT, "cannot name guardians (the people who may "
-						 "replace the authority's key): that key has "
-						 "already been replaced %d times, which is the "
-						 "limit",
+		return fault_set(f, FAULT_LIMIT, "no guardians can be appointed. Their role is to "
+						 "replace the authority's key, which is no longer "
+						 "possible: the key has already been replaced %d "
+						 "times, and that is the limit",
 				 SUCCESSIONS_MAX);
 	c->guards = true;
 	return guardians_from(&c->guardians, s->guardians, r->network, &r->verifier, f);

@@ -52,8 +52,8 @@ static void write_fields(struct buffer *out, const char *network, const struct m
 int request_role(const struct member *m, struct fault *f)
 {
 	if (m->role >= ROLE_COUNT || !request_roles[m->role])
-		return fault_set(f, FAULT_INPUT, "\"%s\" can request only the role of hub or "
-				 "workshop", m->name);
+		return fault_set(f, FAULT_INPUT, "invalid role for \"%s\": a node can ask to join "
+				 "a network only as a hub or as a workshop", m->name);
 	return 0;
 }
 
@@ -66,9 +66,9 @@ int request_write(struct buffer *out, const char *network, const struct member *
 	if (member_complete(&full, network, signer_verifier(s)->key, f) || request_role(&full, f))
 		return -1;
 	if (strcmp(full.origin, signer_verifier(s)->name))
-		return fault_set(f, FAULT_INPUT, "the admission request of \"%s\" cannot be signed "
-						 "with a key that belongs to \"%s\": use the key "
-						 "of the member that makes the request",
+		return fault_set(f, FAULT_INPUT, "wrong signing key: the admission request is for "
+						 "\"%s\", but the key belongs to \"%s\". A member "
+						 "must sign its request with its own key",
 						 full.origin,
 				 signer_verifier(s)->name);
 	buffer_init(&text, NOTE_BYTES_MAX);
@@ -341,8 +341,8 @@ int petition_open(struct span note, char network[NETWORK_MAX + 1], struct petiti
 		return -1;
 	if (n.count != 1 || base64_read(bytes, sizeof bytes, (const char *)n.line[0].base64.data,
 					n.line[0].base64.size) != (long)sizeof bytes)
-		return fault_set(f, FAULT_UNPROVED, "the admission request must have exactly one "
-				 "signature, that of its hub");
+		return fault_set(f, FAULT_UNPROVED, "an admission request sent by a hub must have "
+				 "that hub's signature and no other");
 	memcpy(p->signature, bytes + 4, SIGNATURE_SIZE);
 	memcpy(network, d.network, sizeof d.network);
 	return 0;

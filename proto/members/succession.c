@@ -100,9 +100,9 @@ static int succession_form(struct succession *s, const Trac__Succeed *m, struct 
 	    m->own_index > ENTRIES_MAX || m->sign_key.len != KEY_SIZE ||
 	    m->link_key.len != KEY_SIZE)
 		return fault_set(f, FAULT_INPUT, "the succession (the document that replaces the "
-						 "authority's key) does not specify the new keys, "
-						 "or the log sizes from which they apply. Create "
-						 "the succession again");
+						 "authority's key) is incomplete. It must give the "
+						 "new keys, and say from which log entries they "
+						 "apply. Create the succession again");
 	s->from = m->from_index;
 	s->own = m->own_index;
 	memcpy(s->sign_key, m->sign_key.data, KEY_SIZE);

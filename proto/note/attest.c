@@ -45,8 +45,8 @@ static int attest_check(const struct attest *a, struct fault *f)
 				 "contains control characters. Give the donor's SIRET, RNA or name",
 				 TEXT_MAX);
 	if (a->year < YEAR_LEAST || a->year > YEAR_MOST)
-		return fault_set(f, FAULT_INPUT, "the year of the proof of reuse is %u, but must "
-						 "be %d to %d", a->year,
+		return fault_set(f, FAULT_INPUT, "invalid year %u for the donor's certificate: the "
+						 "year must be between %d and %d", a->year,
 				 YEAR_LEAST, YEAR_MOST);
 	if (!made_is_valid(a->made))
 		return fault_set(f, FAULT_INPUT, "the date of the proof is not of the form %s",

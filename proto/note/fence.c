@@ -82,16 +82,16 @@ static const char *const sentence[] = {
 	[FENCE_FRESH] = "",
 	[FENCE_GOOD] = "",
 	[FENCE_MISSING] = FAULT_WORDS(
-		"this node's high-water mark file (the record of what it has signed) is missing: "
-		"the data directory was moved or restored. Nothing is published until this node's "
-		"peers have reported how much of its log they hold"),
+		"the data directory was moved or restored, and the file that records what this "
+		"node has signed is missing. Nothing is published until the node has checked with "
+		"its peers that its log is complete"),
 	[FENCE_BEHIND] = FAULT_WORDS(
 		"the database is an old copy: this node has signed more entries than the database "
 		"holds. Nothing is published until its peers have sent back the missing entries"),
 	[FENCE_FOREIGN] = FAULT_WORDS(
-		"the data directory was copied, so this node cannot be sure what it last signed "
-		"(its high-water mark file belongs to another database). Nothing is published "
-		"until its peers have reported how much of its log they hold"),
+		"the data directory was copied: the record of what this node has signed belongs to "
+		"another database. The copy may lack the latest entries. Nothing is published "
+		"until the node has checked with its peers that its log is complete"),
 	[FENCE_CONTRADICTS] = FAULT_WORDS(
 		"the database holds a different version of this node's log from the one that this "
 		"node signed. Nothing is published. Run trac recover"),

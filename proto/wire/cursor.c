@@ -93,8 +93,8 @@ int cursor_parse(struct cursor *c, const char *text, struct fault *f)
 	return is_valid ? 0
 			: fault_set(
 				  f, FAULT_USAGE,
-				  "the cursor is invalid or incomplete. Use the whole cursor of an "
-				  "earlier answer, or the word start or now");
+				  "the cursor is invalid or incomplete. Copy the whole cursor from "
+				  "an earlier response, or use \"start\" or \"now\" as the cursor");
 }
 
 void cursor_write(const struct cursor *c, struct buffer *out)

@@ -82,8 +82,8 @@ static int refuse_second(const struct frame *w, const ProtobufCFieldDescriptor *
 {
 	if (field->flags & PROTOBUF_C_FIELD_FLAG_ONEOF)
 		return fault_set(f, FAULT_INPUT,
-				 "%1s has both the field %1s and the field %1s: only one of these "
-				 "fields is allowed, and only once",
+				 "%1s has the field %1s followed by the field %1s, but only one of "
+				 "the two is allowed",
 				 w->type->short_name, w->body->name, field->name);
 	return fault_set(f, FAULT_INPUT, "%1s.%1s is given twice: it may be given once",
 			 w->type->short_name, field->name);

@@ -201,20 +201,20 @@ const struct setting settings_table[] = {
 	{ "http", SETTING_TEXT, "bytes", 0, ADDRESS_MAX, "", NULL,
 	  "The loopback address that serves the pages, health checks, metrics and logs over HTTP. "
 	  "If empty, HTTP is disabled",
-	  FAULT_WORDS("127.0.0.1:port, [::1]:port or localhost:port (port 0 picks a free port), or "
-		      "nothing"),
+	  FAULT_WORDS("a local address (127.0.0.1:port, [::1]:port or localhost:port; port 0 picks "
+		      "a free port), or an empty value to disable this listener"),
 	  NULL, 0, is_http, FIELD(http) },
 	{ "http_public", SETTING_TEXT, "bytes", 0, ADDRESS_MAX, "", NULL,
 	  "The loopback address that serves only the public pages, for a reverse proxy that "
 	  "publishes them at public_url. Requires the setting http",
-	  FAULT_WORDS("127.0.0.1:port, [::1]:port or localhost:port (port 0 picks a free port), or "
-		      "nothing"),
+	  FAULT_WORDS("a local address (127.0.0.1:port, [::1]:port or localhost:port; port 0 picks "
+		      "a free port), or an empty value to disable this listener"),
 	  NULL, 0, is_http, FIELD(http_public) },
 	{ "pages", SETTING_TEXT, "bytes", 0, PAGES_MAX, "figures devices verify", NULL,
 	  "The public pages to serve: figures (the indicators) at /, devices at /d/LABEL, verify "
 	  "at /verify",
-	  FAULT_WORDS("one or more of the page names \"figures\", \"devices\" and \"verify\", or "
-		      "nothing"),
+	  FAULT_WORDS("the names of the public pages to serve (any of \"figures\", \"devices\" and "
+		      "\"verify\"), or an empty value to serve none"),
 	  NULL, 0, is_pages, FIELD(pages) },
 	{ "public_url", SETTING_TEXT, "bytes", 0, PUBLIC_URL_MAX, "", NULL,
 	  "The web address of this node's public pages. trac label encodes it in each code as "
@@ -275,7 +275,8 @@ const struct setting settings_table[] = {
 	  "The directory of the high-water mark, which records what this node last signed. Never "
 	  "restore it from a backup. If empty, it is the path of the data directory followed by "
 	  ".fence",
-	  FAULT_WORDS("an absolute path outside the data directory, or nothing"),
+	  FAULT_WORDS("an absolute path outside the data directory, or an empty value to use the "
+		      "default path"),
 	  NULL, 0, is_folder, FIELD(fence) },
 	{ "hubs_to_dial", SETTING_NUMBER, "hubs", 0, DIALS_MAX, "2", NULL,
 	  "How many hubs from the member log to connect to, in addition to the nodes in peers",
@@ -290,7 +291,8 @@ const struct setting settings_table[] = {
 	  FAULT_WORDS("a number from 32 to 65536"), NULL, 0, NULL, FIELD(net_memory_mib) },
 	{ "log_level", SETTING_CHOICE, "", 1, 1, "note", NULL,
 	  "The least severe level of message that is logged",
-	  FAULT_WORDS("bug, alert, note or trace"), levels, 0, NULL, FIELD(log_level) },
+	  FAULT_WORDS("a logging level: \"bug\", \"alert\", \"note\" or \"trace\", from least to "
+		      "most verbose"), levels, 0, NULL, FIELD(log_level) },
 	{ "witness_policy", SETTING_NUMBER, "hubs", 0, POLICY_MAX, "1", NULL,
 	  "How many hubs must cosign a log for trac to show it without a warning. 0 disables the "
 	  "warning",
@@ -298,8 +300,8 @@ const struct setting settings_table[] = {
 	{ "witness_log", SETTING_VKEYS, "logs", 0, WITNESS_LOGS_MAX, "", NULL,
 	  "Logs outside the network that this hub cosigns on request, over HTTP at "
 	  "/witness/add-checkpoint. Do not list the network's own logs",
-	  FAULT_WORDS("a list of at most 16 Ed25519 public keys in the C2SP form "
-		      "\"NAME+ID+BASE64\", where NAME is the name of the log to cosign"),
+	  FAULT_WORDS("a list of at most 16 Ed25519 public keys, one for each log to cosign, in "
+		      "the C2SP form \"LOG_NAME+KEY_ID+BASE64\""),
 	  NULL, 0, NULL, FIELD(witness_log) },
 	{ "publish_threshold", SETTING_NUMBER, "devices", 0, 1000, "5", NULL,
 	  "Counts of low-income households, or of other recipients, below this number are hidden "

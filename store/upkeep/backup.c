@@ -355,10 +355,10 @@ static int check_key(struct backup *b, enum own_key own, struct fault *f)
 	b->key_is_new = own == OWN_KEY_UNKNOWN;
 	if (own != OWN_KEY_REPLACED || b->has_next)
 		return 0;
-	return fault_set(f, FAULT_REFUSED, "the keys of %s were replaced before this backup was "
-					   "made, and the directory keys/ still holds the old "
-					   "keys. Put the newest copy of keys/ in the data "
-					   "directory, then restore again",
+	return fault_set(f, FAULT_REFUSED, "the data directory holds outdated keys for %s: they "
+					   "were replaced before this backup was made. Put your "
+					   "newest copy of keys/ in the data directory, then "
+					   "restore again",
 					   b->own->name);
 }
 

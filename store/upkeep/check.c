@@ -59,8 +59,8 @@ static void check_known(struct checker *c, struct txn *t, uint32_t log)
 		return;
 	}
 	if (log_find(t, origin) != log)
-		check_bad(c, FAULT_WORDS("log %u is named %s, but a search for that name in the "
-					 "database finds another log"),
+		check_bad(c, FAULT_WORDS("the database is inconsistent: log %u is named %s, but "
+					 "the index of log names does not point to that log"),
 			  (unsigned)log,
 			  origin);
 	c->indexed[log] = progress_index_is_outdated(t) ? 0

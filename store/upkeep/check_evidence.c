@@ -15,8 +15,8 @@ static int check_branch(const struct check_report *r, const char *origin,
 			const struct evidence_branch *b, struct fault *f)
 {
 	if (strcmp(b->head.origin, origin) != 0)
-		return no_row(f, FAULT_WORDS("the evidence is stored under one log, but is about a "
-					     "different log"));
+		return no_row(f, FAULT_WORDS("the database has stored this evidence under one log, "
+					     "but it is about another log"));
 	return r->is_signed ? r->is_signed(r->ctx, origin, b->note, f) : 0;
 }
 

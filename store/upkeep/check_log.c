@@ -271,12 +271,13 @@ static void check_head(struct log_check *k, enum head_kind kind, uint64_t held)
 		bad_head(k, name[kind], &f);
 	if (strcmp(told.origin, origin) != 0 || told.size != row.size ||
 	    !hash_equal(&told.root, &row.root))
-		check_bad(k->checker, FAULT_WORDS("log %s: %s is stored with the wrong size or "
-						  "root hash"),
+		check_bad(k->checker, FAULT_WORDS("log %s: the database is inconsistent. The size "
+						  "or root hash that it stores for %s differs from "
+						  "the signed value"),
 			  k->origin, name[kind]);
 	if ((kind == HEAD_PROVED || kind == HEAD_VOUCHED) && row.size > held)
-		check_bad(k->checker, FAULT_WORDS("log %s: %s covers more entries than the "
-						  "database holds"),
+		check_bad(k->checker, FAULT_WORDS("log %s: entries are missing. The database holds "
+						  "fewer entries than the number stated in %s"),
 			  k->origin, name[kind]);
 	if (row.size > held)
 		return;

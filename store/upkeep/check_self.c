@@ -38,8 +38,8 @@ static void check_reach(struct checker *c, struct txn *t, struct span key, struc
 	else if (key.data[0] == FOLLOWED_ROW && !is_whole(key, value, 1))
 		check_bad(c, FAULT_WORDS("the replication flag of %s is damaged: " REPAIR), origin);
 	else if (key.data[0] == SEARCHED_ROW && !is_whole(key, value, 8))
-		check_bad(c, FAULT_WORDS("log %s has a damaged counter (the number of entries "
-					 "searched for partner workshops): " REPAIR),
+		check_bad(c, FAULT_WORDS("log %s has a damaged counter, which tracks the "
+					 "search for partner workshops: " REPAIR),
 			  origin);
 	else if (key.data[0] == COPIED_ROW && !is_whole(key, value, 8))
 		check_bad(c, FAULT_WORDS("log %s has a damaged counter (the number of entries "
@@ -47,12 +47,12 @@ static void check_reach(struct checker *c, struct txn *t, struct span key, struc
 	else if (!memchr("qfpt", key.data[0], 4) && !is_whole(key, value, 8))
 		check_bad(c, key.data[0] == PROGRESS_TREE
 			  ? FAULT_WORDS("the indexing progress of %s is damaged: " REBUILD)
-			  : FAULT_WORDS("the record of how much of %s is counted in the indicators "
-					"is damaged: " REBUILD), origin);
+			  : FAULT_WORDS("log %s has a damaged counter, which tracks progress in "
+					"computing the indicators: " REBUILD), origin);
 	else if (key.data[0] == PROGRESS_FOLDED &&
 		 progress_get(t, PROGRESS_FOLDED, log) > log_size(t, log))
-		check_bad(c, FAULT_WORDS("the log %s has fewer entries than the database says were "
-					 "processed for the indicators: " REBUILD), origin);
+		check_bad(c, FAULT_WORDS("the indicators were computed from more entries than the "
+					 "log %s contains: " REBUILD), origin);
 }
 
 static void check_said(struct checker *c, struct txn *t, struct span key, struct span value)
@@ -63,7 +63,8 @@ static void check_said(struct checker *c, struct txn *t, struct span key, struct
 		if (!is_whole(key, value, STORE_UUID_SIZE))
 			check_bad(c, key.data[0] == 'u'
 				  ? FAULT_WORDS("the id of the database is damaged: " REPAIR)
-				  : FAULT_WORDS("the salt of the database is damaged: " REPAIR));
+				  : FAULT_WORDS("the random value (salt) that the database uses to "
+						"hash its index keys is damaged: " REPAIR));
 	} else if (key.size == 4 && key.data[0] == PROGRESS_CONTEST && get_u24(key.data + 1) <= 1) {
 		if (!is_whole(key, value, 8))
 			check_bad(c, FAULT_WORDS("the state from which the indicators were "

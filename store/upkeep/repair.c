@@ -131,15 +131,16 @@ static void tell_dropped(struct repairing *p, enum table table, struct fault *wh
 {
 	struct fault next;
 	if (table == TABLE_EVIDENCE)
-		fault_set(&next, FAULT_UNPROVED, "the repair drops this damaged proof that a log "
-						 "has forked (has two conflicting versions). Peers "
-						 "will send the proof again");
+		fault_set(&next, FAULT_UNPROVED, "the repair discards this damaged record, which "
+						 "was evidence of a fork (two conflicting versions "
+						 "of a log). Peers will send the evidence again");
 	else
-		fault_set(&next, FAULT_UNPROVED, "the repair drops the damaged cosignature, so "
+		fault_set(&next, FAULT_UNPROVED, "the repair discards the damaged cosignature, so "
 						 "this hub forgets which version of the log it "
-						 "cosigned. Without a copy of that log, it could "
-						 "cosign a conflicting version. Give the hub a new "
-						 "cosigning key (cosign.key)");
+						 "signed. Unless the hub has a copy of the log, it "
+						 "could later sign a conflicting version. Give the "
+						 "hub a new key (cosign.key): have it revoked, "
+						 "then admitted under another name");
 	check_join(why, &next);
 	p->r->tell(p->r->ctx, why);
 }
@@ -422,9 +423,11 @@ static int swap(struct repairing *p)
 	    !path_of(p->r, "lock.mdb", lock))
 		return fault_set(p->f, FAULT_CONFIG, "%.100s...: the path is too long", p->r->store);
 	if (linkat(AT_FDCWD, old, p->aside_fd, p->r->old, 0))
-		return folder_fault(p->f, old, "cannot keep a copy of this file in aside/");
+		return folder_fault(p->f, old, "cannot keep a backup of this file in the directory "
+			"store/aside/ before replacing it");
 	if (p->r->shrink && utimensat(p->aside_fd, p->r->old, NULL, AT_SYMLINK_NOFOLLOW))
-		return folder_fault(p->f, old, "cannot keep a copy of this file in aside/");
+		return folder_fault(p->f, old, "cannot keep a backup of this file in the directory "
+			"store/aside/ before replacing it");
 	if (fsync(p->aside_fd))
 		return folder_fault(p->f, p->r->store, "cannot flush the directory aside/ to disk");
 	if (rename(new, old))

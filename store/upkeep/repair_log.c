@@ -242,8 +242,9 @@ static void keep_bytes(struct log_repair *k, uint64_t index, struct span entry)
 	repair_tell(k->p, kept
 		    ? FAULT_WORDS("entry %s/%llu is damaged and was never published, so no peer "
 				  "has a copy. Its raw content is kept in aside/%s")
-		    : FAULT_WORDS("entry %s/%llu is damaged and was never published, so no peer "
-				  "has a copy. A repair would save its raw content in aside/%s"),
+		    : FAULT_WORDS("entry %s/%llu is damaged. It was never published, so no peer "
+				  "has a copy. A repair would remove it from the log and save its "
+				  "raw bytes in the file store/aside/%s"),
 		    k->origin, (unsigned long long)index, name);
 }
 
@@ -301,18 +302,22 @@ static void log_say(struct log_repair *k)
 	if (k->kept == k->held)
 		return;
 	if (!k->own)
-		repair_tell(k->p, FAULT_WORDS("%s: %llu of %llu entries are kept, the others are "
-					      "fetched again from peers"), k->origin, kept, held);
+		repair_tell(k->p, FAULT_WORDS("log %s is damaged: the repair keeps %llu of its "
+					      "%llu entries. The node will fetch the others again "
+					      "from its peers"), k->origin, kept, held);
 	else if (k->kept < k->signed_size)
-		repair_tell(k->p, FAULT_WORDS("%s: the first %llu of %llu entries are kept. The "
-					      "remaining signed entries will be fetched from "
-					      "peers. Until then, %llu intact entries that follow "
-					      "the damage are stored outside the log"),
+		repair_tell(k->p, FAULT_WORDS("log %s is damaged: the repair keeps the first %llu "
+					      "of its %llu entries. The node will fetch the rest "
+					      "of the signed log from its peers. Until then, it "
+					      "sets aside the %llu intact entries that follow the "
+					      "damage"),
 			    k->origin, kept, held,
 			    moved);
 	else
-		repair_tell(k->p, FAULT_WORDS("%s: %llu of %llu entries are kept, and %llu entries "
-					      "that were never published are lost"), k->origin,
+		repair_tell(k->p, FAULT_WORDS("log %s is damaged: the repair keeps %llu of its "
+					      "%llu entries. The other %llu are lost, because they "
+					      "were never published and no peer has a "
+					      "copy"), k->origin,
 			    kept + moved, held, lost);
 }
 
