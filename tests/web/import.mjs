@@ -279,7 +279,7 @@ const asked = page.locator(".todo li", { hasText: /Questions sur un import.*TWR0
 await p.go("/")
 await asked.getByText("2 effacements ratés. 19 questions attendent").waitFor()
 await p.look("import-own")
-await asked.getByRole("button", { name: "Oui, chaque disque appartient à l'ordinateur qui l'a effacé (13)" }).click()
+await asked.getByRole("button", { name: /^Rattacher chaque disque .*\(13\)/ }).click()
 await asked.getByText("6 questions attendent").waitFor()
 // the answer to a failed wipe also retracts the provisional failure
 check(events() === size + 14, `${events() - size} events, not 14`)

@@ -15,7 +15,7 @@ writeFileSync(file(0), event("LFT0OLD1", 1) + event("LFT0OLD2", 2))
 writeFileSync(file(1), event("LFT0OLD3", 3))
 
 const p = await person(), { page } = p
-const item = page.locator(".todo li", { hasText: "avant une mise à jour" })
+const item = page.locator(".todo li", { hasText: "mise à jour du logiciel" })
 await p.go("/")
 await item.getByText("LFT0OLD2").waitFor()
 await p.look("left")
@@ -23,7 +23,7 @@ await item.getByRole("button", { name: "Tout enregistrer" }).click()
 await item.getByText("LFT0OLD3").waitFor()
 await item.getByRole("button", { name: "Écarter ces actions" }).click()
 await item.waitFor({ state: "detached" })
-check(!await page.getByText("avant une mise à jour").count(), "it is offered once more")
+check(!await page.getByText("mise à jour du logiciel").count(), "it is offered once more")
 check(!existsSync(file(0)) && !existsSync(file(1)), "a file is left")
 const has = device => spawnSync(TRAC, ["--home", HOME_DIR, "search", device]).status === 0
 check(has("LFT0OLD1") && has("LFT0OLD2") && !has("LFT0OLD3"), "the wrong ones are recorded")

@@ -39,14 +39,14 @@ check(!/trac |--sign/.test(said), `it names a command: ${said}`)
 await p.look("stick-first")
 
 // who signs without a network confirms it
-const sign = "Autoriser la signature par la clé « CLE ILE »"
+const sign = "Autoriser la signature quand la clé « CLE ILE »"
 await page.getByLabel("tapez l'identifiant de cet atelier, ile").fill("alpha")
 await button(sign).click()
 await p.sees("rien n'a été changé")
 await page.goBack()
 await page.getByLabel("tapez l'identifiant de cet atelier, ile").fill("ile")
 said = await exchange(sign)
-check(said.includes("Apportez la clé USB à un hub"), `it does not say where to take it: ${said}`)
+check(said.includes("apportez la clé USB à un hub"), `it does not say where to take it: ${said}`)
 await p.look("stick-sign")
 
 // to the hub and back, twice: an answer, then what was signed

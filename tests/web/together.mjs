@@ -60,7 +60,7 @@ try {
 	check(!await louis.page.locator("#said").getByText("PF0SLOW01").count(), "Louis may undo what Anne did last")
 
 	await anne.go("/node")
-	await anne.sees("un autre navigateur de cet ordinateur")
+	await anne.sees("un autre navigateur sur cet ordinateur")
 	await anne.look("together-node")
 	await anne.page.getByRole("button", { name: "Fermer ces pages" }).click()
 	await anne.sees("Vous pouvez fermer")

@@ -17,8 +17,8 @@ receive alpha COUNTRY00195
 receive alpha 5CG8123ABC
 wait_for 30 "beta is answered by the hub" shows beta 5CG8123ABC received
 for name in lille beta; do
-	refused 1 'is replaced by a code' trac $name show COUNTRY00195
-	refused 1 'is replaced by a code' trac $name note COUNTRY00195 scratched
+	refused 1 'a code in its place' trac $name show COUNTRY00195
+	refused 1 'a code in its place' trac $name note COUNTRY00195 scratched
 done
 refused 1 'check the identifier' trac lille show 5CG8999XYZ
 refused 1 'check the identifier' trac lille show alpha/99

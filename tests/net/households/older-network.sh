@@ -22,11 +22,11 @@ make_node workshop alpha --commune 31555
 start alpha
 
 say "until the authority is known to read totals, details leave"
-says "new hand-overs of devices, other members can read" unwrapped privacy
+says "new hand-over of a device shares the household's" unwrapped privacy
 give 5CG7OLDER1 final_user
 is_readable 5CG7OLDER1 || fail "an older hub could not count this household"
 says "1 recorded event contains household details" unwrapped doctor
-says "new hand-overs of devices, other members can read" unwrapped doctor
+says "new hand-over of a device shares the household's" unwrapped doctor
 says "tous ces champs" unwrapped privacy register
 says "il reçoit aussi votre situation" unwrapped privacy agreement
 says "Other members can still read the household details" unwrapped household 5CG7OLDER1 --forget
@@ -36,7 +36,7 @@ give 5CG7OLDER2 intermediary
 if is_readable 5CG7OLDER2; then fail "the authority reads the household"; fi
 assert_json '.forgotten and .details_in_log == false' \
 	trac alpha household 5CG7OLDER2 --forget --json
-says "new hand-overs of devices, other members can read" unwrapped privacy
+says "new hand-over of a device shares the household's" unwrapped privacy
 
 say "an hour later, only the first event is readable"
 stop authority

@@ -35,7 +35,7 @@ start beta
 say "a restored authority says that it refuses its members, and how to end that"
 stop authority
 rm -r "$WORK/authority" "$WORK/authority.fence"
-says 'will refuse connections until it has its list of members' \
+says 'will refuse connections until it has that list' \
 	trac authority restore --keys "$WORK/stick/keys.sealed" --passphrase-file "$WORK/words"
 start authority
 wait_for 30 "the alert" json_matches "$(check links '.says | test("refuses")')" doctor authority
@@ -44,7 +44,7 @@ says 'has lost its list of members' trac authority recover
 exits 0 trac authority status
 if grep -q 'next member' "$WORK/out"; then fail "status promises that a member will connect"; fi
 refused 64 'link key' trac authority recover --from 1234
-refused 77 'does not need --from' trac alpha recover --from "$(field alpha link_key)"
+refused 77 'cannot use --from' trac alpha recover --from "$(field alpha link_key)"
 
 exits 0 trac authority recover --from "$(field alpha link_key)"
 wait_for 60 "the events are back" shows authority 5CG8123ABC received

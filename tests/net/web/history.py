@@ -44,7 +44,7 @@ def check_dependents(shop):
     shop.record({'kind': 'stocked', 'serial': '5CG2000BB2', 'maker': 'HP', 'place': 'shop'})
     undo = button(rows(shop)[1])
     question = shop.submit('/undo', undo)
-    expect('1 later record depends on this action', question)
+    expect('1 later record relies on it', question)
     assert '5CG2000BB2' in question and '5CG1000AA1' not in question and held(shop) == 2
     assert shop.post('/undo', dict(undo, sure='1'))
     assert '5CG1000AA1' not in shop.trac('stock')
@@ -52,7 +52,7 @@ def check_dependents(shop):
     assert shop.post('/undo', {'act': shop.offered_undo()})
     assert re.fullmatch(r'Restored at \S+ Import of dons.csv, 2 records Undo', bar(shop))
     assert held(shop) == 2
-    expect('1 later record depends on this action',
+    expect('1 later record relies on it',
            shop.submit('/undo', {'act': shop.offered_undo()}))
 
 
