@@ -54,8 +54,8 @@ proof() {
 	printf '%s\n' "$@" >"$WORK/list.csv"
 	trac alpha proof --here --pending --out "$WORK" --devices "$WORK/list.csv"
 }
-refused 1 '"S4EUNX0M715" is a disk' proof 5CG8000001 S4EUNX0M715
-refused 1 '"S4EUNX0M715" is a disk' trac alpha delivery --pdf "$WORK/note.pdf" \
+refused 1 '"S4EUNX0M715" is a disk or another' proof 5CG8000001 S4EUNX0M715
+refused 1 '"S4EUNX0M715" is a disk or another' trac alpha delivery --pdf "$WORK/note.pdf" \
 	5CG8000001 S4EUNX0M715
 refused 1 '5CG8002001' proof 5CG8000001 5CG8002001
 exits 0 proof 5CG8000001 5CG8000002 S4EUNX0M715
