@@ -77,7 +77,7 @@ exec {hands}>&-
 
 say "all of it is in a backup, an attachment once for all days"
 told "attachments: $files, " trac alpha backup "$SAVED" --keep 9 "${sealed[@]}"
-grep -q "the keys that identify beneficiaries are never backed up" "$WORK/out" || fail "$(cat "$WORK/out")"
+grep -q "never include the secret keys that link beneficiaries" "$WORK/out" || fail "$(cat "$WORK/out")"
 first=$(cd "$SAVED" && printf '%s' *)
 told "attachments: $files, " trac alpha backup "$SAVED" --keep 9 "${sealed[@]}"
 [ "$(stat -c %h "$SAVED/$first/attachments/$hash")" = 2 ] || fail "the attachment was copied again"
@@ -135,7 +135,7 @@ diff -r "$WORK/lost/keys" "$WORK/alpha/keys" || fail "the keys differ"
 start alpha
 trac alpha attach --get "$hash" "$WORK/back"
 cmp "$WORK/wipe.pdf" "$WORK/back" || fail "the attachment is another"
-refused "token is unknown here" trac alpha beneficiary "$token"
+refused "beneficiary token .* is unknown here" trac alpha beneficiary "$token"
 [ "$(waits)" = "$waiting" ] || fail "$(waits) wait in review, not $waiting"
 
 stop alpha
@@ -171,7 +171,7 @@ for trac in "${released[@]/%//trac}"; do
 		rm -r "$WORK/back"
 		continue
 	fi
-	refused "If you removed all these people with trac forget" \
+	refused "If you have removed all these people with trac forget" \
 		trac alpha backup "$WORK/old" "${sealed[@]}"
 	told "again with trac forget TOKEN" \
 		trac back restore --from "$WORK/old" --passphrase-file "$WORDS"

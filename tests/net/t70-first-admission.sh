@@ -13,7 +13,7 @@ level() { field_is "$1" members_size "$(field lille members_size)"; }
 well() { ! trac "$1" evidence --json | grep '"small"' >/dev/null; }
 waits() { # WHAT: it states nothing, and says what it waits for
 	field_is authority quarantine true || fail "$1: it is sure of itself"
-	warned authority 'shows no other member' || fail "$1: it does not say what it waits for"
+	warned authority 'alone in its member list' || fail "$1: it does not say what it waits for"
 	if trac authority member admit "$WORK/request" >/dev/null 2>"$WORK/err"; then
 		fail "$1: it admits"
 	fi
@@ -32,7 +32,7 @@ start authority
 waits "moved"
 trac authority recover --consent --yes >/dev/null
 field_is authority quarantine false || fail "the operator is not believed"
-if warned authority 'Nothing is published' || warned authority 'no other member'; then fail "it is told for ever"; fi
+if warned authority 'Nothing is published' || warned authority 'is alone in'; then fail "it is told for ever"; fi
 next_port
 make_node hub lille --listen "127.0.0.1:$PORT" --address "127.0.0.1:$PORT"
 LILLE=127.0.0.1:$PORT
@@ -54,7 +54,7 @@ trac authority reload >/dev/null
 wait_for 30 "the member log is back" level authority
 wait_for 30 "it goes on" field_is authority quarantine false
 field_is authority members_size "$size" || fail "the member log is another"
-if warned authority 'Nothing is published' || warned authority 'no other member'; then fail "it is told for ever"; fi
+if warned authority 'Nothing is published' || warned authority 'is alone in'; then fail "it is told for ever"; fi
 trac authority member admit "$WORK/request" >/dev/null
 wait_for 20 "lille knows beta" field_is lille members_size $((size + 1))
 start beta

@@ -45,7 +45,7 @@ rm -r "$WORK/lille/store"
 cp -a "$WORK/old" "$WORK/lille/store"
 start lille
 field_is lille quarantine true || fail "an old copy is sure of itself"
-warned lille 'latest cosignatures' || fail "the operator is not told"
+warned lille 'latest signatures that this hub added' || fail "the operator is not told"
 start authority
 wait_for 30 "it goes on" field_is lille quarantine false
 if warned lille 'Nothing is published'; then fail "it is told for ever"; fi

@@ -255,7 +255,7 @@ told 'recorded: 0, recorded before: 4'
 serials came.csv AN0TEST001 AN0TEST002
 typed "yes\n3\n10/03/2026\n$BLAGNAC\n" "$WORK/came.csv"
 told 'When did they arrive?'
-told "recorded only if you give the donor's SIRET"
+told "not recorded unless you give the SIRET"
 trac alpha show --json AN0TEST001 >"$WORK/out"
 told '"asset_tag"'
 trac alpha record --quiet received serial=AN0TEST003 maker=HP date=11/03/2026 \
@@ -280,7 +280,7 @@ say "without a terminal --map says it; a date of collection is not that of the a
 printf 'kind=don_annonce\ndonor_type=local_authority\n' >"$WORK/will.map"
 list planned.csv $BLAGNAC AN0TEST007 AN0TEST007 AN0TEST008
 imported 65 --map "$WORK/will.map" "$WORK/planned.csv"
-told 'Use --date'
+told 'Specify it with --date'
 imported 0 --map "$WORK/will.map" --date 2026-03-02 --json "$WORK/planned.csv"
 told '"recorded": 2'
 told '"repeated": 1'

@@ -66,7 +66,7 @@ for folder in "$cases"/*/; do
 	board-replaced)
 		import 0 --date 2026-11-01 1
 		import 65 --date 2026-11-21 2
-		says 'may be the known device PF0TSTMB'
+		says 'same chassis serial number as the known device PF0TSTMB'
 		;;
 	disk-list-as-devices)
 		import 65 --date 2026-11-20 --map r.map disques.csv
@@ -104,7 +104,7 @@ for folder in "$cases"/*/; do
 		;;
 	hdparm-and-erase)
 		import 65 --date 2026-11-20 .
-		says 'was wiped by another method (SECURITY_ERASE)'
+		says '(method: SECURITY_ERASE), but gives too few details'
 		has 5CG8TST0H1 BTLA0TST0002256
 		;;
 	hp-family-as-serial)

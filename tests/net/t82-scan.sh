@@ -43,7 +43,7 @@ scan alpha 5CG8400AA3 refurbished_declared '<' quit
 said 'found broken and not repaired: keyboard, battery'
 said '(Enter: repaired)'
 said "the device's disk is not wiped"
-said 'choose the same action again'
+said 'repeat your choice to override'
 unsaid 'Pending:'
 # both repairs, the test after them, then Enter: its disk comes first
 scan alpha 5CG8400AA3 '' '' '' '' 5CG8400AA3 '' '' '' '' 5CG8400AA3 '' '' 5CG8400AA3 '<' '' quit
@@ -262,7 +262,7 @@ record 5CG8300AAG received origin=external donor_type=company device_type=laptop
 record 5CG8300AAG identified device_type=laptop medium=S4EU7:ssd:256GB
 typed 5CG8300AAG data_erased '' "${wiped[@]}" '' 5CG8300AAG refurbished_declared '<' quit
 said "no test is recorded since the device's arrival"
-said 'done but not recorded, choose the same action again'
+said 'done but not recorded, repeat your choice'
 said 'next step: tested'
 typed 5CG8300AAG data_erased '' purge "${wiped[@]:1}" 5CG8300AAG made_available '<' \
 	'' 5CG8300AAG made_available '<' \

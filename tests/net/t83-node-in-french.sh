@@ -64,7 +64,7 @@ stop alpha
 rm -r "$home.fence"
 stop authority
 start alpha
-tells "avant que les autres nœuds aient indiqué ce qu'ils ont de son journal (depuis" \
+tells "ait vérifié auprès des autres que son journal est complet (depuis" \
 	trac alpha status
 tells 'a encore répondu. Lancez trac peers' trac alpha recover
 tells "dès qu'un autre nœud répond, et aucun n'a encore répondu" trac alpha recover --consent --yes
@@ -112,5 +112,5 @@ grep -abo AB12345678 "$store" | while IFS=: read -r at _; do
 	printf I | dd of="$store" bs=1 seek="$at" conv=notrunc status=none
 done
 tells "alpha/0 est la première entrée abîmée : son contenu n'a pas l'empreinte" trac alpha store check
-tells 'entrées sur 1 sont gardées' trac alpha store repair
+tells 'de ses 1 entrées' trac alpha store repair
 tells 'is the first bad entry: its content' trac alpha store check --json

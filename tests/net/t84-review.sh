@@ -64,7 +64,7 @@ said '4 wipes need review. The first problem is: the computer LENOVO ThinkPad X2
 [ "$(trac alpha review | grep -c 'as No. 1')" = 2 ] || fail "$(trac alpha review)"
 rm -r "$WORK/log"
 import "$WORK/machine"
-said 'inventory identifies their device: 3'
+said 'Wipes now recorded: 3'
 trac alpha review --dismiss "$(item 'by USB, so it is probably external')" --reason not_ours >/dev/null
 for disk in S21HNXAG512345X WX71A5512345 S444NX0K700001; do
 	wiped $disk 5CG7TEST0V || fail "the wipe of $disk is not told: $(cat "$WORK/show")"
@@ -91,7 +91,7 @@ unsure() {
 		--accept "${@:3}" >"$WORK/out" || fail "decided: $(cat "$WORK/out")"
 }
 unsure '' '' "$one"
-said '0: loose disk (in no device), Enter: not known yet'
+said '0: the disk is not in a device, Enter: not known yet'
 said "item $one still needs a decision"
 field_is alpha own_size "$size" || fail "Enter alone is recorded: $(cat "$WORK/out")"
 unsure '' 0 "$one" "$two"
@@ -284,7 +284,7 @@ done
 said 'is given twice'
 person '5CG8123ABC, 5CG8123ABD' 5CG8123ABC -- review --accept "$two"
 said 'names several devices'
-said 'The same cell also contains HP 5CG8123ABD'
+said 'has another serial number: HP 5CG8123ABD'
 trac alpha show 5CG8123ABC --json >"$WORK/show"
 ! grep -q 5CG8123ABD "$WORK/show" || fail "two became one: $(cat "$WORK/show")"
 import "$WORK/two.csv"
@@ -335,7 +335,7 @@ disk=$(trac alpha review --json | tr -d '\n' | sed 's/}, *{/}\n{/g' | grep one/h
 	sed -n 's/.*"number": \([0-9]*\),.*/\1/p')
 trac alpha review --accept "$disk" --date 2026-11-20 >"$WORK/out" || fail "$(cat "$WORK/out")"
 trac alpha show 5CG7ONE001 | grep -q WX71ONE001 || fail "$(trac alpha show 5CG7ONE001)"
-said 'inventory identifies their device: 1'
+said 'Wipes now recorded: 1'
 wiped WX71ONE001 5CG7ONE001 || fail "its wipe is not told: $(cat "$WORK/show")"
 [ -z "$(item 'wipe of WX71ONE001')" ] || fail "a stale reason: $(trac alpha review)"
 
@@ -353,7 +353,7 @@ several() { trac alpha review "$@" >"$WORK/out" 2>&1; }
 loose=$(item 'many/.*QEMU HARDDISK') note=$(item many/1.txt)
 ! several --accept "$((before + 1))-$note" --date 2026-11-20 || fail "a disk without a name"
 said "stopped at item $loose (items completed: $((loose - before - 1)))"
-said 'inventory identifies their device: 1'
+said 'Wipes now recorded: 1'
 wiped WX71MANY01 5CG7MANY01 || fail "its wipe is not told: $(cat "$WORK/show")"
 [ "$(trac alpha review --json | grep -c 'many/')" = 5 ] || fail "$(trac alpha review)"
 ! several --accept "$note" --date 2026-11-20 || fail "a note is accepted"

@@ -149,6 +149,6 @@ refused 64 'cannot be combined with --by' --publish "$out/new" --by month
 sed 's/^rules [0-9]*/rules 999/' "$out/again/horizon.txt" >"$WORK/other"
 refused 2 'version 999 of the counting rules' --at "$WORK/other"
 sed 's/^log [0-9]*/log 9999/' "$out/again/horizon.txt" >"$WORK/other"
-refused 1 'requested snapshot' --at "$WORK/other"
+refused 1 'newer list of members' --at "$WORK/other"
 [ "$(find "$out" -maxdepth 1 | wc -l)" = 4 ] || fail "something is left over: $(ls -A "$out")"
 check_all

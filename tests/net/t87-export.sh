@@ -183,7 +183,7 @@ assert [(r["trimestre"], r["flux_a_convenir"], r["poids"], r["reemploi_kg"]) for
     ("2026-T1", "ECR", "estime", "1,650")], rows
 assert "Boavizta" in rows[0]["source_poids"], rows
 PY
-refused 'can only write a table' reuse --as epcis
+refused 'cannot write JSON or EPCIS' reuse --as epcis
 exported reuse "${quarter[@]}" -o "$WORK/quarter.xlsx" >/dev/null
 unzip -p "$WORK/quarter.xlsx" xl/worksheets/sheet1.xml >"$WORK/sheet"
 for cell in G2 H2 I2 L2; do

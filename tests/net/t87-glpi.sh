@@ -123,7 +123,7 @@ glpi --app-token-file "$WORK/app" --dry-run || fail "$(cat "$WORK/out")"
 told 'would be changed: 58'
 glpi --app-token-file "$WORK/app" || fail "$(cat "$WORK/out")"
 told 'changed: 58, already up to date: 0'
-told 'set their status yourself): 5CD8300004'
+told 'choose their status yourself: 5CD8300004'
 told 'not in GLPI: 5CD8300006'
 told 'have the same serial number: 5CD8300005'
 /usr/bin/python3 - "$WORK/glpi.json" <<'PY'

@@ -117,7 +117,7 @@ retry() { # SERIAL FAILED WIPED: of a device with one disk, which one of both do
 settle() { # SERIAL: does what the screen says, to the letter
 	local line
 	show alpha "$1"
-	says 'wiped successfully on 2026-03-12 is this one, correct the record'
+	says 'on 2026-03-12. If you are sure that it was a retry on this disk, correct the record'
 	line=$(sed -n 's/^  trac record //p' "$WORK/show")
 	[[ $line == *"target=$failed "* ]] || fail "not of $failed: $line"
 	# shellcheck disable=SC2086
@@ -141,7 +141,8 @@ rec alpha data_erased 11 "${pc[@]}" medium=WDENTERED1:hdd "${wipe[@]}" result=su
 rec alpha received 20 "${came[@]}"
 show alpha WDENTERED1
 says 'The wipe on 2026-03-11 does not count'
-says 'really arrived on or before 2026-03-11. To correct the date, first undo'
+says 'really arrived on or before 2026-03-11, correct its arrival date'
+says 'first undo the recorded arrival'
 show alpha PF0ENTERED
 says 'The wipe on 2026-03-11 does not count'
 says 'type its arrival date, such as date=2026-03-11, and choose "received".'

@@ -65,7 +65,7 @@ line MIN-TEST419 'desktop Dell OptiPlex 7050'
 say "what is not recorded of an announcement is said, with what to do"
 printf 'N° de série;Marque;Prix\nAN0TEST901;HP;12,50\n' >"$WORK/price.csv"
 trac alpha import --dry-run --map "$WORK/will.map" --date 2026-03-01 "$WORK/price.csv" >"$WORK/out"
-told 'not recorded for announced devices (when the devices arrive'
+told 'not recorded, because the devices have not arrived yet'
 
 say "it is the same device when it comes, by sticker or serial, though nobody names its donor"
 AGREES=1 tests/net/t82-scan.py MIN-0417 received '' '' '' '' '' quit -- "$BIN/trac" --home "$WORK/alpha" scan \
@@ -201,9 +201,9 @@ certify() {
 	tr -s ' \r\n' ' ' <"$WORK/out" >"$WORK/asked"
 }
 certify '' yes
-for pair in 'PA0TEST002 arrived, but PA0TEST0O2 (PA-0002)' \
-	'PA0TEST003 arrived, but PA0WRONG33 (PA-0003)'; do
-	grep -qF "$pair from the donor's list did not." "$WORK/asked" || fail "not asked: $(cat "$WORK/out")"
+for pair in 'PA0TEST002 arrived. The donor listed PA0TEST0O2 (PA-0002)' \
+	'PA0TEST003 arrived. The donor listed PA0WRONG33 (PA-0003)'; do
+	grep -qF "$pair, which did not arrive." "$WORK/asked" || fail "not asked: $(cat "$WORK/out")"
 done
 ends 4 PA0TEST006 PA0TEST0I1
 line PA0TEST002 '(PA-0002, announced as PA0TEST0O2)'

@@ -27,7 +27,7 @@ joined alpha
 say "a surname alone becomes a code, the same each time, whatever the spelling"
 audited=(--kind audited serial=5CG8301XYZ maker=HP decision=reuse)
 trac alpha record "${audited[@]}" operator=chérif >"$WORK/out" 2>&1
-code=$(sed -n 's/^The name "chérif" stays in this workshop, and events use the code \(p-[0-9]*\).*/\1/p' "$WORK/out")
+code=$(sed -n 's/.*do not see the name "chérif": events show the code \(p-[0-9]*\).*/\1/p' "$WORK/out")
 [ "$code" ] || fail "no code is told: $(cat "$WORK/out")"
 trac alpha record --quiet "${audited[@]}" operator=CHERIF
 trac alpha show 5CG8301XYZ --json >"$WORK/shown"

@@ -86,7 +86,7 @@ say "each text is taken for a name"
 tries "$(serial 0 E)" "$(serial 1 E)" 5CG8EQ02 EQ03 "$(disk 4 E)" "$(disk 0 E)" EKERV MAIRIE-E-6 LOT-E \
 	EBOOK ewipe 21310395500018 "Hewlett" HP
 cat "$WORK/tried"
-grep -q "recorded again without the name" "$WORK/tried" || fail "nothing could be erased"
+grep -q "has been erased from the events" "$WORK/tried" || fail "nothing could be erased"
 for node in lille beta; do
 	(wait_for 60 "nothing looks better at $node" alike "$node") || differ "$node" "it looks better"
 done

@@ -104,7 +104,7 @@ record alpha received "${tag[@]}" origin=external donor_type=company device_type
 record beta data_erased "${tag[@]}" medium.serial=S4XNAME2 "${failed[@]}"
 wait_for 20 "lille has both" knows_all lille alpha beta
 if erase alpha; then fail "a failed wipe was lost"; fi
-told "with the name and the serial number"
+told "link the name to the serial number"
 for node in alpha beta; do
 	record "$node" identified "${tag[@]}" serial=5CG8SHARE3 maker=HP device_type=laptop
 done
@@ -135,5 +135,5 @@ record alpha received serial=5CG8SHARE5 maker=HP origin=external donor_type=comp
 revoked() { grep -q '"revoked": true' <(trac lille members --json); }
 wait_for 20 "lille knows that gamma is revoked" revoked
 wait_for 20 "it goes at alpha" erase alpha
-told "no longer record an erasure: gamma/0"
+told "its author was revoked: gamma/0"
 check_all

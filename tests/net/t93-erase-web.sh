@@ -30,7 +30,7 @@ grep -rqsa Kowalczyk "$WORK/alpha/store" || fail "it went without a question"
 
 say "one click takes it out"
 page -d "form=$form&name=kowalczyk&yes=1" "$site/privacy/erase"
-sees "recorded again without the name"
+sees "has been erased from the events"
 silent() { ! grep -rqsia Kowalczyk "$WORK"/{alpha,authority}; }
 wait_for 60 "no file has the name" silent
 page -d "form=$form&name=kowalczyk" "$site/privacy/erase"

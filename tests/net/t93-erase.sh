@@ -64,7 +64,7 @@ trac alpha backup "$WORK/kept/saved" >/dev/null
 cp -a "$WORK/alpha/keys" "$WORK/kept/keys"
 
 say "nothing goes by halves, or without a question"
-refused "alpha/1 also contains this name" trac alpha erase alpha/0 --name "$NAME" --yes
+refused "alpha/1 also contains it" trac alpha erase alpha/0 --name "$NAME" --yes
 refused "does not contain" trac alpha erase alpha/2 --name "$NAME" --yes
 refused "not an event of this node" trac beta erase alpha/0 --name "$NAME" --yes
 refused "add --yes" trac alpha erase --name "$NAME" </dev/null
@@ -138,7 +138,7 @@ say "what stays is told: a contact, a title"
 sed -i '/^contact/d; /^title/d; 1i contact = "Nolwenn Garlantezec"\ntitle = "Chez Garlantezec"' \
 	"$WORK/alpha/tracd.conf"
 trac alpha reload >/dev/null
-refused "cannot be erased from the network's member log" trac alpha erase --name garlantezec --yes
+refused "list of members. It cannot be erased there" trac alpha erase --name garlantezec --yes
 refused "Change that line, then run trac reload" trac alpha erase --name garlantezec --yes
 receive alpha 5CG8OTHER3
 contacted() { grep -qa "$1" <(trac lille show 5CG8OTHER3 --proof /dev/stdout); }

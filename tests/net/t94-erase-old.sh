@@ -79,7 +79,7 @@ done
 
 say "what an old version recorded goes, too, and a guess that stays possible is told"
 trac before0 erase --name Weissenburger --yes >"$WORK/said"
-grep -q "recorded before version 0.3.0 (number of events: 1)" "$WORK/said" ||
+grep -q "recorded before version 0.3.0 (1 in total)" "$WORK/said" ||
 	fail "not told: $(cat "$WORK/said")"
 NAME=Weissenburger
 wait_for 60 "it is in no file" silent before0

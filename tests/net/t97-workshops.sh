@@ -36,7 +36,7 @@ for region in 76 Occitanie occitanie; do
 	shows 'Atelier Garonne' ' 31 2 2 1 '
 	shows 'Atelier Garonne' "$(date +%F)"
 	shows 'Atelier Garonne' '2 devices refurbished without a proved erasure'
-	shows 'Atelier Garonne' '1 devices given without a recipient category'
+	shows 'Atelier Garonne' '1 devices handed over with no record of the type of recipient'
 	shows 'Atelier Tarn' 'it has recorded nothing'
 	! grep -q 'Atelier Seine' "$WORK/out" || fail "Paris is in Occitanie"
 done
@@ -70,5 +70,5 @@ for given in 3:everyone 4:not_known; do
 done
 wait_for 20 "the hub holds all" field_is occitanie entries 7
 trac occitanie workshops --from 2026-05 76 >"$WORK/out"
-shows 'Atelier Garonne' '1 devices given without a recipient category'
+shows 'Atelier Garonne' '1 devices handed over with no record of the type of recipient'
 check_all

@@ -196,7 +196,7 @@ wait_for 60 "the next month is stated" stated_again
 [ "$(households lille)" = "$now" ] || fail "a lost list has changed what was stated"
 
 say "a hub names who has stated more households than it gave devices"
-is_named() { prints 'more households reported' trac lille workshops; }
+is_named() { prints 'reported number of recipient households' trac lille workshops; }
 if is_named; then fail "it has not"; fi
 taken_back='{"kind": "corrected", "target": "\1", "reason": "did_not_occur"}'
 sed -n "/made_available/s/.*\"id\": \"\(.*\)\"}/$taken_back/p" "$WORK/events" |
