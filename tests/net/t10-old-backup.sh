@@ -113,6 +113,6 @@ say "a fence in the home would be in each copy of it: refused, also by way of a 
 ln -s "$WORK/alpha" "$WORK/link"
 printf 'fence = "%s/fence"\n' "$WORK/link" >>"$WORK/alpha/tracd.conf"
 if timeout 20 "$BIN/tracd" --home "$WORK/alpha" 2>"$WORK/why"; then fail "taken"; fi
-grep -q 'high-water mark, is inside the data directory' "$WORK/why" || fail "$(cat "$WORK/why")"
+grep -q 'must be outside the data directory' "$WORK/why" || fail "$(cat "$WORK/why")"
 rmdir "$WORK/alpha/fence"
 check_all

@@ -59,7 +59,7 @@ alpha/2" ] || fail "tied to the token: $(cat "$WORK/tied")"
 trac alpha beneficiary "$token" --json | sed -n 's/.*"commitment": "\(.*\)"/\1/p' >"$WORK/commitments"
 [ "$(sort -u "$WORK/commitments" | wc -l)" = 2 ] || fail "two events share a commitment"
 refused "only made_available and training_given" trac alpha record "${audited[@]}" beneficiary=new
-refused "token is unknown here" given beneficiary=00112233445566778899aabbccddeeff
+refused "token .* is unknown here" given beneficiary=00112233445566778899aabbccddeeff
 [ "$(find "$WORK/alpha/private" -type f -perm 0600 | wc -l)" = 1 ] || fail "the keys: 0600"
 if grep -rqs "$token" "$WORK"/*/store "$WORK"/*/private "$WORK"/*/tracd.log; then
 	fail "the token stands on a disk"
@@ -81,8 +81,8 @@ trac alpha forget "$token" >/dev/null
 [ -z "$(ls "$WORK/alpha/private")" ] || fail "keys are left"
 stop alpha
 start alpha
-refused "token is unknown here" trac alpha beneficiary "$token"
-refused "token is unknown here" trac alpha forget "$token"
+refused "token .* is unknown here" trac alpha beneficiary "$token"
+refused "token .* is unknown here" trac alpha forget "$token"
 trac beta show 5CG8301XYZ --json --proof "$WORK/after" >"$WORK/show-after"
 # A hub may add cosignatures at any time, and attests each bundle anew. trac verify fails if the
 # attestation lists a missing event.

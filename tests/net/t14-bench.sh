@@ -99,7 +99,7 @@ say "a label, a double scan, what is taken back"
 typed=$(tr '1234567890aqzwmAQZWM./:-' '!@#$%^&*()qawz;QAWZ:<>.6' <<<"https://trac.example/d/$label")
 scan "$typed" received '' company '' tablet "$label" stocked storeroom \
 	"$label" "$label" '<' "$label" stocked '' TRAC-UNDO '' quit
-said 'An event is already pending'
+said 'earlier event for this device is still waiting'
 said 'already selected'
 said 'not recorded twice'
 said 'Undone'

@@ -173,7 +173,7 @@ refused() {
 verify "$pdf" || fail "$(cat "$WORK/said")"
 said 'Atelier Été'
 said 'about the devices match the signed'
-said 'Devices: *4 in total; devices reused or ready for reuse: 1'
+said 'Devices: .* certificate: 4\. Reused or ready for reuse: 1\.'
 said 'Beware: *2 devices may still'
 verify "$WORK/annex/proof-$DONOR-$last.pdf" || fail "$(cat "$WORK/said")"
 said 'name, which was typed by the member'

@@ -208,10 +208,10 @@ if signed; then fail "openssl accepts another size"; fi
 say "the proof of an entry that counts no more says so"
 trac authority member revoke alpha --reason retired --from 65000 >/dev/null
 trac authority log proof alpha/65000 -o "$WORK/void" >"$WORK/said"
-grep -q 'after the point' "$WORK/said" || fail "of a void entry: $(cat "$WORK/said")"
+grep -q 'official end' "$WORK/said" || fail "of a void entry: $(cat "$WORK/said")"
 away verify -k "$vkey" "$WORK/void.tlog-proof" || fail "it is in the log no more"
 trac authority log proof alpha/64999 -o "$WORK/valid" >"$WORK/said"
-if grep -q 'after the point' "$WORK/said"; then fail "of a good entry: $(cat "$WORK/said")"; fi
+if grep -q 'official end' "$WORK/said"; then fail "of a good entry: $(cat "$WORK/said")"; fi
 for name in authority alpha; do stop $name; done
 check_all
 

@@ -50,7 +50,7 @@ stop authority
 flip "$(data authority)" ALPHA00300
 refused "problems found\|damaged" trac authority store check
 refused "add --yes" trac authority store repair
-grep -q "alpha: [0-9]* of 600 entries are kept" "$WORK/out" || fail "$(cat "$WORK/out")"
+grep -q "alpha is damaged: .* keeps [0-9]* of its 600 " "$WORK/out" || fail "$(cat "$WORK/out")"
 trac authority store repair --yes >"$WORK/out" || fail "$(cat "$WORK/out")"
 [ -s "$WORK/authority/store/aside/data-1.mdb" ] || fail "the damaged file is not kept"
 is_clean authority || fail "the repaired store is not clean"
@@ -64,7 +64,7 @@ stop alpha
 flip "$(data alpha)" ALPHA00100
 refused "add --yes" trac alpha store repair
 trac alpha store repair --yes >"$WORK/out" || fail "$(cat "$WORK/out")"
-grep -q "fetched from peers" "$WORK/out" || fail "$(cat "$WORK/out")"
+grep -q "fetch the rest of the signed log" "$WORK/out" || fail "$(cat "$WORK/out")"
 start alpha
 records alpha GAMMA 5
 wait_for 40 "the own log is whole, and goes on" field_is alpha published_size 605

@@ -217,7 +217,7 @@ head_by new y >"$WORK/note2"
 	done
 } >"$WORK/two-keys"
 "$BIN/trac" verify --vkey "$WORK/new.vkey" --vkey "$WORK/old.vkey" "$WORK/two-keys" >"$WORK/said"
-grep "different key .*: key $(cat "$WORK/old.id") signed .* and key $(cat "$WORK/new.id") signed" \
+grep "both .* Key $(cat "$WORK/old.id") signed .* and key $(cat "$WORK/new.id") signed" \
 	"$WORK/said" >/dev/null || fail "$(cat "$WORK/said")"
 refused 'the second checkpoint in the evidence file: the key that you specified .* did not sign' \
 	--vkey "$WORK/old.vkey" "$WORK/two-keys"
@@ -282,7 +282,7 @@ for node in lille lyon authority beta gamma alpha; do
 	done
 done
 for node in lille lyon; do
-	trac "$node" show --detail SERIAL0003 | grep 'IN DOUBT, but counted' >/dev/null ||
+	trac "$node" show --detail SERIAL0003 | grep 'IN DOUBT: .* still counts' >/dev/null ||
 		fail "$node does not say that it counts"
 	trac "$node" show --detail SERIAL0004 | grep 'IN DOUBT, not counted' >/dev/null ||
 		fail "$node does not say that it does not"

@@ -160,7 +160,7 @@ rm "$WORK/gamma"/keys/*.next
 trac gamma reload >/dev/null
 receive gamma SERIAL0010
 wait_for 20 "gamma publishes on with its old key" field_is authority entries 10
-refused "is outdated: it says the old key" trac authority member rotate "$WORK/stale"
+refused "is outdated: it says that the old key" trac authority member rotate "$WORK/stale"
 
 # --- kill -9 between the request and the new keys, and while they are put in place ---
 trac gamma member rotate -o "$WORK/rotation" >/dev/null

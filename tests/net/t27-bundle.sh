@@ -66,7 +66,7 @@ short() {
 short 0 "$WORK/first"
 said '^This file is genuine'
 said '^Device:  *serial 5CG7XK2 (HP)'
-said '^Not proved:  *whether the events are true'
+said '^Not proved:  *this file does not prove that the events are true'
 
 say "left out, and replayed"
 record beta 5CG7XK2
@@ -97,7 +97,7 @@ say "a revocation, and a bundle that hides it"
 trac authority member revoke beta --reason misbehaved --from 0 >/dev/null
 bundle authority revoked
 is 2 "$WORK/revoked"
-said 'statement 4 .*, dated 20.*).* log beta is void from entry 0 onwards. Void .*: 1$'
+said 'statement 4 .*, dated 20.*).* log beta, entry 0 and all later .* contains 1 of the void'
 said '1 of 3 entries are void'
 short 2 "$WORK/revoked"
 said '^Beware:  *events that are void because their author was revoked: 1'

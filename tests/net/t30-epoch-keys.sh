@@ -65,12 +65,12 @@ joined_late() { field_is lille members_size "$(field alpha members_size)"; }
 wait_for 20 "the hub hears of it from the workshop" joined_late
 record alpha SERIAL0003
 wait_for 20 "its second log is known" proved SERIAL0003
-if grep 'claims to know' "$WORK/alpha/tracd.log"; then fail "the hub is asked for what nobody has"; fi
+if grep 'has not sent them' "$WORK/alpha/tracd.log"; then fail "the hub is asked for what nobody has"; fi
 start authority
 
 say "it changes its keys"
 if trac alpha erase --name Kowalczyk --yes >"$WORK/out" 2>&1; then fail "a closed log changed"; fi
-grep -q "alpha/0 contains this name but can no longer be changed" "$WORK/out" || fail "$(cat "$WORK/out")"
+grep -q "alpha/0\. That event .* can no longer be changed" "$WORK/out" || fail "$(cat "$WORK/out")"
 trac alpha member rotate -o "$WORK/rotation" >/dev/null
 record alpha SERIAL0004
 trac authority member rotate "$WORK/rotation" >/dev/null

@@ -47,7 +47,7 @@ receive alpha SERIAL0003
 wait_for 20 "alpha is linked" linked alpha
 wait_for 20 "it is recorded" field_is alpha own_size 3
 field_is alpha published_size 2 || fail "it signed with the old key"
-trac alpha recover | grep "keys are not yet allowed to sign" >/dev/null || fail "recover says it is well"
+trac alpha recover | grep "does not accept its keys yet" >/dev/null || fail "recover says it is well"
 stop alpha
 keys "$WORK/second"
 start alpha

@@ -88,7 +88,7 @@ wait_for 20 "alpha is well" well alpha
 rm "$WORK/bundle"
 trac alpha show SERIAL0001 --proof "$WORK/bundle" >/dev/null
 if verify >/dev/null 2>"$WORK/err"; then fail "the old evidence still accuses"; fi
-grep 'fork is out of date' "$WORK/err" >/dev/null || fail "verify says: $(cat "$WORK/err")"
+grep 'evidence is out of date' "$WORK/err" >/dev/null || fail "verify says: $(cat "$WORK/err")"
 told alpha 'the fork of the member log is resolved' || fail "alpha's operator is not told"
 make_node workshop beta
 wait_for 20 "who is admitted is known" lists alpha '"beta"'

@@ -41,7 +41,7 @@ old_store() {
 	rm -r "$WORK/tight/store"
 	cp -a "$WORK/old" "$WORK/tight/store"
 }
-is_told() { warned 'cannot record events at the moment\|no events can be recorded for now'; }
+is_told() { warned 'cannot record events for now\|no events can be recorded for now'; }
 
 mkdir "$WORK/tight"
 if ! mount -t tmpfs -o size=64m,mode=700 none "$WORK/tight" 2>/dev/null; then
@@ -98,7 +98,7 @@ wait_for 30 "the operator is told" is_told
 rm "$WORK/tight/fill"
 wait_for 60 "all is published" field_is tight published_size $((2 * EVENTS + 4))
 wait_for 30 "the authority holds it" field_is authority entries $((2 * EVENTS + 4))
-if is_told || warned 'othing is published\|high-water mark\|cannot yet switch from'; then
+if is_told || warned 'othing is published\|high-water mark\|must start a new log, but'; then
 	fail "still warned"
 fi
 for serial in SERIAL0001 SERIAL0002 SERIAL0003 SERIAL0004 SN00000001 SN00103000; do
@@ -125,7 +125,7 @@ start authority
 wait_for 30 "the operator is told" is_told
 trac tight recover --new-epoch --reason full --yes -o "$WORK/epoch" >/dev/null
 trac authority member epoch "$WORK/epoch" >/dev/null
-wait_for 20 "it waits for room" warned 'cannot yet switch from'
+wait_for 20 "it waits for room" warned 'must start a new log, but'
 kill -KILL "$(pid_of tight)"
 wait "$(pid_of tight)" 2>/dev/null || true
 start tight
@@ -135,7 +135,7 @@ wait_for 60 "it goes on" begun
 trac tight recover --consent --yes >/dev/null
 wait_for 60 "all is published" field_is tight published_size $((2 * EVENTS))
 wait_for 30 "the authority holds what was recorded meanwhile" shows authority SN00203000
-if is_told || warned 'othing is published\|high-water mark\|cannot yet switch from'; then
+if is_told || warned 'othing is published\|high-water mark\|must start a new log, but'; then
 	fail "still warned"
 fi
 stop tight

@@ -62,7 +62,7 @@ trac alpha reload >/dev/null
 wanted 2 || fail "tracd has 2, trac does not: $(trac alpha show --detail SERIAL0001)"
 wait_for 20 "two logs have too few hubs" enough 2
 trac alpha status --detail |
-	grep '^  too few hubs   2 (logs .* witness_policy, which is 2)$' >/dev/null ||
+	grep '^  too few hubs   2 (logs .* witness_policy requires 2)$' >/dev/null ||
 	fail "$(trac alpha status)"
 wait_for 20 "one is enough for lille" metric_is tracd_few_hubs_logs 0
 

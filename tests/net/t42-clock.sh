@@ -86,7 +86,7 @@ stop alpha
 
 say "a wrong year"
 at $((730 * DAY)) start alpha
-wait_for 20 "alpha knows that it is ahead" alert_is alpha "from a hub is much older"
+wait_for 20 "alpha knows that it is ahead" alert_is alpha "from a hub is months older"
 refused $((730 * DAY)) 5CG0000002 "Set the clock"
 at $((730 * DAY)) record alpha 5CG0000002 date=2026-12-01
 wait_for 20 "lille vouches for what has a date of its own" vouched alpha 5CG0000002 2
@@ -103,7 +103,7 @@ say "an empty battery: before this program was made, also without a network"
 stop lille
 stop authority
 at $((-1500 * DAY)) start alpha
-refused $((-1500 * DAY)) 5CG0000004 "this program was released on"
+refused $((-1500 * DAY)) 5CG0000004 "this program was not released until"
 stop alpha
 start authority
 start lille

@@ -68,7 +68,7 @@ grep -q 'add --yes' "$WORK/err" || fail "$(cat "$WORK/err")"
 
 say "then it is signed once the stick has been at a hub"
 trac beta sync --sign --yes "$STICK" >"$WORK/out"
-grep -q 'take the USB drive to a hub' "$WORK/out" || fail "$(cat "$WORK/out")"
+grep -q 'drive to a hub, sync it there' "$WORK/out" || fail "$(cat "$WORK/out")"
 waits beta 1
 waits lille 0
 cp -r "$STICK" "$WORK/old"
@@ -128,7 +128,7 @@ mv "$WORK/pulled" "$STICK"
 start beta unshare -rn
 waits beta 1
 trac beta sync --sign --yes "$STICK" >"$WORK/out"
-grep -q 'take the USB drive to a hub' "$WORK/out" || fail "$(cat "$WORK/out")"
+grep -q 'drive to a hub, sync it there' "$WORK/out" || fail "$(cat "$WORK/out")"
 waits lille 0
 waits beta 0
 

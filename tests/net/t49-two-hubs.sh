@@ -37,7 +37,8 @@ start beta
 receive beta 5CG7XK1
 
 say "two hubs hold all"
-wait_for 20 "beta knows that two hubs have it" says "two hubs hold all events recorded here, up to 20"
+wait_for 20 "beta knows that two hubs have it" \
+	says "two hubs hold all events recorded here; the latest event was recorded on 20"
 wait_for 30 "beta has the lines of both hubs" vouched beta 5CG7XK1
 first=$(until_when)
 stop beta
@@ -47,8 +48,8 @@ say "without a network it still knows that, and how much is here only"
 start beta unshare -rn
 wait_for 20 "the hubs' lines are there" says "two hubs held all events recorded here"
 receive beta 5CG7XK2
-must_say "events that are only on this machine: 1. Two hubs have confirmed (most recently: 20"
-must_say " that they store all events recorded up to 20"
+must_say "events that are only on this machine: 1. Two hubs last confirmed their copies on 20"
+must_say "These copies include all events recorded up to 20"
 [ "$(until_when)" = "$first" ] || fail "the day is another one"
 
 say "one hub has the rest by stick, then two"

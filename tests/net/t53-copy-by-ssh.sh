@@ -130,7 +130,7 @@ say "the oldest go, but none that holds more; the sealed keys are taken along"
 for day in 2020-01-01 2020-01-02; do cp -a "$SAVED/$today" "$SAVED/$day"; done
 rm "$SAVED"/2020-*/{private.db,home.tar.gz}
 copy --keep 3
-grep -q '2020-01-01 was not removed: this backup was made before' "$WORK/out" ||
+grep -q '2020-01-01 was not removed: this backup dates from before' "$WORK/out" ||
 	fail "$(cat "$WORK/out")"
 rm -r "$SAVED/$today"-*
 touch -d 2019-12-31 "$WORK/alpha/authority.vkey"

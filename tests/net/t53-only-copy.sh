@@ -42,10 +42,10 @@ for i in 2 3 4 5; do receive gamma 5CG000000$i; done
 for node in alpha lille; do wait_for 20 "$node holds all" holds $node gamma 5; done
 wait_for 20 "alpha is linked with both" two_hubs alpha
 wait_for 30 "two hubs answer" own
-grep -q '^5 events are not needed here, but are kept' "$WORK/out" || fail "$(cat "$WORK/out")"
+grep -q '^5 events cannot be removed from this node yet' "$WORK/out" || fail "$(cat "$WORK/out")"
 stop alpha
 wait_for 30 "two hubs answer" own
-grep -q '^Nothing was dropped' "$WORK/out" || fail "$(cat "$WORK/out")"
+grep -q '^No space was freed' "$WORK/out" || fail "$(cat "$WORK/out")"
 
 say "two hubs show it, and burn down before the hour is over"
 stop metz
@@ -54,7 +54,7 @@ wait_for 20 "metz holds all" holds metz gamma 5
 start alpha
 wait_for 20 "alpha is linked with both" two_hubs alpha
 wait_for 30 "two hubs answer" own
-grep -q 'stores 5 events that it does not need. Two hubs' "$WORK/out" || fail "$(cat "$WORK/out")"
+grep -q '^5 unneeded events can now be removed' "$WORK/out" || fail "$(cat "$WORK/out")"
 stop alpha
 for name in gamma lille metz; do
 	stop $name
@@ -72,11 +72,12 @@ for hub in lille metz; do
 done
 LATE_S=$((8 * 86400)) LD_PRELOAD=$LATE start alpha
 for hub in lille metz; do wait_for 60 "$hub holds all again" holds $hub gamma 5; done
-trac alpha status --json | grep -q 'hubs are missing 5 events' || fail "the operator is not told"
+trac alpha status --json | grep -q 'removed 5 events .* turned out to be missing' ||
+	fail "the operator is not told"
 
 say "when two hubs show it again, room can be made, and nothing stays aside in the end"
 wait_for 30 "two hubs answer" own
-grep -q 'stores 5 events that it does not need. Two hubs' "$WORK/out" || fail "$(cat "$WORK/out")"
+grep -q '^5 unneeded events can now be removed' "$WORK/out" || fail "$(cat "$WORK/out")"
 stop alpha
 LATE_S=$((8 * 86400)) LD_PRELOAD=${LATE##*:} "$BIN/trac" --home "$WORK/alpha" scope own >"$WORK/out"
 grep -q '^Removed 5 events' "$WORK/out" || fail "$(cat "$WORK/out")"

@@ -109,7 +109,7 @@ for hub in lille metz; do
 done
 trac delta scope own >"$WORK/out" || fail "the scope is not changed"
 wait_for 20 "delta keeps its own" field_is delta scope own
-grep -q 'stores 4 events that it does not need. Two hubs' "$WORK/out" || fail "$(cat "$WORK/out")"
+grep -q '^4 unneeded events can now be removed' "$WORK/out" || fail "$(cat "$WORK/out")"
 rec delta received 5CG0000004 origin=external donor_type=school device_type=laptop
 stop delta
 trac delta scope own >"$WORK/out" || fail "$(cat "$WORK/out")"

@@ -14,7 +14,10 @@ works() {
 	"$@" </dev/null >"$WORK/out" 2>&1 ||
 		grep -qE '(needs?|waits? for) a decision' "$WORK/out" ||
 		fail "$shop: $*: $(cat "$WORK/out")"
-	if grep -E 'does not know|unknown to|are the same version' "$WORK/out"; then fail "$shop: $*"; fi
+	# "does not know yet whether" is about copies of the events, not about versions
+	if grep -P 'does not know(?! yet whether)|unknown to|are the same version' "$WORK/out"; then
+		fail "$shop: $*"
+	fi
 }
 # repeat SIZE: what is recorded once, however often it is said
 repeat() {

@@ -55,14 +55,14 @@ must_say alpha status "Everything has been sent: 2 events"
 say "it burns down, too"
 for hub in "${hubs[@]}"; do [[ " ${first[*]} " == *" $hub "* ]] || burn "$hub"; done
 wait_for 20 "alpha has no link" field_is alpha nodes 0
-must_say alpha status "another node had a copy of all 2 events recorded here"
+must_say alpha status "another node had a copy of everything recorded here (2 events"
 must_say alpha status "Nothing needs your attention." # to be without a link for some minutes is normal
 if late_clock; then
 	LATE_S=3600 LD_PRELOAD=$LATE must_say alpha status "No hub has been reached since 20"
 	LATE_S=3600 LD_PRELOAD=$LATE says alpha status "Nothing needs" && fail "it needs a hub"
 fi
 says alpha doctor "hubs hold" && fail "$(trac alpha doctor)"
-says alpha doctor "also stored on two hubs" && fail "$(trac alpha doctor)"
+says alpha doctor "on two hubs" && fail "$(trac alpha doctor)"
 
 say "one is made anew from its keys, and says what it waits for"
 stop alpha

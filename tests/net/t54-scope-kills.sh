@@ -33,7 +33,7 @@ head -n 101 "$WORK/many.csv" | sed 's/SN/OWN/' >"$WORK/few.csv"
 trac alpha import --quiet "$WORK/few.csv"
 wait_for 90 "alpha holds all" field_is alpha entries $((EVENTS + 100))
 for hub in lille metz; do wait_for 60 "$hub holds all" field_is $hub entries $((EVENTS + 100)); done
-shown() { trac alpha scope own | grep ' events that it does not need. Two hubs'; }
+shown() { trac alpha scope own | grep ' unneeded events can now be removed'; }
 wait_for 60 "two hubs show the rest" shown
 stop alpha
 cp -a "$WORK/alpha/store" "$WORK/whole"

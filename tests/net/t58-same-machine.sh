@@ -40,12 +40,12 @@ imported 'events: 1 newly recorded' --date 2026-11-20 "$WORK/2"
 machine "$WORK/3/d" 5CG8TST001 "${uuid}0003" "" HP "EliteBook 840"
 machine "$WORK/4/d" 5CG8TST001 "${uuid}0004" "" HP "EliteBook 840"
 imported 'events: 1 newly recorded' --date 2026-11-01 "$WORK/3"
-imported 'is recorded with another UUID' --date 2026-11-20 "$WORK/4"
+imported 'recorded with a different hardware UUID' --date 2026-11-20 "$WORK/4"
 
 say "machines without a serial that write the same are two"
 machine "$WORK/same/a/d" "To be filled by O.E.M." "" "" ASUS X553M
 machine "$WORK/same/b/d" "To be filled by O.E.M." "" "" ASUS X553M
-imported 'If this is another machine' --date 2026-11-20 "$WORK/same"
+imported 'If it describes a second machine' --date 2026-11-20 "$WORK/same"
 
 say "a virtual machine is none"
 machine "$WORK/vm/d" 0 "${uuid}0009" "" "innotek GmbH" VirtualBox
@@ -87,7 +87,7 @@ say "a new mainboard in a chassis with the old serial"
 machine "$WORK/6/d" PF0TSTMB "${uuid}0006" PF0TSTMB LENOVO "ThinkPad T480"
 machine "$WORK/7/d" INVALID "${uuid}0007" PF0TSTMB LENOVO "ThinkPad T480"
 imported 'events: 1 newly recorded' --date 2026-11-01 "$WORK/6"
-imported 'may be the known device PF0TSTMB' --date 2026-11-21 "$WORK/7"
+imported 'chassis serial number as the known device PF0TSTMB' --date 2026-11-21 "$WORK/7"
 
 say "a list of disks is none of devices, and the storage of a telephone is no memory"
 printf '%s\n' 'Model,SerialNumber,Manufacturer' ST500LM021-1KJ152,W62TSTPD3,Seagate \
