@@ -129,7 +129,7 @@ static void two_histories_are_told_apart(void **state)
 	/* with different sizes the roots cannot be compared, but entry 4 differs */
 	open_as(t, 6, 3, &second);
 	assert_int_equal(bundle_follows(&first, &second, &f), -1);
-	assert_non_null(strstr(f.text, "two different versions of entry 4"));
+	assert_non_null(strstr(f.text, "differ at entry 4"));
 	t->a.log = kept;
 	bundle_clear(&first);
 	bundle_clear(&second);

@@ -167,16 +167,16 @@ static void refuses_what_is_not_shown(void **state)
 		unsigned entries;
 		const char *why;
 	} lies[] = {
-		{ no_proof, 5, "proof of this is not valid" },
-		{ proof_cut, 5, "proof of this is not valid" },
-		{ proof_swapped, 5, "proof of this is not valid" },
-		{ proof_alone, 5, "proof of this is not valid" },
-		{ no_checkpoint, 5, "proof of this is not valid" },
-		{ not_smaller, 5, "proof of this is not valid" },
-		{ NULL, 6, "proof of this is not valid" },
+		{ no_proof, 5, "the claim fails verification" },
+		{ proof_cut, 5, "the claim fails verification" },
+		{ proof_swapped, 5, "the claim fails verification" },
+		{ proof_alone, 5, "the claim fails verification" },
+		{ no_checkpoint, 5, "the claim fails verification" },
+		{ not_smaller, 5, "the claim fails verification" },
+		{ NULL, 6, "the claim fails verification" },
 		{ of_the_author_changed, 5, "log \"" NETWORK "/alpha\"" },
 		{ of_the_hub_changed, 5, "is not valid" },
-		{ proof_short, 5, "proof of this is not valid" },
+		{ proof_short, 5, "the claim fails verification" },
 	};
 	struct net *t = *state;
 	struct opened_bundle b;

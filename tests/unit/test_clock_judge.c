@@ -36,7 +36,7 @@ static void alone_the_past_is_known(void **state)
 {
 	(void)state;
 	BELIEVED(.now_ms = NOW);
-	REFUSED("2020-01-01T00:00:00+00:00, but this program was released on",
+	REFUSED("2020-01-01T00:00:00+00:00, which must be wrong",
 		.now_ms = INT64_C(1577836800000));
 	BELIEVED(.now_ms = NOW, .last_ms = NOW - DAY);
 	BELIEVED(.now_ms = NOW, .last_ms = NOW + MINUTE);           /* set back a little */
@@ -51,7 +51,7 @@ static void hubs_are_heard_of_others(void **state)
 	BELIEVED(.now_ms = NOW, .hub_ms = NOW + DAY);
 	REFUSED("a hub has already signed", .now_ms = NOW, .hub_ms = NOW + 2 * DAY);
 	BELIEVED(.now_ms = NOW + 30 * DAY, .hub_ms = NOW, .linked = true);
-	REFUSED("from a hub is much older", .now_ms = NOW + 366 * DAY, .hub_ms = NOW,
+	REFUSED("from a hub is months older", .now_ms = NOW + 366 * DAY, .hub_ms = NOW,
 		.linked = true);
 	BELIEVED(.now_ms = NOW + 366 * DAY, .linked = true);        /* hubs have never signed */
 }

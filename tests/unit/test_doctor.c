@@ -179,14 +179,15 @@ static void test_events(void **state)
 	only("events", FAULT_NONE, "not yet copied to two hubs", "");
 	status.at_two_hubs = 3;
 	status.two_hubs_ms = INT64_C(1764781200000);
-	only("events", FAULT_NONE, "another node holds all", "");
-	only("events", FAULT_NONE, "hold the events recorded up to 2025-12-03 17:00", "");
+	only("events", FAULT_NONE, "all events recorded here are copied to at least one other", "");
+	only("events", FAULT_NONE, "up to 2025-12-03 17:00 are on two hubs", "");
 	status.delivered = 4;
 	only("events", FAULT_NONE,
 	     "6. All events recorded until 2025-12-03 17:00 are also stored on two hubs",
 	     "sync");
 	status.at_two_hubs = status.delivered = 10;
-	only("events", FAULT_NONE, "two hubs hold all events recorded here, up to 2025-12-03", "");
+	only("events", FAULT_NONE, "two hubs hold all events recorded here", "");
+	only("events", FAULT_NONE, "latest event was recorded on 2025-12-03", "");
 	/* what was said before, and cannot be asked now */
 	status.has_two_hubs_said_ms = status.has_delivered_said_ms = true;
 	status.two_hubs_said_ms = status.delivered_said_ms = INT64_C(1764867600000);
@@ -194,7 +195,7 @@ static void test_events(void **state)
 	status.at_two_hubs = 3;
 	only("events", FAULT_NONE, "as of 2025-12-04 17:00, another node held all", "");
 	status.delivered = 4;
-	only("events", FAULT_NONE, "6. Two hubs have confirmed (most recently: 2025-12-04 17:00)",
+	only("events", FAULT_NONE, "6. Two hubs last confirmed their copies on 2025-12-04 17:00",
 	     "sync");
 }
 

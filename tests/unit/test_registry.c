@@ -267,8 +267,8 @@ static void refuses_admissions(void **state)
 	REFUSED(a.member.role = TRAC__ROLE__AUTHORITY, "authority");
 	REFUSED(a.member.sign_key.len = 31, "signing key");
 	REFUSED(a.member.has_sign_key = 0, "signing key");
-	REFUSED(a.member.link_key.len = 0, "link key");
-	REFUSED(a.member.has_link_key = 0, "link key");
+	REFUSED(a.member.link_key.len = 0, "link.key");
+	REFUSED(a.member.has_link_key = 0, "link.key");
 	REFUSED(memset(a.link_key, 0, 32), "only of zeros");
 	REFUSED(memcpy(a.sign_key, t->a.member.key.key, 32), "\"atelier-a\"");
 	REFUSED(memcpy(a.link_key, t->b.member.link_key, 32), "\"atelier-b\"");

@@ -108,7 +108,8 @@ static void a_log_goes_on_in_the_next_epoch(void **state)
 		assert_int_equal(registry_closed_count(r), epoch - 1);
 		old = fresh;
 	}
-	assert_refused(t, &(struct epoch_request){ .epoch = 0, .name = "alpha" }, "must be 17");
+	assert_refused(t, &(struct epoch_request){ .epoch = 0, .name = "alpha" },
+		       "must be number 17.");
 	const struct epoch_request most = request_of("alpha", EPOCHS_MAX + 1, 1);
 
 	assert_refused(t, &most, "Admit the member again under another name");
@@ -138,9 +139,9 @@ static void what_cannot_follow_is_refused(void **state)
 	struct net *t = *state;
 	struct epoch_request q = request_of("alpha", 3, 5);
 
-	assert_refused(t, &q, "must be 2,");
+	assert_refused(t, &q, "must be number 2.");
 	q = request_of("alpha", 1, 5);
-	assert_refused(t, &q, "must be 2,");
+	assert_refused(t, &q, "must be number 2.");
 	q = request_of("gamma", 2, 5);
 	assert_refused(t, &q, "no member");
 	q = request_of("alpha", 2, ENTRIES_MAX + 1);

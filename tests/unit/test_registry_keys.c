@@ -187,7 +187,7 @@ static void rotations_are_refused(void **state)
 	memset(q.link_key, 78, LINK_KEY_SIZE);
 	q.from = 2;
 	b = rotate(&q);
-	refused(t, &b, "starts too early");
+	refused(t, &b, "from an earlier entry");
 	q = rotation_of("beta", 3, &t->a);
 	b = rotate(&q);
 	refused(t, &b, "is already used by \"alpha\"");

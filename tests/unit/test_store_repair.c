@@ -68,7 +68,7 @@ static void a_foreign_log_is_cut_at_its_first_bad_entry(void **state)
 
 	must_repair(&r, false);
 	assert_true(r.bad > 0 && r.fetched == held - 40);
-	assert_true(was_told("fne.example/w1: 40 of"));
+	assert_true(was_told("fne.example/w1 is damaged: the repair keeps 40 of"));
 	assert_false(is_there("repair") || is_there("aside"));
 
 	must_repair(&r, true);
@@ -156,7 +156,7 @@ static void the_member_log_is_cut(void **state)
 	it.s = must_open(it.dir, STORE_WRITE);
 	assert_int_equal(r.aside + r.lost, 0);
 	assert_int_equal(r.fetched, held - 9);
-	assert_true(was_told("are fetched again"));
+	assert_true(was_told("fetch the others again"));
 	struct txn *t = must_begin(it.s, false);
 	assert_int_equal(log_size(t, log), 9);
 	assert_int_equal(aside_find(t, "fne.example/w0"), 0);
@@ -247,8 +247,8 @@ static void what_stands_alone_and_is_damaged_is_dropped(void **state)
 	store_close(it.s);
 	must_repair(&r, true);
 	assert_true(r.bad == 2 && r.fetched == 0 && r.lost == 0);
-	assert_true(was_told("new cosigning key"));
-	assert_true(was_told("Peers will send the proof again"));
+	assert_true(was_told("new key (cosign.key)"));
+	assert_true(was_told("Peers will send the evidence again"));
 	it.s = must_open(it.dir, STORE_WRITE);
 	all_is_good(it.s);
 }

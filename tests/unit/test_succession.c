@@ -383,7 +383,7 @@ static void a_replaced_key_accuses_nobody(void **state)
 	for (uint64_t size = 1; size <= from; size++) {
 		assert_int_equal(accuses(t, t->n.registry, size, t->n.signer, t->n.signer, &why),
 				 -1);
-		assert_non_null(strstr(why, "fork is out of date"));
+		assert_non_null(strstr(why, "evidence is out of date"));
 	}
 	assert_int_equal(accuses(t, t->n.registry, from + 1, next, t->n.signer, &why), -1);
 	assert_int_equal(accuses(t, t->n.registry, from + 1, next, next, &why), 0);

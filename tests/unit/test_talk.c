@@ -237,7 +237,7 @@ static void what_waits_is_known(void **state)
 	(void)state;
 	start(&t);
 	lines(&t, "PF0S0001|Lenovo|identified|laptop||||PF0S0001");
-	expect_said(&t, "already pending");
+	expect_said(&t, "still waiting to be recorded");
 	line(&t, "tested");
 	expect_prompt(&t, "4 pointer");
 	line(&t, "3,battery");
@@ -394,7 +394,7 @@ static void bar_codes_name_the_device_that_waits(void **state)
 	(void)state;
 	start(&t);
 	lines(&t, "5CD43521HK|HP|stocked||S5CD43521HK");
-	expect_said(&t, "already pending");
+	expect_said(&t, "still waiting to be recorded");
 	stop(&t);
 }
 

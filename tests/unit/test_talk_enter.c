@@ -315,11 +315,11 @@ static void a_number_is_no_name(void **state)
 	expect_said(&t, "First answer");
 	assert_int_equal(t.talk.want, WANT_OWNER);
 	enter(&t, "maker=3M|identified|laptop|2", "");
-	expect_said(&t, "has no numbered choices");
+	expect_said(&t, "expects a name");
 	enter(&t, "HP|8", "");
 	expect_said(&t, "model=8");
 	enter(&t, "model=8||asset_tag=INV-17|3", "");
-	expect_said(&t, "has no numbered choices");
+	expect_said(&t, "expects a name");
 	enter(&t, "mairie-31|os_installed|Debian|12|", "");      /* a version is a number */
 	assert_int_equal(t.talk.pending_count, 2);
 	expect_field(&t, 0, "maker", "3M");

@@ -227,7 +227,7 @@ static void what_is_missing_or_too_much_is_said(void **state)
 	unlink(path_in(&s, "tile/0/junk"));
 	append(&s.log, 600, 700);
 	put_tiles(&s, 700);
-	refuses(&s, "newer than the log's latest checkpoint");
+	refuses(&s, "no signed checkpoint in this directory covers");
 	put_head(&s, "checkpoint", 700);
 	assert_int_equal(verify_site(&s), 0);
 	files_drop(path_in(&s, "tile/entries"));

@@ -149,8 +149,8 @@ static void one_value_where_one_has_room(void **state)
 	assert_refused(BYTES("\x2a\x01" "a\x2a\x01" "b"), UNPACK_STRICT, "given twice");
 	assert_refused(BYTES("\x10\x01\x10\x01"), UNPACK_KEEP_UNKNOWN, "given twice");
 	/* two bodies: graded and stocked, and graded twice */
-	assert_refused(BYTES("\x92\x07\0\x82\x07\0"), UNPACK_STRICT, "both");
-	assert_refused(BYTES("\x92\x07\0\x92\x07\0"), UNPACK_KEEP_UNKNOWN, "both");
+	assert_refused(BYTES("\x92\x07\0\x82\x07\0"), UNPACK_STRICT, "only one of");
+	assert_refused(BYTES("\x92\x07\0\x92\x07\0"), UNPACK_KEEP_UNKNOWN, "only one of");
 	/* repeated fields may have many values */
 	Trac__Event *e = unpack_event(BYTES("\x32\0\x32\0\x32\0"), UNPACK_STRICT);
 	assert_non_null(e);
