@@ -75,15 +75,17 @@ static int put_tile(struct export *e, const char *path, struct fault *f)
 				   0644, f);
 }
 
-/* The tiled log format allows this: partial tiles may be deleted once the full tile exists. */
-static void drop_partials(const char *path)
+/* Deletes the partial versions of the full tile at path that have fewer than `width` items. The
+ * tiled log format allows this once the full tile exists. */
+static void drop_partials(const char *path, unsigned width)
 {
 	char folder[PATH_MAX];
 	DIR *d;
 	if (snprintf(folder, sizeof folder, "%s.p", path) >= PATH_MAX || !(d = opendir(folder)))
 		return;
 	for (struct dirent *one; (one = readdir(d));) {
-		if (one->d_name[0] >= '1' && one->d_name[0] <= '9')
+		if (one->d_name[0] >= '1' && one->d_name[0] <= '9'
+		    && strtoul(one->d_name, NULL, 10) < width)
 			unlinkat(dirfd(d), one->d_name, 0);
 	}
 	closedir(d);
@@ -139,9 +141,41 @@ static int find_gaps(struct export *e, struct tile *t, struct fault *f)
 	tile_path(&old, name);
 	if (below(e, name, path, f) < 0)
 		return -1;
-	drop_partials(path);
+	drop_partials(path, TILE_WIDTH);
 	return unlink(path) == 0 || errno == ENOENT ? 0 :
 	       fault_set(f, FAULT_IO, "%s: cannot be removed: %s", path, strerror(errno));
+}
+
+static bool file_equals(const char *path, const struct buffer *bytes)
+{
+	struct fault ignored;
+	struct buffer old;
+	buffer_init(&old, TILE_BYTES_MAX);
+	const bool equals = file_read(path, &old, &ignored) == 0 && old.used == bytes->used
+			    && !memcmp(old.data, bytes->data, old.used);
+	buffer_clear(&old);
+	return equals;
+}
+
+/* Unlike other tiles, one with tombstones changes with each further redaction. Its earlier
+ * versions, including narrower ones, may contain the redacted entry. */
+static int export_redacted(struct export *e, struct tile t, const char *path, struct fault *f)
+{
+	char name[TILE_PATH_MAX], full_path[PATH_MAX];
+	const unsigned width = t.width;
+	if (fill_tile(e, &t, f) < 0)
+		return -1;
+	const bool is_current = file_equals(path, &e->bytes);
+	if (!is_current && put_tile(e, path, f) < 0)
+		return -1;
+	e->kept += is_current;
+	e->written += !is_current;
+	t.width = TILE_WIDTH;
+	tile_path(&t, name);
+	if (below(e, name, full_path, f) < 0)
+		return -1;
+	drop_partials(full_path, width);
+	return 0;
 }
 
 static int export_tile(struct export *e, unsigned level, bool entries, uint64_t i, struct fault *f)
@@ -155,6 +189,8 @@ static int export_tile(struct export *e, unsigned level, bool entries, uint64_t 
 	if (below(e, name, path, f) < 0)
 		return -1;
 	progress_update(&e->progress, 0, 0, ++e->done);
+	if (t.kept)
+		return export_redacted(e, t, path, f);
 	if (is_there(e, path, &t)) {
 		e->kept++;
 		return 0;
@@ -163,7 +199,7 @@ static int export_tile(struct export *e, unsigned level, bool entries, uint64_t 
 		return -1;
 	e->written++;
 	if (t.width == TILE_WIDTH)
-		drop_partials(path);
+		drop_partials(path, TILE_WIDTH);
 	return 0;
 }
 

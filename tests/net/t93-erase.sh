@@ -113,6 +113,17 @@ trac beta show 5CG8ERASE1 --proof "$WORK/twice" >/dev/null
 grep -q "This file is genuine" <(trac beta verify "$WORK/twice" --known "$WORK/before") ||
 	fail "it is called incomplete"
 
+say "a new export removes the second name from the tiles of the earlier ones"
+grep -rqa nwipe "$site" || fail "the earlier export has no second name"
+trac beta log export "$WORK/site" --log alpha >/dev/null
+if grep -rla nwipe "$site"; then fail "the export still has the second name"; fi
+"$BIN/trac" verify -k "$site/log.vkey" "$site" >/dev/null || fail "the export does not verify"
+kept=("$site"/tile/kept/000.p/*)
+echo nwipe >>"${kept[0]}"   # stands for a tile of the same width from before the redaction
+trac beta log export "$WORK/site" --log alpha >/dev/null
+if grep -rla nwipe "$site"; then fail "an outdated tile was not replaced"; fi
+assert_json '.logs[0].written == 0' trac beta log export "$WORK/site" --log alpha --json
+
 say "the author comes back from an old backup"
 stop alpha
 rm -r "$WORK/alpha"
