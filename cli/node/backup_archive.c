@@ -30,6 +30,8 @@ static const char *const excluded[] = {
 	(COPIES_BEFORE "*"), (COPIES_DAMAGED),
 	/* secrets, including the keys of beneficiaries and stray copies */
 	"keys", "private/[0-9a-f]*", ".ssh", "*.key", "*.key.next",
+	/* the TLS key of the API, and the certificate that is useless without it */
+	(PRIVATE_DIRECTORY "/api-*.pem"),
 	/* the state of this installation */
 	"last-*", "copy-failed", "restored*", "told-alerts.json", "alerts-failed", "sql.state",
 	(PRIVATE_CREATED),

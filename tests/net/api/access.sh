@@ -51,6 +51,13 @@ start_api authority --quiet
 tls=(--cacert "$home/bench/api-certificate.pem")
 refused 71 "cannot listen" trac authority api
 
+say "a backup does not contain the unencrypted TLS key"
+[ -s "$home/bench/api-key.pem" ] || fail "the API has no key"
+touch "$home/notes.txt"
+exits 0 trac authority backup "$WORK/saved"
+says notes.txt tar -tzf "$WORK/saved/home.tar.gz"
+if grep api-key "$WORK/out"; then fail "the backup contains the key"; fi
+
 say "scopes"
 curl_answers 200 GET /openapi.json "${tls[@]}"
 curl_answers 401 GET /devices "${tls[@]}"
