@@ -28,6 +28,17 @@ json_t *exported_parse(const char *text, size_t size)
 	return NULL;
 }
 
+bool exported_is_cursor(const char *text, size_t size)
+{
+	static const char mark[] = "\"cursor\"";
+	if (!memmem(text, size, mark, sizeof mark - 1))
+		return false;
+	json_t *line = json_loadb(text, size, JSON_REJECT_DUPLICATES, NULL);
+	const bool is_cursor = json_object_size(line) == 1 && *text_of(line, "cursor");
+	json_decref(line);
+	return is_cursor;
+}
+
 /* --- identifiers: an event has one maker for all serials, and one scope for all tags --- */
 
 /* The field that holds the scope of that identifier; NULL: it has none. */

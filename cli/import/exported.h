@@ -9,6 +9,9 @@
 /* Returns the line as an object if it is an exported event, otherwise NULL. The caller frees it. */
 json_t *exported_parse(const char *text, size_t size);
 
+/* Whether the line is the cursor with which trac export events --after ends its output. */
+bool exported_is_cursor(const char *text, size_t size);
+
 /*
  * Converts an exported event into events as fields_from_json() reads them. Returns an array that
  * the caller frees: the event with its id and date, then a link for each identifier of its device

@@ -894,7 +894,7 @@ static int take_line(struct reading *r, const char *text, size_t size, unsigned 
 	}
 	while (size && (text[size - 1] == '\r' || text[size - 1] == ' '))
 		size--;
-	if (!size)
+	if (!size || exported_is_cursor(text, size))
 		return 0;
 	json_t *exported = exported_parse(text, size);
 	const int rc = exported ? take_exported(r, exported, line, f)

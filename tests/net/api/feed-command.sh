@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # trac export events --after prints the same feed as the API.
-# rooms: cli/papers/feed cli/papers/export
+# rooms: cli/papers/feed cli/papers/export cli/import/exported
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
@@ -20,6 +20,13 @@ curl_answers 200 GET "/events?after=$cursor" -u ":$(new_token authority erp read
 json_matches '[.events[].reference] == ["authority/1"]' cat "$WORK/out" || fail "$(cat "$WORK/out")"
 [ "$(jq -c '.events[].id, .cursor' "$WORK/out")" = "$(jq -c '.id // .cursor' "$WORK/lines")" ] ||
 	fail "the command prints another feed: $(cat "$WORK/lines")"
+
+say "a workshop outside the network imports that output, whose last line is the cursor"
+trac alpha init standalone --name alpha --commune 31555 >/dev/null
+start alpha
+cp "$WORK/lines" "$WORK/feed.jsonl"
+exits 0 trac alpha import "$WORK/feed.jsonl"
+field_is alpha own_size 1 || fail "$SEEN events were imported"
 
 refused 64 "cursor is invalid" trac authority export events --after "${cursor}A"
 refused 64 "can only be used like this" trac authority export events --wait
