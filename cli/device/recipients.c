@@ -366,8 +366,8 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 }
 
 static const struct option_row option[] = {
-	{ "forget", 0, NULL, false, N_("permanently delete the recipient's name and details; hubs "
-				       "keep their totals") },
+	{ "forget", 0, NULL, false, N_("delete the recipient's name now, and the other details "
+				       "once the hubs have that month's totals") },
 	{ "audit", 0, "FILE", false, N_("write each device's household details to FILE for an "
 					"auditor, without names") },
 	{ "check", 0, "FILE", false, N_("verify an audit file against the log; works on any "

@@ -291,7 +291,7 @@ const struct verb verb_guardian_init = {
 	.name = "guardian init", .operands = "NETWORK KEYFILE",
 	.summary = N_("create the key of a guardian, who can help replace the authority's key"),
 	.manual = N_("A guardian is a person who can help replace the authority's key if it is "
-		     "lost or stolen.\n"
+		     "stolen.\n"
 		     "The command writes the guardian's secret key to KEYFILE, and prints the "
 		     "public key, which you\n"
 		     "send to the authority. Do not keep KEYFILE on a node.\n\n"

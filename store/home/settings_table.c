@@ -294,8 +294,8 @@ const struct setting settings_table[] = {
 	  FAULT_WORDS("a logging level: \"bug\", \"alert\", \"note\" or \"trace\", from least to "
 		      "most verbose"), levels, 0, NULL, FIELD(log_level) },
 	{ "witness_policy", SETTING_NUMBER, "hubs", 0, POLICY_MAX, "1", NULL,
-	  "How many hubs must cosign a log for trac to show it without a warning. 0 disables the "
-	  "warning",
+	  "How many hubs must cosign a log. With fewer, trac show --detail and trac verify "
+	  "--detail print a warning. 0 disables the warning",
 	  FAULT_WORDS("a number from 0 to 16"), NULL, 0, NULL, FIELD(witness_policy) },
 	{ "witness_log", SETTING_VKEYS, "logs", 0, WITNESS_LOGS_MAX, "", NULL,
 	  "Logs outside the network that this hub cosigns on request, over HTTP at "
