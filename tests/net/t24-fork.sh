@@ -282,7 +282,7 @@ for node in lille lyon authority beta gamma alpha; do
 	done
 done
 for node in lille lyon; do
-	trac "$node" show --detail SERIAL0003 | grep 'IN DOUBT: .* still counts' >/dev/null ||
+	trac "$node" show --detail SERIAL0003 | grep 'This event still counts' >/dev/null ||
 		fail "$node does not say that it counts"
 	trac "$node" show --detail SERIAL0004 | grep 'IN DOUBT, not counted' >/dev/null ||
 		fail "$node does not say that it does not"
