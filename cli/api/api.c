@@ -134,7 +134,8 @@ const struct verb verb_api = {
 	.manual = N_(
 		"Through the API, programs record events, look up devices and follow new events.\n"
 		"Benches (wipe or test stations) upload their reports. Each client needs a token\n"
-		"from trac token add. Clients on other machines must use TLS.\n"
+		"from trac token add. Clients on other machines must use TLS, except for\n"
+		"uploads if api_plain_upload is set to yes.\n"
 		"/api/v1/openapi.json describes all requests.\n\n"
 		"To run the API as a service, set api in tracd.conf, then:\n"
 		"  sudo systemctl enable --now tracd-api\n\n"

@@ -153,13 +153,14 @@ static const struct option_row option[] = {
 const struct verb verb_alarms = {
 	.name = "alarms", .operands = "",
 	.summary = N_("list disks that changed hands without a valid wipe"),
-	.manual = N_("Lists each disk that left a workshop, or was moved to another device, "
-		     "without a valid\n"
-		     "wipe after its last use, and tells you what to do about it. The alarm ends "
-		     "when you\n"
-		     "record a wipe or the destruction of the disk, or correct the event that "
-		     "caused it.\n"
-		     "Nodes that have the same events show the same alarms. This node verifies "
+	.manual = N_("Lists each disk that left a workshop, or was moved to a device at another "
+		     "workshop,\n"
+		     "without a valid wipe after its last use, and tells you what to do about it. "
+		     "The alarm\n"
+		     "ends when you record a wipe or the destruction of the disk, or correct the "
+		     "event that\n"
+		     "caused it. Nodes that have the same events show the same alarms. This node "
+		     "verifies\n"
 		     "every event.\n\n"
 		     "Example:\n"
 		     "  trac alarms --detail"),

@@ -591,11 +591,11 @@ static const struct option_row option[] = {
 const struct verb verb_attach = {
 	.name = "attach", .operands = "FILE... | --OPTION HASH [MEMBER | FILE]",
 	.summary = N_("store files that events refer to, and share them"),
-	.manual = N_("Files stay on this node; an event contains only their SHA-256. For each "
-		     "file, the command\n"
-		     "prints HASH:SIZE:TYPE, which you pass to trac record as "
-		     "attachment=HASH:SIZE:TYPE.\n"
-		     "With attachment=FILE, trac record does both steps.\n"
+	.manual = N_("Files stay on this node; an event contains only their SHA-256, size and "
+		     "type. For each\n"
+		     "file, the command prints HASH:SIZE:TYPE, which you pass to trac record as\n"
+		     "attachment=HASH:SIZE:TYPE. With attachment=FILE, trac record does both "
+		     "steps.\n"
 		     "Only members that you name with --share can fetch a file. It is encrypted "
 		     "for them, so\n"
 		     "the hubs that relay it cannot read it.\n\n"

@@ -234,7 +234,8 @@ const struct verb verb_forget = {
 		     "the same person. This cannot be undone. The keys are overwritten in place; "
 		     "old copies may\n"
 		     "remain on flash storage and in file system snapshots until that space is "
-		     "reused.\n\n"
+		     "reused. Backups\n"
+		     "made by older versions of tracd may also contain the keys.\n\n"
 		     "Example:\n"
 		     "  trac forget 3f9a1c0e5b7d42869e0a7c1d5f3b8a24"),
 	.json = "{\"destroyed\": N}", .least = 1, .most = 1, .run = run_forget,
@@ -253,8 +254,10 @@ const struct verb verb_beneficiary = {
 		     "when you run\n"
 		     "trac record made_available ... beneficiary=new. Only this node knows which "
 		     "events belong\n"
-		     "to a token, and the details of that person's household (see trac "
-		     "household).\n\n"
+		     "to a token. The details of that person's household (see trac household) also "
+		     "stay here,\n"
+		     "but a network founded with an older version of tracd may have them in its "
+		     "shared logs.\n\n"
 		     "Example:\n"
 		     "  trac beneficiary 3f9a1c0e5b7d42869e0a7c1d5f3b8a24"),
 	.json = "{\"events\": [{\"reference\", \"id\": hex, \"commitment\": hex, \"kept\": {fields} or null}]}",

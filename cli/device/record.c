@@ -375,13 +375,15 @@ static int run(struct context *c, const struct arguments *given_arguments, struc
 
 static const struct option_row option[] = {
 	{ "kind", 'k', "KIND", false, N_("the kind of event; trac record --help lists the kinds") },
-	{ "lot", 'l', "LOT", false, N_("record the event for each device of this lot") },
+	{ "lot", 'l', "LOT", false, N_("record the event for each device of this lot; devices that "
+				       "have not arrived or, for most kinds, have left are "
+				       "skipped") },
 	{ "except", 0, "IDENT", true, N_("with --lot: skip this device; repeatable") },
 	{ "from", 0, "LINE", true, N_("when reading standard input: resume at the line that an "
 				      "interrupted run printed") },
 	{ "no-names", 0, NULL, false,
 	  N_("confirm that no value is a person's name; values that look like names are then "
-	     "published as typed") },
+	     "published as typed, except for an operator, carrier, witness or private donor") },
 	{ "dry-run", 'n', NULL, false, N_("validate the events without recording them") },
 	{ NULL, 0, NULL, false, NULL },
 };

@@ -539,16 +539,19 @@ static const struct option_row option[] = {
 const struct verb verb_search = {
 	.name = "search", .operands = "TEXT",
 	.summary = N_("find devices by a part of an identifier, maker, model, donor or lot"),
-	.manual = N_("Prints up to 100 identifiers that begin with TEXT or, if there are none, "
+	.manual = N_("Prints up to 100 identifiers that begin with TEXT or, if nothing matches, "
 		     "that contain it.\n"
 		     "Characters that are easily confused sort together: O and 0; I, L and 1; S "
 		     "and 5; B and 8;\n"
 		     "Z and 2. If there are at most 20 matches, each is shown with its device. A "
 		     "similar\n"
 		     "identifier is only a suggestion, and is never treated as the same device.\n"
-		     "Devices whose maker, model, donor or lot matches TEXT are listed next. That "
-		     "search uses\n"
-		     "only the events on this node, and is not sent to a hub.\n\n"
+		     "Devices whose maker, model, donor or lot matches TEXT are listed next, "
+		     "unless TEXT is one\n"
+		     "word with a digit and begins an identifier. That search uses only the events "
+		     "on this node.\n"
+		     "With the scope \"own\", a TEXT that looks like an identifier is also sent to "
+		     "a hub.\n\n"
 		     "Example:\n"
 		     "  trac search 5CD12"),
 	.json = "{\"values\": [string], \"more\": bool, \"devices\": [string] by maker, model, donor or\n"

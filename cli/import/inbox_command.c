@@ -188,7 +188,8 @@ static int run_record(struct context *c, const struct arguments *a, struct fault
 static const struct option_row record_option[] = {
 	{ "bench", 'b', "NAME", false, N_("only the reports of this bench (wipe station)") },
 	{ "own-disks", 0, NULL, false,
-	  N_("assume that each unknown disk belongs to the computer on which the wipe ran") },
+	  N_("assume that each unknown disk belongs to the computer on which the wipe ran, except "
+	     "USB and removable disks") },
 	{ 0 },
 };
 
@@ -248,8 +249,8 @@ const struct verb verb_inbox_discard = {
 	.name = "inbox discard",
 	.operands = "[N]",
 	.summary = N_("delete reports from the inbox without recording them"),
-	.manual = N_("Deletes report N, a range such as 2-6, or all reports of one wipe "
-		     "station.\n\n"
+	.manual = N_("Deletes report N, a range such as 2-6, or all reports of one wipe station.\n"
+		     "Their failed wipes stay on record.\n\n"
 		     "Example:\n"
 		     "  trac inbox discard 2-6"),
 	.json = "{\"reports\": N, \"failures\": N that remain recorded}",
@@ -275,8 +276,9 @@ const struct verb verb_inbox_watch = {
 	.operands = "DIR",
 	.summary = N_("move the files that wipe stations upload by SFTP into the inbox"),
 	.manual = N_(
-		"Each subdirectory of DIR receives the uploads of one wipe station. A file is\n"
-		"copied to the inbox once it is complete, and is deleted from DIR an hour later.\n"
+		"Each subdirectory of DIR receives the uploads of one wipe station. A report is\n"
+		"copied to the inbox once it stops changing, and is deleted from DIR an hour\n"
+		"later. Other files stay in DIR.\n"
 		"The service tracd-inbox runs this command for /var/spool/tracd.\n\n"
 		"Example:\n"
 		"  trac inbox watch --once /var/spool/tracd"),

@@ -441,7 +441,8 @@ static const struct option_row option[] = {
 	{ "dismiss", 0, "N", false,
 	  N_("dismiss item N, or several items (2-6 or 2,3,5), without recording them") },
 	{ "date", 0, "DATE", false,
-	  N_("date to use for a file without a date; mtime uses the file's modification time") },
+	  N_("date to record, even if the item has its own date; mtime uses the file's "
+	     "modification time") },
 	{ "reason", 0, "WORD", false,
 	  N_("reason for --dismiss: duplicate, not_ours, test, unusable or other") },
 	{ "all", 'a', NULL, false, N_("also list accepted and dismissed items") },
@@ -451,8 +452,8 @@ static const struct option_row option[] = {
 const struct verb verb_review = {
 	.name = "review", .operands = "[FIELD=VALUE...]",
 	.summary = N_("accept or dismiss the items that an import could not record"),
-	.manual = N_("An import keeps every file or row that matches no device, or is in doubt, as "
-		     "a numbered\n"
+	.manual = N_("An import keeps every file or row that identifies no device, or is in doubt, "
+		     "as a numbered\n"
 		     "item. Without options, this command lists the items.\n"
 		     "--accept records the item. In a terminal, you are asked for any missing "
 		     "values. You can\n"

@@ -143,8 +143,8 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 static const struct option_row option[] = {
 	{ "name", 'n', "NAME", false, N_("the name to erase, or a part of it (default: ask for "
 					 "it)") },
-	{ "status", 's', NULL, false, N_("show what was erased, and which members may still have "
-					 "it") },
+	{ "status", 's', NULL, false, N_("show how many events were changed, and which members may "
+					 "still have the name") },
 	{ "yes", 'y', NULL, false, N_("do not ask for confirmation") },
 	{ NULL, 0, NULL, false, NULL },
 };
@@ -160,8 +160,10 @@ const struct verb verb_erase = {
 		     "Existing proofs remain valid.\n\n"
 		     "By default, all of this node's events that contain the name are changed. To\n"
 		     "change only one event, give its REFERENCE.\n\n"
-		     "The name is also erased from attached files, notes and items waiting for\n"
-		     "review. It remains in backups, and in proofs already handed out.\n\n"
+		     "The name is also erased from attached text files, notes and items waiting "
+		     "for\n"
+		     "review. It remains in attached PDFs and pictures, in backups, and in proofs\n"
+		     "already handed out.\n\n"
 		     "If someone typed a person's name in the serial number field, you can erase "
 		     "it\n"
 		     "there too. The device or disk keeps its status (such as \"wiped\"), even if "

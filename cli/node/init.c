@@ -1164,13 +1164,13 @@ static const struct option_row option[] = {
 const struct verb verb_init = {
 	.name = "init", .operands = "[standalone|workshop|hub|authority]",
 	.summary = N_("create a node, with its data directory, keys and settings"),
-	.manual = N_("Creates a node in the data directory given by --home (mode 0700). It "
-		     "contains\n"
+	.manual = N_("Creates a node in the data directory given by --home. It contains\n"
 		     "tracd.conf, authority.vkey, store/, and the secret keys in keys/. An "
 		     "existing\n"
-		     "node is never overwritten. In a terminal, the command asks for missing\n"
-		     "options, and offers to save an encrypted copy of the keys on another disk.\n"
-		     "\n"
+		     "node is never overwritten. In a terminal, the command asks questions if a\n"
+		     "required option is missing. Except for a standalone workshop, it also "
+		     "offers\n"
+		     "to save an encrypted copy of the keys on another disk.\n\n"
 		     "To set up the installed tracd service, run the command with sudo and "
 		     "without\n"
 		     "--home. The node then belongs to the user tracd. In a terminal, the command\n"
@@ -1179,8 +1179,9 @@ const struct verb verb_init = {
 		     "does so only for a standalone workshop.\n\n"
 		     "A standalone workshop works without a network, and needs only --name and\n"
 		     "--commune. It can join a network later and keep its whole history: run\n"
-		     "trac init workshop on the same node. If you change your mind before the\n"
-		     "network admits the node, run trac init standalone.\n\n"
+		     "trac init workshop --authority VKEY on the same node. If you change your "
+		     "mind\n"
+		     "before the network admits the node, run trac init standalone.\n\n"
 		     "Examples:\n"
 		     "  sudo trac init\n"
 		     "  sudo trac init standalone --name \"Envie Strasbourg\" --commune 67482"),

@@ -167,8 +167,8 @@ const struct verb verb_invite = {
 	.summary = N_("invite a workshop or a hub; list or revoke invitations"),
 	.manual = N_(
 		"Creates an invitation to join the network. Run it at the authority. A hub can\n"
-		"also run it, to invite a workshop of its region. NAME is the new member's\n"
-		"permanent short name, such as envie-strasbourg. The command prints\n"
+		"also run it, to invite a workshop of the region delegated to it. NAME is the\n"
+		"new member's permanent short name, such as envie-strasbourg. The command prints\n"
 		"one line, with which the new member runs: sudo trac join LINE\n"
 		"The line is a secret. It works once, expires after seven days, and is not shown\n"
 		"again. --title and --commune are defaults, which the new member can override.\n\n"

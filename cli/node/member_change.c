@@ -137,10 +137,10 @@ static const struct option_row move_option[] = {
 const struct verb verb_member_move = {
 	.name = "member move", .operands = "NAME [ADDRESS...]",
 	.summary = N_("change the addresses of a member (authority only)"),
-	.manual = N_("Sets the addresses at which other nodes connect to a member. A node that "
-		     "knows an earlier\n"
-		     "address of the member will try both that address and the first new one. "
-		     "Before the change,\n"
+	.manual = N_("Sets the addresses at which other nodes connect to a member. A node with an "
+		     "earlier address\n"
+		     "in its settings will try both that address and the first new one. Before the "
+		     "change,\n"
 		     "the command tests each new address from this machine. If an address does not "
 		     "answer, the\n"
 		     "command asks for confirmation in a terminal, and only prints a warning in a "
@@ -226,7 +226,7 @@ static int run_revoke(struct context *c, const struct arguments *a, struct fault
 
 static const struct option_row revoke_option[] = {
 	{ "from", 0, "N", false, N_("ignore the member's log entries from this entry number on "
-				    "(default: the first entry that this node has not seen)") },
+				    "(default: the first entry that this node does not know of)") },
 	{ "reason", 0, "REASON", false, N_("retired, key_compromised or misbehaved") },
 	{ NULL, 0, NULL, false, NULL },
 };
@@ -446,7 +446,9 @@ const struct verb verb_member_epoch = {
 		     "the\n"
 		     "member signed two conflicting versions of the old log, an orphan counts "
 		     "only\n"
-		     "if it is in both versions.\n\n"
+		     "if it is in both versions. But a failed wipe or destruction always counts "
+		     "in\n"
+		     "the device's history.\n\n"
 		     "Example:\n"
 		     "  sudo trac member epoch epoch.request"),
 	.json = "{\"member\": NAME, \"epoch\", \"ends_at\": N, \"reason\": WORD}",

@@ -143,9 +143,9 @@ static const struct option_row option[] = {
 const struct verb verb_members = {
 	.name = "members", .operands = "",
 	.summary = N_("list the members of the network"),
-	.manual = N_("LAST SEEN is the time of the member's last connection to this node, or of "
-		     "its\n"
-		     "last event stored here.\n\n"
+	.manual = N_("LAST SEEN is the date of the member's last connection to this node since "
+		     "tracd\n"
+		     "started, or of its last event stored here.\n\n"
 		     "Besides the member's state, the column STATE can show:\n"
 		     "  - the hub that admitted the member;\n"
 		     "  - for a hub, the region in which it may admit workshops;\n"
@@ -154,7 +154,7 @@ const struct verb verb_members = {
 		     "    That version cannot send the monthly statistics about recipients.\n\n"
 		     "With --detail, SIGNED is the number of log entries that the member has "
 		     "signed,\n"
-		     "and HELD is how many of them this node stores.\n\n"
+		     "as far as this node knows, and HELD is how many of them this node stores.\n\n"
 		     "Example:\n"
 		     "  trac members --detail"),
 	.json = MEMBERS_JSON, .option = option, .paged = true, .run = run,

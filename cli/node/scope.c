@@ -254,7 +254,8 @@ const struct verb verb_scope = {
 		     "  1. While tracd is running, run \"trac scope own\". This asks two hubs to\n"
 		     "     confirm that they hold copies of those logs.\n"
 		     "  2. Within an hour, stop tracd and repeat the command. This rewrites the\n"
-		     "     database without those logs.\n\n"
+		     "     database without those logs. The old database is kept for at least\n"
+		     "     a week, so the space is freed only then.\n\n"
 		     "Example:\n"
 		     "  sudo trac scope own"),
 	.json = "{\"scope\": \"own\" or \"all\", \"in_effect\": \"own\" or \"all\" or null,\n"

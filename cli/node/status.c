@@ -766,7 +766,7 @@ static const struct option_row option[] = {
 	{ "tell", 0, NULL, false, N_("send new alerts to the program named by the setting "
 				     "alert_program") },
 	{ "detail", 'd', NULL, false, N_("also show connections, addresses, keys, log sizes and "
-					 "cosignatures") },
+					 "missing cosignatures") },
 	{ NULL, 0, NULL, false, NULL },
 };
 

@@ -348,7 +348,8 @@ static const struct option_row repair_option[] = {
 
 const struct verb verb_store_repair = {
 	.name = "store repair", .operands = "",
-	.summary = N_("repair a damaged database, and fetch the missing entries from peers"),
+	.summary = N_("repair a damaged database; tracd then fetches the missing entries from "
+		      "peers"),
 	.manual = N_("Stop tracd first. The entries that can be verified are copied to a new "
 		     "database, which\n"
 		     "replaces the damaged one. The damaged file is kept in store/aside. The exit "

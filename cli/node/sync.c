@@ -562,7 +562,9 @@ const struct verb verb_sync = {
 	.summary = N_("exchange events with other nodes by USB drive"),
 	.manual = N_("DIR is the directory where the USB drive is mounted. Run the command on each "
 		     "node that the\n"
-		     "drive visits. Only members of the network can read the data on the drive.\n\n"
+		     "drive visits. Only members of the network can read the data on the drive, "
+		     "except\n"
+		     "admission requests.\n\n"
 		     "Example:\n"
 		     "  trac sync /media/usb"),
 	.json = "{\"taken\", \"given\", \"files\", \"nodes\", \"waiting\", \"unread\": N,\n"

@@ -266,7 +266,8 @@ static const struct option_row option[] = {
 	  N_("the devices in this list (a workbook, CSV, or one serial number per line)") },
 	{ "act", 0, "ID", false, N_("the devices of one action in the web application, such as a "
 				    "hand-over") },
-	{ "to", 't', "TEXT", false, N_("the recipient's name (default: a blank line to fill in)") },
+	{ "to", 't', "TEXT", false, N_("the recipient's name (default: the recipient of --act, or "
+				       "a blank line to fill in)") },
 	{ "warranty", 'w', "MONTHS", false, N_("the warranty to print for devices that have no "
 					       "recorded warranty") },
 	{ "pdf", 'o', "FILE", false, N_("the file to write (default: delivery.pdf)") },

@@ -293,7 +293,8 @@ static const struct option_row option[] = {
 	{ "at", 0, "PATH", false,
 	  N_("use the data as it was when indicators were published earlier. PATH is the directory "
 	     "that --publish wrote at that time, or the file horizon.txt in it") },
-	{ "limit", 0, "N", false, N_("list only the newest N devices or events") },
+	{ "limit", 0, "N", false, N_("list only the newest N devices or events (default: 100, or "
+				     "100,000 with --csv or --json)") },
 	{ "csv", 0, NULL, false, N_("print CSV: UTF-8, commas, CRLF, decimal points") },
 	{ NULL, 0, NULL, false, NULL },
 };
@@ -305,9 +306,10 @@ const struct verb verb_indicators_explain = {
 		     "list\n"
 		     "contains the devices of the numerator. Indicators of costs, training and "
 		     "survey\n"
-		     "answers list events instead. To see a device's history, run trac show with "
-		     "its\n"
-		     "reference.\n\n"
+		     "answers list events instead. At a hub, indicators about households list the\n"
+		     "workshops' reports if the log lacks the household details. To see a "
+		     "device's\n"
+		     "history, run trac show with its reference.\n\n"
 		     "Example:\n"
 		     "  trac indicators explain I03 --month 2026-03"),
 	.json = "{\"id\", \"status\", \"label\", \"unit\", \"value\": string or null, \"numerator\": N,\n"

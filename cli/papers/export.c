@@ -444,16 +444,17 @@ static const struct option_row option[] = {
 const struct verb verb_export = {
 	.name = "export", .operands = "devices|events|reuse", .least = 1, .most = 1,
 	.summary = N_("export devices or events for other software"),
-	.manual = N_("Exports devices or events as JSON, CSV, a workbook or EPCIS. Personal data "
-		     "is\n"
-		     "never exported.\n\n"
+	.manual = N_("Exports devices or events as JSON, CSV, a workbook or EPCIS (events only).\n"
+		     "Personal fields are never exported. Texts typed at this workshop, such as "
+		     "lot\n"
+		     "names, may be exported in full: check them for names.\n\n"
 		     "--from and --to give a range of months, and select the devices that have an\n"
 		     "event in it. --member selects those with an event recorded by that member.\n"
 		     "\n"
 		     "A template (CSV or a workbook) defines the table that a partner expects.\n"
 		     "Line 1 has the column titles. Line 2 has the field for each column, such as\n"
 		     "serial, model or graded.grade. An optional line 3 translates values:\n"
-		     "reuse=Réemploi|weee=DEEE. Store templates in the subdirectory export of\n"
+		     "reuse=Réemploi|weee=DEEE. Store CSV templates in the subdirectory export of\n"
 		     "the data directory.\n\n"
 		     "\"trac export reuse\" writes the quarterly report for an éco-organisme (a "
 		     "French\n"

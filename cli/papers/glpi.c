@@ -759,7 +759,8 @@ static const struct option_row option[] = {
 					 "lines such as given=Donné") },
 	{ "lot", 'l', "LOT", false, N_("the lot, if the certificate is for a lot instead of a "
 				       "donor") },
-	{ "dry-run", 0, NULL, false, N_("print what would change, without changing anything") },
+	{ "dry-run", 0, NULL, false, N_("count the devices that would change, without changing "
+					"anything") },
 	{ NULL, 0, NULL, false, NULL },
 };
 
@@ -776,8 +777,9 @@ const struct verb verb_glpi = {
 		     "event. Running\n"
 		     "the command again changes nothing. A device keeps its status if it never "
 		     "arrived, was\n"
-		     "lost, or may have left the workshop with data. Set the status of such "
-		     "devices yourself.\n\n"
+		     "lost, or may have left the workshop with data, or if its wipe failed or is "
+		     "in doubt.\n"
+		     "Set the status of such devices yourself.\n\n"
 		     "Example:\n"
 		     "  trac glpi proof.bundle -a authority.vkey --url https://glpi.example.org "
 		     "--token-file token"),

@@ -574,8 +574,8 @@ static const struct option_row option[] = {
 	     "donor-type. For categories of recipient, use public. You can combine up to three, as "
 	     "in month,department") },
 	{ "budget", 0, "EUROS", false,
-	  N_("the period's budget in euros; also prints how it splits into an advance payment (40 "
-	     "%) and the balance") },
+	  N_("the period's budget in euros; also prints the advance payment (40 %) and the "
+	     "balance, which covers the rest of the eligible cost (I30), up to the budget") },
 	{ "target", 0, "N", false,
 	  N_("the target number of devices for low-income households; also prints the progress") },
 	{ "population", 0, "FILE", true,
@@ -592,7 +592,8 @@ static const struct option_row option[] = {
 	{ "publish", 0, "DIR", false,
 	  N_("write a signed directory for an open-data portal: CSV, schema and workbook") },
 	{ "threshold", 0, "N", false,
-	  N_("with --publish: hide counts below N, for privacy (default: from tracd.conf)") },
+	  N_("with --publish: hide counts of low-income households below N, for privacy (default: "
+	     "from tracd.conf)") },
 	{ NULL, 0, NULL, false, NULL },
 };
 
@@ -602,7 +603,8 @@ const struct verb verb_indicators = {
 	.manual = N_("Prints the indicators, computed from the log entries on this node. A hub "
 		     "holds\n"
 		     "all entries, and two hubs with the same logs print the same values. Each\n"
-		     "device counts once. Costs are as recorded, with no tax conversion.\n\n"
+		     "device counts once per passage through the network. Costs are as recorded,\n"
+		     "with no tax conversion.\n\n"
 		     "The output compares what workshops declare (for example, that a device is\n"
 		     "refurbished) with what the recorded events confirm. It applies the same "
 		     "rules\n"

@@ -873,7 +873,10 @@ const struct verb verb_label = {
 		     "hard\n"
 		     "to guess. If the device has no such code yet, the command creates and "
 		     "records\n"
-		     "one, so tracd must be running. Without public_url, tracd is not needed.\n\n"
+		     "one. For a serial number or IMEI, tracd must be running and know the "
+		     "device;\n"
+		     "an unknown device gets no address. Without public_url, tracd is not needed.\n"
+		     "\n"
 		     "Example:\n"
 		     "  trac label new --count 24 --sheet 24 --pdf labels.pdf"),
 	.json = "{\"value\", \"shown\", \"code\", \"check\", \"new\": bool,\n"

@@ -180,7 +180,7 @@ const struct verb verb_reassess = {
 	.summary = N_("list devices that no longer count as erased, with their donors"),
 	.manual = N_(
 		"Lists devices that have a successful wipe on record, but do not count as erased. "
-		"Either\n"
+		"For example,\n"
 		"a failed wipe or another disk was recorded later, or an earlier version of tracd "
 		"applied\n"
 		"a weaker rule. If you have sent a certificate for such a device, it may be wrong. "

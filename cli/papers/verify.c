@@ -657,7 +657,8 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 }
 
 static const struct option_row option[] = {
-	{ "detail", 'd', NULL, false, N_("also print every event, rule and signature") },
+	{ "detail", 'd', NULL, false, N_("also print every event, rule and signature (no effect on "
+					 "a PDF)") },
 	{ "authority", 'a', "VKEY", false,
 	  N_("the authority's public key, or its file (default: this node's)") },
 	{ "bundle", 'b', "FILE", false, N_("the proof file that came with a PDF (default: "
@@ -683,7 +684,8 @@ const struct verb verb_verify = {
 		     "and you do not have to trust the sender.\n\n"
 		     "The exit code is 0 if everything is proved, and 65 if FILE is not a proof\n"
 		     "file. It is 2 if an event is unproved, in doubt, or void (its author was\n"
-		     "revoked).\n\n"
+		     "revoked). Orphan events (signed, but from a closed log) do not cause a\n"
+		     "failure.\n\n"
 		     "FILE may also be the output of trac evidence, which shows that a log was\n"
 		     "signed in two conflicting versions. Specify the log's key with --vkey, or a\n"
 		     "proof file from the same network with --bundle.\n\n"
@@ -691,8 +693,9 @@ const struct verb verb_verify = {
 		     "must be in one of the standard formats of c2sp.org: a signed note, a "
 		     "cosigned\n"
 		     "checkpoint, an inclusion proof (tlog-proof), or a whole log in a directory\n"
-		     "(tlog-tiles). Every key that you specify must have signed. In a directory,\n"
-		     "all checkpoints, hash files and entries are verified.\n\n"
+		     "(tlog-tiles). Every key that you specify must have signed (one is enough\n"
+		     "among keys with the same name). In a directory, all checkpoints, hash files\n"
+		     "and entries are verified.\n\n"
 		     "Example:\n"
 		     "  trac verify device.bundle --authority authority.vkey"),
 	.json = VIEW_JSON "\n\"erased\": N events that this node knows to be redacted since\n"

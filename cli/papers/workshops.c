@@ -323,8 +323,8 @@ const struct verb verb_workshops = {
 		     "lack.\n"
 		     "REGION is a name (Occitanie), a number (76), or all. The default is this "
 		     "hub's\n"
-		     "region. To list the devices of one workshop, run trac indicators explain\n"
-		     "INDICATOR --member NAME.\n\n"
+		     "region, or all if it has none. To list the devices of one workshop, run\n"
+		     "trac indicators explain INDICATOR --member NAME.\n\n"
 		     "Example:\n"
 		     "  trac workshops Occitanie --from 2026-01"),
 	.json = "{\"workshops\": [{\"name\", \"title\", \"department\", \"region\",\n"

@@ -172,7 +172,8 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 }
 
 static const struct option_row options[] = {
-	{ "port", 0, "N", false, N_("the port to listen on (default: any free port)") },
+	{ "port", 0, "N", false, N_("the local port (default: the previous one, or any free "
+				    "port)") },
 	{ "listen", 0, "ADDRESS", false, N_("let phones and tablets connect to this address of the "
 					    "computer (TLS)") },
 	{ "proxy", 0, "ADDRESS", false, N_("allow phones and tablets through a proxy at this "
