@@ -180,7 +180,8 @@ int proof_print(const struct proof_work *w, struct fault *f)
 					    "number of devices reused in the year. Specify how "
 					    "many retired devices the donor had in stock on 1 "
 					    "January"));
-	if (w->frame.stock && p->public_donor)
+	if (w->frame.stock && p->public_donor && !w->frame.choice.lot
+	    && !w->frame.choice.device_count)
 		fprintf(c->out, _("reuse rate (devices reused in the year / donor's stock of "
 				  "retired devices on 1 January): %s\n"),
 			percent_text(p->reused, w->frame.stock, 1, c->french, rate));

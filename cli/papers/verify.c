@@ -570,6 +570,24 @@ static int check_all_known(struct context *c, const struct arguments *a, const s
 	return 0;
 }
 
+static int refuse_left_out(const char *path, unsigned left_out, struct fault *f)
+{
+	if (!left_out)
+		return 0;
+	return fault_set(f, FAULT_UNPROVED, "%s is incomplete: it lacks %u entries that are in the "
+					    "earlier proof file (--known), although both files "
+					    "were made for the same search. Ask a hub for a new "
+					    "proof file", path, left_out);
+}
+
+int verify_known(struct context *c, const struct arguments *a, const struct view *v,
+		 const struct verifier *authority, struct fault *f)
+{
+	unsigned left_out = 0;
+	return check_all_known(c, a, v, authority, &left_out, f) < 0 ? -1
+		: refuse_left_out(a->operand[0], left_out, f);
+}
+
 /* What a workshop signed while it was standalone verifies against its key of that time. */
 static void choose_former_key(const char *home, struct span file, struct verifier *key)
 {
@@ -613,7 +631,7 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	if (rc == 0 && !given(a, "authority"))
 		choose_former_key(c->home, bytes, &authority);
 	if (rc == 0 && proof_is_pdf(bytes)) {
-		rc = verify_pages(c, a->operand[0], bytes, given(a, "bundle"), &authority, f);
+		rc = verify_pages(c, a, bytes, &authority, f);
 		buffer_clear(&bundle);
 		return rc;
 	}
@@ -644,12 +662,8 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 		rc = attested_refuse(&attested, a->operand[0], f);
 	if (rc == 0)
 		rc = verify_doubts(&v, a->operand[0], f);
-	if (rc == 0 && left_out)
-		rc = fault_set(f, FAULT_UNPROVED, "%s is incomplete: it lacks %u entries that are "
-						  "in the earlier proof file (--known), although "
-						  "both files were made for the same search. Ask a "
-						  "hub for a new proof file", a->operand[0],
-			       left_out);
+	if (rc == 0)
+		rc = refuse_left_out(a->operand[0], left_out, f);
 	completeness_clear(&attested);
 	view_clear(&v);
 	buffer_clear(&bundle);

@@ -56,8 +56,12 @@ bool verify_is_evidence(struct span file);
 int verify_evidence(struct context *c, const struct arguments *a, struct span file,
 		    const struct verifier *authority, struct fault *f);
 
-/* Runs trac verify on a PDF. bundle: path of its bundle; NULL: FILE.bundle next to FILE.pdf. */
-int verify_pages(struct context *c, const char *path, struct span file, const char *bundle,
+/* Fails if the view is older than a bundle given by --known, or lacks some of its entries. */
+int verify_known(struct context *c, const struct arguments *a, const struct view *v,
+		 const struct verifier *authority, struct fault *f);
+
+/* Runs trac verify on a PDF. Its bundle is that of --bundle, or FILE.bundle next to FILE.pdf. */
+int verify_pages(struct context *c, const struct arguments *a, struct span file,
 		 const struct verifier *authority, struct fault *f);
 
 /* What the donor typed, where the events of this bundle have codes: it stands in the PDF beside it,

@@ -210,7 +210,10 @@ static int verify_note(struct context *c, struct span file, const struct vkeys *
 	if (note_parse(&n, file, f) < 0 || verify_signatures(c, &n, keys, f) < 0)
 		return -1;
 	is_head = checkpoint_parse(&head, n.text, &none) == 0;
-	return print_note(c, &n, is_head ? &head : NULL, keys->count, f);
+	unsigned proved = 0;
+	for (unsigned i = 0; i < keys->count; i++)
+		proved += !has_changed(&n, keys, &keys->key[i]);
+	return print_note(c, &n, is_head ? &head : NULL, proved, f);
 }
 
 /* --- one entry: FILE.tlog-proof --- */

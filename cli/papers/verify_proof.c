@@ -360,9 +360,10 @@ struct texts *verify_typed(const char *bundle, const struct verifier *authority)
 	return typed;
 }
 
-int verify_pages(struct context *c, const char *path, struct span file, const char *bundle,
+int verify_pages(struct context *c, const struct arguments *a, struct span file,
 		 const struct verifier *authority, struct fault *f)
 {
+	const char *path = a->operand[0], *bundle = given(a, "bundle");
 	struct checked k = { .author = NULL };
 	struct pair p = { .pdf = path, .bundle = bundle };
 	char found[PATH_MAX];
@@ -380,6 +381,8 @@ int verify_pages(struct context *c, const char *path, struct span file, const ch
 	int rc = check_signed(&k, &p, file, authority, f);
 	if (rc == 0 && check_pages(&k, p.document, authority, c->french, f) < 0)
 		rc = fault_prefix(f, "%s", path);
+	if (rc == 0)
+		rc = verify_known(c, a, &k.query.view, authority, f);
 	if (rc == 0)
 		rc = answer(c, &k, p.bundle, f);
 	checked_clear(&k, &p);

@@ -210,6 +210,25 @@ static int by_size(const void *a, const void *b)
 }
 
 /* Reads all checkpoints and checks that they are signed and of one log. FAULT_UNPROVED. */
+/* The tiles are verified up to the largest head, so each given key must have signed that one too.
+ * check_head() has done this if its name is "checkpoint". */
+static int check_largest(struct tiled *t, struct fault *f)
+{
+	unsigned first = t->count - 1;
+	while (first > 0 && t->head[first - 1].checkpoint.size == t->size)
+		first--;
+	const struct tiled_head *h = &t->head[first];
+	struct checkpoint again;
+	if (!strcmp(h->name, HEAD_NAME))
+		return 0;
+	int rc = tiled_read(t, h->name, f);
+	if (rc == 0 && check_head(t, HEAD_NAME, &again, f) < 0)
+		rc = -1;
+	if (rc > 0 || (rc == 0 && !hash_equal(&again.root, &h->checkpoint.root)))
+		rc = fault_set(f, FAULT_IO, "the file disappeared during the verification");
+	return rc < 0 ? fault_prefix(f, "%s", safe(h->name)) : 0;
+}
+
 static int tiled_read_heads(struct tiled *t, struct fault *f)
 {
 	DIR *d = opendir(t->dir);
@@ -244,7 +263,7 @@ static int tiled_read_heads(struct tiled *t, struct fault *f)
 				safe(a->name), safe(b->name),
 					 (unsigned long long)a->checkpoint.size);
 	}
-	return 0;
+	return check_largest(t, f);
 }
 
 /* --- verification from the root down --- */

@@ -1,0 +1,48 @@
+#!/usr/bin/env bash
+# trac verify applies --known to a certificate, and --vkey to the largest checkpoint of a directory.
+# rooms: cli/papers/verify cli/papers/proof_print
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+# shellcheck source=tests/net/lib.sh
+. tests/net/lib.sh
+
+DONOR=21310395500018
+# donate SERIAL: records a device of a public body, and waits until it is signed
+donate() {
+	trac alpha record --quiet received serial="$1" maker=HP origin=external donor="$DONOR" \
+		donor_type=local_authority device_type=laptop lot=LOT-7 date=2025-03-05
+	wait_for 20 "$1 is signed" field_is alpha published_size "$(field alpha own_size)"
+}
+certify() { exits 0 trac alpha proof --here --out "$WORK/$1" "${@:2}"; }
+
+make_authority
+make_node workshop alpha --commune 31555
+start alpha
+
+say "an older certificate fails against a newer proof file"
+donate 5CG8100001
+certify old --donor "$DONOR" --year 2025 --stock 4
+grep -q 'reuse rate' "$WORK/out" || fail "no rate for a year: $(cat "$WORK/out")"
+donate 5CG8100002
+certify new --donor "$DONOR" --year 2025
+old=$WORK/old/proof-$DONOR-2025 new=$WORK/new/proof-$DONOR-2025
+exits 0 trac alpha verify "$old.pdf"
+exits 0 trac alpha verify "$new.pdf" --known "$old.bundle"
+refused 2 'out of date' trac alpha verify "$old.pdf" --known "$new.bundle"
+
+say "a lot has no yearly reuse rate"
+certify lot --lot LOT-7 --stock 4
+if grep 'reuse rate' "$WORK/out"; then fail "a lot has a rate"; fi
+
+say "a key that did not sign the largest checkpoint is not ignored"
+trac alpha log export "$WORK/site" --log alpha >/dev/null
+log=$WORK/site/$NETWORK/alpha
+mv "$log/checkpoint" "$log/checkpoint.2"
+exits 0 trac alpha verify "$log" --vkey "$log/log.vkey"
+refused 2 'no signature of' trac alpha verify "$log" --vkey "$log/log.vkey" --vkey "$VKEY"
+
+say "of two keys with one name, only the key that signed counts as proved"
+trac other init workshop --authority "$VKEY" --name alpha --json >"$WORK/other.json"
+assert_json '.proved == 1' trac alpha verify "$log/checkpoint.2" --json --vkey "$log/log.vkey" \
+	--vkey "$(jq -r .sign_vkey "$WORK/other.json")"
+check_all
