@@ -69,7 +69,7 @@ int statement_deliver(struct context *c, const char *path, const struct buffer *
 						    (const char *)note->data, (int)note->used), f);
 	if (!path)
 		fwrite(note->data, 1, note->used, c->out);
-	else if (!c->quiet)
+	else if (!c->quiet && command)
 		fprintf(c->out, _("Wrote %s. Send it to the authority, which runs: %s %s\n"),
 				path, command, path);
 	return 0;

@@ -9,7 +9,7 @@
 /* Sends a packed Statement of member.proto to tracd. */
 int statement_state(const char *home, const struct buffer *statement, struct fault *f);
 /* Writes a note to path or standard output, and prints the command with which the authority
- * accepts it. */
+ * accepts it, unless that is NULL. */
 struct context;
 int statement_deliver(struct context *c, const char *path, const struct buffer *note,
 		      const char *command, struct fault *f);

@@ -463,6 +463,19 @@ static int check_role(const struct home *h, struct fault *f)
 		fault_set(f, FAULT_REFUSED, "this command can be run only on the authority's node");
 }
 
+/* A next key blocks publishing and admissions until it is approved, so none is made in vain. */
+static int check_guardians(const char *home, struct fault *f)
+{
+	struct held held;
+	int rc = held_open(&held, home, f);
+	if (rc == 0 && registry_guardians(held.registry)->needs == 0)
+		rc = fault_set(f, FAULT_REFUSED, "the authority has no guardians, so nobody could "
+						 "approve a new key. Name them first with trac "
+						 "guardian name");
+	held_close(&held);
+	return rc;
+}
+
 static int run_succession(struct context *c, const struct arguments *a, struct fault *f)
 {
 	struct next_keys next;
@@ -470,7 +483,7 @@ static int run_succession(struct context *c, const struct arguments *a, struct f
 	struct held held;
 	struct home h;
 	if (home_read(c->home, &h, f) < 0 || check_role(&h, f) < 0 ||
-	    home_next_make(c->home, &h, &next, f) < 0)
+	    check_guardians(c->home, f) < 0 || home_next_make(c->home, &h, &next, f) < 0)
 		return -1;
 	buffer_init(&note, NOTE_BYTES_MAX);
 	int rc = held_open(&held, c->home, f);
@@ -487,7 +500,11 @@ static int run_succession(struct context *c, const struct arguments *a, struct f
 	}
 	held_close(&held);
 	if (rc == 0)
-		rc = statement_deliver(c, given(a, "output"), &note, "trac member succeed", f);
+		rc = statement_deliver(c, given(a, "output"), &note, NULL, f);
+	if (rc == 0 && given(a, "output") && !c->quiet && !c->json)
+		fprintf(c->out, _("Wrote %s. Send it to the guardians, who sign it with trac "
+				  "guardian sign. Then run trac member succeed with the signed "
+				  "file.\n"), given(a, "output"));
 	buffer_clear(&note);
 	home_next_clear(&next);
 	return rc;

@@ -122,6 +122,8 @@ for i in 1 2 3; do
 	"$BIN/trac" guardian init "$NETWORK" "$WORK/guardian$i" >"$WORK/guardian$i.vkey"
 done
 refused "not a succession" trac authority member succeed "$WORK/rotation"
+refused "no guardians" trac authority member succession -o "$WORK/succession"
+[ ! -e "$WORK/authority/keys/sign.key.next" ] || fail "a key was made that nobody can approve"
 # beta goes offline now, when it knows only the first choice of guardians
 trac authority guardian name 1 "$(cat "$WORK/guardian2.vkey")" >/dev/null
 level() { field_is beta members_size "$(field authority members_size)"; }
@@ -129,7 +131,8 @@ wait_for 20 "beta knows the first guardian" level
 stop beta
 trac authority guardian name 2 "$(cat "$WORK/guardian1.vkey")" "$(cat "$WORK/guardian2.vkey")" \
 	"$(cat "$WORK/guardian3.vkey")" >/dev/null
-trac authority member succession -o "$WORK/succession" >/dev/null
+trac authority member succession -o "$WORK/succession" >"$WORK/out"
+grep -q 'trac guardian sign' "$WORK/out" || fail "wrong next step: $(cat "$WORK/out")"
 "$BIN/trac" guardian sign "$WORK/succession" --key "$WORK/guardian1" >"$WORK/out"
 for word in "$NETWORK" "entry $(field authority members_size)" \
 	"$(sed -n 's/^sign-key //p' "$WORK/succession")"; do
