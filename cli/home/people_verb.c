@@ -77,6 +77,13 @@ static int take_out(struct context *c, struct people *p, const char *text, struc
 	return c->json ? json_print(c->out, json_pack("{s:s}", "removed", text), f) : 0;
 }
 
+static int add_role(struct context *c, struct people *p, const char *role, struct fault *f)
+{
+	if (people_add_role(p, role, f) < 0)
+		return -1;
+	return c->json ? json_print(c->out, json_pack("{s:o}", "role", json_path(role)), f) : 0;
+}
+
 static int run(struct context *c, const struct arguments *a, struct fault *f)
 {
 	const char *name = given(a, "add"), *gone = given(a, "remove"), *role = given(a, "role");
@@ -90,7 +97,7 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	people_open(&p, c->home);
 	const int rc = name ? add(c, &p, name, given(a, "code"), f)
 		: gone ? take_out(c, &p, gone, f)
-		: role ? people_add_role(&p, role, f)
+		: role ? add_role(c, &p, role, f)
 		: list(c, &p, a->count ? a->operand[0] : NULL, f);
 	people_close(&p);
 	return rc;
@@ -123,6 +130,6 @@ const struct verb verb_people = {
 		     "  trac people durand\n"
 		     "  trac people --add \"Aline Durand\""),
 	.json = "{\"people\": [{\"code\": string, or null if not a person, \"name\"}]};\n"
-		"--add: {\"code\", \"name\"}; --remove: {\"removed\"}",
+		"--add: {\"code\", \"name\"}; --remove: {\"removed\"}; --role: {\"role\"}",
 	.option = option, .most = 1, .run = run,
 };

@@ -78,7 +78,9 @@ static int write_one(struct context *c, const Trac__EvidenceReply *r, const char
 	if (file_write(file, (struct span){ k->evidence.data, k->evidence.len }, 0644, FILE_KEEP,
 		       f) < 0)
 		return -1;
-	if (!c->quiet && !c->json)
+	if (c->json)
+		return json_print(c->out, json_pack("{s:o}", "file", json_path(file)), f);
+	if (!c->quiet)
 		fprintf(c->out, _("Wrote %s. Anyone can verify it with: trac verify --bundle "
 				  "BUNDLE %s\n"
 				  "BUNDLE supplies the members' keys. Use the proof file of any "
@@ -127,6 +129,7 @@ const struct verb verb_evidence = {
 		     "  trac evidence envie-strasbourg -o fork.evidence"),
 	.json = "{\"forks\": [{\"log\", \"small\": N, \"large\": N, \"common\": N, \"held\": N,\n"
 		"   \"branch\": N, \"branch_held\": N, \"shown_by\": string or null,\n"
-		"   \"found\": time, \"evidence\": text}]}",
+		"   \"found\": time, \"evidence\": text}]};\n"
+		"-o: {\"file\"}",
 	.option = option, .least = 0, .most = 1, .run = run,
 };

@@ -660,7 +660,8 @@ static int print(struct work *w, struct fault *f)
 	struct context *c = w->c;
 	if (c->json)
 		return json_print(c->out, json_pack(
-			"{s:i, s:i, s:i, s:O, s:O, s:O, s:O, s:b}", "changed", (int)w->done, "before",
+			"{s:i, s:i, s:i, s:i, s:O, s:O, s:O, s:O, s:b}", "changed", (int)w->done,
+			"would_change", w->dry ? (int)w->planned : 0, "before",
 			(int)w->before, "refused", (int)w->refused, "unsettled", w->unsettled,
 			"never_arrived", w->missing, "absent", w->absent, "several", w->several, "dry_run",
 			(int)w->dry), f);
@@ -785,6 +786,6 @@ const struct verb verb_glpi = {
 		     "--token-file token"),
 	.json = "{\"changed\", \"before\", \"refused\": N, \"absent\", \"several\", \"unsettled\",\n"
 		" \"never_arrived\": [serial],\n"
-		" \"dry_run\": bool}",
+		" \"dry_run\": bool, \"would_change\": N}",
 	.option = option, .run = run,
 };

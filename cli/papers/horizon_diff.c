@@ -209,10 +209,6 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	return rc;
 }
 
-static const struct option_row option[] = {
-	{ NULL, 0, NULL, false, NULL },
-};
-
 const struct verb verb_indicators_diff = {
 	.name = "indicators diff", .operands = "BEFORE [AFTER]",
 	.summary = N_("show, device by device, why indicators differ from published values"),
@@ -232,5 +228,5 @@ const struct verb verb_indicators_diff = {
 		"   \"figures\": [{\"id\", \"month\", \"by\": N}], \"joined\": bool,\n"
 		"   \"entries\": [{\"reference\", \"kind\", \"gone\": bool}]}],\n"
 		" \"figures\": [{\"id\", \"by\": N}]}",
-	.option = option, .least = 1, .most = 2, .paged = true, .run = run,
+	.least = 1, .most = 2, .paged = true, .run = run,
 };

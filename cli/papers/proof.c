@@ -503,6 +503,7 @@ const struct verb verb_proof = {
 		" \"reused\": N (A), \"stock\": N (B; 0 if --stock was not given), \"public_donor\": bool,\n"
 		" \"document\", \"bundle\", \"document_sha256\", \"bundle_sha256\",\n"
 		" \"workbook\", \"glpi\", \"glpi_no_number\", \"glpi_comment\",\n"
+		" \"glpi_by_number\", \"glpi_by_number_comment\",\n"
 		" \"reports\": {\"folder\", \"written\": N, \"left\": N}, if asked for,\n"
 		" \"announced\": N, \"arrived\": N, \"with_disk\": N, \"erased\": N,\n"
 		" \"left_with_data\": [serial], \"left_unknown\": [serial],\n"

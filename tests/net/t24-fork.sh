@@ -177,7 +177,7 @@ field_is alpha quarantine true || fail "alpha goes on"
 trac alpha show SERIAL0006 --json | grep '"pending"' >/dev/null || fail "an event is lost"
 
 say "evidence is a file for anyone"
-trac beta evidence alpha -o "$WORK/evidence" >/dev/null
+assert_json '.file | endswith("/evidence")' trac beta evidence alpha -o "$WORK/evidence" --json
 "$BIN/trac" verify --authority "$VKEY" --bundle "$WORK/before.bundle" "$WORK/evidence" >"$WORK/said"
 grep 'the log is FORKED' "$WORK/said" >/dev/null || fail "$(cat "$WORK/said")"
 grep 'first 2 entries are the same' "$WORK/said" >/dev/null || fail "$(cat "$WORK/said")"

@@ -121,6 +121,8 @@ if glpi; then fail "without the token of the application"; fi
 told '--app-token-file'
 glpi --app-token-file "$WORK/app" --dry-run || fail "$(cat "$WORK/out")"
 told 'would be changed: 58'
+glpi --app-token-file "$WORK/app" --dry-run --json || fail "$(cat "$WORK/out")"
+json_matches '.would_change == 58 and .changed == 0' cat "$WORK/out" || fail "$(cat "$WORK/out")"
 glpi --app-token-file "$WORK/app" || fail "$(cat "$WORK/out")"
 told 'changed: 58, already up to date: 0'
 told 'choose their status yourself: 5CD8300004'

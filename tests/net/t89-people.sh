@@ -58,7 +58,7 @@ for name in chérif CHERIF Kowalczyk Ngoma Weissenburger Okonkwo Zabulon; do
 done
 
 say "roles, structures and numbers stay what they are, also one that a person vouches for"
-trac alpha people --role Dachser
+assert_json '.role == "Dachser"' trac alpha people --role Dachser --json
 trac alpha record --quiet "${audited[@]}" operator=tech-2
 trac alpha record --quiet transfer_sent "${device[@]}" recipient=beta nature=possession \
 	carrier=Dachser
