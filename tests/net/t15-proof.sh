@@ -260,7 +260,7 @@ refuse 64 --lot LOT-9 --devices "$WORK/parc.csv"
 refuse 1 --donor 12345678901234 --year "$last"
 grep -q 'is not a valid SIREN or SIRET' "$WORK/said" || fail "$(cat "$WORK/said")"
 refuse 1 --donor 21310395000019 --year "$last"
-grep -q 'knows no device from 21310395000019' "$WORK/said" || fail "$(cat "$WORK/said")"
+grep -q 'knows no device from the donor 21310395000019' "$WORK/said" || fail "$(cat "$WORK/said")"
 refuse 64 --year "$last"
 refuse 64 --donor $DONOR --year "$last" --stock none
 check_all

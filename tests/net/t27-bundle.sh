@@ -173,7 +173,7 @@ for name in lille authority; do
 	is 2 "$WORK/$name.bundle"
 	# entries of the history that the member log did not choose are orphans,
 	# common ones are not
-	said 'orphan entries: the log alpha has been closed.*: 2$'
+	said 'orphan entries: the log alpha has been closed.* old log (2)'
 	said 'alpha/0  *proved'
 	said 'alpha/2  *proved'
 done

@@ -75,7 +75,7 @@ trac alpha proof --donor $MURET --year 2026 --pending --out "$WORK/proof" >"$WOR
 told "Mairie de Muret ($MURET), 2026: 3 devices"
 untold '--name'
 unproved 'Mairie de Labège'
-grep -q 'knows no device from Mairie de Labège' "$WORK/proved" || fail "not explained: $(cat "$WORK/proved")"
+grep -q 'knows no device from the donor Mairie de Labège' "$WORK/proved" || fail "not explained: $(cat "$WORK/proved")"
 
 say "the next list with these titles may be of another donor"
 list labege.csv 'Mairie de Labège' LA0TEST001 LA0TEST002 LA0TEST003

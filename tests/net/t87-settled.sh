@@ -173,7 +173,7 @@ trac beta show --json "$failed" >"$WORK/json"
 id=$(sed -n 's/.*"id": "\([0-9a-f]*\)".*/\1/p' "$WORK/json" | head -n 1)
 rec beta corrected 15 "target=$id" reason=did_not_occur
 show beta PF0AGAIN3
-says 'undone: "ERASURE FAILED" of 2026-03-11 (no effect: only the author'
+says 'undone: "ERASURE FAILED" of 2026-03-11 (this correction has no effect:'
 says 'no serial): ERASURE FAILED'
 
 say "nothing is offered where both are named, or look different: these are two disks"

@@ -284,7 +284,7 @@ static void test_amounts(void **state)
 {
 	(void)state;
 	struct opened *o = OPEN("serial;price_cents\nA1;15\nA2;12,50\n");
-	row(o, 2, "refused", "price_cents is \"15\", which could be euros or cents");
+	row(o, 2, "refused", "price_cents is \"15\", which could mean euros or cents");
 	row(o, 3, "price_cents", "12,50");
 	ends(o);
 	o = OPEN("serial;price_cents\nA1;1500\n");

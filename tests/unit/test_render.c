@@ -244,7 +244,7 @@ static void test_short_disks(void **state)
 	view_of(&w, &v);
 	char *text = text_of(&v, false, false);
 	has(text, "Disk WD-77003: DATA ON IT, to be erased\n"
-	    "More disks: 3, of which 2 WITH DATA OR A DOUBTFUL WIPE\n");
+	    "Disks not listed above: 3, including 2 WITH DATA OR A DOUBTFUL WIPE\n");
 	free(text);
 	view_clear(&v);
 	world_clear(&w);
