@@ -5,6 +5,7 @@ set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
+export TZ=Europe/Paris   # the application dates an arrival by the time zone of the commune
 
 trac alpha init standalone --name alpha --commune 31555 >/dev/null
 start alpha
