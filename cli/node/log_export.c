@@ -146,13 +146,13 @@ static int find_gaps(struct export *e, struct tile *t, struct fault *f)
 	       fault_set(f, FAULT_IO, "%s: cannot be removed: %s", path, strerror(errno));
 }
 
-static bool file_equals(const char *path, const struct buffer *bytes)
+static bool file_equals(const char *path, struct span bytes)
 {
 	struct fault ignored;
 	struct buffer old;
 	buffer_init(&old, TILE_BYTES_MAX);
-	const bool equals = file_read(path, &old, &ignored) == 0 && old.used == bytes->used
-			    && !memcmp(old.data, bytes->data, old.used);
+	const bool equals = file_read(path, &old, &ignored) == 0
+			    && span_equal((struct span){ old.data, old.used }, bytes);
 	buffer_clear(&old);
 	return equals;
 }
@@ -165,7 +165,7 @@ static int export_redacted(struct export *e, struct tile t, const char *path, st
 	const unsigned width = t.width;
 	if (fill_tile(e, &t, f) < 0)
 		return -1;
-	const bool is_current = file_equals(path, &e->bytes);
+	const bool is_current = file_equals(path, (struct span){ e->bytes.data, e->bytes.used });
 	if (!is_current && put_tile(e, path, f) < 0)
 		return -1;
 	e->kept += is_current;

@@ -463,7 +463,7 @@ static int check_role(const struct home *h, struct fault *f)
 		fault_set(f, FAULT_REFUSED, "this command can be run only on the authority's node");
 }
 
-/* A next key blocks publishing and admissions until it is approved, so none is made in vain. */
+/* A new key blocks publishing and admissions until guardians approve it, so they must exist. */
 static int check_guardians(const char *home, struct fault *f)
 {
 	struct held held;

@@ -1,5 +1,5 @@
-/* libcurl, loaded on demand. Linking it would load 25 more libraries for every command of
- * trac-all, which doubles the time to start. */
+/* libcurl, loaded on demand. Linking it would load about 25 more libraries for every command of
+ * trac-all, which almost doubles the time to start. */
 #ifndef TRAC_PAPERS_LIBCURL_H
 #define TRAC_PAPERS_LIBCURL_H
 

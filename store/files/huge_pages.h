@@ -1,6 +1,6 @@
 /*
  * Asks Linux for transparent huge pages. A program that fills tens of megabytes once otherwise
- * spends up to a third of its time on page faults and TLB misses, most of all in a virtual machine.
+ * spends much of its time on page faults and TLB misses, most of all in a virtual machine.
  * These functions are hints: where huge pages are disabled or unavailable, only the gain is lost.
  */
 #ifndef TRAC_FILES_HUGE_PAGES_H
