@@ -44,7 +44,9 @@ static void media_take_linked(struct media *m, const struct closure *c, unsigned
 /* The media that events of the device name. NULL: no memory. */
 static struct media *media_find(struct closure *c)
 {
-	struct media *m = calloc(1, sizeof *m);
+	struct media *m = malloc(sizeof *m);
+	if (m)
+		m->count = 0;
 	if (c->own == 0) {
 		c->own = c->judged = c->count;
 		c->own_wanted = c->wanted_count;

@@ -63,12 +63,16 @@ static void seed_add(struct wide *w, struct position at, int64_t time_ms)
 struct lots {
 	unsigned count, room;
 	char (*name)[TEXT_MAX + 1];  /* owned */
+	bool has_announcement;       /* among the donor's events, with or without a lot */
 };
 
 static void lot_add(struct wide *w, struct lots *l, const Trac__Event *e)
 {
 	char name[TEXT_MAX + 1];
-	if (e->body_case != TRAC__EVENT__BODY_DONATION_ANNOUNCED || !e->lot)
+	if (e->body_case != TRAC__EVENT__BODY_DONATION_ANNOUNCED)
+		return;
+	l->has_announcement = true;
+	if (!e->lot)
 		return;
 	ident_scope(e->lot, name);
 	for (unsigned i = 0; i < l->count; i++) {
@@ -182,7 +186,8 @@ static void seeds_of_donor(struct wide *w)
 {
 	struct lots lots = { 0 };
 	seeds_named(w, KEY_DONOR, w->query->name, &lots);
-	seeds_listed(w);
+	if (lots.has_announcement)
+		seeds_listed(w);
 	for (unsigned i = 0; i < lots.count && !w->failed; i++)
 		seeds_named(w, KEY_LOT, lots.name[i], NULL);
 	free(lots.name);

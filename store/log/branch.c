@@ -20,7 +20,10 @@ bool branch_main(const char *origin, char out[ORIGIN_MAX + 1])
 	/* requires another '/' before it, so a member named "branch" does not match */
 	const bool is = size > end && !strcmp(origin + size - end, suffix) &&
 		memchr(origin, '/', size - end) != NULL;
-	snprintf(out, ORIGIN_MAX + 1, "%.*s", (int)(is ? size - end : size), origin);
+	const size_t length = is ? size - end : size;
+	const size_t kept = length < ORIGIN_MAX ? length : ORIGIN_MAX;
+	memcpy(out, origin, kept);
+	out[kept] = '\0';
 	return is;
 }
 
