@@ -283,10 +283,21 @@ const char *time_text(int64_t ms, int zone_minutes, bool french, char out[TIME_T
 	return out;
 }
 
+/* Writes a number that ends before end. Long lists spend much time in snprintf() otherwise. */
+static void put_digits(char *end, int number)
+{
+	for (; number > 0; number /= 10)
+		*--end = (char)('0' + number % 10);
+}
+
 const char *date_text(int64_t ms, int zone_minutes, bool french, char out[TIME_TEXT])
 {
-	time_text(ms, zone_minutes, french, out);
-	out[strcspn(out, " ")] = '\0';
+	struct civil t;
+	civil_from_ms(ms, zone_minutes, &t);
+	memcpy(out, french ? "00/00/0000" : "0000-00-00", sizeof "0000-00-00");
+	put_digits(out + (french ? 10 : 4), t.year);
+	put_digits(out + (french ? 5 : 7), t.month);
+	put_digits(out + (french ? 2 : 10), t.day);
 	return out;
 }
 

@@ -40,6 +40,8 @@ void alias_as_need(struct alias *a)
 
 bool alias_read(const char *text, struct alias *out)
 {
+	if (*text != 'x' && *text != 'n' && *text != 'X')
+		return false;
 	const size_t size = strlen(text);
 	if (size == ALIAS_SIZE - 1 && *text == 'X') {
 		memcpy(out->text, "x-", 2);

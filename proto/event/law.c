@@ -29,7 +29,8 @@ int64_t law_value(const char *parameter, int day, const char **source)
 	for (unsigned i = 0; i < data_law.count; i++) {
 		const struct data_row row = data_row(&data_law, i);
 		const char *const *cell = row.cell;
-		if (strcmp(cell[CELL_PARAMETER], parameter) != 0)
+		if (*cell[CELL_PARAMETER] != *parameter
+		    || strcmp(cell[CELL_PARAMETER], parameter) != 0)
 			continue;
 		if (day < cell_day(cell[CELL_FIRST], 0)
 		    || day > cell_day(cell[CELL_LAST], 99999999))

@@ -13,7 +13,8 @@ struct walk {
 static int visit_one(const struct walk *w, const Trac__Identifier *i, enum mention how)
 {
 	struct ident id;
-	if (!i || !word_of(&trac__identifier_kind__descriptor, i->kind, false))
+	if (!i || i->kind == TRAC__IDENTIFIER_KIND__IDENTIFIER_UNSPECIFIED
+	    || !protobuf_c_enum_descriptor_get_value(&trac__identifier_kind__descriptor, i->kind))
 		return 0;
 	ident_normalise(i, &id);
 	if (id.junk)

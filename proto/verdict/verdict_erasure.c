@@ -19,29 +19,29 @@ struct asked {
 	const char *source;
 };
 
-static int64_t value_of(const char *prefix, const char *what, int day, const char **source)
-{
-	char name[64];
-	snprintf(name, sizeof name, "%s_%s", prefix, what);
-	return law_value(name, day, source);
-}
-
 /* The required erasure. Data of unknown sensitivity need the minimum. A medium of unknown type is
  * treated as flash memory. */
 static struct asked asked_of(Trac__Sensitivity s, bool disk, int day)
 {
-	const char *what = "standard";
+	static const struct parameters {
+		const char *level, *verified;
+	} standard = { "erasure_standard", "verified_standard" },
+	  on_disk = { "erasure_personal_data_disk", "verified_personal_data_disk" },
+	  on_flash = { "erasure_personal_data_flash", "verified_personal_data_flash" },
+	  restricted = { "erasure_restricted", "verified_restricted" },
+	  classified = { "erasure_classified", "verified_classified" };
+	const struct parameters *what = &standard;
 	struct asked a = { WIPE_CLEAR, false, NULL };
 	if (s == TRAC__SENSITIVITY__PERSONAL_DATA)
-		what = disk ? "personal_data_disk" : "personal_data_flash";
+		what = disk ? &on_disk : &on_flash;
 	if (s == TRAC__SENSITIVITY__RESTRICTED)
-		what = "restricted";
+		what = &restricted;
 	if (s > TRAC__SENSITIVITY__RESTRICTED)
-		what = "classified";
-	int64_t level = value_of("erasure", what, day, &a.source);
+		what = &classified;
+	int64_t level = law_value(what->level, day, &a.source);
 	if (level > 0)
 		a.level = (enum wipe)level;
-	a.verified = value_of("verified", what, day, NULL) > 0;
+	a.verified = law_value(what->verified, day, NULL) > 0;
 	return a;
 }
 
