@@ -129,6 +129,8 @@ int attested_fetch(struct completeness *out, struct query *k, const struct claim
 	}
 	if (rc == 0) {
 		const struct span all = { c.all.data, c.all.used };
+		if (all.size)
+			query_unshare(k);
 		attestations_attach(all, &k->bytes);
 		rc = c.all.failed || k->bytes.failed
 			     ? fault_set(f, FAULT_IO, "no memory")

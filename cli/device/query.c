@@ -192,6 +192,16 @@ void query_clear(struct query *k)
 {
 	view_clear(&k->view);
 	buffer_clear(&k->bytes);
+	buffer_clear(&k->viewed);
+}
+
+void query_unshare(struct query *k)
+{
+	if (k->viewed.data)
+		return;
+	k->viewed = k->bytes;
+	buffer_init(&k->bytes, k->viewed.max);
+	write_bytes(&k->bytes, k->viewed.data, k->viewed.used);
 }
 
 /* Prefers identifiers that people can read on the case; -1: identifies a part, not the device. */

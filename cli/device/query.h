@@ -10,13 +10,16 @@
 
 struct query {
 	struct buffer bytes;       /* the bundle as received */
-	struct view view;
+	struct view view;          /* points into bytes, or into viewed if that is not empty */
+	struct buffer viewed;
 };
 
 /* Asks the tracd of home. An empty result is not an error. query_clear() is due also after a
  * failure. */
 int query_ask(struct query *k, const char *home, const char *query,
 	       Trac__LookupScope scope, struct fault *f);
+/* Must be called before anything is appended to bytes, which may move them. */
+void query_unshare(struct query *k);
 /* Like query_ask(), over an open connection. */
 int query_ask_over(struct query *k, struct client *c, const char *query,
 		    Trac__LookupScope scope, struct fault *f);

@@ -18,13 +18,14 @@ static void clear_events(struct view *v)
 {
 	parts_clear(&v->parts);
 	lives_clear(&v->lives);
-	for (unsigned i = 0; i < v->count; i++)
+	for (unsigned i = 0; i < (v->is_decoded ? v->bundle.count : v->count); i++)
 		unpack_free(v->event[i]);
 	free(v->event);
 	free(v->input);
 	free(v->entry);
 	free(v->asked);
-	*v = (struct view){ .bundle = v->bundle, .reach = v->reach, .home = v->home };
+	*v = (struct view){ .bundle = v->bundle, .reach = v->reach, .home = v->home,
+			    .asks_all = v->asks_all };
 }
 
 void view_clear(struct view *v)
@@ -80,7 +81,7 @@ static int view_ask(struct view *v, struct fault *f)
 	if (!v->asked)
 		return fault_set(f, FAULT_IO, "no memory");
 	const char *query = v->bundle.message->query;
-	s.count = ident_readings(query ? query : "", s.value);
+	s.count = ident_readings(query && !v->asks_all ? query : "", s.value);
 	for (unsigned i = 0; i < v->lives.count; i++) {
 		v->asked[i] = life_has(&v->lives.life[i], s.value, s.count);
 		v->asked_count += v->asked[i];
@@ -97,49 +98,58 @@ static int view_ask(struct view *v, struct fault *f)
 }
 
 /* Restores the typed texts under one lock for many events. Writers wait a few milliseconds. */
-static void open_events(const struct opened_bundle *b, struct texts *typed, Trac__Event **out)
+static void restore_texts(struct texts *typed, Trac__Event **event, unsigned count)
 {
 	enum { EVENTS_PER_LOCK = 512 };
 	struct fault ignored;                  /* typed->fault has any error that matters */
-	if (typed)
-		texts_load(typed, b->count);
-	for (unsigned first = 0; first < b->count; first += EVENTS_PER_LOCK) {
-		const bool is_held = typed && typed->db &&
-			private_begin_read(typed->db, &ignored) == 0;
-		for (unsigned i = first; i < b->count && i < first + EVENTS_PER_LOCK; i++) {
-			Trac__Event *e = event_open(b->entry[i].bytes, &ignored);
-			out[i] = e ? typed_event(typed, e) : NULL;
-		}
+	texts_load(typed, count);
+	for (unsigned first = 0; first < count; first += EVENTS_PER_LOCK) {
+		const bool is_held = typed->db && private_begin_read(typed->db, &ignored) == 0;
+		for (unsigned i = first; i < count && i < first + EVENTS_PER_LOCK; i++)
+			event[i] = event[i] ? typed_event(typed, event[i]) : NULL;
 		if (is_held)
 			private_end(typed->db, 0, &ignored);
 	}
-	if (typed)
-		texts_unload(typed);
+	texts_unload(typed);
 }
 
 int view_verify(struct view *v, struct span bundle, const uint8_t authority_key[KEY_SIZE],
 		struct fault *f)
 {
 	*v = (struct view){ .reach = { .need = POLICY_DEFAULT } };
-	return bundle_open(&v->bundle, bundle, authority_key, f);
+	return bundle_open_in_place(&v->bundle, bundle, authority_key, f);
 }
 
 int view_open(struct view *v, struct span bundle, const uint8_t authority_key[KEY_SIZE],
 	      struct texts *typed, struct fault *f)
 {
-	return view_verify(v, bundle, authority_key, f) < 0 ? -1 : view_fold(v, typed, f);
+	*v = (struct view){ .reach = { .need = POLICY_DEFAULT } };
+	return bundle_open(&v->bundle, bundle, authority_key, f) < 0 ? -1 : view_fold(v, typed, f);
 }
 
-int view_fold(struct view *v, struct texts *typed, struct fault *f)
+int view_decode(struct view *v, struct fault *f)
 {
 	const size_t room = v->bundle.count + 1;
+	struct fault ignored;
 	clear_events(v);
 	v->event = calloc(room, sizeof *v->event);
 	v->input = calloc(room, sizeof *v->input);
 	v->entry = calloc(room, sizeof *v->entry);
 	if (!v->event || !v->input || !v->entry)
 		return fault_set(f, FAULT_IO, "no memory for %u events", v->bundle.count);
-	open_events(&v->bundle, typed, v->event);
+	for (unsigned i = 0; i < v->bundle.count; i++)
+		v->event[i] = event_open(v->bundle.entry[i].bytes, &ignored);
+	v->is_decoded = true;
+	return 0;
+}
+
+int view_fold(struct view *v, struct texts *typed, struct fault *f)
+{
+	if (!v->is_decoded && view_decode(v, f) < 0)
+		return -1;
+	if (typed)
+		restore_texts(typed, v->event, v->bundle.count);
+	v->is_decoded = false;
 	for (unsigned i = 0; i < v->bundle.count; i++) {
 		const struct proved_entry *e = &v->bundle.entry[i];
 		Trac__Event *event = v->event[i];

@@ -22,6 +22,8 @@ struct view {
 	struct parts parts;              /* of all lives */
 	bool *asked;                     /* owned; per device: whether the query names it */
 	unsigned asked_count;            /* devices to show */
+	bool asks_all;                   /* set before view_fold(): the query is no identifier */
+	bool is_decoded;                 /* between view_decode() and view_fold() */
 	unsigned proved, pending, revoked, orphans;  /* numbers of events */
 	unsigned contested;              /* those found on only one branch of a fork */
 	struct reach reach;              /* need: POLICY_DEFAULT unless a node says it */
@@ -33,9 +35,12 @@ struct view {
  * also after a failure. */
 int view_open(struct view *v, struct span bundle, const uint8_t authority_key[KEY_SIZE],
 	      struct texts *typed, struct fault *f);
-/* Only verifies the bundle. The view has no events until view_fold(). */
+/* Only verifies the bundle, which must outlive the view. It has no events until view_fold(). */
 int view_verify(struct view *v, struct span bundle, const uint8_t authority_key[KEY_SIZE],
 		struct fault *f);
+/* For a caller that needs the events to choose the texts for view_fold(). Until then, event[i] is
+ * entry i of the bundle, without typed texts, or NULL if the entry is not an event. */
+int view_decode(struct view *v, struct fault *f);
 /* Reads and folds the events again with these texts, and no others. The bundle stays open. */
 int view_fold(struct view *v, struct texts *typed, struct fault *f);
 void view_clear(struct view *v);

@@ -57,12 +57,20 @@ struct texts *typed_open(const char *home)
 	return NULL;
 }
 
-void typed_close(struct texts *t)
+void typed_release(struct texts *t)
 {
 	if (!t)
 		return;
 	warn_unreadable(&t->fault);
 	texts_release(t);
+}
+
+void typed_close(struct texts *t)
+{
+	if (!t)
+		return;
+	typed_release(t);
+	texts_clear(t);
 	private_close(t->db);
 	free(t);
 }
@@ -147,6 +155,30 @@ static int typed_add(struct texts **to, const char *key, const char *text)
 	return *to ? texts_add((*to)->db, key, text, &ignored) : -1;
 }
 
+/* Copies the first code of a packed event, and skips past its start. false: there is none. */
+static bool next_code(struct span *entry, char code[ALIAS_SIZE + 1])
+{
+	const uint8_t *const end = entry->data + entry->size;
+	for (const uint8_t *at = entry->data; end - at >= ALIAS_SIZE; at++) {
+		at = memchr(at, 'x', (size_t)(end - at) - ALIAS_SIZE + 1);
+		if (!at)
+			break;
+		memcpy(code, at, ALIAS_SIZE);
+		code[ALIAS_SIZE] = '\0';
+		if (alias_is(code)) {
+			*entry = (struct span){ at + 1, (size_t)(end - at) - 1 };
+			return true;
+		}
+	}
+	return false;
+}
+
+bool typed_has_code(struct span entry)
+{
+	char code[ALIAS_SIZE + 1];
+	return next_code(&entry, code);
+}
+
 int typed_pick(struct texts *from, struct span entry, const Trac__Event *e,
 	       struct texts **to)
 {
@@ -157,11 +189,8 @@ int typed_pick(struct texts *from, struct span entry, const Trac__Event *e,
 		hex_write(id, e->id.data, EVENT_ID_SIZE);
 	for (one = *id ? texts_find(from, id) : NULL; rc == 0 && one; one = one->next)
 		rc = typed_add(to, id, one->text);
-	for (size_t i = 0; rc == 0 && i + ALIAS_SIZE <= entry.size; i++) {
-		if (entry.data[i] != 'x' || entry.data[i + 1] != '-')
-			continue;
-		memcpy(code, entry.data + i, ALIAS_SIZE);
-		one = alias_is(code) ? texts_find(from, code) : NULL;
+	while (rc == 0 && next_code(&entry, code)) {
+		one = texts_find(from, code);
 		const struct text_row *picked = one && *to ? texts_find(*to, code) : NULL;
 		if (one && (!picked || strcmp(picked->text, one->text)))
 			rc = typed_add(to, code, one->text);

@@ -19,6 +19,8 @@ void typed_withhold(bool withholds);
 
 /* The texts of that home; NULL: there are none. */
 struct texts *typed_open(const char *home);
+/* Frees the texts that were read, and reports an error in reading them. t remains open. */
+void typed_release(struct texts *t);
 void typed_close(struct texts *t);    /* NULL is harmless */
 
 /* How many there are, and says on out which have come since: others do not see them. */
@@ -38,6 +40,7 @@ void typed_say_lot(struct texts *t, const char *lot, char out[TYPED_LOT_SIZE]);
 
 /* --- for others: of the texts of a workshop those that somebody gave himself --- */
 
+bool typed_has_code(struct span entry);
 /* Adds what is behind the codes of an entry, of which e was read. -1: no memory. */
 int typed_pick(struct texts *from, struct span entry, const Trac__Event *e,
 	       struct texts **to);

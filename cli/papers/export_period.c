@@ -26,6 +26,7 @@ struct period {
 	export_device *take;
 	void *ctx;
 	struct reach *reach;
+	struct texts *typed; /* shared by all batches; NULL: there were none at the start */
 	bool is_cut;
 	unsigned log_count, log_room;
 	struct exported_log *log; /* owned */
@@ -122,7 +123,11 @@ static int take_batch(struct period *p, struct fault *f)
 	if (p->device_count == 0)
 		return 0;
 	qsort(p->event, p->event_count, sizeof *p->event, compare_references);
-	int rc = query_ask_list(&q, p->c->home, p->device, p->device_count, f);
+	int rc = query_fetch(&q, p->c->home, NULL, TRAC__LOOKUP_SCOPE__LOOKUP_LIST, p->device,
+			     p->device_count, f);
+	if (rc == 0)
+		rc = p->typed ? view_fold(&q.view, p->typed, f) : query_fold(&q, f);
+	typed_release(p->typed);
 	*p->reach = q.view.reach;
 	p->reach->kept = p->reach->limited; /* devices that only hubs know are not listed */
 	p->is_cut = p->is_cut || (rc == 0 && q.view.bundle.message->cut);
@@ -199,10 +204,9 @@ int export_period(struct context *c, const struct export_choice *choice, export_
 		  void *ctx, struct reach *reach, struct fault *f)
 {
 	struct period p = { .c = c, .take = take, .ctx = ctx, .reach = reach };
-	/* All batches share this connection, so that the schema is read only once. */
-	struct texts *typed = typed_open(c->home);
+	p.typed = typed_open(c->home);
 	const int rc = take_pages(&p, choice, f);
-	typed_close(typed);
+	typed_close(p.typed);
 	if (rc == 0 && p.is_cut)
 		wrap_format(
 			c->err,

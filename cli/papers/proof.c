@@ -219,16 +219,12 @@ static bool is_printed(const Trac__Event *e)
 	       || e->body_case == TRAC__EVENT__BODY_WEEE_HANDED_OVER;
 }
 
-/* Whether the entry, which has a donor, names this one once its texts are restored. */
-static bool is_of_donor(struct span entry, struct texts *all, const char *donor)
+static bool is_of_donor(const Trac__Event *e, struct texts *all, const char *donor)
 {
-	struct fault ignored;
-	Trac__Event *e = event_open(entry, &ignored);
-	if (e)
-		texts_return_event(all, e);
-	const bool is = e && donor_is(event_donor(e), donor);
-	unpack_free(e);
-	return is;
+	const char *named = event_donor(e);
+	if (named)
+		texts_return_text(all, &named);
+	return named && donor_is(named, donor);
 }
 
 /* Picks what came with the devices of the donor, the serials of their disks, and who took the
@@ -236,29 +232,36 @@ static bool is_of_donor(struct span entry, struct texts *all, const char *donor)
 static int pick_event(const struct proof_work *w, unsigned at, struct texts *all,
 		      struct texts **to)
 {
+	const Trac__Event *e = w->query.view.event[at];
+	const bool is_his = e && is_of_donor(e, all, w->choice.choice.donor);
 	const struct span entry = w->query.view.bundle.entry[at].bytes;
-	struct fault ignored;
-	struct buffer b;
-	Trac__Event *e = event_open(entry, &ignored);
-	const bool is_his = e && event_donor(e) && is_of_donor(entry, all, w->choice.choice.donor);
-	if (!e || (!is_his && !is_printed(e))) {
-		unpack_free(e);
+	if (!is_his && !(e && is_printed(e) && typed_has_code(entry)))
 		return 0;
-	}
-	e->operator_ = e->agreement = e->lot = NULL;
+	Trac__Event shown = *e;
+	Trac__DataErased erased;
+	Trac__MediumDestroyed destroyed;
+	Trac__WeeeHandedOver waste;
+	shown.operator_ = shown.agreement = shown.lot = NULL;
 	if (!is_his)
-		e->id.len = 0;
-	if (e->body_case == TRAC__EVENT__BODY_DATA_ERASED)
-		e->data_erased->tool = NULL;
-	if (e->body_case == TRAC__EVENT__BODY_MEDIUM_DESTROYED)
-		e->medium_destroyed->witness_role = NULL;
-	if (e->body_case == TRAC__EVENT__BODY_WEEE_HANDED_OVER)
-		e->weee_handed_over->flow = NULL;
+		shown.id.len = 0;
+	if (e->body_case == TRAC__EVENT__BODY_DATA_ERASED) {
+		erased = *e->data_erased;
+		erased.tool = NULL;
+		shown.data_erased = &erased;
+	} else if (e->body_case == TRAC__EVENT__BODY_MEDIUM_DESTROYED) {
+		destroyed = *e->medium_destroyed;
+		destroyed.witness_role = NULL;
+		shown.medium_destroyed = &destroyed;
+	} else if (e->body_case == TRAC__EVENT__BODY_WEEE_HANDED_OVER) {
+		waste = *e->weee_handed_over;
+		waste.flow = NULL;
+		shown.weee_handed_over = &waste;
+	}
+	struct buffer b;
 	buffer_init(&b, ENTRY_SIZE_MAX);
-	pack(e, &b);
-	const int rc = typed_pick(all, (struct span){ b.data, b.used }, e, to);
+	pack(&shown, &b);
+	const int rc = typed_pick(all, (struct span){ b.data, b.used }, &shown, to);
 	buffer_clear(&b);
-	unpack_free(e);
 	return rc;
 }
 
@@ -283,6 +286,9 @@ static int pick_events(const struct proof_work *w, unsigned first, struct texts 
 static int take_typed(struct proof_work *w, struct fault *f)
 {
 	const struct donor_choice *choice = &w->choice.choice;
+	w->query.view.asks_all = true;
+	if (view_decode(&w->query.view, f) < 0)
+		return -1;
 	struct texts *all = typed_open(w->c->home), **to = &w->frame.typed;
 	if (all)
 		texts_load(all, w->query.view.bundle.count);

@@ -424,33 +424,45 @@ static int open_logs(struct opened_bundle *b, struct fault *f)
 }
 
 /* Reads the message and checks its form. */
-static int open_form(struct opened_bundle *b, struct span bytes, struct fault *f)
+static int open_form(struct opened_bundle *b, struct span bytes, int flags, struct fault *f)
 {
 	memset(b, 0, sizeof *b);
 	if (bytes.size == 0 || bytes.size > BUNDLE_WIDE_BYTES_MAX)
 		return fault_set(f, FAULT_INPUT, "the file is truncated or is not a proof bundle: "
 						 "it has %zu bytes, and a bundle has 1 to %d",
 				 bytes.size, BUNDLE_WIDE_BYTES_MAX);
-	b->message = unpack(&trac__bundle__descriptor, bytes, UNPACK_STRICT, f);
+	b->message = unpack(&trac__bundle__descriptor, bytes, flags, f);
 	if (!b->message)
 		return fault_prefix(f, "this is not a bundle of proofs");
 	return check_form(b->message, f);
 }
 
-int bundle_open(struct opened_bundle *b, struct span bytes,
-		const uint8_t authority_key[KEY_SIZE], struct fault *f)
+static int open_all(struct opened_bundle *b, struct span bytes, int flags,
+		    const uint8_t authority_key[KEY_SIZE], struct fault *f)
 {
-	if (open_form(b, bytes, f) == 0 && open_members(b, authority_key, f) == 0 &&
+	if (open_form(b, bytes, flags, f) == 0 && open_members(b, authority_key, f) == 0 &&
 	    open_logs(b, f) == 0)
 		return 0;
 	bundle_clear(b);
 	return -1;
 }
 
+int bundle_open(struct opened_bundle *b, struct span bytes,
+		const uint8_t authority_key[KEY_SIZE], struct fault *f)
+{
+	return open_all(b, bytes, UNPACK_STRICT, authority_key, f);
+}
+
+int bundle_open_in_place(struct opened_bundle *b, struct span bytes,
+			 const uint8_t authority_key[KEY_SIZE], struct fault *f)
+{
+	return open_all(b, bytes, UNPACK_BORROW_BYTES, authority_key, f);
+}
+
 int bundle_open_among(struct opened_bundle *b, struct span bytes, const struct registry *members,
 		      struct fault *f)
 {
-	int rc = open_form(b, bytes, f);
+	int rc = open_form(b, bytes, UNPACK_STRICT, f);
 	b->registry = members;
 	if (rc == 0 && strcmp(b->message->network, registry_network(members)))
 		rc = fault_set(f, FAULT_UNPROVED, "the proof bundle does not come from the network "

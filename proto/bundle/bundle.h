@@ -86,8 +86,11 @@ struct opened_bundle {
  */
 int bundle_open(struct opened_bundle *b, struct span bytes,
 		const uint8_t authority_key[KEY_SIZE], struct fault *f);
-/* The same for an answer to somebody who has the member log: it holds only its checkpoint, and
- * members, which must outlive b, is the rest. */
+/* The same without copying the entries and proofs: bytes must outlive b. */
+int bundle_open_in_place(struct opened_bundle *b, struct span bytes,
+			 const uint8_t authority_key[KEY_SIZE], struct fault *f);
+/* The same as bundle_open() for an answer to somebody who has the member log: it holds only its
+ * checkpoint, and members, which must outlive b, is the rest. */
 int bundle_open_among(struct opened_bundle *b, struct span bytes, const struct registry *members,
 		      struct fault *f);
 void bundle_clear(struct opened_bundle *b);

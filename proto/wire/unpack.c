@@ -132,12 +132,17 @@ static int store_text(const struct task *t, const struct frame *w,
 	return 0;
 }
 
-static int store_bytes(const struct task *t, const struct frame *w, struct span from, void *to)
+static inline int store_bytes(const struct task *t, const struct frame *w, struct span from,
+			      void *to)
 {
 	ProtobufCBinaryData *out = to;
 	*out = (ProtobufCBinaryData){ .len = from.size };
 	if (from.size == 0)
 		return 0;
+	if (t->flags & UNPACK_BORROW_BYTES) {
+		out->data = (uint8_t *)from.data;
+		return 0;
+	}
 	out->data = task_alloc(t, w, from.size);
 	if (!out->data)
 		return -1;
@@ -186,16 +191,19 @@ static bool is_packed(const ProtobufCFieldDescriptor *field, const struct value 
 	return v->wire == WIRE_SIZED && value_wire[field->type] != WIRE_SIZED;
 }
 
-static size_t value_count(const ProtobufCFieldDescriptor *field, const struct value *v)
+static size_t packed_count(const ProtobufCFieldDescriptor *field, struct span bytes)
 {
-	if (!is_packed(field, v))
-		return 1;
 	if (value_wire[field->type] != WIRE_VARINT)
-		return v->bytes.size / value_size[field->type];
+		return bytes.size / value_size[field->type];
 	size_t count = 0;
-	for (size_t i = 0; i < v->bytes.size; i++)
-		count += v->bytes.data[i] < 0x80;
+	for (size_t i = 0; i < bytes.size; i++)
+		count += bytes.data[i] < 0x80;
 	return count;
+}
+
+static inline size_t value_count(const ProtobufCFieldDescriptor *field, const struct value *v)
+{
+	return is_packed(field, v) ? packed_count(field, v->bytes) : 1;
 }
 
 /* Allocates a list with room for all values from v on. */
@@ -294,7 +302,7 @@ static int keep_unknown(const struct task *t, const struct frame *w, const struc
 
 static int unpack_field(const struct task *t, struct frame *w)
 {
-	struct value v;
+	struct value v = { .varint = 0 };
 	if (!value_read(&w->rest, &v))
 		return fault_set(t->f, FAULT_INPUT, "%1s cannot be decoded: the data is damaged or "
 				 "truncated", w->type->short_name);
@@ -335,7 +343,8 @@ void *unpack(const ProtobufCMessageDescriptor *type, struct span bytes,
 	     int flags, struct fault *f)
 {
 	/* large enough for every message of an honest peer */
-	size_t block = type->sizeof_message + 2 * bytes.size + 512;
+	const size_t contents = flags & UNPACK_BORROW_BYTES ? bytes.size : 2 * bytes.size;
+	size_t block = type->sizeof_message + contents + 512;
 	struct task t = { .flags = flags, .size = bytes.size, .f = f };
 	t.arena = arena_create(block, UNPACK_BUDGET(bytes.size));
 	if (!t.arena) {

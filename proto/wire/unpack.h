@@ -16,6 +16,7 @@
 enum unpack_flags {
 	UNPACK_STRICT = 0,         /* unknown fields are refused */
 	UNPACK_KEEP_UNKNOWN = 1,   /* for events of newer versions: unknown fields are allowed */
+	UNPACK_BORROW_BYTES = 2,   /* fields of type bytes point into the input: do not write */
 };
 
 /*
@@ -23,8 +24,8 @@ enum unpack_flags {
  * Every string has passed text_is_clean(). The caller checks the lengths of fields and the ranges
  * of enums. A second value for a singular field or for a oneof is refused, because another reader
  * could choose the other value. So is a value whose wire type is not that of its field. The message
- * does not point into bytes. Returns the message, to be freed with unpack_free(), or NULL with
- * FAULT_INPUT.
+ * points into bytes only with UNPACK_BORROW_BYTES. Returns the message, to be freed with
+ * unpack_free(), or NULL with FAULT_INPUT.
  */
 void *unpack(const ProtobufCMessageDescriptor *type, struct span bytes,
 	     int flags, struct fault *f);

@@ -8,6 +8,7 @@
 #include "proto/event/leaves.h"
 #include "proto/event/name.h"
 #include "proto/event/reflect.h"
+#include "proto/wire/keyed_hash.h"
 #include "store/private/sql.h"
 
 #define SELECT_ROWS "SELECT k.id, k.key, t.text FROM text_keys k JOIN texts t ON t.id = k.text "
@@ -15,12 +16,15 @@
 /* The limits of texts_load(). Writers wait while it reads the rows. */
 #define LOAD_LOOKUPS_MIN 256
 #define LOAD_ROWS_MAX 8192
+/* Reading this many keys in order takes about as long as one query. */
+#define KEYS_PER_QUERY 8
 
 void texts_unload(struct texts *t)
 {
 	free(t->loaded);
 	t->loaded = NULL;
 	t->loaded_count = 0;
+	t->knows_keys = false;
 }
 
 void texts_release(struct texts *t)
@@ -32,6 +36,13 @@ void texts_release(struct texts *t)
 		free(row);
 	}
 	t->fault.code = FAULT_NONE;
+}
+
+void texts_clear(struct texts *t)
+{
+	texts_release(t);
+	hashtable_clear(&t->keys);
+	*t = (struct texts){ .db = t->db };
 }
 
 static bool is_readable(const struct texts *t)
@@ -67,15 +78,9 @@ static struct text_row *select_rows(struct texts *t, const char *sql, const stru
 	return sql_finish(&r, &t->fault) < 0 ? NULL : first;
 }
 
-void texts_load(struct texts *t, unsigned lookups)
+static void load_rows(struct texts *t)
 {
 	size_t count = 0;
-	texts_unload(t);
-	if (lookups < LOAD_LOOKUPS_MIN)
-		return;
-	const int64_t most_rows = texts_last_id(t);
-	if (most_rows > lookups || most_rows > LOAD_ROWS_MAX)
-		return;
 	struct text_row *row = select_rows(t, SELECT_ROWS "ORDER BY k.key, k.id DESC", NULL);
 	for (const struct text_row *r = row; r; r = r->next)
 		count++;
@@ -90,6 +95,35 @@ void texts_load(struct texts *t, unsigned lookups)
 	}
 }
 
+/* Hashes the next keys. Rows never change, and new rows have higher ids. */
+static void load_keys(struct texts *t, int64_t last_id)
+{
+	struct sql_rows r;
+	sql_select(&r, t->db, "SELECT id, key FROM text_keys WHERE id > ? ORDER BY id LIMIT ?",
+		   SQL_ARGS(sql_int(t->last_hashed), sql_int(LOAD_ROWS_MAX)));
+	while (sql_next(&r)) {
+		if (hashtable_add(&t->keys, keyed_hash_text(sql_column_text(&r, 1))) < 0)
+			break;
+		t->last_hashed = sql_column_int(&r, 0);
+	}
+	t->knows_keys = sql_finish(&r, &t->fault) >= 0 && t->last_hashed >= last_id;
+}
+
+void texts_load(struct texts *t, unsigned lookups)
+{
+	texts_unload(t);
+	if (lookups < LOAD_LOOKUPS_MIN)
+		return;
+	const int64_t most_rows = texts_last_id(t);
+	t->lookups += lookups;
+	if (!is_readable(t))
+		return;
+	if (most_rows <= lookups && most_rows <= LOAD_ROWS_MAX)
+		load_rows(t);
+	else if (t->lookups > lookups && (int64_t)t->lookups >= most_rows / KEYS_PER_QUERY)
+		load_keys(t, most_rows);
+}
+
 static int compare_key(const void *key, const void *row)
 {
 	return strcmp(key, (*(const struct text_row *const *)row)->key);
@@ -102,6 +136,8 @@ const struct text_row *texts_find(struct texts *t, const char *key)
 							      sizeof *t->loaded, compare_key);
 		return found ? *found : NULL;
 	}
+	if (t->knows_keys && key && hashtable_find(&t->keys, keyed_hash_text(key)) == HASHTABLE_END)
+		return NULL;
 	return select_rows(t, SELECT_ROWS "WHERE k.key = ? ORDER BY k.id DESC",
 			   SQL_ARGS(sql_text(key)));
 }
@@ -147,7 +183,7 @@ unsigned texts_count_after(struct texts *t, int64_t id)
 
 /* --- restoring texts in messages --- */
 
-static unsigned return_text(struct texts *t, const char **text)
+unsigned texts_return_text(struct texts *t, const char **text)
 {
 	struct alias code;
 	const struct text_row *row = alias_read(*text, &code) ? texts_find(t, code.text) : NULL;
@@ -165,7 +201,7 @@ unsigned texts_return(struct texts *t, const ProtobufCMessage *m)
 		if (!is_text && f->type != PROTOBUF_C_TYPE_MESSAGE)
 			continue;
 		for (size_t k = 0; k < field_count(m, f); k++)
-			count += is_text ? return_text(t, (const char **)field_value(m, f, k))
+			count += is_text ? texts_return_text(t, (const char **)field_value(m, f, k))
 					 : texts_return(t, field_message(m, f, k));
 	}
 	return count;

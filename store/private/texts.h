@@ -11,6 +11,7 @@
 #define TRAC_PRIVATE_TEXTS_H
 
 #include "proto/event/event.h"
+#include "proto/wire/hashtable.h"
 #include "store/private/db.h"
 
 /* A text that begins with this character is another code, under which the real text is stored. */
@@ -30,14 +31,21 @@ struct texts {
 	struct text_row *allocated;
 	const struct text_row **loaded; /* owned; the newest row of each key, sorted; or NULL */
 	size_t loaded_count;
+	/* A long-lived reader learns which keys exist, because most events have no text. */
+	uint64_t lookups;      /* announced to texts_load() so far */
+	struct hashtable keys; /* hashes of the keys of all rows up to last_hashed */
+	int64_t last_hashed;
+	bool knows_keys;    /* until texts_unload(): a key that is not in keys has no text */
 	struct fault fault; /* the first error since texts_release() */
 };
 
 /* Frees all rows that were returned, and clears the error. The reader remains usable. */
 void texts_release(struct texts *t);
+/* Like texts_release(), and also frees what texts_load() has learnt. */
+void texts_clear(struct texts *t);
 
-/* Reads all texts at once if that is faster than `lookups` queries. Until texts_unload() or
- * texts_release(), texts_find() then answers from memory, and does not see later changes. */
+/* Prepares for `lookups` calls of texts_find(), by reading all texts or all keys if that is faster.
+ * Until texts_unload() or texts_release(), texts_find() may not see later changes. */
 void texts_load(struct texts *t, unsigned lookups);
 void texts_unload(struct texts *t);
 
@@ -53,8 +61,9 @@ const struct text_row *texts_after(struct texts *t, int64_t id, unsigned most);
 int64_t texts_last_id(struct texts *t);
 unsigned texts_count_after(struct texts *t, int64_t id);
 
-/* Replaces the codes in a message with their texts, which the message borrows from `t`. For an
+/* Replaces a code, or the codes in a message, with texts that are borrowed from `t`. For an
  * event, it also restores shortened texts. Returns the number of replacements. */
+unsigned texts_return_text(struct texts *t, const char **text);
 unsigned texts_return(struct texts *t, const ProtobufCMessage *m);
 unsigned texts_return_event(struct texts *t, Trac__Event *e);
 

@@ -320,6 +320,20 @@ static void figures_of_every_group_fit(void **state)
 	}
 }
 
+static void bytes_are_borrowed_only_on_request(void **state)
+{
+	const struct span packed = BYTES("\x0a\x02id");
+	Trac__Event *copying = unpack_event(packed, UNPACK_STRICT);
+	Trac__Event *borrowing = unpack_event(packed, UNPACK_BORROW_BYTES);
+	(void)state;
+	assert_ptr_not_equal(copying->id.data, packed.data + 2);
+	assert_ptr_equal(borrowing->id.data, packed.data + 2);
+	assert_int_equal(borrowing->id.len, 2);
+	unpack_free(copying);
+	unpack_free(borrowing);
+	assert_refused(BYTES("\x0a\x03id"), UNPACK_BORROW_BYTES, "truncated");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -331,6 +345,7 @@ int main(void)
 		cmocka_unit_test(one_value_where_one_has_room),
 		cmocka_unit_test(damaged_bytes_are_refused),
 		cmocka_unit_test(memory_is_bounded),
+		cmocka_unit_test(bytes_are_borrowed_only_on_request),
 		cmocka_unit_test(a_full_append_and_its_reply_fit),
 		cmocka_unit_test(heads_of_every_member_fit),
 		cmocka_unit_test(figures_of_every_group_fit),
