@@ -363,6 +363,7 @@ static int review_several(struct context *c, const struct arguments *a, const ch
 	struct several s = { .c = c, .rest = *a, .decide = decide };
 	if (!more && (!is_numbers(first) || !strpbrk(first, ",-")))
 		return decide(c, a, first, &s.day, f) ? -1 : 0;
+	s.day.has_several = true;
 	s.rest.operand += more;
 	s.rest.count -= more;
 	int rc = several_check(first, f);
@@ -441,8 +442,8 @@ static const struct option_row option[] = {
 	{ "dismiss", 0, "N", false,
 	  N_("dismiss item N, or several items (2-6 or 2,3,5), without recording them") },
 	{ "date", 0, "DATE", false,
-	  N_("date to record, even if the item has its own date; mtime uses the file's "
-	     "modification time") },
+	  N_("the date of items whose own date is missing or rejected; also corrects the date of "
+	     "a report that you accept alone. mtime uses the file's modification time") },
 	{ "reason", 0, "WORD", false,
 	  N_("reason for --dismiss: duplicate, not_ours, test, unusable or other") },
 	{ "all", 'a', NULL, false, N_("also list accepted and dismissed items") },

@@ -64,6 +64,7 @@ bool review_may_be_other(const struct waiting_item *i);
 struct day_said {
 	char date[ANSWER_MAX];             /* "": none yet */
 	char folder[PATH_MAX];
+	bool has_several;                  /* the command decides several items */
 };
 /* Returns 1 if the item goes on waiting, as the person does not know enough yet; *f says so. */
 typedef int review_decide(struct context *c, const struct arguments *a, const char *number,

@@ -330,6 +330,19 @@ static int machine_fields(const struct acceptance *a, struct fields *l, struct f
 	return identified_fields(found, l, f);
 }
 
+/* True if the item has its own date, which --date replaces only if it is rejected. For a report
+ * that is accepted alone, --date corrects a wrong clock, and therefore always applies. */
+static bool has_own_date(const struct acceptance *a)
+{
+	const struct found_time *t = a->wipe ? &a->wipe->ended : &a->file.found.time;
+	if (!a->item->row)
+		return a->before->has_several && t->known && !fields_value(&a->said, "kind");
+	json_t *row = json_loads(a->item->row, 0, NULL);
+	const bool has_date = json_object_get(row, "date");
+	json_decref(row);
+	return has_date;
+}
+
 /* Adds --date to what is said; "mtime" is the time of the file. */
 static int say_date(struct acceptance *a, const char *date, struct fault *f)
 {
@@ -458,7 +471,8 @@ static int open_file(struct acceptance *a, const char *date, struct fault *f)
 		review_take_machine(a);
 	if (!is_dated && found_check_age(a->wipe ? &a->wipe->ended : &a->file.found.time, f) < 0)
 		return -1;
-	if (check_wipe(a, f) < 0 || say_date(a, date, f) < 0 || review_ask(a, f) < 0)
+	if (check_wipe(a, f) < 0 || (!has_own_date(a) && say_date(a, date, f) < 0)
+	    || review_ask(a, f) < 0)
 		return -1;
 	return take_type(a, f);
 }
@@ -474,6 +488,22 @@ static int record_other_disks(struct acceptance *a, struct fault *f)
 	host_close(&h);
 	a->i->date = NULL;
 	return rc;
+}
+
+/* Records the item. If its own date is rejected, tries again with date, which may be NULL. */
+static int record_item(struct acceptance *a, const char *date, struct fault *f)
+{
+	char field[FIELD_NAME_SIZE];
+	const int rc = a->item->row ? record_row(a, f) : record_file(a, f);
+	if (!date || fields_value(&a->said, "date"))
+		return rc;
+	if (rc == 0)
+		wrap_format(a->i->c->err, _("Item %u keeps its own date, so --date has no effect "
+					    "on it. To replace a valid date, use date=DATE.\n"),
+			    a->item->number);
+	if (rc == 0 || !fault_field(f, field, sizeof field) || strcmp(field, "date"))
+		return rc;
+	return say_date(a, date, f) < 0 ? -1 : record_item(a, NULL, f);
 }
 
 /* --- the verb --- */
@@ -507,11 +537,12 @@ static int accept_one(struct acceptance *a, struct waiting_item *item, const str
 		rc = named_device_find(a->i, item->likely, &a->said, f);
 	if (rc == 0)
 		rc = !item->row ? open_file(a, date, f)
-			: say_date(a, date, f) < 0 ? -1 : review_ask_other(a, f);
+			: !has_own_date(a) && say_date(a, date, f) < 0 ? -1
+			: review_ask_other(a, f);
 	if (rc < 0)
 		return -1;
 	do
-		rc = item->row ? record_row(a, f) : record_file(a, f);
+		rc = record_item(a, date, f);
 	while (rc < 0 && review_ask_again(a, review_kind(item), f));
 	if (rc < 0)
 		return -1;

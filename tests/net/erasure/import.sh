@@ -146,6 +146,19 @@ accept m1 --date 2026-03-06
 device_is 5CG8TSTK04 '[.events[] | select(valid and .kind == "identified") | .time[:10]]
 	== ["2026-03-05", "2026-03-06"]'
 
+say "--date for several reports replaces only the dates that are rejected"
+arrives 5CG8TSTN01 laptop
+arrives 5CG8TSTN02 laptop
+wipe_log n1/log '2026/03/02 12:00' Notebook 5CG8TSTN01 W6TSTN01:good:USB
+wipe_log n2/log '2023/01/01 12:00' Notebook 5CG8TSTN02 W6TSTN02:failed
+import 65 n1
+import 65 n2
+exits 0 trac shop review --accept "$(item n1),$(item n2)" --date 2026-03-09 </dev/null
+assert_json '[.. | objects | select(.kind == "data_erased").time[:10]] | unique == ["2026-03-02"]' \
+	trac shop show --json W6TSTN01
+device_is 5CG8TSTN02 '[.events[] | select(valid and .kind == "data_erased") | .time[:10]]
+	== ["2026-03-09"]'
+
 say "each wipe cites the PDF of its own run"
 wipe_log p/1 '2026/03/02 12:00' Notebook 5CG8TSTP01 W6TSTP01:failed
 wipe_log p/2 '2026/03/03 12:00' Notebook 5CG8TSTP01 W6TSTP01:good

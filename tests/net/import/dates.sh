@@ -94,4 +94,20 @@ exits 65 import i.xml
 grep -q -- --date-order "$WORK/out" || fail "no advice: $(cat "$WORK/out")"
 exits 0 import i.xml --date-order day-first
 dated DT0TEST013 identified 2025-11-03
+
+say "trac review --date replaces only the dates of rows that are missing or rejected"
+write k.csv kind,date,serial,maker,place stocked,2025-02-03,DT0TEST101,HP,moon \
+	stocked,soon,DT0TEST102,HP,shop stocked,2099-02-03,DT0TEST103,HP,shop \
+	stocked,2025-02-04,DT0TEST104,HP,moon stocked,2025-02-05,DT0TEST105,HP,moon
+exits 65 trac alpha import "$WORK/k.csv" </dev/null
+mapfile -t row < <(trac alpha review --json |
+	jq '.items[] | select(.file | endswith("k.csv")).number')
+refused 0 date=DATE trac alpha review --accept "${row[@]:0:3}" --date 2025-09-01 place=shop
+dated DT0TEST101 stocked 2025-02-03
+dated DT0TEST102 stocked 2025-09-01
+dated DT0TEST103 stocked 2025-09-01
+exits 0 trac alpha review --accept "${row[3]}" --date 2025-09-01 place=shop
+dated DT0TEST104 stocked 2025-02-04
+exits 0 trac alpha review --accept "${row[4]}" date=2025-09-01 place=shop
+dated DT0TEST105 stocked 2025-09-01
 check_all
