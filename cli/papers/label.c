@@ -115,6 +115,25 @@ static int label_of(struct labels *l, const char *typed, struct fault *f)
 	return 0;
 }
 
+/* Adds the label of a text that is printed as typed, such as a command of trac scan. */
+static int label_of_text(struct labels *l, const char *text, struct fault *f)
+{
+	const unsigned index = l->count;
+	const int rc = label_of(l, text, f);
+	if (l->count == index || !*text || strlen(text) > TEXT_MAX
+	    || !text_is_clean(text, strlen(text)))
+		return -1;
+	struct label *at = &l->at[index];
+	if (rc < 0) {                          /* the text is not a valid identifier */
+		snprintf(at->value, sizeof at->value, "%s", text);
+		at->check = label_check(text);
+	}
+	at->is_word = true;
+	snprintf(at->shown, sizeof at->shown, "%s", text);
+	snprintf(at->code, sizeof at->code, "%s", text);
+	return 0;
+}
+
 /* "HP EliteBook 840", also when only the model names the maker. Both may be NULL. */
 static void set_model(struct label *l, const char *maker, const char *model)
 {
@@ -656,15 +675,12 @@ static const char *unused_name(char out[32])
 	return out;
 }
 
-/* Writes the labels as --pdf, --sheet and --from say, and tells where they are. */
-static int labels_write(struct context *c, const struct arguments *a, const struct labels *l,
-			struct fault *f)
+/* Reads --sheet and --from. *from is the position of the first label, from 1. */
+static int sheet_given(const struct arguments *a, unsigned *from, struct fault *f)
 {
-	const char *path = given(a, "pdf"), *sheet = given(a, "sheet");
+	const char *sheet = given(a, "sheet");
 	const struct label_paper *paper = label_paper(sheet);
-	char name[32];
-	unsigned from = 1;
-	struct buffer pdf;
+	*from = 1;
 	if (!paper || (sheet && paper->columns == 1))
 		return fault_set(f, FAULT_USAGE, "--sheet \"%s\" is not supported. Use 24 (labels "
 						 "of 70 x 37 mm) or 65 (38.1 x 21.2 mm)", sheet);
@@ -673,7 +689,19 @@ static int labels_write(struct context *c, const struct arguments *a, const stru
 						 "sheet of labels, so it needs --sheet. Add "
 						 "--sheet 24 or --sheet 65 (the number of labels "
 						 "per sheet)");
-	if (given_number(a, "from", 1, paper->columns * paper->rows, &from, f) < 0)
+	return given_number(a, "from", 1, paper->columns * paper->rows, from, f);
+}
+
+/* Writes the labels as --pdf, --sheet and --from say, and tells where they are. */
+static int labels_write(struct context *c, const struct arguments *a, const struct labels *l,
+			struct fault *f)
+{
+	const char *path = given(a, "pdf");
+	const struct label_paper *paper = label_paper(given(a, "sheet"));
+	char name[32];
+	unsigned from;
+	struct buffer pdf;
+	if (sheet_given(a, &from, f) < 0)
 		return -1;
 	path = path ? path : unused_name(name);
 	buffer_init(&pdf, PDF_BYTES_MAX);
@@ -749,14 +777,8 @@ static int collect(const struct arguments *a, struct labels *l, struct fault *f)
 		const bool is_word = given(a, "as-is") != NULL;
 		const bool is_new = !is_word && says_new(a->operand[i]);
 		char drawn[LABEL_SIZE + 1];
-		if (!is_new && label_of(l, a->operand[i], f) < 0)
+		if (!is_new && (is_word ? label_of_text : label_of)(l, a->operand[i], f) < 0)
 			return -1;
-		if (is_word) {                 /* for commands of trac scan */
-			struct label *word = &l->at[l->count - 1];
-			word->is_word = true;
-			snprintf(word->shown, sizeof word->shown, "%s", a->operand[i]);
-			snprintf(word->code, sizeof word->code, "%s", a->operand[i]);
-		}
 		for (unsigned n = 0; is_new && n < count; n++) {
 			struct label *new = label_add(l, f);
 			if (!new)
@@ -774,17 +796,47 @@ static int collect(const struct arguments *a, struct labels *l, struct fault *f)
 	return l->count || l->nameless ? 0 : fault_set(f, FAULT_INPUT, "%s lists no device", list);
 }
 
+static bool writes_pdf(const struct arguments *a)
+{
+	return given(a, "pdf") || given(a, "sheet") || given(a, "from");
+}
+
+/* Checks that a file can be created. A pipe is not opened, because closing it ends its reader. */
+static int check_path(const char *path, struct fault *f)
+{
+	struct file_new file;
+	struct stat s;
+	if (stat(path, &s) == 0 && !S_ISREG(s.st_mode) && !S_ISDIR(s.st_mode))
+		return 0;
+	if (file_begin(&file, path, 0644, FILE_REPLACE, f) < 0)
+		return -1;
+	file_drop(&file);
+	return 0;
+}
+
+/* Rejects what would prevent the output, before any label is recorded. */
+static int check_output(const struct arguments *a, const struct labels *l, struct fault *f)
+{
+	const char *path = given(a, "zpl") ? given(a, "zpl") : given(a, "pdf");
+	char name[32];
+	unsigned from;
+	if (writes_pdf(a) || given(a, "roll"))
+		return sheet_given(a, &from, f) < 0 ? -1
+			: check_path(path ? path : unused_name(name), f);
+	if (l->count > 1 && given(a, "svg"))
+		return fault_set(f, FAULT_USAGE, "--svg writes only one label, but there are %u. "
+						 "Use --pdf FILE or --sheet 24", l->count);
+	return given(a, "svg") ? check_path(given(a, "svg"), f) : 0;
+}
+
 static int show(struct context *c, const struct arguments *a, const struct labels *l,
 		struct fault *f)
 {
 	int rc = 0;
 	if (!l->count)
 		return 0;
-	if (given(a, "pdf") || given(a, "sheet") || given(a, "from"))
+	if (writes_pdf(a))
 		return labels_write(c, a, l, f);
-	if (l->count > 1 && given(a, "svg"))
-		return fault_set(f, FAULT_USAGE, "--svg writes only one label, but there are %u. "
-						 "Use --pdf FILE or --sheet 24", l->count);
 	if (l->count > 1 && c->json)
 		return json_print(c->out, json_pack("{s:o}", "labels", labels_json(l)), f);
 	for (unsigned i = 0; rc == 0 && i < l->count; i++)
@@ -822,6 +874,8 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 		rc = home_public_url(c->home, l.url, f);
 	if (rc == 0)
 		rc = collect(a, &l, f);
+	if (rc == 0 && l.count)
+		rc = check_output(a, &l, f);
 	if (rc == 0)
 		rc = labels_tie(c, &l, f);
 	if (rc == 0)

@@ -64,6 +64,32 @@ refused 64 '203 or 300' trac alpha label new --roll 62x29 --dpi 600
 refused 64 'add --roll' trac alpha label new --zpl "$WORK/l.zpl"
 refused 64 'without --sheet' trac alpha label new --roll 62x29 --sheet 24
 
+say "a command that is refused records no label"
+receive alpha 5CG8123ABD
+size=$(field alpha own_size)
+records_nothing() {
+	exits "$1" trac alpha label 5CG8123ABD "${@:2}"
+	field_is alpha own_size "$size" || fail "trac label ${*:2} recorded a label"
+}
+records_nothing 64 --sheet 12
+records_nothing 64 --from 2
+records_nothing 64 --sheet 24 --from 25
+records_nothing 64 5CG8123ABC --svg "$WORK/l.svg"
+records_nothing 74 --pdf "$WORK/absent/l.pdf"
+records_nothing 74 --svg "$WORK/absent/l.svg"
+records_nothing 74 --roll 62x29 --zpl "$WORK/absent/l.zpl"
+records_nothing 65 --roll 62x29 --pdf "$WORK"
+
+say "--as-is prints texts that are not identifiers"
+for text in + - A/B 'Réparé/X'; do
+	assert_json ".code == \"$text\" and .shown == .code" \
+		trac alpha label --as-is --json -- "$text"
+	exits 0 trac alpha label --as-is --sheet 24 --pdf "$WORK/l.pdf" -- "$text"
+	exits 0 trac alpha label --as-is --roll 62x29 --pdf "$WORK/l.pdf" -- "$text"
+done
+exits 64 trac alpha label --as-is ''
+exits 65 trac alpha label A/B
+
 sed -i /^public_url/d "$WORK/alpha/tracd.conf"
 stop alpha
 refused 0 'lack the device model' trac alpha label 5CG8123ABC --roll 62x29 --pdf "$WORK/l.pdf"
