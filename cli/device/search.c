@@ -449,6 +449,20 @@ static bool print_inside(struct context *c, const char *text)
 	return true;
 }
 
+/* Adds the identifiers that contain the text to a JSON object, if there are any. */
+static void add_inside(struct context *c, const char *text, json_t *to)
+{
+	struct search_inside s;
+	search_inside(c->home, text, &s);
+	if (!s.found.n_value)
+		return;
+	json_t *list = json_array();
+	for (size_t i = 0; i < s.found.n_value; i++)
+		json_array_append_new(list, json_string(s.value[i]));
+	json_object_set_new(to, "inside",
+			    json_pack("{s:o, s:b}", "values", list, "more", (int)s.found.more));
+}
+
 /* --- the verb --- */
 
 /* The whole serial of a disk may be kept in another form: it is then shown as it was typed. */
@@ -508,6 +522,8 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 			found = true;
 		}
 		json_decref(noted);
+		if (asks_words && !s->n_value && !found)
+			add_inside(c, text, all);
 		rc = json_print(c->out, all, f);
 	} else
 		print_text(c, r->search, text, like);
@@ -556,6 +572,9 @@ const struct verb verb_search = {
 		     "  trac search 5CD12"),
 	.json = "{\"values\": [string], \"more\": bool, \"devices\": [string] by maker, model, donor or\n"
 		" lot; absent where only identifiers are looked for,\n"
-		" \"notes\": [string] devices by their notes and reservations; absent if none}",
+		" \"notes\": [string] devices by their notes and reservations; absent if none,\n"
+		" \"inside\": {\"values\": [string], \"more\": bool} identifiers that contain "
+		"TEXT;\n"
+		" present only if nothing else matches, and the exit status is then still 1}",
 	.option = option, .least = 1, .most = 1, .paged = true, .run = run,
 };

@@ -51,7 +51,9 @@ finds D123
 grep -q '^2 identifiers contain "D123":$' "$WORK/out" || fail "no total: $(cat "$WORK/out")"
 if trac alpha show D123OXYZ >"$WORK/show" 2>&1; then fail "a part was shown"; fi
 grep -q 'Did you mean 5CD123OXYZ?  trac show 5CD123OXYZ' "$WORK/show" || fail "no part: $(cat "$WORK/show")"
-if trac alpha search D123 --json >"$WORK/out" 2>&1; then fail "more than beginnings as JSON"; fi
+exits 1 trac alpha search D123 --json
+json_matches '.values == [] and .inside == {values: ["5CD1230XYZ", "5CD123OXYZ"], more: false}' \
+	cat "$WORK/out" || fail "no parts as JSON: $(cat "$WORK/out")"
 
 say "show suggests, and shows nothing that was not asked for"
 if trac alpha show SCD1230XYZ >"$WORK/show" 2>&1; then fail "a look-alike was shown"; fi
