@@ -531,6 +531,32 @@ static int indicators_recompute(struct context *c, const Trac__Request *request,
 
 /* --- the verb --- */
 
+/* Released versions accept these combinations, so they cause a warning and not an error. */
+static void warn_ignored(const struct context *c, const struct arguments *a)
+{
+	static const char *const of_publication[] = { "at", "publish", "threshold" };
+	if (given(a, "population")) {
+		for (size_t i = 0; i < sizeof of_publication / sizeof *of_publication; i++) {
+			if (given(a, of_publication[i]))
+				wrap_format(c->err, _("--%s has no effect, because --population "
+						      "only prints I23 from the current data. Run "
+						      "a separate command without --population.\n"),
+					    of_publication[i]);
+		}
+	} else if (given(a, "publish")) {
+		if (given(a, "month"))
+			wrap_format(c->err, _("--month has no effect, because --publish takes its "
+					      "period from --from and --to. To publish one month, "
+					      "give it to both options.\n"));
+		for (int i = 0; i < a->count; i++)
+			wrap_format(c->err, _("%s has no effect, because --publish always writes "
+					      "the same indicators.\n"), safe(a->operand[i]));
+	} else if (given(a, "threshold")) {
+		wrap_format(c->err, _("--threshold has no effect, because it applies only to "
+				      "--publish. Small counts are not hidden in this output.\n"));
+	}
+}
+
 static int run(struct context *c, const struct arguments *a, struct fault *f)
 {
 	Trac__IndicatorRequest q = TRAC__INDICATOR_REQUEST__INIT;
@@ -538,6 +564,7 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	struct goals goals;
 	struct asked_room asked;
 	struct buffer horizon;
+	warn_ignored(c, a);
 	if (given(a, "population"))
 		return indicators_fragile(c, a, f);
 	request.body_case = TRAC__REQUEST__BODY_INDICATORS;

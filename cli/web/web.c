@@ -157,6 +157,11 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	}
 	signal(SIGPIPE, SIG_IGN);
 	int rc = ticket_folder(w, f);
+	const char *port = given(a, "port");
+	if (rc == 0 && w->port && port && strtoul(port, NULL, 10) != w->port)
+		fprintf(c->err, _("--port has no effect, because the application is already "
+				  "running on port %u. To change the port, stop the application "
+				  "and run this command again.\n"), w->port);
 	if (rc == 0 && !w->port)
 		rc = serve(w, a, f);
 	else if (rc == 0)                      /* one runs already */

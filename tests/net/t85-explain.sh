@@ -84,6 +84,12 @@ diff - "$WORK/rows" <<'E' || fail "I23"
 82,"Tarn-et-Garonne",4,260669,0.15,6.3,1,false,exact
 31,"Haute-Garonne",1,1434367,0.01,4.2,1,false,exact
 E
+for option in --at --publish --threshold; do
+	exits 0 trac hub indicators --population "$WORK/insee.csv" $option 7
+	grep -q -- "^$option has no effect" "$WORK/err" || fail "$option is silently ignored"
+done
+exits 0 trac hub indicators --threshold 7
+grep -q -- '^--threshold has no effect' "$WORK/err" || fail "--threshold is silently ignored"
 printf 'departement,population\n31,12\n31,13\n' >"$WORK/twice.csv"
 refused "line 3: .*twice" --population "$WORK/twice.csv"
 refused "population" --population "$WORK/rows"
