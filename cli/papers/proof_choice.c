@@ -238,6 +238,7 @@ static int widen_to_name(struct proof_choice *p, const char *home, const char *t
 	rc = donations_ask(&all, home, &donor, p->choice.year, f);
 	if (rc == 0 && !*all.key)
 		rc = list_donations(p, &all, f);
+	p->is_listed_by_name = p->choice.device_count > 0;
 	if (rc == 0 && *all.key)
 		snprintf(p->donor, sizeof p->donor, "%s", all.key);
 	if (rc == 0 && strcmp(p->donor, typed) != 0)

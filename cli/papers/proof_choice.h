@@ -15,6 +15,7 @@ struct proof_choice {
 	char label[TEXT_MAX + 1];        /* stands for the donor when none is given */
 	char file[TEXT_MAX + 1];         /* what the names of the files say */
 	char *device[LOOKUP_LIST_MAX];   /* owned */
+	bool is_listed_by_name;          /* the donor's name was resolved to that list of devices */
 };
 
 /* now_ms gives the year when none is given; home knows the SIRETs of donors by their names.

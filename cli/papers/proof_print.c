@@ -1,4 +1,6 @@
 /* What trac proof prints when it has written the files. */
+#include <string.h>
+
 #include "cli/home/home.h"
 #include "cli/output/json.h"
 #include "cli/output/lang.h"
@@ -35,6 +37,12 @@ static const char *const glpi_key[GLPI_FILES] = {
 	"glpi", "glpi_no_number", "glpi_comment", "glpi_by_number", "glpi_by_number_comment",
 };
 
+/* True if a public donor's year is certified as a list of devices, which has no reuse rate. */
+static bool lacks_reuse_section(const struct proof_work *w)
+{
+	return w->choice.is_listed_by_name && w->proof.public_donor;
+}
+
 static int print_json(const struct proof_work *w, struct fault *f)
 {
 	char document[2 * HASH_SIZE + 1];
@@ -67,6 +75,7 @@ static int print_json(const struct proof_work *w, struct fault *f)
 	json_object_set_new(all, "year_unknown", lacking_json(p));
 	json_object_set_new(all, "waiting_rows", json_integer(w->frame.waiting));
 	json_object_set_new(all, "replaces", json_boolean(w->replaces));
+	json_object_set_new(all, "lacks_reuse_section", json_boolean(lacks_reuse_section(w)));
 	reach_json(&w->query.view.reach, all);
 	json_object_set_new(all, "attestation", attested_json(&w->frame.attested));
 	json_object_update(all, more);
@@ -149,12 +158,35 @@ static void say_households(const struct context *c, const struct view *v)
 			count), count);
 }
 
+/* Only the certificate of a public donor's whole year has the section about the décret. */
+static void warn_without_rate(const struct proof_work *w)
+{
+	const struct proof_choice *p = &w->choice;
+	const bool has_number = *p->donor && !p->donor[strspn(p->donor, "0123456789")];
+	char text[SAID_ROOM];
+	if (lacks_reuse_section(w)) {
+		snprintf(text, sizeof text,
+			 _("The certificate lacks the section on reuse under décret n° 2023-266, "
+			   "because some devices were recorded with the donor's name but no SIRET. "
+			   "To get that section for the devices that were recorded with the SIRET, "
+			   "run trac proof --donor %s --year %u"),
+			 has_number ? p->donor : "SIRET", w->proof.year);
+		said_print(w->c->err, "", text);
+	}
+	if (w->frame.stock && (!w->proof.public_donor || p->choice.lot || p->choice.device_count))
+		said_print(w->c->err, "",
+			   _("--stock has no effect on the certificate, because a reuse rate is "
+			     "given only for a whole year of the State or of a local authority, "
+			     "and not for a lot or a list of devices."));
+}
+
 int proof_print(const struct proof_work *w, struct fault *f)
 {
 	struct context *c = w->c;
 	char number[NUMBER_TEXT], rate[NUMBER_TEXT];
 	char vkey[VKEY_TEXT_MAX], subject[2 * TEXT_MAX];
 	const struct donor_year *p = &w->proof;
+	warn_without_rate(w);
 	if (c->json)
 		return print_json(w, f);
 	if (c->quiet)

@@ -343,6 +343,12 @@ static void show_proof(struct visit *v, const struct task *t, const json_t *j)
 				  "Devices arrived with serial numbers other than those that their "
 				  "donor announced. Compare the numbers",
 				  others));
+	if (json_is_true(json_object_get(j, "lacks_reuse_section")))
+		html(v, "<p class=\"note warn\">%s</p>\n",
+		     _("The certificate lacks the section on reuse under décret n° 2023-266, "
+		       "because some devices were recorded with the donor's name but no SIRET. To "
+		       "get that section for the devices that were recorded with the SIRET, enter "
+		       "the SIRET instead of the name on the Print page."));
 	html(v, "<div class=\"actions\">");
 	write_link(v, t, j, "document", _("Open the certificate"));
 	html(v, "</div>\n<p>%s</p>\n<div class=\"actions\">",

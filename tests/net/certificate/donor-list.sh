@@ -88,3 +88,19 @@ lacks out 'trac review'
 lacks page 'not yet recorded\|not arrived'
 has page '1 with several inventory numbers 5CG9301B10 (LA-1, LA-2)'
 verifies
+
+say "a certificate by name reports that it lacks the reuse rate"
+by_name() { trac alpha proof --donor 'Mairie de Toulouse' --year 2026 --out "$WORK/named" "$@"; }
+wait_for 30 "a signed checkpoint" certify $TOWN --name 'Mairie de Toulouse'
+exits 0 by_name --stock 9
+[ ! -s "$WORK/err" ] || fail "a warning without a cause: $(cat "$WORK/err")"
+event received 5CG7NAME01 09-10 donor_type=local_authority 'donor=Mairie de Toulouse' \
+	device_type=laptop
+wait_for 30 "a signed checkpoint" by_name
+assert_json '.devices == 4 and .lacks_reuse_section' by_name --json
+pdftotext "$(jq -r .document "$WORK/out")" "$WORK/page"
+lacks page 'under the décret'
+has err 'décret n° 2023-266'
+has err "trac proof --donor $TOWN"
+refused 0 '--stock has no effect' trac alpha proof --donor $HOSPITAL --year 2026 --stock 9 \
+	--out "$WORK/named"

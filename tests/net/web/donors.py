@@ -63,8 +63,16 @@ def check_tray(shop):
     assert shop.post('/print/proof', {'donor': 'mairie de labege', 'year': YEAR, 'pending': '1'})
     while 'data-task' in shop.get('/task/1'):
         time.sleep(0.05)
+    assert 'lacks the section' not in shop.main('/task/1')
     page = text(shop.main('/donors/' + TOWN))
     assert re.search(f'already created Year {YEAR} Created on .* · 2 devices', page), page
+
+    shop.trac('record', 'received', 'serial=PF7000XY8', 'maker=HP', 'donor=Mairie de Labège',
+              'donor_type=local_authority', 'origin=external', 'device_type=laptop')
+    assert shop.post('/print/proof', {'donor': 'mairie de labege', 'year': YEAR, 'pending': '1'})
+    while 'data-task' in shop.get('/task/2'):
+        time.sleep(0.05)
+    expect('lacks the section on reuse', text(shop.main('/task/2')))
 
 
 def check_name_and_number(shop):
