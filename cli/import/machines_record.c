@@ -370,6 +370,16 @@ static struct waiting_item *plugged_item(struct import *i, const struct report_d
 	return waiting_find(&i->review, key, 0);
 }
 
+/* True if the item's reason names that machine. The wording around the name depends on the version
+ * that stored the item. */
+static bool is_about_machine(const struct waiting_item *item, const char *host)
+{
+	struct fault why;
+	char named[200];
+	fault_take(&why, FAULT_INPUT, item->why, item->why_parts);
+	return fault_argument(&why, 1, named, sizeof named) && !strcmp(named, host);
+}
+
 /* Has the disk wait, with the event that says that it is a part of the machine after all. */
 static int plugged_ask(struct import *i, const struct machine *m, const struct report_disk *disk,
 		       struct fault *f)
@@ -399,7 +409,7 @@ static int plugged_ask(struct import *i, const struct machine *m, const struct r
 				     "built in", host);
 	if (before && (before->state != ITEM_WAITS || waiting_is_back(before)))
 		return 0;
-	if (before && strcmp(before->why, why.text))
+	if (before && !is_about_machine(before, host))
 		return waiting_dismiss(before, "not_ours", f);
 	int rc = identified_fields(&with, &l, f);
 	if (rc == 0)

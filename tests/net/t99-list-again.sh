@@ -8,6 +8,7 @@ cd "$(dirname "$0")/../.."
 . tests/net/lib.sh
 
 need_released
+LSHW=tests/vectors/bench/vm-elitebook/lshw.json
 cat >"$WORK/list.csv" <<-'END'
 	kind,date,serial,maker,place
 	stocked,2026-03-12,5CG8123ABC,HP,shop
@@ -31,6 +32,43 @@ for i in "${!released[@]}"; do
 	field_is "shop-$i" own_size 3 ||
 		fail "a list of ${released[i]} became $(field "shop-$i" own_size) events"
 done
+
+say "what a released version put up for review is listed once, although its reason was reworded"
+printf '%s\n' kind,date,serial,maker,place stocked,2026-03-12,5CG8123ABG,HP,moon \
+	stocked,2019-03-12,5CG8123ABH,HP,shop >"$WORK/bad.csv"
+for i in "${!released[@]}"; do
+	[ "$i" -gt 0 ] || continue   # 0.1.0 listed no rows
+	make_node workshop "old-$i" --commune 31555
+	older "old-$i"
+	BIN=${released[i]}
+	start "old-$i"
+	exits 65 trac "old-$i" import "$WORK/bad.csv" </dev/null
+	# the build of 2026-12-26 is the first that asks about a disk on a USB port
+	[ "$i" -lt 3 ] || exits 65 trac "old-$i" import --date 2026-03-12 "$LSHW" </dev/null
+	listed=$(trac "old-$i" review --json | jq -c '[.items[].number]')
+	stop "old-$i"
+	BIN=$TODAY
+	start "old-$i"
+	exits 65 trac "old-$i" import "$WORK/bad.csv" </dev/null
+	[ "$i" -lt 3 ] || exits 65 trac "old-$i" import --date 2026-03-12 "$LSHW" </dev/null
+	assert_json "[.items[].number] == $listed" trac "old-$i" review --json
+	stop "old-$i"
+done
+
+say "the web application still proposes an answer for a wipe that a released version put on hold"
+# shellcheck source=tests/net/erasure/reports.bash
+. tests/net/erasure/reports.bash
+wipe_log usb/log '2026/03/02 12:00' Notebook 5CG8123ABJ W6TSTJ01:good:USB
+make_node workshop held --commune 31555
+older held
+BIN=${released[-1]}
+start held
+exits 65 trac held import "$WORK/usb/log" </dev/null
+stop held
+BIN=$TODAY
+start held
+enter_web held
+says 'do not belong to any device (1)' curl -s -b "$WORK/jar" -H 'Accept-Language: en' "${site:?}/"
 
 say "nothing is recorded of a cell where a formula failed"
 cat >"$WORK/failed.csv" <<-'END'
