@@ -9,6 +9,7 @@
 #include "daemon/process/child.h"
 #include "daemon/process/ipc.h"
 #include "daemon/process/transport.h"
+#include "daemon/standing.h"
 
 #define PATH_MAX_BYTES 1024
 #define HEADER_ROOM 1024          /* size of an answer without its body */
@@ -114,6 +115,10 @@ static unsigned write_ready(struct node *n, struct buffer *b)
 {
 	struct fault why;
 	struct core_counts c;
+	if (node_is_standalone(n)) {
+		write_format(b, "ok: this workshop is standalone, and needs no connection\n");
+		return 200;
+	}
 	core_counts(n->core, &c);
 	if (c.links == 0 && dials_alone(n, &why)) {
 		write_format(b, "no connection: %s\n", why.text);

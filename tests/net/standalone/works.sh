@@ -33,6 +33,13 @@ refused 77 'never overwritten' trac lac init standalone --name lac --commune 315
 refused 65 'belongs to a standalone workshop' trac other init workshop --name other \
 	--authority "$WORK/lac/authority.vkey"
 
+# monitoring does not report it as cut off
+stop lac
+echo 'http = "127.0.0.1:0"' >>"$WORK/lac/tracd.conf"
+start lac
+wait_for 20 "HTTP is up" json_matches '.http_port > 0' trac lac status --json
+exits 0 curl -sS --fail-with-body "http://127.0.0.1:$(field lac http_port)/ready"
+
 # a name leaves the log without a hub, and older backups can still be replaced
 echo 'a long passphrase' >"$WORK/passphrase"
 trac lac record -q received serial=5CG8123ABD maker=HP donor_type=school origin=external \
