@@ -209,7 +209,6 @@ static int by_size(const void *a, const void *b)
 	return strcmp(x->name, y->name);
 }
 
-/* Reads all checkpoints and checks that they are signed and of one log. FAULT_UNPROVED. */
 /* The tiles are verified up to the largest head, so each given key must have signed that one too.
  * check_head() has done this if its name is "checkpoint". */
 static int check_largest(struct tiled *t, struct fault *f)
@@ -224,11 +223,16 @@ static int check_largest(struct tiled *t, struct fault *f)
 	int rc = tiled_read(t, h->name, f);
 	if (rc == 0 && check_head(t, HEAD_NAME, &again, f) < 0)
 		rc = -1;
-	if (rc > 0 || (rc == 0 && !hash_equal(&again.root, &h->checkpoint.root)))
+	if (rc > 0)
 		rc = fault_set(f, FAULT_IO, "the file disappeared during the verification");
+	else if (rc == 0 && !hash_equal(&again.root, &h->checkpoint.root))
+		rc = fault_set(f, FAULT_IO, "the file was replaced by another checkpoint during "
+					    "the verification. Run trac verify again when nothing "
+					    "writes to the directory");
 	return rc < 0 ? fault_prefix(f, "%s", safe(h->name)) : 0;
 }
 
+/* Reads all checkpoints and checks that they are signed and of one log. FAULT_UNPROVED. */
 static int tiled_read_heads(struct tiled *t, struct fault *f)
 {
 	DIR *d = opendir(t->dir);

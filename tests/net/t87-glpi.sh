@@ -117,6 +117,10 @@ glpi() {
 		--states "$WORK/states" "$@" "$bundle" >"$WORK/out" 2>&1
 }
 told() { grep -qF -- "$1" "$WORK/out" || fail "no \"$1\" in: $(cat "$WORK/out")"; }
+mkdir "$WORK/lib"
+: >"$WORK/lib/libcurl.so.4"   # the loader finds this file first, and cannot load it
+LD_LIBRARY_PATH=$WORK/lib refused 78 'Install the package libcurl4' \
+	trac none glpi --authority "$VKEY" --url "$url" --token-file "$WORK/token" "$bundle"
 if glpi; then fail "without the token of the application"; fi
 told '--app-token-file'
 glpi --app-token-file "$WORK/app" --dry-run || fail "$(cat "$WORK/out")"

@@ -41,6 +41,19 @@ mv "$log/checkpoint" "$log/checkpoint.2"
 exits 0 trac alpha verify "$log" --vkey "$log/log.vkey"
 refused 2 'no signature of' trac alpha verify "$log" --vkey "$log/log.vkey" --vkey "$VKEY"
 
+say "a checkpoint that is replaced during the verification is reported as such"
+cp "$log/checkpoint.2" "$WORK/checkpoint.2"
+donate 5CG8100003
+trac alpha log export "$WORK/later" --log alpha >/dev/null
+moving=$WORK/later/$NETWORK/alpha
+mv "$moving/checkpoint" "$WORK/checkpoint.3"
+mkfifo "$moving/checkpoint.3"
+# The first reading of the pipe ends only after the other checkpoint has taken its place.
+replace() { cat "$WORK/checkpoint.3" && mv "$WORK/checkpoint.2" "$moving/checkpoint.3"; }
+replace >"$moving/checkpoint.3" &
+PIDS+=($!)
+refused 74 'was replaced' trac alpha verify "$moving" --vkey "$log/log.vkey"
+
 say "of two keys with one name, only the key that signed counts as proved"
 trac other init workshop --authority "$VKEY" --name alpha --json >"$WORK/other.json"
 assert_json '.proved == 1' trac alpha verify "$log/checkpoint.2" --json --vkey "$log/log.vkey" \
