@@ -520,6 +520,8 @@ const struct verb verb_proof = {
 		" \"not_erased_yet\": [serial], \"on_the_way\": [serial], \"given_back\": [serial],\n"
 		" \"used\": N, \"year_unknown\": [serial], \"disks\": N, \"disks_erased\": N,\n"
 		" \"waiting_rows\": N (of the donor's lists, in trac review),\n"
+		" \"lacks_reuse_section\": bool (a public donor's name stood for a list of "
+		"devices),\n"
 		" \"replaces\": bool (files made before),\n " REACH_JSON ",\n " ATTESTED_JSON "}",
 	.option = option, .run = run,
 };
