@@ -406,7 +406,7 @@ FIXED = {
     'page /': page('/', 'devices are here'),
     'page /devices': page('/devices', 'At the workshop'),
     'page /devices?step=ready': page('/devices?step=ready', data.serial(9)),
-    'page /devices?step=left': page('/devices?step=left', '5CG'),
+    'page /devices?step=left': page('/devices?step=left', 'before='),
     'page /devices?step=left, older': following_page('/devices?step=left', 'before', '5CG'),
     'page /devices?step=lent': page('/devices?step=lent', 'On loan'),
     **{'page /devices?' + query: page('/devices?' + query, 'At the workshop')
