@@ -26,6 +26,8 @@
 #define TYPED_KEYS_MAX 1024
 /* Events with one id: an event and its copies. */
 #define COPIES_MAX 8
+/* Above the highest field number of an event. */
+#define FIELD_NUMBERS 256
 
 /* A code, or an event with a shortened text, whose typed text has one of the words. */
 struct typed_key {
@@ -46,6 +48,8 @@ struct words {
 	unsigned key_count, key_room, keys_before_word;
 	struct typed_key *key;     /* owned */
 	struct hashtable key_hash; /* by code, or by the first position of the event's page */
+	/* The kinds of events, by field number, whose shortened texts may have a word. */
+	bool has_kinds, kind[FIELD_NUMBERS];
 	unsigned found;
 	char *device[FOUND_MAX];
 	Trac__Event *event[FOUND_MAX]; /* owned; has the texts */
@@ -104,6 +108,30 @@ static bool locate(const struct words *w, struct typed_key *key)
 	return count <= 1;
 }
 
+static bool add_kind(void *ctx, const char *name, const char *text)
+{
+	struct words *w = ctx;
+	const ProtobufCFieldDescriptor *field =
+		protobuf_c_message_descriptor_get_field_by_name(&trac__event__descriptor, name);
+	(void)text;
+	if (field && (field->flags & PROTOBUF_C_FIELD_FLAG_ONEOF) && field->id < FIELD_NUMBERS)
+		w->kind[field->id] = true;
+	else if (field)
+		w->has_kinds = false; /* every kind has this field */
+	return w->has_kinds;
+}
+
+/* A common word has every event compared, and most kinds need no query for shortened texts. */
+static void find_kinds(struct words *w, struct private_db *db)
+{
+	struct fault ignored;
+	w->has_kinds = true;
+	for (unsigned i = 0; w->has_kinds && i < w->count; i++) {
+		if (texts_search(db, TEXT_FIELDS_WITH_PART, w->word[i], add_kind, w, &ignored) < 0)
+			w->has_kinds = false;
+	}
+}
+
 /* If the private database is damaged, only codes are compared, as in a device's history. */
 static void find_typed_keys(struct words *w)
 {
@@ -125,6 +153,8 @@ static void find_typed_keys(struct words *w)
 		    < 0)
 			w->common = all_words(w);
 	}
+	if (db && w->common)
+		find_kinds(w, db);
 }
 
 static unsigned words_of_keys(const struct words *w, uint64_t hash)
@@ -219,7 +249,10 @@ static void compare_event(struct words *w, struct position at)
 	Trac__Event *e = event_stored(w->txn, at);
 	if (!e)
 		return;
-	texts_return_event(w->node->texts, e);
+	if (w->has_kinds && e->body_case < FIELD_NUMBERS && !w->kind[e->body_case])
+		texts_return(w->node->texts, &e->base);
+	else
+		texts_return_event(w->node->texts, e);
 	w->seen = 0;
 	catalog_describe(e, mark_words, w);
 	char *device = w->seen == all_words(w) ? event_device(e) : NULL;

@@ -12,6 +12,9 @@ enum text_search {
 	/* These two ignore spaces and punctuation, as identifiers do, and find only codes. */
 	TEXT_BEGINS_WITH_LETTERS,
 	TEXT_HAS_LETTERS,
+	/* Visits no keys, but the names of the fields of events, such as "received", below which a
+	 * shortened text contains the part. Other names may be among them. */
+	TEXT_FIELDS_WITH_PART,
 };
 
 /* Visits keys with their texts, in no order, until visit() returns false. The part must be folded

@@ -49,6 +49,17 @@ say "trac show proposes it"
 if trac alpha show thinkpad >"$WORK/out" 2>&1; then fail "words are no identifier"; fi
 grep -q 'trac show PF2WORDS01' "$WORK/out" || fail "$(cat "$WORK/out")"
 
+say "a word in the typed texts of over 1,024 events is also found in other kinds of events"
+for n in {1000..2030}; do
+	printf '{"kind": "received", "serial": "5CG800%s", "maker": "HP", "origin": "external", %s}\n' \
+		"$n" '"donor_type": "school", "model": "T480 Aminata"'
+done | trac alpha record -q - &>/dev/null
+trac alpha record -q identified serial=5CG8009001 maker=HP device_type=laptop \
+	model='X270 Aminata Guivarch' &>/dev/null
+assert_json '.devices == ["5CG8009001"]' trac alpha search 'aminata x270' --json
+trac alpha record -q stocked serial=5CG8009002 maker='Dell Aminata' place=shop &>/dev/null
+assert_json '.devices == ["5CG8009002"]' trac alpha search 'aminata dell' --json
+
 say "a note on a device: added, shown with it, found by any of its numbers, taken away"
 trac alpha note 5cgwords01 "écran rayé," clé au bureau >"$WORK/out"
 trac alpha note 5CGWORDS01 second >"$WORK/out"
