@@ -51,8 +51,8 @@ grep -q 'trac show PF2WORDS01' "$WORK/out" || fail "$(cat "$WORK/out")"
 
 say "a word in the typed texts of over 1,024 events is also found in other kinds of events"
 for n in {1000..2030}; do
-	printf '{"kind": "received", "serial": "5CG800%s", "maker": "HP", "origin": "external", %s}\n' \
-		"$n" '"donor_type": "school", "model": "T480 Aminata"'
+	printf '{"kind": "received", "serial": "5CG800%s", "maker": "HP", %s}\n' "$n" \
+		'"origin": "external", "donor_type": "school", "model": "T480 Aminata"'
 done | trac alpha record -q - &>/dev/null
 trac alpha record -q identified serial=5CG8009001 maker=HP device_type=laptop \
 	model='X270 Aminata Guivarch' &>/dev/null
