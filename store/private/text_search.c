@@ -26,8 +26,8 @@ int texts_search(struct private_db *db, enum text_search how, const char *part,
 									      ", " PART_LETTERS
 									      ")" IS_CODE,
 		[TEXT_FIELDS_WITH_PART] =
-			"SELECT DISTINCT substr(text, 1, instr(text, '.') - 1), '' "
-			"FROM texts INDEXED BY texts_by_folded WHERE instr(folded, ?1)",
+			("SELECT DISTINCT substr(text, 1, instr(text, '.') - 1), '' "
+			 "FROM texts INDEXED BY texts_by_folded WHERE instr(folded, ?1)"),
 	};
 	struct sql_rows r;
 	sql_select(&r, db, query[how], SQL_ARGS(sql_text(part)));
