@@ -154,6 +154,12 @@ static bool is_open(const struct tablets *room, const char *listen, const char *
 	       (!room->host[size] || room->host[size] == ':');
 }
 
+static int refuse_listen_with_proxy(struct fault *f)
+{
+	return fault_set(f, FAULT_USAGE, "use either --listen or --proxy: behind a proxy, phones "
+					 "and tablets connect through the proxy");
+}
+
 int tablets_open(struct web *w, const char *listen, const char *proxy, struct fault *f)
 {
 	char folder[PATH_MAX], address[INET_ADDRSTRLEN] = "";
@@ -161,8 +167,7 @@ int tablets_open(struct web *w, const char *listen, const char *proxy, struct fa
 	if (!listen && !proxy)
 		return 0;
 	if (listen && proxy)
-		return fault_set(f, FAULT_USAGE, "use either --listen or --proxy: behind a proxy, "
-						 "phones and tablets connect through the proxy");
+		return refuse_listen_with_proxy(f);
 	if (is_open(w->room, listen, proxy))
 		return 0;
 	tablets_close(w);
@@ -357,6 +362,8 @@ int tablets_call(const struct web *w, const char *listen, const char *proxy, str
 	char path[1024], ticket[128], host[32];
 	if (!listen && !proxy)
 		return 0;
+	if (listen && proxy)
+		return refuse_listen_with_proxy(f);
 	if (ticket_make(w, ticket, f) < 0)     /* it shows that this person asks */
 		return -1;
 	snprintf(path, sizeof path, "/?call=%s&%s=%s", strrchr(ticket, '=') + 1, proxy ? "proxy" : "listen",

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# trac web reports that --port has no effect while the application runs on another port.
+# While the application runs, trac web reports the options that it cannot apply.
 # rooms: cli/web/web
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
@@ -13,3 +13,5 @@ refused 0 '--port has no effect' trac authority web --no-browser --json --port "
 json_matches ".address | startswith(\"${site:?}/\")" cat "$WORK/out" || fail "$(cat "$WORK/out")"
 exits 0 trac authority web --no-browser --port "${site##*:}"
 [ ! -s "$WORK/err" ] || fail "a warning about the port in use: $(cat "$WORK/err")"
+refused 64 'use either --listen or --proxy' \
+	trac authority web --no-browser --listen 127.0.0.1 --proxy https://atelier.example
