@@ -474,8 +474,10 @@ static void list_file(void *ctx, const Trac__HeldFile *file)
 						      (json_int_t)file->size_bytes, "readers",
 						      (int)file->readers));
 	else
-		fprintf(c->out, _("%s  %10s bytes  shared with %u member(s)\n"), hex,
-			number_text(file->size_bytes, c->french, size), file->readers);
+		fprintf(c->out, dngettext("trac", "%s  %10s bytes  shared with %u member\n",
+					  "%s  %10s bytes  shared with %u members\n",
+					  file->readers),
+			hex, number_text(file->size_bytes, c->french, size), file->readers);
 }
 
 int attach_each(const char *home, void (*tell)(void *ctx, const Trac__HeldFile *file), void *ctx,

@@ -300,9 +300,13 @@ static void judge_old(const struct doctor_facts *d, const struct doctor_old *old
 			  safe(old->folder), d->trac, safe(old->folder), old->since + 1);
 		return;
 	}
-	judge_say(l, FAULT_ABSENT, _("personal data were erased, but may remain in %s older "
-				     "backup(s) in the directory %s"), n,
-		  safe(old->folder));
+	judge_say(l, FAULT_ABSENT,
+		  dngettext("trac",
+			    "personal data were erased, but may remain in %s older backup in the "
+			    "directory %s",
+			    "personal data were erased, but may remain in %s older backups in the "
+			    "directory %s", old->before),
+		  n, safe(old->folder));
 	if (old->dated)
 		judge_advise(l, _("to make a new backup and remove the older ones, run: %sbackup "
 				  "%s --keep %u"), d->trac,

@@ -522,12 +522,14 @@ static int tiles_print(const struct tiled *t, struct fault *f)
 	fprintf(c->out, _("proved: the log %s has a valid signature, which covers %s "
 			  "entries\n"), safe(top->origin),
 		number_text(top->size, c->french, a));
-	fprintf(c->out, _("proved: the latest checkpoint is consistent with %s other "
-			  "checkpoint(s)\n"),
+	fprintf(c->out, dngettext("trac",
+		"proved: the latest checkpoint is consistent with %s other checkpoint\n",
+		"proved: the latest checkpoint is consistent with %s other checkpoints\n",
+		t->others),
 		number_text(t->others, c->french, a));
-	fprintf(c->out, _("proved: the signed root hash matches %s file(s) of hashes (tiles) and "
-			  "%s file(s) of log entries\n"),
-			number_text(t->tiles, c->french, a),
+	fprintf(c->out, _("proved: the signed root hash matches the files of hashes (%s) and the "
+			  "files of log entries (%s)\n"),
+		number_text(t->tiles, c->french, a),
 		number_text(t->bundles, c->french, b));
 	return 0;
 }

@@ -348,8 +348,7 @@ static void write_after_sales(struct visit *v, uint64_t count)
 					  "%s devices are waiting for an after-sales repair",
 					  count),
 				count),
-		     _("Repair these devices and hand them back to their users, but do not wipe "
-		       "them."));
+		     _("Repair each device and return it to its user. Do not wipe it."));
 	ui_row_end(v);
 }
 

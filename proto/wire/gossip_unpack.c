@@ -25,7 +25,7 @@ static int take_fixed(void *to, size_t size, ProtobufCBinaryData from,
 
 static int take_log(struct log_id *to, ProtobufCBinaryData from, struct fault *f)
 {
-	return take_fixed(to->b, LOG_ID_SIZE, from, "a log id", f);
+	return take_fixed(to->b, LOG_ID_SIZE, from, FAULT_WORDS("a log id"), f);
 }
 
 static int take_text(char *to, size_t room, const char *from,
@@ -56,12 +56,12 @@ static int take_greeting(struct gossip *g, const Trac__Greeting *m, struct fault
 	g->greeting.instance = m->instance;
 	g->greeting.twin = m->twin;
 	if (take_text(g->greeting.network, sizeof g->greeting.network, m->network,
-		      "the network's name", f))
+		      FAULT_WORDS("the network's name"), f))
 		return -1;
 	if (take_text(g->greeting.member, sizeof g->greeting.member, m->member,
 		      "the member's name", f))
 		return -1;
-	return take_fixed(g->greeting.digest, HASH_SIZE, m->digest, "the digest", f);
+	return take_fixed(g->greeting.digest, HASH_SIZE, m->digest, FAULT_WORDS("the digest"), f);
 }
 
 static int take_summary(struct gossip_box *box, const Trac__Summary *m, struct fault *f)
@@ -136,7 +136,7 @@ static int take_frame(struct gossip_box *box, const Trac__Frame *m, struct fault
 		entry[i] = span_of(m->entry[i]);
 	for (size_t i = 0; i < m->n_proof; i++) {
 		if (take_fixed(proof + i * HASH_SIZE, HASH_SIZE, m->proof[i],
-			       "a hash of a proof", f))
+			       FAULT_WORDS("a hash of a proof"), f))
 			return -1;
 	}
 	g->frame.start = m->start;
@@ -156,14 +156,17 @@ static int take_letter(struct gossip *g, const Trac__Letter *m, struct fault *f)
 	g->letter.total = m->total;
 	g->letter.code = m->code;
 	g->letter.body = span_of(m->body);
-	if (take_text(g->letter.from, sizeof g->letter.from, m->from, "a member's name", f) ||
-	    take_text(g->letter.to, sizeof g->letter.to, m->to, "a member's name", f) ||
-	    take_fixed(g->letter.sha256, HASH_SIZE, m->sha256, "the hash of a file", f))
+	if (take_text(g->letter.from, sizeof g->letter.from, m->from,
+		      FAULT_WORDS("a member's name"), f) ||
+	    take_text(g->letter.to, sizeof g->letter.to, m->to,
+		      FAULT_WORDS("a member's name"), f) ||
+	    take_fixed(g->letter.sha256, HASH_SIZE, m->sha256,
+		       FAULT_WORDS("the hash of a file"), f))
 		return -1;
 	if (!m->has_signature)   /* a refusal made by a hub has none */
 		return 0;
 	return take_fixed(g->letter.signature, sizeof g->letter.signature, m->signature,
-			  "a signature", f);
+			  FAULT_WORDS("a signature"), f);
 }
 
 static int take_evidence(struct gossip *g, const Trac__Evidence *m, struct fault *f)
@@ -184,7 +187,8 @@ static int take_proof(struct gossip_box *box, const Trac__Proof *m, struct fault
 		return fault_set(f, FAULT_FULL, "not enough memory for a proof of %zu hashes from "
 				 "a peer", m->n_proof);
 	for (size_t i = 0; i < m->n_proof; i++) {
-		if (take_fixed(proof + i * HASH_SIZE, HASH_SIZE, m->proof[i], "a hash of a proof", f))
+		if (take_fixed(proof + i * HASH_SIZE, HASH_SIZE, m->proof[i],
+			       FAULT_WORDS("a hash of a proof"), f))
 			return -1;
 	}
 	g->proof.from = m->from;
@@ -192,7 +196,7 @@ static int take_proof(struct gossip_box *box, const Trac__Proof *m, struct fault
 	g->proof.checkpoint = span_of(m->checkpoint);
 	g->proof.proof_count = (uint32_t)m->n_proof;
 	g->proof.proof = proof;
-	if (take_fixed(g->proof.root, HASH_SIZE, m->root, "the root of a proof", f))
+	if (take_fixed(g->proof.root, HASH_SIZE, m->root, FAULT_WORDS("the root of a proof"), f))
 		return -1;
 	return take_log(&g->proof.log, m->log, f);
 }
@@ -214,7 +218,7 @@ static int take_answer(struct gossip *g, const Trac__Answer *m, struct fault *f)
 	if (!m->has_signature)   /* only the first piece has one */
 		return 0;
 	return take_fixed(g->answer.signature, sizeof g->answer.signature, m->signature,
-			  "a signature", f);
+			  FAULT_WORDS("a signature"), f);
 }
 
 static int take_body(struct gossip_box *box, const Trac__Gossip *m, struct fault *f)
@@ -242,7 +246,7 @@ static int take_body(struct gossip_box *box, const Trac__Gossip *m, struct fault
 	case TRAC__GOSSIP__BODY_BYE:
 		g->bye.code = m->bye->code;
 		return take_text(g->bye.text, sizeof g->bye.text, m->bye->text,
-				 "the reason for closing", f);
+				 FAULT_WORDS("the reason for closing"), f);
 	case TRAC__GOSSIP__BODY_LETTER:
 		return take_letter(g, m->letter, f);
 	case TRAC__GOSSIP__BODY_EVIDENCE:

@@ -215,13 +215,13 @@ static void test_backups_with_an_erased_name(void **state)
 	(void)state;
 	facts.old = (struct doctor_old){ "/var/saved", true, 5, 2 };
 	facts.old_copy = facts.old;
-	only("backup", FAULT_ABSENT, "5 older backup(s) in the directory /var/saved",
+	only("backup", FAULT_ABSENT, "5 older backups in the directory /var/saved",
 	     "run: trac backup /var/saved --keep 3");
 	facts.has_unit = facts.enabled = true;
 	only("backup", FAULT_NONE, "remove them now, run: trac backup /var/saved --keep 3", "");
 	facts.old = (struct doctor_old){ "/var/saved", false, 0, 1 };
 	facts.old_copy = (struct doctor_old){ "/usb", false, 1, 0 };
-	only("copy", FAULT_ABSENT, "1 older backup(s) in the directory /usb",
+	only("copy", FAULT_ABSENT, "1 older backup in the directory /usb",
 	     "with a new one, run: trac backup /usb");
 }
 
