@@ -59,7 +59,7 @@ static int take_greeting(struct gossip *g, const Trac__Greeting *m, struct fault
 		      FAULT_WORDS("the network's name"), f))
 		return -1;
 	if (take_text(g->greeting.member, sizeof g->greeting.member, m->member,
-		      "the member's name", f))
+		      FAULT_WORDS("the member's name"), f))
 		return -1;
 	return take_fixed(g->greeting.digest, HASH_SIZE, m->digest, FAULT_WORDS("the digest"), f);
 }
