@@ -54,6 +54,22 @@ static void serials_are_squeezed(void **state)
 	assert_int_equal(normal(SERIAL, "X1234", "System manufacturer").strength, MEDIUM);
 }
 
+static void result_does_not_depend_on_the_previous_call(void **state)
+{
+	static const char code[] = "10829186210";
+	(void)state;
+	for (int round = 0; round < 2; round++) {
+		assert_string_equal(ident_of(SERIAL, code, "Dell").value, "4Z3F1K2");
+		assert_string_equal(ident_of(SERIAL, code, "Dell").value, "4Z3F1K2");
+		assert_string_equal(ident_of(SERIAL, code, "HP").value, code);
+		assert_true(ident_of(MAC, code, "HP").junk);
+		assert_true(ident_of(SERIAL, "", "HP").junk);
+		assert_string_equal(ident_of(SERIAL, "PF0S0001", "HP").value, "PF0S0001");
+		assert_string_equal(ident_of(LABEL, "A17", "a").scope, "");
+		assert_string_equal(normal(LABEL, "A17", "a").scope, "a");
+	}
+}
+
 static void dell_codes_are_tags(void **state)
 {
 	(void)state;
@@ -435,6 +451,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(serials_are_squeezed),
+		cmocka_unit_test(result_does_not_depend_on_the_previous_call),
 		cmocka_unit_test(dell_codes_are_tags),
 		cmocka_unit_test(bar_codes_lose_their_prefix),
 		cmocka_unit_test(keys_of_gs1_are_checked),
