@@ -27,6 +27,7 @@ FIXED_MS, FIXED_RATIO = 100, 3
 BULK_RATE, BULK_DELAY_MS = 5000, 50
 BYTES_PER_DEVICE = 20000  # generous, because other programs need memory too
 COMMAND_RUNS, PAGE_RUNS = 5, 10  # the kernel counts the time of pages in ticks of 10 ms
+CERTIFICATE_RUNS = 25  # on a shared machine, single runs differ by up to a factor of two
 
 
 class Failed(Exception):
@@ -457,7 +458,7 @@ BULK = {
     'export: all devices': lambda b: b.bulk(['export', 'devices', '-o', 'devices.csv'], b.size),
     'proof: 2,000 devices': lambda b: b.bulk(
         ['proof', '--donor', data.LARGE_DONOR, '--here', '--pending', '--quiet'],
-        data.LARGE_DONATION, COMMAND_RUNS),
+        data.LARGE_DONATION, CERTIFICATE_RUNS),
 }
 
 
