@@ -278,8 +278,15 @@ static void look_at_others(struct confirming *w, const struct ident *lost)
 		for (unsigned i = 0; i < count && !w->refused; i++)
 			compare_event(w, at[i], &s);
 	}
-	const bool tied = s.here && s.there && !s.differ && !ident_is_of_part(lost->kind);
-	if (!w->refused && s.any && !tied)
+	if (w->refused || !s.any)
+		return;
+	if (ident_is_of_part(lost->kind))
+		refuse(w, s.other, FAULT_WORDS("cannot remove the name: it was entered as the "
+					       "serial number of a disk or part, and another "
+					       "workshop relies on it (event %s). Removing it "
+					       "could hide a failed wipe, so it must stay in the "
+					       "logs. Do not enter this name in new events"));
+	else if (!s.here || !s.there || s.differ)
 		refuse(w, s.other, FAULT_WORDS("cannot remove the name yet: it was entered as a "
 					       "device's identifier, and another workshop relies "
 					       "on it (event %s). Removing it would split the "

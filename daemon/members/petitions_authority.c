@@ -37,8 +37,8 @@ int petition_texts(const struct member *m, struct fault *f)
 {
 	const char *why = m->title[0] ? text_refusal("title", m->title) : NULL;
 	if (why)
-		return fault_set(f, FAULT_REFUSED, "the full name (setting title) of member \"%s\" "
-						   "is invalid: %s",
+		return fault_set(f, FAULT_REFUSED, "the full name (the \"title\" setting) of "
+						   "member \"%s\" is invalid: %s",
 						   m->name, why);
 	why = m->structure[0] ? text_refusal("structure", m->structure) : NULL;
 	if (why)

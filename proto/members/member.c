@@ -279,7 +279,7 @@ int member_from(struct member *m, const char *network, const Trac__Member *messa
 	    member_text(m->commune, sizeof m->commune, message->commune,
 			FAULT_WORDS("the commune of the member"), f) ||
 	    member_text(m->title, sizeof m->title, message->title,
-			FAULT_WORDS("the member's full name (setting title)"), f) ||
+			FAULT_WORDS("the member's full name (the \"title\" setting)"), f) ||
 	    member_addresses(m, message->n_address, message->address, f))
 		return -1;
 	if (!message->has_sign_key || message->sign_key.len != KEY_SIZE)

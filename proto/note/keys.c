@@ -103,9 +103,8 @@ int verifier_parse(struct verifier *v, const char *vkey, struct fault *f)
 		return fault_set(f, FAULT_INPUT, "the id in the public key is not hexadecimal: "
 				 "copy it again");
 	if (base64_read(key, sizeof key, second + 1, strlen(second + 1)) != sizeof key)
-		return fault_set(f, FAULT_INPUT, "the last part of the public key is not a key "
-						 "type and 32 bytes in base64: copy the whole key "
-						 "again");
+		return fault_set(f, FAULT_INPUT, "the last part of the public key is damaged or "
+						 "incomplete: copy the whole key again");
 	if (verifier_init(v, name, key[0], key + 1, f))
 		return -1;
 	if (memcmp(id, v->id, sizeof id))

@@ -114,6 +114,15 @@ wait_for 20 "there, too" erase beta
 for node in authority lille alpha beta; do wait_for 60 "$node has the name in no file" silent "$node"; done
 knows 5CG8SHARE3 failure || fail "the failed wipe is lost"
 
+say "a name that two workshops use for a disk stays, and no link to a serial is advised"
+NAME=Marchandeau
+for node in alpha beta; do
+	record "$node" data_erased serial=5CG8SHARE7 maker=HP medium.serial="$NAME" "${failed[@]}"
+done
+wait_for 20 "lille has both" knows_all lille alpha beta
+if erase alpha; then fail "a failed wipe was lost"; fi
+told "serial number of a disk or part.*must stay in the logs"
+
 say "a hub finds who has a name in any text, and can erase none of it"
 record beta received serial=5CG8SHARE6 maker=HP origin=external donor_type=company \
 	device_type=laptop lot="PC Okonkwo"
