@@ -42,8 +42,8 @@ int petition_texts(const struct member *m, struct fault *f)
 						   m->name, why);
 	why = m->structure[0] ? text_refusal("structure", m->structure) : NULL;
 	if (why)
-		return fault_set(f, FAULT_REFUSED, "the organisation (setting structure) of member "
-						   "\"%s\" is invalid: %s", m->name, why);
+		return fault_set(f, FAULT_REFUSED, "the organisation (the \"structure\" setting) "
+						   "of member \"%s\" is invalid: %s", m->name, why);
 	return 0;
 }
 

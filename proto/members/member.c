@@ -275,7 +275,7 @@ int member_from(struct member *m, const char *network, const Trac__Member *messa
 	if (member_text(m->name, sizeof m->name, message->name,
 			FAULT_WORDS("the name of the member"), f) ||
 	    member_text(m->structure, sizeof m->structure, message->structure,
-			FAULT_WORDS("the member's organisation (setting structure)"), f) ||
+			FAULT_WORDS("the member's organisation (the \"structure\" setting)"), f) ||
 	    member_text(m->commune, sizeof m->commune, message->commune,
 			FAULT_WORDS("the commune of the member"), f) ||
 	    member_text(m->title, sizeof m->title, message->title,
