@@ -1,12 +1,17 @@
 #!/usr/bin/env bash
-# Builds the released versions, each once for this user, and prints the folders of their programs,
-# the oldest first. Fails silently if a commit is not in this clone.
+# Builds the released versions, each once for this user. Prints a line for each, the oldest first,
+# with the version and the directory of its programs. Exits with 1 if a commit is not in this clone,
+# and with 2 if one does not build.
 set -euo pipefail
+trap 'exit 2' ERR
 cd "$(dirname "$0")/../.."
 kept=${XDG_CACHE_HOME:-$HOME/.cache}/tracd
 mkdir -p "$kept"
 
-for commit in b72fb37 1593c2cd e0236f94 94e7e1c0; do
+# Two builds were released as 0.3.0.
+versions=(0.1.0=b72fb37 0.2.0=1593c2cd 0.3.0-early=e0236f94 0.3.0=94e7e1c0 1.0.0=64abe51c)
+for version in "${versions[@]}"; do
+	commit=${version#*=}
 	git cat-file -e "$commit^{commit}" 2>/dev/null || exit 1
 	exec 9>"$kept/$commit.lock"
 	flock 9
@@ -36,5 +41,5 @@ for commit in b72fb37 1593c2cd e0236f94 94e7e1c0; do
 		mv "$work/share" "$kept/$commit"
 		rm -rf "$work"
 	fi
-	printf '%s\n' "$kept/$commit/bin"
+	printf '%s %s\n' "${version%=*}" "$kept/$commit/bin"
 done
