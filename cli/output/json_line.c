@@ -41,7 +41,8 @@ static void put_object(json_t *j, FILE *out)
 {
 	putc_unlocked('{', out);
 	for (void *at = json_object_iter(j); at;) {
-		put_string(json_object_iter_key(at), json_object_iter_key_len(at), out);
+		const char *key = json_object_iter_key(at);
+		put_string(key, strlen(key), out);
 		putc_unlocked(':', out);
 		put_value(json_object_iter_value(at), out);
 		at = json_object_iter_next(j, at);

@@ -153,6 +153,17 @@ static struct curl_slist *header_add(struct curl_slist *all, const char *name, c
 	return *value ? libcurl.slist_append(all, line) : all;
 }
 
+/* libcurl passes each header line, without a NUL. "Content-Range: 0-49/120" has the total 120. */
+static size_t parse_total(char *bytes, size_t size, size_t count, void *total)
+{
+	char line[128];
+	snprintf(line, sizeof line, "%.*s", (int)(size * count), bytes);
+	const char *slash = strchr(line, '/');
+	if (slash && strncasecmp(line, "Content-Range:", strlen("Content-Range:")) == 0)
+		*(unsigned long *)total = strtoul(slash + 1, NULL, 10);
+	return size * count;
+}
+
 static int fail_transfer(const struct work *w, CURLcode code, const char *detail, struct fault *f)
 {
 	if (code == CURLE_SSL_CACERT_BADFILE && w->ca_file)
@@ -173,7 +184,6 @@ static int ask_once(struct work *w, const char *path, const char *body, struct a
 	const bool is_item = strchr(path, '/');
 	char detail[CURL_ERROR_SIZE] = "";
 	struct buffer url, answer;
-	struct curl_header *range;             /* "Content-Range: 0-49/120" */
 	struct curl_slist *headers = header_add(NULL, "Content-Type: ", "application/json");
 	headers = *w->session ? header_add(headers, "Session-Token: ", w->session)
 		: header_add(headers, "Authorization: user_token ", w->token);
@@ -186,13 +196,20 @@ static int ask_once(struct work *w, const char *path, const char *body, struct a
 	write_u8(&url, 0);
 	libcurl.easy_reset(w->curl);
 	libcurl.easy_setopt(w->curl, CURLOPT_URL, url.data);
+#if LIBCURL_VERSION_NUM >= 0x075500
 	libcurl.easy_setopt(w->curl, CURLOPT_PROTOCOLS_STR, "http,https");
+#else
+	libcurl.easy_setopt(w->curl, CURLOPT_PROTOCOLS, (long)(CURLPROTO_HTTP | CURLPROTO_HTTPS));
+#endif
 	libcurl.easy_setopt(w->curl, CURLOPT_HTTPHEADER, headers);
 	libcurl.easy_setopt(w->curl, CURLOPT_CONNECTTIMEOUT, (long)CONNECT_SECONDS);
 	libcurl.easy_setopt(w->curl, CURLOPT_TIMEOUT, (long)ANSWER_SECONDS);
 	libcurl.easy_setopt(w->curl, CURLOPT_NOSIGNAL, 1L);
 	libcurl.easy_setopt(w->curl, CURLOPT_WRITEFUNCTION, take_bytes);
 	libcurl.easy_setopt(w->curl, CURLOPT_WRITEDATA, &answer);
+	out->total = 0;
+	libcurl.easy_setopt(w->curl, CURLOPT_HEADERFUNCTION, parse_total);
+	libcurl.easy_setopt(w->curl, CURLOPT_HEADERDATA, &out->total);
 	libcurl.easy_setopt(w->curl, CURLOPT_ERRORBUFFER, detail);
 	if (w->ca_file)
 		libcurl.easy_setopt(w->curl, CURLOPT_CAINFO, w->ca_file);
@@ -203,9 +220,6 @@ static int ask_once(struct work *w, const char *path, const char *body, struct a
 	const CURLcode code = url.failed ? CURLE_URL_MALFORMAT : libcurl.easy_perform(w->curl);
 	libcurl.easy_setopt(w->curl, CURLOPT_ERRORBUFFER, NULL);
 	libcurl.easy_getinfo(w->curl, CURLINFO_RESPONSE_CODE, &out->status);
-	const bool is_part = libcurl.easy_header(w->curl, "Content-Range", 0, CURLH_HEADER, -1,
-						 &range) == CURLHE_OK && strchr(range->value, '/');
-	out->total = is_part ? strtoul(strchr(range->value, '/') + 1, NULL, 10) : 0;
 	out->body = json_loadb((const char *)answer.data, answer.used, JSON_DECODE_ANY, NULL);
 	libcurl.slist_free_all(headers);
 	buffer_clear(&url);

@@ -11,8 +11,8 @@ int libcurl_load(struct fault *f)
 {
 	void *library = dlopen("libcurl.so.4", RTLD_NOW);
 	if (library && LOAD(easy_init) && LOAD(easy_cleanup) && LOAD(easy_reset)
-	    && LOAD(easy_setopt) && LOAD(easy_perform) && LOAD(easy_getinfo) && LOAD(easy_header)
-	    && LOAD(easy_strerror) && LOAD(slist_append) && LOAD(slist_free_all))
+	    && LOAD(easy_setopt) && LOAD(easy_perform) && LOAD(easy_getinfo) && LOAD(easy_strerror)
+	    && LOAD(slist_append) && LOAD(slist_free_all))
 		return 0;
 	return fault_set(f, FAULT_CONFIG,
 			 "cannot load the library libcurl (%s). Install the package libcurl4",

@@ -172,12 +172,20 @@ static int store_review_item(struct old_import *x, struct review_row *row)
 /* One JSON object. */
 static int import_review_item(struct old_import *x, char *line)
 {
+	/* The operators -> and ->> need SQLite 3.38, and Ubuntu 22.04 has 3.37. */
 	static const char fields[] =
-		"SELECT ?1->>'number', ?1->>'state', ?1->>'sha256', ?1->>'kept', ?1->>'line',"
-		" ?1->>'at_ms', ?1->>'file', ?1->>'format', ?1->>'what', ?1->>'why',"
-		" ?1->>'what_parts', ?1->>'why_parts', ?1->>'likely', ?1->>'reason', ?1->>'event',"
-		" ?1->'row' WHERE CASE WHEN json_valid(?1)"
-		" THEN ?1->>'state' IN ('waits', 'accepted', 'dismissed') END";
+		"SELECT"
+		" json_extract(?1, '$.number'), json_extract(?1, '$.state'),"
+		" json_extract(?1, '$.sha256'), json_extract(?1, '$.kept'),"
+		" json_extract(?1, '$.line'), json_extract(?1, '$.at_ms'),"
+		" json_extract(?1, '$.file'), json_extract(?1, '$.format'),"
+		" json_extract(?1, '$.what'), json_extract(?1, '$.why'),"
+		" json_extract(?1, '$.what_parts'), json_extract(?1, '$.why_parts'),"
+		" json_extract(?1, '$.likely'), json_extract(?1, '$.reason'),"
+		" json_extract(?1, '$.event'),"
+		" iif(json_type(?1, '$.row') IS NULL, NULL, json_quote(json_extract(?1, '$.row')))"
+		" WHERE CASE WHEN json_valid(?1)"
+		" THEN json_extract(?1, '$.state') IN ('waits', 'accepted', 'dismissed') END";
 	struct sql_rows r;
 	int rc = 0;
 	sql_select(&r, x->db, fields, SQL_ARGS(sql_text(line)));
