@@ -4,8 +4,9 @@
 #   make demo       run a regional network; KEEP=1 leaves it running until make demo-stop
 #   make screenshots   replace the pictures and the sample certificate in doc/
 #   make loops      the six loops of the study, with expected and computed figures
-#   make check      every test, also under the sanitizers
-#   make lint       clang-format, clang-tidy, flake8 and eslint; part of make check
+#   make check      the quick tests, which need no server, browser or git history
+#   make check-all  those, then make check-rest: linters, sanitizers and all other tests
+#   make lint       clang-format, clang-tidy, flake8 and eslint
 #   make coverage   which lines the tests execute (TESTS=REGEX selects tests)
 #   make fuzz       search for crashes with libFuzzer, for TIME=600 seconds
 #   make sim-long   thousands of seeds of the simulated networks and of a simulated workshop
@@ -15,7 +16,9 @@
 #   make bench      compare the performance with that of other databases
 #   make install    DESTDIR= PREFIX=/usr; make uninstall takes the same files away
 #   make deb        the packages tracd and trac-cli, in build/deb
-#   make repo       an apt repository of them for Debian 12 and 13, signed: doc/HACKING.md
+#   make install-deb   build those packages and install them
+#   make dist       the downloads of a release, in build/dist: the packages and an archive
+#   make repo       an apt repository of the packages for Debian 12 and 13: doc/HACKING.md
 #   make check-installed   those packages on booted machines of Debian 12 and 13
 #
 # Layers are static libraries linked in the order of doc/HACKING.md; .may_include
@@ -38,6 +41,26 @@ JOBS = --jobs=$(shell nproc)
 
 include conf/packages.mk
 
+# The defaults are Debian's paths. The icons and FONT are compiled in; PDF files use the two other
+# fonts if they are installed. The file of Inter has different names in Debian 12 and 13.
+ICONS ?= /usr/share/bootstrap-icons/svg
+FONT ?= $(firstword $(wildcard /usr/share/fonts/truetype/inter-vf/Inter-roman.var.ttf) \
+	/usr/share/fonts/truetype/inter-vf/InterVariable.ttf)
+LIBERATION_FONTS ?= /usr/share/fonts/truetype/liberation
+DEJAVU_FONTS ?= /usr/share/fonts/truetype/dejavu
+PKG_CONFIG ?= pkg-config
+# Recent versions of protobuf-c provide only a plugin for protoc.
+PROTOC ?= $(if $(shell command -v protoc-c),protoc-c,protoc)
+# conf/packages.sh looks for these.
+export ICONS FONT LIBERATION_FONTS PKG_CONFIG
+PACKAGES = CC='$(CC)' conf/packages.sh
+
+libs = $(shell $(PKG_CONFIG) --libs $(1))
+# The headers of all libraries that are present; their warnings are not ours.
+LIBRARY_FLAGS := $(patsubst -I%,-isystem %,$(shell \
+	for name in $$(awk '$$3 ~ /pkg-config|optional/ { print $$4 }' conf/packages.tsv); do \
+		$(PKG_CONFIG) --cflags-only-I $$name; done 2>/dev/null))
+
 WARNINGS = -Wall -Wextra -Wshadow -Wstrict-prototypes -Wmissing-prototypes \
 	-Wswitch-enum -Wformat=2 -Wvla -Wundef -Wno-format-nonliteral $(WERROR)
 STRICT = -Wconversion -Wno-sign-conversion
@@ -51,7 +74,7 @@ OPTIMIZE = -O0 --coverage -fprofile-update=atomic -DSANDBOX_SANITIZED
 LDFLAGS += --coverage
 endif
 # reproducible builds: the output must not depend on the build folder
-CPPFLAGS += -ffile-prefix-map=$(CURDIR)=. -D_GNU_SOURCE -I. -I$(BUILD)/gen \
+CPPFLAGS += -ffile-prefix-map=$(CURDIR)=. -D_GNU_SOURCE -I. -I$(BUILD)/gen $(LIBRARY_FLAGS) \
 	-DTRAC_VERSION='"$(VERSION)"'
 CFLAGS += -std=c11 -g $(OPTIMIZE) -fstack-protector-strong -fPIE -pthread
 LDFLAGS += -pie -Wl,-z,relro,-z,now -pthread
@@ -82,28 +105,30 @@ STORE_A = $(BUILD)/libstore.a $(PROTO_A)
 # trac web writes its pages with daemon/pages
 CLI_A = $(BUILD)/libcli.a $(BUILD)/libdaemon.a $(STORE_A)
 ALL_A = $(BUILD)/libdaemon.a $(BUILD)/libcore.a $(STORE_A)
-PROTO_L = -lsodium -lnettle -lprotobuf-c -lutf8proc
-STORE_L = -llmdb -lsqlite3 $(PROTO_L)
-CLI_L = -ljansson -lconfuse -lqrencode -lzint -lhpdf -lpng -lxlsxwriter -lexpat -lzip -lz \
-	-levent_core -levent_extra -levent_openssl -lssl -lcrypto -lm
-# tracd-sql needs libpq, and nothing else does: where its header is missing, the rest is built
-PQ = /usr/include/postgresql
-SQL := $(if $(wildcard $(PQ)/libpq-fe.h),tracd-sql)
-$(if $(SQL),,$(info tracd-sql is left out, because libpq-dev is missing: make packages installs it))
+PROTO_L = $(call libs,libsodium nettle libprotobuf-c libutf8proc)
+STORE_L = $(call libs,lmdb sqlite3) $(PROTO_L)
+DAEMON_L = $(STORE_L) $(call libs,libevent_core libconfuse libseccomp)
+# zint and libharu have no pkg-config files. That of libxlsxwriter is unusable in Debian 13.
+CLI_L = $(call libs,jansson libconfuse libqrencode libpng expat libzip zlib \
+	libevent_core libevent_extra libevent_openssl openssl) -lxlsxwriter -lzint -lhpdf -lm
+# tracd-sql needs libpq, and nothing else does: where it is missing, the rest is built
+SQL := $(shell $(PKG_CONFIG) --exists libpq 2>/dev/null && echo tracd-sql)
 # what tracd, trac and systemd start themselves
 HELPERS = $(addprefix $(BUILD)/bin/,tracd-net tracd-http trac-all $(SQL))
-PROGRAMS = $(BUILD)/bin/tracd $(BUILD)/bin/trac $(HELPERS)
+PROGRAMS = $(addprefix $(BUILD)/bin/,tracd tracd-run trac) $(HELPERS)
 FRENCH = $(BUILD)/locale/fr/LC_MESSAGES/trac.mo
 
 COMPLETION = $(addprefix $(BUILD)/completion/,trac.bash _trac trac.fish)
 
 all: $(PROGRAMS) $(FRENCH) $(COMPLETION)
+	@$(if $(SQL),:,echo "tracd-sql was not built, because the library libpq is missing")
 
 # --- rules -------------------------------------------------------------------
 .SECONDARY:
 .DELETE_ON_ERROR:
 # The store holds integers as they are in memory and is mapped as a whole.
 $(BUILD)/machine:
+	@$(PACKAGES) --check $(BUILD_PACKAGES)
 	@mkdir -p $(@D)
 	@echo __SIZEOF_POINTER__ __BYTE_ORDER__ | $(CC) $(CFLAGS) -E -P - | grep -qx '8 1234' || { \
 		echo "tracd needs a 64-bit little-endian machine, such as amd64 or arm64;" \
@@ -112,7 +137,7 @@ $(BUILD)/machine:
 $(BUILD)/gen/%.pb-c.c $(BUILD)/gen/%.pb-c.h: %.proto | $(BUILD)/machine
 	@mkdir -p $(@D)
 	$(call tell,PROTO,$<)
-	$(Q)protoc-c -I proto/wire --c_out=$(BUILD)/gen/proto/wire $<
+	$(Q)$(PROTOC) -I proto/wire --c_out=$(BUILD)/gen/proto/wire $<
 
 DATA = $(sort $(wildcard conf/data/*.tsv))
 $(BUILD)/gen/%.c: %.tsv conf/data/embed.awk
@@ -134,6 +159,9 @@ $(BUILD)/obj/%.o: %.c | $(GEN_H)
 	@mkdir -p $(@D)
 	$(call tell,CC,$<)
 	$(Q)$(CC) $(CPPFLAGS) $(CFLAGS) $(WARNINGS) -MD -MP -c -o $@ $<
+
+$(BUILD)/obj/cli/output/pdf.o check-clang lint: CPPFLAGS += \
+	-DLIBERATION_FONTS='"$(LIBERATION_FONTS)"' -DDEJAVU_FONTS='"$(DEJAVU_FONTS)"'
 
 # what names the version is compiled again for each
 $(call obj,$(shell grep -rl --include=*.c TRAC_VERSION cli daemon tests)): conf/debian/changelog
@@ -161,26 +189,30 @@ include store/private/private.mk
 $(BUILD)/bin/tracd: $(call obj,daemon/main.c) $(ALL_A)
 	@mkdir -p $(@D)
 	$(call tell,LINK,$@)
-	$(Q)$(CC) $(LDFLAGS) -o $@ $^ $(STORE_L) -levent_core -lconfuse -lseccomp
+	$(Q)$(CC) $(LDFLAGS) -o $@ $^ $(DAEMON_L)
+$(BUILD)/bin/tracd-run: systemd/tracd-run.sh
+	$(Q)install -D $< $@
 $(BUILD)/bin/tracd-net: $(call obj,$(net_SRC)) $(BUILD)/libdaemon.a $(BUILD)/libwire.a
 	@mkdir -p $(@D)
 	$(call tell,LINK,$@)
-	$(Q)$(CC) $(LDFLAGS) -o $@ $^ -lzmq -lprotobuf-c -levent_core -lseccomp
+	$(Q)$(CC) $(LDFLAGS) -o $@ $^ $(call libs,libzmq libprotobuf-c libevent_core libseccomp)
 $(BUILD)/bin/tracd-http: $(call obj,$(http_SRC)) $(BUILD)/libdaemon.a $(BUILD)/liblife.a \
 		$(BUILD)/libwire.a
 	@mkdir -p $(@D)
 	$(call tell,LINK,$@)
-	$(Q)$(CC) $(LDFLAGS) -o $@ $^ -levent_core -levent_extra -lseccomp -lprotobuf-c
+	$(Q)$(CC) $(LDFLAGS) -o $@ $^ \
+		$(call libs,libevent_core libevent_extra libseccomp libprotobuf-c)
 # trac starts fast because it loads few libraries; its own digest takes precedence over liblog's
 $(BUILD)/bin/trac: $(call obj,cli/main.c proto/tree/digest_light.c) $(BUILD)/libcli.a $(STORE_A)
 	@mkdir -p $(@D)
 	$(call tell,LINK,$@)
-	$(Q)$(CC) $(LDFLAGS) -o $@ $^ -lsqlite3 -lsodium -lprotobuf-c -lutf8proc -ljansson -lconfuse
+	$(Q)$(CC) $(LDFLAGS) -o $@ $^ \
+		$(call libs,sqlite3 libsodium libprotobuf-c libutf8proc jansson libconfuse)
 $(BUILD)/bin/trac-all: $(call obj,cli/main_all.c) $(CLI_A)
 	@mkdir -p $(@D)
 	$(call tell,LINK,$@)
 	$(Q)$(CC) $(LDFLAGS) -o $@ $^ $(STORE_L) $(CLI_L)
-$(FRENCH): cli/fr.po cli/fr-stored.po
+$(FRENCH): cli/fr.po cli/fr-stored.po | $(BUILD)/machine
 	@mkdir -p $(@D)
 	$(call tell,MSGFMT,$<)
 	$(Q)cat $^ | msgfmt --check -o $@ -
@@ -205,22 +237,24 @@ include tests/tests.mk
 
 # --- for users ---------------------------------------------------------------
 packages:
-	@conf/packages.sh $(BUILD_PACKAGES)
+	@$(PACKAGES) $(BUILD_PACKAGES)
 packages-check:
-	@conf/packages.sh $(BUILD_PACKAGES) $(CHECK_PACKAGES)
+	@$(PACKAGES) $(BUILD_PACKAGES) $(CHECK_PACKAGES)
+packages-check-all:
+	@$(PACKAGES) $(BUILD_PACKAGES) $(CHECK_ALL_PACKAGES)
 packages-deb:
-	@conf/packages.sh $(BUILD_PACKAGES) $(DEB_PACKAGES)
+	@$(PACKAGES) $(BUILD_PACKAGES) $(DEB_PACKAGES)
 packages-bench:
-	@conf/packages.sh $(BUILD_PACKAGES) $(BENCH_PACKAGES)
+	@$(PACKAGES) $(BUILD_PACKAGES) $(BENCH_PACKAGES)
 
-demo: packages
-	@conf/packages.sh $(DEMO_PACKAGES)
+demo:
+	@$(PACKAGES) $(BUILD_PACKAGES) $(DEMO_PACKAGES)
 	@$(MAKE) $(JOBS) --silent --no-print-directory all
 	@tests/demo/run.sh $(BUILD)
 demo-stop:
 	@tests/demo/stop.sh
-screenshots: packages-check
-	@conf/packages.sh $(SCREENSHOT_PACKAGES)
+screenshots: packages-check-all
+	@$(PACKAGES) $(SCREENSHOT_PACKAGES)
 	@$(MAKE) $(JOBS) --silent --no-print-directory all
 	@BUILD=$(BUILD) tests/web/screenshots.sh
 
@@ -240,7 +274,7 @@ MANUAL = $(filter-out doc/man,$(shell find doc -depth -type d))
 # installed files and their folders; those of systemd do not depend on PREFIX
 define laid
 	$(call put,755,$(PREFIX)/bin,$(BUILD)/bin/trac)
-	$(call put,755,$(PREFIX)/sbin,$(BUILD)/bin/tracd)
+	$(call put,755,$(PREFIX)/sbin,$(BUILD)/bin/tracd $(BUILD)/bin/tracd-run)
 	$(call put,755,$(PREFIX)/libexec/tracd,$(HELPERS))
 	$(call put,644,$(PREFIX)/share/locale/fr/LC_MESSAGES,$(FRENCH))
 	$(call put,644,$(PREFIX)/share/doc/tracd,README.md LICENSE)
@@ -292,19 +326,31 @@ deb: packages-deb
 	@sed -i '1s/) [A-Za-z]*/$(STAMP)$(FOR)) unstable/' $(DEB)/debian/changelog
 	@cd $(DEB) && env -u MAKEFLAGS -u BUILD BUILT=$(abspath $(BUILD)) \
 		DEB_BUILD_OPTIONS=noautodbgsym dpkg-buildpackage --build=binary --no-sign \
-		$(ARCH:%=--host-arch=%)
+		$(ARCH:%=--host-arch=%) \
+		$(if $(filter-out file,$(origin ICONS) $(origin FONT)),--no-check-builddeps)
 	@rm -r $(DEB)
 	@ls $(BUILD)/deb/*.deb
+install-deb: deb
+	@$(PACKAGES) $(RUNTIME_PACKAGES) $(abspath $(BUILD))/deb/*.deb
+	@echo "tracd is installed. To set up a workshop, run: sudo trac init"
+
+dist: deb
+	@$(PACKAGES) $(DIST_PACKAGES)
+	@rm -rf $(BUILD)/dist && mkdir $(BUILD)/dist
+	@cp $(BUILD)/deb/*.deb $(BUILD)/dist
+	@conf/archive.sh $(BUILD)/dist
+	@cd $(BUILD)/dist && sha256sum * >SHA256SUMS
+	@ls -d $(BUILD)/dist/*
 
 # A release has its number alone.
 REPO ?= $(BUILD)/repo
 repo:
-	@conf/packages.sh $(REPO_PACKAGES)
+	@$(PACKAGES) $(REPO_PACKAGES)
 	@VERSION='$(VERSION)' STAMP='$(if $(EARLY),$(STAMP))' \
 		conf/repo/run.sh $(BUILD) $(REPO) $(SUITE)
 
 clean:
 	rm -rf $(BUILD)
 
-.PHONY: all packages packages-check packages-deb packages-bench demo vocabulary man
-.PHONY: demo-stop screenshots install uninstall deb repo clean
+.PHONY: all packages packages-check packages-check-all packages-deb packages-bench vocabulary man
+.PHONY: demo demo-stop screenshots install uninstall deb install-deb dist repo clean

@@ -79,9 +79,9 @@ run_in() {
 	leave_groups "tracd-$$-$name"
 }
 
-# boot NAME: boots the machine and waits until systemd has started everything
+# boot NAME [OPTION...]: boots the machine and waits until systemd has started everything
 boot() {
-	(contain "$1" --boot) >"$WORK/$1.log" 2>&1 </dev/null &
+	(contain "$@" --boot) >"$WORK/$1.log" 2>&1 </dev/null &
 	BOOTED[$1]=$!
 	wait_for "$1 boots" is_up "$1" || fail "$(tail -n 5 "$WORK/$1.log")"
 }

@@ -35,8 +35,8 @@
 #define GAP (3 * MM)
 
 /* Liberation Sans has almost the widths of Helvetica, which replaces it if it is not installed. */
-#define MAIN_FONTS "/usr/share/fonts/truetype/liberation/LiberationSans-"
-#define WIDE_FONTS "/usr/share/fonts/truetype/dejavu/DejaVuSans"
+#define MAIN_FONTS LIBERATION_FONTS "/LiberationSans-"
+#define WIDE_FONTS DEJAVU_FONTS "/DejaVuSans"
 static const struct {
 	const char *standard, *main, *wide;
 } font_names[2] = {

@@ -7,9 +7,8 @@ $(SQL_TEXTS): $(sort $(wildcard cli/sql/*.sql))
 		echo "const char sql_$$(basename $$file .sql)[] ="; \
 		sed 's/[\\"]/\\&/g; s/.*/"&\\n"/' $$file; echo ';'; \
 	done > $@
-$(BUILD)/obj/cli/sql/%.o: CPPFLAGS += -I$(PQ)
 $(BUILD)/bin/tracd-sql: $(call obj,$(sql_SRC)) $(SQL_TEXTS:$(BUILD)/gen/%.c=$(BUILD)/obj/gen/%.o) \
 		$(BUILD)/libcli.a $(STORE_A)
 	@mkdir -p $(@D)
 	$(call tell,LINK,$@)
-	$(Q)$(CC) $(LDFLAGS) -o $@ $^ -lpq -ljansson -lconfuse $(STORE_L)
+	$(Q)$(CC) $(LDFLAGS) -o $@ $^ $(call libs,libpq jansson libconfuse) $(STORE_L)

@@ -86,8 +86,9 @@ json_t *barcodes_find(struct span grey, unsigned long width, unsigned long heigh
 	}
 	if (!load_zbar()) {
 		fault_set(f, FAULT_ABSENT,
-			  "this browser cannot read bar codes by itself. Install the package "
-			  "libzbar0 on the workshop's computer, which will then read them");
+			  "this browser cannot read bar codes by itself. The workshop's computer "
+			  "can read them after this command: "
+			  "sudo apt install --no-install-recommends libzbar0");
 		return NULL;
 	}
 	void *scanner = zbar.image_scanner_create(), *image = zbar.image_create();

@@ -7,12 +7,11 @@ BENCH_PROGRAMS = $(addprefix $(BENCH)/,client crowd many year peer_pg peer_sqlit
 FIGURES_STORE ?= $(BENCH)/figures.store
 FIGURES_EVENTS ?= 4000000
 
-$(BUILD)/obj/tests/bench/peer_pg.o: CPPFLAGS += -I/usr/include/postgresql
 $(BENCH)/client: $(call obj,tests/bench/client.c tests/bench/control.c) $(BENCH_COMMON) \
 		$(BUILD)/libwire.a
 	@mkdir -p $(@D)
 	$(call tell,LINK,$@)
-	$(Q)$(CC) $(LDFLAGS) -o $@ $^ -lprotobuf-c
+	$(Q)$(CC) $(LDFLAGS) -o $@ $^ $(call libs,libprotobuf-c)
 $(BENCH)/peer_pg: $(call obj,tests/bench/peer_pg.c) $(BENCH_COMMON) $(BUILD)/libwire.a
 	@mkdir -p $(@D)
 	$(call tell,LINK,$@)
@@ -48,7 +47,7 @@ $(BENCH)/year: $(call obj,tests/bench/year.c) $(COUNTRY) $(STORE_A)
 $(BENCH)/figures: $(call obj,tests/bench/figures.c) $(COUNTRY) $(ALL_A)
 	@mkdir -p $(@D)
 	$(call tell,LINK,$@)
-	$(Q)$(CC) $(LDFLAGS) -o $@ $^ $(STORE_L) -levent_core -lconfuse -lseccomp
+	$(Q)$(CC) $(LDFLAGS) -o $@ $^ $(DAEMON_L)
 
 # How long the figures and the first page of a hub take; the store is made once, in some minutes
 bench-figures: $(BENCH)/figures
@@ -67,7 +66,7 @@ bench: packages-bench
 $(BUILD)/callgrind/tracd: $(call obj,tests/bench/unconfined.c daemon/main.c) $(ALL_A)
 	@mkdir -p $(@D)
 	$(call tell,LINK,$@)
-	$(Q)$(CC) $(LDFLAGS) -o $@ $^ $(STORE_L) -levent_core -lconfuse -lseccomp
+	$(Q)$(CC) $(LDFLAGS) -o $@ $^ $(DAEMON_L)
 	@ln -sf $(abspath $(addprefix $(BUILD)/bin/,tracd-net tracd-http)) $(@D)
 	@echo $(lastword $(CC)) $$($(CC) -dumpversion) $$($(CC) -dumpmachine) $(OPTIMIZE) \
 		>$(@D)/compiler
@@ -82,7 +81,7 @@ budgets: all $(BUILD)/callgrind/tracd $(BENCH)/client
 # not analysed by clang: headers that are installed only for the benchmark
 CLANG_SRC := $(filter-out tests/bench/peer_%.c tests/bench/crowd.c,$(CLANG_SRC))
 
-# A year of France into one hub; make check does a hundredth of it
+# A year of France into one hub; make check-all does a hundredth of it
 YEAR_EVENTS ?= 43000000
 year: all $(BENCH)/year $(BENCH)/many
 	@tests/bench/year.sh $(BUILD) $(YEAR_EVENTS)

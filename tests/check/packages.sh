@@ -1,14 +1,16 @@
 #!/bin/bash
 # conf/packages.sh waits while another program holds the locks of apt, as on a new desktop that
-# updates itself. apt works in a folder of this test, where no package can be found.
+# updates itself. It survives a broken source, and without apt it names what is missing. apt works
+# in a folder of this test, where no package can be found.
 # usage: packages.sh [ROOT]
 . "$(dirname "$0")/lib.sh"
-[ "$(id -u)" -eq 0 ] || { echo "packages.sh: not root, so waiting for apt was not tried"; exit 0; }
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
-mkdir -p "$work"/{dpkg,lists/partial,cache/archives/partial,parts}
+mkdir -p "$work"/{bin,no-apt,dpkg,lists/partial,cache/archives/partial,parts}
 : >"$work/dpkg/status"
+ln -s /usr/bin/env "$work/bin/sudo" # This apt needs no root.
+PATH=$work/bin:$PATH
 cat >"$work/apt.conf" <<END
 Dir::State "$work"; Dir::State::status "$work/dpkg/status"; Dir::Cache "$work/cache";
 Dir::Etc::sourcelist "/dev/null"; Dir::Etc::sourceparts "$work/parts"; Dir::Etc::parts "$work/parts";
@@ -31,4 +33,24 @@ APT_CONFIG=$work/apt.conf conf/packages.sh no-such-package >"$work/said" 2>&1
 grep -q 'waiting until' "$work/said" || tell conf/packages.sh "does not say that it waits"
 grep -q 'Unable to locate package no-such-package' "$work/said" ||
 	tell conf/packages.sh "does not go on when apt is free again: $(cat "$work/said")"
+
+echo 'deb cdrom:[Debian GNU/Linux 12 DVD]/ bookworm main' >"$work/parts/dvd.list"
+APT_CONFIG=$work/apt.conf conf/packages.sh no-such-package >"$work/said" 2>&1
+grep -A 9 'warning: apt could not update' "$work/said" | grep -q 'Unable to locate package' ||
+	tell conf/packages.sh "stops at a broken source: $(cat "$work/said")"
+
+# A system with all programs except apt's.
+find /usr/bin/ -mindepth 1 ! -name 'apt*' ! -name 'dpkg*' -exec ln -s -t "$work/no-apt" {} +
+without_apt() { env -u MAKEFLAGS PATH="$work/no-apt" make -s BUILD="$work/build" "$@" 2>&1; }
+without_apt packages-check "$work/build/machine" >"$work/said" ||
+	tell conf/packages.sh "fails without apt, although nothing is missing: $(cat "$work/said")"
+rm -r "$work/no-apt/msgfmt" "$work/build"
+for target in all demo check; do
+	PKG_CONFIG_LIBDIR=$work without_apt $target ICONS=/no/icons >"$work/said" &&
+		tell Makefile "make $target succeeds without its requirements"
+	for missing in 'program msgfmt' 'library libsodium' /no/icons; do
+		grep -q "$missing" "$work/said" ||
+			tell Makefile "make $target does not name the $missing: $(cat "$work/said")"
+	done
+done
 verdict

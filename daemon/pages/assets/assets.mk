@@ -1,17 +1,13 @@
 # The stylesheet, logo and font of all pages, compiled in because tracd-http may open no file.
-# The icons and the font come from Debian's packages bootstrap-icons and fonts-inter-variable.
+# The icons and the font are the system's: ICONS and FONT in the Makefile.
 ASSETS = daemon/pages/assets
-ICONS = /usr/share/bootstrap-icons/svg
-# The font file has different names in Debian 12 and 13.
-FONTS = /usr/share/fonts/truetype/inter-vf
-FONT = $(firstword $(wildcard $(FONTS)/Inter-roman.var.ttf) $(FONTS)/InterVariable.ttf)
-$(FONTS)/%:
-	@echo "$@ is missing: run make packages" >&2; exit 1
+$(FONT): | $(BUILD)/machine
+	@[ -e $@ ] || $(PACKAGES) --check fonts-inter-variable
 
 # The file is replaced only if it differs, so that a change of a page does not relink tracd.
 $(BUILD)/gen/$(ASSETS)/icons.css: $(ASSETS)/icons.sh $(ASSETS)/style.css \
 		$(wildcard cli/web/*.[ch] cli/web/*.js daemon/pages/*.[ch] daemon/http/*.c) \
-		daemon/pages/verify/page.html
+		daemon/pages/verify/page.html | $(BUILD)/machine
 	@mkdir -p $(@D)
 	$(Q)$< $(ICONS) $(filter-out $<,$^) >$@.new
 	$(Q)if cmp -s $@.new $@; then rm $@.new; else mv $@.new $@; fi
