@@ -61,7 +61,7 @@ bool home_has_unit(const char *home)
 	static const char *const unit[] = {
 		"/usr/lib/systemd/system/tracd.service", "/etc/systemd/system/tracd.service",
 	};
-	return home_is_service(home) &&
+	return home_is_service(home) && access("/run/systemd/system", F_OK) == 0 &&
 	       (access(unit[0], F_OK) == 0 || access(unit[1], F_OK) == 0);
 }
 
@@ -76,8 +76,7 @@ const char *home_start_command(const char *home, char out[COMMAND_MAX])
 	if (home_has_unit(home))
 		snprintf(out, COMMAND_MAX, "%ssystemctl start tracd", home_sudo());
 	else if (home_is_service(home))
-		snprintf(out, COMMAND_MAX, "%s tracd --home %s", *home_sudo()
-			 ? "sudo -u " SERVICE_USER : "runuser -u " SERVICE_USER " --", home);
+		snprintf(out, COMMAND_MAX, "%stracd-run --background", home_sudo());
 	else
 		snprintf(out, COMMAND_MAX, "tracd --home %s", home);
 	return out;

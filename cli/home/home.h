@@ -34,7 +34,7 @@ int home_refuse(const char *home, enum home_state s, struct fault *f);
 int home_check_gone(const char *home, struct fault *f);
 
 bool home_is_service(const char *home);
-/* Whether the service's unit is installed and this is its home. */
+/* Whether systemd runs, the service's unit is installed, and this is its home. */
 bool home_has_unit(const char *home);
 
 /* Prefix for commands that need root: "sudo ", or "" if the user is root. */

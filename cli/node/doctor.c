@@ -279,8 +279,11 @@ static void judge_age(const struct doctor_facts *d, const struct saved *s, struc
 	if (s->at_ms)
 		judge_say(l, FAULT_NONE, _("days since the last backup: %s; that backup is in %s"),
 			  number_text((uint64_t)(age / DAY_MS), d->french, n), safe(s->folder));
-	else
+	else if (d->has_unit)
 		judge_say(l, FAULT_NONE, _("the first backup is due tonight"));
+	else
+		judge_say(l, FAULT_NONE, _("no backup has been made yet"));
+	l->is_notice = !s->at_ms && !d->has_unit;
 }
 
 /* The command makes a new one first, and removes none that has what the new one lacks. Those of the

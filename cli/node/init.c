@@ -895,7 +895,7 @@ static void print_standalone(struct context *c, const struct plan *p, bool start
 	if (!started)
 		fprintf(c->out, _("To start the node, run: %s\n"),
 				home_start_command(c->home, start));
-	if (home_has_unit(c->home))
+	if (home_is_service(c->home))
 		wrap_format(c->out, "%s\n", _("To open the app, choose \"Workshop (trac)\" in the desktop "
 					      "menu, or run: trac web"));
 	else

@@ -297,7 +297,7 @@ static void print_advice(const struct context *c, const struct home *h, bool is_
 			    c->home, command);
 	else
 		wrap_format(c->out, _("To open the app, run: %sweb\n"),
-			    home_has_unit(c->home) ? "trac " : command);
+			    home_is_service(c->home) ? "trac " : command);
 }
 
 static int finish(struct context *c, const struct join *j, struct fault *f)

@@ -8,8 +8,11 @@
 
 #include "cli/home/home.h"
 #include "cli/output/lang.h"
+#include "cli/output/person.h"
 #include "cli/output/program.h"
 #include "cli/output/said.h"
+#include "cli/output/wrap.h"
+#include "store/files/beside.h"
 
 #define OUTPUT_MAX 4096
 
@@ -41,14 +44,32 @@ static void add_caller(const struct context *c)
 		said_print(added ? c->out : c->err, "", text);
 }
 
+/* A script starts tracd in its own way, as it had to with released versions. */
+static int start_without_systemd(const struct context *c)
+{
+	static const char *const place[] = { "../../sbin/tracd-run", "tracd-run", NULL };
+	char program[PATH_MAX], command[COMMAND_MAX];
+	if (c->json || c->quiet || !person_is_there(c->out) || !beside_find(place, program)
+	    || setenv("TRAC_HOME", c->home, 1) < 0
+	    || !succeeds((const char *const[]){ program, "--background", NULL }))
+		return 0;
+	wrap_format(c->out,
+		    _("tracd is running. This machine does not use systemd, so after each boot "
+		      "run: %s\n"),
+		    home_start_command(c->home, command));
+	return 1;
+}
+
 int service_start(const struct context *c, struct fault *f)
 {
-	if (getuid() != 0 || !home_has_unit(c->home) || access("/run/systemd/system", F_OK) < 0)
+	if (getuid() != 0 || !home_is_service(c->home))
 		return 0;
 	/* the home was created as its owner */
 	if (seteuid(0) < 0 || setegid(0) < 0)
 		return 0;
 	add_caller(c);
+	if (!home_has_unit(c->home))
+		return start_without_systemd(c);
 	if (!succeeds((const char *const[]){ "systemctl", "start", "tracd", NULL }))
 		return fault_set(f, FAULT_UNAVAILABLE,
 				 "the node was created, but its service did not start. "

@@ -8,8 +8,9 @@
  * Adds the user who ran sudo to the service's group, starts the service unless it runs, and prints
  * what was done. Returns 1 if the service runs, or -1 if it failed to start.
  *
- * Returns 0 and changes nothing unless root calls it for the installed home under systemd. The
- * caller then prints home_start_command().
+ * Changes nothing unless root calls it for the installed home. Without systemd, it starts the node
+ * only for a person at a terminal. In these cases it returns 0, and the caller prints
+ * home_start_command().
  */
 int service_start(const struct context *c, struct fault *f);
 

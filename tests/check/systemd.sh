@@ -44,6 +44,14 @@ for unit in tracd.service tracd-backup.service tracd-publish.service tracd-api.s
 	echo "$said" | tail -n 1
 done
 
+# Without systemd, tracd-run must run the commands and conditions of the timers' services.
+script=$(tr -d '"' <systemd/tracd-run.sh |
+	sed 's|[$]home|/var/lib/tracd|g; s|[$]backups|/var/backups/tracd|g')
+while read -r command; do
+	[[ $script = *"$command"* ]] || tell systemd/tracd-run.sh "it does not run: $command"
+done < <(sed -En 's|^Exec[A-Za-z]*=[^ ]*/||p' systemd/tracd-{backup,copy,publish,alert}.service |
+	sed 's| --home /var/lib/tracd||')
+
 said=$(systemd-sysusers --root="$tree" "$tree"/usr/lib/sysusers.d/tracd.conf 2>&1)
 grep -q '^tracd:' "$tree"/etc/passwd || tell systemd/tracd.sysusers "made no user: $said"
 if [ "$(id -u)" -eq 0 ]; then

@@ -15,6 +15,7 @@ marie() { at alone runuser -u marie -- sh -ec "cd /home/marie; $1"; }
 
 installs() {
 	at alone sh -ec 'apt install --yes /srv/deb/*.deb sudo
+		if dpkg-query --show | grep -E "magick|ghostscript"; then exit 1; fi
 		useradd --create-home marie
 		echo "marie ALL=(ALL) NOPASSWD: ALL" >/etc/sudoers.d/marie'
 }
@@ -61,7 +62,8 @@ joins() {
 
 ip link set lo up
 cp -a "$WORK/debian" "$WORK/alone"
-boot alone
+# Some system containers forbid namespaces, and the units must start there too.
+boot alone --system-call-filter='~unshare'
 step "a lone workshop installs the packages" installs
 step "after trac init, its user records and certifies without a new login" certifies
 step "a donor verifies the certificate with the workshop's key" donor_verifies

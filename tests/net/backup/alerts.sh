@@ -27,7 +27,7 @@ start_workshop
 mount -t tmpfs none /mnt
 rm "$WORK/alpha/last-copy"
 echo 'backup_copy = "/mnt/copies"' >>"$WORK/alpha/tracd.conf"
-doctor_prints 'ok  copy'
+doctor_prints '!   copy .*no backup has been made'
 
 say "a failed copy is reported at once, until one succeeds"
 refused 69 'does not exist' trac alpha backup --copy

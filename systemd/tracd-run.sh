@@ -1,0 +1,74 @@
+#!/bin/bash
+# Runs a node where systemd does not: tracd itself, and the jobs of the timers in this directory.
+# usage: tracd-run [--background]    $TRAC_HOME is the data directory (/var/lib/tracd)
+set -eu
+self=$(realpath "$0")
+PATH=${self%/*}:${self%/*/*}/bin:$PATH
+home=$(realpath -m "${TRAC_HOME:-/var/lib/tracd}")
+export TRAC_HOME=$home
+if [ "$home" = "$(realpath -m /var/lib/tracd)" ]; then
+	backups=/var/backups/tracd log=/var/log/tracd.log
+else
+	backups=$home.backups log=$home.log
+fi
+
+is_running() { trac status &>/dev/null; }
+
+start_in_background() {
+	! is_running || return 0
+	setsid "$self" </dev/null &>>"$log" &
+	until is_running; do
+		kill -0 $! 2>/dev/null || { tail -n 5 "$log" >&2; return 1; }
+		sleep 0.2
+	done
+}
+
+back_up() {
+	[ ! -e "$backups/$(date +%F)" ] || return 0
+	nice trac backup "$backups" --keep 7 --keep-days 30 && nice trac backup --copy --quiet
+}
+
+# A node publishes on each 10th that follows its creation, which is when authority.vkey was written.
+publish() {
+	local due
+	due=$(date -u -d "$(date -u -d '9 days ago 6 hours ago' +%Y-%m-10) 06:00" +@%s)
+	grep -Eq '^ *role *= *.?(hub|authority)' "$home/tracd.conf" &&
+		grep -Eq '^ *(role *= *.?hub|http_public *=.*:)' "$home/tracd.conf" &&
+		[ -z "$(find "$home"/{authority.vkey,publication} -newermt "$due" 2>/dev/null)" ] &&
+		nice trac indicators --publish "$home/publication"
+}
+
+# Runs beside tracd, which takes over the process id of this script. A job that has failed, or that
+# was due while the machine was off, runs within the hour.
+run_jobs() {
+	local hour=
+	set +e
+	until is_running; do
+		kill -0 $$ 2>/dev/null || return
+		sleep 1
+	done
+	while kill -0 $$ 2>/dev/null; do
+		if [ "$hour" != "$(date +%F%H)" ]; then
+			hour=$(date +%F%H)
+			back_up
+			publish
+		fi
+		timeout 60 trac status --tell
+		timeout 60 tail --pid=$$ -f /dev/null
+	done
+}
+
+case ${1:-} in
+'') ;;
+--background) start_in_background; exit ;;
+--help) sed -n 's/^# usage:/usage:/p' "$self"; exit ;;
+*) sed -n 's/^# usage:/usage:/p' "$self" >&2; exit 64 ;;
+esac
+cd /
+if [ "$UID" -eq 0 ] && [ -d "$home" ] && [ ! -O "$home" ]; then
+	exec setpriv --reuid "$(stat -c %u "$home")" --regid "$(stat -c %g "$home")" --clear-groups \
+		--no-new-privs "$self"
+fi
+umask 0077
+run_jobs &
+exec tracd
