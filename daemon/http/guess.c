@@ -28,21 +28,43 @@ struct guess {
 	int64_t at_ms;
 };
 
-/* The network of the address that the proxy names last in X-Forwarded-For: the first 24 bits of an
- * IPv4 address, 48 of an IPv6 one. Requests without the header share one. */
+/* Reads an IPv4 or IPv6 address; the former becomes ::ffff:a.b.c.d. */
+static bool parse_address(const char *text, struct in6_addr *out)
+{
+	*out = (struct in6_addr){ .s6_addr = { [10] = 0xff, [11] = 0xff } };
+	return inet_pton(AF_INET, text, out->s6_addr + 12) == 1 ||
+	       inet_pton(AF_INET6, text, out) == 1;
+}
+
+/* A proxy runs on this machine, in another container or on the local network. */
+static bool may_be_proxy(const struct in6_addr *a)
+{
+	const uint32_t v4 = get_u32(a->s6_addr + 12);
+	if (!IN6_IS_ADDR_V4MAPPED(a))
+		return IN6_IS_ADDR_LOOPBACK(a) || (a->s6_addr[0] & 0xfe) == 0xfc;
+	/* 127/8, 10/8, 172.16/12 and 192.168/16 */
+	return v4 >> 24 == 127 || v4 >> 24 == 10 || v4 >> 20 == 0xac1 || v4 >> 16 == 0xc0a8;
+}
+
+/* The visitor's network: the first 24 bits of an IPv4 address, 48 of an IPv6 one. The address is
+ * the last one in X-Forwarded-For if a proxy may have sent it, and otherwise the connection's. */
 static uint64_t network_of(struct evhttp_request *r)
 {
 	const char *list = evhttp_find_header(evhttp_request_get_input_headers(r),
 					      "X-Forwarded-For");
 	const char *last = list ? strrchr(list, ',') : NULL;
-	uint8_t address[16] = { 0 };
-	last = last ? last + 1 : list ? list : "";
-	last += strspn(last, " ");
-	if (inet_pton(AF_INET, last, address) == 1)
-		return hash_number(get_u32(address) >> 8);
-	if (inet_pton(AF_INET6, last, address) != 1)
+	struct in6_addr address, forwarded;
+	char *peer = NULL;
+	ev_uint16_t port;
+	evhttp_connection_get_peer(evhttp_request_get_connection(r), &peer, &port);
+	if (!peer || !parse_address(peer, &address))
 		return 0;
-	return hash_number(get_u64(address) >> 16 | UINT64_C(1) << 60);
+	last = last ? last + 1 : list ? list : "";
+	if (may_be_proxy(&address) && parse_address(last + strspn(last, " "), &forwarded))
+		address = forwarded;
+	if (IN6_IS_ADDR_V4MAPPED(&address))
+		return hash_number(get_u32(address.s6_addr + 12) >> 8);
+	return hash_number(get_u64(address.s6_addr) >> 16 | UINT64_C(1) << 60);
 }
 
 /* A label is the same one however it is typed. */

@@ -70,6 +70,9 @@ struct answer {
 struct door {
 	struct http *http;
 	bool is_public;
+	/* The address is not loopback. Other machines may use any name for it, so the Host header
+	 * is not checked. */
+	bool is_exposed;
 	struct evhttp *server;         /* NULL: not open */
 	char host[ADDRESS_MAX + 1];    /* configured address, without the port */
 	uint16_t port;
@@ -94,7 +97,7 @@ struct http {
 
 /* --- server.c --- */
 
-/* Binds host:port, which must be a loopback address, and sets host and port of d. */
+/* Binds host:port, and sets host and port of d. Only the public listener may leave loopback. */
 int door_open(struct http *h, struct door *d, const char *host, uint16_t port, struct fault *f);
 void door_close(struct door *d);
 

@@ -43,7 +43,7 @@ static bool host_is_ours(const struct door *d, struct evhttp_request *r)
 static void on_request(struct evhttp_request *r, void *arg)
 {
 	struct door *d = arg;
-	if (host_is_ours(d, r))
+	if (d->is_exposed || host_is_ours(d, r))
 		route(d, r);
 	else if (d->is_public)
 		show_refusal(d->http, r, 403, "Ce site ne porte pas ce nom. Son administrateur doit "
@@ -67,11 +67,13 @@ static bool is_loopback(const char *host)
 	return inet_pton(AF_INET6, host, &v6) == 1 && IN6_IS_ADDR_LOOPBACK(&v6);
 }
 
-/* Converts [::1] and localhost to plain addresses. */
+/* Converts [::1], localhost and * to plain addresses. */
 static void host_plain(char *to, size_t room, const char *host)
 {
 	if (strcmp(host, "localhost") == 0)
 		host = "127.0.0.1";
+	if (strcmp(host, "*") == 0)
+		host = "0.0.0.0";
 	size_t size = strlen(host);
 	if (size > 2 && host[0] == '[' && host[size - 1] == ']')
 		snprintf(to, room, "%.*s", (int)(size - 2), host + 1);
@@ -93,7 +95,8 @@ int door_open(struct http *h, struct door *d, const char *host, uint16_t port, s
 {
 	d->http = h;
 	host_plain(d->host, sizeof d->host, host);
-	if (!is_loopback(d->host))
+	d->is_exposed = !is_loopback(d->host);
+	if (d->is_exposed && !d->is_public)
 		return fault_set(f, FAULT_CONFIG, "the setting http accepts only a loopback "
 				 "address, not %s. Use 127.0.0.1 or [::1]", host);
 	d->server = evhttp_new(h->base);
@@ -111,8 +114,8 @@ int door_open(struct http *h, struct door *d, const char *host, uint16_t port, s
 	evhttp_set_gencb(d->server, on_request, d);
 	d->guests.bound = evhttp_bind_socket_with_handle(d->server, d->host, port);
 	if (!d->guests.bound)
-		return fault_set(f, FAULT_BUSY, "cannot listen for HTTP on %s:%u. Check that no "
-				 "other program uses this port",
+		return fault_set(f, FAULT_BUSY, "cannot listen for HTTP on %s:%u. Check that this "
+				 "machine has that address, and that no other program uses the port",
 				 host, port);
 	d->port = bound_port(d->guests.bound);
 	return 0;

@@ -46,7 +46,7 @@ bool setting_is_host_port(const char *text)
 	return is_host_port(text, 0, true);
 }
 
-static bool is_api(const char *text)
+static bool is_listener(const char *text)
 {
 	return *text == '\0' || setting_is_host_port(text);
 }
@@ -205,11 +205,10 @@ const struct setting settings_table[] = {
 		      "a free port), or an empty value to disable this listener"),
 	  NULL, 0, is_http, FIELD(http) },
 	{ "http_public", SETTING_TEXT, "bytes", 0, ADDRESS_MAX, "", NULL,
-	  "The loopback address that serves only the public pages, for a reverse proxy that "
+	  "The address that serves only the public pages, usually for a reverse proxy that "
 	  "publishes them at public_url. Requires the setting http",
-	  FAULT_WORDS("a local address (127.0.0.1:port, [::1]:port or localhost:port; port 0 picks "
-		      "a free port), or an empty value to disable this listener"),
-	  NULL, 0, is_http, FIELD(http_public) },
+	  FAULT_WORDS("host:port, *:port for all interfaces, or nothing"),
+	  NULL, 0, is_listener, FIELD(http_public) },
 	{ "pages", SETTING_TEXT, "bytes", 0, PAGES_MAX, "figures devices verify", NULL,
 	  "The public pages to serve: figures (the indicators) at /, devices at /d/LABEL, verify "
 	  "at /verify",
@@ -250,7 +249,7 @@ const struct setting settings_table[] = {
 	{ "api", SETTING_TEXT, "bytes", 0, ADDRESS_MAX, "", NULL,
 	  "The address at which trac api serves other programs and wiping benches",
 	  FAULT_WORDS("host:port, *:port for all interfaces, or nothing"),
-	  NULL, 0, is_api, FIELD(api.listen) },
+	  NULL, 0, is_listener, FIELD(api.listen) },
 	{ "api_certificate", SETTING_TEXT, "bytes", 0, PROGRAM_MAX, "", NULL,
 	  "The TLS certificate chain of trac api. If empty, a self-signed certificate is used",
 	  FAULT_WORDS("the absolute path of a PEM file, or nothing"),

@@ -359,7 +359,7 @@ static void the_sample_is_the_table_and_parses(void **state)
 
 	FILE *in = open_sample();
 	if (!in) {
-		print_message("conf/tracd.conf.sample is not here: not compared\n");
+		print_message("missing: conf/tracd.conf.sample, so it was not compared\n");
 	} else {
 		size_t got = fread(checked_in, 1, sizeof checked_in - 1, in);
 		checked_in[got] = '\0';
