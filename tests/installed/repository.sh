@@ -24,10 +24,10 @@ close_repository() {
 	gpgconf --kill all
 }
 
-# The first commands of doc/install.md, at the address of this server, without sudo and questions
+# The repository's commands in doc/install.md, for this server, without sudo and questions
 # shellcheck disable=SC2016  # fences of Markdown
 commands_to_install() {
-	sed -n '/^```sh$/,/^```$/{//!p; /^```$/q}' doc/install.md |
+	sed -n '/^\. .etc.os-release/,/^```$/{/^```$/q; p}' doc/install.md |
 		sed "s|https://ADDRESS|http://$WEB|; s/sudo //g; s/apt install/& --yes/"
 }
 installs_from_repository() {
@@ -88,7 +88,7 @@ goes_further_back() {
 			s/(trac-cli \(= )[^)]*/\10.3.0~20261222072511/' "$old/DEBIAN/control"
 		# this package stands for a version that leaves the comments alone
 		find "$old/DEBIAN" -name postinst \
-			-exec sed -i 's/^if grep -qs .^#0.*/if false; then/' {} +
+			-exec sed -i 's/^if grep -qsE .^#.*/if false; then/' {} +
 		dpkg-deb --build -Znone "$old" "$WORK/atelier/srv/older"
 		rm -r "$old"
 	done

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Builds the packages on each release of Debian, installs them on booted machines
-# of that release and runs alone.sh and story.sh there. Needs root or sudo.
+# of that release and runs the stories there. Then tests the container image. Needs root or sudo.
 # usage: run.sh BUILD SUITE...	(STAMP: what follows the version; STORIES: only these scripts)
 set -euo pipefail
 cd "$(dirname "$0")/../.."
@@ -9,8 +9,8 @@ BUILT=$(realpath -m "$1") KEPT=$(realpath -m "$1")/installed
 HERE=$(. /etc/os-release && echo "$VERSION_CODENAME")
 mkdir -p "$KEPT"	# by who runs this, who can then remove it
 # the packages for the release of this machine hold the programs that make check has tested
-if [[ " ${*:2} " = *" $HERE "* && -z ${HAS_PACKAGES:-} ]]; then
-	make deb BUILD="$BUILT" >"$KEPT/deb.log" 2>&1 || { tail -n 30 "$KEPT/deb.log"; exit 1; }
+if [ -z "${HAS_PACKAGES:-}" ]; then
+	make dist BUILD="$BUILT" >"$KEPT/deb.log" 2>&1 || { tail -n 30 "$KEPT/deb.log"; exit 1; }
 	export HAS_PACKAGES=1
 fi
 if [ "$(id -u)" -ne 0 ]; then
@@ -19,7 +19,7 @@ if [ "$(id -u)" -ne 0 ]; then
 fi
 WORK=$(mktemp -d "${TMPDIR:-/var/tmp}/tracd-installed-XXXXXX")
 shift
-export KEPT WORK
+export KEPT WORK DIST=$BUILT/dist STORIES=${STORIES:-archive alone network story container}
 . conf/machine.sh
 trap 'rm -rf --one-file-system "$WORK"' EXIT
 
@@ -54,19 +54,24 @@ play() {
 	echo "ok      the packages are built, and lintian finds no error"
 	prepare "$1"
 	echo "Debian $1: machines boot, with nothing but loopback between them"
-	for story in ${STORIES:-alone network story}; do
+	for story in ${STORIES/container/}; do
+		# The archive needs at least the C library of the machine that built it.
+		[ "$story:$1:$HERE" != archive:bookworm:trixie ] || continue
 		unshare --net "tests/installed/$story.sh" "$1"
 	done
 }
 
 passed=0 failed=0
-for suite; do
+# count COMMAND...: runs a command, and counts its steps
+count() {
 	set +e
-	(set -e; play "$suite") 2>&1 | tee "$WORK/said"
+	(set -e; "$@") 2>&1 | tee "$WORK/said"
 	[ "${PIPESTATUS[0]}" -eq 0 ] || failed=$((failed + 1))
 	passed=$((passed + $(grep -c '^ok ' "$WORK/said")))
 	set -e
 	rm -rf --one-file-system "${WORK:?}"/*
-done
+}
+[ "$STORIES" = container ] || for suite; do count play "$suite"; done
+[[ $STORIES != *container* ]] || count tests/installed/container.sh
 printf '\n%d passed, %d failed\n' "$passed" "$failed"
 [ "$failed" -eq 0 ] && [ "$passed" -gt 0 ]
