@@ -5,6 +5,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "cli/home/client.h"
 #include "cli/home/group.h"
 #include "cli/output/files.h"
 #include "cli/output/screen.h"
@@ -144,7 +145,9 @@ static int run_verb(struct context *c, const struct verb *v, int argc, char **ar
 		c->out = c->err;               /* the file stands alone there */
 	else if (v->paged && !c->json)
 		pager_start();
-	int rc = v->run(c, &a, f);
+	if (!v->serves)
+		client_begin_operation();
+	const int rc = client_end_operation(v->run(c, &a, f), f);
 	pager_end();
 	return rc;
 }

@@ -143,5 +143,6 @@ const struct verb verb_api = {
 		"  trac api --listen 127.0.0.1:8440"),
 	.json = "{\"url\", \"fingerprint\": SHA-256 of the certificate, or null}, once it listens",
 	.option = option,
+	.serves = true,
 	.run = run,
 };

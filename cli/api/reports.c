@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "cli/files/agent.h"
+#include "cli/home/client.h"
 #include "cli/import/inbox.h"
 
 extern const char api_shredos_script[]; /* shredos.sh; see api.mk */
@@ -34,6 +35,8 @@ static int store(struct api_call *call, const struct agent_request *request, str
 	buffer_clear(&upload.body);
 	if (added < 0)
 		return -1;
+	/* The report is stored. If tracd has missed its failed wipes, tracd-inbox records them. */
+	client_begin_operation();
 	if (request->message == AGENT_XML_INVENTORY)
 		return reply_to_agent(call, request, f);
 	/* glpi-agent requires the key "status". */

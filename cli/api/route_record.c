@@ -177,7 +177,7 @@ static int record_events(struct recording *r, struct fault *f)
 	for (unsigned i = 0; rc == 0 && i < r->count; i++)
 		rc = add_event(r, &r->event[i], f);
 	/* If this fails too, its event comes before the one that failed above. */
-	if (r->batch.client.fd >= 0 && r->batch.count && batch_send(&r->batch, f) < 0)
+	if (batch_send(&r->batch, f) < 0)
 		rc = -1;
 	if (rc == 0)
 		return 0;

@@ -7,6 +7,7 @@
 
 #include "cli/api/connection.h"
 #include "cli/api/route.h"
+#include "cli/home/client.h"
 #include "cli/home/typed.h"
 #include "cli/output/clock.h"
 
@@ -166,7 +167,8 @@ static int read_body(struct api_call *call, struct buffer *body)
 static int call_handler(struct api_call *call, struct fault *f)
 {
 	typed_withhold(call->route->scope == TOKEN_READ);
-	return call->route->handle(call, f);
+	client_begin_operation();
+	return client_end_operation(call->route->handle(call, f), f);
 }
 
 static void dispatch(struct api_call *call)

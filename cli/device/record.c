@@ -275,7 +275,7 @@ static int finish(struct recording *r, bool stream, int rc, struct fault *f)
 	struct fault later = { 0 };
 	struct batch *b = &r->batch;
 	char words[WORDS_MAX] = "";
-	if (b->client.fd >= 0 && batch_send(b, &later) < 0 && rc == 0)
+	if (batch_send(b, &later) < 0 && rc == 0)
 		rc = fault_take(f, later.code, later.text, later.parts);
 	const unsigned line = b->stopped_at ? b->stopped_at : b->count ? b->line[0] : r->line;
 	if (!b->member[0])

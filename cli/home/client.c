@@ -26,6 +26,41 @@
 /* Interval between attempts to reconnect. */
 #define AGAIN_MS 100
 
+static struct {
+	bool is_open, has_reply;
+	struct fault loss; /* FAULT_NONE: no request was lost */
+} operation;
+
+void client_begin_operation(void)
+{
+	memset(&operation, 0, sizeof operation);
+	operation.is_open = true;
+}
+
+int client_check_operation(struct fault *f)
+{
+	if (!operation.loss.code)
+		return 0;
+	*f = operation.loss;
+	return -1;
+}
+
+int client_end_operation(int rc, struct fault *f)
+{
+	/* The caller's fault may be the loss itself, with more context. */
+	if ((rc == 0 || f->code != operation.loss.code) && client_check_operation(f) < 0)
+		rc = -1;
+	memset(&operation, 0, sizeof operation);
+	return rc;
+}
+
+/* A request that is too large to send is the caller's error, not a loss. */
+static void note_loss(const struct fault *f)
+{
+	if (operation.is_open && !operation.loss.code && f->code != FAULT_LIMIT)
+		operation.loss = *f;
+}
+
 static int refuse_connect(struct client *c, const char *path, int why, struct fault *f)
 {
 	enum home_state s = home_state(c->home);
@@ -59,7 +94,12 @@ static int reach(struct client *c, struct fault *f)
 int client_open(struct client *c, const char *home, struct fault *f)
 {
 	*c = (struct client){ .fd = -1, .home = home };
-	return reach(c, f);
+	if (client_check_operation(f) < 0)
+		return -1;
+	const int rc = reach(c, f);
+	if (rc < 0 && operation.has_reply)
+		note_loss(f);
+	return rc;
 }
 
 void client_close(struct client *c)
@@ -214,6 +254,7 @@ static Trac__Reply *receive_reply(struct client *c, int64_t deadline, struct buf
 		return NULL;
 	}
 	Trac__Reply *reply = unpack_reply(bytes, size, bundle, f);
+	operation.has_reply = true;
 	return reply ? typed_reply(c->home, reply) : NULL;
 }
 
@@ -240,12 +281,10 @@ static int reach_again(struct client *c, int64_t deadline, struct fault *f)
 	return rc;
 }
 
-static Trac__Reply *ask_patiently(struct client *c, const Trac__Request *request,
-				  struct buffer *bundle, struct fault *f)
+static Trac__Reply *ask_again(struct client *c, const Trac__Request *request, struct buffer *bundle,
+			      struct fault *f)
 {
-	Trac__Reply *reply = ask_now(c, request, bundle, f);
-	if (reply || !c->repeats || f->code != FAULT_UNAVAILABLE)
-		return reply;
+	Trac__Reply *reply = NULL;
 	const int64_t deadline = clock_steady_ms() + CLIENT_BACK_MS;
 	if (isatty(STDERR_FILENO))   /* clears the line of a progress bar */
 		fprintf(stderr, "\r\033[K%s\n", _("tracd is not responding: waiting for it ..."));
@@ -255,6 +294,21 @@ static Trac__Reply *ask_patiently(struct client *c, const Trac__Request *request
 		c->repeated++;
 		reply = ask_now(c, request, bundle, f);
 	}
+	return reply;
+}
+
+static Trac__Reply *ask_patiently(struct client *c, const Trac__Request *request,
+				  struct buffer *bundle, struct fault *f)
+{
+	if (client_check_operation(f) < 0) {
+		client_close(c);
+		return NULL;
+	}
+	Trac__Reply *reply = ask_now(c, request, bundle, f);
+	if (!reply && c->repeats && f->code == FAULT_UNAVAILABLE)
+		reply = ask_again(c, request, bundle, f);
+	if (!reply)
+		note_loss(f);
 	return reply;
 }
 
@@ -269,6 +323,8 @@ static unsigned ask_all_now(struct client *c, const Trac__Request *request, unsi
 {
 	struct fault ignored;                  /* client_ask() finds out again */
 	unsigned done = 0;
+	if (client_check_operation(&ignored) < 0)
+		return 0;
 	if (send_requests(c, request, count, clock_steady_ms() + CLIENT_WAIT_MS, &ignored) == 0) {
 		Trac__Reply *r;
 		while (done < count

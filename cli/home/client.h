@@ -45,6 +45,17 @@ struct client {
 	unsigned repeated;  /* number of repeated requests */
 };
 
+/*
+ * An operation is one command, API request, page, or line of trac scan. Once it has lost a request,
+ * whatever it concludes may be wrong: its later requests fail at once, and so does the operation,
+ * even if the caller ignored the error. An operation that never reached tracd has lost nothing.
+ */
+void client_begin_operation(void);
+/* Returns -1 and sets f if the operation has lost a request. Call it before writing a result. */
+int client_check_operation(struct fault *f);
+/* Takes the operation's own result and fault, and returns its final ones. */
+int client_end_operation(int rc, struct fault *f);
+
 /* If tracd does not run, the fault is FAULT_UNAVAILABLE and its text says how to start it. */
 int client_open(struct client *c, const char *home, struct fault *f);
 void client_close(struct client *c);   /* may be called on a closed client */

@@ -165,6 +165,19 @@ static int attach_proofs(struct import *i, struct import_file *log, const struct
 	return 0;
 }
 
+/* One request records a new final event and retracts the provisional failures that it replaces. A
+ * later import could not complete the retraction, because it finds the final event recorded. */
+static int replace_provisional(struct import *i, struct import_file *file, const struct fields *l,
+			       const struct wipe_ids *ids, struct fault *f)
+{
+	const uint64_t before = i->batch.recorded;
+	if (import_add(i, l, ids->id[WIPE_FINAL], f) < 0
+	    || evidence_retract_failure(i, ids, ids->id[WIPE_FINAL], f) < 0)
+		return -1;
+	import_told(file, i->batch.recorded > before);
+	return 0;
+}
+
 /* Records the final event of a run, and closes its item. -1 with the client open: *f is the
  * question to a person. */
 static int erasure_send(struct import *i, struct import_file *file, const struct host *h,
@@ -191,7 +204,8 @@ static int erasure_send(struct import *i, struct import_file *file, const struct
 			|| attach_proofs(i, file, e, &l, f) < 0))
 		rc = -1;
 	if (rc == 0 && !whose.is_told)
-		rc = import_send(i, file, &l, whose.ids.id[WIPE_FINAL], f);
+		rc = whose.is_recorded ? import_send(i, file, &l, whose.ids.id[WIPE_FINAL], f)
+				       : replace_provisional(i, file, &l, &whose.ids, f);
 	/* nobody is asked about a wipe that is recorded */
 	if ((rc < 0 || whose.is_told) && whose.is_recorded && b->client.fd >= 0) {
 		import_told(file, false);
@@ -200,13 +214,12 @@ static int erasure_send(struct import *i, struct import_file *file, const struct
 	fields_clear(&whose.device);
 	fields_clear(&l);
 	struct waiting_item *item = rc == 0 ? import_waits(i, file, e->line) : NULL;
+	const uint64_t final = b->next - (b->recorded - recorded); /* the first new entry */
 	if (item && b->recorded > recorded)
-		waiting_became(item, member_reference(b->member, b->epoch, b->next - 1, reference));
+		waiting_became(item, member_reference(b->member, b->epoch, final, reference));
 	else if (item)
 		waiting_done(&i->review, &item->hash, item->line);
-	if (rc < 0 || b->recorded == recorded)
-		return rc;
-	return evidence_retract_failure(i, &whose.ids, whose.ids.id[WIPE_FINAL], f);
+	return rc;
 }
 
 /* Has the erasure wait: "erasure of S21H... (SAMSUNG ...): partial: ...". The file tells the first

@@ -65,6 +65,7 @@ static int send_events(struct import *i, struct import_file *file, struct fault 
 	return 0;
 }
 
+/* Adds the retraction to the batch. */
 static int retract(struct import *i, const uint8_t id[EVENT_ID_SIZE],
 		   const uint8_t replacement[EVENT_ID_SIZE], struct fault *f)
 {
@@ -81,7 +82,7 @@ static int retract(struct import *i, const uint8_t id[EVENT_ID_SIZE],
 	if (rc == 0
 	    && (add_date(clock_now_ms(), &l, f) < 0
 		|| import_id(i, "corrected", &h, 1, &timeless, own, f) < 0
-		|| import_add(i, &l, own, f) < 0 || batch_send(&i->batch, f) < 0))
+		|| import_add(i, &l, own, f) < 0))
 		rc = -1;
 	fields_clear(&l);
 	return rc;
@@ -334,8 +335,9 @@ int evidence_retract_disks(struct import *i, const struct report *inventory,
 	report_clear(&listed);
 	if (!is_recorded)
 		return rc;
-	return made_id_ask(&i->batch.client, &made, id, f) < 0 ? -1
-							       : retract(i, id, replacement, f);
+	if (made_id_ask(&i->batch.client, &made, id, f) < 0 || retract(i, id, replacement, f) < 0)
+		return -1;
+	return batch_send(&i->batch, f);
 }
 
 /* --- runs that are no success --- */
@@ -422,7 +424,7 @@ int evidence_retract_failure(struct import *i, const struct wipe_ids *ids,
 		if (ids->is_recorded[k] && retract(i, ids->id[k], replacement, f) < 0)
 			return -1;
 	}
-	return 0;
+	return batch_send(&i->batch, f);
 }
 
 int evidence_record(struct import *i, struct import_file *file, const struct found_device *device,

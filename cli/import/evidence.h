@@ -64,7 +64,8 @@ int evidence_record_failure(struct import *i, struct import_file *file, const st
  * it is. */
 int evidence_record(struct import *i, struct import_file *file, const struct found_device *device,
 		    struct fault *f);
-/* Retracts the provisional failures of a run, which the event with that id replaces. */
+/* Retracts the provisional failures of a run, which the event with that id replaces. Sends the
+ * batch, in which that event may still wait. */
 int evidence_retract_failure(struct import *i, const struct wipe_ids *ids,
 			     const uint8_t replacement[EVENT_ID_SIZE], struct fault *f);
 /* Retracts the provisional event of an inventory about that device, likewise. */

@@ -185,6 +185,9 @@ int import_wait(struct import *i, struct import_file *file, unsigned line, const
 		file->state = FILE_WAITS;
 		return 0;
 	}
+	/* The doubt may come from a lost request, which no person can answer. */
+	if (client_check_operation(f) < 0)
+		return -1;
 	const struct waiting_item *before = import_waits(i, file, line);
 	struct waiting_item like = {
 		.hash = before ? before->hash : file->hash, .kept = file->kept,

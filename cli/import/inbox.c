@@ -72,7 +72,8 @@ static int record_failures(struct context *c, struct private_db *db, struct inbo
 			rc = record_file_failures(i, file, f);
 	}
 	import_destroy(i);
-	if (rc < 0 || inbox_reports_clear_urgent(db, r->number, f) < 0)
+	if (rc < 0 || client_check_operation(f) < 0
+	    || inbox_reports_clear_urgent(db, r->number, f) < 0)
 		return fault_prefix(f, "report %lld", (long long)r->number);
 	r->state = INBOX_WAITING;
 	return 0;
@@ -287,7 +288,7 @@ static int import_reports(struct context *c, struct private_db *db, const struct
 	i->own_disks = own_disks;
 	int rc = -1;
 	if (load_reports(i, db, all, f) == 0 && files_group(i, f) == 0 && import_record(i, f) == 0
-	    && attach_waiting(i, f) == 0)
+	    && attach_waiting(i, f) == 0 && client_check_operation(f) == 0)
 		rc = finish_reports(db, all, out, f);
 	out->recorded = i->batch.recorded;
 	out->known = i->batch.known_before + i->batch.repeated;

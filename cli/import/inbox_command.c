@@ -285,5 +285,6 @@ const struct verb verb_inbox_watch = {
 	.option = watch_option,
 	.least = 1,
 	.most = 1,
+	.serves = true,
 	.run = run_watch,
 };

@@ -13,6 +13,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "cli/home/client.h"
 #include "cli/import/inbox.h"
 #include "cli/output/clock.h"
 #include "cli/output/lang.h"
@@ -150,6 +151,12 @@ static int scan(struct spool *s, int parent, const char *path, const char *bench
 	return 0;
 }
 
+static int record_failures(struct context *c, struct fault *f)
+{
+	client_begin_operation();
+	return client_end_operation(inbox_record_failures(c, f), f);
+}
+
 int inbox_watch(struct context *c, const char *directory, bool once, struct fault *f)
 {
 	struct spool s = { .c = c };
@@ -159,7 +166,7 @@ int inbox_watch(struct context *c, const char *directory, bool once, struct faul
 		rc = scan(&s, AT_FDCWD, directory, NULL, f);
 		json_decref(s.before);
 		s.before = s.now;
-		if (rc == 0 && round % (RETRY_MS / 1000) == 0 && inbox_record_failures(c, f) < 0) {
+		if (rc == 0 && round % (RETRY_MS / 1000) == 0 && record_failures(c, f) < 0) {
 			if (once)
 				rc = -1;
 			else

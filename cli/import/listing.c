@@ -489,7 +489,7 @@ static int read_rows(struct listing *i, struct fault *f)
 	}
 	/* the rows before a failure are good */
 	struct fault later = { .code = FAULT_NONE };
-	if (b->client.fd >= 0 && batch_send(b, &later) < 0 && rc >= 0)
+	if (batch_send(b, &later) < 0 && rc >= 0)
 		rc = fault_take(f, later.code, later.text, later.parts);
 	progress_end(&p);
 	return rc < 0 ? -1 : 0;
@@ -940,7 +940,7 @@ int json_lines_record(struct import *i, struct import_file *file, struct fault *
 	held_close(&r.members);
 	json_decref(r.linked);
 	/* record the valid lines before an invalid one */
-	if (b->client.fd >= 0 && batch_send(b, &later) < 0 && rc == 0) {
+	if (batch_send(b, &later) < 0 && rc == 0) {
 		*f = later;
 		rc = -1;
 	}

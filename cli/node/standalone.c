@@ -209,6 +209,7 @@ static int follow(const char *home, const char *network, const char *member, str
 	client_close(&running);
 	client_reload(home, &ignored);
 	while (!follows && clock_now_ms() < end_ms) {
+		client_begin_operation(); /* tracd closes its connections when it reopens */
 		Trac__Reply *r = client_ask_plain(home, TRAC__REQUEST__BODY_STATUS,
 						  TRAC__REPLY__BODY_STATUS, &ignored);
 		follows = r && r->status->network && !strcmp(r->status->network, network)

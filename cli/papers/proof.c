@@ -400,7 +400,8 @@ static int make(struct proof_work *w, const struct arguments *a, struct fault *f
 	if (proof_choice_read(&w->choice, a, home, clock_now_ms(), f) < 0 || read_frame(w, a, f) < 0
 	    || ask_member(w, f) < 0 || proof_look_up(w, f) < 0 || await_signature(w, a, f) < 0
 	    || proof_ask_pairs(w, f) < 0 || attest(w, a, f) < 0 || proof_fill(w, a, f) < 0
-	    || make_paths(w, out ? out : ".", f) < 0 || sign(w, f) < 0)
+	    || make_paths(w, out ? out : ".", f) < 0 || sign(w, f) < 0
+	    || client_check_operation(f) < 0)
 		return -1;
 	w->replaces = access(w->pdf_path, F_OK) == 0 || access(w->bundle_path, F_OK) == 0;
 	/* write the bundle first, so that the PDF never exists without the file that it names */

@@ -574,6 +574,27 @@ static void prompt(struct scan *b)
 	}
 }
 
+static enum talk_act run_line(struct scan *b, const char *text, size_t size)
+{
+	struct fault lost;
+	client_begin_operation();
+	const enum talk_act act = take_line(b, text, size);
+	if (act == TALK_LOOKUP)
+		scan_look(b);
+	else if (act == TALK_SEND)
+		send_pending(b);
+	else if (act == TALK_RECALL)
+		recall(b);
+	else if (act == TALK_VOID)
+		take_back(b);
+	else if (act == TALK_ALL)
+		open_all(b);
+	/* The steps above report their own errors. */
+	if (client_end_operation(0, &lost) < 0 && act == TALK_ASK)
+		talk_say_fault(&lost, &b->out);
+	return act;
+}
+
 static int talk(struct scan *b, struct fault *f)
 {
 	struct lines l;
@@ -599,17 +620,7 @@ static int talk(struct scan *b, struct fault *f)
 		}
 		if (!isatty(STDIN_FILENO))
 			write_format(&b->out, "\n");   /* the Enter that a terminal echoes */
-		act = take_line(b, text, size);
-		if (act == TALK_LOOKUP)
-			scan_look(b);
-		else if (act == TALK_SEND)
-			send_pending(b);
-		else if (act == TALK_RECALL)
-			recall(b);
-		else if (act == TALK_VOID)
-			take_back(b);
-		else if (act == TALK_ALL)
-			open_all(b);
+		act = run_line(b, text, size);
 	}
 	lines_close(&l);
 	flush(b);
@@ -680,5 +691,5 @@ const struct verb verb_scan = {
 		     "them.\n\n"
 		     "Example:\n"
 		     "  trac scan --lot MAIRIE-7"),
-	.option = option, .run = run,
+	.option = option, .serves = true, .run = run,
 };

@@ -11,6 +11,7 @@
 #include <event2/http.h>
 #include <event2/keyvalq_struct.h>
 
+#include "cli/home/client.h"
 #include "cli/home/typed.h"
 #include "cli/output/text.h"
 #include "cli/scan/history.h"
@@ -213,7 +214,8 @@ static int page_work(void *arg, FILE *out, struct fault *f)
 	/* All queries of the page share this connection to the private database. */
 	struct texts *typed = typed_open(v->web->c->home);
 	history_set_worker(visit_who(v));
-	const int rc = wait->page->show(v, f);
+	client_begin_operation();
+	const int rc = client_end_operation(wait->page->show(v, f), f);
 	typed_close(typed);
 	if (rc < 0)
 		return -1;

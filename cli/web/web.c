@@ -38,8 +38,8 @@ static int address_show(const struct web *w, const struct arguments *a, struct f
 	if (w->c->json)
 		fprintf(w->c->out, "{\"address\": \"%s\"}\n", address);
 	else
-		fprintf(w->c->out, "%s\n  %s\n", _("The workshop application is open in your "
-						   "browser, at this address:"), address);
+		fprintf(w->c->out, "%s\n  %s\n", _("The workshop application is at this address:"),
+			address);
 	fflush(w->c->out);
 	return given(a, "no-browser") ? 0 : browser_open(w, address, f);
 }
@@ -198,5 +198,5 @@ const struct verb verb_web = {
 		     "Examples:\n"
 		     "  trac web\n"
 		     "  trac web --listen 192.168.1.10"),
-	.json = "{\"address\"}", .option = options, .run = run,
+	.json = "{\"address\"}", .option = options, .serves = true, .run = run,
 };

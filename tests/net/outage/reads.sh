@@ -1,0 +1,16 @@
+#!/usr/bin/env bash
+# A lost request to tracd never becomes an empty list, a zero or a shorter certificate.
+# rooms: cli/home/client cli/device cli/papers cli/api cli/web
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+# shellcheck source=tests/net/lib.sh
+. tests/net/lib.sh
+# shellcheck source=tests/net/api_lib.sh
+. tests/net/api_lib.sh
+
+trac shop init standalone --name shop --commune 31555 >/dev/null
+start shop
+start_api shop
+PYTHONPATH+=:tests/net/web api_python shop tests/net/outage/reads.py "$BIN" "$WORK/shop" ||
+	fail "see above"
+check_all
