@@ -8,8 +8,9 @@ build=${1:?usage: coverage.sh BUILD [REGEX]} selection=${2:-.}
 
 # This build has no sandbox, because the sandbox would forbid writing the counters.
 excluded='test_(sandbox|spawner|net_why)|t07-settings|t41-child|tests/bench/'
-tests=$(tests/pick.sh "$build" "$build" | awk '!seen[$0]++' | grep -vE "$excluded" |
-	grep -E -- "$selection") || { echo "coverage.sh: no test matches $selection" >&2; exit 64; }
+tests=$({ tests/pick.sh rest "$build" "$build" && tests/pick.sh quick "$build"; } |
+	awk '!seen[$0]++' | grep -vE "$excluded" | grep -E -- "$selection") ||
+	{ echo "coverage.sh: no test matches $selection" >&2; exit 64; }
 
 find "$build" -name '*.gcda' -delete
 # Some tests run programs as another user, who cannot write the counters.

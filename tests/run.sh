@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # Runs the tests that pick.sh prints, several at once, and prints a summary. The
 # output of a test is shown if it fails. A test that exceeds the time limit is
-# killed and counts as failed.
+# killed and counts as failed. A test that omits any of its checks counts as skipped. With CI=true
+# it counts as failed instead, unless tests/allowed-skips.tsv lists the omission.
 # usage: pick.sh ... | run.sh
 # AT_ONCE: the number of concurrent tests. The default is two for each processor, and up to six
 #          while processors are idle, because many tests wait.
@@ -11,7 +12,7 @@
 set -u
 cd "$(dirname "$0")/.." || exit 1
 least=${AT_ONCE:-$(($(nproc) * 2))} most=${AT_ONCE:-$(($(nproc) * 6))} LIMIT=${LIMIT:-900}
-count=0 passed=0 failed=()
+count=0 passed=0 skipped=0 failed=()
 exec {silent}<> <(:)   # reading it is a pause
 declare -A name=() began=() log=()   # running tests, by process id
 logs=$(mktemp -d)
@@ -57,24 +58,44 @@ run() {
 	[[ $1 = build || ${*:2} = *"$1"* ]] || name[$!]="BUILD=$1 ${*:2}"
 }
 
+# omissions LOG: prints what a test has not checked, according to its own words or to cmocka
+omissions() {
+	sed -En '/^(missing|not possible):/p; s/^\[  SKIPPED \] ([a-z_0-9]+)$/skipped: \1/p' "$1" |
+		sort -u
+}
+
+# are_allowed TEST: true if the list has each of the test's omissions on standard input
+are_allowed() {
+	awk -F '\t' -v test="$1" '
+		NR == FNR { if (!/^#/ && index(test, $1)) allowed[$2]; next }
+		{ for (text in allowed) if (index($0, text)) next; exit 1 }
+	' tests/allowed-skips.tsv -
+}
+
 # finish PID: prints the result of a test that has ended
 finish() {
-	local pid=$1 status took
+	local pid=$1 status took omitted
 	wait "$pid"
 	status=$?
-	took=$((SECONDS - began[$pid]))
-	if [ "$status" -eq 0 ]; then
-		passed=$((passed + 1))
-		printf 'ok      %-44s %3d s\n' "${name[$pid]}" "$took"
-		grep -iE '^(note|missing|not possible):' "${log[$pid]}" | sed 's/^/          /'
-	else
+	took=$((SECONDS - began[$pid])) omitted=$(omissions "${log[$pid]}")
+	if [ "$status" -ne 0 ]; then
 		failed+=("${name[$pid]}")
 		printf 'FAILED  %-44s %3d s\n' "${name[$pid]}" "$took"
 		grep -m 1 -B 3 -A 56 '^FAILED: ' "${log[$pid]}" || tail -n 60 "${log[$pid]}"
 		[ "$took" -lt "$LIMIT" ] || echo "The test was stopped at the time limit of $LIMIT s."
+	elif [ -z "$omitted" ]; then
+		passed=$((passed + 1))
+		printf 'ok      %-44s %3d s\n' "${name[$pid]}" "$took"
+		grep -i '^note:' "${log[$pid]}" | sed 's/^/          /'
+	elif [ "${CI:-}" = true ] && ! are_allowed "${name[$pid]}" <<<"$omitted"; then
+		failed+=("${name[$pid]}")
+		printf 'FAILED  %-44s %3d s\n' "${name[$pid]}" "$took"
+		printf '%s\n' "$omitted" "CI accepts only the skips in tests/allowed-skips.tsv."
+	else
+		skipped=$((skipped + 1))
+		printf 'skipped %-44s %3d s\n' "${name[$pid]}" "$took"
+		awk -v test="${name[$pid]}" '{ print $0 "\t" test }' <<<"$omitted" >>"$logs/skipped"
 	fi
-	grep -iE '^(missing|not possible):' "${log[$pid]}" | sort -u |
-		awk -v test="${name[$pid]}" '{ print $0 "\t" test }' >>"$logs/skipped"
 	tail -n 1 "${log[$pid]}.cpu" | awk -F '[ms ]+' -v what="$took s  ${name[$pid]}" \
 		'{ printf "%6.1f s of %s\n", $1 * 60 + $2 + $3 * 60 + $4, what }' \
 		>>"$logs/times"
@@ -84,11 +105,9 @@ finish() {
 minutes() { printf '%d min %02d s' $(($1 / 60)) $(($1 % 60)); }
 
 summarize() {
-	local skipping
 	printf '\nTests that used the most CPU time (CPU time of elapsed time):\n'
 	sort -rn "$logs/times" | head -n "${SLOWEST:-5}"
-	skipping=$(cut -f 2 "$logs/skipped" | sort -u | wc -l)
-	if [ "$skipping" -gt 0 ]; then
+	if [ "$skipped" -gt 0 ]; then
 		printf '\nTests that skipped some or all of their checks, by reason:\n'
 		sort "$logs/skipped" |
 			awk -F '\t' '$1 != reason { print "  " (reason = $1) } { print "      " $2 }'
@@ -97,11 +116,10 @@ summarize() {
 		printf '\nTests that failed (their output is above):\n'
 		printf '  %s\n' "${failed[@]}" | sort
 	fi
-	printf '\n%d passed, %d failed; %d of these tests skipped checks\n' \
-		"$passed" "${#failed[@]}" "$skipping"
+	printf '\n%d passed, %d failed, %d skipped\n' "$passed" "${#failed[@]}" "$skipped"
 	printf 'The tests took %s, and %s s of CPU time.\n' "$(minutes "$SECONDS")" \
 		"$(awk '{ sum += $1 } END { printf "%.0f", sum }' "$logs/times")"
-	[ -z "${BEGAN:-}" ] || printf 'With the build and the source checks, the run took %s.\n' \
+	[ -z "${BEGAN:-}" ] || printf 'With the build, the run took %s.\n' \
 		"$(minutes $((EPOCHSECONDS - BEGAN)))"
 }
 

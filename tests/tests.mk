@@ -24,14 +24,15 @@ $(BUILD)/unit/all: $(call obj,$(wildcard tests/unit/*.c)) $(BUILD)/obj/tests/mai
 		| $(FRENCH) $(BUILD)/bin/tracd-net $(BUILD)/bin/tracd-http
 	@mkdir -p $(@D)
 	$(call tell,LINK,$@)
-	$(Q)$(CC) $(LDFLAGS) -o $@ $^ -lcmocka -lglpk $(STORE_L) $(CLI_L) -lseccomp -lzmq
+	$(Q)$(CC) $(LDFLAGS) -o $@ $^ -lglpk $(STORE_L) $(CLI_L) \
+		$(call libs,cmocka libseccomp libzmq)
 # The simulator links only proto/ and the core, so calls to LMDB, ZeroMQ or
 # libevent cannot be linked.
 $(BUILD)/sim/all: $(call obj,$(wildcard tests/sim/*.c)) $(BUILD)/obj/tests/main_sim.o \
 		$(BUILD)/libcore.a $(PROTO_A)
 	@mkdir -p $(@D)
 	$(call tell,LINK,$@)
-	$(Q)$(CC) $(LDFLAGS) -o $@ $^ -lcmocka $(PROTO_L)
+	$(Q)$(CC) $(LDFLAGS) -o $@ $^ $(call libs,cmocka) $(PROTO_L)
 
 # Without libFuzzer, all targets are linked into one program that replays their corpus.
 ifeq ($(findstring fuzzer,$(SANITIZE)),)
@@ -65,11 +66,11 @@ $(BUILD)/liar/tracd: $(call obj,tests/net/liar.c daemon/main.c) $(ALL_A)
 	@mkdir -p $(@D)
 	$(call tell,LINK,$@)
 	$(Q)$(CC) $(LDFLAGS) -Wl,--wrap=pack,--wrap=bundler_make,--wrap=transport_send -o $@ $^ \
-		$(STORE_L) -levent_core -lconfuse -lseccomp
+		$(DAEMON_L)
 	@ln -sf $(abspath $(addprefix $(BUILD)/bin/,tracd-net tracd-http trac trac-all)) $(@D)
 
 # removes the links of tests that are no more
-tests: $(UNIT) $(SIM) $(FUZZ) $(BUILD)/liar/tracd
+tests: $(UNIT) $(SIM) $(FUZZ) $(BUILD)/liar/tracd $(BUILD)/loops/loop
 	@$(RM) $(filter-out $^,$(wildcard $(BUILD)/unit/test_* $(BUILD)/sim/test_*))
 
 .PHONY: tests
@@ -80,7 +81,7 @@ include tests/check/check.mk
 $(BUILD)/loops/loop: $(call obj,$(wildcard tests/loops/*.c))
 	@mkdir -p $(@D)
 	$(call tell,LINK,$@)
-	$(Q)$(CC) $(LDFLAGS) -o $@ $^ -ljansson
+	$(Q)$(CC) $(LDFLAGS) -o $@ $^ $(call libs,jansson)
 
 loops: all $(BUILD)/loops/loop
 	@for file in $(sort $(wildcard tests/loops/*.loop)); do \
@@ -103,39 +104,46 @@ $(WITH_STORE): $(call obj,tests/moved_rows.c)
 $(WITH_STORE): private LDFLAGS += $(WRAPPED:%=-Wl,--wrap=mdb_%)
 endif
 
-# warnings are errors only in our own checks: a newer compiler must not break other builds
-check check-clang: export WERROR = -Werror
+# Warnings are errors only in the full checks: a newer compiler must not break other builds.
+check-rest check-clang: export WERROR = -Werror
 
 # for the elapsed time in the summary
-check: export BEGAN := $(shell date +%s)
+check check-rest: export BEGAN := $(shell date +%s)
 
 # FAST=1 checks what the last change can break.
 ifdef FAST
-check: packages-check
+check: packages-check-all
 	@$(MAKE) $(JOBS) check-style all tests
-	@tests/pick.sh $(BUILD) | tests/run.sh
+	@tests/pick.sh changed $(BUILD) | tests/run.sh
 else
 check: packages-check
-	@$(MAKE) $(JOBS) sanitized check-tree check-source check-clang lint tests \
-		$(BUILD)/loops/loop $(BUILD)/bench/year $(BUILD)/bench/many
-	@tests/pick.sh $(BUILD) $(SANITIZED) | tests/run.sh
+	@$(MAKE) $(JOBS) all tests
+	@tests/pick.sh quick $(BUILD) | tests/run.sh
 endif
+check-rest: packages-check-all
+	@$(MAKE) $(JOBS) sanitized check-tree check-source check-clang lint tests \
+		$(BUILD)/bench/year $(BUILD)/bench/many
+	@tests/pick.sh rest $(BUILD) $(SANITIZED) | tests/run.sh
+check-all:
+	@$(MAKE) check FAST=
+	@$(MAKE) check-rest
 
 # Searches with libFuzzer for TIME seconds in all. TARGETS='csv note' selects targets.
 TIME = 600
 SEARCH = $(BUILD)/search
 fuzz:
-	@conf/packages.sh $(BUILD_PACKAGES) $(FUZZ_PACKAGES)
+	@$(PACKAGES) $(BUILD_PACKAGES) $(FUZZ_PACKAGES)
 	@$(MAKE) $(JOBS) BUILD=$(SEARCH) CC='$(CCACHE)clang' \
 		SANITIZE=address,undefined,fuzzer-no-link $(TARGETS:%=$(SEARCH)/fuzz/fuzz_%)
 	@tests/fuzz/search.sh $(SEARCH) '$(TIME)' $(TARGETS)
 
 # Line and branch coverage of the tests. TESTS='unit/|net/cli/' selects tests by regular expression.
+# The programs look for conf/ two directories above their own, hence the link.
 COUNTED = $(BUILD)/coverage
-coverage: packages-check
-	@conf/packages.sh $(COVERAGE_PACKAGES)
-	@$(MAKE) $(JOBS) BUILD=$(COUNTED) COVERAGE=1 all tests \
-		$(COUNTED)/loops/loop
+coverage: packages-check-all
+	@$(PACKAGES) $(COVERAGE_PACKAGES)
+	@$(MAKE) $(JOBS) BUILD=$(COUNTED) COVERAGE=1 all tests
+	@ln -sfn $(abspath conf) $(BUILD)/conf
 	@tests/coverage.sh $(COUNTED) '$(value TESTS)'
 
 .PHONY: fuzz coverage
@@ -186,13 +194,12 @@ soak-private: all
 # because starting clang takes longer than reading a file.
 CLANG_SRC = $(wildcard proto/*/*.c store/*/*.c daemon/*.c daemon/*/*.c cli/*.c cli/*/*.c \
 	tests/*/*.c)
-check-clang: CPPFLAGS += -I$(PQ)
 check-clang: $(GEN_H)
 	@clang -fsyntax-only $(CPPFLAGS) $(ALL_TARGETS) -std=c11 $(WARNINGS) \
 		$(CLANG_SRC:%=-Xclang %) -x c /dev/null
 	@echo "clang: $(words $(CLANG_SRC)) files without a warning"
 
-.PHONY: check check-clang sanitized
+.PHONY: check check-rest check-all check-clang sanitized
 
 include tests/bench/bench.mk
 include tests/bench/workshop.mk

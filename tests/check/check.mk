@@ -9,12 +9,13 @@ check-shell:
 check-self:
 	@tests/check/self-test.sh
 	@tests/check/packages.sh
+	@tests/check/runner.sh
 check-source: check-style check-shell check-self
 
 # Linters, for the files that tests/check/lint-exempt.txt does not list. clang-tidy needs the
 # generated headers.
 lint: $(GEN_H)
-	@tests/check/lint.sh . $(CPPFLAGS) -I$(PQ)
+	@tests/check/lint.sh . $(CPPFLAGS)
 
 # These checks need a build: symbols of the pure layers, the sample settings, the
 # vocabulary page, the verbs of trac.1, and an installed tree that systemd accepts.
@@ -32,7 +33,7 @@ check-tree: all
 # Tests the packages on booted machines of each release; needs root or sudo, and no build.
 SUITE ?= bookworm trixie
 check-installed:
-	@conf/packages.sh $(INSTALLED_PACKAGES)
+	@$(PACKAGES) $(INSTALLED_PACKAGES)
 	@STAMP='$(STAMP)' tests/installed/run.sh $(BUILD) $(SUITE)
 
 .PHONY: check-source check-style check-shell check-self check-tree check-installed lint

@@ -37,6 +37,6 @@ as_regex() {
 
 need() {
 	command -v "$1" >/dev/null && return
-	echo "$(basename "$0"): $1 is missing: run  make packages-check" >&2
+	echo "$(basename "$0"): $1 is missing: run  make packages-check-all" >&2
 	exit 1
 }

@@ -5,7 +5,7 @@
 
 Prints what it costs, and fails if anything is lost or hubs differ in the end. Each region has a network
 of its own, so that it can be cut off. Needs unshare, nsenter and ip. With fewer than 50 workshops, as in
-make check, it checks the behaviour and omits the long measurements.
+make check-all, it checks the behaviour and omits the long measurements.
 """
 import csv
 import json
@@ -265,8 +265,10 @@ def journey(c):
     """A device passes four workshops: one is revoked, one is off, one is of a released version."""
     path, reader = c.workshops[:4], c.workshops[-1]
     released = subprocess.run(["tests/net/released.sh"], capture_output=True, text=True, check=False)
-    if released.returncode:
-        say("no released version is here: the journey has four workshops of today")
+    if released.returncode == 1:
+        print("missing: the released commits are not in this clone")
+    elif released.returncode:
+        sys.exit("a released version does not build: " + released.stderr)
     else:
         path[2].kill(signal.SIGTERM)
         path[2].trac("scope", "all")

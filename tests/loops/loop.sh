@@ -21,11 +21,9 @@ began=$SECONDS
 say "== Loop $(cat "$data/title")"
 
 hubs=() online=() closing=() offline=()
-declare -A events
-make_older_network
+make_authority
 for line in "${members[@]}"; do
-	IFS=$'\t' read -r name role commune when count <<<"$line"
-	events[$name]=$count
+	IFS=$'\t' read -r name role commune when _ <<<"$line"
 	options=(--commune "$commune")
 	if [ "$role" = hub ]; then
 		next_port
@@ -42,20 +40,25 @@ for line in "${members[@]}"; do
 done
 hub=${hubs[0]}
 
-sum=0
 record() {
-	sum=$((sum + events[$1]))
 	[ ! -s "$data/$1.jsonl" ] || trac "$1" record --quiet - <"$data/$1.jsonl" ||
 		fail "$1 cannot record its part"
 }
 
-for name in "${hubs[@]}" "${online[@]}"; do start "$name"; done
+for name in "${hubs[@]}"; do start "$name"; done
+for name in "${online[@]}"; do start_before_report "$name"; done
 for name in "${hubs[@]}" "${online[@]}"; do record "$name"; done
+# A report depends on the types of the devices, which only their sender has recorded.
+for name in "${online[@]}"; do
+	! grep -q transfer_received "$data/$name.jsonl" ||
+		wait_for 60 "$name has the logs of the others" knows_all "$name" "${online[@]}"
+done
+report_households "$hub" "${online[@]}"
 # these are stopped when the hub has received their events
 for name in "${closing[@]}"; do
-	start "$name"
+	start_before_report "$name"
 	record "$name"
-	wait_for 60 "$hub holds what $name recorded" field_is "$hub" entries "$sum"
+	report_households "$hub" "$name"
 	stop "$name"
 done
 # these record without any network
@@ -64,12 +67,12 @@ if [ "${#offline[@]}" -gt 0 ]; then
 	stop authority
 	for name in "${hubs[@]}"; do stop "$name"; done
 	for name in "${offline[@]}"; do
-		start "$name"
+		start_before_report "$name"
 		record "$name"
 	done
 	for name in "${hubs[@]}" authority; do start "$name"; done
+	report_households "$hub" "${offline[@]}"
 fi
-wait_for 60 "$hub holds all $total entries" field_is "$hub" entries "$total"
 
 "$BUILD/loops/loop" expect "$file" "$BIN/trac" "$WORK" "$hub" || fail "$file: not as expected"
 if [ "${ERASE:-}" ]; then

@@ -60,7 +60,7 @@ def main():
         with open(path, 'w', encoding='utf-8') as file:
             file.write(html + SCRIPT.replace('VKEY', json.dumps(vkey))
                        .replace('CASES', json.dumps(given)))
-        sandbox = ['--no-sandbox'] if os.getuid() == 0 else []
+        sandbox = os.environ['CHROMIUM_SANDBOX'].split()
         with subprocess.Popen(CHROMIUM + sandbox + [f'--user-data-dir={folder}/user', f'file://{path}#{code}'],
                               stderr=subprocess.PIPE, text=True) as browser:
             answered = 0

@@ -11,7 +11,7 @@ WORK=$(mktemp -d "${TMPDIR:-/tmp}/trac-XXXXXX")
 KEEP=${KEEP:-}
 NETWORK=${NETWORK:-fne.example}
 PIDS=()
-declare -A IS_NEW=()
+declare -A IS_NEW=() CLOCK=() release=()
 PORT=
 exec {SILENT}<> <(:)   # nothing ever comes from it, so reading it is a pause without a process
 export LC_ALL=C.UTF-8
@@ -19,6 +19,9 @@ export ASAN_OPTIONS=${ASAN_OPTIONS:-}
 # The headless shell is Chromium without its user interface, which costs more than most pages.
 export CHROMIUM=/usr/bin/chromium-headless-shell
 [ -x "$CHROMIUM" ] || CHROMIUM=/usr/bin/chromium
+# Chromium's sandbox needs an ordinary user who may create user namespaces, which a chroot forbids.
+export CHROMIUM_SANDBOX=
+{ [ "$UID" -ne 0 ] && unshare -r true 2>/dev/null; } || CHROMIUM_SANDBOX=--no-sandbox
 unset TRAC_HOME NOTIFY_SOCKET
 
 say() { printf '%s\n' "$*"; }
@@ -73,13 +76,18 @@ claim_ports() {
 	fail "ports 20000 to 29999 are all claimed"
 }
 
-# need_released: sets ${released[@]} to the programs of each released version, the oldest first;
-# ends the test where there are none
+# need_released: sets ${release[VERSION]} to the programs of that released version, and
+# ${released[@]} to those of all, the oldest first. Skips the rest of the test in a clone without
+# the history, and fails it if a version does not build.
 need_released() {
-	mapfile -t released < <(tests/net/released.sh)
-	[ ${#released[@]} -eq 0 ] || return 0
-	say "missing: the released commits are not in this clone, or do not build here"
-	exit 0
+	local list version programs status=0
+	list=$(tests/net/released.sh) || status=$?
+	[ "$status" != 1 ] || { say "missing: the released commits are not in this clone"; exit 0; }
+	[ "$status" = 0 ] || fail "a released version does not build"
+	released=()
+	while read -r version programs; do
+		released+=("$programs") release[$version]=$programs
+	done <<<"$list"
 }
 
 # sets $PORT to the next port on which nothing listens
@@ -89,7 +97,8 @@ next_port() {
 	while (exec 3<>"/dev/tcp/127.0.0.1/$PORT") 2>/dev/null; do PORT=$((PORT + 1)); done
 }
 
-trac() { "$BIN/trac" --home "$WORK/$1" "${@:2}"; }
+# shellcheck disable=SC2086  # the node's clock, if it has one, is a command of several words
+trac() { ${CLOCK[$1]:-} "$BIN/trac" --home "$WORK/$1" "${@:2}"; }
 
 # look NAME KEY: sets $SEEN to a number or boolean in `trac status --json`
 look() {
@@ -181,11 +190,11 @@ make_authority() {
 	JOIN="$(field authority link_key)@127.0.0.1:$PORT"
 }
 
-# make_older_network: make_authority for a network that a released version founded. For its first
-# hour, workshops record household details in their logs, so hubs count them at once.
+# make_older_network: make_authority for a network that version 0.3.0 founded, for compatibility
+# tests only. For its first hour, workshops record household details in their logs.
 make_older_network() {
 	need_released
-	FOUNDER=${released[-1]} make_authority
+	FOUNDER=${release[0.3.0]} make_authority
 }
 
 # make_node ROLE NAME [OPTION...]: creates an admitted node that knows the
@@ -267,6 +276,37 @@ late_clock() {
 	# the sanitizer's library must be loaded first
 	# shellcheck disable=SC2034
 	LATE=$(ldd "$BIN/tracd" | sed -n 's/.*=> \(.*libasan[^ ]*\) .*/\1:/p')$WORK/late.so
+}
+
+# A workshop reports households on the first 3rd of a month after it has recorded them. A test that
+# needs them at a hub starts the workshop with start_before_report, records, and calls
+# report_households. The events must have dates in reported_month, or earlier.
+
+# Prints the month that workshops reported on the latest 3rd.
+reported_month() { date -u -d "$(date -u -d '2 days ago' +%Y-%m-01) -1 day" +%Y-%m; }
+# start_before_report NAME: starts that workshop with its clock on the day before the latest 3rd
+start_before_report() {
+	local offset
+	offset=$(($(date -u -d "$(date -u -d '2 days ago' +%Y-%m-02) 18:00" +%s) - EPOCHSECONDS))
+	[ "${LATE:-}" ] || late_clock || exit 0
+	CLOCK[$1]="env LATE_S=$offset LD_PRELOAD=${LATE##*:}"
+	start "$1" env "LATE_S=$offset" "LD_PRELOAD=$LATE"
+}
+# report_households HUB WORKSHOP...: restarts the workshops with the true time, and waits until the
+# hub has their events and reports
+report_households() {
+	local name
+	for name in "${@:2}"; do
+		stop "$name"
+		unset "CLOCK[$name]"
+		start "$name"
+	done
+	wait_for 120 "$1 has all reports" has_reports "$@"
+}
+# has_reports HUB WORKSHOP...: true if the hub holds their logs, and no hand-over awaits its report
+has_reports() {
+	knows_all "$@" && json_matches '.figures[].status == "exact"' \
+		trac "$1" indicators I03 --to "$(reported_month)" --json && knows_all "$@"
 }
 
 # hubs_read_sums NAME...: the hubs and the authority, as if an hour had passed since each was

@@ -20,7 +20,7 @@ given() {
 		recipient_type=final_user public=low_income department=31 "$@"
 }
 
-make_older_network
+make_authority
 next_port
 make_node hub lille --listen "127.0.0.1:$PORT" --address "127.0.0.1:$PORT" --commune 59350
 hub_port=$PORT
@@ -76,7 +76,7 @@ for _ in 1 2; do echo "$line" | trac alpha record - --quiet; done
 say "forgetting destroys the keys, also past a restart, and every proof still verifies"
 wait_for 20 "beta holds all" field_is beta entries 4
 trac beta show 5CG8301XYZ --json --proof "$WORK/before" >"$WORK/show-before"
-grep -q "$(head -n 1 "$WORK/commitments")" "$WORK/show-before" || fail "no commitment is shown"
+if grep -f "$WORK/commitments" "$WORK/show-before"; then fail "a commitment has left the workshop"; fi
 trac alpha forget "$token" >/dev/null
 [ -z "$(ls "$WORK/alpha/private")" ] || fail "keys are left"
 stop alpha

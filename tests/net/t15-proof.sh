@@ -9,7 +9,7 @@ cd "$(dirname "$0")/../.."
 . tests/net/lib.sh
 
 DONOR=21310555400017
-make_older_network
+make_authority
 make_node workshop alpha --commune 31555 --title 'Atelier Été & Réemploi'
 start alpha
 now=$(date +%Y)
@@ -90,8 +90,8 @@ has '5CGA000001 +laptop HP +WDSECRET1: erased'
 has 'no report'
 has 'For 1 erased device, the workshop'
 has '5CGA000003 +laptop HP +no disk recorded, erasure unknown'
-has "donation, April $last,"
-has "dept\..82"
+has "donation, April $last"
+has_not "dept."
 has 'Hash of the proof file'
 has 'Only the PDF file is signed, not a printout'
 has_not 5CGB000009
@@ -148,7 +148,7 @@ pdftotext -layout "$WORK/fr/proof-$DONOR-$last.pdf" "$WORK/text"
 has "^Justificatif d.effacement"
 pdfinfo "$WORK/fr/proof-$DONOR-$last.pdf" | grep -q '^Title: *Justificatif d.effacement' ||
 	fail "its title is $(pdfinfo "$WORK/fr/proof-$DONOR-$last.pdf" | head -n 1)"
-has "don, avril $last,"
+has "don, avril $last"
 has "$(date +%-d)(er)? [a-zéû]+ $now"
 pdftoppm -r 150 -f 1 -l 1 -png "$WORK/fr/proof-$DONOR-$last.pdf" "$WORK/french"
 code=$(zbarimg -q --raw "$WORK"/french*.png 2>/dev/null)

@@ -151,7 +151,7 @@ fi
 grep -q 'does not match this log' "$WORK/said" || fail "of another log: $(cat "$WORK/said")"
 
 if ! command -v go >/dev/null || [ ! -d /usr/share/gocode/src/golang.org/x/mod ]; then
-	fail "no judge: install golang-go and golang-golang-x-mod-dev (make packages-check)"
+	fail "no judge: install golang-go and golang-golang-x-mod-dev (make packages-check-all)"
 fi
 say "the judge accepts a log of three levels from another node, and none of it with a bit flipped"
 # what was built is kept for the next run

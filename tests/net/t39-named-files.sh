@@ -113,6 +113,8 @@ if [ "$(id -u)" = 0 ]; then
 	chown -h 21002 "$WORK/open/request"
 	refused 'is a symbolic link that another user created' "member request -o" "$WORK/open/request"
 	grep -q precious "$WORK/precious" || fail "the file of root was replaced"
+else
+	say "not possible: acting as another user needs root"
 fi
 
 say "what was in a file before standard output stays"

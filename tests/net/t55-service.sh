@@ -5,7 +5,7 @@
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 if [ "$(id -u)" != 0 ]; then
-	echo "not run: only root can be several users"
+	echo "not possible: only root can be several users"
 	exit 0
 fi
 # runs in its own namespaces, with its own users, /var/lib and network
@@ -58,7 +58,7 @@ done
 
 say "root makes the node for the service"
 expect 77 'sudo trac init' as alice "$BIN/trac" init authority --network "$NETWORK" --name alpha
-expect 0 'runuser -u tracd -- tracd --home /var/lib/tracd' found
+expect 0 'tracd-run --background' found
 [ "$(stat -c '%U:%G %a' $home $home.fence | sort -u)" = "tracd:tracd 750" ] ||
 	fail "the folders: $(stat -c '%n %U:%G %a' $home $home.fence)"
 [ -z "$(find $home ! -user tracd)" ] || fail "not of tracd: $(find $home ! -user tracd)"
@@ -69,7 +69,7 @@ chown tracd:tracd "$WORK/other"
 expect 0 'trac --home .* member request' "$BIN/trac" --home "$WORK/other" init workshop --name beta \
 	--authority "$(cat $home/authority.vkey)"
 expect 0 "$NETWORK/beta" "$BIN/trac" --home "$WORK/other" member request
-expect 69 'tracd is not running. Start it with: sudo -u tracd' as alice "$BIN/trac" status
+expect 69 'tracd is not running. Start it with: sudo tracd-run' as alice "$BIN/trac" status
 
 say "what waited before there was a bench is not lost"
 {

@@ -16,7 +16,7 @@ script() {
 settings() { "$1/tracd" --print-sample | sed -n 's|^#\{0,1\}\([a-z_]*\) = .*|\1|p' | sort -u; }
 
 need_released
-before=${released[1]}
+before=${release[0.2.0]}
 make_authority
 make_node workshop alpha
 for name in $(settings "$before" | comm -13 - <(settings "$BIN")); do

@@ -10,7 +10,7 @@ cd "$(dirname "$0")/../.."
 
 need_released
 # old COMMAND...: runs a command with the released version
-old() { local BIN=${released[0]}; "$@"; }
+old() { local BIN=${release[0.1.0]}; "$@"; }
 rename() {
 	stop second
 	sed -i "s/^member *=.*/member = \"$1\"/" "$WORK/second/tracd.conf"

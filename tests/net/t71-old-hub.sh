@@ -55,10 +55,11 @@ wait_for 20 "it counts on" grown "$after"
 
 say "released versions, of which the first counts nothing, leave no store that seems old today"
 today=$BIN serial=3
-for released in $(tests/net/released.sh); do
+need_released
+for old in "${released[@]}"; do
 	serial=$((serial + 1))
 	stop lille
-	BIN=$released
+	BIN=$old
 	start lille
 	field_is lille quarantine false || fail "the released version stumbles over the count"
 	BIN=$today receive alpha SERIAL000$serial

@@ -63,11 +63,12 @@ equal() {
 		same "$by" "$by" "figures_by_${by/,/_}" || return 1
 	done
 }
-# adds_up: whether the rows of devices are those that the figures counted
+# adds_up: whether the rows of devices are those that the exact figures counted
 adds_up() {
 	[ "$(sql "select bool_and(value = coalesce(sum, 0)) from tracd.figures left join
 		(select id, sum(value) from tracd.devices_counted group by id) c using (id)
-		where unit = 'count' and id in ('I01', 'I02', 'I03', 'I03t', 'I08d')")" = t ]
+		where unit = 'count' and status = 'exact'
+		and id in ('I01', 'I02', 'I03', 'I03t', 'I08d')")" = t ]
 }
 each_once() {
 	[ "$(sql "select count(*) = (select sum(size) from tracd_data.position) and
@@ -99,24 +100,26 @@ lives() {
 }
 
 say "no database: the hub works, and trac status says what is missing"
-make_older_network
+make_authority
 next_port
 make_node hub hub --listen "127.0.0.1:$PORT" --address "127.0.0.1:$PORT"
 printf 'sql = "host=%s dbname=tracd user=tracd"\n' "$PG" >>"$WORK/hub/tracd.conf"
 start hub
 for name in alpha:31555 beta:97411 gamma:33063; do
 	make_node workshop "${name%:*}" --commune "${name#*:}"
-	start "${name%:*}"
+	start_before_report "${name%:*}"
 done
 lives alpha 31555 0 40
 lives beta 97411 0 40
 lives gamma 33063 0 1
-wait_for 60 "the hub holds all" field_is hub entries 243
+report_households hub alpha beta gamma
+first=$(field hub entries) # 243 events, and the monthly reports
 trac hub status | grep -q "tracd-sql has never run" || fail "trac status does not say that tracd-sql never ran"
 sql_start
 is_told() { trac hub status --json | grep '"why": "PostgreSQL: connection' >/dev/null; }
 wait_for 20 "trac status says that there is no database" is_told
-trac hub status | grep -q "! 243 events are waiting to be copied to PostgreSQL" || fail "nobody is told how many wait"
+trac hub status | grep -q "! $first events are waiting to be copied to PostgreSQL" ||
+	fail "nobody is told how many wait"
 
 say "a database: all is there, once, and equal to the cell"
 chmod 711 "$WORK"
@@ -141,7 +144,7 @@ trac alpha record --quiet identity_linked a.kind=serial a.value=5CGSQa0004 a.mak
 # the only one of its workshop is that of another
 trac gamma record --quiet identity_linked a.kind=serial a.value=5CGSQa0005 a.maker=HP \
 	b.kind=serial b.value=5CGSQg0000 b.maker=HP direction=link
-wait_for 30 "the hub knows" field_is hub entries 246
+wait_for 30 "the hub knows" field_is hub entries $((first + 3))
 check "after a return and a link"
 trac hub indicators --recompute >/dev/null
 check "after the hub has counted all anew"
@@ -165,7 +168,7 @@ RANDOM=${SEED:=$$}
 for round in {1..20}; do
 	lives beta 97411 $((round * 100)) $((round * 100 + 12)) &
 	recording=$!
-	[ $((round % 2)) = 0 ] || wait_for 20 "rows are written" writes $((246 + round * 36))
+	[ $((round % 2)) = 0 ] || wait_for 20 "rows are written" writes $((first + 3 + round * 36))
 	printf -v moment '0.%03d' $((RANDOM % 400))   # chance, which no state gives
 	read -rt "$moment" -u "$SILENT" || true
 	case $((RANDOM % 3)) in
@@ -176,7 +179,7 @@ for round in {1..20}; do
 	each_once || fail "kill $round of SEED=$SEED: events are missing, or there twice"
 	wait "$recording"
 done
-wait_for 60 "the hub holds all" field_is hub entries 966
+wait_for 60 "the hub holds all" field_is hub entries $((first + 723))
 check "after 20 kills, SEED=$SEED"
 sql "drop function slowly cascade" 2>/dev/null
 
@@ -216,7 +219,7 @@ PIDS+=("$LOCK")
 wait_for 20 "it is locked" sql "select 1 / count(*) from pg_locks where mode = 'AccessExclusiveLock'
 	and relation = 'tracd_data.event'::regclass and granted"
 lives alpha 31555 100 110
-wait_for 60 "the hub takes events" field_is hub entries 996
+wait_for 60 "the hub takes events" field_is hub entries $((first + 753))
 sql "select pg_terminate_backend(pid) from pg_stat_activity where query like '%pg_sleep(600)%'
 	and pid <> pg_backend_pid()" >/dev/null
 check "after the lock"
@@ -265,7 +268,7 @@ grep -q "restored from a backup" "$WORK/err" || fail "it does not say why: $(cat
 [ "$(sql "select count(*) from tracd_data.event")" = "$before" ] || fail "rows were taken away"
 for name in authority alpha beta gamma; do start "$name"; done
 sql_start
-wait_for 60 "the hub holds all again" field_is hub entries 996
+wait_for 60 "the hub holds all again" field_is hub entries $((first + 753))
 check "after the restore"
 
 say "a name that was erased leaves the database"
@@ -295,12 +298,7 @@ gone_from_files() { sql checkpoint && ! in_files; }
 wait_for 30 "no table has the name in its file" gone_from_files
 check "after the name was erased"
 
-say "for whom a device was is in no table, once hubs count households by sums"
-for hub in authority hub; do
-	trac "$hub" record --quiet cost_recorded item=structure amount=1 tax_included=no \
-		commune=31555
-done
-wait_for 30 "alpha knows" knows_all alpha authority hub
+say "for whom a device was is in no table"
 trac alpha record --quiet made_available serial=5CGSQSTAYS maker=HP mode=donation department=46 \
 	recipient_type=final_user public=low_income prescriber_type=ccas prescriber=ccas-muret
 # told CONDITION: the rows about that device

@@ -42,6 +42,8 @@ if [ "$(id -u)" = 0 ]; then
 		setpriv --reuid=21003 --regid=21003 --clear-groups \
 		"$BIN/trac" --home "$home" store check
 	chmod 700 "$home"
+else
+	say "not possible: acting as another user needs root"
 fi
 
 say "settings that are refused"

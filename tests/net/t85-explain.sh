@@ -27,27 +27,31 @@ refused() {
 	grep -q -- "$reason" "$WORK/err" || fail "no \"$reason\": indicators $*: $(cat "$WORK/err")"
 }
 
-make_older_network
+make_authority
 next_port
 make_node hub hub --listen "127.0.0.1:$PORT" --address "127.0.0.1:$PORT"
 start hub
 make_node workshop alpha --commune 31555
 make_node workshop beta --commune 82121
-start alpha
-start beta
+start_before_report alpha
+start_before_report beta
 give alpha 5CGEXP0001 2026-03-05 82 low_income
 give alpha 5CGEXP0002 2026-03-07 82 precarious
 give beta 5CGEXP0003 2026-03-06 82 low_income
 give beta 5CGEXP0004 2026-03-06 31 low_income
 give beta 5CGEXP0005 2026-04-01 82 low_income
 give beta 5CGEXP0006 2026-03-06 82 everyone
-wait_for 30 "the hub holds all" field_is hub entries 18
+report_households hub alpha beta
 
 asked=(--destination 82 --month 2026-03)
 [ "$(value I03 "${asked[@]}")" = 3 ] || fail "I03 is $(value I03 "${asked[@]}")"
-trac hub indicators explain I03 "${asked[@]}" --csv >"$WORK/list"
+# a hub knows only the monthly reports, and a workshop its own households
+assert_json '.complete and ([.counted[] | .device // .structure] | sort
+	== ["alpha", "alpha", "beta"])' \
+	trac hub indicators explain I03 "${asked[@]}" --json
+trac alpha indicators explain I03 "${asked[@]}" --csv >"$WORK/list"
 serials=$(awk -F, 'NR > 1 { gsub(/"/, ""); print $4 }' "$WORK/list" | paste -sd' ')
-[ "$serials" = "5CGEXP0002 5CGEXP0003 5CGEXP0001" ] || fail "not these, newest first: $serials"
+[ "$serials" = "5CGEXP0002 5CGEXP0001" ] || fail "not these, newest first: $serials"
 
 # each leads to its life
 while IFS=, read -r reference _ structure serial _; do
@@ -56,10 +60,10 @@ while IFS=, read -r reference _ structure serial _; do
 	[[ ${reference//\"/} = "${structure//\"/}"/* ]] || fail "$reference is not of $structure"
 done < <(tail -n +2 "$WORK/list" | tr -d '\r')
 
-trac hub indicators explain i03 "${asked[@]}" --limit 2 >"$WORK/list"
-grep -q '2 of 3' "$WORK/list" || fail "the limit is not told"
-trac hub indicators explain I03 --json >"$WORK/list"
-grep -q '"found": 5' "$WORK/list" || fail "found: $(cat "$WORK/list")"
+trac hub indicators explain i03t --month 2026-03 --limit 2 >"$WORK/list"
+grep -q '2 of 5' "$WORK/list" || fail "the limit is not told"
+trac hub indicators explain I03t --json >"$WORK/list"
+grep -q '"found": 6' "$WORK/list" || fail "found: $(cat "$WORK/list")"
 grep -q '"complete": true' "$WORK/list" || fail "the list is not the figure"
 
 # a share lists its numerator
@@ -70,7 +74,7 @@ grep -q '6 / 6' "$WORK/list" || fail "no denominator"
 [ "$(value I03 --by month,destination)" = 1 ] || fail "by month and destination"
 trac hub indicators I03 --by public,month,destination --csv >"$WORK/list"
 grep -q '"low_income","2026-03","82"' "$WORK/list" || fail "three dimensions: $(cat "$WORK/list")"
-trac hub indicators I03 --by donor-type --json | tr -d ' \n' >"$WORK/list"
+trac alpha indicators I03 --by donor-type --json | tr -d ' \n' >"$WORK/list"
 grep -q '"groups":{"donor-type":"school"}' "$WORK/list" || fail "groups: $(cat "$WORK/list")"
 
 # inhabitants and fragility come from files of others, as they are

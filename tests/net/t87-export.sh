@@ -23,7 +23,7 @@ refused() {
 # is WHAT WANTED GOT
 is() { [ "$2" = "$3" ] || fail "$1: \"$3\", not \"$2\""; }
 
-make_older_network
+make_authority
 make_node workshop alpha --title 'Atelier Garonne' --commune 31555
 start alpha
 make_node workshop beta --commune 31555
@@ -57,7 +57,7 @@ assert one["verdicts"] == shown["verdicts"] and one["state"] == "distributed"
 for event in one["events"]:
     assert event["operator"] is None
 gone = next(e for e in one["events"] if e["kind"] == "made_available")
-assert gone["body"] == {"mode": "donation", "recipient_type": "final_user", "department": "31"}, gone
+assert gone["body"] == {"mode": "donation", "recipient_type": "final_user"}, gone
 PY
 
 say "by lot, month and member; all that is known when nothing is chosen"
@@ -139,7 +139,7 @@ try:
     import jsonschema
     schema = json.load(open(sys.argv[2]))
 except (ImportError, OSError):
-    print("no schema of GS1, or no jsonschema: the form of the document was not compared")
+    print("missing: the EPCIS schema in ../shared, or jsonschema")
 else:
     jsonschema.Draft7Validator(schema).validate(document)
 PY

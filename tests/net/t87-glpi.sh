@@ -11,7 +11,7 @@ unset http_proxy https_proxy
 
 DONOR=21310395500018
 serial() { printf '5CD83%05d' "$1"; }
-make_older_network
+make_authority
 make_node workshop alpha --title 'Atelier Garonne' --commune 31555
 start alpha
 
@@ -56,14 +56,14 @@ file=$WORK/proof/proof-$DONOR-2026-glpi.csv
 [ "$(head -n 1 "$file")" = 'serial;otherserial;state;comment' ] || fail "titles: $(head -n 1 "$file")"
 [ "$(wc -l <"$file")" = 60 ] || fail "not 59 devices: $(wc -l <"$file")"
 row() { grep "\"$(serial "$1")\"" "$file" || true; }
-[[ $(row 1) == *'"INV-0001";"Donné";"tracd alpha/'*'S4EUNX0M711'*'April 2026, dept. 31"' ]] ||
+[[ $(row 1) == *'"INV-0001";"Donné";"tracd alpha/'*'S4EUNX0M711'*'April 2026"' ]] ||
 	fail "$(row 1)"
 [[ $(row 2) == *'"DEEE";'* && $(row 3) == *'"Chez le reconditionneur";'* ]] || fail "$(row 2)$(row 3)"
 [ -z "$(row 4)" ] || fail "a stolen device has a state: $(row 4)"
 others=${file%.csv}
 stolen="\"$(serial 4)\";\"tracd alpha/.* - .*lost or stolen, March 2026"
 grep -q "^$stolen" "$others-comment.csv" || fail "the stolen one: $(cat "$others-comment.csv")"
-if grep -qE '04-14|low_income' "$file"; then fail "too much of a household: $(row 1)"; fi
+if grep -qE '04-14|low_income|dept' "$file"; then fail "too much of a household: $(row 1)"; fi
 
 say "an empty cell empties what GLPI has: who lacks one stands in a file without that column"
 trac alpha record --quiet received serial=5CD8399001 maker=HP donor_type=local_authority \

@@ -12,7 +12,7 @@ export TZ=Europe/Paris COLUMNS=100
 unset http_proxy https_proxy
 
 DONOR=21310395500018
-make_older_network
+make_authority
 make_node workshop alpha --title 'Atelier Garonne' --structure 73282932000074 --commune 31555
 printf 'public_url = "https://hub.example"\n' >>"$WORK/alpha/tracd.conf"
 start alpha
@@ -137,7 +137,7 @@ pcs = {pc["id"] - 1000: pc for pc in json.load(open(sys.argv[1]))["Computer"]}
 assert len(pcs) == 120, len(pcs)
 kept = {30: "NOT ARRIVED", 31: "NOT ARRIVED", 61: "NOT ARRIVED", 51: "ERASURE FAILED", 52: "lost or stolen, March 2026"}
 for n, pc in pcs.items():
-    end = kept.get(n) or ("note BSD-20260312-ABCDEFGHJ" if n == 53 else "donation, April 2026, dept. 31")
+    end = kept.get(n) or ("note BSD-20260312-ABCDEFGHJ" if n == 53 else "donation, April 2026")
     assert pc["states_id"] == (3 if n in kept else 11 if n == 53 else 10), pc
     assert pc["comment"].startswith("bureau\ntracd alpha/") and end in pc["comment"], pc
     assert pc["serial"] and pc["otherserial"] == f"INV-{n:04}" or n == 40, pc

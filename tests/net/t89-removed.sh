@@ -99,11 +99,9 @@ trac alpha backup "$WORK/saved" --keep-days 30 --keep 7 --quiet
 [ -e "$WORK/saved/$young" ] || fail "one of 30 days ago is gone"
 mv "$WORK/saved/$today" "$WORK/saved/2020-01-01"
 rm -r "$WORK/saved/$young" "$WORK/saved/$today"*
-chmod 500 "$WORK/alpha/store" 2>/dev/null
 stop alpha
 mv "$WORK/alpha/store/data.mdb" "$WORK/aside"
 if trac alpha backup "$WORK/saved" --keep-days 30 2>/dev/null; then fail "saved without a store"; fi
 [ -e "$WORK/saved/2020-01-01/data.mdb" ] || fail "the only good backup is gone"
-chmod 700 "$WORK/alpha/store"
 mv "$WORK/aside" "$WORK/alpha/store/data.mdb"
 check_all

@@ -16,7 +16,7 @@ is() { # STATUS CURL-ARGUMENT...
 says() { grep -qF -- "$1" "$WORK/page" || fail "no \"$1\" in: $(head -c 3000 "$WORK/page")"; }
 never() { ! grep -qiF -- "$1" "$WORK/page" || fail "the page says \"$1\""; }
 
-make_older_network
+make_authority
 make_node hub rhinocc --title 'Hub <RhinOcc> & Cie' --http 127.0.0.1:0
 cat >>"$WORK/rhinocc/tracd.conf" <<-END
 	http_public = "127.0.0.1:0"
@@ -26,7 +26,7 @@ END
 start rhinocc
 make_node workshop alpha --title 'Atelier Garonne' --commune 31555
 echo 'contact = "sav@garonne.example, 05 00 00 00 00"' >>"$WORK/alpha/tracd.conf"
-start alpha
+start_before_report alpha
 has_port() { [ "$(field rhinocc http_port)" -gt 0 ] && public; }
 public() {
 	port=$(sed -n 's/.*public pages on port \([0-9]*\).*/\1/p' "$WORK/rhinocc/tracd.log" |
@@ -64,7 +64,8 @@ rec tested grid=standard grid_version=1 functions_expected=11 \
 rec refurbished_declared warranty_months=6
 rec made_available mode=solidarity_sale price_cents=9900 recipient_type=final_user \
 	public=low_income department=82
-wait_for 20 "the hub holds all" field_is rhinocc entries 6
+report_households rhinocc alpha
+size=$(field alpha own_size)
 signed() { is 200 "$url/d/$label" && grep -q 'sont signés' "$WORK/page"; }
 wait_for 20 "all is signed" signed
 says "Reconditionné en janvier $year, "
@@ -112,7 +113,7 @@ drawn=$(label_of value)
 	fail "no label was drawn: $(cat "$WORK/out")"
 trac alpha label 5CG8124DEF --json >"$WORK/out"
 [ "$(label_of value) $(label_of new)" = "$drawn false" ] || fail "drawn twice: $(cat "$WORK/out")"
-field_is alpha own_size 8 || fail "recorded: $(field alpha own_size), not 8"
+field_is alpha own_size $((size + 2)) || fail "recorded: $(field alpha own_size), not $size + 2"
 trac alpha show "$drawn" >"$WORK/out"
 grep -q 5CG8124DEF "$WORK/out" || fail "the label is not of the device: $(cat "$WORK/out")"
 known() { [ "$(get "$world/d/$drawn")" = 200 ]; }

@@ -16,7 +16,7 @@ PAGES=$work "$BUILD/unit/test_pages" >"$work/said" 2>&1 || { cat "$work/said"; e
 # Chromium looks for updates unless it is told not to.
 alone=(--disable-background-networking --disable-component-update --disable-sync --no-first-run
 	--host-resolver-rules='MAP * ~NOTFOUND')
-[ "$(id -u)" -ne 0 ] || alone+=(--no-sandbox)
+[ -z "$CHROMIUM_SANDBOX" ] || alone+=("$CHROMIUM_SANDBOX")
 browse() { # FILE OPTION...
 	"$CHROMIUM" --headless --disable-gpu --hide-scrollbars "${alone[@]}" \
 		--user-data-dir="$work/profile" --allow-file-access-from-files "${@:2}" "file://$1" \

@@ -7,11 +7,11 @@ cd "$(dirname "$0")/../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
 
-make_older_network
+make_authority
 make_node hub occitanie --http 127.0.0.1:0
 start occitanie
 make_node workshop alpha --commune 31555
-start alpha
+start_before_report alpha
 wait_for 20 "HTTP is up" prints '^[1-9]' field occitanie http_port
 url=http://127.0.0.1:$(field occitanie http_port)
 last=$(($(date +%Y) - 1))
@@ -51,8 +51,7 @@ for month in range(1, 13):
                      department=random.choice(places))
 END
 trac alpha record - <"$WORK/events" >/dev/null
-events=$(wc -l <"$WORK/events")
-wait_for 60 "the hub holds all" field_is occitanie entries "$events"
+report_households occitanie alpha
 
 out=$WORK/out
 mkdir "$out"

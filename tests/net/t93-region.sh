@@ -13,20 +13,20 @@ export TZ=UTC
 late_clock || exit 0
 shops=${WORKSHOPS:-3} devices=${DEVICES:-700}
 
-make_older_network
+make_authority
 make_node hub occitanie --http 127.0.0.1:0 --title 'Hub Occitanie'
 echo 'http_public = "127.0.0.1:0"' >>"$WORK/occitanie/tracd.conf"
 start occitanie
 mkdir "$WORK/seed" "$WORK/out"
 say "$devices devices at $shops workshops"
-tests/net/region.py events "$(date +%Y-%m)" "$shops" "$devices" "$WORK/seed"
+tests/net/region.py events "$(reported_month)" "$shops" "$devices" "$WORK/seed"
 for ((i = 0; i < shops; i++)); do
 	commune=$(sed -n '1s/.*"commune": "\([^"]*\)".*/\1/p' "$WORK/seed/$i")
 	make_node workshop "shop$i" --title "Atelier $i" --commune "$commune"
-	start "shop$i"
+	start_before_report "shop$i"
 	trac "shop$i" record - <"$WORK/seed/$i" >/dev/null
+	report_households occitanie "shop$i"
 done
-wait_for 120 "the hub holds all" field_is occitanie entries "$(cat "$WORK"/seed/[0-9]* | wc -l)"
 
 addresses() {
 	world=http://127.0.0.1:$(sed -n 's/.*public pages on port \([0-9]*\).*/\1/p' \

@@ -12,12 +12,12 @@ KEEP=
 export TZ=UTC
 
 TOWN=21310555400017
-make_older_network
+make_authority
 make_node hub occitanie --http 127.0.0.1:0 --title 'Hub Occitanie'
 echo 'contact = "05 00 00 00 00"' >>"$WORK/occitanie/tracd.conf"
 start occitanie
 make_node workshop alpha --commune 31555 --title 'Atelier Garonne'
-start alpha
+start_before_report alpha
 wait_for 20 "HTTP is up" prints '^[1-9]' field occitanie http_port
 url=http://127.0.0.1:$(field occitanie http_port)
 year=$(($(date +%Y) - 1))
@@ -59,7 +59,7 @@ for i in range(1, 21):
              public="low_income", department="82")
 EVENTS
 trac alpha record - <"$WORK/events" >/dev/null
-wait_for 60 "the hub holds all" field_is occitanie entries "$(wc -l <"$WORK/events")"
+report_households occitanie alpha
 counted() { curl -sf "$url/figures.json?period=$year" | grep -q '"chosen": .*"refurbished": 14,'; }
 wait_for 60 "all is counted" counted
 

@@ -38,7 +38,7 @@ for i in "${!released[@]}"; do
 	by "${released[i]}" wait_for 30 "before$i has both" field_is "before$i" entries 2
 done
 
-by "${released[0]}" trac before0 record --quiet received serial=5CG8OLDEN1 maker=HP \
+by "${release[0.1.0]}" trac before0 record --quiet received serial=5CG8OLDEN1 maker=HP \
 	origin=external donor_type=company device_type=laptop lot=Weissenburger \
 	date=2025-03-05T10:00:00Z commune=59350
 

@@ -8,11 +8,11 @@ cd "$(dirname "$0")/../.."
 . tests/net/lib.sh
 export TZ=UTC COLUMNS=200
 
-make_older_network
+make_authority
 make_node hub occitanie
 start occitanie
 make_node workshop alpha --title 'Atelier Garonne' --commune 31555
-start alpha
+start_before_report alpha
 make_node workshop bravo --title 'Atelier Tarn' --commune 81004
 make_node workshop paris --title 'Atelier Seine' --commune 75101
 
@@ -25,7 +25,11 @@ for serial in WSH0TEST01 WSH0TEST02; do
 done
 rec WSH0TEST01 made_available mode=donation recipient_type=final_user public=not_known \
 	department=31 date=2026-03-04
-wait_for 20 "the hub holds all" field_is occitanie entries 5
+for given in 3:everyone 4:not_known; do
+	rec "WSH0TEST0${given%:*}" made_available mode=donation recipient_type=final_user \
+		public="${given#*:}" department=31 date=2026-01-04
+done
+report_households occitanie alpha
 
 line() { grep -- "$1" "$WORK/out" || fail "no $1 in: $(cat "$WORK/out")"; }
 shows() { [[ $(line "$1" | tr -s ' ') == *"$2"* ]] || fail "$1 has no \"$2\": $(cat "$WORK/out")"; }
@@ -33,10 +37,10 @@ shows() { [[ $(line "$1" | tr -s ' ') == *"$2"* ]] || fail "$1 has no \"$2\": $(
 say "the workshops of a region, by its number or its name"
 for region in 76 Occitanie occitanie; do
 	trac occitanie workshops $region >"$WORK/out"
-	shows 'Atelier Garonne' ' 31 2 2 1 '
-	shows 'Atelier Garonne' "$(date +%F)"
+	shows 'Atelier Garonne' ' 31 2 2 3 '
+	shows 'Atelier Garonne' "$(date -u -d '2 days ago' +%Y-%m-02)"
 	shows 'Atelier Garonne' '2 devices refurbished without a proved erasure'
-	shows 'Atelier Garonne' '1 devices handed over with no record of the type of recipient'
+	shows 'Atelier Garonne' '2 devices handed over with no record of the type of recipient'
 	shows 'Atelier Tarn' 'it has recorded nothing'
 	! grep -q 'Atelier Seine' "$WORK/out" || fail "Paris is in Occitanie"
 done
@@ -47,7 +51,7 @@ shows 'Atelier Seine' ' 75 '
 trac authority member delegate occitanie 76 >/dev/null
 own_region() { trac occitanie workshops >"$WORK/out" && ! grep -q 'Atelier Seine' "$WORK/out"; }
 wait_for 20 "the hub lists its own region" own_region
-shows 'Atelier Garonne' ' 31 2 2 1 '
+shows 'Atelier Garonne' ' 31 2 2 3 '
 trac occitanie workshops all >"$WORK/out"
 shows 'Atelier Seine' ' 75 '
 status=0
@@ -57,18 +61,13 @@ shows 'Atlantide' 'Occitanie'
 
 say "as a table for a spreadsheet, and for programs"
 trac occitanie workshops 76 --csv >"$WORK/out"
-shows 'Atelier Garonne' 'alpha,"Atelier Garonne",31,Occitanie,2,2,1,'
+shows 'Atelier Garonne' 'alpha,"Atelier Garonne",31,Occitanie,2,2,3,'
 trac occitanie workshops 76 --json >"$WORK/out"
 shows '"collected": 2' '"collected": 2'
 LANGUAGE=fr trac occitanie workshops 76 >"$WORK/out"
 shows 'Atelier Tarn' "n'a rien enregistré"
 
 say "devices that differ in nothing but their public are told apart"
-for given in 3:everyone 4:not_known; do
-	rec "WSH0TEST0${given%:*}" made_available mode=donation recipient_type=final_user \
-		public="${given#*:}" department=31 date=2026-05-04
-done
-wait_for 20 "the hub holds all" field_is occitanie entries 7
-trac occitanie workshops --from 2026-05 76 >"$WORK/out"
+trac occitanie workshops --to 2026-01 76 >"$WORK/out"
 shows 'Atelier Garonne' '1 devices handed over with no record of the type of recipient'
 check_all

@@ -8,7 +8,7 @@ cd "$(dirname "$0")/../.."
 . tests/net/lib.sh
 export TZ=UTC
 late_clock || exit 0
-mapfile -t released < <(tests/net/released.sh)
+need_released
 
 to=2026-11
 figures() { trac "$1" indicators --member alpha --json --to "$to" "${@:2}" >"$WORK/$1.json"; }

@@ -9,7 +9,7 @@ cd "$(dirname "$0")/../.."
 export TZ=UTC
 late_clock || exit 0
 need_released
-old=${released[2]}
+old=${release[0.3.0-early]}
 
 figures() { trac "$1" indicators --member alpha --json --to 2026-11 "${@:3}" >"$WORK/$2.json"; }
 # as_before NODE [--by GROUP]

@@ -61,7 +61,7 @@ say "the web application still proposes an answer for a wipe that a released ver
 wipe_log usb/log '2026/03/02 12:00' Notebook 5CG8123ABJ W6TSTJ01:good:USB
 make_node workshop held --commune 31555
 older held
-BIN=${released[-1]}
+BIN=${release[0.3.0]}
 start held
 exits 65 trac held import "$WORK/usb/log" </dev/null
 stop held

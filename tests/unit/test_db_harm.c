@@ -301,7 +301,7 @@ static void a_full_disk_refuses_and_goes_on(void **state)
 	assert_int_equal(waitpid(pid, &status, 0), pid);
 	assert_true(WIFEXITED(status));
 	if (WEXITSTATUS(status) == TINY_SKIP)
-		puts("not possible here: mounting a small tmpfs needs root; full disk skipped");
+		puts("not possible: mounting a small tmpfs needs root; full disk skipped");
 	else
 		assert_int_equal(WEXITSTATUS(status), 0);
 	scratch_remove(dir);

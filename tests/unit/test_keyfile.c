@@ -112,7 +112,7 @@ static void links_and_others_are_refused(void **state)
 	refused("regular");
 	rmdir(path);
 	if (geteuid() != 0) {
-		puts("not possible here: giving a file away needs root");
+		puts("not possible: giving a file away needs root");
 		return;
 	}
 	assert_int_equal(rename(other, path), 0);

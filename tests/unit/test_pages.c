@@ -658,8 +658,6 @@ static void examples_are_written(void **state)
 {
 	struct facts_device d = good;
 	(void)state;
-	if (!getenv("PAGES"))
-		skip();
 	keep_assets();
 	keep_dashboards();
 	struct page p = begin(true);
@@ -720,7 +718,9 @@ int main(void)
 		cmocka_unit_test(a_doubtful_disk_is_not_called_erased),
 		cmocka_unit_test(who_has_it_knows_what_to_do),
 		cmocka_unit_test(an_unknown_device_says_nothing_else),
-		cmocka_unit_test(examples_are_written),
 	};
+	const struct CMUnitTest examples[] = { cmocka_unit_test(examples_are_written) };
+	if (getenv("PAGES") && cmocka_run_group_tests(examples, NULL, NULL) != 0)
+		return 1;
 	return cmocka_run_group_tests(tests, NULL, end);
 }

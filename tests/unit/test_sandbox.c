@@ -271,7 +271,7 @@ static void the_store_works_below_its_home_only(void **state)
 	assert_int_equal(run_in(SANDBOX_STORE, 0, do_store), 0);
 	int elsewhere = run_in(SANDBOX_STORE, 0, do_write_elsewhere);
 	if (elsewhere == 7)
-		print_message("no Landlock in this kernel: files elsewhere are not closed\n");
+		print_message("not possible: no Landlock in this kernel: files elsewhere are not closed\n");
 	else
 		assert_int_equal(elsewhere, 0);
 }

@@ -63,17 +63,15 @@ assert api.post(received("5CG7000007"), query="?dry_run=true")["recorded"] == 0
 assert size() == before
 
 print("a lookup is the JSON of trac show, and its bundle verifies offline")
+# Until the last event is signed, a new checkpoint can change the proofs between two requests.
+while trac("status")["unpublished"]:
+    pass
 shown, got = trac("show", "5CG7000001"), api.get("/devices/5CG7000001")
 assert set(shown) - set(got) == {"notes"}
-for device in shown["devices"] + got["devices"]:
-    for event in device["events"]:
-        del event["proof"], event["tree_size"]  # a checkpoint may be signed in between
 assert got["devices"] == shown["devices"]
 assert api.get("/devices/alpha%2F0")["devices"] == api.get("/devices/alpha/0")["devices"]
 api.get("/devices/5CG7000005/bundle", 404)
 assert api.get("/devices/" + "7" * 200, 400)["field"] == "identifier"
-while api.get("/devices/5CG7000001")["pending"]:
-    pass
 with open(work + "/bundle", "wb") as file:
     file.write(api.get("/devices/5CG7000001/bundle"))
 assert trac("verify", work + "/bundle", "--authority", vkey)["proved"] == 1

@@ -57,7 +57,7 @@ says "UTC, according to hubs lille and metz, for all devices recorded under dono
 assert_json '.pages == "same"' verify "$WORK/whole.pdf" --json
 for end in pdf bundle; do attested ".state == \"complete\" and .donor == \"$DONOR\"" "$WORK/whole.$end"; done
 reveals_nothing whole
-if installed pdftotext; then says "complete as of" pdftotext -l 1 "$WORK/whole.pdf" -; fi
+says "complete as of" pdftotext -l 1 "$WORK/whole.pdf" -
 grep -aq '^% reports ' "$WORK/whole.pdf" || fail "the certificate has no summary"
 for old in "${released[@]}"; do exits 0 "$old/trac" verify "$WORK/whole.pdf" --authority "$VKEY"; done
 for old in "${released[@]}"; do exits 0 "$old/trac" verify "$WORK/whole.bundle" --authority "$VKEY"; done
@@ -124,5 +124,5 @@ say "offline"
 for node in lille metz authority; do stop $node; done
 certify offline --donor $DONOR --here
 says "nobody has attested" verify "$WORK/offline.pdf"
-if installed pdftotext; then says "nobody has attested" pdftotext -l 1 "$WORK/offline.pdf" -; fi
+says "nobody has attested" pdftotext -l 1 "$WORK/offline.pdf" -
 check_all

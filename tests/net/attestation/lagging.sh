@@ -60,10 +60,8 @@ certificate=$WORK/proof-$DONOR-2025
 attested '.hubs == ["lille"] and .lagging' "$certificate.pdf"
 assert_json '.pages == "same"' verify "$certificate.pdf" --json
 says "$WARNING" verify "$certificate.bundle"
-if installed pdftotext; then
-	[[ $(pdftotext -l 1 "$certificate.pdf" - | tr '\n' ' ') = *"$WARNING"* ]] ||
-		fail "page 1 has no warning"
-fi
+[[ $(pdftotext -l 1 "$certificate.pdf" - | tr '\n' ' ') = *"$WARNING"* ]] ||
+	fail "page 1 has no warning"
 for old in "${released[@]}"; do
 	exits 0 "$old/trac" verify "$certificate.bundle" --authority "$VKEY"
 done

@@ -32,7 +32,7 @@ say "a released hub cannot attest, and does not prevent it"
 next_port
 make_node hub old --listen "127.0.0.1:$PORT" --address "127.0.0.1:$PORT"
 older old
-BIN=${released[-1]} start old
+BIN=${release[0.3.0]} start old
 linked alpha 2
 bundle alpha beside-old
 attested '.hubs == ["authority"]' "$WORK/beside-old"

@@ -17,7 +17,7 @@ on_alpha() {
 }
 prerm() { on_alpha upgrade "$1" <conf/debian/tracd.prerm; }
 
-last=${released[-1]}
+last=${release[0.3.0]}
 make_authority
 BIN=$last make_node workshop alpha --commune 31555
 printf ' keep_prices = "yes"\n\tmove_hand_overs\t= "yes"\n' >>"$WORK/alpha/tracd.conf"
@@ -32,7 +32,7 @@ stop alpha
 say "an upgrade prints nothing"
 [ -z "$(prerm 0.4.0)" ] || fail "$(prerm 0.4.0)"
 
-say "back to the last release"
+say "back to 0.3.0"
 says "backup to use with the older version is $WORK/alpha/bench/before-database" \
 	prerm 0.3.0~20261226010720~deb12u1
 if grep '^#0.3.0#' "$WORK/alpha/tracd.conf"; then fail "a known setting is disabled"; fi
@@ -45,10 +45,20 @@ BIN=$last trac alpha note 5CG9000001 "written by the older version" >/dev/null
 stop alpha
 
 say "the releases before it accept the settings"
-for version in -2:0.3.0~20261222072511~deb12u1 -3:0.2.0+20261220235111; do
+for version in 0.3.0-early:0.3.0~20261222072511~deb12u1 0.2.0:0.2.0+20261220235111; do
 	says "does not know some of your settings" prerm "${version#*:}"
-	exits 0 "${released[${version%%:*}]}/tracd" --home "$WORK/alpha" -n
+	exits 0 "${release[${version%%:*}]}/tracd" --home "$WORK/alpha" -n
 done
+
+say "1.0.0 refuses a public address other than loopback"
+printf 'http = "127.0.0.1:0"\nhttp_public = "0.0.0.0:0"\n' >>"$WORK/alpha/tracd.conf"
+exits 78 "${release[1.0.0]}/tracd" --home "$WORK/alpha" -n
+says "only a loopback address" prerm 1.0.0+20261227102118~deb12u1
+exits 0 "${release[1.0.0]}/tracd" --home "$WORK/alpha" -n
+on_alpha configure <conf/debian/tracd.postinst
+grep -q '^http_public' "$WORK/alpha/tracd.conf" || fail "the address is still a comment"
+sed -i 's/0\.0\.0\.0/127.0.0.1/' "$WORK/alpha/tracd.conf"
+[ -z "$(prerm 1.0.0)" ] || fail "a loopback address is disabled"
 
 say "after the next upgrade, the settings and the private data of both versions are there"
 on_alpha configure <conf/debian/tracd.postinst

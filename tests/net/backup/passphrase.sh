@@ -26,7 +26,7 @@ assert_json '.keys > 0' check bytes latin1
 
 say "released versions used the passphrase as it was typed"
 need_released
-BIN=${released[-1]} seal old-decomposed decomposed
+BIN=${release[0.3.0]} seal old-decomposed decomposed
 assert_json '.keys > 0' check old-decomposed composed
-BIN=${released[-1]} seal old-mixed mixed
+BIN=${release[0.3.0]} seal old-mixed mixed
 assert_json '.keys > 0' check old-mixed mixed

@@ -35,8 +35,8 @@ for old in "${released[@]}"; do
 	stop "new-$name"
 done
 
-say "all private data of the last version"
-old=${released[-1]}
+say "all private data of 0.3.0, the last version with text files"
+old=${release[0.3.0]}
 BIN=$old make_node workshop alpha --commune 31555
 BIN=$old start alpha
 BIN=$old lend 5CG9000001 "Anne Morvan" "Zoe Quelennec"

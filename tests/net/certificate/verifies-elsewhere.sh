@@ -10,7 +10,7 @@ export TZ=UTC
 
 DONOR=21310555400017
 PDF=$WORK/proof/proof-$DONOR-2026.pdf
-make_older_network
+make_authority
 make_node workshop alpha --commune 31555 --title 'Atelier Łódź'
 start alpha
 trac alpha record --quiet received serial=5CG7FONT01 maker=HP donor_type=local_authority \

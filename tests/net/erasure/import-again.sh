@@ -9,7 +9,7 @@ cd "$(dirname "$0")/../../.."
 . tests/net/erasure/reports.bash
 
 need_released
-for BIN in "${released[@]}"; do [[ $BIN != */94e7e1c0/* ]] || break; done
+BIN=${release[0.3.0]}
 make_authority
 make_node workshop shop --commune 31555
 start shop

@@ -28,7 +28,7 @@ wipe() {
 is_reminded() { prints 'trac reassess' trac "$node" status --json; }
 
 make_authority
-for programs in "${released[@]}"; do
+for programs in "${released[@]:0:4}"; do # up to 0.3.0, which had the weaker rule
 	node=shop-$(basename "${programs%/bin}")
 	say "from $node"
 	make_node workshop "$node"
@@ -41,7 +41,7 @@ for programs in "${released[@]}"; do
 	# erased in none
 	lists 5CG0000002 03-02 S3T0000002:ssd,WD00000002:hdd
 	wipe 5CG0000002 03-03 S3T0000002:ssd success
-	# erased only in the last released version
+	# erased only in 0.3.0
 	wipe 5CG0000003 03-03 S3T0000003:ssd failure
 	wipe 5CG0000003 03-03 S3T0000003:ssd success
 	lists 5CG0000004 03-02 S3T0000004:ssd
@@ -52,7 +52,7 @@ for programs in "${released[@]}"; do
 	record made_available 5CG0000005 03-10 "${given[@]}"
 	lists 5CG0000005 09-01 S3T0000005:ssd
 	for serial in 5CG000000{3..5}; do
-		[ "$programs" != "${released[-1]}" ] ||
+		[ "$programs" != "${release[0.3.0]}" ] ||
 			assert_json '.devices[0].data == "erased"' trac "$node" show "$serial" --json
 	done
 	lists 5CG0000006 03-02 S3T0000006:ssd

@@ -23,7 +23,12 @@ start alpha
 
 say "until the authority is known to read totals, details leave"
 says "new hand-over of a device shares the household's" unwrapped privacy
+trac alpha record --quiet received serial=5CG7OLDER1 maker=HP donor=21310555400017 \
+	donor_type=school date=2025-03-01
 give 5CG7OLDER1 final_user
+wait_for 30 "a certificate" trac alpha proof --donor 21310555400017 --year 2025 --out "$WORK/proof"
+pdftotext "$WORK"/proof/*.pdf - | grep -z 'dept\.[^0-9]*46' >/dev/null ||
+	fail "the certificate omits the département that the log contains"
 is_readable 5CG7OLDER1 || fail "an older hub could not count this household"
 says "1 recorded event contains household details" unwrapped doctor
 says "new hand-over of a device shares the household's" unwrapped doctor

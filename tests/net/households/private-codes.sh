@@ -51,13 +51,13 @@ make_node workshop beta --commune 81004
 start beta
 
 say "rows of a released version"
-BIN=${released[-1]} trac alpha init workshop --authority "$VKEY" --name alpha --peer "$JOIN" \
+BIN=${release[0.3.0]} trac alpha init workshop --authority "$VKEY" --name alpha --peer "$JOIN" \
 	--commune 31555 >/dev/null
-BIN=${released[-1]} trac alpha member request -o "$WORK/request" >/dev/null
+BIN=${release[0.3.0]} trac alpha member request -o "$WORK/request" >/dev/null
 trac authority member admit "$WORK/request" >/dev/null
-BIN=${released[-1]} start alpha
-BIN=${released[-1]} wait_for 60 "alpha has the authority's event" shows alpha 5CG0000001
-histories 03 1 | BIN=${released[-1]} exits 0 trac alpha record -q -
+BIN=${release[0.3.0]} start alpha
+BIN=${release[0.3.0]} wait_for 60 "alpha has the authority's event" shows alpha 5CG0000001
+histories 03 1 | BIN=${release[0.3.0]} exits 0 trac alpha record -q -
 stop alpha
 start alpha
 prints '^3$' private_sql alpha 'SELECT count(*) FROM recipients' || fail "no rows were migrated"

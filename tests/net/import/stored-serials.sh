@@ -10,13 +10,13 @@ need_released
 cyrillic=$'5\xd0\xa1G8TSTID2' disk=$'S3\xce\x91TSTID2' phrase='étiquette arrachée'
 
 make_authority
-BIN=${released[-1]} make_node workshop alpha --commune 31555
-BIN=${released[-1]} start alpha
+BIN=${release[0.3.0]} make_node workshop alpha --commune 31555
+BIN=${release[0.3.0]} start alpha
 for serial in "$cyrillic" "$phrase"; do
-	BIN=${released[-1]} exits 0 trac alpha record received "serial=$serial" maker=HP \
+	BIN=${release[0.3.0]} exits 0 trac alpha record received "serial=$serial" maker=HP \
 		origin=external donor_type=company date=2025-11-03
 done
-BIN=${released[-1]} exits 0 trac alpha record identified "serial=$cyrillic" maker=HP \
+BIN=${release[0.3.0]} exits 0 trac alpha record identified "serial=$cyrillic" maker=HP \
 	device_type=laptop "medium.serial=$disk" medium.type=ssd date=2025-11-04
 stop alpha
 start alpha

@@ -15,7 +15,7 @@ events() {
 
 need_released
 make_authority
-today=$BIN BIN=${released[3]}
+today=$BIN BIN=${release[0.3.0]}
 make_node workshop alpha --commune 31555
 start alpha
 assert_json '.recorded == 10' trac alpha record --json - < <(events 1 10)
@@ -30,7 +30,7 @@ assert_json '.recorded == 0 and .repeated == 101' trac alpha record --json - < <
 stop alpha
 
 say "a released version rebuilds this index after a downgrade"
-BIN=${released[3]}
+BIN=${release[0.3.0]}
 start alpha
 assert_json '.repeated == 3' trac alpha record --json - < <(events 1 3)
 stop alpha

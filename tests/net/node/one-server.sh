@@ -35,7 +35,7 @@ make_node workshop beta --commune 46042
 make_node workshop old --commune 81004
 older old
 start beta
-BIN=${released[0]} start old
+BIN=${release[0.1.0]} start old
 
 say "a workshop refurbishes six devices for households"
 start alpha
@@ -63,7 +63,7 @@ says alpha trac authority workshops
 
 say "lookups"
 wait_for 30 "beta finds a device" shows beta 5CG8SERV01 made_available
-BIN=${released[0]} wait_for 30 "the oldest version finds it" trac old show 5CG8SERV01
+BIN=${release[0.1.0]} wait_for 30 "the oldest version finds it" trac old show 5CG8SERV01
 
 say "public pages and open data"
 says "$NETWORK" page /verify
@@ -79,7 +79,7 @@ mkdir "$WORK/proof"
 trac alpha proof --donor 552081317 --year 2025 -o "$WORK/proof" --quiet
 says "This certificate is genuine" trac beta verify "$WORK"/proof/*.pdf
 grep -q '^Cosigned: *no third party has cosigned' "$WORK/out" || fail "$(<"$WORK/out")"
-if installed pdftotext; then says "has no hub that cosigns" pdftotext "$WORK"/proof/*.pdf -; fi
+says "has no hub that cosigns" pdftotext "$WORK"/proof/*.pdf -
 for old in "${released[@]:2}"; do
 	exits 0 "$old/trac" verify "$WORK"/proof/*.pdf --authority "$VKEY"
 done

@@ -22,10 +22,10 @@ timed() {
 # Stands in for the backup of the migration, which the first erasure removes.
 fake_backup() { mkdir "$bench/before-database" && echo "$1" >"$bench/before-database/acts"; }
 
-say "a home of the last release, with the name in every kind of file"
+say "a home of 0.3.0, with the name in every kind of file"
 make_authority
 make_node workshop alpha --commune 31555
-BIN=${released[-1]}
+BIN=${release[0.3.0]}
 start alpha
 arrive=(record --quiet received maker=HP origin=external donor_type=company)
 trac alpha "${arrive[@]}" serial=5CG8ALL001 lot='don Kowalczyk' model='EliteBook Kowalczyk'

@@ -9,7 +9,7 @@ cd "$(dirname "$0")/../../.."
 need_released
 is_erased() { ! grep -rqsaF "$1" "$WORK/alpha" "$WORK/authority"; }
 
-BIN=${released[-1]}
+BIN=${release[0.3.0]}
 make_authority
 BIN=$TODAY
 make_node workshop alpha --commune 59350

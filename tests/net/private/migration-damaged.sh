@@ -12,7 +12,7 @@ home=$WORK/alpha
 
 make_authority
 make_node workshop alpha --commune 31555
-BIN=${released[3]}
+BIN=${release[0.3.0]}
 start alpha
 fill_home alpha 100
 stop alpha

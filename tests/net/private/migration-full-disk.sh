@@ -18,7 +18,7 @@ need_released
 
 make_authority
 make_node workshop alpha --commune 31555
-BIN=${released[3]}
+BIN=${release[0.3.0]}
 start alpha
 fill_home alpha 20
 stop alpha

@@ -16,7 +16,7 @@ home=$WORK/alpha
 
 make_authority
 make_node workshop alpha --commune 31555
-BIN=${released[3]}
+BIN=${release[0.3.0]}
 start alpha
 fill_home alpha 20
 stop alpha

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# The private data of every released version is migrated whole, after a backup that it can restore.
+# The private data in the text files of old versions is migrated whole, after a usable backup.
 # rooms: store/private daemon/record/private_data daemon/record/recipients cli/home/typed
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
@@ -27,7 +27,7 @@ same_answers() { diff "$WORK/before" <(answers "$1") || fail "$1: the answers di
 has_row() { prints 1 private_sql "$1" "SELECT 1 FROM $2 WHERE $3" || fail "$2 lacks $3"; }
 
 make_authority
-for old in "${released[@]}"; do
+for old in "${released[@]:0:4}"; do # up to 0.3.0, which kept text files
 	node=shop-$(basename "${old%/bin}") home=$WORK/$node
 	say "from $node"
 	make_node workshop "$node" --commune 31555
@@ -39,7 +39,7 @@ for old in "${released[@]}"; do
 	grep -q unknown.txt "$WORK/before" || fail "nothing waits for review"
 	BIN=$TODAY
 	says unknown.txt trac "$node" review --json
-	[ "$old" != "${released[3]}" ] || add_bench_files "$node"
+	[ "$old" != "${release[0.3.0]}" ] || add_bench_files "$node"
 	exits 0 trac "$node" note 5CG8000001 'before the restart'
 	refused 69 'restart tracd' trac "$node" people --remove 'Anne Guivarch'
 	stop "$node"
@@ -59,7 +59,7 @@ for old in "${released[@]}"; do
 done
 
 say "the files of the bench"
-node=shop-$(basename "${released[3]%/bin}") home=$WORK/$node
+node=shop-$(basename "${release[0.3.0]%/bin}") home=$WORK/$node
 grep -q 'Aline Berberberberber' "$WORK/before" || fail "no buyer was compared"
 has_row "$node" actions "id = '0193aa' AND worker = 'Léa' AND person = 'p-482193'
 	AND entries = '$node/0'
@@ -74,7 +74,7 @@ has_row "$node" imported_lists 'row_count = 1'
 has_row "$node" facts "name = 'households-published'"
 
 say "the old version reads its backup; what it adds is merged at the next upgrade"
-BIN=${released[3]} old=${released[3]}
+BIN=${release[0.3.0]} old=${release[0.3.0]}
 start "back-$node"
 same_answers "back-$node" "in the restored backup"
 stop "back-$node"

@@ -14,7 +14,7 @@ is() {
 		and (.verdicts[] | select(.rule == \"refurbished\").verdict == \"$2\")" \
 		trac "$3" show --json 5CG0LOCK01
 }
-old() { local BIN=${released[-1]}; "$@"; }
+old() { local BIN=${release[0.3.0]}; "$@"; }
 figures() {
 	trac "$1" indicators I01 I02 --from 2026-03 --to 2026-03 --json |
 		jq -c '[.figures[].numerator]'

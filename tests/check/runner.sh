@@ -1,0 +1,39 @@
+#!/bin/bash
+# The test runner never counts a skipped check as a pass, and in CI accepts only the listed skips.
+# usage: runner.sh [ROOT]
+. "$(dirname "$0")/lib.sh"
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
+
+# expect SUMMARY CI NAME SCRIPT: runs a test that passes, and one with that name and script
+expect() {
+	printf '#!/bin/bash\n%s\n' "$4" >"$work/$3"
+	chmod +x "$work/$3"
+	printf 'build %s\n' true "$work/$3" | CI=$2 tests/run.sh >"$work/out"
+	local status=$?
+	grep -qx "$1" "$work/out" || tell tests/run.sh "not \"$1\" for $4: $(cat "$work/out")"
+	[[ $1 = *" $status failed"* ]] || tell tests/run.sh "exit status $status after \"$1\""
+}
+
+expect '1 passed, 0 failed, 1 skipped' '' a 'echo "missing: a browser"'
+expect '1 passed, 0 failed, 1 skipped' '' a 'echo "[  SKIPPED ] a_unit_test"'
+expect '1 passed, 1 failed, 0 skipped' true a 'echo "not possible: no namespaces"'
+expect '1 passed, 0 failed, 1 skipped' true t08-http.sh 'echo "missing: promtool"'
+expect '1 passed, 1 failed, 0 skipped' true t08-http.sh 'printf "missing: %s\n" promtool curl'
+expect '1 passed, 1 failed, 0 skipped' true a 'echo "missing: promtool"'
+
+# In these two, git and make are the test's own: first without a history, then without a build.
+mkdir -p "$work"/{bin,build/bin}
+ln -s /bin/false "$work/bin/make"
+ln -s /bin/false "$work/bin/git"
+released="export PATH=$work/bin:\$PATH XDG_CACHE_HOME=$work TMPDIR=$work BUILD=$work/build
+	. tests/net/lib.sh; need_released"
+expect '1 passed, 0 failed, 1 skipped' '' a "$released"
+rm "$work/bin/git"
+cat >"$work/bin/git" <<'END'
+#!/bin/sh
+[ "$1" != archive ] || tar -c Makefile
+END
+chmod +x "$work/bin/git"
+expect '1 passed, 1 failed, 0 skipped' '' a "$released"
+verdict
