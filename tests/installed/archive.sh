@@ -15,8 +15,10 @@ marie() {
 }
 
 unpacks() {
-	at plain useradd --create-home marie
-	mkdir "$WORK/plain/home/marie/mes outils"
+	# A minimal Debian 13 has no useradd.
+	echo "marie:x:1000:1000::/home/marie:/bin/sh" >>"$WORK/plain/etc/passwd"
+	echo "marie:x:1000:" >>"$WORK/plain/etc/group"
+	mkdir -p "$WORK/plain/home/marie/mes outils"
 	tar -C "$WORK/plain/home/marie/mes outils" -xf "$DIST"/*.tar.xz
 	at plain chown -R marie: /home/marie
 	echo "note: $(du -m "$DIST"/*.tar.xz | cut -f 1) MB"
