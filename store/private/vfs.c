@@ -79,12 +79,13 @@ static void clear_gap(uint8_t *page, bool is_first)
 		memset(page + start, 0, end - start);
 }
 
+/* This changes the page in SQLite's cache, from which the next journal is written. Any program can
+ * then roll that journal back. */
 static int write_with_checksum(sqlite3_file *file, const void *from, int size, sqlite3_int64 offset)
 {
-	uint8_t page[VFS_PAGE_SIZE];
+	uint8_t *page = (uint8_t *)from;
 	if (size != VFS_PAGE_SIZE || offset % VFS_PAGE_SIZE)
 		return SQLITE_IOERR_WRITE;
-	memcpy(page, from, CONTENT_SIZE);
 	clear_gap(page, offset == 0);
 	vfs_seal(page, offset);
 	return plain_io->xWrite(file, page, size, offset);
