@@ -88,7 +88,7 @@ int index_forget(struct store *s, struct txn *t, uint32_t log, uint64_t size)
 				 : NULL;
 
 		if (e)
-			event_keys(e, key_forget, &w);
+			event_keys(e, value_forget, &w);
 		unpack_free(e);
 	}
 	runs_clear(&w.runs);

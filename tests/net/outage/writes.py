@@ -127,8 +127,9 @@ class Erase(Operation):
         return [int(not re.search(self.name, text, re.I)) for text in shown]
 
 
-KINDS = [kind for kind in operations.OPERATIONS if kind is not operations.Note]
-KINDS += [OneGift, Stream, Api, ImportWipe, InboxRecord, Erase]
+# Erase comes first, because it makes a request for each file that the imports have attached.
+KINDS = [Erase] + [kind for kind in operations.OPERATIONS if kind is not operations.Note]
+KINDS += [OneGift, Stream, Api, ImportWipe, InboxRecord]
 
 
 def check(proxy, operation, plan):
