@@ -371,7 +371,6 @@ static bool holder_is_in_doubt(const struct acceptance *a, const struct disk_hol
 /* Sends the wipe, and retracts the provisional failures that it replaces. */
 static int send_wipe(struct acceptance *a, const struct fields *l, struct fault *f)
 {
-	const uint64_t recorded = a->i->batch.recorded;
 	struct disk_holder reported;
 	if (!fields_value(&a->said, "date") && wipe_check_date(a->i, l, f) < 0)
 		return -1;
@@ -382,8 +381,8 @@ static int send_wipe(struct acceptance *a, const struct fields *l, struct fault 
 		return -1;
 	if (holder_is_in_doubt(a, &reported))
 		ids->is_recorded[WIPE_DISK] = ids->is_recorded[WIPE_DISK_UNDATED] = false;
-	return a->i->batch.recorded == recorded ? 0
-		: evidence_retract_failure(a->i, ids, ids->id[WIPE_FINAL], f);
+	/* An earlier attempt may have recorded the wipe, and lost the retraction. */
+	return evidence_retract_failure(a->i, ids, ids->id[WIPE_FINAL], f);
 }
 
 /* The same for a whole file. */
