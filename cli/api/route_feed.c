@@ -22,8 +22,7 @@ static int handle(struct api_call *call, struct fault *f)
 	const int64_t deadline = clock_steady_ms() + api_number(call, "wait") * INT64_C(1000);
 	const char *after = api_text(call, "after");
 	json_t *page = read_page(call, after ? after : CURSOR_START, f);
-	while (page && !json_array_size(json_object_get(page, "events"))
-	       && clock_steady_ms() < deadline) {
+	while (page && feed_is_empty(page) && clock_steady_ms() < deadline) {
 		const int goes_on = api_pause(call, FEED_POLL_MS);
 		if (goes_on == 0)
 			break;

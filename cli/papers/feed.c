@@ -85,8 +85,11 @@ static json_t *read_page(struct client *c, const char *after, unsigned most, str
 	if (!r)
 		return NULL;
 	Trac__Bundle bundle = *r->bundle;
-	json_t *page = json_pack("{s:[], s:s, s:b}", "events", "cursor", bundle.query, "more",
-				 bundle.cut);
+	json_t *page = json_pack("{s:[], s:s, s:b, s:[]}", "events", "cursor", bundle.query, "more",
+				 bundle.cut, "restarted");
+	for (size_t i = 0; i < r->n_restarted; i++)
+		json_array_append_new(json_object_get(page, "restarted"),
+				      json_text(r->restarted[i]));
 	bundle.query = "feed"; /* a cursor may be longer than a query */
 	if (!page) {
 		fault_set(f, FAULT_IO, "not enough memory");
@@ -99,9 +102,10 @@ static json_t *read_page(struct client *c, const char *after, unsigned most, str
 	return page;
 }
 
-static bool is_empty(const json_t *page)
+bool feed_is_empty(const json_t *page)
 {
-	return json_array_size(json_object_get(page, "events")) == 0;
+	return json_array_size(json_object_get(page, "events")) == 0
+	       && json_array_size(json_object_get(page, "restarted")) == 0;
 }
 
 static bool has_more(const json_t *page)
@@ -120,7 +124,7 @@ static json_t *read_next(struct client *c, json_t *page, unsigned most, struct f
 json_t *feed_read(struct client *c, const char *after, unsigned most, struct fault *f)
 {
 	json_t *page = read_page(c, after, most, f);
-	while (page && is_empty(page) && has_more(page))
+	while (page && feed_is_empty(page) && has_more(page))
 		page = read_next(c, page, most, f);
 	return page;
 }
@@ -153,18 +157,22 @@ int feed_export(struct context *c, const struct arguments *a, struct fault *f)
 		return -1;
 	client.repeats = true; /* a restart of tracd does not end the wait */
 	bool waits = given(a, "wait");
+	json_t *restarted = json_array();
 	json_t *page = read_page(&client, given(a, "after"), FEED_EVENTS_MAX, f);
 	for (; page; page = read_next(&client, page, FEED_EVENTS_MAX, f)) {
 		const json_t *events = json_object_get(page, "events");
 		for (size_t i = 0; i < json_array_size(events); i++)
 			print_line(c->out, json_array_get(events, i));
-		waits &= is_empty(page);
+		waits &= feed_is_empty(page);
+		json_array_extend(restarted, json_object_get(page, "restarted"));
 		if (!has_more(page) && !waits)
 			break;
 		if (!has_more(page))
 			poll(NULL, 0, FEED_POLL_MS);
 	}
 	client_close(&client);
+	json_object_set(page, "restarted", restarted);
+	json_decref(restarted);
 	if (!page)
 		return -1;
 	json_object_del(page, "events");

@@ -6,6 +6,7 @@
 
 #include "proto/note/gap.h"
 #include "proto/wire/cursor.h"
+#include "store/derived/named.h"
 #include "store/log/branch.h"
 
 struct page {
@@ -18,6 +19,8 @@ struct page {
 	struct cursor cursor;
 	char *next; /* the cursor as text */
 	bool has_more;
+	unsigned restarts;
+	char *restarted[LOGS_MAX]; /* the names of members, borrowed from the registry */
 	struct buffer *out;
 };
 
@@ -56,7 +59,8 @@ static bool has_diverged(const struct page *p, uint32_t log, uint64_t size,
 	const struct node *n = p->node;
 	struct hash root;
 	if (size < seen->size)
-		return size > 0 && log == n->own && !n->aside && !n->doubt && !n->restored;
+		return log == n->own && (size > 0 || n->own_held == 0) && !n->aside && !n->doubt
+		       && !n->restored;
 	if (seen->size == 0 || (size == seen->size && log != n->own))
 		return false;
 	return read_root(p, log, seen->size, &root) < 0
@@ -100,8 +104,12 @@ static int add_log(struct page *p, uint32_t log, struct fault *f)
 		return fault_set(f, FAULT_LIMIT,
 				 "the cursor (the position in the event feed) "
 				 "lists too many logs");
-	if (has_diverged(p, log, size, seen))
+	if (has_diverged(p, log, size, seen)) {
+		const struct member *author = log_author(p->node->registry, p->txn, log);
+		if (author && p->restarts < LOGS_MAX)
+			p->restarted[p->restarts++] = (char *)author->name;
 		seen->size = 0;
+	}
 	if (seen->size >= size || add_entries(p, log, size, seen) == 0)
 		return 0;
 	return fault_set(f, FAULT_IO, "the log %s cannot be read. Run trac store check", origin);
@@ -122,10 +130,15 @@ static int select_entries(struct page *p, const char *after, struct fault *f)
 
 static void write_reply(void *ctx, Trac__Bundle *bundle)
 {
+	Trac__Reply reply = TRAC__REPLY__INIT;
 	struct page *p = ctx;
 	bundle->query = p->next;
 	bundle->has_cut = bundle->cut = p->has_more;
-	reply_body(TRAC__REPLY__BODY_BUNDLE, bundle, p->out);
+	reply.body_case = TRAC__REPLY__BODY_BUNDLE;
+	reply.bundle = bundle;
+	reply.n_restarted = p->restarts;
+	reply.restarted = p->restarted;
+	reply_write(&reply, p->out);
 }
 
 static int write_page(struct node *n, struct page *p, struct fault *f)

@@ -8,6 +8,7 @@
 #include "daemon/host/clock_judge.h"
 #include "daemon/host/random.h"
 #include "daemon/record/clock_watch.h"
+#include "daemon/record/corrections.h"
 #include "daemon/record/derive.h"
 #include "daemon/record/hash_key.h"
 #include "daemon/record/private_data.h"
@@ -206,7 +207,7 @@ static int take_event(struct node *n, struct txn *reader, struct span bytes, Tra
 		if (at->wrong && clock_dated(e))
 			return fault_take(f, at->why.code, at->why.text, at->why.parts);
 		if (hash_key_check(n, e, f) < 0 || take_out(n, reader, it, e, at->no_names, f) < 0
-		    || add_salt(r, it, f) < 0)
+		    || corrections_check(n, reader, e, f) < 0 || add_salt(r, it, f) < 0)
 			return -1;
 		it->index = n->own_held + (n->aside ? n->aside_held : 0) + r->fresh;
 		event_keys_write(e, &r->keys);
