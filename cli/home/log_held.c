@@ -6,6 +6,7 @@
 
 #include "cli/home/home.h"
 #include "cli/output/lang.h"
+#include "store/home/saved.h"
 #include "store/log/branch.h"
 
 /* Builds the registry from the entries of the member log. */
@@ -31,7 +32,7 @@ int held_open(struct held *h, const char *home, struct fault *f)
 	struct verifier authority;
 	char path[PATH_MAX];
 	struct txn *t;
-	memset(h, 0, sizeof *h);
+	*h = (struct held){ .home = home };
 	if (home_authority(home, &authority, h->network, f) < 0)
 		return -1;
 	if (!home_path(home, "store", path))
@@ -51,6 +52,8 @@ int held_open(struct held *h, const char *home, struct fault *f)
 
 void held_close(struct held *h)
 {
+	if (h->store && store_has_met_damage(h->store))
+		saved_note_damage(h->home, true);
 	registry_destroy(h->registry);
 	store_close(h->store);
 	memset(h, 0, sizeof *h);

@@ -7,6 +7,7 @@
 #include "store/log/heads.h"
 
 struct held {
+	const char *home;          /* borrowed */
 	struct store *store;
 	struct registry *registry;
 	char network[NETWORK_MAX + 1];

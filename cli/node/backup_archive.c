@@ -15,6 +15,7 @@
 #include "cli/output/program.h"
 #include "store/files/folder.h"
 #include "store/files/owner.h"
+#include "store/home/saved.h"
 #include "store/private/copies.h"
 #include "store/private/migrate.h"
 
@@ -34,7 +35,7 @@ static const char *const excluded[] = {
 	(PRIVATE_DIRECTORY "/api-*.pem"),
 	/* the state of this installation */
 	"last-*", "copy-failed", "restored*", "told-alerts.json", "alerts-failed", "sql.state",
-	(PRIVATE_CREATED),
+	(PRIVATE_CREATED), (STORE_DAMAGED),
 	/* temporary files */
 	"sending", "hindsight", "rescued*.mdb", "lost+found", "*.new", "*.part"
 };

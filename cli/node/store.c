@@ -15,6 +15,7 @@
 #include "store/db/place.h"
 #include "store/derived/rebuild.h"
 #include "store/files/folder.h"
+#include "store/home/saved.h"
 #include "store/private/copies.h"
 #include "store/private/salvage.h"
 #include "store/upkeep/check.h"
@@ -133,6 +134,8 @@ static int check_check(struct context *c, struct store *s, const char *path, str
 		r.is_signed = is_signed;
 	int rc = store_check(s, &r, f);
 	progress_end(&k.told.progress);
+	if (rc == 0 || f->code == FAULT_IO)
+		saved_note_damage(c->home, rc < 0 || r.bad > 0);
 	const int private_damage = rc == 0 ? check_private(&k, &r, f) : -1;
 	rc = private_damage < 0 ? -1 : print_report(&k, &r, store_lost(s), f);
 	if (rc == 0 && private_damage && r.bad == 1) {
@@ -158,6 +161,8 @@ static int check_run(struct context *c, const struct arguments *a, struct fault 
 		return fault_set(f, FAULT_USAGE, "%.100s...: the path is too long", c->home);
 	store_guard(lang_text);
 	struct store *s = store_open(path, rebuild ? STORE_WRITE : STORE_DOUBTED, f);
+	if (!s && f->code == FAULT_IO)
+		saved_note_damage(c->home, true);
 	if (!s)
 		return -1;
 	int rc = rebuild ? store_rebuild(s, f) : 0;
@@ -326,6 +331,8 @@ static int repair_run(struct context *c, const struct arguments *a, struct fault
 	int rc = store_repair(&r, f);
 	progress_end(&k.progress);
 	const bool is_store_bad = r.bad > 0;
+	if (rc == 0 && is_store_bad)
+		saved_note_damage(c->home, !r.confirmed);
 	const int private_damage = rc == 0 ? repair_private(&k, path, r.confirmed, f) : -1;
 	rc = private_damage < 0 ? -1 : 0;
 	r.bad += private_damage > 0;

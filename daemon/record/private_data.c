@@ -222,6 +222,19 @@ static void verify_pages(struct node *n)
 	}
 }
 
+void private_data_look_if_suspect(struct node *n)
+{
+	struct private_data *p = n->private_data;
+	char marker[sizeof n->settings.home + sizeof "/" PRIVATE_SUSPECT];
+	snprintf(marker, sizeof marker, "%s/" PRIVATE_SUSPECT, n->settings.home);
+	if (!p->texts.db || access(marker, F_OK) < 0 || unlink(marker) < 0)
+		return;
+	private_data_settle(n);
+	p->next_page = 0;
+	p->next_pass_ms = 0;
+	verify_pages(n);
+}
+
 void private_data_look(struct node *n)
 {
 	struct private_data *p = n->private_data;

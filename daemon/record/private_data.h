@@ -29,5 +29,7 @@ void private_data_unhold(struct node *n);
 
 /* Call it periodically. Retries opening, verifies the next pages, and updates the alert. */
 void private_data_look(struct node *n);
+/* Begins a verification at once if another program has met damage. */
+void private_data_look_if_suspect(struct node *n);
 
 #endif

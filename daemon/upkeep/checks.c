@@ -11,6 +11,7 @@
 #include "daemon/host/clock.h"
 #include "daemon/process/transport.h"
 #include "daemon/record/clock_watch.h"
+#include "daemon/record/private_data.h"
 #include "daemon/standing.h"
 #include "daemon/upkeep/losses.h"
 #include "store/derived/figures.h"
@@ -132,6 +133,9 @@ static int check_backup(struct node *n, struct fault *f)
 {
 	struct saved last;
 	saved_read(n->settings.home, "last-backup", &last);
+	if (last.predates_join)
+		return fault_set(f, FAULT_ABSENT, "the last backup was made before this workshop joined its "
+				 "network, and would restore it as a standalone workshop");
 	const bool is_nightly = !strcmp(n->settings.home, SERVICE_HOME);
 	const int64_t made_ms = is_nightly ? written_ms(n, "authority.vkey") : 0;
 	const int64_t days = (clock_wall_ms() - later(last.at_ms, made_ms)) / DAY_MS;
@@ -147,6 +151,9 @@ static int check_keys(struct node *n, struct fault *f)
 	const enum saved_keys are = saved_keys(n->settings.home, &last);
 	if (are == KEYS_SEALED || are == KEYS_AWAY)
 		return 0;
+	if (are == KEYS_STANDALONE)
+		return fault_set(f, FAULT_ABSENT, "the keys were sealed before this workshop joined its "
+				 "network, and would restore it as a standalone workshop");
 	if (are == KEYS_REMOVED)
 		return fault_set(f, FAULT_ABSENT, "the sealed keys of this node (their "
 						  "passphrase-protected copy) are no longer in "
@@ -169,6 +176,9 @@ static int check_copy(struct node *n, struct fault *f)
 	if (*to && !strcmp(last.folder, to))
 		return fault_set(f, FAULT_IO, "the last attempt to copy the backup to %s failed", to);
 	saved_read(n->settings.home, "last-copy", &last);
+	if (last.predates_join)
+		return fault_set(f, FAULT_ABSENT, "the copy on another disk was made before this workshop joined its "
+				 "network, and would restore it as a standalone workshop");
 	/* the first night with this setting may still come */
 	const int64_t since_ms = *to && !last.at_ms ? written_ms(n, "tracd.conf") : last.at_ms;
 	const int64_t days = (clock_wall_ms() - since_ms) / DAY_MS;
@@ -233,6 +243,17 @@ static int check_reassessed(struct node *n, struct fault *f)
 					    "that you have sent may be wrong: run trac reassess");
 }
 
+void checks_look_for_damage(struct node *n)
+{
+	struct fault f;
+	if (store_has_met_damage(n->store))
+		saved_note_damage(n->settings.home, true);
+	fault_set(&f, FAULT_IO, "damage was found in the database. Run trac store check, which says "
+		  "how to repair it");
+	node_tried(n, TOPIC_STORE, written_ms(n, STORE_DAMAGED) ? &f : NULL);
+	private_data_look_if_suspect(n);
+}
+
 void checks_look(struct node *n)
 {
 	static const struct {
@@ -252,6 +273,7 @@ void checks_look(struct node *n)
 		else
 			node_alert_clear(n, checks[i].topic);
 	}
+	checks_look_for_damage(n);
 	losses_report(n);
 	clock_watch_look(n);
 }

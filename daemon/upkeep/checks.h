@@ -10,6 +10,8 @@ struct node;
 
 /* Call it from time to time, and before the alerts are told. */
 void checks_look(struct node *n);
+/* The part of it that is cheap enough to precede each status. */
+void checks_look_for_damage(struct node *n);
 /* Leaves a reminder to run trac reassess if an older version has folded the store. Call it before
  * the store is folded again. */
 void checks_note_upgrade(struct node *n);

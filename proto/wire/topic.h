@@ -43,6 +43,7 @@ enum topic {
 	TOPIC_REASSESS,       /* the rule for "erased" has changed, and nobody has looked yet */
 	TOPIC_PRIVATE,        /* the private database is damaged, or cannot be opened */
 	TOPIC_ALARMS,         /* about own devices; only trac status --tell raises it */
+	TOPIC_STORE,          /* some program has found the store damaged */
 };
 
 /* The topic of one of several, by its name. The bare topic stands for all of them. */

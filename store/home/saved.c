@@ -2,6 +2,7 @@
 #include "store/home/saved.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <fnmatch.h>
 #include <glob.h>
 #include <stdio.h>
@@ -15,11 +16,45 @@
 #include <linux/magic.h>
 
 #include "proto/event/event.h"
+#include "proto/members/standalone.h"
+#include "store/home/settings.h"
 
 /* A partition in a volume in an encrypted one, and some more. */
 #define LAYERS_MAX 8
 /* The name of a dated backup, for glob(). */
 #define DATED "[0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]*"
+
+void saved_note_damage(const char *home, bool is_damaged)
+{
+	char path[PATH_MAX + sizeof "/" STORE_DAMAGED];
+	snprintf(path, sizeof path, "%s/" STORE_DAMAGED, home);
+	const int fd = is_damaged ? open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0640) : -1;
+	if (fd >= 0)
+		close(fd);
+	if (!is_damaged)
+		unlink(path);
+}
+
+/* Joining writes the network's key to authority.vkey, and keeps the workshop's own beside it. */
+static bool predates_join(const char *home, FILE *note)
+{
+	char path[PATH_MAX + 32], key[VKEY_TEXT_MAX] = "";
+	struct stat noted, joined;
+	snprintf(path, sizeof path, "%s/" STANDALONE_VKEY, home);
+	if (access(path, F_OK) < 0)
+		return false;
+	snprintf(path, sizeof path, "%s/authority.vkey", home);
+	FILE *file = fopen(path, "re");
+	const bool is_read = file && fgets(key, sizeof key, file) &&
+			     fstat(fileno(file), &joined) == 0;
+	if (file)
+		fclose(file);
+	key[strcspn(key, "/")] = '\0';
+	if (!is_read || is_standalone(key) || fstat(fileno(note), &noted) < 0)
+		return false;
+	return noted.st_mtim.tv_sec != joined.st_mtim.tv_sec ? noted.st_mtime < joined.st_mtime
+		: noted.st_mtim.tv_nsec < joined.st_mtim.tv_nsec;
+}
 
 void saved_read(const char *home, const char *name, struct saved *out)
 {
@@ -34,6 +69,7 @@ void saved_read(const char *home, const char *name, struct saved *out)
 		*folder = '\0';
 		if (civil_parse(line, 0, &when) == 0)
 			out->at_ms = civil_to_ms(&when);
+		out->predates_join = predates_join(home, file);
 		if (has_folder)
 			snprintf(out->folder, sizeof out->folder, "%.*s",
 				 (int)strcspn(folder + 1, "\n"), folder + 1);
@@ -156,6 +192,8 @@ enum saved_keys saved_keys(const char *home, struct saved *out)
 	snprintf(path, sizeof path, "%s/" SEALED_KEYS, out->folder);
 	if (!out->at_ms || saved_together(home, path) || was_together(home, out->folder))
 		return KEYS_ALONE;
+	if (out->predates_join)
+		return KEYS_STANDALONE;
 	snprintf(path, sizeof path, "%s/keys/sign.key", home);
 	return stat(path, &key) == 0 && (int64_t)key.st_mtime * 1000 > out->at_ms ? KEYS_CHANGED
 		: look_for_keys(home, out->folder);

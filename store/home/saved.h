@@ -19,8 +19,13 @@
 #define REASSESS_DUE "reassess-due"
 #define REASSESS_DONE "bench/reassess-done"
 
+/* This marker is set by any program that finds damage. A check, repair or restore clears it. */
+#define STORE_DAMAGED "store-damaged"
+void saved_note_damage(const char *home, bool is_damaged);
+
 struct saved {
 	int64_t at_ms;                 /* 0: none known */
+	bool predates_join;            /* it would restore the node as a standalone workshop */
 	char folder[PATH_MAX];
 };
 
@@ -45,6 +50,7 @@ enum saved_keys {
 	KEYS_REMOVED,                  /* their disk is mounted, but no longer has them */
 	KEYS_ALONE,                    /* no such copy is known */
 	KEYS_CHANGED,                  /* since they were sealed */
+	KEYS_STANDALONE,               /* they were sealed before the node joined its network */
 };
 /* Where the last sealed copy of the keys lies. */
 enum saved_keys saved_keys(const char *home, struct saved *out);

@@ -22,6 +22,7 @@ bool checked_entry(struct txn *t, uint32_t log, uint64_t index, struct span *byt
 	}
 	if (!log_origin(t, log, origin))
 		*origin = '\0';
+	txn_note_damage(t);
 	fault_set(f, FAULT_UNPROVED, "entry %s/%llu is damaged in the database: " REPAIR, origin,
 		  (unsigned long long)index);
 	return false;
@@ -46,6 +47,7 @@ int checked_log(struct txn *t, uint32_t log, uint64_t first, struct fault *f)
 	log_tree(&lt, &reader, t, log);
 	if (tree_root(&reader, said.size, &root) == 0 && hash_equal(&root, &want))
 		return 0;
+	txn_note_damage(t);
 	return fault_set(f, FAULT_UNPROVED, "the hashes of %s are damaged in the database: " REPAIR,
 			 origin);
 }

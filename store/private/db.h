@@ -19,6 +19,8 @@
 #define PRIVATE_PATH PRIVATE_DIRECTORY "/" PRIVATE_FILE
 /* An empty file in the home, which tracd creates once the database exists. */
 #define PRIVATE_CREATED "private-created"
+/* An empty file beside the database, by which trac tells tracd that it has met damage. */
+#define PRIVATE_SUSPECT PRIVATE_PATH "-suspect"
 
 struct private_db;
 
