@@ -5,6 +5,7 @@
 
 #include "daemon/record/hand_overs.h"
 #include "proto/members/standalone.h"
+#include "store/derived/named.h"
 
 bool node_is_standalone(const struct node *n)
 {
@@ -32,4 +33,10 @@ struct figures_rules node_figures_rules(struct node *n)
 		rules.whole = hand_overs_open;
 	rules.whole_ctx = n;
 	return rules;
+}
+
+bool node_is_author(const struct node *n, struct txn *t, uint32_t log)
+{
+	const struct member *m = log_author(n->registry, t, log);
+	return log == n->own || (m && !strcmp(m->name, n->settings.member));
 }

@@ -11,6 +11,9 @@ bool node_is_admitted(const struct node *n);
  * peer with a longer member log may close the link before that log arrives. */
 bool node_is_revoked(const struct node *n);
 
+/* True for the own log, and for those of this member's earlier epochs. */
+bool node_is_author(const struct node *n, struct txn *t, uint32_t log);
+
 /* Returns the rules by which entries count in the figures. Valid as long as the node. */
 struct figures_rules node_figures_rules(struct node *n);
 

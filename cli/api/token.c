@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "cli/api/token_usage.h"
+#include "cli/home/client.h"
 #include "cli/home/home.h"
 #include "cli/output/clock.h"
 #include "cli/output/json.h"
@@ -157,6 +158,7 @@ static int run_revoke(struct context *c, const struct arguments *a, struct fault
 	private_close(db);
 	if (rc < 0)
 		return -1;
+	client_log_removals(c->home);
 	if (c->json)
 		return json_print(c->out, json_pack("{s:s}", "revoked", name), f);
 	if (!c->quiet)

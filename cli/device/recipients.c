@@ -4,6 +4,7 @@
 
 #include "cli/device/known.h"
 #include "cli/device/query.h"
+#include "cli/home/home.h"
 #include "cli/home/people.h"
 #include "cli/output/body.h"
 #include "cli/output/files.h"
@@ -18,6 +19,7 @@
 #include "proto/event/recipient.h"
 #include "proto/tree/tree.h"
 #include "proto/wire/unpack.h"
+#include "store/private/mentions.h"
 
 /* The first line of a file for an auditor. The others are recipient_audited(), in hex. */
 #define AUDIT_HEAD "tracd households v1\n"
@@ -68,6 +70,26 @@ static const char *closing_text(bool forget, bool is_logged)
 		 "Other members can still read the rest of the event, as listed above.");
 }
 
+/* Other texts may be about a namesake, so forgetting a recipient only reports them. */
+static int report_mentions(struct context *c, const Trac__RecipientsReply *r, struct fault *f)
+{
+	char trac[COMMAND_MAX];
+	struct private_db *db = private_open(c->home, PRIVATE_READ, f);
+	int rows = db ? 0 : -1;
+	for (size_t i = 0; rows == 0 && i < r->n_event; i++) {
+		Trac__Event *e = event_of(&r->event[i]);
+		if (e && recipient_name(e))
+			rows = mentions_each(db, recipient_name(e), NULL, NULL, f);
+		unpack_free(e);
+	}
+	private_close(db);
+	if (rows > 0)
+		wrap_format(c->out, _("The name is still in notes or other texts of this workshop. To "
+				      "see and erase them, run: %serase\n"),
+			    home_trac_command(c->home, trac));
+	return rows < 0 ? -1 : 0;
+}
+
 static int print(struct context *c, const Trac__RecipientsReply *r, bool forget, struct fault *f)
 {
 	json_t *all = json_array();
@@ -95,7 +117,7 @@ static int print(struct context *c, const Trac__RecipientsReply *r, bool forget,
 	json_decref(all);
 	if (!c->quiet || (forget && is_logged))
 		wrap_format(c->out, "\n%s\n", closing_text(forget, is_logged));
-	return 0;
+	return forget && !c->quiet ? report_mentions(c, r, f) : 0;
 }
 
 /* What is kept of a device. FAULT_ABSENT: nothing. */

@@ -406,6 +406,17 @@ int client_reload(const char *home, struct fault *f)
 	return r ? 0 : -1;
 }
 
+void client_log_removals(const char *home)
+{
+	struct fault ignored;
+	/* The removal is durable, so the loss of this request must not fail the operation. */
+	const bool was_open = operation.is_open;
+	operation.is_open = false;
+	unpack_free(client_ask_plain(home, TRAC__REQUEST__BODY_LOG_REMOVALS, TRAC__REPLY__BODY_DONE,
+				     &ignored));
+	operation.is_open = was_open;
+}
+
 static void read_reach(const Trac__Reply *r, struct reach *out)
 {
 	*out = (struct reach){ .need = r->has_witness_policy ? r->witness_policy : POLICY_DEFAULT,

@@ -88,6 +88,8 @@ Trac__Reply *client_ask_plain(const char *home, Trac__Request__BodyCase what,
 
 /* Lets tracd read its settings again. */
 int client_reload(const char *home, struct fault *f);
+/* Has tracd copy new removals (store/private/removals.h) to its log now, not within ten seconds. */
+void client_log_removals(const char *home);
 
 /* Looks up query and appends the bundle of the reply, not yet verified, to out. reach may
  * be NULL. */

@@ -269,7 +269,7 @@ int people_set_name(struct people *p, const char *code, const char *name, struct
 int people_remove(struct people *p, const char *text, struct fault *f)
 {
 	struct private_db *db = open_database(p, true, f);
-	const int count = db ? person_remove(db, text, f) : -1;
+	const int count = db ? person_forget(db, text, f) : -1;
 	if (count == 0)
 		return fault_set(f, FAULT_ABSENT, "\"%s\" is not in the address book. Give the "
 						  "code or the whole name, as trac people lists "

@@ -1,6 +1,7 @@
 /* trac people: who is who in this workshop, by the codes that events have. */
 #include <string.h>
 
+#include "cli/home/client.h"
 #include "cli/home/people.h"
 #include "cli/output/json.h"
 #include "cli/output/lang.h"
@@ -67,6 +68,7 @@ static int take_out(struct context *c, struct people *p, const char *text, struc
 		return -1;
 	if (people_remove(p, text, f) < 0)
 		return -1;
+	client_log_removals(c->home);
 	if (!c->quiet && copies_has_damaged(c->home))
 		fprintf(c->err, _("The damaged files in %s/%s may still contain the name. Delete them "
 				  "when you no longer need them.\n"), safe(c->home), COPIES_DAMAGED);

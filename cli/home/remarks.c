@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/home/client.h"
 #include "proto/wire/array.h"
 #include "proto/wire/bytes.h"
 #include "store/private/notes.h"
@@ -88,5 +89,6 @@ int remarks_remove(const char *home, const struct remark *gone, struct fault *f)
 	struct private_db *db = private_open(home, PRIVATE_WRITE, f);
 	const int rc = db ? notes_remove(db, gone->ident, gone->text, f) : -1;
 	private_close(db);
+	client_log_removals(home);
 	return rc;
 }

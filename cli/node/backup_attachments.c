@@ -189,12 +189,22 @@ static void drop_deleted(const struct folders *d, const char *name)
 	unlinkat(d->to, file, 0);
 }
 
+/* A restore leaves out a file that the home has deleted since the backup. */
+static bool is_deleted_since(const struct folders *d, const char *name)
+{
+	char mark[HASH_DIGITS + sizeof DELETED], path[PATH_MAX];
+	snprintf(mark, sizeof mark, "%.*s" DELETED, HASH_DIGITS, name);
+	return !d->k->made->replaces && is_file(name) &&
+	       faccessat(d->to, mark, F_OK, AT_SYMLINK_NOFOLLOW) == 0 &&
+	       home_path(d->from_path, mark, path) && access(path, F_OK) < 0;
+}
+
 static int carry(void *ctx, const char *name)
 {
 	const struct folders *d = ctx;
 	uint64_t size = 0;
 	bool good = true;
-	if (!is_file(name) && !is_note(name))
+	if ((!is_file(name) && !is_note(name)) || is_deleted_since(d, name))
 		return 0;
 	drop_deleted(d, name);
 	if (!is_there(d, name, &size) && !is_linked(d, name, &size) &&

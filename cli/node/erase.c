@@ -141,8 +141,7 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 }
 
 static const struct option_row option[] = {
-	{ "name", 'n', "NAME", false, N_("the name to erase, or a part of it (default: ask for "
-					 "it)") },
+	{ "name", 'n', "NAME", false, N_("the name to erase, as whole words (default: ask for it)") },
 	{ "status", 's', NULL, false, N_("show how many events were changed, and which members may "
 					 "still have the name") },
 	{ "yes", 'y', NULL, false, N_("do not ask for confirmation") },

@@ -25,6 +25,8 @@ struct kept_file {
 	bool may_cut;                  /* false: a PDF, which only goes as a whole */
 };
 
+#define PLACE_INBOX_PDF N_("PDF in the inbox (deleted)")
+
 struct erase_files {
 	const char *home, *name;       /* borrowed */
 	bool shows;                    /* a bar while files are searched */
@@ -34,13 +36,13 @@ struct erase_files {
 	unsigned closed;               /* files that cannot be searched, such as pictures */
 	struct hash one_closed;
 	unsigned places;               /* in notes, what waits for review, who got a device */
+	unsigned copies;               /* old copies of private data that have the name */
+	json_t *texts;                 /* owned; {place: {text: true}}; a place is a message id */
 	struct buffer readers;         /* members who may have fetched one of them: " alpha beta" */
 };
 
 /* Looks for the name in all files of the home; nothing changes. erase_files_clear() is due. */
 int erase_files_find(struct erase_files *e, struct fault *f);
-/* The same for attached files only. */
-int erase_files_search(struct erase_files *e, struct fault *f);
 /* Takes it out of those that were found. */
 int erase_files_cut(struct erase_files *e, struct fault *f);
 void erase_files_clear(struct erase_files *e);

@@ -23,7 +23,7 @@ static unsigned search_file(int fd, size_t size)
 	uint8_t *bytes = mmap(NULL, size, PROT_READ | PROT_WRITE, MAP_PRIVATE, fd, 0);
 	if (bytes == MAP_FAILED)
 		return 0;
-	unsigned count = name_cut(walk.name, bytes, size, walk.cut);
+	unsigned count = name_cut_raw(walk.name, bytes, size, walk.cut);
 	if (count && walk.cut && (pwrite(fd, bytes, size, 0) != (ssize_t)size || fsync(fd) < 0))
 		count = 0;
 	munmap(bytes, size);

@@ -29,6 +29,22 @@ static unsigned count_text(const Trac__EraseReply *r, size_t at)
 	return count;
 }
 
+static void say_texts(struct context *c, const struct erase_files *e)
+{
+	const char *place;
+	json_t *texts;
+	if (json_object_size(e->texts) > 0)
+		wrap_format(c->out, "%s\n", _("The name will be erased from these texts, which only "
+					      "this workshop has:"));
+	json_object_foreach(e->texts, place, texts) {
+		for (void *at = json_object_iter(texts); at; at = json_object_iter_next(texts, at))
+			wrap_format(c->out, "  %s%s%s\n", _(place), _(": "),
+				    safe_sentence(json_object_iter_key(at)));
+	}
+	wrap_format(c->out, "%s\n", _("Only whole words are erased. If a longer word, such as a login, "
+				      "contains the name, erase that word too."));
+}
+
 void erase_say_plan(struct context *c, const Trac__EraseReply *r, const struct erase_files *e)
 {
 	for (size_t i = 0; i < r->n_text; i++) {
@@ -40,13 +56,7 @@ void erase_say_plan(struct context *c, const Trac__EraseReply *r, const struct e
 				safe(r->text[i]->text), safe(r->text[i]->alias), count,
 				safe(r->text[i]->reference));
 	}
-	if (e->cut + e->places > 0)
-		wrap_format(c->out, _("The name will also be erased from this workshop's other "
-				      "data.\n"
-				      "  Attached files that contain it: %u\n"
-				      "  Occurrences in notes, pending imports and the list of "
-				      "recipients: %u\n"),
-			    e->cut, e->places);
+	say_texts(c, e);
 	if (erase_copies_has_backup(c->home))
 		wrap_format(c->out, _("The backup %s/%s, made before tracd was upgraded, will be "
 				      "deleted because it may contain the name.\n"),
@@ -98,8 +108,7 @@ static void say_people(struct context *c, const struct erase_files *e)
 	people_open(&p, c->home);
 	people_list(&p, e->name, &ignored);
 	for (unsigned i = 0; i < p.count; i++) {
-		if (strcmp(p.at[i].code, PEOPLE_NOBODY) &&
-		    name_cut_text(e->name, p.at[i].name, false))
+		if (strcmp(p.at[i].code, PEOPLE_NOBODY) && name_occurs(p.at[i].name, e->name))
 			wrap_format(c->out, _("The address book of this workshop still contains "
 					      "%s. To remove the entry, run: trac people --remove "
 					      "%s\n"), safe(p.at[i].name), p.at[i].code);
@@ -114,13 +123,13 @@ static void say_member(struct context *c, const struct erase_files *e)
 	struct fault ignored;
 	if (settings_load(&set, c->home, &ignored) < 0)
 		return;
-	if (name_cut_text(e->name, set.contact, false))
+	if (name_occurs(set.contact, e->name))
 		wrap_format(c->out, _("The name also appears in the setting \"contact\" in "
 				      "%s/tracd.conf. Change that line, then run trac reload. "
 				      "Pages and new certificates use the new contact at once, and "
 				      "other nodes receive it with this node's next event.\n"),
 				    safe(c->home));
-	if (name_cut_text(e->name, set.title, false))
+	if (name_occurs(set.title, e->name))
 		wrap_format(c->out, "%s\n", _("The person's name is also part of this node's "
 					      "display name in the network's list of members. It "
 					      "cannot be erased there, because every proof depends "

@@ -56,9 +56,10 @@ __attribute__((format(printf, 5, 6))) static void add(struct search *s, enum sec
 	free(line);
 }
 
+/* A text that has the words of the name apart is listed as similar, and never as the person's. */
 static bool matches(const char *text, const char *name)
 {
-	return mention_is_erasable(text, name) || name_has_words(text, name);
+	return name_occurs(text, name) || name_has_words(text, name);
 }
 
 static const char *code_at(const struct search *s, size_t i)
@@ -383,10 +384,17 @@ static int find_elsewhere(struct search *s, const char *name, struct fault *f)
 	struct erase_also also = { NULL, NULL };
 	char hex[2 * HASH_SIZE + 1];
 	const bool is_own = subject_owns(&s->who, name);
-	const int rc = erase_files_search(&e, f) < 0 ? -1 : erase_also_find(e.home, name, &also, f);
+	const int rc = erase_files_find(&e, f) < 0 ? -1 : erase_also_find(e.home, name, &also, f);
 	for (unsigned i = 0; i < e.count; i++) {
 		hex_write(hex, e.kept[i].hash.b, HASH_SIZE);
 		add(s, SECTION_FILES, is_own, NULL, "%s", hex);
+	}
+	json_t *reports = json_object_get(e.texts, PLACE_INBOX_PDF);
+	for (void *at = json_object_iter(reports); at; at = json_object_iter_next(reports, at)) {
+		char *text = strdup(json_object_iter_key(at));
+
+		add_other(s, &(struct mention){ .text = text, .day = "" }, name);
+		free(text);
 	}
 	for (size_t i = 0; i < json_array_size(also.also); i++) {
 		const char *reference = json_string_value(json_array_get(also.also, i));

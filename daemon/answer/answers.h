@@ -60,6 +60,9 @@ answer_request answer_sayers;
 /* Erases a name from the own log (daemon/answer/eraser.c). */
 answer_request answer_erase;
 void eraser_destroy(struct node *n);
+/* Redacts the texts of a standalone log whose alias passes the test. */
+typedef bool removed_test(void *ctx, const char *alias);
+int eraser_repeat(struct node *n, removed_test *is_removed, void *ctx, struct fault *f);
 
 /* What stays here of events about households (daemon/answer/recipients.c). */
 answer_request answer_recipients;

@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include "daemon/answer/answers.h"
+#include "daemon/answer/replay.h"
 #include "daemon/host/random.h"
 #include "daemon/process/reply.h"
 #include "daemon/record/hash_key.h"
@@ -362,6 +363,7 @@ static int let_go(struct node *n, const uint8_t token[TOKEN_SIZE], struct fault 
 		rc = recipients_let_go(n, tied[i].event, f);
 	if (private_data_commit(n, rc, f) < 0)
 		return -1;
+	replay_look(n);
 	return count > 0 ? copies_remove_before(n->settings.home, f) : 0;
 }
 

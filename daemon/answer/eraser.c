@@ -11,7 +11,9 @@
 #include "daemon/gossip/standalone.h"
 #include "daemon/process/reply.h"
 #include "daemon/record/hash_key.h"
+#include "daemon/record/private_data.h"
 #include "daemon/record/recorder.h"
+#include "daemon/record/removal_digest.h"
 #include "daemon/standing.h"
 #include "daemon/upkeep/copies.h"
 #include "proto/event/name.h"
@@ -185,6 +187,8 @@ struct eraser {
 	struct node *node;
 	struct buffer request;            /* packed, without `record` */
 	char name[TEXT_MAX + 1];
+	removed_test *is_removed;         /* if set, it selects the texts instead of the name */
+	void *ctx;
 	unsigned count;
 	struct copy copy[ERASE_EVENTS_MAX];   /* by rising index */
 	struct renamed *first, **last;    /* owned */
@@ -229,6 +233,10 @@ static const char *alias_of(void *ctx, const char *text)
 	/* the list of members says it anyway, and who has a device rests on it */
 	if (registry_by_name(e->node->registry, text))
 		return NULL;
+	struct alias alias;
+	hash_key_alias(e->node, text, &alias);
+	if (e->is_removed && !e->is_removed(e->ctx, alias.text))
+		return NULL;
 	struct renamed *r = calloc(1, sizeof *r);
 	if (!r) {
 		e->failed = true;
@@ -236,7 +244,7 @@ static const char *alias_of(void *ctx, const char *text)
 	}
 	memcpy(r->reference, e->now, sizeof r->reference);
 	memcpy(r->text, text, strlen(text) + 1);
-	hash_key_alias(e->node, text, &r->alias);
+	r->alias = alias;
 	*e->last = r;
 	e->last = &r->next;
 	return r->alias.text;
@@ -248,7 +256,7 @@ static int make_copy(struct eraser *e, struct txn *t, uint64_t index, Trac__Even
 {
 	const bool has_salt = event->has_salt;
 	reference_write(t, (struct position){ e->node->own, index }, e->now);
-	if (erases_name(event, index, e->name, alias_of, e) == 0)
+	if (erases_name(event, index, e->is_removed ? NULL : e->name, alias_of, e) == 0)
 		return 0;
 	if (e->count == ERASE_EVENTS_MAX)
 		return fault_set(f, FAULT_LIMIT, "more than %d events contain this name, which is "
@@ -368,7 +376,7 @@ static int copy_all(struct eraser *e, struct txn *t, struct fault *f)
 		unpack_free(event);
 	}
 	free(copied);
-	return rc == 0 && e->count == 0 ? refuse_closed(e, t, f) : rc;
+	return rc == 0 && e->count == 0 && !e->is_removed ? refuse_closed(e, t, f) : rc;
 }
 
 /* --- the hub --- */
@@ -468,6 +476,48 @@ static int record_copies(struct eraser *e, struct fault *f)
 	return 0;
 }
 
+/* A standalone log keeps no trace of a redaction, so the private database records it. */
+static int note_texts(struct eraser *e, struct fault *f)
+{
+	const struct removal_key key = removal_key(e->node);
+	int rc = 0;
+	for (const struct renamed *r = e->first; rc == 0 && r; r = r->next) {
+		const struct renamed *same = e->first;
+		while (strcmp(same->alias.text, r->alias.text))
+			same = same->next;
+		const uint64_t digest = removal_digest(&key, REMOVAL_OF_TEXT, r->alias.text,
+						       strlen(r->alias.text));
+		rc = same == r ? removal_note(e->node, digest, f) : 0;
+	}
+	return private_data_commit(e->node, rc, f);
+}
+
+static int eraser_create(struct node *n, struct fault *f)
+{
+	if (!n->eraser && !(n->eraser = calloc(1, sizeof *n->eraser)))
+		return fault_set(f, FAULT_FULL, "not enough memory to erase a name");
+	if (!n->eraser->node)
+		eraser_reset(n);
+	return 0;
+}
+
+int eraser_repeat(struct node *n, removed_test *is_removed, void *ctx, struct fault *f)
+{
+	if (eraser_create(n, f) < 0)
+		return -1;
+	eraser_reset(n);
+	struct eraser *e = n->eraser;
+	e->is_removed = is_removed;
+	e->ctx = ctx;
+	struct txn *t = txn_begin(n->store, false, f);
+	int rc = t ? copy_all(e, t, f) : -1;
+	txn_abort(t);
+	if (rc == 0 && e->count > 0)
+		rc = record_copies(e, f);
+	eraser_reset(n);
+	return rc;
+}
+
 static void write_plan(const struct eraser *e, bool recorded, struct buffer *b)
 {
 	Trac__EraseReply body = TRAC__ERASE_REPLY__INIT;
@@ -507,12 +557,8 @@ static int eraser_follow(struct node *n, const Trac__EraseRequest *q, struct fau
 {
 	Trac__EraseRequest same = *q;
 	struct buffer b;
-	if (!n->eraser) {
-		n->eraser = calloc(1, sizeof *n->eraser);
-		if (!n->eraser)
-			return fault_set(f, FAULT_FULL, "not enough memory to erase a name");
-		eraser_reset(n);
-	}
+	if (eraser_create(n, f) < 0)
+		return -1;
 	same.has_record = false;
 	buffer_init(&b, CONTROL_BYTES_MAX);
 	pack(&same, &b);
@@ -552,6 +598,8 @@ void answer_erase(struct node *n, const Trac__Request *request, struct buffer *b
 		rc = fault_set(&f, FAULT_REFUSED, "hub %s runs a version of tracd that is too old "
 			       "to erase names. Update that hub first",
 			       e->hub.told->confirm->old_hub[0]);
+	if (rc == 0 && q->record && !has_hub)
+		rc = note_texts(e, &f);
 	if (rc == 0 && q->record)
 		rc = record_copies(e, &f);
 	if (rc == 0)

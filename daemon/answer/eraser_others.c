@@ -669,7 +669,7 @@ static const char *if_asked(void *ctx, const char *text)
 		if (strstr(text, w->request->code[i]))
 			return text;
 	}
-	return name_contains(text, w->name) ? text : NULL;
+	return name_occurs(text, w->name) ? text : NULL;
 }
 
 /* Adds own events that have the name, from *index on, and what they say of who got something. */

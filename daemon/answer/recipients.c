@@ -3,21 +3,19 @@
 #include <string.h>
 
 #include "daemon/answer/answers.h"
+#include "daemon/answer/replay.h"
 #include "daemon/host/clock.h"
 #include "daemon/process/reply.h"
-#include "daemon/record/hash_key.h"
 #include "daemon/record/private_data.h"
 #include "daemon/record/recipients.h"
+#include "daemon/record/removal_digest.h"
+#include "proto/event/erases.h"
 #include "proto/event/event.h"
 #include "proto/event/keys.h"
-#include "proto/event/name.h"
 #include "proto/event/recipient.h"
 #include "proto/wire/unpack.h"
 #include "store/derived/named.h"
 #include "store/private/copies.h"
-
-/* Texts of one event that can lose a name at once. */
-#define ALIASES_MAX 64
 
 struct asked {
 	struct node *node;
@@ -26,8 +24,6 @@ struct asked {
 	unsigned count;
 	char value[IDENT_READINGS_MAX][TEXT_MAX + 1];   /* of the device */
 	bool meant;
-	unsigned aliases;
-	struct alias alias[ALIASES_MAX];
 };
 
 /* --- which lines --- */
@@ -39,14 +35,10 @@ static void look_at(void *ctx, const struct ident *id)
 		a->meant = a->meant || !strcmp(a->value[i], id->value);
 }
 
-/* The same alias as in the log. */
-static const char *alias_of(void *ctx, const char *text)
+static const char *unchanged(void *ctx, const char *text)
 {
-	struct asked *a = ctx;
-	if (a->aliases == ALIASES_MAX || !name_has_words(text, a->request->name))
-		return NULL;
-	hash_key_alias(a->node, text, &a->alias[a->aliases]);
-	return a->alias[a->aliases++].text;
+	(void)ctx;
+	return text;
 }
 
 static bool is_listed(const struct recipient_list *list, unsigned end, const struct recipient *one)
@@ -88,17 +80,12 @@ static int list_candidates(struct asked *a, struct recipient_list *list, struct 
 	return rc;
 }
 
-/* Whether a line is asked for. A name that is asked for is not in e any more. */
+/* Whether a line is asked for. */
 static bool is_meant(struct asked *a, const struct recipient *one, Trac__Event *e)
 {
 	const Trac__RecipientsRequest *q = a->request;
-	if (q->name) {
-		a->aliases = 0;
-		a->meant = erases_texts(e, 0, alias_of, a) > 0;
-		e->has_erases = false;
-		e->has_salt = true;
-		return a->meant;
-	}
+	if (q->name)
+		return erases_name(e, 0, q->name, unchanged, NULL) > 0;
 	a->meant = false;
 	for (size_t i = 0; i < q->n_event && !a->meant; i++)
 		a->meant = q->event[i].len == EVENT_ID_SIZE &&
@@ -117,7 +104,7 @@ static struct span entry_of(const struct asked *a, const uint8_t id[EVENT_ID_SIZ
 	return entry;
 }
 
-/* Adds a row to the reply if it is asked for, and lets it go, or the name in it. */
+/* Adds a row to the reply if it is asked for, and lets it go. */
 static int answer_row(struct asked *a, const struct recipient *one, const Trac__Recipient *row,
 		      Trac__RecipientsReply *to, struct fault *f)
 {
@@ -132,11 +119,18 @@ static int answer_row(struct asked *a, const struct recipient *one, const Trac__
 		to->logged[to->n_logged++] = (ProtobufCBinaryData){ entry.size,
 								    (uint8_t *)entry.data };
 	}
-	if (meant && q->forget)
-		rc = q->name ? recipients_replace(a->node, e, one->is_leaving, f) :
-			recipients_let_go(a->node, one->id, f);
+	if (meant && q->forget && !q->name)
+		rc = recipients_let_go(a->node, one->id, f);
 	unpack_free(e);
 	return rc;
+}
+
+/* Every trac erase asks for this, so its record also stands for the other places. */
+static int erase_name(struct node *n, const char *name, struct fault *f)
+{
+	const struct removal_key key = removal_key(n);
+	return recipients_erase(n, name, f) < 0 ? -1 :
+		removal_note(n, removal_digest_of_name(&key, name), f);
 }
 
 /* Writes the reply, unless it fails. */
@@ -156,6 +150,8 @@ static int answer_rows(struct asked *a, const struct recipient_list *list, struc
 		else if (f->code != FAULT_ABSENT)
 			rc = -1;
 	}
+	if (rc == 0 && a->request->forget && a->request->name)
+		rc = erase_name(a->node, a->request->name, f);
 	rc = private_data_commit(a->node, rc, f);
 	if (rc == 0 && a->request->forget && body.n_event > 0)
 		rc = copies_remove_before(a->node->settings.home, f);
@@ -235,4 +231,6 @@ void answer_recipients(struct node *n, const Trac__Request *request, struct buff
 		reply_refusal(&f, b);
 	txn_abort(a.txn);
 	recipient_list_clear(&list);
+	if (q->forget)
+		replay_look(n);
 }

@@ -2,11 +2,13 @@
 #include "daemon/answer/answers.h"
 
 #include "daemon/answer/feed.h"
+#include "daemon/answer/replay.h"
 #include "daemon/attach/attachments.h"
 #include "daemon/attach/transfer.h"
 #include "daemon/members/invitations.h"
 #include "daemon/members/membership.h"
 #include "daemon/members/petitions.h"
+#include "daemon/upkeep/checks.h"
 #include "daemon/upkeep/partners.h"
 #include "daemon/upkeep/spare.h"
 #include "proto/wire/unpack.h"
@@ -41,6 +43,19 @@ static void answer_reload(struct node *n, const Trac__Request *q, struct buffer 
 	reply_write(&reply, b);
 }
 
+static void answer_current_status(struct node *n, const Trac__Request *q, struct buffer *b)
+{
+	checks_look_for_damage(n);
+	answer_status(n, q, b);
+}
+
+static void answer_log_removals(struct node *n, const Trac__Request *q, struct buffer *b)
+{
+	(void)q;
+	replay_look(n);
+	reply_done(b);
+}
+
 static void answer_stop(struct node *n, const Trac__Request *q, struct buffer *b)
 {
 	(void)q;
@@ -55,7 +70,7 @@ static const struct {
 	{ TRAC__REQUEST__BODY_LOOKUP, answer_lookup },
 	{ TRAC__REQUEST__BODY_FEED, answer_feed },
 	{ TRAC__REQUEST__BODY_SEARCH, answer_search },
-	{ TRAC__REQUEST__BODY_STATUS, answer_status },
+	{ TRAC__REQUEST__BODY_STATUS, answer_current_status },
 	{ TRAC__REQUEST__BODY_PEERS, answer_peers },
 	{ TRAC__REQUEST__BODY_MEMBERS, answer_members },
 	{ TRAC__REQUEST__BODY_INDICATORS, answer_indicators },
@@ -92,6 +107,7 @@ static const struct {
 	{ TRAC__REQUEST__BODY_INVITE, answer_invite },
 	{ TRAC__REQUEST__BODY_RECOVER, answer_recover },
 	{ TRAC__REQUEST__BODY_SYNC, answer_sync },
+	{ TRAC__REQUEST__BODY_LOG_REMOVALS, answer_log_removals },
 	{ TRAC__REQUEST__BODY_RELOAD, answer_reload },
 	{ TRAC__REQUEST__BODY_STOP, answer_stop },
 };

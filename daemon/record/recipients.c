@@ -9,7 +9,10 @@
 #include "daemon/record/hand_overs.h"
 #include "daemon/record/hash_key.h"
 #include "daemon/record/private_data.h"
+#include "daemon/record/removal_digest.h"
+#include "daemon/record/reservations.h"
 #include "daemon/record/search_keys.h"
+#include "daemon/standing.h"
 #include "proto/event/commune.h"
 #include "proto/event/name.h"
 #include "proto/event/recipient.h"
@@ -23,6 +26,8 @@
 #define SEALED_MAX (NONCE_SIZE + ENTRY_SIZE_MAX)
 #define BODY_MAX (ENTRY_SIZE_MAX - LOCK_BYTES)
 #define SALT_SIZE 16
+/* Texts of one event that can lose a name at once. */
+#define ALIASES_MAX 64
 /* Own logs and those of earlier epochs that may have an event. */
 #define FOUND_MAX (EPOCHS_MAX + 2)
 
@@ -51,9 +56,7 @@ bool recipients_logged(struct node *n, struct txn *t, const uint8_t id[EVENT_ID_
 					  FOUND_MAX);
 	*at = (struct position){ 0, 0 };
 	for (unsigned i = 0; i < found && i < FOUND_MAX; i++) {
-		const struct member *m = log_author(n->registry, t, all[i].log);
-		const bool is_own = all[i].log == n->own ||
-			(m && !strcmp(m->name, n->settings.member));
+		const bool is_own = node_is_author(n, t, all[i].log);
 		if (is_own && (!at->log || (at->log == all[i].log && all[i].index < at->index)))
 			*at = all[i];
 	}
@@ -124,14 +127,14 @@ Trac__Event *recipients_event(const Trac__Recipient *row, struct fault *f)
 	return event_open((struct span){ row->event.data, row->event.len }, f);
 }
 
-/* Reads the event of a row, for unpack_free(). Returns 1, 0 if there is no row, or -1. */
-static int read_typed(struct node *n, const uint8_t id[EVENT_ID_SIZE], Trac__Event **typed,
-		      bool *is_leaving, struct fault *f)
+int recipients_read(struct node *n, const uint8_t id[EVENT_ID_SIZE], Trac__Event **typed,
+		    bool *is_leaving, struct fault *f)
 {
 	struct fault why;
 	Trac__Recipient *row = recipients_open(n, id, &why);
 	*typed = row ? recipients_event(row, &why) : NULL;
-	*is_leaving = row && row->goes;
+	if (is_leaving)
+		*is_leaving = row && row->goes;
 	unpack_free(row);
 	if (*typed || why.code == FAULT_ABSENT)
 		return *typed != NULL;
@@ -143,9 +146,8 @@ Trac__Event *recipients_whole(void *reader, const Trac__Event *e)
 {
 	struct recipients_reader *r = reader;
 	Trac__Event *whole = NULL;
-	bool is_leaving;
 	if (e->id.len == EVENT_ID_SIZE && e->has_kept && !r->fault.code &&
-	    read_typed(r->node, e->id.data, &whole, &is_leaving, &r->fault) > 0)
+	    recipients_read(r->node, e->id.data, &whole, NULL, &r->fault) > 0)
 		recipient_complete(whole, e);
 	return whole;
 }
@@ -267,11 +269,15 @@ int recipients_keep(struct node *n, struct txn *t, Trac__Event *e, struct fault 
 	const bool is_named = recipient_name(e) != NULL;
 	enum stays what = STAYS_NAME;
 	int64_t since_ms;
+	if (e->body_case == TRAC__EVENT__BODY_CORRECTED)
+		return reservations_undo(n, e->corrected, f);
 	if (!is_named && !recipient_is_told(e) && !recipient_has_details(e))
 		return 0;
 	/* not recipients_since(): an error must not let a household into the log */
 	struct private_db *db = private_data_write(n, f);
 	if (!db || fact_get_number(db, FACT_HOUSEHOLDS_SINCE, &since_ms, f) < 0)
+		return -1;
+	if (is_named && reservations_forget(db, e, f) < 0)
 		return -1;
 	if (recipient_is_told(e) && (since_ms || hand_overs_stay(n, t)))
 		what = n->settings.keep_prices ? STAYS_PRICE : STAYS_HOUSEHOLD;
@@ -285,23 +291,70 @@ int recipients_move(struct node *n, Trac__Event *e, struct fault *f)
 {
 	Trac__Event *typed;
 	bool is_leaving;
-	if (read_typed(n, e->id.data, &typed, &is_leaving, f) < 0)
+	if (recipients_read(n, e->id.data, &typed, &is_leaving, f) < 0)
 		return -1;
 	const int rc = keep(n, typed ? *typed : *e, is_leaving, e, STAYS_HOUSEHOLD, f);
 	unpack_free(typed);
 	return rc;
 }
 
-int recipients_let_go(struct node *n, const uint8_t id[EVENT_ID_SIZE], struct fault *f)
+int recipients_hide(struct node *n, const uint8_t id[EVENT_ID_SIZE], struct fault *f)
 {
 	Trac__Event *typed;
 	bool is_leaving;
-	int rc = read_typed(n, id, &typed, &is_leaving, f);
+	int rc = recipients_read(n, id, &typed, &is_leaving, f);
 	if (rc > 0 && !is_leaving) {
+		struct private_db *db = private_data_write(n, f);
+		rc = db ? reservations_forget(db, typed, f) : -1;
 		recipient_hide(typed, STAYS_NAME);
-		rc = recipients_replace(n, typed, true, f);
+		if (rc == 0)
+			rc = recipients_replace(n, typed, true, f);
 	}
 	unpack_free(typed);
+	return rc < 0 ? -1 : 0;
+}
+
+int recipients_let_go(struct node *n, const uint8_t id[EVENT_ID_SIZE], struct fault *f)
+{
+	const struct removal_key key = removal_key(n);
+	if (recipients_hide(n, id, f) < 0)
+		return -1;
+	return removal_note(n, removal_digest(&key, REMOVAL_OF_RECIPIENT, id, EVENT_ID_SIZE), f);
+}
+
+struct aliases {
+	const struct node *node;
+	unsigned count;
+	struct alias alias[ALIASES_MAX];
+};
+
+/* The alias is the same as in the log. */
+static const char *alias_of(void *aliases, const char *text)
+{
+	struct aliases *a = aliases;
+	if (a->count == ALIASES_MAX)
+		return NULL;
+	hash_key_alias(a->node, text, &a->alias[a->count]);
+	return a->alias[a->count++].text;
+}
+
+int recipients_erase(struct node *n, const char *name, struct fault *f)
+{
+	struct recipient_list list = { .count = 0 };
+	int rc = recipients_of_name(n, name, &list, f);
+	for (unsigned i = 0; rc >= 0 && i < list.count; i++) {
+		struct aliases a = { .node = n };
+		Trac__Event *e;
+		bool is_leaving;
+		rc = recipients_read(n, list.one[i].id, &e, &is_leaving, f);
+		if (rc > 0 && erases_name(e, 0, name, alias_of, &a) > 0) {
+			e->has_erases = false;
+			e->has_salt = true;
+			rc = recipients_replace(n, e, is_leaving, f);
+		}
+		unpack_free(e);
+	}
+	recipient_list_clear(&list);
 	return rc < 0 ? -1 : 0;
 }
 

@@ -32,6 +32,9 @@ int recipients_of_name(struct node *n, const char *name, struct recipient_list *
 Trac__Recipient *recipients_open(struct node *n, const uint8_t id[EVENT_ID_SIZE], struct fault *f);
 /* The event of a row as it was typed, for unpack_free(). */
 Trac__Event *recipients_event(const Trac__Recipient *row, struct fault *f);
+/* Both steps in one. Returns 1, 0 if there is no row, or -1. is_leaving may be NULL. */
+int recipients_read(struct node *n, const uint8_t id[EVENT_ID_SIZE], Trac__Event **typed,
+		    bool *is_leaving, struct fault *f);
 
 /* For struct figures_rules. A result borrows from e, and is wrong if `fault` is set afterwards. */
 struct recipients_reader {
@@ -51,7 +54,11 @@ int recipients_move(struct node *n, Trac__Event *e, struct fault *f);
 int recipients_replace(struct node *n, const Trac__Event *typed, bool is_leaving, struct fault *f);
 /* Removes the name from an event's row, if there is one. The rest is no longer shown, and is
  * deleted once its month has been reported. */
+int recipients_hide(struct node *n, const uint8_t id[EVENT_ID_SIZE], struct fault *f);
+/* The same, with a record by which a restore repeats it. */
 int recipients_let_go(struct node *n, const uint8_t id[EVENT_ID_SIZE], struct fault *f);
+/* Replaces each text in which the name occurs with its alias, in all rows. */
+int recipients_erase(struct node *n, const char *name, struct fault *f);
 int recipients_forget(struct node *n, const uint8_t id[EVENT_ID_SIZE], struct fault *f);
 
 /* For struct migration: stores an encrypted row of an older version. */

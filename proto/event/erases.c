@@ -218,7 +218,7 @@ static void rename_texts(struct renaming *r, const ProtobufCMessage *m)
 			if (f->type == PROTOBUF_C_TYPE_MESSAGE)
 				rename_texts(r, field_message(m, f, k));
 			if (f->type != PROTOBUF_C_TYPE_STRING || !text_may_name(f->name) ||
-			    (r->name && !name_contains(*text, r->name)))
+			    (r->name && !name_occurs(*text, r->name)))
 				continue;
 			const char *alias = r->alias(r->ctx, *text);
 

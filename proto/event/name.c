@@ -6,8 +6,11 @@
 #include <string.h>
 #include <utf8proc.h>
 
-/* A name of this length is also found inside words, such as the login "mkowalczyk". */
-#define WITHIN_WORDS_MIN 5
+/* A shorter name occurs by chance between the capitals of encoded data, such as base64. */
+#define LONG_NAME_MIN 5
+#define UNORDERED_WORDS_MAX 64
+/* Characters on each side of a name. */
+#define EXCERPT_CONTEXT 40
 /* The longest decomposition in Unicode is that of U+FDFA. */
 #define DECOMPOSED_MAX 18
 #define IDEOGRAPH_LENGTH 3
@@ -109,7 +112,8 @@ enum class { CLASS_SEPARATOR, CLASS_ACCENT, CLASS_DIGIT, CLASS_LETTER, CLASS_CAP
 struct character {
 	size_t size; /* in the source */
 	enum class class;
-	size_t length; /* of folded; 0 for separators and accents */
+	bool is_unspaced; /* its script has no spaces between words */
+	size_t length;    /* of folded; 0 for separators and accents */
 	char folded[4 * DECOMPOSED_MAX];
 };
 
@@ -186,6 +190,13 @@ static void fold_unicode(int32_t code, struct character *c)
 		c->class = CLASS_ACCENT;
 }
 
+/* Thai and Lao, then the scripts of China, Japan and Korea. */
+static bool is_unspaced(int32_t code)
+{
+	return (code >= 0x0e00 && code <= 0x0eff) || (code >= 0x1100 && code <= 0x11ff)
+	       || (code >= 0x3040 && code <= 0xd7af) || code >= 0x20000;
+}
+
 /* Reads the character at an offset below s->size. */
 static void read_character(const struct source *s, size_t offset, struct character *c)
 {
@@ -193,6 +204,7 @@ static void read_character(const struct source *s, size_t offset, struct charact
 	c->size = decode(s, offset, &code);
 	c->length = 0;
 	c->folded[0] = '\0';
+	c->is_unspaced = is_unspaced(code);
 	if (code >= 0x80) {
 		fold_unicode(code, c);
 		return;
@@ -362,96 +374,136 @@ bool name_has_words(const char *text, const char *name)
 
 /* --- occurrences --- */
 
-/* The folded name, twice: each rotation of its words is a substring of "jean dupont jean dupont". */
 struct pattern {
-	char twice[2 * NAME_FOLDED_SIZE];
-	size_t length; /* of one name */
-	unsigned rotations;
-	uint16_t start[NAME_FOLDED_SIZE / 2 + 1];
-	bool is_long;
+	char folded[NAME_FOLDED_SIZE];
+	unsigned count;
+	const char *word[NAME_FOLDED_SIZE / 2 + 1];
+	bool is_ordered, is_long;
+	bool is_partial; /* it may begin and end inside a word */
 };
 
-static void pattern_init(struct pattern *p, const char *name)
+static void pattern_init(struct pattern *p, const char *name, bool is_partial)
 {
-	memset(p->twice, 0, sizeof p->twice);
-	name_fold(name, p->twice);
-	p->length = strlen(p->twice);
-	p->is_long = folded_length(p->twice) >= WITHIN_WORDS_MIN;
-	/* the order of numbers matters: lot 1-12 is not lot 12-1 */
-	const bool may_rotate = !strpbrk(p->twice, "0123456789");
-	p->rotations = 0;
-	for (size_t i = 0; i < p->length; i++) {
-		if (i == 0 || (may_rotate && p->twice[i - 1] == ' '))
-			p->start[p->rotations++] = (uint16_t)i;
-	}
-	p->twice[p->length] = ' ';
-	memcpy(p->twice + p->length + 1, p->twice, p->length);
+	name_fold(name, p->folded);
+	p->is_partial = is_partial;
+	p->is_long = folded_length(p->folded) >= LONG_NAME_MIN;
+	/* The order of numbers matters: lot 1-12 is not lot 12-1. */
+	p->is_ordered = strpbrk(p->folded, "0123456789");
+	p->count = 0;
+	for (char *rest = p->folded; rest && *rest;)
+		p->word[p->count++] = strsep(&rest, " ");
+	p->is_ordered |= p->count > UNORDERED_WORDS_MAX;
 }
 
-/* Returns the offset after the folded text, and after the accents of its last letter, if that text
- * begins at this offset. Otherwise returns 0. */
-static size_t match_at(const struct source *s, size_t at, const char *folded, size_t length)
+/* Whether a word ends between two characters. */
+static bool separates(const struct character *before, const struct character *after,
+		      bool splits_capitals)
 {
-	struct character c;
-	size_t done = 0;
+	if (before->class == CLASS_SEPARATOR || after->class == CLASS_SEPARATOR
+	    || before->is_unspaced || after->is_unspaced)
+		return true;
+	if (before->class == CLASS_LETTER && after->class == CLASS_CAPITAL)
+		return splits_capitals;
+	return is_boundary(SPLIT_CAPITALS_AND_DIGITS, before->class, after->class);
+}
+
+/* Returns the offset after a word, with the accents of its last letter, if that word begins at this
+ * offset. Otherwise returns 0. */
+static size_t match_word(const struct source *s, size_t at, const struct pattern *p,
+			 const char *word, bool is_last)
+{
+	struct character c, last = { .class = CLASS_SEPARATOR };
 	for (; at < s->size; at += c.size) {
 		read_character(s, at, &c);
 		if (c.class == CLASS_ACCENT)
 			continue;
-		if (done == length)
-			break;
-		if (c.class == CLASS_SEPARATOR && done > 0 && folded[done - 1] == ' ')
-			continue;
-		if (c.class == CLASS_SEPARATOR)
-			c.folded[c.length++] = ' ';
-		const size_t size = c.length < length - done ? c.length : length - done;
-		if (memcmp(c.folded, folded + done, size) != 0)
+		if (!*word)
+			return (is_last && p->is_partial)
+					       || separates(&last, &c, !is_last || p->is_long)
+				       ? at
+				       : 0;
+		if (c.length == 0 || strncmp(word, c.folded, c.length) != 0)
 			return 0;
-		done += size;
+		word += c.length;
+		last = c;
 	}
-	return done == length ? at : 0;
+	return *word ? 0 : at;
 }
 
-static bool is_letter_at(const struct source *s, size_t at)
+static size_t skip_separators(const struct source *s, size_t at)
 {
 	struct character c;
-	if (at == s->size)
-		return false;
-	read_character(s, at, &c);
-	return c.class >= CLASS_LETTER;
+	for (; at < s->size; at += c.size) {
+		read_character(s, at, &c);
+		if (c.length > 0)
+			break;
+	}
+	return at;
+}
+
+/* Returns the offset after the name if its words begin at this offset. Otherwise returns 0. */
+static size_t match_name(const struct source *s, size_t at, const struct pattern *p)
+{
+	uint64_t matched = 0;
+	for (unsigned done = 0; done < p->count; done++) {
+		const size_t start = done ? skip_separators(s, at) : at;
+		const bool is_last = done + 1 == p->count;
+		at = p->is_ordered ? match_word(s, start, p, p->word[done], is_last) : 0;
+		for (unsigned i = 0; !p->is_ordered && !at && i < p->count; i++) {
+			if (!(matched >> i & 1)
+			    && (at = match_word(s, start, p, p->word[i], is_last)))
+				matched |= UINT64_C(1) << i;
+		}
+		if (!at)
+			return 0;
+	}
+	return p->count ? at : 0;
+}
+
+/* In JSON, "\n" is a line break although it ends with a letter. */
+static bool follows_escape(const struct source *s, size_t at)
+{
+	return at >= 2 && s->bytes[at - 2] == '\\' && s->bytes[at - 1]
+	       && strchr("nrt", s->bytes[at - 1]);
 }
 
 /* Finds the first occurrence at or after *start. Sets *start, and returns its end, or 0. */
-static size_t find_next(const struct source *s, const struct pattern *p, bool within, size_t *start)
+static size_t find_next(const struct source *s, const struct pattern *p, size_t *start)
 {
-	struct character c;
-	bool follows_letter = false;
+	struct character c, before = { .class = CLASS_SEPARATOR };
 	for (size_t at = *start; at < s->size; at += c.size) {
 		read_character(s, at, &c);
-		for (unsigned i = 0; c.length && (within || !follows_letter) && i < p->rotations;
-		     i++) {
-			const char *name = p->twice + p->start[i];
-			const size_t end = *name == *c.folded ? match_at(s, at, name, p->length)
-							      : 0;
-
-			if (end && (within || !is_letter_at(s, end))) {
-				*start = at;
-				return end;
-			}
+		const bool may_begin = c.length > 0
+				       && (p->is_partial || separates(&before, &c, p->is_long)
+					   || follows_escape(s, at));
+		const size_t end = may_begin ? match_name(s, at, p) : 0;
+		if (end) {
+			*start = at;
+			return end;
 		}
 		if (c.class != CLASS_ACCENT)
-			follows_letter = c.class >= CLASS_LETTER;
+			before = c;
 	}
 	return 0;
 }
 
-bool name_contains(const char *text, const char *name)
+static bool has_match(const char *text, const char *name, bool is_partial)
 {
 	const struct source s = source_of_string(text);
 	struct pattern p;
 	size_t start = 0;
-	pattern_init(&p, name);
-	return find_next(&s, &p, true, &start) > 0;
+	pattern_init(&p, name, is_partial);
+	return find_next(&s, &p, &start) > 0;
+}
+
+bool name_occurs(const char *text, const char *name)
+{
+	return has_match(text, name, false);
+}
+
+bool name_contains(const char *text, const char *name)
+{
+	return has_match(text, name, true);
 }
 
 /* Keeps the characters that structure CSV, JSON and XML, which may separate two words of a name. */
@@ -470,18 +522,64 @@ static void cross_out(const struct source *s, uint8_t *bytes, size_t start, size
 	}
 }
 
-unsigned name_cut(const char *name, uint8_t *bytes, size_t size, bool cut)
+static unsigned cut_matches(const struct pattern *p, uint8_t *bytes, size_t size, bool cut)
 {
 	const struct source s = { bytes, size, detect_encoding(bytes, size) };
-	struct pattern p;
 	unsigned count = 0;
-	pattern_init(&p, name);
-	for (size_t start = 0, end; (end = find_next(&s, &p, p.is_long, &start)) > 0; start = end) {
+	for (size_t start = 0, end; (end = find_next(&s, p, &start)) > 0; start = end) {
 		if (cut)
 			cross_out(&s, bytes, start, end);
 		count++;
 	}
 	return count;
+}
+
+unsigned name_cut(const char *name, uint8_t *bytes, size_t size, bool cut)
+{
+	struct pattern p;
+	pattern_init(&p, name, false);
+	return cut_matches(&p, bytes, size, cut);
+}
+
+unsigned name_cut_raw(const char *name, uint8_t *bytes, size_t size, bool cut)
+{
+	struct pattern p;
+	pattern_init(&p, name, name_length(name) >= LONG_NAME_MIN);
+	return cut_matches(&p, bytes, size, cut);
+}
+
+static bool ends_excerpt(const struct source *s, size_t at)
+{
+	return s->bytes[at] && strchr("\t\r\n\"<>", s->bytes[at]);
+}
+
+bool name_excerpt(const char *name, const uint8_t *bytes, size_t size, char out[NAME_EXCERPT_SIZE])
+{
+	const struct source s = { bytes, size, detect_encoding(bytes, size) };
+	const size_t unit = s.encoding == ENCODING_BYTES ? 1 : 2;
+	struct pattern p;
+	size_t start = 0, used = 0;
+	pattern_init(&p, name, false);
+	const size_t end = find_next(&s, &p, &start);
+	for (unsigned i = 0; i < EXCERPT_CONTEXT && start >= unit && !ends_excerpt(&s, start - 1)
+			     && !ends_excerpt(&s, start - unit);
+	     i++)
+		start -= unit;
+	while (end && unit == 1 && (bytes[start] & 0xc0) == 0x80 && start < end)
+		start++;
+	for (size_t at = start; end && at < size && at < end + unit * EXCERPT_CONTEXT
+				&& used + sizeof(int32_t) < NAME_EXCERPT_SIZE;) {
+		int32_t code;
+		const size_t next = at + decode(&s, at, &code);
+		if (at >= end && (ends_excerpt(&s, at) || ends_excerpt(&s, next - 1)))
+			break;
+		if (code < ' ' || !utf8proc_codepoint_valid(code))
+			code = ' ';
+		used += (size_t)utf8proc_encode_char(code, (uint8_t *)out + used);
+		at = next;
+	}
+	out[used] = '\0';
+	return end > 0;
 }
 
 unsigned name_cut_text(const char *name, char *text, bool cut)

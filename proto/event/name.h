@@ -44,15 +44,25 @@ void name_longest_word(const char *name, char out[NAME_FOLDED_SIZE]);
 /* Whether the name has words, and name_each_word() finds all of them in the text. */
 bool name_has_words(const char *text, const char *name);
 
-/* --- occurrences: "Jean Dupont" also occurs in "DUPONT, Jean" --- */
+/* --- occurrences --- */
 
-/* Whether the name occurs in the text, even inside a word. */
+/* The rule by which a person is found, forgotten and erased: the text has the whole words of the
+ * name next to each other, in any order. "Jean Martin" occurs in "MARTIN, Jean" and "JeanMartin2",
+ * but not in "Jean Martinez". */
+bool name_occurs(const char *text, const char *name);
+/* The same for a part of a name, which may begin and end inside a word. Use it only to propose. */
 bool name_contains(const char *text, const char *name);
 /* Counts the occurrences of the name in UTF-8, UTF-16 or Windows-1252 text, which may have the
- * numeric escapes of JSON and XML. A short name such as "Rey" counts only as a whole word. With
- * `cut`, each occurrence is overwritten with x; the size and the field separators stay. */
+ * numeric escapes of JSON and XML. With `cut`, each occurrence is overwritten with x; the size and
+ * the field separators stay. */
 unsigned name_cut(const char *name, uint8_t *bytes, size_t size, bool cut);
-/* The same for a string, which may be NULL. */
+/* The same for the bytes of a database file, in which nothing separates one value from the next. */
+unsigned name_cut_raw(const char *name, uint8_t *bytes, size_t size, bool cut);
+/* Writes the first occurrence in such a text as UTF-8, with its neighbouring words. Returns false
+ * if there is none. */
+#define NAME_EXCERPT_SIZE 400
+bool name_excerpt(const char *name, const uint8_t *bytes, size_t size, char out[NAME_EXCERPT_SIZE]);
+/* name_cut() for a string, which may be NULL. */
 unsigned name_cut_text(const char *name, char *text, bool cut);
 /* Whether the bytes are text, which remains valid after name_cut(). */
 bool name_may_cut(const uint8_t *bytes, size_t size);

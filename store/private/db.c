@@ -15,6 +15,7 @@
 #include "store/private/connection.h"
 #include "store/private/mentions.h"
 #include "store/private/migrate.h"
+#include "store/private/removals.h"
 #include "store/private/sql.h"
 #include "store/private/vfs.h"
 
@@ -47,6 +48,18 @@ bool private_has_met_damage(struct private_db *db)
 	return has;
 }
 
+/* tracd then verifies the file, and raises the alert. Copies in backups have other paths. */
+static void tell_daemon(const struct private_db *db)
+{
+	char marker[sizeof db->path + sizeof PRIVATE_SUSPECT];
+	const size_t size = strlen(db->path), tail = strlen(PRIVATE_PATH);
+	if (db->wait_ms == DAEMON_WAIT_MS || size < tail
+	    || strcmp(db->path + size - tail, PRIVATE_PATH) != 0)
+		return;
+	snprintf(marker, sizeof marker, "%.*s" PRIVATE_SUSPECT, (int)(size - tail), db->path);
+	vfs_create_file(marker, 0660, db->path);
+}
+
 int connection_fault(struct private_db *db, int status, struct fault *f)
 {
 	const int kind = status & 0xff, why = db->sqlite ? sqlite3_system_errno(db->sqlite) : 0;
@@ -54,6 +67,7 @@ int connection_fault(struct private_db *db, int status, struct fault *f)
 	if (status == SQLITE_IOERR_DATA || status == SQLITE_IOERR_CORRUPTFS
 	    || kind == SQLITE_CORRUPT || kind == SQLITE_NOTADB) {
 		db->has_met_damage = true;
+		tell_daemon(db);
 		return fault_set(f, FAULT_IO, damaged, db->path);
 	}
 	if (kind == SQLITE_BUSY)
@@ -104,6 +118,8 @@ static int connect_file(struct private_db *db)
 				     vfs_name());
 	if (status == SQLITE_OK)
 		status = mentions_register(db->sqlite);
+	if (status == SQLITE_OK)
+		status = removals_register(db->sqlite);
 	if (status != SQLITE_OK)
 		return status;
 	sqlite3_busy_handler(db->sqlite, wait_for_lock, db);

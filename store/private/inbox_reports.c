@@ -7,7 +7,7 @@
 #include "proto/event/name.h"
 #include "proto/wire/array.h"
 #include "proto/wire/limits.h"
-#include "store/private/sql.h"
+#include "store/private/removals.h"
 
 #define HASH_KEPT_MS INT64_C(86400000)
 #define SELECT_REPORTS \
@@ -129,39 +129,19 @@ int inbox_reports_finish(struct private_db *db, int64_t number, int64_t now_ms, 
 	return rc < 0 ? -1 : 0;
 }
 
-/* Returns 1 if the report contains the name, 0 if not, or -1. */
-static int erase_report(struct private_db *db, struct inbox_report *r, const char *name, bool erase,
-			struct fault *f)
+int inbox_reports_erase(struct private_db *db, int64_t number, const char *name, struct fault *f)
 {
 	struct buffer body;
 	buffer_init(&body, ATTACHMENT_BYTES_MAX);
-	int rc = inbox_reports_read(db, r->number, &body, f);
-	if (rc > 0) {
-		const bool is_text = name_may_cut(body.data, body.used);
-		const unsigned count = name_cut_text(name, r->name, true)
-				       + name_cut_text(name, r->device, true)
-				       + (is_text ? name_cut(name, body.data, body.used, true) : 0);
-		rc = count > 0;
-	}
-	if (rc > 0 && erase)
-		rc = sql_run(
-			db,
-			"UPDATE inbox_reports SET name = ?, device = ?, body = ? WHERE number = ?",
-			SQL_ARGS(sql_text(r->name), sql_text(r->device),
-				 sql_blob(body.data, body.used), sql_int(r->number)),
-			f);
+	int rc = inbox_reports_read(db, number, &body, f);
+	if (rc > 0 && name_cut(name, body.data, body.used, true))
+		rc = sql_run(db, "UPDATE inbox_reports SET body = ? WHERE number = ?",
+			     SQL_ARGS(sql_blob(body.data, body.used), sql_int(number)), f);
 	buffer_clear(&body);
-	return rc;
+	return rc < 0 ? -1 : 0;
 }
 
-int inbox_reports_erase(struct private_db *db, const char *name, bool erase, struct fault *f)
+int inbox_reports_remove(struct private_db *db, int64_t number, struct fault *f)
 {
-	struct inbox_reports all;
-	int count = inbox_reports_list(db, &all, f);
-	for (unsigned i = 0; count >= 0 && i < all.count; i++) {
-		const int found = erase_report(db, &all.at[i], name, erase, f);
-		count = found < 0 ? -1 : count + found;
-	}
-	free(all.at);
-	return count;
+	return removals_remove(db, REMOVAL_REPORT, "number = ?", SQL_ARGS(sql_int(number)), f);
 }

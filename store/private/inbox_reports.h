@@ -58,7 +58,9 @@ int inbox_reports_clear_urgent(struct private_db *db, int64_t number, struct fau
 /* Deletes the content of a report. Its hash is kept for a day, to recognise a repeated delivery. */
 int inbox_reports_finish(struct private_db *db, int64_t number, int64_t now_ms, struct fault *f);
 
-/* Returns the number of reports that contain the name as text, or -1. `erase` overwrites it. */
-int inbox_reports_erase(struct private_db *db, const char *name, bool erase, struct fault *f);
+/* Overwrites a name in the content of a report, which must be text. */
+int inbox_reports_erase(struct private_db *db, int64_t number, const char *name, struct fault *f);
+/* Deletes the content of a report for good: a restore does not undo it (removals.h). */
+int inbox_reports_remove(struct private_db *db, int64_t number, struct fault *f);
 
 #endif

@@ -20,13 +20,15 @@
 #define COLUMNS_MAX 9
 #define SQL_SIZE 1024
 
-/* The columns with free text. The triggers in schema.sql must index the same ones. */
+/* The places of the database where a name can be, apart from the encrypted recipients. The triggers
+ * in schema.sql must index the same columns. test_mentions.c checks that none is missing. */
 static const struct source {
 	const char *table;
 	const char *column[COLUMNS_MAX];
 	const char *day, *about; /* SQL expressions */
 	bool has_fields;         /* the texts have the form FIELD=VALUE, separated by tabs */
 	bool is_deleted;         /* an erasure deletes the row */
+	bool has_files;          /* the column "body" is a whole file, and nothing is indexed */
 } sources[MENTION_SOURCES_END] = {
 	[MENTION_PERSON] = { "person", { "name" }, "''", "code", .is_deleted = true },
 	[MENTION_TEXT] = { "texts",
@@ -53,6 +55,11 @@ static const struct source {
 				{ "reserved_for", "shelf", "device" },
 				"''",
 				.about = "device" },
+	[MENTION_REPORT] = { "inbox_reports",
+			     { "name", "device", "body" },
+			     "date(time_ms / 1000, 'unixepoch', 'localtime')",
+			     "bench",
+			     .has_files = true },
 };
 
 /* The length of a leading "donor_type=", "laptop:" or "alpha/", which is the product's own text. */
@@ -169,7 +176,8 @@ static void select_candidates(struct sql_rows *r, struct private_db *db, enum me
 {
 	const struct source *s = &sources[source];
 	char key[NAME_FOLDED_SIZE] = "", sql[SQL_SIZE];
-	name_each_whole_word(name, visit_keys, &(struct keys){ keep_longest, key, false });
+	if (!s->has_files)
+		name_each_whole_word(name, visit_keys, &(struct keys){ keep_longest, key, false });
 	size_t used = (size_t)snprintf(sql, sizeof sql, "SELECT rowid, %s, %s", s->day, s->about);
 	for (const char *const *column = s->column; *column; column++)
 		used += (size_t)snprintf(sql + used, sizeof sql - used, ", %s", *column);
@@ -182,20 +190,27 @@ static void select_candidates(struct sql_rows *r, struct private_db *db, enum me
 static bool add_column(const struct sql_rows *r, const struct source *s, int column,
 		       const char *name, mention_test *test, struct mentions *out)
 {
-	char *values = strdup(sql_column_text(r, 3 + column));
+	char excerpt[NAME_EXCERPT_SIZE] = "";
+	const bool is_file = !strcmp(s->column[column], "body");
+	if (is_file) {
+		const struct span file = sql_column_blob(r, 3 + column);
+		if (file.size && name_may_cut(file.data, file.size))
+			name_excerpt(name, file.data, file.size, excerpt);
+	}
+	const char *text = is_file ? excerpt : sql_column_text(r, 3 + column);
+	char *values = strdup(text);
 	if (!values)
 		return false;
 	if (s->has_fields)
 		blank_fields(values);
-	const bool passes = test(values, name);
+	const bool passes = is_file ? *excerpt != '\0' : test(values, name);
 	free(values);
 	if (!passes)
 		return true;
 	if (!ARRAY_MORE(out->at, out->count, out->room))
 		return false;
 	struct mention *m = &out->at[out->count++];
-	*m = (struct mention){ sql_column_int(r, 0), s->column[column],
-			       strdup(sql_column_text(r, 3 + column)),
+	*m = (struct mention){ sql_column_int(r, 0), s->column[column], strdup(text),
 			       strdup(sql_column_text(r, 1)), strdup(sql_column_text(r, 2)) };
 	return m->text && m->day && m->about;
 }
@@ -241,12 +256,23 @@ void mentions_clear(struct mentions *m)
 	*m = (struct mentions){ 0 };
 }
 
-/* --- erasing --- */
-
-bool mention_is_erasable(const char *text, const char *name)
+int mentions_each_text(struct private_db *db, void (*visit)(void *ctx, const char *text), void *ctx,
+		       struct fault *f)
 {
-	return name_cut_text(name, (char *)text, false) > 0;
+	int rc = 0;
+	for (int source = MENTION_PERSON; rc == 0 && source < MENTION_SOURCES_END; source++) {
+		struct sql_rows r;
+		select_candidates(&r, db, source, "", "");
+		while (sql_next(&r)) {
+			for (int i = 0; sources[source].column[i]; i++)
+				visit(ctx, sql_column_text(&r, 3 + i));
+		}
+		rc = sql_finish(&r, f);
+	}
+	return rc;
 }
+
+/* --- erasing --- */
 
 static int overwrite(struct private_db *db, const struct source *s, const struct mention *m,
 		     const char *name, struct fault *f)
@@ -267,45 +293,50 @@ static int overwrite(struct private_db *db, const struct source *s, const struct
 	return rc;
 }
 
-static int erase_source(struct private_db *db, enum mention_source source, const char *name,
-			bool erase, struct fault *f)
+int mentions_each(struct private_db *db, const char *name, mention_visit *visit, void *ctx,
+		  struct fault *f)
 {
-	const struct source *s = &sources[source];
-	char delete_row[SQL_SIZE];
-	struct mentions all;
-	int rows = 0;
-	snprintf(delete_row, sizeof delete_row, "DELETE FROM %s WHERE rowid = ?", s->table);
-	int rc = mentions_find(db, source, name, mention_is_erasable, &all, f);
-	for (unsigned i = 0; rc >= 0 && i < all.count; i++) {
-		const struct mention *m = &all.at[i];
-
-		if (source == MENTION_PERSON && *m->about)
-			continue;
-		rows += i == 0 || all.at[i - 1].row != m->row;
-		if (erase)
-			rc = s->is_deleted ? sql_run(db, delete_row, SQL_ARGS(sql_int(m->row)), f)
-					   : overwrite(db, s, m, name, f);
+	int rows = 0, rc = 0;
+	for (int source = MENTION_PERSON; rc >= 0 && source < MENTION_SOURCES_END; source++) {
+		struct mentions all;
+		rc = mentions_find(db, source, name, name_occurs, &all, f);
+		for (unsigned i = 0; rc >= 0 && i < all.count; i++) {
+			if (source == MENTION_PERSON && *all.at[i].about)
+				continue;
+			rows += i == 0 || all.at[i - 1].row != all.at[i].row;
+			rc = visit ? visit(ctx, source, &all.at[i], f) : 0;
+		}
+		mentions_clear(&all);
 	}
-	mentions_clear(&all);
 	return rc < 0 ? -1 : rows;
 }
 
-int mentions_erase(struct private_db *db, const char *name, bool erase, struct fault *f)
+struct erasure {
+	struct private_db *db;
+	const char *name;
+};
+
+static int erase_mention(void *erasure, enum mention_source source, const struct mention *m,
+			 struct fault *f)
 {
-	int rows = 0;
-	if (erase && private_begin(db, f) < 0)
+	const struct erasure *e = erasure;
+	const struct source *s = &sources[source];
+	char sql[SQL_SIZE];
+	if (!strcmp(m->column, "body"))
+		return inbox_reports_erase(e->db, m->row, e->name, f);
+	if (!s->is_deleted)
+		return overwrite(e->db, s, m, e->name, f);
+	snprintf(sql, sizeof sql, "DELETE FROM %s WHERE rowid = ?", s->table);
+	return sql_run(e->db, sql, SQL_ARGS(sql_int(m->row)), f);
+}
+
+int mentions_erase(struct private_db *db, const char *name, struct fault *f)
+{
+	if (private_begin(db, f) < 0)
 		return -1;
-	for (int source = MENTION_PERSON; rows >= 0 && source < MENTION_SOURCES_END; source++) {
-		const int more = erase_source(db, source, name, erase, f);
-
-		rows = more < 0 ? -1 : rows + more;
-	}
-	if (rows >= 0) {
-		const int reports = inbox_reports_erase(db, name, erase, f);
-
-		rows = reports < 0 ? -1 : rows + reports;
-	}
-	return erase ? private_end(db, rows, f) : rows;
+	return private_end(db,
+			   mentions_each(db, name, erase_mention, &(struct erasure){ db, name }, f),
+			   f);
 }
 
 int mentions_replace_file(struct private_db *db, const struct hash *old, const struct hash *now,

@@ -21,6 +21,7 @@ enum mention_source {
 	MENTION_SAVED_ANSWER,
 	MENTION_REVIEW_ITEM, /* about: the file */
 	MENTION_PLACEMENT,   /* about: the device */
+	MENTION_REPORT,      /* day; about: the bench; the text of a file is an excerpt */
 	MENTION_SOURCES_END,
 };
 
@@ -36,11 +37,9 @@ struct mentions {
 	struct mention *at; /* owned; ordered by row */
 };
 
-/* Whether a text mentions a name, such as name_contains() or name_has_words(). It must be false for
+/* Whether a text mentions a name, such as name_occurs() or name_has_words(). It must be false for
  * a text that lacks a word of the name. */
 typedef bool mention_test(const char *text, const char *name);
-/* The test by which names are erased: that of name_cut(). */
-bool mention_is_erasable(const char *text, const char *name);
 
 /* Finds the texts of one table that pass the test. Call mentions_clear() also after a failure. */
 int mentions_find(struct private_db *db, enum mention_source source, const char *name,
@@ -50,11 +49,19 @@ int mentions_find_people(struct private_db *db, const char *words, struct mentio
 			 struct fault *f);
 void mentions_clear(struct mentions *m);
 
-/* Returns the number of rows from which the name can be erased, or -1. With `erase`, also erases
- * it, in one transaction. Typed texts, roles and donors are deleted; in other rows the name is
- * overwritten. People in the address book are neither counted nor changed. Reports in the
- * inbox have no index, and are read whole. */
-int mentions_erase(struct private_db *db, const char *name, bool erase, struct fault *f);
+/* Visits all free text. The query is open during each call. */
+int mentions_each_text(struct private_db *db, void (*visit)(void *ctx, const char *text), void *ctx,
+		       struct fault *f);
+
+/* Visits the texts that an erasure of the name would change, unless `visit` is NULL. Returns the
+ * number of their rows, or -1. People in the address book are not among them. */
+typedef int mention_visit(void *ctx, enum mention_source source, const struct mention *m,
+			  struct fault *f);
+int mentions_each(struct private_db *db, const char *name, mention_visit *visit, void *ctx,
+		  struct fault *f);
+/* Erases the name from those texts in one transaction, and returns the same number. Typed texts,
+ * roles and donors are deleted; in other rows the name is overwritten. */
+int mentions_erase(struct private_db *db, const char *name, struct fault *f);
 /* Makes review items refer to the redacted copy of an attached file. */
 int mentions_replace_file(struct private_db *db, const struct hash *old, const struct hash *now,
 			  struct fault *f);

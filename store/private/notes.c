@@ -1,7 +1,7 @@
 /* Queries and changes the table of notes. */
 #include "store/private/notes.h"
 
-#include "store/private/sql.h"
+#include "store/private/removals.h"
 
 int notes_select(struct private_db *db, const char *device, note_visit *visit, void *ctx,
 		 struct fault *f)
@@ -31,7 +31,7 @@ int notes_add(struct private_db *db, const struct note_row *row, struct fault *f
 
 int notes_remove(struct private_db *db, const char *device, const char *text, struct fault *f)
 {
-	const int rc = sql_run(db, "DELETE FROM notes WHERE device = ? AND text = ?",
-			       SQL_ARGS(sql_text(device), sql_text(text)), f);
+	const int rc = removals_remove(db, REMOVAL_NOTE, "device = ? AND text = ?",
+				       SQL_ARGS(sql_text(device), sql_text(text)), f);
 	return rc < 0 ? -1 : 0;
 }

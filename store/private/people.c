@@ -2,12 +2,13 @@
 #include "store/private/people.h"
 
 #include "proto/event/name.h"
-#include "store/private/sql.h"
+#include "store/private/removals.h"
 
 /* ?1 is a code or a name, and ?2 its key. */
 #define SELECTED \
 	"(SELECT id FROM person WHERE (code = ?1 OR name_key = ?2) AND name <> '' " \
 	"ORDER BY code IS NOT ?1, name <> ?1, id LIMIT 1)"
+#define REMOVED "(code = ?1 AND name <> '') OR id = " SELECTED
 
 int person_insert(struct private_db *db, const char *code, const char *name, struct fault *f)
 {
@@ -67,10 +68,16 @@ int person_remove(struct private_db *db, const char *text, struct fault *f)
 {
 	char key[NAME_FOLDED_SIZE];
 	name_sort_key(text, key);
-	return sql_run(db,
-		       "UPDATE person SET name = '', name_key = '' "
-		       "WHERE (code = ?1 AND name <> '') OR id = " SELECTED,
+	return sql_run(db, "UPDATE person SET name = '', name_key = '' WHERE " REMOVED,
 		       SQL_ARGS(sql_text(text), sql_text(key)), f);
+}
+
+int person_forget(struct private_db *db, const char *text, struct fault *f)
+{
+	char key[NAME_FOLDED_SIZE];
+	name_sort_key(text, key);
+	return removals_remove(db, REMOVAL_PERSON, REMOVED, SQL_ARGS(sql_text(text), sql_text(key)),
+			       f);
 }
 
 int erased_add(struct private_db *db, const char *reference, struct fault *f)

@@ -21,6 +21,8 @@ int person_is_role(struct private_db *db, const char *text, struct fault *f);
 /* Removes all entries with this code, or else the one that person_find() selects. The code stays
  * reserved, because events still contain it. Returns the number of entries, or -1. */
 int person_remove(struct private_db *db, const char *text, struct fault *f);
+/* The same at the person's request: a restore does not undo it (removals.h). */
+int person_forget(struct private_db *db, const char *text, struct fault *f);
 
 /* References such as "beta/5". Adding one twice has no effect. */
 int erased_add(struct private_db *db, const char *reference, struct fault *f);

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "proto/tree/tree.h"
-#include "store/private/sql.h"
+#include "store/private/removals.h"
 
 static struct sql_value device_key(const char *device, struct hash *room)
 {
@@ -74,8 +74,7 @@ int photos_read(struct private_db *db, int64_t id, struct photo *out, struct buf
 
 int photos_remove(struct private_db *db, int64_t id, struct fault *f)
 {
-	return sql_run(db, "DELETE FROM photos WHERE id = ?", SQL_ARGS(sql_int(id)), f) < 0 ? -1
-											    : 0;
+	return removals_remove(db, REMOVAL_PHOTO, "id = ?", SQL_ARGS(sql_int(id)), f) < 0 ? -1 : 0;
 }
 
 /* In small transactions, because each delays all other users of the database. */
@@ -83,10 +82,10 @@ int photos_remove_before(struct private_db *db, int64_t time_ms, struct fault *f
 {
 	int removed;
 	do
-		removed = sql_run(db,
-				  "DELETE FROM photos WHERE id IN "
-				  "(SELECT id FROM photos WHERE time_ms < ? LIMIT 20)",
-				  SQL_ARGS(sql_int(time_ms)), f);
+		removed =
+			removals_remove(db, REMOVAL_PHOTO,
+					"id IN (SELECT id FROM photos WHERE time_ms < ? LIMIT 20)",
+					SQL_ARGS(sql_int(time_ms)), f);
 	while (removed > 0);
 	return removed;
 }

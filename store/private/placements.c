@@ -2,18 +2,23 @@
 #include "store/private/placements.h"
 
 #include <stdio.h>
+#include <string.h>
 
 #include "proto/ident/ident.h"
 #include "store/private/sql.h"
 
 #define SELECT "SELECT device, shelf, due, reserved_for FROM placements "
+/* Replaces a name that the hand-over now holds. No typed name begins with a space. */
+#define MOVED " "
 
 static void read_row(const struct sql_rows *r, struct placement *out)
 {
 	snprintf(out->device, sizeof out->device, "%s", sql_column_text(r, 0));
 	snprintf(out->shelf, sizeof out->shelf, "%s", sql_column_text(r, 1));
 	snprintf(out->due, sizeof out->due, "%s", sql_column_text(r, 2));
-	snprintf(out->reserved_for, sizeof out->reserved_for, "%s", sql_column_text(r, 3));
+	const char *name = sql_column_text(r, 3);
+	snprintf(out->reserved_for, sizeof out->reserved_for, "%s",
+		 strcmp(name, MOVED) ? name : "");
 }
 
 static int select_one(struct private_db *db, const char *sql, struct sql_value key,
@@ -110,4 +115,44 @@ int placements_correct(struct private_db *db, const uint8_t target[EVENT_ID_SIZE
 		"UPDATE placements SET is_undone = (event = ?1 OR NOT is_undone), correction = ?2 "
 		"WHERE event = ?1 OR correction = ?1",
 		SQL_ARGS(sql_blob(target, EVENT_ID_SIZE), sql_blob(correction, EVENT_ID_SIZE)), f);
+}
+
+/* The action that made the reservation has the name among its answers. */
+static int drop_name(struct private_db *db, int64_t id, struct fault *f)
+{
+	if (change(db,
+		   "UPDATE actions SET answers = replace(answers, 'reserved_for=' || p.reserved_for, "
+		   "'reserved_for=') FROM placements p "
+		   "WHERE p.id = ? AND kind = 'reserved' AND instr(events, p.event)",
+		   SQL_ARGS(sql_int(id)), f)
+	    < 0)
+		return -1;
+	return change(db, "UPDATE placements SET reserved_for = '" MOVED "' WHERE id = ?",
+		      SQL_ARGS(sql_int(id)), f);
+}
+
+int placements_drop_names(struct private_db *db, const char *device, placement_test *is_meant,
+			  const void *ctx, struct fault *f)
+{
+	struct sql_rows r;
+	int rc = 0;
+	sql_select(&r, db,
+		   "SELECT id, reserved_for FROM placements WHERE device = ? "
+		   "AND reserved_for NOT IN ('', '" MOVED "')",
+		   SQL_ARGS(sql_text(device)));
+	while (rc == 0 && sql_next(&r)) {
+		if (is_meant(ctx, sql_column_text(&r, 1)))
+			rc = drop_name(db, sql_column_int(&r, 0), f);
+	}
+	return sql_finish(&r, f) < 0 ? -1 : rc;
+}
+
+int placements_return_name(struct private_db *db, const char *device, const char *name,
+			   struct fault *f)
+{
+	return change(
+		db,
+		"UPDATE placements SET reserved_for = ?2 WHERE reserved_for = '" MOVED "' AND "
+		"id = (SELECT max(id) FROM placements WHERE device = ?1 AND reserved_for <> '')",
+		SQL_ARGS(sql_text(device), sql_text(name)), f);
 }

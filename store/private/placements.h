@@ -47,4 +47,12 @@ int placements_remove(struct private_db *db, const uint8_t event[EVENT_ID_SIZE],
 int placements_correct(struct private_db *db, const uint8_t target[EVENT_ID_SIZE],
 		       const uint8_t correction[EVENT_ID_SIZE], struct fault *f);
 
+/* Deletes the names that pass the test from all reservations of a device. */
+typedef bool placement_test(const void *ctx, const char *name);
+int placements_drop_names(struct private_db *db, const char *device, placement_test *is_meant,
+			  const void *ctx, struct fault *f);
+/* Gives a name to the last reservation of a device, if placements_drop_names() deleted its own. */
+int placements_return_name(struct private_db *db, const char *device, const char *name,
+			   struct fault *f);
+
 #endif

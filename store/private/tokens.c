@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "proto/tree/tree.h"
-#include "store/private/sql.h"
+#include "store/private/removals.h"
 
 #define DAY_MS INT64_C(86400000)
 #define COLUMNS "id, name, scopes, created_ms, used_ms"
@@ -82,8 +82,8 @@ int tokens_add(struct private_db *db, const char *name, unsigned scopes, int64_t
 
 int tokens_revoke(struct private_db *db, const char *name, struct fault *f)
 {
-	const int deleted = sql_run(db, "DELETE FROM tokens WHERE name = ?",
-				    SQL_ARGS(sql_text(name)), f);
+	const int deleted = removals_remove(db, REMOVAL_TOKEN, "name = ?", SQL_ARGS(sql_text(name)),
+					    f);
 	if (deleted == 0)
 		return fault_set(f, FAULT_ABSENT,
 				 "no token is named \"%.70s\". trac token list shows the names",

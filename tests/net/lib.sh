@@ -352,6 +352,21 @@ zero_page_of() {
 	zero_bytes "$WORK/$1/bench/private.db" $((page * 4096 - 1024)) 512
 }
 
+# check_places NAME: each file of that home must be in the list of places that trac erase has
+check_places() {
+	local file pattern patterns
+	read -ra patterns < <(sed -n '/^} places\[\]/,/^};/s/^\t{ "\([^"]*\)".*/\1/p' \
+		cli/node/erase_files.c | xargs)
+	while read -r file; do
+		# The first four belong to the tests.
+		for pattern in pid request tracd.log api.log "${patterns[@]}"; do
+			# shellcheck disable=SC2053  # it is a pattern
+			[[ $file != $pattern ]] || continue 2
+		done
+		fail "$file is not in the list of places in cli/node/erase_files.c"
+	done < <(find "$WORK/$1" ! -type d -printf '%P\n')
+}
+
 # checks that no daemon has logged a bug and that every store is undamaged
 check_all() {
 	local store name

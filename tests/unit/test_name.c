@@ -21,14 +21,38 @@ static void a_name_is_found_however_it_is_written(void **state)
 	assert_int_equal(name_cut_text("Cherif", NULL, true), 0);
 }
 
-static void a_short_name_is_a_word(void **state)
+static void a_name_is_whole_words(void **state)
 {
 	char text[] = "Rey: grey, reynaud, PC-REY2";
 	(void)state;
 	assert_int_equal(name_cut_text("rey", text, true), 2);
 	assert_string_equal(text, "xxx: grey, reynaud, PC-xxx2");
-	char login[] = "mkowalczyk";
-	assert_int_equal(name_cut_text("Kowalczyk", login, true), 1);
+	static const struct {
+		const char *text, *name;
+		bool occurs;
+	} cases[] = {
+		{ "Mme Martinez", "Martin", false },
+		{ "pmartin", "Martin", false },
+		{ "PaulMartin2", "Martin", true },
+		{ "PaulMartin2", "MARTIN Paul", true },
+		{ "Paul et Martin", "Paul Martin", false },
+		{ "Martin Anne-Marie", "Marie Anne Martin", true },
+		{ "a\\nmartin", "Martin", true },
+		{ "aReyQ", "Rey", false },
+		{ "p-4821930", "p-482193", false },
+		{ "给王伟的", "王伟", true },
+	};
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		const uint8_t *bytes = (const uint8_t *)cases[i].text;
+		char copy[TEXT_MAX], excerpt[NAME_EXCERPT_SIZE];
+		snprintf(copy, sizeof copy, "%s", cases[i].text);
+		assert_int_equal(name_occurs(cases[i].text, cases[i].name), cases[i].occurs);
+		assert_int_equal(name_cut_text(cases[i].name, copy, true), cases[i].occurs);
+		name_excerpt(cases[i].name, bytes, strlen(cases[i].text), excerpt);
+		assert_string_equal(excerpt, cases[i].occurs ? cases[i].text : "");
+	}
+	uint8_t columns[] = "5CG1AAAmartinshelf";
+	assert_int_equal(name_cut_raw("Martin", columns, sizeof columns - 1, true), 1);
 }
 
 static void utf_16_is_text(void **state)
@@ -140,7 +164,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_name_is_found_however_it_is_written),
-		cmocka_unit_test(a_short_name_is_a_word),
+		cmocka_unit_test(a_name_is_whole_words),
 		cmocka_unit_test(spellings_of_a_name_are_equal),
 		cmocka_unit_test(different_names_stay_different),
 		cmocka_unit_test(files_keep_their_structure),
