@@ -12,7 +12,14 @@ else
 	backups=$home.backups log=$home.log
 fi
 
-is_running() { trac status &>/dev/null; }
+# Root runs tracd and trac as the owner of the home.
+as_owner=()
+if [ "$UID" -eq 0 ] && [ -d "$home" ] && [ ! -O "$home" ]; then
+	as_owner=(setpriv --reuid "$(stat -c %u "$home")" --regid "$(stat -c %g "$home")" --clear-groups
+		--no-new-privs)
+fi
+
+is_running() { "${as_owner[@]}" trac status &>/dev/null; }
 
 start_in_background() {
 	! is_running || return 0
@@ -24,8 +31,14 @@ start_in_background() {
 }
 
 back_up() {
+	local for_drive=()
 	[ ! -e "$backups/$(date +%F)" ] || return 0
-	nice trac backup "$backups" --keep 7 --keep-days 30 && nice trac backup --copy --quiet
+	if [ ${#as_owner[@]} -gt 0 ] && grep -Eq "^ *backup_copy *= *.?(/run)?/media/" "$home/tracd.conf"
+	then
+		for_drive=(--securebits +no_setuid_fixup --{inh,ambient}-caps=+dac_override)
+	fi
+	"${as_owner[@]}" nice trac backup "$backups" --keep 7 --keep-days 30 &&
+		"${as_owner[@]}" "${for_drive[@]}" nice trac backup --copy --quiet
 }
 
 # A node publishes on each 10th that follows its creation, which is when authority.vkey was written.
@@ -35,7 +48,7 @@ publish() {
 	grep -Eq '^ *role *= *.?(hub|authority)' "$home/tracd.conf" &&
 		grep -Eq '^ *(role *= *.?hub|http_public *=.*:)' "$home/tracd.conf" &&
 		[ -z "$(find "$home"/{authority.vkey,publication} -newermt "$due" 2>/dev/null)" ] &&
-		nice trac indicators --publish "$home/publication"
+		"${as_owner[@]}" nice trac indicators --publish "$home/publication"
 }
 
 # Runs beside tracd, which takes over the process id of this script. A job that has failed, or that
@@ -53,7 +66,7 @@ run_jobs() {
 			back_up
 			publish
 		fi
-		timeout 60 trac status --tell
+		"${as_owner[@]}" timeout 60 trac status --tell
 		timeout 60 tail --pid=$$ -f /dev/null
 	done
 }
@@ -65,10 +78,6 @@ case ${1:-} in
 *) sed -n 's/^# usage:/usage:/p' "$self" >&2; exit 64 ;;
 esac
 cd /
-if [ "$UID" -eq 0 ] && [ -d "$home" ] && [ ! -O "$home" ]; then
-	exec setpriv --reuid "$(stat -c %u "$home")" --regid "$(stat -c %g "$home")" --clear-groups \
-		--no-new-privs "$self"
-fi
 umask 0077
 run_jobs &
-exec tracd
+exec "${as_owner[@]}" tracd

@@ -2,6 +2,7 @@
  * reverse. */
 #include <errno.h>
 #include <fcntl.h>
+#include <fnmatch.h>
 #include <pwd.h>
 #include <stdlib.h>
 #include <string.h>
@@ -105,6 +106,8 @@ static int fill_folder(struct saving *k, struct fault *f)
 	progress_start(&k->progress, _("verifying"), !k->c->quiet && !k->c->json);
 	int rc = store_backup(&k->backup, store, k->file, f);
 	progress_end(&k->progress);
+	if (rc < 0 && f->code == FAULT_UNPROVED)
+		saved_note_damage(k->c->home, true);
 	return rc;
 }
 
@@ -308,19 +311,51 @@ static const char *owner_of(const char *home)
 /* Whether there is no such folder in one of another disk. */
 static bool is_missing(const char *home, const char *folder)
 {
-	struct stat a, b;
+	struct stat s;
 	char above[PATH_MAX];
 	const char *slash = strrchr(folder, '/');
 	snprintf(above, sizeof above, "%.*s", slash ? (int)(slash - folder) : 0, folder);
-	return stat(folder, &b) < 0 && errno == ENOENT && stat(home, &a) == 0 &&
-	       stat(above, &b) == 0 && a.st_dev != b.st_dev;
+	return stat(folder, &s) < 0 && errno == ENOENT && stat(above, &s) == 0 &&
+	       !saved_together(home, above);
+}
+
+/* Desktops mount drives here, for their user alone. tracd-copy-drive.service has the same rule. */
+static bool is_on_drive(const char *folder)
+{
+	return fnmatch("/media/*", folder, 0) == 0 || fnmatch("/run/media/*", folder, 0) == 0;
+}
+
+static bool owner_may_write(const char *home, const char *folder)
+{
+	char inside[PATH_MAX];
+	struct owner was;
+	owner_enter(&was, home_path(home, "tracd.conf", inside) ? inside : home);
+	const bool may = faccessat(AT_FDCWD, folder, W_OK | X_OK, AT_EACCESS) == 0;
+	owner_leave(&was);
+	return may;
+}
+
+/* Names the first directory of the path that denies access. */
+static int refuse_closed(const char *home, const char *folder, struct fault *f)
+{
+	const char *owner = owner_of(home);
+	char closed[PATH_MAX];
+	snprintf(closed, sizeof closed, "%s", folder);
+	for (char *slash; access(closed, F_OK) < 0 && (slash = strrchr(closed, '/')) > closed;)
+		*slash = '\0';
+	if (strcmp(closed, folder) == 0)
+		return fault_set(f, FAULT_REFUSED, "%s is not writable by the user %s, who makes the "
+						   "nightly backup copy. Run: %schown %s %s",
+				 folder, owner, home_sudo(), owner, folder);
+	return fault_set(f, FAULT_REFUSED, "the user %s, who makes the nightly backup copy, cannot "
+			 "enter the directory %.200s. Run: sudo chmod o+x %.200s", owner, closed, closed);
 }
 
 /* Root goes on as the owner of the home, who copies there each night: what only others can do would
  * look well today, and fail then. */
 static int copy_as_owner(const char *home, const char *folder, struct fault *f)
 {
-	const char *owner = owner_of(home), *sudo = home_sudo();
+	const char *owner = owner_of(home);
 	char trac[COMMAND_MAX];
 	struct stat s;
 	if (geteuid() != 0 && stat(home, &s) == 0 && s.st_uid != geteuid())
@@ -328,12 +363,12 @@ static int copy_as_owner(const char *home, const char *folder, struct fault *f)
 						   "night. To copy it now, you must be %s or root. "
 						   "Run: %.220sbackup --copy",
 						   owner, owner, home_trac_command(home, trac));
+	if (geteuid() == 0 && is_on_drive(folder) && !owner_may_write(home, folder))
+		return 0;
 	if (owner_become(home, f) < 0)
 		return -1;
 	return access(folder, W_OK | X_OK) == 0 || errno != EACCES ? 0
-		: fault_set(f, FAULT_REFUSED, "%s is not writable by the user %s, who makes the "
-					      "nightly backup copy. Run: %schown %s %s",
-			    folder, owner, sudo, owner, folder);
+		: refuse_closed(home, folder, f);
 }
 
 /* --copy: the folder of the setting backup_copy, which must lie on another disk or machine: a disk
@@ -347,6 +382,12 @@ static int find_copy(const struct context *c, const char **out, struct fault *f)
 	*out = set.backup_copy;
 	if (!**out || remote_parse(&there, *out))
 		return 0;
+	if (access(*out, F_OK) < 0 && errno == EACCES)
+		return copy_as_owner(c->home, *out, f);
+	if (is_missing(c->home, *out) && is_on_drive(*out))
+		return fault_set(f, FAULT_UNAVAILABLE,
+			"the directory %s does not exist, although its disk is mounted. Create it "
+			"with: %smkdir %s", *out, home_sudo(), *out);
 	if (is_missing(c->home, *out))
 		return fault_set(f, FAULT_UNAVAILABLE,
 			"the directory %s does not exist, although its disk is mounted. Create it "

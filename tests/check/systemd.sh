@@ -25,7 +25,7 @@ fi
 # systemd-analyze may return 0 although it prints errors
 said=$(systemd-analyze verify --man=no --root="$tree" tracd.service tracd-backup.timer \
 	tracd-alert.timer tracd-publish.timer tracd-copy.service tracd-sql.service \
-	tracd-api.service tracd-inbox.service 2>&1) ||
+	tracd-api.service tracd-inbox.service tracd-copy-drive.service 2>&1) ||
 	told=1
 [ -z "$said" ] || tell systemd "$said"
 
@@ -49,8 +49,9 @@ script=$(tr -d '"' <systemd/tracd-run.sh |
 	sed 's|[$]home|/var/lib/tracd|g; s|[$]backups|/var/backups/tracd|g')
 while read -r command; do
 	[[ $script = *"$command"* ]] || tell systemd/tracd-run.sh "it does not run: $command"
-done < <(sed -En 's|^Exec[A-Za-z]*=[^ ]*/||p' systemd/tracd-{backup,copy,publish,alert}.service |
-	sed 's| --home /var/lib/tracd||')
+done < <(sed -En 's|^Exec[A-Za-z]*=[^ ]*/||p' \
+	systemd/tracd-{backup,copy-drive,publish,alert}.service |
+	sed 's| --home /var/lib/tracd||' | tr -d '"')
 
 said=$(systemd-sysusers --root="$tree" "$tree"/usr/lib/sysusers.d/tracd.conf 2>&1)
 grep -q '^tracd:' "$tree"/etc/passwd || tell systemd/tracd.sysusers "made no user: $said"

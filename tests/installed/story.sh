@@ -176,11 +176,18 @@ backs_up() {
 }
 copies() {
 	breaks 'echo "backup_copy = /media/usb/copies" >>/var/lib/tracd/tracd.conf' "sudo trac backup --copy"
-	breaks 'chown root: /media/usb/copies' "sudo trac backup --copy"
-	at atelier sh -ec 'systemctl start tracd-backup
-		systemctl start tracd-copy'
-	wait_for "the copy" at atelier sh -c 'find /media/usb -name data.mdb | grep .'
-	at atelier sh -c 'trac doctor | grep "ok  copy.*/media/usb"'
+	# A desktop mounts a drive for its user alone.
+	at atelier sh -ec 'rm -r /media/usb/copies/*
+		chown alice: /media/usb /media/usb/copies
+		chmod 700 /media/usb /media/usb/copies
+		systemctl start tracd-backup
+		systemctl start tracd-copy tracd-copy-drive'
+	wait_for "the copy" at atelier sh -c 'find /media/usb/copies -name data.mdb | grep .'
+	at atelier sh -c 'trac doctor | grep "ok  copy.*/media/usb/copies"'
+	at atelier sh -ec 'systemctl stop tracd-backup.timer
+		trac doctor | grep "nightly backups are off"
+		systemctl enable --now tracd-backup.timer
+		trac doctor | grep "ok  backup"'
 }
 # The authority's machine keeps the copies.
 copies_by_ssh() {
