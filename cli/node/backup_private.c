@@ -245,10 +245,10 @@ int private_restore(const char *folder, const char *home, struct made *made, str
 	if (restore_old_files(folder, home, made, f) < 0)
 		return -1;
 	if (!has_file(folder, PRIVATE_FILE))
-		return 0;
+		return 1;
 	if (copy_database(folder, home, made, path, f) < 0)
 		return -1;
-	return install_database(home, path, made, f);
+	return install_database(home, path, made, f) < 0 ? -1 : 1;
 }
 
 int private_replace(const char *folder, const char *home, struct made *made, char aside[PATH_MAX],

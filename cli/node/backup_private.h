@@ -24,7 +24,8 @@ void private_remove_old_files(const char *folder);
 int private_verify(const char *folder, struct private_counts *out, struct fault *f);
 
 /* Restores the private data of a verified backup. A database that the home already uses is kept,
- * because people may have been erased since. It is added to made->stayed if it lacks data. */
+ * because people may have been erased since. It is added to made->stayed if it lacks data.
+ * Returns 1 if the data was restored, 0 if the database was kept, or -1. */
 int private_restore(const char *folder, const char *home, struct made *made, struct fault *f);
 /* The same, but the home's database is replaced. It is moved to the path `aside`, which is "" if
  * nothing was moved. */

@@ -18,6 +18,7 @@
 #include "cli/output/files.h"
 #include "cli/output/json.h"
 #include "cli/output/lang.h"
+#include "cli/output/program.h"
 #include "cli/output/said.h"
 #include "cli/output/text.h"
 #include "cli/verb.h"
@@ -39,6 +40,7 @@
 
 /* --- facts, with the rights of the current user --- */
 
+#define TIMER_LINK "/etc/systemd/system/timers.target.wants/tracd-backup.timer"
 #define ENABLED_LINK "/etc/systemd/system/multi-user.target.wants/tracd.service"
 
 struct walk {
@@ -72,6 +74,17 @@ static void look_folder(struct walk *w, const char *folder)
 		closedir(d);
 }
 
+/* A timer that is enabled can still be stopped or masked. */
+static bool is_timer_active(void)
+{
+	char *argv[] = { "systemctl", "--quiet", "is-active", "tracd-backup.timer", NULL };
+	struct buffer output;
+	buffer_init(&output, 4096);
+	const int code = program_run(&(struct program){ .argv = argv }, &output);
+	buffer_clear(&output);
+	return code == 0;
+}
+
 /* Collects the facts around the status, which the caller has set. */
 static void doctor_look(struct doctor_facts *d, const char *home)
 {
@@ -93,6 +106,7 @@ static void doctor_look(struct doctor_facts *d, const char *home)
 		return;
 	d->has_unit = home_has_unit(home);
 	d->enabled = lstat(ENABLED_LINK, &link) == 0;
+	d->has_timer = d->has_unit && lstat(TIMER_LINK, &link) == 0 && is_timer_active();
 	home_fence(home, d->fence);
 	static const char *const files[] = { "tracd.conf", "authority.vkey" };
 	static const char *const folders[] = { "keys", "store", "attachments", "private" };
@@ -125,8 +139,10 @@ static void doctor_look(struct doctor_facts *d, const char *home)
 	saved_read(d->home, "last-backup", &d->backup);
 	saved_read(d->home, "last-copy", &d->copy);
 	d->keys_seen = saved_keys(d->home, &d->keys) == KEYS_SEALED;
-	if (settings_read(&set, d->home, &ignored) == 0)
-		snprintf(d->copy_to, sizeof d->copy_to, "%s", set.backup_copy);
+	if (settings_read(&set, d->home, &ignored) < 0)
+		return;
+	snprintf(d->copy_to, sizeof d->copy_to, "%s", set.backup_copy);
+	d->is_deaf = *set.address && !*set.listen;
 }
 
 /* --- backups of before a name was erased, which may have it --- */
@@ -272,18 +288,19 @@ static void judge_events(const struct doctor_facts *d, struct doctor_line *l)
 			  : _("two hubs hold all events recorded here"), until);
 }
 
-static void judge_age(const struct doctor_facts *d, const struct saved *s, struct doctor_line *l)
+static void judge_age(const struct doctor_facts *d, const struct saved *s, bool is_scheduled,
+		      struct doctor_line *l)
 {
 	char n[NUMBER_TEXT];
 	const int64_t age = d->now_ms > s->at_ms ? d->now_ms - s->at_ms : 0;
 	if (s->at_ms)
 		judge_say(l, FAULT_NONE, _("days since the last backup: %s; that backup is in %s"),
 			  number_text((uint64_t)(age / DAY_MS), d->french, n), safe(s->folder));
-	else if (d->has_unit)
+	else if (is_scheduled)
 		judge_say(l, FAULT_NONE, _("the first backup is due tonight"));
 	else
 		judge_say(l, FAULT_NONE, _("no backup has been made yet"));
-	l->is_notice = !s->at_ms && !d->has_unit;
+	l->is_notice = !s->at_ms && !is_scheduled;
 }
 
 /* The command makes a new one first, and removes none that has what the new one lacks. Those of the
@@ -295,7 +312,7 @@ static void judge_old(const struct doctor_facts *d, const struct doctor_old *old
 	if (!old->before)
 		return;
 	number_text(old->before, d->french, n);
-	if (d->has_unit && old->dated) {
+	if (d->has_timer && old->dated) {
 		judge_say(l, FAULT_NONE, _("erased personal data may remain in older backups (%s "
 					   "found in %s). These backups are removed within 30 "
 					   "days, unless they hold data that this node has lost. "
@@ -321,13 +338,21 @@ static void judge_old(const struct doctor_facts *d, const struct doctor_old *old
 
 static void judge_backup(const struct doctor_facts *d, struct doctor_line *l)
 {
-	judge_age(d, &d->backup, l);
+	judge_age(d, &d->backup, d->has_timer, l);
 	judge_old(d, &d->old, l);
+	if (d->has_unit && !d->has_timer && !*l->todo) {
+		judge_advise(l, _("nightly backups are off. To turn them on, run: %ssystemctl enable "
+				  "--now tracd-backup.timer"), d->sudo);
+		l->is_notice = true;
+	}
 }
 
 static void advise_backup(const struct doctor_facts *d, struct doctor_line *l)
 {
-	if (d->has_unit)
+	if (d->backup.predates_join)
+		judge_advise(l, _("run %sbackup --keys DIR, with DIR on another disk. Keep the "
+				  "passphrase elsewhere"), d->trac);
+	else if (d->has_unit)
 		judge_advise(l, _("run %sbackup DIR, with DIR on another disk. To see why the "
 				  "nightly backup fails, run: %sjournalctl -u tracd-backup -n 20"),
 				d->trac, d->sudo);
@@ -362,7 +387,7 @@ static void advise_keys(const struct doctor_facts *d, struct doctor_line *l)
 
 static void judge_copy(const struct doctor_facts *d, struct doctor_line *l)
 {
-	judge_age(d, &d->copy, l);
+	judge_age(d, &d->copy, d->has_timer && *d->copy_to, l);
 	if (strcmp(d->old.folder, d->old_copy.folder) != 0)
 		judge_old(d, &d->old_copy, l);
 }
@@ -501,6 +526,13 @@ static void judge_links(const struct doctor_facts *d, struct doctor_line *l)
 {
 	char n[NUMBER_TEXT], why[SAID_ROOM];
 	const Trac__StatusReply *s = d->status;
+	if (d->is_deaf) {
+		judge_say(l, FAULT_CONFIG, _("this node has an address, but does not listen, so other "
+					     "nodes cannot connect to it"));
+		judge_advise(l, _("add the line listen = \"tcp://*:PORT\" to %s/tracd.conf, with the "
+				  "port of that address, then restart tracd"), d->home);
+		return;
+	}
 	if (s->links) {
 		judge_say(l, FAULT_NONE, _("connected nodes: %s"),
 			  number_text(status_nodes(s), d->french, n));
@@ -662,6 +694,7 @@ static const struct check {
 	{ N_("service"), TOPIC_PAST, FAULT_NONE, judge_service, NULL },
 	{ N_("private"), TOPIC_PRIVATE, FAULT_IO, judge_private, NULL },
 #define WITHOUT_TRACD 5
+	{ N_("database"), TOPIC_STORE, FAULT_IO, NULL, NULL },
 	{ N_("version"), TOPIC_PAST, FAULT_NONE, judge_version, NULL },
 	{ N_("member"), TOPIC_STANDING, FAULT_REFUSED, judge_member, advise_member },
 	{ N_("links"), TOPIC_HUBS, FAULT_UNAVAILABLE, judge_links, advise_links },

@@ -25,6 +25,8 @@ struct doctor_facts {
 	char start[COMMAND_MAX], trac[COMMAND_MAX];   /* see home.h */
 
 	bool has_unit, enabled;          /* a systemd unit for this home */
+	bool has_timer;                  /* systemd will run the nightly backup */
+	bool is_deaf;                    /* the settings have an address, but no listen */
 	const Trac__StatusReply *status; /* NULL: tracd does not answer */
 	struct fault silence;            /* why it does not answer */
 

@@ -478,17 +478,6 @@ static int plan_ask(struct plan *p, struct context *c, const struct arguments *a
 	return 0;
 }
 
-/* Unless given, the listening port is that of the public address. */
-static int plan_listen(struct plan *p, struct fault *f)
-{
-	const struct member *m = &p->home.self;
-	char listen[16];
-	if (*p->listen || !m->address_count)
-		return 0;
-	snprintf(listen, sizeof listen, "*%s", strrchr(m->address[0], ':'));
-	return ask_take(p, "listen", listen, f);
-}
-
 static bool may_ask(const struct context *c)
 {
 	return !c->json && !c->quiet && isatty(STDIN_FILENO) && isatty(STDOUT_FILENO);
@@ -793,7 +782,7 @@ static int plan_make(struct plan *p, const char *home, bool restores, struct fau
 	write_setting(&conf, "member", m->name);
 	write_setting(&conf, "role", word_of(&trac__role__descriptor, p->home.self.role, false));
 	/* others may link to a node that listens, and ask it for all logs */
-	if (m->role == TRAC__ROLE__WORKSHOP && !*p->listen)
+	if (m->role == TRAC__ROLE__WORKSHOP && !*p->listen && !m->address_count)
 		write_setting(&conf, "scope", "own");
 	write_setting(&conf, "title", m->title);
 	write_setting(&conf, "structure", m->structure);
@@ -885,7 +874,7 @@ static void offer_seal(struct context *c, const struct plan *p)
 
 static void print_standalone(struct context *c, const struct plan *p, bool started)
 {
-	char start[COMMAND_MAX], trac[COMMAND_MAX];
+	char trac[COMMAND_MAX];
 	wrap_format(c->out, _("%s is a standalone workshop. Its data is in %s.\n"),
 		    p->home.self.name, c->home);
 	fprintf(c->out, _("Donors verify this workshop's certificates with this key:\n"
@@ -893,8 +882,7 @@ static void print_standalone(struct context *c, const struct plan *p, bool start
 	if (c->quiet)
 		return;
 	if (!started)
-		fprintf(c->out, _("To start the node, run: %s\n"),
-				home_start_command(c->home, start));
+		service_print_start(c);
 	if (home_is_service(c->home))
 		wrap_format(c->out, "%s\n", _("To open the app, choose \"Workshop (trac)\" in the desktop "
 					      "menu, or run: trac web"));
@@ -930,10 +918,9 @@ static int print_made(struct context *c, const struct plan *p, bool restored, bo
 		wrap_format(c->out, _("For the public pages, have a web server forward %s to http://%s (see man "
 				      "tracd).\n"), p->public_url, DEFAULT_HTTP_PUBLIC);
 	if (!c->quiet) {
-		char start[COMMAND_MAX], trac[COMMAND_MAX];
+		char trac[COMMAND_MAX];
 		if (!started)
-			fprintf(c->out, _("To start the node, run: %s\n"),
-				home_start_command(c->home, start));
+			service_print_start(c);
 		if (!restored) {
 			if (p->home.self.role == TRAC__ROLE__AUTHORITY)
 				fprintf(c->out, _("To add a workshop, run: %sinvite NAME\n"),
@@ -987,22 +974,17 @@ static int create_home(struct plan *p, struct context *c, const struct arguments
 	if (plan_given(p, a, f) < 0)
 		return -1;
 	const bool is_given = plan_is_whole(p, f) == 0;
-	if (!is_given &&
-	    (keys || !may_ask(c) || plan_ask(p, c, a, f) < 0 || plan_listen(p, f) < 0))
-		return -1;
-	if (*p->public_url && plan_listen(p, f) < 0)
+	if (!is_given && (keys || !may_ask(c) || plan_ask(p, c, a, f) < 0))
 		return -1;
 	const bool asks = !given(a, "yes") && !(p->standalone && is_given);
 	if ((!keys && confirm_commune(p, c, asks, f) < 0) || plan_keys(p, keys, f) < 0 ||
 	    plan_make(p, c->home, keys != NULL, f) < 0)
 		return -1;
-	if (keys)
-		return print_made(c, p, true, false, f);
-	if (asks && !p->standalone)
+	if (!keys && asks && !p->standalone)
 		offer_seal(c, p);
-	/* a script written for a released version may edit the settings before it starts tracd */
-	const int started = may_ask(c) || p->standalone ? service_start(c, f) : 0;
-	return print_made(c, p, false, started != 0, f) < 0 || started < 0 ? -1 : 0;
+	const enum service_start start = p->standalone && !keys ? START_ALWAYS : START_IN_TERMINAL;
+	const int started = service_set_up(c, start, f);
+	return print_made(c, p, keys != NULL, started != 0, f) < 0 || started < 0 ? -1 : 0;
 }
 
 /* --- a home that is or was standalone --- */
@@ -1088,7 +1070,11 @@ static int convert_home(struct plan *p, struct context *c, const struct argument
 	} else if (join_network(p, c, given(a, "yes") != NULL, f) < 0) {
 		return -1;
 	}
-	return print_made(c, p, false, is_running(c->home), f);
+	if (print_made(c, p, false, is_running(c->home), f) < 0)
+		return -1;
+	if (!p->standalone)
+		standalone_advise_backup(c);
+	return 0;
 }
 
 int init_home(struct context *c, const struct arguments *a, struct fault *f)
@@ -1125,7 +1111,7 @@ static int create_member(struct plan *p, struct context *c, const struct init_me
 	if (standalone_state(c->home) != STANDALONE_NO)
 		return plan_given(p, &a, f) < 0 ? -1 : join_network(p, c, m->yes, f);
 	if (plan_given(p, &a, f) < 0 || (asks && plan_ask(p, c, &a, f) < 0) ||
-	    plan_listen(p, f) < 0 || plan_is_whole(p, f) < 0 ||
+	    plan_is_whole(p, f) < 0 ||
 	    confirm_commune(p, c, asks, f) < 0 || plan_keys(p, NULL, f) < 0 ||
 	    plan_make(p, c->home, false, f) < 0)
 		return -1;
@@ -1173,9 +1159,8 @@ const struct verb verb_init = {
 		     "to save an encrypted copy of the keys on another disk.\n\n"
 		     "To set up the installed tracd service, run the command with sudo and "
 		     "without\n"
-		     "--home. The node then belongs to the user tracd. In a terminal, the command\n"
-		     "also starts the service and gives your account access to it. In a script, "
-		     "it\n"
+		     "--home. The node then belongs to the user tracd, and your account gets access\n"
+		     "to it. In a terminal, the command also starts the service. In a script, it\n"
 		     "does so only for a standalone workshop.\n\n"
 		     "A standalone workshop works without a network, and needs only --name and\n"
 		     "--commune. It can join a network later and keep its whole history: run\n"

@@ -50,7 +50,7 @@ struct init_member {
 
 /*
  * Sets up c->home as that member, which is not admitted yet. In a terminal, asks for the missing
- * parts. Prints no summary: call service_start() next. A standalone home is converted after the
+ * parts. Prints no summary: call service_set_up() next. A standalone home is converted after the
  * user has confirmed it, and keeps its keys; a running tracd follows without a restart. Any other
  * existing home is refused.
  */

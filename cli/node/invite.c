@@ -91,6 +91,14 @@ static int print_created(struct context *c, const Trac__InviteReply *reply, stru
 	if (c->quiet || !isatty(fileno(c->err)))
 		return 0;
 	fflush(c->out);
+	if (in->has_used_by) {
+		wrap_format(
+			c->err,
+			_("\nSend this line to %s, where it works only with that member's keys. "
+			  "The member runs: sudo trac join LINE\n"),
+			in->name);
+		return 0;
+	}
 	wrap_format(c->err,
 		    _("\n"
 		      "Send this line privately to %s: anyone who has it can join under that name. "
@@ -111,7 +119,8 @@ static int print_created(struct context *c, const Trac__InviteReply *reply, stru
 
 static int check_usage(const struct context *c, const struct arguments *a, struct fault *f)
 {
-	const bool has_terms = given(a, "hub") || given(a, "title") || given(a, "commune");
+	const bool has_terms = given(a, "hub") || given(a, "title") || given(a, "commune")
+			       || given(a, "rejoin");
 	if (a->count + (given(a, "list") != NULL) + (given(a, "revoke") != NULL) != 1
 	    || (has_terms && a->count == 0))
 		return fault_set(f, FAULT_USAGE,
@@ -138,6 +147,7 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 		terms.title = (char *)given(a, "title");
 		terms.commune = (char *)given(a, "commune");
 		q.create = &terms;
+		q.has_rejoin = q.rejoin = given(a, "rejoin") != NULL;
 	}
 	q.revoke = (char *)given(a, "revoke");
 	request.body_case = TRAC__REQUEST__BODY_INVITE;
@@ -156,6 +166,8 @@ static const struct option_row option[] = {
 	{ "hub", 0, NULL, false, N_("invite a hub instead of a workshop (authority only)") },
 	{ "title", 0, "TEXT", false, N_("the display name, such as \"Envie Strasbourg\"") },
 	{ "commune", 0, "INSEE", false, N_("the INSEE code of the member's commune") },
+	{ "rejoin", 0, NULL, false,
+	  N_("invite a member that was restored from a backup older than its admission") },
 	{ "list", 'l', NULL, false, N_("list the invitations of this node") },
 	{ "revoke", 0, "NAME", false, N_("revoke the invitations made for the member NAME") },
 	{ NULL, 0, NULL, false, NULL },

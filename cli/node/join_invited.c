@@ -39,8 +39,9 @@ struct join {
 	struct verifier authority;
 	char network[NETWORK_MAX + 1];
 	char peer[JOIN_MAX + 1];
-	bool is_created; /* the home was created by this call */
-	bool was_sent;   /* the admission request may have arrived */
+	bool is_created;        /* the home was created by this call */
+	bool is_converted, yes; /* the home was standalone; the user wants no questions */
+	bool was_sent;          /* the admission request may have arrived */
 };
 
 static int ask(struct join *j, struct span request, struct fault *f)
@@ -156,7 +157,8 @@ static int set_up(struct context *c, const struct arguments *a, struct join *j,
 			is_hub ? _("%s invites you to join the network %s as the hub %s.\n")
 			       : _("%s invites you to join the network %s as the workshop %s.\n"),
 			safe(j->reply->inviter), j->network, safe(in->name));
-	if (*own->name)
+	j->is_converted = *own->name;
+	if (j->is_converted)
 		return init_member(c, &m, f);
 	j->is_created = true;
 	return create_home(c, &m, f);
@@ -277,8 +279,7 @@ static void print_advice(const struct context *c, const struct home *h, bool is_
 {
 	char command[COMMAND_MAX];
 	if (!is_running)
-		fprintf(c->out, _("To start the node, run: %s\n"),
-			home_start_command(c->home, command));
+		service_print_start(c);
 	home_trac_command(c->home, command);
 	if (h->self.role == TRAC__ROLE__HUB && h->self.address_count == 0)
 		wrap_format(c->out,
@@ -324,7 +325,7 @@ static int finish(struct context *c, const struct join *j, struct fault *f)
 	if (!c->json && !c->quiet)
 		fprintf(c->out, _("The authority's key is:\n  %s\n"), authority);
 	const bool was_running = client_reload(c->home, &ignored) == 0;
-	const int started = service_start(c, f);
+	const int started = service_set_up(c, START_ALWAYS, f);
 	if (started < 0)
 		return -1;
 	if (c->json)
@@ -337,6 +338,10 @@ static int finish(struct context *c, const struct join *j, struct fault *f)
 				  f);
 	if (!c->quiet)
 		print_advice(c, &h, was_running || started);
+	if (j->is_converted && is_admitted && (was_running || started) && !j->yes)
+		standalone_offer_backup(c);
+	if (j->is_converted)
+		standalone_advise_backup(c);
 	return 0;
 }
 
@@ -354,7 +359,7 @@ static int check_access(const char *home, struct fault *f)
 int join_invited(struct context *c, const struct arguments *a, const struct invitation *in,
 		 struct fault *f)
 {
-	struct join j = { .invitation = in };
+	struct join j = { .invitation = in, .yes = given(a, "yes") != NULL };
 	int rc = -1;
 	join_line_of(in->node_key, in->address, j.peer);
 	if (check_access(c->home, f) < 0 || ask(&j, (struct span){ NULL, 0 }, f) < 0

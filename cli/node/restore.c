@@ -123,8 +123,9 @@ const struct verb verb_restore = {
 		" from sealed keys alone {\"home\": string, \"keys\": N, \"backup\": string|null};\n"
 		" from a backup {\"home\", \"from\": string, \"logs\", \"entries\", \"own_entries\", \"keys\",\n"
 		" \"attachments\", \"damaged\", \"review\", \"beneficiaries\": N, \"stayed\": [string],\n"
-		" \"private\": as in trac backup};\n"
-		" with --private {\"home\", \"from\": string, \"replaced\": string|null, \"private\"};\n"
+		" \"private\": as in trac backup, \"removals_undone_since\": time|null, \"tokens\": [NAME]};\n"
+		" with --private {\"home\", \"from\": string, \"replaced\": string|null, \"private\",\n"
+		" \"removals_undone_since\", \"tokens\"};\n"
 		" with --check {\"from\", \"member\": string, \"entries\", \"own_entries\", \"attachments\",\n"
 		" \"review\", \"keys\", \"beneficiaries\": N, \"sealed\", \"opened\": bool, \"damaged\": [string],\n"
 		" \"private\"}",

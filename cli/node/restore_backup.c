@@ -14,11 +14,14 @@
 #include "cli/node/backup_beside.h"
 #include "cli/node/backup_dated.h"
 #include "cli/node/restore_keys.h"
+#include "cli/node/restore_removals.h"
+#include "cli/node/service.h"
 #include "cli/output/files.h"
 #include "cli/output/json.h"
 #include "cli/output/lang.h"
 #include "cli/output/progress.h"
 #include "cli/output/text.h"
+#include "cli/output/wrap.h"
 #include "store/db/place.h"
 #include "store/files/folder.h"
 #include "store/files/owner.h"
@@ -37,6 +40,7 @@ struct restoring {
 	struct private_counts counts;
 	json_t *others;            /* owned; backups with private data that this one lacks */
 	struct progress progress;
+	struct undone_removals undone;
 };
 
 /* --- files of a home --- */
@@ -95,8 +99,10 @@ static int restore_rest(struct restoring *k, const struct backup *b, struct faul
 {
 	char path[PATH_MAX];
 	if (made_path(k->home, "store/data.mdb", path, f) < 0 || made_note(&k->made, path, f) < 0 ||
-	    restore_note_entries(&k->made, k->home, b->own_entries, f) < 0 ||
-	    private_restore(k->from, k->home, &k->made, f) < 0)
+	    restore_note_entries(&k->made, k->home, b->own_entries, f) < 0)
+		return -1;
+	const int is_restored = private_restore(k->from, k->home, &k->made, f);
+	if (is_restored < 0 || (is_restored && undone_finish(&k->undone, k->home, k->from, f) < 0))
 		return -1;
 	return archive_restore(k->from, k->home, f);
 }
@@ -173,7 +179,7 @@ static int backup_print(struct context *c, const struct restoring *k, const stru
 {
 	char n[2][NUMBER_TEXT], command[COMMAND_MAX];
 	if (c->json) {
-		return json_print(c->out, json_pack(
+		return json_print(c->out, undone_json(&k->undone, json_pack(
 			"{s:s, s:o, s:I, s:I, s:I, s:I, s:I, s:I, s:I, s:O, s:o, s:I}", "home", c->home,
 			"from", json_path(k->from), "logs", (json_int_t)b->logs, "entries",
 			(json_int_t)b->entries, "own_entries", (json_int_t)b->own_entries,
@@ -182,7 +188,7 @@ static int backup_print(struct context *c, const struct restoring *k, const stru
 			"beneficiaries", k->keys.has_private ? (json_int_t)0 :
 			(json_int_t)k->keys.sealed.beneficiaries, "stayed", k->made.stayed,
 			"private", private_json(&k->counts), "keys",
-			(json_int_t)k->keys.sealed.keys), f);
+			(json_int_t)k->keys.sealed.keys)), f);
 	}
 	if (c->quiet)
 		return 0;
@@ -201,8 +207,21 @@ static int backup_print(struct context *c, const struct restoring *k, const stru
 					  "signing key. The node publishes nothing until it "
 					  "receives a member log that lists the key"));
 	print_beside(c, k);
-	fprintf(c->out, _("To start the node, run: %s\n"), home_start_command(c->home, command));
+	undone_print(&k->undone, c);
+	if (home_is_standalone(c->home))
+		wrap_format(c->out, _("The restored workshop is standalone. If it had joined a network "
+				      "after this backup, ask for an invitation to rejoin (trac invite "
+				      "NAME --rejoin), then run: %sjoin INVITATION\n"),
+			    home_trac_command(c->home, command));
 	return 0;
+}
+
+int restore_finish(const struct context *c, bool is_complete, struct fault *f)
+{
+	const int started = service_set_up(c, is_complete ? START_IN_TERMINAL : START_NEVER, f);
+	if (started == 0 && !c->json && !c->quiet)
+		service_print_start(c);
+	return started < 0 ? -1 : 0;
 }
 
 int restore_backup(struct context *c, const char *folder, const char *keys,
@@ -218,15 +237,19 @@ int restore_backup(struct context *c, const char *folder, const char *keys,
 		.home = c->home, .from = keys, .backup = k.from,
 		.passphrase_file = passphrase_file, .made = &k.made,
 	};
+	undone_begin(&k.undone, c->home, false);
 	int rc = restore(c, &k, &b, f);
 	if (rc == 0) {
 		made_keep(&k.made, f);
-		rc = backup_print(c, &k, &b, f);
+		saved_note_damage(c->home, false);
+		rc = backup_print(c, &k, &b, f) < 0 ? -1
+			: restore_finish(c, json_array_size(k.others) == 0, f);
 	} else {
 		made_undo(&k.made);
 	}
 	json_decref(k.made.stayed);
 	json_decref(k.others);
+	undone_clear(&k.undone);
 	return rc;
 }
 
@@ -269,7 +292,8 @@ static int replace_private(struct restoring *k, char aside[PATH_MAX], struct fau
 	    private_replace(k->from, k->home, &k->made, aside, f) < 0)
 		return -1;
 	/* a later failure must not undo the new database */
-	if (made_keep(&k->made, f) < 0 || archive_restore(k->from, k->home, f) < 0)
+	if (made_keep(&k->made, f) < 0 || undone_finish(&k->undone, k->home, k->from, f) < 0 ||
+	    archive_restore(k->from, k->home, f) < 0)
 		return -1;
 	return restore_note_entries(&k->made, k->home, weight.own_entries, f);
 }
@@ -277,12 +301,11 @@ static int replace_private(struct restoring *k, char aside[PATH_MAX], struct fau
 static int print_replaced(struct context *c, const struct restoring *k, const char *aside,
 			  struct fault *f)
 {
-	char command[COMMAND_MAX];
 	if (c->json)
-		return json_print(c->out, json_pack(
+		return json_print(c->out, undone_json(&k->undone, json_pack(
 			"{s:s, s:o, s:o, s:o}", "home", c->home, "from", json_path(k->from),
 			"private", private_json(&k->counts),
-			"replaced", *aside ? json_path(aside) : json_null()), f);
+			"replaced", *aside ? json_path(aside) : json_null())), f);
 	if (c->quiet)
 		return 0;
 	fprintf(c->out, _("restored the private data from the backup %s\n"), safe(k->from));
@@ -290,9 +313,8 @@ static int print_replaced(struct context *c, const struct restoring *k, const ch
 	if (*aside)
 		fprintf(c->out, _("the previous database is now %s. It contains names: delete it when you "
 				  "no longer need it\n"), safe(aside));
-	fprintf(c->out, "%s\n", _("the backup may have restored names that were erased after it "
-				  "was made. Erase those names again"));
-	fprintf(c->out, _("To start the node, run: %s\n"), home_start_command(c->home, command));
+	undone_print(&k->undone, c);
+	service_print_start(c);
 	return 0;
 }
 
@@ -302,6 +324,7 @@ int restore_private(struct context *c, const char *folder, struct fault *f)
 	char aside[PATH_MAX];
 	dated_find(folder, k.from);
 	const int lock = lock_store(c->home, f);
+	undone_begin(&k.undone, c->home, true);
 	int rc = lock < 0 ? -1 : replace_private(&k, aside, f);
 	if (rc == 0)
 		rc = made_keep(&k.made, f) < 0 ? -1 : print_replaced(c, &k, aside, f);
@@ -310,5 +333,6 @@ int restore_private(struct context *c, const char *folder, struct fault *f)
 	if (lock >= 0)
 		close(lock);
 	json_decref(k.made.stayed);
+	undone_clear(&k.undone);
 	return rc;
 }

@@ -21,4 +21,7 @@ int restore_private(struct context *c, const char *folder, struct fault *f);
 /* Verifies everything in a backup and prints what a restore would give; writes nothing. */
 int restore_check(struct context *c, const struct arguments *a, struct fault *f);
 
+/* The last steps of a restore. is_complete: no further command is advised before tracd starts. */
+int restore_finish(const struct context *c, bool is_complete, struct fault *f);
+
 #endif

@@ -8,6 +8,7 @@
 #include "cli/home/home.h"
 #include "cli/node/backup_dated.h"
 #include "cli/node/init.h"
+#include "cli/node/restore_backup.h"
 #include "cli/node/restore_keys.h"
 #include "cli/node/status.h"
 #include "cli/output/json.h"
@@ -84,11 +85,11 @@ static bool is_authority(const char *home)
 	return settings_read(&set, home, &ignored) == 0 && set.role == TRAC__ROLE__AUTHORITY;
 }
 
-static int restored_print(struct context *c, const struct restoring_keys *k, struct fault *f)
+static int restored_print(struct context *c, const struct restoring_keys *k, const char *backup,
+			  struct fault *f)
 {
-	char advice[SAID_ROOM];
-	char command[COMMAND_MAX], backup[PATH_MAX];
-	const bool has_backup = find_backup(c->home, k->from, backup);
+	char advice[SAID_ROOM], command[COMMAND_MAX];
+	const bool has_backup = backup != NULL;
 	if (c->json)
 		return json_print(c->out, json_pack(
 			"{s:s, s:I, s:o}", "home", c->home, "keys", (json_int_t)k->sealed.keys,
@@ -110,7 +111,6 @@ static int restored_print(struct context *c, const struct restoring_keys *k, str
 		fprintf(c->out, _("%s is a backup of this node. To restore it too, run this before you start "
 				  "the node: %srestore --from %s\n"), safe(backup),
 			home_trac_command(c->home, command), safe(backup));
-	fprintf(c->out, _("To start the node, run: %s\n"), home_start_command(c->home, command));
 	if (is_authority(c->home))
 		wrap_format(c->out, _("This node is the network's authority, but its list of "
 				      "members was not restored. It will refuse connections until "
@@ -128,7 +128,7 @@ int restore_sealed(struct context *c, const struct arguments *a, const char *sea
 		.home = c->home, .from = sealed, .made = &made,
 		.passphrase_file = given(a, "passphrase-file"),
 	};
-	char conf[PATH_MAX];
+	char conf[PATH_MAX], backup[PATH_MAX];
 	int rc = refuse_used(c->home, f);
 	if (rc == 0)
 		rc = make_folders(&made, c->home, f);
@@ -153,5 +153,9 @@ int restore_sealed(struct context *c, const struct arguments *a, const char *sea
 	json_decref(made.stayed);
 	if (rc < 0)
 		return -1;
-	return is_whole ? restored_print(c, &k, f) : restore_older(c, a, f);
+	if (!is_whole)
+		return restore_older(c, a, f);
+	const bool has_backup = find_backup(c->home, sealed, backup);
+	return restored_print(c, &k, has_backup ? backup : NULL, f) < 0 ? -1
+		: restore_finish(c, !has_backup, f);
 }

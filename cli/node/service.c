@@ -1,4 +1,4 @@
-/* Starts the installed service for a new node, and gives the calling user access to it. */
+/* Completes the settings of a new node, gives the calling user access to it, and starts it. */
 #include "cli/node/service.h"
 
 #include <pwd.h>
@@ -13,6 +13,7 @@
 #include "cli/output/said.h"
 #include "cli/output/wrap.h"
 #include "store/files/beside.h"
+#include "store/home/settings.h"
 
 #define OUTPUT_MAX 4096
 
@@ -44,13 +45,11 @@ static void add_caller(const struct context *c)
 		said_print(added ? c->out : c->err, "", text);
 }
 
-/* A script starts tracd in its own way, as it had to with released versions. */
 static int start_without_systemd(const struct context *c)
 {
 	static const char *const place[] = { "../../sbin/tracd-run", "tracd-run", NULL };
 	char program[PATH_MAX], command[COMMAND_MAX];
-	if (c->json || c->quiet || !person_is_there(c->out) || !beside_find(place, program)
-	    || setenv("TRAC_HOME", c->home, 1) < 0
+	if (!beside_find(place, program) || setenv("TRAC_HOME", c->home, 1) < 0
 	    || !succeeds((const char *const[]){ program, "--background", NULL }))
 		return 0;
 	wrap_format(c->out,
@@ -60,16 +59,38 @@ static int start_without_systemd(const struct context *c)
 	return 1;
 }
 
-int service_start(const struct context *c, struct fault *f)
+static int derive_listen(const char *home, struct fault *f)
 {
+	static struct settings set;
+	char line[ADDRESS_MAX + 32];
+	struct fault ignored; /* tracd reports invalid settings when it starts */
+	if (settings_read(&set, home, &ignored) < 0 || *set.listen || !strrchr(set.address, ':'))
+		return 0;
+	snprintf(line, sizeof line, "listen = \"tcp://*%s\"", strrchr(set.address, ':'));
+	return conf_add(home, line, "listen", f);
+}
+
+void service_print_start(const struct context *c)
+{
+	char command[COMMAND_MAX];
+	fprintf(c->out, _("To start the node, run: %s\n"), home_start_command(c->home, command));
+}
+
+int service_set_up(const struct context *c, enum service_start start, struct fault *f)
+{
+	const bool is_attended = !c->json && !c->quiet && person_is_there(c->out);
+	if (derive_listen(c->home, f) < 0)
+		return -1;
 	if (getuid() != 0 || !home_is_service(c->home))
 		return 0;
 	/* the home was created as its owner */
 	if (seteuid(0) < 0 || setegid(0) < 0)
 		return 0;
 	add_caller(c);
+	if (start == START_NEVER || (start == START_IN_TERMINAL && !is_attended))
+		return 0;
 	if (!home_has_unit(c->home))
-		return start_without_systemd(c);
+		return is_attended ? start_without_systemd(c) : 0;
 	if (!succeeds((const char *const[]){ "systemctl", "start", "tracd", NULL }))
 		return fault_set(f, FAULT_UNAVAILABLE,
 				 "the node was created, but its service did not start. "

@@ -1,17 +1,24 @@
-/* Starts the installed service for a new node, and gives the calling user access to it. */
+/* The last steps of trac init, trac join and trac restore. */
 #ifndef TRAC_NODE_SERVICE_H
 #define TRAC_NODE_SERVICE_H
 
 #include "cli/verb.h"
 
+enum service_start {
+	START_NEVER,
+	/* A script that was written for a released version may edit the settings first. */
+	START_IN_TERMINAL,
+	START_ALWAYS,
+};
+
 /*
- * Adds the user who ran sudo to the service's group, starts the service unless it runs, and prints
- * what was done. Returns 1 if the service runs, or -1 if it failed to start.
+ * Makes a node that has an address listen on its port. If root calls it for the installed home, it
+ * also adds the user who ran sudo to the service's group, starts the service, and prints what was
+ * done. Without systemd, it starts the node only for a person at a terminal.
  *
- * Changes nothing unless root calls it for the installed home. Without systemd, it starts the node
- * only for a person at a terminal. In these cases it returns 0, and the caller prints
- * home_start_command().
+ * Returns 1 if the service runs, or -1. After 0, call service_print_start().
  */
-int service_start(const struct context *c, struct fault *f);
+int service_set_up(const struct context *c, enum service_start start, struct fault *f);
+void service_print_start(const struct context *c);
 
 #endif

@@ -19,6 +19,7 @@
 #include "proto/wire/unpack.h"
 #include "store/derived/named.h"
 #include "store/files/owner.h"
+#include "store/home/saved.h"
 
 #define AGAIN_US 50000
 /* Above the tag of every kind of event. */
@@ -252,4 +253,58 @@ int standalone_return(const char *home, struct fault *f)
 	    || write_key(home, "authority.vkey", &key, f) < 0)
 		return -1;
 	return follow(home, network, name, f);
+}
+
+/* --- the first backup as a member --- */
+
+void standalone_advise_backup(const struct context *c)
+{
+	char trac[COMMAND_MAX];
+	struct saved keys;
+	saved_read(c->home, "last-keys", &keys);
+	if (c->json || c->quiet || (keys.at_ms && !keys.predates_join))
+		return;
+	wrap_format(c->out,
+		    _("Earlier backups would restore this workshop as a standalone one. Once it is "
+		      "admitted, make a new one with: %sbackup --keys DIR\n"),
+		    home_trac_command(c->home, trac));
+}
+
+/* A backup is verified against the member log, which arrives with the first connection. */
+static bool await_admission(const char *home)
+{
+	const int64_t end_ms = clock_steady_ms() + CLIENT_BACK_MS;
+	struct fault ignored;
+	for (bool is_admitted = false; !is_admitted; usleep(AGAIN_US)) {
+		client_begin_operation();
+		Trac__Reply *r = client_ask_plain(home, TRAC__REQUEST__BODY_STATUS,
+						  TRAC__REPLY__BODY_STATUS, &ignored);
+		is_admitted = r && r->status->admitted;
+		unpack_free(r);
+		if (clock_steady_ms() > end_ms)
+			return false;
+	}
+	return true;
+}
+
+void standalone_offer_backup(struct context *c)
+{
+	extern const struct verb verb_backup;
+	char folder[ANSWER_MAX], text[FAULT_TEXT_MAX], *operand = folder;
+	const struct arguments a = {
+		.given_count = 1, .given = { { "keys", "" } }, .count = 1, .operand = &operand
+	};
+	struct fault f;
+	if (c->json || c->quiet || !person_is_there(c->out) || !await_admission(c->home))
+		return;
+	wrap_format(c->out, "%s\n",
+		    _("Earlier backups would restore this workshop as a standalone one. Make a new "
+		      "backup now, on a USB drive or another disk."));
+	for (;;) {
+		fputs(_("Directory for the backup (Enter: later): "), c->out);
+		fflush(c->out);
+		if (person_answer(folder, &f) < 0 || !*folder || verb_backup.run(c, &a, &f) == 0)
+			return;
+		fprintf(c->out, "  %s\n", lang_fault(&f, text));
+	}
 }

@@ -297,15 +297,33 @@ static int check_terms(const struct node *n, const Trac__Invitation *in, struct 
 	if (in->role != TRAC__ROLE__WORKSHOP && in->role != TRAC__ROLE__HUB)
 		return fault_set(f, FAULT_USAGE, "only a workshop or a hub can be invited");
 	if (registry_by_name(n->registry, in->name))
-		return fault_set(f, FAULT_INPUT,
-				 "the network already has a member named %s: choose another name",
-				 in->name);
+		return fault_set(
+			f, FAULT_INPUT,
+			"the network already has a member named %s: choose another name. "
+			"If that member was restored as a standalone workshop, add --rejoin",
+			in->name);
 	snprintf(m.name, sizeof m.name, "%s", in->name);
 	if (member_text(m.title, sizeof m.title, in->title, "title", f) < 0
 	    || member_text(m.commune, sizeof m.commune, in->commune, "commune", f) < 0
 	    || petition_texts(&m, f) < 0)
 		return -1;
 	return check_inviter(n, in, f);
+}
+
+/* The invitation counts as used by the member's key, so it admits nobody. It gives that member the
+ * network's key and an address again. */
+static int bind_to_member(const struct node *n, Trac__Invitation *in, struct fault *f)
+{
+	const struct member *m = in->name ? registry_by_name(n->registry, in->name) : NULL;
+	if (!m || !member_may_link(m) || m->role != TRAC__ROLE__WORKSHOP)
+		return fault_set(
+			f, FAULT_INPUT,
+			"only a current workshop of the network can rejoin it. Check the name "
+			"with trac members");
+	in->role = TRAC__ROLE__WORKSHOP;
+	in->has_used_by = true;
+	in->used_by = (ProtobufCBinaryData){ KEY_SIZE, (uint8_t *)m->key.key };
+	return 0;
 }
 
 static int find_address(const struct node *n, char out[ADDRESS_MAX + 1], struct fault *f)
@@ -339,10 +357,11 @@ static int make_room(const struct node *n, struct invitations *all, struct fault
 }
 
 /* Returns the new record, or NULL. */
-static const struct record *create_invitation(struct node *n, const Trac__Invitation *terms,
+static const struct record *create_invitation(struct node *n, const Trac__InviteRequest *q,
 					      char line[INVITATION_LINE_SIZE], struct fault *f)
 {
 	struct invitations *all = n->petitions->invitations;
+	const Trac__Invitation *terms = q->create;
 	Trac__Invitation in = TRAC__INVITATION__INIT;
 	uint8_t secret[LINK_KEY_SIZE];
 	struct invitation token;
@@ -353,8 +372,8 @@ static const struct record *create_invitation(struct node *n, const Trac__Invita
 	in.has_role = in.has_created_ms = true;
 	in.role = terms->role;
 	in.created_ms = clock_wall_ms();
-	const bool failed = check_terms(n, &in, f) < 0 || find_address(n, token.address, f) < 0
-			    || make_room(n, all, f) < 0
+	const bool failed = (q->rejoin ? bind_to_member(n, &in, f) : check_terms(n, &in, f)) < 0
+			    || find_address(n, token.address, f) < 0 || make_room(n, all, f) < 0
 			    || transport_public_key(n, token.node_key, f) < 0
 			    || random_fill(token.secret, sizeof token.secret, f) < 0
 			    || invitation_keys(&token, secret, r.key, f) < 0
@@ -427,7 +446,7 @@ void answer_invite(struct node *n, const Trac__Request *request, struct buffer *
 			  "only the authority and the hubs of a network invite members: "
 			  "run this command on one of those nodes");
 	} else if (q->create) {
-		const struct record *r = create_invitation(n, q->create, line, &f);
+		const struct record *r = create_invitation(n, q, line, &f);
 		if (r)
 			list[reply.n_invitation++] = with_state(n, r);
 		reply.line = line;
@@ -465,6 +484,20 @@ static int open_request(const struct node *n, const Trac__Invitation *in, struct
 				 "the invitation does not match this node's name, role or network. "
 				 "Ask %s for a new invitation",
 				 n->settings.member);
+	return 0;
+}
+
+static int check_is_new(const struct node *n, const struct member *m, struct fault *f)
+{
+	for (unsigned i = 0; i < registry_count(n->registry); i++) {
+		const struct member *old = registry_member(n->registry, i);
+		if (member_may_link(old) && !memcmp(old->key.key, m->key.key, KEY_SIZE))
+			return fault_set(
+				f, FAULT_REFUSED,
+				"this node has the keys of the member %s. To rejoin as that "
+				"member, ask %s to run: trac invite %s --rejoin",
+				old->name, n->settings.member, old->name);
+	}
 	return 0;
 }
 
@@ -514,7 +547,7 @@ static Trac__JoinReply__Outcome decide(struct node *n, struct record *r, const T
 		return TRAC__JOIN_REPLY__OUTCOME__REFUSED;
 	if (petition_is_done(n, &m))
 		return TRAC__JOIN_REPLY__OUTCOME__ADMITTED;
-	if (redeem(n, r, &m, f) < 0)
+	if (check_is_new(n, &m, f) < 0 || redeem(n, r, &m, f) < 0)
 		return TRAC__JOIN_REPLY__OUTCOME__REFUSED;
 	if (n->member_signer)
 		return admit_directly(n, &m, f) < 0 ? TRAC__JOIN_REPLY__OUTCOME__REFUSED

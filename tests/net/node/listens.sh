@@ -1,0 +1,39 @@
+#!/usr/bin/env bash
+# However a server is created or restored, it listens on the port of its address.
+# rooms: cli/node/service cli/node/init cli/node/restore
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+# shellcheck source=tests/net/lib.sh
+. tests/net/lib.sh
+# shellcheck source=tests/net/backup/workshop.bash
+. tests/net/backup/workshop.bash
+
+is_listening() { (exec 3<>"/dev/tcp/127.0.0.1/$1"); }
+# The test must not listen beyond loopback.
+start_on_loopback() {
+	says "listen = \"tcp://*:$2\"" cat "$WORK/$1/tracd.conf"
+	sed -i 's|tcp://[*]|tcp://127.0.0.1|' "$WORK/$1/tracd.conf"
+	start "$1"
+	wait_for 10 "$1 listens" is_listening "$2"
+}
+
+next_port
+first=$PORT
+trac authority init authority --network "$NETWORK" --name authority --address "127.0.0.1:$first" \
+	>/dev/null
+start_on_loopback authority "$first"
+next_port
+trac lille join --yes --address "127.0.0.1:$PORT" "$(trac authority invite lille --hub)" >/dev/null
+start_on_loopback lille "$PORT"
+stop lille
+
+say "a server that version 1.0.0 left without the setting is reported, and a restore adds it"
+stop authority
+sed -i /^listen/d "$WORK/authority/tracd.conf"
+start authority
+json_matches '.checks[] | select(.check == "links") | .says | test("does not listen")' \
+	trac authority doctor --json || fail "$(trac authority doctor)"
+trac authority backup -q --keys "${PASSPHRASE[@]}" "$WORK/usb"
+stop authority
+says 'To start the node' trac restored restore --from "$WORK/usb" "${PASSPHRASE[@]}"
+start_on_loopback restored "$first"
