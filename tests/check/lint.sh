@@ -18,7 +18,7 @@ baseline=94e7e1c0
 if old=$(git ls-tree -r --name-only $baseline 2>/dev/null) && [ "$old" ]; then
 	while read -r file; do
 		tell $exempt "$file does not exist at $baseline, so it cannot be exempt"
-	done < <(grep -v '^#' $exempt | grep -vxFf <(echo "$old"))
+	done < <(awk '!/^#/ { print $NF }' $exempt | grep -vxFf <(echo "$old"))
 fi
 [ "$(files_named '*.c')" ] || { tell "$root" "no C file found: this is not the source tree"; exit 1; }
 
@@ -41,7 +41,7 @@ settings="$($tidy --version) $(<"$config/.clang-tidy") ${options//$PWD/}"
 export -f analyse
 export tidy config passed settings
 
-new_files() { files_named "$@" | grep -vxFf $exempt; }
+new_files() { files_named "$@" | grep -vxFf <(cut -d ' ' -f 1 $exempt); }
 mapfile -t c < <(new_files '*.c' '*.h')
 mapfile -t python < <(new_files '*.py')
 mapfile -t javascript < <(new_files '*.js' '*.mjs')
