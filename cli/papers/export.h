@@ -5,7 +5,7 @@
  *	export_period.c finds the devices of a range of months
  *	path.c          what a column asks for, KIND.FIELD, and its value for a device or event
  *	template.c      the table of a partner: his titles, our paths; its rows, CSV or a workbook
- *	reuse.c         what éco-organismes ask for each quarter, and what devices usually weigh
+ *	reuse.c         what éco-organismes ask for each quarter
  *	epcis.c         events as GS1 has them
  */
 #ifndef TRAC_PAPERS_EXPORT_H

@@ -7,6 +7,7 @@
 #define TRAC_PAPERS_REUSE_H
 
 #include "cli/papers/export.h"
+#include "cli/papers/weights.h"
 
 enum reuse_word {
 	REUSE_QUARTER, REUSE_MEMBER, REUSE_SIRET, REUSE_DEPARTMENT, REUSE_ORIGIN, REUSE_TYPE,
@@ -14,20 +15,6 @@ enum reuse_word {
 	REUSE_WORDS
 };
 extern const char *const reuse_name[REUSE_WORDS];   /* of paths: "reuse.quarter" */
-
-/* What a device of a type usually weighs. */
-struct weight {
-	int type;                      /* Trac__DeviceType */
-	uint16_t month;                /* since when: months since year 0 */
-	unsigned grams;
-	char source[TEXT_MAX + 1];
-};
-
-#define WEIGHED_TYPES (TRAC__DEVICE_TYPE__DEVICE_OTHER + 1)
-/* Reads what holds in that month, by type; grams 0: nobody says it. */
-int weights_at(const char *home, uint16_t month, struct weight out[WEIGHED_TYPES], struct fault *f);
-/* What a workshop weighed, by the last event that says so; 0: nobody did. */
-unsigned life_weighed(const struct life *l);
 
 struct reuse_row {
 	struct contribution key;           /* month: the first of the quarter; rest of it: 0 */
