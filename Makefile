@@ -182,7 +182,7 @@ include daemon/pages/assets/assets.mk
 include daemon/pages/verify/verify.mk
 include cli/api/api.mk
 include cli/web/web.mk
-include cli/papers/privacy.mk
+include cli/privacy/privacy.mk
 include cli/sql/sql.mk
 include store/private/private.mk
 

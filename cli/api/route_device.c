@@ -1,7 +1,7 @@
 /* GET /devices/{identifier} and its bundle. */
 #include "cli/api/route.h"
 #include "cli/device/query.h"
-#include "cli/papers/export.h"
+#include "cli/export/export.h"
 #include "proto/event/recipient.h"
 
 /* query_clear() is due also after a failure. */

@@ -6,7 +6,7 @@
 
 #include "cli/device/exposure.h"
 #include "cli/output/text.h"
-#include "cli/papers/privacy.h"
+#include "cli/privacy/privacy.h"
 #include "cli/web/ui.h"
 
 static void begin_page(struct visit *v, const char *title)

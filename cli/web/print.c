@@ -5,13 +5,13 @@
 #include <string.h>
 #include <time.h>
 
+#include "cli/certificate/proof.h"
 #include "cli/files/donor_record.h"
 #include "cli/home/answers.h"
+#include "cli/labels/label.h"
 #include "cli/output/clock.h"
 #include "cli/output/files.h"
 #include "cli/output/text.h"
-#include "cli/papers/label.h"
-#include "cli/papers/proof.h"
 #include "cli/web/ui.h"
 #include "store/private/certificates.h"
 

@@ -2,7 +2,7 @@
 # Import of files written by bench tools: a folder from eight tools gives one
 # device with five disks, erasures are assigned to their devices, and files that
 # cannot be assigned wait for a decision.
-# rooms: cli/import cli/files cli/papers/proof_reports
+# rooms: cli/import cli/files cli/certificate/proof_reports
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 # shellcheck source=tests/net/lib.sh

@@ -2,7 +2,7 @@
 # Proof for a donor: the PDF can be opened, agrees with the events, and can be
 # verified in an empty home with only the authority's key. Any changed byte is
 # refused.
-# rooms: cli/papers/proof cli/papers/verify cli/output/pdf
+# rooms: cli/certificate/proof cli/verify/verify cli/output/pdf
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 # shellcheck source=tests/net/lib.sh

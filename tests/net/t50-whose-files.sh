@@ -2,7 +2,7 @@
 # An installed node belongs to its own user. Members of its group can make
 # backups, without the keys. Files written by root in the home never lock the
 # daemon out.
-# rooms: store/files cli/node/backup cli/node/init
+# rooms: store/files cli/backup/backup cli/node/init
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 # shellcheck source=tests/net/lib.sh

@@ -2,7 +2,7 @@
 # Daily backups: the oldest are removed, except those that contain more than the
 # newest, and files that are not a backup of this node. A full disk leaves no
 # incomplete backup. The newest one can be restored.
-# rooms: cli/node/backup cli/node/restore store/upkeep
+# rooms: cli/backup/backup cli/backup/restore store/upkeep
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Before something that cannot be undone, each verb takes the same answers for a yes, in both
 # languages; Enter and a no change nothing, and what is neither is asked again.
-# rooms: cli/output/person cli/node/erase cli/node/member cli/node/store
+# rooms: cli/output/person cli/privacy/erase cli/node/member cli/node/store
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 # shellcheck source=tests/net/lib.sh

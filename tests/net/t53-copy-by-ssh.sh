@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # The backup of each night goes to another machine by ssh: it is read back, gets its name last, and
 # the oldest go as on a disk. What ssh refuses is said with what to do. A node comes back from it.
-# rooms: cli/node/backup cli/node/send cli/node/sftp store/home cli/output/program
+# rooms: cli/backup/backup cli/backup/send cli/backup/sftp store/home cli/output/program
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 # shellcheck source=tests/net/lib.sh

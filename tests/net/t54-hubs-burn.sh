@@ -2,7 +2,7 @@
 # Hubs burn down while the authority is away, and a workshop turns to the others. A hub made
 # anew from its keys knows no member: the workshop brings it the member log, all events, and what it
 # had recorded itself.
-# rooms: daemon/core daemon/gossip daemon/net daemon/process cli/node/restore cli/node/recover
+# rooms: daemon/core daemon/gossip daemon/net daemon/process cli/backup/restore cli/node/recover
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # One calendar: the days and years of an event are those of its workshop, whatever offset its date
 # was written with, and wherever it is read.
-# rooms: cli/device/view cli/output/fields cli/papers/proof proto/event
+# rooms: cli/device/view cli/output/fields cli/certificate/proof proto/event
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 # shellcheck source=tests/net/lib.sh

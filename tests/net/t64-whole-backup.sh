@@ -2,7 +2,7 @@
 # A backup contains all that a node needs to go on: attachments, the review list and, encrypted with
 # a passphrase, its keys. It can be checked without a restore, and restored. Only who the
 # beneficiaries are is in none, as trac forget must be able to destroy that.
-# rooms: cli/node/backup cli/node/restore
+# rooms: cli/backup/backup cli/backup/restore
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # From a donor's list to the donor's certificate: the import asks for the SIRET that the list does
 # not say, or tells how to add it, and no device is counted for somebody else.
-# rooms: cli/papers/proof cli/import/listing
+# rooms: cli/certificate/proof cli/import/listing
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 # shellcheck source=tests/net/lib.sh

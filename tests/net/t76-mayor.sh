@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # The certificate of a town, read by its mayor, who knows neither workshops nor this program: each
 # sentence is true by itself, and what the program advises never hides a device.
-# rooms: cli/papers/proof proto/verdict
+# rooms: cli/certificate/proof proto/verdict
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # The papers that a data-protection officer asks for are filled with what the node knows.
-# rooms: cli/papers/privacy cli/papers/fill
+# rooms: cli/privacy/privacy cli/privacy/fill
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 # shellcheck source=tests/net/lib.sh

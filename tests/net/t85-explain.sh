@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # A figure leads to the devices that it counted, and each of these to its life. Figures are grouped
 # by several things at once; what cannot be answered is refused with its reason.
-# rooms: cli/papers/explain cli/papers/indicators proto/figure
+# rooms: cli/indicators/explain cli/indicators/indicators proto/figure
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 # shellcheck source=tests/net/lib.sh

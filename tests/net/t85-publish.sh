@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Published figures: a folder that a portal takes, signed; the same bytes
 # again at another hub a month later, in whatever language and time zone; and nothing else lost.
-# rooms: cli/papers/publish proto/figure
+# rooms: cli/indicators/publish proto/figure
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # trac export: many devices or events, as JSON lines, CSV, a workbook and the table of a partner.
-# rooms: cli/papers/export cli/papers/path cli/papers/template cli/papers/reuse cli/papers/epcis
+# rooms: cli/export/export cli/export/path cli/export/template cli/export/reuse cli/export/epcis
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 # shellcheck source=tests/net/lib.sh

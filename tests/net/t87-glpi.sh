@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # GLPI, both ways: a donor's export becomes events, and what became of each device goes back into
 # his inventory, as a file and by the REST interface, 50 at a time; a second run changes nothing.
-# rooms: cli/papers/glpi cli/files/list
+# rooms: cli/export/glpi cli/files/list
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 # shellcheck source=tests/net/lib.sh

@@ -3,7 +3,7 @@
 # them mistyped, doubled, much alike or without a serial, and not all devices come. Certificate and
 # trac lot tell one end of each; GLPI gets it back, by its interface and by the files for its import
 # plugin; and page 1 of the certificate says all that went wrong.
-# rooms: cli/papers cli/import proto/verdict
+# rooms: cli/certificate cli/import proto/verdict
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # What files of workshop tools say of people is cut out of what is kept; what is deleted or
 # dismissed is gone, and no backup insists on it; old backups go by their age.
-# rooms: cli/files/cut cli/node/backup daemon/attach cli/import/review
+# rooms: cli/files/cut cli/backup/backup daemon/attach cli/import/review
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 # shellcheck source=tests/net/lib.sh

@@ -3,7 +3,7 @@
 # which keys were rotated, the authority's too, a member was revoked and a log went on
 # in a second epoch; a donor's proof; and hundreds of damaged copies. The page says yes
 # to nothing that trac verify refuses.
-# rooms: daemon/pages cli/papers/verify
+# rooms: daemon/pages cli/verify/verify
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Nobody can compute who was poor from all that a hub publishes: the downloads of its pages for all
 # periods and territories, and two publications. What both tell is the same.
-# rooms: cli/papers/publish daemon/pages proto/figure
+# rooms: cli/indicators/publish daemon/pages proto/figure
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 # shellcheck source=tests/net/lib.sh

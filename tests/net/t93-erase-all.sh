@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Two workshops have recorded the same name, and one also keeps it in files. Each erases its own, is
 # told of the other, and no life loses anything by it.
-# rooms: cli/node/erase daemon/answer proto/event
+# rooms: cli/privacy/erase daemon/answer proto/event
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 # shellcheck source=tests/net/lib.sh

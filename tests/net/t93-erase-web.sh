@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Who looks after data protection takes a name out with a browser: what would change is shown first.
-# rooms: cli/web cli/node/erase
+# rooms: cli/web cli/privacy/erase
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 # shellcheck source=tests/net/lib.sh

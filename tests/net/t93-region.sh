@@ -2,7 +2,7 @@
 # A region states its own numbers: what a coordinator, a data officer, a citizen and a journalist
 # read of a seeded region is what its generator knows; and no page moves when a device comes back.
 # WORKSHOPS=13 DEVICES=3000 is the region of the study. KEEP=DIR keeps pictures of the pages there.
-# rooms: cli/papers/indicators cli/papers/fragile daemon/answer daemon/pages proto/figure
+# rooms: cli/indicators/indicators cli/indicators/fragile daemon/answer daemon/pages proto/figure
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 pictures=${KEEP:-}

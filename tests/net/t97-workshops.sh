@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # The coordinator of a region asks its hub: what has each workshop recorded, when last, and what is
 # missing from its figures?
-# rooms: cli/papers/workshops
+# rooms: cli/indicators/workshops
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 # shellcheck source=tests/net/lib.sh

@@ -9,8 +9,8 @@
 
 #include <cmocka.h>
 
+#include "cli/certificate/proof_choice.h"
 #include "cli/output/lang.h"
-#include "cli/papers/proof_choice.h"
 
 static void assert_shown(const struct fault *f, const char *expected)
 {

@@ -1,5 +1,5 @@
 /* Tests of the signed note at the end of a proof. */
-#include "cli/papers/proof.h"
+#include "cli/certificate/proof.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # trac export events --after prints the same feed as the API.
-# rooms: cli/papers/feed cli/papers/export cli/import/exported
+# rooms: cli/export/feed cli/export/export cli/import/exported
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # The feed delivers every event once it is stored, also a late one and after a restore.
-# rooms: cli/api cli/papers/feed daemon/answer/feed proto/wire/cursor
+# rooms: cli/api cli/export/feed daemon/answer/feed proto/wire/cursor
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

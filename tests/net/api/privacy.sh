@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # No response of the API contains a private name, a note, a buyer or a household.
-# rooms: cli/api cli/home/typed cli/papers/feed daemon/answer/stock
+# rooms: cli/api cli/home/typed cli/export/feed daemon/answer/stock
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

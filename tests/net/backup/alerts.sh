@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # A failed or old copy and removed sealed keys raise an alert.
-# rooms: cli/node/backup cli/node/doctor daemon/upkeep/checks store/home/saved
+# rooms: cli/backup/backup cli/node/doctor daemon/upkeep/checks store/home/saved
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # runs where it may mount a disk

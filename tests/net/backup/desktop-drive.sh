@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # The nightly copy reaches a drive that a desktop has mounted for its user alone.
-# rooms: cli/node/backup systemd
+# rooms: cli/backup/backup systemd
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 if [ -z "${OWN_MOUNTS:-}" ]; then

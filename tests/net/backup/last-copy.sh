@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # A backup with private data that the node has lost is kept, but erased data expires.
-# rooms: cli/node/backup cli/node/restore store/private daemon/upkeep/losses
+# rooms: cli/backup/backup cli/backup/restore store/private daemon/upkeep/losses
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

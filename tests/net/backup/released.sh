@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Backups of every released version are restored, and are replaced only if nothing is lost.
-# rooms: cli/node/backup cli/node/restore store/private
+# rooms: cli/backup/backup cli/backup/restore store/private
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

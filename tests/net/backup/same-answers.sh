@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # A workshop restored on a new machine has all its files, and answers as before.
-# rooms: cli/node/backup cli/node/restore store/private
+# rooms: cli/backup/backup cli/backup/restore store/private
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # The newest backup is chosen by its content, and a wrong clock removes no good backup.
-# rooms: cli/node/backup cli/node/restore store/upkeep
+# rooms: cli/backup/backup cli/backup/restore store/upkeep
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # trac verify applies --known to a certificate, and --vkey to the largest checkpoint of a directory.
-# rooms: cli/papers/verify cli/papers/proof_print
+# rooms: cli/verify/verify cli/certificate/proof_print
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

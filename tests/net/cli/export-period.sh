@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # An export of some months has each device with an event in them once, across pages and batches. A
 # certificate or delivery note for a list never omits an entry silently.
-# rooms: cli/papers/export cli/papers/proof_choice daemon/answer/period store/derived/period
+# rooms: cli/export/export cli/certificate/proof_choice daemon/answer/period store/derived/period
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

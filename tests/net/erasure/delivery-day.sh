@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # A delivery note has the day of the hand-over, whenever it is printed.
-# rooms: cli/papers/delivery
+# rooms: cli/labels/delivery
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # However a server is created or restored, it listens on the port of its address.
-# rooms: cli/node/service cli/node/init cli/node/restore
+# rooms: cli/node/service cli/node/init cli/backup/restore
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # A lost request to tracd never becomes an empty list, a zero or a shorter certificate.
-# rooms: cli/home/client cli/device cli/papers cli/api cli/web
+# rooms: cli/home/client cli/device cli/certificate cli/export cli/api cli/web
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Whichever request to tracd is lost, success means stored, and a retry stores each event once.
 # usage: writes.sh [OPERATION...]
-# rooms: cli/home/client cli/device cli/scan cli/import cli/api/route_record cli/node/erase
+# rooms: cli/home/client cli/device cli/scan cli/import cli/api/route_record cli/privacy/erase
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

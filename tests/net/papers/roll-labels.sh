@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Labels for rolls have the model, the workshop, and two codes that scan at 203 and 300 dpi.
-# rooms: cli/papers/label
+# rooms: cli/labels/label
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

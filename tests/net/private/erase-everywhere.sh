@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # After a migration, an erased name is in no file of the home, however many rows the database has.
-# rooms: store/private cli/node/erase cli/home/people daemon/record/clearing
+# rooms: store/private cli/privacy/erase cli/home/people daemon/record/clearing
 # usage: erase-everywhere.sh [DEVICES]
 set -euo pipefail
 cd "$(dirname "$0")/../../.."

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Every search by name ignores case, accents and ligatures, and tells other alphabets apart.
-# rooms: proto/event/name proto/event/erases cli/node/erase cli/home/people daemon/answer/search
+# rooms: proto/event/name proto/event/erases cli/privacy/erase cli/home/people daemon/answer/search
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # trac privacy person accepts part of a name, lists devices, and shows nobody else's records.
-# rooms: cli/node/person cli/web/page_privacy cli/home/people store/private/mentions
+# rooms: cli/privacy/person cli/web/page_privacy cli/home/people store/private/mentions
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Finding, forgetting and erasing a person agree on what a name is, and on where it can be.
-# rooms: cli/node/erase cli/node/person store/private/mentions daemon/record/reservations
+# rooms: cli/privacy/erase cli/privacy/person store/private/mentions daemon/record/reservations
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

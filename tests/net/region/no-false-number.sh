@@ -2,7 +2,7 @@
 # On no day does a hub show a false number: on its pages, in their downloads, in a publication or in
 # trac indicators. Two hubs show the same numbers, although one of them is off on the first 10th.
 # By default it visits five days of four workshops. EVERY_DAY=1 visits each of 101 days with 13.
-# rooms: proto/figure store/derived/coverage daemon/answer daemon/pages cli/papers/publish
+# rooms: proto/figure store/derived/coverage daemon/answer daemon/pages cli/indicators/publish
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # trac import accepts what trac export events writes.
-# rooms: cli/import/exported cli/papers/export
+# rooms: cli/import/exported cli/export/export
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,0 +1,24 @@
+/*
+ * home.tar.gz in a backup: every file of the home that the backup does not save in another way,
+ * such as the logo and export templates. A single archive preserves names and modes on any USB
+ * drive, and has a checksum.
+ */
+#ifndef TRAC_BACKUP_BACKUP_ARCHIVE_H
+#define TRAC_BACKUP_BACKUP_ARCHIVE_H
+
+#include "cli/backup/backup_made.h"
+
+#define ARCHIVE_FILE "home.tar.gz"
+
+/* Called for each file or directory that this user may not read. */
+typedef void archive_left_out(void *ctx, const char *path);
+
+/* Writes the archive to the folder of a backup, and verifies it. */
+int archive_save(const char *home, const char *folder, struct made *made,
+		 archive_left_out *left_out, void *ctx, struct fault *f);
+/* Verifies the archive of a backup. Backups of older versions have none. */
+int archive_check(const char *folder, struct fault *f);
+/* Extracts the archive of a backup, if it has one. Existing files are kept. */
+int archive_restore(const char *folder, const char *home, struct fault *f);
+
+#endif

@@ -1,0 +1,49 @@
+/* Writes the files of a backup or restore, as the owner of the target folder. Existing files
+ * stay unchanged until made_keep(); after a failure, made_undo() removes everything written. */
+#ifndef TRAC_BACKUP_BACKUP_MADE_H
+#define TRAC_BACKUP_BACKUP_MADE_H
+
+#include <jansson.h>
+#include <limits.h>
+#include <stdbool.h>
+#include <sys/types.h>
+
+#include "proto/wire/bytes.h"
+#include "proto/wire/fault.h"
+
+struct made_entry {
+	char *path;                 /* owned */
+	bool waits;                 /* PATH.new will replace PATH */
+};
+
+struct made {
+	bool replaces;              /* existing files are replaced in the end, else kept */
+	struct made_entry *entry;   /* owned */
+	size_t count;
+	unsigned room;
+	json_t *stayed;             /* borrowed; existing files that differ and were kept */
+};
+
+/* FOLDER/NAME. */
+int made_path(const char *folder, const char *name, char out[PATH_MAX], struct fault *f);
+/* Creates a folder with mode 0700; an existing one stays as it is. */
+int made_folder(struct made *m, const char *path, struct fault *f);
+int made_file(struct made *m, const char *path, struct span bytes, mode_t mode, struct fault *f);
+/* Like made_file(), with the content of a file of at most max bytes. */
+int made_copy(struct made *m, const char *from, const char *path, size_t max, mode_t mode,
+	      struct fault *f);
+
+/* For callers that write a file atomically themselves. made_place() returns in to where to write
+ * it, if it may replace an existing file; made_note() registers a file that is new. */
+int made_place(struct made *m, const char *path, char to[PATH_MAX], struct fault *f);
+int made_note(struct made *m, const char *path, struct fault *f);
+
+/* Allows one backup at a time: another process would treat the new files as leftovers of a
+ * crash. If the folder cannot be locked, as on NFS, there is no protection. Returns a descriptor,
+ * which the caller must close, or -1. */
+int made_lock(const char *path, struct fault *f);
+
+void made_undo(struct made *m);
+int made_keep(struct made *m, struct fault *f);
+
+#endif

@@ -1,0 +1,45 @@
+/* Writes and checks the summary line of a certificate. */
+#include "cli/certificate/proof_summary.h"
+
+#include <string.h>
+
+#include "cli/certificate/proof.h"
+
+#define MARK "% reports "
+#define SUMMARY_BYTES_MAX 1024
+
+/* In the order of enum donor_trouble. daemon/pages/verify/findings.js has a sentence for each. */
+static const char *const finding[] = {
+	"left",   "unknown", "failed", "doubt",   "level",  "lost",
+	"absent", "on_way",  "back",   "waiting", "serial",
+};
+_Static_assert(sizeof finding / sizeof *finding == TROUBLES, "each finding needs a name");
+
+void proof_summary_write(const struct donor_year *p, unsigned claimed, struct buffer *out)
+{
+	write_format(out, "%sdevices=%u reused=%u claimed=%u", MARK, p->count, p->reused, claimed);
+	for (unsigned i = 0; i < TROUBLES; i++) {
+		const unsigned count = trouble_count(p, 1u << i);
+		if (count)
+			write_format(out, " %s=%u", finding[i], count);
+	}
+	if (p->loose_clean < p->loose_count)
+		write_format(out, " loose=%u", p->loose_count - p->loose_clean);
+	write_u8(out, '\n');
+}
+
+bool proof_summary_matches(const struct donor_year *p, unsigned claimed, struct span lines)
+{
+	struct buffer expected;
+	struct span line;
+	buffer_init(&expected, SUMMARY_BYTES_MAX);
+	proof_summary_write(p, claimed, &expected);
+	bool matches = !expected.failed;
+	while (matches && span_take_line(&lines, &line)) {
+		if (line.size >= strlen(MARK) && !memcmp(line.data, MARK, strlen(MARK)))
+			matches = line.size == expected.used - 1
+				  && !memcmp(line.data, expected.data, line.size);
+	}
+	buffer_clear(&expected);
+	return matches;
+}

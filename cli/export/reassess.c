@@ -1,0 +1,198 @@
+/* trac reassess: lists the devices that no longer count as erased, with their donors. */
+#include <fcntl.h>
+#include <unistd.h>
+
+#include "cli/device/name.h"
+#include "cli/export/export.h"
+#include "cli/files/donors.h"
+#include "cli/home/home.h"
+#include "cli/output/json.h"
+#include "cli/output/lang.h"
+#include "cli/output/rows.h"
+#include "cli/verb.h"
+#include "proto/device/here.h"
+#include "proto/event/commune.h"
+#include "proto/verdict/lost_erasure.h"
+#include "store/home/saved.h"
+
+static const struct {
+	const char *name, *label;
+} causes[] = {
+	[LOST_SEEN_AGAIN] = { "seen_again", N_("seen again after it left the workshop") },
+	[LOST_DISK_MOVED] = { "disk_moved", N_("a disk is not accounted for") },
+	[LOST_ORIGIN_UNKNOWN] = { "origin_unknown", N_("a disk that may hold old data was "
+						       "installed") },
+	[LOST_BEFORE_ARRIVAL] = { "before_arrival",
+				  N_("erased before it arrived at the workshop") },
+	[LOST_OTHER_DISK] = { "other_disk", N_("an unerased disk was later found in the device") },
+	[LOST_FAILED] = { "failed", N_("an erasure failed") },
+};
+
+struct listing {
+	const char *home;
+	struct rows rows;
+	unsigned certificates; /* rows that affect the certificate of a donor */
+};
+
+/* What the first events of a cycle record about the donation. */
+struct donation {
+	const Trac__Event *arrival;
+	const char *donor, *lot;
+	Trac__DonorType type;
+};
+
+static void take_donor(struct donation *d, const char *donor, Trac__DonorType type)
+{
+	d->donor = d->donor ? d->donor : donor;
+	d->type = d->type ? d->type : type;
+}
+
+static struct donation find_donation(const struct life *l, unsigned cycle)
+{
+	const int at = l->cycle[cycle].collected_at;
+	struct donation d = { .arrival = at < 0 ? NULL : l->line[at].input->event };
+	for (const struct life_line *line = l->line; line < l->line + l->line_count; line++) {
+		const Trac__Event *e = line->input->event;
+		if (line->cycle != cycle || !line_counts(line))
+			continue;
+		d.lot = d.lot ? d.lot : e->lot;
+		if (e->body_case == TRAC__EVENT__BODY_RECEIVED)
+			take_donor(&d, e->received->donor, e->received->donor_type);
+		else if (e->body_case == TRAC__EVENT__BODY_COLLECTED)
+			take_donor(&d, e->collected->donor, e->collected->donor_type);
+		else if (e->body_case == TRAC__EVENT__BODY_DONATION_ANNOUNCED)
+			take_donor(&d, e->donation_announced->donor,
+				   e->donation_announced->donor_type);
+	}
+	return d;
+}
+
+static void add_row(struct listing *list, const struct life *l, unsigned cycle,
+		    enum lost_erasure cause)
+{
+	struct rows *r = &list->rows;
+	const struct donation d = find_donation(l, cycle);
+	const enum life_state fate = l->cycle[cycle].fate;
+	const int name = life_ident(l);
+	char known[DONOR_NAME_SIZE];
+	const bool has_name = d.donor && donors_name(list->home, d.donor, known);
+	const char *type = word_label(&trac__donor_type__descriptor, d.type, r->french);
+	row_next(r);
+	row_name(r, "device", _("DEVICE"), name < 0 ? NULL : l->ident[name].value);
+	row_text(r, NULL, _("DONOR"), has_name ? known : d.donor ? d.donor : type);
+	row_name(r, "donor", NULL, d.donor);
+	row_text(r, "donor_name", NULL, has_name ? known : NULL);
+	row_name(r, "donor_type", NULL, word_of(&trac__donor_type__descriptor, d.type, false));
+	row_text(r, "lot", _("LOT"), d.lot);
+	row_day(r, "arrived", _("ARRIVED"), d.arrival ? d.arrival->time_ms : 0,
+		d.arrival ? event_zone(d.arrival) : 0);
+	row_word(r, "state", _("NOW"), life_state_name(fate), life_state_label(fate, r->french));
+	row_text(r, "cause", _("WHY"), r->list ? causes[cause].name : _(causes[cause].label));
+	row_json(r, "affects_certificate", json_boolean(cause != LOST_SEEN_AGAIN));
+	list->certificates += cause != LOST_SEEN_AGAIN;
+}
+
+static int take_device(void *ctx, const struct export_row *row, struct fault *f)
+{
+	const struct lives *all = &row->view->lives;
+	(void)f;
+	for (unsigned cycle = 0; cycle < row->life->cycle_count; cycle++) {
+		const enum lost_erasure cause = cycle_lost_erasure(
+			all, &row->view->parts, (unsigned)(row->life - all->life), cycle);
+		if (cause != LOST_NOTHING)
+			add_row(ctx, row->life, cycle, cause);
+	}
+	return 0;
+}
+
+static int print_text(struct context *c, struct listing *list, struct fault *f)
+{
+	const unsigned count = list->rows.count;
+	if (count)
+		fprintf(c->out,
+			dngettext("trac", "%u device no longer counts as erased:\n\n",
+				  "%u devices no longer count as erased:\n\n", count),
+			count);
+	else
+		fputs(_("All devices that previously counted as erased still do.\n"), c->out);
+	if (rows_print(&list->rows, c->out, f) < 0)
+		return -1;
+	if (c->quiet)
+		return 0;
+	if (count)
+		fputs(_("\nTo see what to do about a device: trac show DEVICE\n"), c->out);
+	if (list->certificates)
+		fputs(_("If a listed donor has already received a certificate, make a new one with "
+			"trac proof.\n"),
+		      c->out);
+	fputs(_("Earlier versions of tracd did not record every disk and every failure in a wipe "
+		"report.\n"
+		"To add the missing ones from the stored reports, run: trac import --again\n"),
+	      c->out);
+	return 0;
+}
+
+static void dismiss_reminder(const char *home)
+{
+	char path[PATH_MAX];
+	if (!home_path(home, REASSESS_DUE, path) || access(path, F_OK) < 0
+	    || !home_path(home, REASSESS_DONE, path))
+		return;
+	const int fd = open(path, O_WRONLY | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0660);
+	if (fd >= 0)
+		close(fd);
+}
+
+static int run(struct context *c, const struct arguments *a, struct fault *f)
+{
+	char member[MEMBER_NAME_MAX + 1];
+	const struct export_choice choice = { .given = a, .member = member };
+	struct listing list = { .home = c->home };
+	home_member(c->home, member);
+	rows_start(&list.rows, c, a);
+	list.rows.keys = "device,donor,donor_name,donor_type,lot,arrived,state,cause";
+	/* FAULT_ABSENT only means that the workshop has no devices. */
+	if (export_each(c, &choice, false, take_device, &list, f) < 0 && f->code != FAULT_ABSENT) {
+		json_decref(list.rows.list);
+		buffer_clear(&list.rows.table.text);
+		return -1;
+	}
+	int rc;
+	if (c->json)
+		rc = json_print(c->out, json_pack("{s:o}", "devices", rows_json(&list.rows)), f);
+	else if (given(a, "csv"))
+		rc = rows_print(&list.rows, c->out, f);
+	else
+		rc = print_text(c, &list, f);
+	if (rc == 0)
+		dismiss_reminder(c->home);
+	return rc;
+}
+
+static const struct option_row option[] = {
+	ROWS_CSV_OPTION,
+	{ NULL, 0, NULL, false, NULL },
+};
+
+const struct verb verb_reassess = {
+	.name = "reassess",
+	.operands = "",
+	.summary = N_("list devices that no longer count as erased, with their donors"),
+	.manual = N_(
+		"Lists devices that have a successful wipe on record, but do not count as erased. "
+		"For example,\n"
+		"a failed wipe or another disk was recorded later, or an earlier version of tracd "
+		"applied\n"
+		"a weaker rule. If you have sent a certificate for such a device, it may be wrong. "
+		"Run\n"
+		"this command after an upgrade, and again after trac import --again.\n\n"
+		"Example:\n"
+		"  trac reassess --csv >to-correct.csv"),
+	.json = "{\"devices\": [{\"device\", \"donor\", \"donor_name\", \"donor_type\", \"lot\",\n"
+		" \"arrived\": time, \"state\", \"affects_certificate\": bool,\n"
+		" \"cause\": \"failed\", \"other_disk\", \"before_arrival\", \"origin_unknown\",\n"
+		"   \"disk_moved\" or \"seen_again\"}]}",
+	.option = option,
+	.paged = true,
+	.run = run,
+};

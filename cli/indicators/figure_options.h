@@ -1,0 +1,49 @@
+/* What people ask figures for, with the same options for every verb: months, places, members,
+ * groups. */
+#ifndef TRAC_INDICATORS_FIGURE_OPTIONS_H
+#define TRAC_INDICATORS_FIGURE_OPTIONS_H
+
+#include "cli/output/lang.h"
+#include "cli/verb.h"
+#include "proto/event/value.h"
+#include "proto/figure/figure_sum.h"
+#include "proto/wire/control.pb-c.h"
+
+/* The rows of the options that narrow figures down, for the table of a verb. */
+#define ASKED_OPTIONS \
+	{ "month", 0, "YYYY-MM", false, N_("count only this month") }, \
+	{ "from", 0, "YYYY-MM", false, N_("the first month to include") }, \
+	{ "to", 0, "YYYY-MM", false, N_("the last month to include") }, \
+	{ "department", 0, "D", false, N_("count only workshops in this département, such as 31, " \
+					  "2A or 974") }, \
+	{ "origin", 0, "D", false, N_("count only devices that came from this département") }, \
+	{ "destination", 0, "D", false, N_("count only devices that went to this département") }, \
+	{ "member", 0, "NAME", false, N_("count only the activity of this member") }
+
+/* A way to group figures. */
+struct dimension {
+	const char *word, *french;     /* "month", "mois": both are accepted */
+	Trac__GroupBy by;
+	const char *title;             /* of its column; N_() */
+};
+
+#define MONTH_SIZE sizeof "2026-03"
+
+/* Holds what a request points to. */
+struct asked_room {
+	char from[MONTH_SIZE], to[MONTH_SIZE];
+	char department[VALUE_TEXT_SIZE], origin[VALUE_TEXT_SIZE], destination[VALUE_TEXT_SIZE];
+	unsigned dimension_count;      /* 0: not grouped */
+	const struct dimension *dimension[FIGURE_DIMENSIONS_MAX];
+	Trac__GroupBy then_by[FIGURE_DIMENSIONS_MAX];
+};
+
+/* Reads a month as people type it, 2026-03, 03/2026 or mars 2026, and writes it as 2026-03. option:
+ * which one, for messages. FAULT_USAGE. */
+int asked_month(const char *option, const char *text, char out[MONTH_SIZE], struct fault *f);
+/* Fills the request from the options, and from the operands, which name figures. The request
+ * borrows from both. FAULT_USAGE. */
+int asked_fill(Trac__IndicatorRequest *q, const struct arguments *a, struct asked_room *room,
+	       struct fault *f);
+
+#endif
