@@ -5,11 +5,11 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/actions/donations.h"
 #include "cli/files/list.h"
 #include "cli/home/typed.h"
 #include "cli/output/clock.h"
 #include "cli/output/text.h"
-#include "cli/scan/donations.h"
 #include "proto/device/here.h"
 #include "proto/event/check.h"
 #include "proto/event/event.h"

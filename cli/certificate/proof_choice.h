@@ -25,7 +25,7 @@ int proof_choice_read(struct proof_choice *p, const struct arguments *a, const c
 void choice_clear(struct proof_choice *p);
 /* Adds a device, as it was typed or scanned. */
 int choice_add(struct proof_choice *p, const char *text, struct fault *f);
-/* Adds the devices of an act that was recorded here (cli/scan/acts.h), and names who got or gave
+/* Adds the devices of an act that was recorded here (cli/actions/acts.h), and names who got or gave
  * them; "": nobody is known. */
 int choice_act(struct proof_choice *p, const char *home, const char *id, char name[TEXT_MAX + 1],
 	       struct fault *f);

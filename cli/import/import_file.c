@@ -2,11 +2,11 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/actions/history.h"
 #include "cli/device/attach.h"
 #include "cli/import/machine_import.h"
 #include "cli/output/clock.h"
 #include "cli/output/files.h"
-#include "cli/scan/history.h"
 
 int import_file_part(struct import_file *one, struct span report, unsigned line, unsigned *erasures)
 {

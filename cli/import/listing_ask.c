@@ -3,6 +3,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "cli/actions/talk_steps.h"
 #include "cli/device/known.h"
 #include "cli/files/cell.h"
 #include "cli/files/donor_record.h"
@@ -13,7 +14,6 @@
 #include "cli/output/screen.h"
 #include "cli/output/text.h"
 #include "cli/output/wrap.h"
-#include "cli/scan/talk_steps.h"
 #include "proto/event/value.h"
 #include "proto/ident/fold.h"
 

@@ -4,6 +4,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "cli/actions/history.h"
 #include "cli/device/known.h"
 #include "cli/files/cell.h"
 #include "cli/home/home.h"
@@ -16,7 +17,6 @@
 #include "cli/output/lang.h"
 #include "cli/output/text.h"
 #include "cli/output/wrap.h"
-#include "cli/scan/history.h"
 #include "proto/device/here.h"
 #include "proto/event/check.h"
 

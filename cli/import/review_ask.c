@@ -1,6 +1,9 @@
 /* What is asked about an item: the same at a terminal, on a page and in JSON. */
 #include <string.h>
 
+#include "cli/actions/talk_event.h"
+#include "cli/actions/talk_say.h"
+#include "cli/actions/talk_steps.h"
 #include "cli/files/cell.h"
 #include "cli/import/listing.h"
 #include "cli/import/question.h"
@@ -9,9 +12,6 @@
 #include "cli/output/json.h"
 #include "cli/output/lang.h"
 #include "cli/output/text.h"
-#include "cli/scan/talk_event.h"
-#include "cli/scan/talk_say.h"
-#include "cli/scan/talk_steps.h"
 #include "proto/event/kind.h"
 #include "proto/ident/fold.h"
 

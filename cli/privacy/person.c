@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/actions/acts.h"
 #include "cli/home/client.h"
 #include "cli/output/body.h"
 #include "cli/output/clock.h"
@@ -14,7 +15,6 @@
 #include "cli/output/text.h"
 #include "cli/output/wrap.h"
 #include "cli/privacy/erase.h"
-#include "cli/scan/acts.h"
 #include "proto/event/erases.h"
 #include "proto/event/keys.h"
 #include "proto/event/recipient.h"

@@ -1,9 +1,12 @@
-/* trac scan: runs the dialogue of cli/scan/talk.h for recording at the workbench. */
+/* trac scan: runs the dialogue of cli/actions/talk.h for recording at the workbench. */
 
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
+#include "cli/actions/act.h"
+#include "cli/actions/talk_event.h"
+#include "cli/actions/talk_say.h"
 #include "cli/device/brief.h"
 #include "cli/device/event_sentence.h"
 #include "cli/device/hand_back.h"
@@ -13,10 +16,7 @@
 #include "cli/output/lines.h"
 #include "cli/output/said.h"
 #include "cli/output/text.h"
-#include "cli/scan/act.h"
 #include "cli/scan/scan_keep.h"
-#include "cli/scan/talk_event.h"
-#include "cli/scan/talk_say.h"
 #include "cli/verb.h"
 #include "proto/device/here.h"
 #include "proto/event/value.h"

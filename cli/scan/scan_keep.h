@@ -8,8 +8,8 @@
 
 #include <limits.h>
 
-#include "cli/scan/act_commit.h"
-#include "cli/scan/talk.h"
+#include "cli/actions/act_commit.h"
+#include "cli/actions/talk.h"
 
 /* Whose files: they lie in folders of these names. */
 #define KEPT_BY_SCAN "trac-scan"

@@ -2,9 +2,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/actions/act_donor.h"
 #include "cli/output/clock.h"
 #include "cli/output/text.h"
-#include "cli/scan/act_donor.h"
 #include "cli/web/devices.h"
 #include "cli/web/form.h"
 #include "cli/web/listing.h"

@@ -3,12 +3,12 @@
 
 #include <string.h>
 
+#include "cli/actions/talk_say.h"
 #include "cli/device/name.h"
 #include "cli/device/ownership.h"
 #include "cli/files/donors.h"
 #include "cli/output/clock.h"
 #include "cli/output/text.h"
-#include "cli/scan/talk_say.h"
 #include "proto/device/doubt.h"
 #include "proto/device/here.h"
 #include "proto/device/watch.h"

@@ -3,9 +3,9 @@
 
 #include <string.h>
 
+#include "cli/actions/talk_event.h"
 #include "cli/output/clock.h"
 #include "cli/output/text.h"
-#include "cli/scan/talk_event.h"
 #include "cli/web/form.h"
 
 /* For how long the last arrival is offered again: unloading a van may go on after lunch. */

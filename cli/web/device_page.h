@@ -2,7 +2,7 @@
 #ifndef TRAC_WEB_DEVICE_PAGE_H
 #define TRAC_WEB_DEVICE_PAGE_H
 
-#include "cli/scan/event_source.h"
+#include "cli/actions/event_source.h"
 #include "cli/web/devices.h"
 #include "cli/web/form.h"
 #include "cli/web/ui.h"

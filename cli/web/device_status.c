@@ -4,12 +4,12 @@
 #include <ctype.h>
 #include <string.h>
 
+#include "cli/actions/talk_say.h"
 #include "cli/device/known.h"
 #include "cli/device/lock.h"
 #include "cli/device/ownership.h"
 #include "cli/output/clock.h"
 #include "cli/output/text.h"
-#include "cli/scan/talk_say.h"
 #include "proto/device/doubt.h"
 #include "proto/device/fold.h"
 #include "proto/device/here.h"

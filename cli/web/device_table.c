@@ -2,13 +2,13 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/actions/act.h"
+#include "cli/actions/tray.h"
 #include "cli/device/ownership.h"
 #include "cli/device/query.h"
 #include "cli/device/stock.h"
 #include "cli/output/clock.h"
 #include "cli/output/text.h"
-#include "cli/scan/act.h"
-#include "cli/scan/tray.h"
 #include "cli/web/device_page.h"
 #include "cli/web/listing.h"
 #include "proto/device/here.h"

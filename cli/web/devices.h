@@ -2,11 +2,11 @@
 #ifndef TRAC_WEB_DEVICES_H
 #define TRAC_WEB_DEVICES_H
 
+#include "cli/actions/act.h"
+#include "cli/actions/tray.h"
 #include "cli/device/brief.h"
 #include "cli/device/query.h"
 #include "cli/device/stock.h"
-#include "cli/scan/act.h"
-#include "cli/scan/tray.h"
 #include "cli/web/web.h"
 
 /* --- page_devices.c --- */

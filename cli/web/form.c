@@ -4,13 +4,13 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/actions/talk_event.h"
+#include "cli/actions/talk_say.h"
+#include "cli/actions/tray.h"
 #include "cli/files/donor_record.h"
 #include "cli/files/donors.h"
 #include "cli/output/clock.h"
 #include "cli/output/text.h"
-#include "cli/scan/talk_event.h"
-#include "cli/scan/talk_say.h"
-#include "cli/scan/tray.h"
 #include "cli/web/ui.h"
 #include "proto/event/value.h"
 

@@ -5,7 +5,7 @@
 #ifndef TRAC_WEB_FORM_H
 #define TRAC_WEB_FORM_H
 
-#include "cli/scan/act.h"
+#include "cli/actions/act.h"
 #include "cli/web/web.h"
 
 /* Answers are sent under this and the name of their field. */

@@ -8,6 +8,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "cli/actions/acts.h"
+#include "cli/actions/talk_steps.h"
 #include "cli/device/attach.h"
 #include "cli/device/brief.h"
 #include "cli/device/known.h"
@@ -17,8 +19,6 @@
 #include "cli/import/waiting.h"
 #include "cli/output/body.h"
 #include "cli/output/text.h"
-#include "cli/scan/acts.h"
-#include "cli/scan/talk_steps.h"
 #include "cli/web/devices.h"
 #include "cli/web/ui.h"
 #include "proto/device/here.h"

@@ -6,10 +6,10 @@
 #include <ctype.h>
 #include <string.h>
 
+#include "cli/actions/act_kind.h"
+#include "cli/actions/talk_steps.h"
 #include "cli/output/clock.h"
 #include "cli/output/text.h"
-#include "cli/scan/act_kind.h"
-#include "cli/scan/talk_steps.h"
 #include "cli/web/devices.h"
 #include "cli/web/form.h"
 #include "cli/web/listing.h"

@@ -2,9 +2,9 @@
  * small pages to which only the frame leads. */
 #include <string.h>
 
+#include "cli/actions/tray.h"
 #include "cli/home/client.h"
 #include "cli/node/status.h"
-#include "cli/scan/tray.h"
 #include "cli/web/ui.h"
 #include "proto/wire/unpack.h"
 

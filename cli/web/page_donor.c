@@ -2,10 +2,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/actions/donations.h"
 #include "cli/device/lock.h"
 #include "cli/output/clock.h"
 #include "cli/output/text.h"
-#include "cli/scan/donations.h"
 #include "cli/web/devices.h"
 #include "cli/web/donor_page.h"
 #include "store/private/certificates.h"

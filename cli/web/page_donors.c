@@ -2,11 +2,11 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/actions/act_kind.h"
+#include "cli/actions/acts.h"
 #include "cli/device/lot.h"
 #include "cli/output/clock.h"
 #include "cli/output/text.h"
-#include "cli/scan/act_kind.h"
-#include "cli/scan/acts.h"
 #include "cli/web/donor_page.h"
 #include "proto/event/erases.h"
 #include "proto/wire/array.h"

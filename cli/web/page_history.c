@@ -4,9 +4,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/actions/history.h"
 #include "cli/output/clock.h"
 #include "cli/output/text.h"
-#include "cli/scan/history.h"
 #include "cli/web/device_page.h"
 #include "cli/web/listing.h"
 

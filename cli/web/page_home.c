@@ -4,13 +4,13 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "cli/actions/talk_say.h"
 #include "cli/device/alarms.h"
 #include "cli/home/client.h"
 #include "cli/home/home.h"
 #include "cli/output/clock.h"
 #include "cli/output/text.h"
 #include "cli/scan/scan_keep.h"
-#include "cli/scan/talk_say.h"
 #include "cli/web/deliveries.h"
 #include "cli/web/device_page.h"
 #include "cli/web/import.h"

@@ -3,10 +3,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/actions/act_donor.h"
+#include "cli/actions/talk_event.h"
 #include "cli/output/clock.h"
 #include "cli/output/text.h"
-#include "cli/scan/act_donor.h"
-#include "cli/scan/talk_event.h"
 #include "cli/web/device_page.h"
 #include "cli/web/form.h"
 

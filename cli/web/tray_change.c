@@ -2,11 +2,11 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/actions/act_donor.h"
+#include "cli/actions/talk_event.h"
 #include "cli/device/lot.h"
 #include "cli/device/stock.h"
 #include "cli/output/clock.h"
-#include "cli/scan/act_donor.h"
-#include "cli/scan/talk_event.h"
 #include "cli/web/devices.h"
 #include "cli/web/form.h"
 

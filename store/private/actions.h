@@ -1,4 +1,4 @@
-/* The table of actions: what people recorded at the bench. cli/scan/act_commit.h describes how a
+/* The table of actions: what people recorded at the bench. cli/actions/act_commit.h describes how a
  * row and its events become durable together. */
 #ifndef TRAC_PRIVATE_ACTIONS_H
 #define TRAC_PRIVATE_ACTIONS_H

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Work at the bench: labels that a camera can read, the scan dialogue through a
 # pipe, and one event for a whole lot with exceptions.
-# rooms: cli/labels/label cli/scan cli/device/lot
+# rooms: cli/labels/label cli/scan cli/actions cli/device/lot
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 # shellcheck source=tests/net/lib.sh

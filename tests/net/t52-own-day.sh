@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # The whole day of a workshop that keeps its own logs: a device comes from another workshop, is
 # scanned, wiped, listed and certified; first with hubs, then with the cable pulled.
-# rooms: daemon/ask daemon/gossip cli/scan cli/certificate/proof
+# rooms: daemon/ask daemon/gossip cli/scan cli/actions cli/certificate/proof
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # Screens, papers and lists say the same of a device, wherever it was recorded; and each says on
 # whose word that rests when one hub answers, or none.
-# rooms: cli/certificate/proof cli/export/export cli/verify/verify cli/scan daemon/ask proto/verdict
+# rooms: cli/certificate/proof cli/export/export cli/verify/verify cli/scan cli/actions
+# rooms: daemon/ask proto/verdict
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # What the scan dialogue proposes follows from the life of the device, as other workshops know it,
 # too; and nothing that was noted is lost.
-# rooms: cli/scan
+# rooms: cli/scan cli/actions
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # Disks that come by themselves: in the stock with their data, wiped at a bench without a question,
 # and on the certificate of their donor.
-# rooms: cli/device/stock cli/import/whose_disk cli/import/erasures cli/certificate/proof store/derived
+# rooms: cli/device/stock cli/import/whose_disk cli/import/erasures cli/certificate/proof
+# rooms: store/derived
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # 100 things with people in them, written at every door of a workshop: none of the names leaves it,
 # and of 100 things that name nobody none is refused.
-# rooms: cli/home/people cli/home/typed cli/import/listing cli/scan daemon/record/typed proto/event
+# rooms: cli/home/people cli/home/typed cli/import/listing cli/scan cli/actions
+# rooms: daemon/record/typed proto/event
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 # shellcheck source=tests/net/lib.sh

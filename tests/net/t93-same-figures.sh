@@ -2,7 +2,8 @@
 # One ledger gives the same figures wherever people read them: on the page of a hub, in its CSV, in
 # the workbook of a publication, in a donor's certificate and in trac.
 # KEEP=DIR keeps pictures of the pages and of the certificate there, to be looked at.
-# rooms: cli/indicators/publish cli/indicators/indicators cli/certificate/proof_figures daemon/pages proto/figure
+# rooms: cli/indicators/publish cli/indicators/indicators cli/certificate/proof_figures
+# rooms: daemon/pages proto/figure
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 pictures=${KEEP:-}

@@ -11,8 +11,8 @@
 
 #include <cmocka.h>
 
-#include "cli/scan/talk_event.h"
-#include "cli/scan/talk_say.h"
+#include "cli/actions/talk_event.h"
+#include "cli/actions/talk_say.h"
 #include "tests/unit/events.h"
 
 struct session {

@@ -1,5 +1,5 @@
 /* Tests of the scan dialogue, line by line: questions, pending events and undo. */
-#include "cli/scan/talk.h"
+#include "cli/actions/talk.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -9,7 +9,7 @@
 
 #include <cmocka.h>
 
-#include "cli/scan/talk_steps.h"
+#include "cli/actions/talk_steps.h"
 #include "proto/ident/label.h"
 #include "proto/wire/unpack.h"
 #include "tests/unit/events.h"

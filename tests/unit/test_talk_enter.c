@@ -5,7 +5,7 @@
 
 #include <cmocka.h>
 
-#include "cli/scan/talk_event.h"
+#include "cli/actions/talk_event.h"
 #include "tests/unit/talk.h"
 
 /* Enters lines separated by '|', as trac scan does; alike: what a new device looks like. */

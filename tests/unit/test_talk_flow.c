@@ -5,7 +5,7 @@
 
 #include <cmocka.h>
 
-#include "cli/scan/talk_event.h"
+#include "cli/actions/talk_event.h"
 #include "tests/unit/talk.h"
 
 /* From the van to the customer, each step is proposed; the next device begins at the beginning. */

@@ -7,7 +7,7 @@
 
 #include <cmocka.h>
 
-#include "cli/scan/talk_event.h"
+#include "cli/actions/talk_event.h"
 #include "tests/unit/talk.h"
 
 /* Reads an answer about a field of that kind, after the answer "component". */

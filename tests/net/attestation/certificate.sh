@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # Two hubs attest a donor's certificate. A workshop then leaves out a failed erasure, a correction
 # and a whole device, or uses other attestations, and signs the result. Both verifiers report it.
-# rooms: proto/bundle cli/device/attested cli/certificate/proof cli/verify/verify daemon/answer/attest
+# rooms: proto/bundle cli/device/attested cli/certificate/proof cli/verify/verify
+# rooms: daemon/answer/attest
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

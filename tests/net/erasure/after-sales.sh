@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # A device that comes for repair keeps its user's files, and goes back without an alarm.
-# rooms: proto/device proto/verdict cli/device cli/scan cli/web/page_device
+# rooms: proto/device proto/verdict cli/device cli/scan cli/actions cli/web/page_device
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # In a network that an older version founded, trac doctor, trac privacy and trac household --forget
 # report which household details other members can read.
-# rooms: daemon/answer/exposure cli/device/exposure cli/device/recipients cli/privacy cli/node/doctor
+# rooms: daemon/answer/exposure cli/device/exposure cli/device/recipients cli/privacy
+# rooms: cli/node/doctor
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # Whichever request to tracd is lost, success means stored, and a retry stores each event once.
 # usage: writes.sh [OPERATION...]
-# rooms: cli/home/client cli/device cli/scan cli/import cli/api/route_record cli/privacy/erase
+# rooms: cli/home/client cli/device cli/scan cli/actions cli/import cli/api/route_record
+# rooms: cli/privacy/erase
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

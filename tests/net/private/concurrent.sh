@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Concurrent pages, commands and imports lose nothing. Usage: concurrent.sh [COUNT]
-# rooms: store/private cli/scan
+# rooms: store/private cli/scan cli/actions
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

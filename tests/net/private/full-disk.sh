@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # A full disk refuses an operation as a whole, and the operation can be repeated afterwards.
-# rooms: store/private cli/scan
+# rooms: store/private cli/scan cli/actions
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 if [ -z "${SMALL_DISK:-}" ]; then

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # The history of actions finds donors and recipients by name, and follows undo and restore.
-# rooms: store/private cli/scan cli/web
+# rooms: store/private cli/scan cli/actions cli/web
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # An operation is stored exactly once, wherever trac or tracd is killed. Usage: kills.sh [COUNT]
-# rooms: store/private cli/scan
+# rooms: store/private cli/scan cli/actions
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # A power loss drops no acknowledged operation and doubles none. Usage: power-loss.sh [COUNT]
-# rooms: store/private cli/scan
+# rooms: store/private cli/scan cli/actions
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

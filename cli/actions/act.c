@@ -1,0 +1,1105 @@
+/* Looks up the devices of an act, records it, and says it. */
+#include "cli/actions/act.h"
+
+#include <ctype.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "cli/actions/history.h"
+#include "cli/actions/partly_undone.h"
+#include "cli/actions/talk_event.h"
+#include "cli/actions/talk_say.h"
+#include "cli/device/brief.h"
+#include "cli/device/known.h"
+#include "cli/device/name.h"
+#include "cli/device/search.h"
+#include "cli/home/home.h"
+#include "cli/output/clock.h"
+#include "cli/output/fields.h"
+#include "cli/output/text.h"
+#include "proto/device/fold.h"
+#include "proto/device/here.h"
+#include "proto/device/watch.h"
+#include "proto/event/commune.h"
+#include "proto/event/value.h"
+#include "proto/wire/hashtable.h"
+
+/* --- what is known of a device --- */
+
+static void say_reach(const struct view *v, struct buffer *out)
+{
+	const size_t before = out->used;
+	write_format(out, "  ");
+	reach_write(&v->reach, out);
+	if (out->used > before + 2)
+		write_format(out, "\n");
+	else
+		out->used = before;
+}
+
+/* What it is, where it is and whether data are on it, as trac show says it. */
+static void say_life(const struct brief *b, unsigned at, struct buffer *out)
+{
+	const struct life *l = &b->view->lives.life[at];
+	unsigned lines = l->line_count;
+	char when[TIME_TEXT];
+	for (unsigned i = 0; i < b->view->parts.alarm_count; i++) {
+		const struct alarm *a = &b->view->parts.alarm[i];
+		if (a->device == (int)at && !a->healed)
+			write_format(out, _("  ALARM: %s %s\n"), alarm_label(a->kind, b->french),
+				     safe(a->medium.value));
+	}
+	write_format(out, "  ");
+	brief_title(b, l, out);
+	write_format(out, "\n");
+	say_reach(b->view, out);
+	write_format(out, "  ");
+	brief_place(b, l, out);
+	write_format(out, _("; data: %s\n"), life_data_label(l, b->french));
+	while (lines > 0 && !line_counts(&l->line[lines - 1]))
+		lines--;
+	if (!lines)
+		return;
+	const struct life_input *last = l->line[lines - 1].input;
+	write_format(out, _("  last: %s, %s, "), brief_day(b, last, when),
+		     member_title(b->view, last->author));
+	brief_event(b, last, out);
+	write_format(out, "\n");
+}
+
+static void find_disks(const struct parts *p, int device, struct talk_known *known)
+{
+	for (unsigned i = 0; i < p->count; i++) {
+		const struct part_life *part = &p->part[i];
+		if (!part->stay_count)
+			continue;
+		const struct stay *last = &part->stay[part->stay_count - 1];
+		if (last->device != device || last->to
+		    || part->ident.kind == TRAC__IDENTIFIER_KIND__PART_SERIAL)
+			continue;
+		const struct life_line *by = last->by;
+		struct talk_disk d = { .type = part->medium_type, .data = last->data,
+			.capacity_bytes = part->capacity_bytes, .doubts = by ? by->doubts : 0 };
+		snprintf(d.serial, sizeof d.serial, "%s", part->said);
+		snprintf(d.model, sizeof d.model, "%s", part->model ? part->model : "");
+		talk_disk_add(known, &d);
+	}
+	for (unsigned i = 0; i < p->unnamed_count; i++) {
+		const struct unnamed *u = &p->unnamed[i];
+		if ((int)u->device != device || !data_is_left(u->data))
+			continue;
+		known->unnamed_left = true;
+		known->unnamed = u->type;
+	}
+}
+
+/* Finds who worked on the device on an earlier day, and has not received it: a log of wipes was
+ * imported before its reception is entered. */
+static void find_early(const struct brief *b, const struct life *l, struct talk_known *known)
+{
+	char today[TIME_TEXT], day[TIME_TEXT];
+	const int64_t now_ms = clock_now_ms();
+	for (unsigned i = 0; i < l->line_count && !*known->early_by; i++) {
+		const struct life_input *at = l->line[i].input;
+		date_text(now_ms, event_zone(at->event), b->french, today);
+		const struct kind *k = kind_by_tag(at->event->body_case);
+		const enum life_state next = k ? state_step(k)->next : STATE_UNKNOWN;
+		if (!line_counts(&l->line[i]) || next < STATE_IDENTIFIED || next > STATE_STOCKED
+		    || !strcmp(brief_day(b, at, day), today) || life_arrival(l, at->author))
+			continue;
+		snprintf(known->early_by, sizeof known->early_by, "%s", at->author);
+		snprintf(known->early_day, sizeof known->early_day, "%s", day);
+		known->early_tag = k->tag;
+	}
+}
+
+static int take_life(const struct brief *b, unsigned at, struct talk_known *known, struct fault *f)
+{
+	const struct life *l = &b->view->lives.life[at];
+	unsigned doubts = 0;
+	bool refused;
+	known->type = l->type;
+	known->state = l->state;
+	known->data = l->data;
+	known->in_repair = l->in_repair;
+	snprintf(known->holder, sizeof known->holder, "%s", life_is_here(l) ? l->holder : "");
+	known->has_arrived = *known->holder && life_arrival(l, known->holder);
+	for (unsigned i = 0; i < l->line_count; i++) {
+		const struct life_line *line = &l->line[i];
+		const Trac__Event *e = line->input->event;
+		if (!line_counts(line))
+			continue;
+		known->last_tag = e->body_case;
+		if (line->cycle + 1 == l->cycle_count)         /* what was done since it came */
+			talk_learn_work(known, e);
+		if (l->data == DATA_DOUBTED && e->body_case == TRAC__EVENT__BODY_DATA_ERASED)
+			doubts = line->doubts;
+		if (l->state != STATE_ANNOUNCED
+		    || e->body_case != TRAC__EVENT__BODY_DONATION_ANNOUNCED)
+			continue;
+		/* who announced what has not come yet is proposed as its donor */
+		const Trac__DonationAnnounced *by = e->donation_announced;
+		snprintf(known->donor, sizeof known->donor, "%s", by->donor ? by->donor : "");
+		known->donor_type = by->donor_type;
+		snprintf(known->lot, sizeof known->lot, "%s", e->lot ? e->lot : "");
+	}
+	known->locks = life_locks(l, l->cycle_count);
+	known->is_ready &= !known->locks;
+	find_early(b, l, known);
+	for (unsigned i = 0; i < l->ident_count; i++)
+		known->is_tagged |= l->ident[i].kind == TRAC__IDENTIFIER_KIND__ASSET_TAG;
+	find_disks(&b->view->parts, (int)at, known);
+	if (!known->disks)                     /* the wipe was of storage that nobody named */
+		known->doubts = doubts;
+	const struct life_line *shipment = life_limbo(l, &refused);
+	if (shipment && shipment->input->event->id.len == EVENT_ID_SIZE)
+		hex_write(known->shipment, shipment->input->event->id.data, EVENT_ID_SIZE);
+	return life_fields(l, &known->ident, f);
+}
+
+/* Anything recorded of it since, or taken back, makes another number (FNV-1a). */
+static uint32_t mark_of(const struct life_line *line, unsigned count, uint32_t mark)
+{
+	for (unsigned i = 0; i < count; i++) {
+		mark = (mark ^ (uint32_t)line[i].input->index) * UINT32_C(16777619);
+		mark = (mark ^ line_counts(&line[i])) * UINT32_C(16777619);
+	}
+	return mark;
+}
+
+/* Says what is known of a disk, "DISK WX12A3456789, hard disk: erased on 2026-03-13", and which
+ * device has the part. */
+static void say_part(const struct brief *b, const struct part_life *p, struct buffer *out)
+{
+	const struct stay *last = p->stay_count ? &p->stay[p->stay_count - 1] : NULL;
+	const char *type = word_label(&trac__medium_type__descriptor, p->medium_type, b->french);
+	if (last && p->component == TRAC__COMPONENT__DISK) {
+		write_format(out, "  ");
+		write_format(out, _("DISK %s"), safe(p->said));
+		write_format(out, "%s%s%s", type ? ", " : "", type ? type : "", _(": "));
+		brief_data(b, p, last, out);
+		write_format(out, "\n");
+	}
+	if (last && !last->to && last->device >= 0)
+		say_life(b, (unsigned)last->device, out);
+}
+
+/* Learns of a disk that is in no device. */
+static int take_loose(const struct part_life *p, struct talk_known *known, struct fault *f)
+{
+	const bool by_name = p->ident.kind == TRAC__IDENTIFIER_KIND__WWN;
+	const char *type = word_of(&trac__medium_type__descriptor, p->medium_type, false);
+	if (p->component != TRAC__COMPONENT__DISK || !p->stay_count
+	    || p->stay[p->stay_count - 1].device >= 0)
+		return 0;
+	known->is_loose = true;
+	known->data = p->stay[p->stay_count - 1].data;
+	if (type && fields_add(&known->ident, "medium.type", type, f) < 0)
+		return -1;
+	return fields_add(&known->ident, by_name ? "medium.wwn" : "medium.serial", p->said, f);
+}
+
+/* Finds out what a dialogue needs to know about a device, from what tracd answered. */
+static int tell_known(const struct query *k, const char *typed, bool french,
+		      struct talk_known *known, struct fault *f)
+{
+	const struct brief b = { .view = &k->view, .french = french, .out = stdout };
+	const struct lives *lives = &k->view.lives;
+	const struct registry *r = k->view.bundle.registry;
+	struct buffer text;
+	int rc = 0;
+	*known = (struct talk_known){ 0 };
+	/* where it can be sent: workshops and hubs, unless they have left the network */
+	for (unsigned i = 0; r && rc == 0 && i < registry_count(r); i++) {
+		const struct member *m = registry_member(r, i);
+		const char *title = *m->title ? m->title : m->name;
+		if (m->role != TRAC__ROLE__AUTHORITY && m->revoked_from == REVOKED_NEVER)
+			rc = fields_add(&known->workshops, m->name, title, f);
+	}
+	buffer_init(&text, sizeof known->summary - 1);
+	for (unsigned i = 0; i < lives->count && rc == 0; i++) {
+		if (!life_is_meant(&lives->life[i], typed))
+			continue;
+		say_life(&b, i, &text);
+		known->mark = mark_of(lives->life[i].line, lives->life[i].line_count, known->mark);
+		if (known->candidates++ == 0)
+			rc = take_life(&b, i, known, f);
+	}
+	const struct part_life *part = known->candidates ? NULL : parts_find(&k->view.parts, typed);
+	known->is_part = part != NULL;
+	if (part)
+		say_part(&b, part, &text);
+	else if (!known->candidates)
+		say_reach(&k->view, &text);   /* what is new here may be known elsewhere */
+	if (part && rc == 0) {
+		rc = take_loose(part, known, f);
+		known->mark = part->stay_count + 1024 * part->wipe_count
+			      + mark_of(part->failure.at, part->failure.at != NULL, 0);
+	}
+	if (text.used)
+		memcpy(known->summary, text.data, text.used);
+	/* drop a last line that was cut */
+	char *end = strrchr(known->summary, '\n');
+	if (end)
+		end[1] = '\0';
+	buffer_clear(&text);
+	if (rc < 0)
+		talk_known_clear(known);
+	return rc;
+}
+
+int act_look(const char *home, const char *typed, bool french, struct talk_known *known,
+	     struct fault *f)
+{
+	struct query k;
+	struct client c;
+	struct fault ignored;
+	*known = (struct talk_known){ 0 };
+	int rc = query_ask(&k, home, typed, TRAC__LOOKUP_SCOPE__LOOKUP_DEVICE, f);
+	if (rc == 0)
+		rc = tell_known(&k, typed, french, known, f);
+	if (rc == 0 && (known->life = malloc(sizeof k))) {
+		*known->life = k;
+		k = (struct query){ 0 };
+	}
+	query_clear(&k);
+	const bool is_new = rc == 0 && !known->candidates && !known->is_part;
+	if (is_new && client_open(&c, home, &ignored) == 0) {
+		device_alike(&c, typed, known->alike);
+		client_close(&c);
+	}
+	return rc;
+}
+
+/* So many identifiers are named. */
+#define NAMED_MAX 5
+/* Serials of makers are longer. A search may take seconds where millions are known, and no whole
+ * serial shall wait for one. */
+#define PART_MAX 6
+
+void act_look_inside(const char *home, const char *typed, struct talk_known *known)
+{
+	char query[TEXT_MAX + 1];
+	struct search_inside s;
+	struct buffer text;
+	if (known->candidates || known->is_part || *known->alike)
+		return;
+	ident_query(typed, query);
+	if (strlen(query) > PART_MAX)
+		return;
+	search_inside(home, query, &s);
+	const size_t count = s.found.n_value;
+	if (count == 1 && !s.found.more)
+		snprintf(known->alike, sizeof known->alike, "%s", s.found.value[0]);
+	buffer_init(&text, sizeof known->inside - 1);
+	for (size_t i = 0; i < count && i < NAMED_MAX; i++)
+		write_format(&text, "%s%s", i ? ", " : "", safe(s.found.value[i]));
+	if (count > NAMED_MAX)
+		write_format(&text, ", ...");
+	snprintf(known->inside, sizeof known->inside, "%s", text_end(&text));
+	buffer_clear(&text);
+}
+
+/* --- whose a number is --- */
+
+bool act_names_device(const char *home, const char *value)
+{
+	struct client c;
+	struct fault ignored;
+	if (client_open(&c, home, &ignored) < 0)
+		return false;
+	const bool named = value_names_device(&c, value);
+	client_close(&c);
+	return named;
+}
+
+/* Whether the number is that of a device, or of a disk in another one, by what is recorded. */
+static bool is_no_disk(const char *home, struct talk *s, const char *disk, struct buffer *out)
+{
+	char other[TEXT_MAX + 1] = "";
+	struct query k;
+	struct fault ignored;
+	if (!*disk || strlen(disk) > TEXT_MAX)
+		return false;
+	if (act_names_device(home, disk)) {
+		write_format(out, _("%s is the serial of a device, not of its disk.\n"), safe(disk));
+		return true;
+	}
+	/* a disk does move: who says the same once more means it */
+	if (!strcmp(s->doubted, disk))
+		return false;
+	if (query_ask(&k, home, disk, TRAC__LOOKUP_SCOPE__LOOKUP_DEVICE, &ignored) == 0) {
+		const struct part_life *p = parts_find(&k.view.parts, disk);
+		const struct stay *last = p && p->stay_count ? &p->stay[p->stay_count - 1] : NULL;
+		const struct life *l = last && !last->to && last->device >= 0
+			? &k.view.lives.life[last->device] : NULL;
+		const int at = l && !life_is_meant(l, s->typed) ? life_ident(l) : -1;
+		if (at >= 0)
+			snprintf(other, sizeof other, "%s", l->ident[at].value);
+	}
+	query_clear(&k);
+	if (!*other)
+		return false;
+	snprintf(s->doubted, sizeof s->doubted, "%s", disk);
+	write_format(out, _("Disk %s is recorded in another device, %s. Check the disk's serial "
+			    "number. If the disk was moved to this device, enter the number again "
+			    "to confirm.\n"),
+			  safe(disk), safe(other));
+	return true;
+}
+
+/* Whether another device, which has come, bears this inventory number of the donor; NULL: of
+ * anybody. */
+static bool is_taken(const char *home, const struct talk *s, const char *donor, const char *tag,
+		     struct buffer *out)
+{
+	char value[TEXT_MAX + 1];
+	Trac__Identifier i = TRAC__IDENTIFIER__INIT;
+	struct ident wanted;
+	struct query k;
+	struct fault ignored;
+	bool has = false;
+	if (!*tag || strlen(tag) > TEXT_MAX)
+		return false;
+	i.has_kind = true;
+	i.kind = TRAC__IDENTIFIER_KIND__ASSET_TAG;
+	i.value = (char *)tag;
+	i.scope = (char *)(donor ? donor : "");
+	ident_normalise(&i, &wanted);
+	ident_query(tag, value);
+	const int rc = query_ask(&k, home, value, TRAC__LOOKUP_SCOPE__LOOKUP_DEVICE, &ignored);
+	for (unsigned at = 0; rc == 0 && at < k.view.lives.count; at++) {
+		const struct life *l = &k.view.lives.life[at];
+		const bool is_other = l->state != STATE_ANNOUNCED && !life_is_void(l)
+				      && !life_is_meant(l, s->typed);
+		for (unsigned n = 0; is_other && n < l->ident_count; n++)
+			has |= ident_same(&l->ident[n], &wanted);
+	}
+	query_clear(&k);
+	if (has)
+		write_format(out, _("The number %s already belongs to another device. Check the "
+				    "sticker.\n"),
+				  safe(tag));
+	return has;
+}
+
+bool act_mixes(const char *home, struct talk *s, const struct fields *said, const char *disk,
+	       const char *tag, struct buffer *out)
+{
+	const char *donor = fields_value(&s->event, "donor");
+	if (disk && is_no_disk(home, s, disk, out))
+		return true;
+	return tag && is_taken(home, s, donor ? donor : fields_value(said, "donor"), tag, out);
+}
+
+/* --- which devices --- */
+
+bool act_is_open(const struct talk *s)
+{
+	return talk_form_is_open(s) || s->want == WANT_DISK;
+}
+
+struct talk_now act_now(void)
+{
+	struct talk_now now = { .ms = clock_now_ms() };
+	now.zone_minutes = clock_zone(now.ms);
+	random_event_id(now.ms, now.id);
+	return now;
+}
+
+static void take_known(struct act *a, struct talk *s, struct talk_known *known)
+{
+	const size_t before = a->said.used, summary = strlen(known->summary);
+	const struct talk_now now = act_now();
+	talk_looked(s, known, &a->said);
+	/* what is known of it is shown beside */
+	a->said.used -= summary;
+	memmove(a->said.data + before, a->said.data + before + summary, a->said.used - before);
+	if (s->known.is_new)
+		a->said.used = before;
+	if (!strcmp(a->by.thing, "disks"))
+		talk_ask_thing(s, kind_by_tag(TRAC__EVENT__BODY_MEDIUM_RECEIVED));
+	/* whether it is a disk, if somebody has said so, or if it looks like one among others */
+	if (s->want == WANT_THING && (*a->by.thing || a->count > 1))
+		talk_line_thing(s, strcmp(a->by.thing, "device") ? "1" : "2", &now, &a->said);
+	s->known.is_device |= a->count > 1 && !s->known.is_loose;
+}
+
+/* A new number that looks like a known one may be misread. */
+static int find_alike(struct act *a, struct fault *f)
+{
+	struct alike_asked *asked = calloc(ALIKE_ASKED_MAX, sizeof *asked);
+	struct talk *of[ALIKE_ASKED_MAX];
+	struct client c;
+	unsigned n = 0;
+	int rc = !asked ? fault_set(f, FAULT_IO, "no memory") : client_open(&c, a->by.home, f);
+	const bool is_open = asked && rc == 0;
+	for (unsigned i = 0; rc == 0 && i < a->count; i++) {
+		if (a->device[i].known.is_new) {
+			of[n] = &a->device[i];
+			snprintf(asked[n++].value, sizeof asked->value, "%s", a->device[i].query);
+		}
+		if (n < ALIKE_ASKED_MAX && i + 1 < a->count)
+			continue;
+		rc = n ? devices_alike(&c, asked, n, f) : 0;
+		for (; rc == 0 && n > 0; n--) {
+			if (asked[n - 1].has_others)
+				device_alike(&c, of[n - 1]->typed, of[n - 1]->known.alike);
+		}
+	}
+	if (is_open)
+		client_close(&c);
+	free(asked);
+	return rc;
+}
+
+int act_open(struct act *a, const struct act_by *by, char *const *typed, unsigned count,
+	     struct fault *f)
+{
+	struct talk_known known;
+	unsigned n = 0;
+	int rc = 0;
+	*a = (struct act){ .by = *by };
+	buffer_init(&a->said, TALK_TEXT_MAX);
+	if (count > LOOKUP_LIST_MAX)
+		return fault_set(f, FAULT_LIMIT, "at most %d devices can be handled at once. Split "
+						 "them into smaller groups",
+				 LOOKUP_LIST_MAX);
+	char **list = calloc(count + 1, sizeof *list);
+	a->device = calloc(count + 1, sizeof *a->device);
+	if (!list || !a->device) {
+		free(list);
+		return fault_set(f, FAULT_IO, "no memory");
+	}
+	a->count = count;
+	for (unsigned i = 0; i < count; i++) {
+		struct talk *s = &a->device[i];
+		s->french = by->french;
+		s->member = by->member;
+		s->always = &a->always;
+		s->is_many = count > 1;
+		s->is_form = true;
+		home_commune(by->home, s->commune);
+		talk_start(s);
+		s->want = WANT_DEVICE;
+		if (talk_identifier(s, typed[i], &a->said) == TALK_LOOKUP)
+			list[n++] = s->typed;
+		else
+			s->query[0] = '\0';
+	}
+	if (n && count > 1)
+		rc = query_ask_list(&a->all, by->home, list, n, f);
+	free(list);
+	for (unsigned i = 0; rc == 0 && i < count; i++) {
+		struct talk *s = &a->device[i];
+		if (!*s->query)
+			continue;
+		rc = count == 1 ? act_look(by->home, s->typed, by->french, &known, f)
+			: tell_known(&a->all, s->typed, by->french, &known, f);
+		if (rc == 0 && count > 1) {
+			known.life = &a->all;
+			known.is_shared = true;
+		}
+		if (rc == 0)
+			take_known(a, s, &known);
+	}
+	return rc < 0 || count < 2 ? rc : find_alike(a, f);
+}
+
+void act_drop(struct act *a, unsigned device)
+{
+	talk_clear(&a->device[device]);
+	a->count--;
+	memmove(a->device + device, a->device + device + 1,
+		(a->count - device) * sizeof *a->device);
+}
+
+void act_close(struct act *a)
+{
+	for (unsigned i = 0; i < a->count; i++)
+		talk_clear(&a->device[i]);
+	free(a->device);
+	fields_clear(&a->always);
+	query_clear(&a->all);
+	buffer_clear(&a->said);
+	*a = (struct act){ 0 };
+}
+
+/* --- what happened --- */
+
+void act_choose(struct act *a, struct talk *s, const struct act_kind *k)
+{
+	const struct kind *kind = kind_by_name(k->kind);
+	struct fault ignored;                  /* without memory, the form asks for the fields */
+	if (!act_is_open(s) || !talk_kind_fits(s, kind))
+		return;
+	if (act_hands_back(k) && fields_set(&s->given, k->field, k->word, &ignored) == 0)
+		talk_fill_hand_back(s, &s->given);
+	talk_form_open(s, kind, &a->said);
+}
+
+/* The id of its event: the same whenever this act is sent. */
+static void event_id(const struct talk *s, const uint8_t act[EVENT_ID_SIZE],
+		     uint8_t id[EVENT_ID_SIZE])
+{
+	const uint64_t hash = hash_text(s->query);
+	memcpy(id, act, EVENT_ID_SIZE);
+	for (unsigned i = 0; i < 7; i++)
+		id[EVENT_ID_SIZE - 1 - i] ^= (uint8_t)(hash >> 8 * i);
+}
+
+static const struct life_line *find_recorded(const struct act *a, unsigned device,
+					     const uint8_t act[EVENT_ID_SIZE])
+{
+	const struct talk *s = &a->device[device];
+	const struct lives *l = s->known.life ? &s->known.life->view.lives : &a->all.view.lives;
+	const struct life_line *line;
+	uint8_t id[EVENT_ID_SIZE];
+	event_id(s, act, id);
+	for (unsigned of = 0, n = 0; (line = lives_next(l, &of, &n));) {
+		const ProtobufCBinaryData *is = &line->input->event->id;
+		/* that of a household has no time */
+		if (is->len == EVENT_ID_SIZE && !memcmp(is->data + 8, id + 8, EVENT_ID_SIZE - 8))
+			return line;
+	}
+	return NULL;
+}
+
+bool act_is_recorded(const struct act *a, unsigned device, const uint8_t id[EVENT_ID_SIZE])
+{
+	return find_recorded(a, device, id) != NULL;
+}
+
+bool act_is_in_force(const struct act *a, unsigned device, const uint8_t id[EVENT_ID_SIZE])
+{
+	const struct life_line *line = find_recorded(a, device, id);
+	return line && line_counts(line);
+}
+
+/* Structures stand in the address book as what names nobody. */
+static bool is_structure(const struct fields *answers)
+{
+	const char *public = fields_value(answers, "public");
+	if (fields_value(answers, "donor_type"))
+		return !who_is_private(answers);
+	return public && (!strcmp(public, "public_body") || !strcmp(public, "association"));
+}
+
+static bool is_announced(const struct talk *s, const char *field)
+{
+	return !strcmp(field, "donor") ? *s->known.donor
+	       : !strcmp(field, "donor_type") && s->known.donor_type;
+}
+
+bool act_keeps(const struct act *a, const char *field)
+{
+	unsigned i = 0;
+	while (i < a->count && is_announced(&a->device[i], field))
+		i++;
+	return a->count > 1 && i == a->count;
+}
+
+void act_ask_one(const struct act *a, struct talk *s)
+{
+	if (a->count > 1 && !act_keeps(a, "donor"))
+		s->known.donor[0] = '\0';
+	if (a->count > 1 && !act_keeps(a, "donor_type"))
+		s->known.donor_type = 0;
+}
+
+/* Answers for one device: what it is by itself is known of most, a school is a public body whose
+ * computers are for everyone. */
+static bool answers_for(const struct act *a, const struct talk *s, const struct act_kind *k,
+			const struct fields *all, struct fields *out)
+{
+	const char *public = fields_value(all, "public");
+	struct fault ignored;
+	bool whole = talk_fields_copy(out, all);
+	if (k->field)
+		whole &= fields_set(out, k->field, k->word, &ignored) == 0;
+	const bool own[] = { s->known.type, s->known.disks == 1, is_announced(s, "donor"),
+			     is_announced(s, "donor_type") };
+	static const char *const field[] = { "device_type", "medium.type", "donor", "donor_type" };
+	for (unsigned i = 0; a->count > 1 && i < sizeof own / sizeof *own; i++) {
+		if (own[i])
+			fields_drop(out, field[i]);
+	}
+	if (public && !strcmp(public, "public_body"))
+		whole &= fields_set(out, "recipient_type", public, &ignored) == 0
+			 && fields_set(out, "public", "everyone", &ignored) == 0;
+	fields_drop(out, ACT_PERSON);          /* no question asks for it */
+	return whole;
+}
+
+/* Adds the fields of the event that no question asks for. */
+static int give_fields(struct talk *s, const struct act_said *said, struct fault *f)
+{
+	const struct act_kind *k = said->kind;
+	const char *months = fields_value(said->answers, ACT_WARRANTY);
+	char need[sizeof "n-7f3a9c21"] = "n-";
+	if (act_hands_over(k) && months && *months
+	    && fields_set(&s->given, ACT_WARRANTY, months, f) < 0)
+		return -1;
+	/* A page asks for a name, but the event requires the code of a request. */
+	hex_write(need + 2, said->id + EVENT_ID_SIZE - 4, 4);
+	if (!strcmp(k->kind, "reserved") && !fields_value(said->answers, "need")
+	    && (fields_set(&s->given, "need", need, f) < 0
+		|| (k->field && fields_set(&s->given, k->field, k->word, f) < 0)))
+		return -1;
+	return act_day_apply(s, k, fields_value(said->answers, ACT_DAY), f);
+}
+
+/* Makes the event of a device, which waits in its dialogue. */
+static int make_event(struct act *a, struct talk *s, const struct act_said *said, struct fault *f)
+{
+	const char *commune = fields_value(said->answers, "commune");
+	const char *sure = fields_value(said->answers, ACT_SURE);
+	const Trac__DeviceType type = s->known.type;
+	const bool is_loose = s->known.is_loose;
+	struct talk_now now = act_now();
+	struct fields answers = { 0 };
+	event_id(s, said->id, now.id);
+	if (commune && !*s->commune)
+		snprintf(s->commune, sizeof s->commune, "%s", commune);
+	if (give_fields(s, said, f) < 0)
+		return -1;
+	act_choose(a, s, said->kind);
+	bool is_good = answers_for(a, s, said->kind, said->answers, &answers)
+		&& talk_form_is_open(s);
+	/* a number may be read from another thing, and a text name a person: who sends the same
+	 * once more means it */
+	const char *disk = fields_value(&answers, "medium.serial");
+	const char *tag = fields_value(&answers, "asset_tag");
+	snprintf(s->doubted, sizeof s->doubted, "%s", sure ? sure : "");
+	const char *lot = fields_value(&answers, "lot");
+	if (*s->known.lot && !(lot && *lot))   /* it comes in that in which it was announced */
+		is_good &= fields_set(&s->given, "lot", s->known.lot, f) == 0;
+	const size_t before = a->said.used;
+	is_good = is_good && !(a->count == 1
+				&& act_mixes(a->by.home, s, &answers, disk, tag, &a->said))
+		  && talk_form_take(s, &answers, &now, &a->said) && s->pending_count == 1
+		  && act_name(s->pending, fields_value(said->answers, ACT_PERSON));
+	s->known.type = type;                  /* the history says what it was */
+	s->known.is_loose = is_loose;
+	if (is_good)                           /* "Noted:" is not true before all are recorded */
+		a->said.used = before;
+	fields_clear(&answers);
+	return is_good ? 0
+	       : fault_set(f, FAULT_INPUT, "nothing was recorded, because an answer is missing or "
+					   "invalid");
+}
+
+/* Whether the events that wait say the same there. */
+static bool is_same_of_all(const struct act *a, const char *field, const char *value)
+{
+	for (unsigned i = 1; i < a->count; i++) {
+		const char *other = fields_value(a->device[i].pending, field);
+		if (a->device[i].pending_count && (!other || strcmp(other, value) != 0))
+			return false;
+	}
+	return true;
+}
+
+/* What was answered, for who reads it later, or repeats it: nothing that one device alone has. */
+static void write_answers(const struct act *a, const struct act_kind *k, struct buffer *out)
+{
+	const struct fields *l = a->device->pending;
+	struct fields same = { 0 };
+	struct fault ignored;                  /* then less is told */
+	for (unsigned i = 0; i < l->count; i++) {
+		const struct field *one = &l->at[i];
+		if (!strcmp(one->name, "results") || is_same_of_all(a, one->name, one->value))
+			fields_add(&same, one->name, one->value, &ignored);
+	}
+	act_write_answers(k->kind, &same, out);
+	fields_clear(&same);
+}
+
+/* Appends the answers that are not to questions of the event. */
+static void write_extras(const struct act *a, const struct act_said *said, struct buffer *out)
+{
+	static const char *const names[] = {
+		ACT_RESERVED_FOR, ACT_REPLACES, ACT_WARRANTY, ACT_SHELF, ACT_DAY, ACT_DUE,
+	};
+	char today[TIME_TEXT];
+	act_today(a->device, today);
+	for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
+		const char *value = fields_value(said->answers, names[i]);
+		if (value && *value && !strchr(value, '\t')
+		    && (strcmp(names[i], ACT_DAY) || strcmp(value, today))
+		    && (strcmp(names[i], ACT_WARRANTY) || act_hands_over(said->kind)))
+			write_format(out, "%s%s=%s", out->used ? "\t" : "", names[i], value);
+	}
+}
+
+bool act_name(struct fields *event, const char *person)
+{
+	const char *kind = fields_value(event, "kind");
+	struct fault ignored;
+	return !person || !*person || !kind || strcmp(kind, "made_available") != 0
+	       || fields_set(event, ACT_PERSON, person, &ignored) == 0;
+}
+
+/* Whether tracd keeps the event: it names who got the device, or that is a household. */
+static bool is_kept(const struct act_kind *k, const struct fields *event)
+{
+	const char *type = fields_value(event, "recipient_type");
+	return !strcmp(k->kind, "made_available")
+	       && (fields_value(event, ACT_PERSON) || (type && !strcmp(type, "final_user")));
+}
+
+void act_note_prepare(struct act_note *n, const struct act *a, const struct act_said *said)
+{
+	const bool kept = is_kept(said->kind, a->device->pending);
+	hex_write(n->id, said->id, EVENT_ID_SIZE);
+	buffer_init(&n->answers, TALK_TEXT_MAX);
+	buffer_init(&n->what, TALK_LINE_MAX);
+	if (!kept)
+		write_answers(a, said->kind, &n->answers);
+	write_extras(a, said, &n->answers);
+	act_write_what(a, &n->what);
+	n->commit = (struct act_commit){
+		.row = { .id = n->id, .worker = said->who, .kind = said->kind->name,
+			 .subject = text_end(&n->what), .answers = text_end(&n->answers) },
+		.donor = kept ? NULL : fields_value(said->answers, ACT_PERSON),
+		.is_structure = is_structure(said->answers),
+		.is_hand_over = kept,
+	};
+}
+
+void act_note_clear(struct act_note *n)
+{
+	buffer_clear(&n->what);
+	buffer_clear(&n->answers);
+}
+
+/* What is known, or was just answered; 0: neither. */
+static Trac__DeviceType type_of_device(const struct talk *s, const struct fields *answers)
+{
+	const char *said = s->known.type ? NULL : fields_value(answers, "device_type");
+	const int is = said ? word_value(&trac__device_type__descriptor, said) : 0;
+	return is > 0 ? (Trac__DeviceType)is : s->known.type;
+}
+
+/* What an action stores besides the events of its own devices. */
+struct prepared {
+	struct placement *placement;   /* owned; by device */
+	struct act replaced;           /* ACT_REPLACES; count 0: none */
+};
+
+static int prepare_replaced(struct act *a, const struct act_said *said, struct act *old,
+			    struct fault *f)
+{
+	const char *typed = fields_value(said->answers, ACT_REPLACES);
+	const char *day = fields_value(said->answers, ACT_DAY);
+	struct fields answers = { 0 };
+	struct act_said other = *said;
+	if (strcmp(said->kind->name, "replacement") != 0)
+		return 0;
+	if (act_open(old, &a->by, (char *const[]){ (char *)(typed ? typed : "") }, 1, f) < 0)
+		return -1;
+	const struct talk_known *known = &old->device->known;
+	if (a->count > 1 || known->mark == a->device->known.mark
+	    || (!known->in_repair && !act_is_recorded(old, 0, said->id)))
+		return fault_set(f, FAULT_INPUT, _("Cannot record this replacement. The old device "
+						   "must be in the workshop for an after-sales "
+						   "repair. You must select exactly one other "
+						   "device to replace it. Start again from the old "
+						   "device's page."));
+	other.kind = act_kind_named("replaced");
+	other.answers = &answers;
+	int rc = fields_add(&answers, ACT_DAY, day ? day : "", f);
+	if (rc == 0)
+		rc = make_event(old, old->device, &other, f);
+	fields_clear(&answers);
+	return rc;
+}
+
+/* Makes all events. prepared_clear() is due also after a failure. */
+static int prepare(struct act *a, const struct act_said *said, struct prepared *p, struct fault *f)
+{
+	struct fault ignored;                  /* the queries that follow report it */
+	*p = (struct prepared){ .placement = calloc(a->count + 1, sizeof *p->placement) };
+	int rc = p->placement ? prepare_replaced(a, said, &p->replaced, f)
+			      : fault_set(f, FAULT_IO, "no memory");
+	struct private_db *db = private_open(a->by.home, PRIVATE_READ, &ignored);  /* opened once */
+	for (unsigned i = 0; rc == 0 && i < a->count; i++) {
+		struct talk *s = &a->device[i];
+		s->known.type = type_of_device(s, said->answers);
+		rc = act_placement_after(a->by.home, s, said->kind, said->answers, &p->placement[i],
+					 f);
+	}
+	private_close(db);
+	for (unsigned i = 0; rc == 0 && i < a->count; i++)
+		rc = make_event(a, &a->device[i], said, f);
+	return rc;
+}
+
+static void prepared_clear(struct prepared *p)
+{
+	free(p->placement);
+	act_close(&p->replaced);
+}
+
+static int send_events(const struct act *a, const struct prepared *p, struct batch *b,
+		       struct fault *f)
+{
+	struct defaults d = { .now_ms = clock_now_ms(), .commune = a->device->commune };
+	struct fault ignored;
+	int rc = act_placements_store(a->by.home, a->device, p->placement, a->count, false, f);
+	/* dates have a resolution of seconds: the time of recording preserves the order */
+	for (unsigned i = 0; rc == 0 && i < a->count; i++, d.now_ms++)
+		rc = batch_add(b, &a->device[i].pending[0], &d, 0, f);
+	if (rc == 0 && p->replaced.count)
+		rc = batch_add(b, p->replaced.device->pending, &d, 0, f);
+	if (rc == 0)
+		rc = batch_send(b, f);
+	if (rc < 0 && !b->unsure && !b->recorded && !b->known_before)
+		act_placements_store(a->by.home, a->device, p->placement, a->count, true, &ignored);
+	return rc;
+}
+
+int act_record(struct act *a, const struct act_said *said, struct fault *f)
+{
+	struct batch *b = malloc(sizeof *b);
+	struct prepared p = { 0 };
+	int rc = b ? prepare(a, said, &p, f) : fault_set(f, FAULT_IO, "no memory");
+	if (rc == 0) {
+		struct act_note note;
+		act_note_prepare(&note, a, said);
+		rc = batch_try(b, a->by.home, f);
+		act_commit_begin(&note.commit, b);
+		if (rc == 0)
+			rc = send_events(a, &p, b, f);
+		act_commit_end(&note.commit);
+		act_note_clear(&note);
+		batch_close(b);
+	}
+	prepared_clear(&p);
+	free(b);
+	return rc;
+}
+
+/* --- which devices, in words --- */
+
+/* Disks by themselves are no type of device. */
+#define LOOSE 31
+
+void act_write_what(const struct act *a, struct buffer *out)
+{
+	unsigned count[32] = { 0 };
+	for (unsigned i = 0; i < a->count; i++) {
+		const struct talk *s = &a->device[i];
+		count[s->known.is_loose ? LOOSE : type_of_device(s, s->pending) & 31]++;
+	}
+	for (int type = 0; type < 32; type++) {
+		const char *word = !type ? "device" : type == LOOSE ? "disk"
+			: word_of(&trac__device_type__descriptor, type, false);
+		if (!count[type] || !word)
+			continue;
+		write_format(out, "%s%s", out->used ? " " : "", word);
+		if (a->count == 1)
+			write_format(out, "=%s", a->device->typed);
+		else
+			write_format(out, ":%u", count[type]);
+	}
+}
+
+/* As in act_kind.c: both forms of a word. */
+#define ngettext(one, many) one, many
+
+static const struct { const char *word, *one, *many; } type[] = {
+	{ "desktop", ngettext("desktop computer", "desktop computers") },
+	{ "laptop", ngettext("laptop", "laptops") },
+	{ "tablet", ngettext("tablet", "tablets") },
+	{ "smartphone", ngettext("telephone", "telephones") },
+	{ "screen", ngettext("screen", "screens") },
+	{ "printer", ngettext("printer", "printers") },
+	{ "server", ngettext("server", "servers") },
+	{ "network_device", ngettext("network device", "network devices") },
+	{ "console", ngettext("console", "consoles") },
+	{ "disk", ngettext("loose disk", "loose disks") },
+	{ "", ngettext("other device", "other devices") },
+};
+#define TYPES (sizeof type / sizeof *type)
+
+static unsigned type_of(const char *word, size_t size)
+{
+	unsigned i = 0;
+	while (i < TYPES - 1 && (strlen(type[i].word) != size || strncmp(type[i].word, word, size)))
+		i++;
+	return i;
+}
+
+const char *act_type_name(const char *word)
+{
+	const unsigned i = type_of(word, strlen(word));
+	return lang_plural(type[i].one, type[i].many, 1);
+}
+
+/* "laptop:5" is 5 laptops, "laptop=5CG8123ABC" that one. */
+static unsigned say_some(const char *what, struct buffer *out)
+{
+	const size_t size = strcspn(what, ":=");
+	const bool is_one = what[size] != ':';
+	const unsigned n = is_one ? 1 : (unsigned)strtoul(what + size + 1, NULL, 10);
+	const unsigned i = type_of(what, size);
+	const char *name = lang_plural(type[i].one, type[i].many, n);
+	if (!is_one)
+		write_format(out, "%u %s", n, name);
+	else if (i < TYPES - 1)
+		write_format(out, "%s %s", name, what + size + 1);
+	else                                   /* what is new has only its number */
+		write_format(out, "%s", what + size + 1);
+	return n;
+}
+
+void act_say_head(const char *what, const struct act_kind *k, struct buffer *out)
+{
+	char copy[TALK_LINE_MAX + 1], *at = copy, *part;
+	unsigned n = 0;
+	snprintf(copy, sizeof copy, "%s", what);
+	if (strchr(copy, '='))                 /* a number as typed may have a space in it */
+		n = say_some(copy, out);
+	else
+		while ((part = strsep(&at, " ")) != NULL) {
+			write_format(out, "%s", !n ? "" : at ? ", " : _(" and "));
+			n += say_some(part, out);
+		}
+	if (!strcmp(k->name, "disk_received"))         /* the disks are named already */
+		k = act_kind_named("received");
+	const char *name = lang_plural(k->one, k->many, n);
+	write_format(out, ", %c%s", tolower((unsigned char)*name), name + 1);
+}
+
+/* --- what was answered --- */
+
+bool act_tells(const char *field)
+{
+	static const char *const quiet[] = {
+		"origin", "mode", "recipient_type", "department", "level", "tool", "asset_tag",
+		"maker", "scope", "donor", "device_type", "need",
+	};
+	for (size_t i = 0; i < sizeof quiet / sizeof *quiet; i++) {
+		if (!strcmp(quiet[i], field))
+			return false;
+	}
+	return strncmp(field, "medium.", 7) != 0;
+}
+
+void act_say_answer(const struct act_kind *k, const char *field, const char *value, bool french,
+		    struct buffer *out)
+{
+	const ProtobufCFieldDescriptor *d = talk_field(kind_by_name(k->kind), field);
+	char day[TIME_TEXT];
+	if (!strcmp(field, ACT_DAY) || !strcmp(field, ACT_DUE)) {
+		write_format(out, strcmp(field, ACT_DUE) ? _(", on %s") : _(", due back on %s"),
+			     act_day_text(value, day));
+	} else if (!strcmp(field, ACT_SHELF)) {
+		write_format(out, _(", shelf %s"), value);
+	} else if (!strcmp(field, ACT_RESERVED_FOR)) {
+		write_format(out, _(" for %s"), value);
+	} else if (!strcmp(field, ACT_REPLACES)) {
+		write_format(out, _(", as a replacement for device %s"), value);
+	} else if (!strcmp(field, "results")) {
+		talk_say_results(value, french, out);
+	} else if (!strcmp(field, "warranty_months")) {
+		write_format(out, strcmp(value, "0") ? _(", warranty of %s months")
+			     : _(", without warranty"), value);
+	} else if (d && act_tells(field) && *value) {
+		write_format(out, ", ");
+		if (!strcmp(field, "verification") || !strcmp(field, "waste_code"))
+			write_format(out, "%s%s", field_label(field, french), _(": "));
+		talk_say_value(d, value, french, out);
+	}
+}
+
+static void say_answers(const struct act_done *one, const struct act_kind *k,
+			struct people *book, bool french, struct buffer *out)
+{
+	const char *person = act_person(one, book), *name = person ? person : _("somebody");
+	const bool gives = act_is_gift(k);
+	char copy[TALK_LINE_MAX + 1], *at = copy, *answer;
+	/* accents, too */
+	if (*one->person && french && gives && strchr("aeiouyhAEIOUYH\xc3", *name))
+		write_format(out, " d'%s", name);
+	else if (*one->person)
+		write_format(out, gives ? _(" from %s") : _(" to %s"), name);
+	snprintf(copy, sizeof copy, "%s", one->answers);
+	while ((answer = strsep(&at, "\t")) != NULL) {
+		char *value = answer;
+		strsep(&value, "=");
+		/* the form offers a public body as one of the publics: see answers_for() */
+		if (!strcmp(answer, "public") && strstr(one->answers, "recipient_type=public_body"))
+			write_format(out, ", %s", _("school, town hall"));
+		else if (value)
+			act_say_answer(k, answer, value, french, out);
+	}
+}
+
+void act_say_again(const struct act_done *one, struct people *book, bool french,
+		   struct buffer *out)
+{
+	const struct act_kind *k = act_kind_named(one->kind);
+	const char *is = strstr(one->answers, "device_type=");
+	char word[40];
+	write_format(out, "%s", lang_plural(k->one, k->many, 1));
+	say_answers(one, k, book, french, out);
+	snprintf(word, sizeof word, "%.*s", is ? (int)strcspn(is + 12, "\t") : 0, is ? is + 12 : "");
+	if (*word)
+		write_format(out, ", %s", act_type_name(word));
+}
+
+void act_say_open(const struct act *a, const struct act_kind *k, struct buffer *out)
+{
+	struct buffer answers, what;
+	buffer_init(&answers, TALK_TEXT_MAX);
+	buffer_init(&what, TALK_LINE_MAX);
+	write_answers(a, k, &answers);
+	act_write_what(a, &what);
+	act_say_head(text_end(&what), k, out);
+	say_answers(&(struct act_done){ .person = "", .answers = text_end(&answers) }, k, NULL,
+		    a->by.french, out);
+	buffer_clear(&what);
+	buffer_clear(&answers);
+}
+
+int act_preview(struct act *a, const struct act_said *said, struct buffer *out, struct fault *f)
+{
+	const char *person = fields_value(said->answers, ACT_PERSON);
+	struct prepared p;
+	struct buffer answers, what;
+	const int rc = prepare(a, said, &p, f);
+	prepared_clear(&p);
+	if (rc < 0)
+		return -1;
+	buffer_init(&answers, TALK_TEXT_MAX);
+	buffer_init(&what, TALK_LINE_MAX);
+	write_answers(a, said->kind, &answers);
+	write_extras(a, said, &answers);
+	act_write_what(a, &what);
+	act_say_head(text_end(&what), said->kind, out);
+	write_u8(out, '\t');
+	/* with `kept`, the person is a name */
+	say_answers(&(struct act_done){ .person = person ? person : "",
+					.kept = "",
+					.answers = text_end(&answers) },
+		    said->kind, NULL, a->by.french, out);
+	buffer_clear(&what);
+	buffer_clear(&answers);
+	return 0;
+}
+
+void act_say(const struct acts *a, const struct act_done *one, struct people *book, bool french,
+	     struct buffer *out)
+{
+	const struct act_kind *k = act_kind_named(one->kind);
+	if (k) {
+		act_say_head(one->what, k, out);
+		say_answers(one, k, book, french, out);
+		partly_undone_say(a, one, out);
+		return;
+	}
+	history_say(a, one, book, french, out);
+}

@@ -1,0 +1,339 @@
+/* The acts that people know, which of them come next for a device, and what speaks against one. */
+#include "cli/actions/act_kind.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "cli/actions/talk_say.h"
+#include "cli/device/hand_back.h"
+#include "cli/output/lang.h"
+#include "cli/output/text.h"
+#include "proto/device/fold.h"
+#include "proto/device/media.h"
+#include "proto/verdict/verdict.h"
+
+/* Translators are asked for both forms by the name of this macro, which makes two texts of them. */
+#define ngettext(single, several) .one = single, .many = several
+
+/* In the usual order of work. */
+static const struct act_kind row[] = {
+	{ "received", "received", GROUP_ARRIVAL, N_("Receive"),
+	  ngettext("Received", "Received") },
+	{ "wiped", "data_erased", GROUP_DISKS, N_("Wipe"),
+	  ngettext("Wiped", "Wiped") },
+	{ "tested", "tested", GROUP_WORK, N_("Test"),
+	  ngettext("Tested", "Tested") },
+	{ "repaired", "repaired", GROUP_WORK, N_("Repair"),
+	  ngettext("Repaired", "Repaired") },
+	{ "ready", "refurbished_declared", GROUP_WORK, N_("Declare ready"),
+	  ngettext("Refurbished, ready", "Refurbished, ready") },
+	{ "stored", "stocked", GROUP_WORK, N_("Store"),
+	  ngettext("Put away", "Put away") },
+	{ "sold", "made_available", GROUP_DEPARTURE, N_("Sell"),
+	  ngettext("Sold", "Sold"), "mode", "solidarity_sale" },
+	{ "given", "made_available", GROUP_DEPARTURE, N_("Give"),
+	  ngettext("Given", "Given"), "mode", "donation" },
+	{ "lent", "made_available", GROUP_DEPARTURE, N_("Lend"),
+	  ngettext("Lent", "Lent"), "mode", "loan" },
+	{ "sent", "transfer_sent", GROUP_DEPARTURE, N_("Transfer"),
+	  ngettext("Sent to a workshop", "Sent to a workshop") },
+	{ "recycled", "weee_handed_over", GROUP_DEPARTURE, N_("Recycle"),
+	  ngettext("Gone to recycling", "Gone to recycling") },
+	{ "dismantled", "dismantled", GROUP_DEPARTURE, N_("Dismantle"),
+	  ngettext("Taken apart", "Taken apart") },
+	{ "disk_removed", "medium_removed", GROUP_DISKS, N_("Remove a disk"),
+	  ngettext("Disk taken out", "Disks taken out") },
+	{ "disk_destroyed", "medium_destroyed", GROUP_DISKS, N_("Destroy a disk"),
+	  ngettext("Disk destroyed", "Disks destroyed") },
+	{ "returned", "returned", GROUP_ARRIVAL, N_("Take back"),
+	  ngettext("Came back", "Came back") },
+	{ "handed_back", "made_available", GROUP_DEPARTURE, N_("Hand back"),
+	  ngettext("Handed back to its user", "Handed back to their users"), "to_owner", "yes" },
+	{ "lost", "lost", GROUP_OTHER, N_("Report a loss or theft"),
+	  ngettext("Lost or stolen", "Lost or stolen") },
+	{ "arrived", "transfer_received", GROUP_ARRIVAL, N_("Receive from a workshop"),
+	  ngettext("Arrived from a workshop", "Arrived from a workshop") },
+	{ "sorted", "audited", GROUP_WORK, N_("Examine"),
+	  ngettext("Sorted", "Sorted") },
+	{ "described", "identified", GROUP_WORK, N_("Describe"),
+	  ngettext("Described", "Described") },
+	{ "upgraded", "upgraded", GROUP_WORK, N_("Upgrade"),
+	  ngettext("Upgraded", "Upgraded") },
+	{ "installed", "os_installed", GROUP_WORK, N_("Install a system"),
+	  ngettext("System installed", "Systems installed") },
+	{ "graded", "graded", GROUP_WORK, N_("Give a grade"),
+	  ngettext("Graded", "Graded") },
+	{ "reserved", "reserved", GROUP_DEPARTURE, N_("Reserve"),
+	  ngettext("Reserved", "Reserved") },
+	{ "sold_dear", "made_available", GROUP_DEPARTURE, N_("Sell at the market price"),
+	  ngettext("Sold at the market price", "Sold at the market price"), "mode", "market_sale" },
+	{ "rented", "made_available", GROUP_DEPARTURE, N_("Rent out"),
+	  ngettext("Rented out", "Rented out"), "mode", "rental" },
+	{ "refused", "intake_refused", GROUP_ARRIVAL, N_("Refuse"),
+	  ngettext("Refused", "Refused") },
+	{ "taught", "training_given", GROUP_OTHER, N_("Train its user"),
+	  ngettext("Training given to the device's user", "Training given to the devices' users") },
+	{ "disk_received", "medium_received", GROUP_ARRIVAL, N_("Receive as a loose disk"),
+	  ngettext("Disk received", "Disks received") },
+	{ "cost", "cost_recorded", GROUP_OTHER, N_("Add a cost"),
+	  ngettext("Cost recorded", "Cost recorded") },
+	{ "locked", "locked", GROUP_WORK, N_("Report a lock"),
+	  ngettext("Found locked", "Found locked") },
+	{ "unlocked", "unlocked", GROUP_WORK, N_("Release the lock"),
+	  ngettext("Unlocked", "Unlocked") },
+	{ "unreserved", "reserved", GROUP_DEPARTURE, N_("Cancel the reservation"),
+	  ngettext("No longer reserved", "No longer reserved"), "cancelled", "yes" },
+	/* The two halves of a replacement: see ACT_REPLACES. */
+	{ "replacement", "made_available", ACT_GROUPS, N_("Replace"),
+	  ngettext("Handed over as a replacement", "Handed over as replacements") },
+	{ "replaced", "returned", ACT_GROUPS, N_("Replace"),
+	  ngettext("Replaced", "Replaced"), "reason", "replaced" },
+};
+
+const struct act_kind *act_kind_at(unsigned i)
+{
+	return i < sizeof row / sizeof *row ? &row[i] : NULL;
+}
+
+const struct act_kind *act_kind_named(const char *name)
+{
+	const struct act_kind *first = NULL;
+	for (unsigned i = 0; i < sizeof row / sizeof *row; i++) {
+		if (!strcmp(row[i].name, name))
+			return &row[i];
+		if (!first && !strcmp(row[i].kind, name))
+			first = &row[i];
+	}
+	return first;
+}
+
+const struct act_kind *act_kind_of(const struct fields *event)
+{
+	const char *kind = fields_value(event, "kind");
+	if (is_hand_back(event))
+		return act_kind_named("handed_back");
+	for (unsigned i = 0; i < sizeof row / sizeof *row; i++) {
+		const char *value = row[i].field ? fields_value(event, row[i].field) : NULL;
+		if (!strcmp(row[i].kind, kind)
+		    && (!row[i].field || (value && !strcmp(value, row[i].word))))
+			return &row[i];
+	}
+	return act_kind_named(kind);
+}
+
+bool act_is_gift(const struct act_kind *k)
+{
+	return !strcmp(k->kind, "received") || !strcmp(k->kind, "medium_received");
+}
+
+bool act_hands_back(const struct act_kind *k)
+{
+	return !strcmp(k->name, "handed_back");
+}
+
+bool act_hands_over(const struct act_kind *k)
+{
+	return !strcmp(k->kind, "made_available") && !act_hands_back(k);
+}
+
+/* --- what comes next --- */
+
+static bool is_here(const struct talk *s)
+{
+	return !strcmp(s->known.holder, s->member) && s->known.has_arrived;
+}
+
+static bool has_left(enum life_state state)
+{
+	return state == STATE_DISTRIBUTED || state == STATE_IN_TRANSFER || state >= STATE_REFUSED;
+}
+
+bool act_takes_away(const struct act_kind *k)
+{
+	return has_left(state_step(kind_by_name(k->kind))->next);
+}
+
+bool act_applies(const struct talk *s, const struct act_kind *k)
+{
+	const struct talk_known *known = &s->known;
+	if (k->group == ACT_GROUPS || !talk_kind_fits(s, kind_by_name(k->kind)))
+		return false;
+	if (act_hands_back(k))
+		return known->in_repair;
+	if (k->group == GROUP_ARRIVAL && is_here(s) && !has_left(known->state))
+		return !strcmp(k->name, "refused") && known->state <= STATE_IDENTIFIED;
+	if (!strcmp(k->name, "reserved"))
+		return !known->is_reserved;
+	if (!strcmp(k->name, "unlocked"))
+		return known->locks;
+	return strcmp(k->name, "unreserved") || known->is_reserved;
+}
+
+bool act_holds_data(const struct talk_known *k)
+{
+	return data_is_left(k->data) || (k->data == DATA_UNKNOWN && device_has_medium(k->type));
+}
+
+bool act_holds_user_files(const struct talk_known *k)
+{
+	return k->in_repair && act_holds_data(k) && k->data != DATA_FAILED;
+}
+
+/* Names of acts that follow, the likeliest first. "=" says that all of it is answered. */
+static const char *next_of(const struct talk *s)
+{
+	const struct talk_known *k = &s->known;
+	char ignored[VERDICT_REASON_MAX];
+	if (k->is_loose)
+		return k->is_new ? "disk_received wiped disk_destroyed"
+		       : k->data == DATA_FAILED ? "disk_destroyed wiped" : "wiped disk_destroyed";
+	if (*k->shipment)
+		return "arrived";
+	if (has_left(k->state))
+		return "returned received";
+	if (!is_here(s))
+		return "received";
+	if (act_holds_user_files(k))
+		return k->is_tested && !k->broken ? "handed_back repaired"
+						  : "repaired tested handed_back";
+	if (act_holds_data(k))
+		return "wiped disk_removed stored";
+	if (k->decision == TRAC__AUDIT_DECISION__PARTS || k->decision == TRAC__AUDIT_DECISION__WEEE)
+		return "recycled dismantled";
+	if (k->locks)
+		return "unlocked stored dismantled";
+	if (k->broken)
+		return "repaired dismantled recycled";
+	if (!k->type)
+		return "described";
+	if (!k->is_tested)
+		return "=tested tested stored";
+	if (k->in_repair)
+		return "handed_back stored sold given";
+	return !k->is_ready && !talk_lacks(s, ignored) ? "=ready stored sold given"
+	       : "sold given lent stored";
+}
+
+unsigned act_offers(const struct talk *s, struct act_offer out[ACT_OFFERS_MAX])
+{
+	char list[100], *at = list, *word;
+	unsigned count = 0;
+	snprintf(list, sizeof list, "%s", next_of(s));
+	while ((word = strsep(&at, " ")) != NULL && count < ACT_OFFERS_MAX) {
+		const struct act_kind *k = act_kind_named(word + (*word == '='));
+		out[count++] = *word != '=' ? (struct act_offer){ .kind = k }
+			: !strcmp(k->name, "tested") ? (struct act_offer){ k, "failed", "" }
+			: (struct act_offer){ k, "warranty_months", "6" };
+	}
+	return count;
+}
+
+/* --- what speaks against it --- */
+
+static enum against say(struct buffer *why, enum against how, const char *text)
+{
+	write_format(why, "%s", text);
+	return how;
+}
+
+static enum against against_place(const struct talk *s, unsigned tag, struct buffer *why)
+{
+	const struct talk_known *k = &s->known;
+	const bool is_disk = tag == TRAC__EVENT__BODY_MEDIUM_RECEIVED;
+	const bool is_again = is_disk ? !k->is_new && data_is_left(k->data)
+		: is_here(s) && !has_left(k->state);
+	if (is_disk || tag == TRAC__EVENT__BODY_RECEIVED
+	    || tag == TRAC__EVENT__BODY_TRANSFER_RECEIVED)
+		return is_again ? say(why, AGAINST_MUCH, _("already here")) : AGAINST_NOTHING;
+	if (tag == TRAC__EVENT__BODY_RETURNED)
+		return k->state == STATE_DISTRIBUTED ? AGAINST_NOTHING
+		       : say(why, AGAINST_MUCH, _("has not left"));
+	if (k->is_loose || tag == TRAC__EVENT__BODY_TRAINING_GIVEN
+	    || tag == TRAC__EVENT__BODY_COST_RECORDED)
+		return AGAINST_NOTHING;
+	if (has_left(k->state))
+		return say(why, AGAINST_MUCH, _("has already left"));
+	return is_here(s) ? AGAINST_NOTHING : say(why, AGAINST_MUCH, _("not received yet"));
+}
+
+static enum against against_data(const struct talk_known *k, unsigned tag, struct buffer *why)
+{
+	const bool is_for_use = tag == TRAC__EVENT__BODY_MADE_AVAILABLE
+				|| tag == TRAC__EVENT__BODY_REFURBISHED_DECLARED;
+	const bool ends = is_for_use || tag == TRAC__EVENT__BODY_WEEE_HANDED_OVER
+			  || tag == TRAC__EVENT__BODY_DISMANTLED;
+	const bool wipes = tag == TRAC__EVENT__BODY_DATA_ERASED, is_doubted = talk_disk_doubts(k);
+	if (tag == TRAC__EVENT__BODY_TRANSFER_SENT && act_holds_data(k))
+		return say(why, AGAINST_LITTLE, _("the device would leave with its data still on "
+						  "it"));
+	if (ends && act_holds_user_files(k))
+		return say(why, AGAINST_MUCH, _("the device contains its user's files: wipe it "
+						"first"));
+	if (wipes && act_holds_user_files(k))
+		return say(why, AGAINST_MUCH, _("a wipe would delete files that the device's user "
+						"expects to keep"));
+	if (ends && act_holds_data(k))
+		return say(why, AGAINST_MUCH, k->data == DATA_FAILED
+			   ? _("wipe failed: data remain on the device") : _("never wiped"));
+	if (ends && is_doubted)
+		return say(why, AGAINST_MUCH, _("the device's wipe is in doubt, so data may "
+						"remain"));
+	if (wipes && k->data == DATA_ERASED && !is_doubted)
+		return say(why, AGAINST_MUCH, _("already wiped"));
+	if (wipes && (k->data == DATA_NO_MEDIUM || k->data == DATA_DESTROYED))
+		return say(why, AGAINST_MUCH, _("has no disk"));
+	return AGAINST_NOTHING;
+}
+
+static enum against against_work(const struct talk *s, unsigned tag, struct buffer *why)
+{
+	const struct talk_known *k = &s->known;
+	const bool is_ready = tag == TRAC__EVENT__BODY_REFURBISHED_DECLARED;
+	char reason[VERDICT_REASON_MAX] = "";
+	if (!is_ready && tag != TRAC__EVENT__BODY_MADE_AVAILABLE)
+		return AGAINST_NOTHING;
+	if (k->locks)
+		return say(why, AGAINST_MUCH, _("locked: the donor must unlock the device"));
+	if (k->broken) {
+		write_format(why, "%s ", _("does not work:"));
+		talk_say_functions(k->broken, s->french, why);
+		return is_ready ? AGAINST_MUCH : AGAINST_LITTLE;
+	}
+	if (!is_ready)
+		return k->is_ready ? AGAINST_NOTHING
+		       : say(why, AGAINST_LITTLE, _("the device is not declared refurbished, so it "
+						    "has no warranty"));
+	if (k->is_ready)
+		return say(why, AGAINST_MUCH, _("already declared ready"));
+	return talk_lacks(s, reason) || !k->is_tested ? say(why, AGAINST_MUCH, *reason ? reason :
+							    _("not tested"))
+	       : AGAINST_NOTHING;
+}
+
+static enum against against_reservation(const struct talk_known *known, const struct act_kind *k,
+					struct buffer *why)
+{
+	if (k->field)
+		return known->is_reserved ? AGAINST_NOTHING
+		       : say(why, AGAINST_MUCH, _("is not reserved"));
+	if (known->is_reserved)
+		return say(why, AGAINST_MUCH, _("already reserved"));
+	return known->locks ? say(why, AGAINST_MUCH, _("locked: the donor must unlock the device"))
+	       : AGAINST_NOTHING;
+}
+
+enum against act_against(const struct talk *s, const struct act_kind *k, struct buffer *why)
+{
+	const unsigned tag = kind_by_name(k->kind)->tag;
+	if (!strcmp(k->name, "unlocked"))      /* also after it has left */
+		return s->known.locks ? AGAINST_NOTHING : say(why, AGAINST_MUCH, _("is not locked"));
+	enum against how = against_place(s, tag, why);
+	if (how == AGAINST_NOTHING && tag == TRAC__EVENT__BODY_RESERVED)
+		return against_reservation(&s->known, k, why);
+	if (how == AGAINST_NOTHING && act_hands_back(k))
+		return s->known.in_repair ? how : say(why, AGAINST_MUCH,
+			_("the device is not here for an after-sales repair"));
+	if (how == AGAINST_NOTHING)
+		how = against_data(&s->known, tag, why);
+	return how == AGAINST_NOTHING ? against_work(s, tag, why) : how;
+}

@@ -1,0 +1,405 @@
+/* Collects the devices of a donor from events and actions. */
+#include "cli/actions/donations.h"
+
+#include <limits.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "cli/actions/act_kind.h"
+#include "cli/device/query.h"
+#include "proto/device/fold.h"
+#include "proto/device/here.h"
+#include "proto/device/step.h"
+#include "proto/event/commune.h"
+#include "proto/event/keys.h"
+#include "proto/wire/array.h"
+
+#define SOURCE_ACTIONS UINT_MAX
+
+/* --- arrivals at the bench --- */
+
+struct gifts {
+	const char *home;
+	const struct donor *donor;
+	bool only_unnumbered; /* skip the events that name a donor */
+	bool is_whole_action; /* the events of this action name the donor by an unlinked number */
+	act_device_visit *visit;
+	void *ctx;
+};
+
+static bool is_gift(const struct act_done *one)
+{
+	const struct act_kind *k = act_kind_named(one->kind);
+	return k && act_is_gift(k);
+}
+
+/* Copies the donor field that all events of the action have; "" if they differ or have none. */
+static void read_common_donor(const struct act_done *one, char out[TEXT_MAX + 1])
+{
+	static const char field[] = "donor=";
+	*out = '\0';
+	for (const char *at = one->answers; *at; at += *at == '\t') {
+		const size_t size = strcspn(at, "\t"), skip = sizeof field - 1;
+		if (strncmp(at, field, skip) == 0)
+			snprintf(out, TEXT_MAX + 1, "%.*s", (int)(size - skip), at + skip);
+		at += size;
+	}
+}
+
+/* Released versions let one action receive the devices of several donors. */
+static int visit_gift(void *ctx, const char *device, const struct life_line *line, struct fault *f)
+{
+	const struct gifts *g = ctx;
+	const char *named = event_donor(line->input->event);
+	if (named && !g->is_whole_action
+	    && (g->only_unnumbered || !donor_matches(g->home, g->donor, named)))
+		return 0;
+	return g->visit(g->ctx, device, line, f);
+}
+
+static int visit_action(struct gifts *g, const struct act_done *one, struct fault *f)
+{
+	char common[TEXT_MAX + 1];
+	struct donor named;
+	struct fault ignored;
+	if (!is_gift(one) || one->undone_by)
+		return 0;
+	read_common_donor(one, common);
+	g->is_whole_action = *common && !*g->donor->number
+			     && donor_find(g->home, common, &named, &ignored) == 0 && !*named.name;
+	if (*common && g->only_unnumbered && !g->is_whole_action)
+		return 0;
+	return act_each_device(g->home, one, visit_gift, g, f);
+}
+
+/* Visits the devices of the donor that arrived under this name, the oldest first. */
+static int each_gift(struct gifts *g, const char *name, struct fault *f)
+{
+	struct acts all = { .home = g->home };
+	const struct people_row *one;
+	struct people book;
+	people_open(&book, g->home);
+	int rc = people_get(&book, name, &one, f) < 0 ? -1 : 0;
+	if (rc == 0 && one)
+		rc = acts_find(&all, ACTIONS_OF_PERSON,
+			       strcmp(one->code, PEOPLE_NOBODY) != 0 ? one->code : one->name,
+			       UINT_MAX, f);
+	for (unsigned i = all.count; rc == 0 && i-- > 0;)
+		rc = visit_action(g, &all.at[i], f);
+	acts_clear(&all);
+	people_close(&book);
+	return rc;
+}
+
+static int write_device(void *out, const char *device, const struct life_line *line,
+			struct fault *f)
+{
+	(void)line;
+	(void)f;
+	write_format(out, "%s\n", device);
+	return 0;
+}
+
+static int write_gifts(const char *home, const struct act_done *one, const char *name,
+		       struct buffer *out, struct fault *f)
+{
+	char common[TEXT_MAX + 1];
+	struct donor donor;
+	struct gifts g = { .home = home, .donor = &donor, .visit = write_device, .ctx = out };
+	read_common_donor(one, common);
+	/* The number distinguishes two donors of one name. */
+	if (donor_find(home, name, &donor, f) < 0
+	    && (!*common || donor_find(home, common, &donor, f) < 0))
+		return -1;
+	return each_gift(&g, name, f);
+}
+
+int act_devices(const char *home, const char *id, struct buffer *out, char name[TEXT_MAX + 1],
+		struct fault *f)
+{
+	struct acts found = { .home = home, .with_recipients = true };
+	struct people book;
+	people_open(&book, home);
+	int rc = acts_find(&found, ACTIONS_WITH_ID, id, 1, f);
+	const struct act_done *one = found.count ? found.at : NULL;
+	const char *person = one ? act_person(one, &book) : NULL;
+	snprintf(name, TEXT_MAX + 1, "%s", person ? person : "");
+	if (rc == 0 && !one)
+		rc = fault_set(f, FAULT_ABSENT,
+			       "the hand-over or other action that you selected is too old, so the "
+			       "list of its devices is no longer available. Specify the devices "
+			       "yourself");
+	else if (rc == 0 && person && is_gift(one))
+		rc = write_gifts(home, one, person, out, f);
+	else if (rc == 0 && !one->undone_by)
+		rc = act_write_devices(home, one, out, f);
+	people_close(&book);
+	acts_clear(&found);
+	return rc;
+}
+
+/* --- rows --- */
+
+struct collection {
+	struct donations *out;
+	const char *home;
+	unsigned source;
+	json_t *known;    /* keys: the devices of earlier sources, with the time of their arrival */
+	json_t *arrivals; /* keys: the same for the arrivals of the actions */
+	json_t *devices;  /* keys: the devices of these arrivals */
+};
+
+static int64_t civil_ms(const struct life_line *line)
+{
+	return line->input->event->time_ms + event_zone(line->input->event) * INT64_C(60000);
+}
+
+static unsigned year_of(const struct life_line *line)
+{
+	unsigned year, month;
+	line_month(line, &year, &month);
+	return year;
+}
+
+#define KEY_SIZE_MAX (TEXT_MAX + 24)
+
+static const char *arrival_key(const char *device, int64_t day_ms, char out[KEY_SIZE_MAX])
+{
+	snprintf(out, KEY_SIZE_MAX, "%s %lld", device, (long long)day_ms);
+	return out;
+}
+
+static const char *entry_name(const struct life_line *line, char out[REFERENCE_MAX])
+{
+	member_reference(line->input->author, line->input->epoch, line->input->index, out);
+	return out;
+}
+
+/* `first` is the arrival, or else the announcement. */
+static int add_row(struct collection *c, struct donation *row, const struct life_line *first,
+		   struct fault *f)
+{
+	struct donations *d = c->out;
+	char key[KEY_SIZE_MAX], entry[REFERENCE_MAX];
+	if (c->source == SOURCE_ACTIONS) {
+		if (!json_object_get(c->arrivals, entry_name(first, entry)))
+			return 0;
+		row->is_in_year = year_of(first) == d->year;
+	}
+	row->day_ms = civil_ms(first);
+	if (!row->listed_ms)
+		row->listed_ms = row->day_ms;
+	row->source = c->source;
+	if (json_object_get(c->known, arrival_key(row->device, row->day_ms, key)))
+		return 0;
+	if (json_object_set_nocheck(c->known, key, json_true()) < 0
+	    || !ARRAY_MORE(d->at, d->count, d->room))
+		return fault_set(f, FAULT_IO, "no memory");
+	d->at[d->count++] = *row;
+	return 0;
+}
+
+/* Reads the lot and the donor's type, and returns the arrival, or else the announcement. */
+static const struct life_line *read_origin(const struct life *l, unsigned cycle,
+					   struct donation *row, int *type)
+{
+	const struct life_line *first = NULL;
+	for (const struct life_line *line = l->line; line < l->line + l->line_count; line++) {
+		const Trac__Event *e = line->input->event;
+		if (line->cycle != cycle || !line_counts(line) || !event_donor_type(e))
+			continue;
+		if (!first || first->input->event->body_case != TRAC__EVENT__BODY_RECEIVED)
+			first = line;
+		if (e->body_case == TRAC__EVENT__BODY_DONATION_ANNOUNCED)
+			row->listed_ms = civil_ms(line);
+		if (e->lot)
+			snprintf(row->lot, sizeof row->lot, "%s", e->lot);
+		if (!*type && event_donor(e))
+			*type = (int)event_donor_type(e);
+	}
+	return first;
+}
+
+static bool has_cycle(const struct donor_year *p, const struct donor_device *d)
+{
+	for (unsigned i = 0; i < p->count + p->absent; i++) {
+		if (p->device[i].life == d->life && p->device[i].cycle == d->cycle)
+			return true;
+	}
+	return false;
+}
+
+static int add_device(struct collection *c, const struct donor_year *year,
+		      const struct donor_device *d, struct fault *f)
+{
+	const struct life *l = &year->lives->life[d->life];
+	const struct cycle *cycle = &l->cycle[d->cycle];
+	const struct life_input *named = life_identified(l);
+	const char *brand = NULL, *model = NULL;
+	struct donation row = {
+		.fate = cycle->fate,
+		.trouble = d->trouble,
+		.is_announced = d->is_announced || d->announced,
+		.has_arrived = cycle->fate > STATE_COLLECTED,
+		.has_disk = d->has_disk,
+		.is_clean = d->has_disk && d->clean,
+		.is_in_year = has_cycle(year, d),
+		.is_current = d->cycle + 1 == l->cycle_count,
+	};
+	if (row.is_current && !state_is_final(l->state))
+		row.locks = life_locks(l, l->cycle_count);
+	row.is_ready = row.is_current && life_is_here(l) && life_step(l) == STEP_READY;
+	if (named)
+		event_model(named->event, &brand, &model);
+	snprintf(row.device, sizeof row.device, "%s", d->name);
+	snprintf(row.model, sizeof row.model, "%s", model ? model : "");
+	const struct life_line *first = read_origin(l, d->cycle, &row, &c->out->donor.type);
+	return add_row(c, &row, first ? first : l->line, f);
+}
+
+static int add_disk(struct collection *c, const struct donor_loose *disk, struct fault *f)
+{
+	const char *lot = disk->came->input->event->lot;
+	struct donation row = {
+		.fate = STATE_RECEIVED,
+		.has_arrived = true,
+		.is_disk = true,
+		.has_disk = true,
+		.is_clean = disk->clean,
+		.is_in_year = year_of(disk->came) == c->out->year,
+		.is_current = true,
+	};
+	if (!disk->clean)
+		row.trouble = disk->data == DATA_FAILED    ? TROUBLE_FAILED
+			      : disk->data == DATA_DOUBTED ? TROUBLE_DOUBT
+							   : TROUBLE_WAITING;
+	snprintf(row.device, sizeof row.device, "%s", disk->part->said);
+	snprintf(row.lot, sizeof row.lot, "%s", lot ? lot : "");
+	return add_row(c, &row, disk->came, f);
+}
+
+static int add_view(struct collection *c, const struct view *v, struct donor_choice choice,
+		    struct fault *f)
+{
+	struct donor_year all, year;
+	int rc = donor_collect(&v->lives, &v->parts, &choice, &all);
+	choice.year = c->out->year;
+	if (donor_collect(&v->lives, &v->parts, &choice, &year) < 0 || rc < 0)
+		rc = fault_set(f, FAULT_IO, "no memory");
+	for (unsigned i = 0; rc == 0 && i < all.count + all.absent; i++)
+		rc = add_device(c, &year, &all.device[i], f);
+	for (unsigned i = 0; rc == 0 && i < all.loose_count; i++)
+		rc = add_disk(c, &all.loose[i], f);
+	c->out->unlisted += year.absent_more;
+	c->out->is_cut |= v->bundle.message->cut;
+	donor_clear(&all);
+	donor_clear(&year);
+	return rc;
+}
+
+/* Keeps `key` only while one source has all devices of the year. */
+static void note_key(struct collection *c, const char *key)
+{
+	struct donations *d = c->out;
+	bool has_own = false, has_others = false;
+	for (unsigned i = 0; i < d->count; i++) {
+		has_own |= d->at[i].is_in_year && d->at[i].source == c->source;
+		has_others |= d->at[i].is_in_year && d->at[i].source != c->source;
+	}
+	if (has_own || c->source == 0)
+		snprintf(d->key, sizeof d->key, "%s", has_others ? "" : key);
+}
+
+static int add_events(struct collection *c, const char *key, struct fault *f)
+{
+	struct query k;
+	if (strlen(key) > TEXT_MAX)
+		return 0;
+	int rc = query_ask(&k, c->home, key, TRAC__LOOKUP_SCOPE__LOOKUP_DONOR, f);
+	if (rc == 0)
+		rc = add_view(c, &k.view, (struct donor_choice){ .donor = key }, f);
+	query_clear(&k);
+	note_key(c, key);
+	c->source++;
+	return rc;
+}
+
+/* Events contain a private donor as a code of the address book. */
+static int add_named_events(struct collection *c, const char *name, struct fault *f)
+{
+	struct people book;
+	people_open(&book, c->home);
+	const struct people_row *one = people_find(&book, name);
+	int rc = add_events(c, name, f);
+	if (rc == 0 && one && strcmp(one->code, PEOPLE_NOBODY) != 0)
+		rc = add_events(c, one->code, f);
+	people_close(&book);
+	return rc;
+}
+
+static int note_arrival(void *ctx, const char *device, const struct life_line *line,
+			struct fault *f)
+{
+	struct collection *c = ctx;
+	char entry[REFERENCE_MAX];
+	if (!c->out->donor.type)
+		c->out->donor.type = (int)event_donor_type(line->input->event);
+	if (json_object_set_nocheck(c->arrivals, entry_name(line, entry), json_true()) < 0
+	    || json_object_set_nocheck(c->devices, device, json_true()) < 0)
+		return fault_set(f, FAULT_IO, "no memory");
+	return 0;
+}
+
+static int add_actions(struct collection *c, struct fault *f)
+{
+	char *device[LOOKUP_LIST_MAX];
+	struct donor_choice choice = { .donor = "", .device = device };
+	int rc = 0;
+	c->source = SOURCE_ACTIONS;
+	for (void *at = json_object_iter(c->devices); rc == 0 && at;) {
+		struct query k;
+		device[choice.device_count++] = (char *)json_object_iter_key(at);
+		at = json_object_iter_next(c->devices, at);
+		if (at && choice.device_count < LOOKUP_LIST_MAX)
+			continue;
+		rc = query_ask_list(&k, c->home, device, choice.device_count, f);
+		if (rc == 0)
+			rc = add_view(c, &k.view, choice, f);
+		query_clear(&k);
+		choice.device_count = 0;
+	}
+	note_key(c, "");
+	return rc;
+}
+
+int donations_ask(struct donations *d, const char *home, const struct donor *donor, unsigned year,
+		  struct fault *f)
+{
+	struct collection c = { d, home, 0, json_object(), json_object(), json_object() };
+	struct gifts g = { .home = home,
+			   .donor = donor,
+			   .only_unnumbered = true,
+			   .visit = note_arrival,
+			   .ctx = &c };
+	struct donor_names names;
+	*d = (struct donations){ .donor = *donor, .year = year };
+	int rc = donor_list_names(home, donor, &names, f);
+	if (rc == 0 && *donor->number)
+		rc = add_events(&c, donor->number, f);
+	for (unsigned i = 0; rc == 0 && i < names.count; i++)
+		rc = add_named_events(&c, names.name[i], f) < 0 ? -1
+								: each_gift(&g, names.name[i], f);
+	if (rc == 0)
+		rc = add_actions(&c, f);
+	json_decref(c.known);
+	json_decref(c.arrivals);
+	json_decref(c.devices);
+	return rc;
+}
+
+void donations_clear(struct donations *d)
+{
+	free(d->at);
+	*d = (struct donations){ 0 };
+}

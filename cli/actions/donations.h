@@ -1,0 +1,48 @@
+/*
+ * All devices of one donor. They have three sources: events with the donor's number, events with
+ * its name, and arrivals recorded at the bench without a number, whose action has the name.
+ */
+#ifndef TRAC_ACTIONS_DONATIONS_H
+#define TRAC_ACTIONS_DONATIONS_H
+
+#include "cli/actions/acts.h"
+#include "cli/files/donor_record.h"
+#include "proto/verdict/donor.h"
+
+/* A device or a loose disk that was announced or has arrived. */
+struct donation {
+	char device[TEXT_MAX + 1], lot[TEXT_MAX + 1], model[TEXT_MAX + 1];
+	int64_t day_ms;    /* civil time of its arrival, or else of its announcement */
+	int64_t listed_ms; /* of its announcement, or else of its arrival */
+	enum life_state fate;
+	unsigned trouble; /* enum donor_trouble */
+	unsigned locks;
+	bool is_announced, has_arrived, is_disk, has_disk, is_clean, is_ready;
+	bool is_in_year; /* it belongs on the certificate of the year */
+	bool is_current; /* nobody has given it again since */
+	unsigned source; /* the sources are numbered in the order above */
+};
+
+struct donations {
+	struct donor donor;
+	unsigned year;
+	unsigned count, room;
+	struct donation *at; /* owned */
+	unsigned unlisted;   /* announced without a serial number, and not received */
+	bool is_cut;         /* an answer of tracd was too large, so devices are missing */
+	/* The donor field by which events alone yield all devices of the year, or "". */
+	char key[TEXT_MAX + 1];
+};
+
+/* Sets the donor's type from its events, if it was unknown. Call donations_clear() also after a
+ * failure. */
+int donations_ask(struct donations *d, const char *home, const struct donor *donor, unsigned year,
+		  struct fault *f);
+void donations_clear(struct donations *d);
+
+/* For documents: appends the devices of an action, one on each line, and writes the name of who
+ * received or gave them, or "". An arrival includes the other arrivals from the same donor. */
+int act_devices(const char *home, const char *id, struct buffer *out, char name[TEXT_MAX + 1],
+		struct fault *f);
+
+#endif

@@ -1,0 +1,53 @@
+/* Looks up the action of an event in the private database. */
+#include "cli/actions/event_source.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "store/private/action_of_event.h"
+
+#define MINUTE_MS INT64_C(60000)
+#define DAY_MS (1440 * MINUTE_MS)
+
+struct source_search {
+	char entry[REFERENCE_MAX];
+	struct event_source *out;
+};
+
+static int take_action(void *ctx, const struct action_row *row, struct fault *f)
+{
+	const struct source_search *s = ctx;
+	const struct acts one = { .count = 1, .at = &(struct act_done){ .entries = row->entries } };
+	(void)f;
+	if (!row->events.size && !acts_have(&one, s->entry))
+		return 0;
+	snprintf(s->out->worker, sizeof s->out->worker, "%s", row->worker);
+	snprintf(s->out->donor, sizeof s->out->donor, "%s", row->person);
+	return 0;
+}
+
+void event_source_find(const struct act_by *by, const struct life_input *at,
+		       struct event_source *out)
+{
+	const Trac__Event *e = at->event;
+	struct source_search search = { .out = out };
+	struct fault ignored; /* the event is then shown without its source */
+	struct people book;
+	*out = (struct event_source){ .worker = "" };
+	if (strcmp(at->author, by->member) != 0 || e->id.len != EVENT_ID_SIZE)
+		return;
+	/* An event about a household has only the day of its recording. */
+	const bool is_coarse = e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE
+			       || e->body_case == TRAC__EVENT__BODY_RETURNED;
+	struct private_db *db = private_open(by->home, PRIVATE_READ, &ignored);
+	member_reference(at->author, at->epoch, at->index, search.entry);
+	if (db)
+		actions_of_event(db, e->id.data, e->recorded_ms - MINUTE_MS,
+				 e->recorded_ms + (is_coarse ? DAY_MS : MINUTE_MS), take_action,
+				 &search, &ignored);
+	people_open(&book, by->home);
+	const struct people_row *person = *out->donor ? people_find(&book, out->donor) : NULL;
+	snprintf(out->donor, sizeof out->donor, "%s", person ? person->name : "");
+	people_close(&book);
+	private_close(db);
+}
