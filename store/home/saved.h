@@ -25,8 +25,8 @@ void saved_note_damage(const char *home, bool is_damaged);
 
 struct saved {
 	int64_t at_ms;                 /* 0: none known */
-	bool predates_join;            /* it would restore the node as a standalone workshop */
 	char folder[PATH_MAX];
+	bool predates_join;            /* it would restore the node as a standalone workshop */
 };
 
 /* Reads the note of that name: "TIME FOLDER". */

@@ -217,7 +217,7 @@ static void test_backups_with_an_erased_name(void **state)
 	facts.old_copy = facts.old;
 	only("backup", FAULT_ABSENT, "5 older backups in the directory /var/saved",
 	     "run: trac backup /var/saved --keep 3");
-	facts.has_unit = facts.enabled = true;
+	facts.has_unit = facts.enabled = facts.has_timer = true;
 	only("backup", FAULT_NONE, "remove them now, run: trac backup /var/saved --keep 3", "");
 	facts.old = (struct doctor_old){ "/var/saved", false, 0, 1 };
 	facts.old_copy = (struct doctor_old){ "/usb", false, 1, 0 };
@@ -229,9 +229,14 @@ static void test_backups_with_an_erased_name(void **state)
 static void test_what_a_backup_needs(void **state)
 {
 	(void)state;
-	facts.has_unit = facts.enabled = true;
+	facts.has_unit = facts.enabled = facts.has_timer = true;
 	only("keys", FAULT_NONE, "/usb", "");
 	only("copy", FAULT_NONE, "9", "");
+	facts.backup.at_ms = facts.copy.at_ms = 0;
+	only("backup", FAULT_NONE, "due tonight", "");
+	only("copy", FAULT_NONE, "no backup has been made", "");
+	facts.has_timer = false;
+	only("backup", FAULT_NONE, "no backup has been made", "enable --now tracd-backup.timer");
 	raise_alert(TOPIC_BACKUP, "no backup was made yet");
 	only("backup", FAULT_ABSENT, "no backup", "sudo journalctl -u tracd-backup");
 	status.n_alert = 0;

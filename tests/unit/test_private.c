@@ -34,6 +34,8 @@ static int remove_home(void **state)
 	(void)state;
 	snprintf(directory, sizeof directory, "%s/" PRIVATE_DIRECTORY, home);
 	unlink(path);
+	snprintf(path, sizeof path, "%s/" PRIVATE_SUSPECT, home);
+	unlink(path);
 	rmdir(directory);
 	return rmdir(home);
 }
