@@ -13,9 +13,10 @@ tree=$(mktemp -d)
 trap 'rm -rf "$tree"' EXIT
 units=$tree/usr/lib/systemd/system
 
-# systemd-analyze needs the units of the machine in the tree
-mkdir -p "$tree"/etc "$tree"/usr/lib/systemd
+# systemd-analyze needs the units of the machine in the tree, and the programs that ours call.
+mkdir -p "$tree"/{bin,etc} "$tree"/usr/lib/systemd
 cp -r /usr/lib/systemd/system "$tree"/usr/lib/systemd/
+cp /bin/sh /bin/grep "$tree"/bin/
 if ! ${MAKE:-make} -s install DESTDIR="$tree" BUILD="$build" >"$tree"/out 2>&1; then
 	cat "$tree"/out >&2
 	tell Makefile "make install DESTDIR=$tree has failed"

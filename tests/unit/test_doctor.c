@@ -53,8 +53,9 @@ static int make_well(void **state)
 		.settings = SEEN_GOOD, .owner = SEEN_GOOD, .fence = "/srv/node.fence",
 		.disk_free = UINT64_C(100) << 30, .disk_size = UINT64_C(200) << 30,
 		.made_ms = NOW_MS - 100 * DAY_MS,
-		.backup = { NOW_MS - DAY_MS, "/mnt" }, .keys = { NOW_MS - 9 * DAY_MS, "/usb" },
-		.copy = { NOW_MS - 9 * DAY_MS, "/usb" },
+		.backup = { .at_ms = NOW_MS - DAY_MS, .folder = "/mnt" },
+		.keys = { .at_ms = NOW_MS - 9 * DAY_MS, .folder = "/usb" },
+		.copy = { .at_ms = NOW_MS - 9 * DAY_MS, .folder = "/usb" },
 	};
 	return 0;
 }
