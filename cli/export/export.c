@@ -468,6 +468,7 @@ const struct verb verb_export = {
 		     "  trac export devices --from 2026-01 -o devices.xlsx"),
 	.json = "One object per line: a device as in trac show --json, or an EVENT\n"
 		"with the \"identifiers\" of its device.\n"
-		"With --after: one EVENT per line, as in GET /events, then {\"cursor\", \"restarted\"}",
+		"With --after: one EVENT per line, as in GET /events, then {\"cursor\"},\n"
+		"with \"restarted\" after a restore",
 	.option = option, .run = run,
 };

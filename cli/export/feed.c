@@ -171,7 +171,10 @@ int feed_export(struct context *c, const struct arguments *a, struct fault *f)
 			poll(NULL, 0, FEED_POLL_MS);
 	}
 	client_close(&client);
-	json_object_set(page, "restarted", restarted);
+	/* Released versions import the last line only if it has nothing but the cursor. */
+	json_object_del(page, "restarted");
+	if (json_array_size(restarted))
+		json_object_set(page, "restarted", restarted);
 	json_decref(restarted);
 	if (!page)
 		return -1;

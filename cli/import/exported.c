@@ -34,7 +34,8 @@ bool exported_is_cursor(const char *text, size_t size)
 	if (!memmem(text, size, mark, sizeof mark - 1))
 		return false;
 	json_t *line = json_loadb(text, size, JSON_REJECT_DUPLICATES, NULL);
-	const bool is_cursor = json_object_size(line) == 1 && *text_of(line, "cursor");
+	const bool is_cursor = json_object_size(line) == 1u + !!json_object_get(line, "restarted")
+			       && *text_of(line, "cursor");
 	json_decref(line);
 	return is_cursor;
 }
