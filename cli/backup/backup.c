@@ -336,7 +336,7 @@ static bool owner_may_write(const char *home, const char *folder)
 }
 
 /* Names the first directory of the path that denies access. */
-static int refuse_closed(const char *home, const char *folder, struct fault *f)
+static int refuse_closed(const char *home, const char *folder, const char *sudo, struct fault *f)
 {
 	const char *owner = owner_of(home);
 	char closed[PATH_MAX];
@@ -346,7 +346,7 @@ static int refuse_closed(const char *home, const char *folder, struct fault *f)
 	if (strcmp(closed, folder) == 0)
 		return fault_set(f, FAULT_REFUSED, "%s is not writable by the user %s, who makes the "
 						   "nightly backup copy. Run: %schown %s %s",
-				 folder, owner, home_sudo(), owner, folder);
+				 folder, owner, sudo, owner, folder);
 	return fault_set(f, FAULT_REFUSED, "the user %s, who makes the nightly backup copy, cannot "
 			 "enter the directory %.200s. Run: sudo chmod o+x %.200s", owner, closed, closed);
 }
@@ -355,7 +355,7 @@ static int refuse_closed(const char *home, const char *folder, struct fault *f)
  * look well today, and fail then. */
 static int copy_as_owner(const char *home, const char *folder, struct fault *f)
 {
-	const char *owner = owner_of(home);
+	const char *owner = owner_of(home), *sudo = home_sudo();
 	char trac[COMMAND_MAX];
 	struct stat s;
 	if (geteuid() != 0 && stat(home, &s) == 0 && s.st_uid != geteuid())
@@ -368,7 +368,7 @@ static int copy_as_owner(const char *home, const char *folder, struct fault *f)
 	if (owner_become(home, f) < 0)
 		return -1;
 	return access(folder, W_OK | X_OK) == 0 || errno != EACCES ? 0
-		: refuse_closed(home, folder, f);
+		: refuse_closed(home, folder, sudo, f);
 }
 
 /* --copy: the folder of the setting backup_copy, which must lie on another disk or machine: a disk
