@@ -85,10 +85,10 @@ refused "token .* is unknown here" trac alpha beneficiary "$token"
 refused "token .* is unknown here" trac alpha forget "$token"
 trac beta show 5CG8301XYZ --json --proof "$WORK/after" >"$WORK/show-after"
 # A hub may add cosignatures at any time, and attests each bundle anew. trac verify fails if the
-# attestation lists a missing event.
+# attestation lists a missing event. The log has grown by the record of the removal.
 for bundle in before after; do
 	"$BIN/trac" verify "$WORK/$bundle" --authority "$VKEY" --json |
-		jq 'del(.made, .vouched, .attestation)' >"$WORK/verified-$bundle" ||
+		jq 'del(.made, .vouched, .attestation, (.. | .tree_size?))' >"$WORK/verified-$bundle" ||
 		fail "$bundle does not verify"
 done
 diff "$WORK/verified-before" "$WORK/verified-after" || fail "what is proved has changed"

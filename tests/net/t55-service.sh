@@ -111,7 +111,7 @@ expect 0 '' as bob "$BIN/trac" record made_available serial=5CG7XK2001 maker=HP 
 expect 0 'Mme Benali' as alice "$BIN/trac" household 5CG7XK2001
 expect 0 'Mme Benali' as alice "$BIN/trac" privacy person benali
 expect 77 'sudo adduser eve tracd' as eve "$BIN/trac" household 5CG7XK2001
-expect 0 'list of recipients: 1$' as alice "$BIN/trac" erase --name Benali --yes
+expect 0 'hand-over .*: Mme Benali$' as alice "$BIN/trac" erase --name Benali --yes
 if prints Benali as bob "$BIN/trac" household 5CG7XK2001; then fail "bob still reads it"; fi
 
 say "keys and private files stay private, and strangers are told what to do"

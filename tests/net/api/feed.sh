@@ -83,10 +83,11 @@ mv "$WORK/old-store" "$WORK/alpha/store"
 start authority
 start alpha
 receive alpha 5CG7100006
-wait_for 30 "the shorter log is delivered again" feed_has "$cursor" "alpha/0 alpha/1 alpha/2"
+# alpha/2 records the revocation of the token, and is not in the feed.
+wait_for 30 "the shorter log is delivered again" feed_has "$cursor" "alpha/0 alpha/1 alpha/3"
 receive alpha 5CG7100007
 wait_for 30 "the log of the same size is delivered again" \
-	feed_has "$cursor" "alpha/0 alpha/1 alpha/2 alpha/3"
+	feed_has "$cursor" "alpha/0 alpha/1 alpha/3 alpha/4"
 
 validate_responses
 check_api_log

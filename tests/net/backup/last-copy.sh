@@ -61,7 +61,7 @@ for node in alpha advised; do
 done
 assert_json '.private.notes == 2' \
 	trac advised restore --from "$WORK/stick" "${PASSPHRASE[@]}" --json
-recover 2
+recover 3 # two events and the record of a removal
 loss="household details (1), a person's name (1) or other typed text (1)"
 trac alpha reload >/dev/null # runs the checks now
 grep -q "$loss" "$WORK/alpha/tracd.log" || fail "the loss is not reported"

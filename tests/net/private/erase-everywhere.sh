@@ -80,6 +80,8 @@ timed erase says "trac people --remove $code" trac alpha erase --name Kowalczyk 
 assert_json '[.people[].name] == ["Zofia Kowalczyk"]' trac alpha people kowalczyk --json
 fake_backup 'Zofia Kowalczyk'
 exits 0 trac alpha people --remove "$code"
+stores mkowalczyk || fail "a longer word was erased"
+exits 0 trac alpha erase --name mkowalczyk --yes
 gone kowalczyk
 gone zofia
 exits 0 trac alpha household 5CG8ALL001
@@ -87,7 +89,7 @@ if grep -qi kowalczyk "$WORK/out"; then fail "the recipient is still shown"; fi
 
 say "a short name goes only as a word, and names of fields stay"
 exits 0 trac alpha erase --name Rey --yes
-says 'login mxxxxxxxxx, rendu par xxx pour Audrey' trac alpha note 5CG8ALL001
+says 'login xxxxxxxxxx, rendu par xxx pour Audrey' trac alpha note 5CG8ALL001
 refused 1 "no event" trac alpha erase --name Donor --yes
 
 say "a name that only the backup of the migration has"
