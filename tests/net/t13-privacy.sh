@@ -88,8 +88,8 @@ trac beta show 5CG8301XYZ --json --proof "$WORK/after" >"$WORK/show-after"
 # attestation lists a missing event. The log has grown by the record of the removal.
 for bundle in before after; do
 	"$BIN/trac" verify "$WORK/$bundle" --authority "$VKEY" --json |
-		jq 'del(.made, .vouched, .attestation, (.. | .tree_size?))' >"$WORK/verified-$bundle" ||
-		fail "$bundle does not verify"
+		jq 'del(.made, .vouched, .attestation, (.. | .tree_size?))' \
+			>"$WORK/verified-$bundle" || fail "$bundle does not verify"
 done
 diff "$WORK/verified-before" "$WORK/verified-after" || fail "what is proved has changed"
 
