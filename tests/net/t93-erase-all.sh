@@ -15,6 +15,10 @@ silent() { ! says "$1"; }
 erase() { trac "$1" erase --name "$NAME" --yes "${@:2}" >"$WORK/out" 2>&1; }
 told() { grep -q -- "$1" "$WORK/out" || fail "not told: $1: $(cat "$WORK/out")"; }
 status() { trac "$1" erase --status >"$WORK/out"; }
+names_backup() {
+	trac "$1" doctor >"$WORK/out" 2>&1 || true
+	grep -q "erased, but may remain in 1 older backup" "$WORK/out"
+}
 knows() { grep -q -- "$2" <(trac lille show "$1" --json); }
 verdicts() { trac lille show "$1" --json | grep -E '"(rule|verdict|reason|data)"'; }
 
@@ -85,8 +89,7 @@ as_before
 
 say "backups of before are named, with a command that removes them and keeps a new one"
 for node in alpha beta; do
-	trac "$node" doctor >"$WORK/out" 2>&1 || true
-	told "erased, but may remain in 1 older backup"
+	wait_for 60 "$node names its older backup" names_backup "$node"
 	command=$(grep -A1 "older backup" "$WORK/out" |
 		sed -n 's/ *-> .*, run: trac --home [^ ]* \(backup .*\)/\1/p')
 	# shellcheck disable=SC2086  # words of the command
