@@ -2,6 +2,7 @@
  * The stages of the fold; used only by life.c.
  *
  *	order.c   inputs in canonical order; repetitions and corrections are marked
+ *	day_order.c the place of events that have no time of day
  *	group.c   which entries are about which device; its stages are in group.h
  *	cycle.c   all devices, entry by entry: cycles and notes
  *	custody.c who has a device: shipments and receptions
@@ -19,6 +20,7 @@
 
 #define NO_ENTRY UINT32_MAX
 
+struct group_member;
 struct groups;
 struct parts;
 
@@ -45,6 +47,20 @@ int order_entries(struct life_input *input, unsigned count, struct entry **out,
 int order_settle(struct entry *e, unsigned count, const struct groups *g);
 /* Compares two inputs in canonical order, like strcmp(). */
 int order_compare(const struct life_input *a, const struct life_input *b);
+/* Compares two inputs by their stated times, as if neither had been moved. */
+int order_compare_dates(const struct life_input *a, const struct life_input *b);
+/* Compares the positions of two inputs in their author's log. */
+int order_compare_positions(const struct life_input *a, const struct life_input *b);
+
+/* --- day_order.c --- */
+
+/* An event that was recorded with a date only has the time of noon. */
+bool event_has_only_day(const Trac__Event *e);
+/* Returns the shift_ms that the event has if no other event of its device is in the way. */
+int64_t day_order_presume(const Trac__Event *e);
+/* Sets shift_ms for the entries of one device. Returns 1 if any has changed, 0, or -1 for lack of
+ * memory. */
+int day_order_settle(const struct entry *all, const struct group_member *member, size_t count);
 
 /* --- group.c --- */
 
@@ -94,6 +110,18 @@ struct step {
 /* The effect of a kind on the state; never NULL. A NULL kind has no effect. */
 const struct step *state_step(const struct kind *k);
 bool state_is_final(enum life_state s);
+/* Returns true if a device in that state has left the workshop, or no longer exists. */
+bool state_has_left(enum life_state s);
+
+/* The part that a kind of event plays in a device's stay at a workshop. */
+enum movement {
+	MOVEMENT_NONE,
+	MOVEMENT_ARRIVAL,
+	MOVEMENT_WORK,
+	MOVEMENT_DEPARTURE,
+	MOVEMENT_OUTSIDE,        /* it happens before or after the stay, as a training does */
+};
+enum movement kind_movement(const struct kind *k);
 
 /* --- custody.c --- */
 

@@ -13,13 +13,14 @@
 #include "proto/event/kind.h"
 #include "proto/ident/ident.h"
 
-/* One event for the fold. Everything is borrowed. The fold sets early_ms and same. */
+/* One event for the fold. Everything is borrowed. The fold sets the last three fields. */
 struct life_input {
 	const Trac__Event *event;
 	const char *author;        /* member name */
 	uint64_t index;            /* in the author's log */
 	bool valid;                /* false: shown, not counted (author revoked) */
 	unsigned epoch;            /* epoch of that log; 0 and 1 are the first */
+	int64_t shift_ms;          /* moves an event without a time of day within its day */
 	int64_t early_ms;          /* so long before its date, for another event tells so */
 	const struct same_parts *same;   /* the same for all (same_part.h) */
 };

@@ -437,14 +437,6 @@ static void find_in_device(struct shelf *s, uint32_t at, uint32_t life, const st
 	i->foreign = is_installed || (i->known && i->taken_from != life);
 }
 
-/* An event that was recorded with a date only has the time of noon. */
-static bool has_no_time_of_day(const Trac__Event *e)
-{
-	struct civil t;
-	civil_from_ms(e->time_ms, event_zone(e), &t);
-	return t.hour == 12 && t.minute == 0 && t.second == 0 && t.ms == 0;
-}
-
 /* True if the medium has failed, and this success is not known to be later. Events without a time
  * of their own are in the order in which they were recorded. */
 static bool ties_with_failure(const struct item *i, const Trac__Event *success)
@@ -454,7 +446,7 @@ static bool ties_with_failure(const struct item *i, const Trac__Event *success)
 	const Trac__Event *failure = i->by->input->event;
 	if (failure->time_ms == success->time_ms)
 		return success->time_ms != success->recorded_ms;
-	return failure->recorded_ms > success->recorded_ms && has_no_time_of_day(failure)
+	return failure->recorded_ms > success->recorded_ms && event_has_only_day(failure)
 	       && event_day(failure) == event_day(success);
 }
 

@@ -37,14 +37,20 @@ static uint64_t place_of(const struct life_input *i)
 
 static int64_t happened_ms(const struct life_input *i)
 {
-	return i->event->time_ms - i->early_ms;
+	return i->event->time_ms + i->shift_ms - i->early_ms;
 }
 
-int order_compare(const struct life_input *a, const struct life_input *b)
+int order_compare_positions(const struct life_input *a, const struct life_input *b)
 {
-	int c = compare_numbers(happened_ms(a), happened_ms(b));
+	int c = compare_numbers(a->epoch, b->epoch);
 	if (c == 0)
-		c = compare_numbers(a->event->time_ms, b->event->time_ms);
+		c = (place_of(a) > place_of(b)) - (place_of(a) < place_of(b));
+	return c ? c : (a->index > b->index) - (a->index < b->index);
+}
+
+int order_compare_dates(const struct life_input *a, const struct life_input *b)
+{
+	int c = compare_numbers(a->event->time_ms, b->event->time_ms);
 	if (c == 0)
 		c = compare_numbers(a->event->recorded_ms, b->event->recorded_ms);
 	/* The order of an author's log decides between events that only have a date and were
@@ -52,14 +58,16 @@ int order_compare(const struct life_input *a, const struct life_input *b)
 	if (c == 0)
 		c = strcmp(a->author, b->author);
 	if (c == 0)
-		c = compare_numbers(a->epoch, b->epoch);
-	if (c == 0)
-		c = (place_of(a) > place_of(b)) - (place_of(a) < place_of(b));
-	if (c == 0)
-		c = (a->index > b->index) - (a->index < b->index);
+		c = order_compare_positions(a, b);
 	if (c == 0)
 		c = compare_ids(a->event, b->event);
 	return c;
+}
+
+int order_compare(const struct life_input *a, const struct life_input *b)
+{
+	const int c = compare_numbers(happened_ms(a), happened_ms(b));
+	return c ? c : order_compare_dates(a, b);
 }
 
 static int compare_entries(const void *left, const void *right)
@@ -275,6 +283,7 @@ int order_entries(struct life_input *input, unsigned count, struct entry **out,
 	for (unsigned i = 0; i < count; i++) {
 		assert(input[i].event && input[i].author);
 		input[i].early_ms = 0;
+		input[i].shift_ms = day_order_presume(input[i].event);
 		entry_init(&e[i], &input[i]);
 	}
 	qsort(e, count, sizeof *e, compare_entries);
@@ -317,6 +326,7 @@ static bool put_before(const struct entry *all, const struct group_member *m, si
 		if (happened_ms(one) <= end || strcmp(one->author, late.author)
 		    || order_compare(one, &late) > 0)
 			continue;
+		one->shift_ms = 0;
 		one->early_ms = one->event->time_ms - end;
 		moved = true;
 	}
@@ -347,7 +357,10 @@ int order_settle(struct entry *e, unsigned count, const struct groups *g)
 	for (size_t i = 0, end; i < g->member_count; i = end) {
 		for (end = i; end < g->member_count && g->member[end].group == g->member[i].group;)
 			end++;
-		moved |= settle_device(e, g->member + i, end - i);
+		const int shifted = day_order_settle(e, g->member + i, end - i);
+		if (shifted < 0)
+			return -1;
+		moved |= settle_device(e, g->member + i, end - i) || shifted;
 	}
 	if (!moved)
 		return 0;

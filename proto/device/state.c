@@ -108,6 +108,35 @@ bool state_is_final(enum life_state s)
 	return (1u << s & FINAL) != 0;
 }
 
+bool state_has_left(enum life_state s)
+{
+	return s == STATE_DISTRIBUTED || s == STATE_IN_TRANSFER || state_is_final(s);
+}
+
+enum movement kind_movement(const struct kind *k)
+{
+	const struct step *step = state_step(k);
+	if (step->custody == CUSTODY_TAKE)
+		return MOVEMENT_ARRIVAL;
+	if (state_has_left(step->next))
+		return MOVEMENT_DEPARTURE;
+	if (step->next > STATE_ANNOUNCED)
+		return MOVEMENT_WORK;
+	switch (k ? k->tag : 0) {
+	case TRAC__EVENT__BODY_MEDIUM_DESTROYED:
+	case TRAC__EVENT__BODY_GRADED:
+	case TRAC__EVENT__BODY_LOCKED:
+	case TRAC__EVENT__BODY_UNLOCKED:
+		return MOVEMENT_WORK;
+	case TRAC__EVENT__BODY_DONATION_ANNOUNCED:
+	case TRAC__EVENT__BODY_TRAINING_GIVEN:
+	case TRAC__EVENT__BODY_SATISFACTION_RECORDED:
+		return MOVEMENT_OUTSIDE;
+	default:
+		return MOVEMENT_NONE;
+	}
+}
+
 static const struct {
 	const char *name, *label, *label_fr;
 } states[] = {
