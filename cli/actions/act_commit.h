@@ -16,7 +16,7 @@
 #ifndef TRAC_ACTIONS_ACT_COMMIT_H
 #define TRAC_ACTIONS_ACT_COMMIT_H
 
-#include "cli/device/batch.h"
+#include "cli/actions/batch.h"
 #include "store/private/actions.h"
 
 /* Bounds the memory for one action. It is enough to undo an import of four million events. */

@@ -4,8 +4,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "cli/actions/hand_back.h"
 #include "cli/actions/talk_say.h"
-#include "cli/device/hand_back.h"
 #include "cli/output/lang.h"
 #include "cli/output/text.h"
 #include "proto/device/fold.h"

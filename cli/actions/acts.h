@@ -9,8 +9,8 @@
 
 #include <jansson.h>
 
+#include "cli/actions/batch.h"
 #include "cli/actions/talk.h"
-#include "cli/device/batch.h"
 #include "cli/device/view.h"
 #include "cli/home/people.h"
 #include "cli/output/fields.h"

@@ -5,9 +5,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/actions/hand_back.h"
+#include "cli/actions/household.h"
 #include "cli/actions/talk_say.h"
-#include "cli/device/hand_back.h"
-#include "cli/device/household.h"
 #include "cli/device/known.h"
 #include "cli/output/text.h"
 #include "proto/device/fold.h"

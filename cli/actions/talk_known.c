@@ -6,9 +6,9 @@
 #include <string.h>
 
 #include "cli/actions/act_kind.h"
+#include "cli/actions/hand_back.h"
 #include "cli/actions/talk_event.h"
 #include "cli/actions/talk_say.h"
-#include "cli/device/hand_back.h"
 #include "cli/device/known.h"
 #include "proto/device/doubt.h"
 #include "proto/device/fold.h"

@@ -5,9 +5,9 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "cli/actions/hand_back.h"
 #include "cli/actions/talk_event.h"
 #include "cli/device/event_sentence.h"
-#include "cli/device/hand_back.h"
 #include "cli/output/body.h"
 #include "cli/output/text.h"
 #include "proto/device/doubt.h"

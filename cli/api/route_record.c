@@ -7,14 +7,14 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/actions/batch.h"
+#include "cli/actions/beneficiary.h"
+#include "cli/actions/given_id.h"
+#include "cli/actions/hand_back.h"
+#include "cli/actions/household.h"
+#include "cli/actions/refs.h"
 #include "cli/api/objects.h"
 #include "cli/api/route.h"
-#include "cli/device/batch.h"
-#include "cli/device/beneficiary.h"
-#include "cli/device/given_id.h"
-#include "cli/device/hand_back.h"
-#include "cli/device/household.h"
-#include "cli/device/refs.h"
 #include "cli/output/clock.h"
 #include "cli/output/json.h"
 #include "cli/output/lines.h"

@@ -8,10 +8,10 @@
 #include <unistd.h>
 
 #include "cli/certificate/proof_work.h"
-#include "cli/device/same.h"
 #include "cli/import/question.h"
 #include "cli/output/lang.h"
 #include "cli/output/text.h"
+#include "cli/record/same.h"
 #include "proto/event/value.h"
 
 /* trac lot --donor shows all. */

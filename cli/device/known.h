@@ -7,7 +7,7 @@
  *	a text      whether it stands in any event as an identifier
  *
  * Other questions have other answers: whether the same file or row was imported is told by the id
- * that it makes (cli/device/made_id.h), and who a person is by the address book
+ * that it makes (cli/actions/made_id.h), and who a person is by the address book
  * (cli/home/people.h).
  */
 #ifndef TRAC_DEVICE_KNOWN_H

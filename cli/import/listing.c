@@ -11,7 +11,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "cli/device/given_id.h"
+#include "cli/actions/given_id.h"
 #include "cli/files/cell.h"
 #include "cli/files/letters.h"
 #include "cli/files/map.h"

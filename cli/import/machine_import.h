@@ -15,7 +15,7 @@
 
 #include <jansson.h>
 
-#include "cli/device/batch.h"
+#include "cli/actions/batch.h"
 #include "cli/import/machines.h"
 #include "cli/import/waiting.h"
 #include "cli/verb.h"

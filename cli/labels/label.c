@@ -9,7 +9,6 @@
 #include <unistd.h>
 
 #include "cli/device/known.h"
-#include "cli/device/same.h"
 #include "cli/files/list.h"
 #include "cli/home/answers.h"
 #include "cli/home/home.h"
@@ -21,6 +20,7 @@
 #include "cli/output/pdf.h"
 #include "cli/output/qr.h"
 #include "cli/output/text.h"
+#include "cli/record/same.h"
 #include "cli/verb.h"
 #include "proto/device/here.h"
 #include "proto/event/kind.h"

@@ -5,11 +5,11 @@
 #include <unistd.h>
 
 #include "cli/actions/act.h"
+#include "cli/actions/hand_back.h"
 #include "cli/actions/talk_event.h"
 #include "cli/actions/talk_say.h"
 #include "cli/device/brief.h"
 #include "cli/device/event_sentence.h"
-#include "cli/device/hand_back.h"
 #include "cli/device/known.h"
 #include "cli/device/name.h"
 #include "cli/output/clock.h"

@@ -7,8 +7,8 @@
 
 #include "cli/device/note.h"
 #include "cli/device/ownership.h"
-#include "cli/device/same.h"
 #include "cli/output/text.h"
+#include "cli/record/same.h"
 #include "cli/web/form.h"
 #include "cli/web/page_photos.h"
 #include "proto/device/here.h"

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Invalid input from users: each error says what, where, why and what to do, gives
 # a non-zero exit code, and leaves nothing half done.
-# rooms: cli/device/record cli/device/batch cli/output
+# rooms: cli/record/record cli/actions/batch cli/output
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 # shellcheck source=tests/net/lib.sh

@@ -2,7 +2,7 @@
 # No personal data in logs: texts with such data are refused, beneficiaries are
 # recorded as commitments whose keys can be destroyed, and files go only to
 # members chosen by their owner, encrypted so that hubs cannot read them.
-# rooms: daemon/attach cli/device/attach cli/device/beneficiary
+# rooms: daemon/attach cli/device/attach cli/actions/beneficiary
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 # shellcheck source=tests/net/lib.sh

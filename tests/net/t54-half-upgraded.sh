@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # While an upgrade runs, trac is of one version and tracd of another: what people do each day works
 # all the same, and what is repeated, then or afterwards, is recorded once.
-# rooms: cli/device/record cli/device/batch cli/home daemon/answer
+# rooms: cli/record/record cli/actions/batch cli/home daemon/answer
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 # shellcheck source=tests/net/lib.sh

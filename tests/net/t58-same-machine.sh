@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Two machines are never one, and one is never two: what leaves a doubt waits for a person, who can
 # join two records, and part them.
-# rooms: cli/import/machine cli/import/listing cli/device/same
+# rooms: cli/import/machine cli/import/listing cli/record/same
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # When trac record gives up, its advice is enough to continue without missing or
 # repeated events; also with a node in quarantine and with a full disk.
-# rooms: daemon/record cli/device/record cli/device/batch
+# rooms: daemon/record cli/record/record cli/actions/batch
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Values as people type them, at each door: record, lists and scan agree on what they
 # mean, and what can be read in two ways is refused before anything is recorded.
-# rooms: cli/device/record cli/files/cell cli/import/listing proto/event
+# rooms: cli/record/record cli/files/cell cli/import/listing proto/event
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 # shellcheck source=tests/net/lib.sh

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # What a hand-over says of the household: the day, the seat of the workshop, and nothing finer. Its
 # order among the events of the device stays, also on the same day and in one stream.
-# rooms: cli/device/household cli/output/fields
+# rooms: cli/actions/household cli/output/fields
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 # shellcheck source=tests/net/lib.sh

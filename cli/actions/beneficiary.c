@@ -1,10 +1,10 @@
 /* Beneficiary tokens: commitments in events, trac beneficiary and trac forget. */
-#include "cli/device/beneficiary.h"
+#include "cli/actions/beneficiary.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/device/given_id.h"
+#include "cli/actions/given_id.h"
 #include "cli/output/body.h"
 #include "cli/output/json.h"
 #include "cli/output/lang.h"

@@ -1,12 +1,12 @@
 /* Sends events to tracd in batches. */
-#include "cli/device/batch.h"
+#include "cli/actions/batch.h"
 
 #include <assert.h>
 #include <stdio.h>
 #include <string.h>
 
-#include "cli/device/hand_back.h"
-#include "cli/device/household.h"
+#include "cli/actions/hand_back.h"
+#include "cli/actions/household.h"
 #include "cli/home/home.h"
 #include "cli/home/typed.h"
 #include "proto/wire/unpack.h"

@@ -1,5 +1,5 @@
 /* Compares how the amounts of a list are written. */
-#include "cli/device/amounts.h"
+#include "cli/actions/amounts.h"
 
 #include <stdio.h>
 #include <string.h>

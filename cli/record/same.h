@@ -1,8 +1,8 @@
 /* Says of two records whether they are of one device, for the terminal and for pages. */
-#ifndef TRAC_DEVICE_SAME_H
-#define TRAC_DEVICE_SAME_H
+#ifndef TRAC_RECORD_SAME_H
+#define TRAC_RECORD_SAME_H
 
-#include "cli/device/batch.h"
+#include "cli/actions/batch.h"
 #include "proto/ident/ident.h"
 
 /* Two devices as somebody named them, and the identifiers that were tied or parted. */

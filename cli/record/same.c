@@ -1,5 +1,5 @@
 /* trac same: joins two records of one device, or parts them. */
-#include "cli/device/same.h"
+#include "cli/record/same.h"
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -4,10 +4,10 @@
  * 32 hexadecimal digits are the id itself. Any other text, such as "ERP-2026-000123", is hashed
  * with a secret of this node, so that the log does not reveal it.
  */
-#ifndef TRAC_DEVICE_GIVEN_ID_H
-#define TRAC_DEVICE_GIVEN_ID_H
+#ifndef TRAC_ACTIONS_GIVEN_ID_H
+#define TRAC_ACTIONS_GIVEN_ID_H
 
-#include "cli/device/batch.h"
+#include "cli/actions/batch.h"
 
 #define GIVEN_ID_MAX 128
 

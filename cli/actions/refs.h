@@ -1,7 +1,7 @@
 /* Resolves event references of the form "member/index" to event ids of 32 hexadecimal digits.
  * tracd looks the event up, whoever its author is, and it is verified here. */
-#ifndef TRAC_DEVICE_REFS_H
-#define TRAC_DEVICE_REFS_H
+#ifndef TRAC_ACTIONS_REFS_H
+#define TRAC_ACTIONS_REFS_H
 
 #include "cli/home/client.h"
 #include "cli/output/fields.h"

@@ -3,20 +3,20 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "cli/actions/batch.h"
+#include "cli/actions/beneficiary.h"
+#include "cli/actions/given_id.h"
+#include "cli/actions/household.h"
+#include "cli/actions/refs.h"
 #include "cli/device/attach.h"
-#include "cli/device/batch.h"
-#include "cli/device/beneficiary.h"
-#include "cli/device/given_id.h"
-#include "cli/device/household.h"
 #include "cli/device/known.h"
-#include "cli/device/lot_record.h"
-#include "cli/device/refs.h"
 #include "cli/output/clock.h"
 #include "cli/output/json.h"
 #include "cli/output/lang.h"
 #include "cli/output/lines.h"
 #include "cli/output/text.h"
 #include "cli/output/wrap.h"
+#include "cli/record/lot_record.h"
 #include "cli/verb.h"
 
 /* "--from ", a line number and an id */

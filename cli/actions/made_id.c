@@ -1,5 +1,5 @@
 /* Ids made from what events say. */
-#include "cli/device/made_id.h"
+#include "cli/actions/made_id.h"
 
 #include <assert.h>
 #include <string.h>

@@ -1,9 +1,9 @@
 /* Converts the ids that users choose into event ids. */
-#include "cli/device/given_id.h"
+#include "cli/actions/given_id.h"
 
 #include <string.h>
 
-#include "cli/device/hand_back.h"
+#include "cli/actions/hand_back.h"
 
 /* The secret is the id that tracd derives from a constant with the node's hash key. No event has
  * that id, and it survives a restore of the keys. */

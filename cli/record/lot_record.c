@@ -1,10 +1,10 @@
 /* Records one event for each device of a lot, with exceptions. */
-#include "cli/device/lot_record.h"
+#include "cli/record/lot_record.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/device/batch.h"
+#include "cli/actions/batch.h"
 #include "cli/device/query.h"
 #include "cli/output/clock.h"
 #include "cli/output/json.h"

@@ -1,7 +1,7 @@
 /* Replaces beneficiary=new or beneficiary=TOKEN in the fields of an event by a commitment. The
  * key of the commitment stays in tracd. */
-#ifndef TRAC_DEVICE_BENEFICIARY_H
-#define TRAC_DEVICE_BENEFICIARY_H
+#ifndef TRAC_ACTIONS_BENEFICIARY_H
+#define TRAC_ACTIONS_BENEFICIARY_H
 
 #include "cli/home/client.h"
 #include "cli/output/fields.h"

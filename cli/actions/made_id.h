@@ -2,8 +2,8 @@
  * Ids of events that are made from what the events say: who imports a list again, or repeats a
  * command, records nothing new. tracd turns these hashes into ids that nobody else can compute.
  */
-#ifndef TRAC_DEVICE_MADE_ID_H
-#define TRAC_DEVICE_MADE_ID_H
+#ifndef TRAC_ACTIONS_MADE_ID_H
+#define TRAC_ACTIONS_MADE_ID_H
 
 #include "cli/home/client.h"
 #include "proto/event/event.h"

@@ -3,8 +3,8 @@
  * event with to_owner=yes. The fold ignores its other fields, but the event requires them, and
  * older nodes count them in place of those of the first hand-over.
  */
-#ifndef TRAC_DEVICE_HAND_BACK_H
-#define TRAC_DEVICE_HAND_BACK_H
+#ifndef TRAC_ACTIONS_HAND_BACK_H
+#define TRAC_ACTIONS_HAND_BACK_H
 
 #include "cli/device/query.h"
 

@@ -1,5 +1,5 @@
 /* Resolution of event references to event ids. */
-#include "cli/device/refs.h"
+#include "cli/actions/refs.h"
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,5 +1,5 @@
 /* Makes events about households coarse. */
-#include "cli/device/household.h"
+#include "cli/actions/household.h"
 
 #include <string.h>
 

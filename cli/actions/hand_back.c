@@ -1,5 +1,5 @@
 /* Completes the event that hands a repaired device back to its user. */
-#include "cli/device/hand_back.h"
+#include "cli/actions/hand_back.h"
 
 #include <stdio.h>
 

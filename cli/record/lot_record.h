@@ -1,6 +1,6 @@
 /* Records one event for each device of a lot: trac record KIND --lot LOT. */
-#ifndef TRAC_DEVICE_LOT_RECORD_H
-#define TRAC_DEVICE_LOT_RECORD_H
+#ifndef TRAC_RECORD_LOT_RECORD_H
+#define TRAC_RECORD_LOT_RECORD_H
 
 #include "cli/verb.h"
 

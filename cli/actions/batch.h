@@ -3,13 +3,13 @@
  * events when they are on disk. Each event gets its id before it is sent, and tracd
  * records an id only once, so a batch whose reply was lost can be sent again.
  */
-#ifndef TRAC_DEVICE_BATCH_H
-#define TRAC_DEVICE_BATCH_H
+#ifndef TRAC_ACTIONS_BATCH_H
+#define TRAC_ACTIONS_BATCH_H
 
 #include <stdbool.h>
 
-#include "cli/device/amounts.h"
-#include "cli/device/made_id.h"
+#include "cli/actions/amounts.h"
+#include "cli/actions/made_id.h"
 #include "cli/home/client.h"
 #include "cli/home/people.h"
 #include "cli/output/fields.h"

@@ -3,10 +3,10 @@
  * month gets a computer, place and time name it. The place is the seat of the workshop, the time is
  * the day, right behind what was known of the device by then.
  */
-#ifndef TRAC_DEVICE_HOUSEHOLD_H
-#define TRAC_DEVICE_HOUSEHOLD_H
+#ifndef TRAC_ACTIONS_HOUSEHOLD_H
+#define TRAC_ACTIONS_HOUSEHOLD_H
 
-#include "cli/device/batch.h"
+#include "cli/actions/batch.h"
 
 /* Whether such an event may be about a household: a hand-over, a return, a training. */
 bool household_may(const struct fields *l);
