@@ -89,6 +89,7 @@ static Trac__DevicesRequest read_request(const struct visit *v)
 	q.memory_mb = read_memory_gb(visit_arg(v, "memory")) * 1000;
 	q.disk = (Trac__DiskFilter)find_word(disks, COUNT(disks), visit_arg(v, "disk"));
 	q.shelf = *visit_arg(v, "shelf") ? (char *)visit_arg(v, "shelf") : NULL;
+	q.lot = *visit_arg(v, "lot") ? (char *)visit_arg(v, "lot") : NULL;
 	q.skip = q.view == TRAC__DEVICE_VIEW__VIEW_LEFT ? 0 : list_skipped(v);
 	q.most = is_arranged(v) ? LIST_ROWS_MAX : LIST_PAGE;
 	char *end;
@@ -129,12 +130,12 @@ static Trac__Reply *ask(const struct visit *v, Trac__DevicesRequest q, struct fa
 	return r;
 }
 
-/* Whether tracd refuses even the simplest list, as released versions do. */
+/* Whether tracd refuses a simple list by stage, as versions up to 1.0.0 do. */
 static bool is_tracd_older(const struct visit *v)
 {
 	Trac__DevicesRequest q = TRAC__DEVICES_REQUEST__INIT;
 	struct fault f;
-	q.has_most = true;
+	q.has_most = q.has_state = true;
 	q.most = 1;
 	Trac__Reply *r = ask_once(v, &q, &f);
 	const bool is_older = !r && f.code == FAULT_INPUT;
@@ -188,10 +189,21 @@ static const char *way_label(const char *word)
 	return k ? lang_plural(k->one, k->many, 2) : _("Other");
 }
 
+static const char *lot_label(const char *lot)
+{
+	return ui_text("%s %s", _("Lot"), foreign(lot));
+}
+
+static const char *stage_label(const char *stage)
+{
+	return ui_text("%s%s%s", _("Stage"), _(": "), foreign(stage));
+}
+
 enum { OF_STOCK = 1, OF_DEPARTURES = 2 };
 
 static const struct filter {
-	const char *name, *title;
+	const char *name;
+	const char *title; /* NULL: the page does not offer the filter, but shows it if it is set */
 	unsigned lists;
 	const char *(*label)(const char *value);
 	const char *choice[9]; /* none: the shelves that are in use */
@@ -205,6 +217,8 @@ static const struct filter {
 	{ "memory", N_("Memory"), OF_STOCK, memory_label, { "4", "8", "16", "32" } },
 	{ "disk", N_("Main disk"), OF_STOCK, disk_label, { "ssd", "hdd", "none" } },
 	{ "shelf", N_("Shelf"), OF_STOCK, shelf_label, { NULL } },
+	{ "lot", NULL, OF_STOCK, lot_label, { NULL } },
+	{ "stage", NULL, OF_STOCK, stage_label, { NULL } },
 	{ "way",
 	  N_("Departure"),
 	  OF_DEPARTURES,
@@ -269,7 +283,7 @@ static int write_filters(struct visit *v, struct fault *f)
 	const struct filter *end = filters + COUNT(filters);
 	const unsigned list = read_tab(v)->kind == TABLE_LEFT ? OF_DEPARTURES : OF_STOCK;
 	for (const struct filter *one = filters; one < end; one++) {
-		if (strcmp(one->name, visit_arg(v, "add")) == 0)
+		if (one->title && strcmp(one->name, visit_arg(v, "add")) == 0)
 			return write_choices(v, one, f);
 	}
 	for (const struct filter *one = filters; one < end; one++) {
@@ -283,7 +297,7 @@ static int write_filters(struct visit *v, struct fault *f)
 					     "<span class=\"unseen\">%s </span>%s</a>",
 			     list_address(v, one->name, ""), _("Remove the filter"),
 			     one->label(value));
-		else
+		else if (one->title)
 			html(v, "<a href=\"%s\"" ICON("plus-lg") ">%s</a>",
 			     list_address(v, "add", one->name), _(one->title));
 	}
@@ -416,9 +430,8 @@ static int export_list(struct visit *v, Trac__DevicesRequest q, struct fault *f)
 	return rc;
 }
 
-/* A plain list, which released versions of tracd can provide. Their addresses may select a stage
- * or a lot. `warning` may be NULL. */
-static int show_selection(struct visit *v, const char *warning, struct fault *f)
+/* Shows a plain list by stage and lot, which an older tracd can provide. */
+static int show_selection(struct visit *v, struct fault *f)
 {
 	const char *stage = visit_arg(v, "stage"), *lot = visit_arg(v, "lot");
 	struct stock_query q = { .stage = -1, .lot = *lot ? lot : NULL, .most = LOOKUP_LIST_MAX };
@@ -436,8 +449,9 @@ static int show_selection(struct visit *v, const char *warning, struct fault *f)
 	snprintf(title, sizeof title, "%s", foreign(*lot ? lot : stage));
 	table.title = *title ? title : _("At the workshop");
 	frame_titled(v, _("Devices"));
-	if (warning)
-		ui_note(v, UI_WARN, "", warning);
+	ui_note(v, UI_WARN, "",
+		_("The software update on this computer is not finished. This list cannot "
+		  "be filtered or sorted until tracd is restarted."));
 	if (s.found > s.count)
 		ui_note(v, UI_PLAIN, "",
 			_("The list is incomplete: only the oldest devices are shown."));
@@ -450,21 +464,21 @@ static int show_selection(struct visit *v, const char *warning, struct fault *f)
 
 int devices_show(struct visit *v, struct fault *f)
 {
-	const Trac__DevicesRequest q = read_request(v);
+	Trac__DevicesRequest q = read_request(v);
+	const char *stage = visit_arg(v, "stage");
 	if (*visit_arg(v, "q"))
 		return devices_find(v, visit_arg(v, "q"), f);
-	if (*visit_arg(v, "stage") || *visit_arg(v, "lot"))
-		return show_selection(v, NULL, f);
+	const int state = *stage ? stock_stage(stage, f) : 0;
+	if (state < 0)
+		return -1;
+	q.has_state = *stage != '\0';
+	q.state = (uint32_t)state;
 	if (*visit_arg(v, "csv") && read_tab(v)->kind < TABLE_LEFT)
 		return export_list(v, q, f);
 	Trac__Reply *r = ask(v, q, f);
 	if (!r && f->code == FAULT_INPUT && is_tracd_older(v)) {
 		*f = (struct fault){ 0 };
-		return show_selection(
-			v,
-			_("The software update on this computer is not finished. This list cannot "
-			  "be filtered or sorted until tracd is restarted."),
-			f);
+		return show_selection(v, f);
 	}
 	if (!r)
 		return -1;

@@ -9,6 +9,7 @@
 #include "daemon/answer/answers.h"
 #include "daemon/record/derive.h"
 #include "daemon/record/private_data.h"
+#include "daemon/record/typed.h"
 #include "proto/device/specs.h"
 #include "proto/device/step.h"
 #include "proto/event/erases.h"
@@ -42,8 +43,8 @@ struct list {
 	struct private_db *db;
 	char shelf[NAME_FOLDED_SIZE];
 	uint64_t in_view[VIEWS], total;
-	uint64_t wanted;        /* the devices that pass all filters but the shelf */
-	uint64_t on_shelf;      /* those that also pass that one */
+	uint64_t wanted;        /* the devices that pass all filters but the shelf and lot */
+	uint64_t on_shelf;      /* those that also pass these two */
 	const char *shelf_read; /* the shelf whose devices are being taken */
 	unsigned keep;          /* the devices up to the end of the page */
 	unsigned count, room;
@@ -145,7 +146,8 @@ static bool is_wanted(const struct list *w, const struct held *h)
 	const Trac__DevicesRequest *q = w->asked;
 	return h->type != HELD_DISK && views_of(h) >> q->view & 1
 	       && (!q->device_type || q->device_type == h->type) && h->memory_mb >= q->memory_mb
-	       && (!q->disk || q->disk == disk_class(h->disk_type));
+	       && (!q->disk || q->disk == disk_class(h->disk_type))
+	       && (!q->has_state || q->state == h->state);
 }
 
 static bool is_asked_shelf(const struct list *w, const char *shelf)
@@ -372,11 +374,43 @@ static void take_unshelved(void *ctx, const struct held *class, uint64_t count)
 		walk_class(ctx, class, take_if_unshelved);
 }
 
+struct lot_search {
+	struct list *list;
+	uint64_t hash;
+};
+
+static void take_class_of_lot(void *ctx, const struct held *class, uint64_t count)
+{
+	const struct lot_search *s = ctx;
+	struct held like = *class;
+	const struct held_range range = { .order = HELD_BY_LOT, .like = &like };
+	(void)count;
+	like.lot_hash = s->hash;
+	if (is_wanted(s->list, class))
+		held_walk(s->list->txn, &range, take_unsorted, s->list);
+}
+
+/* Reads the whole lot. Its events contain either its name or a code for that name. */
+static void take_lot(struct list *w, const char *lot)
+{
+	const uint64_t of_name = held_hash_lot(lot);
+	struct alias code;
+	const uint64_t of_code = typed_code(w->node, lot, &code) ? held_hash_lot(code.text)
+								 : of_name;
+	held_each_class(w->txn, take_class_of_lot, &(struct lot_search){ w, of_name });
+	if (of_code != of_name)
+		held_each_class(w->txn, take_class_of_lot, &(struct lot_search){ w, of_code });
+}
+
 static void choose_devices(struct list *w)
 {
 	const Trac__DevicesRequest *q = w->asked;
 	const struct held_range by_serial = { HELD_BY_SERIAL, .is_descending = q->descending };
 	held_each_class(w->txn, count_class, w);
+	if (q->lot) {
+		take_lot(w, q->lot);
+		return;
+	}
 	held_each_class(w->txn, take_class, w);
 	if (!needs_identifier(q) || reads_all(w))
 		return;
@@ -460,7 +494,7 @@ static int write_reply(struct list *w, struct position next, struct buffer *b, s
 	reply.in_view = w->in_view;
 	reply.n_in_view = VIEWS;
 	reply.has_found = true;
-	reply.found = w->asked->shelf ? w->on_shelf : w->wanted;
+	reply.found = w->asked->shelf || w->asked->lot ? w->on_shelf : w->wanted;
 	reply.has_next_log = reply.has_next_before = next.log > 0;
 	reply.next_log = next.log;
 	reply.next_before = next.index;

@@ -56,6 +56,23 @@ def check_orders(shop):
             assert found == [d['serial'] for d in expected], f'{query}: {found}'
 
 
+def check_lot_and_stage(shop):
+    """A lot or a stage combines with the other filters, with an order and with the export."""
+    lot = [d for d in DEVICES if d['date'] % 2]
+    for query, devices in (
+            ('lot=lot+2026-1', lot),
+            ('lot=lot+2026-1&type=desktop', [d for d in lot if d['type'] == 'desktop']),
+            ('lot=lot+2026-1&shelf=b10&down=1', [d for d in lot[::-1] if d['shelf'] == 10]),
+            ('lot=lot+2026-1&sort=serial', sorted(lot, key=lambda d: d['serial'])),
+            ('stage=stocked&memory=8',
+             [d for d in DEVICES if d['shelf'] and (d['memory'] or 0) >= 8])):
+        found = all_pages(shop, query, len(devices))
+        assert devices and found == [d['serial'] for d in devices], f'{query}: {found}'
+        assert len(shop.get(f'/devices?{query}&csv=1').splitlines()) == 1 + len(devices), query
+    expect('Remove the filter Lot lot 2026-1', text(shop.main('/devices?lot=lot+2026-1')))
+    expect('is not a stage', text(shop.main('/devices?stage=moon')))
+
+
 def check_stock(shop):
     stock = shop.query('stock', '--lot', 'lot 2026-1', '--older', '1', '--limit', '7')
     old = [d['serial'] for d in DEVICES if d['date'] % 2 and not d['shelf']]
@@ -78,6 +95,9 @@ def check_deliveries(shop):
     page = text(shop.main('/'))
     expect('lot 2026-7', page)
     expect('don Guivarch', page)
+    shop.record({'kind': 'received', 'serial': '5CG7000002', 'maker': 'HP', 'origin': 'external',
+                 'donor_type': 'school', 'lot': 'don Guivarch'})
+    assert listed(shop.main('/devices?lot=don+Guivarch')) == ['5CG7000002']
 
 
-run(fill, check_orders, check_stock, check_deliveries)
+run(fill, check_orders, check_lot_and_stage, check_stock, check_deliveries)
