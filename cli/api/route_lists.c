@@ -133,28 +133,40 @@ static int respond_stock(struct api_call *call, const struct stock *s, struct fa
 	json_t *next = s->rest.size ? json_hex((struct span){ s->rest.bytes, s->rest.size })
 				    : json_null();
 	return api_respond_json(call, 200,
-				json_pack("{s:I, s:I, s:o, s:o}", "held", (json_int_t)s->held,
-					  "found", (json_int_t)s->found, "devices", devices, "next",
-					  next),
+				json_pack("{s:I, s:I, s:o, s:o, s:o}", "held", (json_int_t)s->held,
+					  "found", (json_int_t)s->found, "totals",
+					  stock_totals_json(s), "devices", devices, "next", next),
 				f);
+}
+
+static const char *parameter_value(const void *call, const struct stock_filter *filter)
+{
+	const bool is_off = filter->kind == FILTER_BOOLEAN && !api_boolean(call, filter->name);
+	return is_off ? NULL : api_text(call, filter->name);
 }
 
 /* tracd cuts the pages of this list, and makes its cursors. */
 static int handle_devices(struct api_call *call, struct fault *f)
 {
-	const char *stage = api_text(call, "stage"), *after = api_text(call, "after");
+	const char *after = api_text(call, "after");
+	struct stock_filters filters;
 	struct stock_query q = {
-		.stage = stage ? stock_stage(stage, f) : -1,
-		.with_data = api_boolean(call, "with_data"),
-		.older_days = api_number(call, "older"),
-		.lot = api_text(call, "lot"),
+		.filters = &filters.request,
 		.most = api_number(call, "limit"),
 		.codes = true,
 		.after.size = after ? strlen(after) / 2 : 0,
 	};
 	struct stock s;
-	if (stage && q.stage < 0)
-		return api_reject(call, 400, "stage", "%s", f->text);
+	const struct stock_filter *bad = stock_filters_read(&filters, call->context->home,
+							    parameter_value, call, f);
+	if (bad)
+		return f->code == FAULT_USAGE ? api_reject(call, 400, bad->name, "%s", f->text)
+					      : -1;
+	/* The cursor of these orders would contain a name or another private text. */
+	if (filters.request.order >= TRAC__DEVICE_ORDER__ORDER_SHELF)
+		return api_reject(
+			call, 400, "sort",
+			"Shelves and due dates stay at the workshop. Choose another order.");
 	if (after
 	    && (!q.after.size || q.after.size > sizeof q.after.bytes
 		|| hex_read(q.after.bytes, q.after.size, after) < 0))
@@ -168,12 +180,11 @@ static int handle_devices(struct api_call *call, struct fault *f)
 	return rc;
 }
 
+#define PARAMETER(name, option, letter, placeholder, kind, maximum, help, ...) \
+	{ name, API_##kind, 1, maximum, 0, help },
+
 static const struct api_parameter device_parameter[] = {
-	{ "stage", API_TEXT, .description = "Only devices at this stage, such as received." },
-	{ "lot", API_TEXT, .description = "Only devices of this lot." },
-	{ "older", API_NUMBER, 1, 36500, 0, "Only devices at their stage for this many days." },
-	{ "with_data", API_BOOLEAN, .description = "true: only devices that must be erased." },
-	{ LIMIT_PARAMETER },
+	STOCK_FILTERS(PARAMETER){ LIMIT_PARAMETER },
 	{ AFTER_PARAMETER },
 	{ 0 },
 };

@@ -136,7 +136,7 @@ static unsigned need_wipes(struct context *c, const Trac__StatusReply *s)
 	char number[NUMBER_TEXT], why[FAULT_TEXT_MAX];
 	uint64_t failed[2] = { 0 };
 	for (int disks = 0; disks < 2 && s->own_size; disks++) {
-		const struct stock_query q = { .stage = -1, .by_step = true, .disks = disks };
+		const struct stock_query q = { .by_step = true, .disks = disks };
 		struct stock held;
 		struct fault f;
 		const int rc = stock_ask(&held, c->home, &q, &f);

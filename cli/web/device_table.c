@@ -13,7 +13,6 @@
 #include "cli/web/listing.h"
 #include "proto/device/here.h"
 #include "proto/device/specs.h"
-#include "proto/event/name.h"
 #include "proto/event/recipient.h"
 #include "store/private/placements.h"
 
@@ -26,11 +25,6 @@ struct row {
 	char date[NUMBER_ROOM], due[NUMBER_ROOM];
 	char place[CELL_SIZE]; /* the shelf, or who has or will get the device */
 	bool is_late;
-	unsigned number; /* in the table */
-	/* by which departures are filtered and sorted */
-	const char *type, *way;
-	struct specs specs;
-	int64_t date_ms;
 };
 
 struct lookup {
@@ -132,8 +126,6 @@ static void read_specs(const struct lookup *k, const struct life *l, struct row 
 	const char *type = word_of(&trac__device_type__descriptor, (int)l->type, false);
 	const char *disk = word_label(&trac__medium_type__descriptor, (int)s.disk_type, french);
 	char size[NUMBER_TEXT] = "", more[16] = "";
-	r->type = type ? type : "";
-	r->specs = s;
 	if (named)
 		event_model_name(named->event, r->model);
 	if (!*r->model)
@@ -187,19 +179,6 @@ static void read_date(const struct lookup *k, const struct life *l, bool is_here
 			 days);
 	else if (k->table->kind != TABLE_HERE)
 		snprintf(r->date, sizeof r->date, "%s", device_event_day(at));
-	r->date_ms = at->event->time_ms;
-}
-
-static const char *way_out(const struct life *l, const Trac__Event *given)
-{
-	if (l->state != STATE_DISTRIBUTED || !given)
-		return l->state == STATE_WEEE ? "recycled" : "other";
-	const Trac__Mode mode = given->made_available->mode;
-	if (given->made_available->to_owner)
-		return "other";
-	if (mode == TRAC__MODE__SOLIDARITY_SALE || mode == TRAC__MODE__MARKET_SALE)
-		return "sold";
-	return life_loan(l) ? "lent" : mode == TRAC__MODE__DONATION ? "given" : "other";
 }
 
 static int read_row(const struct lookup *k, const struct life *l, const char *device, struct row *r,
@@ -223,7 +202,6 @@ static int read_row(const struct lookup *k, const struct life *l, const char *de
 	else if (kind != TABLE_HERE && l->state == STATE_DISTRIBUTED && given)
 		place = recipient_name(user ? user->input->event : given);
 	snprintf(r->place, sizeof r->place, "%s", place ? place : "");
-	r->way = way_out(l, given);
 	read_specs(k, l, r);
 	read_date(k, l, is_here, r);
 	if (is_here)
@@ -250,31 +228,39 @@ static const struct life_line *find_line(const struct life *l, const char *refer
 	return NULL;
 }
 
-/* Whether the device is still away because of that event. */
-static bool is_last_departure(const struct lookup *k, const struct life *l,
-			      const struct life_line *line)
+/* The device may have come back since, so these cells come from the departure itself. */
+static void read_departure(const struct lookup *k, const struct life *l,
+			   const struct life_line *line, struct row *r)
 {
-	for (const struct life_line *later = line; later < l->line + l->line_count; later++) {
-		if (line_counts(later) && strcmp(later->holder, k->visit->web->member) == 0
-		    && later->state != line->state && later->state < STATE_REFUSED)
-			return false;
-	}
-	return line_counts(line);
+	const Trac__Event *e = line->input->event;
+	const bool is_hand_over = e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE;
+	snprintf(r->date, sizeof r->date, "%s", device_event_day(line->input));
+	if (life_loan(l) == line->input)
+		return;
+	snprintf(r->place, sizeof r->place, "%s", recipient_name(e) ? recipient_name(e) : "");
+	if (l->data == DATA_FAILED || has_alarm(&k->query.view, l))
+		return;
+	if (!is_hand_over)
+		set_step(r, UI_PLAIN, "", life_state_label(line->state, k->visit->page.french));
+	else
+		set_step(r, UI_PLAIN, ICON("box-arrow-right"),
+			 e->made_available->to_owner ? _("Handed back")
+						     : device_hand_over_name(e->made_available));
 }
 
-/* Returns 1, 0 if the device no longer belongs in the list, or -1. */
 static int find_row(const struct lookup *k, unsigned i, struct row *r, struct fault *f)
 {
 	const struct device_table *t = k->table;
 	const struct view *v = &k->query.view;
-	*r = (struct row){ .number = i, .type = "", .way = "" };
+	*r = (struct row){ 0 };
 	for (const struct life *l = v->lives.life; l < v->lives.life + v->lives.count; l++) {
 		const struct life_line *line = t->reference ? find_line(l, t->reference[i]) : NULL;
 		if (t->reference ? !line : !life_is_meant(l, t->device[i]) || life_is_void(l))
 			continue;
-		if (line && t->kind == TABLE_LEFT && !is_last_departure(k, l, line))
-			return 0;
-		return read_row(k, l, t->device[i], r, f) < 0 ? -1 : 1;
+		const int rc = read_row(k, l, t->device[i], r, f);
+		if (line && t->kind == TABLE_LEFT)
+			read_departure(k, l, line, r);
+		return rc;
 	}
 	const struct part_life *part = parts_find(&v->parts, t->device[i]);
 	const bool is_disk = part && part->component == TRAC__COMPONENT__DISK && part->stay_count;
@@ -288,60 +274,12 @@ static int find_row(const struct lookup *k, unsigned i, struct row *r, struct fa
 			 data_state_label(data, k->visit->page.french));
 	else
 		set_step(r, part ? UI_PLAIN : UI_WARN, "", part ? _("Part") : _("Not known here"));
-	return 1;
+	return 0;
 }
 
 static const char *name_at(const struct device_table *t, unsigned i)
 {
 	return *t->device[i] || !t->reference ? t->device[i] : t->reference[i];
-}
-
-/* --- the order of departures --- */
-
-static int compare_numbers(int64_t a, int64_t b)
-{
-	return (a > b) - (a < b);
-}
-
-static int compare_texts(const char *a, const char *b)
-{
-	char one[NAME_FOLDED_SIZE], other[NAME_FOLDED_SIZE];
-	name_fold(a, one);
-	name_fold(b, other);
-	return strcmp(one, other);
-}
-
-static int compare_by(const struct device_table *t, const struct row *a, const struct row *b)
-{
-	if (strcmp(t->sort, "model") == 0)
-		return compare_texts(a->model, b->model);
-	if (strcmp(t->sort, "serial") == 0)
-		return compare_texts(name_at(t, a->number), name_at(t, b->number));
-	if (strcmp(t->sort, "memory") == 0)
-		return compare_numbers((int64_t)a->specs.memory_bytes,
-				       (int64_t)b->specs.memory_bytes);
-	if (strcmp(t->sort, "disk") == 0)
-		return compare_numbers((int64_t)a->specs.disk_bytes, (int64_t)b->specs.disk_bytes);
-	if (strcmp(t->sort, "step") == 0)
-		return compare_texts(a->step, b->step);
-	if (strcmp(t->sort, "shelf") == 0)
-		return compare_texts(a->place, b->place);
-	return strcmp(t->sort, "date") == 0 ? compare_numbers(a->date_ms, b->date_ms) : 0;
-}
-
-static int compare_rows(const void *left, const void *right, void *table)
-{
-	const struct device_table *t = table;
-	const struct row *a = left, *b = right;
-	const int order = compare_by(t, a, b);
-	return !order ? compare_numbers(a->number, b->number) : t->is_descending ? -order : order;
-}
-
-static bool is_selected(const struct device_table *t, const struct row *r)
-{
-	return t->kind != TABLE_LEFT
-	       || ((!*t->type || strcmp(t->type, r->type) == 0)
-		   && (!*t->way || strcmp(t->way, r->way) == 0));
 }
 
 /* --- output --- */
@@ -355,12 +293,9 @@ static int write_rows(struct visit *v, const struct device_table *t, row_write *
 	const char *home = v->web->c->home;
 	struct lookup k = { .visit = v, .table = t };
 	char *name[LOOKUP_LIST_MAX];
-	unsigned count = 0;
+	struct row row;
 	if (!t->count)
 		return 0;
-	struct row *row = calloc(t->count, sizeof *row);
-	if (!row)
-		return fault_set(f, FAULT_IO, "no memory");
 	for (unsigned i = 0; i < t->count; i++)
 		name[i] = (char *)name_at(t, i);
 	int rc = query_ask_list(&k.query, home, name, t->count, f);
@@ -369,17 +304,13 @@ static int write_rows(struct visit *v, const struct device_table *t, row_write *
 	if (rc == 0 && (k.db = private_open(home, PRIVATE_READ, f)) == NULL)
 		rc = -1;
 	for (unsigned i = 0; rc >= 0 && i < t->count; i++) {
-		rc = find_row(&k, i, &row[count], f);
-		count += rc > 0 && is_selected(t, &row[count]);
+		rc = find_row(&k, i, &row, f);
+		if (rc == 0)
+			write(v, t, i, &row);
 	}
-	if (t->kind == TABLE_LEFT)
-		qsort_r(row, count, sizeof *row, compare_rows, (void *)t);
-	for (unsigned i = 0; i < count; i++)
-		write(v, t, row[i].number, &row[i]);
-	free(row);
 	private_close(k.db);
 	query_clear(&k.query);
-	return rc < 0 ? -1 : (int)count;
+	return rc < 0 ? -1 : (int)t->count;
 }
 
 static const struct {
@@ -418,6 +349,12 @@ static void write_html_row(struct visit *v, const struct device_table *t, unsign
 	     cell(t->source ? t->source[i] : r->place));
 	if (titles[t->kind].due)
 		html(v, "<td>%s</td>", r->is_late ? ui_badge(UI_WARN, "", r->due) : cell(r->due));
+	char price[NUMBER_TEXT];
+	if (t->listed)
+		html(v, "<td class=\"num\">%s</td>",
+		     t->listed[i].price_cents < 0 ? "–"
+						  : euros_text((uint64_t)t->listed[i].price_cents,
+							       v->page.french, price));
 	html(v, "</tr>\n");
 }
 
@@ -456,6 +393,8 @@ int device_table_write(struct visit *v, const struct device_table *t, struct fau
 	if (titles[t->kind].due)
 		write_heading(v, t, "", t->kind == TABLE_LENT ? "due" : NULL,
 			      _(titles[t->kind].due));
+	if (t->listed)
+		write_heading(v, t, "num", NULL, _("Price"));
 	html(v, "</tr></thead>\n<tbody>\n");
 	const int rc = write_rows(v, t, write_html_row, f);
 	list_table_end(v);
@@ -465,9 +404,17 @@ int device_table_write(struct visit *v, const struct device_table *t, struct fau
 static void write_csv_row(struct visit *v, const struct device_table *t, unsigned i,
 			  const struct row *r)
 {
+	const struct stock_row *left = t->listed ? &t->listed[i] : NULL;
+	char price[NUMBER_TEXT] = "", day[TIME_TEXT];
+	if (left && left->price_cents >= 0)
+		snprintf(price, sizeof price, "%u%s%02u", (unsigned)(left->price_cents / 100),
+			 v->page.french ? "," : ".", (unsigned)(left->price_cents % 100));
+	const char *date = left ? date_text(left->since_ms, left->zone_minutes, v->page.french, day)
+				: r->date;
+	const char *more = left ? price : titles[t->kind].due ? r->due : NULL;
 	list_csv_row(v, (const char *const[]){ r->model, name_at(t, i), r->memory, r->disk, r->step,
-					       r->date, r->place,
-					       titles[t->kind].due ? r->due : NULL, NULL });
+					       date, r->place, more, left ? left->donor : NULL,
+					       NULL });
 }
 
 static struct device_table part_of(const struct device_table *t, unsigned first, unsigned most)
@@ -477,6 +424,8 @@ static struct device_table part_of(const struct device_table *t, unsigned first,
 	part.device += first;
 	if (t->reference)
 		part.reference += first;
+	if (t->listed)
+		part.listed += first;
 	if (t->remark)
 		part.remark += first;
 	return part;
@@ -487,13 +436,14 @@ static struct device_table part_of(const struct device_table *t, unsigned first,
 
 int device_table_export(struct visit *v, const struct device_table *t, struct fault *f)
 {
-	const char *due = titles[t->kind].due;
+	const char *more = t->listed ? N_("Price") : titles[t->kind].due;
 	if (!v->out.used)
 		list_csv_begin(v, _("devices.csv"),
 			       (const char *const[]){
 				       _("Model"), _("Serial no."), _("Memory"), _("Main disk"),
 				       _("Stage"), _(titles[t->kind].date),
-				       _(titles[t->kind].place), due ? _(due) : NULL, NULL });
+				       _(titles[t->kind].place), more ? _(more) : NULL,
+				       t->listed ? _("Donor") : NULL, NULL });
 	/* All parts share this connection, so that the schema is read only once. */
 	struct texts *typed = typed_open(v->web->c->home);
 	int rc = 0;

@@ -13,10 +13,11 @@
 
 static bool is_kept(const char *argument, const char *replaced)
 {
-	static const char *const kept[] = {
-		"step",  "sort", "down", "type", "memory", "disk", "shelf",
-		"stage", "lot",  "q",    "year", "show",   "day",  "way",
-	};
+	static const char *const kept[] = { "q", "year", "show", "day" };
+	for (const struct stock_filter *filter = stock_filter_table; filter->name; filter++) {
+		if (strcmp(argument, filter->name) == 0)
+			return strcmp(argument, replaced) != 0;
+	}
 	for (size_t i = 0; i < sizeof kept / sizeof *kept; i++) {
 		if (strcmp(argument, kept[i]) == 0)
 			return strcmp(argument, replaced) != 0;

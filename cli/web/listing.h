@@ -2,10 +2,11 @@
 #ifndef TRAC_WEB_LISTING_H
 #define TRAC_WEB_LISTING_H
 
+#include "cli/device/stock.h"
 #include "cli/web/ui.h"
 
 #define LIST_PAGE 25
-/* The most rows of a table: the departures that are sorted or filtered at a time. */
+/* The most devices that one form may put on the tray. */
 #define LIST_ROWS_MAX 200
 
 /* --- the pages --- */
@@ -59,8 +60,7 @@ struct device_table {
 	char *const *source;    /* TABLE_EXPECTED: the donor or lot of each device */
 	const char *sort;       /* the current order; NULL: the columns are not links */
 	bool is_descending;
-	/* tracd cannot sort or filter departures, so the table does. "" selects all. */
-	const char *type, *way;
+	const struct stock_row *listed; /* TABLE_LEFT: the departure of each device */
 };
 /* Looks the devices up, and writes their table with a check box for each. Call it inside
  * device_form_begin() and "</form>". Returns the number of rows, or -1. */

@@ -445,10 +445,8 @@ static int write_home(struct visit *v, const struct overview *o, struct fault *f
 /* /priorities is only that card, whose rows the menu counts (priorities.js). */
 static int show_home(struct visit *v, struct fault *f)
 {
-	const struct stock_query devices = { .stage = -1, .most = SHOWN_MAX, .by_step = true };
-	const struct stock_query disks = {
-		.stage = -1, .most = DISKS_MAX, .by_step = true, .disks = true
-	};
+	const struct stock_query devices = { .most = SHOWN_MAX, .by_step = true };
+	const struct stock_query disks = { .most = DISKS_MAX, .by_step = true, .disks = true };
 	const char *home = v->web->c->home;
 	struct overview o = { 0 };
 	inbox_load(&o.inbox, home, &(struct fault){ 0 }); /* the page of the inbox reports errors */

@@ -94,7 +94,7 @@ static int fill(struct visit *v, struct tray *mine, const char *what, int64_t no
 	const bool is_step = !strcmp(what, "step"), is_lot = !strcmp(what, "lot"),
 		   is_new = !strcmp(what, "unreceived");
 	const enum tray_place place = is_step || is_new ? TRAY_ON : TRAY_DUE;
-	const struct stock_query all = { .stage = -1, .most = TRAY_ITEMS_MAX };
+	const struct stock_query all = { .most = TRAY_ITEMS_MAX };
 	const struct lot_choice choice = { .lot = is_lot ? name : NULL,
 					   .donor = is_lot ? NULL : name };
 	struct stock s = { 0 };

@@ -38,12 +38,10 @@ answer_request answer_explain;
 answer_request answer_horizon;
 answer_request answer_difference;
 
-/* The devices that this workshop holds, and the lots that it has recorded events of
- * (daemon/answer/stock.c). */
-answer_request answer_stock;
+/* The lots that this workshop has recorded events of (daemon/answer/stock.c). */
 answer_request answer_lots;
-/* A page of a list of this workshop's devices (device_list.c). */
-answer_request answer_devices;
+/* A part of a list of this workshop's devices (device_list.c). */
+answer_request answer_stock;
 /* Devices by their maker, model, donor or lot, and identifiers that begin with a text or look like
  * it (daemon/answer/search.c). */
 answer_request answer_words;

@@ -1,7 +1,7 @@
 /*
- * One page of a list of this workshop's devices. Those that are here or lent come from the indexes
- * of the stock (store/derived/held_index.h), each of which is read only as far as it can contribute
- * to the page. Departures are read from the end of the log.
+ * The list of this workshop's devices and departures, for trac stock, the API and the web app. It
+ * comes from the indexes of store/derived/held_index.h, each of which is read only as far as it can
+ * contribute to the reply.
  */
 #include <stdlib.h>
 #include <string.h>
@@ -9,84 +9,100 @@
 #include "daemon/answer/answers.h"
 #include "daemon/record/derive.h"
 #include "daemon/record/private_data.h"
+#include "daemon/record/recipients.h"
 #include "daemon/record/typed.h"
-#include "proto/device/specs.h"
+#include "proto/device/here.h"
 #include "proto/device/step.h"
-#include "proto/event/erases.h"
+#include "proto/event/commune.h"
 #include "proto/event/name.h"
+#include "proto/event/recipient.h"
 #include "proto/wire/array.h"
 #include "proto/wire/unpack.h"
-#include "store/derived/catalog.h"
 #include "store/derived/held_index.h"
 #include "store/derived/named.h"
 #include "store/derived/tail.h"
 #include "store/private/placements.h"
 #include "store/private/texts.h"
 
-#define VIEWS (TRAC__DEVICE_VIEW__VIEW_REPAIR + 1)
-#define DEVICES_PAGE_MAX LOOKUP_LIST_MAX
+#define VIEW(name) TRAC__DEVICE_VIEW__VIEW_##name
+#define ORDER(name) TRAC__DEVICE_ORDER__ORDER_##name
+#define WAY(name) TRAC__WAY__WAY_##name
+#define VIEWS (VIEW(REPAIR) + 1)
+#define STAGES ((STATE_LOST + 1) * (DATA_FAILED + 1))
+#define SET(r, field, value) ((r)->has_##field = true, (r)->field = (value))
+
+/* Devices of a group in one reply. Reading their events takes about 10 ms. */
+#define PART_MAX 512
 /* Bounds the memory for sorting to about 100 MB. */
-#define DEVICES_SKIP_MAX 500000
+#define SKIP_MAX 500000
+/* Encrypted hand-overs that one request may read. Nothing is recorded in the meantime. */
+#define DECRYPTED_MAX 20000
+#define DONOR_NAMES_MAX 64
 
 struct candidate {
-	bool is_known; /* devices without the sort key come last, in both directions */
-	int64_t number;
-	char text[HELD_SORT_SIZE];
-	int64_t arrived_ms;
-	struct position since, named;
+	struct held_key key;
+	uint8_t row[DEVICE_KEY];
+};
+
+/* The first devices of the list. With by_step, failed wipes form a second group. */
+struct group {
+	unsigned count, room;
+	struct candidate *at; /* owned */
+	bool is_cut;          /* the first `keep` are sorted */
+};
+
+/* The hashes of the texts under which events may have a lot or a donor. */
+struct names {
+	unsigned count;
+	uint64_t hash[2 * DONOR_NAMES_MAX], company[2 * DONOR_NAMES_MAX];
 };
 
 struct list {
 	struct node *node;
 	struct txn *txn;
-	const Trac__DevicesRequest *asked;
+	const Trac__StockRequest *asked;
 	struct private_db *db;
 	char shelf[NAME_FOLDED_SIZE];
-	uint64_t in_view[VIEWS], total;
-	uint64_t wanted;        /* the devices that pass all filters but the shelf and lot */
-	uint64_t on_shelf;      /* those that also pass these two */
-	const char *shelf_read; /* the shelf whose devices are being taken */
-	unsigned keep;          /* the devices up to the end of the page */
-	unsigned count, room;
-	struct candidate *at; /* owned */
-	bool is_cut;          /* the first `keep` are sorted */
+	struct names lots, donors;
+	struct held_key after;
+	unsigned listed;     /* by earlier parts, of which the first has the totals */
+	unsigned skip, most; /* of this part */
+	unsigned keep;       /* one more than both, which shows that the list continues */
+	struct group group[2];
+	Trac__StockReply reply;
+	Trac__Stage stage[STAGES];
+	uint64_t in_view[VIEWS], at_step[STEPS];
+	uint64_t total, wanted; /* all devices, and those whose class passes the filters */
+	unsigned decrypted;
+	held_visit *visit_placed;
+	const char *shelf_read; /* the shelf whose devices are being read */
 	struct fault fault;
 };
 
-/* --- texts --- */
+/* --- data that the indexes lack --- */
 
-/* The identifier as it was typed; "" if the events have none. */
-static void read_device(const struct list *w, const struct candidate *c, char out[TEXT_MAX + 1])
+static Trac__Event *read_event(const struct list *w, struct position at)
 {
-	const struct position at[] = { c->named, c->since };
-	*out = '\0';
-	for (unsigned i = 0; i < 2 && !*out; i++) {
-		Trac__Event *e = at[i].log ? event_stored(w->txn, at[i]) : NULL;
-		if (e && event_device(e) && alias_is(event_device(e)))
-			texts_return_event(w->node->texts, e);
-		if (e && event_device(e))
-			snprintf(out, TEXT_MAX + 1, "%s", event_device(e));
-		unpack_free(e);
-	}
+	Trac__Event *e = at.log ? event_stored(w->txn, at) : NULL;
+	if (e && !w->asked->codes)
+		texts_return_event(w->node->texts, e);
+	return e;
 }
 
-static struct candidate candidate_of(const struct held *h)
-{
-	return (struct candidate){ .arrived_ms = h->arrived_ms,
-				   .since = h->since,
-				   .named = h->named };
-}
-
+/* Writes the normalised identifier as it was typed. */
 static void read_serial(const struct list *w, const struct held *h, char out[TEXT_MAX + 1])
 {
-	const struct candidate c = candidate_of(h);
-	char typed[TEXT_MAX + 1];
-	if (!h->has_code) {
-		memcpy(out, h->serial, sizeof h->serial);
-		return;
+	const struct position at[] = { h->named, h->since };
+	memcpy(out, h->serial, sizeof h->serial);
+	for (unsigned i = 0, found = 0; h->has_code && i < 2 && !found; i++) {
+		Trac__Event *e = at[i].log ? event_stored(w->txn, at[i]) : NULL;
+		found = e && event_device(e);
+		if (found) {
+			texts_return_event(w->node->texts, e);
+			ident_query(event_device(e), out);
+		}
+		unpack_free(e);
 	}
-	read_device(w, &c, typed);
-	ident_query(typed, out);
 }
 
 static bool open_database(struct list *w)
@@ -106,6 +122,40 @@ static struct placement read_placement(struct list *w, const struct held *h)
 	return p;
 }
 
+/* Returns the hand-over as it was typed, for unpack_free(), or NULL. */
+static Trac__Event *read_hand_over(struct list *w, const struct held *h)
+{
+	Trac__Event *typed = NULL;
+	bool is_leaving = false;
+	if (h->state != STATE_DISTRIBUTED || w->asked->codes || w->fault.code)
+		return NULL;
+	if (++w->decrypted > DECRYPTED_MAX) {
+		fault_set(
+			&w->fault, FAULT_LIMIT,
+			"this list needs the private details of too many hand-overs. Choose a shorter period");
+		return NULL;
+	}
+	Trac__Event *e = event_stored(w->txn, h->since);
+	if (e && e->id.len == EVENT_ID_SIZE)
+		recipients_read(w->node, e->id.data, &typed, &is_leaving, &w->fault);
+	unpack_free(e);
+	if (!is_leaving)
+		return typed;
+	unpack_free(typed);
+	return NULL;
+}
+
+/* Adds the mode and the price that the setting keep_prices has kept out of the log. */
+static struct held complete_way(struct list *w, const struct held *h)
+{
+	struct held whole = *h;
+	Trac__Event *typed = h->way == WAY(UNKNOWN) ? read_hand_over(w, h) : NULL;
+	if (typed)
+		held_set_way(&whole, typed);
+	unpack_free(typed);
+	return whole;
+}
+
 /* --- filters --- */
 
 static unsigned step_of(const struct held *h)
@@ -118,15 +168,15 @@ static unsigned step_of(const struct held *h)
 static unsigned views_of(const struct held *h)
 {
 	static const Trac__DeviceView of_step[STEPS] = {
-		[STEP_WIPE] = TRAC__DEVICE_VIEW__VIEW_WIPE,
-		[STEP_WORK] = TRAC__DEVICE_VIEW__VIEW_WORK,
-		[STEP_REPAIR] = TRAC__DEVICE_VIEW__VIEW_REPAIR,
-		[STEP_READY] = TRAC__DEVICE_VIEW__VIEW_READY,
+		[STEP_WIPE] = VIEW(WIPE),
+		[STEP_WORK] = VIEW(WORK),
+		[STEP_REPAIR] = VIEW(REPAIR),
+		[STEP_READY] = VIEW(READY),
 	};
-	if (h->is_lent)
-		return 1U << TRAC__DEVICE_VIEW__VIEW_LENT;
-	return 1U << TRAC__DEVICE_VIEW__VIEW_HERE | 1U << of_step[step_of(h)]
-	       | (h->state == STATE_RESERVED ? 1U << TRAC__DEVICE_VIEW__VIEW_RESERVED : 0);
+	if (h->way)
+		return 1U << VIEW(LEFT) | (h->way == WAY(LENT) ? 1U << VIEW(LENT) : 0);
+	return 1U << VIEW(HERE) | 1U << of_step[step_of(h)]
+	       | (h->state == STATE_RESERVED ? 1U << VIEW(RESERVED) : 0);
 }
 
 static Trac__DiskFilter disk_class(unsigned type)
@@ -141,13 +191,32 @@ static Trac__DiskFilter disk_class(unsigned type)
 }
 
 /* Applies the filters that depend only on the class. */
-static bool is_wanted(const struct list *w, const struct held *h)
+static bool class_matches(const struct list *w, const struct held *h)
 {
-	const Trac__DevicesRequest *q = w->asked;
-	return h->type != HELD_DISK && views_of(h) >> q->view & 1
-	       && (!q->device_type || q->device_type == h->type) && h->memory_mb >= q->memory_mb
+	const Trac__StockRequest *q = w->asked;
+	return (h->type == HELD_DISK) == q->disks && views_of(h) >> q->view & 1
+	       && (!q->has_state || q->state == h->state)
+	       && (!q->with_data || (data_is_left(h->data) && !h->in_repair))
+	       && (!q->device_type || q->device_type == h->type)
+	       && h->memory_mb / 1000 >= q->memory_gb
 	       && (!q->disk || q->disk == disk_class(h->disk_type))
-	       && (!q->has_state || q->state == h->state);
+	       && (!q->way || q->way == h->way || (h->way == WAY(UNKNOWN) && !q->codes))
+	       && (!q->shelf || !h->way);
+}
+
+static bool is_in_period(const Trac__StockRequest *q, const struct held *h)
+{
+	return (!q->has_from_ms || h->since_ms >= q->from_ms)
+	       && (!q->has_before_ms || h->since_ms < q->before_ms);
+}
+
+static bool has_name(const struct names *n, uint64_t hash)
+{
+	for (unsigned i = 0; i < n->count; i++) {
+		if (n->hash[i] == hash)
+			return true;
+	}
+	return !n->count;
 }
 
 static bool is_asked_shelf(const struct list *w, const char *shelf)
@@ -157,181 +226,292 @@ static bool is_asked_shelf(const struct list *w, const char *shelf)
 	return *shelf && strcmp(folded, w->shelf) == 0;
 }
 
+static bool device_matches(struct list *w, const struct held *h)
+{
+	if (!class_matches(w, h) || !is_in_period(w->asked, h) || !has_name(&w->lots, h->lot_hash)
+	    || !(has_name(&w->donors, h->donor_hash) || has_name(&w->donors, h->company_hash)))
+		return false;
+	if (!w->asked->shelf)
+		return true;
+	const struct placement p = read_placement(w, h);
+	return is_asked_shelf(w, p.shelf);
+}
+
 /* --- order --- */
 
-static void set_text(struct candidate *c, const char *text)
+static enum held_order index_of(Trac__DeviceOrder order)
 {
-	snprintf(c->text, sizeof c->text, "%.*s", HELD_SORT_SIZE - 1, text);
-	c->is_known = *text;
+	return order == ORDER(SINCE)    ? HELD_BY_SINCE
+	       : order == ORDER(MODEL)  ? HELD_BY_MODEL
+	       : order == ORDER(DISK)   ? HELD_BY_DISK
+	       : order == ORDER(SERIAL) ? HELD_BY_SERIAL
+					: HELD_BY_ARRIVAL;
 }
 
-static void set_folded(struct candidate *c, const char *text)
+/* Each number is preceded by its length, so that B2 comes before B10. */
+static void set_text(struct held_key *k, const char *text)
 {
 	char folded[NAME_FOLDED_SIZE];
+	size_t used = 0, digits = 0;
 	name_fold(text, folded);
-	set_text(c, folded);
-	c->is_known = *text;
-}
-
-static void set_key(struct list *w, const struct held *h, struct candidate *c)
-{
-	const Trac__DeviceOrder order = w->asked->order;
-	char serial[TEXT_MAX + 1];
-	c->is_known = true;
-	if (order == TRAC__DEVICE_ORDER__ORDER_DATE) {
-		c->number = h->arrived_ms;
-	} else if (order == TRAC__DEVICE_ORDER__ORDER_STEP) {
-		c->number = h->data == DATA_FAILED ? -1 : (int)(step_of(h) << 8 | h->state);
-	} else if (order == TRAC__DEVICE_ORDER__ORDER_MEMORY) {
-		c->number = h->memory_mb;
-		c->is_known = h->memory_mb;
-	} else if (order == TRAC__DEVICE_ORDER__ORDER_DISK) {
-		c->number = h->disk_mb;
-		c->is_known = held_knows_disk(h);
-	} else if (order == TRAC__DEVICE_ORDER__ORDER_MODEL) {
-		set_text(c, h->model);
-	} else if (order == TRAC__DEVICE_ORDER__ORDER_SERIAL) {
-		read_serial(w, h, serial);
-		set_text(c, serial);
-	} else {
-		const struct placement p = read_placement(w, h);
-		set_folded(c, order == TRAC__DEVICE_ORDER__ORDER_DUE ? p.due : p.shelf);
+	k->lacks_value = !*text;
+	for (const char *at = folded; *at && used + 2 < sizeof k->value; at++) {
+		const size_t run = strspn(at, "0123456789");
+		if (run && !digits)
+			k->value[used++] = (uint8_t)('0' + (run < 40 ? run : 40));
+		digits = run;
+		k->value[used++] = (uint8_t)*at;
 	}
 }
 
-static int compare_keys(const struct list *w, const struct candidate *a, const struct candidate *b)
+static struct held_key key_of(struct list *w, const struct held *h)
 {
-	if (a->is_known != b->is_known)
-		return a->is_known ? -1 : 1;
-	int order = (a->number > b->number) - (a->number < b->number);
-	if (!order)
-		order = w->asked->order == TRAC__DEVICE_ORDER__ORDER_SHELF
-				? strverscmp(a->text, b->text)
-				: strcmp(a->text, b->text);
-	return w->asked->descending ? (order < 0) - (order > 0) : order;
+	const Trac__DeviceOrder order = w->asked->order;
+	struct held_key k = held_key_of(index_of(order), h);
+	if (order == ORDER(STEP) && h->way) {
+		put_u32(k.value, h->way << 8 | h->state);
+	} else if (order == ORDER(STEP)) {
+		put_u32(k.value, h->data == DATA_FAILED ? 0 : (step_of(h) + 1) << 8 | h->state);
+	} else if (order == ORDER(MEMORY)) {
+		put_u32(k.value, h->memory_mb);
+		k.lacks_value = !h->memory_mb;
+	} else if (order == ORDER(SERIAL) && h->has_code && !w->asked->codes) {
+		struct held typed = *h;
+		read_serial(w, h, typed.serial);
+		k = held_key_of(HELD_BY_SERIAL, &typed);
+	} else if (order == ORDER(SHELF) && h->way) {
+		Trac__Event *e = read_hand_over(w, h);
+		set_text(&k, e && recipient_name(e) ? recipient_name(e) : "");
+		unpack_free(e);
+	} else if (order >= ORDER(SHELF)) {
+		const struct placement p = read_placement(w, h);
+		set_text(&k, order == ORDER(DUE) ? p.due : p.shelf);
+	}
+	return k;
 }
 
-/* Within a class, this is the order of its index. */
-static int compare_candidates(const void *left, const void *right, void *list)
+/* Devices without the value come last, in both directions. */
+static int compare_values(const struct list *w, const struct held_key *a, const struct held_key *b)
 {
-	const struct candidate *a = left, *b = right;
+	if (a->lacks_value != b->lacks_value)
+		return a->lacks_value ? 1 : -1;
+	return w->asked->descending ? memcmp(b->value, a->value, sizeof a->value)
+				    : memcmp(a->value, b->value, sizeof a->value);
+}
+
+static int compare_keys(const void *left, const void *right, void *list)
+{
+	const struct held_key *a = left, *b = right;
 	const struct list *w = list;
-	const int by_key = compare_keys(w, a, b);
-	if (by_key)
-		return by_key;
-	const int order = a->arrived_ms != b->arrived_ms ? (a->arrived_ms < b->arrived_ms ? -1 : 1)
-							 : position_compare(&a->since, &b->since);
-	return w->asked->descending ? -order : order;
+	const int by_value = compare_values(w, a, b);
+	if (by_value)
+		return by_value;
+	return w->asked->descending ? memcmp(b->place, a->place, sizeof a->place)
+				    : memcmp(a->place, b->place, sizeof a->place);
 }
 
-static void sort_and_cut(struct list *w)
+static void sort_and_cut(struct list *w, struct group *g)
 {
-	if (w->count > 1)
-		qsort_r(w->at, w->count, sizeof *w->at, compare_candidates, w);
-	w->is_cut = w->count >= w->keep;
-	w->count = w->is_cut ? w->keep : w->count;
+	if (g->count > 1)
+		qsort_r(g->at, g->count, sizeof *g->at, compare_keys, w);
+	g->is_cut = g->count >= w->keep;
+	g->count = g->is_cut ? w->keep : g->count;
 }
 
-static void add_candidate(struct list *w, const struct candidate *c)
+static void fail_memory(struct list *w)
 {
-	if (ARRAY_MORE(w->at, w->count, w->room))
-		w->at[w->count++] = *c;
-	else
-		fault_set(&w->fault, FAULT_FULL, "not enough memory for the list of devices");
+	fault_set(&w->fault, FAULT_FULL, "not enough memory for the list of devices");
 }
 
-/* Returns false if the device comes after the page. */
+/* Returns false if the device comes after this part. */
 static bool offer(void *ctx, const struct held *h)
 {
 	struct list *w = ctx;
-	struct candidate c = candidate_of(h);
-	set_key(w, h, &c);
-	if (w->is_cut && compare_candidates(&c, &w->at[w->keep - 1], w) > 0)
+	struct group *g = &w->group[w->asked->by_step && h->data == DATA_FAILED];
+	struct candidate c = { .key = key_of(w, h) };
+	if (w->asked->has_after && compare_keys(&c.key, &w->after, w) <= 0)
+		return true;
+	if (g->is_cut && compare_keys(&c.key, &g->at[w->keep - 1].key, w) > 0)
 		return false;
-	add_candidate(w, &c);
-	if (w->count / 2 >= w->keep)
-		sort_and_cut(w);
+	memcpy(c.row, h->row, sizeof c.row);
+	if (ARRAY_MORE(g->at, g->count, g->room))
+		g->at[g->count++] = c;
+	else
+		fail_memory(w);
+	if (g->count / 2 >= w->keep)
+		sort_and_cut(w, g);
 	return !w->fault.code;
+}
+
+/* --- totals --- */
+
+static void add_totals(struct list *w, const struct held *class, uint64_t count, uint64_t cents)
+{
+	Trac__StockReply *r = &w->reply;
+	if (w->listed)
+		return;
+	r->found += count;
+	w->at_step[step_of(class)] += count;
+	r->failed += class->data == DATA_FAILED ? count : 0;
+	r->unreceived += class->unreceived ? count : 0;
+	r->sold += class->way == WAY(SOLD) ? count : 0;
+	r->price_cents += cents;
+	if (class->way == WAY(UNKNOWN) || (class->way == WAY(SOLD) && !class->has_price))
+		r->unpriced += count;
+}
+
+static bool note_oldest(void *ctx, const struct held *h)
+{
+	Trac__Stage *s = ctx;
+	if (!s->has_oldest_ms || h->since_ms < s->oldest_ms)
+		SET(s, oldest_ms, h->since_ms);
+	return false;
+}
+
+static void count_class(void *ctx, const struct held *class, uint64_t count, uint64_t cents)
+{
+	struct list *w = ctx;
+	Trac__Stage *s = &w->stage[class->state * (DATA_FAILED + 1) + class->data];
+	(void)cents;
+	w->total += count;
+	w->wanted += class_matches(w, class) ? count : 0;
+	if (w->listed || (class->type == HELD_DISK) != w->asked->disks)
+		return;
+	for (unsigned i = 0; i < VIEWS; i++)
+		w->in_view[i] += views_of(class) >> i & 1 ? count : 0;
+	if (class->way)
+		return;
+	held_walk(w->txn, &(struct held_range){ .like = class }, note_oldest, s);
+	SET(s, state, class->state);
+	SET(s, data, class->data);
+	SET(s, count, s->count + count);
+	SET(s, in_repair, s->in_repair + (class->in_repair ? count : 0));
 }
 
 /* --- choosing the devices --- */
 
-/* Whether the indexes of the classes cannot filter or sort the list. */
-static bool needs_identifier(const Trac__DevicesRequest *q)
-{
-	return q->shelf || q->order == TRAC__DEVICE_ORDER__ORDER_SERIAL
-	       || q->order >= TRAC__DEVICE_ORDER__ORDER_SHELF;
-}
-
-/* Whether to read all wanted devices, rather than to pick them from an index of the whole stock,
- * where a page has keep * total / wanted rows. Due dates have no index. */
-static bool reads_all(const struct list *w)
-{
-	return w->wanted * w->wanted <= w->keep * w->total
-	       || (w->asked->order > TRAC__DEVICE_ORDER__ORDER_SHELF && !w->asked->shelf);
-}
-
-static void count_class(void *ctx, const struct held *class, uint64_t count)
+/* Filters, counts and offers a device that comes in any order. Past the limit for decryption, a
+ * price counts as unknown, unless a filter depends on the mode. */
+static bool take_device(void *ctx, const struct held *h)
 {
 	struct list *w = ctx;
-	const unsigned views = class->type == HELD_DISK ? 0 : views_of(class);
-	for (unsigned i = 0; i < VIEWS; i++)
-		w->in_view[i] += views >> i & 1 ? count : 0;
-	w->total += count;
-	w->wanted += is_wanted(w, class) ? count : 0;
-}
-
-static bool take_unsorted(void *ctx, const struct held *h)
-{
-	struct list *w = ctx;
-	const struct placement p = w->asked->shelf ? read_placement(w, h) : (struct placement){ 0 };
-	if (!w->asked->shelf || is_asked_shelf(w, p.shelf)) {
-		w->on_shelf++;
+	if (!device_matches(w, h))
+		return !w->fault.code;
+	const bool needs_way = w->asked->way || (!w->listed && w->decrypted < DECRYPTED_MAX / 2);
+	const struct held whole = needs_way ? complete_way(w, h) : *h;
+	if (!w->asked->way || w->asked->way == whole.way) {
+		add_totals(w, &whole, 1, whole.price_cents);
 		offer(w, h);
 	}
 	return !w->fault.code;
 }
 
+static bool take_until_end(void *ctx, const struct held *h)
+{
+	const struct list *w = ctx;
+	return (!w->asked->has_before_ms || h->since_ms < w->asked->before_ms)
+	       && take_device(ctx, h);
+}
+
+/* Reads all devices of a range whose time is in the period. */
+static void scan(struct list *w, enum held_order order, const struct held *like)
+{
+	const struct held_key start = held_key_of(order,
+						  &(struct held){ .since_ms = w->asked->from_ms });
+	const struct held_range range = { order, like,
+					  .after = w->asked->has_from_ms ? &start : NULL };
+	held_walk(w->txn, &range, take_until_end, w);
+}
+
+/* Visits a class in the order of the list, from the cursor on. */
 static void walk_class(struct list *w, const struct held *class, held_visit *visit)
 {
 	const Trac__DeviceOrder order = w->asked->order;
-	const struct held_range range = {
-		.order = order == TRAC__DEVICE_ORDER__ORDER_MODEL  ? HELD_BY_MODEL
-			 : order == TRAC__DEVICE_ORDER__ORDER_DISK ? HELD_BY_DISK
-								   : HELD_BY_ARRIVAL,
-		.like = class,
-		.is_descending = w->asked->descending,
-	};
-	if (is_wanted(w, class))
+	struct held_range range = { index_of(order), class, w->asked->descending, NULL };
+	struct held_key after = w->after;
+	int side = 0; /* of the cursor, if the whole class has one value */
+	if (order == ORDER(MEMORY) || order == ORDER(STEP) || order == ORDER(SHELF)) {
+		const struct held_key of_class = order == ORDER(SHELF)
+							 ? (struct held_key){ .lacks_value = 1 }
+							 : key_of(w, class);
+		side = compare_values(w, &of_class, &after);
+		after.lacks_value = 0;
+	}
+	range.after = w->asked->has_after && side == 0 ? &after : NULL;
+	if (!w->asked->has_after || side >= 0)
 		held_walk(w->txn, &range, visit, w);
 }
 
-/* No index has the identifiers that stay at the workshop, so their classes are read whole. */
-static void take_class(void *ctx, const struct held *class, uint64_t count)
+static bool has_period(const Trac__StockRequest *q)
+{
+	return q->has_from_ms || q->has_before_ms;
+}
+
+/* Whether the list needs an index that covers all classes: that of identifiers, or of shelves. */
+static bool needs_identifier(const Trac__StockRequest *q)
+{
+	return q->shelf || q->order == ORDER(SERIAL) || q->order >= ORDER(SHELF);
+}
+
+/* Whether no index can filter and sort this class. An index of all classes helps only if the
+ * wanted devices are frequent in it: a part then takes keep * total / wanted rows. */
+static bool needs_scan(const struct list *w, const struct held *class)
+{
+	const Trac__StockRequest *q = w->asked;
+	if (class->way == WAY(UNKNOWN) && !q->codes)
+		return true;
+	if (has_period(q))
+		return q->order != ORDER(SINCE) || q->descending || q->has_from_ms || class->way
+		       || q->shelf;
+	return needs_identifier(q)
+	       && (class->has_code || w->wanted * w->wanted <= w->keep * w->total
+		   || (!q->shelf && q->order >= ORDER(SHELF)
+		       && (class->way || q->order == ORDER(DUE))));
+}
+
+static bool offer_until_end(void *ctx, const struct held *h)
+{
+	const struct list *w = ctx;
+	return is_in_period(w->asked, h) && offer(ctx, h);
+}
+
+static void take_class(void *ctx, const struct held *class, uint64_t count, uint64_t cents)
 {
 	struct list *w = ctx;
-	(void)count;
-	if (!needs_identifier(w->asked))
-		walk_class(w, class, offer);
-	else if (class->has_code || reads_all(w))
-		walk_class(w, class, take_unsorted);
+	const Trac__StockRequest *q = w->asked;
+	if (!class_matches(w, class))
+		return;
+	if (needs_scan(w, class)) {
+		scan(w, HELD_BY_SINCE, class);
+		return;
+	}
+	if (q->has_before_ms && !w->listed)
+		count -= held_count_from(w->txn, class, q->before_ms);
+	if (!q->shelf)
+		add_totals(w, class, count, cents);
+	if (!needs_identifier(q))
+		walk_class(w, class, offer_until_end);
+}
+
+/* Whether take_class() has left the device to an index of all classes. */
+static bool is_left_over(const struct list *w, const struct held *h)
+{
+	return class_matches(w, h) && !needs_scan(w, h);
 }
 
 static bool take_by_serial(void *ctx, const struct held *h)
 {
-	return h->has_code || !is_wanted(ctx, h) || offer(ctx, h);
+	return !is_left_over(ctx, h) || offer(ctx, h);
 }
 
 static bool take_if_still_there(void *ctx, const struct held *h)
 {
 	struct list *w = ctx;
-	if (h->has_code || !is_wanted(w, h))
+	if (!is_left_over(w, h))
 		return true;
 	const struct placement p = read_placement(w, h);
-	if (strcmp(p.shelf, w->shelf_read) == 0) {
-		w->on_shelf++;
-		offer(w, h);
-	}
+	if (strcmp(p.shelf, w->shelf_read) == 0)
+		w->visit_placed(w, h);
 	return !w->fault.code;
 }
 
@@ -341,24 +521,24 @@ static void take_placed(void *ctx, const char *device)
 	held_each_named(w->txn, device, take_if_still_there, w);
 }
 
-/* Whether a device on this shelf, or on none, can be on the page of a list by shelf. */
-static bool may_be_on_page(struct list *w, const char *shelf)
+/* Whether a device on this shelf, or on none, can be in this part of a list by shelf. */
+static bool may_be_in_part(const struct list *w, const char *shelf)
 {
-	struct candidate c = { 0 };
-	set_folded(&c, shelf);
-	return !w->is_cut || compare_keys(w, &c, &w->at[w->keep - 1]) <= 0;
+	struct held_key k = { 0 };
+	set_text(&k, shelf);
+	return !w->group->is_cut || compare_values(w, &k, &w->group->at[w->keep - 1].key) <= 0;
 }
 
 static void take_shelf(void *ctx, const char *shelf)
 {
 	struct list *w = ctx;
 	if (w->fault.code
-	    || !(w->asked->shelf ? is_asked_shelf(w, shelf) : may_be_on_page(w, shelf)))
+	    || !(w->asked->shelf ? is_asked_shelf(w, shelf) : may_be_in_part(w, shelf)))
 		return;
 	w->shelf_read = shelf;
 	placements_each_ever_on(w->db, shelf, take_placed, w, &w->fault);
-	if (w->count >= w->keep)
-		sort_and_cut(w);
+	if (w->group->count >= w->keep)
+		sort_and_cut(w, w->group);
 }
 
 static bool take_if_unshelved(void *ctx, const struct held *h)
@@ -367,176 +547,231 @@ static bool take_if_unshelved(void *ctx, const struct held *h)
 	return *p.shelf || offer(ctx, h);
 }
 
-static void take_unshelved(void *ctx, const struct held *class, uint64_t count)
+static void take_unshelved(void *ctx, const struct held *class, uint64_t count, uint64_t cents)
 {
 	(void)count;
-	if (!class->has_code)
+	(void)cents;
+	if (is_left_over(ctx, class))
 		walk_class(ctx, class, take_if_unshelved);
 }
 
-struct lot_search {
-	struct list *list;
-	uint64_t hash;
-};
-
-static void take_class_of_lot(void *ctx, const struct held *class, uint64_t count)
+static void scan_names(struct list *w, enum held_order order, const uint64_t *hash, unsigned count)
 {
-	const struct lot_search *s = ctx;
-	struct held like = *class;
-	const struct held_range range = { .order = HELD_BY_LOT, .like = &like };
-	(void)count;
-	like.lot_hash = s->hash;
-	if (is_wanted(s->list, class))
-		held_walk(s->list->txn, &range, take_unsorted, s->list);
-}
-
-/* Reads the whole lot. Its events contain either its name or a code for that name. */
-static void take_lot(struct list *w, const char *lot)
-{
-	const uint64_t of_name = held_hash_lot(lot);
-	struct alias code;
-	const uint64_t of_code = typed_code(w->node, lot, &code) ? held_hash_lot(code.text)
-								 : of_name;
-	held_each_class(w->txn, take_class_of_lot, &(struct lot_search){ w, of_name });
-	if (of_code != of_name)
-		held_each_class(w->txn, take_class_of_lot, &(struct lot_search){ w, of_code });
+	for (unsigned i = 0; i < count; i++) {
+		unsigned first = 0;
+		while (hash[first] != hash[i])
+			first++;
+		if (first == i)
+			scan(w, order,
+			     &(struct held){ .lot_hash = hash[i], .company_hash = hash[i] });
+	}
 }
 
 static void choose_devices(struct list *w)
 {
-	const Trac__DevicesRequest *q = w->asked;
-	const struct held_range by_serial = { HELD_BY_SERIAL, .is_descending = q->descending };
+	const Trac__StockRequest *q = w->asked;
+	const struct held_range by_serial = { HELD_BY_SERIAL, NULL, q->descending,
+					      q->has_after ? &w->after : NULL };
 	held_each_class(w->txn, count_class, w);
-	if (q->lot) {
-		take_lot(w, q->lot);
+	if (q->lot)
+		scan_names(w, HELD_BY_LOT, w->lots.hash, w->lots.count);
+	else if (q->n_donor)
+		scan_names(w, HELD_BY_DONOR, w->donors.company, w->donors.count);
+	else
+		held_each_class(w->txn, take_class, w);
+	if (q->lot || q->n_donor || !needs_identifier(q) || has_period(q)
+	    || w->wanted * w->wanted <= w->keep * w->total)
 		return;
-	}
-	held_each_class(w->txn, take_class, w);
-	if (!needs_identifier(q) || reads_all(w))
-		return;
-	if (!q->shelf && q->order == TRAC__DEVICE_ORDER__ORDER_SERIAL) {
+	if (!q->shelf && q->order == ORDER(SERIAL)) {
 		held_walk(w->txn, &by_serial, take_by_serial, w);
 		return;
 	}
+	if (!q->shelf && q->order == ORDER(DUE))
+		return;
+	w->visit_placed = q->shelf ? take_device : offer;
 	if (open_database(w))
 		placements_each_shelf(w->db, q->descending, take_shelf, w, &w->fault);
-	if (!q->shelf && may_be_on_page(w, ""))
+	if (!q->shelf && may_be_in_part(w, ""))
 		held_each_class(w->txn, take_unshelved, w);
-}
-
-/* --- departures --- */
-
-static bool is_own_log(void *ctx, uint32_t log)
-{
-	const struct list *w = ctx;
-	const struct member *m = log_author(w->node->registry, w->txn, log);
-	return log == w->node->own || (m && strcmp(m->name, w->node->settings.member) == 0);
-}
-
-static bool choose_all(void *ctx, const struct catalog_page *page, bool chosen[CATALOG_PAGE])
-{
-	(void)ctx;
-	(void)page;
-	memset(chosen, true, CATALOG_PAGE);
-	return true;
-}
-
-static bool is_departure(const Trac__Event *e)
-{
-	return e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE
-	       || e->body_case == TRAC__EVENT__BODY_TRANSFER_SENT
-	       || e->body_case == TRAC__EVENT__BODY_WEEE_HANDED_OVER
-	       || e->body_case == TRAC__EVENT__BODY_DISMANTLED
-	       || e->body_case == TRAC__EVENT__BODY_INTAKE_REFUSED
-	       || e->body_case == TRAC__EVENT__BODY_LOST;
-}
-
-/* Returns the position before which the next request continues; log 0: there is none. */
-static struct position find_departures(struct list *w)
-{
-	const Trac__DevicesRequest *q = w->asked;
-	struct catalog_walk walk = {
-		.txn = w->txn,
-		.before = { q->has_log ? q->log : UINT32_MAX, q->has_log ? q->before : UINT64_MAX },
-		.wants_log = is_own_log,
-		.choose = choose_all,
-		.ctx = w,
-	};
-	struct position at;
-	while (w->count < w->keep && !w->fault.code && catalog_previous(&walk, &at)) {
-		Trac__Event *e = event_stored(w->txn, at);
-		if (e && is_departure(e) && event_device(e))
-			add_candidate(w, &(struct candidate){ .since = at });
-		unpack_free(e);
-	}
-	return walk.before;
 }
 
 /* --- the reply --- */
 
-static int write_reply(struct list *w, struct position next, struct buffer *b, struct fault *f)
+/* A row of the reply, and the owners of its texts. */
+struct reply_row {
+	Trac__Held row;
+	Trac__Event *since, *named, *lot, *donor;
+	char reference[REFERENCE_MAX], disk[TEXT_MAX + 1];
+};
+
+static void fill_row(struct list *w, const struct held *stored, struct reply_row *o)
 {
-	Trac__DevicesReply reply = TRAC__DEVICES_REPLY__INIT;
-	char *device[DEVICES_PAGE_MAX], *reference[DEVICES_PAGE_MAX];
-	struct {
-		char device[TEXT_MAX + 1], reference[REFERENCE_MAX];
-	} *text = calloc(w->asked->most, sizeof *text);
-	if (!text)
-		return fault_set(f, FAULT_FULL, "not enough memory for the list of devices");
-	for (unsigned i = w->asked->skip, n = 0; i < w->count; i++, n++) {
-		read_device(w, &w->at[i], text[n].device);
-		reference_write(w->txn, w->at[i].since, text[n].reference);
-		device[reply.n_device++] = text[n].device;
-		reference[reply.n_reference++] = text[n].reference;
+	const struct held whole = complete_way(w, stored), *h = &whole;
+	Trac__Held *r = &o->row;
+	const char *brand = NULL, *model = NULL;
+	trac__held__init(r);
+	o->since = read_event(w, h->since);
+	o->named = read_event(w, h->named);
+	o->lot = read_event(w, h->lot);
+	o->donor = h->way ? read_event(w, h->donor) : NULL;
+	reference_write(w->txn, h->since, o->reference);
+	r->reference = o->reference;
+	SET(r, state, h->state);
+	SET(r, data, h->data);
+	if (h->type != HELD_DISK)
+		SET(r, device_type, h->type);
+	SET(r, time_ms, o->since ? o->since->time_ms : h->since_ms);
+	SET(r, unreceived, h->unreceived);
+	SET(r, in_repair, h->in_repair);
+	SET(r, locked, h->is_locked);
+	SET(r, broken, h->is_broken);
+	SET(r, way, h->way);
+	if (h->has_price)
+		SET(r, price_cents, h->price_cents);
+	if (o->since)
+		SET(r, zone_minutes, event_zone(o->since));
+	if (o->named)
+		event_model(o->named, &brand, &model);
+	r->brand = (char *)brand;
+	r->model = (char *)model;
+	r->lot = o->lot ? o->lot->lot : NULL;
+	r->donor = o->donor ? (char *)event_donor(o->donor) : NULL;
+	r->device = o->named ? event_device(o->named) : NULL;
+	if (!r->device && o->since)
+		r->device = event_device(o->since);
+	if (*h->disk)
+		r->device = memcpy(o->disk, h->disk, sizeof o->disk);
+}
+
+/* A cursor is the key of the last device; for the default order, only its place. Between the parts
+ * of one list, the number of devices listed so far follows. */
+static size_t cursor_size(const Trac__StockRequest *q)
+{
+	return q->order == ORDER(SINCE) ? HELD_PLACE_SIZE : sizeof(struct held_key);
+}
+
+static void set_cursor(struct list *w, uint8_t cursor[sizeof(struct held_key) + 4])
+{
+	const size_t size = cursor_size(w->asked);
+	const unsigned listed = w->listed + w->most;
+	if (w->asked->by_step || !w->most || w->group->count < w->keep)
+		return;
+	memcpy(cursor, &w->group->at[w->keep - 2].key, size);
+	put_u32(cursor + size, listed);
+	if (listed < w->asked->most)
+		SET(&w->reply, next, ((ProtobufCBinaryData){ size + 4, cursor }));
+	else
+		SET(&w->reply, rest, ((ProtobufCBinaryData){ size, cursor }));
+}
+
+static void read_group(struct list *w, struct group *g, struct reply_row *row)
+{
+	Trac__StockReply *r = &w->reply;
+	struct held h;
+	sort_and_cut(w, g);
+	for (unsigned i = w->skip; i < g->count && i + 1 < w->keep; i++) {
+		const uint8_t *end = g->at[i].key.place + HELD_PLACE_SIZE;
+		if (!held_get(w->txn, g->at[i].row, (unsigned)end[-2] << 8 | end[-1], &h))
+			return;
+		fill_row(w, &h, &row[r->n_held]);
+		r->held[r->n_held] = &row[r->n_held].row;
+		r->n_held++;
 	}
-	reply.device = device;
-	reply.reference = reference;
-	reply.in_view = w->in_view;
-	reply.n_in_view = VIEWS;
-	reply.has_found = true;
-	reply.found = w->asked->shelf || w->asked->lot ? w->on_shelf : w->wanted;
-	reply.has_next_log = reply.has_next_before = next.log > 0;
-	reply.next_log = next.log;
-	reply.next_before = next.index;
-	reply_body(TRAC__REPLY__BODY_DEVICES, &reply, b);
-	free(text);
+}
+
+static void write_reply(struct list *w, struct buffer *b)
+{
+	Trac__StockReply *r = &w->reply;
+	Trac__Stage *stage[STAGES];
+	Trac__Held *held[2 * PART_MAX];
+	uint8_t cursor[sizeof(struct held_key) + 4];
+	struct reply_row *row = calloc(2 * w->most + 1, sizeof *row);
+	if (!row) {
+		fail_memory(w);
+		return;
+	}
+	r->held = held;
+	r->stage = stage;
+	w->decrypted = 0;
+	read_group(w, &w->group[1], row);
+	read_group(w, &w->group[0], row);
+	set_cursor(w, cursor);
+	for (unsigned i = 0; i < STAGES; i++) {
+		if (w->stage[i].has_count)
+			stage[r->n_stage++] = &w->stage[i];
+	}
+	r->at_step = w->at_step;
+	r->n_at_step = STEPS;
+	r->in_view = w->in_view;
+	r->n_in_view = VIEWS;
+	r->has_found = r->has_failed = r->has_unreceived = true;
+	r->has_sold = r->has_price_cents = r->has_unpriced = true;
+	if (held_check_read(w->txn, &w->fault) == 0 && !w->fault.code)
+		reply_body(TRAC__REPLY__BODY_STOCK, r, b);
+	for (size_t i = 0; i < r->n_held; i++) {
+		unpack_free(row[i].since);
+		unpack_free(row[i].named);
+		unpack_free(row[i].lot);
+		unpack_free(row[i].donor);
+	}
+	*r = (Trac__StockReply)TRAC__STOCK_REPLY__INIT;
+	free(row);
+}
+
+/* --- the request --- */
+
+static void add_name(const struct list *w, struct names *n, const char *text)
+{
+	struct alias code;
+	n->company[n->count] = held_hash_company(text);
+	n->hash[n->count++] = held_hash_name(text);
+	if (!typed_code(w->node, text, &code))
+		return;
+	n->company[n->count] = n->hash[n->count] = held_hash_name(code.text);
+	n->count++;
+}
+
+static int read_request(struct list *w)
+{
+	const Trac__StockRequest *q = w->asked;
+	const size_t size = cursor_size(q);
+	if ((unsigned)q->view >= VIEWS || (unsigned)q->order > ORDER(DUE) || q->skip > SKIP_MAX
+	    || q->n_donor > DONOR_NAMES_MAX)
+		return fault_set(&w->fault, FAULT_INPUT,
+				 "this page of the list does not exist. Return to the first page");
+	if (q->has_after && q->after.len != size && q->after.len != size + 4)
+		return fault_set(&w->fault, FAULT_INPUT,
+				 "the requested position in the stock list is invalid");
+	if (q->has_after)
+		memcpy(&w->after, q->after.data, size);
+	w->listed = q->has_after && q->after.len > size ? get_u32(q->after.data + size) : 0;
+	w->skip = q->has_after ? 0 : q->skip;
+	w->most = q->most > w->listed ? q->most - w->listed : 0;
+	w->most = w->most < PART_MAX ? w->most : PART_MAX;
+	w->keep = w->skip + w->most + 1;
+	name_fold(q->shelf ? q->shelf : "", w->shelf);
+	if (q->lot)
+		add_name(w, &w->lots, q->lot);
+	for (size_t i = 0; i < q->n_donor; i++)
+		add_name(w, &w->donors, q->donor[i]);
 	return 0;
 }
 
-static int answer(struct list *w, struct buffer *b, struct fault *f)
+void answer_stock(struct node *n, const Trac__Request *request, struct buffer *b)
 {
-	struct position next = { 0 };
-	choose_devices(w);
-	if (held_check_read(w->txn, f) < 0)
-		return -1;
-	sort_and_cut(w);
-	if (w->asked->view == TRAC__DEVICE_VIEW__VIEW_LEFT)
-		next = find_departures(w);
-	if (!w->fault.code)
-		return write_reply(w, next, b, f);
-	*f = w->fault;
-	return -1;
-}
-
-void answer_devices(struct node *n, const Trac__Request *request, struct buffer *b)
-{
-	const Trac__DevicesRequest *q = request->devices;
-	struct list w = { .node = n, .asked = q, .keep = q->skip + q->most };
-	struct fault f = { 0 };
-	int rc = -1;
-	name_fold(q->shelf ? q->shelf : "", w.shelf);
-	if ((unsigned)q->view >= VIEWS || !q->most || q->most > DEVICES_PAGE_MAX
-	    || q->skip > DEVICES_SKIP_MAX) {
-		fault_set(&f, FAULT_INPUT,
-			  "this page of the list does not exist. Return to the "
-			  "first page");
-	} else if (derive_now(n, &f) == 0 && (w.txn = txn_begin(n->store, false, &f)) != NULL) {
+	struct list w = { .node = n, .asked = request->stock, .reply = TRAC__STOCK_REPLY__INIT };
+	for (unsigned i = 0; i < STAGES; i++)
+		trac__stage__init(&w.stage[i]);
+	if (read_request(&w) == 0 && derive_now(n, &w.fault) == 0
+	    && (w.txn = txn_begin(n->store, false, &w.fault)) != NULL) {
 		private_data_hold(n);
-		rc = answer(&w, b, &f);
+		choose_devices(&w);
+		write_reply(&w, b);
 		private_data_unhold(n);
 		txn_abort(w.txn);
 	}
-	if (rc < 0)
-		reply_refusal(&f, b);
-	free(w.at);
+	if (w.fault.code)
+		reply_refusal(&w.fault, b);
+	free(w.group[0].at);
+	free(w.group[1].at);
 }

@@ -77,7 +77,6 @@ static const struct {
 	{ TRAC__REQUEST__BODY_EXPLAIN, answer_explain },
 	{ TRAC__REQUEST__BODY_STOCK, answer_stock },
 	{ TRAC__REQUEST__BODY_LOTS, answer_lots },
-	{ TRAC__REQUEST__BODY_DEVICES, answer_devices },
 	{ TRAC__REQUEST__BODY_WORDS, answer_words },
 	{ TRAC__REQUEST__BODY_HORIZON, answer_horizon },
 	{ TRAC__REQUEST__BODY_DIFFERENCE, answer_difference },

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "proto/device/here.h"
+#include "proto/event/keys.h"
 #include "proto/ident/form.h"
 
 static uint64_t find_memory(const struct life *l)
@@ -87,6 +88,58 @@ const struct life_input *life_loan(const struct life *l)
 		const Trac__Mode mode = e->made_available->mode;
 		return mode == TRAC__MODE__LOAN || mode == TRAC__MODE__RENTAL ? l->line[i].input
 									      : NULL;
+	}
+	return NULL;
+}
+
+/* Whether the event is a departure that has taken effect. */
+static bool is_departure(const struct life_line *line)
+{
+	static const Trac__Event__BodyCase cause[STATE_LOST + 1] = {
+		[STATE_IN_TRANSFER] = TRAC__EVENT__BODY_TRANSFER_SENT,
+		[STATE_DISTRIBUTED] = TRAC__EVENT__BODY_MADE_AVAILABLE,
+		[STATE_REFUSED] = TRAC__EVENT__BODY_INTAKE_REFUSED,
+		[STATE_DISMANTLED] = TRAC__EVENT__BODY_DISMANTLED,
+		[STATE_WEEE] = TRAC__EVENT__BODY_WEEE_HANDED_OVER,
+		[STATE_LOST] = TRAC__EVENT__BODY_LOST,
+	};
+	return cause[line->state] && cause[line->state] == line->input->event->body_case;
+}
+
+static bool is_final_hand_over(const struct life_line *line)
+{
+	if (!line || line->state != STATE_DISTRIBUTED)
+		return false;
+	const Trac__Mode mode = line->input->event->made_available->mode;
+	return mode != TRAC__MODE__LOAN && mode != TRAC__MODE__RENTAL;
+}
+
+const struct life_line *life_departure(const struct life *l, unsigned cycle, const char *member)
+{
+	const struct life_line *found = NULL;
+	bool is_away = false;
+	for (const struct life_line *line = l->line; line < l->line + l->line_count; line++) {
+		if (line->cycle != cycle || !line_counts(line))
+			continue;
+		if (strcmp(line->holder, member) == 0 && line->state != STATE_IN_TRANSFER) {
+			is_away = false;
+		} else if (is_departure(line) && strcmp(line->input->author, member) == 0) {
+			/* A hand-back, a second sale or a later loss leaves a sale as it is. */
+			if (!is_final_hand_over(found) || !(is_away || line->handed_back))
+				found = line;
+			is_away = true;
+		}
+	}
+	const bool is_in_repair = l->in_repair && cycle + 1 == l->cycle_count;
+	return is_away || (is_in_repair && is_final_hand_over(found)) ? found : NULL;
+}
+
+const struct life_input *life_donation(const struct life *l, unsigned cycle)
+{
+	for (unsigned i = l->line_count; i-- > 0;) {
+		const struct life_line *line = &l->line[i];
+		if (line->cycle == cycle && line_counts(line) && event_donor(line->input->event))
+			return line->input;
 	}
 	return NULL;
 }

@@ -21,5 +21,10 @@ void model_name(const char *brand, const char *model, char out[TEXT_MAX + 1]);
 void event_model_name(const Trac__Event *e, char out[TEXT_MAX + 1]);
 /* The event by which the device is lent or rented out now; NULL if it is not. */
 const struct life_input *life_loan(const struct life *l);
+/* The event by which the device left this member in that cycle; NULL if it did not leave, or came
+ * back. A return for after-sales does not cancel a hand-over. */
+const struct life_line *life_departure(const struct life *l, unsigned cycle, const char *member);
+/* The last event of that cycle that names a donor; NULL if there is none. */
+const struct life_input *life_donation(const struct life *l, unsigned cycle);
 
 #endif

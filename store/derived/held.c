@@ -7,7 +7,9 @@
 #include "proto/device/here.h"
 #include "proto/device/specs.h"
 #include "proto/device/step.h"
+#include "proto/event/commune.h"
 #include "proto/event/erases.h"
+#include "proto/event/keys.h"
 #include "proto/event/name.h"
 #include "store/db/row.h"
 
@@ -24,13 +26,45 @@ static struct position position_read(struct reader *r)
 	return key ? (struct position){ get_u24(key), get_u40(key + 3) } : (struct position){ 0 };
 }
 
-uint64_t held_hash_lot(const char *lot)
+uint64_t held_hash_name(const char *name)
 {
 	char scope[TEXT_MAX + 1];
 	struct hash hash;
-	ident_scope(lot, scope);
+	ident_scope(name, scope);
 	hash_bytes(scope, strlen(scope), &hash);
 	return get_u64(hash.b);
+}
+
+uint64_t held_hash_company(const char *donor)
+{
+	char siren[SIREN_SIZE + 1] = "";
+	if (strlen(donor) != SIRET_SIZE || strspn(donor, "0123456789") != SIRET_SIZE)
+		return held_hash_name(donor);
+	memcpy(siren, donor, SIREN_SIZE);
+	return held_hash_name(siren);
+}
+
+static Trac__Way way_of(const Trac__Event *e)
+{
+	if (e->body_case == TRAC__EVENT__BODY_WEEE_HANDED_OVER)
+		return TRAC__WAY__WAY_RECYCLED;
+	if (e->body_case != TRAC__EVENT__BODY_MADE_AVAILABLE)
+		return TRAC__WAY__WAY_OTHER;
+	const Trac__Mode mode = e->made_available->mode;
+	if (mode == TRAC__MODE__LOAN || mode == TRAC__MODE__RENTAL)
+		return TRAC__WAY__WAY_LENT;
+	if (e->made_available->to_owner)
+		return TRAC__WAY__WAY_OTHER;
+	if (mode == TRAC__MODE__SOLIDARITY_SALE || mode == TRAC__MODE__MARKET_SALE)
+		return TRAC__WAY__WAY_SOLD;
+	return mode == TRAC__MODE__DONATION ? TRAC__WAY__WAY_GIVEN : TRAC__WAY__WAY_UNKNOWN;
+}
+
+void held_set_way(struct held *h, const Trac__Event *e)
+{
+	h->way = way_of(e);
+	h->has_price = h->way == TRAC__WAY__WAY_SOLD && e->made_available->has_price_cents;
+	h->price_cents = h->has_price ? e->made_available->price_cents : 0;
 }
 
 bool held_knows_disk(const struct held *h)
@@ -44,9 +78,10 @@ void held_class_write(const struct held *h, uint8_t out[HELD_CLASS_SIZE])
 	out[1] = (uint8_t)h->data;
 	out[2] = (uint8_t)h->type;
 	out[3] = (uint8_t)(h->unreceived | h->in_repair << 1 | h->is_locked << 2
-			   | h->is_broken << 3 | h->is_lent << 4 | h->has_code << 5);
+			   | h->is_broken << 3 | h->has_price << 4 | h->has_code << 5);
 	out[4] = (uint8_t)h->disk_type;
 	put_u32(out + 5, h->memory_mb);
+	out[9] = (uint8_t)h->way;
 }
 
 bool held_class_read(const uint8_t bytes[HELD_CLASS_SIZE], struct held *out)
@@ -55,10 +90,11 @@ bool held_class_read(const uint8_t bytes[HELD_CLASS_SIZE], struct held *out)
 	*out = (struct held){
 		.state = bytes[0], .data = bytes[1], .type = bytes[2],
 		.unreceived = flags & 1, .in_repair = flags & 2, .is_locked = flags & 4,
-		.is_broken = flags & 8, .is_lent = flags & 16, .has_code = flags & 32,
-		.disk_type = bytes[4], .memory_mb = get_u32(bytes + 5),
+		.is_broken = flags & 8, .has_price = flags & 16, .has_code = flags & 32,
+		.disk_type = bytes[4], .memory_mb = get_u32(bytes + 5), .way = bytes[9],
 	};
-	return out->state <= STATE_LOST && out->data <= DATA_FAILED;
+	return out->state <= STATE_LOST && out->data <= DATA_FAILED
+	       && out->way <= TRAC__WAY__WAY_UNKNOWN;
 }
 
 static void text_write(const char *text, struct buffer *out)
@@ -89,6 +125,10 @@ static void held_write(const struct held *h, struct buffer *out)
 	position_write(h->named, out);
 	position_write(h->lot, out);
 	write_u64(out, h->lot_hash);
+	position_write(h->donor, out);
+	write_u64(out, h->donor_hash);
+	write_u64(out, h->company_hash);
+	write_u32(out, h->price_cents);
 	text_write(h->model, out);
 	text_write(h->serial, out);
 	text_write(h->disk, out);
@@ -109,6 +149,10 @@ bool held_read(struct span *row, unsigned number, struct held *out)
 	out->named = position_read(&r);
 	out->lot = position_read(&r);
 	out->lot_hash = read_u64(&r);
+	out->donor = position_read(&r);
+	out->donor_hash = read_u64(&r);
+	out->company_hash = read_u64(&r);
+	out->price_cents = read_u32(&r);
 	text_read(&r, out->model, sizeof out->model);
 	text_read(&r, out->serial, sizeof out->serial);
 	text_read(&r, out->disk, sizeof out->disk);
@@ -161,43 +205,105 @@ static void set_names(struct held *h, const Trac__Event *named, const Trac__Even
 /* at: the event at h->lot. */
 static void set_lot(struct held *h, const struct life_input *at)
 {
-	h->lot_hash = held_hash_lot(h->lot.log && at->event->lot ? at->event->lot : "");
+	h->lot_hash = held_hash_name(h->lot.log && at->event->lot ? at->event->lot : "");
+}
+
+/* at: the event at h->donor. */
+static void set_donor(struct held *h, const struct life_input *at)
+{
+	const char *donor = h->donor.log ? event_donor(at->event) : NULL;
+	h->donor_hash = donor ? held_hash_name(donor) : 0;
+	h->company_hash = donor ? held_hash_company(donor) : 0;
+}
+
+/* A hand-over to a household may have only a day. Departures are therefore sorted by day, and then
+ * in the order in which they were recorded. */
+static int64_t noon_of(const Trac__Event *e)
+{
+	struct civil c;
+	civil_from_ms(e->time_ms, event_zone(e), &c);
+	c.hour = 12;
+	c.minute = c.second = c.ms = 0;
+	return civil_to_ms(&c);
+}
+
+struct source {
+	const struct lives *lives;
+	const struct parts *parts;
+	const char *member;
+	struct position (*where)(const void *ctx, const struct life_input *input);
+	const void *ctx;
+	struct buffer *out;
+};
+
+/* Completes and appends a record. `life` may be the beginning of the history with that number. */
+static void write_life(const struct source *s, unsigned number, const struct life *life,
+		       const struct life_input *since, struct held *h)
+{
+	const struct life_input *named = life_identified(&s->lives->life[number]);
+	const struct life_input *donation =
+		life_donation(life, life->line[life->line_count - 1].cycle);
+	h->since = s->where(s->ctx, since);
+	if (h->since.log == 0)
+		return;
+	h->since_ms = h->way ? noon_of(since->event) : since->event->time_ms;
+	h->arrived_ms = h->arrived_ms ? h->arrived_ms : h->since_ms;
+	h->data = life->data;
+	/* foreign events may say any number */
+	h->type = (unsigned)life->type < HELD_DISK ? (unsigned)life->type : 0u;
+	h->named = s->where(s->ctx, named);
+	h->lot = s->where(s->ctx, life_lot(life));
+	h->donor = s->where(s->ctx, donation);
+	set_specs(h, life_specs(s->lives, s->parts, number));
+	set_names(h, h->named.log ? named->event : NULL, since->event);
+	set_lot(h, life_lot(life));
+	set_donor(h, donation);
+	held_write(h, s->out);
+}
+
+static void write_if_here(const struct source *s, unsigned number)
+{
+	const struct life *life = &s->lives->life[number];
+	const struct life_input *failure = failure_before_arrival(life);
+	const char *holder = failure ? failure->author : life->holder;
+	if (!(failure || life_is_here(life)) || strcmp(holder, s->member))
+		return;
+	const struct life_input *arrival = life_arrival(life, holder);
+	struct held h = {
+		.state = life->state,
+		.arrived_ms = arrival ? arrival->event->time_ms : 0,
+		.unreceived = failure || !arrival,
+		.in_repair = life_holds_user_files(life),
+		.is_locked = life_locks(life, life->cycle_count) != 0,
+		.is_broken = life_is_broken(life),
+	};
+	write_life(s, number, life, failure ? failure : life_since(life), &h);
+}
+
+static void write_departures(const struct source *s, unsigned number)
+{
+	const struct life *life = &s->lives->life[number];
+	for (unsigned cycle = 0; cycle < life->cycle_count; cycle++) {
+		const struct life_line *line = life_departure(life, cycle, s->member);
+		if (!line)
+			continue;
+		struct held h = { .state = line->state };
+		struct life until = *life;
+		until.line_count = (unsigned)(line - life->line) + 1;
+		held_set_way(&h, line->input->event);
+		if (h.way != TRAC__WAY__WAY_LENT || life_loan(life) == line->input)
+			write_life(s, number, &until, line->input, &h);
+	}
 }
 
 void held_take(const struct lives *l, const struct parts *p, const char *member,
 	       struct position (*where)(const void *ctx, const struct life_input *input),
 	       const void *ctx, struct buffer *out)
 {
+	const struct source source = { l, p, member, where, ctx, out };
 	for (unsigned i = 0; i < l->count; i++) {
-		const struct life *life = &l->life[i];
-		const struct life_input *failure = failure_before_arrival(life);
-		const struct life_input *since = failure ? failure : life_since(life);
-		const struct life_input *loan = life_loan(life);
-		const char *holder = failure ? failure->author : loan ? loan->author : life->holder;
-		if (!(failure || loan || life_is_here(life)) || strcmp(holder, member))
-			continue;
-		const struct life_input *arrival = life_arrival(life, holder);
-		struct held h = {
-			.state = life->state, .data = life->data,
-			/* foreign events may say any number */
-			.type = (unsigned)life->type < HELD_DISK ? (unsigned)life->type : 0u,
-			.since = where(ctx, since),
-			.named = where(ctx, life_identified(life)),
-			.lot = where(ctx, life_lot(life)),
-			.unreceived = failure || !arrival,
-			.is_lent = loan != NULL,
-			.in_repair = life_holds_user_files(life),
-			.is_locked = life_locks(life, life->cycle_count) != 0,
-			.is_broken = life_is_broken(life),
-		};
-		if (h.since.log == 0)
-			continue;
-		h.since_ms = since->event->time_ms;
-		h.arrived_ms = (loan ? loan : arrival ? arrival : since)->event->time_ms;
-		set_specs(&h, life_specs(l, p, i));
-		set_names(&h, h.named.log ? life_identified(life)->event : NULL, since->event);
-		set_lot(&h, life_lot(life));
-		held_write(&h, out);
+		write_if_here(&source, i);
+		write_departures(&source, i);
 	}
 	for (unsigned i = 0; i < p->count; i++) {
 		const struct part_life *part = &p->part[i];
@@ -207,10 +313,11 @@ void held_take(const struct lives *l, const struct parts *p, const char *member,
 		if (!last || last->device >= 0 || !data_is_left(last->data)
 		    || strcmp(last->holder, member))
 			continue;
-		h.since = h.lot = where(ctx, last->from);
+		h.since = h.lot = h.donor = where(ctx, last->from);
 		h.data = last->data;
 		h.since_ms = last->from->event->time_ms;
 		set_lot(&h, last->from);
+		set_donor(&h, last->from);
 		strncpy(h.disk, part->said, TEXT_MAX);
 		if (h.since.log)
 			held_write(&h, out);

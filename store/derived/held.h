@@ -1,6 +1,6 @@
 /*
- * Derived: the stock, which is the devices that this node's member holds or has lent. device.c
- * writes it together with the counters:
+ * Derived: the stock, which is the devices that this node's member holds, and its departures.
+ * device.c writes it together with the counters:
  *	TABLE_DEVICES	's' key of a device -> a struct held for each such history, guard
  * Loose disks are included while they hold data, because nobody records where a clean one goes.
  * The rows are read through held_index.h.
@@ -9,7 +9,9 @@
 #define TRAC_DERIVED_HELD_H
 
 #include "proto/device/part.h"
+#include "proto/wire/control.pb-c.h"
 #include "store/derived/index.h"
+#include "store/derived/paths.h"
 
 /* A disk by itself. */
 #define HELD_DISK 255
@@ -27,24 +29,33 @@ struct held {
 	bool is_locked;                /* life_locks() */
 	bool is_broken;                /* life_is_broken() */
 	bool unreceived;               /* the holder has recorded no arrival of it */
-	bool is_lent;                  /* it is not here */
+	Trac__Way way;                 /* WAY_NONE: the device is here */
+	bool has_price;                /* the log has the price of its sale */
 	bool has_code;                 /* `serial` is a code; its text stays at the workshop */
 	unsigned disk_type;            /* enum MediumType, or HELD_NO_DISK */
 	uint32_t memory_mb;            /* in millions of bytes; 0: unknown */
 	/* The device: */
+	uint8_t row[DEVICE_KEY];       /* the key of its row; set by held_index.h */
 	unsigned number;               /* in its row */
-	uint32_t disk_mb;
-	int64_t arrived_ms;            /* for a device that is lent, the time of the loan */
-	int64_t since_ms;              /* time of the event that brought it into this state */
+	uint32_t disk_mb, price_cents;
+	int64_t arrived_ms;            /* for a departure, the same as since_ms */
+	int64_t since_ms;              /* when it reached this state; for a departure, noon */
 	struct position since;         /* that event */
 	struct position named, lot;    /* events that name its model, and its lot; log 0: none */
-	uint64_t lot_hash;             /* held_hash_lot() */
+	struct position donor;         /* the event that names its donor */
+	uint64_t lot_hash;             /* held_hash_name() */
+	uint64_t donor_hash;           /* held_hash_name() */
+	uint64_t company_hash;         /* held_hash_company() */
 	char model[HELD_SORT_SIZE];    /* folded */
 	char serial[TEXT_MAX + 1];     /* normalised; or another identifier */
 	char disk[TEXT_MAX + 1];       /* its serial as first read; "": it is a device */
 };
 
-uint64_t held_hash_lot(const char *lot);
+uint64_t held_hash_name(const char *name);
+/* Hashes a donor. All establishments (SIRET) of a company have the hash of its SIREN. */
+uint64_t held_hash_company(const char *donor);
+/* Sets the way and the price from the event of a departure. */
+void held_set_way(struct held *h, const Trac__Event *e);
 /* Whether the size of its disk is known, or that it has none. */
 bool held_knows_disk(const struct held *h);
 
@@ -58,7 +69,7 @@ void held_take(const struct lives *l, const struct parts *p, const char *member,
 /* Takes the history with this number off the front of a row. false: it is damaged. */
 bool held_read(struct span *row, unsigned number, struct held *out);
 
-#define HELD_CLASS_SIZE 9
+#define HELD_CLASS_SIZE 10
 void held_class_write(const struct held *h, uint8_t out[HELD_CLASS_SIZE]);
 /* Clears the other fields. false: the bytes are damaged. */
 bool held_class_read(const uint8_t bytes[HELD_CLASS_SIZE], struct held *out);

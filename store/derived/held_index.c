@@ -56,12 +56,23 @@ static void put_time(uint8_t *to, int64_t ms)
 	put_u64(to, (uint64_t)ms ^ UINT64_C(1) << 63);
 }
 
-void held_place(const struct held *h, uint8_t out[HELD_PLACE_SIZE])
+struct held_key held_key_of(enum held_order order, const struct held *h)
 {
-	put_time(out, h->since_ms);
-	entry_key(out + 8, h->since.log, h->since.index);
-	out[16] = (uint8_t)(h->number >> 8);
-	out[17] = (uint8_t)h->number;
+	const char *text = order == HELD_BY_MODEL    ? h->model
+			   : order == HELD_BY_SERIAL ? h->serial
+						     : NULL;
+	const bool is_by_arrival = order >= HELD_BY_ARRIVAL && order <= HELD_BY_SERIAL;
+	struct held_key k = { .lacks_value = text ? !*text
+						  : order == HELD_BY_DISK && !held_knows_disk(h) };
+	if (text)
+		memcpy(k.value, text, strnlen(text, HELD_SORT_SIZE - 1));
+	if (order == HELD_BY_DISK)
+		put_u32(k.value, h->disk_mb);
+	put_time(k.place, is_by_arrival ? h->arrived_ms : h->since_ms);
+	entry_key(k.place + 8, h->since.log, h->since.index);
+	k.place[16] = (uint8_t)(h->number >> 8);
+	k.place[17] = (uint8_t)h->number;
+	return k;
 }
 
 static void add_text(struct key *k, const char *text)
@@ -81,29 +92,28 @@ static struct key counter_key(const struct held *h)
 static struct key range_key(enum held_order order, const struct held *like, bool lacks_value)
 {
 	struct key k = { 2, { 'o', (uint8_t)order } };
-	if (order != HELD_BY_SERIAL)
+	if (order < HELD_BY_SERIAL)
 		held_class_write(like, extend(&k, HELD_CLASS_SIZE));
 	*extend(&k, 1) = lacks_value;
-	if (order == HELD_BY_LOT)
-		put_u64(extend(&k, 8), like->lot_hash);
+	if (order >= HELD_BY_LOT)
+		put_u64(extend(&k, 8), order == HELD_BY_LOT ? like->lot_hash : like->company_hash);
 	return k;
+}
+
+static void add_sort_key(struct key *k, enum held_order order, const struct held_key *sort)
+{
+	if (order == HELD_BY_MODEL || order == HELD_BY_SERIAL)
+		add_text(k, (const char *)sort->value);
+	if (order == HELD_BY_DISK)
+		memcpy(extend(k, 4), sort->value, 4);
+	memcpy(extend(k, HELD_PLACE_SIZE), sort->place, HELD_PLACE_SIZE);
 }
 
 static struct key index_key(enum held_order order, const struct held *h)
 {
-	const char *text = order == HELD_BY_MODEL    ? h->model
-			   : order == HELD_BY_SERIAL ? h->serial
-						     : NULL;
-	struct key k = range_key(order, h,
-				 text ? !*text : order == HELD_BY_DISK && !held_knows_disk(h));
-	if (text)
-		add_text(&k, text);
-	if (order == HELD_BY_DISK)
-		put_u32(extend(&k, 4), h->disk_mb);
-	uint8_t *place = extend(&k, HELD_PLACE_SIZE);
-	held_place(h, place);
-	if (order >= HELD_BY_ARRIVAL)
-		put_time(place, h->arrived_ms);
+	const struct held_key sort = held_key_of(order, h);
+	struct key k = range_key(order, h, sort.lacks_value);
+	add_sort_key(&k, order, &sort);
 	return k;
 }
 
@@ -112,11 +122,14 @@ static struct key index_key(enum held_order order, const struct held *h)
 static void change_count(struct txn *t, const struct held *h, bool is_added)
 {
 	const struct key k = counter_key(h);
-	uint8_t value[8];
+	uint8_t value[16];
 	struct span old;
-	const bool exists = txn_get(t, TABLE_DEVICES, span_of_key(&k), &old);
-	const uint64_t count = exists && old.size == sizeof value ? get_u64(old.data) : 0;
+	const bool exists = txn_get(t, TABLE_DEVICES, span_of_key(&k), &old)
+			    && old.size == sizeof value;
+	const uint64_t count = exists ? get_u64(old.data) : 0;
+	const uint64_t cents = exists ? get_u64(old.data + 8) : 0;
 	put_u64(value, is_added ? count + 1 : count - 1);
+	put_u64(value + 8, is_added ? cents + h->price_cents : cents - h->price_cents);
 	if (is_added || count > 1)
 		txn_put(t, TABLE_DEVICES, span_of_key(&k), (struct span){ value, sizeof value });
 	else if (count == 1)
@@ -187,31 +200,37 @@ void held_each_class(struct txn *t, held_class_visit *visit, void *ctx)
 	struct walk w;
 	begin_rows(&w, t, "h");
 	while (walk_next(&w, &key, &value)) {
-		if (key.size == 1 + HELD_CLASS_SIZE && value.size == 8
+		if (key.size == 1 + HELD_CLASS_SIZE && value.size == 16
 		    && held_class_read(key.data + 1, &class))
-			visit(ctx, &class, get_u64(value.data));
+			visit(ctx, &class, get_u64(value.data), get_u64(value.data + 8));
 		else
 			fail(t);
 	}
 	walk_end(&w);
 }
 
-static bool read_indexed(struct txn *t, struct row entry, struct held *out)
+bool held_get(struct txn *t, const uint8_t row[DEVICE_KEY], unsigned number, struct held *out)
 {
 	struct span lives;
-	bool is_read = entry.key.size > HELD_PLACE_SIZE && entry.key.size <= KEY_MAX
-		       && entry.value.size == DEVICE_KEY
-		       && txn_get(t, TABLE_DEVICES, entry.value, &lives);
-	if (is_read) {
-		const uint8_t *end = entry.key.data + entry.key.size;
-		const unsigned last = (unsigned)end[-2] << 8 | end[-1];
+	bool is_read = txn_get(t, TABLE_DEVICES, (struct span){ row, DEVICE_KEY }, &lives);
+	if (is_read)
 		lives = guard_cut(lives);
-		for (unsigned number = 0; is_read && number <= last; number++)
-			is_read = held_read(&lives, number, out);
-	}
+	for (unsigned i = 0; is_read && i <= number; i++)
+		is_read = held_read(&lives, i, out);
+	memcpy(out->row, row, DEVICE_KEY);
 	if (!is_read)
 		fail(t);
 	return is_read;
+}
+
+static bool read_indexed(struct txn *t, struct row entry, struct held *out)
+{
+	const uint8_t *end = entry.key.data + entry.key.size;
+	if (entry.key.size > HELD_PLACE_SIZE && entry.key.size <= KEY_MAX
+	    && entry.value.size == DEVICE_KEY)
+		return held_get(t, entry.value.data, (unsigned)end[-2] << 8 | end[-1], out);
+	fail(t);
+	return false;
 }
 
 /* No key is a prefix of another, so no key lies between a key and its decrement. */
@@ -228,10 +247,12 @@ static bool walk_prefix(struct txn *t, const struct key *prefix, const struct he
 	struct key at = *prefix;
 	struct row below, above;
 	struct held h;
-	if (r->is_descending)
+	if (r->after)
+		add_sort_key(&at, r->order, r->after);
+	else if (r->is_descending)
 		memset(extend(&at, KEY_MAX - prefix->size), 0xff, KEY_MAX - prefix->size);
-	else if (r->after)
-		memcpy(extend(&at, HELD_PLACE_SIZE), r->after, HELD_PLACE_SIZE);
+	if (r->after && r->is_descending)
+		decrement(&at);
 	for (;;) {
 		txn_around(t, TABLE_DEVICES, span_of_key(&at), &below, &above);
 		const struct row next = r->is_descending ? below : above;
@@ -250,8 +271,13 @@ void held_walk(struct txn *t, const struct held_range *r, held_visit *visit, voi
 {
 	const struct key known = range_key(r->order, r->like, false);
 	const struct key unknown = range_key(r->order, r->like, true);
-	if (walk_prefix(t, &known, r, visit, ctx) && r->order >= HELD_BY_MODEL)
-		walk_prefix(t, &unknown, r, visit, ctx);
+	struct held_range rest = *r;
+	if (!r->after || !r->after->lacks_value) {
+		if (!walk_prefix(t, &known, r, visit, ctx))
+			return;
+		rest.after = NULL;
+	}
+	walk_prefix(t, &unknown, &rest, visit, ctx);
 }
 
 struct search {
@@ -285,9 +311,9 @@ static uint64_t count_rest(struct walk *w)
 	return count;
 }
 
-uint64_t held_count_from(struct txn *t, const struct held_range *r, int64_t from_ms)
+uint64_t held_count_from(struct txn *t, const struct held *class, int64_t from_ms)
 {
-	const struct key prefix = range_key(r->order, r->like, false);
+	const struct key prefix = range_key(HELD_BY_SINCE, class, false);
 	struct key from = prefix;
 	struct walk w;
 	put_time(extend(&from, 8), from_ms);
@@ -328,7 +354,8 @@ static bool add_row(struct txn *t, struct span key, struct span row, struct sums
 			return false;
 		const struct key counter = counter_key(&h);
 		s->devices++;
-		s->of_devices += hash_key(span_of_key(&counter));
+		s->of_devices += hash_key(span_of_key(&counter))
+				 * (1 + 2 * (uint64_t)h.price_cents);
 	}
 	return guard_is_good(key, row);
 }
@@ -345,9 +372,10 @@ bool held_is_whole(struct txn *t)
 	walk_end(&w);
 	begin_rows(&w, t, "h");
 	while (is_whole && walk_next(&w, &key, &value)) {
-		is_whole = value.size == 8;
+		is_whole = value.size == 16;
 		if (is_whole)
-			s.of_counters += hash_key(key) * get_u64(value.data);
+			s.of_counters += hash_key(key)
+					 * (get_u64(value.data) + 2 * get_u64(value.data + 8));
 	}
 	walk_end(&w);
 	begin_rows(&w, t, "o");

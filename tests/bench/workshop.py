@@ -407,8 +407,8 @@ FIXED = {
     'page /': page('/', 'devices are here'),
     'page /devices': page('/devices', 'At the workshop'),
     'page /devices?step=ready': page('/devices?step=ready', data.serial(9)),
-    'page /devices?step=left': page('/devices?step=left', 'before='),
-    'page /devices?step=left, older': following_page('/devices?step=left', 'before', '5CG'),
+    'page /devices?step=left': page('/devices?step=left', 'page=2'),
+    'page /devices?step=left, older': following_page('/devices?step=left', 'page', '5CG'),
     'page /devices?step=lent': page('/devices?step=lent', 'On loan'),
     **{'page /devices?' + query: page('/devices?' + query, 'At the workshop')
        for query in ('sort=model', 'sort=serial&down=1', 'sort=memory', 'sort=step', 'sort=shelf',
