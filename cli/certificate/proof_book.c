@@ -101,8 +101,8 @@ static int put_lines(struct book *b, const struct donor_year *p, bool fr)
 		book_row(b, (const char *const []){
 			line->cell[CELL_INVENTORY], line->cell[CELL_MODEL], line->cell[CELL_SERIAL],
 			arrival(p, d, day), line->cell[CELL_DISKS], line->cell[CELL_FATE],
-			d->has_disk ? yes_or_no(d->clean) : "", yes_or_no(d->is_reused),
-			yes_or_no(donor_counts(d)) });
+			d->has_disk ? yes_or_no(d->outcome == OUTCOME_ERASED) : "",
+			yes_or_no(d->is_reused), yes_or_no(donor_counts(d)) });
 	}
 	free(line);
 	return 0;

@@ -110,7 +110,21 @@ static bool has_digit(const char *text)
 	return text[strcspn(text, "0123456789")] != '\0';
 }
 
-/* Reads the first cell of each row. A title, above the devices, has no digit. */
+/* Refuses a row with a second filled cell, which may name another device. */
+static int check_single_cell(const struct csv *rows, struct fault *f)
+{
+	for (unsigned i = 1; i < rows->cells; i++) {
+		if (rows->cell[i][strspn(rows->cell[i], " \t\r")])
+			return fault_set(f, FAULT_INPUT, "only the first column is read, so \"%s\" "
+					 "would be ignored. Write one serial number per line, or add "
+					 "a header line that names the column Serial",
+					 safe(rows->cell[i]));
+	}
+	return 0;
+}
+
+/* Reads the first cell of each row. A first word without a digit may be a serial number, so only
+ * a text of several words counts as a title. */
 static int read_first_cells(struct proof_choice *p, struct csv *rows, struct fault *f)
 {
 	int more;
@@ -119,9 +133,11 @@ static int read_first_cells(struct proof_choice *p, struct csv *rows, struct fau
 		text += strspn(text, " \t");
 		for (size_t size = strlen(text); size && strchr(" \t\r", text[size - 1]);)
 			text[--size] = '\0';
-		if (!*text || *text == '#' || (!p->choice.device_count && !has_digit(text)))
+		const bool is_title = !p->choice.device_count && !has_digit(text)
+				      && strchr(text, ' ');
+		if (*text == '#' || is_title)
 			continue;
-		if (choice_add(p, text, f) < 0)
+		if (check_single_cell(rows, f) < 0 || (*text && choice_add(p, text, f) < 0))
 			return fault_prefix(f, "line %u", rows->row_line);
 	}
 	return more < 0 ? fault_prefix(f, "line %u", rows->row_line) : 0;

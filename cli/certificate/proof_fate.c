@@ -138,7 +138,7 @@ void proof_fate(const struct donor_year *p, const struct donor_device *d, bool f
 	const int at = proof_deciding(l, d->cycle);
 	unsigned year, month;
 	if (at < 0) {
-		write_format(out, "%s", _(fate[c->fate]));
+		write_format(out, "%s", _(fate[d->fate]));
 		return;
 	}
 	line_month(&l->line[at], &year, &month);

@@ -18,6 +18,8 @@ unsigned proof_came(const struct donor_year *p, const struct proof_frame *by)
 	for (unsigned i = 0; i < p->count; i++) {
 		const struct life *l = &p->lives->life[p->device[i].life];
 		const struct cycle *c = &l->cycle[p->device[i].cycle];
+		const bool lacks_arrival = p->device[i].fate != c->fate;
+		count += lacks_arrival;
 		if (c->fate <= STATE_COLLECTED || c->collected_at < 0)
 			continue;
 		line_month(&l->line[c->collected_at], &year, &month);

@@ -37,7 +37,7 @@ static void add_erased(const struct donor_year *p, struct buffer *out)
 	unsigned unverified = 0, unreported = 0, partly = 0, ordinary = 0;
 	for (unsigned i = 0; i < p->count; i++) {
 		const struct donor_device *d = &p->device[i];
-		const bool counts = d->has_disk && d->clean;
+		const bool counts = d->outcome == OUTCOME_ERASED;
 		unverified += counts && d->is_unverified;
 		unreported += counts && d->is_unreported;
 		partly += is_partly_erased(p, d);

@@ -42,8 +42,7 @@ static const struct life_line *orientation(const struct life *l, const struct cy
 /* Whether data may be left on a disk, or were when the device changed hands. */
 static bool is_unproved(const struct donor_device *d)
 {
-	return d->has_disk
-	       && (!d->clean || d->trouble & (TROUBLE_LEFT | TROUBLE_UNKNOWN | TROUBLE_DOUBT));
+	return d->outcome == OUTCOME_LEFT || d->outcome == OUTCOME_UNPROVED;
 }
 
 bool donor_counts(const struct donor_device *d)
@@ -102,10 +101,10 @@ static void tally(struct donor_year *p, const struct donor_device *d)
 			   && d->truth[RULE_PUBLIC_DONATION] == TRUE_;
 	p->distributed += c->distributed;
 	p->refurbished += c->refurbished;
-	p->by_state[c->fate]++;
-	p->arrived += c->fate > STATE_COLLECTED;
-	p->with_disk += d->has_disk;
-	p->clean += d->clean && d->has_disk;
+	p->by_state[d->fate]++;
+	p->arrived += d->outcome != OUTCOME_ABSENT;
+	p->with_disk += d->outcome > OUTCOME_NO_DISK;
+	p->clean += d->outcome == OUTCOME_ERASED;
 	p->earlier += d->is_earlier;
 	p->used += d->is_reused;
 	p->used_unproved += d->is_reused && is_unproved(d);
@@ -151,18 +150,20 @@ static int take_cycle(struct donor_year *p, const struct donor_match *m, unsigne
 	const bool any_year = m->choice->lot || m->choice->device_count;
 	if (oriented && !any_year && !match_is_in_year(oriented, p->year))
 		oriented = NULL;
-	if (!match_cycle(m, l, cycle, oriented != NULL))
+	const enum life_state fate = donor_fate(l, cycle);
+	const bool lacks_arrival = fate != c->fate && match_absent(m, l, cycle);
+	if (!lacks_arrival && !match_cycle(m, l, cycle, oriented != NULL))
 		return 0;
 	struct donor_device *d = device_add(p);
 	if (!d)
 		return -1;
 	*d = (struct donor_device){
-		.life = at, .cycle = cycle, .oriented = oriented,
+		.life = at, .cycle = cycle, .oriented = oriented, .fate = fate,
 	};
 	/* also what an association or a town hall got to pass on */
 	d->is_reused = c->fate == STATE_DISTRIBUTED || c->distributed
 		       || (c->refurbished && c->ended_at < 0);
-	d->is_earlier = !any_year && !match_cycle(m, l, cycle, false);
+	d->is_earlier = !any_year && !lacks_arrival && !match_cycle(m, l, cycle, false);
 	judge_device(p, d);
 	d->is_announced = match_is_announced(m, l);
 	p->count++;
@@ -173,14 +174,15 @@ static int take_absent(struct donor_year *p, const struct donor_match *m, unsign
 		       unsigned cycle)
 {
 	const struct life *l = &p->lives->life[at];
-	if (!match_absent(m, l, cycle) || match_cycle(m, l, cycle, false))
+	if (!match_absent(m, l, cycle) || match_cycle(m, l, cycle, false)
+	    || donor_fate(l, cycle) > STATE_COLLECTED)
 		return 0;
 	struct donor_device *d = device_add(p);
 	if (!d)
 		return -1;
 	*d = (struct donor_device){
 		.life = at, .cycle = cycle, .trouble = TROUBLE_ABSENT,
-		.is_announced = true,
+		.is_announced = true, .fate = l->cycle[cycle].fate,
 	};
 	p->absent++;
 	return 0;

@@ -42,13 +42,25 @@ enum donor_trouble {
 };
 #define TROUBLES 11             /* bits 0 to TROUBLES - 1 */
 
+/* What became of the donor's data. A device has exactly one outcome, and may have several
+ * troubles, which give the reasons. */
+enum donor_outcome {
+	OUTCOME_ABSENT,         /* the device has not arrived */
+	OUTCOME_NO_DISK,        /* the device has no disk that the workshop must erase */
+	OUTCOME_LEFT,           /* the device left before it was erased; a later wipe is too late */
+	OUTCOME_UNPROVED,       /* a wipe is missing, failed, doubtful or insufficient */
+	OUTCOME_ERASED,
+};
+
 struct donor_device {
 	unsigned life, cycle;              /* indexes in lives */
 	const char *name;                  /* its serial, normalised, else another one; borrowed */
 	enum truth truth[RULE_COUNT];      /* donor_verdicts() gives the reasons */
 	const struct life_line *oriented;  /* event that proves reuse in the year; NULL: none */
 	unsigned trouble;                  /* bits of enum donor_trouble */
-	/* clean: its disks were erased as the data ask, and without doubt, or have none */
+	enum donor_outcome outcome;
+	enum life_state fate;              /* donor_fate() */
+	/* clean: the disks are now erased as required; only the outcome tells if in time */
 	bool has_disk, clean;
 	bool is_reused;                    /* made available, or refurbished and ready for it */
 	bool is_earlier;                   /* the donor gave it in an earlier year */

@@ -144,10 +144,22 @@ static void judge_media(const struct donor_year *p, struct donor_device *d)
 	d->trouble |= find_alarms(p, d, &f);
 }
 
-void donor_judge_disks(const struct donor_year *p, struct donor_device *d)
+enum life_state donor_fate(const struct life *l, unsigned cycle)
 {
-	const struct judged j = judged_of(p, d);
-	const enum life_state fate = judged_cycle(&j)->fate;
+	const enum life_state fate = l->cycle[cycle].fate;
+	for (unsigned i = 0; i < l->line_count && fate <= STATE_COLLECTED; i++) {
+		const Trac__Event *e = l->line[i].input->event;
+		if (l->line[i].cycle == cycle && line_counts(&l->line[i])
+		    && e->body_case == TRAC__EVENT__BODY_DATA_ERASED
+		    && !erasure_succeeded(e->data_erased))
+			return STATE_IN_WORK;
+	}
+	return fate;
+}
+
+static void find_troubles(const struct donor_year *p, struct donor_device *d)
+{
+	const enum life_state fate = d->fate;
 	const unsigned worse = TROUBLE_LEFT | TROUBLE_UNKNOWN | TROUBLE_FAILED | TROUBLE_LOST;
 	if (fate <= STATE_COLLECTED) {
 		d->trouble = TROUBLE_ABSENT;
@@ -162,4 +174,22 @@ void donor_judge_disks(const struct donor_year *p, struct donor_device *d)
 		d->trouble |= TROUBLE_ON_WAY;
 	if (d->trouble & worse)
 		d->trouble &= ~(unsigned)TROUBLE_WAITING;
+}
+
+static enum donor_outcome find_outcome(const struct donor_year *p, const struct donor_device *d)
+{
+	if (d->trouble & TROUBLE_ABSENT)
+		return OUTCOME_ABSENT;
+	if (!d->has_disk)
+		return OUTCOME_NO_DISK;
+	if (!p->for_next && d->trouble & (TROUBLE_LEFT | TROUBLE_UNKNOWN))
+		return OUTCOME_LEFT;
+	const bool is_doubted = !p->for_next && d->trouble & TROUBLE_DOUBT;
+	return d->clean && !is_doubted ? OUTCOME_ERASED : OUTCOME_UNPROVED;
+}
+
+void donor_judge_disks(const struct donor_year *p, struct donor_device *d)
+{
+	find_troubles(p, d);
+	d->outcome = find_outcome(p, d);
 }

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "proto/device/here.h"
 #include "proto/event/reflect.h"
 #include "proto/verdict/verdict_judge.h"
 #include "proto/wire/array.h"
@@ -235,15 +236,20 @@ static bool match_year(const struct donor_match *m, const struct life *l, unsign
 	return from_donor && (oriented || (retired_said ? retired : opened));
 }
 
-/* Who receives what was announced in a lot need not say the lot again. */
+/* A device belongs to the lot in which it was announced or arrived, and to the lot under which the
+ * stock lists it. */
 static bool match_lot(const struct donor_match *m, const struct life *l, unsigned cycle)
 {
+	const struct life_input *last = life_lot(l);
 	bool came = false, announced = false;
 	for (unsigned i = 0; i < l->line_count; i++) {
 		const struct life_line *line = &l->line[i];
 		if (line->cycle != cycle)
 			continue;
-		if (is_arrival(line) && lot_is(line->input->event->lot, m->choice->lot))
+		const bool is_last = line->input == last && !is_promise(m, line)
+				     && donor_fate(l, cycle) > STATE_COLLECTED;
+		if ((is_arrival(line) || is_last)
+		    && lot_is(line->input->event->lot, m->choice->lot))
 			return true;
 		came |= is_arrival(line);
 		announced |= is_promise(m, line);

@@ -36,7 +36,10 @@ bool match_is_in_year(const struct life_line *line, unsigned year);
  * mistyped in the list: both have one inventory number, or serials that look alike. Sets the
  * serials of all. -1: no memory. */
 int announced_pair(struct donor_year *p);
-/* donor_disk.c: sets trouble, has_disk and clean. Again once announced is known. */
+/* Returns the state of a cycle. A failed wipe shows that a workshop has the device, even if nobody
+ * recorded its arrival. */
+enum life_state donor_fate(const struct life *l, unsigned cycle);
+/* donor_disk.c: sets outcome, trouble and clean. Again once announced is known. */
 void donor_judge_disks(const struct donor_year *p, struct donor_device *d);
 
 #endif

@@ -127,7 +127,7 @@ static void what_went_wrong_is_told(void **state)
 	assert_int_equal(p.arrived, 6);
 	assert_int_equal(p.absent_more, 2);
 	assert_int_equal(trouble_count(&p, TROUBLE_ABSENT), 3);
-	assert_int_equal(p.clean, 2);
+	assert_int_equal(p.clean, 1);
 	assert_int_equal(p.used, 2);
 	assert_int_equal(p.used_unproved, 1);
 	donor_clear(&p);
