@@ -318,6 +318,7 @@ static int proof_fill(struct proof_work *w, const struct arguments *a, struct fa
 	w->frame.title = title_of(w);
 	w->frame.proved = &w->query.view.bundle;
 	w->frame.choice = w->choice.choice;
+	w->frame.embedded = bundle;
 	hash_bytes(bundle.data, bundle.size, &w->frame.bundle);
 	if (proof_find_waiting(w, f) < 0 || proof_page(&w->proof, &w->frame, &w->pdf, f) < 0
 	    || (given(a, "glpi") && fill_glpi(w, f) < 0))

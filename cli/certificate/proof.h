@@ -49,6 +49,7 @@ struct proof_frame {
 	uint64_t stock;                    /* B in the formula of the décret; 0: not given */
 	int64_t made_ms;                   /* by the clock on the wall */
 	struct hash bundle;
+	struct span embedded;              /* borrowed; the bundle to embed, or empty */
 	/* What devices usually weigh, by type; grams 0: not known. */
 	struct weight usual[WEIGHED_TYPES];
 	const char *pages;                 /* borrowed; address of a hub's pages; NULL: none */
@@ -210,6 +211,11 @@ void proof_note_add(struct buffer *pdf, struct span note);
 int proof_note_find(struct span file, struct span *document, struct buffer *note,
 		    struct fault *f);
 bool proof_is_pdf(struct span file);
+/* Inserts the bundle into a finished PDF as comment lines, unless the file would become too large
+ * for the verifiers. */
+void proof_embed_bundle(struct buffer *pdf, struct span bundle);
+/* Appends the embedded bundle to out. Returns false if there is none, or if it is malformed. */
+bool proof_extract_bundle(struct span document, struct buffer *out);
 
 /* --- proof_compare.c --- */
 

@@ -395,6 +395,8 @@ int proof_page(const struct donor_year *p, const struct proof_frame *by, struct 
 		put_annex(pdf, p, by);
 	if (rc == 0)
 		rc = pdf_finish(pdf, foot, out, f);
+	if (rc == 0)
+		proof_embed_bundle(out, by->embedded);
 	pdf_destroy(pdf);
 	return rc;
 }

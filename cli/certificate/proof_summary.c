@@ -17,7 +17,7 @@ _Static_assert(sizeof finding / sizeof *finding == TROUBLES, "each finding needs
 
 void proof_summary_write(const struct donor_year *p, unsigned claimed, struct buffer *out)
 {
-	write_format(out, "%sdevices=%u reused=%u claimed=%u", MARK, p->count, p->reused, claimed);
+	write_format(out, "%sdevices=%u reused=%u claimed=%u", MARK, p->count, p->used, claimed);
 	for (unsigned i = 0; i < TROUBLES; i++) {
 		const unsigned count = trouble_count(p, 1u << i);
 		if (count)

@@ -251,12 +251,29 @@ static int check_attested(struct checked *k, struct fault *f)
 	return rc;
 }
 
+/* The two files of a proof. */
+struct pair {
+	const char *pdf, *bundle;          /* paths */
+	bool is_given;                     /* the user named the bundle's file */
+	bool is_embedded;                  /* the PDF contains the bundle */
+	struct span document;              /* the PDF in front of its signature */
+	struct buffer note, proof;         /* that signature; the bytes of the bundle */
+};
+
+static struct span span_of(const struct buffer *b)
+{
+	return (struct span){ b->data, b->used };
+}
+
 /* Makes the pages of the document again and compares them. */
-static int check_pages(struct checked *k, struct span document, const struct verifier *authority,
+static int check_pages(struct checked *k, const struct pair *p, const struct verifier *authority,
 		       bool french, struct fault *f)
 {
 	struct proof_frame *by = &k->shape.frame;
+	const struct span document = p->document;
 	const int shaped = select_devices(k, document, f);
+	if (p->is_embedded)
+		by->embedded = span_of(&p->proof);
 	by->network = registry_network(k->query.view.bundle.registry);
 	by->member = k->author->name;
 	by->title = *k->author->title ? k->author->title : k->author->name;
@@ -276,16 +293,36 @@ static int check_pages(struct checked *k, struct span document, const struct ver
 	return rc;
 }
 
-/* The two files of a proof. */
-struct pair {
-	const char *pdf, *bundle;          /* paths */
-	struct span document;              /* the PDF in front of its signature */
-	struct buffer note, proof;         /* that signature; the bytes of the bundle */
-};
-
-static struct span span_of(const struct buffer *b)
+/* Names the key that is needed if the certificate claims to be from another network. */
+static int check_network(const struct attest *a, const struct verifier *authority, struct fault *f)
 {
-	return (struct span){ b->data, b->used };
+	const int size = (int)strcspn(a->origin, "/");
+	if (!strncmp(a->origin, authority->name, (size_t)size + 1))
+		return 0;
+	char network[NETWORK_MAX + 1];
+	snprintf(network, sizeof network, "%.*s", size, a->origin);
+	if (is_standalone(network))
+		return fault_set(f, FAULT_UNPROVED, "the certificate was not verified: it claims to be "
+				 "from a workshop that belonged to no network at the time. Ask the "
+				 "workshop for its key \"%s/members\" (the file standalone.vkey, if it "
+				 "has joined a network since), and use --authority", safe(network));
+	return fault_set(f, FAULT_UNPROVED, "the certificate was not verified: it claims to be from "
+			 "another network. Ask that network's authority for the key "
+			 "\"%s/members\", and use --authority", safe(network));
+}
+
+/* Reads the bundle in the PDF if the signature names it, and otherwise the separate file. */
+static int read_bundle(struct pair *p, const struct attest *a, struct fault *f)
+{
+	struct fault ignored;
+	p->is_embedded = proof_extract_bundle(p->document, &p->proof)
+			 && check_bundle(p->pdf, p->pdf, span_of(&p->proof), a, &ignored) == 0;
+	if (p->is_embedded && !p->is_given) {
+		p->bundle = p->pdf;
+		return 0;
+	}
+	buffer_clear(&p->proof);
+	return file_read(p->bundle, &p->proof, f);
 }
 
 /* Checks that a member signed both files. */
@@ -301,7 +338,9 @@ static int check_signed(struct checked *k, struct pair *p, struct span file,
 		return fault_set(f, FAULT_UNPROVED, "%s: the document was changed after it was "
 						    "signed; its hash does not match the signature",
 						    p->pdf);
-	if (file_read(p->bundle, &p->proof, f) < 0)
+	if (check_network(&k->attest, authority, f) < 0)
+		return fault_prefix(f, "%s", p->pdf);
+	if (read_bundle(p, &k->attest, f) < 0)
 		return fault_prefix(f, "%s matches its signature, but its proof file is needed to "
 				       "verify the signer (use --bundle)", p->pdf);
 	if (check_bundle(p->bundle, p->pdf, span_of(&p->proof), &k->attest, f) < 0) {
@@ -345,7 +384,7 @@ struct texts *verify_typed(const char *bundle, const struct verifier *authority)
 	if (!end || strcmp(end, ".bundle")
 	    || snprintf(pdf, PATH_MAX, "%.*s.pdf", (int)(end - bundle), bundle) >= PATH_MAX)
 		return NULL;
-	struct pair p = { .pdf = pdf, .bundle = bundle };
+	struct pair p = { .pdf = pdf, .bundle = bundle, .is_given = true };
 	buffer_init(&file, PDF_BYTES_MAX);
 	buffer_init(&p.note, NOTE_BYTES_MAX);
 	buffer_init(&p.proof, BUNDLE_WIDE_BYTES_MAX);
@@ -365,7 +404,7 @@ int verify_pages(struct context *c, const struct arguments *a, struct span file,
 {
 	const char *path = a->operand[0], *bundle = given(a, "bundle");
 	struct checked k = { .author = NULL };
-	struct pair p = { .pdf = path, .bundle = bundle };
+	struct pair p = { .pdf = path, .bundle = bundle, .is_given = bundle != NULL };
 	char found[PATH_MAX];
 	if (!bundle) {
 		/* FILE.bundle next to FILE.pdf */
@@ -379,7 +418,7 @@ int verify_pages(struct context *c, const struct arguments *a, struct span file,
 	buffer_init(&p.note, NOTE_BYTES_MAX);
 	buffer_init(&p.proof, BUNDLE_WIDE_BYTES_MAX);
 	int rc = check_signed(&k, &p, file, authority, f);
-	if (rc == 0 && check_pages(&k, p.document, authority, c->french, f) < 0)
+	if (rc == 0 && check_pages(&k, &p, authority, c->french, f) < 0)
 		rc = fault_prefix(f, "%s", path);
 	if (rc == 0)
 		rc = verify_known(c, a, &k.query.view, authority, f);

@@ -352,7 +352,7 @@ static void show_proof(struct visit *v, const struct task *t, const json_t *j)
 	html(v, "<div class=\"actions\">");
 	write_link(v, t, j, "document", _("Open the certificate"));
 	html(v, "</div>\n<p>%s</p>\n<div class=\"actions\">",
-		_("Also send the donor this file, which is needed to verify the certificate."));
+		_("The PDF contains its proof. Older verifiers also need the proof file."));
 	write_link(v, t, j, "bundle", _("Proofs"));
 	write_link(v, t, j, "workbook", _("Workbook"));
 	html(v, "</div>\n");

@@ -183,7 +183,7 @@ for made in annex fr; do
 done
 cp "$pdf" "$WORK/empty/alone.pdf"
 verify "$WORK/empty/alone.pdf" --bundle "$bundle" || fail "$(cat "$WORK/said")"
-refused 74 'use --bundle' "$WORK/empty/alone.pdf"
+verify "$WORK/empty/alone.pdf" || fail "$(cat "$WORK/said")"
 
 # flip FILE OFFSET TO: copies the file and flips one bit
 flip() {

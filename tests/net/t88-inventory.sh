@@ -99,7 +99,7 @@ has 'Atelier Garonne SIRET 732 829 320 00074'
 cp "$WORK/all" "$WORK/page"
 has '1.9 kg as waste. Devices weighed: 1; estimated: 113'
 has 'CO2e avoided: 6,204 kg, estimated for 113 devices handed over (DINUM, MiNumEco 2023)'
-has 'Drop both files on the page https://hub.example/verify'
+has 'Drop the PDF on the page https://hub.example/verify'
 has 'INV-0012 5CG9300012 laptop HP EliteBook 840'
 has 'INV-0019, INV-0020 5CG9300019 laptop HP EliteBook 840'
 has 'Estimated weights: laptop 1.65 kg (médiane de 407 modèles, Boavizta 2023-02)'

@@ -61,7 +61,7 @@ truncate -s 65M "$WORK/large"
 browse "$pdf+${pdf%pdf}bundle" "$pdf" "$pdf+$WORK/first" "$pdf+$WORK/empty" "$WORK/large" \
 	"${copies[@]}"
 answered "$pdf+${pdf%pdf}bundle" partly 'signed by Atelier Été.*Only the command .* recomputes them'
-answered "$pdf" no 'Choose the PDF and its .*bundle'
+answered "$pdf" partly 'signed by Atelier Été'
 answered "$pdf+$WORK/first" no 'first.*does not belong to this PDF'
 answered "$pdf+$WORK/empty" no 'empty.*not read.*is empty'
 answered "$WORK/large" no 'large.*not read.*is 65 MB.*64 MB at most'

@@ -49,6 +49,15 @@ function splitCertificate(bytes) {
 	return { document: bytes.subarray(0, from + at), note: parseNote(fromLatin(note), "PDF") };
 }
 
+/* Returns the bundle in the PDF (cli/certificate/proof_embed.c) as a list of no or one file. */
+function embeddedFiles(document) {
+	const mark = "% tracd bundle v1\n", text = new TextDecoder("latin1").decode(document);
+	const start = text.indexOf(mark), end = text.indexOf("\nstartxref", start);
+	const bytes = start >= 0 && end >= 0 &&
+		base64(text.slice(start + mark.length + 2, end).replaceAll("\n% ", ""));
+	return bytes ? [{ bytes }] : [];
+}
+
 async function openCertificate(file, files, authority, progress) {
 	const { document, note } = splitCertificate(file.bytes);
 	const [, origin, donor, year, hash, bundleHash, made] = note.words.match(new RegExp(
@@ -58,7 +67,7 @@ async function openCertificate(file, files, authority, progress) {
 		throw damaged("PDF");
 	if (hex(await sha256(document)) !== hash)
 		throw forged("PDF");
-	const bundle = await findByHash(files, bundleHash);
+	const bundle = await findByHash(files.every(isCertificate) ? embeddedFiles(document) : files, bundleHash);
 	const others = files.filter((other) => other !== file).map((other) => `« ${other.name} »`);
 	if (!bundle)
 		throw new Refusal(others.length ? words.unfit(others.join(", ")) : words.noBundle, words.incomplete);

@@ -73,6 +73,8 @@ function readSummary(pdf) {
 	const others = [...counts.values()].reduce((sum, count) => sum + Number(count), 0);
 	findings.push({ wording: OTHER_FINDING, count: others });
 	return { devices: Number(line[1]), reused: Number(line[2]), claimed: Number(line[3]),
+		/* Version 1.0.0 wrote the number that counts in the legal reuse rate. */
+		isLegalCount: tail.includes("\n% trac 1.0.0 ", start),
 		findings: findings.filter(({ count }) => count > 0) };
 }
 
@@ -108,7 +110,10 @@ function showFindings(summary, isReliable) {
 	if (!notes.length && isReliable)
 		notes.push(findingNote("ok", ["Aucun appareil n'est parti avec des données.",
 			"No device left the workshop with data."]));
+	const label = summary.isLegalCount ?
+		["Comptés dans le taux légal de réemploi", "Counted in the legal reuse rate"] :
+		["Réemployés ou prêts à l'être", "Reused or ready for reuse"];
 	return [title, element("p", say([
-		`Appareils reçus\u00a0: ${devices}. Réemployés ou prêts à l'être\u00a0: ${reused}.`,
-		`Devices received: ${devices}. Reused or ready for reuse: ${reused}.`])), ...notes];
+		`Appareils reçus\u00a0: ${devices}. ${label[0]}\u00a0: ${reused}.`,
+		`Devices received: ${devices}. ${label[1]}: ${reused}.`])), ...notes];
 }

@@ -1,0 +1,13 @@
+/* Fuzz target for the bundle in a certificate: the result is always smaller than the PDF. */
+#include "cli/certificate/proof.h"
+#include "tests/fuzz/fuzz.h"
+
+int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
+{
+	struct buffer bundle;
+	buffer_init(&bundle, PDF_BYTES_MAX);
+	if (size > 0 && proof_extract_bundle((struct span){ data, size }, &bundle))
+		REQUIRE(bundle.used > 0 && bundle.used < size);
+	buffer_clear(&bundle);
+	return 0;
+}
