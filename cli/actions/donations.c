@@ -234,16 +234,15 @@ static int add_device(struct collection *c, const struct donor_year *year,
 		      const struct donor_device *d, struct fault *f)
 {
 	const struct life *l = &year->lives->life[d->life];
-	const struct cycle *cycle = &l->cycle[d->cycle];
 	const struct life_input *named = life_identified(l);
 	const char *brand = NULL, *model = NULL;
 	struct donation row = {
-		.fate = cycle->fate,
+		.fate = d->fate,
 		.trouble = d->trouble,
 		.is_announced = d->is_announced || d->announced,
-		.has_arrived = cycle->fate > STATE_COLLECTED,
+		.has_arrived = d->fate > STATE_COLLECTED,
 		.has_disk = d->has_disk,
-		.is_clean = d->has_disk && d->clean,
+		.is_clean = d->outcome == OUTCOME_ERASED,
 		.is_in_year = has_cycle(year, d),
 		.is_current = d->cycle + 1 == l->cycle_count,
 	};

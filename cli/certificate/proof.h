@@ -214,6 +214,8 @@ bool proof_is_pdf(struct span file);
 /* Inserts the bundle into a finished PDF as comment lines, unless the file would become too large
  * for the verifiers. */
 void proof_embed_bundle(struct buffer *pdf, struct span bundle);
+/* A larger bundle would not fit in the PDF, and stays a separate file. */
+#define PROOF_EMBEDDED_MAX ((size_t)32 << 20)
 /* Appends the embedded bundle to out. Returns false if there is none, or if it is malformed. */
 bool proof_extract_bundle(struct span document, struct buffer *out);
 

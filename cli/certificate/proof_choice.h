@@ -30,7 +30,7 @@ int choice_add(struct proof_choice *p, const char *text, struct fault *f);
 int choice_act(struct proof_choice *p, const char *home, const char *id, char name[TEXT_MAX + 1],
 	       struct fault *f);
 /* Adds the devices that a list names: in the column with a title like serial, else in the first. */
-int choice_list(struct proof_choice *p, const char *path, struct fault *f);
+int choice_list(struct proof_choice *p, const char *path, const char *home, struct fault *f);
 /* Looks the devices up, and refuses a list that names an unknown one. */
 int choice_ask(const struct proof_choice *p, const char *home, struct query *q, struct fault *f);
 /* Its steps before and after the fold: query_fetch(), and the refusal of unknown devices. */

@@ -9,16 +9,12 @@
 #define MARK "% tracd bundle v1\n"
 #define LINE_BYTES 57
 #define LINE_DIGITS 76
-/* The parameter block and the signature are appended later, and need this much space. */
-#define RESERVED_BYTES ((size_t)4 << 20)
 /* The end of a PDF has "startxref", an offset and the end marker. */
 #define TAIL_BYTES 64
 
 void proof_embed_bundle(struct buffer *pdf, struct span bundle)
 {
-	const size_t size = (bundle.size / LINE_BYTES + 1) * (LINE_DIGITS + strlen("% \n"));
-	if (bundle.size == 0 || pdf->used < TAIL_BYTES
-	    || pdf->used + size + RESERVED_BYTES > pdf->max)
+	if (bundle.size == 0 || pdf->used < TAIL_BYTES)
 		return;
 	uint8_t tail[TAIL_BYTES];
 	memcpy(tail, pdf->data + pdf->used - TAIL_BYTES, TAIL_BYTES);

@@ -305,14 +305,22 @@ static void add_signers(const struct donor_year *p, const struct proof_frame *by
 static void add_instructions(const struct proof_frame *by, struct buffer *out)
 {
 	const struct member *authority = registry_member(by->proved->registry, 0);
+	const bool has_proof = by->embedded.size > 0;
 	write_format(
 		out, "%s\n",
-		_("Only the PDF file is signed, not a printout. The file contains its proof."));
+		has_proof
+			? _("Only the PDF file is signed, not a printout. The file contains its proof.")
+			: _("Only the PDF file is signed, not a printout. Keep the PDF with the .bundle "
+			    "file that came with it."));
 	if (by->pages)
-		write_format(out,
-			     _("Drop the PDF on the page %s/verify. Offline: trac verify FILE.pdf "
-			       "--authority KEY."),
-			     by->pages);
+		write_format(
+			out,
+			has_proof
+				? _("Drop the PDF on the page %s/verify. Offline: trac verify FILE.pdf "
+				    "--authority KEY.")
+				: _("Drop both files on the page %s/verify. Offline: trac verify FILE.pdf "
+				    "--authority KEY."),
+			by->pages);
 	else if (cosign_marks_all(by->proved->registry) != 0)
 		write_format(out, "%s",
 			     _("Run trac verify FILE.pdf --authority KEY, or ask the workshop for "

@@ -217,13 +217,14 @@ int proof_print(const struct proof_work *w, struct fault *f)
 		fprintf(c->out, _("reuse rate (devices reused in the year / donor's stock of "
 				  "retired devices on 1 January): %s\n"),
 			percent_text(p->reused, w->frame.stock, 1, c->french, rate));
-	fprintf(c->out, _("%s: the signed certificate\n"
-			  "%s: its proof file, to send with it\n"), w->pdf_path,
-		w->bundle_path);
+	fprintf(c->out, w->frame.embedded.size
+		? _("%s: the signed certificate, which contains its proof\n"
+		    "%s: the same proof, for verifiers older than version 1.1\n")
+		: _("%s: the signed certificate\n"
+		    "%s: its proof file, to send with it\n"), w->pdf_path, w->bundle_path);
 	if (w->replaces)
 		said_print(c->out, "  ", _("the new PDF and its proof file replace earlier ones. "
-					   "Send both to the donor again: a PDF can only be "
-					   "verified with its own proof file"));
+					   "Send the new version to the donor"));
 	if (w->book.used)
 		fprintf(c->out, _("%s: the certificate's totals and devices as a workbook, not "
 				  "signed\n"), w->book_path);

@@ -11,6 +11,7 @@
 #include "cli/output/files.h"
 #include "cli/output/json.h"
 #include "cli/output/lang.h"
+#include "cli/output/messages.h"
 #include "cli/output/text.h"
 #include "proto/device/here.h"
 #include "proto/event/commune.h"
@@ -170,7 +171,7 @@ static int choose(struct delivery *d, const struct arguments *a, struct fault *f
 		return fault_set(f, FAULT_USAGE, "the devices were specified in two ways. Use only "
 						 "one of: serial numbers, --lot, --devices");
 	if ((months && choice_number("warranty", months, 1, WARRANTY_MAX, &d->warranty, f) < 0)
-	    || (list && choice_list(&d->choice, list, f) < 0)
+	    || (list && choice_list(&d->choice, list, d->c->home, f) < 0)
 	    || (act && choice_act(&d->choice, d->c->home, act, d->name, f) < 0))
 		return -1;
 	for (int k = 0; k < a->count; k++) {
@@ -183,8 +184,7 @@ static int choose(struct delivery *d, const struct arguments *a, struct fault *f
 	c->donor = d->choice.label;
 	d->to = given(a, "to") && *given(a, "to") ? given(a, "to") : d->name;
 	if (strlen(d->to) > TEXT_MAX || !text_is_clean(d->to, strlen(d->to)))
-		return fault_set(f, FAULT_USAGE, "--to must have at most %d bytes, and no control "
-						 "characters", TEXT_MAX);
+		return fault_set(f, FAULT_USAGE, MESSAGE_RECIPIENT_LENGTH, TEXT_MAX);
 	return 0;
 }
 
