@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "cli/output/lang.h"
+#include "cli/output/messages.h"
 #include "proto/wire/near.h"
 
 #define OPTIONS_MAX 24
@@ -204,8 +205,7 @@ int given_number(const struct arguments *a, const char *name, unsigned least, un
 		return 0;
 	const unsigned long n = strtoul(text, &end, 10);
 	if (*text < '0' || *text > '9' || *end || n < least || n > most)
-		return fault_set(f, FAULT_USAGE, "invalid --%s \"%s\": use a number from %u to %u",
-						 name, text,
+		return fault_set(f, FAULT_USAGE, MESSAGE_OPTION_OUT_OF_RANGE, name, text,
 				 least, most);
 	*out = (unsigned)n;
 	return 0;

@@ -42,7 +42,7 @@ extract() {
 		-kFAULT_WORDS -kfolder_fault:3 -kstick_fault:3 -knot_ours:2 \
 		-knode_alert_text:3 -knode_tell_text:2 \
 		-kgossip_refuse:2 "${sources[@]}"
-	extract -k -kN_ "${headers[@]}" | sed '1,/^$/d'
+	extract -k -kN_ -kFAULT_WORDS "${headers[@]}" | sed '1,/^$/d'
 	# tables of sentences without marks
 	[ ! -f daemon/process/why.c ] || extract -a daemon/process/why.c | sed '1,/^$/d'
 	# reasons that other messages quote

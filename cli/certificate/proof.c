@@ -16,6 +16,7 @@
 #include "cli/output/fields.h"
 #include "cli/output/files.h"
 #include "cli/output/lang.h"
+#include "cli/output/messages.h"
 #include "proto/event/keys.h"
 #include "proto/note/note.h"
 #include "proto/wire/unpack.h"
@@ -104,9 +105,7 @@ static int check_reach(struct proof_work *w, const struct arguments *a, struct f
 	proof_take_reach(&w->frame, &w->query.view.reach);
 	if (!w->frame.here || given(a, "here"))
 		return 0;
-	return fault_set(f, FAULT_UNAVAILABLE, "no hub answers, so events that other workshops "
-					       "recorded about these devices may be missing. Try "
-					       "again when this node is connected, or add --here");
+	return fault_set(f, FAULT_UNAVAILABLE, MESSAGE_NO_HUB);
 }
 
 static int read_frame(struct proof_work *w, const struct arguments *a, struct fault *f)
@@ -115,8 +114,7 @@ static int read_frame(struct proof_work *w, const struct arguments *a, struct fa
 	const char *name = given(a, "name"), *known = w->choice.name;
 	struct proof_frame *by = &w->frame;
 	if (name && !is_name(name))
-		return fault_set(f, FAULT_USAGE, "--name must have 1 to %d characters; an accented "
-						 "letter counts as two", PROOF_NAME_MAX);
+		return fault_set(f, FAULT_USAGE, MESSAGE_DONOR_NAME_LENGTH, PROOF_NAME_MAX);
 	by->name = name ? name : known && is_name(known) ? known : NULL;
 	by->annex = given(a, "annex") != NULL;
 	by->french = w->c->french;
@@ -173,11 +171,7 @@ static int refuse_empty(const struct proof_work *w, struct fault *f)
 		f->code = FAULT_ABSENT;
 		return -1;
 	}
-	return fault_set(f, FAULT_ABSENT, "this node knows no device from the donor %s that was "
-					  "retired, received or assigned to reuse in %u. Check "
-					  "--year. Also check that you gave the donor's SIRET, RNA "
-					  "or name as it was recorded with the devices",
-					  w->proof.donor, w->proof.year);
+	return fault_set(f, FAULT_ABSENT, MESSAGE_NO_DONATION, w->proof.donor, w->proof.year);
 }
 
 /* Refuses a proof that would contain anything the donor cannot verify. */
@@ -194,10 +188,7 @@ static int check_proved(const struct proof_work *w, const struct arguments *a, s
 	if (choice_check_complete(&w->choice, &w->proof, f) < 0)
 		return -1;
 	if (v->pending && !given(a, "pending"))
-		return fault_set(f, FAULT_UNPROVED, "%u of %u entries are not signed yet, so the "
-						    "donor could not verify them. Try again when a "
-						    "hub has answered (see trac status), or add "
-						    "--pending", v->pending, v->count);
+		return fault_set(f, FAULT_UNPROVED, MESSAGE_NOT_SIGNED_YET, v->pending, v->count);
 	return 0;
 }
 
@@ -318,7 +309,8 @@ static int proof_fill(struct proof_work *w, const struct arguments *a, struct fa
 	w->frame.title = title_of(w);
 	w->frame.proved = &w->query.view.bundle;
 	w->frame.choice = w->choice.choice;
-	w->frame.embedded = bundle;
+	if (bundle.size <= PROOF_EMBEDDED_MAX)
+		w->frame.embedded = bundle;
 	hash_bytes(bundle.data, bundle.size, &w->frame.bundle);
 	if (proof_find_waiting(w, f) < 0 || proof_page(&w->proof, &w->frame, &w->pdf, f) < 0
 	    || (given(a, "glpi") && fill_glpi(w, f) < 0))

@@ -5,10 +5,12 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/actions/act.h"
 #include "cli/actions/donations.h"
 #include "cli/files/list.h"
 #include "cli/home/typed.h"
 #include "cli/output/clock.h"
+#include "cli/output/messages.h"
 #include "cli/output/text.h"
 #include "proto/device/here.h"
 #include "proto/event/check.h"
@@ -22,8 +24,7 @@ int choice_number(const char *name, const char *text, uint64_t least, uint64_t m
 	errno = 0;
 	unsigned long long n = strtoull(text, &end, 10);
 	if (*text < '0' || *text > '9' || *end || errno || n < least || n > most)
-		return fault_set(f, FAULT_USAGE, "--%s \"%s\" is not valid: expected a number from "
-						 "%llu to %llu", name,
+		return fault_set(f, FAULT_USAGE, MESSAGE_NUMBER_OUT_OF_RANGE, name,
 				 text, (unsigned long long)least, (unsigned long long)most);
 	*out = n;
 	return 0;
@@ -110,35 +111,28 @@ static bool has_digit(const char *text)
 	return text[strcspn(text, "0123456789")] != '\0';
 }
 
-/* Refuses a row with a second filled cell, which may name another device. */
-static int check_single_cell(const struct csv *rows, struct fault *f)
+static char *trim(char *text)
 {
-	for (unsigned i = 1; i < rows->cells; i++) {
-		if (rows->cell[i][strspn(rows->cell[i], " \t\r")])
-			return fault_set(f, FAULT_INPUT, "only the first column is read, so \"%s\" "
-					 "would be ignored. Write one serial number per line, or add "
-					 "a header line that names the column Serial",
-					 safe(rows->cell[i]));
-	}
-	return 0;
+	text += strspn(text, " \t");
+	for (size_t size = strlen(text); size && strchr(" \t\r", text[size - 1]);)
+		text[--size] = '\0';
+	return text;
 }
 
-/* Reads the first cell of each row. A first word without a digit may be a serial number, so only
- * a text of several words counts as a title. */
-static int read_first_cells(struct proof_choice *p, struct csv *rows, struct fault *f)
+/* Reads the first cell of each row. A title has no digit, and other columns may hold remarks, so
+ * those cells count only if they name a known device. */
+static int read_cells(struct proof_choice *p, struct csv *rows, const char *home, struct fault *f)
 {
 	int more;
 	while ((more = csv_next(rows, f)) > 0) {
-		char *text = rows->cell[0];
-		text += strspn(text, " \t");
-		for (size_t size = strlen(text); size && strchr(" \t\r", text[size - 1]);)
-			text[--size] = '\0';
-		const bool is_title = !p->choice.device_count && !has_digit(text)
-				      && strchr(text, ' ');
-		if (*text == '#' || is_title)
-			continue;
-		if (check_single_cell(rows, f) < 0 || (*text && choice_add(p, text, f) < 0))
-			return fault_prefix(f, "line %u", rows->row_line);
+		for (unsigned i = 0; i < rows->cells && *trim(rows->cell[0]) != '#'; i++) {
+			const char *text = trim(rows->cell[i]);
+			const bool is_certain = i == 0
+						&& (p->choice.device_count || has_digit(text));
+			if (*text && (is_certain || act_names_device(home, text))
+			    && choice_add(p, text, f) < 0)
+				return fault_prefix(f, "line %u", rows->row_line);
+		}
 	}
 	return more < 0 ? fault_prefix(f, "line %u", rows->row_line) : 0;
 }
@@ -154,7 +148,8 @@ static char separator_of(FILE *in)
 	return c == ',' || c == '\t' ? (char)c : ';';
 }
 
-static int read_untitled(struct proof_choice *p, const char *path, struct fault *f)
+static int read_untitled(struct proof_choice *p, const char *path, const char *home,
+			 struct fault *f)
 {
 	struct source s;
 	struct csv rows = { 0 };
@@ -164,17 +159,17 @@ static int read_untitled(struct proof_choice *p, const char *path, struct fault 
 	if (rc == 0)
 		rc = csv_open(&rows, s.in, s.workbook ? ',' : separator_of(s.in), f);
 	if (rc == 0)
-		rc = read_first_cells(p, &rows, f);
+		rc = read_cells(p, &rows, home, f);
 	csv_close(&rows);
 	source_close(&s);
 	return rc;
 }
 
-int choice_list(struct proof_choice *p, const char *path, struct fault *f)
+int choice_list(struct proof_choice *p, const char *path, const char *home, struct fault *f)
 {
 	int rc = read_titled(p, path, f);
 	if (rc == 1)
-		rc = read_untitled(p, path, f);
+		rc = read_untitled(p, path, home, f);
 	if (rc == 0 && !p->choice.device_count)
 		rc = fault_set(f, FAULT_INPUT, "the list contains no device. Write one serial "
 					       "number per line, in the first column");
@@ -229,11 +224,7 @@ static int list_donations(struct proof_choice *p, const struct donations *all, s
 		if (!one->is_in_year || !one->has_arrived)
 			continue;
 		if (!one->is_current)
-			return fault_set(f, FAULT_INPUT,
-				"the device %s was donated more than once, and this certificate is "
-				"for an earlier donation. The donor's name is not enough to select "
-				"that donation. Use --lot or --devices, or give the donor's "
-				"SIRET", one->device);
+			return fault_set(f, FAULT_INPUT, MESSAGE_DONATED_AGAIN, one->device);
 		if (choice_add(p, one->device, f) < 0)
 			return -1;
 	}
@@ -290,7 +281,7 @@ int proof_choice_read(struct proof_choice *p, const struct arguments *a, const c
 	year = (uint64_t)now.year;
 	if (check_options(a, f) < 0
 	    || (given(a, "year") && choice_number("year", given(a, "year"), 2000, 2999, &year, f) < 0)
-	    || (given(a, "devices") && choice_list(p, given(a, "devices"), f) < 0)
+	    || (given(a, "devices") && choice_list(p, given(a, "devices"), home, f) < 0)
 	    || (given(a, "act") && choice_act(p, home, given(a, "act"), p->known, f) < 0))
 		return -1;
 	p->name = *p->known ? p->known : NULL;
@@ -326,9 +317,7 @@ int choice_check_found(const struct proof_choice *p, const struct view *v, struc
 		first = first ? first : p->device[i];
 		unknown++;
 	}
-	return !unknown ? 0 : fault_set(f, FAULT_ABSENT,
-		"%u of the %u devices in the list are unknown to this node; the first is \"%s\". "
-		"Look them up with trac search, then correct or remove them",
+	return !unknown ? 0 : fault_set(f, FAULT_ABSENT, MESSAGE_UNKNOWN_DEVICES,
 		unknown, p->choice.device_count, first);
 }
 
@@ -375,14 +364,10 @@ static int check_included(const char *typed, const struct donor_year *all, bool 
 	}
 	const struct part_life *part = parts_find(all->parts, typed);
 	if (!part)
-		return fault_set(f, FAULT_ABSENT, "\"%s\" would be missing from the document, because no "
-				 "valid event describes it: check it with trac show, or remove it from the "
-				 "list", typed);
+		return fault_set(f, FAULT_ABSENT, MESSAGE_NO_VALID_EVENT, typed);
 	if (has_disk(all, part))
 		return 0;
-	return fault_set(f, FAULT_ABSENT, "\"%s\" is a disk or another component, so the document "
-			 "would omit it. List the device that contains it instead (trac show "
-			 "displays that device)", typed);
+	return fault_set(f, FAULT_ABSENT, MESSAGE_PART_IN_LIST, typed);
 }
 
 int choice_check_complete(const struct proof_choice *p, const struct donor_year *all,

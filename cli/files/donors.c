@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "cli/output/messages.h"
 #include "cli/output/text.h"
 #include "proto/event/check.h"
 #include "proto/event/value.h"
@@ -79,9 +80,7 @@ static int refuse_several(const char *name, const struct donor_numbers *all, str
 	buffer_init(&list, sizeof room - 1);
 	for (unsigned k = 0; k < all->count; k++)
 		write_format(&list, "%s%s", k ? ", " : "", all->number[k]);
-	fault_set(f, FAULT_USAGE, "several donors are called \"%s\". Use --donor with one of these "
-				  "numbers: %s",
-		  quote_text(name).text, text_end(&list));
+	fault_set(f, FAULT_USAGE, MESSAGE_AMBIGUOUS_DONOR, quote_text(name).text, text_end(&list));
 	buffer_clear(&list);
 	return -1;
 }

@@ -1,5 +1,6 @@
 /* Finds the row with the titles: not always the first one. */
 #include "cli/files/header.h"
+#include "cli/output/messages.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -184,17 +185,11 @@ int header_refuse(struct csv *c, char separator, struct fault *f)
 			best = one;
 	}
 	if (best.line)
-		return fault_set(f, FAULT_INPUT, "line %u has no known column title (%s). Rename "
-						 "the column of serial numbers to \"N° de série\" "
-						 "or \"serial\". To keep your own title instead, "
-						 "write \"My title -> serial\" in a text file, and "
-						 "import with --map FILE", best.line, best.titles);
+		return fault_set(f, FAULT_INPUT, MESSAGE_NO_KNOWN_COLUMN, best.line, best.titles);
 	if (best.bad.code)
 		return fault_take(f, best.bad.code, best.bad.text, best.bad.parts);
 	if (best.talk > best.wide)
-		return fault_set(f, FAULT_INPUT, "this file is neither a list with columns nor the "
-						 "output of a known tool. For the supported "
-						 "formats, run trac import --help");
+		return fault_set(f, FAULT_INPUT, MESSAGE_NOT_A_LIST);
 	return fault_set(f, FAULT_INPUT, "there is no header row with known column titles, such as "
 					 "\"N° de série\" or \"serial\", \"Marque\" or \"maker\", "
 					 "\"Date de collecte\" or \"date\"");

@@ -6,6 +6,7 @@
 
 #include "cli/files/cell.h"
 #include "cli/files/header.h"
+#include "cli/output/messages.h"
 
 const char *list_fixed(const struct list *l, const char *field)
 {
@@ -247,9 +248,7 @@ static int sheet_with_list(struct list *l, const struct map *map, struct fault *
 		const bool has_list = h.known > 0;
 		header_clear(&h);
 		if (has_list && found >= 0)
-			return fault_set(f, FAULT_INPUT,
-				"the sheets \"%.100s\" and \"%.100s\" both contain a list. Choose "
-				"one with trac import --sheet NAME, or save it as a separate file",
+			return fault_set(f, FAULT_INPUT, MESSAGE_TWO_SHEETS,
 				s->sheet[found].name, s->sheet[i].name);
 		if (has_list)
 			found = (int)i;

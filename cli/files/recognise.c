@@ -6,6 +6,7 @@
 
 #include "cli/files/tree.h"
 #include "cli/output/lang.h"
+#include "cli/output/messages.h"
 #include "proto/wire/array.h"
 
 static const struct {
@@ -36,16 +37,14 @@ static const struct {
 	[REPORT_CSV] = { .name = "CSV" },
 	[REPORT_LIST] = { .name = N_("list") },
 	[REPORT_JSON_LINES] = { .name = N_("JSON lines") },
-	[REPORT_PDF] = { .name = "PDF", .refusal = FAULT_WORDS(
-		"PDF certificates are stored, but their content is not read. Import the wipe "
-		"tool's log file instead, or enter the details of the wipe") },
-	[REPORT_ERASE_TEXT] = { .name = N_("erase command"), .refusal = FAULT_WORDS(
-		"this file is the output of a wipe command, but contains no disk serial number. "
-		"Record the wipe with trac scan. Then dismiss the file in trac review") },
+	[REPORT_PDF] = { .name = "PDF",
+			 .refusal = FAULT_WORDS(
+				 "PDF certificates are stored, but their content is not read. Import the wipe "
+				 "tool's log file instead, or enter the details of the wipe") },
+	[REPORT_ERASE_TEXT] = { .name = N_("erase command"),
+				.refusal = MESSAGE_WIPE_OUTPUT_WITHOUT_DISK },
 	[REPORT_OTHER_TEXT] = { .name = N_("other output") },
-	[REPORT_PHOTO] = { .name = N_("photo"), .refusal = FAULT_WORDS(
-		"photos cannot be imported. Record what the photo shows with trac scan, or store "
-		"it with trac attach") },
+	[REPORT_PHOTO] = { .name = N_("photo"), .refusal = MESSAGE_PHOTO },
 };
 
 const char *report_name(enum report_format format)
@@ -156,9 +155,7 @@ static const char *advice_for(struct span bytes)
 	static const char no_serial[] = FAULT_WORDS(
 		"this Windows report cannot be imported. In PowerShell, run Get-CimInstance "
 		"Win32_ComputerSystemProduct | Export-Csv pc.csv, then import pc.csv");
-	static const char no_chromebook[] = FAULT_WORDS(
-		"the machine information of a Chromebook cannot be imported. Scan its serial "
-		"number with trac scan, or import the list of devices from Google Admin");
+	static const char no_chromebook[] = MESSAGE_CHROMEBOOK;
 	static const struct { const char *words, *other, *advice; } row[] = {
 		{ "=== START OF INFORMATION SECTION ===", "",
 		  FAULT_WORDS("the text output of smartctl cannot be imported. Run it with -j") },

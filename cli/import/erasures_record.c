@@ -4,6 +4,7 @@
 #include <strings.h>
 
 #include "cli/import/evidence.h"
+#include "cli/output/messages.h"
 
 /* What another erasure with the same serial says about this one. */
 enum other_reading { READING_FREE, READING_TOLD, READING_CLASH };
@@ -74,10 +75,7 @@ static int erasure_check(const struct report_wipe *e, const struct report_disk *
 			 unsigned above, struct fault *f)
 {
 	if (e->by_hand)
-		return fault_set(f, FAULT_INPUT, "line %u: the file mentions a wipe of the disk %s "
-						 "(method: %s), but gives too few details to "
-						 "record it. Record the wipe with trac scan, then "
-						 "dismiss this item",
+		return fault_set(f, FAULT_INPUT, MESSAGE_WIPE_METHOD_UNKNOWN,
 				 above + e->line, disk->serial[0] ? disk->serial : disk->name,
 				 e->method);
 	if (!e->result)

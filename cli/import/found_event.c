@@ -6,6 +6,7 @@
 
 #include "cli/import/machine_import.h"
 #include "cli/output/clock.h"
+#include "cli/output/messages.h"
 
 int fields_say(struct fields *l, struct fault *f, ...)
 {
@@ -67,20 +68,14 @@ int date_field(const struct import *i, const struct found_time *t, const struct 
 	if (t->known)
 		found_date(t, date);
 	else if (is_unread && t->is_ambiguous)
-		return fault_set(f, FAULT_INPUT, "the report's date \"%s\" is ambiguous: the day "
-						 "or the month could come first. Enter the correct "
-						 "date when you accept the report, or import the "
-						 "file again with --date-order day-first or "
-						 "--date-order month-first", t->unread);
+		return fault_set(f, FAULT_INPUT, MESSAGE_AMBIGUOUS_DATE, t->unread);
 	else if (is_unread)
 		return fault_set(f, FAULT_INPUT, "the report's date \"%s\" is not in a known "
 						 "format. Write it as 2026-03-25, or accept the "
 						 "wipe in trac review and enter its date",
 						 t->unread);
 	else if (!i->date)
-		return fault_set(f, FAULT_INPUT, "the file contains no date. Import it with --date "
-						 "YYYY-MM-DD, or with --date mtime to use its "
-						 "modification time");
+		return fault_set(f, FAULT_INPUT, MESSAGE_NO_DATE);
 	else if (!strcmp(i->date, "mtime"))
 		civil_format(file->mtime_ms, clock_zone(file->mtime_ms), date);
 	else

@@ -3,13 +3,14 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "cli/actions/talk_steps.h"
+#include "cli/actions/form_steps.h"
 #include "cli/device/known.h"
 #include "cli/files/cell.h"
 #include "cli/files/donor_record.h"
 #include "cli/files/map.h"
 #include "cli/import/listing.h"
 #include "cli/output/lang.h"
+#include "cli/output/messages.h"
 #include "cli/output/said.h"
 #include "cli/output/screen.h"
 #include "cli/output/text.h"
@@ -122,11 +123,11 @@ static int take_event(struct list *l, char *text, struct fault *f)
 }
 
 /* The question of the table about that field of a list. */
-static struct talk_step step_of(const struct listing *i, const char *field)
+static struct form_step step_of(const struct listing *i, const char *field)
 {
-	struct talk_step s;
-	if (!talk_step_about("list", field, &i->list.fixed, &s))
-		s = (struct talk_step){ .field = field };
+	struct form_step s;
+	if (!form_step_about("list", field, &i->list.fixed, &s))
+		s = (struct form_step){ .field = field };
 	return s;
 }
 
@@ -134,7 +135,7 @@ static struct talk_step step_of(const struct listing *i, const char *field)
  * never happened. */
 static int listing_ask_kind(struct listing *i, struct fault *f)
 {
-	const struct talk_step s = step_of(i, "kind");
+	const struct form_step s = step_of(i, "kind");
 	char above[400], answer[ANSWER_MAX], n[NUMBER_TEXT];
 	struct question q = { .above = above, .ask = ": ", .help = _(s.help) };
 	snprintf(above, sizeof above, "\n%s (%s)\n%s\n%s\n", _(s.ask),
@@ -217,7 +218,7 @@ static int listing_ask_donor(struct listing *i, const struct map *before, struct
 	struct buffer above;
 	int rc;
 	buffer_init(&above, 1000);
-	const struct talk_step s = step_of(i, "donor_type");
+	const struct form_step s = step_of(i, "donor_type");
 	/* "Who gave these devices? (2)", and the numbered answers */
 	write_format(&above, "\n%s (%s)\n ", _(s.ask), number_text(i->rows, i->c->french, n));
 	for (int type = 1; word_of(e, type, false); type++)
@@ -241,7 +242,7 @@ static int listing_ask_field(struct listing *i, const char *field, struct fault 
 {
 	char answer[ANSWER_MAX], ask[200];
 	const struct column any = { .is = { .how = HOW_PLAIN } };
-	const struct talk_step any_field = step_of(i, "date"), s = step_of(i, field);
+	const struct form_step any_field = step_of(i, "date"), s = step_of(i, field);
 	struct question q = { .ask = ask, .help = _(any_field.help) };
 	if (s.ask)
 		snprintf(ask, sizeof ask, _("%s Type one date for all rows, such as 12/03/2026: "),
@@ -410,14 +411,9 @@ static enum donors donors_of(const struct list *l)
 static int listing_take_donor(struct listing *i, struct fault *f)
 {
 	static const char *const why[] = {
-		[DONORS_NONE] = FAULT_WORDS("--donor applies only to devices donated by an "
-					    "organisation, and the devices in this list were not. "
-					    "Import the list without --donor"),
-		[DONORS_SAID] = FAULT_WORDS("the list already identifies its donors. Import it "
-					    "without --donor"),
-		[DONORS_SEVERAL] = FAULT_WORDS("the list names several donors. Add a SIRET column "
-					       "with the SIRET of each row, and import it without "
-					       "--donor"),
+		[DONORS_NONE] = MESSAGE_DONOR_NOT_ORGANISATION,
+		[DONORS_SAID] = MESSAGE_DONORS_IN_LIST,
+		[DONORS_SEVERAL] = MESSAGE_SEVERAL_DONORS,
 	};
 	char number[SIRET_SIZE + 1] = "";
 	const enum donors who = donors_of(&i->list);
@@ -456,10 +452,7 @@ static int listing_save_donor(struct listing *i, struct fault *f)
 	struct donor d;
 	number = number ? number : said_by_all(&i->list, "donor");
 	if (donor_find(i->c->home, number ? number : "", &d, f) < 0 || !*d.number)
-		return !given ? 0 : fault_set(f, FAULT_INPUT,
-			"a donor's name can only be saved with a SIRET that applies to the whole "
-			"list. Specify the SIRET with --donor, or import the list without the "
-			"donor's name");
+		return !given ? 0 : fault_set(f, FAULT_INPUT, MESSAGE_NAME_WITHOUT_SIRET);
 	if (given && donor_find_both(i->c->home, given, number, &d, f) < 0)
 		return -1;
 	if (!*d.name && strlen(listed_name(&i->list)) <= TEXT_MAX)
@@ -607,9 +600,7 @@ int announce_check(const struct listing *i, const struct fields *l, struct fault
 		return 0;
 	for (unsigned k = 0; k < i->list.columns; k++) {
 		if (i->list.column[k].passed == PASSED_SCOPE)
-			return fault_set(f, FAULT_INPUT,
-				"the device has only an inventory number, and its donor is "
-				"unknown. Import the list again with --donor SIRET");
+			return fault_set(f, FAULT_INPUT, MESSAGE_TAG_WITHOUT_DONOR);
 	}
 	return fault_set(f, FAULT_INPUT, "the row does not identify a device. Add its serial "
 					 "number");
@@ -640,9 +631,7 @@ static int need_refuse(const struct listing *i, const char *field, struct fault 
 {
 	const struct list *l = &i->list;
 	if (i->among && strcmp(field, "date"))
-		return fault_set(f, FAULT_INPUT, "this list does not state what happened to its "
-						 "devices. Import it by itself, and trac will ask "
-						 "you");
+		return fault_set(f, FAULT_INPUT, MESSAGE_LIST_WITHOUT_KIND);
 	if (!strcmp(field, "kind"))
 		fault_set(f, FAULT_INPUT, "the list does not state what happened to the devices, "
 					  "or what type of donor gave them. Write both in a text "

@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include "cli/home/answers.h"
+#include "cli/output/messages.h"
 #include "cli/output/text.h"
 #include "cli/output/wrap.h"
 
@@ -123,12 +124,7 @@ int dates_decide_list(struct listing *i, struct fault *f)
 		buffer_clear(&titles);
 	}
 	if (example && !order)
-		return fault_set(
-			f, FAULT_INPUT,
-			"dates such as %s can have the day or the month first. Import the file "
-			"with --date-order day-first or --date-order month-first, or write them as "
-			"2026-03-25",
-			example);
+		return fault_set(f, FAULT_INPUT, MESSAGE_AMBIGUOUS_DATES, example);
 	list_order_dates(&i->list, order);
 	return 0;
 }

@@ -5,6 +5,7 @@
 #include "cli/import/listing.h"
 #include "cli/output/json.h"
 #include "cli/output/lang.h"
+#include "cli/output/messages.h"
 #include "cli/output/table.h"
 #include "cli/output/text.h"
 #include "cli/output/wrap.h"
@@ -62,7 +63,7 @@ static const char *const passed_text[] = {
 	[PASSED_KIND] = N_("not recorded: this column does not apply to this kind of event"),
 	[PASSED_SCOPE] = N_("not recorded: the donor who assigned these inventory numbers is "
 			    "unknown"),
-	[PASSED_MAP] = N_("not recorded: your --map file marks this column as ignored"),
+	[PASSED_MAP] = MESSAGE_COLUMN_IGNORED,
 };
 
 const char *listing_label(const char *field, bool french)
@@ -286,6 +287,7 @@ static int report_json(struct listing *i, struct fault *f)
 			      "here_already", (json_int_t)i->here,
 			      "taken_back", (json_int_t)i->back,
 			      "maybe_names", (json_int_t)i->named);
+	json_object_set(j, "warnings", b->warnings);
 	return json_print(i->c->out, j, f);
 }
 

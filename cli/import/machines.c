@@ -13,6 +13,7 @@
 
 #include "cli/import/machine_import.h"
 #include "cli/output/lang.h"
+#include "cli/output/messages.h"
 #include "proto/wire/array.h"
 #include "proto/wire/hashtable.h"
 
@@ -491,10 +492,7 @@ static int take_machine_file(struct machines *m, struct files *l, unsigned at)
 	    || file->found.is_wipe_log)
 		return 0;
 	if (!device_is_named(&file->found.device)) {
-		fault_set(f, FAULT_INPUT, "the file does not identify its device: it has no serial "
-					  "number, UUID, IMEI or motherboard serial. Accept the "
-					  "file in trac review, and enter the device's serial "
-					  "number");
+		fault_set(f, FAULT_INPUT, MESSAGE_NO_IDENTIFIER);
 		return 0;
 	}
 	const struct device_key key = key_of(file->folder, &file->found.device);

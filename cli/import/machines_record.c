@@ -8,6 +8,7 @@
 #include "cli/device/known.h"
 #include "cli/import/evidence.h"
 #include "cli/output/clock.h"
+#include "cli/output/messages.h"
 #include "cli/output/progress.h"
 
 /*
@@ -43,11 +44,7 @@ static int check_alike(struct client *c, const struct found_device *d, struct fa
 		is_typed &= l->ident[i].kind != TRAC__IDENTIFIER_KIND__UUID
 			    && l->ident[i].kind != TRAC__IDENTIFIER_KIND__BOARD_SERIAL;
 	query_clear(&k);
-	return !is_typed ? 0 : fault_set(f, FAULT_INPUT,
-			 "the imported serial number %.60s resembles %.60s, which was typed by "
-			 "hand earlier. Whether or not they are the same device, first accept this "
-			 "item in trac review. If they are the same, then merge them: trac same "
-			 "%.60s %.60s",
+	return !is_typed ? 0 : fault_set(f, FAULT_INPUT, MESSAGE_SIMILAR_SERIAL,
 			 d->serial, alike, alike,
 			 d->serial);
 }
@@ -103,10 +100,7 @@ static int known_machine_check(const struct import *i, const struct found_device
 	    && value_names_device(c, d->chassis_serial))
 		return fault_set(
 			f, FAULT_INPUT,
-			"the imported machine has the same chassis serial number as the known "
-			"device %.60s. It may be that device with a new mainboard. First accept "
-			"the import. Then, if the two are one device, merge them: trac same %.60s "
-			"%.60s",
+			MESSAGE_SAME_CHASSIS,
 			d->chassis_serial, d->chassis_serial, *d->serial ? d->serial : d->uuid);
 	return d->serial[0] ? check_alike(c, d, f) : 0;
 }

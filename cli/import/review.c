@@ -12,6 +12,7 @@
 #include "cli/output/clock.h"
 #include "cli/output/json.h"
 #include "cli/output/lang.h"
+#include "cli/output/messages.h"
 #include "cli/output/table.h"
 #include "cli/output/text.h"
 #include "cli/output/wrap.h"
@@ -183,8 +184,7 @@ struct waiting_item *review_find_number(struct waiting *r, const char *number, s
 	struct waiting_item *i = *end || !*number || n > UINT_MAX ? NULL
 		: waiting_number(r, (unsigned)n);
 	if (!i)
-		fault_set(f, FAULT_ABSENT, "there is no item %.20s to review. Run trac review to "
-					   "list the items", number);
+		fault_set(f, FAULT_ABSENT, MESSAGE_NO_REVIEW_ITEM, number);
 	return i;
 }
 

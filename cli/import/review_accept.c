@@ -15,6 +15,7 @@
 #include "cli/output/clock.h"
 #include "cli/output/json.h"
 #include "cli/output/lang.h"
+#include "cli/output/messages.h"
 #include "cli/output/text.h"
 #include "cli/output/wrap.h"
 #include "proto/device/here.h"
@@ -211,10 +212,7 @@ static int check_wipe(const struct acceptance *a, struct fault *f)
 		return fault_set(f, FAULT_INPUT, "the method \"%s\" only reads the disk and does "
 						 "not wipe it. Dismiss this item", e->method);
 	if (e->by_hand)
-		return fault_set(f, FAULT_USAGE, "the file lacks details of this wipe. Record the "
-						 "wipe with trac scan, then run trac review "
-						 "--dismiss %u",
-				 a->item->number);
+		return fault_set(f, FAULT_USAGE, MESSAGE_WIPE_WITHOUT_DETAILS, a->item->number);
 	/* all values are checked, because the last one counts if a field is given twice */
 	bool says_success = false;
 	for (unsigned k = 0; k < a->said.count; k++)
@@ -309,16 +307,11 @@ static int machine_fields(const struct acceptance *a, struct fields *l, struct f
 	if (fields_value(&a->said, "kind"))
 		return 0;
 	if (a->file.format == REPORT_ERASE_TEXT)
-		return fault_set(f, FAULT_USAGE,
-				 "the file does not identify the wiped disk. Record the wipe with "
-				 "trac scan, then dismiss the file");
+		return fault_set(f, FAULT_USAGE, MESSAGE_WIPE_WITHOUT_DISK);
 	/* a list that has moved is no unknown file, nor is a report that is damaged */
 	const bool is_empty = !a->file.good || (!found->has_device && !found->disk_count);
 	if (is_empty && !strcmp(a->item->format, report_name(REPORT_UNKNOWN)))
-		return fault_set(f, FAULT_USAGE, "this file describes no device. Dismiss it with "
-						 "trac review --dismiss %u. If it certifies a "
-						 "wipe, run trac review --accept %u "
-						 "kind=data_erased and enter the details",
+		return fault_set(f, FAULT_USAGE, MESSAGE_NO_DEVICE_IN_FILE,
 						 a->item->number, a->item->number);
 	if (is_empty)
 		return fault_set(f, FAULT_USAGE,

@@ -5,158 +5,120 @@
 #include <string.h>
 
 #include "cli/output/lang.h"
+#include "cli/output/messages.h"
 #include "cli/web/ui.h"
 
 /* --- messages that name a command or an option --- */
 
-/* tests/unit/test_advice.c fails if the source no longer has one of these templates. */
 const struct advice advice_table[] = {
-	{ "this file is neither a list with columns nor the output of a known tool. For the "
-	  "supported formats, run trac import --help",
+	{ MESSAGE_NOT_A_LIST,
 	  N_("this file is neither a list with columns nor the report of a known tool") },
-	{ "the sheets \"%.100s\" and \"%.100s\" both contain a list. Choose one with trac import "
-	  "--sheet NAME, or save it as a separate file",
+	{ MESSAGE_TWO_SHEETS,
 	  N_("the sheets \"%.100s\" and \"%.100s\" both contain a list: choose the sheet to "
 	     "import") },
-	{ "this file is the output of a wipe command, but contains no disk serial number. Record "
-	  "the wipe with trac scan. Then dismiss the file in trac review",
+	{ MESSAGE_WIPE_OUTPUT_WITHOUT_DISK,
 	  N_("the file does not identify the wiped disk. Record the wipe on the page of the "
 	     "device, then press \"Leave it out\" to skip the file") },
-	{ "the file does not identify the wiped disk. Record the wipe with trac scan, then dismiss "
-	  "the file",
+	{ MESSAGE_WIPE_WITHOUT_DISK,
 	  N_("the file does not identify the wiped disk. Record the wipe on the page of the "
 	     "device, then press \"Leave it out\" to skip the file") },
-	{ "the file lacks details of this wipe. Record the wipe with trac scan, then run trac "
-	  "review --dismiss %u",
+	{ MESSAGE_WIPE_WITHOUT_DETAILS,
 	  N_("the file lacks details of this wipe. Record the wipe on the page of the device, then "
 	     "press \"Leave it out\" to skip the file") },
-	{ "line %u: the file mentions a wipe of the disk %s (method: %s), but gives too few "
-	  "details to record it. Record the wipe with trac scan, then dismiss this item",
+	{ MESSAGE_WIPE_METHOD_UNKNOWN,
 	  N_("line %u: the disk %s was wiped by a method (%s) that the file does not describe "
 	     "fully. Record the wipe on the page of the device, then press \"Leave it out\" to "
 	     "skip this line") },
-	{ "photos cannot be imported. Record what the photo shows with trac scan, or store it with "
-	  "trac attach",
+	{ MESSAGE_PHOTO,
 	  N_("a photo cannot be imported. Record what it shows on the page of the device") },
-	{ "the machine information of a Chromebook cannot be imported. Scan its serial number with "
-	  "trac scan, or import the list of devices from Google Admin",
+	{ MESSAGE_CHROMEBOOK,
 	  N_("the machine information of a Chromebook cannot be imported. Scan its serial number, or "
 	     "import the list of devices from Google Admin") },
-	{ "this file is identical to %s and has no serial number, so it may be a copy. If it "
-	  "describes a second machine, put a label on that machine and record it with trac scan",
+	{ MESSAGE_MAY_BE_COPY,
 	  N_("this file has the same content as %s, and no serial number. If the file describes a "
 	     "different machine, put a label on that machine and scan the label") },
-	{ "the file does not identify its device: it has no serial number, UUID, IMEI or "
-	  "motherboard serial. Accept the file in trac review, and enter the device's serial "
-	  "number",
+	{ MESSAGE_NO_IDENTIFIER,
 	  N_("the file does not identify its device: enter the serial number") },
-	{ "the imported serial number %.60s resembles %.60s, which was typed by hand earlier. "
-	  "Whether or not they are the same device, first accept this item in trac review. If they "
-	  "are the same, then merge them: trac same %.60s %.60s",
+	{ MESSAGE_SIMILAR_SERIAL,
 	  N_("the imported serial number %.60s resembles %.60s, which was typed by hand earlier. "
 	     "First record the imported device. If the two are the same device, merge them "
 	     "afterwards on the device's page") },
-	{ "the imported machine has the same chassis serial number as the known device %.60s. It "
-	  "may be that device with a new mainboard. First accept the import. Then, if the two are "
-	  "one device, merge them: trac same %.60s %.60s",
+	{ MESSAGE_SAME_CHASSIS,
 	  N_("this may be the known device %.60s with a new mainboard, because the chassis serial "
 	     "number is the same. First record it as a separate device. If it is the same machine, "
 	     "you can then merge the two on the device's page") },
-	{ "there is no item %.20s to review. Run trac review to list the items",
+	{ MESSAGE_NO_REVIEW_ITEM,
 	  N_("this question is already answered: load the page again") },
-	{ "this file describes no device. Dismiss it with trac review --dismiss %u. If it "
-	  "certifies a wipe, run trac review --accept %u kind=data_erased and enter the details",
+	{ MESSAGE_NO_DEVICE_IN_FILE,
 	  N_("this file describes no device. If it certifies a wipe, record the wipe on the page "
 	     "of the device. Then press \"Leave it out\" to skip the file") },
-	{ "this list does not state what happened to its devices. Import it by itself, and trac "
-	  "will ask you",
+	{ MESSAGE_LIST_WITHOUT_KIND,
 	  N_("this list does not state which event to record for its devices, such as "
 	     "\"received\". You can choose the event only when you import a single file, so import "
 	     "this list by itself") },
-	{ "no event on this node mentions \"%s\", and no hub can be reached to search other "
-	  "workshops. Check the connections with trac peers",
+	{ MESSAGE_UNKNOWN_WITHOUT_HUB,
 	  N_("\"%s\" is unknown here, and no hub can be reached to search other workshops") },
-	{ "\"%s\" does not identify exactly one known device. Check it with trac show %s",
+	{ MESSAGE_NOT_ONE_DEVICE,
 	  N_("\"%s\" matches either no device here or several devices. Use the search to find the "
 	     "exact number") },
-	{ "%u of %u entries are not signed yet, so the donor could not verify them. Try again when "
-	  "a hub has answered (see trac status), or add --pending",
+	{ MESSAGE_NOT_SIGNED_YET,
 	  N_("%u of %u records are not signed yet, so the donor could not verify them. Try again "
 	     "when this workshop has sent all its records to a hub") },
-	{ "%u of the %u devices in the list are unknown to this node; the first is \"%s\". Look "
-	  "them up with trac search, then correct or remove them",
+	{ MESSAGE_UNKNOWN_DEVICES,
 	  N_("%u of the %u devices in the list are unknown here (the first is \"%s\"). Correct or "
 	     "remove them") },
-	{ "\"%s\" would be missing from the document, because no valid event describes it: check it "
-	  "with trac show, or remove it from the list",
+	{ MESSAGE_NO_VALID_EVENT,
 	  N_("no valid event is recorded for the device \"%s\": check its page, or remove it from "
 	     "the list") },
-	{ "\"%s\" is a disk or another component, so the document would omit it. List the device "
-	  "that contains it instead (trac show displays that device)",
+	{ MESSAGE_PART_IN_LIST,
 	  N_("\"%s\" is a disk or a part of a device: list the device that contains it instead") },
-	{ "no hub answers, so events that other workshops recorded about these devices may be "
-	  "missing. Try again when this node is connected, or add --here",
+	{ MESSAGE_NO_HUB,
 	  N_("no hub can be reached, and other workshops may have recorded more about these "
 	     "devices. Try again when the connection is back") },
-	{ "--name must have 1 to %d characters; an accented letter counts as two",
+	{ MESSAGE_DONOR_NAME_LENGTH,
 	  N_("the donor's name is too long. Use at most %d characters; an accented one "
 	     "counts twice") },
-	{ "this node knows no device from the donor %s that was retired, received or assigned to "
-	  "reuse in %u. Check --year. Also check that you gave the donor's SIRET, RNA or name as "
-	  "it was recorded with the devices",
+	{ MESSAGE_NO_DONATION,
 	  N_("no device came from the donor %s in %u. Check the year, or choose the donor on the "
 	     "Donors page") },
-	{ "the device %s was donated more than once, and this certificate is for an earlier "
-	  "donation. The donor's name is not enough to select that donation. Use --lot or "
-	  "--devices, or give the donor's SIRET",
+	{ MESSAGE_DONATED_AGAIN,
 	  N_("the device %s was donated again later, and selecting by the donor's name works only "
 	     "for a device's latest donation. To certify the earlier donation, select by the "
 	     "donor's SIRET or by lot instead") },
-	{ "--to must have at most %d bytes, and no control characters",
+	{ MESSAGE_RECIPIENT_LENGTH,
 	  N_("the recipient's name is too long. Use at most %d characters; an accented one "
 	     "counts twice") },
-	{ "the report's date \"%s\" is ambiguous: the day or the month could come first. Enter the "
-	  "correct date when you accept the report, or import the file again with --date-order "
-	  "day-first or --date-order month-first",
+	{ MESSAGE_AMBIGUOUS_DATE,
 	  N_("the date \"%s\" is ambiguous: either the day or the month could come first. Enter "
 	     "the correct date") },
-	{ "the file contains no date. Import it with --date YYYY-MM-DD, or with --date "
-	  "mtime to use its modification time",
+	{ MESSAGE_NO_DATE,
 	  N_("the report contains no date. Enter one, or import the report again and choose to use "
 	     "the file's modification date") },
-	{ "--donor applies only to devices donated by an organisation, and the devices in "
-	  "this list were not. Import the list without --donor",
+	{ MESSAGE_DONOR_NOT_ORGANISATION,
 	  N_("a SIRET applies only to devices that an organisation donated. Import this list "
 	     "without a SIRET") },
-	{ "the list already identifies its donors. Import it without --donor",
+	{ MESSAGE_DONORS_IN_LIST,
 	  N_("the list already identifies its donors. Import it without a SIRET") },
-	{ "the list names several donors. Add a SIRET column with the SIRET of each row, "
-	  "and import it without --donor",
+	{ MESSAGE_SEVERAL_DONORS,
 	  N_("the list names several donors. Add a column titled SIRET, enter the donor's SIRET in "
 	     "each row, and import the list again") },
-	{ "a donor's name can only be saved with a SIRET that applies to the whole list. Specify "
-	  "the SIRET with --donor, or import the list without the donor's name",
+	{ MESSAGE_NAME_WITHOUT_SIRET,
 	  N_("a donor's name needs a SIRET. Enter both, or leave the name empty") },
-	{ "the device has only an inventory number, and its donor is unknown. Import the "
-	  "list again with --donor SIRET",
+	{ MESSAGE_TAG_WITHOUT_DONOR,
 	  N_("the device has only an inventory number, and its donor is unknown. Import the "
 	     "list again with the donor's SIRET") },
-	{ "dates such as %s can have the day or the month first. Import the file with "
-	  "--date-order day-first or --date-order month-first, or write them as "
-	  "2026-03-25",
+	{ MESSAGE_AMBIGUOUS_DATES,
 	  N_("dates such as %s are ambiguous. Choose whether the day or the month comes first") },
-	{ "not recorded: your --map file marks this column as ignored",
+	{ MESSAGE_COLUMN_IGNORED,
 	  N_("not recorded") },
-	{ "several donors are called \"%s\". Use --donor with one of these numbers: %s",
+	{ MESSAGE_AMBIGUOUS_DONOR,
 	  N_("several donors are called \"%s\". Enter one of these numbers instead: %s") },
-	{ "line %u has no known column title (%s). Rename the column of serial numbers to \"N° de "
-	  "série\" or \"serial\". To keep your own title instead, write \"My title -> serial\" in "
-	  "a text file, and import with --map FILE",
+	{ MESSAGE_NO_KNOWN_COLUMN,
 	  N_("line %u has no known column title (%s). Write \"N° de série\" or \"serial\" above "
 	     "the serial numbers") },
-	{ "--%s \"%s\" is not valid: expected a number from %llu to %llu",
+	{ MESSAGE_NUMBER_OUT_OF_RANGE,
 	  N_("the field \"%s\" contains \"%s\", but must contain a number from %llu to %llu") },
-	{ "invalid --%s \"%s\": use a number from %u to %u",
+	{ MESSAGE_OPTION_OUT_OF_RANGE,
 	  N_("the field \"%s\" contains \"%s\", but must contain a number from %u to %u") },
 	{ 0 },
 };
