@@ -6,10 +6,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/actions/form.h"
+#include "cli/actions/form_say.h"
 #include "cli/actions/history.h"
 #include "cli/actions/partly_undone.h"
-#include "cli/actions/talk_event.h"
-#include "cli/actions/talk_say.h"
 #include "cli/device/brief.h"
 #include "cli/device/known.h"
 #include "cli/device/name.h"
@@ -20,7 +20,6 @@
 #include "cli/output/text.h"
 #include "proto/device/fold.h"
 #include "proto/device/here.h"
-#include "proto/device/watch.h"
 #include "proto/event/commune.h"
 #include "proto/event/value.h"
 #include "proto/wire/hashtable.h"
@@ -68,35 +67,9 @@ static void say_life(const struct brief *b, unsigned at, struct buffer *out)
 	write_format(out, "\n");
 }
 
-static void find_disks(const struct parts *p, int device, struct talk_known *known)
-{
-	for (unsigned i = 0; i < p->count; i++) {
-		const struct part_life *part = &p->part[i];
-		if (!part->stay_count)
-			continue;
-		const struct stay *last = &part->stay[part->stay_count - 1];
-		if (last->device != device || last->to
-		    || part->ident.kind == TRAC__IDENTIFIER_KIND__PART_SERIAL)
-			continue;
-		const struct life_line *by = last->by;
-		struct talk_disk d = { .type = part->medium_type, .data = last->data,
-			.capacity_bytes = part->capacity_bytes, .doubts = by ? by->doubts : 0 };
-		snprintf(d.serial, sizeof d.serial, "%s", part->said);
-		snprintf(d.model, sizeof d.model, "%s", part->model ? part->model : "");
-		talk_disk_add(known, &d);
-	}
-	for (unsigned i = 0; i < p->unnamed_count; i++) {
-		const struct unnamed *u = &p->unnamed[i];
-		if ((int)u->device != device || !data_is_left(u->data))
-			continue;
-		known->unnamed_left = true;
-		known->unnamed = u->type;
-	}
-}
-
 /* Finds who worked on the device on an earlier day, and has not received it: a log of wipes was
  * imported before its reception is entered. */
-static void find_early(const struct brief *b, const struct life *l, struct talk_known *known)
+static void find_early(const struct brief *b, const struct life *l, struct form_known *known)
 {
 	char today[TIME_TEXT], day[TIME_TEXT];
 	const int64_t now_ms = clock_now_ms();
@@ -114,47 +87,11 @@ static void find_early(const struct brief *b, const struct life *l, struct talk_
 	}
 }
 
-static int take_life(const struct brief *b, unsigned at, struct talk_known *known, struct fault *f)
+static int take_life(const struct brief *b, unsigned at, struct form_known *known, struct fault *f)
 {
 	const struct life *l = &b->view->lives.life[at];
-	unsigned doubts = 0;
-	bool refused;
-	known->type = l->type;
-	known->state = l->state;
-	known->data = l->data;
-	known->in_repair = l->in_repair;
-	snprintf(known->holder, sizeof known->holder, "%s", life_is_here(l) ? l->holder : "");
-	known->has_arrived = *known->holder && life_arrival(l, known->holder);
-	for (unsigned i = 0; i < l->line_count; i++) {
-		const struct life_line *line = &l->line[i];
-		const Trac__Event *e = line->input->event;
-		if (!line_counts(line))
-			continue;
-		known->last_tag = e->body_case;
-		if (line->cycle + 1 == l->cycle_count)         /* what was done since it came */
-			talk_learn_work(known, e);
-		if (l->data == DATA_DOUBTED && e->body_case == TRAC__EVENT__BODY_DATA_ERASED)
-			doubts = line->doubts;
-		if (l->state != STATE_ANNOUNCED
-		    || e->body_case != TRAC__EVENT__BODY_DONATION_ANNOUNCED)
-			continue;
-		/* who announced what has not come yet is proposed as its donor */
-		const Trac__DonationAnnounced *by = e->donation_announced;
-		snprintf(known->donor, sizeof known->donor, "%s", by->donor ? by->donor : "");
-		known->donor_type = by->donor_type;
-		snprintf(known->lot, sizeof known->lot, "%s", e->lot ? e->lot : "");
-	}
-	known->locks = life_locks(l, l->cycle_count);
-	known->is_ready &= !known->locks;
+	form_known_read(known, l, &b->view->parts, (int)at);
 	find_early(b, l, known);
-	for (unsigned i = 0; i < l->ident_count; i++)
-		known->is_tagged |= l->ident[i].kind == TRAC__IDENTIFIER_KIND__ASSET_TAG;
-	find_disks(&b->view->parts, (int)at, known);
-	if (!known->disks)                     /* the wipe was of storage that nobody named */
-		known->doubts = doubts;
-	const struct life_line *shipment = life_limbo(l, &refused);
-	if (shipment && shipment->input->event->id.len == EVENT_ID_SIZE)
-		hex_write(known->shipment, shipment->input->event->id.data, EVENT_ID_SIZE);
 	return life_fields(l, &known->ident, f);
 }
 
@@ -186,7 +123,7 @@ static void say_part(const struct brief *b, const struct part_life *p, struct bu
 }
 
 /* Learns of a disk that is in no device. */
-static int take_loose(const struct part_life *p, struct talk_known *known, struct fault *f)
+static int take_loose(const struct part_life *p, struct form_known *known, struct fault *f)
 {
 	const bool by_name = p->ident.kind == TRAC__IDENTIFIER_KIND__WWN;
 	const char *type = word_of(&trac__medium_type__descriptor, p->medium_type, false);
@@ -202,14 +139,14 @@ static int take_loose(const struct part_life *p, struct talk_known *known, struc
 
 /* Finds out what a dialogue needs to know about a device, from what tracd answered. */
 static int tell_known(const struct query *k, const char *typed, bool french,
-		      struct talk_known *known, struct fault *f)
+		      struct form_known *known, struct fault *f)
 {
 	const struct brief b = { .view = &k->view, .french = french, .out = stdout };
 	const struct lives *lives = &k->view.lives;
 	const struct registry *r = k->view.bundle.registry;
 	struct buffer text;
 	int rc = 0;
-	*known = (struct talk_known){ 0 };
+	*known = (struct form_known){ 0 };
 	/* where it can be sent: workshops and hubs, unless they have left the network */
 	for (unsigned i = 0; r && rc == 0 && i < registry_count(r); i++) {
 		const struct member *m = registry_member(r, i);
@@ -245,17 +182,17 @@ static int tell_known(const struct query *k, const char *typed, bool french,
 		end[1] = '\0';
 	buffer_clear(&text);
 	if (rc < 0)
-		talk_known_clear(known);
+		form_known_clear(known);
 	return rc;
 }
 
-int act_look(const char *home, const char *typed, bool french, struct talk_known *known,
+int act_look(const char *home, const char *typed, bool french, struct form_known *known,
 	     struct fault *f)
 {
 	struct query k;
 	struct client c;
 	struct fault ignored;
-	*known = (struct talk_known){ 0 };
+	*known = (struct form_known){ 0 };
 	int rc = query_ask(&k, home, typed, TRAC__LOOKUP_SCOPE__LOOKUP_DEVICE, f);
 	if (rc == 0)
 		rc = tell_known(&k, typed, french, known, f);
@@ -278,7 +215,7 @@ int act_look(const char *home, const char *typed, bool french, struct talk_known
  * serial shall wait for one. */
 #define PART_MAX 6
 
-void act_look_inside(const char *home, const char *typed, struct talk_known *known)
+void act_look_inside(const char *home, const char *typed, struct form_known *known)
 {
 	char query[TEXT_MAX + 1];
 	struct search_inside s;
@@ -315,7 +252,7 @@ bool act_names_device(const char *home, const char *value)
 }
 
 /* Whether the number is that of a device, or of a disk in another one, by what is recorded. */
-static bool is_no_disk(const char *home, struct talk *s, const char *disk, struct buffer *out)
+static bool is_no_disk(const char *home, struct form *s, const char *disk, struct buffer *out)
 {
 	char other[TEXT_MAX + 1] = "";
 	struct query k;
@@ -351,7 +288,7 @@ static bool is_no_disk(const char *home, struct talk *s, const char *disk, struc
 
 /* Whether another device, which has come, bears this inventory number of the donor; NULL: of
  * anybody. */
-static bool is_taken(const char *home, const struct talk *s, const char *donor, const char *tag,
+static bool is_taken(const char *home, const struct form *s, const char *donor, const char *tag,
 		     struct buffer *out)
 {
 	char value[TEXT_MAX + 1];
@@ -384,7 +321,7 @@ static bool is_taken(const char *home, const struct talk *s, const char *donor, 
 	return has;
 }
 
-bool act_mixes(const char *home, struct talk *s, const struct fields *said, const char *disk,
+bool act_mixes(const char *home, struct form *s, const struct fields *said, const char *disk,
 	       const char *tag, struct buffer *out)
 {
 	const char *donor = fields_value(&s->event, "donor");
@@ -395,42 +332,48 @@ bool act_mixes(const char *home, struct talk *s, const struct fields *said, cons
 
 /* --- which devices --- */
 
-bool act_is_open(const struct talk *s)
+bool act_is_open(const struct form *s)
 {
-	return talk_form_is_open(s) || s->want == WANT_DISK;
+	return s->is_open && !s->may_be_disk;
 }
 
-struct talk_now act_now(void)
+struct form_now act_now(void)
 {
-	struct talk_now now = { .ms = clock_now_ms() };
+	struct form_now now = { .ms = clock_now_ms() };
 	now.zone_minutes = clock_zone(now.ms);
 	random_event_id(now.ms, now.id);
 	return now;
 }
 
-static void take_known(struct act *a, struct talk *s, struct talk_known *known)
+/* Among several devices, a new item is a disk if it looks like one. */
+static void settle_thing(const struct act *a, struct form *s)
 {
-	const size_t before = a->said.used, summary = strlen(known->summary);
-	const struct talk_now now = act_now();
-	talk_looked(s, known, &a->said);
-	/* what is known of it is shown beside */
-	a->said.used -= summary;
-	memmove(a->said.data + before, a->said.data + before + summary, a->said.used - before);
-	if (s->known.is_new)
-		a->said.used = before;
-	if (!strcmp(a->by.thing, "disks"))
-		talk_ask_thing(s, kind_by_tag(TRAC__EVENT__BODY_MEDIUM_RECEIVED));
-	/* whether it is a disk, if somebody has said so, or if it looks like one among others */
-	if (s->want == WANT_THING && (*a->by.thing || a->count > 1))
-		talk_line_thing(s, strcmp(a->by.thing, "device") ? "1" : "2", &now, &a->said);
-	s->known.is_device |= a->count > 1 && !s->known.is_loose;
+	const char *thing = a->by.thing;
+	const bool is_settled = *thing || a->count > 1;
+	const struct kind *k = strcmp(thing, "disk") ? NULL : kind_by_name("medium_received");
+	if (is_settled && strcmp(thing, "device") != 0 && form_may_be_disk(s, k))
+		form_set_disk(s, "");
+	s->known.is_device = is_settled && !s->known.is_loose;
+	s->may_be_disk = form_may_be_disk(s, NULL);
+}
+
+static void take_known(struct act *a, struct form *s, struct form_known *known)
+{
+	if (!form_take_known(s, known, &a->said) || s->known.is_loose)
+		return;
+	if (s->known.candidates) {
+		form_say_broken(s, &a->said);
+		form_say_doubt(s, &a->said);
+	} else if (form_name_new(s, &a->said)) {
+		settle_thing(a, s);
+	}
 }
 
 /* A new number that looks like a known one may be misread. */
 static int find_alike(struct act *a, struct fault *f)
 {
 	struct alike_asked *asked = calloc(ALIKE_ASKED_MAX, sizeof *asked);
-	struct talk *of[ALIKE_ASKED_MAX];
+	struct form *of[ALIKE_ASKED_MAX];
 	struct client c;
 	unsigned n = 0;
 	int rc = !asked ? fault_set(f, FAULT_IO, "no memory") : client_open(&c, a->by.home, f);
@@ -457,11 +400,11 @@ static int find_alike(struct act *a, struct fault *f)
 int act_open(struct act *a, const struct act_by *by, char *const *typed, unsigned count,
 	     struct fault *f)
 {
-	struct talk_known known;
+	struct form_known known;
 	unsigned n = 0;
 	int rc = 0;
 	*a = (struct act){ .by = *by };
-	buffer_init(&a->said, TALK_TEXT_MAX);
+	buffer_init(&a->said, FORM_TEXT_MAX);
 	if (count > LOOKUP_LIST_MAX)
 		return fault_set(f, FAULT_LIMIT, "at most %d devices can be handled at once. Split "
 						 "them into smaller groups",
@@ -474,16 +417,14 @@ int act_open(struct act *a, const struct act_by *by, char *const *typed, unsigne
 	}
 	a->count = count;
 	for (unsigned i = 0; i < count; i++) {
-		struct talk *s = &a->device[i];
-		s->french = by->french;
-		s->member = by->member;
-		s->always = &a->always;
-		s->is_many = count > 1;
-		s->is_form = true;
+		struct form *s = &a->device[i];
+		*s = (struct form){ .french = by->french,
+				    .member = by->member,
+				    .always = &a->always,
+				    .device_count = count };
 		home_commune(by->home, s->commune);
-		talk_start(s);
-		s->want = WANT_DEVICE;
-		if (talk_identifier(s, typed[i], &a->said) == TALK_LOOKUP)
+		form_start(s);
+		if (form_identify(s, typed[i], &a->said))
 			list[n++] = s->typed;
 		else
 			s->query[0] = '\0';
@@ -492,7 +433,7 @@ int act_open(struct act *a, const struct act_by *by, char *const *typed, unsigne
 		rc = query_ask_list(&a->all, by->home, list, n, f);
 	free(list);
 	for (unsigned i = 0; rc == 0 && i < count; i++) {
-		struct talk *s = &a->device[i];
+		struct form *s = &a->device[i];
 		if (!*s->query)
 			continue;
 		rc = count == 1 ? act_look(by->home, s->typed, by->french, &known, f)
@@ -509,7 +450,7 @@ int act_open(struct act *a, const struct act_by *by, char *const *typed, unsigne
 
 void act_drop(struct act *a, unsigned device)
 {
-	talk_clear(&a->device[device]);
+	form_clear(&a->device[device]);
 	a->count--;
 	memmove(a->device + device, a->device + device + 1,
 		(a->count - device) * sizeof *a->device);
@@ -518,9 +459,10 @@ void act_drop(struct act *a, unsigned device)
 void act_close(struct act *a)
 {
 	for (unsigned i = 0; i < a->count; i++)
-		talk_clear(&a->device[i]);
+		form_clear(&a->device[i]);
 	free(a->device);
 	fields_clear(&a->always);
+	fields_clear(&a->errors);
 	query_clear(&a->all);
 	buffer_clear(&a->said);
 	*a = (struct act){ 0 };
@@ -528,19 +470,23 @@ void act_close(struct act *a)
 
 /* --- what happened --- */
 
-void act_choose(struct act *a, struct talk *s, const struct act_kind *k)
+bool act_choose(struct act *a, struct form *s, const struct act_kind *k)
 {
 	const struct kind *kind = kind_by_name(k->kind);
 	struct fault ignored;                  /* without memory, the form asks for the fields */
-	if (!act_is_open(s) || !talk_kind_fits(s, kind))
-		return;
+	if (!act_is_open(s) || !form_kind_fits(s, kind))
+		return false;
+	if (kind->tag == TRAC__EVENT__BODY_MEDIUM_RECEIVED && form_may_be_disk(s, kind))
+		form_set_disk(s, "");
+	s->may_be_disk = form_may_be_disk(s, kind);
 	if (act_hands_back(k) && fields_set(&s->given, k->field, k->word, &ignored) == 0)
-		talk_fill_hand_back(s, &s->given);
-	talk_form_open(s, kind, &a->said);
+		form_fill_hand_back(s, &s->given);
+	form_choose(s, kind, &a->said);
+	return act_is_open(s);
 }
 
 /* The id of its event: the same whenever this act is sent. */
-static void event_id(const struct talk *s, const uint8_t act[EVENT_ID_SIZE],
+static void event_id(const struct form *s, const uint8_t act[EVENT_ID_SIZE],
 		     uint8_t id[EVENT_ID_SIZE])
 {
 	const uint64_t hash = hash_text(s->query);
@@ -552,7 +498,7 @@ static void event_id(const struct talk *s, const uint8_t act[EVENT_ID_SIZE],
 static const struct life_line *find_recorded(const struct act *a, unsigned device,
 					     const uint8_t act[EVENT_ID_SIZE])
 {
-	const struct talk *s = &a->device[device];
+	const struct form *s = &a->device[device];
 	const struct lives *l = s->known.life ? &s->known.life->view.lives : &a->all.view.lives;
 	const struct life_line *line;
 	uint8_t id[EVENT_ID_SIZE];
@@ -586,7 +532,7 @@ static bool is_structure(const struct fields *answers)
 	return public && (!strcmp(public, "public_body") || !strcmp(public, "association"));
 }
 
-static bool is_announced(const struct talk *s, const char *field)
+static bool is_announced(const struct form *s, const char *field)
 {
 	return !strcmp(field, "donor") ? *s->known.donor
 	       : !strcmp(field, "donor_type") && s->known.donor_type;
@@ -600,7 +546,7 @@ bool act_keeps(const struct act *a, const char *field)
 	return a->count > 1 && i == a->count;
 }
 
-void act_ask_one(const struct act *a, struct talk *s)
+void act_ask_one(const struct act *a, struct form *s)
 {
 	if (a->count > 1 && !act_keeps(a, "donor"))
 		s->known.donor[0] = '\0';
@@ -610,12 +556,12 @@ void act_ask_one(const struct act *a, struct talk *s)
 
 /* Answers for one device: what it is by itself is known of most, a school is a public body whose
  * computers are for everyone. */
-static bool answers_for(const struct act *a, const struct talk *s, const struct act_kind *k,
+static bool answers_for(const struct act *a, const struct form *s, const struct act_kind *k,
 			const struct fields *all, struct fields *out)
 {
 	const char *public = fields_value(all, "public");
 	struct fault ignored;
-	bool whole = talk_fields_copy(out, all);
+	bool whole = fields_copy(out, all, &ignored) == 0;
 	if (k->field)
 		whole &= fields_set(out, k->field, k->word, &ignored) == 0;
 	const bool own[] = { s->known.type, s->known.disks == 1, is_announced(s, "donor"),
@@ -633,7 +579,7 @@ static bool answers_for(const struct act *a, const struct talk *s, const struct 
 }
 
 /* Adds the fields of the event that no question asks for. */
-static int give_fields(struct talk *s, const struct act_said *said, struct fault *f)
+static int give_fields(struct form *s, const struct act_said *said, struct fault *f)
 {
 	const struct act_kind *k = said->kind;
 	const char *months = fields_value(said->answers, ACT_WARRANTY);
@@ -650,23 +596,29 @@ static int give_fields(struct talk *s, const struct act_said *said, struct fault
 	return act_day_apply(s, k, fields_value(said->answers, ACT_DAY), f);
 }
 
-/* Makes the event of a device, which waits in its dialogue. */
-static int make_event(struct act *a, struct talk *s, const struct act_said *said, struct fault *f)
+/* Adds the errors to the notes, for the entrances that show one text. */
+static int refuse_answers(struct act *a, struct fault *f)
+{
+	for (unsigned i = 0; i < a->errors.count; i++)
+		form_say_line(&a->said, a->errors.at[i].value);
+	return fault_set(f, FAULT_INPUT, "nothing was recorded, because an answer is missing or "
+					 "invalid");
+}
+
+/* Makes s->event. */
+static int make_event(struct act *a, struct form *s, const struct act_said *said, struct fault *f)
 {
 	const char *commune = fields_value(said->answers, "commune");
 	const char *sure = fields_value(said->answers, ACT_SURE);
-	const Trac__DeviceType type = s->known.type;
-	const bool is_loose = s->known.is_loose;
-	struct talk_now now = act_now();
+	struct form_now now = act_now();
 	struct fields answers = { 0 };
 	event_id(s, said->id, now.id);
 	if (commune && !*s->commune)
 		snprintf(s->commune, sizeof s->commune, "%s", commune);
 	if (give_fields(s, said, f) < 0)
 		return -1;
-	act_choose(a, s, said->kind);
-	bool is_good = answers_for(a, s, said->kind, said->answers, &answers)
-		&& talk_form_is_open(s);
+	bool is_good = act_choose(a, s, said->kind)
+		       && answers_for(a, s, said->kind, said->answers, &answers);
 	/* a number may be read from another thing, and a text name a person: who sends the same
 	 * once more means it */
 	const char *disk = fields_value(&answers, "medium.serial");
@@ -675,27 +627,45 @@ static int make_event(struct act *a, struct talk *s, const struct act_said *said
 	const char *lot = fields_value(&answers, "lot");
 	if (*s->known.lot && !(lot && *lot))   /* it comes in that in which it was announced */
 		is_good &= fields_set(&s->given, "lot", s->known.lot, f) == 0;
-	const size_t before = a->said.used;
 	is_good = is_good && !(a->count == 1
 				&& act_mixes(a->by.home, s, &answers, disk, tag, &a->said))
-		  && talk_form_take(s, &answers, &now, &a->said) && s->pending_count == 1
-		  && act_name(s->pending, fields_value(said->answers, ACT_PERSON));
-	s->known.type = type;                  /* the history says what it was */
-	s->known.is_loose = is_loose;
-	if (is_good)                           /* "Noted:" is not true before all are recorded */
-		a->said.used = before;
+		  && form_fill(s, &answers, &now, &a->errors) == 0
+		  && act_name(&s->event, fields_value(said->answers, ACT_PERSON));
 	fields_clear(&answers);
-	return is_good ? 0
-	       : fault_set(f, FAULT_INPUT, "nothing was recorded, because an answer is missing or "
-					   "invalid");
+	return is_good ? 0 : refuse_answers(a, f);
+}
+
+/* Refuses the action unless its answers confirm exactly the warnings of each device. */
+static int check_confirmed(struct act *a, const struct act_said *said, struct fault *f)
+{
+	const char *confirmed = fields_value(said->answers, ACT_CONFIRMED);
+	struct buffer text;
+	buffer_init(&text, FORM_LINE_MAX);
+	for (unsigned i = 0; i < a->count && !a->errors.count; i++) {
+		const struct warnings w = act_warnings(&a->device[i], said->kind);
+		buffer_reset(&text);
+		warnings_write_codes(&w, &text);
+		if (!text.used || (confirmed && !strcmp(confirmed, text_end(&text)))
+		    || act_is_recorded(a, i, said->id))
+			continue;
+		buffer_reset(&text);
+		write_format(&text, _("Device %s needs your confirmation: "), safe(a->device[i].typed));
+		warnings_describe(&w, &text);
+		if (fields_add(&a->errors, ACT_CONFIRMED, text_end(&text), f) < 0) {
+			buffer_clear(&text);
+			return -1;
+		}
+	}
+	buffer_clear(&text);
+	return a->errors.count ? refuse_answers(a, f) : 0;
 }
 
 /* Whether the events that wait say the same there. */
 static bool is_same_of_all(const struct act *a, const char *field, const char *value)
 {
 	for (unsigned i = 1; i < a->count; i++) {
-		const char *other = fields_value(a->device[i].pending, field);
-		if (a->device[i].pending_count && (!other || strcmp(other, value) != 0))
+		const char *other = fields_value(&a->device[i].event, field);
+		if (a->device[i].event.count && (!other || strcmp(other, value) != 0))
 			return false;
 	}
 	return true;
@@ -704,7 +674,7 @@ static bool is_same_of_all(const struct act *a, const char *field, const char *v
 /* What was answered, for who reads it later, or repeats it: nothing that one device alone has. */
 static void write_answers(const struct act *a, const struct act_kind *k, struct buffer *out)
 {
-	const struct fields *l = a->device->pending;
+	const struct fields *l = &a->device->event;
 	struct fields same = { 0 };
 	struct fault ignored;                  /* then less is told */
 	for (unsigned i = 0; i < l->count; i++) {
@@ -751,10 +721,10 @@ static bool is_kept(const struct act_kind *k, const struct fields *event)
 
 void act_note_prepare(struct act_note *n, const struct act *a, const struct act_said *said)
 {
-	const bool kept = is_kept(said->kind, a->device->pending);
+	const bool kept = is_kept(said->kind, &a->device->event);
 	hex_write(n->id, said->id, EVENT_ID_SIZE);
-	buffer_init(&n->answers, TALK_TEXT_MAX);
-	buffer_init(&n->what, TALK_LINE_MAX);
+	buffer_init(&n->answers, FORM_TEXT_MAX);
+	buffer_init(&n->what, FORM_LINE_MAX);
 	if (!kept)
 		write_answers(a, said->kind, &n->answers);
 	write_extras(a, said, &n->answers);
@@ -775,7 +745,7 @@ void act_note_clear(struct act_note *n)
 }
 
 /* What is known, or was just answered; 0: neither. */
-static Trac__DeviceType type_of_device(const struct talk *s, const struct fields *answers)
+static Trac__DeviceType type_of_device(const struct form *s, const struct fields *answers)
 {
 	const char *said = s->known.type ? NULL : fields_value(answers, "device_type");
 	const int is = said ? word_value(&trac__device_type__descriptor, said) : 0;
@@ -799,7 +769,7 @@ static int prepare_replaced(struct act *a, const struct act_said *said, struct a
 		return 0;
 	if (act_open(old, &a->by, (char *const[]){ (char *)(typed ? typed : "") }, 1, f) < 0)
 		return -1;
-	const struct talk_known *known = &old->device->known;
+	const struct form_known *known = &old->device->known;
 	if (a->count > 1 || known->mark == a->device->known.mark
 	    || (!known->in_repair && !act_is_recorded(old, 0, said->id)))
 		return fault_set(f, FAULT_INPUT, _("Cannot record this replacement. The old device "
@@ -825,7 +795,7 @@ static int prepare(struct act *a, const struct act_said *said, struct prepared *
 			      : fault_set(f, FAULT_IO, "no memory");
 	struct private_db *db = private_open(a->by.home, PRIVATE_READ, &ignored);  /* opened once */
 	for (unsigned i = 0; rc == 0 && i < a->count; i++) {
-		struct talk *s = &a->device[i];
+		struct form *s = &a->device[i];
 		s->known.type = type_of_device(s, said->answers);
 		rc = act_placement_after(a->by.home, s, said->kind, said->answers, &p->placement[i],
 					 f);
@@ -848,11 +818,11 @@ static int send_events(const struct act *a, const struct prepared *p, struct bat
 	struct defaults d = { .now_ms = clock_now_ms(), .commune = a->device->commune };
 	struct fault ignored;
 	int rc = act_placements_store(a->by.home, a->device, p->placement, a->count, false, f);
-	/* dates have a resolution of seconds: the time of recording preserves the order */
+	/* The time of recording preserves the order of events with one date. */
 	for (unsigned i = 0; rc == 0 && i < a->count; i++, d.now_ms++)
-		rc = batch_add(b, &a->device[i].pending[0], &d, 0, f);
+		rc = batch_add(b, &a->device[i].event, &d, 0, f);
 	if (rc == 0 && p->replaced.count)
-		rc = batch_add(b, p->replaced.device->pending, &d, 0, f);
+		rc = batch_add(b, &p->replaced.device->event, &d, 0, f);
 	if (rc == 0)
 		rc = batch_send(b, f);
 	if (rc < 0 && !b->unsure && !b->recorded && !b->known_before)
@@ -865,6 +835,8 @@ int act_record(struct act *a, const struct act_said *said, struct fault *f)
 	struct batch *b = malloc(sizeof *b);
 	struct prepared p = { 0 };
 	int rc = b ? prepare(a, said, &p, f) : fault_set(f, FAULT_IO, "no memory");
+	if (rc == 0)
+		rc = check_confirmed(a, said, f);
 	if (rc == 0) {
 		struct act_note note;
 		act_note_prepare(&note, a, said);
@@ -890,8 +862,8 @@ void act_write_what(const struct act *a, struct buffer *out)
 {
 	unsigned count[32] = { 0 };
 	for (unsigned i = 0; i < a->count; i++) {
-		const struct talk *s = &a->device[i];
-		count[s->known.is_loose ? LOOSE : type_of_device(s, s->pending) & 31]++;
+		const struct form *s = &a->device[i];
+		count[s->known.is_loose ? LOOSE : type_of_device(s, &s->event) & 31]++;
 	}
 	for (int type = 0; type < 32; type++) {
 		const char *word = !type ? "device" : type == LOOSE ? "disk"
@@ -957,7 +929,7 @@ static unsigned say_some(const char *what, struct buffer *out)
 
 void act_say_head(const char *what, const struct act_kind *k, struct buffer *out)
 {
-	char copy[TALK_LINE_MAX + 1], *at = copy, *part;
+	char copy[FORM_LINE_MAX + 1], *at = copy, *part;
 	unsigned n = 0;
 	snprintf(copy, sizeof copy, "%s", what);
 	if (strchr(copy, '='))                 /* a number as typed may have a space in it */
@@ -991,7 +963,7 @@ bool act_tells(const char *field)
 void act_say_answer(const struct act_kind *k, const char *field, const char *value, bool french,
 		    struct buffer *out)
 {
-	const ProtobufCFieldDescriptor *d = talk_field(kind_by_name(k->kind), field);
+	const ProtobufCFieldDescriptor *d = form_field(kind_by_name(k->kind), field);
 	char day[TIME_TEXT];
 	if (!strcmp(field, ACT_DAY) || !strcmp(field, ACT_DUE)) {
 		write_format(out, strcmp(field, ACT_DUE) ? _(", on %s") : _(", due back on %s"),
@@ -1003,7 +975,7 @@ void act_say_answer(const struct act_kind *k, const char *field, const char *val
 	} else if (!strcmp(field, ACT_REPLACES)) {
 		write_format(out, _(", as a replacement for device %s"), value);
 	} else if (!strcmp(field, "results")) {
-		talk_say_results(value, french, out);
+		form_say_results(value, french, out);
 	} else if (!strcmp(field, "warranty_months")) {
 		write_format(out, strcmp(value, "0") ? _(", warranty of %s months")
 			     : _(", without warranty"), value);
@@ -1011,7 +983,7 @@ void act_say_answer(const struct act_kind *k, const char *field, const char *val
 		write_format(out, ", ");
 		if (!strcmp(field, "verification") || !strcmp(field, "waste_code"))
 			write_format(out, "%s%s", field_label(field, french), _(": "));
-		talk_say_value(d, value, french, out);
+		form_say_value(d, value, french, out);
 	}
 }
 
@@ -1020,7 +992,7 @@ static void say_answers(const struct act_done *one, const struct act_kind *k,
 {
 	const char *person = act_person(one, book), *name = person ? person : _("somebody");
 	const bool gives = act_is_gift(k);
-	char copy[TALK_LINE_MAX + 1], *at = copy, *answer;
+	char copy[FORM_LINE_MAX + 1], *at = copy, *answer;
 	/* accents, too */
 	if (*one->person && french && gives && strchr("aeiouyhAEIOUYH\xc3", *name))
 		write_format(out, " d'%s", name);
@@ -1051,16 +1023,20 @@ void act_say_again(const struct act_done *one, struct people *book, bool french,
 		write_format(out, ", %s", act_type_name(word));
 }
 
-void act_say_open(const struct act *a, const struct act_kind *k, struct buffer *out)
+void act_say_open(struct act *a, const struct fields *event, struct buffer *out)
 {
+	const struct act_kind *k = act_kind_of(event);
+	const struct fields own = a->device->event;
 	struct buffer answers, what;
-	buffer_init(&answers, TALK_TEXT_MAX);
-	buffer_init(&what, TALK_LINE_MAX);
+	a->device->event = *event;             /* borrowed */
+	buffer_init(&answers, FORM_TEXT_MAX);
+	buffer_init(&what, FORM_LINE_MAX);
 	write_answers(a, k, &answers);
 	act_write_what(a, &what);
 	act_say_head(text_end(&what), k, out);
 	say_answers(&(struct act_done){ .person = "", .answers = text_end(&answers) }, k, NULL,
 		    a->by.french, out);
+	a->device->event = own;
 	buffer_clear(&what);
 	buffer_clear(&answers);
 }
@@ -1074,8 +1050,8 @@ int act_preview(struct act *a, const struct act_said *said, struct buffer *out, 
 	prepared_clear(&p);
 	if (rc < 0)
 		return -1;
-	buffer_init(&answers, TALK_TEXT_MAX);
-	buffer_init(&what, TALK_LINE_MAX);
+	buffer_init(&answers, FORM_TEXT_MAX);
+	buffer_init(&what, FORM_LINE_MAX);
 	write_answers(a, said->kind, &answers);
 	write_extras(a, said, &answers);
 	act_write_what(a, &what);

@@ -17,8 +17,8 @@
 struct act_by {
 	const char *home, *member;     /* borrowed */
 	bool french;
-	/* What a new one was said to be, if it looks like a disk: "disk" or "device"; or "". With
-	 * "disks", every new one is a disk. */
+	/* What new items are: "disk", "device", or "guess" to judge by the serial number. If it is
+	 * empty, the user is asked about a single item that may be a disk. */
 	const char *thing;
 };
 
@@ -27,8 +27,9 @@ struct act {
 	struct fields always;          /* owned; said of all events, as lot=MAIRIE-7 */
 	struct query all;              /* about several devices */
 	unsigned count;
-	struct talk *device;           /* owned; a dialogue about each, in their order */
-	struct buffer said;            /* what the dialogues say, in lines */
+	struct form *device;           /* owned; a form for each, in their order */
+	struct fields errors;          /* owned; a sentence for each refused answer, by field */
+	struct buffer said;            /* notes and errors, in lines */
 };
 
 /* Looks up devices as typed, at most LOOKUP_LIST_MAX. act_close() is due also after a failure. */
@@ -38,11 +39,11 @@ void act_close(struct act *a);
 /* Leaves out one of them. */
 void act_drop(struct act *a, unsigned device);
 /* Whether something can be recorded of it: it is one device, or a disk by itself. */
-bool act_is_open(const struct talk *s);
+bool act_is_open(const struct form *s);
 /* The time of an answer, and an id for what it records. */
-struct talk_now act_now(void);
-/* Opens the questions of an act for the device. */
-void act_choose(struct act *a, struct talk *s, const struct act_kind *k);
+struct form_now act_now(void);
+/* Opens the questions of an act for the device. Returns false if it cannot be recorded yet. */
+bool act_choose(struct act *a, struct form *s, const struct act_kind *k);
 
 /* Who gave the devices, or got them: a name, which no log has. */
 #define ACT_PERSON "person"
@@ -50,6 +51,8 @@ void act_choose(struct act *a, struct talk *s, const struct act_kind *k);
 bool act_name(struct fields *event, const char *person);
 /* A text that was doubted, and is meant. */
 #define ACT_SURE "sure"
+/* The codes of the warnings that the user has accepted, as warnings_write_codes() lists them. */
+#define ACT_CONFIRMED "confirmed"
 
 /* Of a hand-over: its warranty, in place of the one that was declared. */
 #define ACT_WARRANTY "warranty_months"
@@ -65,7 +68,7 @@ struct act_said {
 	const char *who;               /* works here */
 };
 /* Records it of all devices that were looked up, and adds it to the history. FAULT_INPUT: an
- * answer was refused, says a->said. */
+ * answer was refused or a warning was not confirmed: see a->errors. */
 int act_record(struct act *a, const struct act_said *said, struct fault *f);
 /* Checks the answers as act_record() does, and appends the sentence that the history would have,
  * with a tab after its head. Records nothing.
@@ -86,7 +89,7 @@ void act_note_clear(struct act_note *n);
 /* Each of several devices keeps who announced it. Whether all have that: nobody is asked then. */
 bool act_keeps(const struct act *a, const char *field);
 /* One device is asked for all of them: who announced that one is not proposed for the others. */
-void act_ask_one(const struct act *a, struct talk *s);
+void act_ask_one(const struct act *a, struct form *s);
 /* Whether the act with that id has recorded something of the device already. */
 bool act_is_recorded(const struct act *a, unsigned device, const uint8_t id[EVENT_ID_SIZE]);
 /* The same, unless that was undone. */
@@ -94,18 +97,18 @@ bool act_is_in_force(const struct act *a, unsigned device, const uint8_t id[EVEN
 
 /* --- a single device --- */
 
-/* Asks tracd what a dialogue needs to know about an identifier as typed or scanned. The caller
- * clears known with talk_known_clear(). */
-int act_look(const char *home, const char *typed, bool french, struct talk_known *known,
+/* Asks tracd what a form needs to know about an identifier as typed or scanned. The caller
+ * clears known with form_known_clear(). */
+int act_look(const char *home, const char *typed, bool french, struct form_known *known,
 	     struct fault *f);
 /* Finds the known identifiers that a new and short one is a part of, for a person to answer. */
-void act_look_inside(const char *home, const char *typed, struct talk_known *known);
+void act_look_inside(const char *home, const char *typed, struct form_known *known);
 /* Whether the value names one device, and not a part of one. */
 bool act_names_device(const char *home, const char *value);
 /* Whether the serial of a disk or a sticker belongs to another thing, or what was said may name a
  * person; says so. It would make one device of two, or count a wipe for a disk that nobody has
  * seen. disk, tag: as given for the device; NULL: not given. */
-bool act_mixes(const char *home, struct talk *s, const struct fields *said, const char *disk,
+bool act_mixes(const char *home, struct form *s, const struct fields *said, const char *disk,
 	       const char *tag, struct buffer *out);
 
 /* --- what was recorded, or will be: "5 laptops, sold to Mme Benali, 90.00 EUR" --- */
@@ -123,8 +126,8 @@ void act_say_answer(const struct act_kind *k, const char *field, const char *val
  * company, laptop". */
 void act_say_again(const struct act_done *one, struct people *book, bool french,
 		   struct buffer *out);
-/* Appends what will be recorded, by the event that waits of the first device. */
-void act_say_open(const struct act *a, const struct act_kind *k, struct buffer *out);
+/* Appends what will be recorded, given the event of the first device. */
+void act_say_open(struct act *a, const struct fields *event, struct buffer *out);
 /* Appends the whole sentence. Names come from the address book, if they still stand there. */
 void act_say(const struct acts *a, const struct act_done *one, struct people *book, bool french,
 	     struct buffer *out);

@@ -1,4 +1,4 @@
-/* Places an action of an earlier day among the events of its device. */
+/* Reads and checks the day of an action. */
 #include "cli/actions/act_day.h"
 
 #include <stdio.h>
@@ -12,15 +12,13 @@
 #include "proto/event/commune.h"
 
 #define DAY_MS INT64_C(86400000)
-/* Dates in events have a resolution of one second. */
-#define STEP_MS 1000
 
-static int zone_at(const struct talk *s, int64_t ms)
+static int zone_at(const struct form *s, int64_t ms)
 {
 	return commune_zone(s->commune, ms, clock_zone(ms));
 }
 
-const char *act_today(const struct talk *s, char out[TIME_TEXT])
+const char *act_today(const struct form *s, char out[TIME_TEXT])
 {
 	const int64_t now_ms = clock_now_ms();
 	return date_text(now_ms, zone_at(s, now_ms), false, out);
@@ -52,8 +50,7 @@ static bool is_arrival(const struct kind *k)
 
 static bool is_departure(const struct kind *k)
 {
-	const enum life_state next = state_step(k)->next;
-	return next == STATE_DISTRIBUTED || next == STATE_IN_TRANSFER || state_is_final(next);
+	return kind_movement(k) == MOVEMENT_DEPARTURE;
 }
 
 /* True if an event of the kind `k` cannot precede the recorded one. */
@@ -69,20 +66,17 @@ static bool must_follow(const struct kind *k, const struct kind *recorded)
 	       || (is_departure(k) && state_step(recorded)->next > STATE_ANNOUNCED);
 }
 
-/* Computes the time of the event from the noon of its day. An arrival precedes the work of that
- * day; anything else follows it. */
-static int place(const struct talk *s, const struct kind *k, int64_t *ms, struct fault *f)
+/* Refuses the day if the event cannot precede one that is recorded from `end_ms` on. */
+static int check_later(const struct form *s, const struct kind *k, int64_t end_ms, struct fault *f)
 {
-	const struct lives *all = &s->known.life->view.lives;
-	const struct life *l = life_meant(all, s->typed);
-	const int64_t start = *ms - DAY_MS / 2, end = start + DAY_MS;
+	const struct life *l = s->known.life ? life_meant(&s->known.life->view.lives, s->typed)
+					     : NULL;
 	char day[TIME_TEXT];
 	for (unsigned i = 0; l && i < l->line_count; i++) {
 		const Trac__Event *e = l->line[i].input->event;
 		const struct kind *recorded = kind_by_tag(e->body_case);
-		if (!recorded || !line_counts(&l->line[i]) || e->time_ms < start)
-			continue;
-		if (e->time_ms >= end && must_follow(k, recorded))
+		if (recorded && line_counts(&l->line[i]) && e->time_ms >= end_ms
+		    && must_follow(k, recorded))
 			return fault_set(
 				f, FAULT_INPUT,
 				_("%s: the event \"%s\" is already recorded on %s, and your new "
@@ -91,20 +85,14 @@ static int place(const struct talk *s, const struct kind *k, int64_t *ms, struct
 				  "again."),
 				s->typed, s->french ? recorded->label_fr : recorded->label,
 				date_text(e->time_ms, event_zone(e), s->french, day));
-		const bool follows = !is_arrival(k) || is_departure(recorded);
-		if (e->time_ms < end && follows && e->time_ms >= *ms)
-			*ms = e->time_ms + STEP_MS < end ? e->time_ms + STEP_MS : e->time_ms;
-		else if (!follows && e->time_ms <= *ms && *ms == start + DAY_MS / 2
-			 && state_step(recorded)->next > STATE_RECEIVED && !l->line[i].cycle)
-			*ms = e->time_ms - STEP_MS > start ? e->time_ms - STEP_MS : e->time_ms;
 	}
 	return 0;
 }
 
-int act_day_apply(struct talk *s, const struct act_kind *k, const char *typed, struct fault *f)
+int act_day_apply(struct form *s, const struct act_kind *k, const char *typed, struct fault *f)
 {
 	const struct kind *kind = kind_by_name(k->kind);
-	char day[TIME_TEXT], today[TIME_TEXT], stamp[30];
+	char day[TIME_TEXT], today[TIME_TEXT];
 	struct civil noon;
 	if (!typed || !*typed)
 		return 0;
@@ -115,13 +103,11 @@ int act_day_apply(struct talk *s, const struct act_kind *k, const char *typed, s
 		return fault_set(f, FAULT_INPUT,
 				 _("%s is in the future. Choose today or an earlier day."),
 				 act_day_text(day, today));
-	/* Without a date, talk_finish() puts today's arrival before today's work. */
-	if (order == 0 && is_arrival(kind) && !*s->known.early_by)
+	s->is_today = order == 0;
+	if (s->is_today)
 		return 0;
 	noon.zone_minutes = zone_at(s, civil_to_ms(&noon));
-	int64_t ms = order == 0 ? clock_now_ms() : civil_to_ms(&noon);
-	if (order < 0 && s->known.life && place(s, kind, &ms, f) < 0)
+	if (check_later(s, kind, civil_to_ms(&noon) + DAY_MS / 2, f) < 0)
 		return -1;
-	civil_format(ms, zone_at(s, ms), stamp);
-	return fields_set(&s->given, "date", stamp, f);
+	return fields_set(&s->given, "date", day, f);
 }

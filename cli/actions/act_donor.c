@@ -13,12 +13,12 @@ static const char *answer_of(const struct fields *answers, const char *field)
 }
 
 /* Of two donors with as many devices, it is that of the last device, which was scanned first. */
-static const struct talk_known *find_most_announced(const struct act *a)
+static const struct form_known *find_most_announced(const struct act *a)
 {
-	const struct talk_known *best = NULL;
+	const struct form_known *best = NULL;
 	unsigned most = 0;
 	for (unsigned i = a->count; i-- > 0 && 2 * most <= a->count;) {
-		const struct talk_known *k = &a->device[i].known;
+		const struct form_known *k = &a->device[i].known;
 		unsigned count = 0;
 		for (unsigned other = 0; *k->donor && other <= i; other++)
 			count += strcmp(a->device[other].known.donor, k->donor) == 0;
@@ -33,7 +33,7 @@ static const struct talk_known *find_most_announced(const struct act *a)
 /* Takes the donor of the announcements, unless the answers describe another one. */
 static int adopt_announcer(const struct act *a, struct donor *d, struct fault *f)
 {
-	const struct talk_known *k = find_most_announced(a);
+	const struct form_known *k = find_most_announced(a);
 	struct donor announcer;
 	if (!k)
 		return 0;
@@ -124,7 +124,7 @@ int act_donor_complete(const struct act *a, struct fields *answers, struct donor
 	if (act_donor_find(a, answers, out, f) < 0)
 		return -1;
 	for (unsigned i = 0; a->count > 1 && i < a->count; i++) {
-		const struct talk *s = &a->device[i];
+		const struct form *s = &a->device[i];
 		if (*s->known.donor && !donor_matches(a->by.home, out, s->known.donor))
 			return fault_set(f, FAULT_INPUT,
 					 "device %s was announced by another donor, so nothing was "

@@ -4,8 +4,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "cli/actions/form_say.h"
 #include "cli/actions/hand_back.h"
-#include "cli/actions/talk_say.h"
 #include "cli/output/lang.h"
 #include "cli/output/text.h"
 #include "proto/device/fold.h"
@@ -138,29 +138,24 @@ bool act_hands_over(const struct act_kind *k)
 
 /* --- what comes next --- */
 
-static bool is_here(const struct talk *s)
+static bool is_here(const struct form *s)
 {
 	return !strcmp(s->known.holder, s->member) && s->known.has_arrived;
 }
 
-static bool has_left(enum life_state state)
-{
-	return state == STATE_DISTRIBUTED || state == STATE_IN_TRANSFER || state >= STATE_REFUSED;
-}
-
 bool act_takes_away(const struct act_kind *k)
 {
-	return has_left(state_step(kind_by_name(k->kind))->next);
+	return state_has_left(state_step(kind_by_name(k->kind))->next);
 }
 
-bool act_applies(const struct talk *s, const struct act_kind *k)
+bool act_applies(const struct form *s, const struct act_kind *k)
 {
-	const struct talk_known *known = &s->known;
-	if (k->group == ACT_GROUPS || !talk_kind_fits(s, kind_by_name(k->kind)))
+	const struct form_known *known = &s->known;
+	if (k->group == ACT_GROUPS || !form_kind_fits(s, kind_by_name(k->kind)))
 		return false;
 	if (act_hands_back(k))
 		return known->in_repair;
-	if (k->group == GROUP_ARRIVAL && is_here(s) && !has_left(known->state))
+	if (k->group == GROUP_ARRIVAL && is_here(s) && !state_has_left(known->state))
 		return !strcmp(k->name, "refused") && known->state <= STATE_IDENTIFIED;
 	if (!strcmp(k->name, "reserved"))
 		return !known->is_reserved;
@@ -169,27 +164,27 @@ bool act_applies(const struct talk *s, const struct act_kind *k)
 	return strcmp(k->name, "unreserved") || known->is_reserved;
 }
 
-bool act_holds_data(const struct talk_known *k)
+bool act_holds_data(const struct form_known *k)
 {
 	return data_is_left(k->data) || (k->data == DATA_UNKNOWN && device_has_medium(k->type));
 }
 
-bool act_holds_user_files(const struct talk_known *k)
+bool act_holds_user_files(const struct form_known *k)
 {
 	return k->in_repair && act_holds_data(k) && k->data != DATA_FAILED;
 }
 
 /* Names of acts that follow, the likeliest first. "=" says that all of it is answered. */
-static const char *next_of(const struct talk *s)
+static const char *next_of(const struct form *s)
 {
-	const struct talk_known *k = &s->known;
+	const struct form_known *k = &s->known;
 	char ignored[VERDICT_REASON_MAX];
 	if (k->is_loose)
 		return k->is_new ? "disk_received wiped disk_destroyed"
 		       : k->data == DATA_FAILED ? "disk_destroyed wiped" : "wiped disk_destroyed";
 	if (*k->shipment)
 		return "arrived";
-	if (has_left(k->state))
+	if (state_has_left(k->state))
 		return "returned received";
 	if (!is_here(s))
 		return "received";
@@ -210,11 +205,11 @@ static const char *next_of(const struct talk *s)
 		return "=tested tested stored";
 	if (k->in_repair)
 		return "handed_back stored sold given";
-	return !k->is_ready && !talk_lacks(s, ignored) ? "=ready stored sold given"
+	return !k->is_ready && !form_lacks(s, NULL, ignored) ? "=ready stored sold given"
 	       : "sold given lent stored";
 }
 
-unsigned act_offers(const struct talk *s, struct act_offer out[ACT_OFFERS_MAX])
+unsigned act_offers(const struct form *s, struct act_offer out[ACT_OFFERS_MAX])
 {
 	char list[100], *at = list, *word;
 	unsigned count = 0;
@@ -236,12 +231,12 @@ static enum against say(struct buffer *why, enum against how, const char *text)
 	return how;
 }
 
-static enum against against_place(const struct talk *s, unsigned tag, struct buffer *why)
+static enum against against_place(const struct form *s, unsigned tag, struct buffer *why)
 {
-	const struct talk_known *k = &s->known;
+	const struct form_known *k = &s->known;
 	const bool is_disk = tag == TRAC__EVENT__BODY_MEDIUM_RECEIVED;
 	const bool is_again = is_disk ? !k->is_new && data_is_left(k->data)
-		: is_here(s) && !has_left(k->state);
+		: is_here(s) && !state_has_left(k->state);
 	if (is_disk || tag == TRAC__EVENT__BODY_RECEIVED
 	    || tag == TRAC__EVENT__BODY_TRANSFER_RECEIVED)
 		return is_again ? say(why, AGAINST_MUCH, _("already here")) : AGAINST_NOTHING;
@@ -251,52 +246,38 @@ static enum against against_place(const struct talk *s, unsigned tag, struct buf
 	if (k->is_loose || tag == TRAC__EVENT__BODY_TRAINING_GIVEN
 	    || tag == TRAC__EVENT__BODY_COST_RECORDED)
 		return AGAINST_NOTHING;
-	if (has_left(k->state))
+	if (state_has_left(k->state))
 		return say(why, AGAINST_MUCH, _("has already left"));
 	return is_here(s) ? AGAINST_NOTHING : say(why, AGAINST_MUCH, _("not received yet"));
 }
 
-static enum against against_data(const struct talk_known *k, unsigned tag, struct buffer *why)
+static enum against against_data(const struct form_known *k, unsigned tag, struct buffer *why)
 {
-	const bool is_for_use = tag == TRAC__EVENT__BODY_MADE_AVAILABLE
-				|| tag == TRAC__EVENT__BODY_REFURBISHED_DECLARED;
-	const bool ends = is_for_use || tag == TRAC__EVENT__BODY_WEEE_HANDED_OVER
-			  || tag == TRAC__EVENT__BODY_DISMANTLED;
-	const bool wipes = tag == TRAC__EVENT__BODY_DATA_ERASED, is_doubted = talk_disk_doubts(k);
 	if (tag == TRAC__EVENT__BODY_TRANSFER_SENT && act_holds_data(k))
 		return say(why, AGAINST_LITTLE, _("the device would leave with its data still on "
 						  "it"));
-	if (ends && act_holds_user_files(k))
-		return say(why, AGAINST_MUCH, _("the device contains its user's files: wipe it "
-						"first"));
-	if (wipes && act_holds_user_files(k))
+	if (tag != TRAC__EVENT__BODY_DATA_ERASED)
+		return AGAINST_NOTHING;
+	if (act_holds_user_files(k))
 		return say(why, AGAINST_MUCH, _("a wipe would delete files that the device's user "
 						"expects to keep"));
-	if (ends && act_holds_data(k))
-		return say(why, AGAINST_MUCH, k->data == DATA_FAILED
-			   ? _("wipe failed: data remain on the device") : _("never wiped"));
-	if (ends && is_doubted)
-		return say(why, AGAINST_MUCH, _("the device's wipe is in doubt, so data may "
-						"remain"));
-	if (wipes && k->data == DATA_ERASED && !is_doubted)
+	if (k->data == DATA_ERASED && !form_disk_doubts(k))
 		return say(why, AGAINST_MUCH, _("already wiped"));
-	if (wipes && (k->data == DATA_NO_MEDIUM || k->data == DATA_DESTROYED))
+	if (k->data == DATA_NO_MEDIUM || k->data == DATA_DESTROYED)
 		return say(why, AGAINST_MUCH, _("has no disk"));
 	return AGAINST_NOTHING;
 }
 
-static enum against against_work(const struct talk *s, unsigned tag, struct buffer *why)
+static enum against against_work(const struct form *s, unsigned tag, struct buffer *why)
 {
-	const struct talk_known *k = &s->known;
+	const struct form_known *k = &s->known;
 	const bool is_ready = tag == TRAC__EVENT__BODY_REFURBISHED_DECLARED;
 	char reason[VERDICT_REASON_MAX] = "";
 	if (!is_ready && tag != TRAC__EVENT__BODY_MADE_AVAILABLE)
 		return AGAINST_NOTHING;
-	if (k->locks)
-		return say(why, AGAINST_MUCH, _("locked: the donor must unlock the device"));
 	if (k->broken) {
 		write_format(why, "%s ", _("does not work:"));
-		talk_say_functions(k->broken, s->french, why);
+		form_say_functions(k->broken, s->french, why);
 		return is_ready ? AGAINST_MUCH : AGAINST_LITTLE;
 	}
 	if (!is_ready)
@@ -305,12 +286,12 @@ static enum against against_work(const struct talk *s, unsigned tag, struct buff
 						    "has no warranty"));
 	if (k->is_ready)
 		return say(why, AGAINST_MUCH, _("already declared ready"));
-	return talk_lacks(s, reason) || !k->is_tested ? say(why, AGAINST_MUCH, *reason ? reason :
-							    _("not tested"))
+	return form_lacks(s, NULL, reason) || !k->is_tested
+	       ? say(why, AGAINST_MUCH, *reason ? reason : _("not tested"))
 	       : AGAINST_NOTHING;
 }
 
-static enum against against_reservation(const struct talk_known *known, const struct act_kind *k,
+static enum against against_reservation(const struct form_known *known, const struct act_kind *k,
 					struct buffer *why)
 {
 	if (k->field)
@@ -322,12 +303,25 @@ static enum against against_reservation(const struct talk_known *known, const st
 	       : AGAINST_NOTHING;
 }
 
-enum against act_against(const struct talk *s, const struct act_kind *k, struct buffer *why)
+struct warnings act_warnings(const struct form *s, const struct act_kind *k)
+{
+	const int mode = k->field ? word_value(&trac__mode__descriptor, k->word) : 0;
+	const Trac__MadeAvailable hand_over = { .mode = (Trac__Mode)(mode > 0 ? mode : 0),
+						.to_owner = act_hands_back(k) };
+	return warnings_find(&s->known, s->member, kind_by_name(k->kind), &hand_over);
+}
+
+enum against act_against(const struct form *s, const struct act_kind *k, struct buffer *why)
 {
 	const unsigned tag = kind_by_name(k->kind)->tag;
 	if (!strcmp(k->name, "unlocked"))      /* also after it has left */
 		return s->known.locks ? AGAINST_NOTHING : say(why, AGAINST_MUCH, _("is not locked"));
-	enum against how = against_place(s, tag, why);
+	const struct warnings w = act_warnings(s, k);
+	warnings_describe(&w, why);
+	if (warnings_first(&w) != WARNING_COUNT)
+		return AGAINST_MUCH;
+	enum against how = warnings_concern(kind_by_tag(tag)) ? AGAINST_NOTHING
+			   : against_place(s, tag, why);
 	if (how == AGAINST_NOTHING && tag == TRAC__EVENT__BODY_RESERVED)
 		return against_reservation(&s->known, k, why);
 	if (how == AGAINST_NOTHING && act_hands_back(k))

@@ -6,7 +6,8 @@
 #ifndef TRAC_ACTIONS_ACT_KIND_H
 #define TRAC_ACTIONS_ACT_KIND_H
 
-#include "cli/actions/talk.h"
+#include "cli/actions/form.h"
+#include "cli/actions/warning.h"
 
 /* Where pages list an action. */
 enum act_group { GROUP_ARRIVAL, GROUP_WORK, GROUP_DISKS, GROUP_DEPARTURE, GROUP_OTHER, ACT_GROUPS };
@@ -38,7 +39,7 @@ bool act_hands_over(const struct act_kind *k);
 /* True if the device is no longer at the workshop afterwards. */
 bool act_takes_away(const struct act_kind *k);
 /* False if the action makes no sense for the device, as "unlocked" for one without a lock. */
-bool act_applies(const struct talk *s, const struct act_kind *k);
+bool act_applies(const struct form *s, const struct act_kind *k);
 
 /* An act that usually comes next. */
 struct act_offer {
@@ -47,12 +48,14 @@ struct act_offer {
 };
 #define ACT_OFFERS_MAX 4
 /* Writes the likeliest acts for the device that was looked up, and returns their number. */
-unsigned act_offers(const struct talk *s, struct act_offer out[ACT_OFFERS_MAX]);
+unsigned act_offers(const struct form *s, struct act_offer out[ACT_OFFERS_MAX]);
 
 /* Data may be on what can have a disk, also when nobody ever noted one. */
-bool act_holds_data(const struct talk_known *k);
+bool act_holds_data(const struct form_known *k);
 /* True if these data belong to a user who brought the device for repair. */
-bool act_holds_user_files(const struct talk_known *k);
+bool act_holds_user_files(const struct form_known *k);
+
+struct warnings act_warnings(const struct form *s, const struct act_kind *k);
 
 /* What speaks against an act for a device. */
 enum against {
@@ -60,7 +63,7 @@ enum against {
 	AGAINST_LITTLE,                /* people should know it, and may go on */
 	AGAINST_MUCH,                  /* it is not done together with others */
 };
-/* Appends the reason in a few words: "never wiped". */
-enum against act_against(const struct talk *s, const struct act_kind *k, struct buffer *why);
+/* Appends the reason in a few words: "never wiped". A warning always counts as much. */
+enum against act_against(const struct form *s, const struct act_kind *k, struct buffer *why);
 
 #endif

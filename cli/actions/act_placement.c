@@ -23,12 +23,12 @@ bool act_takes_placement(const struct act_kind *k, const char *name)
 	return is_named(k, "stored") || is_named(k, "reserved") || is_named(k, "returned");
 }
 
-static const struct life *life_of(const struct talk *s)
+static const struct life *life_of(const struct form *s)
 {
 	return s->known.life ? life_meant(&s->known.life->view.lives, s->typed) : NULL;
 }
 
-int act_placement_read(const char *home, const struct talk *s, struct placement *out,
+int act_placement_read(const char *home, const struct form *s, struct placement *out,
 		       struct fault *f)
 {
 	const struct life *l = life_of(s);
@@ -63,7 +63,7 @@ static int take_text(const char *text, char *out, size_t size, struct fault *f)
 	return 0;
 }
 
-static int take_due(const struct talk *s, const char *typed, const char *lent_on,
+static int take_due(const struct form *s, const char *typed, const char *lent_on,
 		    struct placement *out, struct fault *f)
 {
 	char due[TIME_TEXT], from[TIME_TEXT];
@@ -78,7 +78,7 @@ static int take_due(const struct talk *s, const char *typed, const char *lent_on
 	return take_text(due, out->due, sizeof out->due, f);
 }
 
-int act_placement_after(const char *home, const struct talk *s, const struct act_kind *k,
+int act_placement_after(const char *home, const struct form *s, const struct act_kind *k,
 			const struct fields *answers, struct placement *out, struct fault *f)
 {
 	const struct step *step = state_step(kind_by_name(k->kind));
@@ -105,16 +105,16 @@ int act_placement_after(const char *home, const struct talk *s, const struct act
 	return 0;
 }
 
-static int store_one(struct private_db *db, const struct talk *s, const struct placement *p,
+static int store_one(struct private_db *db, const struct form *s, const struct placement *p,
 		     bool remove, struct fault *f)
 {
 	uint8_t event[EVENT_ID_SIZE];
-	if (!*p->device || hex_read(event, sizeof event, fields_value(s->pending, "id")) < 0)
+	if (!*p->device || hex_read(event, sizeof event, fields_value(&s->event, "id")) < 0)
 		return 0;
 	return remove ? placements_remove(db, event, f) : placements_add(db, event, p, f);
 }
 
-int act_placements_store(const char *home, const struct talk *device, const struct placement *p,
+int act_placements_store(const char *home, const struct form *device, const struct placement *p,
 			 unsigned count, bool remove, struct fault *f)
 {
 	unsigned i = 0;

@@ -14,13 +14,13 @@
 bool act_takes_placement(const struct act_kind *k, const char *name);
 
 /* Reads the current placement of a device that was looked up. */
-int act_placement_read(const char *home, const struct talk *s, struct placement *out,
+int act_placement_read(const char *home, const struct form *s, struct placement *out,
 		       struct fault *f);
 /* Computes the placement after the action. out->device is "" if the action does not change it. */
-int act_placement_after(const char *home, const struct talk *s, const struct act_kind *k,
+int act_placement_after(const char *home, const struct form *s, const struct act_kind *k,
 			const struct fields *answers, struct placement *out, struct fault *f);
 /* Stores the placements for the pending events of these devices, or removes them again. */
-int act_placements_store(const char *home, const struct talk *device, const struct placement *p,
+int act_placements_store(const char *home, const struct form *device, const struct placement *p,
 			 unsigned count, bool remove, struct fault *f);
 /* Applies recorded corrections. `pairs` has the id of each target, then that of its correction. */
 int act_placements_correct(const char *home, struct span pairs, struct fault *f);

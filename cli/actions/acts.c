@@ -9,8 +9,8 @@
 #include "cli/actions/act_commit.h"
 #include "cli/actions/act_kind.h"
 #include "cli/actions/act_placement.h"
+#include "cli/actions/form.h"
 #include "cli/actions/hand_back.h"
-#include "cli/actions/talk_event.h"
 #include "cli/device/brief.h"
 #include "cli/device/known.h"
 #include "cli/device/query.h"
@@ -30,10 +30,10 @@
 void act_write_answers(const char *kind, const struct fields *l, struct buffer *out)
 {
 	const char *results = fields_value(l, "results"), *last = "";
-	struct talk_step step;
-	for (unsigned i = 0; !is_hand_back(l) && talk_step_of(kind, i, &step); i++) {
+	struct form_step step;
+	for (unsigned i = 0; !is_hand_back(l) && form_step_of(kind, i, &step); i++) {
 		const char *value = fields_value(l, step.field);
-		if (value && !talk_is_single(step.field) && strcmp(last, step.field) != 0)
+		if (value && !form_is_single(step.field) && strcmp(last, step.field) != 0)
 			write_format(out, "%s%s=%s", out->used ? "\t" : "", step.field, value);
 		last = step.field;
 	}
@@ -63,7 +63,7 @@ static void take_recipient(struct acts *a, struct act_done *one, const Trac__Eve
 	struct fields l = { 0 };
 	struct buffer answers;
 	struct fault ignored;                  /* then the act is told without them */
-	buffer_init(&answers, TALK_TEXT_MAX);
+	buffer_init(&answers, FORM_TEXT_MAX);
 	if (body_fields(e, &l, &ignored) == 0)
 		act_write_answers("made_available", &l, &answers);
 	if (*one->answers)                     /* the day, and others that no event has */
@@ -535,7 +535,7 @@ int undo_act(const char *home, const char *who, const char *what, struct fault *
 	struct acts found = { .home = home };
 	if (!u)
 		return fault_set(f, FAULT_IO, "no memory");
-	buffer_init(&u->devices, TALK_TEXT_MAX);
+	buffer_init(&u->devices, FORM_TEXT_MAX);
 	buffer_init(&u->corrected, 2 * ACT_BYTES_MAX);
 	u->commit.row = (struct action_row){ .id = u->id, .worker = who, .kind = ACT_UNDO,
 					     .subject = what, .answers = u->summary };

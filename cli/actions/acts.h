@@ -10,7 +10,7 @@
 #include <jansson.h>
 
 #include "cli/actions/batch.h"
-#include "cli/actions/talk.h"
+#include "cli/actions/form.h"
 #include "cli/device/view.h"
 #include "cli/home/people.h"
 #include "cli/output/fields.h"

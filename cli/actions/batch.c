@@ -5,8 +5,10 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "cli/actions/batch_warnings.h"
 #include "cli/actions/hand_back.h"
 #include "cli/actions/household.h"
+#include "cli/device/known.h"
 #include "cli/home/home.h"
 #include "cli/home/typed.h"
 #include "proto/wire/unpack.h"
@@ -85,6 +87,15 @@ void batch_close(struct batch *b)
 	people_close(&b->people);
 	private_close(b->private_db);
 	b->private_db = NULL;
+	event_set_clear(&b->events);
+	json_decref(b->warnings);
+	b->warnings = NULL;
+}
+
+struct span batch_event(const struct batch *b, unsigned position)
+{
+	const size_t start = position ? b->end[position - 1] : 0;
+	return (struct span){ b->bytes.data + start, b->end[position] - start };
 }
 
 static void note_entry(struct batch *b, uint64_t index)
@@ -120,6 +131,10 @@ static int acknowledge(struct batch *b, const Trac__AppendReply *r, bool again)
 		known += r->index[i] < b->size_before;
 		if (b->tell)
 			b->tell(b->ctx, b->id[i], r->index[i], is_new);
+		/* A program that retries by its own id may have missed the first answer. */
+		if (is_new || b->given[i])
+			batch_report_warnings(b, (unsigned)i);
+		b->acknowledged++;
 	}
 	repeated = again ? r->n_index - fresh : r->repeated_count;
 	if (known > repeated)
@@ -130,6 +145,26 @@ static int acknowledge(struct batch *b, const Trac__AppendReply *r, bool again)
 	return (int)r->n_index;
 }
 
+/* Counts the events of a dry run, of which an earlier request counted the first `resent`. */
+static int acknowledge_dry_run(struct batch *b, const Trac__AppendReply *r, unsigned resent)
+{
+	uint64_t next = b->size_before;
+	if (r->n_index > resent + b->count)
+		return -1;
+	for (unsigned i = 0; i < r->n_index; i++) {
+		const bool is_new = r->index[i] >= next;
+		next = is_new ? r->index[i] + 1 : next;
+		if (i < resent)
+			continue;
+		b->would_record += is_new;
+		b->repeated += !is_new;
+		if (is_new || b->given[i - resent])
+			batch_report_warnings(b, i - resent);
+		b->acknowledged++;
+	}
+	return r->n_index < resent ? 0 : (int)(r->n_index - resent);
+}
+
 static int refuse_at(struct batch *b, unsigned at, struct fault *f)
 {
 	unsigned line = at < b->count ? b->line[at] : 0;
@@ -138,12 +173,13 @@ static int refuse_at(struct batch *b, unsigned at, struct fault *f)
 }
 
 /* Evaluates the reply to a batch. Returns -1 unless all events were accepted. */
-static int read_answer(struct batch *b, const Trac__Reply *r, bool again, unsigned *out,
-		       struct fault *f)
+static int read_answer(struct batch *b, const Trac__Reply *r, bool again, unsigned resent,
+		       unsigned *out, struct fault *f)
 {
 	int accepted = 0;
 	if (r->body_case == TRAC__REPLY__BODY_APPEND)
-		accepted = acknowledge(b, r->append, again);
+		accepted = b->is_dry_run ? acknowledge_dry_run(b, r->append, resent)
+					 : acknowledge(b, r->append, again);
 	if (accepted < 0)
 		return fault_set(f, FAULT_PROTOCOL, "tracd acknowledged more events than were "
 						    "sent");
@@ -156,24 +192,40 @@ static int read_answer(struct batch *b, const Trac__Reply *r, bool again, unsign
 			 "reason", accepted, b->count);
 }
 
+/* tracd forgets the earlier requests of a dry run. Those of their events whose ids the waiting
+ * events reuse are therefore sent once more, so that tracd compares them. Returns their number. */
+static unsigned find_resent(const struct batch *b, ProtobufCBinaryData out[BATCH_EVENTS])
+{
+	unsigned count = 0;
+	for (unsigned i = 0; b->is_dry_run && i < b->count; i++) {
+		const struct span first = event_set_find_unsent(&b->events, b->id[i]);
+		if (first.size && first.data < b->events.bytes.data + b->tried_bytes)
+			out[count++] = (ProtobufCBinaryData){ first.size, (uint8_t *)first.data };
+	}
+	return count;
+}
+
 /* Sends all events once. Sets *accepted to the number of those that are on disk. */
 static int send_all(struct batch *b, unsigned *accepted, struct fault *f)
 {
-	ProtobufCBinaryData event[BATCH_EVENTS];
-	size_t start = 0;
+	ProtobufCBinaryData event[2 * BATCH_EVENTS];
+	uint8_t given[2 * BATCH_EVENTS] = { 0 };
+	const unsigned resent = find_resent(b, event);
 	*accepted = 0;
 	b->sends++;
 	for (unsigned i = 0; i < b->count; i++) {
-		event[i] = (ProtobufCBinaryData){ b->end[i] - start, b->bytes.data + start };
-		start = b->end[i];
+		const struct span bytes = batch_event(b, i);
+		event[resent + i] = (ProtobufCBinaryData){ bytes.size, (uint8_t *)bytes.data };
+		given[resent + i] = b->given[i];
 	}
 	Trac__AppendRequest append = TRAC__APPEND_REQUEST__INIT;
-	append.n_event = b->count;
+	append.n_event = resent + b->count;
 	append.event = event;
+	append.has_dry_run = append.dry_run = b->is_dry_run;
 	/* an older tracd takes no such word */
 	append.no_names = b->no_names;
 	append.has_no_names = b->no_names > 0;
-	append.given = (ProtobufCBinaryData){ b->count, b->given };
+	append.given = (ProtobufCBinaryData){ append.n_event, given };
 	for (unsigned i = 0; i < b->count; i++)
 		append.has_given |= b->given[i] != 0;
 	Trac__Request request = TRAC__REQUEST__INIT;
@@ -189,12 +241,12 @@ static int send_all(struct batch *b, unsigned *accepted, struct fault *f)
 		r = client_ask(&b->client, &request, f);
 	}
 	const bool again = b->client.repeated > before;
-	int rc = r ? read_answer(b, r, again, accepted, f) : -1;
+	int rc = r ? read_answer(b, r, again, resent, accepted, f) : -1;
 	/* After a refusal nothing more was recorded, except when an earlier attempt got no reply
 	 * or the disk failed: then some of the events may have been written. */
-	if (rc < 0)
+	if (rc < 0 && !b->is_dry_run)
 		b->unsure |= !r || again || f->code == FAULT_IO || f->code == FAULT_PROTOCOL;
-	else
+	if (rc == 0)
 		b->stopped_at = 0;
 	unpack_free(r);
 	return rc;
@@ -210,6 +262,7 @@ static void drop(struct batch *b, unsigned first, unsigned last)
 	memmove(b->id + first, b->id + last, rest * sizeof *b->id);
 	memmove(b->made + first, b->made + last, rest * sizeof *b->made);
 	memmove(b->given + first, b->given + last, rest * sizeof *b->given);
+	memmove(b->warning + first, b->warning + last, rest * sizeof *b->warning);
 	for (unsigned i = 0; i < rest; i++)
 		b->end[first + i] = b->end[last + i] - (end - start);
 	b->bytes.used -= end - start;
@@ -240,12 +293,28 @@ static int take_ids(struct batch *b, struct fault *f)
 	return 0;
 }
 
+/* Returns the number of waiting events before the first one that a strict batch refuses. */
+static unsigned count_allowed(const struct batch *b)
+{
+	unsigned i = 0;
+	while (i < b->count && (!b->is_strict || b->warning[i].is_retry
+				|| warnings_first(&b->warning[i].found) == WARNING_COUNT))
+		i++;
+	return i;
+}
+
 int batch_send(struct batch *b, struct fault *f)
 {
 	unsigned accepted;
 	int rc = b->count && b->check ? b->check(b->ctx, f) : 0;
 	if (rc == 0)
 		rc = take_ids(b, f);
+	b->tried_bytes = b->events.bytes.used;
+	if (rc == 0 && b->count && b->warnings)
+		rc = batch_find_warnings(b, f);
+	const unsigned allowed = count_allowed(b);
+	const bool has_refusal = allowed < b->count;
+	b->count = allowed;
 	if (rc == 0 && b->count && b->stage)
 		b->stage(b->owner);
 	while (rc == 0 && b->count && (rc = send_all(b, &accepted, f)) < 0) {
@@ -256,6 +325,12 @@ int batch_send(struct batch *b, struct fault *f)
 		drop(b, 0, accepted);
 		batch_refuse(b, 0, f);
 		rc = 0;
+	}
+	if (rc == 0 && has_refusal) {
+		b->count = allowed + 1;
+		batch_report_warnings(b, allowed);
+		batch_refuse_warned(b, allowed, f);
+		rc = refuse_at(b, allowed, f);
 	}
 	b->count = 0;
 	buffer_reset(&b->bytes);
@@ -305,7 +380,7 @@ static int make_event(struct batch *b, const struct fields *l, const struct defa
 	if (!hides && !names_somebody)
 		return 0;
 	b->bytes.used = batch_end(b);
-	own.coder = &coder;
+	own.coder = b->is_dry_run ? NULL : &coder;
 	return fields_event(l, &own, &b->bytes, b->id[b->count], f);
 }
 
@@ -316,11 +391,16 @@ static int make_hand_back(struct batch *b, const struct fields *l, const struct 
 {
 	const char *device = household_device(l);
 	struct fields whole = { 0 };
-	int rc = batch_send(b, f);
-	for (unsigned i = 0; rc == 0 && i < l->count; i++)
-		rc = fields_add(&whole, l->at[i].name, l->at[i].value, f);
-	if (rc == 0 && device)
-		rc = hand_back_complete(&b->client, device, &whole, f);
+	struct device_history h = { 0 };
+	int rc = batch_send(b, f) < 0 ? -1 : fields_copy(&whole, l, f);
+	if (rc == 0 && device
+	    && (event_set_look_up(&b->events, &b->client, (char *const *)&device, 1, true, f) < 0
+		|| event_set_fold(&b->events, device, EVENT_SET_ALL, &h, f) < 0
+		|| hand_back_complete(life_meant(&h.lives, device), device, &whole, f) < 0))
+		rc = -1;
+	device_history_clear(&h);
+	if (!b->is_dry_run)
+		event_set_clear(&b->events);
 	if (rc == 0)
 		rc = make_event(b, &whole, d, f);
 	fields_clear(&whole);
@@ -349,6 +429,9 @@ static int add(struct batch *b, const struct fields *l, const struct defaults *d
 	if (made)
 		b->made[b->count] = *made;
 	b->given[b->count] = (uint8_t)d->given;
+	memset(&b->warning[b->count], 0, sizeof *b->warning);
+	b->warning[b->count].is_due = b->warnings
+				      && warnings_concern(kind_by_name(fields_value(l, "kind")));
 	b->end[b->count] = b->bytes.used;
 	b->line[b->count++] = line;
 	if (b->count < BATCH_EVENTS && b->bytes.used < BATCH_BYTES)

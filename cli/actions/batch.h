@@ -6,10 +6,14 @@
 #ifndef TRAC_ACTIONS_BATCH_H
 #define TRAC_ACTIONS_BATCH_H
 
+#include <jansson.h>
 #include <stdbool.h>
+#include <stdio.h>
 
 #include "cli/actions/amounts.h"
+#include "cli/actions/event_set.h"
 #include "cli/actions/made_id.h"
+#include "cli/actions/warning.h"
 #include "cli/home/client.h"
 #include "cli/home/people.h"
 #include "cli/output/fields.h"
@@ -38,6 +42,17 @@ struct batch {
 	uint8_t id[BATCH_EVENTS][EVENT_ID_SIZE];
 	struct made_id made[BATCH_EVENTS];   /* of events whose id tracd has still to tell */
 	uint8_t given[BATCH_EVENTS];         /* as in AppendRequest */
+	struct {
+		bool is_due;                 /* the kind of the event can have warnings */
+		bool is_retry;               /* an earlier event has its id */
+		struct warnings found;
+	} warning[BATCH_EVENTS];
+	json_t *warnings;                    /* owned; if NULL, no warnings are looked for */
+	FILE *warns_on;                      /* prints them for people; may be NULL */
+	bool is_strict;                      /* a new event with a warning is refused */
+	bool is_dry_run;                     /* tracd answers as usual, but stores nothing */
+	struct event_set events;             /* in a dry run, it keeps all that were sent */
+	size_t tried_bytes;                  /* its size before the waiting events were added */
 	bool has_id_secret;                  /* given_id.c */
 	uint8_t id_secret[EVENT_ID_SIZE];
 	struct buffer bytes;
@@ -52,6 +67,8 @@ struct batch {
 	unsigned stopped_at;
 	bool unsure;
 	/* totals of acknowledged events */
+	uint64_t acknowledged;               /* all of them */
+	uint64_t would_record;               /* new events of a dry run */
 	uint64_t recorded;                   /* new entries */
 	uint64_t known_before;               /* recorded before this batch was opened */
 	uint64_t repeated;                   /* given twice in this call */
@@ -90,6 +107,8 @@ int batch_add(struct batch *b, const struct fields *l, const struct defaults *d,
 /* The same for an event whose id is made from what it says, unless the fields give one. */
 int batch_add_made(struct batch *b, const struct fields *l, const struct defaults *d,
 		   const struct made_id *made, unsigned line, struct fault *f);
+/* Returns the bytes of the waiting event at that position. */
+struct span batch_event(const struct batch *b, unsigned position);
 /* Leaves out the event at that place, and those that follow from its line. */
 void batch_refuse(struct batch *b, unsigned at, const struct fault *why);
 /* Sends the collected events. An error names the line; the events before it are recorded. */

@@ -56,6 +56,21 @@ static int beneficiary_ask(struct client *c, Trac__CommitRequest *commit, struct
 	return rc;
 }
 
+/* Fails as beneficiary_ask() does for an unknown token, but creates no key. */
+static int check_token(struct client *c, uint8_t token[TOKEN_SIZE], struct fault *f)
+{
+	Trac__CommitRequest list = TRAC__COMMIT_REQUEST__INIT;
+	Trac__Request request = TRAC__REQUEST__INIT;
+	list.has_token = list.has_list = list.list = true;
+	list.token = (ProtobufCBinaryData){ TOKEN_SIZE, token };
+	request.body_case = TRAC__REQUEST__BODY_COMMIT;
+	request.commit = &list;
+	Trac__Reply *r = client_answer(c, &request, TRAC__REPLY__BODY_COMMIT, f);
+	const int rc = r ? 0 : -1;
+	unpack_free(r);
+	return rc;
+}
+
 static int replace(struct field *at, const char *name, const char *value, struct fault *f)
 {
 	char *new_name = strdup(name), *new_value = strdup(value);
@@ -71,7 +86,7 @@ static int replace(struct field *at, const char *name, const char *value, struct
 }
 
 int beneficiary_fields(struct client *c, struct fields *l, const uint8_t default_id[EVENT_ID_SIZE],
-		       struct beneficiary *out, struct fault *f)
+		       bool is_dry_run, struct beneficiary *out, struct fault *f)
 {
 	Trac__CommitRequest commit = TRAC__COMMIT_REQUEST__INIT;
 	uint8_t token[TOKEN_SIZE], id[EVENT_ID_SIZE];
@@ -97,6 +112,10 @@ int beneficiary_fields(struct client *c, struct fields *l, const uint8_t default
 	commit.token = (ProtobufCBinaryData){ sizeof token, token };
 	/* A retry draws no second token, and is valid after its token was forgotten. */
 	const bool is_retry = given_id_is_recorded(c, l);
+	if (is_dry_run) {
+		fields_drop(l, "beneficiary");
+		return is_retry || out->is_new ? 0 : check_token(c, token, f);
+	}
 	if (!is_retry || !out->is_new) {
 		if (beneficiary_ask(c, &commit, out, commitment, f) == 0)
 			return replace(at, "commitment", commitment, f);

@@ -14,9 +14,10 @@ struct beneficiary {
 };
 
 /* Replaces the field by the commitment. default_id is the id of the event unless the fields
- * contain one. If a new token was drawn, it is in *out; show it to the user once. */
+ * contain one. If a new token was drawn, it is in *out; show it to the user once. A dry run
+ * only checks the field, and removes it. */
 int beneficiary_fields(struct client *c, struct fields *l, const uint8_t default_id[EVENT_ID_SIZE],
-		       struct beneficiary *out, struct fault *f);
+		       bool is_dry_run, struct beneficiary *out, struct fault *f);
 /* Deletes a newly drawn token after its event was refused. */
 void beneficiary_undo(struct client *c, const struct beneficiary *b);
 

@@ -13,11 +13,14 @@
 
 /*
  * Call this on fields from outside before any other use of their id. Replaces a text in "id" with
- * the event id, and likewise a text in "target" or "replacement" if it is the id of an earlier
- * event. Sets d->given, so that tracd refuses the event if its id belongs to a different one
- * (proto/event/id.h). `b` is NULL if the event is only validated.
+ * the event id. In the fields that cite events, it replaces such texts and references ("member/12")
+ * likewise. Sets d->given, so that tracd refuses the event if its id belongs to a different one
+ * (proto/event/id.h).
  */
 int given_id_resolve(struct batch *b, struct fields *l, struct defaults *d, struct fault *f);
+/* Prepares fields that are only validated: checks and removes the id, and replaces each citation
+ * with a placeholder, because the cited event may not be recorded yet. */
+int given_id_validate(struct fields *l, struct fault *f);
 
 /* Whether the fields, once resolved, have the id of a recorded event. */
 bool given_id_is_recorded(struct client *c, const struct fields *l);

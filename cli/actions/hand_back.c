@@ -3,7 +3,6 @@
 
 #include <stdio.h>
 
-#include "cli/device/known.h"
 #include "proto/device/here.h"
 #include "proto/event/commune.h"
 #include "proto/event/value.h"
@@ -76,19 +75,14 @@ int hand_back_fill(const struct life *l, struct fields *event, struct fault *f)
 	return fields_add(event, "price_cents", price, f);
 }
 
-int hand_back_complete(struct client *c, const char *device, struct fields *event, struct fault *f)
+int hand_back_complete(const struct life *l, const char *device, struct fields *event,
+		       struct fault *f)
 {
-	struct query k;
-	int rc = query_ask_over(&k, c, device, TRAC__LOOKUP_SCOPE__LOOKUP_DEVICE, f);
-	const struct life *l = rc == 0 ? life_meant(&k.view.lives, device) : NULL;
 	if (l && (l->in_repair || l->state == STATE_DISTRIBUTED))
-		rc = hand_back_fill(l, event, f);
-	else if (rc == 0)
-		rc = fault_set(f, FAULT_INPUT,
-			       "cannot hand \"%s\" back to its user: the device is not recorded as "
-			       "brought in for repair. If it was brought in, first record a "
-			       "\"returned\" event with reason=after_sales",
-			       device);
-	query_clear(&k);
-	return rc;
+		return hand_back_fill(l, event, f);
+	return fault_set(f, FAULT_INPUT,
+			 "cannot hand \"%s\" back to its user: the device is not recorded as "
+			 "brought in for repair. If it was brought in, first record a "
+			 "\"returned\" event with reason=after_sales",
+			 device);
 }

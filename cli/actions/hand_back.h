@@ -14,7 +14,8 @@ bool is_hand_back(const struct fields *event);
 bool hand_back_is_incomplete(const struct fields *event);
 /* Adds the required fields that are absent, as far as the history of the device provides them. */
 int hand_back_fill(const struct life *l, struct fields *event, struct fault *f);
-/* Looks the device up, and calls hand_back_fill(). Fails if no user is waiting for the device. */
-int hand_back_complete(struct client *c, const char *device, struct fields *event, struct fault *f);
+/* Calls hand_back_fill(). Fails if no user is waiting for the device. `l` may be NULL. */
+int hand_back_complete(const struct life *l, const char *device, struct fields *event,
+		       struct fault *f);
 
 #endif

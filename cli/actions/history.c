@@ -61,7 +61,7 @@ static int store_batch(const struct batch *b, struct action_row row, const char 
 				 "other users or programs recorded too many events while yours "
 				 "were being recorded");
 	buffer_init(&entries, ACT_BYTES_MAX);
-	buffer_init(&subject, TALK_LINE_MAX);
+	buffer_init(&subject, FORM_LINE_MAX);
 	write_runs(b, &entries);
 	write_file_name(path, has_more, &subject);
 	row.ms = clock_now_ms();

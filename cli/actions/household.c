@@ -64,6 +64,20 @@ static int64_t later_ms(const Trac__ProvedLog *log, int64_t last, int64_t to_ms)
 	return last;
 }
 
+/* Like later_ms(), for the events of a dry run, which tracd does not have. */
+static int64_t later_tried_ms(struct batch *b, const char *device, int64_t last, int64_t to_ms)
+{
+	struct device_history h;
+	struct fault ignored;
+	event_set_fold(&b->events, device, EVENT_SET_ALL, &h, &ignored);
+	for (unsigned i = 0; i < h.count; i++) {
+		const int64_t ms = h.input[i].event->time_ms;
+		last = ms > last && ms <= to_ms ? ms : last;
+	}
+	device_history_clear(&h);
+	return last;
+}
+
 /* The time of the last event about the device between these times, by what this node holds; before
  * from_ms: there is none. A node that has no member log yet refuses the question, and so does a
  * tracd of an earlier version: if there may be one, the order goes first, and the time stays. */
@@ -86,7 +100,7 @@ static int64_t last_ms(struct batch *b, const char *device, int64_t from_ms, int
 		for (size_t i = 0; i < r->bundle->n_log; i++)
 			last = later_ms(r->bundle->log[i], last, to_ms);
 	unpack_free(r);
-	return last;
+	return b->is_dry_run ? later_tried_ms(b, device, last, to_ms) : last;
 }
 
 /* Whether an event that waits names the device. */

@@ -7,12 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/actions/batch.h"
-#include "cli/actions/beneficiary.h"
-#include "cli/actions/given_id.h"
-#include "cli/actions/hand_back.h"
-#include "cli/actions/household.h"
-#include "cli/actions/refs.h"
+#include "cli/actions/recording.h"
 #include "cli/api/objects.h"
 #include "cli/api/route.h"
 #include "cli/output/clock.h"
@@ -25,12 +20,12 @@
 /* Invalid events that one response lists. */
 #define ERRORS_MAX 100
 
-struct recording {
+struct request {
 	struct api_call *call;
-	struct batch batch;
+	struct recording recording;
 	unsigned count;
 	struct fields event[EVENTS_MAX];
-	json_t *errors, *acknowledged, *beneficiaries;
+	json_t *errors;
 };
 
 /* Returns the field of the request that an error is about, or NULL. */
@@ -48,7 +43,7 @@ static const char *find_field(const struct fields *event, const struct fault *wh
 	return k && !strncmp(room, k->name, size) && room[size] == '.' ? room + size + 1 : room;
 }
 
-static void add_error(struct recording *r, unsigned index, const struct fault *why)
+static void add_error(struct request *r, unsigned index, const struct fault *why)
 {
 	char room[FIELD_NAME_SIZE];
 	const char *field = index < r->count ? find_field(&r->event[index], why, room) : NULL;
@@ -60,7 +55,7 @@ static void add_error(struct recording *r, unsigned index, const struct fault *w
 }
 
 /* The first error is also at the top of the problem. */
-static int reject_events(struct recording *r, int status)
+static int reject_events(struct request *r, int status)
 {
 	api_reject(r->call, status, NULL, "An event is invalid.");
 	json_object_update(r->call->problem, json_array_get(r->errors, 0));
@@ -77,30 +72,7 @@ static bool is_invalid(const struct fault *f)
 
 /* --- validating --- */
 
-static int check_event(struct recording *r, const struct fields *event, struct fault *f)
-{
-	struct defaults d = { .commune = r->batch.commune, .now_ms = clock_now_ms() };
-	struct fields copy = { 0 };
-	struct buffer bytes;
-	uint8_t id[EVENT_ID_SIZE];
-	int rc = 0;
-	/* It is completed from the device's history, which earlier events of the request change. */
-	if (hand_back_is_incomplete(event))
-		return 0;
-	for (unsigned i = 0; rc == 0 && i < event->count; i++)
-		rc = fields_add(&copy, event->at[i].name, event->at[i].value, f);
-	fields_drop(&copy, "beneficiary");
-	buffer_init(&bytes, ENTRY_SIZE_MAX + 1024);
-	if (rc < 0 || given_id_resolve(NULL, &copy, &d, f) < 0
-	    || refs_fields(&r->batch.client, r->batch.member, &copy, f) < 0
-	    || fields_event(&copy, &d, &bytes, id, f) < 0)
-		rc = -1;
-	buffer_clear(&bytes);
-	fields_clear(&copy);
-	return rc;
-}
-
-static int read_events(struct recording *r, struct fault *f)
+static int read_events(struct request *r, struct fault *f)
 {
 	struct objects objects;
 	struct span text;
@@ -114,7 +86,7 @@ static int read_events(struct recording *r, struct fault *f)
 					  EVENTS_MAX, LINE_MAX_BYTES);
 		struct fields *event = &r->event[r->count++];
 		if (fields_from_json(event, (const char *)text.data, text.size, f) == 0
-		    && check_event(r, event, f) == 0)
+		    && recording_validate(&r->recording, event, f) == 0)
 			continue;
 		if (!is_invalid(f))
 			return -1;
@@ -131,109 +103,85 @@ static int read_events(struct recording *r, struct fault *f)
 
 /* --- recording --- */
 
-static void acknowledge(void *ctx, const uint8_t id[EVENT_ID_SIZE], uint64_t index, bool is_new)
+static int open_recording(struct request *r, bool is_dry_run, struct fault *f)
 {
-	struct recording *r = ctx;
-	char reference[REFERENCE_MAX];
-	member_reference(r->batch.member, r->batch.epoch, index, reference);
-	json_array_append_new(r->acknowledged,
-			      json_pack("{s:s, s:o, s:b}", "reference", reference, "id",
-					json_hex((struct span){ id, EVENT_ID_SIZE }), "new",
-					(int)is_new));
+	const struct recording_options options = { .no_names = api_boolean(r->call, "no_names"),
+						   .is_dry_run = is_dry_run,
+						   .is_strict = api_boolean(r->call, "strict"),
+						   .events_max = EVENTS_MAX };
+	return recording_open(&r->recording, r->call->context->home, &options, f);
 }
 
-/* A new beneficiary's token is returned if its event is recorded or may be, and else deleted. */
-static int settle_beneficiary(struct recording *r, const struct beneficiary *b, int rc,
-			      struct fault *f)
+static int record_events(struct request *r, struct fault *f)
 {
-	if (rc == 0)
-		rc = batch_send(&r->batch, f);
-	const json_t *last = json_array_get(r->acknowledged, json_array_size(r->acknowledged) - 1);
-	if (rc == 0 ? json_is_true(json_object_get(last, "new")) : r->batch.unsure)
-		json_array_append_new(r->beneficiaries, json_string(b->token));
-	else
-		beneficiary_undo(&r->batch.client, b);
-	return rc;
-}
-
-static int add_event(struct recording *r, struct fields *event, struct fault *f)
-{
-	struct batch *b = &r->batch;
-	struct defaults d = { .commune = b->commune, .now_ms = clock_now_ms() };
-	struct beneficiary beneficiary;
-	random_event_id(d.now_ms, d.id);
-	household_id(event, d.id);
-	if (given_id_resolve(b, event, &d, f) < 0
-	    || refs_fields(&b->client, b->member, event, f) < 0
-	    || beneficiary_fields(&b->client, event, d.id, &beneficiary, f) < 0)
-		return -1;
-	const int rc = batch_add(b, event, &d, 0, f);
-	return beneficiary.is_new ? settle_beneficiary(r, &beneficiary, rc, f) : rc;
-}
-
-static int record_events(struct recording *r, struct fault *f)
-{
+	struct batch *b = &r->recording.batch;
+	uint8_t id[EVENT_ID_SIZE];
 	int rc = 0;
-	for (unsigned i = 0; rc == 0 && i < r->count; i++)
-		rc = add_event(r, &r->event[i], f);
+	for (unsigned i = 0; rc == 0 && i < r->count; i++) {
+		random_event_id(clock_now_ms(), id);
+		rc = recording_add(&r->recording, &r->event[i], id, 0, f);
+	}
 	/* If this fails too, its event comes before the one that failed above. */
-	if (batch_send(&r->batch, f) < 0)
+	if (batch_send(b, f) < 0)
 		rc = -1;
 	if (rc == 0)
 		return 0;
 	fault_unprefix(f, "event %u of %u");
 	if (!is_invalid(f))
 		return api_reject_fault(r->call, f);
-	add_error(r, (unsigned)json_array_size(r->acknowledged), f);
+	add_error(r, (unsigned)b->acknowledged, f);
 	return reject_events(r, fault_is(f, event_id_reused) ? 409 : 422);
 }
 
-static int respond(struct recording *r, int rc, struct fault *f)
+/* A strict request is tried first, so that a warning leaves all of its events unrecorded. */
+static int process(struct request *r, struct fault *f)
 {
-	const struct batch *b = &r->batch;
-	const uint64_t repeated = b->known_before + b->repeated;
-	json_t *result = json_pack("{s:I, s:I, s:O, s:O}", "recorded", (json_int_t)b->recorded,
-				   "repeated", (json_int_t)repeated, "events", r->acknowledged,
-				   "beneficiaries", r->beneficiaries);
+	const bool is_dry_run = api_boolean(r->call, "dry_run");
+	const bool is_tried_first = !is_dry_run && api_boolean(r->call, "strict");
+	if (open_recording(r, is_dry_run || is_tried_first, f) < 0 || read_events(r, f) < 0
+	    || record_events(r, f) < 0)
+		return -1;
+	if (!is_tried_first)
+		return 0;
+	recording_close(&r->recording);
+	return open_recording(r, false, f) < 0 ? -1 : record_events(r, f);
+}
+
+static int respond(struct request *r, int rc, struct fault *f)
+{
+	json_t *result = recording_result(&r->recording);
 	if (rc == 0)
 		return api_respond_json(r->call, 200, result, f);
 	if (!r->call->problem)
 		api_reject_fault(r->call, f);
 	json_object_update_new(r->call->problem, result);
-	json_object_set_new(r->call->problem, "uncertain", json_boolean(b->unsure));
+	json_object_set_new(r->call->problem, "uncertain", json_boolean(r->recording.batch.unsure));
 	return -1;
 }
 
 static int handle(struct api_call *call, struct fault *f)
 {
-	struct recording *r = calloc(1, sizeof *r);
+	struct request *r = calloc(1, sizeof *r);
 	if (!r)
 		return fault_set(f, FAULT_IO, "out of memory");
 	r->call = call;
 	r->errors = json_array();
-	r->acknowledged = json_array();
-	r->beneficiaries = json_array();
-	int rc = batch_try(&r->batch, call->context->home, f);
-	r->batch.tell = acknowledge;
-	r->batch.ctx = r;
-	r->batch.no_names = api_boolean(call, "no_names") ? 2 : 0;
-	if (rc == 0)
-		rc = read_events(r, f);
-	if (rc == 0 && !api_boolean(call, "dry_run"))
-		rc = record_events(r, f);
-	rc = respond(r, rc, f);
-	batch_close(&r->batch);
+	const int rc = respond(r, process(r, f), f);
+	recording_close(&r->recording);
 	for (unsigned i = 0; i < r->count; i++)
 		fields_clear(&r->event[i]);
 	json_decref(r->errors);
-	json_decref(r->acknowledged);
-	json_decref(r->beneficiaries);
 	free(r);
 	return rc;
 }
 
 static const struct api_parameter parameter[] = {
-	{ "dry_run", API_BOOLEAN, .description = "true: validate the events, but record nothing." },
+	{ "dry_run", API_BOOLEAN,
+	  .description =
+		  "true: answer with the errors and warnings of the real request, but record "
+		  "nothing." },
+	{ "strict", API_BOOLEAN,
+	  .description = "true: record nothing, and answer 422, if a new event has a warning." },
 	{ "no_names", API_BOOLEAN,
 	  .description = "true: no inventory number or product name contains the name of a "
 			 "person, so other members may see them, as with trac record --no-names." },

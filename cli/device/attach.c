@@ -70,15 +70,15 @@ int attach_bytes(struct client *c, const char *name, struct span bytes,
 	hash_bytes(bytes.data, bytes.size, &h);
 	unsigned repeated;
 	int rc;
+	memcpy(sha256, h.b, HASH_SIZE);
+	if (!c)
+		return 0;
 	/* a restarted tracd has lost the earlier pieces: send them all again */
 	do {
 		repeated = c->repeated;
 		rc = send_pieces(c, &h, bytes, f);
 	} while (rc < 0 && c->fd >= 0 && c->repeated > repeated);
-	if (rc < 0)
-		return fault_prefix(f, "%s", name);
-	memcpy(sha256, h.b, HASH_SIZE);
-	return 0;
+	return rc < 0 ? fault_prefix(f, "%s", name) : 0;
 }
 
 int attach_many(struct client *c, const struct span *file, unsigned count, struct fault *f)

@@ -43,7 +43,7 @@ void attach_say_kept(const struct context *c);
 const char *attach_media_type(const char *path);
 
 /* Stores the file of each attachment=PATH and replaces the value by HEX:SIZE[:TYPE]. A value
- * that is already a hash stays. Returns the number of files. */
+ * that is already a hash stays. Returns the number of files. If c is NULL, they are only read. */
 int attach_fields(struct client *c, struct fields *l, struct fault *f);
 
 #endif

@@ -6,6 +6,7 @@
 
 #include "cli/home/home.h"
 #include "cli/output/body.h"
+#include "cli/output/messages.h"
 #include "proto/event/erases.h"
 #include "proto/event/leaves.h"
 #include "proto/members/policy.h"
@@ -32,7 +33,7 @@ static int query_check(const struct query *k, const char *asked, struct fault *f
 }
 
 static int fetch_over(struct query *k, struct client *c, const char *query, Trac__LookupScope scope,
-		      char *const *device, unsigned count, struct fault *f)
+		      char *const *device, unsigned count, bool asks_hubs, struct fault *f)
 {
 	struct verifier authority;
 	char network[NETWORK_MAX + 1];
@@ -45,7 +46,7 @@ static int fetch_over(struct query *k, struct client *c, const char *query, Trac
 	if (home_authority(c->home, &authority, network, f) < 0)
 		return -1;
 	int rc = query ? client_lookup(c, query, scope, &k->bytes, &reach, f)
-		       : client_lookup_list(c, device, count, &k->bytes, &reach, f);
+		       : client_lookup_list(c, device, count, asks_hubs, &k->bytes, &reach, f);
 	if (rc == 0)
 		rc = view_verify(&k->view, (struct span){ k->bytes.data, k->bytes.used },
 				 authority.key, f);
@@ -63,7 +64,7 @@ int query_fetch(struct query *k, const char *home, const char *query, Trac__Look
 	*k = (struct query){ 0 };
 	if (client_open(&c, home, f) < 0)
 		return -1;
-	const int rc = fetch_over(k, &c, query, scope, device, count, f);
+	const int rc = fetch_over(k, &c, query, scope, device, count, true, f);
 	client_close(&c);
 	return rc;
 }
@@ -71,7 +72,16 @@ int query_fetch(struct query *k, const char *home, const char *query, Trac__Look
 int query_ask_over(struct query *k, struct client *c, const char *query,
 		    Trac__LookupScope scope, struct fault *f)
 {
-	return fetch_over(k, c, query, scope, NULL, 0, f) < 0 ? -1 : query_fold(k, f);
+	return fetch_over(k, c, query, scope, NULL, 0, true, f) < 0 ? -1 : query_fold(k, f);
+}
+
+int query_ask_list_over(struct query *k, struct client *c, char *const *device, unsigned count,
+			bool asks_hubs, struct fault *f)
+{
+	if (fetch_over(k, c, NULL, TRAC__LOOKUP_SCOPE__LOOKUP_LIST, device, count, asks_hubs, f)
+	    < 0)
+		return -1;
+	return query_fold(k, f);
 }
 
 int query_ask(struct query *k, const char *home, const char *query,
@@ -177,9 +187,7 @@ int query_refuse_unknown(const struct query *k, const char *typed, struct fault 
 						  "can get these with trac show --detail",
 						  typed);
 	if (reach_is_here(&v->reach))
-		return fault_set(f, FAULT_ABSENT, "no event on this node mentions \"%s\", and no "
-						  "hub can be reached to search other workshops. "
-						  "Check the connections with trac peers", typed);
+		return fault_set(f, FAULT_ABSENT, MESSAGE_UNKNOWN_WITHOUT_HUB, typed);
 	if (view_missing(v))
 		return fault_set(f, FAULT_ABSENT, "no event on this node mentions \"%s\", but this "
 						  "node has not yet received all events of the "

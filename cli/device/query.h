@@ -26,6 +26,9 @@ int query_ask_over(struct query *k, struct client *c, const char *query,
 /* Like query_ask(), about a list of devices. */
 int query_ask_list(struct query *k, const char *home, char *const *device, unsigned count,
 		   struct fault *f);
+/* Like query_ask_list(), over an open connection. Without asks_hubs, only this node answers. */
+int query_ask_list_over(struct query *k, struct client *c, char *const *device, unsigned count,
+			bool asks_hubs, struct fault *f);
 /* Like query_ask(), or query_ask_list() if query is NULL, for a caller that chooses the typed
  * texts: the view has no events until view_fold(). */
 int query_fetch(struct query *k, const char *home, const char *query, Trac__LookupScope scope,

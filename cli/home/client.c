@@ -454,10 +454,11 @@ int client_lookup(struct client *c, const char *query, Trac__LookupScope scope,
 	return lookup_ask(c, &lookup, out, reach, f);
 }
 
-int client_lookup_list(struct client *c, char *const *device, unsigned count,
+int client_lookup_list(struct client *c, char *const *device, unsigned count, bool asks_hubs,
 		       struct buffer *out, struct reach *reach, struct fault *f)
 {
 	Trac__LookupRequest lookup = TRAC__LOOKUP_REQUEST__INIT;
+	lookup.has_here = lookup.here = !asks_hubs;
 	lookup.has_scope = true;
 	lookup.scope = TRAC__LOOKUP_SCOPE__LOOKUP_LIST;
 	lookup.device = (char **)device;

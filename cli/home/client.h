@@ -96,7 +96,7 @@ void client_log_removals(const char *home);
 int client_lookup(struct client *c, const char *query, Trac__LookupScope scope,
 		  struct buffer *out, struct reach *reach, struct fault *f);
 /* The same for a list of devices. */
-int client_lookup_list(struct client *c, char *const *device, unsigned count,
+int client_lookup_list(struct client *c, char *const *device, unsigned count, bool asks_hubs,
 		       struct buffer *out, struct reach *reach, struct fault *f);
 
 /* Asks once what this workshop keeps of who got devices. */

@@ -124,6 +124,8 @@ int import_connect(struct import *i, bool waits, struct fault *f)
 	const int rc = (waits ? batch_open : batch_try)(&i->batch, i->c->home, f);
 	i->batch.stage = stage;
 	i->batch.owner = i;
+	i->batch.warnings = json_array();
+	i->batch.warns_on = i->c->quiet || i->c->json ? NULL : i->c->err;
 	return rc;
 }
 

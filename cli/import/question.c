@@ -1,11 +1,11 @@
 /* Asks the person at the terminal, who can always have a question explained, and leave. */
 #include "cli/import/question.h"
 
-#include "cli/actions/talk_steps.h"
 #include "cli/output/lang.h"
 #include "cli/output/said.h"
 #include "cli/output/text.h"
 #include "cli/output/wrap.h"
+#include "cli/scan/talk_command.h"
 #include "proto/ident/fold.h"
 
 /* Once in a call of trac. */

@@ -47,7 +47,7 @@ void review_tell_list(const struct context *c, const struct waiting *r,
 
 /* --- questions --- */
 
-/* What is asked about an item, as talk_steps.h has it: "wipe", "certificate", "row", "file" or "list".
+/* What is asked about an item, as form_steps.h has it: "wipe", "certificate", "row", "file" or "list".
  * NULL: nothing can be recorded of it. */
 const char *review_form(const struct waiting_item *i);
 /* The kind of event that it is recorded as, unless a person says another. */

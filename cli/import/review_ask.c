@@ -1,9 +1,9 @@
 /* What is asked about an item: the same at a terminal, on a page and in JSON. */
 #include <string.h>
 
-#include "cli/actions/talk_event.h"
-#include "cli/actions/talk_say.h"
-#include "cli/actions/talk_steps.h"
+#include "cli/actions/form.h"
+#include "cli/actions/form_say.h"
+#include "cli/actions/form_steps.h"
 #include "cli/files/cell.h"
 #include "cli/import/listing.h"
 #include "cli/import/question.h"
@@ -67,13 +67,13 @@ const char *review_likely(const struct waiting_item *i)
 }
 
 /* s: its question; NULL: the name of the field says it. */
-static void form_add(json_t *all, const char *field, const struct talk_step *s, const json_t *row)
+static void form_add(json_t *all, const char *field, const struct form_step *s, const json_t *row)
 {
 	const json_t *values = json_object_get(row, field);
 	const char *value = row ? json_string_value(json_array_get(values, 0))
 		: s ? s->value : NULL, *word;
 	/* the words that the field takes, for what is a wipe */
-	const ProtobufCFieldDescriptor *d = talk_field(kind_by_name("data_erased"), field);
+	const ProtobufCFieldDescriptor *d = form_field(kind_by_name("data_erased"), field);
 	const bool has_words = !row && d && d->type == PROTOBUF_C_TYPE_ENUM;
 	const ProtobufCEnumDescriptor *e = has_words ? d->descriptor : NULL;
 	json_t *choices = json_array();
@@ -95,16 +95,16 @@ json_t *review_questions(const struct waiting_item *i, const json_t *row)
 {
 	const char *form = i->state == ITEM_WAITS ? review_form(i) : NULL;
 	char refused[FIELD_NAME_SIZE] = "";
-	struct talk_step s;
+	struct form_step s;
 	struct fault why;
 	json_t *all = json_array();
 	if (!form)
 		return all;
 	fault_take(&why, FAULT_INPUT, i->why, i->why_parts);
 	if ((row || i->line) && review_refused(&why, review_kind(i), refused)
-	    && !talk_step_about(form, refused, &(struct fields){ 0 }, &s))
+	    && !form_step_about(form, refused, &(struct fields){ 0 }, &s))
 		form_add(all, refused, NULL, row);
-	for (unsigned k = 0; strcmp(form, "list") && talk_step_of(form, k, &s); k++)
+	for (unsigned k = 0; strcmp(form, "list") && form_step_of(form, k, &s); k++)
 		form_add(all, s.field, &s, row);
 	return all;
 }
@@ -135,7 +135,7 @@ static void name_item(struct acceptance *a)
 }
 
 /* The question of the table, with what Enter means behind it. */
-static struct question question_of(const struct acceptance *a, const struct talk_step *s,
+static struct question question_of(const struct acceptance *a, const struct form_step *s,
 				   const char *by, char line[300])
 {
 	snprintf(line, 300, "%s (%s)%s", _(s->ask), by, _(": "));
@@ -146,7 +146,7 @@ static struct question question_of(const struct acceptance *a, const struct talk
 
 /* --- which disk --- */
 
-static int ask_disk(struct acceptance *a, const struct talk_step *s, struct fault *f)
+static int ask_disk(struct acceptance *a, const struct form_step *s, struct fault *f)
 {
 	const struct context *c = a->i->c;
 	const struct report_disk *m = a->disk;
@@ -209,7 +209,7 @@ static void say_neighbours(const struct acceptance *a)
 				      safe(one));
 }
 
-static int ask_device(struct acceptance *a, const struct talk_step *s, struct fault *f)
+static int ask_device(struct acceptance *a, const struct form_step *s, struct fault *f)
 {
 	/* the wipe of a disk that has a name can do without a device */
 	const bool is_open = a->wipe && a->asked.is_assumed
@@ -306,7 +306,7 @@ void review_keep_day(const struct acceptance *a)
 	folder_of(a->item, a->before->folder);
 }
 
-static int ask_date(struct acceptance *a, const struct talk_step *s, struct fault *f)
+static int ask_date(struct acceptance *a, const struct form_step *s, struct fault *f)
 {
 	const struct context *c = a->i->c;
 	const struct found_time *t = a->wipe ? &a->wipe->ended : &a->file.found.time;
@@ -346,30 +346,30 @@ static int ask_date(struct acceptance *a, const struct talk_step *s, struct faul
 /* --- about a certificate that is kept, not read, such as a PDF --- */
 
 /* Adds the answer as a value of the field. */
-static int take_answer(struct acceptance *a, const struct talk_step *s, const char *answer,
+static int take_answer(struct acceptance *a, const struct form_step *s, const char *answer,
 		       struct fault *f)
 {
-	const struct talk reads = { .french = a->i->c->french,
+	const struct form reads = { .french = a->i->c->french,
 				    .kind = kind_by_name("data_erased") };
-	char value[TALK_LINE_MAX + 1];
+	char value[FORM_LINE_MAX + 1];
 	struct civil day;
 	if (!strcmp(s->field, "device"))
 		return review_take_device(a, answer, f);
 	if (!strcmp(s->field, "date"))
 		return civil_read("date", answer, &day, f) < 0 ? -1
 			: fields_add(&a->said, "date", answer, f);
-	if (talk_read(&reads, s->field, answer, value, f) < 0
-	    || talk_check(&a->said, s->field, value, f) < 0)
+	if (form_read(&reads, s->field, answer, value, f) < 0
+	    || form_check_value(&a->said, s->field, value, f) < 0)
 		return -1;
 	return fields_add(&a->said, s->field, value, f);
 }
 
 /* Asks a question of the table, with the choices above it and what Enter means behind it. Returns 1
  * when the person does not know enough yet. */
-static int ask_certified(struct acceptance *a, const struct talk_step *s, struct fault *f)
+static int ask_certified(struct acceptance *a, const struct form_step *s, struct fault *f)
 {
 	const bool french = a->i->c->french;
-	const ProtobufCFieldDescriptor *d = talk_field(kind_by_name("data_erased"), s->field);
+	const ProtobufCFieldDescriptor *d = form_field(kind_by_name("data_erased"), s->field);
 	const bool has_words = d && d->type == PROTOBUF_C_TYPE_ENUM;
 	char line[300], answer[ANSWER_MAX];
 	struct buffer above, by;
@@ -377,11 +377,11 @@ static int ask_certified(struct acceptance *a, const struct talk_step *s, struct
 	buffer_init(&by, TEXT_MAX + 1);
 	if (has_words) {
 		write_format(&above, "  ");
-		talk_say_words(d->descriptor, french, &above);
+		form_say_words(d->descriptor, french, &above);
 		write_format(&above, "\n");
 	}
 	if (s->value && has_words)
-		talk_say_value(d, s->value, french, &by);
+		form_say_value(d, s->value, french, &by);
 	else
 		write_format(&by, "%s", s->value ? s->value : s->optional ? _("not known")
 			     : _("not known yet"));
@@ -410,7 +410,7 @@ static int ask_certified(struct acceptance *a, const struct talk_step *s, struct
 
 /* --- all questions --- */
 
-static int ask_one(struct acceptance *a, const struct talk_step *s, struct fault *f)
+static int ask_one(struct acceptance *a, const struct form_step *s, struct fault *f)
 {
 	char line[300], answer[ANSWER_MAX];
 	if (!strcmp(s->field, "medium.serial"))
@@ -433,7 +433,7 @@ static int ask_one(struct acceptance *a, const struct talk_step *s, struct fault
 
 int review_ask(struct acceptance *a, struct fault *f)
 {
-	struct talk_step s;
+	struct form_step s;
 	/* a certificate that a person reads, or that the item is said to be */
 	const char *form = review_form(a->item), *kind = fields_value(&a->said, "kind");
 	const struct kind *said = kind ? kind_by_name(kind) : NULL;
@@ -456,14 +456,14 @@ int review_ask(struct acceptance *a, struct fault *f)
 	if (is_certificate) {
 		name_item(a);
 		int rc = 0;
-		for (unsigned k = 0; rc == 0 && talk_step_of("certificate", k, &s); k++) {
+		for (unsigned k = 0; rc == 0 && form_step_of("certificate", k, &s); k++) {
 			const bool is_device = !strcmp(s.field, "device");
 			if (!(is_device ? device_said(&a->said) : fields_value(&a->said, s.field)))
 				rc = ask_certified(a, &s, f);
 		}
 		return rc > 0 ? leave(a, f) : rc;
 	}
-	for (unsigned k = 0; talk_step_of(a->wipe ? "wipe" : "file", k, &s); k++) {
+	for (unsigned k = 0; form_step_of(a->wipe ? "wipe" : "file", k, &s); k++) {
 		if (ask_one(a, &s, f) < 0)
 			return -1;
 	}
@@ -476,11 +476,11 @@ bool review_ask_again(struct acceptance *a, const struct kind *k, struct fault *
 {
 	const struct context *c = a->i->c;
 	char name[FIELD_NAME_SIZE], by[100], line[300], answer[ANSWER_MAX];
-	struct talk_step s;
+	struct form_step s;
 	if (!review_can_ask(c) || a->i->batch.client.fd < 0 || !review_refused(f, k, name))
 		return false;
-	if (!talk_step_about("row", name, &a->said, &s)) {
-		talk_step_of("row", 0, &s);                    /* its help holds for any field */
+	if (!form_step_about("row", name, &a->said, &s)) {
+		form_step_of("row", 0, &s);                    /* its help holds for any field */
 		s.ask = field_label(name, c->french);
 	}
 	const char *before = strcmp(name, "date") ? NULL : day_before(a);

@@ -61,6 +61,21 @@ void fields_drop(struct fields *l, const char *name)
 	}
 }
 
+int fields_copy(struct fields *to, const struct fields *from, struct fault *f)
+{
+	for (unsigned i = 0; i < from->count; i++) {
+		if (fields_add(to, from->at[i].name, from->at[i].value, f) < 0)
+			return -1;
+	}
+	return 0;
+}
+
+void fields_cut(struct fields *l, unsigned count)
+{
+	while (l->count > count)
+		fields_drop_at(l, l->count - 1);
+}
+
 int fields_set(struct fields *l, const char *name, const char *value, struct fault *f)
 {
 	for (unsigned i = 0; i < l->count; i++) {

@@ -21,6 +21,10 @@ struct fields {
 
 void fields_clear(struct fields *l);   /* a zeroed struct is an empty list */
 int fields_add(struct fields *l, const char *name, const char *value, struct fault *f);
+/* Appends all fields of `from`. */
+int fields_copy(struct fields *to, const struct fields *from, struct fault *f);
+/* Removes all fields after the first `count`. */
+void fields_cut(struct fields *l, unsigned count);
 /* Replaces the first value with that name, or adds it. */
 int fields_set(struct fields *l, const char *name, const char *value, struct fault *f);
 /* Removes all fields of that name. */

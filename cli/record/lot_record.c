@@ -10,6 +10,7 @@
 #include "cli/output/json.h"
 #include "cli/output/lang.h"
 #include "cli/output/text.h"
+#include "proto/device/fold.h"
 #include "proto/device/watch.h"
 #include "proto/tree/tree.h"
 #include "proto/verdict/donor.h"
@@ -52,12 +53,6 @@ static bool is_reception(const char *kind)
 	return k && k->tag == TRAC__EVENT__BODY_TRANSFER_RECEIVED;
 }
 
-static bool is_gone(enum life_state s)
-{
-	return s == STATE_DISTRIBUTED || s == STATE_REFUSED || s == STATE_DISMANTLED
-	       || s == STATE_WEEE || s == STATE_LOST;
-}
-
 static bool is_excepted(const struct lot_job *j, const struct life *l, bool *used)
 {
 	const char *text;
@@ -81,7 +76,7 @@ static const char *reason(const struct lot_job *j, const struct life *l, bool *u
 		return N_("the device has no identifier of its own");
 	if (l->state == STATE_ANNOUNCED || l->state == STATE_UNKNOWN)
 		return N_("the device has not arrived");
-	if (is_gone(l->state) && !is_for_gone(j->kind))
+	if (state_has_left(l->state) && l->state != STATE_IN_TRANSFER && !is_for_gone(j->kind))
 		return N_("the device was handed over, refused, dismantled, sent to waste or lost");
 	if (is_reception(j->kind))
 		return life_limbo(l, &refused) ? NULL : N_("no shipment of the device is waiting "
@@ -241,16 +236,16 @@ static int report(struct lot_job *j, bool dry, int rc, struct fault *f)
 	say_left_out(j);
 	if (c->json) {
 		struct fault later;
-		json_t *report = json_pack("{s:s, s:i, s:I, s:I, s:O, s:O}", "lot", j->lot, "devices",
+		json_t *report = json_pack("{s:s, s:i, s:I, s:I, s:O, s:O, s:O}", "lot", j->lot, "devices",
 					   (int)j->taken, "recorded", (json_int_t)b->recorded,
 					   "repeated", (json_int_t)before, "left_out", j->left_out,
-					   "events", j->events);
+					   "events", j->events, "warnings", b->warnings);
 		return json_print(c->out, report, rc < 0 ? &later : f) < 0 ? -1 : rc;
 	}
 	if (dry)
 		fprintf(c->out, dngettext("trac", "lot %s: %u event would be recorded\n",
-					  "lot %s: %u events would be recorded\n", j->taken),
-			safe(j->lot), j->taken);
+					  "lot %s: %u events would be recorded\n", b->would_record),
+			safe(j->lot), (unsigned)b->would_record);
 	else
 		fprintf(c->out, dngettext("trac", "lot %s: %llu event recorded, %llu already "
 						  "recorded\n",
@@ -286,7 +281,10 @@ static int work(struct lot_job *j, struct fault *f)
 	j->batch.tell = record_tell;
 	j->batch.ctx = j;
 	j->batch.no_names = given(j->a, "no-names") ? 2 : 0;
-	j->batch.people.tell = j->c->quiet || j->c->json ? NULL : j->c->err;
+	j->batch.people.tell = j->batch.warns_on = j->c->quiet || j->c->json ? NULL : j->c->err;
+	j->batch.warnings = json_array();
+	j->batch.is_strict = given(j->a, "strict");
+	j->batch.is_dry_run = dry;
 	if (query_ask_over(&j->query, &j->batch.client, j->lot, TRAC__LOOKUP_SCOPE__LOOKUP_LOT,
 			    f) < 0 || choose(j, f) < 0)
 		return -1;
@@ -297,7 +295,7 @@ static int work(struct lot_job *j, struct fault *f)
 					     "event\n", j->taken + j->left),
 			safe(j->lot), j->taken + j->left, j->left);
 	int rc = each(j, false, f);
-	if (rc == 0 && !dry)
+	if (rc == 0)
 		rc = each(j, true, f);
 	if (rc < 0 && !j->batch.recorded)
 		return -1;

@@ -3,11 +3,8 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "cli/actions/batch.h"
-#include "cli/actions/beneficiary.h"
-#include "cli/actions/given_id.h"
-#include "cli/actions/household.h"
-#include "cli/actions/refs.h"
+#include "cli/actions/batch_warnings.h"
+#include "cli/actions/recording.h"
 #include "cli/device/attach.h"
 #include "cli/device/known.h"
 #include "cli/output/clock.h"
@@ -22,69 +19,30 @@
 /* "--from ", a line number and an id */
 #define WORDS_MAX 64
 
-struct recording {
+struct command {
 	struct context *c;
-	struct batch batch;
+	struct recording recording;
 	/* for streams: */
 	uint8_t id[EVENT_ID_SIZE];   /* id of line 0; see line_id() */
 	unsigned from, line;         /* the first line to record, and the current line */
 	bool was_sent;               /* an earlier command sent that line and got no reply */
-	bool was_new;             /* for the last event acknowledged */
-	bool dry;                 /* record nothing */
-	unsigned tried;           /* events that would have been recorded */
-	unsigned files;           /* that were kept */
 	char serial[TEXT_MAX + 1], alike[TEXT_MAX + 1];   /* a new one, and a known one like it */
-	json_t *told;             /* with --json: one object per event */
-	json_t *tokens;           /* with --json: one text per new beneficiary */
 };
 
-static void tell(void *ctx, const uint8_t id[EVENT_ID_SIZE], uint64_t index, bool is_new)
+static void print_event(void *out, const char *reference, bool is_new)
 {
-	struct recording *r = ctx;
-	struct context *c = r->c;
-	char reference[REFERENCE_MAX];
-	r->was_new = is_new;
-	member_reference(r->batch.member, r->batch.epoch, index, reference);
-	if (c->json) {
-		if (json_array_size(r->told) < BATCH_EVENTS)
-			json_array_append_new(r->told, json_pack(
-				"{s:s, s:o, s:b}", "reference", reference, "id",
-				json_hex((struct span){ id, EVENT_ID_SIZE }), "new", (int)is_new));
-	} else if (!c->quiet) {
-		fprintf(c->out, is_new ? _("recorded: %s\n") : _("already recorded: %s\n"),
-							       reference);
-	}
+	fprintf(out, is_new ? _("recorded: %s\n") : _("already recorded: %s\n"), reference);
 }
 
 /* Prints a new token. This is the only time it is shown: tracd does not store it. */
-static void tell_token(struct recording *r, const struct beneficiary *b)
+static void print_token(void *out, const char *token)
 {
-	if (r->c->json)
-		json_array_append_new(r->tokens, json_text(b->token));
-	else
-		fprintf(r->c->out, _("beneficiary: %s (write this token down: it is not shown "
-				     "again)\n"), b->token);
-}
-
-/*
- * Sends the event, then shows its new token if the event is on disk or may be; else
- * deletes the token. If the event was recorded by an earlier command with the same
- * id, the token shown then is the valid one.
- */
-static int settle_token(struct recording *r, const struct beneficiary *b, int rc, struct fault *f)
-{
-	if (rc == 0)
-		rc = batch_send(&r->batch, f);
-	if (rc == 0 ? r->was_new : r->batch.unsure)
-		tell_token(r, b);
-	else
-		beneficiary_undo(&r->batch.client, b);
-	return rc;
+	fprintf(out, _("beneficiary: %s (write this token down: it is not shown again)\n"), token);
 }
 
 /* Derives the ids of a stream from the id of line 0, one millisecond apart. --from LINE:ID
  * therefore sends the same ids again. */
-static void line_id(const struct recording *r, unsigned line, uint8_t id[EVENT_ID_SIZE])
+static void line_id(const struct command *r, unsigned line, uint8_t id[EVENT_ID_SIZE])
 {
 	memcpy(id, r->id, EVENT_ID_SIZE);
 	/* The first 48 bits are the time. The last 32 must differ, too: tracd uses them as the
@@ -93,53 +51,15 @@ static void line_id(const struct recording *r, unsigned line, uint8_t id[EVENT_I
 	put_u32(id + 12, get_u32(id + 12) + line);
 }
 
-/* Builds an event and throws it away. Its files are not kept, and no beneficiary gets a token. */
-static int try_fields(struct recording *r, const struct fields *l, const struct defaults *d,
-		      struct fault *f)
+static int add_fields(struct command *r, const struct fields *l, unsigned line, struct fault *f)
 {
-	struct fields kept = { 0 };
-	struct buffer event;
 	uint8_t id[EVENT_ID_SIZE];
-	int rc = 0;
-	for (unsigned i = 0; rc == 0 && i < l->count; i++) {
-		if (strcmp(l->at[i].name, "attachment") && strcmp(l->at[i].name, "beneficiary"))
-			rc = fields_add(&kept, l->at[i].name, l->at[i].value, f);
-	}
-	buffer_init(&event, ENTRY_SIZE_MAX + 1024);
-	if (rc == 0)
-		rc = refs_fields(&r->batch.client, r->batch.member, &kept, f);
-	if (rc == 0)
-		rc = fields_event(&kept, d, &event, id, f);
-	r->tried += rc == 0;
-	buffer_clear(&event);
-	fields_clear(&kept);
-	return rc;
-}
-
-static int add_fields(struct recording *r, struct fields *l, unsigned line, struct fault *f)
-{
-	struct defaults d = { .commune = r->batch.commune, .now_ms = clock_now_ms() };
-	struct client *client = &r->batch.client;
-	struct beneficiary b;
-	line_id(r, line, d.id);
-	household_id(l, d.id);
-	if (given_id_resolve(r->dry ? NULL : &r->batch, l, &d, f) < 0)
-		return line ? fault_prefix(f, "line %u", line) : -1;
-	if (r->dry) {
-		int rc = try_fields(r, l, &d, f);
-		return rc < 0 && line ? fault_prefix(f, "line %u", line) : rc;
-	}
-	const int files = refs_fields(client, r->batch.member, l, f) < 0 ? -1
-		: attach_fields(client, l, f);
-	if (files < 0 || beneficiary_fields(client, l, d.id, &b, f) < 0)
-		return line ? fault_prefix(f, "line %u", line) : -1;
-	r->files += (unsigned)files;
-	int rc = batch_add(&r->batch, l, &d, line, f);
-	return b.is_new ? settle_token(r, &b, rc, f) : rc;
+	line_id(r, line, id);
+	return recording_add(&r->recording, l, id, line, f);
 }
 
 /* Records one event from FIELD=VALUE operands. */
-static int record_words(struct recording *r, const char *kind, const struct arguments *a,
+static int record_words(struct command *r, const char *kind, const struct arguments *a,
 			struct fault *f)
 {
 	struct fields l = { 0 };
@@ -149,10 +69,10 @@ static int record_words(struct recording *r, const char *kind, const struct argu
 	if (rc == 0)
 		rc = fields_check_typed(&l, NULL, f);
 	if (rc == 0)
-		rc = known_check_serials(&r->batch.client, &l, f);
+		rc = known_check_serials(&r->recording.batch.client, &l, f);
 	const char *serial = rc == 0 && !r->c->quiet ? fields_value(&l, "serial") : NULL;
 	if (serial) {
-		device_alike(&r->batch.client, serial, r->alike);
+		device_alike(&r->recording.batch.client, serial, r->alike);
 		snprintf(r->serial, sizeof r->serial, "%s", serial);
 	}
 	if (rc == 0)
@@ -161,7 +81,7 @@ static int record_words(struct recording *r, const char *kind, const struct argu
 	return rc;
 }
 
-static int record_line(struct recording *r, const char *text, size_t size, unsigned line,
+static int record_line(struct command *r, const char *text, size_t size, unsigned line,
 		       struct fault *f)
 {
 	struct fields l = { 0 };
@@ -180,7 +100,7 @@ static int record_line(struct recording *r, const char *text, size_t size, unsig
 
 /* Records a stream. A batch is sent before the next read would block, so that a program that
  * waits for the reply to each event gets it at once. */
-static int record_stream(struct recording *r, int fd, struct fault *f)
+static int record_stream(struct command *r, int fd, struct fault *f)
 {
 	struct lines l;
 	char *text;
@@ -188,7 +108,7 @@ static int record_stream(struct recording *r, int fd, struct fault *f)
 	int rc = lines_open(&l, fd, f);
 	while (rc == 0) {
 		if (lines_would_wait(&l)) {
-			if (batch_send(&r->batch, f) < 0) {
+			if (batch_send(&r->recording.batch, f) < 0) {
 				rc = -1;
 				break;
 			}
@@ -209,11 +129,11 @@ static int record_stream(struct recording *r, int fd, struct fault *f)
 
 /* Writes the option to add when the command is repeated for events that may be missing; "": none
  * needed. */
-static void repeat_words(const struct recording *r, bool stream, unsigned line, char out[WORDS_MAX])
+static void repeat_words(const struct command *r, bool stream, unsigned line, char out[WORDS_MAX])
 {
-	const bool unsure = r->batch.unsure || r->was_sent;
+	const bool unsure = r->recording.batch.unsure || r->was_sent;
 	char id[2 * EVENT_ID_SIZE + 1];
-	hex_write(id, stream ? r->id : r->batch.id[0], EVENT_ID_SIZE);
+	hex_write(id, stream ? r->id : r->recording.batch.id[0], EVENT_ID_SIZE);
 	out[0] = '\0';
 	if (stream && unsure)
 		snprintf(out, WORDS_MAX, "--from %u:%s", line, id);
@@ -224,7 +144,7 @@ static void repeat_words(const struct recording *r, bool stream, unsigned line, 
 }
 
 /* After a failure: prints what was recorded and how to continue. */
-static void say_rest(const struct recording *r, bool stream, unsigned line, const char *words)
+static void say_rest(const struct command *r, bool stream, unsigned line, const char *words)
 {
 	if (stream && *words && line > 1)
 		fprintf(r->c->err, _("the input was recorded up to line %u; for the rest, repeat "
@@ -240,26 +160,20 @@ static void say_rest(const struct recording *r, bool stream, unsigned line, cons
 				   words);
 }
 
-/* After a trial: how many events are as they must be. */
-static int say_tried(const struct recording *r, int rc, struct fault *f)
+static void say_tried(const struct command *r, int rc)
 {
-	struct context *c = r->c;
-	if (c->json && rc == 0)
-		return json_print(c->out, json_pack("{s:i, s:i}", "recorded", 0, "would_record",
-						    (int)r->tried), f);
-	if (!c->json && (rc == 0 || r->tried))
-		fprintf(c->out, dngettext("trac", "nothing was recorded in this dry run: %u event "
-						  "is valid\n",
-					  "nothing was recorded in this dry run: %u events are "
-					  "valid\n",
-					  r->tried), r->tried);
-	return rc;
+	const unsigned valid = (unsigned)r->recording.batch.acknowledged;
+	if (rc == 0 || valid)
+		fprintf(r->c->out, dngettext("trac", "nothing was recorded in this dry run: %u event "
+						     "is valid\n",
+					     "nothing was recorded in this dry run: %u events are "
+					     "valid\n", valid), valid);
 }
 
 /* An O for a zero makes another serial; a file may name people. */
-static void say_doubts(const struct recording *r)
+static void say_doubts(const struct command *r)
 {
-	if (r->files > 0 && !r->c->quiet)
+	if (r->recording.files > 0 && !r->recording.batch.is_dry_run && !r->c->quiet)
 		attach_say_kept(r->c);
 	if (*r->alike)
 		wrap_format(r->c->err, _("%s is new here, and looks like %s, a known identifier. "
@@ -270,27 +184,27 @@ static void say_doubts(const struct recording *r)
 
 /* Sends the remaining events, so that valid ones before an invalid one are recorded. Keeps the
  * first fault. */
-static int finish(struct recording *r, bool stream, int rc, struct fault *f)
+static int finish(struct command *r, bool stream, int rc, struct fault *f)
 {
 	struct fault later = { 0 };
-	struct batch *b = &r->batch;
+	struct batch *b = &r->recording.batch;
 	char words[WORDS_MAX] = "";
 	if (batch_send(b, &later) < 0 && rc == 0)
 		rc = fault_take(f, later.code, later.text, later.parts);
 	const unsigned line = b->stopped_at ? b->stopped_at : b->count ? b->line[0] : r->line;
 	if (!b->member[0])
 		return rc;
-	if (rc < 0)
+	if (rc < 0 && !b->is_dry_run)
 		repeat_words(r, stream, line, words);
 	if (!r->c->json) {
+		if (b->is_dry_run)
+			say_tried(r, rc);
 		say_rest(r, stream, line, words);
 		if (rc == 0)
 			say_doubts(r);
 		return rc;
 	}
-	json_t *j = json_pack("{s:I, s:I, s:O, s:O}", "recorded", (json_int_t)b->recorded,
-			      "repeated", (json_int_t)(b->known_before + b->repeated), "events",
-			      r->told, "beneficiaries", r->tokens);
+	json_t *j = recording_result(&r->recording);
 	if (*words)
 		json_object_set_new(j, "repeat_with", json_string(words));
 	if (*r->alike)
@@ -301,7 +215,7 @@ static int finish(struct recording *r, bool stream, int rc, struct fault *f)
 }
 
 /* Parses --from: LINE, or LINE:ID if it is not known whether that line was recorded. */
-static int take_from(struct recording *r, const char *text, struct fault *f)
+static int take_from(struct command *r, const char *text, struct fault *f)
 {
 	char *end;
 	random_event_id(clock_now_ms(), r->id);
@@ -328,6 +242,23 @@ static const char *kind_given(struct arguments *a)
 	return *a->operand++;
 }
 
+static int open_recording(struct command *r, const struct arguments *a, struct fault *f)
+{
+	const struct context *c = r->c;
+	const struct recording_options options = {
+		.waits = true, .reads_files = true, .no_names = given(a, "no-names"),
+		.is_dry_run = given(a, "dry-run"), .is_strict = given(a, "strict"),
+		.events_max = c->json ? BATCH_EVENTS : 0,
+	};
+	const int rc = recording_open(&r->recording, c->home, &options, f);
+	r->recording.context = c->out;
+	r->recording.on_event = c->quiet || c->json ? NULL : print_event;
+	r->recording.on_token = c->json ? NULL : print_token;
+	r->recording.batch.people.tell = c->quiet || c->json ? NULL : c->err;
+	r->recording.batch.warns_on = r->recording.batch.people.tell;
+	return rc;
+}
+
 static int run(struct context *c, const struct arguments *given_arguments, struct fault *f)
 {
 	struct arguments a = *given_arguments;
@@ -348,27 +279,19 @@ static int run(struct context *c, const struct arguments *given_arguments, struc
 		return fault_set(f, FAULT_USAGE, "specify one event with trac record --kind KIND "
 						 "FIELD=VALUE ..., or read JSON lines from "
 						 "standard input with trac record -");
-	struct recording *r = calloc(1, sizeof *r);
+	struct command *r = calloc(1, sizeof *r);
 	if (!r)
 		return fault_set(f, FAULT_IO, "no memory");
 	r->c = c;
-	r->dry = given(&a, "dry-run") != NULL;
-	r->told = json_array();
-	r->tokens = json_array();
-	r->batch.client.fd = -1;
 	int rc = take_from(r, given(&a, "from"), f);
-	if (rc == 0)
-		rc = batch_open(&r->batch, c->home, f);
-	r->batch.tell = tell;
-	r->batch.ctx = r;
-	r->batch.no_names = given(&a, "no-names") ? 2 : 0;
-	r->batch.people.tell = c->quiet || c->json ? NULL : c->err;
-	if (rc == 0)
-		rc = stream ? record_stream(r, STDIN_FILENO, f) : record_words(r, kind, &a, f);
-	rc = r->dry ? say_tried(r, rc, f) : finish(r, stream, rc, f);
-	batch_close(&r->batch);
-	json_decref(r->told);
-	json_decref(r->tokens);
+	if (rc == 0) {
+		rc = open_recording(r, &a, f);
+		if (rc == 0)
+			rc = stream ? record_stream(r, STDIN_FILENO, f)
+				    : record_words(r, kind, &a, f);
+		rc = finish(r, stream, rc, f);
+		recording_close(&r->recording);
+	}
 	free(r);
 	return rc;
 }
@@ -384,7 +307,9 @@ static const struct option_row option[] = {
 	{ "no-names", 0, NULL, false,
 	  N_("confirm that no value is a person's name; values that look like names are then "
 	     "published as typed, except for an operator, carrier, witness or private donor") },
-	{ "dry-run", 'n', NULL, false, N_("validate the events without recording them") },
+	{ "strict", 0, NULL, false, N_("refuse an event that has a warning, such as the sale of a "
+				       "device that is not erased") },
+	{ "dry-run", 'n', NULL, false, N_("report the errors and warnings, but record nothing") },
 	{ NULL, 0, NULL, false, NULL },
 };
 
@@ -412,11 +337,11 @@ const struct verb verb_record = {
 		     "  trac record - < events.jsonl"),
 	.json = "{\"recorded\": N, \"repeated\": N,\n"
 		" \"events\": [{\"reference\": \"member/index\", \"id\": hex, \"new\": bool}],\n"
-		" \"beneficiaries\": [newly generated token]}\n"
+		" \"beneficiaries\": [newly generated token],\n " WARNINGS_JSON "}\n"
 		"\"events\" lists at most the first 1,000 events. If an event is refused, "
 		"\"repeat_with\"\n"
 		"gives the argument to add to the command to record the rest without duplicates.\n"
 		"\"looks_like\" is a known device with a serial that looks the same.\n"
-		"With --dry-run: {\"recorded\": 0, \"would_record\": N}",
+		"With --dry-run, \"recorded\" is 0, and \"would_record\" counts the new events.",
 	.option = option, .most = OPERANDS_ANY, .run = run, .explain = explain_kind,
 };

@@ -9,6 +9,7 @@
 #include "cli/output/clock.h"
 #include "cli/output/json.h"
 #include "cli/output/lang.h"
+#include "cli/output/messages.h"
 #include "cli/output/text.h"
 #include "cli/output/wrap.h"
 #include "cli/verb.h"
@@ -64,8 +65,7 @@ static int same_find(struct client *c, const char *typed, struct named *out, str
 	if (rc < 0)
 		return -1;
 	if (!out->life)
-		return fault_set(f, FAULT_ABSENT, "\"%s\" does not identify exactly one known "
-						  "device. Check it with trac show %s",
+		return fault_set(f, FAULT_ABSENT, MESSAGE_NOT_ONE_DEVICE,
 						  quote_text(typed).text, quote_text(typed).text);
 	/* the identifier that was typed, or the best one */
 	int at = life_ident(out->life);

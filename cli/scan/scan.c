@@ -1,4 +1,4 @@
-/* trac scan: runs the dialogue of cli/actions/talk.h for recording at the workbench. */
+/* trac scan: runs the dialogue of talk.h for recording at the workbench. */
 
 #include <stdlib.h>
 #include <string.h>
@@ -6,8 +6,6 @@
 
 #include "cli/actions/act.h"
 #include "cli/actions/hand_back.h"
-#include "cli/actions/talk_event.h"
-#include "cli/actions/talk_say.h"
 #include "cli/device/brief.h"
 #include "cli/device/event_sentence.h"
 #include "cli/device/known.h"
@@ -17,6 +15,8 @@
 #include "cli/output/said.h"
 #include "cli/output/text.h"
 #include "cli/scan/scan_keep.h"
+#include "cli/scan/talk_event.h"
+#include "cli/scan/talk_say.h"
 #include "cli/verb.h"
 #include "proto/device/here.h"
 #include "proto/event/value.h"
@@ -36,20 +36,21 @@ struct scan {
 	struct fields heap;            /* at a terminal: devices scanned since the last act */
 	int64_t heap_ms;
 	struct act all;                /* one act for all of them; without devices: none is open */
+	struct talk group;             /* asks about the first device of that act */
 	char person[TEXT_MAX + 1];     /* who gets what is to be recorded; "": not said */
 };
 
 /* Who is spoken with: of several devices, the first one is asked about. */
 static struct talk *scan_talk(struct scan *b)
 {
-	return b->all.count ? b->all.device : &b->talk;
+	return b->all.count ? &b->group : &b->talk;
 }
 
 /* Whether what a person is to agree to hands a device to somebody. */
 static bool is_given(struct scan *b)
 {
 	const struct talk *s = scan_talk(b);
-	const char *kind = s->want == WANT_RECORD && s->known.ident.count
+	const char *kind = s->want == WANT_RECORD && s->form.known.ident.count
 		? fields_value(s->pending, "kind") : NULL;
 	return kind && !strcmp(kind, "made_available") && !is_hand_back(s->pending);
 }
@@ -120,7 +121,7 @@ static const struct life_line *own_before(const struct scan *b, const struct liv
 		const Trac__Event *e = at->event;
 		const Trac__Medium *m = brief_medium(e);
 		const bool is_about = !*about || (of && life_is_meant(of, about))
-				      || (m && m->serial && talk_disk_same(m->serial, about));
+				      || (m && m->serial && form_disk_same(m->serial, about));
 		/* another member may use the id of an event of ours */
 		if (at->index >= entry || strcmp(at->author, b->batch.member) || !is_about
 		    || !line_counts(line) || e->body_case == TRAC__EVENT__BODY_CORRECTED
@@ -183,13 +184,13 @@ static void recall(struct scan *b)
 	unsigned count = 0, left = s->older, at = 0;
 	if (recall_ask(b, &k, &f) < 0
 	    || (has_acts && acts_find(&all, ACTIONS_EXCEPT_UNDO, NULL, ACTS_AT_ONCE, &f) < 0)) {
-		talk_say_fault(&f, &b->out);
+		form_say_fault(&f, &b->out);
 		acts_clear(&all);
 		query_clear(&k);
 		return;
 	}
 	people_open(&book, b->c->home);
-	const struct brief brief = { .view = &k.view, .french = s->french, .out = stdout };
+	const struct brief brief = { .view = &k.view, .french = s->form.french, .out = stdout };
 	const struct act_done *act = act_before(&all, &at);
 	const struct life_line *line = own_before(b, &k.view.lives, UINT64_MAX, &of);
 	while (count < TALK_DONE_MAX && (act || line)) {
@@ -199,8 +200,8 @@ static void recall(struct scan *b)
 		buffer_init(&text, sizeof done->text - 4);
 		if (is_act) {
 			write_format(&text, "%s, ",
-				     time_text(act->ms, clock_zone(act->ms), s->french, time));
-			act_say(&all, act, &book, s->french, &text);
+				     time_text(act->ms, clock_zone(act->ms), s->form.french, time));
+			act_say(&all, act, &book, s->form.french, &text);
 			act = act_before(&all, &at);
 		} else {
 			bundle_reference(view_entry(&k.view, line), entry);
@@ -234,7 +235,7 @@ static void take_back(struct scan *b)
 	struct fault f;
 	const int count = undo_act(b->c->home, "", wrong->what, &f);
 	if (count < 0) {
-		talk_say_fault(&f, &b->out);
+		form_say_fault(&f, &b->out);
 		return;
 	}
 	write_format(&b->out, "%s %s\n", _("Undone:"), wrong->text);
@@ -243,11 +244,20 @@ static void take_back(struct scan *b)
 
 /* --- recording --- */
 
+static int send_events(struct scan *b, struct act_commit *act, unsigned *sent, struct fault *f)
+{
+	const struct unsent_events events = { .event = b->talk.pending,
+					      .count = b->talk.pending_count };
+	return scan_send(&events, b->talk.form.commune, &b->batch, b->c->home, act, sent, f);
+}
+
 /* Sends the one pending event as an act. The act has the id of the event, which a retry keeps. */
 static int send_act(struct scan *b, unsigned *sent, struct fault *f)
 {
 	struct talk *s = &b->talk;
-	const struct act a = { .by = { .home = b->c->home }, .count = 1, .device = s };
+	struct form complete = s->form;        /* borrows its contents */
+	complete.event = *s->pending;
+	const struct act a = { .by = { .home = b->c->home }, .count = 1, .device = &complete };
 	const char *id = fields_value(s->pending, "id");
 	struct act_said said = { .kind = act_kind_of(s->pending), .answers = s->pending,
 				 .who = "" };
@@ -255,7 +265,7 @@ static int send_act(struct scan *b, unsigned *sent, struct fault *f)
 	if (!id || hex_read(said.id, EVENT_ID_SIZE, id) < 0)
 		random_event_id(clock_now_ms(), said.id);
 	act_note_prepare(&note, &a, &said);
-	const int rc = scan_send(s, &b->batch, b->c->home, &note.commit, sent, f);
+	const int rc = send_events(b, &note.commit, sent, f);
 	act_note_clear(&note);
 	if (*sent)
 		fields_clear(&b->heap);
@@ -270,10 +280,9 @@ static void send_pending(struct scan *b)
 	struct fault f;
 	if (s->pending_count == 1)
 		act_name(s->pending, b->person);
-	const bool is_act = s->is_typed && s->pending_count == 1 && s->known.ident.count
+	const bool is_act = s->is_typed && s->pending_count == 1 && s->form.known.ident.count
 			    && act_kind_of(s->pending);
-	const int rc = is_act ? send_act(b, &sent, &f)
-		: scan_send(s, &b->batch, b->c->home, NULL, &sent, &f);
+	const int rc = is_act ? send_act(b, &sent, &f) : send_events(b, NULL, &sent, &f);
 	talk_sent(s, sent, rc < 0 ? lang_fault(&f, words) : NULL, &b->out);
 }
 
@@ -281,16 +290,16 @@ static void send_pending(struct scan *b)
  * again. */
 static void scan_look(struct scan *b)
 {
-	const struct talk_now now = act_now();
+	const struct form_now now = act_now();
 	struct talk *s = &b->talk;
-	struct talk_known known;
+	struct form_known known;
 	struct fault f;
-	if (act_look(b->c->home, s->typed, b->c->french, &known, &f) < 0) {
-		talk_say_fault(&f, &b->out);
+	if (act_look(b->c->home, s->form.typed, b->c->french, &known, &f) < 0) {
+		form_say_fault(&f, &b->out);
 		return;
 	}
 	if (s->is_typed)
-		act_look_inside(b->c->home, s->typed, &known);
+		act_look_inside(b->c->home, s->form.typed, &known);
 	talk_looked(s, &known, &b->out);
 	talk_ask_alike(s);
 	talk_go_on(s, &now, &b->out);
@@ -298,10 +307,25 @@ static void scan_look(struct scan *b)
 		fields_clear(&b->heap);
 	b->heap_ms = now.ms;
 	if (s->is_typed && s->want != WANT_DEVICE)
-		fields_set(&b->heap, s->query, s->typed, &f);
+		fields_set(&b->heap, s->form.query, s->form.typed, &f);
 }
 
 /* --- one act for all devices that were scanned --- */
+
+/* Starts a new dialogue about the first device, whose history stays with the act. */
+static void ask_about_first(struct scan *b)
+{
+	struct talk *s = &b->group;
+	struct fault ignored;                  /* an event without an identifier is refused later */
+	talk_clear(s);
+	*s = (struct talk){ .form = *b->all.device, .is_typed = true };
+	s->form.known.ident = s->form.known.workshops = (struct fields){ 0 };
+	s->form.given = s->form.event = (struct fields){ 0 };
+	fields_copy(&s->form.known.ident, &b->all.device->known.ident, &ignored);
+	fields_copy(&s->form.known.workshops, &b->all.device->known.workshops, &ignored);
+	talk_start(s);
+	talk_kind_propose(s);
+}
 
 /* Begins it with what happened, which nobody has said yet. */
 static void open_all(struct scan *b)
@@ -313,21 +337,18 @@ static void open_all(struct scan *b)
 	for (; count < b->heap.count && count < LOOKUP_LIST_MAX; count++)
 		list[count] = b->heap.at[count].value;
 	if (count < 2) {
-		talk_say_line(&b->out, _("First scan several devices, one after the other."));
+		form_say_line(&b->out, _("First scan several devices, one after the other."));
 		return;
 	}
 	if (act_open(&b->all, &by, list, count, &f) < 0) {
-		talk_say_fault(&f, &b->out);
+		form_say_fault(&f, &b->out);
 		act_close(&b->all);
 		return;
 	}
 	talk_drop_device(&b->talk);
 	for (unsigned i = 0; i < b->all.count;) {
-		struct talk *s = &b->all.device[i];
+		const struct form *s = &b->all.device[i];
 		if (act_is_open(s)) {
-			s->is_typed = true;
-			s->is_form = false;
-			s->want = s->known.is_loose ? WANT_DISK : WANT_KIND;
 			i++;
 			continue;
 		}
@@ -339,20 +360,22 @@ static void open_all(struct scan *b)
 					"The next answers apply to all %u devices.\n",
 					b->all.count),
 		     b->all.count);
-	if (!b->all.count)
+	if (b->all.count)
+		ask_about_first(b);
+	else
 		act_close(&b->all);
 }
 
 /* Leaves those for which it cannot be, with the reason, and asks the rest of one of the others. */
-static void begin_all(struct scan *b, const struct kind *k, const struct talk_now *now)
+static void begin_all(struct scan *b, const struct kind *k, const struct form_now *now)
 {
 	const struct act_kind *act = act_kind_named(k->name);
 	struct buffer why;
-	buffer_init(&why, TALK_LINE_MAX);
+	buffer_init(&why, FORM_LINE_MAX);
 	for (unsigned i = 0; i < b->all.count;) {
-		const struct talk *s = &b->all.device[i];
+		const struct form *s = &b->all.device[i];
 		buffer_reset(&why);
-		if (!talk_kind_fits(s, k))
+		if (!form_kind_fits(s, k))
 			write_format(&why, "%s", _("is a disk"));
 		else if (act_against(s, act, &why) != AGAINST_MUCH && ++i)
 			continue;
@@ -360,14 +383,15 @@ static void begin_all(struct scan *b, const struct kind *k, const struct talk_no
 		act_drop(&b->all, i);
 	}
 	buffer_clear(&why);
-	struct talk *s = b->all.device;
 	if (!b->all.count) {
-		talk_say_line(&b->out, _("This action applies to none of the devices, so nothing "
+		form_say_line(&b->out, _("This action applies to none of the devices, so nothing "
 					 "was recorded."));
 		act_close(&b->all);
 		return;
 	}
-	act_ask_one(&b->all, s);
+	struct talk *s = &b->group;
+	ask_about_first(b);
+	act_ask_one(&b->all, &s->form);
 	s->want = WANT_KIND;
 	s->warned = k->tag;                    /* what speaks against it was said */
 	talk_kind_begin(s, k, now, &b->out);
@@ -376,37 +400,37 @@ static void begin_all(struct scan *b, const struct kind *k, const struct talk_no
 /* Records it of each, as all of them are now. */
 static void record_all(struct scan *b)
 {
-	const struct talk *s = b->all.device;
+	const struct talk *s = &b->group;
 	struct act_said said = { .kind = act_kind_of(s->pending), .who = "" };
 	char *list[LOOKUP_LIST_MAX], name[128];
 	struct fields answers = { 0 };
-	struct talk_step q;
+	struct form_step q;
 	struct act a;
 	struct fault f;
 	for (unsigned i = 0; i < b->all.count; i++)
 		list[i] = b->all.device[i].typed;
-	fields_add(&answers, "commune", b->talk.commune, &f);
+	fields_add(&answers, "commune", b->talk.form.commune, &f);
 	fields_add(&answers, ACT_PERSON, b->person, &f);
-	for (unsigned i = 0; talk_step_of(s->kind->name, i, &q); i++) {
-		snprintf(name, sizeof name, "%s.%s", s->kind->name, q.field);
+	for (unsigned i = 0; form_step_of(s->form.kind->name, i, &q); i++) {
+		snprintf(name, sizeof name, "%s.%s", s->form.kind->name, q.field);
 		/* place=A3 is an answer, too, which no question remembers */
 		const char *value = NULL;
 		if (strncmp(q.field, "medium.", 7) != 0)
 			value = fields_value(s->pending, q.field);
 		value = value ? value : talk_recall(s, name);
-		if (value && !talk_is_single(q.field))
+		if (value && !form_is_single(q.field))
 			fields_set(&answers, q.field, value, &f);
 	}
 	random_event_id(clock_now_ms(), said.id);
 	said.answers = &answers;
 	int rc = act_open(&a, &b->all.by, list, b->all.count, &f);
-	if (rc == 0 && !talk_fields_copy(&a.always, &b->always))
-		rc = fault_set(&f, FAULT_IO, "no memory");
+	if (rc == 0)
+		rc = fields_copy(&a.always, &b->always, &f);
 	/* what was given as FIELD=VALUE; the time of the answer itself has a T */
 	static const char *const told[] = { "lot", "date", "operator", "agreement" };
 	for (unsigned i = 0; rc == 0 && i < sizeof told / sizeof *told; i++) {
 		const char *value = fields_value(s->pending, told[i]);
-		snprintf(name, sizeof name, "%s.%s", s->kind->name, told[i]);
+		snprintf(name, sizeof name, "%s.%s", s->form.kind->name, told[i]);
 		if (value && !talk_recall(s, name) && !(strlen(value) > 10 && value[10] == 'T'))
 			rc = fields_set(&a.always, told[i], value, &f);
 	}
@@ -414,7 +438,7 @@ static void record_all(struct scan *b)
 		rc = act_record(&a, &said, &f);
 	if (rc < 0) {
 		write_format(&b->out, "%s", text_end(&a.said));
-		talk_say_fault(&f, &b->out);
+		form_say_fault(&f, &b->out);
 	} else {
 		say_recorded(b, a.count);
 		fields_clear(&b->heap);
@@ -425,17 +449,18 @@ static void record_all(struct scan *b)
 }
 
 /* Takes a line about all of them. A scan leaves them, and is the next device. */
-static enum talk_act line_all(struct scan *b, const char *line, const struct talk_now *now)
+static enum talk_act line_all(struct scan *b, const char *line, bool is_known_device,
+			      const struct form_now *now)
 {
-	struct talk *s = b->all.device;
+	struct talk *s = &b->group;
 	const struct kind *k = talk_kind_typed(s, line);
 	char typed[TEXT_MAX + 1];
 	if (k) {
 		begin_all(b, k, now);
 		return TALK_ASK;
 	}
-	const enum talk_act act = talk_enter(s, line, now, &b->out);
-	snprintf(typed, sizeof typed, "%s", s->typed);
+	const enum talk_act act = talk_enter(s, line, is_known_device, now, &b->out);
+	snprintf(typed, sizeof typed, "%s", s->form.typed);
 	if (act == TALK_SEND)
 		record_all(b);
 	else if (act != TALK_ASK || s->want == WANT_DEVICE)
@@ -452,20 +477,22 @@ static bool is_mixed(struct scan *b, const char *line)
 	char typed[FIELD_NAME_SIZE], name[FIELD_NAME_SIZE];
 	const char *equals = strchr(line, '=');
 	struct fields said = { 0 };
-	struct talk_step step;
+	struct form_step step;
 	struct fault ignored;
 	if (!s->is_typed || s->want == WANT_DEVICE || talk_command(line) != COMMAND_NONE)
 		return false;
-	const bool is_answer = s->want == WANT_FIELD && talk_step_of(s->kind->name, s->step, &step);
+	const bool is_answer = s->want == WANT_FIELD
+			       && form_step_of(s->form.kind->name, s->step, &step);
 	if (equals && (size_t)(equals - line) < sizeof typed) {
 		snprintf(typed, sizeof typed, "%.*s", (int)(equals - line), line);
-		if (field_typed(s->kind, typed, name, &ignored) == 0)
+		if (field_typed(s->form.kind, typed, name, &ignored) == 0)
 			fields_add(&said, name, equals + 1, &ignored);
 	} else if (is_answer) {
 		fields_add(&said, step.field, line, &ignored);
 	}
 	const char *disk = is_answer && !strcmp(step.field, "medium.serial") ? line : NULL;
-	const bool mixed = act_mixes(b->c->home, s, &said, disk, talk_tag_in(s, line), &b->out);
+	const bool mixed = act_mixes(b->c->home, &s->form, &said, disk, talk_tag_in(s, line),
+				     &b->out);
 	fields_clear(&said);
 	return mixed;
 }
@@ -485,15 +512,15 @@ static bool take_person(struct scan *b, const char *line)
 
 static enum talk_act take_line(struct scan *b, const char *text, size_t size)
 {
-	char line[TALK_LINE_MAX + 1];
-	const struct talk_now now = act_now();
+	char line[FORM_LINE_MAX + 1];
+	const struct form_now now = act_now();
 	struct talk *s = scan_talk(b);
 	/* some scanners add spaces */
 	for (; size && strchr(" \t\r", text[0]) && text[0]; size--)
 		text++;
 	while (size && strchr(" \t\r", text[size - 1]) && text[size - 1])
 		size--;
-	if (size > TALK_LINE_MAX || !text_is_clean(text, size)) {
+	if (size > FORM_LINE_MAX || !text_is_clean(text, size)) {
 		write_format(&b->out, _("That line is too long or contains control characters.\n"));
 		return TALK_ASK;
 	}
@@ -502,13 +529,13 @@ static enum talk_act take_line(struct scan *b, const char *text, size_t size)
 		return TALK_ASK;
 	/* a device may be scanned where a text is asked for; a sticker may be that of a device, and
 	 * a SIRET has digits alone */
-	s->is_recorded = s->is_typed && s->want == WANT_FIELD && strlen(line) <= TEXT_MAX
-			 && strpbrk(line, "0123456789") && line[strspn(line, "0123456789")]
-			 && !talk_tag_in(s, line) && act_names_device(b->c->home, line);
+	const bool is_known = s->is_typed && s->want == WANT_FIELD && strlen(line) <= TEXT_MAX
+			      && strpbrk(line, "0123456789") && line[strspn(line, "0123456789")]
+			      && !talk_tag_in(s, line) && act_names_device(b->c->home, line);
 	if (b->all.count)
-		return line_all(b, line, &now);
+		return line_all(b, line, is_known, &now);
 	const bool is_open = s->want != WANT_DEVICE;
-	const enum talk_act act = talk_enter(s, line, &now, &b->out);
+	const enum talk_act act = talk_enter(s, line, is_known, &now, &b->out);
 	/* who leaves a device without another one has scanned the wrong one */
 	if (is_open && s->want == WANT_DEVICE && act == TALK_ASK && b->heap.count)
 		fields_drop_at(&b->heap, b->heap.count - 1);
@@ -521,7 +548,8 @@ static enum talk_act take_line(struct scan *b, const char *text, size_t size)
 static void open_kept(struct scan *b)
 {
 	if (b->talk.is_typed)
-		scan_kept_read(KEPT_BY_SCAN, b->c->home, &b->talk, b->kept);
+		b->talk.pending_count = scan_kept_read(KEPT_BY_SCAN, b->c->home, b->talk.pending,
+						       b->kept);
 	if (!*b->kept)
 		return;
 	write_format(&b->out, "%s\n", _("These events were entered in the last session, and are "
@@ -551,7 +579,7 @@ static int check_end(const struct scan *b, struct fault *f)
 					 "so that event was not recorded. Number of earlier events "
 					 "that were waiting to be recorded, and were not recorded "
 					 "either: %u",
-					 safe(b->talk.typed),
+					 safe(b->talk.form.typed),
 			 b->talk.pending_count - is_asked);
 }
 
@@ -563,11 +591,11 @@ static void prompt(struct scan *b)
 	else if (*b->person)
 		write_format(&b->out, _("To %s.\n"), safe(b->person));
 	else
-		talk_say_line(&b->out, _("Who receives the device? Type the name before you "
+		form_say_line(&b->out, _("Who receives the device? Type the name before you "
 					 "confirm. The name never leaves this workshop."));
 	if (b->all.count && s->want == WANT_RECORD) {
 		write_format(&b->out, "%s ", _("Record:"));
-		act_say_open(&b->all, act_kind_of(s->pending), &b->out);
+		act_say_open(&b->all, s->pending, &b->out);
 		write_format(&b->out, "%s", _("? (y/n): "));
 	} else {
 		talk_prompt(s, &b->out);
@@ -591,7 +619,7 @@ static enum talk_act run_line(struct scan *b, const char *text, size_t size)
 		open_all(b);
 	/* The steps above report their own errors. */
 	if (client_end_operation(0, &lost) < 0 && act == TALK_ASK)
-		talk_say_fault(&lost, &b->out);
+		form_say_fault(&lost, &b->out);
 	return act;
 }
 
@@ -636,10 +664,10 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	if (!b)
 		return fault_set(f, FAULT_IO, "no memory");
 	b->c = c;
-	buffer_init(&b->out, TALK_TEXT_MAX);
-	b->talk.french = c->french;
-	b->talk.member = b->batch.member;
-	b->talk.always = &b->always;
+	buffer_init(&b->out, FORM_TEXT_MAX);
+	b->talk.form.french = c->french;
+	b->talk.form.member = b->batch.member;
+	b->talk.form.always = &b->always;
 	b->talk.is_typed = isatty(STDIN_FILENO);
 	for (unsigned i = 0; rc == 0 && i < sizeof always / sizeof *always; i++) {
 		if (given(a, always[i]))
@@ -650,7 +678,7 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	else
 		b->batch.client.fd = -1;
 	b->batch.people.tell = c->err;
-	memcpy(b->talk.commune, b->batch.commune, sizeof b->talk.commune);
+	memcpy(b->talk.form.commune, b->batch.commune, sizeof b->talk.form.commune);
 	talk_start(&b->talk);
 	if (rc == 0) {
 		open_kept(b);
@@ -661,6 +689,8 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 					       "not recorded. End the input with an empty line to "
 					       "record them", b->talk.pending_count);
 	talk_clear(&b->talk);
+	talk_clear(&b->group);
+	act_close(&b->all);
 	fields_clear(&b->always);
 	batch_close(&b->batch);
 	buffer_clear(&b->out);

@@ -11,10 +11,10 @@
 
 #define KEPT_BYTES_MAX (TALK_PENDING_MAX * ENTRY_SIZE_MAX)
 
-int scan_send(const struct talk *s, struct batch *b, const char *home, struct act_commit *act,
-	      unsigned *sent, struct fault *f)
+int scan_send(const struct unsent_events *events, const char *commune, struct batch *b,
+	      const char *home, struct act_commit *act, unsigned *sent, struct fault *f)
 {
-	struct defaults d = { .commune = s->commune, .now_ms = clock_now_ms() };
+	struct defaults d = { .commune = commune, .now_ms = clock_now_ms() };
 	int rc = 0;
 	if (b->client.fd < 0) {
 		batch_close(b);
@@ -23,9 +23,9 @@ int scan_send(const struct talk *s, struct batch *b, const char *home, struct ac
 	if (act)
 		act_commit_begin(act, b);
 	const uint64_t before = b->recorded + b->known_before + b->repeated;
-	/* dates have a resolution of seconds, so the time of recording preserves the order */
-	for (unsigned i = 0; rc == 0 && i < s->pending_count; i++, d.now_ms++)
-		rc = batch_add(b, &s->pending[i], &d, i + 1, f);
+	/* The time of recording preserves the order of events with one date. */
+	for (unsigned i = 0; rc == 0 && i < events->count; i++, d.now_ms++)
+		rc = batch_add(b, &events->event[i], &d, i + 1, f);
 	if (rc == 0)
 		rc = batch_send(b, f);
 	if (act)
@@ -37,8 +37,9 @@ int scan_send(const struct talk *s, struct batch *b, const char *home, struct ac
 }
 
 /* The file has a line NAME=VALUE for each field, and an empty one after each event. */
-static void read_file(struct talk *s, const char *path)
+static unsigned read_file(const char *path, struct fields out[TALK_PENDING_MAX])
 {
+	unsigned count = 0;
 	struct fields event = { 0 };
 	struct buffer text;
 	struct fault ignored;
@@ -46,19 +47,20 @@ static void read_file(struct talk *s, const char *path)
 	const bool is_read = file_read(path, &text, &ignored) == 0;
 	write_u8(&text, 0);
 	char *at = is_read ? (char *)text.data : NULL, *line;
-	while ((line = strsep(&at, "\n")) != NULL && s->pending_count < TALK_PENDING_MAX) {
+	while ((line = strsep(&at, "\n")) != NULL && count < TALK_PENDING_MAX) {
 		char *equals = strchr(line, '=');
 		const char *kind = fields_value(&event, "kind");
 		if (equals) {
 			*equals = '\0';
 			fields_add(&event, line, equals + 1, &ignored);
 		} else if (kind && kind_by_name(kind) && fields_value(&event, "id")) {
-			s->pending[s->pending_count++] = event;
+			out[count++] = event;
 			event = (struct fields){ 0 };
 		}
 	}
 	fields_clear(&event);
 	buffer_clear(&text);
+	return count;
 }
 
 /* --- the files of a node --- */
@@ -82,24 +84,32 @@ static bool path_of(const char *by, const char *home, unsigned i, char out[PATH_
 			is_set ? "" : "/.local/state", by, hash, i) < PATH_MAX;
 }
 
-void scan_kept_read(const char *by, const char *home, struct talk *s, char path[PATH_MAX])
+unsigned scan_kept_read(const char *by, const char *home, struct fields out[TALK_PENDING_MAX],
+			char path[PATH_MAX])
 {
-	for (unsigned i = 0; i < FILES_MAX && !s->pending_count && path_of(by, home, i, path); i++)
-		read_file(s, path);
-	if (!s->pending_count)
+	unsigned count = 0;
+	for (unsigned i = 0; i < FILES_MAX && !count && path_of(by, home, i, path); i++)
+		count = read_file(path, out);
+	if (!count)
 		path[0] = '\0';
+	return count;
+}
+
+void scan_kept_clear(struct fields *event, unsigned count)
+{
+	while (count)
+		fields_clear(&event[--count]);
 }
 
 unsigned scan_kept_count(const char *by, const char *home)
 {
-	struct talk *s = calloc(1, sizeof *s);
+	struct fields event[TALK_PENDING_MAX];
 	char path[PATH_MAX];
-	unsigned count = 0;
-	for (unsigned i = 0; s && i < FILES_MAX && path_of(by, home, i, path); i++) {
-		read_file(s, path);
-		count += s->pending_count;
-		talk_clear(s);
+	unsigned total = 0;
+	for (unsigned i = 0; i < FILES_MAX && path_of(by, home, i, path); i++) {
+		const unsigned count = read_file(path, event);
+		scan_kept_clear(event, count);
+		total += count;
 	}
-	free(s);
-	return count;
+	return total;
 }

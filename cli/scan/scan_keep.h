@@ -9,15 +9,17 @@
 #include <limits.h>
 
 #include "cli/actions/act_commit.h"
-#include "cli/actions/talk.h"
+#include "cli/scan/talk.h"
 
 /* Whose files: they lie in folders of these names. */
 #define KEPT_BY_SCAN "trac-scan"
 #define KEPT_BY_WEB "trac-web"
 
-/* Adds the events of the first such file about that home to those that wait, and writes its path;
- * "": there is none. Who has asked what becomes of them removes it. */
-void scan_kept_read(const char *by, const char *home, struct talk *s, char path[PATH_MAX]);
+/* Reads the events of the first such file about that home, and returns their number. `path` is
+ * empty if there is none. The caller removes the file once the user has decided. */
+unsigned scan_kept_read(const char *by, const char *home, struct fields out[TALK_PENDING_MAX],
+			char path[PATH_MAX]);
+void scan_kept_clear(struct fields *event, unsigned count);
 /* How many events are left in all files about that home. */
 unsigned scan_kept_count(const char *by, const char *home);
 
@@ -26,7 +28,7 @@ unsigned scan_kept_count(const char *by, const char *home);
  * after a failure. Each has a fixed id, so sending it twice records it once. Opens b again if its
  * connection is closed. act: the action that the events belong to, or NULL.
  */
-int scan_send(const struct talk *s, struct batch *b, const char *home, struct act_commit *act,
-	      unsigned *sent, struct fault *f);
+int scan_send(const struct unsent_events *events, const char *commune, struct batch *b,
+	      const char *home, struct act_commit *act, unsigned *sent, struct fault *f);
 
 #endif

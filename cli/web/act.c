@@ -39,8 +39,7 @@ static int do_act(struct visit *v, struct act *a, const uint32_t *mark, struct f
 	}
 	if (is_tray)
 		return tray_show(v, text_end(&a->said), f);
-	/* tracd refused the event, after the dialogue had closed the device */
-	if (!act_is_open(a->device))
+	if (!a->device->is_open)
 		return fault_set(f, FAULT_INPUT, "%s", text_end(&a->said));
 	device_write(v, a, said.kind, answers);
 	return 0;

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "cli/actions/talk_say.h"
+#include "cli/actions/form_say.h"
 #include "cli/device/name.h"
 #include "cli/device/ownership.h"
 #include "cli/files/donors.h"
@@ -192,7 +192,7 @@ static const struct stay *stay_in(const struct part_life *part, int life)
 void device_write_disks(struct visit *v, const struct device_page *p)
 {
 	const struct parts *all = &p->view->parts;
-	const struct part_life *loose = p->life ? NULL : parts_find(all, p->talk->typed);
+	const struct part_life *loose = p->life ? NULL : parts_find(all, p->form->typed);
 	const int life = p->life ? (int)(p->life - p->view->lives.life) : -1;
 	unsigned count = 0;
 	for (const struct part_life *part = all->part; part < all->part + all->count; part++) {
@@ -317,7 +317,7 @@ static void write_user(struct visit *v, const struct device_page *p)
 	if (is_lent && civil_parse(p->placement.due, 0, &due) == 0)
 		write_fact(v, _("Due back"),
 			   ui_text("%s %s", ui_day(civil_to_ms(&due), 0),
-				   strcmp(p->placement.due, act_today(p->talk, today)) < 0
+				   strcmp(p->placement.due, act_today(p->form, today)) < 0
 					   ? ui_badge(UI_WARN, "", _("Overdue"))
 					   : ""),
 			   "");
@@ -335,7 +335,7 @@ static void write_warranty(struct visit *v, const struct device_page *p)
 			   "");
 	else if (p->hand_over || p->life->in_repair)
 		write_fact(v, _("Warranty"), _("None is recorded"), "");
-	else if (months && p->talk->known.is_ready && !device_has_left(p->talk))
+	else if (months && p->form->known.is_ready && !device_has_left(p->form))
 		write_fact(v, _("Warranty"),
 			   ui_text(_("Until %s"),
 				   ui_day(warranty_end_ms(now_ms, zone, months), zone)),
@@ -380,8 +380,8 @@ static void write_verdict(struct visit *v, const struct device_page *p)
 
 void device_write_origin(struct visit *v, const struct device_page *p)
 {
-	const struct talk_known *k = &p->talk->known;
-	const bool is_here = !device_has_left(p->talk);
+	const struct form_known *k = &p->form->known;
+	const bool is_here = !device_has_left(p->form);
 	ui_card_begin(v, k->in_repair ? _("Owner and warranty") : _("Origin and destination"), "");
 	html(v, "<dl class=\"facts capitals\">\n");
 	if (!k->in_repair)
@@ -396,7 +396,7 @@ void device_write_origin(struct visit *v, const struct device_page *p)
 	write_warranty(v, p);
 	if (k->broken && is_here) {
 		struct buffer *broken = text_new();
-		talk_say_functions(k->broken, v->page.french, broken);
+		form_say_functions(k->broken, v->page.french, broken);
 		write_fact(v, _("Defects"), text_end(broken), "");
 	}
 	if (k->in_repair)

@@ -121,7 +121,7 @@ void device_write_history(struct visit *v, const struct device_page *p)
 		const Trac__Event *e = line[i].input->event;
 		const Trac__Medium *disk = brief_medium(e);
 		const bool is_of_other_disk = !p->life && disk && disk->serial
-					      && !talk_disk_same(disk->serial, p->talk->typed);
+					      && !form_disk_same(disk->serial, p->form->typed);
 		if (e->body_case != TRAC__EVENT__BODY_CORRECTED && !is_of_other_disk)
 			write_event(v, p, &line[i],
 				    line_counts(&line[i]) ? &line[i]

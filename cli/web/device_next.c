@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "cli/actions/talk_event.h"
+#include "cli/actions/form.h"
 #include "cli/output/clock.h"
 #include "cli/output/text.h"
 #include "cli/web/form.h"
@@ -61,12 +61,12 @@ static const char *next_title(const struct device_page *p, const struct act_kind
 		{ "handed_back", N_("Next step: hand it back to its user") },
 		{ "returned", N_("Has it come back?") },
 	};
-	const char *reserved_for = p->talk->known.is_reserved ? p->placement.reserved_for : "";
+	const char *reserved_for = p->form->known.is_reserved ? p->placement.reserved_for : "";
 	if (act_hands_back(k) && p->owner)
 		return ui_text(_("Next step: hand it back to %s"), foreign(p->owner));
 	if (act_hands_over(k) && *reserved_for)
 		return ui_text(_("Next step: hand it over to %s"), foreign(reserved_for));
-	if (p->talk->known.is_loose && !p->talk->known.is_new && !act_holds_data(&p->talk->known))
+	if (p->form->known.is_loose && !p->form->known.is_new && !act_holds_data(&p->form->known))
 		return _("Nothing is left to do");
 	for (size_t i = 0; i < sizeof title / sizeof *title; i++) {
 		if (!strcmp(title[i][0], k->name))
@@ -102,7 +102,7 @@ static bool write_again(struct visit *v, const struct act *a)
 				&& strstr(last->answers, "donor_type=")
 				&& clock_now_ms() - last->ms < AGAIN_MS;
 	if (is_offered) {
-		char copy[TALK_LINE_MAX + 1], *rest = copy, *answer;
+		char copy[FORM_LINE_MAX + 1], *rest = copy, *answer;
 		struct buffer *text = text_new();
 		struct people book;
 		people_open(&book, v->web->c->home);
@@ -124,14 +124,14 @@ static bool write_again(struct visit *v, const struct act *a)
 /* Returns false if the history of the device lacks something that a hand-back requires. */
 static bool write_hand_back(struct visit *v, const struct device_page *p, const struct act_kind *k)
 {
-	struct talk_question question[TALK_QUESTIONS_MAX];
-	act_choose(p->act, p->talk, k);
-	if (talk_form(p->talk, &(const struct fields){ 0 }, question) > 0)
+	struct form_question question[FORM_QUESTIONS_MAX];
+	act_choose(p->act, p->form, k);
+	if (form_questions(p->form, &(const struct fields){ 0 }, question) > 0)
 		return false;
 	begin_record(v, p->act, k,
 		     p->owner ? ui_text(_("Handed back to %s"), foreign(p->owner))
 			      : lang_plural(k->one, k->many, 1),
-		     act_holds_user_files(&p->talk->known) ? _(" today, with their files")
+		     act_holds_user_files(&p->form->known) ? _(" today, with their files")
 							   : _(" today"));
 	end_form(v, _("Record"));
 	return true;
@@ -173,7 +173,7 @@ static void write_gather(struct visit *v)
 void device_write_next(struct visit *v, const struct device_page *p)
 {
 	struct act_offer offer[ACT_OFFERS_MAX];
-	const unsigned count = act_offers(p->talk, offer);
+	const unsigned count = act_offers(p->form, offer);
 	char path[TEXT_MAX + 40];
 	snprintf(path, sizeof path, "?%s%sact=",
 		 !strcmp(p->act->by.thing, "disk") ? "thing=disk&amp;"
@@ -196,7 +196,7 @@ void device_write_next(struct visit *v, const struct device_page *p)
 		     : act_hands_back(k)           ? _("Another date")
 						   : _("Change"));
 	}
-	if (p->talk->known.in_repair)
+	if (p->form->known.in_repair)
 		html(v, "<a class=\"button\" href=\"?act=replaced\">%s…</a>\n", _("Replace"));
 	write_gather(v);
 	html(v, "<details><summary>%s</summary>\n", _("Other actions"));

@@ -9,7 +9,7 @@
 
 struct device_page {
 	struct act *act;
-	struct talk *talk;       /* of its one device */
+	struct form *form;       /* of its one device */
 	const struct view *view; /* NULL: nothing was looked up */
 	const struct life *life; /* NULL: a new device, or a loose disk */
 	struct placement placement;
@@ -28,10 +28,10 @@ void device_page_close(struct device_page *p);
 /* --- device_status.c --- */
 
 /* The history of a device that was looked up; NULL: nothing is recorded. */
-const struct life *device_life(const struct talk *s);
-bool device_has_left(const struct talk *s);
+const struct life *device_life(const struct form *s);
+bool device_has_left(const struct form *s);
 /* Its badges, the gravest first. */
-const char *device_badges(const struct talk *s, unsigned most);
+const char *device_badges(const struct form *s, unsigned most);
 const char *device_event_day(const struct life_input *at);
 /* Noon of the last day of its user's warranty; 0: it has no user, or no warranty is recorded. */
 int64_t device_warranty_end_ms(const struct device_page *p);

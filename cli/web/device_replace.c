@@ -10,7 +10,7 @@
 void device_write_replace(struct visit *v, const struct device_page *p)
 {
 	html(v, "<form class=\"card next stack\" action=\"/device/%s\">\n<h2>%s</h2>\n<p>%s</p>\n",
-	     coded(p->talk->typed), _("Replace it with another device"),
+	     coded(p->form->typed), _("Replace it with another device"),
 	     _("The user receives a replacement device on the same terms as this one. This device "
 	       "returns to the workshop and must be wiped, so let the user save their files "
 	       "first."));
@@ -19,7 +19,7 @@ void device_write_replace(struct visit *v, const struct device_page *p)
 	     _("Scan or type the number of the other device"));
 	html(v, "<div class=\"actions\"><button class=\"primary\">%s…</button>%s</div></form>\n",
 	     _("Continue"),
-	     ui_link("", "", ui_text("/device/%s", coded(p->talk->typed)), _("Close")));
+	     ui_link("", "", ui_text("/device/%s", coded(p->form->typed)), _("Close")));
 }
 
 /* The whole months that cover the rest of the warranty. */

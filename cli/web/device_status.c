@@ -4,7 +4,7 @@
 #include <ctype.h>
 #include <string.h>
 
-#include "cli/actions/talk_say.h"
+#include "cli/actions/form_say.h"
 #include "cli/device/known.h"
 #include "cli/device/lock.h"
 #include "cli/device/ownership.h"
@@ -18,18 +18,18 @@
 
 #define HALF_DAY_MS INT64_C(43200000)
 
-const struct life *device_life(const struct talk *s)
+const struct life *device_life(const struct form *s)
 {
 	return s->known.life ? life_meant(&s->known.life->view.lives, s->typed) : NULL;
 }
 
-bool device_has_left(const struct talk *s)
+bool device_has_left(const struct form *s)
 {
 	const enum life_state state = s->known.state;
 	return state == STATE_DISTRIBUTED || state == STATE_IN_TRANSFER || state_is_final(state);
 }
 
-const char *device_name(const struct talk *s)
+const char *device_name(const struct form *s)
 {
 	const struct life *l = device_life(s);
 	const struct life_input *at = l ? life_identified(l) : NULL;
@@ -82,16 +82,16 @@ static const char *departure_name(enum life_state state)
 }
 
 /* True if its data are not those of a user who has the device or expects it back. */
-static bool must_be_wiped(const struct talk *s)
+static bool must_be_wiped(const struct form *s)
 {
-	const struct talk_known *k = &s->known;
+	const struct form_known *k = &s->known;
 	return !k->is_new && !device_has_left(s) && k->state != STATE_ANNOUNCED && act_holds_data(k)
 	       && !act_holds_user_files(k);
 }
 
-static const char *stage_badge(const struct talk *s)
+static const char *stage_badge(const struct form *s)
 {
-	const struct talk_known *k = &s->known;
+	const struct form_known *k = &s->known;
 	if (k->is_new)
 		return ui_badge(UI_PLAIN, "", _("Never seen here"));
 	if (device_has_left(s))
@@ -100,22 +100,22 @@ static const char *stage_badge(const struct talk *s)
 		return "";
 	if (k->state == STATE_ANNOUNCED)
 		return ui_badge(UI_PLAIN, ICON("truck"), _("Expected"));
-	if (talk_is_elsewhere(s))
+	if (form_is_elsewhere(s))
 		return ui_badge(UI_PLAIN, ICON("geo-alt"), _("At another workshop"));
 	if (!k->has_arrived)
 		return ui_badge(UI_WARN, "", _("Not received"));
-	if (k->in_repair || k->locks || k->broken || act_holds_data(k) || talk_disk_doubts(k))
+	if (k->in_repair || k->locks || k->broken || act_holds_data(k) || form_disk_doubts(k))
 		return "";
 	if (k->is_ready)
 		return ui_badge(UI_OK, "", _("Ready"));
 	return ui_badge(UI_PLAIN, "", k->is_tested ? _("To declare") : _("To test"));
 }
 
-const char *device_badges(const struct talk *s, unsigned most)
+const char *device_badges(const struct form *s, unsigned most)
 {
-	const struct talk_known *k = &s->known;
+	const struct form_known *k = &s->known;
 	const bool is_here = !device_has_left(s), has_failed = k->data == DATA_FAILED;
-	const bool is_doubted = k->data == DATA_DOUBTED || talk_disk_doubts(k);
+	const bool is_doubted = k->data == DATA_DOUBTED || form_disk_doubts(k);
 	const bool is_clean = is_here && !is_doubted && !k->in_repair;
 	const char *const badge[] = {
 		has_failed ? ui_badge(UI_RISK UI_LOUD, "", _("Wipe failed")) : "",
@@ -174,7 +174,7 @@ static const char *participle(const char *action)
 static unsigned repair_stages(const struct device_page *p, struct stage *out)
 {
 	const struct life *l = p->life;
-	const struct talk_known *k = &p->talk->known;
+	const struct form_known *k = &p->form->known;
 	const struct life_input *back = last_of(l, 0, TRAC__EVENT__BODY_RETURNED);
 	unsigned from = 0, n = 0;
 	while (back && l->line[from].input != back)
@@ -200,11 +200,11 @@ static unsigned repair_stages(const struct device_page *p, struct stage *out)
 static unsigned usual_stages(const struct device_page *p, struct stage *out)
 {
 	const struct life *l = p->life;
-	const struct talk_known *k = &p->talk->known;
+	const struct form_known *k = &p->form->known;
 	const struct life_input *came = *l->holder ? life_arrival(l, l->holder) : NULL;
 	const struct life_input *wiped = last_of(l, 0, TRAC__EVENT__BODY_DATA_ERASED);
-	const bool is_clean = !act_holds_data(k) && k->data != DATA_DOUBTED && !talk_disk_doubts(k);
-	const bool has_left = device_has_left(p->talk), works = k->is_tested && !k->broken;
+	const bool is_clean = !act_holds_data(k) && k->data != DATA_DOUBTED && !form_disk_doubts(k);
+	const bool has_left = device_has_left(p->form), works = k->is_tested && !k->broken;
 	unsigned n = 0;
 	if (!came)
 		came = last_of(l, 0, TRAC__EVENT__BODY_RECEIVED);
@@ -240,7 +240,7 @@ static void write_stages(struct visit *v, const struct device_page *p)
 		if (s->at) {
 			html(v, "<li class=\"ok\">%s <small>%s</small></li>\n", s->done,
 			     device_event_day(s->at));
-		} else if (!device_has_left(p->talk)) {
+		} else if (!device_has_left(p->form)) {
 			html(v, "<li%s%s>%s</li>\n", s->has_failed ? " class=\"risk\"" : "",
 			     has_current ? "" : " aria-current=\"step\"", s->to_do);
 			has_current = true;
@@ -276,7 +276,7 @@ static void write_alarm(struct visit *v, const struct device_page *p)
 
 static void write_warnings(struct visit *v, const struct device_page *p)
 {
-	const struct talk_known *k = &p->talk->known;
+	const struct form_known *k = &p->form->known;
 	struct buffer *text = text_new(), *locks = text_new();
 	if (p->life)
 		write_alarm(v, p);
@@ -307,7 +307,7 @@ static void write_warnings(struct visit *v, const struct device_page *p)
 
 /* --- the card --- */
 
-static const char *icon_of(const struct talk_known *k)
+static const char *icon_of(const struct form_known *k)
 {
 	static const char *const icon[] = {
 		[TRAC__DEVICE_TYPE__DESKTOP] = ICON("pc-display"),
@@ -338,7 +338,7 @@ static const char *warranty_badge(const struct device_page *p)
 
 void device_write_status(struct visit *v, const struct device_page *p)
 {
-	const struct talk *s = p->talk;
+	const struct form *s = p->form;
 	write_warnings(v, p);
 	html(v, "<div class=\"card\"><header class=\"head\">%s<div><h1>%s</h1>\n",
 	     ui_tile("big", icon_of(&s->known)), device_name(s));

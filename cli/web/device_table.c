@@ -45,10 +45,10 @@ static void set_step(struct row *r, const char *status, const char *icon, const 
 
 static void read_work(const struct life *l, struct row *r)
 {
-	struct talk_known k = { 0 };
+	struct form_known k = { 0 };
 	for (unsigned i = 0; i < l->line_count; i++) {
 		if (line_counts(&l->line[i]) && l->line[i].cycle + 1 == l->cycle_count)
-			talk_learn_work(&k, l->line[i].input->event);
+			form_learn_work(&k, l->line[i].input->event);
 	}
 	set_step(r, UI_PLAIN, ICON("clipboard-check"),
 		 k.is_tested ? _("To declare") : _("To test"));

@@ -45,7 +45,7 @@ int device_show(struct visit *v, struct fault *f);
 void device_write(struct visit *v, struct act *a, const struct act_kind *k,
 		  const struct fields *answers);
 /* Its model, or what kind of thing it is, as foreign(). */
-const char *device_name(const struct talk *s);
+const char *device_name(const struct form *s);
 /* The code of a product, which many devices have. */
 bool device_is_ean(const char *code);
 /* /same joins it with another record, or parts them; /note keeps a note on it. */

@@ -4,8 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/actions/talk_event.h"
-#include "cli/actions/talk_say.h"
+#include "cli/actions/form.h"
+#include "cli/actions/form_say.h"
 #include "cli/actions/tray.h"
 #include "cli/files/donor_record.h"
 #include "cli/files/donors.h"
@@ -76,11 +76,11 @@ static void write_chip(struct visit *v, const char *field, const char *value, co
 		field, value, is_list ? "checkbox" : "radio", chosen ? " checked" : "", label);
 }
 
-static void write_choice(struct visit *v, const struct talk_question *q,
+static void write_choice(struct visit *v, const struct form_question *q,
 			 const ProtobufCEnumDescriptor *e, int value, bool is_list)
 {
 	const char *word = word_of(e, value, false);
-	char list[TALK_LINE_MAX + 1], *at = list, *one;
+	char list[FORM_LINE_MAX + 1], *at = list, *one;
 	bool chosen = false;
 	snprintf(list, sizeof list, "%s", q->value);
 	while ((one = strsep(&at, ",")) != NULL)       /* "display,keyboard" */
@@ -90,7 +90,7 @@ static void write_choice(struct visit *v, const struct talk_question *q,
 }
 
 /* d: the field; NULL: the functions that a test of that kind of device includes. */
-static void write_choices(struct visit *v, const struct talk *s, const struct talk_question *q,
+static void write_choices(struct visit *v, const struct form *s, const struct form_question *q,
 			  const ProtobufCFieldDescriptor *d)
 {
 	static const char *const months[] = { "6", "12", "24", "0" };      /* of a warranty */
@@ -104,11 +104,11 @@ static void write_choices(struct visit *v, const struct talk *s, const struct ta
 		(int)(size + (ask[size] == '?')), ask);
 	if (is_list)                           /* none chosen is an answer, too */
 		html(v, "<input type=\"hidden\" name=\"" ANSWER "%s\" value=\"\">", q->step.field);
-	for (unsigned i = 0; !d && (name = talk_grid_at(s->known.type, i)); i++)
+	for (unsigned i = 0; !d && (name = form_grid_at(s->known.type, i)); i++)
 		write_choice(v, q, &trac__function__descriptor,
 			     word_value(&trac__function__descriptor, name), true);
 	for (int i = 1; is_enum && word_label(d->descriptor, i, false); i++) {
-		if (!is_release || s->known.locks >> i & 1 || s->is_many)
+		if (!is_release || s->known.locks >> i & 1 || s->device_count > 1)
 			write_choice(v, q, d->descriptor, i, is_list);
 	}
 	for (unsigned i = 0; d && !is_enum && i < 4; i++) {
@@ -127,13 +127,13 @@ static void write_choices(struct visit *v, const struct talk *s, const struct ta
 /* --- which disk of several: a wipe that names none of them, or the wrong one, leaves data on a
  * disk that people believe to be empty. Nothing is chosen beforehand --- */
 
-static bool has_several(const struct talk *s)
+static bool has_several(const struct form *s)
 {
-	return s->known.disks > 1 && talk_asks_disk(s, "medium.serial");
+	return s->known.disks > 1 && form_asks_disk(s, "medium.serial");
 }
 
 /* What only the disk that is meant can say. */
-static bool is_of_disk(const struct talk *s, const char *field)
+static bool is_of_disk(const struct form *s, const char *field)
 {
 	return !strcmp(field, "medium.type") && has_several(s);
 }
@@ -144,21 +144,16 @@ static void write_disk(struct visit *v, const char *serial, bool chosen)
 		chosen ? " checked" : "", foreign(serial));
 }
 
-static void write_disks(struct visit *v, const struct talk *s, const char *value)
+static void write_disks(struct visit *v, const struct form *s, const char *value)
 {
-	const bool is_other = *value && !talk_disk_named((struct talk_known *)&s->known, value);
-	struct buffer text;
+	const bool is_other = *value && !form_disk_named((struct form_known *)&s->known, value);
 	html(v, "<legend>%s</legend>\n<div class=\"chips disks\">\n", _("Which disk?"));
-	buffer_init(&text, TALK_TEXT_MAX);
-	talk_ask_disk(s, &text);               /* "  1. Samsung MZ7LN256, S4EUNX0M715, 256 GB" */
-	write_u8(&text, 0);
-	char *list = text.failed ? NULL : (char *)text.data;
-	for (unsigned i = 0; i < s->known.disks && i < TALK_DISKS_MAX; i++) {
-		const char *line = strsep(&list, "\n"), *after = line ? strchr(line, '.') : NULL;
+	for (unsigned i = 0; i < s->known.disks && i < FORM_DISKS_MAX; i++) {
+		struct buffer *text = text_new();
+		form_say_disk(&s->known.disk[i], s->french, text);
 		write_disk(v, s->known.disk[i].serial, !strcmp(value, s->known.disk[i].serial));
-		html(v, "%s</label>\n", foreign(after ? after + 2 : s->known.disk[i].serial));
+		html(v, "%s</label>\n", foreign(text_end(text)));
 	}
-	buffer_clear(&text);
 	write_disk(v, OTHER, is_other);
 	html(v, "%s</label>\n<input name=\"" ANSWER "other\" autocomplete=\"off\" data-other "
 		"data-scan aria-label=\"%s\" value=\"%s\">\n</div>\n",
@@ -166,15 +161,15 @@ static void write_disks(struct visit *v, const struct talk *s, const char *value
 		foreign(is_other ? value : ""));
 }
 
-void form_take_disk(const struct talk *s, struct fields *answers)
+void form_take_disk(const struct form *s, struct fields *answers)
 {
 	const char *answer = fields_value(answers, "medium.serial"), *other = fields_value(answers, "other");
-	char serial[TALK_LINE_MAX + 1];
+	char serial[FORM_LINE_MAX + 1];
 	struct fault ignored;                  /* then it is missing, which the form says */
 	if (!answer || !has_several(s))
 		return;
 	snprintf(serial, sizeof serial, "%s", strcmp(answer, OTHER) ? answer : other ? other : "");
-	const struct talk_disk *d = talk_disk_named((struct talk_known *)&s->known, serial);
+	const struct form_disk *d = form_disk_named((struct form_known *)&s->known, serial);
 	fields_drop(answers, "medium.serial");
 	if (*serial)
 		fields_add(answers, "medium.serial", d ? d->serial : serial, &ignored);
@@ -186,11 +181,11 @@ void form_take_disk(const struct talk *s, struct fields *answers)
 
 /* After which answers it is asked: "mode=solidarity_sale mode=market_sale". same: so many rows ask
  * for the same field, after different answers. */
-static void write_when(struct visit *v, const struct talk *s, const struct talk_question *q,
+static void write_when(struct visit *v, const struct form *s, const struct form_question *q,
 		       unsigned same)
 {
 	bool are_known = true;
-	for (unsigned i = 0; i < s->known.disks && i < TALK_DISKS_MAX; i++)
+	for (unsigned i = 0; i < s->known.disks && i < FORM_DISKS_MAX; i++)
 		are_known &= s->known.disk[i].type != 0;
 	if (is_of_disk(s, q->step.field)) {    /* the type of a disk that is not known with it */
 		html(v, are_known ? " data-when=\"medium.serial=" OTHER "\"" : "");
@@ -206,16 +201,16 @@ static void write_when(struct visit *v, const struct talk *s, const struct talk_
 }
 
 /* Whether a person has to answer it: nothing is proposed. */
-static bool is_needed(const struct talk *s, const struct talk_question *q)
+static bool is_needed(const struct form *s, const struct form_question *q)
 {
-	return !*q->value && (!q->step.optional || talk_needs_disk(s, q->step.field));
+	return !*q->value && (!q->step.optional || form_needs_disk(s, q->step.field));
 }
 
-static void write_question(struct visit *v, const struct act_form *f, const struct talk_question *q,
+static void write_question(struct visit *v, const struct act_form *f, const struct form_question *q,
 			   unsigned same)
 {
 	const char *field = q->step.field;
-	const ProtobufCFieldDescriptor *d = q->step.of ? talk_field(f->s->kind, field) : NULL;
+	const ProtobufCFieldDescriptor *d = q->step.of ? form_field(f->s->kind, field) : NULL;
 	const bool is_disk = !strcmp(field, "medium.serial") && has_several(f->s), is_test = !strcmp(field, "failed");
 	const bool has_choices = is_disk || is_test || !strcmp(field, "warranty_months")
 				 || (d && d->type == PROTOBUF_C_TYPE_ENUM);
@@ -243,11 +238,11 @@ static bool is_said(const struct act_form *f, const char *field)
 {
 	return (f->kind->field && !strcmp(field, f->kind->field)) || !strcmp(field, "date")
 	       || !strcmp(field, "need")
-	       || (f->act->count > 1 && talk_is_single(field)) || act_keeps(f->act, field);
+	       || (f->act->count > 1 && form_is_single(field)) || act_keeps(f->act, field);
 }
 
 /* What is the same for most devices stands back, with its answer. */
-static bool is_aside(const struct act_form *f, const struct talk_question *opened)
+static bool is_aside(const struct act_form *f, const struct form_question *opened)
 {
 	const char *field = opened->step.field;
 	return !is_needed(f->s, opened) && (!act_tells(field) || !strcmp(field, "lot"))
@@ -256,10 +251,10 @@ static bool is_aside(const struct act_form *f, const struct talk_question *opene
 
 /* opened: the questions before anybody answered. */
 static void write_some(struct visit *v, const struct act_form *f,
-		       const struct talk_question *opened, bool aside)
+		       const struct form_question *opened, bool aside)
 {
-	struct talk_question q[TALK_QUESTIONS_MAX];
-	const unsigned count = talk_form(f->s, f->answers, q);
+	struct form_question q[FORM_QUESTIONS_MAX];
+	const unsigned count = form_questions(f->s, f->answers, q);
 	for (unsigned i = 0, same; i < count; i += same) {
 		const char *field = q[i].step.field;
 		same = 1;
@@ -272,13 +267,13 @@ static void write_some(struct visit *v, const struct act_form *f,
 
 /* The title of the fold lists its questions, with what is recorded unless somebody changes it. */
 static void write_aside(struct visit *v, const struct act_form *f,
-			const struct talk_question *opened)
+			const struct form_question *opened)
 {
-	struct talk_question now[TALK_QUESTIONS_MAX];
-	const unsigned count = talk_form(f->s, f->answers, now);
+	struct form_question now[FORM_QUESTIONS_MAX];
+	const unsigned count = form_questions(f->s, f->answers, now);
 	struct buffer *text = text_new();
 	for (unsigned i = 0; i < count; i++) {
-		const struct talk_question *q = &now[i];
+		const struct form_question *q = &now[i];
 		const char *field = q->step.field, *dot = strchr(field, '.');
 		if (!is_aside(f, &opened[i]) || is_said(f, field))
 			continue;
@@ -290,7 +285,7 @@ static void write_aside(struct visit *v, const struct act_form *f,
 		if (!q->is_asked || !*q->value || !strcmp(field, "recipient_type"))
 			continue;
 		write_format(text, " (");
-		talk_say_value(talk_field(f->s->kind, field), q->value, v->page.french, text);
+		form_say_value(form_field(f->s->kind, field), q->value, v->page.french, text);
 		write_format(text, ")");
 	}
 	if (!text->used)
@@ -379,6 +374,22 @@ void donors_offer(struct visit *v)
 
 /* --- the form --- */
 
+/* The box is never ticked in advance. A tray has none, because it keeps such devices back. */
+static void write_confirmation(struct visit *v, const struct act_form *f)
+{
+	const struct warnings w = act_warnings(f->s, f->kind);
+	struct buffer *codes = text_new(), *risk = text_new();
+	if (warnings_first(&w) == WARNING_COUNT)
+		return;
+	warnings_write_codes(&w, codes);
+	warnings_describe(&w, risk);
+	html(v, "<fieldset class=\"question\" data-needed><legend>%s</legend>\n<div class=\"chips\">\n",
+	     _("Record it despite the warning?"));
+	write_chip(v, ACT_CONFIRMED, text_end(codes),
+		   ui_text(_("Yes, I accept the risk: %s"), foreign(text_end(risk))), true, false);
+	html(v, "</div></fieldset>\n");
+}
+
 /* form.js fills in the sentence, and replaces its label while the answers cannot be recorded. */
 static void write_record(struct visit *v, const struct act_form *f)
 {
@@ -406,8 +417,8 @@ static void write_record(struct visit *v, const struct act_form *f)
 
 void form_write(struct visit *v, const struct act_form *f)
 {
-	struct talk_question opened[TALK_QUESTIONS_MAX];
-	talk_form(f->s, &(const struct fields){ 0 }, opened);
+	struct form_question opened[FORM_QUESTIONS_MAX];
+	form_questions(f->s, &(const struct fields){ 0 }, opened);
 	act_begin(v, f->act, f->kind, " class=\"card next act\" aria-labelledby=\"act\"");
 	if (f->is_tray)
 		form_hidden(v, "tray", "1");
@@ -424,6 +435,7 @@ void form_write(struct visit *v, const struct act_form *f)
 			  "31555: "));
 	form_write_details(v, f);
 	write_aside(v, f, opened);
+	write_confirmation(v, f);
 	html(v, "</div>\n");
 	write_record(v, f);
 	html(v, "</form>\n");

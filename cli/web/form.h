@@ -13,7 +13,7 @@
 
 struct act_form {
 	const struct act *act;         /* the devices that it will be recorded of */
-	const struct talk *s;          /* the one whose questions are asked */
+	const struct form *s;          /* the one whose questions are asked */
 	const struct act_kind *kind;
 	const struct fields *answers;  /* that were given before */
 	const char *close;             /* the page without the form */
@@ -29,7 +29,7 @@ void form_write_details(struct visit *v, const struct act_form *f);
  * remembers under TRAY_SENT stays. */
 int form_answers(const struct visit *v, struct fields *out, struct fault *f);
 /* Puts the serial of the disk that was chosen into the answers. */
-void form_take_disk(const struct talk *s, struct fields *answers);
+void form_take_disk(const struct form *s, struct fields *answers);
 /* For whom devices are looked up. */
 struct act_by act_by(const struct visit *v);
 /* Begins what is sent to /act: the act, its id, and each device by name, with what it was when it

@@ -9,7 +9,7 @@
 #include <unistd.h>
 
 #include "cli/actions/acts.h"
-#include "cli/actions/talk_steps.h"
+#include "cli/actions/form_steps.h"
 #include "cli/device/attach.h"
 #include "cli/device/brief.h"
 #include "cli/device/known.h"
@@ -200,11 +200,11 @@ static bool is_doubtful(const json_t *column)
 
 static void ask_missing(struct visit *v, const char *field, const char *donor_type)
 {
-	struct talk_step s;
+	struct form_step s;
 	/* whether they came, or are only announced: nothing is proposed, as a list looks alike in
 	 * both cases. Other events are recorded with trac import */
 	if (!strcmp(field, "kind")) {
-		talk_step_about("list", "kind", &(struct fields){ 0 }, &s);
+		form_step_about("list", "kind", &(struct fields){ 0 }, &s);
 		html(v, "<label>%s <select name=\"kind\" required autofocus>\n"
 			"<option value=\"\"></option>\n", _(s.ask));
 		write_option(v, "received", _("yes"), false);
@@ -212,11 +212,11 @@ static void ask_missing(struct visit *v, const char *field, const char *donor_ty
 		html(v, "</select></label>\n");
 	}
 	if (!strcmp(field, "kind") || !strcmp(field, "donor_type")) {
-		talk_step_about("list", "donor_type", &(struct fields){ 0 }, &s);
+		form_step_about("list", "donor_type", &(struct fields){ 0 }, &s);
 		html(v, "<label>%s <select name=\"donor_type\" required>\n"
 			"<option value=\"\"></option>\n", _(s.ask));
 		write_words(v, &trac__donor_type__descriptor, donor_type);
-	} else if (talk_step_about("list", field, &(struct fields){ 0 }, &s)) {
+	} else if (form_step_about("list", field, &(struct fields){ 0 }, &s)) {
 		html(v, "<label>%s <input type=\"date\" name=\"date\" required></label>\n", _(s.ask));
 	} else {
 		html(v, "<label>%s <input name=\"%s\" required></label>\n", import_label(v, field),

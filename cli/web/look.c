@@ -7,9 +7,10 @@
 #include <string.h>
 
 #include "cli/actions/act_kind.h"
-#include "cli/actions/talk_steps.h"
+#include "cli/actions/form_steps.h"
 #include "cli/output/clock.h"
 #include "cli/output/text.h"
+#include "cli/scan/talk_command.h"
 #include "cli/web/devices.h"
 #include "cli/web/form.h"
 #include "cli/web/listing.h"

@@ -36,14 +36,14 @@ static void seen_add(struct seen *s, const char *code, size_t size)
 	s->count++;
 }
 
-static const char *badge_of(const struct talk *s)
+static const char *badge_of(const struct form *s)
 {
 	if (s->known.is_new && device_is_ean(s->typed))
 		return ui_badge(UI_WARN, "", _("Not a serial number"));
 	return device_badges(s, 1);
 }
 
-static void write_newest(struct visit *v, const struct talk *s, const struct tray *tray)
+static void write_newest(struct visit *v, const struct form *s, const struct tray *tray)
 {
 	const struct tray_item *item = tray ? tray_find(tray, s->typed, false) : NULL;
 	const bool is_late = item && item->place == TRAY_LATE;
@@ -77,7 +77,7 @@ static void write_earlier(struct visit *v, const struct act *a)
 {
 	ui_card_begin(v, _("Scanned just before"), "");
 	html(v, "<ul class=\"rows\">\n");
-	for (const struct talk *s = a->device + 1; s < a->device + a->count; s++)
+	for (const struct form *s = a->device + 1; s < a->device + a->count; s++)
 		html(v,
 		     "<li><p><a href=\"/device/%s\">%s</a> <small><code>%s</code></small>"
 		     "</p>%s</li>\n",

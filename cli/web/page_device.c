@@ -18,8 +18,8 @@
 
 int device_page_open(struct device_page *p, struct act *a, struct fault *f)
 {
-	struct talk *s = a->device;
-	*p = (struct device_page){ .act = a, .talk = s, .life = device_life(s),
+	struct form *s = a->device;
+	*p = (struct device_page){ .act = a, .form = s, .life = device_life(s),
 				   .view = s->known.life ? &s->known.life->view : NULL };
 	if (p->life && (p->life->in_repair || p->life->state == STATE_DISTRIBUTED))
 		p->hand_over = ownership_last(p->life);
@@ -58,7 +58,7 @@ bool device_is_ean(const char *code)
 }
 
 /* What has to be clear before anything is recorded of a new number. false: all is. */
-static bool write_doubt(struct visit *v, const struct talk *s)
+static bool write_doubt(struct visit *v, const struct form *s)
 {
 	const bool is_doubtful = s->known.is_new && !*visit_arg(v, "new");
 	char like[3 * TEXT_MAX + 40], words[2 * TEXT_MAX + 100];
@@ -72,7 +72,7 @@ static bool write_doubt(struct visit *v, const struct talk *s)
 		write_question(v, _("This bar code identifies the model, not the device. Scan the "
 				    "serial number, often marked S/N."), (const char *const[][2]){
 			{ "?new=1", _("Use this code as the serial number anyway") }, { NULL } });
-	} else if (s->want == WANT_THING) {
+	} else if (s->may_be_disk) {
 		write_question(v, _("What is it?"), (const char *const[][2]){
 			{ "?thing=disk", _("Loose disk") },
 			{ "?thing=device", _("Computer or other device") }, { NULL } });
@@ -110,11 +110,11 @@ static void write_notes(struct visit *v, const struct device_page *p)
 	ui_card_begin(v, _("Notes and photos"),
 		      ui_text("<small>%s</small>", _("Kept at the workshop")));
 	if (p->life)
-		photos_write(v, p->life, p->talk->typed);
+		photos_write(v, p->life, p->form->typed);
 	if (device_remarks_read(&n, v->web->c->home, p->view, &f) < 0)
 		frame_note(v, "warn", visit_fault(v, &f));
 	for (unsigned i = 0; i < n.count; i++) {
-		form_about(v, "/note", " class=\"remark\"", "device", p->talk->typed);
+		form_about(v, "/note", " class=\"remark\"", "device", p->form->typed);
 		html(v,
 		     "<p>%s <small>%s</small></p><button class=\"quiet\" data-records name=\"remove\" "
 		     "value=\"%u\">%s</button></form>\n",
@@ -123,7 +123,7 @@ static void write_notes(struct visit *v, const struct device_page *p)
 		     i + 1, _("Remove"));
 	}
 	html(v, "<details><summary>%s</summary>\n", _("Add a note"));
-	form_about(v, "/note", " class=\"stack\"", "device", p->talk->typed);
+	form_about(v, "/note", " class=\"stack\"", "device", p->form->typed);
 	html(v, "<label>%s <input name=\"text\" maxlength=\"%d\" required></label>\n"
 		"<div class=\"actions\"><button>%s</button></div></form></details>\n",
 		_("New note"), REMARK_MAX, _("Add the note"));
@@ -132,7 +132,7 @@ static void write_notes(struct visit *v, const struct device_page *p)
 }
 
 /* A mistyped serial number makes a second record of a device. */
-static void write_same(struct visit *v, const struct talk *s)
+static void write_same(struct visit *v, const struct form *s)
 {
 	form_about(v, "/same", " class=\"card next stack\"", "device", s->typed);
 	html(v, "<h2>%s</h2>\n<label>%s <input name=\"other\" data-scan autofocus required></label>\n",
@@ -149,34 +149,34 @@ static void write_same(struct visit *v, const struct talk *s)
 static void write_form(struct visit *v, const struct device_page *p, const struct act_kind *k,
 		       const struct fields *answers)
 {
-	const char *reserved_for = p->talk->known.is_reserved ? p->placement.reserved_for : "";
+	const char *reserved_for = p->form->known.is_reserved ? p->placement.reserved_for : "";
 	struct buffer *why = text_new();
 	char close[3 * TEXT_MAX + 40];
-	if (act_against(p->talk, k, why) != AGAINST_NOTHING)
+	if (act_against(p->form, k, why) != AGAINST_NOTHING)
 		ui_note(v, UI_WARN, _("Check first:"), foreign(text_end(why)));
-	if (p->talk->known.is_reserved && act_takes_away(k))
+	if (p->form->known.is_reserved && act_takes_away(k))
 		ui_note(v, UI_OWNED, "",
 			*reserved_for ? ui_text(_("This device is reserved for %s."),
 						foreign(reserved_for))
 				      : _("This device is reserved."));
-	snprintf(close, sizeof close, "/device/%s", coded(p->talk->typed));
+	snprintf(close, sizeof close, "/device/%s", coded(p->form->typed));
 	form_write(v, &(struct act_form){ .act = p->act,
-					  .s = p->talk,
+					  .s = p->form,
 					  .kind = k,
 					  .answers = answers,
 					  .close = close,
 					  .recipient = reserved_for,
-					  .shelf = device_has_left(p->talk) ? ""
+					  .shelf = device_has_left(p->form) ? ""
 									    : p->placement.shelf });
 }
 
 static void write_task(struct visit *v, const struct device_page *p, const struct act_kind *k,
 		       const struct fields *answers)
 {
-	if (write_doubt(v, p->talk) || !act_is_open(p->talk))
+	if (write_doubt(v, p->form) || !act_is_open(p->form))
 		return;
 	if (*visit_arg(v, "same"))
-		write_same(v, p->talk);
+		write_same(v, p->form);
 	else if (k && !strcmp(k->name, "replaced"))
 		device_write_replace(v, p);
 	else if (k)
@@ -188,7 +188,7 @@ static void write_task(struct visit *v, const struct device_page *p, const struc
 static void write_columns(struct visit *v, const struct device_page *p, const struct act_kind *k,
 			  const struct fields *answers)
 {
-	const bool is_known = p->view && !p->talk->known.is_new;
+	const bool is_known = p->view && !p->form->known.is_new;
 	html(v, "<div class=\"cols\">\n<div class=\"stack\">\n");
 	write_task(v, p, k, answers);
 	if (p->life)
@@ -274,10 +274,10 @@ int device_show(struct visit *v, struct fault *f)
 		return visit_go(v, "/device/%s?act=replacement&" ACT_REPLACES "=%s",
 				coded(code_serial(with, room)), coded(v->rest));
 	int rc = act_open(&a, &by, (char *const[]){ (char *)v->rest }, 1, f);
-	const struct talk *s = a.device;
+	const struct form *s = a.device;
 	const size_t size = strlen(v->web->member);    /* alpha/1 is an entry */
 	const bool is_entry = !strncmp(v->rest, v->web->member, size) && v->rest[size] == '/';
-	const bool is_open = rc == 0 && !is_entry && (act_is_open(s) || s->want == WANT_THING);
+	const bool is_open = rc == 0 && !is_entry && s->is_open;
 	if (rc == 0 && *replaced)
 		rc = device_replacement_answers(v, replaced, &answers, f);
 	if (rc == 0 && (!is_open || view_is_of_event(&s->known.life->view)))

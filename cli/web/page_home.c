@@ -4,7 +4,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "cli/actions/talk_say.h"
+#include "cli/actions/form_say.h"
 #include "cli/device/alarms.h"
 #include "cli/home/client.h"
 #include "cli/home/home.h"
@@ -216,20 +216,19 @@ static void write_deliveries(struct visit *v, const struct deliveries *all, bool
 /* Those of one file; once a person has said what becomes of them, the next one is there. */
 static void write_left(struct visit *v)
 {
-	struct talk *s = calloc(1, sizeof *s);
+	struct fields event[TALK_PENDING_MAX];
 	char path[PATH_MAX];
-	if (s)
-		scan_kept_read(KEPT_BY_WEB, v->web->c->home, s, path);
-	for (unsigned i = 0; s && i < s->pending_count; i++) {
+	const unsigned count = scan_kept_read(KEPT_BY_WEB, v->web->c->home, event, path);
+	for (unsigned i = 0; i < count; i++) {
 		struct buffer *text = text_new();
 		if (!i)
 			todo_begin(v, false,
 				   _("These actions were still unconfirmed when the software was "
 				     "updated. Record or discard them"));
-		talk_say_event(&s->pending[i], v->page.french, text);
+		form_say_event(&event[i], v->page.french, text);
 		html(v, "%s%s", i ? "<br>" : "", foreign(text_end(text)));
 	}
-	if (s && s->pending_count) {
+	if (count) {
 		todo_buttons(v);
 		form_begin(v, "/left", FORM_ONE);
 		html(v,
@@ -237,32 +236,30 @@ static void write_left(struct visit *v)
 		     "<button data-records name=\"drop\" value=\"1\">%s</button></form>\n",
 		     _("Record everything"), _("Discard these actions: they did not happen"));
 		todo_end(v, NULL, NULL);
-		talk_clear(s);
 	}
-	free(s);
+	scan_kept_clear(event, count);
 }
 
 static int web_left(struct visit *v, struct fault *f)
 {
-	char path[PATH_MAX] = "";
-	struct talk *s = calloc(1, sizeof *s);
+	char path[PATH_MAX] = "", commune[COMMUNE_SIZE + 1];
+	struct fields event[TALK_PENDING_MAX];
+	struct unsent_events left = { .event = event };
 	struct batch *b = calloc(1, sizeof *b);
 	unsigned sent;
 	int rc = 0;
-	if (s && b && v->is_post)
-		scan_kept_read(KEPT_BY_WEB, v->web->c->home, s, path);
+	if (b && v->is_post)
+		left.count = scan_kept_read(KEPT_BY_WEB, v->web->c->home, event, path);
 	if (*path && !*visit_arg(v, "drop")) {
-		home_commune(v->web->c->home, s->commune);
+		home_commune(v->web->c->home, commune);
 		rc = batch_try(b, v->web->c->home, f);
 		if (rc == 0)
-			rc = scan_send(s, b, v->web->c->home, NULL, &sent, f);
+			rc = scan_send(&left, commune, b, v->web->c->home, NULL, &sent, f);
 		batch_close(b);
 	}
 	if (*path && rc == 0)
 		unlink(path);
-	if (s)
-		talk_clear(s);
-	free(s);
+	scan_kept_clear(event, left.count);
 	free(b);
 	return rc < 0 ? -1 : visit_go(v, "/");
 }

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "cli/actions/act_donor.h"
-#include "cli/actions/talk_event.h"
+#include "cli/actions/form.h"
 #include "cli/output/clock.h"
 #include "cli/output/text.h"
 #include "cli/web/device_page.h"
@@ -45,9 +45,9 @@ struct load {
 /* The same device was scanned by another of its numbers. */
 static bool is_again(const struct act *a, unsigned device)
 {
-	const struct talk_known *is = &a->device[device].known;
+	const struct form_known *is = &a->device[device].known;
 	for (unsigned i = 0; i < device && is->candidates; i++) {
-		const struct talk_known *k = &a->device[i].known;
+		const struct form_known *k = &a->device[i].known;
 		if (k->candidates && k->mark == is->mark && k->ident.count && is->ident.count
 		    && !strcmp(k->ident.at->value, is->ident.at->value))
 			return true;
@@ -80,7 +80,7 @@ static enum against judge(struct load *l, unsigned device, struct buffer *why)
 {
 	const struct act_kind *k = l->kind;
 	const bool is_repeat = k && is_recorded(l, device);
-	const struct talk *s = &l->a.device[device];
+	const struct form *s = &l->a.device[device];
 	const struct tray_item *item = l->row[device].item;
 	const bool is_doubtful = s->known.is_new && item->place != TRAY_SURE;
 	const char *against = !act_is_open(s) ? _("this number does not identify one specific "
@@ -91,7 +91,7 @@ static enum against judge(struct load *l, unsigned device, struct buffer *why)
 		: is_again(&l->a, device) ? _("this device was already scanned, under another of "
 					      "its identifiers")
 		: k && !strcmp(k->name, "disk_received") && !s->known.is_loose ? _("not a loose disk")
-		: k && !talk_kind_fits(s, kind_by_name(k->kind)) ? _("this action does not apply "
+		: k && !form_kind_fits(s, kind_by_name(k->kind)) ? _("this action does not apply "
 								     "to a loose disk (a disk "
 								     "outside any device)")
 		: k && s->known.disks > 1 && strstr("data_erased medium_destroyed medium_removed", k->kind)
@@ -147,7 +147,7 @@ static int read_reservations(struct load *l, struct fault *f)
 static int sort_load(struct load *l, struct fault *f)
 {
 	const unsigned count = l->a.count;
-	struct talk *device = calloc(count + 1, sizeof *device);
+	struct form *device = calloc(count + 1, sizeof *device);
 	struct row *row = calloc(count + 1, sizeof *row);
 	if (!device || !row) {
 		free(device);
@@ -200,7 +200,7 @@ static int load_open(struct load *l, struct visit *v, struct fault *f)
 	l->mine = tray_of(&l->all, visit_who(v));
 	const unsigned most = l->mine ? l->mine->count : 0;
 	l->kind = l->mine && *l->mine->act ? act_kind_named(l->mine->act) : NULL;
-	by.thing = l->kind && !strcmp(l->kind->name, "disk_received") ? "disks" : "disk";
+	by.thing = l->kind && !strcmp(l->kind->name, "disk_received") ? "disk" : "guess";
 	l->row = calloc(most + 1, sizeof *l->row);
 	code = calloc(most + 1, sizeof *code);
 	for (unsigned i = most; l->row && code && i-- > 0;) {
@@ -242,7 +242,7 @@ void tray_button(struct visit *v, const char *what, const char *code, const char
 static void write_row(struct visit *v, const struct load *l, unsigned i)
 {
 	const struct row *r = &l->row[i];
-	const struct talk *s = &l->a.device[i];
+	const struct form *s = &l->a.device[i];
 	const char *code = r->item->code;
 	html(v, "<li class=\"%s%s\"><p><strong>%s</strong> <code>%s</code>",
 		r->item == l->last ? "last" : "", r->how == AGAINST_MUCH ? " stay" : "",
@@ -285,7 +285,7 @@ static unsigned find_likely(const struct load *l, const struct act_kind *out[LIK
 {
 	unsigned wanted[KINDS_MAX] = { 0 }, count = 0;
 	for (unsigned i = 0; i < l->a.count; i++) {
-		const struct talk *s = &l->a.device[i];
+		const struct form *s = &l->a.device[i];
 		struct act_offer o[ACT_OFFERS_MAX];
 		const unsigned offers = act_is_open(s) ? act_offers(s, o) : 0;
 		for (unsigned at = 0; at < offers; at++)
@@ -352,7 +352,7 @@ static void write_form(struct visit *v, struct load *l, const char *tabs)
 	unsigned least = 0;                    /* of which the least is known: it is asked about */
 	while (least < l->goes && l->a.device[least].known.type)
 		least++;
-	struct talk *asked = &l->a.device[least < l->goes ? least : 0];
+	struct form *asked = &l->a.device[least < l->goes ? least : 0];
 	act_choose(&l->a, asked, l->kind);
 	const struct act go = { .by = l->a.by, .count = l->goes, .device = l->a.device };
 	act_ask_one(&go, asked);

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "cli/actions/act_donor.h"
-#include "cli/actions/talk_event.h"
+#include "cli/actions/form.h"
 #include "cli/device/lot.h"
 #include "cli/device/stock.h"
 #include "cli/output/clock.h"
@@ -30,7 +30,7 @@ void tray_press(struct visit *v, const char *device, const struct fields *answer
 					   && !find_pressed(&t, act)
 				   ? tray_for(&t, TRAY_PRESSED)
 				   : NULL;
-	if (new && talk_fields_copy(&new->answers, answers)
+	if (new && fields_copy(&new->answers, answers, &(struct fault){ 0 }) == 0
 	    && fields_add(&new->answers, TRAY_PRESSED, act, &ignored) == 0
 	    && tray_note_sent(new, visit_arg(v, "act"), act, &ignored) == 0
 	    && tray_put(new, device, TRAY_ON, clock_now_ms(), &ignored) == 0) {

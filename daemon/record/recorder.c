@@ -19,6 +19,7 @@
 #include "proto/event/keys.h"
 #include "proto/wire/hashtable.h"
 #include "proto/wire/unpack.h"
+#include "store/private/texts.h"
 
 struct request {
 	recorder_done *done;         /* NULL: cancelled */
@@ -282,6 +283,16 @@ void recorder_add_part(struct node *n, const Trac__AppendRequest *a, struct reco
 	q->refusal = f;
 	q->count = r->count - q->first;
 	writer_soon(n);
+}
+
+void recorder_try(struct node *n, const Trac__AppendRequest *a, recorder_done *done, void *ctx)
+{
+	struct fault ignored;
+	recorder_add(n, a, 0, (unsigned)a->n_event, done, ctx);
+	private_data_commit(n, -1, &ignored);
+	texts_release(n->texts);
+	recorder_answer(n, NULL);
+	recorder_reset(n);
 }
 
 bool recorder_is_waiting(const struct node *n)

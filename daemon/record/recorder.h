@@ -33,6 +33,9 @@ struct recorder_part {
 };
 void recorder_add_part(struct node *n, const Trac__AppendRequest *a, struct recorder_part part,
 		       recorder_done *done, void *ctx);
+/* Answers a request as recorder_add() would, but at once, and stores nothing. No other request may
+ * be waiting. */
+void recorder_try(struct node *n, const Trac__AppendRequest *a, recorder_done *done, void *ctx);
 /* Whether a request waits for the next commit. */
 bool recorder_is_waiting(const struct node *n);
 /* Cancels the answer, because the client is gone. Its events are recorded nevertheless. */

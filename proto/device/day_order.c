@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "proto/device/fold.h"
+#include "proto/event/commune.h"
 #include "proto/event/event.h"
 
 #define MINUTE_MS INT64_C(60000)
@@ -122,7 +123,8 @@ static int64_t follow(const struct slot *slot, size_t count, size_t at)
 			break;
 		const bool precedes = is_return ? other == MOVEMENT_DEPARTURE
 						: other == MOVEMENT_ARRIVAL
-							  || (other == MOVEMENT_WORK && !is_inventory);
+							  || (other == MOVEMENT_WORK
+							      && !is_inventory);
 		if (precedes && is_logged_before(&slot[i], s))
 			ms = slot[i].ms + 1;
 	}
@@ -138,7 +140,8 @@ static int64_t place_arrival(const struct slot *slot, size_t at)
 	for (size_t i = first; i < at; i++) {
 		const bool is_own_work = slot[i].movement == MOVEMENT_WORK
 					 && has_same_author(&slot[i], s);
-		if ((!is_own_work || (i == first && first)) && slot[i].ms > ms && slot[i].ms <= s->ms)
+		if ((!is_own_work || (i == first && first)) && slot[i].ms > ms
+		    && slot[i].ms <= s->ms)
 			ms = slot[i].ms < s->input->event->time_ms ? slot[i].ms : s->ms;
 	}
 	return ms;
@@ -209,7 +212,8 @@ int day_order_settle(const struct entry *all, const struct group_member *member,
 		const struct entry *e = &all[member[i].entry];
 		const enum movement movement = kind_movement(e->kind);
 		if (e->counted && movement != MOVEMENT_NONE && has_plausible_time(e->input->event))
-			slot[used++] = (struct slot){ e->input, movement, e->input->event->time_ms };
+			slot[used++] = (struct slot){ e->input, movement,
+						      e->input->event->time_ms };
 	}
 	place_all(slot, used);
 	for (i = 0; i < used; i++) {

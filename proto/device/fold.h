@@ -112,6 +112,9 @@ const struct step *state_step(const struct kind *k);
 bool state_is_final(enum life_state s);
 /* Returns true if a device in that state has left the workshop, or no longer exists. */
 bool state_has_left(enum life_state s);
+/* Returns true if a hand-over continues the last one: a loan becomes a gift or a sale, or an
+ * intermediary passes the device on. */
+bool hand_over_continues(const Trac__MadeAvailable *last, const Trac__MadeAvailable *next);
 
 /* The part that a kind of event plays in a device's stay at a workshop. */
 enum movement {

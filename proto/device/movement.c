@@ -40,13 +40,10 @@ static bool went_to_intermediary(const Trac__Event *left)
 	       && left->made_available->recipient_type == TRAC__RECIPIENT_TYPE__INTERMEDIARY;
 }
 
-/* True if a hand-over continues the last one: a loan becomes a gift or a sale, or an intermediary
- * passes the device on. */
-static bool continues(const Trac__Event *left, const Trac__MadeAvailable *b)
+bool hand_over_continues(const Trac__MadeAvailable *last, const Trac__MadeAvailable *next)
 {
-	return went_to_intermediary(left)
-	       || (left->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE
-		   && is_lent(left->made_available) && !is_lent(b));
+	return last->recipient_type == TRAC__RECIPIENT_TYPE__INTERMEDIARY
+	       || (is_lent(last) && !is_lent(next));
 }
 
 bool movement_spares_device(const struct fold *f, const struct entry *e)
@@ -65,7 +62,9 @@ static bool shows_device(const struct fold *f, const struct entry *e)
 {
 	const unsigned tag = entry_tag(e);
 	if (tag == TRAC__EVENT__BODY_MADE_AVAILABLE)
-		return !continues(f->left->event, e->input->event->made_available);
+		return f->left->event->body_case != TRAC__EVENT__BODY_MADE_AVAILABLE
+		       || !hand_over_continues(f->left->event->made_available,
+					       e->input->event->made_available);
 	if (tag == TRAC__EVENT__BODY_DATA_ERASED)
 		return !movement_spares_device(f, e);
 	return tag == TRAC__EVENT__BODY_MEDIUM_REMOVED || entry_is_from_network(e)

@@ -29,7 +29,7 @@ printf '%s\n' 5CG8123ABD HP '' '' '' '' portable 5CG8123ABD '' '' HP 840 S4EUNX0
 	5CG8123ABD '' '' 5CG8123ABD '' 'vente solidaire' 120 '' '' '' '' quitter |
 	LANGUAGE=fr trac alpha scan >"$WORK/scan" || fail "$(cat "$WORK/scan")"
 said() { grep -q -- "$1" "$WORK/scan" || fail "not said: $1; but: $(cat "$WORK/scan")"; }
-said "son disque n'est pas effacé"
+said "jamais effacé"
 said 'effacement (S4EUNX0M715, type inconnu, simple (clear), réécriture, inconnu, complète, réussi)'
 said 'déclaré reconditionné (6.mois)'
 said 'mis à disposition (vente solidaire, 120,00.€, bénéficiaire, ménage modeste, 31)'

@@ -42,7 +42,7 @@ said 'next step: repaired'
 scan alpha 5CG8400AA3 refurbished_declared '<' quit
 said 'found broken and not repaired: keyboard, battery'
 said '(Enter: repaired)'
-said "the device's disk is not wiped"
+said "CAREFUL: never wiped"
 said 'repeat your choice to override'
 unsaid 'Pending:'
 # both repairs, the test after them, then Enter: its disk comes first

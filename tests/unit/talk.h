@@ -11,8 +11,8 @@
 
 #include <cmocka.h>
 
-#include "cli/actions/talk_event.h"
-#include "cli/actions/talk_say.h"
+#include "cli/scan/talk_event.h"
+#include "cli/scan/talk_say.h"
 #include "tests/unit/events.h"
 
 struct session {
@@ -20,18 +20,18 @@ struct session {
 	struct fields always;
 	struct buffer out;            /* reply to the last line */
 	enum talk_act act;
-	struct talk_now now;
+	struct form_now now;
 	bool asks;                    /* at a terminal the test says yes itself */
 };
 
 static inline void start(struct session *t)
 {
 	memset(t, 0, sizeof *t);
-	t->talk.member = "alpha";
-	snprintf(t->talk.commune, sizeof t->talk.commune, "31555");
-	t->talk.always = &t->always;
+	t->talk.form.member = "alpha";
+	snprintf(t->talk.form.commune, sizeof t->talk.form.commune, "31555");
+	t->talk.form.always = &t->always;
 	t->now.ms = SAMPLE_NOW_MS;
-	buffer_init(&t->out, TALK_TEXT_MAX);
+	buffer_init(&t->out, FORM_TEXT_MAX);
 	talk_start(&t->talk);
 }
 
@@ -49,7 +49,7 @@ static inline void agree(struct session *t)
 	if (t->talk.want != WANT_RECORD)
 		return;
 	write_format(&t->out, "Record: ");
-	talk_say_event(&t->talk.pending[t->talk.pending_count - 1], t->talk.french, &t->out);
+	form_say_event(&t->talk.pending[t->talk.pending_count - 1], t->talk.form.french, &t->out);
 	write_format(&t->out, "\n");
 	talk_finished(&t->talk, &t->talk.pending[t->talk.pending_count - 1], &t->out);
 }
@@ -57,7 +57,7 @@ static inline void agree(struct session *t)
 /* Enters one line; each takes a second, and lookups find nothing. */
 static inline void line(struct session *t, const char *text)
 {
-	struct talk_known none = { .candidates = 0 };
+	struct form_known none = { .candidates = 0 };
 	buffer_reset(&t->out);
 	t->now.ms += 1000;
 	t->now.id[0]++;

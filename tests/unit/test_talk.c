@@ -1,5 +1,5 @@
 /* Tests of the scan dialogue, line by line: questions, pending events and undo. */
-#include "cli/actions/talk.h"
+#include "cli/scan/talk.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -9,7 +9,7 @@
 
 #include <cmocka.h>
 
-#include "cli/actions/talk_steps.h"
+#include "cli/actions/form_steps.h"
 #include "proto/ident/label.h"
 #include "proto/wire/unpack.h"
 #include "tests/unit/events.h"
@@ -255,7 +255,7 @@ static void what_waits_is_known(void **state)
 static void a_known_device_is_shown(void **state)
 {
 	struct session t;
-	struct talk_known known = { .candidates = 1, .type = TRAC__DEVICE_TYPE__TABLET,
+	struct form_known known = { .candidates = 1, .type = TRAC__DEVICE_TYPE__TABLET,
 		.state = STATE_IN_TRANSFER, .summary = "  serial PF0S0001: in transfer\n",
 		.shipment = "00112233445566778899aabbccddeeff", .disks = 1,
 		.disk = { { .serial = "WD1", .type = TRAC__MEDIUM_TYPE__EMMC } } };
@@ -265,7 +265,7 @@ static void a_known_device_is_shown(void **state)
 	fields_add(&known.ident, "maker", "LENOVO", &f);
 	fields_add(&known.ident, "serial", "PF0S0001", &f);
 	assert_int_equal(talk_line(&t.talk, "PF0S0001", &t.now, &t.out), TALK_LOOKUP);
-	assert_string_equal(t.talk.query, "PF0S0001");
+	assert_string_equal(t.talk.form.query, "PF0S0001");
 	talk_looked(&t.talk, &known, &t.out);
 	expect_said(&t, "in transfer");
 	expect_prompt(&t, "(Enter: transfer received)");
@@ -273,7 +273,7 @@ static void a_known_device_is_shown(void **state)
 	expect_field(&t, 0, "shipment", "00112233445566778899aabbccddeeff");
 	expect_good(&t, 0);
 	/* two matching devices: the user must choose another identifier */
-	struct talk_known two = { .candidates = 2 };
+	struct form_known two = { .candidates = 2 };
 	talk_line(&t.talk, "PF0S0001", &t.now, &t.out);
 	talk_looked(&t.talk, &two, &t.out);
 	expect_said(&t, "Several devices");
@@ -402,24 +402,24 @@ static void bar_codes_name_the_device_that_waits(void **state)
 static void the_table_fits_the_vocabulary(void **state)
 {
 	const struct kind *k;
-	struct talk_step step;
+	struct form_step step;
 	(void)state;
-	for (unsigned i = 0; (k = talk_kind_at(i)) != NULL; i++) {
-		for (unsigned s = 0; talk_step_of(k->name, s, &step); s++) {
+	for (unsigned i = 0; (k = form_kind_at(i)) != NULL; i++) {
+		for (unsigned s = 0; form_step_of(k->name, s, &step); s++) {
 			struct fields l = { 0 };
 			struct fault f;
 			fields_add(&l, "kind", k->name, &f);
 			if (strcmp(step.field, "failed") && strcmp(step.field, "date")
 			    && strcmp(step.field, "asset_tag") && strcmp(step.field, "lot")
-			    && !talk_field(k, step.field))
+			    && !form_field(k, step.field))
 				fail_msg("%s has no field %s", k->name, step.field);
-			if (step.value && talk_check(&l, step.field, step.value, &f) < 0)
+			if (step.value && form_check_value(&l, step.field, step.value, &f) < 0)
 				fail_msg("%s", f.text);
 			fields_clear(&l);
 		}
 		for (const struct field_rule *r = k->field; r->name; r++) {
 			bool asked = !r->required || !strcmp(r->name, "shipment");
-			for (unsigned s = 0; talk_step_of(k->name, s, &step); s++)
+			for (unsigned s = 0; form_step_of(k->name, s, &step); s++)
 				asked |= !strncmp(step.field, r->name, strlen(r->name))
 					 || !strcmp(step.field, "failed");
 			if (!asked)
@@ -432,11 +432,11 @@ static void the_table_fits_the_vocabulary(void **state)
 static void what_waits_is_asked_with_an_explanation(void **state)
 {
 	static const char *const of[] = { "wipe", "certificate", "file", "row", "list" };
-	struct talk_step s;
+	struct form_step s;
 	(void)state;
 	for (unsigned i = 0; i < sizeof of / sizeof *of; i++) {
 		unsigned count = 0;
-		for (; talk_step_of(of[i], count, &s); count++)
+		for (; form_step_of(of[i], count, &s); count++)
 			assert_true(s.ask && s.help && strlen(s.help) > 20);
 		assert_true(count > 1);
 	}
@@ -446,13 +446,13 @@ static void the_question_about_a_date_says_what_happened(void **state)
 {
 	struct field kind = { .name = (char *)"kind", .value = (char *)"received" };
 	const struct fields known = { .count = 1, .at = &kind }, none = { 0 };
-	struct talk_step s;
+	struct form_step s;
 	(void)state;
-	assert_true(talk_step_about("list", "date", &known, &s));
+	assert_true(form_step_about("list", "date", &known, &s));
 	assert_string_equal(s.ask, "When did they arrive?");
-	assert_true(talk_step_about("list", "date", &none, &s));
+	assert_true(form_step_about("list", "date", &none, &s));
 	assert_string_equal(s.ask, "When did the devices arrive, or when were they announced?");
-	assert_false(talk_step_about("list", "grade", &none, &s));
+	assert_false(form_step_about("list", "grade", &none, &s));
 }
 
 int main(void)

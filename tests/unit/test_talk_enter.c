@@ -5,7 +5,7 @@
 
 #include <cmocka.h>
 
-#include "cli/actions/talk_event.h"
+#include "cli/scan/talk_event.h"
 #include "tests/unit/talk.h"
 
 /* Enters lines separated by '|', as trac scan does; alike: what a new device looks like. */
@@ -14,12 +14,12 @@ static void enter(struct session *t, const char *text, const char *alike)
 	char copy[1024], *at = copy, *one;
 	snprintf(copy, sizeof copy, "%s", text);
 	while ((one = strsep(&at, "|")) != NULL) {
-		struct talk_known found = { .candidates = 0 };
+		struct form_known found = { .candidates = 0 };
 		snprintf(found.alike, sizeof found.alike, "%s", alike);
 		buffer_reset(&t->out);
 		t->now.ms += 1000;
 		t->now.id[0]++;
-		t->act = talk_enter(&t->talk, one, &t->now, &t->out);
+		t->act = talk_enter(&t->talk, one, false, &t->now, &t->out);
 		if (!t->asks)
 			agree(t);
 		if (t->act != TALK_LOOKUP)
@@ -41,22 +41,22 @@ static void a_scan_is_no_answer(void **state)
 	/* the next device, at the maker, at the kind, at words and at a brand */
 	enter(&t, "CZC6TST889", "");
 	expect_said(&t, "Nothing was recorded for CZC6TST888");
-	assert_string_equal(t.talk.query, "CZC6TST889");
+	assert_string_equal(t.talk.form.query, "CZC6TST889");
 	enter(&t, "HP|PF0S0001", "");
-	assert_string_equal(t.talk.query, "PF0S0001");
+	assert_string_equal(t.talk.form.query, "PF0S0001");
 	enter(&t, "|received|PF0S0002", "");
-	assert_string_equal(t.talk.query, "PF0S0002");
+	assert_string_equal(t.talk.form.query, "PF0S0002");
 	enter(&t, "|identified|laptop|TRAC:PF0S0003", "");
-	assert_string_equal(t.talk.query, "PF0S0003");
+	assert_string_equal(t.talk.form.query, "PF0S0003");
 	assert_int_equal(t.talk.pending_count, 0);
 	/* but a model and a disk have such names, too */
 	enter(&t, "Lenovo|identified|laptop|Lenovo|20L6S0PX00|S4EUNX0M715|ssd|256", "");
 	expect_field(&t, 0, "model", "20L6S0PX00");
 	expect_field(&t, 0, "medium.serial", "S4EUNX0M715");
 	enter(&t, "CZC6TST888||identified|laptop||PF0S0003", "");
-	assert_string_equal(t.talk.query, "PF0S0003");
+	assert_string_equal(t.talk.form.query, "PF0S0003");
 	enter(&t, "identified|laptop|||PF0S0009", "");
-	assert_string_equal(t.talk.query, "PF0S0009");
+	assert_string_equal(t.talk.form.query, "PF0S0009");
 	stop(&t);
 }
 
@@ -212,8 +212,8 @@ static void what_is_asked_is_explained(void **state)
 	enter(&t, "5CG8300AAA|HP|?", "");
 	expect_said(&t, "  9. transfer sent: the device leaves for another workshop\nType 0 for more");
 	for (unsigned i = 0; i < TALK_KINDS_SHOWN; i++)
-		expect_said(&t, talk_kind_at(i)->label);
-	enter(&t, "made_available|donated|?", "");
+		expect_said(&t, form_kind_at(i)->label);
+	enter(&t, "made_available|made_available|donated|?", "");
 	expect_said(&t, "This question needs an answer");
 	enter(&t, "<|received||school|?", "");
 	expect_said(&t, "donor's certificate. Type - to skip");
@@ -291,13 +291,6 @@ static void the_wiped_disk_is_said(void **state)
 	enter(&t, "full|success|5CG8300AAA|medium_destroyed||", "");
 	expect_field(&t, 2, "medium.type", "other");
 	expect_said(&t, "an answer is needed");
-	/* a page shows all questions at once: what it proposes claims nothing */
-	enter(&t, "quit|5CG8300AAC|HP|data_erased|2|-", "");
-	t.talk.is_typed = false;
-	t.talk.is_form = true;
-	struct talk_step step;
-	assert_true(talk_step_of(t.talk.kind->name, 2, &step));
-	assert_string_equal(talk_default(&t.talk, &step), "other");
 	stop(&t);
 }
 
@@ -335,7 +328,7 @@ static void a_french_keyboard_types_digits(void **state)
 	start(&t);
 	line(&t, "(CG_'\u00e0\u00e0QQ\"");
 	expect_said(&t, "5CG8400AA3");
-	assert_string_equal(t.talk.typed, "5CG8400AA3");
+	assert_string_equal(t.talk.form.typed, "5CG8400AA3");
 	stop(&t);
 }
 
@@ -368,13 +361,13 @@ static void what_looks_the_same_is_asked_for(void **state)
 	enter(&t, "5CG83OOAAA", "5CG8300AAA");
 	expect_prompt(&t, "Did you mean device 5CG8300AAA?");
 	enter(&t, "", "");
-	assert_string_equal(t.talk.query, "5CG8300AAA");
+	assert_string_equal(t.talk.form.query, "5CG8300AAA");
 	enter(&t, "quit|5CG83OOAAA|-", "5CG8300AAA");
 	assert_int_equal(t.talk.want, WANT_OWNER);
 	enter(&t, "quit|5CG83OOAAA|5CG83OOAAA", "5CG8300AAA");
 	assert_int_equal(t.talk.want, WANT_OWNER);
 	enter(&t, "quit|5CG83OOAAA|PF0S0002", "5CG8300AAA");
-	assert_string_equal(t.talk.query, "PF0S0002");
+	assert_string_equal(t.talk.form.query, "PF0S0002");
 	/* also when the other one waits */
 	enter(&t, "-|Lenovo|stocked|shop|PFOS0002", "");
 	expect_prompt(&t, "Did you mean device PF0S0002?");

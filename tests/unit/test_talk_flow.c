@@ -5,7 +5,7 @@
 
 #include <cmocka.h>
 
-#include "cli/actions/talk_event.h"
+#include "cli/scan/talk_event.h"
 #include "tests/unit/talk.h"
 
 /* From the van to the customer, each step is proposed; the next device begins at the beginning. */
@@ -35,7 +35,7 @@ static void data_do_not_leave_by_habit(void **state)
 	(void)state;
 	start(&t);
 	lines(&t, "PF0S0001|Lenovo|identified|laptop|||S4EUNX0M715|ssd||PF0S0001|made_available");
-	expect_said(&t, "the device's disk is not wiped");
+	expect_said(&t, "CAREFUL: never wiped");
 	expect_prompt(&t, "(Enter: data erased)");
 	lines(&t, "made_available|<");
 	expect_prompt(&t, "(Enter: audited)");
@@ -72,11 +72,11 @@ static void a_wipe_is_proposed_in_doubt(void **state)
 	(void)state;
 	start(&t);
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
-		t.talk.known.state = STATE_AUDITED;
-		t.talk.known.last_tag = TRAC__EVENT__BODY_AUDITED;
-		t.talk.known.data = cases[i].data;
+		t.talk.form.known.state = STATE_AUDITED;
+		t.talk.form.known.last_tag = TRAC__EVENT__BODY_AUDITED;
+		t.talk.form.known.data = cases[i].data;
 		talk_kind_propose(&t.talk);
-		assert_string_equal(t.talk.kind->name, cases[i].next);
+		assert_string_equal(t.talk.form.kind->name, cases[i].next);
 	}
 	stop(&t);
 }
@@ -85,7 +85,7 @@ static void a_wipe_is_proposed_in_doubt(void **state)
 static void refurbished_is_not_proposed_in_doubt(void **state)
 {
 	static const struct {
-		struct talk_known known;
+		struct form_known known;
 		const char *next;
 	} cases[] = {
 		{ { .data = DATA_ERASED, .is_tested = true }, "refurbished_declared" },
@@ -103,12 +103,12 @@ static void refurbished_is_not_proposed_in_doubt(void **state)
 	(void)state;
 	start(&t);
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
-		t.talk.known = cases[i].known;
-		t.talk.known.type = TRAC__DEVICE_TYPE__LAPTOP;
-		t.talk.known.state = STATE_IN_WORK;
-		t.talk.known.last_tag = TRAC__EVENT__BODY_TESTED;
+		t.talk.form.known = cases[i].known;
+		t.talk.form.known.type = TRAC__DEVICE_TYPE__LAPTOP;
+		t.talk.form.known.state = STATE_IN_WORK;
+		t.talk.form.known.last_tag = TRAC__EVENT__BODY_TESTED;
 		talk_kind_propose(&t.talk);
-		assert_string_equal(t.talk.kind->name, cases[i].next);
+		assert_string_equal(t.talk.form.kind->name, cases[i].next);
 	}
 	stop(&t);
 }
@@ -122,7 +122,7 @@ static void an_end_is_no_habit(void **state)
 	lines(&t, "PF0S0001|Lenovo|stocked|shop|PF0S0001|lost|");
 	lines(&t, "PF0S0002||stocked|shop|PF0S0002");
 	expect_prompt(&t, "(Enter: made available)");
-	snprintf(t.talk.known.holder, sizeof t.talk.known.holder, "beta");
+	snprintf(t.talk.form.known.holder, sizeof t.talk.form.known.holder, "beta");
 	lines(&t, "transfer_received|laptop");
 	expect_field(&t, 3, "origin", "network");
 	lines(&t, "PF0S0003||stocked|shop|PF0S0003");
@@ -155,7 +155,7 @@ static void the_commune_is_asked_for_once(void **state)
 	struct session t;
 	(void)state;
 	start(&t);
-	t.talk.commune[0] = '\0';
+	t.talk.form.commune[0] = '\0';
 	talk_start(&t.talk);
 	expect_prompt(&t, "In which commune");
 	lines(&t, "Ramonville|31555|PF0S0001|Lenovo|stocked|shop");

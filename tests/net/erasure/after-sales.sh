@@ -49,7 +49,7 @@ record os_installed 5CG0000001 08-02 system='Linux Mint' version=22 licence=free
 record made_available 5CG0000001 08-05 to_owner=yes
 # type_in LINE...: a person answers trac scan, and agrees to record
 type_in() { AGREES=1 tests/net/t82-scan.py "$@" q -- "$BIN/trac" --home "$WORK/shop" scan; }
-says "CAREFUL: the device's disk is not wiped" type_in 5CG0000002 made_available no made_available yes
+says "contains its user's files" type_in 5CG0000002 made_available no made_available yes
 grep -q 'data: files of its user' "$WORK/out" || fail "trac scan asks to erase it"
 says 'act=handed_back' page /device/5CG0000003
 says 'name="id"' page '/device/5CG0000003?act=handed_back'

@@ -1,5 +1,5 @@
 /* Handles the input lines of the dialogue: which device is meant, and what a line says of it. */
-#include "cli/actions/talk.h"
+#include "cli/scan/talk.h"
 
 #include <assert.h>
 #include <ctype.h>
@@ -8,11 +8,10 @@
 #include <string.h>
 #include <strings.h>
 
-#include "cli/actions/talk_event.h"
-#include "cli/actions/talk_say.h"
 #include "cli/output/text.h"
+#include "cli/scan/talk_event.h"
+#include "cli/scan/talk_say.h"
 #include "proto/event/check.h"
-#include "proto/event/commune.h"
 #include "proto/event/reflect.h"
 #include "proto/event/value.h"
 #include "proto/ident/code.h"
@@ -20,15 +19,12 @@
 
 void talk_start(struct talk *s)
 {
-	char department[4] = "";
 	struct fault ignored;                  /* then it is asked for */
-	const char *given = fields_value(s->always, "commune");
-	const char *commune = given ? given : s->commune;
-	if (*commune)
-		commune_department(commune, department);
-	if (*department)
-		fields_set(&s->last, "made_available.department", department, &ignored);
-	s->want = *commune ? WANT_DEVICE : WANT_COMMUNE;
+	form_start(&s->form);
+	if (*s->form.department)
+		fields_set(&s->last, "made_available.department", s->form.department, &ignored);
+	const bool has_commune = *s->form.commune || fields_value(s->form.always, "commune");
+	s->want = has_commune ? WANT_DEVICE : WANT_COMMUNE;
 }
 
 void talk_clear(struct talk *s)
@@ -45,31 +41,20 @@ void talk_clear(struct talk *s)
  * that is known. */
 static void leave_device(struct talk *s, struct buffer *out)
 {
-	write_format(out, s->is_many ? _("Nothing was recorded.\n")
-		     : s->known.is_new ? _("Nothing was recorded for %s.\n")
-		     : _("Nothing more was recorded for %s.\n"), safe(s->typed));
+	write_format(out, s->form.device_count > 1 ? _("Nothing was recorded.\n")
+		     : s->form.known.is_new ? _("Nothing was recorded for %s.\n")
+		     : _("Nothing more was recorded for %s.\n"), safe(s->form.typed));
 	s->at_hand[0] = '\0';
 	talk_drop_device(s);
 }
 
 /* --- names in a line --- */
 
-/* Reads the name before "="; false: there is none. */
-static bool read_name(const char *line, char name[FIELD_NAME_SIZE])
-{
-	char typed[FIELD_NAME_SIZE];
-	const size_t size = strcspn(line, "=");
-	struct fault ignored;
-	if (!line[size] || !size || size >= sizeof typed)
-		return false;
-	snprintf(typed, sizeof typed, "%.*s", (int)size, line);
-	return field_typed(NULL, typed, name, &ignored) == 0;
-}
-
 /* Whether the line is FIELD=VALUE for an identifier, as imei= or étiquette=; writes its name. */
 static bool read_ident(const char *line, char name[FIELD_NAME_SIZE])
 {
-	return read_name(line, name) && word_value(&trac__identifier_kind__descriptor, name) > 0;
+	return form_field_named(line, name)
+	       && word_value(&trac__identifier_kind__descriptor, name) > 0;
 }
 
 /* The fields that all kinds have. */
@@ -96,138 +81,48 @@ const char *talk_tag_in(const struct talk *s, const char *line)
 {
 	const char *equals = strchr(line, '=');
 	char name[FIELD_NAME_SIZE];
-	struct talk_step step;
+	struct form_step step;
 	if (s->want == WANT_DEVICE || talk_command(line) != COMMAND_NONE)
 		return NULL;
 	if (equals && read_ident(line, name)) {
 		name_tag(name, equals + 1);
 		return strcmp(name, "asset_tag") ? NULL : equals + 1;
 	}
-	return *line && s->want == WANT_FIELD && talk_step_of(s->kind->name, s->step, &step)
+	return *line && s->want == WANT_FIELD && form_step_of(s->form.kind->name, s->step, &step)
 	       && !strcmp(step.field, "asset_tag") ? line : NULL;
 }
 
 /* --- which device is meant --- */
 
-/* Guesses the kind of a new identifier from its form. */
-static const char *guess_kind(const struct talk *s)
-{
-	char label[LABEL_SIZE + 1];
-	const bool is_uuid = strlen(s->query) == 32 && strspn(s->query, "0123456789ABCDEF") == 32;
-	return *s->typed_kind ? s->typed_kind : label_read(s->query, label) ? "label"
-	       : luhn_is_valid(s->query) ? "imei" : is_uuid ? "uuid" : "serial";
-}
-
-/* Whether the text would make one device of two. Telephones with two cards have two IMEIs. */
-static bool is_several(const struct talk *s, const char *line)
-{
-	const int kind = word_value(&trac__identifier_kind__descriptor, s->typed_kind);
-	if (kind <= 0 || kind == TRAC__IDENTIFIER_KIND__SERIAL)
-		return ident_is_several(line);
-	return kind != TRAC__IDENTIFIER_KIND__IMEI && strpbrk(line, ",;");
-}
-
 enum talk_act talk_identifier(struct talk *s, const char *typed, struct buffer *out)
 {
-	char room[CODE_MAX + 1], field[FIELD_NAME_SIZE], label[LABEL_SIZE + 1];
-	const char *line = code_serial(typed, room), *equals = strchr(line, '=');
-	const bool is_field = read_name(line, field) && (is_envelope(field) || (talk_is_by_person(s)
-							 && !read_ident(line, field)));
-	const char *why = is_field ? _("First scan a device.") : NULL;
 	s->named = NULL;
-	if (line != typed)
-		write_format(out, _("The scanner is set to another keyboard layout. The code was "
-				    "read as %s.\n"), safe(line));
-	s->typed_kind[0] = '\0';
-	if (equals && equals > line && (size_t)(equals - line) < sizeof s->typed_kind) {
-		snprintf(s->typed_kind, sizeof s->typed_kind, "%.*s", (int)(equals - line), line);
-		if (word_value(&trac__identifier_kind__descriptor, s->typed_kind) > 0)
-			line = equals + 1;
-		else
-			s->typed_kind[0] = '\0';
-	}
-	if (!why && is_several(s, line))
-		why = _("One device at a time: scan or type a single identifier, then the next one.");
-	if (!why && strlen(line) > TEXT_MAX)
-		why = _("That is too long for an identifier.");
-	/* K7QX-3M9T-C has the form of our labels */
-	if (!why && (label_typed(line, s->typed) == TYPED_WRONG
-		     || (strlen(s->typed) == LABEL_SHOWN_SIZE && s->typed[4] == '-'
-			 && s->typed[9] == '-' && !label_read(s->typed, label))))
-		why = _("The code was misread: its check character is wrong. Scan or type the code "
-			"again.");
-	if (!why) {
-		ident_query(s->typed, s->query);
-		why = !*s->query ? _("That is not an identifier.") : s->pending_count == TALK_PENDING_MAX
-			? _("Too many events are pending. Press Enter to record them.") : NULL;
-	}
-	if (why)
-		talk_say_line(out, why);
-	return why ? TALK_ASK : TALK_LOOKUP;
+	if (!form_identify(&s->form, typed, out))
+		return TALK_ASK;
+	if (s->pending_count < TALK_PENDING_MAX)
+		return TALK_LOOKUP;
+	form_say_line(out, _("Too many events are pending. Press Enter to record them."));
+	return TALK_ASK;
 }
 
-/* --- who made it, or whose number it is --- */
-
-const char *talk_owner_ask(const struct talk *s)
+/* Takes the maker of a new serial, or the owner of an inventory number. */
+static int take_owner(struct talk *s, const char *line, bool skip, struct fault *f)
 {
-	return *s->owner == 'm' ? N_("Its maker") : N_("Which donor assigned this inventory "
-						       "number?");
-}
-
-static int check_owner(const struct talk *s, const char *line, struct fault *f)
-{
-	unsigned letters = 0;
-	struct fault ignored;
-	bool yes;
-	for (const char *at = line; *at; at++)
-		letters += isalpha((unsigned char)*at) || (unsigned char)*at >= 0xc0;
-	if (strcmp(s->owner, "maker"))
-		return talk_refuse_number(s->owner, line, f);
-	const bool is_serials = strpbrk(line, "0123456789") && ident_is_several(line);
-	if (letters < 2 || is_serials || value_yes("", line, &yes, &ignored) == 0)
-		return fault_set(f, FAULT_INPUT, "\"%s\" is not a maker. Type a name such as HP, "
-						 "or - if you do not know it", line);
-	return 0;
-}
-
-int talk_owner(struct talk *s, const char *line, bool skip, struct fault *f)
-{
-	char name[FIELD_NAME_SIZE];
-	const char *by = talk_recall(s, s->owner);
+	const char *by = talk_recall(s, s->form.owner);
 	const bool is_same = talk_command(line) == COMMAND_SAME;
 	if (is_same && !by && s->is_typed)
 		return fault_set(f, FAULT_INPUT, "There is no previous answer to repeat.");
-	if (is_same || (!*line && !talk_is_by_person(s)))
+	if (is_same || (!*line && !s->is_typed))
 		line = by ? by : "";
-	else if (read_name(line, name) && !strcmp(name, s->owner))
-		line = strchr(line, '=') + 1;          /* maker=3M is taken as it is */
-	else if (*line && !skip && check_owner(s, line, f) < 0)
+	else if (*line && !skip && !(line = form_read_owner(&s->form, line, f)))
 		return -1;
 	if (*line && !skip) {
-		if (fields_add(&s->known.ident, s->owner, line, f) < 0)
+		if (fields_add(&s->form.known.ident, s->form.owner, line, f) < 0)
 			return -1;
-		talk_remember(s, s->owner, line);
+		talk_remember(s, s->form.owner, line);
 	}
 	talk_kind_propose(s);
 	return 0;
-}
-
-/* Prepares a device that is not recorded yet; it is identified only by the scanned value. */
-static void name_new(struct talk *s)
-{
-	const char *kind = guess_kind(s);
-	struct fault f;
-	fields_add(&s->known.ident, kind, s->typed, &f);
-	s->known.is_new = true;
-	if (!strcmp(kind, "label"))
-		fields_add(&s->known.ident, "scope", s->member, &f);
-	s->owner = !strcmp(kind, "serial") ? "maker" : !strcmp(kind, "asset_tag") ? "scope" : NULL;
-	if (!s->owner) {
-		talk_kind_propose(s);
-		return;
-	}
-	s->want = WANT_OWNER;
-	talk_ask_thing(s, NULL);
 }
 
 /* --- events that wait --- */
@@ -255,21 +150,21 @@ static bool is_about(const struct fields *l, const char *typed)
 }
 
 /* Whether events that wait are about the device; if so, adds what they say to
- * s->known. */
+ * s->form.known. */
 static bool known_from_pending(struct talk *s)
 {
 	bool waits = false;
 	struct fault ignored;
 	for (unsigned i = 0; i < s->pending_count; i++) {
 		const struct fields *l = &s->pending[i];
-		if (!is_about(l, s->typed))
+		if (!is_about(l, s->form.typed))
 			continue;
 		talk_learn(s, l);
-		for (unsigned k = 0; !s->known.candidates && !waits && k < l->count; k++) {
+		for (unsigned k = 0; !s->form.known.candidates && !waits && k < l->count; k++) {
 			const char *name = l->at[k].name;
 			if (word_value(&trac__identifier_kind__descriptor, name) > 0
 			    || !strcmp(name, "maker") || !strcmp(name, "scope"))
-				fields_add(&s->known.ident, name, l->at[k].value, &ignored);
+				fields_add(&s->form.known.ident, name, l->at[k].value, &ignored);
 		}
 		waits = true;
 	}
@@ -293,7 +188,7 @@ static bool is_waiting(const struct talk *s, const char *line)
 static const char *alike_in(const struct talk *s, const struct fields *l)
 {
 	char wanted[TEXT_MAX + 1], seen[TEXT_MAX + 1];
-	ident_confusable(s->query, wanted);
+	ident_confusable(s->form.query, wanted);
 	for (unsigned k = 0; k < l->count; k++) {
 		const struct ident id = ident_at(l, k);
 		ident_confusable(id.value, seen);
@@ -306,31 +201,22 @@ static const char *alike_in(const struct talk *s, const struct fields *l)
 /* An O for a zero makes another serial, also of a device that waits. */
 static void say_alike(struct talk *s, struct buffer *out)
 {
-	char *alike = s->known.alike;
-	if (*s->known.inside) {
+	char *alike = s->form.known.alike;
+	if (*s->form.known.inside) {
 		write_format(out, *alike ? _("CAREFUL: %s is only part of the known identifier "
 					     "%s.\n")
 			     : _("CAREFUL: %s is part of several known identifiers: %s. If you "
 				 "mean one of them, type it in full.\n"),
-			       safe(s->typed), s->known.inside);
+			       safe(s->form.typed), s->form.known.inside);
 		return;
 	}
 	for (unsigned i = 0; i < s->pending_count && !*alike; i++) {
 		const char *found = alike_in(s, &s->pending[i]);
-		snprintf(alike, sizeof s->known.alike, "%s", found ? found : "");
+		snprintf(alike, sizeof s->form.known.alike, "%s", found ? found : "");
 	}
 	if (*alike)
 		write_format(out, _("CAREFUL: a known device has the similar identifier %s.\n"),
 				  safe(alike));
-}
-
-/* Whether the typed text cannot be a serial: "inconnu", or 1,23457E+12 of a spreadsheet. */
-static bool is_nothing(const struct talk *s)
-{
-	char clean[TEXT_MAX + 1];
-	return !strcmp(guess_kind(s), "serial")
-	       && (ident_typed(TRAC__IDENTIFIER_KIND__SERIAL, s->typed, clean)
-		   || ident_of(TRAC__IDENTIFIER_KIND__SERIAL, clean, "").junk);
 }
 
 /* --- disks by themselves --- */
@@ -340,49 +226,25 @@ static bool is_nothing(const struct talk *s)
 static const char *const disk_kind[] = { "data_erased", "medium_destroyed", "medium_received" };
 #define DISK_KINDS (sizeof disk_kind / sizeof *disk_kind)
 
-bool talk_kind_fits(const struct talk *s, const struct kind *k)
-{
-	return s->known.is_loose ? talk_is_of_disk(k)
-	       : k->tag != TRAC__EVENT__BODY_MEDIUM_RECEIVED || s->known.is_new;
-}
-
-static bool is_likely_disk(const struct talk *s)
-{
-	const char *maker = fields_value(&s->known.ident, "maker");
-	return ident_is_disk_like(s->typed, maker ? maker : "");
-}
-
 /* From now on events name it as their disk. line: the answer, which may say its type. */
 static void name_disk(struct talk *s, const char *line)
 {
-	const int type = word_value(&trac__medium_type__descriptor, line);
-	char clean[TEXT_MAX + 1];
-	struct fault ignored;
-	ident_typed(TRAC__IDENTIFIER_KIND__SERIAL, s->typed, clean);
-	fields_clear(&s->known.ident);
-	fields_add(&s->known.ident, "medium.serial", clean, &ignored);
-	if (type > 0)
-		fields_add(&s->known.ident, "medium.type",
-			   word_of(&trac__medium_type__descriptor, type, false), &ignored);
-	s->known.is_loose = true;
+	form_set_disk(&s->form, line);
 	s->want = WANT_DISK;
 }
 
 bool talk_ask_thing(struct talk *s, const struct kind *k)
 {
-	const struct talk_known *known = &s->known;
-	if (!talk_is_by_person(s) || !known->is_new || known->is_device
-	    || !fields_value(&known->ident, "serial")
-	    || !((k && talk_is_of_disk(k)) || is_likely_disk(s)))
+	if (!s->is_typed || !form_may_be_disk(&s->form, k))
 		return false;
 	/* which says that it is one */
 	if (k && k->tag == TRAC__EVENT__BODY_MEDIUM_RECEIVED) {
 		name_disk(s, "");
 		return false;
 	}
-	s->after_thing = k && !s->is_form ? WANT_FIELD : s->want;
+	s->after_thing = k ? WANT_FIELD : s->want;
 	s->then_kind = k;
-	s->kind = k ? k : s->kind;
+	s->form.kind = k ? k : s->form.kind;
 	s->want = WANT_THING;
 	return true;
 }
@@ -390,42 +252,39 @@ bool talk_ask_thing(struct talk *s, const struct kind *k)
 /* Disks come in piles: what the one before was, Enter says of the next that looks like one. */
 static bool is_by_habit(const struct talk *s)
 {
-	return is_likely_disk(s) && talk_recall(s, "disk");
+	return form_may_be_disk(&s->form, NULL) && talk_recall(s, "disk");
 }
 
 void talk_prompt_thing(const struct talk *s, struct buffer *out)
 {
 	write_format(out, "  ");
-	talk_say_choice(1, _("disk on its own"), out);
-	talk_say_choice(2, _("computer or other device"), out);
+	form_say_choice(1, _("disk on its own"), out);
+	form_say_choice(2, _("computer or other device"), out);
 	write_format(out, "\n%s", _("What is it?"));
 	if (is_by_habit(s))
 		write_format(out, _(" (Enter: %s)"), _("disk on its own"));
 	write_format(out, "%s", is_by_habit(s) ? _(": ") : " ");
 }
 
-void talk_line_thing(struct talk *s, const char *line, const struct talk_now *now,
-		     struct buffer *out)
+static void line_thing(struct talk *s, const char *line, const struct form_now *now,
+		       struct buffer *out)
 {
 	const bool is_disk = !*line ? is_by_habit(s) : !strcmp(line, "1")
 		|| word_value(&trac__medium_type__descriptor, line) > 0
 		|| word_value(&trac__component__descriptor, line) == TRAC__COMPONENT__DISK;
 	if (!is_disk && strcmp(line, "2") != 0
 	    && word_value(&trac__device_type__descriptor, line) <= 0) {
-		talk_say_line(out, _("Type 1 or 2."));
+		form_say_line(out, _("Type 1 or 2."));
 		return;
 	}
-	s->known.is_device = !is_disk;
+	s->form.known.is_device = !is_disk;
 	s->want = s->after_thing;
 	if (is_disk)
 		name_disk(s, line);
 	if (!s->then_kind)
 		return;
 	s->want = is_disk ? WANT_KIND : s->want;
-	if (s->is_form)                        /* a page asks all at once */
-		talk_form_open(s, s->then_kind, out);
-	else
-		talk_kind_begin(s, s->then_kind, now, out);
+	talk_kind_begin(s, s->then_kind, now, out);
 }
 
 void talk_prompt_disk(const struct talk *s, struct buffer *out)
@@ -433,29 +292,29 @@ void talk_prompt_disk(const struct talk *s, struct buffer *out)
 	write_format(out, "  ");
 	for (unsigned i = 0; i < DISK_KINDS; i++) {
 		const struct kind *k = kind_by_name(disk_kind[i]);
-		talk_say_choice(i + 1, s->french ? k->label_fr : k->label, out);
+		form_say_choice(i + 1, s->form.french ? k->label_fr : k->label, out);
 	}
-	if (s->known.is_part)
-		talk_say_choice(DISK_KINDS + 1, _("undo a mistake"), out);
-	write_format(out, "\n%s", s->last_kind && talk_is_of_disk(s->last_kind)
+	if (s->form.known.is_part)
+		form_say_choice(DISK_KINDS + 1, _("undo a mistake"), out);
+	write_format(out, "\n%s", s->last_kind && form_is_of_disk(s->last_kind)
 		     ? _("What happened to this disk? (Enter: nothing; =: same as the previous "
 			 "disk): ")
 		     : _("What happened to this disk? (Enter: nothing): "));
 }
 
-static enum talk_act line_disk(struct talk *s, const char *line, const struct talk_now *now,
+static enum talk_act line_disk(struct talk *s, const char *line, const struct form_now *now,
 			       struct buffer *out)
 {
 	const struct kind *k = talk_kind_typed(s, line);
 	if (!*line) {
 		leave_device(s, out);
 	} else if (talk_command(line) == COMMAND_SAME && s->last_kind
-		   && talk_is_of_disk(s->last_kind)) {
+		   && form_is_of_disk(s->last_kind)) {
 		talk_kind_same(s, now, out);
-	} else if (!k && *line == '1' + DISK_KINDS && !line[1] && s->known.is_part) {
-		snprintf(s->about, sizeof s->about, "%s", s->typed);
+	} else if (!k && *line == '1' + DISK_KINDS && !line[1] && s->form.known.is_part) {
+		snprintf(s->about, sizeof s->about, "%s", s->form.typed);
 		return TALK_RECALL;
-	} else if (k && talk_is_of_disk(k)) {
+	} else if (k && form_is_of_disk(k)) {
 		s->want = WANT_KIND;
 		talk_kind_begin(s, k, now, out);
 	} else {
@@ -465,58 +324,49 @@ static enum talk_act line_disk(struct talk *s, const char *line, const struct ta
 	return TALK_ASK;
 }
 
-void talk_looked(struct talk *s, struct talk_known *known, struct buffer *out)
+static void begin_new(struct talk *s, struct buffer *out)
 {
-	const char *why = NULL;
-	talk_known_clear(&s->known);
-	s->known = *known;
-	*known = (struct talk_known){ 0 };
-	write_format(out, "%s", s->known.summary);
-	if (s->known.candidates > 1) {
-		why = _("Several devices have this identifier. Enter another identifier of the "
-			"device.");
-	} else if (s->known.is_loose && talk_is_by_person(s)) {
-		s->want = WANT_DISK;
-		return;
-	} else if (s->known.is_part) {
-		why = *s->known.summary && !s->known.is_loose
-		      ? _("You scanned a part, such as a disk, of the device shown above. Scan the "
-			  "device itself.")
-		      : _("You scanned a part, such as a disk, that is not in any known device. "
-			  "Scan a device instead.");
-	}
-	if (why) {
-		talk_say_line(out, why);
+	if (!form_name_new(&s->form, out)) {
 		talk_drop_device(s);
+		return;
+	}
+	form_say_line(out, _("New here. This workshop does not know this device. (Type < if you "
+			     "scanned the wrong code.)"));
+	say_alike(s, out);
+	if (!s->form.owner) {
+		talk_kind_propose(s);
+		return;
+	}
+	s->want = WANT_OWNER;
+	talk_ask_thing(s, NULL);
+}
+
+void talk_looked(struct talk *s, struct form_known *known, struct buffer *out)
+{
+	write_format(out, "%s", known->summary);
+	if (known->is_loose && !s->is_typed) {         /* a pipe has no questions about disks */
+		known->is_loose = false;
+		known->summary[0] = '\0';
+	}
+	if (!form_take_known(&s->form, known, out)) {
+		talk_drop_device(s);
+		return;
+	}
+	if (s->form.known.is_loose) {
+		s->want = WANT_DISK;
 		return;
 	}
 	const bool waits = known_from_pending(s);
-	struct fault refusal;
 	if (waits)
-		talk_say_line(out, _("An earlier event for this device is still waiting to be "
+		form_say_line(out, _("An earlier event for this device is still waiting to be "
 				     "recorded."));
-	if (s->known.candidates || waits) {
-		talk_say_broken(s, out);
-		talk_say_doubt(s, out);
-		talk_kind_propose(s);
-	} else if (is_nothing(s)) {
-		write_format(out, _("\"%s\" is not a usable identifier. Enter another one, or put "
-				    "your workshop's label on the device and scan that.\n"),
-				  safe(s->typed));
-		talk_drop_device(s);
-	} else if (!strcmp(guess_kind(s), "serial")
-		   && (fields_check_new_serial("serial", s->typed, &refusal) < 0
-		       || fields_check_serial("serial", s->typed, &refusal) < 0)) {
-		talk_say_fault(&refusal, out);
-		talk_drop_device(s);
-	} else {
-		/* a page has a button for a wrong scan */
-		talk_say_line(out, s->is_form ? _("New here.")
-			: _("New here. This workshop does not know this device. (Type < if you "
-			    "scanned the wrong code.)"));
-		say_alike(s, out);
-		name_new(s);
+	if (!s->form.known.candidates && !waits) {
+		begin_new(s, out);
+		return;
 	}
+	form_say_broken(&s->form, out);
+	form_say_doubt(&s->form, out);
+	talk_kind_propose(s);
 }
 
 /* --- lines about the device --- */
@@ -524,36 +374,34 @@ void talk_looked(struct talk *s, struct talk_known *known, struct buffer *out)
 /* Accepts FIELD=VALUE at any question, for a field of the envelope or of the kind. */
 static bool take_named(struct talk *s, const char *line, struct buffer *out)
 {
-	char name[FIELD_NAME_SIZE], typed[TALK_LINE_MAX + 1];
+	char name[FIELD_NAME_SIZE], typed[FORM_LINE_MAX + 1];
 	const char *equals = strchr(line, '=');
 	struct fault f;
 	if (!equals || equals == line || (size_t)(equals - line) >= sizeof name)
 		return false;
 	snprintf(typed, sizeof typed, "%.*s", (int)(equals - line), line);
-	if (field_typed(s->kind, typed, name, &f) < 0) {
-		talk_say_fault(&f, out);
+	if (field_typed(s->form.kind, typed, name, &f) < 0) {
+		form_say_fault(&f, out);
 		return true;
 	}
 	if (s->is_typed)                                /* a program says what it means */
 		name_tag(name, equals + 1);
 	const char *value = equals + 1, *own = value_own_field(name);
-	const bool by_people = own && talk_field(s->kind, own);
+	const bool by_people = own && form_field(s->form.kind, own);
 	if (by_people)                                  /* price=15 */
 		snprintf(name, sizeof name, "%s", own);
-	const ProtobufCFieldDescriptor *d = talk_field(s->kind, name);
+	const ProtobufCFieldDescriptor *d = form_field(s->form.kind, name);
 	if (!d && !is_envelope(name) && word_value(&trac__identifier_kind__descriptor, name) <= 0)
 		return false;
 	int rc = 0;
 	if (by_people || (d && d->type == PROTOBUF_C_TYPE_ENUM)) {
-		rc = talk_read(s, name, value, typed, &f);
+		rc = form_read(&s->form, name, value, typed, &f);
 		value = typed;
 	}
-	if (rc < 0 || talk_check(&s->event, name, value, &f) < 0
-	    || talk_check_serial(&s->known, name, value, &f) < 0
-	    || fields_add(&s->event, name, value, &f) < 0)
-		talk_say_fault(&f, out);
+	if (rc < 0 || form_set(&s->form, name, value, &f) < 0)
+		form_say_fault(&f, out);
 	else if (s->is_typed && d)                      /* "Noted:" tells only what was asked */
-		write_format(out, "%s%s%s\n", field_label(name, s->french), _(": "), safe(value));
+		write_format(out, "%s%s%s\n", field_label(name, s->form.french), _(": "), safe(value));
 	return true;
 }
 
@@ -564,23 +412,23 @@ static bool is_same_device(const struct talk *s, const char *line)
 	if (strlen(line) > TEXT_MAX)
 		return false;
 	ident_query(line, value);
-	return *value && !strcmp(value, s->query);
+	return *value && !strcmp(value, s->form.query);
 }
 
 static void say_same_device(struct buffer *out)
 {
-	talk_say_line(out, _("This device is already selected, so you need not scan it again. "
+	form_say_line(out, _("This device is already selected, so you need not scan it again. "
 			     "Answer the current question."));
 }
 
-static void step_back(struct talk *s, const struct talk_now *now, struct buffer *out)
+static void step_back(struct talk *s, const struct form_now *now, struct buffer *out)
 {
 	if (s->want != WANT_FIELD && s->want != WANT_MORE) {
 		leave_device(s, out);
 	} else if (s->answers) {
 		const struct talk_answer *a = &s->answer[--s->answers];
 		s->repeats = false;
-		talk_fields_cut(&s->event, a->fields);
+		fields_cut(&s->form.event, a->fields);
 		s->step = a->step;
 		talk_advance(s, now, out);
 	} else {
@@ -592,34 +440,34 @@ static void step_back(struct talk *s, const struct talk_now *now, struct buffer 
 static void line_owner(struct talk *s, const char *line, bool skip, struct buffer *out)
 {
 	struct fault f;
-	if (talk_owner(s, line, skip, &f) < 0)
-		talk_say_fault(&f, out);
+	if (take_owner(s, line, skip, &f) < 0)
+		form_say_fault(&f, out);
 }
 
-static void line_field(struct talk *s, const char *line, bool skip, const struct talk_now *now,
+static void line_field(struct talk *s, const char *line, bool skip, const struct form_now *now,
 		       struct buffer *out)
 {
-	const unsigned before = s->event.count;
-	struct talk_step step;
+	const unsigned before = s->form.event.count;
+	struct form_step step;
 	struct fault f;
-	if (is_same_device(s, line) && !talk_disk_named(&s->known, line)) {
+	if (is_same_device(s, line) && !form_disk_named(&s->form.known, line)) {
 		say_same_device(out);
 		return;
 	}
-	const bool there = talk_step_of(s->kind->name, s->step, &step);
+	const bool there = form_step_of(s->form.kind->name, s->step, &step);
 	if (take_named(s, line, out)) {
-		if (fields_value(&s->event, step.field))
+		if (fields_value(&s->form.event, step.field))
 			talk_advance(s, now, out);      /* it answered this question */
 		return;
 	}
 	assert(there && s->answers < sizeof s->answer / sizeof *s->answer);
 	if (talk_take(s, &step, skip ? "" : line, skip, &f) < 0) {
-		talk_fields_cut(&s->event, before);
-		talk_say_fault(&f, out);
+		fields_cut(&s->form.event, before);
+		form_say_fault(&f, out);
 		return;
 	}
-	if (s->is_typed && !strcmp(step.field, "donor") && s->event.count == before)
-		talk_say_line(out, _("Note: without the SIRET of its donor, this device cannot "
+	if (s->is_typed && !strcmp(step.field, "donor") && s->form.event.count == before)
+		form_say_line(out, _("Note: without the SIRET of its donor, this device cannot "
 				     "appear on the donor's certificate."));
 	s->answer[s->answers++] = (struct talk_answer){ s->step++, before };
 	talk_advance(s, now, out);
@@ -635,26 +483,26 @@ const struct kind *talk_kind_typed(const struct talk *s, const char *line)
 		return NULL;
 	if (*end || number <= 0 || number >= KIND_COUNT)
 		return talk_kind_named(line);
-	return s->want == WANT_KIND ? talk_kind_at((unsigned)number - 1)
+	return s->want == WANT_KIND ? form_kind_at((unsigned)number - 1)
 	       : number <= (long)DISK_KINDS ? kind_by_name(disk_kind[number - 1]) : NULL;
 }
 
 static void line_kind(struct talk *s, const char *line, enum talk_command command,
-		      const struct talk_now *now, struct buffer *out)
+		      const struct form_now *now, struct buffer *out)
 {
-	const struct kind *k = *line ? talk_kind_typed(s, line) : s->is_typed ? NULL : s->kind;
+	const struct kind *k = *line ? talk_kind_typed(s, line) : s->is_typed ? NULL : s->form.kind;
 	if (command == COMMAND_MORE)
-		talk_say_kinds(true, s->french, out);
+		talk_say_kinds(true, s->form.french, out);
 	else if (command == COMMAND_SAME)
 		talk_kind_same(s, now, out);
 	else if (k)
 		talk_kind_begin(s, k, now, out);
 	else if (!*line)
-		talk_say_line(out, _("There is no default answer. Type the number or name of an "
+		form_say_line(out, _("There is no default answer. Type the number or name of an "
 				     "event from the list, or type < to record nothing."));
 	else if (is_same_device(s, line))
 		say_same_device(out);
-	else if (!talk_ask_kind(line, s->french, out))
+	else if (!form_ask_kind(line, s->form.french, out))
 		write_format(out, _("\"%s\" is not in the list. Type a number or a name, or 0 for "
 				    "more choices.\n"),
 			     safe(line));
@@ -663,14 +511,14 @@ static void line_kind(struct talk *s, const char *line, enum talk_command comman
 static enum talk_act line_device(struct talk *s, const char *line, enum talk_command command,
 				 struct buffer *out)
 {
-	const struct kind *k = talk_is_by_person(s) && *line ? talk_kind_named(line) : NULL;
+	const struct kind *k = s->is_typed && *line ? talk_kind_named(line) : NULL;
 	char device[TEXT_MAX + 1];
 	if (command == COMMAND_SEND || !*line)
 		return s->pending_count ? TALK_SEND : TALK_ASK;
 	if (command == COMMAND_UNDO && s->pending_count) {
 		struct fields *last = &s->pending[--s->pending_count];
 		write_format(out, "%s ", _("Undone:"));
-		talk_say_event(last, s->french, out);
+		form_say_event(last, s->form.french, out);
 		write_format(out, "\n");
 		fields_clear(last);
 		talk_habit_drop(s);
@@ -682,15 +530,15 @@ static enum talk_act line_device(struct talk *s, const char *line, enum talk_com
 		if (!s->pending_count)
 			return TALK_QUIT;
 		talk_say_pending(s, out);
-		talk_say_line(out, _("These events are not recorded yet. Press Enter to record "
+		form_say_line(out, _("These events are not recorded yet. Press Enter to record "
 				     "them, or type < to drop the last one."));
 		return TALK_ASK;
 	}
 	if (command != COMMAND_NONE || (k && !*s->at_hand)) {
-		talk_say_line(out, _("First scan a device."));
+		form_say_line(out, _("First scan a device."));
 		return TALK_ASK;
 	}
-	if (!k && talk_is_by_person(s) && talk_ask_kind(line, s->french, out))
+	if (!k && s->is_typed && form_ask_kind(line, s->form.french, out))
 		return TALK_ASK;
 	if (!k)
 		return talk_identifier(s, line, out);
@@ -716,7 +564,7 @@ static void line_commune(struct talk *s, const char *line, struct buffer *out)
 		write_format(out, "%s\n", _(why));
 		return;
 	}
-	snprintf(s->commune, sizeof s->commune, "%.*s", COMMUNE_SIZE, code);
+	snprintf(s->form.commune, sizeof s->form.commune, "%.*s", COMMUNE_SIZE, code);
 	talk_start(s);
 }
 
@@ -727,7 +575,7 @@ void talk_sent(struct talk *s, unsigned count, const char *why, struct buffer *o
 				    "recorded: %u events\n", count), count);
 	if (s->is_typed && why)
 		s->want = WANT_RECORD;             /* a yes tries again */
-	else if (s->known.ident.count)
+	else if (s->form.known.ident.count)
 		talk_finished(s, s->pending, out);
 	else if (s->want == WANT_RECORD)
 		talk_drop_device(s);
@@ -743,7 +591,7 @@ void talk_sent(struct talk *s, unsigned count, const char *why, struct buffer *o
 		talk_say_pending(s, out);
 }
 
-enum talk_act talk_line(struct talk *s, const char *line, const struct talk_now *now,
+enum talk_act talk_line(struct talk *s, const char *line, const struct form_now *now,
 			struct buffer *out)
 {
 	const enum talk_command command = talk_command(line);
@@ -765,7 +613,7 @@ enum talk_act talk_line(struct talk *s, const char *line, const struct talk_now 
 	else if (s->want == WANT_KIND)
 		line_kind(s, line, command, now, out);
 	else if (s->want == WANT_THING)
-		talk_line_thing(s, line, now, out);
+		line_thing(s, line, now, out);
 	else if (s->want == WANT_DISK)
 		return line_disk(s, line, now, out);
 	else if (s->want == WANT_FIELD)
@@ -791,10 +639,10 @@ static bool is_serial_like(const char *line)
 /* Whether the question takes any name, and the line says what happened, as "testé" does. */
 static bool is_out_of_turn(const struct talk *s, const char *line)
 {
-	struct talk_step step;
+	struct form_step step;
 	if (s->want == WANT_OWNER)
 		return talk_kind_named(line);
-	if (s->want != WANT_FIELD || !talk_step_of(s->kind->name, s->step, &step))
+	if (s->want != WANT_FIELD || !form_step_of(s->form.kind->name, s->step, &step))
 		return false;
 	return (!strcmp(step.field, "model") || !strcmp(step.field, "medium.serial"))
 	       && strlen(line) > 2 && talk_kind_named(line);
@@ -807,25 +655,26 @@ static bool is_answer(const struct talk *s, const char *line)
 	static const char *const free_text[] = {
 		"model", "version", "medium.serial", "donor", "recipient", "need", "asset_tag",
 	};
-	char value[TALK_LINE_MAX + 1];
-	struct talk_step step;
+	char value[FORM_LINE_MAX + 1];
+	struct form_step step;
 	struct fault ignored;
-	if (s->want != WANT_FIELD || !talk_step_of(s->kind->name, s->step, &step))
-		return s->want == WANT_OWNER && *s->owner != 'm';
+	if (s->want != WANT_FIELD || !form_step_of(s->form.kind->name, s->step, &step))
+		return s->want == WANT_OWNER && *s->form.owner != 'm';
 	for (size_t i = 0; i < sizeof free_text / sizeof *free_text; i++) {
 		if (!strcmp(step.field, free_text[i]))
 			return true;
 	}
-	const ProtobufCFieldDescriptor *d = talk_field(s->kind, step.field);
+	const ProtobufCFieldDescriptor *d = form_field(s->form.kind, step.field);
 	return d && d->type != PROTOBUF_C_TYPE_STRING
-	       && talk_read(s, step.field, line, value, &ignored) == 0;
+	       && form_read(&s->form, step.field, line, value, &ignored) == 0;
 }
 
 static bool is_next_device(const struct talk *s, const char *line)
 {
 	char value[TEXT_MAX + 1];
 	/* devices of one delivery have serials alike, and no disk or model is called so */
-	const bool is_sibling = strlen(line) == strlen(s->typed) && !strncmp(line, s->typed, 3);
+	const bool is_sibling = strlen(line) == strlen(s->form.typed)
+				&& !strncmp(line, s->form.typed, 3);
 	if (talk_command(line) != COMMAND_NONE || talk_kind_named(line))
 		return false;
 	/* a label, a code of ours or an IMEI can be nothing else */
@@ -833,8 +682,7 @@ static bool is_next_device(const struct talk *s, const char *line)
 	    && (code_read(line, value) || luhn_is_valid(line)
 		|| (strlen(line) == LABEL_SHOWN_SIZE && label_read(line, value))))
 		return true;
-	return is_serial_like(line)
-	       && (!is_answer(s, line) || s->is_recorded || is_waiting(s, line) || is_sibling);
+	return is_serial_like(line) && (!is_answer(s, line) || is_waiting(s, line) || is_sibling);
 }
 
 static enum talk_act go_on(struct talk *s, const char *line, struct buffer *out)
@@ -850,28 +698,29 @@ static bool take_early(struct talk *s, const char *line, struct buffer *out)
 	char name[FIELD_NAME_SIZE];
 	struct fields event = { 0 };
 	struct fault f;
-	if (!read_name(line, name) || (!is_envelope(name) && !read_ident(line, name)))
+	if (!form_field_named(line, name) || (!is_envelope(name) && !read_ident(line, name)))
 		return false;
 	const char *value = strchr(line, '=') + 1;
 	name_tag(name, value);
 	const int kind = word_value(&trac__identifier_kind__descriptor, name);
-	if (fields_add(&event, "kind", talk_kind_at(0)->name, &f) < 0
-	    || !talk_fields_copy(&event, &s->known.ident) || !talk_fields_copy(&event, &s->given)
-	    || talk_check(&event, name, value, &f) < 0
-	    || talk_check_serial(&s->known, name, value, &f) < 0
-	    || fields_add(&s->given, name, value, &f) < 0)
-		talk_say_fault(&f, out);
+	if (fields_add(&event, "kind", form_kind_at(0)->name, &f) < 0
+	    || fields_copy(&event, &s->form.known.ident, &f) < 0
+	    || fields_copy(&event, &s->form.given, &f) < 0
+	    || form_check_value(&event, name, value, &f) < 0
+	    || form_check_serial(&s->form.known, name, value, &f) < 0
+	    || fields_add(&s->form.given, name, value, &f) < 0)
+		form_say_fault(&f, out);
 	else
 		write_format(out, "%s%s%s\n", kind > 0
-			     ? word_label(&trac__identifier_kind__descriptor, kind, s->french)
-			     : field_label(name, s->french), _(": "), safe(value));
+			     ? word_label(&trac__identifier_kind__descriptor, kind, s->form.french)
+			     : field_label(name, s->form.french), _(": "), safe(value));
 	fields_clear(&event);
 	return true;
 }
 
 void talk_ask_alike(struct talk *s)
 {
-	if (!*s->known.alike || !s->known.is_new       /* it was answered when it was new */
+	if (!*s->form.known.alike || !s->form.known.is_new /* else it was answered before */
 	    || (s->want != WANT_OWNER && s->want != WANT_KIND && s->want != WANT_THING))
 		return;
 	s->then = s->want;
@@ -890,18 +739,18 @@ static enum talk_act line_alike(struct talk *s, const char *line, struct buffer 
 		   || (*line && value_yes("", line, &yes, &ignored) == 0 && !yes)) {
 		s->want = s->then;
 	} else if (yes) {
-		snprintf(alike, sizeof alike, "%s", s->known.alike);
+		snprintf(alike, sizeof alike, "%s", s->form.known.alike);
 		talk_drop_device(s);
 		return talk_identifier(s, alike, out);
 	} else if (is_next_device(s, line)) {
 		return go_on(s, line, out);
 	} else {
-		talk_say_line(out, _("Answer yes or no."));
+		form_say_line(out, _("Answer yes or no."));
 	}
 	return TALK_ASK;
 }
 
-void talk_go_on(struct talk *s, const struct talk_now *now, struct buffer *out)
+void talk_go_on(struct talk *s, const struct form_now *now, struct buffer *out)
 {
 	const struct kind *k = s->named;
 	s->named = NULL;
@@ -910,11 +759,12 @@ void talk_go_on(struct talk *s, const struct talk_now *now, struct buffer *out)
 }
 
 /* Only yes records. The next device leaves it, unless it is what an older version left. */
-static enum talk_act line_record(struct talk *s, const char *line, const struct talk_now *now,
+static enum talk_act line_record(struct talk *s, const char *line, const struct form_now *now,
 				 struct buffer *out)
 {
 	const enum talk_command command = talk_command(line);
-	const bool is_open = s->known.ident.count, is_next = is_open && is_next_device(s, line);
+	const bool is_open = s->form.known.ident.count,
+		   is_next = is_open && is_next_device(s, line);
 	struct fault ignored;
 	bool yes = false;
 	const bool is_said = value_yes("", line, &yes, &ignored) == 0;
@@ -925,7 +775,7 @@ static enum talk_act line_record(struct talk *s, const char *line, const struct 
 	if (command == COMMAND_QUIT && !is_open)
 		return TALK_QUIT;
 	if (command == COMMAND_UNDO && is_open) {
-		s->event = s->pending[--s->pending_count];
+		s->form.event = s->pending[--s->pending_count];
 		s->want = WANT_MORE;
 		return talk_line(s, line, now, out);
 	}
@@ -934,7 +784,7 @@ static enum talk_act line_record(struct talk *s, const char *line, const struct 
 		return TALK_ASK;
 	}
 	if (!is_said && !is_next && command != COMMAND_QUIT) {
-		talk_say_line(out, _("Answer yes or no."));
+		form_say_line(out, _("Answer yes or no."));
 		return TALK_ASK;
 	}
 	while (s->pending_count) {             /* it was not recorded, and = does not repeat it */
@@ -973,7 +823,7 @@ void talk_void_found(struct talk *s, const struct talk_done done[TALK_DONE_MAX],
 		return;
 	}
 	if (!count) {
-		talk_say_line(out, s->older ? _("There are no older events to undo.")
+		form_say_line(out, s->older ? _("There are no older events to undo.")
 			      : _("There is no recent event to undo. To correct an older one, use "
 				  "trac record corrected."));
 		s->want = WANT_DEVICE;
@@ -985,7 +835,7 @@ void talk_void_found(struct talk *s, const struct talk_done done[TALK_DONE_MAX],
 	s->want = WANT_VOID;
 	if (s->wrong)
 		return;
-	talk_say_line(out, _("Recently recorded, newest first:"));
+	form_say_line(out, _("Recently recorded, newest first:"));
 	for (unsigned i = 0; i < count; i++)
 		write_format(out, "  %u. %s\n", i + 1, s->done[i].text);
 }
@@ -1000,7 +850,7 @@ static enum talk_act line_void(struct talk *s, const char *line, struct buffer *
 	bool yes = false;
 	if (s->wrong && *line && command == COMMAND_NONE
 	    && value_yes("", line, &yes, &ignored) < 0) {
-		talk_say_line(out, _("Answer yes or no."));
+		form_say_line(out, _("Answer yes or no."));
 	} else if (!s->wrong && s->is_typed && command == COMMAND_MORE
 		   && s->done_count == TALK_DONE_MAX) {
 		s->older += s->done_count;
@@ -1017,11 +867,12 @@ static enum talk_act line_void(struct talk *s, const char *line, struct buffer *
 	return yes ? TALK_VOID : TALK_ASK;
 }
 
-enum talk_act talk_enter(struct talk *s, const char *typed, const struct talk_now *now,
-			 struct buffer *out)
+enum talk_act talk_enter(struct talk *s, const char *typed, bool is_known_device,
+			 const struct form_now *now, struct buffer *out)
 {
 	char room[CODE_MAX + 1];
-	const char *line = code_serial(typed, room);
+	/* The underscores in weee_handed_over resemble digits from another keyboard layout. */
+	const char *line = talk_kind_named(typed) ? typed : code_serial(typed, room);
 	const enum talk_command command = talk_command(line);
 	const bool is_early = s->want != WANT_FIELD && s->want != WANT_MORE;
 	/* no device or name is written as "trac stock", which is for the shell */
@@ -1057,8 +908,9 @@ enum talk_act talk_enter(struct talk *s, const char *typed, const struct talk_no
 		say_same_device(out);
 	else if (is_out_of_turn(s, line)
 		 || (s->want == WANT_OWNER && (command == COMMAND_SEND || command == COMMAND_MORE)))
-		talk_say_line(out, _("First answer this question."));
-	else if (!is_same_device(s, line) && is_next_device(s, line))
+		form_say_line(out, _("First answer this question."));
+	else if (!is_same_device(s, line)
+		 && (is_next_device(s, line) || (is_known_device && is_serial_like(line))))
 		return go_on(s, line, out);
 	else if (!is_early || !take_early(s, line, out))
 		return talk_line(s, line, now, out);

@@ -1,19 +1,19 @@
 /* What a person is asked, as a table; and what is typed: words that are no answers, and answers. */
-#ifndef TRAC_ACTIONS_TALK_STEPS_H
-#define TRAC_ACTIONS_TALK_STEPS_H
+#ifndef TRAC_ACTIONS_FORM_STEPS_H
+#define TRAC_ACTIONS_FORM_STEPS_H
 
 #include "cli/output/fields.h"
 #include "proto/event/kind.h"
 
 /* Maximum length of an input line. */
-#define TALK_LINE_MAX 1024
+#define FORM_LINE_MAX 1024
 
 /*
- * One question about a field: a row of the table in talk_steps.c. All that a person is asked stands
+ * One question about a field: a row of the table in form_steps.c. All that a person is asked stands
  * there, and terminals and pages only print it. A row is asked of an event of a kind, or else of
  * what lacks something: "wipe", "certificate", "file" and "row" wait for trac review, "list" is being imported.
  */
-struct talk_step {
+struct form_step {
 	const char *of, *field;
 	const char *ask;                   /* the question, N_() */
 	const char *value;                 /* default; NULL: none */
@@ -28,65 +28,57 @@ struct talk_step {
 	bool is_chosen;
 };
 /* Returns question i of such a thing, or of a kind by its name; false past the last. */
-bool talk_step_of(const char *of, unsigned i, struct talk_step *out);
+bool form_step_of(const char *of, unsigned i, struct form_step *out);
 /* The question about that field, by what is known already; false: there is none. */
-bool talk_step_about(const char *of, const char *field, const struct fields *known,
-		     struct talk_step *out);
+bool form_step_about(const char *of, const char *field, const struct fields *known,
+		     struct form_step *out);
 /* Whether the question is asked after these answers, which are words or values by field. */
-bool talk_step_applies(const struct talk_step *step, const struct fields *answers);
+bool form_step_applies(const struct form_step *step, const struct fields *answers);
 /* The kinds in the usual order of work; NULL past the last. */
-const struct kind *talk_kind_at(unsigned i);
-/* Number of kinds listed by default. */
-#define TALK_KINDS_SHOWN 9
+const struct kind *form_kind_at(unsigned i);
 /* The descriptor of a field such as "medium.type"; NULL: the kind has no such field. */
-const ProtobufCFieldDescriptor *talk_field(const struct kind *k, const char *name);
+const ProtobufCFieldDescriptor *form_field(const struct kind *k, const char *name);
 /* The event that these fields make with one more, which may be NULL; nothing is required yet. The
  * caller frees it with unpack_free(). */
-Trac__Event *talk_event_open(const struct fields *l, const char *name, const char *value,
+Trac__Event *form_event_open(const struct fields *l, const char *name, const char *value,
 			     struct fault *f);
 /* Checks one value; required fields may still be missing. */
-int talk_check(const struct fields *l, const char *name, const char *value, struct fault *f);
+int form_check_value(const struct fields *l, const char *name, const char *value, struct fault *f);
 /* The functions in the test grid of a device type ("power", ...); NULL past the last. */
-const char *talk_grid_at(Trac__DeviceType type, unsigned i);
+const char *form_grid_at(Trac__DeviceType type, unsigned i);
 
-/* --- words that are no answers --- */
+/* --- kinds in words --- */
 
-enum talk_command {
-	COMMAND_NONE, COMMAND_UNDO, COMMAND_SEND, COMMAND_SAME, COMMAND_LIST, COMMAND_HELP,
-	COMMAND_QUIT, COMMAND_SKIP, COMMAND_MORE,
-};
-/* Recognises a command word or barcode: "<", "undo", "annuler", "TRAC-UNDO". */
-enum talk_command talk_command(const char *line);
-/* Finds a kind by its name in English or French, by its participle ("sold"), or by its barcode:
- * TRAC-REFURBISHED-DECLARED. NULL: none, or it may be two. */
-const struct kind *talk_kind_named(const char *line);
+/* Finds a kind by its name in English or French, or by its participle ("sold"). Returns NULL if
+ * the word names no kind, or two. */
+const struct kind *form_kind_named(const char *word);
 /* Whether the line may name two kinds; says so. */
-bool talk_ask_kind(const char *line, bool french, struct buffer *out);
+bool form_ask_kind(const char *line, bool french, struct buffer *out);
 
 /* --- answers --- */
 
-struct talk;
+struct form;
 /* Turns an answer into a value of the field: numbers of words into words, "15" into 15 euros.
  * A refusal is in the language of the session. */
-int talk_read(const struct talk *s, const char *field, const char *line,
-	      char out[TALK_LINE_MAX + 1], struct fault *f);
+int form_read(const struct form *s, const char *field, const char *line,
+	      char out[FORM_LINE_MAX + 1], struct fault *f);
 /* Refuses "3" as a name: who types that believes that there is a list. */
-int talk_refuse_number(const char *field, const char *line, struct fault *f);
+int form_refuse_number(const char *field, const char *line, struct fault *f);
 /* The same for words: "2, clavier" becomes "display,keyboard". */
-int talk_read_words(const struct talk *s, const char *field, const ProtobufCEnumDescriptor *e,
+int form_read_words(const struct form *s, const char *field, const ProtobufCEnumDescriptor *e,
 		    const char *line, char *out, size_t room, struct fault *f);
 
 /* Whether the answer to a question about s->kind is a workshop. */
-bool talk_asks_member(const struct talk *s, const char *field);
+bool form_asks_member(const struct form *s, const char *field);
 /* Workshop i beside this one, its name and title; NULL past the last. */
-const struct field *talk_member_at(const struct talk *s, unsigned i);
+const struct field *form_member_at(const struct form *s, unsigned i);
 /* More workshops are no list that anybody reads; their names are still understood. */
-#define TALK_MEMBERS_SHOWN 30
+#define FORM_MEMBERS_SHOWN 30
 
 /* Whether the question about that field is answered by one of the known disks. */
-bool talk_asks_disk(const struct talk *s, const char *field);
-/* Whether a wipe must say which: one of several, or at a terminal the one that the person sees. */
-bool talk_needs_disk(const struct talk *s, const char *field);
-int talk_refuse_disk(const struct talk *s, struct fault *f);
+bool form_asks_disk(const struct form *s, const char *field);
+/* Whether a wipe must say which of several disks it was. */
+bool form_needs_disk(const struct form *s, const char *field);
+int form_refuse_disk(const struct form *s, struct fault *f);
 
 #endif

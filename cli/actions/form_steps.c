@@ -1,22 +1,19 @@
-/* The questions of the dialogue: kinds, their fields in order, defaults and checks; and how the
+/* The questions of forms: kinds, their fields in order, defaults and checks; and how the
  * answers to them are read. */
-#include "cli/actions/talk_steps.h"
+#include "cli/actions/form_steps.h"
 
-#include <ctype.h>
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <strings.h>
 
-#include "cli/actions/talk_say.h"
+#include "cli/actions/form_say.h"
 #include "cli/output/body.h"
 #include "cli/output/fields.h"
 #include "cli/output/text.h"
 #include "proto/event/check.h"
 #include "proto/event/reflect.h"
 #include "proto/event/value.h"
-#include "proto/ident/code.h"
 #include "proto/ident/data.h"
 #include "proto/ident/fold.h"
 #include "proto/wire/near.h"
@@ -45,7 +42,7 @@ static const char *const kind_name[] = {
 /* The rows of a kind are in the order in which they are asked. "failed" is not a field of tested
  * events: the answer fills grid, version, count and results. Nobody is asked for a shipment, which
  * is known or not. That a disk is wiped or destroyed is never proposed: a person says so. */
-static const struct talk_step step[] = {
+static const struct form_step step[] = {
 	{ "received", "origin", N_("From a donor or from another workshop?"), .value = "external" },
 	{ "received", "donor_type", N_("Who gave it?"), .value = "company", .when = "origin=external",
 	  .help = N_("The type of donor decides which rules apply to the device's data and price."),
@@ -226,7 +223,7 @@ static const struct talk_step step[] = {
 			  .help = OF_ALL },
 };
 
-bool talk_step_of(const char *of, unsigned i, struct talk_step *out)
+bool form_step_of(const char *of, unsigned i, struct form_step *out)
 {
 	for (unsigned at = 0; at < sizeof step / sizeof *step; at++) {
 		if (!strcmp(step[at].of, of) && i-- == 0) {
@@ -237,7 +234,7 @@ bool talk_step_of(const char *of, unsigned i, struct talk_step *out)
 	return false;
 }
 
-bool talk_step_applies(const struct talk_step *q, const struct fields *answers)
+bool form_step_applies(const struct form_step *q, const struct fields *answers)
 {
 	char name[64];
 	const size_t size = q->when ? strcspn(q->when, "=") : 0;
@@ -246,27 +243,27 @@ bool talk_step_applies(const struct talk_step *q, const struct fields *answers)
 	if (!size || !value || !q->when[size])
 		return !size || value;
 	const struct kind *k = kind_by_name(q->of);
-	const ProtobufCFieldDescriptor *d = k ? talk_field(k, name) : NULL;
+	const ProtobufCFieldDescriptor *d = k ? form_field(k, name) : NULL;
 	return d ? word_value(d->descriptor, value) == word_value(d->descriptor, q->when + size + 1)
 	       : !strcmp(value, q->when + size + 1);
 }
 
-bool talk_step_about(const char *of, const char *field, const struct fields *known,
-		     struct talk_step *out)
+bool form_step_about(const char *of, const char *field, const struct fields *known,
+		     struct form_step *out)
 {
-	for (unsigned i = 0; talk_step_of(of, i, out); i++) {
-		if (!strcmp(out->field, field) && talk_step_applies(out, known))
+	for (unsigned i = 0; form_step_of(of, i, out); i++) {
+		if (!strcmp(out->field, field) && form_step_applies(out, known))
 			return true;
 	}
 	return false;
 }
 
-const struct kind *talk_kind_at(unsigned i)
+const struct kind *form_kind_at(unsigned i)
 {
 	return i < sizeof kind_name / sizeof *kind_name ? kind_by_name(kind_name[i]) : NULL;
 }
 
-const char *talk_grid_at(Trac__DeviceType type, unsigned i)
+const char *form_grid_at(Trac__DeviceType type, unsigned i)
 {
 	const char *word = word_of(&trac__device_type__descriptor, type, false);
 	for (unsigned at = 0; word && at < data_grids.count; at++) {
@@ -293,7 +290,7 @@ static const ProtobufCFieldDescriptor *outer_field(const struct kind *k, const c
 	return protobuf_c_message_descriptor_get_field_by_name(kind_body_type(k), outer);
 }
 
-const ProtobufCFieldDescriptor *talk_field(const struct kind *k, const char *name)
+const ProtobufCFieldDescriptor *form_field(const struct kind *k, const char *name)
 {
 	const char *inner;
 	const ProtobufCFieldDescriptor *d = outer_field(k, name, &inner);
@@ -306,7 +303,7 @@ const ProtobufCFieldDescriptor *talk_field(const struct kind *k, const char *nam
 
 /* --- checks --- */
 
-Trac__Event *talk_event_open(const struct fields *l, const char *name, const char *value,
+Trac__Event *form_event_open(const struct fields *l, const char *name, const char *value,
 			     struct fault *f)
 {
 	static const char *const of_time[] = { "kind", "date", "zone", "id" };
@@ -353,7 +350,7 @@ static int check_single(const struct fields *l, const char *name, const char *va
 	return fields_check_serial(name, value, f);
 }
 
-int talk_check(const struct fields *l, const char *name, const char *value, struct fault *f)
+int form_check_value(const struct fields *l, const char *name, const char *value, struct fault *f)
 {
 	const struct kind *k = kind_by_name(fields_value(l, "kind"));
 	const char *inner = NULL;
@@ -362,7 +359,7 @@ int talk_check(const struct fields *l, const char *name, const char *value, stru
 	unsigned n = 0;
 	if (fields_check_structure(name, value, f) < 0 || check_single(l, name, value, f) < 0)
 		return -1;
-	Trac__Event *e = talk_event_open(l, name, value, f);
+	Trac__Event *e = form_event_open(l, name, value, f);
 	const ProtobufCMessage *m = e && outer ? event_body(e, &k) : NULL;
 	const size_t count = m && inner ? field_count(m, outer) : 0;
 	if (count)
@@ -380,49 +377,7 @@ int talk_check(const struct fields *l, const char *name, const char *value, stru
 	return rc;
 }
 
-/* --- words that are no answers --- */
-
-/* Each word also works as a barcode, for example TRAC-UNDO. */
-static const struct {
-	enum talk_command command;
-	const char *word[6];
-} command[] = {
-	{ COMMAND_UNDO, { "<", "undo", "annuler", NULL } },
-	{ COMMAND_SEND, { "send", "envoyer", NULL } },
-	{ COMMAND_SAME, { "=", "same", "idem", NULL } },
-	{ COMMAND_LIST, { "list", "liste", NULL } },
-	{ COMMAND_HELP, { "?", "help", "aide", NULL } },
-	{ COMMAND_QUIT, { "quit", "q", "quitter", "exit", "fin", NULL } },
-	{ COMMAND_SKIP, { "-", "skip", "passer", NULL } },
-	{ COMMAND_MORE, { "0", "more", "plus", NULL } },
-};
-
-/* Converts a barcode to a command word: the text after "TRAC-" in lower case, with '_' for '-'.
- * Returns typed itself if it has no such prefix. */
-static const char *code_of(const char *typed, char out[64])
-{
-	char meant[CODE_MAX + 1];
-	const char *line = code_keys(typed, meant);
-	if (strncasecmp(line, "TRAC-", 5) != 0)
-		return typed;
-	snprintf(out, 64, "%s", line + 5);
-	for (char *at = out; *at; at++)
-		*at = *at == '-' ? '_' : (char)tolower((unsigned char)*at);
-	return out;
-}
-
-enum talk_command talk_command(const char *line)
-{
-	char code[64];
-	const char *word = code_of(line, code);
-	for (unsigned i = 0; i < sizeof command / sizeof *command; i++) {
-		for (unsigned k = 0; command[i].word[k]; k++) {
-			if (word_is(word, command[i].word[k]))
-				return command[i].command;
-		}
-	}
-	return COMMAND_NONE;
-}
+/* --- words for kinds and answers --- */
 
 /* What people say for the words of kinds and answers: the participles in which the dialogue asks,
  * as in "Given, sold or lent?". of: an enumeration, or KIND. The French words stand without accents,
@@ -462,19 +417,17 @@ static const struct participle *participle_find(const char *of, const char *line
 	return NULL;
 }
 
-const struct kind *talk_kind_named(const char *line)
+const struct kind *form_kind_named(const char *word)
 {
-	char code[64];
-	const char *word = code_of(line, code);
-	for (unsigned i = 0; talk_kind_at(i); i++) {
-		if (kind_is_called(talk_kind_at(i), word))
-			return talk_kind_at(i);
+	for (unsigned i = 0; form_kind_at(i); i++) {
+		if (kind_is_called(form_kind_at(i), word))
+			return form_kind_at(i);
 	}
 	const struct participle *p = participle_find(KIND, word);
 	return p && !p->or_else ? kind_by_name(p->means) : NULL;
 }
 
-bool talk_ask_kind(const char *line, bool french, struct buffer *out)
+bool form_ask_kind(const char *line, bool french, struct buffer *out)
 {
 	const struct participle *p = participle_find(KIND, line);
 	if (!p || !p->or_else)
@@ -510,19 +463,18 @@ static int refuse_weak_battery(const ProtobufCEnumDescriptor *e, const char *fie
 					 "\"audited\" event");
 }
 
-static const char *label_of(const struct talk *s, const char *field)
+static const char *label_of(const struct form *s, const char *field)
 {
 	const char *dot = strchr(field, '.');
 	return field_label(dot ? dot + 1 : field, s->french);
 }
 
 /* The value of a word, its number or its participle; -1: it may be two, or is none of them. */
-static int read_word(const struct talk *s, const char *field, const ProtobufCEnumDescriptor *e,
+static int read_word(const struct form *s, const char *field, const ProtobufCEnumDescriptor *e,
 		     const char *one, struct fault *f)
 {
 	char *end;
 	const long number = strtol(one, &end, 10);
-	struct talk_step q;
 	struct buffer words;
 	if (*one && !*end && number > 0 && number < 1000 && word_of(e, (int)number, false))
 		return (int)number;
@@ -539,18 +491,17 @@ static int read_word(const struct talk *s, const char *field, const ProtobufCEnu
 	if (refuse_weak_battery(e, field, one, f) < 0)
 		return -1;
 	/* the choices of the question that is asked now stand above it */
-	if (s->want == WANT_FIELD && talk_step_of(s->kind->name, s->step, &q)
-	    && (!strcmp(q.field, field) || !strcmp(q.field, "failed")))
+	if (s->asked && (!strcmp(s->asked, field) || !strcmp(s->asked, "failed")))
 		return fault_set(f, FAULT_INPUT, _("\"%s\" is not in the list"), quote_text(one).text);
 	buffer_init(&words, 1024);
-	talk_say_words(e, s->french, &words);
+	form_say_words(e, s->french, &words);
 	fault_set(f, FAULT_INPUT, _("%s: \"%s\" is not one of: %s"), label_of(s, field),
 		  quote_text(one).text, text_end(&words));
 	buffer_clear(&words);
 	return -1;
 }
 
-int talk_read_words(const struct talk *s, const char *field, const ProtobufCEnumDescriptor *e,
+int form_read_words(const struct form *s, const char *field, const ProtobufCEnumDescriptor *e,
 		    const char *line, char *out, size_t room, struct fault *f)
 {
 	char one[128];
@@ -576,7 +527,7 @@ int talk_read_words(const struct talk *s, const char *field, const ProtobufCEnum
 
 /* --- other answers --- */
 
-int talk_refuse_number(const char *field, const char *line, struct fault *f)
+int form_refuse_number(const char *field, const char *line, struct fault *f)
 {
 	const bool is_number = *line && !line[strspn(line, "0123456789")] && strlen(line) <= 2;
 	if (!is_number || !strcmp(field, "version") || !strcmp(field, "department"))
@@ -588,7 +539,7 @@ int talk_refuse_number(const char *field, const char *line, struct fault *f)
 }
 
 /* Who is asked whether it succeeded, or was checked, answers yes or no: turns that into a word. */
-static int read_yes(const struct talk *s, const ProtobufCEnumDescriptor *e, const char **line,
+static int read_yes(const struct form *s, const ProtobufCEnumDescriptor *e, const char **line,
 		    struct fault *f)
 {
 	const int all = TRAC__VERIFICATION_TYPE__FULL, some = TRAC__VERIFICATION_TYPE__SAMPLED;
@@ -609,12 +560,12 @@ static int read_yes(const struct talk *s, const ProtobufCEnumDescriptor *e, cons
 
 /* --- to which workshop --- */
 
-bool talk_asks_member(const struct talk *s, const char *field)
+bool form_asks_member(const struct form *s, const char *field)
 {
 	return s->kind->tag == TRAC__EVENT__BODY_TRANSFER_SENT && !strcmp(field, "recipient");
 }
 
-const struct field *talk_member_at(const struct talk *s, unsigned i)
+const struct field *form_member_at(const struct form *s, unsigned i)
 {
 	const struct fields *l = &s->known.workshops;
 	for (unsigned at = 0; at < l->count; at++) {
@@ -625,12 +576,12 @@ const struct field *talk_member_at(const struct talk *s, unsigned i)
 }
 
 /* The only workshop that is called so, wholly or by a word of its title; NULL: none, or several. */
-static const char *member_called(const struct talk *s, const char *typed)
+static const char *member_called(const struct form *s, const char *typed)
 {
 	const struct field *other;
 	const char *found = NULL;
 	unsigned count = 0;
-	for (unsigned i = 0; (other = talk_member_at(s, i)); i++) {
+	for (unsigned i = 0; (other = form_member_at(s, i)); i++) {
 		char title[TITLE_MAX + 1], *at = title, *word;
 		bool has_word = false;
 		if (!strcmp(typed, other->name) || word_is(typed, other->value))
@@ -662,7 +613,7 @@ static unsigned slips_to(const char *typed, const char *text)
 }
 
 /* The title of the workshop that was probably meant; NULL: none is near. */
-static const char *member_near(const struct talk *s, const char *typed)
+static const char *member_near(const struct form *s, const char *typed)
 {
 	char folded[TEXT_MAX + 1];
 	const struct fields *l = &s->known.workshops;
@@ -681,7 +632,7 @@ static const char *member_near(const struct talk *s, const char *typed)
 
 /* Turns a number, a name or a title into the name of a workshop. Text that is like none of them
  * stays, as it may be a SIRET; what is nearly one is refused. */
-static int read_member(const struct talk *s, const char *line, char out[TALK_LINE_MAX + 1],
+static int read_member(const struct form *s, const char *line, char out[FORM_LINE_MAX + 1],
 		       struct fault *f)
 {
 	char *end;
@@ -690,8 +641,8 @@ static int read_member(const struct talk *s, const char *line, char out[TALK_LIN
 	if (!strcmp(line, s->member) || (own && word_is(line, own)))
 		return fault_set(f, FAULT_INPUT, _("you entered this workshop itself. Enter the "
 						   "workshop that receives the device"));
-	const struct field *listed = !*end && number && number <= TALK_MEMBERS_SHOWN
-		? talk_member_at(s, (unsigned)number - 1) : NULL;
+	const struct field *listed = !*end && number && number <= FORM_MEMBERS_SHOWN
+		? form_member_at(s, (unsigned)number - 1) : NULL;
 	const char *name = listed ? listed->name : member_called(s, line);
 	const char *near = name || strlen(line) > TEXT_MAX ? NULL : member_near(s, line);
 	if (near)
@@ -699,33 +650,32 @@ static int read_member(const struct talk *s, const char *line, char out[TALK_LIN
 						   "mean %s? To keep the name that you entered, "
 						   "type recipient=%s"),
 				 quote_text(line).text, near, line);
-	snprintf(out, TALK_LINE_MAX + 1, "%s", name ? name : line);
+	snprintf(out, FORM_LINE_MAX + 1, "%s", name ? name : line);
 	return 0;
 }
 
 /* --- which disk --- */
 
-bool talk_asks_disk(const struct talk *s, const char *field)
+bool form_asks_disk(const struct form *s, const char *field)
 {
 	return !strcmp(field, "medium.serial") && s->known.disks
-	       && (talk_is_wipe(s->kind) || s->kind->tag == TRAC__EVENT__BODY_MEDIUM_REMOVED);
+	       && (form_is_wipe(s->kind) || s->kind->tag == TRAC__EVENT__BODY_MEDIUM_REMOVED);
 }
 
-bool talk_needs_disk(const struct talk *s, const char *field)
+bool form_needs_disk(const struct form *s, const char *field)
 {
-	return talk_asks_disk(s, field) && talk_is_wipe(s->kind)
-	       && (s->known.disks > 1 || s->is_typed);
+	return form_asks_disk(s, field) && form_is_wipe(s->kind) && s->known.disks > 1;
 }
 
-int talk_refuse_disk(const struct talk *s, struct fault *f)
+int form_refuse_disk(const struct form *s, struct fault *f)
 {
 	struct buffer list;
 	if (s->known.disks == 1)
 		return fault_set(f, FAULT_INPUT, "the disk must be identified. Look for its serial "
 						 "number on the disk or in the wipe report, or "
 						 "type quit to record nothing");
-	buffer_init(&list, TALK_LINE_MAX);
-	for (unsigned i = 0; i < s->known.disks && i < TALK_DISKS_MAX; i++)
+	buffer_init(&list, FORM_LINE_MAX);
+	for (unsigned i = 0; i < s->known.disks && i < FORM_DISKS_MAX; i++)
 		write_format(&list, "%s%s", i ? ", " : "", safe(s->known.disk[i].serial));
 	fault_set(f, FAULT_INPUT, "this device has several disks, and a disk counts as wiped only "
 				  "if you give its serial number. Enter one of: %s",
@@ -735,41 +685,41 @@ int talk_refuse_disk(const struct talk *s, struct fault *f)
 }
 
 /* Turns a number of the list, yes, or a serial into the serial of the disk. */
-static int read_disk(const struct talk *s, const char *line, char out[TALK_LINE_MAX + 1],
+static int read_disk(const struct form *s, const char *line, char out[FORM_LINE_MAX + 1],
 		   struct fault *f)
 {
-	const struct talk_known *k = &s->known;
+	const struct form_known *k = &s->known;
 	const bool is_number = !line[strspn(line, "0123456789")] && strlen(line) <= 2;
 	const unsigned long number = is_number ? strtoul(line, NULL, 10) : 0;
 	struct fault ignored;
 	bool yes = false;
 	if (value_yes("", line, &yes, &ignored) == 0 && (!yes || k->disks > 1))
-		return talk_refuse_disk(s, f);
-	if (is_number && (k->disks == 1 || !number || number > k->disks || number > TALK_DISKS_MAX))
+		return form_refuse_disk(s, f);
+	if (is_number && (k->disks == 1 || !number || number > k->disks || number > FORM_DISKS_MAX))
 		return fault_set(f, FAULT_INPUT, _("\"%s\" is not in the list"), line);
-	snprintf(out, TALK_LINE_MAX + 1, "%s", yes ? k->disk[0].serial
+	snprintf(out, FORM_LINE_MAX + 1, "%s", yes ? k->disk[0].serial
 		 : is_number ? k->disk[number - 1].serial : line);
 	return 0;
 }
 
-int talk_read(const struct talk *s, const char *field, const char *line,
-	      char out[TALK_LINE_MAX + 1], struct fault *f)
+int form_read(const struct form *s, const char *field, const char *line,
+	      char out[FORM_LINE_MAX + 1], struct fault *f)
 {
-	const ProtobufCFieldDescriptor *d = talk_field(s->kind, field);
+	const ProtobufCFieldDescriptor *d = form_field(s->kind, field);
 	const bool is_word = d && d->type == PROTOBUF_C_TYPE_ENUM;
 	const bool is_number = d && (d->type == PROTOBUF_C_TYPE_UINT32
 				     || d->type == PROTOBUF_C_TYPE_UINT64);
 	struct fault ignored;
 	uint64_t v;
 	bool yes;
-	if (talk_asks_member(s, field))
+	if (form_asks_member(s, field))
 		return read_member(s, line, out, f);
-	if (talk_asks_disk(s, field))
+	if (form_asks_disk(s, field))
 		return read_disk(s, line, out, f);
 	if (is_word && read_yes(s, d->descriptor, &line, f) < 0)
 		return -1;
 	if (is_word)
-		return talk_read_words(s, field, d->descriptor, line, out, TALK_LINE_MAX + 1, f);
+		return form_read_words(s, field, d->descriptor, line, out, FORM_LINE_MAX + 1, f);
 	/* an amount in euros, or a size in GB, as people say them */
 	const bool is_amount = strstr(field, "_cents"), is_size = strstr(field, "_bytes");
 	const char *part = is_size ? fields_value(&s->event, "component") : NULL;
@@ -786,9 +736,9 @@ int talk_read(const struct talk *s, const char *field, const char *line,
 				     "as 256 GB or 1 TB"),
 				 label_of(s, field), quote_text(line).text);
 	/* all else stays as it is typed, when it is such */
-	snprintf(out, TALK_LINE_MAX + 1, "%s", line);
+	snprintf(out, FORM_LINE_MAX + 1, "%s", line);
 	if (d && d->type == PROTOBUF_C_TYPE_STRING)
-		return talk_refuse_number(field, line, f);
+		return form_refuse_number(field, line, f);
 	if (is_number && value_number(field, line, &v, &ignored) < 0)
 		return fault_set(f, FAULT_INPUT, _("%s: \"%s\" is not a whole number"),
 				 label_of(s, field), quote_text(line).text);

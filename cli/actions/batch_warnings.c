@@ -1,0 +1,187 @@
+/* Reads the history of the devices that a batch takes out of the workshop. */
+#include "cli/actions/batch_warnings.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "cli/device/known.h"
+#include "cli/output/json.h"
+#include "cli/output/text.h"
+#include "cli/output/wrap.h"
+#include "proto/event/keys.h"
+#include "proto/wire/unpack.h"
+
+/* An event whose kind can have warnings. */
+struct subject {
+	unsigned position; /* in the batch */
+	Trac__Event *event;
+	char *device; /* points into the event */
+};
+
+/* Returns the identifier by which the device of the event is looked up, or NULL. */
+static char *find_device(const Trac__Event *e)
+{
+	struct ident best = { .junk = true }, id;
+	char *value = NULL;
+	for (size_t i = 0; e && i < e->n_device; i++) {
+		ident_normalise(e->device[i], &id);
+		if (!id.junk && !ident_is_of_part(id.kind)
+		    && (best.junk || id.strength > best.strength)) {
+			best = id;
+			value = e->device[i]->value;
+		}
+	}
+	return value;
+}
+
+static const struct life_input *find_input(const struct device_history *h, const char *author,
+					   const uint8_t id[EVENT_ID_SIZE])
+{
+	for (const struct life_input *input = h->input; input < h->input + h->count; input++) {
+		const ProtobufCBinaryData *its = &input->event->id;
+		if (its->len == EVENT_ID_SIZE && !memcmp(its->data, id, EVENT_ID_SIZE)
+		    && !strcmp(input->author, author))
+			return input;
+	}
+	return NULL;
+}
+
+/* Two makers may have used one serial number. The event belongs to only one of these devices, so
+ * another event of that device identifies it after the history is cut. */
+static const struct life *find_life(const struct lives *all, const Trac__Event *member)
+{
+	const struct life_line *line;
+	for (unsigned life = 0, n = 0; member && (line = lives_next(all, &life, &n));) {
+		if (line->input->event == member)
+			return life < all->count ? &all->life[life] : NULL;
+	}
+	return NULL;
+}
+
+static int judge(struct batch *b, const struct subject *s, uint32_t number, struct fault *f)
+{
+	const Trac__Event *e = s->event;
+	struct form_known device = { 0 };
+	struct device_history h;
+	int rc = event_set_fold(&b->events, s->device, number + 1, &h, f);
+	const struct life_input *input = rc == 0 ? find_input(&h, b->member, e->id.data) : NULL;
+	const struct life *l = input ? find_life(&h.lives, input->event) : NULL;
+	const Trac__Event *first = l && l->line->input != input ? l->line->input->event : NULL;
+	b->warning[s->position].is_retry = input && input->index != EVENT_SET_UNSENT + number;
+	if (first)
+		rc = device_history_cut(&h, input, f);
+	l = rc == 0 ? find_life(&h.lives, first) : NULL;
+	if (l)
+		form_known_read(&device, l, &h.parts, (int)(l - h.lives.life));
+	b->warning[s->position].found = warnings_find(&device, b->member, kind_by_tag(e->body_case),
+						      e->made_available);
+	device_history_clear(&h);
+	return rc;
+}
+
+/* `first` is the number in b->events of the first event of the batch. */
+static int judge_all(struct batch *b, const struct subject *s, unsigned count, uint32_t first,
+		     bool asks_hubs, struct fault *f)
+{
+	char *device[BATCH_EVENTS] = { 0 };
+	for (unsigned i = 0; i < count; i++)
+		device[i] = s[i].device;
+	int rc = event_set_look_up(&b->events, &b->client, device, count, asks_hubs, f);
+	/* A node that is not admitted yet answers no lookup, but it records. */
+	if (rc < 0 && b->client.fd >= 0 && f->code != FAULT_IO) {
+		for (unsigned i = 0; !asks_hubs && i < count; i++)
+			b->warning[s[i].position].found.text[WARNING_NOT_CHECKED] = N_(
+				"the device's history could not be read, so nothing was checked");
+		return 0;
+	}
+	for (unsigned i = 0; rc == 0 && i < count; i++)
+		rc = judge(b, &s[i], first + s[i].position, f);
+	return rc;
+}
+
+/* Only a device that this node has not received is worth the wait for a hub. */
+static int judge_subjects(struct batch *b, struct subject *s, unsigned count, uint32_t first,
+			  struct fault *f)
+{
+	unsigned unknown = 0;
+	if (judge_all(b, s, count, first, false, f) < 0)
+		return -1;
+	for (unsigned i = 0; i < count; i++) {
+		const struct subject one = s[i];
+		if (!b->warning[one.position].found.text[WARNING_NEVER_RECEIVED])
+			continue;
+		s[i] = s[unknown];
+		s[unknown++] = one;
+	}
+	return unknown ? judge_all(b, s, unknown, first, true, f) : 0;
+}
+
+int batch_find_warnings(struct batch *b, struct fault *f)
+{
+	struct subject subject[BATCH_EVENTS];
+	const uint32_t first = b->events.unsent_count;
+	unsigned count = 0;
+	int rc = 0;
+	for (unsigned i = 0; i < b->count; i++) {
+		Trac__Event *e = b->warning[i].is_due ? event_open(batch_event(b, i), f) : NULL;
+		subject[count] = (struct subject){ i, e, find_device(e) };
+		if (subject[count].device)
+			count++;
+		else
+			unpack_free(e);
+	}
+	for (unsigned i = 0; rc == 0 && (count || b->is_dry_run) && i < b->count; i++)
+		rc = event_set_add_unsent(&b->events, batch_event(b, i), b->member, b->epoch, f);
+	if (rc == 0 && count)
+		rc = judge_subjects(b, subject, count, first, f);
+	for (unsigned i = 0; i < count; i++)
+		unpack_free(subject[i].event);
+	if (!b->is_dry_run)
+		event_set_clear(&b->events);
+	return rc;
+}
+
+static void name_device(const struct batch *b, unsigned position, char out[TEXT_MAX + 1])
+{
+	struct fault ignored;
+	Trac__Event *e = event_open(batch_event(b, position), &ignored);
+	const char *device = find_device(e);
+	snprintf(out, TEXT_MAX + 1, "%s", device ? device : "");
+	unpack_free(e);
+}
+
+void batch_report_warnings(struct batch *b, unsigned position)
+{
+	const struct warnings *w = &b->warning[position].found;
+	const json_int_t index = (json_int_t)b->acknowledged;
+	const unsigned line = b->line[position];
+	char device[TEXT_MAX + 1];
+	if (warnings_first(w) == WARNING_COUNT)
+		return;
+	name_device(b, position, device);
+	for (enum warning i = 0; i < WARNING_COUNT; i++) {
+		if (!w->text[i])
+			continue;
+		if (b->warns_on)
+			wrap_format(b->warns_on, _("warning: %s: %s\n"), safe(device),
+				    _(w->text[i]));
+		if (json_array_size(b->warnings) < BATCH_WARNINGS_MAX)
+			json_array_append_new(b->warnings,
+					      json_pack("{s:I, s:o, s:o, s:s, s:s}", "index", index,
+							"line",
+							line ? json_integer(line) : json_null(),
+							"device", json_path(device), "code",
+							warning_code(i), "detail", w->text[i]));
+	}
+}
+
+int batch_refuse_warned(const struct batch *b, unsigned position, struct fault *f)
+{
+	const struct warnings *w = &b->warning[position].found;
+	char device[TEXT_MAX + 1];
+	name_device(b, position, device);
+	return fault_set(f, FAULT_INPUT,
+			 "the event for %s is refused in strict mode, because of the warning %s. "
+			 "Record what is missing first, or record the event without strict mode",
+			 device, warning_code(warnings_first(w)));
+}

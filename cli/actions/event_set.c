@@ -1,0 +1,300 @@
+/* Indexes events in memory, and collects those of one device. */
+#include "cli/actions/event_set.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "cli/device/query.h"
+#include "proto/device/fold.h"
+#include "proto/event/keys.h"
+#include "proto/wire/unpack.h"
+
+#define SET_BYTES_MAX ((size_t)1 << 31)
+
+struct item {
+	size_t offset, size; /* in bytes of the set */
+	uint8_t id[EVENT_ID_SIZE];
+	char author[MEMBER_NAME_MAX + 1];
+	uint64_t index;
+	unsigned epoch;
+	bool is_valid;
+	uint32_t search;
+};
+
+static struct item *item_at(const struct event_set *s, size_t number)
+{
+	return (struct item *)s->items.data + number;
+}
+
+static struct item *item_of_key(const struct event_set *s, uint32_t key)
+{
+	return item_at(s, ((const uint32_t *)s->key_items.data)[key]);
+}
+
+static struct span bytes_of(const struct event_set *s, const struct item *item)
+{
+	return (struct span){ s->bytes.data + item->offset, item->size };
+}
+
+static int refuse_memory(struct fault *f)
+{
+	return fault_set(f, FAULT_IO, "no memory");
+}
+
+void event_set_clear(struct event_set *s)
+{
+	buffer_clear(&s->bytes);
+	buffer_clear(&s->items);
+	buffer_clear(&s->key_items);
+	hashtable_clear(&s->by_key);
+	*s = (struct event_set){ 0 };
+}
+
+/* --- adding --- */
+
+/* An event leads to the others of its identifiers, and to its corrections. */
+static bool is_link(enum event_key type)
+{
+	return type == KEY_VALUE || type == KEY_EVENT || type == KEY_TARGET;
+}
+
+static void index_key(void *set, enum event_key type, const void *key, size_t size)
+{
+	struct event_set *s = set;
+	const uint32_t number = (uint32_t)(s->items.used / sizeof(struct item));
+	if (!is_link(type))
+		return;
+	write_bytes(&s->key_items, &number, sizeof number);
+	s->key_items.failed |= hashtable_add(&s->by_key, hash_data(key, size)) < 0;
+}
+
+static int add(struct event_set *s, const struct life_input *input, struct fault *f)
+{
+	struct item item = { .offset = s->bytes.used,
+			     .index = input->index,
+			     .epoch = input->epoch,
+			     .is_valid = input->valid };
+	s->bytes.max = s->items.max = s->key_items.max = SET_BYTES_MAX;
+	snprintf(item.author, sizeof item.author, "%s", input->author);
+	if (input->event->id.len == EVENT_ID_SIZE)
+		memcpy(item.id, input->event->id.data, EVENT_ID_SIZE);
+	pack(input->event, &s->bytes);
+	item.size = s->bytes.used - item.offset;
+	event_keys(input->event, index_key, s);
+	write_bytes(&s->items, &item, sizeof item);
+	return s->bytes.failed || s->items.failed || s->key_items.failed ? refuse_memory(f) : 0;
+}
+
+int event_set_add_unsent(struct event_set *s, struct span event, const char *member, unsigned epoch,
+			 struct fault *f)
+{
+	Trac__Event *e = event_open(event, f);
+	const struct life_input input = { .event = e,
+					  .author = member,
+					  .index = EVENT_SET_UNSENT + s->unsent_count++,
+					  .epoch = epoch,
+					  .valid = true };
+	const int rc = e ? add(s, &input, f) : -1;
+	unpack_free(e);
+	return rc;
+}
+
+/* Returns the item with that id and the lowest index from `least` on. `author` may be NULL. */
+static const struct item *find_by_id(const struct event_set *s, const uint8_t id[EVENT_ID_SIZE],
+				     const char *author, uint64_t least)
+{
+	const struct item *first = NULL;
+	uint32_t key = hashtable_find(&s->by_key, hash_data(id, EVENT_ID_SIZE));
+	for (; key != HASHTABLE_END; key = hashtable_next(&s->by_key, key)) {
+		const struct item *item = item_of_key(s, key);
+		if (!memcmp(item->id, id, EVENT_ID_SIZE) && item->index >= least
+		    && (!author || !strcmp(item->author, author))
+		    && (!first || item->index < first->index))
+			first = item;
+	}
+	return first;
+}
+
+struct span event_set_find_unsent(const struct event_set *s, const uint8_t id[EVENT_ID_SIZE])
+{
+	const struct item *item = find_by_id(s, id, NULL, EVENT_SET_UNSENT);
+	return item ? bytes_of(s, item) : (struct span){ NULL, 0 };
+}
+
+static int add_recorded(struct event_set *s, const struct view *v, struct fault *f)
+{
+	for (const struct life_input *input = v->input; input < v->input + v->count; input++) {
+		const ProtobufCBinaryData *id = &input->event->id;
+		const struct item *known = id->len == EVENT_ID_SIZE
+						   ? find_by_id(s, id->data, input->author,
+								input->index)
+						   : NULL;
+		if ((!known || known->index != input->index) && add(s, input, f) < 0)
+			return -1;
+	}
+	return 0;
+}
+
+/* --- collecting --- */
+
+struct search {
+	struct event_set *set;
+	uint32_t limit;
+	struct buffer inputs;
+};
+
+/* tracd records an id only once, so a retry adds nothing to the history. */
+static bool is_included(const struct search *s, const struct item *item)
+{
+	return item->index < EVENT_SET_UNSENT
+	       || (item->index - EVENT_SET_UNSENT < s->limit
+		   && find_by_id(s->set, item->id, item->author, 0) == item);
+}
+
+static void follow_key(void *search, enum event_key type, const void *data, size_t size)
+{
+	struct search *s = search;
+	const struct hashtable *by_key = &s->set->by_key;
+	struct fault ignored; /* the bytes were an event when they were added */
+	uint32_t key = is_link(type) ? hashtable_find(by_key, hash_data(data, size))
+				     : HASHTABLE_END;
+	for (; key != HASHTABLE_END; key = hashtable_next(by_key, key)) {
+		struct item *item = item_of_key(s->set, key);
+		if (item->search == s->set->search
+		    || s->inputs.used == LOOKUP_EVENTS_MAX * sizeof(struct life_input))
+			continue;
+		item->search = s->set->search;
+		if (!is_included(s, item))
+			continue;
+		Trac__Event *e = event_open(bytes_of(s->set, item), &ignored);
+		const struct life_input input = { .event = e,
+						  .author = item->author,
+						  .index = item->index,
+						  .epoch = item->epoch,
+						  .valid = item->is_valid };
+		s->inputs.failed |= !e;
+		if (e)
+			write_bytes(&s->inputs, &input, sizeof input);
+		if (s->inputs.failed)
+			unpack_free(e);
+	}
+}
+
+static int collect(struct event_set *set, const char *identifier, uint32_t limit,
+		   struct device_history *out, struct fault *f)
+{
+	struct search s = { .set = set, .limit = limit };
+	char value[TEXT_MAX + 1];
+	buffer_init(&s.inputs, SET_BYTES_MAX);
+	set->search++;
+	ident_query(identifier, value);
+	follow_key(&s, KEY_VALUE, value, strlen(value));
+	for (size_t i = 0; i < s.inputs.used / sizeof *out->input; i++)
+		event_keys(((struct life_input *)s.inputs.data)[i].event, follow_key, &s);
+	*out = (struct device_history){ .input = (struct life_input *)s.inputs.data,
+					.count = (unsigned)(s.inputs.used / sizeof *out->input) };
+	return s.inputs.failed ? refuse_memory(f) : 0;
+}
+
+static int fold(struct device_history *h, struct fault *f)
+{
+	return devices_fold(h->input, h->count, &h->lives, &h->parts) < 0 ? refuse_memory(f) : 0;
+}
+
+int event_set_fold(struct event_set *s, const char *identifier, uint32_t limit,
+		   struct device_history *out, struct fault *f)
+{
+	return collect(s, identifier, limit, out, f) < 0 ? -1 : fold(out, f);
+}
+
+int device_history_cut(struct device_history *h, const struct life_input *first, struct fault *f)
+{
+	const struct life_input cut = *first;
+	unsigned kept = 0;
+	parts_clear(&h->parts);
+	lives_clear(&h->lives);
+	for (unsigned i = 0; i < h->count; i++) {
+		const struct life_input input = h->input[i];
+		const Trac__Event__BodyCase tag = input.event->body_case;
+		/* Corrections and links say what was true all along. */
+		if (tag != TRAC__EVENT__BODY_CORRECTED && tag != TRAC__EVENT__BODY_IDENTITY_LINKED
+		    && order_compare(&input, &cut) >= 0)
+			continue;
+		h->input[i] = h->input[kept];
+		h->input[kept++] = input;
+	}
+	while (h->count > kept)
+		unpack_free((Trac__Event *)h->input[--h->count].event);
+	return fold(h, f);
+}
+
+void device_history_clear(struct device_history *h)
+{
+	parts_clear(&h->parts);
+	lives_clear(&h->lives);
+	for (unsigned i = 0; i < h->count; i++)
+		unpack_free((Trac__Event *)h->input[i].event);
+	free(h->input);
+	*h = (struct device_history){ 0 };
+}
+
+/* --- looking up --- */
+
+/* The identifiers of one lookup. */
+struct lookup {
+	struct event_set *set;
+	struct client *client;
+	bool asks_hubs;
+	struct fields values;
+	int rc;
+	struct fault *fault;
+};
+
+static void add_value(void *lookup, const struct ident *id)
+{
+	struct lookup *l = lookup;
+	for (unsigned i = l->values.count;
+	     i-- > 0 && l->values.count - i < LOOKUP_IDENTIFIERS_MAX;) {
+		if (!strcmp(l->values.at[i].value, id->value))
+			return;
+	}
+	if (l->rc == 0 && l->values.count < LOOKUP_LIST_MAX)
+		l->rc = fields_add(&l->values, "", id->value, l->fault);
+}
+
+static int send_lookup(struct lookup *l)
+{
+	char *list[LOOKUP_LIST_MAX];
+	struct query q;
+	for (unsigned i = 0; i < l->values.count; i++)
+		list[i] = l->values.at[i].value;
+	int rc = query_ask_list_over(&q, l->client, list, l->values.count, l->asks_hubs, l->fault);
+	if (rc == 0)
+		rc = add_recorded(l->set, &q.view, l->fault);
+	query_clear(&q);
+	fields_clear(&l->values);
+	return rc;
+}
+
+int event_set_look_up(struct event_set *s, struct client *c, char *const *identifier,
+		      unsigned count, bool asks_hubs, struct fault *f)
+{
+	struct lookup l = { .set = s, .client = c, .asks_hubs = asks_hubs, .fault = f };
+	for (unsigned i = 0; l.rc == 0 && i < count; i++) {
+		struct device_history h;
+		l.rc = collect(s, identifier[i], EVENT_SET_ALL, &h, f);
+		if (l.rc == 0)
+			l.rc = fields_add(&l.values, "", identifier[i], f);
+		for (unsigned k = 0; k < h.count; k++) {
+			if (h.input[k].index >= EVENT_SET_UNSENT)
+				event_idents(h.input[k].event, add_value, &l);
+		}
+		device_history_clear(&h);
+		const bool is_full = l.values.count + LOOKUP_IDENTIFIERS_MAX > LOOKUP_LIST_MAX;
+		if (l.rc == 0 && (is_full || i + 1 == count))
+			l.rc = send_lookup(&l);
+	}
+	fields_clear(&l.values);
+	return l.rc;
+}

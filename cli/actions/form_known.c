@@ -1,0 +1,252 @@
+/* Reads the facts about a device from its history. */
+#include "cli/actions/form_known.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "cli/actions/form.h"
+#include "cli/device/known.h"
+#include "proto/device/fold.h"
+#include "proto/device/here.h"
+#include "proto/device/step.h"
+#include "proto/device/watch.h"
+#include "proto/wire/unpack.h"
+
+void form_known_clear(struct form_known *k)
+{
+	fields_clear(&k->ident);
+	fields_clear(&k->workshops);
+	if (k->life && !k->is_shared) {
+		query_clear(k->life);
+		free(k->life);
+	}
+	*k = (struct form_known){ 0 };
+}
+
+bool form_disk_same(const char *a, const char *b)
+{
+	return !strcmp(ident_of(TRAC__IDENTIFIER_KIND__MEDIUM_SERIAL, a, "").value,
+		       ident_of(TRAC__IDENTIFIER_KIND__MEDIUM_SERIAL, b, "").value);
+}
+
+struct form_disk *form_disk_named(struct form_known *k, const char *serial)
+{
+	for (unsigned i = 0; serial && i < k->disks && i < FORM_DISKS_MAX; i++) {
+		if (form_disk_same(k->disk[i].serial, serial))
+			return &k->disk[i];
+	}
+	return NULL;
+}
+
+int form_check_serial(struct form_known *k, const char *name, const char *value, struct fault *f)
+{
+	const char *own = k->is_new ? NULL : fields_value(&k->ident, name);
+	if ((own && !strcmp(own, value)) || form_disk_named(k, value))
+		return 0;
+	return fields_check_new_serial(name, value, f);
+}
+
+void form_disk_add(struct form_known *k, const struct form_disk *d)
+{
+	if (k->disks < FORM_DISKS_MAX)
+		k->disk[k->disks] = *d;
+	else
+		k->doubts |= d->doubts;
+	k->disks++;
+}
+
+unsigned form_disk_doubts(const struct form_known *k)
+{
+	unsigned doubts = k->doubts;
+	for (unsigned i = 0; i < k->disks && i < FORM_DISKS_MAX; i++)
+		doubts |= k->disk[i].doubts;
+	return doubts;
+}
+
+bool form_is_wipe(const struct kind *k)
+{
+	return k->tag == TRAC__EVENT__BODY_DATA_ERASED
+	       || k->tag == TRAC__EVENT__BODY_MEDIUM_DESTROYED;
+}
+
+bool form_is_of_disk(const struct kind *k)
+{
+	return form_is_wipe(k) || k->tag == TRAC__EVENT__BODY_MEDIUM_RECEIVED;
+}
+
+void form_learn_work(struct form_known *k, const Trac__Event *e)
+{
+	k->broken = defects_after(k->broken, e);
+	switch ((unsigned)e->body_case) {
+	case TRAC__EVENT__BODY_TESTED:
+		k->is_tested = true;
+		break;
+	case TRAC__EVENT__BODY_AUDITED:
+		k->decision = e->audited->decision;
+		break;
+	case TRAC__EVENT__BODY_UPGRADED:
+	case TRAC__EVENT__BODY_RETURNED:
+		k->is_tested = k->is_ready = false;
+		break;
+	case TRAC__EVENT__BODY_REFURBISHED_DECLARED:
+		k->is_ready = true;
+		break;
+	case TRAC__EVENT__BODY_RESERVED:
+		k->is_reserved = !e->reserved->cancelled;
+		break;
+	case TRAC__EVENT__BODY_MADE_AVAILABLE:
+		k->is_reserved = false;
+		k->mode = e->made_available->mode;
+		k->recipient_type = e->made_available->recipient_type;
+		break;
+	case TRAC__EVENT__BODY_TRANSFER_SENT:
+		k->is_reserved = false;
+		break;
+	case TRAC__EVENT__BODY_REPAIRED:
+		if (e->repaired->result == TRAC__OUTCOME__SUCCESS)
+			k->is_tested = k->is_ready = false;
+		break;
+	default:
+		break;
+	}
+}
+
+static void find_disks(const struct parts *p, int device, struct form_known *known)
+{
+	for (unsigned i = 0; i < p->count; i++) {
+		const struct part_life *part = &p->part[i];
+		if (!part->stay_count)
+			continue;
+		const struct stay *last = &part->stay[part->stay_count - 1];
+		if (last->device != device || last->to
+		    || part->ident.kind == TRAC__IDENTIFIER_KIND__PART_SERIAL)
+			continue;
+		const struct life_line *by = last->by;
+		struct form_disk d = { .type = part->medium_type,
+				       .data = last->data,
+				       .capacity_bytes = part->capacity_bytes,
+				       .doubts = by ? by->doubts : 0 };
+		snprintf(d.serial, sizeof d.serial, "%s", part->said);
+		snprintf(d.model, sizeof d.model, "%s", part->model ? part->model : "");
+		form_disk_add(known, &d);
+	}
+	for (unsigned i = 0; i < p->unnamed_count; i++) {
+		const struct unnamed *u = &p->unnamed[i];
+		if ((int)u->device != device || !data_is_left(u->data))
+			continue;
+		known->unnamed_left = true;
+		known->unnamed = u->type;
+	}
+}
+
+static void learn_announcement(struct form_known *k, const Trac__Event *e)
+{
+	const Trac__DonationAnnounced *by = e->donation_announced;
+	snprintf(k->donor, sizeof k->donor, "%s", by->donor ? by->donor : "");
+	k->donor_type = by->donor_type;
+	snprintf(k->lot, sizeof k->lot, "%s", e->lot ? e->lot : "");
+}
+
+void form_known_read(struct form_known *k, const struct life *l, const struct parts *parts,
+		     int device)
+{
+	unsigned doubts = 0;
+	bool refused;
+	k->type = l->type;
+	k->state = l->state;
+	k->data = l->data;
+	k->in_repair = l->in_repair;
+	snprintf(k->holder, sizeof k->holder, "%s", life_is_here(l) ? l->holder : "");
+	snprintf(k->sender, sizeof k->sender, "%s", l->state == STATE_IN_TRANSFER ? l->holder : "");
+	k->has_arrived = *k->holder && life_arrival(l, k->holder);
+	for (const struct life_line *line = l->line; line < l->line + l->line_count; line++) {
+		const Trac__Event *e = line->input->event;
+		if (!line_counts(line))
+			continue;
+		k->last_tag = e->body_case;
+		if (line->cycle + 1 == l->cycle_count)
+			form_learn_work(k, e);
+		if (l->data == DATA_DOUBTED && e->body_case == TRAC__EVENT__BODY_DATA_ERASED)
+			doubts = line->doubts;
+		if (l->state == STATE_ANNOUNCED
+		    && e->body_case == TRAC__EVENT__BODY_DONATION_ANNOUNCED)
+			learn_announcement(k, e);
+	}
+	k->locks = life_locks(l, l->cycle_count);
+	k->is_ready &= !k->locks;
+	for (unsigned i = 0; i < l->ident_count; i++)
+		k->is_tagged |= l->ident[i].kind == TRAC__IDENTIFIER_KIND__ASSET_TAG;
+	find_disks(parts, device, k);
+	if (!k->disks)
+		k->doubts = doubts;
+	const struct life_line *shipment = life_limbo(l, &refused);
+	if (shipment && shipment->input->event->id.len == EVENT_ID_SIZE)
+		hex_write(k->shipment, shipment->input->event->id.data, EVENT_ID_SIZE);
+}
+
+/* Returns the event as it will be recorded, or NULL if it is invalid. */
+static Trac__Event *open_unsent(const struct fields *event, const char *commune, int64_t now_ms)
+{
+	struct defaults d = { .commune = commune, .now_ms = now_ms };
+	struct fault ignored;
+	struct buffer b;
+	Trac__Event *e = NULL;
+	buffer_init(&b, ENTRY_SIZE_MAX + 1024);
+	if (fields_event(event, &d, &b, d.id, &ignored) == 0)
+		e = event_open((struct span){ b.data, b.used }, &ignored);
+	buffer_clear(&b);
+	return e;
+}
+
+static const struct kind *find_lacking(const struct verdict *v)
+{
+	if (v->truth == TRUE_)
+		return NULL;
+	for (unsigned i = 0; i < KIND_COUNT; i++) {
+		if (v->lacks & VERDICT_LACKS(kind_at(i)->tag))
+			return kind_at(i);
+	}
+	/* No event helps, so the device is stocked without being called refurbished. */
+	return kind_by_tag(TRAC__EVENT__BODY_STOCKED);
+}
+
+const struct kind *form_lacks(const struct form *form, const struct unsent_events *unsent,
+			      char why[VERDICT_REASON_MAX])
+{
+	const struct view *view = form->known.life ? &form->known.life->view : NULL;
+	const unsigned recorded = view ? view->count : 0, added = unsent ? unsent->count : 0;
+	struct life_input *input = calloc(recorded + added + 1, sizeof *input);
+	struct lives lives = { 0 };
+	struct parts parts = { 0 };
+	struct verdict all[RULE_COUNT];
+	const struct kind *first = NULL;
+	unsigned count = recorded;
+	if (!input)
+		return NULL;
+	if (view)
+		memcpy(input, view->input, recorded * sizeof *input);
+	for (unsigned i = 0; i < added; i++) {
+		Trac__Event *e = open_unsent(&unsent->event[i], form->commune, unsent->now_ms);
+		if (e)
+			input[count++] = (struct life_input){ .event = e,
+							      .author = form->member,
+							      .valid = true,
+							      .index = UINT64_MAX - added + i };
+	}
+	const int rc = devices_fold(input, count, &lives, &parts);
+	const struct life *l = rc == 0 ? life_meant(&lives, form->typed) : NULL;
+	if (l && l->cycle_count) {
+		verdicts_judge(&lives, &parts, (unsigned)(l - lives.life), l->cycle_count - 1, all);
+		const struct verdict *v = &all[RULE_REFURBISHED];
+		snprintf(why, VERDICT_REASON_MAX, "%.*s", form->french ? v->size_fr : v->size,
+			 form->french ? v->reason_fr : v->reason);
+		first = find_lacking(v);
+	}
+	parts_clear(&parts);
+	lives_clear(&lives);
+	for (unsigned i = recorded; i < count; i++)
+		unpack_free((Trac__Event *)input[i].event);
+	free(input);
+	return first;
+}

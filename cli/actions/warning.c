@@ -1,0 +1,105 @@
+/* Decides which warnings an event gets. */
+#include "cli/actions/warning.h"
+
+#include <string.h>
+
+#include "cli/actions/act_kind.h"
+#include "cli/output/text.h"
+#include "proto/device/fold.h"
+
+const char *warning_code(enum warning w)
+{
+	static const char *const code[WARNING_COUNT] = {
+		[WARNING_ALREADY_GONE] = "already_gone",
+		[WARNING_HELD_ELSEWHERE] = "held_elsewhere",
+		[WARNING_NEVER_RECEIVED] = "never_received",
+		[WARNING_NOT_ERASED] = "not_erased",
+		[WARNING_LOCKED] = "locked",
+		[WARNING_NOT_CHECKED] = "not_checked",
+	};
+	return code[w];
+}
+
+bool warnings_concern(const struct kind *k)
+{
+	return k
+	       && (kind_movement(k) == MOVEMENT_DEPARTURE
+		   || k->tag == TRAC__EVENT__BODY_REFURBISHED_DECLARED);
+}
+
+/* A lent device can be lost, and the remains of a dismantled or refused one are recycled. */
+static bool may_follow_departure(const struct form_known *device, const struct kind *k,
+				 const Trac__MadeAvailable *hand_over)
+{
+	if (k->tag == TRAC__EVENT__BODY_WEEE_HANDED_OVER && device->state == STATE_REFUSED)
+		return *device->holder;
+	if (k->tag == TRAC__EVENT__BODY_MADE_AVAILABLE) {
+		const Trac__MadeAvailable last = { .mode = device->mode,
+						   .recipient_type = device->recipient_type };
+		return device->state == STATE_DISTRIBUTED && hand_over_continues(&last, hand_over);
+	}
+	return state_step(k)->from >> device->state & 1;
+}
+
+static const char *find_data_risk(const struct form_known *device)
+{
+	if (act_holds_user_files(device))
+		return N_("the device contains its user's files: wipe it first");
+	if (device->data == DATA_FAILED)
+		return N_("wipe failed: data remain on the device");
+	if (device->data == DATA_DOUBTED || (!act_holds_data(device) && form_disk_doubts(device)))
+		return N_("the device's wipe is in doubt, so data may remain");
+	return act_holds_data(device) ? N_("never wiped") : NULL;
+}
+
+struct warnings warnings_find(const struct form_known *device, const char *member,
+			      const struct kind *k, const Trac__MadeAvailable *hand_over)
+{
+	struct warnings w = { 0 };
+	if (!warnings_concern(k))
+		return w;
+	const bool is_incoming = *device->sender && strcmp(device->sender, member) != 0;
+	if (state_has_left(device->state) && !is_incoming) {
+		if (!may_follow_departure(device, k, hand_over))
+			w.text[WARNING_ALREADY_GONE] = N_("has already left");
+		return w;
+	}
+	if (*device->holder && strcmp(device->holder, member) != 0)
+		w.text[WARNING_HELD_ELSEWHERE] = N_("held by another workshop");
+	else if (!device->has_arrived)
+		w.text[WARNING_NEVER_RECEIVED] = N_("not received yet");
+	const bool is_for_use = k->tag == TRAC__EVENT__BODY_REFURBISHED_DECLARED
+				|| (k->tag == TRAC__EVENT__BODY_MADE_AVAILABLE
+				    && !hand_over->to_owner);
+	/* A shipment is not a risk: workshops send devices to others for wiping. */
+	if (is_for_use || k->tag == TRAC__EVENT__BODY_WEEE_HANDED_OVER
+	    || k->tag == TRAC__EVENT__BODY_DISMANTLED)
+		w.text[WARNING_NOT_ERASED] = find_data_risk(device);
+	if (is_for_use && device->locks)
+		w.text[WARNING_LOCKED] = N_("locked: the donor must unlock the device");
+	return w;
+}
+
+enum warning warnings_first(const struct warnings *w)
+{
+	enum warning first = 0;
+	while (first < WARNING_COUNT && !w->text[first])
+		first++;
+	return first;
+}
+
+void warnings_describe(const struct warnings *w, struct buffer *out)
+{
+	for (enum warning i = warnings_first(w), first = i; i < WARNING_COUNT; i++) {
+		if (w->text[i])
+			write_format(out, "%s%s", i == first ? "" : _("; "), _(w->text[i]));
+	}
+}
+
+void warnings_write_codes(const struct warnings *w, struct buffer *out)
+{
+	for (enum warning i = warnings_first(w), first = i; i < WARNING_COUNT; i++) {
+		if (w->text[i])
+			write_format(out, "%s%s", i == first ? "" : ",", warning_code(i));
+	}
+}

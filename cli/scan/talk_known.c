@@ -1,0 +1,342 @@
+/* What pending events say of a device, as far as the next step depends on it; and that step. */
+#include "cli/scan/talk_known.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "cli/actions/act_kind.h"
+#include "cli/actions/warning.h"
+#include "cli/scan/talk_event.h"
+#include "cli/scan/talk_say.h"
+#include "proto/device/doubt.h"
+#include "proto/device/fold.h"
+#include "proto/device/step.h"
+#include "proto/wire/unpack.h"
+
+/* --- what pending events say of it --- */
+
+/* A disk that is named for the first time may be the one that was wiped without its name. */
+static void learn_disk(struct form_known *k, const Trac__Medium *m)
+{
+	const bool is_wiped = k->data == DATA_ERASED && !k->disks;
+	struct form_disk d = { .type = m->type, .capacity_bytes = m->capacity_bytes };
+	if (!m->serial || form_disk_named(k, m->serial))
+		return;
+	snprintf(d.serial, sizeof d.serial, "%s", m->serial);
+	snprintf(d.model, sizeof d.model, "%s", m->model ? m->model : "");
+	d.data = is_wiped ? DATA_ERASED : DATA_TO_ERASE;
+	k->data = d.data;
+	form_disk_add(k, &d);
+}
+
+/* One disk of several leaves the others as they were; so does the wipe of another one that failed
+ * and has no name. */
+static void learn_data(struct form_known *k, const Trac__Medium *m, enum data_state data,
+		       unsigned doubts)
+{
+	const Trac__MediumType type = m ? m->type : TRAC__MEDIUM_TYPE__MEDIUM_UNSPECIFIED;
+	const char *serial = m ? m->serial : NULL;
+	struct form_disk named = { .type = type, .data = DATA_TO_ERASE };
+	if (serial && !form_disk_named(k, serial)) {
+		snprintf(named.serial, sizeof named.serial, "%s", serial);
+		form_disk_add(k, &named);
+	}
+	struct form_disk *d = serial ? form_disk_named(k, serial) : k->disks == 1 ? k->disk : NULL;
+	bool is_left = k->disks > FORM_DISKS_MAX || (k->disks && !d);
+	if (d) {
+		d->data = data;
+		d->doubts = doubts;
+	} else if (!k->disks) {
+		k->doubts = doubts;
+		k->unnamed_left = data == DATA_FAILED || (k->unnamed_left && type != k->unnamed);
+		k->unnamed = data == DATA_FAILED ? type : k->unnamed;
+	}
+	for (unsigned i = 0; i < k->disks && i < FORM_DISKS_MAX; i++)
+		is_left |= k->disk[i].data != DATA_ERASED && k->disk[i].data != DATA_DESTROYED;
+	if (data == DATA_FAILED || (!is_left && !k->unnamed_left))
+		k->data = data;
+}
+
+void talk_learn(struct talk *s, const struct fields *pending)
+{
+	struct form_known *k = &s->form.known;
+	struct fault ignored;
+	const char *type = fields_value(pending, "device_type");
+	Trac__Event *e = form_event_open(pending, NULL, NULL, &ignored);
+	const struct kind *kind = kind_by_name(fields_value(pending, "kind"));
+	const struct step *step = state_step(kind);
+	k->last_tag = kind->tag;
+	if (type)
+		k->type = (Trac__DeviceType)word_value(&trac__device_type__descriptor, type);
+	if (!e)
+		return;
+	const bool arrives = e->body_case == TRAC__EVENT__BODY_RECEIVED;
+	/* from another workshop: it goes on here as it was */
+	const bool passed_on = e->body_case == TRAC__EVENT__BODY_TRANSFER_RECEIVED
+			       || (arrives && k->state > STATE_RECEIVED
+				   && e->received->origin == TRAC__ORIGIN__NETWORK);
+	if (step->custody == CUSTODY_TAKE) {
+		snprintf(k->holder, sizeof k->holder, "%s", s->form.member);
+		k->shipment[0] = '\0';
+		k->has_arrived = true;
+	}
+	snprintf(k->sender, sizeof k->sender, "%s", step->next == STATE_IN_TRANSFER ? s->form.member
+		 : "");
+	if (e->body_case == TRAC__EVENT__BODY_RETURNED) {
+		k->in_repair = e->returned->reason == TRAC__RETURN_REASON__AFTER_SALES;
+		if (k->in_repair && k->data == DATA_ERASED)
+			k->data = DATA_TO_ERASE;
+	}
+	k->in_repair &= e->body_case != TRAC__EVENT__BODY_MADE_AVAILABLE;
+	if (!passed_on && arrives) {
+		k->broken = 0;                     /* another life begins */
+		k->decision = 0;
+		k->is_tested = k->is_ready = false;
+	}
+	if (!passed_on && step->next != STATE_UNKNOWN && !(step->keep >> k->state & 1))
+		k->state = step->next;
+	form_learn_work(k, e);
+	if (e->body_case == TRAC__EVENT__BODY_IDENTIFIED && e->identified->n_medium)
+		learn_disk(k, e->identified->medium[0]);
+	if (e->body_case == TRAC__EVENT__BODY_DATA_ERASED)
+		learn_data(k, e->data_erased->medium, erasure_succeeded(e->data_erased)
+			   ? DATA_ERASED : DATA_FAILED, erasure_own_doubts(e, 0, 0));
+	if (e->body_case == TRAC__EVENT__BODY_MEDIUM_DESTROYED)
+		learn_data(k, e->medium_destroyed->medium, e->medium_destroyed->result
+			   == TRAC__OUTCOME__SUCCESS ? DATA_DESTROYED : DATA_FAILED, 0);
+	unpack_free(e);
+}
+
+/* --- the order of work --- */
+
+const struct kind *talk_kind_after(enum life_state state, unsigned last_tag)
+{
+	/* from the van to the customer */
+	static const char *const after_event[][2] = {
+		{ "received", "identified" }, { "transfer_received", "identified" },
+		{ "identified", "audited" }, { "returned", "audited" },
+		{ "audited", "data_erased" }, { "data_erased", "tested" },
+		{ "repaired", "tested" }, { "upgraded", "tested" }, { "os_installed", "tested" },
+		{ "tested", "refurbished_declared" }, { "refurbished_declared", "stocked" },
+		{ "stocked", "made_available" }, { "reserved", "made_available" },
+	};
+	static const char *const next[] = {
+		[STATE_UNKNOWN] = "received", [STATE_ANNOUNCED] = "received",
+		[STATE_COLLECTED] = "received", [STATE_RECEIVED] = "identified",
+		[STATE_IDENTIFIED] = "audited", [STATE_AUDITED] = "data_erased",
+		[STATE_IN_WORK] = "tested", [STATE_REFURBISHED] = "stocked",
+		[STATE_STOCKED] = "made_available", [STATE_RESERVED] = "made_available",
+		[STATE_IN_TRANSFER] = "transfer_received", [STATE_DISTRIBUTED] = "returned",
+		[STATE_RETURNED] = "audited", [STATE_REFUSED] = "weee_handed_over",
+		[STATE_DISMANTLED] = "weee_handed_over", [STATE_WEEE] = "received",
+		[STATE_LOST] = "received",
+	};
+	for (unsigned i = 0; i < sizeof after_event / sizeof *after_event; i++) {
+		if (kind_by_name(after_event[i][0])->tag == last_tag)
+			return kind_by_name(after_event[i][1]);
+	}
+	return kind_by_name(next[state]);
+}
+
+/* What came last, as part of the name of a remembered answer: "after.received". What follows for
+ * a broken device is not what follows for others. */
+static void after_name(const struct form_known *k, char out[128])
+{
+	const struct kind *last = k->last_tag ? kind_by_tag(k->last_tag) : NULL;
+	snprintf(out, 128, "after.%s%s", last ? last->name : "nothing", k->broken ? ".broken" : "");
+}
+
+/* What came of one device is not proposed for the next when it is the end of it, or only its way
+ * here. */
+void talk_kind_remember(struct talk *s)
+{
+	char name[128];
+	if (form_is_elsewhere(&s->form) || state_is_final(state_step(s->form.kind)->next))
+		return;
+	after_name(&s->form.known, name);
+	talk_remember(s, name, s->form.kind->name);
+}
+
+/* --- what speaks against it --- */
+
+/* What is new here has no type yet: what waits says more of it. */
+static bool may_have_data(const struct form_known *k)
+{
+	return data_is_left(k->data) || ((k->type || k->candidates) && act_holds_data(k));
+}
+
+/* What has to come before it by the life of the device; the kind itself if nothing has to. */
+static unsigned needed_first(const struct form_known *k, unsigned tag)
+{
+	const bool declares = tag == TRAC__EVENT__BODY_REFURBISHED_DECLARED;
+	const bool is_for_use = declares || tag == TRAC__EVENT__BODY_MADE_AVAILABLE;
+	const bool tests = tag == TRAC__EVENT__BODY_TESTED, is_left = data_is_left(k->data);
+	const unsigned end = k->decision == TRAC__AUDIT_DECISION__PARTS
+		? TRAC__EVENT__BODY_DISMANTLED : k->decision == TRAC__AUDIT_DECISION__WEEE
+		? TRAC__EVENT__BODY_WEEE_HANDED_OVER : 0;
+	if (tests && k->last_tag == TRAC__EVENT__BODY_DATA_ERASED && is_left)
+		return TRAC__EVENT__BODY_DATA_ERASED;      /* it failed, or there is another disk */
+	if ((is_for_use || tests) && end)
+		return is_left ? TRAC__EVENT__BODY_DATA_ERASED : end;
+	if ((is_for_use || tests) && k->broken)
+		return TRAC__EVENT__BODY_REPAIRED;
+	if (is_for_use && (may_have_data(k) || form_disk_doubts(k)))
+		return TRAC__EVENT__BODY_DATA_ERASED;
+	if (is_for_use && k->locks)
+		return TRAC__EVENT__BODY_UNLOCKED;
+	return declares && !k->is_tested ? TRAC__EVENT__BODY_TESTED : tag;
+}
+
+/* A device that was sent here goes on where it was, but it has a new shelf. */
+static const struct kind *next_by_life(const struct form_known *k)
+{
+	const bool came = k->last_tag == TRAC__EVENT__BODY_RECEIVED
+			  || k->last_tag == TRAC__EVENT__BODY_TRANSFER_RECEIVED;
+	if (!came || k->state <= STATE_RECEIVED || k->state >= STATE_IN_TRANSFER)
+		return talk_kind_after(k->state, k->last_tag);
+	return talk_kind_after(k->state >= STATE_REFURBISHED ? STATE_REFURBISHED : k->state, 0);
+}
+
+static const struct kind *find_lacking(const struct talk *s, char why[VERDICT_REASON_MAX])
+{
+	const struct unsent_events pending = { s->pending, s->pending_count, s->now_ms };
+	return form_lacks(&s->form, &pending, why);
+}
+
+const struct kind *talk_kind_next(const struct talk *s)
+{
+	const struct form_known *k = &s->form.known;
+	const bool is_wiped = k->data == DATA_ERASED || k->data == DATA_DESTROYED
+			      || k->data == DATA_NO_MEDIUM;
+	char name[128], ignored[VERDICT_REASON_MAX];
+	if (form_is_elsewhere(&s->form))
+		return kind_by_tag(TRAC__EVENT__BODY_TRANSFER_RECEIVED);
+	/* a device in after-sales is repaired and tested, and goes back with its files */
+	if (s->is_typed && act_holds_user_files(k))
+		return kind_by_name(k->broken ? "repaired" : k->is_tested ? "made_available"
+				    : k->last_tag == TRAC__EVENT__BODY_RETURNED ? "repaired" : "tested");
+	after_name(k, name);
+	const char *then = talk_recall(s, name);
+	const struct kind *next = then ? kind_by_name(then) : next_by_life(k);
+	/* a disk is not wiped twice */
+	if (next->tag == TRAC__EVENT__BODY_DATA_ERASED && is_wiped)
+		next = talk_kind_after(k->state, next->tag);
+	if (next->tag == TRAC__EVENT__BODY_TESTED && k->is_tested
+	    && k->last_tag == TRAC__EVENT__BODY_DATA_ERASED)
+		next = talk_kind_after(k->state, next->tag);       /* nor tested twice for that */
+	next = kind_by_tag(needed_first(k, next->tag));
+	if (s->is_typed && form_lacks_type(&s->form, next))
+		return kind_by_tag(TRAC__EVENT__BODY_IDENTIFIED);
+	if (!s->is_typed || next->tag != TRAC__EVENT__BODY_REFURBISHED_DECLARED)
+		return next;
+	const struct kind *first = find_lacking(s, ignored);
+	return first ? first : next;
+}
+
+/* Two people may enter the same arrival. */
+static bool is_received_twice(const struct talk *s)
+{
+	const struct form_known *k = &s->form.known;
+	return s->is_typed && s->form.kind->tag == TRAC__EVENT__BODY_RECEIVED && k->has_arrived
+	       && k->state >= STATE_RECEIVED && k->state < STATE_IN_TRANSFER
+	       && !strcmp(k->holder, s->form.member);
+}
+
+/* Prints the warnings of the chosen kind, and returns the kind that removes the first one. */
+static const struct kind *say_warnings(const struct talk *s, struct buffer *out)
+{
+	/* The mode is asked later, so the one with the most warnings is assumed. */
+	const Trac__MadeAvailable loan = { .mode = TRAC__MODE__LOAN };
+	const struct warnings w =
+		warnings_find(&s->form.known, s->form.member, s->form.kind, &loan);
+	for (enum warning i = 0; i < WARNING_COUNT; i++) {
+		if (w.text[i])
+			write_format(out, _("CAREFUL: %s.\n"), _(w.text[i]));
+	}
+	switch (warnings_first(&w)) {
+	case WARNING_ALREADY_GONE:
+		return next_by_life(&s->form.known);
+	case WARNING_HELD_ELSEWHERE:
+	case WARNING_NEVER_RECEIVED:
+		return kind_by_name(*s->form.known.shipment ? "transfer_received" : "received");
+	case WARNING_NOT_ERASED:
+		return kind_by_tag(TRAC__EVENT__BODY_DATA_ERASED);
+	case WARNING_LOCKED:
+		return kind_by_tag(TRAC__EVENT__BODY_UNLOCKED);
+	case WARNING_NOT_CHECKED:
+	case WARNING_COUNT:
+		break;
+	}
+	return NULL;
+}
+
+/* Says what speaks against the chosen kind. Returns the kind to record first, or NULL if the choice
+ * needs no confirmation. A pipe is stopped only where released versions stopped it. */
+static const struct kind *find_first(const struct talk *s, struct buffer *out)
+{
+	const struct form_known *k = &s->form.known;
+	const unsigned tag = s->form.kind->tag;
+	const bool declares = tag == TRAC__EVENT__BODY_REFURBISHED_DECLARED;
+	const bool is_for_use = declares || tag == TRAC__EVENT__BODY_MADE_AVAILABLE;
+	const bool is_shipment = tag == TRAC__EVENT__BODY_TRANSFER_SENT;
+	char why[VERDICT_REASON_MAX] = "";
+	if (is_received_twice(s)) {
+		form_say_line(out, _("CAREFUL: this device has already been received, and has not "
+				     "left since."));
+		return next_by_life(k);
+	}
+	const struct kind *first = say_warnings(s, out);
+	if (is_shipment && may_have_data(k))
+		write_format(out, _("CAREFUL: %s.\n"), _("the device would leave with its data "
+							 "still on it"));
+	if (is_for_use)
+		form_say_broken(&s->form, out);
+	if (first && s->is_typed)
+		return first;
+	first = declares && s->is_typed ? find_lacking(s, why) : NULL;
+	if (*why && !first)
+		return NULL;
+	if (data_is_left(k->data)
+	    && (is_for_use || is_shipment || tag == TRAC__EVENT__BODY_WEEE_HANDED_OVER))
+		return kind_by_tag(TRAC__EVENT__BODY_DATA_ERASED);
+	if (!declares)
+		return NULL;
+	if (!k->is_tested)
+		form_say_line(out, _("CAREFUL: no test is recorded since the device's arrival or "
+				     "its last repair."));
+	if (k->broken || (s->is_typed && !k->is_tested))
+		return kind_by_name(k->broken ? "repaired" : "tested");
+	if (first)
+		write_format(out, _("CAREFUL: %s.\n"), why);
+	return first;
+}
+
+bool talk_asks_hand_back(const struct talk *s)
+{
+	return s->is_typed && s->form.known.in_repair
+	       && s->form.kind->tag == TRAC__EVENT__BODY_MADE_AVAILABLE;
+}
+
+bool talk_kind_warn(struct talk *s, struct buffer *out)
+{
+	const bool is_open = talk_asks_hand_back(s) && !fields_value(&s->form.event, "to_owner");
+	if (s->warned == s->form.kind->tag || is_open)
+		return false;
+	const struct kind *first = find_first(s, out);
+	if (!first)
+		return false;
+	write_format(out, "%s\n", s->form.kind->tag == TRAC__EVENT__BODY_REFURBISHED_DECLARED
+		     ? _("The device does not meet all the conditions for being called refurbished "
+			 "(decree 2022-190). If the missing steps were done but not recorded, "
+			 "repeat your choice to override this warning.")
+		     : is_received_twice(s) || state_has_left(s->form.known.state)
+		     ? _("If this event is not a duplicate, select the same type of event again to "
+			 "record it anyway.")
+		     : _("If the device is leaving the workshop despite this warning, repeat your "
+			 "choice to confirm."));
+	s->warned = s->form.kind->tag;
+	s->form.kind = first;
+	s->want = WANT_KIND;
+	return true;
+}
