@@ -25,6 +25,7 @@ end_to_end=(
 	t21-backup.sh       # backup
 	web/lists.sh        # app
 	api/routes.sh       # API
+	record/parity.sh    # all ways to record
 )
 
 # What a node decides, sends and records is tested with tracd under the sanitizers, whose runtime

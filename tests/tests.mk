@@ -159,6 +159,7 @@ sim-long: all $(SIM) $(BUILD)/unit/test_bundle_lives
 	ulimit -t 200; $(BUILD)/sim/test_spare --count 10000
 	ulimit -t 60; $(BUILD)/sim/test_swarm --nodes 40 --seed 7 --minutes 60
 	tests/world/world.py $(BUILD)/bin --seeds 0:1000
+	tests/world/parity.py $(BUILD)/bin --seeds 0:1000
 
 .PHONY: sim-long
 
