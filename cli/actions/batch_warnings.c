@@ -125,7 +125,7 @@ int batch_find_warnings(struct batch *b, struct fault *f)
 	for (unsigned i = 0; i < b->count; i++) {
 		Trac__Event *e = b->warning[i].is_due ? event_open(batch_event(b, i), f) : NULL;
 		subject[count] = (struct subject){ i, e, find_device(e) };
-		if (subject[count].device)
+		if (e && subject[count].device)
 			count++;
 		else
 			unpack_free(e);

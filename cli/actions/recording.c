@@ -129,9 +129,10 @@ json_t *recording_result(const struct recording *r)
 {
 	const struct batch *b = &r->batch;
 	json_t *result = json_pack("{s:I, s:I, s:O, s:O, s:O}", "recorded", (json_int_t)b->recorded,
-				   "repeated", (json_int_t)(b->known_before + b->repeated),
-				   "events", r->events, "beneficiaries", r->beneficiaries,
-				   "warnings", b->warnings);
+				   "repeated",
+				   (json_int_t)b->known_before + (json_int_t)b->repeated, "events",
+				   r->events, "beneficiaries", r->beneficiaries, "warnings",
+				   b->warnings);
 	if (b->is_dry_run)
 		json_object_set_new(result, "would_record",
 				    json_integer((json_int_t)b->would_record));

@@ -160,8 +160,9 @@ static struct held complete_way(struct list *w, const struct held *h)
 
 static unsigned step_of(const struct held *h)
 {
-	return step_awaited(h->state, h->data, (Trac__DeviceType)h->type, h->in_repair,
-			    h->is_locked, h->is_broken);
+	const Trac__DeviceType type = h->type == HELD_DISK ? TRAC__DEVICE_TYPE__DEVICE_OTHER
+							   : (Trac__DeviceType)h->type;
+	return step_awaited(h->state, h->data, type, h->in_repair, h->is_locked, h->is_broken);
 }
 
 /* Bits by DeviceView. */
