@@ -140,10 +140,9 @@ static int read_cells(struct proof_choice *p, struct csv *rows, const char *home
 static char separator_of(FILE *in)
 {
 	int c;
-	while ((c = getc(in)) != EOF && c != '\n') {
-		if (c == ';' || c == ',' || c == '\t')
-			break;
-	}
+	do
+		c = getc(in);
+	while (c != EOF && c != ';' && c != ',' && c != '\t');
 	rewind(in);
 	return c == ',' || c == '\t' ? (char)c : ';';
 }

@@ -44,7 +44,7 @@ wait_for 30 "the events are signed" field_is alpha published_size "$(field alpha
 say "no device is dropped, and none counts twice"
 ONE_FAILED='.devices == 2 and .arrived == 2 and .erased == 1 and (.erasure_failed | length) == 1'
 assert_json "$ONE_FAILED" list FVHXKQWLTM 5CG2001AAA
-assert_json "$ONE_FAILED" list Inventaire "5CG2001AAA,EliteBook 840,5CG2004AAA"
+assert_json "$ONE_FAILED" list Muret "5CG2001AAA,EliteBook 840,5CG2004AAA"
 assert_json "$ONE_FAILED and .never_arrived == []" list 5CG2001AAA 5CG2003AAA
 assert_json "$ONE_FAILED" certify --lot L-9
 assert_json '.erased == 0 and (.left_with_data + .left_unknown | length) == 1' list 5CG2005AAA
