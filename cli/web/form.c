@@ -166,7 +166,7 @@ void form_take_disk(const struct form *s, struct fields *answers)
 	const char *answer = fields_value(answers, "medium.serial"), *other = fields_value(answers, "other");
 	char serial[FORM_LINE_MAX + 1];
 	struct fault ignored;                  /* then it is missing, which the form says */
-	if (!answer || !has_several(s))
+	if (!answer || s->known.disks < 2)
 		return;
 	snprintf(serial, sizeof serial, "%s", strcmp(answer, OTHER) ? answer : other ? other : "");
 	const struct form_disk *d = form_disk_named((struct form_known *)&s->known, serial);

@@ -179,7 +179,7 @@ static void write_task(struct visit *v, const struct device_page *p, const struc
 		write_same(v, p->form);
 	else if (k && !strcmp(k->name, "replaced"))
 		device_write_replace(v, p);
-	else if (k)
+	else if (k && p->form->kind)
 		write_form(v, p, k, answers);
 	else
 		device_write_next(v, p);

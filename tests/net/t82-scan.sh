@@ -267,7 +267,9 @@ said 'next step: tested'
 typed 5CG8300AAG data_erased '' purge "${wiped[@]:1}" 5CG8300AAG made_available '<' \
 	'' 5CG8300AAG made_available '<' \
 	5CG8300AAG refurbished_declared refurbished_declared '' '' quit
-[ "$(grep -c 'the wipe of the device.s disk is in doubt: ' "$WORK/out")" = 7 ] || fail "$(cat "$WORK/out")"
+[ "$(grep -c 'the wipe of the device.s disk is in doubt: ' "$WORK/out")" = 4 ] ||
+	fail "$(cat "$WORK/out")"
+said "the device's wipe is in doubt, so data may remain"
 said 'despite this warning, repeat your choice'
 said 'next step: data erased'
 said 'Record: 5CG8300AAG, declared refurbished'
@@ -385,7 +387,7 @@ trac alpha show 5CG8300AEC >"$WORK/out"
 said 'not yet (its donor is not recorded)'
 typed 5CG8300AEC refurbished_declared received donor school '' '' \
 	5CG8300AEC refurbished_declared '' '' quit
-said 'CAREFUL: its donor is not recorded.'
+said 'CAREFUL: not received yet.'
 said 'Record: 5CG8300AEC, declared refurbished'
 trac alpha show 5CG8300AEC >"$WORK/out"
 said 'May be called "refurbished": yes'
@@ -433,8 +435,8 @@ trac alpha stock --json >"$WORK/out"
 said '"disk": "WX12A3456704"'
 
 say "a scan chooses what was a mistake"
-typed 5CG8300ABA HP stocked shop 5CG8300ABB HP stocked shop 5CG8300ABB lost loss 5CG8300ABC HP \
-	stocked shop quit
+typed 5CG8300ABA HP stocked shop 5CG8300ABB HP stocked shop 5CG8300ABB lost lost loss \
+	5CG8300ABC HP stocked shop quit
 typed annuler 5CG8300ABA yes annuler 12 portable PF0S7799 5CG8300ABB 1 yes quit
 said 'Was this a mistake?'
 said 'Undone: .*5CG8300ABA.*, put in stock'

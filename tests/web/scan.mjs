@@ -172,7 +172,7 @@ check((await sentence()).includes("Quel disque"), "it is not asked which disk wa
 await at("label").getByText("WD-WCC6Y4").click()
 await p.look("scan-disks")
 await press("Enregistrer")
-await recorded("effacé")
+await recorded(`${PC}, effacé`)
 check(life(PC).data === "to_erase", "both disks count as wiped")
 
 // --- what leaves with its data is said before ---
@@ -181,6 +181,11 @@ await page.getByText("Autres actions").click()
 await open("Donner…")
 await p.sees("jamais effacé")
 await p.look("scan-doubtful")
+await choose("ménage modeste")
+check((await sentence()).includes("malgré l'avertissement"), "the risk needs no confirmation")
+await at("label").getByText("j'accepte le risque").click()
+await press("Enregistrer")
+await recorded(`${PC}, donné`)
 
 const wrong = p.wrong.filter(text => !text.includes("404"))
 check(!wrong.length, wrong.join())

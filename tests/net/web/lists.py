@@ -73,7 +73,9 @@ def check_placements(shop):
 def check_departures(shop):
     to = {'recipient_type': 'final_user', 'public': 'everyone'}
     assert not shop.act(SERIAL[3], 'given', person='Zoe Aubert', **to)
-    assert not shop.act(SERIAL[2], 'sold', person='Ana Roux', price_cents='60', **to)
+    sale = {'person': 'Ana Roux', 'price_cents': '60', **to}
+    expect('needs your confirmation: never wiped', shop.act(SERIAL[2], 'sold', **sale))
+    assert not shop.act(SERIAL[2], 'sold', confirmed='not_erased', **sale)
 
     def gone(query):
         return listed(shop.main('/devices?step=left&' + query))
