@@ -55,7 +55,7 @@ static bool is_movable(const Trac__Event *e)
 
 int64_t day_order_presume(const Trac__Event *e)
 {
-	if (!is_movable(e))
+	if (!event_has_only_day(e))
 		return 0;
 	const enum movement movement = kind_movement(kind_by_tag(e->body_case));
 	if (movement == MOVEMENT_ARRIVAL)
@@ -156,12 +156,15 @@ static bool is_known_later(const struct slot *hand_over, const struct slot *othe
 	       && (is_logged_before(other, hand_over) || e->time_ms + LIVE_MS > e->recorded_ms);
 }
 
-/* A departure moves over its author's work, and over the arrival that it needs. */
+/* A departure moves over its author's work, and over the arrival that it needs. One with a hidden
+ * time moves no further than that, because later events about its disks alone are not seen here. */
 static int64_t place_departure(const struct slot *slot, size_t count, size_t at)
 {
 	const struct slot *s = &slot[at];
+	const bool has_only_day = event_has_only_day(s->input->event);
 	const size_t end = window_end(slot, count, at);
 	bool needs_arrival = !is_held(slot, at);
+	int64_t ms = s->ms;
 	for (size_t i = at + 1; i < end; i++) {
 		const struct slot *other = &slot[i];
 		bool passes = other->movement == MOVEMENT_WORK;
@@ -174,9 +177,12 @@ static int64_t place_departure(const struct slot *slot, size_t count, size_t at)
 			needs_arrival = false;
 		}
 		if (!passes || !has_same_author(other, s) || is_known_later(s, other))
-			return other->ms > s->ms ? other->ms - 1 : s->ms;
+			return other->ms > s->ms && (has_only_day || ms >= other->ms)
+				       ? other->ms - 1
+				       : ms;
+		ms = other->ms + 1;
 	}
-	return end - at == WINDOW ? slot[end - 1].ms : day_start(s->input->event) + DAY_MS - 1;
+	return has_only_day && end - at < WINDOW ? day_start(s->input->event) + DAY_MS - 1 : ms;
 }
 
 static void place_all(struct slot *slot, size_t count)
@@ -211,6 +217,10 @@ int day_order_settle(const struct entry *all, const struct group_member *member,
 	for (i = 0; i < count; i++) {
 		const struct entry *e = &all[member[i].entry];
 		const enum movement movement = kind_movement(e->kind);
+		if (!e->counted && e->input->shift_ms) {
+			e->input->shift_ms = 0;
+			has_moved = true;
+		}
 		if (e->counted && movement != MOVEMENT_NONE && has_plausible_time(e->input->event))
 			slot[used++] = (struct slot){ e->input, movement,
 						      e->input->event->time_ms };

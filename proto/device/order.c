@@ -128,7 +128,7 @@ static int compare_by_id(const void *left, const void *right)
 {
 	const struct by_id *a = left, *b = right;
 	int c = compare_origin(a, b);
-	return c ? c : (a->at > b->at) - (a->at < b->at);
+	return c ? c : order_compare_dates(a->entry->input, b->entry->input);
 }
 
 static bool has_good_id(const Trac__Event *e)

@@ -55,7 +55,7 @@ const struct stay *part_is_open(const struct part_life *p)
 static int compare_watches(const void *left, const void *right)
 {
 	const struct watch *a = left, *b = right;
-	int c = order_compare(a->at, b->at);
+	int c = order_compare_dates(a->at, b->at);
 	if (c == 0)
 		c = (a->device > b->device) - (a->device < b->device);
 	return c ? c : (a->kind > b->kind) - (a->kind < b->kind);

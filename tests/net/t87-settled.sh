@@ -153,7 +153,7 @@ printf '%s\n' PF0ENTERED date=2026-03-11 received external company '' laptop '' 
 	trac alpha scan >"$WORK/out" 2>&1 || fail "trac scan: $(cat "$WORK/out")"
 signed() { show alpha PF0ENTERED; ! grep -q 'not signed yet' "$WORK/flat"; }
 wait_for 20 "all lines are signed" signed
-says '2026-03-11 Atelier Garonne data erased, verified; received from a company'
+says '2026-03-11 Atelier Garonne received from a company; data erased, verified'
 says 'Disk WDENTERED1: erased on 2026-03-11'
 silent DOUBT
 

@@ -39,7 +39,8 @@ unsigned story_tell(struct story *s, const char *author, const char *kind, const
 	struct fault f;
 	unsigned number = s->count++;
 	assert_in_range(number, 0, STORY_MAX - 1);
-	civil_format(STORY_START_MS + (int64_t)number * HOUR_MS, 60, date);
+	const int64_t now_ms = STORY_START_MS + (int64_t)number * HOUR_MS;
+	civil_format(now_ms, 60, date);
 	int size = snprintf(all, sizeof all, "date=%s %s", date, pairs);
 	assert_in_range(size, 1, sizeof all - 1);
 	buffer_init(&b, ENTRY_SIZE_MAX);
@@ -47,6 +48,9 @@ unsigned story_tell(struct story *s, const char *author, const char *kind, const
 	struct life_input *i = &s->input[number];
 	i->event = event_open((struct span){ b.data, b.used }, &f);
 	assert_non_null(i->event);
+	/* An event without a date of its own is recorded as it happens. */
+	if (i->event->time_ms == now_ms)
+		((Trac__Event *)i->event)->recorded_ms = now_ms + 1;
 	i->author = author;
 	i->index = number;
 	i->valid = true;
