@@ -288,6 +288,9 @@ static int take_typed(struct proof_work *w, struct fault *f)
 		rc = typed_pick_text(all, choice->device[i], to);
 	for (unsigned i = 0; all && rc == 0 && i < w->query.view.bundle.count; i += EVENTS_PER_LOCK)
 		rc = pick_events(w, i, all, to);
+	if (rc == 0)
+		rc = typed_pick_serials(w->choice.device, choice->device_count, w->query.view.event,
+					w->query.view.bundle.count, to);
 	typed_close(all);
 	return rc < 0 ? fault_set(f, FAULT_IO, "not enough memory") : view_fold(&w->query.view, *to, f);
 }

@@ -5,6 +5,7 @@
 #include "cli/output/lang.h"
 #include "proto/device/here.h"
 #include "proto/event/commune.h"
+#include "proto/event/erases.h"
 
 const char *proof_text(struct buffer *b)
 {
@@ -90,6 +91,9 @@ const char *proof_ident(const struct life *l, Trac__IdentifierKind kind)
 static const char *name_said(const struct life *l, const struct ident *serial)
 {
 	const int best = life_ident(l);
+	struct alias code;
+	if (serial && alias_read(serial->value, &code))
+		serial = NULL;         /* The device may also have a readable serial number. */
 	return serial ? as_said(l, serial) : best >= 0 ? as_said(l, &l->ident[best]) : "?";
 }
 

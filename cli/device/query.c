@@ -54,6 +54,8 @@ static int fetch_over(struct query *k, struct client *c, const char *query, Trac
 		rc = query_check(k, query, f);
 	k->view.home = c->home;
 	k->view.reach = reach;
+	k->view.listed = device;
+	k->view.listed_count = count;
 	return rc;
 }
 
@@ -175,16 +177,8 @@ int query_refuse_unknown(const struct query *k, const char *typed, struct fault 
 	if (reach_is_here(&v->reach) && v->reach.kept)
 		return fault_set(f, FAULT_ABSENT, "no event on this node mentions \"%s\". The hubs "
 						  "were not searched, because they are searched "
-						  "only for identifiers with digits, such as a "
-						  "serial number",
-						  typed);
-	if (!is_reference && !alias_is(typed) && !leaves_as_serial(typed))
-		return fault_set(f, FAULT_ABSENT, "no event on this node mentions \"%s\". A search "
-						  "cannot find text that does not look like a "
-						  "serial number: for privacy, events store a code "
-						  "in its place. Search by the device's label or "
-						  "by an event reference. The device's workshop "
-						  "can get these with trac show --detail",
+						  "only for identifiers with digits or in "
+						  "capitals, such as a serial number",
 						  typed);
 	if (reach_is_here(&v->reach))
 		return fault_set(f, FAULT_ABSENT, MESSAGE_UNKNOWN_WITHOUT_HUB, typed);
@@ -192,6 +186,11 @@ int query_refuse_unknown(const struct query *k, const char *typed, struct fault 
 		return fault_set(f, FAULT_ABSENT, "no event on this node mentions \"%s\", but this "
 						  "node has not yet received all events of the "
 						  "network", typed);
+	if (!is_reference && !alias_is(typed) && !leaves_as_serial(typed))
+		return fault_set(f, FAULT_ABSENT, "no event on this node mentions \"%s\": check the "
+						  "identifier. A label or an inventory number that "
+						  "could be a name is found only at the workshop "
+						  "that recorded it", typed);
 	return fault_set(f, FAULT_ABSENT, "no event on this node mentions \"%s\": check the "
 					  "identifier", typed);
 }
@@ -215,10 +214,11 @@ void query_unshare(struct query *k)
 /* Prefers identifiers that people can read on the case; -1: identifies a part, not the device. */
 static int rank(const struct ident *i)
 {
+	struct alias code;
 	if (ident_is_of_part(i->kind))
 		return -1;
 	if (i->kind == TRAC__IDENTIFIER_KIND__SERIAL)
-		return 8 + i->strength;
+		return 8 + 2 * i->strength + !alias_read(i->value, &code);
 	if (i->kind == TRAC__IDENTIFIER_KIND__LABEL)
 		return 5 + i->strength;
 	return i->strength;

@@ -25,7 +25,8 @@ static void clear_events(struct view *v)
 	free(v->entry);
 	free(v->asked);
 	*v = (struct view){ .bundle = v->bundle, .reach = v->reach, .home = v->home,
-			    .asks_all = v->asks_all };
+			    .asks_all = v->asks_all, .listed = v->listed,
+			    .listed_count = v->listed_count };
 }
 
 void view_clear(struct view *v)
@@ -113,6 +114,20 @@ static void restore_texts(struct texts *typed, Trac__Event **event, unsigned cou
 	texts_unload(typed);
 }
 
+/* The user knows the serial numbers that they asked for, even if this node does not. */
+static int restore_asked(struct view *v)
+{
+	char *const *query = &v->bundle.message->query;
+	struct texts *asked = NULL;
+	const int rc = typed_pick_serials(v->listed ? v->listed : query,
+					  v->listed ? v->listed_count : *query != NULL, v->event,
+					  v->bundle.count, &asked);
+	if (rc == 0 && asked)
+		restore_texts(asked, v->event, v->bundle.count);
+	typed_close(asked);
+	return rc;
+}
+
 int view_verify(struct view *v, struct span bundle, const uint8_t authority_key[KEY_SIZE],
 		struct fault *f)
 {
@@ -149,6 +164,9 @@ int view_fold(struct view *v, struct texts *typed, struct fault *f)
 		return -1;
 	if (typed)
 		restore_texts(typed, v->event, v->bundle.count);
+	if (!v->asks_all && restore_asked(v) < 0)
+		return fault_set(f, FAULT_IO, "not enough memory to process %u events",
+				 v->bundle.count);
 	v->is_decoded = false;
 	for (unsigned i = 0; i < v->bundle.count; i++) {
 		const struct proved_entry *e = &v->bundle.entry[i];

@@ -23,6 +23,8 @@ struct view {
 	bool *asked;                     /* owned; per device: whether the query names it */
 	unsigned asked_count;            /* devices to show */
 	bool asks_all;                   /* set before view_fold(): the query is no identifier */
+	char *const *listed;             /* borrowed; the devices of a list lookup */
+	unsigned listed_count;
 	bool is_decoded;                 /* between view_decode() and view_fold() */
 	unsigned proved, pending, revoked, orphans;  /* numbers of events */
 	unsigned contested;              /* those found on only one branch of a fork */
@@ -41,7 +43,8 @@ int view_verify(struct view *v, struct span bundle, const uint8_t authority_key[
 /* For a caller that needs the events to choose the texts for view_fold(). Until then, event[i] is
  * entry i of the bundle, without typed texts, or NULL if the entry is not an event. */
 int view_decode(struct view *v, struct fault *f);
-/* Reads and folds the events again with these texts, and no others. The bundle stays open. */
+/* Reads and folds the events again with these texts. Unless asks_all is set, the serial numbers
+ * that were asked for also replace their shared codes. The bundle stays open. */
 int view_fold(struct view *v, struct texts *typed, struct fault *f);
 void view_clear(struct view *v);
 /* Puts events that this workshop knows whole in the place of those that the log has, for its own

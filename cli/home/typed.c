@@ -9,8 +9,11 @@
 #include "cli/output/lang.h"
 #include "cli/output/text.h"
 #include "cli/output/wrap.h"
+#include "proto/device/serial_code.h"
 #include "proto/event/erases.h"
+#include "proto/event/keys.h"
 #include "proto/ident/fold.h"
+#include "proto/wire/keyed_hash.h"
 #include "proto/wire/unpack.h"
 #include "store/private/texts.h"
 
@@ -205,6 +208,63 @@ int typed_pick_text(struct texts *from, const char *text, struct texts **to)
 			return -1;
 	}
 	return 0;
+}
+
+/* The codes that events have as identifiers. Those of disks are also listed separately. */
+struct codes {
+	struct hashtable all, of_disks;
+	bool failed;
+};
+
+static bool has_code(const struct hashtable *codes, const struct alias *code)
+{
+	return hashtable_find(codes, keyed_hash_text(code->text)) != HASHTABLE_END;
+}
+
+static void add_code(void *codes, const struct ident *id)
+{
+	struct codes *c = codes;
+	struct alias code;
+	if (!alias_read(id->value, &code) || has_code(&c->all, &code))
+		return;
+	c->failed |= hashtable_add(&c->all, keyed_hash_text(code.text)) < 0;
+	if (id->kind == TRAC__IDENTIFIER_KIND__MEDIUM_SERIAL)
+		c->failed |= hashtable_add(&c->of_disks, keyed_hash_text(code.text)) < 0;
+}
+
+static int pick_serial(const struct codes *c, const char *given, struct texts **to)
+{
+	struct serial_readings r;
+	serial_readings(given, &r);
+	for (unsigned i = 0; i < r.count; i++) {
+		const char *code = r.code[i].text;
+		if (!has_code(&c->all, &r.code[i]) || (*to && texts_find(*to, code)))
+			continue;
+		/* The normalised serial number of a disk may have its bytes swapped. */
+		const struct ident disk =
+			ident_of(TRAC__IDENTIFIER_KIND__MEDIUM_SERIAL, r.value[0], "");
+		const bool is_disk = has_code(&c->of_disks, &r.code[i])
+				     && !strcmp(disk.value, r.value[i]);
+		if (typed_add(to, code, r.value[is_disk ? 0 : i]) < 0)
+			return -1;
+	}
+	return 0;
+}
+
+int typed_pick_serials(char *const *given, unsigned given_count, Trac__Event *const *event,
+		       unsigned event_count, struct texts **to)
+{
+	struct codes c = { .failed = false };
+	for (unsigned i = 0; given_count > 0 && i < event_count; i++) {
+		if (event[i])
+			event_idents(event[i], add_code, &c);
+	}
+	int rc = c.failed ? -1 : 0;
+	for (unsigned i = 0; rc == 0 && c.all.count > 0 && i < given_count; i++)
+		rc = pick_serial(&c, given[i], to);
+	hashtable_clear(&c.all);
+	hashtable_clear(&c.of_disks);
+	return rc;
 }
 
 /* The code of a lot by any name that it has had; NULL: it has none. */

@@ -4,6 +4,7 @@
  */
 #include "daemon/answer/answers.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -16,9 +17,12 @@
 #include "daemon/record/removal_digest.h"
 #include "daemon/standing.h"
 #include "daemon/upkeep/copies.h"
+#include "proto/device/serial_code.h"
 #include "proto/event/name.h"
+#include "proto/wire/array.h"
 #include "proto/wire/unpack.h"
 #include "store/derived/named.h"
+#include "store/private/mentions.h"
 
 /* --- the word of a hub --- */
 
@@ -175,7 +179,14 @@ struct renamed {
 	struct renamed *next;
 	char reference[REFERENCE_MAX];
 	char text[TEXT_MAX + 1];
+	char typed[TEXT_MAX + 1];         /* the text, or the serial number behind a shared code */
 	struct alias alias;
+};
+
+/* Anyone can test a name against a shared code, so that code is redacted like the name itself. */
+struct named_code {
+	struct alias code;
+	char typed[TEXT_MAX + 1];
 };
 
 struct copy {
@@ -189,6 +200,8 @@ struct eraser {
 	char name[TEXT_MAX + 1];
 	removed_test *is_removed;         /* if set, it selects the texts instead of the name */
 	void *ctx;
+	struct named_code *code;          /* owned; sorted */
+	unsigned code_count, code_room;
 	unsigned count;
 	struct copy copy[ERASE_EVENTS_MAX];   /* by rising index */
 	struct renamed *first, **last;    /* owned */
@@ -210,6 +223,7 @@ static void eraser_reset(struct node *n)
 		free(e->first);
 		e->first = next;
 	}
+	free(e->code);
 	buffer_clear(&e->request);
 	*e = (struct eraser){ .node = n, .last = &e->first };
 	buffer_init(&e->request, ASK_BYTES_MAX);
@@ -225,13 +239,59 @@ void eraser_destroy(struct node *n)
 	n->eraser = NULL;
 }
 
+/* --- shared codes --- */
+
+static int compare_codes(const void *a, const void *b)
+{
+	const struct named_code *left = a, *right = b;
+	return strcmp(left->code.text, right->code.text);
+}
+
+static int add_codes(struct eraser *e, const char *typed, struct fault *f)
+{
+	struct serial_readings serial;
+	serial_readings(typed, &serial);
+	for (unsigned i = 0; i < serial.count; i++) {
+		if (!ARRAY_MORE(e->code, e->code_count, e->code_room))
+			return fault_set(f, FAULT_FULL, "not enough memory to erase a name");
+		struct named_code *c = &e->code[e->code_count++];
+		c->code = serial.code[i];
+		snprintf(c->typed, sizeof c->typed, "%s", typed);
+	}
+	return 0;
+}
+
+/* Lists the shared codes of the name, and of the texts typed here that contain it. */
+static int find_codes(struct eraser *e, struct fault *f)
+{
+	struct mentions typed = { 0 };
+	struct private_db *db = private_data(e->node, f);
+	int rc = db ? mentions_find(db, MENTION_TEXT, e->name, name_occurs, &typed, f) : -1;
+	for (unsigned i = 0; rc == 0 && i <= typed.count; i++)
+		rc = add_codes(e, i < typed.count ? typed.at[i].text : e->name, f);
+	mentions_clear(&typed);
+	if (e->code_count > 0)
+		qsort(e->code, e->code_count, sizeof *e->code, compare_codes);
+	return rc;
+}
+
+/* Returns the text of an event as it was typed if it has the name, and otherwise NULL. */
+static const char *typed_with_name(const struct eraser *e, const char *text)
+{
+	struct named_code key;
+	const struct named_code *c = e->code_count > 0 && alias_read(text, &key.code) ?
+		bsearch(&key, e->code, e->code_count, sizeof *e->code, compare_codes) : NULL;
+	return c ? c->typed : name_occurs(text, e->name) ? text : NULL;
+}
+
 /* --- copies --- */
 
 static const char *alias_of(void *ctx, const char *text)
 {
 	struct eraser *e = ctx;
+	const char *typed = e->is_removed ? text : typed_with_name(e, text);
 	/* the list of members says it anyway, and who has a device rests on it */
-	if (registry_by_name(e->node->registry, text))
+	if (!typed || registry_by_name(e->node->registry, text))
 		return NULL;
 	struct alias alias;
 	hash_key_alias(e->node, text, &alias);
@@ -244,6 +304,7 @@ static const char *alias_of(void *ctx, const char *text)
 	}
 	memcpy(r->reference, e->now, sizeof r->reference);
 	memcpy(r->text, text, strlen(text) + 1);
+	memcpy(r->typed, typed, strlen(typed) + 1);
 	r->alias = alias;
 	*e->last = r;
 	e->last = &r->next;
@@ -256,7 +317,7 @@ static int make_copy(struct eraser *e, struct txn *t, uint64_t index, Trac__Even
 {
 	const bool has_salt = event->has_salt;
 	reference_write(t, (struct position){ e->node->own, index }, e->now);
-	if (erases_name(event, index, e->is_removed ? NULL : e->name, alias_of, e) == 0)
+	if (erases_texts(event, index, alias_of, e) == 0)
 		return 0;
 	if (e->count == ERASE_EVENTS_MAX)
 		return fault_set(f, FAULT_LIMIT, "more than %d events contain this name, which is "
@@ -340,7 +401,7 @@ static int refuse_closed(struct eraser *e, struct txn *t, struct fault *f)
 
 		for (uint64_t k = 0; log && k < log_size(t, log); k++) {
 			Trac__Event *event = event_stored(t, (struct position){ log, k });
-			const bool says = event && erases_name(event, k, e->name, alias_of, e) > 0;
+			const bool says = event && erases_texts(event, k, alias_of, e) > 0;
 
 			unpack_free(event);
 			if (!says)
@@ -448,7 +509,7 @@ static int eraser_begin(struct node *n, const Trac__EraseRequest *q, struct faul
 						"conflict with the copies on other nodes. Run trac "
 						"status for the reason");
 	memcpy(e->name, q->name, strlen(q->name) + 1);
-	t = txn_begin(n->store, false, f);
+	t = find_codes(e, f) < 0 ? NULL : txn_begin(n->store, false, f);
 	if (!t)
 		return -1;
 	rc = q->n_reference > 0 ? copy_listed(e, t, q, f) : copy_all(e, t, f);
@@ -531,7 +592,7 @@ static void write_plan(const struct eraser *e, bool recorded, struct buffer *b)
 	for (const struct renamed *r = e->first; text && body.text && r; r = r->next, i++) {
 		trac__named_text__init(&text[i]);
 		text[i].reference = (char *)r->reference;
-		text[i].text = (char *)r->text;
+		text[i].text = (char *)r->typed;
 		text[i].alias = (char *)r->alias.text;
 		body.text[i] = &text[i];
 	}

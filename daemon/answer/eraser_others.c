@@ -215,6 +215,7 @@ static bool says_ident(const Trac__Event *e, const char *author, const struct id
 /* The serials on both sides, of which there has to be one that stays, the same. */
 struct sides {
 	const struct ident *lost;
+	bool is_code;                     /* the lost value is the shared code of a serial number */
 	struct ident serial;
 	bool here, there, differ;
 	bool *has;                        /* the side of the present event */
@@ -244,13 +245,24 @@ static bool is_renaming(const Trac__Event *e)
 	return l && l->b && l->b->value && alias_is(l->b->value);
 }
 
+/* Links a value to this hub's alias for the lost identifier, once the copies are recorded. */
+static void link_to_lost(struct confirming *w, const char *value, const char *scope,
+			 const struct ident *lost)
+{
+	if (w->refused || w->q->n_at == 0)
+		return;
+	w->refused = renamed_add(w->node, w->txn, value, scope, lost, &w->renamed, w->f) < 0;
+}
+
 /* Looks at one event that has the value. */
 static void compare_event(struct confirming *w, struct position at, struct sides *s)
 {
 	const struct member *m = member_at(w->node, w->txn, at);
 	const char *author = m ? m->name : "";
 	const bool here = changes(w, at);
-	const bool goes = !here && event_is_copied(w->node->index, w->txn, at);
+	/* Another hub may be confirming the other member's copy of a code at this moment. */
+	const bool goes = !here && (!s->is_code || at.log == w->log)
+			  && event_is_copied(w->node->index, w->txn, at);
 	Trac__Event *e = goes ? NULL : event_stored(w->txn, at);
 	if (e && says_ident(e, author, s->lost)) {
 		s->has = here ? &s->here : &s->there;
@@ -261,16 +273,20 @@ static void compare_event(struct confirming *w, struct position at, struct sides
 		}
 		if (!here)
 			note_sayer(w, at);
+		if (!here && s->is_code && is_renaming(e))
+			link_to_lost(w, e->identity_linked->b->value, s->lost->scope, s->lost);
 	}
 	unpack_free(e);
 }
 
-/* Refuses if events of others would no longer be about the same device. */
+/* Refuses if events of others would no longer be about the same device. For a code, which is not
+ * readable, this hub keeps them together with a link instead. */
 static void look_at_others(struct confirming *w, const struct ident *lost)
 {
 	static const enum event_key type[] = { KEY_VALUE, KEY_ANNOUNCED };
 	struct position at[ERASE_EVENTS_MAX];
-	struct sides s = { .lost = lost };
+	struct alias code;
+	struct sides s = { .lost = lost, .is_code = alias_read(lost->value, &code) };
 	for (unsigned k = 0; k < 2; k++) {
 		const unsigned count = find_saying(w, type[k], lost->value, strlen(lost->value),
 						   at);
@@ -278,15 +294,18 @@ static void look_at_others(struct confirming *w, const struct ident *lost)
 		for (unsigned i = 0; i < count && !w->refused; i++)
 			compare_event(w, at[i], &s);
 	}
-	if (w->refused || !s.any)
+	const bool has_serial = !ident_is_of_part(lost->kind) && s.here && s.there && !s.differ;
+	if (w->refused || !s.any || has_serial)
 		return;
-	if (ident_is_of_part(lost->kind))
+	if (s.is_code)
+		link_to_lost(w, code.text, lost->scope, lost);
+	else if (ident_is_of_part(lost->kind))
 		refuse(w, s.other, FAULT_WORDS("cannot remove the name: it was entered as the "
 					       "serial number of a disk or part, and another "
 					       "workshop relies on it (event %s). Removing it "
 					       "could hide a failed wipe, so it must stay in the "
 					       "logs. Do not enter this name in new events"));
-	else if (!s.here || !s.there || s.differ)
+	else
 		refuse(w, s.other, FAULT_WORDS("cannot remove the name yet: it was entered as a "
 					       "device's identifier, and another workshop relies "
 					       "on it (event %s). Removing it would split the "
@@ -320,9 +339,7 @@ static void look_at_ident(void *ctx, const Trac__Identifier *was, const Trac__Id
 	if (was_looked(w, KEY_VALUE, all, (size_t)size))
 		return;
 	look_at_others(w, &lost);
-	if (!w->refused && w->q->n_at > 0)
-		w->refused = renamed_add(w->node, w->txn, is->value, now.scope, &lost, &w->renamed,
-					 w->f) < 0;
+	link_to_lost(w, is->value, now.scope, &lost);
 }
 
 static const char *alias_of(void *ctx, const char *text)

@@ -7,6 +7,7 @@
 #include "daemon/record/hash_key.h"
 #include "daemon/record/private_data.h"
 #include "daemon/record/typed.h"
+#include "proto/device/serial_code.h"
 #include "proto/event/erases.h"
 #include "proto/event/leaves.h"
 #include "proto/event/name.h"
@@ -20,6 +21,26 @@ static bool is_identifier(struct node *n, struct txn *t, const char *code)
 	struct position at;
 	ident_query(code, value);
 	return index_find(n->index, t, KEY_VALUE, value, strlen(value), &at, 1) > 0;
+}
+
+static bool has_shared_code(struct node *n, struct txn *t, const char *text)
+{
+	struct serial_readings serial;
+	serial_readings(text, &serial);
+	for (unsigned i = 0; i < serial.count; i++) {
+		if (is_identifier(n, t, serial.code[i].text))
+			return true;
+	}
+	return false;
+}
+
+static void add_once(struct names_found *found, const char *text)
+{
+	for (unsigned i = 0; i < found->count; i++) {
+		if (!strcmp(found->value[i], text))
+			return;
+	}
+	snprintf(found->value[found->count++], TEXT_MAX + 1, "%s", text);
 }
 
 struct typed_search {
@@ -38,7 +59,7 @@ static bool add_if_match(void *ctx, const char *code, const char *text)
 	const char *found = strstr(is, s->asked);
 	if (found && strcmp(is, s->asked) && (s->inside || found == is)
 	    && is_identifier(s->node, s->txn, code))
-		snprintf(s->found->value[s->found->count++], TEXT_MAX + 1, "%s", text);
+		add_once(s->found, text);
 	return s->found->count < SEARCH_VALUES_MAX;
 }
 
@@ -66,8 +87,9 @@ static void add_typed(struct node *n, struct txn *t, const struct names_query *q
 		return;
 	if (q->look_alikes && !may_have_code(n, t, q->text))
 		return;
-	if (typed_code(n, q->text, &code) && is_identifier(n, t, code.text))
-		snprintf(found->value[found->count++], TEXT_MAX + 1, "%s", q->text);
+	if (has_shared_code(n, t, q->text)
+	    || (typed_code(n, q->text, &code) && is_identifier(n, t, code.text)))
+		add_once(found, q->text);
 	/* lists ask for look-alikes, of each device */
 	if (q->look_alikes || found->count == SEARCH_VALUES_MAX)
 		return;

@@ -5,8 +5,10 @@
 #include <string.h>
 
 #include "proto/bundle/attestation.h"
+#include "proto/device/serial_code.h"
 #include "proto/event/event.h"
 #include "proto/event/keys.h"
+#include "proto/event/leaves.h"
 #include "proto/wire/array.h"
 #include "proto/wire/unpack.h"
 
@@ -46,9 +48,18 @@ void values_add(struct values *v, const char *value)
 		v->failed = true;
 }
 
+/* Labels and scanners give serial numbers in capitals, also the rare ones without a digit. */
+static bool is_in_capitals(const char *typed)
+{
+	return *typed && !typed[strspn(typed, "ABCDEFGHIJKLMNOPQRSTUVWXYZ-")];
+}
+
 bool is_identifier_like(const char *typed)
 {
+	struct alias code;
 	bool any = false;
+	if (alias_read(typed, &code) || (is_in_capitals(typed) && leaves_as_serial(typed)))
+		return true;
 	for (typed += strspn(typed, " \t"); *typed; typed += strspn(typed, " \t")) {
 		const size_t size = strcspn(typed, " \t");
 		const bool digit = strcspn(typed, "0123456789") < size;
@@ -74,11 +85,28 @@ bool ident_travels(const Trac__Identifier *i, struct ident *out)
 	       is_identifier_like(out->value);
 }
 
+/* Released hubs do not derive codes, and a word in capitals is sent only as a code. */
+static void add_codes(struct values *v, const char *typed)
+{
+	struct serial_readings serial;
+	serial_readings(typed, &serial);
+	for (unsigned i = 0; i < serial.count; i++) {
+		char value[TEXT_MAX + 1];
+		ident_query(serial.code[i].text, value);
+		values_add(v, value);
+	}
+}
+
 /* The reference of an event, "member/1042", is asked for as it is. */
 static void add_typed(struct values *v, const char *typed)
 {
 	char value[IDENT_READINGS_MAX][TEXT_MAX + 1];
-	if (!is_identifier_like(typed) || strlen(typed) > TEXT_MAX)
+	if (strlen(typed) > TEXT_MAX)
+		return;
+	const bool travels = is_identifier_like(typed);
+	if ((travels || is_in_capitals(typed)) && !leaves_as_serial(typed))
+		add_codes(v, typed);
+	if (!travels)
 		return;
 	if (strchr(typed, '/'))
 		values_add(v, typed);

@@ -1,6 +1,7 @@
 /*
  * What of a lookup may be asked of hubs. Identifiers of devices travel, in their normalised form.
- * Typed text that may be anything else, such as the name of a person, never does.
+ * Typed text that may be anything else, such as the name of a person, never does. Of a word in
+ * capitals, only the codes that it would have as a serial number travel.
  */
 #ifndef TRAC_ASK_QUESTION_H
 #define TRAC_ASK_QUESTION_H
@@ -21,7 +22,8 @@ void values_clear(struct values *v);
 void values_add(struct values *v, const char *value);
 
 /* Whether typed text may be asked of hubs: it has digits, and no word of more than three letters
- * without one, which could be a name. */
+ * without one, which could be a name. A code may be sent too, and so may a word in capitals that
+ * the text filter accepts as a serial number. */
 bool is_identifier_like(const char *typed);
 /* Whether hubs may be asked for the devices of this donor: it is a SIREN, SIRET or RNA. */
 bool donor_travels(const char *typed);

@@ -7,6 +7,7 @@
 #include "daemon/record/private_data.h"
 #include "daemon/record/recipients.h"
 #include "daemon/record/typed.h"
+#include "proto/device/serial_code.h"
 #include "proto/event/commune.h"
 #include "proto/event/id.h"
 #include "proto/event/leaves.h"
@@ -67,7 +68,9 @@ static bool is_same_text(const struct comparison *c, const char *recorded, const
 	if (!alias_read(recorded, &code))
 		return is_person_code(sent); /* an earlier version recorded the name itself */
 	const struct text_row *row = texts_find(c->node->texts, code.text);
-	return !row || strcasecmp(row->text, sent) == 0
+	struct serial_readings serial;
+	serial_readings(sent, &serial);
+	return !row || strcasecmp(row->text, sent) == 0 || serial_readings_have(&serial, recorded)
 	       || (typed_code(c->node, sent, &code) && strcmp(code.text, recorded) == 0);
 }
 
@@ -87,9 +90,10 @@ static bool is_no_member(void *ctx, const char *name)
 	return false;
 }
 
-static const char *keep_uncoded(void *ctx, const char *field, const char *text)
+static const char *keep_uncoded(void *ctx, const char *field, const char *text,
+				const struct ident *id)
 {
-	(void)ctx, (void)field;
+	(void)ctx, (void)field, (void)id;
 	return text;
 }
 

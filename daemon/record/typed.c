@@ -7,6 +7,7 @@
 
 #include "daemon/record/hash_key.h"
 #include "daemon/record/private_data.h"
+#include "proto/device/serial_code.h"
 #include "proto/event/check.h"
 #include "proto/event/erases.h"
 #include "proto/event/leaves.h"
@@ -36,6 +37,29 @@ bool typed_code(const struct node *n, const char *text, struct alias *out)
 	hash_key_alias(n, text, out);
 	const struct text_row *one = text_row_of(n->texts, out);
 	return one && alias_read(one->key, out);
+}
+
+bool typed_is_shared(const struct node *n, const char *text)
+{
+	struct serial_readings r;
+	serial_readings(text, &r);
+	for (unsigned i = 0; i < r.count; i++) {
+		if (texts_find(n->texts, r.code[i].text))
+			return true;
+	}
+	return false;
+}
+
+bool typed_is_recorded(struct node *n, struct txn *t, const char *value)
+{
+	char key[TEXT_MAX + 1];
+	struct position at;
+	if (alias_is(value)) {
+		ident_query(value, key);
+		value = key;
+	}
+	return index_find(n->index, t, KEY_VALUE, value, strlen(value), &at, 1)
+	       || index_find(n->index, t, KEY_ANNOUNCED, value, strlen(value), &at, 1);
 }
 
 /* --- new events --- */
@@ -142,13 +166,39 @@ static int file_under(struct node *n, const struct alias *code, const char *text
 	return add_text(n, code->text, text, f);
 }
 
-static const char *code_of(void *ctx, const char *field, const char *text)
+const char *typed_keep(struct node *n, const struct alias *code, const char *text, struct fault *f)
+{
+	const struct text_row *row = texts_find(n->texts, code->text);
+	if (!row && add_text(n, code->text, text, f) < 0)
+		return NULL;
+	row = row ? row : texts_find(n->texts, code->text);
+	return check_lookups(n, f) < 0 || !row ? NULL : row->key;
+}
+
+/* A device continues its history under a private code: the one from an earlier version, or the one
+ * that replaced its shared code in a redaction. daemon/upkeep/serial_links.h links it. */
+static const char *code_of_serial(const struct taking *t, const char *text,
+				  const struct alias *shared)
+{
+	const char *const hashed[] = { text, shared->text };
+	for (size_t i = 0; i < sizeof hashed / sizeof *hashed; i++) {
+		struct alias own;
+		hash_key_alias(t->n, hashed[i], &own);
+		if (typed_is_recorded(t->n, t->reader, own.text))
+			return typed_keep(t->n, &own, text, t->fault);
+	}
+	return typed_keep(t->n, shared, text, t->fault);
+}
+
+static const char *code_of(void *ctx, const char *field, const char *text, const struct ident *id)
 {
 	const struct taking *t = ctx;
 	struct alias code;
 	if (is_said(t, field, text)
 	    || ((t->no_names > 1 || is_nobody(t->n, text)) && !personal_has_number(text)))
 		return text;
+	if (id && serial_code(text, id, &code))
+		return code_of_serial(t, text, &code);
 	hash_key_alias(t->n, text, &code);
 	if (!strcmp(field, "need"))
 		alias_as_need(&code);

@@ -117,10 +117,8 @@ static bool is_drawn(const struct letters *l)
 	return 4 * vowels <= l->size;
 }
 
-/*
- * Serials are what makes one device of what two workshops saw. So whatever may be one leaves: a
- * code would make two devices of it.
- */
+/* Whatever may be a serial number is shared unchanged, so that others can also search for a part of
+ * it. The rest gets a shared code (proto/device/serial_code.h). */
 static bool is_serial(const char *text)
 {
 	struct words w;
@@ -356,10 +354,30 @@ static bool is_known_value(const struct leaving *how, const ProtobufCMessage *m)
 	return is_serial(i->value) || (has_form && !ident_form_refusal(i->kind, i->value));
 }
 
-/* Puts a code in the place of a text. */
-static bool leave_code(struct leaves *l, const char *field, const char **text)
+/* Normalises a text that identifies a device, a disk or a part. Returns false for other texts. */
+static bool read_ident(const ProtobufCMessage *m, const char *field, const char *text,
+		       struct ident *out)
 {
-	const char *code = l->how->code(l->how->ctx, field, *text);
+	if (m->descriptor == &trac__identifier__descriptor && !strcmp(field, "value"))
+		ident_normalise((const Trac__Identifier *)m, out);
+	else if (m->descriptor == &trac__medium__descriptor && !strcmp(field, "serial"))
+		*out = ident_of(TRAC__IDENTIFIER_KIND__MEDIUM_SERIAL, text, "");
+	else if (m->descriptor == &trac__medium__descriptor && !strcmp(field, "wwn"))
+		*out = ident_of(TRAC__IDENTIFIER_KIND__WWN, text, "");
+	else if (m->descriptor == &trac__part__descriptor && !strcmp(field, "serial"))
+		*out = ident_of(TRAC__IDENTIFIER_KIND__PART_SERIAL, text, "");
+	else
+		return false;
+	return true;
+}
+
+/* Puts a code in the place of a text. */
+static bool leave_code(struct leaves *l, const ProtobufCMessage *m, const char *field,
+		       const char **text)
+{
+	struct ident id;
+	const bool is_ident = read_ident(m, field, *text, &id);
+	const char *code = l->how->code(l->how->ctx, field, *text, is_ident ? &id : NULL);
 	if (!code)
 		return false;
 	l->changed += code != *text;
@@ -398,7 +416,7 @@ static bool leave_text(struct leaves *l, const ProtobufCMessage *m, const struct
 		cut_to_product(*text, cut);
 	if (r->leaves ? strcmp(field, "prescriber") || !leaves_structure(*text, cut)
 	    : !*cut && is_needed(m, field))
-		return leave_code(l, field, text);
+		return leave_code(l, m, field, text);
 	const size_t used = write_place(at, placed);
 	snprintf(placed + used, sizeof placed - used, "=%s", *text);
 	if (!l->how->keep(l->how->ctx, placed))

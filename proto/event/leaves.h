@@ -10,14 +10,16 @@
 #define TRAC_EVENT_LEAVES_H
 
 #include "proto/event/event.h"
+#include "proto/ident/ident.h"
 
 /* The home of texts, as who records an event has it. */
 struct leaving {
 	/* Whether a member of the network is called so. */
 	bool (*is_member)(void *ctx, const char *name);
 	/* Keeps a text of that field. Returns its code, or the text itself if it may leave all the
-	 * same; either lives as long as the event. NULL: it cannot be kept. */
-	const char *(*code)(void *ctx, const char *field, const char *text);
+	 * same; either lives as long as the event. NULL: it cannot be kept. If the text is the
+	 * value of an identifier, `id` is its normalised form, and otherwise NULL. */
+	const char *(*code)(void *ctx, const char *field, const char *text, const struct ident *id);
 	/* Keeps "PLACE=TEXT" for leaves_return(): of that text of the event less leaves, or
 	 * nothing. false: it cannot be kept. */
 	bool (*keep)(void *ctx, const char *placed);

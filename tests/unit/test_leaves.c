@@ -26,10 +26,10 @@ static bool is_member(void *ctx, const char *name)
 	return !strcmp(name, "atelier-quimper");
 }
 
-static const char *code(void *ctx, const char *field, const char *text)
+static const char *code(void *ctx, const char *field, const char *text, const struct ident *id)
 {
 	struct home *h = ctx;
-	assert_true(*field && *text);
+	assert_true(*field && *text && (!id || *id->value || id->junk));
 	h->codes++;
 	return "x-gqmrhmpgnrnf";
 }
