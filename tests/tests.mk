@@ -160,6 +160,7 @@ sim-long: all $(SIM) $(BUILD)/unit/test_bundle_lives
 	ulimit -t 60; $(BUILD)/sim/test_swarm --nodes 40 --seed 7 --minutes 60
 	tests/world/world.py $(BUILD)/bin --seeds 0:1000
 	tests/world/parity.py $(BUILD)/bin --seeds 0:1000
+	BUILD=$(BUILD) tests/net/keeper/world.sh 0:1000
 
 .PHONY: sim-long
 

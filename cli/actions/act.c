@@ -520,7 +520,7 @@ bool act_is_recorded(const struct act *a, unsigned device, const uint8_t id[EVEN
 bool act_is_in_force(const struct act *a, unsigned device, const uint8_t id[EVENT_ID_SIZE])
 {
 	const struct life_line *line = find_recorded(a, device, id);
-	return line && line_counts(line);
+	return line && line_stands(line);
 }
 
 /* Structures stand in the address book as what names nobody. */

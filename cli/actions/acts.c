@@ -418,7 +418,7 @@ static int visit_device(void *ctx, const struct life *of, const struct life_line
 {
 	const struct device_visitor *to = ctx;
 	const char *name = name_of(of, line);
-	return name && line_counts(line) ? to->visit(to->ctx, name, line, f) : 0;
+	return name && line_stands(line) ? to->visit(to->ctx, name, line, f) : 0;
 }
 
 int act_each_device(const char *home, const struct act_done *one, act_device_visit *visit,
@@ -437,7 +437,7 @@ static int write_device(void *ctx, const struct life *of, const struct life_line
 	const bool is_replaced = e->body_case == TRAC__EVENT__BODY_RETURNED
 				 && e->returned->reason == TRAC__RETURN_REASON__REPLACED;
 	(void)f;
-	if (name && line_counts(line) && !is_replaced)  /* it stays, and is on no delivery note */
+	if (name && line_stands(line) && !is_replaced)  /* it stays, and is on no delivery note */
 		write_format(out, "%s\n", name);
 	return 0;
 }
@@ -510,7 +510,7 @@ static int correct(void *ctx, const struct life *of, const struct life_line *lin
 	struct defaults d = { .commune = u->batch.commune, .now_ms = clock_now_ms() };
 	char hex[2 * EVENT_ID_SIZE + 1];
 	struct fields l = { 0 };
-	if (!line_counts(line) || target->len != EVENT_ID_SIZE)
+	if (!line_stands(line) || target->len != EVENT_ID_SIZE)
 		return 0;
 	if (!u->is_of_act) {
 		write_device(&u->devices, of, line, f);

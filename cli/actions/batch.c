@@ -395,9 +395,11 @@ static int make_hand_back(struct batch *b, const struct fields *l, const struct 
 	int rc = batch_send(b, f) < 0 ? -1 : fields_copy(&whole, l, f);
 	if (rc == 0 && device
 	    && (event_set_look_up(&b->events, &b->client, (char *const *)&device, 1, true, f) < 0
-		|| event_set_fold(&b->events, device, EVENT_SET_ALL, &h, f) < 0
-		|| hand_back_complete(life_meant(&h.lives, device), device, &whole, f) < 0))
+		|| event_set_fold(&b->events, device, EVENT_SET_ALL, &h, f) < 0))
 		rc = -1;
+	lives_prefer(&h.lives, b->member);
+	if (rc == 0 && device)
+		rc = hand_back_complete(life_meant(&h.lives, device), device, &whole, f);
 	device_history_clear(&h);
 	if (!b->is_dry_run)
 		event_set_clear(&b->events);
@@ -430,8 +432,7 @@ static int add(struct batch *b, const struct fields *l, const struct defaults *d
 		b->made[b->count] = *made;
 	b->given[b->count] = (uint8_t)d->given;
 	memset(&b->warning[b->count], 0, sizeof *b->warning);
-	b->warning[b->count].is_due = b->warnings
-				      && warnings_concern(kind_by_name(fields_value(l, "kind")));
+	b->warning[b->count].kind = b->warnings ? kind_by_name(fields_value(l, "kind")) : NULL;
 	b->end[b->count] = b->bytes.used;
 	b->line[b->count++] = line;
 	if (b->count < BATCH_EVENTS && b->bytes.used < BATCH_BYTES)

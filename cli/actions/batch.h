@@ -43,7 +43,7 @@ struct batch {
 	struct made_id made[BATCH_EVENTS];   /* of events whose id tracd has still to tell */
 	uint8_t given[BATCH_EVENTS];         /* as in AppendRequest */
 	struct {
-		bool is_due;                 /* the kind of the event can have warnings */
+		const struct kind *kind;     /* It is NULL if no warnings are looked for. */
 		bool is_retry;               /* an earlier event has its id */
 		struct warnings found;
 	} warning[BATCH_EVENTS];

@@ -1,21 +1,29 @@
-/* Reads the history of the devices that a batch takes out of the workshop. */
+/* Reads the history of the devices of a batch, to find the warnings of its events. */
 #include "cli/actions/batch_warnings.h"
 
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/device/brief.h"
 #include "cli/device/known.h"
 #include "cli/output/json.h"
 #include "cli/output/text.h"
 #include "cli/output/wrap.h"
+#include "proto/device/fold.h"
+#include "proto/device/here.h"
 #include "proto/event/keys.h"
 #include "proto/wire/unpack.h"
+
+/* A larger batch reads only the histories of departures, which keeps bulk recording fast. Its
+ * disputes appear in trac status. */
+#define DISPUTES_CHECKED_MAX 100
 
 /* An event whose kind can have warnings. */
 struct subject {
 	unsigned position; /* in the batch */
 	Trac__Event *event;
-	char *device; /* points into the event */
+	char *device;    /* points into the event */
+	bool is_unknown; /* Another workshop may know the device or its disk better. */
 };
 
 /* Returns the identifier by which the device of the event is looked up, or NULL. */
@@ -31,7 +39,11 @@ static char *find_device(const Trac__Event *e)
 			value = e->device[i]->value;
 		}
 	}
-	return value;
+	if (value || !e)
+		return value;
+	if (e->body_case == TRAC__EVENT__BODY_IDENTITY_LINKED)
+		return e->identity_linked->a ? e->identity_linked->a->value : NULL;
+	return brief_medium(e) ? brief_medium(e)->serial : NULL;
 }
 
 static const struct life_input *find_input(const struct device_history *h, const char *author,
@@ -58,7 +70,27 @@ static const struct life *find_life(const struct lives *all, const Trac__Event *
 	return NULL;
 }
 
-static int judge(struct batch *b, const struct subject *s, uint32_t number, struct fault *f)
+static unsigned find_notes(const struct lives *all, const struct life_input *input)
+{
+	const struct life_line *line;
+	unsigned notes = 0;
+	for (unsigned life = 0, n = 0; (line = lives_next(all, &life, &n));)
+		notes |= line->input == input ? line->notes : 0;
+	return notes;
+}
+
+/* A new device from a donor is not worth the wait for a hub. */
+static bool is_unknown(const Trac__Event *e, const struct form_known *device, bool is_disk_known)
+{
+	const struct kind *k = kind_by_tag(e->body_case);
+	if (kind_movement(k) == MOVEMENT_ARRIVAL)
+		return event_is_from_workshop(e) && !*device->sender;
+	if (warnings_concern(k))
+		return !device->has_arrived && !*device->sender && !state_has_left(device->state);
+	return !device->has_arrived || (brief_medium(e) && !is_disk_known);
+}
+
+static int judge(struct batch *b, struct subject *s, uint32_t number, struct fault *f)
 {
 	const Trac__Event *e = s->event;
 	struct form_known device = { 0 };
@@ -68,6 +100,7 @@ static int judge(struct batch *b, const struct subject *s, uint32_t number, stru
 	const struct life *l = input ? find_life(&h.lives, input->event) : NULL;
 	const Trac__Event *first = l && l->line->input != input ? l->line->input->event : NULL;
 	b->warning[s->position].is_retry = input && input->index != EVENT_SET_UNSENT + number;
+	const unsigned notes = input ? find_notes(&h.lives, input) : 0;
 	if (first)
 		rc = device_history_cut(&h, input, f);
 	l = rc == 0 ? find_life(&h.lives, first) : NULL;
@@ -75,12 +108,15 @@ static int judge(struct batch *b, const struct subject *s, uint32_t number, stru
 		form_known_read(&device, l, &h.parts, (int)(l - h.lives.life));
 	b->warning[s->position].found = warnings_find(&device, b->member, kind_by_tag(e->body_case),
 						      e->made_available);
+	warnings_add_disputes(&b->warning[s->position].found, notes);
+	const Trac__Medium *disk = brief_medium(e);
+	s->is_unknown = is_unknown(e, &device, disk && form_disk_named(&device, disk->serial));
 	device_history_clear(&h);
 	return rc;
 }
 
 /* `first` is the number in b->events of the first event of the batch. */
-static int judge_all(struct batch *b, const struct subject *s, unsigned count, uint32_t first,
+static int judge_all(struct batch *b, struct subject *s, unsigned count, uint32_t first,
 		     bool asks_hubs, struct fault *f)
 {
 	char *device[BATCH_EVENTS] = { 0 };
@@ -89,9 +125,11 @@ static int judge_all(struct batch *b, const struct subject *s, unsigned count, u
 	int rc = event_set_look_up(&b->events, &b->client, device, count, asks_hubs, f);
 	/* A node that is not admitted yet answers no lookup, but it records. */
 	if (rc < 0 && b->client.fd >= 0 && f->code != FAULT_IO) {
-		for (unsigned i = 0; !asks_hubs && i < count; i++)
-			b->warning[s[i].position].found.text[WARNING_NOT_CHECKED] = N_(
-				"the device's history could not be read, so nothing was checked");
+		for (unsigned i = 0; !asks_hubs && i < count; i++) {
+			if (warnings_concern(b->warning[s[i].position].kind))
+				b->warning[s[i].position].found.text[WARNING_NOT_CHECKED] = N_(
+					"the device's history could not be read, so nothing was checked");
+		}
 		return 0;
 	}
 	for (unsigned i = 0; rc == 0 && i < count; i++)
@@ -99,7 +137,7 @@ static int judge_all(struct batch *b, const struct subject *s, unsigned count, u
 	return rc;
 }
 
-/* Only a device that this node has not received is worth the wait for a hub. */
+/* Only a device or a disk that this node does not know is worth the wait for a hub. */
 static int judge_subjects(struct batch *b, struct subject *s, unsigned count, uint32_t first,
 			  struct fault *f)
 {
@@ -108,7 +146,7 @@ static int judge_subjects(struct batch *b, struct subject *s, unsigned count, ui
 		return -1;
 	for (unsigned i = 0; i < count; i++) {
 		const struct subject one = s[i];
-		if (!b->warning[one.position].found.text[WARNING_NEVER_RECEIVED])
+		if (!one.is_unknown)
 			continue;
 		s[i] = s[unknown];
 		s[unknown++] = one;
@@ -123,8 +161,12 @@ int batch_find_warnings(struct batch *b, struct fault *f)
 	unsigned count = 0;
 	int rc = 0;
 	for (unsigned i = 0; i < b->count; i++) {
-		Trac__Event *e = b->warning[i].is_due ? event_open(batch_event(b, i), f) : NULL;
-		subject[count] = (struct subject){ i, e, find_device(e) };
+		const struct kind *k = b->warning[i].kind;
+		const bool is_due = warnings_concern(k)
+				    || (b->count <= DISPUTES_CHECKED_MAX
+					&& warnings_may_dispute(k));
+		Trac__Event *e = is_due ? event_open(batch_event(b, i), f) : NULL;
+		subject[count] = (struct subject){ i, e, find_device(e), false };
 		if (e && subject[count].device)
 			count++;
 		else

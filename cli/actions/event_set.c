@@ -18,7 +18,7 @@ struct item {
 	char author[MEMBER_NAME_MAX + 1];
 	uint64_t index;
 	unsigned epoch;
-	bool is_valid;
+	bool is_valid, is_by_hub;
 	uint32_t search;
 };
 
@@ -74,7 +74,8 @@ static int add(struct event_set *s, const struct life_input *input, struct fault
 	struct item item = { .offset = s->bytes.used,
 			     .index = input->index,
 			     .epoch = input->epoch,
-			     .is_valid = input->valid };
+			     .is_valid = input->valid,
+			     .is_by_hub = input->is_by_hub };
 	s->bytes.max = s->items.max = s->key_items.max = SET_BYTES_MAX;
 	snprintf(item.author, sizeof item.author, "%s", input->author);
 	if (input->event->id.len == EVENT_ID_SIZE)
@@ -172,7 +173,8 @@ static void follow_key(void *search, enum event_key type, const void *data, size
 						  .author = item->author,
 						  .index = item->index,
 						  .epoch = item->epoch,
-						  .valid = item->is_valid };
+						  .valid = item->is_valid,
+						  .is_by_hub = item->is_by_hub };
 		s->inputs.failed |= !e;
 		if (e)
 			write_bytes(&s->inputs, &input, sizeof input);

@@ -235,6 +235,7 @@ const struct kind *form_lacks(const struct form *form, const struct unsent_event
 							      .index = UINT64_MAX - added + i };
 	}
 	const int rc = devices_fold(input, count, &lives, &parts);
+	lives_prefer(&lives, form->member);
 	const struct life *l = rc == 0 ? life_meant(&lives, form->typed) : NULL;
 	if (l && l->cycle_count) {
 		verdicts_judge(&lives, &parts, (unsigned)(l - lives.life), l->cycle_count - 1, all);

@@ -226,7 +226,7 @@ static bool is_own(const struct later *w, const struct life_line *line)
 
 static bool is_statement(const struct life_line *line)
 {
-	return line_counts(line) && line->input->event->body_case != TRAC__EVENT__BODY_CORRECTED;
+	return line_stands(line) && line->input->event->body_case != TRAC__EVENT__BODY_CORRECTED;
 }
 
 /* With `disk`, only the lines about that disk are considered. */

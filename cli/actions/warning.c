@@ -15,6 +15,8 @@ const char *warning_code(enum warning w)
 		[WARNING_NEVER_RECEIVED] = "never_received",
 		[WARNING_NOT_ERASED] = "not_erased",
 		[WARNING_LOCKED] = "locked",
+		[WARNING_NOT_COUNTED] = "not_counted",
+		[WARNING_DISPUTED] = "disputed",
 		[WARNING_NOT_CHECKED] = "not_checked",
 	};
 	return code[w];
@@ -78,6 +80,28 @@ struct warnings warnings_find(const struct form_known *device, const char *membe
 	if (is_for_use && device->locks)
 		w.text[WARNING_LOCKED] = N_("locked: the donor must unlock the device");
 	return w;
+}
+
+bool warnings_may_dispute(const struct kind *k)
+{
+	const enum movement movement = kind_movement(k);
+	return (movement != MOVEMENT_NONE && movement != MOVEMENT_OUTSIDE)
+	       || (k
+		   && (k->tag == TRAC__EVENT__BODY_IDENTITY_LINKED
+		       || k->tag == TRAC__EVENT__BODY_MEDIUM_RECEIVED));
+}
+
+void warnings_add_disputes(struct warnings *w, unsigned notes)
+{
+	if (notes & NOTE_NOT_KEEPER && !w->text[WARNING_HELD_ELSEWHERE]
+	    && !w->text[WARNING_ALREADY_GONE])
+		w->text[WARNING_NOT_COUNTED] = N_(
+			"the event does not count, because another workshop had the device or the "
+			"disk: check the serial number, then run trac disputes");
+	if (notes & NOTE_DISPUTED)
+		w->text[WARNING_DISPUTED] = N_(
+			"another workshop has recorded this device or its disk, and no shipment: "
+			"check the serial number, then run trac disputes");
 }
 
 enum warning warnings_first(const struct warnings *w)

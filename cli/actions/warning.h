@@ -14,6 +14,8 @@ enum warning {
 	WARNING_NEVER_RECEIVED,
 	WARNING_NOT_ERASED,
 	WARNING_LOCKED,
+	WARNING_NOT_COUNTED, /* another member keeps the device or the disk */
+	WARNING_DISPUTED,
 	WARNING_NOT_CHECKED, /* the history of the device could not be read */
 	WARNING_COUNT,
 };
@@ -28,6 +30,10 @@ bool warnings_concern(const struct kind *k);
 /* `hand_over` is read only for that kind, and needs only its mode and to_owner. */
 struct warnings warnings_find(const struct form_known *device, const char *member,
 			      const struct kind *k, const Trac__MadeAvailable *hand_over);
+/* Returns true if an event of this kind can contradict another member's record. */
+bool warnings_may_dispute(const struct kind *k);
+/* Adds the warnings that follow from the notes of the new event in the history. */
+void warnings_add_disputes(struct warnings *w, unsigned notes);
 /* Returns the first warning that applies, or WARNING_COUNT. */
 enum warning warnings_first(const struct warnings *w);
 /* Appends the translated reasons, separated by semicolons. */

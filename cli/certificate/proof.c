@@ -343,6 +343,7 @@ int proof_look_up(struct proof_work *w, struct fault *f)
 	if (choice_fetch(&w->choice, w->c->home, &w->query, f) < 0 || take_typed(w, f) < 0
 	    || choice_check_found(&w->choice, &w->query.view, f) < 0)
 		return -1;
+	w->choice.choice.issuer = w->member;
 	return proof_collect(&w->query, &w->choice.choice, &w->proof, f);
 }
 
@@ -515,6 +516,7 @@ const struct verb verb_proof = {
 		" \"never_arrived\": [serial], \"never_arrived_unnamed\": N,\n"
 		" \"other_serial\": [serial] (than announced),\n"
 		" \"not_erased_yet\": [serial], \"on_the_way\": [serial], \"given_back\": [serial],\n"
+		" \"disputed\": [serial],\n"
 		" \"used\": N, \"year_unknown\": [serial], \"disks\": N, \"disks_erased\": N,\n"
 		" \"waiting_rows\": N (of the donor's lists, in trac review),\n"
 		" \"lacks_reuse_section\": bool (a public donor's name stood for a list of "

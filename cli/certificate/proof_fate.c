@@ -3,6 +3,7 @@
 
 #include "cli/certificate/proof.h"
 #include "cli/output/lang.h"
+#include "proto/device/here.h"
 #include "proto/event/erases.h"
 #include "proto/event/event.h"
 
@@ -101,7 +102,7 @@ int proof_deciding(const struct life *l, unsigned cycle)
 		return c->distributed_at;
 	/* who passes a device on ends no cycle */
 	for (unsigned i = l->line_count; i-- > 0 && c->fate == STATE_DISTRIBUTED;) {
-		if (l->line[i].cycle == cycle && !(l->line[i].notes & NOTE_CORRECTED)
+		if (l->line[i].cycle == cycle && line_counts(&l->line[i])
 		    && !l->line[i].handed_back
 		    && l->line[i].input->event->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE)
 			return (int)i;

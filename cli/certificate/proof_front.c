@@ -6,6 +6,7 @@
 #include "cli/output/lang.h"
 #include "cli/output/qr.h"
 #include "proto/bundle/bundle_said.h"
+#include "proto/device/here.h"
 #include "proto/event/erases.h"
 #include "proto/members/cosign.h"
 #include "proto/members/standalone.h"
@@ -245,7 +246,7 @@ static unsigned find_workshops(const struct donor_year *p, const char *name[WORK
 		for (unsigned k = 0; k < l->line_count; k++) {
 			const char *author = l->line[k].input->author;
 			unsigned at = 0;
-			if (l->line[k].cycle != p->device[i].cycle
+			if (l->line[k].cycle != p->device[i].cycle || !line_counts(&l->line[k])
 			    || !is_work(l->line[k].input->event))
 				continue;
 			while (at < count && at < WORKSHOPS_MAX && strcmp(name[at], author))

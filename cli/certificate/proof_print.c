@@ -69,6 +69,7 @@ static int print_json(const struct proof_work *w, struct fault *f)
 	json_object_set_new(all, "on_the_way", names_json(p, TROUBLE_ON_WAY));
 	json_object_set_new(all, "given_back", names_json(p, TROUBLE_BACK));
 	json_object_set_new(all, "other_serial", names_json(p, TROUBLE_SERIAL));
+	json_object_set_new(all, "disputed", names_json(p, TROUBLE_DISPUTED));
 	json_object_set_new(all, "used", json_integer(p->used));
 	json_object_set_new(all, "disks", json_integer(p->loose_count));
 	json_object_set_new(all, "disks_erased", json_integer(p->loose_clean));

@@ -11,7 +11,7 @@
 /* In the order of enum donor_trouble. daemon/pages/verify/findings.js has a sentence for each. */
 static const char *const finding[] = {
 	"left",   "unknown", "failed", "doubt",   "level",  "lost",
-	"absent", "on_way",  "back",   "waiting", "serial",
+	"absent", "on_way",  "back",   "waiting", "serial", "disputed",
 };
 _Static_assert(sizeof finding / sizeof *finding == TROUBLES, "each finding needs a name");
 

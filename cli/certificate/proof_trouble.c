@@ -61,79 +61,83 @@ static void put_waiting(const struct donor_year *p, unsigned count, const char *
 			count), n);
 }
 
+/* Returns NULL for the title that depends on more than the number of devices. */
+static const char *title_format(enum donor_trouble t, unsigned count)
+{
+	switch (t) {
+	case TROUBLE_LEFT:
+		return dngettext("trac",
+			"%s device has left the workshop with data on a disk",
+			"%s devices have left the workshop with data on a disk",
+			count);
+	case TROUBLE_UNKNOWN:
+		return dngettext("trac",
+			"%s device has left the workshop with no record that its disks were erased",
+			"%s devices have left the workshop with no record that their disks were erased",
+			count);
+	case TROUBLE_FAILED:
+		return dngettext("trac",
+			"%s device has a disk whose erasure failed",
+			"%s devices have a disk whose erasure failed",
+			count);
+	case TROUBLE_DOUBT:
+		return dngettext("trac",
+			"%s device has a doubtful erasure: the recorded details of the erasure are "
+			"contradictory",
+			"%s devices have a doubtful erasure: the recorded details of the erasure "
+			"are contradictory",
+			count);
+	case TROUBLE_LEVEL:
+		return dngettext("trac",
+			"%s device was erased less thoroughly than its data require",
+			"%s devices were erased less thoroughly than their data require",
+			count);
+	case TROUBLE_LOST:
+		return dngettext("trac",
+			"%s device was lost or stolen",
+			"%s devices were lost or stolen",
+			count);
+	case TROUBLE_ABSENT:
+		return dngettext("trac",
+			"%s device was announced and has not arrived",
+			"%s devices were announced and have not arrived",
+			count);
+	case TROUBLE_ON_WAY:
+		return dngettext("trac",
+			"%s device was sent to another workshop, where it has not arrived",
+			"%s devices were sent to another workshop, where they have not arrived",
+			count);
+	case TROUBLE_BACK:
+		return dngettext("trac",
+			"%s device had a disk that was returned to the donor, with its data",
+			"%s devices had disks that were returned to the donor, with their data",
+			count);
+	case TROUBLE_SERIAL:
+		return dngettext("trac",
+			"%s device arrived under a serial number other than the announced one",
+			"%s devices arrived under serial numbers other than the announced ones",
+			count);
+	case TROUBLE_DISPUTED:
+		return dngettext("trac",
+			"%s device is disputed: two workshops claim the device or one of its disks",
+			"%s devices are disputed: two workshops claim each device or one of its disks",
+			count);
+	case TROUBLE_WAITING:
+		break;
+	}
+	return NULL;
+}
+
 void trouble_title(const struct donor_year *p, enum donor_trouble t, bool french,
 		   struct buffer *out)
 {
 	char n[NUMBER_TEXT];
 	const unsigned count = trouble_count(p, t);
 	number_text(count, french, n);
-	switch (t) {
-	case TROUBLE_LEFT:
-		write_format(out, dngettext("trac",
-			"%s device has left the workshop with data on a disk",
-			"%s devices have left the workshop with data on a disk",
-			count), n);
-		return;
-	case TROUBLE_UNKNOWN:
-		write_format(out, dngettext("trac",
-			"%s device has left the workshop with no record that its disks were erased",
-			"%s devices have left the workshop with no record that their disks were erased",
-			count), n);
-		return;
-	case TROUBLE_FAILED:
-		write_format(out, dngettext("trac",
-			"%s device has a disk whose erasure failed",
-			"%s devices have a disk whose erasure failed",
-			count), n);
-		return;
-	case TROUBLE_DOUBT:
-		write_format(out, dngettext("trac",
-			"%s device has a doubtful erasure: the recorded details of the erasure are "
-			"contradictory",
-			"%s devices have a doubtful erasure: the recorded details of the erasure "
-			"are contradictory",
-			count), n);
-		return;
-	case TROUBLE_LEVEL:
-		write_format(out, dngettext("trac",
-			"%s device was erased less thoroughly than its data require",
-			"%s devices were erased less thoroughly than their data require",
-			count), n);
-		return;
-	case TROUBLE_LOST:
-		write_format(out, dngettext("trac",
-			"%s device was lost or stolen",
-			"%s devices were lost or stolen",
-			count), n);
-		return;
-	case TROUBLE_ABSENT:
-		write_format(out, dngettext("trac",
-			"%s device was announced and has not arrived",
-			"%s devices were announced and have not arrived",
-			count), n);
-		return;
-	case TROUBLE_ON_WAY:
-		write_format(out, dngettext("trac",
-			"%s device was sent to another workshop, where it has not arrived",
-			"%s devices were sent to another workshop, where they have not arrived",
-			count), n);
-		return;
-	case TROUBLE_BACK:
-		write_format(out, dngettext("trac",
-			"%s device had a disk that was returned to the donor, with its data",
-			"%s devices had disks that were returned to the donor, with their data",
-			count), n);
-		return;
-	case TROUBLE_WAITING:
+	if (t == TROUBLE_WAITING)
 		put_waiting(p, count, n, out);
-		return;
-	case TROUBLE_SERIAL:
-		write_format(out, dngettext("trac",
-			"%s device arrived under a serial number other than the announced one",
-			"%s devices arrived under serial numbers other than the announced ones",
-			count), n);
-		return;
-	}
+	else
+		write_format(out, title_format(t, count), n);
 }
 
 /* The words beside the number of devices on the first page. */
@@ -172,6 +176,9 @@ static const char *trouble_label(const struct donor_year *p, unsigned t, unsigne
 	case TROUBLE_SERIAL:
 		return dngettext("trac", "arrived under another serial number",
 				 "arrived under other serial numbers", n);
+	case TROUBLE_DISPUTED:
+		return dngettext("trac", "in dispute between two workshops",
+				 "in dispute between two workshops", n);
 	default:
 		return dngettext("trac", "with several inventory numbers", "with several inventory numbers",
 				 n);
@@ -265,6 +272,7 @@ const char *trouble_mark(enum donor_trouble t)
 	case TROUBLE_DOUBT: return _("ERASURE IN DOUBT");
 	case TROUBLE_LEVEL: return _("ERASURE BELOW REQUIRED LEVEL");
 	case TROUBLE_ABSENT: return _("NOT ARRIVED");
+	case TROUBLE_DISPUTED: return _("DISPUTED");
 	/* its disk or its fate says it */
 	case TROUBLE_FAILED:
 	case TROUBLE_LOST:
@@ -367,7 +375,7 @@ static void put_notes(struct pdf *pdf, const struct donor_year *p, const struct 
 {
 	/* with any of these, data may have left the workshop */
 	const unsigned exposed = TROUBLE_LEFT | TROUBLE_UNKNOWN | TROUBLE_DOUBT | TROUBLE_LEVEL
-				 | TROUBLE_LOST | TROUBLE_ON_WAY | TROUBLE_BACK;
+				 | TROUBLE_LOST | TROUBLE_ON_WAY | TROUBLE_BACK | TROUBLE_DISPUTED;
 	const bool all_came = p->announced && !by->waiting && !count_devices(p, TROUBLE_ABSENT);
 	struct buffer notes;
 	buffer_init(&notes, 4000);

@@ -174,6 +174,10 @@ static const char *mark_of(const struct view *v, const struct life_line *line)
 		return is_taken_back(v, line->input) ? _("undone later") : _("corrected later");
 	if (line->notes & NOTE_REPEATED)
 		return _("repeated, counted once");
+	if (line->notes & NOTE_NOT_KEEPER)
+		return _("not counted: another workshop had the device or the disk");
+	if (line->notes & NOTE_DISPUTED)
+		return _("disputed");
 	if (line->notes & NOTE_OUT_OF_ORDER
 	    && line->input->event->body_case == TRAC__EVENT__BODY_CORRECTED)
 		return _("this correction has no effect: only the author of an event can correct "

@@ -30,6 +30,8 @@ int known_look(const struct client *c, const char *value, struct view *v, struct
 	if (rc == 0)
 		rc = view_open(v, (struct span){ bundle.data, bundle.used }, authority.key, typed,
 			       f);
+	if (rc == 0)
+		rc = view_set_home(v, c->home, f);
 	typed_close(typed);
 	buffer_clear(&bundle);
 	return unproved ? 0 : rc;
@@ -51,7 +53,7 @@ static const struct life *only_life(const struct lives *all, const char *value, 
 	const struct life *found = NULL;
 	for (unsigned i = 0; i < all->count; i++) {
 		const struct life *l = &all->life[i];
-		if (!(by_serial ? has_serial(l, value) : life_is_meant(l, value)))
+		if (l->is_shadowed || !(by_serial ? has_serial(l, value) : life_is_meant(l, value)))
 			continue;
 		if (found)
 			return NULL;

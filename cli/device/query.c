@@ -292,6 +292,8 @@ bool life_is_meant(const struct life *l, const char *typed)
 {
 	char value[TEXT_MAX + 1];
 	ident_query(typed, value);
+	if (l->is_shadowed)
+		return false;
 	bool meant = life_bears(l, value);
 	for (unsigned i = 0; i < l->ident_count && !meant; i++)
 		meant = !ident_is_of_part(l->ident[i].kind) && ident_is(&l->ident[i], typed);

@@ -202,7 +202,7 @@ static int audit_holds(struct context *c, struct span line, const Trac__Event *e
 	hash_bytes(line.data, line.size, &h);
 	for (unsigned of = 0, n = 0; rc == 0 && (at = lives_next(&k.view.lives, &of, &n));) {
 		const Trac__Event *in = at->input->event;
-		rc = line_counts(at) && in->kept.len == HASH_SIZE && in->id.len == e->id.len &&
+		rc = line_stands(at) && in->kept.len == HASH_SIZE && in->id.len == e->id.len &&
 		     !memcmp(in->kept.data, h.b, HASH_SIZE) &&
 		     !memcmp(in->id.data, e->id.data, e->id.len);
 	}

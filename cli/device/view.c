@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "cli/device/name.h"
+#include "cli/home/home.h"
 #include "cli/home/typed.h"
 #include "proto/bundle/bundle_said.h"
 #include "proto/event/event.h"
@@ -78,13 +79,16 @@ static bool life_tells(const struct life *l, struct sought *s)
 static int view_ask(struct view *v, struct fault *f)
 {
 	struct sought s;
+	free(v->asked);
+	v->asked_count = 0;
 	v->asked = calloc(v->lives.count + 1, sizeof *v->asked);
 	if (!v->asked)
 		return fault_set(f, FAULT_IO, "no memory");
 	const char *query = v->bundle.message->query;
 	s.count = ident_readings(query && !v->asks_all ? query : "", s.value);
 	for (unsigned i = 0; i < v->lives.count; i++) {
-		v->asked[i] = life_has(&v->lives.life[i], s.value, s.count);
+		v->asked[i] = !v->lives.life[i].is_shadowed
+			      && life_has(&v->lives.life[i], s.value, s.count);
 		v->asked_count += v->asked[i];
 	}
 	for (unsigned i = 0, none = !v->asked_count && s.count; none && i < v->lives.count; i++) {
@@ -96,6 +100,23 @@ static int view_ask(struct view *v, struct fault *f)
 		v->asked_count = v->lives.count;
 	}
 	return 0;
+}
+
+/* The settings are read only if a device has several versions. */
+static void prefer_own(struct view *v)
+{
+	char member[MEMBER_NAME_MAX + 1];
+	if (!v->home || !lives_prefer(&v->lives, ""))
+		return;
+	home_member(v->home, member);
+	lives_prefer(&v->lives, member);
+}
+
+int view_set_home(struct view *v, const char *home, struct fault *f)
+{
+	v->home = home;
+	prefer_own(v);
+	return view_ask(v, f);
 }
 
 /* Restores the typed texts under one lock for many events. Writers wait a few milliseconds. */
@@ -183,12 +204,14 @@ int view_fold(struct view *v, struct texts *typed, struct fault *f)
 		v->input[v->count] = (struct life_input){
 			.event = event, .author = e->author->name, .index = e->index,
 			.valid = e->counts, .epoch = bundle_epoch(e),
+			.is_by_hub = e->author->role != TRAC__ROLE__WORKSHOP,
 		};
 		v->entry[v->count] = e;
 		v->event[v->count++] = event;
 	}
 	if (devices_fold(v->input, v->count, &v->lives, &v->parts) < 0)
 		return fault_set(f, FAULT_IO, "not enough memory to process %u events", v->count);
+	prefer_own(v);
 	return view_ask(v, f);
 }
 
@@ -226,8 +249,22 @@ int view_complete(struct view *v, const ProtobufCBinaryData *whole, size_t count
 	parts_clear(&v->parts);
 	lives_clear(&v->lives);
 	/* they name the same devices, in the same order */
-	return devices_fold(v->input, v->count, &v->lives, &v->parts) < 0 ?
-		fault_set(f, FAULT_IO, "not enough memory to process %u events", v->count) : 0;
+	if (devices_fold(v->input, v->count, &v->lives, &v->parts) < 0)
+		return fault_set(f, FAULT_IO, "not enough memory to process %u events", v->count);
+	prefer_own(v);
+	return 0;
+}
+
+bool view_is_other_version(const struct view *v, unsigned life)
+{
+	const struct life *l = &v->lives.life[life];
+	if (v->asked[life] || (!l->is_shadowed && !l->dispute))
+		return false;
+	for (unsigned i = 0; i < v->lives.count; i++) {
+		if (v->asked[i] && v->lives.life[i].first_version == l->first_version)
+			return true;
+	}
+	return false;
 }
 
 bool view_is_of_event(const struct view *v)

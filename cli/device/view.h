@@ -46,6 +46,8 @@ int view_decode(struct view *v, struct fault *f);
 /* Reads and folds the events again with these texts. Unless asks_all is set, the serial numbers
  * that were asked for also replace their shared codes. The bundle stays open. */
 int view_fold(struct view *v, struct texts *typed, struct fault *f);
+/* Sets the node that was asked, whose version of a claimed device is then the one that is meant. */
+int view_set_home(struct view *v, const char *home, struct fault *f);
 void view_clear(struct view *v);
 /* Puts events that this workshop knows whole in the place of those that the log has, for its own
  * screens: no paper may have them. */
@@ -56,6 +58,8 @@ const struct proved_entry *view_entry(const struct view *v, const struct life_li
 const struct proved_entry *view_entry_at(const struct view *v, const struct life_input *at);
 /* Whether its author has corrected the event by another one, which says what is right. */
 bool view_is_replaced(const struct view *v, const struct life_input *wrong);
+/* Returns true if that life is another workshop's version of a device that is shown. */
+bool view_is_other_version(const struct view *v, unsigned life);
 /* Whether the query is the reference of an event. The view then knows its devices from that event
  * alone. */
 bool view_is_of_event(const struct view *v);

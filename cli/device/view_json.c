@@ -33,7 +33,8 @@ static json_t *notes_json(unsigned notes)
 		{ NOTE_REPEATED, "repeated" }, { NOTE_INVALID, "invalid" },
 		{ NOTE_CLOCK_SUSPECT, "clock_suspect" }, { NOTE_CUSTODY, "custody" },
 		{ NOTE_IMPLAUSIBLE, "implausible" },
-		{ NOTE_SHIPMENT, "shipment" },
+		{ NOTE_SHIPMENT, "shipment" }, { NOTE_NOT_KEEPER, "not_counted" },
+		{ NOTE_DISPUTED, "disputed" },
 	};
 	json_t *list = json_array();
 	for (unsigned i = 0; i < sizeof row / sizeof *row; i++) {
@@ -70,7 +71,8 @@ json_t *view_event_json(const struct view *v, const struct life_line *line)
 			 "attachments", attachments_json(e),
 			 "proof", proof_word(p->proof), "tree_size", (json_int_t)p->tree_size,
 			 "contested", (int)p->contested, "branch", (int)p->branch,
-			 "counted", (int)p->counts, "notes", notes_json(line->notes),
+			 "counted", p->counts && !(line->notes & NOTE_NOT_KEEPER),
+			 "notes", notes_json(line->notes),
 			 "state", life_state_name(line->state), "cycle", (int)line->cycle);
 }
 
@@ -359,6 +361,10 @@ json_t *view_json(const struct view *v)
 	json_t *devices = json_array();
 	for (unsigned i = 0; i < v->lives.count; i++) {
 		if (v->asked[i])
+			json_array_append_new(devices, view_life_json(v, i));
+	}
+	for (unsigned i = 0; i < v->lives.count; i++) {
+		if (view_is_other_version(v, i))
 			json_array_append_new(devices, view_life_json(v, i));
 	}
 	json_t *all = json_pack("{s:o, s:o, s:o, s:b, s:b, s:i, s:i, s:i, s:i, s:i, s:i, s:o, s:o, s:o, s:o, s:o, "

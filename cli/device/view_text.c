@@ -92,6 +92,8 @@ static void write_notes(unsigned notes, struct buffer *out)
 		{ NOTE_CUSTODY, N_("the event's author did not hold the device") },
 		{ NOTE_IMPLAUSIBLE, N_("erasure doubtful") },
 		{ NOTE_SHIPMENT, N_("no matching shipment to this workshop is recorded") },
+		{ NOTE_NOT_KEEPER, N_("not counted") },
+		{ NOTE_DISPUTED, N_("disputed") },
 	};
 	for (unsigned i = 0; i < sizeof row / sizeof *row; i++) {
 		if (notes & row[i].bit)
@@ -483,7 +485,7 @@ static int print_detail(const struct view *v, bool french, FILE *out, struct fau
 		return -1;
 	bool first = !view_asks_part(v);
 	for (unsigned i = 0; i < v->lives.count; i++) {
-		if (!v->asked[i])
+		if (!v->asked[i] && !view_is_other_version(v, i))
 			continue;
 		fputs(first ? "" : "\n", out);
 		first = false;

@@ -20,6 +20,7 @@
 #include "cli/output/progress.h"
 #include "cli/output/said.h"
 #include "cli/output/text.h"
+#include "proto/device/here.h"
 #include "proto/event/check.h"
 #include "proto/event/commune.h"
 #include "proto/event/event.h"
@@ -91,8 +92,7 @@ struct asking {
 
 bool export_counts(const struct view *v, const struct life_line *line)
 {
-	return view_entry(v, line)->counts
-	       && !(line->notes & (NOTE_CORRECTED | NOTE_REPEATED | NOTE_INVALID));
+	return view_entry(v, line)->counts && line_counts(line);
 }
 
 static bool fits(const struct asking *a, const struct view *v, const struct life_line *line)

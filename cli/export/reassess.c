@@ -22,6 +22,7 @@ static const struct {
 	[LOST_DISK_MOVED] = { "disk_moved", N_("a disk is not accounted for") },
 	[LOST_ORIGIN_UNKNOWN] = { "origin_unknown", N_("a disk that may hold old data was "
 						       "installed") },
+	[LOST_NOT_KEEPER] = { "not_keeper", N_("erased by a workshop that did not have it") },
 	[LOST_BEFORE_ARRIVAL] = { "before_arrival",
 				  N_("erased before it arrived at the workshop") },
 	[LOST_OTHER_DISK] = { "other_disk", N_("an unerased disk was later found in the device") },
@@ -191,7 +192,7 @@ const struct verb verb_reassess = {
 	.json = "{\"devices\": [{\"device\", \"donor\", \"donor_name\", \"donor_type\", \"lot\",\n"
 		" \"arrived\": time, \"state\", \"affects_certificate\": bool,\n"
 		" \"cause\": \"failed\", \"other_disk\", \"before_arrival\", \"origin_unknown\",\n"
-		"   \"disk_moved\" or \"seen_again\"}]}",
+		"   \"not_keeper\", \"disk_moved\" or \"seen_again\"}]}",
 	.option = option,
 	.paged = true,
 	.run = run,

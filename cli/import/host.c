@@ -18,7 +18,8 @@ static const struct life *find_life(const struct lives *all, const struct fields
 		return life_meant(all, device_said(device));
 	const struct ident id = ident_of(TRAC__IDENTIFIER_KIND__SERIAL, serial, maker ? maker : "");
 	for (unsigned n = 0; n < all->count; n++) {
-		for (unsigned k = 0; k < all->life[n].ident_count; k++) {
+		for (unsigned k = 0; k < all->life[n].ident_count && !all->life[n].is_shadowed;
+		     k++) {
 			if (ident_same(&all->life[n].ident[k], &id))
 				return &all->life[n];
 		}

@@ -266,7 +266,7 @@ static int add_row(struct listing *i, struct fields *l, struct defaults *d,
 	/* the id of an event that was corrected or taken back cannot be used again. The next one is
 	 * as fixed, so that who says the same twice records nothing twice; the first bytes are the
 	 * time */
-	while ((wrong || is_back) && at && !line_counts(at)) {
+	while ((wrong || is_back) && at && !line_stands(at)) {
 		hash_bytes(d->id, EVENT_ID_SIZE, &h);
 		memcpy(d->id + 6, h.b, EVENT_ID_SIZE - 6);
 		at = known_event(&v->lives, d->id);
@@ -594,7 +594,7 @@ static bool is_recorded(const struct listing *i, struct recorded_before *before)
 	struct query k = { 0 };
 	const int rc = query_ask_list(&k, i->c->home, name, 1, &ignored);
 	const struct life_line *line = rc == 0 ? known_entry(&k.view, before->event) : NULL;
-	const bool counts = line && line_counts(line);
+	const bool counts = line && line_stands(line);
 	if (counts) {
 		before->at_ms = line->input->event->recorded_ms;
 		before->zone_minutes = event_zone(line->input->event);

@@ -124,7 +124,7 @@ static int find_import(struct reread *r, const char *name, struct import_file *f
 	const int rc = known_look(&r->i->batch.client, name, &v, r->f);
 	for (unsigned k = 0, n = 0; rc == 0 && (line = lives_next(&v.lives, &k, &n));) {
 		const Trac__Event *e = line->input->event;
-		if (line_counts(line) && !strcmp(line->input->author, r->i->batch.member)
+		if (line_stands(line) && !strcmp(line->input->author, r->i->batch.member)
 		    && cites(e, &r->hash)
 		    && (!file->imported_ms || e->recorded_ms < file->imported_ms))
 			file->imported_ms = e->recorded_ms;

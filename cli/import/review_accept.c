@@ -110,7 +110,7 @@ static int accept_send(struct acceptance *a, const struct fields *l, uint8_t id[
 		struct view v = { 0 };
 		const int rc = known_look(&b->client, a->event, &v, f);
 		const struct life_line *line = rc == 0 ? known_entry(&v, a->event) : NULL;
-		const bool is_valid = !v.count || (line && line_counts(line));
+		const bool is_valid = !v.count || (line && line_stands(line));
 		view_clear(&v);
 		if (rc < 0)
 			return -1;

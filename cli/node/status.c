@@ -127,7 +127,13 @@ static unsigned need_devices(struct context *c, const Trac__StatusReply *s)
 					"with no record that their data were erased: run trac "
 					"alarms", alarms),
 		     number_text(alarms, c->french, number));
-	return alarms > 0;
+	if (s->own_disputes)
+		need(c, dngettext("trac", "%s event conflicts with the record of another workshop: "
+					  "run trac disputes",
+				  "%s events conflict with the records of other workshops: run "
+				  "trac disputes", s->own_disputes),
+		     number_text(s->own_disputes, c->french, number));
+	return (alarms > 0) + (s->own_disputes > 0);
 }
 
 /* Devices and loose disks of this workshop whose last wipe has failed. */
@@ -722,6 +728,8 @@ static int print_json(struct context *c, const Trac__StatusReply *s, struct faul
 	json_object_set_new(trouble, "standalone", json_boolean(status_is_standalone(s)));
 	json_object_set_new(trouble, "own_alarms", !s->has_own_alarms ? json_null()
 			    : json_integer((json_int_t)s->own_alarms));
+	json_object_set_new(trouble, "own_disputes", !s->has_own_disputes ? json_null()
+			    : json_integer((json_int_t)s->own_disputes));
 	json_object_set_new(trouble, "catching_up", !s->has_catching_up ? json_null()
 			    : json_boolean(s->catching_up));
 	json_object_set_new(trouble, "sql", sql_json(c->home, s));
@@ -782,6 +790,7 @@ const struct verb verb_status = {
 		" \"own_size\", \"published_size\", \"entries\", \"missing\", \"logs\",\n"
 		" \"links\", \"members_size\", \"store_bytes\", \"index_tail\", \"net_restarts\": N, \"listen\",\n"
 		" \"http_port\": N, \"link_key\": hex, \"alarms\", \"own_alarms\", \"limbo\": N,\n"
+		" \"own_disputes\": N,\n"
 		" \"catching_up\": bool or null, while the index and the indicators are being updated,\n"
 		" \"quarantine\": bool, \"waiting\", \"epoch\", \"witness_policy\", \"few_hubs\": N,\n"
 		" \"forks\": [{\"log\", \"small\", \"large\", \"common\", \"held\": N, \"shown_by\"}],\n"

@@ -89,6 +89,20 @@ static int same_check(const struct named *a, const struct named *b, bool one, st
 	return 0;
 }
 
+/* Refuses a link that would not count. */
+static int same_send(struct batch *b, const struct named n[2], bool one, struct fault *f)
+{
+	b->warnings = json_array();
+	b->is_strict = true;
+	if (same_add(b, &n[0].ident, &n[1].ident, one, f) == 0 && batch_send(b, f) == 0)
+		return 0;
+	if (!b->warning->found.text[WARNING_NOT_COUNTED])
+		return -1;
+	return fault_set(f, FAULT_REFUSED, "nothing was recorded, because another workshop keeps "
+					   "one of these devices. Check both identifiers. If they "
+					   "are right, ask that workshop to record the shipment");
+}
+
 int same_record(const char *home, struct same *s, struct fault *f)
 {
 	struct named *n = calloc(2, sizeof *n);
@@ -99,9 +113,7 @@ int same_record(const char *home, struct same *s, struct fault *f)
 	if (rc == 0)
 		rc = same_check(&n[0], &n[1], s->one, f);
 	if (rc == 0)
-		rc = same_add(b, &n[0].ident, &n[1].ident, s->one, f);
-	if (rc == 0)
-		rc = batch_send(b, f);
+		rc = same_send(b, n, s->one, f);
 	for (int i = 0; n && i < 2; i++) {
 		s->ident[i] = n[i].ident;
 		query_clear(&n[i].k);

@@ -124,7 +124,7 @@ static const struct life_line *own_before(const struct scan *b, const struct liv
 				      || (m && m->serial && form_disk_same(m->serial, about));
 		/* another member may use the id of an event of ours */
 		if (at->index >= entry || strcmp(at->author, b->batch.member) || !is_about
-		    || !line_counts(line) || e->body_case == TRAC__EVENT__BODY_CORRECTED
+		    || !line_stands(line) || e->body_case == TRAC__EVENT__BODY_CORRECTED
 		    || e->id.len != EVENT_ID_SIZE || e->recorded_ms <= since_ms
 		    || (newest && at->index <= newest->input->index))
 			continue;

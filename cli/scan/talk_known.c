@@ -264,6 +264,8 @@ static const struct kind *say_warnings(const struct talk *s, struct buffer *out)
 		return kind_by_tag(TRAC__EVENT__BODY_DATA_ERASED);
 	case WARNING_LOCKED:
 		return kind_by_tag(TRAC__EVENT__BODY_UNLOCKED);
+	case WARNING_NOT_COUNTED:
+	case WARNING_DISPUTED:
 	case WARNING_NOT_CHECKED:
 	case WARNING_COUNT:
 		break;

@@ -235,6 +235,8 @@ static int select_devices(struct checked *k, struct span document, struct fault 
 		return -1;
 	by->choice.donor = k->attest.donor;
 	by->choice.year = k->attest.year;
+	by->choice.issuer = k->author->name;
+	lives_prefer(&k->query.view.lives, k->author->name);
 	return shaped < 0 || proof_collect(&k->query, &by->choice, &k->proof, f) < 0 ? -1 : shaped;
 }
 

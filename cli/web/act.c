@@ -6,6 +6,7 @@
 #include "cli/output/clock.h"
 #include "cli/output/text.h"
 #include "cli/web/devices.h"
+#include "cli/web/disputes.h"
 #include "cli/web/form.h"
 #include "cli/web/listing.h"
 
@@ -113,6 +114,7 @@ const struct web_page pages_act[] = {
 	{ "/act", WEB_APART, web_act },
 	{ "/preview", WEB_APART, web_act },
 	{ .path = "/undo", .where = WEB_APART, .show = history_undo },
+	{ .path = "/confirm-shipment", .where = WEB_APART, .show = disputes_confirm },
 	{ .path = "/acts", .where = WEB_APART, .show = history_show },
 	{ 0 },
 };

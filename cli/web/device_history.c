@@ -83,7 +83,7 @@ static void write_event(struct visit *v, const struct device_page *p, const stru
 			const struct life_line *to_undo)
 {
 	const struct life_input *at = line->input;
-	const bool is_ours = !strcmp(at->author, v->web->member), counts = line_counts(line);
+	const bool is_ours = !strcmp(at->author, v->web->member), counts = line_stands(line);
 	const Trac__Medium *disk = brief_medium(at->event);
 	struct buffer *text = text_new();
 	struct event_source source;
@@ -99,6 +99,8 @@ static void write_event(struct visit *v, const struct device_page *p, const stru
 	if (disk && disk->serial && p->life)
 		html(v, " · <code>%s</code>", foreign(disk->serial));
 	html(v, "%s%s", *who ? " · " : "", foreign(who));
+	if (line->notes & NOTE_NOT_KEEPER)
+		html(v, " · %s", _("not counted"));
 	html(v, "%s%s</small></p>", counts ? "" : " · ", counts ? "" : _("undone"));
 	if (is_ours && to_undo)
 		undo_button(v, "entries", bundle_reference(view_entry(p->view, to_undo), entry),
@@ -124,7 +126,7 @@ void device_write_history(struct visit *v, const struct device_page *p)
 					      && !form_disk_same(disk->serial, p->form->typed);
 		if (e->body_case != TRAC__EVENT__BODY_CORRECTED && !is_of_other_disk)
 			write_event(v, p, &line[i],
-				    line_counts(&line[i]) ? &line[i]
+				    line_stands(&line[i]) ? &line[i]
 							  : find_correction(line, count, e));
 	}
 	html(v, "</ol>\n");

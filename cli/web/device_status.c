@@ -10,6 +10,7 @@
 #include "cli/device/ownership.h"
 #include "cli/output/clock.h"
 #include "cli/output/text.h"
+#include "cli/web/disputes.h"
 #include "proto/device/doubt.h"
 #include "proto/device/fold.h"
 #include "proto/device/here.h"
@@ -278,8 +279,10 @@ static void write_warnings(struct visit *v, const struct device_page *p)
 {
 	const struct form_known *k = &p->form->known;
 	struct buffer *text = text_new(), *locks = text_new();
-	if (p->life)
+	if (p->life) {
 		write_alarm(v, p);
+		disputes_write_notes(v, p->view, p->life);
+	}
 	if (k->data == DATA_FAILED)
 		ui_note(v, UI_RISK UI_LOUD, _("Wipe failed"),
 			_("Data remain on the disk. Wipe it again, or destroy it."));

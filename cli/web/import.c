@@ -512,8 +512,10 @@ static void write_line(struct visit *v, const struct brief *b, const struct life
 	const char *status = !line_counts(line) ? UI_PLAIN : has_failed(line) ? UI_RISK : UI_OK;
 	html(v, "<li>%s<p>%s <small>%s</small></p>", ui_tile(status, *status ? "" : ICON("x-lg")),
 		number ? device_link(number, "") : "", foreign(text_end(words)));
-	if (!line_counts(line))
+	if (!line_stands(line))
 		html(v, "%s", ui_badge(UI_PLAIN, "", _("undone")));
+	else if (!line_counts(line))
+		html(v, "%s", ui_badge(UI_WARN, "", _("not counted")));
 	html(v, "</li>\n");
 }
 
@@ -531,7 +533,7 @@ static unsigned tell_events(struct visit *v, const struct query *q, const json_t
 			if (has_failed(line) != failed || !is_ours(v, done, line->input))
 				continue;
 			shown++;
-			counting += line_counts(line);
+			counting += line_stands(line);
 			write_line(v, &b, i < l->count ? &l->life[i] : NULL, line);
 		}
 	}

@@ -39,6 +39,7 @@ static const struct {
 	{ TROUBLE_DOUBT | TROUBLE_LEVEL, UI_RISK,
 	  ngettext("%u doubtful or insufficient wipe", "%u doubtful or insufficient wipes") },
 	{ TROUBLE_LOST, UI_WARN, ngettext("%u lost or stolen", "%u lost or stolen") },
+	{ TROUBLE_DISPUTED, UI_WARN, ngettext("%u disputed", "%u disputed") },
 	{ TROUBLE_WAITING, UI_RISK, ngettext("%u to wipe", "%u to wipe") },
 	{ TROUBLE_ABSENT, UI_WARN, ngettext("%u not arrived", "%u not arrived") },
 	{ TROUBLE_ON_WAY | TROUBLE_BACK | TROUBLE_SERIAL, UI_WARN,

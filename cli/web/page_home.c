@@ -13,6 +13,7 @@
 #include "cli/scan/scan_keep.h"
 #include "cli/web/deliveries.h"
 #include "cli/web/device_page.h"
+#include "cli/web/disputes.h"
 #include "cli/web/import.h"
 #include "cli/web/page_inbox.h"
 #include "proto/device/specs.h"
@@ -375,7 +376,7 @@ static int write_priorities(struct visit *v, const struct overview *o, struct fa
 	write_disks(v, &o->disks, true);
 	import_questions_write(v, true);
 	write_inbox_failures(v, &o->inbox);
-	if (write_alarms(v, f) < 0)
+	if (write_alarms(v, f) < 0 || disputes_write_todo(v, f) < 0)
 		return -1;
 	write_disks(v, &o->disks, false);
 	import_questions_write(v, false);

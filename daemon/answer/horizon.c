@@ -70,12 +70,19 @@ static bool author(void *ctx, const char *origin, uint64_t index, char *name)
 	return standing_author(h->registry, "", origin, index, name);
 }
 
+static bool is_hub(void *ctx, const char *member)
+{
+	const struct hindsight *h = ctx;
+	return standing_is_hub(h->registry, member);
+}
+
 /* The rules by which entries counted then; valid as long as h. */
 static struct figures_rules hindsight_rules(struct node *n, struct hindsight *h)
 {
 	struct figures_rules rules = node_figures_rules(n);
 	return (struct figures_rules){
 		.author = author, .ctx = h, .whole = rules.whole, .whole_ctx = rules.whole_ctx,
+		.is_hub = is_hub,
 	};
 }
 

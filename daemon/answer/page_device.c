@@ -56,6 +56,7 @@ static int fold(struct folded *d, struct fault *f)
 		d->input[d->count] = (struct life_input){
 			.event = event, .author = e->author->name, .index = e->index,
 			.valid = e->counts, .epoch = bundle_epoch(e),
+			.is_by_hub = e->author->role != TRAC__ROLE__WORKSHOP,
 		};
 		d->event[d->count++] = event;
 	}
@@ -343,7 +344,7 @@ static int life_find(const struct lives *l, const char *code, enum facts_found *
 	int life = -1;
 	*found = FOUND_NONE;
 	for (unsigned i = 0; i < l->count; i++) {
-		if (!bears(&l->life[i], value, count))
+		if (l->life[i].is_shadowed || !bears(&l->life[i], value, count))
 			continue;
 		*found = life < 0 ? FOUND_ONE : FOUND_SEVERAL;
 		life = (int)i;

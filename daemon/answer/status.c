@@ -193,7 +193,8 @@ static void count_entries(struct node *n, Trac__StatusReply *s)
 	}
 	SET(s, clean_ms, emptied_clean_ms(t));
 	SET(s, alarms, watch_count(t, WATCH_ALARM));
-	SET(s, own_alarms, watch_count_member_alarms(t, n->settings.member));
+	SET(s, own_alarms, watch_count_member(t, WATCH_ALARM, n->settings.member));
+	SET(s, own_disputes, watch_count_member(t, WATCH_DISPUTE, n->settings.member));
 	SET(s, limbo, watch_count(t, WATCH_LIMBO));
 	txn_abort(t);
 	SET(s, entries, entries);
@@ -383,7 +384,7 @@ void metrics_write(struct node *n, struct buffer *b, bool openmetrics)
 	}
 	if (t) {
 		gauge(b, "tracd_own_alarms", "Alarms about devices that this member has handled.",
-		      watch_count_member_alarms(t, n->settings.member));
+		      watch_count_member(t, WATCH_ALARM, n->settings.member));
 		gauge(b, "tracd_alarms", "Alarms in all stored logs.", watch_count(t, WATCH_ALARM));
 	}
 	txn_abort(t);

@@ -4,6 +4,7 @@
  * changes nothing until another member records that it has the device.
  */
 #include "proto/device/cycle.h"
+#include "proto/event/erases.h"
 
 #include <string.h>
 
@@ -37,7 +38,7 @@ bool entry_is_from_outside(const struct entry *e)
 	if (entry_tag(e) == TRAC__EVENT__BODY_COLLECTED)
 		return true;
 	return entry_tag(e) == TRAC__EVENT__BODY_RECEIVED && !entry_is_missing(e)
-	       && e->input->event->received->origin == TRAC__ORIGIN__EXTERNAL;
+	       && e->input->event->received->origin == TRAC__ORIGIN__EXTERNAL && !e->is_reception;
 }
 
 bool entry_is_from_network(const struct entry *e)
@@ -45,7 +46,7 @@ bool entry_is_from_network(const struct entry *e)
 	if (entry_tag(e) == TRAC__EVENT__BODY_TRANSFER_RECEIVED)
 		return !entry_is_missing(e) && !entry_is_refused(e);
 	return entry_tag(e) == TRAC__EVENT__BODY_RECEIVED && !entry_is_missing(e)
-	       && e->input->event->received->origin == TRAC__ORIGIN__NETWORK;
+	       && (e->input->event->received->origin == TRAC__ORIGIN__NETWORK || e->is_reception);
 }
 
 /* --- shipment and reception --- */
@@ -54,11 +55,12 @@ bool entry_is_from_network(const struct entry *e)
 #define SHIPMENT_LOOK_MAX LOOKUP_EVENTS_MAX
 
 /* Member names begin with a lower-case letter. Other recipients (SIREN, SIRET, RNA) are structures,
- * whose member name is unknown, so anyone may receive. */
+ * whose member name is unknown, so anyone may receive. The same holds for a code, which a
+ * standalone workshop records for a name that it does not know. */
 bool shipment_is_for(const struct life_input *shipment, const char *member)
 {
 	const char *recipient = shipment->event->transfer_sent->recipient;
-	bool name = recipient && recipient[0] >= 'a' && recipient[0] <= 'z';
+	bool name = recipient && recipient[0] >= 'a' && recipient[0] <= 'z' && !alias_is(recipient);
 	return !name || strcmp(member, recipient) == 0;
 }
 

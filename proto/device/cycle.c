@@ -234,7 +234,7 @@ static enum life_state next_state(const struct fold *f, const struct entry *e,
 	if (entry_is_refused(e))
 		return s;         /* the device is on its way back, so it stays in transfer */
 	if (entry_is_from_network(e)) {
-		if (s == STATE_IN_TRANSFER)
+		if (s == STATE_IN_TRANSFER || (e->is_reception && s == STATE_DISTRIBUTED))
 			return f->before_transfer;
 		return is_arrived(s) ? s : STATE_RECEIVED;
 	}
@@ -249,7 +249,7 @@ static bool is_foreseen(const struct fold *f, const struct entry *e, const struc
 {
 	enum life_state s = f->life->state;
 	unsigned tag = entry_tag(e);
-	if (entry_is_from_network(e) && s == STATE_IN_TRANSFER)
+	if (e->is_reception || (entry_is_from_network(e) && s == STATE_IN_TRANSFER))
 		return true;
 	if (tag == TRAC__EVENT__BODY_RESERVED && e->input->event->reserved->cancelled)
 		return s == STATE_RESERVED;
@@ -279,8 +279,9 @@ static bool is_moved(const struct fold *f, bool foreseen, enum life_state next)
 static void move(struct fold *f, unsigned at, const struct entry *e, enum life_state next)
 {
 	struct life *l = f->life;
-	if (next == STATE_IN_TRANSFER) {
+	if (next == STATE_IN_TRANSFER || next == STATE_DISTRIBUTED)
 		f->before_transfer = l->state;
+	if (next == STATE_IN_TRANSFER) {
 		f->shipment = e->input;
 		f->sent_back = false;
 	}
@@ -290,11 +291,26 @@ static void move(struct fold *f, unsigned at, const struct entry *e, enum life_s
 	custody_release(f, e);
 }
 
+/* A claim begins with the type and the disks that the other version has at that time. */
+static void begin_claim(struct fold *f, struct life_line *line)
+{
+	const uint32_t rival = (uint32_t)(line->rival - f->parts->lives->life);
+	f->life->type = line->rival->type;
+	line->notes |= NOTE_CUSTODY;
+	line->keeper = f->parts->device[rival].keeper;
+	parts_dispute(f->parts, line, f->number, rival);
+	parts_inherit(f->parts, f->number, rival, line->input);
+}
+
 static void fold_line(struct fold *f, unsigned at, const struct entry *e)
 {
 	struct life *l = f->life;
 	struct life_line *line = &l->line[at];
 	begin_cycle(f, e);
+	if (line->rival)
+		begin_claim(f, line);
+	if (e->is_by_keeper)
+		f->parts->device[f->number].keeper = l->keeper = e->input->author;
 	line->notes |= custody_check_shipment(f, e);
 	if (entry_is_missing(e))
 		return;           /* it only records that the device did not come */
@@ -382,6 +398,10 @@ static void fold_next(struct fold *f, const struct entry *e)
 	unsigned at = f->next++;
 	if (e->counted)
 		fold_line(f, at, e);
+	if (e->notes & NOTE_NOT_KEEPER) {
+		l->line[at].keeper = l->keeper;
+		parts_apply_bad_news(f->parts, f->number, &l->line[at]);
+	}
 	l->line[at].state = l->state;
 	l->line[at].holder = f->parts->device[f->number].holder = f->holder;
 	l->line[at].cycle = l->cycle_count ? l->cycle_count - 1 : 0;

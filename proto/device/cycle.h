@@ -1,4 +1,4 @@
-/* The fold of one life, entry by entry; used only by cycle.c, custody.c and movement.c. */
+/* The fold of one life, entry by entry; used only inside the fold. */
 #ifndef TRAC_DEVICE_CYCLE_H
 #define TRAC_DEVICE_CYCLE_H
 
@@ -42,6 +42,10 @@ bool entry_is_from_network(const struct entry *e);
 bool entry_is_missing(const struct entry *e);
 /* True for a reception that refuses the device and sends it back. */
 bool entry_is_refused(const struct entry *e);
+
+/* Returns true if the device leaves the workshops with this entry. */
+bool entry_is_departure(const struct entry *e);
+bool event_goes_to_intermediary(const Trac__Event *e);
 
 /* Called before a line changes the state. They return notes. */
 unsigned custody_check_shipment(const struct fold *f, const struct entry *e);

@@ -4,6 +4,7 @@
  *	order.c   inputs in canonical order; repetitions and corrections are marked
  *	day_order.c the place of events that have no time of day
  *	group.c   which entries are about which device; its stages are in group.h
+ *	keeper.c  whose entries count, and which begin another version of a history
  *	cycle.c   all devices, entry by entry: cycles and notes
  *	custody.c who has a device: shipments and receptions
  *	movement.c when a device arrives, comes back and leaves
@@ -33,6 +34,8 @@ struct entry {
 	uint32_t shipment;                /* that a reception names, or NO_ENTRY */
 	unsigned notes;                   /* only notes that do not depend on the device */
 	bool counted;                     /* valid, not corrected, not repeated */
+	bool is_by_keeper;                /* Its author keeps the device from then on. */
+	bool is_reception;                /* This arrival from outside comes from another member. */
 };
 
 /* Sorts the inputs into *out, which the caller must free. An entry that occurs twice is taken once.
@@ -45,6 +48,8 @@ int order_entries(struct life_input *input, unsigned count, struct entry **out,
  * Returns whether any has moved: entries have other numbers then. -1: no memory.
  */
 int order_settle(struct entry *e, unsigned count, const struct groups *g);
+/* Does the same for a shipment that its reception does not name. */
+int order_settle_shipments(struct entry *e, unsigned count, const struct groups *g);
 /* Compares two inputs in canonical order, like strcmp(). */
 int order_compare(const struct life_input *a, const struct life_input *b);
 /* Compares two inputs by their stated times, as if neither had been moved. */
@@ -86,6 +91,9 @@ struct groups {
 		enum evidence_how how;
 	} *reason;                        /* owned */
 	size_t reason_count;
+	/* Group number count + i is a claim against the group claim[i] (keeper.h). */
+	uint32_t *claim;                  /* owned */
+	unsigned claim_count;
 };
 
 /* Groups entries by device. Devices are numbered by their first entry. -1: no memory. */

@@ -287,5 +287,6 @@ void groups_clear(struct groups *g)
 	free(g->member);
 	free(g->named);
 	free(g->reason);
+	free(g->claim);
 	memset(g, 0, sizeof *g);
 }

@@ -6,9 +6,25 @@
 #include "proto/device/fold.h"
 #include "proto/event/event.h"
 
-bool line_counts(const struct life_line *line)
+bool line_stands(const struct life_line *line)
 {
 	return !(line->notes & (NOTE_CORRECTED | NOTE_INVALID | NOTE_REPEATED));
+}
+
+bool line_counts(const struct life_line *line)
+{
+	return line_stands(line) && !(line->notes & NOTE_NOT_KEEPER);
+}
+
+bool line_is_in_dispute(const struct life_line *line)
+{
+	return line->notes & (NOTE_NOT_KEEPER | NOTE_DISPUTED);
+}
+
+/* An event that does not count changes nothing for the keeper, who therefore has nothing to do. */
+const char *line_opponent(const struct life_line *line)
+{
+	return line->notes & NOTE_DISPUTED ? line->keeper : NULL;
 }
 
 bool life_is_void(const struct life *l)
@@ -16,7 +32,7 @@ bool life_is_void(const struct life *l)
 	bool taken_back = false;
 	for (unsigned i = 0; i < l->line_count; i++) {
 		const struct life_line *line = &l->line[i];
-		if (line_counts(line)
+		if (line_stands(line)
 		    && line->input->event->body_case != TRAC__EVENT__BODY_CORRECTED)
 			return false;
 		taken_back |= (line->notes & NOTE_CORRECTED) != 0;

@@ -8,7 +8,15 @@
 #include "proto/device/part.h"
 
 /* Whether the event is valid, not corrected and not repeated. */
+bool line_stands(const struct life_line *line);
+/* Returns true if the event stands, and its author was entitled to record it (keeper.h). */
 bool line_counts(const struct life_line *line);
+/* Returns true if the event does not count for that reason, or contradicts another member. */
+bool line_is_in_dispute(const struct life_line *line);
+/* Returns the member that is told of the dispute besides the author, or NULL. */
+const char *line_opponent(const struct life_line *line);
+/* Returns true for an arrival that states that another workshop had the device (keeper.c). */
+bool event_is_from_workshop(const Trac__Event *e);
 /* Whether all that was recorded of the device was taken back by its authors. */
 bool life_is_void(const struct life *l);
 /* Whether life.holder has the device with him: not announced, not on its way, and not gone. */

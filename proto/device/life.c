@@ -7,6 +7,7 @@
 
 #include "proto/device/doubt.h"
 #include "proto/device/fold.h"
+#include "proto/device/keeper.h"
 #include "proto/device/part.h"
 #include "proto/device/same_part.h"
 
@@ -63,11 +64,28 @@ static int fill_evidence(struct work *w, struct life *l, const struct reason *r,
 	return 0;
 }
 
+/* A claim has the identifiers of the version that it contradicts. */
+static int fill_claim(struct work *w, struct life *l, const struct life *rival,
+		      const struct group_member *m, unsigned count)
+{
+	l->first_version = rival->first_version;
+	l->ident = calloc(rival->ident_count + 1, sizeof *l->ident);
+	l->evidence = calloc(rival->evidence_count + 1, sizeof *l->evidence);
+	if (!l->ident || !l->evidence || fill_life(w, l, m, count) < 0)
+		return -1;
+	l->ident_count = rival->ident_count;
+	l->evidence_count = rival->evidence_count;
+	memcpy(l->ident, rival->ident, l->ident_count * sizeof *l->ident);
+	memcpy(l->evidence, rival->evidence, l->evidence_count * sizeof *l->evidence);
+	l->line->rival = rival;
+	return 0;
+}
+
 static int fill_lives(struct work *w, struct lives *out)
 {
 	const struct groups *g = &w->groups;
 	size_t m = 0, n = 0, r = 0;
-	out->life = calloc(g->count + 1, sizeof *out->life);
+	out->life = calloc(g->count + g->claim_count + 1, sizeof *out->life);
 	if (!out->life)
 		return -1;
 	for (; out->count < g->count; out->count++) {
@@ -80,6 +98,7 @@ static int fill_lives(struct work *w, struct lives *out)
 		while (r < g->reason_count && g->reason[r].group == out->count)
 			r++;
 		assert(m > first);
+		l->first_version = l;
 		if (fill_idents(l, g->named + first_named, (unsigned)(n - first_named)) < 0
 		    || fill_life(w, l, g->member + first, (unsigned)(m - first)) < 0
 		    || fill_evidence(w, l, g->reason + first_reason,
@@ -87,6 +106,13 @@ static int fill_lives(struct work *w, struct lives *out)
 			out->count++;     /* count it, so that lives_clear() frees what is there */
 			return -1;
 		}
+	}
+	for (unsigned i = 0; i < g->claim_count; i++) {
+		const size_t first = m;
+		m = group_end(g, first);
+		if (fill_claim(w, &out->life[out->count++], &out->life[g->claim[i]],
+			       g->member + first, (unsigned)(m - first)) < 0)
+			return -1;
 	}
 	return 0;
 }
@@ -107,6 +133,40 @@ static int fill_other(struct work *w, struct lives *out)
 	return 0;
 }
 
+/* Groups the entries again if a stage has changed them. Returns the result of that stage. */
+static int regroup(struct work *w, int changed)
+{
+	if (changed <= 0)
+		return changed;
+	groups_clear(&w->groups);
+	return groups_find(w->entry, w->entry_count, &w->groups) < 0 ? -1 : changed;
+}
+
+static bool has_several_authors(const struct work *w)
+{
+	for (unsigned i = 1; i < w->entry_count; i++) {
+		if (strcmp(w->entry[i].input->author, w->entry->input->author) != 0)
+			return true;
+	}
+	return false;
+}
+
+static int apply_keeper_rule(struct work *w)
+{
+	int moved = 1;
+	if (!has_several_authors(w))
+		return 0;
+	for (unsigned i = 0; moved > 0 && i < VERSIONS_MAX; i++)
+		moved = regroup(w, order_settle_shipments(w->entry, w->entry_count, &w->groups));
+	if (moved < 0 || regroup(w, keepers_judge_links(w->entry, w->entry_count)) < 0)
+		return -1;
+	/* The event of a stranger must not join the identifiers that it names. */
+	const int marked = regroup(w, keepers_judge(w->entry, &w->groups));
+	if (marked > 0)
+		keepers_judge(w->entry, &w->groups);
+	return marked < 0 ? -1 : keepers_split(w->entry, &w->groups);
+}
+
 int devices_fold(struct life_input *input, unsigned count, struct lives *out, struct parts *parts)
 {
 	struct work w = { .entry = NULL };
@@ -117,17 +177,12 @@ int devices_fold(struct life_input *input, unsigned count, struct lives *out, st
 		return 0;
 	if (order_entries(input, count, &w.entry, &w.entry_count) < 0)
 		goto out;
-	if (same_parts_find(w.entry, w.entry_count, &out->same) < 0)
+	if (groups_find(w.entry, w.entry_count, &w.groups) < 0
+	    || regroup(&w, order_settle(w.entry, w.entry_count, &w.groups)) < 0
+	    || apply_keeper_rule(&w) < 0 || same_parts_find(w.entry, w.entry_count, &out->same) < 0)
 		goto out;
 	for (unsigned i = 0; i < w.entry_count; i++)
 		w.entry[i].input->same = out->same;
-	if (groups_find(w.entry, w.entry_count, &w.groups) < 0)
-		goto out;
-	const int moved = order_settle(w.entry, w.entry_count, &w.groups);
-	if (moved > 0)
-		groups_clear(&w.groups);
-	if (moved < 0 || (moved > 0 && groups_find(w.entry, w.entry_count, &w.groups) < 0))
-		goto out;
 	w.placed = calloc(w.entry_count, sizeof *w.placed);
 	if (!w.placed)
 		goto out;
@@ -135,6 +190,7 @@ int devices_fold(struct life_input *input, unsigned count, struct lives *out, st
 		goto out;
 	if (cycles_fold(out, w.entry, w.entry_count, &w.groups, parts) < 0)
 		goto out;
+	lives_prefer(out, "");
 	rc = 0;
 out:
 	if (rc < 0)
@@ -143,6 +199,30 @@ out:
 	groups_clear(&w.groups);
 	free(w.placed);
 	return rc;
+}
+
+static bool has_held(const struct life *l, const char *member)
+{
+	for (unsigned i = 0; *member && i < l->line_count; i++) {
+		if (strcmp(l->line[i].holder, member) == 0)
+			return true;
+	}
+	return false;
+}
+
+bool lives_prefer(struct lives *l, const char *member)
+{
+	unsigned claims = l->count;
+	while (claims > 0 && l->life[claims - 1].first_version != &l->life[claims - 1])
+		claims--;
+	for (unsigned i = claims; i < l->count; i++)
+		l->life[l->life[i].first_version - l->life].is_shadowed = false;
+	for (unsigned i = l->count; i-- > claims;) {
+		struct life *claim = &l->life[i], *first = &l->life[claim->first_version - l->life];
+		claim->is_shadowed = first->is_shadowed || !has_held(claim, member);
+		first->is_shadowed |= !claim->is_shadowed;
+	}
+	return claims < l->count;
 }
 
 void lives_clear(struct lives *l)

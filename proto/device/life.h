@@ -23,6 +23,7 @@ struct life_input {
 	int64_t shift_ms;          /* moves an event without a time of day within its day */
 	int64_t early_ms;          /* so long before its date, for another event tells so */
 	const struct same_parts *same;   /* the same for all (same_part.h) */
+	bool is_by_hub;            /* For a link, the author is a hub or the authority. */
 };
 
 enum life_state {
@@ -55,6 +56,7 @@ struct cycle {
 	int lapsed_at;             /* the declaration, if it lapsed */
 	enum life_state fate;      /* state at the end of the cycle, or current state */
 	uint32_t passage;          /* the passage by which its erasure is judged (passage.h) */
+	bool is_disputed;          /* Two members claim the device, or one of its disks. */
 };
 
 enum life_note {
@@ -69,7 +71,11 @@ enum life_note {
 	                            * for another recipient */
 	NOTE_IMPLAUSIBLE = 128,    /* an erasure that cannot be right: verdict.h */
 	NOTE_SAME_REPORT = 256,    /* an erasure whose raw report is also used for another medium */
+	NOTE_NOT_KEEPER = 512,     /* It does not count: another member had the device or disk. */
+	NOTE_DISPUTED = 1024,      /* Its author claims what another member has (keeper.h). */
 };
+
+struct life;
 
 struct life_line {
 	const struct life_input *input;  /* borrowed */
@@ -79,6 +85,10 @@ struct life_line {
 	const char *holder;              /* holder after it; borrowed; "": unknown */
 	unsigned cycle;                  /* number of its cycle, from 0 */
 	bool handed_back;                /* a hand-over to the user who already had the device */
+	/* With NOTE_NOT_KEEPER or NOTE_DISPUTED, this member had the device or disk. It may be NULL
+	 * for a link. */
+	const char *keeper;
+	const struct life *rival;        /* With NOTE_DISPUTED, it is their device or NULL. */
 };
 
 /* Why two identifiers belong to one device. */
@@ -115,6 +125,13 @@ struct life {
 	int came_back_at;                /* its first return or sighting since it left */
 	int handed_back_at;              /* its return to that user, unless it came back since */
 	char holder[MEMBER_NAME_MAX + 1];  /* current holder; "": unknown */
+	/* This member has the device, or had it last. It is NULL if all events have one author. */
+	const char *keeper;
+	/* A claimed device has several versions of its history, which all point to the first one.
+	 * A later version begins with the claim. lives_prefer() shadows all versions but one. */
+	const struct life *first_version;
+	bool is_shadowed;
+	const struct life_line *dispute; /* This is the last claim for or against it, or NULL. */
 };
 
 struct lives {
@@ -128,6 +145,9 @@ struct lives {
 };
 
 void lives_clear(struct lives *l);
+/* Chooses, among the versions of each device, the last that this member has held, or else the
+ * first. Returns true if a device has several versions. */
+bool lives_prefer(struct lives *l, const char *member);
 
 const char *life_state_name(enum life_state s);   /* "in_work" */
 const char *life_state_label(enum life_state s, bool fr);

@@ -110,7 +110,7 @@ static uint32_t item_make(struct shelf *s, struct key *k)
 	s->item[s->count] = (struct item){
 		.key = copy, .ident = k->ident, .said = k->said, .medium = k->medium,
 		.alias = NO_ITEM, .twin = NO_ITEM, .home = IN_STOCK, .taken_from = IN_STOCK,
-		.next = NO_ITEM, .state = DATA_TO_ERASE,
+		.copy = NO_ITEM, .next = NO_ITEM, .state = DATA_TO_ERASE,
 	};
 	return s->count++;
 }
@@ -336,10 +336,8 @@ uint32_t shelf_nameless(const struct shelf *s, uint32_t life, uint32_t at, const
 	return best_fit(s, life, f, true);
 }
 
-void shelf_adopt(struct shelf *s, uint32_t life, uint32_t at, uint32_t nameless)
+static void take_state(struct item *i, const struct item *from)
 {
-	struct item *i = &s->item[at];
-	const struct item *from = &s->item[nameless];
 	i->known = true;
 	i->looks = from->looks;
 	i->type = i->type ? i->type : from->type;
@@ -351,8 +349,37 @@ void shelf_adopt(struct shelf *s, uint32_t life, uint32_t at, uint32_t nameless)
 	i->uses = from->uses;
 	i->foreign = from->foreign;
 	i->unstated = from->unstated;
+}
+
+void shelf_adopt(struct shelf *s, uint32_t life, uint32_t at, uint32_t nameless)
+{
+	take_state(&s->item[at], &s->item[nameless]);
 	leave_home(s, nameless);
 	come_home(s, at, life);
+}
+
+uint32_t shelf_copy(struct shelf *s, uint32_t at, uint32_t life)
+{
+	struct key k = {
+		.text = { s->item[at].key[0], '\t' }, .medium = true, .ident = s->item[at].ident,
+		.said = s->item[at].said,
+	};
+	add_number(k.text + 2, s->count, 32);
+	const uint32_t copy = item_make(s, &k);
+	if (copy == NO_ITEM)
+		return copy;
+	struct item *i = &s->item[copy], *from = &s->item[at];
+	i->size = from->size;
+	i->type = from->type;
+	i->copy = from->copy;
+	from->copy = copy;
+	if (life != IN_STOCK || from->state == DATA_FAILED) {
+		take_state(i, from);
+		i->obsolete = from->obsolete;
+	}
+	if (life != IN_STOCK)
+		come_home(s, copy, life);
+	return copy;
 }
 
 /* --- the rule --- */
@@ -364,6 +391,11 @@ static void set_state(struct item *i, enum data_state state, const struct life_l
 	i->since = by ? by->input : NULL;
 	i->outdated = i->retry = NULL;
 	i->obsolete = i->unstated = false;
+}
+
+void shelf_fail(struct shelf *s, uint32_t at, const struct life_line *line)
+{
+	set_state(&s->item[at], DATA_FAILED, line);
 }
 
 /* The medium may have received new data, so its erasure no longer counts. */
@@ -550,8 +582,10 @@ bool shelf_was_removed(const struct shelf *s, uint32_t life, const Trac__Medium 
 	struct key k;
 	if (!m || !medium_key(&k, IN_STOCK, m->serial, m->wwn))
 		return false;
-	const uint32_t at = item_of(s, k.text);
-	return at != HASHTABLE_END && s->item[at].taken_from == life;
+	uint32_t at = item_of(s, k.text);
+	while (at != NO_ITEM && s->item[at].taken_from != life)
+		at = s->item[at].copy;
+	return at != NO_ITEM;
 }
 
 bool item_is_clean(const struct item *i)

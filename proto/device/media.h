@@ -44,6 +44,7 @@ struct item {
 	Trac__MediumType type;     /* as last recorded, or else as a later event records it */
 	struct looks looks;        /* media only, as the events so far give them */
 	uint32_t twin;             /* next medium with the same serial and another size */
+	uint32_t copy;             /* The next copy belongs to another keeper (part_keeper.c). */
 	uint32_t home;             /* number of a life, or IN_STOCK */
 	uint32_t taken_from;       /* life whose list of removed media has it, or IN_STOCK */
 	uint32_t next;             /* next medium in the same list */
@@ -104,6 +105,11 @@ void shelf_adopt(struct shelf *s, uint32_t life, uint32_t at, uint32_t nameless)
  * erasure to the line. */
 void shelf_apply(struct shelf *s, uint32_t life, const struct fact *f, uint32_t at,
 		 struct life_line *line);
+/* Makes a copy of a medium. In a device, the copy has the state of the medium. For IN_STOCK, no
+ * fact is known of it yet. Returns NO_ITEM if the shelf is full. */
+uint32_t shelf_copy(struct shelf *s, uint32_t at, uint32_t life);
+/* Applies a failure to a medium without moving it. */
+void shelf_fail(struct shelf *s, uint32_t at, const struct life_line *line);
 /* Records an arrival, which makes earlier erasures void. used: it is a return from use. */
 void shelf_arrive(struct shelf *s, uint32_t life, const struct life_input *at, bool used);
 

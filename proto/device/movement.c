@@ -34,10 +34,10 @@ static bool is_lent(const Trac__MadeAvailable *b)
 	return b->mode == TRAC__MODE__LOAN || b->mode == TRAC__MODE__RENTAL;
 }
 
-static bool went_to_intermediary(const Trac__Event *left)
+bool event_goes_to_intermediary(const Trac__Event *e)
 {
-	return left->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE
-	       && left->made_available->recipient_type == TRAC__RECIPIENT_TYPE__INTERMEDIARY;
+	return e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE
+	       && e->made_available->recipient_type == TRAC__RECIPIENT_TYPE__INTERMEDIARY;
 }
 
 bool hand_over_continues(const Trac__MadeAvailable *last, const Trac__MadeAvailable *next)
@@ -83,7 +83,8 @@ static enum arrival classify(const struct fold *f, const struct entry *e)
 	if (!f->left || !shows_device(f, e))
 		return ARRIVAL_NONE;
 	/* The intermediary is a member, and records its own work. */
-	if (went_to_intermediary(f->left->event) && strcmp(e->input->author, f->left->author) != 0)
+	if (event_goes_to_intermediary(f->left->event)
+	    && strcmp(e->input->author, f->left->author) != 0)
 		return ARRIVAL_UNUSED;
 	/* Hand-overs have no time of day, so the work of the same day may sort after them. */
 	const bool is_later = event_day(e->input->event) > event_day(f->left->event);
@@ -148,7 +149,7 @@ void movement_arrive(struct fold *f, unsigned at, const struct entry *e)
 		f->now->passage = device->passage;
 }
 
-static bool is_departure(const struct entry *e)
+bool entry_is_departure(const struct entry *e)
 {
 	const unsigned tag = entry_tag(e);
 	if (tag == TRAC__EVENT__BODY_INTAKE_REFUSED)
@@ -162,7 +163,7 @@ void movement_leave(struct fold *f, unsigned at, const struct entry *e)
 	struct life *l = f->life;
 	struct device_track *device = &f->parts->device[f->number];
 	const struct life_line *line = &l->line[at];
-	const bool departs = is_departure(e);
+	const bool departs = entry_is_departure(e);
 	f->parts->shelf.rack[f->number].dismantled |= entry_tag(e) == TRAC__EVENT__BODY_DISMANTLED;
 	if (!departs && entry_tag(e) != TRAC__EVENT__BODY_TRANSFER_SENT)
 		return;

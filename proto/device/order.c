@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "proto/device/fold.h"
+#include "proto/device/keeper.h"
 
 /* Clocks that differ by so much are no news: tracd refuses half an hour. */
 #define EARLY_SUSPECT_MS 3600000
@@ -351,21 +352,36 @@ static bool settle_device(const struct entry *all, const struct group_member *m,
 	return moves > 0;
 }
 
+static int sort_again(struct entry *e, unsigned count)
+{
+	qsort(e, count, sizeof *e, compare_entries);
+	for (unsigned i = 0; i < count; i++)
+		entry_init(&e[i], e[i].input);
+	return mark_entries(e, count) < 0 ? -1 : 1;
+}
+
 int order_settle(struct entry *e, unsigned count, const struct groups *g)
 {
 	bool moved = false;
 	for (size_t i = 0, end; i < g->member_count; i = end) {
-		for (end = i; end < g->member_count && g->member[end].group == g->member[i].group;)
-			end++;
+		end = group_end(g, i);
 		const int shifted = day_order_settle(e, g->member + i, end - i);
 		if (shifted < 0)
 			return -1;
 		moved |= settle_device(e, g->member + i, end - i) || shifted;
 	}
-	if (!moved)
-		return 0;
-	qsort(e, count, sizeof *e, compare_entries);
-	for (unsigned i = 0; i < count; i++)
-		entry_init(&e[i], e[i].input);
-	return mark_entries(e, count) < 0 ? -1 : 1;
+	return moved ? sort_again(e, count) : 0;
+}
+
+int order_settle_shipments(struct entry *e, unsigned count, const struct groups *g)
+{
+	bool moved = false;
+	for (size_t i = 0, end; i < g->member_count; i = end) {
+		const struct group_member *m = g->member + i;
+		const struct entry *arrival;
+		end = group_end(g, i);
+		const struct entry *shipment = keeper_find_late_shipment(e, m, end - i, &arrival);
+		moved |= shipment && put_before(e, m, end - i, shipment, arrival);
+	}
+	return moved ? sort_again(e, count) : 0;
 }

@@ -184,16 +184,34 @@ static void follow_item(struct part_work *w, uint32_t item, uint32_t life, const
 	copy_state(w, item);
 }
 
+/* Applies a failure to the copies of a disk that other members keep. */
+static void fail_copies(struct part_work *w, uint32_t first, struct life_line *line)
+{
+	for (uint32_t at = first; at != NO_ITEM; at = w->shelf.item[at].copy) {
+		if (w->shelf.item[at].by && w->shelf.item[at].by->input == line->input)
+			continue;
+		shelf_fail(&w->shelf, at, line);
+		w->track[at].part.wipe_count++;
+		charge_departure(w, at, false, line->input);
+		copy_state(w, at);
+	}
+}
+
 static void follow_fact(struct part_work *w, uint32_t life, const struct fact *f,
 			struct life_line *line)
 {
-	const uint32_t item = shelf_find(&w->shelf, life, f);
+	const uint32_t first = shelf_find(&w->shelf, life, f);
+	if (w->shelf.failed || !grow_tracks(w))
+		return;
+	const uint32_t item = parts_choose_copy(w, first, life, f, line);
 	if (w->shelf.failed || !grow_tracks(w))
 		return;
 	if (item != NO_ITEM)
 		follow_item(w, item, life, f, line);
 	else
 		shelf_apply(&w->shelf, life, f, item, line);
+	if (f->kind == FACT_FAILED)
+		fail_copies(w, first, line);
 	alarm_heal(w, item, life, f);
 }
 
@@ -217,6 +235,48 @@ void parts_apply(struct part_work *w, uint32_t life, struct life_line *line)
 			follow_empty(w, life, line);
 		follow_fact(w, life, &fact[i], line);
 	}
+}
+
+void parts_apply_bad_news(struct part_work *w, uint32_t life, struct life_line *line)
+{
+	struct fact fact[FACTS_MAX];
+	struct rack *r = &w->shelf.rack[life];
+	const unsigned count = event_facts(line->input->event, fact);
+	for (const struct fact *f = fact; f < fact + count && !w->failed; f++) {
+		const bool missing = !shelf_knows_media(&w->shelf, life);
+		if (f->kind != FACT_SEEN || !f->medium || missing || r->away)
+			continue;
+		const uint32_t item = shelf_find(&w->shelf, life, f);
+		if (item != NO_ITEM && grow_tracks(w) && !w->shelf.item[item].known
+		    && shelf_nameless(&w->shelf, life, item, f) == NO_ITEM)
+			follow_item(w, item, life, f, line);
+	}
+}
+
+void parts_inherit(struct part_work *w, uint32_t life, uint32_t from, const struct life_input *at)
+{
+	struct rack *r = &w->shelf.rack[life];
+	const struct rack *other = &w->shelf.rack[from];
+	r->overflow = other->overflow;
+	r->missing = other->missing;
+	r->none = other->none;
+	for (uint32_t i = other->first; i != NO_ITEM; i = w->shelf.item[i].next) {
+		const uint32_t copy = shelf_copy(&w->shelf, i, life);
+		r->overflow |= copy == NO_ITEM;
+		if (copy == NO_ITEM || !grow_tracks(w) || !w->track[i].first)
+			continue;
+		struct track *t = &w->track[copy];
+		t->part = w->track[i].part;
+		t->part.stay = NULL;
+		t->part.stay_count = 0;
+		t->first = at;
+		t->keeper = at->author;
+		place_part(w, t, (int)life, at);
+		copy_state(w, copy);
+	}
+	/* A user may have written to the disks of a device that had left. */
+	if (other->away)
+		parts_arrive(w, life, at, true);
 }
 
 void parts_arrive(struct part_work *w, uint32_t life, const struct life_input *at, bool used)
@@ -281,7 +341,7 @@ static int list_parts(struct part_work *w, struct parts *out)
 	return out->part ? 0 : -1;
 }
 
-int parts_begin(struct part_work *w, const struct lives *l)
+int parts_begin(struct part_work *w, struct lives *l)
 {
 	*w = (struct part_work){ .lives = l };
 	w->device = calloc((size_t)l->count + 1, sizeof *w->device);

@@ -53,6 +53,7 @@ struct part_life {
 	struct stay *stay;             /* owned; in order */
 	unsigned wipe_count;           /* erasures and destructions, also failed ones */
 	struct wipe_failure failure;
+	bool has_strangers_wipe;       /* A member that did not have it has recorded a wipe. */
 };
 
 /* A medium without a serial and WWN that is in a device. */

@@ -24,6 +24,7 @@ struct track {
 
 struct device_track {
 	const char *holder;
+	const char *keeper;              /* It is the same as in struct life. */
 	uint32_t alarm;                  /* of its unnamed media */
 	uint32_t passage;                /* the current one */
 	/* The event by which the device left, and the passage that it ended, as long as no return
@@ -38,7 +39,7 @@ struct raised {
 };
 
 struct part_work {
-	const struct lives *lives;
+	struct lives *lives;
 	struct shelf shelf;
 	uint32_t track_room;
 	struct track *track;             /* owned; one for each item */
@@ -54,14 +55,27 @@ struct part_work {
 /* --- part.c --- */
 
 /* Returns -1 if memory runs out. The caller must call parts_work_clear() in any case. */
-int parts_begin(struct part_work *w, const struct lives *l);
+int parts_begin(struct part_work *w, struct lives *l);
 /* Applies the facts of a line that counts. life is IN_STOCK if the line is about no device. */
 void parts_apply(struct part_work *w, uint32_t life, struct life_line *line);
+/* Adds the unknown disks that an inventory by a stranger has found in the device. */
+void parts_apply_bad_news(struct part_work *w, uint32_t life, struct life_line *line);
+/* Puts copies of the disks of the device `from` into the version that the claim `at` begins. */
+void parts_inherit(struct part_work *w, uint32_t life, uint32_t from, const struct life_input *at);
 /* Applies an arrival: see shelf_arrive(). */
 void parts_arrive(struct part_work *w, uint32_t life, const struct life_input *at, bool used);
 /* Moves the result to out. Returns -1 if memory ran out at any time. */
 int parts_finish(struct part_work *w, struct parts *out);
 void parts_work_clear(struct part_work *w);
+
+/* --- part_keeper.c --- */
+
+/* Returns the copy of a disk to which a fact applies, which is made if necessary. Returns NO_ITEM
+ * if the fact is about the disk of another member, and about no device. */
+uint32_t parts_choose_copy(struct part_work *w, uint32_t item, uint32_t life, const struct fact *f,
+			   struct life_line *line);
+/* Marks a line, its device and the device that it contradicts. Either may be IN_STOCK. */
+void parts_dispute(struct part_work *w, struct life_line *line, uint32_t life, uint32_t rival);
 
 /* --- passage.c --- */
 

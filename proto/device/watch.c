@@ -9,6 +9,7 @@
 
 static const char *const names[WATCH_KINDS] = {
 	[WATCH_LIMBO] = "limbo", [WATCH_ALARM] = "alarm", [WATCH_DISK] = "disk",
+	[WATCH_DISPUTE] = "dispute",
 };
 
 const char *watch_name(enum watch_kind k)
@@ -61,28 +62,49 @@ static int compare_watches(const void *left, const void *right)
 	return c ? c : (a->kind > b->kind) - (a->kind < b->kind);
 }
 
+/* Stores the disputes of all lives in `out`, unless that is NULL, and returns their number. */
+static unsigned find_disputes(const struct lives *l, struct watch *out)
+{
+	unsigned count = 0;
+	for (unsigned i = 0; i <= l->count; i++) {
+		const bool is_device = i < l->count;
+		const struct life_line *line = is_device ? l->life[i].line : l->other;
+		for (unsigned k = is_device ? l->life[i].line_count : l->other_count; k-- > 0;) {
+			if (line_is_in_dispute(&line[k]) && out)
+				out[count] = (struct watch){ WATCH_DISPUTE, is_device ? (int)i : -1,
+							     line[k].input,
+							     line_opponent(&line[k]) };
+			count += line_is_in_dispute(&line[k]);
+		}
+	}
+	return count;
+}
+
 int lives_watch(const struct lives *l, const struct parts *p, struct watch **out)
 {
-	unsigned count = 0, kept = 0;
-	struct watch *list = calloc((size_t)l->count + p->alarm_count + p->count + 1, sizeof *list);
+	unsigned count = find_disputes(l, NULL), kept = 0;
+	struct watch *list = calloc((size_t)count + l->count + p->alarm_count + p->count + 1,
+				    sizeof *list);
 	*out = list;
 	if (!list)
 		return -1;
+	if (count)
+		find_disputes(l, list);
 	for (unsigned i = 0; i < l->count; i++) {
 		bool refused;
 		const struct life_line *line = life_limbo(&l->life[i], &refused);
 		if (line)
-			list[count++] = (struct watch){ WATCH_LIMBO, (int)i, line->input };
+			list[count++] = (struct watch){ WATCH_LIMBO, (int)i, line->input, NULL };
 	}
 	for (unsigned i = 0; i < p->alarm_count; i++) {
 		const struct alarm *a = &p->alarm[i];
 		if (!a->healed)
-			list[count++] = (struct watch){ WATCH_ALARM, a->device, a->at };
+			list[count++] = (struct watch){ WATCH_ALARM, a->device, a->at, NULL };
 	}
 	for (unsigned i = 0; i < p->count; i++) {
 		const struct stay *last = part_is_open(&p->part[i]);
 		if (last)
-			list[count++] = (struct watch){ WATCH_DISK, -1, last->from };
+			list[count++] = (struct watch){ WATCH_DISK, -1, last->from, NULL };
 	}
 	qsort(list, count, sizeof *list, compare_watches);
 	/* one watch for all disks of a device */

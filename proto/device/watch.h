@@ -13,10 +13,11 @@ enum watch_kind {
 	WATCH_LIMBO = 1,     /* sent, but neither received nor refused so far */
 	WATCH_ALARM = 2,     /* has an alarm that is not healed */
 	WATCH_DISK = 3,      /* a medium in no device has data on it */
-	WATCH_KINDS = 4
+	WATCH_DISPUTE = 4,   /* An event is disputed, or is not by the keeper (keeper.h). */
+	WATCH_KINDS = 5
 };
 
-/* "limbo", "alarm" or "disk"; NULL: unknown kind. */
+/* "limbo", "alarm", "disk" or "dispute"; NULL: unknown kind. */
 const char *watch_name(enum watch_kind k);
 enum watch_kind watch_by_name(const char *name);   /* 0: none */
 
@@ -25,6 +26,7 @@ struct watch {
 	enum watch_kind kind;
 	int device;                        /* index in lives.life; -1: a medium in no device */
 	const struct life_input *at;       /* borrowed */
+	const char *opponent;              /* See line_opponent(). */
 };
 
 /* Lists all watches of these lives, ordered by event. The caller frees *out with free(). Returns

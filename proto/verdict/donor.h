@@ -21,6 +21,8 @@ struct donor_choice {
 	const char *lot;                   /* NULL: none */
 	char *const *device;               /* as typed or scanned; at most LOOKUP_LIST_MAX */
 	unsigned device_count;
+	/* If this member is set, a listed device is shown in the last cycle in which it had it. */
+	const char *issuer;
 	/* Judge the disks as they are now, for who gets the devices next. Else as they concern
 	 * the donor: what a user left on a disk, once the donor's data were erased, does not. */
 	bool for_next;
@@ -39,8 +41,9 @@ enum donor_trouble {
 	TROUBLE_BACK = 256,     /* a disk was given back to the donor with his data on it */
 	TROUBLE_WAITING = 512,  /* a disk of it is here, and not erased yet */
 	TROUBLE_SERIAL = 1024,  /* it came under another serial than it was announced */
+	TROUBLE_DISPUTED = 2048, /* Two workshops claim the device, or one of its disks. */
 };
-#define TROUBLES 11             /* bits 0 to TROUBLES - 1 */
+#define TROUBLES 12             /* bits 0 to TROUBLES - 1 */
 
 /* What became of the donor's data. A device has exactly one outcome, and may have several
  * troubles, which give the reasons. */

@@ -67,12 +67,14 @@ static bool is_in_cycle(const struct life *l, unsigned cycle, const struct life_
 }
 
 /* A workshop that got a device for good may erase it. Whoever else got one could read the data,
- * whatever happened later. known: events name a disk of the device. */
-static unsigned alarm_trouble(const struct alarm *a, bool known)
+ * whatever happened later. */
+static unsigned alarm_trouble(const struct alarm *a, const struct media_facts *f)
 {
-	const bool unknown = !a->medium.value[0] && !known;
+	const bool unknown = !a->medium.value[0] && (f->count == 0 || f->is_incomplete);
+	/* A wipe after the device came back does not show which disks it had when it left. */
+	const bool is_explained = unknown ? f->none_at || !f->is_incomplete : a->late != NULL;
 	if (a->kind != ALARM_LEFT
-	    || (a->healed && (unknown || a->late || a->at->event->body_case
+	    || (a->healed && (is_explained || a->at->event->body_case
 			      == TRAC__EVENT__BODY_TRANSFER_SENT)))
 		return 0;
 	return a->doubted ? TROUBLE_DOUBT : unknown ? TROUBLE_UNKNOWN : TROUBLE_LEFT;
@@ -86,7 +88,7 @@ static unsigned find_alarms(const struct donor_year *p, const struct donor_devic
 	for (unsigned i = 0; p->parts && i < p->parts->alarm_count; i++) {
 		const struct alarm *a = &p->parts->alarm[i];
 		if (a->device == (int)d->life && is_in_cycle(l, d->cycle, f->until, a))
-			trouble |= alarm_trouble(a, f->count > 0 && !f->is_incomplete);
+			trouble |= alarm_trouble(a, f);
 	}
 	return trouble & TROUBLE_LEFT ? trouble & ~(unsigned)TROUBLE_UNKNOWN : trouble;
 }
@@ -172,6 +174,8 @@ static void find_troubles(const struct donor_year *p, struct donor_device *d)
 		d->trouble |= TROUBLE_LOST;
 	if (fate == STATE_IN_TRANSFER)
 		d->trouble |= TROUBLE_ON_WAY;
+	if (p->lives->life[d->life].cycle[d->cycle].is_disputed)
+		d->trouble |= TROUBLE_DISPUTED;
 	if (d->trouble & worse)
 		d->trouble &= ~(unsigned)TROUBLE_WAITING;
 }

@@ -137,7 +137,7 @@ unsigned donor_list(const struct lives *lives, const char *typed, bool *listed)
 	const unsigned count = ident_readings(typed, value);
 	unsigned found = 0;
 	for (unsigned i = 0; i < lives->count; i++) {
-		if (!is_read(&lives->life[i], value, count))
+		if (lives->life[i].is_shadowed || !is_read(&lives->life[i], value, count))
 			continue;
 		found++;
 		if (listed)
@@ -257,11 +257,20 @@ static bool match_lot(const struct donor_match *m, const struct life *l, unsigne
 	return came && announced && !m->choice->for_next;
 }
 
+/* A later donation to another workshop must not replace the cycle that the issuer certifies. */
+static unsigned listed_cycle(const struct life *l, const char *issuer)
+{
+	for (unsigned i = l->line_count; issuer && i-- > 0;) {
+		if (strcmp(l->line[i].holder, issuer) == 0)
+			return l->line[i].cycle;
+	}
+	return l->cycle_count - 1;
+}
+
 bool match_cycle(const struct donor_match *m, const struct life *l, unsigned cycle, bool oriented)
 {
-	/* a device of a list is shown in its last cycle */
 	if (m->choice->device_count)
-		return m->listed[l - m->lives->life] && cycle + 1 == l->cycle_count;
+		return m->listed[l - m->lives->life] && cycle == listed_cycle(l, m->choice->issuer);
 	return m->choice->lot ? match_lot(m, l, cycle) : match_year(m, l, cycle, oriented);
 }
 

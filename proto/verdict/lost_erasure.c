@@ -1,6 +1,7 @@
 /* Compares when the good and the bad news about a device's disks were recorded. */
 #include "proto/verdict/lost_erasure.h"
 
+#include "proto/device/looks.h"
 #include "proto/verdict/verdict_judge.h"
 
 static bool is_success(const Trac__Event *e)
@@ -73,6 +74,40 @@ static bool is_seen_again(const struct judged *j)
 	       && l->came_back_at >= 0 && l->handed_back_at < 0 && data_is_left(l->data);
 }
 
+/* Returns true if another member has recorded a wipe, a destruction or a removal in this cycle, or
+ * disputes the cycle. Earlier versions counted such events for every member. */
+static bool has_strangers_news(const struct judged *j)
+{
+	struct fact fact[FACTS_MAX];
+	for (unsigned i = 0; i < j->life->line_count; i++) {
+		const struct life_line *line = &j->life->line[i];
+		if (line->cycle == j->cycle && line->notes & NOTE_NOT_KEEPER
+		    && event_facts(line->input->event, fact) && fact->kind >= FACT_ERASED)
+			return true;
+	}
+	return j->life->cycle[j->cycle].is_disputed;
+}
+
+/* The same for the events that name only a disk, or another device. */
+static bool has_ignored_wipe(const struct parts *p, const struct media_facts *f)
+{
+	for (const struct medium_fact *m = f->item; m < f->item + f->count; m++) {
+		const struct part_life *part = m->said ? parts_find(p, m->said) : NULL;
+		if (part && part->has_strangers_wipe && !medium_is_clean(m))
+			return true;
+	}
+	return false;
+}
+
+static bool has_data_left(const struct media_facts *f)
+{
+	for (const struct medium_fact *m = f->item; m < f->item + f->count; m++) {
+		if (!medium_is_clean(m))
+			return true;
+	}
+	return f->is_incomplete;
+}
+
 enum lost_erasure cycle_lost_erasure(const struct lives *l, const struct parts *p, unsigned life,
 				     unsigned cycle)
 {
@@ -81,6 +116,8 @@ enum lost_erasure cycle_lost_erasure(const struct lives *l, const struct parts *
 	};
 	struct media_facts f;
 	media_find(&j, &f);
+	if (has_data_left(&f) && (has_strangers_news(&j) || has_ignored_wipe(p, &f)))
+		return LOST_NOT_KEEPER;
 	const int64_t good_ms = last_good_news(&j, &f);
 	if (!good_ms)
 		return LOST_NOTHING;

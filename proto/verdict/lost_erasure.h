@@ -14,6 +14,7 @@ enum lost_erasure {
 	LOST_SEEN_AGAIN,     /* it was seen after it left; the data of the donor remain erased */
 	LOST_DISK_MOVED,     /* its disk was found elsewhere, or was never recorded */
 	LOST_ORIGIN_UNKNOWN, /* a disk was installed that is not stated to be new */
+	LOST_NOT_KEEPER,     /* the good news came from a member that did not have the device */
 	LOST_BEFORE_ARRIVAL, /* the erasure is older than the arrival of the device */
 	LOST_OTHER_DISK,     /* a disk that was not erased became known later */
 	LOST_FAILED,         /* a failure became known later, or has the time of the success */

@@ -28,6 +28,7 @@ struct log_end {
 struct figures_rules {
 	bool (*author)(void *ctx, const char *origin, uint64_t index, char *name);
 	void *ctx;
+	bool (*is_hub)(void *ctx, const char *member);  /* It is NULL if the network has no hub. */
 	bool (*closed)(void *ctx, const char *origin, struct log_end *end);
 	bool (*confirmed)(void *ctx, const char *origin, const Trac__Gap *gap);
 	Trac__Event *(*whole)(void *whole_ctx, const Trac__Event *e);

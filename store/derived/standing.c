@@ -35,6 +35,18 @@ static bool author(void *ctx, const char *origin, uint64_t index, char *name)
 	return standing_author(s->registry, s->self, origin, index, name);
 }
 
+bool standing_is_hub(const struct registry *r, const char *member)
+{
+	const struct member *m = registry_by_name(r, member);
+	return m && m->role != TRAC__ROLE__WORKSHOP;
+}
+
+static bool is_hub(void *ctx, const char *member)
+{
+	const struct standing *s = ctx;
+	return standing_is_hub(s->registry, member);
+}
+
 static bool closed(void *ctx, const char *origin, struct log_end *end)
 {
 	const struct standing *s = ctx;
@@ -57,7 +69,7 @@ struct figures_rules standing_rules(struct standing *s)
 {
 	return (struct figures_rules){
 		.author = author, .ctx = s, .closed = closed, .confirmed = confirmed,
-		.self = s->self,
+		.is_hub = is_hub, .self = s->self,
 	};
 }
 

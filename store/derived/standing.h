@@ -15,6 +15,8 @@ struct standing {
  * Entries of self count before it is listed. */
 bool standing_author(const struct registry *r, const char *self, const char *origin, uint64_t index,
 		     char *name);
+/* Returns true if the member is a hub or the authority. */
+bool standing_is_hub(const struct registry *r, const char *member);
 /* Returns the rules by which entries count in the figures. Valid as long as s. */
 struct figures_rules standing_rules(struct standing *s);
 

@@ -15,9 +15,9 @@
 /* Version of the rules by which events become devices, lives and figures, and of these bytes. When
  * a change gives other results for the same events, it takes the next number: a store is then
  * folded anew. */
-#define FOLD_RULES 17
-/* The first version that calls a device erased only on positive evidence. */
-#define FOLD_RULES_EVIDENCE 15
+#define FOLD_RULES 18
+/* The first version that calls a device erased only on positive evidence from its keeper. */
+#define FOLD_RULES_EVIDENCE 18
 /* The same, and the version of the rows that each device has (device.h), which other nodes need not
  * share: when it changes, a store is folded anew as well. */
 #define FOLD_ROWS (11 << 16 | FOLD_RULES)

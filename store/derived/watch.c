@@ -19,10 +19,12 @@ static void key_write(uint8_t to[WATCH_KEY_SIZE], enum watch_kind kind, int64_t 
 	entry_key(to + 9, at.log, at.index);
 }
 
-static void member_key_write(uint8_t to[WATCH_KEY_SIZE], const char *member, struct position at)
+static void member_key_write(uint8_t to[WATCH_KEY_SIZE], enum watch_kind kind, const char *member,
+			     struct position at)
 {
 	struct hash name;
 	hash_bytes(member, strlen(member), &name);
+	name.b[0] ^= (uint8_t)kind;
 	to[0] = WATCH_MEMBER;
 	memcpy(to + 1, name.b, 8);
 	entry_key(to + 9, at.log, at.index);
@@ -62,12 +64,13 @@ int watches_add(struct watches *w, enum watch_kind kind, int64_t time_ms, struct
 	return 0;
 }
 
-int watches_add_member(struct watches *w, const char *member, struct position alarm)
+int watches_add_member(struct watches *w, enum watch_kind kind, const char *member,
+		       struct position at)
 {
 	uint8_t *key = watches_more(w);
 	if (!key)
 		return -1;
-	member_key_write(key, member, alarm);
+	member_key_write(key, kind, member, at);
 	return 0;
 }
 
@@ -131,10 +134,10 @@ uint64_t watch_count(struct txn *t, enum watch_kind kind)
 	return count_get(t, (const uint8_t[WATCH_KEY_SIZE]){ (uint8_t)kind });
 }
 
-uint64_t watch_count_member_alarms(struct txn *t, const char *member)
+uint64_t watch_count_member(struct txn *t, enum watch_kind kind, const char *member)
 {
 	uint8_t row[WATCH_KEY_SIZE];
-	member_key_write(row, member, (struct position){ 0, 0 });
+	member_key_write(row, kind, member, (struct position){ 0, 0 });
 	return count_get(t, row);
 }
 

@@ -3,7 +3,7 @@
  * together with the counters:
  *	TABLE_WATCH	kind (u8), time (u64), log, index of the event -> nothing
  *			0, kind -> number of watches of that kind (u64)
- *			WATCH_MEMBER, member (u64), log, index of an alarm's event -> nothing
+ *			WATCH_MEMBER, member (u64), log, index of an alarm or a dispute -> nothing
  *			0, WATCH_MEMBER, member -> number of those rows (u64)
  *	TABLE_DEVICES	'w' key of a device -> the keys of its watches
  * The rows are ordered by the time of their events.
@@ -16,13 +16,13 @@
 
 /* Number of devices under this kind of watch. */
 uint64_t watch_count(struct txn *t, enum watch_kind kind);
-/* Number of alarms about devices on which that member has recorded an event. It reads one row. */
-uint64_t watch_count_member_alarms(struct txn *t, const char *member);
+/* Returns the number of alarms or disputes that concern that member. It reads one row. */
+uint64_t watch_count_member(struct txn *t, enum watch_kind kind, const char *member);
 
 /* --- used inside store/ only --- */
 
 #define WATCH_KEY_SIZE 17
-/* The first byte of a row that assigns an alarm to a member, which is a hash of its name. */
+/* The first byte of a row that assigns a watch to a hash of its kind and a member's name. */
 #define WATCH_MEMBER 0x80
 #define WATCH_MEMBER_COUNT_SIZE 10
 
@@ -45,7 +45,8 @@ struct watches {
 void watches_clear(struct watches *w);
 /* -1: no memory. */
 int watches_add(struct watches *w, enum watch_kind kind, int64_t time_ms, struct position at);
-int watches_add_member(struct watches *w, const char *member, struct position alarm);
+int watches_add_member(struct watches *w, enum watch_kind kind, const char *member,
+		       struct position at);
 void watches_sort(struct watches *w);
 /* Adds the watches in a row of TABLE_DEVICES. false: it is damaged, or no memory. */
 bool watches_read(struct watches *w, struct span row);

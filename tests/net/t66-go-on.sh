@@ -108,21 +108,27 @@ lines 1 4 | trac alpha record --quiet - --from 3
 own_size_is $((recorded + 4))
 
 say "a stream whose answer is lost"
+# No history is read for an announcement, so the request that is lost is the one that records.
+announcements() {
+	seq -f "{'kind':'donation_announced','donor_type':'school','count':%.0f}" "$1" "$2" | tr "'" '"'
+}
 coproc RECORD { trac alpha record - 2>"$WORK/err"; }
 # shellcheck disable=SC2154
 asking=$RECORD_PID in=${RECORD[1]} out=${RECORD[0]}
-lines 5 5 >&"$in"
+announcements 5 5 >&"$in"
 read -r answer <&"$out"
 [[ $answer = 'recorded: alpha/'* ]] || fail "the first line: $answer"
 kill -STOP "$(pid_of alpha)"
-lines 6 6 >&"$in"
+announcements 6 6 >&"$in"
 vanish
 exec {in}>&-
 if wait "$asking"; then fail "recorded without a tracd"; fi
 come_back
 from=$(says '--from 2:[0-9a-f]{32}')
 # shellcheck disable=SC2086
-for time in first second; do lines 5 7 | trac alpha record --quiet - $from || fail "$time"; done
+for time in first second; do
+	announcements 5 7 | trac alpha record --quiet - $from || fail "$time"
+done
 own_size_is $((recorded + 7))
 
 say "an event is known in quarantine, too, and when its log is whole again"

@@ -62,6 +62,7 @@ said '(Enter: transfer received)'
 said 'Pending: 5CG8400AA3, received (other workshop, laptop)'
 trac beta show 5CG8400AA3 >"$WORK/out"
 said 'at Atelier Ariège'
+wait_for 60 "alpha confirms the shipment" trac alpha disputes --confirm 5CG8400AA3 --quiet
 
 say "what is no answer: the same code again, the next device, a misread one"
 scan alpha CZC6TST888 CZC6TST888 CZC6TST889 '' stocked shop '' quit

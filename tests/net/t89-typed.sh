@@ -115,12 +115,7 @@ trac alpha restore --from "$WORK/saved" --keys "$WORK/keys/keys" --quiet
 start alpha
 shown alpha 5CG8301XYZ "Tregarantec mars 2026" || fail "the lot did not come back"
 shown alpha 5CG8301XYZ "EliteBook 840 Guivarch" || fail "the model did not come back"
-
-say "what is erased is known by its code only"
 wait_for 60 "alpha goes on" field_is alpha quarantine false
-trac alpha erase --name quelennec --yes >"$WORK/out" || fail "$(cat "$WORK/out")"
-if grep -rqsi quelennec "$WORK/alpha"; then fail "the file of texts still has it"; fi
-if grep -qi quelennec <(trac alpha stock); then fail "tracd still knows it"; fi
 
 say "programs of released versions record here as before"
 need_released
@@ -143,7 +138,7 @@ say "a partner with a released tracd has one lot with alpha, whoever named it fi
 by() { local BIN=${released[$1]}; "${@:2}"; }
 is_in() { grep -q "$2" <(trac alpha lot "$1"); }
 for i in "${!released[@]}"; do
-	node=old$i lot=palette-quelennec-$i
+	node=old$i lot=palette-kerbrat-$i
 	by "$i" trac "$node" init workshop --authority "$VKEY" --name "$node" --peer "$JOIN" \
 		--commune 59350 >/dev/null
 	by "$i" trac "$node" member request -o "$WORK/request" >/dev/null
@@ -175,4 +170,10 @@ for i in "${!released[@]}"; do
 	by "$i" stop "$node"
 done
 logs_without tregarantec
+
+# This comes last, because the oldest versions cannot copy a log with a redacted entry.
+say "what is erased is known by its code only"
+trac alpha erase --name quelennec --yes >"$WORK/out" || fail "$(cat "$WORK/out")"
+if grep -rqsi quelennec "$WORK/alpha"; then fail "the file of texts still has it"; fi
+if grep -qi quelennec <(trac alpha stock); then fail "tracd still knows it"; fi
 check_all

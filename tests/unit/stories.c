@@ -125,3 +125,12 @@ const struct life *story_life(struct story *s)
 	assert_int_equal(s->lives.count, 1);
 	return &s->lives.life[0];
 }
+
+const struct life *story_claim(struct story *s)
+{
+	story_lives(s);
+	assert_int_equal(s->lives.count, 2);
+	assert_ptr_equal(s->lives.life[1].first_version, s->lives.life);
+	assert_true(s->lives.life[1].line->notes & NOTE_DISPUTED);
+	return &s->lives.life[1];
+}

@@ -33,6 +33,8 @@ unsigned story_arrive(struct story *s, const char *author, const char *device, u
 void story_refurbish(struct story *s, const char *author, const char *device);
 /* Folds the events so far and returns the only device history. */
 const struct life *story_life(struct story *s);
+/* Folds the events so far and returns the second version of the only device's history. */
+const struct life *story_claim(struct story *s);
 const struct lives *story_lives(struct story *s);
 /* Folds the events so far and returns the histories of their parts, which the story owns. */
 const struct parts *story_parts(struct story *s);

@@ -116,7 +116,7 @@ static void lives_say_why(void **state)
 	struct story *s = story_begin();
 	story_tell(s, "envie", "received", "serial=X1234 maker=HP label=A1 " NEW);
 	story_tell(s, "envie", "received", "label=A2 " FIRST_UUID "board_serial=PBDKS1 " NEW);
-	story_tell(s, "humanis", "audited", FIRST_UUID "board_serial=PBDKS1 decision=wait");
+	story_tell(s, "envie", "audited", FIRST_UUID "board_serial=PBDKS1 decision=wait");
 	unsigned link = story_tell(s, "envie", "identity_linked",
 				   "a=label:A1::envie b=label:A2::envie direction=link");
 	story_tell(s, "envie", "stocked", "serial=X1234 place=storeroom");
@@ -129,7 +129,7 @@ static void lives_say_why(void **state)
 	assert_int_equal(reason(l, "A1", "A2")->at->index, link);
 	const struct join_reason *e = reason(l, "PBDKS1", "00112233445566778899AABBCCDDEEFF");
 	assert_int_equal(e->how, BY_MEDIUM_PAIR);
-	assert_string_equal(e->at->author, "humanis");
+	assert_int_equal(e->at->index, 2);
 	assert_int_equal(reason(l, "X1234", "X1234")->how, BY_BARE_SERIAL);
 	assert_null(reason(l, "X1234", "X1234")->at);
 	story_end(s);

@@ -136,8 +136,11 @@ static const struct row comes_back[] = {
 	{ CLEAN PASSES("intermediary") "@sicoval " LISTS(SSD, ON("20")) "@sicoval " LEAVES(ON("21")),
 	  DATA_ERASED, 0, true, true },
 	{ CLEAN PASSES("intermediary") LISTS(SSD, ON("20")), DATA_TO_ERASE, 0, true, true },
+	{ CLEAN PASSES("public_body") "@sicoval received origin=external donor_type=state" ON("20")
+	  "\n", DATA_TO_ERASE, 0, true, true },
+	/* No shipment explains this arrival, so it is a dispute and leaves the record as it is. */
 	{ CLEAN PASSES("public_body") "@sicoval received origin=network" ON("20") "\n",
-	  DATA_TO_ERASE, 0, true, true },
+	  DATA_ERASED, 0, true, true },
 	/* its user may have put a disk into it */
 	{ CLEAN SHREDS(SSD, ON("05")) LEAVES(ON("10")) RETURNS("donated_back", ON("20")),
 	  DATA_UNKNOWN, 0, true, true },
@@ -209,8 +212,9 @@ static struct row observe(struct story *s)
 	is.counted = truth.erased == TRUE_;
 	assert_int_equal(donor_collect(l, &s->parts, &choice, &proof), 0);
 	assert_int_equal(proof.count, 1);
-	is.certified = proof.clean == 1 && (proof.device->trouble & ~TROUBLE_ON_WAY) == 0;
-	/* a certificate never counts a device that it has a warning about */
+	is.certified = proof.clean == 1
+		       && (proof.device->trouble & ~(TROUBLE_ON_WAY | TROUBLE_DISPUTED)) == 0;
+	/* A certificate never counts a device if it has a warning about its data. */
 	assert_int_equal(is.certified, proof.clean == 1);
 	donor_clear(&proof);
 	return is;

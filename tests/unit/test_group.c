@@ -387,11 +387,12 @@ static void hostile_events_are_folded(void **state)
 	erased.body_case = TRAC__EVENT__BODY_DATA_ERASED;
 	erased.data_erased = &bare;
 	struct life_input input[] = {
-		{ &e, "a", 1, true, 1, 0, 0, NULL }, { &empty, "a", 2, true, 1, 0, 0, NULL },
-		{ &linked, "a", 3, true, 1, 0, 0, NULL },
-		{ &corrected, "a", 4, true, 1, 0, 0, NULL },
-		{ &erased, "b", 0, true, 1, 0, 0, NULL },
-		{ &erased, "b", 1, true, 1, 0, 0, NULL },
+		{ &e, "a", 1, true, 1, 0, 0, NULL, false },
+		{ &empty, "a", 2, true, 1, 0, 0, NULL, false },
+		{ &linked, "a", 3, true, 1, 0, 0, NULL, false },
+		{ &corrected, "a", 4, true, 1, 0, 0, NULL, false },
+		{ &erased, "b", 0, true, 1, 0, 0, NULL, false },
+		{ &erased, "b", 1, true, 1, 0, 0, NULL, false },
 	};
 	struct lives lives;
 	assert_int_equal(lives_fold(input, 6, &lives), 0);

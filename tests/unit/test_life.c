@@ -321,8 +321,8 @@ static void a_copied_id_hides_nothing(void **state)
 	Trac__Event *copy = (void *)s->input[other].event;
 	memcpy(copy->id.data, s->input[own].event->id.data, EVENT_ID_SIZE);
 	copy->time_ms = s->input[own].event->time_ms - 1000;
-	const struct life *l = story_life(s);
-	assert_true(!(notes_of(l, own) & NOTE_REPEATED));
+	const struct life *l = story_claim(s);
+	assert_true(!(notes_of(l, 0) & NOTE_REPEATED));
 	assert_true(l->cycle[0].collected);
 	story_end(s);
 }
@@ -354,12 +354,13 @@ static void anomalies_are_noted(void **state)
 	story_tell(s, "envie", "received", LAPTOP "origin=external donor_type=state");
 	unsigned stranger = story_tell(s, "humanis", "identified", LAPTOP "device_type=laptop");
 	unsigned early = story_tell(s, "envie", "graded", LAPTOP "grade=a");
-	unsigned rival = story_tell(s, "humanis", "received", LAPTOP
+	story_tell(s, "envie", "identified", LAPTOP "device_type=laptop");
+	unsigned again = story_tell(s, "envie", "received", LAPTOP
 				    "origin=external donor_type=state");
 	const struct life *l = story_life(s);
-	assert_int_equal(notes_of(l, stranger), NOTE_CUSTODY);
+	assert_int_equal(notes_of(l, stranger), NOTE_CUSTODY | NOTE_NOT_KEEPER);
 	assert_int_equal(notes_of(l, early), NOTE_OUT_OF_ORDER);
-	assert_int_equal(notes_of(l, rival), NOTE_CUSTODY | NOTE_OUT_OF_ORDER);
+	assert_int_equal(notes_of(l, again), NOTE_OUT_OF_ORDER);
 	assert_int_equal(l->state, STATE_IDENTIFIED);   /* an arrival never resets it */
 	assert_int_equal(l->cycle_count, 1);
 	/* implausible clocks */
@@ -367,7 +368,7 @@ static void anomalies_are_noted(void **state)
 	e->time_ms = EVENT_TIME_MIN_MS - 1;
 	assert_true(notes_of(story_life(s), 0) & NOTE_CLOCK_SUSPECT);
 	e->time_ms = e->recorded_ms + EVENT_FUTURE_MAX_MS + 1;
-	assert_true(notes_of(story_life(s), 3) & NOTE_CLOCK_SUSPECT);
+	assert_true(notes_of(story_life(s), 4) & NOTE_CLOCK_SUSPECT);
 	e->time_ms = INT64_MAX;
 	story_life(s);
 	e->time_ms = INT64_MIN;

@@ -82,7 +82,8 @@ static void others_do_not_move_a_shipment(void **state)
 	struct story *s = begin_sent(SENT);
 	story_arrive(s, "nautilus", LAPTOP, 1, "");
 	shift(s, 2, 2, -24);
-	assert_int_equal(story_life(s)->line[0].input->index, 2);
+	assert_int_equal(story_claim(s)->line[0].input->early_ms, 0);
+	assert_int_equal(s->lives.life->line[0].input->index, 2);
 	story_end(s);
 }
 
@@ -115,12 +116,12 @@ static void other_receptions_are_told(void **state)
 	/* received by another member than the recipient, with and without reference */
 	struct story *s = begin_sent(SENT);
 	story_arrive(s, "nautilus", LAPTOP, 1, "");
-	assert_int_equal(notes_at(s, 2), NOTE_SHIPMENT);
-	assert_string_equal(story_life(s)->holder, "nautilus");
+	assert_string_equal(story_claim(s)->holder, "nautilus");
+	assert_int_equal(s->lives.life->state, STATE_IN_TRANSFER);
 	story_end(s);
 	s = begin_sent(SENT);
 	story_tell(s, "nautilus", "received", LAPTOP "origin=network");
-	assert_int_equal(notes_at(s, 2), NOTE_SHIPMENT);
+	assert_string_equal(story_claim(s)->holder, "nautilus");
 	story_end(s);
 	/* the reference is for another device, for an event that is no shipment, or unknown */
 	s = begin_sent(SENT);
@@ -141,7 +142,7 @@ static void other_receptions_are_told(void **state)
 	s = begin_sent(SENT);
 	story_correct(s, "hub", 1);
 	story_arrive(s, "envie", LAPTOP, 1, "");
-	assert_true(notes_at(s, 3) & NOTE_SHIPMENT);
+	assert_string_equal(story_claim(s)->line->keeper, "hub");
 	story_end(s);
 }
 
@@ -245,14 +246,13 @@ static void concurrent_custody_is_told(void **state)
 	story_tell(s, "envie", "identified", LAPTOP "device_type=laptop");
 	story_tell(s, "nautilus", "received", LAPTOP "origin=external donor_type=company");
 	story_tell(s, "envie", "audited", LAPTOP "decision=reuse");
-	const struct life *l = story_life(s);
-	assert_int_equal(l->line_count, 4);
-	assert_int_equal(l->line[0].notes, NOTE_NONE);
-	assert_int_equal(l->line[1].notes, NOTE_NONE);
-	assert_true(l->line[2].notes & NOTE_CUSTODY);
-	assert_true(l->line[3].notes & NOTE_CUSTODY);
-	assert_string_equal(l->line[1].holder, "envie");
-	assert_string_equal(l->line[3].holder, "nautilus");
+	const struct life *claim = story_claim(s), *l = claim->first_version;
+	assert_int_equal(l->line_count, 3);
+	for (unsigned i = 0; i < l->line_count; i++)
+		assert_int_equal(l->line[i].notes, NOTE_NONE);
+	assert_ptr_equal(l->dispute, claim->line);
+	assert_string_equal(l->holder, "envie");
+	assert_string_equal(claim->holder, "nautilus");
 	story_end(s);
 }
 

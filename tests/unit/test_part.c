@@ -244,8 +244,10 @@ static void custody_with_data_alarms(void **state)
 		story_tell(s, "envie", way[i].kind, way[i].pairs);
 		snprintf(expected, sizeof expected, "%s 0 2 S3Z9NB0K1", way[i].alarm);
 		expect_alarms(s, expected);
-		/* erased later, by any member */
-		story_tell(s, "hub", "data_erased", D1 WIPE);
+		/* Only the keeper's later wipe ends the alarm. */
+		story_tell(s, "nautilus", "data_erased", D1 WIPE);
+		expect_alarms(s, expected);
+		story_tell(s, "envie", "data_erased", D1 WIPE);
 		snprintf(expected, sizeof expected, "%s 0 2 S3Z9NB0K1 healed", way[i].alarm);
 		expect_alarms(s, expected);
 		story_end(s);

@@ -40,8 +40,7 @@ start_hubs hub spare
 start_workshops alpha beta
 
 say "one workshop erases a name, and nobody can test it against a log any more"
-arrive alpha KOWALCZYKOVA1
-wipe alpha KOWALCZYKOVA1 03 failure WDX02345678
+send_failed alpha KOWALCZYKOVA1 WDX02345678
 settle alpha
 erase alpha Kowalczykova
 assert_json '.recorded and .texts[0].text == "KOWALCZYKOVA1"' cat "$WORK/erased-alpha"

@@ -1,0 +1,41 @@
+/* Describes events that are disputed or do not count, for commands and pages alike. */
+#ifndef TRAC_DEVICE_DISPUTE_H
+#define TRAC_DEVICE_DISPUTE_H
+
+#include "cli/device/brief.h"
+#include "cli/device/query.h"
+
+/* All pointers are borrowed from a view. */
+struct dispute {
+	const struct life *life; /* the device of the event, or NULL for a loose disk */
+	const struct life_line *line;
+};
+
+enum dispute_kind {
+	DISPUTE_DEVICE, /* an arrival of a device that another member keeps */
+	DISPUTE_DISK,   /* an event about a disk that another member keeps */
+	DISPUTE_NOT_COUNTED,
+};
+
+/* Looks up the disputes that this node knows. query_clear() is due also after a failure. */
+int disputes_ask(struct query *q, const char *home, struct fault *f);
+/* Advances to the next dispute of a view, and returns false after the last. Begin with a zeroed
+ * `d`. With a member's name, only the disputes about which that member is told are returned. */
+bool dispute_next(const struct view *v, const char *member, struct dispute *d);
+
+enum dispute_kind dispute_kind(const struct dispute *d);
+/* Returns the identifier of the device or of the loose disk. */
+const char *dispute_subject(const struct dispute *d);
+/* Returns the keeper's last event before the device could have gone to the claimant, or NULL. The
+ * kind must be DISPUTE_DEVICE. */
+const struct life_line *dispute_last_work(const struct dispute *d);
+/* Returns true if that member ends the dispute by recording that it sent the device. */
+bool dispute_awaits_shipment(const struct dispute *d, const char *member);
+/* Appends what both members have recorded. */
+void dispute_write(const struct brief *b, const struct dispute *d, struct buffer *out);
+/* Returns what that member can do about it, in words that suit commands and pages. */
+const char *dispute_advice(const struct dispute *d, const char *member);
+/* Returns true if the dispute is for or against a version of that device. */
+bool dispute_is_about(const struct dispute *d, const struct life *l);
+
+#endif
