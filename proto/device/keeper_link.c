@@ -125,13 +125,15 @@ static int links_begin(struct links *l, const struct entry *all, unsigned count)
 		l->entry[i] = all[i];
 		l->entry[i].counted &= !is_link(&all[i]) || is_redaction_link(&all[i]);
 	}
-	if (groups_find(l->entry, count, &l->groups) < 0)
-		return -1;
-	keepers_judge(l->entry, &l->groups);
+	struct groups groups = { 0 };
+	const int rc = groups_find(l->entry, count, &groups);
+	if (rc == 0)
+		keepers_judge(l->entry, &groups);
+	l->groups = groups;
 	l->side = calloc(l->groups.count + 1, sizeof *l->side);
 	l->anchor = calloc(l->groups.count + 1, sizeof *l->anchor);
 	l->parent = forest_create(l->groups.count + 1);
-	if (!l->side || !l->anchor || !l->parent)
+	if (rc < 0 || !l->side || !l->anchor || !l->parent)
 		return -1;
 	for (size_t i = 0; i < l->groups.member_count; i++) {
 		const struct group_member *m = &l->groups.member[i];

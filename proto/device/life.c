@@ -201,7 +201,7 @@ out:
 	return rc;
 }
 
-static bool has_held(const struct life *l, const char *member)
+bool life_was_held_by(const struct life *l, const char *member)
 {
 	for (unsigned i = 0; *member && i < l->line_count; i++) {
 		if (strcmp(l->line[i].holder, member) == 0)
@@ -219,7 +219,7 @@ bool lives_prefer(struct lives *l, const char *member)
 		l->life[l->life[i].first_version - l->life].is_shadowed = false;
 	for (unsigned i = l->count; i-- > claims;) {
 		struct life *claim = &l->life[i], *first = &l->life[claim->first_version - l->life];
-		claim->is_shadowed = first->is_shadowed || !has_held(claim, member);
+		claim->is_shadowed = first->is_shadowed || !life_was_held_by(claim, member);
 		first->is_shadowed |= !claim->is_shadowed;
 	}
 	return claims < l->count;

@@ -145,6 +145,7 @@ struct lives {
 };
 
 void lives_clear(struct lives *l);
+bool life_was_held_by(const struct life *l, const char *member);
 /* Chooses, among the versions of each device, the last that this member has held, or else the
  * first. Returns true if a device has several versions. */
 bool lives_prefer(struct lives *l, const char *member);

@@ -252,7 +252,7 @@ int donor_collect(const struct lives *lives, const struct parts *parts,
 {
 	struct donor_match m;
 	*out = (struct donor_year){ .lives = lives, .parts = parts, .year = choice->year,
-				    .for_next = choice->for_next };
+				    .for_next = choice->for_next, .issuer = choice->issuer };
 	snprintf(out->donor, sizeof out->donor, "%s", choice->donor ? choice->donor : "");
 	int rc = match_begin(&m, choice, lives);
 	if (rc == 0)

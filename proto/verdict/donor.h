@@ -104,6 +104,7 @@ struct donor_year {
 	const char *only_donor;            /* recorded of every device; borrowed; NULL: none is */
 	bool public_donor;                 /* the décret applies to this donor */
 	bool for_next;                     /* as in the choice */
+	const char *issuer;                /* It is borrowed from the choice. */
 	/* devices */
 	unsigned announced;                /* 0: no announcement is known */
 	unsigned arrived;

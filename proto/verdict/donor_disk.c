@@ -161,6 +161,7 @@ enum life_state donor_fate(const struct life *l, unsigned cycle)
 
 static void find_troubles(const struct donor_year *p, struct donor_device *d)
 {
+	const struct life *l = &p->lives->life[d->life];
 	const enum life_state fate = d->fate;
 	const unsigned worse = TROUBLE_LEFT | TROUBLE_UNKNOWN | TROUBLE_FAILED | TROUBLE_LOST;
 	if (fate <= STATE_COLLECTED) {
@@ -174,8 +175,12 @@ static void find_troubles(const struct donor_year *p, struct donor_device *d)
 		d->trouble |= TROUBLE_LOST;
 	if (fate == STATE_IN_TRANSFER)
 		d->trouble |= TROUBLE_ON_WAY;
-	if (p->lives->life[d->life].cycle[d->cycle].is_disputed)
+	if (l->cycle[d->cycle].is_disputed)
 		d->trouble |= TROUBLE_DISPUTED;
+	/* A workshop vouches for its own version. Nobody else knows which version is true. */
+	if (d->trouble & TROUBLE_DISPUTED && d->has_disk && d->clean && p->issuer
+	    && !life_was_held_by(l, p->issuer))
+		d->trouble |= TROUBLE_DOUBT;
 	if (d->trouble & worse)
 		d->trouble &= ~(unsigned)TROUBLE_WAITING;
 }

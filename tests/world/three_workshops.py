@@ -21,7 +21,7 @@ WORKSHOPS = ("alpha", "beta", "gamma")
 DEVICES = 4
 SEEDS_AT_ONCE = 100
 NOT_ERASED = ("left_with_data", "left_unknown", "erasure_failed", "not_erased_yet",
-              "never_arrived")
+              "never_arrived", "erasure_doubtful")
 
 
 @dataclasses.dataclass
@@ -75,7 +75,7 @@ def live(rng, serial):
 
 
 def mistype(rng, devices, mistakes):
-    """Returns the events as they are typed, and those that correct them, both with their authors."""
+    """Returns the typed events and those that correct them, both with their authors."""
     typed, corrections = [], []
     for d in devices:
         for workshop, event in d.events:
@@ -203,7 +203,8 @@ def main(programs, work, seeds):
             events, more = mistype(rng, story, mistakes)
             devices, typed, corrections = devices + story, typed + events, corrections + more
         network.record(typed)
-        check_with_mistakes(network, devices)
+        recorded = {event["serial"] for _, event in typed}
+        check_with_mistakes(network, [d for d in devices if d.serial in recorded])
         network.record(corrections)
         confirm_shipments(network, devices)
         check_corrected(network, devices)

@@ -33,8 +33,18 @@ assert_json '(.ambiguous | not) and [.devices[].data] == ["failed", "erased"]' \
 	trac hub show $two --json
 says "DISPUTE" trac hub show $two
 assert_json '.erased == 0 and (.disputed | length) == 3' certificate alpha $one $two $three
-indicator_is hub I01 3
-indicator_is beta I03t 1
+arrive alpha 5CG8204AAA 02
+wipe alpha 5CG8204AAA 03 success
+tell beta 5CG8204AAA 05 received origin=network
+settle
+assert_json '.erased == 1' certificate alpha 5CG8204AAA
+assert_json '.erased == 0 and .erasure_doubtful == ["5CG8204AAA"]' certificate hub 5CG8204AAA
+says "disputed" trac nowhere verify "$WORK"/proof/*.pdf --authority "$VKEY"
+trac alpha disputes --confirm 5CG8204AAA --quiet
+give beta 5CG8204AAA 08
+settle
+indicator_is hub I01 4
+indicator_is beta I03t 2
 for node in alpha beta; do says "run trac disputes" trac $node status; done
 says "trac disputes --confirm $one" trac alpha disputes
 refused 1 "no workshop is waiting" trac beta disputes --confirm $one
@@ -56,6 +66,6 @@ assert_json '.limbo == []' trac hub limbo --json
 assert_json '.alarms == []' trac hub alarms --json
 assert_json '.erased == 3 and .distributed == 1 and .disputed == []' \
 	certificate alpha $one $two $three
-indicator_is hub I01 3
-indicator_is beta I03t 1
+indicator_is hub I01 4
+indicator_is beta I03t 2
 check_all
