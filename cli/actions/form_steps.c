@@ -171,8 +171,7 @@ static const struct form_step step[] = {
 	/* what waits for a person, and lists that do not say enough */
 	{ "wipe", "medium.serial", N_("Serial number on the disk's label"), .optional = true,
 	  .help = N_("This wipe report has no disk serial number, which happens with some "
-		     "adapters, so it cannot prove the wipe. You can enter the number from the "
-		     "disk's label, but the disk will still not count as erased.") },
+		     "adapters. Enter the number from the disk's label if it has one.") },
 	{ "wipe", "device", N_("Which device has this disk? Scan its label"),
 	  .help = N_("Enter the device's serial number, or a label that the network knows. Enter 0 "
 		     "for a loose disk that was wiped outside any device and is now in stock.") },

@@ -56,15 +56,6 @@ static void certificate_doubt(struct report_wipe *e, const char *why, const char
 	found_text(e->said, text ? text : "", text ? strlen(text) : 0);
 }
 
-/* A wipe of a disk that nobody can name again is no success. */
-static void certificate_check_disk(struct report_wipe *e, const struct report_disk *disk)
-{
-	if (!disk->serial[0])
-		certificate_doubt(e, FAULT_WORDS("the disk has no serial number, so it cannot be "
-						 "identified"),
-				  NULL);
-}
-
 /* Sets the result by the word for the state; an unknown word leaves it unspecified. Then how it was
  * erased. commands: rounds by commands of the disk itself, by which a purge is done. Which one it
  * was is rarely said; ATA has one that every disk knows. */
@@ -78,7 +69,6 @@ static void certificate_judge(struct report_wipe *e, const struct report_disk *d
 	}
 	if (e->result != TRAC__OUTCOME__SUCCESS)
 		snprintf(e->doubt, sizeof e->doubt, FAULT_WORDS("the certificate says"));
-	certificate_check_disk(e, disk);
 	found_text(e->method, standard, strlen(standard));
 	const bool is_crypto = strcasestr(standard, "crypto");
 	if (commands || is_crypto || strcasestr(standard, "purge") || strcasestr(standard, "secure erase"))
@@ -177,12 +167,14 @@ static const struct report_disk *sanitized_disk(struct report *out, const json_t
 					       { 0 } };
 	json_t *smart = tree_at(j, "device_info.export_data.smart");
 	const json_t *block = tree_at(j, "device_info.export_data.block");
-	struct fault ignored;
 	if (!block && !smart) {
 		fault_set(f, FAULT_INPUT, "the report does not identify the wiped disk");
 		return NULL;
 	}
-	struct report_disk *m = smart && smartctl_read(smart, out, &ignored) == 0 ? out->disk
+	const unsigned at = out->disk_count;
+	if (smart && smartctl_read(smart, out, f) < 0)
+		return NULL;
+	struct report_disk *m = at < out->disk_count ? &out->disk[at]
 		: report_add_disk(out, &(struct report_disk){ .capacity_bytes = 0 }, f);
 	if (!m)
 		return NULL;
@@ -209,13 +201,14 @@ int sanitize_read(json_t *j, struct report *out, struct fault *f)
 		snprintf(e->doubt, sizeof e->doubt, FAULT_WORDS("the report says \"result\": false"));
 	} else if (!ended_well) {
 		snprintf(e->doubt, sizeof e->doubt, FAULT_WORDS("one of the wipe commands failed"));
-	} else if (tree_yes(j, "validation.result") != 1) {
-		snprintf(e->doubt, sizeof e->doubt, FAULT_WORDS("the wipe was not verified"));
+	} else if (tree_yes(j, "validation.result") == 0) {
+		snprintf(e->doubt, sizeof e->doubt, FAULT_WORDS("the verification of the wipe failed"));
+	} else if (tree_yes(j, "validation.result") < 0) {
+		e->result = TRAC__OUTCOME__SUCCESS;
 	} else {
 		e->result = e->verified = TRAC__OUTCOME__SUCCESS;
 		e->verification = TRAC__VERIFICATION_TYPE__SAMPLED;
 	}
-	certificate_check_disk(e, disk);
 	return 0;
 }
 
@@ -313,7 +306,7 @@ static int blancco_disks(struct report *out, json_t *disks, struct fault *f)
 		snprintf(disk.name, sizeof disk.name, "%zu", i + 1);
 		tree_take(&disk, one, blancco_disk);
 		found_wire(&disk, tree_text(one, "interface_type"));
-		disk.removable = !strcasecmp(tree_text(one, "interface_type"), "SD");
+		snprintf(disk.kind, sizeof disk.kind, "%.30s", tree_text(one, "interface_type"));
 		if (!report_add_disk(out, &disk, f))
 			return -1;
 	}

@@ -1,12 +1,13 @@
 /*
  * Readers for what tools say of disks: smartctl -j, hdparm -I and -i, nvme list -o json, and lsblk
- * -J with the columns of -O. Sticks are no disks of the machine, nor is what it was started from.
+ * -J with the columns of -O. Each reader sets report.unnamed if it finds no serial number.
  */
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/files/storage.h"
 #include "cli/files/tree.h"
 
 const struct tree_row disk_rows[] = {
@@ -19,6 +20,31 @@ const struct tree_row disk_rows[] = {
 };
 
 /* --- smartctl -j: one ATA, NVMe or SCSI disk a document --- */
+
+/* The path of the disk. If smartctl could not open the disk, only its command line has the path. */
+static const char *smartctl_path(const json_t *j, const char *message)
+{
+	const char *path = tree_text(j, "device.name"), *word;
+	const json_t *words = tree_at(j, "smartctl.argv");
+	for (size_t i = 0; !*path && (word = json_string_value(json_array_get(words, i))); i++)
+		path = after(word, "/dev/") ? word : "";
+	/* A shell passes on a pattern that matches no disk. */
+	return strstr(message, "No such ") || strpbrk(path, "*?[") ? "" : path;
+}
+
+static void smartctl_explain(const json_t *j, const char *message, struct fault *f)
+{
+	const char *serial = tree_text(j, "serial_number");
+	if (*serial)
+		fault_set(f, FAULT_INPUT,
+			  "the disk reports the placeholder serial number \"%.40s\", as happens in "
+			  "some docks. Connect it directly, and run smartctl -j again", serial);
+	else
+		fault_set(f, FAULT_INPUT, "the output has no disk serial number. Run smartctl -j "
+					  "as root, on a disk that it can read");
+	if (*message)
+		fault_prefix(f, "smartctl says \"%s\"", message);
+}
 
 int smartctl_read(json_t *j, struct report *out, struct fault *f)
 {
@@ -44,7 +70,7 @@ int smartctl_read(json_t *j, struct report *out, struct fault *f)
 	if (!m->model[0] && strlen(vendor) + strlen(product) < TEXT_MAX)
 		snprintf(m->model, sizeof m->model, "%.60s%s%.60s", vendor, *vendor ? " " : "",
 			 product);
-	const char *name = tree_text(j, "device.name");
+	const char *name = smartctl_path(j, said);
 	/* behind a controller, all have its name: -d megaraid,0 tells them apart */
 	const char *number = strchr(tree_text(j, "device.type"), ',');
 	snprintf(m->name, sizeof m->name, "%.40s%.20s", !strncmp(name, "/dev/", 5) ? name + 5 : name,
@@ -68,17 +94,10 @@ int smartctl_read(json_t *j, struct report *out, struct fault *f)
 		snprintf(text, sizeof text, "%016" PRIx64, naa << 60 | oui << 36 | id);
 		found_wwn(m->wwn, text);
 	}
-	if (m->serial[0] || m->wwn[0])
-		return report_add_disk(out, m, f) ? 0 : -1;
-	const char *serial = tree_text(j, "serial_number");
-	if (*serial)
-		fault_set(f, FAULT_INPUT,
-			  "the disk reports the placeholder serial number \"%.40s\", as happens in "
-			  "some docks. Connect it directly, and run smartctl -j again", serial);
-	else
-		fault_set(f, FAULT_INPUT, "the output has no disk serial number. Run smartctl -j "
-					  "as root, on a disk that it can read");
-	return *said ? fault_prefix(f, "smartctl says \"%s\"", said) : -1;
+	m->by_usb |= strstr(said, "USB bridge") != NULL;
+	if (!m->serial[0] && !m->wwn[0])
+		smartctl_explain(j, said, &out->unnamed);
+	return storage_add(out, m, f);
 }
 
 /* --- hdparm -I and -i, which describe ATA disks, also several: "hdparm -I /dev/sd?" --- */
@@ -91,14 +110,23 @@ struct hdparm {
 	json_t *keys;
 };
 
-static int hdparm_end(struct hdparm *p, struct fault *f)
+/* The index of the disk with the current name; disk_count if there is none. */
+static unsigned hdparm_find(const struct hdparm *p)
+{
+	unsigned at = 0;
+	while (at < p->out->disk_count && strcmp(p->out->disk[at].name, p->name))
+		at++;
+	return at;
+}
+
+static void hdparm_end(struct hdparm *p)
 {
 	static const struct tree_row row[] = {
 		{ "Model Number", MEDIUM(model), 0 }, { "Serial Number", MEDIUM(serial), IS(MEDIUM_SERIAL) },
 		{ "Logical Unit WWN Device Identifier", MEDIUM(wwn), IS(WWN) }, { 0 }
 	};
 	if (p->at < 0)
-		return 0;
+		return;
 	struct report_disk *m = &p->out->disk[p->at];
 	const char *turns = tree_text(p->keys, "Nominal Media Rotation Rate");
 	const char *wire = tree_text(p->keys, "Transport");
@@ -119,10 +147,20 @@ static int hdparm_end(struct hdparm *p, struct fault *f)
 	p->at = -1;
 	p->sectors = 0;
 	if (m->serial[0])
-		return 0;
-	fault_set(f, FAULT_INPUT, "\"Serial Number\" is missing or invalid, so the disk cannot be "
-				  "identified");
-	return *m->name ? fault_prefix(f, "%s", m->name) : -1;
+		return;
+	fault_set(&p->out->unnamed, FAULT_INPUT, "\"Serial Number\" is missing or invalid, so the disk cannot be "
+						 "identified");
+	if (*m->name)
+		fault_prefix(&p->out->unnamed, "%s", m->name);
+}
+
+/* Ends the output for one path. A disk that hdparm could not read has only that name. */
+static int hdparm_end_path(struct hdparm *p, struct fault *f)
+{
+	struct report_disk disk = { .capacity_bytes = 0 };
+	memcpy(disk.name, p->name, sizeof disk.name);
+	hdparm_end(p);
+	return hdparm_find(p) < p->out->disk_count ? 0 : storage_add(p->out, &disk, f);
 }
 
 /* hdparm says which command it sends, but not whether the disk carried it out. */
@@ -136,9 +174,7 @@ static int hdparm_command(const struct hdparm *p, const char *row, unsigned line
 	bool erases = false;
 	for (size_t i = 0; v && i < sizeof erasing / sizeof *erasing; i++)
 		erases |= strstr(v, erasing[i]) != NULL;
-	unsigned at = 0;
-	while (erases && at < out->disk_count && strcmp(out->disk[at].name, p->name))
-		at++;
+	const unsigned at = hdparm_find(p);
 	struct report_disk named = { .capacity_bytes = 0 };
 	memcpy(named.name, p->name, sizeof p->name);
 	struct report_disk *m = !erases ? NULL : at < out->disk_count ? &out->disk[at]
@@ -158,13 +194,15 @@ static int hdparm_line(struct hdparm *p, char *row, struct fault *f)
 	const char *v, *model = value_of(row, "Model");
 	const size_t size = strlen(row);
 	if (after(row, "/dev/") && row[size - 1] == ':') {
+		const int rc = hdparm_end_path(p, f);
 		snprintf(p->name, sizeof p->name, "%.*s", (int)(size - 6), row + 5);
-		return hdparm_end(p, f);
+		return rc;
 	}
 	if ((strstr(row, "ATA") && strstr(row, " device, with")) || model) {
 		struct report_disk disk = { .capacity_bytes = 0 };
 		memcpy(disk.name, p->name, sizeof disk.name);
-		if (hdparm_end(p, f) < 0 || !report_add_disk(p->out, &disk, f))
+		hdparm_end(p);
+		if (!report_add_disk(p->out, &disk, f))
 			return -1;
 		p->at = (int)p->out->disk_count - 1;
 	}
@@ -193,11 +231,11 @@ int hdparm_read(struct span bytes, struct report *out, struct fault *f)
 		rc = hdparm_command(&p, rows.row, rows.number, f);
 		rc = rc < 0 ? -1 : hdparm_line(&p, rows.row, f);
 	}
-	rc = rc < 0 ? -1 : hdparm_end(&p, f);
+	rc = rc < 0 ? -1 : hdparm_end_path(&p, f);
 	json_decref(p.keys);
-	if (rc == 0 && !out->disk_count)
-		return fault_set(f, FAULT_INPUT, "the output describes no disk. Run hdparm -I as "
-						 "root, and save its whole output");
+	if (!out->unnamed.code)
+		fault_set(&out->unnamed, FAULT_INPUT, "the output describes no disk. Run hdparm -I as "
+						      "root, and save its whole output");
 	return rc;
 }
 
@@ -214,12 +252,14 @@ static int take_nvme(struct report *out, json_t *j, struct fault *f)
 	}
 	struct report_disk disk = { .capacity_bytes = tree_number(j, "PhysicalSize") };
 	tree_take(&disk, j, disk_rows);
-	if (list || !disk.serial[0])
+	if (list)
 		return 0;
+	if (!disk.serial[0])
+		found_name(&disk, tree_text(j, "DevicePath"));
 	for (size_t i = 0; (one = json_array_get(spaces, i)); i++)
 		disk.capacity_bytes += tree_number(one, "PhysicalSize");
 	found_wire(&disk, "nvme");
-	return report_add_disk(out, &disk, f) ? 0 : -1;
+	return storage_add(out, &disk, f);
 }
 
 /* The size from lsblk: "238.5G" is rounded, in powers of 1024, and has a comma in some languages; a
@@ -270,22 +310,17 @@ static bool holds_live(const json_t *j, unsigned depth)
 
 static int take_block(struct report *out, json_t *j, struct fault *f)
 {
-	/* disks in a bay for quick change are removable, too: only sticks are left out */
-	const bool is_stick = !strcmp(tree_text(j, "tran"), "usb") && tree_yes(j, "rm") > 0;
-	struct report_disk disk = { .capacity_bytes = 0 };
+	struct report_disk disk = { .is_removable = tree_yes(j, "rm") > 0,
+				    .is_boot_drive = holds_live(j, 0) };
 	tree_take(&disk, j, disk_rows);
-	snprintf(disk.name, sizeof disk.name, "%.60s", tree_text(j, "name"));
+	found_name(&disk, tree_text(j, "name"));
+	snprintf(disk.kind, sizeof disk.kind, "%.30s", tree_text(j, "type"));
 	take_size(&disk, j);
-	/* A disk without a serial still holds data. An empty card reader has no size. */
-	if (strcmp(tree_text(j, "type"), "disk") || is_stick || holds_live(j, 0)
-	    || found_is_virtual(disk.name)
-	    || (!disk.serial[0] && !disk.wwn[0] && !(disk.model[0] && disk.capacity_bytes)))
-		return 0;
 	found_wire(&disk, tree_text(j, "tran"));
 	/* disks behind USB are said to turn whatever they are */
 	if (!disk.type && !disk.by_usb && tree_yes(j, "rota") >= 0)
 		disk.type = tree_yes(j, "rota") ? TRAC__MEDIUM_TYPE__HDD : TRAC__MEDIUM_TYPE__SSD;
-	return report_add_disk(out, &disk, f) ? 0 : -1;
+	return storage_add(out, &disk, f);
 }
 
 static int read_list(json_t *j, const char *name, struct report *out,
@@ -300,13 +335,9 @@ static int read_list(json_t *j, const char *name, struct report *out,
 		if (take(out, json_array_get(list, i), f) < 0)
 			return -1;
 	}
-	for (unsigned i = 0; i < out->disk_count; i++) {
-		if (out->disk[i].serial[0] || out->disk[i].wwn[0])
-			return 0;
-	}
-	return fault_set(f, FAULT_INPUT, "the JSON field \"%s\" lists no internal disk with a "
-					 "serial number%s",
-			 name, advice);
+	fault_set(&out->unnamed, FAULT_INPUT, "the JSON field \"%s\" lists no internal disk with a "
+					      "serial number%s", name, advice);
+	return 0;
 }
 
 int nvme_list_read(json_t *j, struct report *out, struct fault *f)

@@ -3,11 +3,13 @@
  * and its like for Apple devices, and snapshots of eReuse Workbench. Only data that identifies the
  * machine and its parts is read, never its name, host, user, address or software.
  */
+#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
+#include "cli/files/storage.h"
 #include "cli/files/tree.h"
 
 #define MB UINT64_C(1000000)
@@ -154,25 +156,60 @@ static bool is_id(const json_t *node, const char *name)
 	return !strncmp(id, name, size) && (!id[size] || id[size] == ':');
 }
 
+/* The first name of the node that is a device file; "" if it has none. */
+static const char *lshw_path(const json_t *node)
+{
+	const json_t *names = tree_at(node, "logicalname");
+	const char *name = json_string_value(json_is_array(names) ? json_array_get(names, 0) : names);
+	return name && after(name, "/dev/") ? name : "";
+}
+
+static bool lshw_is_nvme(const json_t *node)
+{
+	return is_class(node, "storage") && (is_id(node, "nvme") || after(lshw_path(node), "/dev/nvme"));
+}
+
+/* lshw gives eMMC memory the class "generic". */
+static bool lshw_is_storage(const json_t *node)
+{
+	return is_class(node, "disk") || lshw_is_nvme(node) || tree_at(node, "capabilities.mmc")
+	       || tree_at(node, "capabilities.sd") || after(lshw_path(node), "/dev/mmcblk");
+}
+
+/* Takes the size from the node's children: NVMe namespaces, the areas of an eMMC chip, or the
+ * medium in a drive. The largest child gives its name to a node that has none. */
+static void lshw_add_children(struct report_disk *disk, const json_t *node)
+{
+	const json_t *list = tree_at(node, "children"), *child;
+	uint64_t largest = 0;
+	for (size_t i = 0; (child = json_array_get(list, i)); i++) {
+		const uint64_t size = is_class(child, "volume") ? 0 : tree_number(child, "size");
+		disk->capacity_bytes += size;
+		if (size > largest && !*lshw_path(node))
+			found_name(disk, lshw_path(child));
+		largest = size > largest ? size : largest;
+	}
+}
+
 static int lshw_disk(struct report *out, const json_t *node, bool usb, struct fault *f)
 {
-	struct report_disk disk = { .by_usb = usb, .capacity_bytes = tree_number(node, "size") };
+	struct report_disk disk = {
+		.by_usb = usb, .is_removable = tree_at(node, "capabilities.removable") != NULL,
+		.capacity_bytes = lshw_is_nvme(node) ? 0 : tree_number(node, "size"),
+	};
 	tree_take(&disk, node, disk_rows);
-	/* A disk without a serial still holds data. An empty card reader has no size, and the
-	 * namespaces of an NVMe disk are counted with their controller. */
-	if (!disk.serial[0] && !(is_id(node, "disk") && disk.capacity_bytes))
-		return 0;
-	const char *name = tree_text(node, "logicalname");
-	snprintf(disk.name, sizeof disk.name, "%.60s", !strncmp(name, "/dev/", 5) ? name + 5 : name);
-	if (is_class(node, "storage")) {
-		/* an NVMe controller, as large as its namespaces together */
-		const json_t *list = tree_at(node, "children"), *child;
-		disk.capacity_bytes = 0;
-		for (size_t i = 0; (child = json_array_get(list, i)); i++)
-			disk.capacity_bytes += is_class(child, "disk") ? tree_number(child, "size") : 0;
+	found_name(&disk, lshw_path(node));
+	snprintf(disk.kind, sizeof disk.kind, "%.30s",
+		 tree_at(node, "capabilities.sd") ? "SD" : tree_text(node, "id"));
+	if (!disk.capacity_bytes)
+		lshw_add_children(&disk, node);
+	if (lshw_is_nvme(node))
 		found_wire(&disk, "nvme");
-	}
-	return report_add_disk(out, &disk, f) ? 0 : -1;
+	/* lshw writes the serial number of an eMMC chip in decimal, and other tools in hex. */
+	if (tree_at(node, "capabilities.mmc") && *disk.serial
+	    && !disk.serial[strspn(disk.serial, "0123456789")])
+		snprintf(disk.serial, sizeof disk.serial, "0x%08" PRIx64, tree_number(node, "serial"));
+	return storage_add(out, &disk, f);
 }
 
 /* usb: a node above is a USB device. */
@@ -187,9 +224,8 @@ static int lshw_walk(struct report *out, const json_t *node, bool usb, unsigned 
 						 "%d levels deep",
 				 REPORT_DEPTH_MAX);
 	usb = usb || !strncmp(tree_text(node, "businfo"), "usb@", 4);
-	/* a stick or a card reader; disks in a bay for quick change are removable, too */
-	if (usb && tree_at(node, "capabilities.removable"))
-		return 0;
+	if (lshw_is_storage(node))
+		return lshw_disk(out, node, usb, f);
 	if (is_class(node, "bus") && is_id(node, "core") && !d->board_serial[0])
 		tree_take(d, node, board_rows);
 	else if (is_class(node, "processor") && !d->cpu[0])
@@ -201,9 +237,6 @@ static int lshw_walk(struct report *out, const json_t *node, bool usb, unsigned 
 			       part_rows, f);
 	else if (is_class(node, "power") && is_id(node, "battery"))
 		rc = tree_part(out, TRAC__COMPONENT__BATTERY_PACK, 0, node, part_rows, f);
-	else if ((is_class(node, "disk") && !is_id(node, "cdrom"))
-		 || (is_class(node, "storage") && is_id(node, "nvme")))
-		rc = lshw_disk(out, node, usb, f);
 	for (size_t i = 0; rc >= 0 && (child = json_array_get(list, i)); i++)
 		rc = lshw_walk(out, child, usb, depth + 1, f);
 	return rc < 0 ? -1 : 0;
@@ -255,18 +288,14 @@ static uint64_t megabytes(const json_t *j, const char *path, uint64_t unit)
 
 static int glpi_storage(struct report *out, const json_t *j, struct fault *f)
 {
-	static const char *const others[] = {
-		"cd", "dvd", "removable", "tape", "floppy", "virtual",
-	};
-	const char *type = tree_text(j, "type"), *model = tree_text(j, "model");
-	bool is_disk = !strcasestr(model, "DVD") && !strcasestr(model, "CD-ROM");
-	for (size_t i = 0; i < sizeof others / sizeof *others; i++)
-		is_disk &= !strcasestr(type, others[i]);
+	const char *type = tree_text(j, "type"), *name = tree_text(j, "name");
 	struct report_disk disk = { .capacity_bytes = megabytes(j, "disksize", MB),
 				     .capacity_rough = true }, *m = &disk;
-	if (!is_disk)
-		return 0;
 	tree_take(m, j, disk_rows);
+	snprintf(m->kind, sizeof m->kind, "%.30s", type);
+	m->is_removable = strcasestr(type, "removable") != NULL;
+	if (storage_is_kernel_name(name))
+		found_name(m, name);
 	/* OCS on Windows writes the device path as the model, and the model as the name. */
 	if (strcasestr(m->model, "PHYSICALDRIVE"))
 		tree_words(m->model, j, "name");
@@ -280,10 +309,7 @@ static int glpi_storage(struct report *out, const json_t *j, struct fault *f)
 		m->type = TRAC__MEDIUM_TYPE__HDD;
 	if (strcasestr(m->model, "NVMe"))
 		found_wire(m, "NVMe");
-	/* a Mac calls all that hangs there a disk drive, also the sound of a dock */
-	if (!m->capacity_bytes && (m->by_usb || (!m->serial[0] && !m->wwn[0])))
-		return 0;
-	return report_add_disk(out, m, f) ? 0 : -1;
+	return storage_add(out, m, f);
 }
 
 static int glpi_memory(struct report *out, const json_t *j, struct fault *f)
@@ -450,14 +476,69 @@ static int apple_take(struct report *out, const json_t *j, struct fault *f)
 	return 0;
 }
 
+/* The value of an English key, or else of its French translation. */
+static const char *apple_value(const json_t *j, const char *english, const char *french)
+{
+	return *tree_text(j, english) ? tree_text(j, english) : tree_text(j, french);
+}
+
+/* Parses the bytes in "500.11 GB (500,107,862,016 bytes)"; 0 if the text has none. */
+static uint64_t apple_size(const char *text)
+{
+	uint64_t size = 0;
+	for (text += strcspn(text, "("); *text && *text != ')' && size < UINT64_C(1) << 56; text++) {
+		if (*text >= '0' && *text <= '9')
+			size = 10 * size + (uint64_t)(*text - '0');
+	}
+	return size;
+}
+
+/* Takes one block of the text if it describes a disk. A volume has a name such as "disk0s1". */
+static int apple_block(const json_t *j, const char *section, struct report *out, struct fault *f)
+{
+	const char *name = apple_value(j, "BSD Name", "Nom BSD");
+	const char *serial = apple_value(j, "Serial Number", "Numéro de série");
+	const char *model = apple_value(j, "Model", "Modèle");
+	const char *removable = apple_value(j, "Removable Media", "Support amovible");
+	struct report_disk disk = {
+		.capacity_bytes = apple_size(apple_value(j, "Capacity", "Capacité")),
+		.by_usb = after(section, "USB") != NULL,
+		.is_removable = after(removable, "Yes") || after(removable, "Oui"),
+	};
+	const char *number = after(name, "disk");
+	if (number ? strchr(number, 's') != NULL : !disk.capacity_bytes || !*serial)
+		return 0;
+	found_name(&disk, name);
+	found_ident(disk.serial, TRAC__IDENTIFIER_KIND__MEDIUM_SERIAL, serial, strlen(serial));
+	found_words(disk.model, model, strlen(model));
+	if (after(section, "Card Reader") || after(section, "Lecteur de carte"))
+		snprintf(disk.kind, sizeof disk.kind, "SD");
+	return storage_add(out, &disk, f);
+}
+
 int apple_read(struct span bytes, struct report *out, struct fault *f)
 {
 	struct rows rows = { .left = bytes };
-	json_t *j = json_object();
-	while (rows_next(&rows))
-		tree_line(j, rows.row);
-	const int rc = apple_take(out, j, f);
-	json_decref(j);
+	json_t *all = json_object(), *block = json_object();
+	char section[32] = "";
+	int rc = 0;
+	while (rc == 0 && rows_next(&rows)) {
+		const char *colon = strrchr(rows.row, ':');
+		/* A title ends the block before it. That of a section is not indented. */
+		if (colon && !colon[1 + strspn(colon + 1, " ")]) {
+			rc = apple_block(block, section, out, f);
+			json_object_update(all, block);
+			json_object_clear(block);
+			if (rows.row[0] != ' ')
+				snprintf(section, sizeof section, "%.30s", rows.row);
+		}
+		tree_line(block, rows.row);
+	}
+	json_object_update(all, block);
+	if (rc == 0 && (apple_block(block, section, out, f) < 0 || apple_take(out, all, f) < 0))
+		rc = -1;
+	json_decref(block);
+	json_decref(all);
 	return rc;
 }
 
@@ -468,12 +549,13 @@ static int apple_disks(json_t *list, unsigned depth, struct report *out, struct 
 	for (size_t i = 0; depth < REPORT_DEPTH_MAX && (j = json_array_get(list, i)); i++) {
 		if (apple_disks(tree_at(j, "_items"), depth + 1, out, f) < 0)
 			return -1;
-		if (!*tree_text(j, "device_serial") || !tree_number(j, "size_in_bytes")
-		    || !strcmp(tree_text(j, "removable_media"), "yes"))
-			continue;
-		struct report_disk disk = { .capacity_bytes = tree_number(j, "size_in_bytes") };
+		struct report_disk disk = {
+			.capacity_bytes = tree_number(j, "size_in_bytes"),
+			.is_removable = !strcmp(tree_text(j, "removable_media"), "yes"),
+		};
 		tree_take(&disk, j, disk_rows);
-		if (!report_add_disk(out, &disk, f))
+		found_name(&disk, tree_text(j, "bsd_name"));
+		if (storage_add(out, &disk, f) < 0)
 			return -1;
 	}
 	return 0;
@@ -494,7 +576,7 @@ int apple_json_read(json_t *j, struct report *out, struct fault *f)
  * --- eReuse Workbench ---
  *
  * A machine, its components, and how their disks were erased; today, what dmidecode and smartctl
- * say. None of these erasures is a success: Workbench runs shred, which reads nothing back, or
+ * say. None of these erasures is verified: Workbench runs shred, which reads nothing back, or
  * badblocks, whose findings it does not look at.
  */
 
@@ -511,14 +593,14 @@ static int workbench_erasure(struct report *out, json_t *action, const struct re
 	snprintf(e->tool, sizeof e->tool, "eReuse Workbench");
 	tree_words(e->method, action, "type");
 	e->is_erasure = true;
-	e->result = good ? TRAC__OUTCOME__PARTIAL : TRAC__OUTCOME__FAILURE;
+	e->result = good ? TRAC__OUTCOME__SUCCESS : TRAC__OUTCOME__FAILURE;
 	e->verification = TRAC__VERIFICATION_TYPE__NO_VERIFICATION;
 	e->hidden = TRAC__HIDDEN_AREAS__HIDDEN_UNKNOWN;
 	e->passes = (uint32_t)json_array_size(steps);
-	snprintf(e->doubt, sizeof e->doubt, "%s", good ? FAULT_WORDS("the wipe was not verified")
-		 : FAULT_WORDS("Workbench says"));
-	if (!good)
+	if (!good) {
+		snprintf(e->doubt, sizeof e->doubt, FAULT_WORDS("Workbench says"));
 		tree_words(e->said, action, "severity");
+	}
 	e->began = found_when(tree_text(action, "startTime"));
 	e->ended = found_when(tree_text(action, "endTime"));
 	if (!e->ended.known)
@@ -556,19 +638,12 @@ static int workbench_script(json_t *j, struct report *out, struct fault *f)
 {
 	const char *dmi = tree_text(j, "data.dmidecode");
 	json_t *disks = tree_at(j, "data.smartctl"), *one;
-	struct fault unread;
 	int rc = dmidecode_read((struct span){ (const uint8_t *)dmi, strlen(dmi) }, out, f);
 	disks = disks ? disks : tree_at(j, "data.smart");
 	/* a list, which may stand there as a text */
 	json_t *own = json_is_string(disks) ? json_loads(json_string_value(disks), 0, NULL) : NULL;
-	for (size_t i = 0; rc == 0 && (one = tree_item(own ? own : disks, i)); i++) {
-		/* a disk that smartctl could not read costs no other */
-		if (out->disk_count == REPORT_MEDIA_MAX)
-			rc = fault_set(f, FAULT_INPUT,
-				"the file lists more than the limit of %d disks", REPORT_MEDIA_MAX);
-		else
-			smartctl_read(one, out, &unread);
-	}
+	for (size_t i = 0; rc == 0 && (one = tree_item(own ? own : disks, i)); i++)
+		rc = smartctl_read(one, out, f);
 	json_decref(own);
 	out->time = found_when(tree_text(j, "timestamp"));
 	return rc;

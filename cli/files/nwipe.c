@@ -10,6 +10,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "cli/files/storage.h"
 #include "cli/files/tree.h"
 #include "proto/tree/digest.h"
 
@@ -49,6 +50,8 @@ struct nwipe_run {
 	enum { LEVEL_TOLD, LEVEL_WARNING, LEVEL_ERROR } level;     /* of the last line */
 	bool old;                      /* lines begin with "nwipe: ", as before 0.28 */
 	bool is_shredos;
+	bool has_enumerated;           /* nwipe looked for all disks, and was not given their names */
+	unsigned unopened;             /* disks that it could not open, and does not name */
 	bool counts_syncs;             /* the Error Summary has a column for fdatasync */
 	bool overflow;                 /* more disks than NWIPE_DISKS_MAX */
 	struct digest lines;           /* hash of the lines of this run read so far */
@@ -60,6 +63,12 @@ struct nwipe_run {
 static size_t name_size(const char *at)
 {
 	return strspn(at, "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-");
+}
+
+/* nwipe writes "(S/N: unknown)" in place of a serial number that it cannot read. */
+static void take_serial(char to[FOUND_TEXT], const char *text)
+{
+	found_ident(to, TRAC__IDENTIFIER_KIND__MEDIUM_SERIAL, text, *text == '(' ? 0 : strlen(text));
 }
 
 /* Finds the disk of that name, or adds it; NULL if there are too many. */
@@ -84,9 +93,8 @@ static struct nwipe_disk *nwipe_disk(struct nwipe_run *r, const char *at, size_t
  * --- the result of each disk ---
  *
  * It is a success only if everything agrees: status, no errors in any table, all bytes erased, no
- * hidden sectors left, verified, and a serial that identifies the disk. Where an old version has no
- * table, the lines about the disk must say the same: each round ended, and no error or warning in
- * between.
+ * hidden sectors left. Where an old version has no table, the lines about the disk must say the
+ * same: each round ended, and no error or warning in between.
  */
 
 #define STATUS_TABLE 30
@@ -155,10 +163,6 @@ static const char *doubt_of(const struct nwipe_run *r, const struct nwipe_disk *
 	if (d->wipe.is_erasure && d->wipe.has_bytes && d->is.capacity_bytes
 	    && d->wipe.erased_bytes < d->is.capacity_bytes)
 		return FAULT_WORDS("fewer bytes were erased than the disk has");
-	if (!was_verified(r, d))
-		return FAULT_WORDS("the wipe was not verified");
-	if (!d->is.serial[0])
-		return FAULT_WORDS("the disk has no serial number, so it cannot be identified");
 	if (d->serials_differ)
 		return FAULT_WORDS("the log gives two serial numbers for this disk");
 	return "";
@@ -234,6 +238,37 @@ static bool is_boot_drive(const struct nwipe_run *r, const struct nwipe_disk *d)
 	return true;
 }
 
+/* Completes the wipe of a disk, or the finding of hidden sectors on a disk that was not wiped. */
+static void nwipe_complete(const struct nwipe_run *r, struct nwipe_disk *d)
+{
+	struct report_wipe *e = &d->wipe;
+	snprintf(e->tool, sizeof e->tool, "nwipe");
+	memcpy(e->version, r->version, sizeof e->version);
+	if (!e->ended.known || e->is_finding)
+		e->ended = r->now;
+	if (e->is_finding) {
+		e->result = TRAC__OUTCOME__FAILURE;
+		e->verification = TRAC__VERIFICATION_TYPE__NO_VERIFICATION;
+		e->is_untimed = true;
+		snprintf(e->doubt, sizeof e->doubt, FAULT_WORDS("hidden sectors were not wiped"));
+		return;
+	}
+	if (!e->method[0])
+		memcpy(e->method, r->method, sizeof e->method);
+	/* "Verify Zeros" and "Verify Ones" only read, but report the disk as erased */
+	e->is_erasure = strncasecmp(e->method, "Verify", 6) != 0;
+	if (!e->hidden && d->is.type != TRAC__MEDIUM_TYPE__NVME)
+		e->hidden = TRAC__HIDDEN_AREAS__HIDDEN_UNKNOWN;
+	/* a wipe that was aborted has the passes that it made */
+	const bool whole = d->status[0] ? !strcmp(d->status, "Erased") : !was_stopped(d);
+	e->passes = whole ? d->passes * (d->rounds ? d->rounds : 1) : d->made;
+	if (!e->has_bytes) {
+		e->has_bytes = d->has_written;
+		e->erased_bytes = d->written_bytes;
+	}
+	nwipe_judge(r, d);
+}
+
 /* Ends the run: adds its disks, and the result of each wipe, and resets the state. */
 static int nwipe_run_end(struct nwipe_run *r, struct fault *f)
 {
@@ -250,39 +285,31 @@ static int nwipe_run_end(struct nwipe_run *r, struct fault *f)
 		struct report_wipe *e = &d->wipe, *to = NULL;
 		const bool is_wiped = d->started || d->status[0];
 		const struct report_disk *m;
-		const bool is_present = d->listed || (d->is.is_excluded && !is_boot_drive(r, d));
-		if (!is_wiped && (!is_present || found_is_virtual(d->is.name)))
+		if (!is_wiped && !d->listed && !d->is.is_excluded)
 			continue;
+		d->is.is_boot_drive = !is_wiped && !d->listed && is_boot_drive(r, d);
 		if (!is_wiped && !d->is.capacity_bytes) {
 			d->is.capacity_bytes = d->listed_bytes;
 			d->is.capacity_rough = true;
 		}
+		e->is_finding = !is_wiped && e->hidden == TRAC__HIDDEN_AREAS__HIDDEN_LEFT
+				&& (storage_is_part(&d->is) || d->is.serial[0]);
 		if (!(m = report_add_disk(out, &d->is, f))
-		    || (is_wiped && !(to = report_add_wipe(out, m, f))))
+		    || ((is_wiped || e->is_finding) && !(to = report_add_wipe(out, m, f))))
 			return -1;
-		if (!is_wiped)
+		if (!to)
 			continue;
 		e->disk = to->disk;
 		e->run = lines;
-		snprintf(e->tool, sizeof e->tool, "nwipe");
-		memcpy(e->version, r->version, sizeof e->version);
-		if (!e->method[0])
-			memcpy(e->method, r->method, sizeof e->method);
-		/* "Verify Zeros" and "Verify Ones" only read, but report the disk as erased */
-		e->is_erasure = strncasecmp(e->method, "Verify", 6) != 0;
-		if (!e->hidden && d->is.type != TRAC__MEDIUM_TYPE__NVME)
-			e->hidden = TRAC__HIDDEN_AREAS__HIDDEN_UNKNOWN;
-		/* a wipe that was aborted has the passes that it made */
-		const bool whole = d->status[0] ? !strcmp(d->status, "Erased") : !was_stopped(d);
-		e->passes = whole ? d->passes * (d->rounds ? d->rounds : 1) : d->made;
-		if (!e->has_bytes) {
-			e->has_bytes = d->has_written;
-			e->erased_bytes = d->written_bytes;
-		}
-		if (!e->ended.known)
-			e->ended = r->now;
-		nwipe_judge(r, d);
+		nwipe_complete(r, d);
 		*to = *e;
+		out->is_selective |= is_wiped && !r->has_enumerated;
+	}
+	for (unsigned i = 0; i < r->unopened; i++) {
+		struct report_disk unopened = { .is_excluded = true };
+		snprintf(unopened.name, sizeof unopened.name, "?%.0u", i);
+		if (!report_add_disk(out, &unopened, f))
+			return -1;
 	}
 	memset(r, 0, sizeof *r);
 	digest_init(&r->lines);
@@ -333,9 +360,7 @@ static void take_label(struct nwipe_disk *d, const char *label)
 		slash = strrchr(label, '/');
 	if (!slash)
 		return;
-	if (slash[1] != '(')
-		found_ident(serial, TRAC__IDENTIFIER_KIND__MEDIUM_SERIAL, slash + 1,
-			    strlen(slash + 1));
+	take_serial(serial, slash + 1);
 	if (!d->is.model[0])
 		found_words(d->is.model, label, (size_t)(slash - label));
 	d->serials_differ = strcmp(serial, d->is.serial) && (known || d->started);
@@ -454,12 +479,8 @@ static void nwipe_found(struct nwipe_run *r, const char *text)
 		d->is.type = TRAC__MEDIUM_TYPE__HDD;
 	}
 	d->is.by_usb = after(bus, "USB");
-	d->is.removable = found_is_virtual(d->is.name);
 	r->solid = r->turning = false;
-	found_ident(d->is.serial, TRAC__IDENTIFIER_KIND__MEDIUM_SERIAL, serial + 4,
-		    strlen(serial + 4));
-	if (after(serial, "S/N=(S/N"))
-		d->is.serial[0] = '\0';
+	take_serial(d->is.serial, serial + 4);
 	const char *model = strchr(bus, ','), *end = serial - 1;
 	if (!model || model > serial)
 		return;
@@ -472,8 +493,6 @@ static void nwipe_found(struct nwipe_run *r, const char *text)
 		return;
 	found_words(d->is.model, model + 1, (size_t)(end - model - 1));
 	d->listed_bytes = listed_size(end + 1);
-	/* libparted names a card "SD SC16G", and soldered memory "MMC DA4064" */
-	d->is.removable |= after(d->is.name, "mmcblk") && after(d->is.model, "SD ");
 }
 
 /* Parses 'device path="/dev/sda" ... serial number="..."' of old versions, behind the model. */
@@ -630,7 +649,7 @@ static void take_disk(struct nwipe_run *r, struct nwipe_disk *d, const char *m, 
 	} else if ((v = strstr(m, " is size "))) {
 		d->is.capacity_bytes = strtoull(v + 9, NULL, 10);
 	} else if ((v = strstr(m, " has serial number "))) {
-		found_ident(serial, TRAC__IDENTIFIER_KIND__MEDIUM_SERIAL, v + 19, strlen(v + 19));
+		take_serial(serial, v + 19);
 		d->serials_differ |= d->is.serial[0] && strcmp(serial, d->is.serial);
 		memcpy(d->is.serial, serial, sizeof serial);
 	} else {
@@ -721,6 +740,12 @@ static int take_message(struct nwipe_run *r, const char *m, unsigned line, struc
 		take_disk(r, d, m, line);
 	if (d && strstr(m, " excluded as per "))
 		d->is.is_excluded = true;
+	r->has_enumerated |= after(m, "Automatically enumerated ") != NULL;
+	if (after(m, "Unable to open device")) {
+		r->unopened += !d;
+		if (d && !d->listed)
+			d->listed = d->is.is_excluded = true;
+	}
 	if (d && d->is.is_excluded && after(d->is.name, "nvme")) {
 		d->listed = true;
 		found_wire(&d->is, "nvme");
@@ -755,8 +780,12 @@ int nwipe_read(struct span bytes, struct report *out, struct fault *f)
 	rc = rc < 0 ? -1 : nwipe_run_end(r, f);
 	out->time = out->wipe_count ? out->wipe[out->wipe_count - 1].ended : r->now;
 	free(r);
-	if (rc < 0 || out->disk_count)
+	if (rc < 0 || out->wipe_count)
 		return rc;
+	for (unsigned i = 0; i < out->disk_count; i++) {
+		if (storage_is_part(&out->disk[i]) || out->disk[i].by_usb)
+			return 0;
+	}
 	if (span_has(bytes, "devices not found"))
 		return report_no_disk("nwipe", f);
 	return fault_set(f, FAULT_INPUT, "this nwipe log lists no disk and no wipe. If it is "

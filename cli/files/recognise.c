@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/files/storage.h"
 #include "cli/files/tree.h"
 #include "cli/output/lang.h"
 #include "cli/output/messages.h"
@@ -392,6 +393,10 @@ int report_read(enum report_format format, struct span bytes, struct report *out
 		: is_text ? formats[format].read(p.text, out, f)
 		: read_tree(format, p.text, out, f);
 	plain_close(&p);
+	if (rc == 0)
+		rc = storage_settle(out, f);
+	if (rc == 0 && !out->has_device && !out->disk_count && out->unnamed.code)
+		rc = fault_take(f, FAULT_INPUT, out->unnamed.text, out->unnamed.parts);
 	/* for callers, a file above a limit is invalid input like any other */
 	if (rc < 0 && f->code == FAULT_LIMIT)
 		f->code = FAULT_INPUT;

@@ -14,6 +14,7 @@
 void report_clear(struct report *f)
 {
 	free(f->disk);
+	free(f->left_out);
 	free(f->part);
 	free(f->wipe);
 	*f = (struct report){ 0 };
@@ -48,23 +49,27 @@ const struct report_disk *wiped_disk(const struct report *f, const struct report
 	return &f->disk[e->disk];
 }
 
-bool found_is_part(const struct report_disk *m)
+bool wipe_found_blank(const struct report_wipe *e)
 {
-	return !m->by_usb && !m->removable && !found_is_volume(m->model);
+	return !e->is_erasure && e->result == TRAC__OUTCOME__SUCCESS;
 }
 
-bool found_is_virtual(const char *name)
+bool report_has_run(const struct report *report, unsigned disk)
 {
-	static const char *const prefixes[] = {
-		"loop", "ram", "zram", "sr", "fd", "md", "dm-", "nbd",
-	};
-	for (size_t i = 0; i < sizeof prefixes / sizeof *prefixes; i++) {
-		const size_t size = strlen(prefixes[i]);
-		if (!strncmp(name, prefixes[i], size) && name[size] >= '0' && name[size] <= '9')
+	for (unsigned k = 0; k < report->wipe_count; k++) {
+		if (report->wipe[k].disk == disk && !wipe_found_blank(&report->wipe[k]))
 			return true;
 	}
-	return !strcmp(name, "mapper")
-	       || (!strncmp(name, "mmcblk", 6) && (strstr(name, "boot") || strstr(name, "rpmb")));
+	return false;
+}
+
+bool report_names_disk(const struct report *report)
+{
+	for (unsigned k = 0; k < report->disk_count; k++) {
+		if (report->disk[k].serial[0] || report->disk[k].wwn[0])
+			return true;
+	}
+	return false;
 }
 
 int report_no_disk(const char *tool, struct fault *f)
@@ -266,17 +271,12 @@ size_t found_controller(const char *name)
 	return number && (name[4 + number] == 'n' || !name[4 + number]) ? 4 + number : 0;
 }
 
-bool found_is_volume(const char *model)
+void found_name(struct report_disk *m, const char *path)
 {
-	static const char *const names[] = {
-		"LOGICAL VOLUME", "HPT DISK", "PERC H", "PERC 6", "PERC 5", "MR9", "RAID",
-		"Virtual Disk",
-	};
-	for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
-		if (strcasestr(model, names[i]))
-			return true;
-	}
-	return false;
+	char name[FOUND_TEXT];
+	path += strncmp(path, "/dev/", 5) ? 0 : 5;
+	found_text(name, path, strlen(path));
+	snprintf(m->name, sizeof m->name, "%.60s", name);
 }
 
 void found_wire(struct report_disk *m, const char *word)

@@ -79,9 +79,13 @@ struct report_disk {
 	Trac__MediumType type;
 	Trac__MediumInterface interface;
 	bool by_usb;                   /* the serial may be that of an adapter */
-	bool removable;                /* an SD card, or a virtual device such as /dev/loop0 */
+	char kind[32];                 /* in the tool's words: "rom", "DVD Writer", "SD" */
+	bool is_removable;             /* according to the tool, which may mean a hot-plug port */
+	bool is_boot_drive;            /* the tool's live system was started from it */
+	bool has_listed_members;       /* a RAID volume whose physical disks are listed, too */
+	uint32_t formats;              /* of a machine's disk: a bit for each format that lists it */
 	bool is_eui_open;              /* it may be a disk that is known only by its EUI */
-	bool is_excluded;              /* the tool skipped it, and logged only its name */
+	bool is_excluded;              /* the tool skipped it, and logged at most its name */
 	bool serial_shared;            /* other disks have it too: a controller gave its own */
 };
 
@@ -112,6 +116,7 @@ struct report_wipe {
 	uint64_t erased_bytes;
 	struct found_time began, ended;
 	unsigned line;                 /* that gives the result; in JSON: number of the erasure */
+	bool is_finding;               /* no run: the tool found hidden sectors while listing disks */
 	bool cut;                      /* the log ends before its result */
 	struct hash run;               /* of the lines of its run; a log may hold several */
 	char doubt[100];               /* why it does not count as a success; "" if it does */
@@ -124,12 +129,15 @@ struct report {
 	 * which need not be the one that the disks belong to. */
 	bool has_device;
 	bool is_wipe_log;              /* written by a wiping tool; wipe_count may be 0 */
+	bool is_selective;             /* the tool was given disks by name, and listed no others */
 	struct found_device device;
 	struct found_time time;        /* of a wipe log: when its last run ended */
 	struct found_time began;       /* of a wipe log: when the disks were listed */
-	unsigned disk_count, part_count, wipe_count;
-	unsigned disk_room, part_room, wipe_room;
+	unsigned disk_count, left_out_count, part_count, wipe_count;
+	unsigned disk_room, left_out_room, part_room, wipe_room;
 	struct report_disk *disk;      /* owned; all that the tool saw, touched or not */
+	struct report_disk *left_out;  /* owned; see storage_settle() */
+	struct fault unnamed;          /* of a disk report: why a disk has no serial number */
 	struct report_part *part;       /* owned */
 	struct report_wipe *wipe;      /* owned */
 };
@@ -184,9 +192,12 @@ int report_each_ordered(enum report_format format, struct span text, enum date_o
 int report_read(enum report_format format, struct span bytes, struct report *out, struct fault *f);
 void report_clear(struct report *f);
 const struct report_disk *wiped_disk(const struct report *f, const struct report_wipe *e);
-/* Whether a disk that a machine lists is a part of it: none that was plugged in, nor the volume
- * that a controller makes of disks. */
-bool found_is_part(const struct report_disk *m);
+/* True if the run only read the disk and found it blank. That is neither a wipe nor a failure. */
+bool wipe_found_blank(const struct report_wipe *e);
+/* True if the report has a wipe or a failure of the disk with that index. */
+bool report_has_run(const struct report *report, unsigned disk);
+/* True if a disk of the report has a serial number or a WWN. */
+bool report_names_disk(const struct report *report);
 
 /* --- for the readers of each format --- */
 
@@ -211,9 +222,8 @@ void found_words(char to[FOUND_TEXT], const char *from, size_t size);
 void found_wwn(char to[FOUND_TEXT], const char *from);
 /* Sets how the disk is connected, and its type when that says it: "SATA", "nvme", "USB 3.0". */
 void found_wire(struct report_disk *m, const char *word);
-/* Whether the model is that of a volume which a RAID controller makes of disks: its serial is
- * none of theirs. */
-bool found_is_volume(const char *model);
+/* Sets the kernel name, without "/dev/". */
+void found_name(struct report_disk *m, const char *path);
 /* The size of "nvme0" in "nvme0n1", the first namespace of a disk; 0: the name is of no such
  * thing. */
 size_t found_controller(const char *name);
@@ -229,8 +239,6 @@ bool found_civil(const char *text, size_t size, struct civil *out);
 struct found_time found_when(const char *text);
 struct found_time found_when_ordered(const char *text, enum date_order order);
 
-/* True if the kernel's name is of no physical disk: "loop0", "zram0", "sr0", "mmcblk0boot0". */
-bool found_is_virtual(const char *name);
 /* Sets the fault for a wipe report that lists no disk. Returns -1. */
 int report_no_disk(const char *tool, struct fault *f);
 

@@ -188,10 +188,6 @@ static int erasure_send(struct import *i, struct import_file *file, const struct
 	struct fields l = { 0 };
 	struct whose whose;
 	int rc = disk_whose(i, file, h, disk, e, &whose, f);
-	if (rc < 0 && b->client.fd >= 0 && !disk->serial[0])
-		fault_set(f, FAULT_INPUT, "line %u: disk %s has no serial number, so the wipe "
-					  "cannot be attributed to a disk and cannot count as "
-					  "successful", file->above + e->line, disk->name);
 	/* what the run itself leaves open is asked first */
 	if (b->client.fd >= 0 && erasure_check(e, disk, file->above, f) < 0)
 		rc = -1;
@@ -268,6 +264,9 @@ static int erasure_record(struct import *i, struct import_file *file, const stru
 	if (refused)
 		*f = *refused;
 	bool waits = refused || others == READING_CLASH || erasure_send(i, file, h, e, f) < 0;
+	/* A bench may have hidden sectors on its own disk. The failure counts for the disk, whichever
+	 * device has it, so there is nothing to ask. */
+	waits &= !e->is_finding || h->life != NULL;
 	if (i->batch.client.fd >= 0)
 		waits |= evidence_record_failure(i, file, h, e, waits ? &later : f) < 0;
 	if (i->batch.client.fd < 0)

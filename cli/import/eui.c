@@ -1,13 +1,15 @@
-/* Matches the EUI of an NVMe disk with its serial, by the device that holds it. */
+/* Matches the EUI of an NVMe disk with its serial, by the device that holds it. Likewise finds the
+ * serial number of eMMC memory, which nwipe never logs. */
 #include "cli/import/eui.h"
 
 #include <string.h>
 
 #include "cli/device/known.h"
+#include "proto/device/looks.h"
 
 static bool has_one_name(const struct report_disk *d)
 {
-	return found_is_part(d) && !d->serial[0] != !d->wwn[0];
+	return storage_is_part(d) && !d->serial[0] != !d->wwn[0];
 }
 
 /* True if one reading has only the EUI and the other only the serial of what may be one disk. */
@@ -15,10 +17,10 @@ static bool may_match(const struct report_disk *a, const struct report_disk *b)
 {
 	const uint64_t x = a->capacity_bytes, y = b->capacity_bytes;
 	/* Windows agents count in MB or in MiB. */
-	const bool size_agrees = !x || !y || (x > y ? x - y : y - x) <= x / 16;
+	const bool is_same_size = !x || !y || (x > y ? x - y : y - x) <= x / 16;
 	return has_one_name(a) && has_one_name(b) && !a->serial[0] != !b->serial[0]
 	       && (a->type == TRAC__MEDIUM_TYPE__NVME || b->type == TRAC__MEDIUM_TYPE__NVME)
-	       && size_agrees;
+	       && is_same_size;
 }
 
 static bool is_listed(const struct report *r, const struct report_disk *disk)
@@ -30,12 +32,41 @@ static bool is_listed(const struct report *r, const struct report_disk *disk)
 	return false;
 }
 
+static bool is_nameless_emmc(const struct report_disk *d)
+{
+	return storage_is_part(d) && d->type == TRAC__MEDIUM_TYPE__EMMC && !d->serial[0];
+}
+
+/* Gives eMMC memory the serial number of the only such chip in its device. Version 1.0.0 recorded
+ * these chips as SSDs, but only their serial numbers begin with "0x". */
+static void match_emmc(struct report_disk *disk, const struct report *report,
+		       const struct report *known)
+{
+	const struct report_disk *match = NULL;
+	unsigned chips = 0;
+	for (unsigned k = 0; k < report->disk_count; k++)
+		chips += is_nameless_emmc(&report->disk[k]);
+	for (unsigned k = 0; k < known->disk_count; k++) {
+		const struct report_disk *one = &known->disk[k];
+		if (storage_is_part(one) && one->serial[0]
+		    && (one->type == TRAC__MEDIUM_TYPE__EMMC || !strncmp(one->serial, "0x", 2))
+		    && size_agrees(one->capacity_bytes, disk->capacity_bytes)) {
+			match = one;
+			chips++;
+		}
+	}
+	if (match && chips == 2)
+		memcpy(disk->serial, match->serial, sizeof disk->serial);
+}
+
 /* known: the disks that other sources place in the device of the report. */
 static void match_disk(struct report_disk *disk, const struct report *report,
 		       const struct report *known)
 {
 	const struct report_disk *match = NULL;
 	unsigned candidates = 0, rivals = 0;
+	if (is_nameless_emmc(disk))
+		match_emmc(disk, report, known);
 	if (is_listed(known, disk))
 		return;
 	for (unsigned k = 0; k < known->disk_count; k++) {
@@ -124,8 +155,9 @@ static int match_report(const struct import *i, struct report *r, struct fault *
 	struct report known = { 0 };
 	bool is_needed = false;
 	for (unsigned k = 0; k < r->disk_count; k++)
-		is_needed |= has_one_name(&r->disk[k])
-			     && r->disk[k].type == TRAC__MEDIUM_TYPE__NVME;
+		is_needed |= is_nameless_emmc(&r->disk[k])
+			     || (has_one_name(&r->disk[k])
+				 && r->disk[k].type == TRAC__MEDIUM_TYPE__NVME);
 	if (!is_needed || !r->device.serial[0])
 		return 0;
 	int rc = add_recorded(i, r->device.serial, &known, f);

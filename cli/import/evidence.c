@@ -133,21 +133,12 @@ static unsigned count_runs(struct import *i, const struct import_file *file, enu
 static bool may_be_in_host(const struct import *i, const struct import_file *file,
 			   const struct host *h, const struct report_disk *disk)
 {
-	return device_said(&h->identity) && !disk->by_usb && !disk->removable
+	return device_said(&h->identity) && storage_is_part(disk)
 	       && (h->life || disk_is_own(&file->found, disk)
 		   || (i->own_disks && file->found.is_wipe_log));
 }
 
 /* --- the disks of a report --- */
-
-static bool has_run(const struct report *report, unsigned disk)
-{
-	for (unsigned k = 0; k < report->wipe_count; k++) {
-		if (report->wipe[k].disk == disk && !wipe_found_blank(&report->wipe[k]))
-			return true;
-	}
-	return false;
-}
 
 static void disks_id(const struct import *i, const struct report *report,
 		     const struct fields *device, const struct report *listed, struct made_id *id)
@@ -179,7 +170,7 @@ static bool is_news(const struct import *i, const struct import_file *file, cons
 	const int64_t end_ms = stated_ms(i, file, &report->time);
 	bool any_run = false;
 	for (unsigned k = 0; k < report->disk_count; k++)
-		any_run |= has_run(report, k);
+		any_run |= report_has_run(report, k);
 	for (unsigned k = 0; k < listed->disk_count; k++) {
 		const struct part_life *p = host_find_disk(h, &listed->disk[k]);
 		if (!p || !host_holds(h, p, end_ms > ms ? end_ms : ms, ms))
@@ -235,6 +226,15 @@ static int64_t undated_disks_ms(struct import *i, const struct import_file *file
 	return left && left->event->time_ms <= ms ? left->event->time_ms - 1 : ms;
 }
 
+static bool has_name(const struct report *listed, const char *name)
+{
+	for (unsigned k = 0; k < listed->disk_count; k++) {
+		if (!strcmp(listed->disk[k].name, name))
+			return true;
+	}
+	return false;
+}
+
 /* True for a built-in disk that the tool left alone, and whose serial number is unknown. That of a
  * RAID volume belongs to its controller. */
 static bool is_anonymous(const struct report *report, unsigned k)
@@ -242,10 +242,9 @@ static bool is_anonymous(const struct report *report, unsigned k)
 	const struct report_disk *disk = &report->disk[k];
 	const bool has_serial =
 		!ident_of(TRAC__IDENTIFIER_KIND__MEDIUM_SERIAL, disk->serial, "").junk
-		&& !found_is_volume(disk->model);
-	return disk->is_excluded
-	       || (report->is_wipe_log && !has_serial && !disk->wwn[0] && !disk->by_usb
-		   && !disk->removable && !has_run(report, k));
+		&& !storage_is_volume(disk->model);
+	return storage_is_part(disk) && !report_has_run(report, k)
+	       && (disk->is_excluded || (report->is_wipe_log && !has_serial && !disk->wwn[0]));
 }
 
 /*
@@ -264,20 +263,43 @@ static int list_anonymous(const struct import *i, const struct import_file *file
 	if (!count || (count == 1 && host_misses_disk(h, report)) || !device_said(&h->identity)
 	    || !(h->life || i->own_disks || report->device.type == TRAC__DEVICE_TYPE__LAPTOP))
 		return 0;
-	for (int anonymous = 0; anonymous <= 1; anonymous++) {
-		for (unsigned k = 0; k < report->disk_count; k++) {
-			struct report_disk disk = report->disk[k];
-			bool is_listed = false;
-			for (unsigned n = 0; n < listed->disk_count; n++)
-				is_listed |= !strcmp(listed->disk[n].name, disk.name);
-			if (is_listed || is_anonymous(report, k) != anonymous
-			    || !(anonymous || found_is_part(&disk)))
-				continue;
-			if (!host_find_disk(h, &disk))
-				disk.serial[0] = '\0';
-			if (!report_add_disk(listed, &disk, f))
-				return -1;
-		}
+	for (unsigned k = 0; k < report->disk_count; k++) {
+		struct report_disk disk = report->disk[k];
+		if (has_name(listed, disk.name) || !storage_is_part(&disk))
+			continue;
+		if (!host_find_disk(h, &disk))
+			disk.serial[0] = '\0';
+		if (!report_add_disk(listed, &disk, f))
+			return -1;
+	}
+	return 0;
+}
+
+/* Notes the built-in disks that were not wiped and that no event places in the host. */
+static void note_bench_disks(struct import *i, const struct import_file *file, const struct host *h,
+			     const struct report *listed)
+{
+	const struct report *report = &file->found;
+	for (unsigned k = 0; report->is_wipe_log && !h->life && k < report->disk_count; k++) {
+		const struct report_disk *disk = &report->disk[k];
+		if (storage_is_part(disk) && !report_has_run(report, k)
+		    && !has_name(listed, disk->name))
+			left_out_add(i, file, disk, EXCLUDED_BENCH);
+	}
+}
+
+/* A wipe of a disk without a serial number could be taken for the wipe of a similar disk that the
+ * tool left alone. If any disk is listed, such a wiped disk is therefore listed, too. */
+static int list_wiped_nameless(const struct import *i, const struct report *report,
+			       struct report *listed, struct fault *f)
+{
+	for (unsigned k = 0; listed->disk_count && k < report->disk_count; k++) {
+		const struct report_disk *disk = &report->disk[k];
+		const bool is_own = disk_is_own(report, disk)
+				    || (i->own_disks && storage_is_part(disk));
+		if (is_own && !medium_key(disk) && report_has_run(report, k)
+		    && !has_name(listed, disk->name) && !report_add_disk(listed, disk, f))
+			return -1;
 	}
 	return 0;
 }
@@ -302,13 +324,17 @@ int evidence_record_disks(struct import *i, struct import_file *file, const stru
 	int rc = 0;
 	for (unsigned k = 0; rc == 0 && k < report->disk_count; k++) {
 		const struct report_disk *disk = &report->disk[k];
-		if (found_is_part(disk) && !disk->is_excluded && may_be_in_host(i, file, h, disk)
-		    && (!report->is_wipe_log || !has_run(report, k)
+		const bool is_volume = report->is_wipe_log && storage_is_volume(disk->model);
+		if (!is_volume && !disk->is_excluded && may_be_in_host(i, file, h, disk)
+		    && (!report->is_wipe_log || !report_has_run(report, k)
 			|| (is_certain && disk_is_own(report, disk))))
 			rc = report_add_disk(&listed, disk, f) ? 0 : -1;
 	}
 	if (rc == 0)
 		rc = list_anonymous(i, file, h, &listed, f);
+	if (rc == 0)
+		rc = list_wiped_nameless(i, report, &listed, f);
+	note_bench_disks(i, file, h, &listed);
 	if (rc == 0 && listed.disk_count)
 		rc = disks_send(i, file, h, &listed, ms, f);
 	report_clear(&listed);
@@ -325,7 +351,7 @@ int evidence_retract_disks(struct import *i, const struct report *inventory,
 	bool is_recorded = false;
 	int rc = 0;
 	for (unsigned k = 0; rc == 0 && k < inventory->disk_count; k++) {
-		if (found_is_part(&inventory->disk[k]))
+		if (storage_is_part(&inventory->disk[k]))
 			rc = report_add_disk(&listed, &inventory->disk[k], f) ? 0 : -1;
 	}
 	if (rc == 0 && listed.disk_count && device_said(device)) {

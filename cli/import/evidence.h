@@ -7,6 +7,7 @@
  *	host.c      the machine that a report names, and whether the report's dates fit its history
  *	evidence.c  records the disks that a report shows and the wipes that did not succeed
  *	unwiped.c   lists the disks that an import has seen and that still hold data
+ *	left_out.c  lists the storage that an import has seen and does not record
  *	reread.c    trac import --again: finds this evidence in the reports that were kept
  */
 #ifndef TRAC_IMPORT_EVIDENCE_H
@@ -78,6 +79,20 @@ int evidence_retract_disks(struct import *i, const struct report *inventory,
 /* Sets i->unwiped when all events of the import are recorded. */
 int unwiped_find(struct import *i, struct fault *f);
 void unwiped_print(const struct import *i);
+
+/* --- left_out.c --- */
+
+/* Adds the storage to i->left_out, unless the reason is EXCLUDED_NOT. */
+void left_out_add(struct import *i, const struct import_file *file, const struct report_disk *disk,
+		  enum exclusion reason);
+/* Adds all storage of the import's files that storage_exclusion() excludes. */
+void left_out_find(struct import *i);
+void left_out_print(const struct import *i);
+/* Names the logs that may not list all disks of their computer. */
+void selective_logs_print(const struct import *i);
+/* Formats an element of i->left_out or i->unwiped: "WL1A2B3C (ST1000LM035)". */
+#define DISK_WORDS_SIZE (2 * FOUND_TEXT + 4)
+void disk_words(const json_t *one, char out[DISK_WORDS_SIZE]);
 
 /* --- reread.c --- */
 

@@ -144,11 +144,6 @@ int wipe_ids_ask(const struct import *i, const struct report_disk *disk,
 	return made_ids_ask(c, made, WIPE_IDS, out->id, f);
 }
 
-bool wipe_found_blank(const struct report_wipe *e)
-{
-	return !e->is_erasure && e->result == TRAC__OUTCOME__SUCCESS;
-}
-
 const char *device_said(const struct fields *l)
 {
 	static const char *const names[] = {
@@ -239,9 +234,13 @@ int identified_fields(const struct report *all, struct fields *l, struct fault *
 				     : fields_say(l, f, "seen.kind",
 						  WORD(identifier_kind, seen[i].kind), "seen.value",
 						  seen[i].value, "seen.maker", seen[i].maker, NULL);
-	for (unsigned i = 0; rc == 0 && i < all->disk_count; i++) {
-		if (!all->has_device || found_is_part(&all->disk[i]))
-			rc = medium_fields(&all->disk[i], l, f);
+	/* Disks without an identifier come last. Otherwise such a disk could be taken for the only
+	 * disk that the device is known to have. */
+	for (unsigned i = 0; rc == 0 && i < 2 * all->disk_count; i++) {
+		const struct report_disk *m = &all->disk[i % all->disk_count];
+		if ((medium_key(m) != 0) == (i < all->disk_count)
+		    && (!all->has_device || storage_is_part(m)))
+			rc = medium_fields(m, l, f);
 	}
 	for (unsigned i = 0; rc == 0 && i < all->part_count; i++) {
 		const struct report_part *p = &all->part[i];

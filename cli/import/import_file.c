@@ -237,15 +237,10 @@ static int disks_known(struct import *i, struct import_file *file, struct fault 
 	return known;
 }
 
-/* Whether it is an empty file beside others that were read, or tells of the volume of a controller
- * alone. An empty file alone may be output that is missing. */
+/* Whether it is an empty file beside others that were read. An empty file alone may be output that
+ * is missing. */
 static bool is_passed_over(const struct import *i, const struct import_file *file)
 {
-	bool is_volume = file->good && file->format == REPORT_SMARTCTL;
-	for (unsigned k = 0; k < file->found.disk_count; k++)
-		is_volume = is_volume && found_is_volume(file->found.disk[k].model);
-	if (is_volume)
-		return true;
 	if (file->given || file->format != REPORT_EMPTY)
 		return false;
 	for (unsigned k = 0; k < i->files.count; k++) {
@@ -271,7 +266,10 @@ int import_rest(struct import *i, struct import_file *file, struct fault *f)
 		waiting_done(&i->review, &file->hash, 0);
 		return 0;
 	}
-	if (file->good && !file->found.has_device && file->found.disk_count) {
+	const bool is_disk_report = file->good && !file->found.has_device && file->found.disk_count;
+	if (is_disk_report && !report_names_disk(&file->found) && file->found.unnamed.code) {
+		file->fault = file->found.unnamed;
+	} else if (is_disk_report) {
 		int known = disks_known(i, file, f);
 		if (known < 0)
 			return -1;

@@ -52,6 +52,7 @@ struct import {
 	uint64_t rows;              /* number of rows from CSV and JSON lines */
 	unsigned taken_up;          /* recorded of files that waited for an inventory */
 	json_t *unwiped;            /* owned; disks that were seen and still hold data */
+	json_t *left_out;           /* owned; storage that was seen and is not recorded */
 	json_t *added;              /* owned by reread_run(); the events that it adds, by id */
 };
 
@@ -146,8 +147,6 @@ int import_id(const struct import *i, const char *what, const struct hash *hash,
 /* The same for an erasure, from the log lines of its run: they do not change when the log grows. */
 int wipe_ids_ask(const struct import *i, const struct report_disk *disk,
 		 const struct report_wipe *e, struct wipe_ids *out, struct fault *f);
-/* True if the run only read the disk and found it blank. That is neither a wipe nor a failure. */
-bool wipe_found_blank(const struct report_wipe *e);
 /* What names a device in these fields; NULL: nothing does. */
 const char *device_said(const struct fields *l);
 /* Adds "serial" and "maker", or another identifier. */

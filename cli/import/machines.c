@@ -222,7 +222,7 @@ const struct machine *machine_with(const struct machines *m, unsigned folder,
 		const struct machine *one = &m->at[i];
 		for (unsigned k = 0; one->folder == folder && k < one->all.disk_count; k++) {
 			/* one that contradicts it by its size has its serial nevertheless */
-			if (!found_is_part(&one->all.disk[k])
+			if (!storage_is_part(&one->all.disk[k])
 			    || medium_compare(&one->all.disk[k], disk) == MEDIUM_OTHER)
 				continue;
 			*several |= found && found != one;
@@ -262,6 +262,9 @@ static void join_medium(struct report_disk *to, const struct report_disk *from)
 	to->type = to->type ? to->type : from->type;
 	to->interface = to->interface ? to->interface : from->interface;
 	to->by_usb |= from->by_usb;
+	to->formats |= from->formats;
+	if (!to->name[0])
+		memcpy(to->name, from->name, sizeof to->name);
 }
 
 /* Whether a disk without serial is probably m: the same model, and a size within 2 %. */
@@ -287,21 +290,62 @@ static bool is_named_apart(const struct report_disk *a, const struct report_disk
 	       && *a->model && *b->model && is_like(a, b);
 }
 
+/* True if both have one kernel name. "nvme0" and "nvme0n1" are one disk. */
+static bool has_same_path(const struct report_disk *a, const struct report_disk *b)
+{
+	const size_t size = found_controller(a->name);
+	return size ? size == found_controller(b->name) && !strncmp(a->name, b->name, size)
+		    : a->name[0] && !strcmp(a->name, b->name);
+}
+
+/* Finds another reading of the disk with that index, which has no identifier. A tool lists each
+ * disk once, so two similar disks that one tool lists under different names are different disks. */
+static struct report_disk *find_other_reading(const struct report *all, unsigned index)
+{
+	const struct report_disk *m = &all->disk[index];
+	struct report_disk *found = NULL;
+	for (unsigned k = 0; k < all->disk_count; k++) {
+		struct report_disk *other = &all->disk[k];
+		const bool is_unread = !m->capacity_bytes || !other->capacity_bytes;
+		if (k == index)
+			continue;
+		if (has_same_path(m, other) && (is_unread || is_like(m, other)))
+			return other;
+		if (!found && !is_unread && is_like(m, other) && !(m->formats & other->formats))
+			found = other;
+	}
+	return found;
+}
+
+/* Joins each disk without an identifier with another reading of it. */
+static void join_nameless(struct report *all)
+{
+	for (unsigned i = all->disk_count; i-- > 0;) {
+		struct report_disk *m = &all->disk[i];
+		struct report_disk *other = has_name(m) ? NULL : find_other_reading(all, i);
+		if (!other)
+			continue;
+		join_medium(other, m);
+		memmove(m, m + 1, (--all->disk_count - i) * sizeof *m);
+	}
+}
+
+/* smartctl reads the disks of a RAID volume through its controller, as "sda,0" and "sda,1". */
+static void mark_volumes(struct report *all)
+{
+	bool has_members = false;
+	for (unsigned i = 0; i < all->disk_count; i++)
+		has_members |= has_name(&all->disk[i]) && strchr(all->disk[i].name, ',');
+	for (unsigned i = 0; i < all->disk_count; i++)
+		all->disk[i].has_listed_members = has_members && storage_is_volume(all->disk[i].model);
+}
+
 /* Leaves each disk of a machine once, and tells which of them cannot be told apart. */
 static void settle_disks(struct machine *one)
 {
 	struct report *all = &one->all;
-	unsigned kept = 0;
-	/* a disk without a name is probably one that has a name */
-	for (unsigned i = 0; i < all->disk_count; i++) {
-		bool known = false;
-		for (unsigned k = 0; !has_name(&all->disk[i]) && k < all->disk_count; k++)
-			known |= has_name(&all->disk[k])
-				&& is_like(&all->disk[i], &all->disk[k]);
-		if (!known)
-			all->disk[kept++] = all->disk[i];
-	}
-	all->disk_count = kept;
+	join_nameless(all);
+	mark_volumes(all);
 	/* readings by different names are joined if they can be of no other disk */
 	for (unsigned i = 0; i < all->disk_count; i++) {
 		struct report_disk *a = &all->disk[i], *b = NULL;
@@ -355,10 +399,9 @@ static int report_join(struct report *to, const struct report *from, struct faul
 	if (!to->time.known && *from->time.unread)
 		to->time = from->time;
 	for (unsigned i = 0; i < from->disk_count; i++) {
-		const struct report_disk *m = &from->disk[i];
+		struct report_disk disk = from->disk[i], *m = &disk;
 		unsigned k = 0;
-		if (found_is_volume(m->model))
-			continue;
+		disk.formats |= from->format ? UINT32_C(1) << from->format : 0;
 		while (k < to->disk_count && medium_compare(&to->disk[k], m) != MEDIUM_SAME)
 			k++;
 		if (k < to->disk_count)
@@ -426,7 +469,7 @@ static void machines_compare(struct machines *m)
 			const struct report_disk *disk = &all->disk[k];
 			seat[count] = (struct seat){ medium_key(disk), &m->at[i], disk };
 			for (unsigned n = 0; seat[count].key && n < count; n++) {
-				if (!found_is_part(disk) || !found_is_part(seat[n].disk)
+				if (!storage_is_part(disk) || !storage_is_part(seat[n].disk)
 				    || seat[n].key != seat[count].key
 				    || seat[n].machine == &m->at[i]
 				    || medium_compare(seat[n].disk, disk) == MEDIUM_OTHER)
@@ -471,7 +514,7 @@ static void check_disks(struct machine *one, const struct report *found)
 {
 	const struct report_disk *twin = NULL;
 	for (unsigned i = 0; !one->clash.text[0] && i < found->disk_count; i++) {
-		if (found_is_part(&found->disk[i]) && (twin = medium_twin(found, i)))
+		if (storage_is_part(&found->disk[i]) && (twin = medium_twin(found, i)))
 			medium_clash(twin, &found->disk[i], &one->clash);
 	}
 }
@@ -540,7 +583,7 @@ static bool are_apart(const struct import_file *a, const struct import_file *b)
 		for (unsigned k = 0; a->format == b->format && k < b->found.disk_count; k++) {
 			const struct report_disk *x = &a->found.disk[i];
 			const struct report_disk *y = &b->found.disk[k];
-			if (*x->name && !strcmp(x->name, y->name)
+			if (*x->name && !strcmp(x->name, y->name) && (has_name(x) || has_name(y))
 			    && medium_compare(x, y) == MEDIUM_OTHER)
 				return true;
 		}
@@ -578,7 +621,8 @@ static struct machine *only_machine(const struct machines *m, const struct files
 	}
 	if (!found && in_file)
 		return only_machine(m, l, file, false);
-	if (!found || found->lists_disks)
+	/* A disk without an identifier cannot be looked up in the list of an inventory. */
+	if (!found || (found->lists_disks && report_names_disk(&file->found)))
 		return NULL;
 	if (is_alone(l, file, in_file))
 		return found;

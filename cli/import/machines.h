@@ -6,7 +6,7 @@
 #ifndef TRAC_IMPORT_MACHINES_H
 #define TRAC_IMPORT_MACHINES_H
 
-#include "cli/files/report.h"
+#include "cli/files/storage.h"
 #include "cli/output/files.h"
 #include "proto/ident/ident.h"
 #include "proto/members/registry.h"

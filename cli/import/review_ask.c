@@ -155,7 +155,7 @@ static int ask_disk(struct acceptance *a, const struct form_step *s, struct faul
 	if (m->serial[0] || m->wwn[0] || fields_value(&a->said, "medium.serial"))
 		return 0;
 	snprintf(above, sizeof above, _("The wipe log has no serial number for the disk %s (%s, "
-					"%s), so its wipe remains unproved whatever you answer.\n"),
+					"%s).\n"),
 				      safe(m->name),
 		 m->model[0] ? m->model : "?", size_text(m->capacity_bytes, c->french, size));
 	q.above = above;

@@ -31,8 +31,12 @@ static void add_once(json_t *list, json_t *disk)
 /* Adds the disk if it holds data. A disk that is in no known device is added only if its wipe
  * failed or nothing was wiped, because it is probably the system disk of a bench. */
 static int check_disk(struct import *i, const struct report *report, const struct report_disk *disk,
-		      bool has_failed, struct fault *f)
+		      const struct report_wipe *failure, struct fault *f)
 {
+	const bool has_failed = failure != NULL;
+	struct fault why = { .code = FAULT_NONE };
+	if (failure)
+		erasure_doubt(failure, &why);
 	struct disk_holder asked = { 0 };
 	struct host h = { 0 };
 	const bool is_named = medium_key(disk) != 0;
@@ -43,9 +47,10 @@ static int check_disk(struct import *i, const struct report *report, const struc
 	const bool has_data = h.life ? data_is_left(h.life->data) : asked.has_data;
 	if (rc == 0 && (is_known ? has_data : has_failed || !report->wipe_count))
 		add_once(i->unwiped,
-			 json_pack("{s:o, s:o, s:o, s:b}", "device", json_text(device), "disk",
-				   json_text(*disk->serial ? disk->serial : disk->name), "model",
-				   json_text(disk->model), "failed", has_failed));
+			 json_pack("{s:o, s:o, s:o, s:b, s:o, s:o}", "device", json_text(device),
+				   "disk", json_text(*disk->serial ? disk->serial : disk->name),
+				   "model", json_text(disk->model), "failed", has_failed, "why",
+				   json_text(why.text), "why_parts", json_text(why.parts)));
 	fields_clear(&asked.identity);
 	host_close(&h);
 	return rc;
@@ -63,12 +68,23 @@ int unwiped_find(struct import *i, struct fault *f)
 			const struct report_wipe *e = last_run(report, k);
 			const bool has_failed = e && e->result
 						&& e->result != TRAC__OUTCOME__SUCCESS;
-			if ((e ? has_failed : found_is_part(&report->disk[k]))
-			    && check_disk(i, report, &report->disk[k], has_failed, f) < 0)
+			if ((e ? has_failed : storage_is_part(&report->disk[k]))
+			    && check_disk(i, report, &report->disk[k], e, f) < 0)
 				return -1;
 		}
 	}
 	return 0;
+}
+
+static void print_reason(const struct import *i, const json_t *disk)
+{
+	const char *text = json_string_value(json_object_get(disk, "why"));
+	char words[FAULT_TEXT_MAX];
+	struct fault why;
+	if (!text)
+		return;
+	fault_take(&why, FAULT_INPUT, text, json_string_value(json_object_get(disk, "why_parts")));
+	wrap_format(i->c->out, _("    Reason: %s\n"), safe_sentence(lang_fault(&why, words)));
 }
 
 void unwiped_print(const struct import *i)
@@ -77,11 +93,8 @@ void unwiped_print(const struct import *i)
 	for (size_t k = 0; k < json_array_size(i->unwiped); k++) {
 		const json_t *one = json_array_get(i->unwiped, k);
 		const char *device = json_string_value(json_object_get(one, "device"));
-		const char *disk = json_string_value(json_object_get(one, "disk"));
-		const char *model = json_string_value(json_object_get(one, "model"));
-		char name[2 * FOUND_TEXT + 4];
-		snprintf(name, sizeof name, model ? "%s (%s)" : "%s%s", disk ? disk : "?",
-			 model ? model : "");
+		char name[DISK_WORDS_SIZE];
+		disk_words(one, name);
 		if (device && (!k || strcmp(device, above)))
 			fprintf(i->c->out, _("%s is NOT ERASED:\n"), safe(device));
 		else if (!device && (!k || *above))
@@ -93,5 +106,6 @@ void unwiped_print(const struct import *i)
 				? _("  The wipe of disk %s did not succeed. Wipe it again, or remove it.\n")
 				: _("  Disk %s was seen but not wiped. Wipe it, or remove it.\n"),
 			safe(name));
+		print_reason(i, one);
 	}
 }

@@ -232,7 +232,7 @@ int shared_check(const struct import *i, const struct report_disk *disk, struct 
 	const struct shared *known = shared_find(i, disk);
 	if (known)
 		return medium_clash(&known->one, &known->other, f);
-	return !found_is_volume(disk->model) ? 0
+	return !storage_is_volume(disk->model) ? 0
 		: fault_set(f, FAULT_INPUT, "%.60s is a logical volume of a disk controller, so %s "
 					    "is not the serial number of a disk. Specify the "
 					    "serial number on the label of each disk",
@@ -248,14 +248,14 @@ static bool has_room(const struct report *log)
 {
 	unsigned parts = 0;
 	for (unsigned k = 0; k < log->disk_count; k++)
-		parts += found_is_part(&log->disk[k]);
+		parts += storage_is_part(&log->disk[k]);
 	return parts <= BUILT_IN_MAX;
 }
 
 bool disk_is_own(const struct report *log, const struct report_disk *disk)
 {
 	return log->is_wipe_log && log->device.type == TRAC__DEVICE_TYPE__LAPTOP
-	       && found_is_part(disk) && has_room(log) && (disk->interface || disk->type)
+	       && storage_is_part(disk) && has_room(log) && (disk->interface || disk->type)
 	       && device_is_named(&log->device);
 }
 
@@ -300,7 +300,7 @@ static int whose_find(struct import *i, struct import_file *file, const struct r
 	/* nobody is asked about a wipe that is recorded */
 	if (asked->is_loose || asked->is_recorded)
 		return 0;
-	if ((i->own_disks && device_is_named(own) && !disk->by_usb && !disk->removable)
+	if ((i->own_disks && device_is_named(own) && storage_is_part(disk))
 	    || disk_is_own(&file->found, disk))
 		return device_fields(own, &out->device, f);
 	char host[200];
@@ -309,7 +309,7 @@ static int whose_find(struct import *i, struct import_file *file, const struct r
 		return fault_set(f, FAULT_INPUT,
 				 "the disk %s is not in any known device. Import an inventory of "
 				 "its device, or specify the device", name);
-	if (!disk->by_usb && !disk->removable && has_room(&file->found))
+	if (storage_is_part(disk) && has_room(&file->found))
 		memcpy(file->likely, own->serial, sizeof file->likely);
 	return fault_set(f, FAULT_INPUT, wiped_elsewhere, host, name);
 }
@@ -325,7 +325,7 @@ static int whose_check(const struct report *log, const struct host *h,
 		return fault_set(f, FAULT_INPUT, "the disk %s was wiped through USB, where an adapter may report "
 				 "its own serial number. Check the label of the disk, then accept the wipe",
 				 disk->serial);
-	if (!found_is_part(disk) || host_is(h, &out->device))
+	if (!storage_is_part(disk) || host_is(h, &out->device))
 		return 0;
 	if (h->is_received && disk_is_own(log, disk)) {
 		fields_clear(&out->device);

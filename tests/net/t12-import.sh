@@ -118,24 +118,29 @@ sed 's/S21HNXAG512345X/S21HNXAG500000X/g' "$bench/erasure/nwipe033-sda-dodshort.
 imported 0 --own-disks "$WORK/appended"
 is recorded 1
 
-say "an anonymous wipe waits, and no word makes a success of it"
+say "a clean wipe of a disk without a serial number waits for its device, and then counts"
 item=$(waiting 'QEMU QEMU HARDDISK')
 [ -n "$item" ] || fail "the wipe without a serial does not wait: $(trac alpha review)"
 grep -q "decision: run trac review" <(trac alpha status) || fail "status does not ask for it"
-for words in result=success "result=failure result=success" result=reussi; do
-	# shellcheck disable=SC2086
-	if trac alpha review --accept "$item" serial=5CG7TEST0V maker=HP \
-		medium.serial=4C530001234567891234 $words 2>"$WORK/err"; then
-		fail "a success was made of an anonymous wipe: $words"
-	fi
-	grep -q "does not report a successful wipe" "$WORK/err" || fail "$words: $(cat "$WORK/err")"
-done
 trac alpha review --accept "$item" serial=5CG7TEST0V maker=HP \
 	medium.serial=4C530001234567891234 >/dev/null
 shown 5CG7TEST0V
-[ "$(grep -c '"result": "partial"' "$WORK/show")" = 1 ] || fail "the accepted wipe is not partial"
+assert_json '[.devices[0].events[].body | select(.medium | objects.serial == "4C530001234567891234")
+	.result] == ["success"]' trac alpha show --json 5CG7TEST0V
 imported 0 "$WORK/wipe"
 is recorded 0
+
+say "no word makes a success of a wipe that the log does not report as one"
+sed 's/5VE0BAD7/5VE0BAD9/g; s/WX71A5512345/WX71A5519999/g; /system-serial-number/d; /uuid/d
+	/baseboard-serial/d' "$bench/erasure/nwipe042-bad-disk.log" >"$WORK/bad.log"
+imported 65 "$WORK/bad.log"
+item=$(waiting 5VE0BAD9)
+for words in result=success "result=failure result=success" result=reussi; do
+	# shellcheck disable=SC2086
+	refused 77 "does not report a successful wipe" \
+		trac alpha review --accept "$item" serial=5CG7TEST0V maker=HP $words
+done
+trac alpha review --dismiss "$item" --reason test >/dev/null
 
 say "what nobody knows waits for a person's word"
 mkdir "$WORK/loose"

@@ -109,7 +109,7 @@ printf '\357\273\277%s\n' "$event,\"date\":\"2026-03-12\",\"serial\":\"WI0TEST00
 imported 0 'events: 1 newly recorded' "$WORK/wide"
 has WI0TEST001 shop
 
-say "a snapshot of Workbench: its erasures are told, and none is a success"
+say "a snapshot of Workbench: its erasures count, but are not verified"
 mkdir "$WORK/snapshot"
 cat >"$WORK/snapshot/one.json" <<-'END'
 	{"type": "Snapshot", "endTime": "2026-03-12T10:00:00+01:00",
@@ -118,8 +118,8 @@ cat >"$WORK/snapshot/one.json" <<-'END'
 	"events": [{"type": "EraseBasic", "severity": "Info"}]}]}
 END
 imported 0 'events: 2 newly recorded' "$WORK/snapshot"
-has NXWBTEST1 '"result": "partial"'
-has NXWBTEST1 '"data": "failed"'
+has NXWBTEST1 '"verification": "no_verification"'
+has NXWBTEST1 '"data": "erased"'
 imported 0 ', 2 already recorded' "$WORK/snapshot"
 
 say "telephones by cfgutil: each is a device, and the names that people gave them are kept nowhere"

@@ -61,7 +61,7 @@ cp "$bench/erasure/nwipe042-four-zero.log" "$WORK/log"
 cp "$bench"/vm-elitebook/* "$WORK/machine"
 import "$WORK/log"
 said '4 wipes need review. The first problem is: the computer LENOVO ThinkPad X260 PC0TEST7 wiped'
-[ "$(trac alpha review | grep -c 'as No. 1')" = 2 ] || fail "$(trac alpha review)"
+[ "$(trac alpha review | grep -c 'as No. 1')" = 3 ] || fail "$(trac alpha review)"
 rm -r "$WORK/log"
 import "$WORK/machine"
 said 'Wipes now recorded: 3'

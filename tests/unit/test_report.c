@@ -212,7 +212,7 @@ static void test_refusals(void **state)
 	refused(REPORT_LSHW, "{\"id\": \"x\", \"class\": \"disk\"}", "\"disk\", not \"system\"");
 	refused(REPORT_GLPI_JSON, "{\"action\": \"inventory\"}", "\"content\" is missing");
 	refused(REPORT_DMIDECODE, "# dmidecode 3.4\nSMBIOS 2.8 present.\n", "System Information");
-	refused(REPORT_HDPARM, "ATA device, with non-removable media\n", "Serial Number");
+	refused(REPORT_HDPARM, "hdparm: no such device\n", "describes no disk");
 	refused(REPORT_EMPTY, " \n", "empty");
 	refused(REPORT_PDF, "%PDF-1.4", "certificate");
 	refused(REPORT_UNKNOWN, "hello", "unknown file format");
@@ -298,12 +298,11 @@ static void test_third_party(void **state)
 	assert_string_equal(found.disk[0].serial, "S24ZN902000L");
 	assert_int_equal(found.disk[0].type, TRAC__MEDIUM_TYPE__SSD);
 	report_clear(&found);
-	/* a SCSI disk with a masked serial is refused, because it cannot be identified */
-	struct fault f;
+	/* A SCSI disk with a masked serial is a disk without a serial number. */
 	assert_true(load(THIRD "smartctl/scrutiny-smart-scsi.json", &text));
-	assert_int_equal(report_recognise(text), REPORT_SMARTCTL);
-	assert_int_equal(report_read(REPORT_SMARTCTL, text, &found, &f), -1);
-	assert_non_null(strstr(f.text, "Z1Z5DWJK0000XXXXXXXX"));
+	found = read_as(REPORT_SMARTCTL, text);
+	assert_string_equal(found.disk[0].serial, "");
+	assert_non_null(strstr(found.unnamed.text, "Z1Z5DWJK0000XXXXXXXX"));
 	report_clear(&found);
 }
 

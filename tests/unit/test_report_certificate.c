@@ -113,7 +113,7 @@ static void test_doubtful_states(void **state)
 		report_clear(&found);
 	}
 	struct report found = found_by(REPORT_BLANCCO, REPORT("A", "", "SATA", STATE("Erased")));
-	assert_int_equal(found.wipe->result, TRAC__OUTCOME__PARTIAL);
+	assert_int_equal(found.wipe->result, TRAC__OUTCOME__SUCCESS);
 	report_clear(&found);
 	refused(REPORT_BLANCCO, "<root><report><blancco_data/></report></root>", "contains no wipe");
 }
@@ -130,7 +130,7 @@ static void test_blancco_without_erasure(void **state)
 		LIST("disk", ENTRY("interface_type", "USB"))));
 	assert_true(found.is_wipe_log && found.has_device && !found.wipe_count);
 	assert_int_equal(found.disk_count, 2);
-	assert_true(found_is_part(&found.disk[0]) && !found_is_part(&found.disk[1]));
+	assert_true(storage_is_part(&found.disk[0]) && !storage_is_part(&found.disk[1]));
 	report_clear(&found);
 	refused(REPORT_BLANCCO, HARDWARE(""), "AHCI");
 	/* a target without a serial is the listed disk, not a second one */
@@ -218,7 +218,8 @@ static void test_sanitize(void **state)
 	assert_int_equal(sanitized(SANITIZE("0", "true", "true")), TRAC__OUTCOME__SUCCESS);
 	assert_int_equal(sanitized(SANITIZE("1", "true", "true")), TRAC__OUTCOME__PARTIAL);
 	assert_int_equal(sanitized(SANITIZE("null", "true", "true")), TRAC__OUTCOME__PARTIAL);
-	assert_int_equal(sanitized(SANITIZE("0", "null", "true")), TRAC__OUTCOME__PARTIAL);
+	assert_int_equal(sanitized(SANITIZE("0", "null", "true")), TRAC__OUTCOME__SUCCESS);
+	assert_int_equal(sanitized(SANITIZE("0", "false", "true")), TRAC__OUTCOME__PARTIAL);
 	assert_int_equal(sanitized(SANITIZE("0", "true", "false")), TRAC__OUTCOME__FAILURE);
 	assert_int_equal(sanitized(SANITIZE("0", "true", "\"yes\"")), TRAC__OUTCOME__FAILURE);
 }

@@ -70,7 +70,10 @@ static void test_json_as_saved(void **state)
 	report_clear(&found);
 	refused(REPORT_SMARTCTL, "{\n\"json_format_version\": [1, 0],\n\"smartctl\": {\n",
 		"ends too early, on line 4");
-	refused(REPORT_SMARTCTL, SMART("9VMAPP04") SMART("0000"), "number 2 in the file");
+	found = found_by(REPORT_SMARTCTL, SMART("0000") SMART("9VMAPP04"));
+	assert_int_equal(found.disk_count, 2);
+	assert_string_equal(found.disk[0].serial, "");
+	report_clear(&found);
 }
 
 #define BOARD(serial) \
@@ -98,11 +101,12 @@ static void test_hdparm_of_all_disks(void **state)
 		"\n/dev/sdb:\n HDIO_DRIVE_CMD(identify) failed: Invalid argument\n"
 		"\n/dev/sdc:\n\nATA device, with non-removable media\n\tModel Number:  ST500LT012\n"
 		"\tSerial Number:  W3PALL02\n\tLBA48  user addressable sectors:  976773168\n");
-	assert_int_equal(found.disk_count, 2);
+	assert_int_equal(found.disk_count, 3);
 	assert_string_equal(found.disk[0].serial, "W0QALL01");
 	assert_int_equal(found.disk[0].capacity_bytes, 320072933376);
-	assert_string_equal(found.disk[1].name, "sdc");
-	assert_int_equal(found.disk[1].capacity_bytes, 500107862016);
+	assert_string_equal(found.disk[1].name, "sdb");
+	assert_string_equal(found.disk[2].name, "sdc");
+	assert_int_equal(found.disk[2].capacity_bytes, 500107862016);
 	report_clear(&found);
 	found = found_by(REPORT_HDPARM, "\n/dev/sda:\n\n Model=ST9160314AS, FwRev=0001SDM1, "
 			  "SerialNo=5VCSHORT\n CurCHS=16383/16/63, LBA=yes, LBAsects=312581808\n");
@@ -234,7 +238,7 @@ static void test_workbench(void **state)
 	assert_int_equal(found.part_count, 1);
 	assert_int_equal(found.wipe_count, 2);
 	assert_string_equal(wiped_disk(&found, &found.wipe[0])->serial, "s21wtest");
-	assert_int_equal(found.wipe[0].result, TRAC__OUTCOME__PARTIAL);
+	assert_int_equal(found.wipe[0].result, TRAC__OUTCOME__SUCCESS);
 	assert_int_equal(found.wipe[0].passes, 1);
 	assert_true(found.wipe[0].ended.known);
 	assert_int_equal(found.wipe[1].result, TRAC__OUTCOME__FAILURE);

@@ -174,6 +174,78 @@ case_chromebook_machine_info() {
 	imported '.recorded == 0 and (.files[0].why | test("Chromebook"))'
 }
 
+# --- readers pass on all storage ---
+
+# receives SERIAL MAKER TYPE
+receives() {
+	exits 0 trac alpha record received "serial=$1" "maker=$2" origin=external donor_type=company \
+		"device_type=$3" date=2026-11-20
+}
+# other_disk_remains SERIAL MAKER TYPE: a bench wipes one of the two disks that the inventory shows
+other_disk_remains() {
+	receives "$@"
+	import --date 2026-11-30 inventory
+	import bench.log
+	imported '.recorded == 1 and .waiting == 0'
+	device "$1" '.data == "to_erase"'
+}
+case_lshw_emmc() {
+	other_disk_remains K1N0TST611 Asus laptop
+	say "nwipe logs no serial number for the chip, but its wipe counts for the recorded one"
+	sed 's/5CD8TST604/K1N0TST611/; s/\(manufacturer =\) HP/\1 Asus/' "$IN/../emmc-laptop/nwipe.log" \
+		>"$WORK/emmc.log"
+	import "$WORK/emmc.log"
+	device K1N0TST611 '.data == "erased" and (.parts | length == 2)'
+}
+case_glpi_hotplug_disk() { other_disk_remains 7TST610 Dell desktop; }
+case_lsblk_raid_volume() { other_disk_remains 7TST690 Dell desktop; }
+case_mac_text_two_disks() { other_disk_remains C02TST616GG7 Apple desktop; }
+case_smartctl_cannot_read() { other_disk_remains 5CD8TST615 HP laptop; }
+
+# --- bad news needs no wipe ---
+
+case_hidden_area_seen_later() {
+	receives CZC8TST692 HP desktop
+	import --date 2026-11-30 inventory
+	import bench.log
+	erased CZC8TST692
+	import later.log
+	imported '.waiting == 0 and (.not_wiped[0].why | test("hidden sectors"))'
+	device CZC8TST692 '.data == "failed"'
+}
+case_nwipe_disk_not_opened() {
+	arrives 5CG8TST602
+	import nwipe.log
+	device 5CG8TST602 '.data == "to_erase"'
+}
+case_nwipe_named_disk() {
+	arrives 5CG8TST620
+	arrives 5CG8TST621
+	says 'command line' trac alpha import "$IN/named.log"
+	exits 0 trac alpha import "$IN/all.log"
+	if grep -q 'command line' "$WORK/out"; then fail "a complete log is called selective"; fi
+	erased 5CG8TST620
+}
+
+# --- a clean wipe is not a failure ---
+
+case_emmc_laptop() {
+	arrives 5CD8TST604
+	import nwipe.log
+	erased 5CD8TST604
+}
+case_shredos_verify_off() {
+	arrives 5CG8TST622
+	import nwipe.log
+	erased 5CG8TST622
+	says 'not verified' trac alpha show 5CG8TST622
+}
+case_nwipe_retry_no_reason() {
+	arrives 5CG8TST606
+	says 'attempt 1/3' trac alpha import "$IN/nwipe.log"
+	not_erased 5CG8TST606
+}
+
 # Each case runs in a subshell, so that one failure does not hide the others.
 failed=()
 for IN in "$PWD"/tests/vectors/benches/*/; do
