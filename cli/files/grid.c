@@ -10,7 +10,7 @@
 void grid_open(struct grid *g, struct sheet *sheet, FILE *out)
 {
 	*g = (struct grid){ .out = out, .sheet = sheet };
-	sheet->struck = 0;
+	sheet->struck = sheet->partly_struck = 0;
 	buffer_init(&g->row, 2 * CELL_BYTES_MAX);
 }
 
@@ -34,7 +34,7 @@ void grid_merge(struct grid *g, unsigned column, const char *text, size_t size, 
 	}
 }
 
-static bool is_covered(const struct grid *g, unsigned column)
+bool grid_is_covered(const struct grid *g, unsigned column)
 {
 	return column < GRID_MERGED_MAX && g->merged[column].last
 	       && g->merged[column].last >= g->number;
@@ -67,7 +67,7 @@ static int put_cell(struct grid *g, unsigned column, const char *text, size_t si
 static int fill_to(struct grid *g, unsigned column, struct fault *f)
 {
 	for (; g->next < column && g->next < g->merged_end; g->next++) {
-		const char *text = is_covered(g, g->next) ? g->merged[g->next].text : "";
+		const char *text = grid_is_covered(g, g->next) ? g->merged[g->next].text : "";
 		if (*text && put_cell(g, g->next, text, strlen(text), f) < 0)
 			return -1;
 	}
@@ -76,7 +76,7 @@ static int fill_to(struct grid *g, unsigned column, struct fault *f)
 
 int grid_cell(struct grid *g, unsigned column, const char *text, size_t size, struct fault *f)
 {
-	if (!size || is_covered(g, column))
+	if (!size || grid_is_covered(g, column))
 		return 0;
 	if (fill_to(g, column, f) < 0)
 		return -1;
@@ -111,8 +111,27 @@ int grid_row(struct grid *g, unsigned times, struct fault *f)
 		rc = write_row(g, row, f);
 		if (g->struck >= g->filled && ARRAY_MORE(s->struck_row, s->struck, s->struck_room))
 			s->struck_row[s->struck++] = g->rows;
+		else if (g->struck && !s->partly_struck++)
+			s->partly_struck_row = g->rows;
 	}
 	buffer_reset(&g->row);
 	g->columns = g->next = g->filled = g->struck = 0;
 	return rc;
+}
+
+size_t grid_put_character(char *to, unsigned code)
+{
+	if (code < 0x80) {
+		to[0] = code < 0x20 || code == 0x7f ? ' ' : (char)code;
+		return 1;
+	}
+	if (code < 0x800) {
+		to[0] = (char)(0xc0 | code >> 6);
+		to[1] = (char)(0x80 | (code & 0x3f));
+		return 2;
+	}
+	to[0] = (char)(0xe0 | code >> 12);
+	to[1] = (char)(0x80 | (code >> 6 & 0x3f));
+	to[2] = (char)(0x80 | (code & 0x3f));
+	return 3;
 }

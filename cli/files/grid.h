@@ -46,6 +46,10 @@ int grid_cell(struct grid *g, unsigned column, const char *text, size_t size, st
  * other cells have there is hidden, and is not taken. */
 void grid_merge(struct grid *g, unsigned column, const char *text, size_t size, unsigned last,
 		unsigned columns);
+/* True if a merged cell covers that column of the current row. */
+bool grid_is_covered(const struct grid *g, unsigned column);
+/* Writes a character below U+10000 in UTF-8, and a blank for a control code. Returns its size. */
+size_t grid_put_character(char *to, unsigned code);
 /* Ends the current row, and `times` equal ones. */
 int grid_row(struct grid *g, unsigned times, struct fault *f);
 

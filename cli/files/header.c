@@ -15,6 +15,16 @@ static bool is_typed(const struct header *h)
 	return true;
 }
 
+/* In Win32_ComputerSystemProduct, as PowerShell and wmic export it, "Name" is the model. */
+static bool is_product_name(const struct header *h, const char *title)
+{
+	for (unsigned i = 0; !strcmp(title, "Name") && i < h->cells; i++) {
+		if (h->title[i] && !strcmp(h->title[i], "IdentifyingNumber"))
+			return true;
+	}
+	return false;
+}
+
 bool header_title(const struct header *h, const struct map *map, unsigned i, struct meaning *out)
 {
 	const char *title = h->title[i];
@@ -27,7 +37,7 @@ bool header_title(const struct header *h, const struct map *map, unsigned i, str
 		return true;
 	}
 	if (is_typed(h))
-		return title_find_typed(title, out);
+		return title_find_typed(is_product_name(h, title) ? "model" : title, out);
 	const bool known = title_find(title, out);
 	out->exact |= title_is_identifier(title);
 	return known;
@@ -184,6 +194,9 @@ int header_refuse(struct csv *c, char separator, struct fault *f)
 		    || (best.bad.code && !one.bad.code && one.wide == best.wide))
 			best = one;
 	}
+	/* Most lines of a table have several cells. The rules of CSV explain no other text. */
+	if (best.talk > 2 * best.wide)
+		return fault_set(f, FAULT_INPUT, MESSAGE_NOT_A_LIST);
 	if (best.line)
 		return fault_set(f, FAULT_INPUT, MESSAGE_NO_KNOWN_COLUMN, best.line, best.titles);
 	if (best.bad.code)

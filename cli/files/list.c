@@ -6,6 +6,7 @@
 
 #include "cli/files/cell.h"
 #include "cli/files/header.h"
+#include "cli/files/report.h"
 #include "cli/output/messages.h"
 
 const char *list_fixed(const struct list *l, const char *field)
@@ -234,6 +235,14 @@ static int sheet_named(const struct source *s, const char *name, struct fault *f
 	return fault_set(f, FAULT_INPUT, "there is no sheet \"%.100s\"", name);
 }
 
+/* True if the current sheet is a list of wipes. Its titles are in its first rows. */
+static bool sheet_is_report(const struct source *s)
+{
+	uint8_t head[CSV_ROW_MAX];
+	rewind(s->in);
+	return blancco_is_csv((struct span){ head, fread(head, 1, sizeof head, s->in) });
+}
+
 /* Looks for the one sheet that holds a list. Returns its number. */
 static int sheet_with_list(struct list *l, const struct map *map, struct fault *f)
 {
@@ -245,7 +254,7 @@ static int sheet_with_list(struct list *l, const struct map *map, struct fault *
 			continue;
 		if (source_sheet(s, i, f) < 0 || list_find(l, map, &h, f) < 0)
 			return -1;
-		const bool has_list = h.known > 0;
+		const bool has_list = h.known > 0 || sheet_is_report(s);
 		header_clear(&h);
 		if (has_list && found >= 0)
 			return fault_set(f, FAULT_INPUT, MESSAGE_TWO_SHEETS,
@@ -265,7 +274,9 @@ static int choose_sheet(struct list *l, const char *name, const struct map *map,
 		return -1;
 	l->sheet = &l->source.sheet[number];
 	l->hidden = l->sheet->hidden_rows;
-	return 0;
+	l->is_report = sheet_is_report(&l->source);
+	return l->is_report ? fault_set(f, FAULT_INPUT, "this workbook is a list of wipes, not of "
+							"devices. Save it as CSV, and import it") : 0;
 }
 
 static bool has_field(const struct list *l)
@@ -307,6 +318,25 @@ void list_close(struct list *l)
 	fields_clear(&l->fixed);
 	csv_close(&l->csv);
 	source_close(&l->source);
+}
+
+bool list_read_report(const char *path, const char *sheet, struct buffer *out)
+{
+	static const struct map nothing;
+	struct list *l = malloc(sizeof *l);
+	struct fault ignored;
+	uint8_t block[4096];
+	size_t size;
+	if (!l)
+		return false;
+	const bool is_report = list_open(l, path, sheet, &nothing, &ignored) < 0 && l->is_report;
+	if (is_report)
+		rewind(l->source.in);
+	while (is_report && (size = fread(block, 1, sizeof block, l->source.in)) > 0)
+		write_bytes(out, block, size);
+	list_close(l);
+	free(l);
+	return is_report && !out->failed;
 }
 
 int list_check_serials(const struct list *l, struct fault *f)

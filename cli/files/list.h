@@ -86,6 +86,7 @@ struct list {
 	struct source source;
 	struct csv csv;
 	bool is_untitled;          /* refused: no title is known. It may be identifiers alone */
+	bool is_report;            /* refused: the sheet is a list of wipes; see list_read_report() */
 	bool is_read;              /* a first reading has seen all cells */
 	char separator;
 	unsigned first, header_line;   /* the first and the last row with titles */
@@ -113,6 +114,9 @@ struct list {
 int list_open(struct list *l, const char *path, const char *sheet, const struct map *map,
 	      struct fault *f);
 void list_close(struct list *l);
+/* Appends the sheet as CSV, if the file is a workbook into which a tool's list of wipes was saved.
+ * Returns false for any other file. */
+bool list_read_report(const char *path, const char *sheet, struct buffer *out);
 
 /* Returns 1 with the fields of the next row; 0 at the end; -1 if the row, in l->line, is refused:
  * with FAULT_INPUT the next call goes on behind it, and out has the cells that are good. out NULL:

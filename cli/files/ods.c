@@ -143,7 +143,8 @@ static struct span shown(const struct reading *r)
 	if (all.size < sizeof text)
 		memcpy(text, all.data, all.size);
 	const bool digits = *text && !text[strspn(text, "0123456789")];
-	if (digits || !r->value[0])
+	/* A format without decimals shows 0.5 as 1. */
+	if (!r->value[0] || (digits && strtod(text, NULL) == strtod(r->value, NULL)))
 		return all;
 	text[strcspn(text, ",")] = '.';
 	if (strstr(text, "E+") && strtod(text, NULL) == strtod(r->value, NULL))

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/files/markup.h"
 #include "cli/files/storage.h"
 #include "cli/files/tree.h"
 #include "cli/output/lang.h"
@@ -166,7 +167,12 @@ static const char *advice_for(struct span bytes)
 		  FAULT_WORDS("the output of CrystalDiskInfo cannot be imported. Run smartctl -j "
 			      "-x for each disk") },
 		{ "Machine:", "Drives:",
-		  FAULT_WORDS("the output of inxi has no serial numbers. Run lshw -json as root") },
+		  FAULT_WORDS("the output of inxi cannot be imported. Run lshw -json as root") },
+		{ "<report", "KillDisk",
+		  FAULT_WORDS("this KillDisk report has a layout that cannot be imported. Read the "
+			      "report, and enter each wipe by hand") },
+		{ "<plist", "<key>SerialNumber</key>",
+		  FAULT_WORDS("the XML output of ideviceinfo cannot be imported. Run it without -x") },
 		{ "NAME ", " SERIAL\n", no_lsblk }, { "NAME=\"", " SERIAL=\"", no_lsblk },
 		/* msinfo32 and systeminfo, whose accents depend on the console */
 		{ "\n[Résumé syst", "", no_serial }, { "\n[System Summary]", "", no_serial },
@@ -278,7 +284,7 @@ static enum report_format recognise(struct span bytes)
 	return span_has(bytes, "<REQUEST") ? REPORT_GLPI_XML
 		: span_has(bytes, "<blancco_data") ? REPORT_BLANCCO
 		: span_has(bytes, "KillDisk") && span_has(bytes, "<erase-result") ? REPORT_KILLDISK
-		: REPORT_UNKNOWN;
+		: !markup_has_table(bytes) && advice_for(bytes) ? REPORT_OTHER_TEXT : REPORT_UNKNOWN;
 }
 
 enum report_format report_recognise(struct span bytes)
@@ -379,7 +385,8 @@ static int refuse(enum report_format format, struct span bytes, struct span text
 					 "smartctl -j, lshw -json, dmidecode, GLPI inventories, "
 					 "hdparm -I, nvme list and lsblk as JSON, ideviceinfo, "
 					 "system_profiler, Workbench, Blancco and KillDisk "
-					 "certificates, CSV, and events as JSON lines");
+					 "certificates, lists as CSV, .xlsx or .ods, and events "
+					 "as JSON lines");
 }
 
 int report_read(enum report_format format, struct span bytes, struct report *out,

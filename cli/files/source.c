@@ -7,6 +7,7 @@
 #include <sys/stat.h>
 
 #include "cli/files/letters.h"
+#include "cli/files/markup.h"
 #include "cli/files/workbook.h"
 
 #define BLOCK 65536
@@ -60,7 +61,8 @@ int source_sheet(struct source *s, unsigned number, struct fault *f)
 		fclose(s->in);
 	s->in = text;
 	s->sheet[number].struck = 0;
-	if (workbook_text(s->workbook, &s->sheet[number], text, f) < 0)
+	if ((s->is_markup ? markup_text(s->workbook, number, &s->sheet[number], text, f)
+			  : workbook_text(s->workbook, &s->sheet[number], text, f)) < 0)
 		return -1;
 	if (fflush(text) != 0)
 		return fault_set(f, FAULT_IO, "cannot write a temporary file: %s", strerror(errno));
@@ -68,11 +70,25 @@ int source_sheet(struct source *s, unsigned number, struct fault *f)
 	return 0;
 }
 
+static bool is_markup(FILE *text)
+{
+	uint8_t head[MARKUP_HEAD_BYTES];
+	rewind(text);
+	const size_t size = fread(head, 1, sizeof head, text);
+	rewind(text);
+	return markup_has_table((struct span){ head, size });
+}
+
 static int open_text(struct source *s, FILE *in, struct fault *f)
 {
 	FILE *text = letters_open(in, &s->letters, f);
 	if (text != in)
 		fclose(in);
+	if (text && is_markup(text)) {
+		s->workbook = text;
+		s->is_markup = true;
+		return markup_sheets(text, s, f);
+	}
 	s->in = text;
 	s->size = text ? size_of(text) : 0;
 	return text ? 0 : -1;

@@ -1,7 +1,7 @@
 /*
  * A list as people have it, opened as CSV text in UTF-8: a CSV file in UTF-8, UTF-16 or
- * Windows-1252, or one sheet of an Excel (.xlsx) or OpenDocument (.ods) workbook. What is
- * converted lies in a temporary file without a name.
+ * Windows-1252, one sheet of an Excel (.xlsx) or OpenDocument (.ods) workbook, or a table in HTML
+ * or XML. What is converted lies in a temporary file without a name.
  */
 #ifndef TRAC_FILES_SOURCE_H
 #define TRAC_FILES_SOURCE_H
@@ -25,6 +25,7 @@ struct sheet {
 	/* known once it was read */
 	unsigned hidden_rows;    /* rows with text that a filter hides */
 	unsigned struck, struck_room;
+	unsigned partly_struck, partly_struck_row;   /* rows with some such text, and the first */
 	unsigned *struck_row;    /* owned; rows of which all text is struck out, in their order */
 };
 
@@ -33,6 +34,7 @@ struct source {
 	uint64_t size;
 	const char *letters;     /* the character set, when it was converted; else NULL */
 	FILE *workbook;          /* the workbook as it was given; NULL: CSV */
+	bool is_markup;          /* the workbook is HTML or XML text in UTF-8 */
 	unsigned sheets;
 	struct sheet sheet[SHEETS_MAX];
 };

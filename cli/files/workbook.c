@@ -3,9 +3,30 @@
 
 #include <string.h>
 
-static bool is_xlsx(struct package *p)
+static int manifest_start(void *ctx, const char *name, const char **attribute, struct fault *f)
 {
-	return package_has(p, "xl/workbook.xml");
+	(void)attribute;
+	(void)f;
+	*(bool *)ctx |= !strcmp(name, "encryption-data");
+	return 0;
+}
+
+static int manifest_end(void *ctx, const char *name, struct fault *f)
+{
+	(void)ctx;
+	(void)name;
+	(void)f;
+	return 0;
+}
+
+/* The manifest of an .ods file is readable even if its other parts are encrypted. */
+static bool has_password(struct package *p)
+{
+	bool is_encrypted = false;
+	const struct part_reader r = { manifest_start, manifest_end, NULL, &is_encrypted };
+	struct fault ignored;
+	package_read(p, "META-INF/manifest.xml", &r, &ignored);
+	return is_encrypted;
 }
 
 int sheet_add(struct source *s, const char *name, const char *part, bool hidden, struct fault *f)
@@ -25,8 +46,10 @@ int workbook_sheets(FILE *file, struct source *s, struct fault *f)
 {
 	struct package *p = package_open(file, f);
 	int rc = -1;
-	if (p && is_xlsx(p))
+	if (p && xlsx_is_workbook(p))
 		rc = xlsx_sheets(p, s, f);
+	else if (p && has_password(p))
+		rc = fault_set(f, FAULT_INPUT, "the workbook has a password. Save it again without a password");
 	else if (p && package_has(p, "content.xml"))
 		rc = ods_sheets(p, s, f);
 	else if (p)
@@ -43,7 +66,7 @@ int workbook_text(FILE *file, struct sheet *sheet, FILE *out, struct fault *f)
 	struct package *p = package_open(file, f);
 	if (!p)
 		return -1;
-	const int rc = is_xlsx(p) ? xlsx_text(p, sheet, out, f) : ods_text(p, sheet, out, f);
+	const int rc = xlsx_is_workbook(p) ? xlsx_text(p, sheet, out, f) : ods_text(p, sheet, out, f);
 	package_close(p);
 	return rc;
 }

@@ -10,6 +10,7 @@
 int workbook_sheets(FILE *file, struct source *s, struct fault *f);
 int workbook_text(FILE *file, struct sheet *sheet, FILE *out, struct fault *f);
 
+bool xlsx_is_workbook(struct package *p);
 int xlsx_sheets(struct package *p, struct source *s, struct fault *f);
 int xlsx_text(struct package *p, struct sheet *sheet, FILE *out, struct fault *f);
 int ods_sheets(struct package *p, struct source *s, struct fault *f);

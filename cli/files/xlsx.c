@@ -23,20 +23,31 @@ static int sheet_start(void *ctx, const char *name, const char **attribute, stru
 			 state && strcmp(state, "visible"), f);
 }
 
-#define RELATIONS "xl/_rels/workbook.xml.rels"
+/* Where the parts of a workbook are. Excel puts them into xl/, but other programs need not. */
+#define PART_NAME_SIZE 256
+struct layout {
+	char directory[PART_NAME_SIZE], book[PART_NAME_SIZE], relations[2 * PART_NAME_SIZE];
+};
 
-/* The target of a relationship is absolute, or relative to the workbook's directory. */
-static void resolve_target(const char *target, char *part, size_t size)
+/* The target of a relationship is absolute, or relative to the directory. */
+static void resolve_target(const char *directory, const char *target, char part[PART_NAME_SIZE])
 {
 	if (*target == '/' || !strncmp(target, "../", 3))
-		snprintf(part, size, "%s", strchr(target, '/') + 1);
+		snprintf(part, PART_NAME_SIZE, "%s", strchr(target, '/') + 1);
 	else
-		snprintf(part, size, "xl/%s", target + (strncmp(target, "./", 2) ? 0 : 2));
+		snprintf(part, PART_NAME_SIZE, "%.100s%.150s", directory,
+			 target + (strncmp(target, "./", 2) ? 0 : 2));
 }
+
+struct sheet_search {
+	struct source *source;
+	struct layout layout;
+};
 
 static int relation_start(void *ctx, const char *name, const char **attribute, struct fault *f)
 {
-	struct source *s = ctx;
+	const struct sheet_search *search = ctx;
+	struct source *s = search->source;
 	const char *id = part_attribute(attribute, "Id"), *to = part_attribute(attribute, "Target");
 	(void)f;
 	if (strcmp(name, "Relationship") || !id || !to)
@@ -44,7 +55,7 @@ static int relation_start(void *ctx, const char *name, const char **attribute, s
 	for (unsigned i = 0; i < s->sheets; i++) {
 		char *part = s->sheet[i].part;
 		if (!strcmp(part, id))
-			resolve_target(to, part, sizeof s->sheet[i].part);
+			resolve_target(search->layout.directory, to, part);
 	}
 	return 0;
 }
@@ -57,19 +68,11 @@ static int no_end(void *ctx, const char *name, struct fault *f)
 	return 0;
 }
 
-int xlsx_sheets(struct package *p, struct source *s, struct fault *f)
-{
-	const struct part_reader sheets = { sheet_start, no_end, NULL, s };
-	const struct part_reader relations = { relation_start, no_end, NULL, s };
-	if (package_read(p, "xl/workbook.xml", &sheets, f) < 0)
-		return -1;
-	return package_read(p, RELATIONS, &relations, f);
-}
-
 /* A part that the workbook refers to by the type of a relationship. */
 struct related {
 	const char *type;               /* the last segment of the type's URI */
-	char part[256];
+	const char *directory;
+	char part[PART_NAME_SIZE];
 };
 
 static int related_start(void *ctx, const char *name, const char **attribute, struct fault *f)
@@ -79,18 +82,52 @@ static int related_start(void *ctx, const char *name, const char **attribute, st
 	const char *segment = type ? strrchr(type, '/') : NULL;
 	(void)f;
 	if (!strcmp(name, "Relationship") && to && segment && !strcmp(segment + 1, r->type))
-		resolve_target(to, r->part, sizeof r->part);
+		resolve_target(r->directory, to, r->part);
 	return 0;
+}
+
+static void layout_find(struct package *p, struct layout *out)
+{
+	struct related r = { "officeDocument", "", "xl/workbook.xml" };
+	const struct part_reader relations = { related_start, no_end, NULL, &r };
+	struct fault ignored;           /* without relationships, the part has its usual name */
+	if (!package_has(p, r.part))
+		package_read(p, "_rels/.rels", &relations, &ignored);
+	const char *slash = strrchr(r.part, '/'), *name = slash ? slash + 1 : r.part;
+	memcpy(out->book, r.part, sizeof out->book);
+	snprintf(out->directory, sizeof out->directory, "%.*s", (int)(name - r.part), r.part);
+	snprintf(out->relations, sizeof out->relations, "%.200s_rels/%.200s.rels", out->directory, name);
+}
+
+bool xlsx_is_workbook(struct package *p)
+{
+	struct layout l;
+	layout_find(p, &l);
+	/* Word and PowerPoint use the same kind of package. */
+	return package_has(p, l.book) && strcmp(l.directory, "word/") && strcmp(l.directory, "ppt/");
+}
+
+int xlsx_sheets(struct package *p, struct source *s, struct fault *f)
+{
+	struct sheet_search search = { .source = s };
+	const struct part_reader sheets = { sheet_start, no_end, NULL, s };
+	const struct part_reader relations = { relation_start, no_end, NULL, &search };
+	layout_find(p, &search.layout);
+	if (package_read(p, search.layout.book, &sheets, f) < 0)
+		return -1;
+	return package_read(p, search.layout.relations, &relations, f);
 }
 
 /* Reads the part of that type, if there is one. Without a relationship it has its usual name. */
 static int read_related(struct package *p, const char *type, const struct part_reader *reader,
 			struct fault *f)
 {
-	struct related r = { .type = type };
+	struct layout l;
+	struct related r = { .type = type, .directory = l.directory };
 	const struct part_reader relations = { related_start, no_end, NULL, &r };
-	snprintf(r.part, sizeof r.part, "xl/%s.xml", type);
-	if (package_read(p, RELATIONS, &relations, f) < 0)
+	layout_find(p, &l);
+	snprintf(r.part, sizeof r.part, "%.200s%s.xml", l.directory, type);
+	if (package_read(p, l.relations, &relations, f) < 0)
 		return -1;
 	return package_has(p, r.part) ? package_read(p, r.part, reader, f) : 0;
 }
@@ -205,8 +242,9 @@ static int workbook_start(void *ctx, const char *name, const char **attribute, s
 {
 	struct styles *s = ctx;
 	(void)f;
+	/* Excel writes a second element of this name among its extensions. */
 	if (!strcmp(name, "workbookPr"))
-		s->from_1904 = part_boolean(attribute, "date1904", false);
+		s->from_1904 |= part_boolean(attribute, "date1904", false);
 	return 0;
 }
 
@@ -214,7 +252,9 @@ static int styles_read(struct package *p, struct styles *s, struct fault *f)
 {
 	const struct part_reader styles = { styles_start, styles_end, NULL, s };
 	const struct part_reader workbook = { workbook_start, no_end, NULL, s };
-	if (package_read(p, "xl/workbook.xml", &workbook, f) < 0)
+	struct layout l;
+	layout_find(p, &l);
+	if (package_read(p, l.book, &workbook, f) < 0)
 		return -1;
 	return read_related(p, "styles", &styles, f);
 }
@@ -243,7 +283,7 @@ static bool write_power(double n, char out[NUMBER_CELL])
 
 /* Writes the number of a cell: 2026-03-12, 0012, 1234567890123. An exponent is left, so that it can
  * be refused, of a number with more digits than a spreadsheet keeps, 1.23456789012346E+17, and
- * where it shows 4E+12: it does so by itself when somebody types the serial 4E12. */
+ * where it shows or stores 4E+12: it does so by itself when somebody types the serial 4E12. */
 static void styles_number(const struct styles *s, unsigned style, const char *number,
 			  char out[NUMBER_CELL])
 {
@@ -254,7 +294,7 @@ static void styles_number(const struct styles *s, unsigned style, const char *nu
 		snprintf(out, NUMBER_CELL, "%.*s", NUMBER_CELL - 1, number);
 	else if (shown == SHOWN_DATE && n >= 1 && n < 2958466)      /* until 9999-12-31 */
 		write_date(n, s->from_1904, out);
-	else if (shown == SHOWN_POWER && write_power(n, out))
+	else if ((shown == SHOWN_POWER || (n >= 1e11 && strpbrk(number, "eE"))) && write_power(n, out))
 		return;
 	else if (fabs(n) >= 1e15)
 		snprintf(out, NUMBER_CELL, "%.*E", DIGITS_KEPT - 1, n);
@@ -275,7 +315,7 @@ static void styles_number(const struct styles *s, unsigned style, const char *nu
 struct shared {
 	struct buffer text;             /* all texts, each ended by a NUL */
 	unsigned count, room;
-	struct start { size_t at; } *start;   /* owned */
+	struct start { uint32_t at; bool is_struck; } *start;   /* owned */
 	bool in_item, in_text, in_phonetic;
 };
 
@@ -298,7 +338,7 @@ struct reading {
 	unsigned row, column;
 	enum cell_type { TYPE_TEXT, TYPE_NUMBER, TYPE_SHARED, TYPE_BOOLEAN } type;
 	unsigned style;
-	bool in_value, in_phonetic, is_hidden;
+	bool in_value, in_phonetic, is_hidden, is_struck;
 	unsigned hidden;
 };
 
@@ -317,24 +357,6 @@ static unsigned escaped(const char *at, size_t size)
 	return code >= 0xd800 && code < 0xe000 ? 0 : code ? code : ' ';
 }
 
-/* Writes the character in UTF-8, and a blank for what controls a terminal. Returns its size. */
-static size_t put_character(char *to, unsigned code)
-{
-	if (code < 0x80) {
-		to[0] = code < 0x20 || code == 0x7f ? ' ' : (char)code;
-		return 1;
-	}
-	if (code < 0x800) {
-		to[0] = (char)(0xc0 | code >> 6);
-		to[1] = (char)(0x80 | (code & 0x3f));
-		return 2;
-	}
-	to[0] = (char)(0xe0 | code >> 12);
-	to[1] = (char)(0x80 | (code >> 6 & 0x3f));
-	to[2] = (char)(0x80 | (code & 0x3f));
-	return 3;
-}
-
 /* Turns Excel's escapes in a text into what its cell shows. Returns the new size. */
 static size_t unescape(char *text, size_t size)
 {
@@ -342,7 +364,7 @@ static size_t unescape(char *text, size_t size)
 	for (size_t i = 0; i < size;) {
 		const unsigned code = escaped(text + i, size - i);
 		if (code) {
-			used += put_character(text + used, code);
+			used += grid_put_character(text + used, code);
 			i += 7;
 		} else {
 			text[used++] = text[i++];
@@ -362,7 +384,6 @@ static int refuse_shared(struct fault *f)
 static int shared_start(void *ctx, const char *name, const char **attribute, struct fault *f)
 {
 	struct shared *s = ctx;
-	(void)attribute;
 	if (!strcmp(name, "si")) {
 		if (s->count == SHARED_MAX)
 			return fault_set(f, FAULT_INPUT,
@@ -370,9 +391,11 @@ static int shared_start(void *ctx, const char *name, const char **attribute, str
 				"list");
 		if (!ARRAY_MORE(s->start, s->count, s->room))
 			return fault_set(f, FAULT_IO, "no memory");
-		s->start[s->count++].at = s->text.used;
+		s->start[s->count++] = (struct start){ .at = (uint32_t)s->text.used };
 		s->in_item = true;
 	}
+	if (s->in_item && !strcmp(name, "strike"))
+		s->start[s->count - 1].is_struck |= part_boolean(attribute, "val", true);
 	s->in_phonetic |= !strcmp(name, "rPh");
 	s->in_text = s->in_item && !s->in_phonetic && !strcmp(name, "t");
 	return 0;
@@ -476,6 +499,12 @@ static int cell_start(void *ctx, const char *name, const char **attribute, struc
 			r->column = (unsigned)column;
 		r->style = part_number(attribute, "s", 0);
 		r->type = type_of(type);
+		r->is_struck = r->style < r->styles.count && r->styles.struck[r->style];
+		buffer_reset(&r->cell);
+	} else if (is(name, "strike")) {
+		r->is_struck |= part_boolean(attribute, "val", true);
+	} else if (is(name, "is") || is(name, "v")) {
+		/* Some programs write both a value and a text. */
 		buffer_reset(&r->cell);
 	}
 	r->in_phonetic |= is(name, "rPh");
@@ -505,6 +534,7 @@ static int take_cell(struct reading *r, struct fault *f)
 	const struct shared *s = &r->shared;
 	if (r->type == TYPE_SHARED) {
 		const unsigned long i = strtoul(text, NULL, 10);
+		r->is_struck |= *text && i < s->count && s->start[i].is_struck;
 		text = *text && i < s->count ? (const char *)s->text.data + s->start[i].at : "";
 	} else if (r->type == TYPE_BOOLEAN) {
 		text = !*text ? "" : *text == '1' || !strcmp(text, "true") ? "yes" : "no";
@@ -517,7 +547,7 @@ static int take_cell(struct reading *r, struct fault *f)
 		? bsearch(&here, r->merge, r->merges, sizeof here, by_place) : NULL;
 	const unsigned filled = r->grid.filled;
 	const int rc = grid_cell(&r->grid, r->column++, text, strlen(text), f);
-	if (r->style < r->styles.count && r->styles.struck[r->style])
+	if (r->is_struck)
 		r->grid.struck += r->grid.filled - filled;
 	if (m)
 		grid_merge(&r->grid, here.column, text, strlen(text), m->last, m->columns);

@@ -707,6 +707,10 @@ int listing_import(struct import *import, const char *path, struct fault *f)
 		&& isatty(STDOUT_FILENO);
 	int rc = import->map ? map_read(&i->map, import->map, f) : 0;
 	if (rc == 0 && open_list(i, f) < 0) {
+		if (i->list.is_report && strcmp(path, "-")) {
+			listing_free(i);
+			return 1;
+		}
 		rc = fault_prefix(f, "%s", path);
 		if (import->dry && c->json && (i->list.columns || i->list.source.sheets > 1))
 			listing_look(i, &unsaid);
@@ -778,7 +782,7 @@ bool listing_is_list(const char *path)
 		fclose(in);
 	/* a workbook, or text that is not of another kind */
 	const bool is_wide = first[0] + first[1] == 0xff + 0xfe;
-	const bool may_be = size && !strchr("{[<", first[0])
+	const bool may_be = size && !strchr("{[", first[0])
 		&& (is_wide || !memcmp(first, "PK\3\4", 4) || !memchr(first, 0, size));
 	struct list *l = may_be ? malloc(sizeof *l) : NULL;
 	if (!l)

@@ -79,7 +79,8 @@ struct listing {
 	struct refused_row late[ROWS_WAIT_MAX];
 };
 
-/* Runs trac import LIST, or "-" for standard input. */
+/* Runs trac import LIST, or "-" for standard input. Returns 1, and does nothing, if the file is a
+ * workbook with the wipes of a tool. */
 int listing_import(struct import *i, const char *path, struct fault *f);
 /* Imports a list found among other files. Its bad rows wait one by one; a list that does not say
  * what happened waits as a whole. */

@@ -207,6 +207,10 @@ static void listing_doubts(const struct listing *i, struct doubts *out)
 		fault_set(next(out), FAULT_INPUT, "rows hidden by a filter in the spreadsheet, "
 						  "which are also imported: %u",
 			  i->list.hidden);
+	if (i->list.sheet && i->list.sheet->partly_struck)
+		fault_set(next(out), FAULT_INPUT, "rows with some text that is struck through, which "
+						  "are also imported: %u, the first in row %u",
+			  i->list.sheet->partly_struck, i->list.sheet->partly_struck_row);
 	for (unsigned k = 0; k < i->list.columns; k++) {
 		const struct column *c = &i->list.column[k];
 		if (!c->passed && c->errors)

@@ -246,6 +246,47 @@ case_nwipe_retry_no_reason() {
 	not_erased 5CG8TST606
 }
 
+# --- workbooks of any layout, and refusals that name the true cause ---
+
+case_blancco_list_as_xlsx() {
+	arrives 5CG8TST691
+	import nwipe.log
+	erased 5CG8TST691
+	import blancco.xlsx
+	device 5CG8TST691 '.data == "failed"'
+	import .
+	imported '.recorded == 0 and .waiting == 0'
+}
+case_xlsx_dates_from_1904() {
+	import --map r.map don.xlsx
+	assert_json '.devices[0].events[0] | .time[:10] == "2026-12-01"
+		and .body.in_service_on == "2019-03-15"' trac alpha show --json \
+		"$(jq -r '.entries[0].first' "$WORK/import")"
+}
+case_xlsx_other_layout() {
+	import --map r.map --date 2026-12-01 export.xlsx
+	device 5CG8TST683 '.state == "received"'
+}
+case_xls_that_is_html() {
+	import --map r.map --date 2026-12-01 parc.xls
+	device 5CG8TST682 '.type == "laptop"'
+}
+case_powershell_as_advised() {
+	import --dry-run --map r.map --date 2026-12-01 pc.csv
+	imported 'all(.columns[]; .why // "" | test("unknown") | not)'
+	import --map r.map --date 2026-12-01 pc.csv
+	device 7TST684 '.events[0].body.model == "Latitude 5490"'
+}
+case_hwinfo_as_list() { refused 65 'neither a list' trac alpha import "$IN/hwinfo.txt"; }
+case_inxi_with_serials() {
+	import inxi.txt
+	imported '.files[0].why | test("inxi cannot be imported")'
+}
+case_killdisk_other_shape() {
+	import report.xml
+	imported '.files[0].why | test("KillDisk report has a layout")'
+}
+
 # Each case runs in a subshell, so that one failure does not hide the others.
 failed=()
 for IN in "$PWD"/tests/vectors/benches/*/; do
