@@ -1,11 +1,13 @@
 /* Reads cells, and refuses those that are in doubt: events cannot be erased. */
 #include "cli/files/cell.h"
 
+#include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "cli/files/cell_date.h"
 #include "proto/event/leaves.h"
+#include "proto/event/value.h"
 #include "proto/ident/data.h"
 #include "proto/ident/ident.h"
 
@@ -98,6 +100,43 @@ bool cell_is_error(const char *text)
 	return size > 1 && (!strcmp(end, "!") || !strcmp(end, "?") || !strcmp(text, "#N/A"));
 }
 
+static bool is_any(const char *text, const char *const *words)
+{
+	while (*words && !title_equal(text, *words))
+		words++;
+	return *words != NULL;
+}
+
+bool cell_is_unknown(const char *text)
+{
+	static const char *const words[] = {
+		"n.c.", "n/a", "n.d.", "n.r.", "non communiqué", "non renseigné", "inconnu",
+		"inconnue", "unknown", NULL,
+	};
+	return *text && (!text[strspn(text, "?-./ ")] || (strchr("nNiIuU", *text) && is_any(text, words)));
+}
+
+bool cell_is_ditto(const char *text)
+{
+	static const char *const words[] = { "idem", "ditto", NULL };
+	/* cell_text() has reduced two apostrophes to one. */
+	static const char *const marks[] = { "\"", "\"\"", "'", "〃", "»", "”", "″" };
+	if (isalnum((unsigned char)*text))
+		return strchr("iIdD", *text) && is_any(text, words);
+	for (size_t i = 0; i < sizeof marks / sizeof *marks; i++) {
+		if (!strcmp(text, marks[i]))
+			return true;
+	}
+	return false;
+}
+
+/* True for "5CG8123ABC ?" and "5CG8?23ABC": whoever typed the serial number was not sure of it. */
+static bool has_doubt_mark(const char *text)
+{
+	const char *last = strrchr(text, ' ');
+	return strchr(text, '?') || (last && last[1] && !last[1 + strspn(last + 1, "*!")]);
+}
+
 const char cell_several[] = FAULT_WORDS("two serials in one cell, \"%.100s\": write one row for each "
 					"device");
 
@@ -110,7 +149,11 @@ static int check_identifier(const struct column *c, const char *text, struct fau
 		return fault_set(f, FAULT_INPUT, "a spreadsheet turned the %1s into %.40s. Format "
 						 "the column as text, and retype the value from "
 						 "the label", c->is.field, text);
-	if (c->holds != HOLDS_SERIAL)
+	if (cell_is_ditto(text) || (c->holds == HOLDS_SERIAL && has_doubt_mark(text) && !cell_is_unknown(text)))
+		return fault_set(f, FAULT_INPUT, "%1s is \"%s\", which does not identify the device for "
+						 "certain. Type the value from the label",
+				 c->is.field, quote_text(text).text);
+	if (c->holds != HOLDS_SERIAL || cell_is_unknown(text))
 		return 0;
 	if (ident_is_several(text))
 		return fault_set(f, FAULT_INPUT, cell_several, text);
@@ -143,19 +186,33 @@ static const char *euros(const char *text, char room[CELL_VALUE_SIZE])
 	return whole ? room : text;
 }
 
-/* No workshop gets a machine with 2 TB of memory: a larger number is in MB. */
-static const char *gibibytes(const char *text, char room[CELL_VALUE_SIZE])
+/* A size of memory below MEMORY_OPEN_MIN can only be in GiB, and one above MEMORY_OPEN_MAX only in
+ * MiB. Between them, it may be the memory of an old computer or the storage of a phone. */
+#define MEMORY_OPEN_MIN 64
+#define MEMORY_OPEN_MAX 1024
+
+/* Parses the number of "8", "8,0" and "8.00 Go". Returns its unit; NULL if there is no number. */
+static const char *parse_memory(const char *text, unsigned long *number)
 {
 	const size_t size = strspn(text, "0123456789");
-	/* 8,0 and 8.00 are 8 */
 	const char *end = text + size;
 	if ((*end == ',' || *end == '.') && end[1] == '0')
 		end += 1 + strspn(end + 1, "0");
-	const char *unit = end + strspn(end, " ");
-	if (!size || size > 6 || (*unit && !title_equal(unit, "Go") && !title_equal(unit, "GB")))
+	*number = strtoul(text, NULL, 10);
+	return size && size <= 6 ? end + strspn(end, " ") : NULL;
+}
+
+/* A number that may have either unit has that of most cells in its column. */
+static const char *memory(const struct column *c, const char *text, char room[CELL_VALUE_SIZE])
+{
+	unsigned long n;
+	const char *unit = parse_memory(text, &n);
+	if (!unit || (*unit && !title_equal(unit, "Go") && !title_equal(unit, "GB")))
 		return text;
-	snprintf(room, CELL_VALUE_SIZE, "%.*s%s", (int)size, text,
-		 !*unit && strtoul(text, NULL, 10) > 2048 ? "MiB" : "GiB");
+	const bool in_mib = !*unit
+		&& (n > MEMORY_OPEN_MAX || (n >= MEMORY_OPEN_MIN && c->large > c->small));
+	snprintf(room, CELL_VALUE_SIZE, "%.*s%s", (int)strspn(text, "0123456789"), text,
+		 in_mib ? "MiB" : "GiB");
 	return room;
 }
 
@@ -195,6 +252,50 @@ static bool is_disk_type(const char *text)
 	       || word_value(&trac__component__descriptor, text) == TRAC__COMPONENT__DISK;
 }
 
+const struct field_rule *cell_rule(const struct kind *k, const char *field)
+{
+	const size_t size = strcspn(field, ".");
+	for (const struct field_rule *r = k->field; r->name; r++) {
+		if (strlen(r->name) == size && !strncmp(r->name, field, size))
+			return r;
+	}
+	return NULL;
+}
+
+const struct kind *cell_optional_in(const char *field)
+{
+	static const char *const optional[][2] = {
+		{ "device_type", "received" }, { "model", "received" }, { "in_service_on", "received" },
+		{ "retired_on", "received" }, { "origin_commune", "received" }, { "year", "identified" },
+		{ "cpu", "identified" }, { "memory_bytes", "identified" },
+	};
+	for (size_t i = 0; i < sizeof optional / sizeof *optional; i++) {
+		if (!strcmp(field, optional[i][0]))
+			return kind_by_name(optional[i][1]);
+	}
+	return NULL;
+}
+
+bool cell_is_accepted(const struct column *c, const char *value)
+{
+	const char *field = c->is.field;
+	struct fault ignored;
+	struct civil day;
+	uint64_t n;
+	if (!*value || (!strcmp(field, "device_type") && is_disk_type(value)))
+		return true;
+	/* A draft leaves the form of dates and the bounds of numbers to the check of its event. */
+	if (c->holds == HOLDS_DATE)
+		return !text_refusal(field, value) || civil_read(field, value, &day, &ignored) == 0;
+	const struct field_rule *rule = cell_rule(c->optional_in, field);
+	if (rule->most && value_number(field, value, &n, &ignored) == 0)
+		return n >= rule->least && n <= rule->most;
+	struct draft *d = draft_create(c->optional_in);
+	const bool is_accepted = !d || draft_set(d, field, value, &ignored) == 0;
+	draft_destroy(d);
+	return is_accepted;
+}
+
 static const char *amount(const struct column *c, const char *text, struct fault *f)
 {
 	if (!is_digits(text) || !c->has_cents)
@@ -232,7 +333,7 @@ const char *cell_value(const struct column *c, const char *text, char room[CELL_
 	if (c->is.how == HOW_EUROS)
 		return euros(text, room);
 	if (c->is.how == HOW_GIB)
-		return gibibytes(text, room);
+		return memory(c, text, room);
 	if (c->is.how == HOW_NUMBER)
 		return cell_donor(text, room);
 	if (c->holds == HOLDS_CENTS)
@@ -276,7 +377,12 @@ void cell_see(struct column *c, const char *text, unsigned line)
 		c->types += is_type(text);
 	if (c->is.how == HOW_LABEL && !c->types)
 		c->types = is_type(text) || is_disk_type(text);
-	if (c->holds == HOLDS_CENTS) {
+	unsigned long n;
+	const char *unit = c->is.how == HOW_GIB ? parse_memory(text, &n) : NULL;
+	if (unit && !*unit) {
+		c->small += n && n < MEMORY_OPEN_MIN;
+		c->large += n >= MEMORY_OPEN_MAX;
+	} else if (c->holds == HOLDS_CENTS) {
 		c->has_cents |= strpbrk(text, ",.") != NULL;
 		c->has_whole |= is_digits(text);
 	} else if (c->holds == HOLDS_SERIAL && is_digits(text)) {

@@ -16,6 +16,16 @@ char *cell_text(const struct column *c, char *text);
 /* Whether a formula of a spreadsheet failed there: #N/A, #REF!, #VALEUR!, Err:502. The cell says
  * nothing. */
 bool cell_is_error(const char *text);
+/* True if the text states that the value is not known: "n.c.", "?", "inconnu". */
+bool cell_is_unknown(const char *text);
+/* True if the text stands for the cell above it: "idem", or a ditto mark. */
+bool cell_is_ditto(const char *text);
+/* The rule for the field in that kind of event; NULL if the kind has no such field. */
+const struct field_rule *cell_rule(const struct kind *k, const char *field);
+/* For a field that only describes a device, returns a kind of event that has it; else NULL. */
+const struct kind *cell_optional_in(const char *field);
+/* True if an event accepts the value that cell_value() returned for an optional column. */
+bool cell_is_accepted(const struct column *c, const char *value);
 
 /*
  * Returns the value for the field: the text itself, or room with another form of it. ""

@@ -177,6 +177,7 @@ static int add_column(struct list *l, const struct header *h, unsigned cell, str
 	if (!c->title)
 		return fault_set(f, FAULT_IO, "no memory");
 	c->holds = cell_holds(c->is.field);
+	c->optional_in = c->is.exact ? NULL : cell_optional_in(c->is.field);
 	c->in_workbook = l->source.workbook != NULL;
 	c->passed = list_judge(l, c, known, fields_value(&l->map->column, c->title) != NULL);
 	l->is_renamed |= c->is.exact && strcmp(c->title, c->is.field);
@@ -355,16 +356,6 @@ int list_check_serials(const struct list *l, struct fault *f)
 
 /* --- the kind of event --- */
 
-static bool has_rule(const struct kind *k, const char *field)
-{
-	const size_t size = strcspn(field, ".");
-	for (const struct field_rule *r = k->field; r->name; r++) {
-		if (strlen(r->name) == size && !strncmp(r->name, field, size))
-			return true;
-	}
-	return false;
-}
-
 /* Google Admin lists "HP Chromebook 11 G8 EE", and no maker. */
 static const struct column *column_with_maker(const struct list *l)
 {
@@ -383,8 +374,14 @@ void list_settle(struct list *l)
 	const struct kind *k = name ? kind_by_name(name) : NULL;
 	for (unsigned i = 0; k && i < l->columns; i++) {
 		struct column *c = &l->column[i];
-		if (!c->passed && !is_field_of_all(c->is.field) && !has_rule(k, c->is.field))
-			c->passed = PASSED_KIND;
+		const struct field_rule *rule = cell_rule(k, c->is.field);
+		/* No announcement has these fields, but a workshop plans its work by them. */
+		const bool is_note = k->tag == TRAC__EVENT__BODY_DONATION_ANNOUNCED
+			&& (!strcmp(c->is.field, "cpu") || !strcmp(c->is.field, "memory_bytes"));
+		if (!c->passed && !is_field_of_all(c->is.field) && !rule)
+			c->passed = is_note ? PASSED_NOTE : PASSED_KIND;
+		if (rule && rule->required)
+			c->optional_in = NULL;
 	}
 	list_find_owner(l);
 	/* lists that say the kind come from programs, and are taken as they are */

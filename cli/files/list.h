@@ -62,6 +62,11 @@ struct column {
 	unsigned digits_only;      /* serials of digits alone, which may have lost zeros in front */
 	unsigned digits_line;      /* the first of them */
 	unsigned errors, errors_line;   /* cells where a formula failed, and the first of them */
+	unsigned small, large;     /* sizes of memory without a unit: those that suggest GiB, and MiB */
+	const struct kind *optional_in;   /* its events need not have the field; NULL: rows do */
+	unsigned unread, unread_line;     /* optional cells of this reading that were left out */
+	struct quote unread_text;  /* the first of them */
+	char last[TEXT_MAX + 1];   /* the cell of the latest row, for which a ditto mark stands */
 	unsigned names;            /* stickers that may be names of people, and the first of them */
 	struct quote name;
 	bool keeps_zeros;          /* a serial begins with 0: none was lost */

@@ -253,11 +253,38 @@ static void see_other(const struct list *l, struct column *c, const char *text)
 	}
 }
 
+/* Replaces a ditto mark by the cell above, except in a column of identifiers. */
+static const char *resolve_ditto(struct column *c, const char *text)
+{
+	const bool is_identifier = c->holds == HOLDS_SERIAL || c->holds == HOLDS_IDENTIFIER;
+	const size_t size = strlen(text);
+	if (is_identifier)
+		return text;
+	if (size && cell_is_ditto(text))
+		return c->last;
+	memcpy(c->last, size < sizeof c->last ? text : "", size < sizeof c->last ? size + 1 : 1);
+	return text;
+}
+
+/* An optional cell that cannot be read is left out, and counted for its column. */
+static const char *leave_out_unread(const struct list *l, struct column *c, const char *text,
+				    const char *value)
+{
+	if (!c->optional_in || c->passed || (value && cell_is_accepted(c, value)))
+		return value;
+	if (!c->unread++) {
+		c->unread_line = l->line;
+		c->unread_text = quote_text(text);
+	}
+	return "";
+}
+
 static int take_cell(struct list *l, unsigned i, struct fields *out, struct fault *f)
 {
 	struct column *c = &l->column[i];
 	char room[CELL_VALUE_SIZE], none[] = "";
-	char *text = cell_text(c, l->place[i] < l->csv.cells ? l->csv.cell[l->place[i]] : none);
+	char *cell = l->place[i] < l->csv.cells ? l->csv.cell[l->place[i]] : none;
+	const char *text = resolve_ditto(c, cell_text(c, cell));
 	if (!l->is_read && l->place[i] != NOWHERE) {
 		c->rows++;
 		cell_see(c, text, l->line);
@@ -265,6 +292,8 @@ static int take_cell(struct list *l, unsigned i, struct fields *out, struct faul
 	}
 	const bool failed = cell_is_error(text);
 	const char *value = c->passed || failed ? text : cell_value(c, text, room, f);
+	if (!failed)
+		value = leave_out_unread(l, c, text, value);
 	/* the first reading does not know the order of day and month yet */
 	if (value && (!l->is_read || c->holds == HOLDS_DATE) && !failed)
 		keep_sample(c, *value ? value : text);
@@ -276,7 +305,7 @@ static int take_cell(struct list *l, unsigned i, struct fields *out, struct faul
 /* Takes the maker from the first word of the model. */
 static int take_maker(const struct list *l, struct fields *out, struct fault *f)
 {
-	const char *model = list_text(l, (unsigned)(l->maker_in - l->column));
+	const char *model = l->maker_in->last;
 	char first[32];
 	model += strspn(model, " ");
 	snprintf(first, sizeof first, "%.*s", (int)strcspn(model, " "), model);
@@ -367,6 +396,8 @@ int list_again(struct list *l, struct fault *f)
 	for (unsigned i = 0; i < CSV_COLUMNS_MAX; i++)
 		l->place[i] = i < l->width ? i : NOWHERE;
 	for (unsigned i = 0; i < l->columns; i++) {
+		l->column[i].unread = 0;
+		l->column[i].last[0] = '\0';
 		if (l->column[i].holds == HOLDS_DATE)
 			l->column[i].samples = 0;
 	}

@@ -129,12 +129,25 @@ static void take_off(struct fields *l)
 	}
 }
 
-/* Returns how many cells held the error of a formula. */
+/* True for "n.c." as a maker, model or identifier. A placeholder that events know as a serial
+ * number stays, because their refusal explains it. */
+static bool is_unknown(const struct field *field)
+{
+	const char *name = field->name;
+	if (!cell_is_unknown(field->value))
+		return false;
+	if (!strcmp(name, "serial"))
+		return !ident_of(TRAC__IDENTIFIER_KIND__SERIAL, field->value, "").junk;
+	return !strcmp(name, "maker") || !strcmp(name, "model") || !strcmp(name, "cpu")
+	       || word_value(&trac__identifier_kind__descriptor, name) > 0;
+}
+
+/* Returns how many cells held the error of a formula, or stated that their value is not known. */
 static unsigned drop_errors(struct fields *l)
 {
 	unsigned errors = 0;
 	for (unsigned k = l->count; k-- > 0;) {
-		if (!cell_is_error(l->at[k].value))
+		if (!cell_is_error(l->at[k].value) && !is_unknown(&l->at[k]))
 			continue;
 		fields_drop_at(l, k);
 		errors++;
@@ -191,7 +204,7 @@ static int listing_row_id(const struct listing *i, struct fields *l, struct made
 		return -1;
 	if (row_id_add(member, NULL, l, id, f) < 0)
 		return -1;
-	/* earlier versions recorded the errors of formulas, too */
+	/* earlier versions recorded the errors of formulas and "n.c.", too */
 	const unsigned released = id->released;
 	if (!drop_errors(l))
 		return 0;
@@ -319,23 +332,29 @@ static void listing_remark(struct listing *i, const struct fields *l)
 {
 	static const char *const names[] = { "serial", "imei", "label", "asset_tag" };
 	struct ident is = { .junk = true };
-	char day[30];
+	char day[30], titled[2 * TEXT_MAX + 3];
 	for (unsigned k = 0; k < i->list.columns; k++) {
+		const struct column *c = &i->list.column[k];
 		const char *cell = list_text(&i->list, k);
-		size_t size = strlen(cell), n = 0;
-		if (i->list.column[k].passed != PASSED_NOTE || !size)
+		if (c->passed != PASSED_NOTE || !*cell)
 			continue;
+		/* The value of a field needs its title to be understood: "RAM: 8". */
+		if (*c->is.field && (!*c->last || cell_is_unknown(c->last)))
+			continue;
+		snprintf(titled, sizeof titled, "%s: %s", quote_text(c->title).text, c->last);
+		cell = *c->is.field ? titled : cell_is_ditto(cell) ? c->last : cell;
+		size_t size = strlen(cell), n = 0;
 		/* the identifier by which the device is found again */
 		for (; is.junk && n < sizeof names / sizeof *names; n++) {
 			const char *value = fields_value(l, names[n]);
-			if (value)
+			if (value && !cell_is_unknown(value))
 				is = ident_of((Trac__IdentifierKind)word_value(
 					&trac__identifier_kind__descriptor, names[n]), value, "");
 		}
 		size = size > REMARK_MAX ? REMARK_MAX : size;
 		while (cell[size] && size && ((unsigned char)cell[size] & 0xc0) == 0x80)
 			size--;
-		if (is.junk || !text_is_clean(cell, size)
+		if (is.junk || !size || !text_is_clean(cell, size)
 		    || !ARRAY_MORE(i->note, i->notes, i->note_room))
 			continue;
 		const int64_t now_ms = clock_now_ms();

@@ -218,6 +218,11 @@ static void listing_doubts(const struct listing *i, struct doubts *out)
 				"formula errors in column %s: %u, the first on line %u. These "
 				"cells are not recorded. Correct them in the spreadsheet",
 				  c->title, c->errors, c->errors_line);
+		if (!c->passed && c->optional_in && c->unread)
+			fault_set(next(out), FAULT_INPUT,
+				"cells that cannot be read in column %s: %u, the first on line %u "
+				"(\"%s\"). Their rows are recorded without this field",
+				  c->title, c->unread, c->unread_line, c->unread_text.text);
 		if (c->passed || !c->digits_only || c->keeps_zeros)
 			continue;
 		fault_set(next(out), FAULT_INPUT, "serial numbers made only of digits: %u, the "

@@ -1,5 +1,5 @@
 /* Fuzz target for the sheets of workbooks. The input is the XML of a sheet: of an .ods if it
- * begins as one, else of an .xlsx. */
+ * begins as one, else of an .xlsx. An input that begins with "<html" is a file of its own. */
 #include <unistd.h>
 #include <zip.h>
 
@@ -44,8 +44,11 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	char path[] = "/tmp/trac-fuzz-XXXXXX";
 	const int fd = mkstemp(path);
 	REQUIRE(fd >= 0);
+	const bool is_markup = size >= 5 && !memcmp(data, "<html", 5);
+	REQUIRE(!is_markup || write(fd, data, size) == (ssize_t)size);
 	close(fd);
-	write_workbook(path, data, size);
+	if (!is_markup)
+		write_workbook(path, data, size);
 	int rc = source_open(&s, path, &f);
 	for (unsigned i = 0; rc == 0 && i < s.sheets; i++)
 		rc = source_sheet(&s, i, &f);

@@ -67,6 +67,15 @@ printf 'N° de série;Marque;Prix\nAN0TEST901;HP;12,50\n' >"$WORK/price.csv"
 trac alpha import --dry-run --map "$WORK/will.map" --date 2026-03-01 "$WORK/price.csv" >"$WORK/out"
 told 'not recorded, because the devices have not arrived yet'
 
+say "the memory and the processor of an announced device are kept as notes"
+printf '%s\n' 'N° de série;Marque;RAM;Processeur' 'AN0TEST902;n.c.;8 Go;i5-8250U' \
+	'AN0TEST903;HP;idem;?' >"$WORK/parts.csv"
+will "$WORK/parts.csv" || fail "$(cat "$WORK/out")"
+shown AN0TEST902 'RAM: 8 Go' 'Processeur: i5-8250U'
+untold 'N.C.'
+shown AN0TEST903 'RAM: 8 Go'
+untold Processeur
+
 say "it is the same device when it comes, by sticker or serial, though nobody names its donor"
 AGREES=1 tests/net/t82-scan.py MIN-0417 received '' '' '' '' '' quit -- "$BIN/trac" --home "$WORK/alpha" scan \
 	>"$WORK/out" 2>&1 || fail "$(cat "$WORK/out")"

@@ -62,7 +62,7 @@ static void row(struct opened *o, unsigned line, const char *field, const char *
 		fail_msg("line %u: %d: %s", line, got, o->fault.text);
 	assert_int_equal(o->list.line, line);
 	const char *text = refused ? o->fault.text : fields_value(&l, field);
-	if (!text || !(refused ? strstr(text, words) != NULL : !strcmp(text, words)))
+	if (!text ? *words : !(refused ? strstr(text, words) != NULL : !strcmp(text, words)))
 		fail_msg("line %u: %s is \"%s\", not \"%s\"", line, field, text ? text : "", words);
 	fields_clear(&l);
 }
@@ -236,7 +236,7 @@ static void test_spoilt(void **state)
 static void test_tables(void **state)
 {
 	(void)state;
-	struct opened *o = OPEN("ORDINATEURS;;;\nN° de série;Marque;Modèle;Type\nAB1234;HP;840;PC\n;;;\n"
+	struct opened *o = OPEN("ORDINATEURS;;;\nN° de série;Marque;Modèle;Type\nAB1234;HP;840;UC\n;;;\n"
 				"ÉCRANS;;;\nMarque;Modèle;N° de série;Taille;Date\n"
 				"Dell;P2419H;CN0TST1;24;12/11/2026\nTotal;1\n");
 	assert_int_equal(o->list.columns, 6);
@@ -244,7 +244,7 @@ static void test_tables(void **state)
 	row(o, 7, "serial", "CN0TST1");
 	assert_int_equal(o->list.titles, 1);
 	assert_int_equal(list_again(&o->list, &o->fault), 0);
-	row(o, 3, "device_type", "PC");
+	row(o, 3, "device_type", "desktop");
 	row(o, 7, "date", "2026-11-12");
 	ends(o);
 	/* a word alone is no headline when devices follow */
@@ -294,6 +294,20 @@ static void test_amounts(void **state)
 	row(o, 2, "price_cents", "15,00");
 	row(o, 3, "price_cents", "1250,50");
 	row(o, 4, "memory_bytes", "16384MiB");
+	ends(o);
+	/* A number that fits both units has that of its column. */
+	o = OPEN("serial;RAM\nA1;4096\nA2;512\n");
+	row(o, 2, "memory_bytes", "4096MiB");
+	row(o, 3, "memory_bytes", "512MiB");
+	ends(o);
+	o = OPEN("serial;RAM\nA1;32\nA2;512\n");
+	row(o, 2, "memory_bytes", "32GiB");
+	row(o, 3, "memory_bytes", "512GiB");
+	ends(o);
+	/* An optional cell that no event accepts is left out. */
+	o = OPEN("serial;RAM;Année\nA1;beaucoup;2019\nA2;8;19\n");
+	row(o, 2, "memory_bytes", "");
+	row(o, 3, "year", "");
 	ends(o);
 	o = OPEN("serial;RAM\nA1;8,0\n");
 	row(o, 2, "memory_bytes", "8GiB");

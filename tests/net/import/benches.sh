@@ -287,6 +287,35 @@ case_killdisk_other_shape() {
 	imported '.files[0].why | test("KillDisk report has a layout")'
 }
 
+# --- a cell is judged by its column, and an optional one blocks no arrival ---
+
+import_list() { import --map r.map --date 2026-12-01 "$@"; }
+case_ditto_cells() {
+	import_list don.csv
+	for n in 1 2; do
+		device "5CG8TST64$n" '.identifiers[0].scope == "HP" and .events[0].body.model == "ProBook 450 G5"'
+	done
+}
+case_serial_with_a_mark() {
+	import_list don.csv
+	imported '.recorded == 1 and .waiting == 3'
+}
+case_memory_in_megabytes() {
+	import_list parc.csv
+	for n in 1 2 3 4; do
+		device "5CG8TST63$n" ".events[0].body.memory_bytes == $((1 << (34 - n)))"
+	done
+}
+# optional_cells ROWS COLUMN: all rows arrive, and one warning names the column
+optional_cells() {
+	import_list --dry-run don.csv
+	imported "[.doubts[].text | select(test(\"cannot be read in column $2\"))] | length == 1"
+	import_list don.csv
+	imported ".recorded == $1 and .waiting == 0"
+}
+case_everyday_device_types() { optional_cells 8 Type; }
+case_purchase_date_unknown() { optional_cells 6 "Date d'achat"; }
+
 # Each case runs in a subshell, so that one failure does not hide the others.
 failed=()
 for IN in "$PWD"/tests/vectors/benches/*/; do
