@@ -267,7 +267,8 @@ const struct kind *cell_optional_in(const char *field)
 	static const char *const optional[][2] = {
 		{ "device_type", "received" }, { "model", "received" }, { "in_service_on", "received" },
 		{ "retired_on", "received" }, { "origin_commune", "received" }, { "year", "identified" },
-		{ "cpu", "identified" }, { "memory_bytes", "identified" },
+		{ "cpu", "identified" }, { "memory_bytes", "identified" }, { "commune", "received" },
+		{ "donor_type", "received" }, { "acquired", "received" }, { "lot", "received" },
 	};
 	for (size_t i = 0; i < sizeof optional / sizeof *optional; i++) {
 		if (!strcmp(field, optional[i][0]))
@@ -280,15 +281,16 @@ bool cell_is_accepted(const struct column *c, const char *value)
 {
 	const char *field = c->is.field;
 	struct fault ignored;
-	struct civil day;
+	char text[VALUE_TEXT_SIZE];
 	uint64_t n;
 	if (!*value || (!strcmp(field, "device_type") && is_disk_type(value)))
 		return true;
-	/* A draft leaves the form of dates and the bounds of numbers to the check of its event. */
-	if (c->holds == HOLDS_DATE)
-		return !text_refusal(field, value) || civil_read(field, value, &day, &ignored) == 0;
+	/* A draft leaves the form of texts and the bounds of numbers to the check of its event. */
+	const int is_unchanged = value_text(field, field, value, text, &ignored);
+	if (is_unchanged < 0 || text_refusal(field, is_unchanged ? value : text))
+		return false;
 	const struct field_rule *rule = cell_rule(c->optional_in, field);
-	if (rule->most && value_number(field, value, &n, &ignored) == 0)
+	if (rule && rule->most && value_number(field, value, &n, &ignored) == 0)
 		return n >= rule->least && n <= rule->most;
 	struct draft *d = draft_create(c->optional_in);
 	const bool is_accepted = !d || draft_set(d, field, value, &ignored) == 0;

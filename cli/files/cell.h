@@ -22,7 +22,7 @@ bool cell_is_unknown(const char *text);
 bool cell_is_ditto(const char *text);
 /* The rule for the field in that kind of event; NULL if the kind has no such field. */
 const struct field_rule *cell_rule(const struct kind *k, const char *field);
-/* For a field that only describes a device, returns a kind of event that has it; else NULL. */
+/* For a field that an arrival can do without, returns a kind of event that has it; else NULL. */
 const struct kind *cell_optional_in(const char *field);
 /* True if an event accepts the value that cell_value() returned for an optional column. */
 bool cell_is_accepted(const struct column *c, const char *value);

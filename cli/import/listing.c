@@ -653,6 +653,8 @@ static int open_list(struct listing *i, struct fault *f)
 	i->rows = i->list.rows;
 	list_find_model(&i->list);
 	list_find_owner(&i->list);
+	if (refused >= 0 && listing_check_identifiers(i, f) < 0)
+		return -1;
 	if (refused > 0 || (refused == 0 && is_mixed))
 		refused = list_again(&i->list, f) < 0 ? -1 : read_cells(i, true, f);
 	i->spoilt = refused > 0 ? (unsigned)refused : 0;

@@ -124,6 +124,8 @@ int listing_take_sensitivity(struct listing *i, struct fields *l, struct fault *
 bool row_lacks_donor(const struct fields *l);
 /* Tells how many such rows were recorded, and how to add the SIRET. */
 void listing_tell_donor(const struct listing *i);
+/* Refuses a text without a column of identifiers, unless its events need no device. */
+int listing_check_identifiers(struct listing *i, struct fault *f);
 /* Refuses a row of a list of announced devices that names none. */
 int announce_check(const struct listing *i, const struct fields *l, struct fault *f);
 

@@ -589,6 +589,21 @@ static bool listing_names_devices(const struct list *l)
 	return false;
 }
 
+int listing_check_identifiers(struct listing *i, struct fault *f)
+{
+	const struct list *l = &i->list;
+	const struct kind *k = listing_kind(l);
+	if (listing_names_devices(l) || device_said(&l->fixed)
+	    || (k ? !k->needs_device : listing_has(l, "kind")))
+		return 0;
+	if (l->columns == 1)
+		return fault_set(f, FAULT_INPUT, MESSAGE_NOT_A_LIST);
+	if (!i->among && listing_show(i, f) < 0)
+		return -1;
+	return fault_set(f, FAULT_INPUT, "no column identifies the devices. Add one with a title "
+					 "such as \"N° de série\", \"IMEI\" or \"serial\"");
+}
+
 int announce_check(const struct listing *i, const struct fields *l, struct fault *f)
 {
 	bool is_named = !i->announces;
@@ -686,13 +701,6 @@ static int complete(struct listing *i, struct fault *f)
 	list_find_owner(&i->list);
 	if (rc == 0 && !i->among && (i->asks || listing_missing(&i->list)))
 		rc = listing_show(i, f);
-	/* a list that says neither what happened nor to which devices is refused before anything is
-	 * asked: each of its rows would be */
-	field = listing_missing(&i->list);
-	if (rc == 0 && field && !strcmp(field, "kind") && !listing_names_devices(&i->list))
-		rc = fault_set(f, FAULT_INPUT, "no column identifies the devices. Add one with a "
-					       "title such as \"N° de série\", \"IMEI\" or "
-					       "\"serial\"");
 	if (rc == 0)
 		listing_warn(i);
 	while (rc == 0 && i->asks && (field = listing_missing(&i->list))) {

@@ -258,13 +258,13 @@ say "a terminal asks for what is wrong with the row of a list"
 cat >"$WORK/gifts.csv" <<'END'
 Marque;Modèle;N° de série;Type;Date
 HP;EliteBook;1,23457E+12;portable;12/11/2026
-HP;EliteBook;5CG1234AAA;soucoupe;12/11/2026
+HP;EliteBook;5CG1234AAA;portable;bientôt
 END
 printf 'kind=received\norigin=external\ndonor_type=company\n' >"$WORK/map"
 import --map "$WORK/map" "$WORK/gifts.csv"
 person 5CG1234XXX -- review --accept "$(item 'a spreadsheet turned')"
-person vaisseau portable -- review --accept "$(item soucoupe)"
-said 'type is "vaisseau"'
+person jadis 12/11/2026 -- review --accept "$(item bientôt)"
+said 'date is "jadis"'
 for serial in 5CG1234XXX 5CG1234AAA; do
 	[[ $(trac alpha show $serial) = *'received from a company'* ]] || fail "$(trac alpha show $serial)"
 done
