@@ -34,6 +34,9 @@ void host_close(struct host *h);
 bool host_is(const struct host *h, const struct fields *device);
 /* The part of the view that is this disk and has been in the host; NULL if there is none. */
 const struct part_life *host_find_disk(const struct host *h, const struct report_disk *disk);
+/* Sets *why if a successful wipe of the disk is recorded in that device and does not count. */
+int wipe_explain_void(const struct import *i, const struct fields *device,
+		      const struct report_disk *disk, struct fault *why, struct fault *f);
 /* True if the events place the part in the host during the whole period. */
 bool host_holds(const struct host *h, const struct part_life *p, int64_t from_ms, int64_t to_ms);
 /* True if a disk has left the host before that time. */
@@ -87,6 +90,8 @@ void left_out_add(struct import *i, const struct import_file *file, const struct
 		  enum exclusion reason);
 /* Adds all storage of the import's files that storage_exclusion() excludes. */
 void left_out_find(struct import *i);
+/* The translated sentence for an element of i->left_out, with %s for the name of the storage. */
+const char *left_out_format(const json_t *one);
 void left_out_print(const struct import *i);
 /* Names the logs that may not list all disks of their computer. */
 void selective_logs_print(const struct import *i);

@@ -4,7 +4,9 @@
 #include "cli/device/known.h"
 #include "cli/import/evidence.h"
 #include "cli/output/clock.h"
+#include "proto/device/doubt.h"
 #include "proto/device/here.h"
+#include "proto/device/looks.h"
 #include "proto/event/commune.h"
 
 #define DAY_MS INT64_C(86400000)
@@ -95,6 +97,38 @@ const struct part_life *host_find_disk(const struct host *h, const struct report
 		}
 	}
 	return NULL;
+}
+
+/* The arguments are those of a struct stay. */
+static void explain_void(const struct import *i, const struct life_line *by,
+			 const struct life_line *outdated, struct fault *why)
+{
+	/* The lowest bit is the gravest doubt. */
+	if (by && by->doubts)
+		fault_set(why, FAULT_INPUT, "the wipe is in doubt: %s",
+			  doubt_label((enum doubt)(by->doubts & -by->doubts), i->c->french));
+	else if (!by && outdated)
+		fault_set(why, FAULT_INPUT, "the wipe is dated before the device arrived");
+}
+
+int wipe_explain_void(const struct import *i, const struct fields *device,
+		      const struct report_disk *disk, struct fault *why, struct fault *f)
+{
+	struct host h = { 0 };
+	const int rc = look_up(i, device, &h.view, &h.life, f);
+	const struct parts *all = &h.view.parts;
+	const struct part_life *p = h.life ? host_find_disk(&h, disk) : NULL;
+	if (p)
+		explain_void(i, p->stay[p->stay_count - 1].by, p->stay[p->stay_count - 1].outdated,
+			     why);
+	for (unsigned k = 0; h.life && !medium_key(disk) && k < all->unnamed_count; k++) {
+		const struct unnamed *one = &all->unnamed[k];
+		if (&h.view.lives.life[one->device] == h.life
+		    && size_agrees(one->capacity_bytes, disk->capacity_bytes))
+			explain_void(i, one->by, one->outdated, why);
+	}
+	host_close(&h);
+	return rc;
 }
 
 bool host_holds(const struct host *h, const struct part_life *p, int64_t from_ms, int64_t to_ms)

@@ -93,6 +93,15 @@ static void print_reason(const struct import *i, enum exclusion reason)
 	json_decref(seen);
 }
 
+const char *left_out_format(const json_t *one)
+{
+	const char *code = json_string_value(json_object_get(one, "reason"));
+	enum exclusion reason = EXCLUDED_VIRTUAL;
+	while (reason < EXCLUDED_BENCH && strcmp(code, reasons[reason].code) != 0)
+		reason++;
+	return _(reasons[reason].words);
+}
+
 void left_out_print(const struct import *i)
 {
 	for (enum exclusion reason = EXCLUDED_VIRTUAL; reason <= EXCLUDED_BENCH; reason++)

@@ -29,23 +29,31 @@ static void add_once(json_t *list, json_t *disk)
 }
 
 /* Adds the disk if it holds data. A disk that is in no known device is added only if its wipe
- * failed or nothing was wiped, because it is probably the system disk of a bench. */
+ * failed or nothing was wiped, because it is probably the system disk of a bench. `run` is the last
+ * run on the disk, or NULL. */
 static int check_disk(struct import *i, const struct report *report, const struct report_disk *disk,
-		      const struct report_wipe *failure, struct fault *f)
+		      const struct report_wipe *run, struct fault *f)
 {
-	const bool has_failed = failure != NULL;
+	const bool has_failed = run && run->result != TRAC__OUTCOME__SUCCESS;
 	struct fault why = { .code = FAULT_NONE };
-	if (failure)
-		erasure_doubt(failure, &why);
+	if (has_failed)
+		erasure_doubt(run, &why);
+	else if (!run && *disk->name == '?')
+		fault_set(&why, FAULT_INPUT,
+			  "nwipe could not open this disk, and does not name it");
 	struct disk_holder asked = { 0 };
 	struct host h = { 0 };
 	const bool is_named = medium_key(disk) != 0;
-	const int rc = is_named ? disk_holder_ask(i, disk, NULL, &asked, f)
-				: host_open(i, &report->device, &h, f);
+	int rc = is_named ? disk_holder_ask(i, disk, NULL, &asked, f)
+			  : host_open(i, &report->device, &h, f);
 	const char *device = h.life ? device_said(&h.identity) : device_said(&asked.identity);
 	const bool is_known = h.life || asked.is_known;
 	const bool has_data = h.life ? data_is_left(h.life->data) : asked.has_data;
-	if (rc == 0 && (is_known ? has_data : has_failed || !report->wipe_count))
+	const bool is_success = run && !has_failed;
+	if (rc == 0 && is_success)
+		rc = wipe_explain_void(i, h.life ? &h.identity : &asked.identity, disk, &why, f);
+	const bool is_left = is_known ? has_data : has_failed || !report->wipe_count;
+	if (rc == 0 && (is_success ? why.code != FAULT_NONE : is_left))
 		add_once(i->unwiped,
 			 json_pack("{s:o, s:o, s:o, s:b, s:o, s:o}", "device", json_text(device),
 				   "disk", json_text(*disk->serial ? disk->serial : disk->name),
@@ -54,6 +62,14 @@ static int check_disk(struct import *i, const struct report *report, const struc
 	fields_clear(&asked.identity);
 	host_close(&h);
 	return rc;
+}
+
+/* True if the run failed, or is a success that this import may have recorded. */
+static bool is_decided(struct import *i, const struct import_file *file,
+		       const struct report_wipe *e)
+{
+	const struct waiting_item *item = import_waits(i, file, e->line);
+	return e->result == TRAC__OUTCOME__SUCCESS ? file->recorded && !item : e->result != 0;
 }
 
 int unwiped_find(struct import *i, struct fault *f)
@@ -66,9 +82,7 @@ int unwiped_find(struct import *i, struct fault *f)
 			continue;
 		for (unsigned k = 0; k < report->disk_count; k++) {
 			const struct report_wipe *e = last_run(report, k);
-			const bool has_failed = e && e->result
-						&& e->result != TRAC__OUTCOME__SUCCESS;
-			if ((e ? has_failed : storage_is_part(&report->disk[k]))
+			if ((e ? is_decided(i, file, e) : storage_is_part(&report->disk[k]))
 			    && check_disk(i, report, &report->disk[k], e, f) < 0)
 				return -1;
 		}
@@ -104,6 +118,8 @@ void unwiped_print(const struct import *i)
 			i->c->out,
 			json_is_true(json_object_get(one, "failed"))
 				? _("  The wipe of disk %s did not succeed. Wipe it again, or remove it.\n")
+			: json_is_string(json_object_get(one, "why"))
+				? _("  Disk %s does not count as erased. Wipe it, or remove it.\n")
 				: _("  Disk %s was seen but not wiped. Wipe it, or remove it.\n"),
 			safe(name));
 		print_reason(i, one);

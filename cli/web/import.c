@@ -14,6 +14,7 @@
 #include "cli/device/brief.h"
 #include "cli/device/known.h"
 #include "cli/files/donor_record.h"
+#include "cli/import/evidence.h"
 #include "cli/import/listing.h"
 #include "cli/import/listing_dates.h"
 #include "cli/import/waiting.h"
@@ -710,13 +711,31 @@ static void show_unwiped(struct visit *v, const json_t *j)
 	json_array_foreach(json_object_get(j, "not_wiped"), k, one) {
 		if (k == SHOWN_MAX)
 			break;
-		/* tell_devices() shows the failures */
-		if (!*text_in(one, "device") || json_is_true(json_object_get(one, "failed")))
+		if (!*text_in(one, "device"))
 			continue;
+		const char *device = device_link(text_in(one, "device"), "");
+		const char *disk = foreign(text_in(one, "disk"));
 		html(v, "<div class=\"note risk\"><p>");
-		html(v, _("%s is not erased: disk %s still holds data."),
-		     device_link(text_in(one, "device"), ""), foreign(text_in(one, "disk")));
+		if (*text_in(one, "why"))
+			html(v, _("%s is not erased. Disk %s: %s"), device, disk, said_in(v, one, "why"));
+		else
+			html(v, _("%s is not erased: disk %s still holds data."), device, disk);
 		html(v, "</p></div>\n");
+	}
+}
+
+static void show_left_out(struct visit *v, const json_t *j)
+{
+	char name[DISK_WORDS_SIZE];
+	const json_t *one;
+	size_t k;
+	json_array_foreach(json_object_get(j, "left_out"), k, one) {
+		if (k == SHOWN_MAX)
+			break;
+		disk_words(one, name);
+		html(v, "<p>");
+		html(v, left_out_format(one), foreign(name));
+		html(v, "</p>\n");
 	}
 }
 
@@ -732,6 +751,7 @@ static void show_done(struct visit *v, const struct task *t, const json_t *j)
 	html(v, "<div class=\"even\">\n<div class=\"stack\">\n");
 	ui_card_begin(v, _("Result"), "");
 	show_totals(v, t, j);
+	show_left_out(v, j);
 	const int pdf = kept_pdf(v, j, NULL, &ignored);
 	if (pdf > 0) {
 		import_total(v, (uint64_t)pdf, dngettext("tracd",

@@ -198,12 +198,16 @@ record({ kind: "received", serial: "PF0ABC12", maker: "HP", origin: "external", 
 	device_type: "laptop", date: "2026-03-10" },
 { kind: "identified", serial: "PF0ABC12", maker: "HP", device_type: "laptop", "medium.serial": "Z2AKNOWN1",
 	"medium.type": "hdd", date: "2026-03-11" })
-wipe("wipe-known.log", "Z2AKNOWN1", "-FAILED-")
+writeFileSync(place("wipe-known.log"),
+	"[2026/03/12 10:00:00]  notice: Found /dev/sdb, USB, SanDisk Ultra, 16 GB, S/N=4C53STICK1\n"
+	+ nwipeLog({ Z2AKNOWN1: "-FAILED-" }))
 await choose("wipe-known.log")
 await press("Enregistrer")
 await done()
 const told = page.locator(".told li", { has: page.getByRole("link", { name: "PF0ABC12" }) })
 check(/raté|ÉCHEC/i.test(await told.innerText()) && await told.locator(".risk").count(), `the page says: ${await p.text()}`)
+await p.sees("n'est pas effacé. Disque Z2AKNOWN1")
+await p.sees("Non retenu (branché en USB)")
 await p.look("import-told")
 await choose("wipe-known.log")
 await press("Enregistrer")

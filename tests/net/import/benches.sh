@@ -215,7 +215,7 @@ case_hidden_area_seen_later() {
 }
 case_nwipe_disk_not_opened() {
 	arrives 5CG8TST602
-	import nwipe.log
+	says 'could not open' trac alpha import "$IN/nwipe.log"
 	device 5CG8TST602 '.data == "to_erase"'
 }
 case_nwipe_named_disk() {
@@ -233,12 +233,20 @@ case_emmc_laptop() {
 	arrives 5CD8TST604
 	import nwipe.log
 	erased 5CD8TST604
+	say "the summary explains a successful wipe that does not count"
+	arrives 5CD8TST605 2026-12-02
+	sed 's/5CD8TST604/5CD8TST605/' "$IN/nwipe.log" >"$WORK/early.log"
+	says 'Reason: the wipe is dated before the device arrived' trac alpha import "$WORK/early.log"
+	if grep -q "person's name" "$WORK/err"; then fail "the chip's model is taken for a name"; fi
 }
 case_shredos_verify_off() {
 	arrives 5CG8TST622
 	import nwipe.log
 	erased 5CG8TST622
 	says 'not verified' trac alpha show 5CG8TST622
+	arrives 5CG8TST623
+	sed -E 's/TST622/TST623/; s/\| [0-9:]{8} \|/| 00:00:05 |/' "$IN/nwipe.log" >"$WORK/fast.log"
+	says 'Reason: the wipe is in doubt: faster' trac alpha import "$WORK/fast.log"
 }
 case_nwipe_retry_no_reason() {
 	arrives 5CG8TST606
