@@ -15,6 +15,8 @@ class Disk:
     serial: str  # the serial that tools read
     kind: str
     data: bool = True
+    hot_plug: bool = False  # it is built in, but Linux calls it removable
+    unseen: bool = False  # only inventories show it: the wiping tool has no driver for it
 
     def key(self) -> str:
         """Distinguishes it from other disks for a reader of the files."""
@@ -43,6 +45,7 @@ class Run:
     outcome: dict[Disk, str]
     clock: timedelta = timedelta()  # the error of the host's clock
     method: str = "Fill With Zeros"
+    hides: Disk | None = None  # the tool finds hidden sectors on it, and may leave it alone
     edits: list[Callable[[str], str]] = field(default_factory=list)  # applied to the report
 
 

@@ -8,7 +8,8 @@ from model import Computer, Disk, Run
 
 MODELS = {"hdd": ("ST500LM021-1KJ15", 500107862016), "ssd": ("SAMSUNG MZ7LN256", 256060514304),
           "nvme": ("KXG60ZNV1T02", 1024209543168), "stick": ("SanDisk Ultra", 15376318464),
-          "dock": ("JMicron Generic", 500107862016)}
+          "dock": ("JMicron Generic", 500107862016), "emmc": ("MMC DA4064", 62537072640),
+          "raid": ("PERC H310", 1999844147200), "unreadable": ("", 0)}
 NWIPE = {"nwipe": "nwipe 0.40", "shredos": "ShredOS v2025.11_30_x86-64_v0.41"}
 TOOLS = [*NWIPE, *NWIPE, "blancco_xml", "blancco_csv"]
 WIPE_TIME = timedelta(hours=4)
@@ -16,29 +17,34 @@ WIPE_TIME = timedelta(hours=4)
 
 def names(disks: list[Disk]) -> dict[Disk, str]:
     letters, numbers = iter("abcdefgh"), iter(range(8))
-    return {d: f"nvme{next(numbers)}n1" if d.kind == "nvme" else f"sd{next(letters)}"
+    return {d: f"nvme{next(numbers)}n1" if d.kind == "nvme"
+            else f"mmcblk{next(numbers)}" if d.kind == "emmc" else f"sd{next(letters)}"
             for d in disks}
 
 
 def nwipe_log(run: Run, banner: str, end: datetime) -> str:
     t0, t1 = (f"[{t:%Y/%m/%d %H:%M:%S}]" for t in (end - WIPE_TIME, end))
     bus = {"hdd": " ATA    ", "ssd": " ATA-SSD", "nvme": "NVME-SSD", "stick": " USB    ",
-           "dock": " USB    "}
+           "dock": " USB    ", "emmc": " MMC    ", "raid": " SAS    "}
     info, notice = f"{t0}    info: ", f"{t0}  notice: "
     head = [f"{info}Nwipes config file /etc/nwipe/nwipe.conf exists", info + banner]
     starts, ends, errors, sizes, states = [], [], [], [], []
     for disk, name in names(list(run.outcome)).items():
         (model, size), dev = MODELS[disk.kind], f"/dev/{name}"
+        if disk.kind == "unreadable":
+            head.append(f"{t0}   fatal: Unable to open device")
+            continue
+        serial = "(S/N: unknown)" if disk.kind == "emmc" else disk.serial
         head.append(f"{notice}Found {dev}, {bus[disk.kind]}, {model}, {size // 10**9:4} GB, "
-                    f"S/N={disk.serial}")
-        if run.outcome[disk] == "hidden":
+                    f"S/N={serial}")
+        if run.outcome[disk] == "hidden" or disk is run.hides:
             head.append(f"{t0} warning:  *** HIDDEN SECTORS DETECTED ! *** on {dev}")
         elif disk.kind in ("hdd", "ssd"):
             head.append(f"{info}No hidden sectors on {dev}")
         if run.outcome[disk] == "skipped":
             continue
         bad, reads = run.outcome[disk] == "failed", run.method.startswith("Verify")
-        starts += [f"{notice}{dev} has serial number {disk.serial}",
+        starts += [f"{notice}{dev} has serial number {serial}",
                    f"{notice}Invoking method '{run.method}' on {dev}",
                    f"{notice}Starting pass 1/1, round 1/1, on {dev}"]
         ends += [f"{t1}  notice: {size} bytes written to {dev}",
@@ -51,7 +57,8 @@ def nwipe_log(run: Run, banner: str, end: datetime) -> str:
         errors.append(f"{row} {bad and not reads:11d} | {412 * (bad and reads):20} | {0:20}")
         sizes.append(f"{row} {done:17} | {size:16} | {done / size:17.2%}")
         states.append(f"{row}{'-FAILED-' if bad else ' Erased '}|  140 MB/s | 04:00:00 | "
-                      f"{model}/{disk.serial}")
+                      f"{model}/{serial}")
+    head.append(f"{info}Automatically enumerated {len(run.outcome)} devices.")
     host = {"system-manufacturer": "HP", "system-product-name": run.host.about()[0],
             "system-serial-number": run.host.serial, "chassis-type": run.host.about()[1]}
     head += [f"{info}{key} = {value}" for key, value in host.items()]
@@ -106,31 +113,65 @@ def blancco_rows(run: Run, end: datetime) -> str:
                    for d, outcome in run.outcome.items() if outcome != "skipped")
 
 
+def dmidecode(c: Computer) -> str:
+    product, chassis = c.about()
+    return ("# dmidecode 3.3\nSMBIOS 3.0 present.\n\nHandle 0x0100, DMI type 1, 27 bytes\n"
+            f"System Information\n\tManufacturer: HP\n\tProduct Name: {product}\n"
+            f"\tSerial Number: {c.serial}\n\nHandle 0x0300, DMI type 3, 22 bytes\n"
+            f"Chassis Information\n\tManufacturer: HP\n\tType: {chassis}\n")
+
+
+def smartctl_tree(d: Disk, name: str, when: datetime) -> object:
+    model, size = MODELS[d.kind]
+    head = {"json_format_version": [1, 0], "local_time": {"time_t": int(when.timestamp())}}
+    if d.kind in ("emmc", "unreadable"):
+        message = {"string": f"/dev/{name}: Unable to detect device type", "severity": "error"}
+        return head | {"smartctl": {"version": [7, 3], "argv": ["smartctl", "-j", f"/dev/{name}"],
+                                    "messages": [message], "exit_status": 1}}
+    return head | {
+        "smartctl": {"version": [7, 3], "exit_status": 0}, "model_name": model,
+        "device": {"name": f"/dev/{name}", "protocol": "NVMe" if d.kind == "nvme" else "ATA"},
+        "serial_number": d.serial, "user_capacity": {"bytes": size},
+        "rotation_rate": 5400 * (d.kind == "hdd")}
+
+
+def lshw_node(d: Disk, name: str) -> object:
+    model, size = MODELS[d.kind]
+    if d.kind == "emmc":
+        return {"id": "device", "class": "generic", "description": "SD/MMC Device",
+                "product": model.split()[1], "serial": str(int(d.label, 16)),
+                "capabilities": {"mmc": True}, "children": [
+                    {"id": "interface", "class": "generic", "logicalname": f"/dev/{name}",
+                     "size": size}]}
+    return {"id": "disk", "class": "disk", "product": model, "logicalname": f"/dev/{name}",
+            "description": "NVMe disk" if d.kind == "nvme" else "ATA Disk", "serial": d.serial,
+            "units": "bytes", "size": size,
+            "capabilities": {"removable": True} if d.hot_plug else {}}
+
+
 def inventory_files(tool: str, c: Computer, when: datetime) -> dict[str, str]:
     product, chassis = c.about()
     disks = [(d, name, *MODELS[d.kind]) for d, name in names(c.disks).items()]
-    files = {"dmidecode.txt": "# dmidecode 3.3\nSMBIOS 3.0 present.\n\nHandle 0x0100, DMI type 1, "
-             f"27 bytes\nSystem Information\n\tManufacturer: HP\n\tProduct Name: {product}\n"
-             f"\tSerial Number: {c.serial}\n\nHandle 0x0300, DMI type 3, 22 bytes\n"
-             f"Chassis Information\n\tManufacturer: HP\n\tType: {chassis}\n"}
-    trees: dict[str, object] = {f"smart-{name}.json": {
-        "json_format_version": [1, 0], "smartctl": {"version": [7, 3], "exit_status": 0},
-        "local_time": {"time_t": int(when.timestamp())}, "model_name": model,
-        "device": {"name": f"/dev/{name}", "protocol": "NVMe" if d.kind == "nvme" else "ATA"},
-        "serial_number": d.serial, "user_capacity": {"bytes": size},
-        "rotation_rate": 5400 * (d.kind == "hdd")} for d, name, model, size in disks}
+    files = {"dmidecode.txt": dmidecode(c)}
+    trees = {f"smart-{name}.json": smartctl_tree(d, name, when) for d, name, _, _ in disks}
     if tool == "lsblk":
         trees = {"lsblk.json": {"blockdevices": [
-            {"name": name, "type": "disk", "model": model, "serial": d.serial or None, "rm": False,
-             "size": size, "rota": d.kind == "hdd", "tran": "nvme" if d.kind == "nvme" else "sata"}
+            {"name": name, "type": "disk", "model": model or None, "rm": d.hot_plug, "size": size,
+             "serial": d.label if d.kind == "emmc" else d.serial or None, "rota": d.kind == "hdd",
+             "tran": {"nvme": "nvme", "emmc": None}.get(d.kind, "sata")}
             for d, name, model, size in disks]}}
     elif tool == "lshw":
         files, trees = {}, {"lshw.json": {
             "id": "computer", "class": "system", "description": chassis, "product": product,
             "vendor": "HP", "serial": c.serial, "configuration": {"chassis": chassis.lower()},
-            "children": [{"id": "core", "class": "bus", "children": [
-                {"id": "disk", "class": "disk", "product": model, "logicalname": f"/dev/{name}",
-                 "description": "NVMe disk" if d.kind == "nvme" else "ATA Disk",
-                 "serial": d.serial, "units": "bytes", "size": size}
-                for d, name, model, size in disks]}]}}
+            "children": [{"id": "core", "class": "bus",
+                          "children": [lshw_node(d, name) for d, name, _, _ in disks]}]}}
+    elif tool == "glpi":
+        files, trees = {}, {"glpi.json": {"action": "inventory", "deviceid": "pc", "content": {
+            "versionclient": "GLPI-Agent_v1.15", "accesslog": {"logdate": f"{when:%F %T}"},
+            "bios": {"ssn": c.serial, "smanufacturer": "HP", "smodel": product},
+            "hardware": {"chassis_type": chassis}, "storages": [
+                {"name": name, "type": "removable" if d.hot_plug else "disk", "model": model,
+                 "serial": d.serial, "disksize": size // 10**6}
+                for d, name, model, size in disks]}}}
     return files | {name: json.dumps(tree, indent=1) + "\n" for name, tree in trees.items()}
