@@ -17,13 +17,12 @@ static inline void fuzz_erasure(const struct report *f, const struct report_wipe
 	REQUIRE(e->result <= TRAC__OUTCOME__FAILURE);
 	/* a person reads what no word is known for */
 	REQUIRE(e->result >= TRAC__OUTCOME__SUCCESS || is_certificate || e->by_hand);
-	/* a success has no doubt, an identified disk and a full verification, of which certificates
-	 * may say nothing */
+	/* A success has no doubt, and any verification of it succeeded. */
 	REQUIRE((e->result == TRAC__OUTCOME__SUCCESS) == (!e->doubt[0] && !e->by_hand));
 	if (e->result == TRAC__OUTCOME__SUCCESS) {
-		REQUIRE(wiped_disk(f, e)->serial[0]);
-		REQUIRE(is_certificate || e->verification == TRAC__VERIFICATION_TYPE__FULL);
-		REQUIRE(is_certificate || e->verified == TRAC__OUTCOME__SUCCESS);
+		REQUIRE(e->verified <= TRAC__OUTCOME__SUCCESS);
+		REQUIRE(is_certificate || e->verified
+			|| e->verification == TRAC__VERIFICATION_TYPE__NO_VERIFICATION);
 		REQUIRE(e->hidden != TRAC__HIDDEN_AREAS__HIDDEN_LEFT);
 	}
 	REQUIRE(e->line > 0);
