@@ -1,4 +1,6 @@
-"""What goes wrong in a workshop. A mishap that returns False has not happened."""
+"""What goes wrong in a workshop. A mishap that returns False has not happened.
+
+Add a new mishap at the end, so that world.py --first still gives a seed its earlier story."""
 from __future__ import annotations
 
 from dataclasses import replace
@@ -194,3 +196,47 @@ def usb_dock(s: Story, run: Run) -> None:
     works = s.random.random() < .6
     run.outcome[Disk(disk.label, "D" + s.stick.serial, "dock")] = "good" if works else "failed"
     disk.data &= not works
+
+
+def build_in(s: Story, disk: Disk, inventory: str = "") -> None:
+    """Adds a disk that an inventory shows, and that the wiping tool may not see."""
+    s.victim.disks = s.victim.disks[:s.random.choice([0, 1, 1])] + [disk]
+    s.victim.inventory = inventory or s.random.choice(["lshw", "lsblk", "smartctl"])
+    disk.unseen = len(s.victim.disks) > 1 and s.random.random() < .5
+
+
+@mishap("start", NWIPE)
+def emmc(s: Story) -> None:
+    """The memory is soldered. Only lshw and lsblk read its serial number."""
+    build_in(s, Disk(f"0x{s.random.getrandbits(32):08x}", "", "emmc"))
+    s.victim.laptop, s.victim.wiped_on = True, "itself"
+
+
+@mishap("start")
+def raid_volume(s: Story) -> None:
+    """A controller presents a disk as a volume, under a serial number of its own."""
+    disk = s.disk("raid")
+    disk.serial = "V" + disk.label
+    build_in(s, disk)
+    s.victim.laptop = False
+
+
+@mishap("start")
+def hot_plug(s: Story) -> None:
+    build_in(s, replace(s.disk("hdd"), hot_plug=True), s.random.choice(["glpi", "glpi", ""]))
+
+
+@mishap("start", NWIPE)
+def unreadable_disk(s: Story) -> None:
+    """No tool can open the disk. An inventory has its name, and nwipe only logs an error."""
+    disk = replace(s.disk("unreadable"), serial="")
+    s.victim.disks = [*s.victim.disks[:1], disk]
+
+
+@mishap("wiped", NWIPE)
+def hidden_area_found_later(s: Story) -> bool:
+    """A later run wipes nothing, but finds hidden sectors that the wipe did not report."""
+    disks = [d for d in s.victim.disks if d.kind in ("hdd", "ssd") and not d.unseen]
+    if disks:
+        s.wipe(s.victim, "skipped", hides=s.random.choice(disks))
+    return bool(disks)

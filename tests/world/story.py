@@ -148,6 +148,8 @@ class Story:
             run.outcome[self.stick] = "skipped"
         if c is self.victim and self.random.random() < .8:
             self.stage("run", run)
+        run.outcome = {d: "skipped" if d.kind == "unreadable" else result
+                       for d, result in run.outcome.items() if not d.unseen}
         end, is_list, claims = self.now + run.clock, self.tool == "blancco_csv", []
         place = c.serial if host is c else ""
         sure = bool(place) and c.laptop and not is_list
@@ -155,6 +157,8 @@ class Story:
             result = run.outcome[disk]
             disk.data &= result != "good"
             news = {"skipped": "seen", "failed": "bad", "hidden": "bad"}.get(result, "good")
+            news = "bad" if disk is run.hides else news
+            disk.data |= disk is run.hides
             if disk in c.disks and not (is_list and news == "seen"):
                 claims.append(Claim(news, self.now, end, place, sure, disk, c.serial, name))
         name, text = (("nwipe.log", nwipe_log(run, NWIPE[self.tool], end)) if self.tool in NWIPE

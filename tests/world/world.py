@@ -35,7 +35,7 @@ USEFULNESS_LEAST = .98
 # The questions that version 0.3.0 (94e7e1c0) asks the three users, with all mishaps. Any change to
 # the stories changes them. To measure them, give the programs of that version (see
 # tests/net/released.sh) and run: world.py BIN_DIR --count-questions --seeds 0:1000
-RELEASED_QUESTIONS = {range(0, 18): 95, range(0, 300): 1737, range(0, 1000): 6000}
+RELEASED_QUESTIONS = {range(0, 18): 99, range(0, 300): 1661, range(0, 1000): 5586}
 
 
 class Results:
@@ -115,6 +115,7 @@ def main() -> int:
     parser.add_argument("binaries", metavar="BIN_DIR", type=Path, help="contains trac and tracd")
     parser.add_argument("--seeds", metavar="A:B", default="0:300", help="from A to B - 1")
     parser.add_argument("--mishaps", metavar="LIST", help="draw from these only: a,b,c or none")
+    parser.add_argument("--first", metavar="N", type=int, help="draw from the first N mishaps only")
     parser.add_argument("--keep", metavar="DIR", help="keep the files and nodes in this directory")
     parser.add_argument("--show", metavar="SEED", type=int, help="print a story, keep its files")
     parser.add_argument("--count-questions", action="store_true",
@@ -122,6 +123,7 @@ def main() -> int:
     args = parser.parse_args()
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(2))  # stops the node, too
     pool = [n for n in args.mishaps.split(",") if n != "none"] if args.mishaps else list(MISHAPS)
+    pool = pool[:args.first]
     if set(pool) - MISHAPS.keys():
         parser.error(f"the mishaps are: {', '.join(MISHAPS)}")
     show = args.show is not None
@@ -135,7 +137,7 @@ def main() -> int:
         print(f"{results.total()['questions']} questions")
         return 0
     results.print()
-    failures = results.failures(None if args.mishaps else RELEASED_QUESTIONS.get(seeds))
+    failures = results.failures(None if args.mishaps or args.first else RELEASED_QUESTIONS.get(seeds))
     for failure in failures:
         print(f"FAILED: {failure}")
     return 1 if failures else 0
