@@ -149,7 +149,8 @@ static int check_identifier(const struct column *c, const char *text, struct fau
 		return fault_set(f, FAULT_INPUT, "a spreadsheet turned the %1s into %.40s. Format "
 						 "the column as text, and retype the value from "
 						 "the label", c->is.field, text);
-	if (cell_is_ditto(text) || (c->holds == HOLDS_SERIAL && has_doubt_mark(text) && !cell_is_unknown(text)))
+	if (cell_is_ditto(text)
+	    || (c->holds == HOLDS_SERIAL && has_doubt_mark(text) && !cell_is_unknown(text)))
 		return fault_set(f, FAULT_INPUT, "%1s is \"%s\", which does not identify the device for "
 						 "certain. Type the value from the label",
 				 c->is.field, quote_text(text).text);

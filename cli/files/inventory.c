@@ -160,7 +160,8 @@ static bool is_id(const json_t *node, const char *name)
 static const char *lshw_path(const json_t *node)
 {
 	const json_t *names = tree_at(node, "logicalname");
-	const char *name = json_string_value(json_is_array(names) ? json_array_get(names, 0) : names);
+	const char *name =
+		json_string_value(json_is_array(names) ? json_array_get(names, 0) : names);
 	return name && after(name, "/dev/") ? name : "";
 }
 
@@ -486,7 +487,8 @@ static const char *apple_value(const json_t *j, const char *english, const char 
 static uint64_t apple_size(const char *text)
 {
 	uint64_t size = 0;
-	for (text += strcspn(text, "("); *text && *text != ')' && size < UINT64_C(1) << 56; text++) {
+	text += strcspn(text, "(");
+	for (; *text && *text != ')' && size < UINT64_C(1) << 56; text++) {
 		if (*text >= '0' && *text <= '9')
 			size = 10 * size + (uint64_t)(*text - '0');
 	}

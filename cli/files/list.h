@@ -62,7 +62,7 @@ struct column {
 	unsigned digits_only;      /* serials of digits alone, which may have lost zeros in front */
 	unsigned digits_line;      /* the first of them */
 	unsigned errors, errors_line;   /* cells where a formula failed, and the first of them */
-	unsigned small, large;     /* sizes of memory without a unit: those that suggest GiB, and MiB */
+	unsigned small, large;     /* sizes of memory without a unit that suggest GiB, and MiB */
 	const struct kind *optional_in;   /* its events need not have the field; NULL: rows do */
 	unsigned unread, unread_line;     /* optional cells of this reading that were left out */
 	struct quote unread_text;  /* the first of them */
@@ -91,7 +91,7 @@ struct list {
 	struct source source;
 	struct csv csv;
 	bool is_untitled;          /* refused: no title is known. It may be identifiers alone */
-	bool is_report;            /* refused: the sheet is a list of wipes; see list_read_report() */
+	bool is_report;            /* refused: it is a list of wipes; see list_read_report() */
 	bool is_read;              /* a first reading has seen all cells */
 	char separator;
 	unsigned first, header_line;   /* the first and the last row with titles */

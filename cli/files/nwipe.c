@@ -50,7 +50,7 @@ struct nwipe_run {
 	enum { LEVEL_TOLD, LEVEL_WARNING, LEVEL_ERROR } level;     /* of the last line */
 	bool old;                      /* lines begin with "nwipe: ", as before 0.28 */
 	bool is_shredos;
-	bool has_enumerated;           /* nwipe looked for all disks, and was not given their names */
+	bool has_enumerated;           /* nwipe looked for all disks itself */
 	unsigned unopened;             /* disks that it could not open, and does not name */
 	bool counts_syncs;             /* the Error Summary has a column for fdatasync */
 	bool overflow;                 /* more disks than NWIPE_DISKS_MAX */
@@ -68,7 +68,8 @@ static size_t name_size(const char *at)
 /* nwipe writes "(S/N: unknown)" in place of a serial number that it cannot read. */
 static void take_serial(char to[FOUND_TEXT], const char *text)
 {
-	found_ident(to, TRAC__IDENTIFIER_KIND__MEDIUM_SERIAL, text, *text == '(' ? 0 : strlen(text));
+	found_ident(to, TRAC__IDENTIFIER_KIND__MEDIUM_SERIAL, text,
+		    *text == '(' ? 0 : strlen(text));
 }
 
 /* Finds the disk of that name, or adds it; NULL if there are too many. */

@@ -284,7 +284,8 @@ static enum report_format recognise(struct span bytes)
 	return span_has(bytes, "<REQUEST") ? REPORT_GLPI_XML
 		: span_has(bytes, "<blancco_data") ? REPORT_BLANCCO
 		: span_has(bytes, "KillDisk") && span_has(bytes, "<erase-result") ? REPORT_KILLDISK
-		: !markup_has_table(bytes) && advice_for(bytes) ? REPORT_OTHER_TEXT : REPORT_UNKNOWN;
+		: !markup_has_table(bytes) && advice_for(bytes) ? REPORT_OTHER_TEXT
+		: REPORT_UNKNOWN;
 }
 
 enum report_format report_recognise(struct span bytes)

@@ -83,7 +83,7 @@ struct report_disk {
 	bool is_removable;             /* according to the tool, which may mean a hot-plug port */
 	bool is_boot_drive;            /* the tool's live system was started from it */
 	bool has_listed_members;       /* a RAID volume whose physical disks are listed, too */
-	uint32_t formats;              /* of a machine's disk: a bit for each format that lists it */
+	uint32_t formats;              /* in a machine: a bit for each format that lists it */
 	bool is_eui_open;              /* it may be a disk that is known only by its EUI */
 	bool is_excluded;              /* the tool skipped it, and logged at most its name */
 	bool serial_shared;            /* other disks have it too: a controller gave its own */
@@ -116,7 +116,7 @@ struct report_wipe {
 	uint64_t erased_bytes;
 	struct found_time began, ended;
 	unsigned line;                 /* that gives the result; in JSON: number of the erasure */
-	bool is_finding;               /* no run: the tool found hidden sectors while listing disks */
+	bool is_finding;               /* the tool found hidden sectors, and made no run */
 	bool cut;                      /* the log ends before its result */
 	struct hash run;               /* of the lines of its run; a log may hold several */
 	char doubt[100];               /* why it does not count as a success; "" if it does */

@@ -66,7 +66,8 @@ int workbook_text(FILE *file, struct sheet *sheet, FILE *out, struct fault *f)
 	struct package *p = package_open(file, f);
 	if (!p)
 		return -1;
-	const int rc = xlsx_is_workbook(p) ? xlsx_text(p, sheet, out, f) : ods_text(p, sheet, out, f);
+	const int rc = xlsx_is_workbook(p) ? xlsx_text(p, sheet, out, f)
+		: ods_text(p, sheet, out, f);
 	package_close(p);
 	return rc;
 }

@@ -96,7 +96,8 @@ static void layout_find(struct package *p, struct layout *out)
 	const char *slash = strrchr(r.part, '/'), *name = slash ? slash + 1 : r.part;
 	memcpy(out->book, r.part, sizeof out->book);
 	snprintf(out->directory, sizeof out->directory, "%.*s", (int)(name - r.part), r.part);
-	snprintf(out->relations, sizeof out->relations, "%.200s_rels/%.200s.rels", out->directory, name);
+	snprintf(out->relations, sizeof out->relations, "%.200s_rels/%.200s.rels",
+		 out->directory, name);
 }
 
 bool xlsx_is_workbook(struct package *p)
@@ -294,7 +295,8 @@ static void styles_number(const struct styles *s, unsigned style, const char *nu
 		snprintf(out, NUMBER_CELL, "%.*s", NUMBER_CELL - 1, number);
 	else if (shown == SHOWN_DATE && n >= 1 && n < 2958466)      /* until 9999-12-31 */
 		write_date(n, s->from_1904, out);
-	else if ((shown == SHOWN_POWER || (n >= 1e11 && strpbrk(number, "eE"))) && write_power(n, out))
+	else if ((shown == SHOWN_POWER || (n >= 1e11 && strpbrk(number, "eE")))
+		 && write_power(n, out))
 		return;
 	else if (fabs(n) >= 1e15)
 		snprintf(out, NUMBER_CELL, "%.*E", DIGITS_KEPT - 1, n);

@@ -264,8 +264,8 @@ static int erasure_record(struct import *i, struct import_file *file, const stru
 	if (refused)
 		*f = *refused;
 	bool waits = refused || others == READING_CLASH || erasure_send(i, file, h, e, f) < 0;
-	/* A bench may have hidden sectors on its own disk. The failure counts for the disk, whichever
-	 * device has it, so there is nothing to ask. */
+	/* A bench may have hidden sectors on its own disk. The failure counts for the disk,
+	 * whichever device has it, so there is nothing to ask. */
 	waits &= !e->is_finding || h->life != NULL;
 	if (i->batch.client.fd >= 0)
 		waits |= evidence_record_failure(i, file, h, e, waits ? &later : f) < 0;

@@ -337,7 +337,8 @@ static void mark_volumes(struct report *all)
 	for (unsigned i = 0; i < all->disk_count; i++)
 		has_members |= has_name(&all->disk[i]) && strchr(all->disk[i].name, ',');
 	for (unsigned i = 0; i < all->disk_count; i++)
-		all->disk[i].has_listed_members = has_members && storage_is_volume(all->disk[i].model);
+		all->disk[i].has_listed_members =
+			has_members && storage_is_volume(all->disk[i].model);
 }
 
 /* Leaves each disk of a machine once, and tells which of them cannot be told apart. */

@@ -178,8 +178,8 @@ case_chromebook_machine_info() {
 
 # receives SERIAL MAKER TYPE
 receives() {
-	exits 0 trac alpha record received "serial=$1" "maker=$2" origin=external donor_type=company \
-		"device_type=$3" date=2026-11-20
+	exits 0 trac alpha record received "serial=$1" "maker=$2" origin=external \
+		donor_type=company "device_type=$3" date=2026-11-20
 }
 # other_disk_remains SERIAL MAKER TYPE: a bench wipes one of the two disks that the inventory shows
 other_disk_remains() {
@@ -192,8 +192,8 @@ other_disk_remains() {
 case_lshw_emmc() {
 	other_disk_remains K1N0TST611 Asus laptop
 	say "nwipe logs no serial number for the chip, but its wipe counts for the recorded one"
-	sed 's/5CD8TST604/K1N0TST611/; s/\(manufacturer =\) HP/\1 Asus/' "$IN/../emmc-laptop/nwipe.log" \
-		>"$WORK/emmc.log"
+	sed 's/5CD8TST604/K1N0TST611/; s/\(manufacturer =\) HP/\1 Asus/' \
+		"$IN/../emmc-laptop/nwipe.log" >"$WORK/emmc.log"
 	import "$WORK/emmc.log"
 	device K1N0TST611 '.data == "erased" and (.parts | length == 2)'
 }
@@ -236,7 +236,7 @@ case_emmc_laptop() {
 	say "the summary explains a successful wipe that does not count"
 	arrives 5CD8TST605 2026-12-02
 	sed 's/5CD8TST604/5CD8TST605/' "$IN/nwipe.log" >"$WORK/early.log"
-	says 'Reason: the wipe is dated before the device arrived' trac alpha import "$WORK/early.log"
+	says 'Reason: the wipe is dated before' trac alpha import "$WORK/early.log"
 	if grep -q "person's name" "$WORK/err"; then fail "the chip's model is taken for a name"; fi
 }
 case_shredos_verify_off() {

@@ -103,7 +103,8 @@ look html.xls '.rows == 3 and .refused == [] and [.columns[].values]
 say "the XML of Excel 2003, with two sheets, a skipped cell, a comment and a date"
 cat >"$WORK/xml.xls" <<-XML
 	<?xml version="1.0"?><?mso-application progid="Excel.Sheet"?><Workbook>
-	<Worksheet ss:Name="Notes"><Table><Row><Cell><Data>none</Data></Cell></Row></Table></Worksheet>
+	<Worksheet ss:Name="Notes"><Table><Row><Cell><Data>none</Data></Cell></Row></Table>
+	</Worksheet>
 	<Worksheet ss:Name="Parc"><Table><Row><Cell><Data>N° de série</Data></Cell><Cell/>
 	<Cell><Data>Date d&apos;achat</Data></Cell></Row><Row ss:Index="3"><Cell>
 	<Data ss:Type="String">5CG8TSTWC4</Data><Comment><Data>to check</Data></Comment></Cell>
