@@ -2,6 +2,7 @@
 #include "cli/files/markup.h"
 
 #include <ctype.h>
+#include <errno.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
@@ -236,11 +237,19 @@ static int take_tag(struct reading *r, const struct tag *t, struct fault *f)
 	return 0;
 }
 
+static int restart(FILE *in, struct fault *f)
+{
+	if (fseek(in, 0, SEEK_SET) == 0)
+		return 0;
+	return fault_set(f, FAULT_IO, "cannot read the file: %s", strerror(errno));
+}
+
 int markup_sheets(FILE *in, struct source *s, struct fault *f)
 {
 	char name[SHEET_NAME_MAX];
-	struct tag t;
-	rewind(in);
+	struct tag t = { .name_size = 0 };
+	if (restart(in, f) < 0)
+		return -1;
 	while (next_tag(in, NULL, &t)) {
 		if (!t.opens || !is(&t, "worksheet"))
 			continue;
@@ -256,10 +265,9 @@ int markup_sheets(FILE *in, struct source *s, struct fault *f)
 int markup_text(FILE *in, unsigned number, struct sheet *sheet, FILE *out, struct fault *f)
 {
 	struct reading r = { .column = 0 };
-	struct tag t;
+	struct tag t = { .name_size = 0 };
 	unsigned begun = 0; /* worksheets so far; HTML has none */
-	int rc = 0;
-	rewind(in);
+	int rc = restart(in, f);
 	sheet->hidden_rows = 0;
 	grid_open(&r.grid, sheet, out);
 	buffer_init(&r.cell, CELL_BYTES_MAX + 1);

@@ -137,7 +137,8 @@ def main() -> int:
         print(f"{results.total()['questions']} questions")
         return 0
     results.print()
-    failures = results.failures(None if args.mishaps or args.first else RELEASED_QUESTIONS.get(seeds))
+    is_partial = args.mishaps or args.first
+    failures = results.failures(None if is_partial else RELEASED_QUESTIONS.get(seeds))
     for failure in failures:
         print(f"FAILED: {failure}")
     return 1 if failures else 0
