@@ -174,7 +174,7 @@ static void add_status_fields(json_t *fields)
 		snprintf(name, sizeof name, "%s_statut", figure_column[i].name);
 		json_t *field = about_field(&(struct about){
 			name, "string", status_title(i, title), "exact ; at_least : le chiffre est un "
-			"minimum ; unknown : pas encore connu ; secret : non publié.",
+			"minimum ; unknown : pas encore connu ; secret : masqué, ou jamais publié à ce niveau.",
 			"^(exact|at_least|unknown|secret)$", "exact" });
 		/* "secret" is one of the schema's missing values */
 		json_object_set_new(json_object_get(field, "constraints"), "required",
@@ -404,7 +404,11 @@ static const char head[] =
 	"| exact | tout ce que les ateliers ont enregistré est compté |\n"
 	"| at_least (au moins) | le chiffre est un minimum |\n"
 	"| unknown (pas encore connu) | la case est vide |\n"
-	"| secret | le chiffre n'est pas publié |\n\n"
+	"| secret | la case dit « secret » : le chiffre est masqué ; elle est vide : il n'est jamais "
+	"publié à ce niveau |\n\n"
+	"Deux chiffres ne sont pas publiés à tous les niveaux, quelle que soit leur valeur :\n"
+	"partis_avec_donnees ne l'est que pour la France entière, et les ménages modestes d'un\n"
+	"département ne le sont pas par mois.\n\n"
 	"Les ateliers déclarent le 3 du mois suivant où sont allés les appareils, et à quel public.\n"
 	"La colonne " UNATTRIBUTED_NAME " compte les remises qui attendent cette déclaration.\n"
 	"Un chiffre est aussi un minimum quand un atelier du territoire n'a rien enregistré depuis\n"
@@ -412,12 +416,14 @@ static const char head[] =
 
 static const char secrecy[] =
 	"## Chiffres masqués\n\n"
-	"Seul le nombre d'appareils remis à des ménages modestes peut être « secret » : là où il est\n"
+	"Le nombre d'appareils remis à des ménages modestes peut être « secret » : là où il est\n"
 	"inférieur à %u, là où presque tous les appareils remis l'ont été à de tels ménages, et là où un\n"
 	"autre chiffre permettrait de le calculer. Il est publié une seule fois, le 10 du mois suivant : par\n"
-	"mois pour les régions, par trimestre pour les départements, toujours pour la France. Ce qui est\n"
+	"mois pour la France et les régions, par trimestre pour les départements. Ce qui est\n"
 	"enregistré plus tard s'y ajoute quand il y en a assez. Les pages publiques du hub disent les mêmes\n"
-	"chiffres.\n\n";
+	"chiffres.\n\n"
+	"Le total de la France est protégé lui aussi. Il est masqué quand il est petit. Quand presque tous\n"
+	"les bénéficiaires sont modestes, il est remplacé par un minimum arrondi (statut at_least).\n\n";
 
 static const char tail[] =
 	"\n## Vérifier\n\n"
@@ -431,7 +437,8 @@ static const char tail[] =
 	"## In English\n\n"
 	"Computers collected, refurbished and handed over by the workshops of a network, by month and\n"
 	"département. Numbers that are \"secret\" are hidden by statistical secrecy. The columns\n"
-	"*_statut state whether a number is exact, a lower bound, or not yet known. Open Licence 2.0.\n";
+	"*_statut state whether a number is exact, a lower bound, or not yet known. An empty cell with\n"
+	"the status secret is never published at that level. Open Licence 2.0.\n";
 
 void publish_readme(const struct publishing *p, struct buffer *out)
 {

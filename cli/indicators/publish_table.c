@@ -313,8 +313,8 @@ int publish_table(struct context *c, struct publishing *p, struct fault *f)
 
 /* --- lines --- */
 
-/* Sums what is told of the period. The sum is 0 unless all its months are told, and none is
- * secret. */
+/* Sums the published numbers of the period. The sum is 0 if it is withheld, or if one of its months
+ * is not published yet. */
 static void household_sum(const struct published_line *line, unsigned number,
 			  struct public_number *out)
 {
@@ -332,7 +332,7 @@ static void household_sum(const struct published_line *line, unsigned number,
 		out->is_partial |= t->late;
 		out->counted += t->of[number];
 	}
-	if (out->is_secret)
+	if (public_number_is_withheld(out))
 		out->counted = 0;
 }
 

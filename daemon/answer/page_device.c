@@ -16,6 +16,7 @@
 #include "proto/device/here.h"
 #include "proto/event/commune.h"
 #include "proto/event/event.h"
+#include "proto/event/kind.h"
 #include "proto/ident/label.h"
 #include "proto/members/policy.h"
 #include "proto/verdict/verdict.h"
@@ -163,6 +164,20 @@ static void take_tests(const Trac__Tested *t, struct facts_device *out)
 	for (size_t i = 0; i < t->n_results && out->tested < UINT8_MAX; i++) {
 		out->tested++;
 		out->broken += t->results[i]->result != TRAC__OUTCOME__SUCCESS;
+	}
+}
+
+/* functions: one bit for each value of enum Function. */
+static void list_functions(uint32_t functions, bool french, char out[FACTS_UNTESTED_SIZE])
+{
+	size_t used = 0;
+	*out = '\0';
+	for (int i = 0; i < 32 && used < FACTS_UNTESTED_SIZE; i++) {
+		if (!(functions >> i & 1))
+			continue;
+		const char *name = word_label(&trac__function__descriptor, i, french);
+		used += (size_t)snprintf(out + used, FACTS_UNTESTED_SIZE - used, "%s%s",
+					 used ? ", " : "", name);
 	}
 }
 
@@ -330,6 +345,11 @@ static void take_life(const struct node *n, const struct folded *d, unsigned lif
 	out->collected_ms = collected < 0 ? 0 : civil_ms(l->line[collected].input->event);
 	out->refurbished = truth_of(life_locks(l, l->cycle_count) ? FALSE_ : truth.refurbished);
 	out->erased = truth_of(truth.erased);
+	out->works = truth_of(truth.tested);
+	const uint32_t untested =
+		l->cycle_count ? cycle_untested(&d->lives, life, l->cycle_count - 1) : 0;
+	list_functions(untested, true, out->untested[0]);
+	list_functions(untested, false, out->untested[1]);
 	take_disks(d, life, out);
 	take_proof(n, &d->bundle, out);
 }

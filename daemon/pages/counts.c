@@ -148,6 +148,7 @@ static void qualify_sums(const struct facts_figures *g, struct sums *s, unsigned
 		const struct qualified q = public_number_qualify(&number, &g->backlog, g->told);
 		t->is = q.number;
 		t->status = q.status;
+		t->secret &= t->never || public_number_is_withheld(&number);
 	}
 }
 

@@ -19,7 +19,7 @@
 struct told {
 	uint64_t is;                   /* exact or a lower bound; 0 if it is unknown or secret */
 	enum figure_status status;
-	bool secret;                   /* some of its months are; is: the sum of the others */
+	bool secret;                   /* files withhold it: public_number_is_withheld() */
 	bool never;                    /* it is not told of such a time, or not yet */
 };
 

@@ -145,7 +145,27 @@ static void write_hero(const struct dashboard *d)
 
 /* --- the key figures --- */
 
-/* A change is computed only between exact numbers of periods that are over. */
+/* Whether the network recorded devices in each of these months, and the chosen territory had begun
+ * by the first of them. */
+static bool was_recording(const struct dashboard *d, unsigned from, unsigned to)
+{
+	const struct facts_figures *g = d->facts;
+	const char *territory = d->choice.department;
+	unsigned active = 0; /* one bit for each month; a compared period has at most 12 */
+	bool has_begun = false;
+	for (const struct facts_row *r = g->row; r < g->row + g->count; r++) {
+		if (r->months || r->month > to)
+			continue;
+		if (r->month >= from)
+			active |= 1u << (r->month - from);
+		has_begun = has_begun
+			    || (r->month <= from
+				&& (!*territory || place_holds(territory, r->place)));
+	}
+	return has_begun && active == (2u << (to - from)) - 1;
+}
+
+/* A change is computed only between exact numbers of periods that are over and fully recorded. */
 static void write_change(const struct dashboard *d, const struct told *now, const struct told *past)
 {
 	const struct page *p = d->page;
@@ -154,7 +174,7 @@ static void write_change(const struct dashboard *d, const struct told *now, cons
 	snprintf(year, sizeof year, from / 12 == to / 12 ? "%u" : "%u–%u", from / 12, to / 12);
 	told_short(p, past, text);
 	if (!told_is_exact(now) || !told_is_exact(past) || !past->is
-	    || d->choice.to >= d->counts.now) {
+	    || d->choice.to >= d->counts.now || !was_recording(d, from, to)) {
 		html_write(p, " <small>%s%s%s</small>", year, say(p, "\u00a0: ", ": "), text);
 		return;
 	}
@@ -400,9 +420,11 @@ static void write_sources(const struct dashboard *d)
 			p,
 			say(p,
 			    " «\u00a0Secret\u00a0»\u00a0: le nombre est masqué s'il y a moins de %u ménages modestes, "
-			    "ou presque aucun autre bénéficiaire, car on pourrait les reconnaître.",
+			    "ou presque aucun autre bénéficiaire, car on pourrait les reconnaître. Un minimum arrondi "
+			    "peut alors le remplacer.",
 			    " \"Secret\": the number is withheld if there are fewer than %u low-income "
-			    "households, or hardly any other recipients, because they could be identified."),
+			    "households, or hardly any other recipients, because they could be identified. "
+			    "A rounded lower bound may then replace it."),
 			g->threshold);
 	html_write(p, "</small></p>\n</section>\n");
 }

@@ -173,9 +173,11 @@ static void write_statuses(const struct page *p)
 		  "All workshops concerned have reported." },
 		{ "Au moins (≥)", "At least (≥)",
 		  "Le vrai nombre peut être plus élevé\u00a0: un atelier n'a rien transmis, des remises ne sont "
-		  "pas encore attribuées à un département, ou un mois est secret.",
+		  "pas encore attribuées à un département, ou un mois est secret. Quand presque tous les "
+		  "bénéficiaires sont modestes, leur nombre est arrondi vers le bas.",
 		  "The true number may be higher: a workshop has not reported, some hand-overs are not yet "
-		  "attributed to a département, or a month is secret." },
+		  "attributed to a département, or a month is secret. When nearly all recipients have a low "
+		  "income, their number is rounded down." },
 		{ "Pas encore connu (–)", "Not yet known (–)",
 		  "Ce n'est pas zéro. Le nombre de ménages modestes est publié le 10 du mois suivant\u00a0: "
 		  "par mois pour les régions, par trimestre pour les départements.",
@@ -186,6 +188,13 @@ static void write_statuses(const struct page *p)
 		  "ménages modestes, ou trop peu d'autres bénéficiaires.",
 		  "The number is withheld because people could be identified: there are too few low-income "
 		  "households, or too few other recipients." },
+		{ "Case vide, au statut «\u00a0secret\u00a0»", "Empty cell with the status \"secret\"",
+		  "Le nombre n'est jamais publié à ce niveau, quelle que soit sa valeur. Les appareils partis "
+		  "avec des données ne sont publiés que pour la France entière, et les ménages modestes d'un "
+		  "département ne sont pas publiés par mois.",
+		  "The number is never published at this level, whatever its value. Devices that left with "
+		  "data are published only for the whole of France, and a département's low-income households "
+		  "are not published by month." },
 	};
 	html_card(p, say(p, "Comment lire un chiffre", "How to read a figure"));
 	html_write(p, "<dl class=\"facts terms\">\n");

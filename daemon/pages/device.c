@@ -209,13 +209,21 @@ static void write_tests(const struct page *p, const struct facts_device *d)
 							"It is not known whether all its functions work."));
 		return;
 	}
-	snprintf(title, sizeof title, !d->broken ? say(p, "Testé\u00a0: tout marche", "Tested: everything works") :
-		 say(p, "Testé, fonctions en panne\u00a0: %u", "Tested, faults found: %u"), d->broken);
-	answer_begin(p, d->broken ? "warn" : "ok", d->broken ? "" : ICON("clipboard-check-fill"),
-		     title);
+	const bool works = !d->broken && d->works == FACTS_YES;
+	snprintf(title, sizeof title,
+		 works ? say(p, "Testé\u00a0: tout marche", "Tested: everything works") :
+		 d->broken ? say(p, "Testé, fonctions en panne\u00a0: %u", "Tested, faults found: %u") :
+		 d->works == FACTS_NO ? say(p, "Testé, mais une panne reste", "Tested, but a fault remains") :
+		 say(p, "Testé en partie", "Partly tested"), d->broken);
+	answer_begin(p, works ? "ok" : "warn", works ? ICON("clipboard-check-fill") : "", title);
 	html_write(p, d->tested == 1 ? say(p, "%u fonction testée le %s.", "%u function tested on %s.") :
 		   say(p, "%u fonctions testées le %s.", "%u functions tested on %s."), d->tested,
 		   html_day(p, d->tested_ms, day));
+	if (*d->untested[!p->french]) {
+		html_write(p, " %s ", say(p, "Non testé\u00a0:", "Not tested:"));
+		html_text(p, d->untested[!p->french]);
+		html_write(p, ".");
+	}
 	html_write(p, "</p></section>\n");
 }
 
@@ -289,7 +297,9 @@ static void write_steps(const struct page *p, const struct facts_device *d)
 	write_step(p, true, d->collected_ms, say(p, "Collecté", "Collected"), "");
 	write_step(p, is_erased(d), erased_ms, say(p, "Effacé", "Erased"),
 		   say(p, "À effacer", "Not erased"));
-	write_step(p, d->tested, d->tested_ms, say(p, "Testé", "Tested"), say(p, "À tester", "Not tested"));
+	write_step(p, d->tested && d->works != FACTS_UNKNOWN, d->tested_ms,
+		   say(p, "Testé", "Tested"),
+		   d->tested ? say(p, "Testé en partie", "Partly tested") : say(p, "À tester", "Not tested"));
 	write_step(p, d->refurbished_ms, d->refurbished_ms, say(p, "Prêt", "Ready"),
 		   say(p, "Pas prêt", "Not ready"));
 	write_step(p, d->given_ms, d->given_ms, say(p, "Remis", "Given"),

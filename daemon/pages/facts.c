@@ -8,7 +8,7 @@
 
 /* The first byte says what follows, so that a changed form is refused and not misread. */
 #define FORM_FIGURES 6
-#define FORM_DEVICE 5
+#define FORM_DEVICE 6
 #define FORM_DATA 1
 
 /* --- figures --- */
@@ -188,6 +188,9 @@ void facts_device_write(const struct facts_device *d, struct buffer *out)
 	write_u8(out, d->tested);
 	write_u8(out, d->broken);
 	write_u64(out, (uint64_t)d->tested_ms);
+	write_u8(out, (uint8_t)d->works);
+	write_text(out, d->untested[0]);
+	write_text(out, d->untested[1]);
 	write_u64(out, d->memory_bytes);
 	write_text(out, d->cpu);
 	write_text(out, d->system);
@@ -230,6 +233,9 @@ int facts_device_read(struct span bytes, struct facts_device *d)
 	d->tested = read_u8(&in);
 	d->broken = read_u8(&in);
 	d->tested_ms = (int64_t)read_u64(&in);
+	d->works = read_u8(&in);
+	read_text(&in, d->untested[0], sizeof d->untested[0]);
+	read_text(&in, d->untested[1], sizeof d->untested[1]);
 	d->memory_bytes = read_u64(&in);
 	read_text(&in, d->cpu, sizeof d->cpu);
 	read_text(&in, d->system, sizeof d->system);

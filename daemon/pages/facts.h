@@ -42,7 +42,7 @@ enum facts_number {
 struct facts_row {
 	uint16_t month;                /* year * 12 + month - 1 */
 	uint8_t months;                /* of households: so many from that one on; 0: of others */
-	bool secret;                   /* the numbers do not leave tracd */
+	bool secret;                   /* the numbers are only lower bounds, usually 0 */
 	bool late;                     /* of households: more were given than were counted */
 	char place[4];                 /* "31"; "": not known; of households also "R76" and "FR" */
 	uint32_t number[FACTS_NUMBERS];
@@ -104,6 +104,7 @@ enum facts_stage {
 };
 
 #define FACTS_DISKS_MAX 8
+#define FACTS_UNTESTED_SIZE 256
 
 enum facts_data { DISK_LEFT, DISK_ERASED, DISK_DESTROYED };
 
@@ -137,6 +138,8 @@ struct facts_device {
 	uint16_t warranty_months;      /* 0: none is recorded */
 	uint8_t tested, broken;        /* functions in their last test, and those that failed */
 	int64_t tested_ms;
+	enum facts_truth works;        /* all functions were tested, and no defect is left */
+	char untested[2][FACTS_UNTESTED_SIZE];   /* the required functions, in French and English */
 	/* as recorded last; 0 or "": not recorded */
 	uint64_t memory_bytes;
 	char cpu[TEXT_MAX + 1], system[TEXT_MAX + 1], grade[2];

@@ -52,7 +52,7 @@ unsigned households_last(int64_t now_ms)
 
 struct cell {
 	char place[4];
-	bool secret;
+	bool secret, is_bound;
 	int64_t given, of[HOUSEHOLD_NUMBERS];
 };
 
@@ -82,6 +82,16 @@ static struct cell *cell_of(struct cells *c, const char *place)
 	return &c->cell[i];
 }
 
+/* Whether a row was added after the first count of its month. */
+static bool is_late(const struct households *h, const struct household_row *r)
+{
+	for (unsigned i = 0; i < h->count && !*r->place; i++) {
+		if (h->row[i].month == r->month && h->row[i].kept < r->kept)
+			return true;
+	}
+	return *r->place == 'R';
+}
+
 /* Sums of the months from first to last by region, or by the départements of one. late: with what
  * was recorded late. */
 static void cells_fill(struct cells *c, const struct households *h, unsigned first, unsigned last,
@@ -92,14 +102,25 @@ static void cells_fill(struct cells *c, const struct households *h, unsigned fir
 	for (unsigned i = 0; i < h->count; i++) {
 		const struct household_row *r = &h->row[i];
 		region_write(r->place, in);
-		if (r->month < first || r->month > last || (*r->place == 'R' && !late) ||
-		    (region && strcmp(region, in) != 0))
+		if (r->month < first || r->month > last || (region && strcmp(region, in) != 0) ||
+		    (!late && is_late(h, r)))
 			continue;
 		struct cell *to = cell_of(c, region ? r->place : in);
 		to->given += r->given;
 		for (unsigned k = 0; k < HOUSEHOLD_NUMBERS; k++)
 			to->of[k] += r->of[k];
 	}
+}
+
+static struct cell cells_total(const struct cells *c)
+{
+	struct cell all = { .place = HOUSEHOLDS_EVERYWHERE };
+	for (unsigned i = 0; i < c->count; i++) {
+		all.given += c->cell[i].given;
+		for (unsigned k = 0; k < HOUSEHOLD_NUMBERS; k++)
+			all.of[k] += c->cell[i].of[k];
+	}
+	return all;
 }
 
 /* --- the rule --- */
@@ -142,14 +163,10 @@ static bool is_covered(const struct cells *c, unsigned threshold)
 	return hidden == 0 || (hidden > 1 && is_safe(given, households, threshold));
 }
 
-/* Hides cells whose total everybody knows. false: there is nothing to hide, as a single one is that
- * total. */
+/* Hides cells whose total everybody knows. Returns false if the threshold hides nothing. */
 static bool cells_hide(struct cells *c, unsigned threshold)
 {
-	unsigned places = 0;
-	for (unsigned i = 0; i < c->count; i++)
-		places += *c->cell[i].place && c->cell[i].given > 0;
-	if (threshold < 2 || places < 2)
+	if (threshold < 2)
 		return false;
 	for (unsigned i = 0; i < c->count; i++) {
 		struct cell *at = &c->cell[i];
@@ -159,6 +176,22 @@ static bool cells_hide(struct cells *c, unsigned threshold)
 	while (!is_covered(c, threshold) && hide_next(c))
 		;
 	return true;
+}
+
+/*
+ * Replaces the numbers of a cell with lower bounds, in a month whose total is not safe. A bound is
+ * a multiple of the threshold, and leaves room for that many other recipients. It is therefore the
+ * same whether all recipients have a low income or only nearly all, and 0 for a small number.
+ * Hand-overs that were added after the first count are safe by themselves, and stay in the bound.
+ */
+static void cell_bound(struct cell *c, const struct cell *first, unsigned threshold)
+{
+	const int64_t most = first->given > threshold ? first->given - threshold : 0;
+	for (unsigned k = 0; k < HOUSEHOLD_NUMBERS; k++) {
+		const int64_t bound = first->of[k] < most ? first->of[k] : most;
+		c->of[k] += bound / threshold * threshold - first->of[k];
+	}
+	c->secret = c->is_bound = first->given > 0;
 }
 
 /* --- telling --- */
@@ -177,7 +210,7 @@ static void tell_cell(const struct telling *w, const struct cell *c, unsigned mo
 	struct household_told t = { .month = (uint16_t)month, .months = (uint8_t)months,
 				    .secret = c->secret };
 	memcpy(t.place, c->place, sizeof t.place);
-	for (unsigned k = 0; k < HOUSEHOLD_NUMBERS && !c->secret; k++)
+	for (unsigned k = 0; k < HOUSEHOLD_NUMBERS && (!c->secret || c->is_bound); k++)
 		t.of[k] = (uint32_t)c->of[k];
 	if (c->given > 0)
 		w->tell(w->ctx, &t);
@@ -185,22 +218,25 @@ static void tell_cell(const struct telling *w, const struct cell *c, unsigned mo
 
 static void tell_month(struct telling *w, unsigned month)
 {
-	struct cell all = { .place = HOUSEHOLDS_EVERYWHERE };
 	struct cells first, sum;
 	cells_fill(&first, w->h, month, month, NULL, false);
-	cells_hide(&first, w->threshold);
 	cells_fill(&sum, w->h, month, month, NULL, true);
+	const struct cell total = cells_total(&first);
+	const bool is_exposed = cells_hide(&first, w->threshold) &&
+				!is_safe(total.given, total.of[HOUSEHOLD_ALL], w->threshold);
+	struct cell all = cells_total(&sum);
 	for (unsigned i = 0; i < sum.count; i++) {
 		struct cell *c = &sum.cell[i];
 		/* what was secret stays so */
 		c->secret = cell_of(&first, c->place)->secret;
+		if (is_exposed)
+			cell_bound(c, cell_of(&first, c->place), w->threshold);
 		if (c->secret)
 			cell_of(&w->hidden, c->place);
-		all.given += c->given;
-		for (unsigned k = 0; k < HOUSEHOLD_NUMBERS; k++)
-			all.of[k] += c->of[k];
 		tell_cell(w, c, month, 1);
 	}
+	if (is_exposed)
+		cell_bound(&all, &total, w->threshold);
 	tell_cell(w, &all, month, 1);
 }
 

@@ -1,11 +1,12 @@
 /*
  * What is told of households that got a device because of their situation (I03 and its parts), once
- * and for all: each month by region, each quarter by département, and France always.
+ * and for all: each month by region and for France, and each quarter by département.
  *
  * That 2 devices of a month went to poor households tells who they are, and that 12 of 12 did
  * tells it of everybody. So a number is told if it and the rest of the devices given there are both
  * at least the threshold. France is known, and so is the sum of all that is hidden: it has to be
- * such a number, too, or another one is hidden with it.
+ * such a number, too, or another one is hidden with it. If France itself fails the rule in a month,
+ * all numbers of that month are secret, and only rounded lower bounds are published.
  *
  * Months are counted on the 10th of the next one and kept as they were (households_keep): no number
  * moves when somebody returns a device. What a region recorded later is added on a 10th by which
@@ -77,7 +78,7 @@ struct household_told {
 	char place[4];                 /* "FR", "R76", "31"; "": not known, or in no region */
 	bool secret;
 	bool late;                     /* only from households_tell_late() */
-	uint32_t of[HOUSEHOLD_NUMBERS];
+	uint32_t of[HOUSEHOLD_NUMBERS];   /* lower bounds if it is secret, usually 0 */
 };
 /* Passes on all that is told of the months up to last. */
 void households_tell(const struct households *h, unsigned last, unsigned threshold,

@@ -46,6 +46,9 @@ struct public_number {
 	bool is_secret;  /* it omits a month or quarter that is secret */
 };
 
+/* Whether files have "secret" in place of a sum. The network's total is the exception: it keeps its
+ * lower bound, so that one secret month does not hide a whole year. */
+bool public_number_is_withheld(const struct public_number *n);
 /* published: the last month for which households are published. */
 struct qualified public_number_qualify(const struct public_number *n, const struct backlog *b,
 				       unsigned published);

@@ -74,6 +74,7 @@ says 'Core i5-8350U'
 says 'Haute-Garonne (31)'
 says 'Ordinateur portable HP EliteBook 840'
 says 'Anciennes données effacées'
+says 'tout marche'
 says '11 fonctions testées'
 says '6 mois'
 says '<strong>Atelier Garonne</strong>'
@@ -130,6 +131,15 @@ trac alpha record --quiet identified serial=5CG8124DEF maker=HP device_type=lapt
 	medium=S4EUALONE:ssd date="$year-01-05"
 erased() { is 200 "$world/d/$drawn" && grep -q "effacé le 3 janvier $year\|effacé le 03/01/$year" "$WORK/page"; }
 wait_for 20 "the page says when its disk was erased" erased
+
+say "a partly tested device names the functions that were not tested"
+trac alpha record --quiet tested serial=5CG8124DEF maker=HP grid=standard grid_version=1 \
+	functions_expected=3 results=power:success,display:success,keyboard:success \
+	date="$year-01-06"
+partly() { is 200 "$world/d/$drawn?lang=en" && grep -q 'Partly tested</h2>' "$WORK/page"; }
+wait_for 20 "the page shows the test" partly
+says 'Not tested: pointer, storage, memory, battery'
+never 'everything works'
 
 stop alpha
 status=0

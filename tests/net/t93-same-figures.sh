@@ -76,7 +76,25 @@ say "trac: 20 collected, 14 refurbished, 12 given to households, all 12 erased"
 [ "$(figure I01) $(figure I02) $(figure I03) $(figure I03e)" = "20 14 12 12" ] ||
 	fail "trac: $(figure I01) $(figure I02) $(figure I03) $(figure I03e)"
 
-say "the page of the hub, and its CSV"
+say "12 of 12 would reveal everybody, so the page and all files have only a lower bound"
+page ""
+same "the page" ' 12 remis à des bénéficiaires ≥ 5 à des ménages modestes'
+page '&department=82'
+same "the page of Tarn-et-Garonne" 'bénéficiaires secret à des ménages modestes'
+assert_json '.chosen | .given == 5 and .given_erased == 5 and .status.given == "at_least"' \
+	visit "$url/figures.json?period=$year"
+trac occitanie indicators --publish "$WORK/bound" --from "$year-01" --to "$year-12" >/dev/null
+cut -d, -f1,5,12,13 "$WORK/bound/indicateurs.csv" >"$WORK/said"
+same "indicateurs.csv" "$year-04,R76,12,secret $year-04,FR,12,5"
+same "indicateurs.csv" "$year,82,12,secret $year,R76,12,secret $year,FR,12,5"
+
+say "without a threshold: the page of the hub, and its CSV"
+stop occitanie
+echo 'publish_threshold = 0' >>"$WORK/occitanie/tracd.conf"
+start occitanie
+wait_for 20 "HTTP is up" prints '^[1-9]' field occitanie http_port
+url=http://127.0.0.1:$(field occitanie http_port)
+wait_for 60 "all is counted" counted
 page ""
 same "the page" ' 20 appareils collectés 14 déclarés reconditionnés'
 same "the page" ' 12 remis à des bénéficiaires 12 à des ménages modestes'

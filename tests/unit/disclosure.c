@@ -26,7 +26,7 @@ struct claim {
 	unsigned number, first_edition, last_edition, first, last;
 	char territory[4];
 	int64_t value;
-	bool can_be_less, can_be_more;
+	bool is_bound, can_be_less, can_be_more;
 	int least, most;               /* a truth must reach down and up to these */
 	int terms, *index;             /* owned */
 };
@@ -65,21 +65,35 @@ void disclosure_given(struct disclosure *d, unsigned edition, unsigned month, co
 	snprintf(to->place, sizeof to->place, "%s", place);
 }
 
+static void claim_add(struct disclosure *d, struct claim k, const char *territory)
+{
+	for (unsigned i = 0; i < d->claims; i++) {
+		const struct claim *c = &d->claim[i];
+		if (c->number == k.number && c->first_edition == k.first_edition &&
+		    c->last_edition == k.last_edition && c->first == k.first && c->last == k.last &&
+		    !strcmp(c->territory, territory) && c->value == k.value &&
+		    c->is_bound == k.is_bound)
+			return;
+	}
+	assert(d->claims < CLAIMS);
+	snprintf(k.territory, sizeof k.territory, "%s", territory);
+	d->claim[d->claims++] = k;
+}
+
 void disclosure_add(struct disclosure *d, unsigned number, unsigned first_edition,
 		    unsigned last_edition, unsigned first, unsigned last, const char *territory,
 		    int64_t value)
 {
-	for (unsigned i = 0; i < d->claims; i++) {
-		const struct claim *c = &d->claim[i];
-		if (c->number == number && c->first_edition == first_edition &&
-		    c->last_edition == last_edition && c->first == first && c->last == last &&
-		    !strcmp(c->territory, territory) && c->value == value)
-			return;
-	}
-	assert(d->claims < CLAIMS);
-	struct claim *to = &d->claim[d->claims++];
-	*to = (struct claim){ number, first_edition, last_edition, first, last, .value = value };
-	snprintf(to->territory, sizeof to->territory, "%s", territory);
+	claim_add(d, (struct claim){ number, first_edition, last_edition, first, last,
+				     .value = value }, territory);
+}
+
+void disclosure_add_bound(struct disclosure *d, unsigned number, unsigned first, unsigned last,
+			  const char *territory, int64_t bound)
+{
+	disclosure_add(d, number, 0, 0, first, last, territory, DISCLOSURE_SECRET);
+	claim_add(d, (struct claim){ number, 0, 0, first, last, .value = bound, .is_bound = true },
+		  territory);
 }
 
 /* --- reading --- */
@@ -122,8 +136,12 @@ static unsigned month_read(const char *text)
 static void line_take(struct disclosure *d, char *const name[], char *const cell[], unsigned count,
 		      unsigned first, unsigned last, const char *territory)
 {
+	bool is_bound = false;
 	for (unsigned i = 0; i < count; i++) {
-		if (!strcmp(name[i], "month"))
+		if (!strcmp(name[i], "given_status") ||
+		    !strcmp(name[i], "remis_menages_modestes_statut"))
+			is_bound = !strcmp(cell[i], "at_least");
+		else if (!strcmp(name[i], "month"))
 			first = last = month_read(cell[i]);
 		else if (!strcmp(name[i], "periode_debut"))
 			first = month_read(cell[i]);
@@ -139,7 +157,9 @@ static void line_take(struct disclosure *d, char *const name[], char *const cell
 			n++;
 		if (n > HOUSEHOLD_NUMBERS || !*cell[i])
 			continue;
-		if (n < HOUSEHOLD_NUMBERS)
+		if (n < HOUSEHOLD_NUMBERS && is_bound && !strcmp(territory, "FR"))
+			disclosure_add_bound(d, n, first, last, territory, atoll(cell[i]));
+		else if (n < HOUSEHOLD_NUMBERS)
 			disclosure_add(d, n, 0, 0, first, last, territory,
 				       strcmp(cell[i], "secret") ? strtoll(cell[i], NULL, 10) :
 				       DISCLOSURE_SECRET);
@@ -253,20 +273,6 @@ static void claim_try(struct disclosure *d, glp_prob *lp, const struct claim *k,
 		glp_set_obj_coef(lp, k->index[i], 0);
 }
 
-/* Whether France, which is exact, tells of a month that few or nearly all were poor. */
-static bool is_known_of_france(const struct disclosure *d, const struct claim *k, int threshold)
-{
-	for (unsigned i = 0; i < d->claims; i++) {
-		const struct claim *all = &d->claim[i];
-		if (strcmp(all->territory, "FR") != 0 || all->number != HOUSEHOLD_ALL ||
-		    all->first != all->last || all->first < k->first || all->first > k->last)
-			continue;
-		if (all->value < threshold || devices_of(d, all) - all->value < threshold)
-			return true;
-	}
-	return false;
-}
-
 /* Adds what has to be possible of single cells. */
 static void cells_claim(struct disclosure *d)
 {
@@ -308,13 +314,13 @@ unsigned disclosure_find(struct disclosure *d, unsigned threshold, unsigned *sec
 				k->least = all - most;
 				k->most = most;
 			}
-			k->can_be_less = k->can_be_more = k->number != HOUSEHOLD_ALL ||
-				is_known_of_france(d, k, (int)threshold);
+			k->can_be_less = k->can_be_more = k->number != HOUSEHOLD_ALL;
 			continue;
 		}
 		const int row = glp_add_rows(lp, 1);
 		glp_set_mat_row(lp, row, k->terms, k->index, one);
-		glp_set_row_bnds(lp, row, GLP_FX, (double)k->value, (double)k->value);
+		glp_set_row_bnds(lp, row, k->is_bound ? GLP_LO : GLP_FX, (double)k->value,
+				 (double)k->value);
 	}
 	glp_std_basis(lp);
 	for (unsigned i = 0; i < d->claims; i++) {

@@ -4,7 +4,7 @@
  * given, returned and recorded late in each month and département), and asks a solver for another
  * truth that agrees with it. There has to be one in which a secret number is not small, one in
  * which the rest of its devices is not, and for each month and département one in which not
- * everybody who got a device there is poor. What France alone tells is no leak.
+ * everybody who got a device there is poor. This also holds for the network's total.
  */
 #ifndef TRAC_TESTS_DISCLOSURE_H
 #define TRAC_TESTS_DISCLOSURE_H
@@ -25,6 +25,9 @@ void disclosure_given(struct disclosure *d, unsigned edition, unsigned month, co
 void disclosure_add(struct disclosure *d, unsigned number, unsigned first_edition,
 		    unsigned last_edition, unsigned first, unsigned last, const char *territory,
 		    int64_t value);
+/* The same for a lower bound on the first count of these months. */
+void disclosure_add_bound(struct disclosure *d, unsigned number, unsigned first, unsigned last,
+			  const char *territory, int64_t bound);
 /* Reads a table: CSV with a first line of names, as on the pages or in publications. first, last
  * and territory are those of the lines that do not name their own. */
 void disclosure_read(struct disclosure *d, const char *csv, unsigned first, unsigned last,

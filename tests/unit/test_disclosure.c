@@ -44,6 +44,14 @@ static void what_follows_is_found(void **state)
 	disclosure_add(d, 0, 0, 0, JANUARY, JANUARY, "82", 12);
 	assert_int_equal(disclosure_find(d, THRESHOLD, &secret), 1);
 	disclosure_destroy(d);
+	/* The network's total is 3 of 3, or at least 38 of 40. */
+	d = disclosure_create();
+	disclosure_given(d, 0, JANUARY, "31", 3, 0);
+	disclosure_add(d, 0, 0, 0, JANUARY, JANUARY, "FR", 3);
+	disclosure_given(d, 0, JANUARY + 1, "31", 40, 0);
+	disclosure_add_bound(d, 0, JANUARY + 1, JANUARY + 1, "FR", 38);
+	assert_int_equal(disclosure_find(d, THRESHOLD, &secret), 2);
+	disclosure_destroy(d);
 	/* an edition has one household less than the one before, and one device was returned */
 	d = disclosure_create();
 	disclosure_given(d, 0, JANUARY, "31", 40, 0);
@@ -68,7 +76,15 @@ static const char *const place[PLACES] = {
 struct density {
 	const char *name;
 	unsigned zeros, most, poor;
+	const char *only;              /* the places that give anything, as " 31 - "; NULL: all */
 };
+
+static bool is_active(const struct density *like, const char *code)
+{
+	char word[8];
+	snprintf(word, sizeof word, " %s ", *code ? code : "-");
+	return !like->only || strstr(like->only, word);
+}
 
 struct world {
 	struct disclosure *d;
@@ -103,6 +119,8 @@ static void change_late(struct world *w, unsigned edition, const struct density 
 {
 	for (unsigned i = 0; i < edition * PLACES; i++) {
 		struct household_row *r = &w->truth[i / PLACES][i % PLACES];
+		if (!is_active(like, r->place))
+			continue;
 		const unsigned back = r->given > 0 && dice(8) == 0;
 		const unsigned more = dice(8) == 0 ? 1 + (unsigned)dice(2) :
 				      dice(20) == 0 ? like->most : 0;
@@ -134,16 +152,20 @@ static void take_told(void *ctx, const struct household_told *t)
 		    strcmp(was->place, t->place) != 0)
 			continue;
 		assert_int_equal(was->secret, t->secret);
-		assert_int_equal(t->secret ? 0 : was->of[0] + (t->months == 3 ? 0 : late),
-				 t->of[0]);
+		if (!t->secret || t->of[0] || was->of[0])
+			assert_int_equal(was->of[0] + (t->months == 3 ? 0 : late), t->of[0]);
 		*was = *t;
 		return;
 	}
 	/* what a region had none of before has only come late */
 	for (unsigned k = 0; k < HOUSEHOLD_NUMBERS &&
-	     t->month + t->months - 1u == JANUARY + w->edition; k++)
-		disclosure_add(w->d, k, 0, 0, t->month, t->month + t->months - 1u, t->place,
-			       t->secret ? DISCLOSURE_SECRET : (int64_t)t->of[k]);
+	     t->month + t->months - 1u == JANUARY + w->edition; k++) {
+		const unsigned last = t->month + t->months - 1u;
+		if (t->secret)
+			disclosure_add_bound(w->d, k, t->month, last, t->place, t->of[k]);
+		else
+			disclosure_add(w->d, k, 0, 0, t->month, last, t->place, t->of[k]);
+	}
 	assert_true(w->told < sizeof w->before / sizeof *w->before);
 	w->before[w->told++] = *t;
 }
@@ -176,7 +198,8 @@ static void edition_make(struct world *w, const struct density *like)
 		struct household_row *r = &w->truth[w->edition][i];
 		r->month = (uint16_t)(JANUARY + w->edition);
 		snprintf(r->place, sizeof r->place, "%s", place[i]);
-		give(r, dice(10) < like->zeros ? 0 : (unsigned)dice(like->most) + 1, like->poor);
+		if (is_active(like, r->place) && dice(10) >= like->zeros)
+			give(r, (unsigned)dice(like->most) + 1, like->poor);
 		disclosure_given(w->d, 0, r->month, r->place, r->given, 0);
 	}
 	for (unsigned i = 0; i <= w->edition * PLACES + PLACES - 1; i++)
@@ -201,7 +224,7 @@ static void check(const struct density *like)
 	printf("%s: %u told, %u of them secret, %u late additions; known all the same: %u\n", like->name,
 	       w->told, secret / HOUSEHOLD_NUMBERS, w->late, leaks);
 	assert_int_equal(leaks, 0);
-	assert_true(secret / HOUSEHOLD_NUMBERS < w->told);
+	assert_true(like->only || secret / HOUSEHOLD_NUMBERS < w->told);
 	disclosure_destroy(w->d);
 	households_clear(&w->kept);
 	free(w);
@@ -210,14 +233,77 @@ static void check(const struct density *like)
 static void nothing_follows_from_twelve_editions(void **state)
 {
 	static const struct density like[] = {
-		{ "a first year", 7, 6, 60 }, { "sparse", 4, 12, 80 }, { "between", 2, 40, 70 },
-		{ "nearly all poor", 1, 60, 96 },
+		{ "a first year", 7, 6, 60, NULL }, { "sparse", 4, 12, 80, NULL },
+		{ "between", 2, 40, 70, NULL }, { "nearly all poor", 1, 60, 96, NULL },
 	};
 	(void)state;
 	for (unsigned i = 0; i < sizeof like / sizeof *like; i++) {
 		dice_seed(45 + i);
 		check(&like[i]);
 	}
+}
+
+/* Each workshop serves its own département, and some also record no place. */
+static void nothing_follows_in_a_network_of_one_to_three_workshops(void **state)
+{
+	static const char *const network[] = {
+		" 31 ", " 31 - ", " 31 82 ", " 31 35 ", " 09 31 82 ", " 31 82 35 - ", " 31 35 974 ",
+	};
+	static const unsigned most[] = { 3, 12, 40 }, poor[] = { 10, 60, 90, 100 };
+	(void)state;
+	for (unsigned i = 0; i < sizeof network / sizeof *network * 12; i++) {
+		const char *only = network[i / 12];
+		dice_seed(76 + i);
+		check(&(struct density){ only, 1, most[i % 3], poor[i / 3 % 4], only });
+	}
+}
+
+static void take_total(void *ctx, const struct household_told *t)
+{
+	if (!strcmp(t->place, "FR"))
+		*(struct household_told *)ctx = *t;
+}
+
+static struct household_told total_of(unsigned given, unsigned poor)
+{
+	struct household_row r = { JANUARY, JANUARY, "31", given, { poor, poor, poor } };
+	struct household_told total = { .month = 0 };
+	households_tell(&(struct households){ .count = 1, .row = &r }, JANUARY, THRESHOLD,
+			take_total, &total);
+	return total;
+}
+
+/* The solver does not know the rule. A reader who does must not tell "all" from "nearly all". */
+static void the_total_is_the_same_for_all_and_nearly_all(void **state)
+{
+	(void)state;
+	for (unsigned given = 1; given < 50; given++) {
+		for (unsigned poor = 0; poor <= given; poor++) {
+			const struct household_told t = total_of(given, poor);
+			const bool is_few = poor < THRESHOLD, is_most = given - poor < THRESHOLD;
+			const struct household_told same = total_of(given, is_few ? 0 : given);
+			assert_int_equal(t.secret, is_few || is_most);
+			assert_true(t.of[0] <= poor);
+			if (t.secret)
+				assert_memory_equal(t.of, same.of, sizeof t.of);
+		}
+	}
+	assert_int_equal(total_of(9, 9).of[0], 0);
+	assert_int_equal(total_of(43, 41).of[0], 35);
+}
+
+/* If the month became exact, its first count would follow from the size of the late group. */
+static void late_hand_overs_without_a_place_do_not_uncover_a_month(void **state)
+{
+	struct household_row r[] = {
+		{ JANUARY, JANUARY, "31", 40, { 40 } }, { JANUARY, JANUARY + 1, "", 10, { 5 } },
+	};
+	struct household_told total;
+	(void)state;
+	households_tell(&(struct households){ .count = 2, .row = r }, JANUARY + 1, THRESHOLD,
+			take_total, &total);
+	assert_true(total.secret);
+	assert_int_equal(total.of[0], 35 + 5);
 }
 
 /* --- what a hub told --- */
@@ -275,6 +361,9 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(what_follows_is_found),
 		cmocka_unit_test(nothing_follows_from_twelve_editions),
+		cmocka_unit_test(nothing_follows_in_a_network_of_one_to_three_workshops),
+		cmocka_unit_test(the_total_is_the_same_for_all_and_nearly_all),
+		cmocka_unit_test(late_hand_overs_without_a_place_do_not_uncover_a_month),
 	};
 	return getenv("DISCLOSURE") ? cmocka_run_group_tests(fetched, NULL, NULL) :
 		cmocka_run_group_tests(tests, NULL, NULL);

@@ -212,9 +212,11 @@ static void sums_are_of_what_was_chosen(void **state)
 {
 	(void)state;
 	home("", true);
-	is_told(&counts.programme, FACTS_GIVEN, 163);
+	/* The 5 households of April are all its recipients, so the totals omit them. */
+	is_told(&counts.programme, FACTS_GIVEN, 158);
+	assert_int_equal(counts.programme.of[FACTS_GIVEN].status, FIGURE_AT_LEAST);
 	is_told(&counts.chosen, FACTS_OUT, 274);
-	is_told(&counts.chosen, FACTS_GIVEN, 163);       /* up to November */
+	is_told(&counts.chosen, FACTS_GIVEN, 158);       /* up to November */
 	assert_int_equal(counts.months, 48);
 	home("period=2026&department=31", true);
 	is_told(&counts.chosen, FACTS_OUT, 64);
@@ -435,6 +437,78 @@ static void the_dashboard_never_shows_unknown_as_zero(void **state)
 	facts_figures_clear(&g);
 }
 
+static uint64_t number_in(const char *text)
+{
+	uint64_t n = 0;
+	for (; *text != '<'; text++)
+		n = *text >= '0' && *text <= '9' ? n * 10 + (uint64_t)(*text - '0') : n;
+	return n;
+}
+
+/* The default period ends in November, but départements publish households only by quarter. */
+static void the_table_of_departments_adds_up(void **state)
+{
+	static const char cell[] = "<td class=\"num\">";
+	struct facts_figures g = region();
+	uint64_t sum[2] = { 0 };
+	(void)state;
+	const char *at = strstr(dashboard(&g, NULL), "de janvier à septembre 2026.</small>");
+	assert_non_null(at);
+	for (unsigned i = 0; i < 2 * (OCCITANIE + 1); i++) {
+		at = strstr(at, cell) + strlen(cell);
+		if (i < 2 * OCCITANIE)
+			sum[i % 2] += number_in(at);
+		else
+			assert_int_equal(number_in(at), sum[i % 2]);
+	}
+	facts_figures_clear(&g);
+}
+
+/* Removes what a département, or every place, counted from a month until October 2025. */
+static void begin_in_november(struct facts_figures *g, const char *department, unsigned from)
+{
+	unsigned kept = 0;
+	for (unsigned i = 0; i < g->count; i++) {
+		const struct facts_row *r = &g->row[i];
+		if (r->month < from || r->month >= MONTH(2025, 11) ||
+		    (department && strcmp(r->place, department)))
+			g->row[kept++] = *r;
+	}
+	g->count = kept;
+}
+
+static void growth_is_shown_only_over_a_fully_recorded_period(void **state)
+{
+	struct facts_figures g = region();
+	(void)state;
+	begin_in_november(&g, "46", 0);
+	assert_null(strstr(dashboard(&g, "period=2026-01/2026-11&department=46"), "%</b>"));
+	assert_non_null(strstr(dashboard(&g, "period=2026-11&department=46"), "%</b>"));
+	assert_non_null(strstr(dashboard(&g, NULL), "%</b>"));
+	/* A few devices with an early date do not make a year. */
+	begin_in_november(&g, NULL, MONTH(2025, 2));
+	assert_null(strstr(dashboard(&g, NULL), "%</b>"));
+	facts_figures_clear(&g);
+}
+
+/* One workshop gave 3 devices in February and 43 in March, all to low-income households. */
+static void a_small_network_keeps_its_headline(void **state)
+{
+	struct facts_figures g = {
+		.made_ms = today, .threshold = 5, .workshops = 1, .workshop = workshop,
+	};
+	struct households now = { .count = 0 };
+	(void)state;
+	count(&g, &now, MONTH(2026, 2), "31", 3, 0, 3);
+	count(&g, &now, MONTH(2026, 3), "31", 43, 0, 43);
+	tell(&g, &now);
+	const char *page = dashboard(&g, NULL);
+	assert_non_null(strstr(page, "<strong>≥\u00a035</strong> à des ménages modestes"));
+	assert_non_null(strstr(page, "<strong>≥\u00a035</strong> sur 2\u00a0millions"));
+	assert_non_null(strstr(dashboard(&g, "period=2026-02"), ">secret</strong> à des ménages"));
+	free(g.row);
+}
+
 static void every_territory_has_a_map(void **state)
 {
 	struct facts_figures g = region();
@@ -465,7 +539,8 @@ static const struct facts_device good = {
 	.refurbished = FACTS_YES, .refurbished_ms = 20528 * DAY_MS, .department = "31",
 	.workshop = "Atelier Garonne", .contact = "<sav@garonne.example>",
 	.given_ms = 20600 * DAY_MS, .warranty_months = 6,
-	.tested = 12, .tested_ms = 20528 * DAY_MS, .erased = FACTS_YES, .disks = 1,
+	.tested = 12, .works = FACTS_YES, .tested_ms = 20528 * DAY_MS,
+	.erased = FACTS_YES, .disks = 1,
 	.disk = { { 2, DISK_ERASED, 3, true, false, 20525 * DAY_MS, 256060514304 } }, .proved = 9,
 		.hubs = 2,
 };
@@ -502,6 +577,22 @@ static void a_device_says_what_is_proved(void **state)
 	assert_non_null(strstr(page, "rien ne prouve qu'il est effacé"));
 	d.stage = STAGE_LOST;
 	assert_non_null(strstr(device(&d, false), "reported lost"));
+}
+
+static void a_partly_tested_device_is_not_said_to_work(void **state)
+{
+	struct facts_device d = good;
+	(void)state;
+	assert_non_null(strstr(device(&d, true), "tout marche"));
+	d.refurbished = d.works = FACTS_UNKNOWN;
+	strcpy(d.untested[0], "batterie, son");
+	const char *page = device(&d, true);
+	assert_non_null(strstr(page, "<h2>Testé en partie</h2>"));
+	assert_non_null(strstr(page, "Non testé\u00a0: batterie, son."));
+	assert_null(strstr(page, "tout marche"));
+	assert_null(strstr(page, "class=\"ok\">Testé"));
+	d.works = FACTS_NO;
+	assert_non_null(strstr(device(&d, true), "une panne reste"));
 }
 
 /* The first sentence says where the device is, if it is not with who got it. */
@@ -712,7 +803,11 @@ int main(void)
 		cmocka_unit_test(facts_survive_the_way),
 		cmocka_unit_test(the_dashboard_opens_on_its_region_and_year),
 		cmocka_unit_test(the_dashboard_never_shows_unknown_as_zero),
+		cmocka_unit_test(the_table_of_departments_adds_up),
+		cmocka_unit_test(growth_is_shown_only_over_a_fully_recorded_period),
+		cmocka_unit_test(a_small_network_keeps_its_headline),
 		cmocka_unit_test(every_territory_has_a_map),
+		cmocka_unit_test(a_partly_tested_device_is_not_said_to_work),
 		cmocka_unit_test(a_device_says_what_is_proved),
 		cmocka_unit_test(a_device_is_where_it_is),
 		cmocka_unit_test(a_doubtful_disk_is_not_called_erased),

@@ -35,12 +35,12 @@ on_day() {
 }
 RECEIVED='"origin":"external","donor_type":"company","device_type":"laptop"'
 GIVEN='"mode":"donation","recipient_type":"final_user","department":"31"'
-# give SHOP MONTHS COUNT: hand-overs to low-income households, and one to somebody else
+# give SHOP MONTHS COUNT OTHERS: hand-overs to low-income households, and to other recipients
 give() {
 	local i public device
-	for ((i = 0; i <= $3; i++)); do
+	for ((i = 0; i < $3 + $4; i++)); do
 		public=low_income
-		[ "$i" -gt 0 ] || public=everyone
+		[ "$i" -ge "$4" ] || public=everyone
 		device="\"serial\":\"CUT$1$2X$i\",\"maker\":\"HP\",\"date\":\"$(month "$2")-01T0"
 		cat <<-END
 			{${device}1:00:00Z","kind":"received",$RECEIVED}
@@ -51,8 +51,8 @@ give() {
 }
 # both_give MONTHS
 both_give() {
-	give alpha "$1" 10
-	give beta "$1" 2
+	give alpha "$1" 10 5
+	give beta "$1" 2 1
 	for hub in east west authority; do wait_for 60 "$hub holds all" knows_all $hub alpha beta; done
 }
 # has_reports UNATTRIBUTED MONTHS HUB...
