@@ -143,7 +143,10 @@ const char *shown_parts(const struct shown *s, bool french, char out[2 * NUMBER_
 	char n[2][NUMBER_TEXT];
 	struct shown sum = *s;
 	out[0] = '\0';
-	if (!s->divided || s->unit == UNIT_DAYS || is_awaited(s))
+	const struct figure *g = figure_find(s->id);
+	const bool is_median = s->unit == UNIT_DAYS ||
+			       (g && g->numerator == MEASURE_SOLIDARITY_MEDIAN);
+	if (!s->divided || is_median || is_awaited(s))
 		return out;
 	sum.divided = false;
 	if (s->unit == UNIT_PERCENT || s->unit == UNIT_SCORE)

@@ -32,7 +32,7 @@ const char *shown_value(const struct shown *s, bool french, char out[NUMBER_TEXT
 /* The same for programs: with a decimal point, without separators, unit or status. "" if there is
  * none. A ratio that is not yet known has the value of the cases that are reported so far. */
 const char *shown_plain(const struct shown *s, char out[NUMBER_TEXT]);
-/* "numerator / denominator" of a value; "" for plain sums, and for days, which are medians. */
+/* "numerator / denominator" of a value; "" for plain sums and for medians. */
 const char *shown_parts(const struct shown *s, bool french, char out[2 * NUMBER_TEXT]);
 
 /* Asks tracd until it has counted all events. unpack_free() the reply. NULL: refused. */

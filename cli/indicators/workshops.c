@@ -12,6 +12,7 @@
 #include "proto/event/commune.h"
 #include "proto/event/reflect.h"
 #include "proto/figure/figure_sum.h"
+#include "proto/figure/households.h"
 #include "proto/ident/data.h"
 #include "proto/wire/unpack.h"
 
@@ -30,6 +31,9 @@ struct workshop {
 	const Trac__MemberRow *row;    /* borrowed */
 	char department[4];
 	uint64_t number[NUMBERS];
+	uint64_t unattributed;         /* hand-overs that no monthly report covers */
+	uint64_t overdue;              /* those of them in months whose report is due */
+	uint64_t unspecified;          /* hand-overs for which the workshop recorded no public */
 	uint64_t held, head;           /* entries that the figures are of, and that are known */
 	uint64_t ready;                /* in stock now, and without data */
 	json_t *stock;                 /* owned; the same by type of device; NULL: none */
@@ -38,6 +42,7 @@ struct workshop {
 struct workshops {
 	unsigned count;
 	struct workshop *at;           /* owned */
+	char from[MONTH_SIZE], to[MONTH_SIZE];   /* "": no limit */
 };
 
 /* --- which workshops --- */
@@ -105,13 +110,15 @@ static struct workshop *workshop_find(const struct workshops *w, const char *nam
 	return NULL;
 }
 
-static void figure_take(const struct workshops *w, const Trac__Figure *one)
+static void figure_take(const struct workshops *w, const struct shown *one)
 {
-	struct workshop *at = one->group && one->id ? workshop_find(w, one->group) : NULL;
+	struct workshop *at = workshop_find(w, one->group);
 	for (unsigned i = 0; at && i < NUMBERS; i++) {
 		if (!strcmp(one->id, asked_id[i]))
 			at->number[i] = one->numerator;
 	}
+	if (at && !strcmp(one->id, asked_id[IN_NEED]))
+		at->unattributed = one->unattributed;
 }
 
 /* Takes the size of a log from the hub that counted: this node may keep none of others. */
@@ -129,26 +136,58 @@ static void head_take(const struct workshops *w, const Trac__KnownHead *k)
 		at->held = k->held;
 }
 
-static int numbers_ask(struct context *c, const struct workshops *w, Trac__IndicatorRequest *q,
-		       struct fault *f)
+static int numbers_ask(struct context *c, const struct workshops *w, const char *from,
+		       const char *to, struct fault *f)
 {
+	Trac__IndicatorRequest q = TRAC__INDICATOR_REQUEST__INIT;
 	Trac__Request request = TRAC__REQUEST__INIT;
 	char *id[NUMBERS];
 	for (unsigned i = 0; i < NUMBERS; i++)
 		id[i] = (char *)asked_id[i];
-	q->has_by = true;
-	q->by = TRAC__GROUP_BY__BY_STRUCTURE;
-	q->n_figure = NUMBERS;
-	q->figure = id;
+	q.from = *from ? (char *)from : NULL;
+	q.to = *to ? (char *)to : NULL;
+	q.has_by = true;
+	q.by = TRAC__GROUP_BY__BY_STRUCTURE;
+	q.n_figure = NUMBERS;
+	q.figure = id;
 	request.body_case = TRAC__REQUEST__BODY_INDICATORS;
-	request.indicators = q;
+	request.indicators = &q;
 	Trac__Reply *r = figures_ask(c, &request, TRAC__REPLY__BODY_INDICATORS, f);
-	for (size_t i = 0; r && i < r->indicators->n_figure; i++)
-		figure_take(w, r->indicators->figure[i]);
+	for (size_t i = 0; r && i < r->indicators->n_figure; i++) {
+		const struct shown one = shown_row(r->indicators, i);
+		figure_take(w, &one);
+	}
 	for (size_t i = 0; r && r->asked && i < r->indicators->n_horizon; i++)
 		head_take(w, r->indicators->horizon[i]);
 	unpack_free(r);
 	return r ? 0 : -1;
+}
+
+/* Until a monthly report arrives, I03xp also counts the hand-overs that the report will cover. */
+static void unspecified_take(struct workshop *at)
+{
+	if (at->number[TO_WHOM] > at->unattributed + at->unspecified)
+		at->unspecified = at->number[TO_WHOM] - at->unattributed;
+}
+
+/* Asks first for the months whose reports are due, because only those can be late. */
+static int period_ask(struct context *c, const struct workshops *w, struct fault *f)
+{
+	const unsigned last = households_last(clock_now_ms());
+	char due[MONTH_SIZE];
+	snprintf(due, sizeof due, "%04u-%02u", last / 12 % 10000, last % 12 + 1);
+	const char *to = *w->to && strcmp(w->to, due) < 0 ? w->to : due;
+	if (strcmp(w->from, to) <= 0 && numbers_ask(c, w, w->from, to, f) < 0)
+		return -1;
+	for (struct workshop *at = w->at; at < w->at + w->count; at++) {
+		unspecified_take(at);
+		at->overdue = at->unattributed;
+	}
+	if (to == due && numbers_ask(c, w, w->from, w->to, f) < 0)
+		return -1;
+	for (struct workshop *at = w->at; at < w->at + w->count; at++)
+		unspecified_take(at);
+	return 0;
 }
 
 /* What is ready to be given, by type of device. */
@@ -200,6 +239,8 @@ static void lack(struct buffer *out, uint64_t count, const char *text, bool fren
 static void lacks_write(const struct workshop *w, bool french, struct buffer *out)
 {
 	const uint64_t *n = w->number, held = w->held, head = w->head;
+	const uint64_t unerased = n[MADE] - n[ERASED], untested = n[MADE] - n[TESTED];
+	const uint64_t excluded = n[OUT_DATA] + n[OUT_FAILED];
 	const int64_t quiet_ms = clock_now_ms() - w->row->recorded_ms;
 	if (!held && !head) {
 		write_format(out, "%s", _("it has recorded nothing"));
@@ -209,15 +250,21 @@ static void lacks_write(const struct workshop *w, bool french, struct buffer *ou
 						   "this node"), french);
 	if (w->row->recorded_ms && quiet_ms >= BACKLOG_SILENT_MS)
 		lack(out, (uint64_t)(quiet_ms / DAY_MS), _("nothing recorded for %s days"), french);
-	lack(out, n[MADE] - n[ERASED], _("%s devices refurbished without a proved erasure"),
-				       french);
-	lack(out, n[MADE] - n[TESTED], _("%s devices refurbished without complete tests"), french);
-	lack(out, n[OUT_DATA] + n[OUT_FAILED], _("%s devices declared refurbished but not counted "
-		"(a disk still held data, or they later failed a test or audit)"),
-					       french);
-	lack(out, n[LEFT], _("%s devices handed over to users with data still on a disk"), french);
-	lack(out, n[TO_WHOM], _("%s devices handed over with no record of the type of "
-				"recipient"), french);
+	lack(out, unerased, dngettext("trac", "%s device refurbished without a proved erasure",
+		"%s devices refurbished without a proved erasure", unerased), french);
+	lack(out, untested, dngettext("trac", "%s device refurbished without complete tests",
+		"%s devices refurbished without complete tests", untested), french);
+	lack(out, excluded, dngettext("trac", "%s device declared refurbished but not counted "
+		"(a disk still held data, or it later failed a test or audit)",
+		"%s devices declared refurbished but not counted "
+		"(a disk still held data, or they later failed a test or audit)", excluded), french);
+	lack(out, n[LEFT], dngettext("trac", "%s device handed over to a user with data still on a disk",
+		"%s devices handed over to users with data still on a disk", n[LEFT]), french);
+	lack(out, w->unspecified, dngettext("trac",
+		"%s device handed over with no record of the type of recipient",
+		"%s devices handed over with no record of the type of recipient", w->unspecified), french);
+	lack(out, w->overdue, dngettext("trac", "%s hand-over of a past month is not in a monthly report yet",
+		"%s hand-overs of past months are not in a monthly report yet", w->overdue), french);
 	/* devices came back since it stated them, or it says what is not true */
 	lack(out, n[IN_NEED] + n[TO_WHOM] > n[GIVEN] ? n[IN_NEED] + n[TO_WHOM] - n[GIVEN] : 0,
 	     _("the reported number of recipient households is %s higher than the number of "
@@ -247,7 +294,8 @@ static int print(struct context *c, const struct arguments *a, const struct work
 	struct buffer room;
 	struct rows r;
 	rows_start(&r, c, a);
-	r.keys = "name,title,department,region,collected,refurbished,given,last_record,missing";
+	r.keys = "name,title,department,region,collected,refurbished,given,last_record,missing,"
+		 "ready,from,to";
 	buffer_init(&room, 4096);
 	for (unsigned i = 0; i < w->count; i++) {
 		const struct workshop *at = &w->at[i];
@@ -264,9 +312,13 @@ static int print(struct context *c, const struct arguments *a, const struct work
 		row_day(&r, r.as == ROWS_CSV ? "last_record" : "recorded", _("LAST RECORD"), last, ZONE_HERE);
 		row_text(&r, "missing", _("MISSING"),
 			 lacks_text(at, r.as != ROWS_JSON && c->french, &room));
+		row_count(&r, "ready", NULL, at->ready);
+		if (r.as == ROWS_CSV) {
+			row_name(&r, "from", NULL, w->from);
+			row_name(&r, "to", NULL, w->to);
+		}
 		if (r.as != ROWS_JSON)
 			continue;
-		row_json(&r, "ready", json_integer((json_int_t)at->ready));
 		row_json(&r, "stock", at->stock ? json_incref(at->stock) : json_object());
 		row_json(&r, "left_with_data", json_integer((json_int_t)at->number[LEFT]));
 	}
@@ -279,25 +331,21 @@ static int print(struct context *c, const struct arguments *a, const struct work
 
 static int run(struct context *c, const struct arguments *a, struct fault *f)
 {
-	Trac__IndicatorRequest q = TRAC__INDICATOR_REQUEST__INIT;
 	struct workshops w = { .count = 0 };
 	const char *from = given(a, "from"), *to = given(a, "to"), *region = "";
 	const bool all = a->count && (word_is(a->operand[0], "all") || word_is(a->operand[0], "toutes"));
-	char month[2][MONTH_SIZE];
 	if ((a->count && !all && region_find(a->operand[0], &region, f) < 0) ||
-	    (from && asked_month("from", from, month[0], f) < 0) ||
-	    (to && asked_month("to", to, month[1], f) < 0))
+	    (from && asked_month("from", from, w.from, f) < 0) ||
+	    (to && asked_month("to", to, w.to, f) < 0))
 		return -1;
-	q.from = from ? month[0] : NULL;
-	q.to = to ? month[1] : NULL;
 	Trac__Reply *r = client_ask_plain(c->home, TRAC__REQUEST__BODY_MEMBERS,
 					  TRAC__REPLY__BODY_MEMBERS, f);
 	if (r && !a->count)
 		region = region_here(c, r->members);
 	int rc = r ? workshops_take(&w, r->members, region, f) : -1;
 	if (rc == 0)
-		rc = numbers_ask(c, &w, &q, f);
-	if (rc == 0 && c->json)
+		rc = period_ask(c, &w, f);
+	if (rc == 0 && (c->json || given(a, "csv")))
 		rc = stock_ask(c, &w, f);
 	if (rc == 0)
 		rc = print(c, a, &w, f);

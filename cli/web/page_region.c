@@ -507,15 +507,24 @@ static void write_region(struct visit *v, struct region *r)
 	write_gaps(v, r);
 }
 
+/* The file covers the same year as the table of workshops. */
+static int export_csv(struct visit *v, struct fault *f)
+{
+	const unsigned year = (month_of(clock_now_ms()) - 1) / 12 % 10000;
+	char from[8], to[8];
+	snprintf(from, sizeof from, "%04u-01", year);
+	snprintf(to, sizeof to, "%04u-12", year);
+	snprintf(v->type, sizeof v->type, "text/csv; charset=utf-8");
+	snprintf(v->file, sizeof v->file, "workshops-%u.csv", year);
+	return verb_text(v, (const char *const[]){ "workshops", "--csv", "--from", from, "--to", to,
+						   NULL }, &v->out, f);
+}
+
 static int show_region(struct visit *v, struct fault *f)
 {
 	struct region r = { .count = 0 };
-	if (*visit_arg(v, "csv")) {
-		snprintf(v->type, sizeof v->type, "text/csv; charset=utf-8");
-		snprintf(v->file, sizeof v->file, "workshops.csv");
-		return verb_text(v, (const char *const[]){ "workshops", "--csv", NULL },
-				 &v->out, f);
-	}
+	if (*visit_arg(v, "csv"))
+		return export_csv(v, f);
 	json_t *j = verb_json(v, (const char *const[]){ "workshops", NULL }, f);
 	const int rc = j ? region_load(v, json_object_get(j, "workshops"), &r, f) : -1;
 	if (rc == 0) {

@@ -162,10 +162,10 @@ void ticket_enter(struct web *w, struct evhttp_request *r, const char *ticket)
 {
 	const bool good = ticket_use(w, ticket);
 	const struct browser *p = browser_known(w, r);
-	if (good && !(p && p->is_here)) {
+	evhttp_add_header(evhttp_request_get_output_headers(r), "Location",
+			  w->is_hub ? "/region" : "/");
+	if (good && !(p && p->is_here))
 		browser_let_in(w, r, true);
-		return;
-	}
-	evhttp_add_header(evhttp_request_get_output_headers(r), "Location", "/");
-	evhttp_send_reply(r, 303, NULL, NULL);
+	else
+		evhttp_send_reply(r, 303, NULL, NULL);
 }

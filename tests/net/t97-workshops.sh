@@ -29,6 +29,9 @@ for given in 3:everyone 4:not_known; do
 	rec "WSH0TEST0${given%:*}" made_available mode=donation recipient_type=final_user \
 		public="${given#*:}" department=31 date=2026-01-04
 done
+wait_for 30 "a report that is due is missing" json_matches \
+	'.workshops[0].missing | test("3 hand-overs of past months") and (test("type of recipient") | not)' \
+	trac occitanie workshops 76 --json
 report_households occitanie alpha
 
 line() { grep -- "$1" "$WORK/out" || fail "no $1 in: $(cat "$WORK/out")"; }
@@ -69,5 +72,17 @@ shows 'Atelier Tarn' "n'a rien enregistré"
 
 say "devices that differ in nothing but their public are told apart"
 trac occitanie workshops --to 2026-01 76 >"$WORK/out"
-shows 'Atelier Garonne' '1 devices handed over with no record of the type of recipient'
+shows 'Atelier Garonne' '1 device handed over with no record of the type of recipient'
+
+say "a hand-over whose report is not due is no gap"
+missing=$(trac occitanie workshops 76 --json | jq '.workshops[0].missing')
+rec WSH0TEST05 made_available mode=donation recipient_type=final_user public=low_income \
+	department=31
+wait_for 30 "the hub counts the hand-over" json_matches '.workshops[0].given == 4' \
+	trac occitanie workshops 76 --json
+assert_json ".workshops[0].missing == $missing" trac occitanie workshops 76 --json
+
+say "a median has no numerator and denominator"
+trac occitanie indicators I05m >"$WORK/out"
+[[ $(line I05m) != */* ]] || fail "a fraction beside a median: $(cat "$WORK/out")"
 check_all

@@ -28,6 +28,8 @@ give() { # NODE SERIAL [FIELD=VALUE...]
 }
 give alpha 5CG8123AA1 no_medium=yes
 give alpha 5CG8123AA2 no_medium=yes
+trac beta record --quiet received serial=5CG8123BB0 maker=HP origin=external donor_type=company \
+	device_type=laptop date="$((${last%-*} - 1))-06-01"
 give beta 5CG8123BB1 medium=S4EUNX0M715:ssd
 wait_for 30 "the server has counted all" \
 	json_matches '[.workshops[].given] | add == 3' trac authority workshops --json
@@ -55,6 +57,9 @@ says "$(LC_ALL=C date -d "$last-15" +%B) 2\"><rect" page /region
 says '<h1>Atelier Beta</h1>' page /region/beta
 exits 22 page /region/nobody
 says 'beta,"Atelier Beta",34,Occitanie,1,0,1' page '/region?csv=1'
+says ",missing,ready,from,to" page '/region?csv=1'
+says ",0,${last%-*}-01,${last%-*}-12" page '/region?csv=1'
+says "$site/region" curl -s -o /dev/null -w '%{redirect_url}' "$site/?enter=used"
 
 say "the months have the status of the indicators"
 # this_month: collected, refurbished, erased, given, and given to low-income households
