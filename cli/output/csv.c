@@ -196,19 +196,6 @@ void csv_close(struct csv *c)
 	c->text = NULL;
 }
 
-void csv_write(struct buffer *out, const char *text)
-{
-	write_u8(out, '"');
-	if (*text && strchr("=+-@\t\r", *text))
-		write_u8(out, '\'');
-	for (; *text; text++) {
-		if (*text == '"')
-			write_u8(out, '"');
-		write_u8(out, (uint8_t)*text);
-	}
-	write_u8(out, '"');
-}
-
 void csv_cell(FILE *out, const char *text)
 {
 	struct buffer b;

@@ -15,6 +15,7 @@
 #include <stdio.h>
 
 #include "proto/wire/bytes.h"
+#include "proto/wire/csv_write.h"
 #include "proto/wire/fault.h"
 
 /* The widest export that workshops use, of Snipe-IT, has about 60 columns. */
@@ -49,9 +50,7 @@ int csv_back(struct csv *c, uint64_t row_at, unsigned row_line, struct fault *f)
 /* Gives up a row of several lines: the next one begins in its second line. -1: FAULT_IO. */
 int csv_divide(struct csv *c, struct fault *f);
 
-/* Writes a cell, always in quotes. Text that a spreadsheet would take for a formula gets an
- * apostrophe in front. */
-void csv_write(struct buffer *out, const char *text);
+/* Writes a cell to a file, as csv_write() formats it. */
 void csv_cell(FILE *out, const char *text);
 
 #endif

@@ -1,0 +1,11 @@
+/* Writes the cells of a CSV file. */
+#ifndef TRAC_WIRE_CSV_WRITE_H
+#define TRAC_WIRE_CSV_WRITE_H
+
+#include "proto/wire/bytes.h"
+
+/* Writes a cell, always in quotes. Text that a spreadsheet would take for a formula gets an
+ * apostrophe in front. */
+void csv_write(struct buffer *out, const char *text);
+
+#endif
