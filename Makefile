@@ -146,7 +146,13 @@ $(BUILD)/gen/%.c: %.tsv conf/data/embed.awk
 	$(Q)LC_ALL=C awk -f conf/data/embed.awk $< > $@
 
 # the tables of the pages, which tracd-http may read from no file
-PAGES = $(addprefix $(BUILD)/gen/daemon/pages/,map.c rgaa.c)
+PAGES = $(addprefix $(BUILD)/gen/daemon/pages/,map.c rgaa.c communes.c)
+$(BUILD)/gen/daemon/pages/communes.c: conf/communes.txt daemon/pages/communes.awk \
+		conf/data/embed.awk
+	@mkdir -p $(@D)
+	$(call tell,DATA,$<)
+	$(Q)LC_ALL=C awk -f daemon/pages/communes.awk $< > $(@:.c=.tsv)
+	$(Q)LC_ALL=C awk -f conf/data/embed.awk $(@:.c=.tsv) > $@
 
 $(BUILD)/obj/gen/%.o: $(BUILD)/gen/%.c | $(GEN_H)
 	@mkdir -p $(@D)
@@ -201,7 +207,7 @@ $(BUILD)/bin/tracd-http: $(call obj,$(http_SRC)) $(BUILD)/libdaemon.a $(BUILD)/l
 	@mkdir -p $(@D)
 	$(call tell,LINK,$@)
 	$(Q)$(CC) $(LDFLAGS) -o $@ $^ \
-		$(call libs,libevent_core libevent_extra libseccomp libprotobuf-c)
+		$(call libs,libevent_core libevent_extra libseccomp libprotobuf-c libutf8proc)
 # trac starts fast because it loads few libraries; its own digest takes precedence over liblog's
 $(BUILD)/bin/trac: $(call obj,cli/main.c proto/tree/digest_light.c) $(BUILD)/libcli.a $(STORE_A)
 	@mkdir -p $(@D)

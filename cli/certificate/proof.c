@@ -11,6 +11,7 @@
 #include "cli/certificate/proof_work.h"
 #include "cli/home/client.h"
 #include "cli/home/home.h"
+#include "cli/home/public_address.h"
 #include "cli/output/book.h"
 #include "cli/output/clock.h"
 #include "cli/output/fields.h"
@@ -125,7 +126,7 @@ static int read_frame(struct proof_work *w, const struct arguments *a, struct fa
 		return -1;
 	/* the weights that hold at the end of the year */
 	const uint16_t month = (uint16_t)(w->choice.choice.year * 12 + 11);
-	if (home_public_url(w->c->home, w->pages, f) < 0
+	if (public_address_read(w->c->home, w->pages, f) < 0
 	    || weights_at(w->c->home, month, by->usual, f) < 0)
 		return -1;
 	by->pages = *w->pages ? w->pages : NULL;

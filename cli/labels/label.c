@@ -12,6 +12,7 @@
 #include "cli/files/list.h"
 #include "cli/home/answers.h"
 #include "cli/home/home.h"
+#include "cli/home/public_address.h"
 #include "cli/labels/label_roll.h"
 #include "cli/output/clock.h"
 #include "cli/output/files.h"
@@ -47,6 +48,7 @@
 
 struct labels {
 	char url[PUBLIC_URL_MAX + 1];  /* for the codes; "": none */
+	bool is_url_learned;           /* it comes from a hub, not from the settings */
 	unsigned count, room;
 	struct label *at;              /* owned */
 	unsigned drawn;                /* new ones, of no device yet */
@@ -287,6 +289,7 @@ static int labels_tie(struct context *c, struct labels *l, struct fault *f)
 	if (!b)
 		return fault_set(f, FAULT_IO, "not enough memory");
 	int rc = batch_open(b, c->home, f);
+	const bool is_optional = rc < 0 && l->is_url_learned;
 	for (; rc == 0 && i < l->count; i++) {
 		struct label *at = &l->at[i];
 		struct query k;
@@ -306,7 +309,12 @@ static int labels_tie(struct context *c, struct labels *l, struct fault *f)
 		rc = batch_send(b, f);
 	batch_close(b);
 	free(b);
-	return rc;
+	if (!is_optional)
+		return rc;
+	fputs(_("tracd does not answer, so the QR codes of serial numbers and IMEIs will not open "
+		"a device page. Start tracd, then print the labels again.\n"), c->err);
+	*f = (struct fault){ 0 };
+	return 0;
 }
 
 /* Fills in the models that this node knows. Labels are printed without them if tracd is stopped. */
@@ -865,13 +873,20 @@ static void advise(const struct context *c, const struct labels *l)
 			l->tied);
 }
 
+static int read_address(const struct context *c, struct labels *l, struct fault *f)
+{
+	const int rc = public_address_read(c->home, l->url, f);
+	l->is_url_learned = rc > 0;
+	return rc < 0 ? -1 : 0;
+}
+
 static int run(struct context *c, const struct arguments *a, struct fault *f)
 {
 	struct labels l = { .count = 0 };
 	struct label_roll roll = { 0 };
 	int rc = roll_given(a, &roll, f);
 	if (rc == 0)
-		rc = home_public_url(c->home, l.url, f);
+		rc = read_address(c, &l, f);
 	if (rc == 0)
 		rc = collect(a, &l, f);
 	if (rc == 0 && l.count)
@@ -922,14 +937,11 @@ const struct verb verb_label = {
 		     "says whose label it is: give your workshop's member name.\n\n"
 		     "Each printed identifier ends with a check character, after the last - or /.\n"
 		     "It lets trac scan detect typing errors.\n\n"
-		     "If public_url is set in tracd.conf, the QR code holds the address of the\n"
-		     "device's public page. The address contains a random code, so that it is "
-		     "hard\n"
-		     "to guess. If the device has no such code yet, the command creates and "
-		     "records\n"
-		     "one. For a serial number or IMEI, tracd must be running and know the "
-		     "device;\n"
-		     "an unknown device gets no address. Without public_url, tracd is not needed.\n"
+		     "If a hub has public pages, the QR code holds the address of the device's\n"
+		     "page there. The setting public_url overrides the hub's address. The address\n"
+		     "contains a random code, so that it is hard to guess. If the device has no\n"
+		     "such code yet, the command creates and records one. A serial number or IMEI\n"
+		     "gets an address only if tracd is running and knows the device.\n"
 		     "\n"
 		     "Example:\n"
 		     "  trac label new --count 24 --sheet 24 --pdf labels.pdf"),

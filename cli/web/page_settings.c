@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "cli/home/client.h"
+#include "cli/home/public_address.h"
 #include "cli/node/doctor.h"
 #include "cli/node/status.h"
 #include "cli/node/sync.h"
@@ -309,6 +310,8 @@ static void write_sending(struct visit *v, const Trac__StatusReply *s)
 
 static void write_workshop(struct visit *v, const Trac__StatusReply *s)
 {
+	char url[PUBLIC_URL_MAX + 1];
+	struct fault ignored;
 	ui_card_begin(v, _("This workshop"), "");
 	html(v, "<dl class=\"facts\">\n");
 	if (*v->web->title)
@@ -316,6 +319,9 @@ static void write_workshop(struct visit *v, const Trac__StatusReply *s)
 	ui_fact(v, _("Identifier"), foreign(v->web->member));
 	if (s && s->network && !status_is_standalone(s))
 		ui_fact(v, _("Network"), foreign(s->network));
+	if (public_address_read(v->web->c->home, url, &ignored) >= 0)
+		ui_fact(v, _("Public pages"),
+			*url ? foreign(url) : _("No address is known, so labels open no page."));
 	ui_fact(v, _("Version"), TRAC_VERSION);
 	html(v, "</dl>\n<ul class=\"rows\">\n");
 	ui_row_begin(v, ui_tile(UI_PLAIN, ICON("person-circle")), "/who", _("Name and language"),

@@ -9,6 +9,7 @@
 #include "daemon/ask/question.h"
 #include "daemon/host/clock.h"
 #include "daemon/process/transport.h"
+#include "daemon/upkeep/listings.h"
 #include "proto/note/answer.h"
 #include "proto/wire/unpack.h"
 
@@ -105,6 +106,8 @@ static void answer_like_trac(struct node *n, const Trac__Request *q, const struc
 		answer_attest_to_member(n, q->attest, &b);
 	else if (q->body_case == TRAC__REQUEST__BODY_HORIZON)
 		page_households_answer(n, &b);
+	else if (q->body_case == TRAC__REQUEST__BODY_LISTINGS)
+		listings_answer(n, q->listings, to->asker, &b);
 	else
 		requests_answer(n, q, &b);
 	Trac__Reply *reply = unpack(&trac__reply__descriptor, (struct span){ b.data, b.used },
@@ -133,6 +136,7 @@ static void answer_question(struct node *n, const Trac__Request *q, struct hub_r
 	    q->body_case == TRAC__REQUEST__BODY_HOLDERS ||
 	    q->body_case == TRAC__REQUEST__BODY_SHOW ||
 	    q->body_case == TRAC__REQUEST__BODY_PARTNERS ||
+	    q->body_case == TRAC__REQUEST__BODY_LISTINGS ||
 	    (q->body_case == TRAC__REQUEST__BODY_HORIZON && q->horizon->households &&
 	     to->asker->role != TRAC__ROLE__WORKSHOP) ||
 	    q->body_case == TRAC__REQUEST__BODY_ATTEST ||

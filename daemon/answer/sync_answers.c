@@ -9,6 +9,7 @@
 #include "daemon/members/newcomers.h"
 #include "daemon/members/petitions.h"
 #include "daemon/process/sheet.h"
+#include "daemon/upkeep/listings.h"
 #include "daemon/upkeep/partners.h"
 #include "proto/wire/unpack.h"
 
@@ -48,13 +49,15 @@ static void sync_take(struct node *n, struct span sheet, struct buffer *b)
 	struct stick_taken taken;
 	struct buffer open;
 	buffer_init(&open, SHEET_BODY_MAX);
+	const uint64_t known = registry_size(n->registry);
 	stick_take(n, sheet, &open, &taken);
 	/* decide on the petitions of hubs at once, so that the admissions go back with the stick */
 	const uint64_t before = registry_size(n->registry);
 	petitions_work(n);
 	const uint64_t admitted = registry_size(n->registry) - before;
 	SET(&body, foreign, taken.foreign);
-	SET(&body, again, taken.again || admitted > 0);
+	/* An earlier sheet may have a listing of a member that was unknown until now. */
+	SET(&body, again, taken.again || registry_size(n->registry) > known);
 	SET(&body, entries, taken.entries + admitted);
 	SET(&body, files, wanted_came(n));
 	if (taken.lacks.data)
@@ -91,6 +94,7 @@ static int make_first(struct node *n, const Trac__SyncRequest *q, uint64_t *stic
 		scope_apart(n);
 		partners_ask(n, &letters);
 		wanted_ask(n, &letters);
+		listings_put(n, &letters);
 		const int rc = stick_begin(n, *stick, (struct span){ letters.data, letters.used },
 					   sheet, f);
 		buffer_clear(&letters);

@@ -140,6 +140,8 @@ static bool answer_page(struct node *n, const char *path, uint32_t from, struct 
 		page_data_facts(n, &a->body);
 	else if (!strcmp(path, FACTS_FIGURES))
 		rc = page_figures(n, &a->body, &f);
+	else if (!strcmp(path, FACTS_DIRECTORY))
+		rc = page_directory_facts(n, &a->body, &f);
 	else if (!strncmp(path, FACTS_DEVICE, device))
 		rc = page_device_facts(n, path + device, &a->body, &f);
 	else

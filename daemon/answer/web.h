@@ -39,6 +39,7 @@ void metrics_write(struct node *n, struct buffer *b, bool openmetrics);
  * cannot be read. */
 int page_figures(struct node *n, struct buffer *out, struct fault *f);
 int page_device_facts(struct node *n, const char *code, struct buffer *out, struct fault *f);
+int page_directory_facts(struct node *n, struct buffer *out, struct fault *f);
 void page_data_facts(const struct node *n, struct buffer *out);
 /* A file of open data. */
 void page_data_file(const struct node *n, const char *name, uint32_t from, struct web_answer *out);

@@ -146,6 +146,10 @@ void show_device(const struct http *h, struct evhttp_request *r, const char *cod
 		 struct span bytes);
 /* Sends the page of open data; bytes as above. */
 void show_data(const struct http *h, struct evhttp_request *r, struct span bytes);
+/* Sends the directory of workshops, as a page or as CSV; bytes as above. */
+void show_directory(const struct http *h, struct evhttp_request *r, struct span bytes);
+/* Sends the empty list for a donor or a prescriber that the path names. */
+void show_template(const struct http *h, struct evhttp_request *r);
 void show_verify(const struct http *h, struct evhttp_request *r);
 /* Sends a page that is made of settings alone, such as page_legal(). */
 void show_plain(const struct http *h, struct evhttp_request *r, void write(const struct page *p));

@@ -1,10 +1,13 @@
 /* Makes the public pages of what tracd told, and sends them. */
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include <event2/http.h>
+#include <event2/keyvalq_struct.h>
 
 #include "daemon/http/http.h"
+#include "daemon/pages/directory.h"
 #include "daemon/pages/pages.h"
 #include "daemon/pages/verify_page.h"
 
@@ -48,6 +51,7 @@ static void send_page(struct evhttp_request *r, unsigned status, const char *typ
 }
 
 #define HTML "text/html; charset=utf-8"
+#define CSV "text/csv; charset=utf-8"
 
 void show_refusal(const struct http *h, struct evhttp_request *r, unsigned status,
 		  const char *french, const char *english)
@@ -107,7 +111,7 @@ static const char *write_figures(const struct page *p, const char *path,
 		page_months_csv(p, g, c, &n);
 	else
 		page_places_csv(p, g, c, &n);
-	return "text/csv; charset=utf-8";
+	return CSV;
 }
 
 void show_figures(const struct http *h, struct evhttp_request *r, const struct facts_figures *g)
@@ -125,6 +129,12 @@ void show_figures(const struct http *h, struct evhttp_request *r, const struct f
 	buffer_clear(&out);
 }
 
+static void refuse_facts(const struct http *h, struct evhttp_request *r)
+{
+	show_refusal(h, r, 503, "Cette page n'est pas disponible pour le moment.",
+		     "tracd and tracd-http have different versions. Restart tracd");
+}
+
 void show_device(const struct http *h, struct evhttp_request *r, const char *code,
 		 struct span bytes)
 {
@@ -134,8 +144,7 @@ void show_device(const struct http *h, struct evhttp_request *r, const char *cod
 	struct choice c;
 	int rc;
 	if (facts_device_read(bytes, &d) < 0) {
-		show_refusal(h, r, 503, "Cette page n'est pas disponible pour le moment.",
-			     "tracd and tracd-http have different versions. Restart tracd");
+		refuse_facts(h, r);
 		return;
 	}
 	buffer_init(&out, PAGE_BYTES_MAX);
@@ -153,14 +162,66 @@ void show_data(const struct http *h, struct evhttp_request *r, struct span bytes
 	struct choice c;
 	int rc;
 	if (facts_open_read(bytes, &d) < 0) {
-		show_refusal(h, r, 503, "Cette page n'est pas disponible pour le moment.",
-			     "tracd and tracd-http have different versions. Restart tracd");
+		refuse_facts(h, r);
 		return;
 	}
 	buffer_init(&out, PAGE_BYTES_MAX);
 	const struct page p = page_of(h, r, &out, &c, &ignored, &rc);
 	page_data(&p, &d);
 	send_page(r, 200, HTML, IPC_CACHE_SHORT, &out);
+	buffer_clear(&out);
+}
+
+/* Reads what the visitor searched for. A text that is too long or not valid becomes "?". */
+static void read_search(struct evhttp_request *r, char out[DIRECTORY_QUERY_SIZE])
+{
+	const char *query = evhttp_uri_get_query(evhttp_request_get_evhttp_uri(r));
+	struct evkeyvalq arguments;
+	*out = '\0';
+	if (!query || evhttp_parse_query_str(query, &arguments) < 0)
+		return;
+	const char *typed = evhttp_find_header(&arguments, "q");
+	const size_t size = typed ? strlen(typed) : 0;
+	if (size)
+		snprintf(out, DIRECTORY_QUERY_SIZE, "%s",
+			 size < DIRECTORY_QUERY_SIZE && text_is_clean(typed, size) ? typed : "?");
+	evhttp_clear_headers(&arguments);
+}
+
+void show_directory(const struct http *h, struct evhttp_request *r, struct span bytes)
+{
+	char search[DIRECTORY_QUERY_SIZE];
+	struct facts_directory d;
+	struct fault ignored;
+	struct buffer out;
+	struct choice c;
+	int rc;
+	buffer_init(&out, DIRECTORY_BYTES_MAX);
+	const struct page p = page_of(h, r, &out, &c, &ignored, &rc);
+	if (facts_directory_read(bytes, &d) < 0) {
+		refuse_facts(h, r);
+	} else if (!strcmp(server_path(r), DIRECTORY_CSV_PATH)) {
+		page_directory_csv(&p, &d);
+		send_page(r, 200, CSV, IPC_CACHE_SHORT, &out);
+	} else {
+		read_search(r, search);
+		page_directory(&p, &d, search);
+		send_page(r, 200, HTML, IPC_CACHE_SHORT, &out);
+	}
+	free(d.entry);
+	buffer_clear(&out);
+}
+
+void show_template(const struct http *h, struct evhttp_request *r)
+{
+	struct choice c;
+	struct fault ignored;
+	struct buffer out;
+	int rc;
+	buffer_init(&out, PAGE_BYTES_MAX);
+	const struct page p = page_of(h, r, &out, &c, &ignored, &rc);
+	page_template_csv(&p, server_path(r));
+	send_page(r, 200, CSV, IPC_CACHE_SHORT, &out);
 	buffer_clear(&out);
 }
 

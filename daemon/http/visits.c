@@ -14,6 +14,7 @@
 
 #include "daemon/host/clock.h"
 #include "daemon/http/http.h"
+#include "daemon/pages/directory.h"
 #include "daemon/pages/pages.h"
 
 #define VISITS_MAX 64
@@ -195,6 +196,8 @@ static void serve(struct visits *v, struct evhttp_request *r, const struct answe
 		show_figures(v->http, r, &v->figures);
 	else if (!strcmp(v->ask, FACTS_DATA))
 		show_data(v->http, r, a->body);
+	else if (!strcmp(v->ask, FACTS_DIRECTORY))
+		show_directory(v->http, r, a->body);
 	else
 		show_device(v->http, r, v->ask + sizeof FACTS_DEVICE - 1, a->body);
 }
@@ -293,10 +296,16 @@ bool visit(struct door *d, struct evhttp_request *r, const char *path)
 	const bool verify = h->groups & GROUP_VERIFY && !strcmp(path, "/verify");
 	const bool data = h->groups & GROUP_FIGURES && !strcmp(path, DATA_PATH);
 	const bool legal = !strcmp(path, "/legal"), access = !strcmp(path, "/accessibility");
-	if (!h->visits || !(figures || device || verify || data || legal || access))
+	const bool list = h->groups & GROUP_WORKSHOPS && !strcmp(path, DIRECTORY_CSV_PATH);
+	const bool directory = list ||
+			       (h->groups & GROUP_WORKSHOPS && !strcmp(path, DIRECTORY_PATH));
+	const bool blank = h->groups & GROUP_WORKSHOPS &&
+			   (!strcmp(path, DONATION_CSV_PATH) || !strcmp(path, REQUEST_CSV_PATH));
+	if (!h->visits ||
+	    !(figures || device || verify || data || legal || access || directory || blank))
 		return false;
 	/* programs of other sites may read these; the local door is for this machine alone */
-	if (d->is_public && figures && path[1])
+	if (d->is_public && (list || (figures && path[1])))
 		evhttp_add_header(evhttp_request_get_output_headers(r),
 				  "Access-Control-Allow-Origin", "*");
 	if (!(evhttp_request_get_command(r) & (EVHTTP_REQ_GET | EVHTTP_REQ_HEAD)))
@@ -309,6 +318,10 @@ bool visit(struct door *d, struct evhttp_request *r, const char *path)
 		show_verify(h, r);
 	else if (data)
 		wait_for(h->visits, r, FACTS_DATA, "");
+	else if (directory)
+		wait_for(h->visits, r, FACTS_DIRECTORY, "");
+	else if (blank)
+		show_template(h, r);
 	else
 		show_plain(h, r, legal ? page_legal : page_accessibility);
 	return true;

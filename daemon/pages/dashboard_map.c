@@ -6,10 +6,6 @@
 #include "daemon/pages/dashboard.h"
 #include "daemon/pages/outline.h"
 
-/* A region is enlarged to fit this box, in which one unit is about one pixel. */
-#define WIDTH 632
-#define HEIGHT 490
-#define ZOOM_MAX 9
 /* Distances from a label to the border that a name needs, and a number on a phone. */
 #define ROOM_FOR_NAME 24
 #define ROOM_ON_PHONE 20
@@ -31,8 +27,7 @@ struct map {
 	struct area area[PLACES_MAX]; /* the most devices first */
 	unsigned limits;
 	uint64_t limit[CLASSES - 1]; /* the first number of each class but the first */
-	struct point origin;
-	double zoom;
+	struct view view;            /* of a region; its zoom is 0 for France */
 };
 
 static const struct told *given(const struct area *a)
@@ -96,8 +91,8 @@ static void draw_outline(const struct map *m, const struct place *at, const char
 	const struct page *p = m->dashboard->page;
 	char text[NUMBER_ROOM];
 	html_write(p, "<path class=\"%s\" d=\"", class);
-	if (m->zoom)
-		outline_write(at->outline, m->origin, m->zoom, p->out);
+	if (m->view.zoom)
+		outline_write(at->outline, m->view.origin, m->view.zoom, p->out);
 	else
 		write_bytes(p->out, at->outline, strlen(at->outline));
 	html_write(p, "\"><title>");
@@ -134,10 +129,10 @@ static void draw_label(const struct map *m, const struct area *a)
 	const size_t first = first_line(name);
 	struct point at = { 0, 0 };
 	char text[NUMBER_ROOM];
-	const double room = outline_center(a->place.outline, &at) * m->zoom * m->zoom;
+	const double room = outline_center(a->place.outline, &at) * m->view.zoom * m->view.zoom;
 	const unsigned lines = room < ROOM_FOR_NAME * ROOM_FOR_NAME ? 0 : name[first] ? 2 : 1;
-	const double x = (at.x - m->origin.x) * m->zoom;
-	const double y = (at.y - m->origin.y) * m->zoom - 7 * lines + 4;
+	const double x = (at.x - m->view.origin.x) * m->view.zoom;
+	const double y = (at.y - m->view.origin.y) * m->view.zoom - 7 * lines + 4;
 	html_write(p, "<text class=\"halo %s%s\">",
 		   told_has_number(given(a)) ? color_of(m, given(a)) : "",
 		   room < ROOM_ON_PHONE * ROOM_ON_PHONE ? " wide" : "");
@@ -155,11 +150,8 @@ static double fit_region(struct map *m)
 	struct box b = BOX_EMPTY;
 	for (unsigned i = 0; i < m->count; i++)
 		outline_bound(m->area[i].place.outline, &b);
-	const double width = b.max.x - b.min.x, height = b.max.y - b.min.y;
-	m->zoom = WIDTH / width < HEIGHT / height ? WIDTH / width : HEIGHT / height;
-	m->zoom = m->zoom < ZOOM_MAX ? m->zoom : ZOOM_MAX;
-	m->origin = (struct point){ b.min.x - (WIDTH / m->zoom - width) / 2, b.min.y };
-	return height * m->zoom;
+	m->view = outline_fit(&b);
+	return m->view.height;
 }
 
 /* The map of France repeats the départements around Paris in a larger size: "94+" is "94". */
@@ -181,7 +173,7 @@ static void draw_map(struct map *m)
 	const bool is_region = *d->counts.around;
 	html_write(p,
 		   "<svg class=\"map\" viewBox=\"-2 -2 %d %.0f\" role=\"img\" aria-label=\"%s\">\n",
-		   is_region ? WIDTH + 4 : 644, is_region ? fit_region(m) + 4 : 564,
+		   is_region ? VIEW_WIDTH + 4 : 644, is_region ? fit_region(m) + 4 : 564,
 		   say(p,
 		       "Carte des départements. Les mêmes chiffres sont dans le tableau qui suit.",
 		       "Map of the départements. The following table has the same numbers."));

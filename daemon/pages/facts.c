@@ -10,6 +10,7 @@
 #define FORM_FIGURES 6
 #define FORM_DEVICE 6
 #define FORM_DATA 1
+#define FORM_DIRECTORY 1
 
 /* --- figures --- */
 
@@ -116,6 +117,56 @@ int facts_figures_read(struct span bytes, struct facts_figures *g)
 		return 0;
 	facts_figures_clear(g);
 	return -1;
+}
+
+/* --- the directory of workshops --- */
+
+/* The size of an entry without its title, contact and hours is at most this. */
+#define ENTRY_FIXED_BYTES 40
+
+void facts_directory_write(const struct facts_directory *d, struct buffer *out)
+{
+	size_t needed = ENTRY_FIXED_BYTES;
+	for (uint32_t i = 0; i < d->count; i++)
+		needed += ENTRY_FIXED_BYTES + strlen(d->entry[i].title);
+	write_u8(out, FORM_DIRECTORY);
+	write_text(out, d->region);
+	write_u32(out, d->count);
+	for (const struct facts_entry *e = d->entry; e < d->entry + d->count; e++) {
+		needed += strlen(e->contact) + strlen(e->hours);
+		write_text(out, e->title);
+		write_text(out, e->commune);
+		write_text(out, e->department);
+		write_text(out, needed <= FRAME_BYTES_MAX ? e->contact : "");
+		write_text(out, needed <= FRAME_BYTES_MAX ? e->hours : "");
+		write_u16(out, e->accepts);
+		write_u16(out, e->last_month);
+		write_u8(out, e->is_active);
+	}
+}
+
+int facts_directory_read(struct span bytes, struct facts_directory *d)
+{
+	struct reader in;
+	*d = (struct facts_directory){ .count = 0 };
+	reader_init(&in, bytes.data, bytes.size);
+	if (read_u8(&in) != FORM_DIRECTORY)
+		return -1;
+	read_text(&in, d->region, sizeof d->region);
+	const uint32_t count = read_u32(&in);
+	d->entry = count <= FACTS_WORKSHOPS_MAX ? calloc(count + 1, sizeof *d->entry) : NULL;
+	for (; d->entry && d->count < count; d->count++) {
+		struct facts_entry *e = &d->entry[d->count];
+		read_text(&in, e->title, sizeof e->title);
+		read_text(&in, e->commune, sizeof e->commune);
+		read_text(&in, e->department, sizeof e->department);
+		read_text(&in, e->contact, sizeof e->contact);
+		read_text(&in, e->hours, sizeof e->hours);
+		e->accepts = read_u16(&in);
+		e->last_month = read_u16(&in);
+		e->is_active = read_u8(&in) != 0;
+	}
+	return d->entry && reader_done(&in) ? 0 : -1;
 }
 
 /* --- open data --- */

@@ -16,6 +16,7 @@
 /* What tracd-http asks for: these words as the path of IPC_HTTP_ASK, which no URL begins with. */
 #define FACTS_FIGURES "figures"
 #define FACTS_DEVICE "device "       /* followed by the code of a label */
+#define FACTS_DIRECTORY "directory"
 #define FACTS_DATA "data"            /* the newest publication */
 /* Where its files are. */
 #define DATA_PATH "/data/"
@@ -78,6 +79,30 @@ void facts_figures_write(const struct facts_figures *g, struct buffer *out);
  * memory. */
 int facts_figures_read(struct span bytes, struct facts_figures *g);
 void facts_figures_clear(struct facts_figures *g);
+
+/* --- the directory of workshops --- */
+
+struct facts_entry {
+	char title[TITLE_MAX + 1];
+	char commune[6], department[4];    /* INSEE codes; "": not stated */
+	char contact[NOTICE_MAX + 1];  /* "": not published, like the next */
+	char hours[TITLE_MAX + 1];
+	uint16_t accepts;              /* one bit for each DeviceType */
+	uint16_t last_month;           /* in which a person recorded an event there; 0: never */
+	bool is_active;                /* that was less than FACTS_SILENT_MS ago */
+};
+
+struct facts_directory {
+	char region[4];                /* of this hub: "R76"; "": it has none */
+	uint32_t count;                /* at most FACTS_WORKSHOPS_MAX */
+	struct facts_entry *entry;
+};
+
+/* Every workshop fits in FRAME_BYTES_MAX. If their contacts and hours do not, the last workshops
+ * are written without them. */
+void facts_directory_write(const struct facts_directory *d, struct buffer *out);
+/* Free d->entry, also after a failure. */
+int facts_directory_read(struct span bytes, struct facts_directory *d);
 
 /* --- open data --- */
 

@@ -120,15 +120,22 @@ void html_contact(const struct page *p, const char *text)
 	}
 }
 
+bool contact_find_mail(const char *text, char address[NOTICE_MAX + 1])
+{
+	*address = '\0';
+	for (const char *at = text; *at && !*address; at++) {
+		if (at == text || strchr(WORD_GAPS, at[-1]))
+			snprintf(address, NOTICE_MAX + 1, "%.*s", (int)mail(at), at);
+	}
+	return *address != '\0';
+}
+
 void html_contact_buttons(const struct page *p, const char *text)
 {
-	char address[NOTICE_MAX + 1] = "", number[24] = "", digits[24];
-	for (const char *at = text; *at; at++) {
-		if (at > text && !strchr(WORD_GAPS, at[-1]))
-			continue;
-		if (!*address)
-			snprintf(address, sizeof address, "%.*s", (int)mail(at), at);
-		if (!*number && telephone(at, digits))
+	char address[NOTICE_MAX + 1], number[24] = "", digits[24];
+	contact_find_mail(text, address);
+	for (const char *at = text; *at && !*number; at++) {
+		if ((at == text || strchr(WORD_GAPS, at[-1])) && telephone(at, digits))
 			memcpy(number, digits, sizeof number);
 	}
 	if (!*address && !*number)
@@ -272,6 +279,7 @@ static void write_header(const struct page *p, enum page_tab current)
 		const char *path, *french, *english;
 	} tab[TAB_NONE] = {
 		{ GROUP_FIGURES, "", "Chiffres", "Figures" },
+		{ GROUP_WORKSHOPS, "workshops", "Ateliers", "Workshops" },
 		{ GROUP_DEVICES, "d/", "Votre appareil", "Your device" },
 		{ GROUP_VERIFY, "verify", "Vérifier <span class=\"wide\">un justificatif</span>",
 		  "Verify <span class=\"wide\">a certificate</span>" },

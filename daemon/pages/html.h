@@ -40,6 +40,8 @@ void html_text(const struct page *p, const char *text);
 void html_contact(const struct page *p, const char *text);
 /* Writes a button for the first mail address and for the first telephone number in the text. */
 void html_contact_buttons(const struct page *p, const char *text);
+/* Finds the first mail address in a text. It has no character that HTML interprets. */
+bool contact_find_mail(const char *text, char address[NOTICE_MAX + 1]);
 
 #define NUMBER_ROOM 40
 /* "1 234 567", "1,234,567" */
@@ -65,7 +67,7 @@ const char *html_quarter(const struct page *p, unsigned month, char out[NUMBER_R
 unsigned month_of(int64_t ms);
 
 /* The entries of the menu. */
-enum page_tab { TAB_FIGURES, TAB_DEVICE, TAB_VERIFY, TAB_DATA, TAB_NONE };
+enum page_tab { TAB_FIGURES, TAB_WORKSHOPS, TAB_DEVICE, TAB_VERIFY, TAB_DATA, TAB_NONE };
 
 /* Everything up to the content of <main>. title: foreign. */
 void page_begin(const struct page *p, const char *title, enum page_tab current);

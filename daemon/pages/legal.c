@@ -111,12 +111,14 @@ static void write_audit(const struct page *p)
 		       "ouvertes, les mentions légales, cette page et une page d'erreur\u00a0: lecture du code, "
 		       "Chromium à 320, 390 et 1\u00a0366 pixels, et axe-core. Le lecteur d'écran Orca\u00a043 n'a "
 		       "été essayé que sur la présentation précédente. Aucun organisme indépendant n'a fait "
-		       "d'audit. Technologies\u00a0: HTML, CSS, SVG et, pour vérifier un fichier, JavaScript.",
+		       "d'audit. Technologies\u00a0: HTML, CSS, SVG et, pour vérifier un fichier, JavaScript. "
+		       "L'annuaire des ateliers a été vérifié de même le 28 décembre 2026.",
 		       "The authors of the software reviewed the criteria on " AUDITED_EN ", for the figures, "
 		       "a device, the verification of a certificate, open data, the legal notice, this page and "
 		       "an error page: by reading the code, with Chromium at 320, 390 and 1,366 pixels, and with "
 		       "axe-core. The screen reader Orca 43 was tried only on the previous design. There has been "
-		       "no independent audit. Technologies: HTML, CSS, SVG and, to verify a file, JavaScript."));
+		       "no independent audit. Technologies: HTML, CSS, SVG and, to verify a file, JavaScript. "
+		       "The directory of workshops was reviewed in the same way on 28 December 2026."));
 }
 
 static void write_help(const struct page *p)

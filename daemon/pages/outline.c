@@ -7,6 +7,7 @@
 #define RING_POINTS_MAX 512
 /* A label is placed on a grid of so many lines in each direction. */
 #define GRID 24
+#define ZOOM_MAX 9
 
 struct ring {
 	unsigned count;
@@ -59,6 +60,16 @@ void outline_bound(const char *path, struct box *box)
 	struct ring r;
 	while (parse_ring(&path, &r))
 		bound_ring(&r, box);
+}
+
+struct view outline_fit(const struct box *box)
+{
+	const double width = box->max.x - box->min.x, height = box->max.y - box->min.y;
+	double zoom = VIEW_WIDTH / width;
+	zoom = zoom < VIEW_HEIGHT / height ? zoom : VIEW_HEIGHT / height;
+	zoom = zoom < ZOOM_MAX ? zoom : ZOOM_MAX;
+	const struct point origin = { box->min.x - (VIEW_WIDTH / zoom - width) / 2, box->min.y };
+	return (struct view){ origin, zoom, height * zoom };
 }
 
 void outline_write(const char *path, struct point origin, double zoom, struct buffer *out)

@@ -7,6 +7,7 @@
  *	counts    sums of the facts for that choice
  *	dashboard the first page: key figures, chart, map and tables; download its CSV and JSON
  *	outline   the geometry of the map
+ *	directory the list of workshops, with its map and its CSV
  *	device    what may be known about a device
  *	data      where open data are, and what they mean
  *	refusal   everything that went wrong
@@ -21,7 +22,7 @@
 #include "daemon/pages/html.h"
 
 /* The groups of pages that a setting can turn off. */
-enum page_group { GROUP_FIGURES = 1, GROUP_DEVICES = 2, GROUP_VERIFY = 4 };
+enum page_group { GROUP_FIGURES = 1, GROUP_DEVICES = 2, GROUP_VERIFY = 4, GROUP_WORKSHOPS = 8 };
 
 void page_home(const struct page *p, const struct facts_figures *g, const struct choice *c);
 /* The same figures for programs, with names that stay; CSV is French if the address asks for it. */

@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "proto/event/name.h"
 #include "proto/ident/data.h"
 
 extern const struct data_table data_map;
@@ -50,6 +51,52 @@ int place_find(const char *code)
 	for (unsigned i = 0; i < places_number(); i++) {
 		if (!strcmp(data_row(&data_map, i).cell[0], code) && !strchr(code, '+'))
 			return (int)i;
+	}
+	return -1;
+}
+
+/* Folds a text, and removes its spaces. */
+static const char *compact(const char *text, char out[NAME_FOLDED_SIZE])
+{
+	char *to = out;
+	name_fold(text, out);
+	for (const char *at = out; *at; at++) {
+		if (*at != ' ')
+			*to++ = *at;
+	}
+	*to = '\0';
+	return out;
+}
+
+/* A postal code begins with the number of its département, except in Corsica. */
+static void department_of_digits(const char *digits, char out[4])
+{
+	const size_t size = strlen(digits);
+	if (size == 5 && !strncmp(digits, "20", 2))
+		snprintf(out, 4, "%s", digits[2] < '2' ? "2A" : "2B");
+	else if (size == 5)
+		snprintf(out, 4, "%.*s", strncmp(digits, "97", 2) ? 2 : 3, digits);
+	else if (size == 1 || size == 4)
+		snprintf(out, 4, "0%c", *digits);
+	else
+		snprintf(out, 4, "%.3s", size <= 3 ? digits : "");
+}
+
+int place_search(const char *typed)
+{
+	char wanted[NAME_FOLDED_SIZE], folded[NAME_FOLDED_SIZE], code[4], title[64];
+	if (!*compact(typed, wanted))
+		return -1;
+	if (!wanted[strspn(wanted, "0123456789")]) {
+		department_of_digits(wanted, code);
+		return place_find(code);
+	}
+	for (unsigned i = 0; i < places_number(); i++) {
+		const struct place at = place_at(i);
+		if (!strcmp(wanted, compact(at.name, folded)) ||
+		    !strcmp(wanted, compact(at.code, folded)) ||
+		    !strcmp(wanted, compact(place_title(at.code, title), folded)))
+			return place_find(at.code);
 	}
 	return -1;
 }

@@ -18,6 +18,9 @@ unsigned places_number(void);
 struct place place_at(unsigned i);
 /* The place with this code; -1: there is none on the map. */
 int place_find(const char *code);
+/* The place for a postal code, or for the number or name of a département, as people type them.
+ * Returns -1 if there is none. */
+int place_search(const char *typed);
 /* Whether there is this territory: a département, or a region such as "R76". */
 bool place_exists(const char *territory);
 /* Whether a territory is or has this département: "31", or "R76" for a region. */

@@ -28,9 +28,11 @@ static bool starts_with(const char *text, const char *start)
 bool public_url_is_valid(const char *text)
 {
 	const size_t size = strlen(text);
-	if (size > PUBLIC_URL_MAX || strncmp(text, "https://", 8) != 0)
+	/* A demonstration on one machine has no certificate for TLS. */
+	const bool is_local = !strncmp(text, "http://127.0.0.1:", 17);
+	if (size > PUBLIC_URL_MAX || (!is_local && strncmp(text, "https://", 8) != 0))
 		return false;
-	const char *at = text + 8;
+	const char *at = strchr(text, '/') + 2;
 	const size_t host = strspn(at, LETTERS DIGITS ".-");
 	if (host == 0 || strchr(".-", *at) || strchr(".-", at[host - 1]))
 		return false;

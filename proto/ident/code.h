@@ -14,7 +14,8 @@
 /* The address, "/d/", and each byte of the identifier as %XX. */
 #define CODE_MAX (PUBLIC_URL_MAX + 3 + 3 * TEXT_MAX)
 
-/* True for https://HOST, https://HOST:PORT and https://HOST/PATH without a slash at the end. */
+/* True for https://HOST, https://HOST:PORT and https://HOST/PATH without a slash at the end, and
+ * for http://127.0.0.1:PORT. */
 bool public_url_is_valid(const char *text);
 /* Writes the code of an identifier. url "": none. */
 void code_make(const char *url, const char *value, char out[CODE_MAX + 1]);

@@ -66,11 +66,14 @@ struct settings {
 	char http[ADDRESS_MAX + 1];        /* 127.0.0.1:port; port 0: any; "": no HTTP */
 	char http_public[ADDRESS_MAX + 1]; /* the same for the public pages alone, behind a proxy */
 	char pages[PAGES_MAX + 1];         /* the words of settings_pages() */
-	char public_url[PUBLIC_URL_MAX + 1];   /* in the codes of labels; "": none */
+	char public_url[PUBLIC_URL_MAX + 1];   /* "": the address is learned from the hubs */
 	char publisher[NOTICE_MAX + 1];    /* of the public pages, and who answers for them */
 	char publishing_director[NOTICE_MAX + 1];
 	char hosting[NOTICE_MAX + 1];
 	char contact[NOTICE_MAX + 1];      /* whom people ask */
+	unsigned directory_contact;        /* 1: hubs may list the contact and the hours */
+	char directory_hours[TITLE_MAX + 1];
+	char directory_accepts[TITLE_MAX + 1];   /* the words of settings_accepted_types() */
 	char sql[SQL_MAX + 1];             /* where tracd-sql connects to; "": nowhere */
 	struct api_settings api;
 	unsigned peer_count;
@@ -100,9 +103,12 @@ void settings_standalone(const char *home, const char *network, char out[NETWORK
 /* Writes the names of the settings that differ, with commas between. */
 void settings_differ(const struct settings *a, const struct settings *b,
 		     char out[SETTINGS_NAMES_MAX]);
-/* The groups of public pages that are served: bits in the order figures, devices, verify
- * (enum page_group of daemon/pages/pages.h). */
+/* The groups of public pages that are served, with the bits of enum page_group
+ * (daemon/pages/pages.h). Only hubs and the authority serve the directory of workshops. */
+enum { PAGES_FIGURES = 1, PAGES_DEVICES = 2, PAGES_VERIFY = 4, PAGES_WORKSHOPS = 8 };
 unsigned settings_pages(const struct settings *s);
+/* The setting directory_accepts, with one bit for each value of DeviceType. */
+unsigned settings_accepted_types(const struct settings *s);
 /* Prints the commented sample with every setting, its bounds and its default. */
 void settings_sample(FILE *out);
 

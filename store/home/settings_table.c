@@ -5,8 +5,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "proto/event/kind.h"
 #include "proto/members/policy.h"
 #include "proto/wire/bytes.h"
+#include "proto/wire/member.pb-c.h"
 #include "store/home/remote.h"
 
 #define FIELD(name) offsetof(struct settings, name), sizeof ((struct settings *)0)->name
@@ -86,14 +88,14 @@ static bool is_http(const char *text)
 /* Reads the names of groups, separated by spaces. -1: one is unknown. */
 static int read_pages(const char *text)
 {
-	static const char *const group[] = { "figures", "devices", "verify" };
+	static const char *const group[] = { "figures", "devices", "verify", "workshops" };
 	int groups = 0;
 	for (text += strspn(text, " "); *text; text += strspn(text, " ")) {
 		const size_t size = strcspn(text, " ");
 		unsigned i = 0;
-		while (i < 3 && (strlen(group[i]) != size || strncmp(text, group[i], size) != 0))
+		while (i < 4 && (strlen(group[i]) != size || strncmp(text, group[i], size) != 0))
 			i++;
-		if (i == 3)
+		if (i == 4)
 			return -1;
 		groups |= 1 << i;
 		text += size;
@@ -108,7 +110,35 @@ static bool is_pages(const char *text)
 
 unsigned settings_pages(const struct settings *s)
 {
-	return (unsigned)read_pages(s->pages);
+	const unsigned groups = (unsigned)read_pages(s->pages);
+	return s->role == TRAC__ROLE__WORKSHOP ? groups & ~(unsigned)PAGES_WORKSHOPS : groups;
+}
+
+/* Reads device types, separated by spaces or commas. Returns -1 if one is unknown. */
+static int read_types(const char *text)
+{
+	int types = 0;
+	for (text += strspn(text, " ,"); *text; text += strspn(text, " ,")) {
+		char word[32];
+		const size_t size = strcspn(text, " ,");
+		snprintf(word, sizeof word, "%.*s", (int)size, text);
+		const int type = word_value(&trac__device_type__descriptor, word);
+		if (type <= 0)
+			return -1;
+		types |= 1 << type;
+		text += size;
+	}
+	return types;
+}
+
+static bool is_types(const char *text)
+{
+	return read_types(text) >= 0;
+}
+
+unsigned settings_accepted_types(const struct settings *s)
+{
+	return (unsigned)read_types(s->directory_accepts);
 }
 
 static bool is_public_url(const char *text)
@@ -209,16 +239,16 @@ const struct setting settings_table[] = {
 	  "publishes them at public_url. Requires the setting http",
 	  FAULT_WORDS("host:port, *:port for all interfaces, or nothing"),
 	  NULL, 0, is_listener, FIELD(http_public) },
-	{ "pages", SETTING_TEXT, "bytes", 0, PAGES_MAX, "figures devices verify", NULL,
+	{ "pages", SETTING_TEXT, "bytes", 0, PAGES_MAX, "figures devices verify workshops", NULL,
 	  "The public pages to serve: figures (the indicators) at /, devices at /d/LABEL, verify "
-	  "at /verify",
-	  FAULT_WORDS("the names of the public pages to serve (any of \"figures\", \"devices\" and "
-		      "\"verify\"), or an empty value to serve none"),
+	  "at /verify, workshops (a hub's directory) at /workshops",
+	  FAULT_WORDS("the names of the public pages to serve (any of \"figures\", \"devices\", "
+		      "\"verify\" and \"workshops\"), or an empty value to serve none"),
 	  NULL, 0, is_pages, FIELD(pages) },
 	{ "public_url", SETTING_TEXT, "bytes", 0, PUBLIC_URL_MAX, "", NULL,
 	  "The web address of this node's public pages. trac label encodes it in each code as "
-	  "ADDRESS/d/LABEL, with a random label for each device. If empty, codes contain only the "
-	  "identifier",
+	  "ADDRESS/d/LABEL, with a random label for each device. If empty, the node uses the "
+	  "address that it learns from a hub",
 	  FAULT_WORDS("https://HOST or https://HOST/PATH, at most 64 bytes, or nothing"),
 	  NULL, 0, is_public_url, FIELD(public_url) },
 	{ "publisher", SETTING_TEXT, "bytes", 0, NOTICE_MAX, "", NULL,
@@ -240,6 +270,18 @@ const struct setting settings_table[] = {
 	  "telephone number or both",
 	  FAULT_WORDS("one line of text, at most 255 bytes, or nothing"),
 	  NULL, 0, NULL, FIELD(contact) },
+	{ "directory_contact", SETTING_CHOICE, "", 1, 1, "no", NULL,
+	  "Whether the hubs' public directory shows this workshop's contact and opening hours",
+	  FAULT_WORDS("no or yes"), no_yes, 0, NULL, FIELD(directory_contact) },
+	{ "directory_hours", SETTING_TEXT, "bytes", 0, TITLE_MAX, "", NULL,
+	  "This workshop's opening hours, for the public directory",
+	  FAULT_WORDS("one line of text, at most 127 bytes, or nothing"),
+	  NULL, 0, NULL, FIELD(directory_hours) },
+	{ "directory_accepts", SETTING_TEXT, "bytes", 0, TITLE_MAX, "", NULL,
+	  "The types of devices that this workshop accepts from donors, for the public directory",
+	  FAULT_WORDS("device types, such as \"laptop desktop tablet smartphone screen printer\", "
+		      "or nothing"),
+	  NULL, 0, is_types, FIELD(directory_accepts) },
 	{ "sql", SETTING_TEXT, "bytes", 0, SQL_MAX, "", NULL,
 	  "The PostgreSQL database to which tracd-sql exports events and indicators for analysts. "
 	  "If empty, nothing is exported. See tracd.conf(5)",

@@ -1,6 +1,8 @@
 /* Reads and writes the table of single values. */
 #include "store/private/facts.h"
 
+#include <stdio.h>
+
 #include "store/private/sql.h"
 
 static const char select_value[] = "SELECT value FROM facts WHERE name = ?";
@@ -22,6 +24,16 @@ int fact_get_text(struct private_db *db, const char *name, struct buffer *out, s
 	if (sql_finish(&r, f) < 0)
 		return -1;
 	return out->failed ? fault_set(f, FAULT_FULL, "not enough memory") : found;
+}
+
+int fact_get_string(struct private_db *db, const char *name, char *out, size_t size,
+		    struct fault *f)
+{
+	struct buffer b = { .max = size - 1 };
+	const int rc = fact_get_text(db, name, &b, f);
+	snprintf(out, size, "%.*s", (int)b.used, rc > 0 && b.used ? (const char *)b.data : "");
+	buffer_clear(&b);
+	return rc;
 }
 
 static int set_value(struct private_db *db, const char *name, struct sql_value value,

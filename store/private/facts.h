@@ -13,10 +13,17 @@
 #define FACT_HOUSEHOLDS_SINCE "households-since"
 /* The household counts that were published, as households_write() formats them. */
 #define FACT_HOUSEHOLDS_PUBLISHED "households-published"
+/* Followed by a member's name: the newest SignedListing of that member. */
+#define FACT_LISTING "listing "
+/* The address of the public pages that tracd has learned from the listings of the hubs. */
+#define FACT_PUBLIC_URL "public-url"
 
-/* Both return 1, 0 if the fact is absent, or -1. An absent number is 0. */
+/* All three return 1, 0 if the fact is absent, or -1. An absent number is 0. */
 int fact_get_number(struct private_db *db, const char *name, int64_t *out, struct fault *f);
 int fact_get_text(struct private_db *db, const char *name, struct buffer *out, struct fault *f);
+/* Writes "" if the fact is absent, unreadable or too long. */
+int fact_get_string(struct private_db *db, const char *name, char *out, size_t size,
+		    struct fault *f);
 
 int fact_set_number(struct private_db *db, const char *name, int64_t value, struct fault *f);
 int fact_set_text(struct private_db *db, const char *name, struct span value, struct fault *f);

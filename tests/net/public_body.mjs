@@ -9,7 +9,7 @@ const { NPM, ADDRESS, KEEP, PATHS } = process.env
 const need = createRequire(join(NPM, "node_modules", "x"))
 const axe = readFileSync(need.resolve("axe-core/axe.min.js"), "utf8")
 const paths = PATHS ? PATHS.split(" ") : ["/", "/?period=2026&department=31", "/d/", "/d/K7QX3M9TC",
-	"/verify", "/data/", "/legal", "/accessibility", "/nothing", "/?lang=en", "/accessibility?lang=en"]
+	"/workshops", "/verify", "/data/", "/legal", "/accessibility", "/nothing", "/?lang=en", "/accessibility?lang=en"]
 
 if (!/^http:\/\/127\.0\.0\.1:\d+$/.test(ADDRESS))
 	throw new Error(`no address of the test: ${ADDRESS}`)

@@ -111,7 +111,8 @@ static void addresses_are_checked(void **state)
 		"https://trac.example", "https://trac.example:8443", "https://h/a/b-c_d.e",
 	};
 	static const char *const bad[] = {
-		"", "http://trac.example", "https://", "https:///x", "https://trac.example/",
+		"", "http://trac.example", "http://127.0.0.1.example:80", "http://127.0.0.1:80@a.b",
+		"https://", "https:///x", "https://trac.example/",
 		"https://trac.example/a?b", "https://trac.example:", "https://trac.example:123456",
 		"https://.example", "https://me@example.org", "https://trac example",
 		"https://trac.example/01234567890123456789012345678901234567890123",
