@@ -51,6 +51,16 @@ start_server() {
 summary() { jq -r "$1" "$WORK/input/summary.json"; }
 grouped() { sed -E ':a; s/([0-9])([0-9]{3})\b/\1,\2/; ta' <<<"$1"; }
 
+# Prints the settings of a workshop's entry in the directory. Every third one hides its contact.
+describe_workshop() {
+	local types=('laptop desktop' 'laptop desktop tablet screen' 'laptop tablet smartphone')
+	local turn=$((${#workshops[@]} % 3))
+	say "directory_accepts = \"${types[turn]}\""
+	say "contact = \"${1/exempleville/atelier}@demo.example\""
+	[ $turn = 0 ] || say 'directory_contact = yes'
+	[ $turn != 1 ] || say 'directory_hours = "Du mardi au samedi, de 9 h à 17 h"'
+}
+
 admit_members() {
 	local name commune siret title
 	next_port
@@ -66,9 +76,10 @@ admit_members() {
 	while IFS=$'\t' read -r name commune siret title; do
 		make_node workshop "$name" --title "$title" --commune "$commune" --structure "$siret"
 		workshops+=("$name")
+		describe_workshop "$name" >>"$WORK/$name/tracd.conf"
 	done <"$WORK/input/workshops.tsv"
-	say 'contact = "atelier@demo.example"' >>"$WORK/exempleville/tracd.conf"
-	cat >>"$WORK/occitanie/tracd.conf" <<-'END'
+	cat >>"$WORK/occitanie/tracd.conf" <<-END
+		public_url = "http://$DASHBOARD"
 		publisher = "Hub Exemple Occitanie, 1 rue Imaginaire, Exempleville"
 		publishing_director = "Camille Exemple"
 		hosting = "Hébergeur Fictif, 2 rue Imaginaire, Exempleville"
@@ -155,6 +166,8 @@ show_laptop() {
 write_certificate() {
 	local siret name verify=(trac nobody verify --authority "$VKEY")
 	IFS=$'\t' read -r siret name <"$WORK/input/donors.tsv"
+	wait_for 60 "the workshop has learned the hub's address" \
+		json_matches '.code | startswith("http")' trac exempleville label new --json
 	wait_for 60 "the hubs attest the certificate" json_matches '.attestation.state == "complete"' \
 		trac exempleville proof --donor "$siret" --year "$(summary .certificate_year)" \
 		--out "$WORK/proof" --json
@@ -168,13 +181,15 @@ write_certificate() {
 }
 
 open_services() {
-	local api launcher token bench report trac=${BIN#"$PWD/"}/trac
+	local api launcher token bench report label trac=${BIN#"$PWD/"}/trac
 	# Until then, the laptop that the partner has wiped would raise an alarm.
 	# trac alarms first processes all events, whereas trac status may count too few.
 	wait_for 60 "the workshop has its partner's log" json_matches \
 		"all(.alarms[]; .device.value != \"$LAPTOP\")" trac exempleville alarms --json
 	wait_for 60 "the workshop has no alarm" field_is exempleville own_alarms 0
 	exits 0 trac occitanie indicators --publish "$WORK/occitanie/publication"
+	label=$(trac exempleville label $LAPTOP --json | jq -r .code)
+	wait_for 60 "the label opens the laptop's page" visit --fail "$label"
 	mkdir -m 700 "$WORK/run"
 	export XDG_RUNTIME_DIR=$WORK/run XDG_STATE_HOME=$WORK/run XDG_DATA_HOME=$WORK/run
 	next_port && launcher=http://127.0.0.1:$PORT
@@ -192,6 +207,7 @@ open_services() {
 		Open these as the user $(id -un), on this machine:
 		  Workshop application  $launcher/exempleville
 		  Public dashboard      http://$DASHBOARD/
+		  A label's QR code     $label
 		  Hub coordinator       $launcher/occitanie
 		  Certificate           $WORK/certificate.pdf
 		  Verify it             $trac verify $WORK/certificate.pdf \\

@@ -59,6 +59,10 @@ done
 sign_in "$(printed 'Hub coordinator')"
 says "Recyclerie de Fictiville" page /region
 says "Haute-Garonne" visit --fail "$(printed 'Public dashboard')"
+says atelier@demo.example visit --fail "$(printed 'Public dashboard')workshops"
+says "Atelier d" visit --fail "$(printed "A label's QR code")"
+address=$(pdftotext "$(printed Certificate)" - | grep -o 'http://[^ ]*/verify')
+exits 0 visit --fail "$address"
 assert_json '.devices[0].data == "erased"' bash -c "$(printed 'HTTP API')"
 exits 0 bash -c "$(printed 'Command line')"
 assert_json '.pages == "same"' bash -c "$(printed 'Verify it') --json"
