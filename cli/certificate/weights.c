@@ -13,7 +13,6 @@
 #include "cli/home/home.h"
 #include "cli/indicators/figure_options.h"
 #include "cli/output/csv.h"
-#include "proto/device/here.h"
 #include "proto/event/check.h"
 #include "proto/event/event.h"
 #include "proto/event/value.h"
@@ -106,15 +105,4 @@ int weights_at(const char *home, uint16_t month, struct weight out[WEIGHED_TYPES
 	}
 	free(all);
 	return rc;
-}
-
-unsigned life_weighed(const struct life *l)
-{
-	for (unsigned i = l->line_count; i-- > 0;) {
-		const Trac__Event *e = l->line[i].input->event;
-		if (e->body_case == TRAC__EVENT__BODY_IDENTIFIED && e->identified->weight_grams
-		    && line_counts(&l->line[i]))
-			return e->identified->weight_grams;
-	}
-	return 0;
 }

@@ -3,6 +3,7 @@
 #define TRAC_CERTIFICATE_WEIGHTS_H
 
 #include "cli/device/query.h"
+#include "proto/figure/figure.h"
 
 /* What a device of a type usually weighs. */
 struct weight {
@@ -15,8 +16,6 @@ struct weight {
 #define WEIGHED_TYPES (TRAC__DEVICE_TYPE__DEVICE_OTHER + 1)
 /* Reads what holds in that month, by type; grams 0: nobody says it. */
 int weights_at(const char *home, uint16_t month, struct weight out[WEIGHED_TYPES], struct fault *f);
-/* What a workshop weighed, by the last event that says so; 0: nobody did. */
-unsigned life_weighed(const struct life *l);
 
 /* Each type, changed each quarter for six years. */
 #define WEIGHTS_MAX 256

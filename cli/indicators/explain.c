@@ -275,7 +275,7 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	struct asked_room room;
 	struct buffer horizon;
 	if (given_number(a, "limit", 1, LISTED_ROWS_MAX, &e.most, f) < 0 ||
-	    asked_fill(&q, a, &room, f) < 0)
+	    asked_fill(&q, a, c->home, &room, f) < 0)
 		return -1;
 	buffer_init(&horizon, HORIZON_BYTES_MAX);
 	int rc = horizon_ask(c, a, true, &q, &horizon, f);

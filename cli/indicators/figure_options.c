@@ -2,8 +2,11 @@
 #include "cli/indicators/figure_options.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
+#include "cli/home/home.h"
+#include "proto/event/check.h"
 #include "proto/event/event.h"
 #include "proto/event/reflect.h"
 
@@ -82,6 +85,16 @@ static void by_fill(Trac__IndicatorRequest *q, struct asked_room *room)
 	q->then_by = room->then_by;
 }
 
+void month_name(unsigned month, char out[MONTH_SIZE])
+{
+	snprintf(out, MONTH_SIZE, "%04u-%02u", month / 12 % 10000, month % 12 + 1);
+}
+
+unsigned month_read(const char *text)
+{
+	return (unsigned)strtoul(text, NULL, 10) * 12 + (unsigned)strtoul(text + 5, NULL, 10) - 1;
+}
+
 int asked_month(const char *option, const char *text, char out[MONTH_SIZE], struct fault *f)
 {
 	char day[WORD_SIZE];
@@ -133,15 +146,39 @@ static int place_read(const struct arguments *a, const char *option, char room[V
 	return value_department(option, text, room, f) < 0 ? -1 : 0;
 }
 
-int asked_fill(Trac__IndicatorRequest *q, const struct arguments *a, struct asked_room *room,
-	       struct fault *f)
+int asked_agreement(const char *text, char out[VALUE_TEXT_SIZE], struct fault *f)
 {
-	const char *by = given(a, "by");
+	text += strspn(text, " ");
+	size_t size = strlen(text);
+	while (size > 0 && text[size - 1] == ' ')
+		size--;
+	char trimmed[TEXT_MAX + 1];
+	if (size > TEXT_MAX || !text_is_clean(text, size))
+		return fault_set(f, FAULT_INPUT, "the name of an agreement must be one line of at "
+				 "most %d bytes. Use a shorter name", TEXT_MAX);
+	snprintf(trimmed, sizeof trimmed, "%.*s", (int)size, text);
+	const int rc = value_text("agreement", "agreement", trimmed, out, f);
+	if (rc > 0)
+		snprintf(out, VALUE_TEXT_SIZE, "%s", trimmed);
+	return rc < 0 ? -1 : 0;
+}
+
+int asked_fill(Trac__IndicatorRequest *q, const struct arguments *a, const char *home,
+	       struct asked_room *room, struct fault *f)
+{
+	const char *by = given(a, "by"), *agreement = given(a, "agreement");
 	*room = (struct asked_room){ .dimension_count = 0 };
 	if (months_read(a, q, room, f) < 0 || (by && by_read(by, room, f) < 0))
 		return -1;
 	by_fill(q, room);
 	q->structure = (char *)given(a, "member");
+	if (agreement) {
+		if (asked_agreement(agreement, room->agreement, f) < 0)
+			return -1;
+		home_member(home, room->member);
+		q->agreement = room->agreement;
+		q->structure = q->structure ? q->structure : room->member;
+	}
 	q->n_figure = (size_t)a->count;
 	q->figure = a->operand;
 	return place_read(a, "department", room->department, &q->territory, f) < 0 ||

@@ -18,7 +18,9 @@
 					  "2A or 974") }, \
 	{ "origin", 0, "D", false, N_("count only devices that came from this département") }, \
 	{ "destination", 0, "D", false, N_("count only devices that went to this département") }, \
-	{ "member", 0, "NAME", false, N_("count only the activity of this member") }
+	{ "member", 0, "NAME", false, N_("count only the activity of this member") }, \
+	{ "agreement", 0, "NAME", false, N_("at a workshop: count only its activity under this " \
+					    "agreement, or under none if NAME is empty") }
 
 /* A way to group figures. */
 struct dimension {
@@ -33,17 +35,23 @@ struct dimension {
 struct asked_room {
 	char from[MONTH_SIZE], to[MONTH_SIZE];
 	char department[VALUE_TEXT_SIZE], origin[VALUE_TEXT_SIZE], destination[VALUE_TEXT_SIZE];
+	char member[MEMBER_NAME_MAX + 1], agreement[VALUE_TEXT_SIZE];
 	unsigned dimension_count;      /* 0: not grouped */
 	const struct dimension *dimension[FIGURE_DIMENSIONS_MAX];
 	Trac__GroupBy then_by[FIGURE_DIMENSIONS_MAX];
 };
 
+/* Convert between year * 12 + month - 1 and a valid "2026-03". */
+void month_name(unsigned month, char out[MONTH_SIZE]);
+unsigned month_read(const char *text);
 /* Reads a month as people type it, 2026-03, 03/2026 or mars 2026, and writes it as 2026-03. option:
  * which one, for messages. FAULT_USAGE. */
 int asked_month(const char *option, const char *text, char out[MONTH_SIZE], struct fault *f);
 /* Fills the request from the options, and from the operands, which name figures. The request
- * borrows from both. FAULT_USAGE. */
-int asked_fill(Trac__IndicatorRequest *q, const struct arguments *a, struct asked_room *room,
-	       struct fault *f);
+ * borrows from both. An agreement is one of the member of that home. FAULT_USAGE. */
+int asked_fill(Trac__IndicatorRequest *q, const struct arguments *a, const char *home,
+	       struct asked_room *room, struct fault *f);
+/* Writes the name of an agreement as an event would have it. FAULT_INPUT: it is not valid. */
+int asked_agreement(const char *text, char out[VALUE_TEXT_SIZE], struct fault *f);
 
 #endif

@@ -213,7 +213,7 @@ static int given_ask(struct context *c, const struct arguments *a, struct territ
 	Trac__Request request = TRAC__REQUEST__INIT;
 	struct asked_room room;
 	int rc = 0;
-	if (asked_fill(&q, a, &room, f) < 0)
+	if (asked_fill(&q, a, c->home, &room, f) < 0)
 		return -1;
 	q.has_by = true;
 	q.by = TRAC__GROUP_BY__BY_DESTINATION;

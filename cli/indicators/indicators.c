@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "cli/home/client.h"
+#include "cli/indicators/budget.h"
 #include "cli/indicators/publish.h"
 #include "cli/output/clock.h"
 #include "cli/output/json.h"
@@ -20,9 +21,6 @@
 
 /* Rows derived from --budget and --target. */
 #define MORE_ROWS 4
-/* Contracts for services of general economic interest pay this share of the budget in advance,
- * and the balance when the costs are known. */
-#define ADVANCE_PERCENT 40
 
 /* Devices that were given, of whose households the node that counts knows nothing. */
 #define UNSAID "I03xp"
@@ -37,18 +35,6 @@ struct indicators {
 	unsigned count;
 	struct shown *shown;               /* borrowed */
 };
-
-/* Parses 150000 or 150000.50. */
-static int budget_read(const char *text, uint64_t *cents, struct fault *f)
-{
-	char euros[40];
-	if (snprintf(euros, sizeof euros, "%s%s", text, strpbrk(text, ".,") ? "" : ".00")
-	    >= (int)sizeof euros || value_number("budget_cents", euros, cents, f) < 0 ||
-	    *cents > AMOUNT_COUNTED_MAX)
-		return fault_set(f, FAULT_USAGE, "--budget \"%.40s\" is not an amount in euros. "
-						 "Write it like 150000 or 150000.50", text);
-	return 0;
-}
 
 static int target_read(const char *text, uint64_t *target, struct fault *f)
 {
@@ -81,14 +67,13 @@ static struct shown shown_of(const struct indicators *a, const char *id)
 static void add_budget(struct indicators *a, uint64_t budget)
 {
 	const struct shown costs = shown_of(a, "I30");
-	uint64_t advance = budget * ADVANCE_PERCENT / 100, real = costs.numerator;
-	uint64_t paid = real < budget ? real : budget;
-	add_euros(a, "I30a", "Advance: 40 % of the budget", "Acompte : 40 % du budget", advance,
+	const struct budget terms = { .cents = budget, .advance_percent = ADVANCE_PERCENT };
+	const struct settlement s = budget_settle(&terms, costs.numerator);
+	add_euros(a, "I30a", "Advance: 40 % of the budget", "Acompte : 40 % du budget", s.advance,
 		  FIGURE_EXACT);
-	add_euros(a, "I30b", "Balance", "Solde", paid > advance ? paid - advance : 0,
-		  costs.status);
-	if (paid < advance)
-		add_euros(a, "I30r", "To be paid back", "À rembourser", advance - paid,
+	add_euros(a, "I30b", "Balance", "Solde", s.balance, costs.status);
+	if (s.overpaid)
+		add_euros(a, "I30r", "To be paid back", "À rembourser", s.overpaid,
 			  costs.status == FIGURE_EXACT ? FIGURE_EXACT : FIGURE_UNKNOWN);
 }
 
@@ -557,6 +542,41 @@ static void warn_ignored(const struct context *c, const struct arguments *a)
 	}
 }
 
+/* Asks for one sum of costs in the selection of q. false: tracd cannot tell. */
+static bool ask_costs(struct context *c, Trac__IndicatorRequest q, const char *id,
+		      const char *agreement, uint64_t *cents)
+{
+	Trac__Request request = TRAC__REQUEST__INIT;
+	struct fault ignored; /* the indicators were printed, and only a warning is lost */
+	request.body_case = TRAC__REQUEST__BODY_INDICATORS;
+	request.indicators = &q;
+	q.n_figure = 1;
+	q.figure = (char **)&id;
+	q.agreement = (char *)agreement;
+	Trac__Reply *r = figures_ask(c, &request, TRAC__REPLY__BODY_INDICATORS, &ignored);
+	const bool is_known = r && r->indicators->n_figure == 1;
+	if (is_known)
+		*cents = r->indicators->figure[0]->numerator;
+	unpack_free(r);
+	return is_known;
+}
+
+/* A budget belongs to one contract and has one tax basis. */
+static void warn_budget(struct context *c, const Trac__IndicatorRequest *q)
+{
+	char amount[NUMBER_TEXT];
+	uint64_t all, unassigned, with_tax;
+	if (!q->agreement && ask_costs(c, *q, "I30", NULL, &all) &&
+	    ask_costs(c, *q, "I30", "", &unassigned) && all > unassigned)
+		wrap_format(c->err, _("The balance adds up all contracts, including %s recorded "
+				      "under agreements. To select one, use --agreement at its "
+				      "workshop.\n"),
+			    euros_text(all - unassigned, c->french, amount));
+	if (ask_costs(c, *q, "I30t", q->agreement, &with_tax) && with_tax)
+		wrap_format(c->err, _("The balance omits %s of costs that were recorded with tax "
+				      "(I30t).\n"), euros_text(with_tax, c->french, amount));
+}
+
 static int run(struct context *c, const struct arguments *a, struct fault *f)
 {
 	Trac__IndicatorRequest q = TRAC__INDICATOR_REQUEST__INIT;
@@ -569,7 +589,7 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 		return indicators_fragile(c, a, f);
 	request.body_case = TRAC__REQUEST__BODY_INDICATORS;
 	request.indicators = &q;
-	if (asked_fill(&q, a, &asked, f) < 0 || goals_read(a, &goals, f) < 0)
+	if (asked_fill(&q, a, c->home, &asked, f) < 0 || goals_read(a, &goals, f) < 0)
 		return -1;
 	if (given(a, "publish"))
 		return publish(c, a, f);
@@ -587,6 +607,8 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 		r = figures_ask(c, &request, TRAC__REPLY__BODY_INDICATORS, f);
 		rc = r ? indicators_print(c, a, &asked, r->indicators, &goals, f) : -1;
 	}
+	if (r && rc == 0 && goals.has_budget && !c->quiet)
+		warn_budget(c, &q);
 	unpack_free(r);
 	buffer_clear(&horizon);
 	return rc;

@@ -55,7 +55,7 @@ static void folder_clear(struct folder *w)
 static int options_check(const struct arguments *a, struct fault *f)
 {
 	static const char *const other[] = { "by", "department", "origin", "destination", "member",
-					     "budget", "target", "recompute", "csv" };
+					     "agreement", "budget", "target", "recompute", "csv" };
 	for (size_t i = 0; i < sizeof other / sizeof *other; i++) {
 		if (given(a, other[i]))
 			return fault_set(f, FAULT_USAGE,
@@ -113,17 +113,34 @@ static int period_read(struct folder *w, const struct arguments *a, struct fault
 }
 
 /* What was told of households at that time. */
-static int households_at(struct folder *w, const Trac__HorizonReply *r, struct fault *f)
+static int households_at(struct publishing *p, const Trac__HorizonReply *r, struct fault *f)
 {
 	const struct span kept = { r->households.data, r->households.len };
 	struct civil when;
-	if (civil_read("counted", w->p.counted, &when, f) < 0)
+	if (civil_read("counted", p->counted, &when, f) < 0)
 		return -1;
 	if (r->has_households &&
-	    households_read(kept, households_last(civil_to_ms(&when)), &w->p.households) < 0)
+	    households_read(kept, households_last(civil_to_ms(&when)), &p->households) < 0)
 		return fault_set(f, FAULT_UNPROVED, "this node's stored counts of devices given to "
 						    "households are damaged. Run trac store check");
 	return 0;
+}
+
+int publish_horizon(struct context *c, struct publishing *p, struct fault *f)
+{
+	struct horizon_text text;
+	Trac__Reply *r = horizon_compute(c, &p->horizon, NULL, NULL, f);
+	if (!r)
+		return -1;
+	p->threshold = r->horizon->threshold;
+	int rc = horizon_parse((struct span){ p->horizon.data, p->horizon.used }, &text, f);
+	snprintf(p->network, sizeof p->network, "%s", text.network);
+	snprintf(p->counted, sizeof p->counted, "%s", text.counted);
+	if (rc == 0)
+		rc = households_at(p, r->horizon, f);
+	horizon_clear(&text);
+	unpack_free(r);
+	return rc;
 }
 
 /* Has tracd compute the horizon; one of now unless --at names another. */
@@ -131,27 +148,13 @@ static int horizon_take(struct context *c, struct folder *w, const struct argume
 			struct fault *f)
 {
 	const char *at = given(a, "at");
-	struct horizon_text text;
-	Trac__Reply *r;
-	int rc;
 	if (at && horizon_file_read(at, &w->p.horizon, &w->p.note, f) < 0)
 		return -1;
 	if (w->p.note.used && publication_claim((struct span){ w->p.note.data, w->p.note.used },
 						&w->was,
 						f) < 0)
 		return fault_prefix(f, "%s/" PUBLICATION_FILE, at);
-	r = horizon_compute(c, &w->p.horizon, NULL, NULL, f);
-	if (!r)
-		return -1;
-	w->p.threshold = r->horizon->threshold;
-	rc = horizon_parse((struct span){ w->p.horizon.data, w->p.horizon.used }, &text, f);
-	snprintf(w->p.network, sizeof w->p.network, "%s", text.network);
-	snprintf(w->p.counted, sizeof w->p.counted, "%s", text.counted);
-	if (rc == 0)
-		rc = households_at(w, r->horizon, f);
-	horizon_clear(&text);
-	unpack_free(r);
-	return rc;
+	return publish_horizon(c, &w->p, f);
 }
 
 /* --- the files --- */
@@ -175,49 +178,60 @@ static int files_make(struct folder *w, struct fault *f)
 	return 0;
 }
 
-/* The members, as a bundle that answers a question about nothing. */
-static int members_take(struct context *c, struct folder *w, struct fault *f)
+int publish_members(struct context *c, struct buffer *out, struct fault *f)
 {
 	struct client client;
 	int rc;
 	if (client_open(&client, c->home, f) < 0)
 		return -1;
-	rc = client_lookup(&client, "tracd-publication", TRAC__LOOKUP_SCOPE__LOOKUP_DEVICE,
-			   &w->file[MEMBERS].bytes, NULL, f);
+	rc = client_lookup(&client, "tracd-publication", TRAC__LOOKUP_SCOPE__LOOKUP_DEVICE, out,
+			   NULL, f);
 	client_close(&client);
 	return rc;
 }
 
-static int sign(struct context *c, struct folder *w, struct fault *f)
+int publish_sign(struct context *c, const struct publication *p, struct buffer *note,
+		 struct fault *f)
 {
 	Trac__PublicationRequest q = TRAC__PUBLICATION_REQUEST__INIT;
 	Trac__Request request = TRAC__REQUEST__INIT;
-	Trac__PublishedFile file[SIGNED], *pointer[SIGNED];
-	struct hash hash[SIGNED];
+	Trac__PublishedFile file[PUBLICATION_FILES_MAX], *pointer[PUBLICATION_FILES_MAX];
 	Trac__Reply *r;
-	for (unsigned i = 0; i < SIGNED; i++) {
+	for (unsigned i = 0; i < p->count; i++) {
 		pointer[i] = &file[i];
 		trac__published_file__init(&file[i]);
-		hash_bytes(w->file[i].bytes.data, w->file[i].bytes.used, &hash[i]);
-		file[i].name = (char *)w->file[i].name;
+		file[i].name = (char *)p->file[i].name;
 		file[i].has_sha256 = true;
-		file[i].sha256 = (ProtobufCBinaryData){ HASH_SIZE, hash[i].b };
+		file[i].sha256 = (ProtobufCBinaryData){ HASH_SIZE, (uint8_t *)p->file[i].hash.b };
 	}
-	q.from = w->p.from;
-	q.to = w->p.to;
+	q.from = (char *)p->from;
+	q.to = (char *)p->to;
 	q.has_threshold = true;
-	q.threshold = w->p.threshold;
-	q.n_file = SIGNED;
+	q.threshold = p->threshold;
+	q.n_file = p->count;
 	q.file = pointer;
 	request.body_case = TRAC__REQUEST__BODY_SIGN_PUBLICATION;
 	request.sign_publication = &q;
 	r = client_ask_once(c->home, &request, TRAC__REPLY__BODY_SIGN_PUBLICATION, f);
 	if (!r)
 		return -1;
-	write_bytes(&w->file[NOTE].bytes, r->sign_publication->note.data,
-		    r->sign_publication->note.len);
+	write_bytes(note, r->sign_publication->note.data, r->sign_publication->note.len);
 	unpack_free(r);
-	return members_take(c, w, f);
+	return 0;
+}
+
+static int sign(struct context *c, struct folder *w, struct fault *f)
+{
+	struct publication p = { .threshold = w->p.threshold, .count = SIGNED };
+	memcpy(p.from, w->p.from, sizeof p.from);
+	memcpy(p.to, w->p.to, sizeof p.to);
+	for (unsigned i = 0; i < SIGNED; i++) {
+		snprintf(p.file[i].name, sizeof p.file[i].name, "%s", w->file[i].name);
+		hash_bytes(w->file[i].bytes.data, w->file[i].bytes.used, &p.file[i].hash);
+	}
+	if (publish_sign(c, &p, &w->file[NOTE].bytes, f) < 0)
+		return -1;
+	return publish_members(c, &w->file[MEMBERS].bytes, f);
 }
 
 /* --- the same again --- */

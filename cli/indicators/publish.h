@@ -13,6 +13,7 @@
 
 #include "cli/indicators/horizon_file.h"
 #include "proto/figure/figure.h"
+#include "proto/figure/publication.h"
 #include "proto/figure/published.h"
 #include "proto/figure/status.h"
 
@@ -63,6 +64,8 @@ uint64_t published_unattributed(const struct published_line *line);
 /* What stands instead of a negative one. */
 const char *published_word(int64_t value);
 
+/* Has tracd compute p->horizon, which is that of now if it is empty. Call it first. */
+int publish_horizon(struct context *c, struct publishing *p, struct fault *f);
 /* Fills the table from tracd. publish_clear() frees it. */
 int publish_table(struct context *c, struct publishing *p, struct fault *f);
 void publish_clear(struct publishing *p);
@@ -86,6 +89,12 @@ int publish_folder_check(const char *dir, const char *from, const char *to, stru
 /* Writes the folder, in place of the earlier one if there is one. */
 int publish_folder_write(const char *dir, const struct publish_file *file, unsigned count,
 			 struct fault *f);
+
+/* Has tracd sign the months, the threshold and the files of p, and appends the note. */
+int publish_sign(struct context *c, const struct publication *p, struct buffer *note,
+		 struct fault *f);
+/* Appends a bundle with only the member log, which proves who signed. */
+int publish_members(struct context *c, struct buffer *out, struct fault *f);
 
 /* trac indicators --publish DIR */
 int publish(struct context *c, const struct arguments *a, struct fault *f);

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "cli/home/client.h"
+#include "cli/indicators/figure_options.h"
 #include "cli/output/lang.h"
 #include "cli/output/progress.h"
 #include "proto/event/commune.h"
@@ -36,16 +37,6 @@ static Trac__Reply *figures_take(struct context *c, const struct publishing *p,
 	q->has_by = q->has_at = true;
 	q->at = (ProtobufCBinaryData){ p->horizon.used, p->horizon.data };
 	return client_ask_once(c->home, &request, TRAC__REPLY__BODY_INDICATORS, f);
-}
-
-static void month_name(unsigned month, char out[8])
-{
-	snprintf(out, 8, "%04u-%02u", month / 12 % 10000, month % 12 + 1);
-}
-
-static unsigned month_read(const char *text)
-{
-	return (unsigned)strtoul(text, NULL, 10) * 12 + (unsigned)strtoul(text + 5, NULL, 10) - 1;
 }
 
 /* --- places and numbers --- */

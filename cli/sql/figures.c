@@ -58,7 +58,7 @@ static void write_group(struct copy *to, const struct grouping *how,
 			.numerator = group->measure[g->numerator], .denominator = under };
 		const struct qualified q = figure_qualify(g, row.numerator, open);
 		struct shown shown = shown_figure(&row);
-		if (g->narrowed & NEEDS_PEOPLE ||
+		if (g->narrowed & (NEEDS_PEOPLE | NEEDS_NAME) ||
 		    !figure_has_row(g, group->measure, along(how), how->count > 0, &q))
 			continue;
 		shown_qualify(&shown, &q);

@@ -11,6 +11,7 @@
 #include "daemon/record/derive.h"
 #include "daemon/record/own_counters.h"
 #include "daemon/record/private_data.h"
+#include "daemon/record/typed.h"
 #include "proto/event/commune.h"
 #include "proto/figure/households.h"
 #include "proto/wire/array.h"
@@ -64,6 +65,29 @@ static int read_department(const char *text, const char *what, char out[4], stru
 	return 0;
 }
 
+/* Only its workshop knows the code of an agreement, and which households it served. Any node
+ * knows the costs that have no agreement. */
+static int read_agreement(const struct node *n, const Trac__IndicatorRequest *q,
+			  struct figures_query *out, struct fault *f)
+{
+	struct alias code;
+	if (!q->agreement)
+		return 0;
+	const bool is_own = own_counters_are_used(n) && q->structure &&
+			    !strcmp(q->structure, n->settings.member);
+	const bool is_of_costs = q->n_figure == 1 && figure_find(q->figure[0]) &&
+				 figure_source(figure_find(q->figure[0])) == 1u << COUNT_COST;
+	if ((!is_own || q->has_at) && (*q->agreement || !is_of_costs))
+		return fault_set(f, FAULT_INPUT, "only a workshop can count one of its agreements, "
+				 "and only from its current data. Run the command at that workshop, "
+				 "without --member and --at");
+	out->has_agreement = true;
+	agreement_key(q->agreement, out->agreement[0]);
+	const bool has_code = *q->agreement && typed_code(n, q->agreement, &code);
+	agreement_key(has_code ? code.text : q->agreement, out->agreement[1]);
+	return 0;
+}
+
 static int read_query(const struct node *n, const Trac__IndicatorRequest *q,
 		      struct figures_query *out, struct fault *f)
 {
@@ -78,7 +102,7 @@ static int read_query(const struct node *n, const Trac__IndicatorRequest *q,
 				 "list the members", q->structure);
 	if (q->structure)
 		snprintf(out->structure, sizeof out->structure, "%s", q->structure);
-	return 0;
+	return read_agreement(n, q, out, f);
 }
 
 static int add_dimension(struct asked *a, Trac__GroupBy by, struct fault *f)
@@ -208,7 +232,7 @@ static bool is_asked(const struct asked *a, const struct figure *g)
 		if (a->figure[i] == g)
 			return true;
 	}
-	return a->figure_count == 0 && !(g->narrowed & NEEDS_PEOPLE);
+	return a->figure_count == 0 && !(g->narrowed & (NEEDS_PEOPLE | NEEDS_NAME));
 }
 
 static uint32_t capped(uint64_t n)
@@ -325,6 +349,9 @@ static void write_answer(struct node *n, struct txn *t, const struct hindsight *
 	i.horizon = pointer;
 	i.has_computed_ms = i.has_reporting = i.has_known = true;
 	i.computed_ms = then ? hindsight_ms(then) : clock_wall_ms();
+	i.has_is_workshop = i.has_threshold = true;
+	i.is_workshop = own_counters_are_used(n);
+	i.threshold = n->settings.publish_threshold;
 	i.known = frame->workshops;
 	i.reporting = frame->reporting;
 	reply_body(TRAC__REPLY__BODY_INDICATORS, &i, b);

@@ -141,7 +141,7 @@ static void answer_question(struct node *n, const Trac__Request *q, struct hub_r
 	     to->asker->role != TRAC__ROLE__WORKSHOP) ||
 	    q->body_case == TRAC__REQUEST__BODY_ATTEST ||
 	    (q->body_case == TRAC__REQUEST__BODY_INDICATORS && !q->indicators->recompute &&
-	     !q->indicators->has_at))
+	     !q->indicators->has_at && !q->indicators->agreement))
 		answer_like_trac(n, q, to);
 	else if (q->body_case != TRAC__REQUEST__BODY_LOOKUP || !is_of_devices(q->lookup))
 		fault_set(&f, FAULT_REFUSED, "a hub answers only requests about devices and "

@@ -18,6 +18,7 @@
 #include "proto/bundle/attestation.h"
 #include "proto/bundle/bundle_join.h"
 #include "proto/device/watch.h"
+#include "proto/figure/publication.h"
 #include "proto/ident/ident.h"
 #include "proto/wire/unpack.h"
 
@@ -736,7 +737,7 @@ static bool ask_hubs(struct joining *j, const Trac__Request *q)
 		return !q->lookup->here && (ask_donor(j, q->lookup) || ask_known(j, q->lookup));
 	if (q->body_case == TRAC__REQUEST__BODY_INDICATORS)
 		return !q->indicators->recompute && !q->indicators->structure &&
-		       asker_ask(j->node, q, HUBS_ASKED, on_told, j);
+		       !q->indicators->agreement && asker_ask(j->node, q, HUBS_ASKED, on_told, j);
 	if (q->body_case != TRAC__REQUEST__BODY_SEARCH)
 		return false;
 	text = q->search->text ? q->search->text : "";
@@ -802,8 +803,10 @@ bool joined_is_missed(const struct node *n, const Trac__Request *q)
 	if (body == TRAC__REQUEST__BODY_EXPLAIN)
 		return !q->explain->here && (!q->explain->asked || !q->explain->asked->structure ||
 					     q->explain->asked->n_figure == 0);
-	return body == TRAC__REQUEST__BODY_HORIZON || body == TRAC__REQUEST__BODY_DIFFERENCE ||
-	       body == TRAC__REQUEST__BODY_SIGN_PUBLICATION;
+	if (body == TRAC__REQUEST__BODY_SIGN_PUBLICATION) /* a report needs no other logs */
+		return q->sign_publication->n_file == 0 ||
+		       !publication_names_report(q->sign_publication->file[0]->name);
+	return body == TRAC__REQUEST__BODY_HORIZON || body == TRAC__REQUEST__BODY_DIFFERENCE;
 }
 
 void joined_refuse(const struct node *n, struct buffer *b)

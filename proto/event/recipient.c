@@ -115,6 +115,7 @@ void recipient_complete(Trac__Event *typed, const Trac__Event *logged)
 		typed->device = logged->device;
 	}
 	typed->lot = logged->lot;
+	typed->agreement = logged->agreement;
 	typed->has_erases = logged->has_erases;
 	typed->erases = logged->erases;
 	typed->has_moved = logged->has_moved;

@@ -181,8 +181,30 @@ static void count_kept(const struct counting *w, const struct life_input *input)
 {
 	struct contribution d = counting_make(w, COUNT_COVERAGE, input);
 	d.device_type = 0;
+	agreement_key(NULL, d.agreement);
 	d.detail = recipient_stays(input->event) == STAYS_PRICE ? COVERAGE_KEPT_PRICE :
 		COVERAGE_KEPT;
+	counting_tell(w, &d);
+}
+
+unsigned life_weighed(const struct life *l)
+{
+	for (unsigned i = l->line_count; i-- > 0;) {
+		const Trac__Event *e = l->line[i].input->event;
+		if (e->body_case == TRAC__EVENT__BODY_IDENTIFIED && e->identified->weight_grams
+		    && line_counts(&l->line[i]))
+			return e->identified->weight_grams;
+	}
+	return 0;
+}
+
+static void count_weight(const struct counting *w, const struct life_input *input)
+{
+	const unsigned grams = life_weighed(w->life);
+	if (!grams)
+		return;
+	struct contribution d = counting_make(w, COUNT_WEIGHED, input);
+	d.amount = grams;
 	counting_tell(w, &d);
 }
 
@@ -211,6 +233,7 @@ static void count_distribution(const struct counting *w, const struct cycle *c,
 	counting_party(d.party, word_of(&trac__prescriber_type__descriptor, b->prescriber_type,
 				     false), numbered ? number : b->prescriber);
 	counting_tell(w, &d);
+	count_weight(w, input);
 	if (c->collected)
 		count_delay(w, c, s);
 	if (input->event->has_kept)

@@ -7,7 +7,10 @@ static void count_cost(const struct counting *w, const struct life_input *input,
 	struct contribution c = counting_make(w, COUNT_COST, input);
 	if (cents > AMOUNT_COUNTED_MAX || item < 0 || item > UINT8_MAX)
 		return;
-	c.detail = (uint16_t)item;
+	const Trac__Event *e = input->event;
+	const bool has_tax = e->body_case == TRAC__EVENT__BODY_COST_RECORDED &&
+			     e->cost_recorded->tax_included;
+	c.detail = (uint16_t)(item | (has_tax ? COST_WITH_TAX : 0));
 	c.number = minutes;
 	c.amount = cents;
 	counting_tell(w, &c);

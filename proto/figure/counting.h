@@ -16,6 +16,7 @@ struct counting {
 	const struct contribution_sink *sink;
 	const struct life *life;       /* NULL: an event about no device */
 	uint8_t device_type;
+	bool has_agreement;            /* an event of the life names one */
 	unsigned next;                 /* first line of the current cycle */
 	int weee_cycle;                /* last cycle that was counted as waste; -1: none */
 };

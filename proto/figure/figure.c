@@ -113,15 +113,17 @@ static void measure_distributed(const struct contribution *c, int64_t carbon, ui
 /* A subsidy pays for costs and is not one. Structure and management are not work on a device. */
 static void measure_cost(const struct contribution *c, uint64_t *m)
 {
-	bool technical = c->detail == TRAC__COST_ITEM__COLLECTION
-			 || c->detail == TRAC__COST_ITEM__LABOUR
-			 || c->detail == TRAC__COST_ITEM__PART
-			 || c->detail == TRAC__COST_ITEM__COST_LICENCE;
-	if (c->detail == TRAC__COST_ITEM__SUBSIDY) {
+	const unsigned item = c->detail & COST_ITEM_MASK;
+	bool technical = item == TRAC__COST_ITEM__COLLECTION
+			 || item == TRAC__COST_ITEM__LABOUR
+			 || item == TRAC__COST_ITEM__PART
+			 || item == TRAC__COST_ITEM__COST_LICENCE;
+	if (item == TRAC__COST_ITEM__SUBSIDY) {
 		m[MEASURE_SUBSIDY] += c->amount;
 		return;
 	}
 	m[MEASURE_COST_ALL] += c->amount;
+	m[c->detail & COST_WITH_TAX ? MEASURE_COST_WITH_TAX : MEASURE_COST_BEFORE_TAX] += c->amount;
 	m[MEASURE_WORK_MINUTES] += c->number;
 	if (technical)
 		m[MEASURE_COST_TECHNICAL] += c->amount;
@@ -164,6 +166,10 @@ void measure_cell(const struct contribution *c, int64_t carbon, uint64_t m[MEASU
 	case COUNT_WEEE:
 		m[MEASURE_WEEE] += c->number;
 		m[MEASURE_WEEE_GRAMS] += c->amount;
+		return;
+	case COUNT_WEIGHED:
+		m[MEASURE_WEIGHED] += c->number;
+		m[MEASURE_WEIGHED_GRAMS] += c->amount;
 		return;
 	case COUNT_COST:
 		measure_cost(c, m);

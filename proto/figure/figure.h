@@ -20,7 +20,8 @@ enum counter {
 	COUNT_DISTRIBUTED = 3,     /* party: prescriber; detail: DIST_ bits; amount: price */
 	COUNT_DELAY = 4,           /* a distribution; detail: days since its collection */
 	COUNT_WEEE = 5,            /* party: recipient; number: 1 for each cycle; amount: grams */
-	COUNT_COST = 6,            /* detail: enum CostItem; number: minutes; amount: cents */
+	COUNT_COST = 6,            /* detail: enum CostItem, COST_WITH_TAX; number: minutes;
+	                            * amount: cents */
 	COUNT_TRAINING = 7,        /* detail: enum TrainingType; number: people; amount: minutes */
 	COUNT_SATISFACTION = 8,    /* detail: score; number: answers; amount: score * answers */
 	COUNT_NEED = 9,            /* a household's request */
@@ -34,8 +35,12 @@ enum counter {
 	                            * below 0, as a complement of two */
 	COUNT_COVERAGE = 14,       /* hand-overs that need a report, or that a report covers
 	                            * (backlog.h); detail: enum coverage */
-	COUNTER_LAST = COUNT_COVERAGE,
+	COUNT_WEIGHED = 15,        /* a distribution of a device that was weighed; amount: grams */
+	COUNTER_LAST = COUNT_WEIGHED,
 };
+
+/* Beside the item of a cost: its amount includes tax. */
+enum { COST_WITH_TAX = 256, COST_ITEM_MASK = 255 };
 
 enum coverage {
 	COVERAGE_KEPT,             /* a distribution whose household stays at the workshop */
@@ -86,7 +91,12 @@ enum {
  * nowhere. */
 #define AMOUNT_COUNTED_MAX UINT64_C(100000000000)
 
-/* The fields up to party identify the cell. They are compared byte by byte, so zero the struct
+/* Cells identify an agreement by a hash of its name, in so many hexadecimal digits. */
+#define AGREEMENT_KEY_MAX 12
+/* Writes that hash, which ignores case and accents. It is "" for an empty name or NULL. */
+void agreement_key(const char *name, char out[AGREEMENT_KEY_MAX + 1]);
+
+/* The fields up to agreement identify the cell. They are compared byte by byte, so zero the struct
  * before filling it. */
 struct contribution {
 	uint8_t counter;
@@ -100,6 +110,7 @@ struct contribution {
 	char destination[4];       /* where it went; "": not said, or not distributed */
 	char structure[MEMBER_NAME_MAX + 1];  /* member that it is attributed to; zero-padded */
 	char party[PARTY_MAX + 1]; /* zero-padded */
+	char agreement[AGREEMENT_KEY_MAX + 1];   /* zero-padded; "": none */
 	uint64_t number, amount;   /* added to the cell */
 	const struct life_input *at;   /* the event that decides; borrowed; NULL in a stored cell */
 };
@@ -123,6 +134,9 @@ struct contribution_sink {
 void lives_contribute(const struct lives *l, const struct parts *p,
 		      const struct contribution_sink *to);
 
+/* What a workshop weighed, in grams, by the last event that says so; 0: nobody did. */
+unsigned life_weighed(const struct life *l);
+
 /* What figures are made of. */
 enum measure {
 	MEASURE_NONE,
@@ -145,6 +159,7 @@ enum measure {
 	MEASURE_PRIORITY, MEASURE_PRIORITY_KNOWN, MEASURE_PRIORITY_UNKNOWN,
 	MEASURE_NEEDS, MEASURE_NEEDS_MET, MEASURE_COMMITTED,
 	MEASURE_COST_TECHNICAL, MEASURE_COST_ALL, MEASURE_SUBSIDY,  /* cents */
+	MEASURE_COST_BEFORE_TAX, MEASURE_COST_WITH_TAX,    /* the two parts of MEASURE_COST_ALL */
 	MEASURE_WORK_MINUTES,
 	/* devices of the structures that recorded such costs */
 	MEASURE_REFURBISHED_COSTED, MEASURE_DISTRIBUTED_COSTED, MEASURE_REFURBISHED_TIMED,
@@ -154,6 +169,7 @@ enum measure {
 	MEASURE_SCORES, MEASURE_ANSWERS, MEASURE_ANSWERS_GOOD,
 	MEASURE_CARBON, MEASURE_CARBON_KNOWN,              /* grams; devices that have a factor */
 	MEASURE_WEEE, MEASURE_WEEE_GRAMS,
+	MEASURE_WEIGHED, MEASURE_WEIGHED_GRAMS,
 	MEASURE_DONORS, MEASURE_DONOR_TYPES, MEASURE_PRESCRIBERS,
 	MEASURE_PRICE, MEASURE_PRICED, MEASURE_OVER_CAP,
 	MEASURE_HANDOVERS, MEASURE_AFTER_SALES,
@@ -163,6 +179,10 @@ enum measure {
 	MEASURE_COUNT
 };
 
+/* The source of the factors of conf/data/law.tsv. */
+#define CARBON_SOURCE \
+	"DINUM, Guide de bonnes pratiques numérique responsable pour les organisations, " \
+	"version 1, 2023, page 42"
 /* Grams of CO2e that a refurbished device saves, made available in this month; -1: no factor.
  * source: who says so; may be NULL. */
 int64_t carbon_factor(unsigned device_type, unsigned month, const char **source);
@@ -187,6 +207,9 @@ enum {
 	ALONG_ORIGIN = 4,             /* the département that devices came from, type of donor */
 	ALONG_DESTINATION = 8,        /* that to which they went, and for whom */
 	NEEDS_PEOPLE = 16,            /* only known beside files: trac indicators --population */
+	/* It is answered only by name, because workshops compare the full lists of two hubs, of
+	 * which one may be of version 1.0.0. */
+	NEEDS_NAME = 32,
 };
 
 /* The definition of a figure, from which help, tables, CSV and JSON are made. */
@@ -197,7 +220,7 @@ struct figure {
 	enum measure numerator;
 	enum measure denominator;  /* MEASURE_NONE: no denominator, or target */
 	uint64_t target;           /* constant denominator: 2,000,000 for I04; 0: none */
-	unsigned narrowed;         /* ALONG_ bits, NEEDS_PEOPLE */
+	unsigned narrowed;         /* ALONG_ and NEEDS_ bits */
 	const char *formula, *formula_fr;   /* one sentence */
 };
 extern const struct figure figures[];   /* ends with a NULL id; figure_table.c */

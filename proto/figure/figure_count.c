@@ -4,6 +4,8 @@
 
 #include "proto/event/commune.h"
 #include "proto/figure/counting.h"
+#include "proto/ident/fold.h"
+#include "proto/wire/hashtable.h"
 
 /* --- places and parties --- */
 
@@ -57,6 +59,40 @@ uint8_t counting_word(const ProtobufCEnumDescriptor *e, int value)
 	return protobuf_c_enum_descriptor_get_value(e, value) ? (uint8_t)value : 0;
 }
 
+/* --- agreements --- */
+
+void agreement_key(const char *name, char out[AGREEMENT_KEY_MAX + 1])
+{
+	char folded[TEXT_MAX + 1];
+	uint8_t hash[8];
+	memset(out, 0, AGREEMENT_KEY_MAX + 1);
+	if (!name || !*name || strlen(name) > TEXT_MAX)
+		return;
+	fold_capitals(name, folded);
+	put_u64(hash, hash_text(folded));
+	hex_write(out, hash, AGREEMENT_KEY_MAX / 2);
+}
+
+/* An event without an agreement takes the first one that its author has named in the same cycle,
+ * usually when the lot arrived. The agreement of a cost applies to that cost only. */
+static const char *agreement_of(const struct counting *w, const struct life_input *input)
+{
+	if (input->event->agreement || !w->has_agreement)
+		return input->event->agreement;
+	const struct life_line *const end = w->life->line + w->life->line_count;
+	const struct life_line *own = w->life->line;
+	while (own < end && own->input != input)
+		own++;
+	for (const struct life_line *line = w->life->line; own < end && line < end; line++) {
+		const Trac__Event *e = line->input->event;
+		if (e->agreement && line->cycle == own->cycle && line_counts(line) &&
+		    e->body_case != TRAC__EVENT__BODY_COST_RECORDED &&
+		    !strcmp(line->input->author, input->author))
+			return e->agreement;
+	}
+	return NULL;
+}
+
 /* --- one contribution --- */
 
 void counting_civil(const Trac__Event *e, struct civil *out)
@@ -79,6 +115,7 @@ struct contribution counting_make(const struct counting *w, enum counter counter
 	c.month = (uint16_t)(year * 12 + civil.month - 1);
 	commune_department(input->event->commune, c.department);
 	strncpy(c.structure, input->author, MEMBER_NAME_MAX);
+	agreement_key(agreement_of(w, input), c.agreement);
 	c.number = 1;
 	c.at = input;
 	return c;
@@ -118,6 +155,9 @@ static void count_life(struct counting *w, const struct life *l)
 	if (!is_whole(w))
 		return;
 	w->device_type = counting_word(&trac__device_type__descriptor, (int)l->type);
+	w->has_agreement = false;
+	for (unsigned i = 0; i < l->line_count; i++)
+		w->has_agreement |= l->line[i].input->event->agreement != NULL;
 	w->next = 0;
 	w->weee_cycle = -1;
 	for (unsigned i = 0; i < l->cycle_count; i++)
@@ -134,5 +174,6 @@ void lives_contribute(const struct lives *l, const struct parts *p,
 		count_life(&w, &l->life[i]);
 	w.life = NULL;
 	w.device_type = 0;
+	w.has_agreement = false;
 	count_lines(&w, l->other, l->other_count);
 }

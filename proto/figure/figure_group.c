@@ -30,6 +30,8 @@ static const char *dimension_text(Trac__GroupBy by, const struct contribution *c
 		return word_of(&trac__public__descriptor, c->public, false);
 	if (by == TRAC__GROUP_BY__BY_DONOR_TYPE)
 		return word_of(&trac__donor_type__descriptor, c->donor_type, false);
+	if (by == TRAC__GROUP_BY__BY_COST_ITEM && c->counter == COUNT_COST)
+		return word_of(&trac__cost_item__descriptor, c->detail & COST_ITEM_MASK, false);
 	return NULL;
 }
 

@@ -262,9 +262,9 @@ const struct figure figures[] = {
 	  "ou qui n'en ont pas." },
 	{ "I20", "CO2e avoided", "Émissions évitées (CO2e)", UNIT_KG, MEASURE_CARBON, 0, 0, EVERYWHERE,
 	  "I03t multiplied by the emissions avoided when a refurbished device of that type "
-	  "replaces a new one (DINUM 2023: laptop 54.9 kg; smartphone 25.5 kg).",
+	  "replaces a new one (laptop 54.9 kg; smartphone 25.5 kg). Source: " CARBON_SOURCE ".",
 	  "I03t fois le facteur de chaque type d'appareil, pour un reconditionné au lieu d'un neuf "
-	  "(DINUM 2023 : ordinateur portable 54,9 kg ; smartphone 25,5 kg)." },
+	  "(ordinateur portable 54,9 kg ; smartphone 25,5 kg). Source : " CARBON_SOURCE "." },
 	{ "I20c", "Devices with a factor of CO2e", "Appareils ayant un facteur d'émission", UNIT_PERCENT,
 	  MEASURE_CARBON_KNOWN, MEASURE_DISTRIBUTED, 0, EVERYWHERE,
 	  "The part of I03t that I20 covers. Other types of device have no emission factor from a "
@@ -338,7 +338,20 @@ const struct figure figures[] = {
 	  "Ateliers dont au moins un événement est présent ici, sur les ateliers admis ; ni hubs ni "
 	  "autorité." },
 	{ "I30", "Eligible cost (SIEG)", "Coûts éligibles (SIEG)", UNIT_EUROS,
-	  MEASURE_COST_ALL, 0, 0, AT_WORKSHOP,
-	  "All costs but subsidies.", "Tous les coûts hors subventions." },
+	  MEASURE_COST_BEFORE_TAX, 0, 0, AT_WORKSHOP,
+	  "Costs before tax, excluding subsidies. Select one contract with --agreement. Costs "
+	  "recorded with tax are in I30t.",
+	  "Coûts hors taxes, sans les subventions. Choisissez un contrat avec --agreement. Les coûts "
+	  "saisis TTC sont dans I30t." },
+	{ "I30t", "Costs recorded with tax", "Coûts saisis TTC", UNIT_EUROS,
+	  MEASURE_COST_WITH_TAX, 0, 0, AT_WORKSHOP | NEEDS_NAME,
+	  "Costs whose amount includes tax, excluding subsidies. They are not part of I30.",
+	  "Coûts dont le montant comprend les taxes, sans les subventions. Ils ne sont pas dans I30." },
+	{ "I31", "Weight reused", "Poids réemployé", UNIT_KG,
+	  MEASURE_WEIGHED_GRAMS, 0, 0, AT_WORKSHOP | NEEDS_NAME,
+	  "The recorded weight of the devices of I03t.", "Le poids enregistré des appareils d'I03t." },
+	{ "I31c", "Made available with a known weight", "Mis à disposition avec un poids connu",
+	  UNIT_COUNT, MEASURE_WEIGHED, 0, 0, AT_WORKSHOP | NEEDS_NAME,
+	  "The devices of I03t that I31 covers.", "Les appareils d'I03t que couvre I31." },
 	{ .id = NULL },
 };

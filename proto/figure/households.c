@@ -125,8 +125,7 @@ static struct cell cells_total(const struct cells *c)
 
 /* --- the rule --- */
 
-/* Whether a number tells of nobody: neither few are meant, nor nearly all. */
-static bool is_safe(int64_t given, int64_t households, unsigned threshold)
+bool household_is_safe(int64_t given, int64_t households, unsigned threshold)
 {
 	return households >= threshold && given - households >= threshold;
 }
@@ -160,7 +159,7 @@ static bool is_covered(const struct cells *c, unsigned threshold)
 		given += c->cell[i].given;
 		households += c->cell[i].of[HOUSEHOLD_ALL];
 	}
-	return hidden == 0 || (hidden > 1 && is_safe(given, households, threshold));
+	return hidden == 0 || (hidden > 1 && household_is_safe(given, households, threshold));
 }
 
 /* Hides cells whose total everybody knows. Returns false if the threshold hides nothing. */
@@ -171,7 +170,7 @@ static bool cells_hide(struct cells *c, unsigned threshold)
 	for (unsigned i = 0; i < c->count; i++) {
 		struct cell *at = &c->cell[i];
 		at->secret = *at->place && at->given > 0 &&
-			     !is_safe(at->given, at->of[HOUSEHOLD_ALL], threshold);
+			     !household_is_safe(at->given, at->of[HOUSEHOLD_ALL], threshold);
 	}
 	while (!is_covered(c, threshold) && hide_next(c))
 		;
@@ -223,7 +222,8 @@ static void tell_month(struct telling *w, unsigned month)
 	cells_fill(&sum, w->h, month, month, NULL, true);
 	const struct cell total = cells_total(&first);
 	const bool is_exposed = cells_hide(&first, w->threshold) &&
-				!is_safe(total.given, total.of[HOUSEHOLD_ALL], w->threshold);
+				!household_is_safe(total.given, total.of[HOUSEHOLD_ALL],
+						   w->threshold);
 	struct cell all = cells_total(&sum);
 	for (unsigned i = 0; i < sum.count; i++) {
 		struct cell *c = &sum.cell[i];
@@ -410,7 +410,8 @@ static void keep_late(struct households *kept, const struct households *now, uns
 		struct household_row r = { .month = (uint16_t)month, .kept = (uint16_t)last };
 		/* below 2 nothing is secret */
 		if (threshold < 2 ? a->given <= b->given
-				  : !is_safe(a->given - b->given, a->of[0] - b->of[0], threshold))
+				  : !household_is_safe(a->given - b->given, a->of[0] - b->of[0],
+						       threshold))
 			continue;
 		memcpy(r.place, a->place, sizeof r.place);
 		r.given = (uint32_t)(a->given - b->given);

@@ -71,6 +71,9 @@ bool households_are_supported(const struct households *other, unsigned first,
 void households_write(const struct households *h, struct buffer *out);
 int households_read(struct span text, unsigned last, struct households *h);
 
+/* Whether a number tells of nobody: neither few are meant, nor nearly all. */
+bool household_is_safe(int64_t given, int64_t households, unsigned threshold);
+
 /* A number that is told, or that is secret. */
 struct household_told {
 	uint16_t month;                /* the first */

@@ -68,6 +68,11 @@ int publication_write(const struct publication *p, struct buffer *out, struct fa
 
 /* --- reading --- */
 
+bool publication_names_report(const char *first_file)
+{
+	return first_file && !strcmp(first_file, REPORT_PDF_FILE);
+}
+
 bool publication_is(struct span bytes)
 {
 	return span_take_word(&bytes, TITLE);

@@ -23,6 +23,13 @@
 #define PUBLICATION_FILE "publication.txt"
 #define MEMBERS_FILE "members.bundle"
 
+/* The note of an activity report names two files: the PDF without its signature, and the report's
+ * numbers, whose hash is printed on the first page. */
+#define REPORT_PDF_FILE "report.pdf"
+#define REPORT_NUMBERS_FILE "report.json"
+/* Whether a note with this first file is that of a report. The name may be NULL. */
+bool publication_names_report(const char *first_file);
+
 #define PUBLICATION_FILES_MAX 16
 #define PUBLICATION_NAME_MAX 63
 /* Smaller cells than this are hidden at most. */

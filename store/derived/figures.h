@@ -81,6 +81,10 @@ struct figures_query {
 	char department[4], origin[4], destination[4];
 	char structure[MEMBER_NAME_MAX + 1];
 	const char *stated_by;         /* whose sums of households alone count; NULL: all */
+	/* Events have the name of an agreement as typed or as a code, so it has two keys. Both are
+	 * "" to select what has no agreement. */
+	bool has_agreement;
+	char agreement[2][AGREEMENT_KEY_MAX + 1];
 };
 bool figures_asked(const struct figures_query *q, const struct contribution *c);
 /* Adds the selected cells to sum, without those that it does not need. */

@@ -14,6 +14,9 @@ bool figures_asked(const struct figures_query *q, const struct contribution *c)
 	    (*q->origin && strcmp(q->origin, c->origin) != 0) ||
 	    (*q->destination && strcmp(q->destination, c->destination) != 0))
 		return false;
+	if (q->has_agreement && strcmp(q->agreement[0], c->agreement) != 0 &&
+	    strcmp(q->agreement[1], c->agreement) != 0)
+		return false;
 	if (q->stated_by && c->counter == COUNT_STATED && strcmp(q->stated_by, c->structure) != 0)
 		return false;
 	return !*q->structure || strcmp(q->structure, c->structure) == 0;
@@ -24,7 +27,7 @@ bool figures_asked(const struct figures_query *q, const struct contribution *c)
 static enum figure_detail detail_of(const struct figures_query *q, const struct figure_sum *sum)
 {
 	const enum figure_detail detail = figure_sum_detail(sum);
-	if (*q->origin || *q->destination)
+	if (*q->origin || *q->destination || q->has_agreement)
 		return DETAIL_ALL;
 	return (*q->structure || q->stated_by) && detail == DETAIL_NONE ? DETAIL_STRUCTURE : detail;
 }

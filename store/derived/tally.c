@@ -25,7 +25,7 @@ static uint16_t get_u16(const uint8_t *from)
 }
 
 /* The texts of a key, in their order, with their largest sizes. */
-#define CELL_TEXTS 5
+#define CELL_TEXTS 6
 struct cell_text {
 	char *text;
 	size_t most;
@@ -39,6 +39,7 @@ static void cell_texts(struct contribution *c, char people[2], struct cell_text 
 	out[2] = (struct cell_text){ c->party, PARTY_MAX };
 	out[3] = (struct cell_text){ c->origin, sizeof c->origin - 1 };
 	out[4] = (struct cell_text){ c->destination, sizeof c->destination - 1 };
+	out[5] = (struct cell_text){ c->agreement, AGREEMENT_KEY_MAX };
 }
 
 static void cell_write(const struct contribution *c, struct change *to)

@@ -14,10 +14,16 @@
 /* By the number of a donor: the name that a user chose, and its enum DonorType (donors.h). */
 #define SAVED_DONOR_NAME "donor-name"
 #define SAVED_DONOR_TYPE "donor-type"
+/* By the key of an agreement: its name. By that key and a year: its terms (cli/report). */
+#define SAVED_AGREEMENT "agreement"
+#define SAVED_AGREEMENT_TERMS "agreement-terms"
 
 /* Appends the value to `out`, if there is one. */
 int saved_answers_get(struct private_db *db, const char *topic, const char *key, struct buffer *out,
 		      struct fault *f);
+/* Appends at most `limit` values of a topic in alphabetical order, each followed by a NUL. */
+int saved_answers_list(struct private_db *db, const char *topic, unsigned limit, struct buffer *out,
+		       struct fault *f);
 int saved_answers_set(struct private_db *db, const char *topic, const char *key, const char *value,
 		      struct fault *f);
 
