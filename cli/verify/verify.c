@@ -19,6 +19,7 @@
 #include "cli/output/said.h"
 #include "cli/output/screen.h"
 #include "cli/output/text.h"
+#include "cli/report/signature.h"
 #include "cli/verb.h"
 #include "proto/bundle/bundle.h"
 #include "proto/bundle/bundle_said.h"
@@ -631,7 +632,8 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	if (rc == 0 && !given(a, "authority"))
 		choose_former_key(c->home, bytes, &authority);
 	if (rc == 0 && proof_is_pdf(bytes)) {
-		rc = verify_pages(c, a, bytes, &authority, f);
+		rc = report_is_signed(bytes) ? verify_report(c, a->operand[0], bytes, &authority, f)
+					     : verify_pages(c, a, bytes, &authority, f);
 		buffer_clear(&bundle);
 		return rc;
 	}
@@ -700,6 +702,7 @@ const struct verb verb_verify = {
 		     "file. It is 2 if an event is unproved, in doubt, or void (its author was\n"
 		     "revoked). Orphan events (signed, but from a closed log) do not cause a\n"
 		     "failure.\n\n"
+		     "FILE may also be an activity report (PDF) made by trac report.\n\n"
 		     "FILE may also be the output of trac evidence, which shows that a log was\n"
 		     "signed in two conflicting versions. Specify the log's key with --vkey, or a\n"
 		     "proof file from the same network with --bundle.\n\n"

@@ -72,5 +72,8 @@ struct texts *verify_typed(const char *bundle, const struct verifier *authority)
 bool verify_is_publication(const char *path);
 int verify_publication(struct context *c, const char *path, const struct verifier *authority,
 		       struct fault *f);
+/* Verifies the PDF of trac report, whose signature is in the file. */
+int verify_report(struct context *c, const char *path, struct span file,
+		  const struct verifier *authority, struct fault *f);
 
 #endif

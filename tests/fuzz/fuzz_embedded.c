@@ -1,5 +1,7 @@
-/* Fuzz target for the bundle in a certificate: the result is always smaller than the PDF. */
+/* Fuzz target for the bundle in a certificate and the signature in a report: the result is always
+ * smaller than the PDF. */
 #include "cli/certificate/proof.h"
+#include "cli/report/signature.h"
 #include "tests/fuzz/fuzz.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
@@ -9,5 +11,11 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	if (size > 0 && proof_extract_bundle((struct span){ data, size }, &bundle))
 		REQUIRE(bundle.used > 0 && bundle.used < size);
 	buffer_clear(&bundle);
+	if (size == 0)
+		return 0;
+	struct report_signature s;
+	report_signature_read(&s, (struct span){ data, size });
+	REQUIRE(s.note.size + s.members.size < size);
+	report_signature_clear(&s);
 	return 0;
 }
