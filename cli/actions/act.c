@@ -951,7 +951,7 @@ bool act_tells(const char *field)
 {
 	static const char *const quiet[] = {
 		"origin", "mode", "recipient_type", "department", "level", "tool", "asset_tag",
-		"maker", "scope", "donor", "device_type", "need",
+		"maker", "scope", "donor", "device_type", "need", "agreement",
 	};
 	for (size_t i = 0; i < sizeof quiet / sizeof *quiet; i++) {
 		if (!strcmp(quiet[i], field))

@@ -336,7 +336,8 @@ typedef int entry_visit(void *ctx, const struct life *of, const struct life_line
 
 bool act_is_import(const struct act_done *one)
 {
-	return one->kind && (!strcmp(one->kind, ACT_IMPORT) || !strcmp(one->kind, ACT_ANSWER));
+	return one->kind && (!strcmp(one->kind, ACT_IMPORT) || !strcmp(one->kind, ACT_ANSWER) ||
+			     !strcmp(one->kind, ACT_REPORT));
 }
 
 /* After a restore that lost the end of the log, the entry of an act may hold another event. An

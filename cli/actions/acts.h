@@ -21,6 +21,9 @@
 /* The kinds of an import, and of answers to its questions. Their subject is a file name, or "". */
 #define ACT_IMPORT "imported"
 #define ACT_ANSWER "answered"
+/* An event about no device, entered on the report's page. It is stored and undone like an import,
+ * and its subject describes it. */
+#define ACT_REPORT "reported"
 
 struct act_done {
 	int64_t ms;

@@ -31,9 +31,12 @@ static bool is_relevant(const struct form *form, const struct form_step *step)
 	if (is_about(step, "to_owner"))
 		return false; /* a hand-back is an action of its own */
 	if (is_hand_back(&form->given) || is_hand_back(&form->event))
-		return !is_about(step, "price_cents") && !fields_value(&form->given, step->field);
+		return !is_about(step, "price_cents") && !is_about(step, "agreement")
+		       && !fields_value(&form->given, step->field);
 	if (is_about(step, "lot"))
 		return form->device_count > 1 && !fields_value(form->always, "lot");
+	if (is_about(step, "agreement"))
+		return !fields_value(form->always, "agreement");
 	if (is_about(step, "asset_tag"))
 		return !known->is_tagged && !fields_value(&form->event, "scope");
 	if (is_about(step, "date") && form->is_today)

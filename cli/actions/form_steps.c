@@ -38,6 +38,7 @@ static const char *const kind_name[] = {
 #define OF_ALL \
 	N_("The imported list lacks this value, and your answer applies to every row. If the " \
 	   "value differs between rows, type quit and add a column to the list.")
+#define AGREEMENT N_("Agreement with a funder")
 
 /* The rows of a kind are in the order in which they are asked. "failed" is not a field of tested
  * events: the answer fills grid, version, count and results. Nobody is asked for a shipment, which
@@ -57,7 +58,9 @@ static const struct form_step step[] = {
 	{ "received", "date", N_("When did it arrive?"), .value = NULL },
 	{ "received", "lot", N_("Name of the lot, such as MAIRIE-7"), .optional = true,
 	  .help = N_("The lot groups these devices in lists, labels and certificates.") },
+	{ "received", "agreement", AGREEMENT, .optional = true },
 	{ "transfer_received", "date", N_("When did it arrive?"), .value = NULL },
+	{ "transfer_received", "agreement", AGREEMENT, .optional = true },
 	{ "identified", "device_type", N_("What is it?"), .value = "laptop", .is_spoken = true },
 	{ "identified", "brand", N_("Brand"), .optional = true, .is_spoken = true },
 	{ "identified", "model", N_("Model"), .optional = true, .is_spoken = true },
@@ -99,6 +102,7 @@ static const struct form_step step[] = {
 	  .help = N_("The network's indicators use this answer. If you are not sure, ask your "
 		     "workshop instead of guessing.") },
 	{ "made_available", "department", N_("In which département?"), .value = NULL },
+	{ "made_available", "agreement", AGREEMENT, .optional = true },
 	{ "transfer_sent", "recipient", N_("To which workshop? Type its short name"),
 					.value = NULL },
 	{ "transfer_sent", "nature", N_("Does the other workshop get ownership, or only possession "
@@ -147,6 +151,7 @@ static const struct form_step step[] = {
 	{ "training_given", "minutes", N_("Time spent, in minutes"), .value = "60" },
 	{ "training_given", "type", N_("What kind of training?"), .value = "first_steps" },
 	{ "training_given", "frame", N_("On which occasion?"), .value = "at_delivery" },
+	{ "training_given", "agreement", AGREEMENT, .optional = true },
 	{ "cost_recorded", "item", N_("What was paid for?"), .value = "part" },
 	{ "cost_recorded", "amount_cents", N_("Amount in euros"), .value = NULL },
 	{ "cost_recorded", "tax_included", N_("Is tax included? yes or no"), .value = "no" },

@@ -178,6 +178,10 @@ static void say_import(const struct act_done *one, bool french, struct buffer *o
 	const uint64_t count = count_entries(one->entries);
 	const bool is_answer = strcmp(one->kind, ACT_ANSWER) == 0;
 	char number[NUMBER_TEXT];
+	if (strcmp(one->kind, ACT_REPORT) == 0) {
+		write_format(out, _("Added to the report: %s"), one->what);
+		return;
+	}
 	if (*one->what)
 		write_format(out,
 			     is_answer ? _("Answer to a question about the import of %s")

@@ -71,6 +71,8 @@ static bool is_due(const struct talk *s, const struct form_step *step)
 			     && !fields_value(&s->form.event, step->field);
 	if (!strcmp(step->field, "to_owner"))
 		return is_open && talk_asks_hand_back(s);
+	if (!strcmp(step->field, "agreement")) /* a terminal has the option --agreement */
+		return false;
 	if (!s->is_typed && !strcmp(step->field, "donor"))     /* also after "individual" */
 		return is_open;
 	return (s->is_typed || !is_for_people(step)) && form_is_due(&s->form, step);

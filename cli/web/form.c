@@ -11,6 +11,7 @@
 #include "cli/files/donors.h"
 #include "cli/output/clock.h"
 #include "cli/output/text.h"
+#include "cli/web/page_report.h"
 #include "cli/web/ui.h"
 #include "proto/event/value.h"
 
@@ -226,8 +227,11 @@ static void write_question(struct visit *v, const struct act_form *f, const stru
 		html(v, "<label><span>%s</span><input name=\"" ANSWER "%s\" "
 			"autocomplete=\"off\"%s%s value=\"%s\"></label>", _(q->step.ask), field,
 			!strcmp(field, "medium.serial") || !strcmp(field, "asset_tag") ? " data-scan" : "",
+			!strcmp(field, "agreement") ? " list=\"" AGREEMENTS_LIST "\"" :
 			strcmp(field, "donor") ? "" : " list=\"" DONORS_LIST "\"",
 			foreign(strcmp(q->value, "no") ? q->value : _("no")));
+		if (!strcmp(field, "agreement"))
+			agreements_offer(v);
 	}
 	html(v, has_choices ? "</fieldset>\n" : "</div>\n");
 }

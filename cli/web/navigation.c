@@ -25,6 +25,7 @@ static const struct entry {
 	[TRAY] = { "/tray", N_("Tray"), ICON("inbox"), DOCK, "" },
 	[DEVICES] = { "/devices", N_("Devices"), ICON("laptop"), DOCK, "/device " },
 	{ "/donors", N_("Donors"), ICON("building"), WORK, "/donors /lots " },
+	{ "/report", N_("Activity report"), ICON("bar-chart-line"), WORK, "" },
 	{ "/import", N_("Import"), ICON("upload"), WORK, "/import/decide /inbox " },
 	{ "/print", N_("Print"), ICON("printer"), WORK, "" },
 	{ "/region", N_("Workshops"), ICON("geo-alt"), HUB, "" },

@@ -33,8 +33,6 @@ void write_table_begin(const struct page *p, const char *name);
 void write_table_column(const struct page *p, const char *title);
 void write_table_body(const struct page *p);
 void write_table_cell(const struct page *p, const struct told *t);
-/* An item of a <ul class="legend">. color: a class of the stylesheet. */
-void write_legend_item(const struct page *p, const char *color, const char *text);
 
 /* --- dashboard_chart.c, dashboard_map.c, dashboard_form.c --- */
 

@@ -225,16 +225,16 @@ static void write_legend(const struct chart *c)
 	}
 	html_write(p, "<ul class=\"legend\" aria-hidden=\"true\">\n");
 	if (has_split) {
-		write_legend_item(p, "q4", say(p, "Ménages modestes", "Low-income households"));
-		write_legend_item(p, "q2", say(p, "Autres bénéficiaires", "Other recipients"));
+		html_legend_item(p, "q4", say(p, "Ménages modestes", "Low-income households"));
+		html_legend_item(p, "q2", say(p, "Autres bénéficiaires", "Other recipients"));
 	}
 	if (has_whole)
-		write_legend_item(p, c->counts.by_quarter ? "q3" : "other",
-				  say(p, "Tous publics", "All recipients"));
+		html_legend_item(p, c->counts.by_quarter ? "q3" : "other",
+				 say(p, "Tous publics", "All recipients"));
 	if (c->has_past)
-		write_legend_item(p, "past", say(p, "Un an plus tôt", "A year earlier"));
+		html_legend_item(p, "past", say(p, "Un an plus tôt", "A year earlier"));
 	if (has_bound)
-		write_legend_item(p, "unknown", say(p, "Incomplet", "Incomplete"));
+		html_legend_item(p, "unknown", say(p, "Incomplet", "Incomplete"));
 	html_write(p, "</ul>\n");
 }
 

@@ -201,7 +201,7 @@ static void write_legend(const struct map *m)
 	}
 	html_write(p, "<ul class=\"legend\" aria-hidden=\"true\">\n");
 	if (has_zero)
-		write_legend_item(p, "q0", say(p, "Aucun", "None"));
+		html_legend_item(p, "q0", say(p, "Aucun", "None"));
 	for (unsigned i = 0; i <= m->limits && given(&m->area[0])->is; i++) {
 		html_number(p, i ? m->limit[i - 1] : 1, from);
 		if (i == m->limits)
@@ -210,10 +210,10 @@ static void write_legend(const struct map *m)
 			snprintf(text, sizeof text, "%s", from);
 		else
 			snprintf(text, sizeof text, "%s %s %s", from, say(p, "à", "to"), to);
-		write_legend_item(p, class_color(m, i), text);
+		html_legend_item(p, class_color(m, i), text);
 	}
 	if (has_gap)
-		write_legend_item(p, "unknown", say(p, "Incomplet", "Incomplete"));
+		html_legend_item(p, "unknown", say(p, "Incomplet", "Incomplete"));
 	html_write(p, "</ul>\n");
 }
 

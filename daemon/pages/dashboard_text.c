@@ -90,15 +90,3 @@ void write_table_cell(const struct page *p, const struct told *t)
 			   "<span class=\"unseen\">%s</span></td>",
 			   text);
 }
-
-void write_legend_item(const struct page *p, const char *color, const char *text)
-{
-	html_write(
-		p,
-		"<li><svg width=\"14\" height=\"14\" aria-hidden=\"true\"><rect class=\"%s\" %s/>"
-		"</svg>%s</li>\n",
-		color,
-		strcmp(color, "past") ? "x=\".5\" y=\".5\" width=\"13\" height=\"13\" rx=\"3\""
-				      : "y=\"6\" width=\"14\" height=\"2\"",
-		text);
-}

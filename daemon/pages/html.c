@@ -372,3 +372,15 @@ void html_hatch(const struct page *p)
 		   "height=\"6\" patternUnits=\"userSpaceOnUse\" patternTransform=\"rotate(45)\">"
 		   "<path d=\"M3 0v6\"/></pattern></svg>\n");
 }
+
+void html_legend_item(const struct page *p, const char *color, const char *text)
+{
+	html_write(
+		p,
+		"<li><svg width=\"14\" height=\"14\" aria-hidden=\"true\"><rect class=\"%s\" %s/>"
+		"</svg>%s</li>\n",
+		color,
+		strcmp(color, "past") ? "x=\".5\" y=\".5\" width=\"13\" height=\"13\" rx=\"3\""
+				      : "y=\"6\" width=\"14\" height=\"2\"",
+		text);
+}

@@ -83,6 +83,8 @@ const char *page_lang(const struct page *p, char out[16]);
 void html_hero(const struct page *p, const char *title, const char *sentence);
 /* Begins a card; end it with "</section>". */
 void html_card(const struct page *p, const char *title);
+/* An item of a <ul class="legend">, for the marks of that class. */
+void html_legend_item(const struct page *p, const char *color, const char *text);
 /* Defines the pattern of the class "unknown", once for all charts of a page. */
 void html_hatch(const struct page *p);
 

@@ -415,6 +415,7 @@ FIXED = {
                      'type=laptop&memory=8&disk=ssd', 'page=10', 'sort=model&page=10',
                      'add=shelf', 'step=left&sort=model')},
     'page /devices?shelf=A1': page('/devices?shelf=A1', 'At the workshop'),
+    'page /report': page('/report', 'Devices collected'),
     'page /donors': page('/donors', 'Last donation'),
     'page /donors/DONOR': page('/donors/' + data.donor(2000), '200'),
     'page /device': page('/device/' + OLD, OLD),

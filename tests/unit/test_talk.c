@@ -411,7 +411,7 @@ static void the_table_fits_the_vocabulary(void **state)
 			fields_add(&l, "kind", k->name, &f);
 			if (strcmp(step.field, "failed") && strcmp(step.field, "date")
 			    && strcmp(step.field, "asset_tag") && strcmp(step.field, "lot")
-			    && !form_field(k, step.field))
+			    && strcmp(step.field, "agreement") && !form_field(k, step.field))
 				fail_msg("%s has no field %s", k->name, step.field);
 			if (step.value && form_check_value(&l, step.field, step.value, &f) < 0)
 				fail_msg("%s", f.text);
