@@ -10,6 +10,7 @@
 #include "daemon/record/hash_key.h"
 #include "daemon/record/private_data.h"
 #include "daemon/record/removal_digest.h"
+#include "daemon/record/request_steps.h"
 #include "daemon/record/reservations.h"
 #include "daemon/record/search_keys.h"
 #include "daemon/standing.h"
@@ -270,14 +271,15 @@ int recipients_keep(struct node *n, struct txn *t, Trac__Event *e, struct fault 
 	enum stays what = STAYS_NAME;
 	int64_t since_ms;
 	if (e->body_case == TRAC__EVENT__BODY_CORRECTED)
-		return reservations_undo(n, e->corrected, f);
+		return requests_follow_correction(n, e, f) < 0 ? -1 :
+			reservations_undo(n, e->corrected, f);
 	if (!is_named && !recipient_is_told(e) && !recipient_has_details(e))
 		return 0;
 	/* not recipients_since(): an error must not let a household into the log */
 	struct private_db *db = private_data_write(n, f);
 	if (!db || fact_get_number(db, FACT_HOUSEHOLDS_SINCE, &since_ms, f) < 0)
 		return -1;
-	if (is_named && reservations_forget(db, e, f) < 0)
+	if ((is_named && reservations_forget(db, e, f) < 0) || requests_follow(db, e, f) < 0)
 		return -1;
 	if (recipient_is_told(e) && (since_ms || hand_overs_stay(n, t)))
 		what = n->settings.keep_prices ? STAYS_PRICE : STAYS_HOUSEHOLD;
@@ -306,6 +308,8 @@ int recipients_hide(struct node *n, const uint8_t id[EVENT_ID_SIZE], struct faul
 	if (rc > 0 && !is_leaving) {
 		struct private_db *db = private_data_write(n, f);
 		rc = db ? reservations_forget(db, typed, f) : -1;
+		if (rc == 0)
+			rc = requests_forget_household(db, typed, f);
 		recipient_hide(typed, STAYS_NAME);
 		if (rc == 0)
 			rc = recipients_replace(n, typed, true, f);
@@ -361,5 +365,11 @@ int recipients_erase(struct node *n, const char *name, struct fault *f)
 int recipients_forget(struct node *n, const uint8_t id[EVENT_ID_SIZE], struct fault *f)
 {
 	struct private_db *db = private_data_write(n, f);
-	return db ? recipient_delete(db, id, f) : -1;
+	Trac__Event *typed = NULL;
+	struct fault ignored;          /* a row that cannot be decrypted is deleted too */
+	if (db)
+		recipients_read(n, id, &typed, NULL, &ignored);
+	const int rc = !db ? -1 : typed ? requests_forget_household(db, typed, f) : 0;
+	unpack_free(typed);
+	return rc < 0 ? -1 : recipient_delete(db, id, f);
 }

@@ -45,7 +45,7 @@ static const struct source {
 	[MENTION_TRAY] = { "trays", { "worker", "answers" }, "''", "''", .has_fields = true },
 	[MENTION_TRAY_ITEM] = { "tray_items", { "code" }, "''", .about = "''" },
 	[MENTION_DONOR] = { "donors", { "name" }, "''", "number", .is_deleted = true },
-	[MENTION_SAVED_ANSWER] = { "saved_answers", { "value" }, "''", .about = "''" },
+	[MENTION_SAVED_ANSWER] = { "saved_answers", { "value" }, "''", "topic || ' ' || key" },
 	[MENTION_REVIEW_ITEM] = { "review_items",
 				  { "row_json", "what", "file", "why", "what_parts", "why_parts",
 				    "likely", "reason" },

@@ -18,7 +18,7 @@ CREATE TABLE history (
 	mark   INTEGER NOT NULL -- random
 );
 
--- Single values; facts.h lists the names.
+-- Single values; facts.h lists the names. Removals and requests are here too.
 CREATE TABLE facts (
 	name  TEXT NOT NULL UNIQUE,
 	value NOT NULL
@@ -204,7 +204,7 @@ CREATE TABLE imported_lists (
 CREATE INDEX imported_lists_by_hash ON imported_lists (sha256);
 
 -- Answers that are proposed again: the column mappings and date formats of lists, and the position
--- on the last sheet of labels.
+-- on the last sheet of labels. The texts of requests are here too (requests.h).
 CREATE TABLE saved_answers (
 	id    INTEGER PRIMARY KEY,
 	topic TEXT NOT NULL, -- see saved_answers.h

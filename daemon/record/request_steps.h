@@ -1,0 +1,15 @@
+/* Keeps the requests in the private database (store/private/requests.h) in step with the events. */
+#ifndef TRAC_RECORD_REQUEST_STEPS_H
+#define TRAC_RECORD_REQUEST_STEPS_H
+
+#include "daemon/node.h"
+#include "store/private/db.h"
+
+/* Adds the step of a new event, as it was typed, if it opens a request or names a known one. */
+int requests_follow(struct private_db *db, const Trac__Event *typed, struct fault *f);
+/* Applies a new correction. */
+int requests_follow_correction(struct node *n, const Trac__Event *correction, struct fault *f);
+/* Deletes the texts about the household of a request or of a hand-over. */
+int requests_forget_household(struct private_db *db, const Trac__Event *typed, struct fault *f);
+
+#endif

@@ -1,0 +1,310 @@
+/*
+ * Stores requests under these names in the table `facts`:
+ *
+ *	request/CODE/EVENT    a step, as numbers: see STEP_FORMAT
+ *	request-event/EVENT   the name of the step that this event has added, undone or restored
+ *	request-open/CODE     the state of an open request, so that its list needs no closed one
+ */
+#include "store/private/requests.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "proto/event/name.h"
+#include "proto/tree/tree.h"
+#include "proto/wire/array.h"
+#include "store/private/mentions.h"
+#include "store/private/saved_answers.h"
+#include "store/private/sql.h"
+
+/* Whether it is undone, the state, the time, the zone, the type, the public and the urgency. */
+#define STEP_FORMAT "0 %d %" PRId64 " %d %d %d %d"
+#define STEP_NUMBERS 7
+#define EVENT_HEX (2 * EVENT_ID_SIZE + 1)
+#define NAME_SIZE (sizeof "request//" + REQUEST_CODE_SIZE + EVENT_HEX)
+#define HASHED_BYTES 6
+
+#define TOPIC_DEVICE REQUEST_TOPIC "device"
+static const char *const topics[REQUEST_TEXTS] = {
+	[REQUEST_PERSON] = REQUEST_TOPIC "person",
+	[REQUEST_PRESCRIBER] = REQUEST_TOPIC "prescriber",
+	[REQUEST_COMMUNE] = REQUEST_TOPIC "commune",
+	[REQUEST_DISTRICT] = REQUEST_TOPIC "district",
+	[REQUEST_CHARTER] = REQUEST_TOPIC "charter",
+	[REQUEST_REFERENCE] = REQUEST_TOPIC "reference",
+};
+
+void request_code(const char *need, char out[REQUEST_CODE_SIZE])
+{
+	const size_t size = strlen(need);
+	struct hash hash;
+	if (size >= sizeof "n-0123" - 1 && size < REQUEST_CODE_SIZE && strncmp(need, "n-", 2) == 0
+	    && strspn(need + 2, "0123456789abcdef") == size - 2) {
+		memcpy(out, need, size + 1);
+		return;
+	}
+	hash_bytes(need, size, &hash);
+	memcpy(out, "n-", sizeof "n-");
+	hex_write(out + 2, hash.b, HASHED_BYTES);
+}
+
+/* --- texts --- */
+
+static int get_text(struct private_db *db, const char *topic, const char *key,
+		    char out[TEXT_MAX + 1], struct fault *f)
+{
+	struct sql_rows r;
+	sql_select(&r, db, "SELECT value FROM saved_answers WHERE topic = ? AND key = ?",
+		   SQL_ARGS(sql_text(topic), sql_text(key)));
+	snprintf(out, TEXT_MAX + 1, "%s", sql_next(&r) ? sql_column_text(&r, 0) : "");
+	return sql_finish(&r, f);
+}
+
+static int set_text(struct private_db *db, const char *topic, const char *key, const char *text,
+		    struct fault *f)
+{
+	if (*text)
+		return saved_answers_set(db, topic, key, text, f);
+	const int rc = sql_run(db, "DELETE FROM saved_answers WHERE topic = ? AND key = ?",
+			       SQL_ARGS(sql_text(topic), sql_text(key)), f);
+	return rc < 0 ? -1 : 0;
+}
+
+int requests_set_text(struct private_db *db, const char *code, enum request_text which,
+		      const char *text, struct fault *f)
+{
+	return set_text(db, topics[which], code, text, f);
+}
+
+int requests_set_commune(struct private_db *db, const uint8_t event[EVENT_ID_SIZE],
+			 const char *commune, struct fault *f)
+{
+	char hex[EVENT_HEX];
+	hex_write(hex, event, EVENT_ID_SIZE);
+	return set_text(db, topics[REQUEST_COMMUNE], hex, commune, f);
+}
+
+int requests_get_commune(struct private_db *db, const uint8_t event[EVENT_ID_SIZE],
+			 char out[TEXT_MAX + 1], struct fault *f)
+{
+	char hex[EVENT_HEX];
+	hex_write(hex, event, EVENT_ID_SIZE);
+	return get_text(db, topics[REQUEST_COMMUNE], hex, out, f);
+}
+
+int requests_each_prescriber(struct private_db *db, unsigned most,
+			     void (*visit)(void *ctx, const char *name), void *ctx, struct fault *f)
+{
+	struct sql_rows r;
+	sql_select(&r, db,
+		   "SELECT value FROM saved_answers WHERE topic = ? GROUP BY value "
+		   "ORDER BY max(id) DESC LIMIT ?",
+		   SQL_ARGS(sql_text(topics[REQUEST_PRESCRIBER]), sql_int(most)));
+	while (sql_next(&r))
+		visit(ctx, sql_column_text(&r, 0));
+	return sql_finish(&r, f);
+}
+
+/* --- reading --- */
+
+/* Returns false if the step is undone or unreadable. */
+static bool read_step(const char *name, const char *value, struct request_step *out)
+{
+	int64_t n[STEP_NUMBERS];
+	char *end = (char *)value;
+	for (unsigned i = 0; i < STEP_NUMBERS; i++)
+		n[i] = strtoll(end, &end, 10);
+	*out = (struct request_step){ .state = (enum request_state)n[1],
+				      .time_ms = n[2],
+				      .zone_minutes = (int)n[3],
+				      .device_type = (int)n[4],
+				      .public = (int)n[5],
+				      .is_urgent = n[6] != 0 };
+	return !n[0] && out->state < REQUEST_STATES
+	       && hex_read(out->event, EVENT_ID_SIZE, strrchr(name, '/') + 1) == 0;
+}
+
+/* Reads the code and the steps. Only a hand-over to the household changes a final state. */
+static int read_steps(struct private_db *db, const char *code, struct request *out, struct fault *f)
+{
+	struct request_step step;
+	struct sql_rows r;
+	*out = (struct request){ 0 };
+	snprintf(out->code, sizeof out->code, "%s", code);
+	/* This range uses the index of the names: '0' follows '/'. */
+	sql_select(&r, db,
+		   "SELECT name, value FROM facts WHERE name > 'request/' || ?1 || '/' "
+		   "AND name < 'request/' || ?1 || '0' ORDER BY +rowid",
+		   SQL_ARGS(sql_text(code)));
+	while (sql_next(&r)) {
+		if (!read_step(sql_column_text(&r, 0), sql_column_text(&r, 1), &step))
+			continue;
+		if (step.device_type)
+			out->first = step;
+		if (out->last.state < REQUEST_MET
+		    || (out->last.state > REQUEST_MET && step.state == REQUEST_MET))
+			out->last = step.device_type && out->last.time_ms ? out->last : step;
+	}
+	return sql_finish(&r, f) < 0 ? -1 : out->first.device_type != 0;
+}
+
+int requests_get(struct private_db *db, const char *code, struct request *out, struct fault *f)
+{
+	char event[EVENT_HEX];
+	const int found = read_steps(db, code, out, f);
+	if (found <= 0)
+		return found;
+	for (unsigned i = 0; i < REQUEST_TEXTS; i++) {
+		if (get_text(db, topics[i], code, out->text[i], f) < 0)
+			return -1;
+	}
+	hex_write(event, out->last.event, EVENT_ID_SIZE);
+	return get_text(db, TOPIC_DEVICE, event, out->device, f) < 0 ? -1 : 1;
+}
+
+#define IS_OPEN "name > 'request-open/' AND name < 'request-open0'"
+
+/* Appends the requests whose codes a query selects. */
+static int list_selected(struct private_db *db, const char *sql, const struct sql_value *args,
+			 struct requests *out, struct fault *f)
+{
+	struct sql_rows r;
+	int found = 0;
+	if (private_begin_read(db, f) < 0)
+		return -1;
+	sql_select(&r, db, sql, args);
+	while (found >= 0 && sql_next(&r)) {
+		found = ARRAY_MORE(out->at, out->count, out->room)
+				? requests_get(db, sql_column_text(&r, 0), &out->at[out->count], f)
+				: fault_set(f, FAULT_FULL, "not enough memory");
+		out->count += found > 0;
+	}
+	return private_end(db, sql_finish(&r, f) < 0 || found < 0 ? -1 : 0, f);
+}
+
+int requests_list(struct private_db *db, bool is_open, struct requests *out, struct fault *f)
+{
+	static const char open[] = "SELECT substr(name, 14) FROM facts WHERE " IS_OPEN;
+	static const char closed[] = "SELECT substr(name, 9, length(name) - 41) FROM facts "
+				     "WHERE name > 'request/' AND name < 'request0' "
+				     "EXCEPT SELECT substr(name, 14) FROM facts WHERE " IS_OPEN;
+	return list_selected(db, is_open ? open : closed, NULL, out, f);
+}
+
+int requests_search(struct private_db *db, const char *text, unsigned most, struct requests *out,
+		    struct fault *f)
+{
+	static const char select[] =
+		"SELECT ?1 UNION SELECT key FROM name_word CROSS JOIN saved_answers ON id = row "
+		"WHERE source = ?2 AND word = ?3 AND topic = ?4 LIMIT ?5";
+	char code[REQUEST_CODE_SIZE], word[NAME_FOLDED_SIZE];
+	request_code(text, code);
+	name_longest_word(text, word);
+	return list_selected(db, select,
+			     SQL_ARGS(sql_text(code), sql_int(MENTION_SAVED_ANSWER), sql_text(word),
+				      sql_text(topics[REQUEST_PERSON]), sql_int(most)),
+			     out, f);
+}
+
+int requests_count_waiting(struct private_db *db, int64_t *out, struct fault *f)
+{
+	const int rc = sql_number(db, "SELECT count(*) FROM facts WHERE " IS_OPEN " AND value < ?",
+				  SQL_ARGS(sql_int(REQUEST_WITH_PARTNER)), out, f);
+	return rc < 0 ? -1 : 0;
+}
+
+/* --- writing --- */
+
+static int update_open(struct private_db *db, const char *code, struct fault *f)
+{
+	struct request r;
+	int rc = read_steps(db, code, &r, f);
+	if (rc > 0 && r.last.state < REQUEST_MET)
+		rc = sql_run(db, "INSERT OR REPLACE INTO facts VALUES ('request-open/' || ?, ?)",
+			     SQL_ARGS(sql_text(code), sql_int(r.last.state)), f);
+	else if (rc >= 0)
+		rc = sql_run(db, "DELETE FROM facts WHERE name = 'request-open/' || ?",
+			     SQL_ARGS(sql_text(code)), f);
+	return rc < 0 ? -1 : 0;
+}
+
+/* Returns 1, 0 if the event is known already, or -1. */
+static int note_event(struct private_db *db, const uint8_t event[EVENT_ID_SIZE], const char *step,
+		      struct fault *f)
+{
+	return sql_run(db,
+		       "INSERT OR IGNORE INTO facts VALUES ('request-event/' || lower(hex(?)), ?)",
+		       SQL_ARGS(sql_blob(event, EVENT_ID_SIZE), sql_text(step)), f);
+}
+
+int requests_add_step(struct private_db *db, const char *code, const struct request_step *step,
+		      const char *device, struct fault *f)
+{
+	char event[EVENT_HEX], name[NAME_SIZE], value[100];
+	hex_write(event, step->event, EVENT_ID_SIZE);
+	snprintf(name, sizeof name, "request/%s/%s", code, event);
+	snprintf(value, sizeof value, STEP_FORMAT, (int)step->state, step->time_ms,
+		 step->zone_minutes, step->device_type, step->public, step->is_urgent);
+	const int is_new = note_event(db, step->event, name, f);
+	if (is_new <= 0)
+		return is_new;
+	if (sql_run(db, "INSERT OR REPLACE INTO facts VALUES (?, ?)",
+		    SQL_ARGS(sql_text(name), sql_text(value)), f)
+		    < 0
+	    || (device && set_text(db, TOPIC_DEVICE, event, device, f) < 0))
+		return -1;
+	return update_open(db, code, f);
+}
+
+/* Returns 1 with the name of the event's step, 0 if it has none, or -1. */
+static int find_step(struct private_db *db, const uint8_t event[EVENT_ID_SIZE],
+		     char name[NAME_SIZE], struct fault *f)
+{
+	struct sql_rows r;
+	sql_select(&r, db, "SELECT value FROM facts WHERE name = 'request-event/' || lower(hex(?))",
+		   SQL_ARGS(sql_blob(event, EVENT_ID_SIZE)));
+	snprintf(name, NAME_SIZE, "%s", sql_next(&r) ? sql_column_text(&r, 0) : "");
+	return sql_finish(&r, f) < 0 ? -1 : strlen(name) > sizeof "request/" + EVENT_HEX;
+}
+
+int requests_have_event(struct private_db *db, const uint8_t event[EVENT_ID_SIZE], struct fault *f)
+{
+	char name[NAME_SIZE];
+	return find_step(db, event, name, f);
+}
+
+/* Cuts the name of a step, and returns the code in it. */
+static const char *cut_code(char name[NAME_SIZE])
+{
+	name[strlen(name) - EVENT_HEX] = '\0';
+	return name + strlen("request/");
+}
+
+int requests_of_event(struct private_db *db, const uint8_t event[EVENT_ID_SIZE],
+		      struct request *out, struct fault *f)
+{
+	char name[NAME_SIZE];
+	const int found = find_step(db, event, name, f);
+	*out = (struct request){ 0 };
+	return found > 0 ? requests_get(db, cut_code(name), out, f) : found;
+}
+
+int requests_correct(struct private_db *db, const uint8_t target[EVENT_ID_SIZE],
+		     const uint8_t correction[EVENT_ID_SIZE], struct fault *f)
+{
+	char name[NAME_SIZE];
+	int rc = find_step(db, target, name, f);
+	if (rc > 0)
+		rc = note_event(db, correction, name, f);
+	if (rc <= 0)
+		return rc;
+	if (sql_run(db,
+		    "UPDATE facts SET value = (substr(name, -32) = lower(hex(?2)) OR value GLOB '0*') "
+		    "|| substr(value, 2) WHERE name = ?1",
+		    SQL_ARGS(sql_text(name), sql_blob(target, EVENT_ID_SIZE)), f)
+	    < 0)
+		return -1;
+	return update_open(db, cut_code(name), f);
+}

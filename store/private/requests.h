@@ -1,0 +1,105 @@
+/*
+ * Requests for equipment. A request is a sequence of steps, of which the last one that is not
+ * undone gives its state. tracd adds a step for each event that names the request, however the
+ * event was entered (daemon/record/request_steps.h).
+ *
+ * The steps are rows of the table `facts`, and have no text. The texts are rows of `saved_answers`,
+ * where names are found and erased. Released versions therefore still open the database.
+ */
+#ifndef TRAC_PRIVATE_REQUESTS_H
+#define TRAC_PRIVATE_REQUESTS_H
+
+#include "proto/wire/limits.h"
+#include "store/private/db.h"
+
+#define REQUEST_CODE_SIZE sizeof "n-0123456789abcdef"
+/* The topics of all texts begin with this. */
+#define REQUEST_TOPIC "request-"
+
+/* The values are stored. The states from REQUEST_MET on are final. */
+enum request_state {
+	REQUEST_WAITING,
+	REQUEST_RESERVED,
+	REQUEST_WITH_PARTNER,
+	REQUEST_MET,
+	REQUEST_WITHDRAWN,
+	REQUEST_EQUIPPED_ELSEWHERE,
+	REQUEST_UNREACHABLE,
+	REQUEST_STATES,
+};
+
+enum request_text {
+	REQUEST_PERSON,
+	REQUEST_PRESCRIBER,
+	REQUEST_COMMUNE,   /* of the household */
+	REQUEST_DISTRICT,  /* "1" for a priority district, "0" for another */
+	REQUEST_CHARTER,   /* "1" if it is signed, "0" if not */
+	REQUEST_REFERENCE, /* the prescriber's own number */
+	REQUEST_TEXTS,
+};
+
+struct request_step {
+	enum request_state state;
+	int64_t time_ms;
+	int zone_minutes;
+	uint8_t event[EVENT_ID_SIZE]; /* random for a closure, which has no event */
+	/* Only the step that opens a request has these. */
+	int device_type, public;
+	bool is_urgent;
+};
+
+struct request {
+	char code[REQUEST_CODE_SIZE];
+	struct request_step first, last;
+	char text[REQUEST_TEXTS][TEXT_MAX + 1]; /* "": not known */
+	char device[TEXT_MAX + 1];              /* of the last step; "": none */
+};
+
+/* Start with a zeroed list. The caller frees `at`, also after a failure. */
+struct requests {
+	unsigned count, room;
+	struct request *at;
+};
+
+/* Writes the code for the field `need` of an event: the text itself if it is a code, or a hash. */
+void request_code(const char *need, char out[REQUEST_CODE_SIZE]);
+
+/* Returns 1, 0 if there is no such request, or -1. */
+int requests_get(struct private_db *db, const char *code, struct request *out, struct fault *f);
+/* The same for the request to which an event has added a step. */
+int requests_of_event(struct private_db *db, const uint8_t event[EVENT_ID_SIZE],
+		      struct request *out, struct fault *f);
+/* Appends the open requests, or else the closed ones, in no particular order. */
+int requests_list(struct private_db *db, bool is_open, struct requests *out, struct fault *f);
+/* Appends at most `most` requests that have this code, or whose household's name
+ * contains the longest word of the text. */
+int requests_search(struct private_db *db, const char *text, unsigned most, struct requests *out,
+		    struct fault *f);
+/* Counts the open requests whose device has not left. */
+int requests_count_waiting(struct private_db *db, int64_t *out, struct fault *f);
+/* Visits each prescriber once, the most recent first. */
+int requests_each_prescriber(struct private_db *db, unsigned most,
+			     void (*visit)(void *ctx, const char *name), void *ctx,
+			     struct fault *f);
+
+/* Stores a text, or deletes it if it is "". */
+int requests_set_text(struct private_db *db, const char *code, enum request_text which,
+		      const char *text, struct fault *f);
+/* Stores or reads the commune of the household that got a device, by the id of the hand-over. */
+int requests_set_commune(struct private_db *db, const uint8_t event[EVENT_ID_SIZE],
+			 const char *commune, struct fault *f);
+int requests_get_commune(struct private_db *db, const uint8_t event[EVENT_ID_SIZE],
+			 char out[TEXT_MAX + 1], struct fault *f);
+
+/* These need an open transaction. */
+/* Adds a step, unless the request has it. `device` may be NULL. */
+int requests_add_step(struct private_db *db, const char *code, const struct request_step *step,
+		      const char *device, struct fault *f);
+/* Undoes the step of an event, or restores it if the target is its correction. */
+int requests_correct(struct private_db *db, const uint8_t target[EVENT_ID_SIZE],
+		     const uint8_t correction[EVENT_ID_SIZE], struct fault *f);
+
+/* Returns 1 if requests_correct() has something to do for this event, 0 if not, or -1. */
+int requests_have_event(struct private_db *db, const uint8_t event[EVENT_ID_SIZE], struct fault *f);
+
+#endif
