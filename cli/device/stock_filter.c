@@ -17,7 +17,7 @@
 // clang-format off
 const struct stock_choice stock_steps[] = {
 	{ "here", NULL }, { "wipe", NULL }, { "work", NULL }, { "ready", NULL }, { "reserved", NULL },
-	{ "lent", NULL }, { "left", NULL }, { "repair", NULL }, { 0 },
+	{ "lent", NULL }, { "left", NULL }, { "repair", NULL }, { "partner", NULL }, { 0 },
 };
 const struct stock_choice stock_orders[] = {
 	{ "since", NULL }, { "date", NULL }, { "model", NULL }, { "serial", NULL }, { "memory", NULL },
@@ -40,7 +40,8 @@ const struct stock_choice *stock_way(Trac__Way way)
 
 bool stock_is_away(const Trac__StockRequest *q)
 {
-	return q->view == TRAC__DEVICE_VIEW__VIEW_LENT || q->view == TRAC__DEVICE_VIEW__VIEW_LEFT;
+	return q->view == TRAC__DEVICE_VIEW__VIEW_LENT || q->view == TRAC__DEVICE_VIEW__VIEW_LEFT
+	       || q->view == TRAC__DEVICE_VIEW__VIEW_PARTNER;
 }
 
 static int read_stage(struct stock_filters *s, const char *text, struct fault *f)

@@ -13,7 +13,7 @@
 // clang-format off
 #define STOCK_FILTERS(X) \
 	X("step", "step", 0, "LIST", TEXT, 0, \
-	  N_("the list to show: here (default), wipe, work, repair, ready, reserved, lent or left"), \
+	  N_("the list to show: here (default), wipe, work, repair, ready, reserved, lent, partner or left"), \
 	  .field = "view", .choice = stock_steps) \
 	X("stage", "stage", 's', "STAGE", TEXT, 0, \
 	  N_("only devices at this stage, such as received, audited or stocked"), \

@@ -27,7 +27,7 @@
 #define VIEW(name) TRAC__DEVICE_VIEW__VIEW_##name
 #define ORDER(name) TRAC__DEVICE_ORDER__ORDER_##name
 #define WAY(name) TRAC__WAY__WAY_##name
-#define VIEWS (VIEW(REPAIR) + 1)
+#define VIEWS (VIEW(PARTNER) + 1)
 #define STAGES ((STATE_LOST + 1) * (DATA_FAILED + 1))
 #define SET(r, field, value) ((r)->has_##field = true, (r)->field = (value))
 
@@ -175,7 +175,8 @@ static unsigned views_of(const struct held *h)
 		[STEP_READY] = VIEW(READY),
 	};
 	if (h->way)
-		return 1U << VIEW(LEFT) | (h->way == WAY(LENT) ? 1U << VIEW(LENT) : 0);
+		return 1U << VIEW(LEFT) | (h->way == WAY(LENT) ? 1U << VIEW(LENT) : 0)
+		       | (h->with_partner ? 1U << VIEW(PARTNER) : 0);
 	return 1U << VIEW(HERE) | 1U << of_step[step_of(h)]
 	       | (h->state == STATE_RESERVED ? 1U << VIEW(RESERVED) : 0);
 }

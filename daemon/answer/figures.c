@@ -6,6 +6,7 @@
 #include "daemon/answer/answers.h"
 #include "daemon/answer/horizon.h"
 #include "daemon/answer/period.h"
+#include "daemon/answer/suppliers.h"
 #include "daemon/host/clock.h"
 #include "daemon/process/reply.h"
 #include "daemon/record/derive.h"
@@ -306,7 +307,7 @@ static int fill_figures(struct rows *r, const struct figure_group *group, unsign
 	return 0;
 }
 
-static void write_answer(struct node *n, struct txn *t, const struct hindsight *then,
+static void write_answer(struct node *n, struct txn *t, const struct hindsight *then, bool is_stock,
 			 struct rows *rows, const struct figure_frame *frame, struct buffer *b)
 {
 	unsigned logs = then ? hindsight_read(then, NULL, 0) : horizon_read(n, t, NULL, 0);
@@ -354,8 +355,11 @@ static void write_answer(struct node *n, struct txn *t, const struct hindsight *
 	i.threshold = n->settings.publish_threshold;
 	i.known = frame->workshops;
 	i.reporting = frame->reporting;
+	if (is_stock)
+		suppliers_list(n, t, &i);
 	reply_body(TRAC__REPLY__BODY_INDICATORS, &i, b);
 out:
+	suppliers_clear(&i);
 	buffer_clear(&summary);
 	free(h);
 	free(row);
@@ -398,7 +402,9 @@ static int answer_sums(struct node *n, const struct asked *a, struct hindsight *
 	if (!group || read_backlog(n, t, then, a, &rows->backlog, f) < 0 ||
 	    fill_figures(rows, group, count, a, f) < 0)
 		goto out;
-	write_answer(n, t, then, rows, &frame, b);
+	write_answer(n, t, then,
+		     !then && a->figure_count == 1 && a->figure[0] == figure_find("I28"),
+		     rows, &frame, b);
 	rc = 0;
 out:
 	txn_abort(t);

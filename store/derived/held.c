@@ -78,7 +78,8 @@ void held_class_write(const struct held *h, uint8_t out[HELD_CLASS_SIZE])
 	out[1] = (uint8_t)h->data;
 	out[2] = (uint8_t)h->type;
 	out[3] = (uint8_t)(h->unreceived | h->in_repair << 1 | h->is_locked << 2
-			   | h->is_broken << 3 | h->has_price << 4 | h->has_code << 5);
+			   | h->is_broken << 3 | h->has_price << 4 | h->has_code << 5
+			   | h->with_partner << 6);
 	out[4] = (uint8_t)h->disk_type;
 	put_u32(out + 5, h->memory_mb);
 	out[9] = (uint8_t)h->way;
@@ -91,6 +92,7 @@ bool held_class_read(const uint8_t bytes[HELD_CLASS_SIZE], struct held *out)
 		.state = bytes[0], .data = bytes[1], .type = bytes[2],
 		.unreceived = flags & 1, .in_repair = flags & 2, .is_locked = flags & 4,
 		.is_broken = flags & 8, .has_price = flags & 16, .has_code = flags & 32,
+		.with_partner = flags & 64,
 		.disk_type = bytes[4], .memory_mb = get_u32(bytes + 5), .way = bytes[9],
 	};
 	return out->state <= STATE_LOST && out->data <= DATA_FAILED
@@ -280,6 +282,19 @@ static void write_if_here(const struct source *s, unsigned number)
 	write_life(s, number, life, failure ? failure : life_since(life), &h);
 }
 
+/* Whether the line is a hand-over to an intermediary, and the last one of a device that is away. */
+static bool is_with_partner(const struct life *life, const struct life_line *line)
+{
+	const Trac__Event *e = line->input->event;
+	if (life->state != STATE_DISTRIBUTED || e->body_case != TRAC__EVENT__BODY_MADE_AVAILABLE)
+		return false;
+	while (++line < life->line + life->line_count) {
+		if (line_counts(line) && line->input->event->body_case == e->body_case)
+			return false;
+	}
+	return e->made_available->recipient_type == TRAC__RECIPIENT_TYPE__INTERMEDIARY;
+}
+
 static void write_departures(const struct source *s, unsigned number)
 {
 	const struct life *life = &s->lives->life[number];
@@ -287,7 +302,8 @@ static void write_departures(const struct source *s, unsigned number)
 		const struct life_line *line = life_departure(life, cycle, s->member);
 		if (!line)
 			continue;
-		struct held h = { .state = line->state };
+		struct held h = { .state = line->state,
+				  .with_partner = is_with_partner(life, line) };
 		struct life until = *life;
 		until.line_count = (unsigned)(line - life->line) + 1;
 		held_set_way(&h, line->input->event);

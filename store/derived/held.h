@@ -30,6 +30,7 @@ struct held {
 	bool is_broken;                /* life_is_broken() */
 	bool unreceived;               /* the holder has recorded no arrival of it */
 	Trac__Way way;                 /* WAY_NONE: the device is here */
+	bool with_partner;             /* an intermediary has it, and is to pass it on */
 	bool has_price;                /* the log has the price of its sale */
 	bool has_code;                 /* `serial` is a code; its text stays at the workshop */
 	unsigned disk_type;            /* enum MediumType, or HELD_NO_DISK */

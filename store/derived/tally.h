@@ -20,7 +20,7 @@
 #define FOLD_RULES_EVIDENCE 18
 /* The same, and the version of the rows that each device has (device.h), which other nodes need not
  * share: when it changes, a store is folded anew as well. */
-#define FOLD_ROWS (11 << 16 | FOLD_RULES)
+#define FOLD_ROWS (12 << 16 | FOLD_RULES)
 
 /* Bytes for counter, month, département, type and detail, in this order, because figures are mostly
  * asked by month and département. Structure, people (one byte for the type of donor and the
