@@ -37,7 +37,7 @@ static const char *const stand_in[] __attribute__((unused)) = {
 	N_("KEYFILE"),
 	N_("KEYHEX"), N_("KIND"), N_("LINE"), N_("MEMBER"), N_("MONTHS"), N_("NAME"),
 	N_("NETWORK"), N_("PATH"), N_("REASON"), N_("REFERENCE"), N_("REGION"),
-	N_("ROLE"), N_("SECONDS"),
+	N_("REQUEST"), N_("ROLE"), N_("SECONDS"),
 	N_("SERIAL"), N_("STAGE"), N_("TEXT"), N_("TOKEN"), N_("VALUE"), N_("COMMAND"), N_("VKEY"),
 	N_("WORD"), N_("YEAR"), N_("YYYY-MM"), N_("LIST"), N_("CURSOR"), N_("KEY"), N_("PLACE"),
 };

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/actions/act_request.h"
 #include "cli/actions/form.h"
 #include "cli/actions/form_say.h"
 #include "cli/actions/history.h"
@@ -582,15 +583,18 @@ static bool answers_for(const struct act *a, const struct form *s, const struct 
 static int give_fields(struct form *s, const struct act_said *said, struct fault *f)
 {
 	const struct act_kind *k = said->kind;
+	const char *request = fields_value(said->answers, ACT_REQUEST);
 	const char *months = fields_value(said->answers, ACT_WARRANTY);
 	char need[sizeof "n-7f3a9c21"] = "n-";
 	if (act_hands_over(k) && months && *months
 	    && fields_set(&s->given, ACT_WARRANTY, months, f) < 0)
 		return -1;
+	if (act_hands_over(k) && act_request_give(s, said->answers, f) < 0)
+		return -1;
 	/* A page asks for a name, but the event requires the code of a request. */
 	hex_write(need + 2, said->id + EVENT_ID_SIZE - 4, 4);
 	if (!strcmp(k->kind, "reserved") && !fields_value(said->answers, "need")
-	    && (fields_set(&s->given, "need", need, f) < 0
+	    && (fields_set(&s->given, "need", request && *request ? request : need, f) < 0
 		|| (k->field && fields_set(&s->given, k->field, k->word, f) < 0)))
 		return -1;
 	return act_day_apply(s, k, fields_value(said->answers, ACT_DAY), f);
@@ -722,6 +726,7 @@ static bool is_kept(const struct act_kind *k, const struct fields *event)
 void act_note_prepare(struct act_note *n, const struct act *a, const struct act_said *said)
 {
 	const bool kept = is_kept(said->kind, &a->device->event);
+	const char *person = fields_value(&a->device->event, ACT_PERSON);
 	hex_write(n->id, said->id, EVENT_ID_SIZE);
 	buffer_init(&n->answers, FORM_TEXT_MAX);
 	buffer_init(&n->what, FORM_LINE_MAX);
@@ -734,7 +739,7 @@ void act_note_prepare(struct act_note *n, const struct act *a, const struct act_
 			 .subject = text_end(&n->what), .answers = text_end(&n->answers) },
 		.donor = kept ? NULL : fields_value(said->answers, ACT_PERSON),
 		.is_structure = is_structure(said->answers),
-		.is_hand_over = kept,
+		.is_hand_over = kept && (!person || is_same_of_all(a, ACT_PERSON, person)),
 	};
 }
 
@@ -755,6 +760,8 @@ static Trac__DeviceType type_of_device(const struct form *s, const struct fields
 /* What an action stores besides the events of its own devices. */
 struct prepared {
 	struct placement *placement;   /* owned; by device */
+	struct fields *answers;        /* owned; by device, completed from its request */
+	unsigned count;
 	struct act replaced;           /* ACT_REPLACES; count 0: none */
 };
 
@@ -790,24 +797,35 @@ static int prepare_replaced(struct act *a, const struct act_said *said, struct a
 static int prepare(struct act *a, const struct act_said *said, struct prepared *p, struct fault *f)
 {
 	struct fault ignored;                  /* the queries that follow report it */
-	*p = (struct prepared){ .placement = calloc(a->count + 1, sizeof *p->placement) };
-	int rc = p->placement ? prepare_replaced(a, said, &p->replaced, f)
-			      : fault_set(f, FAULT_IO, "no memory");
+	struct act_said own = *said;
+	*p = (struct prepared){ .placement = calloc(a->count + 1, sizeof *p->placement),
+				.answers = calloc(a->count + 1, sizeof *p->answers) };
+	if (!p->placement || !p->answers)
+		return fault_set(f, FAULT_IO, "no memory");
+	p->count = a->count;
+	int rc = prepare_replaced(a, said, &p->replaced, f);
 	struct private_db *db = private_open(a->by.home, PRIVATE_READ, &ignored);  /* opened once */
 	for (unsigned i = 0; rc == 0 && i < a->count; i++) {
 		struct form *s = &a->device[i];
 		s->known.type = type_of_device(s, said->answers);
-		rc = act_placement_after(a->by.home, s, said->kind, said->answers, &p->placement[i],
-					 f);
+		rc = act_request_complete(a, i, said, &p->answers[i], f);
+		if (rc == 0)
+			rc = act_placement_after(a->by.home, s, said->kind, &p->answers[i],
+						 &p->placement[i], f);
 	}
 	private_close(db);
-	for (unsigned i = 0; rc == 0 && i < a->count; i++)
-		rc = make_event(a, &a->device[i], said, f);
+	for (unsigned i = 0; rc == 0 && i < a->count; i++) {
+		own.answers = &p->answers[i];
+		rc = make_event(a, &a->device[i], &own, f);
+	}
 	return rc;
 }
 
 static void prepared_clear(struct prepared *p)
 {
+	for (unsigned i = 0; i < p->count; i++)
+		fields_clear(&p->answers[i]);
+	free(p->answers);
 	free(p->placement);
 	act_close(&p->replaced);
 }
@@ -818,6 +836,8 @@ static int send_events(const struct act *a, const struct prepared *p, struct bat
 	struct defaults d = { .now_ms = clock_now_ms(), .commune = a->device->commune };
 	struct fault ignored;
 	int rc = act_placements_store(a->by.home, a->device, p->placement, a->count, false, f);
+	if (rc == 0)
+		rc = act_communes_store(a, p->answers, f);
 	/* The time of recording preserves the order of events with one date. */
 	for (unsigned i = 0; rc == 0 && i < a->count; i++, d.now_ms++)
 		rc = batch_add(b, &a->device[i].event, &d, 0, f);
@@ -1043,13 +1063,17 @@ void act_say_open(struct act *a, const struct fields *event, struct buffer *out)
 
 int act_preview(struct act *a, const struct act_said *said, struct buffer *out, struct fault *f)
 {
-	const char *person = fields_value(said->answers, ACT_PERSON);
 	struct prepared p;
 	struct buffer answers, what;
 	const int rc = prepare(a, said, &p, f);
 	prepared_clear(&p);
 	if (rc < 0)
 		return -1;
+	const bool hands_over = act_hands_over(said->kind);
+	const char *person = fields_value(hands_over ? &a->device->event : said->answers,
+					  ACT_PERSON);
+	if (hands_over && person && !is_same_of_all(a, ACT_PERSON, person))
+		person = NULL;
 	buffer_init(&answers, FORM_TEXT_MAX);
 	buffer_init(&what, FORM_LINE_MAX);
 	write_answers(a, said->kind, &answers);

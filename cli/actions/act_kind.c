@@ -83,6 +83,9 @@ static const struct act_kind row[] = {
 	  ngettext("Unlocked", "Unlocked") },
 	{ "unreserved", "reserved", GROUP_DEPARTURE, N_("Cancel the reservation"),
 	  ngettext("No longer reserved", "No longer reserved"), "cancelled", "yes" },
+	{ "passed_on", "made_available", GROUP_DEPARTURE, N_("Handed to the household"),
+	  ngettext("Passed on by the partner", "Passed on by the partner"), "recipient_type",
+	  "final_user" },
 	/* The two halves of a replacement: see ACT_REPLACES. */
 	{ "replacement", "made_available", ACT_GROUPS, N_("Replace"),
 	  ngettext("Handed over as a replacement", "Handed over as replacements") },
@@ -136,6 +139,17 @@ bool act_hands_over(const struct act_kind *k)
 	return !strcmp(k->kind, "made_available") && !act_hands_back(k);
 }
 
+bool act_passes_on(const struct act_kind *k)
+{
+	return !strcmp(k->name, "passed_on");
+}
+
+bool act_is_with_partner(const struct form_known *k)
+{
+	return k->state == STATE_DISTRIBUTED
+	       && k->recipient_type == TRAC__RECIPIENT_TYPE__INTERMEDIARY;
+}
+
 /* --- what comes next --- */
 
 static bool is_here(const struct form *s)
@@ -155,6 +169,8 @@ bool act_applies(const struct form *s, const struct act_kind *k)
 		return false;
 	if (act_hands_back(k))
 		return known->in_repair;
+	if (act_passes_on(k))
+		return act_is_with_partner(known);
 	if (k->group == GROUP_ARRIVAL && is_here(s) && !state_has_left(known->state))
 		return !strcmp(k->name, "refused") && known->state <= STATE_IDENTIFIED;
 	if (!strcmp(k->name, "reserved"))
@@ -184,6 +200,8 @@ static const char *next_of(const struct form *s)
 		       : k->data == DATA_FAILED ? "disk_destroyed wiped" : "wiped disk_destroyed";
 	if (*k->shipment)
 		return "arrived";
+	if (act_is_with_partner(k))
+		return "passed_on returned";
 	if (state_has_left(k->state))
 		return "returned received";
 	if (!is_here(s))
@@ -316,6 +334,8 @@ enum against act_against(const struct form *s, const struct act_kind *k, struct 
 	const unsigned tag = kind_by_name(k->kind)->tag;
 	if (!strcmp(k->name, "unlocked"))      /* also after it has left */
 		return s->known.locks ? AGAINST_NOTHING : say(why, AGAINST_MUCH, _("is not locked"));
+	if (act_passes_on(k) && !act_is_with_partner(&s->known))
+		return say(why, AGAINST_MUCH, _("is not with a partner"));
 	const struct warnings w = act_warnings(s, k);
 	warnings_describe(&w, why);
 	if (warnings_first(&w) != WARNING_COUNT)

@@ -36,6 +36,10 @@ bool act_hands_back(const struct act_kind *k);
 
 /* True if it gives a device to a recipient, who may have a name. */
 bool act_hands_over(const struct act_kind *k);
+/* True if it records that an intermediary has given the device to a household. */
+bool act_passes_on(const struct act_kind *k);
+/* True if an intermediary has the device. */
+bool act_is_with_partner(const struct form_known *k);
 /* True if the device is no longer at the workshop afterwards. */
 bool act_takes_away(const struct act_kind *k);
 /* False if the action makes no sense for the device, as "unlocked" for one without a lock. */

@@ -59,7 +59,7 @@ struct api_route {
 // clang-format off
 #define API_ROUTES(X) \
 	X(openapi) X(bundle) X(history) X(devices) X(feed) X(alarms) X(indicators) X(record) \
-	X(post_report) X(put_report) X(shredos)
+	X(post_report) X(put_report) X(shredos) X(requests) X(post_request)
 // clang-format on
 
 #define API_ROUTE_DECLARE(name) extern const struct api_route api_route_##name;

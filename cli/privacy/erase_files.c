@@ -14,6 +14,7 @@
 #include "proto/wire/unpack.h"
 #include "store/private/inbox_reports.h"
 #include "store/private/mentions.h"
+#include "store/private/requests.h"
 
 /* The names of all members. */
 #define READERS_BYTES_MAX (MEMBERS_MAX * (MEMBER_NAME_MAX + 1))
@@ -199,7 +200,9 @@ static int add_mention(void *files, enum mention_source source, const struct men
 	char excerpt[NAME_EXCERPT_SIZE];
 	(void)f;
 	name_excerpt(e->name, (const uint8_t *)m->text, strlen(m->text), excerpt);
-	add_text(e, place[source], excerpt);
+	const bool is_request = source == MENTION_SAVED_ANSWER
+				&& !strncmp(m->about, REQUEST_TOPIC, strlen(REQUEST_TOPIC));
+	add_text(e, is_request ? N_("request for equipment") : place[source], excerpt);
 	return 0;
 }
 

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "cli/actions/acts.h"
+#include "cli/actions/request.h"
 #include "cli/home/client.h"
 #include "cli/output/body.h"
 #include "cli/output/clock.h"
@@ -20,6 +21,7 @@
 #include "proto/event/recipient.h"
 #include "proto/wire/unpack.h"
 #include "store/private/mentions.h"
+#include "store/private/requests.h"
 
 /* The keys of the JSON output. Its lists contain every match, whoever it is about. */
 static const char *const json_key[SECTION_COUNT] = {
@@ -149,6 +151,32 @@ static void add_other(struct search *s, const struct mention *m, const char *nam
 	}
 }
 
+/* Adds all that a request says about its household. Returns false for any other saved text. */
+static bool add_request(struct search *s, const struct mention *m, bool is_own)
+{
+	static const char topic[] = REQUEST_TOPIC "person ";
+	struct fault ignored; /* the text alone is listed then */
+	struct request r;
+	struct buffer line;
+	if (strncmp(m->about, topic, strlen(topic)) != 0)
+		return false;
+	struct private_db *db = private_open(s->c->home, PRIVATE_READ, &ignored);
+	const bool is_found = db && requests_get(db, m->about + strlen(topic), &r, &ignored) > 0;
+	private_close(db);
+	if (!is_found)
+		return false;
+	char day[TIME_TEXT], shown[TIME_TEXT];
+	date_text(r.first.time_ms, r.first.zone_minutes, false, day);
+	buffer_init(&line, FORM_LINE_MAX);
+	request_describe(&r, s->c->french, &line);
+	add(s, SECTION_OTHER, is_own,
+	    json_pack("{s:s, s:o, s:s}", "date", day, "text", json_text(text_end(&line)), "request",
+		      r.code),
+	    "%s  %s", day_text(s, day, shown), safe_sentence(text_end(&line)));
+	buffer_clear(&line);
+	return true;
+}
+
 static void add_mention(struct search *s, enum mention_source source, const struct mention *m,
 			const char *name)
 {
@@ -168,7 +196,7 @@ static void add_mention(struct search *s, enum mention_source source, const stru
 		    "%s  %s  %s", day_text(s, m->day, day), safe(m->about), safe_sentence(m->text));
 	else if (source == MENTION_REVIEW_ITEM)
 		add_row(s, m, is_own);
-	else if (!is_listed)
+	else if (!is_listed && !(source == MENTION_SAVED_ANSWER && add_request(s, m, is_own)))
 		add_other(s, m, name);
 }
 

@@ -31,13 +31,14 @@ for text in NAMES + HOUSEHOLD[:3]:
 
 requests = [("/devices", {}), ("/devices", {"lot": "don Morvan"}), ("/alarms", {}),
             ("/events", {}), ("/indicators", {}), ("/indicators", {"by": "party", "limit": 1000}),
-            ("/openapi.json", {})]
+            ("/openapi.json", {}), ("/requests", {})]
 for device in KEPT["serial"], SOLD["serial"], "S4EUNX0M900", *(f"alpha/{i}" for i in range(6)):
     requests += [(f"/devices/{device}", {}), (f"/devices/{device}/bundle", {})]
 for path, query in requests:
     answer = api.get(path, **query)
     is_of_events = not path.endswith(("bundle", "indicators", ".json"))
-    assert not is_of_events or any(answer.get(k) for k in ("devices", "alarms", "events", "other"))
+    assert not is_of_events or any(
+        answer.get(k) for k in ("devices", "alarms", "events", "other", "requests"))
     for text in NAMES + (HOUSEHOLD if is_of_events else []):
         assert text.lower().encode() not in api.raw.lower(), f"{path} reveals {text}: {api.raw}"
 
