@@ -32,6 +32,8 @@ static int do_act(struct visit *v, struct act *a, const uint32_t *mark, struct f
 			return -1;
 		if (act_donor_record(a, &said, answers, f) == 0) {
 			tray_recorded(v, a, is_tray);
+			if (*visit_arg(v, "requests"))
+				return visit_go(v, "/requests?show=%s", coded(visit_arg(v, "requests")));
 			return is_tray ? 0 : visit_go(v, "/device/%s", coded(a->device->typed));
 		}
 		if (f->code != FAULT_INPUT)
@@ -44,6 +46,19 @@ static int do_act(struct visit *v, struct act *a, const uint32_t *mark, struct f
 		return fault_set(f, FAULT_INPUT, "%s", text_end(&a->said));
 	device_write(v, a, said.kind, answers);
 	return 0;
+}
+
+void form_answer_preview(struct visit *v, const char *sentence, const char *problem)
+{
+	const size_t size = sentence ? strcspn(sentence, "\t") : 0;
+	json_t *reply = sentence ? json_pack("{s:s%, s:s}", "head", sentence, size, "rest",
+					     sentence + size + 1)
+				 : json_pack("{s:s}", "problem", problem);
+	char *json = reply ? json_dumps(reply, 0) : NULL;
+	snprintf(v->type, sizeof v->type, "application/json");
+	html(v, "%s", json ? json : "null");
+	free(json);
+	json_decref(reply);
 }
 
 /* Answers with the sentence of what would be recorded, or with the reason for a refusal. */
@@ -61,16 +76,8 @@ static int do_preview(struct visit *v, struct act *a, struct fields *answers, st
 		? -1 : act_preview(a, &said, text, f);
 	if (rc < 0 && f->code != FAULT_INPUT)
 		return -1;
-	const char *head = text_end(text), *rest = head + strcspn(head, "\t");
-	json_t *reply = rc == 0 ? json_pack("{s:s%, s:s}", "head", head, (size_t)(rest - head),
-					    "rest", rest + 1)
-				: json_pack("{s:s}", "problem",
-					    a->said.used ? text_end(&a->said) : visit_fault(v, f));
-	char *json = reply ? json_dumps(reply, 0) : NULL;
-	snprintf(v->type, sizeof v->type, "application/json");
-	html(v, "%s", json ? json : "null");
-	free(json);
-	json_decref(reply);
+	form_answer_preview(v, rc == 0 ? text_end(text) : NULL,
+			    rc == 0 ? NULL : a->said.used ? text_end(&a->said) : visit_fault(v, f));
 	f->code = FAULT_NONE;
 	return 0;
 }

@@ -59,6 +59,7 @@ static const char *next_title(const struct device_page *p, const struct act_kind
 		{ "recycled", N_("Next step: recycle it") },
 		{ "sold", N_("Next step: hand it over") },
 		{ "handed_back", N_("Next step: hand it back to its user") },
+		{ "passed_on", N_("Has the household received it?") },
 		{ "returned", N_("Has it come back?") },
 	};
 	const char *reserved_for = p->form->known.is_reserved ? p->placement.reserved_for : "";

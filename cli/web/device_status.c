@@ -310,7 +310,7 @@ static void write_warnings(struct visit *v, const struct device_page *p)
 
 /* --- the card --- */
 
-static const char *icon_of(const struct form_known *k)
+const char *device_type_icon(int type)
 {
 	static const char *const icon[] = {
 		[TRAC__DEVICE_TYPE__DESKTOP] = ICON("pc-display"),
@@ -323,10 +323,13 @@ static const char *icon_of(const struct form_known *k)
 		[TRAC__DEVICE_TYPE__NETWORK_DEVICE] = ICON("router"),
 		[TRAC__DEVICE_TYPE__CONSOLE] = ICON("controller"),
 	};
-	if (k->is_loose)
-		return ICON("device-hdd");
-	return k->type && (size_t)k->type < sizeof icon / sizeof *icon ? icon[k->type]
-								       : ICON("upc-scan");
+	return type > 0 && (size_t)type < sizeof icon / sizeof *icon ? icon[type]
+								     : ICON("upc-scan");
+}
+
+static const char *icon_of(const struct form_known *k)
+{
+	return k->is_loose ? ICON("device-hdd") : device_type_icon((int)k->type);
 }
 
 static const char *warranty_badge(const struct device_page *p)

@@ -46,6 +46,8 @@ void device_write(struct visit *v, struct act *a, const struct act_kind *k,
 		  const struct fields *answers);
 /* Its model, or what kind of thing it is, as foreign(). */
 const char *device_name(const struct form *s);
+/* The icon of a type of device, for ui_tile(). */
+const char *device_type_icon(int type);
 /* The code of a product, which many devices have. */
 bool device_is_ean(const char *code);
 /* /same joins it with another record, or parts them; /note keeps a note on it. */

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/actions/act_request.h"
 #include "cli/actions/form.h"
 #include "cli/actions/form_say.h"
 #include "cli/actions/tray.h"
@@ -395,16 +396,20 @@ static void write_confirmation(struct visit *v, const struct act_form *f)
 }
 
 /* form.js fills in the sentence, and replaces its label while the answers cannot be recorded. */
+void form_begin_sentence(struct visit *v, const char *head)
+{
+	html(v, "<div class=\"record\"><p aria-live=\"polite\"><small data-records-as=\"%s\" "
+		"data-lacks=\"%s\" data-refused=\"%s\">%s</small> ", _("Will be recorded"),
+		_("An answer is missing"), _("Cannot be recorded"), _("Will be recorded"));
+	html(v, "<span class=\"sentence\"><strong>%s</strong><span></span></span>", head);
+}
+
 static void write_record(struct visit *v, const struct act_form *f)
 {
 	struct buffer *what = text_new(), *head = text_new();
 	act_write_what(f->act, what);
 	act_say_head(text_end(what), f->kind, head);
-	html(v, "<div class=\"record\"><p aria-live=\"polite\"><small data-records-as=\"%s\" "
-		"data-lacks=\"%s\" data-refused=\"%s\">%s</small> ", _("Will be recorded"),
-		_("An answer is missing"), _("Cannot be recorded"), _("Will be recorded"));
-	html(v, "<span class=\"sentence\"><strong>%s</strong><span></span></span>",
-		foreign(text_end(head)));
+	form_begin_sentence(v, foreign(text_end(head)));
 	if (f->left_out)
 		html(v, " <small>%s</small>",
 			ui_text(dngettext("trac", "The action does not apply to %u other device.",
@@ -419,17 +424,34 @@ static void write_record(struct visit *v, const struct act_form *f)
 	ui_record_end(v);
 }
 
-void form_write(struct visit *v, const struct act_form *f)
+static void write_household(struct visit *v, const struct act_form *f)
+{
+	const char *request = fields_value(f->answers, ACT_REQUEST);
+	html(v, "<details class=\"settled household\"%s><summary><span>%s</span></summary>\n"
+		"<div class=\"stack\">\n", act_passes_on(f->kind) || (request && *request) ? " open" : "",
+		_("Prescriber, commune, priority district, charter"));
+	form_write_prescriber(v, f->answers, _("Prescriber"));
+	form_write_household(v, f->answers, ACT_HOUSEHOLD_COMMUNE);
+	html(v, "</div></details>\n");
+}
+
+static void write_form(struct visit *v, const struct act_form *f)
 {
 	struct form_question opened[FORM_QUESTIONS_MAX];
-	form_questions(f->s, &(const struct fields){ 0 }, opened);
+	/* A partner passes a device on as it has received it, so that question stands back. */
+	struct field mode = { "mode", "donation" };
+	form_questions(f->s, &(const struct fields){ .count = act_passes_on(f->kind), .at = &mode },
+		       opened);
 	act_begin(v, f->act, f->kind, " class=\"card next act\" aria-labelledby=\"act\"");
 	if (f->is_tray)
 		form_hidden(v, "tray", "1");
+	if (f->requests)
+		form_hidden(v, "requests", f->requests);
 	if (*f->s->doubted)
 		form_hidden(v, ANSWER ACT_SURE, f->s->doubted);
 	html(v, "%s<h2 id=\"act\"%s>%s</h2>\n<div class=\"stack\">\n", f->tabs ? f->tabs : "",
 		f->tabs ? " class=\"unseen\"" : "", _(f->kind->verb));
+	form_write_request(v, f);
 	write_person(v, f);
 	write_some(v, f, opened, false);
 	if (!*f->s->commune)
@@ -438,6 +460,8 @@ void form_write(struct visit *v, const struct act_form *f)
 			_("In which commune is this workshop? Enter its INSEE code, such as "
 			  "31555: "));
 	form_write_details(v, f);
+	if (act_takes_request(f->kind) && act_hands_over(f->kind))
+		write_household(v, f);
 	write_aside(v, f, opened);
 	write_confirmation(v, f);
 	html(v, "</div>\n");
@@ -445,4 +469,19 @@ void form_write(struct visit *v, const struct act_form *f)
 	html(v, "</form>\n");
 	if (act_is_gift(f->kind))
 		donors_offer(v);
+}
+
+void form_write(struct visit *v, const struct act_form *f)
+{
+	struct act_form proposed = *f;
+	struct fields answers = { 0 };
+	struct fault why;
+	/* A tray keeps its answers for the next devices, so none may come from a request. */
+	if (fields_copy(&answers, f->answers, &why) < 0
+	    || act_propose_mode(f->act, f->s, f->kind, &answers, &why) < 0
+	    || (!f->is_tray && act_request_propose(f->act, f->kind, &answers, &why) < 0))
+		ui_note(v, UI_WARN, "", foreign(visit_fault(v, &why)));
+	proposed.answers = &answers;
+	write_form(v, &proposed);
+	fields_clear(&answers);
 }

@@ -21,10 +21,20 @@ struct act_form {
 	const char *tabs;              /* of a tray: HTML at the top of the card */
 	unsigned left_out;             /* of a tray: devices that the action does not include */
 	const char *recipient, *shelf; /* proposed answers; NULL or "": none */
+	const char *requests;          /* the tab of /requests to return to; NULL: none */
 };
 void form_write(struct visit *v, const struct act_form *f);
 /* The questions that no event has a field for: date, shelf, due date (form_details.c). */
 void form_write_details(struct visit *v, const struct act_form *f);
+/* The choice of a request, and what a request says about a household (form_request.c). */
+void form_write_request(struct visit *v, const struct act_form *f);
+void form_write_household(struct visit *v, const struct fields *answers, const char *commune_name);
+void form_write_prescriber(struct visit *v, const struct fields *answers, const char *label);
+/* Begins the block with the sentence that form.js keeps up to date, and leaves its paragraph open.
+ * `head` is HTML. */
+void form_begin_sentence(struct visit *v, const char *head);
+/* Answers a preview: `sentence` has a tab after its head, or is NULL if there is a problem. */
+void form_answer_preview(struct visit *v, const char *sentence, const char *problem);
 /* The answers that were sent, by the names of their fields, in place of those in out; what a tray
  * remembers under TRAY_SENT stays. */
 int form_answers(const struct visit *v, struct fields *out, struct fault *f);

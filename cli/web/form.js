@@ -39,7 +39,7 @@
 		let body, reply
 		do {
 			body = answers()
-			reply = await fetch("/preview", { method: "POST", body: new URLSearchParams(body) })
+			reply = await fetch(form.dataset.preview ?? "/preview", { method: "POST", body: new URLSearchParams(body) })
 				.then(it => it.json()).catch(() => null)
 		} while (form.isConnected && body !== answers())
 		asking = asking === form ? null : asking
@@ -63,13 +63,27 @@
 
 	// Who is known is not asked about again.
 	function takeName(input) {
-		const known = [...input.list.options].find(it => it.value === input.value)
+		const known = [...input.list?.options ?? []].find(it => it.value === input.value)
 		for (const said of known ? known.dataset.said.split("\t") : []) {
 			const [name, value] = said.split("=")
 			const chip = input.form.querySelector(`[type=radio][name="a.${name}"][value="${CSS.escape(value)}"]`)
 			if (chip && ["donor_type", "public"].includes(name))
 				chip.checked = true
 		}
+	}
+
+	// The answers of a request replace those of the one that was picked before.
+	function takeRequest({ form, selectedOptions: [picked] }) {
+		const answers = new URLSearchParams(picked.dataset.answers)
+		for (const name of form.elements["a.request"].dataset.fills.split(" ")) {
+			const value = answers.get(name) ?? ""
+			for (const input of form.querySelectorAll(`[name="a.${name}"]`))
+				if (input.matches("[type=radio], [type=checkbox]"))
+					input.checked = input.value === value
+				else
+					input.value = value
+		}
+		form.querySelector(".household")?.toggleAttribute("open", Boolean(picked.value))
 	}
 
 	function refresh(form) {
@@ -86,6 +100,8 @@
 			return
 		if (event.target.name === "a.person")
 			takeName(event.target)
+		if (event.target.name === "a.request")
+			takeRequest(event.target)
 		if (event.target.matches("[data-other]"))
 			event.target.previousElementSibling.control.checked = Boolean(event.target.value)
 		refresh(form)
@@ -119,7 +135,7 @@
 				else if (!input.matches("[type=hidden]"))
 					input.value = value
 		refresh(form)
-		if (!location.search)             // a scan for the tray leaves the cursor on top
+		if (!location.search || form.dataset.preview)      // a scan for the tray leaves the cursor on top
 			return
 		form.querySelector(".question:not([hidden]) input:not([type=hidden], [type=date])")?.focus({ preventScroll: true })
 		const first = form.elements.tray ? form : form.parentElement      // with the warnings above it

@@ -7,6 +7,7 @@
 #include "cli/node/status.h"
 #include "cli/web/ui.h"
 #include "proto/wire/unpack.h"
+#include "store/private/requests.h"
 
 #define LOGO "<img src=\"/logo.svg\" alt=\"\" width=\"40\" height=\"40\">"
 #define CURRENT " aria-current=\"page\""
@@ -15,7 +16,7 @@
  * and are also in the bottom bar of phones. HUB entries are shown only on a hub. */
 enum place { DOCK, WORK, HUB, REST };
 
-enum { TODO, TRAY, DEVICES };
+enum { TODO, TRAY, DEVICES, REQUESTS };
 static const struct entry {
 	const char *path, *name, *icon;
 	enum place place;
@@ -24,6 +25,8 @@ static const struct entry {
 	[TODO] = { "/", N_("To do"), ICON("check2-square"), DOCK, "" },
 	[TRAY] = { "/tray", N_("Tray"), ICON("inbox"), DOCK, "" },
 	[DEVICES] = { "/devices", N_("Devices"), ICON("laptop"), DOCK, "/device " },
+	[REQUESTS] = { "/requests", N_("Requests"), ICON("person-hearts"), WORK,
+		       "/requests/import " },
 	{ "/donors", N_("Donors"), ICON("building"), WORK, "/donors /lots " },
 	{ "/report", N_("Activity report"), ICON("bar-chart-line"), WORK, "" },
 	{ "/import", N_("Import"), ICON("upload"), WORK, "/import/decide /inbox " },
@@ -64,12 +67,27 @@ static unsigned count_tray(const struct visit *v)
 	return count;
 }
 
+static long long count_requests(const struct visit *v)
+{
+	struct fault ignored;
+	int64_t count = 0;
+	struct private_db *db = v->may_wait ? private_open(v->web->c->home, PRIVATE_READ, &ignored)
+					    : NULL;
+	if (db)
+		requests_count_waiting(db, &count, &ignored);
+	private_close(db);
+	return count;
+}
+
 static void write_link(struct visit *v, const struct entry *e)
 {
 	html(v, "<a href=\"%s\"%s%s>%s", e->path, e->icon, is_current(v, e) ? CURRENT : "",
 	     _(e->name));
 	if (e == &menu[TRAY] && v->on_tray)
 		html(v, " <b>%u</b>", v->on_tray);
+	const long long requests = e == &menu[REQUESTS] ? count_requests(v) : 0;
+	if (requests)
+		html(v, " <b>%lld</b>", requests);
 	html(v, "</a>");
 }
 

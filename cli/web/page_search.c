@@ -7,6 +7,7 @@
 #include "cli/output/text.h"
 #include "cli/web/devices.h"
 #include "cli/web/donor_page.h"
+#include "cli/web/page_requests.h"
 #include "proto/ident/code.h"
 #include "proto/wire/unpack.h"
 #include "store/private/remark_search.h"
@@ -90,7 +91,7 @@ struct results {
 	Trac__Reply *like, *begin;
 	struct search_inside inside, words;
 	struct found_remarks remarks;
-	struct buffer donors, actions; /* HTML */
+	struct buffer donors, actions, requests; /* HTML */
 	const char *typed;
 	struct reach reach;
 };
@@ -124,7 +125,8 @@ static int find_all(struct visit *v, struct results *r, struct fault *f)
 	const bool may_be_device = search_is_number(r->typed) || r->begin->search->n_value == 1;
 	if (!may_be_device && redirect(v, r->typed))
 		return 1;
-	if (remarks_search(home, r->typed, &r->remarks, f) < 0)
+	if (remarks_search(home, r->typed, &r->remarks, f) < 0
+	    || requests_write_found(v, r->typed, &r->requests, f) < 0)
 		return -1;
 	const bool has_identifier = r->like->search->n_value + r->begin->search->n_value > 0;
 	if (search_is_words(r->typed))
@@ -174,7 +176,8 @@ static int write_remarks(struct visit *v, struct found_remarks *found, struct fa
 
 static size_t count_exact(const struct results *r)
 {
-	return r->words.found.n_value + r->remarks.count + r->donors.used + r->actions.used;
+	return r->words.found.n_value + r->remarks.count + r->donors.used + r->actions.used
+	       + r->requests.used;
 }
 
 static int write_results(struct visit *v, struct results *r, struct fault *f)
@@ -194,6 +197,11 @@ static int write_results(struct visit *v, struct results *r, struct fault *f)
 	if (r->donors.used) {
 		ui_card_begin(v, _("Donors"), "");
 		html(v, "<ul class=\"rows\">\n%s</ul>\n", text_end(&r->donors));
+		ui_card_end(v);
+	}
+	if (r->requests.used) {
+		ui_card_begin(v, _("Requests"), "");
+		html(v, "<ul class=\"rows\">\n%s</ul>\n", text_end(&r->requests));
 		ui_card_end(v);
 	}
 	if (r->actions.used) {
@@ -250,6 +258,7 @@ int devices_find(struct visit *v, const char *typed, struct fault *f)
 		return rc < 0 ? -1 : 0;
 	buffer_init(&r.donors, WEB_PAGE_MAX);
 	buffer_init(&r.actions, WEB_PAGE_MAX);
+	buffer_init(&r.requests, WEB_PAGE_MAX);
 	rc = find_all(v, &r, f);
 	if (rc == 0)
 		rc = show_results(v, &r, f);
@@ -258,5 +267,6 @@ int devices_find(struct visit *v, const char *typed, struct fault *f)
 	found_remarks_clear(&r.remarks);
 	buffer_clear(&r.donors);
 	buffer_clear(&r.actions);
+	buffer_clear(&r.requests);
 	return rc < 0 ? -1 : 0;
 }

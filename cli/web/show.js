@@ -1,6 +1,6 @@
 // Pages of the bench are shown in place of each other: the field on top stays, and takes what a
 // scanner types meanwhile.
-const HERE = /^\/(act|undo|look|device|devices|note|same|lots|donors|acts|tray|who|more|help)?(\/|$)/
+const HERE = /^\/(act|undo|look|device|devices|note|same|requests|lots|donors|acts|tray|who|more|help)?(\/|$)/
 const FRESH_MS = 250                      // who presses sooner meant what was there before
 
 const isHere = address => Boolean(field) && HERE.test(new URL(address, location).pathname)
