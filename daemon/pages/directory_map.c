@@ -61,9 +61,9 @@ void directory_map(const struct page *p, const char *region, const enum nearness
 	html_write(p, "</svg>\n");
 	if (nearness) {
 		html_write(p, "<ul class=\"legend\" aria-hidden=\"true\">\n");
-		write_legend_item(p, color[NEAR_CHOSEN], say(p, "Votre choix", "Your choice"));
-		write_legend_item(p, color[NEAR_NEIGHBOUR], say(p, "Voisins", "Neighbours"));
-		write_legend_item(p, color[NEAR_OTHER], say(p, "Autres", "Others"));
+		html_legend_item(p, color[NEAR_CHOSEN], say(p, "Votre choix", "Your choice"));
+		html_legend_item(p, color[NEAR_NEIGHBOUR], say(p, "Voisins", "Neighbours"));
+		html_legend_item(p, color[NEAR_OTHER], say(p, "Autres", "Others"));
 		html_write(p, "</ul>\n");
 	}
 	html_write(p, "<small>%s</small>\n",
