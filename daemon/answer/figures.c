@@ -20,6 +20,7 @@
 #include "store/derived/counted.h"
 #include "store/derived/figures.h"
 #include "store/derived/named.h"
+#include "store/derived/tally.h"
 
 /* --- what a request about figures asks for, checked --- */
 
@@ -329,7 +330,8 @@ static void write_answer(struct node *n, struct txn *t, const struct hindsight *
 	i.status = rows->status;
 	i.unattributed = rows->unattributed;
 	i.withdrawn = rows->withdrawn;
-	i.has_all_unattributed = i.has_any_silent = true;
+	i.has_all_unattributed = i.has_any_silent = i.has_rules = true;
+	i.rules = FOLD_RULES;
 	i.all_unattributed = rows->open.unattributed;
 	i.any_silent = rows->open.is_silent;
 	i.has_backlog = then != NULL;

@@ -21,6 +21,7 @@
 #include "proto/figure/publication.h"
 #include "proto/ident/ident.h"
 #include "proto/wire/unpack.h"
+#include "store/derived/tally.h"
 
 /* Devices in one question: a hub works for a hundredth of a second, and others do not wait long. */
 #define DEVICES_ASKED 128
@@ -102,7 +103,7 @@ static void compare_hubs(struct node *n, const struct told *a, const struct told
 {
 	const Trac__IndicatorReply *x = figures_of(a), *y = figures_of(b);
 	struct fault f;
-	if (!x || !y || !same_horizon(x, y) || same_figures(x, y))
+	if (!x || !y || x->rules != y->rules || !same_horizon(x, y) || same_figures(x, y))
 		return;
 	fault_set(&f, FAULT_UNPROVED, "hubs %s and %s give different counts for the same events, "
 		  "so one of them is faulty or dishonest. Notify the administrators of both",
@@ -110,8 +111,15 @@ static void compare_hubs(struct node *n, const struct told *a, const struct told
 	node_tell(n, &f);
 }
 
-/* Writes the packed reply to b: the figures of the hub that has counted most. false: none has
- * answered. Two hubs that counted the same events must agree; else the operator is told. */
+/* Of two hubs that have counted as many events, the one with this node's rules is better. */
+static bool is_better(const Trac__IndicatorReply *a, const Trac__IndicatorReply *b)
+{
+	return counted(a) != counted(b) ? counted(a) > counted(b)
+					: a->rules == FOLD_RULES && b->rules != FOLD_RULES;
+}
+
+/* Writes the packed reply to b: the figures of the best hub. false: none has answered. Two hubs
+ * that counted the same events by the same rules must agree; else the operator is told. */
 static bool joined_figures(struct node *n, const Trac__Reply *held, const struct told *told,
 		    unsigned count, struct buffer *b)
 {
@@ -121,7 +129,7 @@ static bool joined_figures(struct node *n, const Trac__Reply *held, const struct
 	char *hub;
 	for (unsigned i = 0; i < count; i++) {
 		if (figures_of(&told[i]) &&
-		    (!best || counted(figures_of(&told[i])) > counted(figures_of(best))))
+		    (!best || is_better(figures_of(&told[i]), figures_of(best))))
 			best = &told[i];
 	}
 	if (!best)

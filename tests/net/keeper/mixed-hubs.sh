@@ -1,0 +1,29 @@
+#!/usr/bin/env bash
+# A hub of 1.0.0 counts by other rules than an upgraded one. A workshop accuses neither of them, and
+# shows the figures of the upgraded hub.
+# rooms: daemon/ask/joined daemon/answer/figures
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+# shellcheck source=tests/net/lib.sh
+. tests/net/lib.sh
+# shellcheck source=tests/net/keeper/network.bash
+. tests/net/keeper/network.bash
+need_released
+BIN=${release[1.0.0]} make_authority
+BIN=${release[1.0.0]} start_hubs hub spare
+stop hub
+start hub
+for name in alpha beta; do
+	make_node workshop $name --commune 31555
+	start $name
+	wait_for 30 "$name asks the hubs" grep -q 'only the logs that concern' "$WORK/$name/tracd.log"
+done
+stop authority
+
+arrive alpha 5CG8401AAA 02
+tell beta 5CG8401AAA 05 weee_handed_over recipient=732829320 waste_code=160214 weight_grams=2000
+for hub in hub spare; do wait_for 30 "$hub has the events" knows_all $hub alpha beta; done
+indicator_is hub I21 0
+BIN=${release[1.0.0]} indicator_is spare I21 1
+for _ in 1 2 3 4; do indicator_is alpha I21 0; done
+if grep dishonest "$WORK/alpha/tracd.log"; then fail "a hub is accused"; fi
