@@ -5,10 +5,14 @@
 #include <string.h>
 
 #include "cli/device/known.h"
+#include "cli/device/stock.h"
 #include "cli/output/text.h"
 #include "proto/device/fold.h"
 #include "proto/device/here.h"
 #include "proto/event/check.h"
+
+/* Further promised devices are looked up. */
+#define LISTED_MAX 5000
 
 bool act_takes_request(const struct act_kind *k)
 {
@@ -70,15 +74,42 @@ int act_request_of(const char *home, const struct life *life, struct request *ou
 	return found < 0 ? -1 : 0;
 }
 
+/* The lists of reserved devices and of those with partners. They are much cheaper than lookups. */
+struct promised {
+	struct stock reserved, entrusted;
+};
+
+static int list_promised(const char *home, Trac__DeviceView view, struct stock *out,
+			 struct fault *f)
+{
+	Trac__StockRequest filters = TRAC__STOCK_REQUEST__INIT;
+	filters.has_view = true;
+	filters.view = view;
+	return stock_ask(out, home,
+			 &(struct stock_query){ .filters = &filters, .most = LISTED_MAX }, f);
+}
+
+/* True unless the device is listed with the time of the request's last step. */
+static bool needs_lookup(const struct promised *p, const struct request *r)
+{
+	const struct stock *s = r->last.state == REQUEST_RESERVED ? &p->reserved : &p->entrusted;
+	for (unsigned i = 0; has_device(r) && i < s->count; i++) {
+		if (s->row[i].since_ms == r->last.time_ms && !strcmp(s->row[i].device, r->device))
+			return false;
+	}
+	return has_device(r);
+}
+
 /* Verifies at most LOOKUP_LIST_MAX requests. */
-static int verify_some(const char *home, struct request *at, unsigned count, struct fault *f)
+static int verify_some(const char *home, const struct promised *p, struct request *at,
+		       unsigned count, struct fault *f)
 {
 	char *device[LOOKUP_LIST_MAX];
 	unsigned asked = 0;
 	struct client c;
 	struct query k;
 	for (unsigned i = 0; i < count; i++) {
-		if (has_device(&at[i]))
+		if (needs_lookup(p, &at[i]))
 			device[asked++] = at[i].device;
 	}
 	if (!asked)
@@ -87,7 +118,7 @@ static int verify_some(const char *home, struct request *at, unsigned count, str
 		return -1;
 	const int rc = query_ask_list_over(&k, &c, device, asked, false, f);
 	for (struct request *r = at; rc == 0 && r < at + count; r++) {
-		if (has_device(r) && !is_promised(r, life_meant(&k.view.lives, r->device))) {
+		if (needs_lookup(p, r) && !is_promised(r, life_meant(&k.view.lives, r->device))) {
 			r->last = r->first;
 			r->device[0] = '\0';
 		}
@@ -99,13 +130,20 @@ static int verify_some(const char *home, struct request *at, unsigned count, str
 
 int act_requests_verify(const char *home, struct request *at, unsigned count, struct fault *f)
 {
-	for (unsigned done = 0; done < count; done += LOOKUP_LIST_MAX) {
+	struct promised p = { 0 };
+	int rc = 0;
+	if (count > 1
+	    && (list_promised(home, TRAC__DEVICE_VIEW__VIEW_RESERVED, &p.reserved, f) < 0
+		|| list_promised(home, TRAC__DEVICE_VIEW__VIEW_PARTNER, &p.entrusted, f) < 0))
+		rc = -1;
+	for (unsigned done = 0; rc == 0 && done < count; done += LOOKUP_LIST_MAX) {
 		const unsigned left = count - done;
-		if (verify_some(home, at + done, left < LOOKUP_LIST_MAX ? left : LOOKUP_LIST_MAX, f)
-		    < 0)
-			return -1;
+		rc = verify_some(home, &p, at + done,
+				 left < LOOKUP_LIST_MAX ? left : LOOKUP_LIST_MAX, f);
 	}
-	return 0;
+	stock_clear(&p.reserved);
+	stock_clear(&p.entrusted);
+	return rc;
 }
 
 int act_request_read(const char *home, const char *code, struct request *out, struct fault *f)

@@ -96,21 +96,19 @@ static void write_tab(struct visit *v, const char *name, const char *title, uint
 int requests_begin_card(struct visit *v, struct fault *f)
 {
 	const char *home = v->web->c->home;
-	struct requests open = { 0 };
 	struct stock s = { 0 };
-	unsigned waiting = 0;
-	const int rc = act_requests_list(home, &open, f) < 0
-			       ? -1
-			       : stock_ask(&s, home, &(struct stock_query){ 0 }, f);
-	for (unsigned i = 0; i < open.count; i++)
-		waiting += open.at[i].last.state < REQUEST_WITH_PARTNER;
+	int64_t waiting = 0;
+	struct private_db *db = private_open(home, PRIVATE_READ, f);
+	int rc = db ? requests_count_waiting(db, &waiting, f) : -1;
+	private_close(db);
+	if (rc == 0)
+		rc = stock_ask(&s, home, &(struct stock_query){ 0 }, f);
 	html(v, "<div class=\"card\"><nav class=\"tabs\" aria-label=\"%s\">", _("Requests"));
-	write_tab(v, "waiting", _("Waiting requests"), waiting);
+	write_tab(v, "waiting", _("Waiting requests"), (uint64_t)waiting);
 	write_tab(v, "partners", _("With a partner"), s.in_view[TRAC__DEVICE_VIEW__VIEW_PARTNER]);
 	write_tab(v, "closed", _("Closed requests"), 0);
 	html(v, "</nav>\n");
 	stock_clear(&s);
-	free(open.at);
 	return rc;
 }
 
