@@ -293,11 +293,21 @@ static void write_aside(struct visit *v, const struct act_form *f,
 		form_say_value(form_field(f->s->kind, field), q->value, v->page.french, text);
 		write_format(text, ")");
 	}
+	const bool has_household = act_takes_request(f->kind) && act_hands_over(f->kind);
+	const char *request = fields_value(f->answers, ACT_REQUEST);
+	if (has_household)
+		write_format(text, "%s%s…", text->used ? ", " : "",
+			     field_label(ACT_PRESCRIBER, v->page.french));
 	if (!text->used)
 		return;
-	html(v, "<details class=\"settled\"><summary><span>%s <span>%s</span></span></summary>\n"
-		"<div class=\"stack\">\n", _("More:"), foreign(text_end(text)));
+	html(v, "<details class=\"settled\"%s><summary><span>%s <span>%s</span></span></summary>\n"
+		"<div class=\"stack\">\n", request && *request ? " open" : "", _("More:"),
+		foreign(text_end(text)));
 	write_some(v, f, opened, true);
+	if (has_household) {
+		form_write_prescriber(v, f->answers, _("Prescriber"));
+		form_write_household(v, f->answers, ACT_HOUSEHOLD_COMMUNE);
+	}
 	html(v, "</div></details>\n");
 }
 
@@ -424,17 +434,6 @@ static void write_record(struct visit *v, const struct act_form *f)
 	ui_record_end(v);
 }
 
-static void write_household(struct visit *v, const struct act_form *f)
-{
-	const char *request = fields_value(f->answers, ACT_REQUEST);
-	html(v, "<details class=\"settled household\"%s><summary><span>%s</span></summary>\n"
-		"<div class=\"stack\">\n", act_passes_on(f->kind) || (request && *request) ? " open" : "",
-		_("Prescriber, commune, priority district, charter"));
-	form_write_prescriber(v, f->answers, _("Prescriber"));
-	form_write_household(v, f->answers, ACT_HOUSEHOLD_COMMUNE);
-	html(v, "</div></details>\n");
-}
-
 static void write_form(struct visit *v, const struct act_form *f)
 {
 	struct form_question opened[FORM_QUESTIONS_MAX];
@@ -460,8 +459,6 @@ static void write_form(struct visit *v, const struct act_form *f)
 			_("In which commune is this workshop? Enter its INSEE code, such as "
 			  "31555: "));
 	form_write_details(v, f);
-	if (act_takes_request(f->kind) && act_hands_over(f->kind))
-		write_household(v, f);
 	write_aside(v, f, opened);
 	write_confirmation(v, f);
 	html(v, "</div>\n");

@@ -83,7 +83,7 @@
 				else
 					input.value = value
 		}
-		form.querySelector(".household")?.toggleAttribute("open", Boolean(picked.value))
+		form.querySelector(".settled")?.toggleAttribute("open", Boolean(picked.value))
 	}
 
 	function refresh(form) {

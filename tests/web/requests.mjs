@@ -85,7 +85,6 @@ for (const [n, name] of [[6, "Mme Modèle"], [2, "M. Essai"]]) {
 	await p.go(`/device/${serial(n)}?act=given`)
 	await page.getByLabel("Pour quelle demande").selectOption(trac("requests", name).requests[0].request)
 	await sentence(name)
-	await page.getByText("Le reste").click()
 	await page.getByLabel("intermédiaire").check()
 	await page.getByLabel("Date", { exact: true }).fill(daysAgo(40))
 	await sentence("CCAS d'Exempleville")
