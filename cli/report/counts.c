@@ -9,11 +9,20 @@
 
 #define UNGROUPED 0
 
+static Trac__IndicatorRequest select_scope(const struct report_scope *s)
+{
+	Trac__IndicatorRequest q = TRAC__INDICATOR_REQUEST__INIT;
+	q.structure = *s->member ? (char *)s->member : NULL;
+	q.territory = *s->department ? (char *)s->department : NULL;
+	q.agreement = s->has_agreement ? (char *)s->agreement : NULL;
+	return q;
+}
+
 /* by is a Trac__GroupBy or UNGROUPED, and figure ends with NULL. from 0 selects all months. */
 static Trac__Reply *ask(struct context *c, const struct report_scope *s, unsigned from, unsigned to,
 			int by, const char *const *figure, struct fault *f)
 {
-	Trac__IndicatorRequest q = TRAC__INDICATOR_REQUEST__INIT;
+	Trac__IndicatorRequest q = select_scope(s);
 	Trac__Request request = TRAC__REQUEST__INIT;
 	char first[MONTH_SIZE], last[MONTH_SIZE];
 	month_name(from, first);
@@ -23,9 +32,6 @@ static Trac__Reply *ask(struct context *c, const struct report_scope *s, unsigne
 	q.has_by = by != UNGROUPED;
 	if (q.has_by)
 		q.by = (Trac__GroupBy)by;
-	q.structure = *s->member ? (char *)s->member : NULL;
-	q.territory = *s->department ? (char *)s->department : NULL;
-	q.agreement = s->has_agreement ? (char *)s->agreement : NULL;
 	q.figure = (char **)figure;
 	while (figure[q.n_figure])
 		q.n_figure++;
@@ -103,13 +109,17 @@ int counts_ask(struct report_counts *n, struct context *c, struct report *r, str
 		if (!n->places[i])
 			return -1;
 	}
-	return r->is_hub && s.is_for_others ? ask_published(n, c, &s, f) : 0;
+	if (r->is_hub)
+		return s.is_for_others ? ask_published(n, c, &s, f) : 0;
+	const Trac__IndicatorRequest selection = select_scope(&s);
+	return households_ask(&n->households, c, &selection, &s, has_earlier ? PERIODS : 1, f);
 }
 
 void counts_clear(struct report_counts *n)
 {
 	unpack_free(n->months);
 	unpack_free(n->costs);
+	free(n->households.commune);
 	for (unsigned i = 0; i < PERIODS; i++) {
 		unpack_free(n->total[i]);
 		unpack_free(n->places[i]);

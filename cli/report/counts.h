@@ -3,16 +3,15 @@
 #define TRAC_REPORT_COUNTS_H
 
 #include "cli/indicators/publish.h"
-#include "cli/report/report.h"
-
-enum { NOW, EARLIER, PERIODS };
+#include "cli/report/households.h"
 
 struct report_counts {
 	Trac__Reply *months; /* all months up to the end of the period */
 	/* Those of the earlier period are NULL if recording began after its start. */
 	Trac__Reply *total[PERIODS], *places[PERIODS];
 	Trac__Reply *costs;
-	struct publishing *published; /* for the files of a hub; else NULL */
+	struct report_households households; /* It is empty at a hub. */
+	struct publishing *published;        /* for the files of a hub; else NULL */
 };
 
 /* Also sets is_hub, made_ms and threshold of r. counts_clear() is due even after a fault. */

@@ -253,7 +253,7 @@ const struct verb verb_report = {
 	.json = "{\"from\", \"to\", \"agreement\", \"department\", \"member\": string or null,\n"
 		" \"figures\", \"balance\": [{\"id\", \"unit\", \"period\": VALUE, \"earlier\": VALUE}],\n"
 		" \"costs\": [{\"id\", \"unit\", \"before_tax\": VALUE, \"with_tax\": VALUE}],\n"
-		" \"months\", \"departments\": [{\"id\", \"unit\", \"given\": VALUE,\n"
+		" \"months\", and \"communes\" or \"departments\": [{\"id\", \"unit\", \"given\": VALUE,\n"
 		"   \"low_income\": VALUE, \"given_earlier\": VALUE}]}\n"
 		"VALUE: {\"value\": string or null,\n"
 		"   \"status\": \"exact\", \"at_least\", \"unknown\" or \"secret\"}",

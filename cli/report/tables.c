@@ -7,12 +7,15 @@
 
 #include "cli/report/agreement.h"
 #include "cli/report/counts.h"
+#include "daemon/pages/communes.h"
 #include "daemon/pages/html.h"
 #include "proto/event/commune.h"
 #include "proto/event/event.h"
 
 #define SENTENCES_BYTES_MAX 8192
 #define YEARS_SIZE 24
+/* The table also needs rows for the other places, the unknown place and the total. */
+#define PLACES_NAMED_MAX (REPORT_ROWS_MAX - 3)
 
 /* --- cells --- */
 
@@ -143,6 +146,7 @@ enum line {
 	LOW_INCOME,
 	REQUESTS_MET,
 	REQUESTS,
+	WAIT,
 	DELAY,
 	TRAINED,
 	HOURS,
@@ -168,6 +172,7 @@ static const struct {
 	[LOW_INCOME] = { "low_income", N_("To low-income households"), "I03", "I03t" },
 	[REQUESTS_MET] = { "requests_met", N_("Requests met"), "I03n", "I03n", NUMERATOR },
 	[REQUESTS] = { "requests", N_("Requests received"), "I03n", "I03n", DENOMINATOR, true },
+	[WAIT] = { "wait", N_("Median wait"), "I13", "I03t" },
 	[DELAY] = { "delay", N_("Median time to hand-over"), "I13", "I03t" },
 	[TRAINED] = { "trained", N_("People trained"), "I16", "I16" },
 	[HOURS] = { "training_hours", N_("Hours of training"), "I16h", "I16", VALUE, true },
@@ -204,6 +209,12 @@ static struct shown value_of(const struct report *r, const struct report_counts 
 			     unsigned period)
 {
 	const Trac__Reply *total = n->total[period];
+	const struct board_waits *waits = &n->households.waits[period];
+	if (which == WAIT)
+		return (struct shown){ .unit = UNIT_DAYS,
+				       .numerator = waits->median_days,
+				       .divided = true,
+				       .denominator = waits->met > 0 };
 	if (line[which].part != VALUE)
 		return part_of(total, which);
 	const struct shown s = counts_find(total, line[which].figure, "");
@@ -261,6 +272,9 @@ static void add_figures(struct report *r, const struct report_counts *n)
 	/* A funder's agreement is with a workshop, so a hub shows the demand instead. */
 	t->row[REQUESTS_MET].is_detail = r->is_hub;
 	t->row[REQUESTS].is_detail = !r->is_hub;
+	/* Without requests, the time that a device spends at the workshop stands in for the wait. */
+	t->row[DELAY].is_detail = *t->row[WAIT].cell[NOW].text;
+	t->row[WAIT].is_detail = !t->row[DELAY].is_detail;
 }
 
 /* --- costs --- */
@@ -490,7 +504,7 @@ static struct place merge_places(const struct report *r, struct place *place, un
 {
 	struct place others = { .code = NULL };
 	for (unsigned i = 0; i < count; i++) {
-		if (*place[i].code && !is_safe(r, &place[i]))
+		if (*place[i].code && (!is_safe(r, &place[i]) || i >= PLACES_NAMED_MAX))
 			merge_place(&others, &place[i]);
 	}
 	for (unsigned i = count; i-- > 0 && others.of->numerator && !is_safe(r, &others);) {
@@ -507,25 +521,68 @@ static void add_place(struct report *r, const struct place *p, const char *label
 		set_cell(r, &row->cell[i], p->of[i]);
 }
 
-static void add_places(struct report *r, const struct report_counts *n)
+/* The last place has the hand-overs without a commune, if there are any. */
+static unsigned find_communes(const struct report_counts *n, struct place *out)
+{
+	const struct report_households *h = &n->households;
+	struct place rest = { .code = "" };
+	uint64_t unknown_income = sum_of(n->total[NOW], "I03xp");
+	rest.of[REPORT_GIVEN] = counts_find(n->total[NOW], "I03t", "");
+	rest.of[REPORT_LOW_INCOME] = counts_find(n->total[NOW], "I03", "");
+	rest.of[REPORT_GIVEN_EARLIER] = counts_find(n->total[EARLIER], "I03t", "");
+	for (unsigned i = 0; i < h->count; i++) {
+		const struct report_commune *c = &h->commune[i];
+		const uint64_t number[] = { [REPORT_GIVEN] = c->given[NOW],
+					    [REPORT_LOW_INCOME] = c->low_income,
+					    [REPORT_GIVEN_EARLIER] = c->given[EARLIER] };
+		out[i] = rest;
+		out[i].code = c->code;
+		for (unsigned k = 0; k < REPORT_COLUMNS_MAX; k++) {
+			uint64_t *left = &rest.of[k].numerator;
+			out[i].of[k].numerator = number[k];
+			*left -= number[k] < *left ? number[k] : *left;
+		}
+		out[i].of[REPORT_LOW_INCOME] = partial(out[i].of[REPORT_LOW_INCOME],
+						       c->unknown_income > 0);
+		unknown_income -= c->unknown_income;
+	}
+	rest.of[REPORT_LOW_INCOME] = partial(rest.of[REPORT_LOW_INCOME], unknown_income > 0);
+	out[h->count] = rest;
+	const unsigned count = h->count
+			       + (rest.of[REPORT_GIVEN].numerator
+				  || rest.of[REPORT_GIVEN_EARLIER].numerator);
+	qsort(out, count, sizeof *out, compare_places);
+	return count;
+}
+
+static const char *name_place(const char *code, bool is_commune, char out[COMMUNE_TITLE_SIZE])
+{
+	if (!is_commune)
+		return department_name(code);
+	return *commune_title(code, out) ? out : code;
+}
+
+static void add_place_rows(struct report *r, struct place *place, unsigned count, bool are_communes)
 {
 	const struct report_row *figure = r->table[REPORT_FIGURES].row;
-	struct report_table *t = begin_table(r, REPORT_PLACES, "departments",
-					     _("By recipient's département"), _("Département"));
-	struct place place[PUBLISH_PLACES_MAX], others = { .code = NULL };
-	const unsigned count = find_places(r, n, place);
-	add_given_columns(r, t);
+	struct report_table *t = &r->table[REPORT_PLACES];
+	struct place others = { .code = NULL };
+	char name[COMMUNE_TITLE_SIZE];
 	if (!r->is_hub)
 		others = merge_places(r, place, count);
 	for (unsigned i = 0; i < count; i++) {
 		if (place[i].code && *place[i].code)
-			add_place(r, &place[i], department_name(place[i].code));
+			add_place(r, &place[i], name_place(place[i].code, are_communes, name));
 	}
 	if (t->rows == 0)
 		return;
 	if (others.code) {
-		add_place(r, &others, _("Other départements"));
-		t->note = _("Départements whose numbers could identify a household are grouped.");
+		add_place(r, &others, are_communes ? _("Other communes") : _("Other départements"));
+		t->note =
+			are_communes
+				? _("Communes whose numbers could identify a household are grouped.")
+				: _("Départements whose numbers could identify a household are "
+				    "grouped.");
 	}
 	if (place[count - 1].code && !*place[count - 1].code)
 		add_place(r, &place[count - 1], _("Not recorded"));
@@ -534,6 +591,26 @@ static void add_places(struct report *r, const struct report_counts *n)
 	total->cell[REPORT_GIVEN] = figure[GIVEN].cell[NOW];
 	total->cell[REPORT_LOW_INCOME] = figure[LOW_INCOME].cell[NOW];
 	total->cell[REPORT_GIVEN_EARLIER] = figure[GIVEN].cell[EARLIER];
+}
+
+/* A report has only one table of places, because the difference between two could identify a
+ * household. It lists départements if no commune is large enough to be named. */
+static int add_places(struct report *r, const struct report_counts *n, struct fault *f)
+{
+	struct place *place = calloc(n->households.count + PUBLISH_PLACES_MAX, sizeof *place);
+	if (!place)
+		return fault_set(f, FAULT_IO, "not enough memory");
+	struct report_table *t = begin_table(r, REPORT_PLACES, "communes",
+					     _("By recipient's commune"), _("Commune"));
+	add_given_columns(r, t);
+	add_place_rows(r, place, find_communes(n, place), true);
+	if (t->rows == 0) {
+		begin_table(r, REPORT_PLACES, "departments", _("By recipient's département"),
+			    _("Département"));
+		add_place_rows(r, place, find_places(r, n, place), false);
+	}
+	free(place);
+	return 0;
 }
 
 /* --- notes --- */
@@ -565,6 +642,12 @@ static void add_method(struct report *r, const struct report_counts *n)
 	add_sentence(&r->method, "%s",
 		     _("A device counts as handed over when it reaches its final user, not while a "
 		       "partner holds it. The time to hand-over runs from its collection."));
+	if (n->households.waits[NOW].met)
+		add_sentence(
+			&r->method,
+			_("The wait runs from a request to the day on which the household gets "
+			  "its device. Requests covered: %s."),
+			number_text(n->households.waits[NOW].met, r->french, a));
 	if (r->is_hub)
 		add_sentence(
 			&r->method, "%s",
@@ -629,9 +712,8 @@ struct report *report_make(struct context *c, const struct report_scope *scope, 
 		add_figures(r, &n);
 		add_costs(r, &n);
 		add_months(r, &n);
-		add_places(r, &n);
 		add_gaps(r, &n);
-		rc = add_balance(r, &n, c->home, f);
+		rc = add_places(r, &n, f) < 0 ? -1 : add_balance(r, &n, c->home, f);
 		add_method(r, &n);
 	}
 	counts_clear(&n);

@@ -475,6 +475,7 @@ struct telling {
 	unsigned count, room;
 	struct told **told;                /* owned */
 	bool failed;                       /* no memory */
+	bool tells_ids;
 };
 
 static void explain_tell(void *ctx, const struct contribution *c, struct position at,
@@ -503,13 +504,51 @@ static void explain_tell(void *ctx, const struct contribution *c, struct positio
 	o->row.time_ms = o->event->time_ms;
 	o->row.zone_minutes = event_zone(o->event);
 	o->row.device = event_device(o->event);
+	o->row.has_event = w->tells_ids;
+	o->row.event = o->event->id;
+}
+
+/* Returns false if the event cannot count in these months, which saves folding its device. */
+static bool is_in_months(struct txn *t, struct position at, const struct figures_query *q)
+{
+	struct civil day;
+	Trac__Event *e = event_stored(t, at);
+	if (!e)
+		return false;
+	civil_from_ms(e->time_ms, event_zone(e), &day);
+	unpack_free(e);
+	const struct figures_query months = { .from_month = q->from_month, .to_month = q->to_month };
+	return figures_asked(&months, &(struct contribution){
+		.month = (uint16_t)(day.year * 12 + day.month - 1) });
+}
+
+static int tell_events(struct node *n, struct txn *t, const Trac__ExplainRequest *q,
+		       const struct asked *a, int64_t today, const struct counted_sink *sink,
+		       struct fault *f)
+{
+	if (!sink->whole || q->n_event > EXPLAIN_EVENTS_MAX)
+		return fault_set(f, FAULT_INPUT, "only a workshop can list what single events count "
+				 "for, and at most %d at a time", EXPLAIN_EVENTS_MAX);
+	for (size_t i = 0; i < q->n_event; i++) {
+		/* An id has several places if another member has copied it, or after a redaction. */
+		struct position at[4];
+		const unsigned count = index_find(n->index, t, KEY_EVENT, q->event[i].data,
+						  q->event[i].len, at, 4);
+		for (unsigned k = 0; k < count && k < 4; k++) {
+			if (is_in_months(t, at[k], &a->query) &&
+			    figures_counted_at(t, &a->query, a->figure[0], today, at[k], sink, f) < 0)
+				return -1;
+		}
+	}
+	return 0;
 }
 
 /* then: what counted at an earlier horizon; NULL: what counts now. */
-static int answer_part(struct node *n, const struct asked *a, struct hindsight *then,
-		       struct counted_place *place, struct buffer *b, struct fault *f)
+static int answer_part(struct node *n, const Trac__ExplainRequest *q, const struct asked *a,
+		       struct hindsight *then, struct counted_place *place, struct buffer *b,
+		       struct fault *f)
 {
-	struct telling w = { .txn = txn_begin(n->store, false, f) };
+	struct telling w = { .txn = txn_begin(n->store, false, f), .tells_ids = q->n_event > 0 };
 	struct txn *counted = then ? hindsight_begin(then, f) : w.txn;
 	struct recipients_reader reader = { .node = n };
 	const struct figures_rules whole = own_counters_rules(&reader);
@@ -520,6 +559,7 @@ static int answer_part(struct node *n, const struct asked *a, struct hindsight *
 	Trac__ExplainReply e = TRAC__EXPLAIN_REPLY__INIT;
 	private_data_hold(n);
 	int rc = !w.txn || !counted ? -1 :
+		q->n_event ? tell_events(n, w.txn, q, a, today, &sink, f) :
 		figures_counted(counted, &a->query, a->figure[0], today, PART_MAX, place, &sink, f);
 	private_data_unhold(n);
 	if (reader.fault.code) {
@@ -580,7 +620,7 @@ void answer_explain(struct node *n, const Trac__Request *request, struct buffer 
 		goto refuse;
 	if (!then && derive_now(n, &f) < 0)
 		goto refuse;
-	if (answer_part(n, &asked, then, &place, b, &f) == 0)
+	if (answer_part(n, q, &asked, then, &place, b, &f) == 0)
 		return;
 refuse:
 	reply_refusal(&f, b);

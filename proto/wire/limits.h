@@ -116,6 +116,8 @@
 /* Devices listed in one lookup. Each is looked up alone, in a tenth of a millisecond, while others
  * wait. */
 #define LOOKUP_LIST_MAX 1000
+/* An ExplainRequest names at most this many events, because each needs a fold of its device. */
+#define EXPLAIN_EVENTS_MAX 256
 /* Lots that one donor announced: one a month for twenty years. */
 #define DONOR_LOTS_MAX 256
 /* Rows of one answer about figures: 400 structures or donors with a dozen figures each, or one

@@ -111,3 +111,21 @@ int figures_counted(struct txn *t, const struct figures_query *q, const struct f
 	       fault_set(f, FAULT_IO, "the counters of the indicators are damaged: run "
 			 "'trac store check --rebuild'");
 }
+
+int figures_counted_at(struct txn *t, const struct figures_query *q, const struct figure *g,
+		       int64_t today, struct position at, const struct counted_sink *to,
+		       struct fault *f)
+{
+	struct tally tally = { 0 };
+	struct contribution c;
+	uint64_t value;
+	const int rc = count_device_of(to->figures, t, to->whole, at, &tally, f);
+	for (unsigned i = 0; rc > 0 && i < tally.count; i++) {
+		const struct change *one = &tally.change[i];
+		if (one->at.log == at.log && one->at.index == at.index && change_read(one, &c) &&
+		    figures_asked(q, &c) && figure_counts(g, &c, today, &value))
+			to->tell(to->ctx, &c, at, value);
+	}
+	tally_clear(&tally);
+	return rc < 0 ? -1 : 0;
+}

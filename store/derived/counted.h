@@ -30,5 +30,9 @@ struct counted_sink {
 int figures_counted(struct txn *t, const struct figures_query *q, const struct figure *g,
 		    int64_t today, unsigned most, struct counted_place *from,
 		    const struct counted_sink *to, struct fault *f);
+/* The same for what one event decides. The sink must have `figures` and `whole`. */
+int figures_counted_at(struct txn *t, const struct figures_query *q, const struct figure *g,
+		       int64_t today, struct position at, const struct counted_sink *to,
+		       struct fault *f);
 
 #endif

@@ -86,12 +86,21 @@ int requests_set_commune(struct private_db *db, const uint8_t event[EVENT_ID_SIZ
 	return set_text(db, topics[REQUEST_COMMUNE], hex, commune, f);
 }
 
-int requests_get_commune(struct private_db *db, const uint8_t event[EVENT_ID_SIZE],
-			 char out[TEXT_MAX + 1], struct fault *f)
+int requests_each_commune(struct private_db *db,
+			  void (*visit)(void *ctx, const uint8_t event[EVENT_ID_SIZE],
+					const char *commune),
+			  void *ctx, struct fault *f)
 {
-	char hex[EVENT_HEX];
-	hex_write(hex, event, EVENT_ID_SIZE);
-	return get_text(db, topics[REQUEST_COMMUNE], hex, out, f);
+	uint8_t event[EVENT_ID_SIZE];
+	struct sql_rows r;
+	sql_select(&r, db, "SELECT key, value FROM saved_answers WHERE topic = ?",
+		   SQL_ARGS(sql_text(topics[REQUEST_COMMUNE])));
+	/* The other keys of this topic are the codes of requests. */
+	while (sql_next(&r)) {
+		if (hex_read(event, sizeof event, sql_column_text(&r, 0)) == 0)
+			visit(ctx, event, sql_column_text(&r, 1));
+	}
+	return sql_finish(&r, f);
 }
 
 int requests_each_prescriber(struct private_db *db, unsigned most,

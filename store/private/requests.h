@@ -85,11 +85,13 @@ int requests_each_prescriber(struct private_db *db, unsigned most,
 /* Stores a text, or deletes it if it is "". */
 int requests_set_text(struct private_db *db, const char *code, enum request_text which,
 		      const char *text, struct fault *f);
-/* Stores or reads the commune of the household that got a device, by the id of the hand-over. */
+/* Stores or lists the communes of households that got a device, by the id of the hand-over. */
 int requests_set_commune(struct private_db *db, const uint8_t event[EVENT_ID_SIZE],
 			 const char *commune, struct fault *f);
-int requests_get_commune(struct private_db *db, const uint8_t event[EVENT_ID_SIZE],
-			 char out[TEXT_MAX + 1], struct fault *f);
+int requests_each_commune(struct private_db *db,
+			  void (*visit)(void *ctx, const uint8_t event[EVENT_ID_SIZE],
+					const char *commune),
+			  void *ctx, struct fault *f);
 
 /* These need an open transaction. */
 /* Adds a step, unless the request has it. `device` may be NULL. */
