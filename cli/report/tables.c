@@ -166,24 +166,25 @@ static const struct {
 	enum { VALUE, NUMERATOR, DENOMINATOR } part;
 	bool is_detail;
 } line[LINES] = {
-	[COLLECTED] = { "collected", N_("Devices collected"), "I01", "I01" },
-	[REFURBISHED] = { "refurbished", N_("Devices refurbished"), "I02", "I02" },
-	[GIVEN] = { "given", N_("Devices handed over"), "I03t", "I03t" },
-	[LOW_INCOME] = { "low_income", N_("To low-income households"), "I03", "I03t" },
-	[REQUESTS_MET] = { "requests_met", N_("Requests met"), "I03n", "I03n", NUMERATOR },
+	[COLLECTED] = { "collected", N_("Devices collected"), "I01", "I01", VALUE, false },
+	[REFURBISHED] = { "refurbished", N_("Devices refurbished"), "I02", "I02", VALUE, false },
+	[GIVEN] = { "given", N_("Devices handed over"), "I03t", "I03t", VALUE, false },
+	[LOW_INCOME] = { "low_income", N_("To low-income households"), "I03", "I03t", VALUE,
+			 false },
+	[REQUESTS_MET] = { "requests_met", N_("Requests met"), "I03n", "I03n", NUMERATOR, false },
 	[REQUESTS] = { "requests", N_("Requests received"), "I03n", "I03n", DENOMINATOR, true },
-	[WAIT] = { "wait", N_("Median wait"), "I13", "I03t" },
-	[DELAY] = { "delay", N_("Median time to hand-over"), "I13", "I03t" },
-	[TRAINED] = { "trained", N_("People trained"), "I16", "I16" },
+	[WAIT] = { "wait", N_("Median wait"), "I13", "I03t", VALUE, false },
+	[DELAY] = { "delay", N_("Median time to hand-over"), "I13", "I03t", VALUE, false },
+	[TRAINED] = { "trained", N_("People trained"), "I16", "I16", VALUE, false },
 	[HOURS] = { "training_hours", N_("Hours of training"), "I16h", "I16", VALUE, true },
-	[SATISFACTION] = { "satisfaction", N_("Satisfaction"), "I18", "I18" },
+	[SATISFACTION] = { "satisfaction", N_("Satisfaction"), "I18", "I18", VALUE, false },
 	[ANSWERS] = { "answers", N_("Answers about satisfaction"), "I18", "I18", DENOMINATOR,
 		      true },
-	[SALES] = { "sales", N_("Solidarity sales"), "I25", "I25", NUMERATOR },
+	[SALES] = { "sales", N_("Solidarity sales"), "I25", "I25", NUMERATOR, false },
 	[SOLD] = { "sold", N_("Devices sold"), "I25", "I25", DENOMINATOR, true },
-	[COSTS] = { "costs", N_("Costs before tax"), "I30", "I30" },
-	[WEIGHT] = { "weight", N_("Weight reused"), "I31", "I03t" },
-	[CARBON] = { "co2e", N_("CO2e avoided"), "I20", "I03t" },
+	[COSTS] = { "costs", N_("Costs before tax"), "I30", "I30", VALUE, false },
+	[WEIGHT] = { "weight", N_("Weight reused"), "I31", "I03t", VALUE, false },
+	[CARBON] = { "co2e", N_("CO2e avoided"), "I20", "I03t", VALUE, false },
 };
 
 /* One of the two sums of a ratio. Unlike the ratio, it is a lower bound while data is missing. */

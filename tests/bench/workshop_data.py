@@ -3,7 +3,7 @@
 Each device has six events, spread over the last 300 days. Nine devices in ten are sold to a named
 buyer, and the tenth stays in stock. One in 500 leaves after a failed erasure. A lot has 50 devices
 and a donor 200, except for the first donor, who gives 2,000. Three models in ten contain a word
-that stays at the workshop.
+that stays at the workshop. A workshop of any size has 500 requests, of which 400 are met.
 """
 import hashlib
 import json
@@ -20,6 +20,7 @@ MODELS = [('HP', 'EliteBook 840 G5'), ('HP', 'HP ProBook 450 G6'), ('Dell', 'Lat
           ('Lenovo', 'ThinkPad T480'), ('Dell', 'OptiPlex 3060'), ('Lenovo', 'ThinkPad L380'),
           ('Acer', 'TravelMate P259-G2-M'), ('Asus', 'VivoBook_ASUSLaptop X512DA'),
           ('Lenovo', 'ThinkPad X270 clavier neuf'), ('HP', 'ProDesk 400 G5 sans chargeur')]
+REQUESTS, REQUESTS_MET = 500, 400
 RESULTS = 'power:success,display:success,keyboard:success'
 
 
@@ -88,11 +89,27 @@ def arrival_of(i, size):
     return START + i * 300 // size * DAY
 
 
+def need(number):
+    return 'n-%012d' % number
+
+
+def request(number, arrival):
+    return dict(kind='need_requested', need=need(number), device_type='laptop',
+                public='low_income',
+                date=time.strftime('%Y-%m-%d', time.gmtime(arrival)))
+
+
 def write_events(size, out):
     """Writes the input of trac record -."""
     quiet = int(time.mktime(time.strptime(QUIET_MONTH + '-10', '%Y-%m-%d')))
+    # The requests are spread over the whole period. The sales of those devices meet the first 400.
+    needs = {2 + (size - 10) // REQUESTS * k // 10 * 10 + k % 7: k for k in range(REQUESTS)}
+    for i, k in needs.items():
+        out.write(json.dumps(request(k, arrival_of(i, size))) + '\n')
     for i in range(size):
         events = history(i, quiet if i < 2 else arrival_of(i, size))
+        if needs.get(i, REQUESTS) < REQUESTS_MET:
+            events[-1]['need'] = need(needs[i])
         out.write(''.join(json.dumps(event) + '\n' for event in events))
 
 
@@ -113,5 +130,5 @@ def write_bench_files(size, directory, member):
             actions = [('tested', '', 'results=' + RESULTS), ('ready', '', 'in_france=yes'), last]
             for step, (kind, buyer, answers) in enumerate(actions, 3):
                 out.write('%d\tLea\t%s\t%s\t%s/%d\tlaptop=%s\t%s\t%s\n' % (
-                    arrival_of(i, size) * 1000, event_id(i, step), kind, member, 6 * i + step,
-                    serial(i), buyer, answers))
+                    arrival_of(i, size) * 1000, event_id(i, step), kind, member,
+                    REQUESTS + 6 * i + step, serial(i), buyer, answers))
