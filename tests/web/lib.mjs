@@ -51,8 +51,9 @@ export const tooWide = page => page.evaluate(() => {
 		`${it.localName} "${it.textContent.trim().slice(0, 30)}"`).slice(0, 3).join(", ")}`
 })
 
+// home: the first page, which differs on a hub
 // lang: "fr" or "en"; phone: at the width of one; the camera shows the test picture of Chromium
-export async function person({ address = ADDRESS, lang = "fr", phone = false, dark = false } = {}) {
+export async function person({ address = ADDRESS, home = "/", lang = "fr", phone = false, dark = false } = {}) {
 	const browser = await chromium.connect(BROWSER)
 	const context = await browser.newContext({
 		viewport: phone ? { width: 390, height: 800 } : { width: 1280, height: 900 },
@@ -80,7 +81,7 @@ export async function person({ address = ADDRESS, lang = "fr", phone = false, da
 	page.on("console", m => m.type() === "error" && wrong.push(m.text()))
 	const site = new URL(address).origin
 	await page.goto(address)
-	await page.waitForURL(site + "/")
+	await page.waitForURL(site + home)
 
 	// A page that is being left stays for a moment.
 	const stays = () => page.waitForFunction(() => document.body && !document.body.ariaBusy)
