@@ -18,9 +18,11 @@
 #include "cli/import/listing.h"
 #include "cli/import/listing_dates.h"
 #include "cli/import/waiting.h"
+#include "cli/indicators/figure_options.h"
 #include "cli/output/body.h"
 #include "cli/output/text.h"
 #include "cli/web/devices.h"
+#include "cli/web/page_report.h"
 #include "cli/web/ui.h"
 #include "proto/device/here.h"
 
@@ -189,6 +191,28 @@ static void ask_sensitivity(struct visit *v, const json_t *list)
 	html(v, "<label>%s <select name=\"sensitivity\">\n<option value=\"\">%s</option>\n",
 		_("How sensitive are the data on these devices?"), _("not stated by the donor"));
 	write_words(v, &trac__sensitivity__descriptor, "");
+}
+
+/* Asks for the agreement with a funder, unless the list has a column for it. */
+static void ask_agreement(struct visit *v, const json_t *list)
+{
+	if (first_value(list, "agreement", &(bool){ false }))
+		return;
+	html(v, "<label>%s <input name=\"agreement\" autocomplete=\"off\" ",
+	     _("Agreement with a funder"));
+	html(v, "list=\"" AGREEMENTS_LIST "\"></label>\n");
+	agreements_offer(v);
+}
+
+/* Gives every row the agreement that was typed, if any. */
+static int take_agreement(const struct visit *v, const struct drop *d, struct fault *f)
+{
+	char name[VALUE_TEXT_SIZE];
+	struct field agreement = { "agreement", name };
+	if (asked_agreement(visit_arg(v, "agreement"), name, f) < 0)
+		return -1;
+	return *name ? drop_answer(d, &(struct map){ .fixed = { .count = 1, .at = &agreement } }, f)
+		     : 0;
 }
 
 /* --- what the list does not say --- */
@@ -395,6 +419,7 @@ static void ask_record(struct visit *v, const struct drop *d, const json_t *list
 	ask_names(v, list);
 	ask_siret(v, d, list);
 	ask_donor_name(v, list);
+	ask_agreement(v, list);
 	ui_record_begin(v, _("The rows of this list will be imported with the column mapping shown "
 			     "below."));
 	html(v, "<button class=\"primary\"" ICON("check-lg") ">");
@@ -1033,7 +1058,7 @@ static int record_drop(struct visit *v, struct fault *f)
 	unsigned n = 1;
 	if (!v->is_post)
 		return visit_go(v, "/import");
-	if (drop_find(v->web, visit_arg(v, "drop"), &d, f) < 0 || drop_words(&d, &words, f) < 0)
+	if (drop_find(v->web, visit_arg(v, "drop"), &d, f) < 0)
 		return -1;
 	for (unsigned k = 0; k < TASKS_MAX; k++) {     /* somebody clicked twice */
 		const struct task *t = v->web->task[k];
@@ -1044,6 +1069,8 @@ static int record_drop(struct visit *v, struct fault *f)
 	if (drop_write(&d, "donor", typed, f) < 0
 	    || (*typed && donor_typed(v->web->c->home, typed, donor, f) < 0))
 		return f->code == FAULT_INPUT ? visit_go(v, "%s", d.page) : -1;
+	if (take_agreement(v, &d, f) < 0 || drop_words(&d, &words, f) < 0)
+		return -1;
 	if (*typed) {
 		argv[n++] = "--donor";
 		argv[n++] = donor;

@@ -71,6 +71,20 @@ await page.locator("#said").getByText("5CG9000B00, donné").waitFor()
 await p.go("/report?period=2025-01/2025-12&of=a:Mairie")
 await figure("collected", "1")
 
+// So do the devices of an imported list.
+await p.go("/import")
+await p.choose({ name: "don.csv", mimeType: "text/csv",
+	buffer: Buffer.from("N° de série;Marque;Date\n5CG9000C01;HP;2025-01-06\n5CG9000C02;HP;2025-01-06\n") })
+await page.getByLabel("déjà à l'atelier").selectOption("received")
+await page.getByLabel("Qui a donné ces appareils").selectOption("company")
+await press("Continuer")
+await page.getByLabel("Convention avec un financeur").fill("Région Grand Est")
+await p.look("report-import")
+await press("Enregistrer 2 lignes")
+await p.sees("2 événements enregistrés")
+await p.go(`/report?period=2025-01/2025-12&of=a:${encodeURIComponent("Région Grand Est")}`)
+await figure("collected", "2")
+
 await p.go(address)
 await follow("Ajouter un coût…")
 async function add(id, answers, said) {
