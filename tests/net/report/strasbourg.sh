@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# The loop of Strasbourg is recorded in the browser, and gives the figures of its scenario.
+# The loop of Strasbourg gives its figures when it is recorded in the browser.
 # rooms: cli/report cli/web/page_report cli/requests
 set -euo pipefail
 cd "$(dirname "$0")/../../.."

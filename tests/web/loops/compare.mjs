@@ -1,8 +1,9 @@
 // Compares the report page of $MEMBER with the lines "expect trac report" of the scenario $LOOP.
+import { execFileSync } from "node:child_process"
 import { readFileSync } from "node:fs"
 import { check, person } from "../lib.mjs"
 
-const { LOOP, MEMBER, HUB } = process.env
+const { LOOP, MEMBER, HUB, TMPDIR } = process.env
 const EXPECTATION = /^expect trac (?:node=(\S+) )?report --to (\d+)-12 at (\w+)\.id=([\w-]+)\.(\w+)\.value = (\S+) -- (.*)/gm
 const expected = [...readFileSync(LOOP, "utf8").matchAll(EXPECTATION)]
 	.map(([, node = HUB, year, table, id, column, value, label]) => ({ node, year, table, id, column, value, label }))
@@ -11,11 +12,19 @@ check(expected.length, `${LOOP} expects nothing of the report of ${MEMBER}`)
 
 const p = await person({ home: MEMBER === HUB ? "/region" : "/" }), { page } = p
 const ROW = { labour: /main.d.œuvre/i, 93: /Seine-Saint-Denis/, "2025-12": /déc.* 2025/i }
-const COLUMN = { before_tax: /HT|hors taxe/i, low_income: /modestes/, given: /remis/i }
+const COLUMN = { before_tax: /HT|hors taxe/i, low_income: /modestes/i, given: /remis/i }
+
+// A hub's page shows the requests that were received. Only its downloads also have those that were met.
+async function readRequestsMet() {
+	const [file] = await Promise.all([page.waitForEvent("download"), page.getByRole("link", { name: "Tableur" }).click()])
+	const path = `${TMPDIR}/${file.suggestedFilename()}`
+	await file.saveAs(path)
+	return execFileSync("tests/net/book.py", [path]).toString().match(/Demandes satisfaites \|[^|]*\|([^|]*)/)[1]
+}
 
 async function read({ table, id, column }) {
-	if (id === "requests") // This number stands behind that of the requests met.
-		return (await page.locator("[data-figure=requests_met] strong small").textContent()).replace("sur", "")
+	if (id === "requests_met" && MEMBER === HUB)
+		return readRequestsMet()
 	if (table === "figures")
 		return page.locator(`[data-figure=${id}] strong`).evaluate(it => it.firstChild.textContent)
 	const titles = await page.locator(`table#${table} thead th`).allTextContents()

@@ -72,8 +72,7 @@ const importWipes = () => importList(take(ofKind("data_erased")).map(e => ({
 // An adviser's households get their devices through a partner, who sends a list of them.
 const households = script.filter(e => e.prescriber_type === "digital_adviser")
 script = script.map(e => !households.includes(e) ? e : {
-	...pick(e, ["kind", "serial", "maker", "mode", "public", "department"]),
-	recipient_type: "intermediary", date: `${month(e)}-24T12:00`,
+	...pick(e, ["kind", "date", "serial", "maker", "mode", "public", "department"]), recipient_type: "intermediary",
 })
 const importPartnerList = () => importRequests(households.map((e, n) => ({
 	"N° de série": e.serial, "Date de remise": day(e), Nom: `Ménage ${n + 1}`, Public: PUBLIC[e.public],
@@ -95,6 +94,11 @@ const ACTIONS = {
 	weee_handed_over: e => ["recycled", { ...pick(e, ["recipient", "waste_code"]), weight_grams: `${e.weight_grams} g` }],
 }
 
+// For each device, the day of its last action on the tray. No later step may have an earlier date.
+const lastDay = new Map()
+const latest = days => days.filter(Boolean).sort().at(-1)
+const dayAfter = date => new Date(Date.parse(date) + 864e5).toISOString().slice(0, 10)
+
 // Devices that have the same action share a tray, and stay on it for their next actions.
 async function workOnTray(events) {
 	const action = e => ACTIONS[e.kind](e), serials = batch => batch.map(e => e.serial)
@@ -103,7 +107,10 @@ async function workOnTray(events) {
 		for (const batch of tray) {
 			const [name, answers] = action(batch[0])
 			// A delivery is dated by its first device, and work by its last one.
-			const date = { day: day(batch.at(batch[0].kind.startsWith("transfer") ? 0 : -1)) }
+			const isDelivery = batch[0].kind.startsWith("transfer") || answers.recipient_type === "intermediary"
+			const days = isDelivery ? [day(batch[0])] : batch.map(day)
+			const date = { day: latest([...days, ...batch.map(e => lastDay.get(e.serial))]) }
+			batch.forEach(e => lastDay.set(e.serial, date.day))
 			if (name === "ready") // The app declares no untested device ready.
 				await recordOnTray("tested", date)
 			await recordOnTray(name, { ...answers, ...date })
@@ -116,7 +123,8 @@ async function work(events) {
 	const first = new Map(groups(events, e => e.kind).map(all => [all[0].kind, all.map(month).sort()[0]]))
 	const isScanned = e => !e.need && month(e) === first.get(e.kind)
 	await workOnTray(events.filter(isScanned))
-	await importTracking(events.filter(e => !isScanned(e)))
+	await importTracking(events.filter(e => !isScanned(e))
+		.map(e => day(e) <= lastDay.get(e.serial) ? { ...e, date: dayAfter(lastDay.get(e.serial)) } : e))
 }
 
 const receiveDeliveries = () => work(take(ofKind("transfer_received")))
@@ -137,10 +145,8 @@ async function completeReport() {
 }
 
 for (const step of [importPrescriptions, importAnnouncements, importDonations, receiveDeliveries, importInventory,
-	importWipes, prepareAndHandOver, importPartnerList, importWaste, completeReport]) {
-	const began = Date.now()
+	importWipes, prepareAndHandOver, importPartnerList, importWaste, completeReport])
 	await step().catch(async e => check(false, `${step.name}: ${e.message}\n${await p.text()}`))
-	if (Date.now() - began > 99) console.log(MEMBER, step.name, Date.now() - began)
-}
 check(!script.length, `no page has recorded ${JSON.stringify(script[0])}`)
 await p.close()
+console.log(`${MEMBER}: recorded`)
