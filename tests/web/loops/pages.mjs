@@ -73,13 +73,13 @@ export async function importList(rows, answers) {
 export async function importRequests(rows) {
 	if (!rows.length)
 		return
-	await p.menu("Demandes")
+	await p.go("/requests")
 	await main.getByRole("link", { name: "Importer" }).first().click()
 	await page.getByLabel("Fichier").setInputFiles(saveList(rows))
 	await p.sees("Rien n'est encore enregistré")
 	check(!await main.locator(".note.warn").count(), await p.text())
 	await press("Enregistrer la liste")
-	await p.sees("La liste est importée")
+	await main.getByText("La liste est importée").waitFor({ timeout: LONG_IMPORT_MS })
 }
 
 export async function loadTray(serials) {

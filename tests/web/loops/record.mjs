@@ -72,7 +72,8 @@ const importWipes = () => importList(take(ofKind("data_erased")).map(e => ({
 // An adviser's households get their devices through a partner, who sends a list of them.
 const households = script.filter(e => e.prescriber_type === "digital_adviser")
 script = script.map(e => !households.includes(e) ? e : {
-	...pick(e, ["kind", "date", "serial", "maker", "mode", "public", "department"]), recipient_type: "intermediary",
+	...pick(e, ["kind", "serial", "maker", "mode", "public", "department"]),
+	recipient_type: "intermediary", date: day(e),
 })
 const importPartnerList = () => importRequests(households.map((e, n) => ({
 	"N° de série": e.serial, "Date de remise": day(e), Nom: `Ménage ${n + 1}`, Public: PUBLIC[e.public],
