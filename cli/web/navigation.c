@@ -46,9 +46,10 @@ static bool is_shown(const struct visit *v, const struct entry *e)
 
 static bool is_current(const struct visit *v, const struct entry *e)
 {
-	char word[64];
-	snprintf(word, sizeof word, "%s ", v->path);
-	return !strcmp(e->path, v->path) || (*v->path && strstr(e->also, word));
+	char word[64], also[256];
+	snprintf(word, sizeof word, " %s ", v->path);
+	snprintf(also, sizeof also, " %s", e->also);
+	return !strcmp(e->path, v->path) || strstr(also, word);
 }
 
 /* The server itself must not wait for the database, so its pages show no count. */
