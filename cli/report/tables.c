@@ -273,7 +273,7 @@ static void add_figures(struct report *r, const struct report_counts *n)
 	/* A funder's agreement is with a workshop, so a hub shows the demand instead. */
 	t->row[REQUESTS_MET].is_detail = r->is_hub;
 	t->row[REQUESTS].is_detail = !r->is_hub;
-	/* Without requests, the time that a device spends at the workshop stands in for the wait. */
+	/* Without requests, the report shows the time that a device spends at the workshop. */
 	t->row[DELAY].is_detail = *t->row[WAIT].cell[NOW].text;
 	t->row[WAIT].is_detail = !t->row[DELAY].is_detail;
 }

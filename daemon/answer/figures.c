@@ -517,7 +517,8 @@ static bool is_in_months(struct txn *t, struct position at, const struct figures
 		return false;
 	civil_from_ms(e->time_ms, event_zone(e), &day);
 	unpack_free(e);
-	const struct figures_query months = { .from_month = q->from_month, .to_month = q->to_month };
+	const struct figures_query months = { .from_month = q->from_month,
+					      .to_month = q->to_month };
 	return figures_asked(&months, &(struct contribution){
 		.month = (uint16_t)(day.year * 12 + day.month - 1) });
 }
@@ -530,13 +531,14 @@ static int tell_events(struct node *n, struct txn *t, const Trac__ExplainRequest
 		return fault_set(f, FAULT_INPUT, "only a workshop can list what single events count "
 				 "for, and at most %d at a time", EXPLAIN_EVENTS_MAX);
 	for (size_t i = 0; i < q->n_event; i++) {
-		/* An id has several places if another member has copied it, or after a redaction. */
+		/* An id has several places after a redaction, or if a member has copied it. */
 		struct position at[4];
 		const unsigned count = index_find(n->index, t, KEY_EVENT, q->event[i].data,
 						  q->event[i].len, at, 4);
 		for (unsigned k = 0; k < count && k < 4; k++) {
 			if (is_in_months(t, at[k], &a->query) &&
-			    figures_counted_at(t, &a->query, a->figure[0], today, at[k], sink, f) < 0)
+			    figures_counted_at(t, &a->query, a->figure[0], today, at[k], sink,
+					       f) < 0)
 				return -1;
 		}
 	}
