@@ -63,9 +63,9 @@ const importTracking = events => importList(events.map(({ id, kind, date, serial
 
 const importInventory = () => importTracking(take(ofKind("identified")))
 
-// The list that Blancco exports.
+// The list that Blancco exports. Its times have seconds, because 00:00 would stand for the whole day.
 const importWipes = () => importList(take(ofKind("data_erased")).map(e => ({
-	"Report Date": minute(e), "System Serial": e.serial, "Disk Serial": e.medium.split(":")[0],
+	"Report Date": `${minute(e)}:30`, "System Serial": e.serial, "Disk Serial": e.medium.split(":")[0],
 	"Erasure Standard": "NIST 800-88 Purge", "Erasure State": "Successful",
 })))
 

@@ -1,0 +1,9 @@
+#!/usr/bin/env bash
+# The loop of Plaine Commune gives its figures when it is recorded in the browser.
+# rooms: cli/report cli/web/page_report cli/requests
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+# shellcheck source=tests/net/report/loop.bash
+. tests/net/report/loop.bash
+
+replay tests/loops/d-plaine-commune.loop
