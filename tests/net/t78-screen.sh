@@ -18,7 +18,7 @@ grep -q '^usage: trac show' "$WORK/out" || fail "paged against TRAC_PAGER: $(hea
 seen "PAGER=no-such-pager $BIN/trac help show" >"$WORK/out"
 grep -q '^usage: trac show' "$WORK/out" || fail "nothing without the pager: $(head -5 "$WORK/out")"
 
-seen "env -u LESS PAGER='printenv LESS' $BIN/trac help show" >"$WORK/out"
+seen "env -u LESS PAGER='printenv LESS; cat >/dev/null' $BIN/trac help show" >"$WORK/out"
 grep -q 'Space.*next page.*quit' "$WORK/out" || fail "less does not say how to leave it: $(cat "$WORK/out")"
 
 say "a refusal keeps its exit code"
