@@ -45,9 +45,10 @@ void __wrap_pack(const void *message, struct buffer *b)
 	if (m->descriptor == &trac__hub_reply__descriptor) {
 		Trac__HubReply *r = (Trac__HubReply *)message;
 
-		if (lies("less") && r->reply)
+		const bool is_bundle = r->reply && r->reply->body_case == TRAC__REPLY__BODY_BUNDLE;
+		if (lies("less") && is_bundle)
 			leave_out(r->reply->bundle);
-		if (lies("empty") && r->reply && r->reply->bundle)
+		if (lies("empty") && is_bundle)
 			r->reply->bundle->n_log = 0;
 		refusal.text = "it does not want to";
 		refused.refusal = &refusal;
