@@ -60,6 +60,15 @@ grep -q '^http_public' "$WORK/alpha/tracd.conf" || fail "the address is still a 
 sed -i 's/0\.0\.0\.0/127.0.0.1/' "$WORK/alpha/tracd.conf"
 [ -z "$(prerm 1.0.0)" ] || fail "a loopback address is disabled"
 
+say "1.0.0 has no directory"
+for pages in 'figures workshops' 'workshops verify' workshops; do
+	sed -i '/^pages =/d; /directory_contact/d' "$WORK/alpha/tracd.conf"
+	printf 'pages = "%s"\ndirectory_contact = no\n' "$pages" >>"$WORK/alpha/tracd.conf"
+	says "no directory of workshops" prerm 1.0.0
+	exits 0 "${release[1.0.0]}/tracd" --home "$WORK/alpha" -n
+	grep -q '^pages =' "$WORK/alpha/tracd.conf" || fail "all pages would be served"
+done
+
 say "after the next upgrade, the settings and the private data of both versions are there"
 on_alpha configure <conf/debian/tracd.postinst
 grep -q '^ *keep_prices' "$WORK/alpha/tracd.conf" || fail "the setting is still a comment"
