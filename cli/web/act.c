@@ -31,6 +31,8 @@ static int do_act(struct visit *v, struct act *a, const uint32_t *mark, struct f
 		if (is_tray && tray_sending(v, f) < 0)
 			return -1;
 		if (act_donor_record(a, &said, answers, f) == 0) {
+			/* A form that is sent again confirms what it recorded the first time. */
+			v->sent_ms = 1;
 			tray_recorded(v, a, is_tray);
 			if (*visit_arg(v, "requests"))
 				return visit_go(v, "/requests?show=%s", coded(visit_arg(v, "requests")));

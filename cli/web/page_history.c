@@ -1,5 +1,5 @@
 /* /acts lists what was recorded here, /undo retracts an action, and the bar under the scan field
- * shows the last one. */
+ * shows an action on the page that follows it. */
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
@@ -10,8 +10,6 @@
 #include "cli/web/device_page.h"
 #include "cli/web/listing.h"
 
-/* The bar shows no older action. */
-#define LAST_MS (12 * INT64_C(3600000))
 #define PAGE_ACTIONS 50
 #define FOUND_ACTIONS 300
 #define TODAY_ACTIONS 4
@@ -229,11 +227,14 @@ void act_last_write(struct visit *v)
 			    .with_recipients = true,
 			    .is_offline = !v->may_wait };
 	struct fault f;
-	html(v, "<div id=\"said\" role=\"status\">");
-	if (!v->is_handed_out && acts_find(&all, ACTIONS_OF_WORKER, visit_who(v), 1, &f) < 0)
+	v->has_frame = true;
+	const int rc = acts_find(&all, ACTIONS_OF_WORKER, visit_who(v), 1, &f);
+	html(v, "<div id=\"said\" role=\"status\" data-last=\"%" PRId64 "\">",
+	     all.count ? all.at->seq : 0);
+	if (rc < 0)
 		ui_note(v, UI_WARN, "", foreign(visit_fault(v, &f)));
 	/* While the last action is in doubt, the one before must not be offered instead. */
-	if (all.count && *all.at->entries && clock_now_ms() - all.at->ms < LAST_MS)
+	if (all.count && *all.at->entries && v->sent_ms && all.at->ms >= v->sent_ms)
 		write_bar(v, &all, all.at);
 	html(v, "</div>\n");
 	acts_clear(&all);
@@ -287,8 +288,6 @@ static void ask_undo(struct visit *v, const char *what, const char *back, struct
 			       "it.",
 			       d->count),
 		     d->count);
-	/* The bar would offer a second Undo, of another action. */
-	v->is_handed_out = true;
 	frame_begin(v, _("Undo this action?"));
 	write_subject(v, what);
 	ui_note(v, UI_WARN, text_end(lead),

@@ -105,7 +105,6 @@ static int web_person(struct visit *v, struct fault *f)
 	if (!v->who->is_here)
 		return fault_set(f, FAULT_REFUSED, "personal data is shown only at the workshop's "
 						   "computer. Open this page there");
-	v->is_handed_out = true;
 	begin_page(v, _("What data do you hold about me?"));
 	form_begin(v, "/privacy/person", " class=\"card prose unprinted\"");
 	html(v, "<p>%s %s</p>\n", _("Staff, volunteers, donors and recipients may ask what data "

@@ -3,7 +3,7 @@
 if (document.getElementById("menu")) {
 	const KEPT_MS = 60000
 	const count = page => page.getElementById("priorities")?.childElementCount
-	const lastAction = () => document.getElementById("said").textContent
+	const lastAction = () => document.getElementById("said").dataset.last
 
 	function showCount(number) {
 		for (const link of document.querySelectorAll(":is(#menu li, #dock) > a[href='/']")) {

@@ -14,6 +14,7 @@
 #include "cli/actions/history.h"
 #include "cli/home/client.h"
 #include "cli/home/typed.h"
+#include "cli/output/clock.h"
 #include "cli/output/text.h"
 #include "cli/web/ui.h"
 
@@ -92,10 +93,32 @@ static int body_read(struct visit *v, struct evhttp_request *r, struct fault *f)
 	return args_add(v, (const char *)evbuffer_pullup(in, -1), f);
 }
 
+static bool is_landing(const struct landing *l, const char *address)
+{
+	const size_t size = strcspn(l->address, "#");
+	return size && strlen(address) == size && strncmp(address, l->address, size) == 0;
+}
+
+/* Follows the redirections of a form, and forgets them when another page is shown. */
+static void update_landing(const struct visit *v)
+{
+	struct landing *l = &v->who->landing;
+	if (*v->go && v->sent_ms) {
+		snprintf(l->address, sizeof l->address, "%s", v->go);
+		l->sent_ms = v->sent_ms;
+	} else if (v->has_frame && (v->is_post || !v->sent_ms)) {
+		*l->address = '\0';
+	}
+}
+
 int visit_read(struct visit *v, struct evhttp_request *r, const struct evhttp_uri *uri,
 		      struct fault *f)
 {
 	v->is_post = evhttp_request_get_command(r) == EVHTTP_REQ_POST;
+	if (v->is_post)
+		v->sent_ms = clock_now_ms();
+	else if (is_landing(&v->who->landing, evhttp_request_get_uri(r)))
+		v->sent_ms = v->who->landing.sent_ms;
 	if (args_add(v, evhttp_uri_get_query(uri), f) < 0 ||
 	    (v->is_post && body_read(v, r, f) < 0))
 		return -1;
@@ -176,6 +199,7 @@ void answer_send(struct evhttp_request *r, struct visit *v, const struct fault *
 					       "selection");
 		write_refusal(v, f->code != FAULT_NONE ? f : &large);
 	}
+	update_landing(v);
 	if (*v->go) {
 		evhttp_add_header(out, "Location", v->go);
 		v->status = 303;
@@ -266,6 +290,8 @@ static void on_written(void *ctx, struct span out, const struct fault *f)
 		memcpy(&left, out.data, sizeof left);      /* its pointers are those of the child */
 		v->status = left.status;
 		v->leaves = left.leaves;
+		v->has_frame = left.has_frame;
+		v->sent_ms = left.sent_ms;
 		memcpy(v->type, left.type, sizeof v->type);
 		memcpy(v->file, left.file, sizeof v->file);
 		memcpy(v->go, left.go, sizeof v->go);

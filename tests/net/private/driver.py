@@ -91,6 +91,8 @@ class Workshop:
             response = connection.getresponse()
             for cookie in response.headers.get_all('Set-Cookie', []):
                 self.cookies[cookie.split('=')[0]] = cookie.split(';')[0]
+            if body is not None:
+                self.landing = response.headers['Location']
             return response.status, response.read().decode()
         finally:
             connection.close()
@@ -118,6 +120,6 @@ class Workshop:
                           self.get('/devices?q=' + urllib.parse.quote(name)), re.S)
 
     def offered_undo(self):
-        """The id of the action that the button under the scan field retracts."""
-        said = re.search(r'<div id="said".*?</div>', self.get('/'), re.S)[0]
-        return (re.findall(r'name="act" value="([0-9a-f]{32})"', said) or [None])[-1]
+        """The id of the action that the first button of the history retracts."""
+        row = re.search(r'<li data-action.*?</li>|$', self.get('/acts'), re.S)[0]
+        return (re.findall(r'name="act" value="([0-9a-f]{32})"', row) or [None])[-1]

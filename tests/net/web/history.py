@@ -19,8 +19,12 @@ def button(row):
     return {'act': re.findall(r'name="act" value="(\w+)"', row)[-1], 'back': '/acts'}
 
 
-def bar(shop):
-    return text(re.search(r'<div id="said".*?</div>', shop.get('/acts'), re.S)[0])
+def said(shop, path=None):
+    return re.search(r'<div id="said".*?</div>', shop.get(path or shop.landing), re.S)[0]
+
+
+def bar(shop, path=None):
+    return text(said(shop, path))
 
 
 def held(shop):
@@ -35,7 +39,10 @@ def check_import(shop):
     expect('Import of dons.csv, 2 records', text(rows(shop)[0]))
     shop.post('/import/decide', {'which': '1', 'date': '2026-02-02'})
     assert held(shop) == 3
-    expect('Answer to a question about the import of dons.csv, 1 record', bar(shop))
+    for _ in range(2):  # The bar survives a reload, but is on no later page.
+        expect('Answer to a question about the import of dons.csv, 1 record', bar(shop))
+    for path in '/devices?q=Durand', '/device/5CG1000AA1', '/', shop.landing:
+        assert not bar(shop, path), path
     assert shop.post('/undo', button(rows(shop)[0]))
     assert held(shop) == 2
 
@@ -49,11 +56,11 @@ def check_dependents(shop):
     assert shop.post('/undo', dict(undo, sure='1'))
     assert '5CG1000AA1' not in shop.trac('stock')
     assert re.fullmatch(r'Undone at \S+ Import of dons.csv, 2 records Restore', bar(shop))
-    assert shop.post('/undo', {'act': shop.offered_undo()})
+    assert shop.post('/undo', button(said(shop)))
     assert re.fullmatch(r'Restored at \S+ Import of dons.csv, 2 records Undo', bar(shop))
     assert held(shop) == 2
     expect('1 later record relies on it',
-           shop.submit('/undo', {'act': shop.offered_undo()}))
+           shop.submit('/undo', button(said(shop))))
 
 
 def check_killed(shop):
