@@ -15,6 +15,7 @@
 #include "cli/output/text.h"
 #include "proto/device/here.h"
 #include "proto/event/commune.h"
+#include "proto/wire/unpack.h"
 
 #define TEXT_SIZE 10
 #define TABLE_SIZE 9
@@ -31,6 +32,8 @@ struct delivery {
 	char name[TEXT_MAX + 1];           /* of who got the devices of an act */
 	uint64_t warranty;                 /* months, where nothing is recorded; 0: none */
 	unsigned unclean;                  /* devices on whose disks data may be left */
+	uint64_t price_cents;              /* This is the sum of the known prices. */
+	unsigned unpriced;                 /* These sales have no known price. */
 };
 
 /* --- one device --- */
@@ -63,12 +66,59 @@ static bool is_unclean(const struct donor_device *at)
 	return at->has_disk && !at->clean;
 }
 
+/* The event by which the device has left; NULL: it is still here. */
+static const Trac__Event *departure_of(const struct life *l)
+{
+	const bool has_left = l->state == STATE_DISTRIBUTED || l->state == STATE_IN_TRANSFER;
+	const struct life_input *at = has_left ? life_since(l) : NULL;
+	return at ? at->event : NULL;
+}
+
+/* Returns the sale by which the device has left, or NULL. A hand-back after a repair is no sale. */
+static const Trac__Event *sale_of(const struct life *l)
+{
+	const struct life_line *last = ownership_last(l);
+	const Trac__Event *e = last ? last->input->event : NULL;
+	if (!e || e != departure_of(l))
+		return NULL;
+	const Trac__Mode mode = e->made_available->mode;
+	return mode == TRAC__MODE__SOLIDARITY_SALE || mode == TRAC__MODE__MARKET_SALE ? e : NULL;
+}
+
+static bool has_sale(const struct delivery *d)
+{
+	for (unsigned k = 0; k < d->all.count; k++) {
+		if (sale_of(&d->all.lives->life[d->all.device[k].life]))
+			return true;
+	}
+	return false;
+}
+
+/* Returns the price of a device as a text, and adds it to the total. */
+static const char *add_price(struct delivery *d, const struct life *l, char out[NUMBER_TEXT])
+{
+	const Trac__Event *sale = sale_of(l);
+	if (!sale)
+		return "-";
+	Trac__Event *details = ownership_details(d->c->home, sale);
+	const Trac__MadeAvailable *b = (details ? details : sale)->made_available;
+	const char *text = b->has_price_cents ? euros_text(b->price_cents, d->c->french, out)
+					      : _("unknown");
+	d->price_cents += b->price_cents;
+	d->unpriced += !b->has_price_cents;
+	unpack_free(details);
+	return text;
+}
+
 static int put_devices(struct delivery *d, struct pdf *pdf, struct fault *f)
 {
+	const bool is_sale = has_sale(d);
 	const struct pdf_column column[] = {
-		{ _("Device"), 46 }, { _("Serial"), 28 }, { _("Label"), 24 }, { _("Disks"), 52 },
-		{ _("Warranty"), 20 }, { NULL, 0 },
+		{ _("Device"), is_sale ? 36 : 46 }, { _("Serial"), 28 }, { _("Label"), 24 },
+		{ _("Disks"), is_sale ? 42 : 52 }, { _("Warranty"), 20 },
+		{ is_sale ? _("Price") : NULL, 20 }, { NULL, 0 },
 	};
+	char price[NUMBER_TEXT];
 	struct proof_line *line = malloc(sizeof *line);
 	if (!line)
 		return fault_set(f, FAULT_IO, "not enough memory for a PDF");
@@ -82,26 +132,22 @@ static int put_devices(struct delivery *d, struct pdf *pdf, struct fault *f)
 		const char *const cell[] = {
 			line->cell[CELL_MODEL], line->cell[CELL_SERIAL],
 			label_of(&d->all.lives->life[at->life]), line->cell[CELL_DISKS],
-			proof_text(&warranty),
+			proof_text(&warranty), add_price(d, &d->all.lives->life[at->life], price),
 		};
 		d->unclean += is_unclean(at);
 		(is_unclean(at) ? pdf_row_strong : pdf_row)(pdf, cell);
 		buffer_clear(&warranty);
 	}
 	pdf_table_end(pdf);
+	if (is_sale && !d->unpriced) {
+		pdf_size(pdf, TEXT_SIZE);
+		pdf_text(pdf, _("Total price: %s"), euros_text(d->price_cents, d->c->french, price));
+	}
 	free(line);
 	return 0;
 }
 
 /* --- the page --- */
-
-/* The event by which the device has left; NULL: it is still here. */
-static const Trac__Event *departure_of(const struct life *l)
-{
-	const bool has_left = l->state == STATE_DISTRIBUTED || l->state == STATE_IN_TRANSFER;
-	const struct life_input *at = has_left ? life_since(l) : NULL;
-	return at ? at->event : NULL;
-}
 
 /* The day on which the last of the devices left, or today if one is still here. */
 static const char *delivery_day(const struct delivery *d, char out[TIME_TEXT])
@@ -281,7 +327,8 @@ const struct verb verb_delivery = {
 		     "lists each\n"
 		     "device with its serial number, label, warranty, and when and how its disks "
 		     "were wiped.\n"
-		     "It has space for two signatures. This command records no event.\n\n"
+		     "For a sale, it also shows the price. It has space for two signatures. This\n"
+		     "command records no event.\n\n"
 		     "Example:\n"
 		     "  trac delivery 5CD1234XYZ --to \"Mairie de Muret\" --pdf delivery.pdf"),
 	.json = "{\"pdf\", \"devices\": N, \"not_erased\": N,\n " REACH_JSON "}",

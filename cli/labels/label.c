@@ -49,6 +49,7 @@
 struct labels {
 	char url[PUBLIC_URL_MAX + 1];  /* for the codes; "": none */
 	bool is_url_learned;           /* it comes from a hub, not from the settings */
+	char workshop[TITLE_MAX + MEMBER_NAME_MAX + 1];    /* This is its title or its name. */
 	unsigned count, room;
 	struct label *at;              /* owned */
 	unsigned drawn;                /* new ones, of no device yet */
@@ -317,11 +318,18 @@ static int labels_tie(struct context *c, struct labels *l, struct fault *f)
 	return 0;
 }
 
-/* Fills in the models that this node knows. Labels are printed without them if tracd is stopped. */
+/* Fills in the workshop, and the models that this node knows. Labels are printed without the models
+ * if tracd is stopped. */
 static void labels_describe(const struct context *c, struct labels *l)
 {
 	struct client client;
+	struct member self;
 	struct fault f;
+	/* A node that is not admitted yet has no title. */
+	if (home_member_read(c->home, &self, &f) == 0 && *self.title)
+		snprintf(l->workshop, sizeof l->workshop, "%s", self.title);
+	else
+		home_member(c->home, l->workshop);
 	if (l->drawn == l->count)
 		return;
 	int rc = client_open(&client, c->home, &f);
@@ -362,6 +370,7 @@ struct label_paper {
 /* The labels of one PDF, on the A4 sheets that shops sell or one a page, for printers of labels. */
 struct print {
 	const struct label_paper *paper;
+	const char *workshop;
 	HPDF_Doc doc;              /* an error in it is told at the end */
 	HPDF_Font plain, fixed;    /* ids of one length look alike in letters of one width */
 	HPDF_Page page;
@@ -515,14 +524,14 @@ static void put_code(struct print *p, const struct qr *q, float x, float top, fl
 	HPDF_Page_GRestore(p->page);
 }
 
-/* Draws a QR code, beside it the id that people type and, on the larger labels, two lines about the
- * device: its model and its serial. */
+/* Draws a QR code, beside it the id that people type and, on the larger labels, the device's model
+ * and serial number, and the workshop. */
 static int label_put(struct print *p, const struct label *l, struct fault *f)
 {
 	const struct label_paper *s = p->paper;
 	const float edge = s->edge * MM, side = s->code * MM;
 	char serial[TEXT_MAX + 5] = "";
-	const char *const line[] = { l->model, serial };
+	const char *const line[] = { l->model, serial, p->workshop };
 	struct divided id;
 	struct qr q;
 	float x, top;
@@ -543,7 +552,7 @@ static int label_put(struct print *p, const struct label *l, struct fault *f)
 	fold_capitals(l->shown, id.text);
 	fit(&id, p->fixed, ID_SIZE, width, side - 2 * s->line * MM);
 	top -= put_text(p, p->fixed, &id, x, top) + LINE_SIZE / 2;
-	for (unsigned i = 0; s->line > 0 && i < 2; i++) {
+	for (unsigned i = 0; s->line > 0 && i < sizeof line / sizeof *line; i++) {
 		const float kept = i == 0 && *serial ? s->line * MM : 0;
 		top -= put_line(p, line[i], x, top, width, top - bottom - kept);
 	}
@@ -554,7 +563,8 @@ static int label_put(struct print *p, const struct label *l, struct fault *f)
 static int labels_draw(const struct labels *l, const struct label_paper *paper, unsigned first,
 		       struct buffer *out, struct fault *f)
 {
-	struct print p = { .paper = paper, .doc = HPDF_New(NULL, NULL), .next = first };
+	struct print p = { .paper = paper, .workshop = l->workshop, .doc = HPDF_New(NULL, NULL),
+			   .next = first };
 	int rc = 0;
 	if (!p.doc)
 		return fault_set(f, FAULT_IO, "not enough memory for a PDF");
@@ -701,7 +711,7 @@ static int sheet_given(const struct arguments *a, unsigned *from, struct fault *
 }
 
 /* Writes the labels as --pdf, --sheet and --from say, and tells where they are. */
-static int labels_write(struct context *c, const struct arguments *a, const struct labels *l,
+static int labels_write(struct context *c, const struct arguments *a, struct labels *l,
 			struct fault *f)
 {
 	const char *path = given(a, "pdf");
@@ -712,6 +722,7 @@ static int labels_write(struct context *c, const struct arguments *a, const stru
 	if (sheet_given(a, &from, f) < 0)
 		return -1;
 	path = path ? path : unused_name(name);
+	labels_describe(c, l);
 	buffer_init(&pdf, PDF_BYTES_MAX);
 	int rc = labels_draw(l, paper, from - 1, &pdf, f);
 	if (rc == 0)
@@ -739,15 +750,11 @@ static int roll_write(struct context *c, const struct arguments *a, struct label
 		      struct label_roll roll, struct fault *f)
 {
 	const char *format = roll.is_zpl ? "zpl" : "pdf";
-	char name[32], member[MEMBER_NAME_MAX + 1] = "";
+	char name[32];
 	const char *path = given(a, format) ? given(a, format) : unused_name(name);
-	struct member self;
-	struct fault ignored;                  /* a node that is not admitted yet has no title */
 	struct buffer file;
-	home_member(c->home, member);
-	roll.workshop = home_member_read(c->home, &self, &ignored) == 0 && *self.title ? self.title
-										       : member;
 	labels_describe(c, l);
+	roll.workshop = l->workshop;
 	buffer_init(&file, PDF_BYTES_MAX);
 	const int without_bars = label_roll_write(&roll, l->at, l->count, &file, f);
 	const int rc = without_bars < 0 ? -1
@@ -837,7 +844,7 @@ static int check_output(const struct arguments *a, const struct labels *l, struc
 	return given(a, "svg") ? check_path(given(a, "svg"), f) : 0;
 }
 
-static int show(struct context *c, const struct arguments *a, const struct labels *l,
+static int show(struct context *c, const struct arguments *a, struct labels *l,
 		struct fault *f)
 {
 	int rc = 0;
