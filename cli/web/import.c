@@ -568,14 +568,12 @@ static unsigned tell_events(struct visit *v, const struct query *q, const json_t
 	return counting;
 }
 
-/* Each device of it and what happened, and a button that takes all of it back. */
-static void tell_devices(struct visit *v, const json_t *done)
+/* Asks for the devices of the first ASKED_MAX entries. Returns the number of these entries. */
+static int ask_recorded(const struct visit *v, const json_t *done, struct query *q, struct fault *f)
 {
 	char (*name)[REFERENCE_MAX] = calloc(ASKED_MAX, sizeof *name), run[2 * REFERENCE_MAX], *end;
 	char **list = calloc(ASKED_MAX, sizeof *list);
-	unsigned count = 0, counting = 0;
-	struct query q = { 0 };
-	struct fault f;
+	unsigned count = 0;
 	for (size_t k = 0; name && list && run_at(done, k, run); k++) {
 		const char *slash = strrchr(run, '/');
 		unsigned long long at = strtoull(slash + 1, &end, 10);
@@ -586,14 +584,43 @@ static void tell_devices(struct visit *v, const json_t *done)
 			list[count] = name[count];
 		}
 	}
-	if (count && query_ask_list(&q, v->web->c->home, list, count, &f) < 0)
-		frame_fault(v, &f);
-	else if (count)
-		counting = tell_events(v, &q, done);
-	query_clear(&q);
+	const int rc = count ? query_ask_list(q, v->web->c->home, list, count, f) : 0;
 	free(list);
 	free(name);
-	if (!counting)
+	return rc < 0 ? -1 : (int)count;
+}
+
+static bool has_wipe_of_import(const struct visit *v, const json_t *done, const struct life *l)
+{
+	for (const struct life_line *line = l->line; line < l->line + l->line_count; line++) {
+		if (line->input->event->body_case == TRAC__EVENT__BODY_DATA_ERASED
+		    && line_stands(line) && is_ours(v, done, line->input))
+			return true;
+	}
+	return false;
+}
+
+/* Shows how many of the devices that have a wipe in this import are erased now. */
+static void show_wiped(struct visit *v, const struct lives *l, const json_t *done)
+{
+	unsigned erased = 0, left = 0;
+	for (const struct life *life = l->life; life < l->life + l->count; life++) {
+		if (!has_wipe_of_import(v, done, life))
+			continue;
+		erased += life->data == DATA_ERASED;
+		left += data_is_left(life->data);
+	}
+	import_total(v, erased,
+		     dngettext("tracd", "%s device erased", "%s devices erased", erased));
+	import_total(v, left,
+		     dngettext("tracd", "%s device not erased", "%s devices not erased", left));
+}
+
+/* Each device of it and what happened, and a button that takes all of it back. */
+static void tell_devices(struct visit *v, const struct query *q, const json_t *done)
+{
+	char run[2 * REFERENCE_MAX];
+	if (!tell_events(v, q, done))
 		return;
 	struct buffer *entries = text_new();
 	for (size_t k = 0; run_at(done, k, run); k++)
@@ -767,14 +794,18 @@ static void show_left_out(struct visit *v, const json_t *j)
 static void show_done(struct visit *v, const struct task *t, const json_t *j)
 {
 	const json_t *file;
-	struct fault ignored;
+	struct fault ignored, f;
+	struct query q = { 0 };
 	size_t k;
+	const int asked = ask_recorded(v, j, &q, &f);
 	/* it was cut off, and has not only left something to decide */
 	if (t->state == TASK_REFUSED && t->fault.code != FAULT_INPUT)
 		task_refusal(v, t);
 	show_unwiped(v, j);
 	html(v, "<div class=\"even\">\n<div class=\"stack\">\n");
 	ui_card_begin(v, _("Result"), "");
+	if (asked > 0 && (uint64_t)asked >= number_in(j, "recorded"))
+		show_wiped(v, &q.view.lives, j);
 	show_totals(v, t, j);
 	show_left_out(v, j);
 	const int pdf = kept_pdf(v, j, NULL, &ignored);
@@ -800,7 +831,11 @@ static void show_done(struct visit *v, const struct task *t, const json_t *j)
 	}
 	html(v, "<p>%s</p>\n</div>\n<div class=\"stack\">\n",
 		ui_link("", ICON("upload"), "/import", _("Import more")));
-	tell_devices(v, j);
+	if (asked < 0)
+		frame_fault(v, &f);
+	else if (asked)
+		tell_devices(v, &q, j);
+	query_clear(&q);
 	html(v, "</div>\n</div>\n");
 }
 

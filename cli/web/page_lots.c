@@ -101,8 +101,9 @@ static int write_lots(struct visit *v, struct fault *f)
 	html(v, "<div class=\"card\">");
 	donors_tabs(v, "/lots");
 	if (all.count == all.donors)
-		ui_empty(v, ICON("box-seam"), _("No lot yet"),
-			 _("A lot is a name for devices that arrive together."));
+		ui_empty(v, ICON("box-seam"), _("No named lot yet"),
+			 _("A lot is a name for devices that arrive together. The page of a donor "
+			   "also groups its other devices by day."));
 	html(v, "<ul class=\"rows\">\n");
 	for (unsigned i = 0, shown = 0; rc == 0 && i < all.count; i++) {
 		if (!all.at[i].is_donor)
