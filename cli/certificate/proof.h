@@ -94,6 +94,8 @@ int proof_put_head(struct pdf *pdf, const struct donor_year *p, const struct pro
 		   struct fault *f);
 /* Writes who answers for the document, and how to verify it. */
 void proof_put_verify(struct pdf *pdf, const struct donor_year *p, const struct proof_frame *by);
+/* Returns the sentence that says whom to ask for the key, with %s for that member. */
+const char *proof_key_advice(const char *network);
 
 /* --- proof_line.c --- */
 

@@ -329,11 +329,17 @@ static void add_instructions(const struct proof_frame *by, struct buffer *out)
 	else
 		write_format(out, "%s", _("Run trac verify FILE.pdf --authority KEY."));
 	write_u8(out, '\n');
-	write_format(
-		out,
-		_("Do not rely on the key printed here. Ask %s for the network's key, and check "
-		  "that the two match:"),
-		*authority->title ? authority->title : authority->name);
+	write_format(out, proof_key_advice(by->network),
+		     *authority->title ? authority->title : authority->name);
+}
+
+const char *proof_key_advice(const char *network)
+{
+	return is_standalone(network)
+		       ? _("Do not rely on the key printed here. Ask %s for its key, and check "
+			   "that the two match:")
+		       : _("Do not rely on the key printed here. Ask %s for the network's key, "
+			   "and check that the two match:");
 }
 
 void proof_put_verify(struct pdf *pdf, const struct donor_year *p, const struct proof_frame *by)

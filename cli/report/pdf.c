@@ -1,4 +1,5 @@
 /* Writes a report as a PDF, and has tracd sign it. */
+#include "cli/certificate/proof.h"
 #include "cli/output/pdf.h"
 
 #include <stdlib.h>
@@ -173,9 +174,7 @@ static void put_verify(struct pdf *pdf, const struct author *s)
 		 _("The signature is in the PDF file. It proves who made this report, but not that "
 		   "the costs are justified."),
 		 _("Run trac verify FILE.pdf --authority KEY."));
-	pdf_text(pdf,
-		 _("Do not rely on the key printed here. Ask %s for the network's key, and check "
-		   "that the two match:"),
+	pdf_text(pdf, proof_key_advice(s->network),
 		 title_of(registry_member(s->members.registry, 0)));
 	pdf_write(pdf, &(struct pdf_style){ .size = 9, .is_bold = true }, PDF_MARGIN, PDF_WIDTH,
 		  s->key);

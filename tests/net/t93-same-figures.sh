@@ -119,7 +119,7 @@ LANGUAGE=fr trac alpha proof --donor $TOWN --year "$year" --out "$WORK/town" --x
 pdftotext -raw "$WORK/town/"*.pdf "$WORK/said"
 same "the certificate" '21 annoncés par le donateur 20 arrivés'
 same "the certificate" '16 effacés'
-same "the certificate" '14 réemployés ou prêts'
+same "the certificate" '14 réemployés ou disponibles'
 same "the certificate" '18 sur 21 annoncés, et 2 autres'
 same "the certificate" 'Remis pour un nouvel usage 12 Déclarés reconditionnés'
 same "the certificate" '(effacement par blocs), vérifié selon l'
