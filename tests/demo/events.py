@@ -38,6 +38,7 @@ WORKSHOPS = [
     ("causse-fictif", "Atelier du Causse-Fictif", "48095", 8),
 ]
 MAIN, PARTNER = "exempleville", "fictiville"
+AGREEMENT = {"agreement": "SIEG"}
 DEPARTMENT = {name: commune[:2] for name, _, commune, _ in WORKSHOPS}
 DONORS = [
     ("Mairie d'Exempleville", "local_authority"),
@@ -151,7 +152,8 @@ class Device:
         year, cpu, memory, grams = self.hardware
         self.record(0, "received", ["I01"], origin="external", donor=siret(self.donor + 1),
                     donor_type=DONORS[self.donor][1], device_type=self.type,
-                    in_service_on=year, sensitivity="standard", **self.lot)
+                    in_service_on=year, sensitivity="standard", **self.lot,
+                    **(AGREEMENT if self.workshop == MAIN else {}))
         self.record(0, "identified", device_type=self.type, brand=self.maker, year=year,
                     model=self.model, cpu=cpu, memory=memory, weight_grams=grams,
                     medium=f"{self.disk}:ssd:256GB")
@@ -242,6 +244,14 @@ def add_town():
         device.receive().wipe_with_log(2).refurbish(3)
 
 
+def add_costs():
+    for days in range(5, 760, 30):
+        for item, euros in ("labour", 1900), ("part", 350), ("structure", 600):
+            event = dict(kind="cost_recorded", date=f"{ago(days):%FT%TZ}", item=item,
+                         amount=euros, tax_included="no", **AGREEMENT)
+            files[f"{period(ago(days))}/{MAIN}.jsonl"].append(json.dumps(event))
+
+
 def add_special_cases():
     def arrive(donor, days, model):
         return Device(MAIN, donor, ago(days), MODELS[model]).announce().receive().wipe(2)
@@ -264,6 +274,7 @@ def add_special_cases():
 
 def main(directory, percent):
     add_town()
+    add_costs()
     add_special_cases()
     for number, (name, title, commune, monthly) in enumerate(WORKSHOPS):
         add_routine(name, monthly * int(percent) / 100)

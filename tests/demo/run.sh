@@ -180,6 +180,23 @@ write_certificate() {
 	say "   It verifies offline with the authority's public key. An altered proof is rejected."
 }
 
+serve_requests() {
+	local add=(trac exempleville requests add device_type=laptop public=low_income)
+	exits 0 "${add[@]}" person='Sacha Fictif' prescriber="CCAS d'Exempleville" \
+		date="$(date -d '12 days ago' +%F)"
+	exits 0 "${add[@]}" person='Noa Modèle' prescriber='Mission locale Exemple' urgent=yes
+	assert_json '[.requests[] | select(.offer) | .person] == ["Noa Modèle", "Sacha Fictif"]' \
+		trac exempleville requests --json
+	say "6. Social workers request two laptops. Each request is matched with a ready device."
+}
+
+write_report() {
+	exits 0 trac exempleville report --agreement SIEG --to "$(summary .closed)" \
+		--pdf "$WORK/report.pdf"
+	exits 0 trac nobody verify --authority "$VKEY" "$WORK/report.pdf"
+	say "7. The workshop's funder receives a signed activity report, which also verifies offline."
+}
+
 open_services() {
 	local api launcher token bench report label trac=${BIN#"$PWD/"}/trac
 	# Until then, the laptop that the partner has wiped would raise an alarm.
@@ -207,11 +224,13 @@ open_services() {
 		Open these as the user $(id -un), on this machine:
 		  Workshop application  $launcher/exempleville
 		  Public dashboard      http://$DASHBOARD/
+		  Directory             http://$DASHBOARD/workshops
 		  A label's QR code     $label
 		  Hub coordinator       $launcher/occitanie
 		  Certificate           $WORK/certificate.pdf
 		  Verify it             $trac verify $WORK/certificate.pdf \\
 		                          --authority $WORK/authority/authority.vkey
+		  Report to the funder  $WORK/report.pdf
 		  Command line          $trac --home $WORK/exempleville stock
 		  HTTP API              curl --oauth2-bearer $token \\
 		                          $api/devices/$LAPTOP
@@ -235,6 +254,8 @@ record_recent
 compare_indicators
 show_laptop
 write_certificate
+serve_requests
+write_report
 ! grep 'bug:' "$WORK"/*/tracd.log || fail "a daemon has logged a bug"
 
 if [ "$KEEP" ]; then

@@ -27,6 +27,12 @@ for (const lang of ["en", "fr"]) {
 	await page.mouse.move(0, 0)
 	await page.waitForLoadState("networkidle")
 	await shoot("demo-app")
+	for (const name of ["requests", "report"]) {
+		await page.goto(new URL(`/${name}`, page.url()).href, { waitUntil: "networkidle" })
+		await shoot(`demo-${name}`)
+	}
+	await page.goto(`${dashboard}workshops`)
+	await shoot("demo-directory")
 	await page.goto(dashboard)
 	await shoot("demo-dashboard")
 	await page.close()

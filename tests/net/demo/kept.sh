@@ -43,7 +43,7 @@ is_gone "$script" "${started[@]}" || fail "Ctrl-C has left something"
 say "the story, through a pipe that no server may keep open"
 KEEP=1 tests/demo/run.sh 2>&1 | cat >"$WORK/story" || fail "$(cat "$WORK/story")"
 mapfile -t started < <(sessions)
-[ "$(wc -l <"$WORK/story")" -le 45 ] || fail "the story is longer than a screen"
+[ "$(wc -l <"$WORK/story")" -le 48 ] || fail "the story is longer than a screen"
 ! sed "s,$WORK,/tmp,g; s,[^ ]*/bin/trac,build/bin/trac," "$WORK/story" | grep '.\{101\}' ||
 	fail "a line is wider than 100 columns"
 
@@ -56,10 +56,12 @@ for text in "waiting for an after-sales repair" "is reserved" "bench-1" "Exemple
 	says "$text" page /
 done
 ! grep "left the workshop with data" "$WORK/out" || fail "the application shows a false alarm"
+says "Sacha Fictif" page /requests
+says SIEG pdftotext "$(printed 'Report to the funder')" -
 sign_in "$(printed 'Hub coordinator')"
 says "Recyclerie de Fictiville" page /region
 says "Haute-Garonne" visit --fail "$(printed 'Public dashboard')"
-says atelier@demo.example visit --fail "$(printed 'Public dashboard')workshops"
+says atelier@demo.example visit --fail "$(printed Directory)"
 says "Atelier d" visit --fail "$(printed "A label's QR code")"
 address=$(pdftotext "$(printed Certificate)" - | grep -o 'http://[^ ]*/verify')
 exits 0 visit --fail "$address"
