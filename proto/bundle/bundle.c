@@ -13,6 +13,8 @@
 #include "proto/wire/unpack.h"
 
 #define BUNDLE_VERSION 1
+/* Every bundle that tracd writes begins with the protobuf tag of its field "version". */
+#define VERSION_TAG 0x08
 /* a query has at most two identifiers with their types */
 #define QUERY_MAX (4 * TEXT_MAX)
 
@@ -73,7 +75,7 @@ static int check_known(const Trac__KnownHead *known, struct fault *f)
 static int check_form(const Trac__Bundle *b, struct fault *f)
 {
 	size_t entries = 0;
-	if (!b->has_version || b->version != BUNDLE_VERSION)
+	if (b->version != BUNDLE_VERSION)
 		return fault_set(f, FAULT_INPUT, "the proof bundle has format version %u, but this "
 						 "program reads version %d. Update the program",
 				 b->version, BUNDLE_VERSION);
@@ -432,8 +434,12 @@ static int open_form(struct opened_bundle *b, struct span bytes, int flags, stru
 						 "it has %zu bytes, and a bundle has 1 to %d",
 				 bytes.size, BUNDLE_WIDE_BYTES_MAX);
 	b->message = unpack(&trac__bundle__descriptor, bytes, flags, f);
-	if (!b->message)
-		return fault_prefix(f, "this is not a bundle of proofs");
+	/* Only for a file that begins like a bundle can an unknown field mean a newer version. */
+	if (!b->message && bytes.data[0] == VERSION_TAG)
+		return fault_prefix(f, "cannot read the proof file");
+	if (!b->message || !b->message->has_version)
+		return fault_set(f, FAULT_INPUT, "this is not a proof file. Use the .bundle file "
+						 "that trac show --proof or trac proof wrote");
 	return check_form(b->message, f);
 }
 

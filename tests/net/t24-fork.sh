@@ -253,7 +253,9 @@ at=$(grep -abo SERIAL0001 "$WORK/bad" | head -n 1 | cut -d : -f 1)
 printf 'X' | dd of="$WORK/bad" bs=1 seek="$at" conv=notrunc status=none
 refused 'is not in the log that its author signed' "$WORK/bad"
 head -c $((size - 20)) "$WORK/lyon.bundle" >"$WORK/bad"
-refused 'not a bundle' "$WORK/bad"
+refused 'damaged or truncated' "$WORK/bad"
+echo 'hello, world' >"$WORK/text"
+refused 'text: this is not a proof file' --bundle "$WORK/text" "$WORK/evidence"
 say "a new epoch goes on, accuses nobody, and hides neither history"
 answered() { trac alpha recover --json | grep '"answers": [1-9]' >/dev/null; }
 wait_for 20 "a hub answers alpha" answered

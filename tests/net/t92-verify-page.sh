@@ -57,9 +57,11 @@ for copy in "$WORK"/pdf/*; do
 done
 : >"$WORK/empty"
 truncate -s 65M "$WORK/large"
+echo 'hello, world' >"$WORK/text"
 # a browser takes seconds to start: it is given all at once
 browse "$pdf+${pdf%pdf}bundle" "$pdf" "$pdf+$WORK/first" "$pdf+$WORK/empty" "$WORK/large" \
-	"${copies[@]}"
+	"$WORK/text" "${copies[@]}"
+answered "$WORK/text" no 'damaged or incomplete'
 answered "$pdf+${pdf%pdf}bundle" partly 'signed by Atelier Été.*Only the command .* recomputes them'
 answered "$pdf" partly 'signed by Atelier Été'
 answered "$pdf+$WORK/first" no 'first.*does not belong to this PDF'
