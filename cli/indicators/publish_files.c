@@ -77,8 +77,8 @@ static const struct about {
 	{ "periode_debut", "date", "Premier jour", "Premier jour de la période.", NULL,
 	  "2026-03-01" },
 	{ "periode_fin", "date", "Dernier jour", "Dernier jour de la période.", NULL, "2026-03-31" },
-	{ "territoire_niveau", "string", "Niveau", "pays, region, departement, ou inconnu : l'événement ne "
-	  "dit pas où.", "^(pays|region|departement|inconnu)$", "departement" },
+	{ "territoire_niveau", "string", "Niveau", "pays, region, departement, ou inconnu : le lieu n'est "
+	  "pas enregistré.", "^(pays|region|departement|inconnu)$", "departement" },
 	{ "territoire_code", "string", "Code du territoire", "Code INSEE du département : celui du "
 	  "bénéficiaire pour ce qui est remis, sinon celui de l'atelier ; R76 : la région 76 ; FR : France entière ; "
 	  "ND : non renseigné.", CODE_FORM, "31" },
@@ -87,7 +87,7 @@ static const struct about {
 	  "Occitanie" },
 	{ "ateliers_declarants", "integer", "Ateliers déclarants", "Ateliers du territoire qui ont au moins un "
 	  "appareil ou une action compté dans la période et le territoire ; vide pour une région.", NULL, "12" },
-	{ "source", "string", "Source", "Réseau qui a compté, et date de l'état des journaux.", NULL,
+	{ "source", "string", "Source", "Nom du réseau, et date à laquelle les chiffres sont arrêtés.", NULL,
 	  NULL },
 	{ "licence", "string", "Licence", "Licence de réutilisation.", NULL, "Licence Ouverte 2.0" },
 	{ "region_code", "string", "Code de la région", "Code INSEE de la région du département ; vide pour "
@@ -151,12 +151,18 @@ static const char *place_text(const struct published *of)
 	return of->by_household ? "Par département du bénéficiaire." : "Par département de l'atelier.";
 }
 
+/* The French definition of a column, as the page /data/ gives it. */
+static const char *meaning(unsigned column)
+{
+	return published_text[figure_column[column].number].meaning[0];
+}
+
 static json_t *figure_field(unsigned i)
 {
 	const struct published *of = &published[figure_column[i].number];
 	const struct figure *d = figure_find(of->id);
 	char text[1024];
-	snprintf(text, sizeof text, "%s : %s %s", d->id, d->formula_fr, place_text(of));
+	snprintf(text, sizeof text, "%s : %s %s", d->id, meaning(i), place_text(of));
 	return json_pack("{s:s, s:s, s:s, s:s, s:s, s:{s:b, s:i}}", "name", figure_column[i].name,
 			 "type", "integer", "title", d->label_fr, "description", text, "example",
 			 "120", "constraints", "required", 0, "minimum", 0);
@@ -198,7 +204,7 @@ static json_t *schema(const struct publishing *p)
 			 "$schema", "https://frictionlessdata.io/schemas/table-schema.json",
 			 "name", "reconditionnement-solidaire", "title",
 			 "Reconditionnement informatique solidaire : chiffres par mois, trimestre et territoire",
-			 "description", "Appareils collectés, reconditionnés et mis à disposition par les "
+			 "description", "Appareils collectés, reconditionnés et remis par les "
 			 "ateliers d'un réseau, comptés dans leurs journaux signés.", "version", "1.2.0",
 			 "created", p->counted, "missingValues", "", "secret", "primaryKey", "periode",
 			 "territoire_code", "fields", fields);
@@ -322,7 +328,7 @@ static void add_columns(struct book *s)
 		const struct published *of = &published[figure_column[i].number];
 		book_row(s, (const char *[]){
 			figure_column[i].title, of->by_household ? "du bénéficiaire" : "de l'atelier",
-			figure_find(of->id)->formula_fr,
+			meaning(i),
 		});
 	}
 }
@@ -338,8 +344,8 @@ static void add_source(const struct publishing *p, struct book *s)
 	snprintf(period, sizeof period, "%s à %s", french_period(p->from, from),
 		 french_period(p->to, to));
 	snprintf(source, sizeof source, PUBLISH_SOURCE, p->network, p->counted);
-	snprintf(small, sizeof small, "Moins de %u ménages modestes, ou presque tous les "
-		 "bénéficiaires, ou un chiffre qui le dirait", p->threshold);
+	snprintf(small, sizeof small, "Chiffre masqué pour protéger les ménages (seuil : %u), ou "
+		 "jamais publié à ce niveau si la case est vide", p->threshold);
 	book_row(s, (const char *[]){ "Période", period });
 	book_row(s, (const char *[]){ "Territoire", "France, par région et département" });
 	book_date(s, "État des journaux", p->counted);
@@ -383,57 +389,63 @@ int publish_book(const struct publishing *p, struct buffer *out, struct fault *f
 
 static const char head[] =
 	"# Reconditionnement informatique solidaire\n\n"
-	"Appareils collectés, reconditionnés et mis à disposition par les ateliers du réseau\n"
-	"%s, de %s à %s, par mois, trimestre et territoire : celui du bénéficiaire pour les appareils\n"
-	"remis, celui de l'atelier pour les autres chiffres.\n\n"
-	"- Source : journaux signés des ateliers, dans leur état du %.10s.\n"
+	"Appareils collectés, reconditionnés et remis par les ateliers du réseau %s,\n"
+	"de %s à %s, par mois, par trimestre et par territoire. Un appareil remis compte dans le\n"
+	"territoire de son bénéficiaire. Les autres chiffres comptent dans celui de l'atelier.\n\n"
+	"- Source : les journaux signés des ateliers, arrêtés au %.10s.\n"
 	"- Licence : Licence Ouverte 2.0 (Etalab). Citez la source et la date.\n"
-	"- Les ateliers déclarent parfois avec retard : une publication suivante peut corriger des mois\n"
+	"- Les ateliers déclarent parfois avec retard : une prochaine publication peut corriger les mois\n"
 	"  passés.\n\n"
 	"## Fichiers\n\n"
-	"| fichier | pour |\n| --- | --- |\n"
-	"| indicateurs.csv | les programmes : UTF-8, virgules, une ligne par période et territoire |\n"
-	"| schema.json | ses colonnes (Table Schema) |\n"
-	"| tableur.xlsx, tableur.csv | les tableurs : titres français, points-virgules |\n"
-	"| horizon.txt | ce qui a été compté : chaque journal, sa taille et son empreinte |\n"
-	"| publication.txt | la signature de qui publie, avec l'empreinte de chaque fichier |\n"
-	"| members.bundle | la preuve que ce signataire est membre du réseau |\n\n"
+	"| fichier | contenu |\n"
+	"| --- | --- |\n"
+	"| indicateurs.csv | les chiffres, pour les programmes : UTF-8, virgules, une ligne par période et territoire |\n"
+	"| schema.json | la description des colonnes d'indicateurs.csv (Table Schema) |\n"
+	"| tableur.xlsx, tableur.csv | les mêmes chiffres, pour un tableur, avec des titres en français |\n"
+	"| horizon.txt | la liste des journaux pris en compte, avec leur taille et leur empreinte |\n"
+	"| publication.txt | la signature de la publication, avec l'empreinte de chaque fichier |\n"
+	"| members.bundle | la preuve que le signataire est membre du réseau |\n\n"
 	"## Statut des chiffres\n\n"
 	"Chaque chiffre a une colonne de statut. Une case vide ne vaut jamais zéro.\n\n"
-	"| statut | sens |\n| --- | --- |\n"
+	"| statut | sens |\n"
+	"| --- | --- |\n"
 	"| exact | tout ce que les ateliers ont enregistré est compté |\n"
-	"| at_least (au moins) | le chiffre est un minimum |\n"
-	"| unknown (pas encore connu) | la case est vide |\n"
-	"| secret | la case dit « secret » : le chiffre est masqué ; elle est vide : il n'est jamais "
-	"publié à ce niveau |\n\n"
-	"Deux chiffres ne sont pas publiés à tous les niveaux, quelle que soit leur valeur :\n"
-	"partis_avec_donnees ne l'est que pour la France entière, et les ménages modestes d'un\n"
-	"département ne le sont pas par mois.\n\n"
-	"Les ateliers déclarent le 3 du mois suivant où sont allés les appareils, et à quel public.\n"
+	"| at_least (au moins) | le vrai nombre peut être plus élevé |\n"
+	"| unknown (pas encore connu) | le chiffre n'est pas encore disponible ; la case est vide |\n"
+	"| secret, avec « secret » dans la case | le chiffre est masqué pour protéger les ménages |\n"
+	"| secret, avec une case vide | le chiffre n'est jamais publié à ce niveau |\n\n"
+	"Quelle que soit sa valeur, la colonne partis_avec_donnees n'est publiée que pour la France\n"
+	"entière : elle a le statut secret dans tous les autres territoires. De même, les chiffres des\n"
+	"ménages modestes d'un département ne sont jamais publiés par mois.\n\n"
+	"Le 3 du mois qui suit une remise, l'atelier déclare le département et le public du bénéficiaire.\n"
 	"La colonne " UNATTRIBUTED_NAME " compte les remises qui attendent cette déclaration.\n"
-	"Un chiffre est aussi un minimum quand un atelier du territoire n'a rien enregistré depuis\n"
-	"31 jours.\n\n";
+	"Un chiffre est un minimum si de telles remises peuvent s'y ajouter, ou si un atelier du\n"
+	"territoire n'a rien enregistré depuis plus de 31 jours.\n\n";
 
 static const char secrecy[] =
 	"## Chiffres masqués\n\n"
-	"Le nombre d'appareils remis à des ménages modestes peut être « secret » : là où il est\n"
-	"inférieur à %u, là où presque tous les appareils remis l'ont été à de tels ménages, et là où un\n"
-	"autre chiffre permettrait de le calculer. Il est publié une seule fois, le 10 du mois suivant : par\n"
-	"mois pour la France et les régions, par trimestre pour les départements. Ce qui est\n"
-	"enregistré plus tard s'y ajoute quand il y en a assez. Les pages publiques du hub disent les mêmes\n"
-	"chiffres.\n\n"
+	"Les trois colonnes sur les ménages modestes (remis_menages_modestes, menages_modestes_confirmes\n"
+	"et menages_modestes_effaces) sont masquées ensemble, pour que personne ne puisse être reconnu :\n\n"
+	"- quand moins de %u appareils ont été remis à des ménages modestes ;\n"
+	"- quand presque tous les appareils ont été remis à des ménages modestes ;\n"
+	"- quand elles permettraient de calculer un autre chiffre masqué.\n\n"
+	"Ces chiffres sont publiés le 10 du mois suivant : par mois pour la France et les régions, par\n"
+	"trimestre pour les départements. Les remises déclarées en retard ne sont ajoutées que lorsqu'elles\n"
+	"sont assez nombreuses. Les pages publiques du hub affichent les mêmes chiffres.\n\n"
 	"Le total de la France est protégé lui aussi. Il est masqué quand il est petit. Quand presque tous\n"
 	"les bénéficiaires sont modestes, il est remplacé par un minimum arrondi (statut at_least).\n\n";
 
 static const char tail[] =
-	"\n## Vérifier\n\n"
+	"\n"
+	"## Vérifier\n\n"
+	"Pour vérifier que ces fichiers n'ont pas été modifiés depuis leur signature, lancez cette commande\n"
+	"dans leur dossier. CLÉ est la clé publique de l'autorité du réseau.\n\n"
 	"    trac verify . --authority CLÉ\n\n"
-	"dit si ces fichiers sont ceux qui ont été signés. Tout nœud du réseau qui a les journaux\n"
-	"recompte les chiffres :\n\n"
+	"Tout nœud du réseau qui a les journaux peut recalculer les chiffres :\n\n"
 	"    trac indicators --at .\n\n"
-	"Le hub qui a publié refait aussi le dossier, octet pour octet, avec --publish AUTRE-DOSSIER.\n"
-	"Un autre hub obtient les mêmes chiffres, sauf s'il a compté les ménages modestes alors qu'il\n"
-	"était coupé des autres.\n\n"
+	"Avec la même version de trac, le hub qui a publié ce dossier peut le recréer à l'identique, en\n"
+	"ajoutant --publish AUTRE-DOSSIER. Un autre hub obtient les mêmes chiffres, sauf s'il était coupé\n"
+	"des autres hubs le jour où il a compté les ménages modestes.\n\n"
 	"## In English\n\n"
 	"Computers collected, refurbished and handed over by the workshops of a network, by month and\n"
 	"département. Numbers that are \"secret\" are hidden by statistical secrecy. The columns\n"
@@ -445,11 +457,11 @@ void publish_readme(const struct publishing *p, struct buffer *out)
 	write_format(out, head, p->network, p->from, p->to, p->counted);
 	if (p->threshold > 1)
 		write_format(out, secrecy, p->threshold);
-	write_format(out, "## Ce qui est compté\n\n| colonne | sens |\n| --- | --- |\n");
+	write_format(out, "## Ce qui est compté\n\n| colonne | indicateur | définition |\n"
+		     "| --- | --- | --- |\n");
 	for (unsigned i = 0; i < PUBLISHED_COUNT; i++) {
 		const char *id = published[figure_column[i].number].id;
-		write_format(out, "| %s | %s : %s |\n", figure_column[i].name, id,
-			     figure_find(id)->formula_fr);
+		write_format(out, "| %s | %s | %s |\n", figure_column[i].name, id, meaning(i));
 	}
 	write_format(out, "%s", tail);
 }

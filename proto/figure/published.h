@@ -22,6 +22,13 @@ struct published {
 };
 extern const struct published published[PUBLISHED_COUNT];
 
+/* The name and the definition of each published indicator, in French and then in English. The
+ * formulas of figure_table.c are for analysts, and refer to each other by their codes. */
+struct published_text {
+	const char *name[2], *meaning[2];
+};
+extern const struct published_text published_text[PUBLISHED_COUNT];
+
 /* The columns of the figures, in their order. */
 struct figure_column {
 	enum published_number number;

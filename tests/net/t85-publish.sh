@@ -69,6 +69,16 @@ for text in 'sheets: Chiffres, Colonnes, Source' 'filtered: Chiffres, Colonnes' 
 	grep -qF "$text" "$WORK/said" || fail "the workbook has no \"$text\": $(head -50 "$WORK/said")"
 done
 
+say "the README names every column that has a secret cell"
+secret=$(awk -F, 'NR == 1 { last = split($0, name) }
+	{ for (i = 0; i < last - 10; i++) if ($(NF - i) == "secret" && name[last - i] ~ /_statut$/)
+		print name[last - i] }' "$out/year/indicateurs.csv" | sort -u)
+[ "$(wc -w <<<"$secret")" = 4 ] || fail "secret columns: $secret"
+for column in $secret; do
+	sed '/^## Ce qui est compté/,$d' "$out/year/README.md" | grep "${column%_statut}" >/dev/null ||
+		fail "the README does not say that ${column%_statut} can be secret"
+done
+
 say "anyone verifies it with the key of the authority alone"
 mkdir "$WORK/empty"
 verify() { "$BIN/trac" --home "$WORK/empty" verify --authority "$VKEY" "$@"; }
