@@ -151,7 +151,7 @@ static const struct {
 	[STATE_STOCKED] = { "stocked", "in stock", "en stock" },
 	[STATE_RESERVED] = { "reserved", "reserved", "réservé" },
 	[STATE_IN_TRANSFER] = { "in_transfer", "in transfer", "en route" },
-	[STATE_DISTRIBUTED] = { "distributed", "made available", "mis à disposition" },
+	[STATE_DISTRIBUTED] = { "distributed", "made available", "remis" },
 	[STATE_RETURNED] = { "returned", "returned", "revenu" },
 	[STATE_REFUSED] = { "refused", "refused at intake", "refusé" },
 	[STATE_DISMANTLED] = { "dismantled", "dismantled for parts", "démonté pour pièces" },

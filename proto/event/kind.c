@@ -221,8 +221,7 @@ static const struct kind kinds[KIND_COUNT] = {
 	KIND(119, need_requested, "demande_equipement", "equipment requested",
 	     "équipement demandé", FREE),
 	KIND(120, reserved, "reservation", "reserved", "réservé", DEVICE),
-	KIND(121, made_available, "mise_a_disposition", "made available",
-	     "mis à disposition", DEVICE),
+	KIND(121, made_available, "mise_a_disposition", "made available", "appareil remis", DEVICE),
 	KIND(122, returned, "retour", "returned", "revenu", DEVICE),
 	KIND(123, training_given, "accompagnement", "training given",
 	     "accompagnement donné", FREE),
@@ -282,6 +281,7 @@ static const struct {
 	{ TRAC__EVENT__BODY_GRADED, "classé" },
 	{ TRAC__EVENT__BODY_TRANSFER_SENT, "transfert expédié" },
 	{ TRAC__EVENT__BODY_TRANSFER_RECEIVED, "transfert reçu" },
+	{ TRAC__EVENT__BODY_MADE_AVAILABLE, "mis à disposition" },
 	{ TRAC__EVENT__BODY_IDENTITY_LINKED, "identités liées" },
 };
 

@@ -10,32 +10,32 @@ const struct figure figures[] = {
 	  MEASURE_COLLECTED, 0, 0, FROM_ORIGIN,
 	  "Devices that entered the network from outside, counted once per passage through the "
 	  "network, at the first workshop that received them.",
-	  "Appareils venus de l'extérieur du réseau, une fois par passage dans le réseau, chez "
-	  "qui les a pris en premier." },
+	  "Appareils venus de l'extérieur du réseau, comptés une fois par passage, dans le "
+	  "premier atelier qui les a reçus." },
 	{ "I02", "Devices declared refurbished", "Appareils déclarés reconditionnés", UNIT_COUNT,
 	  MEASURE_REFURBISHED, 0, 0, FROM_ORIGIN,
 	  "Devices of any type, including screens, whose latest declaration as refurbished is "
 	  "still valid, counted at the workshop that declared it.",
-	  "Appareils dont la dernière déclaration de reconditionnement reste valable, chez l'atelier qui "
-	  "a déclaré ; appareils de tous types, écrans compris." },
+	  "Appareils de tous types, écrans compris, dont la dernière déclaration de "
+	  "reconditionnement reste valable, comptés dans l'atelier qui l'a faite." },
 	{ "I02c", "Of these confirmed: tested and erased",
 	  "Dont confirmés : testés et effacés", UNIT_COUNT,
 	  MEASURE_REFURBISHED_CONFIRMED, 0, 0, FROM_ORIGIN,
 	  "Devices of I02 whose recorded tests, repairs and wipes show that they may be called "
 	  "refurbished (décret n° 2022-190).",
-	  "Ceux d'I02 dont les tests, réparations et effacements enregistrés montrent qu'ils peuvent "
+	  "Appareils d'I02 dont les tests, réparations et effacements enregistrés montrent qu'ils peuvent "
 	  "être dits reconditionnés (décret n° 2022-190)." },
 	{ "I02e", "Of these with a proved erasure", "Dont effacement prouvé", UNIT_COUNT,
 	  MEASURE_REFURBISHED_ERASED, 0, 0, FROM_ORIGIN,
 	  "Devices of I02 on which no data is left according to the records, whatever their test "
 	  "results.",
-	  "Ceux d'I02 où il ne reste pas de données d'après ce qui est enregistré, quels que soient "
+	  "Appareils d'I02 où il ne reste pas de données d'après ce qui est enregistré, quels que soient "
 	  "leurs tests." },
 	{ "I02f", "Of these with complete tests", "Dont tests complets", UNIT_COUNT,
 	  MEASURE_REFURBISHED_TESTED, 0, 0, FROM_ORIGIN,
 	  "Devices of I02 whose functions were all tested and work, whatever the state of their "
 	  "disks.",
-	  "Ceux d'I02 dont toutes les fonctions ont été testées et marchent, quoi qu'on sache de leurs "
+	  "Appareils d'I02 dont toutes les fonctions ont été testées et marchent, quoi qu'on sache de leurs "
 	  "disques." },
 	{ "I02xd", "Left out of I02: data on a disk", "Hors I02 : données sur un disque", UNIT_COUNT,
 	  MEASURE_LAPSED_DATA, 0, 0, FROM_ORIGIN,
@@ -59,61 +59,61 @@ const struct figure figures[] = {
 	  MEASURE_FNE_ERASED, 0, 0, EVERYWHERE,
 	  "Devices of I03 that have no disk, or whose disks are all recorded as erased or "
 	  "destroyed without doubt.",
-	  "Ceux d'I03 dont chaque disque est enregistré comme effacé ou détruit sans aucun doute, ou qui "
+	  "Appareils d'I03 dont chaque disque est enregistré comme effacé ou détruit sans aucun doute, ou qui "
 	  "n'en ont pas." },
 	{ "I03f", "Of these with complete tests", "Dont tests complets", UNIT_COUNT,
 	  MEASURE_FNE_TESTED, 0, 0, EVERYWHERE,
 	  "Devices of I03 whose functions were all tested and work.",
-	  "Ceux d'I03 dont toutes les fonctions ont été testées et marchent." },
+	  "Appareils d'I03 dont toutes les fonctions ont été testées et marchent." },
 	{ "I03c", "Of these confirmed: tested and erased",
 	  "Dont confirmés : testés et effacés", UNIT_COUNT,
 	  MEASURE_FNE_CONFIRMED, 0, 0, EVERYWHERE,
 	  "Devices of I03 that may be called refurbished according to the records, and that left "
 	  "without data.",
-	  "Ceux d'I03 qui peuvent être dits reconditionnés d'après ce qui est enregistré, et partis "
+	  "Appareils d'I03 qui peuvent être dits reconditionnés d'après ce qui est enregistré, et partis "
 	  "sans données." },
 	{ "I03xr", "Left out of I03: not declared refurbished",
 	  "Hors I03 : pas déclarés reconditionnés", UNIT_COUNT, MEASURE_OUT_MADE, 0, 0, EVERYWHERE,
 	  "Computers and phones that a low-income household received without a valid declaration "
 	  "as refurbished, or at the market price.",
-	  "Ordinateurs et téléphones qu'un tel ménage a reçus sans déclaration de reconditionnement "
-	  "valable, ou au prix du marché." },
+	  "Ordinateurs et téléphones qu'un ménage modeste a reçus sans déclaration de "
+	  "reconditionnement valable, ou au prix du marché." },
 	{ "I03xt", "Left out of I03: other devices", "Hors I03 : autres appareils", UNIT_COUNT,
 	  MEASURE_OUT_TYPE, 0, 0, EVERYWHERE,
 	  "Devices that a low-income household received and that are not computers, tablets or "
 	  "smartphones, or have no recorded type.",
-	  "Ce qu'un tel ménage a reçu et qui n'est ni ordinateur, ni tablette, ni smartphone, ou dont le "
-	  "type n'est pas enregistré." },
+	  "Appareils reçus par un ménage modeste qui ne sont ni des ordinateurs, ni des tablettes, "
+	  "ni des smartphones, ou dont le type n'est pas enregistré." },
 	{ "I03xp", "Left out of I03: not said to whom", "Hors I03 : public non précisé", UNIT_COUNT,
 	  MEASURE_OUT_PUBLIC, 0, 0, EVERYWHERE,
 	  "Devices of I03t for which the type of recipient is not recorded.",
-	  "Ceux d'I03t dont aucun événement ne dit pour qui ils étaient." },
-	{ "I03t", "Made available in all", "Mis à disposition au total", UNIT_COUNT,
+	  "Appareils d'I03t dont le public n'est pas enregistré." },
+	{ "I03t", "Made available in all", "Remis au total", UNIT_COUNT,
 	  MEASURE_DISTRIBUTED, 0, 0, EVERYWHERE,
 	  "Devices handed over to a final user of any kind, excluding those given to public bodies "
 	  "or intermediaries.",
-	  "Appareils remis à un bénéficiaire, quel qu'il soit ; ni ceux remis à des organismes publics "
-	  "ou à des intermédiaires." },
+	  "Appareils remis à un bénéficiaire, quels que soient ses revenus. Les remises à un "
+	  "organisme public ou à un intermédiaire ne comptent pas." },
 	{ "I03d", "Made available with data left on a disk",
-	  "Mis à disposition avec des données sur un disque", UNIT_COUNT,
+	  "Remis avec des données sur un disque", UNIT_COUNT,
 	  MEASURE_DATA_LEFT, 0, 0, EVERYWHERE,
 	  "Devices of I03t that left with a disk that was not erased, or whose last wipe failed.",
-	  "Ceux d'I03t dont un disque est parti non effacé, ou dont le dernier effacement a échoué." },
+	  "Appareils d'I03t dont un disque est parti non effacé, ou dont le dernier effacement a échoué." },
 	{ "I03q", "Share in priority districts (QPV)", "Part en quartier prioritaire (QPV)",
 	  UNIT_PERCENT, MEASURE_PRIORITY, MEASURE_PRIORITY_KNOWN, 0, EVERYWHERE,
 	  "Devices given in a priority district, as a share of the devices of I03t for which this "
 	  "is recorded.",
-	  "Ceux remis en quartier prioritaire, sur ceux d'I03t dont un événement dit s'ils l'ont été." },
+	  "Part des appareils remis en quartier prioritaire, parmi ceux d'I03t dont le quartier "
+	  "est précisé." },
 	{ "I03qu", "Left out of I03q: district not said", "Hors I03q : quartier non précisé",
 	  UNIT_COUNT, MEASURE_PRIORITY_UNKNOWN, 0, 0, EVERYWHERE,
 	  "Devices of I03t for which it is not recorded whether they were given in a priority "
 	  "district.",
-	  "Ceux d'I03t dont aucun événement ne dit s'ils ont été remis en quartier prioritaire." },
+	  "Appareils d'I03t dont on ne sait pas s'ils ont été remis en quartier prioritaire." },
 	{ "I03n", "Requests met", "Demandes satisfaites", UNIT_PERCENT,
 	  MEASURE_NEEDS_MET, MEASURE_NEEDS, 0, AT_WORKSHOP,
 	  "Distributions that answer a request, as a share of the recorded requests of households.",
-	  "Mises à disposition qui répondent à une demande, sur les demandes de ménages "
-	  "enregistrées." },
+	  "Part des demandes de ménages enregistrées auxquelles une remise a répondu." },
 	/* 2 million over 2023-2027, about 400,000 a year */
 	{ "I04", "Progress towards the FNE target", "Avancement FNE", UNIT_PERCENT,
 	  MEASURE_FNE_PROGRAMME, 0, 2000000, EVERYWHERE,
@@ -136,12 +136,12 @@ const struct figure figures[] = {
 	  MEASURE_FATE + FATE_DISTRIBUTED, MEASURE_FATE_KNOWN, 0, FROM_ORIGIN,
 	  "Devices made available, as a share of the devices collected in the period whose fate is "
 	  "known.",
-	  "Parmi les appareils collectés dans la période au devenir connu, ceux mis à disposition." },
-	{ "I08d", "Fate: made available", "Devenir : mis à disposition", UNIT_COUNT,
+	  "Part des appareils remis, parmi ceux collectés dans la période dont le devenir est connu." },
+	{ "I08d", "Fate: made available", "Devenir : remis", UNIT_COUNT,
 	  MEASURE_FATE + FATE_DISTRIBUTED, 0, 0, FROM_ORIGIN,
 	  "Devices collected in the period that have been made available. The I08 values of all "
 	  "fates add up to I01.",
-	  "Où sont les appareils collectés dans la période ; la somme des I08 fait I01." },
+	  "Collectés dans la période, et remis. La somme de tous les I08 est égale à I01." },
 	{ "I08s", "Fate: in stock", "Devenir : en stock", UNIT_COUNT,
 	  MEASURE_FATE + FATE_STOCK, 0, 0, FROM_ORIGIN,
 	  "Collected in the period, and ready in stock.", "Collectés dans la période, prêts en stock." },
@@ -169,28 +169,28 @@ const struct figure figures[] = {
 	  MEASURE_ALL_HERE, MEASURE_ALL_KNOWN, 0, EVERYWHERE,
 	  "Solidarity distributions that stayed in the workshop's département, as a share of those "
 	  "whose origin and destination are known.",
-	  "Parmi les mises à disposition solidaires dont l'origine et la destination sont connues, "
+	  "Parmi les remises solidaires dont l'origine et la destination sont connues, "
 	  "celles restées dans le département de l'atelier." },
 	{ "I09c", "Collected in the department of the workshop",
 	  "Collecté dans le département de l'atelier", UNIT_PERCENT,
 	  MEASURE_COLLECTED_HERE, MEASURE_ORIGIN_KNOWN, 0, EVERYWHERE,
-	  "Like I09, but considering only the origin.", "De même, pour la seule origine." },
+	  "Like I09, but considering only the origin.", "Comme I09, mais en ne tenant compte que de l'origine." },
 	{ "I09d", "Given in the department of the workshop",
-	  "Distribué dans le département de l'atelier", UNIT_PERCENT,
+	  "Remis dans le département de l'atelier", UNIT_PERCENT,
 	  MEASURE_GIVEN_HERE, MEASURE_GOAL_KNOWN, 0, EVERYWHERE,
 	  "Like I09, but considering only the destination.",
-	  "De même, pour la seule destination." },
+	  "Comme I09, mais en ne tenant compte que de la destination." },
 	{ "I09u", "Left out of I09: origin or destination unknown",
 	  "Hors I09 : origine ou destination inconnue", UNIT_COUNT,
 	  MEASURE_PLACE_UNKNOWN, 0, 0, EVERYWHERE,
 	  "Solidarity distributions whose origin or destination is not recorded.",
-	  "Mises à disposition solidaires dont aucun événement ne nomme les deux lieux." },
+	  "Remises solidaires dont l'origine ou la destination n'est pas enregistrée." },
 	{ "I10", "Structures that mostly give in their department",
 	  "Structures qui donnent surtout dans leur département", UNIT_PERCENT,
 	  MEASURE_STRUCTURES_LOCAL, MEASURE_STRUCTURES, 0, EVERYWHERE,
 	  "Structures with at least half of their solidarity distributions in their own département, "
 	  "out of those whose destinations are known.",
-	  "Structures dont au moins la moitié des mises à disposition solidaires restent dans leur "
+	  "Structures dont au moins la moitié des remises solidaires restent dans leur "
 	  "département, sur celles aux destinations connues." },
 	{ "I11", "Technical cost of a refurbished device", "Coût technique par reconditionné",
 	  UNIT_EUROS, MEASURE_COST_TECHNICAL, MEASURE_REFURBISHED_COSTED, 0, AT_WORKSHOP,
@@ -198,31 +198,32 @@ const struct figure figures[] = {
 	  "the structures that recorded such costs.",
 	  "Collecte, main-d'œuvre, pièces et licences, rapportées aux appareils reconditionnés des "
 	  "structures qui ont enregistré ces coûts." },
-	{ "I12", "Whole cost of a device made available", "Coût complet par mise à disposition",
+	{ "I12", "Whole cost of a device made available", "Coût complet par appareil remis",
 	  UNIT_EUROS, MEASURE_COST_ALL, MEASURE_DISTRIBUTED_COSTED, 0, AT_WORKSHOP,
 	  "All costs except subsidies, divided by the devices made available by the structures "
 	  "that recorded costs.",
-	  "Tous les coûts hors subventions, rapportés aux mises à disposition des structures qui ont "
+	  "Tous les coûts hors subventions, rapportés aux remises des structures qui ont "
 	  "enregistré des coûts." },
 	{ "I12s", "Subsidies", "Subventions", UNIT_EUROS, MEASURE_SUBSIDY, 0, 0, AT_WORKSHOP,
 	  "Subsidies as recorded.", "Subventions enregistrées." },
 	{ "I13", "Days from collection to distribution: median",
-	  "Jours de la collecte à la distribution : médiane", UNIT_DAYS,
+	  "Jours de la collecte à la remise : médiane", UNIT_DAYS,
 	  MEASURE_DELAY_MEDIAN, MEASURE_DELAY_MEDIAN_BASE, 0, EVERYWHERE,
 	  "Median number of whole days from collection to distribution, for the devices made "
 	  "available in the period.",
-	  "Jours entiers entre les deux, pour les appareils mis à disposition dans la période." },
+	  "Délai médian entre la collecte et la remise, pour les appareils remis dans la période." },
 	{ "I13p", "Days from collection to distribution: 9 of 10 within",
-	  "Jours de la collecte à la distribution : 9 sur 10 en", UNIT_DAYS,
+	  "Jours de la collecte à la remise : 9 sur 10 en", UNIT_DAYS,
 	  MEASURE_DELAY_P90, MEASURE_DELAY_BASE, 0, EVERYWHERE,
 	  "The number of days from collection within which nine in ten devices were made "
 	  "available.",
-	  "Le délai que neuf de ces appareils sur dix n'ont pas dépassé." },
+	  "Délai entre la collecte et la remise que neuf appareils sur dix n'ont pas dépassé." },
 	{ "I13x", "Days from collection to distribution: the longest",
-	  "Jours de la collecte à la distribution : le plus long", UNIT_DAYS,
+	  "Jours de la collecte à la remise : le plus long", UNIT_DAYS,
 	  MEASURE_DELAY_LONGEST, MEASURE_DELAY_BASE, 0, EVERYWHERE,
 	  "The longest time from collection to distribution, for the devices made available in the "
-	  "period.", "Le plus long de ces délais." },
+	  "period.",
+	  "Le plus long délai entre la collecte et la remise, pour les appareils remis dans la période." },
 	{ "I14", "Minutes of work on a refurbished device",
 	  "Minutes de travail par reconditionné", UNIT_MINUTES,
 	  MEASURE_WORK_MINUTES, MEASURE_REFURBISHED_TIMED, 0, AT_WORKSHOP,
@@ -230,10 +231,10 @@ const struct figure figures[] = {
 	  "structures that recorded minutes.",
 	  "Minutes enregistrées avec les coûts et réparations, rapportées aux appareils reconditionnés "
 	  "des structures qui en ont enregistré." },
-	{ "I15", "Made available with a commitment", "Mises à disposition avec code du bénéficiaire",
+	{ "I15", "Made available with a commitment", "Remises avec code du bénéficiaire",
 	  UNIT_COUNT, MEASURE_COMMITTED, 0, 0, EVERYWHERE,
 	  "Distributions that carry the code of a beneficiary (trac beneficiary).",
-	  "Mises à disposition qui portent le code d'un bénéficiaire (trac beneficiary)." },
+	  "Remises qui portent le code d'un bénéficiaire (trac beneficiary)." },
 	{ "I16", "People supported", "Personnes accompagnées", UNIT_COUNT,
 	  MEASURE_PEOPLE, 0, 0, AT_WORKSHOP,
 	  "Participants in recorded training sessions, excluding sessions for staff.",
@@ -241,7 +242,7 @@ const struct figure figures[] = {
 	{ "I16h", "Hours of support", "Heures d'accompagnement", UNIT_HOURS,
 	  MEASURE_PEOPLE_MINUTES, 0, 0, AT_WORKSHOP,
 	  "Hours of recorded training sessions, excluding sessions for staff.",
-	  "Les heures de ces accompagnements." },
+	  "Heures des accompagnements enregistrés, hors professionnels." },
 	{ "I17", "Staff and prescribers trained", "Professionnels et prescripteurs formés", UNIT_COUNT,
 	  MEASURE_STAFF, 0, 0, AT_WORKSHOP,
 	  "People at trainings for staff and prescribers.",
@@ -254,7 +255,7 @@ const struct figure figures[] = {
 	  "Satisfaction scores of 4 or 5, as a share of all scores.",
 	  "Réponses de 4 ou 5, sur toutes les réponses." },
 	{ "I19", "Made available with a proved erasure",
-	  "Mis à disposition avec un effacement prouvé", UNIT_PERCENT,
+	  "Remis avec un effacement prouvé", UNIT_PERCENT,
 	  MEASURE_ERASED, MEASURE_DISTRIBUTED, 0, EVERYWHERE,
 	  "Devices of I03t that have no disk, or whose disks are all recorded as erased or "
 	  "destroyed without doubt.",
@@ -269,15 +270,15 @@ const struct figure figures[] = {
 	  MEASURE_CARBON_KNOWN, MEASURE_DISTRIBUTED, 0, EVERYWHERE,
 	  "The part of I03t that I20 covers. Other types of device have no emission factor from a "
 	  "reliable source.",
-	  "La part d'I03t que couvre I20 ; les autres types n'ont pas de facteur de bonne source." },
+	  "La part d'I03t que couvre I20 ; les autres types n'ont pas de facteur de source fiable." },
 	{ "I21", "Devices handed over as waste (WEEE)", "Appareils remis à la filière DEEE",
 	  UNIT_COUNT, MEASURE_WEEE, 0, 0, AT_WORKSHOP,
 	  "Devices handed over as waste, counted once per passage through the network.",
-	  "Appareils nommés dans les remises à la filière DEEE, une fois par passage dans le réseau." },
+	  "Appareils remis à la filière DEEE, comptés une fois par passage dans le réseau." },
 	{ "I21k", "Weight handed over as waste (WEEE)", "Poids remis à la filière DEEE", UNIT_KG,
 	  MEASURE_WEEE_GRAMS, 0, 0, AT_WORKSHOP,
-	  "The weight handed over as waste, pallets included.", "Le poids de ces remises, palettes "
-	  "comprises." },
+	  "The weight handed over as waste, pallets included.", "Poids remis à la filière DEEE, "
+	  "palettes comprises." },
 	{ "I23", "Given to low-income households per 10000 inhabitants",
 	  "Remis à des ménages modestes pour 10 000 habitants", UNIT_COUNT,
 	  MEASURE_FNE, 0, 0, FROM_ORIGIN | NEEDS_PEOPLE,
@@ -291,7 +292,7 @@ const struct figure figures[] = {
 	{ "I24c", "Types of donors without a name", "Types de donateurs sans nom", UNIT_COUNT,
 	  MEASURE_DONOR_TYPES, 0, 0, FROM_ORIGIN,
 	  "Distinct types of donor, such as company, in collections that name no donor.",
-	  "Types, comme entreprise, des collectes qui ne nomment pas de donateur." },
+	  "Types de donateurs (entreprise, par exemple) des collectes sans nom de donateur." },
 	{ "I24p", "Active prescribers", "Prescripteurs actifs", UNIT_COUNT,
 	  MEASURE_PRESCRIBERS, 0, 0, EVERYWHERE,
 	  "Distinct prescribers, or types of prescriber, that referred a household.",
@@ -309,12 +310,12 @@ const struct figure figures[] = {
 	  UNIT_PERCENT, MEASURE_GIVEN, MEASURE_ACQUIRED_KNOWN, 0, FROM_ORIGIN,
 	  "Donated devices, as a share of the devices of I01 recorded as either donated or bought "
 	  "(field acquired).",
-	  "Appareils d'I01 reçus en don, sur ceux dont un événement dit s'ils ont été donnés ou achetés "
-	  "(acquired)." },
+	  "Part des dons, parmi les appareils d'I01 enregistrés comme donnés ou achetés (champ "
+	  "acquired)." },
 	{ "I26u", "Left out of I26: not said how acquired", "Hors I26 : mode d'acquisition non précisé",
 	  UNIT_COUNT, MEASURE_ACQUIRED_UNKNOWN, 0, 0, FROM_ORIGIN,
 	  "Devices of I01 for which it is not recorded whether they were donated or bought.",
-	  "Appareils d'I01 dont aucun événement ne dit s'ils ont été donnés ou achetés." },
+	  "Appareils d'I01 dont on ne sait pas s'ils ont été donnés ou achetés." },
 	{ "I27", "Returned to after-sales within a year",
 	  "Revenus au service après-vente dans l'année", UNIT_PERCENT,
 	  MEASURE_AFTER_SALES, MEASURE_HANDOVERS, 0, AT_WORKSHOP,
@@ -330,13 +331,13 @@ const struct figure figures[] = {
 	{ "I28a", "Days in stock: median", "Jours en stock : médiane", UNIT_DAYS,
 	  MEASURE_STOCK_MEDIAN, MEASURE_STOCK_BASE, 0, ALONG_WORKSHOP,
 	  "Median number of days for which the devices in stock have been ready.",
-	  "Jours depuis que ces appareils sont reconditionnés." },
+	  "Nombre médian de jours depuis lesquels les appareils en stock sont prêts." },
 	{ "I29", "Workshops that report", "Ateliers qui déclarent", UNIT_PERCENT,
 	  MEASURE_WORKSHOPS_REPORTING, MEASURE_WORKSHOPS, 0, 0,
 	  "Workshops with at least one event on this node, as a share of the admitted workshops. "
 	  "Hubs and the authority are not counted.",
-	  "Ateliers dont au moins un événement est présent ici, sur les ateliers admis ; ni hubs ni "
-	  "autorité." },
+	  "Part des ateliers admis dont ce nœud a au moins un événement. Les hubs et l'autorité "
+	  "ne comptent pas." },
 	{ "I30", "Eligible cost (SIEG)", "Coûts éligibles (SIEG)", UNIT_EUROS,
 	  MEASURE_COST_BEFORE_TAX, 0, 0, AT_WORKSHOP,
 	  "Costs before tax, excluding subsidies. Select one contract with --agreement. Costs "
@@ -350,7 +351,7 @@ const struct figure figures[] = {
 	{ "I31", "Weight reused", "Poids réemployé", UNIT_KG,
 	  MEASURE_WEIGHED_GRAMS, 0, 0, AT_WORKSHOP | NEEDS_NAME,
 	  "The recorded weight of the devices of I03t.", "Le poids enregistré des appareils d'I03t." },
-	{ "I31c", "Made available with a known weight", "Mis à disposition avec un poids connu",
+	{ "I31c", "Made available with a known weight", "Remis avec un poids connu",
 	  UNIT_COUNT, MEASURE_WEIGHED, 0, 0, AT_WORKSHOP | NEEDS_NAME,
 	  "The devices of I03t that I31 covers.", "Les appareils d'I03t que couvre I31." },
 	{ .id = NULL },

@@ -320,7 +320,7 @@ static void judge_proof(const struct judged *j, struct verdict *v)
 	}
 	if (proof < 0) {
 		verdict_say(v, UNDETERMINED, "it is neither declared refurbished nor made available",
-			    "il n'est ni déclaré reconditionné ni mis à disposition");
+			    "il n'est ni déclaré reconditionné ni remis");
 		return;
 	}
 	int day = event_day(j->life->line[proof].input->event);

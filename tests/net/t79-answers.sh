@@ -32,7 +32,7 @@ said() { grep -q -- "$1" "$WORK/scan" || fail "not said: $1; but: $(cat "$WORK/s
 said "jamais effacé"
 said 'effacement (S4EUNX0M715, type inconnu, simple (clear), réécriture, inconnu, complète, réussi)'
 said 'déclaré reconditionné (6.mois)'
-said 'mis à disposition (vente solidaire, 120,00.€, bénéficiaire, ménage modeste, 31)'
+said 'appareil remis (vente solidaire, 120,00.€, bénéficiaire, ménage modeste, 31)'
 said '8 événements enregistrés'
 field_is alpha alarms 0 || fail "a wiped device is an alarm"
 

@@ -200,6 +200,8 @@ static void words_are_written_in_many_ways(void **state)
 	assert_int_equal(word_value(&trac__cost_item__descriptor, "Main-d’œuvre"),
 			 TRAC__COST_ITEM__LABOUR);
 	assert_ptr_equal(kind_by_name("mise à disposition"), kind_by_name("made_available"));
+	assert_ptr_equal(kind_by_name("mis_à_disposition"), kind_by_name("made_available"));
+	assert_ptr_equal(kind_by_name("appareil_remis"), kind_by_name("made_available"));
 	assert_true(word_is("a_b", "A b"));
 	assert_false(word_is("a", "ab"));
 	assert_false(word_is("é", ""));
