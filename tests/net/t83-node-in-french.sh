@@ -20,7 +20,7 @@ tells() {
 make_authority
 say "what trac init is given"
 tells 'fichier introuvable' trac none init workshop --name none --authority "$WORK/none.vkey"
-tells "ne donnez pas --network" \
+tells "omettez --network" \
 	trac none init workshop --name none --authority "$VKEY" --network "$NETWORK"
 make_node workshop alpha
 home=$WORK/alpha
@@ -51,10 +51,10 @@ start alpha
 cp "$home/tracd.conf" "$WORK/good.conf"
 echo 'hubs_to_dial = 99' >>"$home/tracd.conf"
 for verb in reload doctor; do
-	tells "« 99 » n'est pas accepté : donnez un nombre de 0 à 16" trac alpha "$verb"
+	tells "« 99 » n'est pas accepté : indiquez un nombre de 0 à 16" trac alpha "$verb"
 done
 grep -v '^member' "$WORK/good.conf" >"$home/tracd.conf"
-tells 'il manque member : ajoutez member = "..." : donnez 1 à 63 lettres' trac alpha doctor
+tells 'il manque member : ajoutez member = "..." : indiquez 1 à 63 lettres' trac alpha doctor
 : >"$home/tracd.conf"
 tells 'il manque member' trac alpha reload
 cp "$WORK/good.conf" "$home/tracd.conf"

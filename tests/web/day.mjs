@@ -24,7 +24,7 @@ async function bench(options) {
 		check(await page.locator(`[name="a.person"]`).inputValue() === "", `${device}: a donor is there already`)
 		await page.locator("form.act .chips").getByText(type, { exact: true }).click()
 		await page.locator(".chips").getByText("ordinateur portable").click()
-		await page.getByText("Le reste").click()
+		await page.getByText("Plus de détails").click()
 		await page.locator(`[name="a.donor"]`).fill(donor)
 		await page.locator(".record button").click()
 		await recorded(device)

@@ -72,7 +72,7 @@ try {
 	await phone.sees("déjà servi")
 	await phone.close()
 
-	await desk.page.getByRole("button", { name: "Ne plus admettre" }).click()
+	await desk.page.getByRole("button", { name: "Ne plus autoriser" }).click()
 	await desk.sees("Seul cet ordinateur voit ces pages")
 	check(!await fetch(`https://${rooms[1]}`).catch(refused => refused.cause.code !== "ECONNREFUSED"),
 		"tablets still come in")

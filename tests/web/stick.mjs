@@ -42,7 +42,7 @@ await p.look("stick-first")
 const sign = "Autoriser la signature quand la clé « CLE ILE »"
 await page.getByLabel("tapez l'identifiant de cet atelier, ile").fill("alpha")
 await button(sign).click()
-await p.sees("rien n'a été changé")
+await p.sees("rien n'a été modifié")
 await page.goBack()
 await page.getByLabel("tapez l'identifiant de cet atelier, ile").fill("ile")
 said = await exchange(sign)
