@@ -61,7 +61,7 @@ echo 'hello, world' >"$WORK/text"
 # a browser takes seconds to start: it is given all at once
 browse "$pdf+${pdf%pdf}bundle" "$pdf" "$pdf+$WORK/first" "$pdf+$WORK/empty" "$WORK/large" \
 	"$WORK/text" "${copies[@]}"
-answered "$WORK/text" no 'damaged or incomplete'
+answered "$WORK/text" no 'cannot verify this type of file'
 answered "$pdf+${pdf%pdf}bundle" partly 'signed by Atelier Été.*Only the command .* recomputes them'
 answered "$pdf" partly 'signed by Atelier Été'
 answered "$pdf+$WORK/first" no 'first.*does not belong to this PDF'
