@@ -172,8 +172,9 @@ try {
 		await p.sees("EliteBook 840 G5")
 	})
 
-	await task("take back what is recorded", [1, 0, 0], async () => {
-		await click(page.locator("#said").getByRole("button", { name: "Annuler" }))
+	await task("take back what is recorded", [2, 0, 0], async () => {
+		await open("Historique", "acts")
+		await click(page.locator("main").getByRole("button", { name: "Annuler" }).first())
 		await recorded("annulé")
 	})
 

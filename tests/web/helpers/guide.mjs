@@ -200,10 +200,11 @@ const steps = {
 			check(await v.page.locator(".record button").evaluate(it => scrollY + it.getBoundingClientRect().bottom < innerHeight),
 				"the button is below the fold")
 		await v.record("École des Tilleuls")
-		await v.press("Empty the tray")
-		await v.sees(v.t("The tray is empty"))
 		await v.press("Delivery note", "#said")
 		check(named(await v.read("Open and print"), LAST_WEEK) === SCHOOL.join(), "the note lists other devices")
+		await v.menu("Tray")
+		await v.press("Empty the tray")
+		await v.sees(v.t("The tray is empty"))
 		check(life(FAILED).state !== "distributed", "a device left after a failed wipe")
 	},
 

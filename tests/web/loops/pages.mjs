@@ -35,7 +35,7 @@ async function answer(form, answers, prefix = "a.") {
 	}
 }
 
-// The green bar may still tell of the previous action, so the form must have gone first.
+// The page with the form may have a green bar too, so the form must have gone first.
 async function submit(form) {
 	await form.evaluate(it => it.toggleAttribute("data-pressed"))
 	await form.locator(".record button").click()
