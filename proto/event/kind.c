@@ -138,7 +138,7 @@ static const struct field_rule dismantled_fields[] = {
 	NEED(part), MAY_IN(weight_grams, 1, GRAMS_MAX), LIST(recovered), LIST(medium), END
 };
 static const struct field_rule weee_handed_over_fields[] = {
-	NEED(recipient), NEED(waste_code), NEED_IN(weight_grams, 1, GRAMS_MAX),
+	NEED(recipient), NEED(waste_code), MAY_IN(weight_grams, 1, GRAMS_MAX),
 	MAY(consignment_note), MAY(flow), END
 };
 static const struct field_rule lost_fields[] = {
