@@ -144,10 +144,51 @@ static const struct life_input *last_that(const struct life *l, bool (*fits)(con
 	return NULL;
 }
 
+static bool is_evidence(const Trac__Event *e, const Trac__IdentityLinked *link)
+{
+	return e->body_case == TRAC__EVENT__BODY_IDENTIFIED && e->n_device == 1
+	       && e->device[0]->kind == TRAC__IDENTIFIER_KIND__SERIAL && e->device[0]->value
+	       && e->id.len == EVENT_ID_SIZE && link->evidence->len == EVENT_ID_SIZE
+	       && !memcmp(e->id.data, link->evidence->data, EVENT_ID_SIZE);
+}
+
+static bool cites_one_event(const Trac__Event *e)
+{
+	return e->body_case == TRAC__EVENT__BODY_IDENTITY_LINKED
+	       && e->identity_linked->n_evidence == 1
+	       && e->identity_linked->direction == TRAC__LINK_DIRECTION__LINK;
+}
+
+static const struct life_input *find_serial_correction(const struct life *l)
+{
+	const struct life_input *link = last_that(l, cites_one_event);
+	for (const struct life_line *at = l->line; link && at < l->line + l->line_count; at++) {
+		if (line_counts(at) && is_evidence(at->input->event, link->event->identity_linked))
+			return at->input;
+	}
+	return NULL;
+}
+
+const struct ident *life_corrected_serial(const struct life *l)
+{
+	const struct life_input *at = l->ident_count > 1 ? find_serial_correction(l) : NULL;
+	const struct ident *found = NULL;
+	struct ident right;
+	if (!at)
+		return NULL;
+	ident_normalise(at->event->device[0], &right);
+	/* The same number may also be listed with its maker, which sorts later. */
+	for (const struct ident *id = l->ident; id < l->ident + l->ident_count; id++)
+		found = ident_same(id, &right) ? id : found;
+	return found;
+}
+
 const struct life_input *life_identified(const struct life *l)
 {
 	const struct life_input *seen = last_that(l, sees_model);
-	return seen ? seen : last_that(l, tells_model);
+	if (!seen)
+		seen = last_that(l, tells_model);
+	return seen ? seen : find_serial_correction(l);
 }
 
 const struct life_input *life_lot(const struct life *l)

@@ -39,8 +39,11 @@ int64_t part_worked_ms(const struct part_life *p, const char *member, int64_t no
 		       int zone_minutes);
 /* The first event since which the device is in its present state; NULL: none that counts. */
 const struct life_input *life_since(const struct life *l);
+/* Returns the serial number that replaced a mistyped one, or NULL. Such a correction is a link
+ * whose only evidence is an identification under the right number. */
+const struct ident *life_corrected_serial(const struct life *l);
 /* The last identification that names a model or a brand, else the last reception or announcement
- * that does; NULL: none. */
+ * that does, else the identification that corrected the serial number; NULL: none. */
 const struct life_input *life_identified(const struct life *l);
 /* What such an event says; NULL: nothing. */
 void event_model(const Trac__Event *e, const char **brand, const char **model);

@@ -23,6 +23,17 @@ static uint64_t find_memory(const struct life *l)
 	return 0;
 }
 
+const char *life_processor(const struct life *l)
+{
+	for (unsigned i = l->line_count; i-- > 0;) {
+		const Trac__Event *e = l->line[i].input->event;
+		if (line_counts(&l->line[i]) && e->body_case == TRAC__EVENT__BODY_IDENTIFIED
+		    && e->identified->cpu)
+			return e->identified->cpu;
+	}
+	return NULL;
+}
+
 static void add_disk(struct specs *s, Trac__MediumType type, uint64_t bytes)
 {
 	if (s->disks++ == 0 || bytes > s->disk_bytes) {
@@ -77,6 +88,20 @@ void event_model_name(const Trac__Event *e, char out[TEXT_MAX + 1])
 	const char *brand, *model;
 	event_model(e, &brand, &model);
 	model_name(model && !brand && e->n_device ? e->device[0]->maker : brand, model, out);
+}
+
+bool life_is_given_up(const struct life *l)
+{
+	for (unsigned i = l->line_count; l->state == STATE_ANNOUNCED && i-- > 0;) {
+		const Trac__Event *e = l->line[i].input->event;
+		if (!line_counts(&l->line[i]))
+			continue;
+		if (e->body_case == TRAC__EVENT__BODY_DONATION_ANNOUNCED)
+			break;
+		if (e->body_case == TRAC__EVENT__BODY_RECEIVED)
+			return e->received->discrepancy == TRAC__DISCREPANCY__MISSING;
+	}
+	return false;
 }
 
 const struct life_input *life_loan(const struct life *l)

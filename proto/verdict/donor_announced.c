@@ -159,13 +159,14 @@ static void find_serials(const struct donor_year *p, struct donor_device *d)
 {
 	const struct life *l = &p->lives->life[d->life];
 	const struct ident *id = next_ident(l, TRAC__IDENTIFIER_KIND__SERIAL, NULL);
-	const struct ident *listed = NULL;
+	const struct ident *listed = NULL, *right = life_corrected_serial(l);
 	bool agree = false;
 	d->serial = id;
 	if (!id || !next_ident(l, TRAC__IDENTIFIER_KIND__SERIAL, id) || is_absent(d))
 		return;
 	for (d->serial = NULL; id; id = next_ident(l, TRAC__IDENTIFIER_KIND__SERIAL, id)) {
-		const bool came = is_said(l, id, false), announced = is_said(l, id, true);
+		const bool came = right ? !strcmp(id->value, right->value) : is_said(l, id, false);
+		const bool announced = is_said(l, id, true);
 		d->serial = d->serial || !came ? d->serial : id;
 		listed = listed || !announced ? listed : id;
 		agree |= came && announced;
