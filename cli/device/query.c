@@ -7,6 +7,7 @@
 #include "cli/home/home.h"
 #include "cli/output/body.h"
 #include "cli/output/messages.h"
+#include "proto/device/here.h"
 #include "proto/event/erases.h"
 #include "proto/event/leaves.h"
 #include "proto/members/policy.h"
@@ -226,7 +227,10 @@ static int rank(const struct ident *i)
 
 int life_ident(const struct life *l)
 {
+	const struct ident *right = life_corrected_serial(l);
 	int best = -1;
+	if (right)
+		return (int)(right - l->ident);
 	for (unsigned i = 0; i < l->ident_count; i++) {
 		if (rank(&l->ident[i]) >= 0
 		    && (best < 0 || rank(&l->ident[i]) > rank(&l->ident[best])))
@@ -255,7 +259,7 @@ int life_fields(const struct life *l, struct fields *out, struct fault *f)
 		return fault_set(f, FAULT_INPUT, "the device has no identifier of its own. Give it "
 						 "a label, and record an \"identified\" event with "
 						 "label=... first");
-	if (l->ident[best].strength == STRONG)
+	if (l->ident[best].strength == STRONG || life_corrected_serial(l))
 		return add_ident(&l->ident[best], out, f);
 	/* two identifiers of medium strength identify a device as well as a strong one */
 	for (unsigned i = 0; i < l->ident_count && i < EVENT_IDENTIFIERS_MAX; i++) {
