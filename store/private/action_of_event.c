@@ -11,14 +11,19 @@ int actions_of_event(struct private_db *db, const uint8_t event[EVENT_ID_SIZE], 
 	int rc = 0;
 	sql_select(
 		&r, db,
-		"SELECT worker, person, entries, events FROM actions WHERE time_ms BETWEEN ? AND ? "
+		"SELECT worker, person, entries, events, id, kind, subject, answers FROM actions "
+		"WHERE time_ms BETWEEN ? AND ? "
 		"AND (length(events) = 0 OR instr(events, ?)) ORDER BY time_ms LIMIT 500",
 		SQL_ARGS(sql_int(from_ms), sql_int(to_ms), sql_blob(event, EVENT_ID_SIZE)));
 	while (rc == 0 && !is_found && sql_next(&r)) {
 		const struct action_row row = { .worker = sql_column_text(&r, 0),
 						.person = sql_column_text(&r, 1),
 						.entries = sql_column_text(&r, 2),
-						.events = sql_column_blob(&r, 3) };
+						.events = sql_column_blob(&r, 3),
+						.id = sql_column_text(&r, 4),
+						.kind = sql_column_text(&r, 5),
+						.subject = sql_column_text(&r, 6),
+						.answers = sql_column_text(&r, 7) };
 		is_found = row.events.size > 0;
 		rc = visit(ctx, &row, f);
 	}

@@ -6,8 +6,8 @@
 #include "store/private/actions.h"
 
 /* Visits the actions of that period that may have recorded the event: the one that lists its id,
- * and those of older versions, which list only entries. Of each row, only worker, person, entries
- * and events are set. */
+ * and those of older versions, which list only entries. The time, the sequence number, the
+ * hand-over and the pending state of a row are not set. */
 int actions_of_event(struct private_db *db, const uint8_t event[EVENT_ID_SIZE], int64_t from_ms,
 		     int64_t to_ms, action_visit *visit, void *ctx, struct fault *f);
 /* Returns 1 if a single entry in that range was ever undone, 0 if none was, or -1. `log` is the
