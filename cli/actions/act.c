@@ -7,6 +7,8 @@
 #include <string.h>
 
 #include "cli/actions/act_request.h"
+#include "cli/actions/act_share.h"
+#include "cli/actions/edit.h"
 #include "cli/actions/form.h"
 #include "cli/actions/form_say.h"
 #include "cli/actions/history.h"
@@ -471,6 +473,20 @@ void act_close(struct act *a)
 
 /* --- what happened --- */
 
+/* A device that will not come has the donor of its announcement. */
+static void give_up(struct form *s, const struct act_kind *k)
+{
+	const char *type = word_of(&trac__donor_type__descriptor, (int)s->known.donor_type, false);
+	struct fault ignored;                  /* an incomplete event is refused later */
+	s->has_no_questions = true;
+	fields_set(&s->given, k->field, k->word, &ignored);
+	fields_set(&s->given, "origin", "external", &ignored);
+	if (type)
+		fields_set(&s->given, "donor_type", type, &ignored);
+	if (*s->known.donor)
+		fields_set(&s->given, "donor", s->known.donor, &ignored);
+}
+
 bool act_choose(struct act *a, struct form *s, const struct act_kind *k)
 {
 	const struct kind *kind = kind_by_name(k->kind);
@@ -482,18 +498,20 @@ bool act_choose(struct act *a, struct form *s, const struct act_kind *k)
 	s->may_be_disk = form_may_be_disk(s, kind);
 	if (act_hands_back(k) && fields_set(&s->given, k->field, k->word, &ignored) == 0)
 		form_fill_hand_back(s, &s->given);
+	if (act_gives_up(k))
+		give_up(s, k);
 	form_choose(s, kind, &a->said);
 	return act_is_open(s);
 }
 
-/* The id of its event: the same whenever this act is sent. */
-static void event_id(const struct form *s, const uint8_t act[EVENT_ID_SIZE],
-		     uint8_t id[EVENT_ID_SIZE])
+void act_event_id(const struct form *s, const uint8_t act[EVENT_ID_SIZE], unsigned number,
+		  uint8_t id[EVENT_ID_SIZE])
 {
 	const uint64_t hash = hash_text(s->query);
 	memcpy(id, act, EVENT_ID_SIZE);
 	for (unsigned i = 0; i < 7; i++)
 		id[EVENT_ID_SIZE - 1 - i] ^= (uint8_t)(hash >> 8 * i);
+	id[8] ^= (uint8_t)number;              /* below the bits of the UUID's variant */
 }
 
 static const struct life_line *find_recorded(const struct act *a, unsigned device,
@@ -503,7 +521,7 @@ static const struct life_line *find_recorded(const struct act *a, unsigned devic
 	const struct lives *l = s->known.life ? &s->known.life->view.lives : &a->all.view.lives;
 	const struct life_line *line;
 	uint8_t id[EVENT_ID_SIZE];
-	event_id(s, act, id);
+	act_event_id(s, act, 0, id);
 	for (unsigned of = 0, n = 0; (line = lives_next(l, &of, &n));) {
 		const ProtobufCBinaryData *is = &line->input->event->id;
 		/* that of a household has no time */
@@ -616,7 +634,7 @@ static int make_event(struct act *a, struct form *s, const struct act_said *said
 	const char *sure = fields_value(said->answers, ACT_SURE);
 	struct form_now now = act_now();
 	struct fields answers = { 0 };
-	event_id(s, said->id, now.id);
+	act_event_id(s, said->id, 0, now.id);
 	if (commune && !*s->commune)
 		snprintf(s->commune, sizeof s->commune, "%s", commune);
 	if (give_fields(s, said, f) < 0)
@@ -633,7 +651,7 @@ static int make_event(struct act *a, struct form *s, const struct act_said *said
 		is_good &= fields_set(&s->given, "lot", s->known.lot, f) == 0;
 	is_good = is_good && !(a->count == 1
 				&& act_mixes(a->by.home, s, &answers, disk, tag, &a->said))
-		  && form_fill(s, &answers, &now, &a->errors) == 0
+		  && act_share_fill(s, &answers, &now, &a->errors) == 0
 		  && act_name(&s->event, fields_value(said->answers, ACT_PERSON));
 	fields_clear(&answers);
 	return is_good ? 0 : refuse_answers(a, f);
@@ -681,7 +699,7 @@ static void write_answers(const struct act *a, const struct act_kind *k, struct 
 	const struct fields *l = &a->device->event;
 	struct fields same = { 0 };
 	struct fault ignored;                  /* then less is told */
-	for (unsigned i = 0; i < l->count; i++) {
+	for (unsigned i = 0; i < l->count && !act_gives_up(k); i++) {
 		const struct field *one = &l->at[i];
 		if (!strcmp(one->name, "results") || is_same_of_all(a, one->name, one->value))
 			fields_add(&same, one->name, one->value, &ignored);
@@ -830,24 +848,27 @@ static void prepared_clear(struct prepared *p)
 	act_close(&p->replaced);
 }
 
-static int send_events(const struct act *a, const struct prepared *p, struct batch *b,
-		       struct fault *f)
+int act_send(const struct act *a, const struct placement *placed, struct batch *b, struct fault *f)
 {
-	struct defaults d = { .now_ms = clock_now_ms(), .commune = a->device->commune };
 	struct fault ignored;
-	int rc = act_placements_store(a->by.home, a->device, p->placement, a->count, false, f);
-	if (rc == 0)
-		rc = act_communes_store(a, p->answers, f);
-	/* The time of recording preserves the order of events with one date. */
-	for (unsigned i = 0; rc == 0 && i < a->count; i++, d.now_ms++)
-		rc = batch_add(b, &a->device[i].event, &d, 0, f);
-	if (rc == 0 && p->replaced.count)
-		rc = batch_add(b, &p->replaced.device->event, &d, 0, f);
+	int rc = act_placements_store(a->by.home, a->device, placed, a->count, false, f);
 	if (rc == 0)
 		rc = batch_send(b, f);
 	if (rc < 0 && !b->unsure && !b->recorded && !b->known_before)
-		act_placements_store(a->by.home, a->device, p->placement, a->count, true, &ignored);
+		act_placements_store(a->by.home, a->device, placed, a->count, true, &ignored);
 	return rc;
+}
+
+static int send_events(const struct act *a, const struct act_said *said, const struct prepared *p,
+		       struct batch *b, struct fault *f)
+{
+	struct defaults d = { .now_ms = clock_now_ms(), .commune = a->device->commune };
+	int rc = act_communes_store(a, p->answers, f);
+	for (unsigned i = 0; rc == 0 && i < a->count; i++)
+		rc = act_share_add(a, i, said->id, b, &d, f);
+	if (rc == 0 && p->replaced.count)
+		rc = batch_add(b, &p->replaced.device->event, &d, 0, f);
+	return rc < 0 ? -1 : act_send(a, p->placement, b, f);
 }
 
 int act_record(struct act *a, const struct act_said *said, struct fault *f)
@@ -863,7 +884,7 @@ int act_record(struct act *a, const struct act_said *said, struct fault *f)
 		rc = batch_try(b, a->by.home, f);
 		act_commit_begin(&note.commit, b);
 		if (rc == 0)
-			rc = send_events(a, &p, b, f);
+			rc = send_events(a, said, &p, b, f);
 		act_commit_end(&note.commit);
 		act_note_clear(&note);
 		batch_close(b);
@@ -985,7 +1006,16 @@ void act_say_answer(const struct act_kind *k, const char *field, const char *val
 {
 	const ProtobufCFieldDescriptor *d = form_field(kind_by_name(k->kind), field);
 	char day[TIME_TEXT];
-	if (!strcmp(field, ACT_DAY) || !strcmp(field, ACT_DUE)) {
+	if (act_is_edit(k)) {
+		edit_say_answer(field, value, french, out);
+	} else if (!strcmp(field, "weight_grams")) {
+		write_format(out, ", ");
+		form_say_value(d, value, french, out);
+		write_format(out, "%s", _(" in all"));
+	} else if (!strcmp(field, "part") && !strcmp(k->name, "repaired")) {
+		write_format(out, "%s", strcmp(value, "new") ? _(", with a used part")
+			     : _(", with a new part"));
+	} else if (!strcmp(field, ACT_DAY) || !strcmp(field, ACT_DUE)) {
 		write_format(out, strcmp(field, ACT_DUE) ? _(", on %s") : _(", due back on %s"),
 			     act_day_text(value, day));
 	} else if (!strcmp(field, ACT_SHELF)) {
@@ -1028,6 +1058,8 @@ static void say_answers(const struct act_done *one, const struct act_kind *k,
 		else if (value)
 			act_say_answer(k, answer, value, french, out);
 	}
+	if (!strcmp(k->name, "recycled") && !strstr(one->answers, "weight_grams="))
+		write_format(out, "%s", _(", not weighed"));
 }
 
 void act_say_again(const struct act_done *one, struct people *book, bool french,
@@ -1039,7 +1071,7 @@ void act_say_again(const struct act_done *one, struct people *book, bool french,
 	write_format(out, "%s", lang_plural(k->one, k->many, 1));
 	say_answers(one, k, book, french, out);
 	snprintf(word, sizeof word, "%.*s", is ? (int)strcspn(is + 12, "\t") : 0, is ? is + 12 : "");
-	if (*word)
+	if (*word && !act_is_edit(k))
 		write_format(out, ", %s", act_type_name(word));
 }
 

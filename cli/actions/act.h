@@ -90,6 +90,12 @@ void act_note_clear(struct act_note *n);
 bool act_keeps(const struct act *a, const char *field);
 /* One device is asked for all of them: who announced that one is not proposed for the others. */
 void act_ask_one(const struct act *a, struct form *s);
+/* Derives the id of a device's event from that of the act. `number` is below 64, and is 0 for the
+ * first event of the device. */
+void act_event_id(const struct form *s, const uint8_t act[EVENT_ID_SIZE], unsigned number,
+		  uint8_t id[EVENT_ID_SIZE]);
+/* Stores the placement of each device, and sends the batch. A refusal removes them again. */
+int act_send(const struct act *a, const struct placement *placed, struct batch *b, struct fault *f);
 /* Whether the act with that id has recorded something of the device already. */
 bool act_is_recorded(const struct act *a, unsigned device, const uint8_t id[EVENT_ID_SIZE]);
 /* The same, unless that was undone. */

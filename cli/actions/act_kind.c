@@ -55,8 +55,11 @@ static const struct act_kind row[] = {
 	  ngettext("Arrived from a workshop", "Arrived from a workshop") },
 	{ "sorted", "audited", GROUP_WORK, N_("Examine"),
 	  ngettext("Sorted", "Sorted") },
-	{ "described", "identified", GROUP_WORK, N_("Describe"),
+	/* Only trac scan describes a device. Pages edit it. */
+	{ "described", "identified", ACT_GROUPS, N_("Edit"),
 	  ngettext("Described", "Described") },
+	{ ACT_EDIT, "identified", GROUP_WORK, N_("Edit"),
+	  ngettext("Edited", "Edited") },
 	{ "upgraded", "upgraded", GROUP_WORK, N_("Upgrade"),
 	  ngettext("Upgraded", "Upgraded") },
 	{ "installed", "os_installed", GROUP_WORK, N_("Install a system"),
@@ -71,6 +74,8 @@ static const struct act_kind row[] = {
 	  ngettext("Rented out", "Rented out"), "mode", "rental" },
 	{ "refused", "intake_refused", GROUP_ARRIVAL, N_("Refuse"),
 	  ngettext("Refused", "Refused") },
+	{ "not_coming", "received", GROUP_ARRIVAL, N_("Will not come"),
+	  ngettext("Reported missing", "Reported missing"), "discrepancy", "missing" },
 	{ "taught", "training_given", GROUP_OTHER, N_("Train its user"),
 	  ngettext("Training given to the device's user", "Training given to the devices' users") },
 	{ "disk_received", "medium_received", GROUP_ARRIVAL, N_("Receive as a loose disk"),
@@ -126,7 +131,22 @@ const struct act_kind *act_kind_of(const struct fields *event)
 
 bool act_is_gift(const struct act_kind *k)
 {
-	return !strcmp(k->kind, "received") || !strcmp(k->kind, "medium_received");
+	return !strcmp(k->name, "received") || !strcmp(k->kind, "medium_received");
+}
+
+bool act_gives_up(const struct act_kind *k)
+{
+	return !strcmp(k->name, "not_coming");
+}
+
+bool act_is_edit(const struct act_kind *k)
+{
+	return !strcmp(k->name, ACT_EDIT);
+}
+
+bool act_can_edit(const struct form *s)
+{
+	return !strcmp(s->known.last_holder, s->member);
 }
 
 bool act_hands_back(const struct act_kind *k)
@@ -162,6 +182,34 @@ bool act_takes_away(const struct act_kind *k)
 	return state_has_left(state_step(kind_by_name(k->kind))->next);
 }
 
+static bool is_expected(const struct form_known *k)
+{
+	return k->state == STATE_ANNOUNCED && !k->is_given_up;
+}
+
+/* Work and departures need the device. A wipe may be recorded before its arrival or after its
+ * departure, and so may a lock, a training or a cost. */
+static bool is_possible_where_it_is(const struct form *s, const struct act_kind *k)
+{
+	const struct kind *kind = kind_by_name(k->kind);
+	const bool is_to_come = s->known.is_new || s->known.state <= STATE_ANNOUNCED;
+	if (kind->tag == TRAC__EVENT__BODY_RETURNED)
+		return s->known.state == STATE_DISTRIBUTED;
+	if (kind->tag == TRAC__EVENT__BODY_TRANSFER_RECEIVED)
+		return *s->known.shipment || form_is_elsewhere(s);
+	if (kind->tag == TRAC__EVENT__BODY_INTAKE_REFUSED && is_to_come)
+		return true;
+	if (kind_movement(kind) == MOVEMENT_ARRIVAL || form_is_of_disk(kind))
+		return true;
+	if (is_to_come || form_is_elsewhere(s))
+		return false;
+	if (!state_has_left(s->known.state) || kind_movement(kind) == MOVEMENT_OUTSIDE
+	    || kind_movement(kind) == MOVEMENT_NONE)
+		return true;
+	return kind_movement(kind) == MOVEMENT_DEPARTURE && s->known.state != STATE_IN_TRANSFER
+	       && !act_warnings(s, k).text[WARNING_ALREADY_GONE];
+}
+
 bool act_applies(const struct form *s, const struct act_kind *k)
 {
 	const struct form_known *known = &s->known;
@@ -171,12 +219,18 @@ bool act_applies(const struct form *s, const struct act_kind *k)
 		return known->in_repair;
 	if (act_passes_on(k))
 		return act_is_with_partner(known);
+	if (act_is_edit(k))
+		return act_can_edit(s);
+	if (act_gives_up(k))
+		return is_expected(known);
+	if (!strcmp(k->name, "unlocked"))
+		return known->locks;
+	if (!is_possible_where_it_is(s, k))
+		return false;
 	if (k->group == GROUP_ARRIVAL && is_here(s) && !state_has_left(known->state))
 		return !strcmp(k->name, "refused") && known->state <= STATE_IDENTIFIED;
 	if (!strcmp(k->name, "reserved"))
 		return !known->is_reserved;
-	if (!strcmp(k->name, "unlocked"))
-		return known->locks;
 	return strcmp(k->name, "unreserved") || known->is_reserved;
 }
 
@@ -205,7 +259,9 @@ static const char *next_of(const struct form *s)
 	if (state_has_left(k->state))
 		return "returned received";
 	if (!is_here(s))
-		return "received";
+		return is_expected(k) ? "received not_coming" : "received";
+	if (act_holds_user_files(k) && k->is_repaired && !k->is_tested && !k->broken)
+		return "=tested tested handed_back repaired";
 	if (act_holds_user_files(k))
 		return k->is_tested && !k->broken ? "handed_back repaired"
 						  : "repaired tested handed_back";
@@ -218,7 +274,7 @@ static const char *next_of(const struct form *s)
 	if (k->broken)
 		return "repaired dismantled recycled";
 	if (!k->type)
-		return "described";
+		return ACT_EDIT;
 	if (!k->is_tested)
 		return "=tested tested stored";
 	if (k->in_repair)
@@ -334,6 +390,13 @@ enum against act_against(const struct form *s, const struct act_kind *k, struct 
 	const unsigned tag = kind_by_name(k->kind)->tag;
 	if (!strcmp(k->name, "unlocked"))      /* also after it has left */
 		return s->known.locks ? AGAINST_NOTHING : say(why, AGAINST_MUCH, _("is not locked"));
+	if (act_is_edit(k))
+		return act_can_edit(s) ? AGAINST_NOTHING
+		       : say(why, AGAINST_MUCH, *s->known.last_holder ? _("held by another workshop")
+								      : _("not received yet"));
+	if (act_gives_up(k))
+		return is_expected(&s->known) ? AGAINST_NOTHING
+		       : say(why, AGAINST_MUCH, _("is not expected"));
 	if (act_passes_on(k) && !act_is_with_partner(&s->known))
 		return say(why, AGAINST_MUCH, _("is not with a partner"));
 	const struct warnings w = act_warnings(s, k);

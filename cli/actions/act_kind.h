@@ -21,6 +21,9 @@ struct act_kind {
 	const char *field, *word;      /* the question that it answers itself; NULL: none */
 };
 
+/* The action that corrects devices. It has a form of its own (edit.h). */
+#define ACT_EDIT "edited"
+
 /* NULL past the last. */
 const struct act_kind *act_kind_at(unsigned i);
 /* By its name, or else the first of that kind of event; NULL: there is none. */
@@ -30,6 +33,12 @@ const struct act_kind *act_kind_of(const struct fields *event);
 
 /* Whether it came from a donor, who may have a name. */
 bool act_is_gift(const struct act_kind *k);
+
+/* True if it states that an announced device will not come. */
+bool act_gives_up(const struct act_kind *k);
+bool act_is_edit(const struct act_kind *k);
+/* True if this workshop has the device, or was the last to have it. */
+bool act_can_edit(const struct form *s);
 
 /* True if it returns a repaired device to its user. */
 bool act_hands_back(const struct act_kind *k);

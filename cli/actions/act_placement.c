@@ -63,6 +63,14 @@ static int take_text(const char *text, char *out, size_t size, struct fault *f)
 	return 0;
 }
 
+int act_check_due(const char *due, const char *lent_on, struct fault *f)
+{
+	if (strcmp(due, lent_on) >= 0)
+		return 0;
+	return fault_set(f, FAULT_INPUT,
+			 _("The due date is before the day of the loan. Choose a later date."));
+}
+
 static int take_due(const struct form *s, const char *typed, const char *lent_on,
 		    struct placement *out, struct fault *f)
 {
@@ -71,10 +79,8 @@ static int take_due(const struct form *s, const char *typed, const char *lent_on
 	if (act_day_read(typed, due, f) < 0
 	    || (lent_on && *lent_on && act_day_read(lent_on, from, f) < 0))
 		return -1;
-	if (strcmp(due, from) < 0)
-		return fault_set(
-			f, FAULT_INPUT,
-			_("The due date is before the day of the loan. Choose a later date."));
+	if (act_check_due(due, from, f) < 0)
+		return -1;
 	return take_text(due, out->due, sizeof out->due, f);
 }
 

@@ -13,6 +13,9 @@
 /* Whether the action takes that answer. */
 bool act_takes_placement(const struct act_kind *k, const char *name);
 
+/* Refuses a loan that ends before it begins. Both days have the form 2027-01-15. */
+int act_check_due(const char *due, const char *lent_on, struct fault *f);
+
 /* Reads the current placement of a device that was looked up. */
 int act_placement_read(const char *home, const struct form *s, struct placement *out,
 		       struct fault *f);

@@ -10,6 +10,7 @@
 #include "cli/device/query.h"
 #include "proto/device/fold.h"
 #include "proto/device/here.h"
+#include "proto/device/specs.h"
 #include "proto/device/step.h"
 #include "proto/event/commune.h"
 #include "proto/event/keys.h"
@@ -241,6 +242,7 @@ static int add_device(struct collection *c, const struct donor_year *year,
 		.trouble = d->trouble,
 		.is_announced = d->is_announced || d->announced,
 		.has_arrived = d->fate > STATE_COLLECTED,
+		.is_given_up = life_is_given_up(l),
 		.has_disk = d->has_disk,
 		.is_clean = d->outcome == OUTCOME_ERASED,
 		.is_in_year = has_cycle(year, d),

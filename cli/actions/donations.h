@@ -18,9 +18,10 @@ struct donation {
 	unsigned trouble; /* enum donor_trouble */
 	unsigned locks;
 	bool is_announced, has_arrived, is_disk, has_disk, is_clean, is_ready;
-	bool is_in_year; /* it belongs on the certificate of the year */
-	bool is_current; /* nobody has given it again since */
-	unsigned source; /* the sources are numbered in the order above */
+	bool is_given_up; /* it was announced, and will not come */
+	bool is_in_year;  /* it belongs on the certificate of the year */
+	bool is_current;  /* nobody has given it again since */
+	unsigned source;  /* the sources are numbered in the order above */
 };
 
 struct donations {

@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "cli/output/text.h"
 #include "store/private/action_of_event.h"
 
 #define MINUTE_MS INT64_C(60000)
@@ -11,8 +12,22 @@
 
 struct source_search {
 	char entry[REFERENCE_MAX];
+	bool french;
 	struct event_source *out;
 };
+
+static void take_edit(const struct source_search *s, const struct action_row *row)
+{
+	struct buffer text;
+	buffer_init(&text, FORM_LINE_MAX);
+	act_say_again(
+		&(struct act_done){ .kind = row->kind, .person = "", .answers = row->answers },
+		NULL, s->french, &text);
+	snprintf(s->out->edit, sizeof s->out->edit, "%s", text_end(&text));
+	buffer_clear(&text);
+	if (strchr(row->subject, '='))
+		snprintf(s->out->action, sizeof s->out->action, "%s", row->id);
+}
 
 static int take_action(void *ctx, const struct action_row *row, struct fault *f)
 {
@@ -23,6 +38,8 @@ static int take_action(void *ctx, const struct action_row *row, struct fault *f)
 		return 0;
 	snprintf(s->out->worker, sizeof s->out->worker, "%s", row->worker);
 	snprintf(s->out->donor, sizeof s->out->donor, "%s", row->person);
+	if (!strcmp(row->kind, ACT_EDIT))
+		take_edit(s, row);
 	return 0;
 }
 
@@ -30,7 +47,7 @@ void event_source_find(const struct act_by *by, const struct life_input *at,
 		       struct event_source *out)
 {
 	const Trac__Event *e = at->event;
-	struct source_search search = { .out = out };
+	struct source_search search = { .french = by->french, .out = out };
 	struct fault ignored; /* the event is then shown without its source */
 	struct people book;
 	*out = (struct event_source){ .worker = "" };

@@ -23,6 +23,8 @@ static bool is_relevant(const struct form *form, const struct form_step *step)
 {
 	const struct form_known *known = &form->known;
 	const char *type = fields_value(&form->event, "donor_type");
+	if (form->has_no_questions)
+		return false;
 	/* A private donor is never named, because the whole network would read the name. */
 	if (is_about(step, "donor"))
 		return !type
@@ -240,15 +242,14 @@ static int64_t find_time(const struct form *form, const struct form_now *now)
 
 /* The date has milliseconds, so that it follows an event that a program recorded in the same
  * second. */
-static int add_date(struct form *form, const struct form_now *now, struct fault *f)
+int form_add_date(struct fields *event, int64_t ms, int zone_minutes, struct fault *f)
 {
 	const int seconds_end = sizeof "2026-03-12T10:00:00" - 1;
-	const int64_t ms = find_time(form, now);
 	char seconds[30], date[40];
-	civil_format(ms, now->zone_minutes, seconds);
+	civil_format(ms, zone_minutes, seconds);
 	snprintf(date, sizeof date, "%.*s.%03d%s", seconds_end, seconds, (int)(ms % 1000),
 		 seconds + seconds_end);
-	return fields_add(&form->event, "date", date, f);
+	return fields_add(event, "date", date, f);
 }
 
 int form_complete(struct form *form, const struct form_now *now, struct fault *f)
@@ -262,7 +263,9 @@ int form_complete(struct form *form, const struct form_now *now, struct fault *f
 	buffer_init(&bytes, ENTRY_SIZE_MAX + 1024);
 	const int rc = fields_event(event, &d, &bytes, d.id, f);
 	buffer_clear(&bytes);
-	if (rc < 0 || (!fields_value(event, "date") && add_date(form, now, f) < 0))
+	if (rc < 0
+	    || (!fields_value(event, "date")
+		&& form_add_date(event, find_time(form, now), now->zone_minutes, f) < 0))
 		return -1;
 	if (*form->commune && !fields_value(event, "commune")
 	    && fields_add(event, "commune", form->commune, f) < 0)

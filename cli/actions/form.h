@@ -37,10 +37,11 @@ struct form {
 	const char *owner; /* "maker" or "scope" if the new identifier needs one, or NULL */
 
 	const struct kind *kind;
-	struct fields given; /* owned; fields for which no question is asked */
-	bool is_today;       /* the event is happening now, so its date is not asked for */
-	struct fields event; /* owned */
-	const char *asked;   /* the field whose choices the user sees, or NULL */
+	struct fields given;   /* owned; fields for which no question is asked */
+	bool has_no_questions; /* the given fields are all that the event needs */
+	bool is_today;         /* the event is happening now, so its date is not asked for */
+	struct fields event;   /* owned */
+	const char *asked;     /* the field whose choices the user sees, or NULL */
 };
 
 struct form_now {
@@ -127,6 +128,7 @@ int form_set_test(struct form *form, const char *typed, char failed[FORM_LINE_MA
 int form_refuse_empty(const struct form *form, const struct form_step *step, struct fault *f);
 /* Makes the donor the owner of an inventory number that has none. */
 int form_scope_tag(struct form *form, struct fault *f);
+int form_add_date(struct fields *event, int64_t ms, int zone_minutes, struct fault *f);
 /* Checks the whole event, and adds its date, commune and id. */
 int form_complete(struct form *form, const struct form_now *now, struct fault *f);
 

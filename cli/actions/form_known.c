@@ -9,6 +9,7 @@
 #include "cli/device/known.h"
 #include "proto/device/fold.h"
 #include "proto/device/here.h"
+#include "proto/device/specs.h"
 #include "proto/device/step.h"
 #include "proto/device/watch.h"
 #include "proto/wire/unpack.h"
@@ -86,8 +87,10 @@ void form_learn_work(struct form_known *k, const Trac__Event *e)
 		k->decision = e->audited->decision;
 		break;
 	case TRAC__EVENT__BODY_UPGRADED:
-	case TRAC__EVENT__BODY_RETURNED:
 		k->is_tested = k->is_ready = false;
+		break;
+	case TRAC__EVENT__BODY_RETURNED:
+		k->is_tested = k->is_ready = k->is_repaired = false;
 		break;
 	case TRAC__EVENT__BODY_REFURBISHED_DECLARED:
 		k->is_ready = true;
@@ -104,6 +107,7 @@ void form_learn_work(struct form_known *k, const Trac__Event *e)
 		k->is_reserved = false;
 		break;
 	case TRAC__EVENT__BODY_REPAIRED:
+		k->is_repaired = e->repaired->result != TRAC__OUTCOME__FAILURE;
 		if (e->repaired->result == TRAC__OUTCOME__SUCCESS)
 			k->is_tested = k->is_ready = false;
 		break;
@@ -157,6 +161,7 @@ void form_known_read(struct form_known *k, const struct life *l, const struct pa
 	k->state = l->state;
 	k->data = l->data;
 	k->in_repair = l->in_repair;
+	k->is_given_up = life_is_given_up(l);
 	snprintf(k->holder, sizeof k->holder, "%s", life_is_here(l) ? l->holder : "");
 	snprintf(k->sender, sizeof k->sender, "%s", l->state == STATE_IN_TRANSFER ? l->holder : "");
 	k->has_arrived = *k->holder && life_arrival(l, k->holder);
@@ -165,6 +170,8 @@ void form_known_read(struct form_known *k, const struct life *l, const struct pa
 		if (!line_counts(line))
 			continue;
 		k->last_tag = e->body_case;
+		if (*line->holder)
+			snprintf(k->last_holder, sizeof k->last_holder, "%s", line->holder);
 		if (line->cycle + 1 == l->cycle_count)
 			form_learn_work(k, e);
 		if (l->data == DATA_DOUBTED && e->body_case == TRAC__EVENT__BODY_DATA_ERASED)

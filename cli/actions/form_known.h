@@ -43,16 +43,18 @@ struct form_known {
 	enum life_state state;
 	unsigned last_tag; /* the kind of its last event */
 	char holder[MEMBER_NAME_MAX + 1];
-	bool has_arrived;                     /* the holder has recorded an arrival */
-	char sender[MEMBER_NAME_MAX + 1];     /* of a device in transfer */
-	char shipment[2 * EVENT_ID_SIZE + 1]; /* the id of that transfer */
-	Trac__Mode mode;                      /* of its last hand-over */
-	Trac__RecipientType recipient_type;   /* of the same */
-	bool in_repair;                       /* it is in after-sales, and belongs to its user */
+	char last_holder[MEMBER_NAME_MAX + 1]; /* also after the device has left */
+	bool has_arrived;                      /* the holder has recorded an arrival */
+	char sender[MEMBER_NAME_MAX + 1];      /* of a device in transfer */
+	char shipment[2 * EVENT_ID_SIZE + 1];  /* the id of that transfer */
+	Trac__Mode mode;                       /* of its last hand-over */
+	Trac__RecipientType recipient_type;    /* of the same */
+	bool in_repair;                        /* it is in after-sales, and belongs to its user */
 	bool is_reserved;
 	char donor[TEXT_MAX + 1]; /* who announced it, until it arrives */
 	Trac__DonorType donor_type;
 	char lot[TEXT_MAX + 1];             /* in which it was announced */
+	bool is_given_up;                   /* it was announced, and then reported as missing */
 	char early_by[MEMBER_NAME_MAX + 1]; /* who worked on it without recording its arrival */
 	char early_day[TIME_TEXT];          /* the day of that work */
 	unsigned early_tag;                 /* the kind of that work */
@@ -62,6 +64,7 @@ struct form_known {
 	bool is_tagged;               /* it has an inventory number */
 	Trac__AuditDecision decision; /* of its last audit */
 	uint32_t broken;              /* the functions that need a repair, as bits */
+	bool is_repaired;             /* since its last return */
 	bool is_tested;               /* since its last repair or return */
 	bool is_ready;                /* it was declared refurbished since then, and has no lock */
 	unsigned locks;               /* see life_locks() */

@@ -59,6 +59,12 @@ void form_say_value(const ProtobufCFieldDescriptor *d, const char *value, bool f
 		}
 		return;
 	}
+	if (d && !strcmp(d->name, "weight_grams")
+	    && value_number(d->name, value, &n, &ignored) == 0) {
+		const unsigned decimals = n % 1000 == 0 ? 0 : n % 100 == 0 ? 1 : 3;
+		write_format(out, "%s" NO_BREAK "kg", ratio_text(n, 1000, decimals, french, text));
+		return;
+	}
 	if (d && !value[strspn(value, "0123456789")])
 		unit = field_unit(d->name);
 	if (d && d->type == PROTOBUF_C_TYPE_BOOL && value_yes(d->name, value, &yes, &ignored) == 0)

@@ -113,6 +113,7 @@ static const struct form_step step[] = {
 		     "remains the owner.") },
 	{ "repaired", "operation", N_("What was done?"), .is_spoken = true },
 	{ "repaired", "result", N_("Did it succeed?"), .value = "success", .is_spoken = true },
+	{ "repaired", "part", N_("Was a spare part fitted?"), .optional = true },
 	{ "repaired", "minutes", N_("Time spent, in minutes"), .optional = true },
 	{ "upgraded", "component", N_("What was changed?"), .value = "ram" },
 	{ "upgraded", "before_bytes", N_("Size before, such as 4 GB"), .when = "component=ram" },
@@ -146,7 +147,10 @@ static const struct form_step step[] = {
 	{ "weee_handed_over", "recipient", N_("Who took the waste away? Type a short name, such as "
 					      "ecologic"), .value = NULL },
 	{ "weee_handed_over", "waste_code", N_("Waste code"), .value = "16 02 14" },
-	{ "weee_handed_over", "weight_grams", N_("Weight, such as 2,1 kg"), .value = NULL },
+	{ "weee_handed_over", "weight_grams", N_("Total weight in kg (blank if not weighed)"),
+	  .optional = true, .is_spoken = true,
+	  .help = N_("The weight of several devices is divided among them. If you have no scales, "
+		     "leave this blank: the donor's certificate then gives an estimate.") },
 	{ "lost", "nature", N_("Lost or stolen?"), .value = "loss", .is_spoken = true },
 	{ "training_given", "people", N_("How many people?"), .value = "1" },
 	{ "training_given", "minutes", N_("Time spent, in minutes"), .value = "60" },
@@ -707,6 +711,36 @@ static int read_disk(const struct form *s, const char *line, char out[FORM_LINE_
 	return 0;
 }
 
+/* A larger number without a unit was probably meant as grams. */
+#define DEVICE_GRAMS_MAX 500000
+
+/* Writes grams with their unit, so that reading the result again gives the same weight. */
+static int read_weight(const struct form *s, const char *line, char out[FORM_LINE_MAX + 1],
+		       struct fault *f)
+{
+	const uint64_t devices = s->device_count ? s->device_count : 1;
+	char digits[VALUE_OWN_SIZE];
+	struct fault ignored;
+	const uint64_t grams = value_own("weight", "weight_grams", line, digits, &ignored) == 0
+		? strtoull(digits, NULL, 10) : 0;
+	if (grams < devices)
+		return fault_set(f, FAULT_INPUT, "\"%s\" is not a weight. Enter kilograms, such as "
+				 "6 or 2,1, or nothing if it was not weighed", quote_text(line).text);
+	if (grams / devices > DEVICE_GRAMS_MAX && !strpbrk(line, "gGtT"))
+		return fault_set(f, FAULT_INPUT, "\"%s\" is very heavy in kilograms. Add the unit, "
+				 "g or kg", quote_text(line).text);
+	snprintf(out, FORM_LINE_MAX + 1, "%s g", digits);
+	return 0;
+}
+
+const char *form_keep_grams(const char *field, const char *value, char out[FORM_LINE_MAX + 1])
+{
+	if (strcmp(field, "weight_grams") != 0 || !*value || value[strspn(value, "0123456789 ")])
+		return value;
+	snprintf(out, FORM_LINE_MAX + 1, "%s g", value);
+	return out;
+}
+
 int form_read(const struct form *s, const char *field, const char *line,
 	      char out[FORM_LINE_MAX + 1], struct fault *f)
 {
@@ -721,6 +755,8 @@ int form_read(const struct form *s, const char *field, const char *line,
 		return read_member(s, line, out, f);
 	if (form_asks_disk(s, field))
 		return read_disk(s, line, out, f);
+	if (!strcmp(field, "weight_grams"))
+		return read_weight(s, line, out, f);
 	if (is_word && read_yes(s, d->descriptor, &line, f) < 0)
 		return -1;
 	if (is_word)

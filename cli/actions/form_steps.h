@@ -62,6 +62,9 @@ struct form;
  * A refusal is in the language of the session. */
 int form_read(const struct form *s, const char *field, const char *line,
 	      char out[FORM_LINE_MAX + 1], struct fault *f);
+/* form_read() takes a bare weight for kilograms. This adds the unit to one that a program or a
+ * field gives in grams, and returns other values as they are. */
+const char *form_keep_grams(const char *field, const char *value, char out[FORM_LINE_MAX + 1]);
 /* Refuses "3" as a name: who types that believes that there is a list. */
 int form_refuse_number(const char *field, const char *line, struct fault *f);
 /* The same for words: "2, clavier" becomes "display,keyboard". */

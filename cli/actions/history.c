@@ -244,6 +244,7 @@ static bool is_about(const struct life_line *line, const char *disk)
 static void visit_lines(const struct later *w, const struct life_line *line, unsigned count,
 			const char *device, const char *disk)
 {
+	const bool is_edit = !strcmp(w->own->at->kind, ACT_EDIT); /* it has an earlier date */
 	unsigned first = 0;
 	while (first < count && !(is_about(&line[first], disk) && is_own(w, &line[first])))
 		first++;
@@ -251,7 +252,8 @@ static void visit_lines(const struct later *w, const struct life_line *line, uns
 		const struct life_input *own = line[first].input, *other = line[i].input;
 		const bool is_same_log = strcmp(own->author, other->author) == 0
 					 && own->epoch == other->epoch;
-		const bool is_later = i > first || (is_same_log && other->index > own->index);
+		const bool is_later = (i > first && !is_edit)
+				      || (is_same_log && other->index > own->index);
 		if (is_later && is_about(&line[i], disk) && !is_own(w, &line[i]))
 			w->visit(w->ctx, w->view, device, &line[i]);
 	}

@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "cli/actions/edit.h"
 #include "cli/device/known.h"
 #include "cli/device/name.h"
 #include "cli/output/clock.h"
@@ -14,22 +15,6 @@
 #include "cli/output/wrap.h"
 #include "cli/verb.h"
 #include "proto/event/check.h"
-
-static int add_side(struct fields *l, const char *side, const struct ident *i, struct fault *f)
-{
-	char name[20];
-	const bool is_tag = i->kind == TRAC__IDENTIFIER_KIND__LABEL
-		|| i->kind == TRAC__IDENTIFIER_KIND__ASSET_TAG;
-	snprintf(name, sizeof name, "%s.kind", side);
-	const char *kind = word_of(&trac__identifier_kind__descriptor, (int)i->kind, false);
-	if (fields_add(l, name, kind, f) < 0)
-		return -1;
-	snprintf(name, sizeof name, "%s.value", side);
-	if (fields_add(l, name, i->value, f) < 0)
-		return -1;
-	snprintf(name, sizeof name, "%s.%s", side, is_tag ? "scope" : "maker");
-	return *i->scope ? fields_add(l, name, i->scope, f) : 0;
-}
 
 int same_add(struct batch *b, const struct ident *a, const struct ident *other, bool one,
 	     struct fault *f)
@@ -42,9 +27,7 @@ int same_add(struct batch *b, const struct ident *a, const struct ident *other, 
 						  "to the INSEE code of the workshop's "
 						  "municipality");
 	random_event_id(d.now_ms, d.id);
-	int rc = fields_add(&l, "kind", "identity_linked", f) < 0 || add_side(&l, "a", a, f) < 0 ||
-		 add_side(&l, "b", other, f) < 0 ||
-		 fields_add(&l, "direction", one ? "link" : "split", f) < 0 ? -1 : 0;
+	int rc = edit_add_link(&l, a, other, one, f);
 	if (rc == 0)
 		rc = batch_add(b, &l, &d, 0, f);
 	fields_clear(&l);

@@ -402,7 +402,7 @@ static void record_all(struct scan *b)
 {
 	const struct talk *s = &b->group;
 	struct act_said said = { .kind = act_kind_of(s->pending), .who = "" };
-	char *list[LOOKUP_LIST_MAX], name[128];
+	char *list[LOOKUP_LIST_MAX], name[128], grams[FORM_LINE_MAX + 1];
 	struct fields answers = { 0 };
 	struct form_step q;
 	struct act a;
@@ -419,7 +419,7 @@ static void record_all(struct scan *b)
 			value = fields_value(s->pending, q.field);
 		value = value ? value : talk_recall(s, name);
 		if (value && !form_is_single(q.field))
-			fields_set(&answers, q.field, value, &f);
+			fields_set(&answers, q.field, form_keep_grams(q.field, value, grams), &f);
 	}
 	random_event_id(clock_now_ms(), said.id);
 	said.answers = &answers;

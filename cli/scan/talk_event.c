@@ -73,6 +73,8 @@ static bool is_due(const struct talk *s, const struct form_step *step)
 		return is_open && talk_asks_hand_back(s);
 	if (!strcmp(step->field, "agreement")) /* a terminal has the option --agreement */
 		return false;
+	if (!strcmp(step->field, "part") && !strcmp(step->of, "repaired")) /* part=new gives it */
+		return false;
 	if (!s->is_typed && !strcmp(step->field, "donor"))     /* also after "individual" */
 		return is_open;
 	return (s->is_typed || !is_for_people(step)) && form_is_due(&s->form, step);
@@ -162,7 +164,7 @@ static int refuse_empty(const struct talk *s, const struct form_step *step, stru
 int talk_take(struct talk *s, const struct form_step *step, const char *line, bool skip,
 	      struct fault *f)
 {
-	char value[FORM_LINE_MAX + 1], name[128];
+	char value[FORM_LINE_MAX + 1], grams[FORM_LINE_MAX + 1], name[128];
 	const char *by = talk_default(s, step), *last = talk_last(s, step);
 	last_name(s, step->field, name);
 	/* also when it was left out, or all worked */
@@ -178,6 +180,8 @@ int talk_take(struct talk *s, const struct form_step *step, const char *line, bo
 		talk_remember(s, name, "");
 		return 0;
 	}
+	if (!s->is_typed) /* Released versions read the weights of a pipe as grams. */
+		line = form_keep_grams(step->field, line, grams);
 	if (!*line)
 		snprintf(value, sizeof value, "%s", by);
 	else if (form_read(&s->form, step->field, line, value, f) < 0)

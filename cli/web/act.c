@@ -8,6 +8,7 @@
 #include "cli/web/devices.h"
 #include "cli/web/disputes.h"
 #include "cli/web/form.h"
+#include "cli/web/form_edit.h"
 #include "cli/web/listing.h"
 
 static int do_act(struct visit *v, struct act *a, const uint32_t *mark, struct fields *answers,
@@ -30,7 +31,9 @@ static int do_act(struct visit *v, struct act *a, const uint32_t *mark, struct f
 		form_take_disk(a->device, answers);
 		if (is_tray && tray_sending(v, f) < 0)
 			return -1;
-		if (act_donor_record(a, &said, answers, f) == 0) {
+		const int rc = act_is_edit(said.kind) ? edit_submit(v, a, &said, f)
+						      : act_donor_record(a, &said, answers, f);
+		if (rc == 0) {
 			/* A form that is sent again confirms what it recorded the first time. */
 			v->sent_ms = 1;
 			tray_recorded(v, a, is_tray);
@@ -38,9 +41,10 @@ static int do_act(struct visit *v, struct act *a, const uint32_t *mark, struct f
 				return visit_go(v, "/requests?show=%s", coded(visit_arg(v, "requests")));
 			return is_tray ? 0 : visit_go(v, "/device/%s", coded(a->device->typed));
 		}
-		if (f->code != FAULT_INPUT)
+		if (rc < 0 && f->code != FAULT_INPUT)
 			return -1;
-		write_format(&a->said, "%s\n", visit_fault(v, f));
+		if (rc < 0)
+			write_format(&a->said, "%s\n", visit_fault(v, f));
 	}
 	if (is_tray)
 		return tray_show(v, text_end(&a->said), f);
@@ -52,10 +56,17 @@ static int do_act(struct visit *v, struct act *a, const uint32_t *mark, struct f
 
 void form_answer_preview(struct visit *v, const char *sentence, const char *problem)
 {
+	form_answer_preview_with(v, sentence, problem, json_object());
+}
+
+void form_answer_preview_with(struct visit *v, const char *sentence, const char *problem,
+			      json_t *more)
+{
 	const size_t size = sentence ? strcspn(sentence, "\t") : 0;
 	json_t *reply = sentence ? json_pack("{s:s%, s:s}", "head", sentence, size, "rest",
 					     sentence + size + 1)
 				 : json_pack("{s:s}", "problem", problem);
+	json_object_update_new(reply, more);
 	char *json = reply ? json_dumps(reply, 0) : NULL;
 	snprintf(v->type, sizeof v->type, "application/json");
 	html(v, "%s", json ? json : "null");
@@ -71,6 +82,8 @@ static int do_preview(struct visit *v, struct act *a, struct fields *answers, st
 	struct buffer *text = text_new();
 	if (!said.kind || !a->count)
 		return fault_set(f, FAULT_INPUT, "this form is incomplete: reload the page");
+	if (act_is_edit(said.kind))
+		return edit_answer_preview(v, a, answers, f);
 	form_take_disk(a->device, answers);
 	buffer_reset(&a->said);
 	struct donor donor;
@@ -110,7 +123,7 @@ static int web_act(struct visit *v, struct fault *f)
 	else if (rc == 0 && (rc = act_open(&a, &by, device, count, f)) == 0)
 		rc = is_preview ? do_preview(v, &a, &answers, f) : do_act(v, &a, mark, &answers, f);
 	if (rc < 0 && f->code == FAULT_UNAVAILABLE && count == 1 && !*visit_arg(v, "tray")
-	    && !is_preview)
+	    && !is_preview && strcmp(visit_arg(v, "act"), ACT_EDIT) != 0)
 		tray_press(v, *device, &answers);      /* a tray keeps its own */
 	act_close(&a);
 	fields_clear(&answers);

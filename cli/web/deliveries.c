@@ -8,13 +8,18 @@
 #define RECENT_MS (60 * 86400 * INT64_C(1000))
 #define NEWEST_LOTS 6
 
+bool delivery_awaits(const struct lot_row *row)
+{
+	return row->match == LOT_MISSING && !row->said;
+}
+
 /* Returns the number of devices that no other delivery has: a donor and its lot have the same. */
 static unsigned add_missing(struct deliveries *all, const struct lot *l, const char *title)
 {
 	unsigned added = 0;
 	for (const struct lot_row *row = l->row; row < l->row + l->count; row++) {
 		const char *device = row->announced.value;
-		if (row->match == LOT_MISSING && !json_object_get(all->missing, device))
+		if (delivery_awaits(row) && !json_object_get(all->missing, device))
 			added += json_object_set_new(all->missing, device, json_string(title)) == 0;
 	}
 	return added;

@@ -22,6 +22,8 @@ struct deliveries {
 	json_t *missing; /* owned; for each device that has not arrived, its delivery's title */
 };
 
+/* Returns true if the device has not arrived, and nobody has recorded that it will not come. */
+bool delivery_awaits(const struct lot_row *row);
 /* deliveries_clear() is due also after a failure. */
 int deliveries_find(struct deliveries *all, const char *home, struct fault *f);
 void deliveries_clear(struct deliveries *all);

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "cli/actions/edit.h"
 #include "cli/actions/form_say.h"
 #include "cli/device/name.h"
 #include "cli/device/ownership.h"
@@ -11,6 +12,7 @@
 #include "cli/output/text.h"
 #include "proto/device/doubt.h"
 #include "proto/device/here.h"
+#include "proto/device/specs.h"
 #include "proto/device/watch.h"
 #include "proto/event/commune.h"
 
@@ -19,18 +21,15 @@
 /* The last value of each that an event states. */
 struct specifications {
 	const struct life_input *at; /* the last inventory */
-	const char *cpu;
 	uint64_t memory_bytes;
-	unsigned year, battery_percent;
+	unsigned battery_percent;
 	const Trac__OsInstalled *system;
 	Trac__Grade grade;
 };
 
 static void take_inventory(struct specifications *s, const Trac__Identified *b)
 {
-	s->cpu = b->cpu ? b->cpu : s->cpu;
 	s->memory_bytes = b->memory_bytes ? b->memory_bytes : s->memory_bytes;
-	s->year = b->year ? b->year : s->year;
 	for (size_t i = 0; i < b->n_part; i++) {
 		if (b->part[i]->has_health_percent)
 			s->battery_percent = b->part[i]->health_percent;
@@ -62,6 +61,8 @@ static void take_event(struct specifications *s, const struct life_input *at)
 void device_write_specifications(struct visit *v, const struct device_page *p)
 {
 	struct specifications s = { 0 };
+	const char *cpu = life_processor(p->life);
+	const unsigned year = edit_service_year(p->view, p->life);
 	char size[NUMBER_TEXT];
 	for (unsigned i = 0; i < p->life->line_count; i++) {
 		if (line_counts(&p->life->line[i]))
@@ -71,10 +72,10 @@ void device_write_specifications(struct visit *v, const struct device_page *p)
 	const struct {
 		const char *icon, *name, *value;
 	} item[] = {
-		{ ICON("cpu"), _("Processor"), foreign(s.cpu ? s.cpu : "") },
+		{ ICON("cpu"), _("Processor"), foreign(cpu ? cpu : "") },
 		{ ICON("memory"), _("Memory"),
 		  s.memory_bytes ? size_text(s.memory_bytes, v->page.french, size) : "" },
-		{ ICON("calendar"), _("Year"), s.year ? ui_text("%u", s.year) : "" },
+		{ ICON("calendar"), edit_label(EDIT_YEAR), year ? ui_text("%u", year) : "" },
 		{ ICON("battery-half"), _("Battery"),
 		  s.battery_percent ? ui_text(_("%u%% of original capacity"), s.battery_percent)
 				    : "" },

@@ -78,6 +78,12 @@ static const struct life_line *find_correction(const struct life_line *line, uns
 	return NULL;
 }
 
+static const char *undo_label(bool counts, const char *sentence)
+{
+	return ui_text("%s<span class=\"unseen\">%s%s</span>", counts ? _("Undo") : _("Restore"),
+		       _(": "), sentence);
+}
+
 /* to_undo: the event that the button corrects; NULL: there is no button. */
 static void write_event(struct visit *v, const struct device_page *p, const struct life_line *line,
 			const struct life_line *to_undo)
@@ -89,11 +95,22 @@ static void write_event(struct visit *v, const struct device_page *p, const stru
 	struct event_source source;
 	char entry[REFERENCE_MAX];
 	event_source_find(&p->act->by, at, &source);
-	say_event(v, p, at, text);
+	/* One line stands for all events of an edit, and its button undoes them together. */
+	const bool is_link = at->event->body_case == TRAC__EVENT__BODY_IDENTITY_LINKED;
+	if (*source.edit && is_link && counts)
+		return;
+	const bool is_edit = *source.edit
+			     && (is_link || at->event->body_case == TRAC__EVENT__BODY_IDENTIFIED);
+	const bool is_replaced = !counts && to_undo
+				 && to_undo->input->event->corrected->has_replacement;
+	if (is_edit)
+		write_format(text, "%s", source.edit);
+	else
+		say_event(v, p, at, text);
 	const char *sentence = foreign(text_end(text));
 	const char *who = is_ours ? source.worker : member_title(p->view, at->author);
 	html(v, "<li%s><p><strong>%s</strong> <small>%s", counts ? "" : " class=\"undone\"",
-	     sentence, device_event_day(at));
+	     sentence, is_edit ? ui_local_day(at->event->recorded_ms) : device_event_day(at));
 	if (*source.donor)
 		html(v, " · %s", foreign(source.donor));
 	if (disk && disk->serial && p->life)
@@ -101,11 +118,15 @@ static void write_event(struct visit *v, const struct device_page *p, const stru
 	html(v, "%s%s", *who ? " · " : "", foreign(who));
 	if (line->notes & NOTE_NOT_KEEPER)
 		html(v, " · %s", _("not counted"));
-	html(v, "%s%s</small></p>", counts ? "" : " · ", counts ? "" : _("undone"));
-	if (is_ours && to_undo)
+	html(v, "%s%s</small></p>", counts ? "" : " · ",
+	     counts        ? ""
+	     : is_replaced ? _("corrected")
+			   : _("undone"));
+	if (is_edit && counts && *source.action)
+		undo_button(v, "act", source.action, undo_label(counts, sentence));
+	else if (is_ours && to_undo && !is_replaced && !*source.edit)
 		undo_button(v, "entries", bundle_reference(view_entry(p->view, to_undo), entry),
-			    ui_text("%s<span class=\"unseen\">%s%s</span>",
-				    counts ? _("Undo") : _("Restore"), _(": "), sentence));
+			    undo_label(counts, sentence));
 	html(v, "</li>\n");
 }
 

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "cli/actions/edit.h"
 #include "cli/actions/form.h"
 #include "cli/output/clock.h"
 #include "cli/output/text.h"
@@ -26,6 +27,8 @@ void device_write_actions(struct visit *v, const struct act *a, const char *path
 		N_("Arrival"),   N_("At the bench"), N_("Disks and data"),
 		N_("Departure"), N_("Other"),
 	};
+	const bool is_lent = a->count == 1 && edit_loan(a->device)
+			     && !act_is_with_partner(&a->device->known);
 	const struct act_kind *k;
 	html(v, "<div class=\"groups\">\n");
 	for (unsigned group = 0; group < ACT_GROUPS; group++) {
@@ -34,7 +37,10 @@ void device_write_actions(struct visit *v, const struct act *a, const char *path
 			if (k->group != group || !applies_to_any(a, k))
 				continue;
 			if (count++ == 0)
-				html(v, "<div><h3>%s</h3>\n", _(title[group]));
+				html(v, "<div><h3>%s</h3>\n",
+				     group == GROUP_DEPARTURE && is_lent
+					     ? _("Leave it to its borrower")
+					     : _(title[group]));
 			html(v, "<a class=\"button quiet\" href=\"%s%s\">%s…</a>\n", path, k->name,
 			     _(k->verb));
 		}
@@ -51,7 +57,7 @@ static const char *next_title(const struct device_page *p, const struct act_kind
 		{ "disk_received", N_("Next step: record its arrival") },
 		{ "wiped", N_("Next step: wipe it") },
 		{ "disk_destroyed", N_("Next step: destroy it") },
-		{ "described", N_("Next step: describe it") },
+		{ ACT_EDIT, N_("Next step: describe it") },
 		{ "tested", N_("Next step: test it") },
 		{ "repaired", N_("Next step: repair it") },
 		{ "unlocked", N_("Next step: have its donor unlock it") },
@@ -195,7 +201,7 @@ void device_write_next(struct visit *v, const struct device_page *p)
 		     i == 0 && !records ? " primary" : "", path, k->name,
 		     i > 0 || !records || is_again ? _(k->verb)
 		     : act_hands_back(k)           ? _("Another date")
-						   : _("Change"));
+						   : _("Other answers"));
 	}
 	if (p->form->known.in_repair)
 		html(v, "<a class=\"button\" href=\"?act=replaced\">%s…</a>\n", _("Replace"));

@@ -55,6 +55,13 @@ const char *device_name(const struct form *s)
 	return foreign(text_end(name));
 }
 
+const char *device_number(const struct form *s)
+{
+	const struct life *l = device_life(s);
+	const struct ident *right = l ? life_corrected_serial(l) : NULL;
+	return foreign(right && !ident_is(right, s->typed) ? right->value : s->typed);
+}
+
 const char *device_event_day(const struct life_input *at)
 {
 	return ui_day(at->event->time_ms, event_zone(at->event));
@@ -100,7 +107,8 @@ static const char *stage_badge(const struct form *s)
 	if (k->is_loose)
 		return "";
 	if (k->state == STATE_ANNOUNCED)
-		return ui_badge(UI_PLAIN, ICON("truck"), _("Expected"));
+		return ui_badge(UI_PLAIN, ICON("truck"),
+				k->is_given_up ? _("Will not come") : _("Expected"));
 	if (form_is_elsewhere(s))
 		return ui_badge(UI_PLAIN, ICON("geo-alt"), _("At another workshop"));
 	if (!k->has_arrived)
@@ -207,7 +215,7 @@ static unsigned usual_stages(const struct device_page *p, struct stage *out)
 	const bool is_clean = !act_holds_data(k) && k->data != DATA_DOUBTED && !form_disk_doubts(k);
 	const bool has_left = device_has_left(p->form), works = k->is_tested && !k->broken;
 	unsigned n = 0;
-	if (!came)
+	if (!came && !k->is_given_up)
 		came = last_of(l, 0, TRAC__EVENT__BODY_RECEIVED);
 	out[n++] = (struct stage){ .done = participle("received"), _("To receive"), came };
 	if (!is_clean || (wiped && k->data == DATA_ERASED))
@@ -348,9 +356,13 @@ void device_write_status(struct visit *v, const struct device_page *p)
 	write_warnings(v, p);
 	html(v, "<div class=\"card\"><header class=\"head\">%s<div><h1>%s</h1>\n",
 	     ui_tile("big", icon_of(&s->known)), device_name(s));
-	html(v, "<p><code>%s</code> ", foreign(s->typed));
+	html(v, "<p><code>%s</code> ", device_number(s));
 	html(v, "%s", p->life && life_is_void(p->life) ? "" : device_badges(s, UINT_MAX));
 	html(v, "%s</p></div>\n<div class=\"actions\">", warranty_badge(p));
+	if (act_can_edit(s))
+		html(v, "%s\n",
+		     ui_link("", "", ui_text("/device/%s?act=" ACT_EDIT, coded(s->typed)),
+			     ui_text("%s…", _("Edit"))));
 	form_about(v, "/tray", FORM_ONE, "code", s->typed);
 	html(v, "<button name=\"do\" value=\"put\"" ICON("inbox") ">%s</button></form>\n",
 	     _("Put on the tray"));

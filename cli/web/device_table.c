@@ -98,7 +98,8 @@ static void read_step_away(const struct lookup *k, const struct life *l, const T
 	else if (has_alarm(&k->query.view, l))
 		set_step(r, UI_RISK UI_LOUD, "", _("Departed with data"));
 	else if (l->state == STATE_ANNOUNCED)
-		set_step(r, UI_PLAIN, ICON("truck"), _("Expected"));
+		set_step(r, UI_PLAIN, ICON("truck"),
+			 life_is_given_up(l) ? _("Will not come") : _("Expected"));
 	else if (l->state == STATE_UNKNOWN)
 		set_step(r, UI_PLAIN, "", _("Not received"));
 	else if (life_loan(l))

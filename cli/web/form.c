@@ -96,9 +96,12 @@ static void write_choices(struct visit *v, const struct form *s, const struct fo
 			  const ProtobufCFieldDescriptor *d)
 {
 	static const char *const months[] = { "6", "12", "24", "0" };      /* of a warranty */
-	const bool is_list = !d || d->label == PROTOBUF_C_LABEL_REPEATED;
+	const bool is_list = !d || d->label == PROTOBUF_C_LABEL_REPEATED
+			     || !strcmp(q->step.field, "operation");
 	const bool is_enum = d && d->type == PROTOBUF_C_TYPE_ENUM;
 	const bool is_release = s->kind->tag == TRAC__EVENT__BODY_UNLOCKED;
+	const bool is_spare_part = s->kind->tag == TRAC__EVENT__BODY_REPAIRED
+				   && !strcmp(q->step.field, "part");
 	const char *ask = _(q->step.ask), *name;
 	const size_t size = strcspn(ask, "?");     /* without how several are typed */
 	char label[80];
@@ -109,6 +112,8 @@ static void write_choices(struct visit *v, const struct form *s, const struct fo
 	for (unsigned i = 0; !d && (name = form_grid_at(s->known.type, i)); i++)
 		write_choice(v, q, &trac__function__descriptor,
 			     word_value(&trac__function__descriptor, name), true);
+	if (is_spare_part)
+		write_chip(v, "part", "", _("none"), false, !*q->value);
 	for (int i = 1; is_enum && word_label(d->descriptor, i, false); i++) {
 		if (!is_release || s->known.locks >> i & 1 || s->device_count > 1)
 			write_choice(v, q, d->descriptor, i, is_list);
@@ -250,8 +255,9 @@ static bool is_said(const struct act_form *f, const char *field)
 static bool is_aside(const struct act_form *f, const struct form_question *opened)
 {
 	const char *field = opened->step.field;
-	return !is_needed(f->s, opened) && (!act_tells(field) || !strcmp(field, "lot"))
-	       && !is_of_disk(f->s, field);
+	const bool is_announced = !strcmp(field, "donor_type") && f->s->known.donor_type;
+	return !is_needed(f->s, opened) && !is_of_disk(f->s, field)
+	       && (!act_tells(field) || !strcmp(field, "lot") || is_announced);
 }
 
 /* opened: the questions before anybody answered. */
@@ -406,12 +412,19 @@ static void write_confirmation(struct visit *v, const struct act_form *f)
 }
 
 /* form.js fills in the sentence, and replaces its label while the answers cannot be recorded. */
+void form_write_sentence(struct visit *v, const char *head, const char *rest)
+{
+	html(v, "<div class=\"record\"><p aria-live=\"polite\"><small%s data-records-as=\"%s\" "
+		"data-lacks=\"%s\" data-refused=\"%s\">%s</small> ", head ? "" : " class=\"problem\"",
+		_("Will be recorded"), _("An answer is missing"), _("Cannot be recorded"),
+		head ? _("Will be recorded") : _("Cannot be recorded"));
+	html(v, "<span class=\"sentence\"><strong>%s</strong><span>%s</span></span>",
+		head ? head : "", rest);
+}
+
 void form_begin_sentence(struct visit *v, const char *head)
 {
-	html(v, "<div class=\"record\"><p aria-live=\"polite\"><small data-records-as=\"%s\" "
-		"data-lacks=\"%s\" data-refused=\"%s\">%s</small> ", _("Will be recorded"),
-		_("An answer is missing"), _("Cannot be recorded"), _("Will be recorded"));
-	html(v, "<span class=\"sentence\"><strong>%s</strong><span></span></span>", head);
+	form_write_sentence(v, head, "");
 }
 
 static void write_record(struct visit *v, const struct act_form *f)

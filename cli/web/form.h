@@ -33,8 +33,13 @@ void form_write_prescriber(struct visit *v, const struct fields *answers, const 
 /* Begins the block with the sentence that form.js keeps up to date, and leaves its paragraph open.
  * `head` is HTML. */
 void form_begin_sentence(struct visit *v, const char *head);
+/* The same with the whole sentence, in HTML. If `head` is NULL, `rest` is a refusal. */
+void form_write_sentence(struct visit *v, const char *head, const char *rest);
 /* Answers a preview: `sentence` has a tab after its head, or is NULL if there is a problem. */
 void form_answer_preview(struct visit *v, const char *sentence, const char *problem);
+/* The same with the members of a JSON object, which it frees. */
+void form_answer_preview_with(struct visit *v, const char *sentence, const char *problem,
+			      json_t *more);
 /* The answers that were sent, by the names of their fields, in place of those in out; what a tray
  * remembers under TRAY_SENT stays. */
 int form_answers(const struct visit *v, struct fields *out, struct fault *f);

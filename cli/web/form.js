@@ -43,6 +43,7 @@
 				.then(it => it.json()).catch(() => null)
 		} while (form.isConnected && body !== answers())
 		asking = asking === form ? null : asking
+		form.dispatchEvent(new CustomEvent("preview", { bubbles: true, detail: reply }))
 		if (!form.isConnected || findMissing())
 			return
 		if (reply?.problem)

@@ -87,6 +87,8 @@ static int web_look(struct visit *v, struct fault *f)
 	const char *code = code_serial(typed, room);
 	const struct kind *card = strncmp(code, "TRAC-", 5) ? NULL : talk_kind_named(code);
 	const struct act_kind *act = card ? act_kind_named(card->name) : NULL;
+	if (act && !strcmp(act->kind, "identified"))
+		act = act_kind_named(ACT_EDIT);
 	/* printed cards choose an act for what is in front */
 	if (act && (on_tray || !strncmp(at, "/device/", 8)))
 		return visit_go(v, "%.*s?act=%s", (int)strcspn(at, "?"), at, act->name);

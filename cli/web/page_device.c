@@ -10,6 +10,7 @@
 #include "cli/output/text.h"
 #include "cli/record/same.h"
 #include "cli/web/form.h"
+#include "cli/web/form_edit.h"
 #include "cli/web/page_photos.h"
 #include "proto/device/here.h"
 #include "proto/event/recipient.h"
@@ -210,6 +211,13 @@ void device_write(struct visit *v, struct act *a, const struct act_kind *k,
 {
 	struct device_page p;
 	struct fault f;
+	if (k && act_is_edit(k) && act_can_edit(a->device)) {
+		edit_write_page(v, a, answers);
+		return;
+	}
+	if (k && (act_is_edit(k) || act_gives_up(k))
+	    && act_against(a->device, k, &a->said) == AGAINST_MUCH)
+		k = NULL;
 	if (k)                                 /* it may ask whether a new thing is a disk */
 		act_choose(a, a->device, k);
 	const int rc = device_page_open(&p, a, &f);

@@ -8,7 +8,7 @@
 #include "cli/output/clock.h"
 #include "cli/output/text.h"
 #include "cli/web/device_page.h"
-#include "cli/web/form.h"
+#include "cli/web/form_edit.h"
 
 /* Actions that are offered at once; the others are folded. */
 #define LIKELY_MAX 4
@@ -353,8 +353,15 @@ static void write_form(struct visit *v, struct load *l, const char *tabs)
 	while (least < l->goes && l->a.device[least].known.type)
 		least++;
 	struct form *asked = &l->a.device[least < l->goes ? least : 0];
+	struct act go = { .by = l->a.by, .count = l->goes, .device = l->a.device };
+	if (act_is_edit(l->kind)) {
+		/* Without a script, the tray has not kept the answers that were just sent. */
+		if (v->is_post)
+			form_answers(v, &l->mine->answers, &(struct fault){ 0 });
+		edit_write_card(v, &go, &l->mine->answers, tabs);
+		return;
+	}
 	act_choose(&l->a, asked, l->kind);
-	const struct act go = { .by = l->a.by, .count = l->goes, .device = l->a.device };
 	act_ask_one(&go, asked);
 	form_write(v, &(struct act_form){ .act = &go,
 					  .s = asked,

@@ -7,6 +7,7 @@
 #include "cli/device/lot.h"
 #include "cli/device/stock.h"
 #include "cli/output/clock.h"
+#include "cli/web/deliveries.h"
 #include "cli/web/devices.h"
 #include "cli/web/form.h"
 
@@ -61,7 +62,8 @@ int tray_recorded(struct visit *v, const struct act *a, bool was_tray)
 	const bool is_open = trays_open(&t, v->web->c->home, true, &ignored) == 0;
 	struct tray *mine = is_open ? tray_of(&t, visit_who(v)) : NULL;
 	struct tray *pressed = is_open ? find_pressed(&t, visit_arg(v, "id")) : NULL;
-	const bool has_left = act_takes_away(act_kind_named(visit_arg(v, "act")));
+	const struct act_kind *k = act_kind_named(visit_arg(v, "act"));
+	const bool has_left = act_takes_away(k) || act_gives_up(k);
 	const bool is_finished = was_tray && tray_load(mine) == a->count;
 	for (unsigned i = 0; mine && i < a->count; i++) {
 		const struct tray_item *is = tray_find(mine, a->device[i].typed, false);
@@ -85,14 +87,14 @@ int tray_recorded(struct visit *v, const struct act *a, bool was_tray)
 
 /* --- what its buttons do --- */
 
-/* An inventory or a delivery fills the tray with expected devices. The devices of one step, and
- * those that were never received, are put on it at once. */
+/* An inventory or a delivery fills the tray with expected devices. The devices of one step, those
+ * that were never received, and the rest of a delivery that is closed, are put on it at once. */
 static int fill(struct visit *v, struct tray *mine, const char *what, int64_t now_ms,
 		struct fault *f)
 {
 	const char *name = visit_arg(v, "code");
-	const bool is_step = !strcmp(what, "step"), is_lot = !strcmp(what, "lot"),
-		   is_new = !strcmp(what, "unreceived");
+	const bool closes = !strncmp(what, "close_", 6), is_lot = strstr(what, "lot");
+	const bool is_step = !strcmp(what, "step"), is_new = !strcmp(what, "unreceived");
 	const enum tray_place place = is_step || is_new ? TRAY_ON : TRAY_DUE;
 	const struct stock_query all = { .most = TRAY_ITEMS_MAX };
 	const struct lot_choice choice = { .lot = is_lot ? name : NULL,
@@ -101,7 +103,7 @@ static int fill(struct visit *v, struct tray *mine, const char *what, int64_t no
 	struct lot_report r = { 0 };
 	const bool is_stock = place == TRAY_ON || !strcmp(what, "stock");
 	if (!is_stock || is_new)
-		snprintf(mine->act, sizeof mine->act, "received");
+		snprintf(mine->act, sizeof mine->act, closes ? "not_coming" : "received");
 	int rc = is_stock ? stock_ask(&s, v->web->c->home, &all, f)
 			  : lot_report_ask(&r, v->web->c->home, &choice, f);
 	for (unsigned i = 0; rc == 0 && i < s.count && tray_load(mine) < LOOKUP_LIST_MAX; i++) {
@@ -111,10 +113,11 @@ static int fill(struct visit *v, struct tray *mine, const char *what, int64_t no
 			rc = tray_put(mine, device, place, now_ms, f);
 	}
 	for (unsigned i = 0; rc == 0 && i < r.lot.count; i++) {
-		if (r.lot.row[i].match == LOT_MISSING)
-			rc = tray_put(mine, r.lot.row[i].announced.value, TRAY_DUE, now_ms, f);
+		if (delivery_awaits(&r.lot.row[i]) && tray_load(mine) < LOOKUP_LIST_MAX)
+			rc = tray_put(mine, r.lot.row[i].announced.value,
+				      closes ? TRAY_ON : TRAY_DUE, now_ms, f);
 	}
-	if (rc == 0 && !is_stock)
+	if (rc == 0 && !is_stock && !closes)
 		rc = act_donor_expect(v->web->c->home, &r.lot, &mine->answers, f);
 	lot_report_clear(&r);
 	stock_clear(&s);
@@ -249,7 +252,8 @@ static int change(struct visit *v, struct trays *t, const char *what, struct tra
 
 static int web_tray(struct visit *v, struct fault *f)
 {
-	static const char *const fills[] = { "step", "stock", "lot", "donor", "unreceived" };
+	static const char *const fills[] = { "step",       "stock",     "lot",        "donor",
+					     "unreceived", "close_lot", "close_donor" };
 	const char *what = visit_arg(v, "do");
 	struct tray filled = { .count = 0 };
 	struct trays t = { .count = 0 };

@@ -548,6 +548,25 @@ asked 5CG8300BA1 5CG8300BA2 + stocked place=external_store y quit
 said 'Record: 2 laptops, put away, external store'
 trac alpha show --json 5CG8300BA2 | grep -q external_store || fail "another place than was shown"
 
+say "a person gives the total weight in kilograms, or none; a pipe still gives grams"
+for i in 1 2 3 4 5; do
+	trac alpha record --quiet received "serial=3CQ8300EA$i" maker=HP origin=external donor_type=company \
+		device_type=screen
+done
+weighs() {
+	assert_json ".devices[0].events[-1] | .kind == \"weee_handed_over\" and .body.weight_grams == $2" \
+		trac alpha show "3CQ8300EA$1" --json
+}
+asked 3CQ8300EA1 3CQ8300EA2 + weee_handed_over ecologic '' 7 y quit
+said '7.\{1,2\}kg in all'
+weighs 1 3500
+weighs 2 3500
+typed 3CQ8300EA3 weee_handed_over ecologic '' 2 3CQ8300EA4 weee_handed_over ecologic '' '' quit
+weighs 3 2000
+weighs 4 null
+scan alpha 3CQ8300EA5 weee_handed_over ecologic '' 2100 '' quit
+weighs 5 2100
+
 say "papers are made from the act, with the warranty that was declared"
 act() {
 	/usr/bin/python3 -c 'import sqlite3, sys

@@ -1,0 +1,47 @@
+#!/usr/bin/env bash
+# A hub of 1.0.0 understands what the form "Edit" records, a closed delivery, and waste that was not
+# weighed. It agrees with the workshop on each device.
+# rooms: cli/actions cli/web/form_edit proto/device/here
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+# shellcheck source=tests/net/lib.sh
+. tests/net/lib.sh
+# shellcheck source=tests/net/keeper/network.bash
+. tests/net/keeper/network.bash
+need_released
+BIN=${release[1.0.0]} make_authority
+BIN=${release[1.0.0]} start_hubs hub
+for name in alpha beta; do
+	make_node workshop $name --commune 31555
+	start $name
+done
+old() { BIN=${release[1.0.0]} trac hub "$@"; }
+
+arrive alpha 5CG84O1AAA 02
+wipe alpha 5CG84O1AAA 03 success
+give alpha 5CG84O1AAA 04
+tell alpha 5CG8402BBB 02 received donor=$DONOR donor_type=local_authority device_type=laptop \
+	in_service_on=2022 lot=LOT-1
+wipe alpha 5CG8402BBB 02 success
+arrive alpha 5CG8403CCC 02
+wipe alpha 5CG8403CCC 03 success
+tell alpha 5CG8404DDD 01 donation_announced donor=$DONOR donor_type=local_authority count=1
+arrive beta 5CG8405EEE 02
+wait_for 30 "alpha knows the device of beta" shows alpha 5CG8405EEE received
+PYTHONDONTWRITEBYTECODE=1 tests/net/web/edit_plain.py "$BIN" "$WORK/alpha" || fail "see above"
+wait_for 30 "the hub has the events" knows_all hub alpha
+
+for program in old 'trac alpha'; do
+	read -ra ask <<<"$program"
+	device_is() { assert_json "(.devices | length) == 1 and (.devices[0] | $2)" "${ask[@]}" show "$1" --json; }
+	for serial in 5CG84O1AAA 5CG8491AAA; do
+		device_is $serial '.state == "distributed" and .data == "erased" and .alarms == []
+			and any(.events[]; .body.model == "ProBook 450" and .notes == [])'
+	done
+	device_is 5CG8402BBB '.data == "erased" and [.events[] | select(.kind == "received"
+		and .notes != ["corrected"]) | .body.in_service_on] == ["2016"]'
+	device_is 5CG8403CCC '.state == "weee"'
+	device_is 5CG8404DDD '.state == "announced"'
+	assert_json '.figures[0].numerator == 1' "${ask[@]}" indicators I21 --json
+	assert_json '.figures[0].numerator == 4' "${ask[@]}" indicators I01 --json
+done
