@@ -208,6 +208,9 @@ static void write_deliveries(struct visit *v, const struct deliveries *all, bool
 		todo_buttons(v);
 		tray_button(v, d->name.is_donor ? "donor" : "lot", d->name.name,
 			    _("Scan the arrival"));
+		if (has_begun)
+			tray_button(v, d->name.is_donor ? "close_donor" : "close_lot", d->name.name,
+				    _("Close the delivery…"));
 		todo_end(v, NULL, NULL);
 	}
 }
