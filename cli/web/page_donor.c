@@ -110,7 +110,9 @@ static void write_certificate(struct visit *v, const struct donations *d)
 static bool write_arrival(struct visit *v, const struct donations *d)
 {
 	unsigned i = 0;
-	while (i < d->count && !(d->at[i].trouble & TROUBLE_ABSENT && d->at[i].source == 0))
+	while (i < d->count
+	       && !(d->at[i].trouble & TROUBLE_ABSENT && d->at[i].source == 0
+		    && !d->at[i].is_given_up))
 		i++;
 	if (i < d->count)
 		tray_button(v, "donor", *d->donor.number ? d->donor.number : d->donor.name,
