@@ -502,13 +502,17 @@ static int make_identified(const struct edit *e, struct form *s, const struct ed
 	const bool is_renamed = is_changed(e, s, present, EDIT_SERIAL)
 				|| is_changed(e, s, present, EDIT_BRAND)
 				|| is_changed(e, s, present, EDIT_MODEL);
+	struct edit_values merged = { 0 };
+	if (e->joins)
+		read_names(life_of(e->other.device), &merged);
 	if (fields_add(&s->event, "kind", "identified", f) < 0 || add_identifiers(e, s, f) < 0
 	    || add_id(&s->event, "id", s, act, ID_IDENTIFIED, f) < 0)
 		return -1;
 	for (enum edit_field field = EDIT_BRAND; field <= EDIT_YEAR; field++) {
 		const bool is_repeated = field == EDIT_TYPE || (is_renamed && field <= EDIT_MODEL);
+		const char *kept = *present->of[field] ? present->of[field] : merged.of[field];
 		const char *value = is_changed(e, s, present, field) ? e->wanted.of[field]
-				    : is_repeated                    ? present->of[field]
+				    : is_repeated                    ? kept
 								     : NULL;
 		if (set_known(&s->event, edit_name(field), value, f) < 0)
 			return -1;

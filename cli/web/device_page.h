@@ -30,7 +30,7 @@ void device_page_close(struct device_page *p);
 /* The history of a device that was looked up; NULL: nothing is recorded. */
 const struct life *device_life(const struct form *s);
 bool device_has_left(const struct form *s);
-/* The number that was scanned, or the one that has replaced it. */
+/* The number that was scanned, or the one that has replaced it, as plain text. */
 const char *device_number(const struct form *s);
 /* Its badges, the gravest first. */
 const char *device_badges(const struct form *s, unsigned most);

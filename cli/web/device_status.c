@@ -59,7 +59,7 @@ const char *device_number(const struct form *s)
 {
 	const struct life *l = device_life(s);
 	const struct ident *right = l ? life_corrected_serial(l) : NULL;
-	return foreign(right && !ident_is(right, s->typed) ? right->value : s->typed);
+	return right && !ident_is(right, s->typed) ? right->value : s->typed;
 }
 
 const char *device_event_day(const struct life_input *at)
@@ -356,7 +356,7 @@ void device_write_status(struct visit *v, const struct device_page *p)
 	write_warnings(v, p);
 	html(v, "<div class=\"card\"><header class=\"head\">%s<div><h1>%s</h1>\n",
 	     ui_tile("big", icon_of(&s->known)), device_name(s));
-	html(v, "<p><code>%s</code> ", device_number(s));
+	html(v, "<p><code>%s</code> ", foreign(device_number(s)));
 	html(v, "%s", p->life && life_is_void(p->life) ? "" : device_badges(s, UINT_MAX));
 	html(v, "%s</p></div>\n<div class=\"actions\">", warranty_badge(p));
 	if (act_can_edit(s))
@@ -367,7 +367,7 @@ void device_write_status(struct visit *v, const struct device_page *p)
 	html(v, "<button name=\"do\" value=\"put\"" ICON("inbox") ">%s</button></form>\n",
 	     _("Put on the tray"));
 	if (p->life) {
-		form_about(v, "/print/labels", FORM_ONE, "devices", s->typed);
+		form_about(v, "/print/labels", FORM_ONE, "devices", device_number(s));
 		html(v, "<button" ICON("printer") ">%s</button></form>\n", _("Label"));
 	}
 	html(v, "</div></header>\n");

@@ -239,7 +239,7 @@ static void write_head(struct visit *v, struct act *a)
 	device_page_open(&p, a, &ignored);
 	html(v, "<header class=\"head\">%s<div><h1 id=\"act\">%s</h1><p><code>%s</code> %s ",
 	     ui_tile("big", device_type_icon((int)s->known.type)), _("Edit the device"),
-	     device_number(s), device_name(s));
+	     foreign(device_number(s)), device_name(s));
 	if (edit_loan(s) && p.owner)
 		html(v, "%s", ui_badge(UI_OWNED, "", ui_text(_("Lent to %s"), foreign(p.owner))));
 	else
@@ -273,7 +273,8 @@ static void write_columns(struct visit *v, const struct shown_edit *e)
 	     has_notes ? "" : " hidden");
 	write_notes(v, e, !e->refusal.code);
 	html(v,
-	     "</div>\n<section class=\"card next\"><header><h2 data-part=\"count\">%s</h2></header>\n",
+	     "</div>\n<section class=\"card next\">"
+	     "<header><h2 data-part=\"count\">%s</h2></header>\n",
 	     count_text(e));
 	write_record(v, e, ui_text("/device/%s", coded(s->typed)));
 	html(v, "</section></div>\n");
@@ -304,7 +305,8 @@ void edit_write_card(struct visit *v, struct act *a, const struct fields *answer
 	begin_form(v, &e, "card next");
 	form_hidden(v, "tray", "1");
 	html(v,
-	     "%s<h2 id=\"act\" class=\"unseen\">%s</h2>\n<div class=\"stack\">\n<small>%s</small>\n",
+	     "%s<h2 id=\"act\" class=\"unseen\">%s</h2>\n"
+	     "<div class=\"stack\">\n<small>%s</small>\n",
 	     tabs, _("Edit"), _("An empty field changes nothing."));
 	write_description(v, &e);
 	if (has_loan)

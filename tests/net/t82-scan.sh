@@ -550,11 +550,11 @@ trac alpha show --json 5CG8300BA2 | grep -q external_store || fail "another plac
 
 say "a person gives the total weight in kilograms, or none; a pipe still gives grams"
 for i in 1 2 3 4 5; do
-	trac alpha record --quiet received "serial=3CQ8300EA$i" maker=HP origin=external donor_type=company \
-		device_type=screen
+	trac alpha record --quiet received "serial=3CQ8300EA$i" maker=HP origin=external \
+		donor_type=company device_type=screen
 done
 weighs() {
-	assert_json ".devices[0].events[-1] | .kind == \"weee_handed_over\" and .body.weight_grams == $2" \
+	assert_json ".devices[0] | .state == \"weee\" and .events[-1].body.weight_grams == $2" \
 		trac alpha show "3CQ8300EA$1" --json
 }
 asked 3CQ8300EA1 3CQ8300EA2 + weee_handed_over ecologic '' 7 y quit

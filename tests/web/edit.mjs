@@ -119,7 +119,7 @@ check(counted("ZZB1234X71", "graded").length === 1, "later work is not about the
 
 // --- a number that another device has ---
 
-record(...["TWN8301A11", "TWN8301B22"].flatMap(serial => ready(serial, -3).slice(0, 1)))
+record(...ready("TWN8301A11", -4).slice(0, 2), ready("TWN8301B22", -3)[0])
 await edit("TWN8301B22")
 await a.fill("serial", "TWN8301A11")
 await says("Confirmez")
@@ -131,6 +131,7 @@ check(life("TWN8301B22").events.length === 1, "two devices are merged without a 
 await page.getByLabel("même appareil").check()
 await save()
 check(counted("TWN8301B22", "received").length === 2, "the two devices are not merged")
+await has(".head", "Latitude 5490", "TWN8301A11")
 await undo()
 check(counted("TWN8301B22", "received").length === 1, "the merge is not undone")
 
