@@ -127,17 +127,25 @@ static void say_missing(const struct brief *b, const struct lot_report *r)
 	const uint64_t received = lot_report_received(r);
 	char number[NUMBER_TEXT];
 	struct buffer text;
+	unsigned given_up = 0;
+	for (unsigned i = 0; i < r->lot.count; i++)
+		given_up += r->lot.row[i].match == LOT_MISSING && r->lot.row[i].said;
+	const bool is_closed = missing && given_up == missing;
 	buffer_init(&text, BRIEF_TEXT_MAX);
 	/* announced by number, without serials */
 	if (!missing && received < r->lot.promised)
 		write_format(&text, _("! %s fewer devices arrived than were announced."),
 			     number_text(r->lot.promised - received, b->french, number));
-	if (missing)
+	if (is_closed)
+		write_format(&text, dngettext("trac", "%u announced device will not come.",
+					      "%u announced devices will not come.", missing),
+			     missing);
+	else if (missing)
 		write_format(&text, dngettext("trac", "! %u announced device is missing.",
 					      "! %u announced devices are missing.", missing),
 			     missing);
 	if (text.used)
-		brief_say(b, INK_ALARM, &text);
+		brief_say(b, is_closed ? INK_PLAIN : INK_ALARM, &text);
 	buffer_clear(&text);
 }
 

@@ -277,8 +277,8 @@ const struct figure figures[] = {
 	  "Appareils remis à la filière DEEE, comptés une fois par passage dans le réseau." },
 	{ "I21k", "Weight handed over as waste (WEEE)", "Poids remis à la filière DEEE", UNIT_KG,
 	  MEASURE_WEEE_GRAMS, 0, 0, AT_WORKSHOP,
-	  "The weight handed over as waste, pallets included.", "Poids remis à la filière DEEE, "
-	  "palettes comprises." },
+	  "The weight handed over as waste, pallets included. What was not weighed is left out.",
+	  "Poids remis à la filière DEEE, palettes comprises. Ce qui n'a pas été pesé est exclu." },
 	{ "I23", "Given to low-income households per 10000 inhabitants",
 	  "Remis à des ménages modestes pour 10 000 habitants", UNIT_COUNT,
 	  MEASURE_FNE, 0, 0, FROM_ORIGIN | NEEDS_PEOPLE,
