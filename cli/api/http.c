@@ -21,10 +21,10 @@ static const struct http_error bad_url = {
 };
 static const struct http_error bad_header = { 400, "A header is not NAME: VALUE on one line." };
 static const struct http_error bad_length = {
-	400, "Send either one Content-Length or Transfer-Encoding: chunked."
+	400, "Send either one Content-Length or, with HTTP/1.1, Transfer-Encoding: chunked."
 };
 static const struct http_error bad_chunk = { 400, "The chunked encoding of the body is invalid." };
-static const struct http_error no_host = { 400, "The Host header is missing." };
+static const struct http_error bad_host = { 400, "Send exactly one Host header." };
 static const struct http_error many_headers = { 431, "The request has too many headers." };
 static const struct http_error many_parameters = { 400, "The URL has too many parameters." };
 
@@ -114,15 +114,21 @@ static const struct http_error *parse_header(char *line, struct http_request *r)
 	return NULL;
 }
 
-static const struct http_error *parse_framing(struct http_request *r)
+static unsigned count_headers(const struct http_request *r, const char *name)
 {
 	unsigned count = 0;
 	for (unsigned i = 0; i < r->header_count; i++)
-		count += !strcasecmp(r->header[i].name, "Content-Length")
-			 || !strcasecmp(r->header[i].name, "Transfer-Encoding");
+		count += !strcasecmp(r->header[i].name, name);
+	return count;
+}
+
+static const struct http_error *parse_framing(struct http_request *r, bool is_1_1)
+{
+	const unsigned count = count_headers(r, "Content-Length")
+			       + count_headers(r, "Transfer-Encoding");
 	const char *length = http_header(r, "Content-Length");
 	const char *encoding = http_header(r, "Transfer-Encoding");
-	if (count > 1 || (encoding && strcasecmp(encoding, "chunked"))
+	if (count > 1 || (encoding && (!is_1_1 || strcasecmp(encoding, "chunked")))
 	    || (length && (!*length || length[strspn(length, DIGITS)])))
 		return &bad_length;
 	r->is_chunked = encoding != NULL;
@@ -159,13 +165,14 @@ const struct http_error *http_parse_head(char *text, size_t size, struct http_re
 		error = parse_header(line, out);
 	if (error)
 		return error;
-	if (is_1_1 && !http_header(out, "Host"))
-		return &no_host;
+	const unsigned hosts = count_headers(out, "Host");
+	if (hosts > 1 || (is_1_1 && hosts == 0))
+		return &bad_host;
 	const char *connection = http_header(out, "Connection");
 	const char *expect = http_header(out, "Expect");
 	out->keeps_alive = is_1_1 && !(connection && strcasestr(connection, "close"));
 	out->expects_continue = is_1_1 && expect && !strcasecmp(expect, "100-continue");
-	return parse_framing(out);
+	return parse_framing(out, is_1_1);
 }
 
 const char *http_header(const struct http_request *r, const char *name)
@@ -175,6 +182,25 @@ const char *http_header(const struct http_request *r, const char *name)
 			return r->header[i].value;
 	}
 	return NULL;
+}
+
+static bool lists_only(const char *list, const char *word)
+{
+	for (size_t size; *(list += strspn(list, ", \t")); list += size) {
+		size = strcspn(list, ", \t");
+		if (size != strlen(word) || strncasecmp(list, word, size))
+			return false;
+	}
+	return true;
+}
+
+bool http_has_only(const struct http_request *r, const char *name, const char *word)
+{
+	for (unsigned i = 0; i < r->header_count; i++) {
+		if (!strcasecmp(r->header[i].name, name) && !lists_only(r->header[i].value, word))
+			return false;
+	}
+	return true;
 }
 
 const char *http_parameter(const struct http_request *r, const char *name)
@@ -227,7 +253,8 @@ static const struct http_error *chunk_line(struct http_chunks *c, struct span li
 	memcpy(text, line.data, line.size);
 	text[line.size] = '\0';
 	const size_t digits = strspn(text, DIGITS "abcdefABCDEF");
-	if (digits == 0 || (digits + 1 < line.size && text[digits] != ';'))
+	const char *extension = text + digits + strspn(text + digits, " \t");
+	if (digits == 0 || (digits + 1 < line.size && *extension != ';'))
 		return &bad_chunk;
 	c->left = strtoull(text, NULL, 16); /* saturates */
 	c->state = c->left ? CHUNK_DATA : CHUNK_TRAILER;

@@ -44,6 +44,8 @@ const struct http_error *http_parse_head(char *text, size_t size, struct http_re
 /* The value of the first header or query parameter with that name; NULL if there is none. */
 const char *http_header(const struct http_request *r, const char *name);
 const char *http_parameter(const struct http_request *r, const char *name);
+/* Whether the headers with that name, which are comma-separated lists, contain no other word. */
+bool http_has_only(const struct http_request *r, const char *name, const char *word);
 /* Copies the token of "Authorization: Bearer", or the password of "Authorization: Basic". */
 bool http_credential(const struct http_request *r, char out[HTTP_CREDENTIAL_MAX]);
 

@@ -3,7 +3,7 @@
 
 #include <stdlib.h>
 #include <string.h>
-#include <strings.h>
+#include <time.h>
 
 #include "cli/api/connection.h"
 #include "cli/api/route.h"
@@ -81,10 +81,8 @@ static int authenticate(struct api_call *call)
 static bool is_confidential(const struct api_call *call)
 {
 	const struct connection *c = &call->session->connection;
-	const char *forwarded = http_header(call->request, "X-Forwarded-Proto");
-	if (forwarded && strcasecmp(forwarded, "https"))
-		return false;
-	return c->session || c->is_loopback;
+	return (c->session || c->is_loopback)
+	       && http_has_only(call->request, "X-Forwarded-Proto", "https");
 }
 
 static int check_transport(struct api_call *call)
@@ -152,6 +150,10 @@ static int read_body(struct api_call *call, struct buffer *body)
 	struct api_session *s = call->session;
 	const size_t most = call->route->body_max;
 	buffer_init(body, most);
+	/* The inbox recognises a compressed report by its content. */
+	if (most && call->route->scope != TOKEN_UPLOAD
+	    && !http_has_only(call->request, "Content-Encoding", "identity"))
+		return api_reject(call, 415, NULL, "Send the body without a Content-Encoding.");
 	const struct http_error *error = connection_read_body(&s->connection, call->request, body);
 	if (error == &http_too_large)
 		return api_reject(call, 413, NULL, "The body may have at most %zu bytes.", most);
@@ -187,14 +189,21 @@ static void dispatch(struct api_call *call)
 static void write_head(const struct api_call *call, bool stays_open, struct buffer *out)
 {
 	const struct api_session *s = call->session;
+	const time_t now = (time_t)(clock_now_ms() / 1000);
+	char date[40];
+	/* trac never sets LC_TIME, so the names of days and months are English. */
+	strftime(date, sizeof date, "%a, %d %b %Y %H:%M:%S GMT", gmtime(&now));
 	write_format(out,
-		     "HTTP/1.1 %d %s\r\nContent-Type: %s\r\nContent-Length: %zu\r\n"
+		     "HTTP/1.1 %d %s\r\nDate: %s\r\nContent-Type: %s\r\nContent-Length: %zu\r\n"
 		     "Cache-Control: no-store\r\nX-Content-Type-Options: nosniff\r\n",
-		     call->status, http_reason(call->status), call->content_type, call->out.used);
+		     call->status, http_reason(call->status), date, call->content_type,
+		     call->out.used);
 	/* Inventory agents send their password only after a challenge that begins with Basic. */
 	if (call->status == 401)
 		write_format(out, "WWW-Authenticate: Basic realm=\"trac\"\r\n"
-				  "WWW-Authenticate: Bearer\r\n");
+				  "WWW-Authenticate: Bearer realm=\"trac\"\r\n");
+	if (call->status == 415)
+		write_format(out, "Accept-Encoding: identity\r\n");
 	if (call->status == 405)
 		write_format(out, "Allow: %s\r\n", s->allow);
 	if (call->status == 429 || call->status == 503)

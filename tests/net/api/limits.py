@@ -1,13 +1,16 @@
 """The steps of limits.sh."""
+import email.utils
 import http.client
 import select
 import socket
+import time
 
 from client import Client, new_client
 
 api = new_client("erp", "read,write")
 HEAD = f"Host: x\r\nAuthorization: {api.headers['Authorization']}\r\n"
 POST = "POST /api/v1/events HTTP/1.1\r\n" + HEAD
+CHUNKS = "2 ;name=value\r\n[]\r\n0\r\n\r\n"
 
 
 def connect(text):
@@ -36,6 +39,11 @@ for status, text in [
         (400, POST + "Content-Length: -1\r\n\r\n"),
         (400, POST + "Content-Length: 2\r\nTransfer-Encoding: chunked\r\n\r\n[]"),
         (400, POST + "Transfer-Encoding: chunked\r\n\r\nzz\r\n"),
+        (400, POST + "Host: y\r\nContent-Length: 2\r\n\r\n[]"),
+        (400, POST.replace("1.1", "1.0") + "Transfer-Encoding: chunked\r\n\r\n" + CHUNKS),
+        (403, POST + "X-Forwarded-Proto: https, http\r\n\r\n"),
+        (403, POST + "X-Forwarded-Proto: https\r\nX-Forwarded-Proto: http\r\n\r\n"),
+        (415, POST + "Content-Encoding: gzip\r\nContent-Length: 2\r\n\r\n[]"),
         (404, "GET / HTTP/1.0\r\n\r\n"),
         (413, POST + "Content-Length: 99999999999999999999999\r\nExpect: 100-continue\r\n\r\n"),
         (413, POST + "Transfer-Encoding: chunked\r\n\r\nffffff\r\n["),
@@ -47,6 +55,14 @@ r = expect(405, "DELETE /api/v1/events HTTP/1.1\r\n" + HEAD + "\r\n")
 assert r.getheader("Allow") == "GET, POST"
 api.post(b" " * (8 * 1024 * 1024 + 1), 413)
 api.post([{"kind": "received", "model": "x" * 300000}], 413)
+
+print("the headers that the RFCs require, and the syntax that they allow")
+r = expect(401, "GET /api/v1/alarms HTTP/1.1\r\nHost: x\r\n\r\n")
+assert r.getheader("WWW-Authenticate") == 'Basic realm="trac", Bearer realm="trac"'
+assert abs(email.utils.parsedate_to_datetime(r.getheader("Date")).timestamp() - time.time()) < 300
+with connect(POST + "X-Forwarded-Proto: https, https\r\nTransfer-Encoding: chunked\r\n\r\n"
+             + CHUNKS) as s:
+    assert s.recv(100).startswith(b"HTTP/1.1 200")
 
 print("pipelined requests, HEAD and 100 Continue")
 with connect("HEAD /api/v1/openapi.json HTTP/1.1\r\nHost: x\r\n\r\n" + POST
