@@ -63,7 +63,8 @@ static void give_benches(const struct usage *u, const struct api_settings *setti
 		     u->certificate);
 	give_agent(u, "FusionInventory", "fusioninventory-agent", " --ca-cert-file " CERTIFICATE);
 	give_agent(u, "GLPI Agent", "glpi-agent", " --ca-cert-file " CERTIFICATE);
-	give_agent(u, "OCS Inventory", "ocsinventory-agent", " --ca " CERTIFICATE);
+	/* Debian's configuration sets local=, which overrides --server. */
+	give_agent(u, "OCS Inventory", "ocsinventory-agent --nolocal", " --ca " CERTIFICATE);
 	give(u, _("eReuse Workbench, in settings.ini:"),
 	     "url = %s/reports\ntoken = %s\ndisable_qr = True", u->url, u->secret);
 	if (*u->certificate)

@@ -71,6 +71,10 @@ mount -t overlay none -o "lowerdir=$AGENTS/usr/share:/usr/share" /usr/share
 PIDS+=($!)
 OWNER=kowalczyk agent fusioninventory-agent --config none --tasks inventory \
 	--no-category software,printer,virtualmachine
+# The installed package configures a local directory instead of a server.
+mkdir -p "$WORK/settings/ocsinventory"
+echo "local=$WORK/state" >"$WORK/settings/ocsinventory/ocsinventory-agent.cfg"
+mount -t overlay none -o "lowerdir=$WORK/settings:/etc" /etc
 agent ocsinventory-agent --basevardir "$WORK/state" --nosoftware --logfile /dev/stderr
 inbox_is '[.reports[1:][].format] == ["GLPI XML", "GLPI XML"] and .reports[1].device != null'
 for text in kowalczyk "$(grep -om1 'token=[^'\'']*' "$WORK/lines" | cut -d= -f2)"; do
