@@ -9,7 +9,8 @@
 
 /* The parts of the interface of libzbar.so.0 that are used. */
 enum { ZBAR_ALL = 0, ZBAR_EAN13 = 13, ZBAR_CODE39 = 39, ZBAR_QR = 64, ZBAR_CODE128 = 128 };
-enum { ZBAR_ENABLE = 0, ZBAR_GREY = 'Y' | '8' << 8 | '0' << 16 | '0' << 24 };
+enum { ZBAR_ENABLE = 0, ZBAR_TEST_INVERTED = 0x81 };
+enum { ZBAR_GREY = 'Y' | '8' << 8 | '0' << 16 | '0' << 24 };
 static struct {
 	void *(*image_scanner_create)(void);
 	void (*image_scanner_destroy)(void *scanner);
@@ -97,6 +98,7 @@ json_t *barcodes_find(struct span grey, unsigned long width, unsigned long heigh
 		zbar.image_scanner_set_config(scanner, ZBAR_ALL, ZBAR_ENABLE, 0);
 		for (size_t i = 0; i < FORMATS; i++)
 			zbar.image_scanner_set_config(scanner, formats[i].type, ZBAR_ENABLE, 1);
+		zbar.image_scanner_set_config(scanner, ZBAR_ALL, ZBAR_TEST_INVERTED, 1);
 		zbar.image_set_format(image, ZBAR_GREY);
 		zbar.image_set_size(image, (unsigned)width, (unsigned)height);
 		zbar.image_set_data(image, grey.data, grey.size, NULL);

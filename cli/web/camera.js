@@ -44,11 +44,22 @@
 		return []
 	}
 
+	// Not every browser reads a light code on a dark ground, so the negative is searched too.
+	async function detectInBrowser(canvas, detector) {
+		const codes = await detector.detect(canvas), context = canvas.getContext("2d")
+		if (codes.length)
+			return codes
+		context.globalCompositeOperation = "difference"
+		context.fillStyle = "white"
+		context.fillRect(0, 0, canvas.width, canvas.height)
+		return detector.detect(canvas)
+	}
+
 	// Some browsers have the class, but fail when it is used.
 	async function detect(canvas, state) {
 		try {
 			if (!state.usesNode)
-				return await (state.detector || (state.detector = new BarcodeDetector({ formats: FORMATS }))).detect(canvas)
+				return await detectInBrowser(canvas, state.detector || (state.detector = new BarcodeDetector({ formats: FORMATS })))
 		} catch (unsupported) {
 			state.usesNode = true
 		}

@@ -57,6 +57,14 @@ await p.go("/camera")
 await p.sees("Dernier scan")
 check(await onTray() === "1", "a look has filled the tray")
 
+// Makers engrave light codes on a dark case.
+const negative = picture => picture.map((value, i) => i < "FRAME\n".length ? value : 255 - value)
+for (const [picture, serial] of [[onlyBars, "PF2CAMERA2"], [whole, "5CGCAMERA1"]]) {
+	film(negative(picture))
+	await p.go("/camera")
+	await p.sees(serial)
+}
+
 film(frame(["--as-is", "https://shop.example/1"]))
 await p.go("/camera")
 await p.sees("pas celui d'un appareil")
@@ -67,10 +75,14 @@ const statuses = await page.evaluate(() => Promise.all([[8, 8, 64], [8, 8, 63], 
 	{ method: "POST", body: new Uint8Array(size) })).status)))
 check(String(statuses) === "200,400,400,400", `frames of the wrong size: ${statuses}`)
 
-// A browser that reads codes itself sends no frame.
+// A browser that reads codes itself sends no frame. This one reads no negative.
+film(negative(onlyBars))
 await page.addInitScript(() => {
 	window.BarcodeDetector = class {
-		async detect() { return [{ rawValue: "PF2CAMERA2", format: "code_128", cornerPoints: [{ x: 1, y: 1 }] }] }
+		async detect(canvas) {
+			const table = canvas.getContext("2d").getImageData(canvas.width / 2, 0, 1, 1).data[0]
+			return table > 128 ? [] : [{ rawValue: "PF2CAMERA2", format: "code_128", cornerPoints: [{ x: 1, y: 1 }] }]
+		}
 	}
 })
 await p.go("/camera")
