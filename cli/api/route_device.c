@@ -25,7 +25,7 @@ static int look_up(struct api_call *call, struct query *q, struct fault *f)
 static void leave_out_people(json_t *events)
 {
 	for (size_t i = 0; i < json_array_size(events); i++)
-		personal_leave_out(json_array_get(events, i));
+		personal_leave_out_codes(json_array_get(events, i));
 }
 
 static json_t *history_json(struct view *v)

@@ -59,12 +59,18 @@ static bool is_to_household(json_t *event)
 	       && (!to || (strcmp(to, "intermediary") && strcmp(to, "public_body")));
 }
 
-void personal_leave_out(json_t *event)
+void personal_leave_out_codes(json_t *event)
 {
 	json_t *body = json_object_get(event, "body");
 	json_object_set_new(event, "operator", json_null());
 	for (unsigned i = 0; i < sizeof never / sizeof *never; i++)
 		json_object_del(body, never[i]);
+}
+
+void personal_leave_out(json_t *event)
+{
+	const json_t *body = json_object_get(event, "body");
+	personal_leave_out_codes(event);
 	if (!is_to_household(event))
 		return;
 	json_t *left = json_object();

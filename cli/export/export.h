@@ -43,6 +43,8 @@ bool export_counts(const struct view *v, const struct life_line *line);
 /* Takes out of an event, as view_event_json() makes it, what speaks of people. Of a device that a
  * household has only day, département and mode are left. */
 void personal_leave_out(json_t *event);
+/* Removes only the codes of staff, households and requests, for use after recipient_hide(). */
+void personal_leave_out_codes(json_t *event);
 /* Whether the device went to a household by this event. */
 bool household_has(const Trac__Event *e);
 /* Whether a field speaks of people, so that no column may ask for it. */

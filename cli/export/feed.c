@@ -40,7 +40,7 @@ static json_t *event_json(const struct view *v, unsigned i)
 	json_t *event = view_event_json(v, &(struct life_line){ .input = &v->input[i] });
 	for (size_t k = 0; k < sizeof of_history / sizeof *of_history; k++)
 		json_object_del(event, of_history[k]);
-	personal_leave_out(event);
+	personal_leave_out_codes(event);
 	json_object_set_new(event, "identifiers", identifiers_json(v->event[i]));
 	json_object_set_new(event, "redacted", json_boolean(v->event[i]->has_erases));
 	return event;
