@@ -106,22 +106,21 @@ int beneficiary_fields(struct client *c, struct fields *l, const uint8_t default
 	const char *given_id = fields_value(l, "id");
 	if (!given_id || hex_read(id, sizeof id, given_id) < 0)
 		memcpy(id, default_id, sizeof id);   /* fields_event() reports a bad id */
+	memcpy(out->event, id, sizeof id);
 	commit.has_event = true;
 	commit.event = (ProtobufCBinaryData){ sizeof id, id };
 	commit.has_token = !out->is_new;
 	commit.token = (ProtobufCBinaryData){ sizeof token, token };
-	/* A retry draws no second token, and is valid after its token was forgotten. */
-	const bool is_retry = given_id_is_recorded(c, l);
+	/* A retry gets the token of the first request, and is valid after that was forgotten. */
+	const bool may_lack_token = out->is_new || given_id_is_recorded(c, l);
 	if (is_dry_run) {
 		fields_drop(l, "beneficiary");
-		return is_retry || out->is_new ? 0 : check_token(c, token, f);
+		return may_lack_token ? 0 : check_token(c, token, f);
 	}
-	if (!is_retry || !out->is_new) {
-		if (beneficiary_ask(c, &commit, out, commitment, f) == 0)
-			return replace(at, "commitment", commitment, f);
-		if (!is_retry || f->code != FAULT_ABSENT)
-			return -1;
-	}
+	if (beneficiary_ask(c, &commit, out, commitment, f) == 0)
+		return replace(at, "commitment", commitment, f);
+	if (!may_lack_token || f->code != FAULT_ABSENT)
+		return -1;
 	out->is_new = false;
 	fields_drop(l, "beneficiary");
 	return 0;
@@ -142,7 +141,8 @@ void beneficiary_undo(struct client *c, const struct beneficiary *b)
 {
 	uint8_t token[TOKEN_SIZE];
 	struct fault f;
-	if (b->is_new && c->fd >= 0 && hex_read(token, sizeof token, b->token) == 0)
+	if (b->is_new && !made_id_is_recorded(c, b->event) && c->fd >= 0
+	    && hex_read(token, sizeof token, b->token) == 0)
 		unpack_free(forget(c, token, &f));
 }
 

@@ -11,14 +11,15 @@
 struct beneficiary {
 	bool is_new;
 	char token[TOKEN_TEXT];      /* hexadecimal; "": the event has no beneficiary */
+	uint8_t event[EVENT_ID_SIZE];
 };
 
 /* Replaces the field by the commitment. default_id is the id of the event unless the fields
- * contain one. If a new token was drawn, it is in *out; show it to the user once. A dry run
+ * contain one. For beneficiary=new, *out has the token, which is the same for a retry. A dry run
  * only checks the field, and removes it. */
 int beneficiary_fields(struct client *c, struct fields *l, const uint8_t default_id[EVENT_ID_SIZE],
 		       bool is_dry_run, struct beneficiary *out, struct fault *f);
-/* Deletes a newly drawn token after its event was refused. */
+/* Deletes a newly drawn token after its event was refused, unless another event has that id. */
 void beneficiary_undo(struct client *c, const struct beneficiary *b);
 
 #endif

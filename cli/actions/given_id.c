@@ -45,22 +45,13 @@ static int hash_text_id(struct batch *b, const char *text, uint8_t id[EVENT_ID_S
 	return 0;
 }
 
-static bool is_recorded(struct client *c, const uint8_t id[EVENT_ID_SIZE])
-{
-	struct made_id made = { .count = 1 };
-	bool recorded;
-	memcpy(made.way[0], id, EVENT_ID_SIZE);
-	made_ids_recorded(c, &made, 1, &recorded);
-	return recorded;
-}
-
 static bool is_earlier_event(struct batch *b, const uint8_t id[EVENT_ID_SIZE])
 {
 	for (unsigned i = 0; i < b->count; i++) {
 		if (memcmp(b->id[i], id, EVENT_ID_SIZE) == 0)
 			return true;
 	}
-	return event_set_find_unsent(&b->events, id).size || is_recorded(&b->client, id);
+	return event_set_find_unsent(&b->events, id).size || made_id_is_recorded(&b->client, id);
 }
 
 /* Finds the id of the event with a reference such as "member/12". */
@@ -215,5 +206,5 @@ bool given_id_is_recorded(struct client *c, const struct fields *l)
 {
 	const char *hex = fields_value(l, "id");
 	uint8_t id[EVENT_ID_SIZE];
-	return hex && hex_read(id, sizeof id, hex) == 0 && is_recorded(c, id);
+	return hex && hex_read(id, sizeof id, hex) == 0 && made_id_is_recorded(c, id);
 }

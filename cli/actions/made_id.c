@@ -100,6 +100,15 @@ void made_ids_recorded(struct client *c, const struct made_id *of, unsigned coun
 	unpack_free(r);
 }
 
+bool made_id_is_recorded(struct client *c, const uint8_t id[EVENT_ID_SIZE])
+{
+	struct made_id made = { .count = 1 };
+	bool recorded;
+	memcpy(made.way[0], id, EVENT_ID_SIZE);
+	made_ids_recorded(c, &made, 1, &recorded);
+	return recorded;
+}
+
 int made_id_ask(struct client *c, const struct made_id *of, uint8_t id[EVENT_ID_SIZE],
 		struct fault *f)
 {

@@ -30,5 +30,6 @@ int made_id_ask(struct client *c, const struct made_id *of, uint8_t id[EVENT_ID_
 		struct fault *f);
 /* Whether the events are recorded already; false also if tracd does not answer. */
 void made_ids_recorded(struct client *c, const struct made_id *of, unsigned count, bool out[]);
+bool made_id_is_recorded(struct client *c, const uint8_t id[EVENT_ID_SIZE]);
 
 #endif

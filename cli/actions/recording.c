@@ -16,7 +16,6 @@ static void acknowledge(void *recording, const uint8_t id[EVENT_ID_SIZE], uint64
 {
 	struct recording *r = recording;
 	char reference[REFERENCE_MAX];
-	r->was_new = is_new;
 	member_reference(r->batch.member, r->batch.epoch, index, reference);
 	if (json_array_size(r->events) < r->options.events_max)
 		json_array_append_new(r->events,
@@ -79,7 +78,7 @@ static int settle_beneficiary(struct recording *r, const struct beneficiary *b, 
 		rc = batch_send(&r->batch, f);
 	if (!*b->token)
 		return rc;
-	if (rc == 0 ? !r->was_new : !r->batch.unsure) {
+	if (rc < 0 && !r->batch.unsure) {
 		beneficiary_undo(&r->batch.client, b);
 		return rc;
 	}

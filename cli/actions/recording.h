@@ -17,9 +17,8 @@ struct recording {
 	struct batch batch;
 	struct recording_options options;
 	json_t *events;        /* the acknowledged events */
-	json_t *beneficiaries; /* the new tokens, which tracd does not store */
+	json_t *beneficiaries; /* the token of each beneficiary=new */
 	unsigned files;        /* the number of attachments that were stored */
-	bool was_new;          /* for the last acknowledged event */
 	/* These callbacks may be NULL. A dry run calls neither. */
 	void (*on_event)(void *context, const char *reference, bool is_new);
 	void (*on_token)(void *context, const char *token);

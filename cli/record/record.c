@@ -34,7 +34,7 @@ static void print_event(void *out, const char *reference, bool is_new)
 	fprintf(out, is_new ? _("recorded: %s\n") : _("already recorded: %s\n"), reference);
 }
 
-/* Prints a new token. This is the only time it is shown: tracd does not store it. */
+/* Prints a new token. Only a retry of this event shows it again. */
 static void print_token(void *out, const char *token)
 {
 	fprintf(out, _("beneficiary: %s (write this token down: it is not shown again)\n"), token);

@@ -48,6 +48,9 @@ answer_request answer_words;
 answer_request answer_search;
 /* The ids of events that are made from what they say (daemon/answer/made_ids.c). */
 answer_request answer_ids;
+/* Whether this node has recorded the event. Writes its position in the node's log, or 0. */
+bool answer_find_event(struct node *n, struct txn *t, const uint8_t id[EVENT_ID_SIZE],
+		       uint64_t *index);
 
 /* What this node says when others erase a name: whether entries may be emptied, who may still have
  * them, what is gone from an old proof, who else says the name (daemon/answer/eraser_others.c). */

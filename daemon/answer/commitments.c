@@ -28,6 +28,7 @@
  * would leave the old copy on the disk. */
 #define RECORD_SIZE (EVENT_ID_SIZE + HMAC_KEY_SIZE)
 #define FILE_NAME_SIZE (2 * HASH_SIZE + 1)
+#define RECEIPT_NAME_SIZE (2 * EVENT_ID_SIZE + 1)
 
 static_assert(COMMITMENT_SIZE == HMAC_SIZE, "HMAC-SHA-256");
 
@@ -71,6 +72,74 @@ static void file_name(const uint8_t token[TOKEN_SIZE], char out[FILE_NAME_SIZE])
 	hex_write(out, h.b, HASH_SIZE);
 }
 
+/* --- receipts --- */
+
+/* A receipt has the token that was created for an event, so that a retry gets it again. The name of
+ * the file and the mask of its content both derive from the event's id and the node's hash key. */
+struct receipt {
+	char name[RECEIPT_NAME_SIZE];
+	uint8_t mask[TOKEN_SIZE];
+};
+
+static void receipt_locate(const struct node *n, const uint8_t event[EVENT_ID_SIZE],
+			   struct receipt *out)
+{
+	uint8_t hash[HMAC_SIZE];
+	hash_key_use(n, 'b', event, hash);
+	hex_write(out->name, hash, EVENT_ID_SIZE);
+	memcpy(out->mask, hash + EVENT_ID_SIZE, TOKEN_SIZE);
+}
+
+static void receipt_mask(const struct receipt *r, const uint8_t *in, uint8_t out[TOKEN_SIZE])
+{
+	for (unsigned i = 0; i < TOKEN_SIZE; i++)
+		out[i] = in[i] ^ r->mask[i];
+}
+
+static int receipt_write(const struct node *n, const uint8_t event[EVENT_ID_SIZE],
+			 const uint8_t token[TOKEN_SIZE], struct fault *f)
+{
+	struct receipt r;
+	uint8_t masked[TOKEN_SIZE];
+	receipt_locate(n, event, &r);
+	receipt_mask(&r, token, masked);
+	if (folder_put(n->commitments->folder, r.name, (struct span){ masked, TOKEN_SIZE }) == 0)
+		return 0;
+	return folder_fault(f, FOLDER, "cannot write the key file for a beneficiary's pseudonym");
+}
+
+/* Returns the open receipt of an event and writes its token, or returns -1 with errno. */
+static int receipt_open(const struct node *n, const struct receipt *r, uint8_t token[TOKEN_SIZE])
+{
+	uint8_t masked[TOKEN_SIZE] = { 0 };
+	const int fd = openat(n->commitments->folder, r->name, O_RDWR | O_CLOEXEC | O_NOFOLLOW);
+	if (fd >= 0 && folder_read(fd, masked, TOKEN_SIZE, 0) < 0) {
+		close(fd);
+		return -1;
+	}
+	receipt_mask(r, masked, token);
+	return fd;
+}
+
+/* Overwrites and removes the receipt of an event, if it has this token. Returns -1 with errno. */
+static int receipt_erase(const struct node *n, const uint8_t event[EVENT_ID_SIZE],
+			 const uint8_t token[TOKEN_SIZE])
+{
+	static const uint8_t zeros[TOKEN_SIZE];
+	uint8_t stored[TOKEN_SIZE];
+	struct receipt r;
+	receipt_locate(n, event, &r);
+	const int fd = receipt_open(n, &r, stored);
+	if (fd < 0)
+		return errno == ENOENT ? 0 : -1;
+	const bool has_failed = !memcmp(stored, token, TOKEN_SIZE)
+				&& (folder_write(fd, (struct span){ zeros, TOKEN_SIZE }, 0) < 0
+				    || fsync(fd) < 0
+				    || unlinkat(n->commitments->folder, r.name, 0) < 0);
+	close(fd);
+	return has_failed ? -1 : 0;
+}
+
 /* --- the file of a token --- */
 
 struct keys {
@@ -87,11 +156,16 @@ static void keys_close(struct keys *k)
 }
 
 /* Overwrites the keys with zeros, then removes the file. */
-static int keys_erase(const struct node *n, const char *name, struct keys *k, struct fault *f)
+static int keys_erase(const struct node *n, const uint8_t token[TOKEN_SIZE], struct keys *k,
+		      struct fault *f)
 {
+	char name[FILE_NAME_SIZE];
 	struct stat st;
+	/* The first key is that of the event for which the token was created. */
+	const int rc = k->count ? receipt_erase(n, k->record, token) : 0;
+	file_name(token, name);
 	secret_wipe(k->record, sizeof k->record);
-	if (fstat(k->fd, &st) < 0 || st.st_size > (off_t)sizeof k->record ||
+	if (rc < 0 || fstat(k->fd, &st) < 0 || st.st_size > (off_t)sizeof k->record ||
 	    folder_write(k->fd, (struct span){ k->record, (size_t)st.st_size }, 0) < 0 ||
 	    fsync(k->fd) < 0 || unlinkat(n->commitments->folder, name, 0) < 0)
 		return folder_fault(f, FOLDER, "cannot erase the key file that links a beneficiary "
@@ -143,7 +217,7 @@ static int keys_open(const struct node *n, const uint8_t token[TOKEN_SIZE], stru
 	k->count = (unsigned)got / RECORD_SIZE;
 	if (!is_half_erased(k))
 		return 0;
-	if (keys_erase(n, name, k, f) == 0)
+	if (keys_erase(n, token, k, f) == 0)
 		unknown_token(f);
 	keys_close(k);
 	return -1;
@@ -167,8 +241,7 @@ static void key_tie(const struct node *n, const struct keys *k, unsigned i,
 
 static int count_file(void *ctx, const char *name)
 {
-	(void)name;
-	++*(long *)ctx;
+	*(long *)ctx += strlen(name) == FILE_NAME_SIZE - 1;
 	return 0;
 }
 
@@ -262,13 +335,11 @@ int commitments_list(const struct node *n, const uint8_t token[TOKEN_SIZE], stru
 
 int commitments_forget(struct node *n, const uint8_t token[TOKEN_SIZE], struct fault *f)
 {
-	char name[FILE_NAME_SIZE];
 	struct keys k;
 	int rc;
 	if (keys_open(n, token, &k, f) < 0)
 		return -1;
-	file_name(token, name);
-	rc = keys_erase(n, name, &k, f);
+	rc = keys_erase(n, token, &k, f);
 	keys_close(&k);
 	return rc < 0 ? -1 : (int)k.count;
 }
@@ -304,10 +375,8 @@ static void answer_list(struct node *n, const uint8_t token[TOKEN_SIZE], struct 
 		uint64_t index;
 
 		place[i][0] = '\0';
-		if (index_event(n->index, t, n->own, tied[i].event, &index))
+		if (answer_find_event(n, t, tied[i].event, &index))
 			member_reference(n->settings.member, epoch, index, place[i]);
-		else if (n->aside && index_event(n->index, t, n->aside, tied[i].event, &index))
-			member_reference(n->settings.member, epoch, n->own_held + index, place[i]);
 		reference[i] = place[i];
 		event[i] = (ProtobufCBinaryData){ EVENT_ID_SIZE, tied[i].event };
 		commitment[i] = (ProtobufCBinaryData){ COMMITMENT_SIZE, tied[i].commitment };
@@ -318,6 +387,39 @@ static void answer_list(struct node *n, const uint8_t token[TOKEN_SIZE], struct 
 	body.event = event;
 	body.tied = commitment;
 	reply_body(TRAC__REPLY__BODY_COMMIT, &body, b);
+}
+
+/* Fails if the event is recorded, because a new token would not be the one that it was given. */
+static int check_unrecorded(struct node *n, const uint8_t event[EVENT_ID_SIZE], struct fault *f)
+{
+	uint64_t index;
+	struct txn *t = txn_begin(n->store, false, f);
+	if (!t)
+		return -1;
+	const bool is_recorded = answer_find_event(n, t, event, &index);
+	txn_abort(t);
+	return is_recorded ? unknown_token(f) : 0;
+}
+
+/* Makes a commitment with the token that was created for this event, or else with a new one. */
+static int commit_new(struct node *n, uint8_t token[TOKEN_SIZE], struct tied *t, struct fault *f)
+{
+	struct receipt r;
+	receipt_locate(n, t->event, &r);
+	const int fd = receipt_open(n, &r, token);
+	if (fd < 0 && errno != ENOENT)
+		return folder_fault(f, FOLDER, "cannot read the key file that links a beneficiary "
+					       "to their events");
+	if (fd >= 0) {
+		close(fd);
+		const int rc = commitments_make(n, token, t, f);
+		if (rc == 0 || f->code != FAULT_ABSENT)
+			return rc;
+	}
+	if (check_unrecorded(n, t->event, f) < 0 || commitments_draw(n, token, f) < 0
+	    || commitments_make(n, token, t, f) < 0)
+		return -1;
+	return receipt_write(n, t->event, token, f);
 }
 
 void answer_commit(struct node *n, const Trac__Request *request, struct buffer *b)
@@ -339,10 +441,11 @@ void answer_commit(struct node *n, const Trac__Request *request, struct buffer *
 			       "id must have %d bytes", EVENT_ID_SIZE);
 	if (rc == 0 && q->has_event)
 		memcpy(t.event, q->event.data, EVENT_ID_SIZE);
-	if (rc == 0 && !q->has_token)
+	if (rc == 0 && !q->has_token && !q->has_event)
 		rc = commitments_draw(n, token, &f);
 	if (rc == 0)
-		rc = commitments_make(n, token, &t, &f);
+		rc = q->has_token || !q->has_event ? commitments_make(n, token, &t, &f)
+						   : commit_new(n, token, &t, &f);
 	if (rc < 0) {
 		reply_refusal(&f, b);
 		return;

@@ -6,7 +6,9 @@
  * nowhere else: the store would keep old bytes in freed pages and in backups. Without its key a
  * commitment is random noise.
  *
- * Forgetting a person overwrites the keys and removes the file. Flash storage and snapshots may
+ * A second file, the receipt, lets a retry of the token's first event get the same token.
+ *
+ * Forgetting a person overwrites and removes both files. Flash storage and snapshots may
  * keep the old bytes until they are reused, so the folder belongs on an encrypted disk (tracd(8)).
  */
 #ifndef TRAC_ANSWER_COMMITMENTS_H

@@ -4,8 +4,8 @@
 #include "daemon/answer/answers.h"
 #include "daemon/record/hash_key.h"
 
-static bool is_recorded(struct node *n, struct txn *t, const uint8_t id[EVENT_ID_SIZE],
-			uint64_t *index)
+bool answer_find_event(struct node *n, struct txn *t, const uint8_t id[EVENT_ID_SIZE],
+		       uint64_t *index)
 {
 	if (index_event(n->index, t, n->own, id, index))
 		return true;
@@ -20,10 +20,10 @@ static bool settle(struct node *n, struct txn *t, struct span made, uint8_t id[E
 {
 	for (size_t at = 0; at < made.size; at += EVENT_ID_SIZE) {
 		memcpy(id, made.data + at, EVENT_ID_SIZE);
-		if (is_recorded(n, t, id, index))
+		if (answer_find_event(n, t, id, index))
 			return true;
 		hash_key_id(n, id);
-		if (is_recorded(n, t, id, index))
+		if (answer_find_event(n, t, id, index))
 			return true;
 	}
 	return false;

@@ -18,7 +18,8 @@ void hash_key_close(struct node *n);
 
 /* A hash of 16 bytes, as a key or an id. One use never gives a hash of another: 'a' aliases, 'c'
  * commitments, 'f' files, 'i' ids, 'l' links, 'm' and 's' statements (hand_overs.h),
- * 'r' recipients, 'k' their search keys, 'h' their sums (own_counters.h), 'x' removals. */
+ * 'r' recipients, 'k' their search keys, 'h' their sums (own_counters.h), 'x' removals,
+ * 'b' receipts of beneficiary tokens. */
 void hash_key_use(const struct node *n, char use, const uint8_t in[16], uint8_t out[HMAC_SIZE]);
 
 /* Replaces an id that is a plain hash by one that only this home can compute. Its first 6 bytes,

@@ -60,7 +60,7 @@ trac alpha beneficiary "$token" --json | sed -n 's/.*"commitment": "\(.*\)"/\1/p
 [ "$(sort -u "$WORK/commitments" | wc -l)" = 2 ] || fail "two events share a commitment"
 refused "only made_available and training_given" trac alpha record "${audited[@]}" beneficiary=new
 refused "token .* is unknown here" given beneficiary=00112233445566778899aabbccddeeff
-[ "$(find "$WORK/alpha/private" -type f -perm 0600 | wc -l)" = 1 ] || fail "the keys: 0600"
+[ "$(find "$WORK/alpha/private" -type f -perm 0600 | wc -l)" = 2 ] || fail "the keys: 0600"
 if grep -rqs "$token" "$WORK"/*/store "$WORK"/*/private "$WORK"/*/tracd.log; then
 	fail "the token stands on a disk"
 fi

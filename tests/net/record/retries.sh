@@ -67,7 +67,11 @@ gift=(made_available id=gift serial=5CG0000001 maker=HP mode=donation recipient_
 is_new "${gift[@]}" department=31 "person=Fatou Sissoko" beneficiary=new
 token=$(jq -r '.beneficiaries[0]' "$WORK/out")
 prints 1 private_sql alpha "SELECT 1 FROM facts WHERE name LIKE 'households%'" || fail "not private"
+differs_in department "${gift[@]}" department=59 "person=Fatou Sissoko" beneficiary=new
+stop alpha
+start alpha
 is_repeat "${gift[@]}" department=31 "person=Fatou Sissoko" beneficiary=new
+json_matches ".beneficiaries == [\"$token\"]" cat "$WORK/out" || fail "a retry gets another token"
 is_repeat "${gift[@]}" department=31 "person=Fatou Sissoko" "beneficiary=$token"
 differs_in department "${gift[@]}" department=59 "person=Fatou Sissoko"
 differs_in person "${gift[@]}" department=31 "person=Awa Sissoko"
@@ -83,6 +87,9 @@ is_repeat "${named[@]}" "donor=Aline Kowalczyk" "lot=don Kowalczyk"
 is_repeat "${model[@]}" "model=EliteBook Kowalczyk"
 is_repeat "${clear[@]}"
 is_repeat "${gift[@]}" department=31 "person=Fatou Sissoko" "beneficiary=$token"
+is_repeat "${gift[@]}" department=31 "person=Fatou Sissoko" beneficiary=new
+json_matches '.beneficiaries == []' cat "$WORK/out" || fail "a forgotten token has come back"
+[ -z "$(ls "$WORK/alpha/private")" ] || fail "a retry has left keys"
 differs_in place "${clear[@]/shop/storeroom}"
 
 say "a list with ids is recorded once, and a changed row is reported"
