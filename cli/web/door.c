@@ -148,7 +148,9 @@ static void on_request(struct evhttp_request *r, void *arg)
 	struct door *d = arg;
 	struct web *w = d->web;
 	const struct evhttp_uri *uri = evhttp_request_get_evhttp_uri(r);
-	const char *query = uri ? evhttp_uri_get_query(uri) : NULL;
+	/* HEAD must not use up a ticket. */
+	const bool is_head = evhttp_request_get_command(r) == EVHTTP_REQ_HEAD;
+	const char *query = uri && !is_head ? evhttp_uri_get_query(uri) : NULL;
 	const char *host = evhttp_find_header(evhttp_request_get_input_headers(r), "Host");
 	if (!uri || !evhttp_uri_get_path(uri) || !host || !host_is_ours(w, host)) {
 		evhttp_send_error(r, 403, NULL);
@@ -204,7 +206,7 @@ int door_open(struct door *d, struct web *w, const char *host, uint16_t *port, s
 		return fault_set(f, FAULT_IO, "no memory");
 	evhttp_set_max_headers_size(d->server, HEADERS_MAX);
 	evhttp_set_max_body_size(d->server, WEB_BODY_MAX);
-	evhttp_set_allowed_methods(d->server, EVHTTP_REQ_GET | EVHTTP_REQ_POST);
+	evhttp_set_allowed_methods(d->server, EVHTTP_REQ_GET | EVHTTP_REQ_HEAD | EVHTTP_REQ_POST);
 	evhttp_set_timeout(d->server, IDLE_S);
 	evhttp_set_bevcb(d->server, make_stream, d);
 	evhttp_set_gencb(d->server, on_request, d);

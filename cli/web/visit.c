@@ -212,7 +212,8 @@ void answer_send(struct evhttp_request *r, struct visit *v, const struct fault *
 	/* with "no-referrer" a browser would not say which site a form comes from */
 	evhttp_add_header(out, "Referrer-Policy", "same-origin");
 	evhttp_add_header(out, "Content-Security-Policy", POLICY);
-	if (body && !*v->go)
+	/* evhttp would send a body even for HEAD. */
+	if (body && !*v->go && evhttp_request_get_command(r) != EVHTTP_REQ_HEAD)
 		evbuffer_add(body, v->out.data, v->out.used);
 	evhttp_send_reply(r, (int)v->status, NULL, body);
 	if (body)

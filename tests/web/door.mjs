@@ -12,6 +12,8 @@ const stranger = await fetch(p.site)
 check(stranger.status === 403, `a browser without a cookie got in: ${stranger.status}`)
 
 const cookie = (await p.page.context().cookies()).map(c => `${c.name}=${c.value}`).join("; ")
+const head = await fetch(p.site, { method: "HEAD", headers: { cookie } })
+check(head.status === 200, `HEAD is not answered as GET is: ${head.status}`)
 const asked = headers => fetch(p.site + "/task/1", { method: "POST", headers: { cookie, ...headers } })
 check((await asked({})).status === 403, "a form without its secret was taken")
 check((await asked({ origin: "http://elsewhere.example" })).status === 403, "a foreign form was taken")
