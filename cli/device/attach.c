@@ -122,6 +122,16 @@ const char *attach_media_type(const char *path)
 	return NULL;
 }
 
+void attach_write_citation(const uint8_t sha256[ATTACH_HASH_SIZE], uint64_t size, const char *path,
+			   char out[ATTACH_CITATION_SIZE])
+{
+	char hex[2 * HASH_SIZE + 1];
+	const char *type = attach_media_type(path);
+	hex_write(hex, sha256, HASH_SIZE);
+	snprintf(out, ATTACH_CITATION_SIZE, "%s:%llu%s%s", hex, (unsigned long long)size,
+		 type ? ":" : "", type ? type : "");
+}
+
 /* Whether the value is a hash (HEX, HEX:SIZE or HEX:SIZE:TYPE) rather than a path. */
 static bool is_hash(const char *value)
 {
@@ -133,7 +143,7 @@ int attach_fields(struct client *c, struct fields *l, struct fault *f)
 {
 	int files = 0;
 	for (unsigned i = 0; i < l->count; i++) {
-		char text[2 * HASH_SIZE + 80], hex[2 * HASH_SIZE + 1];
+		char text[ATTACH_CITATION_SIZE];
 		uint8_t sha256[HASH_SIZE];
 		uint64_t size;
 		char *path = l->at[i].value;
@@ -141,10 +151,7 @@ int attach_fields(struct client *c, struct fields *l, struct fault *f)
 			continue;
 		if (attach_file(c, path, sha256, &size, f) < 0)
 			return fault_prefix(f, "attachment");
-		const char *type = attach_media_type(path);
-		hex_write(hex, sha256, HASH_SIZE);
-		snprintf(text, sizeof text, "%s:%llu%s%s", hex, (unsigned long long)size,
-			 type ? ":" : "", type ? type : "");
+		attach_write_citation(sha256, size, path, text);
 		char *copy = strdup(text);
 		if (!copy)
 			return fault_set(f, FAULT_IO, "no memory");
@@ -158,21 +165,21 @@ int attach_fields(struct client *c, struct fields *l, struct fault *f)
 static int attach_one(struct context *c, struct client *client, const char *path, json_t *list,
 		      struct fault *f)
 {
-	char hex[2 * HASH_SIZE + 1];
+	char hex[2 * HASH_SIZE + 1], citation[ATTACH_CITATION_SIZE];
 	uint8_t sha256[HASH_SIZE];
 	uint64_t size;
 	const char *type = attach_media_type(path);
 	if (attach_file(client, path, sha256, &size, f) < 0)
 		return -1;
 	hex_write(hex, sha256, HASH_SIZE);
+	attach_write_citation(sha256, size, path, citation);
 	if (c->json)
 		json_array_append_new(list, json_pack("{s:o, s:s, s:I, s:o}", "file",
 						      json_path(path), "sha256", hex, "size",
 						      (json_int_t)size, "type",
 						      json_text(type)));
 	else
-		fprintf(c->out, "%s:%llu%s%s\n", hex, (unsigned long long)size, type ? ":" : "",
-			type ? type : "");
+		fprintf(c->out, "%s\n", citation);
 	return 0;
 }
 

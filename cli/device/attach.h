@@ -42,6 +42,11 @@ void attach_say_kept(const struct context *c);
 /* The media type by the extension of the path ("application/pdf"), or NULL. */
 const char *attach_media_type(const char *path);
 
+/* Writes HEX:SIZE[:TYPE], the value by which an event cites a file. */
+#define ATTACH_CITATION_SIZE (2 * ATTACH_HASH_SIZE + 80)
+void attach_write_citation(const uint8_t sha256[ATTACH_HASH_SIZE], uint64_t size, const char *path,
+			   char out[ATTACH_CITATION_SIZE]);
+
 /* Stores the file of each attachment=PATH and replaces the value by HEX:SIZE[:TYPE]. A value
  * that is already a hash stays. Returns the number of files. If c is NULL, they are only read. */
 int attach_fields(struct client *c, struct fields *l, struct fault *f);
