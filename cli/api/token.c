@@ -76,7 +76,7 @@ static int run_add(struct context *c, const struct arguments *a, struct fault *f
 
 static const struct option_row add_option[] = {
 	{ "scope", 's', "LIST", false,
-	  N_("the token's permissions, separated by commas: read, write, upload") },
+	  N_("the token's permissions, separated by commas: read, write, upload, documents, names") },
 	{ 0 },
 };
 
@@ -86,12 +86,14 @@ const struct verb verb_token_add = {
 	.summary = N_("create a token for the HTTP API"),
 	.manual = N_(
 		"Create one token for each program or test bench, and name it after that client.\n"
-		"The scope \"read\" allows lookups, lists and the event feed. The scope \"write\" "
-		"allows\n"
-		"recording events. The scope \"upload\" allows sending reports to the inbox. The "
-		"token is\n"
-		"printed once, and only its hash is stored. With --quiet, nothing else is "
-		"printed.\n\n"
+		"The token is printed once, and only its hash is stored. With --quiet, nothing else "
+		"is printed.\n\n"
+		"Scopes:\n"
+		"  read       lookups, lists and the event feed, without private data\n"
+		"  write      recording events, and storing the files that they cite\n"
+		"  upload     sending reports to the inbox\n"
+		"  documents  certificates, delivery notes and labels, which may name a donor\n"
+		"  names      reading and erasing the names of donors and recipients\n\n"
 		"Examples:\n"
 		"  trac token add erp --scope read,write\n"
 		"  trac token add bench-1 --scope upload"),
@@ -107,7 +109,7 @@ const struct verb verb_token_add = {
 static void add_row(void *ctx, const struct token *t)
 {
 	struct rows *r = ctx;
-	char scopes[32] = "";
+	char scopes[64] = "";
 	for (unsigned scope = 1; scope & TOKEN_SCOPES_ALL; scope <<= 1) {
 		const size_t used = strlen(scopes);
 		if (t->scopes & scope)

@@ -16,11 +16,16 @@ static const struct {
 	{ "upload", N_("A bench (wipe or test station) that sends its reports") },
 	{ "read", N_("A program that reads data but records nothing") },
 	{ "read,write", N_("A program that reads data and records events") },
+	{ "read,write,documents",
+	  N_("An ERP that also makes certificates, delivery notes and labels") },
+	{ "read,write,documents,names",
+	  N_("An ERP that also reads and erases the names of donors and recipients") },
 };
 
 static const char *scopes_text(unsigned scopes)
 {
-	const char *const text[] = { _("may read"), _("may record"), _("may send reports") };
+	const char *const text[] = { _("may read"), _("may record"), _("may send reports"),
+				     _("may make documents"), _("may read and erase names") };
 	struct buffer *out = text_new();
 	for (unsigned i = 0; i < sizeof text / sizeof *text; i++) {
 		if (scopes & 1u << i)

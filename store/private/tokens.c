@@ -12,7 +12,11 @@
 
 const char *token_scope_name(enum token_scope scope)
 {
-	return scope == TOKEN_READ ? "read" : scope == TOKEN_WRITE ? "write" : "upload";
+	static const char *const name[] = {
+		[TOKEN_READ] = "read",           [TOKEN_WRITE] = "write", [TOKEN_UPLOAD] = "upload",
+		[TOKEN_DOCUMENTS] = "documents", [TOKEN_NAMES] = "names",
+	};
+	return name[scope];
 }
 
 static unsigned scope_by_name(const char *text, size_t size)
@@ -32,10 +36,11 @@ int token_scopes_parse(const char *text, unsigned *out, struct fault *f)
 		const size_t size = strcspn(at, ",");
 		const unsigned scope = scope_by_name(at, size);
 		if (!scope)
-			return fault_set(f, FAULT_USAGE,
-					 "invalid scope \"%.60s\". Use read, write or upload, or "
-					 "several with commas: read,write",
-					 text);
+			return fault_set(
+				f, FAULT_USAGE,
+				"invalid scope \"%.60s\". Use read, write, upload, documents "
+				"or names, or several with commas: read,write",
+				text);
 		*out |= scope;
 		at += size;
 		if (!*at)

@@ -6,8 +6,14 @@
 #include "store/private/db.h"
 
 /* The bits are stored in tokens.scopes. */
-enum token_scope { TOKEN_READ = 1, TOKEN_WRITE = 2, TOKEN_UPLOAD = 4 };
-#define TOKEN_SCOPES_ALL (TOKEN_READ | TOKEN_WRITE | TOKEN_UPLOAD)
+enum token_scope {
+	TOKEN_READ = 1,
+	TOKEN_WRITE = 2,
+	TOKEN_UPLOAD = 4,
+	TOKEN_DOCUMENTS = 8,
+	TOKEN_NAMES = 16,
+};
+#define TOKEN_SCOPES_ALL (2 * TOKEN_NAMES - 1)
 
 #define TOKEN_NAME_MAX 63
 #define TOKEN_RANDOM_SIZE 16
@@ -22,7 +28,7 @@ struct token {
 	int64_t used_ms; /* 0: never; see tokens_note_use() */
 };
 
-/* "read", "write" or "upload". */
+/* The name that users type, such as "read". */
 const char *token_scope_name(enum token_scope scope);
 /* Parses a list such as "read,write". FAULT_USAGE. */
 int token_scopes_parse(const char *text, unsigned *out, struct fault *f);
