@@ -13,6 +13,7 @@
 #include "proto/device/specs.h"
 #include "proto/device/step.h"
 #include "proto/event/commune.h"
+#include "proto/event/erases.h"
 #include "proto/event/keys.h"
 #include "proto/wire/array.h"
 
@@ -403,4 +404,68 @@ void donations_clear(struct donations *d)
 {
 	free(d->at);
 	*d = (struct donations){ 0 };
+}
+
+/* --- the donor of one event --- */
+
+struct arrival {
+	char entry[REFERENCE_MAX];
+	const Trac__Event *event;
+	char person[DONOR_NAME_SIZE]; /* of the action that recorded it */
+};
+
+/* A redaction changes the entry of an event, and actions of older versions have no event ids. */
+static int match_arrival(void *arrival, const struct action_row *row, struct fault *f)
+{
+	struct arrival *a = arrival;
+	const struct acts one = { .count = 1, .at = &(struct act_done){ .entries = row->entries } };
+	const bool has_id = row->events.size
+			    && memmem(row->events.data, row->events.size, a->event->id.data,
+				      a->event->id.len);
+	(void)f;
+	if (has_id || acts_have(&one, a->entry))
+		snprintf(a->person, sizeof a->person, "%s", row->person);
+	return 0;
+}
+
+static int find_arrival(const char *home, struct arrival *a, struct fault *f)
+{
+	const struct kind *of_event = NULL;
+	const struct act_kind *k;
+	struct private_db *db = private_open(home, PRIVATE_READ, f);
+	int rc = db ? 0 : -1;
+	event_body(a->event, &of_event);
+	for (unsigned i = 0; rc == 0 && of_event && (k = act_kind_at(i)) != NULL; i++) {
+		const struct action_query q = { .filter = ACTIONS_OF_KIND, .value = k->name };
+		if (act_is_gift(k) && !strcmp(k->kind, of_event->name))
+			rc = actions_select(db, &q, UINT_MAX, match_arrival, a, f);
+	}
+	private_close(db);
+	return rc;
+}
+
+/* Writes the name for a number, a name or a code. A code whose name was erased has none. */
+static int resolve_name(const char *home, const char *text, char out[DONOR_NAME_SIZE],
+			struct fault *f)
+{
+	struct donor d;
+	/* Donors that share a name are no obstacle, because only the name is wanted. */
+	if (donor_find(home, text, &d, f) < 0 && f->code != FAULT_USAGE)
+		return -1;
+	const bool is_code = alias_is(d.name) || people_code_size(d.name) == strlen(d.name);
+	snprintf(out, DONOR_NAME_SIZE, "%s", is_code ? "" : d.name);
+	return 0;
+}
+
+int donation_find_name(const char *home, const struct life_line *line, char out[DONOR_NAME_SIZE],
+		       struct fault *f)
+{
+	struct arrival a = { .event = line->input->event };
+	const char *named = event_donor(a.event);
+	if (resolve_name(home, named ? named : "", out, f) < 0)
+		return -1;
+	if (*out)
+		return 0;
+	entry_name(line, a.entry);
+	return find_arrival(home, &a, f) < 0 ? -1 : resolve_name(home, a.person, out, f);
 }

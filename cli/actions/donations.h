@@ -41,6 +41,10 @@ int donations_ask(struct donations *d, const char *home, const struct donor *don
 		  struct fault *f);
 void donations_clear(struct donations *d);
 
+/* Writes the name of the donor of an event, from any of these sources, or "" if none is known. */
+int donation_find_name(const char *home, const struct life_line *line, char out[DONOR_NAME_SIZE],
+		       struct fault *f);
+
 /* For documents: appends the devices of an action, one on each line, and writes the name of who
  * received or gave them, or "". An arrival includes the other arrivals from the same donor. */
 int act_devices(const char *home, const char *id, struct buffer *out, char name[TEXT_MAX + 1],

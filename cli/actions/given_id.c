@@ -202,6 +202,18 @@ int given_id_resolve(struct batch *b, struct fields *l, struct defaults *d, stru
 	return 0;
 }
 
+int given_id_find(struct batch *b, const char *text, char reference[REFERENCE_MAX], struct fault *f)
+{
+	uint8_t id[EVENT_ID_SIZE];
+	uint64_t index;
+	if (hex_read(id, sizeof id, text) < 0 && hash_text_id(b, text, id, f) < 0)
+		return -1;
+	const int found = made_id_find(&b->client, id, &index, f);
+	if (found > 0)
+		member_reference(b->member, b->epoch, index, reference);
+	return found;
+}
+
 bool given_id_is_recorded(struct client *c, const struct fields *l)
 {
 	const char *hex = fields_value(l, "id");

@@ -22,6 +22,10 @@ int given_id_resolve(struct batch *b, struct fields *l, struct defaults *d, stru
  * with a placeholder, because the cited event may not be recorded yet. */
 int given_id_validate(struct fields *l, struct fault *f);
 
+/* Writes the reference of the event that this node has recorded with that id. Returns 1, 0 if there
+ * is none, or -1. */
+int given_id_find(struct batch *b, const char *text, char reference[REFERENCE_MAX],
+		  struct fault *f);
 /* Whether the fields, once resolved, have the id of a recorded event. */
 bool given_id_is_recorded(struct client *c, const struct fields *l);
 

@@ -100,6 +100,20 @@ void made_ids_recorded(struct client *c, const struct made_id *of, unsigned coun
 	unpack_free(r);
 }
 
+int made_id_find(struct client *c, const uint8_t id[EVENT_ID_SIZE], uint64_t *index,
+		 struct fault *f)
+{
+	struct made_id made = { .count = 1 };
+	memcpy(made.way[0], id, EVENT_ID_SIZE);
+	Trac__Reply *r = id_ask(c, &made, 1, f);
+	if (!r)
+		return -1;
+	const bool is_found = r->ids->n_recorded && r->ids->recorded[0] && r->ids->n_index;
+	*index = is_found ? r->ids->index[0] : 0;
+	unpack_free(r);
+	return is_found;
+}
+
 bool made_id_is_recorded(struct client *c, const uint8_t id[EVENT_ID_SIZE])
 {
 	struct made_id made = { .count = 1 };

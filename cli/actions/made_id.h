@@ -31,5 +31,8 @@ int made_id_ask(struct client *c, const struct made_id *of, uint8_t id[EVENT_ID_
 /* Whether the events are recorded already; false also if tracd does not answer. */
 void made_ids_recorded(struct client *c, const struct made_id *of, unsigned count, bool out[]);
 bool made_id_is_recorded(struct client *c, const uint8_t id[EVENT_ID_SIZE]);
+/* Finds the position of an event in this node's log. Returns 1, 0 if it is not recorded, or -1. */
+int made_id_find(struct client *c, const uint8_t id[EVENT_ID_SIZE], uint64_t *index,
+		 struct fault *f);
 
 #endif

@@ -1,5 +1,7 @@
 /* The schemas describe the form that programs should send. The node also accepts what people type,
- * such as French words and "8 GB", and checks rules that relate several fields. */
+ * such as French words and "8 GB", and checks rules that relate several fields.
+ *
+ * Generators of clients lose the types of a schema that has if/then, or anyOf without properties. */
 #include "cli/api/event_schema.h"
 
 #include <stdio.h>
@@ -120,23 +122,20 @@ static void add_stored_kind(json_t *schemas, const struct kind *k)
 	char name[SCHEMA_NAME_SIZE];
 	schema_name(k, STORED, name);
 	json_object_set_new(schemas, name, message_schema(kind_body_type(k), STORED));
-	json_array_append_new(json_object_get(json_object_get(schemas, "Event"), "allOf"),
-			      json_pack("{s:{s:{s:{s:s}}}, s:{s:{s:o}}}", "if", "properties",
-					"kind", "const", k->name, "then", "properties", "body",
-					reference(name)));
+	json_array_append_new(json_object_get(json_object_get(schemas, "KindAndBody"), "oneOf"),
+			      json_pack("{s:s, s:[s, s], s:{s:{s:s, s:s}, s:o}}", "type", "object",
+					"required", "kind", "body", "properties", "kind", "type",
+					"string", "const", k->name, "body", reference(name)));
 }
 
 static void add_identifiers(json_t *schemas)
 {
 	const ProtobufCEnumDescriptor *kinds = &trac__identifier_kind__descriptor;
 	json_t *common = json_object_get(json_object_get(schemas, "NewEventCommon"), "properties");
-	json_t *one_of_them = json_object_get(json_object_get(schemas, "NewDeviceEvent"), "anyOf");
 	for (unsigned i = 0; i < kinds->n_values; i++) {
 		const char *word = word_of(kinds, kinds->values[i].value, false);
-		if (!word)
-			continue;
-		json_object_set_new(common, word, reference("NewIdentifier"));
-		json_array_append_new(one_of_them, json_pack("{s:[s]}", "required", word));
+		if (word)
+			json_object_set_new(common, word, reference("NewIdentifier"));
 	}
 }
 

@@ -10,6 +10,8 @@ extern const char api_openapi_parts[]; /* see api.mk */
 
 static json_t *parameter_schema(const struct api_parameter *p)
 {
+	if (p->type == API_LIST)
+		return json_pack("{s:s, s:{s:s}}", "type", "array", "items", "type", "string");
 	if (p->type != API_NUMBER)
 		return json_pack("{s:s}", "type", p->type == API_TEXT ? "string" : "boolean");
 	json_t *schema = json_pack("{s:s, s:i, s:i}", "type", "integer", "minimum", (int)p->least,
@@ -22,14 +24,28 @@ static json_t *parameter_schema(const struct api_parameter *p)
 static json_t *parameters_json(const struct api_route *r)
 {
 	json_t *list = json_array();
-	if (strchr(r->path, '{'))
-		json_array_append_new(list, json_pack("{s:s}", "$ref",
-						      "#/components/parameters/identifier"));
+	const char *variable = strchr(r->path, '{');
+	if (variable)
+		json_array_append_new(list, json_pack("{s:s+%}", "$ref", "#/components/parameters/",
+						      variable + 1, strcspn(variable + 1, "}")));
 	for (const struct api_parameter *p = r->parameter; p && p->name; p++)
 		json_array_append_new(list, json_pack("{s:s, s:s, s:s, s:o}", "name", p->name, "in",
 						      "query", "description", p->description,
 						      "schema", parameter_schema(p)));
 	return list;
+}
+
+static json_t *body_json(const struct api_route *r)
+{
+	json_t *properties = json_object();
+	for (const struct api_parameter *p = r->member; p->name; p++) {
+		json_t *schema = parameter_schema(p);
+		json_object_set_new(schema, "description", json_string(p->description));
+		json_object_set_new(properties, p->name, schema);
+	}
+	return json_pack("{s:b, s:{s:{s:{s:s, s:o, s:b}}}}", "required", true, "content",
+			 "application/json", "schema", "type", "object", "properties", properties,
+			 "additionalProperties", false);
 }
 
 static json_t *security_json(const struct api_route *r)
@@ -62,6 +78,8 @@ static int describe_route(json_t *paths, const struct api_route *r)
 		method[i] = (char)tolower(r->method[i]);
 	json_t *operation = json_object_get(json_object_get(paths, r->path), method);
 	json_object_set_new(operation, "parameters", parameters_json(r));
+	if (r->member)
+		json_object_set_new(operation, "requestBody", body_json(r));
 	add_errors(json_object_get(operation, "responses"), r);
 	return json_object_set_new(operation, "security", security_json(r));
 }

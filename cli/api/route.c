@@ -7,6 +7,9 @@
 
 #include "cli/output/json.h"
 
+/* Bytes of a text in a body. */
+#define MEMBER_TEXT_MAX 255
+
 #define ROW(name) &api_route_##name,
 const struct api_route *const api_routes[] = { API_ROUTES(ROW) NULL };
 
@@ -54,9 +57,10 @@ int api_find_route(struct api_call *call, char identifier[HTTP_HEAD_MAX],
 
 /* --- parameters --- */
 
-static const struct api_parameter *find_parameter(const struct api_route *route, const char *name)
+static const struct api_parameter *find_parameter(const struct api_parameter *rows,
+						  const char *name)
 {
-	for (const struct api_parameter *p = route->parameter; p && p->name; p++) {
+	for (const struct api_parameter *p = rows; p && p->name; p++) {
 		if (!strcmp(p->name, name))
 			return p;
 	}
@@ -66,7 +70,7 @@ static const struct api_parameter *find_parameter(const struct api_route *route,
 static int check_parameter(struct api_call *call, const struct http_field *given)
 {
 	const char *name = given->name, *value = given->value;
-	const struct api_parameter *p = find_parameter(call->route, name);
+	const struct api_parameter *p = find_parameter(call->route->parameter, name);
 	if (!strcmp(name, "token") && call->route->scope == TOKEN_UPLOAD)
 		return 0;
 	if (!p)
@@ -103,7 +107,7 @@ const char *api_text(const struct api_call *call, const char *name)
 unsigned api_number(const struct api_call *call, const char *name)
 {
 	const char *value = api_text(call, name);
-	const struct api_parameter *p = find_parameter(call->route, name);
+	const struct api_parameter *p = find_parameter(call->route->parameter, name);
 	return value ? (unsigned)strtoul(value, NULL, 10) : p ? p->fallback : 0;
 }
 
@@ -111,6 +115,71 @@ bool api_boolean(const struct api_call *call, const char *name)
 {
 	const char *value = api_text(call, name);
 	return value && !strcmp(value, "true");
+}
+
+/* --- members of a body --- */
+
+static bool is_text(const json_t *value)
+{
+	const size_t size = json_string_length(value);
+	return size > 0 && size <= MEMBER_TEXT_MAX && text_is_clean(json_string_value(value), size);
+}
+
+static bool is_list(const json_t *value)
+{
+	size_t count = 0;
+	while (is_text(json_array_get(value, count)))
+		count++;
+	return json_is_array(value) && count == json_array_size(value);
+}
+
+static int read_member(struct api_call *call, const char *name, json_t *value)
+{
+	const struct api_parameter *p = find_parameter(call->route->member, name);
+	const json_int_t n = json_integer_value(value);
+	if (!p)
+		return api_reject(call, 400, name,
+				  "This member is unknown. %s/openapi.json lists the members.",
+				  API_ROOT);
+	if (json_is_null(value) || (p->type == API_BOOLEAN && json_is_false(value)))
+		return 0;
+	if (p->type == API_BOOLEAN && !json_is_true(value))
+		return api_reject(call, 400, name, "%s must be true or false.", name);
+	if (p->type == API_NUMBER && (!json_is_integer(value) || n < p->least || n > p->most))
+		return api_reject(call, 400, name, "%s must be a number from %u to %u.", name,
+				  p->least, p->most);
+	if ((p->type == API_TEXT && !is_text(value)) || (p->type == API_LIST && !is_list(value)))
+		return api_reject(call, 400, name,
+				  "%s must be %s of 1 to %d bytes, without control characters.",
+				  name, p->type == API_TEXT ? "a text" : "a list of texts",
+				  MEMBER_TEXT_MAX);
+	json_t *kept = p->type == API_NUMBER    ? json_sprintf("%u", (unsigned)n)
+		       : p->type == API_BOOLEAN ? json_string("")
+						: json_incref(value);
+	if (json_object_set_new(call->members, name, kept) < 0)
+		return api_reject(call, 500, NULL, "The node is out of memory.");
+	return 0;
+}
+
+int api_read_members(struct api_call *call)
+{
+	if (!call->route->member)
+		return 0;
+	json_t *body = json_loadb((const char *)call->body.data, call->body.size,
+				  JSON_REJECT_DUPLICATES, NULL);
+	int rc = json_is_object(body)
+			 ? 0
+			 : api_reject(call, 400, NULL, "The body must be one JSON object.");
+	call->members = json_object();
+	for (void *at = json_object_iter(body); at && rc == 0; at = json_object_iter_next(body, at))
+		rc = read_member(call, json_object_iter_key(at), json_object_iter_value(at));
+	json_decref(body);
+	return rc;
+}
+
+const char *api_member(const struct api_call *call, const char *name)
+{
+	return json_string_value(json_object_get(call->members, name));
 }
 
 /* --- responses --- */

@@ -3,7 +3,7 @@
  *
  * To add a route, define a struct api_route in a file of its own and add it to API_ROUTES. Describe
  * its summary, body and successful responses in a partial OpenAPI document, cli/api/NAME.json.
- * openapi.c adds its security, its parameters and the error responses from the struct.
+ * openapi.c adds its security, parameters, members and the error responses from the struct.
  *
  * A handler runs in the process of its connection, so it may block. Before it is called, the token,
  * the scope, the transport, the rate and the parameters are checked, and the body is read.
@@ -19,10 +19,15 @@
 
 #define API_ROOT "/api/v1"
 
-/* A query parameter. A request with any other parameter is rejected. */
+/* A query parameter, or a member of a JSON body. A request with any other is rejected. */
 struct api_parameter {
 	const char *name; /* NULL ends the rows */
-	enum { API_TEXT, API_NUMBER, API_BOOLEAN } type;
+	enum {
+		API_TEXT,
+		API_NUMBER,
+		API_BOOLEAN,
+		API_LIST
+	} type;                         /* only a member can be a list of texts */
 	unsigned least, most, fallback; /* of a number */
 	const char *description;
 };
@@ -31,9 +36,10 @@ struct api_call {
 	struct context *context; /* of the command; `json` and `quiet` are set */
 	const struct api_route *route;
 	const struct http_request *request;
-	const char *identifier; /* the text in the place of {identifier} in the path */
+	const char *identifier; /* the text in the place of the {variable} in the path */
 	struct token token;     /* zeroed if the route needs none */
 	struct span body;
+	json_t *members; /* owned; see api_read_members() */
 
 	/* The response, set by the functions below. */
 	int status;
@@ -46,10 +52,11 @@ struct api_call {
 
 struct api_route {
 	const char *method;                    /* "GET" also serves HEAD */
-	const char *path;                      /* below API_ROOT; may contain {identifier} */
+	const char *path;                      /* below API_ROOT; may contain one {variable} */
 	enum token_scope scope;                /* 0: no token is needed */
 	size_t body_max;                       /* 0: no body */
 	const struct api_parameter *parameter; /* may be NULL */
+	const struct api_parameter *member;    /* of a body that is a JSON object; may be NULL */
 	/* Returns 0 after api_respond(). Returns -1 after api_reject(), or with a fault, which is
 	 * passed to api_reject_fault(). */
 	int (*handle)(struct api_call *call, struct fault *f);
@@ -59,7 +66,8 @@ struct api_route {
 // clang-format off
 #define API_ROUTES(X) \
 	X(openapi) X(bundle) X(history) X(devices) X(feed) X(alarms) X(indicators) X(record) \
-	X(post_report) X(put_report) X(shredos) X(requests) X(post_request)
+	X(post_report) X(put_report) X(shredos) X(requests) X(post_request) X(attach) \
+	X(names) X(event) X(erase) X(certificate) X(delivery) X(labels)
 // clang-format on
 
 #define API_ROUTE_DECLARE(name) extern const struct api_route api_route_##name;
@@ -73,7 +81,13 @@ int api_find_route(struct api_call *call, char identifier[HTTP_HEAD_MAX],
 		   char allow[API_ALLOW_SIZE]);
 /* Rejects the call if a parameter is unknown, repeated or invalid. */
 int api_check_parameters(struct api_call *call);
+/* Parses the body into call->members, if the route has members. Rejects the call if one is unknown
+ * or invalid. */
+int api_read_members(struct api_call *call);
 
+/* The value of a member as that of an option: a number in digits, and "" for true. NULL if it is
+ * absent, null, false or a list. */
+const char *api_member(const struct api_call *call, const char *name);
 /* The value of a parameter. If it was not given: NULL, its fallback, or false. */
 const char *api_text(const struct api_call *call, const char *name);
 unsigned api_number(const struct api_call *call, const char *name);

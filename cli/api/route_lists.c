@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/api/command.h"
 #include "cli/api/route.h"
 #include "cli/device/stock.h"
 #include "cli/output/json.h"
@@ -97,23 +98,6 @@ static int respond_page(struct api_call *call, struct page *p, json_t *document,
 	json_object_set_new(document, name, rows);
 	json_object_set_new(document, "next", next_json(p));
 	return api_respond_json(call, 200, json_incref(document), f);
-}
-
-/* Returns what a command prints with --json, or NULL with a fault. */
-static json_t *run_command(const struct api_call *call, const struct verb *v,
-			   const struct arguments *a, struct fault *f)
-{
-	struct context c = *call->context;
-	char *text = NULL;
-	size_t size = 0;
-	c.out = open_memstream(&text, &size);
-	const int rc = c.out ? v->run(&c, a, f) : 0;
-	json_t *document = c.out && fclose(c.out) == 0 && rc == 0 ? json_loadb(text, size, 0, NULL)
-								  : NULL;
-	free(text);
-	if (!document && rc == 0)
-		fault_set(f, FAULT_IO, "out of memory");
-	return document;
 }
 
 static const char *text_of(const json_t *row, const char *key)
@@ -228,7 +212,8 @@ static int handle_alarms(struct api_call *call, struct fault *f)
 	struct page p = { 0 };
 	if (kind && !is_alarm_name(kind))
 		return api_reject(call, 400, "alarm", "alarm must be left, moved or reused.");
-	json_t *document = run_command(call, &verb_alarms, &(struct arguments){ 0 }, f);
+	json_t *document = api_run_command(call->context, &verb_alarms, &(struct arguments){ 0 },
+					   f);
 	const json_t *all = json_object_get(document, "alarms");
 	int rc = document ? page_begin(&p, call, json_array_size(all), f) : -1;
 	for (size_t i = 0; rc == 0 && i < json_array_size(all); i++) {
@@ -269,8 +254,7 @@ static json_t *run_indicators(const struct api_call *call, const struct http_fie
 	struct arguments a = { .operand = operand };
 	for (const struct http_field *p = parameter; p < parameter + count; p++) {
 		if (strcmp(p->name, "id")) {
-			a.given[a.given_count].name = p->name;
-			a.given[a.given_count++].value = p->value;
+			api_add_option(&a, p->name, p->value);
 		} else if (!ids && !(ids = strdup(p->value))) {
 			fault_set(f, FAULT_IO, "out of memory");
 			return NULL;
@@ -278,7 +262,7 @@ static json_t *run_indicators(const struct api_call *call, const struct http_fie
 	}
 	for (char *rest = ids; rest; a.count++)
 		operand[a.count] = strsep(&rest, a.count < FIGURES_MAX ? "," : "");
-	json_t *document = run_command(call, &verb_indicators, &a, f);
+	json_t *document = api_run_command(call->context, &verb_indicators, &a, f);
 	free(ids);
 	return document;
 }

@@ -92,7 +92,7 @@ static int check_transport(struct api_call *call)
 	if (call->token.scopes != TOKEN_UPLOAD)
 		return api_reject(
 			call, 403, NULL,
-			"A token with the scope read or write requires https://. This one "
+			"A token with any scope other than upload requires https://. This one "
 			"was sent unencrypted, so consider revoking it.");
 	if (call->session->service->allows_plain_upload)
 		return 0;
@@ -181,8 +181,9 @@ static void dispatch(struct api_call *call)
 	if (api_find_route(call, s->identifier, s->allow) < 0)
 		count_anonymous(call);
 	else if (admit(call) == 0 && api_check_parameters(call) == 0 && read_body(call, &body) == 0
-		 && call_handler(call, &f) < 0 && !call->problem)
+		 && api_read_members(call) == 0 && call_handler(call, &f) < 0 && !call->problem)
 		api_reject_fault(call, &f);
+	json_decref(call->members);
 	buffer_clear(&body);
 }
 

@@ -32,12 +32,13 @@ static json_t *identifiers_json(const Trac__Event *e)
 	return list;
 }
 
-static json_t *event_json(const struct view *v, unsigned i)
+json_t *feed_event_json(const struct view *v, const struct life_input *input)
 {
+	const size_t i = (size_t)(input - v->input);
 	/* These keys depend on the whole history of the device, which a page does not contain. */
 	static const char *const of_history[] = { "notes", "state", "cycle" };
 	recipient_hide(v->event[i], STAYS_HOUSEHOLD);
-	json_t *event = view_event_json(v, &(struct life_line){ .input = &v->input[i] });
+	json_t *event = view_event_json(v, &(struct life_line){ .input = input });
 	for (size_t k = 0; k < sizeof of_history / sizeof *of_history; k++)
 		json_object_del(event, of_history[k]);
 	personal_leave_out_codes(event);
@@ -59,7 +60,8 @@ static int add_events(const char *home, const Trac__Bundle *bundle, json_t *even
 	if (rc == 0)
 		rc = view_open(&v, (struct span){ bytes.data, bytes.used }, authority.key, NULL, f);
 	for (unsigned i = 0; rc == 0 && i < v.count; i++) {
-		if (!is_bookkeeping(v.event[i]) && json_array_append_new(events, event_json(&v, i)))
+		if (!is_bookkeeping(v.event[i])
+		    && json_array_append_new(events, feed_event_json(&v, &v.input[i])))
 			rc = fault_set(f, FAULT_IO, "not enough memory");
 	}
 	view_clear(&v);

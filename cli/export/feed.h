@@ -14,6 +14,8 @@
  * page is empty only if there is nothing more. FAULT_USAGE: the cursor is invalid.
  */
 json_t *feed_read(struct client *c, const char *after, unsigned most, struct fault *f);
+/* Returns one of the inputs of v as the feed has it. Removes the private fields from that event. */
+json_t *feed_event_json(const struct view *v, const struct life_input *input);
 /* Whether a page has neither an event nor a restart. */
 bool feed_is_empty(const json_t *page);
 

@@ -18,6 +18,7 @@ fi
 ip link set lo up
 ip address add 192.0.2.1/32 dev lo
 open_programs
+install -Dm644 -t "$WORK/share/tracd/export" conf/data/export/usual-weights.csv
 make_authority
 home=$WORK/authority
 set_api() { printf '%s = "%s"\n' "$@" >>"$home/tracd.conf"; }
@@ -74,6 +75,21 @@ curl_answers 403 POST /events "${tls[@]}" --oauth2-bearer "$read" --json "$event
 curl_answers 403 POST /events "${tls[@]}" --oauth2-bearer "$upload" --json "$event"
 curl_answers 200 POST /events "${tls[@]}" --oauth2-bearer "$write" --json "$event"
 curl_answers 200 GET /devices/5CG7300001 "${tls[@]}" --oauth2-bearer "$read"
+say "tracd signs the certificate"
+start_hubs lille
+documents=$(new_token authority printer documents,names)
+trac authority record received serial=5CG7300002 maker=HP origin=external donor_type=company \
+	commune=31555 "donor=Cabinet Abgrall" lot=2026-12 >/dev/null
+has_certificate() {
+	curl -sSf "${tls[@]}" --oauth2-bearer "$documents" --json '{"lot": "2026-12"}' \
+		-o "$WORK/certificate.pdf" "$API/certificates"
+}
+wait_for 30 "the API returns a certificate" has_certificate
+exits 0 trac authority verify "$WORK/certificate.pdf" --authority "$VKEY"
+curl_answers 200 POST /names/erase "${tls[@]}" --oauth2-bearer "$documents" \
+	--json '{"name": "Cabinet Abgrall"}'
+
+say "revocation"
 trac authority token revoke writer >/dev/null
 curl_answers 401 POST /events "${tls[@]}" --oauth2-bearer "$write" --json "$event"
 

@@ -32,13 +32,14 @@ for text in NAMES + HOUSEHOLD[:3]:
 requests = [("/devices", {}), ("/devices", {"lot": "don Morvan"}), ("/alarms", {}),
             ("/events", {}), ("/indicators", {}), ("/indicators", {"by": "party", "limit": 1000}),
             ("/openapi.json", {}), ("/requests", {})]
+requests += [(f"/events/alpha/{i}", {}) for i in range(6)]
 for device in KEPT["serial"], SOLD["serial"], "S4EUNX0M900", *(f"alpha/{i}" for i in range(6)):
     requests += [(f"/devices/{device}", {}), (f"/devices/{device}/bundle", {})]
 for path, query in requests:
     answer = api.get(path, **query)
     is_of_events = not path.endswith(("bundle", "indicators", ".json"))
     assert not is_of_events or any(
-        answer.get(k) for k in ("devices", "alarms", "events", "other", "requests"))
+        answer.get(k) for k in ("devices", "alarms", "events", "other", "requests", "kind"))
     for text in NAMES + (HOUSEHOLD if is_of_events else []):
         assert text.lower().encode() not in api.raw.lower(), f"{path} reveals {text}: {api.raw}"
 
@@ -46,7 +47,7 @@ asked = {path for path, _ in requests}
 for path, operations in api.description.document["paths"].items():
     assert "get" not in operations or not any(
         "read" in s.get("bearer", []) for s in operations["get"]["security"]
-    ) or path.format(identifier=KEPT["serial"]) in asked, f"{path} is not tested"
+    ) or path.format(identifier=KEPT["serial"], id="alpha/0") in asked, f"{path} is not tested"
 
 print("the price of a sale is returned, because other members see it too")
 for events in api.get("/events")["events"], api.get("/devices/5CG7200002")["devices"][0]["events"]:

@@ -123,7 +123,7 @@ for event in (e for e in events if e["kind"] not in hidden):
     again.update({i["kind"]: i["value"] for i in event["identifiers"]})
     api.description.validate({"$ref": "#/components/schemas/NewEvent"}, again)
     api.post(again, query="?dry_run=true")
-for event in received("5CG7000009", donor_type="martian"), {"kind": "stocked", "place": "shop"}:
+for event in received("5CG7000009", donor_type="martian"), {"kind": "stocked", "serial": "5CG7"}:
     try:
         api.description.validate({"$ref": "#/components/schemas/NewEvent"}, event)
     except jsonschema.ValidationError:
