@@ -68,6 +68,9 @@ static bool hub_word_refused(const struct hub_word *w, Trac__Reply__BodyCase wan
 	struct fault f;
 	if (w->told && w->told->body_case == wanted)
 		return false;
+	/* The hub lacks recent entries. trac erase must not conclude that no event has the name. */
+	if (w->told && w->told->refusal && w->told->refusal->code == FAULT_ABSENT)
+		w->told->refusal->code = FAULT_BUSY;
 	if (w->told && w->told->refusal && w->told->refusal->code != FAULT_PROTOCOL)
 		reply_write(w->told, b);
 	else if (w->refusal.code)
