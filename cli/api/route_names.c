@@ -56,7 +56,11 @@ static json_t *remove_name(const struct api_call *call, const struct verb *v, co
 	api_add_option(&a, option, api_member(call, "name"));
 	api_add_option(&a, "yes", "");
 	json_t *output = api_run_command(call->context, v, &a, f);
-	return !output && f->code == FAULT_ABSENT ? json_null() : output;
+	/* trac erase also fails with FAULT_ABSENT if the name remains in a closed log. */
+	const bool is_absent = !output && f->code == FAULT_ABSENT
+			       && (v != &verb_erase
+				   || fault_is(f, "no event of this node contains \"%s\""));
+	return is_absent ? json_null() : output;
 }
 
 /* trac erase leaves the address book to trac people, where the names of private donors are. */
@@ -65,8 +69,10 @@ static int handle_erase(struct api_call *call, struct fault *f)
 	if (!api_member(call, "name"))
 		return api_reject(call, 400, "name", "Give the name to erase.");
 	json_t *erased = remove_name(call, &verb_erase, "name", f);
+	if (!erased && (f->code == FAULT_REFUSED || f->code == FAULT_ABSENT))
+		return api_reject(call, 409, NULL, "%s", f->text);
 	if (!erased)
-		return f->code == FAULT_REFUSED ? api_reject(call, 409, NULL, "%s", f->text) : -1;
+		return -1;
 	json_t *removed = remove_name(call, &verb_people, "remove", f);
 	int rc = -1;
 	if (json_is_null(erased) && json_is_null(removed))

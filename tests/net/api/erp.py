@@ -40,15 +40,23 @@ def pdf_text(pdf):
     return " ".join(text.stdout.decode().split())
 
 
-def certificate(**body):
-    """Waits until the last event is signed and a hub has it."""
+def post_until_ready(client, path, body):
+    """The answer is 503 until the last event is signed and a hub has it."""
     deadline = time.monotonic() + 90
     while True:
-        printer.send("POST", "/certificates", json.dumps(body))
-        answer = printer.receive(200, 503)
-        if printer.response.status == 200:
+        client.send("POST", path, json.dumps(body))
+        answer = client.receive(200, 503)
+        if client.response.status == 200:
             return answer
         assert time.monotonic() < deadline, answer
+
+
+def certificate(**body):
+    return post_until_ready(printer, "/certificates", body)
+
+
+def erase(name):
+    return post_until_ready(office, "/names/erase", {"name": name})
 
 
 def wipe(device, **fields):
@@ -168,7 +176,7 @@ def names_are_read_and_erased(shop):
               (sold_at_bench, "recipient", "Yann Morvan")]
     for reference, role, name in people:
         assert names(reference)[role] == name, (name, office.raw)
-        post(office, "/names/erase", {"name": name})
+        erase(name)
         assert names(reference)[role] is None, (name, office.raw)
         post(office, "/names/erase", {"name": name}, 404)
     assert trac("privacy", "person", "Quelennec")["matches"] == 0
@@ -179,7 +187,7 @@ def a_redacted_event_keeps_its_id(shop):
     api.post({"kind": "stocked", "id": "L-1", "serial": "5CG7400003", "maker": "HP",
               "place": "shop", "label": "PC-Kerbrat"}, query="?no_names=true")
     assert "KERBRAT" in str(event("L-1")).upper()
-    assert post(office, "/names/erase", {"name": "Kerbrat"})["erased"]["texts"]
+    assert erase("Kerbrat")["erased"]["texts"]
     deadline = time.monotonic() + 90
     while not event("L-1")["redacted"]:
         assert time.monotonic() < deadline, "the hub has not approved the redaction"
@@ -187,6 +195,14 @@ def a_redacted_event_keeps_its_id(shop):
     assert "KERBRAT" not in str(event("L-1")).upper()
 
 
+def a_name_is_found_before_the_hub_has_its_event(shop):
+    for name in "Guivarch", "Rouxel", "Lefebvre", "Diallo", "Lemoine":
+        api.post({"kind": "stocked", "serial": "5CG7400004", "maker": "HP", "place": "shop",
+                  "label": "PC-" + name}, query="?no_names=true")
+        assert erase(name)["erased"]["texts"]
+
+
 run(a_report_is_attached_to_its_wipe, an_event_is_found_by_its_id,
     documents_are_those_of_the_commands, a_body_cannot_name_a_file,
-    each_scope_opens_only_its_routes, names_are_read_and_erased, a_redacted_event_keeps_its_id)
+    each_scope_opens_only_its_routes, names_are_read_and_erased, a_redacted_event_keeps_its_id,
+    a_name_is_found_before_the_hub_has_its_event)
