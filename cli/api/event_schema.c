@@ -1,7 +1,7 @@
 /* The schemas describe the form that programs should send. The node also accepts what people type,
  * such as French words and "8 GB", and checks rules that relate several fields.
  *
- * Generators of clients lose the types of a schema that has if/then, or anyOf without properties. */
+ * Client generators lose the types of a schema that has if/then, or anyOf without properties. */
 #include "cli/api/event_schema.h"
 
 #include <stdio.h>
