@@ -15,7 +15,6 @@
 
 /* Further workshops of the neighbouring départements are shown on request. */
 #define NEIGHBOURS_SHOWN 3
-#define ACCEPTS_SIZE 192
 #define BYTE_ORDER_MARK "\xef\xbb\xbf"
 
 struct directory {
@@ -61,8 +60,8 @@ static void find_neighbours(struct directory *d)
 
 /* --- one workshop --- */
 
-/* Writes "Portables, fixes et écrans", or "" if no type is accepted. */
-static const char *list_types(const struct page *p, unsigned types, char out[ACCEPTS_SIZE])
+const char *directory_list_types(const struct page *p, unsigned types,
+				 char out[DIRECTORY_TYPES_SIZE])
 {
 	static const struct {
 		Trac__DeviceType type;
@@ -89,7 +88,7 @@ static const char *list_types(const struct page *p, unsigned types, char out[ACC
 	for (unsigned i = 0; i < count; i++) {
 		const size_t used = strlen(out);
 		const char *gap = i + 1 < count ? ", " : say(p, " et ", " and ");
-		snprintf(out + used, ACCEPTS_SIZE - used, "%s%s", i ? gap : "", word[i]);
+		snprintf(out + used, DIRECTORY_TYPES_SIZE - used, "%s%s", i ? gap : "", word[i]);
 	}
 	if (!strncmp(out, "é", 2))
 		out[1] = "É"[1];
@@ -157,9 +156,9 @@ static void write_contact(const struct page *p, const struct facts_entry *e)
 	html_write(p, "</div>\n");
 }
 
-static void write_entry(const struct page *p, const struct facts_entry *e)
+void directory_write_entry(const struct page *p, const struct facts_entry *e)
 {
-	char commune[COMMUNE_TITLE_SIZE], place[64], accepts[ACCEPTS_SIZE];
+	char commune[COMMUNE_TITLE_SIZE], place[64], accepts[DIRECTORY_TYPES_SIZE];
 	html_write(p, "<section class=\"card\"><header><div><h3>");
 	html_text(p, e->title);
 	html_write(p, "</h3><small>");
@@ -171,8 +170,9 @@ static void write_entry(const struct page *p, const struct facts_entry *e)
 	write_activity(p, e);
 	html_write(p, "</header>\n<dl class=\"facts\">\n<div><dt>%s</dt><dd>",
 		   say(p, "Accepte", "Accepts"));
-	html_text(p, *list_types(p, e->accepts, accepts) ? accepts
-							 : say(p, "Pas indiqué", "Not stated"));
+	html_text(p, *directory_list_types(p, e->accepts, accepts)
+			     ? accepts
+			     : say(p, "Pas indiqué", "Not stated"));
 	html_write(p, "</dd></div>\n");
 	write_contact(p, e);
 	html_write(p, "</section>\n");
@@ -217,7 +217,7 @@ static void write_all(const struct directory *d)
 		if (e == first || e->is_active != e[-1].is_active
 		    || (e->is_active && strcmp(e->department, e[-1].department) != 0))
 			write_heading(p, e > first || *d->query, group);
-		write_entry(p, e);
+		directory_write_entry(p, e);
 	}
 }
 
@@ -236,7 +236,7 @@ static void write_neighbours(const struct directory *d)
 				   "<details><summary>%s (%u)</summary>\n<div class=\"stack\">\n",
 				   say(p, "Voir les autres voisins", "Show the other neighbours"),
 				   count - NEIGHBOURS_SHOWN);
-		write_entry(p, &d->facts->entry[i]);
+		directory_write_entry(p, &d->facts->entry[i]);
 	}
 	if (count > NEIGHBOURS_SHOWN)
 		html_write(p, "</div></details>\n");
@@ -257,7 +257,7 @@ static void write_nearby(const struct directory *d)
 					  "The neighbouring départements have none either."));
 	for (uint32_t i = 0; i < d->facts->count; i++) {
 		if (nearness_of(d, &d->facts->entry[i]) == NEAR_CHOSEN)
-			write_entry(p, &d->facts->entry[i]);
+			directory_write_entry(p, &d->facts->entry[i]);
 	}
 	if (d->count[NEAR_NEIGHBOUR])
 		write_neighbours(d);
@@ -405,7 +405,7 @@ void page_directory(const struct page *p, struct facts_directory *facts, const c
 
 static void write_row(const struct page *p, const struct facts_entry *e)
 {
-	char commune[COMMUNE_TITLE_SIZE], accepts[ACCEPTS_SIZE], month[16] = "";
+	char commune[COMMUNE_TITLE_SIZE], accepts[DIRECTORY_TYPES_SIZE], month[16] = "";
 	if (e->last_month)
 		snprintf(month, sizeof month, "%04u-%02u", e->last_month / 12u,
 			 e->last_month % 12u + 1);
@@ -414,7 +414,7 @@ static void write_row(const struct page *p, const struct facts_entry *e)
 		e->commune,
 		commune_title(e->commune, commune),
 		e->department,
-		list_types(p, e->accepts, accepts),
+		directory_list_types(p, e->accepts, accepts),
 		e->contact,
 		e->hours,
 		month,

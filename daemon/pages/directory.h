@@ -20,6 +20,13 @@ void page_directory_csv(const struct page *p, struct facts_directory *d);
  * path: DONATION_CSV_PATH or REQUEST_CSV_PATH. */
 void page_template_csv(const struct page *p, const char *path);
 
+/* Writes the card of one workshop. trac web shows it to that workshop. */
+void directory_write_entry(const struct page *p, const struct facts_entry *e);
+#define DIRECTORY_TYPES_SIZE 192
+/* Writes "Portables, fixes et écrans", or "" for none. types has one bit for each DeviceType. */
+const char *directory_list_types(const struct page *p, unsigned types,
+				 char out[DIRECTORY_TYPES_SIZE]);
+
 /* --- directory_map.c --- */
 
 enum nearness { NEAR_CHOSEN, NEAR_NEIGHBOUR, NEAR_OTHER };
