@@ -114,7 +114,7 @@ CLI_L = $(call libs,jansson libconfuse libqrencode libpng expat libzip zlib \
 # tracd-sql needs libpq, and nothing else does: where it is missing, the rest is built
 SQL := $(shell $(PKG_CONFIG) --exists libpq 2>/dev/null && echo tracd-sql)
 # what tracd, trac and systemd start themselves
-HELPERS = $(addprefix $(BUILD)/bin/,tracd-net tracd-http trac-all $(SQL))
+HELPERS = $(addprefix $(BUILD)/bin/,tracd-net tracd-http tracd-admin trac-all $(SQL))
 PROGRAMS = $(addprefix $(BUILD)/bin/,tracd tracd-run trac) $(HELPERS)
 FRENCH = $(BUILD)/locale/fr/LC_MESSAGES/trac.mo
 
@@ -218,6 +218,10 @@ $(BUILD)/bin/trac-all: $(call obj,cli/main_all.c) $(CLI_A)
 	@mkdir -p $(@D)
 	$(call tell,LINK,$@)
 	$(Q)$(CC) $(LDFLAGS) -o $@ $^ $(STORE_L) $(CLI_L)
+$(BUILD)/bin/tracd-admin: $(call obj,cli/main_admin.c) $(CLI_A)
+	@mkdir -p $(@D)
+	$(call tell,LINK,$@)
+	$(Q)$(CC) $(LDFLAGS) -Wl,--as-needed -o $@ $^ $(STORE_L) $(CLI_L)
 $(FRENCH): cli/fr.po cli/fr-stored.po | $(BUILD)/machine
 	@mkdir -p $(@D)
 	$(call tell,MSGFMT,$<)
@@ -275,9 +279,10 @@ man: all
 TEMPLATES = $(wildcard conf/data/export/*)
 UNITS = $(filter-out $(if $(SQL),,%/tracd-sql.service), \
 	$(wildcard systemd/*.service systemd/*.timer))
+POLICY = /usr/share/polkit-1/actions/org.tracd.admin.policy
 # The directories of the manual, the deepest first. They keep their layout, so that links work.
 MANUAL = $(filter-out doc/man,$(shell find doc -depth -type d))
-# installed files and their folders; those of systemd do not depend on PREFIX
+# installed files and their folders; those of systemd and polkit do not depend on PREFIX
 define laid
 	$(call put,755,$(PREFIX)/bin,$(BUILD)/bin/trac)
 	$(call put,755,$(PREFIX)/sbin,$(BUILD)/bin/tracd $(BUILD)/bin/tracd-run)
@@ -300,6 +305,7 @@ define laid
 	$(call put,644,/usr/lib/systemd/system,$(UNITS))
 	$(call put,644,/usr/lib/sysusers.d,systemd/sysusers.d/tracd.conf)
 	$(call put,644,/usr/lib/tmpfiles.d,systemd/tmpfiles.d/tracd.conf)
+	$(call put,644,$(dir $(POLICY)),conf/desktop/$(notdir $(POLICY)))
 endef
 
 install: put = install -D -m $(1) -t $(DESTDIR)$(2) $(3)
@@ -307,6 +313,7 @@ install: all
 	$(laid)
 	sed -i 's,=/usr/\(s*bin/trac\|libexec/tracd/\),=$(PREFIX)/\1,' \
 		$(UNITS:systemd/%=$(DESTDIR)/usr/lib/systemd/system/%)
+	sed -i 's,>/usr/libexec/,>$(PREFIX)/libexec/,' $(DESTDIR)$(POLICY)
 
 uninstall: put = rm -f $(addprefix $(DESTDIR)$(2)/,$(notdir $(3)))
 uninstall:

@@ -27,12 +27,13 @@ DEB_PACKAGES = build-essential debhelper
 DIST_PACKAGES = patchelf xz-utils libzbar0
 # The packages only suggest libzbar0, because its own recommendations include ImageMagick.
 # make install-deb installs it without them.
-RUNTIME_PACKAGES = fonts-dejavu-core fonts-liberation less libzbar0
+RUNTIME_PACKAGES = fonts-dejavu-core fonts-liberation less libzbar0 pkexec
 # make deb ARCH=arm64 compiles for another architecture than that of the machine
 ifdef ARCH
 BUILD_PACKAGES := $(patsubst %-dev,%-dev:$(ARCH),$(BUILD_PACKAGES)) pkgconf:$(ARCH)
 DEB_PACKAGES += crossbuild-essential-$(ARCH)
 endif
 REPO_PACKAGES = systemd-container mmdebstrap apt-utils gnupg
-INSTALLED_PACKAGES = $(REPO_PACKAGES) iproute2 lintian python3 curl podman buildah runc
+INSTALLED_PACKAGES = $(REPO_PACKAGES) iproute2 lintian python3 curl podman buildah runc \
+	chromium chromium-headless-shell $(NPM_PACKAGE)
 BENCH_PACKAGES = libczmq-dev postgresql iproute2 procps

@@ -1006,6 +1006,19 @@ static int plan_from_home(struct plan *p, const char *home, struct fault *f)
 	return 0;
 }
 
+int init_replace_setting(const char *home, const char *name, const char *value, struct fault *f)
+{
+	struct buffer line;
+	buffer_init(&line, CONF_MAX);
+	write_format(&line, "%s = ", name);
+	write_quoted(&line, value);
+	write_u8(&line, 0);
+	const int rc = line.failed ? fault_set(f, FAULT_IO, "out of memory")
+				   : conf_add(home, (const char *)line.data, name, f);
+	buffer_clear(&line);
+	return rc;
+}
+
 /* Replaces the settings that were given. */
 static int update_settings(const struct plan *p, const char *home, struct fault *f)
 {
@@ -1017,14 +1030,8 @@ static int update_settings(const struct plan *p, const char *home, struct fault 
 	};
 	int rc = 0;
 	for (unsigned i = 0; rc == 0 && i < sizeof setting / sizeof *setting; i++) {
-		struct buffer line;
-		buffer_init(&line, CONF_MAX);
-		write_setting(&line, setting[i][0], setting[i][1]);
-		if (line.used > 0 && !line.failed) {
-			line.data[line.used - 1] = '\0';
-			rc = conf_add(home, (const char *)line.data, setting[i][0], f);
-		}
-		buffer_clear(&line);
+		if (*setting[i][1])
+			rc = init_replace_setting(home, setting[i][0], setting[i][1], f);
 	}
 	return rc;
 }

@@ -60,6 +60,9 @@ int init_member(struct context *c, const struct init_member *m, struct fault *f)
  * which is now standalone again; 0 for any other home, which is unchanged; -1 on failure. */
 int init_member_undo(struct context *c, struct fault *f);
 
+/* Writes a setting to tracd.conf, in place of its earlier lines. The caller checks the value. */
+int init_replace_setting(const char *home, const char *name, const char *value, struct fault *f);
+
 /* Options that say who a node is, also one that comes back. */
 #define INIT_OPTIONS \
 	{ "authority", 0, "VKEY", false, N_("for a hub or workshop: the authority's key, or a file " \

@@ -70,6 +70,17 @@ static int check_reply(const Trac__JoinReply *r, struct fault *f)
 			    r->inviter);
 }
 
+Trac__JoinReply *join_ask_terms(const struct invitation *in, char network[NETWORK_MAX + 1],
+				struct fault *f)
+{
+	struct join j = { .invitation = in };
+	if (ask(&j, (struct span){ NULL, 0 }, f) == 0 && check_reply(j.reply, f) == 0
+	    && authority_parse(j.reply->authority, &j.authority, network, f) == 0)
+		return j.reply;
+	unpack_free(j.reply);
+	return NULL;
+}
+
 /* --- a new home --- */
 
 static bool has_file(const char *home, const char *name)

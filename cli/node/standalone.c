@@ -22,8 +22,6 @@
 #include "store/home/saved.h"
 
 #define AGAIN_US 50000
-/* Above the tag of every kind of event. */
-#define TAGS_MAX 256
 
 static bool has_store(const char *home)
 {
@@ -56,14 +54,26 @@ enum standalone_state standalone_state(const char *home)
 
 /* --- what will leave the workshop --- */
 
-struct history {
-	uint64_t events, with_files, of_tag[TAGS_MAX];
-	int64_t first_ms, last_ms;
+const struct standalone_data standalone_shared[] = {
+	[SHARED_DEVICES] = { N_("The history of each device"),
+			     N_("Serial numbers, models, wipes, tests, repairs, dates and costs") },
+	{ N_("Donors that are organisations"), N_("Their type and their SIRET") },
+	[SHARED_HAND_OVERS] = { N_("Hand-overs"),
+				N_("The day, the warranty, gift or sale, and the price") },
+	{ N_("Your workshop"), N_("Its name, its SIRET and its commune") },
+	{ 0 },
 };
 
-static void count_event(struct history *all, const Trac__Event *e)
+const struct standalone_data standalone_kept[] = {
+	{ N_("Names of people"), N_("Beneficiaries, volunteers and private donors") },
+	{ N_("The details of households"), N_("Hubs receive only monthly totals") },
+	{ N_("Notes and photos"), N_("And your signing keys") },
+	{ 0 },
+};
+
+static void count_event(struct standalone_history *all, const Trac__Event *e)
 {
-	if (!e || e->body_case == TRAC__EVENT__BODY__NOT_SET || e->body_case >= TAGS_MAX)
+	if (!e || e->body_case == TRAC__EVENT__BODY__NOT_SET || e->body_case >= STANDALONE_TAGS)
 		return;
 	if (!all->events || e->time_ms < all->first_ms)
 		all->first_ms = e->time_ms;
@@ -71,10 +81,9 @@ static void count_event(struct history *all, const Trac__Event *e)
 		all->last_ms = e->time_ms;
 	all->events++;
 	all->of_tag[e->body_case]++;
-	all->with_files += e->n_attachment > 0;
 }
 
-static int read_history(const char *home, struct history *all, struct fault *f)
+int standalone_read_history(const char *home, struct standalone_history *all, struct fault *f)
 {
 	struct held h;
 	if (!has_store(home))
@@ -95,7 +104,7 @@ static int read_history(const char *home, struct history *all, struct fault *f)
 	return rc;
 }
 
-static void print_history(const struct context *c, const struct history *all)
+static void print_history(const struct context *c, const struct standalone_history *all)
 {
 	char number[NUMBER_TEXT], first[TIME_TEXT], last[TIME_TEXT];
 	date_text(all->first_ms, clock_zone(all->first_ms), c->french, first);
@@ -107,7 +116,7 @@ static void print_history(const struct context *c, const struct history *all)
 			      "%s events, dated from %s to %s, will be shared with the network:\n",
 			      all->events),
 		    number_text(all->events, c->french, number), first, last);
-	for (unsigned tag = 0; tag < TAGS_MAX; tag++) {
+	for (unsigned tag = 0; tag < STANDALONE_TAGS; tag++) {
 		const struct kind *k = all->of_tag[tag] ? kind_by_tag(tag) : NULL;
 		if (k)
 			fprintf(c->out, "%8llu  %s\n", (unsigned long long)all->of_tag[tag],
@@ -115,7 +124,16 @@ static void print_history(const struct context *c, const struct history *all)
 	}
 }
 
-static void print_preview(const struct context *c, const struct plan *p, const struct history *all)
+static void print_data(const struct context *c, const char *heading,
+		       const struct standalone_data *data)
+{
+	fprintf(c->out, "%s\n", heading);
+	for (; data->title; data++)
+		wrap_format(c->out, "- %s. %s.\n", _(data->title), _(data->details));
+}
+
+static void print_preview(const struct context *c, const struct plan *p,
+			  const struct standalone_history *all)
 {
 	char trac[COMMAND_MAX];
 	wrap_format(c->out, _("This workshop is about to join the network %s as %s.\n"),
@@ -124,13 +142,8 @@ static void print_preview(const struct context *c, const struct plan *p, const s
 		print_history(c, all);
 	else
 		wrap_format(c->out, "%s\n", _("No event has been recorded here yet."));
-	wrap_format(c->out, "%s\n",
-		    _("Every member will be able to read these and all later events, permanently: "
-		      "serial numbers, models, dates, erasures, tests, prices, and the SIRET of "
-		      "donors that are organisations."));
-	wrap_format(c->out, "%s\n",
-		    _("Names of people, notes, attached files and the details of households stay "
-		      "here. Hubs receive only monthly totals of the households served."));
+	print_data(c, _("Every member will be able to read, permanently:"), standalone_shared);
+	print_data(c, _("These data stay at the workshop:"), standalone_kept);
 	wrap_format(c->out,
 		    _("Until it is admitted, this node records events but cannot show devices or "
 		      "write certificates. To become standalone again before the admission, run: "
@@ -143,9 +156,9 @@ static void print_preview(const struct context *c, const struct plan *p, const s
 
 static int confirm(struct context *c, const struct plan *p, bool yes, struct fault *f)
 {
-	struct history all = { 0 };
+	struct standalone_history all = { 0 };
 	const bool prints = !c->json && !c->quiet;
-	if (prints && read_history(c->home, &all, f) < 0)
+	if (prints && standalone_read_history(c->home, &all, f) < 0)
 		return -1;
 	if (prints)
 		print_preview(c, p, &all);
