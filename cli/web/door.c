@@ -77,6 +77,7 @@ static void answer(struct web *w, struct browser *p, struct evhttp_request *r)
 	char *path = evhttp_uridecode(evhttp_uri_get_path(uri), 0, NULL);
 	struct fault f = { 0 };
 	struct visit v;
+	web_read_node(w);
 	visit_begin(&v, w, p);
 	const struct web_page *page = path ? visit_page(&v, path) : NULL;
 	if (visit_read(&v, r, uri, &f) == 0) {

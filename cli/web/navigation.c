@@ -33,8 +33,8 @@ static const struct entry {
 	{ "/print", N_("Print"), ICON("printer"), WORK, "" },
 	{ "/region", N_("Workshops"), ICON("geo-alt"), HUB, "" },
 	{ "/acts", N_("History"), ICON("clock-history"), REST, "" },
-	{ "/node", N_("Settings"), ICON("gear"), REST,
-	  "/stick /tokens /privacy /privacy/erase /privacy/person " },
+	{ "/backup", N_("Settings"), ICON("gear"), REST,
+	  "/network /directory /node /stick /tokens /privacy /privacy/erase /privacy/person " },
 	{ "/help", N_("Help"), ICON("question-circle"), REST, "" },
 };
 #define MENU_END (menu + sizeof menu / sizeof *menu)
@@ -136,7 +136,7 @@ static void write_top(struct visit *v, const char *site)
 	html(v, "<button class=\"quiet\" tabindex=\"-1\">%s</button>", _("View"));
 	html(v, "<a class=\"button quiet wide\" href=\"/camera\" tabindex=\"-1\">%s</a>\n</form>\n",
 	     _("Camera"));
-	html(v, "<a id=\"sending\" href=\"/node\"" ICON("cloud") ">%s</a>\n", _("Checking…"));
+	html(v, "<a id=\"sending\" href=\"/network\"" ICON("cloud") ">%s</a>\n", _("Checking…"));
 	html(v, "<a id=\"who\" href=\"/who\"" ICON("person-circle") ">%s</a>\n</header>\n",
 	     foreign(visit_who(v)));
 }
@@ -208,7 +208,7 @@ void frame_end(struct visit *v)
 
 static void write_state(struct visit *v, const char *status, const char *icon, const char *text)
 {
-	html(v, "<a id=\"sending\" class=\"%s\" href=\"/node\"%s>%s</a>", status, icon, text);
+	html(v, "<a id=\"sending\" class=\"%s\" href=\"/network\"%s>%s</a>", status, icon, text);
 }
 
 static void write_sending(struct visit *v, const Trac__StatusReply *s)

@@ -16,6 +16,8 @@
 #include "cli/web/disputes.h"
 #include "cli/web/import.h"
 #include "cli/web/page_inbox.h"
+#include "cli/web/page_settings.h"
+#include "cli/web/page_welcome.h"
 #include "proto/device/specs.h"
 #include "proto/wire/unpack.h"
 
@@ -284,29 +286,43 @@ static const char *if_any(const struct visit *v, const char *template, uint64_t 
 	return count ? with_count(v, template, count) : "";
 }
 
-/* The devices that final users received in this month: the indicator I03t. */
+/* Counts the devices that left in that way since then; WAY_NONE counts all. Returns -1 if the
+ * number is not known. */
+static int64_t count_departures(const struct visit *v, int64_t from_ms, Trac__Way way)
+{
+	Trac__StockRequest filters = TRAC__STOCK_REQUEST__INIT;
+	struct stock s;
+	struct fault ignored;
+	filters.has_view = filters.has_from_ms = true;
+	filters.view = TRAC__DEVICE_VIEW__VIEW_LEFT;
+	filters.from_ms = from_ms;
+	filters.has_way = way != TRAC__WAY__WAY_NONE;
+	filters.way = way;
+	const struct stock_query query = { .filters = &filters, .codes = true };
+	const bool is_known = stock_ask(&s, v->web->c->home, &query, &ignored) == 0 && s.is_current;
+	const int64_t count = is_known ? (int64_t)s.found : -1;
+	stock_clear(&s);
+	return count;
+}
+
+/* The log may not say whether a hand-over was a gift or a sale, so the other departures of the month
+ * are subtracted. */
 static void write_handed_over(struct visit *v, int64_t now_ms)
 {
-	const unsigned month = month_of(now_ms + clock_zone(now_ms) * INT64_C(60000));
-	char period[NUMBER_ROOM], *figure = "I03t";
-	Trac__IndicatorRequest asked = TRAC__INDICATOR_REQUEST__INIT;
-	Trac__Request request = TRAC__REQUEST__INIT;
-	struct fault ignored; /* the number is then shown as unknown */
-	snprintf(period, sizeof period, "%04u-%02u", month / 12, month % 12 + 1);
-	asked.from = asked.to = period;
-	asked.structure = v->web->member;
-	asked.figure = &figure;
-	asked.n_figure = 1;
-	request.body_case = TRAC__REQUEST__BODY_INDICATORS;
-	request.indicators = &asked;
-	Trac__Reply *r = client_ask_once(v->web->c->home, &request, TRAC__REPLY__BODY_INDICATORS,
-					 &ignored);
-	const bool is_known = r && r->indicators->n_figure == 1;
+	struct civil now;
+	civil_from_ms(now_ms, clock_zone(now_ms), &now);
+	struct civil first = { .year = now.year, .month = now.month, .day = 1 };
+	first.zone_minutes = clock_zone(civil_to_ms(&first));
+	const int64_t from_ms = civil_to_ms(&first);
+	const int64_t recycled = count_departures(v, from_ms, TRAC__WAY__WAY_RECYCLED);
+	const int64_t other = count_departures(v, from_ms, TRAC__WAY__WAY_OTHER);
+	const int64_t all = count_departures(v, from_ms, TRAC__WAY__WAY_NONE);
+	const bool is_known = recycled >= 0 && other >= 0 && all >= recycled + other;
+	const unsigned month = (unsigned)(now.year * 12 + now.month - 1);
 	write_stage(v, "/devices?step=left", ICON("house-heart"),
 		    ui_text(_("Gone in %s"), html_month_short(&v->page, month)),
-		    is_known ? with_count(v, "%s", r->indicators->figure[0]->numerator) : "–",
-		    _("final users only"));
-	unpack_free(r);
+		    is_known ? with_count(v, "%s", (uint64_t)(all - recycled - other)) : "–",
+		    _("gifts, sales and loans"));
 }
 
 static void write_flow(struct visit *v, const struct overview *o)
@@ -368,10 +384,27 @@ static void write_unreceived(struct visit *v, uint64_t count)
 	todo_end(v, NULL, NULL);
 }
 
+static bool is_new_workshop(const struct visit *v, const struct overview *o)
+{
+	return !v->web->is_hub && !o->devices.held
+	       && !o->devices.in_view[TRAC__DEVICE_VIEW__VIEW_LEFT] && !o->devices.found
+	       && !o->disks.found && !o->deliveries.count;
+}
+
+/* The second of the first steps stays until a device has been wiped or has left. */
+static void write_first_wipe(struct visit *v, const struct stock *s)
+{
+	if (s->held && s->at_step[STEP_WIPE] == s->held && !s->failed
+	    && !s->in_view[TRAC__DEVICE_VIEW__VIEW_LEFT])
+		welcome_write_wipe_row(v);
+}
+
+/* In a new workshop, the card is left out unless it has a row. */
 static int write_priorities(struct visit *v, const struct overview *o, struct fault *f)
 {
 	struct trays trays;
 	struct fault ignored;
+	const size_t start = v->out.used;
 	ui_card_begin(v, _("Priorities"), "");
 	html(v, "<ul id=\"priorities\" class=\"rows todo\">\n");
 	const size_t empty = v->out.used;
@@ -390,6 +423,7 @@ static int write_priorities(struct visit *v, const struct overview *o, struct fa
 		trays_write(v, &trays);
 	trays_close(&trays);
 	write_left(v);
+	write_first_wipe(v, &o->devices);
 	settings_write_todo(v);
 	const bool is_empty = v->out.used == empty;
 	html(v, "</ul>\n");
@@ -397,6 +431,8 @@ static int write_priorities(struct visit *v, const struct overview *o, struct fa
 		ui_empty(v, ICON("upc-scan"), _("Nothing is urgent"),
 			 _("Scan a device, or choose a stage above."));
 	ui_card_end(v);
+	if (is_empty && is_new_workshop(v, o))
+		v->out.used = start;
 	return 0;
 }
 
@@ -413,9 +449,23 @@ static void write_head(struct visit *v, const struct stock *s)
 	ui_head(v, _("To do"), text_end(line), "");
 }
 
+static int write_empty_home(struct visit *v, const struct overview *o, struct fault *f)
+{
+	welcome_write_steps(v);
+	if (write_priorities(v, o, f) < 0)
+		return -1;
+	inbox_write_card(v, &o->inbox);
+	stick_offer(v, NULL);
+	welcome_write_later(v);
+	frame_end(v);
+	return 0;
+}
+
 static int write_home(struct visit *v, const struct overview *o, struct fault *f)
 {
 	frame_begin(v, _("To do"));
+	if (is_new_workshop(v, o))
+		return write_empty_home(v, o, f);
 	write_head(v, &o->devices);
 	write_flow(v, o);
 	html(v, "<div class=\"cols\">\n<div class=\"stack\">\n");
@@ -450,6 +500,8 @@ static int show_home(struct visit *v, struct fault *f)
 	const struct stock_query disks = { .most = DISKS_MAX, .by_step = true, .disks = true };
 	const char *home = v->web->c->home;
 	struct overview o = { 0 };
+	if (home_state(home) != HOME_GOOD)
+		return welcome_show_without_node(v, f);
 	inbox_load(&o.inbox, home, &(struct fault){ 0 }); /* the page of the inbox reports errors */
 	const bool is_read = stock_ask(&o.devices, home, &devices, f) == 0
 			     && stock_ask(&o.disks, home, &disks, f) == 0

@@ -1,5 +1,7 @@
-/* Settings: the checks of this node, the state of sending, the USB stick that carries logs between
+/* Settings: what its tabs share, the checks of this node, the USB stick that carries logs between
  * nodes, and the end of the work. */
+#include "cli/web/page_settings.h"
+
 #include <stdlib.h>
 #include <string.h>
 
@@ -13,6 +15,61 @@
 #include "cli/web/tablets.h"
 #include "cli/web/ui.h"
 #include "proto/wire/unpack.h"
+
+/* --- what the tabs share --- */
+
+void settings_write_tabs(struct visit *v, const char *current)
+{
+	static const char *const tab[][2] = {
+		{ "/backup", N_("Backup") },
+		{ "/network", N_("Network") },
+		{ "/directory", N_("Public entry") },
+		{ "/node", N_("Workstations") },
+	};
+	html(v, "<nav class=\"tabs\" aria-label=\"%s\">", _("Settings"));
+	for (size_t i = 0; i < sizeof tab / sizeof *tab; i++) {
+		if (!v->web->is_hub || strcmp(tab[i][0], "/directory") != 0)
+			html(v, "<a href=\"%s\"%s>%s</a>\n", tab[i][0],
+			     strcmp(tab[i][0], current) ? "" : " aria-current=\"true\"",
+			     _(tab[i][1]));
+	}
+	html(v, "</nav>\n");
+}
+
+bool settings_may_change(struct visit *v)
+{
+	if (!v->who->is_here)
+		ui_note(v, UI_PLAIN, "", _("You can change this only on the workshop's computer."));
+	return v->who->is_here;
+}
+
+int settings_check_form(const struct visit *v, struct fault *f)
+{
+	if (!v->is_post)
+		return fault_set(f, FAULT_ABSENT, "there is no page at this address");
+	if (!v->who->is_here)
+		return fault_set(
+			f, FAULT_REFUSED,
+			"this can be done only on the workshop's computer. Open this page there");
+	return 0;
+}
+
+void settings_write_button(struct visit *v, const char *label, const char *sentence,
+			   const char *attributes, const char *button)
+{
+	html(v, "<div class=\"record\"><p><small>%s</small> %s</p>\n", label, sentence);
+	html(v, "<div class=\"actions\"><button%s>%s</button>\n", attributes, button);
+}
+
+int settings_start(struct visit *v, task_work *work, const char *tab, task_show *show,
+		   struct fault *f)
+{
+	const struct task *t = task_running(v->web, show);
+	if (settings_check_form(v, f) < 0)
+		return -1;
+	return t ? visit_go(v, "/task/%u", t->id)
+		 : task_start_work(v, N_("Settings"), work, v, "", tab, show, f);
+}
 
 /* --- a stick that is plugged in --- */
 
@@ -127,11 +184,9 @@ static int exchange(struct visit *v, struct fault *f)
 	if (!v->is_post)
 		return visit_go(v, "/stick");
 	/* two would write one file; who clicked twice sees the first */
-	for (unsigned k = 0; k < TASKS_MAX; k++) {
-		const struct task *t = v->web->task[k];
-		if (t && t->show == show_done && t->state == TASK_RUNS)
-			return visit_go(v, "/task/%u", t->id);
-	}
+	const struct task *t = task_running(v->web, show_done);
+	if (t)
+		return visit_go(v, "/task/%u", t->id);
 	if (!sticks_has(folder))
 		return fault_set(f, FAULT_ABSENT, "the USB drive was unplugged. Plug it in again");
 	if (node && !v->who->is_here)
@@ -207,24 +262,42 @@ static const char *describe_problem(const struct doctor_line *l)
 	return _("The workshop's program reports a problem");
 }
 
+/* Whether a backup with the keys on a USB drive solves the problem. */
+static bool needs_backup(const struct doctor_line *l)
+{
+	return !strcmp(l->name, "backup") || !strcmp(l->name, "copy") || !strcmp(l->name, "keys");
+}
+
 void settings_write_todo(struct visit *v)
 {
 	static struct checks c;
+	const struct doctor_line *unsaved = NULL, *other = NULL;
+	unsigned others = 0;
 	run_checks(v, &c);
-	const struct doctor_line *first = c.line;
-	while (c.failed && !first->code)
-		first++;
-	if (c.failed) {
-		char line[300];
-		snprintf(line, sizeof line,
-			 dngettext("trac",
-				   "%u problem needs the attention of this computer's "
-				   "administrator.",
-				   "%u problems need the attention of this computer's "
-				   "administrator.",
-				   c.failed),
-			 c.failed);
-		ui_row_begin(v, ui_tile(UI_WARN, ""), "/node", describe_problem(first), line);
+	for (const struct doctor_line *l = c.line + c.count; l-- > c.line;) {
+		if (l->code && needs_backup(l)) {
+			unsaved = l;
+		} else if (l->code) {
+			other = l;
+			others++;
+		}
+	}
+	const bool is_empty = c.reply && !c.reply->status->own_size && !v->web->is_hub;
+	if (unsaved && !is_empty) {
+		ui_row_begin(v, ui_tile(UI_WARN, ""), "/backup", describe_problem(unsaved),
+			     _("Plug in a USB drive and back up, so that the workshop survives a "
+			       "failure of this computer."));
+		ui_row_end(v);
+	}
+	if (other) {
+		ui_row_begin(v, ui_tile(UI_WARN, ""), "/node", describe_problem(other),
+			     ui_text(dngettext("trac",
+					       "%u problem needs the attention of this computer's "
+					       "administrator.",
+					       "%u problems need the attention of this computer's "
+					       "administrator.",
+					       others),
+				     others));
 		ui_row_end(v);
 	}
 	unpack_free(c.reply);
@@ -257,54 +330,6 @@ static void write_checks(struct visit *v, const struct checks *c)
 			ui_fact(v, _(l->name), foreign(l->says));
 	}
 	html(v, "</dl>\n</details>\n");
-	ui_card_end(v);
-}
-
-/* --- sending --- */
-
-static void write_time(struct visit *v, const char *name, int64_t ms)
-{
-	if (ms)
-		ui_fact(v, name, ui_time(ms));
-}
-
-static void write_dial(struct visit *v, const Trac__Dial *d)
-{
-	char why[SAID_ROOM];
-	const char *name = d->member && *d->member ? d->member : d->address;
-	ui_row_begin(v, ui_tile(UI_PLAIN, ICON("hdd-network")), NULL, foreign(name ? name : ""),
-		     !d->linked && d->why ? foreign(said(d->why, why)) : "");
-	html(v, "%s",
-	     d->linked ? ui_badge(UI_OK, "", _("connected"))
-		       : ui_badge(UI_WARN, "", _("not connected")));
-	ui_row_end(v);
-}
-
-static void write_sending(struct visit *v, const Trac__StatusReply *s)
-{
-	char number[NUMBER_ROOM];
-	const uint64_t unsent = status_unsent(s);
-	ui_card_begin(v, _("Sending"), "");
-	if (status_is_standalone(s))
-		html(v, "<p>%s</p>\n",
-		     _("This workshop is standalone. Its records are only on this computer and in its backups."));
-	html(v, "<dl class=\"facts\">\n");
-	ui_fact(v, _("Records"), html_number(&v->page, s->own_size, number));
-	write_time(v, _("Last record"), s->last_event_ms);
-	if (!status_is_standalone(s)) {
-		const bool is_known = unsent || s->has_delivered || !s->own_size;
-		ui_fact(v, _("To send"),
-			is_known ? html_number(&v->page, unsent, number) : _("not known yet"));
-		write_time(v,
-			   _("Date up to which your records have been copied to two "
-			     "hubs"),
-			   s->two_hubs_ms);
-		write_time(v, _("No hub reached since"), status_is_hubless(s) ? s->no_hub_ms : 0);
-	}
-	html(v, "</dl>\n%s", s->n_dial ? "<ul class=\"rows\">\n" : "");
-	for (size_t i = 0; i < s->n_dial; i++)
-		write_dial(v, s->dial[i]);
-	html(v, "%s", s->n_dial ? "</ul>\n" : "");
 	ui_card_end(v);
 }
 
@@ -369,17 +394,12 @@ static int show_node(struct visit *v, struct fault *f)
 	run_checks(v, &c);
 	const Trac__StatusReply *s = c.reply ? c.reply->status : NULL;
 	frame_titled(v, _("Settings"));
+	settings_write_tabs(v, "/node");
 	if (!s)
 		frame_fault(v, &c.silence);
 	html(v, "<div class=\"cols\">\n<div class=\"stack\">\n");
 	write_checks(v, &c);
-	if (s)
-		write_sending(v, s);
 	tablets_say(v);
-	stick_offer(
-		v,
-		_("Without a network, plug in a USB drive to carry records between workshops and "
-		  "hubs."));
 	html(v, "</div>\n<div class=\"stack\">\n");
 	write_workshop(v, s);
 	form_begin(v, "/end", " class=\"card\"");

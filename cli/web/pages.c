@@ -10,6 +10,7 @@
 #include "cli/web/page_photos.h"
 #include "cli/web/page_report.h"
 #include "cli/web/page_requests.h"
+#include "cli/web/page_settings.h"
 #include "cli/web/page_tokens.h"
 
 /* Pages ask for this while they are open, and when they are left (here.js). */
@@ -55,6 +56,7 @@ static const struct web_page *const pages[] = {
 	pages_todo, pages_tray, pages_act, pages_look, pages_devices, pages_import, pages_lots,
 	pages_print, pages_region, pages_node, pages_privacy, pages_inbox, pages_frame, pages_own,
 	pages_camera, pages_photos, pages_tokens, pages_requests, pages_report,
+	pages_backup, pages_network, pages_directory,
 };
 
 const struct web_page *web_page_at(unsigned i)

@@ -292,11 +292,26 @@ unsigned tasks_running(const struct web *w)
 	return count;
 }
 
+const struct task *task_running(const struct web *w, task_show *show)
+{
+	for (unsigned i = 0; i < TASKS_MAX; i++) {
+		if (w->task[i] && w->task[i]->show == show && w->task[i]->state == TASK_RUNS)
+			return w->task[i];
+	}
+	return NULL;
+}
+
 int task_start(struct visit *v, const char *title, const char *const *argv, const char *folder,
 	       const char *again, task_show *show, struct fault *f)
 {
+	return task_start_work(v, title, do_order, &(struct order){ v, argv }, folder, again, show,
+			       f);
+}
+
+int task_start_work(struct visit *v, const char *title, task_work *work, void *arg,
+		    const char *folder, const char *again, task_show *show, struct fault *f)
+{
 	struct web *w = v->web;
-	struct order order = { v, argv };
 	struct task **place = NULL, *t = NULL;
 	/* a free one, or that of the oldest task that has ended */
 	for (struct task **at = w->task; at < w->task + TASKS_MAX && !(place && !*place); at++) {
@@ -313,8 +328,8 @@ int task_start(struct visit *v, const char *title, const char *const *argv, cons
 	snprintf(t->folder, sizeof t->folder, "%s", folder);
 	snprintf(t->again, sizeof t->again, "%s", again);
 	buffer_init(&t->out, WEB_PAGE_MAX);
-	const struct worker_watch watch = { do_order, on_progress, on_end, t };
-	t->worker = worker_start(w->base, &watch, &order, f);
+	const struct worker_watch watch = { work, on_progress, on_end, t };
+	t->worker = worker_start(w->base, &watch, arg, f);
 	if (!t->worker) {
 		task_free(t);
 		return -1;
@@ -385,7 +400,7 @@ int web_task(struct visit *v, struct fault *f)
 				(unsigned long long)t->done);
 		html(v, "></progress>\n<p class=\"total\"><strong>%s</strong></p>\n"
 			"<noscript><p><a href=\"/task/%u\">%s</a></p></noscript>\n</div>\n",
-			number_text(t->count, v->who->french, number), t->id,
+			t->count ? number_text(t->count, v->who->french, number) : "", t->id,
 				_("Refresh the progress"));
 	} else if (has_failed) {
 		task_refusal(v, t);

@@ -130,9 +130,12 @@ static int serve(struct web *w, const struct arguments *a, struct fault *f)
 	if (given_number(a, "port", 1, 65535, &port, f) < 0)
 		return -1;
 	w->port = (uint16_t)port;
+	/* A process cannot gain the group that trac init gives to its user. A server without access
+	 * therefore does not register, so that the next call starts a new one. */
+	const bool registers = home_state(w->c->home) != HOME_CLOSED;
 	if (open_here(w, f) < 0 ||
 	    tablets_open(w, given(a, "listen"), given(a, "proxy"), f) < 0 ||
-	    ticket_serve(w, f) < 0 || address_show(w, a, f) < 0)
+	    (registers && ticket_serve(w, f) < 0) || address_show(w, a, f) < 0)
 		return -1;
 	if (!w->c->json)
 		fprintf(w->c->out, "%s\n", _("Press Ctrl+C to stop the application."));
@@ -142,19 +145,25 @@ static int serve(struct web *w, const struct arguments *a, struct fault *f)
 	return 0;
 }
 
+void web_read_node(struct web *w)
+{
+	struct member self;
+	struct fault ignored;
+	if (home_member_read(w->c->home, &self, &ignored) < 0)
+		return;
+	w->is_hub = self.role == TRAC__ROLE__HUB ||
+		    (self.role == TRAC__ROLE__AUTHORITY && self.address_count > 0);
+	snprintf(w->member, sizeof w->member, "%s", self.name);
+	snprintf(w->title, sizeof w->title, "%s", self.title);
+}
+
 static int run(struct context *c, const struct arguments *a, struct fault *f)
 {
 	struct web *w = calloc(1, sizeof *w);
-	struct member self;
 	if (!w)
 		return fault_set(f, FAULT_IO, "no memory");
 	w->c = c;
-	home_member(c->home, w->member);
-	if (home_member_read(c->home, &self, f) == 0) {
-		w->is_hub = self.role == TRAC__ROLE__HUB ||
-			    (self.role == TRAC__ROLE__AUTHORITY && self.address_count > 0);
-		snprintf(w->title, sizeof w->title, "%s", self.title);
-	}
+	web_read_node(w);
 	signal(SIGPIPE, SIG_IGN);
 	int rc = ticket_folder(w, f);
 	const char *port = given(a, "port");

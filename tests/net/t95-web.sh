@@ -27,7 +27,7 @@ can_browse || exit 0
 # open_web NAME [COMMAND...]: starts trac web on that node, by that command; sets $ADDRESS and $WEB
 open_web() {
 	rm -f "$WORK/address"
-	XDG_RUNTIME_DIR=$WORK/$1 XDG_STATE_HOME=$WORK/$1 \
+	XDG_RUNTIME_DIR=${RUN:-$WORK/$1} XDG_STATE_HOME=${RUN:-$WORK/$1} \
 		"${@:2}" "$BIN/trac" --home "$WORK/$1" web --no-browser --json >"$WORK/address" &
 	WEB=$!
 	PIDS+=("$WEB")
@@ -35,9 +35,16 @@ open_web() {
 	ADDRESS=$(sed 's/.*"address": "//; s/".*//' "$WORK/address")
 }
 
-# An island: a workshop that was linked once, beside a hub. Its trac web sees folders /media and
-# /sys/class/block of its own, in which the script plugs sticks in.
+# This trac web sees folders /media and /sys/class/block of its own, in which the script plugs
+# sticks in.
 # shellcheck disable=SC2016  # the shell inside expands it
+open_web_with_drives() {
+	open_web "$1" unshare -rm bash -c 'mount -t tmpfs none /media &&
+		mount -t tmpfs none /sys/class/block && exec "$@"' -
+	export WEB
+}
+
+# An island: a workshop that was linked once, beside a hub.
 open_island() {
 	next_port
 	make_node hub lille --listen "127.0.0.1:$PORT" --address "127.0.0.1:$PORT"
@@ -49,9 +56,8 @@ open_island() {
 	stop ile
 	start ile unshare -rn
 	receive ile 5CG7XK2
-	open_web ile unshare -rm bash -c 'mount -t tmpfs none /media &&
-		mount -t tmpfs none /sys/class/block && exec "$@"' -
-	export WEB HUB_DIR=$WORK/lille
+	open_web_with_drives ile
+	export HUB_DIR=$WORK/lille
 }
 
 NPM=$NPM node tests/web/browser.mjs >"$WORK/browser" &
@@ -64,20 +70,25 @@ make_authority
 make_node workshop alpha --title 'Atelier Garonne' --commune 31555
 start alpha
 HOME_DIR=$WORK/alpha PID=$(pid_of alpha)
-if [ "$task" != stick ]; then
+if [ "$task" != stick ] && [ "$task" != settings ]; then
 	open_web alpha
-elif unshare -rmn true 2>/dev/null; then
-	open_island
-else
+elif ! unshare -rmn true 2>/dev/null; then
 	say "not possible: this machine gives no namespaces"
 	exit 0
+elif [ "$task" = stick ]; then
+	open_island
+else
+	HOME_DIR=$WORK/solo   # the script creates this node
+	mkdir -m 700 "$WORK/run"
+	RUN=$WORK/run open_web_with_drives solo
 fi
 next_port && ROOMS=127.0.0.1:$PORT   # two places at which a script may let tablets in
 next_port && ROOMS+=" 127.0.0.1:$PORT"
 export ROOMS ADDRESS BROWSER NPM HOME_DIR PID TRAC=$BIN/trac
 status=0
 TMPDIR=$WORK KEEP=$pictures node "tests/web/$task.mjs" >"$WORK/said" 2>&1 || status=$?
-PIDS+=("$(pid_of alpha)")   # a script that kills tracd starts another one
+# A script that kills tracd starts another one.
+[ ! -s "$HOME_DIR/pid" ] || PIDS+=("$(cat "$HOME_DIR/pid")")
 [ "$status" -eq 0 ] || fail "$task: $(cat "$WORK/said")"
 say "$task: $(cat "$WORK/said")"
 check_all

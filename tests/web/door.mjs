@@ -3,7 +3,7 @@ import { check, person } from "./lib.mjs"
 
 const { ADDRESS } = process.env
 const p = await person()
-check((await p.text()).includes("À faire"), "the first page is not in French")
+check((await p.text()).includes("Bienvenue"), "the first page is not in French")
 await p.look("first")
 
 const again = await fetch(ADDRESS, { redirect: "manual" })

@@ -35,7 +35,7 @@ try {
 	await tablet.scan("000 000")
 	await tablet.sees("Code incorrect")
 	await tablet.scan(said.match(/\b(\d{3} \d{3})\b/)[1])
-	await tablet.sees("À faire")
+	await tablet.sees("Bienvenue")
 	await tablet.look("tablet")
 	await tablet.go("/import")
 	const named = await tablet.page.evaluate(async () => {

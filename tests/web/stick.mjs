@@ -51,7 +51,7 @@ await p.look("stick-sign")
 
 // to the hub and back, twice: an answer, then what was signed
 check(atHub().taken === 0, "it was signed before a hub answered")
-await p.go("/node")
+await p.go("/network")
 await p.sees("aucun réseau de cette machine n'y mène")
 check(!(await p.text()).includes("no route"), "it says in English why there is no link")
 await p.look("stick-node")

@@ -210,9 +210,10 @@ try {
 		await link("Ouvrir le justificatif").waitFor()
 	})
 
-	await task("let a tablet in", [1, 7, 0], async () => {
+	await task("let a tablet in", [2, 7, 0], async () => {
 		execFileSync(TRAC, [...words, "--listen", rooms[0]], { env })
-		await open("Réglages", "node")
+		await open("Réglages", "backup")
+		await open("Postes", "node")
 		const said = await p.text()
 		const tablet = await person({ address: said.match(/https:[^\s]+/)[0], phone: true })
 		await tablet.isAt("Code à 6 chiffres")

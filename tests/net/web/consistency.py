@@ -30,19 +30,19 @@ def fill(shop):
 
 
 def check_school(shop):
-    """A school is not counted, and the caption says that the number is not all departures."""
+    """The home page counts the devices that a school receives."""
     for serial in AT_SCHOOL:
         assert not shop.act(serial, 'given', public='public_body')
     page = shop.main('/devices?step=left')
     assert sorted(listed(page)) == AT_SCHOOL, text(page)
-    expect(' 0 final users only', stage(shop, 'left'))
+    expect(f' {len(AT_SCHOOL)} gifts, sales and loans', stage(shop, 'left'))
 
 
 def check_alarm(shop):
     """The home page names the device, and does not refer the user to itself or to a command."""
     shop.record(event('made_available', GONE, mode='donation', recipient_type='final_user',
                       public='low_income', department='31'))
-    expect(' 1 final users only', stage(shop, 'left'))
+    expect(f' {len(AT_SCHOOL) + 1} gifts, sales and loans', stage(shop, 'left'))
     priorities = text(shop.get('/priorities'))
     expect(f'A device left the workshop with data on it {GONE}', priorities)
     assert not re.search(r'To do|trac alarms|Nothing', priorities), priorities

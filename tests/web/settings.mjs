@@ -1,0 +1,109 @@
+// A new workshop, from a computer without a node to a member of a network with a backup and a public
+// entry. A paired phone sees the state, and can change nothing.
+import { execFileSync, spawn } from "node:child_process"
+import { readFileSync, writeFileSync } from "node:fs"
+import { dirname, join } from "node:path"
+import { check, person, rooms, startTracd } from "./lib.mjs"
+import { button, copyKeys, PASSPHRASE, PLUG, publishEntry, readInvitation, receiveFirstDevice, run, tab }
+	from "./helpers/settings.mjs"
+
+const { TRAC, WEB, HOME_DIR } = process.env
+const work = dirname(HOME_DIR), drive = "/media/root/L'ATELIER"
+const trac = (home, ...words) => execFileSync(TRAC, ["--home", join(work, home), ...words], { encoding: "utf8" })
+const inside = (script, ...words) => execFileSync("nsenter", ["--preserve-credentials", "-U", "-m", "-t", WEB,
+	"sh", "-ec", script, "-", ...words], { encoding: "utf8" })
+const invite = (...words) => trac("authority", "invite", ...words, "--quiet").trim()
+
+const p = await person(), { page } = p
+await p.sees("Créer un atelier")
+check(/trac .*init/.test(await p.text()) && /trac .*restore/.test(await p.text()), "a command is missing")
+await p.look("welcome")
+
+trac("solo", "init", "standalone", "--name", "Atelier du Lac", "--commune", "31555")
+await startTracd()
+await p.go("/")
+await receiveFirstDevice(p, "5CG8123ABC")
+await p.go("/")
+await page.locator(".todo").getByRole("link", { name: "Prouver l'effacement" }).waitFor()
+await page.locator(".todo a[href='/backup']").click()
+await p.sees("Branchez une clé USB")
+check(!await page.locator("main button").count(), "there is a button without a drive")
+await p.look("backup-none")
+
+inside(PLUG, drive, "root")
+inside(`echo mine >"$1/other.txt"`, drive)
+await button(p, "Sauvegarder").waitFor()
+await p.look("backup")
+
+// The phone has a valid form, and sends it although its pages have none.
+const env = { ...process.env, XDG_RUNTIME_DIR: join(work, "run"), XDG_STATE_HOME: join(work, "run") }
+execFileSync(TRAC, ["--home", HOME_DIR, "web", "--no-browser", "--listen", rooms[0]], { env })
+await tab(p, "Postes")
+await p.sees(`https://${rooms[0]}`)
+const phone = await person({ address: `https://${rooms[0]}/`, phone: true })
+await phone.isAt("Code à 6 chiffres")
+await phone.scan((await p.text()).match(/\b(\d{3} \d{3})\b/)[1])
+await phone.sees("À faire")
+const invitation = invite("lac", "--commune", "31555")
+for (const path of ["/network", "/backup"]) {
+	await phone.go(path)
+	await phone.sees("seulement sur l'ordinateur de l'atelier")
+	check(!await phone.page.locator("main button").count(), `${path} has a button on a phone`)
+}
+await phone.look("backup-phone")
+for (const path of ["/backup/start", "/backup/keys", "/network", "/network/join", "/directory/publish"]) {
+	const answer = await phone.page.evaluate(async ([path, fields]) => {
+		const form = document.querySelector("[name=form]").value
+		return (await fetch(path, { method: "POST", body: new URLSearchParams({ form, ...fields }) })).text()
+	}, [path, { drive, passphrase: PASSPHRASE, again: PASSPHRASE, invitation, accepted: invitation }])
+	check(answer.includes("Ouvrez-y cette page"), `${path} is not refused to a phone`)
+}
+await phone.close()
+
+await tab(p, "Sauvegarde")
+await page.locator("form.next [name=drive]").evaluate((it, value) => { it.value = value }, work)
+await run(p, "Sauvegarder", "clé USB n'est plus là")
+await page.getByRole("link", { name: "Réessayer" }).click()
+await run(p, "Sauvegarder", "La sauvegarde est sur la clé USB")
+await copyKeys(p, "phrases secrètes", `${PASSPHRASE}!`)
+await page.getByRole("link", { name: "Réessayer" }).click()
+await copyKeys(p, "Les clés et la sauvegarde sont sur la clé USB")
+check(!await page.getByLabel("Phrase secrète").count(), "it asks for the keys again")
+await p.look("backup-done")
+writeFileSync(join(work, "words"), PASSPHRASE)
+const checked = JSON.parse(inside(`test -s "$2/other.txt"; "$1" restore --json --check "$2"/tracd-* --passphrase-file "$3"`,
+	TRAC, drive, join(work, "words")))
+check(checked.opened && checked.own_entries > 0, `the backup is incomplete: ${JSON.stringify(checked)}`)
+await p.go("/")
+check(!await page.locator(".todo a[href='/backup']").count(), `it still asks for a backup: ${await p.text()}`)
+
+await p.menu("Réglages")
+await tab(p, "Fiche publique")
+await page.getByRole("link", { name: "Rejoindre un réseau" }).click()
+await p.sees("Cet atelier est autonome")
+await p.look("join-empty")
+await readInvitation(p, invitation.slice(0, -20), /incomplète/)
+await readInvitation(p, invite("lille", "--hub"), "pour un hub")
+await readInvitation(p, `Bonjour, voici l'invitation : « ${invitation} »`, "Ce que les membres liront")
+await p.look("join")
+check(!trac("authority", "members", "--json").includes("\"lac\""), "reading the invitation has used it")
+await page.getByLabel("Invitation").fill("autre chose")
+await run(p, "Rejoindre et partager", "a rejoint le réseau")
+await p.look("joined")
+while (await new Promise(done => spawn(TRAC, ["--home", join(work, "authority"), "show", "5CG8123ABC"]).on("exit", done)));
+
+// The pages follow the new name of the node.
+await page.getByRole("link", { name: "Sauvegarder…" }).click()
+await p.sees("À recopier")
+await tab(p, "Réseau")
+await page.locator("dd", { hasText: /^lac$/ }).waitFor()
+await p.look("member")
+await publishEntry(p)
+await p.look("entry")
+const settings = readFileSync(join(HOME_DIR, "tracd.conf"), "utf8")
+await page.getByRole("textbox", { name: "Horaires" }).fill("é".repeat(100))
+await run(p, "Publier la fiche", "ne peut pas être publié")
+check(settings === readFileSync(join(HOME_DIR, "tracd.conf"), "utf8"), "a refused entry has changed the settings")
+
+await p.close()
+console.log("set up, backed up and joined")
