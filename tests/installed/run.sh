@@ -11,15 +11,17 @@ mkdir -p "$KEPT"	# by who runs this, who can then remove it
 # the packages for the release of this machine hold the programs that make check has tested
 if [ -z "${HAS_PACKAGES:-}" ]; then
 	make dist BUILD="$BUILT" >"$KEPT/deb.log" 2>&1 || { tail -n 30 "$KEPT/deb.log"; exit 1; }
+	tests/web/install.sh "$BUILT/npm"
 	export HAS_PACKAGES=1
 fi
 if [ "$(id -u)" -ne 0 ]; then
 	exec sudo env TMPDIR="${TMPDIR:-/var/tmp}" STAMP="$STAMP" HAS_PACKAGES="${HAS_PACKAGES:-}" \
-		STORIES="${STORIES:-}" "$PWD/tests/installed/run.sh" "$@"
+		NODE="$(command -v node)" STORIES="${STORIES:-}" "$PWD/tests/installed/run.sh" "$@"
 fi
 WORK=$(mktemp -d "${TMPDIR:-/var/tmp}/tracd-installed-XXXXXX")
 shift
-export KEPT WORK DIST=$BUILT/dist STORIES=${STORIES:-archive alone network story container}
+export KEPT WORK DIST=$BUILT/dist NPM=$BUILT/npm
+export STORIES=${STORIES:-archive alone app network story container}
 . conf/machine.sh
 trap 'rm -rf --one-file-system "$WORK"' EXIT
 
@@ -35,7 +37,8 @@ build_on() {
 		fail "$(tail -n 30 "$WORK/lint.log")"
 }
 
-# prepare SUITE: creates a machine that has what it takes from Debian, which it will not reach
+# prepare SUITE: creates a machine that has what it takes from Debian, which it will not reach.
+# Like a server, it does not install pkexec.
 prepare() {
 	image "$1"
 	machine debian "$1"
@@ -45,6 +48,8 @@ prepare() {
 		apt-get install --yes --download-only /srv/deb/*.deb postgresql sudo
 		apt-get install --yes --download-only --no-install-recommends \
 			unattended-upgrades openssh-client openssh-server
+		printf "Package: pkexec\nPin: version *\nPin-Priority: -1\n" \
+			>/etc/apt/preferences.d/server
 		echo "Acquire::Retries 0;" >/etc/apt/apt.conf.d/90offline'
 }
 
