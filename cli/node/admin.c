@@ -89,13 +89,16 @@ static int enter_drive(const struct request *r, const char *drive, struct fault 
 
 static int back_up_with(struct request *r, struct arguments *a, struct fault *f)
 {
-	char member[MEMBER_NAME_MAX + 1], folder[PATH_MAX], *operand = folder;
+	char folder[PATH_MAX], *operand = folder;
+	struct home h;
 	const char *drive = r->value[0];
-	if ((r->is_elevated ? enter_drive(r, drive, f) : check_drive(drive, f)) < 0)
+	if (home_read_keyless(r->context.home, &h, f) < 0
+	    || (r->is_elevated ? enter_drive(r, drive, f) : check_drive(drive, f)) < 0)
 		return -1;
-	home_member(r->context.home, member);
-	snprintf(folder, sizeof folder, "%s/" ADMIN_FOLDER "%s", r->is_elevated ? "." : drive,
-		 member);
+	/* Joining a network renames the node, but its backups must stay in one folder. */
+	const char *name = *h.standalone ? h.standalone : h.self.name;
+	snprintf(folder, sizeof folder, "%s/" ADMIN_FOLDER "%.*s", r->is_elevated ? "." : drive,
+		 (int)strcspn(name, "./"), name);
 	a->count = 1;
 	a->operand = &operand;
 	return run_verb(r, &verb_backup, a, f);

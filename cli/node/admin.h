@@ -20,7 +20,7 @@
 
 #include "proto/wire/fault.h"
 
-/* A backup goes to this folder of the drive, followed by the name of the node. */
+/* A backup goes to this folder of the drive, followed by the first name that the node had. */
 #define ADMIN_FOLDER "tracd-"
 
 /* Runs an operation, and prints the JSON of its command to out. value ends with NULL. Call it in a

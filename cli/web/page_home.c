@@ -449,13 +449,20 @@ static void write_head(struct visit *v, const struct stock *s)
 	ui_head(v, _("To do"), text_end(line), "");
 }
 
+/* A standalone workshop has nobody to exchange with; its USB drive is for backups. */
+static void write_stick(struct visit *v)
+{
+	if (!home_is_standalone(v->web->c->home))
+		stick_offer(v, NULL);
+}
+
 static int write_empty_home(struct visit *v, const struct overview *o, struct fault *f)
 {
 	welcome_write_steps(v);
 	if (write_priorities(v, o, f) < 0)
 		return -1;
 	inbox_write_card(v, &o->inbox);
-	stick_offer(v, NULL);
+	write_stick(v);
 	welcome_write_later(v);
 	frame_end(v);
 	return 0;
@@ -482,7 +489,7 @@ static int write_home(struct visit *v, const struct overview *o, struct fault *f
 	if (!*v->who->name)
 		who_ask(v);
 	inbox_write_card(v, &o->inbox);
-	stick_offer(v, NULL);
+	write_stick(v);
 	ui_card_begin(v, _("Today"), ui_link("quiet", "", "/acts", _("Full history")));
 	if (!acts_write(v, "", true))
 		html(v, "<p><small>%s</small></p>\n",

@@ -95,6 +95,8 @@ while (await new Promise(done => spawn(TRAC, ["--home", join(work, "authority"),
 // The pages follow the new name of the node.
 await page.getByRole("link", { name: "Sauvegarder…" }).click()
 await p.sees("À recopier")
+await copyKeys(p, "Les clés et la sauvegarde sont sur la clé USB")
+check(inside(`ls "$1"`, drive) === "other.txt\ntracd-atelier-du-lac\n", "the backups are not in one folder")
 await tab(p, "Réseau")
 await page.locator("dd", { hasText: /^lac$/ }).waitFor()
 await p.look("member")
