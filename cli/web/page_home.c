@@ -463,7 +463,11 @@ static int write_empty_home(struct visit *v, const struct overview *o, struct fa
 		return -1;
 	inbox_write_card(v, &o->inbox);
 	write_stick(v);
+	html(v, "<div class=\"%s\">\n", *v->who->name ? "stack" : "cols");
 	welcome_write_later(v);
+	if (!*v->who->name)
+		who_ask(v);
+	html(v, "</div>\n");
 	frame_end(v);
 	return 0;
 }

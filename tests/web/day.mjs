@@ -53,7 +53,7 @@ try {
 	const tablet = await person({ address: said.match(/https:[^\s]+/)[0], phone: true })
 	await tablet.isAt("Code à 6 chiffres")
 	await tablet.scan(said.match(/\b(\d{3} \d{3})\b/)[1])
-	await tablet.sees("À faire")
+	await tablet.sees("Bienvenue")
 
 	// two laptops of the mairie; meanwhile a company comes to the other volunteer, and an association
 	await anne.received("DAYMAIRIE1", "collectivité", MAIRIE)

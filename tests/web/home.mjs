@@ -13,7 +13,6 @@ const failure = { kind: "data_erased", maker: "HP", "medium.type": "ssd", level:
 	tool: "nwipe", verification: "full", result: "failure" }
 
 async function main() {
-	record({ kind: "received", serial: "HOM0FIRST", origin: "external", donor_type: "company" })
 	const p = await person(), { page } = p
 	const question = page.getByRole("heading", { name: "Qui travaille ici" })
 	await question.waitFor()
