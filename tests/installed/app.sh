@@ -46,7 +46,8 @@ uses_browser() {
 	wait_for "the authority has the device" at second trac --home /srv/authority show 5CG8123ABC
 	[ "$(at desk find /var/lib/tracd -user root)" = "" ]
 }
-# refuses OPERATION INPUT WORDS: marie is authorised, but sends what the application does not
+# refuses OPERATION INPUT WORDS: marie is authorised, but sends what the application does not.
+# The shell must outlive pkexec, because polkit checks its parent.
 refuses() {
 	if printf '%b' "$2" | at desk runuser -u marie -- sh -c \
 		"pkexec /usr/libexec/tracd/tracd-admin $1 || exit" >"$WORK/reply" 2>&1; then return 1; fi
@@ -67,6 +68,12 @@ helper_is_strict() {
 		rm $FOLDER
 		mv $DRIVE/kept $FOLDER"
 }
+# Only the user tracd can read attachments.
+saves_attachments() {
+	at desk runuser -u marie -- sh -ec "trac attach /etc/os-release
+		echo $DRIVE | pkexec /usr/libexec/tracd/tracd-admin backup || exit" |
+		tee /dev/stderr | grep '"attachments": 1,'
+}
 restores() {
 	at desk systemctl stop tracd
 	at desk tar -cP "$DRIVE" | at second tar -xP
@@ -85,4 +92,5 @@ start_browser
 step "a network invites a workshop" founds
 step "its manager records, backs up and joins in the browser, through polkit" uses_browser
 step "tracd-admin refuses other directories, options, and links on the drive" helper_is_strict
+step "its backup includes the attachments" saves_attachments
 step "the backup restores on the second computer, which then publishes" restores
