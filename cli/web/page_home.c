@@ -305,7 +305,7 @@ static int64_t count_departures(const struct visit *v, int64_t from_ms, Trac__Wa
 	return count;
 }
 
-/* The log may not say whether a hand-over was a gift or a sale, so the other departures of the month
+/* The log may not say whether a hand-over was a gift or a sale, so the month's other departures
  * are subtracted. */
 static void write_handed_over(struct visit *v, int64_t now_ms)
 {
