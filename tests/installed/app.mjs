@@ -8,17 +8,16 @@ const { MACHINE, DRIVE, INVITATION } = process.env
 const enter = ["-t", MACHINE, "-a", "env", "-i", "PATH=/usr/sbin:/usr/bin:/sbin:/bin", "LC_ALL=C.UTF-8"]
 const root = (script, ...words) => execFileSync("nsenter", [...enter, "sh", "-ec", script, "-", ...words], { encoding: "utf8" })
 
-// Her session began before trac init, so it never has the group tracd. The application ends with
-// the machine.
+// Her session began before trac init, so it never has the group tracd. setsid makes the application a
+// child of the machine's init: a machine cannot power off while a process outside it has a child inside.
 async function openFromMenu() {
-	const web = spawn("nsenter", [...enter, "HOME=/home/marie", "setpriv", "--reuid=marie", "--regid=marie",
-		"--clear-groups", "trac", "web", "--no-browser", "--json"], { stdio: ["ignore", "pipe", "inherit"] })
+	const web = spawn("nsenter", [...enter, "HOME=/home/marie", "setsid", "--fork", "setpriv", "--reuid=marie",
+		"--regid=marie", "--clear-groups", "trac", "web", "--no-browser", "--json"], { stdio: ["ignore", "pipe", "inherit"] })
 	const said = await new Promise((told, failed) => {
 		web.stdout.once("data", told)
-		web.once("exit", () => failed(new Error("trac web has ended")))
+		web.stdout.once("end", () => failed(new Error("trac web has ended")))
 	})
 	web.stdout.destroy()
-	web.unref()
 	return person({ address: JSON.parse(said).address })
 }
 

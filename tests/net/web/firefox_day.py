@@ -87,7 +87,7 @@ def choose(f, *values):
 
 def day(f, address, directory):
     f.call('Navigate', url=address)
-    f.find('h1', 'À faire')
+    f.find('h1', 'Bienvenue')
     loaded = 'return document.fonts.ready.then(all => [...all][0].status == "loaded")'
     assert f.run(loaded), "the font is not loaded"
 
