@@ -5,6 +5,7 @@
 
 #include "proto/device/here.h"
 #include "proto/event/commune.h"
+#include "proto/event/event.h"
 #include "proto/event/value.h"
 
 static const char *const required[] = { "mode", "recipient_type", "public", "department" };
@@ -21,8 +22,7 @@ bool is_hand_back(const struct fields *event)
 static bool is_sale(const struct fields *event)
 {
 	const char *word = fields_value(event, "mode");
-	const int mode = word ? word_value(&trac__mode__descriptor, word) : 0;
-	return mode == TRAC__MODE__SOLIDARITY_SALE || mode == TRAC__MODE__MARKET_SALE;
+	return word && mode_is_sale(word_value(&trac__mode__descriptor, word));
 }
 
 bool hand_back_is_incomplete(const struct fields *event)

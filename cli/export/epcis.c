@@ -101,8 +101,7 @@ static void say_erased(const struct epcis *e, json_t *to, const Trac__DataErased
 
 static void say_available(const struct epcis *e, json_t *to, const Trac__MadeAvailable *b)
 {
-	const bool sold = !b->to_owner && (b->mode == TRAC__MODE__SOLIDARITY_SALE
-					   || b->mode == TRAC__MODE__MARKET_SALE);
+	const bool sold = !b->to_owner && mode_is_sale(b->mode);
 	if (sold)
 		json_object_set_new(to, "bizStep", json_string("retail_selling"));
 	json_object_set_new(to, "disposition", sold ? json_string("retail_sold")

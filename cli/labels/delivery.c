@@ -15,6 +15,7 @@
 #include "cli/output/text.h"
 #include "proto/device/here.h"
 #include "proto/event/commune.h"
+#include "proto/event/event.h"
 #include "proto/wire/unpack.h"
 
 #define TEXT_SIZE 10
@@ -79,10 +80,7 @@ static const Trac__Event *sale_of(const struct life *l)
 {
 	const struct life_line *last = ownership_last(l);
 	const Trac__Event *e = last ? last->input->event : NULL;
-	if (!e || e != departure_of(l))
-		return NULL;
-	const Trac__Mode mode = e->made_available->mode;
-	return mode == TRAC__MODE__SOLIDARITY_SALE || mode == TRAC__MODE__MARKET_SALE ? e : NULL;
+	return e && e == departure_of(l) && mode_is_sale(e->made_available->mode) ? e : NULL;
 }
 
 static bool has_sale(const struct delivery *d)

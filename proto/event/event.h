@@ -85,6 +85,11 @@ int civil_read(const char *name, const char *text, struct civil *out, struct fau
 /* Writes 2026-03-02T10:04:11+01:00. out has room for 30 bytes. */
 void civil_format(int64_t ms, int zone_minutes, char out[30]);
 
+static inline bool mode_is_sale(Trac__Mode mode)
+{
+	return mode == TRAC__MODE__SOLIDARITY_SALE || mode == TRAC__MODE__MARKET_SALE;
+}
+
 /* Refusals that are asked about: fault_is(). */
 extern const char event_too_old[], event_needs_device[];
 /* The second argument of these two is the name of the field. */

@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "proto/event/event.h"
 #include "proto/event/law.h"
 #include "proto/verdict/verdict_judge.h"
 
@@ -122,8 +123,7 @@ static bool may_be_capped(const struct life_line *line)
 {
 	const Trac__Event *e = line->input->event;
 	return e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE && !line->handed_back
-	       && (e->made_available->mode == TRAC__MODE__SOLIDARITY_SALE
-		   || e->made_available->mode == TRAC__MODE__MARKET_SALE
+	       && (mode_is_sale(e->made_available->mode)
 		   || (e->has_kept && !e->made_available->has_mode));
 }
 

@@ -9,6 +9,7 @@
 #include "proto/device/step.h"
 #include "proto/event/commune.h"
 #include "proto/event/erases.h"
+#include "proto/event/event.h"
 #include "proto/event/keys.h"
 #include "proto/event/name.h"
 #include "store/db/row.h"
@@ -55,7 +56,7 @@ static Trac__Way way_of(const Trac__Event *e)
 		return TRAC__WAY__WAY_LENT;
 	if (e->made_available->to_owner)
 		return TRAC__WAY__WAY_OTHER;
-	if (mode == TRAC__MODE__SOLIDARITY_SALE || mode == TRAC__MODE__MARKET_SALE)
+	if (mode_is_sale(mode))
 		return TRAC__WAY__WAY_SOLD;
 	return mode == TRAC__MODE__DONATION ? TRAC__WAY__WAY_GIVEN : TRAC__WAY__WAY_UNKNOWN;
 }
