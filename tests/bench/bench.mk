@@ -1,9 +1,7 @@
-# The benchmark: builds the other systems, the load generator and the shim; run.sh
-# runs them.
+# The benchmarks. doc/speed.md describes them.
 BENCH = $(BUILD)/bench
 BENCH_COMMON = $(call obj,tests/bench/events.c tests/bench/measure.c)
-BENCH_PROGRAMS = $(addprefix $(BENCH)/,client crowd many year peer_pg peer_sqlite \
-	peer_lmdb slowsync.so)
+BENCH_PROGRAMS = $(addprefix $(BENCH)/,client crowd many peer_pg)
 FIGURES_STORE ?= $(BENCH)/figures.store
 FIGURES_EVENTS ?= 4000000
 
@@ -16,15 +14,6 @@ $(BENCH)/peer_pg: $(call obj,tests/bench/peer_pg.c) $(BENCH_COMMON) $(BUILD)/lib
 	@mkdir -p $(@D)
 	$(call tell,LINK,$@)
 	$(Q)$(CC) $(LDFLAGS) -o $@ $^ -lpq -lprotobuf-c
-$(BENCH)/peer_sqlite: $(call obj,tests/bench/peer_sqlite.c) $(BENCH_COMMON) $(BUILD)/libwire.a
-	@mkdir -p $(@D)
-	$(call tell,LINK,$@)
-	$(Q)$(CC) $(LDFLAGS) -o $@ $^ -lsqlite3 -lprotobuf-c
-$(BENCH)/peer_lmdb: $(call obj,tests/bench/peer_lmdb.c tests/bench/bare.c) $(BENCH_COMMON) \
-		$(BUILD)/libwire.a
-	@mkdir -p $(@D)
-	$(call tell,LINK,$@)
-	$(Q)$(CC) $(LDFLAGS) -o $@ $^ -llmdb -lcrypto -lsodium -lprotobuf-c
 $(BENCH)/crowd: $(call obj,tests/bench/crowd.c) $(BENCH_COMMON) $(BUILD)/libstore.a \
 		$(BUILD)/libwire.a
 	@mkdir -p $(@D)
@@ -34,10 +23,6 @@ $(BENCH)/many: $(call obj,tests/bench/many.c) $(CLI_A)
 	@mkdir -p $(@D)
 	$(call tell,LINK,$@)
 	$(Q)$(CC) $(LDFLAGS) -o $@ $^ $(STORE_L) $(CLI_L)
-$(BENCH)/slowsync.so: tests/bench/slowsync.c
-	@mkdir -p $(@D)
-	$(call tell,LINK,$@)
-	$(Q)$(CC) $(CPPFLAGS) -std=c11 -g -O2 $(WARNINGS) -fPIC -shared -o $@ $<
 
 COUNTRY = $(call obj,tests/bench/country.c tests/bench/seeding.c) $(BENCH_COMMON)
 $(BENCH)/year: $(call obj,tests/bench/year.c) $(COUNTRY) $(STORE_A)
@@ -56,8 +41,7 @@ bench-figures: $(BENCH)/figures
 	@$< ask $(FIGURES_STORE)
 	@$< page $(FIGURES_STORE)
 
-# BENCH_EVENTS (200000), BENCH_ROUNDS (5), BENCH_SECONDS (1), BENCH_CROWD (397 links) and BENCH_YEAR
-# (430000 events) set its size
+# BENCH_EVENTS (200000), BENCH_ROUNDS (5), BENCH_SECONDS (1) and BENCH_WORKSHOPS (397) set its size.
 bench: packages-bench
 	@$(MAKE) $(JOBS) all $(BENCH_PROGRAMS)
 	@tests/bench/run.sh $(BUILD)
@@ -79,7 +63,7 @@ budgets: all $(BUILD)/callgrind/tracd $(BENCH)/client
 	@BUILD=$(BUILD) tests/net/speed/instructions.sh --record
 
 # not analysed by clang: headers that are installed only for the benchmark
-CLANG_SRC := $(filter-out tests/bench/peer_%.c tests/bench/crowd.c,$(CLANG_SRC))
+CLANG_SRC := $(filter-out tests/bench/peer_pg.c tests/bench/crowd.c,$(CLANG_SRC))
 
 # A year of France into one hub; make check-all does a hundredth of it
 YEAR_EVENTS ?= 43000000

@@ -6,20 +6,20 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/resource.h>
 #include <sys/socket.h>
 #include <sys/wait.h>
 #include <time.h>
 #include <unistd.h>
 
 #include "tests/bench/control.h"
+#include "tests/bench/events.h"
 #include "tests/bench/measure.h"
 
 #define LANES_MAX 128
-#define PART 200000                  /* events at the begin and at the end of an import */
 
 static const char usage[] =
 	"usage: client record HOME SEED LANES SECONDS     one event a request, closed loop\n"
+	"       client hand-over HOME SEED LANES SECONDS  the same, each with a recipient\n"
 	"       client import HOME SEED COUNT BATCH       two requests on their way\n"
 	"       client lookup HOME SEED COUNT SECONDS     devices among COUNT events\n"
 	"       client idle HOME SEED COUNT SECONDS       lookups with pauses of 2 ms\n"
@@ -30,7 +30,7 @@ static const char usage[] =
 	"       client events SEED COUNT                  prints events, each after its size in\n"
 	"                                                 two bytes\n";
 
-static size_t frame_events(const struct stored_event *event, unsigned count, uint8_t **frame)
+static size_t frame_events(const struct bench_event *event, unsigned count, uint8_t **frame)
 {
 	Trac__Request q = TRAC__REQUEST__INIT;
 	Trac__AppendRequest a = TRAC__APPEND_REQUEST__INIT;
@@ -53,7 +53,7 @@ struct loop {
 	unsigned lanes;
 	struct control lane[LANES_MAX];
 	uint64_t seed, next, count;
-	bool looks_up;
+	bool looks_up, only_hand_overs;
 	size_t reply_bytes, replies;
 };
 
@@ -68,12 +68,10 @@ static void ask_record(void *ctx, unsigned lane)
 {
 	struct loop *l = ctx;
 	struct bench_event one;
-	struct stored_event event;
 	uint8_t *frame;
 
-	event_make(l->seed, l->next++, &one);
-	event = (struct stored_event){ .bytes = one.bytes, .size = one.size };
-	size_t size = frame_events(&event, 1, &frame);
+	event_make_single(l->seed, l->next++, l->only_hand_overs, &one);
+	size_t size = frame_events(&one, 1, &frame);
 	control_send(&l->lane[lane], frame, size);
 	free(frame);
 }
@@ -146,16 +144,27 @@ static void run_loop(struct loop *l, const char *home, double seconds)
 	tell("reply_bytes", (double)l->reply_bytes / (double)l->replies);
 }
 
-static int do_record(char **arg)
+static int record_singly(char **arg, bool only_hand_overs)
 {
 	static struct loop l;
 
+	l.only_hand_overs = only_hand_overs;
 	l.seed = number_of(arg[1]);
 	l.lanes = (unsigned)number_of(arg[2]);
 	if (l.lanes == 0 || l.lanes > LANES_MAX)
 		die("1 to %d lanes", LANES_MAX);
 	run_loop(&l, arg[0], strtod(arg[3], NULL));
 	return 0;
+}
+
+static int do_record(char **arg)
+{
+	return record_singly(arg, false);
+}
+
+static int do_hand_over(char **arg)
+{
+	return record_singly(arg, true);
 }
 
 static int do_lookup(char **arg)
@@ -196,14 +205,17 @@ static int do_idle(char **arg)
 /* Makes the next batch while tracd works on the last ones. */
 static uint64_t send_batch(struct control *c, uint64_t seed, uint64_t first, uint64_t count)
 {
-	struct events e;
+	struct bench_event *e = malloc(count * sizeof *e);
 	uint8_t *frame;
 
-	events_make(&e, seed, first, count);
-	const size_t size = frame_events(e.at, (unsigned)count, &frame);
+	if (!e)
+		die("no memory for a batch");
+	for (uint64_t i = 0; i < count; i++)
+		event_make(seed, first + i, &e[i]);
+	const size_t size = frame_events(e, (unsigned)count, &frame);
 	control_send(c, frame, size);
 	free(frame);
-	events_clear(&e);
+	free(e);
 	return count;
 }
 
@@ -217,34 +229,23 @@ static void await_batch(struct control *c)
 	trac__reply__free_unpacked(r, NULL);
 }
 
-/* Tells the rate of all events; of many also that of the first and of the last ones, when the store
- * is largest. */
 static int do_import(char **arg)
 {
 	const uint64_t seed = number_of(arg[1]), count = number_of(arg[2]);
-	const uint64_t batch = number_of(arg[3]), part = count < PART ? count : PART;
+	const uint64_t batch = number_of(arg[3]);
 	uint64_t sent = 0, done = 0;
 	struct control c;
 
 	open_or_die(&c, arg[0]);
 	const int64_t begin = now_ns();
-	int64_t first = 0, last = begin;
 	while (done < count) {
 		while (sent < count && sent < done + 2 * batch)
 			sent += send_batch(&c, seed, sent, count - sent < batch ? count - sent :
 					   batch);
 		await_batch(&c);
 		done += count - done < batch ? count - done : batch;
-		if (done <= part)
-			first = now_ns();
-		if (done <= count - part)
-			last = now_ns();
 	}
 	tell("per_s", (double)count * 1e9 / (double)(now_ns() - begin));
-	if (count < 2 * PART)
-		return 0;
-	tell("first_per_s", (double)part * 1e9 / (double)(first - begin));
-	tell("last_per_s", (double)part * 1e9 / (double)(now_ns() - last));
 	return 0;
 }
 
@@ -309,10 +310,8 @@ static int do_start(char **arg)
 
 /* --- whole commands --- */
 
-/* Returns the largest memory of the process, in KiB. */
-static long run_once(char **command)
+static void run_once(char **command)
 {
-	struct rusage used;
 	int status;
 	pid_t pid = fork();
 
@@ -322,18 +321,16 @@ static long run_once(char **command)
 		execv(command[0], command);
 		_exit(127);
 	}
-	if (pid < 0 || wait4(pid, &status, 0, &used) < 0 || status != 0)
+	if (pid < 0 || waitpid(pid, &status, 0) < 0 || status != 0)
 		die("%s failed", command[0]);
-	return used.ru_maxrss;
 }
 
 static int do_once(char **arg)
 {
 	const int64_t begin = now_ns();
-	const long kib = run_once(arg + 1);
 
+	run_once(arg + 1);
 	tell("per_s", (double)number_of(arg[0]) * 1e9 / (double)(now_ns() - begin));
-	tell("mb", (double)kib / 1024);
 	return 0;
 }
 
@@ -381,7 +378,8 @@ int main(int argc, char **argv)
 		int args;
 		int (*run)(char **arg);
 	} verbs[] = {
-		{ "record", 4, do_record }, { "import", 4, do_import },
+		{ "record", 4, do_record }, { "hand-over", 4, do_hand_over },
+		{ "import", 4, do_import },
 		{ "lookup", 4, do_lookup }, { "idle", 4, do_idle },
 		{ "start", 4, do_start }, { "process", 4, do_process },
 		{ "once", 2, do_once }, { "events", 2, do_events },

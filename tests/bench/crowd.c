@@ -1,12 +1,8 @@
 /*
- * A crowd of workshops that are linked to one hub. Each has its own key and answers as a node that
- * has no news. It prints "linked" and the milliseconds that this took. For each line "news" on
- * standard input it prints "waiting", waits for the next head that the hub tells, and prints "heard"
- * and the milliseconds between the first and the last workshop that heard of it. For a line "ping"
- * the workshops ask the hub for a sign of life, one after the other, and it prints how long they
- * waited: p50_us, p99_us and max_us.
+ * Connects many workshops to one hub. Each has its own key, and answers like a node without news.
+ * The program prints "linked" once all are connected, and runs until it is terminated.
  *
- *	crowd ADDRESS HUB_KEY NETWORK FOLDER    homes of members lie in FOLDER, named after them
+ *	crowd ADDRESS HUB_KEY NETWORK FOLDER    FOLDER has a home for each member, with its name
  */
 #include <czmq.h>
 #include <dirent.h>
@@ -18,11 +14,6 @@
 
 #define KEY 32
 #define SCOPE_ALL 3
-/* Linking takes a handshake of CURVE for each. */
-#define LINK_MS 60000
-#define NEWS_MS 30000
-#define PING_NS INT64_C(10000000000)
-#define PINGS 1000
 #define GUESTS_MAX 5000
 
 struct crowd;
@@ -32,18 +23,13 @@ struct guest {
 	zsock_t *socket;
 	char name[MEMBER_NAME_MAX + 1];
 	bool greeted;
-	uint64_t news;                 /* number of the last news it has heard */
 };
 
 struct crowd {
 	const char *network;
 	struct guest *guest;
 	unsigned count, greeted;
-	uint64_t news;                 /* 0: nobody waits for one */
-	unsigned heard;
-	int64_t first_us;
-	const struct guest *answered;  /* the last one that the hub gave a sign of life */
-	zpoller_t *poller;             /* of all sockets */
+	zpoller_t *poller; /* of all sockets */
 };
 
 static void send_to(struct guest *g, const struct gossip *message)
@@ -79,19 +65,8 @@ static void take_greeting(struct guest *g, const struct gossip *m)
 		return;
 	g->greeted = true;
 	greet(g, m->greeting.digest);
-	c->greeted++;
-}
-
-/* Counts who has heard of the news that is waited for. */
-static void take_head(struct guest *g)
-{
-	struct crowd *c = g->crowd;
-
-	if (!c->news || g->news == c->news)
-		return;
-	g->news = c->news;
-	if (c->heard++ == 0)
-		c->first_us = zclock_usecs();
+	if (++c->greeted == c->count)
+		puts("linked");
 }
 
 static void take(struct guest *g, zframe_t *frame)
@@ -107,10 +82,6 @@ static void take(struct guest *g, zframe_t *frame)
 	} else if (box.msg.type == GOSSIP_PING) {
 		box.msg.type = GOSSIP_PONG;
 		send_to(g, &box.msg);
-	} else if (box.msg.type == GOSSIP_PONG) {
-		g->crowd->answered = g;
-	} else if (box.msg.type == GOSSIP_HEAD) {
-		take_head(g);
 	}
 	gossip_box_clear(&box);
 }
@@ -129,20 +100,15 @@ static bool listen_to(struct guest *g)
 	return any;
 }
 
-/* Runs until so many have been counted. All sockets are read before the next wait, which takes as
- * long as there are sockets. */
-static void listen_until(struct crowd *c, const unsigned *counted, unsigned ms, const char *late)
+/* Reads all sockets before each wait, because a wait takes time in proportion to their number. */
+static void listen_to_all(struct crowd *c)
 {
-	const int64_t end = zclock_mono() + ms;
-
-	while (*counted < c->count) {
+	for (;;) {
 		bool any = false;
 		for (unsigned i = 0; i < c->count; i++)
 			any = listen_to(&c->guest[i]) || any;
 		if (!any)
 			zpoller_wait(c->poller, 100);
-		if (zclock_mono() > end)
-			die("%s", late);
 	}
 }
 
@@ -188,67 +154,21 @@ static void find_guests(struct crowd *c, const char *folder)
 		die("nobody is in that folder");
 }
 
-static void await_news(struct crowd *c)
-{
-	c->news++;
-	c->heard = 0;
-	puts("waiting");
-	listen_until(c, &c->heard, NEWS_MS, "the news did not reach all");
-	printf("heard %.1f\n", (double)(zclock_usecs() - c->first_us) / 1000);
-}
-
-/* Nanoseconds until the hub answers. */
-static int64_t ask(struct guest *g)
-{
-	const struct gossip ping = { .type = GOSSIP_PING };
-	const int64_t from = now_ns();
-
-	g->crowd->answered = NULL;
-	send_to(g, &ping);
-	while (g->crowd->answered != g) {
-		listen_to(g);
-		if (now_ns() - from > PING_NS)
-			die("the hub does not answer");
-	}
-	return now_ns() - from;
-}
-
-/* The first answers come while the hub still greets. */
-static void ask_in_turn(struct crowd *c)
-{
-	struct samples all = { .count = 0 };
-
-	for (unsigned i = 0; i < 2 * PINGS; i++) {
-		const int64_t took = ask(&c->guest[i % c->count]);
-		if (i >= PINGS)
-			samples_add(&all, took);
-	}
-	samples_tell(&all);
-}
-
 int main(int argc, char **argv)
 {
 	struct crowd c = { .count = 0 };
 	uint8_t hub[KEY];
-	char line[16];
 
 	if (argc != 5 || hex_read(hub, KEY, argv[2]) < 0 || sodium_init() < 0)
 		die("usage: crowd ADDRESS HUB_KEY NETWORK FOLDER");
 	setvbuf(stdout, NULL, _IOLBF, 0);
-	zsys_set_max_sockets(0);               /* as many as the system allows */
+	zsys_handler_set(NULL);
+	zsys_set_max_sockets(0); /* as many as the system allows */
 	c.poller = zpoller_new(NULL);
 	c.network = argv[3];
 	find_guests(&c, argv[4]);
-	const int64_t begun = zclock_mono();
 	for (unsigned i = 0; i < c.count; i++)
 		join(&c.guest[i], argv[1], hub, argv[4]);
-	listen_until(&c, &c.greeted, LINK_MS, "not all were linked");
-	printf("linked %lld\n", (long long)(zclock_mono() - begun));
-	while (fgets(line, sizeof line, stdin)) {
-		if (*line == 'p')
-			ask_in_turn(&c);
-		else
-			await_news(&c);
-	}
+	listen_to_all(&c);
 	return 0;
 }

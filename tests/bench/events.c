@@ -2,7 +2,6 @@
 #include "tests/bench/events.h"
 
 #include <assert.h>
-#include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -24,7 +23,7 @@ struct draft {
 	Trac__FunctionResult result[6];
 	Trac__FunctionResult *results[6];
 	uint8_t id[16], digest[3][32];
-	char serial_text[SERIAL_ROOM], disk[20], lot[32], operator_text[24];
+	char serial_text[SERIAL_ROOM], disk[20], lot[LOT_ROOM], operator_text[24];
 };
 
 /* splitmix64 */
@@ -299,6 +298,15 @@ void event_make(uint64_t seed, uint64_t number, struct bench_event *out)
 	event_make_changed(seed, number, NULL, out);
 }
 
+void event_make_single(uint64_t seed, uint64_t n, bool only_hand_overs, struct bench_event *out)
+{
+	const uint64_t device = only_hand_overs ? n : n / EVENTS_PER_DEVICE;
+	const uint64_t step = only_hand_overs ? EVENTS_PER_DEVICE - 1 : n % EVENTS_PER_DEVICE;
+	const uint64_t turn = device / DEVICES_AT_ONCE * EVENTS_PER_DEVICE + step;
+
+	event_make(seed, turn * DEVICES_AT_ONCE + device % DEVICES_AT_ONCE, out);
+}
+
 void event_make_changed(uint64_t seed, uint64_t number, const struct event_change *how,
 			struct bench_event *out)
 {
@@ -324,4 +332,7 @@ void event_make_changed(uint64_t seed, uint64_t number, const struct event_chang
 	fill_results(&d, mix(number));
 	kinds[kind].make(&d, out);
 	memcpy(out->serial, d.serial_text, sizeof out->serial);
+	memcpy(out->lot, d.lot, sizeof out->lot);
+	memcpy(out->id, d.id, sizeof out->id);
+	out->time_ms = d.event.time_ms;
 }

@@ -8,6 +8,7 @@
 #ifndef TRAC_BENCH_EVENTS_H
 #define TRAC_BENCH_EVENTS_H
 
+#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -18,14 +19,21 @@
 #define EVENT_ROOM 640
 #define SERIAL_ROOM 16
 #define SERIAL_LENGTH 12
+#define LOT_ROOM 32
 
 struct bench_event {
 	char serial[SERIAL_ROOM];     /* SERIAL_LENGTH characters */
+	char lot[LOT_ROOM];
+	uint8_t id[16];
+	int64_t time_ms;
 	size_t size;
 	uint8_t bytes[EVENT_ROOM];
 };
 
 void event_make(uint64_t seed, uint64_t number, struct bench_event *out);
+/* Makes the nth event of a client that records one device after another, or only their hand-overs.
+ * A hand-over is the last event of a device, and the only one with private data. */
+void event_make_single(uint64_t seed, uint64_t n, bool only_hand_overs, struct bench_event *out);
 
 /* Changes an event before it is packed. step: 0 to EVENTS_PER_DEVICE - 1. */
 struct event_change {

@@ -2,8 +2,7 @@
 """Writes what workshops bring, in large: the same bytes each time.
 
 usage: inputs.py dumps COUNT FOLDER    the output of dmidecode for so many machines, a file each
-       inputs.py rows COUNT FILE.csv   so many events, ten of each device
-       inputs.py rows COUNT FILE.xlsx  the same as a workbook
+       inputs.py rows COUNT FILE.xlsx  a workbook with so many events, ten of each device
 """
 import os
 import sys
@@ -48,10 +47,6 @@ def sheet(count):
 
 
 def rows(count, path):
-    if not path.endswith(".xlsx"):
-        with open(path, "w", encoding="utf-8") as out:
-            out.writelines(",".join(row) + "\n" for row in events(count))
-        return
     with zipfile.ZipFile(path, "w", zipfile.ZIP_DEFLATED, compresslevel=1) as out:
         out.writestr("xl/workbook.xml", '<workbook xmlns:r="r"><sheets><sheet name="Events" '
                      'r:id="a"/></sheets></workbook>')

@@ -152,30 +152,3 @@ void load_run(const struct load *l)
 	if (poll_fd >= 0)
 		close(poll_fd);
 }
-
-void events_make(struct events *e, uint64_t seed, uint64_t first, uint64_t count)
-{
-	struct bench_event one;
-	uint8_t *to = e->memory = malloc(count * EVENT_ROOM);
-
-	e->count = count;
-	e->bytes = 0;
-	e->at = calloc(count, sizeof *e->at);
-	if (!e->memory || !e->at)
-		die("no memory for %llu events", (unsigned long long)count);
-	for (uint64_t i = 0; i < count; i++) {
-		event_make(seed, first + i, &one);
-		memcpy(to, one.bytes, one.size);
-		memcpy(e->at[i].serial, one.serial, sizeof one.serial);
-		e->at[i].bytes = to;
-		e->at[i].size = one.size;
-		to += one.size;
-		e->bytes += one.size;
-	}
-}
-
-void events_clear(struct events *e)
-{
-	free(e->memory);
-	free(e->at);
-}

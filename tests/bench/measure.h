@@ -7,8 +7,6 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "tests/bench/events.h"
-
 int64_t now_ns(void);
 /* Prints the message and exits. */
 void die(const char *format, ...) __attribute__((format(printf, 1, 2), noreturn));
@@ -40,19 +38,5 @@ struct load {
 };
 /* Prints per_s and the latencies. */
 void load_run(const struct load *l);
-
-/* Events generated before the measurement, in one block of memory. */
-struct events {
-	uint64_t count;
-	size_t bytes;                /* size of all entries */
-	struct stored_event {
-		char serial[SERIAL_ROOM];
-		const uint8_t *bytes;
-		size_t size;
-	} *at;
-	uint8_t *memory;
-};
-void events_make(struct events *e, uint64_t seed, uint64_t first, uint64_t count);
-void events_clear(struct events *e);
 
 #endif

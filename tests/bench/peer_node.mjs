@@ -2,7 +2,8 @@
 //
 //	node peer_node.mjs NPM hypercore|ssb FOLDER <EVENTS    prints per_s; EVENTS: client events
 //
-// The other node is this program again, as a process of its own; its time counts from its start.
+// The other node is this program again, as a process of its own. Its time counts from when it
+// connects, because the start of Node.js would be a large part of a short transfer.
 import { spawn } from "node:child_process"
 import { createRequire } from "node:module"
 import { readFileSync } from "node:fs"
@@ -12,6 +13,7 @@ import { join } from "node:path"
 const [npm, system, folder, from] = process.argv.slice(2)
 const need = createRequire(join(npm, "node_modules", "x"))
 const BATCH = 1000
+let begun
 
 // Each event has its size in front, in two bytes.
 function* events(bytes) {
@@ -38,6 +40,7 @@ const hypercore = {
 	async take(port, key, count) {
 		const Hypercore = need("hypercore"), core = new Hypercore(join(folder, "sink"), key)
 		await core.ready()
+		begun = performance.now()
 		this.join(core, net.connect(port, "127.0.0.1"), true)
 		await core.download({ start: 0, end: count }).done()
 	},
@@ -67,6 +70,7 @@ const ssb = {
 	async take(port, id, count) {
 		const node = this.node("sink")
 		node.ebt.request(id, true)
+		begun = performance.now()
 		await call(node, "connect", `net:127.0.0.1:${port}~shs:${id.slice(1).replace(".ed25519", "")}`)
 		while (((await call(node, "getVectorClock"))[id] ?? 0) < count)
 			await new Promise(ok => setTimeout(ok, 5))
@@ -77,13 +81,9 @@ const peer = { hypercore, ssb }[system]
 if (from) {
 	const [port, key, count] = JSON.parse(from)
 	await peer.take(port, key, count)
+	console.log(`per_s ${count * 1000 / (performance.now() - begun)}`)
 	process.exit(0)
 }
 const given = await peer.give([...events(readFileSync(0))])
-const begun = process.hrtime.bigint()
 const sink = spawn(process.execPath, [process.argv[1], npm, system, folder, JSON.stringify(given)], { stdio: "inherit" })
-sink.on("exit", code => {
-	if (code === 0)
-		console.log(`per_s ${given[2] * 1e9 / Number(process.hrtime.bigint() - begun)}`)
-	process.exit(code ?? 1)
-})
+sink.on("exit", code => process.exit(code ?? 1))

@@ -1,23 +1,45 @@
-/* Generates load for PostgreSQL with libpq over its Unix socket: prepared statements, one
- * transaction per event, because tracd also acknowledges each event. */
+/* Generates load for PostgreSQL over its Unix socket. It uses prepared statements and the binary
+ * format, and one transaction for each single event. run.sh creates the tables. */
+#include <endian.h>
 #include <libpq-fe.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
+#include "tests/bench/events.h"
 #include "tests/bench/measure.h"
 
 #define LANES_MAX 128
-#define COPY_EVENTS 200              /* made at a time */
+#define COLUMNS 5
 
 static const char usage[] =
-	"usage: peer_pg setup CONNINFO                     the table and its index, empty\n"
-	"       peer_pg record CONNINFO SEED LANES SECONDS prepared INSERT, autocommit\n"
-	"       peer_pg copy CONNINFO SEED COUNT           COPY into the empty table\n"
-	"       peer_pg lookup CONNINFO SEED COUNT SECONDS prepared SELECT by serial\n"
-	"       peer_pg size CONNINFO COUNT                bytes an event\n"
-	"       peer_pg follow CONNINFO SOURCE COUNT       subscribe to another's table, until here\n"
-	"       peer_pg run CONNINFO SQL...                prints the first value of the last\n";
+	"usage: peer_pg record CONNINFO SEED LANES SECONDS     INSERT into the table event\n"
+	"       peer_pg hand-over CONNINFO SEED LANES SECONDS  the same, each with a recipient\n"
+	"       peer_pg lookup CONNINFO SEED COUNT SECONDS     SELECT by serial\n"
+	"       peer_pg copy CONNINFO SEED COUNT TABLE         COPY into the table event or plain\n"
+	"       peer_pg follow CONNINFO SOURCE COUNT           copies event from another cluster\n";
+
+/* The columns of the table event. The table plain has the first two. */
+struct row {
+	struct bench_event event;
+	uint64_t time_ms; /* big-endian */
+	const char *value[COLUMNS];
+	int size[COLUMNS];
+};
+
+static void fill_columns(struct row *r)
+{
+	const struct bench_event *e = &r->event;
+	const char *const value[COLUMNS] = { e->serial, (const char *)e->bytes, (const char *)e->id,
+					     e->lot, (const char *)&r->time_ms };
+	const int size[COLUMNS] = { SERIAL_LENGTH, (int)e->size, sizeof e->id, (int)strlen(e->lot),
+				    sizeof r->time_ms };
+
+	r->time_ms = htobe64((uint64_t)e->time_ms);
+	memcpy(r->value, value, sizeof value);
+	memcpy(r->size, size, sizeof size);
+}
 
 static PGconn *connect_or_die(const char *info)
 {
@@ -42,24 +64,11 @@ static void run(PGconn *c, const char *sql)
 	PQclear(check(c, PQexec(c, sql)));
 }
 
-static int do_setup(char **arg)
-{
-	PGconn *c = connect_or_die(arg[0]);
-
-	run(c, "set client_min_messages = warning");
-	run(c, "drop table if exists event");
-	run(c, "create table event (serial text not null, body bytea not null)");
-	run(c, "create index event_serial on event (serial)");
-	run(c, "checkpoint");
-	PQfinish(c);
-	return 0;
-}
-
 struct loop {
 	unsigned lanes;
 	PGconn *lane[LANES_MAX];
 	uint64_t seed, next, count;
-	bool looks_up;
+	bool looks_up, only_hand_overs;
 };
 
 static int lane_fd(void *ctx, unsigned lane)
@@ -72,13 +81,12 @@ static int lane_fd(void *ctx, unsigned lane)
 static void ask_record(void *ctx, unsigned lane)
 {
 	struct loop *l = ctx;
-	struct bench_event e;
-	const int formats[] = { 0, 1 };
+	static const int binary[COLUMNS] = { 1, 1, 1, 1, 1 };
+	struct row r;
 
-	event_make(l->seed, l->next++, &e);
-	const char *values[] = { e.serial, (const char *)e.bytes };
-	const int lengths[] = { 0, (int)e.size };
-	if (!PQsendQueryPrepared(l->lane[lane], "put", 2, values, lengths, formats, 1))
+	event_make_single(l->seed, l->next++, l->only_hand_overs, &r.event);
+	fill_columns(&r);
+	if (!PQsendQueryPrepared(l->lane[lane], "put", COLUMNS, r.value, r.size, binary, 1))
 		die("PostgreSQL: %s", PQerrorMessage(l->lane[lane]));
 }
 
@@ -117,32 +125,48 @@ static bool lane_answered(void *ctx, unsigned lane)
 static void run_loop(struct loop *l, char **arg)
 {
 	struct load load = {
-		.lanes = l->lanes, .seconds = strtod(arg[3], NULL), .ctx = l, .fd = lane_fd,
-		.ask = l->looks_up ? ask_lookup : ask_record, .answered = lane_answered,
+		.lanes = l->lanes,
+		.seconds = strtod(arg[3], NULL),
+		.ctx = l,
+		.fd = lane_fd,
+		.ask = l->looks_up ? ask_lookup : ask_record,
+		.answered = lane_answered,
 	};
 
 	for (unsigned i = 0; i < l->lanes; i++) {
 		PGconn *c = l->lane[i] = connect_or_die(arg[0]);
-		PQclear(check(c, PQprepare(c, "put", "insert into event values ($1, $2)",
-					   0, NULL)));
-		PQclear(check(c, PQprepare(c, "get", "select body from event where serial = $1",
-					   0, NULL)));
+		PQclear(check(c,
+			      PQprepare(c, "put", "insert into event values ($1, $2, $3, $4, $5)",
+					0, NULL)));
+		PQclear(check(c, PQprepare(c, "get", "select body from event where serial = $1", 0,
+					   NULL)));
 	}
 	load_run(&load);
 	for (unsigned i = 0; i < l->lanes; i++)
 		PQfinish(l->lane[i]);
 }
 
-static int do_record(char **arg)
+static int record_singly(char **arg, bool only_hand_overs)
 {
 	static struct loop l;
 
+	l.only_hand_overs = only_hand_overs;
 	l.seed = number_of(arg[1]);
 	l.lanes = (unsigned)number_of(arg[2]);
 	if (l.lanes == 0 || l.lanes > LANES_MAX)
 		die("1 to %d lanes", LANES_MAX);
 	run_loop(&l, arg);
 	return 0;
+}
+
+static int do_record(char **arg)
+{
+	return record_singly(arg, false);
+}
+
+static int do_hand_over(char **arg)
+{
+	return record_singly(arg, true);
 }
 
 static int do_lookup(char **arg)
@@ -162,62 +186,46 @@ static void put_int(char **to, uint32_t value, unsigned bytes)
 		*(*to)++ = (char)(value >> (8 * bytes));
 }
 
-/* Writes one row in the binary format, the fastest input of PostgreSQL. */
-static void put_row(char **to, const struct stored_event *e)
-{
-	put_int(to, 2, 2);
-	put_int(to, SERIAL_LENGTH, 4);
-	memcpy(*to, e->serial, SERIAL_LENGTH);
-	*to += SERIAL_LENGTH;
-	put_int(to, (uint32_t)e->size, 4);
-	memcpy(*to, e->bytes, e->size);
-	*to += e->size;
-}
-
 static void put_copy(PGconn *c, const char *bytes, size_t size)
 {
 	if (PQputCopyData(c, bytes, (int)size) != 1)
 		die("PostgreSQL: %s", PQerrorMessage(c));
 }
 
+static void put_row(PGconn *c, const struct row *r, unsigned columns)
+{
+	char bytes[2 + 4 * COLUMNS + sizeof r->event], *to = bytes;
+
+	put_int(&to, columns, 2);
+	for (unsigned i = 0; i < columns; i++) {
+		put_int(&to, (uint32_t)r->size[i], 4);
+		to = mempcpy(to, r->value[i], (size_t)r->size[i]);
+	}
+	put_copy(c, bytes, (size_t)(to - bytes));
+}
+
 static int do_copy(char **arg)
 {
-	static const char head[19] = "PGCOPY\n\377\r\n", end[2] = "\377\377";
-	static char rows[COPY_EVENTS * (10 + SERIAL_LENGTH + EVENT_ROOM)];
-	uint64_t count = number_of(arg[2]);
+	static const char head[19] = "PGCOPY\n\377\r\n", end[] = "\377\377";
+	const uint64_t seed = number_of(arg[1]), count = number_of(arg[2]);
+	const bool is_plain = !strcmp(arg[3], "plain");
 	PGconn *c = connect_or_die(arg[0]);
-	struct events e;
+	struct row r;
 
-	int64_t begin = now_ns();
-	PQclear(check(c, PQexec(c, "copy event from stdin (format binary)")));
+	const int64_t begin = now_ns();
+	run(c, is_plain ? "copy plain from stdin (format binary)"
+			: "copy event from stdin (format binary)");
 	put_copy(c, head, sizeof head);
-	for (uint64_t i = 0; i < count; i += e.count) {
-		char *to = rows;
-		events_make(&e, number_of(arg[1]), i, count - i < COPY_EVENTS ? count - i :
-			    COPY_EVENTS);
-		for (uint64_t n = 0; n < e.count; n++)
-			put_row(&to, &e.at[n]);
-		put_copy(c, rows, (size_t)(to - rows));
-		events_clear(&e);
+	for (uint64_t i = 0; i < count; i++) {
+		event_make(seed, i, &r.event);
+		fill_columns(&r);
+		put_row(c, &r, is_plain ? 2 : COLUMNS);
 	}
-	put_copy(c, end, sizeof end);
+	put_copy(c, end, 2);
 	if (PQputCopyEnd(c, NULL) != 1)
 		die("PostgreSQL: %s", PQerrorMessage(c));
 	PQclear(check(c, PQgetResult(c)));
 	tell("per_s", (double)count * 1e9 / (double)(now_ns() - begin));
-	run(c, "analyze event");
-	PQfinish(c);
-	return 0;
-}
-
-static int do_size(char **arg)
-{
-	PGconn *c = connect_or_die(arg[0]);
-	PGresult *r = check(c, PQexec(c, "select pg_total_relation_size('event')"));
-
-	tell("bytes_per_event", strtod(PQgetvalue(r, 0, 0), NULL) /
-	     (double)number_of(arg[1]));
-	PQclear(r);
 	PQfinish(c);
 	return 0;
 }
@@ -235,6 +243,7 @@ static int do_follow(char **arg)
 	int64_t begin = now_ns();
 	run(c, sql);
 	while (!has) {
+		usleep(2000); /* A busy loop would take one of the cores that the copy needs. */
 		PGresult *r = check(c, PQexec(c, "select 1 from event limit 1"));
 		has = PQntuples(r) > 0;
 		PQclear(r);
@@ -247,22 +256,6 @@ static int do_follow(char **arg)
 	return 0;
 }
 
-static int do_run(char **arg)
-{
-	PGconn *c = connect_or_die(arg[0]);
-	PGresult *r = NULL;
-
-	for (int i = 1; arg[i]; i++) {
-		PQclear(r);
-		r = check(c, PQexec(c, arg[i]));
-	}
-	if (r && PQntuples(r) > 0)
-		puts(PQgetvalue(r, 0, 0));
-	PQclear(r);
-	PQfinish(c);
-	return 0;
-}
-
 int main(int argc, char **argv)
 {
 	static const struct {
@@ -270,9 +263,9 @@ int main(int argc, char **argv)
 		int args;
 		int (*run)(char **arg);
 	} verbs[] = {
-		{ "setup", 1, do_setup }, { "record", 4, do_record }, { "copy", 3, do_copy },
-		{ "lookup", 4, do_lookup }, { "size", 2, do_size },
-		{ "follow", 3, do_follow }, { "run", 2, do_run },
+		{ "record", 4, do_record }, { "hand-over", 4, do_hand_over },
+		{ "copy", 4, do_copy },     { "lookup", 4, do_lookup },
+		{ "follow", 3, do_follow },
 	};
 
 	for (size_t i = 0; argc > 1 && i < sizeof verbs / sizeof *verbs; i++) {

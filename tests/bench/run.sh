@@ -1,138 +1,236 @@
-#!/bin/bash
-# The benchmark: runs tracd and the other systems in turn, prints a table and
-# writes BUILD/bench.json.
-# usage: run.sh BUILD   (bench.mk names the variables that set its size)
+#!/usr/bin/env bash
+# Measures tracd and other systems in alternating rounds, and prints the table of doc/speed.md. The
+# results of each round go to BUILD/bench/raw.
+# usage: run.sh BUILD    bench.mk lists the variables that set the size.
 set -euo pipefail
-BUILD=${1:-build}
-here=$(cd "$(dirname "$0")" && pwd)
-# /tmp may be in memory, but flushes must reach a disk
+BUILD=$(realpath "${1:-build}")
+cd "$(dirname "$0")/../.."
+# /tmp may be in memory, but flushes must reach a disk.
 export TMPDIR=${TMPDIR:-/var/tmp}
-NETWORK=bench.example
-. "$here/../net/lib.sh"
-. "$here/peers.sh"
-. "$here/ours.sh"
-. "$here/crowd.sh"
+. tests/net/lib.sh
+. tests/bench/members.sh
+. tests/bench/postgres.sh
 
-EVENTS=${BENCH_EVENTS:-200000}
-ROUNDS=${BENCH_ROUNDS:-5}
-SECONDS_EACH=${BENCH_SECONDS:-1}
-LINKS=${BENCH_CROWD:-397}
-YEAR=${BENCH_YEAR:-430000}
-BATCH=1000
-DUMPS=1000 ROWS=50000
-BENCH=$(cd "$BUILD/bench" && pwd)
-[ "$EVENTS" -ge 10000 ] || fail "BENCH_EVENTS is $EVENTS: 10,000 or more hold whole devices"
-# all stores together take 4 KB an event
-NEEDS=$((EVENTS / 250000 + 2)) HAS=$(($(df -k --output=avail "$TMPDIR" | tail -1) / 1000000))
-[ "$HAS" -ge "$NEEDS" ] || fail "$EVENTS events need $NEEDS GB in $TMPDIR, which has $HAS: set TMPDIR"
-RAW=$BUILD/bench/raw
-SHIM=$WORK/slowsync.so
-: >"$RAW"
-chmod 711 "$WORK"
-cp "$BENCH/slowsync.so" "$SHIM"
+EVENTS=${BENCH_EVENTS:-200000} ROUNDS=${BENCH_ROUNDS:-5} DURATION=${BENCH_SECONDS:-1}
+WORKSHOPS=${BENCH_WORKSHOPS:-397}
+BATCH=1000 WORKBOOK_ROWS=$((EVENTS / 4))
+# Hypercore and ssb-db2 are about twenty times slower than the others, so they get fewer events.
+NPM_EVENTS=$((EVENTS / 10))
+BENCH=$BUILD/bench RAW=$BUILD/bench/raw NPM=$BUILD/bench/npm
+PG=$(pg_address source)
 
-# take KEY COMMAND...: stores the "name value" lines of the command as KEY.name
+# Removes the clusters before the usual cleanup, which needs the exit status.
+finish() {
+	local status=$?
+	set +e
+	pg_remove "${!PG_PID[@]}"
+	(exit "$status")
+	cleanup
+}
+trap finish EXIT
+
+# --- results ---
+
+# put KEY VALUE
+put() { echo "$round $1 $2" >>"$RAW"; }
+# take KEY COMMAND...: saves each line "name value" that the command prints as KEY.name
 take() {
-	local key=$1
-	shift
-	"$@" >"$WORK/taken" || fail "$key: $*"
-	sed "s/^/$key./" "$WORK/taken" >>"$RAW"
-}
-put() { printf '%s %s\n' "$1" "$2" >>"$RAW"; }
-
-# timed KEY COUNT COMMAND...: measures a whole process, as KEY.per_s and KEY.mb
-timed() { take "$1" "$BENCH/client" once "${@:2}"; }
-
-# records single durable events, with 1 and 64 clients, on the real disk and with
-# slow flushes
-record_round() {
-	local seed=$((1000 + $1))
-	take ours.record1 ours_record record $seed 1
-	take pg.record1 "$BENCH/peer_pg" record "$PG" $seed 1 "$SECONDS_EACH"
-	take sqlite.record1 "$BENCH/peer_sqlite" record "$WORK/record.db" $seed "$SECONDS_EACH"
-	take lmdb.record1 "$BENCH/peer_lmdb" record "$WORK/record.lmdb" $seed "$SECONDS_EACH"
-	take ours.record64 ours_record record $((seed + 100)) 64
-	take pg.record64 "$BENCH/peer_pg" record "$PG" $((seed + 100)) 64 "$SECONDS_EACH"
-	take ours.slow1 ours_record slow $seed 1
-	take pg.slow1 "$BENCH/peer_pg" record "$PG_SLOW" $seed 1 "$SECONDS_EACH"
-	take sqlite.slow1 env LD_PRELOAD="$SHIM" \
-		"$BENCH/peer_sqlite" record "$WORK/slow.db" $seed "$SECONDS_EACH"
-	take ours.slow64 ours_record slow $((seed + 100)) 64
-	take pg.slow64 "$BENCH/peer_pg" record "$PG_SLOW" $((seed + 100)) 64 "$SECONDS_EACH"
+	"${@:2}" >"$WORK/taken" || fail "$1: ${*:2}"
+	sed "s/^/$round $1./" "$WORK/taken" >>"$RAW"
 }
 
-# imports many events into empty stores, then measures lookups
-bulk_round() {
-	local seed=$((2000 + $1))
-	rm -rf "$WORK"/bulk.lmdb "$WORK"/compose.lmdb
-	ours_authority authority
-	take ours.import "$BENCH/client" import "$WORK/authority" $seed "$EVENTS" $BATCH
-	pg_setup
-	take pg.import "$BENCH/peer_pg" copy "$PG" $seed "$EVENTS"
-	take sqlite.import "$BENCH/peer_sqlite" import "$WORK/bulk.db" $seed "$EVENTS"
-	take lmdb.import "$BENCH/peer_lmdb" import "$WORK/bulk.lmdb" $seed "$EVENTS" 10000
-	take lmdb.compose "$BENCH/peer_lmdb" compose "$WORK/compose.lmdb" $seed "$EVENTS" 10000
-
-	ours_replicate
-	take pg.replicate pg_follow
-	take pg.disk "$BENCH/peer_pg" size "$PG" "$EVENTS"
-
-	# everything is published by this time, so replies contain their proofs
-	take ours.lookup "$BENCH/client" lookup "$WORK/authority" $seed "$EVENTS" "$SECONDS_EACH"
-	take lmdb.lookup "$BENCH/peer_lmdb" lookup "$WORK/bulk.lmdb" $seed "$EVENTS" "$SECONDS_EACH"
-	take pg.lookup "$BENCH/peer_pg" lookup "$PG" $seed "$EVENTS" "$SECONDS_EACH"
-	take ours.show "$BENCH/client" process $seed "$EVENTS" 50 \
-		"$BIN/trac" --home "$WORK/authority" show
-
-	ours_restart
-	ours_busy_lookup $seed
-	ours_stop authority
-	timed lmdb.check "$EVENTS" "$BENCH/peer_lmdb" scan "$WORK/bulk.lmdb"
-	rm -rf "$WORK/authority"{,.fence} "$WORK/sink"{,.fence}
+# in_turn FUNCTION...: calls the functions, in reverse order in every second round. Each starts when
+# the workshop and the disk are idle.
+in_turn() {
+	local i turns=("$@")
+	for ((i = 0; i < $#; i++)); do
+		settle "$workshop"
+		"${turns[round % 2 ? i : $# - 1 - i]}"
+	done
 }
 
-# imports what workshops bring into an empty store: files of dmidecode, and a workbook
-files_round() {
-	local import=("$BIN/trac" --home "$WORK/files" import)
-	ours_authority files
-	timed ours.dumps "$DUMPS" "${import[@]}" --date 2025-03-05 "$WORK/dumps"
-	timed ours.list "$ROWS" "${import[@]}" "$WORK/list.xlsx"
-	ours_stop files
-	rm -rf "$WORK/files"{,.fence}
+# memory_mb FIELD PID: the sum of that field of smaps_rollup, over the process and its descendants
+memory_mb() {
+	local pid pids=$2 next=$2
+	while next=$(pgrep -d ' ' -P "${next// /,}"); do pids+=" $next"; done
+	for pid in $pids; do cat "/proc/$pid/smaps_rollup"; done |
+		awk -v field="$1:" '$1 == field { kb += $2 } END { print kb * 1024 / 1e6 }'
 }
 
-api_round() {
-	ours_authority api
-	take ours.api python3 "$here/api.py" "$BIN/trac" "$WORK/api"
-	ours_stop api
-	rm -rf "$WORK/api"{,.fence}
+# --- nodes ---
+
+# end PID [SIGNAL]: ends a process of this shell, and forgets its number, which may be reused
+end() {
+	local i
+	kill "-${2:-TERM}" "$1"
+	wait "$1" 2>/dev/null || true
+	for i in "${!PIDS[@]}"; do [ "${PIDS[i]}" != "$1" ] || unset "PIDS[i]"; done
 }
 
-say "bench: $EVENTS events, $ROUNDS rounds, load $(cut -d' ' -f1-3 /proc/loadavg)"
-peers_start
-ours_authority record
-ours_authority slow env LD_PRELOAD="$SHIM"
-for round in $(seq "$ROUNDS"); do
-	say "bench: record, round $round of $ROUNDS"
-	record_round "$round"
+cpu_ticks() { awk '{ print $14 + $15 }' "/proc/$(pid_of "$1")/stat"; }
+is_resting() {
+	local before
+	before=$(cpu_ticks "$1")
+	sleep 0.2
+	(($(cpu_ticks "$1") - before <= 1)) && field_is "$1" catching_up false
+}
+settle() {
+	wait_for $((EVENTS / 1000)) "$1 has no background work" is_resting "$1"
+	sync -f "$WORK"
+}
+
+# timed_start KEY NAME ENTRIES: starts the node, and measures when it answers and has so many entries
+timed_start() {
+	rm -f "$WORK/started"
+	"$BENCH/client" start "$WORK/$2" "$3" "$WORK/started" \
+		"$BIN/tracd" --home "$WORK/$2" 2>>"$WORK/$2/tracd.log" &
+	PIDS+=($!)
+	echo $! >"$WORK/$2/pid"
+	wait_for $((70 + $3 / 10000)) "$2 answers" test -s "$WORK/started"
+	! grep -q failed "$WORK/started" || fail "$2 does not answer, or lacks entries"
+	take "$1" cat "$WORK/started"
+}
+
+# Admits a new workshop, which is started, and a new hub. The authority is stopped afterwards,
+# because it would also fetch the workshop's events.
+make_nodes() {
+	local address
+	workshop=workshop$round hub=hub$round
+	start authority
+	next_port
+	address=127.0.0.1:$PORT
+	make_node workshop "$workshop" --commune 31555 --listen "$address" --address "$address"
+	start "$workshop"
+	next_port
+	hub_address=127.0.0.1:$PORT
+	make_node hub "$hub" --listen "$hub_address" --address "$hub_address" \
+		--peer "$(field "$workshop" link_key)@$address"
+	joined "$workshop"
+	end "$(pid_of authority)"
+	home=$WORK/$workshop
+}
+
+# --- measurements ---
+
+import_tracd() { take tracd.import "$BENCH/client" import "$home" "$round" "$EVENTS" $BATCH; }
+import_pg() {
+	take pg.import "$BENCH/peer_pg" copy "$PG" "$round" "$EVENTS" event
+	pg_settle source
+}
+import_plain() {
+	take plain.import "$BENCH/peer_pg" copy "$PG" "$round" "$EVENTS" plain
+	pg_sql source 'drop table plain; checkpoint'
+}
+
+# The hub is also measured with a connection from each workshop, once it has the events.
+replicate_tracd() {
+	local crowd
+	timed_start tracd.replicate "$hub" "$EVENTS"
+	settle "$hub"
+	end "$(pid_of "$hub")"
+	start "$hub"
+	"$BENCH/crowd" "tcp://$hub_address" "$(field "$hub" link_key)" "$NETWORK" "$WORK/crowd" \
+		>"$WORK/linked" &
+	crowd=$!
+	PIDS+=("$crowd")
+	wait_for 60 "all workshops are connected" test -s "$WORK/linked"
+	settle "$hub"
+	put tracd.hub.mb "$(memory_mb Anonymous "$(pid_of "$hub")")"
+	end "$crowd"
+	end "$(pid_of "$hub")"
+	rm -r "$WORK/linked" "${WORK:?}/$hub"{,.fence}
+}
+replicate_pg() {
+	pg_start replica
+	pg_settle replica
+	take pg.replicate "$BENCH/peer_pg" follow "$(pg_address replica)" "$PG" "$EVENTS"
+	pg_remove replica
+}
+replicate_npm() {
+	local system
+	[ -d "$NPM/node_modules/ssb-db2" ] || return 0
+	"$BENCH/client" events "$round" $NPM_EVENTS >"$WORK/events"
+	for system in hypercore ssb; do
+		mkdir "$WORK/$system"
+		take "$system.replicate" node tests/bench/peer_node.mjs "$NPM" "$system" \
+			"$WORK/$system" <"$WORK/events"
+		rm -r "${WORK:?}/$system"
+	done
+}
+
+# compare KEY COMMAND ARGUMENT...: runs that command of both load generators
+compare() {
+	local key=$1 command=$2 arguments=("${@:3}" "$DURATION")
+	in_turn load_tracd load_pg
+}
+load_tracd() { take "tracd.$key" "$BENCH/client" "$command" "$home" "${arguments[@]}"; }
+load_pg() { take "pg.$key" "$BENCH/peer_pg" "$command" "$PG" "${arguments[@]}"; }
+
+# Restarts the workshop, so that its memory does not include the buffers of the import.
+measure_sizes() {
+	end "$(pid_of "$workshop")"
+	put tracd.disk.bytes $(($(du -sB1 "$home" | cut -f1) / EVENTS))
+	put pg.disk.bytes "$(pg_sql source "select pg_total_relation_size('event') / $EVENTS")"
+	start "$workshop"
+	settle "$workshop"
+	put tracd.idle.mb "$(memory_mb Anonymous "$(pid_of "$workshop")")"
+}
+
+has_no_process() { ! pgrep -f -- "--home $home( |$)"; }
+# Looks up devices during an import that is too long to finish, and then kills the workshop.
+measure_busy() {
+	local import
+	"$BENCH/client" import "$home" $((round + 400)) $((EVENTS * 100)) $BATCH >/dev/null &
+	import=$!
+	PIDS+=("$import")
+	take tracd.busy "$BENCH/client" idle "$home" "$round" "$EVENTS" "$DURATION"
+	end "$import"
+	end "$(pid_of "$workshop")" KILL
+	wait_for 10 "the children of tracd have ended" has_no_process
+	timed_start tracd.killed "$workshop" 0
+}
+
+# The number of the round is the seed of the imported events. Other events have other seeds.
+run_round() {
+	make_nodes
+	pg_start source
+	# Pss divides the pages that the processes share after fork().
+	put pg.idle.mb "$(memory_mb Pss_Anon "${PG_PID[source]}")"
+	in_turn import_tracd import_pg import_plain
+	in_turn replicate_tracd replicate_pg replicate_npm
+	measure_sizes
+	compare lookup lookup "$round" "$EVENTS"
+	take tracd.show "$BENCH/client" process "$round" "$EVENTS" 50 "$BIN/trac" --home "$home" show
+	take tracd.sale python3 -B tests/bench/sale.py "$BIN" "$home"
+	compare record record $((round + 100)) 1
+	compare recipient hand-over $((round + 200)) 1
+	compare clients record $((round + 300)) 64
+	pg_remove source
+	settle "$workshop"
+	take tracd.workbook "$BENCH/client" once $WORKBOOK_ROWS \
+		"$BIN/trac" --home "$home" import --quiet "$WORK/list.xlsx"
+	settle "$workshop"
+	measure_busy
+	end "$(pid_of "$workshop")"
+	rm -r "$home"{,.fence}
+}
+
+((EVENTS >= 10000)) || fail "BENCH_EVENTS must be at least 10000, so that devices have all events"
+# Later versions of fs-native-extensions crash Node.js 20.
+[ -d "$NPM/node_modules/ssb-db2" ] ||
+	npm install --silent --no-save --no-audit --no-fund --prefix "$NPM" hypercore@11.37.0 \
+		fs-native-extensions@1.4.5 ssb-db2@8.1.0 ssb-ebt@9.1.2 secret-stack@6.4.2 \
+		ssb-keys@8.5.0 ssb-caps@1.1.0 >&2 ||
+	say "bench: npm cannot install Hypercore and ssb-db2, so they are not measured" >&2
+python3 tests/bench/inputs.py rows $WORKBOOK_ROWS "$WORK/list.xlsx"
+pg_init
+make_authority
+admit_workshops "$WORKSHOPS"
+end "$(pid_of authority)"
+: >"$RAW"
+for ((round = 1; round <= ROUNDS; round++)); do
+	say "bench: round $round of $ROUNDS, after $SECONDS s" >&2
+	run_round
 done
-ours_stop record
-ours_stop slow
-python3 "$here/inputs.py" dumps "$DUMPS" "$WORK/dumps"
-python3 "$here/inputs.py" rows "$ROWS" "$WORK/list.xlsx"
-bulk_rounds=$(((ROUNDS + 1) / 2))
-for round in $(seq $bulk_rounds); do
-	say "bench: bulk, round $round of $bulk_rounds"
-	bulk_round "$round"
-	files_round
-	api_round
-done
-say "bench: hypercore and ssb-db2"
-node_peers 100000
-say "bench: a hub with $LINKS links"
-crowd_round "$LINKS"
-say "bench: $YEAR events of the country into one hub"
-"$here/year.sh" "$BUILD" "$YEAR" | tee "$WORK/year"
-grep '^ours\.' "$WORK/year" >>"$RAW"
-say "bench: $SECONDS s, load $(cut -d' ' -f1-3 /proc/loadavg)"
-awk -v json="$BUILD/bench.json" -v events="$EVENTS" -f "$here/report.awk" "$RAW" "$here/rows"
+say "bench: $EVENTS events, $WORKSHOPS workshops, $("$PG_BIN/postgres" -V), $SECONDS s" >&2
+python3 tests/bench/table.py <"$RAW"

@@ -218,6 +218,11 @@ class Browser(Server):
         expect(action, self.post('/act', act=act, device=device, id=action, **fields))
         return action
 
+    def sell(self, serial):
+        return self.act(serial, 'sold', person='Zoe Le Gall', mode='solidarity_sale',
+                        public='low_income', recipient_type='final_user', department='31',
+                        price_cents='80')
+
 
 class Api(Server):
     def __init__(self, node):
@@ -321,9 +326,7 @@ class Bench:
         return serial
 
     def sell(self, serial):
-        return self.browser.act(serial, 'sold', person='Zoe Le Gall', mode='solidarity_sale',
-                                public='low_income', recipient_type='final_user', department='31',
-                                price_cents='80')
+        return self.browser.sell(serial)
 
     def device_in_after_sales(self):
         serial = self.screen_in_stock()

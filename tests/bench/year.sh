@@ -8,7 +8,7 @@ BUILD=${1:-build} EVENTS=${2:-43000000}
 cd "$(dirname "$0")/../.."
 export TMPDIR=${TMPDIR:-/var/tmp}
 . tests/net/lib.sh
-. tests/bench/crowd.sh
+. tests/bench/members.sh
 YEAR=$BUILD/bench/year
 BY_MONTH=(--csv --by "month,department" I01 I02 I03 I03t)
 
@@ -19,7 +19,6 @@ NEEDS=$((EVENTS / 1000000 + 1)) HAS=$(($(df -k --output=avail "$TMPDIR" | tail -
 step() { say "year: $* (${SECONDS} s)"; }
 has_all() {
 	look hub entries
-	printf '%s %s\n' "$(date +%s%N)" "${SEEN:-0}" >>"$WORK/course"
 	[ ! -t 1 ] || printf '\ryear: %s of %s events ' "${SEEN:-0}" "$EVENTS" >/dev/tty
 	[ "$SEEN" = "$EVENTS" ]
 }
@@ -44,7 +43,7 @@ limited() {
 
 make_authority
 step "397 workshops are admitted"
-crowd_admit 397
+admit_workshops 397
 next_port
 make_node hub carrier --listen "127.0.0.1:$PORT" --address "127.0.0.1:$PORT"
 carrier=127.0.0.1:$PORT
@@ -67,18 +66,6 @@ fetched=$(date +%s%N)
 step "the hub counts them"
 trac hub indicators "${BY_MONTH[@]}" >"$WORK/figures"
 counted=$(date +%s%N)
-# per_s FROM TO: events a second
-per_s() { printf '%s\n' $((EVENTS * 1000 / (($2 - $1) / 1000000))); }
-say "ours.year.fetched_per_s $(per_s "$began" "$fetched")"
-say "ours.year.per_s $(per_s "$began" "$counted")"
-# the rate of the last tenth, of that of the first
-awk -v all="$EVENTS" '
-	$2 < all / 10 { next }
-	!first { first = $2 / ($1 - begin) }
-	$2 >= all * 0.9 && !from { from = $2; at = $1 }
-	$2 > from && from { last = ($2 - from) / ($1 - at) }
-	END { if (last) printf "ours.year.last_of_first %.2f\n", last / first }
-' begin="$began" "$WORK/course"
 say "year: $EVENTS events: fetched, checked and stored in $(((fetched - began) / 1000000000)) s," \
 	"counted after $(((counted - began) / 1000000000)) s; the hub's store has" \
 	"$(du -sm "$WORK/hub/store" | cut -f1) MB"
