@@ -92,6 +92,7 @@ struct found {
 	unsigned count;
 	struct position *at;      /* owned; free() */
 	bool cut;                 /* a limit was reached: events may be missing */
+	int64_t until_ms;         /* with wide_query.oldest: when the next watch is; 0: none is */
 };
 int index_lookup(struct index *x, struct txn *t, const char *query, struct found *out,
 		 struct fault *f);
@@ -112,6 +113,9 @@ struct wide_query {
 	unsigned newest;
 	const char *author;
 	const struct registry *registry;
+	/* of WIDE_WATCH: only so many watches, the oldest from that time on; 0: all */
+	unsigned oldest;
+	int64_t from_ms;
 	size_t bytes_max;
 };
 int index_lookup_wide(struct index *x, struct txn *t, const struct wide_query *q,

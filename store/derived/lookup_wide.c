@@ -226,6 +226,19 @@ static void seeds_of_author(struct wide *w)
 	w->seed_count = kept;
 }
 
+/* Reads one watch more than is asked for, to report where the next page begins. */
+static void seeds_oldest(struct wide *w)
+{
+	const struct wide_query *q = w->query;
+	const unsigned most = q->oldest < SEEDS_MAX ? q->oldest : SEEDS_MAX;
+	w->seed = calloc(most + 1, sizeof *w->seed);
+	w->failed = !w->seed;
+	if (w->seed)
+		w->seed_count = watch_seeds_from(w->txn, q->watch, q->from_ms, w->seed, most + 1);
+	if (w->seed_count > most)
+		w->out->until_ms = w->seed[--w->seed_count].time_ms;
+}
+
 static void seeds_find(struct wide *w)
 {
 	switch (w->query->scope) {
@@ -236,8 +249,11 @@ static void seeds_find(struct wide *w)
 		seeds_of_donor(w);
 		break;
 	case WIDE_WATCH:
-		w->seed_count = watch_seeds(w->txn, w->query->watch, SEEDS_MAX, &w->seed,
-					    &w->out->cut, &w->failed);
+		if (w->query->oldest)
+			seeds_oldest(w);
+		else
+			w->seed_count = watch_seeds(w->txn, w->query->watch, SEEDS_MAX, &w->seed,
+						    &w->out->cut, &w->failed);
 		if (w->query->recipient)
 			seeds_sent_to(w, w->query->recipient);
 		break;

@@ -195,3 +195,20 @@ unsigned watch_seeds(struct txn *t, enum watch_kind kind, unsigned room,
 	walk_end(&w);
 	return count;
 }
+
+unsigned watch_seeds_from(struct txn *t, enum watch_kind kind, int64_t from_ms,
+			  struct watch_seed *out, unsigned room)
+{
+	uint8_t first[WATCH_KEY_SIZE];
+	enum watch_kind is;
+	unsigned count = 0;
+	struct span key, v;
+	struct walk w;
+	key_write(first, kind, from_ms, (struct position){ 0, 0 });
+	walk_from(&w, t, TABLE_WATCH, (struct span){ first, 1 },
+		  (struct span){ first, sizeof first });
+	while (count < room && walk_next(&w, &key, &v))
+		count += watch_read(key, &is, &out[count]);
+	walk_end(&w);
+	return count;
+}

@@ -35,6 +35,9 @@ struct watch_seed {
  * *failed if there was no memory. */
 unsigned watch_seeds(struct txn *t, enum watch_kind kind, unsigned room,
 		     struct watch_seed **out, bool *cut, bool *failed);
+/* Reads the oldest watches from that time on, at most `room`. Returns their number. */
+unsigned watch_seeds_from(struct txn *t, enum watch_kind kind, int64_t from_ms,
+			  struct watch_seed *out, unsigned room);
 
 /* The watches of one device as keys, ordered and without duplicates. */
 struct watches {
