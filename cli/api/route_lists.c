@@ -9,6 +9,7 @@
 
 #include "cli/api/command.h"
 #include "cli/api/route.h"
+#include "cli/device/alarms.h"
 #include "cli/device/stock.h"
 #include "cli/output/json.h"
 #include "proto/device/part.h"
@@ -17,6 +18,10 @@
 
 #define KEY_BYTES 16
 #define FIGURES_MAX 64
+/* A request for alarms reads some more than its limit, because of those with equal times. */
+#define ALARMS_SPARE 16
+/* If so many alarms do not fill a page, the request reads all of them. */
+#define ALARMS_PART_MAX 4096
 
 #define LIMIT_PARAMETER "limit", API_NUMBER, 1, 1000, 100, "The most rows to return."
 #define AFTER_PARAMETER "after", API_TEXT, .description = "The value of next in the last response."
@@ -65,6 +70,11 @@ static void page_offer(struct page *p, size_t index, int64_t rank, const char *i
 	memcpy(row->key + 8, hash.b, KEY_BYTES - 8);
 	row->index = index;
 	p->count += memcmp(row->key, p->after, KEY_BYTES) > 0;
+}
+
+static int64_t cursor_rank(const struct page *p)
+{
+	return (int64_t)(get_u64(p->after) ^ UINT64_C(1) << 63);
 }
 
 static int compare_keys(const void *a, const void *b)
@@ -195,36 +205,60 @@ static bool passes_filter(const struct api_call *call, const json_t *row, const 
 	return !wanted || !strcmp(wanted, text_of(row, key));
 }
 
-static void offer_alarm(struct page *p, size_t index, const json_t *row)
+/* Offers the alarms that pass the filters. Their times are whole seconds, so those of the second of
+ * until_ms are left out: the list may lack others of that second. */
+static void offer_alarms(struct page *p, const struct api_call *call, const json_t *all,
+			 int64_t until_ms)
 {
-	char identity[4 * TEXT_MAX];
-	struct civil time;
-	const bool has_time = civil_parse(text_of(row, "time"), 0, &time) == 0;
-	/* One event can raise an alarm for each of several disks, which may have no serial. */
-	snprintf(identity, sizeof identity, "%s %s %zu", text_of(row, "reference"),
-		 text_of(row, "medium"), *text_of(row, "medium") ? 0 : index);
-	page_offer(p, index, has_time ? civil_to_ms(&time) : 0, identity);
+	const char *last_reference = "";
+	unsigned number = 0;
+	for (size_t i = 0; i < json_array_size(all); i++) {
+		const json_t *row = json_array_get(all, i);
+		const char *reference = text_of(row, "reference"), *medium = text_of(row, "medium");
+		char identity[4 * TEXT_MAX];
+		struct civil time;
+		const int64_t time_ms = civil_parse(text_of(row, "time"), 0, &time) == 0
+						? civil_to_ms(&time)
+						: 0;
+		/* One event can raise an alarm for each of several disks, which may have no serial. */
+		number = strcmp(reference, last_reference) != 0 ? 0 : number + 1;
+		last_reference = reference;
+		snprintf(identity, sizeof identity, "%s %s %u", reference, medium,
+			 *medium ? 0 : number);
+		if (time_ms + 1000 <= until_ms && passes_filter(call, row, "alarm")
+		    && passes_filter(call, row, "author"))
+			page_offer(p, i, time_ms, identity);
+	}
+}
+
+/* Responds with a page of the `most` alarms after the cursor. Returns 1 if they do not fill it. */
+static int try_alarms(struct api_call *call, int64_t from_ms, unsigned most, struct fault *f)
+{
+	struct page p = { 0 };
+	int64_t until_ms;
+	json_t *document = alarms_json_from(call->context, from_ms, most, &until_ms, f);
+	const json_t *all = json_object_get(document, "alarms");
+	int rc = document ? page_begin(&p, call, json_array_size(all), f) : -1;
+	if (rc == 0) {
+		offer_alarms(&p, call, all, until_ms);
+		const bool is_short = until_ms < INT64_MAX && p.count <= api_number(call, "limit");
+		rc = is_short ? 1 : respond_page(call, &p, document, "alarms", f);
+	}
+	free(p.row);
+	json_decref(document);
+	return rc;
 }
 
 static int handle_alarms(struct api_call *call, struct fault *f)
 {
 	const char *kind = api_text(call, "alarm");
-	struct page p = { 0 };
+	struct page start;
 	if (kind && !is_alarm_name(kind))
 		return api_reject(call, 400, "alarm", "alarm must be left, moved or reused.");
-	json_t *document = api_run_command(call->context, &verb_alarms, &(struct arguments){ 0 },
-					   f);
-	const json_t *all = json_object_get(document, "alarms");
-	int rc = document ? page_begin(&p, call, json_array_size(all), f) : -1;
-	for (size_t i = 0; rc == 0 && i < json_array_size(all); i++) {
-		const json_t *row = json_array_get(all, i);
-		if (passes_filter(call, row, "alarm") && passes_filter(call, row, "author"))
-			offer_alarm(&p, i, row);
-	}
-	if (rc == 0)
-		rc = respond_page(call, &p, document, "alarms", f);
-	free(p.row);
-	json_decref(document);
+	int rc = page_begin(&start, call, 0, f) == 0 ? 1 : -1;
+	free(start.row);
+	for (unsigned most = api_number(call, "limit") + ALARMS_SPARE; rc > 0; most *= 4)
+		rc = try_alarms(call, cursor_rank(&start), most > ALARMS_PART_MAX ? 0 : most, f);
 	return rc;
 }
 

@@ -12,32 +12,34 @@
 #include "cli/output/lang.h"
 #include "cli/output/rows.h"
 #include "cli/output/text.h"
-#include "cli/verb.h"
 #include "proto/device/watch.h"
 #include "proto/event/commune.h"
 #include "proto/wire/unpack.h"
 
-int alarms_ask_own(struct query *k, const char *home, unsigned most, struct fault *f)
+/* Asks for the part of the watch that `lookup` selects. */
+static int ask_part(struct query *k, const char *home, Trac__LookupRequest lookup,
+		    int64_t *until_ms, struct fault *f)
 {
-	Trac__LookupRequest lookup = TRAC__LOOKUP_REQUEST__INIT;
 	Trac__Request request = TRAC__REQUEST__INIT;
 	struct buffer bundle = { .max = BUNDLE_WIDE_BYTES_MAX };
 	struct verifier authority;
 	char network[NETWORK_MAX + 1];
 	*k = (struct query){ 0 };
+	*until_ms = INT64_MAX;
 	if (home_authority(home, &authority, network, f) < 0)
 		return -1;
 	lookup.query = (char *)watch_name(WATCH_ALARM);
-	lookup.has_scope = lookup.has_own_newest = true;
+	lookup.has_scope = true;
 	lookup.scope = TRAC__LOOKUP_SCOPE__LOOKUP_WATCH;
-	lookup.own_newest = most;
 	request.body_case = TRAC__REQUEST__BODY_LOOKUP;
 	request.lookup = &lookup;
 	Trac__Reply *r = client_ask_once(home, &request, TRAC__REPLY__BODY_BUNDLE, f);
-	if (!r && f->code == FAULT_INPUT)      /* an older tracd refuses own_newest */
+	if (!r && f->code == FAULT_INPUT)      /* an older tracd refuses the selection */
 		return query_ask(k, home, lookup.query, lookup.scope, f);
 	if (!r)
 		return -1;
+	if (r->has_until_ms)
+		*until_ms = r->until_ms;
 	pack(r->bundle, &bundle);
 	unpack_free(r);
 	struct texts *typed = typed_open(home);
@@ -47,6 +49,15 @@ int alarms_ask_own(struct query *k, const char *home, unsigned most, struct faul
 	buffer_clear(&bundle);
 	k->view.home = home;
 	return rc;
+}
+
+int alarms_ask_own(struct query *k, const char *home, unsigned most, struct fault *f)
+{
+	Trac__LookupRequest lookup = TRAC__LOOKUP_REQUEST__INIT;
+	int64_t ignored;
+	lookup.has_own_newest = true;
+	lookup.own_newest = most;
+	return ask_part(k, home, lookup, &ignored, f);
 }
 
 /* The newest first; JSON has them last. */
@@ -74,6 +85,30 @@ static void alarms_say(struct rows *r, const struct view *v)
 			row_name(r, "reference", _("ENTRY"), bundle_reference(p, reference));
 		}
 	}
+}
+
+static json_t *alarms_json(const struct context *c, const struct view *v)
+{
+	struct rows r;
+	rows_start(&r, c, NULL);
+	alarms_say(&r, v);
+	return json_pack("{s:o, s:b}", "alarms", rows_json(&r), "cut", v->bundle.message->cut);
+}
+
+json_t *alarms_json_from(struct context *c, int64_t from_ms, unsigned most, int64_t *until_ms,
+			 struct fault *f)
+{
+	Trac__LookupRequest lookup = TRAC__LOOKUP_REQUEST__INIT;
+	struct query k;
+	json_t *document = NULL;
+	lookup.has_oldest = lookup.has_from_ms = true;
+	lookup.oldest = most;
+	lookup.from_ms = from_ms;
+	if (ask_part(&k, c->home, lookup, until_ms, f) == 0
+	    && !(document = alarms_json(c, &k.view)))
+		fault_set(f, FAULT_IO, "out of memory");
+	query_clear(&k);
+	return document;
 }
 
 static void print_whose(const struct brief *b, const char *member, bool own)
@@ -112,14 +147,14 @@ static int print(struct context *c, const struct arguments *a, const struct view
 {
 	const bool cut = v->bundle.message->cut, csv = given(a, "csv");
 	unsigned count = 0;
+	if (c->json)
+		return json_print(c->out, alarms_json(c, v), f);
 	for (unsigned i = 0; i < v->parts.alarm_count; i++)
 		count += !v->parts.alarm[i].healed;
 	struct rows r;
 	rows_start(&r, c, a);
 	if (r.list || r.detail)
 		alarms_say(&r, v);
-	if (c->json)
-		return json_print(c->out, json_pack("{s:o, s:b}", "alarms", rows_json(&r), "cut", cut), f);
 	if (!count && !csv)
 		fprintf(c->out, "%s\n", _("No disk has left a workshop unwiped, as far as this "
 					  "node knows."));
