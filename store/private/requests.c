@@ -174,6 +174,10 @@ int requests_get(struct private_db *db, const char *code, struct request *out, s
 }
 
 #define IS_OPEN "name > 'request-open/' AND name < 'request-open0'"
+#define CODES_OF_STEPS \
+	"SELECT substr(name, 9, length(name) - 41) FROM facts " \
+	"WHERE name > 'request/' AND name < 'request0' "
+#define OPEN_CODES "SELECT substr(name, 14) FROM facts WHERE " IS_OPEN
 
 /* Appends the requests whose codes a query selects. */
 static int list_selected(struct private_db *db, const char *sql, const struct sql_value *args,
@@ -195,11 +199,18 @@ static int list_selected(struct private_db *db, const char *sql, const struct sq
 
 int requests_list(struct private_db *db, bool is_open, struct requests *out, struct fault *f)
 {
-	static const char open[] = "SELECT substr(name, 14) FROM facts WHERE " IS_OPEN;
-	static const char closed[] = "SELECT substr(name, 9, length(name) - 41) FROM facts "
-				     "WHERE name > 'request/' AND name < 'request0' "
-				     "EXCEPT SELECT substr(name, 14) FROM facts WHERE " IS_OPEN;
-	return list_selected(db, is_open ? open : closed, NULL, out, f);
+	return list_selected(db, is_open ? OPEN_CODES : CODES_OF_STEPS "EXCEPT " OPEN_CODES, NULL,
+			     out, f);
+}
+
+int requests_list_closed_between(struct private_db *db, int64_t from_ms, int64_t to_ms,
+				 struct requests *out, struct fault *f)
+{
+	/* The time follows two numbers of one digit (STEP_FORMAT). */
+	static const char select[] = CODES_OF_STEPS
+		"AND CAST(substr(value, 5) AS INTEGER) BETWEEN ? AND ? "
+		"EXCEPT " OPEN_CODES;
+	return list_selected(db, select, SQL_ARGS(sql_int(from_ms), sql_int(to_ms)), out, f);
 }
 
 int requests_search(struct private_db *db, const char *text, unsigned most, struct requests *out,

@@ -71,6 +71,9 @@ int requests_of_event(struct private_db *db, const uint8_t event[EVENT_ID_SIZE],
 		      struct request *out, struct fault *f);
 /* Appends the open requests, or else the closed ones, in no particular order. */
 int requests_list(struct private_db *db, bool is_open, struct requests *out, struct fault *f);
+/* Appends the closed requests that have a step between these times. */
+int requests_list_closed_between(struct private_db *db, int64_t from_ms, int64_t to_ms,
+				 struct requests *out, struct fault *f);
 /* Appends at most `most` requests that have this code, or whose household's name
  * contains the longest word of the text. */
 int requests_search(struct private_db *db, const char *text, unsigned most, struct requests *out,
