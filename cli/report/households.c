@@ -8,6 +8,8 @@
 #include "proto/wire/array.h"
 #include "proto/wire/unpack.h"
 
+#define DAY_MS INT64_C(86400000)
+
 enum { GIVEN, LOW_INCOME, UNKNOWN_INCOME, INDICATORS };
 
 struct hand_over {
@@ -52,12 +54,22 @@ static void sort_hand_overs(struct hand_overs *l)
 		qsort(l->at, l->count, sizeof *l->at, compare_events);
 }
 
-/* A hand-over without a commune of its own has that of its request. */
-static int read_hand_overs(const char *home, const struct requests *closed, struct hand_overs *out,
-			   struct fault *f)
+static int64_t month_start_ms(unsigned month)
+{
+	return civil_to_ms(
+		&(struct civil){ .year = (int)month / 12, .month = (int)month % 12 + 1, .day = 1 });
+}
+
+/* Reads the requests that were closed in these months, in any time zone, and all hand-overs that
+ * have a commune. A hand-over without a commune of its own has that of its request. */
+static int read_hand_overs(const char *home, unsigned from, unsigned to, struct requests *closed,
+			   struct hand_overs *out, struct fault *f)
 {
 	struct private_db *db = private_open(home, PRIVATE_READ, f);
-	const int rc = db ? requests_each_commune(db, add_hand_over, out, f) : -1;
+	int rc = db ? requests_each_commune(db, add_hand_over, out, f) : -1;
+	if (rc == 0)
+		rc = requests_list_closed_between(db, month_start_ms(from) - DAY_MS,
+						  month_start_ms(to + 1) + DAY_MS, closed, f);
 	private_close(db);
 	sort_hand_overs(out);
 	const unsigned with_commune = out->count;
@@ -170,9 +182,8 @@ int households_ask(struct report_households *out, struct context *c,
 {
 	struct requests closed = { 0 };
 	struct hand_overs l = { 0 };
-	int rc = board_list_closed(c->home, &closed, f);
-	if (rc == 0)
-		rc = read_hand_overs(c->home, &closed, &l, f);
+	int rc = read_hand_overs(c->home, scope->from - 12 * (periods - 1), scope->to, &closed, &l,
+				 f);
 	for (unsigned i = NOW; rc == 0 && i < periods; i++)
 		rc = ask_period(c, *selection, scope, i, &l, f);
 	if (rc == 0)
