@@ -22,6 +22,7 @@
 #include "proto/wire/unpack.h"
 #include "store/derived/named.h"
 #include "store/log/emptied.h"
+#include "store/private/facts.h"
 
 /* Devices recorded late on the last of a month are in its first statement. */
 #define STATED_DAY 3
@@ -38,6 +39,7 @@
 #define TELL_AFTER_MS 3600000
 /* Lines are kept until the end of the third year: for after-sales and audits. */
 #define KEPT_YEARS 3
+#define FACT_NAME_SIZE 32
 
 /* --- who reads them --- */
 
@@ -168,6 +170,16 @@ struct period {
 	bool whole_year;
 };
 
+static unsigned first_month_of(struct period p)
+{
+	return p.whole_year ? p.month - 11 : p.month;
+}
+
+static bool is_in_period(struct period p, unsigned month)
+{
+	return month >= first_month_of(p) && month <= p.month;
+}
+
 /* Ids that only this home can make find the statements of a period: 0, 1, 2... */
 static void statement_id(const struct node *n, struct period p, unsigned number,
 			 uint8_t id[EVENT_ID_SIZE])
@@ -229,6 +241,8 @@ struct statement {
 	uint8_t mark[EVENT_ID_SIZE];   /* of that one */
 	bool has_first;                /* lines before first are in statements that stand */
 	struct position first;
+	bool has_source;
+	struct hash source;            /* of all that the sums depend on, before they are counted */
 	Trac__HandOvers said;
 	struct stated sums;
 };
@@ -248,6 +262,7 @@ struct reporting {
 	struct event *next_step;
 	int64_t step_end_ms;
 	bool only_moved;               /* states only periods whose households have left the log */
+	bool are_sums_saved;           /* the saved sums show which months have changed */
 	unsigned last;                 /* month */
 	struct recipient_list list;
 	enum phase {
@@ -310,14 +325,12 @@ static int continue_pass(struct node *n, struct txn *t, struct reporting *r, str
 {
 	struct recipients_reader reader = { .node = n };
 	const struct figures_rules rules = own_counters_rules(&reader);
-	const struct period p = r->statement.period;
-	const unsigned months = p.whole_year ? 12 : 1;
 	struct lines *l = &r->lines;
 	struct position at;
 	int rc = 0;
 	while (rc == 0 && l->next < r->list.count) {
 		const struct recipient *one = &r->list.one[l->next++];
-		if (one->month > p.month || one->month + months <= p.month)
+		if (!is_in_period(r->statement.period, one->month))
 			continue;
 		const uint64_t hash = keyed_hash(one->id, EVENT_ID_SIZE);
 		if (hashtable_find(&l->seen, hash) == HASHTABLE_END &&
@@ -334,6 +347,61 @@ static int continue_pass(struct node *n, struct txn *t, struct reporting *r, str
 			break;
 	}
 	return check_reader(&reader, rc, f) < 0 ? -1 : l->next == r->list.count;
+}
+
+/* Hashes all that the sums of the period depend on. Returns false if that is not known. */
+static bool hash_source(struct node *n, const struct reporting *r, struct hash *out)
+{
+	const struct period p = r->statement.period;
+	struct buffer b = { .max = ENTRY_SIZE_MAX };
+	struct hash readers;
+	struct fault ignored;          /* the period is then counted */
+	unsigned rows = 0;
+	if (!r->are_sums_saved)
+		return false;
+	for (unsigned i = 0; i < r->list.count; i++)
+		rows += is_in_period(p, r->list.one[i].month);
+	readers_hash(n, &readers);
+	write_format(&b, "%s %u ", TRAC_VERSION, rows);
+	write_bytes(&b, readers.b, HASH_SIZE);
+	const bool is_known = own_counters_write_version(n, (int)first_month_of(p), (int)p.month, &b,
+							 &ignored) == 0 && !b.failed;
+	hash_bytes(b.data, b.used, out);
+	buffer_clear(&b);
+	return is_known;
+}
+
+/* Returns the value of the fact that says that the source leads to the last statement. */
+static int64_t reported_fact(const struct statement *s, char name[FACT_NAME_SIZE])
+{
+	uint8_t both[HASH_SIZE + sizeof s->mark];
+	struct hash h;
+	snprintf(name, FACT_NAME_SIZE, FACT_REPORTED "%u-%u", first_month_of(s->period),
+		 s->period.month);
+	memcpy(both, s->source.b, HASH_SIZE);
+	memcpy(both + HASH_SIZE, s->mark, sizeof s->mark);
+	hash_bytes(both, sizeof both, &h);
+	return (int64_t)get_u64(h.b);
+}
+
+static bool is_unchanged(struct node *n, const struct statement *s)
+{
+	char name[FACT_NAME_SIZE];
+	struct fault ignored;          /* the period is then counted */
+	struct private_db *db = s->has_source ? private_data(n, &ignored) : NULL;
+	const int64_t now = reported_fact(s, name);
+	int64_t then;
+	return db && fact_get_number(db, name, &then, &ignored) > 0 && then == now;
+}
+
+static void note_reported(struct node *n, const struct statement *s)
+{
+	char name[FACT_NAME_SIZE];
+	struct fault ignored;          /* the next report then counts the period again */
+	const int64_t value = reported_fact(s, name);
+	struct private_db *db = s->has_source ? private_data_write(n, &ignored) : NULL;
+	if (db)
+		private_data_commit(n, fact_set_number(db, name, value, &ignored), &ignored);
 }
 
 /* Reads what stands of the period, and begins the first pass over it. */
@@ -358,8 +426,11 @@ static void begin_period(struct node *n, struct txn *t, struct reporting *r, str
 		s->has_first = was->standing > 0 && recipients_logged(n, t, id, &s->first);
 	}
 	unpack_free(e);
+	s->has_source = hash_source(n, r, &s->source);
 	if (r->only_moved)
 		begin_phase(r, PHASE_MOVED, NULL, NULL);
+	else if (is_unchanged(n, s))
+		begin_phase(r, PHASE_NEXT, NULL, NULL);
 	else
 		begin_phase(r, PHASE_STATED, s->has_first ? &s->first : NULL, &s->last);
 }
@@ -441,7 +512,8 @@ static int state(struct node *n, struct statement *s, struct fault *f)
 		write_u8(&body, 0);
 	rc = sheet_seal(n, SHEET_HUBS, (struct span){ body.data, body.used }, &sheet, f);
 	s->said.has_mark = s->said.has_sheet = true;
-	s->said.mark = (ProtobufCBinaryData){ sizeof s->mark, mark };
+	memcpy(s->mark, mark, sizeof s->mark);
+	s->said.mark = (ProtobufCBinaryData){ sizeof s->mark, s->mark };
 	s->said.sheet = (ProtobufCBinaryData){ sheet.used, sheet.data };
 	if (rc == 0)
 		rc = record(n, s, f);
@@ -461,7 +533,10 @@ static int state_period(struct node *n, struct reporting *r, struct fault *f)
 	s->said.has_standing = s->said.standing > 0;
 	s->said.has_moved = r->lines.moved > 0;
 	s->said.moved = r->lines.moved;
-	return state(n, s, f);
+	if (state(n, s, f) < 0)
+		return -1;
+	note_reported(n, s);
+	return 0;
 }
 
 static unsigned first_month(const struct recipient_list *list, unsigned last)
@@ -577,6 +652,16 @@ static int advance(struct node *n, struct reporting *r, struct fault *f)
 	return state_period(n, r, f);
 }
 
+/* Returns false if the next step must continue. After a failure, all periods are counted. */
+static bool save_sums(struct node *n, struct reporting *r)
+{
+	struct fault ignored;
+	const bool is_needed = !r->only_moved && is_reporting(n) && own_counters_are_used(n);
+	const int rc = is_needed ? own_counters_save_all(n, &ignored) : -1;
+	r->are_sums_saved = rc == 0;
+	return rc <= 0;
+}
+
 static int step(struct node *n, struct reporting *r, struct fault *f)
 {
 	private_data_settle(n);
@@ -587,6 +672,8 @@ static int step(struct node *n, struct reporting *r, struct fault *f)
 	const int is_listed = r->phase == PHASE_SWEEP ? 1 : list_new_rows(n, r, f);
 	if (is_listed <= 0)
 		return is_listed;
+	if (r->phase == PHASE_LIST && !save_sums(n, r))
+		return 0;
 	do {
 		if (advance(n, r, f) < 0) {
 			/* a later step repeats the whole month, or the whole sweep */

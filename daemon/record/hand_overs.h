@@ -6,6 +6,9 @@
  * a device has come back since, or other hubs have to read it, it is stated anew on a 3rd, and the
  * earlier one is corrected. So no sum moves on the day on which one device does.
  *
+ * A period is counted again only if its state has changed since it was last counted: its rows, the
+ * saved sums of its months (own_counters.h), its readers or the version of tracd.
+ *
  * Lines may be lost, or forgotten. What was stated with them stands, and later ones of that month
  * are stated beside it.
  */

@@ -324,6 +324,30 @@ int own_counters_catch_up(struct node *n, struct fault *f)
 	return left > 0 ? 1 : left;
 }
 
+int own_counters_save_all(struct node *n, struct fault *f)
+{
+	const int left = save_if_many(n, 0, SLICE_MS, f);
+	return left > 0 ? 1 : left;
+}
+
+/* Each save of a month has a new nonce, also if its sums are the same. */
+static int write_nonce(void *out, struct span sealed, struct fault *f)
+{
+	(void)f;
+	write_bytes(out, sealed.data, sealed.size < NONCE_SIZE ? sealed.size : NONCE_SIZE);
+	return 0;
+}
+
+int own_counters_write_version(struct node *n, int first_month, int last_month, struct buffer *out,
+			       struct fault *f)
+{
+	struct private_db *db = private_data(n, f);
+	if (!db)
+		return -1;
+	return counter_sums_select(db, COUNTER_MONTHS, first_month, last_month, write_nonce, out,
+				   f);
+}
+
 /* --- answering --- */
 
 /* Adds the saved months, and what has changed since. */

@@ -28,6 +28,11 @@ struct figures_rules own_counters_rules(struct recipients_reader *reader);
 /* Saves changed blocks for a few milliseconds. Call it when all entries are counted. Returns 1 if
  * more are due, 0 if not, or -1. */
 int own_counters_catch_up(struct node *n, struct fault *f);
+/* The same, but it leaves no changed block unsaved. */
+int own_counters_save_all(struct node *n, struct fault *f);
+/* Appends bytes that change whenever a block with households of these months is saved. */
+int own_counters_write_version(struct node *n, int first_month, int last_month, struct buffer *out,
+			       struct fault *f);
 /* Whether the saved sums still include a row of recipients that was changed or deleted. */
 bool own_counters_are_outdated(struct node *n);
 
