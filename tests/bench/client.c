@@ -266,7 +266,7 @@ static uint64_t held_entries(const char *home)
  * file. */
 static void watch_start(const char *home, uint64_t entries, const char *out, int64_t begin)
 {
-	const struct timespec brief = { .tv_nsec = 200000 }, pause = { .tv_nsec = 2000000 };
+	const struct timespec brief = { .tv_nsec = 200000 }, pause = { .tv_nsec = 10000000 };
 	/* a minute, and more for many entries */
 	const int64_t end = begin + 60000000000 + (int64_t)entries * 100000;
 	uint64_t held;

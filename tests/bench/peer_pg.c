@@ -234,6 +234,8 @@ static int do_copy(char **arg)
 static int do_follow(char **arg)
 {
 	PGconn *c = connect_or_die(arg[0]);
+	static const char copied[] =
+		"select from pg_subscription_rel where srsubstate not in ('i', 'd')";
 	char sql[512];
 	bool has = false;
 
@@ -243,8 +245,8 @@ static int do_follow(char **arg)
 	int64_t begin = now_ns();
 	run(c, sql);
 	while (!has) {
-		usleep(2000); /* A busy loop would take one of the cores that the copy needs. */
-		PGresult *r = check(c, PQexec(c, "select 1 from event limit 1"));
+		usleep(10000); /* A busy loop would take one of the cores that the copy needs. */
+		PGresult *r = check(c, PQexec(c, copied));
 		has = PQntuples(r) > 0;
 		PQclear(r);
 		if (now_ns() - begin > 60000000000)

@@ -13,6 +13,8 @@ export TMPDIR=${TMPDIR:-/var/tmp}
 
 EVENTS=${BENCH_EVENTS:-200000} ROUNDS=${BENCH_ROUNDS:-5} DURATION=${BENCH_SECONDS:-1}
 WORKSHOPS=${BENCH_WORKSHOPS:-397}
+# Unless BENCH_ROUNDS is set, no round begins that would end after this time.
+SECONDS_MAX=540
 BATCH=1000 WORKBOOK_ROWS=$((EVENTS / 4))
 # Hypercore and ssb-db2 are about twenty times slower than the others, so they get fewer events.
 NPM_EVENTS=$((EVENTS / 10))
@@ -229,8 +231,10 @@ admit_workshops "$WORKSHOPS"
 end "$(pid_of authority)"
 : >"$RAW"
 for ((round = 1; round <= ROUNDS; round++)); do
-	say "bench: round $round of $ROUNDS, after $SECONDS s" >&2
+	began=$SECONDS
 	run_round
+	say "bench: round $round has ended after $SECONDS s" >&2
+	[ "${BENCH_ROUNDS:-}" ] || ((2 * SECONDS - began <= SECONDS_MAX)) || break
 done
-say "bench: $EVENTS events, $WORKSHOPS workshops, $("$PG_BIN/postgres" -V), $SECONDS s" >&2
+say "bench: $EVENTS events, $WORKSHOPS workshops, $("$PG_BIN/postgres" -V)" >&2
 python3 tests/bench/table.py <"$RAW"

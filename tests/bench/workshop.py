@@ -448,6 +448,7 @@ FIXED = {
     'API /devices, next page': api('/devices', '5CG', cursor='next'),
     'API /devices/SERIAL': api('/devices/' + OLD, OLD),
     'API /events, next page': api('/events', 'received', cursor='cursor'),
+    'API /alarms?limit=5': api('/alarms?limit=5', data.serial(7)),
     'API /indicators': api('/indicators', 'I03'),
     'action: receive (3 pages)': lambda b: b.page(b.receive),
     'action: sell (3 pages)': lambda b: b.page(b.sell, prepare=b.screen_in_stock),
@@ -458,7 +459,6 @@ FIXED = {
 GROWING = {
     'lot (up to 1,000 lots)': command('lot', expected='don '),
     'alarms (1 device in 500)': command('alarms', expected='alarm'),
-    'API /alarms': api('/alarms', data.serial(7)),
     'privacy person': command('privacy', 'person', data.person(61), expected=OLD),
 }
 BULK = {
