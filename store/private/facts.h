@@ -13,12 +13,12 @@
 #define FACT_HOUSEHOLDS_SINCE "households-since"
 /* The household counts that were published, as households_write() formats them. */
 #define FACT_HOUSEHOLDS_PUBLISHED "households-published"
+/* Followed by a period: a hash of the state in which its households were last reported to hubs. */
+#define FACT_REPORTED "reported "
 /* Followed by a member's name: the newest SignedListing of that member. */
 #define FACT_LISTING "listing "
 /* The address of the public pages that tracd has learned from the listings of the hubs. */
 #define FACT_PUBLIC_URL "public-url"
-/* Followed by a period: a hash of the state in which its households were last reported to hubs. */
-#define FACT_REPORTED "reported "
 
 /* All three return 1, 0 if the fact is absent, or -1. An absent number is 0. */
 int fact_get_number(struct private_db *db, const char *name, int64_t *out, struct fault *f);
