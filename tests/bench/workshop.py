@@ -1,5 +1,10 @@
 #!/usr/bin/env python3
-"""Measures everyday commands and pages in workshops of several sizes; see doc/speed.md."""
+"""Measures everyday commands and pages in workshops of several sizes.
+
+A command or page whose output does not grow with the workshop must take at most 100 ms of CPU time,
+and at most three times as long in the largest workshop as in the smallest. An export or a
+certificate must process 5,000 devices a second, and delay a recording by at most 50 ms.
+"""
 import argparse
 import contextlib
 import fcntl
