@@ -105,8 +105,8 @@ changed() {
 waiting='/t(24-|28-|33-|41-|46-replaced|49-(adm|stick)|50-month|54-hubs|60-released|67-'
 waiting+='|71-|79-answers|93-erase[.]|98-moved)|hubs-cut-off|test_(net_why|http)$'
 waiting+='|outage/writes|without-systemd'
-heavy='/t(20-|53-copy|64-|74-|9[0125]-|98-hand)|/(world|no-false-number|instructions|growth|firefox)[.]'
-heavy+='|/report/(strasbourg|banque|plaine)'
+heavy='/t(20-|53-copy|64-|74-|9[0125]-|98-hand)|/(world|no-false-number|instructions|firefox)[.]'
+heavy+='|/report/(strasbourg|banque|plaine)|speed/growth'
 heavy+='|/accounted|/passphrase|tests/(demo|bench|country|loops)/|/sim/test_(swarm|fork)'
 "$selection" | awk -v waiting="$waiting" -v heavy="$heavy" '
 	$0 ~ waiting { print; next }

@@ -220,7 +220,7 @@ static void offer_alarms(struct page *p, const struct api_call *call, const json
 		const int64_t time_ms = civil_parse(text_of(row, "time"), 0, &time) == 0
 						? civil_to_ms(&time)
 						: 0;
-		/* One event can raise an alarm for each of several disks, which may have no serial. */
+		/* One event can raise alarms for several disks, which may have no serial. */
 		number = strcmp(reference, last_reference) != 0 ? 0 : number + 1;
 		last_reference = reference;
 		snprintf(identity, sizeof identity, "%s %s %u", reference, medium,

@@ -364,8 +364,9 @@ static bool hash_source(struct node *n, const struct reporting *r, struct hash *
 	readers_hash(n, &readers);
 	write_format(&b, "%s %u ", TRAC_VERSION, rows);
 	write_bytes(&b, readers.b, HASH_SIZE);
-	const bool is_known = own_counters_write_version(n, (int)first_month_of(p), (int)p.month, &b,
-							 &ignored) == 0 && !b.failed;
+	const int rc = own_counters_write_version(n, (int)first_month_of(p), (int)p.month, &b,
+						  &ignored);
+	const bool is_known = rc == 0 && !b.failed;
 	hash_bytes(b.data, b.used, out);
 	buffer_clear(&b);
 	return is_known;

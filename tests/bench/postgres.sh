@@ -22,8 +22,8 @@ pg_init() {
 		fail "initdb has failed: see $WORK/initdb.log"
 }
 
-# pg_start CLUSTER: starts a new cluster. Its table event has the unique id and the main indexes that
-# tracd has, and its table plain has only one index.
+# pg_start CLUSTER: starts a new cluster. Its table event has the unique id and the main indexes
+# that tracd has, and its table plain has only one index.
 pg_start() {
 	local directory=$WORK/pg/$1
 	"${AS_SERVER[@]}" cp -a "$WORK/pg/empty" "$directory"
@@ -41,7 +41,7 @@ pg_start() {
 		create index on plain (serial);'
 }
 
-# pg_settle CLUSTER: does the background work now, so that it does not slow down the next measurement
+# pg_settle CLUSTER: does the background work now, instead of during the next measurement
 pg_settle() { pg_sql "$1" 'vacuum analyze; checkpoint'; }
 
 # pg_remove CLUSTER...

@@ -81,7 +81,7 @@ settle() {
 	sync -f "$WORK"
 }
 
-# timed_start KEY NAME ENTRIES: starts the node, and measures when it answers and has so many entries
+# timed_start KEY NAME ENTRIES: starts the node, and times its first answer and so many entries
 timed_start() {
 	rm -f "$WORK/started"
 	"$BENCH/client" start "$WORK/$2" "$3" "$WORK/started" \

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# Alarms and reports do not read the events of devices that are not in their answer. Callgrind counts
-# their instructions before and after the workshop has grown, so the machine's load has no effect.
-# rooms: cli/device/alarms cli/api/route_lists cli/report store/derived/watch store/derived/lookup_wide
+# Alarms and reports do not read the events of devices that are not in their answer. Callgrind
+# counts their instructions before and after the workshop has grown, so load has no effect.
+# rooms: cli/device/alarms cli/api/route_lists cli/report store/derived/watch
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
@@ -52,7 +52,8 @@ report() {
 # The command for restart that counts the instructions in one function. It ignores the usual tracd.
 # shellcheck disable=SC2016
 COUNTED=(sh -c 'exec valgrind -q --tool=callgrind --vgdb=no --toggle-collect="$2" \
-	--callgrind-out-file="$1.%p" "$0" "$4" "$5"' "$(realpath "$BUILD/callgrind/tracd")" "$WORK/count")
+	--callgrind-out-file="$1.%p" "$0" "$4" "$5"'
+	"$(realpath "$BUILD/callgrind/tracd")" "$WORK/count")
 
 # note TASK FILE: saves the first count of a task, and compares the second with it
 note() {
@@ -86,9 +87,10 @@ count_page() {
 count_activity() {
 	# shellcheck disable=SC2086
 	assert_json '.figures[] | select(.id == "wait") | .period.status == "exact"' \
-		${CLOCK[alpha]} valgrind -q --tool=callgrind --vgdb=no --toggle-collect=report_make \
-		--callgrind-out-file="$WORK/count" "$BIN/trac-all" --home "$WORK/alpha" report --json \
-		--from "$YEAR-01" --to "$YEAR-01"
+		${CLOCK[alpha]} valgrind -q --tool=callgrind --vgdb=no \
+		--toggle-collect=report_make \
+		--callgrind-out-file="$WORK/count" "$BIN/trac-all" --home "$WORK/alpha" \
+		report --json --from "$YEAR-01" --to "$YEAR-01"
 	note 'trac report' "$WORK/count"
 }
 
