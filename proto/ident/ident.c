@@ -104,7 +104,7 @@ static bool normalise_kind(const Trac__Identifier *i, struct ident *out)
 	return out->value[0] != '\0';    /* a newer kind: kept, but joins no devices */
 }
 
-static void normalise(const Trac__Identifier *i, struct ident *out)
+void ident_normalise(const Trac__Identifier *i, struct ident *out)
 {
 	out->kind = i->kind;
 	out->strength = WEAK;
@@ -115,35 +115,6 @@ static void normalise(const Trac__Identifier *i, struct ident *out)
 	bool good = normalise_kind(i, out);
 	out->junk = !good || !whole;
 	assert(out->junk || out->value[0] != '\0');
-}
-
-/* The events of a device repeat its identifiers, so each thread caches its last result for each
- * kind. An identifier with a scope, or with a long or empty value, is not cached. */
-#define CACHED_KINDS 16
-#define CACHED_TEXT_SIZE 48
-
-struct cached_ident {
-	char value[CACHED_TEXT_SIZE], maker[CACHED_TEXT_SIZE];
-	struct ident normalised;
-};
-
-void ident_normalise(const Trac__Identifier *i, struct ident *out)
-{
-	static _Thread_local struct cached_ident cache[CACHED_KINDS];
-	const char *value = i->value ? i->value : "", *maker = i->maker ? i->maker : "";
-	const size_t value_size = strlen(value), maker_size = strlen(maker);
-	if (i->scope || (unsigned)i->kind >= CACHED_KINDS || value_size == 0
-	    || value_size >= CACHED_TEXT_SIZE || maker_size >= CACHED_TEXT_SIZE) {
-		normalise(i, out);
-		return;
-	}
-	struct cached_ident *last = &cache[i->kind];
-	if (strcmp(last->value, value) != 0 || strcmp(last->maker, maker) != 0) {
-		memcpy(last->value, value, value_size + 1);
-		memcpy(last->maker, maker, maker_size + 1);
-		normalise(i, &last->normalised);
-	}
-	*out = last->normalised;
 }
 
 struct ident ident_of(Trac__IdentifierKind kind, const char *value, const char *maker)
