@@ -110,11 +110,6 @@ static const uint8_t *line_find(struct txn *t, struct run *r, const struct filte
 	return page ? page + line_at(k) : all;       /* a damaged one says nothing */
 }
 
-void filter_fetch(struct txn *t, struct run *r, const struct filter_key *k)
-{
-	__builtin_prefetch(line_find(t, r, k));
-}
-
 bool filter_may_have(struct txn *t, struct run *r, const struct filter_key *k)
 {
 	const uint8_t *line = line_find(t, r, k);

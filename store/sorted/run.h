@@ -59,8 +59,6 @@ uint32_t filter_pages(uint64_t keys);
 /* Of a filter of so many pages, the one for a key. */
 uint32_t filter_page(const struct filter_key *k, uint32_t pages);
 void filter_set(uint8_t page[FILTER_PAGE], const struct filter_key *k);
-/* Has the memory read that the next two will look at. The run was there before t began. */
-void filter_fetch(struct txn *t, struct run *r, const struct filter_key *k);
 /* false: the run has no string with this key. */
 bool filter_may_have(struct txn *t, struct run *r, const struct filter_key *k);
 /* What sorted_mentions() tells, of this run; 3 stands for more. */

@@ -19,9 +19,6 @@ void sorted_begin_over(struct sorted_walk *w, struct run *run, unsigned count,
 	const struct filter_key key = has_key ?
 		filter_key(prefix.data[0], get_u64(prefix.data + 1)) : (struct filter_key){ 0 };
 	*w = (struct sorted_walk){ .prefix = prefix };
-	/* a processor waits for one place after the other unless they are named before */
-	for (unsigned i = 0; has_key && i < count; i++)
-		filter_fetch(t, &run[i], &key);
 	for (unsigned i = 0; i < count; i++) {
 		if (has_key && !filter_may_have(t, &run[i], &key))
 			continue;
@@ -94,8 +91,6 @@ unsigned sorted_mentions(struct runs *r, struct txn *t, uint64_t id)
 	const struct filter_key key = filter_key(SORTED_TIMED, id);
 	unsigned found = 0;
 	runs_read(r, t);
-	for (unsigned i = 0; i < r->count; i++)
-		filter_fetch(t, &r->run[i], &key);
 	for (unsigned i = 0; i < r->count && found < 2; i++)
 		found += filter_mentions(t, &r->run[i], &key);
 	return found;
