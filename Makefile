@@ -86,8 +86,7 @@ GEN_H = $(GEN:.c=.h)
 LAYERS = wire log life store core daemon cli
 rooms = $(wildcard $(addsuffix /*.c,$(1)))
 wire_SRC = $(call rooms,proto/wire)
-log_SRC = $(filter-out proto/tree/digest_light.c, \
-	$(call rooms,$(addprefix proto/,tree note members fork)))
+log_SRC = $(call rooms,$(addprefix proto/,tree note members fork))
 life_SRC = $(call rooms,$(addprefix proto/,ident event device figure verdict bundle))
 store_SRC = $(call rooms,store/*)
 core_SRC = $(call rooms,daemon/core)
@@ -208,12 +207,12 @@ $(BUILD)/bin/tracd-http: $(call obj,$(http_SRC)) $(BUILD)/libdaemon.a $(BUILD)/l
 	$(call tell,LINK,$@)
 	$(Q)$(CC) $(LDFLAGS) -o $@ $^ \
 		$(call libs,libevent_core libevent_extra libseccomp libprotobuf-c libutf8proc)
-# trac starts fast because it loads few libraries; its own digest takes precedence over liblog's
-$(BUILD)/bin/trac: $(call obj,cli/main.c proto/tree/digest_light.c) $(BUILD)/libcli.a $(STORE_A)
+# trac starts fast because it loads few libraries
+$(BUILD)/bin/trac: $(call obj,cli/main.c) $(BUILD)/libcli.a $(STORE_A)
 	@mkdir -p $(@D)
 	$(call tell,LINK,$@)
 	$(Q)$(CC) $(LDFLAGS) -o $@ $^ \
-		$(call libs,sqlite3 libsodium libprotobuf-c libutf8proc jansson libconfuse)
+		$(call libs,sqlite3 libsodium nettle libprotobuf-c libutf8proc jansson libconfuse)
 $(BUILD)/bin/trac-all: $(call obj,cli/main_all.c) $(CLI_A)
 	@mkdir -p $(@D)
 	$(call tell,LINK,$@)
