@@ -20,6 +20,7 @@
 #include "proto/wire/limits.h"
 #include "proto/wire/unpack.h"
 #include "proto/wire/value.h"
+#include "store/private/db.h"
 
 /* A bundle and its envelope. */
 #define REPLY_BYTES_MAX (BUNDLE_WIDE_BYTES_MAX + 4096)
@@ -35,6 +36,7 @@ void client_begin_operation(void)
 {
 	memset(&operation, 0, sizeof operation);
 	operation.is_open = true;
+	private_begin_operation();
 }
 
 int client_check_operation(struct fault *f)
@@ -47,6 +49,11 @@ int client_check_operation(struct fault *f)
 
 int client_end_operation(int rc, struct fault *f)
 {
+	struct fault remains;
+	if (private_end_operation(&remains) < 0 && rc >= 0) {
+		*f = remains;
+		rc = -1;
+	}
 	/* The caller's fault may be the loss itself, with more context. */
 	if ((rc == 0 || f->code != operation.loss.code) && client_check_operation(f) < 0)
 		rc = -1;

@@ -53,7 +53,8 @@ struct client {
 void client_begin_operation(void);
 /* Returns -1 and sets f if the operation has lost a request. Call it before writing a result. */
 int client_check_operation(struct fault *f);
-/* Takes the operation's own result and fault, and returns its final ones. */
+/* Takes the operation's own result and fault, and returns its final ones. It also fails if data
+ * that the user has deleted remains on the disk. */
 int client_end_operation(int rc, struct fault *f);
 
 /* If tracd does not run, the fault is FAULT_UNAVAILABLE and its text says how to start it. */

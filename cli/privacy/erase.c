@@ -9,6 +9,7 @@
 #include "cli/output/wrap.h"
 #include "proto/wire/unpack.h"
 #include "store/private/migrate.h"
+#include "store/private/wal.h"
 
 /* tracd is asked again while it waits for a hub, whose answer takes some milliseconds. */
 #define AGAIN_US 50000
@@ -77,6 +78,16 @@ static int erase_all(struct context *c, Trac__EraseRequest *q, bool events, stru
 	return rc;
 }
 
+/* An interrupted erasure or a failed write may have left the name in pages that no query reads.
+ * Changes f only if it fails. */
+static int purge_earlier(const char *home, struct fault *f)
+{
+	struct private_db *db = private_open(home, PRIVATE_READ, f);
+	const int rc = db ? wal_purge(db, WAL_WAIT_LONG_MS, f) : -1;
+	private_close(db);
+	return rc;
+}
+
 static int erase_name(struct context *c, const struct arguments *a, Trac__EraseRequest *q,
 		      struct erase_files *e, struct erase_also *also, struct fault *f)
 {
@@ -93,7 +104,7 @@ static int erase_name(struct context *c, const struct arguments *a, Trac__EraseR
 		return -1;
 	}
 	if (!r && e->cut + e->places == 0) {
-		if (!c->json && !c->quiet)
+		if (purge_earlier(c->home, f) == 0 && !c->json && !c->quiet)
 			erase_say_left(c, e, also);
 		return -1;             /* the fault says that no event has it */
 	}

@@ -281,7 +281,7 @@ static const struct {
 	{ "attachments/*", look_attachments },
 	{ "bench/before-database/* bench/damaged/*", look_copies },
 	{ "bench/private.db", look_recipients },
-	{ "bench/private.db bench/private.db-journal", look_database },
+	{ "bench/private.db bench/private.db-journal bench/private.db-wal", look_database },
 	/* tracd searches and redacts the events, and erase_say_left() reports the settings. */
 	{ "store/* hindsight/* rescued*.mdb tracd.conf", NULL },
 	/* This is a backup on its way to another machine. */
@@ -291,6 +291,7 @@ static const struct {
 	{ "last-* copy-failed restored* reassess-due bench/reassess-done private-created", NULL },
 	{ "newcomers/* wanted/* store-damaged bench/private.db-suspect tracd.sock", NULL },
 	{ "told-alerts.json alerts-failed sql.state publication/* bench/*.lock", NULL },
+	{ "bench/private.db-shm", NULL },
 };
 
 static int look_everywhere(struct erase_files *e, bool cut, struct fault *f)

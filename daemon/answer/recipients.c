@@ -16,6 +16,7 @@
 #include "proto/wire/unpack.h"
 #include "store/derived/named.h"
 #include "store/private/copies.h"
+#include "store/private/wal.h"
 
 struct asked {
 	struct node *node;
@@ -155,6 +156,9 @@ static int answer_rows(struct asked *a, const struct recipient_list *list, struc
 	rc = private_data_commit(a->node, rc, f);
 	if (rc == 0 && a->request->forget && body.n_event > 0)
 		rc = copies_remove_before(a->node->settings.home, f);
+	/* trac erase has more to delete, and checks this at its end. */
+	if (rc == 0 && a->request->forget && !a->request->name)
+		rc = wal_purge_deleted(private_data(a->node, f), WAL_WAIT_MS, f);
 	if (rc == 0)
 		reply_body(TRAC__REPLY__BODY_RECIPIENTS, &body, b);
 	for (unsigned i = 0; row && i < list->count; i++)

@@ -16,6 +16,7 @@
 #include "store/private/copies.h"
 #include "store/private/migrate.h"
 #include "store/private/texts.h"
+#include "store/private/wal.h"
 
 /* 16 MiB at each look, until the whole file is verified. The next pass starts an hour later. */
 #define PAGES_PER_LOOK 4096
@@ -30,6 +31,7 @@ struct private_data {
 	struct texts texts;    /* its db is NULL while the database is not open */
 	struct fault unopened; /* the reason for that */
 	bool is_writing, is_held, has_looked;
+	bool has_failed_purge; /* at the last look */
 	uint32_t next_page;
 	int64_t next_pass_ms;
 };
@@ -141,9 +143,13 @@ int private_data_create(struct node *n, struct fault *f)
 
 void private_data_destroy(struct node *n)
 {
+	struct fault ignored;
 	if (!n->private_data)
 		return;
 	texts_release(n->texts);
+	/* The main file should be complete even if another process keeps the WAL open. */
+	if (n->texts->db)
+		wal_purge(n->texts->db, WAL_WAIT_BRIEF_MS, &ignored);
 	private_close(n->texts->db);
 	free(n->private_data);
 	n->private_data = NULL;
@@ -222,6 +228,16 @@ static void verify_pages(struct node *n)
 	}
 }
 
+/* A single failure is normal during a backup, or while another process purges. */
+static void maintain_wal(struct node *n)
+{
+	struct private_data *p = n->private_data;
+	struct fault f;
+	const bool has_failed = wal_maintain(p->texts.db, &f) < 0;
+	node_tried(n, TOPIC_PURGE, has_failed && p->has_failed_purge ? &f : NULL);
+	p->has_failed_purge = has_failed;
+}
+
 void private_data_look_if_suspect(struct node *n)
 {
 	struct private_data *p = n->private_data;
@@ -247,8 +263,10 @@ void private_data_look(struct node *n)
 		writer_settle(n);
 		try_open(n);
 	}
-	if (p->texts.db)
-		verify_pages(n);
-	else
+	if (!p->texts.db) {
 		node_tried(n, TOPIC_PRIVATE, &p->unopened);
+		return;
+	}
+	verify_pages(n);
+	maintain_wal(n);
 }

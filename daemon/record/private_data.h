@@ -27,7 +27,8 @@ void private_data_settle(struct node *n);
 void private_data_hold(struct node *n);
 void private_data_unhold(struct node *n);
 
-/* Call it periodically. Retries opening, verifies the next pages, and updates the alert. */
+/* Call it periodically. Retries opening, verifies the next pages, maintains the WAL, and updates
+ * the alerts. */
 void private_data_look(struct node *n);
 /* Begins a verification at once if another program has met damage. */
 void private_data_look_if_suspect(struct node *n);

@@ -44,6 +44,7 @@ enum topic {
 	TOPIC_PRIVATE,        /* the private database is damaged, or cannot be opened */
 	TOPIC_ALARMS,         /* about own devices; only trac status --tell raises it */
 	TOPIC_STORE,          /* some program has found the store damaged */
+	TOPIC_PURGE,          /* deleted data is still in the files of the private database */
 };
 
 /* The topic of one of several, by its name. The bare topic stands for all of them. */

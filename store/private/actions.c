@@ -71,7 +71,7 @@ int actions_add(struct private_db *db, const struct action_row *row, struct faul
 
 int actions_add_entries(struct private_db *db, const struct action_row *row, struct fault *f)
 {
-	const int rc = sql_run(
+	const int rc = sql_amend(
 		db,
 		"INSERT INTO actions (" COLUMNS
 		") VALUES (?1, ?2, ?3, ?4, ?5, '', '', '', ?6, x'', 0) "
@@ -85,7 +85,7 @@ int actions_add_entries(struct private_db *db, const struct action_row *row, str
 
 int actions_put(struct private_db *db, const struct action_row *row, struct fault *f)
 {
-	const int rc = sql_run(
+	const int rc = sql_amend(
 		db,
 		"INSERT INTO actions (" COLUMNS
 		") VALUES (?1, ?2, ?3, ?4, ?5, '', ?6, '', ?7, ?8, ?9) "
@@ -102,7 +102,7 @@ int actions_stage(struct private_db *db, const struct action_row *row, struct fa
 {
 	if (private_begin(db, f) < 0)
 		return -1;
-	int rc = sql_run(
+	int rc = sql_amend(
 		db, "UPDATE actions SET events = ?, is_pending = 1 WHERE id = ? AND entries <> ''",
 		SQL_ARGS(events_value(row), sql_text(row->id)), f);
 	if (rc == 0)
@@ -112,7 +112,7 @@ int actions_stage(struct private_db *db, const struct action_row *row, struct fa
 
 int actions_confirm(struct private_db *db, const struct action_row *row, struct fault *f)
 {
-	const int rc = sql_run(
+	const int rc = sql_amend(
 		db,
 		"UPDATE actions SET entries = ?, is_pending = ? WHERE id = ? AND events = ? AND is_pending",
 		SQL_ARGS(sql_text(row->entries), sql_int(row->is_pending), sql_text(row->id),

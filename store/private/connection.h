@@ -20,7 +20,11 @@ struct private_db {
 	int wait_ms;     /* for a lock */
 	bool timed_out;  /* the last attempt to get a lock failed */
 	bool has_met_damage;
-	pid_t process; /* a forked child must not use the connection */
+	bool has_deleted;      /* The current transaction has deleted or overwritten a row. */
+	bool has_removed;      /* The user has asked for a deletion during the current operation. */
+	bool is_purge_blocked; /* The last purge failed. */
+	bool is_kept;          /* It stays open without users until the operation ends. */
+	pid_t process;         /* a forked child must not use the connection */
 	struct private_db *next;
 	/* The common keys of recipients that the current transaction has written. */
 	struct block_key {
@@ -34,6 +38,8 @@ struct private_db {
 int connection_fault(struct private_db *db, int status, struct fault *f);
 /* Runs a statement without parameters, and without starting a transaction for it. */
 int connection_run(struct private_db *db, const char *sql, struct fault *f);
+/* Restores the usual wait for locks, after another busy handler was set. */
+void connection_wait_as_usual(struct private_db *db);
 /* Reconnects if the file was replaced, as by a repair. Returns a result code of SQLite. */
 int connection_refresh(struct private_db *db);
 /* Creates a database with empty tables at a new path, with the given mode. */

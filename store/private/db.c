@@ -2,7 +2,7 @@
 #include "store/private/db.h"
 
 #include <errno.h>
-#include <fcntl.h>
+#include <pthread.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -18,6 +18,7 @@
 #include "store/private/removals.h"
 #include "store/private/sql.h"
 #include "store/private/vfs.h"
+#include "store/private/wal.h"
 
 /* The user_version that schema.sql sets. */
 #define SCHEMA_VERSION 1
@@ -30,6 +31,9 @@
 extern const char private_schema[];
 
 static struct private_db *connections;
+static bool is_in_operation;
+
+const char *const private_side_files[] = { "-journal", "-wal", "-shm", NULL };
 
 /* --- errors --- */
 
@@ -108,6 +112,23 @@ static int wait_for_lock(void *ctx, int attempts)
 	return 1;
 }
 
+void connection_wait_as_usual(struct private_db *db)
+{
+	sqlite3_busy_handler(db->sqlite, wait_for_lock, db);
+}
+
+/* SQLite does not report REPLACE, or tables without a rowid. Neither is used for typed text, except
+ * for index rows that are deleted together with the row that has the text. */
+static void note_change(void *ctx, int kind, const char *schema, const char *table,
+			sqlite3_int64 row)
+{
+	struct private_db *db = ctx;
+	(void)schema;
+	(void)table;
+	(void)row;
+	db->has_deleted |= kind != SQLITE_INSERT;
+}
+
 /* Members of the group can write the file, and tracd holds the keys. SQLite therefore must not
  * trust the schema or follow a link. Temporary data stays in memory, because it contains names. */
 static int connect_file(struct private_db *db)
@@ -122,7 +143,9 @@ static int connect_file(struct private_db *db)
 		status = removals_register(db->sqlite);
 	if (status != SQLITE_OK)
 		return status;
-	sqlite3_busy_handler(db->sqlite, wait_for_lock, db);
+	connection_wait_as_usual(db);
+	sqlite3_update_hook(db->sqlite, note_change, db);
+	sqlite3_wal_autocheckpoint(db->sqlite, 0);
 	sqlite3_db_config(db->sqlite, SQLITE_DBCONFIG_DEFENSIVE, 1, NULL);
 	sqlite3_db_config(db->sqlite, SQLITE_DBCONFIG_TRUSTED_SCHEMA, 0, NULL);
 	return sqlite3_exec(
@@ -138,8 +161,18 @@ static void disconnect(struct private_db *db)
 {
 	for (sqlite3_stmt *s; db->sqlite && (s = sqlite3_next_stmt(db->sqlite, NULL));)
 		sqlite3_finalize(s);
+	wal_leave(db);
 	sqlite3_close(db->sqlite);
 	db->sqlite = NULL;
+}
+
+void private_disconnect(void)
+{
+	for (struct private_db *db = connections; db; db = db->next) {
+		if (db->process == getpid() && *db->path && db->sqlite && db->depth == 0
+		    && sqlite3_txn_state(db->sqlite, NULL) == SQLITE_TXN_NONE)
+			disconnect(db);
+	}
 }
 
 int connection_refresh(struct private_db *db)
@@ -160,7 +193,10 @@ int connection_refresh(struct private_db *db)
 
 static struct private_db *connection_open(const char *path, int wait_ms, struct fault *f)
 {
-	struct private_db *db = calloc(1, sizeof *db);
+	/* In a child, SQLite would believe that it holds the locks of its parent. */
+	static bool has_fork_handler;
+	has_fork_handler = has_fork_handler || pthread_atfork(private_disconnect, NULL, NULL) == 0;
+	struct private_db *db = has_fork_handler ? calloc(1, sizeof *db) : NULL;
 	if (!db) {
 		fault_set(f, FAULT_FULL, "not enough memory");
 		return NULL;
@@ -179,16 +215,42 @@ static struct private_db *connection_open(const char *path, int wait_ms, struct 
 	return NULL;
 }
 
-void private_close(struct private_db *db)
+static void destroy(struct private_db *db)
 {
-	if (!db || --db->users > 0)
-		return;
 	struct private_db **link = &connections;
 	while (*link != db)
 		link = &(*link)->next;
 	*link = db->next;
 	disconnect(db);
 	free(db);
+}
+
+void private_close(struct private_db *db)
+{
+	if (db && --db->users == 0 && !db->is_kept)
+		destroy(db);
+}
+
+void private_begin_operation(void)
+{
+	is_in_operation = true;
+}
+
+int private_end_operation(struct fault *f)
+{
+	int rc = 0;
+	is_in_operation = false;
+	for (struct private_db *db = connections, *next; db; db = next) {
+		next = db->next;
+		if (db->process != getpid())
+			continue;
+		if (db->has_removed && wal_purge_deleted(db, WAL_WAIT_LONG_MS, f) < 0)
+			rc = -1;
+		db->has_removed = db->is_kept = false;
+		if (db->users == 0)
+			destroy(db);
+	}
+	return rc;
 }
 
 /* Resolves links in the directory only, so that SQLite still rejects a file that is a link. */
@@ -301,6 +363,15 @@ static int create_directory(const char *home, const char *path, struct fault *f)
 	return folder_sync_path(home, f);
 }
 
+void private_remove_side_files(const char *path)
+{
+	char other[PATH_MAX + 16];
+	for (const char *const *suffix = private_side_files; *suffix; suffix++) {
+		snprintf(other, sizeof other, "%s%s", path, *suffix);
+		unlink(other);
+	}
+}
+
 /* Builds the file under a temporary name. If another process is faster, its file is used. */
 static int create_database(const char *home, const char *path, struct fault *f)
 {
@@ -309,23 +380,17 @@ static int create_database(const char *home, const char *path, struct fault *f)
 	if (create_directory(home, directory, f) < 0)
 		return -1;
 	/* The journal of a deleted database must not be applied to the new one. */
-	snprintf(other, sizeof other, "%s-journal", path);
-	if (access(other, F_OK) == 0 && access(path, F_OK) < 0)
-		unlink(other);
+	if (access(path, F_OK) < 0)
+		private_remove_side_files(path);
 	snprintf(other, sizeof other, "%s.new%ld", path, (long)getpid());
 	unlink(other);
 	struct private_db *db = connection_create(other, 0660, f);
 	if (!db)
 		return -1;
 	private_close(db);
-	int rc = renameat2(AT_FDCWD, other, AT_FDCWD, path, RENAME_NOREPLACE);
-	if (rc < 0 && errno == EINVAL)
-		rc = link(other, path);
-	rc = rc < 0 && errno != EEXIST
-		     ? folder_fault(f, path, "cannot create this file or directory")
-		     : folder_sync_path(directory, f);
-	unlink(other);
-	return rc;
+	if (vfs_rename_new(other, path) < 0)
+		return folder_fault(f, path, "cannot create this file or directory");
+	return folder_sync_path(directory, f);
 }
 
 static struct private_db *open_substitute(const char *home, struct fault *f)
@@ -385,6 +450,8 @@ struct private_db *private_open(const char *home, enum private_mode mode, struct
 	}
 	if (!db && create_database(home, path, f) == 0)
 		db = open_existing(path, wait_ms, f);
+	if (db)
+		db->is_kept = is_in_operation;
 	if (!db || !is_due || migrate_read(db, home, MIGRATE_HOME, f) == 0)
 		return db;
 	private_close(db);
@@ -397,8 +464,10 @@ static int begin(struct private_db *db, const char *sql, struct fault *f)
 {
 	if (connection_run(db, db->depth ? "SAVEPOINT nested" : sql, f) < 0)
 		return -1;
-	if (db->depth++ == 0)
-		db->changes = sqlite3_total_changes64(db->sqlite);
+	if (db->depth++ > 0)
+		return 0;
+	db->changes = sqlite3_total_changes64(db->sqlite);
+	db->has_deleted = false;
 	return 0;
 }
 
@@ -418,8 +487,16 @@ static int commit(struct private_db *db, struct fault *f)
 	if (sqlite3_total_changes64(db->sqlite) != db->changes
 	    && connection_run(db, "INSERT INTO history (mark) VALUES (random() >> 16)", f) < 0)
 		return -1;
-	sqlite3_set_last_insert_rowid(db->sqlite, last_id);
-	return connection_run(db, "COMMIT", f);
+	const bool has_written = sqlite3_txn_state(db->sqlite, NULL) == SQLITE_TXN_WRITE;
+	const bool has_deleted = db->has_deleted;
+	if ((has_deleted && wal_mark_deletion(db, f) < 0) || connection_run(db, "COMMIT", f) < 0)
+		return -1;
+	db->depth = 0;
+	if (has_written)
+		wal_finish_commit(db, has_deleted);
+	if (db->sqlite)
+		sqlite3_set_last_insert_rowid(db->sqlite, last_id);
+	return 0;
 }
 
 int private_end(struct private_db *db, int rc, struct fault *f)
@@ -436,6 +513,6 @@ int private_end(struct private_db *db, int rc, struct fault *f)
 		db->timed_out = false;
 	if (rc < 0 || !is_nested)
 		memset(db->block_keys, 0, sizeof db->block_keys);
-	db->depth--;
+	db->depth = is_nested ? db->depth - 1 : 0;
 	return rc;
 }

@@ -3,8 +3,8 @@
  * of every member of the node's group share it. The tables are described in schema.sql, and each
  * has a typed interface in this directory.
  *
- * A reader delays writers and a writer delays everybody, including tracd. Therefore never wait for
- * tracd, a user or a pipe while a transaction or a query is open.
+ * A writer delays other writers, including tracd, and a reader delays deletions (wal.h). Therefore
+ * never wait for tracd, a user or a pipe while a transaction or a query is open.
  */
 #ifndef TRAC_PRIVATE_DB_H
 #define TRAC_PRIVATE_DB_H
@@ -42,6 +42,19 @@ struct private_db *private_open_file(const char *path, struct fault *f);
 /* Creates an empty, writable database in memory. */
 struct private_db *private_open_memory(struct fault *f);
 void private_close(struct private_db *db); /* accepts NULL */
+
+/* During an operation, such as a command or a page, the database of a home is opened only once. */
+void private_begin_operation(void);
+/* Fails if the user has asked for a deletion, and a copy of the data remains in the files. */
+int private_end_operation(struct fault *f);
+
+/* Closes the files of all idle connections, which reopen them at their next use. Call it before
+ * this process opens, moves or replaces a database as a plain file. */
+void private_disconnect(void);
+/* The suffixes of the files that SQLite keeps beside a database, followed by NULL. */
+extern const char *const private_side_files[];
+/* Deletes those files, so that they are not applied to another database at that path. */
+void private_remove_side_files(const char *path);
 
 /* Starts a write transaction. Transactions nest. A statement outside a transaction is committed
  * by itself. FAULT_BUSY: another process holds the lock for too long. */

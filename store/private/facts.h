@@ -19,6 +19,8 @@
 #define FACT_LISTING "listing "
 /* The address of the public pages that tracd has learned from the listings of the hubs. */
 #define FACT_PUBLIC_URL "public-url"
+/* Not 0 from a deletion until its old pages have left the files (wal.h). */
+#define FACT_PURGE_DUE "purge-due"
 
 /* All three return 1, 0 if the fact is absent, or -1. An absent number is 0. */
 int fact_get_number(struct private_db *db, const char *name, int64_t *out, struct fault *f);

@@ -337,6 +337,8 @@ int mentions_erase(struct private_db *db, const char *name, struct fault *f)
 {
 	if (private_begin(db, f) < 0)
 		return -1;
+	/* Even if no row has the name, a write that failed may have left it in the WAL. */
+	sql_note_removal(db);
 	return private_end(db,
 			   mentions_each(db, name, erase_mention, &(struct erasure){ db, name }, f),
 			   f);

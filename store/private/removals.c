@@ -57,9 +57,10 @@ int removals_remove(struct private_db *db, enum removal_table table, const char 
 	snprintf(removal, sizeof removal, "%s WHERE %s", tables[table].removal, condition);
 	if (private_begin(db, f) < 0)
 		return -1;
-	return private_end(db,
-			   sql_run(db, record, args, f) < 0 ? -1 : sql_run(db, removal, args, f),
-			   f);
+	const int rows = sql_run(db, record, args, f) < 0 ? -1 : sql_run(db, removal, args, f);
+	if (rows > 0)
+		sql_note_removal(db);
+	return private_end(db, rows, f);
 }
 
 int removals_record(struct private_db *db, int64_t digest, struct fault *f)

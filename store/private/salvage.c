@@ -152,16 +152,17 @@ static void restore_schema(sqlite3_file *empty, uint8_t *image, size_t size)
 	vfs_seal(image, 0);
 }
 
-/* Writes a working copy of the damaged file, which SQLite can open. */
+/* Writes a working copy of the damaged file, which SQLite can open. Without `empty`, the copy is
+ * exact. */
 static int write_working_copy(const char *path, const char *copy, struct private_db *empty,
 			      struct fault *f)
 {
 	struct span file;
 	if (copies_map(path, &file) < 0)
 		return folder_fault(f, path, "cannot read this file");
-	const size_t size = file.size - file.size % VFS_PAGE_SIZE;
+	const size_t size = empty ? file.size - file.size % VFS_PAGE_SIZE : file.size;
 	int rc = size > 0 ? mprotect((void *)file.data, size, PROT_READ | PROT_WRITE) : 0;
-	if (rc == 0 && size > 0)
+	if (rc == 0 && size > 0 && empty)
 		restore_schema(file_of(empty), (uint8_t *)file.data, size);
 	const int fd = rc < 0 ? -1 : open(copy, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
 	if (fd < 0 || folder_write(fd, (struct span){ file.data, size }, 0) < 0)
@@ -174,40 +175,54 @@ static int write_working_copy(const char *path, const char *copy, struct private
 
 /* --- replacing the file --- */
 
-static int build(const char *path, const char *fresh, struct salvage *out, struct fault *f)
+/* wal is NULL if the database has none. */
+static int build(const char *path, const char *wal, const char *fresh, struct salvage *out,
+		 struct fault *f)
 {
-	char copy[PATH_MAX + 16];
+	char copy[PATH_MAX + 16], wal_copy[PATH_MAX + 32];
 	struct fault why;
 	struct copying c = { .to = connection_create(fresh, 0660, f), .result = out };
 	snprintf(copy, sizeof copy, "%s-source", fresh);
+	snprintf(wal_copy, sizeof wal_copy, "%s-wal", copy);
 	unlink(copy);
+	private_remove_side_files(copy);
 	int rc = c.to ? write_working_copy(path, copy, c.to, f) : -1;
+	if (rc == 0 && wal)
+		rc = write_working_copy(wal, wal_copy, NULL, f);
 	if (rc == 0 && !(c.from = private_open_file(copy, &why)) && !private_is_damage(&why)) {
 		*f = why;
 		rc = -1;
 	}
 	if (rc == 0)
 		rc = copy_tables(&c, f);
-	unlink(copy);
 	private_close(c.from);
+	unlink(copy);
+	private_remove_side_files(copy);
 	private_close(c.to);
 	return rc;
 }
 
 int salvage_home(const char *home, struct salvage *out, struct fault *f)
 {
-	char directory[PATH_MAX - 64], path[PATH_MAX - 32], fresh[PATH_MAX], journal[PATH_MAX];
+	char directory[PATH_MAX - 64], path[PATH_MAX - 32], fresh[PATH_MAX], wal[PATH_MAX];
 	snprintf(directory, sizeof directory, "%s/" PRIVATE_DIRECTORY, home);
 	snprintf(path, sizeof path, "%s/" PRIVATE_FILE, directory);
 	snprintf(fresh, sizeof fresh, "%s.new", path);
-	snprintf(journal, sizeof journal, "%s-journal", path);
+	snprintf(wal, sizeof wal, "%s-wal", path);
 	*out = (struct salvage){ 0 };
-	/* Opening the database rolls back an interrupted transaction. */
+	/* Opening the database rolls back an interrupted transaction. A WAL remains only if the
+	 * damage or another process prevents its removal. */
 	private_close(private_open_file(path, f));
+	private_disconnect();
+	const bool has_wal = access(wal, F_OK) == 0;
 	unlink(fresh);
-	int rc = copies_set_aside(home, path, f) < 0 ? -1 : build(path, fresh, out, f);
+	int rc = copies_set_aside(home, path, f);
+	if (rc == 0 && has_wal)
+		rc = copies_set_aside(home, wal, f);
 	if (rc == 0)
-		unlink(journal);
+		rc = build(path, has_wal ? wal : NULL, fresh, out, f);
+	if (rc == 0)
+		private_remove_side_files(path);
 	if (rc == 0 && rename(fresh, path) < 0)
 		rc = folder_fault(f, path, "cannot replace this file");
 	if (rc < 0)

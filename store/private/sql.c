@@ -105,15 +105,34 @@ int sql_finish(struct sql_rows *r, struct fault *f)
 	return connection_fault(r->db, r->status, f);
 }
 
-int sql_run(struct private_db *db, const char *sql, const struct sql_value *args, struct fault *f)
+static int run(struct private_db *db, const char *sql, const struct sql_value *args,
+	       bool may_delete, struct fault *f)
 {
 	struct sql_rows r;
 	const bool is_alone = db->depth == 0;
 	if (is_alone && private_begin(db, f) < 0)
 		return -1;
+	const bool had_deleted = db->has_deleted;
 	sql_select(&r, db, sql, args);
 	const int rc = sql_finish(&r, f) < 0 ? -1 : sqlite3_changes(db->sqlite);
+	if (!may_delete)
+		db->has_deleted = had_deleted;
 	return is_alone ? private_end(db, rc, f) : rc;
+}
+
+int sql_run(struct private_db *db, const char *sql, const struct sql_value *args, struct fault *f)
+{
+	return run(db, sql, args, true, f);
+}
+
+int sql_amend(struct private_db *db, const char *sql, const struct sql_value *args, struct fault *f)
+{
+	return run(db, sql, args, false, f);
+}
+
+void sql_note_removal(struct private_db *db)
+{
+	db->has_deleted = db->has_removed = true;
 }
 
 int connection_run(struct private_db *db, const char *sql, struct fault *f)

@@ -30,6 +30,13 @@ struct sql_value sql_blob(const void *data, size_t size);
 
 /* Runs a statement that returns no rows. Returns the number of changed rows, or -1. */
 int sql_run(struct private_db *db, const char *sql, const struct sql_value *args, struct fault *f);
+/* The same for an update that overwrites nothing private, such as a time or a state. Its old value
+ * may stay in the WAL, which saves the flushes of a purge. */
+int sql_amend(struct private_db *db, const char *sql, const struct sql_value *args,
+	      struct fault *f);
+/* Notes that the user has asked for a deletion: see private_end_operation(). Call it in the
+ * transaction of that deletion. */
+void sql_note_removal(struct private_db *db);
 /* Reads the first column of the first row. Returns 1, 0 if there is no row (*out is 0), or -1. */
 int sql_number(struct private_db *db, const char *sql, const struct sql_value *args, int64_t *out,
 	       struct fault *f);

@@ -122,8 +122,8 @@ int tokens_note_use(struct private_db *db, const struct token *t, int64_t now_ms
 {
 	if (t->used_ms / DAY_MS == now_ms / DAY_MS)
 		return 0;
-	const int rc = sql_run(db, "UPDATE tokens SET used_ms = ? WHERE id = ?",
-			       SQL_ARGS(sql_int(now_ms), sql_int(t->id)), f);
+	const int rc = sql_amend(db, "UPDATE tokens SET used_ms = ? WHERE id = ?",
+				 SQL_ARGS(sql_int(now_ms), sql_int(t->id)), f);
 	return rc < 0 ? -1 : 0;
 }
 

@@ -3,6 +3,8 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <limits.h>
+#include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -14,8 +16,26 @@
 
 #define CONTENT_SIZE (VFS_PAGE_SIZE - VFS_CHECKSUM_SIZE)
 
+/* The WAL has a header and then frames, each with a header and a page. A frame's header begins
+ * with the page's number. Both headers end with a running checksum of the file so far. See
+ * https://sqlite.org/fileformat2.html#walformat and https://sqlite.org/walformat.html#locks. */
+#define WAL_HEADER_SIZE 32
+#define FRAME_HEADER_SIZE 24
+#define FRAME_SIZE (FRAME_HEADER_SIZE + VFS_PAGE_SIZE)
+#define FRAME_SUMMED_SIZE 8 /* of its header */
+#define WAL_SUM_SIZE 8
+#define WAL_WRITE_LOCK 0
+#define WAL_BACKFILL_LOCK 3
+
 static sqlite3_vfs *plain_vfs;
-static const sqlite3_io_methods *plain_io;
+static const sqlite3_io_methods *plain_io, *plain_wal_io;
+static sqlite3_io_methods wal_io;
+/* A checkpoint copies pages as they are, so that a page that was damaged in the WAL neither gets a
+ * valid checksum nor keeps the others from being copied. */
+static bool is_checkpointing;
+static const sqlite3_file *wal_writer; /* the database whose WAL_WRITE_LOCK is held */
+
+/* --- pages --- */
 
 /* SipHash-2-4, keyed by the page's offset so that a page in the wrong place is detected too. */
 static void compute_checksum(const uint8_t *page, sqlite3_int64 offset,
@@ -81,15 +101,117 @@ static void clear_gap(uint8_t *page, bool is_first)
 
 /* This changes the page in SQLite's cache, from which the next journal is written. Any program can
  * then roll that journal back. */
+static void finish_page(const void *cached, sqlite3_int64 offset)
+{
+	clear_gap((uint8_t *)cached, offset == 0);
+	vfs_seal((uint8_t *)cached, offset);
+}
+
 static int write_with_checksum(sqlite3_file *file, const void *from, int size, sqlite3_int64 offset)
 {
-	uint8_t *page = (uint8_t *)from;
 	if (size != VFS_PAGE_SIZE || offset % VFS_PAGE_SIZE)
 		return SQLITE_IOERR_WRITE;
-	clear_gap(page, offset == 0);
-	vfs_seal(page, offset);
-	return plain_io->xWrite(file, page, size, offset);
+	if (!is_checkpointing)
+		finish_page(from, offset);
+	return plain_io->xWrite(file, from, size, offset);
 }
+
+/* --- the WAL --- */
+
+static int control_file(sqlite3_file *file, int operation, void *argument)
+{
+	if (operation == SQLITE_FCNTL_CKPT_START || operation == SQLITE_FCNTL_CKPT_DONE)
+		is_checkpointing = operation == SQLITE_FCNTL_CKPT_START;
+	return plain_io->xFileControl(file, operation, argument);
+}
+
+/* A checkpoint that cannot get the write lock continues without it. Before SQLite 3.51.3, it can
+ * then lose the transaction of a writer that restarts the WAL, so it is stopped here. */
+static int lock_wal(sqlite3_file *file, int lock, int count, int flags)
+{
+	const bool is_exclusive = flags == (SQLITE_SHM_LOCK | SQLITE_SHM_EXCLUSIVE);
+	if (lock == WAL_BACKFILL_LOCK && is_exclusive && wal_writer != file)
+		return SQLITE_BUSY;
+	const int status = plain_io->xShmLock(file, lock, count, flags);
+	if (lock == WAL_WRITE_LOCK && status == SQLITE_OK)
+		wal_writer = is_exclusive ? file : NULL;
+	return status;
+}
+
+static sqlite3_int64 offset_of_frame_page(const uint8_t *header)
+{
+	return ((sqlite3_int64)get_u32(header) - 1) * VFS_PAGE_SIZE;
+}
+
+static int read_wal(sqlite3_file *file, void *to, int size, sqlite3_int64 offset)
+{
+	uint8_t frame[FRAME_SIZE];
+	if (size != VFS_PAGE_SIZE || is_checkpointing)
+		return plain_wal_io->xRead(file, to, size, offset);
+	const int status = plain_wal_io->xRead(file, frame, FRAME_SIZE, offset - FRAME_HEADER_SIZE);
+	if (status != SQLITE_OK)
+		return status == SQLITE_IOERR_SHORT_READ ? SQLITE_IOERR_DATA : status;
+	memcpy(to, frame + FRAME_HEADER_SIZE, VFS_PAGE_SIZE);
+	return vfs_is_intact(to, offset_of_frame_page(frame)) ? SQLITE_OK : SQLITE_IOERR_DATA;
+}
+
+/* SQLite creates a WAL in the byte order of the machine. */
+static void add_to_wal_sum(uint8_t stored[WAL_SUM_SIZE], const uint8_t *data, size_t size)
+{
+	uint32_t first = get_u32(stored), second = get_u32(stored + sizeof first), word[2];
+	for (size_t at = 0; at < size; at += sizeof word) {
+		memcpy(word, data + at, sizeof word);
+		first += word[0] + second;
+		second += word[1] + first;
+	}
+	put_u32(stored, first);
+	put_u32(stored + sizeof first, second);
+}
+
+/* A page is finished before it enters the WAL, so that the checkpoint of any program is valid.
+ * SQLite has already written the frame's header, whose checksum must therefore be corrected. */
+static int write_wal(sqlite3_file *file, const void *from, int size, sqlite3_int64 offset)
+{
+	if (size <= WAL_HEADER_SIZE)
+		return plain_wal_io->xWrite(file, from, size, offset);
+	const sqlite3_int64 start = offset - FRAME_HEADER_SIZE;
+	if (size != VFS_PAGE_SIZE || start % FRAME_SIZE != WAL_HEADER_SIZE)
+		return SQLITE_IOERR_WRITE;
+	const sqlite3_int64 last_header_end = start == WAL_HEADER_SIZE ? start
+								       : start - VFS_PAGE_SIZE;
+	uint8_t frame[FRAME_SIZE], *const sum = frame + FRAME_HEADER_SIZE - WAL_SUM_SIZE;
+	int status = plain_wal_io->xRead(file, frame, FRAME_HEADER_SIZE, start);
+	if (status == SQLITE_OK)
+		status = plain_wal_io->xRead(file, sum, WAL_SUM_SIZE,
+					     last_header_end - WAL_SUM_SIZE);
+	if (status != SQLITE_OK)
+		return status;
+	finish_page(from, offset_of_frame_page(frame));
+	add_to_wal_sum(sum, frame, FRAME_SUMMED_SIZE);
+	add_to_wal_sum(sum, from, VFS_PAGE_SIZE);
+	memcpy(frame + FRAME_HEADER_SIZE, from, VFS_PAGE_SIZE);
+	return plain_wal_io->xWrite(file, frame, FRAME_SIZE, start);
+}
+
+sqlite3_file *vfs_wal(sqlite3 *sqlite)
+{
+	sqlite3_file *file = NULL;
+	sqlite3_file_control(sqlite, "main", SQLITE_FCNTL_JOURNAL_POINTER, (void *)&file);
+	return file && file->pMethods == &wal_io ? file : NULL;
+}
+
+void vfs_list_wal_pages(sqlite3_file *wal, uint32_t first, uint32_t count, bool *is_in_wal)
+{
+	uint8_t header[FRAME_HEADER_SIZE];
+	sqlite3_int64 at = WAL_HEADER_SIZE;
+	for (; plain_wal_io->xRead(wal, header, sizeof header, at) == SQLITE_OK; at += FRAME_SIZE) {
+		const uint32_t page = get_u32(header) - 1;
+		if (page >= first && page - first < count)
+			is_in_wal[page - first] = true;
+	}
+}
+
+/* --- creating files --- */
 
 int vfs_share(int fd, mode_t mode, const struct stat *like)
 {
@@ -120,6 +242,17 @@ int vfs_create_file(const char *path, mode_t mode, const char *like)
 	return -1;
 }
 
+int vfs_rename_new(const char *from, const char *to)
+{
+	int rc = renameat2(AT_FDCWD, from, AT_FDCWD, to, RENAME_NOREPLACE);
+	if (rc < 0 && errno == EINVAL)
+		rc = link(from, to);
+	const int error = errno;
+	unlink(from);
+	errno = error;
+	return rc < 0 && error != EEXIST ? -1 : 0;
+}
+
 /* SQLite creates a journal only under the write lock, and after any rollback. A file that is still
  * there is therefore useless, and may belong to a user who was killed before sharing it. */
 static int create_journal(const char *path)
@@ -132,12 +265,49 @@ static int create_journal(const char *path)
 	return errno == ENOSPC || errno == EDQUOT ? SQLITE_FULL : SQLITE_READONLY;
 }
 
+/* Other processes may open the file at any time, so it gets its name only when it is shared. After
+ * a failure, SQLite tries by itself and reports the reason. */
+static void create_beside(const char *database, const char *suffix)
+{
+	char path[PATH_MAX + 8], other[PATH_MAX + 32];
+	struct stat s;
+	snprintf(path, sizeof path, "%s%s", database, suffix);
+	if (access(path, F_OK) == 0 || stat(database, &s) < 0)
+		return;
+	snprintf(other, sizeof other, "%s.new%ld", path, (long)getpid());
+	unlink(other);
+	if (vfs_create_file(other, s.st_mode & 0666, database) == 0)
+		vfs_rename_new(other, path);
+}
+
+static int open_wal(const char *path, sqlite3_file *file, int flags, int *out)
+{
+	struct stat s;
+	create_beside(sqlite3_filename_database(path), "-wal");
+	create_beside(sqlite3_filename_database(path), "-shm");
+	/* With this flag, SQLite flushes the directory together with its first write. The process
+	 * that wrote the first frame has done that already. */
+	if (stat(path, &s) == 0 && s.st_size > WAL_HEADER_SIZE)
+		flags &= ~SQLITE_OPEN_CREATE;
+	const int status = plain_vfs->xOpen(plain_vfs, path, file, flags, out);
+	if (status != SQLITE_OK)
+		return status;
+	plain_wal_io = file->pMethods;
+	wal_io = *plain_wal_io;
+	wal_io.xRead = read_wal;
+	wal_io.xWrite = write_wal;
+	file->pMethods = &wal_io;
+	return SQLITE_OK;
+}
+
 static int open_file(sqlite3_vfs *vfs, const char *path, sqlite3_file *file, int flags, int *out)
 {
 	static sqlite3_io_methods verified_io;
 	int status = SQLITE_OK;
 	(void)vfs;
 	file->pMethods = NULL;
+	if (flags & SQLITE_OPEN_WAL)
+		return open_wal(path, file, flags, out);
 	if ((flags & SQLITE_OPEN_MAIN_JOURNAL) && (flags & SQLITE_OPEN_CREATE))
 		status = create_journal(path);
 	if (status == SQLITE_OK)
@@ -146,7 +316,9 @@ static int open_file(sqlite3_vfs *vfs, const char *path, sqlite3_file *file, int
 		return status;
 	plain_io = file->pMethods;
 	verified_io = *plain_io;
-	verified_io.iVersion = 1; /* no memory map and no WAL, which would bypass the checksums */
+	verified_io.iVersion = 2; /* A memory map would bypass the checksums. */
+	verified_io.xFileControl = control_file;
+	verified_io.xShmLock = lock_wal;
 	verified_io.xRead = read_verified;
 	verified_io.xWrite = write_with_checksum;
 	file->pMethods = &verified_io;

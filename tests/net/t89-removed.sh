@@ -78,7 +78,7 @@ trac alpha import --quiet "$WORK/undated.json" >"$WORK/out" 2>&1 || true
 trac alpha review --json >"$WORK/waits"
 numbers=$(sed -n 's/.*"number": \([0-9]*\).*/\1/p' "$WORK/waits" | paste -sd,)
 # with its quote: the lot of the recorded row stays among the typed texts
-has_row() { grep -q '"Konat' "$WORK/alpha/bench/private.db"; }
+has_row() { grep -q '"Konat' "$WORK"/alpha/bench/private.db*; }
 has_row || fail "the waiting row is not stored"
 trac alpha review --dismiss "$numbers" --reason other --quiet
 [ "$(files)" = "$before" ] || fail "the copy of a dismissed file stays"

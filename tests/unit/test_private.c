@@ -7,13 +7,16 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
 #include <cmocka.h>
 
+#include "store/private/copies.h"
 #include "store/private/facts.h"
 #include "store/private/recipients.h"
 #include "store/private/sql.h"
+#include "store/private/wal.h"
 
 static char home[64], path[128];
 static struct fault f;
@@ -147,6 +150,95 @@ static void emptied_and_newer_files_are_refused(void **state)
 	assert_true(private_is_damage(&f));
 }
 
+static int set_numbers(struct private_db *db, int64_t value)
+{
+	char name[300];
+	int rc = 0;
+	for (unsigned i = 0; rc == 0 && i < 2000; i++) {
+		snprintf(name, sizeof name, "%0250u", i * 7919 % 2000);
+		rc = fact_set_number(db, name, value, &f);
+	}
+	return rc;
+}
+
+/* With a small cache, SQLite writes pages to the WAL early, and overwrites them there. */
+static bool write_large_transactions(void)
+{
+	int64_t ignored;
+	struct private_db *db = private_open(home, PRIVATE_DAEMON, &f);
+	return db && wal_maintain(db, &f) == 0
+	       && sql_number(db, "PRAGMA cache_size = 10", NULL, &ignored, &f) == 0
+	       && private_begin(db, &f) == 0 && private_end(db, set_numbers(db, 1), &f) == 0
+	       && private_begin(db, &f) == 0 && set_numbers(db, 2) == 0
+	       && private_end(db, -1, &f) < 0 && fact_set_number(db, "last", 3, &f) == 0;
+}
+
+static void a_wal_is_recovered_after_a_crash(void **state)
+{
+	char wal[sizeof path + 8];
+	int64_t count;
+	int status;
+	(void)state;
+	if (fork() == 0)
+		_exit(!write_large_transactions());
+	assert_true(wait(&status) > 0 && status == 0);
+	snprintf(wal, sizeof wal, "%s-wal", path);
+	assert_int_equal(access(wal, F_OK), 0);
+	struct private_db *db = open_home(PRIVATE_READ);
+	assert_int_equal(number_of(db, "last"), 3);
+	sql_number(db, "SELECT count(*) FROM facts WHERE value = 1", NULL, &count, &f);
+	assert_int_equal(count, 2000);
+	assert_int_equal(private_check(db, &f), 0);
+	private_close(db);
+	assert_int_equal(access(wal, F_OK), -1);
+}
+
+static bool file_has(const char *suffix, const char *text)
+{
+	char name[sizeof path + 8];
+	struct span file;
+	snprintf(name, sizeof name, "%s%s", path, suffix);
+	assert_int_equal(copies_map(name, &file), 0);
+	const bool has = memmem(file.data, file.size, text, strlen(text)) != NULL;
+	copies_unmap(file);
+	return has;
+}
+
+/* Rows that arrive out of order move between pages, and leave copies in their unused parts. */
+static void deleted_rows_leave_both_files(void **state)
+{
+	char name[300];
+	(void)state;
+	struct private_db *db = open_home(PRIVATE_DAEMON);
+	assert_int_equal(wal_maintain(db, &f), 0);
+	assert_int_equal(private_begin(db, &f), 0);
+	for (int i = 0; i < 5000; i++) {
+		snprintf(name, sizeof name, "%04d %s %*d", i * 7919 % 5000,
+			 i % 10 ? "other" : "Kerbrat", i * 31 % 200, 0);
+		assert_int_equal(fact_set_number(db, name, 1, &f), 0);
+	}
+	assert_int_equal(private_end(db, 0, &f), 0);
+	assert_true(file_has("-wal", "Kerbrat"));
+	assert_int_equal(sql_run(db, "DELETE FROM facts WHERE instr(name, 'Kerbrat')", NULL, &f),
+			 500);
+	assert_false(file_has("-wal", "Kerbrat") || file_has("", "Kerbrat"));
+	private_close(db);
+}
+
+static void a_checkpoint_needs_the_write_lock(void **state)
+{
+	struct sql_rows r;
+	(void)state;
+	struct private_db *db = open_home(PRIVATE_DAEMON);
+	assert_int_equal(wal_maintain(db, &f), 0);
+	sql_select(&r, db, "PRAGMA wal_checkpoint(PASSIVE)", NULL);
+	assert_true(sql_next(&r));
+	assert_true(sql_column_int(&r, 1) > 0);     /* frames in the WAL */
+	assert_int_equal(sql_column_int(&r, 2), 0); /* frames that were copied */
+	assert_int_equal(sql_finish(&r, &f), 0);
+	private_close(db);
+}
+
 /* More rows than a segment of word keys has. */
 enum { COMMON_KEY = -7, ROWS = 1100 };
 
@@ -218,6 +310,9 @@ int main(void)
 		TEST(a_recipient_is_not_committed_without_its_keys),
 		TEST(a_snapshot_is_a_database),
 		TEST(zeros_inside_a_value_are_detected),
+		TEST(a_wal_is_recovered_after_a_crash),
+		TEST(deleted_rows_leave_both_files),
+		TEST(a_checkpoint_needs_the_write_lock),
 		TEST(emptied_and_newer_files_are_refused),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);

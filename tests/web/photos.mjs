@@ -75,7 +75,8 @@ check(spawnSync("sqlite3", ["-readonly", copy, "SELECT hex(jpeg) FROM photos ORD
 
 // The frame header has the size of this photo, which no other has.
 const header = stored.subarray(stored.indexOf("ffc0", 0, "hex")).subarray(0, 12)
-const isOnDisk = () => readFileSync(join(HOME_DIR, "bench/private.db")).includes(header)
+const isOnDisk = () => ["private.db", "private.db-wal"]
+	.some(name => readFileSync(join(HOME_DIR, "bench", name)).includes(header))
 check(isOnDisk(), "the test does not find the photo")
 await images.first().click()
 await p.sees("Supprimer cette photo")

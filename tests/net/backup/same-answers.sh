@@ -41,7 +41,9 @@ answers() {
 	done
 	post /look code=Guivarch | sed 's/<[^>]*>/ /g'
 }
-files() { (cd "$1" && find . -type f -printf '%p %m\n' | grep -Ev 'last-|restored|/lock' | sort); }
+files() {
+	(cd "$1" && find . -type f -printf '%p %m\n' | grep -Ev 'last-|restored|/lock|db-(wal|shm)' | sort)
+}
 
 start_workshop
 lend 5CG9000001 "Anne Morvan" "Zoe Quelennec"

@@ -48,6 +48,8 @@ wait_for 60 "the events are back" shows alpha 5CG6001AAA
 if has_alert 'damage was found'; then fail "the alert has outlived the repair"; fi
 
 say "in the private database"
+stop alpha # The page must be in the main file.
+start alpha
 zero_page_of alpha notes 0
 exits 2 trac alpha store check
 check_alert 'private.db is damaged'

@@ -21,10 +21,13 @@ prepare_crashes() {
 	stop authority
 }
 
+# Prints the value of LD_PRELOAD, in which a sanitizer's library must come first.
+crash_preload() {
+	echo "$(ldd "$BIN/tracd" | sed -n 's/.*=> \(.*libasan[^ ]*\) .*/\1:/p')$WORK/crash_points.so"
+}
+
 # crashes NAME COUNT [OPTION...]
 crashes() {
-	local sanitizer
-	sanitizer=$(ldd "$BIN/tracd" | sed -n 's/.*=> \(.*libasan[^ ]*\) .*/\1:/p')
-	tests/net/private/crashes.py "$BIN" "$WORK/$1" "$sanitizer$WORK/crash_points.so" "${@:2}" \
+	tests/net/private/crashes.py "$BIN" "$WORK/$1" "$(crash_preload)" "${@:2}" \
 		--seed "${SEED:-1}"
 }

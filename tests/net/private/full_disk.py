@@ -1,6 +1,7 @@
 #!/usr/bin/python3
 """Performs every operation with less and less free space. Usage: full_disk.py PROGRAMS HOME WORK"""
 import os
+import signal
 import sys
 
 from driver import Workshop
@@ -43,6 +44,23 @@ def check(operation, ballast, free_kib):
     return is_refused
 
 
+def check_restarts(shop, ballast):
+    """The private database stays readable when tracd ends and starts on a full disk."""
+    for number, end in enumerate([signal.SIGKILL, signal.SIGTERM]):
+        name = 'Anne Kerbrat' + 'a' * number
+        assert shop.run('people', '--add', name), shop.last_reply
+        fill_disk(ballast, 0)
+        shop.tracd.send_signal(end)
+        shop.tracd.wait()
+        assert name in shop.output('people').stdout, 'unreadable without tracd'
+        fill_disk(ballast, 0)
+        shop.start_tracd()
+        assert name in shop.output('people').stdout, 'unreadable with tracd'
+        os.remove(ballast)
+        shop.kill_tracd()
+        shop.start_tracd()
+
+
 def main(programs, home, work):
     shop = Workshop(programs, home, work=work)
     ballast = os.path.join(os.path.dirname(home), 'ballast')
@@ -53,6 +71,7 @@ def main(programs, home, work):
             is_refused = check(kind(shop, number), ballast, free_kib)
             print(kind.__name__, free_kib, 'KiB:', 'refused' if is_refused else 'stored')
             assert is_refused or free_kib or kind is not Arrival, 'the disk was not full'
+        check_restarts(shop, ballast)
     finally:
         shop.kill_clients()
         shop.kill_tracd()

@@ -35,9 +35,10 @@ timed household says "$buyer" trac alpha household "$serial"
 timed "privacy person" says "$serial" trac alpha privacy person "${buyer#* }"
 row=$(private_sql alpha "SELECT hex(substr(sealed, 17, 24)) FROM recipients WHERE id = $one + 1")
 has_old_row() { /usr/bin/python3 -c 'import sys
-sys.exit(bytes.fromhex(sys.argv[1]) not in open(sys.argv[2], "rb").read())' "$row" "$db"; }
+row = bytes.fromhex(sys.argv[1])
+sys.exit(all(row not in open(path, "rb").read() for path in sys.argv[2:]))' "$row" "$db"*; }
 has_old_row || fail "the row is not found in the file"
-if grep -qi "${buyer#* }" "$db"; then fail "the buyer is not encrypted"; fi
+if grep -qi "${buyer#* }" "$db"*; then fail "the buyer is not encrypted"; fi
 
 timed erase exits 0 trac alpha erase --name "$buyer" --yes
 exits 0 trac alpha household "$serial"

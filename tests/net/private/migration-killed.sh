@@ -35,7 +35,7 @@ outcome() {
 	start alpha
 	stop alpha
 	private_sql alpha .dump | grep -v '^INSERT INTO \(history\|migrated_files\)' | sort
-	(cd "$home" && find bench private households -type f ! -name 'private.db.new*' | sort)
+	(cd "$home" && find bench private households -type f ! -name 'private.db*.new*' | sort)
 	cat "$home"/bench/before-database/{people,notes,texts,acts}
 }
 has_ended() { ! kill -0 "$1" || trac alpha status; }

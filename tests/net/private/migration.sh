@@ -48,7 +48,7 @@ for old in "${released[@]:0:4}"; do # up to 0.3.0, which kept text files
 	says 'before the restart' trac "$node" note 5CG8000001
 	same_answers "$node" "after the migration"
 	left=$(find "$home" -type f \( -path '*/bench/*' -o -name review.jsonl -o -name recipients \
-		-o -name told.txt \) ! -name private.db ! -path '*/before-database/*')
+		-o -name told.txt \) ! -name 'private.db*' ! -path '*/before-database/*')
 	[ -z "$left" ] || fail "old files remain: $left"
 	[ ! -e "$home/bench/damaged" ] || fail "intact files count as damaged"
 	stop "$node"

@@ -60,7 +60,7 @@ trac alpha backup -q --keys "${PASSPHRASE[@]}" "$WORK/usb"
 say "erasing a name or forgetting a household keeps the request, and lasts through a restore"
 says "request for equipment" trac alpha erase --name Kerbrat --yes
 trac alpha household 5CG3000AAA --forget >/dev/null
-is_erased() { ! grep -qaEi 'Kerbrat|Morvan|Landerneau' "$WORK/alpha/bench/private.db"; }
+is_erased() { ! grep -qaEi 'Kerbrat|Morvan|Landerneau' "$WORK"/alpha/bench/private.db*; }
 is_erased || fail "the private database still has a name"
 post 200 "$request"
 is_erased || fail "a repeated request brings the name back"

@@ -64,7 +64,7 @@ households() {
 }
 say "the saved sums follow a changed household, a correction, a kill and a recount"
 households 538
-cp "$db" "$WORK/earlier.db"
+exits 0 trac alpha backup "$WORK/earlier"
 exits 0 trac alpha household "$(serial 20)" public=everyone
 households 537
 exits 0 trac alpha record corrected target="$(data 'print(d.event_id(100, 5))')" reason=did_not_occur
@@ -76,7 +76,7 @@ assert_json '.different == 0' trac alpha indicators I03 --recompute --json
 
 say "an earlier private database has the old household, and the log still has the correction"
 stop alpha
-cp "$WORK/earlier.db" "$db"
+cp "$WORK/earlier/private.db" "$db"
 start alpha
 households 537
 check_all
