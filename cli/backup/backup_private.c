@@ -186,7 +186,7 @@ static int copy_database(const char *folder, const char *home, struct made *made
 	return rc;
 }
 
-/* Moves the home's database and its journal to the directory of damaged files. */
+/* Moves the home's database and its side files to the directory of damaged files. */
 static int move_aside(const char *home, struct made *made, char aside[PATH_MAX], struct fault *f)
 {
 	char name[80], path[2][PATH_MAX + 8];
@@ -194,22 +194,25 @@ static int move_aside(const char *home, struct made *made, char aside[PATH_MAX],
 	if (made_path(home, PRIVATE_PATH, path[0], f) < 0 || made_path(home, name, aside, f) < 0
 	    || make_directory(home, COPIES_DAMAGED, made, f) < 0)
 		return -1;
+	private_disconnect();
 	if (rename(path[0], aside) < 0)
 		return folder_fault(f, aside, "cannot be created");
-	snprintf(path[0], sizeof path[0], "%s/" PRIVATE_PATH "-journal", home);
-	snprintf(path[1], sizeof path[1], "%s-journal", aside);
-	rename(path[0], path[1]);
+	for (const char *const *suffix = private_side_files; *suffix; suffix++) {
+		snprintf(path[0], sizeof path[0], "%s/" PRIVATE_PATH "%s", home, *suffix);
+		snprintf(path[1], sizeof path[1], "%s%s", aside, *suffix);
+		rename(path[0], path[1]);
+	}
 	return 0;
 }
 
 static int install_database(const char *home, const char *copy, struct made *made, struct fault *f)
 {
-	char path[PATH_MAX], journal[PATH_MAX], directory[PATH_MAX];
+	char path[PATH_MAX], directory[PATH_MAX];
 	if (made_path(home, PRIVATE_PATH, path, f) < 0
-	    || made_path(home, PRIVATE_PATH "-journal", journal, f) < 0
 	    || made_path(home, PRIVATE_DIRECTORY, directory, f) < 0)
 		return -1;
-	unlink(journal);
+	private_disconnect();
+	private_remove_side_files(path);
 	if (rename(copy, path) < 0)
 		return folder_fault(f, path,
 				    "cannot rename the backup's temporary file to this path");
