@@ -27,7 +27,12 @@ stop alpha
 start alpha
 lend 5CG9000002 "Karim Benali" "Odile Petit"
 wait_for 20 "the authority has all events" knows_all authority alpha
-stop alpha
+
+say "1.0.0 cannot open a WAL: the package explains that, or applies the WAL of a crash"
+PATH=$BIN:$PATH says "stopped cleanly" prerm 1.0.0
+{ kill -KILL "$(pid_of alpha)" && wait "$(pid_of alpha)"; } 2>/dev/null || true
+PATH=$BIN:$PATH exits 0 prerm 1.0.0
+BIN=${release[1.0.0]} says "Karim Benali" trac alpha people
 
 say "an upgrade prints nothing"
 [ -z "$(prerm 0.4.0)" ] || fail "$(prerm 0.4.0)"
