@@ -31,6 +31,7 @@ struct private_data {
 	struct texts texts;    /* its db is NULL while the database is not open */
 	struct fault unopened; /* the reason for that */
 	bool is_writing, is_held, has_looked;
+	bool knows_keys;       /* of all texts, until the next write or look */
 	bool has_failed_purge; /* at the last look */
 	uint32_t next_page;
 	int64_t next_pass_ms;
@@ -146,7 +147,7 @@ void private_data_destroy(struct node *n)
 	struct fault ignored;
 	if (!n->private_data)
 		return;
-	texts_release(n->texts);
+	texts_clear(n->texts);
 	/* The main file should be complete even if another process keeps the WAL open. */
 	if (n->texts->db)
 		wal_purge(n->texts->db, WAL_WAIT_BRIEF_MS, &ignored);
@@ -173,6 +174,7 @@ struct private_db *private_data_write(struct node *n, struct fault *f)
 	if (!db || (!p->is_writing && private_begin(db, f) < 0))
 		return NULL;
 	p->is_writing = true;
+	p->knows_keys = false;
 	return db;
 }
 
@@ -204,6 +206,14 @@ void private_data_unhold(struct node *n)
 	if (p->is_held)
 		private_end(p->texts.db, 0, &p->texts.fault);
 	p->is_held = false;
+}
+
+bool private_data_may_have_text(struct node *n, const char *key)
+{
+	struct private_data *p = n->private_data;
+	if (!p->knows_keys && !p->is_writing)
+		p->knows_keys = texts_learn_keys(&p->texts);
+	return !p->knows_keys || texts_has_learnt(&p->texts, key);
 }
 
 /* --- looking for damage --- */
@@ -257,6 +267,7 @@ void private_data_look(struct node *n)
 	struct fault ignored; /* the next look tries again */
 	private_data_settle(n);
 	texts_release(&p->texts);
+	p->knows_keys = false;
 	n->uncoded_lot[0] = '\0'; /* the file may have been replaced */
 	copies_expire_before(n->settings.home, clock_wall_ms(), &ignored);
 	if (!p->texts.db) {

@@ -26,6 +26,8 @@ void private_data_settle(struct node *n);
 /* Makes many lookups of texts cheaper by sharing one lock. private_data_write() releases it. */
 void private_data_hold(struct node *n);
 void private_data_unhold(struct node *n);
+/* Returns false if that key has no text. It rarely needs a query, as only tracd adds texts. */
+bool private_data_may_have_text(struct node *n, const char *key);
 
 /* Call it periodically. Retries opening, verifies the next pages, maintains the WAL, and updates
  * the alerts. */

@@ -39,6 +39,14 @@ bool typed_code(const struct node *n, const char *text, struct alias *out)
 	return one && alias_read(one->key, out);
 }
 
+bool typed_query_code(struct node *n, const char *text, struct alias *out)
+{
+	if (strlen(text) > TEXT_MAX)
+		return false;
+	hash_key_alias(n, text, out);
+	return private_data_may_have_text(n, out->text) && typed_code(n, text, out);
+}
+
 bool typed_is_shared(const struct node *n, const char *text)
 {
 	struct serial_readings r;

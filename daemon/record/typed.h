@@ -14,6 +14,8 @@ int typed_take(struct node *n, struct txn *reader, Trac__Event *e, unsigned no_n
 
 /* Finds the private code under which events of this node have a text; false: none has one. */
 bool typed_code(const struct node *n, const char *text, struct alias *out);
+/* The same for what a user looks up, which rarely has a code. It then makes no query. */
+bool typed_query_code(struct node *n, const char *text, struct alias *out);
 /* Whether this node has recorded the text as a serial number with a shared code. */
 bool typed_is_shared(const struct node *n, const char *text);
 /* Whether an event on this node has the code or normalised value as an identifier. */

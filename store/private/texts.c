@@ -96,7 +96,7 @@ static void load_rows(struct texts *t)
 }
 
 /* Hashes the next keys. Rows never change, and new rows have higher ids. */
-static void load_keys(struct texts *t, int64_t last_id)
+static bool load_keys(struct texts *t, int64_t last_id)
 {
 	struct sql_rows r;
 	sql_select(&r, t->db, "SELECT id, key FROM text_keys WHERE id > ? ORDER BY id LIMIT ?",
@@ -106,7 +106,7 @@ static void load_keys(struct texts *t, int64_t last_id)
 			break;
 		t->last_hashed = sql_column_int(&r, 0);
 	}
-	t->knows_keys = sql_finish(&r, &t->fault) >= 0 && t->last_hashed >= last_id;
+	return sql_finish(&r, &t->fault) >= 0 && t->last_hashed >= last_id;
 }
 
 void texts_load(struct texts *t, unsigned lookups)
@@ -121,7 +121,18 @@ void texts_load(struct texts *t, unsigned lookups)
 	if (most_rows <= lookups && most_rows <= LOAD_ROWS_MAX)
 		load_rows(t);
 	else if (t->lookups > lookups && (int64_t)t->lookups >= most_rows / KEYS_PER_QUERY)
-		load_keys(t, most_rows);
+		t->knows_keys = load_keys(t, most_rows);
+}
+
+bool texts_learn_keys(struct texts *t)
+{
+	const int64_t last_id = texts_last_id(t);
+	return is_readable(t) && (t->last_hashed >= last_id || load_keys(t, last_id));
+}
+
+bool texts_has_learnt(const struct texts *t, const char *key)
+{
+	return hashtable_find(&t->keys, keyed_hash_text(key)) != HASHTABLE_END;
 }
 
 static int compare_key(const void *key, const void *row)
@@ -136,7 +147,7 @@ const struct text_row *texts_find(struct texts *t, const char *key)
 							      sizeof *t->loaded, compare_key);
 		return found ? *found : NULL;
 	}
-	if (t->knows_keys && key && hashtable_find(&t->keys, keyed_hash_text(key)) == HASHTABLE_END)
+	if (t->knows_keys && key && !texts_has_learnt(t, key))
 		return NULL;
 	return select_rows(t, SELECT_ROWS "WHERE k.key = ? ORDER BY k.id DESC",
 			   SQL_ARGS(sql_text(key)));

@@ -48,6 +48,11 @@ void texts_clear(struct texts *t);
  * Until texts_unload() or texts_release(), texts_find() may not see later changes. */
 void texts_load(struct texts *t, unsigned lookups);
 void texts_unload(struct texts *t);
+/* Reads some of the keys that were added since the last call. Returns true if it now knows all of
+ * them. Do not call it in a write transaction, whose ids may be used again. */
+bool texts_learn_keys(struct texts *t);
+/* Whether the key may be one of those. It makes no query. */
+bool texts_has_learnt(const struct texts *t, const char *key);
 
 /* These return a list of rows, or NULL. */
 /* The texts of a key, the newest first. For a code, only the newest is current. */
