@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include "cli/home/home.h"
+#include "cli/home/members_copy.h"
 #include "cli/home/typed.h"
 #include "cli/output/clock.h"
 #include "cli/output/lang.h"
@@ -439,11 +440,22 @@ static int lookup_ask(struct client *c, Trac__LookupRequest *lookup, struct buff
 	Trac__Request request = TRAC__REQUEST__INIT;
 	request.body_case = TRAC__REQUEST__BODY_LOOKUP;
 	request.lookup = lookup;
+	struct members_copy copy;
+	members_copy_read(&copy, c->home);
+	request.has_members_root = copy.root.size > 0;
+	request.members_root = (ProtobufCBinaryData){ copy.root.size, (uint8_t *)copy.root.data };
 	Trac__Reply *r = ask_patiently(c, &request, out, f);
-	if (!r)
-		return -1;
-	int rc = reply_refused(r, TRAC__REPLY__BODY_BUNDLE, f) ? -1 : 0;
-	if (reach)
+	/* An older tracd refuses a field that it does not know. */
+	if (r && r->refusal && r->refusal->code == FAULT_INPUT && request.has_members_root) {
+		unpack_free(r);
+		request.has_members_root = false;
+		r = ask_patiently(c, &request, out, f);
+	}
+	int rc = !r || reply_refused(r, TRAC__REPLY__BODY_BUNDLE, f) ? -1 : 0;
+	if (rc == 0)
+		members_copy_apply(&copy, c->home, out);
+	members_copy_clear(&copy);
+	if (r && reach)
 		read_reach(r, reach);
 	unpack_free(r);
 	if (rc == 0 && out->failed)

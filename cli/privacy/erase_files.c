@@ -291,7 +291,7 @@ static const struct {
 	{ "last-* copy-failed restored* reassess-due bench/reassess-done private-created", NULL },
 	{ "newcomers/* wanted/* store-damaged bench/private.db-suspect tracd.sock", NULL },
 	{ "told-alerts.json alerts-failed sql.state publication/* bench/*.lock", NULL },
-	{ "bench/private.db-shm", NULL },
+	{ "bench/private.db-shm bench/members.cache", NULL },
 };
 
 static int look_everywhere(struct erase_files *e, bool cut, struct fault *f)

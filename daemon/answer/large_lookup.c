@@ -79,7 +79,7 @@ struct large_lookup *large_lookup_create(struct node *n, Trac__Request *q, joine
 	*l = (struct large_lookup){
 		.node = n,
 		.request = q,
-		.lookup = lookup_create(n, q->lookup, f),
+		.lookup = lookup_create(n, q, f),
 		.job = { .prepare = prepare, .work = work, .done = on_worked, .ctx = l },
 		.reply.max = BUNDLE_WIDE_BYTES_MAX,
 		.done = done,

@@ -8,7 +8,7 @@
 struct lookup;
 
 /* Borrows the request. NULL: it is refused. */
-struct lookup *lookup_create(struct node *n, const Trac__LookupRequest *q, struct fault *f);
+struct lookup *lookup_create(struct node *n, const Trac__Request *request, struct fault *f);
 /* Reads what only the event loop may read. t must stay open for lookup_write(). */
 void lookup_prepare(struct lookup *l, const struct node *n, struct txn *t);
 /* Writes the packed reply, which may be a refusal. n may be a snapshot. */

@@ -44,6 +44,7 @@ struct joining {
 	Trac__Reply *held;             /* owned; the same with what hubs have added so far */
 	Trac__ProvedLog *members;      /* in here: the member log */
 	Trac__ProvedLog head;          /* the same without entries, which the registry has */
+	bool client_has_members;       /* The reply then needs only that head. */
 	struct values asked;           /* of a lookup, part by part */
 	unsigned first, last;          /* the part that is being asked for */
 	bool sent_here;                /* devices on their way to this node are asked for */
@@ -535,7 +536,7 @@ static void write_joined(void *ctx, struct node *n, struct txn *t)
 	(void)t;
 	Trac__Reply reply = *j->held;
 	Trac__Asked asked = TRAC__ASKED__INIT;
-	reply.bundle->members = j->members;
+	reply.bundle->members = j->client_has_members ? &j->head : j->members;
 	char *hub[HUBS_TRIED_MAX];
 	for (unsigned i = 0; i < j->hub_count; i++)
 		hub[asked.n_hub++] = (char *)j->hub[i];
@@ -760,6 +761,15 @@ bool joined_is_possible(const struct node *n, const Trac__Request *q)
 	       core_hubs(n->core, &hub, 1) > 0;
 }
 
+static bool has_root(const Trac__ProvedLog *log, const ProtobufCBinaryData *root)
+{
+	const struct span note = { log->checkpoint.data, log->checkpoint.len };
+	struct head head;
+	struct fault ignored;
+	return root->len == HASH_SIZE && head_parse(&head, note, &ignored) == 0 &&
+	       memcmp(root->data, head.c.root.b, HASH_SIZE) == 0;
+}
+
 struct joining *joined_prepare(struct node *n, const Trac__Request *q, struct span held)
 {
 	struct fault f;
@@ -776,6 +786,7 @@ struct joining *joined_prepare(struct node *n, const Trac__Request *q, struct sp
 		j->members = here->bundle->members;
 		j->head = *j->members;
 		j->head.n_entry = 0;
+		j->client_has_members = has_root(j->members, &q->members_root);
 		lookup_values(q->lookup, here->bundle, &j->asked);
 	}
 	return j;

@@ -4,6 +4,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <libgen.h>
 #include <limits.h>
 #include <stdio.h>
 #include <string.h>
@@ -71,6 +72,21 @@ int copies_write(int directory, const char *name, struct span content)
 		unlinkat(directory, name, 0);
 	errno = error;
 	return is_written ? 0 : -1;
+}
+
+void copies_put_cache(const char *path, struct span content)
+{
+	char directory[PATH_MAX];
+	struct stat parent;
+	snprintf(directory, sizeof directory, "%s", path);
+	unlink(path);
+	const int fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
+	if (fd < 0)
+		return;
+	if (stat(dirname(directory), &parent) < 0 || vfs_share(fd, 0640, &parent) < 0
+	    || folder_write(fd, content, 0) < 0)
+		unlink(path);
+	close(fd);
 }
 
 /* Creates a directory if necessary, in which the group can delete files, and opens it. */

@@ -31,5 +31,8 @@ int copies_map(const char *path, struct span *out);
 void copies_unmap(struct span file);
 /* Writes a new file that the group of the directory can read, durably. Returns -1 with errno. */
 int copies_write(int directory, const char *name, struct span content);
+/* Replaces such a file if possible, without a flush. Its readers must verify the content, because
+ * they may see any part of it. */
+void copies_put_cache(const char *path, struct span content);
 
 #endif
