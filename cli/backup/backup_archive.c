@@ -37,7 +37,8 @@ static const char *const excluded[] = {
 	"last-*", "copy-failed", "restored*", "told-alerts.json", "alerts-failed", "sql.state",
 	(PRIVATE_CREATED), (STORE_DAMAGED),
 	/* temporary files */
-	"sending", "hindsight", "rescued*.mdb", "lost+found", "*.new", "*.part"
+	"sending", "hindsight", "rescued*.mdb", "lost+found", "*.new", "*.part",
+	"bench/members.cache"
 };
 
 static bool is_excluded(const char *path, const char *name, const struct stat *st,
