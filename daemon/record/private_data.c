@@ -243,7 +243,7 @@ static void maintain_wal(struct node *n)
 {
 	struct private_data *p = n->private_data;
 	struct fault f;
-	const bool has_failed = wal_maintain(p->texts.db, &f) < 0;
+	const bool has_failed = wal_maintain(p->texts.db, clock_wall_ms(), &f) < 0;
 	node_tried(n, TOPIC_PURGE, has_failed && p->has_failed_purge ? &f : NULL);
 	p->has_failed_purge = has_failed;
 }

@@ -387,7 +387,12 @@ static int create_database(const char *home, const char *path, struct fault *f)
 	struct private_db *db = connection_create(other, 0660, f);
 	if (!db)
 		return -1;
+	const int rc = wal_allow_from(db, 0, f);
 	private_close(db);
+	if (rc < 0) {
+		unlink(other);
+		return -1;
+	}
 	if (vfs_rename_new(other, path) < 0)
 		return folder_fault(f, path, "cannot create this file or directory");
 	return folder_sync_path(directory, f);

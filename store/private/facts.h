@@ -21,6 +21,8 @@
 #define FACT_PUBLIC_URL "public-url"
 /* Not 0 from a deletion until its old pages have left the files (wal.h). */
 #define FACT_PURGE_DUE "purge-due"
+/* The time, in ms since 1970, from which tracd may turn the WAL on. */
+#define FACT_WAL_FROM "wal-from"
 
 /* All three return 1, 0 if the fact is absent, or -1. An absent number is 0. */
 int fact_get_number(struct private_db *db, const char *name, int64_t *out, struct fault *f);

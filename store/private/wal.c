@@ -1,7 +1,8 @@
 /* Turns the WAL on and off, and decides when to empty it. */
 #include "store/private/wal.h"
 
-#include <sys/statvfs.h>
+#include <linux/magic.h>
+#include <sys/vfs.h>
 #include <time.h>
 
 #include "store/private/connection.h"
@@ -14,6 +15,7 @@
 #define TOO_LONG_BYTES (32 << 20)
 /* In WAL mode even a reader needs space, for the index. */
 #define FREE_BYTES_MIN (1 << 20)
+#define UPGRADE_MS INT64_C(86400000)
 
 static bool is_idle(const struct private_db *db)
 {
@@ -125,13 +127,41 @@ void wal_finish_commit(struct private_db *db, bool has_deleted)
 
 /* --- turning it on and off --- */
 
+/* This adds nothing to the history, so a new database still counts as unused. */
+int wal_allow_from(struct private_db *db, int64_t time_ms, struct fault *f)
+{
+	struct sql_rows r;
+	sql_select(&r, db, "INSERT OR REPLACE INTO facts VALUES (?, ?)",
+		   SQL_ARGS(sql_text(FACT_WAL_FROM), sql_int(time_ms)));
+	return sql_finish(&r, f);
+}
+
+/* A time more than a day ahead was set by a wrong clock. */
+static bool is_allowed(struct private_db *db, int64_t now_ms)
+{
+	struct fault ignored;
+	int64_t from_ms;
+	const int found = fact_get_number(db, FACT_WAL_FROM, &from_ms, &ignored);
+	if (found == 0 || from_ms > now_ms + UPGRADE_MS)
+		wal_allow_from(db, now_ms + UPGRADE_MS, &ignored);
+	return found > 0 && from_ms <= now_ms;
+}
+
+/* Readers write to the index through a memory map. On btrfs that needs new blocks, so a full disk
+ * would end every process with SIGBUS. */
+static bool is_disk_suitable(const char *path)
+{
+	struct statfs disk;
+	return statfs(path, &disk) == 0 && (unsigned long)disk.f_type != BTRFS_SUPER_MAGIC
+	       && disk.f_bavail * disk.f_bsize >= FREE_BYTES_MIN;
+}
+
 /* After a failure the rollback journal stays in use, which is only slower. */
 static void enter(struct private_db *db)
 {
-	struct statvfs disk;
 	struct fault ignored;
 	int left_ms = WAL_WAIT_BRIEF_MS;
-	if (statvfs(db->path, &disk) < 0 || disk.f_bavail * disk.f_frsize < FREE_BYTES_MIN)
+	if (!db->sqlite || !is_disk_suitable(db->path))
 		return;
 	sqlite3_busy_handler(db->sqlite, wait_a_moment, &left_ms);
 	const int status = sqlite3_exec(db->sqlite, "PRAGMA journal_mode = WAL", NULL, NULL, NULL);
@@ -140,12 +170,13 @@ static void enter(struct private_db *db)
 		wal_purge(db, WAL_WAIT_BRIEF_MS, &ignored); /* It creates the files. */
 }
 
-int wal_maintain(struct private_db *db, struct fault *f)
+int wal_maintain(struct private_db *db, int64_t now_ms, struct fault *f)
 {
 	if (connection_refresh(db) != SQLITE_OK || !is_idle(db))
 		return 0;
 	if (!vfs_wal(db->sqlite)) {
-		enter(db);
+		if (is_allowed(db, now_ms))
+			enter(db);
 		return 0;
 	}
 	purge_if_longer(db, LONG_BYTES);

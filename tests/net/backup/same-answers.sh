@@ -42,7 +42,8 @@ answers() {
 	post /look code=Guivarch | sed 's/<[^>]*>/ /g'
 }
 files() {
-	(cd "$1" && find . -type f -printf '%p %m\n' | grep -Ev 'last-|restored|/lock|db-(wal|shm)' | sort)
+	(cd "$1" && find . -type f -printf '%p %m\n') |
+		grep -Ev 'last-|restored|/lock|db-(wal|shm)' | sort
 }
 
 start_workshop

@@ -134,3 +134,16 @@ says 'Client Deux' trac shop household 5CG2222AAA
 BIN=$TODAY exits 0 trac shop people --add 'Anne Riou'
 knows Riou
 check_all
+
+say "after an upgrade, trac 1.0.0 works for a day, and then tracd turns the WAL on"
+trac upgraded init standalone --name upgraded --commune 31555 >/dev/null
+start upgraded
+stop upgraded
+BIN=$TODAY start upgraded
+exits 0 trac upgraded people --add 'Anne Riou'
+stop upgraded
+BIN=$TODAY
+late_clock || exit 0
+start upgraded env LATE_S=90000 "LD_PRELOAD=$LATE"
+[ -e "$WORK/upgraded/bench/private.db-wal" ] || fail "there is no WAL"
+says 'Anne Riou' trac upgraded people

@@ -34,7 +34,8 @@ class Flushes:
 
 def prepare_sale(shop, serial, buyer):
     page = shop.get(f'/device/{serial}?act=sold')
-    form = {'a.' + name: value for name, value in dict(SALE, person=buyer, price_cents='80').items()}
+    answers = dict(SALE, person=buyer, price_cents='80')
+    form = {'a.' + name: value for name, value in answers.items()}
     form.update(act='sold', id=os.urandom(16).hex(),
                 device=re.search(r'name="device" value="([0-9a-f]+ [^"]*)"', page)[1])
     return lambda: shop.post('/act', form)
