@@ -6,10 +6,10 @@ FIGURES_STORE ?= $(BENCH)/figures.store
 FIGURES_EVENTS ?= 4000000
 
 $(BENCH)/client: $(call obj,tests/bench/client.c tests/bench/control.c) $(BENCH_COMMON) \
-		$(BUILD)/libwire.a
+		$(PROTO_A)
 	@mkdir -p $(@D)
 	$(call tell,LINK,$@)
-	$(Q)$(CC) $(LDFLAGS) -o $@ $^ $(call libs,libprotobuf-c)
+	$(Q)$(CC) $(LDFLAGS) -o $@ $^ $(PROTO_L)
 $(BENCH)/peer_pg: $(call obj,tests/bench/peer_pg.c) $(BENCH_COMMON) $(BUILD)/libwire.a
 	@mkdir -p $(@D)
 	$(call tell,LINK,$@)

@@ -11,6 +11,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "proto/note/checkpoint.h"
 #include "tests/bench/control.h"
 #include "tests/bench/events.h"
 #include "tests/bench/measure.h"
@@ -55,6 +56,7 @@ struct loop {
 	uint64_t seed, next, count;
 	bool looks_up, only_hand_overs;
 	size_t reply_bytes, replies;
+	struct hash members_root;    /* known after the first reply */
 };
 
 static int lane_fd(void *ctx, unsigned lane)
@@ -87,7 +89,21 @@ static void ask_lookup(void *ctx, unsigned lane)
 	lookup.query = serial;
 	q.body_case = TRAC__REQUEST__BODY_LOOKUP;
 	q.lookup = &lookup;
+	q.has_members_root = l->replies > 0;
+	q.members_root = (ProtobufCBinaryData){ HASH_SIZE, l->members_root.b };
 	control_ask(&l->lane[lane], &q);
+}
+
+/* Like trac, the client names the member log that it has, so that later replies leave it out. */
+static void note_members(struct loop *l, const Trac__ProvedLog *members)
+{
+	const struct span note = { members->checkpoint.data, members->checkpoint.len };
+	struct head head;
+	struct fault f;
+
+	if (head_parse(&head, note, &f) < 0)
+		die("%s", f.text);
+	l->members_root = head.c.root;
 }
 
 /* Checks the reply, because a wrong one could be fast. */
@@ -105,6 +121,7 @@ static void check_first(struct loop *l, struct control *c)
 			entries += r->bundle->log[i]->n_entry;
 		if (entries != EVENTS_PER_DEVICE)
 			die("a lookup found %zu events instead of 10", entries);
+		note_members(l, r->bundle->members);
 	}
 	trac__reply__free_unpacked(r, NULL);
 }
