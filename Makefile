@@ -270,6 +270,12 @@ screenshots: packages-check-all
 # doc/vocabulary.md, generated from the tables that are used to validate events
 vocabulary: all
 	@LC_ALL=C $(BUILD)/bin/trac record --help all >doc/vocabulary.md
+# the tables of indicators in the manual, generated from their definitions
+INDICATOR_PAGES = doc/indicators.md doc/fr/indicators.md
+indicators: all
+	@for page in $(INDICATOR_PAGES); do \
+		conf/indicator-table.sh $(BUILD)/bin/trac $$page >$(BUILD)/page.md && \
+		cp $(BUILD)/page.md $$page || exit; done
 # the verbs in doc/man/trac.1, from the tables by which trac reads its command line
 man: all
 	@LC_ALL=C $(BUILD)/bin/trac help --man | \
@@ -365,4 +371,4 @@ clean:
 	rm -rf $(BUILD)
 
 .PHONY: all packages packages-check packages-check-all packages-deb packages-bench vocabulary man
-.PHONY: demo demo-stop screenshots install uninstall deb install-deb dist repo clean
+.PHONY: indicators demo demo-stop screenshots install uninstall deb install-deb dist repo clean
