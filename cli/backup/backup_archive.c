@@ -22,7 +22,7 @@
 #define NAMES_BYTES_MAX ((size_t)64 << 20)
 #define OUTPUT_BYTES_MAX 300
 
-/* Patterns for paths relative to the home, in which * also matches a slash. doc/store.md lists
+/* Patterns for paths relative to the home, in which * also matches a slash. doc/spec/store.md lists
  * them. */
 static const char *const excluded[] = {
 	/* saved in another way */

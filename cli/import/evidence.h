@@ -1,6 +1,6 @@
 /*
  * Evidence that a device may still hold data. An import records it before it asks any question, so
- * that a device does not count as erased while a question waits. doc/import.md has the rules.
+ * that a device does not count as erased while a question waits. doc/spec/import.md has the rules.
  *
  * A function that returns -1 while the client is still open was refused by tracd.
  *

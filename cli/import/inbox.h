@@ -1,6 +1,6 @@
 /*
  * The inbox: reports that benches have delivered, and that wait until a person records them.
- * doc/benches.md describes it for users.
+ * doc/import.md describes it for users.
  *
  * A wipe that did not succeed does not wait. It is recorded on arrival as a provisional failure
  * (evidence.h), so that no command, page or other node calls its device erased. Nothing that a

@@ -2,7 +2,7 @@
  * Quarantine of the own log. An unknown head with our own signature proves that another history of
  * the log may exist. Nothing more is signed then, the unsigned entries are moved aside, and the log
  * is fetched from peers; after that the entries aside are appended. core.h, 6, has the rules and
- * doc/protocol.md the reasons.
+ * doc/spec/protocol.md the reasons.
  */
 #include <inttypes.h>
 

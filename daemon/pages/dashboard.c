@@ -11,7 +11,7 @@
 
 #include "daemon/pages/assets.h"
 
-/* The goal of France Numérique Ensemble from 2023 to 2027: doc/domain.md. */
+/* The goal of France Numérique Ensemble from 2023 to 2027: doc/indicators.md. */
 #define GOAL 2000000
 /* More silent workshops than this are listed only on request. */
 #define SILENT_SHOWN 5

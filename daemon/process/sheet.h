@@ -1,7 +1,7 @@
 /*
  * A sheet: bytes that present members of the network can read, and nobody else. They are
- * encrypted with a key of their own, and that key is sealed for each member (seal.h). doc/stick.md
- * has the format.
+ * encrypted with a key of their own, and that key is sealed for each member (seal.h).
+ * doc/spec/usb.md has the format.
  */
 #ifndef TRAC_PROCESS_SHEET_H
 #define TRAC_PROCESS_SHEET_H

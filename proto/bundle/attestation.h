@@ -1,6 +1,6 @@
 /*
  * An attestation: a hub's signed list of all entries that it holds about some devices, or about
- * all devices of a donor. doc/bundle.md specifies the text and how a bundle carries it. Pure.
+ * all devices of a donor. doc/spec/bundle.md specifies the text and how a bundle carries it. Pure.
  */
 #ifndef TRAC_BUNDLE_ATTESTATION_H
 #define TRAC_BUNDLE_ATTESTATION_H

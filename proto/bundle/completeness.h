@@ -1,4 +1,4 @@
-/* Compares a bundle with the attestations of hubs, by the rules of doc/bundle.md. Pure. */
+/* Compares a bundle with the attestations of hubs, by the rules of doc/spec/bundle.md. Pure. */
 #ifndef TRAC_BUNDLE_COMPLETENESS_H
 #define TRAC_BUNDLE_COMPLETENESS_H
 

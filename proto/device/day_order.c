@@ -1,7 +1,7 @@
 /*
  * Orders events that have no time of day among the other events of their day. Such an event is
  * stored at noon, but an arrival precedes the work of its day, and a departure follows that work.
- * doc/erasure.md states the rules.
+ * doc/spec/devices.md states the rules.
  */
 #include <stdlib.h>
 #include <string.h>

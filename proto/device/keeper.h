@@ -7,7 +7,7 @@
  *
  * Any other arrival is a claim. It begins a second version of the device's history, in which the
  * claimant's work counts, and which leaves the first version as it is. The versions become one when
- * the keeper records the shipment, or when the wrong event is corrected. doc/custody.md explains
+ * the keeper records the shipment, or when the wrong event is corrected. doc/erasure.md explains
  * the rules, and part_keeper.c applies them to disks.
  */
 #ifndef TRAC_DEVICE_KEEPER_H

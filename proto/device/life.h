@@ -1,6 +1,6 @@
 /*
  * The fold: turns a set of events into devices and their lives. Pure; the result does not depend on
- * the order of the events. doc/domain.md describes the life of a device.
+ * the order of the events. doc/spec/devices.md describes the life of a device.
  *
  * Events are facts. An event that the table of states does not foresee gets a note in the life and
  * is never dropped.

@@ -3,7 +3,7 @@
  * the lives, so a hub can apply the difference when a life changes, and two hubs with the same logs
  * have the same counters. Devices are counted by cycle; costs, training and similar events are
  * counted one by one. Corrected and invalid events do not count, repeated ones count once.
- * doc/domain.md has the definitions.
+ * doc/indicators.md has the definitions.
  *
  * Contributions are added to cells. Cells are summed into measures (figure_sum.h). A figure is one
  * measure, or the ratio of two.

@@ -1,6 +1,6 @@
 /*
  * The status of an indicator: exact, a lower bound, not yet known, or secret. Pages, downloads,
- * publications, SQL and trac indicators all get it here. doc/domain.md explains the rule. Pure.
+ * publications, SQL and trac indicators all get it here. doc/indicators.md explains the rule. Pure.
  */
 #ifndef TRAC_FIGURE_STATUS_H
 #define TRAC_FIGURE_STATUS_H

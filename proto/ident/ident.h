@@ -1,6 +1,6 @@
 /*
  * Identifies devices: normalises identifiers, recognises junk, and lists the keys under which an
- * event is indexed. doc/domain.md describes the identifiers.
+ * event is indexed. doc/spec/devices.md describes the identifiers.
  */
 #ifndef TRAC_IDENT_IDENT_H
 #define TRAC_IDENT_IDENT_H

@@ -2,7 +2,7 @@
  * The devices of a donor's proof: those of one donor in one year, of one lot, or listed one by one;
  * what became of each, and what went wrong. Those of a year are the devices whose cycle began with
  * the donor and that were retired, received or reused in that year, as décret n° 2023-266 reports
- * them (doc/domain.md).
+ * them (doc/donors.md).
  *
  *	donor.c             selects the devices and adds up the figures
  *	donor_match.c       who gave a device, and when

@@ -1,5 +1,5 @@
 /*
- * Stores many secrets in one file, sealed with a passphrase, for backups. doc/store.md has the
+ * Stores many secrets in one file, sealed with a passphrase, for backups. doc/spec/store.md has the
  * format. Each secret is a message of its own, so that only one is in memory at a time.
  */
 #ifndef TRAC_FILES_SEALED_H

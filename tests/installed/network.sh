@@ -56,7 +56,7 @@ serves_figures() {
 	get 7481 / | grep -c '<h1'
 	at server systemctl start tracd-publish
 }
-# by the commands of doc/api.md and doc/benches.md
+# by the commands of doc/api.md and doc/import.md
 serves_api() {
 	local token
 	marie mont 'echo "api = \"127.0.0.1:8440\"" | sudo tee -a /var/lib/tracd/tracd.conf

@@ -224,7 +224,7 @@ sql "select pg_terminate_backend(pid) from pg_stat_activity where query like '%p
 	and pid <> pg_backend_pid()" >/dev/null
 check "after the lock"
 
-# as doc/sql.md says
+# as doc/spec/sql.md says
 [ "$(sql "select (select count(*) from pg_constraint where contype = 'f') + count(*)
 	from pg_index join pg_class c on c.oid = indrelid
 	where indisunique and relnamespace = 'tracd_data'::regnamespace
@@ -243,7 +243,7 @@ psql -h "$PG" -U eve -d tracd -X -v ON_ERROR_STOP=1 -f doc/dashboard.sql >"$WORK
 grep -q "Occitanie" "$WORK/dashboard" || fail "the dashboard shows no region"
 
 say "the year's figures of a région, with nothing but psql, are those of trac indicators"
-query=$(grep '^select id, label, value' doc/sql.md)
+query=$(grep '^select id, label, value' doc/network.md)
 psql -h "$PG" -U eve -d tracd -X --csv -t -c "$query" >"$WORK/year"
 trac hub indicators --by year,region --csv >"$WORK/told"
 /usr/bin/python3 - "$WORK/year" "$WORK/told" <<'PY'

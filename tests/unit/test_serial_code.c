@@ -15,7 +15,7 @@ static bool code_of(Trac__IdentifierKind kind, const char *typed, const char *ma
 	return serial_code(typed, &id, out);
 }
 
-/* Logs contain this code. It was computed with sha256sum, as doc/privacy.md describes. */
+/* Logs contain this code. It was computed with sha256sum, as doc/spec/privacy.md describes. */
 static void all_spellings_have_the_documented_code(void **state)
 {
 	static const char *const typed[] = { "PFOMEGA1", "pf-omega1", "SPFOMEGA1",

@@ -1,6 +1,6 @@
 /*
- * Opens a bundle with the authority's key, in the steps of doc/bundle.md. What does not hold is
- * refused whole.
+ * Opens a bundle with the authority's key, in the steps of doc/spec/bundle.md. What does not hold
+ * is refused whole.
  */
 
 const LOGS_MAX = 4097, ENTRIES_MAX = 65536, BUNDLE_BYTES_MAX = 64 * 1024 * 1024;

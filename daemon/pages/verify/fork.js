@@ -1,5 +1,5 @@
 /*
- * Evidence that a log was signed in two histories (proto/fork/evidence.c, doc/bundle.md): two
+ * Evidence that a log was signed in two histories (proto/fork/evidence.c, doc/spec/bundle.md): two
  * checkpoints by its key of which the larger does not continue the smaller.
  */
 

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# A downgrade warns and names the backup to use, and the steps of the manual work.
-# rooms: conf/debian store/private doc/operation
+# A downgrade warns and names the backup to use, and the steps of the changelog work.
+# rooms: conf/debian store/private doc/CHANGELOG
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
@@ -41,7 +41,7 @@ say "back to 0.3.0"
 says "backup to use with the older version is $WORK/alpha/bench/before-database" \
 	prerm 0.3.0~20261226010720~deb12u1
 if grep '^#0.3.0#' "$WORK/alpha/tracd.conf"; then fail "a known setting is disabled"; fi
-sed -n '/^## Downgrade/,/^## Back up/{/systemctl stop/,/systemctl start/p}' doc/operation.md |
+sed -n '/^### Downgrade to 0.3.0/,/systemctl start/{/systemctl stop/,$p}' doc/CHANGELOG.md |
 	BIN=$last on_alpha >/dev/null
 BIN=$last recover 4
 BIN=$last says "Anne Morvan" trac alpha people

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# doc/metrics.md lists exactly the metrics that /metrics serves, each with its type.
-# rooms: daemon/answer/status doc/metrics.md
+# doc/operation.md lists exactly the metrics that /metrics serves, each with its type.
+# rooms: daemon/answer/status doc/operation.md
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
@@ -20,7 +20,7 @@ wait_for 20 "the clock is measured" prints '^tracd_clock_ahead_seconds ' metrics
 
 metrics | sed -n 's/^# TYPE //p' | sort >"$WORK/served"
 # shellcheck disable=SC2016  # backquotes of Markdown
-sed -En 's/^\| `(tracd_[a-z_]+)` \| (gauge|counter) \|.*/\1 \2/p' doc/metrics.md |
+sed -En 's/^\| `(tracd_[a-z_]+)` \| (gauge|counter) \|.*/\1 \2/p' doc/operation.md |
 	sort >"$WORK/documented"
-diff "$WORK/served" "$WORK/documented" >&2 || fail "/metrics (<) and doc/metrics.md (>) differ"
+diff "$WORK/served" "$WORK/documented" >&2 || fail "/metrics (<) and doc/operation.md (>) differ"
 check_all

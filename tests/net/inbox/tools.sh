@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Unmodified tools deliver to the inbox, with the lines that trac token add prints and the recipe in
-# doc/benches.md: Debian's two inventory agents, BusyBox's wget, and lftp with a real sshd.
-# rooms: cli/api cli/files/agent cli/import/inbox doc/benches.md
+# doc/import.md: Debian's two inventory agents, BusyBox's wget, and lftp with a real sshd.
+# rooms: cli/api cli/files/agent cli/import/inbox doc/import.md
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 
@@ -95,7 +95,7 @@ ssh-keygen -q -t ed25519 -N '' -f "$WORK/host"
 {
 	printf '%s\n' "ListenAddress 127.0.0.1" "HostKey $WORK/host" "PidFile none" \
 		"Subsystem sftp internal-sftp"
-	sed -n '/^Match Group/,/DisableForwarding/p' doc/benches.md
+	sed -n '/^Match Group/,/DisableForwarding/p' doc/import.md
 } >"$WORK/sshd_config"
 /usr/sbin/sshd -D -e -f "$WORK/sshd_config" 2>"$WORK/sshd.log" &
 PIDS+=($!)
@@ -106,7 +106,7 @@ arrives 5CG0000002 laptop
 laptop_log bench/nwipe_log_2.txt 5CG0000002 failed
 printf '%%PDF-1.3\n\0\n%%%%EOF\n' >"$WORK/bench/nwipe_report_2026-03-02-12-00-00_S5CG0000002.pdf"
 exits 0 on_bench lftp -c "set sftp:connect-program 'ssh -axF none -oUserKnownHostsFile=$WORK/known';
-	$(kernel_option doc/benches.md sftp: | sed s/NODE/127.0.0.1/)"
+	$(kernel_option doc/import.md sftp: | sed s/NODE/127.0.0.1/)"
 wait_for 20 "the log and the certificate arrive" inbox_has 5
 wait_for 20 "the failure is recorded" shows shop 5CG0000002 data_erased
 

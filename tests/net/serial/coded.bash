@@ -46,7 +46,7 @@ is_failed() {
 }
 # counts NODE NUMBER: the number of collected devices
 counts() { json_matches ".figures[0].numerator == $2" trac "$1" indicators I01 --json; }
-# code_of SERIAL: its shared code, computed as doc/privacy.md describes
+# code_of SERIAL: its shared code, computed as doc/spec/privacy.md describes
 code_of() {
 	printf 'x-%s\n' "$(printf 'tracd serial number v1\n%s' "$1" | sha256sum | cut -c1-12 |
 		tr 0-9a-f bcdfghjkmnpqrstv)"
