@@ -283,6 +283,8 @@ static void page_kind(const struct context *c, const struct kind *k)
 static int print_page(struct context *c)
 {
 	fputs(_(page_head), c->out);
+	fputs(_("\nIn `received`, you can omit `origin` if you give `donor`: the origin is then\n"
+		"`external`. An external origin requires `donor_type`.\n"), c->out);
 	for (unsigned i = 0; i < KIND_COUNT; i++)
 		page_kind(c, kind_at(i));
 	return 0;
