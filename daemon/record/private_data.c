@@ -228,6 +228,8 @@ static void verify_pages(struct node *n)
 		return;
 	const uint32_t pages = p->has_looked ? PAGES_PER_LOOK : PAGES_AT_START;
 	p->has_looked = true;
+	if (p->next_page == 0)
+		wal_purge(p->texts.db, WAL_WAIT_BRIEF_MS, &f); /* It may fail. */
 	if (private_check_part(p->texts.db, &p->next_page, pages, &f) < 0) {
 		if (f.code != FAULT_BUSY)
 			node_tried(n, TOPIC_PRIVATE, &f);

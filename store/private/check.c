@@ -35,12 +35,9 @@ static int check_pages(struct private_db *db, uint32_t *next, uint32_t count, st
 
 int private_check_part(struct private_db *db, uint32_t *next, uint32_t count, struct fault *f)
 {
-	struct fault ignored;
 	int64_t pages = 0;
 	if (!*db->path)
 		return 0;
-	if (*next == 0)
-		wal_purge(db, WAL_WAIT_BRIEF_MS, &ignored);
 	if (private_begin_read(db, f) < 0)
 		return -1;
 	int rc = sql_number(db, "PRAGMA page_count", NULL, &pages, f) < 0 ? -1 : 0;
@@ -55,8 +52,10 @@ int private_check_part(struct private_db *db, uint32_t *next, uint32_t count, st
 
 int private_check(struct private_db *db, struct fault *f)
 {
+	struct fault ignored;
 	uint32_t next = 0;
 	int rc;
+	wal_purge(db, WAL_WAIT_MS, &ignored);
 	do
 		rc = private_check_part(db, &next, PAGES_PER_LOCK, f);
 	while (rc == 0 && next > 0);

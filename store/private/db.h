@@ -74,7 +74,7 @@ int private_check(struct private_db *db, struct fault *f);
 /* The same for the database of a home, which may have none. */
 int private_check_home(const char *home, struct fault *f);
 /* Verifies at most `count` pages from *next, which starts at 0. Advances *next, and resets it to 0
- * after the last page. */
+ * after the last page. It skips the pages that are in the WAL, so purge that first. */
 int private_check_part(struct private_db *db, uint32_t *next, uint32_t count, struct fault *f);
 
 /* Whether an error of this module reports a damaged database. */

@@ -86,7 +86,8 @@ add Quemener
 exits 0 trac shop note 5CG1111AAA scratched
 zero_bytes "$db-wal" "$(grep -abo 'AAAscratched' "$db-wal" | tail -1 | cut -d: -f1)" 12
 refused 74 'trac store repair' trac shop note 5CG1111AAA
-exits 2 trac shop store check
+is_damaged() { trac shop store check; [ $? = 2 ]; }
+wait_for 30 "the check finds the damage, once the page has left the WAL" is_damaged
 stop shop
 says 'tables: notes.' trac shop store repair --yes
 knows Quemener
