@@ -341,7 +341,8 @@ static void print_life(const struct view *v, unsigned life, bool french, FILE *o
 	buffer_reset(&text);
 	write_format(&text, _("type: %s; state: %s; data: %s; held by: %s"), type ? type : "?",
 		     life_state_label(l->state, french), life_data_label(l, french),
-		     member_title(v, l->holder));
+		     l->state == STATE_DISTRIBUTED && !*l->holder ? _("no workshop")
+								  : member_title(v, l->holder));
 	wrap_print(out, text_end(&text), 0, 2);
 	buffer_clear(&text);
 	/* why its identifiers are taken to belong to one device */

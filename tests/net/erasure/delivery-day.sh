@@ -21,6 +21,7 @@ is_dated "$(date +%F)"
 record made_available 2026-03-09 mode=donation recipient_type=public_body public=everyone \
 	department=31
 is_dated 2026-03-09
+says "no workshop" trac shop show --detail 5CG0NOTE01
 ! pdftotext "$WORK/note.pdf" - | grep -i price || fail "a donation has a price"
 
 say "a sale has its price, also if only this workshop knows it"
