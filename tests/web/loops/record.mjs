@@ -92,7 +92,7 @@ const ACTIONS = {
 	transfer_sent: e => ["sent", pick(e, ["recipient", "nature"])],
 	made_available: e => [e.mode === "donation" ? "given" : "sold",
 		pick(e, ["price_cents", "public", "recipient_type", "department"])],
-	weee_handed_over: e => ["recycled", { ...pick(e, ["recipient", "waste_code"]), weight_grams: `${e.weight_grams} g` }],
+	weee_handed_over: e => ["recycled", pick(e, ["recipient", "waste_code"])],
 }
 
 // For each device, the day of its last action on the tray. No later step may have an earlier date.
@@ -112,6 +112,8 @@ async function workOnTray(events) {
 			const days = isDelivery ? [day(batch[0])] : batch.map(day)
 			const date = { day: latest([...days, ...batch.map(e => lastDay.get(e.serial))]) }
 			batch.forEach(e => lastDay.set(e.serial, date.day))
+			if (name === "recycled") // The form asks for the total weight.
+				answers.weight_grams = `${batch.reduce((sum, e) => sum + Number(e.weight_grams), 0)} g`
 			if (name === "ready") // The app declares no untested device ready.
 				await recordOnTray("tested", date)
 			await recordOnTray(name, { ...answers, ...date })
