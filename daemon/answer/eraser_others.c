@@ -212,13 +212,31 @@ static bool says_ident(const Trac__Event *e, const char *author, const struct id
 	return n.found;
 }
 
+/* This describes the events with the lost identifier, either of the log that changes or of all
+ * other logs. */
+struct side {
+	bool has_serial, has_link;
+	bool needs_tie;                   /* One of the events has no serial number. */
+	const struct member *tied_by;     /* It named the identifier with a serial number. */
+	const struct member *received_by;
+};
+
+/* An identification by a member that does not keep the device joins no identifiers, but a link does
+ * (proto/device/keeper.h). */
+static bool side_is_tied(const struct side *s)
+{
+	return s->has_serial
+	       && (!s->needs_tie || s->has_link || (s->tied_by && s->tied_by == s->received_by));
+}
+
 /* The serials on both sides, of which there has to be one that stays, the same. */
 struct sides {
 	const struct ident *lost;
 	bool is_code;                     /* the lost value is the shared code of a serial number */
 	struct ident serial;
-	bool here, there, differ;
-	bool *has;                        /* the side of the present event */
+	struct side here, there;
+	bool differ;
+	bool is_named;                    /* The present event has a serial number. */
 	struct position other;            /* an event that does not change */
 	bool any;
 };
@@ -229,11 +247,11 @@ static int take_serial(void *ctx, const struct ident *id, enum mention how)
 	if (id->kind != TRAC__IDENTIFIER_KIND__SERIAL || !*id->scope || how == MENTION_ANNOUNCED ||
 	    ident_same(id, s->lost))
 		return 0;
-	if (s->here || s->there)
+	if (s->here.has_serial || s->there.has_serial || s->is_named)
 		s->differ = s->differ || !ident_same(&s->serial, id);
 	else
 		s->serial = *id;
-	*s->has = true;
+	s->is_named = true;
 	return 0;
 }
 
@@ -254,6 +272,21 @@ static void link_to_lost(struct confirming *w, const char *value, const char *sc
 	w->refused = renamed_add(w->node, w->txn, value, scope, lost, &w->renamed, w->f) < 0;
 }
 
+static void side_add(struct side *s, const Trac__Event *e, const struct member *author,
+		     bool has_serial)
+{
+	const bool is_link = e->body_case == TRAC__EVENT__BODY_IDENTITY_LINKED
+			     && e->identity_linked->direction == TRAC__LINK_DIRECTION__LINK;
+	s->has_serial |= has_serial;
+	s->has_link |= has_serial && is_link;
+	s->needs_tie |= !has_serial && !is_renaming(e);
+	if (has_serial)
+		s->tied_by = author;
+	if (e->body_case == TRAC__EVENT__BODY_RECEIVED
+	    || e->body_case == TRAC__EVENT__BODY_TRANSFER_RECEIVED)
+		s->received_by = author;
+}
+
 /* Looks at one event that has the value. */
 static void compare_event(struct confirming *w, struct position at, struct sides *s)
 {
@@ -265,8 +298,9 @@ static void compare_event(struct confirming *w, struct position at, struct sides
 			  && event_is_copied(w->node->index, w->txn, at);
 	Trac__Event *e = goes ? NULL : event_stored(w->txn, at);
 	if (e && says_ident(e, author, s->lost)) {
-		s->has = here ? &s->here : &s->there;
+		s->is_named = false;
 		event_mentions(e, author, take_serial, s);
+		side_add(here ? &s->here : &s->there, e, m, s->is_named);
 		if (!here && !is_renaming(e)) {
 			s->any = true;
 			s->other = at;
@@ -294,7 +328,8 @@ static void look_at_others(struct confirming *w, const struct ident *lost)
 		for (unsigned i = 0; i < count && !w->refused; i++)
 			compare_event(w, at[i], &s);
 	}
-	const bool has_serial = !ident_is_of_part(lost->kind) && s.here && s.there && !s.differ;
+	const bool has_serial = !ident_is_of_part(lost->kind) && side_is_tied(&s.here)
+				&& side_is_tied(&s.there) && !s.differ;
 	if (w->refused || !s.any || has_serial)
 		return;
 	if (s.is_code)
@@ -310,8 +345,8 @@ static void look_at_others(struct confirming *w, const struct ident *lost)
 					       "device's identifier, and another workshop relies "
 					       "on it (event %s). Removing it would split the "
 					       "device's history. Both workshops must first link "
-					       "the name to the serial number, each in an event of "
-					       "its own. Then try again"));
+					       "the name to the serial number, each with trac "
+					       "record identity_linked. Then try again"));
 }
 
 /* An IMEI, a UUID or the WWN of a disk is no name, and an alias in its place would be none. */

@@ -19,6 +19,11 @@ names_backup() {
 	trac "$1" doctor >"$WORK/out" 2>&1 || true
 	grep -q "erased, but may remain in 1 older backup" "$WORK/out"
 }
+# link NODE TAG SERIAL
+link() {
+	record "$1" identity_linked a.kind=asset_tag a.value="$2" a.scope=21590350100017 \
+		b.kind=serial b.value="$3" b.maker=HP direction=link
+}
 knows() { grep -q -- "$2" <(trac lille show "$1" --json); }
 verdicts() { trac lille show "$1" --json | grep -E '"(rule|verdict|reason|data)"'; }
 
@@ -39,7 +44,8 @@ failed=(medium.type=ssd level=purge technique=ata_secure_erase tool=nwipe verifi
 	result=failure)
 record beta data_erased asset_tag="PC-$NAME" scope=21590350100017 medium.serial=S4XNAME1 \
 	"${failed[@]}"
-wait_for 20 "lille holds all" field_is lille entries 3
+link beta "PC-$NAME" 5CG8SHARE1
+wait_for 20 "lille holds all" field_is lille entries 4
 verdicts 5CG8SHARE1 >"$WORK/before.txt"
 # figures without the time and the logs that they were counted at
 counted() { trac lille indicators --csv | sed 's/,20[0-9-]*T.*//'; }
@@ -75,6 +81,7 @@ pdf=$(sed -n 's/^An attached PDF .*trac attach --delete //p' "$WORK/out")
 trac alpha attach --delete "$pdf" >/dev/null || fail "no PDF is named: $(cat "$WORK/out")"
 status alpha
 told "beta/. still contains a name"
+wait_for 20 "lille has the erasure" knows_all lille alpha
 as_before
 [ "$(trac alpha attach --list | wc -l)" = 2 ] || fail "kept files are gone"
 if grep -rqsia "$NAME" "$WORK/alpha"/{attachments,bench}; then fail "kept files have the name"; fi
@@ -112,7 +119,15 @@ for node in alpha beta; do
 	record "$node" identified "${tag[@]}" serial=5CG8SHARE3 maker=HP device_type=laptop
 done
 wait_for 20 "the serial leads to the wipe" knows 5CG8SHARE3 failure
+wait_for 20 "the hubs have both" knows_all lille alpha beta
+wait_for 20 "the hubs have both" knows_all authority alpha beta
+# beta does not keep the device, so its identification joins nothing.
+if erase alpha; then fail "a failed wipe was lost"; fi
+told identity_linked
+link beta "Poste-$NAME" 5CG8SHARE3
 wait_for 20 "it can go now" erase alpha
+wait_for 20 "lille has the erasure" knows_all lille alpha
+knows 5CG8SHARE3 failure || fail "the failed wipe is lost until beta erases"
 wait_for 20 "there, too" erase beta
 for node in authority lille alpha beta; do wait_for 60 "$node has the name in no file" silent "$node"; done
 knows 5CG8SHARE3 failure || fail "the failed wipe is lost"
