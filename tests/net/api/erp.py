@@ -121,7 +121,8 @@ def documents_are_those_of_the_commands(shop):
         expect(text, note)
     post(printer, "/delivery-notes", {"devices": ["5CG7499999"]}, 404)
     expect(LAPTOP["serial"], pdf_text(post(printer, "/labels", {"devices": [LAPTOP["serial"]]})))
-    assert len(pdf_text(post(printer, "/labels", {"count": 3, "sheet": 24})).split()) == 3
+    labels = pdf_text(post(printer, "/labels", {"count": 3, "sheet": 24}))
+    assert len({word for word in labels.split() if "-" in word}) == 3, labels
     zpl = post(printer, "/labels", {"count": 2, "roll": "62x29", "format": "zpl"})
     assert zpl.count(b"^XA") == 2
 

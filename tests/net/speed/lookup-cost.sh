@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # With 397 members, the answer to a lookup has at most 12 KB, because trac keeps a copy of the
 # member log. A lookup opens the private database once in trac, and does not query it in tracd.
-# rooms: cli/home daemon/answer/lookup daemon/ask/joined daemon/record/private_data
+# rooms: cli/home daemon/answer/lookup daemon/ask/joined
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
