@@ -44,8 +44,11 @@ include conf/packages.mk
 # The defaults are Debian's paths. The icons and FONT are compiled in; PDF files use the two other
 # fonts if they are installed. The file of Inter has different names in Debian 12 and 13.
 ICONS ?= /usr/share/bootstrap-icons/svg
-FONT ?= $(firstword $(wildcard /usr/share/fonts/truetype/inter-vf/Inter-roman.var.ttf) \
-	/usr/share/fonts/truetype/inter-vf/InterVariable.ttf)
+# A sub-make chooses between these paths again, because its parent may have installed the font.
+DEBIAN_FONTS = $(addprefix /usr/share/fonts/truetype/inter-vf/,Inter-roman.var.ttf InterVariable.ttf)
+ifeq ($(filter-out $(DEBIAN_FONTS),$(FONT)),)
+FONT := $(firstword $(wildcard $(DEBIAN_FONTS)) $(lastword $(DEBIAN_FONTS)))
+endif
 LIBERATION_FONTS ?= /usr/share/fonts/truetype/liberation
 DEJAVU_FONTS ?= /usr/share/fonts/truetype/dejavu
 PKG_CONFIG ?= pkg-config
