@@ -45,7 +45,7 @@ include conf/packages.mk
 # fonts if they are installed. The file of Inter has different names in Debian 12 and 13.
 ICONS ?= /usr/share/bootstrap-icons/svg
 # A sub-make chooses between these paths again, because its parent may have installed the font.
-DEBIAN_FONTS = $(addprefix /usr/share/fonts/truetype/inter-vf/,Inter-roman.var.ttf InterVariable.ttf)
+DEBIAN_FONTS = $(addprefix /usr/share/fonts/truetype/inter-vf/Inter,-roman.var.ttf Variable.ttf)
 ifeq ($(filter-out $(DEBIAN_FONTS),$(FONT)),)
 FONT := $(firstword $(wildcard $(DEBIAN_FONTS)) $(lastword $(DEBIAN_FONTS)))
 endif
