@@ -45,7 +45,8 @@ void derive_merge(struct node *n)
 void derive_in_order(struct node *n)
 {
 	struct fault f = { 0 };
-	if (n->index && index_merge_late(n->index, &f) < 0)
+	derive_release_snapshot(n);
+	if (n->index && !n->stopping && index_merge_late(n->index, &f) < 0)
 		index_tried(n, -1, &f);
 }
 

@@ -19,7 +19,7 @@ bool derive_ready(struct node *n);
  * workshop leaves its processors to the transfer while more frames follow. May commit. */
 void derive_keep_up(struct node *n, bool more_follows);
 /* Call it after each commit, when no transaction is open: while entries come without a pause, the
- * index is put in order between them. */
+ * index is put in order between them, and the snapshot of a finished thread is released. */
 void derive_in_order(struct node *n);
 /* Returns the number of entries that the tail has room for. No transaction may be open. */
 unsigned derive_room(struct node *n);

@@ -167,6 +167,17 @@ void derive_keep_up(struct node *n, bool more_follows)
 		count(n, SLICE_HUB);
 }
 
+void derive_release_snapshot(struct node *n)
+{
+	struct fault f = { 0 };
+	if (!n->figures || figures_are_ahead(n->figures) || figures_collect(n->figures, &f) == 0)
+		return;
+	if (f.code == FAULT_IO)
+		node_die(n, &f);
+	else
+		node_tried(n, TOPIC_FIGURES, &f);
+}
+
 void derive_pause(struct node *n)
 {
 	worker_wait(n);

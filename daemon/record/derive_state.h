@@ -28,5 +28,8 @@ void derive_merge(struct node *n);
 void derive_ask(struct node *n);
 /* The callback for that. */
 void derive_on_slice(evutil_socket_t fd, short what, void *ctx);
+/* Stores the results of the second thread if it has finished. This must not wait for an idle
+ * moment: while its snapshot is open, LMDB can neither reuse freed pages nor enlarge its map. */
+void derive_release_snapshot(struct node *n);
 
 #endif

@@ -59,8 +59,9 @@ static void contest_follow(struct figures *g, struct txn *t)
 
 int64_t figures_catch_up(struct figures *g, unsigned max, struct fault *f)
 {
-	struct txn *t = ahead_take(g, f) || index_settle(g->index, f) || count_look(g, f) ? NULL :
-		txn_begin(g->store, true, f);
+	if (figures_collect(g, f) || index_settle(g->index, f) || count_look(g, f))
+		return -1;
+	struct txn *t = txn_begin(g->store, true, f);
 	if (!t)
 		return -1;
 	g->ahead.refused = false;

@@ -49,6 +49,8 @@ int64_t figures_catch_up(struct figures *g, unsigned max, struct fault *f);
  */
 int64_t figures_ahead(struct figures *g, unsigned max, struct fault *f);
 bool figures_are_ahead(const struct figures *g);   /* true while that thread runs */
+/* Ends that thread, if there is one, releases its snapshot, and stores its results. */
+int figures_collect(struct figures *g, struct fault *f);
 /* Ends it; what it has counted since it last went on is counted again later. Call this before the
  * rules may answer otherwise, a log is cut or the file of the store is replaced. */
 void figures_pause(struct figures *g);

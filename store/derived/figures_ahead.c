@@ -47,7 +47,7 @@ static int write_rows(struct figures *g, struct changes *d, struct fault *f)
 	return txn_commit_derived(t, f);
 }
 
-int ahead_take(struct figures *g, struct fault *f)
+int figures_collect(struct figures *g, struct fault *f)
 {
 	struct ahead *a = &g->ahead;
 	struct changes *d;
@@ -122,7 +122,7 @@ int64_t figures_ahead(struct figures *g, unsigned max, struct fault *f)
 	struct ahead *a = &g->ahead;
 	if (figures_are_ahead(g))
 		return a->lack;
-	if (ahead_take(g, f) || prepare(g, f))
+	if (figures_collect(g, f) || prepare(g, f))
 		return -1;
 	a->max = max;
 	const bool lacks = cells_lack(a->written, a->txn) > 0;

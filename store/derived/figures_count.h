@@ -54,7 +54,4 @@ void count_forget(struct figures *g);
 /* The mark on which the figures rest, if they are right. */
 uint64_t count_mark(const struct figures *g);
 
-/* Ends the thread soon and writes what it has counted. Harmless if there is none. */
-int ahead_take(struct figures *g, struct fault *f);
-
 #endif
