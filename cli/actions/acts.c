@@ -79,15 +79,13 @@ static void ask_recipients(struct acts *a, struct act_done **act, unsigned count
 {
 	uint8_t id[ASKED_MAX][EVENT_ID_SIZE] = { { 0 } };
 	ProtobufCBinaryData event[ASKED_MAX];
-	Trac__RecipientsRequest q = TRAC__RECIPIENTS_REQUEST__INIT;
+	Trac__Reply *r;
 	struct fault ignored;                  /* without tracd they are told without names */
 	for (unsigned i = 0; i < count; i++) {
 		hex_read(id[i], EVENT_ID_SIZE, act[i]->kept);
 		event[i] = (ProtobufCBinaryData){ EVENT_ID_SIZE, id[i] };
 	}
-	q.event = event;
-	q.n_event = count;
-	Trac__Reply *r = client_recipients(a->home, &q, &ignored);
+	client_hand_overs(a->home, event, count, &r, &ignored);
 	for (size_t k = 0; r && k < r->recipients->n_event; k++) {
 		const ProtobufCBinaryData *bytes = &r->recipients->event[k];
 		Trac__Event *e = event_open((struct span){ bytes->data, bytes->len }, &ignored);

@@ -188,13 +188,11 @@ static Trac__Event *kept_of(const Trac__Reply *kept, const ProtobufCBinaryData *
 
 static int print_tied(struct context *c, const Trac__CommitReply *a, bool detail, struct fault *f)
 {
-	Trac__RecipientsRequest q = TRAC__RECIPIENTS_REQUEST__INIT;
-	struct fault ignored;                  /* an older tracd keeps no list */
+	Trac__Reply *kept;
 	struct buffer said;
+	if (client_hand_overs(c->home, a->event, a->n_event, &kept, f) < 0)
+		return -1;
 	json_t *list = json_array();
-	q.event = a->event;
-	q.n_event = a->n_event;
-	Trac__Reply *kept = q.n_event ? client_recipients(c->home, &q, &ignored) : NULL;
 	buffer_init(&said, ENTRY_SIZE_MAX);
 	for (size_t i = 0; i < a->n_event && i < a->n_tied && i < a->n_reference; i++) {
 		Trac__Event *e = kept_of(kept, &a->event[i]);

@@ -12,29 +12,29 @@
 
 /* --- reading --- */
 
-static json_t *recipient_json(const char *home, const Trac__Event *logged)
+static json_t *recipient_json(const Trac__Event *typed)
 {
-	Trac__Event *typed = ownership_details(home, logged);
 	const char *name = typed ? recipient_name(typed) : NULL;
 	/* An alias replaces a name that was erased. */
-	json_t *json = json_text(name && !alias_is(name) ? name : NULL);
-	unpack_free(typed);
-	return json;
+	return json_text(name && !alias_is(name) ? name : NULL);
 }
 
 static int handle_names(struct api_call *call, struct fault *f)
 {
 	const char *home = call->context->home;
 	char donor[DONOR_NAME_SIZE];
+	Trac__Event *typed = NULL;
 	struct query q;
 	const struct life_line *line = api_find_event(call, &q, f);
 	int rc = line ? donation_find_name(home, line, donor, f) : -1;
+	if (rc == 0 && line->input->event->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE)
+		rc = ownership_details(home, line->input->event, &typed, f);
 	if (rc == 0)
 		rc = api_respond_json(call, 200,
 				      json_pack("{s:o, s:o}", "donor", json_text(donor),
-						"recipient",
-						recipient_json(home, line->input->event)),
+						"recipient", recipient_json(typed)),
 				      f);
+	unpack_free(typed);
 	query_clear(&q);
 	return rc;
 }

@@ -19,23 +19,24 @@ const struct life_line *ownership_last(const struct life *l)
 	return NULL;
 }
 
-Trac__Event *ownership_details(const char *home, const Trac__Event *logged)
+int ownership_details(const char *home, const Trac__Event *logged, Trac__Event **out,
+		      struct fault *f)
 {
-	Trac__RecipientsRequest request = TRAC__RECIPIENTS_REQUEST__INIT;
 	ProtobufCBinaryData id = logged->id;
-	struct fault ignored; /* the caller then has the event of the log */
-	request.event = &id;
-	request.n_event = 1;
-	Trac__Reply *r = client_recipients(home, &request, &ignored);
+	Trac__Reply *r;
+	*out = NULL;
+	if (client_hand_overs(home, &id, 1, &r, f) < 0)
+		return -1;
 	const ProtobufCBinaryData *bytes = r && r->recipients->n_event ? r->recipients->event
 								       : NULL;
-	Trac__Event *e = bytes ? event_open((struct span){ bytes->data, bytes->len }, &ignored)
-			       : NULL;
+	Trac__Event *e = bytes ? event_open((struct span){ bytes->data, bytes->len }, f) : NULL;
+	const int rc = bytes && !e ? -1 : 0;
 	unpack_free(r);
 	if (e && e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE)
-		return e;
-	unpack_free(e);
-	return NULL;
+		*out = e;
+	else
+		unpack_free(e);
+	return rc;
 }
 
 unsigned warranty_months(const struct life *l, unsigned cycle)

@@ -7,8 +7,9 @@
 /* The hand-over to the last user in this cycle; a hand-back is none. NULL: there was none. */
 const struct life_line *ownership_last(const struct life *l);
 /* Asks tracd for a hand-over as it was typed, with its recipient and price, for this workshop's
- * screens only. Free it with unpack_free(). NULL: tracd keeps no more than the log has. */
-Trac__Event *ownership_details(const char *home, const Trac__Event *logged);
+ * screens only. Free *out with unpack_free(). It is NULL if tracd keeps no more than the log. */
+int ownership_details(const char *home, const Trac__Event *logged, Trac__Event **out,
+		      struct fault *f);
 
 /* The warranty that was recorded last in this cycle, in months; 0: none. */
 unsigned warranty_months(const struct life *l, unsigned cycle);

@@ -6,7 +6,9 @@
 
 #include "cli/home/home.h"
 #include "cli/output/body.h"
+#include "cli/output/lang.h"
 #include "cli/output/messages.h"
+#include "cli/output/wrap.h"
 #include "proto/device/here.h"
 #include "proto/event/erases.h"
 #include "proto/event/leaves.h"
@@ -151,23 +153,31 @@ int query_whole(struct query *k, const char *home, struct fault *f)
 	return 0;
 }
 
-int query_complete(struct query *k, struct fault *f)
+int query_complete(struct query *k, FILE *warnings, struct fault *f)
 {
 	struct view *const v = &k->view;
-	Trac__RecipientsRequest body = TRAC__RECIPIENTS_REQUEST__INIT;
-	struct fault ignored;                  /* an older tracd does not know the question */
-	body.event = calloc(v->count + 1, sizeof *body.event);
-	for (unsigned i = 0; body.event && i < v->count; i++) {
+	char text[FAULT_TEXT_MAX];
+	Trac__Reply *r;
+	size_t count = 0;
+	ProtobufCBinaryData *id = calloc(v->count + 1, sizeof *id);
+	if (!id)
+		return fault_set(f, FAULT_FULL, "not enough memory");
+	for (unsigned i = 0; i < v->count; i++) {
 		const Trac__Event *e = v->event[i];
 		if (e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE && e->has_kept)
-			body.event[body.n_event++] = e->id;
+			id[count++] = e->id;
 	}
-	Trac__Reply *r = body.n_event == 0 ? NULL : client_recipients(v->home, &body, &ignored);
-	const Trac__RecipientsReply *known = r ? r->recipients : NULL;
-	const int rc = known && known->n_event ?
-		view_complete(v, known->event, known->n_event, f) : 0;
+	int rc = client_hand_overs(v->home, id, count, &r, f);
+	free(id);
+	/* A lost connection fails the whole command, which then reports it. */
+	if (rc < 0 && warnings && client_check_operation(f) == 0) {
+		wrap_format(warnings, _("warning: %s: %s\n"), _("the recipient cannot be read"),
+			    lang_fault(f, text));
+		return 0;
+	}
+	if (r && r->recipients->n_event)
+		rc = view_complete(v, r->recipients->event, r->recipients->n_event, f);
 	unpack_free(r);
-	free(body.event);
 	return rc;
 }
 

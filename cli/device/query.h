@@ -41,8 +41,9 @@ int query_read(struct query *k, struct span bundle, const uint8_t authority_key[
 /* After a query for an event by its reference: if that is about one device, asks for this device,
  * so that its whole life is known. Otherwise does nothing. */
 int query_whole(struct query *k, const char *home, struct fault *f);
-/* Adds what this workshop keeps of households, for its own screens: no paper may have it. */
-int query_complete(struct query *k, struct fault *f);
+/* Adds what this workshop keeps of households, for its own screens: no paper may have it. If tracd
+ * cannot read that data, the call prints a warning, or fails if warnings is NULL. */
+int query_complete(struct query *k, FILE *warnings, struct fault *f);
 /* Fails with the reason why no event names this identifier. */
 int query_refuse_unknown(const struct query *k, const char *typed, struct fault *f);
 void query_clear(struct query *k);

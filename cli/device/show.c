@@ -91,7 +91,7 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	if (rc == 0 && file)
 		rc = attest(c, query, detail, &k, &attested, f);
 	if (rc == 0)
-		rc = query_complete(&k, f);
+		rc = query_complete(&k, c->err, f);
 	/* others may see this screen; trac household prints the recipient's name */
 	for (unsigned i = 0; rc == 0 && !c->json && i < k.view.count; i++)
 		recipient_hide(k.view.event[i], STAYS_NAME);

@@ -492,3 +492,17 @@ Trac__Reply *client_recipients(const char *home, Trac__RecipientsRequest *q, str
 	request.recipients = q;
 	return client_ask_once(home, &request, TRAC__REPLY__BODY_RECIPIENTS, f);
 }
+
+int client_hand_overs(const char *home, ProtobufCBinaryData *id, size_t count, Trac__Reply **out,
+		      struct fault *f)
+{
+	Trac__RecipientsRequest q = TRAC__RECIPIENTS_REQUEST__INIT;
+	struct fault failure;
+	q.event = id;
+	q.n_event = count;
+	*out = count ? client_recipients(home, &q, &failure) : NULL;
+	if (*out || !count || failure.code == FAULT_PROTOCOL)
+		return 0;
+	*f = failure;
+	return -1;
+}

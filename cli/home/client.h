@@ -102,5 +102,9 @@ int client_lookup_list(struct client *c, char *const *device, unsigned count, bo
 
 /* Asks once what this workshop keeps of who got devices. */
 Trac__Reply *client_recipients(const char *home, Trac__RecipientsRequest *q, struct fault *f);
+/* Asks for the private details of the hand-overs with these ids. *out is NULL if count is 0, or if
+ * tracd is too old to keep such details. After a failure the details are unknown, not absent. */
+int client_hand_overs(const char *home, ProtobufCBinaryData *id, size_t count, Trac__Reply **out,
+		      struct fault *f);
 
 #endif

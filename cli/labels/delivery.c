@@ -33,6 +33,8 @@ struct delivery {
 	char name[TEXT_MAX + 1];           /* of who got the devices of an act */
 	uint64_t warranty;                 /* months, where nothing is recorded; 0: none */
 	unsigned unclean;                  /* devices on whose disks data may be left */
+	char (*price)[NUMBER_TEXT];        /* Each device has one text. */
+	bool has_sale;
 	uint64_t price_cents;              /* This is the sum of the known prices. */
 	unsigned unpriced;                 /* These sales have no known price. */
 };
@@ -75,42 +77,48 @@ static const Trac__Event *departure_of(const struct life *l)
 	return at ? at->event : NULL;
 }
 
-/* Returns the sale by which the device has left, or NULL. A hand-back after a repair is no sale. */
-static const Trac__Event *sale_of(const struct life *l)
+/* Writes the price of a device, and adds it to the total. A hand-back after a repair is no sale. */
+static int add_price(struct delivery *d, const struct life *l, char out[NUMBER_TEXT],
+		     struct fault *f)
 {
 	const struct life_line *last = ownership_last(l);
 	const Trac__Event *e = last ? last->input->event : NULL;
-	return e && e == departure_of(l) && mode_is_sale(e->made_available->mode) ? e : NULL;
-}
-
-static bool has_sale(const struct delivery *d)
-{
-	for (unsigned k = 0; k < d->all.count; k++) {
-		if (sale_of(&d->all.lives->life[d->all.device[k].life]))
-			return true;
+	Trac__Event *details = NULL;
+	snprintf(out, NUMBER_TEXT, "-");
+	if (!e || e != departure_of(l))
+		return 0;
+	/* With keep_prices, the log does not even show that the device was sold. */
+	if (!e->made_available->has_mode && ownership_details(d->c->home, e, &details, f) < 0)
+		return -1;
+	const Trac__MadeAvailable *b = (details ? details : e)->made_available;
+	if (mode_is_sale(b->mode)) {
+		if (b->has_price_cents)
+			euros_text(b->price_cents, d->c->french, out);
+		else
+			snprintf(out, NUMBER_TEXT, "%s", _("unknown"));
+		d->has_sale = true;
+		d->price_cents += b->price_cents;
+		d->unpriced += !b->has_price_cents;
 	}
-	return false;
+	unpack_free(details);
+	return 0;
 }
 
-/* Returns the price of a device as a text, and adds it to the total. */
-static const char *add_price(struct delivery *d, const struct life *l, char out[NUMBER_TEXT])
+static int read_prices(struct delivery *d, struct fault *f)
 {
-	const Trac__Event *sale = sale_of(l);
-	if (!sale)
-		return "-";
-	Trac__Event *details = ownership_details(d->c->home, sale);
-	const Trac__MadeAvailable *b = (details ? details : sale)->made_available;
-	const char *text = b->has_price_cents ? euros_text(b->price_cents, d->c->french, out)
-					      : _("unknown");
-	d->price_cents += b->price_cents;
-	d->unpriced += !b->has_price_cents;
-	unpack_free(details);
-	return text;
+	d->price = calloc(d->all.count, sizeof *d->price);
+	if (!d->price)
+		return fault_set(f, FAULT_IO, "not enough memory");
+	for (unsigned k = 0; k < d->all.count; k++) {
+		if (add_price(d, &d->all.lives->life[d->all.device[k].life], d->price[k], f) < 0)
+			return -1;
+	}
+	return 0;
 }
 
 static int put_devices(struct delivery *d, struct pdf *pdf, struct fault *f)
 {
-	const bool is_sale = has_sale(d);
+	const bool is_sale = d->has_sale;
 	const struct pdf_column column[] = {
 		{ _("Device"), is_sale ? 36 : 46 }, { _("Serial"), 28 }, { _("Label"), 24 },
 		{ _("Disks"), is_sale ? 42 : 52 }, { _("Warranty"), 20 },
@@ -130,7 +138,7 @@ static int put_devices(struct delivery *d, struct pdf *pdf, struct fault *f)
 		const char *const cell[] = {
 			line->cell[CELL_MODEL], line->cell[CELL_SERIAL],
 			label_of(&d->all.lives->life[at->life]), line->cell[CELL_DISKS],
-			proof_text(&warranty), add_price(d, &d->all.lives->life[at->life], price),
+			proof_text(&warranty), d->price[k],
 		};
 		d->unclean += is_unclean(at);
 		(is_unclean(at) ? pdf_row_strong : pdf_row)(pdf, cell);
@@ -291,6 +299,8 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	if (rc == 0)
 		rc = delivery_find(d, f);
 	if (rc == 0)
+		rc = read_prices(d, f);
+	if (rc == 0)
 		rc = draw(d, &pdf, f);
 	if (rc == 0)
 		rc = file_write(path, (struct span){ pdf.data, pdf.used }, 0644, FILE_REPLACE, f);
@@ -300,6 +310,7 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	donor_clear(&d->all);
 	query_clear(&d->query);
 	choice_clear(&d->choice);
+	free(d->price);
 	free(d);
 	return rc;
 }

@@ -149,7 +149,9 @@ static int read_entrusted(const char *home, const struct life *life, struct entr
 			  struct fault *f)
 {
 	const struct life_line *line = life ? ownership_last(life) : NULL;
-	Trac__Event *typed = line ? ownership_details(home, line->input->event) : NULL;
+	Trac__Event *typed = NULL;
+	if (line && ownership_details(home, line->input->event, &typed, f) < 0)
+		return -1;
 	if (typed && recipient_name(typed))
 		snprintf(out->partner, sizeof out->partner, "%s", recipient_name(typed));
 	unpack_free(typed);

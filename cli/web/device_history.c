@@ -26,7 +26,10 @@ const char *device_hand_over_name(const Trac__MadeAvailable *b)
 static void say_hand_over(const struct visit *v, const Trac__Event *logged, bool is_ours,
 			  struct buffer *out)
 {
-	Trac__Event *typed = is_ours ? ownership_details(v->web->c->home, logged) : NULL;
+	Trac__Event *typed = NULL;
+	struct fault f;
+	const bool has_failed = is_ours
+				&& ownership_details(v->web->c->home, logged, &typed, &f) < 0;
 	const Trac__Event *e = typed ? typed : logged;
 	char price[NUMBER_TEXT];
 	write_format(out, "%s", device_hand_over_name(e->made_available));
@@ -35,6 +38,8 @@ static void say_hand_over(const struct visit *v, const Trac__Event *logged, bool
 	if (e->made_available->price_cents)
 		write_format(out, ", %s",
 			     euros_text(e->made_available->price_cents, v->page.french, price));
+	if (has_failed)
+		write_format(out, " (%s)", _("the recipient cannot be read"));
 	unpack_free(typed);
 }
 

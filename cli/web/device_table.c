@@ -301,7 +301,7 @@ static int write_rows(struct visit *v, const struct device_table *t, row_write *
 		name[i] = (char *)name_at(t, i);
 	int rc = query_ask_list(&k.query, home, name, t->count, f);
 	if (rc == 0 && (t->kind == TABLE_LENT || t->kind == TABLE_LEFT))
-		rc = query_complete(&k.query, f);
+		rc = query_complete(&k.query, NULL, f);
 	if (rc == 0 && (k.db = private_open(home, PRIVATE_READ, f)) == NULL)
 		rc = -1;
 	for (unsigned i = 0; rc >= 0 && i < t->count; i++) {

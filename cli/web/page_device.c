@@ -24,8 +24,9 @@ int device_page_open(struct device_page *p, struct act *a, struct fault *f)
 				   .view = s->known.life ? &s->known.life->view : NULL };
 	if (p->life && (p->life->in_repair || p->life->state == STATE_DISTRIBUTED))
 		p->hand_over = ownership_last(p->life);
-	if (p->hand_over && !strcmp(p->hand_over->input->author, a->by.member))
-		p->details = ownership_details(a->by.home, p->hand_over->input->event);
+	if (p->hand_over && !strcmp(p->hand_over->input->author, a->by.member)
+	    && ownership_details(a->by.home, p->hand_over->input->event, &p->details, f) < 0)
+		return -1;
 	p->owner = p->details ? recipient_name(p->details) : NULL;
 	return act_placement_read(a->by.home, s, &p->placement, f);
 }
@@ -251,7 +252,7 @@ static int show_other(struct visit *v, struct act *a, struct fault *f)
 	if (rc == 0)
 		rc = query_whole(&k, v->web->c->home, f);
 	if (rc == 0)
-		rc = query_complete(&k, f);
+		rc = query_complete(&k, NULL, f);
 	if (rc == 0) {
 		frame_begin(v, v->rest);
 		if (!k.view.count)                 /* no number: "inconnu" */
