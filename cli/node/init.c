@@ -980,10 +980,11 @@ static int create_home(struct plan *p, struct context *c, const struct arguments
 	if ((!keys && confirm_commune(p, c, asks, f) < 0) || plan_keys(p, keys, f) < 0 ||
 	    plan_make(p, c->home, keys != NULL, f) < 0)
 		return -1;
-	if (!keys && asks && !p->standalone)
-		offer_seal(c, p);
 	const enum service_start start = p->standalone && !keys ? START_ALWAYS : START_IN_TERMINAL;
 	const int started = service_set_up(c, start, f);
+	/* The node must be complete by now, because a person may interrupt this question. */
+	if (!keys && asks && !p->standalone)
+		offer_seal(c, p);
 	return print_made(c, p, keys != NULL, started != 0, f) < 0 || started < 0 ? -1 : 0;
 }
 

@@ -37,3 +37,16 @@ trac authority backup -q --keys "${PASSPHRASE[@]}" "$WORK/usb"
 stop authority
 says 'To start the node' trac restored restore --from "$WORK/usb" "${PASSPHRASE[@]}"
 start_on_loopback restored "$first"
+
+say "a server is complete before trac init asks for a USB drive, where a person may press Ctrl+C"
+next_port
+mkfifo "$WORK/keyboard"
+exec {keyboard}<>"$WORK/keyboard"
+script -qefc "env --default-signal '$BIN/trac' --home '$WORK/other' init authority \
+	--network other.example --name other --address 127.0.0.1:$PORT" "$WORK/screen" \
+	<&"$keyboard" >/dev/null &
+PIDS+=($!)
+wait_for 20 "the question" grep 'Enter: later' "$WORK/screen"
+printf '\3' >&"$keyboard"
+exits 130 wait $!
+start_on_loopback other "$PORT"
