@@ -61,8 +61,9 @@ static void give_benches(const struct usage *u, const struct api_settings *setti
 	if (*u->certificate)
 		give(u, _("Copy this TLS certificate to the bench (wipe or test station):"), "%s",
 		     u->certificate);
-	give_agent(u, "FusionInventory", "fusioninventory-agent", " --ca-cert-file " CERTIFICATE);
-	give_agent(u, "GLPI Agent", "glpi-agent", " --ca-cert-file " CERTIFICATE);
+	give_agent(u, "FusionInventory", "fusioninventory-agent --tasks inventory",
+		   " --ca-cert-file " CERTIFICATE);
+	give_agent(u, "GLPI Agent", "glpi-agent --tasks inventory", " --ca-cert-file " CERTIFICATE);
 	/* Debian's configuration sets local=, which overrides --server. */
 	give_agent(u, "OCS Inventory", "ocsinventory-agent --nolocal", " --ca " CERTIFICATE);
 	give(u, _("eReuse Workbench, in settings.ini:"),

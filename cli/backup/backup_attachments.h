@@ -9,8 +9,7 @@
 #define TRAC_BACKUP_BACKUP_ATTACHMENTS_H
 
 #include "cli/backup/backup_made.h"
-
-#define ATTACHMENTS "attachments"
+#include "cli/home/drive_files.h"
 
 struct carrying {
 	struct made *made;

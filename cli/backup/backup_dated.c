@@ -24,14 +24,6 @@
 #define DAY_FORM "dddd-dd-dd"
 #define TIME_FORM "dddd-dd-dd-dddddd"
 
-/* The files of a backup other than attachments; a crash may leave some as NAME.new. */
-static const char *const saved_file[] = {
-	"data.mdb", PRIVATE_FILE, PRIVATE_FILE "-journal", ARCHIVE_FILE,
-	"review.jsonl", "people", "notes", "texts", "households", "recipients",   /* formerly */
-	SEALED_KEYS, "authority.vkey", "tracd.conf",
-};
-#define SAVED_FILES (sizeof saved_file / sizeof *saved_file)
-
 /* --- one folder --- */
 
 static bool has_store(const char *folder)
@@ -55,12 +47,8 @@ bool saved_is_of(const char *folder, const struct home *h)
 
 bool saved_is_foreign(const char *name)
 {
-	for (size_t i = 0; i < SAVED_FILES; i++) {
-		size_t size = strlen(saved_file[i]);
-		if (!strncmp(name, saved_file[i], size) &&
-		    (!name[size] || !strcmp(name + size, ".new")))
-			return false;
-	}
+	if (backup_is_file_name(name))
+		return false;
 	return strcmp(name, ".") && strcmp(name, "..") && strcmp(name, ATTACHMENTS);
 }
 
@@ -89,12 +77,12 @@ static int remove_saved(const char *folder, struct fault *f)
 						   "of a backup");
 	if (made_path(folder, ATTACHMENTS, path, f) || attachments_remove(path, f))
 		return -1;
-	for (size_t i = 0; i < SAVED_FILES; i++) {
-		snprintf(new, sizeof new, "%s.new", saved_file[i]);
+	for (size_t i = 0; backup_file[i]; i++) {
+		snprintf(new, sizeof new, "%s.new", backup_file[i]);
 		if (home_path(folder, new, path))
 			unlink(path);
-		if (home_path(folder, saved_file[i], path) && unlink(path) && errno != ENOENT)
-			return fault_set(f, FAULT_IO, "%s cannot be removed: %s", saved_file[i],
+		if (home_path(folder, backup_file[i], path) && unlink(path) && errno != ENOENT)
+			return fault_set(f, FAULT_IO, "%s cannot be removed: %s", backup_file[i],
 					 strerror(errno));
 	}
 	return rmdir(folder) ? fault_set(f, FAULT_IO,

@@ -178,11 +178,11 @@ static int refuse_talk(const struct client *c, struct fault *f)
 	if (errno == ETIMEDOUT) {
 		return fault_set(f, FAULT_UNAVAILABLE,
 			"tracd in %s did not answer within %d seconds. Check its messages "
-			"(journalctl -u tracd)", c->home, CLIENT_WAIT_MS / 1000);
+			"(%sjournalctl -u tracd)", c->home, CLIENT_WAIT_MS / 1000, home_sudo());
 	}
 	return fault_set(f, FAULT_UNAVAILABLE, "tracd in %s closed the connection (%s). Check its "
-					       "messages (journalctl -u tracd)",
-					       c->home, strerror(errno));
+					       "messages (%sjournalctl -u tracd)",
+					       c->home, strerror(errno), home_sudo());
 }
 
 static int send_requests(struct client *c, const Trac__Request *request, unsigned count,

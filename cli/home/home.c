@@ -338,6 +338,9 @@ int home_key(const char *home, const char *name, uint8_t key[32], struct fault *
 	struct owner was;
 	if (!home_path(home, name, path))
 		return fault_set(f, FAULT_USAGE, "%.100s...: the path is too long", home);
+	if (access(path, R_OK) < 0 && errno == EACCES)
+		return fault_set(f, FAULT_CONFIG, "you may not read the key file %s. Run this "
+						  "command with sudo", path);
 	owner_enter(&was, path);
 	int rc = keyfile_read(path, key, f);
 	owner_leave(&was);

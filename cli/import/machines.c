@@ -473,6 +473,7 @@ static void machines_compare(struct machines *m)
 				if (!storage_is_part(disk) || !storage_is_part(seat[n].disk)
 				    || seat[n].key != seat[count].key
 				    || seat[n].machine == &m->at[i]
+				    || device_same(&seat[n].machine->all.device, &all->device)
 				    || medium_compare(seat[n].disk, disk) == MEDIUM_OTHER)
 					continue;
 				tell_disk(&seat[n], &seat[count]);

@@ -10,6 +10,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "cli/home/drive_files.h"
 #include "cli/node/sync.h"
 #include "cli/output/lang.h"
 #include "cli/verb.h"
@@ -118,7 +119,6 @@ unsigned sticks_count(void)
  * is read, and written anew at the next visit of its node.
  */
 
-#define ENDING ".trac"
 /* FAT knows no hidden files; this name is none of a node. */
 #define FRESH "tracd.new"
 
@@ -161,7 +161,7 @@ int sheets_open(const char *dir, struct fault *f)
 
 void sheets_name(const char *node, char out[SHEETS_NAME_MAX])
 {
-	snprintf(out, SHEETS_NAME_MAX, "%s" ENDING, node);
+	snprintf(out, SHEETS_NAME_MAX, "%s" SYNC_SUFFIX, node);
 }
 
 /* --- the number of a node on a stick --- */
@@ -205,7 +205,7 @@ static int add_name(void *ctx, const char *name)
 {
 	struct listing *l = ctx;
 	const size_t digits = strspn(name, "0123456789abcdef");
-	if (digits != strlen(l->own) || strcmp(name + digits, ENDING) != 0 ||
+	if (digits != strlen(l->own) || strcmp(name + digits, SYNC_SUFFIX) != 0 ||
 	    strncmp(name, l->own, digits) == 0)
 		return 0;
 	if (l->count == SHEETS_FILES_MAX)

@@ -62,6 +62,7 @@ static int erase_all(struct context *c, Trac__EraseRequest *q, bool events, stru
 {
 	Trac__EraseReply none = TRAC__ERASE_REPLY__INIT;
 	Trac__Reply *r = NULL;
+	const bool has_texts = json_object_size(e->texts) > 0;
 	q->has_record = q->record = true;
 	if (migrate_check_done(c->home, f) < 0 || (events && !(r = erase_ask(c, q, f))))
 		return -1;
@@ -70,6 +71,9 @@ static int erase_all(struct context *c, Trac__EraseRequest *q, bool events, stru
 	int rc = erase_also_note(c->home, a, f);
 	if (rc == 0)
 		rc = erase_files_cut(e, f);
+	if (rc == 0 && has_texts && !done->recorded && !c->json && !c->quiet)
+		wrap_format(c->out, "%s\n", _("The name has been erased from the texts listed "
+					      "above. Older backups may still contain it."));
 	if (c->json)
 		rc = rc < 0 ? -1 : erase_json(c, done, e, a, f);
 	else if (!c->quiet)
@@ -122,8 +126,8 @@ static int erase_name(struct context *c, const struct arguments *a, Trac__EraseR
 int erase_which(struct context *c, char name[ANSWER_MAX], struct fault *f)
 {
 	if (isatty(STDIN_FILENO))
-		fputs(_("Which name? "), c->json ? stderr : c->out);
-	fflush(c->out);
+		fputs(_("Which name? "), c->err);
+	fflush(c->err);
 	if (person_answer(name, f) == 0 && *name)
 		return 0;
 	return fault_set(f, FAULT_USAGE, "no name was given. Type it at the prompt, or pass it on "

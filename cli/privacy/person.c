@@ -13,6 +13,7 @@
 #include "cli/output/clock.h"
 #include "cli/output/json.h"
 #include "cli/output/lang.h"
+#include "cli/output/screen.h"
 #include "cli/output/text.h"
 #include "cli/output/wrap.h"
 #include "cli/privacy/erase.h"
@@ -515,6 +516,9 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	const bool wants_others = given(a, "others") != NULL;
 	if (a->count == 0 && erase_which(c, typed, f) < 0)
 		return -1;
+	/* The pager takes the keyboard, so it starts after the question. */
+	if (!c->json)
+		pager_start();
 	search_init(&s, c);
 	int rc = subject_find(&s.who, c->home, a->count ? a->operand[0] : typed, f);
 	if (rc == 0 && s.who.is_ambiguous && !c->json && !wants_others)
@@ -563,6 +567,5 @@ const struct verb verb_privacy_person = {
 		" \"files\": [{\"sha256\", \"now\"}], \"also\": [reference]}",
 	.option = option,
 	.most = 1,
-	.paged = true,
 	.run = run,
 };

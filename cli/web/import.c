@@ -738,7 +738,7 @@ static void show_totals(struct visit *v, const struct task *t, const json_t *j)
 		       "hidden: other members of the network see codes instead"));
 	import_total(v, number_in(j, "repeated"), _("%s identical rows were counted once"));
 	import_total(v, number_in(j, "passed_over"),
-		_("%s files contain no information about a device"));
+		_("files skipped, such as photos and backups: %s"));
 	import_total(v, waiting,
 		     dngettext("tracd", "%s question needs your decision",
 			"%s questions need your decision", waiting));

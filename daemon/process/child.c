@@ -92,7 +92,7 @@ static void tell_end(struct child *c, int status)
 	else if (!c->last[0])
 		snprintf(c->last, sizeof c->last, "exit code %d", WEXITSTATUS(status));
 	fault_set(&f, FAULT_UNAVAILABLE, "%s keeps exiting and being restarted (%s). See the "
-		  "system log: journalctl -u tracd", c->name, c->last);
+		  "system log: sudo journalctl -u tracd", c->name, c->last);
 	if (c->ends >= ENDS_TOLD)
 		node_warn(c->node, topic_of(TOPIC_ENDS, c->name), &f);
 	if (WIFSIGNALED(status) && WTERMSIG(status) == SIGSYS) {

@@ -26,8 +26,8 @@ static const char *const text[] = {
 	[WHY_TWIN] = "this connection is not needed: the same node is connected at another address",
 	[WHY_LOST] = "the connection was closed, and tracd is reconnecting",
 	[WHY_BANNED] = "that node sent invalid data. tracd reconnects after 30 s",
-	[WHY_NO_ROOM] = "this machine lacks the resources for another connection. See journalctl "
-			"-u tracd",
+	[WHY_NO_ROOM] = "this machine lacks the resources for another connection. See sudo "
+			"journalctl -u tracd",
 	[WHY_SELF] = "this address is the node's own. Remove it from the setting peers",
 	[WHY_UNHEARD] = "the peer refuses this node: either the peer has not learned of this "
 			"node's admission yet, or this node has been revoked. Ask the authority",

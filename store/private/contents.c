@@ -38,7 +38,7 @@ int contents_count(struct private_db *db, struct private_counts *out, struct fau
 		const char *sql;
 		int64_t *count;
 	} query[] = {
-		{ "SELECT count(DISTINCT code) FROM person", &out->people },
+		{ "SELECT count(DISTINCT code) FROM person WHERE name <> ''", &out->people },
 		{ "SELECT count(*) FROM recipients", &out->recipients },
 		{ "SELECT count(*) FROM notes", &out->notes },
 		{ "SELECT count(*) FROM texts", &out->texts },

@@ -69,7 +69,7 @@ mkdir /var/lib/fusioninventory-agent
 mount -t overlay none -o "lowerdir=$AGENTS/usr/share:/usr/share" /usr/share
 (exec -a /home/kowalczyk/editor sleep 600) &
 PIDS+=($!)
-OWNER=kowalczyk agent fusioninventory-agent --config none --tasks inventory \
+OWNER=kowalczyk agent fusioninventory-agent --config none \
 	--no-category software,printer,virtualmachine
 # The installed package configures a local directory instead of a server.
 mkdir -p "$WORK/settings/ocsinventory"

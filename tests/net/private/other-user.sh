@@ -33,6 +33,9 @@ others_continue() {
 	exits 0 as $bob "$BIN/trac" --home "$home" people --add "Bob Number$1"
 }
 
+say "a command that needs the keys advises sudo"
+refused 78 "with sudo" as $bob "$BIN/trac" --home "$home" member request
+
 say "while tracd runs"
 start_tracd
 for at in 1 2; do
