@@ -186,6 +186,9 @@ static int send_new(struct sending *s, struct fault *f)
 	while (rc == 0 && due && more)
 		rc = send_batch(s, &held, &more, f);
 	held_close(&held);
+	/* Without new events, nothing else would show that the tables or the server are gone. */
+	if (rc == 0 && !due)
+		rc = database_run(s->to, "select 'position'::regclass", f);
 	if (rc < 0) {
 		PQfinish(s->to);
 		s->to = NULL;

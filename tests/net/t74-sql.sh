@@ -309,7 +309,9 @@ wait_for 30 "the device is there" is_there
 check "after that"
 
 say "the database is a copy, which may be dropped"
-sql "drop schema tracd, tracd_data cascade"
-lives alpha 31555 200 201
-check "after it was dropped"
+# The first round may still meet a change of the hub. The second has no new event to wait for.
+for _ in 1 2; do
+	sql "drop schema tracd, tracd_data cascade"
+	check "after it was dropped"
+done
 check_all
