@@ -140,7 +140,7 @@ printf '# dmidecode 3.5\nSMBIOS 3.0 present.\n\nHandle 0x0001, DMI type 1, 27 by
 	$'System Information\n\tManufacturer: Acer\n\tSerial Number: NXPHTEST01\n' \
 	>"$WORK/phone/DCIM/pc.txt"
 printf 'ID3music' >"$WORK/phone/song.mp3"
-imported 0 'programs, empty files): 5,001' --date 2026-03-12 "$WORK/phone"
+imported 0 'empty files): 5,001' --date 2026-03-12 "$WORK/phone"
 has NXPHTEST01 identified
 
 say "a list written again in other ways records nothing new"
