@@ -106,17 +106,17 @@ is_restored() {
 	wait_for "the hub is healthy" is_healthy
 }
 
-clean_up() {
-	podman rm --all --force --time 0 >/dev/null
-	umount --quiet "$WORK/storage/overlay" || true
-}
-
-if [ "${1:-}" != inside ]; then
-	trap clean_up EXIT
+# After a container has ended, podman cleans up in the background, and mounts its storage again to
+# do so. Those processes and mounts end with these namespaces, before run.sh deletes $WORK.
+case ${1:-} in
+'') exec unshare --mount --pid --fork --mount-proc --kill-child "$0" build ;;
+build)
+	trap 'podman rm --all --force --time 0 >/dev/null' EXIT
 	step "podman builds the image" builds
-	unshare --net "$0" inside
+	unshare --net "$0" run
 	exit
-fi
+	;;
+esac
 ip link set lo up
 ip address add $HOST/32 dev lo
 step "without a node or an invitation, the container says what it needs" needs_invitation
