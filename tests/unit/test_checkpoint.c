@@ -304,7 +304,7 @@ static void proves_an_entry_of_another_log(void **state)
 static void read_tessera(struct ram_log *l)
 {
 	size_t size;
-	char *bundle = vector_read("tlog/tessera-log/tile/entries/000.p/15", &size);
+	char *bundle = vector_read(vector_log("/tile/entries/000.p/15"), &size);
 	struct reader r;
 
 	assert_non_null(bundle);
@@ -319,7 +319,7 @@ static void read_tessera(struct ram_log *l)
 	free(bundle);
 }
 
-static void agrees_with_tessera(void **state)
+static void agrees_with_another_log(void **state)
 {
 	struct ram_log l;
 	struct verifier v;
@@ -328,9 +328,9 @@ static void agrees_with_tessera(void **state)
 	char name[64];
 
 	(void)state;
-	if (!vector_path("tlog/tessera-log"))
+	if (!vector_path(vector_log("")))
 		return;
-	verifier_of(&v, "tlog/tessera-log.vkey");
+	verifier_of(&v, vector_log(".vkey"));
 	ram_log_init(&l);
 	read_tessera(&l);
 	assert_true(ram_log_size(&l) == 15);
@@ -338,8 +338,8 @@ static void agrees_with_tessera(void **state)
 		size_t size;
 		char *text;
 
-		snprintf(name, sizeof name, "tlog/tessera-log/checkpoint.%u", n);
-		text = vector_read(name, &size);
+		snprintf(name, sizeof name, "/checkpoint.%u", n);
+		text = vector_read(vector_log(name), &size);
 		assert_non_null(text);
 		assert_int_equal(checkpoint_open(&c, (struct span){ (uint8_t *)text,
 			size }, &v, &f), 0);
@@ -364,7 +364,7 @@ int main(void)
 		cmocka_unit_test(names_logs_by_their_origin),
 		cmocka_unit_test(opens_a_cosigned_checkpoint),
 		cmocka_unit_test(proves_an_entry_of_another_log),
-		cmocka_unit_test(agrees_with_tessera),
+		cmocka_unit_test(agrees_with_another_log),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -88,8 +88,10 @@ static void foreign_notes_hold_and_no_damaged_copy_of_them(void **state)
 		   "tlog/cosigned-checkpoint.witness04.vkey");
 	check_note("tlog/cosigned-checkpoint.txt", "tlog/cosigned-checkpoint.log.vkey",
 		   "tlog/cosigned-checkpoint.witness01.vkey");
-	check_note("tlog/tessera-log/checkpoint", "tlog/tessera-log.vkey", NULL);
-	check_note("tlog/tessera-log/checkpoint.0", "tlog/tessera-log.vkey", NULL);
+	char key[128];
+	snprintf(key, sizeof key, "%s", vector_log(".vkey"));
+	check_note(vector_log("/checkpoint"), key, NULL);
+	check_note(vector_log("/checkpoint.0"), key, NULL);
 }
 
 static void a_foreign_proof_needs_its_entry_and_its_key(void **state)

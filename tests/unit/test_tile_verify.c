@@ -372,12 +372,12 @@ static int damage_one(const char *path, const struct stat *s, int type, struct F
 
 static void a_foreign_log_holds_and_no_damaged_copy_of_it(void **state)
 {
-	const char *path = vector_path("tlog/tessera-log");
+	const char *path = vector_path(vector_log(""));
 	(void)state;
 	if (!path)
 		return;
 	snprintf(copy_of, sizeof copy_of, "%s", path);
-	snprintf(tessera_key, sizeof tessera_key, "%s", vector_path("tlog/tessera-log.vkey"));
+	snprintf(tessera_key, sizeof tessera_key, "%s", vector_path(vector_log(".vkey")));
 	snprintf(copy_to, sizeof copy_to, "%s/tessera", work);
 	assert_int_equal(verify("--vkey", tessera_key, copy_of, NULL), 0);
 	nftw(copy_of, copy_one, 16, FTW_PHYS);

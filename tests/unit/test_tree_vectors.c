@@ -149,12 +149,47 @@ static void agrees_with_merkle_vectors(void **state)
 	assert_int_equal(count, 92);
 }
 
+static int run_vector(const json_t *vector, const struct proof *p)
+{
+	return json_object_get(vector, "leafIdx") ? run_inclusion(vector, p)
+						  : run_consistency(vector, p);
+}
+
+static void accepts_the_proofs_of_go_and_no_changed_one(void **state)
+{
+	json_t *all = json_load_file(vector_path("tlog/go-proofs.json"),
+				     JSON_DECODE_INT_AS_REAL, NULL);
+	const json_t *vector;
+	struct proof p;
+	size_t i;
+
+	(void)state;
+	assert_int_equal(json_array_size(all), 72);
+	json_array_foreach(all, i, vector) {
+		assert_int_equal(vector_proof(json_object_get(vector, "proof"), &p), 0);
+		assert_int_equal(run_vector(vector, &p), 0);
+		for (unsigned k = 0; k < p.count; k++) {
+			p.hash[k].b[k] ^= 1;
+			assert_int_not_equal(run_vector(vector, &p), 0);
+			p.hash[k].b[k] ^= 1;
+		}
+		p.count++;
+		assert_int_not_equal(run_vector(vector, &p), 0);
+	}
+	json_decref(all);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(agrees_with_rfc6962_roots),
+		cmocka_unit_test(accepts_the_proofs_of_go_and_no_changed_one),
+	};
+	const struct CMUnitTest third_party[] = {
 		cmocka_unit_test(agrees_with_merkle_vectors),
 	};
 
+	if (getenv("TRAC_THIRD_PARTY") && cmocka_run_group_tests(third_party, NULL, NULL))
+		return 1;
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

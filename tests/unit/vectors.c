@@ -23,6 +23,15 @@ const char *vector_path(const char *name)
 	return NULL;
 }
 
+const char *vector_log(const char *suffix)
+{
+	static char name[128];
+
+	snprintf(name, sizeof name, "tlog/%s-log%s", getenv("TRAC_THIRD_PARTY") ? "tessera" : "go",
+		 suffix);
+	return name;
+}
+
 char *vector_read(const char *name, size_t *size)
 {
 	const char *path = vector_path(name);
