@@ -1,26 +1,30 @@
 # tracd: distributed traceability for refurbishing workshops.
 #
-#   make            build everything below build/
-#   make demo       run a regional network; KEEP=1 leaves it running until make demo-stop
-#   make screenshots   replace the pictures and the sample certificate in doc/
-#   make loops      the six loops of the study, with expected and computed figures
-#   make check      the quick tests, which need no server, browser or git history
-#   make check-all  those, then make check-rest: linters, sanitizers and all other tests
-#   make lint       clang-format, clang-tidy, flake8 and eslint
-#   make coverage   which lines the tests execute (TESTS=REGEX selects tests)
-#   make fuzz       search for crashes with libFuzzer, for TIME=600 seconds
-#   make sim-long   thousands of seeds of the simulated networks and of a simulated workshop
-#   make country    397 workshops and 13 hubs as daemons on this machine, some 5 minutes
-#   make soak       kills, a full disk and failing writes at once, for 20 minutes
-#   make soak-private   crashes, power losses and 300,000 devices in the private database
-#   make bench      compare the performance with that of other databases
-#   make install    DESTDIR= PREFIX=/usr; make uninstall takes the same files away
-#   make deb        the packages tracd and trac-cli, in build/deb
-#   make install-deb   build those packages and install them
-#   make dist       the downloads of a release, in build/dist: the packages and an archive
-#   make repo       an apt repository of the packages for Debian 12 and 13: doc/HACKING.md
-#   make check-installed   those packages on booted machines of Debian 12 and 13
+#   make                build everything below build/; V=1 shows each command
+#   make demo           run a regional network; KEEP=1 leaves it running until make demo-stop
+#   make check          run the quick tests, which need no server, browser or git history
+#   make check-all      run those, then the linters, the sanitizers and all other tests
+#   make install-deb    build the Debian packages and install them
+#   make install        install below PREFIX=/usr or DESTDIR; make uninstall removes the files
+#   make deb            build the packages tracd and trac-cli, in build/deb
+#   make dist           build the downloads of a release, in build/dist
+#   make repo           build an apt repository for Debian 12 and 13
+#   make clean          remove build/
 #
+# For developers (see doc/HACKING.md):
+#   make lint           run clang-format, clang-tidy, flake8 and eslint
+#   make check-installed   test the packages on booted machines of Debian 12 and 13
+#   make coverage       measure which lines the tests execute; TESTS=REGEX selects tests
+#   make fuzz           search for crashes with libFuzzer, for TIME=600 seconds
+#   make loops          run the six loops of the study, and compare their indicators
+#   make sim-long       run thousands of seeds of the simulated networks and workshops
+#   make country        run 397 workshops and 13 hubs on this machine
+#   make soak           inject kills, a full disk and failing writes, for 20 minutes
+#   make soak-private   test the private database with crashes and 300,000 devices
+#   make bench          compare the performance with that of other databases
+#   make screenshots    replace the pictures and the sample certificate in doc/
+#   make french man vocabulary indicators   update the generated texts
+
 # Layers are static libraries linked in the order of doc/HACKING.md; .may_include
 # files say which headers a folder may include, and check-source enforces them.
 
@@ -38,6 +42,8 @@ Q = @
 tell = @printf '  %-5s %s\n' $(1) $(2)
 endif
 JOBS = --jobs=$(shell nproc)
+# This command builds its arguments with one line of progress.
+QUIET_MAKE = +@V='$(V)' conf/build.sh $(MAKE) $(JOBS) --no-print-directory
 
 include conf/packages.mk
 
@@ -56,7 +62,7 @@ PKG_CONFIG ?= pkg-config
 PROTOC ?= $(if $(shell command -v protoc-c),protoc-c,protoc)
 # conf/packages.sh looks for these.
 export ICONS FONT LIBERATION_FONTS PKG_CONFIG
-PACKAGES = CC='$(CC)' conf/packages.sh
+PACKAGES = V='$(V)' CC='$(CC)' conf/packages.sh
 
 libs = $(shell $(PKG_CONFIG) --libs $(1))
 # The headers of all libraries that are present; their warnings are not ours.
@@ -120,9 +126,7 @@ HELPERS = $(addprefix $(BUILD)/bin/,tracd-net tracd-http tracd-admin trac-all $(
 PROGRAMS = $(addprefix $(BUILD)/bin/,tracd tracd-run trac) $(HELPERS)
 FRENCH = $(BUILD)/locale/fr/LC_MESSAGES/trac.mo
 
-COMPLETION = $(addprefix $(BUILD)/completion/,trac.bash _trac trac.fish)
-
-all: $(PROGRAMS) $(FRENCH) $(COMPLETION)
+all: $(PROGRAMS) $(FRENCH)
 	@$(if $(SQL),:,echo "tracd-sql was not built, because the library libpq is missing")
 
 # --- rules -------------------------------------------------------------------
@@ -228,11 +232,6 @@ $(FRENCH): cli/fr.po cli/fr-stored.po | $(BUILD)/machine
 	@mkdir -p $(@D)
 	$(call tell,MSGFMT,$<)
 	$(Q)cat $^ | msgfmt --check -o $@ -
-VERBS = $(shell sed -n "s/^\t\.name = \"\([a-z ]*\)\".*/'\1'/p" $(cli_SRC))
-$(BUILD)/completion/%: conf/completion/% $(cli_SRC)
-	@mkdir -p $(@D)
-	$(call tell,VERBS,$<)
-	$(Q)sed "s/@VERBS@/$(VERBS)/" $< >$@
 
 # adds new messages to the French catalogue, and takes out what is gone
 french:
@@ -248,6 +247,9 @@ french:
 include tests/tests.mk
 
 # --- for users ---------------------------------------------------------------
+help:
+	@sed -En '3,/^$$/s/^# ?//p' Makefile
+
 packages:
 	@$(PACKAGES) $(BUILD_PACKAGES)
 packages-check:
@@ -261,13 +263,13 @@ packages-bench:
 
 demo:
 	@$(PACKAGES) $(BUILD_PACKAGES) $(DEMO_PACKAGES)
-	@$(MAKE) $(JOBS) --silent --no-print-directory all
+	$(QUIET_MAKE) all
 	@tests/demo/run.sh $(BUILD)
 demo-stop:
 	@tests/demo/stop.sh
 screenshots: packages-check-all
 	@$(PACKAGES) $(SCREENSHOT_PACKAGES)
-	@$(MAKE) $(JOBS) --silent --no-print-directory all
+	$(QUIET_MAKE) all
 	@BUILD=$(BUILD) tests/web/screenshots.sh
 
 # doc/vocabulary.md, generated from the tables that are used to validate events
@@ -304,9 +306,9 @@ define laid
 	$(call put,644,$(PREFIX)/share/tracd/export,$(TEMPLATES))
 	$(call put,644,$(PREFIX)/share/applications,conf/desktop/trac-web.desktop)
 	$(call put,644,$(PREFIX)/share/icons/hicolor/scalable/apps,conf/desktop/trac-web.svg)
-	$(call put,644,$(PREFIX)/share/bash-completion/completions,$(BUILD)/completion/trac.bash)
-	$(call put,644,$(PREFIX)/share/zsh/vendor-completions,$(BUILD)/completion/_trac)
-	$(call put,644,$(PREFIX)/share/fish/vendor_completions.d,$(BUILD)/completion/trac.fish)
+	$(call put,644,$(PREFIX)/share/bash-completion/completions,conf/completion/trac.bash)
+	$(call put,644,$(PREFIX)/share/zsh/vendor-completions,conf/completion/_trac)
+	$(call put,644,$(PREFIX)/share/fish/vendor_completions.d,conf/completion/trac.fish)
 	$(call put,644,$(PREFIX)/share/man/man1,doc/man/trac.1)
 	$(call put,644,$(PREFIX)/share/man/man5,doc/man/tracd.conf.5)
 	$(call put,644,$(PREFIX)/share/man/man8,doc/man/tracd.8)
@@ -374,4 +376,5 @@ clean:
 	rm -rf $(BUILD)
 
 .PHONY: all packages packages-check packages-check-all packages-deb packages-bench vocabulary man
+.PHONY: help
 .PHONY: indicators demo demo-stop screenshots install uninstall deb install-deb dist repo clean

@@ -69,6 +69,35 @@ update_lists() {
 	done
 }
 
+# show_progress: reads the status lines of apt, and shows them on one line of a terminal
+show_progress() {
+	[ -t 1 ] || { cat >/dev/null; return; }
+	while IFS=: read -r kind _ percent _; do
+		case $kind in
+		dlstatus) step=downloading ;;
+		pmstatus) step=unpacking ;;
+		*) continue ;;
+		esac
+		printf '\033[A\r%s: %s, %s %%\033[K\n' "$title" "$step" "${percent%.*}"
+	done
+	printf '\033[A\r%s\033[K\n' "$title"
+}
+
+# install_packages PACKAGE...: shows the output of apt only if it fails, or with V=1
+install_packages() {
+	[ -z "${V:-}" ] || { apt install -y --no-install-recommends "$@"; return; }
+	log=$(mktemp)
+	# sudo closes other file descriptors, so the status shares standard output with dpkg.
+	{
+		apt install -y --no-install-recommends -o APT::Status-Fd=1 "$@" 2>&1 &&
+			echo installed
+	} | tee "$log" | show_progress
+	[ "$(tail -n 1 "$log")" = installed ] && result=0 || result=100
+	[ "$result" = 0 ] || grep -Ev '^(dl|pm)status:' "$log" >&2
+	rm "$log"
+	return "$result"
+}
+
 # The tests start their own servers, so the services of these packages stay stopped and disabled.
 # A package that the machine already has is left as it is.
 absent_servers() {
@@ -98,7 +127,12 @@ for package; do
 	is_installed "$package" || { [ "$kind" = path ] && find_requirement; } || set -- "$@" "$package"
 done
 [ $# -gt 0 ] || exit 0
-echo "installing: $*"
+if [ -n "${V:-}" ] || [ $# -eq 1 ]; then
+	title="Installing $*"
+else
+	title="Installing $# Debian packages"
+fi
+echo "$title"
 as_root='' offline=''
 if [ "$(id -u)" -ne 0 ]; then
 	has sudo || { echo "Install these packages as root, or install sudo." >&2; exit 1; }
@@ -107,7 +141,7 @@ fi
 update_lists
 case " $* " in *" openssh-server "* | *" postgresql "* | *" podman "*) offline=1 ;; esac
 servers=$(absent_servers) status=0
-apt install -y --no-install-recommends "$@" >/dev/null || status=$?
+install_packages "$@" || status=$?
 for server in $servers; do
 	if is_installed "$server" && has systemctl; then disable_services "$server"; fi
 done

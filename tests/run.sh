@@ -7,6 +7,7 @@
 # AT_ONCE: the number of concurrent tests. The default is two for each processor, and up to six
 #          while processors are idle, because many tests wait.
 # LIMIT:   the time limit of one test, in seconds (900)
+# V:       if set, the summary lists the slowest tests and the reason for each skip
 # SLOWEST: the number of tests whose CPU time is listed (5)
 # BEGAN:   when the preceding build and source checks began, in seconds since 1970
 set -u
@@ -104,23 +105,28 @@ finish() {
 
 minutes() { printf '%d min %02d s' $(($1 / 60)) $(($1 % 60)); }
 
-summarize() {
+print_details() {
 	printf '\nTests that used the most CPU time (CPU time of elapsed time):\n'
 	sort -rn "$logs/times" | head -n "${SLOWEST:-5}"
-	if [ "$skipped" -gt 0 ]; then
-		printf '\nTests that skipped some or all of their checks, by reason:\n'
-		sort "$logs/skipped" |
-			awk -F '\t' '$1 != reason { print "  " (reason = $1) } { print "      " $2 }'
-	fi
+	printf 'The tests took %s, and %s s of CPU time.\n' "$(minutes "$SECONDS")" \
+		"$(awk '{ sum += $1 } END { printf "%.0f", sum }' "$logs/times")"
+	[ "$skipped" -gt 0 ] || return 0
+	printf '\nTests that skipped some or all of their checks, by reason:\n'
+	sort "$logs/skipped" |
+		awk -F '\t' '$1 != reason { print "  " (reason = $1) } { print "      " $2 }'
+}
+
+summarize() {
+	[ -z "${V:-}" ] || print_details
 	if [ ${#failed[@]} -gt 0 ]; then
 		printf '\nTests that failed (their output is above):\n'
 		printf '  %s\n' "${failed[@]}" | sort
 	fi
-	printf '\n%d passed, %d failed, %d skipped\n' "$passed" "${#failed[@]}" "$skipped"
-	printf 'The tests took %s, and %s s of CPU time.\n' "$(minutes "$SECONDS")" \
-		"$(awk '{ sum += $1 } END { printf "%.0f", sum }' "$logs/times")"
-	[ -z "${BEGAN:-}" ] || printf 'With the build, the run took %s.\n' \
-		"$(minutes $((EPOCHSECONDS - BEGAN)))"
+	local start=${BEGAN:-$((EPOCHSECONDS - SECONDS))}
+	printf '\nThe run took %s.\n' "$(minutes $((EPOCHSECONDS - start)))"
+	printf '%d passed, %d failed, %d skipped\n' "$passed" "${#failed[@]}" "$skipped"
+	[[ $skipped = 0 || ${V:-} ]] ||
+		echo "Skipped tests need root, namespaces or files that are missing here; V=1 says which."
 }
 
 # freed memory is kept back for a while, to find its later use: 256 MB would take twice as long

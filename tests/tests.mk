@@ -113,17 +113,17 @@ check check-rest: export BEGAN := $(shell date +%s)
 # FAST=1 checks what the last change can break.
 ifdef FAST
 check: packages-check-all
-	@$(MAKE) $(JOBS) check-style all tests
+	$(QUIET_MAKE) check-style all tests
 	@tests/pick.sh changed $(BUILD) | tests/run.sh
 else
 check: packages-check
-	@$(MAKE) $(JOBS) all tests
-	@tests/pick.sh quick $(BUILD) | tests/run.sh
+	$(QUIET_MAKE) all tests
+	@tests/pick.sh quick $(BUILD) | V='$(V)' tests/run.sh
 endif
 check-rest: packages-check-all
 	@$(MAKE) $(JOBS) sanitized check-tree check-source check-clang lint tests \
 		$(BUILD)/bench/year $(BUILD)/bench/many
-	@tests/pick.sh rest $(BUILD) $(SANITIZED) | tests/run.sh
+	@tests/pick.sh rest $(BUILD) $(SANITIZED) | V=1 tests/run.sh
 check-all:
 	@$(MAKE) check FAST=
 	@$(MAKE) check-rest

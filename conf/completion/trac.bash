@@ -1,22 +1,18 @@
-# Completion of trac in bash: commands, inserted by make, and options, taken from trac's help.
+# Completion of trac in bash. trac itself lists the candidates: see cli/complete.h.
 _trac() {
-	local verbs=(@VERBS@) word=${COMP_WORDS[COMP_CWORD]} said='' verb rest i
-	for ((i = 1; i < COMP_CWORD; i++)); do
-		case ${COMP_WORDS[i]} in
-		--home) ((i++)) ;;
-		-*) ;;
-		*) said+="${COMP_WORDS[i]} " ;;
-		esac
+	local words=() word i
+	# Bash splits FIELD=VALUE into three words, and replaces only the part after the sign.
+	for ((i = 1; i <= COMP_CWORD; i++)); do
+		word=${COMP_WORDS[i]}
+		if ((i > 1)) && [[ $word = = || (${COMP_WORDS[i - 1]} = = && $word) ]]; then
+			words[-1]+=$word
+		else
+			words+=("$word")
+		fi
 	done
-	COMPREPLY=()
-	if [[ $word == -* ]]; then
-		# shellcheck disable=SC2086,SC2207  # words without spaces
-		COMPREPLY=($(compgen -W "$(trac help $said 2>/dev/null | grep -o -e '--[a-z-]*')" -- "$word"))
-		return
-	fi
-	for verb in "${verbs[@]}"; do
-		rest=${verb#"$said"}
-		[[ $verb != "$said$word"* ]] || COMPREPLY+=("${rest%% *}")
-	done
+	mapfile -t COMPREPLY < <(trac --complete "${words[@]}" 2>/dev/null)
+	[[ ${words[-1]} != *=* || $COMP_WORDBREAKS != *=* ]] || COMPREPLY=("${COMPREPLY[@]#*=}")
+	[[ ${COMPREPLY[0]:-} != *= ]] || compopt -o nospace 2>/dev/null
+	return 0
 }
 complete -o default -F _trac trac
