@@ -3,6 +3,7 @@
 #include <ctype.h>
 #include <string.h>
 
+#include "cli/complete.h"
 #include "cli/output/lang.h"
 #include "cli/output/text.h"
 #include "cli/output/wrap.h"
@@ -10,24 +11,39 @@
 
 enum group { WORK, DOCUMENTS, PRIVACY, NETWORK, API, MAINTENANCE, AUTHORITY };
 
-static const char *const group_title[] = {
-	[WORK] = N_("Daily work:"),
-	[DOCUMENTS] = N_("Documents:"),
-	[PRIVACY] = N_("Privacy:"),
-	[NETWORK] = N_("Network:"),
-	[API] = N_("Other programs:"),
-	[MAINTENANCE] = N_("Maintenance:"),
-	[AUTHORITY] = N_("Authority:"),
+/* "trac help TOPIC" lists the groups of a topic. The groups of a topic need not be adjacent. */
+static const struct {
+	const char *topic, *title;
+} groups[] = {
+	[WORK] = { "workshop", N_("Daily work:") },
+	[DOCUMENTS] = { "documents", N_("Documents:") },
+	[PRIVACY] = { "privacy", N_("Privacy:") },
+	[NETWORK] = { "network", N_("Network:") },
+	[API] = { "node", N_("Other programs:") },
+	[MAINTENANCE] = { "node", N_("Maintenance:") },
+	[AUTHORITY] = { "network", N_("Authority:") },
 };
+#define GROUPS (sizeof groups / sizeof *groups)
+#define ALL_TOPICS "all"
+
+#define GROUP_OF(name, when, group) group,
+static const enum group group_of[] = { VERBS(GROUP_OF) };
 
 /* Returns the untranslated title of the group that begins with the i-th command, or NULL if that
  * command continues a group. */
 static const char *group_heading(const struct context *c, unsigned i)
 {
-#define GROUP_OF(name, when, group) group,
-	static const enum group group_of[] = { VERBS(GROUP_OF) };
 	assert(c->all);
-	return i == 0 || group_of[i] != group_of[i - 1] ? group_title[group_of[i]] : NULL;
+	return i == 0 || group_of[i] != group_of[i - 1] ? groups[group_of[i]].title : NULL;
+}
+
+/* Returns the first group of the topic, or GROUPS if the word is no topic. */
+static unsigned find_topic(const char *word)
+{
+	unsigned i = 0;
+	while (i < GROUPS && strcmp(groups[i].topic, word) != 0)
+		i++;
+	return i;
 }
 
 /* What stands for a value in a usage line. */
@@ -40,6 +56,7 @@ static const char *const stand_in[] __attribute__((unused)) = {
 	N_("REQUEST"), N_("ROLE"), N_("SECONDS"),
 	N_("SERIAL"), N_("STAGE"), N_("TEXT"), N_("TOKEN"), N_("VALUE"), N_("COMMAND"), N_("VKEY"),
 	N_("WORD"), N_("YEAR"), N_("YYYY-MM"), N_("LIST"), N_("CURSOR"), N_("KEY"), N_("PLACE"),
+	N_("DEVICE"), N_("TOPIC"),
 };
 
 const char *usage_text(const char *usage, char out[USAGE_ROOM])
@@ -142,38 +159,91 @@ static void print_exits(struct context *c)
 	}
 }
 
-void help_first(struct context *c)
+/* The first page must fit in a terminal of 24 lines. A row without a command is a heading. */
+static const struct {
+	const char *command, *text;
+} first_page[] = {
+	{ NULL, N_("Getting started:") },
+	{ "init", N_("create the node of a workshop, a hub or a network") },
+	{ "join", N_("join a network with an invitation") },
+	{ "web", N_("open the workshop application in a browser") },
+	{ NULL, N_("Devices:") },
+	{ "record", N_("record what happened to a device") },
+	{ "import", N_("import wipe logs, inventories and lists") },
+	{ "show", N_("show the verified history of a serial number") },
+	{ "stock", N_("list devices") },
+	{ NULL, N_("Results:") },
+	{ "certificate", N_("write a donor's signed certificate") },
+	{ "verify", N_("verify a certificate, a report or a proof, offline") },
+	{ "indicators", N_("print the FNE indicators") },
+	{ NULL, N_("This node:") },
+	{ "status", N_("show its state, and anything that needs attention") },
+	{ "backup", N_("back up its data") },
+};
+
+static void print_usage(struct context *c)
 {
-	static const struct { const char *command, *what; } row[] = {
-		{ "trac web", N_("do all of this in a browser, without typing commands") },
-		{ "trac scan", N_("receive, wipe, test and hand out devices with a scanner") },
-		{ N_("trac import DIR"), N_("import wipe reports, test reports and device lists") },
-		{ N_("trac show DEVICE"), N_("show the history of a device") },
-		{ "trac proof --donor SIRET", N_("write the certificate for a donor") },
-		{ "trac status", N_("check that this node works and has sent all its events") },
-	};
-	fprintf(c->out, "%s\n\n", _("What do you want to do?"));
-	for (unsigned i = 0; i < sizeof row / sizeof *row; i++)
-		print_named(c, _(row[i].command), 26, _(row[i].what));
-	fputc('\n', c->out);
+	fprintf(c->out, "%s\n%s\n", _("trac records and verifies the history of refurbished devices."),
+		_("usage: trac [OPTIONS] COMMAND ..."));
 }
 
-void help_all(struct context *c)
+void help_first(struct context *c)
 {
-	fprintf(c->out, "%s\n\n%s\n", _("trac records and verifies the history of refurbished "
-					"devices."),
-		_("usage: trac [OPTIONS] COMMAND ..."));
-	const struct verb *v;
-	for (unsigned i = 0; (v = c->verbs[i]); i++) {
+	print_usage(c);
+	fputc('\n', c->out);
+	for (size_t i = 0; i < sizeof first_page / sizeof *first_page; i++) {
+		if (first_page[i].command)
+			print_named(c, first_page[i].command, 13, _(first_page[i].text));
+		else
+			fprintf(c->out, "%s\n", _(first_page[i].text));
+	}
+	fprintf(c->out, "\n%s", _("More commands: trac help "));
+	for (unsigned i = 0; i < GROUPS; i++) {
+		if (find_topic(groups[i].topic) == i)
+			fprintf(c->out, "%s | ", groups[i].topic);
+	}
+	fprintf(c->out, ALL_TOPICS "\n%s\n", _("One command:   trac help COMMAND"));
+}
+
+/* Lists the commands of a topic, or all commands if `topic` is NULL. */
+static void print_groups(struct context *c, const char *topic)
+{
+	for (unsigned i = 0; c->verbs[i]; i++) {
 		const char *heading = group_heading(c, i);
+		if (topic && strcmp(groups[group_of[i]].topic, topic) != 0)
+			continue;
 		if (heading)
 			fprintf(c->out, "\n%s\n", _(heading));
-		print_verb(c, v);
+		print_verb(c, c->verbs[i]);
 	}
-	fprintf(c->out, "\n%s\n", _("Options of every command:"));
-	print_rows(c, global_options);
-	print_exits(c);
+}
+
+static void help_topic(struct context *c, const char *topic)
+{
+	print_usage(c);
+	print_groups(c, topic);
+	if (!topic) {
+		fprintf(c->out, "\n%s\n", _("Options of every command:"));
+		print_rows(c, global_options);
+		print_exits(c);
+	}
 	fprintf(c->out, "\n%s\n", _("For the help of one command, run: trac help COMMAND"));
+}
+
+/* Abbreviations are accepted without being listed. */
+static bool is_listed(const struct spelling *s, const struct verb *v)
+{
+	return !strcmp(s->command, v->name) && !spelling_is_abbreviation(s);
+}
+
+static void print_other_names(struct context *c, const struct verb *v)
+{
+	for (const struct spelling *s = spellings; s->command; s++) {
+		if (is_listed(s, v))
+			fprintf(c->out, _("\n--%s is another name for --%s.\n"), s->name, s->option);
+	}
+	if (v->alias)
+		fprintf(c->out, _("\ntrac %s is another name for this command.\n"), v->alias);
 }
 
 /* Prints the summary of a command as a sentence. */
@@ -205,6 +275,7 @@ void help_verb(struct context *c, const struct verb *v)
 	if (v->option)
 		fprintf(c->out, "\n%s\n", _("Options:"));
 	print_rows(c, v->option);
+	print_other_names(c, v);
 	fprintf(c->out, "\n%s\n", _("Options of every command:"));
 	print_rows(c, global_options);
 	if (v->json) {
@@ -247,6 +318,8 @@ static void man_verb(FILE *out, const struct verb *v)
 	fprintf(out, "%c%s.\n", toupper(*v->summary), v->summary + 1);
 	if (v->manual)
 		man_text(out, v->manual);
+	if (v->alias)
+		fprintf(out, ".Cm %s\nis another name for this command.\n", v->alias);
 	if (has_options)
 		fputs(".Bl -tag -width 4n\n", out);
 	for (const struct option_row *row = v->option; row && row->name; row++) {
@@ -254,6 +327,10 @@ static void man_verb(FILE *out, const struct verb *v)
 			row->value ? row->value : "");
 		if (row->letter)
 			fprintf(out, " , Fl %c", row->letter);
+		for (const struct spelling *s = spellings; s->command; s++) {
+			if (is_listed(s, v) && !strcmp(s->option, row->name))
+				fprintf(out, " , Fl -%s", s->name);
+		}
 		fputc('\n', out);
 		man_text(out, row->help);
 	}
@@ -274,38 +351,56 @@ static void man_groups(const struct context *c)
 	fputs(".El\n", c->out);
 }
 
+/* Lists the commands that begin with the word, such as "member". Returns their number. */
+static unsigned print_family(struct context *c, const char *word)
+{
+	const size_t size = strlen(word);
+	unsigned count = 0;
+	for (const struct verb *const *v = c->verbs; *v; v++) {
+		if (!strncmp((*v)->name, word, size) && (*v)->name[size] == ' ') {
+			print_verb(c, *v);
+			count++;
+		}
+	}
+	return count;
+}
+
 static int run(struct context *c, const struct arguments *a, struct fault *f)
 {
+	int words;
 	if (given(a, "man")) {
 		man_groups(c);
 		return 0;
 	}
 	if (!a->count) {
-		help_all(c);
+		help_first(c);
 		return 0;
 	}
-	int words;
+	const char *word = a->operand[0];
 	const struct verb *v = verb_find(c, a->count, a->operand, &words);
-	/* "trac help member" lists every verb that begins with "member" */
-	bool family = false;
-	const struct verb *other;
-	for (unsigned i = 0; !v && (other = c->verbs[i]); i++) {
-		size_t size = strlen(a->operand[0]);
-		if (strncmp(other->name, a->operand[0], size) || other->name[size] != ' ')
-			continue;
-		print_verb(c, other);
-		family = true;
+	const bool is_all = !strcmp(word, ALL_TOPICS);
+	if (a->count == 1 && (is_all || find_topic(word) < GROUPS)) {
+		help_topic(c, is_all ? NULL : word);
+		if (!v)
+			return 0;
+		fputc('\n', c->out); /* "privacy" is both a topic and a command. */
 	}
-	if (!v && !family) {
-		return fault_set(f, FAULT_USAGE, "unknown command \"%s\". Run trac help for the "
-						 "list of commands",
-				 a->operand[0]);
-	}
-	if (v && v->explain)
+	if (!v)
+		return print_family(c, word) ? 0 : verb_refuse(c, word, f);
+	if (v->explain)
 		return v->explain(c, a->count > words ? a->operand[words] : NULL, f);
-	if (v)
-		help_verb(c, v);
+	help_verb(c, v);
 	return 0;
+}
+
+static void complete(const struct completion *request)
+{
+	const struct arguments *a = request->before;
+	complete_commands(request, a->count, a->operand);
+	for (unsigned i = 0; !a->count && i <= GROUPS; i++) {
+		if (i == GROUPS || find_topic(groups[i].topic) == i)
+			complete_offer(request, i < GROUPS ? groups[i].topic : ALL_TOPICS);
+	}
 }
 
 static const struct option_row option[] = {
@@ -315,8 +410,9 @@ static const struct option_row option[] = {
 };
 
 const struct verb verb_help = {
-	.name = "help", .operands = "[COMMAND]",
+	.name = "help", .operands = "[COMMAND | TOPIC]",
 	.summary = N_("list the commands, or explain one of them"),
-	.manual = N_("Example:\n  trac help member admit"),
-	.option = option, .least = 0, .most = 3, .paged = true, .run = run,
+	.manual = N_("The topics are workshop, documents, privacy, network, node and all.\n\n"
+		     "Example:\n  trac help member admit"),
+	.option = option, .least = 0, .most = 3, .paged = true, .run = run, .complete = complete,
 };

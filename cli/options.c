@@ -10,7 +10,8 @@
 #include "cli/output/messages.h"
 #include "proto/wire/near.h"
 
-#define OPTIONS_MAX 24
+#define OPTIONS_MAX 48
+#define OPTION_NAME_MAX 23
 #define LETTERS_MAX (2 * OPTIONS_MAX + 2)
 
 /* Return values of getopt_long for rows: base + index, above all characters. */
@@ -27,8 +28,43 @@ static const struct option_row global[] = {
 
 const struct option_row *const global_options = global;
 
+/* tests/net/cli/released-spellings.sh reports an abbreviation that needs a row here. */
+const struct spelling spellings[] = {
+	{ "certificate", "xlsx", "workbook" },
+	{ "delivery", "pdf", "output" },
+	{ "label", "pdf", "output" },
+	{ "report", "workbook", "xlsx" },
+	/* These abbreviations, and the longer ones, were unique in a released version. */
+	{ "backup", "copy", "c" },
+	{ "backup", "keep", "kee" },
+	{ "certificate", "annex", "a" },
+	{ "certificate", "donor", "d" },
+	{ "certificate", "help", "he" },
+	{ "export", "as", "a" },
+	{ "import", "date", "d" },
+	{ "import", "donor", "do" },
+	{ "import", "sheet", "s" },
+	{ "indicators", "at", "a" },
+	{ "indicators", "department", "d" },
+	{ "indicators", "member", "m" },
+	{ "indicators explain", "at", "a" },
+	{ "init", "peer", "p" },
+	{ "invite", "revoke", "r" },
+	{ "label", "devices", "d" },
+	{ "label", "svg", "s" },
+	{ "lot", "detail", "d" },
+	{ "recover", "consent", "c" },
+	{ "restore", "commune", "c" },
+	{ "restore", "peer", "p" },
+	{ "review", "dismiss", "d" },
+	{ "stock", "stage", "s" },
+	{ "stock", "with-data", "w" },
+	{ 0 },
+};
+
 struct option_table {
 	struct option option[OPTIONS_MAX + 1];
+	char spelling[OPTIONS_MAX][OPTION_NAME_MAX + 1];
 	unsigned count;
 	char letters[LETTERS_MAX + 4];
 };
@@ -46,6 +82,36 @@ static void table_add(struct option_table *t, const struct option_row *row, int 
 		size_t used = strlen(t->letters);
 		snprintf(t->letters + used, sizeof t->letters - used, "%c%s", row[i].letter,
 			 row[i].value ? ":" : "");
+	}
+}
+
+/* getopt_long() prefers an exact match, and does not call two names of one option ambiguous. */
+static void add_name(struct option_table *t, const struct option *of, const char *name, size_t size)
+{
+	assert(t->count < OPTIONS_MAX);
+	snprintf(t->spelling[t->count], sizeof *t->spelling, "%.*s", (int)size, name);
+	t->option[t->count] = *of;
+	t->option[t->count].name = t->spelling[t->count];
+	t->count++;
+}
+
+bool spelling_is_abbreviation(const struct spelling *s)
+{
+	return !strncmp(s->option, s->name, strlen(s->name));
+}
+
+static void add_spellings(struct option_table *t, const struct verb *v)
+{
+	for (const struct spelling *s = spellings; s->command; s++) {
+		if (strcmp(s->command, v->name) != 0)
+			continue;
+		const struct option *of = t->option;
+		while (strcmp(of->name, s->option) != 0)
+			of++;
+		add_name(t, of, s->name, strlen(s->name));
+		const size_t longest = spelling_is_abbreviation(s) ? strlen(of->name) - 1 : 0;
+		for (size_t n = strlen(s->name) + 1; n <= longest; n++)
+			add_name(t, of, of->name, n);
 	}
 }
 
@@ -78,7 +144,7 @@ static const char *meant(const struct option_table *t, const char *word)
 		return NULL;
 	snprintf(name, sizeof name, "%.*s", (int)strcspn(word + 2, "="), word + 2);
 	struct near n = near_to(name);
-	for (unsigned i = 0; i < t->count; i++)
+	for (unsigned i = 0; i < t->count && t->option[i].name != t->spelling[i]; i++)
 		near_try(&n, t->option[i].name);
 	return n.best;
 }
@@ -154,6 +220,7 @@ int arguments_read(struct context *c, const struct verb *v, int argc, char **arg
 	struct option_table t = { .letters = ":" };
 	table_add(&t, v->option, ROW_BASE);
 	table_add(&t, global, GLOBAL_BASE);
+	add_spellings(&t, v);
 	*out = (struct arguments){ 0 };
 	opterr = 0;
 	optind = 0;

@@ -19,11 +19,15 @@ static int start_refuse(const struct context *c, const struct fault *f)
 		json_fault(c->err, f);
 		return fault_exit(f->code);
 	}
+	if (!*f->text)
+		return fault_exit(f->code);
 	fputs("trac: ", c->err);
 	if (screen_columns(c->err) > 0)
 		wrap_print(c->err, lang_fault(f, text), strlen("trac: "), 2);
 	else
 		fprintf(c->err, "%s\n", lang_fault(f, text));   /* a log has one line for it */
+	if (c->details)
+		fputs(c->details, c->err);
 	return fault_exit(f->code);
 }
 
@@ -50,5 +54,7 @@ int trac_start(int argc, char **argv, const struct verb *const *verbs, bool all)
 	if ((fflush(stdout) || ferror(stdout)) && rc == 0)
 		rc = fault_set(&f, FAULT_IO, "cannot write to standard output: the output is "
 					     "incomplete");
-	return rc < 0 ? start_refuse(&c, &f) : 0;
+	rc = rc < 0 ? start_refuse(&c, &f) : 0;
+	free(c.details);
+	return rc;
 }

@@ -5,10 +5,14 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "cli/actions/act_kind.h"
+#include "cli/complete.h"
 #include "cli/home/client.h"
 #include "cli/home/group.h"
+#include "cli/home/home.h"
 #include "cli/output/files.h"
 #include "cli/output/screen.h"
+#include "cli/output/zone.h"
 #include "proto/ident/fold.h"
 #include "proto/wire/bytes.h"
 #include "proto/wire/near.h"
@@ -19,7 +23,7 @@ static const char *const french[][2] = {
 	{ "aide", "help" }, { "voir", "show" }, { "montrer", "show" }, { "chercher", "search" },
 	{ "scanner", "scan" }, { "enregistrer", "record" }, { "importer", "import" },
 	{ "revoir", "review" }, { "étiquette", "label" }, { "livraison", "delivery" },
-	{ "justificatif", "proof" }, { "vérifier", "verify" }, { "alertes", "alarms" },
+	{ "justificatif", "certificate" }, { "vérifier", "verify" }, { "alertes", "alarms" },
 	{ "état", "status" }, { "membres", "members" }, { "indicateurs", "indicators" },
 	{ "sauvegarder", "backup" }, { "rejoindre", "join" },
 };
@@ -33,14 +37,14 @@ static const char *in_english(const char *verb)
 	return verb;
 }
 
-/* Returns how many words of argv name v, 0 if they do not. */
-static int words_of(const struct verb *v, int argc, char **argv)
+/* Returns how many words of argv spell the name, 0 if they do not. */
+static int words_of(const char *name, int argc, char **argv)
 {
-	const char *space = strchr(v->name, ' ');
+	const char *space = strchr(name, ' ');
 	if (!space)
-		return argc > 0 && !strcmp(v->name, in_english(argv[0])) ? 1 : 0;
-	size_t first = (size_t)(space - v->name);
-	if (argc < 2 || strlen(argv[0]) != first || strncmp(argv[0], v->name, first))
+		return argc > 0 && !strcmp(name, in_english(argv[0])) ? 1 : 0;
+	size_t first = (size_t)(space - name);
+	if (argc < 2 || strlen(argv[0]) != first || strncmp(argv[0], name, first))
 		return 0;
 	return strcmp(argv[1], space + 1) ? 0 : 2;
 }
@@ -50,7 +54,9 @@ const struct verb *verb_find(const struct context *c, int argc, char **argv, int
 	const struct verb *v, *found = NULL;
 	*words = 0;
 	for (unsigned i = 0; (v = c->verbs[i]); i++) {
-		const int matched = words_of(v, argc, argv);
+		int matched = words_of(v->name, argc, argv);
+		if (!matched && v->alias)
+			matched = words_of(v->alias, argc, argv);
 		if (matched > *words) {
 			*words = matched;
 			found = v;
@@ -59,21 +65,39 @@ const struct verb *verb_find(const struct context *c, int argc, char **argv, int
 	return found;
 }
 
+/* People often type these words, which are no commands. */
+static const char *const synonyms[][2] = {
+	{ "history", "show" }, { "lookup", "show" }, { "list", "stock" }, { "find", "search" },
+	{ "settings", "config list" },
+};
+
 static int refuse_word(const struct context *c, const char *word, struct fault *f)
 {
+	const struct act_kind *action = act_kind_typed(word);
 	struct near meant = near_to(word);
+	char restart[COMMAND_MAX];
+	if (!strcmp(word, "restart"))
+		return fault_set(f, FAULT_USAGE, "there is no command \"restart\". To restart tracd, run: %.400s",
+				 home_restart_command(c->home, restart));
+	if (action)
+		return fault_set(f, FAULT_USAGE, "\"%s\" is not a command. Run: trac record %s DEVICE",
+				 word, action->name);
 	for (unsigned i = 0; c->verbs[i]; i++)
 		near_try(&meant, c->verbs[i]->name);
+	for (size_t i = 0; i < sizeof synonyms / sizeof *synonyms; i++) {
+		if (!strcmp(word, synonyms[i][0]))
+			meant.best = synonyms[i][1];
+	}
 	if (meant.best)
 		return fault_set(f, FAULT_USAGE, "unknown command \"%s\": did you mean trac %s? "
-						 "Run trac help for the list of commands",
+						 "Run trac help all for the list of commands",
 						 word, meant.best);
-	return fault_set(f, FAULT_USAGE, "unknown command \"%s\". Run trac help for the list of "
+	return fault_set(f, FAULT_USAGE, "unknown command \"%s\". Run trac help all for the list of "
 					 "commands", word);
 }
 
 /* For an unknown word: lists the verbs that begin with it, as with "member" alone. */
-static int unknown_verb(const struct context *c, const char *word, struct fault *f)
+int verb_refuse(const struct context *c, const char *word, struct fault *f)
 {
 	const size_t size = strlen(word);
 	const struct verb *v;
@@ -145,9 +169,18 @@ static int run_verb(struct context *c, const struct verb *v, int argc, char **ar
 		c->out = c->err;               /* the file stands alone there */
 	else if (v->paged && !c->json)
 		pager_start();
+	client_await_derived(v->serves ? CLIENT_DERIVE_SERVING_MS : CLIENT_DERIVE_COMMAND_MS,
+			     !v->serves && !c->quiet && !c->json);
+	if (given(&a, "detail")) {
+		char commune[COMMUNE_SIZE + 1];
+		home_commune(c->home, commune);
+		zone_select(commune);
+	}
 	if (!v->serves)
 		client_begin_operation();
 	const int rc = client_end_operation(v->run(c, &a, f), f);
+	if (!c->json && !given(&a, "csv"))
+		zone_print_name(c->out);
 	pager_end();
 	return rc;
 }
@@ -172,6 +205,8 @@ int trac_run(struct context *c, int argc, char **argv, struct fault *f)
 	/* GNU convention: accept --version as well as the verb */
 	if (argc == 2 && !strcmp(argv[1], "--version"))
 		return verb_version.run(c, &(struct arguments){ .count = 0 }, f);
+	if (argc > 2 && !strcmp(argv[1], COMPLETE_OPTION))
+		return c->all ? complete_line(c, argc - 1, argv + 1) : become_all(whole, f);
 	if (globals_read(c, argc, argv, &used, &help, f) < 0)
 		return -1;
 	group_enter(c->home, whole + 1);
@@ -183,11 +218,13 @@ int trac_run(struct context *c, int argc, char **argv, struct fault *f)
 	if (!c->all)
 		return become_all(whole, f);
 	if (argc > 0 && !help)
-		return unknown_verb(c, argv[0], f);
-	if (!help && screen_columns(c->out) > 0)
-		help_first(c);
-	else
-		help_all(c);
-	return help ? 0 : fault_set(f, FAULT_USAGE, "no command was given. Run trac help for the "
-						    "list of commands");
+		return verb_refuse(c, argv[0], f);
+	help_first(c);
+	if (help)
+		return 0;
+	/* At a terminal, the page itself is the explanation. */
+	*f = (struct fault){ .code = FAULT_USAGE };
+	if (screen_columns(c->out) > 0 && !c->json)
+		return -1;
+	return fault_set(f, FAULT_USAGE, "no command was given");
 }

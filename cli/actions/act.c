@@ -597,8 +597,7 @@ static bool answers_for(const struct act *a, const struct form *s, const struct 
 	return whole;
 }
 
-/* Adds the fields of the event that no question asks for. */
-static int give_fields(struct form *s, const struct act_said *said, struct fault *f)
+int act_give_fields(struct form *s, const struct act_said *said, struct fault *f)
 {
 	const struct act_kind *k = said->kind;
 	const char *request = fields_value(said->answers, ACT_REQUEST);
@@ -637,7 +636,7 @@ static int make_event(struct act *a, struct form *s, const struct act_said *said
 	act_event_id(s, said->id, 0, now.id);
 	if (commune && !*s->commune)
 		snprintf(s->commune, sizeof s->commune, "%s", commune);
-	if (give_fields(s, said, f) < 0)
+	if (act_give_fields(s, said, f) < 0)
 		return -1;
 	bool is_good = act_choose(a, s, said->kind)
 		       && answers_for(a, s, said->kind, said->answers, &answers);

@@ -67,6 +67,8 @@ struct act_said {
 	const struct fields *answers;  /* by field, as typed; and ACT_PERSON */
 	const char *who;               /* works here */
 };
+/* Adds to s->given the fields of the event that no question asks for. */
+int act_give_fields(struct form *s, const struct act_said *said, struct fault *f);
 /* Records it of all devices that were looked up, and adds it to the history. FAULT_INPUT: an
  * answer was refused or a warning was not confirmed: see a->errors. */
 int act_record(struct act *a, const struct act_said *said, struct fault *f);

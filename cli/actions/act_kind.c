@@ -10,6 +10,7 @@
 #include "cli/output/text.h"
 #include "proto/device/fold.h"
 #include "proto/device/media.h"
+#include "proto/event/reflect.h"
 #include "proto/verdict/verdict.h"
 
 /* Translators are asked for both forms by the name of this macro, which makes two texts of them. */
@@ -113,6 +114,16 @@ const struct act_kind *act_kind_named(const char *name)
 			first = &row[i];
 	}
 	return first;
+}
+
+const struct act_kind *act_kind_typed(const char *word)
+{
+	for (const struct act_kind *k = row; k < row + sizeof row / sizeof *row; k++) {
+		if (word_is(word, k->name) || word_is(word, k->verb) || word_is(word, _(k->verb))
+		    || word_is(word, lang_plural(k->one, k->many, 1)))
+			return k;
+	}
+	return NULL;
 }
 
 const struct act_kind *act_kind_of(const struct fields *event)

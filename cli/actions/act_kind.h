@@ -28,6 +28,9 @@ struct act_kind {
 const struct act_kind *act_kind_at(unsigned i);
 /* By its name, or else the first of that kind of event; NULL: there is none. */
 const struct act_kind *act_kind_named(const char *name);
+/* Finds an action by its name, or by its label or verb in English or in the user's language, such
+ * as "Sell". Returns NULL if there is none. */
+const struct act_kind *act_kind_typed(const char *word);
 /* That of an event, by its fields. */
 const struct act_kind *act_kind_of(const struct fields *event);
 

@@ -241,8 +241,8 @@ static int run_beneficiary(struct context *c, const struct arguments *a, struct 
 	return rc;
 }
 
-const struct verb verb_forget = {
-	.name = "forget", .operands = "TOKEN",
+const struct verb verb_privacy_forget = {
+	.name = "privacy forget", .alias = "forget", .operands = "TOKEN",
 	.summary = N_("destroy the keys that link events to a beneficiary"),
 	.manual = N_("Destroys the keys that link events to the beneficiary whom TOKEN identifies. "
 		     "The events\n"
@@ -254,7 +254,7 @@ const struct verb verb_forget = {
 		     "reused. Backups\n"
 		     "made by older versions of tracd may also contain the keys.\n\n"
 		     "Example:\n"
-		     "  trac forget 3f9a1c0e5b7d42869e0a7c1d5f3b8a24"),
+		     "  trac privacy forget 3f9a1c0e5b7d42869e0a7c1d5f3b8a24"),
 	.json = "{\"destroyed\": N}", .least = 1, .most = 1, .run = run_forget,
 };
 

@@ -330,10 +330,13 @@ Trac__Event *form_event_open(const struct fields *l, const char *name, const cha
 	if (rc == 0 && name)
 		rc = draft_set(d, name, value, f);
 	buffer_init(&b, ENTRY_SIZE_MAX);
-	if (rc == 0) {
+	if (rc == 0)
 		draft_write(d, &b);
+	if (b.failed)
+		fault_set(f, FAULT_INPUT, "the event is too large: at most %d bytes fit into an "
+					  "entry of the log", ENTRY_SIZE_MAX);
+	else if (rc == 0)
 		e = event_open((struct span){ b.data, b.used }, f);
-	}
 	draft_destroy(d);
 	buffer_clear(&b);
 	return e;

@@ -128,7 +128,7 @@ static int resolve_field(struct batch *b, struct field *field, struct fault *f)
 }
 
 /* This is the only list of the fields that cite events. */
-static bool is_citing(const char *field)
+bool given_id_is_citing(const char *field)
 {
 	static const char *const citing[] = { "target", "replacement", "shipment", "reference",
 					      "evidence" };
@@ -166,7 +166,7 @@ int given_id_validate(struct fields *l, struct fault *f)
 	for (struct field *field = l->at; field < l->at + l->count; field++) {
 		uint8_t bytes[EVENT_ID_SIZE];
 		struct hash hash;
-		char *hex = is_citing(field->name)
+		char *hex = given_id_is_citing(field->name)
 					    && hex_read(bytes, sizeof bytes, field->value) < 0
 				    ? malloc(2 * EVENT_ID_SIZE + 1)
 				    : NULL;
@@ -196,7 +196,7 @@ int given_id_resolve(struct batch *b, struct fields *l, struct defaults *d, stru
 			return -1;
 	}
 	for (struct field *field = l->at; field < l->at + l->count; field++) {
-		if (is_citing(field->name) && resolve_field(b, field, f) < 0)
+		if (given_id_is_citing(field->name) && resolve_field(b, field, f) < 0)
 			return -1;
 	}
 	return 0;

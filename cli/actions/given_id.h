@@ -18,6 +18,8 @@
  * (proto/event/id.h).
  */
 int given_id_resolve(struct batch *b, struct fields *l, struct defaults *d, struct fault *f);
+/* Returns true if the field cites another event. */
+bool given_id_is_citing(const char *field);
 /* Prepares fields that are only validated: checks and removes the id, and replaces each citation
  * with a placeholder, because the cited event may not be recorded yet. */
 int given_id_validate(struct fields *l, struct fault *f);

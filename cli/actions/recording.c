@@ -51,9 +51,9 @@ void recording_close(struct recording *r)
 	r->events = r->beneficiaries = NULL;
 }
 
-int recording_validate(struct recording *r, const struct fields *event, struct fault *f)
+int recording_validate(const char *commune, const struct fields *event, struct fault *f)
 {
-	struct defaults d = { .commune = r->batch.commune, .now_ms = clock_now_ms() };
+	struct defaults d = { .commune = commune, .now_ms = clock_now_ms() };
 	struct fields copy = { 0 };
 	struct buffer bytes;
 	/* It is completed from the device's history, which earlier events change. */

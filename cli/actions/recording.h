@@ -29,8 +29,8 @@ struct recording {
 int recording_open(struct recording *r, const char *home, const struct recording_options *options,
 		   struct fault *f);
 void recording_close(struct recording *r);
-/* Checks what does not depend on other events. */
-int recording_validate(struct recording *r, const struct fields *event, struct fault *f);
+/* Checks what does not depend on other events. `commune` is that of this node. */
+int recording_validate(const char *commune, const struct fields *event, struct fault *f);
 /* Adds an event, which gets `id` unless it has its own. batch_send() records it at the latest.
  * `line` is its position in the input, or 0. */
 int recording_add(struct recording *r, const struct fields *event, const uint8_t id[EVENT_ID_SIZE],

@@ -125,8 +125,9 @@ int request_read(struct recording *r, const struct fields *fields, struct reques
 	if (!out->first.device_type)
 		return fault_set(f, FAULT_INPUT, "%1s: specify which type of device is requested",
 				 "device_type");
-	const int rc = make_event(out, fields, &event, f) < 0 ? -1
-							      : recording_validate(r, &event, f);
+	const int rc = make_event(out, fields, &event, f) < 0
+			       ? -1
+			       : recording_validate(r->batch.commune, &event, f);
 	fields_clear(&event);
 	return rc;
 }

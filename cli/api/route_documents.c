@@ -108,7 +108,7 @@ static int respond_document(struct api_call *call, const struct document *d, str
 	if (!mkdtemp(directory))
 		return fault_set(f, FAULT_IO, "cannot create %s: %s", directory, strerror(errno));
 	snprintf(file, sizeof file, "%s/document", directory);
-	api_add_option(&a, d->path_option, d->verb == &verb_proof ? directory : file);
+	api_add_option(&a, d->path_option, d->verb == &verb_certificate ? directory : file);
 	const int rc = read_arguments(call, d->verb, &a, f) < 0 ? -1 : respond_file(call, d, &a, f);
 	free(a.operand);
 	remove_directory(directory);
@@ -124,7 +124,8 @@ static bool has_devices(const struct api_call *call)
 
 static int handle_certificate(struct api_call *call, struct fault *f)
 {
-	static const struct document d = { &verb_proof, "out", "document", "application/pdf" };
+	static const struct document d = { &verb_certificate, "output", "document",
+					   "application/pdf" };
 	if (!api_member(call, "donor") && !api_member(call, "lot"))
 		return api_reject(call, 400, "donor", "Give a donor or a lot.");
 	return respond_document(call, &d, f);

@@ -58,7 +58,7 @@ static json_t *remove_name(const struct api_call *call, const struct verb *v, co
 	json_t *output = api_run_command(call->context, v, &a, f);
 	/* trac erase also fails with FAULT_ABSENT if the name remains in a closed log. */
 	const bool is_absent = !output && f->code == FAULT_ABSENT
-			       && (v != &verb_erase
+			       && (v != &verb_privacy_erase
 				   || fault_is(f, "no event of this node contains \"%s\""));
 	return is_absent ? json_null() : output;
 }
@@ -68,7 +68,7 @@ static int handle_erase(struct api_call *call, struct fault *f)
 {
 	if (!api_member(call, "name"))
 		return api_reject(call, 400, "name", "Give the name to erase.");
-	json_t *erased = remove_name(call, &verb_erase, "name", f);
+	json_t *erased = remove_name(call, &verb_privacy_erase, "name", f);
 	if (!erased && (f->code == FAULT_REFUSED || f->code == FAULT_ABSENT))
 		return api_reject(call, 409, NULL, "%s", f->text);
 	if (!erased)

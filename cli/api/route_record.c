@@ -86,7 +86,7 @@ static int read_events(struct request *r, struct fault *f)
 					  EVENTS_MAX, LINE_MAX_BYTES);
 		struct fields *event = &r->event[r->count++];
 		if (fields_from_json(event, (const char *)text.data, text.size, f) == 0
-		    && recording_validate(&r->recording, event, f) == 0)
+		    && recording_validate(r->recording.batch.commune, event, f) == 0)
 			continue;
 		if (!is_invalid(f))
 			return -1;

@@ -90,7 +90,7 @@ static int check_older(const struct beside *b, const char *path, struct fault *f
 	return fault_set(f, FAULT_REFUSED, "the backup would overwrite %s, which may be the last "
 					   "copy of the secret keys that link %u beneficiaries to "
 					   "their devices. Back up to another directory. If you "
-					   "have removed all these people with trac forget, you "
+					   "have removed all these people with trac privacy forget, you "
 					   "can delete that file instead",
 					   path,
 			 older.beneficiaries);
@@ -185,7 +185,7 @@ static void print_keys(const struct beside *b, const struct context *c)
 		fprintf(c->out, "%s\n", _("backups never include the secret keys that link "
 					  "beneficiaries to their devices. Otherwise, a restore "
 					  "could bring back a person whom you removed with trac "
-					  "forget. If this node's disk fails, these keys are "
+					  "privacy forget. If this node's disk fails, these keys are "
 					  "lost"));
 }
 

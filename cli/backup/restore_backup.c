@@ -152,7 +152,7 @@ static void print_private(const struct context *c, const struct restoring_keys *
 			  "belong in the directory private/, which already exists and was not "
 			  "overwritten") :
 			_("the backup may have restored beneficiaries who were removed after it "
-			  "was made. Remove each of them again with trac forget TOKEN"));
+			  "was made. Remove each of them again with trac privacy forget TOKEN"));
 }
 
 static void print_beside(const struct context *c, const struct restoring *k)

@@ -394,7 +394,7 @@ static int attest(struct proof_work *w, const struct arguments *a, struct fault 
 
 static int make(struct proof_work *w, const struct arguments *a, struct fault *f)
 {
-	const char *out = given(a, "out"), *home = w->c->home;
+	const char *out = given(a, "output"), *home = w->c->home;
 	if (proof_choice_read(&w->choice, a, home, clock_now_ms(), f) < 0 || read_frame(w, a, f) < 0
 	    || ask_member(w, f) < 0 || proof_look_up(w, f) < 0 || await_signature(w, a, f) < 0
 	    || proof_ask_pairs(w, f) < 0 || attest(w, a, f) < 0 || proof_fill(w, a, f) < 0
@@ -480,7 +480,7 @@ static const struct option_row option[] = {
 					"names, into a directory") },
 	{ "stock", 0, "B", false, N_("the number of retired devices that the donor had in stock on "
 				     "1 January, to compute the reuse rate") },
-	{ "out", 'o', "DIR", false, N_("the output directory (default: the current one)") },
+	{ "output", 'o', "DIR", false, N_("the output directory (default: the current one)") },
 	{ "here", 0, NULL, false, N_("continue if no hub answers; the certificate then warns that "
 				     "events may be missing") },
 	{ "pending", 0, NULL, false, N_("include entries that are not signed yet, and so cannot be "
@@ -488,8 +488,8 @@ static const struct option_row option[] = {
 	{ NULL, 0, NULL, false, NULL },
 };
 
-const struct verb verb_proof = {
-	.name = "proof", .operands = "",
+const struct verb verb_certificate = {
+	.name = "certificate", .alias = "proof", .operands = "",
 	.summary = N_("write a donor's signed certificate of erasure and reuse"),
 	.manual = N_("Writes a certificate for a donor, proof-DONOR-YEAR.pdf, signed by this "
 		     "member. It also\n"
@@ -503,7 +503,7 @@ const struct verb verb_proof = {
 		     "A line for each device follows. For a device given to a household, the line\n"
 		     "shows the month and the type of hand-over, such as a donation.\n\n"
 		     "Example:\n"
-		     "  trac proof --donor \"Mairie de Muret\" --year 2026"),
+		     "  trac certificate --donor \"Mairie de Muret\" --year 2026"),
 	.json = "{\"donor\", \"year\": N, \"devices\": N, \"refurbished\": N, \"distributed\": N,\n"
 		" \"reused\": N (A), \"stock\": N (B; 0 if --stock was not given), \"public_donor\": bool,\n"
 		" \"document\", \"bundle\", \"document_sha256\", \"bundle_sha256\",\n"

@@ -211,7 +211,7 @@ static int check_options(const struct arguments *a, struct fault *f)
 	if (!!given(a, "lot") + !!given(a, "devices") + !!given(a, "act") > 1)
 		return fault_set(f, FAULT_USAGE, "use either --lot or --devices, not both");
 	if (!given(a, "lot") && !given(a, "devices") && !given(a, "act") && !given(a, "donor"))
-		return fault_set(f, FAULT_USAGE, "no donor was specified. Run trac proof --donor "
+		return fault_set(f, FAULT_USAGE, "no donor was specified. Run trac certificate --donor "
 						 "SIRET (add --year YYYY for an earlier year), or "
 						 "select the devices with --lot or --devices");
 	return 0;

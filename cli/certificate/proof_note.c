@@ -46,7 +46,7 @@ int proof_note_find(struct span file, struct span *document, struct buffer *note
 		return fault_set(f, FAULT_INPUT, "the file does not end with a tracd signature. "
 						 "Either it is not a certificate, or another "
 						 "program removed the signature when saving it. "
-						 "Ask for the original file that trac proof wrote");
+						 "Ask for the original file that trac certificate wrote");
 	*document = (struct span){ file.data, (size_t)(at - file.data) };
 	while (at < end) {
 		const uint8_t *newline = memchr(at, '\n', (size_t)(end - at));

@@ -149,7 +149,7 @@ static void print_swapped(const struct donor_year *p, FILE *out)
 				continue;
 			fprintf(out, _("    a serial number in the donor's list may have two "
 				       "characters swapped.\n"
-				       "    If both numbers belong to one device, run: trac same "
+				       "    If both numbers belong to one device, run: trac merge "
 				       "%s %s\n"), safe(proof_name(p, came)),
 				safe(proof_name(p, &absent[k])));
 			told++;
@@ -167,12 +167,12 @@ void proof_print_pairs(const struct donor_year *p, FILE *out)
 		const char *came = safe(proof_name(p, d)), *said = safe(proof_listed(p, d));
 		fprintf(out, _("    the device %s is assumed to be the one that the donor listed "
 			       "as %s.\n"
-			       "    If they are different devices, run: trac same --not %s %s\n"),
+			       "    If they are different devices, run: trac merge --not %s %s\n"),
 			     came, said, came, said);
 		told++;
 	}
 	if (told)
 		fprintf(out, "    %s\n", _("To confirm that both serial numbers belong to one "
-					   "device, run trac same without --not."));
+					   "device, run trac merge without --not."));
 	print_swapped(p, out);
 }

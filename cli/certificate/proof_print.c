@@ -170,7 +170,7 @@ static void warn_without_rate(const struct proof_work *w)
 			 _("The certificate lacks the section on reuse under décret n° 2023-266, "
 			   "because some devices were recorded with the donor's name but no SIRET. "
 			   "To get that section for the devices that were recorded with the SIRET, "
-			   "run trac proof --donor %s --year %u"),
+			   "run trac certificate --donor %s --year %u"),
 			 has_number ? p->donor : "SIRET", w->proof.year);
 		said_print(w->c->err, "", text);
 	}

@@ -1,4 +1,4 @@
-/* Puts the examples of conf/data/examples.tsv into French. */
+/* Reads the examples of conf/data/examples.tsv, and puts them into French. */
 #include "cli/device/example.h"
 
 #include <stdio.h>
@@ -7,6 +7,31 @@
 #include "cli/output/text.h"
 #include "proto/event/reflect.h"
 #include "proto/event/value.h"
+#include "proto/ident/data.h"
+
+const char *example_of(const struct kind *k)
+{
+	for (unsigned i = 0; i < data_examples.count; i++) {
+		if (!strcmp(data_row(&data_examples, i).cell[0], k->name))
+			return data_row(&data_examples, i).cell[1];
+	}
+	return NULL;
+}
+
+bool example_value(const struct kind *k, const char *field, char out[EXAMPLE_ROOM])
+{
+	const size_t size = strlen(field);
+	for (const char *at = example_of(k); at; at = strchr(at, ' ')) {
+		at += *at == ' ';
+		if (strncmp(at, field, size) != 0 || at[size] != '=')
+			continue;
+		const bool is_quoted = at[size + 1] == '"';
+		at += size + 1 + is_quoted;
+		snprintf(out, EXAMPLE_ROOM, "%.*s", (int)strcspn(at, is_quoted ? "\"" : " "), at);
+		return true;
+	}
+	return false;
+}
 
 const char *kind_typed(const struct kind *k)
 {
@@ -63,6 +88,16 @@ static void put_name(struct buffer *out, const char *name)
 			return;
 		name += size + 1;
 	}
+}
+
+const char *field_name_french(const char *name, char out[FIELD_NAME_SIZE])
+{
+	struct buffer text;
+	buffer_init(&text, FIELD_NAME_SIZE);
+	put_name(&text, name);
+	snprintf(out, FIELD_NAME_SIZE, "%s", text_end(&text));
+	buffer_clear(&text);
+	return out;
 }
 
 /* Under its French name, a field with one in units of people takes these: grams need their unit. */

@@ -1,4 +1,4 @@
-/* What the help of a kind of event gives to type, in French. */
+/* What the help of a kind of event gives to type, in English and in French. */
 #ifndef TRAC_DEVICE_EXAMPLE_H
 #define TRAC_DEVICE_EXAMPLE_H
 
@@ -14,7 +14,14 @@ const char *word_typed(const ProtobufCEnumDescriptor *e, int value, char out[FIE
 const char *value_french(const struct kind *k, const char *field, const char *text,
 			 char out[FIELD_NAME_SIZE]);
 
+/* Writes the French name of a field such as "medium.type". Returns out. */
+const char *field_name_french(const char *name, char out[FIELD_NAME_SIZE]);
+
 #define EXAMPLE_ROOM 512
+/* Returns the FIELD=VALUE words of the kind's example, or NULL. */
+const char *example_of(const struct kind *k);
+/* Writes the value that the example gives to a field. Returns false if it gives none. */
+bool example_value(const struct kind *k, const char *field, char out[EXAMPLE_ROOM]);
 /* The fields of an example of conf/data/examples.tsv, as French people type them. Returns out. */
 const char *example_french(const struct kind *k, const char *example, char out[EXAMPLE_ROOM]);
 

@@ -1,4 +1,6 @@
 /* trac record --help [KIND]: documents the kinds of events, from the tables used for validation. */
+#include "cli/device/explain.h"
+
 #include <inttypes.h>
 #include <string.h>
 
@@ -7,13 +9,11 @@
 #include "cli/output/lang.h"
 #include "cli/output/table.h"
 #include "cli/verb.h"
-#include "proto/event/kind.h"
 #include "proto/event/value.h"
-#include "proto/ident/data.h"
 #include "proto/wire/event.pb-c.h"
 #include "proto/wire/limits.h"
 
-#define WORDS_ROOM 1024
+#define WORDS_ROOM ACCEPTED_SIZE
 
 /* JSON and doc/vocabulary.md are in English whatever the language of the session. */
 static const char *in_language(bool french, const char *text)
@@ -124,14 +124,27 @@ static void accepted_text(const ProtobufCFieldDescriptor *d, const struct field_
 			 in_language(french, N_("(separate several values with commas)")));
 }
 
-/* An example command from data_examples; NULL: none. */
-static const char *example_of(const struct kind *k)
+bool field_accepted(const struct kind *k, const char *name, bool french, char out[ACCEPTED_SIZE])
 {
-	for (unsigned i = 0; i < data_examples.count; i++) {
-		if (!strcmp(data_row(&data_examples, i).cell[0], k->name))
-			return data_row(&data_examples, i).cell[1];
+	const ProtobufCMessageDescriptor *type = kind_body_type(k);
+	for (const struct field_rule *r = k->field; r->name;) {
+		const size_t size = strlen(r->name);
+		const ProtobufCFieldDescriptor *d =
+			protobuf_c_message_descriptor_get_field_by_name(type, r->name);
+		if (!strcmp(name, r->name)) {
+			accepted_text(d, r, french, out);
+			return true;
+		}
+		if (strncmp(name, r->name, size) != 0 || name[size] != '.'
+		    || d->type != PROTOBUF_C_TYPE_MESSAGE) {
+			r++;
+			continue;
+		}
+		name += size + 1;
+		type = d->descriptor;
+		r = message_rules(type);
 	}
-	return NULL;
+	return false;
 }
 
 static json_t *field_json(const ProtobufCFieldDescriptor *d, const struct field_rule *r)
@@ -283,8 +296,8 @@ static void page_kind(const struct context *c, const struct kind *k)
 static int print_page(struct context *c)
 {
 	fputs(_(page_head), c->out);
-	fputs(_("\nIn `received`, you can omit `origin` if you give `donor`: the origin is then\n"
-		"`external`. An external origin requires `donor_type`.\n"), c->out);
+	fputs(_("\nIn `received`, you can omit `origin` if you give `donor` or `donor_type`: the\n"
+		"origin is then `external`. An external origin requires `donor_type`.\n"), c->out);
 	for (unsigned i = 0; i < KIND_COUNT; i++)
 		page_kind(c, kind_at(i));
 	return 0;

@@ -18,6 +18,7 @@
 #include "cli/output/table.h"
 #include "cli/output/text.h"
 #include "cli/output/wrap.h"
+#include "cli/output/zone.h"
 #include "proto/bundle/bundle.h"
 #include "proto/bundle/bundle_said.h"
 #include "proto/device/here.h"
@@ -28,7 +29,7 @@
 
 static const char *when_text(const struct life_input *at, bool french, char out[TIME_TEXT])
 {
-	return time_text(at->event->time_ms, event_zone(at->event), french, out);
+	return zone_time(at->event->time_ms, french, out);
 }
 
 /* --- events: when, by whom, under which reference and how proved; then all that they say --- */
@@ -126,7 +127,7 @@ static void print_event(const struct view *v, const struct life_line *line, stru
 	struct buffer text;
 	struct buffer said;
 	buffer_init(&text, BRIEF_TEXT_MAX);
-	write_format(&text, "%s  %s", time_text(e->time_ms, event_zone(e), french, when),
+	write_format(&text, "%s  %s", zone_time(e->time_ms, french, when),
 		     safe(*p->author->title ? p->author->title : p->author->name));
 	if (e->commune && *e->commune)
 		write_format(&text, " (%s)", safe(e->commune));
@@ -403,7 +404,7 @@ static void print_vouched(const struct view *v, bool french, FILE *out)
 				"  %s: cosigned by %u hub since %s (eligible hubs: %u)",
 				"  %s: cosigned by %u hubs since %s (eligible hubs: %u)", w.count),
 				safe_log(l->origin), w.count,
-				time_text(since_ms, clock_zone(since_ms), french, when), w.of);
+				zone_time(since_ms, french, when), w.of);
 		else if (w.of > 0)
 			fprintf(out, _("  %s: not yet cosigned by any hub (eligible hubs: %u)"),
 				     safe_log(l->origin), w.of);

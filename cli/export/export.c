@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include "cli/certificate/proof_choice.h"
+#include "cli/complete.h"
 #include "cli/export/epcis.h"
 #include "cli/export/export_period.h"
 #include "cli/export/feed.h"
@@ -248,6 +249,7 @@ struct exporting {
 	struct file_new file;              /* of path */
 	FILE *out;
 	uint64_t rows;
+	char own[MEMBER_NAME_MAX + 1];     /* choice.member may point to it. */
 };
 
 static bool ends_in(const char *text, const char *end)
@@ -417,6 +419,8 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 		return fault_set(f, FAULT_USAGE, "trac export reuse cannot write JSON or EPCIS. "
 						 "Set --as to csv, xlsx, or the name of a table "
 						 "template");
+	if (e.choice.reuse && !e.choice.member && !given(a, "donor") && !given(a, "lot"))
+		e.choice.member = asked_default_member(c, e.own);
 	if (open_out(&e, f) < 0)
 		return -1;
 	e.choice.out = e.out;
@@ -428,6 +432,15 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	if (rc == 0 && e.path && !c->quiet)
 		fprintf(c->out, _("%s: written\n"), safe(e.path));
 	return rc;
+}
+
+static void complete(const struct completion *request)
+{
+	static const char *const formats[] = { "json", "csv", "xlsx", "epcis" };
+	if (!complete_is_option(request, "as"))
+		return;
+	for (size_t i = 0; i < sizeof formats / sizeof *formats; i++)
+		complete_offer(request, formats[i]);
 }
 
 static const struct option_row option[] = {
@@ -476,5 +489,5 @@ const struct verb verb_export = {
 		"with the \"identifiers\" of its device.\n"
 		"With --after: one EVENT per line, as in GET /events, then {\"cursor\"},\n"
 		"with \"restarted\" after a restore",
-	.option = option, .run = run,
+	.option = option, .run = run, .complete = complete,
 };

@@ -774,7 +774,7 @@ static const struct option_row option[] = {
 					 "lines such as given=Donné") },
 	{ "lot", 'l', "LOT", false, N_("the lot, if the certificate is for a lot instead of a "
 				       "donor") },
-	{ "dry-run", 0, NULL, false, N_("count the devices that would change, without changing "
+	{ "dry-run", 'n', NULL, false, N_("count the devices that would change, without changing "
 					"anything") },
 	{ NULL, 0, NULL, false, NULL },
 };

@@ -124,7 +124,7 @@ static int print_text(struct context *c, struct listing *list, struct fault *f)
 		fputs(_("\nTo see what to do about a device: trac show DEVICE\n"), c->out);
 	if (list->certificates)
 		fputs(_("If a listed donor has already received a certificate, make a new one with "
-			"trac proof.\n"),
+			"trac certificate.\n"),
 		      c->out);
 	fputs(_("Earlier versions of tracd did not record every disk and every failure in a wipe "
 		"report.\n"

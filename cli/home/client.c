@@ -18,6 +18,7 @@
 #include "cli/output/said.h"
 #include "proto/members/policy.h"
 #include "proto/wire/bytes.h"
+#include "proto/wire/deriving.h"
 #include "proto/wire/limits.h"
 #include "proto/wire/unpack.h"
 #include "proto/wire/value.h"
@@ -27,6 +28,8 @@
 #define REPLY_BYTES_MAX (BUNDLE_WIDE_BYTES_MAX + 4096)
 /* Interval between attempts to reconnect. */
 #define AGAIN_MS 100
+/* This pause lets tracd serve other clients between two steps of a long computation. */
+#define DERIVE_AGAIN_MS 10
 
 static struct {
 	bool is_open, has_reply;
@@ -305,7 +308,7 @@ static Trac__Reply *ask_again(struct client *c, const Trac__Request *request, st
 	return reply;
 }
 
-static Trac__Reply *ask_patiently(struct client *c, const Trac__Request *request,
+static Trac__Reply *ask_until_answered(struct client *c, const Trac__Request *request,
 				  struct buffer *bundle, struct fault *f)
 {
 	if (client_check_operation(f) < 0) {
@@ -317,6 +320,55 @@ static Trac__Reply *ask_patiently(struct client *c, const Trac__Request *request
 		reply = ask_again(c, request, bundle, f);
 	if (!reply)
 		note_loss(f);
+	return reply;
+}
+
+static struct {
+	int64_t limit_ms;
+	bool shows_progress;
+} derived;
+
+void client_await_derived(int64_t limit_ms, bool shows_progress)
+{
+	derived.limit_ms = limit_ms;
+	derived.shows_progress = shows_progress;
+}
+
+static bool is_deriving(const Trac__Reply *r, uint64_t *remaining)
+{
+	struct fault why;
+	return r && r->refusal && r->refusal->code == FAULT_BUSY
+	       && reply_refused(r, r->body_case, &why) && fault_is_deriving(&why, remaining);
+}
+
+/* tracd reports its progress in large steps, so the line also counts the seconds. */
+static void print_deriving(uint64_t remaining, int64_t waited_ms)
+{
+	fputs("\r\033[K", stderr);
+	fprintf(stderr, _("processing new events: %d s"), (int)(waited_ms / 1000));
+	if (remaining)
+		fprintf(stderr, _(", %llu left"), (unsigned long long)remaining);
+}
+
+static Trac__Reply *ask_patiently(struct client *c, const Trac__Request *request,
+				  struct buffer *bundle, struct fault *f)
+{
+	Trac__Reply *reply = ask_until_answered(c, request, bundle, f);
+	uint64_t remaining;
+	if (c->never_waits || !is_deriving(reply, &remaining))
+		return reply;
+	const bool shows_progress = derived.shows_progress && isatty(STDERR_FILENO);
+	const int64_t start_ms = clock_steady_ms();
+	for (int64_t waited_ms = 0; is_deriving(reply, &remaining) && waited_ms < derived.limit_ms;
+	     waited_ms = clock_steady_ms() - start_ms) {
+		if (shows_progress)
+			print_deriving(remaining, waited_ms);
+		unpack_free(reply);
+		poll(NULL, 0, DERIVE_AGAIN_MS);
+		reply = ask_until_answered(c, request, bundle, f);
+	}
+	if (shows_progress)
+		fputs("\r\033[K", stderr);
 	return reply;
 }
 

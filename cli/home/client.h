@@ -17,6 +17,10 @@
 /* Maximum number of times one request is sent. systemd gives up on a service that ends 5 times;
  * a request that crashes tracd must not cause that. */
 #define CLIENT_SENDS_MAX 4
+/* A command waits this long for derived data. A page or an API request must be answered before the
+ * usual timeout of a proxy, which is one minute. */
+#define CLIENT_DERIVE_COMMAND_MS INT64_C(600000)
+#define CLIENT_DERIVE_SERVING_MS INT64_C(50000)
 
 /* On whose word an answer rests. */
 #define REACH_HUBS_MAX 4
@@ -43,7 +47,12 @@ struct client {
 			     * connection is lost without a reply, client_ask() waits for tracd
 			     * and repeats the request */
 	unsigned repeated;  /* number of repeated requests */
+	bool never_waits;   /* The caller sets it to turn client_await_derived() off. */
 };
+
+/* From now on, a request is repeated for at most this time while tracd is computing the derived
+ * data that the answer needs (proto/wire/deriving.h). After that, the caller gets the refusal. */
+void client_await_derived(int64_t limit_ms, bool shows_progress);
 
 /*
  * An operation is one command, API request, page, or line of trac scan. Once it has lost a request,

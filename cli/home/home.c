@@ -1,5 +1,4 @@
-/* Reads a node's home, says who may use it and what to do when it cannot be used, and changes its
- * settings. */
+/* Reads a node's home, and says who may use it and what to do when it cannot be used. */
 #include "cli/home/home.h"
 
 #include <dirent.h>
@@ -18,6 +17,7 @@
 #include "cli/output/lang.h"
 #include "cli/output/person.h"
 #include "cli/output/program.h"
+#include "cli/output/shell.h"
 #include "cli/output/text.h"
 #include "proto/event/event.h"
 #include "proto/members/policy.h"
@@ -50,6 +50,16 @@ enum home_state home_state(const char *home)
 	return errno == EACCES ? HOME_CLOSED : HOME_EMPTY;
 }
 
+/* The service's directory exists before its node, and other users cannot look inside. But its links
+ * count its subdirectories, and a node has at least keys and store. */
+enum home_state home_state_behind(const char *home, enum home_state state)
+{
+	struct stat s;
+	const bool is_empty = state == HOME_CLOSED && home_is_service(home) && stat(home, &s) == 0
+			      && (s.st_nlink == 2 || s.st_nlink == 3);
+	return is_empty ? HOME_EMPTY : state;
+}
+
 bool home_is_service(const char *home)
 {
 	const size_t size = strlen(SERVICE_HOME);
@@ -73,21 +83,35 @@ const char *home_sudo(void)
 
 const char *home_start_command(const char *home, char out[COMMAND_MAX])
 {
+	char quoted[SHELL_WORD_MAX];
 	if (home_has_unit(home))
 		snprintf(out, COMMAND_MAX, "%ssystemctl start tracd", home_sudo());
 	else if (home_is_service(home))
 		snprintf(out, COMMAND_MAX, "%stracd-run --background", home_sudo());
 	else
-		snprintf(out, COMMAND_MAX, "tracd --home %s", home);
+		snprintf(out, COMMAND_MAX, "TRAC_HOME=%s tracd-run --background",
+			 shell_word(home, quoted));
+	return out;
+}
+
+const char *home_restart_command(const char *home, char out[COMMAND_MAX])
+{
+	char trac[COMMAND_MAX], start[COMMAND_MAX];
+	if (home_has_unit(home))
+		snprintf(out, COMMAND_MAX, "%ssystemctl restart tracd", home_sudo());
+	else
+		snprintf(out, COMMAND_MAX, _("%.2000sstop, and then %.2000s"),
+			 home_trac_command(home, trac), home_start_command(home, start));
 	return out;
 }
 
 const char *home_trac_command(const char *home, char out[COMMAND_MAX])
 {
+	char quoted[SHELL_WORD_MAX];
 	if (home_is_service(home))
 		snprintf(out, COMMAND_MAX, "%strac ", home_sudo());
 	else
-		snprintf(out, COMMAND_MAX, "trac --home %s ", home);
+		snprintf(out, COMMAND_MAX, "trac --home %s ", shell_word(home, quoted));
 	return out;
 }
 
@@ -103,6 +127,11 @@ int home_entry(const char *home, struct fault *f)
 	if (owner && owner->pw_uid == geteuid())
 		return fault_set(f, FAULT_REFUSED, "to get access, run sudo chown %s %s/tracd.conf",
 						   owner->pw_name, home);
+	/* Some file systems, such as btrfs, do not count subdirectories. */
+	if (home_is_service(home) && owner && s.st_nlink == 1)
+		return fault_set(f, FAULT_REFUSED, "if no node was created yet, run sudo trac init. "
+						   "Otherwise run sudo adduser %s %s, then log in again",
+				 name, SERVICE_USER);
 	if (home_is_service(home) || (owner && !strcmp(owner->pw_name, SERVICE_USER)))
 		return fault_set(f, FAULT_REFUSED, "to get access, run sudo adduser %s %s, then "
 						   "log in again",
@@ -133,6 +162,7 @@ int home_check_gone(const char *home, struct fault *f)
 int home_refuse(const char *home, enum home_state s, struct fault *f)
 {
 	char command[COMMAND_MAX];
+	s = home_state_behind(home, s);
 	if ((s == HOME_ABSENT || s == HOME_EMPTY) && home_check_gone(home, f) < 0)
 		return -1;
 	if (s == HOME_ABSENT)
@@ -492,63 +522,6 @@ void home_note_saved(const char *home, const char *name, const char *place)
 	file_write_unsynced(new, path, (struct span){ (const uint8_t *)line, (size_t)size }, 0640,
 			    &ignored);
 	owner_leave(&was);
-}
-
-/* Settings are some dozen lines. */
-#define CONF_BYTES_MAX 65536
-
-/* Whether the line sets that. */
-static bool is_of(struct span line, const char *name)
-{
-	while (line.size > 0 && strchr(" \t", line.data[0])) {
-		line.data++;
-		line.size--;
-	}
-	if (!span_take_word(&line, name))
-		return false;
-	while (line.size > 0 && strchr(" \t+", line.data[0])) {
-		line.data++;
-		line.size--;
-	}
-	return line.size > 0 && line.data[0] == '=';
-}
-
-static void copy_others(struct span from, const char *instead, struct buffer *to)
-{
-	struct span line;
-	while (span_take_line(&from, &line)) {
-		if (instead && is_of(line, instead))
-			continue;
-		write_bytes(to, line.data, line.size);
-		write_u8(to, '\n');
-	}
-	if (from.size > 0) {               /* the last line has no end */
-		write_bytes(to, from.data, from.size);
-		write_u8(to, '\n');
-	}
-}
-
-int conf_add(const char *home, const char *line, const char *instead, struct fault *f)
-{
-	char conf[PATH_MAX];
-	struct buffer was, is;
-	struct owner owner;
-	if (!home_path(home, "tracd.conf", conf))
-		return fault_set(f, FAULT_USAGE, "%.100s...: the path is too long", home);
-	buffer_init(&was, CONF_BYTES_MAX);
-	buffer_init(&is, CONF_BYTES_MAX);
-	int rc = file_read(conf, &was, f);
-	copy_others((struct span){ was.data, was.used }, instead, &is);
-	write_format(&is, "%s\n", line);
-	if (rc == 0 && is.failed)
-		rc = fault_set(f, FAULT_LIMIT, "%s is too long", conf);
-	owner_enter(&owner, conf);
-	if (rc == 0)
-		rc = file_write(conf, (struct span){ is.data, is.used }, 0640, FILE_REPLACE, f);
-	owner_leave(&owner);
-	buffer_clear(&was);
-	buffer_clear(&is);
-	return rc;
 }
 
 /* --- tracd -n judges settings and keys, so that trac and tracd agree --- */

@@ -27,6 +27,8 @@ enum home_state {
 };
 
 enum home_state home_state(const char *home);
+/* Returns HOME_EMPTY for a closed directory that evidently holds no node, and otherwise `state`. */
+enum home_state home_state_behind(const char *home, enum home_state state);
 /* Sets a fault that says what to do about the state of the home; HOME_GOOD: tracd does not run. */
 int home_refuse(const char *home, enum home_state s, struct fault *f);
 
@@ -43,6 +45,8 @@ const char *home_sudo(void);
 #define COMMAND_MAX 4200
 /* The command that starts the tracd of that home, for this user. Returns out. */
 const char *home_start_command(const char *home, char out[COMMAND_MAX]);
+/* The same for a restart. */
+const char *home_restart_command(const char *home, char out[COMMAND_MAX]);
 /* "trac " or "trac --home HOME ", as this user must type it for that home. Returns out. */
 const char *home_trac_command(const char *home, char out[COMMAND_MAX]);
 /* Sets a fault that is only what gives this user access to the home. Returns -1. */
@@ -124,10 +128,6 @@ void link_key_public(const uint8_t secret[LINK_KEY_SIZE], uint8_t out[LINK_KEY_S
 /* Asks the user to type the name of the node, which nobody types by habit, before what could harm
  * its log; not if yes. FAULT_REFUSED: not confirmed. */
 int home_confirm(const char *home, bool yes, const char *warning, struct fault *f);
-
-/* Appends a line to tracd.conf, such as scope = "own". instead: the name of a setting whose lines
- * are taken out first; NULL: none. The file keeps its owner, and what else a person wrote there. */
-int conf_add(const char *home, const char *line, const char *instead, struct fault *f);
 
 /* Result of a check; SEEN_NOT: not known, for lack of permission or because nothing was checked. */
 enum seen { SEEN_NOT, SEEN_GOOD, SEEN_BAD };

@@ -44,7 +44,7 @@ void explained_clear(struct explained *e)
 {
 	explained_cut(e, 0);
 	free(e->row);
-	*e = (struct explained){ .most = e->most };
+	*e = (struct explained){ .most = e->most, .member = e->member };
 }
 
 /* Copies the texts into one block. */
@@ -98,7 +98,7 @@ int explained_list(struct context *c, Trac__IndicatorRequest *asked, struct expl
 	request.body_case = TRAC__REQUEST__BODY_EXPLAIN;
 	request.explain = &q;
 	do {
-		Trac__Reply *r = figures_ask(c, &request, TRAC__REPLY__BODY_EXPLAIN, f);
+		Trac__Reply *r = client_ask_once(c->home, &request, TRAC__REPLY__BODY_EXPLAIN, f);
 		if (!r)
 			return -1;
 		rc = explained_add(e, r->explain, f);
@@ -130,7 +130,8 @@ static int explain_ask(struct context *c, Trac__IndicatorRequest *asked, struct 
 		explained_clear(e);
 		if (explained_list(c, asked, e, f) < 0)
 			return -1;
-		Trac__Reply *r = figures_ask(c, &request, TRAC__REPLY__BODY_INDICATORS, f);
+		Trac__Reply *r = client_ask_once(c->home, &request,
+						 TRAC__REPLY__BODY_INDICATORS, f);
 		if (!r)
 			return -1;
 		if (r->indicators->n_figure == 1)
@@ -232,13 +233,13 @@ static int print_json(struct context *c, const struct explained *e, struct rows 
 	const struct shown *s = &e->figure;
 	char value[NUMBER_TEXT];
 	return json_print(c->out, json_pack(
-		"{s:o, s:s, s:o, s:s, s:o, s:I, s:o, s:I, s:b, s:o}", "id", json_text(s->id),
+		"{s:o, s:s, s:o, s:s, s:o, s:I, s:o, s:I, s:b, s:o, s:o}", "id", json_text(s->id),
 		"status", figure_status_name(s->status),
 		"label", json_text(s->label), "unit", unit_name(s->unit),
 		"value", json_text(shown_plain(s, value)), "numerator", (json_int_t)s->numerator,
 		"denominator", s->divided ? json_integer((json_int_t)s->denominator) : json_null(),
 		"found", (json_int_t)e->found, "complete", !e->moved && e->found == e->count,
-		"counted", rows_json(r)), f);
+		"member", json_text(e->member), "counted", rows_json(r)), f);
 }
 
 static int explained_print(struct context *c, const struct arguments *a,
@@ -277,6 +278,9 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	if (given_number(a, "limit", 1, LISTED_ROWS_MAX, &e.most, f) < 0 ||
 	    asked_fill(&q, a, c->home, &room, f) < 0)
 		return -1;
+	if (!q.structure)
+		q.structure = (char *)asked_default_member(c, room.member);
+	e.member = q.structure;
 	buffer_init(&horizon, HORIZON_BYTES_MAX);
 	int rc = horizon_ask(c, a, true, &q, &horizon, f);
 	if (rc == 0)
@@ -309,12 +313,13 @@ const struct verb verb_indicators_explain = {
 		     "answers list events instead. At a hub, indicators about households list the\n"
 		     "workshops' reports if the log lacks the household details. To see a "
 		     "device's\n"
-		     "history, run trac show with its reference.\n\n"
+		     "history, run trac show with its reference. A workshop that does not store\n"
+		     "all logs lists its own devices.\n\n"
 		     "Example:\n"
 		     "  trac indicators explain I03 --month 2026-03"),
 	.json = "{\"id\", \"status\", \"label\", \"unit\", \"value\": string or null, \"numerator\": N,\n"
 		" \"denominator\": N or null, \"found\": N, \"complete\": bool, \"counted\": [{\"reference\",\n"
 		"   \"time\", \"structure\", \"device\": string or null, \"type\": string or null,\n"
-		"   \"value\": string}]}",
-	.option = option, .paged = true, .run = run,
+		"   \"value\": string}], \"member\": string or null}",
+	.option = option, .paged = true, .run = run, .complete = asked_complete,
 };

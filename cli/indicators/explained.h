@@ -14,6 +14,7 @@ struct listed {
 };
 
 struct explained {
+	const char *member;            /* Only this member is counted, unless it is NULL. */
 	struct shown figure;
 	unsigned most;                 /* rows kept */
 	unsigned count, room;

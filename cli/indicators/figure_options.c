@@ -5,7 +5,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/complete.h"
 #include "cli/home/home.h"
+#include "cli/output/text.h"
+#include "cli/output/wrap.h"
 #include "proto/event/check.h"
 #include "proto/event/event.h"
 #include "proto/event/reflect.h"
@@ -184,4 +187,28 @@ int asked_fill(Trac__IndicatorRequest *q, const struct arguments *a, const char 
 	return place_read(a, "department", room->department, &q->territory, f) < 0 ||
 	       place_read(a, "origin", room->origin, &q->origin, f) < 0 ||
 	       place_read(a, "destination", room->destination, &q->destination, f) < 0 ? -1 : 0;
+}
+
+const char *asked_default_member(const struct context *c, char out[MEMBER_NAME_MAX + 1])
+{
+	struct settings s;
+	struct fault ignored;                  /* The request to tracd reports an unusable home. */
+	if (settings_read(&s, c->home, &ignored) < 0 || !s.scope || s.role != TRAC__ROLE__WORKSHOP
+	    || home_is_standalone(c->home))
+		return NULL;
+	if (!c->json)
+		wrap_format(c->err, _("This covers only the workshop %s. For the whole network, run "
+				      "the command on a hub.\n"), safe(s.member));
+	return memcpy(out, s.member, sizeof s.member);
+}
+
+void asked_complete(const struct completion *request)
+{
+	for (const struct figure *d = figures; !request->option && d->id; d++)
+		complete_offer(request, d->id);
+	for (size_t i = 0; i < sizeof dimension / sizeof *dimension; i++) {
+		if (complete_is_option(request, "by")
+		    && (i == 0 || strcmp(dimension[i].word, dimension[i - 1].word) != 0))
+			complete_offer(request, dimension[i].word);
+	}
 }

@@ -53,5 +53,11 @@ int asked_fill(Trac__IndicatorRequest *q, const struct arguments *a, const char 
 	       struct asked_room *room, struct fault *f);
 /* Writes the name of an agreement as an event would have it. FAULT_INPUT: it is not valid. */
 int asked_agreement(const char *text, char out[VALUE_TEXT_SIZE], struct fault *f);
+/* For commands that list the devices behind indicators, when --member is absent. At a workshop that
+ * lacks the logs of the others, returns its own name in `out`, and tells the user. Otherwise
+ * returns NULL, which selects all members. */
+const char *asked_default_member(const struct context *c, char out[MEMBER_NAME_MAX + 1]);
+/* Offers the indicators, and the values of --by. */
+void asked_complete(const struct completion *request);
 
 #endif

@@ -221,7 +221,7 @@ static int given_ask(struct context *c, const struct arguments *a, struct territ
 	q.figure = figure;
 	request.body_case = TRAC__REQUEST__BODY_INDICATORS;
 	request.indicators = &q;
-	Trac__Reply *r = figures_ask(c, &request, TRAC__REPLY__BODY_INDICATORS, f);
+	Trac__Reply *r = client_ask_once(c->home, &request, TRAC__REPLY__BODY_INDICATORS, f);
 	for (size_t i = 0; r && i < r->indicators->n_figure; i++) {
 		const Trac__Figure *one = r->indicators->figure[i];
 		struct territory *at = one->group ? territory_of(t, one->group) : NULL;

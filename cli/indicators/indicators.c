@@ -7,6 +7,7 @@
 #include "cli/home/client.h"
 #include "cli/indicators/budget.h"
 #include "cli/indicators/publish.h"
+#include "cli/indicators/summary.h"
 #include "cli/output/clock.h"
 #include "cli/output/json.h"
 #include "cli/output/lang.h"
@@ -261,6 +262,16 @@ static int indicators_table(struct context *c, const struct indicators *a, struc
 	return 0;
 }
 
+static int indicators_summary(struct context *c, const Trac__IndicatorRequest *q,
+			      const struct indicators *a, struct fault *f)
+{
+	if (summary_print(c, q, a->shown, a->count, f) < 0)
+		return -1;
+	print_horizon(c, a);
+	fprintf(c->out, _("\nFor all %u indicators, add --all.\n"), a->count);
+	return 0;
+}
+
 /* {"month": "2026-03", "department": null} */
 static json_t *groups_json(const struct asked_room *asked, const char *group)
 {
@@ -381,8 +392,9 @@ static bool lacks_unsaid(const struct arguments *a)
 }
 
 static int indicators_print(struct context *c, const struct arguments *given_arguments,
-			    const struct asked_room *asked, const Trac__IndicatorReply *r,
-			    const struct goals *goals, struct fault *f)
+			    const Trac__IndicatorRequest *q, const struct asked_room *asked,
+			    const Trac__IndicatorReply *r, const struct goals *goals,
+			    struct fault *f)
 {
 	struct indicators a = { .reply = r, .asked = asked };
 	a.shown = calloc(r->n_figure + MORE_ROWS, sizeof *a.shown);
@@ -401,24 +413,10 @@ static int indicators_print(struct context *c, const struct arguments *given_arg
 		add_target(&a, goals->target);
 	int rc = c->json ? indicators_json(c, &a, f)
 		: given(given_arguments, "csv") ? indicators_csv(c, &a)
+		: summary_is_wanted(c, given_arguments) ? indicators_summary(c, q, &a, f)
 		: indicators_table(c, &a, f);
 	free(a.shown);
 	return rc;
-}
-
-/* tracd replies BUSY while it still has events to count; each request lets it continue. */
-#define ASK_MAX 1000
-
-Trac__Reply *figures_ask(struct context *c, const Trac__Request *request,
-			 Trac__Reply__BodyCase wanted, struct fault *f)
-{
-	Trac__Reply *r = NULL;
-	for (unsigned i = 0; i < ASK_MAX && !r; i++) {
-		r = client_ask_once(c->home, request, wanted, f);
-		if (!r && f->code != FAULT_BUSY)
-			break;
-	}
-	return r;
 }
 
 /* --- what a figure means --- */
@@ -495,17 +493,30 @@ static int say_compared(struct context *c, const Trac__IndicatorReply *was,
 	return 0;
 }
 
+/* The request that discards the indicators is sent once, or they would never be complete. */
+static Trac__Reply *ask_recomputed(struct context *c, const Trac__Request *request, struct fault *f)
+{
+	struct client client;
+	if (client_open(&client, c->home, f) < 0)
+		return NULL;
+	client.never_waits = true;
+	request->indicators->has_recompute = request->indicators->recompute = true;
+	Trac__Reply *r = client_answer(&client, request, TRAC__REPLY__BODY_INDICATORS, f);
+	client.never_waits = false;
+	request->indicators->recompute = false;
+	if (!r && f->code == FAULT_BUSY)
+		r = client_answer(&client, request, TRAC__REPLY__BODY_INDICATORS, f);
+	client_close(&client);
+	return r;
+}
+
 static int indicators_recompute(struct context *c, const Trac__Request *request, struct fault *f)
 {
-	Trac__Reply *was = figures_ask(c, request, TRAC__REPLY__BODY_INDICATORS, f), *now = NULL;
+	Trac__Reply *was = client_ask_once(c->home, request, TRAC__REPLY__BODY_INDICATORS, f);
 	int rc = -1;
 	if (!was)
 		return -1;
-	request->indicators->has_recompute = request->indicators->recompute = true;
-	now = client_ask_once(c->home, request, TRAC__REPLY__BODY_INDICATORS, f);
-	request->indicators->recompute = false;
-	if (!now && f->code == FAULT_BUSY)
-		now = figures_ask(c, request, TRAC__REPLY__BODY_INDICATORS, f);
+	Trac__Reply *now = ask_recomputed(c, request, f);
 	if (now)
 		rc = say_compared(c, was->indicators, now->indicators, f);
 	unpack_free(was);
@@ -553,7 +564,7 @@ static bool ask_costs(struct context *c, Trac__IndicatorRequest q, const char *i
 	q.n_figure = 1;
 	q.figure = (char **)&id;
 	q.agreement = (char *)agreement;
-	Trac__Reply *r = figures_ask(c, &request, TRAC__REPLY__BODY_INDICATORS, &ignored);
+	Trac__Reply *r = client_ask_once(c->home, &request, TRAC__REPLY__BODY_INDICATORS, &ignored);
 	const bool is_known = r && r->indicators->n_figure == 1;
 	if (is_known)
 		*cents = r->indicators->figure[0]->numerator;
@@ -604,8 +615,8 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	if (rc == 0 && given(a, "recompute"))
 		rc = indicators_recompute(c, &request, f);
 	else if (rc == 0) {
-		r = figures_ask(c, &request, TRAC__REPLY__BODY_INDICATORS, f);
-		rc = r ? indicators_print(c, a, &asked, r->indicators, &goals, f) : -1;
+		r = client_ask_once(c->home, &request, TRAC__REPLY__BODY_INDICATORS, f);
+		rc = r ? indicators_print(c, a, &q, &asked, r->indicators, &goals, f) : -1;
 	}
 	if (r && rc == 0 && goals.has_budget && !c->quiet)
 		warn_budget(c, &q);
@@ -616,6 +627,7 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 
 static const struct option_row option[] = {
 	ASKED_OPTIONS,
+	{ "all", 0, NULL, false, N_("print every indicator; a terminal otherwise gets a summary") },
 	{ "by", 0, "GROUP", false,
 	  N_("group the results. For periods, use month, quarter or year. For places, use "
 	     "department or region. For workshops, use structure. For devices, use type, origin or "
@@ -677,5 +689,5 @@ const struct verb verb_indicators = {
 		" \"unattributed\": N hand-overs that no monthly report covers yet, or null,\n"
 		" \"reporting\": N, \"known\": N, \"horizon\": [{\"log\", \"known\": N, \"held\": N}]}",
 	.option = option, .paged = true, .run = run,
-	.explain = indicators_help,
+	.explain = indicators_help, .complete = asked_complete,
 };

@@ -35,10 +35,6 @@ const char *shown_plain(const struct shown *s, char out[NUMBER_TEXT]);
 /* "numerator / denominator" of a value; "" for plain sums and for medians. */
 const char *shown_parts(const struct shown *s, bool french, char out[2 * NUMBER_TEXT]);
 
-/* Asks tracd until it has counted all events. unpack_free() the reply. NULL: refused. */
-Trac__Reply *figures_ask(struct context *c, const Trac__Request *request,
-			 Trac__Reply__BodyCase wanted, struct fault *f);
-
 /* trac indicators --population FILE (fragile.c) */
 int indicators_fragile(struct context *c, const struct arguments *a, struct fault *f);
 

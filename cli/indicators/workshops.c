@@ -152,7 +152,7 @@ static int numbers_ask(struct context *c, const struct workshops *w, const char 
 	q.figure = id;
 	request.body_case = TRAC__REQUEST__BODY_INDICATORS;
 	request.indicators = &q;
-	Trac__Reply *r = figures_ask(c, &request, TRAC__REPLY__BODY_INDICATORS, f);
+	Trac__Reply *r = client_ask_once(c->home, &request, TRAC__REPLY__BODY_INDICATORS, f);
 	for (size_t i = 0; r && i < r->indicators->n_figure; i++) {
 		const struct shown one = shown_row(r->indicators, i);
 		figure_take(w, &one);
@@ -204,7 +204,7 @@ static int stock_ask(struct context *c, const struct workshops *w, struct fault 
 	q.figure = &id;
 	request.body_case = TRAC__REQUEST__BODY_INDICATORS;
 	request.indicators = &q;
-	Trac__Reply *r = figures_ask(c, &request, TRAC__REPLY__BODY_INDICATORS, f);
+	Trac__Reply *r = client_ask_once(c->home, &request, TRAC__REPLY__BODY_INDICATORS, f);
 	for (size_t i = 0; r && i < r->indicators->n_figure; i++) {
 		const Trac__Figure *one = r->indicators->figure[i];
 		const char *word = one->group ? strchr(one->group, GROUP_SEPARATOR) : NULL;

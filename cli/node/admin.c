@@ -146,9 +146,7 @@ static int join(struct request *r, struct fault *f)
 static int check_setting(const char *name, const char *value, struct fault *f)
 {
 	static struct settings ignored;
-	const struct setting *t = settings_table;
-	while (strcmp(t->name, name) != 0)
-		t++;
+	const struct setting *t = setting_find(name);
 	if (setting_take(t, &ignored, value))
 		return 0;
 	return fault_set(f, FAULT_INPUT, "\"%.80s\" cannot be published. Expected: %s", value,

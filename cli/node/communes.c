@@ -8,6 +8,7 @@
 #include "cli/output/files.h"
 #include "cli/output/text.h"
 #include "proto/event/commune.h"
+#include "proto/event/reflect.h"
 #include "proto/event/value.h"
 #include "store/files/beside.h"
 
@@ -50,16 +51,62 @@ int commune_check(const char *code, struct fault *f)
 	return 0;
 }
 
-bool commune_find(const char *code, struct commune_named *out)
+/* buffer_clear() is due also if the list is not installed. */
+static bool read_list(struct buffer *file)
 {
 	char path[PATH_MAX];
 	struct fault ignored;
+	buffer_init(file, FILE_BYTES_MAX);
+	const bool is_there = beside_shared("conf", "communes.txt", path)
+			      && file_read(path, file, &ignored) == 0;
+	write_u8(file, 0);
+	return is_there;
+}
+
+/* Appends the INSEE codes of the communes with that name, and returns their number. */
+static unsigned list_named(const char *text, const char *name, struct buffer *codes)
+{
+	char code[COMMUNE_NAME], found[COMMUNE_NAME];
+	unsigned count = 0;
+	for (const char *at = text; *at; at += strcspn(at, ";\n"), at += *at != '\0') {
+		const bool begins_line = at == text || at[-1] == '\n';
+		if (strnlen(at, 2 * COMMUNE_SIZE + 2) < (begins_line ? 2 : 1) * (COMMUNE_SIZE + 1u))
+			break;
+		const char *entry = begins_line ? at + COMMUNE_SIZE + 1 : at;
+		take(entry, " ", code);
+		take(entry + COMMUNE_SIZE + 1, ";\n", found);
+		if (word_is(name, found)
+		    && !(count && memmem(codes->data, codes->used, code, COMMUNE_SIZE)))
+			write_format(codes, "%s%s", count++ ? ", " : "", code);
+	}
+	return count;
+}
+
+int commune_by_name(const char *name, char code[COMMUNE_SIZE + 1], struct fault *f)
+{
+	struct buffer file, codes;
+	buffer_init(&codes, FAULT_TEXT_MAX / 2);
+	const unsigned count = read_list(&file) ? list_named((const char *)file.data, name, &codes)
+						: 0;
+	if (count == 1)
+		snprintf(code, COMMUNE_SIZE + 1, "%s", text_end(&codes));
+	else if (count)
+		fault_set(f, FAULT_USAGE, "several communes are named \"%.60s\". Give the INSEE code, "
+					  "which begins with the département: %s",
+			  name, text_end(&codes));
+	else
+		fault_set(f, FAULT_USAGE, "no commune is named \"%.60s\". Give its full name, or its "
+					  "INSEE code, such as 31555", name);
+	buffer_clear(&file);
+	buffer_clear(&codes);
+	return count == 1 ? 0 : -1;
+}
+
+bool commune_find(const char *code, struct commune_named *out)
+{
 	struct buffer file;
 	*out = (struct commune_named){ .name = "" };
-	buffer_init(&file, FILE_BYTES_MAX);
-	const bool is_there = beside_shared("conf", "communes.txt", path)
-			      && file_read(path, &file, &ignored) == 0;
-	write_u8(&file, 0);
+	const bool is_there = read_list(&file);
 	if (is_there && *code)
 		find_in((const char *)file.data, code, out);
 	buffer_clear(&file);

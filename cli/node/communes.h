@@ -5,6 +5,7 @@
 #include <stdbool.h>
 
 #include "proto/wire/fault.h"
+#include "proto/wire/limits.h"
 
 /* The longest name has 45 letters. */
 #define COMMUNE_NAME 80
@@ -17,6 +18,9 @@ struct commune_named {
 
 /* Checks the value of an option --commune. "" is accepted. */
 int commune_check(const char *code, struct fault *f);
+
+/* Writes the INSEE code of the only commune with that name. Case and accents are ignored. */
+int commune_by_name(const char *name, char code[COMMUNE_SIZE + 1], struct fault *f);
 
 /* false: the list is not installed. */
 bool commune_find(const char *code, struct commune_named *out);

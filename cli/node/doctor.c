@@ -95,7 +95,7 @@ static void doctor_look(struct doctor_facts *d, const char *home)
 	d->home = home;
 	d->now_ms = clock_now_ms();
 	d->zone_minutes = clock_zone(d->now_ms);
-	d->state = home_state(home);
+	d->state = home_state_behind(home, home_state(home));
 	d->sudo = home_sudo();
 	home_entry(home, &d->entry);
 	if (d->state == HOME_ABSENT || d->state == HOME_EMPTY)
@@ -349,7 +349,7 @@ static void judge_backup(const struct doctor_facts *d, struct doctor_line *l)
 
 static void advise_backup(const struct doctor_facts *d, struct doctor_line *l)
 {
-	if (d->backup.predates_join)
+	if (d->backup.predates_join || (!d->backup.at_ms && !d->has_unit))
 		judge_advise(l, _("run %sbackup --keys DIR, with DIR on another disk. Keep the "
 				  "passphrase elsewhere"), d->trac);
 	else if (d->has_unit)
@@ -613,6 +613,7 @@ static void judge_hubs(const struct doctor_facts *d, struct doctor_line *l)
 		judge_say(l, FAULT_NONE, _("the logs are cosigned by as many hubs as the setting "
 					   "witness_policy requires (%u)"),
 			  (unsigned)s->witness_policy);
+	l->is_notice = s->few_hubs > 0;
 }
 
 static void advise_hubs(const struct doctor_facts *d, struct doctor_line *l)
@@ -793,6 +794,19 @@ static bool judge_standalone(const struct doctor_facts *d, const char *check, st
 	return false;
 }
 
+/* A node without any backup also lacks the copy of its keys and the copy on another disk. One
+ * backup with keys ends all three alerts. */
+static void mark_repetitions(const struct doctor_facts *d, struct doctor_line *line, unsigned count)
+{
+	bool is_reported = false;
+	for (struct doctor_line *l = line; !d->backup.at_ms && l < line + count; l++) {
+		if (l->topic != TOPIC_BACKUP && l->topic != TOPIC_SEALED && l->topic != TOPIC_COPY)
+			continue;
+		l->is_repetition = is_reported;
+		is_reported = true;
+	}
+}
+
 unsigned doctor_judge(const struct doctor_facts *d, struct doctor_line line[DOCTOR_LINES_MAX])
 {
 	/* if the home cannot be read, only the first check applies */
@@ -813,6 +827,7 @@ unsigned doctor_judge(const struct doctor_facts *d, struct doctor_line line[DOCT
 	}
 	if (all == 1)
 		return count;
+	mark_repetitions(d, line, count);
 	count += judge_alerts(d, CHECKS, &line[count], DOCTOR_LINES_MAX - count);
 	return count + judge_forks(d->status, &line[count], DOCTOR_LINES_MAX - count);
 }

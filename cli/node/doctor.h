@@ -63,6 +63,7 @@ struct doctor_line {
 	bool known;                      /* false: could not be checked; the line is not printed */
 	enum fault_code code;            /* FAULT_NONE: no problem */
 	bool is_notice;                  /* no problem with this node, but not to be marked ok */
+	bool is_repetition;              /* An earlier line reports the same cause. */
 	char says[SAID_ROOM];
 	char todo[SAID_ROOM];            /* how to fix it; "": nothing to do */
 };

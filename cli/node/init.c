@@ -13,6 +13,7 @@
 #include <unistd.h>
 
 #include "cli/home/client.h"
+#include "cli/home/conf_file.h"
 #include "cli/home/home.h"
 #include "cli/home/sealed_keys.h"
 #include "cli/home/statement.h"
@@ -154,6 +155,8 @@ static int take_structure(struct plan *p, const char *text, struct fault *f)
 
 static int take_commune(struct plan *p, const char *text, struct fault *f)
 {
+	if (*text && !strpbrk(text, "0123456789"))
+		return commune_by_name(text, p->home.self.commune, f);
 	if (commune_check(text, f) < 0)
 		return -1;
 	return take_text(p->home.self.commune, COMMUNE_SIZE, text, "commune", f);
@@ -406,7 +409,7 @@ static const struct question questions[] = {
 	  true, propose_role },
 	{ "name", N_("The name of your workshop, for example Envie Strasbourg"), TO_STANDALONE, true,
 	  NULL },
-	{ "commune", N_("The INSEE code of the node's commune (not the postal code)"),
+	{ "commune", N_("The node's commune: its name, or its INSEE code (not the postal code)"),
 		     TO_STANDALONE, true,
 	  NULL },
 	{ "network", N_("The name of the new network, for example fne.example"),
@@ -420,7 +423,7 @@ static const struct question questions[] = {
 	{ "title", N_("The display name, for example Envie Strasbourg"), TO_ALL, false, NULL },
 	{ "name", N_("The short name in the network, which never changes"), TO_ALL, true,
 	  propose_name },
-	{ "commune", N_("The INSEE code of the node's commune (not the postal code)"),
+	{ "commune", N_("The node's commune: its name, or its INSEE code (not the postal code)"),
 		     TO_ALL, false, NULL },
 	{ "address", N_("The address where other nodes connect to this node, HOST:PORT (Enter: "
 			"none)"),
@@ -528,10 +531,11 @@ static int confirm_commune(struct plan *p, struct context *c, bool asks, struct 
 			return fault_set(f, FAULT_USAGE,
 				"the input ended before all questions were answered. Nothing was "
 				"created");
-		if (value_yes("", answer, &yes, f) == 0 && yes)
+		const bool is_commune = *answer && value_yes("", answer, &yes, f) < 0;
+		if (yes)
 			return 0;
 		/* a no alone is asked for the code */
-		if (strlen(answer) == COMMUNE_SIZE && take_commune(p, answer, f) < 0)
+		if (is_commune && take_commune(p, answer, f) < 0)
 			fprintf(c->out, "  %s\n", lang_fault(f, words));
 	}
 	return 0;
@@ -555,23 +559,12 @@ struct making {
 /* --- settings --- */
 
 /* Writes a quoted string for libconfuse, which expands ${...} unless it is escaped. */
-static void write_quoted(struct buffer *out, const char *text)
-{
-	write_u8(out, '"');
-	for (const char *t = text; *t; t++) {
-		if (strchr("\"\\$", *t))
-			write_u8(out, '\\');
-		write_u8(out, (uint8_t)*t);
-	}
-	write_u8(out, '"');
-}
-
 static void write_setting(struct buffer *out, const char *name, const char *value)
 {
 	if (!*value)
 		return;
 	write_format(out, "%s = ", name);
-	write_quoted(out, value);
+	conf_write_quoted(out, value);
 	write_format(out, "\n");
 }
 
@@ -796,7 +789,7 @@ static int plan_make(struct plan *p, const char *home, bool restores, struct fau
 		write_format(&conf, "peers = {");
 		for (unsigned i = 0; i < p->peer_count; i++) {
 			write_format(&conf, "%s", i ? ", " : "");
-			write_quoted(&conf, p->peer[i]);
+			conf_write_quoted(&conf, p->peer[i]);
 		}
 		write_format(&conf, "}\n");
 	}
@@ -1012,7 +1005,7 @@ int init_replace_setting(const char *home, const char *name, const char *value, 
 	struct buffer line;
 	buffer_init(&line, CONF_MAX);
 	write_format(&line, "%s = ", name);
-	write_quoted(&line, value);
+	conf_write_quoted(&line, value);
 	write_u8(&line, 0);
 	const int rc = line.failed ? fault_set(f, FAULT_IO, "out of memory")
 				   : conf_add(home, (const char *)line.data, name, f);

@@ -6,6 +6,7 @@
 #include <strings.h>
 
 #include "cli/home/client.h"
+#include "cli/home/conf_file.h"
 #include "cli/home/home.h"
 #include "cli/node/join_invited.h"
 #include "cli/node/peers.h"

@@ -141,7 +141,7 @@ static const struct option_row option[] = {
 };
 
 const struct verb verb_members = {
-	.name = "members", .operands = "",
+	.name = "members", .alias = "member list", .operands = "",
 	.summary = N_("list the members of the network"),
 	.manual = N_("LAST SEEN is the date of the member's last connection to this node since "
 		     "tracd\n"
@@ -157,12 +157,5 @@ const struct verb verb_members = {
 		     "as far as this node knows, and HELD is how many of them this node stores.\n\n"
 		     "Example:\n"
 		     "  trac members --detail"),
-	.json = MEMBERS_JSON, .option = option, .paged = true, .run = run,
-};
-
-const struct verb verb_member_list = {
-	.name = "member list", .operands = "", .summary =
-		N_("list the members of the network, like trac members"),
-	.manual = N_("Example:\n  trac member list"),
 	.json = MEMBERS_JSON, .option = option, .paged = true, .run = run,
 };

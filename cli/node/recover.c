@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "cli/home/client.h"
+#include "cli/home/conf_file.h"
 #include "cli/home/home.h"
 #include "cli/home/statement.h"
 #include "cli/node/status.h"

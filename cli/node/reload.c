@@ -1,22 +1,18 @@
 /* trac reload and trac stop: send one command to tracd. */
+#include "cli/node/reload.h"
+
 #include "cli/home/client.h"
 #include "cli/home/home.h"
 #include "cli/output/json.h"
 #include "cli/output/lang.h"
 #include "cli/output/text.h"
-#include "cli/verb.h"
 #include "proto/wire/unpack.h"
 
-/* Settings that tracd only reads when it starts. */
-static void say_late(const struct context *c, const char *names)
+void reload_print_late(const struct context *c, const char *names)
 {
 	char command[COMMAND_MAX];
-	if (home_has_unit(c->home))
-		snprintf(command, sizeof command, "%ssystemctl restart tracd", home_sudo());
-	else
-		snprintf(command, sizeof command, "%s", _("restart tracd"));
 	fprintf(c->out, _("These settings take effect only after a restart: %s. To apply them: "
-			  "%s\n"), safe(names), command);
+			  "%s\n"), safe(names), home_restart_command(c->home, command));
 }
 
 static int reload_tell(struct context *c, Trac__Request__BodyCase what, const char *word,
@@ -34,7 +30,7 @@ static int reload_tell(struct context *c, Trac__Request__BodyCase what, const ch
 	} else if (!c->quiet) {
 		fprintf(c->out, "%s\n", sentence);
 		if (r->late)
-			say_late(c, r->late);
+			reload_print_late(c, r->late);
 	}
 	unpack_free(r);
 	return rc;

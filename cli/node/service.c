@@ -6,6 +6,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "cli/home/conf_file.h"
 #include "cli/home/home.h"
 #include "cli/output/lang.h"
 #include "cli/output/person.h"

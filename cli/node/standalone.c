@@ -5,6 +5,7 @@
 #include <unistd.h>
 
 #include "cli/home/client.h"
+#include "cli/home/conf_file.h"
 #include "cli/home/log_held.h"
 #include "cli/node/init.h"
 #include "cli/output/clock.h"

@@ -26,6 +26,7 @@
 #include "cli/output/said.h"
 #include "cli/output/screen.h"
 #include "cli/output/text.h"
+#include "cli/output/zone.h"
 #include "cli/scan/scan_keep.h"
 #include "cli/verb.h"
 #include "proto/event/check.h"
@@ -106,7 +107,7 @@ static unsigned need_checks(struct context *c, const struct doctor_line *line, u
 {
 	unsigned count = 0;
 	for (unsigned i = 0; i < lines; i++) {
-		if (!line[i].code)
+		if (!line[i].code || line[i].is_repetition)
 			continue;
 		need(c, *line[i].todo ? "%s -> %s" : "%s", line[i].says, line[i].todo);
 		count++;
@@ -242,7 +243,7 @@ static void say_sent(struct context *c, const Trac__StatusReply *s, bool is_note
 	char number[NUMBER_TEXT], time[TIME_TEXT] = "";
 	const uint64_t left = status_unsent(s);
 	if (s->has_last_event_ms)
-		time_text(s->last_event_ms, clock_zone(s->last_event_ms), c->french, time);
+		zone_time(s->last_event_ms, c->french, time);
 	if (status_is_standalone(s) && s->own_size)
 		say_say(c, _("Events recorded here: %s, the last one on %s."),
 			number_text(s->own_size, c->french, number), time);
@@ -272,8 +273,8 @@ static void say_sent(struct context *c, const Trac__StatusReply *s, bool is_note
 				     "As of %s, another node had a copy of everything recorded "
 				     "here (%s events in total).",
 				     s->own_size),
-			time_text(s->delivered_said_ms, clock_zone(s->delivered_said_ms), c->french,
-				  time), number_text(s->own_size, c->french, number));
+			zone_time(s->delivered_said_ms, c->french, time),
+			number_text(s->own_size, c->french, number));
 	else
 		say_say(c, dngettext("trac", "Everything has been sent: %s event in total, "
 			"recorded on %s.",
@@ -342,22 +343,22 @@ static void status_say(struct context *c, const Trac__StatusReply *s,
 					     "%s events are waiting to be copied to PostgreSQL. "
 					     "PostgreSQL last received events on %s.", behind),
 				number_text(behind, c->french, number),
-				time_text(sql.since_ms, clock_zone(sql.since_ms), c->french, time));
+				zone_time(sql.since_ms, c->french, time));
 		else
 			say_say(c, "%s", _("PostgreSQL has all events."));
 	}
 	if (s->limbo)
-		say_say(c, dngettext("trac", "%s shipped device has not arrived. Run trac limbo to "
+		say_say(c, dngettext("trac", "%s shipped device has not arrived. Run trac overdue to "
 					     "see which.",
 					     "%s shipped devices have not arrived. Run trac "
-					       "limbo to see which.", s->limbo),
+					       "overdue to see which.", s->limbo),
 		    number_text(s->limbo, c->french, number));
 	if (status_is_restored(s) && s->role != TRAC__ROLE__AUTHORITY)
 		say_say(c, "%s", _("This node was restored and has no member log yet. It will "
 				   "fetch that log from the next member that connects."));
 	else if (status_is_hubless(s))
 		say_say(c, _("No hub has been reached since %s. Run trac peers to see why."),
-			time_text(s->no_hub_ms, clock_zone(s->no_hub_ms), c->french, time));
+			zone_time(s->no_hub_ms, c->french, time));
 	else if (!needs)
 		say_say(c, "%s", _("Nothing needs your attention."));
 }
@@ -374,7 +375,7 @@ static void print_dial(struct context *c, const Trac__Dial *d)
 {
 	char where[2 * ADDRESS_MAX], text[2 * SAID_ROOM], why[SAID_ROOM], time[TIME_TEXT];
 	const int64_t at_ms = d->linked ? d->since_ms : d->tried_ms;
-	const char *when = at_ms ? time_text(at_ms, clock_zone(at_ms), c->french, time) : "";
+	const char *when = at_ms ? zone_time(at_ms, c->french, time) : "";
 	snprintf(where, sizeof where, d->member ? "%s (%s)" : "%s", safe(d->address),
 		 safe(d->member));
 	if (d->linked)
@@ -402,7 +403,7 @@ static void status_detail(struct context *c, const Trac__StatusReply *s)
 		   : _("not yet. To be admitted, send the authority the output of trac member "
 		       "request"));
 	fprintf(c->out, _("running since    %s, version %s\n"),
-		time_text(s->started_ms, clock_zone(s->started_ms), c->french, since),
+		zone_time(s->started_ms, c->french, since),
 		safe(s->version));
 	fprintf(c->out, _("listens on       %s\n"), s->listen && *s->listen ? safe(s->listen)
 		: _("no address: outgoing connections only"));
@@ -415,8 +416,7 @@ static void status_detail(struct context *c, const Trac__StatusReply *s)
 		print_count(c, _("  to publish     "), status_unpublished(s));
 	if (s->has_last_event_ms)
 		fprintf(c->out, "%s%s\n", _("  last event     "),
-			time_text(s->last_event_ms, clock_zone(s->last_event_ms), c->french,
-				  since));
+			zone_time(s->last_event_ms, c->french, since));
 	if (s->recovery && s->recovery->quarantine)
 		fprintf(c->out, _("  in quarantine  %s events are waiting to be published: see "
 				  "trac recover\n"),

@@ -43,12 +43,12 @@
 #define MESSAGE_SIMILAR_SERIAL \
 	FAULT_WORDS("the imported serial number %.60s resembles %.60s, which was typed by hand " \
 		    "earlier. Whether or not they are the same device, first accept this item " \
-		    "in trac review. If they are the same, then merge them: trac same %.60s " \
+		    "in trac review. If they are the same, then merge them: trac merge %.60s " \
 		    "%.60s")
 #define MESSAGE_SAME_CHASSIS \
 	FAULT_WORDS("the imported machine has the same chassis serial number as the known " \
 		    "device %.60s. It may be that device with a new mainboard. First accept the " \
-		    "import. Then, if the two are one device, merge them: trac same %.60s " \
+		    "import. Then, if the two are one device, merge them: trac merge %.60s " \
 		    "%.60s")
 #define MESSAGE_NO_REVIEW_ITEM \
 	FAULT_WORDS("there is no item %.20s to review. Run trac review to list the items")

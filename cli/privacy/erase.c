@@ -163,8 +163,8 @@ static const struct option_row option[] = {
 	{ NULL, 0, NULL, false, NULL },
 };
 
-const struct verb verb_erase = {
-	.name = "erase", .operands = "[REFERENCE...]",
+const struct verb verb_privacy_erase = {
+	.name = "privacy erase", .alias = "erase", .operands = "[REFERENCE...]",
 	.summary = N_("erase a person's name from the events that this node recorded"),
 	.manual = N_("Erases a person's name from the events that this node recorded. Each event "
 		     "is\n"
@@ -187,8 +187,8 @@ const struct verb verb_erase = {
 		     "it\n"
 		     "on standard input with --yes.\n\n"
 		     "Examples:\n"
-		     "  trac erase\n"
-		     "  trac erase --status"),
+		     "  trac privacy erase\n"
+		     "  trac privacy erase --status"),
 	.json = "{\"recorded\": bool, \"texts\": [{\"reference\", \"text\", \"alias\"}], \"old\": [MEMBER],\n"
 		" \"also\": [reference], \"gone\": [reference], \"guessable\": N,\n"
 		" \"files\": [{\"sha256\", \"now\": string or null}], \"closed\": N, \"places\": N}\n"

@@ -91,7 +91,7 @@ static void say_files(struct context *c, const struct erase_files *e)
 	}
 	if (e->readers.used > 0)
 		wrap_format(c->out, _("Attached files that contain the name were shared with other "
-				      "members. Ask these members to run trac erase too:%.*s\n"),
+				      "members. Ask these members to run trac privacy erase too:%.*s\n"),
 				    (int)e->readers.used,
 			    (const char *)e->readers.data);
 	hex_write(hex, e->one_closed.b, HASH_SIZE);
@@ -157,7 +157,7 @@ void erase_say_left(struct context *c, const struct erase_files *e, const struct
 		wrap_format(c->out, _("The damaged files in %s/%s may still contain the name. Delete them "
 				      "when you no longer need them.\n"), safe(c->home), COPIES_DAMAGED);
 	print_list(c, _("Other members have recorded the same name, and only they can erase it. "
-			"Ask the authors of these events to run trac erase too:"), a->also);
+			"Ask the authors of these events to run trac privacy erase too:"), a->also);
 	print_list(c, _("The name cannot be erased from the following events. They are in logs "
 			"that are now read-only, because the log was closed or its author was "
 			"revoked:"), a->gone);
@@ -279,7 +279,7 @@ int erase_say_status(struct context *c, const Trac__EraseReply *r, struct fault 
 	print_holders(c, r);
 	for (size_t i = 0; i < json_array_size(also); i++)
 		fprintf(c->out, _("The event %s still contains a name that was erased here. Ask "
-				  "its author to run trac erase.\n"),
+				  "its author to run trac privacy erase.\n"),
 			safe(json_string_value(json_array_get(also, i))));
 	json_decref(also);
 	return 0;

@@ -553,7 +553,7 @@ const struct verb verb_privacy_person = {
 		"of the page.\n"
 		"The output of --others and --json includes those records, so do not hand that "
 		"output over.\n"
-		"To remove a name, run trac erase.\n\n"
+		"To remove a name, run trac privacy erase.\n\n"
 		"Example:\n"
 		"  trac privacy person p-482193"),
 	.json = "{\"name\", \"code\": string or null, \"matches\": N,\n"

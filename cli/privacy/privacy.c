@@ -67,7 +67,7 @@ static int print_list(struct context *c)
 static int run(struct context *c, const struct arguments *a, struct fault *f)
 {
 	const struct paper *p = a->count ? paper_named(a->operand[0]) : NULL;
-	const char *path = given(a, "out");
+	const char *path = given(a, "output");
 	struct buffer page;
 	if (!a->count)
 		return print_list(c);
@@ -85,7 +85,7 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 }
 
 static const struct option_row option[] = {
-	{ "out", 'o', "FILE", false, N_("write the document to this file") },
+	{ "output", 'o', "FILE", false, N_("write the document to this file") },
 	{ NULL, 0, NULL, false, NULL },
 };
 

@@ -10,6 +10,7 @@
 #include "cli/output/json.h"
 #include "cli/output/lang.h"
 #include "cli/output/text.h"
+#include "cli/record/record_refuse.h"
 #include "proto/device/fold.h"
 #include "proto/device/watch.h"
 #include "proto/tree/tree.h"
@@ -19,6 +20,7 @@ struct lot_job {
 	struct context *c;
 	const char *lot, *kind;
 	const struct arguments *a;
+	struct typed_event typed;  /* All devices get these fields. */
 	struct query query;
 	struct batch batch;
 	char day[11];              /* the local date, part of the event ids */
@@ -158,13 +160,27 @@ static int make_fields(const struct lot_job *j, const struct life *l, struct fie
 {
 	if (fields_add(out, "kind", j->kind, f) < 0 || life_fields(l, out, f) < 0)
 		return -1;
-	for (int i = 0; i < j->a->count; i++) {
-		if (fields_add_typed(out, kind_by_name(j->kind), j->a->operand[i], f) < 0)
+	for (unsigned i = 1; i < j->typed.event.count; i++) { /* The first field is the kind. */
+		const struct field *typed = &j->typed.event.at[i];
+		if (fields_add(out, typed->name, typed->value, f) < 0)
 			return -1;
 	}
 	if (!fields_value(out, "lot") && fields_add(out, "lot", j->lot, f) < 0)
 		return -1;
 	return is_reception(j->kind) ? cite_shipment(l, out, f) : 0;
+}
+
+/* Replaces the fault with a list of all problems, unless the only one is an invalid field. */
+static void list_problems(struct lot_job *j, const struct fields *event, struct fault *f)
+{
+	struct problems *problems = malloc(sizeof *problems);
+	struct typed_event t = j->typed;       /* The copy borrows everything. */
+	t.event = *event;
+	if (problems)
+		problems_find(&t, problems);
+	if (problems && (problems->count > 1 || problems->missing))
+		record_refuse(j->c, j->a, &t, problems, f);
+	free(problems);
 }
 
 /* Builds the event of one device. send: adds it to the batch; else only checks it. */
@@ -183,6 +199,8 @@ static int one(struct lot_job *j, const struct life *l, bool send, struct fault 
 		buffer_init(&scratch, ENTRY_SIZE_MAX + 1024);
 		rc = fields_event(&fields, &d, &scratch, d.id, f);
 		buffer_clear(&scratch);
+		if (rc < 0)
+			list_problems(j, &fields, f);
 	}
 	fields_clear(&fields);
 	if (rc < 0 && !send) {
@@ -255,28 +273,28 @@ static int report(struct lot_job *j, bool dry, int rc, struct fault *f)
 	return rc;
 }
 
-/* Refuses what was typed twice: of one device, no field says so. */
-static int check_typed(const struct lot_job *j, struct fault *f)
+/* Reads the fields, and refuses what was typed twice: of one device, no field says so. */
+static int read_typed(struct lot_job *j, struct fault *f)
 {
-	struct fields typed = { 0 };
-	int rc = fields_add(&typed, "kind", j->kind, f);
-	if (rc == 0)
-		rc = fields_add_words(&typed, kind_by_name(j->kind), j->a->operand, j->a->count, f);
-	if (rc == 0)
-		rc = fields_check_typed(&typed, NULL, f);
-	if (rc == 0 && fields_value(&typed, "id"))
-		rc = fault_set(f, FAULT_USAGE, "the field id cannot be used with --lot, because "
-					       "each device gets its own event. Omit the id. "
-					       "Repeating the command on the same day will not "
-					       "create duplicates");
-	fields_clear(&typed);
-	return rc;
+	const struct act_by by = { j->c->home, j->batch.member, j->c->french, "" };
+	if (typed_event_read(&j->typed, &by, j->kind, j->a->operand, j->a->count, f) < 0
+	    || fields_check_typed(&j->typed.event, NULL, f) < 0)
+		return -1;
+	j->kind = fields_value(&j->typed.event, "kind");
+	if (j->typed.device)
+		return fault_set(f, FAULT_USAGE, "give either a device or --lot, not both");
+	if (fields_value(&j->typed.event, "id"))
+		return fault_set(f, FAULT_USAGE, "the field id cannot be used with --lot, because "
+						 "each device gets its own event. Omit the id. "
+						 "Repeating the command on the same day will not "
+						 "create duplicates");
+	return 0;
 }
 
 static int work(struct lot_job *j, struct fault *f)
 {
 	bool dry = given(j->a, "dry-run") != NULL;
-	if (check_typed(j, f) < 0 || batch_open(&j->batch, j->c->home, f) < 0)
+	if (read_typed(j, f) < 0 || batch_open(&j->batch, j->c->home, f) < 0)
 		return -1;
 	j->batch.tell = record_tell;
 	j->batch.ctx = j;
@@ -322,6 +340,7 @@ int lot_record(struct context *c, const char *kind, const struct arguments *a, s
 	json_decref(j->events);
 	json_decref(j->left_out);
 	free(j->why);
+	typed_event_clear(&j->typed);
 	query_clear(&j->query);
 	batch_close(&j->batch);
 	free(j);

@@ -6,15 +6,23 @@
 #include "cli/actions/batch_warnings.h"
 #include "cli/actions/recording.h"
 #include "cli/device/attach.h"
+#include "cli/device/event_sentence.h"
 #include "cli/device/known.h"
 #include "cli/output/clock.h"
 #include "cli/output/json.h"
 #include "cli/output/lang.h"
 #include "cli/output/lines.h"
+#include "cli/output/person.h"
+#include "cli/output/progress.h"
+#include "cli/output/screen.h"
 #include "cli/output/text.h"
 #include "cli/output/wrap.h"
 #include "cli/record/lot_record.h"
+#include "cli/record/record_ask.h"
+#include "cli/record/record_complete.h"
+#include "cli/record/record_refuse.h"
 #include "cli/verb.h"
+#include "proto/wire/unpack.h"
 
 /* "--from ", a line number and an id */
 #define WORDS_MAX 64
@@ -27,17 +35,31 @@ struct command {
 	unsigned from, line;         /* the first line to record, and the current line */
 	bool was_sent;               /* an earlier command sent that line and got no reply */
 	char serial[TEXT_MAX + 1], alike[TEXT_MAX + 1];   /* a new one, and a known one like it */
+	/* for terminals: */
+	char sentence[2 * FORM_LINE_MAX];   /* It describes the only event, or is empty. */
+	bool is_counted;             /* The events of a stream are counted instead of listed. */
+	struct progress progress;
+	uint64_t count;
 };
 
-static void print_event(void *out, const char *reference, bool is_new)
+static void print_event(void *command, const char *reference, bool is_new)
 {
-	fprintf(out, is_new ? _("recorded: %s\n") : _("already recorded: %s\n"), reference);
+	struct command *r = command;
+	if (r->is_counted)
+		progress_update(&r->progress, 0, 0, ++r->count);
+	else if (*r->sentence && is_new)
+		wrap_format(r->c->out, "%s (%s)\n", r->sentence, reference);
+	else
+		fprintf(r->c->out, is_new ? _("recorded: %s\n") : _("already recorded: %s\n"),
+			reference);
 }
 
 /* Prints a new token. Only a retry of this event shows it again. */
-static void print_token(void *out, const char *token)
+static void print_token(void *command, const char *token)
 {
-	fprintf(out, _("beneficiary: %s (write this token down: it is not shown again)\n"), token);
+	const struct command *r = command;
+	fprintf(r->c->out, _("beneficiary: %s (write this token down: it is not shown again)\n"),
+		token);
 }
 
 /* Derives the ids of a stream from the id of line 0, one millisecond apart. --from LINE:ID
@@ -58,26 +80,69 @@ static int add_fields(struct command *r, const struct fields *l, unsigned line, 
 	return recording_add(&r->recording, l, id, line, f);
 }
 
-/* Records one event from FIELD=VALUE operands. */
+/* Refuses an event with problems, unless they are questions that a person can answer now. */
+static int settle_problems(struct context *c, const struct arguments *a, struct typed_event *t,
+			   struct fault *f)
+{
+	struct problems *problems = malloc(sizeof *problems);
+	if (!problems)
+		return fault_set(f, FAULT_IO, "no memory");
+	problems_find(t, problems);
+	int rc = 0;
+	if (problems->count) {
+		const bool may_ask = problems->missing == problems->count && !c->json && !c->quiet
+				     && act_kind_named(t->kind->name) && person_is_there(c->out);
+		rc = may_ask ? typed_event_open_form(t, f) : 0;
+		if (rc >= 0)
+			rc = rc ? record_ask(c, t, f) : record_refuse(c, a, t, problems, f);
+	}
+	free(problems);
+	return rc;
+}
+
+/* Writes "5CG8123ABC: received from a company". An event with special fields gets no sentence. */
+static void describe(struct command *r, const struct typed_event *t)
+{
+	struct fault ignored;
+	struct buffer text;
+	const char *serial = fields_value(&t->event, "serial");
+	const char *device = t->device ? t->device : serial;
+	const char *to = fields_value(&t->event, "recipient");
+	Trac__Event *e = device ? form_event_open(&t->event, NULL, NULL, &ignored) : NULL;
+	if (!e)
+		return;
+	buffer_init(&text, FORM_LINE_MAX);
+	event_sentence(e, to ? to : t->form.known.sender, r->c->french, &text);
+	snprintf(r->sentence, sizeof r->sentence, "%s%s%s", safe(device), _(": "), text_end(&text));
+	buffer_clear(&text);
+	unpack_free(e);
+}
+
+/* Records one event from the operands that follow its kind. */
 static int record_words(struct command *r, const char *kind, const struct arguments *a,
 			struct fault *f)
 {
-	struct fields l = { 0 };
-	int rc = fields_add(&l, "kind", kind, f);
+	struct context *c = r->c;
+	struct client *client = &r->recording.batch.client;
+	const struct act_by by = { c->home, r->recording.batch.member, c->french, "" };
+	struct typed_event t;
+	int rc = typed_event_read(&t, &by, kind, a->operand, a->count, f);
 	if (rc == 0)
-		rc = fields_add_words(&l, kind_by_name(kind), a->operand, a->count, f);
+		rc = typed_event_complete(&t, f);
 	if (rc == 0)
-		rc = fields_check_typed(&l, NULL, f);
+		rc = settle_problems(c, a, &t, f);
 	if (rc == 0)
-		rc = known_check_serials(&r->recording.batch.client, &l, f);
-	const char *serial = rc == 0 && !r->c->quiet ? fields_value(&l, "serial") : NULL;
+		rc = known_check_serials(client, &t.event, f);
+	const char *serial = rc == 0 && !c->quiet ? fields_value(&t.event, "serial") : NULL;
 	if (serial) {
-		device_alike(&r->recording.batch.client, serial, r->alike);
+		device_alike(client, serial, r->alike);
 		snprintf(r->serial, sizeof r->serial, "%s", serial);
 	}
+	if (rc == 0 && screen_columns(c->out) > 0)
+		describe(r, &t);
 	if (rc == 0)
-		rc = add_fields(r, &l, 0, f);
-	fields_clear(&l);
+		rc = add_fields(r, &t.event, 0, f);
+	typed_event_clear(&t);
 	return rc;
 }
 
@@ -170,6 +235,18 @@ static void say_tried(const struct command *r, int rc)
 					     "valid\n", valid), valid);
 }
 
+static void say_total(const struct command *r)
+{
+	const struct batch *b = &r->recording.batch;
+	const unsigned recorded = (unsigned)b->recorded;
+	char number[NUMBER_TEXT];
+	fprintf(r->c->out, dngettext("trac", "recorded: %u event\n", "recorded: %u events\n",
+				     recorded), recorded);
+	if (b->known_before + b->repeated > 0)
+		fprintf(r->c->out, _("already recorded: %s\n"),
+			number_text(b->known_before + b->repeated, r->c->french, number));
+}
+
 /* An O for a zero makes another serial; a file may name people. */
 static void say_doubts(const struct command *r)
 {
@@ -177,7 +254,7 @@ static void say_doubts(const struct command *r)
 		attach_say_kept(r->c);
 	if (*r->alike)
 		wrap_format(r->c->err, _("%s is new here, and looks like %s, a known identifier. "
-					 "If they are the same device, run: trac same %s %s\n"),
+					 "If they are the same device, run: trac merge %s %s\n"),
 				       safe(r->serial), safe(r->alike),
 			    safe(r->alike), safe(r->serial));
 }
@@ -191,6 +268,7 @@ static int finish(struct command *r, bool stream, int rc, struct fault *f)
 	char words[WORDS_MAX] = "";
 	if (batch_send(b, &later) < 0 && rc == 0)
 		rc = fault_take(f, later.code, later.text, later.parts);
+	progress_end(&r->progress);
 	const unsigned line = b->stopped_at ? b->stopped_at : b->count ? b->line[0] : r->line;
 	if (!b->member[0])
 		return rc;
@@ -199,6 +277,8 @@ static int finish(struct command *r, bool stream, int rc, struct fault *f)
 	if (!r->c->json) {
 		if (b->is_dry_run)
 			say_tried(r, rc);
+		else if (r->is_counted)
+			say_total(r);
 		say_rest(r, stream, line, words);
 		if (rc == 0)
 			say_doubts(r);
@@ -251,7 +331,7 @@ static int open_recording(struct command *r, const struct arguments *a, struct f
 		.events_max = c->json ? BATCH_EVENTS : 0,
 	};
 	const int rc = recording_open(&r->recording, c->home, &options, f);
-	r->recording.context = c->out;
+	r->recording.context = r;
 	r->recording.on_event = c->quiet || c->json ? NULL : print_event;
 	r->recording.on_token = c->json ? NULL : print_token;
 	r->recording.batch.people.tell = c->quiet || c->json ? NULL : c->err;
@@ -276,13 +356,16 @@ static int run(struct context *c, const struct arguments *given_arguments, struc
 						 "--lot: trac record KIND --lot LOT --except IDENT "
 						 "FIELD=VALUE ...");
 	if (stream == (kind != NULL))
-		return fault_set(f, FAULT_USAGE, "specify one event with trac record --kind KIND "
+		return fault_set(f, FAULT_USAGE, "specify one event with trac record KIND DEVICE "
 						 "FIELD=VALUE ..., or read JSON lines from "
 						 "standard input with trac record -");
 	struct command *r = calloc(1, sizeof *r);
 	if (!r)
 		return fault_set(f, FAULT_IO, "no memory");
 	r->c = c;
+	r->is_counted = stream && !c->quiet && !c->json && !isatty(STDIN_FILENO)
+			&& screen_columns(c->out) > 0;
+	progress_start(&r->progress, _("recorded"), r->is_counted);
 	int rc = take_from(r, given(&a, "from"), f);
 	if (rc == 0) {
 		rc = open_recording(r, &a, f);
@@ -294,6 +377,28 @@ static int run(struct context *c, const struct arguments *given_arguments, struc
 	}
 	free(r);
 	return rc;
+}
+
+static int explain_record(struct context *c, const char *topic, struct fault *f)
+{
+	const bool is_action = topic && !kind_by_name(topic);
+	const struct act_kind *action = is_action ? act_kind_typed(topic) : NULL;
+	struct buffer names;
+	if (action && action->field && !c->json)
+		fprintf(c->out, _("\"%s\" records the event below, with %s=%s.\n\n"), action->name,
+			action->field, action->word);
+	const int rc = explain_kind(c, action ? action->kind : topic, f);
+	if (topic || rc < 0)
+		return rc;
+	buffer_init(&names, FORM_LINE_MAX);
+	for (unsigned i = 0; act_kind_at(i); i++) {
+		if (act_kind_at(i)->group != ACT_GROUPS)
+			write_format(&names, "%s%s", names.used ? ", " : "", act_kind_at(i)->name);
+	}
+	fprintf(c->out, "\n%s\n  ", _("Actions:"));
+	wrap_print(c->out, text_end(&names), 2, 2);
+	buffer_clear(&names);
+	return 0;
 }
 
 static const struct option_row option[] = {
@@ -314,9 +419,12 @@ static const struct option_row option[] = {
 };
 
 const struct verb verb_record = {
-	.name = "record", .operands = "FIELD=VALUE... | -",
+	.name = "record", .operands = "KIND [DEVICE] [FIELD=VALUE...] | -",
 	.summary = N_("record what happened to a device"),
-	.manual = N_("By default, an event gets the current time and this node's commune. An "
+	.manual = N_("KIND is an action of the application, such as wiped, given or sold, or a kind\n"
+		     "of event. DEVICE is a serial number, an IMEI or a label. At a terminal, the\n"
+		     "command asks for missing fields. Otherwise one error lists them all.\n\n"
+		     "By default, an event gets the current time and this node's commune. An "
 		     "event\n"
 		     "is safely on disk once the command reports it as recorded.\n"
 		     "With the argument -, each line of standard input is one event in JSON:\n"
@@ -332,8 +440,8 @@ const struct verb verb_record = {
 		     "To list the fields, run trac record --help KIND, or trac record --help all.\n"
 		     "Fields also have French names: fabricant=HP modèle=T480.\n\n"
 		     "Examples:\n"
-		     "  trac record --kind received serial=5CD1234XYZ maker=HP origin=external \\\n"
-		     "    donor_type=company\n"
+		     "  trac record received 5CD1234XYZ maker=HP donor_type=company\n"
+		     "  trac record given 5CD1234XYZ recipient_type=final_user public=low_income department=31\n"
 		     "  trac record - < events.jsonl"),
 	.json = "{\"recorded\": N, \"repeated\": N,\n"
 		" \"events\": [{\"reference\": \"member/index\", \"id\": hex, \"new\": bool}],\n"
@@ -343,5 +451,6 @@ const struct verb verb_record = {
 		"gives the argument to add to the command to record the rest without duplicates.\n"
 		"\"looks_like\" is a known device with a serial that looks the same.\n"
 		"With --dry-run, \"recorded\" is 0, and \"would_record\" counts the new events.",
-	.option = option, .most = OPERANDS_ANY, .run = run, .explain = explain_kind,
+	.option = option, .most = OPERANDS_ANY, .run = run, .explain = explain_record,
+	.complete = record_complete,
 };

@@ -123,8 +123,8 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	ident_text(&s.ident[1], c->french, other);
 	if (!c->quiet)
 		wrap_format(c->out, s.one ? _("%s and %s are now one device. To undo this: trac "
-					      "same --not %s %s\n")
-			    : _("%s and %s are now two devices. To undo this: trac same %s %s\n"),
+					      "merge --not %s %s\n")
+			    : _("%s and %s are now two devices. To undo this: trac merge %s %s\n"),
 			    first, other, safe(s.ident[0].value), safe(s.ident[1].value));
 	return 0;
 }
@@ -134,8 +134,8 @@ static const struct option_row option[] = {
 	{ NULL, 0, NULL, false, NULL },
 };
 
-const struct verb verb_same = {
-	.name = "same", .operands = "IDENT IDENT",
+const struct verb verb_merge = {
+	.name = "merge", .alias = "same", .operands = "IDENT IDENT",
 	.summary = N_("merge two records of the same device"),
 	.manual = N_("A device can be recorded twice when its serial number was mistyped or its "
 		     "mainboard was\n"
@@ -143,7 +143,7 @@ const struct verb verb_same = {
 		     "count as\n"
 		     "the events of one device.\n\n"
 		     "Example:\n"
-		     "  trac same 5CD1234XYZ 5CD1234XY2"),
+		     "  trac merge 5CD1234XYZ 5CD1234XY2"),
 	.json = "{\"a\": identifier, \"b\": identifier, \"one\": bool}",
 	.option = option, .least = 2, .most = 2, .run = run,
 };

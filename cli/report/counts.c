@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/home/client.h"
 #include "cli/home/home.h"
 #include "proto/wire/unpack.h"
 
@@ -37,7 +38,7 @@ static Trac__Reply *ask(struct context *c, const struct report_scope *s, unsigne
 		q.n_figure++;
 	request.body_case = TRAC__REQUEST__BODY_INDICATORS;
 	request.indicators = &q;
-	return figures_ask(c, &request, TRAC__REPLY__BODY_INDICATORS, f);
+	return client_ask_once(c->home, &request, TRAC__REPLY__BODY_INDICATORS, f);
 }
 
 /* Learns the role of the node. A workshop reports only its own activity. */

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/home/client.h"
 #include "cli/home/home.h"
 #include "proto/wire/array.h"
 #include "proto/wire/unpack.h"
@@ -102,7 +103,7 @@ static int ask_counted(struct context *c, Trac__IndicatorRequest *asked, struct 
 		}
 		if (q.n_event == 0)
 			break;
-		Trac__Reply *r = figures_ask(c, &request, TRAC__REPLY__BODY_EXPLAIN, f);
+		Trac__Reply *r = client_ask_once(c->home, &request, TRAC__REPLY__BODY_EXPLAIN, f);
 		if (!r)
 			return -1;
 		for (size_t i = 0; i < r->explain->n_counted; i++) {

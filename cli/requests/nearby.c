@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "cli/home/client.h"
 #include "cli/home/home.h"
 #include "cli/indicators/indicators.h"
 #include "cli/node/status.h"
@@ -36,7 +37,8 @@ static void ask_network(struct nearby *n)
 	request.body_case = TRAC__REQUEST__BODY_INDICATORS;
 	request.indicators = &q;
 	n->was_asked = true;
-	n->stock = figures_ask(n->context, &request, TRAC__REPLY__BODY_INDICATORS, &ignored);
+	n->stock = client_ask_once(n->context->home, &request, TRAC__REPLY__BODY_INDICATORS,
+				   &ignored);
 	if (n->stock)
 		n->members = client_ask_plain(n->context->home, TRAC__REQUEST__BODY_MEMBERS,
 					      TRAC__REPLY__BODY_MEMBERS, &ignored);

@@ -1,4 +1,5 @@
 /* trac scan: runs the dialogue of talk.h for recording at the workbench. */
+#include "cli/scan/scan.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -55,23 +56,21 @@ static bool is_given(struct scan *b)
 	return kind && !strcmp(kind, "made_available") && !is_hand_back(s->pending);
 }
 
-/* Prints what was said: lines are broken at the width of the terminal, and the question at the end
- * stays open for the answer. */
-static void flush(struct scan *b)
+void scan_print(FILE *out, struct buffer *text)
 {
-	char *text = strndup((const char *)b->out.data, b->out.used), *at = text, *line;
+	char *copy = strndup((const char *)text->data, text->used), *at = copy, *line;
 	while ((line = strsep(&at, "\n")) != NULL) {
 		char indent[16];
 		snprintf(indent, sizeof indent, "%.*s", (int)strspn(line, " "), line);
 		if (at)
-			said_print(b->c->out, indent, line + strlen(indent));
+			said_print(out, indent, line + strlen(indent));
 		else
-			fputs(line, b->c->out);
+			fputs(line, out);
 	}
-	free(text);
-	fflush(b->c->out);
-	buffer_reset(&b->out);
-	b->out.failed = false;
+	free(copy);
+	fflush(out);
+	buffer_reset(text);
+	text->failed = false;
 }
 
 /* --- what was recorded --- */
@@ -633,7 +632,7 @@ static int talk(struct scan *b, struct fault *f)
 	while (rc == 0 && act != TALK_QUIT) {
 		settle_kept(b);
 		prompt(b);
-		flush(b);
+		scan_print(b->c->out, &b->out);
 		/* nobody answers a question so soon after it was asked: an empty line is then the
 		 * LF of a scanner that ends codes with CR LF */
 		const int64_t asked_ms = clock_steady_ms();
@@ -651,7 +650,7 @@ static int talk(struct scan *b, struct fault *f)
 		act = run_line(b, text, size);
 	}
 	lines_close(&l);
-	flush(b);
+	scan_print(b->c->out, &b->out);
 	return rc;
 }
 

@@ -19,6 +19,7 @@
 #include "cli/output/said.h"
 #include "cli/output/screen.h"
 #include "cli/output/text.h"
+#include "cli/output/zone.h"
 #include "cli/report/signature.h"
 #include "cli/verb.h"
 #include "proto/bundle/bundle.h"
@@ -82,7 +83,7 @@ const struct member *verify_author(const struct registry *r, const char *origin,
 
 static const char *when(int64_t ms, bool french, char out[TIME_TEXT])
 {
-	return time_text(ms, clock_zone(ms), french, out);
+	return zone_time(ms, french, out);
 }
 
 #define KEY_TEXT 9
@@ -620,6 +621,7 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	struct view v = { 0 };
 	struct completeness attested = { .missing = NULL };
 	unsigned left_out = 0;
+	zone_select("");                       /* Attestations state their times in UTC. */
 	if (given(a, "vkey"))
 		return verify_with_keys(c, a, f);
 	if (verify_authority(c, a, &authority, network, f) < 0)
@@ -694,7 +696,7 @@ const struct verb verb_verify = {
 	.summary = N_("verify a proof file (bundle) or a donor's certificate offline"),
 	.manual = N_("Verifies a proof file (bundle) made by trac show --proof. It also verifies "
 		     "a\n"
-		     "donor's certificate (PDF) made by trac proof, together with its proof file.\n"
+		     "donor's certificate (PDF) made by trac certificate, together with its proof file.\n"
 		     "You need only the authority's public key. You need no daemon and no "
 		     "network,\n"
 		     "and you do not have to trust the sender.\n\n"

@@ -13,6 +13,7 @@
 #include "cli/output/json.h"
 #include "cli/output/lang.h"
 #include "cli/output/text.h"
+#include "cli/output/zone.h"
 #include "cli/verb.h"
 #include "cli/verify/verify.h"
 #include "proto/bundle/bundle.h"
@@ -138,7 +139,7 @@ static int check_key(struct context *c, const struct note *n, const struct verif
 	ms *= 1000;
 	fprintf(c->out, _("proved: cosigned by %s (%02x%02x%02x%02x) at %s\n"), safe(v->name),
 		v->id[0], v->id[1], v->id[2], v->id[3],
-		time_text(ms, clock_zone(ms), c->french, when));
+		zone_time(ms, c->french, when));
 	return 0;
 }
 

@@ -191,7 +191,7 @@ static int unknown_token(struct fault *f)
 {
 	return fault_set(f, FAULT_ABSENT, "this beneficiary token (the code that stands for a "
 					  "person who receives devices) is unknown here, or was "
-					  "deleted with trac forget. To create a token, use "
+					  "deleted with trac privacy forget. To create a token, use "
 					  "beneficiary=new");
 }
 
@@ -257,7 +257,7 @@ static int check_room(struct commitments *c, struct fault *f)
 	if (c->tokens < TOKENS_MAX)
 		return 0;
 	return fault_set(f, FAULT_LIMIT, "this node has %d beneficiaries, which is the limit. "
-			 "Remove those whose retention period has ended with trac forget TOKEN",
+			 "Remove those whose retention period has ended with trac privacy forget TOKEN",
 			 TOKENS_MAX);
 }
 

@@ -15,6 +15,7 @@
 #include "proto/figure/horizon.h"
 #include "proto/figure/households.h"
 #include "proto/wire/array.h"
+#include "proto/wire/deriving.h"
 #include "proto/wire/hashtable.h"
 #include "proto/wire/unpack.h"
 #include "store/derived/named.h"
@@ -305,9 +306,7 @@ struct hindsight *hindsight_find(struct node *n, struct span text, bool listed, 
 		return NULL;
 	if (n->hindsight->left == 0)
 		return n->hindsight;
-	fault_set(f, FAULT_BUSY, "the requested indicators are still being computed (%lld log "
-				 "entries left to process). Try again in a moment",
-				 (long long)n->hindsight->left);
+	fault_set(f, FAULT_BUSY, deriving_snapshot, (long long)n->hindsight->left);
 	return NULL;
 }
 

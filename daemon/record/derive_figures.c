@@ -13,6 +13,7 @@
 #include "daemon/record/own_counters.h"
 #include "daemon/record/writer.h"
 #include "proto/figure/figure.h"
+#include "proto/wire/deriving.h"
 #include "store/derived/catalog.h"
 
 /* Devices in a slice of figures. This takes about 20 ms at a hub, which nobody notices, and 5 ms at
@@ -217,8 +218,7 @@ int derive_now(struct node *n, struct fault *f)
 	if (left == 0)
 		left = figures_catch_up(n->figures, CATCH_UP_MAX, f);
 	if (left > 0)
-		fault_set(f, FAULT_BUSY, "the indicators are being computed (%lld entries remain). "
-					 "Try again in a moment", (long long)left);
+		fault_set(f, FAULT_BUSY, deriving_indicators, (long long)left);
 	return left == 0 ? 0 : -1;
 }
 

@@ -11,6 +11,7 @@
 #include "daemon/record/private_data.h"
 #include "daemon/standing.h"
 #include "proto/wire/array.h"
+#include "proto/wire/deriving.h"
 #include "store/derived/cells.h"
 #include "store/derived/kept.h"
 #include "store/derived/named.h"
@@ -375,9 +376,7 @@ struct txn *own_counters_begin(struct node *n, const struct figures_query *q, st
 	if (rc == 0 && (c.changed.count > ASKED_UNSAVED_MAX || c.has_expired)) {
 		counting_end(&c);
 		if (save_if_many(n, 0, ASKED_MS, &ignored) > ASKED_UNSAVED_MAX) {
-			fault_set(f, FAULT_BUSY,
-				  "the hand-overs of devices to recipients are still being "
-				  "counted. Try again in a moment");
+			fault_words(f, FAULT_BUSY, deriving_hand_overs);
 			return NULL;
 		}
 		rc = counting_begin(&c, n, f);

@@ -439,7 +439,7 @@ static int open_form(struct opened_bundle *b, struct span bytes, int flags, stru
 		return fault_prefix(f, "cannot read the proof file");
 	if (!b->message || !b->message->has_version)
 		return fault_set(f, FAULT_INPUT, "this is not a proof file. Use the .bundle file "
-						 "that trac show --proof or trac proof wrote");
+						 "that trac show --proof or trac certificate wrote");
 	return check_form(b->message, f);
 }
 

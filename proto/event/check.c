@@ -8,6 +8,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "proto/event/event.h"
 #include "proto/event/reflect.h"
 #include "proto/wire/limits.h"
 
@@ -129,14 +130,26 @@ static int check_value(const struct place *p, const void *value, struct fault *f
 	return 0;
 }
 
+static const char missing_value[] = FAULT_WORDS("%1s is missing: it is required");
+static const char missing_word[] = FAULT_WORDS("%1s is missing: it must be one of %1s");
+const char event_missing_because[] = FAULT_WORDS("%1s is missing: %s");
+
+bool event_missing_field(const struct fault *f, char *out, size_t room)
+{
+	if (fault_is(f, event_needs_device))
+		return snprintf(out, room, "device") > 0;
+	return (fault_is(f, missing_value) || fault_is(f, missing_word)
+		|| fault_is(f, event_missing_because)) && fault_argument(f, 1, out, room);
+}
+
 static int check_field(const ProtobufCMessage *m, const struct place *p, struct fault *f)
 {
 	size_t count = field_count(m, p->field);
 	bool list = p->field->label == PROTOBUF_C_LABEL_REPEATED;
 	if (count == 0 && p->rule->required) {
 		if (p->field->type != PROTOBUF_C_TYPE_ENUM)
-			return fault_set(f, FAULT_INPUT, "%1s is missing: it is required", path_of(p).text);
-		return fault_set(f, FAULT_INPUT, "%1s is missing: it must be one of %1s", path_of(p).text,
+			return fault_set(f, FAULT_INPUT, missing_value, path_of(p).text);
+		return fault_set(f, FAULT_INPUT, missing_word, path_of(p).text,
 				 word_choices(p->field->descriptor).text);
 	}
 	if (list && count > EVENT_LIST_MAX)

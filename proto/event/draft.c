@@ -233,7 +233,8 @@ static void complete_identifiers(struct draft *d)
 static void complete_origin(struct draft *d)
 {
 	Trac__Received *b = d->event.received;
-	if (d->event.body_case != TRAC__EVENT__BODY_RECEIVED || !b->donor || b->has_origin)
+	if (d->event.body_case != TRAC__EVENT__BODY_RECEIVED || (!b->donor && !b->has_donor_type)
+	    || b->has_origin)
 		return;
 	b->has_origin = 1;
 	b->origin = TRAC__ORIGIN__EXTERNAL;

@@ -76,10 +76,10 @@ static int check_envelope(const Trac__Event *e, struct fault *f)
 						 "tracd may set this field");
 	if (e->has_erases || e->n_gap || e->n_cleared)
 		return fault_set(f, FAULT_INPUT, "you cannot directly record an event that removes "
-				 "a name from the log. Run trac erase instead");
+				 "a name from the log. Run trac privacy erase instead");
 	if (!e->commune)
-		return fault_set(f, FAULT_INPUT, "commune is missing: give the INSEE code of the "
-				 "place");
+		return fault_set(f, FAULT_INPUT, event_missing_because, "commune",
+				 FAULT_WORDS("give the INSEE code of the place"));
 	for (size_t i = 0; i < sizeof texts / sizeof *texts; i++) {
 		if (!texts[i].text)
 			continue;

@@ -91,8 +91,11 @@ static inline bool mode_is_sale(Trac__Mode mode)
 }
 
 /* Refusals that are asked about: fault_is(). */
-extern const char event_too_old[], event_needs_device[];
+extern const char event_too_old[], event_needs_device[], event_missing_because[];
 /* The second argument of these two is the name of the field. */
 extern const char draft_unknown_field[], draft_mistyped_field[];
+/* Returns true if event_check() failed for lack of a field, and writes its path, such as
+ * "received.origin". The path is "device" if an identifier is missing. */
+bool event_missing_field(const struct fault *f, char *out, size_t room);
 
 #endif

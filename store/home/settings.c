@@ -21,7 +21,6 @@
 #include "proto/wire/remark.h"
 #include "store/home/settings_table.h"
 
-#define FILE_BYTES_MAX (64 * 1024)     /* with 16 peers and the longest texts a file has 8 KiB */
 #define ROWS_MAX 64
 #define PATH_ROOM 320
 
@@ -164,11 +163,9 @@ static int refuse_second(cfg_t *cfg, const struct setting *t, const char *value)
 /* libconfuse calls this for each value while reading, so the line number is known. */
 static int on_value(cfg_t *cfg, cfg_opt_t *opt)
 {
-	unsigned row = 0;
-	while (row < settings_count && strcmp(settings_table[row].name, opt->name) != 0)
-		row++;
-	assert(row < settings_count);
-	const struct setting *t = &settings_table[row];
+	const struct setting *t = setting_find(opt->name);
+	assert(t);
+	const size_t row = (size_t)(t - settings_table);
 	unsigned size = cfg_opt_size(opt);
 	const char *value = size > 0 ? cfg_opt_getnstr(opt, size - 1) : NULL;
 	if (!value)
@@ -244,7 +241,8 @@ static int fill_absent(struct fault *f)
 	return 0;
 }
 
-int settings_read(struct settings *s, const char *home, struct fault *f)
+/* If `instead` is not NULL, it replaces the contents of the file. */
+static int read_settings(struct settings *s, const char *home, const char *instead, struct fault *f)
 {
 	struct loading l = { .s = s, .f = f };
 	memset(s, 0, sizeof *s);
@@ -255,9 +253,11 @@ int settings_read(struct settings *s, const char *home, struct fault *f)
 	memcpy(s->home, home, strlen(home) + 1);
 	snprintf(l.path, sizeof l.path, "%s/tracd.conf", home);
 
-	char *text = read_text_file(l.path, FILE_BYTES_MAX, f);
+	char *text = read_text_file(l.path, SETTINGS_BYTES_MAX, f);
 	if (!text)
 		return -1;
+	if (instead)
+		snprintf(text, SETTINGS_BYTES_MAX + 1, "%s", instead);
 	now = &l;
 	remarks_blank(text);
 	int rc = parse(text, f);
@@ -266,6 +266,11 @@ int settings_read(struct settings *s, const char *home, struct fault *f)
 	now = NULL;
 	free(text);
 	return rc;
+}
+
+int settings_read(struct settings *s, const char *home, struct fault *f)
+{
+	return read_settings(s, home, NULL, f);
 }
 
 void settings_standalone(const char *home, const char *network, char out[NETWORK_MAX + 1])
@@ -282,7 +287,12 @@ void settings_standalone(const char *home, const char *network, char out[NETWORK
 
 int settings_load(struct settings *s, const char *home, struct fault *f)
 {
-	if (settings_read(s, home, f) < 0 || load_authority(s, f) < 0)
+	return settings_try(s, home, NULL, f);
+}
+
+int settings_try(struct settings *s, const char *home, const char *text, struct fault *f)
+{
+	if (read_settings(s, home, text, f) < 0 || load_authority(s, f) < 0)
 		return -1;
 	settings_standalone(home, s->network, s->standalone);
 	if (!is_standalone(s->network))

@@ -31,6 +31,7 @@
 #define PROGRAM_MAX 255
 /* The longest connection string of PostgreSQL. */
 #define SQL_MAX 511
+#define SETTINGS_BYTES_MAX ((size_t)64 * 1024) /* The largest settings need 8 KiB. */
 /* Room for the names of the groups of pages. */
 #define PAGES_MAX 63
 
@@ -94,6 +95,8 @@ struct settings {
 /* Reads home/tracd.conf and home/authority.vkey. FAULT_CONFIG: the sentence has the file, line,
  * setting, the value found and what is accepted. */
 int settings_load(struct settings *s, const char *home, struct fault *f);
+/* Does the same, as if tracd.conf contained the text. */
+int settings_try(struct settings *s, const char *home, const char *text, struct fault *f);
 /* Reads home/tracd.conf alone. */
 int settings_read(struct settings *s, const char *home, struct fault *f);
 /* Writes the name of the network of its own that the node has or had (proto/members/standalone.h);

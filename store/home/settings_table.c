@@ -359,6 +359,15 @@ const struct setting settings_table[] = {
 };
 const unsigned settings_count = sizeof settings_table / sizeof settings_table[0];
 
+const struct setting *setting_find(const char *name)
+{
+	for (unsigned i = 0; i < settings_count; i++) {
+		if (!strcmp(settings_table[i].name, name))
+			return &settings_table[i];
+	}
+	return NULL;
+}
+
 /* --- parsing a value --- */
 
 static bool take_text(const struct setting *t, char *to, const char *value)
@@ -439,4 +448,44 @@ bool setting_take(const struct setting *t, struct settings *s, const char *value
 		return take_vkey(t, s, value);
 	}
 	return false;
+}
+
+/* --- formatting a value --- */
+
+static void format_peer(const struct peer_address *peer, char out[SETTING_VALUE_SIZE])
+{
+	char key[2 * LINK_KEY_SIZE + 1];
+	hex_write(key, peer->key, LINK_KEY_SIZE);
+	snprintf(out, SETTING_VALUE_SIZE, "%s%s%s", key, *peer->address ? "@" : "",
+		 *peer->address ? peer->address + strlen("tcp://") : "");
+}
+
+bool setting_format(const struct setting *t, const struct settings *s, unsigned index,
+		    char out[SETTING_VALUE_SIZE])
+{
+	_Static_assert(VKEY_TEXT_MAX <= SETTING_VALUE_SIZE, "a key must fit");
+	const void *field = (const char *)s + t->offset;
+	const unsigned count = t->type == SETTING_PEERS ? s->peer_count
+			       : t->type == SETTING_VKEYS ? s->witness_log_count : 1;
+	if (index >= count)
+		return false;
+	switch (t->type) {
+	case SETTING_TEXT:
+		snprintf(out, SETTING_VALUE_SIZE, "%s", (const char *)field);
+		break;
+	case SETTING_NUMBER:
+		snprintf(out, SETTING_VALUE_SIZE, "%u", *(const unsigned *)field);
+		break;
+	case SETTING_CHOICE:
+		snprintf(out, SETTING_VALUE_SIZE, "%s",
+			 t->choice[*(const unsigned *)field - t->first]);
+		break;
+	case SETTING_PEERS:
+		format_peer(&s->peer[index], out);
+		break;
+	case SETTING_VKEYS:
+		verifier_format(&s->witness_log[index], out);
+		break;
+	}
+	return true;
 }

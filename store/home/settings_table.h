@@ -36,10 +36,18 @@ struct setting {
 extern const struct setting settings_table[];
 extern const unsigned settings_count;
 
+/* Returns NULL if no setting has that name. */
+const struct setting *setting_find(const char *name);
+
 /* Accepts HOST:PORT, [IPv6]:PORT and *:PORT. */
 bool setting_is_host_port(const char *text);
 bool setting_is_list(const struct setting *t);
 /* Checks a value and writes it to its field. false: not accepted, nothing changed. */
 bool setting_take(const struct setting *t, struct settings *s, const char *value);
+#define SETTING_VALUE_SIZE 1024
+/* Writes a value in the form that setting_take() reads. Returns false past the last value. A
+ * setting that is no list has one value. */
+bool setting_format(const struct setting *t, const struct settings *s, unsigned index,
+		    char out[SETTING_VALUE_SIZE]);
 
 #endif

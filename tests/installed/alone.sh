@@ -18,6 +18,8 @@ installs() {
 		if dpkg-query --show | grep -E "magick|ghostscript"; then exit 1; fi
 		useradd --create-home marie
 		echo "marie ALL=(ALL) NOPASSWD: ALL" >/etc/sudoers.d/marie'
+	marie 'trac status 2>&1 | tr "\n" " " | grep "sudo trac init"
+		trac doctor 2>&1 | tr "\n" " " | grep "sudo trac init"'
 }
 # The session began before trac init, so it does not have the group tracd.
 certifies() {

@@ -49,12 +49,13 @@ for node in alpha beta authority; do
 done
 
 say "where it lived, in order, in both languages and as JSON"
+# A node without a commune prints times in UTC.
 sed -n '/location history/,$p' "$WORK/show" >"$WORK/stays"
-grep -q "PF0S0001 *2025-03-04 10:00 *2025-03-05 10:00 .*to be erased" "$WORK/stays" ||
+grep -q "PF0S0001 *2025-03-04 09:00 *2025-03-05 09:00 .*to be erased" "$WORK/stays" ||
 	fail "the first stay: $(cat "$WORK/stays")"
-grep -q "in stock *2025-03-05 10:00 *2025-03-07 10:00" "$WORK/stays" ||
+grep -q "in stock *2025-03-05 09:00 *2025-03-07 09:00" "$WORK/stays" ||
 	fail "the stay in stock: $(cat "$WORK/stays")"
-grep -q "5CG7XK21 *2025-03-07 10:00 *now" "$WORK/stays" || fail "now: $(cat "$WORK/stays")"
+grep -q "5CG7XK21 *2025-03-07 09:00 *now" "$WORK/stays" || fail "now: $(cat "$WORK/stays")"
 env LC_ALL=fr_FR.UTF-8 "$BIN/trac" --home "$WORK/alpha" show --detail S3Z9NB0K715 >"$WORK/french"
 grep -qF "monté dans un autre appareil sans effacement prouvé" "$WORK/french" || fail "$(cat "$WORK/french")"
 trac alpha show S3Z9NB0K715 --json >"$WORK/json"

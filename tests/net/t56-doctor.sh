@@ -40,7 +40,8 @@ make_authority
 trac alpha init workshop --authority "$VKEY" --name alpha --commune 31555 --peer "$JOIN" >/dev/null
 # there is no hub to vouch
 echo 'witness_policy = 0' >>"$WORK/alpha/tracd.conf"
-doctor alpha 69 'ok  settings' 'ok  owner' '!!  service  *tracd is not running' ' *-> tracd --home'
+doctor alpha 69 'ok  settings' 'ok  owner' '!!  service  *tracd is not running' \
+	' *-> TRAC_HOME=.* tracd-run'
 
 say "settings that nobody can read name their line"
 cp "$WORK/alpha/tracd.conf" "$WORK/good"
@@ -66,7 +67,7 @@ echo four words for a test >"$WORK/words"
 seal() { trac alpha backup --quiet --keys --passphrase-file "$WORK/words" "$1"; }
 asks_for_keys() {
 	doctor alpha 1 '!!  keys  *no sealed copy of the keys' ' *-> .* backup --keys DIR'
-	grep -q '^! no sealed copy of the keys' <(trac alpha status) || fail "$(trac alpha status)"
+	grep -q '^! .* backup --keys DIR' <(trac alpha status) || fail "$(trac alpha status)"
 }
 asks_for_keys
 seal "$WORK/saved"

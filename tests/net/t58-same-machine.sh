@@ -56,7 +56,7 @@ printf '%s\n' kind,date,serial,maker,origin,donor_type,device_type \
 	received,2026-11-12,5CG8TST0TZ,HP,external,company,laptop >"$WORK/typed.csv"
 imported 'recorded: 1' "$WORK/typed.csv"
 machine "$WORK/5/d" 5CG8TSTOTZ "${uuid}0005" "" HP "EliteBook 840"
-imported 'trac same 5CG8TST0TZ 5CG8TSTOTZ' --date 2026-11-14 "$WORK/5"
+imported 'trac merge 5CG8TST0TZ 5CG8TSTOTZ' --date 2026-11-14 "$WORK/5"
 number=$(trac alpha review | sed -n 's/^ *\([0-9]*\) .*5CG8TSTOTZ resembles.*/\1/p')
 trac alpha review --accept "$number" --date 2026-11-14 >/dev/null
 trac alpha same 5CG8TST0TZ 5CG8TSTOTZ >/dev/null

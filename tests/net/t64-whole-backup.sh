@@ -128,7 +128,7 @@ stop alpha
 mv "$WORK/alpha" "$WORK/lost"
 refused "passphrase is wrong" trac alpha restore --from "$SAVED" --passphrase-file "$WORK/other-words"
 [ ! -e "$WORK/alpha" ] || fail "a refused restore leaves something behind"
-told "To start the node, run: tracd --home" trac alpha restore --from "$SAVED" --passphrase-file "$WORDS"
+told "To start the node, run: TRAC_HOME=" trac alpha restore --from "$SAVED" --passphrase-file "$WORDS"
 diff -r "$WORK/lost/keys" "$WORK/alpha/keys" || fail "the keys differ"
 [ -z "$(find "$WORK/alpha"/{keys,attachments} -type f ! -perm 0600)" ] ||
 	fail "others may read: $(find "$WORK/alpha" -type f ! -perm 0600)"
@@ -145,7 +145,7 @@ mkdir "$WORK/only-keys"
 cp "$last/keys.sealed" "$WORK/only-keys"
 for given in "$last/keys.sealed" "$WORK/only-keys"; do
 	rm -r "$WORK/alpha"
-	told "To start the node, run: tracd --home" trac alpha restore --keys "$given" \
+	told "To start the node, run: TRAC_HOME=" trac alpha restore --keys "$given" \
 		--passphrase-file "$WORDS"
 	diff -r "$WORK/lost/keys" "$WORK/alpha/keys" || fail "the keys differ"
 	diff "$WORK/lost/tracd.conf" "$WORK/alpha/tracd.conf" || fail "the settings differ"
@@ -171,9 +171,9 @@ for trac in "${released[@]/%//trac}"; do
 		rm -r "$WORK/back"
 		continue
 	fi
-	refused "If you have removed all these people with trac forget" \
+	refused "If you have removed all these people with trac privacy forget" \
 		trac alpha backup "$WORK/old" "${sealed[@]}"
-	told "again with trac forget TOKEN" \
+	told "again with trac privacy forget TOKEN" \
 		trac back restore --from "$WORK/old" --passphrase-file "$WORDS"
 	diff -r "$WORK/lost/private" "$WORK/back/private" || fail "what concerns beneficiaries differs"
 	rm -r "$WORK/back"

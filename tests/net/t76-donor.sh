@@ -61,7 +61,7 @@ trac alpha record --quiet received serial=RE0TEST002 maker=HP origin=network don
 trac alpha show --json RE0TEST002 >"$WORK/out"
 told '"origin": "network"'
 if trac alpha record received serial=RE0TEST003 maker=HP 2>"$WORK/out"; then fail "no origin at all"; fi
-told 'received.origin is missing'
+told '  origin '
 
 say "the name is enough for the certificate, as people write it"
 proved 'MAIRIE de Muret' 3

@@ -98,7 +98,6 @@ trac gamma init Atelier --authority "$VKEY" --name gamma >/dev/null || fail "« 
 say "trac alone"
 # shellcheck disable=SC2016  # the shell on the terminal expands it
 FRENCH=1 seen alpha '; echo code $?'
-shows 3 'trac web .*navigateur'
-shows 4 'trac scan .*douchette'
+shows 7 'web .*navigateur'
 grep -q '^code 64' "$WORK/seen" || fail "another exit code: $(cat "$WORK/seen")"
 check_all

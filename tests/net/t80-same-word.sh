@@ -121,11 +121,10 @@ says 'Only devices known to this node' delivery alpha --lot MAIRIE-2026
 says 'Only devices known to this node' trac alpha lot MAIRIE-2026
 says 'Only devices known to this node' trac alpha export devices
 says 5CG0DON002 trac alpha export events --as csv
-trac alpha export reuse >"$WORK/said" 2>/dev/null && fail "it sums what happens to be here"
-[ ! -s "$WORK/said" ] || fail "a refusal comes with titles: $(cat "$WORK/said")"
+[ "$(trac alpha export reuse 2>/dev/null)" = "$(trac alpha export reuse --member alpha)" ] ||
+	fail "it sums what happens to be here"
 says alpha trac alpha export reuse --member alpha
-trac alpha indicators explain I01 >"$WORK/said" 2>&1 && fail "it lists what happens to be here"
-grep -q 'add --member alpha' "$WORK/said" || fail "no advice: $(cat "$WORK/said")"
+assert_json '.member == "alpha"' trac alpha indicators explain I01 --json
 says 5CG0DON002 trac alpha indicators explain I01 --member alpha
 trac alpha workshops all | grep 'it has recorded nothing' && fail "gamma has recorded 8 events"
 

@@ -216,7 +216,7 @@ trac alpha record --quiet corrected target="alpha/$(($(field alpha own_size) - 1
 trac alpha status >"$WORK/out"
 said '2 imported items need a decision'
 import "$bench/erasure/nwipe042-four-zero.log"
-said '2 items need a decision'
+said 'Otherwise run trac review'
 trac alpha review >"$WORK/out"
 said "^ *$item .*its event was taken back"
 trac alpha review --accept "$item" device=5CG7TEST0V medium.serial=4C530001234567891234 >/dev/null
@@ -348,7 +348,7 @@ for n in 1 2 3 4; do echo "note $n" >"$WORK/many/$n.txt"; done
 before=$(trac alpha review --all --json | sed -n 's/.*"number": \([0-9]*\),.*/\1/p' | tail -n 1)
 import "$WORK/many"
 said '^…/many/one/hdparm.txt '
-said 'trac review --accept N to record one'
+said 'trac review --accept N for each item'
 several() { trac alpha review "$@" >"$WORK/out" 2>&1; }
 loose=$(item 'many/.*QEMU HARDDISK') note=$(item many/1.txt)
 ! several --accept "$((before + 1))-$note" --date 2026-11-20 || fail "a disk without a name"

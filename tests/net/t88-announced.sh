@@ -223,7 +223,7 @@ if grep -q 'PA0WRONG33.*did not' "$WORK/asked"; then fail "asked again: $(cat "$
 
 say "a person may deny that two of them are one"
 trac alpha proof --donor $LISTED --year 2026 --pending --out "$WORK/proof" >"$WORK/out"
-command=$(sed -n 's/.*: trac \(same .*PA0TEST0O2\)$/\1/p' "$WORK/out")
+command=$(sed -n 's/.*: trac \(merge .*PA0TEST0O2\)$/\1/p' "$WORK/out")
 [ "$command" ] || fail "no command: $(cat "$WORK/out")"
 # shellcheck disable=SC2086 # the words as they are printed
 trac alpha $command

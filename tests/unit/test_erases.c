@@ -183,7 +183,7 @@ static void events_of_people_erase_nothing(void **state)
 	buffer_init(&b, ENTRY_SIZE_MAX);
 	pack(e, &b);
 	assert_int_equal(event_check(SPAN(b), SAMPLE_NOW_MS, &f), -1);
-	assert_non_null(strstr(f.text, "trac erase"));
+	assert_non_null(strstr(f.text, "trac privacy erase"));
 	buffer_clear(&b);
 	unpack_free(e);
 }

@@ -211,8 +211,10 @@ static void required_fields_are_required(void **state)
 			struct fault f;
 			if (!r->required)
 				continue;
-			/* a donor says the origin */
+			/* A donor or a type of donor implies the origin. */
 			pairs_without(event_sample_pairs(i), "donor", sample);
+			if (!strcmp(r->name, "origin"))
+				strcpy(sample, "device_type=laptop");
 			pairs_without(sample, r->name, pairs + strlen(pairs));
 			event_refused(k->name, pairs, &f);
 			snprintf(path, sizeof path, "%s.%s is missing", k->name, r->name);

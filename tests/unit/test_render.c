@@ -13,6 +13,7 @@
 #include "cli/output/body.h"
 #include "cli/output/lang.h"
 #include "cli/output/text.h"
+#include "cli/output/zone.h"
 #include "cli/verb.h"
 #include "proto/figure/figure.h"
 #include "proto/verdict/verdict.h"
@@ -78,6 +79,7 @@ static char *text_of(const struct view *v, bool detail, bool french)
 	size_t size;
 	struct fault f;
 	FILE *out = open_memstream(&text, &size);
+	zone_select("31555");
 	assert_int_equal(view_print(v, detail, french, out, &f), 0);
 	fclose(out);
 	return text;

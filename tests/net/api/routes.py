@@ -50,7 +50,7 @@ api.get("/devices/5CG7000006", 404)
 print("if an event is invalid, none is recorded, and each error names its field")
 before = size()
 wrong = [("donor_type", "martian"), ("date", "soon"), ("colour", "red"), ("modle", "T480"),
-         ("kind", "teleported"), ("kind", None), ("origin", None), ("commune", "1"),
+         ("kind", "teleported"), ("kind", None), ("donor_type", None), ("commune", "1"),
          ("attachment", work + "/alpha/tracd.conf"), ("id", "x" * 500), ("model", 1.5)]
 problem = api.post([received("5CG7000007")] + [
     received("5CG7000008", **{name: value}) for name, value in wrong], 422)

@@ -72,7 +72,7 @@ say "a mistyped row keeps its year of service, and swapped characters are pointe
 has page '1 device counts as reused in 2026'
 has page 'Target reuse rate for the year 2026: 50'
 lacks out 'put in service'
-has out 'trac same 5CG8MMP63C 5CG8MMP6C3'
+has out 'trac merge 5CG8MMP63C 5CG8MMP6C3'
 
 say "a hospital gets no target, and no row of another donor"
 wait_for 30 "a signed checkpoint" certify $HOSPITAL --json
@@ -101,6 +101,6 @@ assert_json '.devices == 4 and .lacks_reuse_section' by_name --json
 pdftotext "$(jq -r .document "$WORK/out")" "$WORK/page"
 lacks page 'under the décret'
 has err 'décret n° 2023-266'
-has err "trac proof --donor $TOWN"
+has err "trac certificate --donor $TOWN"
 refused 0 '--stock has no effect' trac alpha proof --donor $HOSPITAL --year 2026 --stock 9 \
 	--out "$WORK/named"

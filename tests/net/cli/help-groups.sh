@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
-# trac help lists every command in exactly one group, in English and French, within 100 columns.
+# trac help all lists every command in exactly one group, in English and French, within 100 columns.
 # rooms: cli
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
 
-# commands: prints "GROUP: COMMAND" for each command that trac help listed
+# commands: prints "GROUP: COMMAND" for each command that the help listed
 commands() {
 	awk '/^Options/ { exit }
 		/^[^ ].*:$/ { group = $0 }
@@ -18,7 +18,7 @@ grep -rhA1 '^const struct verb verb_' cli --include='*.c' |
 [ -s "$WORK/defined" ] || fail "no command was found in the source"
 
 for language in fr en; do
-	LANGUAGE=$language exits 0 "$BIN/trac" help
+	LANGUAGE=$language exits 0 "$BIN/trac" help all
 	commands >"$WORK/$language"
 	sed 's/.*: //' "$WORK/$language" | sort | diff "$WORK/defined" - ||
 		fail "$language: a command is missing, or listed twice"
@@ -35,3 +35,27 @@ say "every listed command is found, also one whose first word is another command
 while read -r -a words; do
 	says "usage: trac ${words[*]}" "$BIN/trac" "${words[@]}" --help
 done <"$WORK/defined"
+
+say "the first page fits a small terminal, and its topics together list every command"
+for language in fr en; do
+	LANGUAGE=$language exits 0 "$BIN/trac" help
+	[ "$(wc -l <"$WORK/out")" -lt 24 ] || fail "$language: the first page has 24 lines or more"
+	if grep -E '^.{81}' "$WORK/out"; then fail "$language: a line exceeds 80 columns"; fi
+	commands | sed 's/.*: //' >"$WORK/first"
+	[ "$(grep -cxFf "$WORK/defined" "$WORK/first")" = 12 ] || fail "not twelve commands"
+done
+[ "$(head -n 1 "$WORK/first")" = init ] || fail "init is not the first command"
+read -ra topics < <(sed -n 's/^More commands: trac help //p' "$WORK/out" | sed 's/|//g; s/ all$//')
+for topic in "${topics[@]}"; do
+	exits 0 "$BIN/trac" help "$topic"
+	sed -i '/^For the help/q' "$WORK/out"
+	commands
+done | sed 's/.*: //' | sort | diff "$WORK/defined" - || fail "the topics do not cover the commands"
+exits 64 "$BIN/trac"
+
+say "a word that people often type gets the right command"
+for pair in history:show lookup:show list:stock 'receive:record received' 'sell:record sold'; do
+	refused 64 "trac ${pair#*:}" "$BIN/trac" "${pair%%:*}"
+done
+refused 64 "tracd-run --background" trac alpha restart
+says "trac erase is another name" "$BIN/trac" help erase

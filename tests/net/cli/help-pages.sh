@@ -30,13 +30,13 @@ check_page() {
 	done < <(grep -Eo -- ' --[a-z-]+' <<<"$examples")
 }
 
-mapfile -t commands < <(LANGUAGE=en "$BIN/trac" help |
+mapfile -t commands < <(LANGUAGE=en "$BIN/trac" help all |
 	sed -En '/^Options/q; s/^  ([a-z]+( [a-z]+)?)  .*/\1/p')
 [ "${#commands[@]}" -gt 50 ] || fail "trac help lists only: ${commands[*]}"
 for language in en fr; do
 	for command in "${commands[@]}"; do
 		# shellcheck disable=SC2086  # a command may have two words
-		LANGUAGE=$language exits 0 "$BIN/trac" help $command
+		LANGUAGE=$language exits 0 "$BIN/trac" $command --help
 		check_page
 	done
 done

@@ -1,0 +1,9 @@
+/* Shell completion for trac record. */
+#ifndef TRAC_RECORD_RECORD_COMPLETE_H
+#define TRAC_RECORD_RECORD_COMPLETE_H
+
+#include "cli/complete.h"
+
+void record_complete(const struct completion *request);
+
+#endif

@@ -1,0 +1,169 @@
+/* Describes the problems of an event, and writes a command line that has none. */
+#include "cli/record/record_refuse.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "cli/device/example.h"
+#include "cli/device/explain.h"
+#include "cli/home/home.h"
+#include "cli/output/shell.h"
+#include "cli/output/text.h"
+#include "cli/output/wrap.h"
+
+#define DETAILS_MAX 32768
+
+static const char *name_of(const struct context *c, const struct problem *p,
+			   char out[FIELD_NAME_SIZE])
+{
+	const char *field = p->is_missing && *p->example && strcmp(p->field, PROBLEM_DEVICE) != 0
+				    ? p->example_field
+				    : p->field;
+	if (!strcmp(field, PROBLEM_DEVICE))
+		return _("DEVICE");
+	return c->french ? field_name_french(field, out) : field;
+}
+
+static void write_reason(const struct context *c, const struct typed_event *t,
+			 const struct problem *p, struct buffer *out)
+{
+	char text[ACCEPTED_SIZE];
+	const bool is_disk = t->lacks_disk && !strcmp(p->field, "medium.serial");
+	if (p->is_missing && !strcmp(p->field, "price_cents"))
+		write_format(out, "%s", _("an amount in euros"));
+	else if (p->is_missing && !is_disk && field_accepted(t->kind, p->field, c->french, text))
+		write_format(out, "%s", text);
+	else
+		write_format(out, "%s", safe_sentence(lang_fault(&p->why, text)));
+}
+
+static void write_problems(const struct context *c, const struct typed_event *t,
+			   const struct problems *all, struct buffer *out)
+{
+	char room[FIELD_NAME_SIZE];
+	size_t columns = 0;
+	for (const struct problem *p = all->at; p < all->at + all->count; p++) {
+		const char *name = safe(name_of(c, p, room));
+		const size_t width = text_width(name, strlen(name));
+		columns = width > columns ? width : columns;
+	}
+	for (const struct problem *p = all->at; p < all->at + all->count; p++) {
+		const char *name = safe(name_of(c, p, room));
+		const int gap = (int)(columns - text_width(name, strlen(name)));
+		write_format(out, "  %s%*s  ", name, gap, "");
+		write_reason(c, t, p, out);
+		if (*p->suggestion)
+			write_format(out, _(". Did you mean \"%s\"?"), p->suggestion);
+		write_u8(out, '\n');
+	}
+}
+
+/* --- the corrected command --- */
+
+static void write_word(struct buffer *out, const char *word)
+{
+	char quoted[SHELL_WORD_MAX];
+	write_format(out, " %s", safe(shell_word(word, quoted)));
+}
+
+static void write_field(const struct context *c, const struct kind *k, const struct problem *p,
+			struct buffer *out)
+{
+	char name[FIELD_NAME_SIZE], value[FIELD_NAME_SIZE], quoted[SHELL_WORD_MAX];
+	const char *field = p->example_field;
+	write_format(out, " %s=%s", c->french ? field_name_french(field, name) : field,
+		     safe(shell_word(c->french ? value_french(k, field, p->example, value)
+					       : p->example,
+				     quoted)));
+}
+
+static bool is_invalid(const struct problems *all, const char *field)
+{
+	for (unsigned i = 0; i < all->count; i++) {
+		if (!all->at[i].is_missing && !strcmp(all->at[i].field, field))
+			return true;
+	}
+	return false;
+}
+
+static void write_options(const struct arguments *a, struct buffer *out)
+{
+	for (unsigned i = 0; i < a->given_count; i++) {
+		if (!strcmp(a->given[i].name, "kind"))
+			continue;
+		write_format(out, " --%s", a->given[i].name);
+		if (*a->given[i].value)
+			write_word(out, a->given[i].value);
+	}
+}
+
+static void write_command(const struct context *c, const struct arguments *a,
+			  const struct typed_event *t, const struct problems *all,
+			  struct buffer *out)
+{
+	const char *home = getenv("TRAC_HOME");
+	write_format(out, "%s trac", _("For example:"));
+	if (home && *home ? strcmp(c->home, home) != 0 : !home_is_service(c->home)) {
+		write_format(out, " --home");
+		write_word(out, c->home);
+	}
+	write_format(out, " record");
+	write_word(out, t->word);
+	if (t->device)
+		write_word(out, t->device);
+	for (unsigned i = 0; i < t->typed.count; i++) {
+		if (!is_invalid(all, t->typed.at[i].name))
+			write_word(out, a->operand[i + (t->device != NULL)]);
+	}
+	for (const struct problem *p = all->at; p < all->at + all->count; p++) {
+		if (*p->example)
+			write_field(c, t->kind, p, out);
+	}
+	write_options(a, out);
+	write_u8(out, '\n');
+}
+
+/* --- the error --- */
+
+static void set_summary(const struct context *c, const struct typed_event *t,
+			const struct problems *all, struct fault *f)
+{
+	char room[FIELD_NAME_SIZE];
+	struct buffer names;
+	buffer_init(&names, FAULT_TEXT_MAX / 2);
+	for (const struct problem *p = all->at; p < all->at + all->count; p++) {
+		if (*p->field)
+			write_format(&names, "%s%s", names.used ? ", " : "",
+				     c->json ? p->field : name_of(c, p, room));
+	}
+	if (c->json)
+		fault_prefix(f, "missing or invalid fields (%s)", text_end(&names));
+	else if (all->missing < all->count)
+		fault_set(f, FAULT_INPUT, "\"%s\" has missing or invalid fields (%s)", t->word,
+			  text_end(&names));
+	else if (all->count > 1)
+		fault_set(f, FAULT_INPUT, "\"%s\" needs %u more fields", t->word, all->count);
+	else
+		fault_set(f, FAULT_INPUT, "\"%s\" needs one more field", t->word);
+	buffer_clear(&names);
+}
+
+int record_refuse(struct context *c, const struct arguments *a, const struct typed_event *t,
+		  const struct problems *problems, struct fault *f)
+{
+	const struct problem *first = problems->at;
+	struct buffer details;
+	buffer_init(&details, DETAILS_MAX);
+	*f = first->why;
+	if (problems->count > 1 || (problems->missing && !c->json)) {
+		set_summary(c, t, problems, f);
+		write_problems(c, t, problems, &details);
+	} else if (*first->suggestion) {
+		write_format(&details, _("Did you mean \"%s\"?\n"), first->suggestion);
+	}
+	if (problems->is_example_valid)
+		write_command(c, a, t, problems, &details);
+	c->details = strdup(text_end(&details));
+	buffer_clear(&details);
+	return -1;
+}

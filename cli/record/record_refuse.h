@@ -1,0 +1,13 @@
+/* The error of trac record for an event with missing or invalid fields. */
+#ifndef TRAC_RECORD_RECORD_REFUSE_H
+#define TRAC_RECORD_RECORD_REFUSE_H
+
+#include "cli/actions/problems.h"
+#include "cli/verb.h"
+
+/* Sets the fault, and c->details to a line for each problem and a corrected command. `a` holds the
+ * options, and the operands that follow the kind. Returns -1. */
+int record_refuse(struct context *c, const struct arguments *a, const struct typed_event *t,
+		  const struct problems *problems, struct fault *f);
+
+#endif
