@@ -18,6 +18,7 @@ end_to_end=(
 	t01-join-gossip.sh  # gossip
 	t11-find.sh         # search
 	t81-show.sh         # lookup
+	cli/readme.sh       # the README's examples
 	t93-same-figures.sh # indicators
 	t12-import.sh       # import
 	t76-donor.sh        # certificate
