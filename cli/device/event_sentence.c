@@ -94,10 +94,13 @@ static void say_erased(const struct telling *t)
 	const Trac__DataErased *b = t->event->data_erased;
 	if (!erasure_succeeded(b))
 		write_format(t->out, "%s", _("ERASURE FAILED: data remain on the disk"));
-	else if (erasure_is_verified(b))
+	else if (!erasure_is_verified(b))
+		write_format(t->out, "%s", _("data erased, NOT verified"));
+	else if (event_has_report(t->event))
 		write_format(t->out, "%s", _("data erased, verified"));
 	else
-		write_format(t->out, "%s", _("data erased, NOT verified"));
+		write_format(t->out, "%s",
+			     _("data erased, verified according to the workshop, no report attached"));
 }
 
 static void say_removed(const struct telling *t)

@@ -115,6 +115,13 @@ struct disk {
 	const struct life_input *removed;
 };
 
+const char *device_wipe_text(const Trac__Event *wipe)
+{
+	if (event_is_unverified(wipe))
+		return _("Wiped, not verified");
+	return event_has_report(wipe) ? _("Wiped and verified") : _("Wiped, no report attached");
+}
+
 static const char *disk_badge(const struct device_page *p, const struct disk *d)
 {
 	const bool is_users = p->life && (p->life->in_repair || p->life->handed_back_at >= 0);
@@ -129,9 +136,7 @@ static const char *disk_badge(const struct device_page *p, const struct disk *d)
 	if (d->data != DATA_ERASED)
 		return ui_badge(UI_RISK, "", _("To wipe"));
 	return ui_badge(UI_OK, ICON("shield-fill-check"),
-			!d->by                                     ? _("New, without data")
-			: event_is_unverified(d->by->input->event) ? _("Wiped, not verified")
-								   : _("Wiped and verified"));
+			d->by ? device_wipe_text(d->by->input->event) : _("New, without data"));
 }
 
 static const char *disk_line(const struct visit *v, const struct device_page *p,

@@ -30,6 +30,8 @@ void device_page_close(struct device_page *p);
 /* The history of a device that was looked up; NULL: nothing is recorded. */
 const struct life *device_life(const struct form *s);
 bool device_has_left(const struct form *s);
+/* Describes a successful wipe, and what it rests on. */
+const char *device_wipe_text(const Trac__Event *wipe);
 /* The number that was scanned, or the one that has replaced it, as plain text. */
 const char *device_number(const struct form *s);
 /* Its badges, the gravest first. */

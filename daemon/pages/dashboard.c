@@ -367,12 +367,12 @@ static void write_others(const struct dashboard *d)
 		enum facts_number number;
 		const char *french, *english;
 	} other[] = {
-		{ FACTS_MADE_SURE, "Reconditionnés, avec tests et effacement prouvés",
-		  "Refurbished, with proof of tests and erasure" },
-		{ FACTS_ERASED, "Remis à des ménages modestes, avec effacement prouvé",
-		  "Given to low-income households, with proof of erasure" },
-		{ FACTS_SURE, "Remis à des ménages modestes, avec tests et effacement prouvés",
-		  "Given to low-income households, with proof of tests and erasure" },
+		{ FACTS_MADE_SURE, "Reconditionnés, avec tests et effacement enregistrés",
+		  "Refurbished, with recorded tests and erasure" },
+		{ FACTS_ERASED, "Remis à des ménages modestes, avec effacement enregistré",
+		  "Given to low-income households, with a recorded erasure" },
+		{ FACTS_SURE, "Remis à des ménages modestes, avec tests et effacement enregistrés",
+		  "Given to low-income households, with recorded tests and erasure" },
 		{ FACTS_WASTE, "Remis à la filière des déchets (DEEE)",
 		  "Handed over as waste (WEEE)" },
 	};

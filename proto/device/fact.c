@@ -24,6 +24,13 @@ static void tell_part(struct facts *t, enum fact_kind kind, const Trac__Part *p)
 			.kind = kind, .part = p, .event = t->event };
 }
 
+bool event_has_report(const Trac__Event *e)
+{
+	return e->n_attachment > 0
+	       || (e->body_case == TRAC__EVENT__BODY_DATA_ERASED
+		   && e->data_erased->has_certificate_sha256);
+}
+
 bool erasure_is_verified(const Trac__DataErased *b)
 {
 	return b->verification == TRAC__VERIFICATION_TYPE__SAMPLED

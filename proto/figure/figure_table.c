@@ -25,7 +25,7 @@ const struct figure figures[] = {
 	  "refurbished (décret n° 2022-190).",
 	  "Appareils d'I02 dont les tests, réparations et effacements enregistrés montrent qu'ils peuvent "
 	  "être dits reconditionnés (décret n° 2022-190)." },
-	{ "I02e", "Of these with a proved erasure", "Dont effacement prouvé", UNIT_COUNT,
+	{ "I02e", "Of these with a recorded erasure", "Dont effacement enregistré", UNIT_COUNT,
 	  MEASURE_REFURBISHED_ERASED, 0, 0, FROM_ORIGIN,
 	  "Devices of I02 on which no data is left according to the records, whatever their test "
 	  "results.",
@@ -55,7 +55,7 @@ const struct figure figures[] = {
 	  "or sold at a solidarity price to a low-income or precarious household.",
 	  "Ordinateurs, tablettes et smartphones déclarés reconditionnés qu'un ménage modeste ou "
 	  "précaire a reçus : dons, prêts, locations et ventes solidaires." },
-	{ "I03e", "Of these with a proved erasure", "Dont effacement prouvé", UNIT_COUNT,
+	{ "I03e", "Of these with a recorded erasure", "Dont effacement enregistré", UNIT_COUNT,
 	  MEASURE_FNE_ERASED, 0, 0, EVERYWHERE,
 	  "Devices of I03 that have no disk, or whose disks are all recorded as erased or "
 	  "destroyed without doubt.",
@@ -254,8 +254,8 @@ const struct figure figures[] = {
 	  MEASURE_ANSWERS_GOOD, MEASURE_ANSWERS, 0, AT_WORKSHOP,
 	  "Satisfaction scores of 4 or 5, as a share of all scores.",
 	  "Réponses de 4 ou 5, sur toutes les réponses." },
-	{ "I19", "Made available with a proved erasure",
-	  "Remis avec un effacement prouvé", UNIT_PERCENT,
+	{ "I19", "Made available with a recorded erasure",
+	  "Remis avec un effacement enregistré", UNIT_PERCENT,
 	  MEASURE_ERASED, MEASURE_DISTRIBUTED, 0, EVERYWHERE,
 	  "Devices of I03t that have no disk, or whose disks are all recorded as erased or "
 	  "destroyed without doubt.",

@@ -36,9 +36,9 @@ const struct published_text published_text[PUBLISHED_COUNT] = {
 		{ "Appareils de tous types, écrans compris, qu'un atelier a déclarés prêts à être remis.",
 		  "Devices of all types, including screens, that a workshop declared ready to be given." } },
 	[PUBLISHED_MADE_SURE] = { { "Reconditionnés, testés et effacés", "Refurbished, tested and erased" },
-		{ "Appareils déclarés reconditionnés dont les tests et l'effacement sont prouvés "
+		{ "Appareils déclarés reconditionnés dont les tests et l'effacement sont enregistrés "
 		  "(décret n°\u00a02022-190).",
-		  "Devices declared refurbished whose tests and erasure are proved (décret n° 2022-190)." } },
+		  "Devices declared refurbished whose tests and erasure are recorded (décret n° 2022-190)." } },
 	[PUBLISHED_GIVEN] = { { "Remis à des bénéficiaires", "Given to recipients" },
 		{ "Appareils remis à une personne, quels que soient ses revenus, comptés là où elle habite.",
 		  "Devices given to a person, whatever their income, counted where that person lives." } },
@@ -49,9 +49,10 @@ const struct published_text published_text[PUBLISHED_COUNT] = {
 		  "to a household that the workshop recorded as low-income or precarious." } },
 	[PUBLISHED_SURE] = { { "Ménages modestes\u00a0: testés et effacés",
 			       "Low-income households: tested and erased" },
-		{ "Appareils remis à des ménages modestes dont les tests et l'effacement sont prouvés.",
-		  "Devices given to low-income households whose tests and erasure are proved." } },
-	[PUBLISHED_ERASED] = { { "Ménages modestes\u00a0: effacement prouvé", "Low-income households: erasure proved" },
+		{ "Appareils remis à des ménages modestes dont les tests et l'effacement sont enregistrés.",
+		  "Devices given to low-income households whose tests and erasure are recorded." } },
+	[PUBLISHED_ERASED] = { { "Ménages modestes\u00a0: effacement enregistré",
+				 "Low-income households: erasure recorded" },
 		{ "Appareils remis à des ménages modestes dont chaque disque est effacé ou détruit, "
 		  "ou qui n'en ont pas.",
 		  "Devices given to low-income households whose disks are all erased or destroyed, "

@@ -7,6 +7,7 @@ workshops.tsv             name, commune, SIRET and title of each workshop
 donors.tsv                SIRET and name of each donor, whose list is in lists/NAME.csv
 PERIOD/NAME.jsonl         the events of a workshop; PERIOD is "past" or "recent"
 PERIOD/wipes/, inbox/     nwipe logs of the first workshop, to import or to leave in its inbox
+hdparm.txt                the wipe report of the laptop that the demo looks up
 summary.json              the dates, and the indicators that a hub must compute for closed months
 
 Workshops report their totals on the 3rd of a month. The past ends on the 1st before the last such
@@ -159,10 +160,10 @@ class Device:
                     medium=f"{self.disk}:ssd:256GB")
         return self.record(0, "audited", decision="reuse") if self.workshop == MAIN else self
 
-    def wipe(self, days):
+    def wipe(self, days, **fields):
         return self.record(days, "data_erased", medium=f"{self.disk}:ssd:256GB", level="purge",
                            technique="block_erase", tool="hdparm", verification="full",
-                           verification_result="success", result="success")
+                           verification_result="success", result="success", **fields)
 
     def wipe_with_log(self, days, fails=False, directory=None):
         self.advance(days)
@@ -267,7 +268,9 @@ def add_special_cases():
     returned.record(0, "returned", reason="after_sales")
     for _ in range(12):
         Device(MAIN, INSURER, ago(-4), MODELS[3]).announce()
-    traveller = Device(PARTNER, BANK, ago(24), MODELS[0], "DEMO8301XYZ").receive().wipe(1)
+    files["hdparm.txt"] = ["A fictitious report: the disk was erased, and read back."]
+    traveller = Device(PARTNER, BANK, ago(24), MODELS[0], "DEMO8301XYZ").receive()
+    traveller.wipe(1, attachment=str(Path(sys.argv[1], "hdparm.txt")))
     traveller.transfer(6, MAIN).record(2, "audited", decision="reuse").refurbish(0)
     traveller.hand_over(7, "solidarity_sale", "everyone")
 

@@ -34,6 +34,9 @@ begins() { # TEXT: how the answer begins
 	[[ $(cat "$WORK/show") == "$1"* ]] || fail "the answer does not begin with $1: $(cat "$WORK/show")"
 }
 says() { grep -qF -- "$1" "$WORK/show" || fail "no \"$1\" in: $(cat "$WORK/show")"; }
+says_wrapped() {
+	grep -qF -- "$1" <(tr -s ' \n' ' ' <"$WORK/show") || fail "no \"$1\" in: $(<"$WORK/show")"
+}
 
 make_authority
 make_node workshop alpha --title 'Atelier Garonne' --commune 31555
@@ -159,8 +162,8 @@ rec alpha data_erased 14 medium=WDTHIRD3:hdd level=clear technique=overwrite too
 plain PF0TWICE
 says 'Disk WDFIRST1: erased on 2026-03-13'
 says 'Disk WDOTHER2: DATA ON IT, to be erased'
-says 'data erased, verified (disk WDFIRST1)'
-says 'data erased, verified (disk WDTHIRD3)'
+says_wrapped 'no report attached (disk WDFIRST1)'
+says_wrapped 'no report attached (disk WDTHIRD3)'
 plain WDOTHER2
 begins 'DISK WDOTHER2, hard disk: DATA ON IT, to be erased'
 ! grep -q 'WDFIRST1\|WDTHIRD3\|data erased' "$WORK/show" ||
@@ -172,7 +175,7 @@ rec alpha data_erased 15 "${pc[@]}" medium=WDOTHER2:hdd level=clear technique=ov
 rec alpha data_erased 15 "${pc[@]}" medium=WDFIRST1:ssd "${wipe[@]}"
 proved() { plain PF0TWICE && grep -q '^All lines are signed' "$WORK/show"; }
 wait_for 20 "all lines are signed" proved
-says 'data erased, verified (disks WDOTHER2, WDFIRST1)'
+says_wrapped 'no report attached (disks WDOTHER2, WDFIRST1)'
 
 say "a disk erased by itself, then found in a device: both pages tell the same"
 pc=(serial=PF0ALONE maker=Lenovo)

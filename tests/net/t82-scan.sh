@@ -220,7 +220,8 @@ for name in WDLOOSE991 "$loose"; do
 	trac alpha show "$name" >"$WORK/out"
 	unsaid 'SSD: erased'
 	said 'undone: "data erased'
-	said 'data erased, verified (undone later)'
+	said 'data erased, verified according'
+	said '(undone later)'
 done
 
 say "a number is the name of no maker"

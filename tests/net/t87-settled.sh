@@ -44,9 +44,10 @@ rec alpha data_erased 13 "${pc[@]}" medium=WDOTHER2:hdd "${wipe[@]}" result=fail
 rec alpha corrected 14 "target=$said" reason=incorrect_data
 voided=$said
 show alpha PF0WRONG
-says '2026-03-12 Atelier Garonne undone: "data erased, verified (disk WDFIRST1)" of 2026-03-11'
+wiped='data erased, verified according to the workshop, no report attached (disk WDFIRST1)'
+says "2026-03-12 Atelier Garonne undone: \"$wiped\" of 2026-03-11"
 says '2026-03-14 Atelier Garonne corrected: "ERASURE FAILED (disk WDOTHER2)" of 2026-03-13'
-says 'data erased, verified (disk WDFIRST1) (undone later)'
+says "$wiped (undone later)"
 says 'data remain on the disk (disk WDOTHER2) (corrected later)'
 
 say "so does that of a correction that was itself taken back"

@@ -98,7 +98,7 @@ wait_for 60 "all is counted" counted
 page ""
 same "the page" ' 20 appareils collectés 14 déclarés reconditionnés'
 same "the page" ' 12 remis à des bénéficiaires 12 à des ménages modestes'
-same "the page" 'ménages modestes, avec effacement prouvé 12 '
+same "the page" 'ménages modestes, avec effacement enregistré 12 '
 page '&department=82'
 same "the page of Tarn-et-Garonne" 'bénéficiaires 12 à des ménages modestes'
 page '&department=R76'

@@ -84,8 +84,9 @@ static void every_kind_has_a_short_sentence(void **state)
 static void erasures_say_what_is_left(void **state)
 {
 	(void)state;
-	says("data_erased", WIPE "verification=full result=success", "", "data erased, verified",
-	     "données effacées, effacement vérifié");
+	says("data_erased", WIPE "verification=full result=success", "",
+	     "data erased, verified according to the workshop, no report attached",
+	     "données effacées, effacement vérifié selon l'atelier, sans rapport joint");
 	says("data_erased", WIPE "verification=no_verification result=success", "",
 	     "data erased, NOT verified", "données effacées, effacement NON vérifié");
 	const char *const failed[] = {

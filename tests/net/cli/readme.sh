@@ -18,8 +18,9 @@ record() { exits 0 trac "$1" record "$2" 5CG8301XYZ "date=2026-11-$3" "${@:4}"; 
 record atelier-a received 12 maker=HP donor_type=local_authority
 record atelier-a described 13T09:00 device_type=laptop model='EliteBook 840 G5' \
 	medium.serial=S4EUNX0M716 medium.type=ssd
+echo "S4EUNX0M716: erased and verified" >"$WORK/report.txt"
 record atelier-a wiped 13T10:00 level=purge technique=block_erase tool=nwipe verification=full \
-	verification_result=success result=success
+	verification_result=success result=success attachment="$WORK/report.txt"
 record atelier-a sent 20 recipient=atelier-b nature=ownership
 wait_for 30 "atelier-b knows of the shipment" shows atelier-b 5CG8301XYZ transfer_sent
 record atelier-b arrived 23
