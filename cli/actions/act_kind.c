@@ -193,6 +193,16 @@ bool act_takes_away(const struct act_kind *k)
 	return state_has_left(state_step(kind_by_name(k->kind))->next);
 }
 
+static bool can_come_back(const struct form_known *k)
+{
+	return k->state == STATE_DISTRIBUTED || k->state == STATE_LOST;
+}
+
+static bool is_refused_but_kept(const struct form *s)
+{
+	return s->known.state == STATE_REFUSED && !strcmp(s->known.holder, s->member);
+}
+
 static bool is_expected(const struct form_known *k)
 {
 	return k->state == STATE_ANNOUNCED && !k->is_given_up;
@@ -205,10 +215,10 @@ static bool is_possible_where_it_is(const struct form *s, const struct act_kind 
 	const struct kind *kind = kind_by_name(k->kind);
 	const bool is_to_come = s->known.is_new || s->known.state <= STATE_ANNOUNCED;
 	if (kind->tag == TRAC__EVENT__BODY_RETURNED)
-		return s->known.state == STATE_DISTRIBUTED;
+		return can_come_back(&s->known);
 	if (kind->tag == TRAC__EVENT__BODY_TRANSFER_RECEIVED)
 		return *s->known.shipment || form_is_elsewhere(s);
-	if (kind->tag == TRAC__EVENT__BODY_INTAKE_REFUSED && is_to_come)
+	if (kind->tag == TRAC__EVENT__BODY_INTAKE_REFUSED && (is_to_come || is_refused_but_kept(s)))
 		return true;
 	if (kind_movement(kind) == MOVEMENT_ARRIVAL || form_is_of_disk(kind))
 		return true;
@@ -267,8 +277,10 @@ static const char *next_of(const struct form *s)
 		return "arrived";
 	if (act_is_with_partner(k))
 		return "passed_on returned";
+	if (is_refused_but_kept(s))
+		return act_holds_data(k) ? "refused wiped recycled" : "refused recycled";
 	if (state_has_left(k->state))
-		return "returned received";
+		return can_come_back(k) ? "returned received" : "received";
 	if (!is_here(s))
 		return is_expected(k) ? "received not_coming" : "received";
 	if (act_holds_user_files(k) && k->is_repaired && !k->is_tested && !k->broken)
@@ -326,8 +338,8 @@ static enum against against_place(const struct form *s, unsigned tag, struct buf
 	    || tag == TRAC__EVENT__BODY_TRANSFER_RECEIVED)
 		return is_again ? say(why, AGAINST_MUCH, _("already here")) : AGAINST_NOTHING;
 	if (tag == TRAC__EVENT__BODY_RETURNED)
-		return k->state == STATE_DISTRIBUTED ? AGAINST_NOTHING
-		       : say(why, AGAINST_MUCH, _("has not left"));
+		return can_come_back(k) ? AGAINST_NOTHING
+					: say(why, AGAINST_MUCH, _("has not left"));
 	if (k->is_loose || tag == TRAC__EVENT__BODY_TRAINING_GIVEN
 	    || tag == TRAC__EVENT__BODY_COST_RECORDED)
 		return AGAINST_NOTHING;

@@ -209,7 +209,8 @@ static const struct life_line *read_origin(const struct life *l, unsigned cycle,
 	const struct life_line *first = NULL;
 	for (const struct life_line *line = l->line; line < l->line + l->line_count; line++) {
 		const Trac__Event *e = line->input->event;
-		if (line->cycle != cycle || !line_counts(line) || !event_donor_type(e))
+		if (line->cycle != cycle || !line_counts(line) || !event_donor_type(e)
+		    || (first && event_reports_missing(e)))
 			continue;
 		if (!first || first->input->event->body_case != TRAC__EVENT__BODY_RECEIVED)
 			first = line;
@@ -251,7 +252,7 @@ static int add_device(struct collection *c, const struct donor_year *year,
 	};
 	if (row.is_current && !state_is_final(l->state))
 		row.locks = life_locks(l, l->cycle_count);
-	row.is_ready = row.is_current && life_is_here(l) && life_step(l) == STEP_READY;
+	row.is_ready = row.is_current && life_is_ready(l);
 	if (named)
 		event_model(named->event, &brand, &model);
 	snprintf(row.device, sizeof row.device, "%s", d->name);

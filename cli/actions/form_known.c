@@ -79,6 +79,8 @@ bool form_is_of_disk(const struct kind *k)
 void form_learn_work(struct form_known *k, const Trac__Event *e)
 {
 	k->broken = defects_after(k->broken, e);
+	if (event_requires_retest(e))
+		k->is_tested = k->is_ready = false;
 	switch ((unsigned)e->body_case) {
 	case TRAC__EVENT__BODY_TESTED:
 		k->is_tested = true;
@@ -86,11 +88,8 @@ void form_learn_work(struct form_known *k, const Trac__Event *e)
 	case TRAC__EVENT__BODY_AUDITED:
 		k->decision = e->audited->decision;
 		break;
-	case TRAC__EVENT__BODY_UPGRADED:
-		k->is_tested = k->is_ready = false;
-		break;
 	case TRAC__EVENT__BODY_RETURNED:
-		k->is_tested = k->is_ready = k->is_repaired = false;
+		k->is_repaired = false;
 		break;
 	case TRAC__EVENT__BODY_REFURBISHED_DECLARED:
 		k->is_ready = true;
@@ -108,8 +107,6 @@ void form_learn_work(struct form_known *k, const Trac__Event *e)
 		break;
 	case TRAC__EVENT__BODY_REPAIRED:
 		k->is_repaired = e->repaired->result != TRAC__OUTCOME__FAILURE;
-		if (e->repaired->result == TRAC__OUTCOME__SUCCESS)
-			k->is_tested = k->is_ready = false;
 		break;
 	default:
 		break;
@@ -181,7 +178,7 @@ void form_known_read(struct form_known *k, const struct life *l, const struct pa
 			learn_announcement(k, e);
 	}
 	k->locks = life_locks(l, l->cycle_count);
-	k->is_ready &= !k->locks;
+	k->is_ready = life_is_declared(l) && !k->locks;
 	for (unsigned i = 0; i < l->ident_count; i++)
 		k->is_tagged |= l->ident[i].kind == TRAC__IDENTIFIER_KIND__ASSET_TAG;
 	find_disks(parts, device, k);

@@ -142,6 +142,8 @@ static const struct form_step step[] = {
 			      .value = NULL },
 	{ "returned", "reason", N_("Why did it come back?"), .value = "after_sales", .is_spoken = true },
 	{ "intake_refused", "reason", N_("Why was it refused?"), .value = "too_old", .is_spoken = true },
+	{ "intake_refused", "sent_back", N_("Has the donor taken it back? yes or no"),
+	  .value = "no", .is_spoken = true },
 	{ "dismantled", "part", N_("Which parts were kept? List numbers, such as 1,2"),
 				.value = "ram,disk", .is_spoken = true },
 	{ "weee_handed_over", "recipient", N_("Who took the waste away? Type a short name, such as "

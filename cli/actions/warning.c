@@ -29,11 +29,12 @@ bool warnings_concern(const struct kind *k)
 		   || k->tag == TRAC__EVENT__BODY_REFURBISHED_DECLARED);
 }
 
-/* A lent device can be lost, and the remains of a dismantled or refused one are recycled. */
+/* A lent device can be lost, the remains of a dismantled one are recycled, and a refused one may
+ * still be at the workshop. */
 static bool may_follow_departure(const struct form_known *device, const struct kind *k,
 				 const Trac__MadeAvailable *hand_over)
 {
-	if (k->tag == TRAC__EVENT__BODY_WEEE_HANDED_OVER && device->state == STATE_REFUSED)
+	if (device->state == STATE_REFUSED)
 		return *device->holder;
 	if (k->tag == TRAC__EVENT__BODY_MADE_AVAILABLE) {
 		const Trac__MadeAvailable last = { .mode = device->mode,

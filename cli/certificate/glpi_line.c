@@ -68,13 +68,14 @@ int glpi_states_read(struct glpi_states *s, const char *home, const char *path, 
 
 /* --- a device --- */
 
-static enum glpi_fate fate_of(enum life_state s)
+static enum glpi_fate fate_of(const struct life *l, unsigned cycle)
 {
+	const enum life_state s = l->cycle[cycle].fate;
 	if (s == STATE_DISTRIBUTED)
 		return GLPI_GIVEN;
 	if (s == STATE_WEEE || s == STATE_DISMANTLED)
 		return GLPI_WASTE;
-	return s == STATE_REFUSED ? GLPI_SENT_BACK : GLPI_WORKSHOP;
+	return cycle_is_sent_back(l, cycle) ? GLPI_SENT_BACK : GLPI_WORKSHOP;
 }
 
 /* A line of GLPI has no breaks. */
@@ -131,7 +132,7 @@ bool glpi_line(const struct view *v, const struct donor_year *p, const struct do
 	struct proof_line *cells = malloc(sizeof *cells);
 	if (!cells)
 		return false;
-	out->state = out->is_open ? "" : states->name[fate_of(l->cycle[d->cycle].fate)];
+	out->state = out->is_open ? "" : states->name[fate_of(l, d->cycle)];
 	/* what is open has another mark: the same event may settle it later */
 	snprintf(out->mark, sizeof out->mark, "tracd %s%s",
 		 bundle_reference(view_entry(v, &l->line[at]), reference), out->is_open ? " -" : ":");

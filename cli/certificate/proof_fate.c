@@ -22,7 +22,7 @@ static const char *const fate[] = {
 	[STATE_IN_TRANSFER] = N_("on the way to another workshop"),
 	[STATE_DISTRIBUTED] = N_("handed over to be used"),
 	[STATE_RETURNED] = N_("came back to the workshop"),
-	[STATE_REFUSED] = N_("refused and sent back"),
+	[STATE_REFUSED] = N_("refused at intake"),
 	[STATE_DISMANTLED] = N_("dismantled for parts"),
 	[STATE_WEEE] = N_("handed over as waste (WEEE)"),
 	[STATE_LOST] = N_("lost or stolen"),
@@ -52,7 +52,7 @@ void proof_put_fates(struct pdf *pdf, const struct donor_year *p, bool fr)
 		{ STATE_IN_TRANSFER, N_("On the way to another workshop") },
 		{ STATE_DISMANTLED, N_("Dismantled for parts") },
 		{ STATE_WEEE, N_("Handed over as waste (WEEE)") },
-		{ STATE_REFUSED, N_("Refused and sent back") },
+		{ STATE_REFUSED, N_("Refused at intake") },
 		{ STATE_LOST, N_("Reported lost or stolen") },
 	};
 	const struct pdf_style label = { .size = 10 };
@@ -145,7 +145,10 @@ void proof_fate(const struct donor_year *p, const struct donor_device *d, bool f
 	line_month(&l->line[at], &year, &month);
 	const Trac__Event *e = l->line[at].input->event;
 	if (e->body_case != TRAC__EVENT__BODY_MADE_AVAILABLE) {
-		write_format(out, "%s, %s %u", _(fate[c->fate]), proof_month(month), year);
+		write_format(out, "%s, %s %u",
+			     cycle_is_sent_back(l, d->cycle) ? _("refused and sent back")
+							     : _(fate[c->fate]),
+			     proof_month(month), year);
 		if (e->body_case == TRAC__EVENT__BODY_WEEE_HANDED_OVER)
 			put_waste(e->weee_handed_over, fr, out);
 		return;

@@ -130,7 +130,7 @@ const struct kind *talk_kind_after(enum life_state state, unsigned last_tag)
 		[STATE_IN_TRANSFER] = "transfer_received", [STATE_DISTRIBUTED] = "returned",
 		[STATE_RETURNED] = "audited", [STATE_REFUSED] = "weee_handed_over",
 		[STATE_DISMANTLED] = "weee_handed_over", [STATE_WEEE] = "received",
-		[STATE_LOST] = "received",
+		[STATE_LOST] = "returned",
 	};
 	for (unsigned i = 0; i < sizeof after_event / sizeof *after_event; i++) {
 		if (kind_by_name(after_event[i][0])->tag == last_tag)

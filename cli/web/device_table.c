@@ -71,10 +71,6 @@ static void read_step_here(const struct life *l, struct row *r)
 		set_step(r, UI_WARN, ICON("lock-fill"), _("Locked"));
 	else if (l->state == STATE_RESERVED)
 		set_step(r, UI_OWNED, "", dngettext("trac", "Reserved", "Reserved", 1));
-	else if (step == STEP_READY && l->state == STATE_STOCKED
-		 && !l->cycle[l->cycle_count - 1].refurbished)
-		set_step(r, UI_PLAIN, ICON("archive"),
-			 dngettext("trac", "Put away", "Put away", 1));
 	else if (step == STEP_READY)
 		set_step(r, UI_OK, "", _("Ready"));
 	else

@@ -162,7 +162,8 @@ static unsigned step_of(const struct held *h)
 {
 	const Trac__DeviceType type = h->type == HELD_DISK ? TRAC__DEVICE_TYPE__DEVICE_OTHER
 							   : (Trac__DeviceType)h->type;
-	return step_awaited(h->state, h->data, type, h->in_repair, h->is_locked, h->is_broken);
+	return step_awaited(h->is_declared, h->data, type, h->in_repair, h->is_locked,
+			    h->is_broken);
 }
 
 /* Bits by DeviceView. */
@@ -627,6 +628,7 @@ static void fill_row(struct list *w, const struct held *stored, struct reply_row
 	SET(r, in_repair, h->in_repair);
 	SET(r, locked, h->is_locked);
 	SET(r, broken, h->is_broken);
+	SET(r, declared, h->is_declared);
 	SET(r, way, h->way);
 	if (h->has_price)
 		SET(r, price_cents, h->price_cents);

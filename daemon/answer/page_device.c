@@ -14,6 +14,7 @@
 #include "daemon/pages/facts.h"
 #include "proto/bundle/bundle_said.h"
 #include "proto/device/here.h"
+#include "proto/device/step.h"
 #include "proto/event/commune.h"
 #include "proto/event/event.h"
 #include "proto/event/kind.h"
@@ -112,13 +113,11 @@ static bool bears(const struct life *l, char (*value)[TEXT_MAX + 1], unsigned co
 }
 
 /* at: the last event that says it is lost; NULL: none. */
-static enum facts_stage stage_of(enum life_state s, const Trac__Event *at)
+static enum facts_stage stage_of(const struct life *l, const Trac__Event *at)
 {
-	switch (s) {
-	case STATE_REFURBISHED:
-	case STATE_STOCKED:
-	case STATE_RESERVED:
+	if (life_is_ready(l))
 		return STAGE_READY;
+	switch (l->state) {
 	case STATE_DISTRIBUTED:
 		return STAGE_GIVEN;
 	case STATE_REFUSED:
@@ -137,6 +136,9 @@ static enum facts_stage stage_of(enum life_state s, const Trac__Event *at)
 	case STATE_IDENTIFIED:
 	case STATE_AUDITED:
 	case STATE_IN_WORK:
+	case STATE_REFURBISHED:
+	case STATE_STOCKED:
+	case STATE_RESERVED:
 	case STATE_RETURNED:
 		break;
 	}
@@ -330,7 +332,7 @@ static void take_life(const struct node *n, const struct folded *d, unsigned lif
 	while (lost > 0 && (!line_counts(&l->line[lost - 1]) ||
 			    l->line[lost - 1].input->event->body_case != TRAC__EVENT__BODY_LOST))
 		lost--;
-	out->stage = stage_of(l->state, lost ? l->line[lost - 1].input->event : NULL);
+	out->stage = stage_of(l, lost ? l->line[lost - 1].input->event : NULL);
 	for (unsigned i = 0; i < l->line_count; i++) {
 		/* what an earlier owner was told is not true of this one */
 		if (i > 0 && l->line[i].cycle != l->line[i - 1].cycle)

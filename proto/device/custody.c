@@ -5,6 +5,7 @@
  */
 #include "proto/device/cycle.h"
 #include "proto/event/erases.h"
+#include "proto/event/keys.h"
 
 #include <string.h>
 
@@ -20,11 +21,7 @@ unsigned entry_tag(const struct entry *e)
 
 bool entry_is_missing(const struct entry *e)
 {
-	const Trac__Event *event = e->input->event;
-	if (entry_tag(e) == TRAC__EVENT__BODY_RECEIVED)
-		return event->received->discrepancy == TRAC__DISCREPANCY__MISSING;
-	return entry_tag(e) == TRAC__EVENT__BODY_TRANSFER_RECEIVED
-	       && event->transfer_received->discrepancy == TRAC__DISCREPANCY__MISSING;
+	return e->kind && event_reports_missing(e->input->event);
 }
 
 bool entry_is_refused(const struct entry *e)

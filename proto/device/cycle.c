@@ -12,6 +12,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "proto/event/law.h"
+
 static bool is_arrived(enum life_state s)
 {
 	return s != STATE_UNKNOWN && s != STATE_ANNOUNCED && s != STATE_COLLECTED;
@@ -63,12 +65,33 @@ static void begin_cycle(struct fold *f, const struct entry *e)
 		open_cycle(f);
 		return;
 	}
-	bool away = f->closed || l->state == STATE_DISTRIBUTED;
+	/* A donor can give a device whose shipment no workshop has answered. */
+	const bool was_shipped = l->state == STATE_IN_TRANSFER
+				 && event_day(e->input->event) > event_day(f->shipment->event);
+	const bool away = f->closed || l->state == STATE_DISTRIBUTED || was_shipped;
 	if (!away || !entry_is_from_outside(e))
 		return;
 	open_cycle(f);
 	l->state = STATE_UNKNOWN;
 	f->holder = "";
+}
+
+/* A lost device resumes its cycle when it comes back. A refused device that the workshop has kept
+ * resumes it when it leaves. Returns true if this line does either. */
+static bool resume_cycle(struct fold *f, const struct entry *e)
+{
+	struct life *l = f->life;
+	const bool is_found = l->state == STATE_LOST && entry_tag(e) == TRAC__EVENT__BODY_RETURNED;
+	const bool is_disposed = l->state == STATE_REFUSED && !strcmp(f->holder, e->input->author)
+				 && kind_movement(e->kind) == MOVEMENT_DEPARTURE;
+	if (!is_found && !is_disposed)
+		return false;
+	if (f->now->fate == l->state) {
+		f->closed = false;
+		f->now->ended_at = -1;
+	}
+	l->state = f->before_end;
+	return true;
 }
 
 /* --- effects of single kinds --- */
@@ -285,9 +308,11 @@ static void move(struct fold *f, unsigned at, const struct entry *e, enum life_s
 		f->shipment = e->input;
 		f->sent_back = false;
 	}
-	l->state = next;
-	if (state_is_final(next))
+	if (state_is_final(next)) {
+		f->before_end = l->state;
 		end_cycle(f, (int)at, next);
+	}
+	l->state = next;
 	custody_release(f, e);
 }
 
@@ -315,7 +340,7 @@ static void fold_line(struct fold *f, unsigned at, const struct entry *e)
 	if (entry_is_missing(e))
 		return;           /* it only records that the device did not come */
 	const struct step *step = state_step(e->kind);
-	bool foreseen = is_foreseen(f, e, step);
+	bool foreseen = resume_cycle(f, e) || is_foreseen(f, e, step);
 	enum life_state next = next_state(f, e, step);
 	bool moved = next != l->state && is_moved(f, foreseen, next);
 	line->notes |= custody_apply(f, e, step);

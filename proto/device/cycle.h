@@ -15,6 +15,7 @@ struct fold {
 	bool closed;                  /* the current cycle has ended */
 	bool identified;              /* life->type comes from an identification */
 	const char *holder;           /* "": unknown */
+	enum life_state before_end;   /* the state before the last final one */
 	/* of the current transfer */
 	enum life_state before_transfer;
 	const struct life_input *shipment;

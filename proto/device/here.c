@@ -40,6 +40,13 @@ bool life_is_void(const struct life *l)
 	return taken_back;
 }
 
+bool cycle_is_sent_back(const struct life *l, unsigned cycle)
+{
+	const struct cycle *c = &l->cycle[cycle];
+	return c->fate == STATE_REFUSED && c->ended_at >= 0
+	       && l->line[c->ended_at].input->event->intake_refused->sent_back;
+}
+
 bool life_is_here(const struct life *l)
 {
 	return l->holder[0] != '\0' && l->state != STATE_UNKNOWN && l->state != STATE_ANNOUNCED

@@ -21,6 +21,8 @@ bool event_is_from_workshop(const Trac__Event *e);
 bool life_is_void(const struct life *l);
 /* Whether life.holder has the device with him: not announced, not on its way, and not gone. */
 bool life_is_here(const struct life *l);
+/* Returns true if the device was refused in this cycle, and the donor has taken it back. */
+bool cycle_is_sent_back(const struct life *l, unsigned cycle);
 /* True if the device is in after-sales, and may hold files that its user expects back. */
 bool life_holds_user_files(const struct life *l);
 /* The locks of the device at the end of that cycle, as bits by enum LockType; l->cycle_count: now.

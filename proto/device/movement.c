@@ -73,7 +73,9 @@ static bool shows_device(const struct fold *f, const struct entry *e)
 
 static enum arrival classify(const struct fold *f, const struct entry *e)
 {
-	if (is_returned_for(e, TRAC__RETURN_REASON__DELIVERY_ERROR))
+	/* Anybody may have used a device that was lost. */
+	const bool was_lost = f->left && f->left->event->body_case == TRAC__EVENT__BODY_LOST;
+	if (is_returned_for(e, TRAC__RETURN_REASON__DELIVERY_ERROR) && !was_lost)
 		return f->left ? ARRIVAL_UNUSED : ARRIVAL_NONE;
 	if (is_recorded_arrival(e)) {
 		const bool completes = f->is_collected

@@ -173,8 +173,12 @@ void passage_leave(struct part_work *w, uint32_t life, const struct life_input *
 		release_disks(w, p);
 	for (uint32_t i = p->first_disk; i != NO_DISK; i = w->disk[i].next) {
 		struct passage_disk *d = &w->disk[i];
-		if (changes_owner(at->event) && !d->gone && !d->left_at && data_is_left(d->data))
+		if (d->gone || !data_is_left(d->data))
+			continue;
+		if (!d->left_at && changes_owner(at->event))
 			d->left_at = at;
+		if (!d->handed_at && at->event->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE)
+			d->handed_at = at;
 	}
 }
 

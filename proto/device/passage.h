@@ -27,6 +27,7 @@ struct passage_disk {
 	const struct life_input *seen;    /* the first event that shows it in this passage */
 	const struct life_input *gone;    /* the event by which it left the device, or NULL */
 	const struct life_input *left_at; /* the event by which it changed owner with data on it */
+	const struct life_input *handed_at; /* the hand-over or loan at which it had data on it */
 
 	/* The remaining fields are private to the fold. */
 	uint32_t next_follower; /* next passage_disk that follows the same item */

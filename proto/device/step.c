@@ -4,7 +4,7 @@
 #include "proto/device/here.h"
 #include "proto/device/media.h"
 
-enum device_step step_awaited(enum life_state stage, enum data_state data, Trac__DeviceType type,
+enum device_step step_awaited(bool is_declared, enum data_state data, Trac__DeviceType type,
 			      bool in_repair, bool is_locked, bool is_broken)
 {
 	if (in_repair)
@@ -14,14 +14,38 @@ enum device_step step_awaited(enum life_state stage, enum data_state data, Trac_
 		return STEP_WIPE;
 	if (is_broken)
 		return STEP_REPAIR;
-	const bool is_finished = stage >= STATE_REFURBISHED && stage <= STATE_RESERVED;
-	return is_finished && !is_locked ? STEP_READY : STEP_WORK;
+	return is_declared && !is_locked ? STEP_READY : STEP_WORK;
 }
 
 enum device_step life_step(const struct life *l)
 {
-	return step_awaited(l->state, l->data, l->type, life_holds_user_files(l),
+	return step_awaited(life_is_declared(l), l->data, l->type, life_holds_user_files(l),
 			    life_locks(l, l->cycle_count) != 0, life_is_broken(l));
+}
+
+bool life_is_ready(const struct life *l)
+{
+	return life_is_here(l) && life_step(l) == STEP_READY;
+}
+
+bool event_requires_retest(const Trac__Event *e)
+{
+	if (e->body_case == TRAC__EVENT__BODY_REPAIRED)
+		return e->repaired->result == TRAC__OUTCOME__SUCCESS;
+	return e->body_case == TRAC__EVENT__BODY_UPGRADED
+	       || e->body_case == TRAC__EVENT__BODY_RETURNED;
+}
+
+bool life_is_declared(const struct life *l)
+{
+	const struct cycle *c = l->cycle_count ? &l->cycle[l->cycle_count - 1] : NULL;
+	if (!c || !c->refurbished || state_is_final(l->state))
+		return false;
+	for (unsigned i = (unsigned)c->refurbished_at; i < l->line_count; i++) {
+		if (line_counts(&l->line[i]) && event_requires_retest(l->line[i].input->event))
+			return false;
+	}
+	return true;
 }
 
 static uint32_t bit(int function)

@@ -8,10 +8,17 @@
 enum device_step { STEP_WIPE, STEP_WORK, STEP_REPAIR, STEP_READY, STEPS };
 
 /* A device that was never wiped waits for a wipe like one whose wipe failed. */
-enum device_step step_awaited(enum life_state stage, enum data_state data, Trac__DeviceType type,
+enum device_step step_awaited(bool is_declared, enum data_state data, Trac__DeviceType type,
 			      bool in_repair, bool is_locked, bool is_broken);
 /* The same for a device whose history is at hand. */
 enum device_step life_step(const struct life *l);
+/* A device is ready if it is at a workshop and waits for nothing but a hand-over. */
+bool life_is_ready(const struct life *l);
+
+/* Returns true if the event makes earlier tests and declarations obsolete. */
+bool event_requires_retest(const Trac__Event *e);
+/* Returns true if the device is declared refurbished, and the declaration is not obsolete. */
+bool life_is_declared(const struct life *l);
 
 /* The function that a new component restores, as an enum Function; 0 if there is none. */
 int component_function(Trac__Component c);

@@ -2,6 +2,7 @@
  * was handed over. */
 #include <string.h>
 
+#include "proto/device/step.h"
 #include "proto/event/commune.h"
 #include "proto/event/leaves.h"
 #include "proto/event/recipient.h"
@@ -121,9 +122,9 @@ static unsigned where_bits(const struct counting *w, const struct cycle *c,
 static unsigned truth_bits(const struct cycle_truth *truth)
 {
 	return (truth->refurbished == TRUE_ ? DIST_CONFIRMED : 0)
-	       | (truth->erased == TRUE_ ? DIST_ERASED : 0)
+	       | (truth->left_erased == TRUE_ ? DIST_ERASED : 0)
 	       | (truth->tested == TRUE_ ? DIST_TESTED : 0)
-	       | (truth->erased == FALSE_ ? DIST_DATA_LEFT : 0)
+	       | (truth->left_erased == FALSE_ ? DIST_DATA_LEFT : 0)
 	       | (truth->price_cap == FALSE_ ? DIST_OVER_CAP : 0);
 }
 
@@ -240,14 +241,13 @@ static void count_distribution(const struct counting *w, const struct cycle *c,
 		count_kept(w, input);
 }
 
-/* A device in stock is ready since it was declared refurbished, else since its last event. One with
- * data on a disk is not. */
+/* A device in stock is ready since it was declared refurbished. */
 static void count_stock(const struct counting *w, const struct cycle *c)
 {
-	const int since = c->refurbished ? c->refurbished_at : (int)w->life->line_count - 1;
-	struct contribution d = counting_make(w, COUNT_STOCK, counting_at(w, since));
+	const struct life_input *since = counting_at(w, c->refurbished_at);
+	struct contribution d = counting_make(w, COUNT_STOCK, since);
 	struct civil day;
-	counting_civil(counting_at(w, since)->event, &day);
+	counting_civil(since->event, &day);
 	d.detail = (uint16_t)day.day;
 	counting_tell(w, &d);
 }
@@ -281,7 +281,7 @@ void count_cycle(struct counting *w, unsigned number)
 		count_source(w, COUNT_LAPSED, c->lapsed_at, c->lapse, &s);
 	if (c->distributed)
 		count_distribution(w, c, &s, &truth);
-	if (c->collected && fate_of(c->fate) == FATE_STOCK && !data_is_left(w->life->data))
+	if (c->collected && number + 1 == w->life->cycle_count && life_is_ready(w->life))
 		count_stock(w, c);
 }
 

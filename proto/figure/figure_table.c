@@ -325,9 +325,10 @@ const struct figure figures[] = {
 	  "365 jours." },
 	{ "I28", "Ready in stock now", "Reconditionnés encore en stock aujourd'hui", UNIT_COUNT,
 	  MEASURE_STOCK, 0, 0, ALONG_WORKSHOP,
-	  "Devices that are refurbished, stocked or reserved, have not left, and have no data to be "
-	  "erased.",
-	  "Appareils reconditionnés, stockés ou réservés qui ne sont pas partis, sans données à effacer." },
+	  "Devices at a workshop that are declared refurbished, and need no wipe, repair, new test "
+	  "or unlocking.",
+	  "Appareils à l'atelier, déclarés reconditionnés, qui n'attendent ni effacement, ni "
+	  "réparation, ni nouveau test, ni déverrouillage." },
 	{ "I28a", "Days in stock: median", "Jours en stock : médiane", UNIT_DAYS,
 	  MEASURE_STOCK_MEDIAN, MEASURE_STOCK_BASE, 0, ALONG_WORKSHOP,
 	  "Median number of days for which the devices in stock have been ready.",

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "proto/device/step.h"
 #include "proto/event/commune.h"
 #include "proto/event/event.h"
 #include "proto/verdict/donor_match.h"
@@ -141,6 +142,13 @@ static int by_name(const void *left, const void *right)
 	return (a->cycle > b->cycle) - (a->cycle < b->cycle);
 }
 
+/* A device that was announced is absent until a workshop has it, even if it was collected or
+ * reported missing. */
+static bool is_absent(const struct donor_match *m, const struct life *l, unsigned cycle)
+{
+	return donor_fate(l, cycle) <= STATE_COLLECTED && match_announced(m, l, cycle);
+}
+
 static int take_cycle(struct donor_year *p, const struct donor_match *m, unsigned at,
 		      unsigned cycle)
 {
@@ -151,8 +159,10 @@ static int take_cycle(struct donor_year *p, const struct donor_match *m, unsigne
 	if (oriented && !any_year && !match_is_in_year(oriented, p->year))
 		oriented = NULL;
 	const enum life_state fate = donor_fate(l, cycle);
-	const bool lacks_arrival = fate != c->fate && match_absent(m, l, cycle);
-	if (!lacks_arrival && !match_cycle(m, l, cycle, oriented != NULL))
+	const bool lacks_arrival = fate != c->fate && c->fate <= STATE_ANNOUNCED
+				   && match_announced(m, l, cycle);
+	if (is_absent(m, l, cycle)
+	    || (!lacks_arrival && !match_cycle(m, l, cycle, oriented != NULL)))
 		return 0;
 	struct donor_device *d = device_add(p);
 	if (!d)
@@ -162,7 +172,7 @@ static int take_cycle(struct donor_year *p, const struct donor_match *m, unsigne
 	};
 	/* also what an association or a town hall got to pass on */
 	d->is_reused = c->fate == STATE_DISTRIBUTED || c->distributed
-		       || (c->refurbished && c->ended_at < 0);
+		       || (cycle + 1 == l->cycle_count && life_is_ready(l));
 	d->is_earlier = !any_year && !lacks_arrival && !match_cycle(m, l, cycle, false);
 	judge_device(p, d);
 	d->is_announced = match_is_announced(m, l);
@@ -174,8 +184,7 @@ static int take_absent(struct donor_year *p, const struct donor_match *m, unsign
 		       unsigned cycle)
 {
 	const struct life *l = &p->lives->life[at];
-	if (!match_absent(m, l, cycle) || match_cycle(m, l, cycle, false)
-	    || donor_fate(l, cycle) > STATE_COLLECTED)
+	if (!is_absent(m, l, cycle))
 		return 0;
 	struct donor_device *d = device_add(p);
 	if (!d)

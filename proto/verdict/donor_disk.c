@@ -1,6 +1,7 @@
 /* The disks of a device of a donor, and what went wrong with it. */
 #include <stdlib.h>
 
+#include "proto/device/here.h"
 #include "proto/verdict/donor_match.h"
 #include "proto/verdict/verdict_judge.h"
 
@@ -13,14 +14,6 @@ static enum data_state data_of(const struct medium_fact *m)
 	if (m->wipe != WIPE_NONE)
 		return DATA_ERASED;
 	return medium_is_clean(m) ? DATA_NO_MEDIUM : DATA_TO_ERASE;
-}
-
-/* Whether the event has the report of a program, or of who destroyed the disk. */
-static bool has_report(const struct life_input *i)
-{
-	return i && (i->event->n_attachment > 0
-		     || (i->event->body_case == TRAC__EVENT__BODY_DATA_ERASED
-			 && i->event->data_erased->has_certificate_sha256));
 }
 
 static struct judged judged_of(const struct donor_year *p, const struct donor_device *d)
@@ -48,7 +41,8 @@ void donor_disks(const struct donor_year *p, const struct donor_device *d,
 		const struct medium_fact *m = &f.item[out->count];
 		out->item[out->count] = (struct donor_disk){
 			.said = m->said, .type = m->type, .data = data_of(m), .is_back = is_back(m),
-			.verified = m->verified, .reported = has_report(m->wiped_at),
+			.verified = m->verified,
+			.reported = m->wiped_at && event_has_report(m->wiped_at->event),
 			.by = m->failed_at ? m->failed_at : m->wiped_at,
 		};
 	}
@@ -136,7 +130,8 @@ static void judge_media(const struct donor_year *p, struct donor_device *d)
 			&& medium_is_short(&f.item[i], TRAC__SENSITIVITY__PERSONAL_DATA);
 		kept += !is_back(&f.item[i]);
 		d->is_unverified |= data_of(&f.item[i]) == DATA_ERASED && !f.item[i].verified;
-		d->is_unreported |= f.item[i].wiped_at && !has_report(f.item[i].wiped_at);
+		d->is_unreported |= f.item[i].wiped_at
+				    && !event_has_report(f.item[i].wiped_at->event);
 	}
 	const Trac__DeviceType type = p->lives->life[d->life].type;
 	d->has_disk = kept || (!f.count && !f.none_at && device_has_medium(type));
@@ -168,7 +163,7 @@ static void find_troubles(const struct donor_year *p, struct donor_device *d)
 		d->trouble = TROUBLE_ABSENT;
 		return;
 	}
-	if (fate == STATE_REFUSED)
+	if (cycle_is_sent_back(l, d->cycle))
 		return;                  /* it went back as it came */
 	judge_media(p, d);
 	if (fate == STATE_LOST)

@@ -283,9 +283,9 @@ bool match_is_announced(const struct donor_match *m, const struct life *l)
 	return false;
 }
 
-bool match_absent(const struct donor_match *m, const struct life *l, unsigned cycle)
+bool match_announced(const struct donor_match *m, const struct life *l, unsigned cycle)
 {
-	if (l->cycle[cycle].fate > STATE_ANNOUNCED || m->choice->device_count)
+	if (m->choice->device_count)
 		return false;
 	for (unsigned i = 0; i < l->line_count; i++) {
 		if (l->line[i].cycle == cycle && is_promise(m, &l->line[i]))

@@ -24,8 +24,8 @@ void match_end(struct donor_match *m);
 bool match_cycle(const struct donor_match *m, const struct life *l, unsigned cycle, bool oriented);
 /* Whether the choice announces the device. */
 bool match_is_announced(const struct donor_match *m, const struct life *l);
-/* Whether the device was announced in the choice, and never came. */
-bool match_absent(const struct donor_match *m, const struct life *l, unsigned cycle);
+/* Returns true if the choice includes an announcement of the device in this cycle. */
+bool match_announced(const struct donor_match *m, const struct life *l, unsigned cycle);
 /* Sums what was announced: sets announced, again and absent_more. */
 void match_promised(const struct donor_match *m, struct donor_year *p);
 /* The one donor that is recorded of every device; NULL: there are several, or none. */

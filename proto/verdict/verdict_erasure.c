@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "proto/device/doubt.h"
+#include "proto/device/here.h"
 #include "proto/event/law.h"
 #include "proto/verdict/verdict_judge.h"
 
@@ -125,18 +126,6 @@ static void judge_medium(const struct medium_fact *m, Trac__Sensitivity s, struc
 	}
 }
 
-/* Finds the refusal of the device. Classified media may be refused at intake and returned
- * complete. */
-static const struct life_input *refusal(const struct judged *j)
-{
-	for (unsigned i = line_next(j, 0); i < j->life->line_count; i = line_next(j, i + 1)) {
-		const struct life_input *input = j->life->line[i].input;
-		if (input->event->body_case == TRAC__EVENT__BODY_INTAKE_REFUSED)
-			return input;
-	}
-	return NULL;
-}
-
 /* Destruction satisfies every requirement. */
 static bool all_destroyed(const struct media_facts *f)
 {
@@ -185,12 +174,13 @@ void judge_donor_erasure(const struct judged *j, struct verdict *v)
 	donor.for_donor = true;
 	origin_find(j, &o);
 	media_find(&donor, &f);
-	const struct life_input *refused = refusal(j);
-	if (refused && o.sensitivity >= TRAC__SENSITIVITY__RESTRICTED) {
+	/* Classified media may be refused at intake and returned complete. */
+	if (cycle_is_sent_back(j->life, j->cycle)
+	    && o.sensitivity >= TRAC__SENSITIVITY__RESTRICTED) {
 		verdict_say(v, TRUE_, "it was refused at intake, as the sensitivity of its data "
 			    "requires",
 			    "il a été refusé à l'entrée, comme ses données le demandent");
-		verdict_cite(v, refused);
+		verdict_cite_line(v, j, judged_cycle(j)->ended_at);
 		return;
 	}
 	if (f.count == 0 && f.none_at) {

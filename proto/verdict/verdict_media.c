@@ -53,13 +53,13 @@ bool medium_is_clean(const struct medium_fact *m)
 	return m->gone && m->destination == TRAC__MEDIUM_DESTINATION__BACK_TO_DONOR;
 }
 
-static struct medium_fact describe(const struct passage_disk *d)
+static struct medium_fact describe(const struct passage_disk *d, const struct life_input *left_at)
 {
 	const Trac__Event *by = d->by ? d->by->input->event : NULL;
 	const Trac__Event *gone = d->gone ? d->gone->event : NULL;
 	struct medium_fact m = {
 		.item = d->item, .said = d->said, .type = d->type, .used = d->used, .seen = d->seen,
-		.gone = d->gone, .left_at = d->left_at, .fresh = d->data == DATA_ERASED && !by,
+		.gone = d->gone, .left_at = left_at, .fresh = d->data == DATA_ERASED && !by,
 	};
 	m.outdated = d->outdated ? d->outdated->input : NULL;
 	if (gone && gone->body_case == TRAC__EVENT__BODY_MEDIUM_REMOVED)
@@ -77,23 +77,27 @@ static struct medium_fact describe(const struct passage_disk *d)
 
 /* Adds the disks of a passage. Of an earlier one, only those matter that were removed, or that left
  * with data. */
-static void add_disks(const struct parts *parts, const struct passage *p, bool is_earlier,
+static void add_disks(const struct judged *j, const struct passage *p, bool is_earlier,
 		      struct media_facts *out)
 {
+	const struct parts *parts = j->parts;
 	out->overflow |= p->overflow;
 	for (uint32_t at = p->first_disk; at != NO_DISK; at = parts->disk[at].next) {
 		const struct passage_disk *d = &parts->disk[at];
+		const struct life_input *left_at = j->as_handed_over ? d->handed_at : d->left_at;
 		unsigned i = 0;
+		if (j->as_handed_over && !left_at && (d->gone || is_earlier))
+			continue;
 		while (i < out->count && out->item[i].item != d->item)
 			i++;
-		if (i < out->count && d->left_at)
-			out->item[i].left_at = d->left_at;
-		if (i < out->count || (is_earlier && !d->gone && !d->left_at))
+		if (i < out->count && left_at)
+			out->item[i].left_at = left_at;
+		if (i < out->count || (is_earlier && !d->gone && !left_at))
 			continue;
 		if (out->count == JUDGED_MEDIA_MAX)
 			out->overflow = true;
 		else
-			out->item[out->count++] = describe(d);
+			out->item[out->count++] = describe(d, left_at);
 	}
 }
 
@@ -105,15 +109,15 @@ static const struct passage *earlier(const struct parts *parts, const struct pas
 	return before && before->cycle == p->cycle ? before : NULL;
 }
 
-static void read_passages(const struct parts *parts, const struct passage *last,
+static void read_passages(const struct judged *j, const struct passage *last,
 			  struct media_facts *out)
 {
 	out->count = 0;
 	out->overflow = false;
 	out->none_at = last ? last->none_at : NULL;
 	out->until = NULL;
-	for (const struct passage *p = last; p; p = earlier(parts, p))
-		add_disks(parts, p, p != last, out);
+	for (const struct passage *p = last; p; p = earlier(j->parts, p))
+		add_disks(j, p, p != last, out);
 	out->is_incomplete = !last || !last->is_known || out->overflow;
 }
 
@@ -136,10 +140,10 @@ void media_find(const struct judged *j, struct media_facts *out)
 		first = earlier(j->parts, first);
 	/* If the device was clean when it first left, the data of the donor are gone for good. */
 	if (j->for_donor && first && first->until) {
-		read_passages(j->parts, first, out);
+		read_passages(j, first, out);
 		out->until = first->until;
 		if (all_are_clean(out))
 			return;
 	}
-	read_passages(j->parts, last, out);
+	read_passages(j, last, out);
 }

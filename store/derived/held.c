@@ -80,7 +80,7 @@ void held_class_write(const struct held *h, uint8_t out[HELD_CLASS_SIZE])
 	out[2] = (uint8_t)h->type;
 	out[3] = (uint8_t)(h->unreceived | h->in_repair << 1 | h->is_locked << 2
 			   | h->is_broken << 3 | h->has_price << 4 | h->has_code << 5
-			   | h->with_partner << 6);
+			   | h->with_partner << 6 | h->is_declared << 7);
 	out[4] = (uint8_t)h->disk_type;
 	put_u32(out + 5, h->memory_mb);
 	out[9] = (uint8_t)h->way;
@@ -93,7 +93,7 @@ bool held_class_read(const uint8_t bytes[HELD_CLASS_SIZE], struct held *out)
 		.state = bytes[0], .data = bytes[1], .type = bytes[2],
 		.unreceived = flags & 1, .in_repair = flags & 2, .is_locked = flags & 4,
 		.is_broken = flags & 8, .has_price = flags & 16, .has_code = flags & 32,
-		.with_partner = flags & 64,
+		.with_partner = flags & 64, .is_declared = flags & 128,
 		.disk_type = bytes[4], .memory_mb = get_u32(bytes + 5), .way = bytes[9],
 	};
 	return out->state <= STATE_LOST && out->data <= DATA_FAILED
@@ -279,6 +279,7 @@ static void write_if_here(const struct source *s, unsigned number)
 		.in_repair = life_holds_user_files(life),
 		.is_locked = life_locks(life, life->cycle_count) != 0,
 		.is_broken = life_is_broken(life),
+		.is_declared = life_is_declared(life),
 	};
 	write_life(s, number, life, failure ? failure : life_since(life), &h);
 }

@@ -15,7 +15,7 @@
 /* Version of the rules by which events become devices, lives and figures, and of these bytes. When
  * a change gives other results for the same events, it takes the next number: a store is then
  * folded anew. */
-#define FOLD_RULES 18
+#define FOLD_RULES 19
 /* The first version that calls a device erased only on positive evidence from its keeper. */
 #define FOLD_RULES_EVIDENCE 18
 /* The same, and the version of the rows that each device has (device.h), which other nodes need not

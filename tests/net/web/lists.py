@@ -106,10 +106,10 @@ def check_stages(shop):
                 dict(device, kind='identified', model='ThinkPad T480', no_medium='yes'),
                 {'kind': 'donation_announced', 'donor_type': 'company', 'lot': 'L-7', 'count': 1,
                  'date': time.strftime('%F'), 'announced': 'serial:PF1LATER8:Lenovo'})
-    assert stages() == ['1', '26', '1', '0', '1', '3'], stages()
+    assert stages() == ['1', '26', '2', '0', '0', '3'], stages()
     assert listed(shop.main('/devices?step=expected')) == ['PF1LATER8']
     assert not shop.act(device['serial'], 'tested', failed='keyboard')
-    assert stages()[2:4] == ['0', '1'], stages()
+    assert stages()[2:4] == ['1', '1'], stages()
     page = shop.main('/devices?step=repair')
     assert listed(page) == ['PF1BROKE7']
     expect('Lenovo ThinkPad T480', text(page))
@@ -121,7 +121,7 @@ def check_stages(shop):
     expect('1 is included', text(shop.main('/tray')))
     shop.post('/tray', {'do': 'empty'})
     assert not shop.act(device['serial'], 'repaired', operation='keyboard', result='success')
-    assert stages()[2:4] == ['1', '0'], stages()
+    assert stages()[2:4] == ['2', '0'], stages()
     check_many_deliveries(shop, stages)
 
 
