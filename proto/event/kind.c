@@ -72,7 +72,7 @@ static const struct field_rule data_erased_fields[] = {
 	MAY_IN(certificate_sha256, SHA256_SIZE, SHA256_SIZE), END
 };
 static const struct field_rule medium_removed_fields[] = {
-	NEED(medium), MAY(destination), END
+	NEED(medium), MAY(destination), MAY(recipient), END
 };
 static const struct field_rule medium_destroyed_fields[] = {
 	NEED(medium), NEED(method), NEED(result),
@@ -122,10 +122,10 @@ static const struct field_rule made_available_fields[] = {
 	NEED(mode), NEED(recipient_type), NEED(public), MAY_ZERO(price_cents, CENTS_MAX),
 	NEED(department), MAY_IN(commitment, SHA256_SIZE, SHA256_SIZE), MAY(prescriber_type),
 	MAY(priority_district), MAY(need), MAY_ZERO(warranty_months, MONTHS_MAX),
-	MAY(charter_signed), MAY(prescriber), MAY(person), MAY(to_owner), END
+	MAY(charter_signed), MAY(prescriber), MAY(person), MAY(to_owner), MAY(exchange), END
 };
 static const struct field_rule returned_fields[] = {
-	NEED(reason), END
+	NEED(reason), MAY(exchange), END
 };
 static const struct field_rule training_given_fields[] = {
 	NEED_IN(people, 1, COUNT_MAX), NEED_IN(minutes, 1, MINUTES_MAX), NEED(type), NEED(frame),
@@ -146,7 +146,7 @@ static const struct field_rule lost_fields[] = {
 };
 static const struct field_rule identity_linked_fields[] = {
 	NEED(a), NEED(b), LIST_IN(evidence, EVENT_ID_SIZE, EVENT_ID_SIZE), NEED(direction),
-	MAY_ZERO(confidence_percent, 100), END
+	MAY_ZERO(confidence_percent, 100), MAY(mainboard), END
 };
 static const struct field_rule corrected_fields[] = {
 	NEED_IN(target, EVENT_ID_SIZE, EVENT_ID_SIZE), NEED(reason),
