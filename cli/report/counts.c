@@ -84,11 +84,14 @@ static int ask_published(struct report_counts *n, struct context *c, const struc
 
 int counts_ask(struct report_counts *n, struct context *c, struct report *r, struct fault *f)
 {
-	static const char *const all[] = { "I01", "I02", "I03t", "I03", "I03xp", "I03n",
-					   "I13", "I16", "I16h", "I18", "I20",   "I20c",
-					   "I25", "I30", "I30t", "I31", "I31c",  NULL };
-	static const char *const monthly[] = { "I01", "I02", "I03t", "I03", "I03xp", "I03n",
-					       "I16", "I18", "I25",  "I30", "I30t",  NULL };
+	static const char *const all[] = { "I01",  "I02",  "I03t", "I03",  "I03xp", "I03n", "I13",
+					   "I16",  "I16h", "I18",  "I20",  "I20c",  "I25",  "I30",
+					   "I30t", "I31",  "I31c", "I03q", "I12s",  "I24p", NULL };
+	static const char *const monthly[] = { "I01",  "I02",  "I03t", "I03",  "I03xp",
+					       "I03n", "I16",  "I18",  "I25",  "I30",
+					       "I30t", "I03q", "I12s", "I24p", NULL };
+	static const char *const optional[] = { "I01", "I02", "I03t", "I12s",
+						"I16", "I30", "I30t", NULL };
 	static const char *const given[] = { "I03t", "I03", "I03xp", NULL };
 	static const char *const costs[] = { "I30", "I30t", NULL };
 	struct report_scope s = r->scope;
@@ -107,7 +110,10 @@ int counts_ask(struct report_counts *n, struct context *c, struct report *r, str
 		if (n->total[i])
 			n->places[i] = ask(c, &s, from, to, TRAC__GROUP_BY__BY_DESTINATION, given,
 					   f);
-		if (!n->places[i])
+		if (n->places[i] && r->is_hub)
+			n->workshops[i] = ask(c, &s, from, to, TRAC__GROUP_BY__BY_STRUCTURE,
+					      optional, f);
+		if (!n->places[i] || (r->is_hub && !n->workshops[i]))
 			return -1;
 	}
 	if (r->is_hub)
@@ -121,9 +127,11 @@ void counts_clear(struct report_counts *n)
 	unpack_free(n->months);
 	unpack_free(n->costs);
 	free(n->households.commune);
+	free(n->households.prescriber);
 	for (unsigned i = 0; i < PERIODS; i++) {
 		unpack_free(n->total[i]);
 		unpack_free(n->places[i]);
+		unpack_free(n->workshops[i]);
 	}
 	if (n->published) {
 		buffer_clear(&n->published->horizon);
@@ -141,8 +149,28 @@ struct shown counts_find(const Trac__Reply *reply, const char *id, const char *g
 			return shown_row(r, i);
 	}
 	struct shown none = shown_figure(&(Trac__Figure){ .id = (char *)id });
-	none.status = !r || r->any_silent ? FIGURE_UNKNOWN : FIGURE_EXACT;
+	none.status = !r || r->any_silent || r->large ? FIGURE_UNKNOWN : FIGURE_EXACT;
 	return none;
+}
+
+struct workshop_coverage counts_coverage(const struct report_counts *n, unsigned period,
+					 const char *id)
+{
+	const Trac__IndicatorReply *r = n->workshops[period] ? n->workshops[period]->indicators
+							     : NULL;
+	struct workshop_coverage c = { 0, 0 };
+	for (size_t i = 0; r && i < r->n_figure; i++) {
+		const Trac__Figure *one = r->figure[i];
+		size_t first = 0;
+		if (!one->numerator || !one->group)
+			continue;
+		while (!r->figure[first]->numerator || !r->figure[first]->group
+		       || strcmp(r->figure[first]->group, one->group) != 0)
+			first++;
+		c.active += first == i;
+		c.reporting += !strcmp(one->id, id);
+	}
+	return c;
 }
 
 bool counts_have_begun(const struct report_counts *n, const char *id, unsigned month)

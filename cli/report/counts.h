@@ -9,6 +9,7 @@ struct report_counts {
 	Trac__Reply *months; /* all months up to the end of the period */
 	/* Those of the earlier period are NULL if recording began after its start. */
 	Trac__Reply *total[PERIODS], *places[PERIODS];
+	Trac__Reply *workshops[PERIODS]; /* Only a hub has these. */
 	Trac__Reply *costs;
 	struct report_households households; /* It is empty at a hub. */
 	struct publishing *published;        /* for the files of a hub; else NULL */
@@ -20,6 +21,12 @@ void counts_clear(struct report_counts *n);
 
 /* An indicator in a group, or in total if the group is "". Without a reply it is unknown. */
 struct shown counts_find(const Trac__Reply *reply, const char *id, const char *group);
+/* Counts the workshops that were active in the period, and those that recorded this indicator. */
+struct workshop_coverage {
+	unsigned active, reporting;
+};
+struct workshop_coverage counts_coverage(const struct report_counts *n, unsigned period,
+					 const char *id);
 /* Whether the indicator counted anything up to that month. NULL: any indicator. */
 bool counts_have_begun(const struct report_counts *n, const char *id, unsigned month);
 /* The devices given to low-income households as the hub publishes them, in a département of

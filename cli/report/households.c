@@ -3,6 +3,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 #include "cli/home/client.h"
 #include "cli/home/home.h"
@@ -11,9 +12,9 @@
 
 #define DAY_MS INT64_C(86400000)
 
-enum { GIVEN, LOW_INCOME, UNKNOWN_INCOME, INDICATORS };
+enum { GIVEN, MEETS_REQUEST, LOW_INCOME, UNKNOWN_INCOME, INDICATORS };
 
-struct hand_over {
+struct counted_hand_over {
 	uint8_t event[EVENT_ID_SIZE];
 	char commune[COMMUNE_CODE_SIZE]; /* "": not known */
 	bool counts[PERIODS][INDICATORS];
@@ -21,7 +22,7 @@ struct hand_over {
 
 struct hand_overs {
 	unsigned count, room;
-	struct hand_over *at; /* owned; sorted by event, once all are added */
+	struct counted_hand_over *at; /* owned; sorted by event, once all are added */
 	bool failed;
 };
 
@@ -32,8 +33,8 @@ static void add_hand_over(void *list, const uint8_t event[EVENT_ID_SIZE], const 
 		l->failed = true;
 		return;
 	}
-	struct hand_over *h = &l->at[l->count++];
-	*h = (struct hand_over){ .commune = "" };
+	struct counted_hand_over *h = &l->at[l->count++];
+	*h = (struct counted_hand_over){ .commune = "" };
 	memcpy(h->event, event, EVENT_ID_SIZE);
 	if (strlen(commune) == COMMUNE_CODE_SIZE - 1)
 		memcpy(h->commune, commune, COMMUNE_CODE_SIZE);
@@ -44,7 +45,7 @@ static int compare_events(const void *left, const void *right)
 	return memcmp(left, right, EVENT_ID_SIZE);
 }
 
-static struct hand_over *find_hand_over(const struct hand_overs *l, const uint8_t *event)
+static struct counted_hand_over *find_hand_over(const struct hand_overs *l, const uint8_t *event)
 {
 	return l->count ? bsearch(event, l->at, l->count, sizeof *l->at, compare_events) : NULL;
 }
@@ -96,8 +97,8 @@ static int ask_counted(struct context *c, Trac__IndicatorRequest *asked, struct 
 	request.explain = &q;
 	for (unsigned next = 0; next < l->count;) {
 		for (q.n_event = 0; next < l->count && q.n_event < EXPLAIN_EVENTS_MAX; next++) {
-			struct hand_over *h = &l->at[next];
-			if (indicator == GIVEN || (h->counts[period][GIVEN] && *h->commune))
+			struct counted_hand_over *h = &l->at[next];
+			if (indicator < LOW_INCOME || (h->counts[period][GIVEN] && *h->commune))
 				event[q.n_event++] = (ProtobufCBinaryData){ EVENT_ID_SIZE,
 									    h->event };
 		}
@@ -108,8 +109,9 @@ static int ask_counted(struct context *c, Trac__IndicatorRequest *asked, struct 
 			return -1;
 		for (size_t i = 0; i < r->explain->n_counted; i++) {
 			const ProtobufCBinaryData *id = &r->explain->counted[i]->event;
-			struct hand_over *h = id->len == EVENT_ID_SIZE ? find_hand_over(l, id->data)
-								       : NULL;
+			struct counted_hand_over *h = id->len == EVENT_ID_SIZE
+							      ? find_hand_over(l, id->data)
+							      : NULL;
 			if (h)
 				h->counts[period][indicator] = true;
 		}
@@ -122,7 +124,7 @@ static int ask_period(struct context *c, Trac__IndicatorRequest asked,
 		      const struct report_scope *scope, unsigned period, struct hand_overs *l,
 		      struct fault *f)
 {
-	char *id[INDICATORS] = { "I03t", "I03", "I03xp" }, from[MONTH_SIZE], to[MONTH_SIZE];
+	char *id[INDICATORS] = { "I03t", "I03n", "I03", "I03xp" }, from[MONTH_SIZE], to[MONTH_SIZE];
 	month_name(scope->from - 12 * period, from);
 	month_name(scope->to - 12 * period, to);
 	asked.from = from;
@@ -138,7 +140,7 @@ static int ask_period(struct context *c, Trac__IndicatorRequest asked,
 
 static int compare_communes(const void *left, const void *right)
 {
-	const struct hand_over *a = left, *b = right;
+	const struct counted_hand_over *a = left, *b = right;
 	return strcmp(a->commune, b->commune);
 }
 
@@ -147,7 +149,7 @@ static int sum_communes(struct hand_overs *l, struct report_households *out, str
 {
 	if (l->count)
 		qsort(l->at, l->count, sizeof *l->at, compare_communes);
-	for (const struct hand_over *h = l->at; h < l->at + l->count; h++) {
+	for (const struct counted_hand_over *h = l->at; h < l->at + l->count; h++) {
 		if (!*h->commune || !(h->counts[NOW][GIVEN] || h->counts[EARLIER][GIVEN]))
 			continue;
 		if (!out->count || strcmp(out->commune[out->count - 1].code, h->commune) != 0) {
@@ -170,11 +172,38 @@ static void keep_counted(struct requests *closed, const struct hand_overs *l)
 {
 	unsigned kept = 0;
 	for (unsigned i = 0; i < closed->count; i++) {
-		const struct hand_over *h = find_hand_over(l, closed->at[i].last.event);
-		if (h && (h->counts[NOW][GIVEN] || h->counts[EARLIER][GIVEN]))
+		const struct counted_hand_over *h = find_hand_over(l, closed->at[i].last.event);
+		if (h && (h->counts[NOW][MEETS_REQUEST] || h->counts[EARLIER][MEETS_REQUEST]))
 			closed->at[kept++] = closed->at[i];
 	}
 	closed->count = kept;
+}
+
+static int compare_prescribers(const void *left, const void *right)
+{
+	const struct report_prescriber *a = left, *b = right;
+	return a->met != b->met ? (a->met < b->met) - (a->met > b->met) : strcmp(a->name, b->name);
+}
+
+static int sum_prescribers(const struct requests *closed, const struct hand_overs *l,
+			   struct report_households *out, struct fault *f)
+{
+	out->prescriber = calloc(closed->count + 1, sizeof *out->prescriber);
+	if (!out->prescriber)
+		return fault_set(f, FAULT_IO, "not enough memory");
+	for (const struct request *r = closed->at; r < closed->at + closed->count; r++) {
+		struct report_prescriber *p = out->prescriber, *end = p + out->prescriber_count;
+		if (!find_hand_over(l, r->last.event)->counts[NOW][MEETS_REQUEST])
+			continue;
+		while (p < end && strcasecmp(p->name, r->text[REQUEST_PRESCRIBER]) != 0)
+			p++;
+		if (p == end)
+			memcpy(out->prescriber[out->prescriber_count++].name,
+			       r->text[REQUEST_PRESCRIBER], sizeof p->name);
+		p->met++;
+	}
+	qsort(out->prescriber, out->prescriber_count, sizeof *out->prescriber, compare_prescribers);
+	return 0;
 }
 
 int households_ask(struct report_households *out, struct context *c,
@@ -192,6 +221,8 @@ int households_ask(struct report_households *out, struct context *c,
 	for (unsigned i = NOW; rc == 0 && i < periods; i++)
 		rc = board_count_waits(&closed, (int)(scope->from - 12 * i),
 				       (int)(scope->to - 12 * i), &out->waits[i], f);
+	if (rc == 0)
+		rc = sum_prescribers(&closed, &l, out, f);
 	if (rc == 0)
 		rc = sum_communes(&l, out, f);
 	free(closed.at);

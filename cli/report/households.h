@@ -19,9 +19,16 @@ struct report_commune {
 	uint64_t low_income, unknown_income; /* in the period NOW */
 };
 
+struct report_prescriber {
+	char name[TEXT_MAX + 1]; /* It is "" if the requests name none. */
+	unsigned met;
+};
+
 struct report_households {
 	unsigned count, room;
 	struct report_commune *commune; /* owned; free() */
+	unsigned prescriber_count;
+	struct report_prescriber *prescriber; /* It is owned, and begins with the largest. */
 	struct board_waits waits[PERIODS];
 };
 

@@ -202,6 +202,7 @@ static int write_pages(const struct report *r, const struct author *s, const str
 	put_sentences(pdf, _("Missing data"), &r->gaps);
 	put_table(pdf, &r->table[REPORT_MONTHS], 0);
 	put_table(pdf, &r->table[REPORT_PLACES], 0);
+	put_table(pdf, &r->table[REPORT_PRESCRIBERS], 0);
 	put_sentences(pdf, _("How the numbers are counted"), &r->method);
 	put_verify(pdf, s);
 	snprintf(foot, sizeof foot, "%s · %s", r->subject, r->period);

@@ -94,6 +94,8 @@ static json_t *table_json(const struct report_table *t)
 	json_t *rows = json_array();
 	for (const struct report_row *row = t->row; row < t->row + t->rows; row++) {
 		json_t *j = json_pack("{s:s, s:s}", "id", row->id, "unit", unit_name(row->unit));
+		if (t->has_names)
+			json_object_set_new(j, "name", json_text(row->label));
 		for (unsigned i = 0; i < t->columns; i++)
 			json_object_set_new(j, t->column[i].id,
 					    json_pack("{s:o, s:s}", "value",
@@ -133,7 +135,7 @@ static int print_table(struct context *c, const struct report_table *from, struc
 		if (row->is_detail)
 			continue;
 		table_line(&t);
-		table_cell(&t, "%s", row->label);
+		table_cell(&t, "%s", safe(row->label));
 		for (unsigned i = 0; i < from->columns; i++)
 			table_cell(&t, "%s", report_cell_text(&row->cell[i], text));
 	}
@@ -254,7 +256,8 @@ const struct verb verb_report = {
 		" \"figures\", \"balance\": [{\"id\", \"unit\", \"period\": VALUE, \"earlier\": VALUE}],\n"
 		" \"costs\": [{\"id\", \"unit\", \"before_tax\": VALUE, \"with_tax\": VALUE}],\n"
 		" \"months\", and \"communes\" or \"departments\": [{\"id\", \"unit\", \"given\": VALUE,\n"
-		"   \"low_income\": VALUE, \"given_earlier\": VALUE}]}\n"
+		"   \"low_income\": VALUE, \"given_earlier\": VALUE}],\n"
+		" \"prescribers\": [{\"id\", \"unit\", \"name\", \"requests_met\": VALUE}]}\n"
 		"VALUE: {\"value\": string or null,\n"
 		"   \"status\": \"exact\", \"at_least\", \"unknown\" or \"secret\"}",
 	.option = option,

@@ -56,6 +56,7 @@ struct report_row {
 struct report_table {
 	const char *id, *title, *heading; /* heading: of the labels */
 	const char *note;                 /* NULL: none */
+	bool has_names;                   /* Programs need the labels too, which people typed. */
 	unsigned columns, rows;           /* a table without rows is not shown */
 	struct report_column {
 		const char *id;
@@ -64,7 +65,15 @@ struct report_table {
 	struct report_row row[REPORT_ROWS_MAX];
 };
 
-enum { REPORT_FIGURES, REPORT_COSTS, REPORT_BALANCE, REPORT_MONTHS, REPORT_PLACES, REPORT_TABLES };
+enum {
+	REPORT_FIGURES,
+	REPORT_COSTS,
+	REPORT_BALANCE,
+	REPORT_MONTHS,
+	REPORT_PLACES,
+	REPORT_PRESCRIBERS,
+	REPORT_TABLES
+};
 /* The columns of the tables of months and places. */
 enum { REPORT_GIVEN, REPORT_LOW_INCOME, REPORT_GIVEN_EARLIER };
 

@@ -11,9 +11,11 @@
 #include "daemon/pages/html.h"
 #include "proto/event/commune.h"
 #include "proto/event/event.h"
+#include "proto/event/name.h"
 
 #define SENTENCES_BYTES_MAX 8192
 #define YEARS_SIZE 24
+#define PRESCRIBERS_NAMED_MAX 20
 /* The table also needs rows for the other places, the unknown place and the total. */
 #define PLACES_NAMED_MAX (REPORT_ROWS_MAX - 3)
 
@@ -157,6 +159,10 @@ enum line {
 	COSTS,
 	WEIGHT,
 	CARBON,
+	SUBSIDIES,
+	DISTRICTS,
+	DISTRICTS_KNOWN,
+	PRESCRIBERS,
 	LINES
 };
 
@@ -185,6 +191,12 @@ static const struct {
 	[COSTS] = { "costs", N_("Costs before tax"), "I30", "I30", VALUE, false },
 	[WEIGHT] = { "weight", N_("Weight reused"), "I31", "I03t", VALUE, false },
 	[CARBON] = { "co2e", N_("CO2e avoided"), "I20", "I03t", VALUE, false },
+	[SUBSIDIES] = { "subsidies", N_("Subsidies"), "I12s", "I12s", VALUE, false },
+	[DISTRICTS] = { "priority_districts", N_("In priority districts"), "I03q", "I03q",
+			NUMERATOR, false },
+	[DISTRICTS_KNOWN] = { "districts_known", N_("Hand-overs with a known district"), "I03q",
+			      "I03q", DENOMINATOR, true },
+	[PRESCRIBERS] = { "prescribers", N_("Active prescribers"), "I24p", "I24p", VALUE, false },
 };
 
 /* One of the two sums of a ratio. Unlike the ratio, it is a lower bound while data is missing. */
@@ -198,12 +210,20 @@ static struct shown part_of(const Trac__Reply *total, enum line which)
 	};
 	/* Requests are in the logs, whereas the hand-overs that meet them await a report. */
 	const bool is_awaited = ratio.status != FIGURE_EXACT && which != REQUESTS;
-	return partial(sum, is_awaited || total->indicators->any_silent);
+	return partial(sum,
+		       is_awaited || total->indicators->any_silent || total->indicators->large);
 }
 
 static uint64_t sum_of(const Trac__Reply *total, const char *id)
 {
 	return counts_find(total, id, "").numerator;
+}
+
+/* Returns true if a hub has this sum from only some of its active workshops. */
+static bool is_partly_reported(const struct report_counts *n, unsigned period, const char *id)
+{
+	const struct workshop_coverage c = counts_coverage(n, period, id);
+	return c.reporting > 0 && c.reporting < c.active;
 }
 
 static struct shown value_of(const struct report *r, const struct report_counts *n, enum line which,
@@ -216,9 +236,14 @@ static struct shown value_of(const struct report *r, const struct report_counts 
 				       .numerator = waits->median_days,
 				       .divided = true,
 				       .denominator = waits->met > 0 };
+	/* No publication has the districts of households. */
+	if ((which == DISTRICTS || which == DISTRICTS_KNOWN) && n->published)
+		return (struct shown){ .status = FIGURE_SECRET };
 	if (line[which].part != VALUE)
 		return part_of(total, which);
 	const struct shown s = counts_find(total, line[which].figure, "");
+	if (which == TRAINED || which == HOURS || which == COSTS || which == SUBSIDIES)
+		return partial(s, is_partly_reported(n, period, line[which].kind));
 	if (which == LOW_INCOME && n->published)
 		return counts_published(n, &r->scope, r->scope.from - 12 * period,
 					r->scope.to - 12 * period, NULL);
@@ -247,6 +272,9 @@ static void explain_figures(struct report_row *row, unsigned i)
 			 dngettext("trac", "for %s device", "for %s devices", sold->number),
 			 sold->text);
 	set_more(&row[CARBON].cell[i], "%s", _("(estimate)"));
+	if (row[DISTRICTS_KNOWN].cell[i].number)
+		set_more(&row[DISTRICTS].cell[i], _("out of %s with a known district"),
+			 row[DISTRICTS_KNOWN].cell[i].text);
 }
 
 static void add_figures(struct report *r, const struct report_counts *n)
@@ -270,6 +298,8 @@ static void add_figures(struct report *r, const struct report_counts *n)
 	}
 	for (unsigned period = NOW; period < t->columns; period++)
 		explain_figures(t->row, period);
+	for (unsigned i = SUBSIDIES; i < LINES; i++)
+		t->row[i].is_detail |= !*t->row[i].cell[NOW].text;
 	/* A funder's agreement is with a workshop, so a hub shows the demand instead. */
 	t->row[REQUESTS_MET].is_detail = r->is_hub;
 	t->row[REQUESTS].is_detail = !r->is_hub;
@@ -280,11 +310,14 @@ static void add_figures(struct report *r, const struct report_counts *n)
 
 /* --- costs --- */
 
-static void add_cost_row(struct report *r, const Trac__Reply *reply, const char *group,
-			 const char *id, const char *label)
+static void add_cost_row(struct report *r, const struct report_counts *n, unsigned period,
+			 const char *group, const char *id, const char *label)
 {
-	const struct shown s[] = { counts_find(reply, "I30", group),
-				   counts_find(reply, "I30t", group) };
+	const Trac__Reply *reply = *group ? n->costs : n->total[period];
+	const struct shown s[] = {
+		partial(counts_find(reply, "I30", group), is_partly_reported(n, period, "I30")),
+		partial(counts_find(reply, "I30t", group), is_partly_reported(n, period, "I30t")),
+	};
 	if (!s[0].numerator && !s[1].numerator)
 		return;
 	struct report_row *row = add_row(&r->table[REPORT_COSTS], id, label, UNIT_EUROS);
@@ -303,11 +336,11 @@ static void add_costs(struct report *r, const struct report_counts *n)
 	add_column(t, "before_tax", _("Before tax"));
 	add_column(t, "with_tax", _("With tax"));
 	for (int i = 1; word_of(items, i, false); i++)
-		add_cost_row(r, n->costs, word_of(items, i, false), word_of(items, i, false),
+		add_cost_row(r, n, NOW, word_of(items, i, false), word_of(items, i, false),
 			     word_label(items, i, r->french));
-	add_cost_row(r, n->total[NOW], "", "total", _("Total"));
+	add_cost_row(r, n, NOW, "", "total", _("Total"));
 	snprintf(label, sizeof label, _("Total in %s"), years_of(r, EARLIER, years));
-	add_cost_row(r, n->total[EARLIER], "", "earlier_total", label);
+	add_cost_row(r, n, EARLIER, "", "earlier_total", label);
 }
 
 static void add_sentence(struct buffer *to, const char *format, ...)
@@ -614,7 +647,65 @@ static int add_places(struct report *r, const struct report_counts *n, struct fa
 	return 0;
 }
 
+/* --- prescribers --- */
+
+/* The form asks for a structure, but a social worker's name may have been typed. */
+static bool has_courtesy_title(const char *name)
+{
+	char all[NAME_FOLDED_SIZE], rest[NAME_FOLDED_SIZE];
+	name_fold(name, all);
+	name_fold_without(name, " m mr mme mlle mrs ms dr monsieur madame ", rest);
+	return strcmp(all, rest) != 0;
+}
+
+static void add_prescriber(struct report *r, const char *id, const char *label, unsigned met)
+{
+	if (met)
+		set_cell(r, add_row(&r->table[REPORT_PRESCRIBERS], id, label, UNIT_COUNT)->cell,
+			 (struct shown){ .unit = UNIT_COUNT, .numerator = met });
+}
+
+static void add_prescribers(struct report *r, const struct report_households *h)
+{
+	struct report_table *t = begin_table(r, REPORT_PRESCRIBERS, "prescribers",
+					     _("By prescriber"), _("Prescriber"));
+	unsigned others = 0, unknown = 0;
+	char id[NUMBER_TEXT];
+	t->has_names = true;
+	add_column(t, "requests_met", _("Requests met"));
+	for (const struct report_prescriber *p = h->prescriber;
+	     p < h->prescriber + h->prescriber_count; p++) {
+		snprintf(id, sizeof id, "%u", t->rows + 1);
+		if (!*p->name)
+			unknown += p->met;
+		else if (t->rows == PRESCRIBERS_NAMED_MAX || has_courtesy_title(p->name)
+			 || strlen(p->name) >= REPORT_LABEL_SIZE)
+			others += p->met;
+		else
+			add_prescriber(r, id, p->name, p->met);
+	}
+	if (t->rows == 0)
+		return;
+	add_prescriber(r, "others", _("Other prescribers"), others);
+	add_prescriber(r, "", _("Not recorded"), unknown);
+}
+
 /* --- notes --- */
+
+static void add_coverage_gaps(struct report *r, const struct report_counts *n)
+{
+	static const char *const sum[][2] = {
+		{ "I30", N_("Workshops that have recorded costs before tax: %u of %u.") },
+		{ "I30t", N_("Workshops that have recorded costs with tax: %u of %u.") },
+		{ "I12s", N_("Workshops that have recorded subsidies: %u of %u.") },
+		{ "I16", N_("Workshops that have recorded training: %u of %u.") },
+	};
+	for (size_t i = 0; i < sizeof sum / sizeof *sum; i++) {
+		const struct workshop_coverage c = counts_coverage(n, NOW, sum[i][0]);
+		if (is_partly_reported(n, NOW, sum[i][0]))
+			add_sentence(&r->gaps, _(sum[i][1]), c.reporting, c.active);
+	}
+}
 
 static void add_gaps(struct report *r, const struct report_counts *n)
 {
@@ -625,6 +716,10 @@ static void add_gaps(struct report *r, const struct report_counts *n)
 		add_sentence(&r->gaps, "%s",
 			     _("A workshop has recorded nothing for over 31 days, so the sums are "
 			       "minimums."));
+	if (reply->large)
+		add_sentence(&r->gaps, _("Devices that have too many events to be counted: %s."),
+			     number_text(reply->large, r->french, number));
+	add_coverage_gaps(r, n);
 	if (reply->all_unattributed)
 		add_sentence(&r->gaps, _("Hand-overs that await a workshop's monthly totals: %s."),
 			     number_text(reply->all_unattributed, r->french, number));
@@ -713,6 +808,7 @@ struct report *report_make(struct context *c, const struct report_scope *scope, 
 		add_figures(r, &n);
 		add_costs(r, &n);
 		add_months(r, &n);
+		add_prescribers(r, &n.households);
 		add_gaps(r, &n);
 		rc = add_places(r, &n, f) < 0 ? -1 : add_balance(r, &n, c->home, f);
 		add_method(r, &n);

@@ -221,7 +221,8 @@ static void write_table(struct visit *v, const struct report_table *t)
 			html(v, "</tbody><tfoot>\n");
 		is_in_foot |= row->is_total;
 		const char *format = is_in_foot && !row->is_total ? "small" : "span";
-		html(v, "<tr><th scope=\"row\"><%s>%s</%s></th>", format, row->label, format);
+		html(v, "<tr><th scope=\"row\"><%s>%s</%s></th>", format, foreign(row->label),
+		     format);
 		for (unsigned i = 0; i < t->columns; i++)
 			html(v, "<td class=\"num\"><%s>%s</%s></td>", format,
 			     number_of(&row->cell[i]), format);
@@ -324,6 +325,8 @@ static int write_page(struct visit *v, const struct report *r, struct fault *f)
 	write_gaps(v, r);
 	write_money(v, r);
 	write_hand_overs(v, r);
+	if (r->table[REPORT_PRESCRIBERS].rows)
+		write_card(v, &r->table[REPORT_PRESCRIBERS], "", "");
 	ui_card_begin(v, _("How the numbers are counted"),
 		      ui_text("<small>%s</small>",
 			      _("\"–\" means not known or not recorded. \"≥\" means at least.")));

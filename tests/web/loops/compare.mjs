@@ -45,8 +45,10 @@ await p.look(`report-${MEMBER}`)
 
 const wrong = []
 for (const it of expected) {
-	// The page rounds some numbers. A lower bound or a dash is never equal to what is expected.
-	const shown = (await read(it)).replace(/[\s€]/g, "").replace(",", ".")
+	// The page rounds some numbers. A hub marks a sum that only some of its workshops record.
+	// Any other lower bound, or a dash, is never equal to what is expected.
+	const isOptional = MEMBER === HUB && (it.table === "costs" || ["costs", "trained"].includes(it.id))
+	const shown = (await read(it)).replace(isOptional ? /[\s€≥]/g : /[\s€]/g, "").replace(",", ".")
 	if (shown !== Number(it.value).toFixed(shown.split(".")[1]?.length ?? 0))
 		wrong.push(`${it.label}: ${shown}, not ${it.value}`)
 }
