@@ -158,10 +158,20 @@ static void disks_id(const struct import *i, const struct report *report,
 	files_id_add(i->batch.id_name, text, h, 2, &report->time, id);
 }
 
+static bool has_name(const struct report *listed, const char *name)
+{
+	for (unsigned k = 0; k < listed->disk_count; k++) {
+		if (!strcmp(listed->disk[k].name, name))
+			return true;
+	}
+	return false;
+}
+
 /*
  * True if an identified event with these disks would add something to the recorded events. A report
  * without a run always does, because nothing else shows that the device was in the workshop. So
- * does one after the loss of a disk, because it states which disks the device has now.
+ * does one after the loss of a disk, because it states which disks the device has now. A disk that
+ * the tool has left alone is always recorded, because the earlier event about it may be undone.
  */
 static bool is_news(const struct import *i, const struct import_file *file, const struct host *h,
 		    const struct report *listed, int64_t ms)
@@ -169,8 +179,11 @@ static bool is_news(const struct import *i, const struct import_file *file, cons
 	const struct report *report = &file->found;
 	const int64_t end_ms = stated_ms(i, file, &report->time);
 	bool any_run = false;
-	for (unsigned k = 0; k < report->disk_count; k++)
+	for (unsigned k = 0; k < report->disk_count; k++) {
+		if (!report_has_run(report, k) && has_name(listed, report->disk[k].name))
+			return true;
 		any_run |= report_has_run(report, k);
+	}
 	for (unsigned k = 0; k < listed->disk_count; k++) {
 		const struct part_life *p = host_find_disk(h, &listed->disk[k]);
 		if (!p || !host_holds(h, p, end_ms > ms ? end_ms : ms, ms))
@@ -224,15 +237,6 @@ static int64_t undated_disks_ms(struct import *i, const struct import_file *file
 	const bool has_left = h->life && h->life->state == STATE_DISTRIBUTED;
 	const struct life_input *left = has_left ? life_since(h->life) : NULL;
 	return left && left->event->time_ms <= ms ? left->event->time_ms - 1 : ms;
-}
-
-static bool has_name(const struct report *listed, const char *name)
-{
-	for (unsigned k = 0; k < listed->disk_count; k++) {
-		if (!strcmp(listed->disk[k].name, name))
-			return true;
-	}
-	return false;
 }
 
 /* True for a built-in disk that the tool left alone, and whose serial number is unknown. That of a

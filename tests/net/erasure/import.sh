@@ -25,7 +25,7 @@ device_is 5CG8TSTA01 '.data == "to_erase" and .type == "laptop"
 says ProBook trac shop show 5CG8TSTA01
 wipe_log a2/log '2026/03/03 12:00' Notebook 5CG8TSTA01 W6TSTA01:skipped W6TSTA02:good
 import 0 a2
-printed '.recorded == 1 and .not_wiped == []'
+printed '.recorded == 2 and .not_wiped == []'
 is_erased 5CG8TSTA01
 
 say "a log without a wipe adds the disks that it shows, once"
