@@ -135,6 +135,8 @@ static int take_loose(const struct part_life *p, struct form_known *known, struc
 		return 0;
 	known->is_loose = true;
 	known->data = p->stay[p->stay_count - 1].data;
+	snprintf(known->disk_holder, sizeof known->disk_holder, "%s",
+		 p->stay[p->stay_count - 1].holder);
 	if (type && fields_add(&known->ident, "medium.type", type, f) < 0)
 		return -1;
 	return fields_add(&known->ident, by_name ? "medium.wwn" : "medium.serial", p->said, f);
@@ -607,6 +609,8 @@ int act_give_fields(struct form *s, const struct act_said *said, struct fault *f
 	    && fields_set(&s->given, ACT_WARRANTY, months, f) < 0)
 		return -1;
 	if (act_hands_over(k) && act_request_give(s, said->answers, f) < 0)
+		return -1;
+	if (act_is_exchange(k) && fields_set(&s->given, "exchange", "yes", f) < 0)
 		return -1;
 	/* A page asks for a name, but the event requires the code of a request. */
 	hex_write(need + 2, said->id + EVENT_ID_SIZE - 4, 4);

@@ -170,6 +170,11 @@ bool act_hands_over(const struct act_kind *k)
 	return !strcmp(k->kind, "made_available") && !act_hands_back(k);
 }
 
+bool act_is_exchange(const struct act_kind *k)
+{
+	return !strcmp(k->name, "replacement") || !strcmp(k->name, "replaced");
+}
+
 bool act_passes_on(const struct act_kind *k)
 {
 	return !strcmp(k->name, "passed_on");
@@ -201,6 +206,11 @@ static bool can_come_back(const struct form_known *k)
 static bool is_refused_but_kept(const struct form *s)
 {
 	return s->known.state == STATE_REFUSED && !strcmp(s->known.holder, s->member);
+}
+
+static bool is_disk_elsewhere(const struct form *s)
+{
+	return *s->known.disk_holder && strcmp(s->known.disk_holder, s->member) != 0;
 }
 
 static bool is_expected(const struct form_known *k)
@@ -271,7 +281,7 @@ static const char *next_of(const struct form *s)
 	const struct form_known *k = &s->known;
 	char ignored[VERDICT_REASON_MAX];
 	if (k->is_loose)
-		return k->is_new ? "disk_received wiped disk_destroyed"
+		return k->is_new || is_disk_elsewhere(s) ? "disk_received wiped disk_destroyed"
 		       : k->data == DATA_FAILED ? "disk_destroyed wiped" : "wiped disk_destroyed";
 	if (*k->shipment)
 		return "arrived";
@@ -333,6 +343,7 @@ static enum against against_place(const struct form *s, unsigned tag, struct buf
 	const struct form_known *k = &s->known;
 	const bool is_disk = tag == TRAC__EVENT__BODY_MEDIUM_RECEIVED;
 	const bool is_again = is_disk ? !k->is_new && data_is_left(k->data)
+					&& !is_disk_elsewhere(s)
 		: is_here(s) && !state_has_left(k->state);
 	if (is_disk || tag == TRAC__EVENT__BODY_RECEIVED
 	    || tag == TRAC__EVENT__BODY_TRANSFER_RECEIVED)

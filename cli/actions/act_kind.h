@@ -48,6 +48,8 @@ bool act_hands_back(const struct act_kind *k);
 
 /* True if it gives a device to a recipient, who may have a name. */
 bool act_hands_over(const struct act_kind *k);
+/* Returns true for both halves of a replacement. */
+bool act_is_exchange(const struct act_kind *k);
 /* True if it records that an intermediary has given the device to a household. */
 bool act_passes_on(const struct act_kind *k);
 /* True if an intermediary has the device. */

@@ -10,6 +10,7 @@
 #include "proto/device/fold.h"
 #include "proto/device/here.h"
 #include "proto/event/check.h"
+#include "proto/event/id.h"
 
 /* Further promised devices are looked up. */
 #define LISTED_MAX 5000
@@ -349,6 +350,50 @@ int act_communes_store(const struct act *a, const struct fields *answers, struct
 		}
 		rc = private_end(db, rc, f);
 	}
+	private_close(db);
+	return rc;
+}
+
+/* Returns true if the device has that event, its original, or a copy that an edit has made. */
+static bool has_version(const struct life *l, const uint8_t event[EVENT_ID_SIZE])
+{
+	for (unsigned i = 0; i < l->line_count; i++) {
+		const ProtobufCBinaryData *id = &l->line[i].input->event->id;
+		if (id->len == EVENT_ID_SIZE
+		    && (!memcmp(id->data, event, EVENT_ID_SIZE) || event_id_is_copy(id->data, event)
+			|| event_id_is_copy(event, id->data)))
+			return true;
+	}
+	return false;
+}
+
+/* To withdraw a correction or a delivery error can make a hand-over count again. */
+static int refuse_met(void *db, const struct life *of, const struct life_line *line,
+		      struct fault *f)
+{
+	const Trac__Event *e = line->input->event;
+	struct request r;
+	if (!of || !line_stands(line) || e->id.len != EVENT_ID_SIZE
+	    || (e->body_case != TRAC__EVENT__BODY_CORRECTED
+		&& e->body_case != TRAC__EVENT__BODY_RETURNED))
+		return 0;
+	const int found = requests_of_event(db, e->id.data, &r, f);
+	if (found <= 0)
+		return found;
+	if (r.last.state != REQUEST_MET || has_version(of, r.last.event))
+		return 0;
+	return fault_set(f, FAULT_INPUT,
+			 "nothing was changed, because the device %s has met the same request "
+			 "since. Record a new hand-over instead",
+			 quote_text(r.device).text);
+}
+
+int act_request_check_undo(const char *home, const struct act_done *one, struct fault *f)
+{
+	if (one->kind && strcmp(one->kind, ACT_UNDO) != 0 && strcmp(one->kind, "returned") != 0)
+		return 0;
+	struct private_db *db = private_open(home, PRIVATE_READ, f);
+	const int rc = db ? act_each_event(home, one, refuse_met, db, f) : -1;
 	private_close(db);
 	return rc;
 }

@@ -9,7 +9,11 @@
 #include "cli/actions/act_commit.h"
 #include "cli/actions/act_kind.h"
 #include "cli/actions/act_placement.h"
+#include "cli/actions/act_request.h"
+#include "cli/actions/correction.h"
+#include "cli/actions/edit_undo.h"
 #include "cli/actions/form.h"
+#include "cli/actions/given_id.h"
 #include "cli/actions/hand_back.h"
 #include "cli/device/brief.h"
 #include "cli/device/known.h"
@@ -19,6 +23,7 @@
 #include "cli/output/clock.h"
 #include "cli/output/text.h"
 #include "proto/device/here.h"
+#include "proto/event/id.h"
 #include "proto/event/name.h"
 #include "proto/event/recipient.h"
 #include "proto/wire/array.h"
@@ -26,6 +31,8 @@
 
 /* Entries about which tracd is asked at once. */
 #define ASKED_MAX 500
+/* An event is followed through this many edits. */
+#define COPIES_DEPTH_MAX 32
 
 void act_write_answers(const char *kind, const struct fields *l, struct buffer *out)
 {
@@ -328,10 +335,6 @@ bool acts_have(const struct acts *a, const char *entry)
 
 /* --- taking back --- */
 
-/* Takes an event, and its device; NULL: it is of none. */
-typedef int entry_visit(void *ctx, const struct life *of, const struct life_line *line,
-			struct fault *f);
-
 bool act_is_import(const struct act_done *one)
 {
 	return one->kind && (!strcmp(one->kind, ACT_IMPORT) || !strcmp(one->kind, ACT_ANSWER) ||
@@ -346,6 +349,36 @@ static bool is_event_of(const struct act_done *one, const Trac__Event *e)
 		return e->recorded_ms <= one->ms;
 	return !one->events.size
 	       || (e->id.len == EVENT_ID_SIZE && act_has_event(one->events, e->id.data));
+}
+
+static int visit_event(const char *home, const uint8_t id[EVENT_ID_SIZE], unsigned depth,
+		       entry_visit *visit, void *ctx, struct fault *f)
+{
+	char text[2 * EVENT_ID_SIZE + 1], entry[REFERENCE_MAX];
+	struct batch *b = malloc(sizeof *b);
+	if (!b)
+		return fault_set(f, FAULT_IO, "no memory");
+	hex_write(text, id, EVENT_ID_SIZE);
+	const int found = batch_try(b, home, f) < 0 ? -1 : given_id_find(b, text, entry, f);
+	batch_close(b);
+	free(b);
+	const struct act_done copy = { .entries = entry, .depth = depth };
+	return found <= 0 ? found : act_each_event(home, &copy, visit, ctx, f);
+}
+
+/* The copies that edits have made of an event belong to its action too. */
+static int visit_copies(const char *home, const struct view *v, const struct life_input *original,
+			unsigned depth, entry_visit *visit, void *ctx, struct fault *f)
+{
+	int rc = 0;
+	for (const struct life_input *at = v->input; rc == 0 && at < v->input + v->count; at++) {
+		const uint8_t *copy = correction_copy(at->event);
+		if (copy && !strcmp(at->author, original->author)
+		    && !memcmp(at->event->corrected->target.data, original->event->id.data,
+			       EVENT_ID_SIZE))
+			rc = visit_event(home, copy, depth, visit, ctx, f);
+	}
+	return rc;
 }
 
 /* r has at most ASKED_MAX entries. */
@@ -366,6 +399,9 @@ static int visit_range(const char *home, const struct act_done *one, const struc
 	if (rc == 0)
 		rc = query_ask_list(&k, home, list, count, f);
 	const struct lives *l = &k.view.lives;
+	bool has_copies = false;
+	for (unsigned i = 0; i < k.view.count; i++)
+		has_copies |= correction_copy(k.view.event[i]) != NULL;
 	for (unsigned of = 0, n = 0; rc == 0 && (line = lives_next(l, &of, &n));) {
 		const struct life_input *at = line->input;
 		char entry[REFERENCE_MAX];
@@ -376,14 +412,17 @@ static int visit_range(const char *home, const struct act_done *one, const struc
 			continue;
 		done[at->index - r->at] = true;
 		rc = visit(ctx, of < l->count ? &l->life[of] : NULL, line, f);
+		if (rc == 0 && has_copies && one->depth < COPIES_DEPTH_MAX
+		    && at->event->id.len == EVENT_ID_SIZE)
+			rc = visit_copies(home, &k.view, at, one->depth + 1, visit, ctx, f);
 	}
 	query_clear(&k);
 	free(name);
 	return rc;
 }
 
-static int visit_entries(const char *home, const struct act_done *one, entry_visit *visit,
-			 void *ctx, struct fault *f)
+int act_each_event(const char *home, const struct act_done *one, entry_visit *visit,
+		   void *ctx, struct fault *f)
 {
 	char *copy = strdup(one->entries), *at = copy;
 	struct range r;
@@ -423,7 +462,7 @@ static int visit_device(void *ctx, const struct life *of, const struct life_line
 int act_each_device(const char *home, const struct act_done *one, act_device_visit *visit,
 		    void *ctx, struct fault *f)
 {
-	return visit_entries(home, one, visit_device, &(struct device_visitor){ visit, ctx }, f);
+	return act_each_event(home, one, visit_device, &(struct device_visitor){ visit, ctx }, f);
 }
 
 /* Adds a line with its device, or disk. */
@@ -444,7 +483,7 @@ static int write_device(void *ctx, const struct life *of, const struct life_line
 int act_write_devices(const char *home, const struct act_done *one, struct buffer *out,
 		      struct fault *f)
 {
-	return visit_entries(home, one, write_device, out, f);
+	return act_each_event(home, one, write_device, out, f);
 }
 
 struct undoing {
@@ -454,6 +493,8 @@ struct undoing {
 	bool is_of_act;                /* which then describes the undo */
 	struct buffer devices;
 	struct buffer corrected;       /* for act_placements_correct() */
+	struct buffer versions;        /* It has the ids of one event and of its copies. */
+	bool is_standing;              /* One of those versions stands. */
 	char summary[TEXT_MAX + 5];    /* the first device, for an undo of entries */
 };
 
@@ -502,29 +543,41 @@ static void summarise_devices(struct undoing *u)
 			 end + 1 < first + u->devices.used ? "…" : "");
 }
 
+/* All versions of an event are withdrawn together. Otherwise, to undo or restore the edit that has
+ * copied it would bring one of them back. */
+static int correct_versions(struct undoing *u, struct fault *f)
+{
+	int rc = u->versions.failed ? fault_set(f, FAULT_IO, "no memory") : 0;
+	const size_t size = u->is_standing ? u->versions.used : 0;
+	for (size_t at = 0; rc == 0 && at < size; at += EVENT_ID_SIZE) {
+		const uint8_t *target = u->versions.data + at;
+		uint8_t id[EVENT_ID_SIZE];
+		derive_correction_id(u, target, id);
+		write_bytes(&u->corrected, target, EVENT_ID_SIZE);
+		write_bytes(&u->corrected, id, EVENT_ID_SIZE);
+		rc = correction_add(&u->batch, id, target, NULL, f);
+	}
+	buffer_reset(&u->versions);
+	u->is_standing = false;
+	return rc;
+}
+
 static int correct(void *ctx, const struct life *of, const struct life_line *line, struct fault *f)
 {
 	struct undoing *u = ctx;
 	const ProtobufCBinaryData *target = &line->input->event->id;
-	struct defaults d = { .commune = u->batch.commune, .now_ms = clock_now_ms() };
-	char hex[2 * EVENT_ID_SIZE + 1];
-	struct fields l = { 0 };
-	if (!line_stands(line) || target->len != EVENT_ID_SIZE)
+	if (target->len != EVENT_ID_SIZE)
 		return 0;
+	if (u->versions.used && !event_id_is_copy(target->data, u->versions.data)
+	    && correct_versions(u, f) < 0)
+		return -1;
+	write_bytes(&u->versions, target->data, EVENT_ID_SIZE);
+	u->is_standing |= line_stands(line);
 	if (!u->is_of_act) {
 		write_device(&u->devices, of, line, f);
 		summarise_devices(u);
 	}
-	hex_write(hex, target->data, EVENT_ID_SIZE);
-	derive_correction_id(u, target->data, d.id);
-	write_bytes(&u->corrected, target->data, EVENT_ID_SIZE);
-	write_bytes(&u->corrected, d.id, EVENT_ID_SIZE);
-	const bool is_whole = fields_add(&l, "kind", "corrected", f) == 0
-			      && fields_add(&l, "target", hex, f) == 0
-			      && fields_add(&l, "reason", "did_not_occur", f) == 0;
-	const int rc = is_whole ? batch_add(&u->batch, &l, &d, 0, f) : -1;
-	fields_clear(&l);
-	return rc;
+	return 0;
 }
 
 int undo_act(const char *home, const char *who, const char *what, struct fault *f)
@@ -536,6 +589,7 @@ int undo_act(const char *home, const char *who, const char *what, struct fault *
 		return fault_set(f, FAULT_IO, "no memory");
 	buffer_init(&u->devices, FORM_TEXT_MAX);
 	buffer_init(&u->corrected, 2 * ACT_BYTES_MAX);
+	buffer_init(&u->versions, ACT_BYTES_MAX);
 	u->commit.row = (struct action_row){ .id = u->id, .worker = who, .kind = ACT_UNDO,
 					     .subject = what, .answers = u->summary };
 	int rc = batch_try(&u->batch, home, f);
@@ -547,16 +601,24 @@ int undo_act(const char *home, const char *who, const char *what, struct fault *
 	if (rc == 0 && u->is_of_act && found.at->is_pending)
 		rc = fault_set(f, FAULT_UNAVAILABLE, "tracd did not report what this action has "
 			       "recorded, so nothing was undone. Try again");
+	if (rc == 0 && u->is_of_act)
+		rc = edit_check_undo(home, found.at, f);
+	const struct act_done *undone = u->is_of_act ? found.at : &entries;
+	if (rc == 0)
+		rc = act_request_check_undo(home, undone, f);
 	act_commit_begin(&u->commit, &u->batch);
 	if (rc == 0)
-		rc = visit_entries(home, u->is_of_act ? found.at : &entries, correct, u, f);
+		rc = act_each_event(home, undone, correct, u, f);
 	if (rc == 0)
-		rc = batch_send(&u->batch, f);
+		rc = correct_versions(u, f) < 0 ? -1 : batch_send(&u->batch, f);
 	act_commit_end(&u->commit);
 	if (rc == 0)
 		rc = act_placements_correct(home, (struct span){ u->corrected.data,
 								 u->corrected.used }, f);
+	if (rc == 0 && u->is_of_act && u->batch.recorded)
+		rc = edit_follow_undo(home, found.at, true, f);
 	buffer_clear(&u->corrected);
+	buffer_clear(&u->versions);
 	const int count = rc < 0 ? -1 : (int)u->batch.recorded;
 	buffer_clear(&u->devices);
 	acts_clear(&found);

@@ -35,6 +35,7 @@ struct act_done {
 	const char *undone_by;         /* id of the undo that is in force; NULL: the act counts */
 	int64_t seq;                   /* rises in the order of recording */
 	struct span events;            /* their ids; empty for an act of an older version */
+	unsigned depth;                /* This many edits have copied its events. */
 	bool is_pending;               /* tracd could not be asked, so it may lack entries */
 };
 
@@ -67,6 +68,12 @@ bool acts_have(const struct acts *a, const char *entry);
 
 bool act_is_import(const struct act_done *one);   /* or an answer */
 
+/* Takes an event, and its device; NULL: it is of none. */
+typedef int entry_visit(void *ctx, const struct life *of, const struct life_line *line,
+			struct fault *f);
+/* Visits all events of the act, each followed by the copies that edits have made of it. */
+int act_each_event(const char *home, const struct act_done *one, entry_visit *visit, void *ctx,
+		   struct fault *f);
 /* Visits the events of the act that still count, each with its device or disk. */
 typedef int act_device_visit(void *ctx, const char *device, const struct life_line *line,
 			     struct fault *f);

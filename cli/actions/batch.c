@@ -11,6 +11,7 @@
 #include "cli/device/known.h"
 #include "cli/home/home.h"
 #include "cli/home/typed.h"
+#include "cli/output/clock.h"
 #include "proto/wire/unpack.h"
 #include "store/private/db.h"
 
@@ -409,6 +410,20 @@ static int make_hand_back(struct batch *b, const struct fields *l, const struct 
 	return rc;
 }
 
+/* Adds the event whose bytes were written last. `warned` is its kind, if warnings are wanted. */
+static int append(struct batch *b, const struct kind *warned, unsigned given, unsigned line,
+		  struct fault *f)
+{
+	b->given[b->count] = (uint8_t)given;
+	memset(&b->warning[b->count], 0, sizeof *b->warning);
+	b->warning[b->count].kind = warned;
+	b->end[b->count] = b->bytes.used;
+	b->line[b->count++] = line;
+	if (b->count < BATCH_EVENTS && b->bytes.used < BATCH_BYTES)
+		return 0;
+	return batch_send(b, f);
+}
+
 /* made: NULL if d has the id. */
 static int add(struct batch *b, const struct fields *l, const struct defaults *d,
 	       const struct made_id *made, unsigned line, struct fault *f)
@@ -430,14 +445,24 @@ static int add(struct batch *b, const struct fields *l, const struct defaults *d
 	b->made[b->count].count = 0;
 	if (made)
 		b->made[b->count] = *made;
-	b->given[b->count] = (uint8_t)d->given;
-	memset(&b->warning[b->count], 0, sizeof *b->warning);
-	b->warning[b->count].kind = b->warnings ? kind_by_name(fields_value(l, "kind")) : NULL;
-	b->end[b->count] = b->bytes.used;
-	b->line[b->count++] = line;
-	if (b->count < BATCH_EVENTS && b->bytes.used < BATCH_BYTES)
-		return 0;
-	return batch_send(b, f);
+	return append(b, b->warnings ? kind_by_name(fields_value(l, "kind")) : NULL, d->given, line,
+		      f);
+}
+
+int batch_add_event(struct batch *b, const Trac__Event *e, struct fault *f)
+{
+	const size_t start = batch_end(b);
+	pack(e, &b->bytes);
+	if (b->bytes.failed)
+		return fault_set(f, FAULT_IO, "no memory");
+	if (event_check((struct span){ b->bytes.data + start, b->bytes.used - start },
+			clock_now_ms(), f) < 0) {
+		b->bytes.used = start;
+		return -1;
+	}
+	memcpy(b->id[b->count], e->id.data, EVENT_ID_SIZE);
+	b->made[b->count].count = 0;
+	return append(b, NULL, 0, 0, f);
 }
 
 int batch_add(struct batch *b, const struct fields *l, const struct defaults *d, unsigned line,

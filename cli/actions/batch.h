@@ -107,6 +107,8 @@ int batch_add(struct batch *b, const struct fields *l, const struct defaults *d,
 /* The same for an event whose id is made from what it says, unless the fields give one. */
 int batch_add_made(struct batch *b, const struct fields *l, const struct defaults *d,
 		   const struct made_id *made, unsigned line, struct fault *f);
+/* Checks a complete event, and adds it as it is. */
+int batch_add_event(struct batch *b, const Trac__Event *e, struct fault *f);
 /* Returns the bytes of the waiting event at that position. */
 struct span batch_event(const struct batch *b, unsigned position);
 /* Leaves out the event at that place, and those that follow from its line. */

@@ -147,7 +147,7 @@ struct collection {
 	struct donations *out;
 	const char *home;
 	unsigned source;
-	json_t *known;    /* keys: the devices of earlier sources, with the time of their arrival */
+	json_t *known; /* keys: the devices of earlier sources, with the entry of their arrival */
 	json_t *arrivals; /* keys: the same for the arrivals of the actions */
 	json_t *devices;  /* keys: the devices of these arrivals */
 };
@@ -164,14 +164,6 @@ static unsigned year_of(const struct life_line *line)
 	return year;
 }
 
-#define KEY_SIZE_MAX (TEXT_MAX + 24)
-
-static const char *arrival_key(const char *device, int64_t day_ms, char out[KEY_SIZE_MAX])
-{
-	snprintf(out, KEY_SIZE_MAX, "%s %lld", device, (long long)day_ms);
-	return out;
-}
-
 static const char *entry_name(const struct life_line *line, char out[REFERENCE_MAX])
 {
 	member_reference(line->input->author, line->input->epoch, line->input->index, out);
@@ -183,9 +175,10 @@ static int add_row(struct collection *c, struct donation *row, const struct life
 		   struct fault *f)
 {
 	struct donations *d = c->out;
-	char key[KEY_SIZE_MAX], entry[REFERENCE_MAX];
+	char key[TEXT_MAX + 1 + REFERENCE_MAX], entry[REFERENCE_MAX];
+	snprintf(key, sizeof key, "%s %s", row->device, entry_name(first, entry));
 	if (c->source == SOURCE_ACTIONS) {
-		if (!json_object_get(c->arrivals, entry_name(first, entry)))
+		if (!json_object_get(c->arrivals, entry))
 			return 0;
 		row->is_in_year = year_of(first) == d->year;
 	}
@@ -193,7 +186,7 @@ static int add_row(struct collection *c, struct donation *row, const struct life
 	if (!row->listed_ms)
 		row->listed_ms = row->day_ms;
 	row->source = c->source;
-	if (json_object_get(c->known, arrival_key(row->device, row->day_ms, key)))
+	if (json_object_get(c->known, key))
 		return 0;
 	if (json_object_set_nocheck(c->known, key, json_true()) < 0
 	    || !ARRAY_MORE(d->at, d->count, d->room))
@@ -233,6 +226,19 @@ static bool has_cycle(const struct donor_year *p, const struct donor_device *d)
 	return false;
 }
 
+/* A device that its donor gives twice was announced only for the next arrival. */
+static bool is_announced_for(const struct life *l, unsigned cycle)
+{
+	const int after = cycle ? l->cycle[cycle - 1].collected_at : -1;
+	const int before = cycle + 1 < l->cycle_count ? l->cycle[cycle].collected_at : -1;
+	for (int i = after + 1; i < (before < 0 ? (int)l->line_count : before); i++) {
+		if (line_counts(&l->line[i])
+		    && l->line[i].input->event->body_case == TRAC__EVENT__BODY_DONATION_ANNOUNCED)
+			return true;
+	}
+	return false;
+}
+
 static int add_device(struct collection *c, const struct donor_year *year,
 		      const struct donor_device *d, struct fault *f)
 {
@@ -242,7 +248,8 @@ static int add_device(struct collection *c, const struct donor_year *year,
 	struct donation row = {
 		.fate = d->fate,
 		.trouble = d->trouble,
-		.is_announced = d->is_announced || d->announced,
+		.is_announced = (d->is_announced && is_announced_for(l, d->cycle))
+				|| (d->announced && d->announced != l),
 		.has_arrived = d->fate > STATE_COLLECTED,
 		.is_given_up = life_is_given_up(l),
 		.has_disk = d->has_disk,

@@ -6,8 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/actions/edit_copy.h"
 #include "cli/device/known.h"
-#include "cli/output/body.h"
 #include "cli/output/clock.h"
 #include "cli/output/text.h"
 #include "proto/device/fold.h"
@@ -17,18 +17,15 @@
 #include "proto/event/commune.h"
 #include "proto/event/keys.h"
 #include "proto/event/value.h"
-#include "proto/tree/tree.h"
 #include "proto/verdict/verdict_judge.h"
 #include "store/private/certificates.h"
 
-/* Separates the old value from the new one in a stored answer. */
-#define BECOMES " → "
 #define GIBIBYTE (UINT64_C(1) << 30)
 #define FIRST_YEAR 1970
 #define CERTIFICATES_READ 50
 
 /* The events of one device, for act_event_id(). */
-enum { ID_IDENTIFIED, ID_LINK, ID_COPY, ID_CORRECTION };
+enum { ID_IDENTIFIED, ID_LINK };
 
 static const struct {
 	const char *name, *label;
@@ -40,6 +37,7 @@ static const struct {
 	[EDIT_CPU] = { "cpu", N_("Processor") },
 	[EDIT_MEMORY] = { "memory_bytes", N_("Memory") },
 	[EDIT_YEAR] = { "year", N_("In service since") },
+	[EDIT_AGREEMENT] = { "agreement", N_("Agreement") },
 	[EDIT_DUE] = { ACT_DUE, N_("Due back") },
 };
 
@@ -80,7 +78,7 @@ void edit_write_typed(enum edit_field field, const char *value, bool french, str
 
 void edit_say_answer(const char *name, const char *value, bool french, struct buffer *out)
 {
-	const char *arrow = strstr(value, BECOMES);
+	const char *arrow = strstr(value, EDIT_BECOMES);
 	char before[TEXT_MAX + 1];
 	enum edit_field field = 0;
 	while (field < EDIT_FIELDS && strcmp(edit_name(field), name) != 0)
@@ -91,9 +89,9 @@ void edit_say_answer(const char *name, const char *value, bool french, struct bu
 	if (arrow) {
 		snprintf(before, sizeof before, "%.*s", (int)(arrow - value), value);
 		edit_say_value(field, before, french, out);
-		write_format(out, BECOMES);
+		write_format(out, EDIT_BECOMES);
 	}
-	edit_say_value(field, arrow ? arrow + strlen(BECOMES) : value, french, out);
+	edit_say_value(field, arrow ? arrow + strlen(EDIT_BECOMES) : value, french, out);
 }
 
 /* --- what is recorded --- */
@@ -169,6 +167,7 @@ static int read_present(const struct act *a, const struct form *s, struct edit_v
 	set_number(out->of[EDIT_MEMORY],
 		   life_specs(&v->lives, &v->parts, (unsigned)(l - v->lives.life)).memory_bytes);
 	set_number(out->of[EDIT_YEAR], edit_service_year(v, l));
+	set_text(out->of[EDIT_AGREEMENT], cycle_agreement(l, l->cycle_count - 1, s->member));
 	if (act_placement_read(a->by.home, s, placed, f) < 0)
 		return -1;
 	set_text(out->of[EDIT_DUE], life_loan(l) ? placed->due : NULL);
@@ -238,6 +237,16 @@ static int read_answer(struct edit *e, enum edit_field field, const char *answer
 	return is_kept ? 0 : read_value(field, typed, e->wanted.of[field], f);
 }
 
+/* Returns true if one number names the device at its sender, and the other at its recipient. */
+static bool is_transfer_between(const struct form *s, const struct form *other)
+{
+	const struct life *l = life_of(s);
+	const Trac__Event *last = l->state == STATE_IN_TRANSFER ? life_since(l)->event : NULL;
+	return *other->known.shipment
+	       || (last && last->body_case == TRAC__EVENT__BODY_TRANSFER_SENT
+		   && !strcmp(last->transfer_sent->recipient, other->known.last_holder));
+}
+
 /* Looks up the new serial number, which may be invalid or belong to something else. */
 static int look_up_serial(struct edit *e, struct fault *f)
 {
@@ -254,8 +263,10 @@ static int look_up_serial(struct edit *e, struct fault *f)
 				 "several devices. Enter the number that is printed on this device",
 				 quote_text(serial).text);
 	const struct life *l = life_of(other);
-	e->joins = l && !life_is_void(l) && !life_is_meant(life_of(e->act->device), other->typed);
-	if (e->joins && *other->known.last_holder && !act_can_edit(other))
+	e->joins = l && !life_is_void(l) && l->state != STATE_ANNOUNCED
+		   && !life_is_meant(life_of(e->act->device), other->typed);
+	if (e->joins && *other->known.last_holder && !act_can_edit(other)
+	    && !is_transfer_between(e->act->device, other))
 		return fault_set(f, FAULT_INPUT,
 				 "%s is the serial number of a device that another workshop has "
 				 "recorded. Check the number. If it is right, ask that workshop to "
@@ -364,7 +375,7 @@ static int count_changes(struct edit *e, const struct form *s, struct fault *f)
 int edit_open(struct edit *e, struct act *a, const struct fields *answers, struct fault *f)
 {
 	struct placement placed;
-	*e = (struct edit){ .act = a };
+	*e = (struct edit){ .act = a, .answers = answers };
 	int rc = a->count == 1 ? read_present(a, a->device, &e->present, &placed, f) : 0;
 	for (enum edit_field field = 0; rc == 0 && field < EDIT_FIELDS; field++) {
 		const char *answer = fields_value(answers, edit_name(field));
@@ -385,6 +396,21 @@ void edit_close(struct edit *e)
 	act_close(&e->other);
 }
 
+bool edit_replaces_serial(const struct edit *e)
+{
+	return e->changed[EDIT_SERIAL] && *e->present.of[EDIT_SERIAL];
+}
+
+bool edit_moves_events(const struct edit *e)
+{
+	return edit_replaces_serial(e) && !fields_value(e->answers, EDIT_MAINBOARD);
+}
+
+struct move edit_move(const struct edit *e, const struct form *s)
+{
+	return move_begin(life_of(s), s->member, e->answers);
+}
+
 int edit_check(const struct edit *e, const struct fields *answers, struct fault *f)
 {
 	const char *confirmed = fields_value(answers, ACT_CONFIRMED);
@@ -397,6 +423,10 @@ int edit_check(const struct edit *e, const struct fields *answers, struct fault 
 		return fault_set(f, FAULT_INPUT,
 				 "another device has this serial number. Confirm that both are the "
 				 "same device, or check the number");
+	const struct move m = edit_move(e, e->act->device);
+	if (edit_moves_events(e) && !move_count(&m).moved)
+		return fault_set(f, FAULT_INPUT,
+				 "no event would move to the new number. Choose at least one");
 	return 0;
 }
 
@@ -424,6 +454,7 @@ struct sending {
 	struct batch batch;
 	struct defaults defaults;
 	const uint8_t *act;
+	struct copies copies;
 };
 
 static int add_side(struct fields *l, const char *side, const struct ident *i, struct fault *f)
@@ -467,11 +498,13 @@ static int add_id(struct fields *l, const char *name, const struct form *s,
 }
 
 /* A serial number that is already recorded keeps its maker, or it would name a third device. */
-static struct ident new_serial(const struct edit *e)
+static struct ident new_serial(const struct edit *e, const struct form *s)
 {
-	const struct life *own = life_of(e->act->device), *other = life_of(e->other.device);
+	const struct life *own = life_of(s);
+	const struct life *other = e->changed[EDIT_SERIAL] ? life_of(e->other.device) : NULL;
 	const struct ident *old = &own->ident[life_ident(own)];
-	const char *serial = e->wanted.of[EDIT_SERIAL], *maker = e->wanted.of[EDIT_BRAND];
+	const char *serial = e->changed[EDIT_SERIAL] ? e->wanted.of[EDIT_SERIAL] : old->value;
+	const char *maker = e->wanted.of[EDIT_BRAND];
 	for (unsigned i = 0; other && !life_is_void(other) && i < other->ident_count; i++) {
 		const struct ident *id = &other->ident[i];
 		if (id->kind == TRAC__IDENTIFIER_KIND__SERIAL && *id->scope && ident_is(id, serial))
@@ -482,12 +515,34 @@ static struct ident new_serial(const struct edit *e)
 	return ident_of(TRAC__IDENTIFIER_KIND__SERIAL, serial, maker);
 }
 
+/* The maker is a part of a serial number. It stays if a list, a tool or another workshop has named
+ * it too, because the device would be split in two. */
+static bool moves_events(const struct edit *e, const struct form *s)
+{
+	if (e->changed[EDIT_SERIAL] || !*e->wanted.of[EDIT_BRAND])
+		return edit_moves_events(e);
+	const struct life *l = life_of(s);
+	const struct ident *old = &l->ident[life_ident(l)], serial = new_serial(e, s);
+	const struct move m = edit_move(e, s);
+	const struct life_input *arrival = life_arrival(l, s->member);
+	if ((arrival && event_is_from_workshop(arrival->event))
+	    || (l->dispute && event_is_from_workshop(l->dispute->input->event)))
+		return false;
+	return old->kind == TRAC__IDENTIFIER_KIND__SERIAL && *old->scope && *serial.scope
+	       && strcmp(old->scope, serial.scope) != 0 && !move_count(&m).left;
+}
+
+static const char *serial_text(const struct edit *e, const struct ident *serial)
+{
+	return e->changed[EDIT_SERIAL] ? e->wanted.of[EDIT_SERIAL] : serial->value;
+}
+
 static int add_identifiers(const struct edit *e, struct form *s, struct fault *f)
 {
-	if (!e->changed[EDIT_SERIAL])
+	if (!e->changed[EDIT_SERIAL] && !moves_events(e, s))
 		return fields_copy(&s->event, &s->known.ident, f);
-	const struct ident serial = new_serial(e);
-	if (fields_add(&s->event, "serial", e->wanted.of[EDIT_SERIAL], f) < 0)
+	const struct ident serial = new_serial(e, s);
+	if (fields_add(&s->event, "serial", serial_text(e, &serial), f) < 0)
 		return -1;
 	return set_known(&s->event, "maker", serial.scope, f);
 }
@@ -499,7 +554,7 @@ static int make_identified(const struct edit *e, struct form *s, const struct ed
 {
 	const struct life *l = life_of(s);
 	const struct life_input *corrected = find_corrected(l, s->member);
-	const bool is_renamed = is_changed(e, s, present, EDIT_SERIAL)
+	const bool is_renamed = (e->changed[EDIT_SERIAL] && !edit_moves_events(e))
 				|| is_changed(e, s, present, EDIT_BRAND)
 				|| is_changed(e, s, present, EDIT_MODEL);
 	struct edit_values merged = { 0 };
@@ -508,7 +563,7 @@ static int make_identified(const struct edit *e, struct form *s, const struct ed
 	if (fields_add(&s->event, "kind", "identified", f) < 0 || add_identifiers(e, s, f) < 0
 	    || add_id(&s->event, "id", s, act, ID_IDENTIFIED, f) < 0)
 		return -1;
-	for (enum edit_field field = EDIT_BRAND; field <= EDIT_YEAR; field++) {
+	for (enum edit_field field = EDIT_BRAND; field <= EDIT_AGREEMENT; field++) {
 		const bool is_repeated = field == EDIT_TYPE || (is_renamed && field <= EDIT_MODEL);
 		const char *kept = *present->of[field] ? present->of[field] : merged.of[field];
 		const char *value = is_changed(e, s, present, field) ? e->wanted.of[field]
@@ -520,58 +575,22 @@ static int make_identified(const struct edit *e, struct form *s, const struct ed
 	return form_add_date(&s->event, find_time(l, corrected), event_zone(corrected->event), f);
 }
 
-/* Adds the event to the batch if it is complete (rc is 0), and clears it. */
-static int send_event(struct sending *to, struct fields *event, int rc, struct fault *f)
-{
-	if (rc == 0)
-		rc = batch_add(&to->batch, event, &to->defaults, 0, f);
-	to->defaults.now_ms++;
-	fields_clear(event);
-	return rc;
-}
-
 /* The evidence marks the new number as the right one (life_corrected_serial()). */
 static int send_link(const struct edit *e, const struct form *s, struct sending *to,
 		     struct fault *f)
 {
 	const struct life *l = life_of(s);
-	const struct ident serial = new_serial(e);
+	const struct ident serial = new_serial(e, s);
 	struct fields link = { 0 };
-	const bool is_complete = edit_add_link(&link, &l->ident[life_ident(l)], &serial, true, f)
-					 == 0
-				 && add_id(&link, "evidence", s, to->act, ID_IDENTIFIED, f) == 0
-				 && add_id(&link, "id", s, to->act, ID_LINK, f) == 0;
-	return send_event(to, &link, is_complete ? 0 : -1, f);
-}
-
-static int copy_event(const Trac__Event *e, struct fields *out, struct fault *f)
-{
-	char text[2 * HASH_SIZE + TEXT_MAX + 30], hash[2 * HASH_SIZE + 1];
-	if (fields_add(out, "kind", kind_by_tag(e->body_case)->name, f) < 0
-	    || body_fields(e, out, f) < 0 || set_known(out, "lot", e->lot, f) < 0
-	    || set_known(out, "agreement", e->agreement, f) < 0
-	    || set_known(out, "operator", e->operator_, f) < 0
-	    || set_known(out, "commune", e->commune, f) < 0)
-		return -1;
-	for (size_t i = 0; i < e->n_device; i++) {
-		const Trac__Identifier *id = e->device[i];
-		const char *kind = word_of(&trac__identifier_kind__descriptor, (int)id->kind,
-					   false);
-		if ((kind && fields_add(out, kind, id->value, f) < 0)
-		    || set_known(out, "maker", id->maker, f) < 0
-		    || set_known(out, "scope", id->scope, f) < 0)
-			return -1;
-	}
-	for (size_t i = 0; i < e->n_attachment; i++) {
-		const Trac__Attachment *file = e->attachment[i];
-		hex_write(hash, file->sha256.data, file->sha256.len == HASH_SIZE ? HASH_SIZE : 0);
-		snprintf(text, sizeof text, "%s:%" PRIu64 "%s%s", hash, file->size_bytes,
-			 file->media_type ? ":" : "", file->media_type ? file->media_type : "");
-		if (fields_add(out, "attachment", text, f) < 0)
-			return -1;
-	}
-	/* The copy is recorded later, but must precede the events that share its time. */
-	return form_add_date(out, e->time_ms - !event_has_only_day(e), event_zone(e), f);
+	const bool is_complete =
+		edit_add_link(&link, &l->ident[life_ident(l)], &serial, true, f) == 0
+		&& add_id(&link, "evidence", s, to->act, ID_IDENTIFIED, f) == 0
+		&& add_id(&link, "id", s, to->act, ID_LINK, f) == 0
+		&& (!edit_replaces_serial(e) || fields_add(&link, "mainboard", "yes", f) == 0);
+	const int rc = is_complete ? batch_add(&to->batch, &link, &to->defaults, 0, f) : -1;
+	to->defaults.now_ms++;
+	fields_clear(&link);
+	return rc;
 }
 
 /* Returns the event of this workshop that can state the year for this device alone, or NULL. */
@@ -592,42 +611,84 @@ static const Trac__Event *find_replaceable(const struct form *s, const struct li
 	return NULL;
 }
 
-static int send_listed_year(const struct edit *e, const struct form *s, struct sending *to,
-			    struct fault *f)
+/* Sets *out to the event whose year of service must be replaced, or to NULL. */
+static int find_listed_year(const struct form *s, const Trac__Event **out, struct fault *f)
 {
 	const struct life_input *stated = origin_of(&s->known.life->view, life_of(s)).service_at;
-	char target[2 * EVENT_ID_SIZE + 1];
-	struct fields l = { 0 };
 	if (!stated || stated->event->body_case == TRAC__EVENT__BODY_IDENTIFIED)
 		return 0;
-	const Trac__Event *wrong = find_replaceable(s, stated);
-	if (!wrong || wrong->id.len != EVENT_ID_SIZE)
-		return fault_set(f, FAULT_INPUT,
-				 "another workshop recorded the year of service of %s from the "
-				 "donor's list. Ask that workshop to correct it",
-				 quote_text(s->typed).text);
-	bool is_complete = copy_event(wrong, &l, f) == 0
-			   && fields_set(&l, "in_service_on", e->wanted.of[EDIT_YEAR], f) == 0
-			   && add_id(&l, "id", s, to->act, ID_COPY, f) == 0;
-	if (send_event(to, &l, is_complete ? 0 : -1, f) < 0)
-		return -1;
-	hex_write(target, wrong->id.data, EVENT_ID_SIZE);
-	is_complete = fields_add(&l, "kind", "corrected", f) == 0
-		      && fields_add(&l, "target", target, f) == 0
-		      && fields_add(&l, "reason", "incorrect_data", f) == 0
-		      && add_id(&l, "replacement", s, to->act, ID_COPY, f) == 0
-		      && add_id(&l, "id", s, to->act, ID_CORRECTION, f) == 0;
-	return send_event(to, &l, is_complete ? 0 : -1, f);
+	*out = find_replaceable(s, stated);
+	if (*out)
+		return 0;
+	return fault_set(f, FAULT_INPUT,
+			 "another workshop recorded the year of service of %s from the donor's "
+			 "list. Ask that workshop to correct it",
+			 quote_text(s->typed).text);
+}
+
+static bool names_agreement(const struct form *s, const struct life_line *line, const char *name)
+{
+	return line->cycle + 1 == life_of(s)->cycle_count && line_agreement(line)
+	       && !strcmp(line_agreement(line), name) && !strcmp(line->input->author, s->member);
+}
+
+static const Trac__Event *find_announcement(const struct life *l)
+{
+	for (unsigned i = l ? l->line_count : 0; i-- > 0;) {
+		const Trac__Event *e = l->line[i].input->event;
+		if (e->body_case == TRAC__EVENT__BODY_DONATION_ANNOUNCED
+		    && line_counts(&l->line[i]))
+			return e;
+	}
+	return NULL;
+}
+
+static int send_copies(const struct edit *e, const struct form *s,
+		       const struct edit_values *present, struct sending *to, struct fault *f)
+{
+	const struct life *l = life_of(s);
+	const struct ident serial = new_serial(e, s);
+	const struct move m = edit_move(e, s);
+	const bool moves = moves_events(e, s);
+	const bool has_new_agreement = is_changed(e, s, present, EDIT_AGREEMENT);
+	const struct amendment same = {
+		.move = moves ? &m : NULL,
+		.serial = serial_text(e, &serial),
+		.maker = serial.scope,
+		.wrong_announcement = find_announcement(l),
+		.right_announcement = e->changed[EDIT_SERIAL]
+					      ? find_announcement(life_of(e->other.device))
+					      : NULL,
+	};
+	const Trac__Event *listed = NULL;
+	int rc = is_changed(e, s, present, EDIT_YEAR) ? find_listed_year(s, &listed, f) : 0;
+	act_event_id(s, to->act, ID_IDENTIFIED, to->copies.edit);
+	to->copies.count = 0;
+	for (const struct life_line *line = l->line; rc == 0 && line < l->line + l->line_count;
+	     line++) {
+		struct amendment a = same;
+		if (moves && !move_includes(&m, line))
+			continue;
+		if (line->input->event == listed)
+			a.in_service_on = e->wanted.of[EDIT_YEAR];
+		if (has_new_agreement && names_agreement(s, line, present->of[EDIT_AGREEMENT]))
+			a.agreement = e->wanted.of[EDIT_AGREEMENT];
+		if (a.move || a.in_service_on || a.agreement)
+			rc = copies_add(&to->copies, line->input->event, &a, f);
+	}
+	return rc;
 }
 
 /* Lists find a placement by the serial number that they show, so it moves to the new one. */
-static void change_placement(const struct edit *e, bool has_new_due, struct placement *p)
+static void change_placement(const struct edit *e, const struct form *s, bool has_new_due,
+			     struct placement *p)
 {
+	const bool is_placed = *p->shelf || *p->due || *p->reserved_for;
 	if (has_new_due)
 		snprintf(p->due, sizeof p->due, "%.*s", (int)sizeof p->due - 1,
 			 e->wanted.of[EDIT_DUE]);
-	if (e->changed[EDIT_SERIAL] && (*p->shelf || *p->due || *p->reserved_for))
-		set_text(p->device, new_serial(e).value);
+	if (e->changed[EDIT_SERIAL] && (is_placed || has_new_due))
+		set_text(p->device, new_serial(e, s).value);
 	else if (!has_new_due)
 		p->device[0] = '\0';
 }
@@ -641,10 +702,10 @@ static int send_device(const struct edit *e, struct form *s, struct placement *p
 	    || batch_add(&to->batch, &s->event, &to->defaults, 0, f) < 0)
 		return -1;
 	to->defaults.now_ms++;
-	change_placement(e, is_changed(e, s, &present, EDIT_DUE), placed);
-	if (e->changed[EDIT_SERIAL] && send_link(e, s, to, f) < 0)
+	change_placement(e, s, is_changed(e, s, &present, EDIT_DUE), placed);
+	if (e->changed[EDIT_SERIAL] && !edit_moves_events(e) && send_link(e, s, to, f) < 0)
 		return -1;
-	return is_changed(e, s, &present, EDIT_YEAR) ? send_listed_year(e, s, to, f) : 0;
+	return send_copies(e, s, &present, to, f);
 }
 
 static int drop_unchanged(struct edit *e, struct fault *f)
@@ -660,14 +721,33 @@ static int drop_unchanged(struct edit *e, struct fault *f)
 	return 0;
 }
 
+/* Notes and photos move only if no event of this workshop stays, except an announcement. */
+static bool moves_notes(const struct edit *e)
+{
+	const struct move m = edit_move(e, e->act->device);
+	for (unsigned i = 0; i < m.life->line_count; i++) {
+		const struct life_line *line = &m.life->line[i];
+		if (move_choice_of(&m, line) != MOVE_NEVER && !move_includes(&m, line)
+		    && line->input->event->body_case != TRAC__EVENT__BODY_DONATION_ANNOUNCED)
+			return false;
+	}
+	return edit_moves_events(e);
+}
+
 static void write_answers(const struct edit *e, struct buffer *out)
 {
 	for (enum edit_field field = 0; field < EDIT_FIELDS; field++) {
 		const char *before = e->present.of[field];
 		if (e->changed[field])
 			write_format(out, "%s%s=%s%s%s", out->used ? "\t" : "", edit_name(field),
-				     before, *before ? BECOMES : "", e->wanted.of[field]);
+				     before, *before ? EDIT_BECOMES : "", e->wanted.of[field]);
 	}
+	if (e->act->count == 1 && moves_events(e, e->act->device))
+		write_format(out, EDIT_EVENTS_MOVED);
+	/* After a merge, an undo could not tell the notes of the two devices apart. */
+	if (moves_notes(e) && !e->joins)
+		write_format(out, EDIT_NOTES_MOVED "%s" EDIT_BECOMES "%s",
+			     e->present.of[EDIT_SERIAL], new_serial(e, e->act->device).value);
 }
 
 static int send_all(struct edit *e, struct placement *placed, struct sending *to, struct fault *f)
@@ -675,9 +755,19 @@ static int send_all(struct edit *e, struct placement *placed, struct sending *to
 	const struct act *a = e->act;
 	int rc = 0;
 	to->defaults = (struct defaults){ .now_ms = clock_now_ms(), .commune = to->batch.commune };
+	to->copies = (struct copies){ .batch = &to->batch, .corrected.max = ACT_BYTES_MAX };
 	for (unsigned i = 0; rc == 0 && i < a->count; i++)
 		rc = send_device(e, &a->device[i], &placed[i], to, f);
-	return rc < 0 ? -1 : act_send(a, placed, &to->batch, f);
+	if (rc == 0)
+		rc = act_send(a, placed, &to->batch, f);
+	const struct span corrected = { to->copies.corrected.data, to->copies.corrected.used };
+	if (rc == 0 && corrected.size)
+		rc = act_placements_correct(a->by.home, corrected, f);
+	if (rc == 0 && moves_notes(e))
+		rc = device_move_notes(a->by.home, e->present.of[EDIT_SERIAL],
+				       new_serial(e, a->device).value, f);
+	buffer_clear(&to->copies.corrected);
+	return rc;
 }
 
 int edit_record(struct edit *e, const struct act_said *said, struct fault *f)

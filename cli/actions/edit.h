@@ -3,15 +3,28 @@
  *
  * - Each changed device gets an "identified" event with the new values. That event is dated just
  *   after the one that it corrects, so a device that has left does not seem to have come back.
- * - A new serial number is linked to the old one, which therefore still finds the device.
- * - A year of service from a donor's list outweighs an identification. The event that states it is
- *   replaced by a corrected copy.
+ * - A new serial number says that the events were about another device. They are replaced by copies
+ *   under that number (edit_move.h), and the old number is free again. So is a changed maker.
+ * - A first serial number, or that of a new mainboard, is linked to the old identifier instead.
+ * - A year of service from a donor's list outweighs an identification, and so does an earlier
+ *   agreement. The events that state them are replaced by corrected copies.
  * - The due date of a loan is a placement, which belongs to the "identified" event.
  */
 #ifndef TRAC_ACTIONS_EDIT_H
 #define TRAC_ACTIONS_EDIT_H
 
 #include "cli/actions/act.h"
+#include "cli/actions/edit_move.h"
+
+/* This answer says that the serial number has changed with the mainboard. */
+#define EDIT_MAINBOARD "mainboard"
+
+/* This separates the old value from the new one in a stored answer. */
+#define EDIT_BECOMES " → "
+/* The stored answers end with these, if events have moved to another number or maker, and if notes
+ * and photos have moved between the two numbers that follow. */
+#define EDIT_EVENTS_MOVED "\tevents_moved=yes"
+#define EDIT_NOTES_MOVED "\tnotes_moved="
 
 enum edit_field {
 	EDIT_SERIAL,
@@ -21,6 +34,7 @@ enum edit_field {
 	EDIT_CPU,
 	EDIT_MEMORY,
 	EDIT_YEAR,
+	EDIT_AGREEMENT,
 	EDIT_DUE,
 	EDIT_FIELDS
 };
@@ -32,6 +46,7 @@ struct edit_values {
 
 struct edit {
 	struct act *act;               /* borrowed */
+	const struct fields *answers;  /* borrowed */
 	struct edit_values wanted;     /* an empty value changes nothing */
 	struct edit_values present;    /* of a single device; empty for several */
 	unsigned changed[EDIT_FIELDS]; /* the number of devices for which each field changes */
@@ -60,6 +75,10 @@ void edit_close(struct edit *e);
 /* Refuses an edit without a change, and a merge of two devices unless the answer ACT_CONFIRMED is
  * the new serial number. */
 int edit_check(const struct edit *e, const struct fields *answers, struct fault *f);
+/* Returns true if a recorded serial number is replaced, and if events move to the new one. */
+bool edit_replaces_serial(const struct edit *e);
+bool edit_moves_events(const struct edit *e);
+struct move edit_move(const struct edit *e, const struct form *s);
 /* Returns true if the serial number changes after a certificate was created for the donor. */
 bool edit_outdates_certificate(const struct edit *e);
 /* Records the changes as one action. Devices without a change are dropped from e->act. */

@@ -15,6 +15,7 @@
 struct item {
 	size_t offset, size; /* in bytes of the set */
 	uint8_t id[EVENT_ID_SIZE];
+	uint8_t replacement[EVENT_ID_SIZE]; /* It is zero unless a correction names one. */
 	char author[MEMBER_NAME_MAX + 1];
 	uint64_t index;
 	unsigned epoch;
@@ -80,6 +81,9 @@ static int add(struct event_set *s, const struct life_input *input, struct fault
 	snprintf(item.author, sizeof item.author, "%s", input->author);
 	if (input->event->id.len == EVENT_ID_SIZE)
 		memcpy(item.id, input->event->id.data, EVENT_ID_SIZE);
+	if (input->event->body_case == TRAC__EVENT__BODY_CORRECTED
+	    && input->event->corrected->replacement.len == EVENT_ID_SIZE)
+		memcpy(item.replacement, input->event->corrected->replacement.data, EVENT_ID_SIZE);
 	pack(input->event, &s->bytes);
 	item.size = s->bytes.used - item.offset;
 	event_keys(input->event, index_key, s);
@@ -145,12 +149,16 @@ struct search {
 	struct buffer inputs;
 };
 
-/* tracd records an id only once, so a retry adds nothing to the history. */
+/* tracd records an id only once, so a retry adds nothing to the history. A correction must follow
+ * its replacement, but applies together with it. */
 static bool is_included(const struct search *s, const struct item *item)
 {
-	return item->index < EVENT_SET_UNSENT
-	       || (item->index - EVENT_SET_UNSENT < s->limit
-		   && find_by_id(s->set, item->id, item->author, 0) == item);
+	if (item->index < EVENT_SET_UNSENT)
+		return true;
+	const struct item *replacement = find_by_id(s->set, item->replacement, item->author,
+						    EVENT_SET_UNSENT);
+	return (replacement ? replacement : item)->index - EVENT_SET_UNSENT < s->limit
+	       && find_by_id(s->set, item->id, item->author, 0) == item;
 }
 
 static void follow_key(void *search, enum event_key type, const void *data, size_t size)

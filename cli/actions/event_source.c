@@ -4,7 +4,9 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "cli/actions/act_commit.h"
 #include "cli/output/text.h"
+#include "proto/event/id.h"
 #include "store/private/action_of_event.h"
 
 #define MINUTE_MS INT64_C(60000)
@@ -12,6 +14,7 @@
 
 struct source_search {
 	char entry[REFERENCE_MAX];
+	const uint8_t *copy; /* It is the id of the event if an edit has made it as a copy. */
 	bool french;
 	struct event_source *out;
 };
@@ -36,6 +39,9 @@ static int take_action(void *ctx, const struct action_row *row, struct fault *f)
 	(void)f;
 	if (!row->events.size && !acts_have(&one, s->entry))
 		return 0;
+	/* The source of a copy is that of its original, not the edit that has made it. */
+	if (s->copy && act_has_event(row->events, s->copy))
+		return 0;
 	snprintf(s->out->worker, sizeof s->out->worker, "%s", row->worker);
 	snprintf(s->out->donor, sizeof s->out->donor, "%s", row->person);
 	if (!strcmp(row->kind, ACT_EDIT))
@@ -53,6 +59,7 @@ void event_source_find(const struct act_by *by, const struct life_input *at,
 	*out = (struct event_source){ .worker = "" };
 	if (strcmp(at->author, by->member) != 0 || e->id.len != EVENT_ID_SIZE)
 		return;
+	search.copy = event_id_is_of_copy(e->id.data) ? e->id.data : NULL;
 	/* An event about a household has only the day of its recording. */
 	const bool is_coarse = e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE
 			       || e->body_case == TRAC__EVENT__BODY_RETURNED;

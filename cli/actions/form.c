@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "cli/actions/act_kind.h"
 #include "cli/actions/hand_back.h"
 #include "cli/actions/household.h"
 #include "cli/device/known.h"
@@ -102,6 +103,9 @@ const char *form_usual_answer(const struct form *form, const struct form_step *s
 {
 	if (is_about(step, "department") && *form->department)
 		return form->department;
+	if (is_about(step, "nature") && form->kind->tag == TRAC__EVENT__BODY_TRANSFER_SENT
+	    && act_holds_data(&form->known))
+		return "possession";
 	if (is_about(step, "tool") && step->value)
 		return _(step->value);
 	return form->known.is_loose && is_about(step, "medium.type") ? NULL : step->value;

@@ -44,6 +44,7 @@ struct form_known {
 	unsigned last_tag; /* the kind of its last event */
 	char holder[MEMBER_NAME_MAX + 1];
 	char last_holder[MEMBER_NAME_MAX + 1]; /* also after the device has left */
+	char disk_holder[MEMBER_NAME_MAX + 1]; /* This member has the loose disk. */
 	bool has_arrived;                      /* the holder has recorded an arrival */
 	char sender[MEMBER_NAME_MAX + 1];      /* of a device in transfer */
 	char shipment[2 * EVENT_ID_SIZE + 1];  /* the id of that transfer */

@@ -110,7 +110,8 @@ static const struct form_step step[] = {
 					"(as in a loan)?"),
 				     .value = "ownership",
 	  .help = N_("Ownership: the other workshop becomes the owner. Possession: your workshop "
-		     "remains the owner.") },
+		     "remains the owner. A device that changes owner before it is wiped cannot be "
+		     "confirmed as refurbished.") },
 	{ "repaired", "operation", N_("What was done?"), .is_spoken = true },
 	{ "repaired", "result", N_("Did it succeed?"), .value = "success", .is_spoken = true },
 	{ "repaired", "part", N_("Was a spare part fitted?"), .optional = true },

@@ -43,8 +43,10 @@ static int handle(struct api_call *call, struct fault *f)
 {
 	struct query q;
 	const struct life_line *line = api_find_event(call, &q, f);
-	const int rc = line ? api_respond_json(call, 200, feed_event_json(&q.view, line->input), f)
-			    : -1;
+	json_t *event = line ? feed_event_json(&q.view, line->input) : NULL;
+	if (event)
+		json_object_set_new(event, "corrected", json_boolean(line->notes & NOTE_CORRECTED));
+	const int rc = line ? api_respond_json(call, 200, event, f) : -1;
 	query_clear(&q);
 	return rc;
 }

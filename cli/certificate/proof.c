@@ -9,6 +9,7 @@
 
 #include "cli/certificate/proof_summary.h"
 #include "cli/certificate/proof_work.h"
+#include "cli/device/missing_reports.h"
 #include "cli/home/client.h"
 #include "cli/home/home.h"
 #include "cli/home/public_address.h"
@@ -312,6 +313,7 @@ static int proof_fill(struct proof_work *w, const struct arguments *a, struct fa
 	const struct span bundle = { w->query.bytes.data, w->query.bytes.used };
 	w->frame.title = title_of(w);
 	w->frame.proved = &w->query.view.bundle;
+	w->frame.view = &w->query.view;
 	w->frame.choice = w->choice.choice;
 	if (bundle.size <= PROOF_EMBEDDED_MAX)
 		w->frame.embedded = bundle;
@@ -342,7 +344,8 @@ static int write_glpi(const struct proof_work *w, struct fault *f)
 int proof_look_up(struct proof_work *w, struct fault *f)
 {
 	if (choice_fetch(&w->choice, w->c->home, &w->query, f) < 0 || take_typed(w, f) < 0
-	    || choice_check_found(&w->choice, &w->query.view, f) < 0)
+	    || choice_check_found(&w->choice, &w->query.view, f) < 0
+	    || view_find_missing_reports(&w->query.view, f) < 0)
 		return -1;
 	w->choice.choice.issuer = w->member;
 	return proof_collect(&w->query, &w->choice.choice, &w->proof, f);

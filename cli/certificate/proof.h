@@ -43,6 +43,7 @@ struct proof_frame {
 	const char *network, *member, *title;   /* borrowed; the signing member */
 	const uint8_t *authority;               /* borrowed; its public key, which opens proved */
 	const struct opened_bundle *proved;     /* borrowed; has the supporting logs */
+	const struct view *view;                /* It is borrowed, and knows the missing reports. */
 	struct donor_choice choice;
 	const char *name;                  /* borrowed; of the donor, as given; NULL: none */
 	struct picture logo;               /* owned */
@@ -156,9 +157,7 @@ void proof_take_reach(struct proof_frame *by, const struct reach *r);
 
 /* --- proof_reports.c --- */
 
-/* The hash of the report that shows an erasure or a destruction; NULL: there is none. */
-const ProtobufCBinaryData *proof_report(const Trac__Event *e);
-/* Digits of it that name the file. */
+/* This many digits of its hash name the file of a report. */
 #define REPORT_DIGITS 16
 
 /* --- delivery.c --- */
@@ -196,11 +195,14 @@ struct proof_shape {
 	const char *version;               /* of trac that made the document */
 	char *device[LOOKUP_LIST_MAX];
 	struct buffer bytes;
+	struct buffer unreported;          /* It has numbers of inputs, as unsigned. */
 	size_t document;                   /* bytes of the PDF in front of the lines */
 };
 /* Returns 1; 0: the document has no such lines, as trac wrote it until version 0.1; -1: refused.
  * proof_shape_clear() is due in any case. */
 int proof_shape_read(struct proof_shape *s, struct span document, struct fault *f);
+/* Marks the wipes whose report the maker of the document did not have. */
+void proof_shape_apply(const struct proof_shape *s, struct view *v);
 void proof_shape_clear(struct proof_shape *s);
 /* Whether this trac has the words of the one that made the document. */
 bool proof_shape_is_ours(const struct proof_shape *s);

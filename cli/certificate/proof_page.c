@@ -182,7 +182,7 @@ static const char *word(const ProtobufCEnumDescriptor *e, int value, bool french
 /* Sixteen digits of the hash of the report, by which its file is named; "": none is on record. */
 static const char *report_text(const Trac__Event *e, char out[2 * HASH_SIZE + 1])
 {
-	const ProtobufCBinaryData *hash = proof_report(e);
+	const ProtobufCBinaryData *hash = event_cited_report(e);
 	out[0] = '\0';
 	if (hash)
 		hex_write(out, hash->data, hash->len);

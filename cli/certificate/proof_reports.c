@@ -15,13 +15,6 @@
 #include "cli/files/report.h"
 #include "cli/output/files.h"
 
-const ProtobufCBinaryData *proof_report(const Trac__Event *e)
-{
-	if (e->body_case == TRAC__EVENT__BODY_DATA_ERASED && e->data_erased->has_certificate_sha256)
-		return &e->data_erased->certificate_sha256;
-	return e->n_attachment && e->attachment[0]->has_sha256 ? &e->attachment[0]->sha256 : NULL;
-}
-
 /* Whether nobody is named in it, as far as a program can tell: of a PDF none can. */
 static bool is_nameless(struct buffer *file)
 {
@@ -43,7 +36,7 @@ static const char *ending_of(const struct buffer *file)
 static int write_report(struct proof_work *w, struct client *c, const Trac__Event *e,
 			struct fault *f)
 {
-	const ProtobufCBinaryData *hash = proof_report(e);
+	const ProtobufCBinaryData *hash = event_cited_report(e);
 	char hex[2 * HASH_SIZE + 1], path[sizeof w->reports_path + 40];
 	struct buffer file, copy;
 	struct fault absent;

@@ -19,8 +19,10 @@
  *	% lot L-9
  *	% device 5CG8123ABC
  *	% typed x-gqmrhmpgnrnf PC-LABEGE-12
+ *	% unreported 17
  *	% logo 320 90 18233
  *
+ * "unreported" has the number of an event in the bundle, whose report the workshop never stored.
  * The last line has the width and height of the logo, and the place of its pixels in the file.
  */
 #include <inttypes.h>
@@ -83,6 +85,10 @@ void proof_shape_add(struct buffer *pdf, const struct proof_frame *by)
 	for (unsigned i = 0; i < by->choice.device_count; i++)
 		write_format(&lines, "%% device %s\n", by->choice.device[i]);
 	typed_write(by->typed, "% typed ", &lines);
+	for (unsigned i = 0; by->view && i < by->view->count; i++) {
+		if (by->view->input[i].lacks_report)
+			write_format(&lines, "%% unreported %u\n", i);
+	}
 	put_logo(pdf, &by->logo, &lines);
 	write_bytes(pdf, lines.data, lines.used);
 	pdf->failed |= lines.failed;
@@ -183,6 +189,9 @@ static int read_line(struct proof_shape *s, char *line, struct span document)
 		s->device[by->choice.device_count++] = value;
 	else if ((value = value_of(line, "typed ")))
 		return typed_read(value, &by->typed);
+	else if ((value = value_of(line, "unreported ")))
+		write_bytes(&s->unreported, &(unsigned){ (unsigned)strtoul(value, NULL, 10) },
+			    sizeof(unsigned));
 	else if ((value = value_of(line, "logo ")))
 		return read_logo(s, value, document);
 	return 0;          /* a line of a newer version */
@@ -193,6 +202,7 @@ int proof_shape_read(struct proof_shape *s, struct span document, struct fault *
 	const uint8_t *at = find_mark(document);
 	*s = (struct proof_shape){ .version = "" };
 	buffer_init(&s->bytes, SHAPE_BYTES_MAX + 1);
+	buffer_init(&s->unreported, SHAPE_BYTES_MAX);
 	if (!at)
 		return 0;
 	s->document = (size_t)(at - document.data);
@@ -217,8 +227,18 @@ bool proof_shape_is_ours(const struct proof_shape *s)
 	return !strcmp(s->version, OURS);
 }
 
+void proof_shape_apply(const struct proof_shape *s, struct view *v)
+{
+	const unsigned *number = (const unsigned *)s->unreported.data;
+	for (size_t i = 0; i < s->unreported.used / sizeof *number; i++) {
+		if (number[i] < v->count)
+			v->input[number[i]].lacks_report = true;
+	}
+}
+
 void proof_shape_clear(struct proof_shape *s)
 {
+	buffer_clear(&s->unreported);
 	picture_clear(&s->frame.logo);
 	typed_close(s->frame.typed);
 	buffer_clear(&s->bytes);

@@ -108,7 +108,7 @@ static void write_target(const struct brief *b, const struct life_input *at, str
 	struct buffer words;
 	char day[TIME_TEXT];
 	buffer_init(&words, BRIEF_TEXT_MAX / 2);
-	event_sentence(at->event, *other ? member_title(b->view, other) : "", b->french, &words);
+	input_sentence(at, *other ? member_title(b->view, other) : "", b->french, &words);
 	const char *text = text_end(&words);
 	const char *colon = strstr(text, b->french ? "\u00a0:" : ":");
 	const size_t size = strlen(text);
@@ -131,7 +131,7 @@ static void write_sentence(const struct brief *b, const struct life_input *at, s
 		write_target(b, target, &name);
 	else if (*other)
 		write_format(&name, "%s", member_title(b->view, other));
-	event_sentence(e, text_end(&name), b->french, out);
+	input_sentence(at, text_end(&name), b->french, out);
 	buffer_clear(&name);
 }
 

@@ -29,14 +29,18 @@ static bool step(const struct lives *all, struct dispute *d)
 	return d->life || (d->line && d->line < all->other + all->other_count);
 }
 
+bool dispute_concerns(const struct dispute *d, const char *member)
+{
+	return !strcmp(d->line->input->author, member)
+	       || (d->line->keeper && !strcmp(d->line->keeper, member));
+}
+
 bool dispute_next(const struct view *v, const char *member, struct dispute *d)
 {
 	while (step(&v->lives, d)) {
 		if (!line_is_in_dispute(d->line))
 			continue;
-		const char *opponent = line_opponent(d->line);
-		if (!member || strcmp(d->line->input->author, member) == 0
-		    || (opponent && strcmp(opponent, member) == 0))
+		if (!member || dispute_concerns(d, member))
 			return true;
 	}
 	return false;
@@ -58,20 +62,34 @@ const char *dispute_subject(const struct dispute *d)
 	return ident >= 0 ? d->life->ident[ident].value : m && m->serial ? m->serial : "";
 }
 
+const char *dispute_shipped_item(const struct dispute *d)
+{
+	return d->line->loose_disk ? d->line->loose_disk : dispute_subject(d);
+}
+
+const struct life *dispute_kept_life(const struct dispute *d)
+{
+	return d->line->rival ? d->line->rival : d->life;
+}
+
 /* A failure belongs to both versions, also if the sender recorded it after a return. */
 static bool is_in_claim(const struct dispute *d, const struct life_input *input)
 {
-	for (unsigned i = 0; i < d->life->line_count; i++) {
+	for (unsigned i = 0; d->line->rival && i < d->life->line_count; i++) {
 		if (d->life->line[i].input == input)
 			return true;
 	}
 	return false;
 }
 
-const struct life_line *dispute_last_work(const struct dispute *d)
+/* Returns the keeper's last arrival, work or departure before the device could have gone to the
+ * author, or NULL. */
+static const struct life_line *find_last(const struct dispute *d, bool is_departure)
 {
-	const struct life *sender = d->line->rival;
+	const struct life *sender = dispute_kept_life(d);
 	const struct life_line *last = NULL;
+	if (!sender || !d->line->keeper || dispute_kind(d) == DISPUTE_DISK)
+		return NULL;
 	for (const struct life_line *l = sender->line; l < sender->line + sender->line_count; l++) {
 		const enum movement movement =
 			kind_movement(kind_by_tag(l->input->event->body_case));
@@ -80,20 +98,39 @@ const struct life_line *dispute_last_work(const struct dispute *d)
 			continue;
 		if (movement == MOVEMENT_ARRIVAL && order_compare(l->input, d->line->input) > 0)
 			break;
-		last = l;
+		if (!is_departure || movement == MOVEMENT_DEPARTURE)
+			last = l;
 	}
 	return last;
 }
 
+const struct life_line *dispute_last_work(const struct dispute *d)
+{
+	return find_last(d, false);
+}
+
+const struct life_line *dispute_contradicted(const struct dispute *d)
+{
+	const struct life_line *last = dispute_last_work(d);
+	return last && state_has_left(last->state) ? find_last(d, true) : NULL;
+}
+
 bool dispute_awaits_shipment(const struct dispute *d, const char *member)
 {
-	if (dispute_kind(d) != DISPUTE_DEVICE || strcmp(d->line->keeper, member) != 0)
+	if (!d->line->keeper || strcmp(d->line->keeper, member) != 0)
 		return false;
+	if (d->line->loose_disk)
+		return true;
 	const struct life_line *last = dispute_last_work(d);
 	const Trac__Event *e = d->line->input->event;
+	if (!last || (state_has_left(last->state) && !dispute_contradicted(d)))
+		return false;
+	/* Work on a device that its user has brought is no sign of a shipment. */
+	if (dispute_kind(d) == DISPUTE_NOT_COUNTED && state_has_left(last->state)
+	    && last->state != STATE_IN_TRANSFER)
+		return false;
 	/* An arrival from a donor becomes a transfer only if the shipment is dated before it. */
-	return last && !state_has_left(last->state)
-	       && (event_is_from_workshop(e) || last->input->event->time_ms < e->time_ms);
+	return event_is_from_workshop(e) || order_compare(last->input, d->line->input) < 0;
 }
 
 void dispute_write(const struct brief *b, const struct dispute *d, struct buffer *out)
@@ -118,12 +155,24 @@ void dispute_write(const struct brief *b, const struct dispute *d, struct buffer
 				: _("This event does not count, because %s had the device or the "
 				    "disk at that time."),
 			member_title(b->view, d->line->keeper));
+	const struct life_line *departure = dispute_contradicted(d);
+	if (!departure)
+		return;
+	write_format(out, " %s", _("Its last record is: "));
+	brief_event(b, departure->input, out);
+	write_format(out, " (%s).", brief_day(b, departure->input, day));
 }
 
 const char *dispute_advice(const struct dispute *d, const char *member)
 {
 	const bool is_author = strcmp(d->line->input->author, member) == 0;
 	const enum dispute_kind kind = dispute_kind(d);
+	if (dispute_awaits_shipment(d, member) && d->line->loose_disk)
+		return _("If you sent the disk there, confirm the shipment. If not, ask that "
+			 "workshop to check the serial number of the disk.");
+	if (dispute_awaits_shipment(d, member) && dispute_contradicted(d))
+		return _("If the device went there instead, confirm the shipment, which replaces "
+			 "that record. If not, ask that workshop to check the serial number.");
 	if (dispute_awaits_shipment(d, member))
 		return _("If you sent the device there, confirm the shipment. If not, ask that "
 			 "workshop to check the serial number.");
@@ -131,6 +180,9 @@ const char *dispute_advice(const struct dispute *d, const char *member)
 		return _(
 			"Check your own events, and undo any that are wrong. If they are right, ask "
 			"the other workshop to check the serial number.");
+	if (d->line->loose_disk)
+		return _("Check the serial number of the disk, and undo the event if it is wrong. "
+			 "If it is right, ask the other workshop to confirm the shipment.");
 	if (kind == DISPUTE_NOT_COUNTED)
 		return _(
 			"Check the serial number, and undo the event if it is wrong. If you had the "

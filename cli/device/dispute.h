@@ -26,10 +26,17 @@ bool dispute_next(const struct view *v, const char *member, struct dispute *d);
 enum dispute_kind dispute_kind(const struct dispute *d);
 /* Returns the identifier of the device or of the loose disk. */
 const char *dispute_subject(const struct dispute *d);
-/* Returns the keeper's last event before the device could have gone to the claimant, or NULL. The
- * kind must be DISPUTE_DEVICE. */
+/* Returns the identifier of what the keeper may have sent. */
+const char *dispute_shipped_item(const struct dispute *d);
+/* Returns the keeper's version of the device, or NULL. */
+const struct life *dispute_kept_life(const struct dispute *d);
+/* Returns the keeper's last event before the device could have gone to the author, or NULL. */
 const struct life_line *dispute_last_work(const struct dispute *d);
-/* Returns true if that member ends the dispute by recording that it sent the device. */
+/* Returns the departure by which the keeper says that the device went elsewhere, or NULL. */
+const struct life_line *dispute_contradicted(const struct dispute *d);
+/* Returns true for the author of the event, and for the keeper. */
+bool dispute_concerns(const struct dispute *d, const char *member);
+/* Returns true if that member ends the dispute by recording that it sent the device or disk. */
 bool dispute_awaits_shipment(const struct dispute *d, const char *member);
 /* Appends what both members have recorded. */
 void dispute_write(const struct brief *b, const struct dispute *d, struct buffer *out);

@@ -7,12 +7,14 @@
 #include "cli/output/lang.h"
 #include "cli/output/text.h"
 #include "proto/device/part.h"
+#include "proto/event/keys.h"
 
 /* A test names this many functions that failed; a further one ends the list with "...". */
 #define FAILED_SHOWN 3
 
 struct telling {
 	const Trac__Event *event;
+	bool has_report;
 	const char *other;
 	bool french;
 	struct buffer *out;
@@ -96,7 +98,7 @@ static void say_erased(const struct telling *t)
 		write_format(t->out, "%s", _("ERASURE FAILED: data remain on the disk"));
 	else if (!erasure_is_verified(b))
 		write_format(t->out, "%s", _("data erased, NOT verified"));
-	else if (event_has_report(t->event))
+	else if (t->has_report)
 		write_format(t->out, "%s", _("data erased, verified"));
 	else
 		write_format(t->out, "%s",
@@ -113,7 +115,10 @@ static void say_removed(const struct telling *t)
 	};
 	Trac__MediumDestination d = t->event->medium_removed->destination;
 	bool known = d > 0 && (size_t)d < sizeof where / sizeof *where;
-	write_format(t->out, "%s", known ? _(where[d]) : _("disk taken out"));
+	if (event_disk_recipient(t->event))
+		write_format(t->out, _("disk sent to %s"), safe(event_disk_recipient(t->event)));
+	else
+		write_format(t->out, "%s", known ? _(where[d]) : _("disk taken out"));
 }
 
 static void say_disk_received(const struct telling *t)
@@ -275,6 +280,8 @@ static void say_linked(const struct telling *t)
 	bool split = t->event->identity_linked->direction == TRAC__LINK_DIRECTION__SPLIT;
 	write_format(t->out, "%s", split ? _("two identifiers declared to belong to different "
 		"devices")
+		     : t->event->identity_linked->mainboard
+			     ? _("new serial number after a change of mainboard")
 		     : _("two identifiers recorded as the same device"));
 }
 
@@ -336,7 +343,14 @@ static const struct {
 
 void event_sentence(const Trac__Event *e, const char *other, bool french, struct buffer *out)
 {
-	struct telling t = { e, other, french, out };
+	input_sentence(&(struct life_input){ .event = e }, other, french, out);
+}
+
+void input_sentence(const struct life_input *input, const char *other, bool french,
+		    struct buffer *out)
+{
+	const Trac__Event *e = input->event;
+	struct telling t = { e, input_report(input) != NULL, other, french, out };
 	unsigned at = e->body_case - kind_at(0)->tag;
 	if (at >= KIND_COUNT)
 		write_format(out, "%s", kindless_words(e));

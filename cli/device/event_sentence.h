@@ -5,6 +5,7 @@
 
 #include <stdbool.h>
 
+#include "proto/device/life.h"
 #include "proto/wire/bytes.h"
 #include "proto/wire/event.pb-c.h"
 
@@ -14,6 +15,9 @@
  * known. Pure but for the language, which lang_start() selects.
  */
 void event_sentence(const Trac__Event *e, const char *other, bool french, struct buffer *out);
+/* The same for an event of a view, which may know that a cited report is missing. */
+void input_sentence(const struct life_input *input, const char *other, bool french,
+		    struct buffer *out);
 
 /* "from a company". */
 const char *donor_text(Trac__DonorType d);

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "cli/device/attested.h"
+#include "cli/device/missing_reports.h"
 #include "cli/device/note.h"
 #include "cli/device/query.h"
 #include "cli/device/search.h"
@@ -92,6 +93,8 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 		rc = attest(c, query, detail, &k, &attested, f);
 	if (rc == 0)
 		rc = query_complete(&k, c->err, f);
+	if (rc == 0)
+		rc = view_find_missing_reports(&k.view, f);
 	/* others may see this screen; trac household prints the recipient's name */
 	for (unsigned i = 0; rc == 0 && !c->json && i < k.view.count; i++)
 		recipient_hide(k.view.event[i], STAYS_NAME);

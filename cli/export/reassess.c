@@ -9,6 +9,7 @@
 #include "cli/output/json.h"
 #include "cli/output/lang.h"
 #include "cli/output/rows.h"
+#include "cli/output/wrap.h"
 #include "cli/verb.h"
 #include "proto/device/here.h"
 #include "proto/event/commune.h"
@@ -31,7 +32,7 @@ static const struct {
 
 struct listing {
 	const char *home;
-	struct rows rows;
+	struct rows rows, edits;
 	unsigned certificates; /* rows that affect the certificate of a donor */
 };
 
@@ -93,15 +94,41 @@ static void add_row(struct listing *list, const struct life *l, unsigned cycle,
 	list->certificates += cause != LOST_SEEN_AGAIN;
 }
 
+static void add_edit(struct rows *r, const struct life *l)
+{
+	const struct ident *old = life_mistyped_serial(l);
+	if (!old)
+		return;
+	row_next(r);
+	row_name(r, "device", _("DEVICE"), life_corrected_serial(l)->value);
+	row_name(r, "old_serial", _("OLD NUMBER"), old->value);
+	row_word(r, "state", _("NOW"), life_state_name(l->state),
+		 life_state_label(l->state, r->french));
+}
+
+static int print_edits(struct context *c, struct rows *edits, struct fault *f)
+{
+	if (edits->count)
+		wrap_format(
+			c->out, "\n%s\n\n",
+			_("An earlier version has linked these corrected serial numbers to the "
+			  "old ones. A device that really has an old number would share their "
+			  "history, and their wipe. Undo each edit on the page of its device, and "
+			  "edit the number again:"));
+	return rows_print(edits, c->out, f);
+}
+
 static int take_device(void *ctx, const struct export_row *row, struct fault *f)
 {
 	const struct lives *all = &row->view->lives;
+	struct listing *list = ctx;
 	(void)f;
+	add_edit(&list->edits, row->life);
 	for (unsigned cycle = 0; cycle < row->life->cycle_count; cycle++) {
 		const enum lost_erasure cause = cycle_lost_erasure(
 			all, &row->view->parts, (unsigned)(row->life - all->life), cycle);
 		if (cause != LOST_NOTHING)
-			add_row(ctx, row->life, cycle, cause);
+			add_row(list, row->life, cycle, cause);
 	}
 	return 0;
 }
@@ -117,6 +144,8 @@ static int print_text(struct context *c, struct listing *list, struct fault *f)
 	else
 		fputs(_("All devices that previously counted as erased still do.\n"), c->out);
 	if (rows_print(&list->rows, c->out, f) < 0)
+		return -1;
+	if (print_edits(c, &list->edits, f) < 0)
 		return -1;
 	if (c->quiet)
 		return 0;
@@ -144,6 +173,12 @@ static void dismiss_reminder(const char *home)
 		close(fd);
 }
 
+static void discard_rows(struct rows *r)
+{
+	json_decref(r->list);
+	buffer_clear(&r->table.text);
+}
+
 static int run(struct context *c, const struct arguments *a, struct fault *f)
 {
 	char member[MEMBER_NAME_MAX + 1];
@@ -151,20 +186,26 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	struct listing list = { .home = c->home };
 	home_member(c->home, member);
 	rows_start(&list.rows, c, a);
+	rows_start(&list.edits, c, a);
 	list.rows.keys = "device,donor,donor_name,donor_type,lot,arrived,state,cause";
+	int rc = export_each(c, &choice, false, take_device, &list, f);
 	/* FAULT_ABSENT only means that the workshop has no devices. */
-	if (export_each(c, &choice, false, take_device, &list, f) < 0 && f->code != FAULT_ABSENT) {
-		json_decref(list.rows.list);
-		buffer_clear(&list.rows.table.text);
+	if (rc < 0 && f->code != FAULT_ABSENT) {
+		discard_rows(&list.rows);
+		discard_rows(&list.edits);
 		return -1;
 	}
-	int rc;
-	if (c->json)
-		rc = json_print(c->out, json_pack("{s:o}", "devices", rows_json(&list.rows)), f);
-	else if (given(a, "csv"))
+	if (c->json) {
+		rc = json_print(c->out,
+				json_pack("{s:o, s:o}", "devices", rows_json(&list.rows), "edits",
+					  rows_json(&list.edits)),
+				f);
+	} else if (given(a, "csv")) {
 		rc = rows_print(&list.rows, c->out, f);
-	else
+		discard_rows(&list.edits);
+	} else {
 		rc = print_text(c, &list, f);
+	}
 	if (rc == 0)
 		dismiss_reminder(c->home);
 	return rc;
@@ -186,13 +227,16 @@ const struct verb verb_reassess = {
 		"applied\n"
 		"a weaker rule. If you have sent a certificate for such a device, it may be wrong. "
 		"Run\n"
-		"this command after an upgrade, and again after trac import --again.\n\n"
+		"this command after an upgrade, and again after trac import --again. It also lists "
+		"the\n"
+		"corrected serial numbers that may hide a second device.\n\n"
 		"Example:\n"
 		"  trac reassess --csv >to-correct.csv"),
 	.json = "{\"devices\": [{\"device\", \"donor\", \"donor_name\", \"donor_type\", \"lot\",\n"
 		" \"arrived\": time, \"state\", \"affects_certificate\": bool,\n"
 		" \"cause\": \"failed\", \"other_disk\", \"before_arrival\", \"origin_unknown\",\n"
-		"   \"not_keeper\", \"disk_moved\" or \"seen_again\"}]}",
+		"   \"not_keeper\", \"disk_moved\" or \"seen_again\"}],\n"
+		" \"edits\": [{\"device\", \"old_serial\", \"state\"}]}",
 	.option = option,
 	.paged = true,
 	.run = run,

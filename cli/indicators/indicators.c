@@ -192,6 +192,10 @@ static void print_horizon(struct context *c, const struct indicators *a)
 	if (r->any_silent)
 		wrap_format(c->out, _("a workshop has recorded nothing for over 31 days, so sums may be "
 				      "incomplete: see trac workshops\n"));
+	if (r->large)
+		wrap_format(c->out, _("devices that are left out, because they have too many events: "
+				      "%s (see trac status)\n"),
+			    number_text(r->large, c->french, n[2]));
 	fprintf(c->out, _("workshops that have recorded something: %u of %u\n"),
 		(unsigned)r->reporting, (unsigned)r->known);
 }

@@ -4,6 +4,7 @@
 #include <unistd.h>
 
 #include "cli/certificate/proof_choice.h"
+#include "cli/device/missing_reports.h"
 #include "cli/device/ownership.h"
 #include "cli/home/home.h"
 #include "cli/home/typed.h"
@@ -243,6 +244,7 @@ static int choose(struct delivery *d, const struct arguments *a, struct fault *f
 static int delivery_find(struct delivery *d, struct fault *f)
 {
 	if (choice_ask(&d->choice, d->c->home, &d->query, f) < 0
+	    || view_find_missing_reports(&d->query.view, f) < 0
 	    || proof_collect(&d->query, &d->choice.choice, &d->all, f) < 0)
 		return -1;
 	if (d->query.view.bundle.message->cut)

@@ -134,7 +134,11 @@ static unsigned need_devices(struct context *c, const Trac__StatusReply *s)
 				  "%s events conflict with the records of other workshops: run "
 				  "trac disputes", s->own_disputes),
 		     number_text(s->own_disputes, c->french, number));
-	return (alarms > 0) + (s->own_disputes > 0);
+	for (size_t i = 0; i < s->n_large; i++)
+		need(c, _("device %s has too many events to be evaluated, so the indicators leave it "
+			  "out: ask %s to stop the program that records them"),
+		     safe(s->large[i]->device), safe(s->large[i]->author));
+	return (alarms > 0) + (s->own_disputes > 0) + (unsigned)s->n_large;
 }
 
 /* Devices and loose disks of this workshop whose last wipe has failed. */
@@ -730,6 +734,12 @@ static int print_json(struct context *c, const Trac__StatusReply *s, struct faul
 			    : json_integer((json_int_t)s->own_alarms));
 	json_object_set_new(trouble, "own_disputes", !s->has_own_disputes ? json_null()
 			    : json_integer((json_int_t)s->own_disputes));
+	json_t *large = json_array();
+	for (size_t i = 0; i < s->n_large; i++)
+		json_array_append_new(large, json_pack("{s:o, s:o}", "device",
+						       json_text(s->large[i]->device), "author",
+						       json_text(s->large[i]->author)));
+	json_object_set_new(trouble, "large_devices", large);
 	json_object_set_new(trouble, "catching_up", !s->has_catching_up ? json_null()
 			    : json_boolean(s->catching_up));
 	json_object_set_new(trouble, "sql", sql_json(c->home, s));
@@ -741,10 +751,34 @@ static int print_json(struct context *c, const Trac__StatusReply *s, struct faul
 	return json_print(c->out, status, f);
 }
 
-static int run(struct context *c, const struct arguments *a, struct fault *f)
+/* tracd evaluates new events when it is idle, or when a question needs them. A person must not read
+ * that all is well before that, so the status is asked again after such a question. */
+static Trac__Reply *ask_status(struct context *c, struct fault *f)
 {
 	Trac__Reply *r = client_ask_plain(c->home, TRAC__REQUEST__BODY_STATUS,
 					  TRAC__REPLY__BODY_STATUS, f);
+	Trac__IndicatorRequest question = TRAC__INDICATOR_REQUEST__INIT;
+	Trac__Request request = TRAC__REQUEST__INIT;
+	struct client client;
+	struct fault ignored;
+	if (!r || !r->status->catching_up || c->json)
+		return r;
+	unpack_free(r);
+	question.figure = (char *[]){ "I30t" };
+	question.n_figure = 1;
+	request.body_case = TRAC__REQUEST__BODY_INDICATORS;
+	request.indicators = &question;
+	if (client_open(&client, c->home, &ignored) == 0) {
+		client.never_waits = true;
+		unpack_free(client_ask(&client, &request, &ignored));
+		client_close(&client);
+	}
+	return client_ask_plain(c->home, TRAC__REQUEST__BODY_STATUS, TRAC__REPLY__BODY_STATUS, f);
+}
+
+static int run(struct context *c, const struct arguments *a, struct fault *f)
+{
+	Trac__Reply *r = ask_status(c, f);
 	const Trac__StatusReply *s = r ? r->status : NULL;
 	struct doctor_line line[DOCTOR_LINES_MAX];
 	const bool tells = given(a, "tell") != NULL, detail = given(a, "detail") != NULL;
@@ -790,7 +824,7 @@ const struct verb verb_status = {
 		" \"own_size\", \"published_size\", \"entries\", \"missing\", \"logs\",\n"
 		" \"links\", \"members_size\", \"store_bytes\", \"index_tail\", \"net_restarts\": N, \"listen\",\n"
 		" \"http_port\": N, \"link_key\": hex, \"alarms\", \"own_alarms\", \"limbo\": N,\n"
-		" \"own_disputes\": N,\n"
+		" \"own_disputes\": N, \"large_devices\": [{\"device\", \"author\"}],\n"
 		" \"catching_up\": bool or null, while the index and the indicators are being updated,\n"
 		" \"quarantine\": bool, \"waiting\", \"epoch\", \"witness_policy\", \"few_hubs\": N,\n"
 		" \"forks\": [{\"log\", \"small\", \"large\", \"common\", \"held\": N, \"shown_by\"}],\n"

@@ -32,7 +32,6 @@ static json_t *dispute_json(const struct view *v, const struct dispute *d, const
 static void print_dispute(const struct brief *b, const struct dispute *d, const char *member)
 {
 	const bool is_author = strcmp(d->line->input->author, member) == 0;
-	const char *opponent = line_opponent(d->line);
 	char reference[REFERENCE_MAX];
 	struct buffer text;
 	buffer_init(&text, BRIEF_TEXT_MAX);
@@ -44,10 +43,10 @@ static void print_dispute(const struct brief *b, const struct dispute *d, const 
 	dispute_write(b, d, &text);
 	brief_say(b, INK_PLAIN, &text);
 	buffer_clear(&text);
-	if (is_author || (opponent && strcmp(opponent, member) == 0))
+	if (dispute_concerns(d, member))
 		brief_tell(b, INK_PLAIN, dispute_advice(d, member));
 	if (dispute_awaits_shipment(d, member))
-		fprintf(b->out, "  trac disputes --confirm %s\n", safe(dispute_subject(d)));
+		fprintf(b->out, "  trac disputes --confirm %s\n", safe(dispute_shipped_item(d)));
 	else if (is_author)
 		fprintf(b->out, "  trac record corrected target=%s reason=did_not_occur\n",
 			safe(bundle_reference(view_entry(b->view, d->line), reference)));
@@ -104,7 +103,7 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 
 static const struct option_row option[] = {
 	{ "confirm", 0, "DEVICE", false,
-	  N_("record that you sent this device to the other workshop") },
+	  N_("record that you sent this device or disk to the other workshop") },
 	{ NULL, 0, NULL, false, NULL },
 };
 

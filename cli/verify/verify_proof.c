@@ -233,6 +233,7 @@ static int select_devices(struct checked *k, struct span document, struct fault 
 	/* the document has texts in the place of some codes */
 	if (shaped >= 0 && by->typed && view_fold(&k->query.view, by->typed, f) < 0)
 		return -1;
+	proof_shape_apply(&k->shape, &k->query.view);
 	by->choice.donor = k->attest.donor;
 	by->choice.year = k->attest.year;
 	by->choice.issuer = k->author->name;

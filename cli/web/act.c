@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "cli/actions/act_donor.h"
+#include "cli/actions/edit.h"
 #include "cli/output/clock.h"
 #include "cli/output/text.h"
 #include "cli/web/devices.h"
@@ -39,7 +40,10 @@ static int do_act(struct visit *v, struct act *a, const uint32_t *mark, struct f
 			tray_recorded(v, a, is_tray);
 			if (*visit_arg(v, "requests"))
 				return visit_go(v, "/requests?show=%s", coded(visit_arg(v, "requests")));
-			return is_tray ? 0 : visit_go(v, "/device/%s", coded(a->device->typed));
+			const char *serial = fields_value(answers, edit_name(EDIT_SERIAL));
+			if (!act_is_edit(said.kind) || !serial || !serial[strspn(serial, " ")])
+				serial = a->device->typed;
+			return is_tray ? 0 : visit_go(v, "/device/%s", coded(serial));
 		}
 		if (rc < 0 && f->code != FAULT_INPUT)
 			return -1;

@@ -115,11 +115,11 @@ struct disk {
 	const struct life_input *removed;
 };
 
-const char *device_wipe_text(const Trac__Event *wipe)
+const char *device_wipe_text(const struct life_input *wipe)
 {
-	if (event_is_unverified(wipe))
+	if (event_is_unverified(wipe->event))
 		return _("Wiped, not verified");
-	return event_has_report(wipe) ? _("Wiped and verified") : _("Wiped, no report attached");
+	return input_report(wipe) ? _("Wiped and verified") : _("Wiped, no report attached");
 }
 
 static const char *disk_badge(const struct device_page *p, const struct disk *d)
@@ -136,7 +136,7 @@ static const char *disk_badge(const struct device_page *p, const struct disk *d)
 	if (d->data != DATA_ERASED)
 		return ui_badge(UI_RISK, "", _("To wipe"));
 	return ui_badge(UI_OK, ICON("shield-fill-check"),
-			d->by ? device_wipe_text(d->by->input->event) : _("New, without data"));
+			d->by ? device_wipe_text(d->by->input) : _("New, without data"));
 }
 
 static const char *disk_line(const struct visit *v, const struct device_page *p,

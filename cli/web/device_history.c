@@ -60,7 +60,7 @@ static void say_event(const struct visit *v, const struct device_page *p,
 		write_format(out, _("Reserved for %s"), placed.reserved_for);
 	else if (e->body_case == TRAC__EVENT__BODY_DATA_ERASED)
 		write_format(out, "%s",
-			     erasure_succeeded(e->data_erased) ? device_wipe_text(e)
+			     erasure_succeeded(e->data_erased) ? device_wipe_text(at)
 							       : _("Wipe failed"));
 	else
 		brief_event(&(struct brief){ .view = p->view, .french = v->page.french }, at, out);

@@ -31,7 +31,7 @@ void device_page_close(struct device_page *p);
 const struct life *device_life(const struct form *s);
 bool device_has_left(const struct form *s);
 /* Describes a successful wipe, and what it rests on. */
-const char *device_wipe_text(const Trac__Event *wipe);
+const char *device_wipe_text(const struct life_input *wipe);
 /* The number that was scanned, or the one that has replaced it, as plain text. */
 const char *device_number(const struct form *s);
 /* Its badges, the gravest first. */

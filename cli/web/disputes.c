@@ -35,7 +35,7 @@ static void write_button(struct visit *v, const struct view *view, const struct 
 	const char *author = d->line->input->author;
 	char entry[REFERENCE_MAX];
 	if (dispute_awaits_shipment(d, v->web->member)) {
-		form_about(v, "/confirm-shipment", FORM_ONE, "device", dispute_subject(d));
+		form_about(v, "/confirm-shipment", FORM_ONE, "device", dispute_shipped_item(d));
 		form_hidden(v, "to", author);
 		html(v, "<button data-records>%s</button></form>\n", _("Confirm the shipment"));
 	} else if (strcmp(author, v->web->member) == 0) {

@@ -7,7 +7,7 @@
 		input.parentElement.classList.toggle("changed", Boolean(value) && value !== input.dataset.present)
 	}
 
-	// A part that is the same is left alone, so that its box stays ticked and keeps the focus.
+	// A part that is the same is left alone, so that its boxes keep the focus.
 	function onPreview({ target: form, detail: reply }) {
 		if (!reply?.parts)
 			return
@@ -15,11 +15,11 @@
 		form.querySelectorAll("[data-present]").forEach(mark)
 		for (const part of form.querySelectorAll("[data-part]")) {
 			const html = reply.parts[part.dataset.part]
-			const ticked = part.querySelector(":checked")?.value
+			const ticked = Array.from(part.querySelectorAll(":checked"), (box) => box.value)
 			if (written.get(part) !== html)
 				part.innerHTML = html
 			for (const box of part.querySelectorAll("[type=checkbox]"))
-				box.checked = box.value === ticked
+				box.checked = ticked.includes(box.value)
 			written.set(part, html)
 			part.hidden = !html
 		}

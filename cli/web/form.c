@@ -99,6 +99,7 @@ static void write_choices(struct visit *v, const struct form *s, const struct fo
 	const bool is_list = !d || d->label == PROTOBUF_C_LABEL_REPEATED
 			     || !strcmp(q->step.field, "operation");
 	const bool is_enum = d && d->type == PROTOBUF_C_TYPE_ENUM;
+	const bool is_bool = d && d->type == PROTOBUF_C_TYPE_BOOL;
 	const bool is_release = s->kind->tag == TRAC__EVENT__BODY_UNLOCKED;
 	const bool is_spare_part = s->kind->tag == TRAC__EVENT__BODY_REPAIRED
 				   && !strcmp(q->step.field, "part");
@@ -115,10 +116,18 @@ static void write_choices(struct visit *v, const struct form *s, const struct fo
 	if (is_spare_part)
 		write_chip(v, "part", "", _("none"), false, !*q->value);
 	for (int i = 1; is_enum && word_label(d->descriptor, i, false); i++) {
+		/* The action "Replace" records both halves of a replacement. */
+		if (d->descriptor == &trac__return_reason__descriptor
+		    && i == TRAC__RETURN_REASON__REPLACED)
+			continue;
 		if (!is_release || s->known.locks >> i & 1 || s->device_count > 1)
 			write_choice(v, q, d->descriptor, i, is_list);
 	}
-	for (unsigned i = 0; d && !is_enum && i < 4; i++) {
+	if (is_bool) {
+		write_chip(v, q->step.field, "yes", _("yes"), false, !strcmp(q->value, "yes"));
+		write_chip(v, q->step.field, "no", _("no"), false, !strcmp(q->value, "no"));
+	}
+	for (unsigned i = 0; d && !is_enum && !is_bool && i < 4; i++) {
 		snprintf(label, sizeof label, *months[i] == '0' ? _("none") : _("%s months"), months[i]);
 		write_chip(v, q->step.field, months[i], label, false, !strcmp(q->value, months[i]));
 	}
@@ -220,6 +229,7 @@ static void write_question(struct visit *v, const struct act_form *f, const stru
 	const ProtobufCFieldDescriptor *d = q->step.of ? form_field(f->s->kind, field) : NULL;
 	const bool is_disk = !strcmp(field, "medium.serial") && has_several(f->s), is_test = !strcmp(field, "failed");
 	const bool has_choices = is_disk || is_test || !strcmp(field, "warranty_months")
+				 || !strcmp(field, "sent_back")
 				 || (d && d->type == PROTOBUF_C_TYPE_ENUM);
 	html(v, "<%s class=\"question\"%s", has_choices ? "fieldset" : "div",
 		is_needed(f->s, q) ? " data-needed" : "");

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "cli/actions/edit.h"
+#include "cli/device/brief.h"
 #include "cli/output/text.h"
 #include "cli/web/device_page.h"
 #include "proto/device/here.h"
@@ -19,6 +20,7 @@ struct shown_edit {
 	struct edit edit;
 	const struct fields *answers;
 	bool is_tray;
+	bool is_preview;      /* No box is ticked then: edit.js keeps the ticks of the user. */
 	bool is_valid;        /* all answers could be read */
 	struct fault refusal; /* its code is FAULT_NONE if the edit can be recorded */
 	unsigned changes;     /* the number of fields that change */
@@ -101,10 +103,10 @@ static void write_description(struct visit *v, const struct shown_edit *e)
 	}
 }
 
-static void write_due(struct visit *v, const struct shown_edit *e)
+static void write_half(struct visit *v, const struct shown_edit *e, enum edit_field field)
 {
 	html(v, "<div class=\"even\">");
-	write_field(v, e, EDIT_DUE);
+	write_field(v, e, field);
 	html(v, "<div></div></div>\n");
 }
 
@@ -166,24 +168,86 @@ static void write_twin(struct visit *v, const struct form *s)
 	html(v, "</p>%s</li>\n", device_badges(s, 1));
 }
 
-/* The box is never ticked in a preview: edit.js replaces the notes only if they have changed. */
-static void write_notes(struct visit *v, const struct shown_edit *e, bool is_confirmed)
+static void write_box(struct visit *v, const char *name, const char *value, bool is_ticked,
+		      const char *label)
 {
-	if (e->is_valid && edit_outdates_certificate(&e->edit))
+	html(v,
+	     "<label class=\"check\"><input type=\"checkbox\" name=\"" ANSWER
+	     "%s\" value=\"%s\"%s> %s</label>\n",
+	     name, foreign(value), is_ticked ? " checked" : "", label);
+}
+
+static void write_events(struct visit *v, const struct shown_edit *e, const struct move *m,
+			 enum move_choice choice, const char *title)
+{
+	const struct form *s = e->edit.act->device;
+	const struct brief b = { .view = &s->known.life->view, .french = v->page.french };
+	char id[2 * EVENT_ID_SIZE + 1];
+	unsigned count = 0;
+	for (unsigned i = 0; i < m->life->line_count; i++) {
+		const struct life_line *line = &m->life->line[i];
+		if (move_choice_of(m, line) != choice)
+			continue;
+		if (count++ == 0)
+			html(v, "<fieldset><legend>%s</legend>\n", title);
+		struct buffer *text = text_new();
+		brief_event(&b, line->input, text);
+		hex_write(id, line->input->event->id.data, EVENT_ID_SIZE);
+		write_box(v, MOVE_EXCEPT, id, !e->is_preview && move_is_excepted(m, line),
+			  ui_text("%s%s%s", device_event_day(line->input), _(": "),
+				  foreign(text_end(text))));
+	}
+	html(v, "%s", count ? "</fieldset>\n" : "");
+}
+
+static void write_move(struct visit *v, const struct shown_edit *e)
+{
+	const struct move m = edit_move(&e->edit, e->edit.act->device);
+	ui_card_begin(v, _("What moves to the new number"), "");
+	html(v, "<div class=\"stack\">\n");
+	if (edit_moves_events(&e->edit)) {
+		write_events(
+			v, e, &m, MOVE_BY_DEFAULT,
+			_("These events move. Tick those that really were about the old number."));
+		write_events(v, e, &m, MOVE_ON_REQUEST,
+			     _("These events stay. Tick those that were about this device."));
+		if (move_count(&m).foreign)
+			html(v, "<small>%s</small>\n",
+			     _("The events of other workshops stay with the old number."));
+	}
+	write_box(v, EDIT_MAINBOARD, "yes", !e->is_preview && !edit_moves_events(&e->edit),
+		  _("The old number was right: the mainboard was replaced"));
+	html(v, "</div>\n");
+	ui_card_end(v);
+}
+
+static bool has_notes(const struct shown_edit *e)
+{
+	return e->is_valid && e->edit.changed[EDIT_SERIAL]
+	       && (e->edit.joins || edit_replaces_serial(&e->edit)
+		   || edit_outdates_certificate(&e->edit));
+}
+
+static void write_notes(struct visit *v, const struct shown_edit *e)
+{
+	if (!has_notes(e))
+		return;
+	if (edit_outdates_certificate(&e->edit))
 		ui_note(v, UI_WARN, _("A signed certificate has the old number."),
 			_("Create a new one for the donor afterwards."));
-	if (!e->is_valid || !e->edit.joins)
-		return;
-	ui_card_begin(v, _("Another device has this number"), "");
-	html(v, "<ul class=\"rows\">\n");
-	write_twin(v, e->edit.act->device);
-	write_twin(v, e->edit.other.device);
-	html(v,
-	     "</ul>\n<label class=\"check\"><input type=\"checkbox\" name=\"" ANSWER ACT_CONFIRMED
-	     "\" value=\"%s\"%s> %s</label>\n",
-	     foreign(e->edit.wanted.of[EDIT_SERIAL]), is_confirmed ? " checked" : "",
-	     _("Both are the same device: merge their histories"));
-	ui_card_end(v);
+	if (e->edit.joins) {
+		ui_card_begin(v, _("Another device has this number"), "");
+		html(v, "<ul class=\"rows\">\n");
+		write_twin(v, e->edit.act->device);
+		write_twin(v, e->edit.other.device);
+		html(v, "</ul>\n");
+		write_box(v, ACT_CONFIRMED, e->edit.wanted.of[EDIT_SERIAL],
+			  !e->is_preview && !e->refusal.code,
+			  _("Both are the same device: merge their histories"));
+		ui_card_end(v);
+	}
+	if (edit_replaces_serial(&e->edit))
+		write_move(v, e);
 }
 
 /* Returns the plain sentence, with a tab after its head, or NULL if the edit is refused. */
@@ -200,7 +264,10 @@ static const char *sentence_of(const struct shown_edit *e)
 	if (changed[EDIT_DUE])
 		write_format(text, "%s", _(", with the new end of the same loan"));
 	write_format(text, ". %s", _("The old values stay in the history."));
-	if (changed[EDIT_SERIAL])
+	if (edit_moves_events(&e->edit))
+		write_format(text, " %s",
+			     _("The old number is free again. Replace any label that shows it."));
+	else if (changed[EDIT_SERIAL])
 		write_format(text, " %s", _("The label and the old number still find the device."));
 	return text_end(text);
 }
@@ -258,20 +325,19 @@ static void write_columns(struct visit *v, const struct shown_edit *e)
 	html(v, "<div class=\"stack\">\n");
 	write_field(v, e, EDIT_SERIAL);
 	write_description(v, e);
+	write_half(v, e, EDIT_AGREEMENT);
 	html(v, "</div>\n");
 	ui_card_end(v);
 	if (loan) {
 		ui_card_begin(v, _("Current loan"),
 			      ui_text("<small>%s</small>",
 				      ui_text(_("Since %s"), device_event_day(loan))));
-		write_due(v, e);
+		write_half(v, e, EDIT_DUE);
 		ui_card_end(v);
 	}
-	const bool has_notes = e->is_valid
-			       && (e->edit.joins || edit_outdates_certificate(&e->edit));
 	html(v, "</div>\n<div class=\"stack\">\n<div class=\"stack\" data-part=\"notes\"%s>",
-	     has_notes ? "" : " hidden");
-	write_notes(v, e, !e->refusal.code);
+	     has_notes(e) ? "" : " hidden");
+	write_notes(v, e);
 	html(v,
 	     "</div>\n<section class=\"card next\">"
 	     "<header><h2 data-part=\"count\">%s</h2></header>\n",
@@ -309,8 +375,9 @@ void edit_write_card(struct visit *v, struct act *a, const struct fields *answer
 	     "<div class=\"stack\">\n<small>%s</small>\n",
 	     tabs, _("Edit"), _("An empty field changes nothing."));
 	write_description(v, &e);
+	write_half(v, &e, EDIT_AGREEMENT);
 	if (has_loan)
-		write_due(v, &e);
+		write_half(v, &e, EDIT_DUE);
 	html(v, "</div>\n");
 	write_record(v, &e, "/tray?act=");
 	html(v, "</form>\n");
@@ -336,7 +403,8 @@ int edit_answer_preview(struct visit *v, struct act *a, const struct fields *ans
 	if (has_failed) {
 		*f = e.refusal;
 	} else {
-		write_notes(v, &e, false);
+		e.is_preview = true;
+		write_notes(v, &e);
 		json_t *notes = take_html(v);
 		write_changes(v, &e);
 		json_t *changes = take_html(v);

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/device/missing_reports.h"
 #include "cli/device/note.h"
 #include "cli/device/ownership.h"
 #include "cli/output/text.h"
@@ -22,6 +23,8 @@ int device_page_open(struct device_page *p, struct act *a, struct fault *f)
 	struct form *s = a->device;
 	*p = (struct device_page){ .act = a, .form = s, .life = device_life(s),
 				   .view = s->known.life ? &s->known.life->view : NULL };
+	if (p->view && view_find_missing_reports(&s->known.life->view, f) < 0)
+		return -1;
 	if (p->life && (p->life->in_repair || p->life->state == STATE_DISTRIBUTED))
 		p->hand_over = ownership_last(p->life);
 	if (p->hand_over && !strcmp(p->hand_over->input->author, a->by.member)

@@ -21,6 +21,7 @@
 #include "store/derived/figures.h"
 #include "store/derived/named.h"
 #include "store/derived/tally.h"
+#include "store/derived/watch.h"
 
 /* --- what a request about figures asks for, checked --- */
 
@@ -225,6 +226,7 @@ struct rows {
 	uint32_t status[FIGURE_ROWS_MAX], unattributed[FIGURE_ROWS_MAX], withdrawn[FIGURE_ROWS_MAX];
 	struct backlog backlog;            /* owned */
 	struct backlog_counts open;        /* of all groups */
+	uint64_t large;                    /* This many devices have too many events to count. */
 	struct group_backlog of_group[FIGURE_GROUPS_MAX];
 };
 
@@ -287,8 +289,10 @@ static int fill_figures(struct rows *r, const struct figure_group *group, unsign
 	const struct breakdown how = coverage_breakdown(&a->query, a->by, a->by_count);
 	breakdown_prepare(&how, &r->backlog);
 	r->open = backlog_select(&r->backlog, &how.scope);
-	for (unsigned i = 0; i < count; i++)
+	for (unsigned i = 0; i < count; i++) {
 		r->of_group[i] = breakdown_select(&how, &r->backlog, group[i].name);
+		r->of_group[i].counts.is_silent |= r->large > 0;
+	}
 	for (const struct figure *g = figures; g->id; g++) {
 		if (!is_asked(a, g))
 			continue;
@@ -334,6 +338,8 @@ static void write_answer(struct node *n, struct txn *t, const struct hindsight *
 	i.rules = FOLD_RULES;
 	i.all_unattributed = rows->open.unattributed;
 	i.any_silent = rows->open.is_silent;
+	i.has_large = rows->large > 0;
+	i.large = rows->large;
 	i.has_backlog = then != NULL;
 	i.backlog = (ProtobufCBinaryData){ summary.used, summary.data };
 	if (then)
@@ -389,6 +395,8 @@ static int answer_sums(struct node *n, const struct asked *a, struct hindsight *
 		goto out;
 	}
 	rows->count = 0;
+	rows->large = *a->query.structure ? watch_count_member(t, WATCH_LARGE, a->query.structure)
+					  : watch_count(t, WATCH_LARGE);
 	if (then)
 		hindsight_frame(then, &frame);
 	else

@@ -342,7 +342,7 @@ static void take_life(const struct node *n, const struct folded *d, unsigned lif
 			take_line(&d->bundle, l->line[i].input, out);
 	}
 	if (l->cycle_count > 0)
-		cycle_judge(&d->lives, &d->parts, life, l->cycle_count - 1, &truth);
+		cycle_judge(&d->lives, &d->parts, life, l->cycle_count - 1, NULL, &truth);
 	const int collected = l->cycle_count ? l->cycle[l->cycle_count - 1].collected_at : -1;
 	out->collected_ms = collected < 0 ? 0 : civil_ms(l->line[collected].input->event);
 	out->refurbished = truth_of(life_locks(l, l->cycle_count) ? FALSE_ : truth.refurbished);

@@ -21,6 +21,7 @@
 #include "daemon/standing.h"
 #include "daemon/upkeep/checks.h"
 #include "proto/wire/unpack.h"
+#include "store/derived/named.h"
 #include "store/derived/watch.h"
 #include "store/log/branch.h"
 #include "store/log/emptied.h"
@@ -204,6 +205,42 @@ static void count_entries(struct node *n, Trac__StatusReply *s)
 	SET(s, witness_policy, n->settings.witness_policy);
 }
 
+#define LARGE_NAMED_MAX 10
+#define LARGE_READ_MAX 256
+
+struct large_devices {
+	Trac__LargeDevice row[LARGE_NAMED_MAX], *pointer[LARGE_NAMED_MAX];
+	char device[LARGE_NAMED_MAX][TEXT_MAX + 1];
+};
+
+/* A workshop is told only of the devices on which it has an event. */
+static void name_large(struct node *n, struct large_devices *out, Trac__StatusReply *s)
+{
+	struct watch_seed seed[LARGE_READ_MAX];
+	struct fault ignored;
+	struct txn *t = txn_begin(n->store, false, &ignored);
+	const unsigned count = t ? watch_seeds_from(t, WATCH_LARGE, INT64_MIN, seed, LARGE_READ_MAX)
+				 : 0;
+	s->large = out->pointer;
+	for (unsigned i = count; i-- > 0 && s->n_large < LARGE_NAMED_MAX;) {
+		if (n->settings.role == TRAC__ROLE__WORKSHOP
+		    && !watch_concerns(t, WATCH_LARGE, n->settings.member, seed[i].at))
+			continue;
+		const struct member *author = log_author(n->registry, t, seed[i].at.log);
+		Trac__Event *e = event_stored(t, seed[i].at);
+		Trac__LargeDevice *row = out->pointer[s->n_large] = &out->row[s->n_large];
+		trac__large_device__init(row);
+		row->device = out->device[s->n_large++];
+		row->author = author ? (char *)author->name : "?";
+		if (e && event_device(e))
+			snprintf(row->device, TEXT_MAX + 1, "%s", event_device(e));
+		else
+			reference_write(t, seed[i].at, row->device);
+		unpack_free(e);
+	}
+	txn_abort(t);
+}
+
 /* What was said on a link, unless hubs have signed that they held more. Both times are since
  * 1970. */
 static struct core_copies best_copies(struct core_copies linked, const struct core_copies *signed_)
@@ -256,6 +293,7 @@ void answer_status(struct node *n, const Trac__Request *request, struct buffer *
 	Trac__Dial dial[DIALS_ROOM], *dials[DIALS_ROOM];
 	uint8_t key[LINK_KEY_SIZE];
 	Trac__Recovery recovery = TRAC__RECOVERY__INIT;
+	struct large_devices large;
 	struct core_counts counts;
 	struct checkpoint head;
 	struct fault f;
@@ -271,6 +309,7 @@ void answer_status(struct node *n, const Trac__Request *request, struct buffer *
 	count_copies(n, &counts, &s);
 	SET(&s, own_scope, n->own_scope);
 	count_entries(n, &s);
+	name_large(n, &large, &s);
 	SET(&s, links, counts.links);
 	SET(&s, members_size, registry_size(n->registry));
 	SET(&s, revoked, node_is_revoked(n));

@@ -46,7 +46,7 @@ static const struct {
 	{ FACTS_SURE, "given_confirmed", "Remis à des ménages modestes, testés et effacés" },
 	{ FACTS_MADE, "refurbished", "Déclarés reconditionnés" },
 	{ FACTS_MADE_SURE, "refurbished_confirmed", "dont testés et effacés" },
-	{ FACTS_ERASED, "given_erased", "Remis à des ménages modestes, effacement prouvé" },
+	{ FACTS_ERASED, "given_erased", "Remis à des ménages modestes, effacement enregistré" },
 	{ FACTS_OUT, "given_all", "Remis, tous publics" },
 	{ FACTS_COLLECTED, "collected", "Collectés" },
 	{ FACTS_WASTE, "waste", "Remis à la filière DEEE" },

@@ -550,19 +550,28 @@ static unsigned first_month(const struct recipient_list *list, unsigned last)
 	return first;
 }
 
+static int delete_row(struct node *n, struct txn *t, const struct recipient *one, struct fault *f)
+{
+	struct position at;
+	const bool is_logged = recipients_logged(n, t, one->id, &at);
+	if (is_logged && event_is_copied(n->index, t, at))
+		return 0;
+	if (is_logged && own_counters_are_used(n) && own_counters_retain(n, t, at, f) < 0)
+		return -1;
+	return recipients_forget(n, one->id, f);
+}
+
 /* Deletes the rows that are old or were let go. All months up to the last are
  * stated; one whose event is on its way out of the log has to be counted yet. */
 static int sweep(struct node *n, struct txn *t, struct reporting *r, struct fault *f)
 {
-	struct position at;
 	int rc = 0;
 	while (rc == 0 && r->lines.next < r->list.count) {
 		const struct recipient *one = &r->list.one[r->lines.next++];
 		const bool is_old = one->month / 12u + KEPT_YEARS < (r->last + 1) / 12;
 		if (!is_old && (!one->is_leaving || one->month > r->last))
 			continue;
-		if (!recipients_logged(n, t, one->id, &at) || !event_is_copied(n->index, t, at))
-			rc = recipients_forget(n, one->id, f);
+		rc = delete_row(n, t, one, f);
 		if (!has_time(r))
 			break;
 	}
@@ -666,7 +675,7 @@ static bool save_sums(struct node *n, struct reporting *r)
 static int step(struct node *n, struct reporting *r, struct fault *f)
 {
 	private_data_settle(n);
-	if ((r->only_moved || is_reporting(n)) && derive_now(n, f) < 0)
+	if ((r->only_moved || is_reporting(n) || own_counters_are_used(n)) && derive_now(n, f) < 0)
 		return -1;
 	r->step_end_ms = clock_mono_ms() + STEP_MS;
 	/* Rows that are newer than the statements must not be swept. */

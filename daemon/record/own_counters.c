@@ -52,7 +52,7 @@ struct counting {
 	bool has_expired;  /* a changed block includes an outdated row of recipients */
 	struct kept_sums *difference;
 	int sign; /* with which add_sealed() adds */
-	bool is_unreadable;
+	bool is_unreadable, has_lost_forgotten;
 };
 
 static int no_memory(struct fault *f)
@@ -231,6 +231,8 @@ static void counting_end(struct counting *c)
 	struct fault ignored; /* then the next attempt fails in the same way */
 	if (c->is_unreadable)
 		counters_delete_all(c->db, &ignored);
+	if (c->has_lost_forgotten)
+		counter_forgotten_delete_all(c->db, &ignored);
 	txn_abort(c->txn);
 	kept_sums_destroy(c->difference);
 	free(c->in_store.at);
@@ -275,15 +277,16 @@ static int save_block(struct counting *c, const struct block *b, struct fault *f
 	return rc;
 }
 
-static int save_month(struct counting *c, int month, struct fault *f)
+static int save_month(struct counting *c, enum counter_table table, int month, struct fault *f)
 {
 	struct buffer sums = { .max = ROW_MAX }, sealed = { .max = ROW_MAX };
-	if (add_saved(c, COUNTER_MONTHS, month, month, 1, f) < 0)
+	if (add_saved(c, table, month, month, 1, f) < 0)
 		return -1;
 	kept_sums_write(c->difference, month, &sums);
 	int rc = seal(c->node, &sums, &sealed, f);
 	if (rc == 0)
-		rc = counter_month_put(c->db, month, (struct span){ sealed.data, sealed.used }, f);
+		rc = (table == COUNTER_MONTHS ? counter_month_put : counter_forgotten_put)(
+			c->db, month, (struct span){ sealed.data, sealed.used }, f);
 	buffer_clear(&sums);
 	buffer_clear(&sealed);
 	return rc;
@@ -301,7 +304,7 @@ static int save_changed(struct counting *c, int ms, struct fault *f)
 		rc = save_block(c, &c->changed.at[saved++], f);
 	while (rc == 0 && saved < c->changed.count && clock_mono_ms() < end);
 	while (rc == 0 && (month = kept_sums_next_month(c->difference, month)) >= 0)
-		rc = save_month(c, month, f);
+		rc = save_month(c, COUNTER_MONTHS, month, f);
 	return private_end(c->db, rc, f) < 0 ? -1 : (int)(c->changed.count - saved);
 }
 
@@ -331,6 +334,27 @@ int own_counters_save_all(struct node *n, struct fault *f)
 	return left > 0 ? 1 : left;
 }
 
+int own_counters_retain(struct node *n, struct txn *t, struct position at, struct fault *f)
+{
+	struct recipients_reader reader = { .node = n };
+	const struct figures_rules rules = own_counters_rules(&reader);
+	struct counting c = { .node = n, .db = private_data_write(n, f) };
+	if (!c.db)
+		return -1;
+	c.difference = kept_sums_create();
+	int rc = c.difference ? kept_sums_add_stated(c.difference, n->figures, t, &rules, at, f)
+			      : no_memory(f);
+	if (reader.fault.code) {
+		*f = reader.fault;
+		rc = -1;
+	}
+	const int month = rc == 0 ? kept_sums_next_month(c.difference, -1) : -1;
+	if (month >= 0)
+		rc = save_month(&c, COUNTER_FORGOTTEN, month, f);
+	kept_sums_destroy(c.difference);
+	return rc;
+}
+
 /* Each save of a month has a new nonce, also if its sums are the same. */
 static int write_nonce(void *out, struct span sealed, struct fault *f)
 {
@@ -351,6 +375,13 @@ int own_counters_write_version(struct node *n, int first_month, int last_month, 
 
 /* --- answering --- */
 
+static int add_forgotten(struct counting *c, int from_month, int to_month, struct fault *f)
+{
+	const int rc = add_saved(c, COUNTER_FORGOTTEN, from_month, to_month, 1, f);
+	c->has_lost_forgotten = c->is_unreadable;
+	return rc;
+}
+
 /* Adds the saved months, and what has changed since. */
 static int sum_up(struct counting *c, int from_month, int to_month, struct fault *f)
 {
@@ -358,6 +389,8 @@ static int sum_up(struct counting *c, int from_month, int to_month, struct fault
 	if (private_begin_read(c->db, f) < 0)
 		return -1;
 	int rc = add_saved(c, COUNTER_MONTHS, from_month, to_month, 1, f);
+	if (rc == 0)
+		rc = add_forgotten(c, from_month, to_month, f);
 	for (unsigned i = 0; rc == 0 && i < c->changed.count; i++)
 		rc = recount(c, &c->changed.at[i], &sums, f);
 	buffer_clear(&sums);

@@ -36,4 +36,8 @@ int own_counters_write_version(struct node *n, int first_month, int last_month, 
 /* Whether the saved sums still include a row of recipients that was changed or deleted. */
 bool own_counters_are_outdated(struct node *n);
 
+/* Call this before the recipient of that event is deleted, so that its month keeps its totals. It
+ * needs derive_now() before, and private_data_commit() afterwards. */
+int own_counters_retain(struct node *n, struct txn *t, struct position at, struct fault *f);
+
 #endif

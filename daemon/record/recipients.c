@@ -15,6 +15,7 @@
 #include "daemon/record/search_keys.h"
 #include "daemon/standing.h"
 #include "proto/event/commune.h"
+#include "proto/event/id.h"
 #include "proto/event/name.h"
 #include "proto/event/recipient.h"
 #include "proto/wire/unpack.h"
@@ -318,12 +319,28 @@ int recipients_hide(struct node *n, const uint8_t id[EVENT_ID_SIZE], struct faul
 	return rc < 0 ? -1 : 0;
 }
 
-int recipients_let_go(struct node *n, const uint8_t id[EVENT_ID_SIZE], struct fault *f)
+static int let_go(struct node *n, const uint8_t id[EVENT_ID_SIZE], struct fault *f)
 {
 	const struct removal_key key = removal_key(n);
 	if (recipients_hide(n, id, f) < 0)
 		return -1;
 	return removal_note(n, removal_digest(&key, REMOVAL_OF_RECIPIENT, id, EVENT_ID_SIZE), f);
+}
+
+/* An edit of a serial number leaves the recipient under the old number too, for its undo. */
+int recipients_let_go(struct node *n, const uint8_t id[EVENT_ID_SIZE], struct fault *f)
+{
+	struct recipient_list list = { .count = 0 };
+	struct private_db *db = private_data(n, f);
+	int rc = db ? recipient_list_versions(db, id, &list, f) : -1;
+	for (unsigned i = 0; rc == 0 && i < list.count; i++) {
+		const uint8_t *other = list.one[i].id;
+		if (memcmp(other, id, EVENT_ID_SIZE) != 0
+		    && (event_id_is_copy(id, other) || event_id_is_copy(other, id)))
+			rc = let_go(n, other, f);
+	}
+	recipient_list_clear(&list);
+	return rc < 0 ? -1 : let_go(n, id, f);
 }
 
 struct aliases {

@@ -7,6 +7,7 @@
 #include "daemon/host/clock.h"
 #include "daemon/host/clock_judge.h"
 #include "daemon/host/random.h"
+#include "daemon/record/agreements.h"
 #include "daemon/record/clock_watch.h"
 #include "daemon/record/corrections.h"
 #include "daemon/record/derive.h"
@@ -45,6 +46,7 @@ struct recorder {
 	struct hashtable by_id;      /* items by the id of their event */
 	unsigned fresh;              /* number of items that will be appended */
 	unsigned recipients;         /* of those, how many have a private row for their recipient */
+	bool has_announcement;       /* One of them announces devices under an agreement. */
 	uint32_t log;                /* where they are appended, from `first` on */
 	uint64_t first;
 	struct buffer keys;          /* of all events, for the index */
@@ -71,6 +73,7 @@ void recorder_reset(struct node *n)
 	if (r->request_count == 0)
 		return;
 	r->count = r->request_count = r->fresh = r->recipients = 0;
+	r->has_announcement = false;
 	r->log = 0;
 	hashtable_cut(&r->by_id, 0);
 	buffer_reset(&r->bytes);
@@ -212,6 +215,7 @@ static int take_event(struct node *n, struct txn *reader, struct span bytes, Tra
 			return -1;
 		it->index = n->own_held + (n->aside ? n->aside_held : 0) + r->fresh;
 		event_keys_write(e, &r->keys);
+		r->has_announcement |= agreement_is_announced(e);
 	} else if (given && check_retry(n, reader, it, e, given, f) < 0) {
 		return -1;
 	}
@@ -298,6 +302,23 @@ void recorder_try(struct node *n, const Trac__AppendRequest *a, recorder_done *d
 bool recorder_is_waiting(const struct node *n)
 {
 	return n->recorder->request_count > 0;
+}
+
+unsigned recorder_count(const struct node *n)
+{
+	return n->recorder->count;
+}
+
+struct span recorder_event(const struct node *n, unsigned i)
+{
+	const struct item *it = &n->recorder->item[i];
+	return (struct span){ n->recorder->bytes.data + it->offset,
+			      it->repeated ? 0 : it->bytes.size };
+}
+
+bool recorder_has_announcement(const struct node *n)
+{
+	return n->recorder->has_announcement;
 }
 
 void recorder_cancel(struct node *n, void *ctx)

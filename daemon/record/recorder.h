@@ -38,6 +38,10 @@ void recorder_add_part(struct node *n, const Trac__AppendRequest *a, struct reco
 void recorder_try(struct node *n, const Trac__AppendRequest *a, recorder_done *done, void *ctx);
 /* Whether a request waits for the next commit. */
 bool recorder_is_waiting(const struct node *n);
+/* These describe the events that wait for the next commit. A retry has no bytes. */
+unsigned recorder_count(const struct node *n);
+struct span recorder_event(const struct node *n, unsigned i);
+bool recorder_has_announcement(const struct node *n);
 /* Cancels the answer, because the client is gone. Its events are recorded nevertheless. */
 void recorder_cancel(struct node *n, void *ctx);
 

@@ -3,8 +3,8 @@
 
 #include <string.h>
 
+#include "daemon/record/device_history.h"
 #include "daemon/record/private_data.h"
-
 #include "proto/event/commune.h"
 #include "proto/event/keys.h"
 #include "store/private/requests.h"
@@ -51,6 +51,34 @@ int requests_follow(struct private_db *db, const Trac__Event *typed, struct faul
 		return -1;
 	return requests_add_step(db, code, &step,
 				 step.state == REQUEST_WAITING ? NULL : event_device(typed), f);
+}
+
+static int cancel_step(struct node *n, const Trac__Event *hand_over, const Trac__Event *error,
+		       struct fault *f)
+{
+	struct fault ignored; /* A return is recorded also if the private database is unreadable. */
+	struct private_db *db = private_data(n, &ignored);
+	if (!db || hand_over->id.len != EVENT_ID_SIZE
+	    || requests_have_event(db, hand_over->id.data, &ignored) <= 0)
+		return 0;
+	db = private_data_write(n, f);
+	return db ? requests_cancel_step(db, hand_over->id.data, error->id.data, f) : -1;
+}
+
+int requests_follow_return(struct node *n, struct txn *t, const Trac__Event *e, struct fault *f)
+{
+	struct recorded_history h;
+	if (e->body_case != TRAC__EVENT__BODY_RETURNED
+	    || e->returned->reason != TRAC__RETURN_REASON__DELIVERY_ERROR)
+		return 0;
+	int rc = recorded_history_fold(n, t, e, &h, f);
+	for (unsigned i = h.life ? h.life->hand_over_count : 0; rc == 0 && i-- > 0;) {
+		const struct hand_over *one = &h.life->hand_over[i];
+		if (one->status_by == h.added)
+			rc = cancel_step(n, h.life->line[one->line].input->event, e, f);
+	}
+	recorded_history_clear(&h);
+	return rc;
 }
 
 /* A correction does not need the private database, so it is recorded also if that is unreadable. */

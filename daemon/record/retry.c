@@ -4,6 +4,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "daemon/record/agreements.h"
 #include "daemon/record/private_data.h"
 #include "daemon/record/recipients.h"
 #include "daemon/record/typed.h"
@@ -211,6 +212,8 @@ static const char *compare_events(struct comparison *c, Trac__Event *recorded, T
 	    && strcmp(sent->commune, recorded->commune) != 0)
 		return "commune";
 	shorten_texts(c, recorded, sent);
+	if (agreement_is_awaited(sent))
+		recorded->agreement = NULL;
 	for (size_t i = 0; i < sizeof envelope / sizeof *envelope; i++) {
 		const ProtobufCFieldDescriptor *field =
 			protobuf_c_message_descriptor_get_field_by_name(&trac__event__descriptor,

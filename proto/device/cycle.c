@@ -4,7 +4,7 @@
  *
  * A cycle begins with the first collection or external reception. It ends when a final user has the
  * device for good, or when the device is refused, dismantled, waste or lost. A return reopens the
- * cycle and cancels the distribution; handing the device back to the same user restores it.
+ * cycle, and a hand-back to the same user closes it again. hand_over.c keeps the hand-overs.
  */
 #include "proto/device/cycle.h"
 
@@ -12,6 +12,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "proto/device/hand_over.h"
 #include "proto/event/law.h"
 
 static bool is_arrived(enum life_state s)
@@ -35,7 +36,7 @@ static void open_cycle(struct fold *f)
 	f->now = &l->cycle[l->cycle_count++];
 	*f->now = (struct cycle){
 		.collected_at = -1, .refurbished_at = -1, .distributed_at = -1, .ended_at = -1,
-		.passage = NO_PASSAGE,
+		.counted_at = -1, .passage = NO_PASSAGE,
 	};
 	f->closed = f->is_cancelled = false;
 }
@@ -132,6 +133,22 @@ static void lapse(struct fold *f, enum lapse why, int declared_at)
 	f->now->lapsed_at = declared_at;
 }
 
+static void count_declaration(struct cycle *c)
+{
+	if (c->refurbished && c->counted_at < 0)
+		c->counted_at = c->refurbished_at;
+}
+
+/* The events of a later month do not change which declaration counts. */
+static void close_month(struct fold *f, int at)
+{
+	const struct life_line *line = f->life->line;
+	if (f->now->refurbished
+	    && event_day(line[at].input->event) / 100
+		       > event_day(line[f->now->refurbished_at].input->event) / 100)
+		count_declaration(f->now);
+}
+
 static unsigned declare_refurbished(struct fold *f, int at)
 {
 	if (f->closed)
@@ -141,6 +158,7 @@ static unsigned declare_refurbished(struct fold *f, int at)
 			lapse(f, LAPSE_DATA, at);
 		return NOTE_OUT_OF_ORDER;
 	}
+	close_month(f, at);
 	lapse(f, LAPSE_NONE, -1);
 	f->now->refurbished = true;
 	f->now->refurbished_at = at;
@@ -148,10 +166,11 @@ static unsigned declare_refurbished(struct fold *f, int at)
 }
 
 /* A device that fails a later test or audit is not refurbished any more. */
-static void take_back_refurbished(struct fold *f)
+static void take_back_refurbished(struct fold *f, int at)
 {
 	if (f->closed)
 		return;
+	close_month(f, at);
 	if (f->now->refurbished)
 		lapse(f, LAPSE_FAILED, f->now->refurbished_at);
 	f->now->refurbished = false;
@@ -173,11 +192,13 @@ static bool is_failed_audit(const Trac__Audited *b)
 	       || b->decision == TRAC__AUDIT_DECISION__WEEE;
 }
 
-/* The first hand-over counts again, as it did before the device came for repair. */
+/* The cycle is again as it was before the device came for repair. */
 static void hand_back(struct fold *f, int at)
 {
 	f->life->line[at].handed_back = true;
 	if (f->is_cancelled) {
+		close_month(f, at);
+		f->given.counted_at = f->now->counted_at;
 		*f->now = f->given;
 		f->closed = f->was_closed;
 	} else if (!f->now->distributed) {
@@ -193,6 +214,11 @@ static void make_available(struct fold *f, int at, const Trac__MadeAvailable *b)
 		return;
 	}
 	f->is_cancelled = false;
+	if (!f->closed || f->now->fate == STATE_DISTRIBUTED) {
+		count_declaration(f->now);
+		hand_overs_add(f->life, (unsigned)at, f->parts->device[f->number].passage,
+			       f->now->refurbished_at);
+	}
 	if (f->closed || b->recipient_type != TRAC__RECIPIENT_TYPE__FINAL_USER)
 		return;
 	f->now->distributed = true;
@@ -205,6 +231,7 @@ static void make_available(struct fold *f, int at, const Trac__MadeAvailable *b)
 static void take_back(struct fold *f, int at, const struct entry *e)
 {
 	bool away = f->life->state == STATE_DISTRIBUTED;
+	hand_overs_note_return(f->life, (unsigned)at, f->has_user);
 	if (away && is_donated_back(e)) {
 		open_cycle(f);
 		collect(f, at);
@@ -240,7 +267,7 @@ static unsigned apply_kind(struct fold *f, int at, const struct entry *e)
 		return NOTE_OUT_OF_ORDER;
 	if ((tag == TRAC__EVENT__BODY_TESTED && is_failed_test(event->tested))
 	    || (tag == TRAC__EVENT__BODY_AUDITED && is_failed_audit(event->audited)))
-		take_back_refurbished(f);
+		take_back_refurbished(f, at);
 	if (tag == TRAC__EVENT__BODY_MADE_AVAILABLE)
 		make_available(f, at, event->made_available);
 	movement_leave(f, (unsigned)at, e);
@@ -352,37 +379,6 @@ static void fold_line(struct fold *f, unsigned at, const struct entry *e)
 		move(f, at, e, next);
 }
 
-static bool is_fne_mode(Trac__Mode m)
-{
-	return m == TRAC__MODE__DONATION || m == TRAC__MODE__SOLIDARITY_SALE
-	       || m == TRAC__MODE__LOAN || m == TRAC__MODE__RENTAL;
-}
-
-bool is_fne_public(Trac__Public p)
-{
-	return p == TRAC__PUBLIC__LOW_INCOME || p == TRAC__PUBLIC__PRECARIOUS;
-}
-
-bool is_fne_type(Trac__DeviceType t)
-{
-	return t == TRAC__DEVICE_TYPE__DESKTOP || t == TRAC__DEVICE_TYPE__LAPTOP
-	       || t == TRAC__DEVICE_TYPE__TABLET || t == TRAC__DEVICE_TYPE__SMARTPHONE;
-}
-
-/* Decides which cycles count in I03. This runs at the end, because the device type may be recorded
- * late. */
-static void judge_fne(struct life *l)
-{
-	for (unsigned i = 0; i < l->cycle_count; i++) {
-		struct cycle *c = &l->cycle[i];
-		if (!c->distributed || !c->refurbished || !is_fne_type(l->type))
-			continue;
-		const struct life_input *input = l->line[c->distributed_at].input;
-		const Trac__MadeAvailable *b = input->event->made_available;
-		c->fne = is_fne_mode(b->mode) && is_fne_public(b->public_);
-	}
-}
-
 /* Upper limit on the number of cycles: the first, and one for each event that can begin another. */
 static unsigned cycles_max(const struct fold *f)
 {
@@ -399,6 +395,11 @@ static int fold_begin(struct fold *f)
 	struct life *l = f->life;
 	l->came_back_at = l->handed_back_at = -1;
 	l->cycle = calloc(cycles_max(f), sizeof *l->cycle);
+	unsigned hand_overs = 0;
+	for (unsigned i = 0; i < l->line_count; i++)
+		hand_overs += entry_tag(fold_entry(f, i)) == TRAC__EVENT__BODY_MADE_AVAILABLE;
+	if (hand_overs && !(l->hand_over = calloc(hand_overs, sizeof *l->hand_over)))
+		return -1;
 	return l->cycle ? 0 : -1;
 }
 
@@ -413,7 +414,8 @@ static void fold_end(struct fold *f)
 	l->has_foreign_data = shelf_has_foreign_data(&f->parts->shelf, f->number);
 	l->passage = f->parts->device[f->number].passage;
 	strncpy(l->holder, f->holder, MEMBER_NAME_MAX);
-	judge_fne(l);
+	for (unsigned i = 0; i < l->cycle_count; i++)
+		count_declaration(&l->cycle[i]);
 }
 
 /* Folds the next line of a life, which is this entry. */

@@ -26,7 +26,7 @@ struct fold {
 	bool is_collected;            /* the last arrival is a collection, not yet received */
 	bool is_sighted;              /* it was seen again, and its return is not recorded */
 	bool has_user;                /* it belongs to the user who had it last */
-	/* The cycle before a return cancelled its distribution, for a hand-back to restore. */
+	/* The cycle before a return reopened it, for a hand-back to restore. */
 	struct cycle given;
 	bool is_cancelled, was_closed;
 };

@@ -95,15 +95,31 @@ static size_t window_end(const struct slot *slot, size_t count, size_t at)
 	return end;
 }
 
-/* Returns true if the author had the device just before that slot. */
-static bool is_held(const struct slot *slot, size_t at)
+/* Returns the arrival or departure before that slot, if it has the same author, or NULL. */
+static const struct slot *find_own_movement(const struct slot *slot, size_t at)
 {
 	size_t i = at;
 	while (i > 0 && slot[i - 1].movement != MOVEMENT_ARRIVAL
 	       && slot[i - 1].movement != MOVEMENT_DEPARTURE)
 		i--;
-	return i > 0 && slot[i - 1].movement == MOVEMENT_ARRIVAL
-	       && has_same_author(&slot[i - 1], &slot[at]);
+	return i > 0 && has_same_author(&slot[i - 1], &slot[at]) ? &slot[i - 1] : NULL;
+}
+
+/* Returns true if the author had the device just before that slot. */
+static bool is_held(const struct slot *slot, size_t at)
+{
+	const struct slot *last = find_own_movement(slot, at);
+	return last && last->movement == MOVEMENT_ARRIVAL;
+}
+
+/* A device that is lent, or is with a partner, is handed over without coming back. */
+static bool continues_hand_over(const struct slot *slot, size_t at)
+{
+	const struct slot *last = find_own_movement(slot, at);
+	return last && is_kind(last, TRAC__EVENT__BODY_MADE_AVAILABLE)
+	       && is_kind(&slot[at], TRAC__EVENT__BODY_MADE_AVAILABLE)
+	       && hand_over_continues(last->input->event->made_available,
+				      slot[at].input->event->made_available);
 }
 
 /* Work follows the arrival and the work that were recorded before it. An arrival of a device that
@@ -163,7 +179,7 @@ static int64_t place_departure(const struct slot *slot, size_t count, size_t at)
 	const struct slot *s = &slot[at];
 	const bool has_only_day = event_has_only_day(s->input->event);
 	const size_t end = window_end(slot, count, at);
-	bool needs_arrival = !is_held(slot, at);
+	bool needs_arrival = !is_held(slot, at) && !continues_hand_over(slot, at);
 	int64_t ms = s->ms;
 	for (size_t i = at + 1; i < end; i++) {
 		const struct slot *other = &slot[i];

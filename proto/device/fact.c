@@ -24,11 +24,16 @@ static void tell_part(struct facts *t, enum fact_kind kind, const Trac__Part *p)
 			.kind = kind, .part = p, .event = t->event };
 }
 
-bool event_has_report(const Trac__Event *e)
+const ProtobufCBinaryData *event_cited_report(const Trac__Event *e)
 {
-	return e->n_attachment > 0
-	       || (e->body_case == TRAC__EVENT__BODY_DATA_ERASED
-		   && e->data_erased->has_certificate_sha256);
+	if (e->body_case == TRAC__EVENT__BODY_DATA_ERASED && e->data_erased->has_certificate_sha256)
+		return &e->data_erased->certificate_sha256;
+	return e->n_attachment && e->attachment[0]->has_sha256 ? &e->attachment[0]->sha256 : NULL;
+}
+
+const ProtobufCBinaryData *input_report(const struct life_input *at)
+{
+	return at->lacks_report ? NULL : event_cited_report(at->event);
 }
 
 bool erasure_is_verified(const Trac__DataErased *b)

@@ -6,6 +6,7 @@
  *	group.c   which entries are about which device; its stages are in group.h
  *	keeper.c  whose entries count, and which begin another version of a history
  *	cycle.c   all devices, entry by entry: cycles and notes
+ *	hand_over.c the hand-overs of each cycle
  *	custody.c who has a device: shipments and receptions
  *	movement.c when a device arrives, comes back and leaves
  *	state.c   the table of states

@@ -21,12 +21,6 @@ bool line_is_in_dispute(const struct life_line *line)
 	return line->notes & (NOTE_NOT_KEEPER | NOTE_DISPUTED);
 }
 
-/* An event that does not count changes nothing for the keeper, who therefore has nothing to do. */
-const char *line_opponent(const struct life_line *line)
-{
-	return line->notes & NOTE_DISPUTED ? line->keeper : NULL;
-}
-
 bool life_is_void(const struct life *l)
 {
 	bool taken_back = false;
@@ -188,6 +182,47 @@ const struct ident *life_corrected_serial(const struct life *l)
 	for (const struct ident *id = l->ident; id < l->ident + l->ident_count; id++)
 		found = ident_same(id, &right) ? id : found;
 	return found;
+}
+
+static bool is_typing_correction(const Trac__Event *e)
+{
+	return cites_one_event(e) && !e->identity_linked->mainboard && e->identity_linked->a
+	       && e->identity_linked->a->kind == TRAC__IDENTIFIER_KIND__SERIAL;
+}
+
+const struct ident *life_mistyped_serial(const struct life *l)
+{
+	const struct life_input *link = last_that(l, is_typing_correction);
+	struct ident old;
+	if (!link || !life_corrected_serial(l))
+		return NULL;
+	ident_normalise(link->event->identity_linked->a, &old);
+	for (const struct ident *id = l->ident; id < l->ident + l->ident_count; id++) {
+		if (ident_same(id, &old))
+			return id;
+	}
+	return NULL;
+}
+
+/* The agreement of a cost applies to that cost only. That of an announcement is copied into the
+ * arrival (daemon/record/agreements.h). */
+const char *line_agreement(const struct life_line *line)
+{
+	const Trac__Event *e = line->input->event;
+	return line_counts(line) && e->body_case != TRAC__EVENT__BODY_COST_RECORDED
+			       && e->body_case != TRAC__EVENT__BODY_DONATION_ANNOUNCED
+		       ? e->agreement
+		       : NULL;
+}
+
+const char *cycle_agreement(const struct life *l, unsigned cycle, const char *member)
+{
+	for (const struct life_line *line = l->line; line < l->line + l->line_count; line++) {
+		if (line->cycle == cycle && line_agreement(line)
+		    && !strcmp(line->input->author, member))
+			return line_agreement(line);
+	}
+	return NULL;
 }
 
 const struct life_input *life_identified(const struct life *l)

@@ -13,8 +13,6 @@ bool line_stands(const struct life_line *line);
 bool line_counts(const struct life_line *line);
 /* Returns true if the event does not count for that reason, or contradicts another member. */
 bool line_is_in_dispute(const struct life_line *line);
-/* Returns the member that is told of the dispute besides the author, or NULL. */
-const char *line_opponent(const struct life_line *line);
 /* Returns true for an arrival that states that another workshop had the device (keeper.c). */
 bool event_is_from_workshop(const Trac__Event *e);
 /* Whether all that was recorded of the device was taken back by its authors. */
@@ -49,6 +47,14 @@ const struct ident *life_corrected_serial(const struct life *l);
 const struct life_input *life_identified(const struct life *l);
 /* What such an event says; NULL: nothing. */
 void event_model(const Trac__Event *e, const char **brand, const char **model);
+/* Returns the serial number that an edit of version 1.1.0 has linked to the corrected one, or NULL.
+ * Another device may really have that number. */
+const struct ident *life_mistyped_serial(const struct life *l);
+/* Returns the agreement that the line names for the whole cycle of its device, or NULL. */
+const char *line_agreement(const struct life_line *line);
+/* Returns the first such agreement of that member in the cycle, which applies to its events that
+ * name none. */
+const char *cycle_agreement(const struct life *l, unsigned cycle, const char *member);
 /* The last event that names a lot; NULL: none. */
 const struct life_input *life_lot(const struct life *l);
 

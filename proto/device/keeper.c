@@ -209,6 +209,28 @@ static const struct entry *find_next_movement(const struct entry *all, const str
 	return NULL;
 }
 
+/* The history begins with a reception from a member, so that member's events are dated too late, or
+ * the reception too early. Returns the shipment, unless the recipient has answered it again. */
+static const struct entry *find_first_shipment(const struct entry *all,
+					       const struct group_member *m, size_t count)
+{
+	const char *recipient = all[m->entry].input->author;
+	const struct entry *shipment = NULL;
+	for (size_t i = 1; i < count && i < LOOK_AHEAD_MAX; i++) {
+		const struct entry *e = &all[m[i].entry];
+		const bool is_sent = entry_tag(e) == TRAC__EVENT__BODY_TRANSFER_SENT;
+		if (!e->counted)
+			continue;
+		if (strcmp(e->input->author, recipient) == 0) {
+			if (shipment ? entry_is_from_network(e) : is_sent)
+				return NULL;
+		} else if (!shipment && is_sent && is_shipped_by_name(e->input, recipient)) {
+			shipment = e;
+		}
+	}
+	return shipment;
+}
+
 const struct entry *keeper_find_late_shipment(const struct entry *all, const struct group_member *m,
 					      size_t count, const struct entry **arrival)
 {
@@ -216,6 +238,11 @@ const struct entry *keeper_find_late_shipment(const struct entry *all, const str
 	walk_begin(&w, all, m, count);
 	for (size_t i = 0; i < count; i++) {
 		const struct entry *e = *arrival = &all[m[i].entry];
+		const bool is_first = !w.version->keeper && e->counted && entry_is_from_network(e);
+		const struct entry *first = is_first ? find_first_shipment(all, m + i, count - i)
+						     : NULL;
+		if (first)
+			return first;
 		if (!step(&w, e).is_claim || !event_is_from_workshop(e->input->event))
 			continue;
 		for (const struct version *v = w.version; v < w.version + w.count - 1; v++) {

@@ -24,6 +24,7 @@ struct life_input {
 	int64_t early_ms;          /* so long before its date, for another event tells so */
 	const struct same_parts *same;   /* the same for all (same_part.h) */
 	bool is_by_hub;            /* For a link, the author is a hub or the authority. */
+	bool lacks_report;         /* Its author does not have the report that it cites. */
 };
 
 enum life_state {
@@ -48,15 +49,36 @@ enum lapse {
 
 /* One cycle of a device's life, from its arrival from outside to its final fate. */
 struct cycle {
-	bool collected, refurbished, distributed;
+	bool collected, refurbished;
+	bool distributed;          /* A final user has the device now. */
 	/* indexes in life.line of the deciding events; -1: none */
 	int collected_at, refurbished_at, distributed_at, ended_at;
-	bool fne;                  /* the distribution counts in I03 */
+	/* This is the declaration that I02 counts, or -1. It is the first that still held at the
+	 * end of its month, or at a hand-over. */
+	int counted_at;
 	enum lapse lapse;
 	int lapsed_at;             /* the declaration, if it lapsed */
 	enum life_state fate;      /* state at the end of the cycle, or current state */
 	uint32_t passage;          /* the passage by which its erasure is judged (passage.h) */
 	bool is_disputed;          /* Two members claim the device, or one of its disks. */
+};
+
+enum hand_over_status {
+	HAND_OVER_VALID,
+	HAND_OVER_ERROR,           /* A delivery error has cancelled it. */
+	HAND_OVER_EXCHANGED,       /* It keeps counting, for the device that replaced this one. */
+	HAND_OVER_SUPERSEDED,      /* The hand-over of a replacement counts instead. */
+};
+
+/* A gift, sale, loan or rental (hand_over.h). A hand-back after a repair is none. */
+struct hand_over {
+	unsigned line;             /* It is an index in life.line, like the next two. */
+	unsigned end;              /* The lines from here on are about a later use. */
+	int declared_at;           /* This declaration as refurbished held then, unless it is -1. */
+	uint32_t passage;
+	enum hand_over_status status;
+	/* These are the first return after it, and the one that has set the status, or NULL. */
+	const struct life_input *returned, *status_by;
 };
 
 enum life_note {
@@ -89,6 +111,7 @@ struct life_line {
 	 * for a link. */
 	const char *keeper;
 	const struct life *rival;        /* With NOTE_DISPUTED, it is their device or NULL. */
+	const char *loose_disk;          /* It is the serial number, if they have a loose disk. */
 };
 
 /* Why two identifiers belong to one device. */
@@ -115,6 +138,8 @@ struct life {
 	struct life_line *line;
 	unsigned cycle_count;
 	struct cycle *cycle;             /* owned */
+	unsigned hand_over_count;
+	struct hand_over *hand_over;     /* It is owned, and in the order of the lines. */
 	enum life_state state;
 	enum data_state data;
 	bool disk_missing;               /* it may contain a disk that is not listed */

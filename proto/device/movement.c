@@ -6,6 +6,7 @@
 
 #include <string.h>
 
+#include "proto/device/hand_over.h"
 #include "proto/event/law.h"
 
 /* The most lines that are searched for the record of a return. */
@@ -77,6 +78,10 @@ static enum arrival classify(const struct fold *f, const struct entry *e)
 	const bool was_lost = f->left && f->left->event->body_case == TRAC__EVENT__BODY_LOST;
 	if (is_returned_for(e, TRAC__RETURN_REASON__DELIVERY_ERROR) && !was_lost)
 		return f->left ? ARRIVAL_UNUSED : ARRIVAL_NONE;
+	/* The device has not left since it came for repair, so a wipe in between stays valid. */
+	if (is_returned_for(e, TRAC__RETURN_REASON__REPLACED) && e->input->event->returned->exchange
+	    && f->life->in_repair && !f->left)
+		return ARRIVAL_UNUSED;
 	if (is_recorded_arrival(e)) {
 		const bool completes = f->is_collected
 				       && entry_tag(e) == TRAC__EVENT__BODY_RECEIVED;
@@ -129,6 +134,8 @@ void movement_arrive(struct fold *f, unsigned at, const struct entry *e)
 	const bool is_return = entry_tag(e) == TRAC__EVENT__BODY_RETURNED && !f->is_sighted;
 	const bool is_back = how != ARRIVAL_NONE && (f->left || is_return);
 	const bool is_first = f->now->passage == NO_PASSAGE;
+	if (is_back)
+		hand_overs_close(f->life, at);
 	if (is_back || is_first)
 		passage_end(f->parts, f->number, e->input);
 	if (how != ARRIVAL_NONE) {

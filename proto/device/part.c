@@ -6,6 +6,7 @@
 
 #include "proto/device/part_work.h"
 #include "proto/device/same_part.h"
+#include "proto/event/keys.h"
 #include "proto/wire/array.h"
 
 /* --- stays --- */
@@ -93,6 +94,7 @@ static void keep_part(struct track *t, const struct life_input *at)
 		    && e->medium_removed->destination
 			       == TRAC__MEDIUM_DESTINATION__BACK_TO_DONOR;
 	t->keeper = back ? "" : at->author;
+	t->recipient = event_disk_recipient(e);
 }
 
 /* The place of a part after an event about this device, or about none. */
@@ -173,7 +175,7 @@ static void follow_item(struct part_work *w, uint32_t item, uint32_t life, const
 	}
 	const uint32_t from = i->home;
 	if (f->kind <= FACT_NEW)
-		alarm_reuse(w, item, life, at);
+		alarm_reuse(w, item, item, life, at);
 	shelf_apply(&w->shelf, life, f, item, line);
 	follow_part(w, item, life, f, at);
 	if (!i->medium)
@@ -206,6 +208,10 @@ static void follow_fact(struct part_work *w, uint32_t life, const struct fact *f
 	const uint32_t item = parts_choose_copy(w, first, life, f, line);
 	if (w->shelf.failed || !grow_tracks(w))
 		return;
+	/* Bad news counts from anyone, also while the shipment of a loose disk is not confirmed. */
+	if (item != NO_ITEM && item != first && !w->track[item].first && f->kind <= FACT_NEW
+	    && !parts_is_in_workshop(w, first))
+		alarm_reuse(w, item, first, life, line->input);
 	if (item != NO_ITEM)
 		follow_item(w, item, life, f, line);
 	else

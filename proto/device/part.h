@@ -127,8 +127,10 @@ bool device_has_medium(Trac__DeviceType type);
 bool erasure_is_verified(const Trac__DataErased *b);
 /* True if the event is an erasure that nobody verified. */
 bool event_is_unverified(const Trac__Event *e);
-/* Returns true if the event cites the report of a wiping tool, or of who destroyed the disk. */
-bool event_has_report(const Trac__Event *e);
+/* Returns the hash of the report that a wipe or a destruction cites, or NULL. */
+const ProtobufCBinaryData *event_cited_report(const Trac__Event *e);
+/* The same, but it returns NULL if the author is known not to have that report. */
+const ProtobufCBinaryData *input_report(const struct life_input *at);
 
 const char *alarm_name(enum alarm_kind k);              /* "left" */
 const char *alarm_label(enum alarm_kind k, bool fr);    /* "left without a proved erasure" */

@@ -102,12 +102,13 @@ void alarm_late(struct part_work *w, uint32_t item, const struct life_input *at)
 		raise_alarm(w, alarm, item);
 }
 
-void alarm_reuse(struct part_work *w, uint32_t item, uint32_t life, const struct life_input *at)
+void alarm_reuse(struct part_work *w, uint32_t item, uint32_t known, uint32_t life,
+		 const struct life_input *at)
 {
-	const struct track *t = &w->track[item];
+	const struct track *t = &w->track[known];
 	/* memory and batteries hold no data */
 	if (life == IN_STOCK || !t->first || !w->shelf.item[item].medium
-	    || !data_is_left(w->shelf.item[item].state) || strcmp(t->keeper, at->author) == 0)
+	    || !data_is_left(w->shelf.item[known].state) || strcmp(t->keeper, at->author) == 0)
 		return;
 	/* compare with the last device that it was in */
 	for (unsigned i = t->part.stay_count; i-- > 0;) {

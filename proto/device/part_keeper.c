@@ -16,25 +16,25 @@ static const char *find_keeper(const struct part_work *w, uint32_t item)
 	return keeper && *keeper ? keeper : NULL;
 }
 
-static bool is_in_workshop(const struct part_work *w, const struct item *i)
+bool parts_is_in_workshop(const struct part_work *w, uint32_t item)
 {
+	const struct item *i = &w->shelf.item[item];
 	return i->home != IN_STOCK && !w->shelf.rack[i->home].away;
 }
 
-/* A disk that is loose, or whose device has left, goes to the member that receives, installs or
- * finds it. A loose disk that is only found does not keep the erasure of another member. */
+/* A disk with data stays its keeper's until that keeper sends it to another member. An erased disk
+ * goes to the member that receives or installs it, but one that is only found is not trusted. */
 static bool is_foreign(const struct part_work *w, uint32_t item, const struct fact *f,
 		       const char *author)
 {
 	const struct item *i = &w->shelf.item[item];
 	const char *keeper = find_keeper(w, item);
-	if (!keeper || strcmp(keeper, author) == 0)
+	const char *recipient = w->track[item].recipient;
+	if (!keeper || strcmp(keeper, author) == 0 || (recipient && !strcmp(recipient, author)))
 		return false;
-	if (is_in_workshop(w, i))
+	if (parts_is_in_workshop(w, item))
 		return true;
-	if (item_is_clean(i))
-		return i->home == IN_STOCK && f->kind == FACT_SEEN;
-	return f->kind > FACT_NEW && f->kind != FACT_CAME;
+	return !item_is_clean(i) || (i->home == IN_STOCK && f->kind == FACT_SEEN);
 }
 
 static uint32_t find_own_copy(const struct part_work *w, uint32_t item, uint32_t life,
@@ -53,13 +53,20 @@ static uint32_t find_own_copy(const struct part_work *w, uint32_t item, uint32_t
 	return own != NO_ITEM ? own : available;
 }
 
+static void note_keeper(const struct part_work *w, uint32_t item, struct life_line *line)
+{
+	const struct item *i = &w->shelf.item[item];
+	line->keeper = find_keeper(w, item);
+	line->loose_disk = i->home == IN_STOCK ? i->said : NULL;
+}
+
 /* Both members say that they have the disk, unless it has left with its device or holds no data. */
 static void note_dispute(struct part_work *w, uint32_t item, uint32_t life, struct life_line *line)
 {
 	const struct item *i = &w->shelf.item[item];
-	if (!is_in_workshop(w, i) && (i->home != IN_STOCK || item_is_clean(i)))
+	if (!parts_is_in_workshop(w, item) && (i->home != IN_STOCK || item_is_clean(i)))
 		return;
-	line->keeper = find_keeper(w, item);
+	note_keeper(w, item, line);
 	parts_dispute(w, line, life, i->home);
 }
 
@@ -78,7 +85,7 @@ uint32_t parts_choose_copy(struct part_work *w, uint32_t item, uint32_t life, co
 	if (life == IN_STOCK && f->kind != FACT_CAME) {
 		if (f->kind != FACT_FAILED) {
 			line->notes |= NOTE_CUSTODY | NOTE_NOT_KEEPER;
-			line->keeper = find_keeper(w, item);
+			note_keeper(w, item, line);
 		}
 		return NO_ITEM;
 	}

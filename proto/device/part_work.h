@@ -18,6 +18,7 @@ struct track {
 	unsigned stay_room;              /* of part.stay */
 	const struct life_input *first;  /* NULL: no event that counts names it */
 	const char *keeper;              /* author of its last event; "": back at the donor */
+	const char *recipient;           /* Its keeper has sent it to this member, or to none. */
 	uint32_t alarm;                  /* its last alarm that is not healed, or NO_ALARM */
 	uint32_t followers;              /* first passage_disk that follows it, or NO_DISK */
 };
@@ -74,6 +75,8 @@ void parts_work_clear(struct part_work *w);
  * if the fact is about the disk of another member, and about no device. */
 uint32_t parts_choose_copy(struct part_work *w, uint32_t item, uint32_t life, const struct fact *f,
 			   struct life_line *line);
+/* Returns true if the part is in a device that has not left. */
+bool parts_is_in_workshop(const struct part_work *w, uint32_t item);
 /* Marks a line, its device and the device that it contradicts. Either may be IN_STOCK. */
 void parts_dispute(struct part_work *w, struct life_line *line, uint32_t life, uint32_t rival);
 
@@ -107,7 +110,9 @@ void alarm_custody(struct part_work *w, uint32_t life, const struct life_line *l
  * at is the later event that shows data on the medium. */
 void alarm_late(struct part_work *w, uint32_t item, const struct life_input *at);
 /* Raises an alarm if this part had data in another device before it came into this one. */
-void alarm_reuse(struct part_work *w, uint32_t item, uint32_t life, const struct life_input *at);
+/* `known` has the past of the disk. It is `item`, unless that is a new copy (part_keeper.c). */
+void alarm_reuse(struct part_work *w, uint32_t item, uint32_t known, uint32_t life,
+		 const struct life_input *at);
 /* Marks alarms as healed after a fact that erased or destroyed the data. */
 void alarm_heal(struct part_work *w, uint32_t item, uint32_t life, const struct fact *f);
 /* Moves the alarms to the result, ordered by event, then medium. */

@@ -9,7 +9,7 @@
 
 static const char *const names[WATCH_KINDS] = {
 	[WATCH_LIMBO] = "limbo", [WATCH_ALARM] = "alarm", [WATCH_DISK] = "disk",
-	[WATCH_DISPUTE] = "dispute",
+	[WATCH_DISPUTE] = "dispute", [WATCH_LARGE] = "large",
 };
 
 const char *watch_name(enum watch_kind k)
@@ -72,8 +72,7 @@ static unsigned find_disputes(const struct lives *l, struct watch *out)
 		for (unsigned k = is_device ? l->life[i].line_count : l->other_count; k-- > 0;) {
 			if (line_is_in_dispute(&line[k]) && out)
 				out[count] = (struct watch){ WATCH_DISPUTE, is_device ? (int)i : -1,
-							     line[k].input,
-							     line_opponent(&line[k]) };
+							     line[k].input, line[k].keeper };
 			count += line_is_in_dispute(&line[k]);
 		}
 	}

@@ -14,10 +14,11 @@ enum watch_kind {
 	WATCH_ALARM = 2,     /* has an alarm that is not healed */
 	WATCH_DISK = 3,      /* a medium in no device has data on it */
 	WATCH_DISPUTE = 4,   /* An event is disputed, or is not by the keeper (keeper.h). */
-	WATCH_KINDS = 5
+	WATCH_LARGE = 5,     /* A device has too many events to be counted. */
+	WATCH_KINDS = 6
 };
 
-/* "limbo", "alarm", "disk" or "dispute"; NULL: unknown kind. */
+/* "limbo", "alarm", "disk", "dispute" or "large"; NULL: unknown kind. */
 const char *watch_name(enum watch_kind k);
 enum watch_kind watch_by_name(const char *name);   /* 0: none */
 
@@ -26,7 +27,7 @@ struct watch {
 	enum watch_kind kind;
 	int device;                        /* index in lives.life; -1: a medium in no device */
 	const struct life_input *at;       /* borrowed */
-	const char *opponent;              /* See line_opponent(). */
+	const char *opponent;              /* This keeper is told of a dispute too. */
 };
 
 /* Lists all watches of these lives, ordered by event. The caller frees *out with free(). Returns

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "proto/event/check.h"
+#include "proto/event/keys.h"
 #include "proto/ident/ident.h"
 #include "proto/wire/unpack.h"
 
@@ -127,7 +128,7 @@ static int check_identifier(const Trac__Identifier *i, const char *where, struct
 
 static int check_device(const Trac__Event *e, const struct kind *k, struct fault *f)
 {
-	if (k->needs_device && e->n_device == 0)
+	if (k->needs_device && e->n_device == 0 && !event_disk_recipient(e))
 		return fault_set(f, FAULT_INPUT, event_needs_device, k->name);
 	if (e->n_device > EVENT_IDENTIFIERS_MAX)
 		return fault_set(f, FAULT_INPUT, "the device has %zu identifiers: at most %d fit "

@@ -28,6 +28,8 @@ static void hide_given(Trac__MadeAvailable *b, enum stays what)
 	b->warranty_months = all.warranty_months;
 	b->has_to_owner = all.has_to_owner;
 	b->to_owner = all.to_owner;
+	b->has_exchange = all.has_exchange;
+	b->exchange = all.exchange;
 	if (what < STAYS_PRICE || is_lent(&all)) {
 		b->has_mode = all.has_mode;
 		b->mode = all.mode;

@@ -2,6 +2,7 @@
  * was handed over. */
 #include <string.h>
 
+#include "proto/device/hand_over.h"
 #include "proto/device/step.h"
 #include "proto/event/commune.h"
 #include "proto/event/leaves.h"
@@ -106,11 +107,11 @@ static enum fate fate_of(enum life_state s)
 
 /* Compares the départements of origin, workshop and destination. The workshop is where the device
  * was declared refurbished, else where it was distributed. */
-static unsigned where_bits(const struct counting *w, const struct cycle *c,
+static unsigned where_bits(const struct counting *w, const struct hand_over *h,
 			   const struct contribution *d)
 {
 	char shop[4];
-	const int made = c->refurbished ? c->refurbished_at : c->distributed_at;
+	const int made = h->declared_at >= 0 ? h->declared_at : (int)h->line;
 	commune_department(counting_at(w, made)->event->commune, shop);
 	if (!*shop)
 		return 0;
@@ -167,9 +168,9 @@ static int64_t civil_day(const Trac__Event *e)
 	return civil_to_ms(&c) / DAY_MS;
 }
 
-static void count_delay(const struct counting *w, const struct cycle *c, const struct source *s)
+static void count_delay(const struct counting *w, const struct cycle *c,
+			const struct life_input *input, const struct source *s)
 {
-	const struct life_input *input = counting_at(w, c->distributed_at);
 	struct contribution d = counting_make(w, COUNT_DELAY, input);
 	int64_t days = civil_day(input->event) - civil_day(counting_at(w, c->collected_at)->event);
 	d.detail = (uint16_t)(days < 0 ? 0 : days > UINT16_MAX ? UINT16_MAX : days);
@@ -209,20 +210,40 @@ static void count_weight(const struct counting *w, const struct life_input *inpu
 	counting_tell(w, &d);
 }
 
-static void count_distribution(const struct counting *w, const struct cycle *c,
-			       const struct source *s, const struct cycle_truth *truth)
+static void judge(const struct counting *w, unsigned cycle, const struct hand_over *at,
+		  struct cycle_truth *out)
 {
-	const struct life_input *input = counting_at(w, c->distributed_at);
-	const Trac__MadeAvailable *b = input->event->made_available;
-	struct contribution d = counting_make(w, COUNT_DISTRIBUTED, input);
+	cycle_judge(w->lives, w->parts, (unsigned)(w->life - w->lives->life), cycle, at, out);
+}
+
+/* Returns true if the hand-over names a request that no earlier one of its cycle has met. */
+static bool meets_request(const struct life *l, unsigned cycle, const struct hand_over *h)
+{
+	const char *need = hand_over_body(l, h)->need;
+	const struct hand_over *other = NULL;
+	while (need && (other = hand_over_next(l, cycle, other)) != h) {
+		const Trac__MadeAvailable *b = hand_over_body(l, other);
+		if (b->need && !strcmp(b->need, need)
+		    && b->recipient_type != TRAC__RECIPIENT_TYPE__INTERMEDIARY)
+			return false;
+	}
+	return need && *need;
+}
+
+/* Describes a hand-over with all its properties, as if it were the only one of its cycle. */
+static struct contribution describe(const struct counting *w, const struct hand_over *h,
+				    const struct source *s, const struct cycle_truth *truth)
+{
+	const Trac__MadeAvailable *b = hand_over_body(w->life, h);
+	struct contribution d = counting_make(w, COUNT_DISTRIBUTED, counting_at(w, (int)h->line));
 	char number[TEXT_MAX + 1];
 	source_write(s, &d);
 	goal_write(b, &d);
-	unsigned bits = mode_bits(b) | where_bits(w, c, &d) | truth_bits(truth)
-			| (c->fne ? DIST_FNE : 0);
+	unsigned bits = mode_bits(b) | where_bits(w, h, &d) | truth_bits(truth)
+			| (hand_over_is_fne(w->life, h, false) ? DIST_FNE : 0);
 	if (b->has_priority_district)
 		bits |= DIST_PRIORITY_KNOWN | (b->priority_district ? DIST_PRIORITY : 0);
-	if (b->need && *b->need)
+	if (!b->exchange && meets_request(w->life, w->life->line[h->line].cycle, h))
 		bits |= DIST_NEED;
 	if (b->has_commitment)
 		bits |= DIST_COMMITTED;
@@ -233,12 +254,47 @@ static void count_distribution(const struct counting *w, const struct cycle *c,
 			      && leaves_structure(b->prescriber, number);
 	counting_party(d.party, word_of(&trac__prescriber_type__descriptor, b->prescriber_type,
 				     false), numbered ? number : b->prescriber);
+	return d;
+}
+
+/* A cycle counts once for each of these kinds of hand-over. */
+#define ONCE (DIST_FNE | DIST_SALE | DIST_OVER_CAP)
+
+/* What the hand-overs of a cycle have counted so far. */
+struct counted {
+	bool has_first;
+	unsigned kinds;          /* These are bits of ONCE. */
+};
+
+static void count_hand_over(const struct counting *w, const struct hand_over *h,
+			    const struct source *s, const struct cycle_truth *truth,
+			    struct counted *so_far)
+{
+	const Trac__MadeAvailable *b = hand_over_body(w->life, h);
+	const struct cycle *c = &w->life->cycle[w->life->line[h->line].cycle];
+	const bool is_to_user = b->recipient_type == TRAC__RECIPIENT_TYPE__FINAL_USER;
+	const bool uses_device = is_to_user && h->status != HAND_OVER_SUPERSEDED;
+	struct contribution d = describe(w, h, s, truth);
+	/* A hand-over whose household another workshop keeps private may have counted. */
+	const unsigned kinds = (d.detail & ONCE)
+			       | (hand_over_is_fne(w->life, h, true) ? DIST_FNE : 0);
+	if (uses_device && !b->exchange && !so_far->has_first) {
+		count_weight(w, d.at);
+		if (c->collected)
+			count_delay(w, c, d.at, s);
+	} else {
+		d.counter = COUNT_FURTHER;
+		d.detail &= (uint16_t)~(uses_device && !b->exchange ? so_far->kinds : ONCE);
+		d.amount = d.detail & DIST_SALE ? d.amount : 0;
+	}
 	counting_tell(w, &d);
-	count_weight(w, input);
-	if (c->collected)
-		count_delay(w, c, s);
-	if (input->event->has_kept)
-		count_kept(w, input);
+	if (is_to_user && d.at->event->has_kept)
+		count_kept(w, d.at);
+	/* After an exchange, the replacement holds the count, so this device can count again. */
+	if (h->status == HAND_OVER_EXCHANGED)
+		*so_far = (struct counted){ 0 };
+	else if (uses_device)
+		*so_far = (struct counted){ true, so_far->kinds | kinds };
 }
 
 /* A device in stock is ready since it was declared refurbished. */
@@ -267,59 +323,52 @@ void count_cycle(struct counting *w, unsigned number)
 {
 	const struct cycle *c = &w->life->cycle[number];
 	const struct source s = source_of(w, number);
+	struct counted so_far = { 0 };
 	struct cycle_truth truth;
-	if (c->refurbished || c->distributed)
-		cycle_judge(w->lives, w->parts, (unsigned)(w->life - w->lives->life), number,
-			    &truth);
+	int made = -1;                 /* A declaration is judged as at the next hand-over. */
+	for (const struct hand_over *h = NULL; (h = hand_over_next(w->life, number, h));) {
+		judge(w, number, h, &truth);
+		if (made < 0 && (int)h->line > c->counted_at)
+			made = (int)made_bits(&truth);
+		if (hand_over_body(w->life, h)->recipient_type
+		    != TRAC__RECIPIENT_TYPE__INTERMEDIARY)
+			count_hand_over(w, h, &s, &truth, &so_far);
+	}
+	if (c->counted_at >= 0 && made < 0) {
+		judge(w, number, NULL, &truth);
+		made = (int)made_bits(&truth);
+	}
 	if (c->collected)
 		count_source(w, COUNT_COLLECTED, c->collected_at,
 			     fate_of(c->fate) | acquired_bits(&s), &s);
-	if (c->refurbished)
-		count_source(w, COUNT_REFURBISHED, c->refurbished_at,
-			     made_bits(&truth), &s);
-	if (c->lapse)
+	if (c->counted_at >= 0)
+		count_source(w, COUNT_REFURBISHED, c->counted_at, (unsigned)made, &s);
+	else if (c->lapse)
 		count_source(w, COUNT_LAPSED, c->lapsed_at, c->lapse, &s);
-	if (c->distributed)
-		count_distribution(w, c, &s, &truth);
 	if (c->collected && number + 1 == w->life->cycle_count && life_is_ready(w->life))
 		count_stock(w, c);
 }
 
 /* --- hand-overs --- */
 
-static const Trac__Event *next_return(const struct life *l, unsigned from)
-{
-	for (unsigned i = from; i < l->line_count; i++) {
-		const Trac__Event *e = l->line[i].input->event;
-		if (line_counts(&l->line[i]) && e->body_case == TRAC__EVENT__BODY_RETURNED)
-			return e;
-	}
-	return NULL;
-}
-
 /* Whether the device left for good to whoever uses it. */
-static bool is_handover(const Trac__Event *e)
+static bool is_permanent(const Trac__MadeAvailable *b)
 {
-	return e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE &&
-	       e->made_available->recipient_type == TRAC__RECIPIENT_TYPE__FINAL_USER &&
-	       e->made_available->mode != TRAC__MODE__LOAN &&
-	       e->made_available->mode != TRAC__MODE__RENTAL;
+	return b->recipient_type == TRAC__RECIPIENT_TYPE__FINAL_USER &&
+	       b->mode != TRAC__MODE__LOAN && b->mode != TRAC__MODE__RENTAL;
 }
 
 void count_handovers(const struct counting *w)
 {
-	for (unsigned i = 0; i < w->life->line_count; i++) {
-		const struct life_line *line = &w->life->line[i];
-		const Trac__Event *given = line->input->event;
-		if (!line_counts(line) || line->handed_back || !is_handover(given))
+	for (unsigned i = 0; i < w->life->hand_over_count; i++) {
+		const struct hand_over *h = &w->life->hand_over[i];
+		const Trac__Event *back = h->returned ? h->returned->event : NULL;
+		if (h->status == HAND_OVER_ERROR || !is_permanent(hand_over_body(w->life, h)))
 			continue;
-		const Trac__Event *back = next_return(w->life, i + 1);
-		const Trac__ReturnReason why = back ? back->returned->reason : 0;
-		if (why == TRAC__RETURN_REASON__DELIVERY_ERROR)
-			continue;
-		struct contribution c = counting_make(w, COUNT_HANDOVER, line->input);
-		c.detail = why == TRAC__RETURN_REASON__AFTER_SALES &&
-			   back->time_ms - given->time_ms <= AFTER_SALES_MS;
+		struct contribution c = counting_make(w, COUNT_HANDOVER,
+						      counting_at(w, (int)h->line));
+		c.detail = back && back->returned->reason == TRAC__RETURN_REASON__AFTER_SALES &&
+			   back->time_ms - c.at->event->time_ms <= AFTER_SALES_MS;
 		counting_tell(w, &c);
 	}
 }

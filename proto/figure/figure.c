@@ -66,23 +66,48 @@ static void measure_left_out(const struct contribution *c, uint64_t *m)
 	  MEASURE_OUT_MADE] += c->number;
 }
 
-static void measure_distributed(const struct contribution *c, int64_t carbon, uint64_t *m)
+struct measure_row {
+	unsigned bits;
+	enum measure measure;
+};
+
+static void measure_rows(const struct contribution *c, const struct measure_row *row, size_t count,
+			 uint64_t *m)
 {
-	enum { KNOWN = DIST_ORIGIN_KNOWN | DIST_GOAL_KNOWN };
-	static const struct {
-		unsigned bits;
-		enum measure measure;
-	} row[] = {
-		{ 0, MEASURE_DISTRIBUTED },
-		{ DIST_DATA_LEFT, MEASURE_DATA_LEFT },
-		{ DIST_ERASED, MEASURE_ERASED },
+	for (size_t i = 0; i < count; i++) {
+		if ((c->detail & row[i].bits) == row[i].bits)
+			m[row[i].measure] += c->number;
+	}
+}
+
+/* Any hand-over of a cycle can be the first for the FNE count, the first sale, or the first for a
+ * request. */
+static void measure_hand_over(const struct contribution *c, uint64_t *m)
+{
+	static const struct measure_row row[] = {
 		{ DIST_FNE, MEASURE_FNE },
 		{ DIST_FNE | DIST_ERASED, MEASURE_FNE_ERASED },
 		{ DIST_FNE | DIST_TESTED, MEASURE_FNE_TESTED },
 		{ DIST_FNE | DIST_CONFIRMED, MEASURE_FNE_CONFIRMED },
-		{ DIST_SOLIDARITY, MEASURE_SOLIDARITY },
 		{ DIST_SALE, MEASURE_PRICED },
 		{ DIST_OVER_CAP, MEASURE_OVER_CAP },
+		{ DIST_NEED, MEASURE_NEEDS_MET },
+	};
+	measure_rows(c, row, sizeof row / sizeof *row, m);
+	if ((c->detail & DIST_FNE) && c->month >= FNE_FIRST_MONTH)
+		m[MEASURE_FNE_PROGRAMME] += c->number;
+	if (c->detail & DIST_SALE)
+		m[MEASURE_PRICE] += c->amount;
+}
+
+static void measure_distributed(const struct contribution *c, int64_t carbon, uint64_t *m)
+{
+	enum { KNOWN = DIST_ORIGIN_KNOWN | DIST_GOAL_KNOWN };
+	static const struct measure_row row[] = {
+		{ 0, MEASURE_DISTRIBUTED },
+		{ DIST_DATA_LEFT, MEASURE_DATA_LEFT },
+		{ DIST_ERASED, MEASURE_ERASED },
+		{ DIST_SOLIDARITY, MEASURE_SOLIDARITY },
 		{ DIST_SOLIDARITY | DIST_ORIGIN_KNOWN, MEASURE_ORIGIN_KNOWN },
 		{ DIST_SOLIDARITY | DIST_COLLECTED_HERE, MEASURE_COLLECTED_HERE },
 		{ DIST_SOLIDARITY | DIST_GOAL_KNOWN, MEASURE_GOAL_KNOWN },
@@ -91,22 +116,15 @@ static void measure_distributed(const struct contribution *c, int64_t carbon, ui
 		{ DIST_SOLIDARITY | DIST_COLLECTED_HERE | DIST_GIVEN_HERE, MEASURE_ALL_HERE },
 		{ DIST_PRIORITY, MEASURE_PRIORITY },
 		{ DIST_PRIORITY_KNOWN, MEASURE_PRIORITY_KNOWN },
-		{ DIST_NEED, MEASURE_NEEDS_MET },
 		{ DIST_COMMITTED, MEASURE_COMMITTED },
 	};
-	for (unsigned i = 0; i < sizeof row / sizeof *row; i++) {
-		if ((c->detail & row[i].bits) == row[i].bits)
-			m[row[i].measure] += c->number;
-	}
+	measure_rows(c, row, sizeof row / sizeof *row, m);
+	measure_hand_over(c, m);
 	if ((c->detail & DIST_SOLIDARITY) && (c->detail & KNOWN) != KNOWN)
 		m[MEASURE_PLACE_UNKNOWN] += c->number;
 	if (!(c->detail & DIST_PRIORITY_KNOWN))
 		m[MEASURE_PRIORITY_UNKNOWN] += c->number;
 	measure_left_out(c, m);
-	if ((c->detail & DIST_FNE) && c->month >= FNE_FIRST_MONTH)
-		m[MEASURE_FNE_PROGRAMME] += c->number;
-	if (c->detail & DIST_SALE)
-		m[MEASURE_PRICE] += c->amount;
 	measure_carbon(c, carbon, m);
 }
 
@@ -162,6 +180,9 @@ void measure_cell(const struct contribution *c, int64_t carbon, uint64_t m[MEASU
 		return;
 	case COUNT_DISTRIBUTED:
 		measure_distributed(c, carbon, m);
+		return;
+	case COUNT_FURTHER:
+		measure_hand_over(c, m);
 		return;
 	case COUNT_WEEE:
 		m[MEASURE_WEEE] += c->number;

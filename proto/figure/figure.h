@@ -36,7 +36,10 @@ enum counter {
 	COUNT_COVERAGE = 14,       /* hand-overs that need a report, or that a report covers
 	                            * (backlog.h); detail: enum coverage */
 	COUNT_WEIGHED = 15,        /* a distribution of a device that was weighed; amount: grams */
-	COUNTER_LAST = COUNT_WEIGHED,
+	/* This hand-over is not the one that I03t counts for its cycle. Its detail has DIST_ bits
+	 * only for what no earlier hand-over has counted. */
+	COUNT_FURTHER = 16,
+	COUNTER_LAST = COUNT_FURTHER,
 };
 
 /* Beside the item of a cost: its amount includes tax. */
@@ -126,9 +129,8 @@ struct contribution_sink {
 
 /*
  * Passes the contributions of all lives, and of events that are about no device, to the sink. A
- * collection is attributed to the first receiver, a refurbished device to the author of the last
- * declaration in its cycle, a distribution to the author of the final made_available event, and
- * everything else to its author. The département is that of the event's commune. An event about
+ * collection is attributed to the first receiver, and everything else to the author of the event
+ * that counts. The département is that of the event's commune. An event about
  * several lives counts in the first.
  */
 void lives_contribute(const struct lives *l, const struct parts *p,
@@ -236,9 +238,9 @@ bool figure_is_told(const struct figure *g, const uint64_t measure[MEASURE_COUNT
 
 /* What a figure is made of: bits 1 << enum counter, and what a sum must tell apart for it. */
 enum {
-	SOURCE_STRUCTURES = 1 << 16,  /* the sums of each structure */
-	SOURCE_PARTIES = 1 << 17,     /* different donors and prescribers */
-	SOURCE_PUBLICS = 1 << 18,     /* for whom devices were */
+	SOURCE_STRUCTURES = 1 << 20,  /* the sums of each structure */
+	SOURCE_PARTIES = 1 << 21,     /* different donors and prescribers */
+	SOURCE_PUBLICS = 1 << 22,     /* for whom devices were */
 };
 unsigned figure_source(const struct figure *g);
 

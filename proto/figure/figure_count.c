@@ -73,8 +73,6 @@ void agreement_key(const char *name, char out[AGREEMENT_KEY_MAX + 1])
 	hex_write(out, hash, AGREEMENT_KEY_MAX / 2);
 }
 
-/* An event without an agreement takes the first one that its author has named in the same cycle,
- * usually when the lot arrived. The agreement of a cost applies to that cost only. */
 static const char *agreement_of(const struct counting *w, const struct life_input *input)
 {
 	if (input->event->agreement || !w->has_agreement)
@@ -83,14 +81,7 @@ static const char *agreement_of(const struct counting *w, const struct life_inpu
 	const struct life_line *own = w->life->line;
 	while (own < end && own->input != input)
 		own++;
-	for (const struct life_line *line = w->life->line; own < end && line < end; line++) {
-		const Trac__Event *e = line->input->event;
-		if (e->agreement && line->cycle == own->cycle && line_counts(line) &&
-		    e->body_case != TRAC__EVENT__BODY_COST_RECORDED &&
-		    !strcmp(line->input->author, input->author))
-			return e->agreement;
-	}
-	return NULL;
+	return own < end ? cycle_agreement(w->life, own->cycle, input->author) : NULL;
 }
 
 /* --- one contribution --- */

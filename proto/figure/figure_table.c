@@ -14,10 +14,10 @@ const struct figure figures[] = {
 	  "premier atelier qui les a reçus." },
 	{ "I02", "Devices declared refurbished", "Appareils déclarés reconditionnés", UNIT_COUNT,
 	  MEASURE_REFURBISHED, 0, 0, FROM_ORIGIN,
-	  "Devices of any type, including screens, whose latest declaration as refurbished is "
-	  "still valid, counted at the workshop that declared it.",
-	  "Appareils de tous types, écrans compris, dont la dernière déclaration de "
-	  "reconditionnement reste valable, comptés dans l'atelier qui l'a faite." },
+	  "Devices of any type, including screens, that were declared refurbished. Each counts "
+	  "once, in the first month at whose end its declaration held.",
+	  "Appareils de tous types, écrans compris, déclarés reconditionnés. Chacun compte une fois, "
+	  "dans le premier mois à la fin duquel sa déclaration restait valable." },
 	{ "I02c", "Of these confirmed: tested and erased",
 	  "Dont confirmés : testés et effacés", UNIT_COUNT,
 	  MEASURE_REFURBISHED_CONFIRMED, 0, 0, FROM_ORIGIN,
@@ -45,9 +45,10 @@ const struct figure figures[] = {
 	  "effacement." },
 	{ "I02xf", "Left out of I02: failed afterwards", "Hors I02 : échec par la suite", UNIT_COUNT,
 	  MEASURE_LAPSED_FAILED, 0, 0, FROM_ORIGIN,
-	  "Devices declared refurbished that later failed a test or an audit, and were not "
-	  "declared again.",
-	  "Déclarés reconditionnés avant un test ou un audit en échec, et pas de nouveau depuis." },
+	  "Devices declared refurbished that failed a test or an audit later in the same month, and "
+	  "were not declared again.",
+	  "Déclarés reconditionnés avant un test ou un audit en échec du même mois, et pas de nouveau "
+	  "depuis." },
 	{ "I03", "Declared given to low-income households (FNE)",
 	  "Déclarés remis à des ménages modestes (FNE)", UNIT_COUNT,
 	  MEASURE_FNE, 0, 0, EVERYWHERE,

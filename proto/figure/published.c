@@ -25,7 +25,7 @@ const struct figure_column figure_column[PUBLISHED_COUNT] = {
 	{ PUBLISHED_DATA_LEFT, "partis_avec_donnees", "Partis avec des données" },
 	{ PUBLISHED_PEOPLE, "personnes_accompagnees", "Personnes accompagnées (atelier)" },
 	{ PUBLISHED_WASTE, "appareils_remis_deee", "Remis à la filière DEEE (atelier)" },
-	{ PUBLISHED_ERASED, "menages_modestes_effaces", "Ménages modestes : effacement prouvé" },
+	{ PUBLISHED_ERASED, "menages_modestes_effaces", "Ménages modestes : effacement enregistré" },
 };
 
 const struct published_text published_text[PUBLISHED_COUNT] = {

@@ -112,6 +112,27 @@ void stated_add(struct stated *s, const struct contribution *c, int sign)
 	row_of(s, &prescriber);
 }
 
+void stated_convert(const struct contribution *c, int sign, const struct contribution_sink *to)
+{
+	uint64_t measure[MEASURE_COUNT] = { 0 };
+	struct contribution sum = *c;
+	sum.amount = 0;
+	if (c->counter == COUNT_COVERAGE) {
+		sum.detail = COVERAGE_MONTHLY;
+		to->add(to->ctx, &sum);
+		return;
+	}
+	measure_cell(c, carbon_factor(c->device_type, c->month, NULL), measure);
+	sum.counter = COUNT_STATED;
+	if (c->counter != COUNT_DISTRIBUTED)
+		memset(sum.party, 0, sizeof sum.party);
+	for (sum.detail = 0; sum.detail < STATED_KEPT; sum.detail++) {
+		sum.number = measure[stated_measure[sum.detail]] * (uint64_t)sign;
+		if (sum.number)
+			to->add(to->ctx, &sum);
+	}
+}
+
 /* --- writing --- */
 
 static int row_compare(const void *a, const void *b)

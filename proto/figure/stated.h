@@ -44,6 +44,10 @@ void stated_add(struct stated *s, const struct contribution *c, int sign);
 /* Appends the event that has the rows. to gives its month and the rest. */
 void stated_write(struct stated *s, const Trac__HandOvers *to, struct buffer *out);
 
+/* Passes a contribution of a hand-over to the sink as stated sums, which depend on no event. The
+ * sign is that of stated_add(). */
+void stated_convert(const struct contribution *c, int sign, const struct contribution_sink *to);
+
 /* Prescribers are compared by these codes, which fit into a party. */
 void prescriber_code(const char *party, char out[PARTY_MAX + 1]);
 

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "proto/device/hand_over.h"
 #include "proto/device/step.h"
 #include "proto/event/commune.h"
 #include "proto/event/event.h"
@@ -29,15 +30,6 @@ const Trac__Medium *erasure_medium(const struct life_line *line)
 		return e->data_erased->medium;
 	return e->body_case == TRAC__EVENT__BODY_MEDIUM_DESTROYED ? e->medium_destroyed->medium
 								   : NULL;
-}
-
-/* The first event that proves reuse: a declaration as refurbished, or a distribution. */
-static const struct life_line *orientation(const struct life *l, const struct cycle *c)
-{
-	int at = c->refurbished ? c->refurbished_at : -1;
-	if (c->distributed && c->distributed_at >= 0 && (at < 0 || c->distributed_at < at))
-		at = c->distributed_at;
-	return at >= 0 ? &l->line[at] : NULL;
 }
 
 /* Whether data may be left on a disk, or were when the device changed hands. */
@@ -154,7 +146,8 @@ static int take_cycle(struct donor_year *p, const struct donor_match *m, unsigne
 {
 	const struct life *l = &p->lives->life[at];
 	const struct cycle *c = &l->cycle[cycle];
-	const struct life_line *oriented = orientation(l, c);
+	const int reused_at = cycle_reused_at(l, cycle);
+	const struct life_line *oriented = reused_at < 0 ? NULL : &l->line[reused_at];
 	const bool any_year = m->choice->lot || m->choice->device_count;
 	if (oriented && !any_year && !match_is_in_year(oriented, p->year))
 		oriented = NULL;

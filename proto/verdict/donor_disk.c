@@ -42,7 +42,7 @@ void donor_disks(const struct donor_year *p, const struct donor_device *d,
 		out->item[out->count] = (struct donor_disk){
 			.said = m->said, .type = m->type, .data = data_of(m), .is_back = is_back(m),
 			.verified = m->verified,
-			.reported = m->wiped_at && event_has_report(m->wiped_at->event),
+			.reported = m->wiped_at && input_report(m->wiped_at),
 			.by = m->failed_at ? m->failed_at : m->wiped_at,
 		};
 	}
@@ -130,8 +130,7 @@ static void judge_media(const struct donor_year *p, struct donor_device *d)
 			&& medium_is_short(&f.item[i], TRAC__SENSITIVITY__PERSONAL_DATA);
 		kept += !is_back(&f.item[i]);
 		d->is_unverified |= data_of(&f.item[i]) == DATA_ERASED && !f.item[i].verified;
-		d->is_unreported |= f.item[i].wiped_at
-				    && !event_has_report(f.item[i].wiped_at->event);
+		d->is_unreported |= f.item[i].wiped_at && !input_report(f.item[i].wiped_at);
 	}
 	const Trac__DeviceType type = p->lives->life[d->life].type;
 	d->has_disk = kept || (!f.count && !f.none_at && device_has_medium(type));

@@ -146,6 +146,31 @@ unsigned donor_list(const struct lives *lives, const char *typed, bool *listed)
 	return found;
 }
 
+static bool was_held_by(const struct life *l, const char *member)
+{
+	unsigned i = 0;
+	while (i < l->line_count && strcmp(l->line[i].holder, member) != 0)
+		i++;
+	return i < l->line_count;
+}
+
+/* Two makers may use one serial number. The issuer then means the device that it has had. */
+static void list_own(const struct lives *l, const char *typed, const char *issuer, bool *listed)
+{
+	const unsigned count = donor_list(l, typed, NULL);
+	bool *named = count > 1 && issuer ? calloc(l->count, sizeof *named) : NULL;
+	bool has_own = false;
+	if (named)
+		donor_list(l, typed, named);
+	for (unsigned i = 0; named && i < l->count; i++) {
+		if (named[i] && was_held_by(&l->life[i], issuer))
+			has_own = listed[i] = true;
+	}
+	free(named);
+	if (!has_own)
+		donor_list(l, typed, listed);
+}
+
 int match_begin(struct donor_match *m, const struct donor_choice *choice, const struct lives *l)
 {
 	*m = (struct donor_match){ .choice = choice, .lives = l };
@@ -153,7 +178,7 @@ int match_begin(struct donor_match *m, const struct donor_choice *choice, const 
 	if (!m->listed)
 		return -1;
 	for (unsigned i = 0; i < choice->device_count; i++)
-		donor_list(l, choice->device[i], m->listed);
+		list_own(l, choice->device[i], choice->issuer, m->listed);
 	if (choice->device_count)
 		return 0;
 	int rc = 0;

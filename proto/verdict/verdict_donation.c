@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "proto/device/hand_over.h"
 #include "proto/event/event.h"
 #include "proto/event/law.h"
 #include "proto/verdict/verdict_judge.h"
@@ -132,7 +133,8 @@ static bool judge_sales(const struct judged *j, struct verdict *v)
 {
 	struct verdict worst = *v;
 	bool any = false;
-	for (unsigned i = line_next(j, 0); i < j->life->line_count; i = line_next(j, i + 1)) {
+	const unsigned first = j->hand_over ? j->hand_over->line : 0;
+	for (unsigned i = line_next(j, first); i < j->life->line_count; i = line_next(j, i + 1)) {
 		const struct life_input *input = j->life->line[i].input;
 		struct verdict part = *v;
 		if (!may_be_capped(&j->life->line[i]))
@@ -285,21 +287,6 @@ void judge_final_fate(const struct judged *j, struct verdict *v)
 
 /* --- reuse --- */
 
-/* The first proof of reuse: the declaration as refurbished, if it still holds, or a
- * distribution. */
-static int reuse_proof(const struct judged *j)
-{
-	const struct cycle *c = judged_cycle(j);
-	for (unsigned i = line_next(j, 0); i < j->life->line_count; i = line_next(j, i + 1)) {
-		const Trac__Event *e = j->life->line[i].input->event;
-		bool declared = e->body_case == TRAC__EVENT__BODY_REFURBISHED_DECLARED
-				&& c->refurbished && (int)i == c->refurbished_at;
-		if (declared || e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE)
-			return (int)i;
-	}
-	return -1;
-}
-
 static bool is_waste(const struct cycle *c)
 {
 	return c->ended_at >= 0 && c->fate != STATE_DISTRIBUTED;
@@ -308,7 +295,7 @@ static bool is_waste(const struct cycle *c)
 static void judge_proof(const struct judged *j, struct verdict *v)
 {
 	const struct cycle *c = judged_cycle(j);
-	int proof = reuse_proof(j);
+	int proof = cycle_reused_at(j->life, j->cycle);
 	if (is_waste(c)) {
 		v->truth = FALSE_;
 		verdict_reason(v, false, "it was not reused: %s",

@@ -86,7 +86,7 @@ static void add_disks(const struct judged *j, const struct passage *p, bool is_e
 		const struct passage_disk *d = &parts->disk[at];
 		const struct life_input *left_at = j->as_handed_over ? d->handed_at : d->left_at;
 		unsigned i = 0;
-		if (j->as_handed_over && !left_at && (d->gone || is_earlier))
+		if (j->as_handed_over && (is_earlier || (d->gone && !left_at)))
 			continue;
 		while (i < out->count && out->item[i].item != d->item)
 			i++;
@@ -133,7 +133,8 @@ static bool all_are_clean(const struct media_facts *f)
 void media_find(const struct judged *j, struct media_facts *out)
 {
 	const bool is_now = j->as_now && j->cycle + 1 == j->life->cycle_count;
-	const uint32_t at = is_now ? j->life->passage : judged_cycle(j)->passage;
+	const uint32_t at = j->hand_over ? j->hand_over->passage
+			    : is_now ? j->life->passage : judged_cycle(j)->passage;
 	const struct passage *last = at == NO_PASSAGE ? NULL : &j->parts->passage[at];
 	const struct passage *first = last;
 	while (first && earlier(j->parts, first))

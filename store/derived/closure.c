@@ -52,7 +52,7 @@ void closure_reset(struct closure *c)
 	hashtable_cut(&c->followed_ids, 0);
 	c->count = c->wanted_count = c->own = c->own_wanted = c->judged = 0;
 	c->large.value[0] = c->crowded.value[0] = '\0';
-	c->cut = c->failed = false;
+	c->cut = c->is_stopped = c->failed = false;
 	c->looks = CLOSURE_LOOKS_MAX;
 }
 
@@ -412,6 +412,7 @@ static bool is_stopped(struct closure *c, const struct ident *id, struct positio
 {
 	bool stop = c->stop && c->stop(c->stop_ctx, id, at);
 	c->cut = c->cut || stop;
+	c->is_stopped |= stop;
 	return stop;
 }
 

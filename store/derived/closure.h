@@ -60,6 +60,7 @@ struct closure {
 	struct wanted *wanted;   /* owned; LOOKUP_IDENTIFIERS_MAX */
 	unsigned looks;          /* number of entries that may still be read */
 	bool cut;                /* a limit was reached: events may be missing */
+	bool is_stopped;         /* It was cut by `stop`, not by a limit. */
 	bool failed;             /* no memory */
 	bool without_announced;  /* skips announcements */
 	bool with_own_announced; /* but those that are about the device alone */

@@ -28,7 +28,8 @@ static bool find_kept(const struct counting *w, struct position *at)
 	const struct figures_query months = { .from_month = w->query->from_month,
 					      .to_month = w->query->to_month };
 	const unsigned detailed = 1u << COUNT_DISTRIBUTED | 1u << COUNT_DELAY | 1u << COUNT_NEED |
-		1u << COUNT_HANDOVER | 1u << COUNT_TRAINING | 1u << COUNT_SATISFACTION;
+		1u << COUNT_HANDOVER | 1u << COUNT_TRAINING | 1u << COUNT_SATISFACTION |
+		1u << COUNT_FURTHER;
 	const unsigned counters = figure_source(w->figure) & detailed;
 	struct contribution c;
 	bool is_kept = false;

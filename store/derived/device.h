@@ -6,8 +6,9 @@
  *
  * A device here is a closure (closure.h): all lives that depend on each other. Its key is the place
  * of its first event (paths.h). Only devices with one of these rows have ways to them. A device
- * that is too large to be folded never counts, and is marked, so that it is not read again for each
- * new event. The same holds for a disk that leads to too many devices. Used only inside store/.
+ * that is too large to be folded never counts, but keeps its alarms and gets WATCH_LARGE. It is
+ * marked, so that it is not read again for each new event. The same holds for a disk that leads to
+ * too many devices. Used only inside store/.
  */
 #ifndef TRAC_DERIVED_DEVICE_H
 #define TRAC_DERIVED_DEVICE_H

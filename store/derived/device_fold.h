@@ -20,5 +20,8 @@ int device_fold(const struct closure *c, struct txn *t, const struct figures_rul
 /* The contributions alone. */
 int device_contribute(const struct closure *c, struct txn *t, const struct figures_rules *rules,
 		      struct tally *out, struct fault *f);
+/* Adds WATCH_LARGE for a closure that was cut. It concerns each author of its events. */
+int device_watch_large(const struct closure *c, struct txn *t, const struct figures_rules *rules,
+		       struct watches *out);
 
 #endif

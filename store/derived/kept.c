@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "proto/figure/stated.h"
 #include "proto/wire/array.h"
 #include "proto/wire/unpack.h"
 #include "store/db/guard.h"
@@ -143,6 +144,23 @@ int kept_sums_add_block(struct kept_sums *d, struct figures *g, struct txn *t,
 	}
 	if (rc == 0 && txn_failed(t))
 		return fault_set(f, FAULT_IO, "cannot read the counters of the indicators");
+	return rc == 0 && d->tally.failed ? no_memory(f) : rc;
+}
+
+static void add_stated(void *tally, const struct contribution *c)
+{
+	tally_add(tally, c, (struct position){ 0, 0 }, 1);
+}
+
+static void state_difference(void *tally, const struct contribution *c, int sign)
+{
+	stated_convert(c, sign, &(struct contribution_sink){ .add = add_stated, .ctx = tally });
+}
+
+int kept_sums_add_stated(struct kept_sums *d, struct figures *g, struct txn *t,
+			 const struct figures_rules *whole, struct position at, struct fault *f)
+{
+	const int rc = figures_compare(g, t, whole, &at, 1, state_difference, &d->tally, f);
 	return rc == 0 && d->tally.failed ? no_memory(f) : rc;
 }
 

@@ -28,6 +28,9 @@ void kept_sums_destroy(struct kept_sums *d);
  * counts for them. The second thread must not be counting. */
 int kept_sums_add_block(struct kept_sums *d, struct figures *g, struct txn *t,
 			const struct figures_rules *whole, uint64_t block, struct fault *f);
+/* The same for one event, as sums that stay valid after its details are deleted. */
+int kept_sums_add_stated(struct kept_sums *d, struct figures *g, struct txn *t,
+			 const struct figures_rules *whole, struct position at, struct fault *f);
 /* Adds or subtracts what kept_sums_write() has written. Bytes after that are ignored. */
 int kept_sums_read(struct kept_sums *d, struct span bytes, int sign, struct fault *f);
 /* Appends the sums of one month, or of all months if it is negative. */

@@ -74,6 +74,34 @@ int watches_add_member(struct watches *w, enum watch_kind kind, const char *memb
 	return 0;
 }
 
+/* The key of a member's row has no kind, but has the same event as its watch. */
+static bool is_of_kind(const struct watches *w, const uint8_t *key, enum watch_kind kind)
+{
+	for (unsigned i = 0; key[0] == WATCH_MEMBER && i < w->count; i++) {
+		if (w->key[i][0] == kind && !memcmp(w->key[i] + 9, key + 9, WATCH_KEY_SIZE - 9))
+			return true;
+	}
+	return key[0] == kind;
+}
+
+int watches_copy(struct watches *w, const struct watches *from, enum watch_kind kind)
+{
+	for (unsigned i = 0; i < from->count; i++) {
+		if (is_of_kind(from, from->key[i], kind)
+		    && !watches_read(w, (struct span){ from->key[i], WATCH_KEY_SIZE }))
+			return -1;
+	}
+	return 0;
+}
+
+bool watches_have(const struct watches *w, enum watch_kind kind)
+{
+	unsigned i = 0;
+	while (i < w->count && w->key[i][0] != kind)
+		i++;
+	return i < w->count;
+}
+
 static int key_compare(const void *a, const void *b)
 {
 	return memcmp(a, b, WATCH_KEY_SIZE);
@@ -139,6 +167,14 @@ uint64_t watch_count_member(struct txn *t, enum watch_kind kind, const char *mem
 	uint8_t row[WATCH_KEY_SIZE];
 	member_key_write(row, kind, member, (struct position){ 0, 0 });
 	return count_get(t, row);
+}
+
+bool watch_concerns(struct txn *t, enum watch_kind kind, const char *member, struct position at)
+{
+	uint8_t row[WATCH_KEY_SIZE];
+	struct span unused;
+	member_key_write(row, kind, member, at);
+	return txn_get(t, TABLE_WATCH, (struct span){ row, sizeof row }, &unused);
 }
 
 static void count_add(struct txn *t, const uint8_t *row, bool more)

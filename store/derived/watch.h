@@ -19,6 +19,16 @@ uint64_t watch_count(struct txn *t, enum watch_kind kind);
 /* Returns the number of alarms or disputes that concern that member. It reads one row. */
 uint64_t watch_count_member(struct txn *t, enum watch_kind kind, const char *member);
 
+struct watch_seed {
+	struct position at;
+	int64_t time_ms;
+};
+/* Reads the oldest watches from that time on, at most `room`. Returns their number. */
+unsigned watch_seeds_from(struct txn *t, enum watch_kind kind, int64_t from_ms,
+			  struct watch_seed *out, unsigned room);
+/* Returns true if the watch of that event concerns the member. */
+bool watch_concerns(struct txn *t, enum watch_kind kind, const char *member, struct position at);
+
 /* --- used inside store/ only --- */
 
 #define WATCH_KEY_SIZE 17
@@ -26,18 +36,10 @@ uint64_t watch_count_member(struct txn *t, enum watch_kind kind, const char *mem
 #define WATCH_MEMBER 0x80
 #define WATCH_MEMBER_COUNT_SIZE 10
 
-struct watch_seed {
-	struct position at;
-	int64_t time_ms;
-};
-
 /* Reads the newest watches, at most room. The caller frees *out. *cut is set if there are more,
  * *failed if there was no memory. */
 unsigned watch_seeds(struct txn *t, enum watch_kind kind, unsigned room,
 		     struct watch_seed **out, bool *cut, bool *failed);
-/* Reads the oldest watches from that time on, at most `room`. Returns their number. */
-unsigned watch_seeds_from(struct txn *t, enum watch_kind kind, int64_t from_ms,
-			  struct watch_seed *out, unsigned room);
 
 /* The watches of one device as keys, ordered and without duplicates. */
 struct watches {
@@ -50,6 +52,9 @@ void watches_clear(struct watches *w);
 int watches_add(struct watches *w, enum watch_kind kind, int64_t time_ms, struct position at);
 int watches_add_member(struct watches *w, enum watch_kind kind, const char *member,
 		       struct position at);
+/* Adds the watches of one kind from another list, with the members that they concern. */
+int watches_copy(struct watches *w, const struct watches *from, enum watch_kind kind);
+bool watches_have(const struct watches *w, enum watch_kind kind);
 void watches_sort(struct watches *w);
 /* Adds the watches in a row of TABLE_DEVICES. false: it is damaged, or no memory. */
 bool watches_read(struct watches *w, struct span row);

@@ -1,6 +1,7 @@
 /* Searches the actions of a period for an event. */
 #include "store/private/action_of_event.h"
 
+#include "proto/event/id.h"
 #include "store/private/sql.h"
 
 int actions_of_event(struct private_db *db, const uint8_t event[EVENT_ID_SIZE], int64_t from_ms,
@@ -9,12 +10,15 @@ int actions_of_event(struct private_db *db, const uint8_t event[EVENT_ID_SIZE], 
 	struct sql_rows r;
 	bool is_found = false;
 	int rc = 0;
+	/* A copy has the action of its original. */
+	const size_t skipped = event_id_is_of_copy(event) ? EVENT_ID_SIZE - COPY_ID_TAIL : 0;
 	sql_select(
 		&r, db,
 		"SELECT worker, person, entries, events, id, kind, subject, answers FROM actions "
 		"WHERE time_ms BETWEEN ? AND ? "
 		"AND (length(events) = 0 OR instr(events, ?)) ORDER BY time_ms LIMIT 500",
-		SQL_ARGS(sql_int(from_ms), sql_int(to_ms), sql_blob(event, EVENT_ID_SIZE)));
+		SQL_ARGS(sql_int(from_ms), sql_int(to_ms),
+			 sql_blob(event + skipped, EVENT_ID_SIZE - skipped)));
 	while (rc == 0 && !is_found && sql_next(&r)) {
 		const struct action_row row = { .worker = sql_column_text(&r, 0),
 						.person = sql_column_text(&r, 1),

@@ -35,3 +35,10 @@ int notes_remove(struct private_db *db, const char *device, const char *text, st
 				       SQL_ARGS(sql_text(device), sql_text(text)), f);
 	return rc < 0 ? -1 : 0;
 }
+
+int notes_move(struct private_db *db, const char *from, const char *to, struct fault *f)
+{
+	const int rc = sql_amend(db, "UPDATE notes SET device = ? WHERE device = ?",
+				 SQL_ARGS(sql_text(to), sql_text(from)), f);
+	return rc < 0 ? -1 : 0;
+}

@@ -19,5 +19,6 @@ int notes_select(struct private_db *db, const char *device, note_visit *visit, v
 /* Adds a note, unless the device has one with the same text. */
 int notes_add(struct private_db *db, const struct note_row *row, struct fault *f);
 int notes_remove(struct private_db *db, const char *device, const char *text, struct fault *f);
+int notes_move(struct private_db *db, const char *from, const char *to, struct fault *f);
 
 #endif

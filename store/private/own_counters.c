@@ -5,12 +5,17 @@
 
 #include "store/private/sql.h"
 
+/* These sums are rows of the table `facts`, so that released versions still open the database. */
+#define IS_FORGOTTEN "name > 'forgotten/' AND name < 'forgotten0'"
+
 int counter_sums_select(struct private_db *db, enum counter_table table, int64_t first,
 			int64_t last, counter_sums_visit *visit, void *ctx, struct fault *f)
 {
 	static const char *const query[] = {
 		[COUNTER_BLOCKS] = "SELECT sealed FROM counter_blocks WHERE block BETWEEN ? AND ?",
 		[COUNTER_MONTHS] = "SELECT sealed FROM counter_months WHERE month BETWEEN ? AND ?",
+		[COUNTER_FORGOTTEN] = ("SELECT value FROM facts WHERE " IS_FORGOTTEN
+				       " AND CAST(substr(name, 11) AS INTEGER) BETWEEN ? AND ?"),
 	};
 	struct sql_rows r;
 	int rc = 0;
@@ -55,6 +60,17 @@ int counter_month_put(struct private_db *db, int month, struct span sealed, stru
 {
 	return run(db, "INSERT OR REPLACE INTO counter_months VALUES (?, ?)",
 		   SQL_ARGS(sql_int(month), sql_blob(sealed.data, sealed.size)), f);
+}
+
+int counter_forgotten_put(struct private_db *db, int month, struct span sealed, struct fault *f)
+{
+	return run(db, "INSERT OR REPLACE INTO facts VALUES ('forgotten/' || ?, ?)",
+		   SQL_ARGS(sql_int(month), sql_blob(sealed.data, sealed.size)), f);
+}
+
+int counter_forgotten_delete_all(struct private_db *db, struct fault *f)
+{
+	return run(db, "DELETE FROM facts WHERE " IS_FORGOTTEN, NULL, f);
 }
 
 int counter_block_expire(struct private_db *db, uint64_t block, struct fault *f)

@@ -8,7 +8,8 @@
 #include "proto/event/event.h"
 #include "store/private/db.h"
 
-enum counter_table { COUNTER_BLOCKS, COUNTER_MONTHS };
+/* COUNTER_FORGOTTEN has, by month, what deleted recipients added. It cannot be computed again. */
+enum counter_table { COUNTER_BLOCKS, COUNTER_MONTHS, COUNTER_FORGOTTEN };
 
 /* Visits the encrypted sums of the blocks or months from `first` to `last`. */
 typedef int counter_sums_visit(void *ctx, struct span sealed, struct fault *f);
@@ -23,6 +24,8 @@ int counter_stamps_select(struct private_db *db, counter_stamp_visit *visit, voi
 int counter_block_put(struct private_db *db, uint64_t block, uint64_t stamp, struct span sealed,
 		      struct fault *f);
 int counter_month_put(struct private_db *db, int month, struct span sealed, struct fault *f);
+int counter_forgotten_put(struct private_db *db, int month, struct span sealed, struct fault *f);
+int counter_forgotten_delete_all(struct private_db *db, struct fault *f);
 /* Gives a block the stamp 0, which no block of the store has. */
 int counter_block_expire(struct private_db *db, uint64_t block, struct fault *f);
 int counters_delete_all(struct private_db *db, struct fault *f);

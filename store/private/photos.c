@@ -72,6 +72,14 @@ int photos_read(struct private_db *db, int64_t id, struct photo *out, struct buf
 	return exists ? 0 : fault_set(f, FAULT_ABSENT, "this photo has been deleted");
 }
 
+int photos_move(struct private_db *db, const char *from, const char *to, struct fault *f)
+{
+	struct hash old_key, new_key;
+	const int rc = sql_amend(db, "UPDATE photos SET device = ? WHERE device = ?",
+				 SQL_ARGS(device_key(to, &new_key), device_key(from, &old_key)), f);
+	return rc < 0 ? -1 : 0;
+}
+
 int photos_remove(struct private_db *db, int64_t id, struct fault *f)
 {
 	return removals_remove(db, REMOVAL_PHOTO, "id = ?", SQL_ARGS(sql_int(id)), f) < 0 ? -1 : 0;

@@ -27,6 +27,7 @@ int photos_list(struct private_db *db, const char *device, struct photo *out, un
 int photos_read(struct private_db *db, int64_t id, struct photo *out, struct buffer *jpeg,
 		struct fault *f);
 
+int photos_move(struct private_db *db, const char *from, const char *to, struct fault *f);
 int photos_remove(struct private_db *db, int64_t id, struct fault *f);
 int photos_remove_before(struct private_db *db, int64_t time_ms, struct fault *f);
 

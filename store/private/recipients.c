@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "proto/event/id.h"
 #include "proto/wire/array.h"
 #include "store/private/connection.h"
 #include "store/private/sql.h"
@@ -60,6 +61,20 @@ int recipient_list_more(struct private_db *db, unsigned most, struct recipient_l
 {
 	return select_rows(db, SELECT_ROWS "WHERE id > ? ORDER BY id LIMIT ?",
 			   SQL_ARGS(sql_int(list->last_number), sql_int(most)), list, f);
+}
+
+int recipient_list_versions(struct private_db *db, const uint8_t id[EVENT_ID_SIZE],
+			    struct recipient_list *list, struct fault *f)
+{
+	static const char select[] = SELECT_ROWS
+		"WHERE event BETWEEN ?1 AND ?2 AND substr(event, -length(?3)) = ?3";
+	uint8_t last[EVENT_ID_SIZE];
+	memset(last, 0xff, sizeof last);
+	memcpy(last, id, COPY_ID_HEAD);
+	return select_rows(db, select,
+			   SQL_ARGS(sql_blob(id, COPY_ID_HEAD), sql_blob(last, sizeof last),
+				    sql_blob(id + EVENT_ID_SIZE - COPY_ID_TAIL, COPY_ID_TAIL)),
+			   list, f);
 }
 
 int recipient_list_by_key(struct private_db *db, int32_t key, struct recipient_list *list,

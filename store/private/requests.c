@@ -1,7 +1,7 @@
 /*
  * Stores requests under these names in the table `facts`:
  *
- *	request/CODE/EVENT    a step, as numbers: see STEP_FORMAT
+ *	request/CODE/EVENT    a step (STEP_FORMAT), or the cancellation of one (CANCELS)
  *	request-event/EVENT   the name of the step that this event has added, undone or restored
  *	request-open/CODE     the state of an open request, so that its list needs no closed one
  */
@@ -22,6 +22,8 @@
 /* Whether it is undone, the state, the time, the zone, the type, the public and the urgency. */
 #define STEP_FORMAT "0 %d %" PRId64 " %d %d %d %d"
 #define STEP_NUMBERS 7
+/* The id of the cancelled step follows. Released versions skip a step with this unknown state. */
+#define CANCELS "0 99 "
 #define EVENT_HEX (2 * EVENT_ID_SIZE + 1)
 #define NAME_SIZE (sizeof "request//" + REQUEST_CODE_SIZE + EVENT_HEX)
 #define HASHED_BYTES 6
@@ -86,6 +88,16 @@ int requests_set_commune(struct private_db *db, const uint8_t event[EVENT_ID_SIZ
 	return set_text(db, topics[REQUEST_COMMUNE], hex, commune, f);
 }
 
+int requests_copy_commune(struct private_db *db, const uint8_t from[EVENT_ID_SIZE],
+			  const uint8_t to[EVENT_ID_SIZE], struct fault *f)
+{
+	char hex[EVENT_HEX], commune[TEXT_MAX + 1];
+	hex_write(hex, from, EVENT_ID_SIZE);
+	if (get_text(db, topics[REQUEST_COMMUNE], hex, commune, f) < 0)
+		return -1;
+	return *commune ? requests_set_commune(db, to, commune, f) : 0;
+}
+
 int requests_each_commune(struct private_db *db,
 			  void (*visit)(void *ctx, const uint8_t event[EVENT_ID_SIZE],
 					const char *commune),
@@ -135,6 +147,9 @@ static bool read_step(const char *name, const char *value, struct request_step *
 	       && hex_read(out->event, EVENT_ID_SIZE, strrchr(name, '/') + 1) == 0;
 }
 
+/* This range uses the index of the names: '0' follows '/'. */
+#define OF_REQUEST "name > 'request/' || ?1 || '/' AND name < 'request/' || ?1 || '0'"
+
 /* Reads the code and the steps. Only a hand-over to the household changes a final state. */
 static int read_steps(struct private_db *db, const char *code, struct request *out, struct fault *f)
 {
@@ -142,10 +157,10 @@ static int read_steps(struct private_db *db, const char *code, struct request *o
 	struct sql_rows r;
 	*out = (struct request){ 0 };
 	snprintf(out->code, sizeof out->code, "%s", code);
-	/* This range uses the index of the names: '0' follows '/'. */
 	sql_select(&r, db,
-		   "SELECT name, value FROM facts WHERE name > 'request/' || ?1 || '/' "
-		   "AND name < 'request/' || ?1 || '0' ORDER BY +rowid",
+		   "SELECT name, value FROM facts step WHERE " OF_REQUEST " AND NOT EXISTS "
+		   "(SELECT 1 FROM facts WHERE " OF_REQUEST " AND value = '" CANCELS
+		   "' || substr(step.name, -32)) ORDER BY +rowid",
 		   SQL_ARGS(sql_text(code)));
 	while (sql_next(&r)) {
 		if (!read_step(sql_column_text(&r, 0), sql_column_text(&r, 1), &step))
@@ -259,23 +274,32 @@ static int note_event(struct private_db *db, const uint8_t event[EVENT_ID_SIZE],
 		       SQL_ARGS(sql_blob(event, EVENT_ID_SIZE), sql_text(step)), f);
 }
 
+/* Returns 1, 0 if the event is known already, or -1. */
+static int add_row(struct private_db *db, const char *code, const uint8_t id[EVENT_ID_SIZE],
+		   const char *value, struct fault *f)
+{
+	char event[EVENT_HEX], name[NAME_SIZE];
+	hex_write(event, id, EVENT_ID_SIZE);
+	snprintf(name, sizeof name, "request/%s/%s", code, event);
+	const int is_new = note_event(db, id, name, f);
+	if (is_new <= 0)
+		return is_new;
+	const int rc = sql_run(db, "INSERT OR REPLACE INTO facts VALUES (?, ?)",
+			       SQL_ARGS(sql_text(name), sql_text(value)), f);
+	return rc < 0 || update_open(db, code, f) < 0 ? -1 : 1;
+}
+
 int requests_add_step(struct private_db *db, const char *code, const struct request_step *step,
 		      const char *device, struct fault *f)
 {
-	char event[EVENT_HEX], name[NAME_SIZE], value[100];
+	char event[EVENT_HEX], value[100];
 	hex_write(event, step->event, EVENT_ID_SIZE);
-	snprintf(name, sizeof name, "request/%s/%s", code, event);
 	snprintf(value, sizeof value, STEP_FORMAT, (int)step->state, step->time_ms,
 		 step->zone_minutes, step->device_type, step->public, step->is_urgent);
-	const int is_new = note_event(db, step->event, name, f);
+	const int is_new = add_row(db, code, step->event, value, f);
 	if (is_new <= 0)
 		return is_new;
-	if (sql_run(db, "INSERT OR REPLACE INTO facts VALUES (?, ?)",
-		    SQL_ARGS(sql_text(name), sql_text(value)), f)
-		    < 0
-	    || (device && set_text(db, TOPIC_DEVICE, event, device, f) < 0))
-		return -1;
-	return update_open(db, code, f);
+	return device ? set_text(db, TOPIC_DEVICE, event, device, f) : 0;
 }
 
 /* Returns 1 with the name of the event's step, 0 if it has none, or -1. */
@@ -309,6 +333,15 @@ int requests_of_event(struct private_db *db, const uint8_t event[EVENT_ID_SIZE],
 	const int found = find_step(db, event, name, f);
 	*out = (struct request){ 0 };
 	return found > 0 ? requests_get(db, cut_code(name), out, f) : found;
+}
+
+int requests_cancel_step(struct private_db *db, const uint8_t step[EVENT_ID_SIZE],
+			 const uint8_t event[EVENT_ID_SIZE], struct fault *f)
+{
+	char name[NAME_SIZE], value[sizeof CANCELS + EVENT_HEX] = CANCELS;
+	const int found = find_step(db, step, name, f);
+	hex_write(value + strlen(CANCELS), step, EVENT_ID_SIZE);
+	return found < 0 || (found && add_row(db, cut_code(name), event, value, f) < 0) ? -1 : 0;
 }
 
 int requests_correct(struct private_db *db, const uint8_t target[EVENT_ID_SIZE],

@@ -91,6 +91,8 @@ int requests_set_text(struct private_db *db, const char *code, enum request_text
 /* Stores or lists the communes of households that got a device, by the id of the hand-over. */
 int requests_set_commune(struct private_db *db, const uint8_t event[EVENT_ID_SIZE],
 			 const char *commune, struct fault *f);
+int requests_copy_commune(struct private_db *db, const uint8_t from[EVENT_ID_SIZE],
+			  const uint8_t to[EVENT_ID_SIZE], struct fault *f);
 int requests_each_commune(struct private_db *db,
 			  void (*visit)(void *ctx, const uint8_t event[EVENT_ID_SIZE],
 					const char *commune),
@@ -100,6 +102,10 @@ int requests_each_commune(struct private_db *db,
 /* Adds a step, unless the request has it. `device` may be NULL. */
 int requests_add_step(struct private_db *db, const char *code, const struct request_step *step,
 		      const char *device, struct fault *f);
+/* Cancels the step of a hand-over, for as long as `event` is not undone. An event cancels only one
+ * step: the first for which this is called. */
+int requests_cancel_step(struct private_db *db, const uint8_t step[EVENT_ID_SIZE],
+			 const uint8_t event[EVENT_ID_SIZE], struct fault *f);
 /* Undoes the step of an event, or restores it if the target is its correction. */
 int requests_correct(struct private_db *db, const uint8_t target[EVENT_ID_SIZE],
 		     const uint8_t correction[EVENT_ID_SIZE], struct fault *f);

@@ -184,14 +184,14 @@ class Device:
         self.test(days)
         return self.record(0, "refurbished_declared", ["I02"], warranty_months=12, in_france="yes")
 
-    def hand_over(self, days, mode=None, public=None, counts=True):
+    def hand_over(self, days, mode=None, public=None):
         mode = mode or dice.choice(["donation", "solidarity_sale"])
         public = public or ("low_income" if dice.random() < .62 else "everyone")
         fields = dict(price=60) if mode == "solidarity_sale" else {}
         if self.workshop == MAIN:
             fields["person"] = f"{dice.choice(FIRST_NAMES)} {dice.choice(SURNAMES)}"
         indicators = ["I03t", "I03"] if public == "low_income" else ["I03t"]
-        return self.record(days, "made_available", indicators if counts else (), mode=mode,
+        return self.record(days, "made_available", indicators, mode=mode,
                            recipient_type="final_user", public=public,
                            department=DEPARTMENT[self.workshop], **fields)
 
@@ -262,8 +262,8 @@ def add_special_cases():
     arrive(HOSPITAL, 16, 0).test(5, broken="battery")
     arrive(BANK, 20, 3).refurbish(4).record(9, "reserved", need="n-2041",
                                             expires_on=f"{ago(-14):%F}")
-    # The return cancels the hand-over. It precedes the monthly report, which thus remains exact.
-    returned = arrive(CARRIER, 130, 1).refurbish(4).hand_over(9, "solidarity_sale", counts=False)
+    # The hand-over still counts, because the device is only back for a repair.
+    returned = arrive(CARRIER, 130, 1).refurbish(4).hand_over(9, "solidarity_sale")
     returned.time = PAST_END.replace(hour=9)
     returned.record(0, "returned", reason="after_sales")
     for _ in range(12):

@@ -76,17 +76,19 @@ def households(path):
     """The gifts of computers to households in need that count: by what was typed alone."""
     with open(path, encoding='utf-8') as file:
         events = [json.loads(line) for line in file]
-    lives = {}
+    lives, gifts = {}, {}
     for e in events:
         lives.setdefault(e['serial'], {})[e['kind']] = e
-    for life in lives.values():
-        gift, back = life.get('made_available'), life.get('returned')
-        if (gift and gift['recipient_type'] == 'final_user' and gift['mode'] != 'market_sale'
+    undone = {e['target'] for e in events if e['kind'] == 'corrected'}
+    for gift in events:
+        life = lives[gift['serial']]
+        if (gift['kind'] == 'made_available' and gift['id'] not in undone
+                and gift['recipient_type'] == 'final_user' and gift['mode'] != 'market_sale'
                 and gift['public'] in ('low_income', 'precarious') and 'refurbished_declared' in life
-                and life['identified']['device_type'] != 'screen' and 'corrected' not in life
-                and life.get('data_erased', {}).get('result') != 'failure'
-                and (not back or back['date'] < gift['date'])):
-            yield gift
+                and life['identified']['device_type'] != 'screen'
+                and life.get('data_erased', {}).get('result') != 'failure'):
+            gifts.setdefault(gift['serial'], gift)  # A device counts once, whatever follows.
+    return gifts.values()
 
 
 def given(path, field, number):

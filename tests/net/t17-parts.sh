@@ -35,7 +35,7 @@ say "a disk is taken out at alpha and goes into a device of beta, not erased"
 rec alpha received 2025-03-03 "${a[@]}" origin=external donor_type=state
 rec alpha identified 2025-03-04 "${a[@]}" device_type=laptop "${disk[@]}" \
 	part.component=ram part.serial=RAMX0001 part.capacity_bytes=8GB
-rec alpha medium_removed 2025-03-05 "${a[@]}" "${disk[@]}" destination=to_stock
+rec alpha medium_removed 2025-03-05 "${a[@]}" "${disk[@]}" destination=to_stock recipient=beta
 wait_for 20 "beta holds alpha's events" field_is beta entries 3
 rec beta received 2025-03-06 "${b[@]}" origin=external donor_type=company
 rec beta upgraded 2025-03-07 "${b[@]}" component=disk before_bytes=0 after_bytes=256GB \

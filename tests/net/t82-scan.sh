@@ -92,11 +92,11 @@ said 'In stock at'
 say "to which workshop: by number or title, and no name that nobody has"
 scan alpha CZC6TST889 transfer_sent 'atelier ariege' '' '' quit
 said '1.Atelier.Ariège'
-said 'transfer sent (beta, ownership)'
+said 'transfer sent (beta, possession)'
 scan alpha CZC6TST890 HP transfer_sent 'atelier garonne' arieje 1 '' '<' quit
 said 'you entered this workshop itself'
 said 'Did you mean Atelier Ariège?'
-said 'transfer sent (beta, ownership)'
+said 'transfer sent (beta, possession)'
 
 say "no choice is broken at the end of a line"
 printf '%s\n' 5CG8400AA3 data_erased S4EU1 ssd purge '<' '<' '<' '<' 0 '<' quit >"$WORK/lines"

@@ -105,7 +105,7 @@ fetch 'months.csv?department=R76' kept
 given=$(grep -m 3 '"made_available".*"low_income"' "$WORK/seed/0" | sed 's/.*"serial": "\([^"]*\)".*/\1/')
 for serial in $given; do
 	LD_PRELOAD=${LATE##*:} trac shop0 record --quiet returned serial="$serial" maker=HP \
-		reason=after_sales
+		reason=delivery_error
 done
 same() { cmp -s <(cut -d, -f"$1" "$WORK/out/kept") <(cut -d, -f"$1" "$WORK/out/now"); }
 moved() { fetch 'months.csv?department=R76' now && ! same 11; }

@@ -202,7 +202,7 @@ static void print_evidence(struct buffer *b, const struct join_reason *e)
 static void print_cycle(struct buffer *b, const struct cycle *c)
 {
 	write_format(b, "  cycle %d%d%d%d %d %d %d %d %u\n", c->collected, c->refurbished,
-		     c->distributed, c->fne, c->collected_at, c->refurbished_at,
+		     c->distributed, c->counted_at, c->collected_at, c->refurbished_at,
 		     c->distributed_at, c->ended_at, c->fate);
 }
 

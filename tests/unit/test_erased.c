@@ -10,6 +10,7 @@
 
 #include <cmocka.h>
 
+#include "proto/device/hand_over.h"
 #include "proto/verdict/donor.h"
 #include "tests/unit/verdicts.h"
 
@@ -208,7 +209,7 @@ static struct row observe(struct story *s)
 	struct row is = { .data = l->life[at].data };
 	for (unsigned i = 0; i < s->parts.alarm_count; i++)
 		is.alarms += !s->parts.alarm[i].healed;
-	cycle_judge(l, &s->parts, at, 0, &truth);
+	cycle_judge(l, &s->parts, at, 0, NULL, &truth);
 	is.counted = truth.erased == TRUE_;
 	assert_int_equal(donor_collect(l, &s->parts, &choice, &proof), 0);
 	assert_int_equal(proof.count, 1);
@@ -255,7 +256,7 @@ static void test_hand_back_restores_the_cycle(void **state)
 	(void)state;
 	tale_tell(s, CLEAN "refurbished_declared warranty_months=6" ON("05") "\n" LEAVES(ON("10")));
 	const struct cycle sold = *story_life(s)->cycle;
-	assert_true(sold.fne);
+	assert_int_equal(story_life(s)->hand_over_count, 1);
 	tale_tell(s, RETURNS("after_sales", ON("20")) RETEST("keyboard", "failure" ON("21")));
 	assert_true(story_life(s)->in_repair);
 	assert_false(story_life(s)->cycle->distributed);
@@ -264,7 +265,8 @@ static void test_hand_back_restores_the_cycle(void **state)
 	assert_false(l->in_repair);
 	assert_int_equal(l->state, STATE_DISTRIBUTED);
 	assert_int_equal(l->cycle_count, 1);
-	assert_true(l->cycle->fne);
+	assert_int_equal(l->hand_over_count, 1);
+	assert_true(hand_over_is_fne(l, l->hand_over, false));
 	assert_int_equal(l->cycle->distributed_at, sold.distributed_at);
 	assert_int_equal(l->line[l->handed_back_at].notes, NOTE_NONE);
 	tale_end(s);

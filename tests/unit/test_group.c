@@ -261,7 +261,7 @@ static void print_lives(struct buffer *b, const struct lives *lives)
 		for (unsigned k = 0; k < l->cycle_count; k++) {
 			const struct cycle *c = &l->cycle[k];
 			write_format(b, "  cycle %d%d%d%d %d %d %d %d %u\n", c->collected,
-				     c->refurbished, c->distributed, c->fne, c->collected_at,
+				     c->refurbished, c->distributed, c->counted_at, c->collected_at,
 				     c->refurbished_at, c->distributed_at, c->ended_at, c->fate);
 		}
 	}
@@ -387,12 +387,12 @@ static void hostile_events_are_folded(void **state)
 	erased.body_case = TRAC__EVENT__BODY_DATA_ERASED;
 	erased.data_erased = &bare;
 	struct life_input input[] = {
-		{ &e, "a", 1, true, 1, 0, 0, NULL, false },
-		{ &empty, "a", 2, true, 1, 0, 0, NULL, false },
-		{ &linked, "a", 3, true, 1, 0, 0, NULL, false },
-		{ &corrected, "a", 4, true, 1, 0, 0, NULL, false },
-		{ &erased, "b", 0, true, 1, 0, 0, NULL, false },
-		{ &erased, "b", 1, true, 1, 0, 0, NULL, false },
+		{ &e, "a", 1, true, 1, 0, 0, NULL, false, false },
+		{ &empty, "a", 2, true, 1, 0, 0, NULL, false, false },
+		{ &linked, "a", 3, true, 1, 0, 0, NULL, false, false },
+		{ &corrected, "a", 4, true, 1, 0, 0, NULL, false, false },
+		{ &erased, "b", 0, true, 1, 0, 0, NULL, false, false },
+		{ &erased, "b", 1, true, 1, 0, 0, NULL, false, false },
 	};
 	struct lives lives;
 	assert_int_equal(lives_fold(input, 6, &lives), 0);

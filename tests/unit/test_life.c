@@ -9,8 +9,14 @@
 
 #include <cmocka.h>
 
+#include "proto/device/hand_over.h"
 #include "proto/event/event.h"
 #include "tests/unit/stories.h"
+
+static bool is_fne(const struct life *l)
+{
+	return l->hand_over_count > 0 && hand_over_is_fne(l, l->hand_over, false);
+}
 
 static unsigned notes_of(const struct life *l, unsigned line)
 {
@@ -60,7 +66,7 @@ static void a_device_of_loop_a_counts_once(void **state)
 	expect_no_notes(l);
 	assert_int_equal(l->cycle_count, 1);
 	const struct cycle *c = &l->cycle[0];
-	assert_true(c->collected && c->refurbished && c->distributed && c->fne);
+	assert_true(c->collected && c->refurbished && c->distributed && is_fne(l));
 	assert_int_equal(c->collected_at, 1);
 	assert_int_equal(c->refurbished_at, 7);
 	assert_int_equal(c->distributed_at, 10);
@@ -141,7 +147,7 @@ static void a_return_takes_the_distribution_back(void **state)
 	l = story_life(s);
 	expect_no_notes(l);
 	assert_int_equal(l->cycle_count, 1);
-	assert_true(l->cycle[0].distributed && l->cycle[0].fne);
+	assert_true(l->cycle[0].distributed && is_fne(l));
 	assert_int_equal(l->cycle[0].distributed_at, 10);
 	story_end(s);
 }
@@ -153,7 +159,7 @@ static void loans_count_and_stay_open(void **state)
 	story_refurbish(s, "envie", LAPTOP);
 	story_tell(s, "envie", "made_available", LAPTOP LENT);
 	const struct life *l = story_life(s);
-	assert_true(l->cycle[0].distributed && l->cycle[0].fne);
+	assert_true(l->cycle[0].distributed && is_fne(l));
 	assert_int_equal(l->cycle[0].ended_at, -1);
 	assert_int_equal(l->cycle[0].fate, STATE_DISTRIBUTED);
 	/* lent, then sold to the same person */
@@ -181,7 +187,7 @@ static void donated_again_is_the_next_cycle(void **state)
 	const struct life *l = story_life(s);
 	expect_no_notes(l);
 	assert_int_equal(l->cycle_count, 2);
-	assert_true(l->cycle[0].distributed && l->cycle[0].fne);
+	assert_true(l->cycle[0].distributed && is_fne(l));
 	assert_true(l->cycle[1].collected);
 	assert_false(l->cycle[1].refurbished);
 	assert_int_equal(l->data, DATA_TO_ERASE);
@@ -249,7 +255,7 @@ static void only_some_distributions_are_fne(void **state)
 		story_tell(s, "envie", "made_available", pairs);
 		const struct life *l = story_life(s);
 		assert_true(l->cycle[0].distributed);
-		assert_int_equal(l->cycle[0].fne, cases[i].fne);
+		assert_int_equal(is_fne(l), cases[i].fne);
 		story_end(s);
 	}
 	/* a device that was not refurbished does not count either */
@@ -258,7 +264,7 @@ static void only_some_distributions_are_fne(void **state)
 		   "device_type=laptop");
 	story_tell(s, "envie", "made_available", LAPTOP DONATED);
 	const struct life *l = story_life(s);
-	assert_true(l->cycle[0].distributed && !l->cycle[0].fne);
+	assert_true(l->cycle[0].distributed && !is_fne(l));
 	assert_true(notes_of(l, 1) & NOTE_OUT_OF_ORDER);
 	story_end(s);
 }

@@ -30,7 +30,7 @@ static enum truth erased_by_rule(struct story *s)
 {
 	struct cycle_truth t;
 	const struct lives *l = story_lives(s);
-	cycle_judge(l, &s->parts, 0, l->life[0].cycle_count - 1, &t);
+	cycle_judge(l, &s->parts, 0, l->life[0].cycle_count - 1, NULL, &t);
 	return t.erased;
 }
 

@@ -247,7 +247,7 @@ static void a_disk_carries_its_watch_to_another_device(void **state)
 	say(1, 4, "received", B "origin=external donor_type=company device_type=laptop");
 	expect("disk 1/2\n");                  /* it lies there with its data */
 	say(1, 5, "upgraded", B "component=disk before_bytes=0 after_bytes=256GB medium=S3Z9NB0K11:ssd");
-	expect("alarm 2/1\n");
+	expect("alarm 2/1\ndisk 1/2\ndispute 2/1\n");   /* Nobody has recorded its shipment. */
 	check_store();
 	/* recorded late at the first workshop; the second device has no new event */
 	say(0, 3, "data_erased", A DISK WIPE);

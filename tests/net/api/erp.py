@@ -99,12 +99,23 @@ def an_event_is_found_by_its_id(shop):
     assert (found["reference"], found["kind"]) == ("alpha/0", "received")
     assert "Abgrall" not in str(found)
     assert event(found["id"])["reference"] == event("alpha/0")["reference"] == "alpha/0"
-    assert event("W-2")["kind"] == "data_erased"
+    assert (event("W-2")["corrected"], event("W-3")["corrected"]) == (True, False)
     api.post({"kind": "training_given", "id": "T-1", "people": 1, "minutes": 60,
               "type": "first_steps", "frame": "at_delivery"})
     assert event("T-1")["kind"] == "training_given"
     for unknown in "W-9", "FA/2026/9", "alpha/999", "/", LAPTOP["serial"], "0" * 32, "a/" * 500:
         event(unknown, 404)
+
+
+def a_sale_is_corrected_in_strict_mode(shop):
+    device = {"serial": "5CG7400009", "maker": "HP"}
+    sale = {"kind": "made_available", **device, "mode": "market_sale", "department": "31",
+            "recipient_type": "final_user", "public": "everyone"}
+    api.post([received(device["serial"]), wipe(device), {**sale, "id": "C-1", "price_cents": 249}])
+    api.post([{**sale, "id": "C-2", "price_cents": 199},
+              {"kind": "corrected", "target": "C-1", "replacement": "C-2",
+               "reason": "incorrect_data"}], query="?strict=true")
+    post(api, "/events?strict=true", {**sale, "price_cents": 99}, 422)
 
 
 def documents_are_those_of_the_commands(shop):
@@ -206,4 +217,4 @@ def a_name_is_found_before_the_hub_has_its_event(shop):
 run(a_report_is_attached_to_its_wipe, an_event_is_found_by_its_id,
     documents_are_those_of_the_commands, a_body_cannot_name_a_file,
     each_scope_opens_only_its_routes, names_are_read_and_erased, a_redacted_event_keeps_its_id,
-    a_name_is_found_before_the_hub_has_its_event)
+    a_name_is_found_before_the_hub_has_its_event, a_sale_is_corrected_in_strict_mode)

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# A hub of 1.0.0 counts by other rules than an upgraded one. A workshop accuses neither of them, and
-# shows the figures of the upgraded hub.
+# A hub of 1.1.0 counts by other rules than an upgraded one. A workshop accuses neither of them, and
+# shows the figures of the upgraded hub. The old hub accepts the fields that it does not know.
 # rooms: daemon/ask/joined daemon/answer/figures
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
@@ -9,8 +9,8 @@ cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/keeper/network.bash
 . tests/net/keeper/network.bash
 need_released
-BIN=${release[1.0.0]} make_authority
-BIN=${release[1.0.0]} start_hubs hub spare
+BIN=${release[1.1.0]} make_authority
+BIN=${release[1.1.0]} start_hubs hub spare
 stop hub
 start hub
 for name in alpha beta; do
@@ -21,9 +21,15 @@ done
 stop authority
 
 arrive alpha 5CG8401AAA 02
-tell beta 5CG8401AAA 05 weee_handed_over recipient=732829320 waste_code=160214 weight_grams=2000
+tell alpha 5CG8401AAA 03 medium_removed medium=WD5CG8401AAA:hdd destination=to_stock
+trac alpha record -q medium_removed medium=WD5CG8401AAA:hdd recipient=beta date=2026-03-04
+tell alpha 5CG8401AAA 05 made_available mode=loan recipient_type=final_user public=association \
+	department=31
+tell alpha 5CG8401AAA 20 returned reason=replaced exchange=yes
+arrive beta 5CG8402BBB 02
 for hub in hub spare; do wait_for 30 "$hub has the events" knows_all $hub alpha beta; done
-indicator_is hub I21 0
-BIN=${release[1.0.0]} indicator_is spare I21 1
-for _ in 1 2 3 4; do indicator_is alpha I21 0; done
+indicator_is hub I03t 1
+BIN=${release[1.1.0]} indicator_is spare I03t 0
+BIN=${release[1.1.0]} indicator_is spare I01 2
+for _ in 1 2 3 4; do indicator_is alpha I03t 1; done
 if grep dishonest "$WORK/alpha/tracd.log"; then fail "a hub is accused"; fi

@@ -96,8 +96,9 @@ assert_json ".disputed == [\"$(serial 1)\", \"$(serial 10)\", \"$(serial 12)\"]"
 	certificate alpha "${all[@]}"
 if prints "Refurbished by.*beta" pdftotext "$WORK"/proof/*.pdf -; then fail "beta did no work"; fi
 says "3 devices are disputed" trac nowhere verify "$WORK"/proof/*.pdf --authority "$VKEY"
-assert_json '.own_disputes == 3' trac alpha status --json
-assert_json '[.disputes[].kind] | sort == ["device", "device", "disk"]' trac alpha disputes --json
+assert_json '.own_disputes == 16' trac alpha status --json
+assert_json '[.disputes[].kind] - ["not_counted"] | sort == ["device", "device", "disk"]' \
+	trac alpha disputes --json
 
 say "the printed corrections end every dispute, once beta has also undone its back-dated arrival"
 trac beta record -q corrected reason=did_not_occur target="$(trac beta show "$(serial 12)" --json |

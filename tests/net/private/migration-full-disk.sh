@@ -29,7 +29,6 @@ mkdir "$WORK/disk"
 mount -t tmpfs -o size=24m none "$WORK/disk"
 home=$WORK/disk/alpha
 
-rows() { private_sql disk/alpha .dump | grep -v '^INSERT INTO \(history\|migrated_files\)' | sort; }
 has_ended() { ! kill -0 "$1" || trac disk/alpha status; }
 # Runs tracd until it answers or gives up.
 run_tracd() {
@@ -46,7 +45,7 @@ reset_home() {
 
 reset_home
 run_tracd
-rows >"$WORK/expected"
+private_rows disk/alpha >"$WORK/expected"
 grep -q Guivarch "$WORK/expected" || fail "the undisturbed migration has no names"
 interrupted=0
 for free_kib in 0 100 200 300 400 600; do
@@ -60,7 +59,8 @@ for free_kib in 0 100 200 300 400 600; do
 	says 'Anne Guivarch' trac disk/alpha people
 	rm "$WORK/disk/ballast"
 	run_tracd
-	rows | diff "$WORK/expected" - || fail "with $free_kib KiB free, the result differs"
+	private_rows disk/alpha | diff "$WORK/expected" - ||
+		fail "with $free_kib KiB free, the result differs"
 done
 ((interrupted >= 3)) || fail "the disk was full in only $interrupted runs"
 say "$interrupted migrations met a full disk, each with the same result"

@@ -34,7 +34,7 @@ reset_home() {
 outcome() {
 	start alpha
 	stop alpha
-	private_sql alpha .dump | grep -v '^INSERT INTO \(history\|migrated_files\)' | sort
+	private_rows alpha
 	(cd "$home" && find bench private households -type f ! -name 'private.db*.new*' | sort)
 	cat "$home"/bench/before-database/{people,notes,texts,acts}
 }

@@ -40,3 +40,10 @@ add_bench_files() {
 	echo '24 5' >"$bench/label-sheet"
 	echo beta/5 >"$bench/erased"
 }
+
+# private_rows NODE: prints the rows that every migration of the same home must give. A sealed
+# value differs with its nonce.
+private_rows() {
+	private_sql "$1" .dump | grep -v '^INSERT INTO \(history\|migrated_files\)' |
+		sed "s/^\(INSERT INTO facts VALUES('forgotten\/[0-9]*'\),.*/\1/" | sort
+}

@@ -34,10 +34,9 @@ wait_for 30 "the hub has the events" knows_all hub alpha
 for program in old 'trac alpha'; do
 	read -ra ask <<<"$program"
 	device_is() { assert_json "(.devices | length) == 1 and (.devices[0] | $2)" "${ask[@]}" show "$1" --json; }
-	for serial in 5CG84O1AAA 5CG8491AAA; do
-		device_is $serial '.state == "distributed" and .data == "erased" and .alarms == []
-			and any(.events[]; .body.model == "ProBook 450" and .notes == [])'
-	done
+	device_is 5CG8491AAA '.state == "distributed" and .data == "erased" and .alarms == []
+		and any(.events[]; .body.model == "ProBook 450" and .notes == [])'
+	device_is 5CG84O1AAA '.state == "unknown" and .data == "unknown"'
 	device_is 5CG8402BBB '.data == "erased" and [.events[] | select(.kind == "received"
 		and .notes != ["corrected"]) | .body.in_service_on] == ["2016"]'
 	device_is 5CG8403CCC '.state == "weee"'
