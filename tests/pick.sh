@@ -27,6 +27,7 @@ end_to_end=(
 	web/lists.sh        # app
 	api/routes.sh       # API
 	record/parity.sh    # all ways to record
+	walk/laws.sh        # random actions
 )
 
 # What a node decides, sends and records is tested with tracd under the sanitizers, whose runtime

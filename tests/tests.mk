@@ -161,6 +161,7 @@ sim-long: all $(SIM) $(BUILD)/unit/test_bundle_lives
 	tests/world/world.py $(BUILD)/bin --seeds 0:1000
 	tests/world/parity.py $(BUILD)/bin --seeds 0:1000
 	BUILD=$(BUILD) tests/net/keeper/world.sh 0:1000
+	BUILD=$(BUILD) tests/net/walk/laws.sh 0:1000 --jobs 4
 
 .PHONY: sim-long
 

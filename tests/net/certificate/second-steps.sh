@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# The certificate, the stock and the indicators stay true after the second step of a story.
+# These second steps change what /verify reads. tests/net/walk/laws.sh covers the others.
 # rooms: cli/certificate proto/device proto/verdict proto/figure
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
@@ -34,11 +34,6 @@ give() {
 	event "$1" made_available mode="${2:-donation}" recipient_type=final_user public=everyone \
 		department=31
 }
-make_ready() {
-	arrive 02
-	wipe 03 success
-	event 04 refurbished_declared
-}
 # certifies SUMMARY: compares the line that /verify reads, without its number of claims
 certifies() {
 	wait_for 20 "the log is signed" is_signed alpha
@@ -70,59 +65,12 @@ event 08 returned reason=delivery_error
 certifies "devices=1 reused=0"
 counts I28 0
 
-story "a disk that was removed is not judged at the hand-over"
-arrive 02
-wipe 03 failure
-event 04 medium_removed medium.serial="WD$serial" medium.type=hdd destination=to_destruction
-give 05
-counts I03d 0
-counts I19 1
-
-story "a loan with data on the disk is a departure with data"
-arrive 02
-event 03 identified device_type=laptop medium="WD$serial:hdd"
-give 05 loan
-counts I03d 1
-
-story "a refused device is judged while the workshop has it, and when it is recycled"
-arrive 02
-event 03 intake_refused reason=too_old
-certifies "devices=1 reused=0 waiting=1"
-is_in_stock || fail "the refused device is not in stock"
-event 04 weee_handed_over recipient=ecologic 'waste_code=16 02 14'
-certifies "devices=1 reused=0 unknown=1"
-! is_in_stock || fail "the recycled device is still in stock"
-
 story "a refused device is no longer judged once the donor has taken it back"
 arrive 02
 event 03 intake_refused reason=too_old
 event 04 intake_refused reason=too_old sent_back=yes
 certifies "devices=1 reused=0"
 ! is_in_stock || fail "the device is still in stock"
-
-story "a lost device resumes its cycle when it is found, and needs another wipe"
-make_ready
-collected=$(number I01)
-event 05 lost nature=loss
-certifies "devices=1 reused=0 lost=1"
-event 06 returned reason=delivery_error
-assert_json '.devices[0] | .stage == "returned" and .data == "to_erase"' \
-	trac alpha stock --json --lot "$lot"
-wipe 07 success
-give 08
-certifies "devices=1 reused=1"
-counts I01 "$collected"
-
-story "an arrival after an unanswered shipment is a new donation, which needs its own wipe"
-make_ready
-collected=$(number I01)
-event 05 transfer_sent recipient=beta nature=ownership
-lot=L-second arrive 20
-certifies "devices=1 reused=0 on_way=1"
-lot=L-second
-certifies "devices=1 reused=0 waiting=1"
-is_in_stock || fail "the device is not in stock"
-counts I01 $((collected + 1))
 
 story "a device that is reported missing has not arrived"
 for announced in "$serial" 5CG7777ZZZ; do
@@ -134,7 +82,3 @@ wipe 03 success
 certifies "devices=1 reused=0 absent=1"
 serial=5CG7777ZZZ arrive 04 discrepancy=missing
 certifies "devices=1 reused=0 absent=1"
-
-say "a typed wipe is not presented as a report"
-trac alpha show "$serial" | tr -s ' \n' ' ' >"$WORK/out"
-grep -q 'according to the workshop, no report attached' "$WORK/out" || fail "$(<"$WORK/out")"

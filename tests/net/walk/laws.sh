@@ -1,0 +1,13 @@
+#!/usr/bin/env bash
+# Random walks through the application break no law, and reach every action.
+# usage: laws.sh [FIRST:END [OPTION...]]    make sim-long runs 0:1000
+# rooms: proto/device proto/verdict proto/figure cli/actions cli/web tests/world
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+# shellcheck source=tests/net/lib.sh
+. tests/net/lib.sh
+for tool in node pdftotext; do
+	installed $tool || { say "missing: $tool"; exit 0; }
+done
+export TZ=Europe/Paris PYTHONDONTWRITEBYTECODE=1
+tests/world/walk/walk.py --jobs 2 --all-actions tests/world/walk/found/*.walk "${@:-0:8}"

@@ -1,0 +1,344 @@
+"""Takes steps in the product, and invents them from what its pages offer."""
+import contextlib
+import datetime
+import hashlib
+import os
+import re
+import sqlite3
+import sys
+from collections import Counter
+
+from network import TIMEOUT_S, Form, text
+from truth import (ANNOUNCED, DONOR_TYPES, HAND_OVERS, LAPTOPS, LOOSE, MAKER, ON_DISKS, SHOPS,
+                   THINGS, Step, World)
+
+sys.path.append(os.path.join(os.path.dirname(os.path.abspath(__file__)), '..'))
+import model  # noqa: E402
+import tools  # noqa: E402
+
+YEAR = (datetime.date.today() - datetime.timedelta(days=100)).year  # Its March is over.
+AGREEMENT = 'SIEG'
+TYPED = {'person': 'Awa Diallo', 'reserved_for': 'Awa Diallo', 'price_cents': '50',
+         'amount_cents': '30', 'minutes': '20', 'before_bytes': '4 GB', 'after_bytes': '8 GB'}
+EDITS = {'model': 'ProBook 450', 'year': '2021', 'memory_bytes': '16',
+         'due': f'{YEAR}-09-30'}
+# The user does not choose these answers at random.
+FACTS = {'origin', 'donor_type', 'device_type', 'medium.type', 'confirmed', 'mode'}
+# These answers have the short names of truth.py.
+NAMED = {'serial', 'medium.serial', 'donor'}
+# The truth depends on these answers, also if they are preselected.
+DECISIVE = {'mode', 'recipient_type', 'public', 'result', 'reason', 'component', 'part',
+            'destination', 'sent_back', 'origin'}
+IN_TRAY = {'received', 'tested', 'ready', 'stored', 'given', 'lent', 'sent', 'recycled', 'graded'}
+
+
+def with_check_digit(digits):
+    doubled = sum(sum(divmod(int(d) * (2 - i % 2), 10)) for i, d in enumerate(reversed(digits)))
+    return digits + str(-doubled % 10)
+
+
+class Story:
+    """Stories share a network, so each has its own serial numbers, donors and requests."""
+
+    def __init__(self, network, number):
+        self.network, self.number = network, number
+        self.taken = []  # Each is a step, the id of its action, and the id of its undo or None.
+        self.known = (None, None)  # This is the world after some steps.
+        self.last_shop = 'alpha'
+        self.alpha = network.nodes['alpha']
+        for donor in DONOR_TYPES:
+            self.announce(donor)
+        self.requests = [f'n-{number:06x}{i}' for i in range(3)]
+        for code in self.requests:
+            self.alpha.trac('record', 'need_requested', 'device_type=laptop', 'public=low_income',
+                            'need=' + code, f'date={YEAR}-01-03')
+
+    def real(self, name):
+        """Returns the serial number or the SIRET for a short name."""
+        if name in DONOR_TYPES:
+            siren = with_check_digit(f'{21 if name == "town" else 73}{self.number:06}')
+            return with_check_digit(siren + '0001')
+        digits = int(hashlib.sha256(f'{self.number} {name}'.encode()).hexdigest(), 16) % 10**9
+        return '' if '?' in name else f'{"5CG" if name in LAPTOPS else "WD-WX"}{digits:09}'
+
+    def announce(self, donor):
+        path = self.alpha.work + '/list.csv'
+        with open(path, 'w') as out:
+            print('kind,donor_type,serial,maker,device_type,count,agreement', file=out)
+            for name in ANNOUNCED:
+                if THINGS[name][0] == donor:
+                    print(f'donation_announced,{DONOR_TYPES[donor]},{self.real(name)},HP,laptop,1,'
+                          + AGREEMENT * (donor == 'town'), file=out)
+        self.alpha.trac('import', path, '--date', f'{YEAR}-01-02', '--donor', self.real(donor))
+
+    def steps(self, flipped=None):
+        """Returns the steps that stand, as they would if step `flipped` were undone or restored."""
+        return [step for rank, (step, _, undo) in enumerate(self.taken)
+                if (undo is None) != (rank == flipped)]
+
+    def world(self):
+        if self.known[0] != self.taken:
+            self.known = (self.taken[:], World(self.steps()))
+        return self.known[1]
+
+    def go_to(self, shop):
+        """Work moves to another workshop only after the nodes have exchanged their events."""
+        if shop != self.last_shop:
+            self.network.settle()
+        self.last_shop = shop
+        return self.network.nodes[shop]
+
+    # --- pages ---
+
+    def path(self, step):
+        said = step.answers
+        number = said.get('at') or said.get('typo') or self.world().things[step.thing].number
+        return f'/device/{self.real(number)}?' + 'thing=disk&' * (number == LOOSE)
+
+    def offers(self, step):
+        """Returns the actions on the page of the step's device, the suggested ones first."""
+        page = self.go_to(step.shop).page(self.path(step))
+        return re.findall(r'href="\?(?:thing=disk&amp;)?act=(\w+)', page)
+
+    def form(self, step):
+        """Returns the form of a step, which is empty if the application does not offer it."""
+        node, said, things = self.go_to(step.shop), step.answers, self.world().things
+        if step.act == 'replacement':
+            old, new = (self.real(things[name].number) for name in (step.thing, said['with']))
+            is_offered = 'replaced' in self.offers(step)
+            return Form(node.page(f'/device/{new}?act=replacement&replaces={old}') * is_offered)
+        if step.act not in self.offers(step) and not is_unexpected_arrival(step):
+            return Form('')
+        if 'also' not in said:
+            return Form(node.page(f'{self.path(step)}act={step.act}'))
+        node.send('/tray', {'do': 'empty'})
+        for name in step.thing, said['also']:
+            node.send('/tray', {'do': 'put', 'code': self.real(things[name].number)})
+        form = Form(node.page('/tray?act=' + step.act))
+        return form if len(form.sent.get('device', [])) == 2 else Form('')
+
+    # --- taking a step ---
+
+    def take(self, step):
+        """Returns the step with all its answers if it was possible and is recorded, or None."""
+        if step.act in ('undo', 'restore'):
+            return self.flip(step)
+        if step.act == 'stranger':
+            is_here = self.world().things[step.thing].place == 'here'
+            return step if is_here and step.thing != LOOSE else None
+        other_way = {'imported': self.import_log, 'described': self.scan,
+                     'confirmed': self.confirm}.get(step.act)
+        if not other_way:
+            return self.submit(step)
+        if not self.world().allows(step):
+            return None
+        node = self.go_to(step.shop)
+        other_way(node, step)
+        node.pages = {}
+        self.taken.append((step, last_action(node) if step.act == 'imported' else None, None))
+        return step
+
+    def submit(self, step):
+        form, node = self.form(step), self.network.nodes[step.shop]
+        typed = {'a.' + name: [self.real(value) if name in NAMED else value]
+                 for name, value in step.answers.items()
+                 if 'a.' + name in form.choices or name == 'origin'}
+        if 'a.request' in typed:
+            typed['a.request'] = [code for code in [self.requests[int(step.answers['request'])]]
+                                  if code in form.choices['a.request']] or ['']
+        if 'a.day' in form.sent:
+            typed['a.day'] = [step.day]
+        preset = {name[2:]: value[-1] for name, value in form.sent.items()
+                  if name[2:] in DECISIVE and value[-1]}
+        step = step._replace(answers=preset | step.answers)
+        if not form.sent or not self.world().allows(step):
+            return None
+        for _ in range(3):  # The page may ask for a confirmation.
+            page = node.send('/act', form.sent | typed)
+            if not page:
+                self.taken.append((step, form.sent['id'][0], None))
+                return step
+            form = Form(page) if Form(page).sent else form
+        if step.act != 'edited' or 'serial' in step.answers:
+            node.errors.append(f'{step.act} is refused: {text(page.split("<main")[-1])[:500]}')
+        return None
+
+    def flip(self, step):
+        """Undoes an action of any age, or restores it, if all other steps remain possible."""
+        rank = max((i for i, one in enumerate(self.taken) if name_of(one[0]) == step.answers['of']),
+                   default=None)
+        if rank is None or not World(self.steps(flipped=rank)).is_possible:
+            return None
+        target, action, undo = self.taken[rank]
+        if not action or (undo is None) != (step.act == 'undo') or not self.may_flip(rank):
+            return None
+        node = self.go_to(target.shop)
+        refusal = node.send('/undo', {'act': undo or action, 'back': '/acts', 'sure': '1'})
+        requests = Counter(one.answers.get('request') for one in self.steps(flipped=rank))
+        if 'has met the same request' in refusal and max(requests[n] for n in '012') > 1:
+            node.errors.pop()
+            return step._replace(shop=target.shop, thing=target.thing)
+        self.taken[rank] = (target, action, None if undo else last_action(node))
+        return step._replace(shop=target.shop, thing=target.thing)
+
+    def may_flip(self, rank):
+        """An event keeps the number and the shipment that it was recorded with."""
+        target, _, undo = self.taken[rank]
+        later = [one for one, _, _ in self.taken[rank + 1:] if things_of(one) & things_of(target)]
+        if undo and any('serial' in step.answers or 'typo' in step.answers for step in later):
+            return False  # The product refuses, and says why (tests/net/web/edit_serial.py).
+        return not (later and ({'typo', 'serial'} & set(target.answers) or target.act == 'sent'))
+
+    def import_log(self, node, step):
+        disks = {model.Disk(self.real(name), self.real(name), 'hdd'): outcome
+                 for name, outcome in step.answers['log'].items()}
+        run = model.Run(model.Computer(self.real(step.thing), True, list(disks)), disks)
+        end = datetime.datetime.fromisoformat(step.day + 'T15:00')
+        with open(node.work + '/nwipe.log', 'w') as out:
+            out.write(tools.nwipe_log(run, 'nwipe 0.40', end))
+        node.trac('import', '--own-disks', out.name, may_fail=True)
+
+    def scan(self, node, step):
+        serial = self.real(self.world().things[step.thing].number)
+        said = node.command_text('scan', lines=f'{serial}\ndate={step.day}\nidentified' + '\n' * 9)
+        node.errors += [said] * ('recorded: 1 event' not in said)
+
+    def confirm(self, node, step):
+        """Presses the button that the home page must offer."""
+        self.network.settle()
+        item = self.real(step.answers.get('at', step.thing))
+        forms = [Form(markup, '/confirm-shipment').sent
+                 for markup in re.findall('<form.*?</form>', node.page('/device/' + item)
+                                          + node.page('/'), re.S)]
+        forms = [form for form in forms if form.get('device') == [item]]
+        if forms:
+            node.send('/confirm-shipment', forms[0])
+        else:
+            node.errors.append(f'no page offers to confirm the shipment of {item}')
+
+
+def things_of(step):
+    return {step.thing, *(step.answers.get(key) for key in ('with', 'also', 'typo'))} - {None}
+
+
+def is_unexpected_arrival(step):
+    return step.answers.get('origin') == 'network'
+
+
+def last_action(node):
+    """Returns the id that the button "Undo" or "Restore" has on some page of the history."""
+    with contextlib.closing(sqlite3.connect(f'file:{node.home}/bench/private.db?mode=ro',
+                                            TIMEOUT_S, uri=True)) as db:
+        return db.execute('SELECT id FROM actions ORDER BY seq DESC').fetchone()[0]
+
+
+def name_of(step):
+    return f'{step.day[5:]} {step.thing} {step.act}'
+
+
+# --- inventing steps ---
+
+def other_shop(shop):
+    return SHOPS[shop == SHOPS[0]]
+
+
+def corrections(world, day):
+    """Returns the steps that end all mistakes."""
+    steps = [Step(day, 'alpha', thing.name, 'edited', {'serial': thing.name, 'brand': MAKER})
+             for thing in world.mistyped()]
+    for sender, name in world.unconfirmed:
+        steps.append(Step(day, other_shop(world.disks[name].shop), LOOSE, 'confirmed', {'at': name})
+                     if sender == 'at' else Step(day, sender, name, 'confirmed', {}))
+    return steps
+
+
+def invent_unusual(story, dice, day, thing):
+    """Returns a step that no button of the device's page leads to."""
+    world, shop = story.world(), thing.shop
+    log = {disk: dice.choice(['good', 'good', 'good', 'failed', 'skipped'])
+           for disk in sorted(thing.inside)}
+    taken = [name_of(step) for step, _, _ in story.taken]
+    undone = [name_of(step) for step, _, undo in story.taken if undo]
+    steps = [Step(day, shop, thing.name, 'imported', {'log': log})] * 6 * bool(
+        set(log.values()) - {'skipped'})
+    steps += [Step(day, shop, thing.name, 'described', {}),
+              Step(day, other_shop(shop), thing.name, 'stranger', {}),
+              Step(day, other_shop(shop), thing.name, 'received', {'origin': 'network'})]
+    steps += [Step(day, shop, thing.name, 'undo', {'of': name})
+              for name in taken[-1:] + dice.choices(taken, k=2)]
+    steps += [Step(day, shop, thing.name, 'restore', {'of': name}) for name in undone[-2:]]
+    return dice.choice(steps + corrections(world, day) * 4)
+
+
+def choose_action(story, dice, day, thing):
+    """Returns a step without the answers to its form."""
+    world, said = story.world(), {}
+    goes_elsewhere = (thing.owner or thing.place == 'sent') and dice.random() < 0.1
+    shop = other_shop(thing.shop) if goes_elsewhere else thing.shop
+    shelved = sorted(name for name, disk in world.disks.items() if disk.shop)
+    if shelved and (thing.name == LOOSE or dice.random() < 0.1):
+        said['at'] = dice.choice(shelved)
+        shop = world.disks[said['at']].shop
+        if dice.random() < 0.2:
+            said['donor_type'] = 'association'
+            return Step(day, other_shop(shop), LOOSE, 'disk_received', said)
+    offers = story.offers(Step(day, shop, thing.name, '', said))
+    moves = [act for act in offers if act in HAND_OVERS | {'returned', 'handed_back', 'ready',
+                                                           'replaced', 'sent'}]
+    act = dice.choice(dice.choice([offers[:1], offers[:4], offers, offers, moves, moves])
+                      or ['tested'])
+    peers = [one.name for one in world.laptops() if thing.name not in (one.name, LOOSE)
+             and (one.place, one.shop) == (thing.place, thing.shop)]
+    if peers and thing.is_in_repair() and 'at' not in said and dice.random() < 0.4:
+        act, said['with'] = 'replacement', dice.choice(peers)
+    elif peers and act == 'received' and dice.random() < 0.25:
+        said['typo'] = dice.choice(peers)
+    elif peers and act in IN_TRAY - {'received'} and dice.random() < 0.2:
+        said['also'] = dice.choice(peers)
+    return Step(day, shop, thing.name, act, said)
+
+
+def fill(story, dice, step, form):
+    """Returns the answers that differ from the preselected ones."""
+    thing, said = story.world().things[step.thing], dict(step.answers)
+    for field, options in form.choices.items():
+        name = field[2:]
+        if step.act == 'edited':
+            said |= {name: EDITS[name]} if name in EDITS and dice.random() < 0.3 else {}
+        elif name == 'request':
+            said |= {name: str(dice.randrange(3))} if dice.random() < 0.6 else {}
+        elif name == 'maker':
+            said[name] = 'Dell' if dice.random() < 0.2 else MAKER
+        elif name == 'recipient':
+            said[name] = other_shop(step.shop) if step.act == 'sent' else 'ecologic'
+        elif name in TYPED and not any(form.sent[field]):
+            said |= {name: TYPED[name]} if name != 'person' or step.act in HAND_OVERS else {}
+        elif options and name not in FACTS:
+            is_open = field not in form.sent or name in ('operation', 'lock') or (
+                step.act == 'dismantled')
+            chance = 0.8 if name == 'reason' else 0.25
+            options = options + ['after_sales'] * 2 * ('after_sales' in options)
+            choice = dice.choice(options) if dice.random() < chance else options[0] * is_open
+            said |= {name: choice} if choice else {}
+    if 'a.donor' in form.sent and 'origin' not in said and 'at' not in said:
+        donor = THINGS[thing.name][0] if thing.place == 'awaited' else dice.choice([*DONOR_TYPES])
+        said |= {'donor': donor, 'donor_type': DONOR_TYPES[donor], 'device_type': 'laptop'}
+    if said.get('component') == 'disk':
+        said['medium.serial'] = f'N{len(story.taken)}'
+    elif step.act in ON_DISKS and 'at' not in said:
+        said['medium.serial'] = dice.choice(sorted(thing.inside) or ['?'])
+    return said
+
+
+def invent(story, dice, day, name):
+    """Returns a step with the thing of that name, or None."""
+    thing = story.world().things[name]
+    is_unusual = dice.random() < 0.2 and thing.place != 'awaited'
+    step = (invent_unusual if is_unusual else choose_action)(story, dice, day, thing)
+    if step.act in ('undo', 'restore', 'stranger', 'imported', 'described', 'confirmed'):
+        return step
+    if 'serial' in step.answers or step.act == 'replaced':
+        return step if 'serial' in step.answers else None
+    form = story.form(step)
+    is_deterred = 'a.confirmed' in form.sent and dice.random() < 0.7  # Most people heed a warning.
+    return None if is_deterred else step._replace(answers=fill(story, dice, step, form))
