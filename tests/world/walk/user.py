@@ -185,8 +185,12 @@ class Story:
         """An event keeps the number and the shipment that it was recorded with."""
         target, _, undo = self.taken[rank]
         later = [one for one, _, _ in self.taken[rank + 1:] if things_of(one) & things_of(target)]
+        # The product refuses these two, and says what to do (tests/net/web/edit_serial.py).
         if undo and any('serial' in step.answers or 'typo' in step.answers for step in later):
-            return False  # The product refuses, and says why (tests/net/web/edit_serial.py).
+            return False
+        if 'serial' in target.answers and any(is_undone and target.thing in things_of(one)
+                                              for one, _, is_undone in self.taken[:rank]):
+            return False
         return not (later and ({'typo', 'serial'} & set(target.answers) or target.act == 'sent'))
 
     def import_log(self, node, step):
